@@ -54,10 +54,6 @@ type Backend struct {
 	counts      counters
 	interrupts  interrupts
 	plain       bool // without the changes of this package; for comparisons in tests
-	// heap is an array that is never touched. It therefore takes no memory, but Go counts it as a part of the heap. The garbage collector
-	// runs whenever the heap has doubled, and a training step leaves megabytes of garbage next to a heap of a few megabytes: without this
-	// array it would run far too often.
-	heap []byte
 
 	chains *Backend // runs the Markov chains; nil: this backend
 	judged bool     // chains is only used for networks that it is fast at
@@ -70,6 +66,11 @@ type Backend struct {
 
 	convolves bool // see Convolves
 }
+
+// heapFloors has an array for each kind of backend that was opened. It is never touched. It therefore takes no memory, but Go counts it as a
+// part of the heap. The garbage collector runs whenever the heap has doubled, and a training step leaves megabytes of garbage next to a heap
+// of a few megabytes: without the array it would run far too often. Backends share it, since Go would clear each further one.
+var heapFloors sync.Map
 
 const heapFloor = 16 << 20
 
@@ -315,7 +316,10 @@ func xlaFlags(user string, p Plugin, avx512 bool) string {
 }
 
 func newBackend(inner backends.Backend, kind string, threads int, why string, p Plugin) *Backend {
-	b := &Backend{Backend: inner, kind: kind, threads: threads, why: kind + ": " + why, heap: make([]byte, heapFloor)}
+	b := &Backend{Backend: inner, kind: kind, threads: threads, why: kind + ": " + why}
+	if _, ok := heapFloors.Load(kind); !ok {
+		heapFloors.Store(kind, make([]byte, heapFloor))
+	}
 	b.fingerprint = newFingerprint(b, p)
 	b.convolves = convolves(p)
 	return b
@@ -359,7 +363,6 @@ func (b *Backend) Close() error {
 		}
 	}
 	b.interrupts.free(b.Finalize)
-	b.heap = nil
 	return nil
 }
 
