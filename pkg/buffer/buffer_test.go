@@ -9,7 +9,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil/testfiles"
 )
 
 func newBuffer(t testing.TB, s Settings) *Buffer {
@@ -479,7 +479,7 @@ func TestBufferStateMachine(t *testing.T) {
 // buffer to the next and to its pointer. (Where chains start is checked with the chains, in the tests of the losses.)
 func TestReference(t *testing.T) {
 	cases := 0
-	for _, c := range testutil.Reference(t, "losses") {
+	for _, c := range testfiles.Reference(t, "losses") {
 		if !strings.HasPrefix(c.Name, "pcd_") {
 			continue
 		}
@@ -520,12 +520,12 @@ func TestReference(t *testing.T) {
 				for j, slot := range plan.Write {
 					if slot >= 0 {
 						written[slot] = true
-						testutil.Compare(t, name("written"), negatives.Slice(j).Data, buffer.Slice(int(slot)), testutil.Tolerance{ATol: 1e-300})
+						testfiles.Compare(t, name("written"), negatives.Slice(j).Data, buffer.Slice(int(slot)), testfiles.Tolerance{ATol: 1e-300})
 					}
 				}
 				for slot := range written {
 					if !written[slot] && held != nil {
-						testutil.Compare(t, name("kept"), held[slot*dim:(slot+1)*dim], buffer.Slice(slot), testutil.Tolerance{ATol: 1e-15})
+						testfiles.Compare(t, name("kept"), held[slot*dim:(slot+1)*dim], buffer.Slice(slot), testfiles.Tolerance{ATol: 1e-15})
 					}
 				}
 				held = buffer.Data

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil/testfiles"
 )
 
 // referenceKinds are the couplings by the names of their classes in TorchEBM.
@@ -16,7 +16,7 @@ var referenceKinds = map[string]string{
 
 func TestReference(t *testing.T) {
 	seen := 0
-	for _, tc := range testutil.Reference(t, "losses") {
+	for _, tc := range testfiles.Reference(t, "losses") {
 		kind, ok := referenceKinds[tc.Component]
 		if !ok {
 			continue
@@ -59,17 +59,17 @@ func TestReference(t *testing.T) {
 				tol := tc.For64(name)
 				switch name {
 				case "cost":
-					testutil.Compare(t, name, cost, want, tol)
+					testfiles.Compare(t, name, cost, want, tol)
 				case "plan":
-					testutil.Compare(t, name, plan(t, c, x0.Data, x1.Data, dim), want, tol)
+					testfiles.Compare(t, name, plan(t, c, x0.Data, x1.Data, dim), want, tol)
 				case "weights":
-					testutil.Compare(t, name, p.Weights, want, tol)
+					testfiles.Compare(t, name, p.Weights, want, tol)
 				case "index":
 					compareIndex(t, tc, cost, p.Index, want.Ints())
 				case "x1_paired":
 					// Equally good solutions may have other pairs; their cost has been compared.
 					if index, ok := tc.Expect["index"]; kind != "exact_ot" || !ok || slices.Equal(index.Ints(), p.Index) {
-						testutil.Compare(t, name, paired, want, tol)
+						testfiles.Compare(t, name, paired, want, tol)
 					}
 				}
 			}
@@ -82,7 +82,7 @@ func TestReference(t *testing.T) {
 
 // compareIndex expects the recorded index or, for optimal transport, another one with the same cost: TorchEBM's is within its
 // tolerance of the optimum, so ours may be better.
-func compareIndex(t *testing.T, tc testutil.Case, cost []float64, got, want []int) {
+func compareIndex(t *testing.T, tc testfiles.Case, cost []float64, got, want []int) {
 	t.Helper()
 	if slices.Equal(got, want) {
 		return

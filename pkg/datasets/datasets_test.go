@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil/testfiles"
 )
 
 func ExampleLoad() {
@@ -253,7 +253,7 @@ func TestBatcherStringsEpochsTogether(t *testing.T) {
 
 func TestDigits(t *testing.T) {
 	cfg := Config{Dataset: "npz", Path: "examples/data/digits.npz", Array: "images", Labels: "labels", Dequantise: "uniform", Divide: new(17.0)}
-	train, test, err := Load(cfg, 7, testutil.Root())
+	train, test, err := Load(cfg, 7, testfiles.Root())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -274,7 +274,7 @@ func TestDigits(t *testing.T) {
 	}
 	plain := cfg
 	plain.Dequantise, plain.Divide = "", nil
-	whole, _, err := Load(plain, 7, testutil.Root())
+	whole, _, err := Load(plain, 7, testfiles.Root())
 	if err != nil {
 		t.Fatal(err)
 	}

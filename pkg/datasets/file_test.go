@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil/testfiles"
 
 	"github.com/sbinet/npyio/npy"
 	"github.com/sbinet/npyio/npz"
@@ -139,7 +139,7 @@ func TestBadFiles(t *testing.T) {
 	archive := npzBytes("x", good)
 	corrupt := slices.Clone(npzBytes("x", npyBytes(header("<f8", "False", "(64,)"), make([]float64, 64))))
 	corrupt[80] ^= 0xff
-	digits, err := os.ReadFile(filepath.Join(testutil.Root(), "examples", "data", "digits.npz"))
+	digits, err := os.ReadFile(filepath.Join(testfiles.Root(), "examples", "data", "digits.npz"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil/testfiles"
 
 	"gonum.org/v1/gonum/stat"
 )
@@ -13,11 +13,11 @@ import (
 // recorded replays the draws of a case in order, and fails if another kind or size is requested.
 type recorded struct {
 	t    *testing.T
-	c    testutil.Case
+	c    testfiles.Case
 	next int
 }
 
-func (r *recorded) take(kind string, n int) testutil.Tensor {
+func (r *recorded) take(kind string, n int) testfiles.Tensor {
 	r.t.Helper()
 	if r.next >= len(r.c.Draws) {
 		r.t.Fatalf("a draw of %d %s numbers after the last recorded one", n, kind)
@@ -36,7 +36,7 @@ func (r *recorded) Uniforms(n int) []float64 { return slices.Clone(r.take("unifo
 func (r *recorded) Perm(n int) []int         { return r.take("permutation", n).Ints() }
 
 // configOf turns a recorded case, which has the names of the Python library, into our section.
-func configOf(t *testing.T, c testutil.Case) Config {
+func configOf(t *testing.T, c testfiles.Case) Config {
 	names := map[string]string{
 		"GaussianMixtureDataset": "gaussian_mixture", "EightGaussiansDataset": "eight_gaussians", "TwoMoonsDataset": "two_moons",
 		"SwissRollDataset": "swiss_roll", "CircleDataset": "circle", "CheckerboardDataset": "checkerboard",
@@ -87,7 +87,7 @@ func configOf(t *testing.T, c testutil.Case) Config {
 }
 
 func TestReference(t *testing.T) {
-	for _, c := range testutil.Reference(t, "datasets") {
+	for _, c := range testfiles.Reference(t, "datasets") {
 		t.Run(c.Name, func(t *testing.T) {
 			cfg := configOf(t, c)
 			if c.Str("op", "") == "points" {
@@ -99,7 +99,7 @@ func TestReference(t *testing.T) {
 	}
 }
 
-func comparePoints(t *testing.T, c testutil.Case, cfg Config) {
+func comparePoints(t *testing.T, c testfiles.Case, cfg Config) {
 	cfg = cfg.WithDefaults()
 	n := c.Expect["points"].Shape[0]
 	src := &recorded{t: t, c: c}
@@ -113,10 +113,10 @@ func comparePoints(t *testing.T, c testutil.Case, cfg Config) {
 	if labels != nil && len(labels) != n {
 		t.Errorf("%d labels of %d rows", len(labels), n)
 	}
-	testutil.Compare(t, "points", rows, c.Expect["points"], c.For64("points"))
+	testfiles.Compare(t, "points", rows, c.Expect["points"], c.For64("points"))
 }
 
-func compareStatistics(t *testing.T, c testutil.Case, cfg Config) {
+func compareStatistics(t *testing.T, c testfiles.Case, cfg Config) {
 	train, _, err := Load(cfg, 20, "")
 	if err != nil {
 		t.Fatal(err)
@@ -131,7 +131,7 @@ func compareStatistics(t *testing.T, c testutil.Case, cfg Config) {
 	}
 	x, y := columns["x"], columns["y"]
 	unbias := float64(n-1) / float64(n)
-	compare := func(name string, got []float64) { testutil.Compare(t, name, got, c.Expect[name], c.For64(name)) }
+	compare := func(name string, got []float64) { testfiles.Compare(t, name, got, c.Expect[name], c.For64(name)) }
 	compare("mean", []float64{stat.Mean(x, nil), stat.Mean(y, nil)})
 	compare("covariance", []float64{unbias * stat.Variance(x, nil), unbias * stat.Covariance(x, y, nil),
 		unbias * stat.Covariance(x, y, nil), unbias * stat.Variance(y, nil)})
@@ -193,7 +193,7 @@ func pieces(h []float64, bins int, threshold float64) int {
 
 func TestReferenceCoversEveryToySet(t *testing.T) {
 	var covered []string
-	for _, c := range testutil.Reference(t, "datasets") {
+	for _, c := range testfiles.Reference(t, "datasets") {
 		covered = append(covered, configOf(t, c).Dataset)
 	}
 	for _, k := range Kinds() {

@@ -14,7 +14,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil/testfiles"
 )
 
 // Files of real users. The expected numbers are those that NumPy and Pillow read.
@@ -91,7 +91,7 @@ func TestChannelsLastAreTurned(t *testing.T) {
 // Data that keep their stored type give the same bits as float64.
 func TestStoredRowsAreTheSameRows(t *testing.T) {
 	cfg := Config{Dataset: "npz", Path: "digits.npz", Array: "images", Labels: "labels", Dequantise: "uniform", Divide: new(17.0), Standardise: new(true)}
-	dir := filepath.Join(testutil.Root(), "examples", "data")
+	dir := filepath.Join(testfiles.Root(), "examples", "data")
 	want, wantTest, err := Load(cfg, 7, dir)
 	if err != nil {
 		t.Fatal(err)

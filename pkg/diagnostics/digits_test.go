@@ -5,13 +5,13 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil/testfiles"
 )
 
 // The handwritten digits of the examples: the classifier learns them, and its features tell one digit from the others.
 func TestClassifierLearnsDigits(t *testing.T) {
 	cfg := datasets.Config{Dataset: "npz", Path: "examples/data/digits.npz", Array: "images", Labels: "labels", Flatten: new(true)}
-	train, test, err := datasets.Load(cfg, 7, testutil.Root())
+	train, test, err := datasets.Load(cfg, 7, testfiles.Root())
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil/testfiles"
 )
 
 const module = "github.com/kelvin-ebm/kelvin/"
@@ -108,7 +108,7 @@ var pure = []string{"pkg/tempering", "pkg/averaging", "pkg/buffer", "pkg/diagnos
 // TestImportRules checks the imports between packages, and which packages may import which library. Test files are not checked.
 func TestImportRules(t *testing.T) {
 	cmd := exec.Command("go", "list", "-json=ImportPath,Imports,Dir,GoFiles,CgoFiles,IgnoredGoFiles", "./cmd/...", "./pkg/...")
-	cmd.Dir = testutil.Root()
+	cmd.Dir = testfiles.Root()
 	out, err := cmd.Output()
 	if err != nil {
 		t.Fatalf("go list: %v", err)
@@ -128,7 +128,7 @@ func TestImportRules(t *testing.T) {
 			t.Fatal(err)
 		}
 		name := strings.TrimPrefix(p.ImportPath, module)
-		if name == "pkg/internal/testutil" || name == "pkg/internal" || strings.HasPrefix(name, "examples/") {
+		if strings.HasPrefix(name, "pkg/internal/testutil") || name == "pkg/internal" || strings.HasPrefix(name, "examples/") {
 			continue
 		}
 		here, known := layerOf[name]

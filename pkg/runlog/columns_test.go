@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil/testfiles"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
@@ -29,7 +29,7 @@ func TestEveryColumnHasARow(t *testing.T) {
 		return ok && name.Name == "Part"
 	}
 	for _, dir := range []string{"training", "losses"} {
-		root := filepath.Join(testutil.Root(), "pkg", dir)
+		root := filepath.Join(testfiles.Root(), "pkg", dir)
 		if err := filepath.WalkDir(root, func(path string, _ fs.DirEntry, err error) error {
 			if err != nil || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") {
 				return err

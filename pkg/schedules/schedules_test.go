@@ -10,7 +10,7 @@ import (
 
 	"github.com/goccy/go-yaml"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil/testfiles"
 	"github.com/kelvin-ebm/kelvin/pkg/schedules"
 )
 
@@ -61,7 +61,7 @@ func fromReference(t *testing.T, kind any, params map[string]any) map[string]any
 }
 
 func TestReference(t *testing.T) {
-	for _, c := range testutil.Reference(t, "schedulers") {
+	for _, c := range testfiles.Reference(t, "schedulers") {
 		t.Run(c.Name, func(t *testing.T) {
 			config, err := schedules.FromAny(fromReference(t, c.Params["scheduler"], c.Sub("scheduler")))
 			if err != nil {
@@ -85,7 +85,7 @@ func TestReference(t *testing.T) {
 				for len(got) < len(want.Data) {
 					got = append(got, stepper.Step())
 				}
-				testutil.Compare(t, name, got, want, c.For64(name))
+				testfiles.Compare(t, name, got, want, c.For64(name))
 				for n, v := range got {
 					if s.At(n) != v {
 						t.Errorf("%s: At(%d) is %g, the stepper says %g", name, n, s.At(n), v)

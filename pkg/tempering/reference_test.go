@@ -4,14 +4,14 @@ import (
 	"math"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil/testfiles"
 )
 
 // The recorded parallel-tempering cases whose energy needs no network, chains and swaps: the double well h·Σ(x² − b²)².
 // pkg/losses replays all of them. The files count rungs from the cold end, so that their pair r is our pair K−2−r, and
 // the parity of a round is that of r.
 func TestReferenceParallelTempering(t *testing.T) {
-	for _, c := range testutil.Reference(t, "losses") {
+	for _, c := range testfiles.Reference(t, "losses") {
 		if c.Component != "ParallelTemperingCD" || c.Str("energy", "") != "double_well" {
 			continue
 		}
@@ -110,12 +110,12 @@ func TestReferenceParallelTempering(t *testing.T) {
 					}
 				}
 			}
-			testutil.Compare(t, "attempted", gotAttempted, c.Expect["attempted"], testutil.Tolerance{ATol: 1e-300})
-			testutil.Compare(t, "accepted", gotAccepted, c.Expect["accepted"], testutil.Tolerance{ATol: 1e-300})
-			testutil.Compare(t, "log_ratio", gotRatio, c.Expect["log_ratio"], c.For64("log_ratio"))
-			testutil.Compare(t, "states", gotStates, c.Expect["states"], c.For64("states"))
+			testfiles.Compare(t, "attempted", gotAttempted, c.Expect["attempted"], testfiles.Tolerance{ATol: 1e-300})
+			testfiles.Compare(t, "accepted", gotAccepted, c.Expect["accepted"], testfiles.Tolerance{ATol: 1e-300})
+			testfiles.Compare(t, "log_ratio", gotRatio, c.Expect["log_ratio"], c.For64("log_ratio"))
+			testfiles.Compare(t, "states", gotStates, c.Expect["states"], c.For64("states"))
 			negatives := gotStates[(rounds-1)*k*chains*dim:][:chains*dim]
-			testutil.Compare(t, "negatives", negatives, c.Expect["negatives"], c.For64("negatives"))
+			testfiles.Compare(t, "negatives", negatives, c.Expect["negatives"], c.For64("negatives"))
 		})
 	}
 }

@@ -7,31 +7,7 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/pkg/models"
-	"github.com/kelvin-ebm/kelvin/pkg/schedules"
 )
-
-// Only fails the test if the case has a parameter, an input or an expected value that the test does not know: new vectors must not pass
-// unchecked. A name also covers the names that begin with it and a dot.
-func (c Case) Only(t testing.TB, params, inputs, expect []string) {
-	t.Helper()
-	check := func(what, name string, known []string) {
-		if !slices.ContainsFunc(known, func(k string) bool { return name == k || strings.HasPrefix(name, k+".") }) {
-			t.Errorf("%s %s: this test does not know it", what, name)
-		}
-	}
-	for name := range c.Params {
-		check("parameter", name, params)
-	}
-	for name := range c.Inputs {
-		check("input", name, inputs)
-	}
-	for name := range c.Expect {
-		check("expectation", name, expect)
-	}
-	if t.Failed() {
-		t.FailNow()
-	}
-}
 
 // Energy builds the energy inside a case, `energy` and `energy.*`, for states of dim numbers.
 func (c Case) Energy(t testing.TB, dim int) models.Energy {
@@ -105,51 +81,6 @@ func WeightsOf(t testing.TB, e models.Energy, inputs map[string]Tensor) []Tensor
 			t.Fatalf("%s has shape %v in the case, %v in the model", p.Name, w.Shape, p.Shape)
 		}
 		out = append(out, w)
-	}
-	return out
-}
-
-// Schedule builds a setting that is a number or a schedule; def if the case does not set it.
-func (c Case) Schedule(t testing.TB, key string, def float64) schedules.Schedule {
-	t.Helper()
-	config := schedules.Constant(c.Num(key, def))
-	if kind := c.Str(key, ""); kind != "" {
-		var err error
-		if config, err = schedules.FromAny(scheduleFields(kind, c.Sub(key))); err != nil {
-			t.Fatalf("%s: %v", key, err)
-		}
-	}
-	s, err := config.Build()
-	if err != nil {
-		t.Fatalf("%s: %v", key, err)
-	}
-	return s
-}
-
-// scheduleFields returns the fields of a recorded scheduler under our names. A kind that is not renamed keeps its name.
-func scheduleFields(kind string, params map[string]any) map[string]any {
-	ours := map[string]string{"multi_step": "multistep", "start_value": "start", "end_value": "end", "n_steps": "steps"}
-	rename := func(name string) string {
-		if own, ok := ours[name]; ok {
-			return own
-		}
-		return name
-	}
-	out := map[string]any{"kind": rename(kind)}
-	nested := map[string]any{}
-	for key, v := range params {
-		if rest, ok := strings.CutPrefix(key, "main."); ok {
-			nested[rest] = v
-		} else if key != "main" && v != "none" {
-			out[rename(key)] = v
-		}
-	}
-	switch main := params["main"].(type) {
-	case string:
-		out["main"] = scheduleFields(main, nested)
-	case nil:
-	default:
-		out["main"] = main
 	}
 	return out
 }
