@@ -204,10 +204,9 @@ func (s *simplifier) add(n *node) *node {
 		key = strconv.AppendInt(append(key, ','), int64(d), 10)
 	}
 	key = strconv.AppendInt(append(key, '/'), int64(n.output), 10)
-	if n.at != nil {
-		if n.op == backends.OpTypeConstant && n.shape.Size() > 64 {
-			key = strconv.AppendInt(key, int64(len(s.nodes)), 10) // large constants are not compared
-		}
+	if n.op == backends.OpTypeConstant && n.shape.Size() > 64 {
+		key = strconv.AppendInt(append(key, '@'), int64(len(s.nodes)), 10) // large constants are not compared
+	} else if n.at != nil {
 		key = fmt.Appendf(key, " %v", n.at)
 	}
 	if old := s.same[string(key)]; old != nil && n.op != backends.OpTypeParameter {
