@@ -251,9 +251,15 @@ func (c *Classifier) forward(x *mat.Dense) (hidden, logits *mat.Dense) {
 	w1, b1, w2, b2 := c.layers(c.params)
 	hidden, logits = new(mat.Dense), new(mat.Dense)
 	hidden.Mul(x, w1)
-	hidden.Apply(func(_, j int, v float64) float64 { return max(v+b1[j], 0) }, hidden)
+	for row := range slices.Chunk(hidden.RawMatrix().Data, c.hidden) {
+		for j, b := range b1 {
+			row[j] = max(row[j]+b, 0)
+		}
+	}
 	logits.Mul(hidden, w2)
-	logits.Apply(func(_, j int, v float64) float64 { return v + b2[j] }, logits)
+	for row := range slices.Chunk(logits.RawMatrix().Data, c.classes) {
+		floats.Add(row, b2)
+	}
 	return hidden, logits
 }
 
@@ -295,12 +301,12 @@ func (c *Classifier) gradient(grad []float64, x *mat.Dense, labels []int) float6
 	columnSums(gb2, logits)
 	var back mat.Dense
 	back.Mul(logits, w2.T())
-	back.Apply(func(i, j int, v float64) float64 {
-		if hidden.At(i, j) == 0 {
-			return 0
+	slopes := back.RawMatrix().Data
+	for i, h := range hidden.RawMatrix().Data {
+		if h == 0 {
+			slopes[i] = 0
 		}
-		return v
-	}, &back)
+	}
 	gw1.Mul(x.T(), &back)
 	columnSums(gb1, &back)
 	return loss
