@@ -119,7 +119,7 @@ func TestCompiledStepsHaveNoBroadcastProductOfWeightSize(t *testing.T) {
 	for _, how := range []string{"plain", "contracted"} {
 		dir := t.TempDir()
 		cmd := exec.Command(os.Args[0])
-		cmd.Env = append(os.Environ(), envDump+"="+how, "XLA_FLAGS=--xla_dump_to="+dir+" --xla_dump_hlo_as_text")
+		cmd.Env = append(os.Environ(), envDump+"="+how, "XLA_FLAGS="+testutil.DumpFlags(dir))
 		if out, err := cmd.CombinedOutput(); err != nil {
 			t.Fatalf("%s: %v\n%s", how, err, out)
 		}

@@ -51,13 +51,18 @@ func ExampleNLL2D() {
 }
 
 func TestLogZIsKnown(t *testing.T) {
-	ring := func(x []float64, k int, radius, sd float64) float64 {
-		terms := make([]float64, k)
-		for i := range terms {
-			sin, cos := math.Sincos(2 * math.Pi * float64(i) / float64(k))
-			terms[i] = -(math.Pow(x[0]-radius*cos, 2) + math.Pow(x[1]-radius*sin, 2)) / (2 * sd * sd)
+	ring := func(k int, radius, sd float64) func(x []float64) float64 {
+		terms, sin, cos := make([]float64, k), make([]float64, k), make([]float64, k)
+		for i := range k {
+			sin[i], cos[i] = math.Sincos(2 * math.Pi * float64(i) / float64(k))
 		}
-		return -floats.LogSumExp(terms)
+		return func(x []float64) float64 {
+			for i := range terms {
+				a, b := x[0]-radius*cos[i], x[1]-radius*sin[i]
+				terms[i] = -(a*a + b*b) / (2 * sd * sd)
+			}
+			return -floats.LogSumExp(terms)
+		}
 	}
 	for _, tc := range []struct {
 		name   string
@@ -77,9 +82,9 @@ func TestLogZIsKnown(t *testing.T) {
 			a, b := x[0]-3, x[1]+2 // precision [[2, 0.9], [0.9, 0.5]], determinant 0.19
 			return (2*a*a + 1.8*a*b + 0.5*b*b) / 2
 		}, []float64{3, -2, 4, -2, 3.5, -1}, math.Log(2 * math.Pi / math.Sqrt(0.19))},
-		{"ring of narrow bumps", 2, func(x []float64) float64 { return ring(x, 8, 2, 0.02) }, []float64{2, 0, -2, 0, 0, 2, 0, -2},
+		{"ring of narrow bumps", 2, ring(8, 2, 0.02), []float64{2, 0, -2, 0, 0, 2, 0, -2},
 			math.Log(8 * 2 * math.Pi * 4e-4)},
-		{"ring of overlapping bumps", 2, func(x []float64) float64 { return ring(x, 5, 1, 0.7) }, []float64{1, 0, -1, 0, 0, 1, 0, -1},
+		{"ring of overlapping bumps", 2, ring(5, 1, 0.7), []float64{1, 0, -1, 0, 0, 1, 0, -1},
 			math.Log(5 * 2 * math.Pi * 0.49)},
 		{"much wider than the rows", 2, func(x []float64) float64 { return (x[0]*x[0] + x[1]*x[1]) / 2 }, []float64{0, 0.5, 0.5, 0}, math.Log(2 * math.Pi)},
 		{"a single row", 2, func(x []float64) float64 { return (x[0]*x[0] + x[1]*x[1]) / 2 }, []float64{0, 0}, math.Log(2 * math.Pi)},

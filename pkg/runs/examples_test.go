@@ -29,7 +29,7 @@ func TestExamplesTrain(t *testing.T) {
 				sets = append(sets, "backend=go", "evaluate.figures=false")
 			}
 			if whole.Data.Path == "" {
-				sets = append(sets, "data.test_samples=300")
+				sets = append(sets, "data.samples=300", "data.test_samples=300")
 			}
 			if !whole.Model.IsField() {
 				sets = append(sets, "tempering.chains=32", "evaluate.scans=2", "evaluate.measure=2")

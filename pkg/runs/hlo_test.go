@@ -57,7 +57,7 @@ func TestCompiledStepOfTheExampleHasNoProductOfWeightSize(t *testing.T) {
 	const rows, width = 6 * 128, 64
 	dir := t.TempDir()
 	cmd := exec.Command(os.Args[0])
-	cmd.Env = append(os.Environ(), envCompile+"="+filepath.Join(testutil.Root(), "examples", "two-moons.yaml"), "XLA_FLAGS=--xla_dump_to="+dir+" --xla_dump_hlo_as_text")
+	cmd.Env = append(os.Environ(), envCompile+"="+filepath.Join(testutil.Root(), "examples", "two-moons.yaml"), "XLA_FLAGS="+testutil.DumpFlags(dir))
 	if out, err := cmd.CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}

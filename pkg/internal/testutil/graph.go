@@ -118,6 +118,12 @@ func Filled(v float64, dims ...int) Tensor {
 
 var hloShape = regexp.MustCompile(`f32\[([0-9,]+)\]`)
 
+// DumpFlags returns the XLA_FLAGS that write the optimised HLO of every program to a folder. The machine code, which is made from it
+// afterwards, is not optimised.
+func DumpFlags(dir string) string {
+	return "--xla_dump_to=" + dir + " --xla_dump_hlo_as_text --xla_backend_optimization_level=0"
+}
+
 // LargestArray returns the largest number of float32 elements in any instruction of an HLO text, also inside fusions, and that instruction.
 // An array of rows × in × out shows that a matrix product was written as a sum of broadcast products.
 func LargestArray(t testing.TB, hlo string) (largest int, instruction string) {
