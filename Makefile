@@ -1,4 +1,5 @@
 # make test       the tests, with the XLA plugin installed first (pinned, checked by hash)
+# make test-xla   the statistical tests of Markov chains on XLA; make test runs them on kind go
 # make test-long  also the tests that take minutes each
 # make race       the tests of concurrent code, with Go's race detector
 # make check      format, vet, staticcheck, import rules, compatibility of the Go API, and the tests
@@ -6,9 +7,9 @@ GO          ?= go
 STATICCHECK ?= honnef.co/go/tools/cmd/staticcheck@v0.8.2
 
 # Compilers and tests collect garbage less often: they take a tenth less processor time, and up to 3 GB of memory.
-vet staticcheck test race: export GOGC ?= 400
+vet staticcheck test test-xla race: export GOGC ?= 400
 
-.PHONY: all test test-long race check fmt vet staticcheck python python-program kernels fused apidiff build xla xla-cuda bench chaos gpu-check gpu-check-build images release wheels kube-test
+.PHONY: all test test-xla test-long race check fmt vet staticcheck python python-program kernels fused apidiff build xla xla-cuda bench chaos gpu-check gpu-check-build images release wheels kube-test
 
 all: build
 
@@ -21,9 +22,17 @@ xla:
 xla-cuda:
 	$(GO) run ./cmd/coordinator backend install cuda13
 
-# The slowest packages start first, and there is one process more than processors, since some tests mostly wait.
+# The slowest packages start first, in turns one that mostly waits and one that computes, and there is one process more than processors.
+SLOWEST = ./test/chaos ./pkg/runs ./cmd/coordinator ./pkg/engine ./pkg/coordinator/server ./pkg/models ./pkg/coordinator/consensus \
+	./pkg/evaluation ./pkg/coordinator ./pkg/samplers ./pkg/coordinator/blobs ./pkg/losses
+TEST    = TMPDIR=$$(scripts/temporary.sh) $(GO) test -vet=off -timeout 40m -p $$(($$(getconf _NPROCESSORS_ONLN) + 1))
+
 test: xla
-	TMPDIR=$$(scripts/temporary.sh) $(GO) test -vet=off -timeout 40m -p $$(($$(getconf _NPROCESSORS_ONLN) + 1)) ./test/chaos ./pkg/runs ./...
+	$(TEST) $(SLOWEST) ./...
+
+# The packages that call testutil.Chains.
+test-xla: xla
+	KELVIN_TEST_BACKENDS=xla:cpu $(TEST) $$(grep -rl --include='*_test.go' 'testutil\.Chains(' pkg | xargs -n1 dirname | sort -u | sed 's|^|./|')
 
 # Longer statistical tests, with many seeds and scans. When make test skips them, they say what they add (go test -v).
 test-long: xla
@@ -65,7 +74,7 @@ fused:
 apidiff:
 	GO="$(GO)" scripts/apidiff.sh
 
-check: fmt vet staticcheck python fused apidiff test
+check: fmt vet staticcheck python fused apidiff test test-xla
 
 # The table of docs/benchmarks.md; needs the Python packages of benchmarks/requirements.txt.
 bench:

@@ -40,7 +40,7 @@ func TestScansKeepTheDistributionOfEveryRung(t *testing.T) {
 		{"langevin", samplers.Config{Kind: "langevin", Steps: 2, StepSize: schedules.Constant(0.05)}, tempering.Config{Ladder: "cubic"}, false},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			testutil.Backends(t, func(t *testing.T, b *backend.Backend) {
+			testutil.Chains(t, func(t *testing.T, b *backend.Backend) {
 				if tc.name == "rmhmc" && b.Kind() != backend.Go && testutil.Often(0, 1) == 0 {
 					return // a long program, whose steps the tests of pkg/samplers check against as many distributions
 				}

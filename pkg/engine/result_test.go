@@ -84,7 +84,7 @@ func variance(x []float32, mean float64) float64 {
 // have scans of several blocks, the last one shorter. The tolerance is five standard errors of a variance from independent
 // rows, √(2/n), the rows being the chains' last states.
 func TestChainReachesItsKnownVariance(t *testing.T) {
-	testutil.Backends(t, func(t *testing.T, b *backend.Backend) {
+	testutil.Chains(t, func(t *testing.T, b *backend.Backend) {
 		for _, tc := range []struct {
 			kind         string
 			steps, scans int
@@ -125,7 +125,7 @@ func TestChainReachesItsKnownVariance(t *testing.T) {
 // On the linear path from q = N(1, 2²) to N(0, 1/κ) every rung is a Gaussian with precision (1−β)/4 + βκ and mean
 // (1−β)/4 / precision. Rung 0 is drawn again at every scan.
 func TestRungsOfALinearPathHaveTheirDistributions(t *testing.T) {
-	testutil.Backends(t, func(t *testing.T, b *backend.Backend) {
+	testutil.Chains(t, func(t *testing.T, b *backend.Backend) {
 		for _, base := range []bool{false, true} {
 			const chains, κ = 1000, 5.0
 			q := &models.Gaussian{Mean: []float64{1, 1}, Std: []float64{2, 2}}
@@ -190,7 +190,7 @@ func TestRungsOfALinearPathHaveTheirDistributions(t *testing.T) {
 
 // PCD on one Gaussian must reach the data's own mean and precision (tempering spec §6.3).
 func TestPersistentCDLearnsAGaussian(t *testing.T) {
-	testutil.Backends(t, func(t *testing.T, b *backend.Backend) {
+	testutil.Chains(t, func(t *testing.T, b *backend.Backend) {
 		const n, chains = 20_000, 256
 		stream := rng.New(9, rng.Dataset, 0, 0)
 		data := make([]float32, n)

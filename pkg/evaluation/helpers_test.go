@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"github.com/gomlx/gomlx/pkg/core/graph"
-	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
@@ -61,8 +60,6 @@ func parse(t *testing.T, kind, text string, sets ...string) *experiment.Config {
 	}
 	return c
 }
-
-func kinds() []string { return []string{backend.CPU, backend.Go} }
 
 // drifting is an energy that is different each time it is built.
 type drifting struct {

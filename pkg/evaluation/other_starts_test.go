@@ -41,8 +41,9 @@ func (e normals) Energy(x *Node, _ []*Node) *Node {
 
 // A narrow mode has 0.9 of the mass, but no temperature leads to it: all ladders find only the wide mode, with log Z = ln 0.1 = −2.303 and
 // R̂ = 1.000. If both modes have the same width, the same ladder finds both, and there must be no warning.
-func TestLaddersThatMissAModeDoNotMix(t *testing.T) {
-	b := testutil.Backend(t, backend.CPU)
+func TestLaddersThatMissAModeDoNotMix(t *testing.T) { testutil.Chains(t, laddersThatMissAMode) }
+
+func laddersThatMissAMode(t *testing.T, b *backend.Backend) {
 	for _, tc := range []struct {
 		name string
 		e    models.Energy
@@ -143,6 +144,10 @@ func (e taughtNormals) Energy(x *Node, weights []*Node) *Node {
 // Some rows of the data are in a narrow mode that the ladder of a trained model misses; the path along past models finds it. Samples of
 // such a ladder are not compared with the data.
 func TestRowsOfTheDataShowAModeThatTheLadderMisses(t *testing.T) {
+	testutil.Chains(t, func(t *testing.T, b *backend.Backend) { rowsShowAMissedMode(t, b.Kind()) })
+}
+
+func rowsShowAMissedMode(t *testing.T, kind string) {
 	e := taughtNormals{normals{8, []float64{0.8, 0.2}, []float64{0, 1.5}, []float64{0.15, 1}}}
 	rows := make([]float64, 2000*e.dim)
 	z := rng.New(1, rng.Sample, 0, 0)
@@ -155,7 +160,7 @@ func TestRowsOfTheDataShowAModeThatTheLadderMisses(t *testing.T) {
 			rows[at+j] = e.means[k] + e.stds[k]*z.Normal()
 		}
 	}
-	cfg := parse(t, backend.CPU, `
+	cfg := parse(t, kind, `
 name: two-widths
 data: {dataset: npy, path: x.npy, test_fraction: 0}
 loss: {kind: parallel_tempering_cd}

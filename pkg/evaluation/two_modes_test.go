@@ -144,23 +144,21 @@ optimizer: {kind: adam, lr: 0.02}
 train: {steps: 900, batch: 256}
 backend: {kind: KIND}
 `
-	for _, kind := range kinds() {
-		t.Run(kind, func(t *testing.T) {
-			p, err := Build(parse(t, kind, text, "seed=1"), oneGaussian{}, nil)
-			if err != nil {
-				t.Fatal(err)
-			}
-			mean, variance, n := 0.0, 0.0, float64(p.Data.N())
-			for _, x := range p.Data.Rows {
-				mean += x / n
-			}
-			for _, x := range p.Data.Rows {
-				variance += (x - mean) * (x - mean) / n
-			}
-			got := lateParameters(t, p, func(theta []float32) []float64 { return []float64{float64(theta[0]), float64(theta[1])} })
-			if math.Abs(got[0]-1/variance) > 0.2 || math.Abs(got[1]-mean) > 0.02 {
-				t.Errorf("κ = %.3f and m = %.4f, want %.3f ± 0.2 and %.4f ± 0.02", got[0], got[1], 1/variance, mean)
-			}
-		})
-	}
+	testutil.Chains(t, func(t *testing.T, b *backend.Backend) {
+		p, err := Build(parse(t, b.Kind(), text, "seed=1"), oneGaussian{}, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		mean, variance, n := 0.0, 0.0, float64(p.Data.N())
+		for _, x := range p.Data.Rows {
+			mean += x / n
+		}
+		for _, x := range p.Data.Rows {
+			variance += (x - mean) * (x - mean) / n
+		}
+		got := lateParameters(t, p, func(theta []float32) []float64 { return []float64{float64(theta[0]), float64(theta[1])} })
+		if math.Abs(got[0]-1/variance) > 0.2 || math.Abs(got[1]-mean) > 0.02 {
+			t.Errorf("κ = %.3f and m = %.4f, want %.3f ± 0.2 and %.4f ± 0.02", got[0], got[1], 1/variance, mean)
+		}
+	})
 }

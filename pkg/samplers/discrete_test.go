@@ -65,7 +65,7 @@ func TestDiscreteKernelsKeepTheirDistribution(t *testing.T) {
 		}
 		return q
 	}
-	testutil.Backends(t, func(t *testing.T, be *backend.Backend) {
+	testutil.Chains(t, func(t *testing.T, be *backend.Backend) {
 		for _, m := range []struct {
 			name    string
 			energy  models.Discrete

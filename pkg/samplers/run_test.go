@@ -92,7 +92,7 @@ func TestGaussianTargets(t *testing.T) {
 		{"rmhmc", energyOf(t, "harmonic", 2, nil), samplers.Config{Kind: "rmhmc", Steps: 20, LeapfrogSteps: 3, MetricStrength: ptr(0.5), StepSize: schedules.Constant(0.5)}, []float64{0, 0}, [][]float64{{1, 0}, {0, 1}}},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			testutil.Backends(t, func(t *testing.T, b *backend.Backend) {
+			testutil.Chains(t, func(t *testing.T, b *backend.Backend) {
 				trace := run(t, b, samplers.RunOptions{Sampler: tc.config, Network: tc.energy, Chains: 4000, Seed: 7, BlockGradients: 4})
 				for d := range tc.mean {
 					normality(t, fmt.Sprintf("coordinate %d", d), column(trace, d), tc.mean[d], tc.cov[d][d])
@@ -152,7 +152,7 @@ func TestHMCAcceptanceAgainstTheory(t *testing.T) {
 // E|x| of exp(−2(x² − 1)²) is 0.8681 by quadrature. The variance of |x| is 0.076, by E x² = 0.8301. The chains start inside the
 // wells: far out a MALA proposal overshoots, and its chain waits there.
 func TestDoubleWell(t *testing.T) {
-	testutil.Backends(t, func(t *testing.T, b *backend.Backend) {
+	testutil.Chains(t, func(t *testing.T, b *backend.Backend) {
 		const chains = 4000
 		for _, config := range []samplers.Config{
 			{Kind: "mala", Steps: 100, StepSize: schedules.Constant(0.05)}, {Kind: "hmc", Steps: 40, LeapfrogSteps: 3, StepSize: schedules.Constant(0.2)}} {
@@ -182,7 +182,7 @@ func (walled) Energy(x *Node, _ []*Node) *Node {
 // A proposal from beyond the wall is rejected and counted, and nothing is put in its place: the other coordinate keeps its
 // distribution. TorchEBM 0.8.9 puts zeros there and ends with a variance of 0.64 to 0.71.
 func TestWall(t *testing.T) {
-	testutil.Backends(t, func(t *testing.T, b *backend.Backend) {
+	testutil.Chains(t, func(t *testing.T, b *backend.Backend) {
 		const chains = 4000
 		start := make([]float32, 2*chains)
 		for _, config := range []samplers.Config{
@@ -214,7 +214,7 @@ func TestALostChainIsReported(t *testing.T) {
 
 // Two modes 8 apart with a standard deviation of 0.5: plain Langevin chains from one of them never see the other.
 func TestAnnealedLangevinFindsBothModes(t *testing.T) {
-	testutil.Backends(t, func(t *testing.T, b *backend.Backend) {
+	testutil.Chains(t, func(t *testing.T, b *backend.Backend) {
 		const chains = 1000
 		mixture := energyOf(t, "gaussian_mixture", 1, map[string]any{"means": [][]float64{{-4}, {4}}, "stds": []float64{0.5}})
 		start := slices.Repeat([]float32{-4}, chains)

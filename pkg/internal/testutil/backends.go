@@ -3,7 +3,6 @@ package testutil
 import (
 	"context"
 	"os"
-	"os/exec"
 	"slices"
 	"strings"
 	"sync"
@@ -36,6 +35,18 @@ func Backends(t *testing.T, test func(t *testing.T, b *backend.Backend)) {
 	for kind := range strings.SplitSeq(kinds, ",") {
 		t.Run(kind, func(t *testing.T) { test(t, Backend(t, kind)) })
 	}
+}
+
+// Chains is [Backends] for a statistical test of Markov chains. `make test` runs it on kind go alone, where chains run by default, since
+// XLA takes ten times as long to compile them as the test takes to run. It also runs on XLA with `make test-xla`, `make test-long` and
+// `make gpu-check`.
+func Chains(t *testing.T, test func(t *testing.T, b *backend.Backend)) {
+	t.Helper()
+	if os.Getenv("KELVIN_TEST_BACKENDS") != "" || Often(0, 1) == 1 {
+		Backends(t, test)
+		return
+	}
+	t.Run(backend.Go, func(t *testing.T) { test(t, Backend(t, backend.Go)) })
 }
 
 // Backend opens one backend, shared by all tests of the process. If KELVIN_TEST_BACKENDS names others, a test that needs this plugin is
@@ -72,19 +83,4 @@ func init() {
 	if err := os.Setenv("XLA_FLAGS", fastCompile); err != nil {
 		panic(err)
 	}
-}
-
-// AsProduct runs a test with a long training in a separate process, whose programs are compiled as in the product: this takes longer, but
-// the programs are several times as fast. It reports whether it did; the caller then returns.
-func AsProduct(t *testing.T) bool {
-	t.Helper()
-	if os.Getenv("XLA_FLAGS") != fastCompile {
-		return false
-	}
-	cmd := exec.CommandContext(t.Context(), os.Args[0], "-test.run=^"+t.Name()+"$", "-test.v")
-	cmd.Env = append(os.Environ(), "XLA_FLAGS=")
-	if out, err := cmd.CombinedOutput(); err != nil {
-		t.Fatalf("%v\n%s", err, out)
-	}
-	return true
 }
