@@ -62,6 +62,7 @@ type Backend struct {
 	load    func(threads int) (backends.Backend, error) // creates another client of the same plugin
 	loading sync.Mutex
 	single  *Backend // the client with one thread, created at its first use, see ForLoss
+	unspare func()   // see spareProcessor; nil without single
 	part    bool     // it belongs to another backend, and shares its chains
 
 	convolves bool // see Convolves
@@ -353,6 +354,7 @@ func (b *Backend) Contractions() (contracted, summed int) {
 // Close frees the backend. Its tensors and programs must not be used any more.
 func (b *Backend) Close() error {
 	if b.single != nil {
+		b.unspare()
 		if err := b.single.Close(); err != nil {
 			return err
 		}

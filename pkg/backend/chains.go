@@ -73,6 +73,8 @@ const mostOnOne = 16e6
 // client with one thread. build computes the energies of all rows of a training step; their gradients take twice as many multiplications
 // again. As with [Backend.ForChains] the choice only depends on the experiment, since the number of threads changes bits. If the
 // experiment names a backend, it is always b.
+//
+// While the client with one thread exists, GOMAXPROCS may be one higher; the environment variable of that name prevents this.
 func (b *Backend) ForLoss(inputs []Input, build func(in []*graph.Node) []*graph.Node) (*Backend, error) {
 	if !b.judged || b.threads == 1 {
 		return b, nil
@@ -89,6 +91,7 @@ func (b *Backend) ForLoss(inputs []Input, build func(in []*graph.Node) []*graph.
 		}
 		b.single = &Backend{Backend: inner, kind: b.kind, why: b.why, threads: 1, fingerprint: b.fingerprint, interrupts: newInterrupts(b.interrupts.signal),
 			chains: b.chains, judged: b.judged, sweeps: b.sweeps, part: true, convolves: b.convolves}
+		b.unspare = spareProcessor(b.threads)
 	}
 	return b.single, nil
 }

@@ -1,0 +1,28 @@
+package backend
+
+import (
+	"os"
+	"runtime"
+)
+
+// spareProcessor raises GOMAXPROCS by one if it equals the number of threads that compute, unless the environment sets it. The result undoes
+// this.
+//
+// While one thread runs a small loss on XLA, the others wait for the next chain steps without sleeping. If none of its processors is idle,
+// Go's scheduler takes that of a thread in C after 20 µs and wakes another thread for it (retake in runtime/proc.go). Its monitor then also
+// keeps waking at that rate. Both take a core from the training, for a twentieth of a step (decision 037).
+func spareProcessor(threads int) (undo func()) {
+	if os.Getenv("GOMAXPROCS") != "" || runtime.GOMAXPROCS(0) != threads {
+		return func() {}
+	}
+	runtime.GOMAXPROCS(threads + 1)
+	return func() {
+		if runtime.GOMAXPROCS(0) != threads+1 { // the program has set it since
+			return
+		}
+		runtime.SetDefaultGOMAXPROCS() // which follows a container's limit again
+		if runtime.GOMAXPROCS(0) != threads {
+			runtime.GOMAXPROCS(threads)
+		}
+	}
+}
