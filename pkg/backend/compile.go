@@ -2,6 +2,7 @@ package backend
 
 import (
 	"fmt"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -129,6 +130,31 @@ func Release(ts ...*tensors.Tensor) {
 			t.MustFinalizeAll()
 		}
 	}
+}
+
+// Upload copies a slice of numbers to the device, as an array of the given shape. Unlike [tensors.FromFlatDataAndDimensions] it makes no
+// copy on the host first. The caller must free the array with [Release]. It is an error if the slice has another length or type than the
+// shape, or if it is empty on XLA.
+func (b *Backend) Upload(flat any, shape shapes.Shape) (*tensors.Tensor, error) {
+	switch n := reflect.ValueOf(flat).Len(); {
+	case n != shape.Size():
+		return nil, fmt.Errorf("backend: upload %s to %s: %d numbers, want %d", shape, b.kind, n, shape.Size())
+	case n == 0 && b.kind != Go: // go-xla would panic
+		return nil, fmt.Errorf("backend: upload %s to %s: no numbers, want at least one", shape, b.kind)
+	}
+	buffer, err := b.BufferFromFlatData(0, flat, shape)
+	if err != nil {
+		return nil, fmt.Errorf("backend: upload %s to %s: %w", shape, b.kind, firstLine(err))
+	}
+	return tensors.FromBuffer(b, buffer)
+}
+
+// BufferDeviceNum implements [backends.Backend]. GoMLX calls it for every result, and XLA would take a microsecond to look it up.
+func (b *Backend) BufferDeviceNum(buffer backends.Buffer) (backends.DeviceNum, error) {
+	if b.NumDevices() == 1 {
+		return 0, nil
+	}
+	return b.Backend.BufferDeviceNum(buffer)
 }
 
 // Read copies a tensor to the host. T must be the Go type of the tensor's dtype.

@@ -3,6 +3,7 @@ package backend_test
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -142,6 +143,32 @@ func TestDonatedInputsAreFinished(t *testing.T) {
 			t.Errorf("got %v, %v", got, err)
 		}
 		backend.Release(x)
+	})
+}
+
+// An uploaded array is a copy, also of a slice that XLA could use where it is.
+func TestUpload(t *testing.T) {
+	testutil.Backends(t, func(t *testing.T, b *backend.Backend) {
+		const n = 1 << 16 // Go aligns such a slice to a page
+		flat, shape := slices.Repeat([]float32{1, 2}, n), shapes.Make(dtypes.Float32, n, 2)
+		x, err := b.Upload(flat, shape)
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer backend.Release(x)
+		want := slices.Clone(flat)
+		clear(flat)
+		if got, err := backend.Read[float32](x); err != nil || !slices.Equal(got, want) || !x.Shape().Equal(shape) {
+			t.Errorf("shape %s, %v: want %s and the numbers at the time of the call", x.Shape(), err, shape)
+		}
+		for want, wrong := range map[string]any{"3 numbers, want 131072": flat[:3], "0 numbers, want 131072": flat[:0], "int32": make([]int32, 2*n)} {
+			if _, err := b.Upload(wrong, shape); err == nil || !strings.Contains(err.Error(), want) {
+				t.Errorf("%v, want an error with %q", err, want)
+			}
+		}
+		if _, err := b.Upload(flat[:0], shapes.Make(dtypes.Float32, 0)); (err == nil) != (b.Kind() == backend.Go) {
+			t.Errorf("empty array: %v, want an error on XLA alone", err)
+		}
 	})
 }
 

@@ -8,6 +8,7 @@
 package programs
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -44,21 +45,21 @@ type Nodes map[string]*Node
 type Input struct {
 	name  string
 	shape shapes.Shape
-	bring func() (*tensors.Tensor, error) // returns the value for a call, if it comes from the host
-	at    **tensors.Tensor                // the array on the device; nil if the value comes from the host
-	state bool                            // the graph replaces the array
-	small bool                            // few numbers from the host, which are sent together with others, see parcel
-	flat  []float32                       // these numbers
+	bring func(to *backend.Backend) (*tensors.Tensor, error) // returns the value for a call, if it comes from the host
+	at    **tensors.Tensor                                   // the array on the device; nil if the value comes from the host
+	state bool                                               // the graph replaces the array
+	small bool                                               // few numbers from the host, which are sent together with others, see parcel
+	flat  []float32                                          // these numbers
 }
 
 // Brought is an array that is sent from the host at every call. values may be nil if a program is only compiled.
 func Brought[T float32 | float64 | int32 | uint64](name string, values []T, dims ...int) Input {
 	in := Input{name: name, shape: shapes.Make(dtypes.FromGenericsType[T](), dims...)}
-	in.bring = func() (*tensors.Tensor, error) {
+	in.bring = func(to *backend.Backend) (*tensors.Tensor, error) {
 		if err := in.fits(len(values)); err != nil {
 			return nil, err
 		}
-		return tensors.FromFlatDataAndDimensions(values, dims...), nil
+		return to.Upload(values, in.shape)
 	}
 	if in.flat, in.small = any(values).([]float32); in.small {
 		in.small = in.shape.Size() <= mostSmall
@@ -84,7 +85,10 @@ func Kept(name string, t **tensors.Tensor) Input { return Input{name: name, shap
 
 // Moved is an array on another device, from which every call copies it.
 func Moved(name string, t **tensors.Tensor) Input {
-	return Input{name: name, shape: shapeOf(*t), bring: func() (*tensors.Tensor, error) { return (*t).LocalClone() }}
+	return Input{name: name, shape: shapeOf(*t), bring: func(to *backend.Backend) (moved *tensors.Tensor, err error) {
+		reading := (*t).ConstFlatData(func(flat any) { moved, err = to.Upload(flat, (*t).Shape()) })
+		return moved, cmp.Or(reading, err)
+	}}
 }
 
 // State is an array on the device that the program replaces.
@@ -106,7 +110,11 @@ func Key(name string, seed uint64, purpose rng.Purpose, at uint64, shard, block 
 
 // Joined combines several programs into one. Common inputs are passed once, and all results are concatenated into one vector.
 func Joined(parts ...Program) Program {
-	var all Program
+	inputs := 0
+	for _, p := range parts {
+		inputs += len(p.In)
+	}
+	all := Program{In: make([]Input, 0, inputs)}
 	names := make([]string, len(parts))
 	for i, p := range parts {
 		names[i], all.Of = p.Name, all.Of+p.Of
@@ -159,7 +167,7 @@ func (d Device) Run(p Program) ([]*tensors.Tensor, error) {
 			args[i] = *in.at
 			continue
 		}
-		if args[i], err = in.bring(); err != nil {
+		if args[i], err = in.bring(d.Backend); err != nil {
 			return nil, err
 		}
 		ours = append(ours, args[i])
