@@ -54,7 +54,12 @@ type Config struct {
 	Dequantise        string   `yaml:"dequantise,omitempty"`
 	DequantiseColumns []string `yaml:"dequantise_columns,flow,omitempty"`
 
+	Resize      []int  `yaml:"resize,flow,omitempty"` // [height, width] of images
+	RandomFlip  string `yaml:"random_flip,omitempty"`
+	RandomShift *int   `yaml:"random_shift,omitempty"` // in pixels
+
 	Divide       *float64 `yaml:"divide,omitempty"`
+	Subtract     *float64 `yaml:"subtract,omitempty"`
 	Standardise  *bool    `yaml:"standardise,omitempty"`
 	Flatten      *bool    `yaml:"flatten,omitempty"`
 	TestFraction *float64 `yaml:"test_fraction,omitempty"`
@@ -155,6 +160,12 @@ func (c Config) Validate() error {
 	}
 	if c.RowWeights != "" && c.StateKind() == "real" {
 		errs = append(errs, fmt.Errorf("row_weights: %q weighs rows of bits and categories, want states: binary or categorical", c.RowWeights))
+	}
+	if c.Subtract != nil && *c.Subtract != 0 && (c.StateKind() != "real" || c.Standardise != nil && *c.Standardise) {
+		errs = append(errs, fmt.Errorf("subtract: %g has no effect with standardise: true, or on bits and categories: leave it out", *c.Subtract))
+	}
+	if len(c.Resize) > 0 && (c.StateKind() == "categorical" || len(c.Categories) > 0 || len(c.DequantiseColumns) > 0) {
+		errs = append(errs, fmt.Errorf("resize: %v takes means of pixels, which categories and single columns do not have: leave it out", c.Resize))
 	}
 	if c.Array != "" && c.Array == c.Labels {
 		errs = append(errs, fmt.Errorf("labels: %q is the array of the data, use another one", c.Labels))

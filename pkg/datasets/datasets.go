@@ -24,6 +24,7 @@ package datasets
 
 import (
 	"fmt"
+	"os"
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/pkg/internal/rng"
@@ -70,7 +71,8 @@ type Dataset struct {
 	// Validation holds the rows that were set aside to judge the training while it runs; nil if none were requested.
 	Validation *Dataset
 
-	source  *source // the rows if Rows is nil
+	augment *augmentation // nil for none
+	source  *source       // the rows if Rows is nil
 	advice  tables.Keys
 	numbers []string
 	sum     []byte // checksum of rows that were in a source, see [Checksum]
@@ -247,6 +249,12 @@ func open(cfg Config, seed uint64, baseDir string, view View) (train, test *Data
 				return nil, nil, fmt.Errorf("data: %s: has a folder for each set, want one of them, as %s", path, sets.train)
 			}
 			return openImageSets(cfg, seed, path, sets, view)
+		}
+	}
+	if cfg.Dataset == "idx" {
+		path := Locate(cfg.Path, baseDir)
+		if info, err := os.Stat(path); err == nil && info.IsDir() {
+			return openIDXFolder(cfg, seed, path, view)
 		}
 	}
 	cfg = cfg.WithDefaults()

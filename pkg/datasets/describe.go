@@ -48,7 +48,7 @@ func WholeFor(cfg Config, seed uint64, baseDir string, view View) (*Dataset, err
 		cfg.TestFraction, cfg.Standardise, cfg.Dequantise, cfg.DequantiseColumns = new(0.0), nil, "", nil
 		cfg.ValidationFraction, cfg.TestPath, cfg.TestLabels = nil, "", ""
 		if cfg.StateKind() == "real" {
-			cfg.Divide = nil // but needed for bits, which are made from the divided numbers
+			cfg.Divide, cfg.Subtract = nil, nil // but needed for bits, which are made from the divided numbers
 		}
 	} else {
 		cfg.TestSamples = new(0)
@@ -178,7 +178,7 @@ func Suggest(cfg Config, seed uint64, baseDir string, d *Dataset, about *Descrip
 		cfg, d, about = next, again, again.Describe()
 	}
 	if cfg.Path != "" {
-		if !d.Space.Discrete() && (cfg.Divide == nil || *cfg.Divide == 1) && farFromOne(about.Std) {
+		if !d.Space.Discrete() && (cfg.Divide == nil || *cfg.Divide == 1) && cfg.Subtract == nil && farFromOne(about.Std) {
 			cfg.Standardise = new(true)
 		}
 		if slices.ContainsFunc(cfg.kind().Params, func(p Param) bool { return p.Key == "table" }) && !d.Space.Discrete() && len(d.Shape) == 1 && d.Shape[0] <= mostColumns {

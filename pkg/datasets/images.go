@@ -23,7 +23,7 @@ func readImages(cfg Config, path string, view View) (*table, error) {
 	if len(files) > 0 && len(folders) > 0 {
 		return nil, fmt.Errorf("%s: has files, such as %s, and folders, such as %s, want images or one folder of them for each class", path, files[0], folders[0])
 	}
-	s := &imageSet{background: cfg.Background, every: view.scored}
+	s := &imageSet{background: cfg.Background, every: view.scored, anySize: len(cfg.Resize) > 0}
 	if view.like != nil && len(view.like.Image) == 3 {
 		s.height, s.width, s.colour = view.like.Image[1], view.like.Image[2], view.like.Image[0] == 3
 		s.known = true
@@ -51,7 +51,12 @@ func readImages(cfg Config, path string, view View) (*table, error) {
 	if err := s.measure(); err != nil {
 		return nil, err
 	}
-	if t.array, err = s.read(); err != nil {
+	if s.anySize {
+		t.array, err = s.readResized(cfg)
+	} else {
+		t.array, err = s.read()
+	}
+	if err != nil {
 		return nil, err
 	}
 	t.notes, t.unfit = s.notes, s.unfit
@@ -133,9 +138,10 @@ type imageSet struct {
 	deep          bool // at least one of them has 16 bits for each channel
 	notes         []string
 
-	known bool           // a model sets size and colour, not the first file
-	every bool           // the images are to be scored: a file that cannot be read is unfit, not an error
-	unfit map[int]string // why a file cannot be read, by its number
+	anySize bool           // the images will be resized
+	known   bool           // a model sets size and colour, not the first file
+	every   bool           // the images are to be scored: a file that cannot be read is unfit, not an error
+	unfit   map[int]string // why a file cannot be read, by its number
 }
 
 // leave marks a file as unfit and returns true if the images are to be scored. Otherwise the error is one of the whole set.
@@ -160,12 +166,12 @@ func (s *imageSet) measure() error {
 		}
 		switch {
 		case err != nil:
-		case s.known && (h.height != s.height || h.width != s.width):
+		case s.known && !s.anySize && (h.height != s.height || h.width != s.width):
 			err = fmt.Errorf("%s: %d wide and %d high, want %d and %d", path, h.width, h.height, s.width, s.height)
 		case s.known && !s.colour && !h.grey:
 			err = fmt.Errorf("%s: in colour, want grey", path)
-		case h.height != s.height || h.width != s.width:
-			err = fmt.Errorf("%s: %d wide and %d high, and %s is %d wide and %d high: want images of one size", path, h.width, h.height, s.paths[0], s.width, s.height)
+		case !s.anySize && (h.height != s.height || h.width != s.width):
+			err = fmt.Errorf("%s: %d wide and %d high, and %s is %d wide and %d high: want images of one size, or data.resize", path, h.width, h.height, s.paths[0], s.width, s.height)
 		}
 		if err != nil {
 			if s.leave(i, err) {

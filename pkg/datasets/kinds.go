@@ -114,12 +114,14 @@ func count(key string, def, lo, hi int, doc string) Param {
 
 // FileParams returns the keys of a format: path, which is described by what, its own keys, and those that all files have.
 func FileParams(what string, own ...Param) []Param {
-	own = append(own, stateParams()...)
+	own = slices.Concat(own, stateParams(), []Param{resizeParam}, augmentParams())
 	head := []Param{{Key: "path", Doc: what + "; a relative path starts at the folder of the experiment file, one with ~/ in the home folder", Want: "a file name", Required: true, File: true}}
 	return append(append(head, own...),
 		Param{Key: "dequantise", Default: "none", Want: "none or uniform", valid: func(v reflect.Value) bool { return v.String() == "none" || v.String() == "uniform" },
 			Doc: "uniform: add U to every number of the file, before dividing; the numbers must be whole. Drawn by counter, the same in every epoch"},
 		number("divide", 1, 0, true, "every number is divided by it, after dequantising: with 17, whole numbers 0..16 fill [0, 1)"),
+		Param{Key: "subtract", Want: "a finite number", valid: func(v reflect.Value) bool { return math.Abs(v.Float()) <= math.MaxFloat64 },
+			Doc: "is subtracted from every number, after dividing: with divide: 127.5 and subtract: 1, pixels 0..255 fill [−1, 1]"},
 		Param{Key: "standardise", Default: false, Want: "true or false",
 			Doc: "subtract each column's training mean and divide by its training standard deviation, last; a constant column is only shifted"},
 		Param{Key: "flatten", Default: false, Want: "true or false", Doc: "make each row a vector; otherwise a row keeps its shape, such as [8, 8]"},
@@ -200,12 +202,13 @@ func builtIn() []Kind {
 		{"safetensors", "a tensor of a safetensors file, one row an entry of its first axis", archiveParams("tensor"), Traits{Holds: File.isSafetensors, read: readSafetensorsTable}},
 		{"pt", "a tensor that torch.save wrote, alone or in a dictionary or a list, one row an entry of its first axis; nothing that the file asks for is run", archiveParams("tensor"), Traits{Holds: File.isTorch, read: readTorchTable}},
 		{"npy", "the array of a NumPy .npy file, one row an entry of its first axis", FileParams("the file", isTable, channels), Traits{Holds: func(f File) bool { return f.Begins("\x93NUMPY") }, read: readNPYTable}},
-		{"idx", "an array of a file in MNIST's IDX format, plain or packed by gzip, one row for each entry of its first axis: [28, 28] for an image", FileParams("the file",
+		{"idx", "an array of a file in MNIST's IDX format, plain or packed by gzip, one row for each entry of its first axis: [28, 28] for an image. " +
+			"Or a folder with MNIST's four files, of which t10k-images-idx3-ubyte has the test rows", FileParams("the file or the folder",
 			Param{Key: "labels", Doc: "IDX file of the labels; a relative path starts at the folder of path; left out, the rows have no labels", Want: "a file name", File: true},
-			Param{Key: "test_labels", Doc: "labels for the rows of test_path", Want: "a file name", File: true}, channels), Traits{Holds: File.isIDX, read: readIDXTable}},
+			Param{Key: "test_labels", Doc: "labels for the rows of test_path", Want: "a file name", File: true}, channels), Traits{Holds: func(f File) bool { return f.isIDX() || f.isIDXFolder() }, read: readIDXTable}},
 		{"images", "the images of a folder, PNG, JPEG, GIF, BMP, WebP or TIFF, all of one size, or of its sub-folders, one a class; grey [height, width], colour [3, height, width]. " +
 			"Numbers are those of the file: 0 to 255, or 0 to 65535 where images have 16 bits a channel",
-			FileParams("the folder", word("background", "black", "white", "the background of transparent pixels; left out, they are refused")), Traits{Holds: func(f File) bool { return f.Folder }, read: readImages}},
+			FileParams("the folder", word("background", "black", "white", "the background of transparent pixels; left out, they are refused")), Traits{Holds: func(f File) bool { return f.Folder && !f.isIDXFolder() }, read: readImages}},
 		{"fasta", "aligned sequences of a family in FASTA, Stockholm, Clustal or PHYLIP format, plain or packed by gzip: categories, the gap first, or whatever letters the file has", fastaParams(), Traits{Holds: File.isAligned, States: "categorical", Aligned: true, read: readAlignment}},
 		{"csv", "the rows of a table in text, plain or packed by gzip: what separates its fields, its decimal mark, encoding and header are found if they are certain",
 			weightsWithin(tableParams(FileParams("the file"))), Traits{Table: true, read: readCSV}},

@@ -1,6 +1,7 @@
 package datasets
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 
@@ -72,7 +73,12 @@ func openData(cfg Config, seed uint64, path, validation string, view View) (trai
 	if err != nil {
 		return nil, nil, fmt.Errorf("data: %s: %w", path, err)
 	}
+	augment, err := t.augmentation(cfg, seed)
+	if err != nil {
+		return nil, nil, fmt.Errorf("data: %s: %w", path, err)
+	}
 	train, test = t.part(cfg, rows.train, seed), t.part(cfg, rows.test, seed)
+	train.augment = augment
 	if other != nil {
 		test = other.part(cfg, EveryRow(other.shape[0]).Indices(0), seed+1)
 	}
@@ -87,7 +93,7 @@ func openData(cfg Config, seed uint64, path, validation string, view View) (trai
 	}
 	scaling := Affine{}
 	if !t.space.Discrete() {
-		scaling = train.scaling(*cfg.Divide, *cfg.Standardise)
+		scaling = train.scaling(*cfg.Divide, *cmp.Or(cfg.Subtract, new(0.0)), *cfg.Standardise)
 	}
 	for _, d := range all {
 		d.Affine = scaling
@@ -113,16 +119,20 @@ func (d *Dataset) hold() {
 	}
 }
 
-// scaling returns the scaling by divide and, with standardise, by the moments of the training rows (n − 1).
-func (d *Dataset) scaling(divide float64, standardise bool) Affine {
-	if divide == 1 && !standardise {
+// scaling returns the scaling by divide and subtract or, with standardise, by the moments of the training rows (n − 1).
+func (d *Dataset) scaling(divide, subtract float64, standardise bool) Affine {
+	if divide == 1 && subtract == 0 && !standardise {
 		return Affine{}
 	}
 	a := Affine{Shift: make([]float64, d.Dim), Scale: make([]float64, d.Dim)}
 	for j := range a.Scale {
-		a.Scale[j] = 1 / divide
+		a.Shift[j], a.Scale[j] = subtract*divide, 1/divide
 	}
 	if !standardise {
+		return a
+	}
+	if d.augment != nil {
+		d.standardiseAugmented(a)
 		return a
 	}
 	// Several columns at once, always whole and starting at an even index: the order of the additions must not change, so that runs stay

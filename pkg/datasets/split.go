@@ -111,6 +111,11 @@ func openTable(cfg Config, seed uint64, path string, view View) (_ *table, err e
 	if err := t.weightRows(cfg, path); err != nil {
 		return nil, err
 	}
+	if len(cfg.Resize) > 0 {
+		if err := t.resize(cfg); err != nil {
+			return nil, fmt.Errorf("%s: %w", path, err)
+		}
+	}
 	if len(cfg.Categories) > 0 {
 		if err := t.encode(seed, view); err != nil {
 			return nil, fmt.Errorf("%s: %w", path, err)

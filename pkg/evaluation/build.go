@@ -377,12 +377,13 @@ func (p *Parts) buildData(loss losses.Loss) (err error) {
 
 // rows writes the batch of a step, and the labels of its rows unless that is nil.
 func (p *Parts) rows(step int, x []float32, labels []int32) {
-	values := make([]float64, p.Data.Dim)
+	values, data := make([]float64, p.Data.Dim), p.Config.Data
 	for i, row := range p.batches.Indices(step) {
-		if from := p.Data.Rows; from != nil { // in memory, where a copy would take as long as the rest
+		if from := p.Data.Rows; from != nil && data.RandomFlip == "" && data.RandomShift == nil { // in memory, where a copy would take as long as the rest
 			values = from[row*p.Data.Dim:][:p.Data.Dim]
 		} else {
 			p.Data.ReadRow(values, row)
+			p.Data.Augment(values, step, i)
 		}
 		for j, v := range values {
 			x[i*p.Data.Dim+j] = float32(v)

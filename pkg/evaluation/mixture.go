@@ -42,7 +42,7 @@ func (p *Parts) fitMixture() (*models.NormalMixture, error) {
 			n = max(1, n*mostFitted/all)
 		}
 		for i := range n {
-			d.ReadRow(row, i*d.N()/n)
+			augmented(d)(row, i*d.N()/n)
 			rows = append(rows, row...)
 		}
 	}

@@ -100,6 +100,14 @@ func boundsOf(d *datasets.Dataset, f func(rows []float64) []float64) (lo, hi flo
 	return lo, hi
 }
 
+// augmented returns a reader of the rows as a training sees them, each with one fixed draw of the augmentation.
+func augmented(d *datasets.Dataset) func(out []float64, i int) {
+	return func(out []float64, i int) {
+		d.ReadRow(out, i)
+		d.Augment(out, -1, i)
+	}
+}
+
 // gaussian returns a Gaussian that is fitted to the training rows, with the width multiplied by scale. The first call reads the rows.
 func (p *Parts) gaussian(scale float64) (models.Gaussian, error) {
 	if p.fitted == nil && p.facts != nil {
@@ -107,7 +115,7 @@ func (p *Parts) gaussian(scale float64) (models.Gaussian, error) {
 		p.fitted = &q
 	}
 	if p.fitted == nil {
-		q, err := models.FitGaussianTo(p.Data.N(), p.Data.Dim, p.Data.ReadRow, 1)
+		q, err := models.FitGaussianTo(p.Data.N(), p.Data.Dim, augmented(p.Data), 1)
 		if err != nil {
 			return q, err
 		}

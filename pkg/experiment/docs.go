@@ -35,7 +35,7 @@ func docs() map[string]keyDoc {
 		"seed": {text: "seed of all random numbers: the same seed gives exactly the same results on the same backend", min: 0},
 
 		"data":         {text: "the data to learn; each dataset has its own keys"},
-		"data.dataset": {text: "a toy distribution, or a file", oneOf: namesOf("data")},
+		"data.dataset": {text: "a toy distribution, or the format of a file; left out, it is detected from the content of data.path", oneOf: namesOf("data")},
 
 		"model":      {text: "the energy E(x) = f(x), or f(x) − log q(x) with a base q that is fitted to the data; p(x) ∝ exp(−E(x))"},
 		"model.kind": {text: "a network, or an analytic energy", oneOf: namesOf("model")},

@@ -129,15 +129,21 @@ func Load(path string, sets []string) (*Config, error) {
 	if err != nil {
 		return nil, whole("cannot be read: %v", err)
 	}
-	c, err := Parse(path, raw, sets)
+	c, err := parseText(path, raw, sets, true)
 	if err == nil {
 		c.SeeModel()
 	}
 	return c, err
 }
 
-// Parse is Load for a text. Errors call the file name, and relative paths start at its folder.
+// Parse is Load for a text. Errors call the file name, and relative paths start at its folder. It opens no file, so the text must
+// have data.dataset.
 func Parse(name string, raw []byte, sets []string) (*Config, error) {
+	return parseText(name, raw, sets, false)
+}
+
+// parseText is Parse; with detect, a missing data.dataset is detected from the content of data.path.
+func parseText(name string, raw []byte, sets []string, detect bool) (*Config, error) {
 	from := Origin{File: name}
 	src, unread := readSource(raw, from)
 	fail := func(faults []Fault) error {
@@ -171,6 +177,9 @@ func Parse(name string, raw []byte, sets []string) (*Config, error) {
 			overrides = append(overrides, o)
 			r.apply(root, o)
 		}
+	}
+	if detect {
+		r.detectDataset(root, name)
 	}
 	c, faults := build(root, name, r.faults)
 	if len(faults) > 0 && len(overrides) > 0 {

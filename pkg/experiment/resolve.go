@@ -55,7 +55,7 @@ func (c *Config) Resolve() {
 	}
 	fill(c, "name", &c.Name, "experiment")
 	fill(c, "seed", &c.Seed, 0)
-	fillSection(c, "data", &c.Data, c.Data.WithDefaults())
+	fillSection(c, "data", &c.Data, c.dataDefaults())
 
 	fill(c, "loss.kind", &c.Loss.Kind, temperedCD)
 	fill(c, "loss.compat", &c.Loss.Compat, "none")

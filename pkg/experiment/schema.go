@@ -54,7 +54,7 @@ func Schema() ([]byte, error) {
 		}
 	}
 	data, _ := root.Properties.Get("data")
-	data.Required = []string{"dataset"}
+	data.AnyOf = []*jsonschema.Schema{{Required: []string{"dataset"}}, {Required: []string{"path"}}}
 	train, _ := root.Properties.Get("train")
 	train.OneOf = []*jsonschema.Schema{{Required: []string{"steps"}}, {Required: []string{"epochs"}}}
 	orWord(root, "backend", backend.Kinds())

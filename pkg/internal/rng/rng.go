@@ -41,6 +41,7 @@ const (
 	Parity     Purpose = 21 // coin of the stochastic even-odd schedule: (scan of the column, ladder)
 	Sweep      Purpose = 22 // sites of discrete states drawn on the host: (scan, row)
 	Settings   Purpose = 23 // settings that `coordinator sweep --samples` tries: (key, sample)
+	Augment    Purpose = 24 // flips and shifts of training images: (batch + 1, place in it)
 )
 
 const (
