@@ -188,7 +188,30 @@ func (e *executable) Execute(arguments []backends.Buffer, donate []bool, _ backe
 		if err != nil {
 			return nil, err
 		}
-		bring(f, in.ref, flat)
+		if in.external {
+			f.bind(in.ref, flat)
+		} else {
+			bring(f, in.ref, flat)
+		}
+	}
+	out, results := make([]backends.Buffer, len(e.outputs)), make([]any, len(e.outputs))
+	for i, o := range e.outputs {
+		var err error
+		if out[i], results[i], err = inner.NewSharedBuffer(0, o.shape); err != nil {
+			return nil, err
+		}
+		if o.external {
+			f.bind(o.ref, results[i])
+		}
+	}
+	f.link()
+	if err := e.run(f, c); err != nil {
+		return nil, err
+	}
+	for i, o := range e.outputs {
+		if !o.external {
+			take(f, o.ref, results[i])
+		}
 	}
 	for i, given := range donate {
 		if given {
@@ -196,18 +219,6 @@ func (e *executable) Execute(arguments []backends.Buffer, donate []bool, _ backe
 				return nil, err
 			}
 		}
-	}
-	if err := e.run(f, c); err != nil {
-		return nil, err
-	}
-	out := make([]backends.Buffer, len(e.outputs))
-	for i, o := range e.outputs {
-		buffer, flat, err := inner.NewSharedBuffer(0, o.shape)
-		if err != nil {
-			return nil, err
-		}
-		take(f, o.ref, flat)
-		out[i] = buffer
 	}
 	return out, nil
 }

@@ -26,6 +26,8 @@ type compiler struct {
 	where map[*node]ref // whole arrays
 	read  map[*node]int // how often each node is read, including as an output
 	tasks []task
+
+	panels map[panelKey]ref // weights that are packed already
 }
 
 // width returns the size of a number in a program's memory in bytes. Truth values are masks of four bytes.
@@ -121,7 +123,7 @@ func move[T uint32 | uint64](f *frame, out, in ref, from []int32, fill ref) {
 // compile turns a graph into a program. It returns an error if it cannot run the graph.
 func (b *Backend) compile(nodes, outputs []*node) (*program, error) {
 	all, out := simplified(nodes, outputs)
-	c := &compiler{owner: b, plan: planned(all), where: map[*node]ref{}, read: map[*node]int{}}
+	c := &compiler{owner: b, plan: planned(all), where: map[*node]ref{}, read: map[*node]int{}, panels: map[panelKey]ref{}}
 	b.weigh(c.plan)
 	for _, n := range all {
 		for _, in := range n.in {
@@ -146,14 +148,15 @@ func (b *Backend) compile(nodes, outputs []*node) (*program, error) {
 		for _, n := range s.nodes {
 			c.single(n)
 			if n.op == backends.OpTypeParameter {
-				p.inputs = append(p.inputs, input{n.at.(int), c.where[n]})
+				p.inputs = append(p.inputs, input{number: n.at.(int), port: port{ref: c.where[n], shape: n.shape}})
 			}
 		}
 	}
 	for _, n := range out {
-		p.outputs = append(p.outputs, output{c.where[n], n.shape})
+		p.outputs = append(p.outputs, port{ref: c.where[n], shape: n.shape})
 	}
 	p.tasks = c.tasks
+	p.chooseExternal()
 	p.arrange()
 	return p, nil
 }
@@ -161,7 +164,7 @@ func (b *Backend) compile(nodes, outputs []*node) (*program, error) {
 // stretch adds a task that runs the operations of a stretch by blocks of rows.
 func (c *compiler) stretch(s stretch) {
 	e := &emitter{compiler: c, family: s.family, values: map[*node]value{}, uses: map[*node]int{}, inside: map[*node]bool{}, spread: map[*node]ref{},
-		panels: map[panelKey]ref{}, curves: map[curveKey][2]value{}, fused: map[*node]bool{}, near: map[*node]bool{}}
+		curves: map[curveKey][2]value{}, fused: map[*node]bool{}, near: map[*node]bool{}}
 	sums, widest, total := false, 1, 0.0
 	for _, n := range s.nodes {
 		e.inside[n] = true

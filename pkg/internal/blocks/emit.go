@@ -32,10 +32,9 @@ type emitter struct {
 	inside  map[*node]bool        // nodes that are computed in this stretch
 	spread  map[*node]ref         // uniform operands, with each number in a vector
 	curves  map[curveKey][2]value // activations and their slopes
-	panels  map[panelKey]ref
-	cleared []*place       // sums over rows that start with zeros
-	fused   map[*node]bool // operations that the one that reads them includes
-	near    map[*node]bool // neighbourhoods that are not made, see convolutions
+	cleared []*place              // sums over rows that start with zeros
+	fused   map[*node]bool        // operations that the one that reads them includes
+	near    map[*node]bool        // neighbourhoods that are not made, see convolutions
 }
 
 type panelKey struct {

@@ -12,9 +12,10 @@ import (
 type space int
 
 const (
-	inFrame space = iota // in the memory of a call
-	inSeat               // in the memory of each seat, which works on one block at a time
-	fixed                // created once, and then only read
+	inFrame  space = iota // in the memory of a call
+	inSeat                // in the memory of each seat, which works on one block at a time
+	fixed                 // created once, and then only read
+	external              // in the buffer of an argument or a result
 )
 
 // place is a piece of memory. It is in use from the first to the last step that refers to it; in a seat, from the first to the last instruction.
@@ -25,6 +26,8 @@ type place struct {
 	each        int            // bytes for each seat, if the seats have separate pieces
 	at          int            // set when it is known how long each place is in use
 	base        unsafe.Pointer // address of a fixed place
+	number      int            // among the external places
+	argument    bool           // of a parameter of the graph
 }
 
 // ref is a point in a place.

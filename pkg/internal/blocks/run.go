@@ -17,23 +17,27 @@ type program struct {
 	owner   *Backend
 	tasks   []task
 	inputs  []input
-	outputs []output
+	outputs []port
 	bytes   int // of a frame
 	seats   int
 	seat    int // bytes of one seat
 	threads int // the most that share a stretch
 	mu      sync.Mutex
 	idle    []*frame
+
+	externals int // places
 }
 
 type input struct {
 	number int
-	ref
+	port
 }
 
-type output struct {
+// port is an argument or a result.
+type port struct {
 	ref
-	shape shapes.Shape
+	shape    shapes.Shape
+	external bool // its own buffer is the place, so that it is not copied
 }
 
 // blocked is a stretch: its operations run on one block after another. A seat has memory for a block. If blocks add to sums, each seat has
@@ -63,6 +67,9 @@ type frame struct {
 	seats  []unsafe.Pointer
 	joints []joint        // of the seats, in stretches where several threads work together
 	ops    [][][]lanes.Op // for each task and each seat
+
+	externals []unsafe.Pointer
+	operands  []operand
 }
 
 // arrange assigns memory to all arrays.
@@ -140,6 +147,11 @@ func (f *frame) address(r ref, seat int) unsafe.Pointer {
 		return unsafe.Add(r.base, r.off)
 	case inSeat:
 		return unsafe.Add(f.seats[seat], r.at+r.off)
+	case external:
+		if base := f.externals[r.number]; base != nil {
+			return unsafe.Add(base, r.off)
+		}
+		return nil
 	}
 	return unsafe.Add(f.base, r.at+r.off+seat*r.each)
 }
@@ -154,7 +166,7 @@ func (p *program) frame() *frame {
 		p.idle = p.idle[:last]
 		return f
 	}
-	f := &frame{base: memory(p.bytes), joints: make([]joint, p.seats)}
+	f := &frame{base: memory(p.bytes), joints: make([]joint, p.seats), externals: make([]unsafe.Pointer, p.externals)}
 	for s := range f.joints {
 		f.seats = append(f.seats, memory(p.seat))
 		f.joints[s].wake = make(chan struct{}, 1)
@@ -169,6 +181,11 @@ func (p *program) frame() *frame {
 				op.Z = int64(block)
 			}
 			out[i] = set.Op(o.kernel, op)
+			for _, at := range []operand{{&out[i].Out, o.out}, {&out[i].A, o.a}} {
+				if at.place != nil && at.space == external {
+					f.operands = append(f.operands, at)
+				}
+			}
 		}
 		return out
 	}

@@ -19,7 +19,7 @@ func (c *compiler) single(n *node) {
 	bytes := width(n.shape.DType)
 	switch n.op {
 	case backends.OpTypeParameter:
-		c.result(n)
+		c.result(n).argument = true
 		return
 	case backends.OpTypeConstant:
 		c.where[n] = constant(n.at)
@@ -224,9 +224,10 @@ func (c *compiler) rowsTaken(n *node) {
 	}, from, which, out)
 }
 
-// aligned returns the array, copied if necessary so that it has the alignment that kernels need.
+// aligned returns the array, copied if necessary so that it has the alignment that kernels need. A part of a large argument is always copied, so
+// that the rest can stay where it is, see [program.chooseExternal].
 func (c *compiler) aligned(r ref, bytes int) ref {
-	if r.off%vector == 0 {
+	if part := r.argument && r.place.bytes >= max(2*bytes, leastExternal); r.off%vector == 0 && !part {
 		return r
 	}
 	out := c.temporary(bytes)

@@ -42,7 +42,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00a92b05187de2c4; BYTE $0x00 // vbroadcastss .LCPI1_0(%rip), %ymm0
+	QUAD $0x00a9eb05187de2c4; BYTE $0x00 // vbroadcastss .LCPI1_0(%rip), %ymm0
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB1_2:
 	LONG $0x4c57fcc5; WORD $0x2032 // vxorps 32(%rdx,%rsi), %ymm0, %ymm1
@@ -68,7 +68,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00a93f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI2_0(%rip), %ymm0
+	QUAD $0x00a9ff05187de2c4; BYTE $0x00 // vbroadcastss .LCPI2_0(%rip), %ymm0
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB2_2:
 	LONG $0x4c54fcc5; WORD $0x2032 // vandps 32(%rdx,%rsi), %ymm0, %ymm1
@@ -119,7 +119,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00a78b05187de2c4; BYTE $0x00 // vbroadcastss .LCPI4_0(%rip), %ymm0
+	QUAD $0x00a84b05187de2c4; BYTE $0x00 // vbroadcastss .LCPI4_0(%rip), %ymm0
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB4_2:
 	LONG $0x0c51fcc5; BYTE $0x32 // vsqrtps (%rdx,%rsi), %ymm1
@@ -147,37 +147,37 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00a76b1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_3(%rip), %ymm3
-	QUAD $0x00a80e3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_7(%rip), %ymm7
-	QUAD $0x00a7bd05187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_8(%rip), %ymm8
-	QUAD $0x00a7380d187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_9(%rip), %ymm9
-	QUAD $0x00a7a715187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_10(%rip), %ymm10
-	QUAD $0x00a7561d187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_11(%rip), %ymm11
-	QUAD $0x00a75925587d62c4; BYTE $0x00 // vpbroadcastd .LCPI5_12(%rip), %ymm12
-	QUAD $0x00a6e82d187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_13(%rip), %ymm13
-	QUAD $0x00a6df35587d62c4; BYTE $0x00 // vpbroadcastd .LCPI5_13(%rip), %ymm14
+	QUAD $0x00a82b1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_3(%rip), %ymm3
+	QUAD $0x00a8ce3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_7(%rip), %ymm7
+	QUAD $0x00a87d05187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_8(%rip), %ymm8
+	QUAD $0x00a7f80d187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_9(%rip), %ymm9
+	QUAD $0x00a86715187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_10(%rip), %ymm10
+	QUAD $0x00a8161d187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_11(%rip), %ymm11
+	QUAD $0x00a81925587d62c4; BYTE $0x00 // vpbroadcastd .LCPI5_12(%rip), %ymm12
+	QUAD $0x00a7a82d187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_13(%rip), %ymm13
+	QUAD $0x00a79f35587d62c4; BYTE $0x00 // vpbroadcastd .LCPI5_13(%rip), %ymm14
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB5_2:
-	QUAD $0x00a7bf05187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_0(%rip), %ymm0
+	QUAD $0x00a87f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_0(%rip), %ymm0
 	LONG $0x4c5ffcc5; WORD $0x2032 // vmaxps 32(%rdx,%rsi), %ymm0, %ymm1
 	LONG $0x045ffcc5; BYTE $0x32 // vmaxps (%rdx,%rsi), %ymm0, %ymm0
-	QUAD $0x00a76b15187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_1(%rip), %ymm2
+	QUAD $0x00a82b15187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_1(%rip), %ymm2
 	LONG $0xc05decc5 // vminps %ymm0, %ymm2, %ymm0
 	LONG $0xc95decc5 // vminps %ymm1, %ymm2, %ymm1
-	QUAD $0x00a78615187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_2(%rip), %ymm2
+	QUAD $0x00a84615187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_2(%rip), %ymm2
 	LONG $0xfa287cc5 // vmovaps %ymm2, %ymm15
 	LONG $0xaa7562c4; BYTE $0xfb // vfmsub213ps %ymm3, %ymm1, %ymm15
 	LONG $0xaa7de2c4; BYTE $0xd3 // vfmsub213ps %ymm3, %ymm0, %ymm2
 	LONG $0xe358ecc5 // vaddps %ymm3, %ymm2, %ymm4
 	LONG $0xeb5884c5 // vaddps %ymm3, %ymm15, %ymm5
-	QUAD $0x00a7ab35187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_4(%rip), %ymm6
+	QUAD $0x00a86b35187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_4(%rip), %ymm6
 	LONG $0xb855e2c4; BYTE $0xce // vfmadd231ps %ymm6, %ymm5, %ymm1
 	LONG $0xb85de2c4; BYTE $0xc6 // vfmadd231ps %ymm6, %ymm4, %ymm0
-	QUAD $0x00a69435187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_5(%rip), %ymm6
+	QUAD $0x00a75435187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_5(%rip), %ymm6
 	LONG $0xb84de2c4; BYTE $0xc4 // vfmadd231ps %ymm4, %ymm6, %ymm0
 	LONG $0xb84de2c4; BYTE $0xcd // vfmadd231ps %ymm5, %ymm6, %ymm1
 	LONG $0xe728fcc5 // vmovaps %ymm7, %ymm4
-	QUAD $0x00a6ed35187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_6(%rip), %ymm6
+	QUAD $0x00a7ad35187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_6(%rip), %ymm6
 	LONG $0xa875e2c4; BYTE $0xe6 // vfmadd213ps %ymm6, %ymm1, %ymm4
 	LONG $0xef28fcc5 // vmovaps %ymm7, %ymm5
 	LONG $0xa87de2c4; BYTE $0xee // vfmadd213ps %ymm6, %ymm0, %ymm5
@@ -236,50 +236,50 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00a55c05187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_12(%rip), %ymm0
+	QUAD $0x00a61c05187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_12(%rip), %ymm0
 	LONG $0x0429fcc5; BYTE $0x24 // vmovaps %ymm0, (%rsp)
-	QUAD $0x00a5b605187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_15(%rip), %ymm0
+	QUAD $0x00a67605187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_15(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x2024 // vmovaps %ymm0, 32(%rsp)
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
 	// .LBB6_2:
 	LONG $0x24287cc5; BYTE $0x32 // vmovaps (%rdx,%rsi), %ymm12
 	LONG $0x4c287cc5; WORD $0x2032 // vmovaps 32(%rdx,%rsi), %ymm9
-	QUAD $0x00a55c15187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_0(%rip), %ymm2
+	QUAD $0x00a61c15187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_0(%rip), %ymm2
 	LONG $0x5f6cc1c4; BYTE $0xcc // vmaxps %ymm12, %ymm2, %ymm1
 	LONG $0x5f6cc1c4; BYTE $0xd1 // vmaxps %ymm9, %ymm2, %ymm2
 	LONG $0x4c297cc5; WORD $0x6024 // vmovaps %ymm9, 96(%rsp)
-	QUAD $0x00a5fb1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_1(%rip), %ymm11
+	QUAD $0x00a6bb1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_1(%rip), %ymm11
 	LONG $0xf25da4c5 // vminps %ymm2, %ymm11, %ymm6
 	LONG $0xe15da4c5 // vminps %ymm1, %ymm11, %ymm4
-	QUAD $0x00a5e615187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_2(%rip), %ymm10
+	QUAD $0x00a6a615187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_2(%rip), %ymm10
 	LONG $0x287c41c4; BYTE $0xea // vmovaps %ymm10, %ymm13
-	QUAD $0x00a53805187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_3(%rip), %ymm0
+	QUAD $0x00a5f805187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_3(%rip), %ymm0
 	LONG $0xaa5d62c4; BYTE $0xe8 // vfmsub213ps %ymm0, %ymm4, %ymm13
 	LONG $0xd2297cc5 // vmovaps %ymm10, %ymm2
 	LONG $0xaa4de2c4; BYTE $0xd0 // vfmsub213ps %ymm0, %ymm6, %ymm2
 	LONG $0xc858ecc5 // vaddps %ymm0, %ymm2, %ymm1
 	LONG $0xe85894c5 // vaddps %ymm0, %ymm13, %ymm5
-	QUAD $0x00a5fd3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_4(%rip), %ymm15
+	QUAD $0x00a6bd3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_4(%rip), %ymm15
 	LONG $0xb855c2c4; BYTE $0xe7 // vfmadd231ps %ymm15, %ymm5, %ymm4
 	LONG $0xb875c2c4; BYTE $0xf7 // vfmadd231ps %ymm15, %ymm1, %ymm6
-	QUAD $0x00a4e61d187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_5(%rip), %ymm3
+	QUAD $0x00a5a61d187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_5(%rip), %ymm3
 	LONG $0xb865e2c4; BYTE $0xf1 // vfmadd231ps %ymm1, %ymm3, %ymm6
 	LONG $0xb865e2c4; BYTE $0xe5 // vfmadd231ps %ymm5, %ymm3, %ymm4
-	QUAD $0x00a59f05187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_7(%rip), %ymm8
+	QUAD $0x00a65f05187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_7(%rip), %ymm8
 	LONG $0xc7297cc5 // vmovaps %ymm8, %ymm7
-	QUAD $0x00a5361d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_6(%rip), %ymm11
+	QUAD $0x00a5f61d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_6(%rip), %ymm11
 	LONG $0xa85dc2c4; BYTE $0xfb // vfmadd213ps %ymm11, %ymm4, %ymm7
 	LONG $0xa84d42c4; BYTE $0xc3 // vfmadd213ps %ymm11, %ymm6, %ymm8
-	QUAD $0x00a5371d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_8(%rip), %ymm11
+	QUAD $0x00a5f71d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_8(%rip), %ymm11
 	LONG $0xa84d42c4; BYTE $0xc3 // vfmadd213ps %ymm11, %ymm6, %ymm8
 	LONG $0xa85dc2c4; BYTE $0xfb // vfmadd213ps %ymm11, %ymm4, %ymm7
-	QUAD $0x00a4a81d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_9(%rip), %ymm11
+	QUAD $0x00a5681d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_9(%rip), %ymm11
 	LONG $0xa85dc2c4; BYTE $0xfb // vfmadd213ps %ymm11, %ymm4, %ymm7
 	LONG $0xa84d42c4; BYTE $0xc3 // vfmadd213ps %ymm11, %ymm6, %ymm8
-	QUAD $0x00a50d1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_10(%rip), %ymm11
+	QUAD $0x00a5cd1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_10(%rip), %ymm11
 	LONG $0xa84d42c4; BYTE $0xc3 // vfmadd213ps %ymm11, %ymm6, %ymm8
 	LONG $0xa85dc2c4; BYTE $0xfb // vfmadd213ps %ymm11, %ymm4, %ymm7
-	QUAD $0x00a4b235187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_11(%rip), %ymm14
+	QUAD $0x00a57235187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_11(%rip), %ymm14
 	LONG $0xa85dc2c4; BYTE $0xfe // vfmadd213ps %ymm14, %ymm4, %ymm7
 	LONG $0xa84d42c4; BYTE $0xc6 // vfmadd213ps %ymm14, %ymm6, %ymm8
 	LONG $0xec59dcc5 // vmulps %ymm4, %ymm4, %ymm5
@@ -287,10 +287,10 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xa83de2c4; BYTE $0xce // vfmadd213ps %ymm6, %ymm8, %ymm1
 	LONG $0x4c29fcc5; WORD $0x4024 // vmovaps %ymm1, 64(%rsp)
 	LONG $0xa845e2c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm7, %ymm5
-	QUAD $0x00a52335187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_13(%rip), %ymm6
+	QUAD $0x00a5e335187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_13(%rip), %ymm6
 	LONG $0x5f4cc1c4; BYTE $0xe4 // vmaxps %ymm12, %ymm6, %ymm4
 	LONG $0x5f4cc1c4; BYTE $0xf1 // vmaxps %ymm9, %ymm6, %ymm6
-	QUAD $0x00a4d005187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_14(%rip), %ymm8
+	QUAD $0x00a59005187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_14(%rip), %ymm8
 	LONG $0xfe5dbcc5 // vminps %ymm6, %ymm8, %ymm7
 	LONG $0xcc5d3cc5 // vminps %ymm4, %ymm8, %ymm9
 	LONG $0xd6297cc5 // vmovaps %ymm10, %ymm6
@@ -303,15 +303,15 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xb83dc2c4; BYTE $0xff // vfmadd231ps %ymm15, %ymm8, %ymm7
 	LONG $0xb865c2c4; BYTE $0xf8 // vfmadd231ps %ymm8, %ymm3, %ymm7
 	LONG $0xb86542c4; BYTE $0xca // vfmadd231ps %ymm10, %ymm3, %ymm9
-	QUAD $0x00a4c91d187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_7(%rip), %ymm3
+	QUAD $0x00a5891d187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_7(%rip), %ymm3
 	LONG $0xd3287cc5 // vmovaps %ymm3, %ymm10
-	QUAD $0x00a4601d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_6(%rip), %ymm11
+	QUAD $0x00a5201d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_6(%rip), %ymm11
 	LONG $0xa84542c4; BYTE $0xd3 // vfmadd213ps %ymm11, %ymm7, %ymm10
-	QUAD $0x00a4663d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_8(%rip), %ymm15
+	QUAD $0x00a5263d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_8(%rip), %ymm15
 	LONG $0xa84542c4; BYTE $0xd7 // vfmadd213ps %ymm15, %ymm7, %ymm10
-	QUAD $0x00a3dc0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_9(%rip), %ymm1
+	QUAD $0x00a49c0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_9(%rip), %ymm1
 	LONG $0xa84562c4; BYTE $0xd1 // vfmadd213ps %ymm1, %ymm7, %ymm10
-	QUAD $0x00a44605187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_10(%rip), %ymm0
+	QUAD $0x00a50605187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_10(%rip), %ymm0
 	LONG $0xa84562c4; BYTE $0xd0 // vfmadd213ps %ymm0, %ymm7, %ymm10
 	LONG $0xa84542c4; BYTE $0xd6 // vfmadd213ps %ymm14, %ymm7, %ymm10
 	LONG $0xc75944c5 // vmulps %ymm7, %ymm7, %ymm8
@@ -327,13 +327,13 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x7245c1c4; WORD $0x17f5 // vpslld $23, %ymm13, %ymm7
 	LONG $0x346f7dc5; BYTE $0x24 // vmovdqa (%rsp), %ymm14
 	LONG $0xfffe8dc5 // vpaddd %ymm7, %ymm14, %ymm7
-	QUAD $0x00a3842d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_16(%rip), %ymm13
+	QUAD $0x00a4442d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_16(%rip), %ymm13
 	LONG $0xcf5814c5 // vaddps %ymm7, %ymm13, %ymm9
 	LONG $0xb84562c4; BYTE $0xcd // vfmadd231ps %ymm5, %ymm7, %ymm9
 	LONG $0x5c6ffdc5; WORD $0x2024 // vmovdqa 32(%rsp), %ymm3
 	LONG $0xebfecdc5 // vpaddd %ymm3, %ymm6, %ymm5
 	LONG $0xe572d5c5; BYTE $0x01 // vpsrad $1, %ymm5, %ymm5
-	QUAD $0x00a32f1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_12(%rip), %ymm11
+	QUAD $0x00a3ef1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_12(%rip), %ymm11
 	LONG $0x582cc1c4; BYTE $0xfb // vaddps %ymm11, %ymm10, %ymm7
 	LONG $0xf572adc5; BYTE $0x17 // vpslld $23, %ymm5, %ymm10
 	LONG $0xfe2d41c4; BYTE $0xd6 // vpaddd %ymm14, %ymm10, %ymm10
@@ -342,7 +342,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf572d5c5; BYTE $0x17 // vpslld $23, %ymm5, %ymm5
 	LONG $0xedfe8dc5 // vpaddd %ymm5, %ymm14, %ymm5
 	LONG $0xed59c4c5 // vmulps %ymm5, %ymm7, %ymm5
-	QUAD $0x00a3ea3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_1(%rip), %ymm7
+	QUAD $0x00a4aa3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_1(%rip), %ymm7
 	LONG $0xc244c1c4; WORD $0x05c4 // vcmpnltps %ymm12, %ymm7, %ymm0
 	LONG $0x4a55c3c4; WORD $0x00c1 // vblendvps %ymm0, %ymm9, %ymm5, %ymm0
 	LONG $0xf272edc5; BYTE $0x17 // vpslld $23, %ymm2, %ymm2
@@ -384,21 +384,21 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x40ec8348 // subq $64, %rsp
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
-	QUAD $0x00a24105187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_2(%rip), %ymm0
+	QUAD $0x00a30105187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_2(%rip), %ymm0
 	LONG $0x0429fcc5; BYTE $0x24 // vmovaps %ymm0, (%rsp)
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00a2891d187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_3(%rip), %ymm3
-	QUAD $0x00a22c2d587de2c4; BYTE $0x00 // vpbroadcastd .LCPI7_4(%rip), %ymm5
-	QUAD $0x00a24f35587de2c4; BYTE $0x00 // vpbroadcastd .LCPI7_5(%rip), %ymm6
-	QUAD $0x00a2c215187d62c4; BYTE $0x00 // vbroadcastss .LCPI7_19(%rip), %ymm10
+	QUAD $0x00a3491d187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_3(%rip), %ymm3
+	QUAD $0x00a2ec2d587de2c4; BYTE $0x00 // vpbroadcastd .LCPI7_4(%rip), %ymm5
+	QUAD $0x00a30f35587de2c4; BYTE $0x00 // vpbroadcastd .LCPI7_5(%rip), %ymm6
+	QUAD $0x00a38215187d62c4; BYTE $0x00 // vbroadcastss .LCPI7_19(%rip), %ymm10
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB7_2:
 	LONG $0x24287cc5; BYTE $0x32 // vmovaps (%rdx,%rsi), %ymm12
 	LONG $0x6c287cc5; WORD $0x2032 // vmovaps 32(%rdx,%rsi), %ymm13
-	QUAD $0x00a3140d187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_0(%rip), %ymm1
+	QUAD $0x00a3d40d187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_0(%rip), %ymm1
 	LONG $0xc1c29cc5; BYTE $0x01 // vcmpltps %ymm1, %ymm12, %ymm0
 	LONG $0xc9c294c5; BYTE $0x01 // vcmpltps %ymm1, %ymm13, %ymm1
-	QUAD $0x00a22105187d62c4; BYTE $0x00 // vbroadcastss .LCPI7_1(%rip), %ymm8
+	QUAD $0x00a2e105187d62c4; BYTE $0x00 // vbroadcastss .LCPI7_1(%rip), %ymm8
 	LONG $0x591cc1c4; BYTE $0xf8 // vmulps %ymm8, %ymm12, %ymm7
 	LONG $0x591441c4; BYTE $0xc0 // vmulps %ymm8, %ymm13, %ymm8
 	LONG $0x4a1543c4; WORD $0x10c0 // vblendvps %ymm1, %ymm8, %ymm13, %ymm8
@@ -418,40 +418,40 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xcddbc5c5 // vpand %ymm5, %ymm7, %ymm1
 	LONG $0xcefef5c5 // vpaddd %ymm6, %ymm1, %ymm1
 	LONG $0xc6fefdc5 // vpaddd %ymm6, %ymm0, %ymm0
-	QUAD $0x00a1cc3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_6(%rip), %ymm7
+	QUAD $0x00a28c3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_6(%rip), %ymm7
 	LONG $0xc758fcc5 // vaddps %ymm7, %ymm0, %ymm0
 	LONG $0xcf58f4c5 // vaddps %ymm7, %ymm1, %ymm1
-	QUAD $0x00a2831d187d62c4; BYTE $0x00 // vbroadcastss .LCPI7_8(%rip), %ymm11
+	QUAD $0x00a3431d187d62c4; BYTE $0x00 // vbroadcastss .LCPI7_8(%rip), %ymm11
 	LONG $0xdf297cc5 // vmovaps %ymm11, %ymm7
-	QUAD $0x00a1b20d187d62c4; BYTE $0x00 // vbroadcastss .LCPI7_7(%rip), %ymm9
+	QUAD $0x00a2720d187d62c4; BYTE $0x00 // vbroadcastss .LCPI7_7(%rip), %ymm9
 	LONG $0xa875c2c4; BYTE $0xf9 // vfmadd213ps %ymm9, %ymm1, %ymm7
 	LONG $0x287c41c4; BYTE $0xc3 // vmovaps %ymm11, %ymm8
 	LONG $0xa87d42c4; BYTE $0xc1 // vfmadd213ps %ymm9, %ymm0, %ymm8
-	QUAD $0x00a15a0d187d62c4; BYTE $0x00 // vbroadcastss .LCPI7_9(%rip), %ymm9
+	QUAD $0x00a21a0d187d62c4; BYTE $0x00 // vbroadcastss .LCPI7_9(%rip), %ymm9
 	LONG $0xa87d42c4; BYTE $0xc1 // vfmadd213ps %ymm9, %ymm0, %ymm8
 	LONG $0xa875c2c4; BYTE $0xf9 // vfmadd213ps %ymm9, %ymm1, %ymm7
-	QUAD $0x00a19b0d187d62c4; BYTE $0x00 // vbroadcastss .LCPI7_10(%rip), %ymm9
+	QUAD $0x00a25b0d187d62c4; BYTE $0x00 // vbroadcastss .LCPI7_10(%rip), %ymm9
 	LONG $0xa875c2c4; BYTE $0xf9 // vfmadd213ps %ymm9, %ymm1, %ymm7
 	LONG $0xa87d42c4; BYTE $0xc1 // vfmadd213ps %ymm9, %ymm0, %ymm8
-	QUAD $0x00a1780d187d62c4; BYTE $0x00 // vbroadcastss .LCPI7_11(%rip), %ymm9
+	QUAD $0x00a2380d187d62c4; BYTE $0x00 // vbroadcastss .LCPI7_11(%rip), %ymm9
 	LONG $0xa87d42c4; BYTE $0xc1 // vfmadd213ps %ymm9, %ymm0, %ymm8
 	LONG $0xa875c2c4; BYTE $0xf9 // vfmadd213ps %ymm9, %ymm1, %ymm7
-	QUAD $0x00a1d50d187d62c4; BYTE $0x00 // vbroadcastss .LCPI7_12(%rip), %ymm9
+	QUAD $0x00a2950d187d62c4; BYTE $0x00 // vbroadcastss .LCPI7_12(%rip), %ymm9
 	LONG $0xa875c2c4; BYTE $0xf9 // vfmadd213ps %ymm9, %ymm1, %ymm7
 	LONG $0xa87d42c4; BYTE $0xc1 // vfmadd213ps %ymm9, %ymm0, %ymm8
-	QUAD $0x00a18a0d187d62c4; BYTE $0x00 // vbroadcastss .LCPI7_13(%rip), %ymm9
+	QUAD $0x00a24a0d187d62c4; BYTE $0x00 // vbroadcastss .LCPI7_13(%rip), %ymm9
 	LONG $0xa87d42c4; BYTE $0xc1 // vfmadd213ps %ymm9, %ymm0, %ymm8
 	LONG $0xa875c2c4; BYTE $0xf9 // vfmadd213ps %ymm9, %ymm1, %ymm7
-	QUAD $0x00a1070d187d62c4; BYTE $0x00 // vbroadcastss .LCPI7_14(%rip), %ymm9
+	QUAD $0x00a1c70d187d62c4; BYTE $0x00 // vbroadcastss .LCPI7_14(%rip), %ymm9
 	LONG $0xa875c2c4; BYTE $0xf9 // vfmadd213ps %ymm9, %ymm1, %ymm7
 	LONG $0xa87d42c4; BYTE $0xc1 // vfmadd213ps %ymm9, %ymm0, %ymm8
-	QUAD $0x00a21c0d187d62c4; BYTE $0x00 // vbroadcastss .LCPI7_15(%rip), %ymm9
+	QUAD $0x00a2dc0d187d62c4; BYTE $0x00 // vbroadcastss .LCPI7_15(%rip), %ymm9
 	LONG $0xa87d42c4; BYTE $0xc1 // vfmadd213ps %ymm9, %ymm0, %ymm8
 	LONG $0xa875c2c4; BYTE $0xf9 // vfmadd213ps %ymm9, %ymm1, %ymm7
 	LONG $0xc8597cc5 // vmulps %ymm0, %ymm0, %ymm9
-	QUAD $0x00a13915187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_16(%rip), %ymm2
+	QUAD $0x00a1f915187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_16(%rip), %ymm2
 	LONG $0xda5904c5 // vmulps %ymm2, %ymm15, %ymm11
-	QUAD $0x00a14425187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_17(%rip), %ymm4
+	QUAD $0x00a20425187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_17(%rip), %ymm4
 	LONG $0xb85d42c4; BYTE $0xd9 // vfmadd231ps %ymm9, %ymm4, %ymm11
 	LONG $0xc85934c5 // vmulps %ymm0, %ymm9, %ymm9
 	LONG $0xb83d42c4; BYTE $0xd9 // vfmadd231ps %ymm9, %ymm8, %ymm11
@@ -462,7 +462,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xb84542c4; BYTE $0xc8 // vfmadd231ps %ymm8, %ymm7, %ymm9
 	LONG $0xc058a4c5 // vaddps %ymm0, %ymm11, %ymm0
 	LONG $0xc958b4c5 // vaddps %ymm1, %ymm9, %ymm1
-	QUAD $0x00a19715187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_18(%rip), %ymm2
+	QUAD $0x00a25715187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_18(%rip), %ymm2
 	LONG $0xb86dc2c4; BYTE $0xc7 // vfmadd231ps %ymm15, %ymm2, %ymm0
 	LONG $0xc214c1c4; WORD $0x04fa // vcmpneqps %ymm10, %ymm13, %ymm7
 	LONG $0x4a2de3c4; WORD $0x70c0 // vblendvps %ymm7, %ymm0, %ymm10, %ymm0
@@ -471,12 +471,12 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x4a2de3c4; WORD $0x70c9 // vblendvps %ymm7, %ymm1, %ymm10, %ymm1
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
 	LONG $0xfac29cc5; BYTE $0x04 // vcmpneqps %ymm2, %ymm12, %ymm7
-	QUAD $0x00a07725187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_20(%rip), %ymm4
+	QUAD $0x00a13725187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_20(%rip), %ymm4
 	LONG $0x4a5de3c4; WORD $0x70c9 // vblendvps %ymm7, %ymm1, %ymm4, %ymm1
 	LONG $0xfac294c5; BYTE $0x04 // vcmpneqps %ymm2, %ymm13, %ymm7
 	LONG $0x4a5de3c4; WORD $0x70c0 // vblendvps %ymm7, %ymm0, %ymm4, %ymm0
 	LONG $0xc26cc1c4; WORD $0x02fd // vcmpleps %ymm13, %ymm2, %ymm7
-	QUAD $0x00a17325187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_21(%rip), %ymm4
+	QUAD $0x00a23325187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_21(%rip), %ymm4
 	LONG $0x4a5de3c4; WORD $0x70c0 // vblendvps %ymm7, %ymm0, %ymm4, %ymm0
 	LONG $0xc26cc1c4; WORD $0x02fc // vcmpleps %ymm12, %ymm2, %ymm7
 	LONG $0x4a5de3c4; WORD $0x70c9 // vblendvps %ymm7, %ymm1, %ymm4, %ymm1
@@ -503,28 +503,28 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xa0ec8148; WORD $0x0000; BYTE $0x00 // subq $160, %rsp
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
-	QUAD $0x009fce05187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_3(%rip), %ymm0
+	QUAD $0x00a08e05187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_3(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x6024 // vmovaps %ymm0, 96(%rsp)
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00a01505187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_4(%rip), %ymm0
+	QUAD $0x00a0d505187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_4(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x4024 // vmovaps %ymm0, 64(%rsp)
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	QUAD $0x009fae05187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_5(%rip), %ymm0
+	QUAD $0x00a06e05187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_5(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x2024 // vmovaps %ymm0, 32(%rsp)
-	QUAD $0x009fcb05187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_6(%rip), %ymm0
+	QUAD $0x00a08b05187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_6(%rip), %ymm0
 	LONG $0x0429fcc5; BYTE $0x24 // vmovaps %ymm0, (%rsp)
-	QUAD $0x009fd13d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_7(%rip), %ymm7
+	QUAD $0x00a0913d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_7(%rip), %ymm7
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB8_2:
 	LONG $0x34287cc5; BYTE $0x32 // vmovaps (%rdx,%rsi), %ymm14
 	LONG $0x4428fcc5; WORD $0x2032 // vmovaps 32(%rdx,%rsi), %ymm0
-	QUAD $0x009f7c15187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_0(%rip), %ymm2
+	QUAD $0x00a03c15187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_0(%rip), %ymm2
 	LONG $0xca58fcc5 // vaddps %ymm2, %ymm0, %ymm1
 	LONG $0xfa580cc5 // vaddps %ymm2, %ymm14, %ymm15
-	QUAD $0x00a0731d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_1(%rip), %ymm3
+	QUAD $0x00a1331d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_1(%rip), %ymm3
 	LONG $0xd3c284c5; BYTE $0x01 // vcmpltps %ymm3, %ymm15, %ymm2
 	LONG $0xdbc2f4c5; BYTE $0x01 // vcmpltps %ymm3, %ymm1, %ymm3
-	QUAD $0x009f8025187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_2(%rip), %ymm4
+	QUAD $0x00a04025187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_2(%rip), %ymm4
 	LONG $0xcc5974c5 // vmulps %ymm4, %ymm1, %ymm9
 	LONG $0x4a7543c4; WORD $0x30c9 // vblendvps %ymm3, %ymm9, %ymm1, %ymm9
 	LONG $0xdc5904c5 // vmulps %ymm4, %ymm15, %ymm11
@@ -549,37 +549,37 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xdcfee5c5 // vpaddd %ymm4, %ymm3, %ymm3
 	LONG $0xe75864c5 // vaddps %ymm7, %ymm3, %ymm12
 	LONG $0xcf5834c5 // vaddps %ymm7, %ymm9, %ymm9
-	QUAD $0x009fda35187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_9(%rip), %ymm6
+	QUAD $0x00a09a35187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_9(%rip), %ymm6
 	LONG $0xee287cc5 // vmovaps %ymm6, %ymm13
-	QUAD $0x009f0925187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_8(%rip), %ymm4
+	QUAD $0x009fc925187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_8(%rip), %ymm4
 	LONG $0xa83562c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm9, %ymm13
 	LONG $0xde28fcc5 // vmovaps %ymm6, %ymm3
 	LONG $0xa81de2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm12, %ymm3
-	QUAD $0x009eb225187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_10(%rip), %ymm4
+	QUAD $0x009f7225187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_10(%rip), %ymm4
 	LONG $0xa81de2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm12, %ymm3
 	LONG $0xa83562c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm9, %ymm13
-	QUAD $0x009ef325187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_11(%rip), %ymm4
+	QUAD $0x009fb325187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_11(%rip), %ymm4
 	LONG $0xa83562c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm9, %ymm13
 	LONG $0xa81de2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm12, %ymm3
-	QUAD $0x009ed025187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_12(%rip), %ymm4
+	QUAD $0x009f9025187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_12(%rip), %ymm4
 	LONG $0xa81de2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm12, %ymm3
 	LONG $0xa83562c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm9, %ymm13
-	QUAD $0x009f2d25187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_13(%rip), %ymm4
+	QUAD $0x009fed25187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_13(%rip), %ymm4
 	LONG $0xa83562c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm9, %ymm13
 	LONG $0xa81de2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm12, %ymm3
-	QUAD $0x009ee225187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_14(%rip), %ymm4
+	QUAD $0x009fa225187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_14(%rip), %ymm4
 	LONG $0xa81de2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm12, %ymm3
 	LONG $0xa83562c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm9, %ymm13
-	QUAD $0x009e5f25187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_15(%rip), %ymm4
+	QUAD $0x009f1f25187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_15(%rip), %ymm4
 	LONG $0xa83562c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm9, %ymm13
 	LONG $0xa81de2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm12, %ymm3
-	QUAD $0x009f7425187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_16(%rip), %ymm4
+	QUAD $0x00a03425187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_16(%rip), %ymm4
 	LONG $0xa81de2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm12, %ymm3
 	LONG $0xa83562c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm9, %ymm13
 	LONG $0x591cc1c4; BYTE $0xe4 // vmulps %ymm12, %ymm12, %ymm4
-	QUAD $0x009e9005187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_17(%rip), %ymm8
+	QUAD $0x009f5005187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_17(%rip), %ymm8
 	LONG $0x5924c1c4; BYTE $0xf0 // vmulps %ymm8, %ymm11, %ymm6
-	QUAD $0x009e9a15187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_18(%rip), %ymm10
+	QUAD $0x009f5a15187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_18(%rip), %ymm10
 	LONG $0xb82de2c4; BYTE $0xf4 // vfmadd231ps %ymm4, %ymm10, %ymm6
 	LONG $0xe4599cc5 // vmulps %ymm4, %ymm12, %ymm4
 	LONG $0xb865e2c4; BYTE $0xf4 // vfmadd231ps %ymm4, %ymm3, %ymm6
@@ -589,16 +589,16 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xe459b4c5 // vmulps %ymm4, %ymm9, %ymm4
 	LONG $0xb815e2c4; BYTE $0xdc // vfmadd231ps %ymm4, %ymm13, %ymm3
 	LONG $0xe6589cc5 // vaddps %ymm6, %ymm12, %ymm4
-	QUAD $0x009ef005187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_19(%rip), %ymm8
+	QUAD $0x009fb005187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_19(%rip), %ymm8
 	LONG $0xb83dc2c4; BYTE $0xe3 // vfmadd231ps %ymm11, %ymm8, %ymm4
-	QUAD $0x009e7e15187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_20(%rip), %ymm10
+	QUAD $0x009f3e15187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_20(%rip), %ymm10
 	LONG $0xf1c2acc5; BYTE $0x04 // vcmpneqps %ymm1, %ymm10, %ymm6
 	LONG $0x4a2de3c4; WORD $0x60e4 // vblendvps %ymm6, %ymm4, %ymm10, %ymm4
 	LONG $0xf5c2f4c5; BYTE $0x04 // vcmpneqps %ymm5, %ymm1, %ymm6
-	QUAD $0x009ddd1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_21(%rip), %ymm11
+	QUAD $0x009e9d1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_21(%rip), %ymm11
 	LONG $0x4a25e3c4; WORD $0x60e4 // vblendvps %ymm6, %ymm4, %ymm11, %ymm4
 	LONG $0xf1c2d4c5; BYTE $0x02 // vcmpleps %ymm1, %ymm5, %ymm6
-	QUAD $0x009ee525187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_22(%rip), %ymm12
+	QUAD $0x009fa525187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_22(%rip), %ymm12
 	LONG $0x4a1de3c4; WORD $0x60e4 // vblendvps %ymm6, %ymm4, %ymm12, %ymm4
 	LONG $0xf758f4c5 // vaddps %ymm7, %ymm1, %ymm6
 	LONG $0xc65cfcc5 // vsubps %ymm6, %ymm0, %ymm0
@@ -644,9 +644,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x009d9c05187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_16(%rip), %ymm0
+	QUAD $0x009e5c05187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_16(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x2024 // vmovaps %ymm0, 32(%rsp)
-	QUAD $0x009d6d05587de2c4; BYTE $0x00 // vpbroadcastd .LCPI9_17(%rip), %ymm0
+	QUAD $0x009e2d05587de2c4; BYTE $0x00 // vpbroadcastd .LCPI9_17(%rip), %ymm0
 	LONG $0x047ffdc5; BYTE $0x24 // vmovdqa %ymm0, (%rsp)
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
 	// .LBB9_2:
@@ -654,7 +654,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x0c5afcc5; BYTE $0x32 // vcvtps2pd (%rdx,%rsi), %ymm1
 	LONG $0x545afcc5; WORD $0x3032 // vcvtps2pd 48(%rdx,%rsi), %ymm2
 	LONG $0x6c5a7cc5; WORD $0x2032 // vcvtps2pd 32(%rdx,%rsi), %ymm13
-	QUAD $0x009e281d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_0(%rip), %ymm3
+	QUAD $0x009ee81d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_0(%rip), %ymm3
 	LONG $0xd35915c5 // vmulpd %ymm3, %ymm13, %ymm10
 	LONG $0xe3596dc5 // vmulpd %ymm3, %ymm2, %ymm12
 	LONG $0xdb5975c5 // vmulpd %ymm3, %ymm1, %ymm11
@@ -663,12 +663,12 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x097d43c4; WORD $0x08db // vroundpd $8, %ymm11, %ymm11
 	LONG $0x097d43c4; WORD $0x08e4 // vroundpd $8, %ymm12, %ymm12
 	LONG $0x097d43c4; WORD $0x08d2 // vroundpd $8, %ymm10, %ymm10
-	QUAD $0x009dcf1d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_1(%rip), %ymm3
+	QUAD $0x009e8f1d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_1(%rip), %ymm3
 	LONG $0xb8ad62c4; BYTE $0xeb // vfmadd231pd %ymm3, %ymm10, %ymm13
 	LONG $0xb89de2c4; BYTE $0xd3 // vfmadd231pd %ymm3, %ymm12, %ymm2
 	LONG $0xb8a5e2c4; BYTE $0xcb // vfmadd231pd %ymm3, %ymm11, %ymm1
 	LONG $0xb8b5e2c4; BYTE $0xc3 // vfmadd231pd %ymm3, %ymm9, %ymm0
-	QUAD $0x009da21d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_2(%rip), %ymm3
+	QUAD $0x009e621d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_2(%rip), %ymm3
 	LONG $0xb8b5e2c4; BYTE $0xc3 // vfmadd231pd %ymm3, %ymm9, %ymm0
 	LONG $0xb8a5e2c4; BYTE $0xcb // vfmadd231pd %ymm3, %ymm11, %ymm1
 	LONG $0xb89de2c4; BYTE $0xd3 // vfmadd231pd %ymm3, %ymm12, %ymm2
@@ -679,7 +679,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x180d43c4; WORD $0x01f7 // vinsertf128 $1, %xmm15, %ymm14, %ymm14
 	LONG $0xf85a7dc5 // vcvtpd2ps %ymm0, %xmm15
 	LONG $0x1865c3c4; WORD $0x01df // vinsertf128 $1, %xmm15, %ymm3, %ymm3
-	QUAD $0x009d902d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_3(%rip), %ymm5
+	QUAD $0x009e502d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_3(%rip), %ymm5
 	LONG $0xd5c2edc5; BYTE $0x05 // vcmpnltpd %ymm5, %ymm2, %ymm2
 	LONG $0xedc215c5; BYTE $0x05 // vcmpnltpd %ymm5, %ymm13, %ymm13
 	LONG $0xd26b95c5 // vpackssdw %ymm2, %ymm13, %ymm2
@@ -688,33 +688,33 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xcdc2f5c5; BYTE $0x05 // vcmpnltpd %ymm5, %ymm1, %ymm1
 	LONG $0xc06bf5c5 // vpackssdw %ymm0, %ymm1, %ymm0
 	LONG $0x00fde3c4; WORD $0xd8c0 // vpermq $216, %ymm0, %ymm0
-	QUAD $0x009c2b2d187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_4(%rip), %ymm5
+	QUAD $0x009ceb2d187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_4(%rip), %ymm5
 	LONG $0x4a55e3c4; WORD $0x00cb // vblendvps %ymm0, %ymm3, %ymm5, %ymm1
 	LONG $0x4a55c3c4; WORD $0x20c6 // vblendvps %ymm2, %ymm14, %ymm5, %ymm0
-	QUAD $0x009be235187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_5(%rip), %ymm6
+	QUAD $0x009ca235187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_5(%rip), %ymm6
 	LONG $0xc05dccc5 // vminps %ymm0, %ymm6, %ymm0
 	LONG $0xc95dccc5 // vminps %ymm1, %ymm6, %ymm1
 	LONG $0x4c29fcc5; WORD $0x4024 // vmovaps %ymm1, 64(%rsp)
 	LONG $0xf15974c5 // vmulps %ymm1, %ymm1, %ymm14
 	LONG $0xf8597cc5 // vmulps %ymm0, %ymm0, %ymm15
-	QUAD $0x009bdb1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_10(%rip), %ymm3
+	QUAD $0x009c9b1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_10(%rip), %ymm3
 	LONG $0xcb28fcc5 // vmovaps %ymm3, %ymm1
-	QUAD $0x009c9615187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_9(%rip), %ymm2
+	QUAD $0x009d5615187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_9(%rip), %ymm2
 	LONG $0xa805e2c4; BYTE $0xca // vfmadd213ps %ymm2, %ymm15, %ymm1
 	LONG $0xa80de2c4; BYTE $0xda // vfmadd213ps %ymm2, %ymm14, %ymm3
-	QUAD $0x009bf715187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_11(%rip), %ymm2
+	QUAD $0x009cb715187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_11(%rip), %ymm2
 	LONG $0xa80de2c4; BYTE $0xda // vfmadd213ps %ymm2, %ymm14, %ymm3
 	LONG $0xa805e2c4; BYTE $0xca // vfmadd213ps %ymm2, %ymm15, %ymm1
 	LONG $0xd15984c5 // vmulps %ymm1, %ymm15, %ymm2
 	LONG $0xcb598cc5 // vmulps %ymm3, %ymm14, %ymm1
-	QUAD $0x009ca805187d62c4; BYTE $0x00 // vbroadcastss .LCPI9_13(%rip), %ymm8
+	QUAD $0x009d6805187d62c4; BYTE $0x00 // vbroadcastss .LCPI9_13(%rip), %ymm8
 	LONG $0xc3297cc5 // vmovaps %ymm8, %ymm3
-	QUAD $0x009c6f3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_12(%rip), %ymm7
+	QUAD $0x009d2f3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_12(%rip), %ymm7
 	LONG $0xa805e2c4; BYTE $0xdf // vfmadd213ps %ymm7, %ymm15, %ymm3
-	QUAD $0x009c7d25187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_14(%rip), %ymm4
+	QUAD $0x009d3d25187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_14(%rip), %ymm4
 	LONG $0xa805e2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm15, %ymm3
 	LONG $0x5904c1c4; BYTE $0xef // vmulps %ymm15, %ymm15, %ymm5
-	QUAD $0x009bd22d187d62c4; BYTE $0x00 // vbroadcastss .LCPI9_15(%rip), %ymm13
+	QUAD $0x009c922d187d62c4; BYTE $0x00 // vbroadcastss .LCPI9_15(%rip), %ymm13
 	LONG $0xa81562c4; BYTE $0xfe // vfmadd213ps %ymm6, %ymm13, %ymm15
 	LONG $0xb86562c4; BYTE $0xfd // vfmadd231ps %ymm5, %ymm3, %ymm15
 	LONG $0xa80d62c4; BYTE $0xc7 // vfmadd213ps %ymm7, %ymm14, %ymm8
@@ -722,10 +722,10 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x590cc1c4; BYTE $0xee // vmulps %ymm14, %ymm14, %ymm5
 	LONG $0xa81562c4; BYTE $0xf6 // vfmadd213ps %ymm6, %ymm13, %ymm14
 	LONG $0xb83d62c4; BYTE $0xf5 // vfmadd231ps %ymm5, %ymm8, %ymm14
-	QUAD $0x009c8e35197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_6(%rip), %ymm6
+	QUAD $0x009d4e35197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_6(%rip), %ymm6
 	LONG $0xde599dc5 // vmulpd %ymm6, %ymm12, %ymm3
 	LONG $0x097de3c4; WORD $0x09db // vroundpd $9, %ymm3, %ymm3
-	QUAD $0x009c733d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_7(%rip), %ymm7
+	QUAD $0x009d333d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_7(%rip), %ymm7
 	LONG $0xdf59e5c5 // vmulpd %ymm7, %ymm3, %ymm3
 	LONG $0xdb589dc5 // vaddpd %ymm3, %ymm12, %ymm3
 	LONG $0xee59adc5 // vmulpd %ymm6, %ymm10, %ymm5
@@ -735,7 +735,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xed5afdc5 // vcvtpd2ps %ymm5, %xmm5
 	LONG $0xdb5afdc5 // vcvtpd2ps %ymm3, %xmm3
 	LONG $0x1855e3c4; WORD $0x01db // vinsertf128 $1, %xmm3, %ymm5, %ymm3
-	QUAD $0x009bf615187d62c4; BYTE $0x00 // vbroadcastss .LCPI9_8(%rip), %ymm10
+	QUAD $0x009cb615187d62c4; BYTE $0x00 // vbroadcastss .LCPI9_8(%rip), %ymm10
 	LONG $0xdb58acc5 // vaddps %ymm3, %ymm10, %ymm3
 	LONG $0xa87de2c4; BYTE $0xd0 // vfmadd213ps %ymm0, %ymm0, %ymm2
 	LONG $0x6428fcc5; WORD $0x2024 // vmovaps 32(%rsp), %ymm4
@@ -790,19 +790,19 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x009aac05187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_16(%rip), %ymm0
+	QUAD $0x009b6c05187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_16(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x4024 // vmovaps %ymm0, 64(%rsp)
-	QUAD $0x009a5905187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_17(%rip), %ymm0
+	QUAD $0x009b1905187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_17(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x2024 // vmovaps %ymm0, 32(%rsp)
-	QUAD $0x009a6e05587de2c4; BYTE $0x00 // vpbroadcastd .LCPI10_18(%rip), %ymm0
+	QUAD $0x009b2e05587de2c4; BYTE $0x00 // vpbroadcastd .LCPI10_18(%rip), %ymm0
 	LONG $0x047ffdc5; BYTE $0x24 // vmovdqa %ymm0, (%rsp)
-	QUAD $0x0099d00d187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_5(%rip), %ymm9
+	QUAD $0x009a900d187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_5(%rip), %ymm9
 	// .LBB10_2:
 	LONG $0x745a7cc5; WORD $0x1032 // vcvtps2pd 16(%rdx,%rsi), %ymm14
 	LONG $0x3c5a7cc5; BYTE $0x32 // vcvtps2pd (%rdx,%rsi), %ymm15
 	LONG $0x445afcc5; WORD $0x3032 // vcvtps2pd 48(%rdx,%rsi), %ymm0
 	LONG $0x4c5afcc5; WORD $0x2032 // vcvtps2pd 32(%rdx,%rsi), %ymm1
-	QUAD $0x009b281d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_0(%rip), %ymm3
+	QUAD $0x009be81d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_0(%rip), %ymm3
 	LONG $0xd359f5c5 // vmulpd %ymm3, %ymm1, %ymm2
 	LONG $0xd3597dc5 // vmulpd %ymm3, %ymm0, %ymm10
 	LONG $0xdb5905c5 // vmulpd %ymm3, %ymm15, %ymm11
@@ -811,40 +811,40 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x097d43c4; WORD $0x08db // vroundpd $8, %ymm11, %ymm11
 	LONG $0x097d43c4; WORD $0x08ea // vroundpd $8, %ymm10, %ymm13
 	LONG $0x097d63c4; WORD $0x08d2 // vroundpd $8, %ymm2, %ymm10
-	QUAD $0x009acf15197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_1(%rip), %ymm2
+	QUAD $0x009b8f15197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_1(%rip), %ymm2
 	LONG $0xb8ade2c4; BYTE $0xca // vfmadd231pd %ymm2, %ymm10, %ymm1
 	LONG $0xb895e2c4; BYTE $0xc2 // vfmadd231pd %ymm2, %ymm13, %ymm0
 	LONG $0xb8a562c4; BYTE $0xfa // vfmadd231pd %ymm2, %ymm11, %ymm15
 	LONG $0xb89d62c4; BYTE $0xf2 // vfmadd231pd %ymm2, %ymm12, %ymm14
-	QUAD $0x009aa235197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_2(%rip), %ymm6
+	QUAD $0x009b6235197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_2(%rip), %ymm6
 	LONG $0xb8a562c4; BYTE $0xfe // vfmadd231pd %ymm6, %ymm11, %ymm15
 	LONG $0xb8ade2c4; BYTE $0xce // vfmadd231pd %ymm6, %ymm10, %ymm1
 	LONG $0xd15afdc5 // vcvtpd2ps %ymm1, %xmm2
 	LONG $0xb895e2c4; BYTE $0xc6 // vfmadd231pd %ymm6, %ymm13, %ymm0
 	LONG $0xd85afdc5 // vcvtpd2ps %ymm0, %xmm3
 	LONG $0x186de3c4; WORD $0x01d3 // vinsertf128 $1, %xmm3, %ymm2, %ymm2
-	QUAD $0x009aa43d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_3(%rip), %ymm7
+	QUAD $0x009b643d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_3(%rip), %ymm7
 	LONG $0xc7c2fdc5; BYTE $0x05 // vcmpnltpd %ymm7, %ymm0, %ymm0
 	LONG $0xcfc2f5c5; BYTE $0x05 // vcmpnltpd %ymm7, %ymm1, %ymm1
 	LONG $0xc06bf5c5 // vpackssdw %ymm0, %ymm1, %ymm0
 	LONG $0x00fde3c4; WORD $0xd8c0 // vpermq $216, %ymm0, %ymm0
-	QUAD $0x00995305187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_4(%rip), %ymm8
+	QUAD $0x009a1305187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_4(%rip), %ymm8
 	LONG $0x4a3de3c4; WORD $0x00c2 // vblendvps %ymm0, %ymm2, %ymm8, %ymm0
 	LONG $0xc85db4c5 // vminps %ymm0, %ymm9, %ymm1
 	LONG $0xc159f4c5 // vmulps %ymm1, %ymm1, %ymm0
-	QUAD $0x00992015187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_10(%rip), %ymm2
-	QUAD $0x0099df05187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_9(%rip), %ymm8
+	QUAD $0x0099e015187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_10(%rip), %ymm2
+	QUAD $0x009a9f05187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_9(%rip), %ymm8
 	LONG $0xa87dc2c4; BYTE $0xd0 // vfmadd213ps %ymm8, %ymm0, %ymm2
-	QUAD $0x00994525187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_11(%rip), %ymm4
+	QUAD $0x009a0525187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_11(%rip), %ymm4
 	LONG $0xa87de2c4; BYTE $0xd4 // vfmadd213ps %ymm4, %ymm0, %ymm2
 	LONG $0xd259fcc5 // vmulps %ymm2, %ymm0, %ymm2
-	QUAD $0x0099ff1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_13(%rip), %ymm3
-	QUAD $0x0099ca05187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_12(%rip), %ymm8
+	QUAD $0x009abf1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_13(%rip), %ymm3
+	QUAD $0x009a8a05187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_12(%rip), %ymm8
 	LONG $0xa87dc2c4; BYTE $0xd8 // vfmadd213ps %ymm8, %ymm0, %ymm3
-	QUAD $0x0099d805187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_14(%rip), %ymm8
+	QUAD $0x009a9805187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_14(%rip), %ymm8
 	LONG $0xa87dc2c4; BYTE $0xd8 // vfmadd213ps %ymm8, %ymm0, %ymm3
 	LONG $0xe859fcc5 // vmulps %ymm0, %ymm0, %ymm5
-	QUAD $0x00992e25187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_15(%rip), %ymm4
+	QUAD $0x0099ee25187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_15(%rip), %ymm4
 	LONG $0xa85dc2c4; BYTE $0xc1 // vfmadd213ps %ymm9, %ymm4, %ymm0
 	LONG $0xb865e2c4; BYTE $0xc5 // vfmadd231ps %ymm5, %ymm3, %ymm0
 	LONG $0x5a7dc1c4; BYTE $0xdf // vcvtpd2ps %ymm15, %xmm3
@@ -855,13 +855,13 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf7c205c5; BYTE $0x05 // vcmpnltpd %ymm7, %ymm15, %ymm14
 	LONG $0xed6b8dc5 // vpackssdw %ymm5, %ymm14, %ymm5
 	LONG $0x00fde3c4; WORD $0xd8ed // vpermq $216, %ymm5, %ymm5
-	QUAD $0x0098ae35187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_4(%rip), %ymm6
+	QUAD $0x00996e35187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_4(%rip), %ymm6
 	LONG $0x4a4de3c4; WORD $0x50db // vblendvps %ymm5, %ymm3, %ymm6, %ymm3
 	LONG $0xf35d34c5 // vminps %ymm3, %ymm9, %ymm14
-	QUAD $0x0099c735197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_6(%rip), %ymm6
+	QUAD $0x009a8735197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_6(%rip), %ymm6
 	LONG $0xde5995c5 // vmulpd %ymm6, %ymm13, %ymm3
 	LONG $0x097de3c4; WORD $0x09db // vroundpd $9, %ymm3, %ymm3
-	QUAD $0x0099ac3d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_7(%rip), %ymm7
+	QUAD $0x009a6c3d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_7(%rip), %ymm7
 	LONG $0xdf59e5c5 // vmulpd %ymm7, %ymm3, %ymm3
 	LONG $0xdb5895c5 // vaddpd %ymm3, %ymm13, %ymm3
 	LONG $0xee59adc5 // vmulpd %ymm6, %ymm10, %ymm5
@@ -882,12 +882,12 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xed5afdc5 // vcvtpd2ps %ymm5, %xmm5
 	LONG $0xdb5afdc5 // vcvtpd2ps %ymm3, %xmm3
 	LONG $0x1855e3c4; WORD $0x01db // vinsertf128 $1, %xmm3, %ymm5, %ymm3
-	QUAD $0x0098fa35187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_8(%rip), %ymm6
+	QUAD $0x0099ba35187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_8(%rip), %ymm6
 	LONG $0xde58e4c5 // vaddps %ymm6, %ymm3, %ymm3
-	QUAD $0x0097f92d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_10(%rip), %ymm5
-	QUAD $0x0098b83d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_9(%rip), %ymm7
+	QUAD $0x0098b92d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_10(%rip), %ymm5
+	QUAD $0x0099783d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_9(%rip), %ymm7
 	LONG $0xa82de2c4; BYTE $0xef // vfmadd213ps %ymm7, %ymm10, %ymm5
-	QUAD $0x00981e3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_11(%rip), %ymm7
+	QUAD $0x0098de3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_11(%rip), %ymm7
 	LONG $0xa82de2c4; BYTE $0xef // vfmadd213ps %ymm7, %ymm10, %ymm5
 	LONG $0xed59acc5 // vmulps %ymm5, %ymm10, %ymm5
 	LONG $0xa875e2c4; BYTE $0xd1 // vfmadd213ps %ymm1, %ymm1, %ymm2
@@ -895,8 +895,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xcf54e4c5 // vandps %ymm7, %ymm3, %ymm1
 	LONG $0xcf76f5c5 // vpcmpeqd %ymm7, %ymm1, %ymm1
 	LONG $0x4a7de3c4; WORD $0x10c2 // vblendvps %ymm1, %ymm2, %ymm0, %ymm0
-	QUAD $0x0098bf0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_13(%rip), %ymm1
-	QUAD $0x00988a15187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_12(%rip), %ymm2
+	QUAD $0x00997f0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_13(%rip), %ymm1
+	QUAD $0x00994a15187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_12(%rip), %ymm2
 	LONG $0xa82de2c4; BYTE $0xca // vfmadd213ps %ymm2, %ymm10, %ymm1
 	LONG $0xa82dc2c4; BYTE $0xc8 // vfmadd213ps %ymm8, %ymm10, %ymm1
 	LONG $0x592cc1c4; BYTE $0xd2 // vmulps %ymm10, %ymm10, %ymm2
@@ -942,45 +942,45 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x0097e305187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_0(%rip), %ymm0
-	QUAD $0x0096d60d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_13(%rip), %ymm1
+	QUAD $0x0098a305187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_0(%rip), %ymm0
+	QUAD $0x0097960d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_13(%rip), %ymm1
 	LONG $0x0c29fcc5; BYTE $0x24 // vmovaps %ymm1, (%rsp)
-	QUAD $0x0097580d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_16(%rip), %ymm1
-	QUAD $0x00976735187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_9(%rip), %ymm14
-	QUAD $0x0096e23d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_10(%rip), %ymm15
-	QUAD $0x0097092d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_12(%rip), %ymm13
+	QUAD $0x0098180d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_16(%rip), %ymm1
+	QUAD $0x00982735187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_9(%rip), %ymm14
+	QUAD $0x0097a23d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_10(%rip), %ymm15
+	QUAD $0x0097c92d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_12(%rip), %ymm13
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB11_2:
 	LONG $0x1c28fcc5; BYTE $0x32 // vmovaps (%rdx,%rsi), %ymm3
 	LONG $0x5428fcc5; WORD $0x2032 // vmovaps 32(%rdx,%rsi), %ymm2
 	LONG $0xe854ecc5 // vandps %ymm0, %ymm2, %ymm5
 	LONG $0xf054e4c5 // vandps %ymm0, %ymm3, %ymm6
-	QUAD $0x00968c3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_1(%rip), %ymm7
+	QUAD $0x00974c3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_1(%rip), %ymm7
 	LONG $0xf759ccc5 // vmulps %ymm7, %ymm6, %ymm6
 	LONG $0xef59d4c5 // vmulps %ymm7, %ymm5, %ymm5
-	QUAD $0x0096a33d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_2(%rip), %ymm7
+	QUAD $0x0097633d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_2(%rip), %ymm7
 	LONG $0xcd5f44c5 // vmaxps %ymm5, %ymm7, %ymm9
 	LONG $0xfe5fc4c5 // vmaxps %ymm6, %ymm7, %ymm7
-	QUAD $0x0097462d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_3(%rip), %ymm5
+	QUAD $0x0098062d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_3(%rip), %ymm5
 	LONG $0xf528fcc5 // vmovaps %ymm5, %ymm6
-	QUAD $0x00969925187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_4(%rip), %ymm4
+	QUAD $0x00975925187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_4(%rip), %ymm4
 	LONG $0xaa45e2c4; BYTE $0xf4 // vfmsub213ps %ymm4, %ymm7, %ymm6
 	LONG $0xaa35e2c4; BYTE $0xec // vfmsub213ps %ymm4, %ymm9, %ymm5
 	LONG $0xc45854c5 // vaddps %ymm4, %ymm5, %ymm8
 	LONG $0xd4584cc5 // vaddps %ymm4, %ymm6, %ymm10
-	QUAD $0x0097621d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_5(%rip), %ymm11
+	QUAD $0x0098221d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_5(%rip), %ymm11
 	LONG $0xb82dc2c4; BYTE $0xfb // vfmadd231ps %ymm11, %ymm10, %ymm7
 	LONG $0xb83d42c4; BYTE $0xcb // vfmadd231ps %ymm11, %ymm8, %ymm9
-	QUAD $0x00964b1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_6(%rip), %ymm11
+	QUAD $0x00970b1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_6(%rip), %ymm11
 	LONG $0xb82542c4; BYTE $0xc8 // vfmadd231ps %ymm8, %ymm11, %ymm9
 	LONG $0xb825c2c4; BYTE $0xfa // vfmadd231ps %ymm10, %ymm11, %ymm7
-	QUAD $0x00970425187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_8(%rip), %ymm12
+	QUAD $0x0097c425187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_8(%rip), %ymm12
 	LONG $0x287c41c4; BYTE $0xc4 // vmovaps %ymm12, %ymm8
-	QUAD $0x00969a1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_7(%rip), %ymm11
+	QUAD $0x00975a1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_7(%rip), %ymm11
 	LONG $0xa83542c4; BYTE $0xc3 // vfmadd213ps %ymm11, %ymm9, %ymm8
 	LONG $0xa83542c4; BYTE $0xc6 // vfmadd213ps %ymm14, %ymm9, %ymm8
 	LONG $0xa83542c4; BYTE $0xc7 // vfmadd213ps %ymm15, %ymm9, %ymm8
-	QUAD $0x00969225187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_11(%rip), %ymm4
+	QUAD $0x00975225187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_11(%rip), %ymm4
 	LONG $0xa83562c4; BYTE $0xc4 // vfmadd213ps %ymm4, %ymm9, %ymm8
 	LONG $0xa83542c4; BYTE $0xc5 // vfmadd213ps %ymm13, %ymm9, %ymm8
 	LONG $0x593441c4; BYTE $0xd1 // vmulps %ymm9, %ymm9, %ymm10
@@ -995,7 +995,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf672cdc5; BYTE $0x17 // vpslld $23, %ymm6, %ymm6
 	LONG $0x246ffdc5; BYTE $0x24 // vmovdqa (%rsp), %ymm4
 	LONG $0xf4fecdc5 // vpaddd %ymm4, %ymm6, %ymm6
-	QUAD $0x0095d505187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_14(%rip), %ymm8
+	QUAD $0x00969505187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_14(%rip), %ymm8
 	LONG $0xfe58bcc5 // vaddps %ymm6, %ymm8, %ymm7
 	LONG $0xb84dc2c4; BYTE $0xf9 // vfmadd231ps %ymm9, %ymm6, %ymm7
 	LONG $0xf572d5c5; BYTE $0x17 // vpslld $23, %ymm5, %ymm5
@@ -1003,7 +1003,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf558bcc5 // vaddps %ymm5, %ymm8, %ymm6
 	LONG $0xb855c2c4; BYTE $0xf2 // vfmadd231ps %ymm10, %ymm5, %ymm6
 	LONG $0xe854ccc5 // vandps %ymm0, %ymm6, %ymm5
-	QUAD $0x0095e525187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_15(%rip), %ymm4
+	QUAD $0x0096a525187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_15(%rip), %ymm4
 	LONG $0xf458ccc5 // vaddps %ymm4, %ymm6, %ymm6
 	LONG $0xee5ed4c5 // vdivps %ymm6, %ymm5, %ymm5
 	LONG $0xf054c4c5 // vandps %ymm0, %ymm7, %ymm6
@@ -1037,11 +1037,11 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00960005187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_0(%rip), %ymm0
+	QUAD $0x0096c005187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_0(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x2024 // vmovaps %ymm0, 32(%rsp)
-	QUAD $0x00957d05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_19(%rip), %ymm0
+	QUAD $0x00963d05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_19(%rip), %ymm0
 	LONG $0x0429fcc5; BYTE $0x24 // vmovaps %ymm0, (%rsp)
-	QUAD $0x0095873d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_28(%rip), %ymm15
+	QUAD $0x0096473d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_28(%rip), %ymm15
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB12_2:
 	LONG $0x2c28fcc5; BYTE $0x32 // vmovaps (%rdx,%rsi), %ymm5
@@ -1051,108 +1051,108 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc054d4c5 // vandps %ymm0, %ymm5, %ymm0
 	LONG $0x4429fcc5; WORD $0x4024 // vmovaps %ymm0, 64(%rsp)
 	LONG $0xd6594cc5 // vmulps %ymm6, %ymm6, %ymm10
-	QUAD $0x0095580d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_2(%rip), %ymm9
-	QUAD $0x0094972d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_1(%rip), %ymm13
+	QUAD $0x0096180d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_2(%rip), %ymm9
+	QUAD $0x0095572d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_1(%rip), %ymm13
 	LONG $0xa82d42c4; BYTE $0xcd // vfmadd213ps %ymm13, %ymm10, %ymm9
-	QUAD $0x0095090d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_3(%rip), %ymm1
+	QUAD $0x0095c90d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_3(%rip), %ymm1
 	LONG $0xa82d62c4; BYTE $0xc9 // vfmadd213ps %ymm1, %ymm10, %ymm9
-	QUAD $0x00948f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_4(%rip), %ymm0
+	QUAD $0x00954f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_4(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xc8 // vfmadd213ps %ymm0, %ymm10, %ymm9
-	QUAD $0x0094f105187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_5(%rip), %ymm0
+	QUAD $0x0095b105187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_5(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xc8 // vfmadd213ps %ymm0, %ymm10, %ymm9
-	QUAD $0x0094c705187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_6(%rip), %ymm8
+	QUAD $0x00958705187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_6(%rip), %ymm8
 	LONG $0xa82d42c4; BYTE $0xc8 // vfmadd213ps %ymm8, %ymm10, %ymm9
-	QUAD $0x00947105187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_7(%rip), %ymm0
+	QUAD $0x00953105187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_7(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xc8 // vfmadd213ps %ymm0, %ymm10, %ymm9
-	QUAD $0x00951f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_8(%rip), %ymm0
+	QUAD $0x0095df05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_8(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xc8 // vfmadd213ps %ymm0, %ymm10, %ymm9
-	QUAD $0x0094d105187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_9(%rip), %ymm0
+	QUAD $0x00959105187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_9(%rip), %ymm0
 	LONG $0xd75d7cc5 // vminps %ymm7, %ymm0, %ymm10
-	QUAD $0x00956025187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_11(%rip), %ymm12
-	QUAD $0x0094630d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_10(%rip), %ymm1
+	QUAD $0x00962025187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_11(%rip), %ymm12
+	QUAD $0x0095230d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_10(%rip), %ymm1
 	LONG $0xa82d62c4; BYTE $0xe1 // vfmadd213ps %ymm1, %ymm10, %ymm12
-	QUAD $0x0094e505187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_12(%rip), %ymm0
+	QUAD $0x0095a505187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_12(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm10, %ymm12
-	QUAD $0x00952b05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_13(%rip), %ymm0
+	QUAD $0x0095eb05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_13(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm10, %ymm12
-	QUAD $0x00950d05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_14(%rip), %ymm0
+	QUAD $0x0095cd05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_14(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm10, %ymm12
-	QUAD $0x0094d705187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_15(%rip), %ymm0
+	QUAD $0x00959705187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_15(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm10, %ymm12
-	QUAD $0x0094f505187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_16(%rip), %ymm0
+	QUAD $0x0095b505187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_16(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm10, %ymm12
-	QUAD $0x00945305187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_17(%rip), %ymm0
+	QUAD $0x00951305187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_17(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm10, %ymm12
 	LONG $0x1c28fcc5; BYTE $0x24 // vmovaps (%rsp), %ymm3
 	LONG $0xd3572cc5 // vxorps %ymm3, %ymm10, %ymm10
 	LONG $0x591c41c4; BYTE $0xd2 // vmulps %ymm10, %ymm12, %ymm10
-	QUAD $0x0094770d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_20(%rip), %ymm1
+	QUAD $0x0095370d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_20(%rip), %ymm1
 	LONG $0x5f7441c4; BYTE $0xd2 // vmaxps %ymm10, %ymm1, %ymm10
-	QUAD $0x0094810d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_21(%rip), %ymm1
+	QUAD $0x0095410d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_21(%rip), %ymm1
 	LONG $0x5d7441c4; BYTE $0xe2 // vminps %ymm10, %ymm1, %ymm12
-	QUAD $0x00947b15187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_22(%rip), %ymm10
-	QUAD $0x0093d215187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_23(%rip), %ymm2
+	QUAD $0x00953b15187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_22(%rip), %ymm10
+	QUAD $0x00949215187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_23(%rip), %ymm2
 	LONG $0xaa1d62c4; BYTE $0xd2 // vfmsub213ps %ymm2, %ymm12, %ymm10
 	LONG $0xda582cc5 // vaddps %ymm2, %ymm10, %ymm11
-	QUAD $0x0094a405187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_24(%rip), %ymm8
+	QUAD $0x00956405187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_24(%rip), %ymm8
 	LONG $0xb82542c4; BYTE $0xe0 // vfmadd231ps %ymm8, %ymm11, %ymm12
-	QUAD $0x0093920d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_25(%rip), %ymm1
+	QUAD $0x0094520d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_25(%rip), %ymm1
 	LONG $0xb87542c4; BYTE $0xe3 // vfmadd231ps %ymm11, %ymm1, %ymm12
-	QUAD $0x0094501d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_27(%rip), %ymm11
-	QUAD $0x0093eb25187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_26(%rip), %ymm4
+	QUAD $0x0095101d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_27(%rip), %ymm11
+	QUAD $0x0094ab25187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_26(%rip), %ymm4
 	LONG $0xa81d62c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm12, %ymm11
 	LONG $0xa81d42c4; BYTE $0xdf // vfmadd213ps %ymm15, %ymm12, %ymm11
-	QUAD $0x0093702d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_29(%rip), %ymm13
+	QUAD $0x0094302d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_29(%rip), %ymm13
 	LONG $0xa81d42c4; BYTE $0xdd // vfmadd213ps %ymm13, %ymm12, %ymm11
-	QUAD $0x0093da05187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_30(%rip), %ymm8
+	QUAD $0x00949a05187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_30(%rip), %ymm8
 	LONG $0xa81d42c4; BYTE $0xd8 // vfmadd213ps %ymm8, %ymm12, %ymm11
-	QUAD $0x00938425187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_31(%rip), %ymm4
+	QUAD $0x00944425187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_31(%rip), %ymm4
 	LONG $0xa81d62c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm12, %ymm11
 	LONG $0x591c41c4; BYTE $0xf4 // vmulps %ymm12, %ymm12, %ymm14
 	LONG $0xa82542c4; BYTE $0xf4 // vfmadd213ps %ymm12, %ymm11, %ymm14
 	LONG $0x4c28fcc5; WORD $0x4024 // vmovaps 64(%rsp), %ymm1
-	QUAD $0x0093a21d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_9(%rip), %ymm11
+	QUAD $0x0094621d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_9(%rip), %ymm11
 	LONG $0xd95d24c5 // vminps %ymm1, %ymm11, %ymm11
-	QUAD $0x00943125187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_11(%rip), %ymm12
-	QUAD $0x00933405187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_10(%rip), %ymm0
+	QUAD $0x0094f125187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_11(%rip), %ymm12
+	QUAD $0x0093f405187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_10(%rip), %ymm0
 	LONG $0xa82562c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm11, %ymm12
-	QUAD $0x0093b605187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_12(%rip), %ymm0
+	QUAD $0x00947605187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_12(%rip), %ymm0
 	LONG $0xa82562c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm11, %ymm12
-	QUAD $0x0093fc05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_13(%rip), %ymm0
+	QUAD $0x0094bc05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_13(%rip), %ymm0
 	LONG $0xa82562c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm11, %ymm12
-	QUAD $0x0093de05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_14(%rip), %ymm0
+	QUAD $0x00949e05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_14(%rip), %ymm0
 	LONG $0xa82562c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm11, %ymm12
-	QUAD $0x0093a805187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_15(%rip), %ymm0
+	QUAD $0x00946805187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_15(%rip), %ymm0
 	LONG $0xa82562c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm11, %ymm12
-	QUAD $0x0093c605187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_16(%rip), %ymm0
+	QUAD $0x00948605187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_16(%rip), %ymm0
 	LONG $0xa82562c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm11, %ymm12
-	QUAD $0x00932405187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_17(%rip), %ymm0
+	QUAD $0x0093e405187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_17(%rip), %ymm0
 	LONG $0xa82562c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm11, %ymm12
 	LONG $0xdb5724c5 // vxorps %ymm3, %ymm11, %ymm11
 	LONG $0x591c41c4; BYTE $0xdb // vmulps %ymm11, %ymm12, %ymm11
-	QUAD $0x00928905187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_18(%rip), %ymm0
+	QUAD $0x00934905187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_18(%rip), %ymm0
 	LONG $0xe0580cc5 // vaddps %ymm0, %ymm14, %ymm12
 	LONG $0x722dc1c4; WORD $0x17f2 // vpslld $23, %ymm10, %ymm10
 	LONG $0xfe2d41c4; BYTE $0xd4 // vpaddd %ymm12, %ymm10, %ymm10
 	LONG $0x984d62c4; BYTE $0xce // vfmadd132ps %ymm6, %ymm6, %ymm9
 	LONG $0xf8c2c4c5; BYTE $0x05 // vcmpnltps %ymm0, %ymm7, %ymm7
-	QUAD $0x00932b25187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_20(%rip), %ymm12
+	QUAD $0x0093eb25187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_20(%rip), %ymm12
 	LONG $0x5f1c41c4; BYTE $0xdb // vmaxps %ymm11, %ymm12, %ymm11
-	QUAD $0x00933525187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_21(%rip), %ymm12
+	QUAD $0x0093f525187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_21(%rip), %ymm12
 	LONG $0x5d1c41c4; BYTE $0xdb // vminps %ymm11, %ymm12, %ymm11
 	LONG $0x5c7c41c4; BYTE $0xd2 // vsubps %ymm10, %ymm0, %ymm10
 	LONG $0xf354ccc5 // vandps %ymm3, %ymm6, %ymm6
 	LONG $0xf656acc5 // vorps %ymm6, %ymm10, %ymm6
-	QUAD $0x00932215187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_22(%rip), %ymm10
+	QUAD $0x0093e215187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_22(%rip), %ymm10
 	LONG $0xaa2562c4; BYTE $0xd2 // vfmsub213ps %ymm2, %ymm11, %ymm10
 	LONG $0x4a35e3c4; WORD $0x70f6 // vblendvps %ymm7, %ymm6, %ymm9, %ymm6
 	LONG $0xfa58acc5 // vaddps %ymm2, %ymm10, %ymm7
-	QUAD $0x00934e15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_24(%rip), %ymm2
+	QUAD $0x00940e15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_24(%rip), %ymm2
 	LONG $0xb84562c4; BYTE $0xda // vfmadd231ps %ymm2, %ymm7, %ymm11
-	QUAD $0x00923c15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_25(%rip), %ymm2
+	QUAD $0x0092fc15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_25(%rip), %ymm2
 	LONG $0xb86d62c4; BYTE $0xdf // vfmadd231ps %ymm7, %ymm2, %ymm11
-	QUAD $0x0092fa3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_27(%rip), %ymm7
-	QUAD $0x00929515187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_26(%rip), %ymm2
+	QUAD $0x0093ba3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_27(%rip), %ymm7
+	QUAD $0x00935515187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_26(%rip), %ymm2
 	LONG $0xa825e2c4; BYTE $0xfa // vfmadd213ps %ymm2, %ymm11, %ymm7
 	LONG $0xa825c2c4; BYTE $0xff // vfmadd213ps %ymm15, %ymm11, %ymm7
 	LONG $0xa825c2c4; BYTE $0xfd // vfmadd213ps %ymm13, %ymm11, %ymm7
@@ -1161,20 +1161,20 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x592441c4; BYTE $0xcb // vmulps %ymm11, %ymm11, %ymm9
 	LONG $0xa84542c4; BYTE $0xcb // vfmadd213ps %ymm11, %ymm7, %ymm9
 	LONG $0xfd59d4c5 // vmulps %ymm5, %ymm5, %ymm7
-	QUAD $0x0092851d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_2(%rip), %ymm11
-	QUAD $0x0091c415187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_1(%rip), %ymm2
+	QUAD $0x0093451d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_2(%rip), %ymm11
+	QUAD $0x00928415187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_1(%rip), %ymm2
 	LONG $0xa84562c4; BYTE $0xda // vfmadd213ps %ymm2, %ymm7, %ymm11
-	QUAD $0x00923615187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_3(%rip), %ymm2
+	QUAD $0x0092f615187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_3(%rip), %ymm2
 	LONG $0xa84562c4; BYTE $0xda // vfmadd213ps %ymm2, %ymm7, %ymm11
-	QUAD $0x0091bc15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_4(%rip), %ymm2
+	QUAD $0x00927c15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_4(%rip), %ymm2
 	LONG $0xa84562c4; BYTE $0xda // vfmadd213ps %ymm2, %ymm7, %ymm11
-	QUAD $0x00921e15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_5(%rip), %ymm2
+	QUAD $0x0092de15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_5(%rip), %ymm2
 	LONG $0xa84562c4; BYTE $0xda // vfmadd213ps %ymm2, %ymm7, %ymm11
-	QUAD $0x0091f415187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_6(%rip), %ymm2
+	QUAD $0x0092b415187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_6(%rip), %ymm2
 	LONG $0xa84562c4; BYTE $0xda // vfmadd213ps %ymm2, %ymm7, %ymm11
-	QUAD $0x00919e15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_7(%rip), %ymm2
+	QUAD $0x00925e15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_7(%rip), %ymm2
 	LONG $0xa84562c4; BYTE $0xda // vfmadd213ps %ymm2, %ymm7, %ymm11
-	QUAD $0x00924c15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_8(%rip), %ymm2
+	QUAD $0x00930c15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_8(%rip), %ymm2
 	LONG $0xa84562c4; BYTE $0xda // vfmadd213ps %ymm2, %ymm7, %ymm11
 	LONG $0xf858b4c5 // vaddps %ymm0, %ymm9, %ymm7
 	LONG $0x7235c1c4; WORD $0x17f2 // vpslld $23, %ymm10, %ymm9
@@ -1207,48 +1207,48 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00918705187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_0(%rip), %ymm0
-	QUAD $0x0091322d187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_5(%rip), %ymm5
-	QUAD $0x0091d50d187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_9(%rip), %ymm9
-	QUAD $0x0091081d187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_11(%rip), %ymm11
-	QUAD $0x00917725187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_12(%rip), %ymm12
-	QUAD $0x0091262d187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_13(%rip), %ymm13
-	QUAD $0x00912935587d62c4; BYTE $0x00 // vpbroadcastd .LCPI13_14(%rip), %ymm14
-	QUAD $0x0090b83d187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_15(%rip), %ymm15
-	QUAD $0x0090af0d587de2c4; BYTE $0x00 // vpbroadcastd .LCPI13_15(%rip), %ymm1
+	QUAD $0x00924705187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_0(%rip), %ymm0
+	QUAD $0x0091f22d187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_5(%rip), %ymm5
+	QUAD $0x0092950d187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_9(%rip), %ymm9
+	QUAD $0x0091c81d187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_11(%rip), %ymm11
+	QUAD $0x00923725187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_12(%rip), %ymm12
+	QUAD $0x0091e62d187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_13(%rip), %ymm13
+	QUAD $0x0091e935587d62c4; BYTE $0x00 // vpbroadcastd .LCPI13_14(%rip), %ymm14
+	QUAD $0x0091783d187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_15(%rip), %ymm15
+	QUAD $0x00916f0d587de2c4; BYTE $0x00 // vpbroadcastd .LCPI13_15(%rip), %ymm1
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB13_2:
 	LONG $0x1428fcc5; BYTE $0x32 // vmovaps (%rdx,%rsi), %ymm2
 	LONG $0x5c28fcc5; WORD $0x2032 // vmovaps 32(%rdx,%rsi), %ymm3
 	LONG $0xe057ecc5 // vxorps %ymm0, %ymm2, %ymm4
 	LONG $0xf057e4c5 // vxorps %ymm0, %ymm3, %ymm6
-	QUAD $0x0091403d187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_1(%rip), %ymm7
+	QUAD $0x0092003d187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_1(%rip), %ymm7
 	LONG $0xd2c2c4c5; BYTE $0x05 // vcmpnltps %ymm2, %ymm7, %ymm2
 	LONG $0xdbc2c4c5; BYTE $0x05 // vcmpnltps %ymm3, %ymm7, %ymm3
-	QUAD $0x0091693d187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_2(%rip), %ymm7
+	QUAD $0x0092293d187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_2(%rip), %ymm7
 	LONG $0x4a45e3c4; WORD $0x30de // vblendvps %ymm3, %ymm6, %ymm7, %ymm3
 	LONG $0x4a45e3c4; WORD $0x20d4 // vblendvps %ymm2, %ymm4, %ymm7, %ymm2
-	QUAD $0x00911425187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_3(%rip), %ymm4
+	QUAD $0x0091d425187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_3(%rip), %ymm4
 	LONG $0xf25ddcc5 // vminps %ymm2, %ymm4, %ymm6
 	LONG $0xdb5ddcc5 // vminps %ymm3, %ymm4, %ymm3
-	QUAD $0x00912f15187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_4(%rip), %ymm2
+	QUAD $0x0091ef15187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_4(%rip), %ymm2
 	LONG $0xe228fcc5 // vmovaps %ymm2, %ymm4
 	LONG $0xaa65e2c4; BYTE $0xe5 // vfmsub213ps %ymm5, %ymm3, %ymm4
 	LONG $0xaa4de2c4; BYTE $0xd5 // vfmsub213ps %ymm5, %ymm6, %ymm2
 	LONG $0xfd58ecc5 // vaddps %ymm5, %ymm2, %ymm7
 	LONG $0xc5585cc5 // vaddps %ymm5, %ymm4, %ymm8
-	QUAD $0x00915415187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_6(%rip), %ymm10
+	QUAD $0x00921415187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_6(%rip), %ymm10
 	LONG $0xb83dc2c4; BYTE $0xda // vfmadd231ps %ymm10, %ymm8, %ymm3
 	LONG $0xb845c2c4; BYTE $0xf2 // vfmadd231ps %ymm10, %ymm7, %ymm6
-	QUAD $0x00903d15187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_7(%rip), %ymm10
+	QUAD $0x0090fd15187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_7(%rip), %ymm10
 	LONG $0xb82de2c4; BYTE $0xf7 // vfmadd231ps %ymm7, %ymm10, %ymm6
 	LONG $0xb82dc2c4; BYTE $0xd8 // vfmadd231ps %ymm8, %ymm10, %ymm3
 	LONG $0xcf297cc5 // vmovaps %ymm9, %ymm7
-	QUAD $0x00909615187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_8(%rip), %ymm10
+	QUAD $0x00915615187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_8(%rip), %ymm10
 	LONG $0xa865c2c4; BYTE $0xfa // vfmadd213ps %ymm10, %ymm3, %ymm7
 	LONG $0x287c41c4; BYTE $0xc1 // vmovaps %ymm9, %ymm8
 	LONG $0xa84d42c4; BYTE $0xc2 // vfmadd213ps %ymm10, %ymm6, %ymm8
-	QUAD $0x00909215187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_10(%rip), %ymm10
+	QUAD $0x00915215187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_10(%rip), %ymm10
 	LONG $0xa84d42c4; BYTE $0xc2 // vfmadd213ps %ymm10, %ymm6, %ymm8
 	LONG $0xa865c2c4; BYTE $0xfa // vfmadd213ps %ymm10, %ymm3, %ymm7
 	LONG $0xa865c2c4; BYTE $0xfb // vfmadd213ps %ymm11, %ymm3, %ymm7
@@ -1307,8 +1307,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	QUAD $0x008f870d187de2c4; BYTE $0x00 // vbroadcastss .LCPI14_0(%rip), %ymm1
-	QUAD $0x008eee15187de2c4; BYTE $0x00 // vbroadcastss .LCPI14_1(%rip), %ymm2
+	QUAD $0x0090470d187de2c4; BYTE $0x00 // vbroadcastss .LCPI14_0(%rip), %ymm1
+	QUAD $0x008fae15187de2c4; BYTE $0x00 // vbroadcastss .LCPI14_1(%rip), %ymm2
 	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB14_2:
 	LONG $0x1c28fcc5; BYTE $0x32 // vmovaps (%rdx,%rsi), %ymm3
@@ -1471,7 +1471,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x008ccb05187de2c4; BYTE $0x00 // vbroadcastss .LCPI20_0(%rip), %ymm0
+	QUAD $0x008d8b05187de2c4; BYTE $0x00 // vbroadcastss .LCPI20_0(%rip), %ymm0
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB20_2:
 	LONG $0x4c54fcc5; WORD $0x2032 // vandps 32(%rdx,%rsi), %ymm0, %ymm1
@@ -2853,20 +2853,20 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
 	LONG $0x007c8d4b; BYTE $0xff // leaq -1(%r8,%r8), %rdi
-	QUAD $0x007acc05187de2c4; BYTE $0x00 // vbroadcastss .LCPI38_0(%rip), %ymm0
+	QUAD $0x007b8c05187de2c4; BYTE $0x00 // vbroadcastss .LCPI38_0(%rip), %ymm0
 	LONG $0x225dfcc5 // vminps (%rdx), %ymm0, %ymm4
-	QUAD $0x007a770d187de2c4; BYTE $0x00 // vbroadcastss .LCPI38_1(%rip), %ymm1
-	QUAD $0x007b2215187de2c4; BYTE $0x00 // vbroadcastss .LCPI38_2(%rip), %ymm2
-	QUAD $0x007acd1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI38_3(%rip), %ymm3
+	QUAD $0x007b370d187de2c4; BYTE $0x00 // vbroadcastss .LCPI38_1(%rip), %ymm1
+	QUAD $0x007be215187de2c4; BYTE $0x00 // vbroadcastss .LCPI38_2(%rip), %ymm2
+	QUAD $0x007b8d1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI38_3(%rip), %ymm3
 	LONG $0xe45ff4c5 // vmaxps %ymm4, %ymm1, %ymm4
 	LONG $0xfb28fcc5 // vmovaps %ymm3, %ymm7
 	LONG $0xa85de2c4; BYTE $0xfa // vfmadd213ps %ymm2, %ymm4, %ymm7
 	LONG $0xc75c6cc5 // vsubps %ymm7, %ymm2, %ymm8
 	LONG $0xb86562c4; BYTE $0xc4 // vfmadd231ps %ymm4, %ymm3, %ymm8
 	LONG $0x593c41c4; BYTE $0xc8 // vmulps %ymm8, %ymm8, %ymm9
-	QUAD $0x007a3925187de2c4; BYTE $0x00 // vbroadcastss .LCPI38_4(%rip), %ymm4
-	QUAD $0x007b182d187de2c4; BYTE $0x00 // vbroadcastss .LCPI38_5(%rip), %ymm5
-	QUAD $0x007af335187de2c4; BYTE $0x00 // vbroadcastss .LCPI38_6(%rip), %ymm6
+	QUAD $0x007af925187de2c4; BYTE $0x00 // vbroadcastss .LCPI38_4(%rip), %ymm4
+	QUAD $0x007bd82d187de2c4; BYTE $0x00 // vbroadcastss .LCPI38_5(%rip), %ymm5
+	QUAD $0x007bb335187de2c4; BYTE $0x00 // vbroadcastss .LCPI38_6(%rip), %ymm6
 	LONG $0xd45834c5 // vaddps %ymm4, %ymm9, %ymm10
 	LONG $0xa84d62c4; BYTE $0xcd // vfmadd213ps %ymm5, %ymm6, %ymm9
 	LONG $0x287c41c4; BYTE $0xda // vmovaps %ymm10, %ymm11
@@ -2904,7 +2904,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf748; BYTE $0xd8 // negq %rax
 	LONG $0x0003b841; WORD $0x0000 // movl $3, %r8d
 	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
-	QUAD $0x0079210d187d62c4; BYTE $0x00 // vbroadcastss .LCPI38_7(%rip), %ymm9
+	QUAD $0x0079e10d187d62c4; BYTE $0x00 // vbroadcastss .LCPI38_7(%rip), %ymm9
 	BYTE $0x90 // nothing, up to a multiple of 16
 	// .LBB38_2:
 	LONG $0x287c21c4; WORD $0x0a2c // vmovaps (%rdx,%r9), %ymm13
@@ -2961,44 +2961,44 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
 	WORD $0xff31 // xorl %edi, %edi
-	QUAD $0x00793f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_0(%rip), %ymm0
-	QUAD $0x0078320d187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_13(%rip), %ymm1
+	QUAD $0x0079ff05187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_0(%rip), %ymm0
+	QUAD $0x0078f20d187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_13(%rip), %ymm1
 	LONG $0x0c29fcc5; BYTE $0x24 // vmovaps %ymm1, (%rsp)
-	QUAD $0x0078b40d187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_16(%rip), %ymm1
-	QUAD $0x0078c33d187d62c4; BYTE $0x00 // vbroadcastss .LCPI39_9(%rip), %ymm15
-	QUAD $0x0078b635187d62c4; BYTE $0x00 // vbroadcastss .LCPI39_11(%rip), %ymm14
-	QUAD $0x0078652d187d62c4; BYTE $0x00 // vbroadcastss .LCPI39_12(%rip), %ymm13
+	QUAD $0x0079740d187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_16(%rip), %ymm1
+	QUAD $0x0079833d187d62c4; BYTE $0x00 // vbroadcastss .LCPI39_9(%rip), %ymm15
+	QUAD $0x00797635187d62c4; BYTE $0x00 // vbroadcastss .LCPI39_11(%rip), %ymm14
+	QUAD $0x0079252d187d62c4; BYTE $0x00 // vbroadcastss .LCPI39_12(%rip), %ymm13
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB39_2:
 	LONG $0x1428fcc5; BYTE $0x3a // vmovaps (%rdx,%rdi), %ymm2
 	LONG $0x5c28fcc5; WORD $0x203a // vmovaps 32(%rdx,%rdi), %ymm3
 	LONG $0xe854ecc5 // vandps %ymm0, %ymm2, %ymm5
 	LONG $0xf054e4c5 // vandps %ymm0, %ymm3, %ymm6
-	QUAD $0x0077ec3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_1(%rip), %ymm7
+	QUAD $0x0078ac3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_1(%rip), %ymm7
 	LONG $0xf759ccc5 // vmulps %ymm7, %ymm6, %ymm6
 	LONG $0xef59d4c5 // vmulps %ymm7, %ymm5, %ymm5
-	QUAD $0x0078033d187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_2(%rip), %ymm7
+	QUAD $0x0078c33d187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_2(%rip), %ymm7
 	LONG $0xcd5f44c5 // vmaxps %ymm5, %ymm7, %ymm9
 	LONG $0xfe5fc4c5 // vmaxps %ymm6, %ymm7, %ymm7
-	QUAD $0x0078a62d187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_3(%rip), %ymm5
+	QUAD $0x0079662d187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_3(%rip), %ymm5
 	LONG $0xf528fcc5 // vmovaps %ymm5, %ymm6
-	QUAD $0x0077f925187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_4(%rip), %ymm4
+	QUAD $0x0078b925187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_4(%rip), %ymm4
 	LONG $0xaa45e2c4; BYTE $0xf4 // vfmsub213ps %ymm4, %ymm7, %ymm6
 	LONG $0xaa35e2c4; BYTE $0xec // vfmsub213ps %ymm4, %ymm9, %ymm5
 	LONG $0xc45854c5 // vaddps %ymm4, %ymm5, %ymm8
 	LONG $0xd4584cc5 // vaddps %ymm4, %ymm6, %ymm10
-	QUAD $0x0078c21d187d62c4; BYTE $0x00 // vbroadcastss .LCPI39_5(%rip), %ymm11
+	QUAD $0x0079821d187d62c4; BYTE $0x00 // vbroadcastss .LCPI39_5(%rip), %ymm11
 	LONG $0xb82dc2c4; BYTE $0xfb // vfmadd231ps %ymm11, %ymm10, %ymm7
 	LONG $0xb83d42c4; BYTE $0xcb // vfmadd231ps %ymm11, %ymm8, %ymm9
-	QUAD $0x0077ab1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI39_6(%rip), %ymm11
+	QUAD $0x00786b1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI39_6(%rip), %ymm11
 	LONG $0xb82542c4; BYTE $0xc8 // vfmadd231ps %ymm8, %ymm11, %ymm9
 	LONG $0xb825c2c4; BYTE $0xfa // vfmadd231ps %ymm10, %ymm11, %ymm7
-	QUAD $0x00786425187d62c4; BYTE $0x00 // vbroadcastss .LCPI39_8(%rip), %ymm12
+	QUAD $0x00792425187d62c4; BYTE $0x00 // vbroadcastss .LCPI39_8(%rip), %ymm12
 	LONG $0x287c41c4; BYTE $0xc4 // vmovaps %ymm12, %ymm8
-	QUAD $0x0077fa1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI39_7(%rip), %ymm11
+	QUAD $0x0078ba1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI39_7(%rip), %ymm11
 	LONG $0xa83542c4; BYTE $0xc3 // vfmadd213ps %ymm11, %ymm9, %ymm8
 	LONG $0xa83542c4; BYTE $0xc7 // vfmadd213ps %ymm15, %ymm9, %ymm8
-	QUAD $0x00777f25187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_10(%rip), %ymm4
+	QUAD $0x00783f25187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_10(%rip), %ymm4
 	LONG $0xa83562c4; BYTE $0xc4 // vfmadd213ps %ymm4, %ymm9, %ymm8
 	LONG $0xa83542c4; BYTE $0xc6 // vfmadd213ps %ymm14, %ymm9, %ymm8
 	LONG $0xa83542c4; BYTE $0xc5 // vfmadd213ps %ymm13, %ymm9, %ymm8
@@ -3014,7 +3014,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf672cdc5; BYTE $0x17 // vpslld $23, %ymm6, %ymm6
 	LONG $0x246ffdc5; BYTE $0x24 // vmovdqa (%rsp), %ymm4
 	LONG $0xf4fecdc5 // vpaddd %ymm4, %ymm6, %ymm6
-	QUAD $0x00773505187d62c4; BYTE $0x00 // vbroadcastss .LCPI39_14(%rip), %ymm8
+	QUAD $0x0077f505187d62c4; BYTE $0x00 // vbroadcastss .LCPI39_14(%rip), %ymm8
 	LONG $0xfe58bcc5 // vaddps %ymm6, %ymm8, %ymm7
 	LONG $0xb84dc2c4; BYTE $0xf9 // vfmadd231ps %ymm9, %ymm6, %ymm7
 	LONG $0xf572d5c5; BYTE $0x17 // vpslld $23, %ymm5, %ymm5
@@ -3022,7 +3022,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf558bcc5 // vaddps %ymm5, %ymm8, %ymm6
 	LONG $0xb855c2c4; BYTE $0xf2 // vfmadd231ps %ymm10, %ymm5, %ymm6
 	LONG $0xe854ccc5 // vandps %ymm0, %ymm6, %ymm5
-	QUAD $0x00774525187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_15(%rip), %ymm4
+	QUAD $0x00780525187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_15(%rip), %ymm4
 	LONG $0xf458ccc5 // vaddps %ymm4, %ymm6, %ymm6
 	LONG $0xee5ed4c5 // vdivps %ymm6, %ymm5, %ymm5
 	LONG $0xf054c4c5 // vandps %ymm0, %ymm7, %ymm6
@@ -3059,88 +3059,88 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
-	QUAD $0x0076da05187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_1(%rip), %ymm0
+	QUAD $0x00779a05187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_1(%rip), %ymm0
 	QUAD $0x000080248429fcc5; BYTE $0x00 // vmovaps %ymm0, 128(%rsp)
 	WORD $0xff31 // xorl %edi, %edi
-	QUAD $0x00762605187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_19(%rip), %ymm0
+	QUAD $0x0076e605187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_19(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x6024 // vmovaps %ymm0, 96(%rsp)
-	QUAD $0x00766f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_20(%rip), %ymm0
+	QUAD $0x00772f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_20(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x4024 // vmovaps %ymm0, 64(%rsp)
-	QUAD $0x00760c05187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_21(%rip), %ymm0
+	QUAD $0x0076cc05187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_21(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x2024 // vmovaps %ymm0, 32(%rsp)
-	QUAD $0x00762905187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_22(%rip), %ymm0
+	QUAD $0x0076e905187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_22(%rip), %ymm0
 	LONG $0x0429fcc5; BYTE $0x24 // vmovaps %ymm0, (%rsp)
 	LONG $0x00401f0f // nothing, up to a multiple of 16
 	// .LBB40_2:
 	LONG $0x2428fcc5; BYTE $0x3a // vmovaps (%rdx,%rdi), %ymm4
 	LONG $0x6c287cc5; WORD $0x203a // vmovaps 32(%rdx,%rdi), %ymm13
-	QUAD $0x0076f005187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_0(%rip), %ymm0
+	QUAD $0x0077b005187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_0(%rip), %ymm0
 	LONG $0xc85494c5 // vandps %ymm0, %ymm13, %ymm1
 	LONG $0xc054dcc5 // vandps %ymm0, %ymm4, %ymm0
 	QUAD $0x000080249c28fcc5; BYTE $0x00 // vmovaps 128(%rsp), %ymm3
 	LONG $0xeb56dcc5 // vorps %ymm3, %ymm4, %ymm5
 	LONG $0xf35694c5 // vorps %ymm3, %ymm13, %ymm6
-	QUAD $0x0076921d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_2(%rip), %ymm3
+	QUAD $0x0077521d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_2(%rip), %ymm3
 	LONG $0xf8c2e4c5; BYTE $0x05 // vcmpnltps %ymm0, %ymm3, %ymm7
 	LONG $0xc1c264c5; BYTE $0x05 // vcmpnltps %ymm1, %ymm3, %ymm8
-	QUAD $0x00767b1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_3(%rip), %ymm3
+	QUAD $0x00773b1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_3(%rip), %ymm3
 	LONG $0x4a65e3c4; WORD $0x80f6 // vblendvps %ymm8, %ymm6, %ymm3, %ymm6
 	LONG $0x4a65e3c4; WORD $0x70ed // vblendvps %ymm7, %ymm5, %ymm3, %ymm5
-	QUAD $0x00767e1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_4(%rip), %ymm3
+	QUAD $0x00773e1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_4(%rip), %ymm3
 	LONG $0xc55d64c5 // vminps %ymm5, %ymm3, %ymm8
 	LONG $0xfe5de4c5 // vminps %ymm6, %ymm3, %ymm7
-	QUAD $0x00767535187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_5(%rip), %ymm6
+	QUAD $0x00773535187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_5(%rip), %ymm6
 	LONG $0xee28fcc5 // vmovaps %ymm6, %ymm5
-	QUAD $0x0075c81d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_6(%rip), %ymm3
+	QUAD $0x0076881d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_6(%rip), %ymm3
 	LONG $0xaa45e2c4; BYTE $0xeb // vfmsub213ps %ymm3, %ymm7, %ymm5
 	LONG $0xaa3de2c4; BYTE $0xf3 // vfmsub213ps %ymm3, %ymm8, %ymm6
 	LONG $0xcb584cc5 // vaddps %ymm3, %ymm6, %ymm9
 	LONG $0xd35854c5 // vaddps %ymm3, %ymm5, %ymm10
-	QUAD $0x0076913d187d62c4; BYTE $0x00 // vbroadcastss .LCPI40_7(%rip), %ymm15
+	QUAD $0x0077513d187d62c4; BYTE $0x00 // vbroadcastss .LCPI40_7(%rip), %ymm15
 	LONG $0xb82dc2c4; BYTE $0xff // vfmadd231ps %ymm15, %ymm10, %ymm7
 	LONG $0xb83542c4; BYTE $0xc7 // vfmadd231ps %ymm15, %ymm9, %ymm8
-	QUAD $0x0075b63d187d62c4; BYTE $0x00 // vbroadcastss .LCPI40_8(%rip), %ymm15
+	QUAD $0x0076763d187d62c4; BYTE $0x00 // vbroadcastss .LCPI40_8(%rip), %ymm15
 	LONG $0xbc0542c4; BYTE $0xc1 // vfnmadd231ps %ymm9, %ymm15, %ymm8
 	LONG $0xbc05c2c4; BYTE $0xfa // vfnmadd231ps %ymm10, %ymm15, %ymm7
-	QUAD $0x00763315187d62c4; BYTE $0x00 // vbroadcastss .LCPI40_10(%rip), %ymm10
+	QUAD $0x0076f315187d62c4; BYTE $0x00 // vbroadcastss .LCPI40_10(%rip), %ymm10
 	LONG $0x287c41c4; BYTE $0xca // vmovaps %ymm10, %ymm9
-	QUAD $0x0075c91d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_9(%rip), %ymm3
+	QUAD $0x0076891d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_9(%rip), %ymm3
 	LONG $0xa84562c4; BYTE $0xcb // vfmadd213ps %ymm3, %ymm7, %ymm9
 	LONG $0xa83d62c4; BYTE $0xd3 // vfmadd213ps %ymm3, %ymm8, %ymm10
-	QUAD $0x0075ca1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_11(%rip), %ymm3
+	QUAD $0x00768a1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_11(%rip), %ymm3
 	LONG $0xa83d62c4; BYTE $0xd3 // vfmadd213ps %ymm3, %ymm8, %ymm10
 	LONG $0xa84562c4; BYTE $0xcb // vfmadd213ps %ymm3, %ymm7, %ymm9
-	QUAD $0x00753b1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_12(%rip), %ymm3
+	QUAD $0x0075fb1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_12(%rip), %ymm3
 	LONG $0xa84562c4; BYTE $0xcb // vfmadd213ps %ymm3, %ymm7, %ymm9
 	LONG $0xa83d62c4; BYTE $0xd3 // vfmadd213ps %ymm3, %ymm8, %ymm10
-	QUAD $0x0075a01d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_13(%rip), %ymm3
+	QUAD $0x0076601d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_13(%rip), %ymm3
 	LONG $0xa83d62c4; BYTE $0xd3 // vfmadd213ps %ymm3, %ymm8, %ymm10
 	LONG $0xa84562c4; BYTE $0xcb // vfmadd213ps %ymm3, %ymm7, %ymm9
-	QUAD $0x00756115187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_14(%rip), %ymm2
+	QUAD $0x00762115187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_14(%rip), %ymm2
 	LONG $0xaa4562c4; BYTE $0xca // vfmsub213ps %ymm2, %ymm7, %ymm9
 	LONG $0xaa3d62c4; BYTE $0xd2 // vfmsub213ps %ymm2, %ymm8, %ymm10
 	LONG $0xdf5944c5 // vmulps %ymm7, %ymm7, %ymm11
 	LONG $0x593c41c4; BYTE $0xf0 // vmulps %ymm8, %ymm8, %ymm14
 	LONG $0xa82d42c4; BYTE $0xf0 // vfmadd213ps %ymm8, %ymm10, %ymm14
 	LONG $0xa83562c4; BYTE $0xdf // vfmadd213ps %ymm7, %ymm9, %ymm11
-	QUAD $0x0074c315187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_15(%rip), %ymm2
+	QUAD $0x00758315187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_15(%rip), %ymm2
 	LONG $0xfa58a4c5 // vaddps %ymm2, %ymm11, %ymm7
 	LONG $0xc2580cc5 // vaddps %ymm2, %ymm14, %ymm8
 	LONG $0xf572d5c5; BYTE $0x17 // vpslld $23, %ymm5, %ymm5
 	LONG $0xeffed5c5 // vpaddd %ymm7, %ymm5, %ymm5
 	LONG $0xf672cdc5; BYTE $0x17 // vpslld $23, %ymm6, %ymm6
 	LONG $0xf6febdc5 // vpaddd %ymm6, %ymm8, %ymm6
-	QUAD $0x0075401d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_16(%rip), %ymm3
+	QUAD $0x0076001d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_16(%rip), %ymm3
 	LONG $0xc0c2e4c5; BYTE $0x05 // vcmpnltps %ymm0, %ymm3, %ymm0
 	LONG $0xfe547cc5 // vandps %ymm6, %ymm0, %ymm15
 	LONG $0xc9c2e4c5; BYTE $0x05 // vcmpnltps %ymm1, %ymm3, %ymm1
 	LONG $0xf554f4c5 // vandps %ymm5, %ymm1, %ymm6
 	LONG $0xca5884c5 // vaddps %ymm2, %ymm15, %ymm1
 	LONG $0xfa58ccc5 // vaddps %ymm2, %ymm6, %ymm7
-	QUAD $0x0075851d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_17(%rip), %ymm3
+	QUAD $0x0076451d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_17(%rip), %ymm3
 	LONG $0xebc2c4c5; BYTE $0x01 // vcmpltps %ymm3, %ymm7, %ymm5
 	LONG $0xc3c274c5; BYTE $0x01 // vcmpltps %ymm3, %ymm1, %ymm8
-	QUAD $0x0074921d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_18(%rip), %ymm3
+	QUAD $0x0075521d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_18(%rip), %ymm3
 	LONG $0xcb5944c5 // vmulps %ymm3, %ymm7, %ymm9
 	LONG $0xd35974c5 // vmulps %ymm3, %ymm1, %ymm10
 	LONG $0x4a7543c4; WORD $0x80d2 // vblendvps %ymm8, %ymm10, %ymm1, %ymm10
@@ -3163,39 +3163,39 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x1c6ffdc5; BYTE $0x24 // vmovdqa (%rsp), %ymm3
 	LONG $0xcbfe35c5 // vpaddd %ymm3, %ymm9, %ymm9
 	LONG $0xebfed5c5 // vpaddd %ymm3, %ymm5, %ymm5
-	QUAD $0x00742c15187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_23(%rip), %ymm2
+	QUAD $0x0074ec15187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_23(%rip), %ymm2
 	LONG $0xea58d4c5 // vaddps %ymm2, %ymm5, %ymm5
 	LONG $0xca5834c5 // vaddps %ymm2, %ymm9, %ymm9
-	QUAD $0x0074e315187d62c4; BYTE $0x00 // vbroadcastss .LCPI40_25(%rip), %ymm10
+	QUAD $0x0075a315187d62c4; BYTE $0x00 // vbroadcastss .LCPI40_25(%rip), %ymm10
 	LONG $0x287c41c4; BYTE $0xda // vmovaps %ymm10, %ymm11
-	QUAD $0x0074111d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_24(%rip), %ymm3
+	QUAD $0x0074d11d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_24(%rip), %ymm3
 	LONG $0xa83562c4; BYTE $0xdb // vfmadd213ps %ymm3, %ymm9, %ymm11
 	LONG $0xa85562c4; BYTE $0xd3 // vfmadd213ps %ymm3, %ymm5, %ymm10
-	QUAD $0x0073be1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_26(%rip), %ymm3
+	QUAD $0x00747e1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_26(%rip), %ymm3
 	LONG $0xa85562c4; BYTE $0xd3 // vfmadd213ps %ymm3, %ymm5, %ymm10
 	LONG $0xa83562c4; BYTE $0xdb // vfmadd213ps %ymm3, %ymm9, %ymm11
-	QUAD $0x0073ff1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_27(%rip), %ymm3
+	QUAD $0x0074bf1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_27(%rip), %ymm3
 	LONG $0xa83562c4; BYTE $0xdb // vfmadd213ps %ymm3, %ymm9, %ymm11
 	LONG $0xa85562c4; BYTE $0xd3 // vfmadd213ps %ymm3, %ymm5, %ymm10
-	QUAD $0x0073dc1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_28(%rip), %ymm3
+	QUAD $0x00749c1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_28(%rip), %ymm3
 	LONG $0xa85562c4; BYTE $0xd3 // vfmadd213ps %ymm3, %ymm5, %ymm10
 	LONG $0xa83562c4; BYTE $0xdb // vfmadd213ps %ymm3, %ymm9, %ymm11
-	QUAD $0x0074391d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_29(%rip), %ymm3
+	QUAD $0x0074f91d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_29(%rip), %ymm3
 	LONG $0xa83562c4; BYTE $0xdb // vfmadd213ps %ymm3, %ymm9, %ymm11
 	LONG $0xa85562c4; BYTE $0xd3 // vfmadd213ps %ymm3, %ymm5, %ymm10
-	QUAD $0x0073ee1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_30(%rip), %ymm3
+	QUAD $0x0074ae1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_30(%rip), %ymm3
 	LONG $0xa85562c4; BYTE $0xd3 // vfmadd213ps %ymm3, %ymm5, %ymm10
 	LONG $0xa83562c4; BYTE $0xdb // vfmadd213ps %ymm3, %ymm9, %ymm11
-	QUAD $0x00736b1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_31(%rip), %ymm3
+	QUAD $0x00742b1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_31(%rip), %ymm3
 	LONG $0xa83562c4; BYTE $0xdb // vfmadd213ps %ymm3, %ymm9, %ymm11
 	LONG $0xa85562c4; BYTE $0xd3 // vfmadd213ps %ymm3, %ymm5, %ymm10
-	QUAD $0x0074801d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_32(%rip), %ymm3
+	QUAD $0x0075401d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_32(%rip), %ymm3
 	LONG $0xa85562c4; BYTE $0xd3 // vfmadd213ps %ymm3, %ymm5, %ymm10
 	LONG $0xa83562c4; BYTE $0xdb // vfmadd213ps %ymm3, %ymm9, %ymm11
 	LONG $0xe55954c5 // vmulps %ymm5, %ymm5, %ymm12
-	QUAD $0x00739d05187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_8(%rip), %ymm0
+	QUAD $0x00745d05187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_8(%rip), %ymm0
 	LONG $0xd859bcc5 // vmulps %ymm0, %ymm8, %ymm3
-	QUAD $0x0073a815187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_14(%rip), %ymm2
+	QUAD $0x00746815187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_14(%rip), %ymm2
 	LONG $0xb86dc2c4; BYTE $0xdc // vfmadd231ps %ymm12, %ymm2, %ymm3
 	LONG $0xe5591cc5 // vmulps %ymm5, %ymm12, %ymm12
 	LONG $0xb82dc2c4; BYTE $0xdc // vfmadd231ps %ymm12, %ymm10, %ymm3
@@ -3206,10 +3206,10 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xb82542c4; BYTE $0xe2 // vfmadd231ps %ymm10, %ymm11, %ymm12
 	LONG $0xdb58d4c5 // vaddps %ymm3, %ymm5, %ymm3
 	LONG $0x5834c1c4; BYTE $0xec // vaddps %ymm12, %ymm9, %ymm5
-	QUAD $0x0074200d187d62c4; BYTE $0x00 // vbroadcastss .LCPI40_7(%rip), %ymm9
+	QUAD $0x0074e00d187d62c4; BYTE $0x00 // vbroadcastss .LCPI40_7(%rip), %ymm9
 	LONG $0xbc35c2c4; BYTE $0xee // vfnmadd231ps %ymm14, %ymm9, %ymm5
 	LONG $0xbc35c2c4; BYTE $0xd8 // vfnmadd231ps %ymm8, %ymm9, %ymm3
-	QUAD $0x00738115187d62c4; BYTE $0x00 // vbroadcastss .LCPI40_33(%rip), %ymm10
+	QUAD $0x00744115187d62c4; BYTE $0x00 // vbroadcastss .LCPI40_33(%rip), %ymm10
 	LONG $0xc7c22cc5; BYTE $0x04 // vcmpneqps %ymm7, %ymm10, %ymm8
 	LONG $0xc9c22cc5; BYTE $0x04 // vcmpneqps %ymm1, %ymm10, %ymm9
 	LONG $0x4a2de3c4; WORD $0x90db // vblendvps %ymm9, %ymm3, %ymm10, %ymm3
@@ -3217,15 +3217,15 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
 	LONG $0xc1c22cc5; BYTE $0x04 // vcmpneqps %ymm1, %ymm10, %ymm8
 	LONG $0xcfc22cc5; BYTE $0x04 // vcmpneqps %ymm7, %ymm10, %ymm9
-	QUAD $0x0072cb1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI40_34(%rip), %ymm11
+	QUAD $0x00738b1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI40_34(%rip), %ymm11
 	LONG $0x4a25e3c4; WORD $0x90ed // vblendvps %ymm9, %ymm5, %ymm11, %ymm5
 	LONG $0x4a25e3c4; WORD $0x80db // vblendvps %ymm8, %ymm3, %ymm11, %ymm3
 	LONG $0xc7c22cc5; BYTE $0x02 // vcmpleps %ymm7, %ymm10, %ymm8
 	LONG $0xc9c22cc5; BYTE $0x02 // vcmpleps %ymm1, %ymm10, %ymm9
-	QUAD $0x0073c81d187d62c4; BYTE $0x00 // vbroadcastss .LCPI40_35(%rip), %ymm11
+	QUAD $0x0074881d187d62c4; BYTE $0x00 // vbroadcastss .LCPI40_35(%rip), %ymm11
 	LONG $0x4a25e3c4; WORD $0x90db // vblendvps %ymm9, %ymm3, %ymm11, %ymm3
 	LONG $0x4a25e3c4; WORD $0x80ed // vblendvps %ymm8, %ymm5, %ymm11, %ymm5
-	QUAD $0x0072b705187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_23(%rip), %ymm0
+	QUAD $0x00737705187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_23(%rip), %ymm0
 	LONG $0xc05874c5 // vaddps %ymm0, %ymm1, %ymm8
 	LONG $0x5c0441c4; BYTE $0xc0 // vsubps %ymm8, %ymm15, %ymm8
 	LONG $0xc15e3cc5 // vdivps %ymm1, %ymm8, %ymm8
@@ -3238,7 +3238,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc23c41c4; WORD $0x03ca // vcmpunordps %ymm10, %ymm8, %ymm9
 	LONG $0xc5583cc5 // vaddps %ymm5, %ymm8, %ymm8
 	LONG $0x4a3de3c4; WORD $0x90ed // vblendvps %ymm9, %ymm5, %ymm8, %ymm5
-	QUAD $0x00724005187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_15(%rip), %ymm0
+	QUAD $0x00730005187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_15(%rip), %ymm0
 	LONG $0xff5efcc5 // vdivps %ymm7, %ymm0, %ymm7
 	LONG $0xc22c41c4; WORD $0x05c5 // vcmpnltps %ymm13, %ymm10, %ymm8
 	LONG $0xf759ccc5 // vmulps %ymm7, %ymm6, %ymm6
@@ -3280,24 +3280,24 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
 	WORD $0xff31 // xorl %edi, %edi
-	QUAD $0x00729c05187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_3(%rip), %ymm0
+	QUAD $0x00735c05187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_3(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x4024 // vmovaps %ymm0, 64(%rsp)
-	QUAD $0x00718905187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_1(%rip), %ymm0
+	QUAD $0x00724905187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_1(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x2024 // vmovaps %ymm0, 32(%rsp)
-	QUAD $0x00720a05187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_18(%rip), %ymm0
+	QUAD $0x0072ca05187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_18(%rip), %ymm0
 	LONG $0x0429fcc5; BYTE $0x24 // vmovaps %ymm0, (%rsp)
-	QUAD $0x00716c35187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_1(%rip), %ymm14
-	QUAD $0x00718f1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_13(%rip), %ymm11
+	QUAD $0x00722c35187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_1(%rip), %ymm14
+	QUAD $0x00724f1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_13(%rip), %ymm11
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB41_2:
 	LONG $0x24287cc5; BYTE $0x3a // vmovaps (%rdx,%rdi), %ymm12
 	LONG $0x6c287cc5; WORD $0x203a // vmovaps 32(%rdx,%rdi), %ymm13
 	LONG $0x591c41c4; BYTE $0xd4 // vmulps %ymm12, %ymm12, %ymm10
 	LONG $0x591441c4; BYTE $0xcd // vmulps %ymm13, %ymm13, %ymm9
-	QUAD $0x00720e35187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_0(%rip), %ymm6
+	QUAD $0x0072ce35187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_0(%rip), %ymm6
 	LONG $0xc65994c5 // vmulps %ymm6, %ymm13, %ymm0
 	LONG $0xe6599cc5 // vmulps %ymm6, %ymm12, %ymm4
-	QUAD $0x0071b915187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_2(%rip), %ymm2
+	QUAD $0x00727915187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_2(%rip), %ymm2
 	LONG $0xea28fcc5 // vmovaps %ymm2, %ymm5
 	LONG $0xa835c2c4; BYTE $0xee // vfmadd213ps %ymm14, %ymm9, %ymm5
 	LONG $0xcd59fcc5 // vmulps %ymm5, %ymm0, %ymm1
@@ -3309,39 +3309,39 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x5c28fcc5; WORD $0x4024 // vmovaps 64(%rsp), %ymm3
 	LONG $0xc354f4c5 // vandps %ymm3, %ymm1, %ymm0
 	LONG $0xe354ecc5 // vandps %ymm3, %ymm2, %ymm4
-	QUAD $0x0070f915187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_4(%rip), %ymm2
+	QUAD $0x0071b915187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_4(%rip), %ymm2
 	LONG $0xe259dcc5 // vmulps %ymm2, %ymm4, %ymm4
 	LONG $0xc259fcc5 // vmulps %ymm2, %ymm0, %ymm0
-	QUAD $0x00711015187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_5(%rip), %ymm2
+	QUAD $0x0071d015187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_5(%rip), %ymm2
 	LONG $0xc05fecc5 // vmaxps %ymm0, %ymm2, %ymm0
 	LONG $0xc45f6cc5 // vmaxps %ymm4, %ymm2, %ymm8
-	QUAD $0x0071b325187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_6(%rip), %ymm4
+	QUAD $0x00727325187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_6(%rip), %ymm4
 	LONG $0xec28fcc5 // vmovaps %ymm4, %ymm5
-	QUAD $0x00710615187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_7(%rip), %ymm2
+	QUAD $0x0071c615187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_7(%rip), %ymm2
 	LONG $0xaa3de2c4; BYTE $0xea // vfmsub213ps %ymm2, %ymm8, %ymm5
 	LONG $0xaa7de2c4; BYTE $0xe2 // vfmsub213ps %ymm2, %ymm0, %ymm4
 	LONG $0xfa58dcc5 // vaddps %ymm2, %ymm4, %ymm7
 	LONG $0xd258d4c5 // vaddps %ymm2, %ymm5, %ymm2
-	QUAD $0x0071cf3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_8(%rip), %ymm15
+	QUAD $0x00728f3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_8(%rip), %ymm15
 	LONG $0xb86d42c4; BYTE $0xc7 // vfmadd231ps %ymm15, %ymm2, %ymm8
 	LONG $0xb845c2c4; BYTE $0xc7 // vfmadd231ps %ymm15, %ymm7, %ymm0
-	QUAD $0x0070b83d187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_9(%rip), %ymm15
+	QUAD $0x0071783d187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_9(%rip), %ymm15
 	LONG $0xb805e2c4; BYTE $0xc7 // vfmadd231ps %ymm7, %ymm15, %ymm0
 	LONG $0xb80562c4; BYTE $0xc2 // vfmadd231ps %ymm2, %ymm15, %ymm8
-	QUAD $0x00717115187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_11(%rip), %ymm2
-	QUAD $0x00710c3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_10(%rip), %ymm7
+	QUAD $0x00723115187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_11(%rip), %ymm2
+	QUAD $0x0071cc3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_10(%rip), %ymm7
 	LONG $0xa87de2c4; BYTE $0xd7 // vfmadd213ps %ymm7, %ymm0, %ymm2
-	QUAD $0x0071123d187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_12(%rip), %ymm15
+	QUAD $0x0071d23d187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_12(%rip), %ymm15
 	LONG $0xa87dc2c4; BYTE $0xd7 // vfmadd213ps %ymm15, %ymm0, %ymm2
 	LONG $0xa87dc2c4; BYTE $0xd3 // vfmadd213ps %ymm11, %ymm0, %ymm2
-	QUAD $0x0070fb35187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_14(%rip), %ymm6
+	QUAD $0x0071bb35187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_14(%rip), %ymm6
 	LONG $0xa87de2c4; BYTE $0xd6 // vfmadd213ps %ymm6, %ymm0, %ymm2
-	QUAD $0x0070a50d187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_15(%rip), %ymm1
+	QUAD $0x0071650d187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_15(%rip), %ymm1
 	LONG $0xa87de2c4; BYTE $0xd1 // vfmadd213ps %ymm1, %ymm0, %ymm2
 	LONG $0xf859fcc5 // vmulps %ymm0, %ymm0, %ymm7
 	LONG $0xa86de2c4; BYTE $0xf8 // vfmadd213ps %ymm0, %ymm2, %ymm7
-	QUAD $0x00712205187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_11(%rip), %ymm0
-	QUAD $0x0070bd15187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_10(%rip), %ymm2
+	QUAD $0x0071e205187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_11(%rip), %ymm0
+	QUAD $0x00717d15187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_10(%rip), %ymm2
 	LONG $0xa83de2c4; BYTE $0xc2 // vfmadd213ps %ymm2, %ymm8, %ymm0
 	LONG $0xa83dc2c4; BYTE $0xc7 // vfmadd213ps %ymm15, %ymm8, %ymm0
 	LONG $0xa83dc2c4; BYTE $0xc3 // vfmadd213ps %ymm11, %ymm8, %ymm0
@@ -3352,7 +3352,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf572fdc5; BYTE $0x17 // vpslld $23, %ymm5, %ymm0
 	LONG $0x746ffdc5; WORD $0x2024 // vmovdqa 32(%rsp), %ymm6
 	LONG $0xc6fefdc5 // vpaddd %ymm6, %ymm0, %ymm0
-	QUAD $0x00702205187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_16(%rip), %ymm8
+	QUAD $0x0070e205187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_16(%rip), %ymm8
 	LONG $0xe858bcc5 // vaddps %ymm0, %ymm8, %ymm5
 	LONG $0xb87de2c4; BYTE $0xea // vfmadd231ps %ymm2, %ymm0, %ymm5
 	LONG $0xf472fdc5; BYTE $0x17 // vpslld $23, %ymm4, %ymm0
@@ -3360,7 +3360,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd058bcc5 // vaddps %ymm0, %ymm8, %ymm2
 	LONG $0xb87de2c4; BYTE $0xd7 // vfmadd231ps %ymm7, %ymm0, %ymm2
 	LONG $0xc354ecc5 // vandps %ymm3, %ymm2, %ymm0
-	QUAD $0x00703225187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_17(%rip), %ymm4
+	QUAD $0x0070f225187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_17(%rip), %ymm4
 	LONG $0xd458ecc5 // vaddps %ymm4, %ymm2, %ymm2
 	LONG $0xc25efcc5 // vdivps %ymm2, %ymm0, %ymm0
 	LONG $0xd354d4c5 // vandps %ymm3, %ymm5, %ymm2
@@ -3374,9 +3374,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xe1599cc5 // vmulps %ymm1, %ymm12, %ymm4
 	LONG $0xe95994c5 // vmulps %ymm1, %ymm13, %ymm5
 	LONG $0xfa588cc5 // vaddps %ymm2, %ymm14, %ymm7
-	QUAD $0x00704d35187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_0(%rip), %ymm6
+	QUAD $0x00710d35187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_0(%rip), %ymm6
 	LONG $0xc6595cc5 // vmulps %ymm6, %ymm4, %ymm8
-	QUAD $0x0070001d187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_19(%rip), %ymm3
+	QUAD $0x0070c01d187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_19(%rip), %ymm3
 	LONG $0xa86542c4; BYTE $0xd6 // vfmadd213ps %ymm14, %ymm3, %ymm10
 	LONG $0x593c41c4; BYTE $0xc2 // vmulps %ymm10, %ymm8, %ymm8
 	LONG $0xac6dc2c4; BYTE $0xd6 // vfnmadd213ps %ymm14, %ymm2, %ymm2
@@ -5291,83 +5291,162 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x5541 // pushq %r13
 	WORD $0x5441 // pushq %r12
 	BYTE $0x53 // pushq %rbx
-	LONG $0xe0e48348 // andq $-32, %rsp
-	LONG $0x40ec8148; WORD $0x0001; BYTE $0x00 // subq $320, %rsp
-	LONG $0x08478b48 // movq 8(%rdi), %rax
-	LONG $0x104f8b48 // movq 16(%rdi), %rcx
-	LONG $0x244c8948; BYTE $0x08 // movq %rcx, 8(%rsp)
-	LONG $0x604f8b48 // movq 96(%rdi), %rcx
-	LONG $0x01f98348 // cmpq $1, %rcx
-	WORD $0x1d75 // jne .LBB44_3
-	LONG $0x50478b4c // movq 80(%rdi), %r8
-	LONG $0x07c0f641 // testb $7, %r8b
-	WORD $0x1375 // jne .LBB44_3
-	LONG $0x28578b48 // movq 40(%rdi), %rdx
-	LONG $0x24548948; BYTE $0x18 // movq %rdx, 24(%rsp)
-	LONG $0x08fa8348 // cmpq $8, %rdx
-	LONG $0x01228d0f; WORD $0x0000 // jge .LBB44_24
-	// .LBB44_3:
-	WORD $0xf631 // xorl %esi, %esi
+	LONG $0x48ec8348 // subq $72, %rsp
+	LONG $0x08578b48 // movq 8(%rdi), %rdx
+	LONG $0x10478b48 // movq 16(%rdi), %rax
+	LONG $0xb8458948 // movq %rax, -72(%rbp)
+	LONG $0x60478b48 // movq 96(%rdi), %rax
+	LONG $0x01f88348 // cmpq $1, %rax
+	LONG $0xa07d8948 // movq %rdi, -96(%rbp)
+	LONG $0xc0458948 // movq %rax, -64(%rbp)
+	LONG $0xa8558948 // movq %rdx, -88(%rbp)
+	WORD $0x1c75 // jne .LBB44_4
+	LONG $0x504f8b48 // movq 80(%rdi), %rcx
+	LONG $0x08f98348 // cmpq $8, %rcx
+	WORD $0x127c // jl .LBB44_4
+	LONG $0x28478b48 // movq 40(%rdi), %rax
+	LONG $0xd0458948 // movq %rax, -48(%rbp)
+	LONG $0x08f88348 // cmpq $8, %rax
+	LONG $0x01f88d0f; WORD $0x0000 // jge .LBB44_6
 	// .LBB44_4:
-	LONG $0x28478b4c // movq 40(%rdi), %r8
-	LONG $0x584f8b4c // movq 88(%rdi), %r9
-	LONG $0x01f98349 // cmpq $1, %r9
-	WORD $0x0d75 // jne .LBB44_6
-	LONG $0x06568d48 // leaq 6(%rsi), %rdx
-	WORD $0x394c; BYTE $0xc2 // cmpq %r8, %rdx
-	LONG $0x00ae8e0f; WORD $0x0000 // jle .LBB44_17
-	// .LBB44_6:
-	WORD $0x394c; BYTE $0xc6 // cmpq %r8, %rsi
-	LONG $0x00938d0f; WORD $0x0000 // jge .LBB44_16
-	LONG $0x507f8b48 // movq 80(%rdi), %rdi
-	WORD $0x8948; BYTE $0xf2 // movq %rsi, %rdx
-	LONG $0xd1af0f49 // imulq %r9, %rdx
-	LONG $0x24548b4c; BYTE $0x08 // movq 8(%rsp), %r10
-	LONG $0x92148d49 // leaq (%r10,%rdx,4), %rdx
-	QUAD $0x00000000cd148d4e // leaq (,%r9,8), %r10
-	LONG $0x52148d4f // leaq (%r10,%r10,2), %r10
-	LONG $0x02e1c148 // shlq $2, %rcx
-	LONG $0x02e1c149 // shlq $2, %r9
-	WORD $0x10eb // jmp .LBB44_9
-	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB44_8:
-	LONG $0x06c68348 // addq $6, %rsi
-	WORD $0x014c; BYTE $0xd2 // addq %r10, %rdx
-	WORD $0x394c; BYTE $0xc6 // cmpq %r8, %rsi
-	WORD $0x597d // jge .LBB44_16
-	// .LBB44_9:
-	WORD $0x8548; BYTE $0xff // testq %rdi, %rdi
-	WORD $0xef7e // jle .LBB44_8
-	LONG $0x055e8d4c // leaq 5(%rsi), %r11
-	WORD $0x8948; BYTE $0xd3 // movq %rdx, %rbx
-	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
-	WORD $0x0eeb // jmp .LBB44_12
-	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_11:
-	WORD $0xff49; BYTE $0xc6 // incq %r14
-	WORD $0x0148; BYTE $0xcb // addq %rcx, %rbx
-	WORD $0x3949; BYTE $0xfe // cmpq %rdi, %r14
-	WORD $0xd574 // je .LBB44_8
-	// .LBB44_12:
-	WORD $0x8949; BYTE $0xdf // movq %rbx, %r15
-	WORD $0x8949; BYTE $0xf4 // movq %rsi, %r12
-	WORD $0x22eb // jmp .LBB44_14
-	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
+	WORD $0xc031 // xorl %eax, %eax
+	// .LBB44_10:
+	LONG $0xa07d8b48 // movq -96(%rbp), %rdi
+	LONG $0x284f8b48 // movq 40(%rdi), %rcx
+	LONG $0x58578b4c // movq 88(%rdi), %r10
+	LONG $0x01fa8349 // cmpq $1, %r10
+	LONG $0xc05d8b4c // movq -64(%rbp), %r11
+	LONG $0x0123850f; WORD $0x0000 // jne .LBB44_20
+	QUAD $0xaaaaaaaaaaabba48; WORD $0x2aaa // movabsq $3074457345618258603, %rdx
+	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
+	WORD $0xf748; BYTE $0xea // imulq %rdx
+	WORD $0x8948; BYTE $0xd0 // movq %rdx, %rax
+	LONG $0x3fe8c148 // shrq $63, %rax
+	WORD $0x0148; BYTE $0xd0 // addq %rdx, %rax
+	WORD $0x0148; BYTE $0xc0 // addq %rax, %rax
+	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
+	LONG $0x50778b48 // movq 80(%rdi), %rsi
+	LONG $0xc8758948 // movq %rsi, -56(%rbp)
+	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
+	LONG $0x00d98e0f; WORD $0x0000 // jle .LBB44_19
+	LONG $0xc0558b48 // movq -64(%rbp), %rdx
+	WORD $0x8948; BYTE $0xd6 // movq %rdx, %rsi
+	LONG $0x05e6c148 // shlq $5, %rsi
+	LONG $0x90758948 // movq %rsi, -112(%rbp)
+	QUAD $0x00000000953c8d48 // leaq (,%rdx,4), %rdi
+	LONG $0xc8558b48 // movq -56(%rbp), %rdx
+	QUAD $0x00000000d5148d48 // leaq (,%rdx,8), %rdx
+	LONG $0x520c8d4c // leaq (%rdx,%rdx,2), %r9
+	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
+	LONG $0xa8558b48 // movq -88(%rbp), %rdx
+	LONG $0x98558948 // movq %rdx, -104(%rbp)
+	LONG $0xb8558b48 // movq -72(%rbp), %rdx
+	LONG $0xd0558948 // movq %rdx, -48(%rbp)
+	WORD $0x28eb // jmp .LBB44_14
+	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB44_13:
-	LONG $0x0011fac5 // vmovss %xmm0, (%rax)
-	LONG $0x04c08348 // addq $4, %rax
-	WORD $0x014d; BYTE $0xcf // addq %r9, %r15
+	LONG $0xd0558b48 // movq -48(%rbp), %rdx
+	LONG $0x90550348 // addq -112(%rbp), %rdx
+	LONG $0xd0558948 // movq %rdx, -48(%rbp)
+	QUAD $0x000000c098458148 // addq $192, -104(%rbp)
+	LONG $0xb0558b48 // movq -80(%rbp), %rdx
+	WORD $0x8949; BYTE $0xd7 // movq %rdx, %r15
+	LONG $0xc8553b48 // cmpq -56(%rbp), %rdx
+	WORD $0x757d // jge .LBB44_19
+	// .LBB44_14:
+	LONG $0x08578d49 // leaq 8(%r15), %rdx
+	LONG $0xb0558948 // movq %rdx, -80(%rbp)
+	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
+	WORD $0xd27e // jle .LBB44_13
+	LONG $0xc8658b4c // movq -56(%rbp), %r12
+	LONG $0x08578d49 // leaq 8(%r15), %rdx
+	WORD $0x394c; BYTE $0xe2 // cmpq %r12, %rdx
+	LONG $0xe24c0f4c // cmovlq %rdx, %r12
+	LONG $0x985d8b4c // movq -104(%rbp), %r11
+	LONG $0xd0458b4c // movq -48(%rbp), %r8
+	WORD $0xd231 // xorl %edx, %edx
+	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_16:
+	WORD $0x894d; BYTE $0xdd // movq %r11, %r13
+	WORD $0x894c; BYTE $0xc3 // movq %r8, %rbx
+	WORD $0x894d; BYTE $0xfe // movq %r15, %r14
+	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_17:
+	LONG $0x10738b48 // movq 16(%rbx), %rsi
+	LONG $0x10758949 // movq %rsi, 16(%r13)
+	LONG $0x0310f8c5 // vmovups (%rbx), %xmm0
+	LONG $0x1178c1c4; WORD $0x0045 // vmovups %xmm0, (%r13)
+	WORD $0xff49; BYTE $0xc6 // incq %r14
+	WORD $0x0148; BYTE $0xfb // addq %rdi, %rbx
+	LONG $0x18c58349 // addq $24, %r13
+	WORD $0x394d; BYTE $0xe6 // cmpq %r12, %r14
+	WORD $0xdf7c // jl .LBB44_17
+	LONG $0x06c28348 // addq $6, %rdx
+	LONG $0x18c08349 // addq $24, %r8
+	WORD $0x014d; BYTE $0xcb // addq %r9, %r11
+	WORD $0x3948; BYTE $0xc2 // cmpq %rax, %rdx
+	WORD $0xbf7c // jl .LBB44_16
+	LONG $0xffff6ae9; BYTE $0xff // jmp .LBB44_13
+	// .LBB44_19:
+	LONG $0xc8758b48 // movq -56(%rbp), %rsi
+	LONG $0xf0af0f48 // imulq %rax, %rsi
+	LONG $0xa8558b48 // movq -88(%rbp), %rdx
+	LONG $0xb2148d48 // leaq (%rdx,%rsi,4), %rdx
+	LONG $0xc05d8b4c // movq -64(%rbp), %r11
+	LONG $0xa07d8b48 // movq -96(%rbp), %rdi
+	// .LBB44_20:
+	WORD $0x3948; BYTE $0xc8 // cmpq %rcx, %rax
+	LONG $0x009e8d0f; WORD $0x0000 // jge .LBB44_30
+	LONG $0x507f8b48 // movq 80(%rdi), %rdi
+	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
+	LONG $0xf2af0f49 // imulq %r10, %rsi
+	LONG $0xb8458b4c // movq -72(%rbp), %r8
+	LONG $0xb0048d4d // leaq (%r8,%rsi,4), %r8
+	QUAD $0x00000000d5348d4a // leaq (,%r10,8), %rsi
+	LONG $0x760c8d4c // leaq (%rsi,%rsi,2), %r9
+	WORD $0x894c; BYTE $0xde // movq %r11, %rsi
+	LONG $0x02e6c148 // shlq $2, %rsi
+	LONG $0x02e2c149 // shlq $2, %r10
+	WORD $0x19eb // jmp .LBB44_23
+	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_22:
+	LONG $0x06c08348 // addq $6, %rax
+	WORD $0x014d; BYTE $0xc8 // addq %r9, %r8
+	WORD $0x3948; BYTE $0xc8 // cmpq %rcx, %rax
+	WORD $0x597d // jge .LBB44_30
+	// .LBB44_23:
+	WORD $0x8548; BYTE $0xff // testq %rdi, %rdi
+	WORD $0xef7e // jle .LBB44_22
+	LONG $0x05588d4c // leaq 5(%rax), %r11
+	WORD $0x894c; BYTE $0xc3 // movq %r8, %rbx
+	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
+	WORD $0x0eeb // jmp .LBB44_26
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_25:
+	WORD $0xff49; BYTE $0xc6 // incq %r14
+	WORD $0x0148; BYTE $0xf3 // addq %rsi, %rbx
+	WORD $0x3949; BYTE $0xfe // cmpq %rdi, %r14
+	WORD $0xd574 // je .LBB44_22
+	// .LBB44_26:
+	WORD $0x8949; BYTE $0xdf // movq %rbx, %r15
+	WORD $0x8949; BYTE $0xc4 // movq %rax, %r12
+	WORD $0x22eb // jmp .LBB44_28
+	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_27:
+	LONG $0x0211fac5 // vmovss %xmm0, (%rdx)
+	LONG $0x04c28348 // addq $4, %rdx
+	WORD $0x014d; BYTE $0xd7 // addq %r10, %r15
 	WORD $0x394d; BYTE $0xdc // cmpq %r11, %r12
 	LONG $0x24648d4d; BYTE $0x01 // leaq 1(%r12), %r12
-	WORD $0xcb7d // jge .LBB44_11
-	// .LBB44_14:
+	WORD $0xcb7d // jge .LBB44_25
+	// .LBB44_28:
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	WORD $0x394d; BYTE $0xc4 // cmpq %r8, %r12
-	WORD $0xe27d // jge .LBB44_13
+	WORD $0x3949; BYTE $0xcc // cmpq %rcx, %r12
+	WORD $0xe27d // jge .LBB44_27
 	LONG $0x107ac1c4; BYTE $0x07 // vmovss (%r15), %xmm0
-	WORD $0xdbeb // jmp .LBB44_13
-	// .LBB44_16:
-	LONG $0xd8658d48 // leaq -40(%rbp), %rsp
+	WORD $0xdbeb // jmp .LBB44_27
+	// .LBB44_30:
+	LONG $0x48c48348 // addq $72, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
 	WORD $0x5d41 // popq %r13
@@ -5376,154 +5455,87 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	BYTE $0x5d // popq %rbp
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
-	// .LBB44_17:
-	LONG $0x50578b4c // movq 80(%rdi), %r10
-	LONG $0x245c8b4c; BYTE $0x08 // movq 8(%rsp), %r11
-	LONG $0xb31c8d4d // leaq (%r11,%rsi,4), %r11
-	QUAD $0x000000008d1c8d48 // leaq (,%rcx,4), %rbx
-	WORD $0x13eb // jmp .LBB44_19
-	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB44_18:
-	LONG $0x06568d48 // leaq 6(%rsi), %rdx
-	LONG $0x18c38349 // addq $24, %r11
-	WORD $0x394c; BYTE $0xc2 // cmpq %r8, %rdx
-	LONG $0xff288f0f; WORD $0xffff // jg .LBB44_6
-	// .LBB44_19:
-	WORD $0x8948; BYTE $0xd6 // movq %rdx, %rsi
-	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	WORD $0xe77e // jle .LBB44_18
-	WORD $0x894c; BYTE $0xda // movq %r11, %rdx
-	WORD $0x894d; BYTE $0xd6 // movq %r10, %r14
+	// .LBB44_6:
+	LONG $0xf8598d4c // leaq -8(%rcx), %r11
+	QUAD $0x00000000cd048d48 // leaq (,%rcx,8), %rax
+	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
+	LONG $0xb0458948 // movq %rax, -80(%rbp)
+	LONG $0x58778b4c // movq 88(%rdi), %r14
+	QUAD $0x00000000b5048d4a // leaq (,%r14,4), %rax
+	LONG $0x403c8d4c // leaq (%rax,%rax,2), %r15
+	WORD $0x894d; BYTE $0xf4 // movq %r14, %r12
+	LONG $0x04e4c149 // shlq $4, %r12
+	LONG $0x802c8d4c // leaq (%rax,%rax,4), %r13
+	QUAD $0x00000000f5048d4a // leaq (,%r14,8), %rax
+	LONG $0x400c8d4c // leaq (%rax,%rax,2), %r9
+	LONG $0xf6048d4b // leaq (%r14,%r14,8), %rax
+	LONG $0x40048d4c // leaq (%rax,%rax,2), %r8
+	WORD $0x014d; BYTE $0xf0 // addq %r14, %r8
+	WORD $0xff31 // xorl %edi, %edi
 	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB44_21:
-	LONG $0x107a8b4c // movq 16(%rdx), %r15
-	LONG $0x1078894c // movq %r15, 16(%rax)
-	LONG $0x0210f8c5 // vmovups (%rdx), %xmm0
-	LONG $0x0011f8c5 // vmovups %xmm0, (%rax)
-	LONG $0x18c08348 // addq $24, %rax
-	WORD $0x0148; BYTE $0xda // addq %rbx, %rdx
-	WORD $0xff49; BYTE $0xce // decq %r14
-	WORD $0xe475 // jne .LBB44_21
-	WORD $0xc2eb // jmp .LBB44_18
-	// .LBB44_24:
-	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
-	QUAD $0x00004e1735287cc5 // vmovaps .LCPI44_0(%rip), %ymm14
-	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
-	WORD $0x1ceb // jmp .LBB44_26
-	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB44_25:
-	LONG $0x06728d49 // leaq 6(%r10), %rsi
-	LONG $0x0ec28349 // addq $14, %r10
-	LONG $0x18c38349 // addq $24, %r11
-	LONG $0x24543b4c; BYTE $0x18 // cmpq 24(%rsp), %r10
-	WORD $0x8949; BYTE $0xf2 // movq %rsi, %r10
-	LONG $0xfeb48f0f; WORD $0xffff // jg .LBB44_4
-	// .LBB44_26:
-	WORD $0x854d; BYTE $0xc0 // testq %r8, %r8
-	WORD $0xe17e // jle .LBB44_25
-	LONG $0x58778b48 // movq 88(%rdi), %rsi
-	WORD $0x8948; BYTE $0xf3 // movq %rsi, %rbx
-	LONG $0xdbaf0f49 // imulq %r11, %rbx
-	LONG $0x245c0348; BYTE $0x08 // addq 8(%rsp), %rbx
-	QUAD $0x00000000b5348d4c // leaq (,%rsi,4), %r14
-	LONG $0x363c8d4f // leaq (%r14,%r14), %r15
-	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
-	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB44_28:
-	LONG $0xa3148d4a // leaq (%rbx,%r12,4), %rdx
-	LONG $0x107c21c4; WORD $0xa324 // vmovups (%rbx,%r12,4), %ymm12
-	LONG $0x322c8d4e // leaq (%rdx,%r14), %r13
-	LONG $0x3410fcc5; BYTE $0xb2 // vmovups (%rdx,%rsi,4), %ymm6
-	WORD $0x014d; BYTE $0xf5 // addq %r14, %r13
-	LONG $0x107cc1c4; WORD $0xb544; BYTE $0x00 // vmovups (%r13,%rsi,4), %ymm0
-	QUAD $0x000100248429fcc5; BYTE $0x00 // vmovaps %ymm0, 256(%rsp)
-	LONG $0x2f0c8d4f // leaq (%r15,%r13), %r9
-	LONG $0x107cc1c4; WORD $0xb10c // vmovups (%r9,%rsi,4), %ymm1
-	LONG $0x107821c4; WORD $0xa304 // vmovups (%rbx,%r12,4), %xmm8
-	LONG $0x3c10f8c5; BYTE $0xb2 // vmovups (%rdx,%rsi,4), %xmm7
-	LONG $0xc762b9c5 // vpunpckldq %xmm7, %xmm8, %xmm0
-	LONG $0x0c1078c5; BYTE $0xf2 // vmovups (%rdx,%rsi,8), %xmm9
-	LONG $0x107841c4; WORD $0xb554; BYTE $0x00 // vmovups (%r13,%rsi,4), %xmm10
-	LONG $0x6c29c1c4; BYTE $0xe1 // vpunpcklqdq %xmm9, %xmm10, %xmm4
-	LONG $0xecc6f8c5; BYTE $0x24 // vshufps $36, %xmm4, %xmm0, %xmm5
-	LONG $0x107841c4; WORD $0xb11c // vmovups (%r9,%rsi,4), %xmm11
-	LONG $0x1078c1c4; WORD $0xf544; BYTE $0x00 // vmovups (%r13,%rsi,8), %xmm0
-	LONG $0x1879e2c4; WORD $0xf25c; BYTE $0x0c // vbroadcastss 12(%rdx,%rsi,8), %xmm3
-	QUAD $0x0000a0249c29fcc5; BYTE $0x00 // vmovaps %ymm3, 160(%rsp)
-	LONG $0x187dc2c4; WORD $0xf55c; BYTE $0x0c // vbroadcastss 12(%r13,%rsi,8), %ymm3
-	QUAD $0x0000e0249c29fcc5; BYTE $0x00 // vmovaps %ymm3, 224(%rsp)
-	LONG $0x187dc2c4; WORD $0xb15c; BYTE $0x0c // vbroadcastss 12(%r9,%rsi,4), %ymm3
-	QUAD $0x0000c0249c29fcc5; BYTE $0x00 // vmovaps %ymm3, 192(%rsp)
-	LONG $0xc674c1c4; WORD $0x94cc // vshufps $148, %ymm12, %ymm1, %ymm1
-	LONG $0x160de2c4; BYTE $0xc9 // vpermps %ymm1, %ymm14, %ymm1
-	LONG $0x1879e2c4; WORD $0xb264; BYTE $0x14 // vbroadcastss 20(%rdx,%rsi,4), %xmm4
-	LONG $0x0c75e3c4; WORD $0x0ccc // vblendps $12, %ymm4, %ymm1, %ymm1
-	LONG $0x187de2c4; WORD $0xf264; BYTE $0x14 // vbroadcastss 20(%rdx,%rsi,8), %ymm4
-	LONG $0x5c10fac5; WORD $0x10f2 // vmovss 16(%rdx,%rsi,8), %xmm3
-	LONG $0x5c11fac5; WORD $0x1024 // vmovss %xmm3, 16(%rsp)
-	LONG $0x0c75e3c4; WORD $0x08cc // vblendps $8, %ymm4, %ymm1, %ymm1
-	LONG $0x187dc2c4; WORD $0xb564; BYTE $0x14 // vbroadcastss 20(%r13,%rsi,4), %ymm4
-	LONG $0x0c75e3c4; WORD $0x30cc // vblendps $48, %ymm4, %ymm1, %ymm1
-	LONG $0x107a41c4; WORD $0xb56c; BYTE $0x10 // vmovss 16(%r13,%rsi,4), %xmm13
-	QUAD $0x2000f54c0c75c3c4 // vblendps $32, (%r13,%rsi,8), %ymm1, %ymm1
-	LONG $0x4c29fcc5; WORD $0x2024 // vmovaps %ymm1, 32(%rsp)
-	LONG $0x107ac1c4; WORD $0xf564; BYTE $0x10 // vmovss 16(%r13,%rsi,8), %xmm4
-	LONG $0x0c15ccc5; BYTE $0xf2 // vunpckhps (%rdx,%rsi,8), %ymm6, %ymm1
-	LONG $0x1879c2c4; WORD $0xf55c; BYTE $0x18 // vbroadcastss 24(%r13,%rsi,8), %xmm3
-	LONG $0x5c29fcc5; WORD $0x4024 // vmovaps %ymm3, 64(%rsp)
-	LONG $0x197dc2c4; WORD $0xb15c; BYTE $0x18 // vbroadcastsd 24(%r9,%rsi,4), %ymm3
-	QUAD $0x000080249c29fcc5; BYTE $0x00 // vmovaps %ymm3, 128(%rsp)
-	LONG $0x187da2c4; WORD $0xa35c; BYTE $0x1c // vbroadcastss 28(%rbx,%r12,4), %ymm3
-	LONG $0x5c29fcc5; WORD $0x6024 // vmovaps %ymm3, 96(%rsp)
-	LONG $0x1879c2c4; WORD $0xf55c; BYTE $0x1c // vbroadcastss 28(%r13,%rsi,8), %xmm3
-	LONG $0x107ac1c4; WORD $0xb554; BYTE $0x1c // vmovss 28(%r13,%rsi,4), %xmm2
-	LONG $0x107a41c4; WORD $0xb17c; BYTE $0x1c // vmovss 28(%r9,%rsi,4), %xmm15
-	LONG $0x7c117ac5; WORD $0x1424 // vmovss %xmm15, 20(%rsp)
-	LONG $0x2811f8c5 // vmovups %xmm5, (%rax)
-	LONG $0x4011fac5; BYTE $0x10 // vmovss %xmm0, 16(%rax)
-	LONG $0x0c21c3c4; WORD $0x02e8 // vblendps $2, %xmm8, %xmm11, %xmm5
-	LONG $0xefc6d0c5; BYTE $0xd4 // vshufps $212, %xmm7, %xmm5, %xmm5
-	LONG $0x2151c3c4; WORD $0x70e9 // vinsertps $112, %xmm9, %xmm5, %xmm5
-	LONG $0x6811f8c5; BYTE $0x14 // vmovups %xmm5, 20(%rax)
-	LONG $0x2179c3c4; WORD $0x4cea // vinsertps $76, %xmm10, %xmm0, %xmm5
-	LONG $0xc650c1c4; WORD $0xd4eb // vshufps $212, %xmm11, %xmm5, %xmm5
-	LONG $0x2151c3c4; WORD $0xb0e8 // vinsertps $176, %xmm8, %xmm5, %xmm5
-	LONG $0x6811f8c5; BYTE $0x24 // vmovups %xmm5, 36(%rax)
-	LONG $0x6a41c1c4; BYTE $0xe9 // vpunpckhdq %xmm9, %xmm7, %xmm5
-	LONG $0x0c29e3c4; WORD $0x03ed // vblendps $3, %xmm5, %xmm10, %xmm5
-	LONG $0x2151e3c4; WORD $0xb0c0 // vinsertps $176, %xmm0, %xmm5, %xmm0
-	LONG $0x4011f8c5; BYTE $0x34 // vmovups %xmm0, 52(%rax)
-	LONG $0x177963c4; WORD $0x4458; BYTE $0x02 // vextractps $2, %xmm11, 68(%rax)
-	LONG $0xc362e9c5 // vpunpckldq %xmm3, %xmm2, %xmm0
-	LONG $0xd6c69cc5; BYTE $0x33 // vshufps $51, %ymm6, %ymm12, %ymm2
-	LONG $0xd2c6ecc5; BYTE $0xd8 // vshufps $216, %ymm2, %ymm2, %ymm2
-	QUAD $0x00a024940c6de3c4; WORD $0x0000; BYTE $0x0c // vblendps $12, 160(%rsp), %ymm2, %ymm2
-	QUAD $0x000100249c28fcc5; BYTE $0x00 // vmovaps 256(%rsp), %ymm3
-	LONG $0x0c6de3c4; WORD $0x08d3 // vblendps $8, %ymm3, %ymm2, %ymm2
-	QUAD $0x00e024940c6de3c4; WORD $0x0000; BYTE $0x30 // vblendps $48, 224(%rsp), %ymm2, %ymm2
-	QUAD $0x00c024940c6de3c4; WORD $0x0000; BYTE $0x20 // vblendps $32, 192(%rsp), %ymm2, %ymm2
-	LONG $0x5011fcc5; BYTE $0x48 // vmovups %ymm2, 72(%rax)
-	LONG $0x5410fac5; WORD $0x1024 // vmovss 16(%rsp), %xmm2
-	LONG $0x5011fac5; BYTE $0x68 // vmovss %xmm2, 104(%rax)
-	LONG $0x68117ac5; BYTE $0x6c // vmovss %xmm13, 108(%rax)
-	LONG $0x6011fac5; BYTE $0x70 // vmovss %xmm4, 112(%rax)
-	LONG $0x5428fcc5; WORD $0x2024 // vmovaps 32(%rsp), %ymm2
-	LONG $0x5011fcc5; BYTE $0x74 // vmovups %ymm2, 116(%rax)
-	LONG $0x0665e3c4; WORD $0x31d1 // vperm2f128 $49, %ymm1, %ymm3, %ymm2
-	LONG $0x197de3c4; WORD $0x01c9 // vextractf128 $1, %ymm1, %xmm1
-	LONG $0x0c6de3c4; WORD $0x03c9 // vblendps $3, %ymm1, %ymm2, %ymm1
-	QUAD $0x0840244c0c75e3c4 // vblendps $8, 64(%rsp), %ymm1, %ymm1
-	QUAD $0x0080248c0c75e3c4; WORD $0x0000; BYTE $0x30 // vblendps $48, 128(%rsp), %ymm1, %ymm1
-	QUAD $0x2060244c0c75e3c4 // vblendps $32, 96(%rsp), %ymm1, %ymm1
-	QUAD $0x000000948811fcc5 // vmovups %ymm1, 148(%rax)
-	QUAD $0x000000b48013f8c5 // vmovlps %xmm0, 180(%rax)
-	LONG $0x4410fac5; WORD $0x1424 // vmovss 20(%rsp), %xmm0
-	QUAD $0x000000bc8011fac5 // vmovss %xmm0, 188(%rax)
-	LONG $0x08c48349 // addq $8, %r12
-	LONG $0x00c00548; WORD $0x0000 // addq $192, %rax
-	WORD $0x394d; BYTE $0xc4 // cmpq %r8, %r12
-	LONG $0xfdb68c0f; WORD $0xffff // jl .LBB44_28
-	LONG $0xfffd71e9; BYTE $0xff // jmp .LBB44_25
+	// .LBB44_7:
+	WORD $0x894c; BYTE $0xf0 // movq %r14, %rax
+	WORD $0x8948; BYTE $0xfe // movq %rdi, %rsi
+	LONG $0xc7af0f48 // imulq %rdi, %rax
+	LONG $0xb87d8b48 // movq -72(%rbp), %rdi
+	LONG $0x87048d48 // leaq (%rdi,%rax,4), %rax
+	WORD $0xff31 // xorl %edi, %edi
+	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
+	// .LBB44_8:
+	LONG $0x08578d4c // leaq 8(%rdi), %r10
+	WORD $0x3949; BYTE $0xca // cmpq %rcx, %r10
+	LONG $0xfb4f0f49 // cmovgq %r11, %rdi
+	LONG $0xb81c8d48 // leaq (%rax,%rdi,4), %rbx
+	LONG $0x0410fcc5; BYTE $0xb8 // vmovups (%rax,%rdi,4), %ymm0
+	LONG $0x107ca1c4; WORD $0xb30c // vmovups (%rbx,%r14,4), %ymm1
+	LONG $0x107ca1c4; WORD $0xf314 // vmovups (%rbx,%r14,8), %ymm2
+	LONG $0x107cc1c4; WORD $0x1f1c // vmovups (%r15,%rbx), %ymm3
+	LONG $0x107cc1c4; WORD $0x1c24 // vmovups (%r12,%rbx), %ymm4
+	LONG $0x107cc1c4; WORD $0x1d6c; BYTE $0x00 // vmovups (%r13,%rbx), %ymm5
+	LONG $0x107cc1c4; WORD $0x1934 // vmovups (%r9,%rbx), %ymm6
+	LONG $0x107cc1c4; WORD $0x183c // vmovups (%r8,%rbx), %ymm7
+	LONG $0xc1147cc5 // vunpcklps %ymm1, %ymm0, %ymm8
+	LONG $0xc115fcc5 // vunpckhps %ymm1, %ymm0, %ymm0
+	LONG $0xcb14ecc5 // vunpcklps %ymm3, %ymm2, %ymm1
+	LONG $0xd315ecc5 // vunpckhps %ymm3, %ymm2, %ymm2
+	LONG $0xdd14dcc5 // vunpcklps %ymm5, %ymm4, %ymm3
+	LONG $0xe515dcc5 // vunpckhps %ymm5, %ymm4, %ymm4
+	LONG $0xef14ccc5 // vunpcklps %ymm7, %ymm6, %ymm5
+	LONG $0xf715ccc5 // vunpckhps %ymm7, %ymm6, %ymm6
+	LONG $0xf914bdc5 // vunpcklpd %ymm1, %ymm8, %ymm7
+	LONG $0xc915bdc5 // vunpckhpd %ymm1, %ymm8, %ymm1
+	LONG $0xc2147dc5 // vunpcklpd %ymm2, %ymm0, %ymm8
+	LONG $0xc215fdc5 // vunpckhpd %ymm2, %ymm0, %ymm0
+	LONG $0xd514e5c5 // vunpcklpd %ymm5, %ymm3, %ymm2
+	LONG $0xdd15e5c5 // vunpckhpd %ymm5, %ymm3, %ymm3
+	LONG $0xee14ddc5 // vunpcklpd %ymm6, %ymm4, %ymm5
+	LONG $0xe615ddc5 // vunpckhpd %ymm6, %ymm4, %ymm4
+	LONG $0x1845e3c4; WORD $0x01f2 // vinsertf128 $1, %xmm2, %ymm7, %ymm6
+	LONG $0x0645e3c4; WORD $0x31d2 // vperm2f128 $49, %ymm2, %ymm7, %ymm2
+	LONG $0x1875e3c4; WORD $0x01fb // vinsertf128 $1, %xmm3, %ymm1, %ymm7
+	LONG $0x0675e3c4; WORD $0x31cb // vperm2f128 $49, %ymm3, %ymm1, %ymm1
+	LONG $0x183de3c4; WORD $0x01dd // vinsertf128 $1, %xmm5, %ymm8, %ymm3
+	LONG $0x063de3c4; WORD $0x31ed // vperm2f128 $49, %ymm5, %ymm8, %ymm5
+	LONG $0x187d63c4; WORD $0x01c4 // vinsertf128 $1, %xmm4, %ymm0, %ymm8
+	LONG $0x067de3c4; WORD $0x31c4 // vperm2f128 $49, %ymm4, %ymm0, %ymm0
+	LONG $0x7f3c8d48 // leaq (%rdi,%rdi,2), %rdi
+	LONG $0x3411fcc5; BYTE $0xfa // vmovups %ymm6, (%rdx,%rdi,8)
+	LONG $0x7c11fcc5; WORD $0x18fa // vmovups %ymm7, 24(%rdx,%rdi,8)
+	LONG $0x5c11fcc5; WORD $0x30fa // vmovups %ymm3, 48(%rdx,%rdi,8)
+	LONG $0x44117cc5; WORD $0x48fa // vmovups %ymm8, 72(%rdx,%rdi,8)
+	LONG $0x5411fcc5; WORD $0x60fa // vmovups %ymm2, 96(%rdx,%rdi,8)
+	LONG $0x4c11fcc5; WORD $0x78fa // vmovups %ymm1, 120(%rdx,%rdi,8)
+	QUAD $0x000090faac11fcc5; BYTE $0x00 // vmovups %ymm5, 144(%rdx,%rdi,8)
+	QUAD $0x0000a8fa8411fcc5; BYTE $0x00 // vmovups %ymm0, 168(%rdx,%rdi,8)
+	WORD $0x894c; BYTE $0xd7 // movq %r10, %rdi
+	LONG $0xff0f8c0f; WORD $0xffff // jl .LBB44_8
+	LONG $0x06468d48 // leaq 6(%rsi), %rax
+	LONG $0xb0550348 // addq -80(%rbp), %rdx
+	LONG $0x0ec68348 // addq $14, %rsi
+	LONG $0xd0753b48 // cmpq -48(%rbp), %rsi
+	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
+	LONG $0xfed68e0f; WORD $0xffff // jle .LBB44_7
+	LONG $0xfffc92e9; BYTE $0xff // jmp .LBB44_10
 	BYTE $0x90 // nothing, up to a multiple of 16
 
 	// turn:
@@ -7184,8 +7196,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x2041; BYTE $0xda // andb %bl, %r10b
 	LONG $0x06e1c148 // shlq $6, %rcx
 	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
-	QUAD $0x0000320a0566f5c5 // vpcmpgtd .LCPI54_0(%rip), %ymm1, %ymm0
-	QUAD $0x000032220d66f5c5 // vpcmpgtd .LCPI54_1(%rip), %ymm1, %ymm1
+	QUAD $0x0000331a0566f5c5 // vpcmpgtd .LCPI54_0(%rip), %ymm1, %ymm0
+	QUAD $0x000033320d66f5c5 // vpcmpgtd .LCPI54_1(%rip), %ymm1, %ymm1
 	WORD $0x8948; BYTE $0xd3 // movq %rdx, %rbx
 	LONG $0x06e3c148 // shlq $6, %rbx
 	WORD $0x28eb // jmp .LBB54_2
@@ -7475,103 +7487,148 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x5541 // pushq %r13
 	WORD $0x5441 // pushq %r12
 	BYTE $0x53 // pushq %rbx
-	LONG $0x78ec8348 // subq $120, %rsp
-	LONG $0x28578b48 // movq 40(%rdi), %rdx
-	LONG $0x304f8b48 // movq 48(%rdi), %rcx
-	WORD $0x8949; BYTE $0xc8 // movq %rcx, %r8
-	LONG $0x04e0c149 // shlq $4, %r8
-	LONG $0xc07d8948 // movq %rdi, -64(%rbp)
-	LONG $0x50578b4c // movq 80(%rdi), %r10
-	WORD $0x894c; BYTE $0xc0 // movq %r8, %rax
-	LONG $0xc6af0f48 // imulq %rsi, %rax
-	WORD $0x2949; BYTE $0xc2 // subq %rax, %r10
-	WORD $0x394d; BYTE $0xc2 // cmpq %r8, %r10
-	LONG $0x9045894c // movq %r8, -112(%rbp)
-	LONG $0xd04d0f4d // cmovgeq %r8, %r10
-	LONG $0x88558948 // movq %rdx, -120(%rbp)
-	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
-	LONG $0x04eb8e0f; WORD $0x0000 // jle .LBB56_17
-	LONG $0xc0458b48 // movq -64(%rbp), %rax
-	LONG $0x58588b48 // movq 88(%rax), %rbx
-	WORD $0x8949; BYTE $0xde // movq %rbx, %r14
-	LONG $0x07e6c149 // shlq $7, %r14
-	WORD $0x8949; BYTE $0xdb // movq %rbx, %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x5b3c8d4f // leaq (%r11,%r11,2), %r15
-	WORD $0x8948; BYTE $0xd8 // movq %rbx, %rax
-	LONG $0x08e0c148 // shlq $8, %rax
-	LONG $0xc8458948 // movq %rax, -56(%rbp)
-	WORD $0x8945; BYTE $0xd4 // movl %r10d, %r12d
-	LONG $0x03e48341 // andl $3, %r12d
-	QUAD $0xfffffffffffcb848; WORD $0x7fff // movabsq $9223372036854775804, %rax
-	WORD $0x214c; BYTE $0xd0 // andq %r10, %rax
-	LONG $0x80458948 // movq %rax, -128(%rbp)
-	LONG $0x06e1c148 // shlq $6, %rcx
-	QUAD $0x00000000d045c748 // movq $0, -48(%rbp)
-	LONG $0xa0758948 // movq %rsi, -96(%rbp)
-	LONG $0xa855894c // movq %r10, -88(%rbp)
-	LONG $0xb05d8948 // movq %rbx, -80(%rbp)
-	LONG $0xb875894c // movq %r14, -72(%rbp)
-	WORD $0x21eb // jmp .LBB56_2
-	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB56_16:
-	LONG $0xd0558b48 // movq -48(%rbp), %rdx
-	LONG $0x06c28348 // addq $6, %rdx
-	LONG $0xd0558948 // movq %rdx, -48(%rbp)
-	LONG $0x88553b48 // cmpq -120(%rbp), %rdx
-	LONG $0x046f8d0f; WORD $0x0000 // jge .LBB56_17
-	// .LBB56_2:
-	WORD $0x8548; BYTE $0xdb // testq %rbx, %rbx
-	WORD $0xe57e // jle .LBB56_16
-	LONG $0xd0558b48 // movq -48(%rbp), %rdx
-	WORD $0x8948; BYTE $0xd7 // movq %rdx, %rdi
-	LONG $0xfbaf0f48 // imulq %rbx, %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0xc0458b48 // movq -64(%rbp), %rax
-	LONG $0x08780348 // addq 8(%rax), %rdi
-	LONG $0x68bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -152(%rbp)
-	LONG $0x18788b48 // movq 24(%rax), %rdi
-	LONG $0x55af0f48; BYTE $0x90 // imulq -112(%rbp), %rdx
-	LONG $0x02e2c148 // shlq $2, %rdx
-	LONG $0x10500348 // addq 16(%rax), %rdx
-	LONG $0x98558948 // movq %rdx, -104(%rbp)
-	LONG $0x60408b48 // movq 96(%rax), %rax
-	LONG $0x70858948; WORD $0xffff; BYTE $0xff // movq %rax, -144(%rbp)
-	LONG $0x000001ba; BYTE $0x00 // movl $1, %edx
-	LONG $0x78bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -136(%rbp)
-	WORD $0xc031 // xorl %eax, %eax
-	LONG $0x000080e9; BYTE $0x00 // jmp .LBB56_4
-	// .LBB56_11:
-	LONG $0xa0758b48 // movq -96(%rbp), %rsi
-	LONG $0xa8558b4c // movq -88(%rbp), %r10
-	LONG $0xb05d8b48 // movq -80(%rbp), %rbx
-	LONG $0xb8758b4c // movq -72(%rbp), %r14
-	LONG $0x5b3c8d4f // leaq (%r11,%r11,2), %r15
-	// .LBB56_15:
-	LONG $0x297cc1c4; BYTE $0x21 // vmovaps %ymm4, (%r9)
-	LONG $0x297cc1c4; WORD $0x2069 // vmovaps %ymm5, 32(%r9)
-	LONG $0x297c81c4; WORD $0x1934 // vmovaps %ymm6, (%r9,%r11)
-	LONG $0x297c81c4; WORD $0x197c; BYTE $0x20 // vmovaps %ymm7, 32(%r9,%r11)
-	LONG $0x297c81c4; WORD $0x3114 // vmovaps %ymm2, (%r9,%r14)
-	LONG $0x297c81c4; WORD $0x315c; BYTE $0x20 // vmovaps %ymm3, 32(%r9,%r14)
-	LONG $0x297c01c4; WORD $0x3904 // vmovaps %ymm8, (%r9,%r15)
-	LONG $0x297c01c4; WORD $0x394c; BYTE $0x20 // vmovaps %ymm9, 32(%r9,%r15)
-	LONG $0xc8458b48 // movq -56(%rbp), %rax
-	LONG $0x297cc1c4; WORD $0x0104 // vmovaps %ymm0, (%r9,%rax)
-	LONG $0x297cc1c4; WORD $0x014c; BYTE $0x20 // vmovaps %ymm1, 32(%r9,%rax)
-	LONG $0x9b048d4b // leaq (%r11,%r11,4), %rax
-	LONG $0x297c41c4; WORD $0x0114 // vmovaps %ymm10, (%r9,%rax)
-	LONG $0x297c41c4; WORD $0x015c; BYTE $0x20 // vmovaps %ymm11, 32(%r9,%rax)
-	LONG $0x60858b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rax
-	LONG $0x01508d48 // leaq 1(%rax), %rdx
-	LONG $0x40c78348 // addq $64, %rdi
-	WORD $0x3948; BYTE $0xd8 // cmpq %rbx, %rax
-	LONG $0xff14840f; WORD $0xffff // je .LBB56_16
-	// .LBB56_4:
-	LONG $0x60958948; WORD $0xffff; BYTE $0xff // movq %rdx, -160(%rbp)
+	LONG $0xe0ec8148; WORD $0x0000; BYTE $0x00 // subq $224, %rsp
+	LONG $0x30478b48 // movq 48(%rdi), %rax
+	LONG $0x504f8b4c // movq 80(%rdi), %r9
+	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
+	LONG $0x04e2c148 // shlq $4, %rdx
+	WORD $0x8948; BYTE $0xd1 // movq %rdx, %rcx
+	LONG $0x18b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -232(%rbp)
+	LONG $0xceaf0f48 // imulq %rsi, %rcx
+	WORD $0x2949; BYTE $0xc9 // subq %rcx, %r9
+	LONG $0xc87d8948 // movq %rdi, -56(%rbp)
+	LONG $0x587f8b48 // movq 88(%rdi), %rdi
+	WORD $0x3949; BYTE $0xd1 // cmpq %rdx, %r9
+	LONG $0x68958948; WORD $0xffff; BYTE $0xff // movq %rdx, -152(%rbp)
+	LONG $0xca4d0f4c // cmovgeq %rdx, %r9
+	WORD $0x8548; BYTE $0xff // testq %rdi, %rdi
+	LONG $0x05fd8e0f; WORD $0x0000 // jle .LBB56_21
+	LONG $0xc84d8b48 // movq -56(%rbp), %rcx
+	LONG $0x28498b48 // movq 40(%rcx), %rcx
+	LONG $0xb84d8948 // movq %rcx, -72(%rbp)
+	WORD $0x8949; BYTE $0xfa // movq %rdi, %r10
+	LONG $0x07e2c149 // shlq $7, %r10
+	LONG $0x521c8d4f // leaq (%r10,%r10,2), %r11
+	LONG $0xc0df6948; WORD $0x0001; BYTE $0x00 // imulq $448, %rdi, %rbx
+	WORD $0x8949; BYTE $0xfc // movq %rdi, %r12
+	LONG $0x09e4c149 // shlq $9, %r12
+	WORD $0x8949; BYTE $0xff // movq %rdi, %r15
+	LONG $0x06e7c149 // shlq $6, %r15
+	LONG $0x920c8d4b // leaq (%r10,%r10,4), %rcx
+	LONG $0x208d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -224(%rbp)
+	LONG $0xc0cf6948; WORD $0x0002; BYTE $0x00 // imulq $704, %rdi, %rcx
+	LONG $0x288d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -216(%rbp)
+	WORD $0x8948; BYTE $0xf9 // movq %rdi, %rcx
+	LONG $0x08e1c148 // shlq $8, %rcx
+	LONG $0xd04d8948 // movq %rcx, -48(%rbp)
+	WORD $0x8944; BYTE $0xc9 // movl %r9d, %ecx
+	WORD $0xe183; BYTE $0x03 // andl $3, %ecx
+	QUAD $0xfffffffffffcba48; WORD $0x7fff // movabsq $9223372036854775804, %rdx
+	WORD $0x214c; BYTE $0xca // andq %r9, %rdx
+	LONG $0x38958948; WORD $0xffff; BYTE $0xff // movq %rdx, -200(%rbp)
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x68958b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rdx
-	LONG $0x020c8d4c // leaq (%rdx,%rax), %r9
+	WORD $0xd231 // xorl %edx, %edx
+	QUAD $0x00000000c045c748 // movq $0, -64(%rbp)
+	LONG $0x884d894c // movq %r9, -120(%rbp)
+	LONG $0x70bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -144(%rbp)
+	LONG $0x9055894c // movq %r10, -112(%rbp)
+	LONG $0x985d894c // movq %r11, -104(%rbp)
+	LONG $0xa05d8948 // movq %rbx, -96(%rbp)
+	LONG $0xa865894c // movq %r12, -88(%rbp)
+	WORD $0x20eb // jmp .LBB56_3
+	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
+	// .LBB56_2:
+	QUAD $0x00000200c0458148 // addq $512, -64(%rbp)
+	LONG $0x78958b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rdx
+	WORD $0x3948; BYTE $0xfa // cmpq %rdi, %rdx
+	LONG $0x05488d0f; WORD $0x0000 // jge .LBB56_21
+	// .LBB56_3:
+	LONG $0xb0558948 // movq %rdx, -80(%rbp)
+	LONG $0x08c28348 // addq $8, %rdx
+	WORD $0x3948; BYTE $0xfa // cmpq %rdi, %rdx
+	WORD $0x8949; BYTE $0xf8 // movq %rdi, %r8
+	LONG $0x78958948; WORD $0xffff; BYTE $0xff // movq %rdx, -136(%rbp)
+	LONG $0xc24c0f4c // cmovlq %rdx, %r8
+	LONG $0x0885894c; WORD $0xffff; BYTE $0xff // movq %r8, -248(%rbp)
+	LONG $0xb87d8348; BYTE $0x00 // cmpq $0, -72(%rbp)
+	WORD $0xc17e // jle .LBB56_2
+	LONG $0xb0558b48 // movq -80(%rbp), %rdx
+	LONG $0x01ca8348 // orq $1, %rdx
+	LONG $0x48958948; WORD $0xffff; BYTE $0xff // movq %rdx, -184(%rbp)
+	LONG $0xc8558b48 // movq -56(%rbp), %rdx
+	LONG $0x08428b4c // movq 8(%rdx), %r8
+	LONG $0x5085894c; WORD $0xffff; BYTE $0xff // movq %r8, -176(%rbp)
+	LONG $0x10428b4c // movq 16(%rdx), %r8
+	LONG $0x5885894c; WORD $0xffff; BYTE $0xff // movq %r8, -168(%rbp)
+	LONG $0x18428b4c // movq 24(%rdx), %r8
+	LONG $0x60528b48 // movq 96(%rdx), %rdx
+	LONG $0x10958948; WORD $0xffff; BYTE $0xff // movq %rdx, -240(%rbp)
+	LONG $0xc0558b48 // movq -64(%rbp), %rdx
+	LONG $0x3085894c; WORD $0xffff; BYTE $0xff // movq %r8, -208(%rbp)
+	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
+	LONG $0x60958948; WORD $0xffff; BYTE $0xff // movq %rdx, -160(%rbp)
+	WORD $0xd231 // xorl %edx, %edx
+	WORD $0x1ceb // jmp .LBB56_5
+	// .LBB56_20:
+	LONG $0x40958b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rdx
+	LONG $0x06c28348 // addq $6, %rdx
+	LONG $0xb8553b48 // cmpq -72(%rbp), %rdx
+	LONG $0x70bd8b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rdi
+	LONG $0xff548d0f; WORD $0xffff // jge .LBB56_2
+	// .LBB56_5:
+	WORD $0x8949; BYTE $0xd0 // movq %rdx, %r8
+	LONG $0xc7af0f4c // imulq %rdi, %r8
+	LONG $0x06e0c149 // shlq $6, %r8
+	LONG $0x5085034c; WORD $0xffff; BYTE $0xff // addq -176(%rbp), %r8
+	LONG $0x0085894c; WORD $0xffff; BYTE $0xff // movq %r8, -256(%rbp)
+	LONG $0x40958948; WORD $0xffff; BYTE $0xff // movq %rdx, -192(%rbp)
+	QUAD $0xffffff6895af0f48 // imulq -152(%rbp), %rdx
+	LONG $0x58bd8b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rdi
+	LONG $0x97148d48 // leaq (%rdi,%rdx,4), %rdx
+	LONG $0x80558948 // movq %rdx, -128(%rbp)
+	LONG $0x60858b4c; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %r8
+	LONG $0x48958b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rdx
+	LONG $0xb0758b4c // movq -80(%rbp), %r14
+	WORD $0x7beb // jmp .LBB56_6
+	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB56_15:
+	WORD $0x894c; BYTE $0xc6 // movq %r8, %rsi
+	// .LBB56_19:
+	LONG $0x2229fcc5 // vmovaps %ymm4, (%rdx)
+	LONG $0x6a29fcc5; BYTE $0x20 // vmovaps %ymm5, 32(%rdx)
+	LONG $0x297ca1c4; WORD $0x3a34 // vmovaps %ymm6, (%rdx,%r15)
+	LONG $0x297ca1c4; WORD $0x3a7c; BYTE $0x20 // vmovaps %ymm7, 32(%rdx,%r15)
+	LONG $0x297ca1c4; WORD $0x1214 // vmovaps %ymm2, (%rdx,%r10)
+	LONG $0x297ca1c4; WORD $0x125c; BYTE $0x20 // vmovaps %ymm3, 32(%rdx,%r10)
+	LONG $0x7f3c8d4b // leaq (%r15,%r15,2), %rdi
+	LONG $0x04297cc5; BYTE $0x3a // vmovaps %ymm8, (%rdx,%rdi)
+	LONG $0x4c297cc5; WORD $0x203a // vmovaps %ymm9, 32(%rdx,%rdi)
+	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
+	LONG $0x0429fcc5; BYTE $0x3a // vmovaps %ymm0, (%rdx,%rdi)
+	LONG $0x4c29fcc5; WORD $0x203a // vmovaps %ymm1, 32(%rdx,%rdi)
+	LONG $0xbf3c8d4b // leaq (%r15,%r15,4), %rdi
+	LONG $0x14297cc5; BYTE $0x3a // vmovaps %ymm10, (%rdx,%rdi)
+	LONG $0x5c297cc5; WORD $0x203a // vmovaps %ymm11, 32(%rdx,%rdi)
+	LONG $0xf8b58b4c; WORD $0xfffe; BYTE $0xff // movq -264(%rbp), %r14
+	LONG $0x01568d49 // leaq 1(%r14), %rdx
+	WORD $0x8949; BYTE $0xf0 // movq %rsi, %r8
+	LONG $0x40c08349 // addq $64, %r8
+	LONG $0x08b53b4c; WORD $0xffff; BYTE $0xff // cmpq -248(%rbp), %r14
+	LONG $0xff1e8d0f; WORD $0xffff // jge .LBB56_20
+	// .LBB56_6:
+	LONG $0xf8958948; WORD $0xfffe; BYTE $0xff // movq %rdx, -264(%rbp)
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0x00958b48; WORD $0xffff; BYTE $0xff // movq -256(%rbp), %rdx
+	WORD $0x014c; BYTE $0xf2 // addq %r14, %rdx
+	LONG $0x0c180f41; BYTE $0x13 // prefetcht0 (%r11,%rdx)
+	LONG $0x130c180f // prefetcht0 (%rbx,%rdx)
+	LONG $0x0c180f41; BYTE $0x14 // prefetcht0 (%r12,%rdx)
+	LONG $0xff3c8d4b // leaq (%r15,%r15,8), %rdi
+	LONG $0x170c180f // prefetcht0 (%rdi,%rdx)
+	LONG $0x20bd8b48; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %rdi
+	LONG $0x170c180f // prefetcht0 (%rdi,%rdx)
+	LONG $0x28bd8b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rdi
+	LONG $0x170c180f // prefetcht0 (%rdi,%rdx)
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
@@ -7584,174 +7641,185 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
 	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
 	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
-	LONG $0x70b53b48; WORD $0xffff; BYTE $0xff // cmpq -144(%rbp), %rsi
-	WORD $0x5474 // je .LBB56_6
-	LONG $0x287cc1c4; BYTE $0x21 // vmovaps (%r9), %ymm4
-	LONG $0x287cc1c4; WORD $0x2069 // vmovaps 32(%r9), %ymm5
-	LONG $0x287c81c4; WORD $0x1934 // vmovaps (%r9,%r11), %ymm6
-	LONG $0x287c81c4; WORD $0x197c; BYTE $0x20 // vmovaps 32(%r9,%r11), %ymm7
-	LONG $0x287c81c4; WORD $0x3114 // vmovaps (%r9,%r14), %ymm2
-	LONG $0x287c81c4; WORD $0x315c; BYTE $0x20 // vmovaps 32(%r9,%r14), %ymm3
-	LONG $0x287c01c4; WORD $0x3904 // vmovaps (%r9,%r15), %ymm8
-	LONG $0x287c01c4; WORD $0x394c; BYTE $0x20 // vmovaps 32(%r9,%r15), %ymm9
-	LONG $0xc8558b48 // movq -56(%rbp), %rdx
-	LONG $0x287cc1c4; WORD $0x1104 // vmovaps (%r9,%rdx), %ymm0
-	LONG $0x287cc1c4; WORD $0x114c; BYTE $0x20 // vmovaps 32(%r9,%rdx), %ymm1
-	LONG $0x9b148d4b // leaq (%r11,%r11,4), %rdx
-	LONG $0x287c41c4; WORD $0x1114 // vmovaps (%r9,%rdx), %ymm10
-	LONG $0x287c41c4; WORD $0x115c; BYTE $0x20 // vmovaps 32(%r9,%rdx), %ymm11
-	// .LBB56_6:
-	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	LONG $0xfee48e0f; WORD $0xffff // jle .LBB56_15
-	LONG $0x04fa8349 // cmpq $4, %r10
-	WORD $0x1e73 // jae .LBB56_8
-	LONG $0x78850348; WORD $0xffff; BYTE $0xff // addq -136(%rbp), %rax
-	LONG $0x986d8b4c // movq -104(%rbp), %r13
-	LONG $0x000232e9; BYTE $0x00 // jmp .LBB56_13
-	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
+	LONG $0x18b58b48; WORD $0xffff; BYTE $0xff // movq -232(%rbp), %rsi
+	LONG $0x10b53b48; WORD $0xffff; BYTE $0xff // cmpq -240(%rbp), %rsi
+	WORD $0x5074 // je .LBB56_8
+	LONG $0x2228fcc5 // vmovaps (%rdx), %ymm4
+	LONG $0x6a28fcc5; BYTE $0x20 // vmovaps 32(%rdx), %ymm5
+	LONG $0x287ca1c4; WORD $0x3a34 // vmovaps (%rdx,%r15), %ymm6
+	LONG $0x287ca1c4; WORD $0x3a7c; BYTE $0x20 // vmovaps 32(%rdx,%r15), %ymm7
+	LONG $0x287ca1c4; WORD $0x1214 // vmovaps (%rdx,%r10), %ymm2
+	LONG $0x287ca1c4; WORD $0x125c; BYTE $0x20 // vmovaps 32(%rdx,%r10), %ymm3
+	LONG $0x7f3c8d4b // leaq (%r15,%r15,2), %rdi
+	LONG $0x04287cc5; BYTE $0x3a // vmovaps (%rdx,%rdi), %ymm8
+	LONG $0x4c287cc5; WORD $0x203a // vmovaps 32(%rdx,%rdi), %ymm9
+	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
+	LONG $0x0428fcc5; BYTE $0x3a // vmovaps (%rdx,%rdi), %ymm0
+	LONG $0x4c28fcc5; WORD $0x203a // vmovaps 32(%rdx,%rdi), %ymm1
+	LONG $0xbf3c8d4b // leaq (%r15,%r15,4), %rdi
+	LONG $0x14287cc5; BYTE $0x3a // vmovaps (%rdx,%rdi), %ymm10
+	LONG $0x5c287cc5; WORD $0x203a // vmovaps 32(%rdx,%rdi), %ymm11
 	// .LBB56_8:
-	LONG $0x80558b48 // movq -128(%rbp), %rdx
-	WORD $0x8949; BYTE $0xf8 // movq %rdi, %r8
-	LONG $0x986d8b4c // movq -104(%rbp), %r13
-	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB56_9:
-	WORD $0x894c; BYTE $0xc0 // movq %r8, %rax
-	LONG $0x287c41c4; BYTE $0x28 // vmovaps (%r8), %ymm13
-	LONG $0x287c41c4; WORD $0x2060 // vmovaps 32(%r8), %ymm12
+	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
+	LONG $0xfeb08e0f; WORD $0xffff // jle .LBB56_15
+	LONG $0x04f98349 // cmpq $4, %r9
+	WORD $0x1a73 // jae .LBB56_10
+	WORD $0x894c; BYTE $0xc6 // movq %r8, %rsi
+	LONG $0x30b5034c; WORD $0xffff; BYTE $0xff // addq -208(%rbp), %r14
+	LONG $0x806d8b4c // movq -128(%rbp), %r13
+	LONG $0x000239e9; BYTE $0x00 // jmp .LBB56_17
+	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB56_10:
+	LONG $0x389d8b48; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %rbx
+	WORD $0x894c; BYTE $0xc6 // movq %r8, %rsi
+	WORD $0x894c; BYTE $0xc7 // movq %r8, %rdi
+	LONG $0x806d8b4c // movq -128(%rbp), %r13
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB56_11:
+	WORD $0x8949; BYTE $0xfe // movq %rdi, %r14
+	LONG $0x2f287cc5 // vmovaps (%rdi), %ymm13
+	LONG $0x67287cc5; BYTE $0x20 // vmovaps 32(%rdi), %ymm12
 	LONG $0x187d42c4; WORD $0x0075 // vbroadcastss (%r13), %ymm14
 	LONG $0xb80dc2c4; BYTE $0xe5 // vfmadd231ps %ymm13, %ymm14, %ymm4
 	LONG $0xb81dc2c4; BYTE $0xee // vfmadd231ps %ymm14, %ymm12, %ymm5
-	LONG $0x0d5c8d49; BYTE $0x00 // leaq (%r13,%rcx), %rbx
-	LONG $0x187d42c4; WORD $0x0d74; BYTE $0x00 // vbroadcastss (%r13,%rcx), %ymm14
+	LONG $0x057c8d49; BYTE $0x00 // leaq (%r13,%rax), %rdi
+	LONG $0x187d42c4; WORD $0x0574; BYTE $0x00 // vbroadcastss (%r13,%rax), %ymm14
 	LONG $0xb80dc2c4; BYTE $0xf5 // vfmadd231ps %ymm13, %ymm14, %ymm6
 	LONG $0xb81dc2c4; BYTE $0xfe // vfmadd231ps %ymm14, %ymm12, %ymm7
-	LONG $0x0b3c8d4c // leaq (%rbx,%rcx), %r15
-	LONG $0x187d62c4; WORD $0x1934 // vbroadcastss (%rcx,%rbx), %ymm14
+	LONG $0x071c8d4c // leaq (%rdi,%rax), %r11
+	LONG $0x187d62c4; WORD $0x3834 // vbroadcastss (%rax,%rdi), %ymm14
 	LONG $0xb80dc2c4; BYTE $0xd5 // vfmadd231ps %ymm13, %ymm14, %ymm2
 	LONG $0xb81dc2c4; BYTE $0xde // vfmadd231ps %ymm14, %ymm12, %ymm3
-	LONG $0x187d22c4; WORD $0x3934 // vbroadcastss (%rcx,%r15), %ymm14
-	LONG $0x0f048d4d // leaq (%r15,%rcx), %r8
+	LONG $0x187d22c4; WORD $0x1834 // vbroadcastss (%rax,%r11), %ymm14
+	LONG $0x030c8d4d // leaq (%r11,%rax), %r9
 	LONG $0xb80d42c4; BYTE $0xc5 // vfmadd231ps %ymm13, %ymm14, %ymm8
 	LONG $0xb81d42c4; BYTE $0xce // vfmadd231ps %ymm14, %ymm12, %ymm9
-	LONG $0x08148d4d // leaq (%r8,%rcx), %r10
-	LONG $0x187d22c4; WORD $0x0134 // vbroadcastss (%rcx,%r8), %ymm14
+	LONG $0x01148d4d // leaq (%r9,%rax), %r10
+	LONG $0x187d22c4; WORD $0x0834 // vbroadcastss (%rax,%r9), %ymm14
 	LONG $0xb80dc2c4; BYTE $0xc5 // vfmadd231ps %ymm13, %ymm14, %ymm0
 	LONG $0xb81dc2c4; BYTE $0xce // vfmadd231ps %ymm14, %ymm12, %ymm1
-	LONG $0x187d22c4; WORD $0x1134 // vbroadcastss (%rcx,%r10), %ymm14
+	LONG $0x187d22c4; WORD $0x1034 // vbroadcastss (%rax,%r10), %ymm14
 	LONG $0xb80d42c4; BYTE $0xd5 // vfmadd231ps %ymm13, %ymm14, %ymm10
 	LONG $0xb80d42c4; BYTE $0xdc // vfmadd231ps %ymm12, %ymm14, %ymm11
-	LONG $0x287c21c4; WORD $0x1824 // vmovaps (%rax,%r11), %ymm12
-	LONG $0x287c21c4; WORD $0x186c; BYTE $0x20 // vmovaps 32(%rax,%r11), %ymm13
+	LONG $0x287c01c4; WORD $0x3e24 // vmovaps (%r14,%r15), %ymm12
+	LONG $0x287c01c4; WORD $0x3e6c; BYTE $0x20 // vmovaps 32(%r14,%r15), %ymm13
 	LONG $0x187d42c4; WORD $0x0475 // vbroadcastss 4(%r13), %ymm14
 	LONG $0xb80dc2c4; BYTE $0xed // vfmadd231ps %ymm13, %ymm14, %ymm5
 	LONG $0xb81dc2c4; BYTE $0xe6 // vfmadd231ps %ymm14, %ymm12, %ymm4
-	LONG $0x187d42c4; WORD $0x0d74; BYTE $0x04 // vbroadcastss 4(%r13,%rcx), %ymm14
+	LONG $0x187d42c4; WORD $0x0574; BYTE $0x04 // vbroadcastss 4(%r13,%rax), %ymm14
 	LONG $0xb80dc2c4; BYTE $0xfd // vfmadd231ps %ymm13, %ymm14, %ymm7
 	LONG $0xb81dc2c4; BYTE $0xf6 // vfmadd231ps %ymm14, %ymm12, %ymm6
-	LONG $0x187d62c4; WORD $0x1974; BYTE $0x04 // vbroadcastss 4(%rcx,%rbx), %ymm14
+	LONG $0x187d62c4; WORD $0x3874; BYTE $0x04 // vbroadcastss 4(%rax,%rdi), %ymm14
 	LONG $0xb80dc2c4; BYTE $0xdd // vfmadd231ps %ymm13, %ymm14, %ymm3
 	LONG $0xb81dc2c4; BYTE $0xd6 // vfmadd231ps %ymm14, %ymm12, %ymm2
-	LONG $0x187d22c4; WORD $0x3974; BYTE $0x04 // vbroadcastss 4(%rcx,%r15), %ymm14
+	LONG $0x187d22c4; WORD $0x1874; BYTE $0x04 // vbroadcastss 4(%rax,%r11), %ymm14
 	LONG $0xb80d42c4; BYTE $0xcd // vfmadd231ps %ymm13, %ymm14, %ymm9
 	LONG $0xb81d42c4; BYTE $0xc6 // vfmadd231ps %ymm14, %ymm12, %ymm8
-	LONG $0x187d22c4; WORD $0x0174; BYTE $0x04 // vbroadcastss 4(%rcx,%r8), %ymm14
+	LONG $0x187d22c4; WORD $0x0874; BYTE $0x04 // vbroadcastss 4(%rax,%r9), %ymm14
 	LONG $0xb80dc2c4; BYTE $0xcd // vfmadd231ps %ymm13, %ymm14, %ymm1
 	LONG $0xb81dc2c4; BYTE $0xc6 // vfmadd231ps %ymm14, %ymm12, %ymm0
-	LONG $0x187d22c4; WORD $0x1174; BYTE $0x04 // vbroadcastss 4(%rcx,%r10), %ymm14
-	LONG $0x18348d4a // leaq (%rax,%r11), %rsi
+	LONG $0x187d22c4; WORD $0x1074; BYTE $0x04 // vbroadcastss 4(%rax,%r10), %ymm14
+	LONG $0x3e248d4f // leaq (%r14,%r15), %r12
 	LONG $0xb80d42c4; BYTE $0xdd // vfmadd231ps %ymm13, %ymm14, %ymm11
 	LONG $0xb80d42c4; BYTE $0xd4 // vfmadd231ps %ymm12, %ymm14, %ymm10
-	LONG $0x1e348d4e // leaq (%rsi,%r11), %r14
-	LONG $0x287c41c4; WORD $0x3324 // vmovaps (%r11,%rsi), %ymm12
-	LONG $0x287c41c4; WORD $0x336c; BYTE $0x20 // vmovaps 32(%r11,%rsi), %ymm13
+	LONG $0x3c048d4f // leaq (%r12,%r15), %r8
+	LONG $0x287c01c4; WORD $0x2724 // vmovaps (%r15,%r12), %ymm12
+	LONG $0x287c01c4; WORD $0x276c; BYTE $0x20 // vmovaps 32(%r15,%r12), %ymm13
 	LONG $0x187d42c4; WORD $0x0875 // vbroadcastss 8(%r13), %ymm14
 	LONG $0xb80dc2c4; BYTE $0xe4 // vfmadd231ps %ymm12, %ymm14, %ymm4
 	LONG $0xb815c2c4; BYTE $0xee // vfmadd231ps %ymm14, %ymm13, %ymm5
-	LONG $0x187d42c4; WORD $0x0d74; BYTE $0x08 // vbroadcastss 8(%r13,%rcx), %ymm14
+	LONG $0x187d42c4; WORD $0x0574; BYTE $0x08 // vbroadcastss 8(%r13,%rax), %ymm14
 	LONG $0xb80dc2c4; BYTE $0xf4 // vfmadd231ps %ymm12, %ymm14, %ymm6
 	LONG $0xb815c2c4; BYTE $0xfe // vfmadd231ps %ymm14, %ymm13, %ymm7
-	LONG $0x187d62c4; WORD $0x1974; BYTE $0x08 // vbroadcastss 8(%rcx,%rbx), %ymm14
+	LONG $0x187d62c4; WORD $0x3874; BYTE $0x08 // vbroadcastss 8(%rax,%rdi), %ymm14
 	LONG $0xb80dc2c4; BYTE $0xd4 // vfmadd231ps %ymm12, %ymm14, %ymm2
 	LONG $0xb815c2c4; BYTE $0xde // vfmadd231ps %ymm14, %ymm13, %ymm3
-	LONG $0x187d22c4; WORD $0x3974; BYTE $0x08 // vbroadcastss 8(%rcx,%r15), %ymm14
+	LONG $0x187d22c4; WORD $0x1874; BYTE $0x08 // vbroadcastss 8(%rax,%r11), %ymm14
 	LONG $0xb80d42c4; BYTE $0xc4 // vfmadd231ps %ymm12, %ymm14, %ymm8
 	LONG $0xb81542c4; BYTE $0xce // vfmadd231ps %ymm14, %ymm13, %ymm9
-	LONG $0x187d22c4; WORD $0x0174; BYTE $0x08 // vbroadcastss 8(%rcx,%r8), %ymm14
+	LONG $0x187d22c4; WORD $0x0874; BYTE $0x08 // vbroadcastss 8(%rax,%r9), %ymm14
 	LONG $0xb80dc2c4; BYTE $0xc4 // vfmadd231ps %ymm12, %ymm14, %ymm0
 	LONG $0xb815c2c4; BYTE $0xce // vfmadd231ps %ymm14, %ymm13, %ymm1
-	LONG $0x187d22c4; WORD $0x1174; BYTE $0x08 // vbroadcastss 8(%rcx,%r10), %ymm14
+	LONG $0x187d22c4; WORD $0x1074; BYTE $0x08 // vbroadcastss 8(%rax,%r10), %ymm14
 	LONG $0xb80d42c4; BYTE $0xd4 // vfmadd231ps %ymm12, %ymm14, %ymm10
 	LONG $0xb80d42c4; BYTE $0xdd // vfmadd231ps %ymm13, %ymm14, %ymm11
-	LONG $0x287c01c4; WORD $0x3324 // vmovaps (%r11,%r14), %ymm12
-	LONG $0x287c01c4; WORD $0x336c; BYTE $0x20 // vmovaps 32(%r11,%r14), %ymm13
+	LONG $0x287c01c4; WORD $0x0724 // vmovaps (%r15,%r8), %ymm12
+	LONG $0x287c01c4; WORD $0x076c; BYTE $0x20 // vmovaps 32(%r15,%r8), %ymm13
 	LONG $0x187d42c4; WORD $0x0c75 // vbroadcastss 12(%r13), %ymm14
 	LONG $0xb80dc2c4; BYTE $0xed // vfmadd231ps %ymm13, %ymm14, %ymm5
 	LONG $0xb81dc2c4; BYTE $0xe6 // vfmadd231ps %ymm14, %ymm12, %ymm4
-	LONG $0x187d42c4; WORD $0x0d74; BYTE $0x0c // vbroadcastss 12(%r13,%rcx), %ymm14
+	LONG $0x187d42c4; WORD $0x0574; BYTE $0x0c // vbroadcastss 12(%r13,%rax), %ymm14
 	LONG $0xb80dc2c4; BYTE $0xfd // vfmadd231ps %ymm13, %ymm14, %ymm7
 	LONG $0xb81dc2c4; BYTE $0xf6 // vfmadd231ps %ymm14, %ymm12, %ymm6
-	LONG $0x187d62c4; WORD $0x1974; BYTE $0x0c // vbroadcastss 12(%rcx,%rbx), %ymm14
+	LONG $0x187d62c4; WORD $0x3874; BYTE $0x0c // vbroadcastss 12(%rax,%rdi), %ymm14
 	LONG $0xb80dc2c4; BYTE $0xdd // vfmadd231ps %ymm13, %ymm14, %ymm3
 	LONG $0xb81dc2c4; BYTE $0xd6 // vfmadd231ps %ymm14, %ymm12, %ymm2
-	LONG $0x187d22c4; WORD $0x3974; BYTE $0x0c // vbroadcastss 12(%rcx,%r15), %ymm14
+	LONG $0x187d22c4; WORD $0x1874; BYTE $0x0c // vbroadcastss 12(%rax,%r11), %ymm14
 	LONG $0xb80d42c4; BYTE $0xcd // vfmadd231ps %ymm13, %ymm14, %ymm9
 	LONG $0xb81d42c4; BYTE $0xc6 // vfmadd231ps %ymm14, %ymm12, %ymm8
-	LONG $0x187d22c4; WORD $0x0174; BYTE $0x0c // vbroadcastss 12(%rcx,%r8), %ymm14
+	LONG $0x187d22c4; WORD $0x0874; BYTE $0x0c // vbroadcastss 12(%rax,%r9), %ymm14
 	LONG $0xb80dc2c4; BYTE $0xcd // vfmadd231ps %ymm13, %ymm14, %ymm1
 	LONG $0xb81dc2c4; BYTE $0xc6 // vfmadd231ps %ymm14, %ymm12, %ymm0
-	LONG $0x187d22c4; WORD $0x1174; BYTE $0x0c // vbroadcastss 12(%rcx,%r10), %ymm14
+	LONG $0x187d22c4; WORD $0x1074; BYTE $0x0c // vbroadcastss 12(%rax,%r10), %ymm14
 	LONG $0xb80d42c4; BYTE $0xdd // vfmadd231ps %ymm13, %ymm14, %ymm11
 	LONG $0xb80d42c4; BYTE $0xd4 // vfmadd231ps %ymm12, %ymm14, %ymm10
 	LONG $0x10c58349 // addq $16, %r13
-	LONG $0x1b048d4f // leaq (%r11,%r11), %r8
-	WORD $0x014d; BYTE $0xf0 // addq %r14, %r8
-	LONG $0xfcc28348 // addq $-4, %rdx
-	LONG $0xfe0d850f; WORD $0xffff // jne .LBB56_9
-	WORD $0x854d; BYTE $0xe4 // testq %r12, %r12
-	LONG $0xfca0840f; WORD $0xffff // je .LBB56_11
-	LONG $0xc8450348 // addq -56(%rbp), %rax
-	LONG $0xa0758b48 // movq -96(%rbp), %rsi
-	LONG $0xa8558b4c // movq -88(%rbp), %r10
-	LONG $0xb05d8b48 // movq -80(%rbp), %rbx
-	LONG $0xb8758b4c // movq -72(%rbp), %r14
-	LONG $0x5b3c8d4f // leaq (%r11,%r11,2), %r15
-	// .LBB56_13:
-	WORD $0xd231 // xorl %edx, %edx
-	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB56_14:
-	QUAD $0x0000000095048d4c // leaq (,%rdx,4), %r8
+	LONG $0x3f3c8d4b // leaq (%r15,%r15), %rdi
+	WORD $0x014c; BYTE $0xc7 // addq %r8, %rdi
+	LONG $0xfcc38348 // addq $-4, %rbx
+	LONG $0xfe0f850f; WORD $0xffff // jne .LBB56_11
+	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
+	LONG $0x00bd840f; WORD $0x0000 // je .LBB56_13
+	LONG $0xd075034c // addq -48(%rbp), %r14
+	LONG $0x884d8b4c // movq -120(%rbp), %r9
+	LONG $0x90558b4c // movq -112(%rbp), %r10
+	LONG $0x985d8b4c // movq -104(%rbp), %r11
+	LONG $0xa05d8b48 // movq -96(%rbp), %rbx
+	LONG $0xa8658b4c // movq -88(%rbp), %r12
+	// .LBB56_17:
+	WORD $0xff31 // xorl %edi, %edi
+	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
+	// .LBB56_18:
+	QUAD $0x00000000bd048d4c // leaq (,%rdi,4), %r8
 	WORD $0x014d; BYTE $0xe8 // addq %r13, %r8
-	LONG $0x20287cc5 // vmovaps (%rax), %ymm12
-	LONG $0x68287cc5; BYTE $0x20 // vmovaps 32(%rax), %ymm13
-	LONG $0x187d42c4; WORD $0x9574; BYTE $0x00 // vbroadcastss (%r13,%rdx,4), %ymm14
+	LONG $0x287c41c4; BYTE $0x26 // vmovaps (%r14), %ymm12
+	LONG $0x287c41c4; WORD $0x206e // vmovaps 32(%r14), %ymm13
+	LONG $0x187d42c4; WORD $0xbd74; BYTE $0x00 // vbroadcastss (%r13,%rdi,4), %ymm14
 	LONG $0xb80dc2c4; BYTE $0xed // vfmadd231ps %ymm13, %ymm14, %ymm5
 	LONG $0xb81dc2c4; BYTE $0xe6 // vfmadd231ps %ymm14, %ymm12, %ymm4
-	LONG $0x187d22c4; WORD $0x0134 // vbroadcastss (%rcx,%r8), %ymm14
-	WORD $0x0149; BYTE $0xc8 // addq %rcx, %r8
+	LONG $0x187d22c4; WORD $0x0034 // vbroadcastss (%rax,%r8), %ymm14
+	WORD $0x0149; BYTE $0xc0 // addq %rax, %r8
 	LONG $0xb80dc2c4; BYTE $0xfd // vfmadd231ps %ymm13, %ymm14, %ymm7
 	LONG $0xb81dc2c4; BYTE $0xf6 // vfmadd231ps %ymm14, %ymm12, %ymm6
-	LONG $0x187d22c4; WORD $0x0134 // vbroadcastss (%rcx,%r8), %ymm14
-	WORD $0x0149; BYTE $0xc8 // addq %rcx, %r8
+	LONG $0x187d22c4; WORD $0x0034 // vbroadcastss (%rax,%r8), %ymm14
+	WORD $0x0149; BYTE $0xc0 // addq %rax, %r8
 	LONG $0xb80dc2c4; BYTE $0xdd // vfmadd231ps %ymm13, %ymm14, %ymm3
-	LONG $0x187d22c4; WORD $0x013c // vbroadcastss (%rcx,%r8), %ymm15
+	LONG $0x187d22c4; WORD $0x003c // vbroadcastss (%rax,%r8), %ymm15
 	LONG $0xb81dc2c4; BYTE $0xd6 // vfmadd231ps %ymm14, %ymm12, %ymm2
-	WORD $0x0149; BYTE $0xc8 // addq %rcx, %r8
+	WORD $0x0149; BYTE $0xc0 // addq %rax, %r8
 	LONG $0xb80542c4; BYTE $0xcd // vfmadd231ps %ymm13, %ymm15, %ymm9
 	LONG $0xb81d42c4; BYTE $0xc7 // vfmadd231ps %ymm15, %ymm12, %ymm8
-	LONG $0x187d22c4; WORD $0x0134 // vbroadcastss (%rcx,%r8), %ymm14
-	WORD $0x0149; BYTE $0xc8 // addq %rcx, %r8
+	LONG $0x187d22c4; WORD $0x0034 // vbroadcastss (%rax,%r8), %ymm14
+	WORD $0x0149; BYTE $0xc0 // addq %rax, %r8
 	LONG $0xb80dc2c4; BYTE $0xcd // vfmadd231ps %ymm13, %ymm14, %ymm1
 	LONG $0xb81dc2c4; BYTE $0xc6 // vfmadd231ps %ymm14, %ymm12, %ymm0
-	LONG $0x187d22c4; WORD $0x0134 // vbroadcastss (%rcx,%r8), %ymm14
+	LONG $0x187d22c4; WORD $0x0034 // vbroadcastss (%rax,%r8), %ymm14
 	LONG $0xb80d42c4; BYTE $0xdd // vfmadd231ps %ymm13, %ymm14, %ymm11
 	LONG $0xb80d42c4; BYTE $0xd4 // vfmadd231ps %ymm12, %ymm14, %ymm10
-	WORD $0xff48; BYTE $0xc2 // incq %rdx
-	WORD $0x014c; BYTE $0xd8 // addq %r11, %rax
-	WORD $0x3949; BYTE $0xd4 // cmpq %rdx, %r12
-	LONG $0xff70850f; WORD $0xffff // jne .LBB56_14
-	LONG $0xfffbfbe9; BYTE $0xff // jmp .LBB56_15
-	// .LBB56_17:
-	LONG $0x78c48348 // addq $120, %rsp
+	WORD $0xff48; BYTE $0xc7 // incq %rdi
+	WORD $0x014d; BYTE $0xfe // addq %r15, %r14
+	WORD $0x3948; BYTE $0xf9 // cmpq %rdi, %rcx
+	LONG $0xff6e850f; WORD $0xffff // jne .LBB56_18
+	LONG $0xfffbbce9; BYTE $0xff // jmp .LBB56_19
+	// .LBB56_13:
+	LONG $0x884d8b4c // movq -120(%rbp), %r9
+	LONG $0x90558b4c // movq -112(%rbp), %r10
+	LONG $0x985d8b4c // movq -104(%rbp), %r11
+	LONG $0xa05d8b48 // movq -96(%rbp), %rbx
+	LONG $0xa8658b4c // movq -88(%rbp), %r12
+	LONG $0xfffba3e9; BYTE $0xff // jmp .LBB56_19
+	// .LBB56_21:
+	LONG $0xe0c48148; WORD $0x0000; BYTE $0x00 // addq $224, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
 	WORD $0x5d41 // popq %r13
@@ -7760,7 +7828,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	BYTE $0x5d // popq %rbp
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
-	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
+	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 
 	// pairs:
 	BYTE $0x55 // pushq %rbp
@@ -9193,8 +9261,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x607f8b48 // movq 96(%rdi), %rdi
 	LONG $0x247c8948; BYTE $0x28 // movq %rdi, 40(%rsp)
 	LONG $0xc0ba8d4d; WORD $0x0000; BYTE $0x00 // leaq 192(%r10), %r15
-	QUAD $0x000ce51d597d62c4; BYTE $0x00 // vpbroadcastq .LCPI60_0(%rip), %ymm11
-	QUAD $0x000d0425597d62c4; BYTE $0x00 // vpbroadcastq .LCPI60_1(%rip), %ymm12
+	QUAD $0x000cd51d597d62c4; BYTE $0x00 // vpbroadcastq .LCPI60_0(%rip), %ymm11
+	QUAD $0x000cf425597d62c4; BYTE $0x00 // vpbroadcastq .LCPI60_1(%rip), %ymm12
 	LONG $0xfcb08d48; WORD $0xb291; BYTE $0x04 // leaq 78811644(%rax), %rsi
 	LONG $0x246c8b4c; BYTE $0x20 // movq 32(%rsp), %r13
 	LONG $0x2474894c; BYTE $0x58 // movq %r14, 88(%rsp)
@@ -9211,12 +9279,12 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x2428fcc5; BYTE $0x02 // vmovaps (%rdx,%rax), %ymm4
 	QUAD $0x00008024bc29fcc5; BYTE $0x00 // vmovaps %ymm7, 128(%rsp)
 	LONG $0x7c28fcc5; WORD $0x2002 // vmovaps 32(%rdx,%rax), %ymm7
-	QUAD $0x000c370d187de2c4; BYTE $0x00 // vbroadcastss .LCPI60_5(%rip), %ymm1
+	QUAD $0x000c270d187de2c4; BYTE $0x00 // vbroadcastss .LCPI60_5(%rip), %ymm1
 	LONG $0xd154c4c5 // vandps %ymm1, %ymm7, %ymm2
 	LONG $0xc954dcc5 // vandps %ymm1, %ymm4, %ymm1
 	LONG $0xc95d14c5 // vminps %ymm1, %ymm13, %ymm9
 	LONG $0xc25d14c5 // vminps %ymm2, %ymm13, %ymm8
-	QUAD $0x000bfe15187de2c4; BYTE $0x00 // vbroadcastss .LCPI60_7(%rip), %ymm2
+	QUAD $0x000bee15187de2c4; BYTE $0x00 // vbroadcastss .LCPI60_7(%rip), %ymm2
 	LONG $0xda28fcc5 // vmovaps %ymm2, %ymm3
 	LONG $0xaa3dc2c4; BYTE $0xdf // vfmsub213ps %ymm15, %ymm8, %ymm3
 	LONG $0xaa35c2c4; BYTE $0xd7 // vfmsub213ps %ymm15, %ymm9, %ymm2
@@ -9224,22 +9292,22 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf35884c5 // vaddps %ymm3, %ymm15, %ymm6
 	LONG $0xb84d42c4; BYTE $0xc6 // vfmadd231ps %ymm14, %ymm6, %ymm8
 	LONG $0xb87542c4; BYTE $0xce // vfmadd231ps %ymm14, %ymm1, %ymm9
-	QUAD $0x000b1505187de2c4; BYTE $0x00 // vbroadcastss .LCPI60_10(%rip), %ymm0
+	QUAD $0x000b0505187de2c4; BYTE $0x00 // vbroadcastss .LCPI60_10(%rip), %ymm0
 	LONG $0xb87d62c4; BYTE $0xc9 // vfmadd231ps %ymm1, %ymm0, %ymm9
 	LONG $0xb87d62c4; BYTE $0xc6 // vfmadd231ps %ymm6, %ymm0, %ymm8
 	LONG $0x6f7d41c4; BYTE $0xe3 // vmovdqa %ymm11, %ymm12
 	LONG $0xdd287cc5 // vmovaps %ymm5, %ymm11
-	QUAD $0x000bc52d187de2c4; BYTE $0x00 // vbroadcastss .LCPI60_12(%rip), %ymm5
+	QUAD $0x000bb52d187de2c4; BYTE $0x00 // vbroadcastss .LCPI60_12(%rip), %ymm5
 	LONG $0xcd28fcc5 // vmovaps %ymm5, %ymm1
-	QUAD $0x000b5c05187de2c4; BYTE $0x00 // vbroadcastss .LCPI60_11(%rip), %ymm0
+	QUAD $0x000b4c05187de2c4; BYTE $0x00 // vbroadcastss .LCPI60_11(%rip), %ymm0
 	LONG $0xa835e2c4; BYTE $0xc8 // vfmadd213ps %ymm0, %ymm9, %ymm1
-	QUAD $0x000b6215187d62c4; BYTE $0x00 // vbroadcastss .LCPI60_13(%rip), %ymm10
+	QUAD $0x000b5215187d62c4; BYTE $0x00 // vbroadcastss .LCPI60_13(%rip), %ymm10
 	LONG $0xa835c2c4; BYTE $0xca // vfmadd213ps %ymm10, %ymm9, %ymm1
-	QUAD $0x000ad82d187d62c4; BYTE $0x00 // vbroadcastss .LCPI60_14(%rip), %ymm13
+	QUAD $0x000ac82d187d62c4; BYTE $0x00 // vbroadcastss .LCPI60_14(%rip), %ymm13
 	LONG $0xa835c2c4; BYTE $0xcd // vfmadd213ps %ymm13, %ymm9, %ymm1
-	QUAD $0x000b4235187d62c4; BYTE $0x00 // vbroadcastss .LCPI60_15(%rip), %ymm14
+	QUAD $0x000b3235187d62c4; BYTE $0x00 // vbroadcastss .LCPI60_15(%rip), %ymm14
 	LONG $0xa835c2c4; BYTE $0xce // vfmadd213ps %ymm14, %ymm9, %ymm1
-	QUAD $0x000aec3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI60_16(%rip), %ymm15
+	QUAD $0x000adc3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI60_16(%rip), %ymm15
 	LONG $0xa835c2c4; BYTE $0xcf // vfmadd213ps %ymm15, %ymm9, %ymm1
 	LONG $0x5934c1c4; BYTE $0xf1 // vmulps %ymm9, %ymm9, %ymm6
 	LONG $0xa875c2c4; BYTE $0xf1 // vfmadd213ps %ymm9, %ymm1, %ymm6
@@ -9251,7 +9319,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xa83dc2c4; BYTE $0xcf // vfmadd213ps %ymm15, %ymm8, %ymm1
 	LONG $0x593c41c4; BYTE $0xc8 // vmulps %ymm8, %ymm8, %ymm9
 	LONG $0xa87542c4; BYTE $0xc8 // vfmadd213ps %ymm8, %ymm1, %ymm9
-	QUAD $0x000a512d187de2c4; BYTE $0x00 // vbroadcastss .LCPI60_17(%rip), %ymm5
+	QUAD $0x000a412d187de2c4; BYTE $0x00 // vbroadcastss .LCPI60_17(%rip), %ymm5
 	LONG $0xcd58b4c5 // vaddps %ymm5, %ymm9, %ymm1
 	LONG $0xf372e5c5; BYTE $0x17 // vpslld $23, %ymm3, %ymm3
 	LONG $0xc9fee5c5 // vpaddd %ymm1, %ymm3, %ymm1
@@ -9545,8 +9613,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd072fdc5; BYTE $0x01 // vpsrld $1, %ymm0, %ymm0
 	LONG $0xf85bfcc5 // vcvtdq2ps %ymm0, %ymm7
 	LONG $0xe95bfcc5 // vcvtdq2ps %ymm1, %ymm5
-	QUAD $0x0004d60d187de2c4; BYTE $0x00 // vbroadcastss .LCPI60_2(%rip), %ymm1
-	QUAD $0x00059515187de2c4; BYTE $0x00 // vbroadcastss .LCPI60_3(%rip), %ymm2
+	QUAD $0x0004c60d187de2c4; BYTE $0x00 // vbroadcastss .LCPI60_2(%rip), %ymm1
+	QUAD $0x00058515187de2c4; BYTE $0x00 // vbroadcastss .LCPI60_3(%rip), %ymm2
 	LONG $0xa86de2c4; BYTE $0xe9 // vfmadd213ps %ymm1, %ymm2, %ymm5
 	LONG $0xa86de2c4; BYTE $0xf9 // vfmadd213ps %ymm1, %ymm2, %ymm7
 	LONG $0x244c8b48; BYTE $0x60 // movq 96(%rsp), %rcx
@@ -9556,13 +9624,13 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xc839 // cmpl %ecx, %eax
 	LONG $0x012c8d0f; WORD $0x0000 // jge .LBB60_10
 	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
-	QUAD $0x00050015187d62c4; BYTE $0x00 // vbroadcastss .LCPI60_4(%rip), %ymm10
+	QUAD $0x0004f015187d62c4; BYTE $0x00 // vbroadcastss .LCPI60_4(%rip), %ymm10
 	LONG $0x287c41c4; BYTE $0xca // vmovaps %ymm10, %ymm9
 	LONG $0x24748b4c; BYTE $0x58 // movq 88(%rsp), %r14
 	LONG $0x1c6f7dc5; BYTE $0x24 // vmovdqa (%rsp), %ymm11
-	QUAD $0x0005542d187d62c4; BYTE $0x00 // vbroadcastss .LCPI60_6(%rip), %ymm13
-	QUAD $0x0004b33d187d62c4; BYTE $0x00 // vbroadcastss .LCPI60_8(%rip), %ymm15
-	QUAD $0x00058e35187d62c4; BYTE $0x00 // vbroadcastss .LCPI60_9(%rip), %ymm14
+	QUAD $0x0005442d187d62c4; BYTE $0x00 // vbroadcastss .LCPI60_6(%rip), %ymm13
+	QUAD $0x0004a33d187d62c4; BYTE $0x00 // vbroadcastss .LCPI60_8(%rip), %ymm15
+	QUAD $0x00057e35187d62c4; BYTE $0x00 // vbroadcastss .LCPI60_9(%rip), %ymm14
 	LONG $0x24648b4c; BYTE $0x50 // movq 80(%rsp), %r12
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	WORD $0x76eb // jmp .LBB60_8
@@ -9618,9 +9686,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x247c8348; WORD $0x0028 // cmpq $0, 40(%rsp)
 	LONG $0x1c6f7dc5; BYTE $0x24 // vmovdqa (%rsp), %ymm11
 	QUAD $0x0000a024a46f7dc5; BYTE $0x00 // vmovdqa 160(%rsp), %ymm12
-	QUAD $0x00042f2d187d62c4; BYTE $0x00 // vbroadcastss .LCPI60_6(%rip), %ymm13
-	QUAD $0x00038e3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI60_8(%rip), %ymm15
-	QUAD $0x00046935187d62c4; BYTE $0x00 // vbroadcastss .LCPI60_9(%rip), %ymm14
+	QUAD $0x00041f2d187d62c4; BYTE $0x00 // vbroadcastss .LCPI60_6(%rip), %ymm13
+	QUAD $0x00037e3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI60_8(%rip), %ymm15
+	QUAD $0x00045935187d62c4; BYTE $0x00 // vbroadcastss .LCPI60_9(%rip), %ymm14
 	LONG $0xf7e7850f; WORD $0xffff // jne .LBB60_15
 	LONG $0xfff955e9; BYTE $0xff // jmp .LBB60_24
 	// .LBB60_16:
@@ -9640,38 +9708,38 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x287cc1c4; WORD $0x2050 // vmovaps 32(%r8), %ymm2
 	LONG $0x5c6cc1c4; BYTE $0xd2 // vsubps %ymm10, %ymm2, %ymm2
 	LONG $0x5c74c1c4; BYTE $0xc9 // vsubps %ymm9, %ymm1, %ymm1
-	QUAD $0x0003a61d187de2c4; BYTE $0x00 // vbroadcastss .LCPI60_18(%rip), %ymm3
+	QUAD $0x0003961d187de2c4; BYTE $0x00 // vbroadcastss .LCPI60_18(%rip), %ymm3
 	LONG $0xc95fe4c5 // vmaxps %ymm1, %ymm3, %ymm1
 	LONG $0xd25fe4c5 // vmaxps %ymm2, %ymm3, %ymm2
 	LONG $0xda5d14c5 // vminps %ymm2, %ymm13, %ymm11
 	LONG $0xc15d14c5 // vminps %ymm1, %ymm13, %ymm8
-	QUAD $0x0003ad15187de2c4; BYTE $0x00 // vbroadcastss .LCPI60_7(%rip), %ymm2
+	QUAD $0x00039d15187de2c4; BYTE $0x00 // vbroadcastss .LCPI60_7(%rip), %ymm2
 	LONG $0xda28fcc5 // vmovaps %ymm2, %ymm3
 	LONG $0xaa3dc2c4; BYTE $0xde // vfmsub213ps %ymm14, %ymm8, %ymm3
 	LONG $0xaa25c2c4; BYTE $0xd6 // vfmsub213ps %ymm14, %ymm11, %ymm2
 	LONG $0xca588cc5 // vaddps %ymm2, %ymm14, %ymm1
 	LONG $0xf3588cc5 // vaddps %ymm3, %ymm14, %ymm6
-	QUAD $0x0003d205187de2c4; BYTE $0x00 // vbroadcastss .LCPI60_9(%rip), %ymm0
+	QUAD $0x0003c205187de2c4; BYTE $0x00 // vbroadcastss .LCPI60_9(%rip), %ymm0
 	LONG $0xb84d62c4; BYTE $0xc0 // vfmadd231ps %ymm0, %ymm6, %ymm8
 	LONG $0xb87562c4; BYTE $0xd8 // vfmadd231ps %ymm0, %ymm1, %ymm11
-	QUAD $0x0002bb05187de2c4; BYTE $0x00 // vbroadcastss .LCPI60_10(%rip), %ymm0
+	QUAD $0x0002ab05187de2c4; BYTE $0x00 // vbroadcastss .LCPI60_10(%rip), %ymm0
 	LONG $0xb87d62c4; BYTE $0xd9 // vfmadd231ps %ymm1, %ymm0, %ymm11
 	LONG $0xb87d62c4; BYTE $0xc6 // vfmadd231ps %ymm6, %ymm0, %ymm8
-	QUAD $0x0003740d187de2c4; BYTE $0x00 // vbroadcastss .LCPI60_12(%rip), %ymm1
-	QUAD $0x00030f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI60_11(%rip), %ymm0
+	QUAD $0x0003640d187de2c4; BYTE $0x00 // vbroadcastss .LCPI60_12(%rip), %ymm1
+	QUAD $0x0002ff05187de2c4; BYTE $0x00 // vbroadcastss .LCPI60_11(%rip), %ymm0
 	LONG $0xa825e2c4; BYTE $0xc8 // vfmadd213ps %ymm0, %ymm11, %ymm1
-	QUAD $0x0003153d187d62c4; BYTE $0x00 // vbroadcastss .LCPI60_13(%rip), %ymm15
+	QUAD $0x0003053d187d62c4; BYTE $0x00 // vbroadcastss .LCPI60_13(%rip), %ymm15
 	LONG $0xa825c2c4; BYTE $0xcf // vfmadd213ps %ymm15, %ymm11, %ymm1
-	QUAD $0x00028b25187d62c4; BYTE $0x00 // vbroadcastss .LCPI60_14(%rip), %ymm12
+	QUAD $0x00027b25187d62c4; BYTE $0x00 // vbroadcastss .LCPI60_14(%rip), %ymm12
 	LONG $0xa825c2c4; BYTE $0xcc // vfmadd213ps %ymm12, %ymm11, %ymm1
-	QUAD $0x0002f52d187de2c4; BYTE $0x00 // vbroadcastss .LCPI60_15(%rip), %ymm5
+	QUAD $0x0002e52d187de2c4; BYTE $0x00 // vbroadcastss .LCPI60_15(%rip), %ymm5
 	LONG $0xa825e2c4; BYTE $0xcd // vfmadd213ps %ymm5, %ymm11, %ymm1
-	QUAD $0x00029f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI60_16(%rip), %ymm0
+	QUAD $0x00028f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI60_16(%rip), %ymm0
 	LONG $0xa825e2c4; BYTE $0xc8 // vfmadd213ps %ymm0, %ymm11, %ymm1
 	LONG $0x5924c1c4; BYTE $0xf3 // vmulps %ymm11, %ymm11, %ymm6
 	LONG $0xa875c2c4; BYTE $0xf3 // vfmadd213ps %ymm11, %ymm1, %ymm6
-	QUAD $0x00031b0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI60_12(%rip), %ymm1
-	QUAD $0x0002b61d187d62c4; BYTE $0x00 // vbroadcastss .LCPI60_11(%rip), %ymm11
+	QUAD $0x00030b0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI60_12(%rip), %ymm1
+	QUAD $0x0002a61d187d62c4; BYTE $0x00 // vbroadcastss .LCPI60_11(%rip), %ymm11
 	LONG $0xa83dc2c4; BYTE $0xcb // vfmadd213ps %ymm11, %ymm8, %ymm1
 	LONG $0xa83dc2c4; BYTE $0xcf // vfmadd213ps %ymm15, %ymm8, %ymm1
 	LONG $0xa83dc2c4; BYTE $0xcc // vfmadd213ps %ymm12, %ymm8, %ymm1
@@ -9679,7 +9747,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xa83de2c4; BYTE $0xc8 // vfmadd213ps %ymm0, %ymm8, %ymm1
 	LONG $0x593c41c4; BYTE $0xd8 // vmulps %ymm8, %ymm8, %ymm11
 	LONG $0xa87542c4; BYTE $0xd8 // vfmadd213ps %ymm8, %ymm1, %ymm11
-	QUAD $0x0001f605187d62c4; BYTE $0x00 // vbroadcastss .LCPI60_17(%rip), %ymm8
+	QUAD $0x0001e605187d62c4; BYTE $0x00 // vbroadcastss .LCPI60_17(%rip), %ymm8
 	LONG $0x5824c1c4; BYTE $0xc8 // vaddps %ymm8, %ymm11, %ymm1
 	LONG $0xf372e5c5; BYTE $0x17 // vpslld $23, %ymm3, %ymm3
 	LONG $0xc9fee5c5 // vpaddd %ymm1, %ymm3, %ymm1
@@ -9703,7 +9771,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
 	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
 	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
-	QUAD $0x00017e35187d62c4; BYTE $0x00 // vbroadcastss .LCPI60_17(%rip), %ymm14
+	QUAD $0x00016e35187d62c4; BYTE $0x00 // vbroadcastss .LCPI60_17(%rip), %ymm14
 	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB60_19:
 	LONG $0x287cc1c4; BYTE $0x08 // vmovaps (%r8), %ymm1
@@ -9726,10 +9794,10 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd155ecc5 // vandnps %ymm1, %ymm2, %ymm2
 	LONG $0xdb5624c5 // vorps %ymm3, %ymm11, %ymm11
 	LONG $0xd2562cc5 // vorps %ymm2, %ymm10, %ymm10
-	QUAD $0x0001780d187de2c4; BYTE $0x00 // vbroadcastss .LCPI60_19(%rip), %ymm1
+	QUAD $0x0001680d187de2c4; BYTE $0x00 // vbroadcastss .LCPI60_19(%rip), %ymm1
 	LONG $0xf1549cc5 // vandps %ymm1, %ymm12, %ymm6
 	LONG $0xe15414c5 // vandps %ymm1, %ymm13, %ymm12
-	QUAD $0x0000fb0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI60_17(%rip), %ymm1
+	QUAD $0x0000eb0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI60_17(%rip), %ymm1
 	LONG $0xd154ecc5 // vandps %ymm1, %ymm2, %ymm2
 	LONG $0xd656ecc5 // vorps %ymm6, %ymm2, %ymm2
 	LONG $0xd954e4c5 // vandps %ymm1, %ymm3, %ymm3
@@ -9746,7 +9814,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x54eb // jmp .LBB60_21
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB60_23:
-	QUAD $0x0001130d187d62c4; BYTE $0x00 // vbroadcastss .LCPI60_19(%rip), %ymm9
+	QUAD $0x0001030d187d62c4; BYTE $0x00 // vbroadcastss .LCPI60_19(%rip), %ymm9
 	LONG $0xc3c234c5; BYTE $0x00 // vcmpeqps %ymm3, %ymm9, %ymm8
 	LONG $0xf656bcc5 // vorps %ymm6, %ymm8, %ymm6
 	LONG $0xc1c234c5; BYTE $0x00 // vcmpeqps %ymm1, %ymm9, %ymm8
@@ -9785,8 +9853,6 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	BYTE $0xc3 // retq
 
 	// Constants.
-	QUAD $0xcccccccccccccccc
-	QUAD $0xcccccccccccccccc
 	QUAD $0xcccccccccccccccc
 	QUAD $0xcccccccccccccccc
 	QUAD $0x007fffffc0cafb0d
@@ -9849,7 +9915,3 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0x0000000300000002
 	QUAD $0x0000000500000004
 	QUAD $0x0000000700000006
-	QUAD $0x0000000600000004
-	QUAD $0x0000000000000000
-	QUAD $0x0000000000000000
-	QUAD $0x0000000700000005

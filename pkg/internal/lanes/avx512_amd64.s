@@ -40,7 +40,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xde3a0518487df262; WORD $0x0000 // vbroadcastss .LCPI1_0(%rip), %zmm0
+	QUAD $0xdffa0518487df262; WORD $0x0000 // vbroadcastss .LCPI1_0(%rip), %zmm0
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB1_2:
 	LONG $0x487cf162; WORD $0x0c57; BYTE $0x32 // vxorps (%rdx,%rsi), %zmm0, %zmm1
@@ -64,7 +64,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xde5e0518487df262; WORD $0x0000 // vbroadcastss .LCPI2_0(%rip), %zmm0
+	QUAD $0xe01e0518487df262; WORD $0x0000 // vbroadcastss .LCPI2_0(%rip), %zmm0
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB2_2:
 	LONG $0x487cf162; WORD $0x0c54; BYTE $0x32 // vandps (%rdx,%rsi), %zmm0, %zmm1
@@ -111,7 +111,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xdcce0518487df262; WORD $0x0000 // vbroadcastss .LCPI4_0(%rip), %zmm0
+	QUAD $0xde8e0518487df262; WORD $0x0000 // vbroadcastss .LCPI4_0(%rip), %zmm0
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB4_2:
 	LONG $0x487cf162; WORD $0x0c51; BYTE $0x32 // vsqrtps (%rdx,%rsi), %zmm1
@@ -136,21 +136,21 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xdd5e0518487df262; WORD $0x0000 // vbroadcastss .LCPI5_0(%rip), %zmm0
-	QUAD $0xdd140d18487df262; WORD $0x0000 // vbroadcastss .LCPI5_1(%rip), %zmm1
-	QUAD $0xdc9a1518487df262; WORD $0x0000 // vbroadcastss .LCPI5_2(%rip), %zmm2
-	QUAD $0xdd2c1d18487df262; WORD $0x0000 // vbroadcastss .LCPI5_3(%rip), %zmm3
-	QUAD $0xdd662518487df262; WORD $0x0000 // vbroadcastss .LCPI5_4(%rip), %zmm4
-	QUAD $0xdc5c2d18487df262; WORD $0x0000 // vbroadcastss .LCPI5_5(%rip), %zmm5
-	QUAD $0xdd1a3518487df262; WORD $0x0000 // vbroadcastss .LCPI5_6(%rip), %zmm6
-	QUAD $0xdcb43d18487df262; WORD $0x0000 // vbroadcastss .LCPI5_7(%rip), %zmm7
-	QUAD $0xdcbe0518487d7262; WORD $0x0000 // vbroadcastss .LCPI5_8(%rip), %zmm8
-	QUAD $0xdc3c0d18487d7262; WORD $0x0000 // vbroadcastss .LCPI5_9(%rip), %zmm9
-	QUAD $0xdca61518487d7262; WORD $0x0000 // vbroadcastss .LCPI5_10(%rip), %zmm10
-	QUAD $0xdc541d18487d7262; WORD $0x0000 // vbroadcastss .LCPI5_11(%rip), %zmm11
-	QUAD $0xdc562558487d7262; WORD $0x0000 // vpbroadcastd .LCPI5_12(%rip), %zmm12
-	QUAD $0xdbe82d18487d7262; WORD $0x0000 // vbroadcastss .LCPI5_13(%rip), %zmm13
-	QUAD $0xdbde3558487d7262; WORD $0x0000 // vpbroadcastd .LCPI5_13(%rip), %zmm14
+	QUAD $0xdf1e0518487df262; WORD $0x0000 // vbroadcastss .LCPI5_0(%rip), %zmm0
+	QUAD $0xded40d18487df262; WORD $0x0000 // vbroadcastss .LCPI5_1(%rip), %zmm1
+	QUAD $0xde5a1518487df262; WORD $0x0000 // vbroadcastss .LCPI5_2(%rip), %zmm2
+	QUAD $0xdeec1d18487df262; WORD $0x0000 // vbroadcastss .LCPI5_3(%rip), %zmm3
+	QUAD $0xdf262518487df262; WORD $0x0000 // vbroadcastss .LCPI5_4(%rip), %zmm4
+	QUAD $0xde1c2d18487df262; WORD $0x0000 // vbroadcastss .LCPI5_5(%rip), %zmm5
+	QUAD $0xdeda3518487df262; WORD $0x0000 // vbroadcastss .LCPI5_6(%rip), %zmm6
+	QUAD $0xde743d18487df262; WORD $0x0000 // vbroadcastss .LCPI5_7(%rip), %zmm7
+	QUAD $0xde7e0518487d7262; WORD $0x0000 // vbroadcastss .LCPI5_8(%rip), %zmm8
+	QUAD $0xddfc0d18487d7262; WORD $0x0000 // vbroadcastss .LCPI5_9(%rip), %zmm9
+	QUAD $0xde661518487d7262; WORD $0x0000 // vbroadcastss .LCPI5_10(%rip), %zmm10
+	QUAD $0xde141d18487d7262; WORD $0x0000 // vbroadcastss .LCPI5_11(%rip), %zmm11
+	QUAD $0xde162558487d7262; WORD $0x0000 // vpbroadcastd .LCPI5_12(%rip), %zmm12
+	QUAD $0xdda82d18487d7262; WORD $0x0000 // vbroadcastss .LCPI5_13(%rip), %zmm13
+	QUAD $0xdd9e3558487d7262; WORD $0x0000 // vpbroadcastd .LCPI5_13(%rip), %zmm14
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB5_2:
 	LONG $0x487c7162; WORD $0x3c5f; BYTE $0x32 // vmaxps (%rdx,%rsi), %zmm0, %zmm15
@@ -198,24 +198,24 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xdb1a0518487df262; WORD $0x0000 // vbroadcastss .LCPI6_0(%rip), %zmm0
-	QUAD $0xdbc40d18487df262; WORD $0x0000 // vbroadcastss .LCPI6_1(%rip), %zmm1
-	QUAD $0xdbb61518487df262; WORD $0x0000 // vbroadcastss .LCPI6_2(%rip), %zmm2
-	QUAD $0xdb101d18487df262; WORD $0x0000 // vbroadcastss .LCPI6_3(%rip), %zmm3
-	QUAD $0xdbe62518487df262; WORD $0x0000 // vbroadcastss .LCPI6_4(%rip), %zmm4
-	QUAD $0xdadc2d18487df262; WORD $0x0000 // vbroadcastss .LCPI6_5(%rip), %zmm5
-	QUAD $0xdb3e3518487df262; WORD $0x0000 // vbroadcastss .LCPI6_6(%rip), %zmm6
-	QUAD $0xdb903d18487df262; WORD $0x0000 // vbroadcastss .LCPI6_7(%rip), %zmm7
-	QUAD $0xdb3e0518487d7262; WORD $0x0000 // vbroadcastss .LCPI6_8(%rip), %zmm8
-	QUAD $0xdabc0d18487d7262; WORD $0x0000 // vbroadcastss .LCPI6_9(%rip), %zmm9
-	QUAD $0xdb261518487d7262; WORD $0x0000 // vbroadcastss .LCPI6_10(%rip), %zmm10
-	QUAD $0xdad41d18487d7262; WORD $0x0000 // vbroadcastss .LCPI6_11(%rip), %zmm11
-	QUAD $0xda722558487d7262; WORD $0x0000 // vpbroadcastd .LCPI6_12(%rip), %zmm12
-	QUAD $0xdb5c2d18487d7262; WORD $0x0000 // vbroadcastss .LCPI6_13(%rip), %zmm13
-	QUAD $0xdb123518487d7262; WORD $0x0000 // vbroadcastss .LCPI6_14(%rip), %zmm14
-	QUAD $0xdab83d58487d7262; WORD $0x0000 // vpbroadcastd .LCPI6_15(%rip), %zmm15
-	QUAD $0xda4a0518487de262; WORD $0x0000 // vbroadcastss .LCPI6_12(%rip), %zmm16
-	QUAD $0xda740d18487de262; WORD $0x0000 // vbroadcastss .LCPI6_16(%rip), %zmm17
+	QUAD $0xdcda0518487df262; WORD $0x0000 // vbroadcastss .LCPI6_0(%rip), %zmm0
+	QUAD $0xdd840d18487df262; WORD $0x0000 // vbroadcastss .LCPI6_1(%rip), %zmm1
+	QUAD $0xdd761518487df262; WORD $0x0000 // vbroadcastss .LCPI6_2(%rip), %zmm2
+	QUAD $0xdcd01d18487df262; WORD $0x0000 // vbroadcastss .LCPI6_3(%rip), %zmm3
+	QUAD $0xdda62518487df262; WORD $0x0000 // vbroadcastss .LCPI6_4(%rip), %zmm4
+	QUAD $0xdc9c2d18487df262; WORD $0x0000 // vbroadcastss .LCPI6_5(%rip), %zmm5
+	QUAD $0xdcfe3518487df262; WORD $0x0000 // vbroadcastss .LCPI6_6(%rip), %zmm6
+	QUAD $0xdd503d18487df262; WORD $0x0000 // vbroadcastss .LCPI6_7(%rip), %zmm7
+	QUAD $0xdcfe0518487d7262; WORD $0x0000 // vbroadcastss .LCPI6_8(%rip), %zmm8
+	QUAD $0xdc7c0d18487d7262; WORD $0x0000 // vbroadcastss .LCPI6_9(%rip), %zmm9
+	QUAD $0xdce61518487d7262; WORD $0x0000 // vbroadcastss .LCPI6_10(%rip), %zmm10
+	QUAD $0xdc941d18487d7262; WORD $0x0000 // vbroadcastss .LCPI6_11(%rip), %zmm11
+	QUAD $0xdc322558487d7262; WORD $0x0000 // vpbroadcastd .LCPI6_12(%rip), %zmm12
+	QUAD $0xdd1c2d18487d7262; WORD $0x0000 // vbroadcastss .LCPI6_13(%rip), %zmm13
+	QUAD $0xdcd23518487d7262; WORD $0x0000 // vbroadcastss .LCPI6_14(%rip), %zmm14
+	QUAD $0xdc783d58487d7262; WORD $0x0000 // vpbroadcastd .LCPI6_15(%rip), %zmm15
+	QUAD $0xdc0a0518487de262; WORD $0x0000 // vbroadcastss .LCPI6_12(%rip), %zmm16
+	QUAD $0xdc340d18487de262; WORD $0x0000 // vbroadcastss .LCPI6_16(%rip), %zmm17
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
 	// .LBB6_2:
 	LONG $0x487ce162; WORD $0x1428; BYTE $0x32 // vmovaps (%rdx,%rsi), %zmm18
@@ -284,30 +284,30 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
-	QUAD $0xd9d00518487df262; WORD $0x0000 // vbroadcastss .LCPI7_0(%rip), %zmm0
-	QUAD $0xd8ea0d18487df262; WORD $0x0000 // vbroadcastss .LCPI7_1(%rip), %zmm1
-	QUAD $0xd8a41558487df262; WORD $0x0000 // vpbroadcastd .LCPI7_2(%rip), %zmm2
+	QUAD $0xdb900518487df262; WORD $0x0000 // vbroadcastss .LCPI7_0(%rip), %zmm0
+	QUAD $0xdaaa0d18487df262; WORD $0x0000 // vbroadcastss .LCPI7_1(%rip), %zmm1
+	QUAD $0xda641558487df262; WORD $0x0000 // vpbroadcastd .LCPI7_2(%rip), %zmm2
 	WORD $0xf631 // xorl %esi, %esi
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	QUAD $0xd8982518487df262; WORD $0x0000 // vbroadcastss .LCPI7_3(%rip), %zmm4
-	QUAD $0xd8922d58487df262; WORD $0x0000 // vpbroadcastd .LCPI7_4(%rip), %zmm5
-	QUAD $0xd8b43558487df262; WORD $0x0000 // vpbroadcastd .LCPI7_5(%rip), %zmm6
-	QUAD $0xd8be3d18487df262; WORD $0x0000 // vbroadcastss .LCPI7_6(%rip), %zmm7
-	QUAD $0xd9780518487d7262; WORD $0x0000 // vbroadcastss .LCPI7_7(%rip), %zmm8
-	QUAD $0xd8ae0d18487d7262; WORD $0x0000 // vbroadcastss .LCPI7_8(%rip), %zmm9
-	QUAD $0xd8641518487d7262; WORD $0x0000 // vbroadcastss .LCPI7_9(%rip), %zmm10
-	QUAD $0xd8aa1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI7_10(%rip), %zmm11
-	QUAD $0xd8942518487d7262; WORD $0x0000 // vbroadcastss .LCPI7_11(%rip), %zmm12
-	QUAD $0xd8f62d18487d7262; WORD $0x0000 // vbroadcastss .LCPI7_12(%rip), %zmm13
-	QUAD $0xd8b43518487d7262; WORD $0x0000 // vbroadcastss .LCPI7_13(%rip), %zmm14
-	QUAD $0xd83e3d18487d7262; WORD $0x0000 // vbroadcastss .LCPI7_14(%rip), %zmm15
-	QUAD $0xd9580518487de262; WORD $0x0000 // vbroadcastss .LCPI7_15(%rip), %zmm16
-	QUAD $0xd8820d18487de262; WORD $0x0000 // vbroadcastss .LCPI7_16(%rip), %zmm17
-	QUAD $0xd8901518487de262; WORD $0x0000 // vbroadcastss .LCPI7_17(%rip), %zmm18
-	QUAD $0xd90e1d18487de262; WORD $0x0000 // vbroadcastss .LCPI7_18(%rip), %zmm19
-	QUAD $0xd8a02518487de262; WORD $0x0000 // vbroadcastss .LCPI7_19(%rip), %zmm20
-	QUAD $0xd8122d18487de262; WORD $0x0000 // vbroadcastss .LCPI7_20(%rip), %zmm21
-	QUAD $0xd9203518487de262; WORD $0x0000 // vbroadcastss .LCPI7_21(%rip), %zmm22
+	QUAD $0xda582518487df262; WORD $0x0000 // vbroadcastss .LCPI7_3(%rip), %zmm4
+	QUAD $0xda522d58487df262; WORD $0x0000 // vpbroadcastd .LCPI7_4(%rip), %zmm5
+	QUAD $0xda743558487df262; WORD $0x0000 // vpbroadcastd .LCPI7_5(%rip), %zmm6
+	QUAD $0xda7e3d18487df262; WORD $0x0000 // vbroadcastss .LCPI7_6(%rip), %zmm7
+	QUAD $0xdb380518487d7262; WORD $0x0000 // vbroadcastss .LCPI7_7(%rip), %zmm8
+	QUAD $0xda6e0d18487d7262; WORD $0x0000 // vbroadcastss .LCPI7_8(%rip), %zmm9
+	QUAD $0xda241518487d7262; WORD $0x0000 // vbroadcastss .LCPI7_9(%rip), %zmm10
+	QUAD $0xda6a1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI7_10(%rip), %zmm11
+	QUAD $0xda542518487d7262; WORD $0x0000 // vbroadcastss .LCPI7_11(%rip), %zmm12
+	QUAD $0xdab62d18487d7262; WORD $0x0000 // vbroadcastss .LCPI7_12(%rip), %zmm13
+	QUAD $0xda743518487d7262; WORD $0x0000 // vbroadcastss .LCPI7_13(%rip), %zmm14
+	QUAD $0xd9fe3d18487d7262; WORD $0x0000 // vbroadcastss .LCPI7_14(%rip), %zmm15
+	QUAD $0xdb180518487de262; WORD $0x0000 // vbroadcastss .LCPI7_15(%rip), %zmm16
+	QUAD $0xda420d18487de262; WORD $0x0000 // vbroadcastss .LCPI7_16(%rip), %zmm17
+	QUAD $0xda501518487de262; WORD $0x0000 // vbroadcastss .LCPI7_17(%rip), %zmm18
+	QUAD $0xdace1d18487de262; WORD $0x0000 // vbroadcastss .LCPI7_18(%rip), %zmm19
+	QUAD $0xda602518487de262; WORD $0x0000 // vbroadcastss .LCPI7_19(%rip), %zmm20
+	QUAD $0xd9d22d18487de262; WORD $0x0000 // vbroadcastss .LCPI7_20(%rip), %zmm21
+	QUAD $0xdae03518487de262; WORD $0x0000 // vbroadcastss .LCPI7_21(%rip), %zmm22
 	// .LBB7_2:
 	LONG $0x487ce162; WORD $0x3c28; BYTE $0x32 // vmovaps (%rdx,%rsi), %zmm23
 	LONG $0x4044f162; WORD $0xc8c2; BYTE $0x01 // vcmpltps %zmm0, %zmm23, %k1
@@ -360,31 +360,31 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
-	QUAD $0xd6ec0518487df262; WORD $0x0000 // vbroadcastss .LCPI8_0(%rip), %zmm0
-	QUAD $0xd7e60d18487df262; WORD $0x0000 // vbroadcastss .LCPI8_1(%rip), %zmm1
-	QUAD $0xd7001518487df262; WORD $0x0000 // vbroadcastss .LCPI8_2(%rip), %zmm2
-	QUAD $0xd6ba1d58487df262; WORD $0x0000 // vpbroadcastd .LCPI8_3(%rip), %zmm3
+	QUAD $0xd8ac0518487df262; WORD $0x0000 // vbroadcastss .LCPI8_0(%rip), %zmm0
+	QUAD $0xd9a60d18487df262; WORD $0x0000 // vbroadcastss .LCPI8_1(%rip), %zmm1
+	QUAD $0xd8c01518487df262; WORD $0x0000 // vbroadcastss .LCPI8_2(%rip), %zmm2
+	QUAD $0xd87a1d58487df262; WORD $0x0000 // vpbroadcastd .LCPI8_3(%rip), %zmm3
 	WORD $0xf631 // xorl %esi, %esi
 	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	QUAD $0xd6ae2d18487df262; WORD $0x0000 // vbroadcastss .LCPI8_4(%rip), %zmm5
-	QUAD $0xd6a83558487df262; WORD $0x0000 // vpbroadcastd .LCPI8_5(%rip), %zmm6
-	QUAD $0xd6ca3d58487df262; WORD $0x0000 // vpbroadcastd .LCPI8_6(%rip), %zmm7
-	QUAD $0xd6d40518487d7262; WORD $0x0000 // vbroadcastss .LCPI8_7(%rip), %zmm8
-	QUAD $0xd78e0d18487d7262; WORD $0x0000 // vbroadcastss .LCPI8_8(%rip), %zmm9
-	QUAD $0xd6c41518487d7262; WORD $0x0000 // vbroadcastss .LCPI8_9(%rip), %zmm10
-	QUAD $0xd67a1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI8_10(%rip), %zmm11
-	QUAD $0xd6c02518487d7262; WORD $0x0000 // vbroadcastss .LCPI8_11(%rip), %zmm12
-	QUAD $0xd6aa2d18487d7262; WORD $0x0000 // vbroadcastss .LCPI8_12(%rip), %zmm13
-	QUAD $0xd70c3518487d7262; WORD $0x0000 // vbroadcastss .LCPI8_13(%rip), %zmm14
-	QUAD $0xd6ca3d18487d7262; WORD $0x0000 // vbroadcastss .LCPI8_14(%rip), %zmm15
-	QUAD $0xd6540518487de262; WORD $0x0000 // vbroadcastss .LCPI8_15(%rip), %zmm16
-	QUAD $0xd76e0d18487de262; WORD $0x0000 // vbroadcastss .LCPI8_16(%rip), %zmm17
-	QUAD $0xd6981518487de262; WORD $0x0000 // vbroadcastss .LCPI8_17(%rip), %zmm18
-	QUAD $0xd6a61d18487de262; WORD $0x0000 // vbroadcastss .LCPI8_18(%rip), %zmm19
-	QUAD $0xd7242518487de262; WORD $0x0000 // vbroadcastss .LCPI8_19(%rip), %zmm20
-	QUAD $0xd6b62d18487de262; WORD $0x0000 // vbroadcastss .LCPI8_20(%rip), %zmm21
-	QUAD $0xd6283518487de262; WORD $0x0000 // vbroadcastss .LCPI8_21(%rip), %zmm22
-	QUAD $0xd7363d18487de262; WORD $0x0000 // vbroadcastss .LCPI8_22(%rip), %zmm23
+	QUAD $0xd86e2d18487df262; WORD $0x0000 // vbroadcastss .LCPI8_4(%rip), %zmm5
+	QUAD $0xd8683558487df262; WORD $0x0000 // vpbroadcastd .LCPI8_5(%rip), %zmm6
+	QUAD $0xd88a3d58487df262; WORD $0x0000 // vpbroadcastd .LCPI8_6(%rip), %zmm7
+	QUAD $0xd8940518487d7262; WORD $0x0000 // vbroadcastss .LCPI8_7(%rip), %zmm8
+	QUAD $0xd94e0d18487d7262; WORD $0x0000 // vbroadcastss .LCPI8_8(%rip), %zmm9
+	QUAD $0xd8841518487d7262; WORD $0x0000 // vbroadcastss .LCPI8_9(%rip), %zmm10
+	QUAD $0xd83a1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI8_10(%rip), %zmm11
+	QUAD $0xd8802518487d7262; WORD $0x0000 // vbroadcastss .LCPI8_11(%rip), %zmm12
+	QUAD $0xd86a2d18487d7262; WORD $0x0000 // vbroadcastss .LCPI8_12(%rip), %zmm13
+	QUAD $0xd8cc3518487d7262; WORD $0x0000 // vbroadcastss .LCPI8_13(%rip), %zmm14
+	QUAD $0xd88a3d18487d7262; WORD $0x0000 // vbroadcastss .LCPI8_14(%rip), %zmm15
+	QUAD $0xd8140518487de262; WORD $0x0000 // vbroadcastss .LCPI8_15(%rip), %zmm16
+	QUAD $0xd92e0d18487de262; WORD $0x0000 // vbroadcastss .LCPI8_16(%rip), %zmm17
+	QUAD $0xd8581518487de262; WORD $0x0000 // vbroadcastss .LCPI8_17(%rip), %zmm18
+	QUAD $0xd8661d18487de262; WORD $0x0000 // vbroadcastss .LCPI8_18(%rip), %zmm19
+	QUAD $0xd8e42518487de262; WORD $0x0000 // vbroadcastss .LCPI8_19(%rip), %zmm20
+	QUAD $0xd8762d18487de262; WORD $0x0000 // vbroadcastss .LCPI8_20(%rip), %zmm21
+	QUAD $0xd7e83518487de262; WORD $0x0000 // vbroadcastss .LCPI8_21(%rip), %zmm22
+	QUAD $0xd8f63d18487de262; WORD $0x0000 // vbroadcastss .LCPI8_22(%rip), %zmm23
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB8_2:
 	LONG $0x487c6162; WORD $0x0428; BYTE $0x32 // vmovaps (%rdx,%rsi), %zmm24
@@ -446,24 +446,24 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xd646051948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_0(%rip), %zmm0
-	QUAD $0xd60c0d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_1(%rip), %zmm1
-	QUAD $0xd5f2151948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_2(%rip), %zmm2
-	QUAD $0xd6101d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_3(%rip), %zmm3
-	QUAD $0xd4d62518487df262; WORD $0x0000 // vbroadcastss .LCPI9_4(%rip), %zmm4
-	QUAD $0xd4982d18487df262; WORD $0x0000 // vbroadcastss .LCPI9_5(%rip), %zmm5
-	QUAD $0xd5ea351948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_6(%rip), %zmm6
-	QUAD $0xd5d83d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_7(%rip), %zmm7
-	QUAD $0xd5820518487d7262; WORD $0x0000 // vbroadcastss .LCPI9_8(%rip), %zmm8
-	QUAD $0xd4880d18487d7262; WORD $0x0000 // vbroadcastss .LCPI9_9(%rip), %zmm9
-	QUAD $0xd5421518487d7262; WORD $0x0000 // vbroadcastss .LCPI9_10(%rip), %zmm10
-	QUAD $0xd4ac1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI9_11(%rip), %zmm11
-	QUAD $0xd56e2518487d7262; WORD $0x0000 // vbroadcastss .LCPI9_12(%rip), %zmm12
-	QUAD $0xd5382d18487d7262; WORD $0x0000 // vbroadcastss .LCPI9_13(%rip), %zmm13
-	QUAD $0xd54a3518487d7262; WORD $0x0000 // vbroadcastss .LCPI9_14(%rip), %zmm14
-	QUAD $0xd4a83d18487d7262; WORD $0x0000 // vbroadcastss .LCPI9_15(%rip), %zmm15
-	QUAD $0xd4d60558487de262; WORD $0x0000 // vpbroadcastd .LCPI9_16(%rip), %zmm16
-	QUAD $0xd4ac0d58487de262; WORD $0x0000 // vpbroadcastd .LCPI9_17(%rip), %zmm17
+	QUAD $0xd806051948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_0(%rip), %zmm0
+	QUAD $0xd7cc0d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_1(%rip), %zmm1
+	QUAD $0xd7b2151948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_2(%rip), %zmm2
+	QUAD $0xd7d01d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_3(%rip), %zmm3
+	QUAD $0xd6962518487df262; WORD $0x0000 // vbroadcastss .LCPI9_4(%rip), %zmm4
+	QUAD $0xd6582d18487df262; WORD $0x0000 // vbroadcastss .LCPI9_5(%rip), %zmm5
+	QUAD $0xd7aa351948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_6(%rip), %zmm6
+	QUAD $0xd7983d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_7(%rip), %zmm7
+	QUAD $0xd7420518487d7262; WORD $0x0000 // vbroadcastss .LCPI9_8(%rip), %zmm8
+	QUAD $0xd6480d18487d7262; WORD $0x0000 // vbroadcastss .LCPI9_9(%rip), %zmm9
+	QUAD $0xd7021518487d7262; WORD $0x0000 // vbroadcastss .LCPI9_10(%rip), %zmm10
+	QUAD $0xd66c1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI9_11(%rip), %zmm11
+	QUAD $0xd72e2518487d7262; WORD $0x0000 // vbroadcastss .LCPI9_12(%rip), %zmm12
+	QUAD $0xd6f82d18487d7262; WORD $0x0000 // vbroadcastss .LCPI9_13(%rip), %zmm13
+	QUAD $0xd70a3518487d7262; WORD $0x0000 // vbroadcastss .LCPI9_14(%rip), %zmm14
+	QUAD $0xd6683d18487d7262; WORD $0x0000 // vbroadcastss .LCPI9_15(%rip), %zmm15
+	QUAD $0xd6960558487de262; WORD $0x0000 // vpbroadcastd .LCPI9_16(%rip), %zmm16
+	QUAD $0xd66c0d58487de262; WORD $0x0000 // vpbroadcastd .LCPI9_17(%rip), %zmm17
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
 	// .LBB9_2:
 	QUAD $0x0132545a487ce162 // vcvtps2pd 32(%rdx,%rsi), %zmm18
@@ -532,25 +532,25 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xd426051948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_0(%rip), %zmm0
-	QUAD $0xd3ec0d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_1(%rip), %zmm1
-	QUAD $0xd3d2151948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_2(%rip), %zmm2
-	QUAD $0xd3f01d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_3(%rip), %zmm3
-	QUAD $0xd2b62518487df262; WORD $0x0000 // vbroadcastss .LCPI10_4(%rip), %zmm4
-	QUAD $0xd2782d18487df262; WORD $0x0000 // vbroadcastss .LCPI10_5(%rip), %zmm5
-	QUAD $0xd3ca351948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_6(%rip), %zmm6
-	QUAD $0xd3b83d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_7(%rip), %zmm7
-	QUAD $0xd3620518487d7262; WORD $0x0000 // vbroadcastss .LCPI10_8(%rip), %zmm8
-	QUAD $0xd2680d18487d7262; WORD $0x0000 // vbroadcastss .LCPI10_9(%rip), %zmm9
-	QUAD $0xd3221518487d7262; WORD $0x0000 // vbroadcastss .LCPI10_10(%rip), %zmm10
-	QUAD $0xd28c1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI10_11(%rip), %zmm11
-	QUAD $0xd34e2518487d7262; WORD $0x0000 // vbroadcastss .LCPI10_12(%rip), %zmm12
-	QUAD $0xd3182d18487d7262; WORD $0x0000 // vbroadcastss .LCPI10_13(%rip), %zmm13
-	QUAD $0xd32a3518487d7262; WORD $0x0000 // vbroadcastss .LCPI10_14(%rip), %zmm14
-	QUAD $0xd2883d18487d7262; WORD $0x0000 // vbroadcastss .LCPI10_15(%rip), %zmm15
-	QUAD $0xd2b60558487de262; WORD $0x0000 // vpbroadcastd .LCPI10_16(%rip), %zmm16
-	QUAD $0xd2680d58487de262; WORD $0x0000 // vpbroadcastd .LCPI10_17(%rip), %zmm17
-	QUAD $0xd2821558487de262; WORD $0x0000 // vpbroadcastd .LCPI10_18(%rip), %zmm18
+	QUAD $0xd5e6051948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_0(%rip), %zmm0
+	QUAD $0xd5ac0d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_1(%rip), %zmm1
+	QUAD $0xd592151948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_2(%rip), %zmm2
+	QUAD $0xd5b01d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_3(%rip), %zmm3
+	QUAD $0xd4762518487df262; WORD $0x0000 // vbroadcastss .LCPI10_4(%rip), %zmm4
+	QUAD $0xd4382d18487df262; WORD $0x0000 // vbroadcastss .LCPI10_5(%rip), %zmm5
+	QUAD $0xd58a351948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_6(%rip), %zmm6
+	QUAD $0xd5783d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_7(%rip), %zmm7
+	QUAD $0xd5220518487d7262; WORD $0x0000 // vbroadcastss .LCPI10_8(%rip), %zmm8
+	QUAD $0xd4280d18487d7262; WORD $0x0000 // vbroadcastss .LCPI10_9(%rip), %zmm9
+	QUAD $0xd4e21518487d7262; WORD $0x0000 // vbroadcastss .LCPI10_10(%rip), %zmm10
+	QUAD $0xd44c1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI10_11(%rip), %zmm11
+	QUAD $0xd50e2518487d7262; WORD $0x0000 // vbroadcastss .LCPI10_12(%rip), %zmm12
+	QUAD $0xd4d82d18487d7262; WORD $0x0000 // vbroadcastss .LCPI10_13(%rip), %zmm13
+	QUAD $0xd4ea3518487d7262; WORD $0x0000 // vbroadcastss .LCPI10_14(%rip), %zmm14
+	QUAD $0xd4483d18487d7262; WORD $0x0000 // vbroadcastss .LCPI10_15(%rip), %zmm15
+	QUAD $0xd4760558487de262; WORD $0x0000 // vpbroadcastd .LCPI10_16(%rip), %zmm16
+	QUAD $0xd4280d58487de262; WORD $0x0000 // vpbroadcastd .LCPI10_17(%rip), %zmm17
+	QUAD $0xd4421558487de262; WORD $0x0000 // vpbroadcastd .LCPI10_18(%rip), %zmm18
 	WORD $0x9066 // nothing, up to a multiple of 16
 	// .LBB10_2:
 	QUAD $0x01325c5a487ce162 // vcvtps2pd 32(%rdx,%rsi), %zmm19
@@ -620,23 +620,23 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xd18a0518487df262; WORD $0x0000 // vbroadcastss .LCPI11_0(%rip), %zmm0
-	QUAD $0xd0880d18487df262; WORD $0x0000 // vbroadcastss .LCPI11_1(%rip), %zmm1
-	QUAD $0xd0a61518487df262; WORD $0x0000 // vbroadcastss .LCPI11_2(%rip), %zmm2
-	QUAD $0xd0b01d18487df262; WORD $0x0000 // vbroadcastss .LCPI11_3(%rip), %zmm3
-	QUAD $0xd1422518487df262; WORD $0x0000 // vbroadcastss .LCPI11_4(%rip), %zmm4
-	QUAD $0xd17c2d18487df262; WORD $0x0000 // vbroadcastss .LCPI11_5(%rip), %zmm5
-	QUAD $0xd0723518487df262; WORD $0x0000 // vbroadcastss .LCPI11_6(%rip), %zmm6
-	QUAD $0xd1303d18487df262; WORD $0x0000 // vbroadcastss .LCPI11_7(%rip), %zmm7
-	QUAD $0xd0ca0518487d7262; WORD $0x0000 // vbroadcastss .LCPI11_8(%rip), %zmm8
-	QUAD $0xd0d40d18487d7262; WORD $0x0000 // vbroadcastss .LCPI11_9(%rip), %zmm9
-	QUAD $0xd0521518487d7262; WORD $0x0000 // vbroadcastss .LCPI11_10(%rip), %zmm10
-	QUAD $0xd0bc1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI11_11(%rip), %zmm11
-	QUAD $0xd06a2518487d7262; WORD $0x0000 // vbroadcastss .LCPI11_12(%rip), %zmm12
-	QUAD $0xd0082d58487d7262; WORD $0x0000 // vpbroadcastd .LCPI11_13(%rip), %zmm13
-	QUAD $0xd0323518487d7262; WORD $0x0000 // vbroadcastss .LCPI11_14(%rip), %zmm14
-	QUAD $0xd05c3d18487d7262; WORD $0x0000 // vbroadcastss .LCPI11_15(%rip), %zmm15
-	QUAD $0xd0760558487de262; WORD $0x0000 // vpbroadcastd .LCPI11_16(%rip), %zmm16
+	QUAD $0xd34a0518487df262; WORD $0x0000 // vbroadcastss .LCPI11_0(%rip), %zmm0
+	QUAD $0xd2480d18487df262; WORD $0x0000 // vbroadcastss .LCPI11_1(%rip), %zmm1
+	QUAD $0xd2661518487df262; WORD $0x0000 // vbroadcastss .LCPI11_2(%rip), %zmm2
+	QUAD $0xd2701d18487df262; WORD $0x0000 // vbroadcastss .LCPI11_3(%rip), %zmm3
+	QUAD $0xd3022518487df262; WORD $0x0000 // vbroadcastss .LCPI11_4(%rip), %zmm4
+	QUAD $0xd33c2d18487df262; WORD $0x0000 // vbroadcastss .LCPI11_5(%rip), %zmm5
+	QUAD $0xd2323518487df262; WORD $0x0000 // vbroadcastss .LCPI11_6(%rip), %zmm6
+	QUAD $0xd2f03d18487df262; WORD $0x0000 // vbroadcastss .LCPI11_7(%rip), %zmm7
+	QUAD $0xd28a0518487d7262; WORD $0x0000 // vbroadcastss .LCPI11_8(%rip), %zmm8
+	QUAD $0xd2940d18487d7262; WORD $0x0000 // vbroadcastss .LCPI11_9(%rip), %zmm9
+	QUAD $0xd2121518487d7262; WORD $0x0000 // vbroadcastss .LCPI11_10(%rip), %zmm10
+	QUAD $0xd27c1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI11_11(%rip), %zmm11
+	QUAD $0xd22a2518487d7262; WORD $0x0000 // vbroadcastss .LCPI11_12(%rip), %zmm12
+	QUAD $0xd1c82d58487d7262; WORD $0x0000 // vpbroadcastd .LCPI11_13(%rip), %zmm13
+	QUAD $0xd1f23518487d7262; WORD $0x0000 // vbroadcastss .LCPI11_14(%rip), %zmm14
+	QUAD $0xd21c3d18487d7262; WORD $0x0000 // vbroadcastss .LCPI11_15(%rip), %zmm15
+	QUAD $0xd2360558487de262; WORD $0x0000 // vpbroadcastd .LCPI11_16(%rip), %zmm16
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB11_2:
 	LONG $0x487ce162; WORD $0x0c28; BYTE $0x32 // vmovaps (%rdx,%rsi), %zmm17
@@ -684,36 +684,36 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xcf5a3518487df262; WORD $0x0000 // vbroadcastss .LCPI12_6(%rip), %zmm6
-	QUAD $0xcf0c3d18487df262; WORD $0x0000 // vbroadcastss .LCPI12_7(%rip), %zmm7
-	QUAD $0xcfba0518487d7262; WORD $0x0000 // vbroadcastss .LCPI12_8(%rip), %zmm8
-	QUAD $0xcf700d18487d7262; WORD $0x0000 // vbroadcastss .LCPI12_9(%rip), %zmm9
-	QUAD $0xd0021d18487df262; WORD $0x0000 // vbroadcastss .LCPI12_10(%rip), %zmm3
-	QUAD $0xcf081d18487d7262; WORD $0x0000 // vbroadcastss .LCPI12_11(%rip), %zmm11
-	QUAD $0xcf8a2518487d7262; WORD $0x0000 // vbroadcastss .LCPI12_12(%rip), %zmm12
-	QUAD $0xcfd42d18487d7262; WORD $0x0000 // vbroadcastss .LCPI12_13(%rip), %zmm13
-	QUAD $0xcfba3518487d7262; WORD $0x0000 // vbroadcastss .LCPI12_14(%rip), %zmm14
-	QUAD $0xcf883d18487d7262; WORD $0x0000 // vbroadcastss .LCPI12_15(%rip), %zmm15
-	QUAD $0xcfaa0518487de262; WORD $0x0000 // vbroadcastss .LCPI12_16(%rip), %zmm16
-	QUAD $0xcf0c0d18487de262; WORD $0x0000 // vbroadcastss .LCPI12_17(%rip), %zmm17
-	QUAD $0xce821518487de262; WORD $0x0000 // vbroadcastss .LCPI12_18(%rip), %zmm18
-	QUAD $0xcf041d18487de262; WORD $0x0000 // vbroadcastss .LCPI12_19(%rip), %zmm19
-	QUAD $0xcf2e2518487de262; WORD $0x0000 // vbroadcastss .LCPI12_20(%rip), %zmm20
-	QUAD $0xcf3c2d18487de262; WORD $0x0000 // vbroadcastss .LCPI12_21(%rip), %zmm21
-	QUAD $0xce9e3518487de262; WORD $0x0000 // vbroadcastss .LCPI12_22(%rip), %zmm22
-	QUAD $0xcf303d18487de262; WORD $0x0000 // vbroadcastss .LCPI12_23(%rip), %zmm23
-	QUAD $0xcf6a0518487d6262; WORD $0x0000 // vbroadcastss .LCPI12_24(%rip), %zmm24
-	QUAD $0xce600d18487d6262; WORD $0x0000 // vbroadcastss .LCPI12_25(%rip), %zmm25
-	QUAD $0xcf1e1518487d6262; WORD $0x0000 // vbroadcastss .LCPI12_26(%rip), %zmm26
-	QUAD $0xceb81d18487d6262; WORD $0x0000 // vbroadcastss .LCPI12_27(%rip), %zmm27
-	QUAD $0xcec22518487d6262; WORD $0x0000 // vbroadcastss .LCPI12_28(%rip), %zmm28
-	QUAD $0xce402d18487d6262; WORD $0x0000 // vbroadcastss .LCPI12_29(%rip), %zmm29
-	QUAD $0xceaa3518487d6262; WORD $0x0000 // vbroadcastss .LCPI12_30(%rip), %zmm30
-	QUAD $0xce583d18487d6262; WORD $0x0000 // vbroadcastss .LCPI12_31(%rip), %zmm31
+	QUAD $0xd11a3518487df262; WORD $0x0000 // vbroadcastss .LCPI12_6(%rip), %zmm6
+	QUAD $0xd0cc3d18487df262; WORD $0x0000 // vbroadcastss .LCPI12_7(%rip), %zmm7
+	QUAD $0xd17a0518487d7262; WORD $0x0000 // vbroadcastss .LCPI12_8(%rip), %zmm8
+	QUAD $0xd1300d18487d7262; WORD $0x0000 // vbroadcastss .LCPI12_9(%rip), %zmm9
+	QUAD $0xd1c21d18487df262; WORD $0x0000 // vbroadcastss .LCPI12_10(%rip), %zmm3
+	QUAD $0xd0c81d18487d7262; WORD $0x0000 // vbroadcastss .LCPI12_11(%rip), %zmm11
+	QUAD $0xd14a2518487d7262; WORD $0x0000 // vbroadcastss .LCPI12_12(%rip), %zmm12
+	QUAD $0xd1942d18487d7262; WORD $0x0000 // vbroadcastss .LCPI12_13(%rip), %zmm13
+	QUAD $0xd17a3518487d7262; WORD $0x0000 // vbroadcastss .LCPI12_14(%rip), %zmm14
+	QUAD $0xd1483d18487d7262; WORD $0x0000 // vbroadcastss .LCPI12_15(%rip), %zmm15
+	QUAD $0xd16a0518487de262; WORD $0x0000 // vbroadcastss .LCPI12_16(%rip), %zmm16
+	QUAD $0xd0cc0d18487de262; WORD $0x0000 // vbroadcastss .LCPI12_17(%rip), %zmm17
+	QUAD $0xd0421518487de262; WORD $0x0000 // vbroadcastss .LCPI12_18(%rip), %zmm18
+	QUAD $0xd0c41d18487de262; WORD $0x0000 // vbroadcastss .LCPI12_19(%rip), %zmm19
+	QUAD $0xd0ee2518487de262; WORD $0x0000 // vbroadcastss .LCPI12_20(%rip), %zmm20
+	QUAD $0xd0fc2d18487de262; WORD $0x0000 // vbroadcastss .LCPI12_21(%rip), %zmm21
+	QUAD $0xd05e3518487de262; WORD $0x0000 // vbroadcastss .LCPI12_22(%rip), %zmm22
+	QUAD $0xd0f03d18487de262; WORD $0x0000 // vbroadcastss .LCPI12_23(%rip), %zmm23
+	QUAD $0xd12a0518487d6262; WORD $0x0000 // vbroadcastss .LCPI12_24(%rip), %zmm24
+	QUAD $0xd0200d18487d6262; WORD $0x0000 // vbroadcastss .LCPI12_25(%rip), %zmm25
+	QUAD $0xd0de1518487d6262; WORD $0x0000 // vbroadcastss .LCPI12_26(%rip), %zmm26
+	QUAD $0xd0781d18487d6262; WORD $0x0000 // vbroadcastss .LCPI12_27(%rip), %zmm27
+	QUAD $0xd0822518487d6262; WORD $0x0000 // vbroadcastss .LCPI12_28(%rip), %zmm28
+	QUAD $0xd0002d18487d6262; WORD $0x0000 // vbroadcastss .LCPI12_29(%rip), %zmm29
+	QUAD $0xd06a3518487d6262; WORD $0x0000 // vbroadcastss .LCPI12_30(%rip), %zmm30
+	QUAD $0xd0183d18487d6262; WORD $0x0000 // vbroadcastss .LCPI12_31(%rip), %zmm31
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
 	// .LBB12_2:
 	LONG $0x487cf162; WORD $0x0428; BYTE $0x32 // vmovaps (%rdx,%rsi), %zmm0
-	QUAD $0xcee31554587cf162; WORD $0x0000 // vandps .LCPI12_0(%rip){1to16}, %zmm0, %zmm2
+	QUAD $0xd0a31554587cf162; WORD $0x0000 // vandps .LCPI12_0(%rip){1to16}, %zmm0, %zmm2
 	LONG $0x4834f162; WORD $0xca5d // vminps %zmm2, %zmm9, %zmm1
 	LONG $0x487c7162; WORD $0xd328 // vmovaps %zmm3, %zmm10
 	LONG $0x48755262; WORD $0xd3a8 // vfmadd213ps %zmm11, %zmm1, %zmm10
@@ -741,11 +741,11 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x4874f162; WORD $0xe959 // vmulps %zmm1, %zmm1, %zmm5
 	LONG $0x485df262; WORD $0xe9a8 // vfmadd213ps %zmm1, %zmm4, %zmm5
 	LONG $0x487cf162; WORD $0xc859 // vmulps %zmm0, %zmm0, %zmm1
-	QUAD $0xcde72518487df262; WORD $0x0000 // vbroadcastss .LCPI12_1(%rip), %zmm4
-	QUAD $0xcd2925a85875f262; WORD $0x0000 // vfmadd213ps .LCPI12_2(%rip){1to16}, %zmm1, %zmm4
-	QUAD $0xcd9b25a85875f262; WORD $0x0000 // vfmadd213ps .LCPI12_3(%rip){1to16}, %zmm1, %zmm4
-	QUAD $0xcd2925a85875f262; WORD $0x0000 // vfmadd213ps .LCPI12_4(%rip){1to16}, %zmm1, %zmm4
-	QUAD $0xcd8b25a85875f262; WORD $0x0000 // vfmadd213ps .LCPI12_5(%rip){1to16}, %zmm1, %zmm4
+	QUAD $0xcfa72518487df262; WORD $0x0000 // vbroadcastss .LCPI12_1(%rip), %zmm4
+	QUAD $0xcee925a85875f262; WORD $0x0000 // vfmadd213ps .LCPI12_2(%rip){1to16}, %zmm1, %zmm4
+	QUAD $0xcf5b25a85875f262; WORD $0x0000 // vfmadd213ps .LCPI12_3(%rip){1to16}, %zmm1, %zmm4
+	QUAD $0xcee925a85875f262; WORD $0x0000 // vfmadd213ps .LCPI12_4(%rip){1to16}, %zmm1, %zmm4
+	QUAD $0xcf4b25a85875f262; WORD $0x0000 // vfmadd213ps .LCPI12_5(%rip){1to16}, %zmm1, %zmm4
 	LONG $0x4875f262; WORD $0xe6a8 // vfmadd213ps %zmm6, %zmm1, %zmm4
 	LONG $0x4875f262; WORD $0xe7a8 // vfmadd213ps %zmm7, %zmm1, %zmm4
 	LONG $0x4875d262; WORD $0xe0a8 // vfmadd213ps %zmm8, %zmm1, %zmm4
@@ -777,23 +777,23 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xcd320518487df262; WORD $0x0000 // vbroadcastss .LCPI13_0(%rip), %zmm0
-	QUAD $0xcd640d18487df262; WORD $0x0000 // vbroadcastss .LCPI13_1(%rip), %zmm1
-	QUAD $0xccf21518487df262; WORD $0x0000 // vbroadcastss .LCPI13_2(%rip), %zmm2
-	QUAD $0xcd101d18487df262; WORD $0x0000 // vbroadcastss .LCPI13_3(%rip), %zmm3
-	QUAD $0xcc962518487df262; WORD $0x0000 // vbroadcastss .LCPI13_4(%rip), %zmm4
-	QUAD $0xcd282d18487df262; WORD $0x0000 // vbroadcastss .LCPI13_5(%rip), %zmm5
-	QUAD $0xcd623518487df262; WORD $0x0000 // vbroadcastss .LCPI13_6(%rip), %zmm6
-	QUAD $0xcc583d18487df262; WORD $0x0000 // vbroadcastss .LCPI13_7(%rip), %zmm7
-	QUAD $0xcd160518487d7262; WORD $0x0000 // vbroadcastss .LCPI13_8(%rip), %zmm8
-	QUAD $0xccb00d18487d7262; WORD $0x0000 // vbroadcastss .LCPI13_9(%rip), %zmm9
-	QUAD $0xccba1518487d7262; WORD $0x0000 // vbroadcastss .LCPI13_10(%rip), %zmm10
-	QUAD $0xcc381d18487d7262; WORD $0x0000 // vbroadcastss .LCPI13_11(%rip), %zmm11
-	QUAD $0xcca22518487d7262; WORD $0x0000 // vbroadcastss .LCPI13_12(%rip), %zmm12
-	QUAD $0xcc502d18487d7262; WORD $0x0000 // vbroadcastss .LCPI13_13(%rip), %zmm13
-	QUAD $0xcc523558487d7262; WORD $0x0000 // vpbroadcastd .LCPI13_14(%rip), %zmm14
-	QUAD $0xcbe43d18487d7262; WORD $0x0000 // vbroadcastss .LCPI13_15(%rip), %zmm15
-	QUAD $0xcbda0558487de262; WORD $0x0000 // vpbroadcastd .LCPI13_15(%rip), %zmm16
+	QUAD $0xcef20518487df262; WORD $0x0000 // vbroadcastss .LCPI13_0(%rip), %zmm0
+	QUAD $0xcf240d18487df262; WORD $0x0000 // vbroadcastss .LCPI13_1(%rip), %zmm1
+	QUAD $0xceb21518487df262; WORD $0x0000 // vbroadcastss .LCPI13_2(%rip), %zmm2
+	QUAD $0xced01d18487df262; WORD $0x0000 // vbroadcastss .LCPI13_3(%rip), %zmm3
+	QUAD $0xce562518487df262; WORD $0x0000 // vbroadcastss .LCPI13_4(%rip), %zmm4
+	QUAD $0xcee82d18487df262; WORD $0x0000 // vbroadcastss .LCPI13_5(%rip), %zmm5
+	QUAD $0xcf223518487df262; WORD $0x0000 // vbroadcastss .LCPI13_6(%rip), %zmm6
+	QUAD $0xce183d18487df262; WORD $0x0000 // vbroadcastss .LCPI13_7(%rip), %zmm7
+	QUAD $0xced60518487d7262; WORD $0x0000 // vbroadcastss .LCPI13_8(%rip), %zmm8
+	QUAD $0xce700d18487d7262; WORD $0x0000 // vbroadcastss .LCPI13_9(%rip), %zmm9
+	QUAD $0xce7a1518487d7262; WORD $0x0000 // vbroadcastss .LCPI13_10(%rip), %zmm10
+	QUAD $0xcdf81d18487d7262; WORD $0x0000 // vbroadcastss .LCPI13_11(%rip), %zmm11
+	QUAD $0xce622518487d7262; WORD $0x0000 // vbroadcastss .LCPI13_12(%rip), %zmm12
+	QUAD $0xce102d18487d7262; WORD $0x0000 // vbroadcastss .LCPI13_13(%rip), %zmm13
+	QUAD $0xce123558487d7262; WORD $0x0000 // vpbroadcastd .LCPI13_14(%rip), %zmm14
+	QUAD $0xcda43d18487d7262; WORD $0x0000 // vbroadcastss .LCPI13_15(%rip), %zmm15
+	QUAD $0xcd9a0558487de262; WORD $0x0000 // vpbroadcastd .LCPI13_15(%rip), %zmm16
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB13_2:
 	LONG $0x487ce162; WORD $0x0c28; BYTE $0x32 // vmovaps (%rdx,%rsi), %zmm17
@@ -847,8 +847,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	QUAD $0xcb560d18487df262; WORD $0x0000 // vbroadcastss .LCPI14_0(%rip), %zmm1
-	QUAD $0xcac01518487df262; WORD $0x0000 // vbroadcastss .LCPI14_1(%rip), %zmm2
+	QUAD $0xcd160d18487df262; WORD $0x0000 // vbroadcastss .LCPI14_0(%rip), %zmm1
+	QUAD $0xcc801518487df262; WORD $0x0000 // vbroadcastss .LCPI14_1(%rip), %zmm2
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
 	// .LBB14_2:
 	LONG $0x487cf162; WORD $0x1c28; BYTE $0x32 // vmovaps (%rdx,%rsi), %zmm3
@@ -994,7 +994,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xc8fe0518487df262; WORD $0x0000 // vbroadcastss .LCPI20_0(%rip), %zmm0
+	QUAD $0xcabe0518487df262; WORD $0x0000 // vbroadcastss .LCPI20_0(%rip), %zmm0
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB20_2:
 	LONG $0x487cf162; WORD $0x0c54; BYTE $0x32 // vandps (%rdx,%rsi), %zmm0, %zmm1
@@ -2261,20 +2261,20 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
 	LONG $0xff788d48 // leaq -1(%rax), %rdi
-	QUAD $0xb9000518487df262; WORD $0x0000 // vbroadcastss .LCPI38_0(%rip), %zmm0
+	QUAD $0xbac00518487df262; WORD $0x0000 // vbroadcastss .LCPI38_0(%rip), %zmm0
 	LONG $0x487cf162; WORD $0x225d // vminps (%rdx), %zmm0, %zmm4
-	QUAD $0xb8a80d18487df262; WORD $0x0000 // vbroadcastss .LCPI38_1(%rip), %zmm1
-	QUAD $0xb9521518487df262; WORD $0x0000 // vbroadcastss .LCPI38_2(%rip), %zmm2
-	QUAD $0xb8fc1d18487df262; WORD $0x0000 // vbroadcastss .LCPI38_3(%rip), %zmm3
+	QUAD $0xba680d18487df262; WORD $0x0000 // vbroadcastss .LCPI38_1(%rip), %zmm1
+	QUAD $0xbb121518487df262; WORD $0x0000 // vbroadcastss .LCPI38_2(%rip), %zmm2
+	QUAD $0xbabc1d18487df262; WORD $0x0000 // vbroadcastss .LCPI38_3(%rip), %zmm3
 	LONG $0x4874f162; WORD $0xe45f // vmaxps %zmm4, %zmm1, %zmm4
 	LONG $0x487cf162; WORD $0xfb28 // vmovaps %zmm3, %zmm7
 	LONG $0x485df262; WORD $0xfaa8 // vfmadd213ps %zmm2, %zmm4, %zmm7
 	LONG $0x486c7162; WORD $0xc75c // vsubps %zmm7, %zmm2, %zmm8
 	LONG $0x48657262; WORD $0xc4b8 // vfmadd231ps %zmm4, %zmm3, %zmm8
 	LONG $0x483c5162; WORD $0xc859 // vmulps %zmm8, %zmm8, %zmm9
-	QUAD $0xb85e2518487df262; WORD $0x0000 // vbroadcastss .LCPI38_4(%rip), %zmm4
-	QUAD $0xb93c2d18487df262; WORD $0x0000 // vbroadcastss .LCPI38_5(%rip), %zmm5
-	QUAD $0xb9163518487df262; WORD $0x0000 // vbroadcastss .LCPI38_6(%rip), %zmm6
+	QUAD $0xba1e2518487df262; WORD $0x0000 // vbroadcastss .LCPI38_4(%rip), %zmm4
+	QUAD $0xbafc2d18487df262; WORD $0x0000 // vbroadcastss .LCPI38_5(%rip), %zmm5
+	QUAD $0xbad63518487df262; WORD $0x0000 // vbroadcastss .LCPI38_6(%rip), %zmm6
 	LONG $0x48347162; WORD $0xd458 // vaddps %zmm4, %zmm9, %zmm10
 	LONG $0x484d7262; WORD $0xcda8 // vfmadd213ps %zmm5, %zmm6, %zmm9
 	LONG $0x487c5162; WORD $0xda28 // vmovaps %zmm10, %zmm11
@@ -2316,7 +2316,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf748; BYTE $0xd8 // negq %rax
 	LONG $0x0003b841; WORD $0x0000 // movl $3, %r8d
 	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
-	QUAD $0xb7101518487d7262; WORD $0x0000 // vbroadcastss .LCPI38_7(%rip), %zmm10
+	QUAD $0xb8d01518487d7262; WORD $0x0000 // vbroadcastss .LCPI38_7(%rip), %zmm10
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
 	// .LBB38_2:
 	LONG $0x487c3162; WORD $0x2c28; BYTE $0x0a // vmovaps (%rdx,%r9), %zmm13
@@ -2372,23 +2372,23 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
 	WORD $0xff31 // xorl %edi, %edi
-	QUAD $0xb7060518487df262; WORD $0x0000 // vbroadcastss .LCPI39_0(%rip), %zmm0
-	QUAD $0xb6040d18487df262; WORD $0x0000 // vbroadcastss .LCPI39_1(%rip), %zmm1
-	QUAD $0xb6221518487df262; WORD $0x0000 // vbroadcastss .LCPI39_2(%rip), %zmm2
-	QUAD $0xb62c1d18487df262; WORD $0x0000 // vbroadcastss .LCPI39_3(%rip), %zmm3
-	QUAD $0xb6be2518487df262; WORD $0x0000 // vbroadcastss .LCPI39_4(%rip), %zmm4
-	QUAD $0xb6f82d18487df262; WORD $0x0000 // vbroadcastss .LCPI39_5(%rip), %zmm5
-	QUAD $0xb5ee3518487df262; WORD $0x0000 // vbroadcastss .LCPI39_6(%rip), %zmm6
-	QUAD $0xb6ac3d18487df262; WORD $0x0000 // vbroadcastss .LCPI39_7(%rip), %zmm7
-	QUAD $0xb6460518487d7262; WORD $0x0000 // vbroadcastss .LCPI39_8(%rip), %zmm8
-	QUAD $0xb6500d18487d7262; WORD $0x0000 // vbroadcastss .LCPI39_9(%rip), %zmm9
-	QUAD $0xb5ce1518487d7262; WORD $0x0000 // vbroadcastss .LCPI39_10(%rip), %zmm10
-	QUAD $0xb6381d18487d7262; WORD $0x0000 // vbroadcastss .LCPI39_11(%rip), %zmm11
-	QUAD $0xb5e62518487d7262; WORD $0x0000 // vbroadcastss .LCPI39_12(%rip), %zmm12
-	QUAD $0xb5842d58487d7262; WORD $0x0000 // vpbroadcastd .LCPI39_13(%rip), %zmm13
-	QUAD $0xb5ae3518487d7262; WORD $0x0000 // vbroadcastss .LCPI39_14(%rip), %zmm14
-	QUAD $0xb5d83d18487d7262; WORD $0x0000 // vbroadcastss .LCPI39_15(%rip), %zmm15
-	QUAD $0xb5f20558487de262; WORD $0x0000 // vpbroadcastd .LCPI39_16(%rip), %zmm16
+	QUAD $0xb8c60518487df262; WORD $0x0000 // vbroadcastss .LCPI39_0(%rip), %zmm0
+	QUAD $0xb7c40d18487df262; WORD $0x0000 // vbroadcastss .LCPI39_1(%rip), %zmm1
+	QUAD $0xb7e21518487df262; WORD $0x0000 // vbroadcastss .LCPI39_2(%rip), %zmm2
+	QUAD $0xb7ec1d18487df262; WORD $0x0000 // vbroadcastss .LCPI39_3(%rip), %zmm3
+	QUAD $0xb87e2518487df262; WORD $0x0000 // vbroadcastss .LCPI39_4(%rip), %zmm4
+	QUAD $0xb8b82d18487df262; WORD $0x0000 // vbroadcastss .LCPI39_5(%rip), %zmm5
+	QUAD $0xb7ae3518487df262; WORD $0x0000 // vbroadcastss .LCPI39_6(%rip), %zmm6
+	QUAD $0xb86c3d18487df262; WORD $0x0000 // vbroadcastss .LCPI39_7(%rip), %zmm7
+	QUAD $0xb8060518487d7262; WORD $0x0000 // vbroadcastss .LCPI39_8(%rip), %zmm8
+	QUAD $0xb8100d18487d7262; WORD $0x0000 // vbroadcastss .LCPI39_9(%rip), %zmm9
+	QUAD $0xb78e1518487d7262; WORD $0x0000 // vbroadcastss .LCPI39_10(%rip), %zmm10
+	QUAD $0xb7f81d18487d7262; WORD $0x0000 // vbroadcastss .LCPI39_11(%rip), %zmm11
+	QUAD $0xb7a62518487d7262; WORD $0x0000 // vbroadcastss .LCPI39_12(%rip), %zmm12
+	QUAD $0xb7442d58487d7262; WORD $0x0000 // vpbroadcastd .LCPI39_13(%rip), %zmm13
+	QUAD $0xb76e3518487d7262; WORD $0x0000 // vbroadcastss .LCPI39_14(%rip), %zmm14
+	QUAD $0xb7983d18487d7262; WORD $0x0000 // vbroadcastss .LCPI39_15(%rip), %zmm15
+	QUAD $0xb7b20558487de262; WORD $0x0000 // vpbroadcastd .LCPI39_16(%rip), %zmm16
 	WORD $0x9066 // nothing, up to a multiple of 16
 	// .LBB39_2:
 	LONG $0x487ce162; WORD $0x0c28; BYTE $0x3a // vmovaps (%rdx,%rdi), %zmm17
@@ -2438,59 +2438,59 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
-	QUAD $0xb4bc1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI40_5(%rip), %zmm11
-	QUAD $0xb5923d18487df262; WORD $0x0000 // vbroadcastss .LCPI40_7(%rip), %zmm7
-	QUAD $0xb4c00518487d7262; WORD $0x0000 // vbroadcastss .LCPI40_8(%rip), %zmm8
-	QUAD $0xb4ce3518487d7262; WORD $0x0000 // vbroadcastss .LCPI40_14(%rip), %zmm14
-	QUAD $0xb4503d18487d7262; WORD $0x0000 // vbroadcastss .LCPI40_15(%rip), %zmm15
+	QUAD $0xb67c1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI40_5(%rip), %zmm11
+	QUAD $0xb7523d18487df262; WORD $0x0000 // vbroadcastss .LCPI40_7(%rip), %zmm7
+	QUAD $0xb6800518487d7262; WORD $0x0000 // vbroadcastss .LCPI40_8(%rip), %zmm8
+	QUAD $0xb68e3518487d7262; WORD $0x0000 // vbroadcastss .LCPI40_14(%rip), %zmm14
+	QUAD $0xb6103d18487d7262; WORD $0x0000 // vbroadcastss .LCPI40_15(%rip), %zmm15
 	WORD $0xff31 // xorl %edi, %edi
 	LONG $0x0074a162; WORD $0xc957 // vxorps %xmm17, %xmm17, %xmm17
-	QUAD $0xb4661d18487de262; WORD $0x0000 // vbroadcastss .LCPI40_18(%rip), %zmm19
-	QUAD $0xb4202558487de262; WORD $0x0000 // vpbroadcastd .LCPI40_19(%rip), %zmm20
-	QUAD $0xb41a2d18487de262; WORD $0x0000 // vbroadcastss .LCPI40_20(%rip), %zmm21
-	QUAD $0xb4143558487de262; WORD $0x0000 // vpbroadcastd .LCPI40_21(%rip), %zmm22
-	QUAD $0xb4363d58487de262; WORD $0x0000 // vpbroadcastd .LCPI40_22(%rip), %zmm23
-	QUAD $0xb4400518487d6262; WORD $0x0000 // vbroadcastss .LCPI40_23(%rip), %zmm24
-	QUAD $0xb4fa0d18487d6262; WORD $0x0000 // vbroadcastss .LCPI40_24(%rip), %zmm25
-	QUAD $0xb4301518487d6262; WORD $0x0000 // vbroadcastss .LCPI40_25(%rip), %zmm26
-	QUAD $0xb3e61d18487d6262; WORD $0x0000 // vbroadcastss .LCPI40_26(%rip), %zmm27
-	QUAD $0xb42c2518487d6262; WORD $0x0000 // vbroadcastss .LCPI40_27(%rip), %zmm28
-	QUAD $0xb4162d18487d6262; WORD $0x0000 // vbroadcastss .LCPI40_28(%rip), %zmm29
-	QUAD $0xb4783518487d6262; WORD $0x0000 // vbroadcastss .LCPI40_29(%rip), %zmm30
-	QUAD $0xb4363d18487d6262; WORD $0x0000 // vbroadcastss .LCPI40_30(%rip), %zmm31
-	QUAD $0xb3c00518487df262; WORD $0x0000 // vbroadcastss .LCPI40_31(%rip), %zmm0
-	QUAD $0xb4da0d18487df262; WORD $0x0000 // vbroadcastss .LCPI40_32(%rip), %zmm1
-	QUAD $0xb4401d18487df262; WORD $0x0000 // vbroadcastss .LCPI40_33(%rip), %zmm3
-	QUAD $0xb3b21518487df262; WORD $0x0000 // vbroadcastss .LCPI40_34(%rip), %zmm2
-	QUAD $0xb4c02518487df262; WORD $0x0000 // vbroadcastss .LCPI40_35(%rip), %zmm4
+	QUAD $0xb6261d18487de262; WORD $0x0000 // vbroadcastss .LCPI40_18(%rip), %zmm19
+	QUAD $0xb5e02558487de262; WORD $0x0000 // vpbroadcastd .LCPI40_19(%rip), %zmm20
+	QUAD $0xb5da2d18487de262; WORD $0x0000 // vbroadcastss .LCPI40_20(%rip), %zmm21
+	QUAD $0xb5d43558487de262; WORD $0x0000 // vpbroadcastd .LCPI40_21(%rip), %zmm22
+	QUAD $0xb5f63d58487de262; WORD $0x0000 // vpbroadcastd .LCPI40_22(%rip), %zmm23
+	QUAD $0xb6000518487d6262; WORD $0x0000 // vbroadcastss .LCPI40_23(%rip), %zmm24
+	QUAD $0xb6ba0d18487d6262; WORD $0x0000 // vbroadcastss .LCPI40_24(%rip), %zmm25
+	QUAD $0xb5f01518487d6262; WORD $0x0000 // vbroadcastss .LCPI40_25(%rip), %zmm26
+	QUAD $0xb5a61d18487d6262; WORD $0x0000 // vbroadcastss .LCPI40_26(%rip), %zmm27
+	QUAD $0xb5ec2518487d6262; WORD $0x0000 // vbroadcastss .LCPI40_27(%rip), %zmm28
+	QUAD $0xb5d62d18487d6262; WORD $0x0000 // vbroadcastss .LCPI40_28(%rip), %zmm29
+	QUAD $0xb6383518487d6262; WORD $0x0000 // vbroadcastss .LCPI40_29(%rip), %zmm30
+	QUAD $0xb5f63d18487d6262; WORD $0x0000 // vbroadcastss .LCPI40_30(%rip), %zmm31
+	QUAD $0xb5800518487df262; WORD $0x0000 // vbroadcastss .LCPI40_31(%rip), %zmm0
+	QUAD $0xb69a0d18487df262; WORD $0x0000 // vbroadcastss .LCPI40_32(%rip), %zmm1
+	QUAD $0xb6001d18487df262; WORD $0x0000 // vbroadcastss .LCPI40_33(%rip), %zmm3
+	QUAD $0xb5721518487df262; WORD $0x0000 // vbroadcastss .LCPI40_34(%rip), %zmm2
+	QUAD $0xb6802518487df262; WORD $0x0000 // vbroadcastss .LCPI40_35(%rip), %zmm4
 	// .LBB40_2:
 	LONG $0x487cf162; WORD $0x3428; BYTE $0x3a // vmovaps (%rdx,%rdi), %zmm6
-	QUAD $0xb4830d54584c7162; WORD $0x0000 // vandps .LCPI40_0(%rip){1to16}, %zmm6, %zmm9
-	QUAD $0xb43c0dc25834f162; WORD $0x0000; BYTE $0x0a // vcmpngtps .LCPI40_1(%rip){1to16}, %zmm9, %k1
-	QUAD $0xb42e1518487d7262; WORD $0x0000 // vbroadcastss .LCPI40_2(%rip), %zmm10
-	QUAD $0xb3f01556594c7162; WORD $0x0000 // vorps .LCPI40_3(%rip){1to16}, %zmm6, %zmm10 {%k1}
-	QUAD $0xb4322d18487df262; WORD $0x0000 // vbroadcastss .LCPI40_4(%rip), %zmm5
+	QUAD $0xb6430d54584c7162; WORD $0x0000 // vandps .LCPI40_0(%rip){1to16}, %zmm6, %zmm9
+	QUAD $0xb5fc0dc25834f162; WORD $0x0000; BYTE $0x0a // vcmpngtps .LCPI40_1(%rip){1to16}, %zmm9, %k1
+	QUAD $0xb5ee1518487d7262; WORD $0x0000 // vbroadcastss .LCPI40_2(%rip), %zmm10
+	QUAD $0xb5b01556594c7162; WORD $0x0000 // vorps .LCPI40_3(%rip){1to16}, %zmm6, %zmm10 {%k1}
+	QUAD $0xb5f22d18487df262; WORD $0x0000 // vbroadcastss .LCPI40_4(%rip), %zmm5
 	LONG $0x48545162; WORD $0xd25d // vminps %zmm10, %zmm5, %zmm10
 	LONG $0x487cd162; WORD $0xeb28 // vmovaps %zmm11, %zmm5
-	QUAD $0xb4242dba582df262; WORD $0x0000 // vfmsub231ps .LCPI40_6(%rip){1to16}, %zmm10, %zmm5
+	QUAD $0xb5e42dba582df262; WORD $0x0000 // vfmsub231ps .LCPI40_6(%rip){1to16}, %zmm10, %zmm5
 	LONG $0x48545162; WORD $0xe358 // vaddps %zmm11, %zmm5, %zmm12
 	LONG $0x481d7262; WORD $0xd7b8 // vfmadd231ps %zmm7, %zmm12, %zmm10
 	LONG $0x483d5262; WORD $0xd4bc // vfnmadd231ps %zmm12, %zmm8, %zmm10
-	QUAD $0xb4142518487d7262; WORD $0x0000 // vbroadcastss .LCPI40_9(%rip), %zmm12
-	QUAD $0xb3ae25a8582d7262; WORD $0x0000 // vfmadd213ps .LCPI40_10(%rip){1to16}, %zmm10, %zmm12
-	QUAD $0xb3b825a8582d7262; WORD $0x0000 // vfmadd213ps .LCPI40_11(%rip){1to16}, %zmm10, %zmm12
-	QUAD $0xb33625a8582d7262; WORD $0x0000 // vfmadd213ps .LCPI40_12(%rip){1to16}, %zmm10, %zmm12
-	QUAD $0xb3a025a8582d7262; WORD $0x0000 // vfmadd213ps .LCPI40_13(%rip){1to16}, %zmm10, %zmm12
+	QUAD $0xb5d42518487d7262; WORD $0x0000 // vbroadcastss .LCPI40_9(%rip), %zmm12
+	QUAD $0xb56e25a8582d7262; WORD $0x0000 // vfmadd213ps .LCPI40_10(%rip){1to16}, %zmm10, %zmm12
+	QUAD $0xb57825a8582d7262; WORD $0x0000 // vfmadd213ps .LCPI40_11(%rip){1to16}, %zmm10, %zmm12
+	QUAD $0xb4f625a8582d7262; WORD $0x0000 // vfmadd213ps .LCPI40_12(%rip){1to16}, %zmm10, %zmm12
+	QUAD $0xb56025a8582d7262; WORD $0x0000 // vfmadd213ps .LCPI40_13(%rip){1to16}, %zmm10, %zmm12
 	LONG $0x482d5262; WORD $0xe6aa // vfmsub213ps %zmm14, %zmm10, %zmm12
 	LONG $0x482c5162; WORD $0xea59 // vmulps %zmm10, %zmm10, %zmm13
 	LONG $0x481d5262; WORD $0xeaa8 // vfmadd213ps %zmm10, %zmm12, %zmm13
 	LONG $0x48145162; WORD $0xd758 // vaddps %zmm15, %zmm13, %zmm10
 	LONG $0x4855f162; WORD $0xf572; BYTE $0x17 // vpslld $23, %zmm5, %zmm5
 	LONG $0x4855d162; WORD $0xeafe // vpaddd %zmm10, %zmm5, %zmm5
-	QUAD $0xb36c0dc25834f162; WORD $0x0000; BYTE $0x0a // vcmpngtps .LCPI40_16(%rip){1to16}, %zmm9, %k1
+	QUAD $0xb52c0dc25834f162; WORD $0x0000; BYTE $0x0a // vcmpngtps .LCPI40_16(%rip){1to16}, %zmm9, %k1
 	LONG $0xc97c7162; WORD $0xd528 // vmovaps %zmm5, %zmm10 {%k1} {z}
 	LONG $0x482c5162; WORD $0xcf58 // vaddps %zmm15, %zmm10, %zmm9
-	QUAD $0xb3bd0dc25834f162; WORD $0x0000; BYTE $0x01 // vcmpltps .LCPI40_17(%rip){1to16}, %zmm9, %k1
+	QUAD $0xb57d0dc25834f162; WORD $0x0000; BYTE $0x01 // vcmpltps .LCPI40_17(%rip){1to16}, %zmm9, %k1
 	LONG $0x487cd162; WORD $0xe928 // vmovaps %zmm9, %zmm5
 	LONG $0x4934b162; WORD $0xeb59 // vmulps %zmm19, %zmm9, %zmm5 {%k1}
 	LONG $0x4855b162; WORD $0xecfe // vpaddd %zmm20, %zmm5, %zmm5
@@ -2556,27 +2556,27 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
 	WORD $0xff31 // xorl %edi, %edi
-	QUAD $0xb21e0518487df262; WORD $0x0000 // vbroadcastss .LCPI41_0(%rip), %zmm0
-	QUAD $0xb14c0d18487df262; WORD $0x0000 // vbroadcastss .LCPI41_1(%rip), %zmm1
-	QUAD $0xb1c61518487df262; WORD $0x0000 // vbroadcastss .LCPI41_2(%rip), %zmm2
-	QUAD $0xb2381d18487df262; WORD $0x0000 // vbroadcastss .LCPI41_3(%rip), %zmm3
-	QUAD $0xb1362518487df262; WORD $0x0000 // vbroadcastss .LCPI41_4(%rip), %zmm4
-	QUAD $0xb1542d18487df262; WORD $0x0000 // vbroadcastss .LCPI41_5(%rip), %zmm5
-	QUAD $0xb15e3518487df262; WORD $0x0000 // vbroadcastss .LCPI41_6(%rip), %zmm6
-	QUAD $0xb1f03d18487df262; WORD $0x0000 // vbroadcastss .LCPI41_7(%rip), %zmm7
-	QUAD $0xb22a0518487d7262; WORD $0x0000 // vbroadcastss .LCPI41_8(%rip), %zmm8
-	QUAD $0xb1200d18487d7262; WORD $0x0000 // vbroadcastss .LCPI41_9(%rip), %zmm9
-	QUAD $0xb1de1518487d7262; WORD $0x0000 // vbroadcastss .LCPI41_10(%rip), %zmm10
-	QUAD $0xb1781d18487d7262; WORD $0x0000 // vbroadcastss .LCPI41_11(%rip), %zmm11
-	QUAD $0xb1822518487d7262; WORD $0x0000 // vbroadcastss .LCPI41_12(%rip), %zmm12
-	QUAD $0xb1002d18487d7262; WORD $0x0000 // vbroadcastss .LCPI41_13(%rip), %zmm13
-	QUAD $0xb16a3518487d7262; WORD $0x0000 // vbroadcastss .LCPI41_14(%rip), %zmm14
-	QUAD $0xb1183d18487d7262; WORD $0x0000 // vbroadcastss .LCPI41_15(%rip), %zmm15
-	QUAD $0xb0b60558487de262; WORD $0x0000 // vpbroadcastd .LCPI41_1(%rip), %zmm16
-	QUAD $0xb0e00d18487de262; WORD $0x0000 // vbroadcastss .LCPI41_16(%rip), %zmm17
-	QUAD $0xb10a1518487de262; WORD $0x0000 // vbroadcastss .LCPI41_17(%rip), %zmm18
-	QUAD $0xb1241d58487de262; WORD $0x0000 // vpbroadcastd .LCPI41_18(%rip), %zmm19
-	QUAD $0xb1162518487de262; WORD $0x0000 // vbroadcastss .LCPI41_19(%rip), %zmm20
+	QUAD $0xb3de0518487df262; WORD $0x0000 // vbroadcastss .LCPI41_0(%rip), %zmm0
+	QUAD $0xb30c0d18487df262; WORD $0x0000 // vbroadcastss .LCPI41_1(%rip), %zmm1
+	QUAD $0xb3861518487df262; WORD $0x0000 // vbroadcastss .LCPI41_2(%rip), %zmm2
+	QUAD $0xb3f81d18487df262; WORD $0x0000 // vbroadcastss .LCPI41_3(%rip), %zmm3
+	QUAD $0xb2f62518487df262; WORD $0x0000 // vbroadcastss .LCPI41_4(%rip), %zmm4
+	QUAD $0xb3142d18487df262; WORD $0x0000 // vbroadcastss .LCPI41_5(%rip), %zmm5
+	QUAD $0xb31e3518487df262; WORD $0x0000 // vbroadcastss .LCPI41_6(%rip), %zmm6
+	QUAD $0xb3b03d18487df262; WORD $0x0000 // vbroadcastss .LCPI41_7(%rip), %zmm7
+	QUAD $0xb3ea0518487d7262; WORD $0x0000 // vbroadcastss .LCPI41_8(%rip), %zmm8
+	QUAD $0xb2e00d18487d7262; WORD $0x0000 // vbroadcastss .LCPI41_9(%rip), %zmm9
+	QUAD $0xb39e1518487d7262; WORD $0x0000 // vbroadcastss .LCPI41_10(%rip), %zmm10
+	QUAD $0xb3381d18487d7262; WORD $0x0000 // vbroadcastss .LCPI41_11(%rip), %zmm11
+	QUAD $0xb3422518487d7262; WORD $0x0000 // vbroadcastss .LCPI41_12(%rip), %zmm12
+	QUAD $0xb2c02d18487d7262; WORD $0x0000 // vbroadcastss .LCPI41_13(%rip), %zmm13
+	QUAD $0xb32a3518487d7262; WORD $0x0000 // vbroadcastss .LCPI41_14(%rip), %zmm14
+	QUAD $0xb2d83d18487d7262; WORD $0x0000 // vbroadcastss .LCPI41_15(%rip), %zmm15
+	QUAD $0xb2760558487de262; WORD $0x0000 // vpbroadcastd .LCPI41_1(%rip), %zmm16
+	QUAD $0xb2a00d18487de262; WORD $0x0000 // vbroadcastss .LCPI41_16(%rip), %zmm17
+	QUAD $0xb2ca1518487de262; WORD $0x0000 // vbroadcastss .LCPI41_17(%rip), %zmm18
+	QUAD $0xb2e41d58487de262; WORD $0x0000 // vpbroadcastd .LCPI41_18(%rip), %zmm19
+	QUAD $0xb2d62518487de262; WORD $0x0000 // vbroadcastss .LCPI41_19(%rip), %zmm20
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB41_2:
 	LONG $0x487ce162; WORD $0x2c28; BYTE $0x3a // vmovaps (%rdx,%rdi), %zmm21
@@ -7046,82 +7046,162 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x5541 // pushq %r13
 	WORD $0x5441 // pushq %r12
 	BYTE $0x53 // pushq %rbx
-	LONG $0x10ec8348 // subq $16, %rsp
-	LONG $0x08478b48 // movq 8(%rdi), %rax
-	LONG $0x104f8b48 // movq 16(%rdi), %rcx
-	LONG $0xd04d8948 // movq %rcx, -48(%rbp)
-	LONG $0x604f8b48 // movq 96(%rdi), %rcx
-	LONG $0x01f98348 // cmpq $1, %rcx
-	WORD $0x1c75 // jne .LBB44_3
-	LONG $0x50478b4c // movq 80(%rdi), %r8
-	LONG $0x07c0f641 // testb $7, %r8b
-	WORD $0x1275 // jne .LBB44_3
-	LONG $0x28578b48 // movq 40(%rdi), %rdx
-	LONG $0xc8558948 // movq %rdx, -56(%rbp)
-	LONG $0x08fa8348 // cmpq $8, %rdx
-	LONG $0x012b8d0f; WORD $0x0000 // jge .LBB44_24
-	// .LBB44_3:
-	WORD $0xf631 // xorl %esi, %esi
+	LONG $0x48ec8348 // subq $72, %rsp
+	LONG $0x08578b48 // movq 8(%rdi), %rdx
+	LONG $0x10478b48 // movq 16(%rdi), %rax
+	LONG $0xb8458948 // movq %rax, -72(%rbp)
+	LONG $0x60478b48 // movq 96(%rdi), %rax
+	LONG $0x01f88348 // cmpq $1, %rax
+	LONG $0xa07d8948 // movq %rdi, -96(%rbp)
+	LONG $0xc0458948 // movq %rax, -64(%rbp)
+	LONG $0xa8558948 // movq %rdx, -88(%rbp)
+	WORD $0x1c75 // jne .LBB44_4
+	LONG $0x504f8b48 // movq 80(%rdi), %rcx
+	LONG $0x08f98348 // cmpq $8, %rcx
+	WORD $0x127c // jl .LBB44_4
+	LONG $0x28478b48 // movq 40(%rdi), %rax
+	LONG $0xd0458948 // movq %rax, -48(%rbp)
+	LONG $0x08f88348 // cmpq $8, %rax
+	LONG $0x01f88d0f; WORD $0x0000 // jge .LBB44_6
 	// .LBB44_4:
-	LONG $0x28478b4c // movq 40(%rdi), %r8
-	LONG $0x584f8b4c // movq 88(%rdi), %r9
-	LONG $0x01f98349 // cmpq $1, %r9
-	WORD $0x0d75 // jne .LBB44_6
-	LONG $0x06568d48 // leaq 6(%rsi), %rdx
-	WORD $0x394c; BYTE $0xc2 // cmpq %r8, %rdx
-	LONG $0x00b78e0f; WORD $0x0000 // jle .LBB44_17
-	// .LBB44_6:
-	WORD $0x394c; BYTE $0xc6 // cmpq %r8, %rsi
-	LONG $0x009c8d0f; WORD $0x0000 // jge .LBB44_16
-	LONG $0x507f8b48 // movq 80(%rdi), %rdi
-	WORD $0x8948; BYTE $0xf2 // movq %rsi, %rdx
-	LONG $0xd1af0f49 // imulq %r9, %rdx
-	LONG $0xd0558b4c // movq -48(%rbp), %r10
-	LONG $0x92148d49 // leaq (%r10,%rdx,4), %rdx
-	QUAD $0x00000000cd148d4e // leaq (,%r9,8), %r10
-	LONG $0x52148d4f // leaq (%r10,%r10,2), %r10
-	LONG $0x02e1c148 // shlq $2, %rcx
-	LONG $0x02e1c149 // shlq $2, %r9
-	WORD $0x1aeb // jmp .LBB44_9
-	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB44_8:
-	LONG $0x06c68348 // addq $6, %rsi
-	WORD $0x014c; BYTE $0xd2 // addq %r10, %rdx
-	WORD $0x394c; BYTE $0xc6 // cmpq %r8, %rsi
-	WORD $0x597d // jge .LBB44_16
-	// .LBB44_9:
-	WORD $0x8548; BYTE $0xff // testq %rdi, %rdi
-	WORD $0xef7e // jle .LBB44_8
-	LONG $0x055e8d4c // leaq 5(%rsi), %r11
-	WORD $0x8948; BYTE $0xd3 // movq %rdx, %rbx
-	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
-	WORD $0x0eeb // jmp .LBB44_12
-	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_11:
-	WORD $0xff49; BYTE $0xc6 // incq %r14
-	WORD $0x0148; BYTE $0xcb // addq %rcx, %rbx
-	WORD $0x3949; BYTE $0xfe // cmpq %rdi, %r14
-	WORD $0xd574 // je .LBB44_8
-	// .LBB44_12:
-	WORD $0x8949; BYTE $0xdf // movq %rbx, %r15
-	WORD $0x8949; BYTE $0xf4 // movq %rsi, %r12
-	WORD $0x22eb // jmp .LBB44_14
-	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
+	WORD $0xc031 // xorl %eax, %eax
+	// .LBB44_10:
+	LONG $0xa07d8b48 // movq -96(%rbp), %rdi
+	LONG $0x284f8b48 // movq 40(%rdi), %rcx
+	LONG $0x58578b4c // movq 88(%rdi), %r10
+	LONG $0x01fa8349 // cmpq $1, %r10
+	LONG $0xc05d8b4c // movq -64(%rbp), %r11
+	LONG $0x0123850f; WORD $0x0000 // jne .LBB44_20
+	QUAD $0xaaaaaaaaaaabba48; WORD $0x2aaa // movabsq $3074457345618258603, %rdx
+	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
+	WORD $0xf748; BYTE $0xea // imulq %rdx
+	WORD $0x8948; BYTE $0xd0 // movq %rdx, %rax
+	LONG $0x3fe8c148 // shrq $63, %rax
+	WORD $0x0148; BYTE $0xd0 // addq %rdx, %rax
+	WORD $0x0148; BYTE $0xc0 // addq %rax, %rax
+	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
+	LONG $0x50778b48 // movq 80(%rdi), %rsi
+	LONG $0xc8758948 // movq %rsi, -56(%rbp)
+	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
+	LONG $0x00d98e0f; WORD $0x0000 // jle .LBB44_19
+	LONG $0xc0558b48 // movq -64(%rbp), %rdx
+	WORD $0x8948; BYTE $0xd6 // movq %rdx, %rsi
+	LONG $0x05e6c148 // shlq $5, %rsi
+	LONG $0x90758948 // movq %rsi, -112(%rbp)
+	QUAD $0x00000000953c8d48 // leaq (,%rdx,4), %rdi
+	LONG $0xc8558b48 // movq -56(%rbp), %rdx
+	QUAD $0x00000000d5148d48 // leaq (,%rdx,8), %rdx
+	LONG $0x520c8d4c // leaq (%rdx,%rdx,2), %r9
+	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
+	LONG $0xa8558b48 // movq -88(%rbp), %rdx
+	LONG $0x98558948 // movq %rdx, -104(%rbp)
+	LONG $0xb8558b48 // movq -72(%rbp), %rdx
+	LONG $0xd0558948 // movq %rdx, -48(%rbp)
+	WORD $0x28eb // jmp .LBB44_14
+	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB44_13:
-	LONG $0x0011fac5 // vmovss %xmm0, (%rax)
-	LONG $0x04c08348 // addq $4, %rax
-	WORD $0x014d; BYTE $0xcf // addq %r9, %r15
+	LONG $0xd0558b48 // movq -48(%rbp), %rdx
+	LONG $0x90550348 // addq -112(%rbp), %rdx
+	LONG $0xd0558948 // movq %rdx, -48(%rbp)
+	QUAD $0x000000c098458148 // addq $192, -104(%rbp)
+	LONG $0xb0558b48 // movq -80(%rbp), %rdx
+	WORD $0x8949; BYTE $0xd7 // movq %rdx, %r15
+	LONG $0xc8553b48 // cmpq -56(%rbp), %rdx
+	WORD $0x757d // jge .LBB44_19
+	// .LBB44_14:
+	LONG $0x08578d49 // leaq 8(%r15), %rdx
+	LONG $0xb0558948 // movq %rdx, -80(%rbp)
+	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
+	WORD $0xd27e // jle .LBB44_13
+	LONG $0xc8658b4c // movq -56(%rbp), %r12
+	LONG $0x08578d49 // leaq 8(%r15), %rdx
+	WORD $0x394c; BYTE $0xe2 // cmpq %r12, %rdx
+	LONG $0xe24c0f4c // cmovlq %rdx, %r12
+	LONG $0x985d8b4c // movq -104(%rbp), %r11
+	LONG $0xd0458b4c // movq -48(%rbp), %r8
+	WORD $0xd231 // xorl %edx, %edx
+	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_16:
+	WORD $0x894d; BYTE $0xdd // movq %r11, %r13
+	WORD $0x894c; BYTE $0xc3 // movq %r8, %rbx
+	WORD $0x894d; BYTE $0xfe // movq %r15, %r14
+	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_17:
+	LONG $0x10738b48 // movq 16(%rbx), %rsi
+	LONG $0x10758949 // movq %rsi, 16(%r13)
+	LONG $0x0310f9c5 // vmovupd (%rbx), %xmm0
+	LONG $0x1179c1c4; WORD $0x0045 // vmovupd %xmm0, (%r13)
+	WORD $0xff49; BYTE $0xc6 // incq %r14
+	WORD $0x0148; BYTE $0xfb // addq %rdi, %rbx
+	LONG $0x18c58349 // addq $24, %r13
+	WORD $0x394d; BYTE $0xe6 // cmpq %r12, %r14
+	WORD $0xdf7c // jl .LBB44_17
+	LONG $0x06c28348 // addq $6, %rdx
+	LONG $0x18c08349 // addq $24, %r8
+	WORD $0x014d; BYTE $0xcb // addq %r9, %r11
+	WORD $0x3948; BYTE $0xc2 // cmpq %rax, %rdx
+	WORD $0xbf7c // jl .LBB44_16
+	LONG $0xffff6ae9; BYTE $0xff // jmp .LBB44_13
+	// .LBB44_19:
+	LONG $0xc8758b48 // movq -56(%rbp), %rsi
+	LONG $0xf0af0f48 // imulq %rax, %rsi
+	LONG $0xa8558b48 // movq -88(%rbp), %rdx
+	LONG $0xb2148d48 // leaq (%rdx,%rsi,4), %rdx
+	LONG $0xc05d8b4c // movq -64(%rbp), %r11
+	LONG $0xa07d8b48 // movq -96(%rbp), %rdi
+	// .LBB44_20:
+	WORD $0x3948; BYTE $0xc8 // cmpq %rcx, %rax
+	LONG $0x009e8d0f; WORD $0x0000 // jge .LBB44_30
+	LONG $0x507f8b48 // movq 80(%rdi), %rdi
+	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
+	LONG $0xf2af0f49 // imulq %r10, %rsi
+	LONG $0xb8458b4c // movq -72(%rbp), %r8
+	LONG $0xb0048d4d // leaq (%r8,%rsi,4), %r8
+	QUAD $0x00000000d5348d4a // leaq (,%r10,8), %rsi
+	LONG $0x760c8d4c // leaq (%rsi,%rsi,2), %r9
+	WORD $0x894c; BYTE $0xde // movq %r11, %rsi
+	LONG $0x02e6c148 // shlq $2, %rsi
+	LONG $0x02e2c149 // shlq $2, %r10
+	WORD $0x19eb // jmp .LBB44_23
+	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_22:
+	LONG $0x06c08348 // addq $6, %rax
+	WORD $0x014d; BYTE $0xc8 // addq %r9, %r8
+	WORD $0x3948; BYTE $0xc8 // cmpq %rcx, %rax
+	WORD $0x597d // jge .LBB44_30
+	// .LBB44_23:
+	WORD $0x8548; BYTE $0xff // testq %rdi, %rdi
+	WORD $0xef7e // jle .LBB44_22
+	LONG $0x05588d4c // leaq 5(%rax), %r11
+	WORD $0x894c; BYTE $0xc3 // movq %r8, %rbx
+	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
+	WORD $0x0eeb // jmp .LBB44_26
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_25:
+	WORD $0xff49; BYTE $0xc6 // incq %r14
+	WORD $0x0148; BYTE $0xf3 // addq %rsi, %rbx
+	WORD $0x3949; BYTE $0xfe // cmpq %rdi, %r14
+	WORD $0xd574 // je .LBB44_22
+	// .LBB44_26:
+	WORD $0x8949; BYTE $0xdf // movq %rbx, %r15
+	WORD $0x8949; BYTE $0xc4 // movq %rax, %r12
+	WORD $0x22eb // jmp .LBB44_28
+	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_27:
+	LONG $0x0211fac5 // vmovss %xmm0, (%rdx)
+	LONG $0x04c28348 // addq $4, %rdx
+	WORD $0x014d; BYTE $0xd7 // addq %r10, %r15
 	WORD $0x394d; BYTE $0xdc // cmpq %r11, %r12
 	LONG $0x24648d4d; BYTE $0x01 // leaq 1(%r12), %r12
-	WORD $0xcb7d // jge .LBB44_11
-	// .LBB44_14:
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	WORD $0x394d; BYTE $0xc4 // cmpq %r8, %r12
-	WORD $0xe27d // jge .LBB44_13
+	WORD $0xcb7d // jge .LBB44_25
+	// .LBB44_28:
+	LONG $0xc057f9c5 // vxorpd %xmm0, %xmm0, %xmm0
+	WORD $0x3949; BYTE $0xcc // cmpq %rcx, %r12
+	WORD $0xe27d // jge .LBB44_27
 	LONG $0x107ac1c4; BYTE $0x07 // vmovss (%r15), %xmm0
-	WORD $0xdbeb // jmp .LBB44_13
-	// .LBB44_16:
-	LONG $0x10c48348 // addq $16, %rsp
+	WORD $0xdbeb // jmp .LBB44_27
+	// .LBB44_30:
+	LONG $0x48c48348 // addq $72, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
 	WORD $0x5d41 // popq %r13
@@ -7130,143 +7210,88 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	BYTE $0x5d // popq %rbp
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
-	// .LBB44_17:
-	LONG $0x50578b4c // movq 80(%rdi), %r10
-	LONG $0xd05d8b4c // movq -48(%rbp), %r11
-	LONG $0xb31c8d4d // leaq (%r11,%rsi,4), %r11
-	QUAD $0x000000008d1c8d48 // leaq (,%rcx,4), %rbx
-	WORD $0x14eb // jmp .LBB44_19
-	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_18:
-	LONG $0x06568d48 // leaq 6(%rsi), %rdx
-	LONG $0x18c38349 // addq $24, %r11
-	WORD $0x394c; BYTE $0xc2 // cmpq %r8, %rdx
-	LONG $0xff1f8f0f; WORD $0xffff // jg .LBB44_6
-	// .LBB44_19:
-	WORD $0x8948; BYTE $0xd6 // movq %rdx, %rsi
-	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	WORD $0xe77e // jle .LBB44_18
-	WORD $0x894c; BYTE $0xda // movq %r11, %rdx
-	WORD $0x894d; BYTE $0xd6 // movq %r10, %r14
+	// .LBB44_6:
+	LONG $0xf8598d4c // leaq -8(%rcx), %r11
+	QUAD $0x00000000cd048d48 // leaq (,%rcx,8), %rax
+	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
+	LONG $0xb0458948 // movq %rax, -80(%rbp)
+	LONG $0x58778b4c // movq 88(%rdi), %r14
+	QUAD $0x00000000b5048d4a // leaq (,%r14,4), %rax
+	LONG $0x403c8d4c // leaq (%rax,%rax,2), %r15
+	WORD $0x894d; BYTE $0xf4 // movq %r14, %r12
+	LONG $0x04e4c149 // shlq $4, %r12
+	LONG $0x802c8d4c // leaq (%rax,%rax,4), %r13
+	QUAD $0x00000000f5048d4a // leaq (,%r14,8), %rax
+	LONG $0x400c8d4c // leaq (%rax,%rax,2), %r9
+	LONG $0xf6048d4b // leaq (%r14,%r14,8), %rax
+	LONG $0x40048d4c // leaq (%rax,%rax,2), %r8
+	WORD $0x014d; BYTE $0xf0 // addq %r14, %r8
+	WORD $0xff31 // xorl %edi, %edi
 	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB44_21:
-	LONG $0x107a8b4c // movq 16(%rdx), %r15
-	LONG $0x1078894c // movq %r15, 16(%rax)
-	LONG $0x0210f8c5 // vmovups (%rdx), %xmm0
-	LONG $0x0011f8c5 // vmovups %xmm0, (%rax)
-	LONG $0x18c08348 // addq $24, %rax
-	WORD $0x0148; BYTE $0xda // addq %rbx, %rdx
-	WORD $0xff49; BYTE $0xce // decq %r14
-	WORD $0xe475 // jne .LBB44_21
-	WORD $0xc2eb // jmp .LBB44_18
-	// .LBB44_24:
-	QUAD $0x5d68255a287de262; WORD $0x0000 // vbroadcasti32x4 .LCPI44_0(%rip), %ymm20
-	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
-	QUAD $0x5d4b2d5a287de262; WORD $0x0000 // vbroadcasti32x4 .LCPI44_1(%rip), %ymm21
-	QUAD $0x5de10528287ce162; WORD $0x0000 // vmovaps .LCPI44_2(%rip), %ymm16
-	QUAD $0x5d570d28287ce162; WORD $0x0000 // vmovaps .LCPI44_3(%rip), %ymm17
-	QUAD $0x5d6d1528287ce162; WORD $0x0000 // vmovaps .LCPI44_4(%rip), %ymm18
-	QUAD $0x5da31d2828fde162; WORD $0x0000 // vmovapd .LCPI44_5(%rip), %ymm19
-	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
-	WORD $0x27eb // jmp .LBB44_26
-	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB44_25:
-	LONG $0x06728d49 // leaq 6(%r10), %rsi
-	LONG $0x0ec28349 // addq $14, %r10
-	LONG $0x18c38349 // addq $24, %r11
-	LONG $0xc8553b4c // cmpq -56(%rbp), %r10
-	WORD $0x8949; BYTE $0xf2 // movq %rsi, %r10
-	LONG $0xfe6c8f0f; WORD $0xffff // jg .LBB44_4
-	// .LBB44_26:
-	WORD $0x854d; BYTE $0xc0 // testq %r8, %r8
-	WORD $0xe27e // jle .LBB44_25
-	LONG $0x58778b48 // movq 88(%rdi), %rsi
-	WORD $0x8948; BYTE $0xf3 // movq %rsi, %rbx
-	LONG $0xdbaf0f49 // imulq %r11, %rbx
-	LONG $0xd05d0348 // addq -48(%rbp), %rbx
-	QUAD $0x00000000b5348d4c // leaq (,%rsi,4), %r14
-	LONG $0x363c8d4f // leaq (%r14,%r14), %r15
-	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
-	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB44_28:
-	LONG $0xa30c8d4e // leaq (%rbx,%r12,4), %r9
-	LONG $0x107c21c4; WORD $0xa30c // vmovups (%rbx,%r12,4), %ymm9
-	LONG $0x312c8d4f // leaq (%r9,%r14), %r13
-	LONG $0x107cc1c4; WORD $0xb12c // vmovups (%r9,%rsi,4), %ymm5
-	WORD $0x014d; BYTE $0xf5 // addq %r14, %r13
-	LONG $0x287cc162; WORD $0x3410; BYTE $0xf1 // vmovups (%r9,%rsi,8), %ymm22
-	LONG $0x107cc1c4; WORD $0xb57c; BYTE $0x00 // vmovups (%r13,%rsi,4), %ymm7
-	LONG $0x2f148d4b // leaq (%r15,%r13), %rdx
-	LONG $0x107c41c4; WORD $0xf554; BYTE $0x00 // vmovups (%r13,%rsi,8), %ymm10
-	LONG $0x1078a1c4; WORD $0xa304 // vmovups (%rbx,%r12,4), %xmm0
-	LONG $0x087dc162; WORD $0x3c62; BYTE $0xb1 // vpunpckldq (%r9,%rsi,4), %xmm0, %xmm23
-	LONG $0x0c10fcc5; BYTE $0xb2 // vmovups (%rdx,%rsi,4), %ymm1
-	LONG $0x1078c1c4; WORD $0xb544; BYTE $0x00 // vmovups (%r13,%rsi,4), %xmm0
-	LONG $0x08fd4162; WORD $0x046c; BYTE $0xf1 // vpunpcklqdq (%r9,%rsi,8), %xmm0, %xmm24
-	LONG $0x1879c2c4; WORD $0xb15c; BYTE $0x04 // vbroadcastss 4(%r9,%rsi,4), %xmm3
-	LONG $0x187dc2c4; WORD $0xf164; BYTE $0x04 // vbroadcastss 4(%r9,%rsi,8), %ymm4
-	LONG $0x187d42c4; WORD $0xb544; BYTE $0x04 // vbroadcastss 4(%r13,%rsi,4), %ymm8
-	LONG $0xf528fcc5 // vmovaps %ymm5, %ymm6
-	LONG $0x205db262; WORD $0xf67f // vpermt2ps %ymm22, %ymm20, %ymm6
-	LONG $0x1879c2c4; WORD $0xf554; BYTE $0x08 // vbroadcastss 8(%r13,%rsi,8), %xmm2
-	QUAD $0x01b20c18284d6362 // vinsertf32x4 $1, (%rdx,%rsi,4), %ymm6, %ymm25
-	LONG $0x187da2c4; WORD $0xa344; BYTE $0x0c // vbroadcastss 12(%rbx,%r12,4), %ymm0
-	QUAD $0x03b25418087d6262 // vbroadcastss 12(%rdx,%rsi,4), %xmm26
-	LONG $0x187922c4; WORD $0xa364; BYTE $0x10 // vbroadcastss 16(%rbx,%r12,4), %xmm12
-	LONG $0x187d42c4; WORD $0xf17c; BYTE $0x10 // vbroadcastss 16(%r9,%rsi,8), %ymm15
-	LONG $0x187942c4; WORD $0xb16c; BYTE $0x14 // vbroadcastss 20(%r9,%rsi,4), %xmm13
-	QUAD $0x05f16c18287d4262 // vbroadcastss 20(%r9,%rsi,8), %ymm29
-	QUAD $0x00f55c10087c4162 // vmovups (%r13,%rsi,8), %xmm27
-	LONG $0x187d42c4; WORD $0xb574; BYTE $0x14 // vbroadcastss 20(%r13,%rsi,4), %ymm14
-	LONG $0xd9287cc5 // vmovaps %ymm1, %ymm11
-	LONG $0x20555262; WORD $0xd97f // vpermt2ps %ymm9, %ymm21, %ymm11
-	LONG $0x0c2563c4; WORD $0x0cdb // vblendps $12, %ymm3, %ymm11, %ymm11
-	LONG $0x1879c2c4; WORD $0xf55c; BYTE $0x18 // vbroadcastss 24(%r13,%rsi,8), %xmm3
-	LONG $0x0c2563c4; WORD $0x08dc // vblendps $8, %ymm4, %ymm11, %ymm11
-	LONG $0x197de2c4; WORD $0xb264; BYTE $0x18 // vbroadcastsd 24(%rdx,%rsi,4), %ymm4
-	LONG $0x0c2543c4; WORD $0x30c0 // vblendps $48, %ymm8, %ymm11, %ymm8
-	LONG $0x28351362; WORD $0xdb18; BYTE $0x01 // vinsertf32x4 $1, %xmm27, %ymm9, %ymm11
-	LONG $0x0c3d43c4; WORD $0x22db // vblendps $34, %ymm11, %ymm8, %ymm11
-	LONG $0x187d22c4; WORD $0xa344; BYTE $0x1c // vbroadcastss 28(%rbx,%r12,4), %ymm8
-	LONG $0x00448162; WORD $0xf8c6; BYTE $0x24 // vshufps $36, %xmm24, %xmm23, %xmm23
-	QUAD $0x07b54410087e4162 // vmovss 28(%r13,%rsi,4), %xmm24
-	QUAD $0x07f54414103c4162 // vunpcklps 28(%r13,%rsi,8){1to4}, %xmm24, %xmm24
-	QUAD $0x07b26410087e6162 // vmovss 28(%rdx,%rsi,4), %xmm28
-	LONG $0x087ce162; WORD $0x3811 // vmovups %xmm23, (%rax)
-	LONG $0x087e6162; WORD $0x5811; BYTE $0x04 // vmovss %xmm27, 16(%rax)
-	LONG $0x58117cc5; BYTE $0x14 // vmovups %ymm11, 20(%rax)
-	LONG $0x0c4de3c4; WORD $0x0cf7 // vblendps $12, %ymm7, %ymm6, %ymm6
-	LONG $0x0c4de3c4; WORD $0x08d2 // vblendps $8, %ymm2, %ymm6, %ymm2
-	LONG $0x20b5f162; WORD $0xd2c6; BYTE $0x0e // vshufpd $14, %ymm2, %ymm25, %ymm2
-	LONG $0x0c6de3c4; WORD $0x20c0 // vblendps $32, %ymm0, %ymm2, %ymm0
-	LONG $0x4011fcc5; BYTE $0x34 // vmovups %ymm0, 52(%rax)
-	LONG $0xc644c1c4; WORD $0x33c2 // vshufps $51, %ymm10, %ymm7, %ymm0
-	LONG $0x207d9262; WORD $0xc27f // vpermt2ps %ymm26, %ymm16, %ymm0
-	LONG $0x0c7dc3c4; WORD $0x08c4 // vblendps $8, %ymm12, %ymm0, %ymm0
-	LONG $0x0c7de3c4; WORD $0x30c5 // vblendps $48, %ymm5, %ymm0, %ymm0
-	LONG $0x0c7dc3c4; WORD $0x20c7 // vblendps $32, %ymm15, %ymm0, %ymm0
-	LONG $0x4011fcc5; BYTE $0x54 // vmovups %ymm0, 84(%rax)
-	LONG $0x2075d262; WORD $0xc97f // vpermt2ps %ymm9, %ymm17, %ymm1
-	LONG $0x0c75c3c4; WORD $0x0cc5 // vblendps $12, %ymm13, %ymm1, %ymm0
-	LONG $0x287c9162; WORD $0xcd28 // vmovaps %ymm29, %ymm1
-	LONG $0x0c7de3c4; WORD $0x08c1 // vblendps $8, %ymm1, %ymm0, %ymm0
-	LONG $0x0c7dc3c4; WORD $0x30c6 // vblendps $48, %ymm14, %ymm0, %ymm0
-	LONG $0x0c7dc3c4; WORD $0x20c2 // vblendps $32, %ymm10, %ymm0, %ymm0
-	LONG $0x4011fcc5; BYTE $0x74 // vmovups %ymm0, 116(%rax)
-	LONG $0x206db262; WORD $0xee7f // vpermt2ps %ymm22, %ymm18, %ymm5
-	LONG $0x20e5f262; WORD $0xef7f // vpermt2pd %ymm7, %ymm19, %ymm5
-	LONG $0x0c55e3c4; WORD $0x08c3 // vblendps $8, %ymm3, %ymm5, %ymm0
-	LONG $0x0c7de3c4; WORD $0x30c4 // vblendps $48, %ymm4, %ymm0, %ymm0
-	LONG $0x0c7dc3c4; WORD $0x20c0 // vblendps $32, %ymm8, %ymm0, %ymm0
-	QUAD $0x000000948011fcc5 // vmovups %ymm0, 148(%rax)
-	QUAD $0x00b48013087c6162; WORD $0x0000 // vmovlps %xmm24, 180(%rax)
-	LONG $0x087e6162; WORD $0x6011; BYTE $0x2f // vmovss %xmm28, 188(%rax)
-	LONG $0x08c48349 // addq $8, %r12
-	LONG $0x00c00548; WORD $0x0000 // addq $192, %rax
-	WORD $0x394d; BYTE $0xc4 // cmpq %r8, %r12
-	LONG $0xfe248c0f; WORD $0xffff // jl .LBB44_28
-	LONG $0xfffddfe9; BYTE $0xff // jmp .LBB44_25
-	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_7:
+	WORD $0x894c; BYTE $0xf0 // movq %r14, %rax
+	WORD $0x8948; BYTE $0xfe // movq %rdi, %rsi
+	LONG $0xc7af0f48 // imulq %rdi, %rax
+	LONG $0xb87d8b48 // movq -72(%rbp), %rdi
+	LONG $0x87048d48 // leaq (%rdi,%rax,4), %rax
+	WORD $0xff31 // xorl %edi, %edi
+	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
+	// .LBB44_8:
+	LONG $0x08578d4c // leaq 8(%rdi), %r10
+	WORD $0x3949; BYTE $0xca // cmpq %rcx, %r10
+	LONG $0xfb4f0f49 // cmovgq %r11, %rdi
+	LONG $0xb81c8d48 // leaq (%rax,%rdi,4), %rbx
+	LONG $0x0410fdc5; BYTE $0xb8 // vmovupd (%rax,%rdi,4), %ymm0
+	LONG $0x107da1c4; WORD $0xb30c // vmovupd (%rbx,%r14,4), %ymm1
+	LONG $0x107da1c4; WORD $0xf314 // vmovupd (%rbx,%r14,8), %ymm2
+	LONG $0x107dc1c4; WORD $0x1f1c // vmovupd (%r15,%rbx), %ymm3
+	LONG $0x107dc1c4; WORD $0x1c24 // vmovupd (%r12,%rbx), %ymm4
+	LONG $0x107dc1c4; WORD $0x1d6c; BYTE $0x00 // vmovupd (%r13,%rbx), %ymm5
+	LONG $0x107dc1c4; WORD $0x1934 // vmovupd (%r9,%rbx), %ymm6
+	LONG $0x107dc1c4; WORD $0x183c // vmovupd (%r8,%rbx), %ymm7
+	LONG $0xc1147cc5 // vunpcklps %ymm1, %ymm0, %ymm8
+	LONG $0xc115fcc5 // vunpckhps %ymm1, %ymm0, %ymm0
+	LONG $0xcb14ecc5 // vunpcklps %ymm3, %ymm2, %ymm1
+	LONG $0xd315ecc5 // vunpckhps %ymm3, %ymm2, %ymm2
+	LONG $0xdd14dcc5 // vunpcklps %ymm5, %ymm4, %ymm3
+	LONG $0xe515dcc5 // vunpckhps %ymm5, %ymm4, %ymm4
+	LONG $0xef14ccc5 // vunpcklps %ymm7, %ymm6, %ymm5
+	LONG $0xf715ccc5 // vunpckhps %ymm7, %ymm6, %ymm6
+	LONG $0xf914bdc5 // vunpcklpd %ymm1, %ymm8, %ymm7
+	LONG $0xc915bdc5 // vunpckhpd %ymm1, %ymm8, %ymm1
+	LONG $0xc2147dc5 // vunpcklpd %ymm2, %ymm0, %ymm8
+	LONG $0xc215fdc5 // vunpckhpd %ymm2, %ymm0, %ymm0
+	LONG $0xd514e5c5 // vunpcklpd %ymm5, %ymm3, %ymm2
+	LONG $0xdd15e5c5 // vunpckhpd %ymm5, %ymm3, %ymm3
+	LONG $0xee14ddc5 // vunpcklpd %ymm6, %ymm4, %ymm5
+	LONG $0xe615ddc5 // vunpckhpd %ymm6, %ymm4, %ymm4
+	LONG $0x1845e3c4; WORD $0x01f2 // vinsertf128 $1, %xmm2, %ymm7, %ymm6
+	LONG $0x0645e3c4; WORD $0x31d2 // vperm2f128 $49, %ymm2, %ymm7, %ymm2
+	LONG $0x1875e3c4; WORD $0x01fb // vinsertf128 $1, %xmm3, %ymm1, %ymm7
+	LONG $0x0675e3c4; WORD $0x31cb // vperm2f128 $49, %ymm3, %ymm1, %ymm1
+	LONG $0x183de3c4; WORD $0x01dd // vinsertf128 $1, %xmm5, %ymm8, %ymm3
+	LONG $0x063de3c4; WORD $0x31ed // vperm2f128 $49, %ymm5, %ymm8, %ymm5
+	LONG $0x187d63c4; WORD $0x01c4 // vinsertf128 $1, %xmm4, %ymm0, %ymm8
+	LONG $0x067de3c4; WORD $0x31c4 // vperm2f128 $49, %ymm4, %ymm0, %ymm0
+	LONG $0x7f3c8d48 // leaq (%rdi,%rdi,2), %rdi
+	LONG $0x3411fdc5; BYTE $0xfa // vmovupd %ymm6, (%rdx,%rdi,8)
+	LONG $0x7c11fdc5; WORD $0x18fa // vmovupd %ymm7, 24(%rdx,%rdi,8)
+	LONG $0x5c11fdc5; WORD $0x30fa // vmovupd %ymm3, 48(%rdx,%rdi,8)
+	LONG $0x44117dc5; WORD $0x48fa // vmovupd %ymm8, 72(%rdx,%rdi,8)
+	LONG $0x5411fdc5; WORD $0x60fa // vmovupd %ymm2, 96(%rdx,%rdi,8)
+	LONG $0x4c11fdc5; WORD $0x78fa // vmovupd %ymm1, 120(%rdx,%rdi,8)
+	QUAD $0x000090faac11fdc5; BYTE $0x00 // vmovupd %ymm5, 144(%rdx,%rdi,8)
+	QUAD $0x0000a8fa8411fdc5; BYTE $0x00 // vmovupd %ymm0, 168(%rdx,%rdi,8)
+	WORD $0x894c; BYTE $0xd7 // movq %r10, %rdi
+	LONG $0xff0f8c0f; WORD $0xffff // jl .LBB44_8
+	LONG $0x06468d48 // leaq 6(%rsi), %rax
+	LONG $0xb0550348 // addq -80(%rbp), %rdx
+	LONG $0x0ec68348 // addq $14, %rsi
+	LONG $0xd0753b48 // cmpq -48(%rbp), %rsi
+	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
+	LONG $0xfed68e0f; WORD $0xffff // jle .LBB44_7
+	LONG $0xfffc92e9; BYTE $0xff // jmp .LBB44_10
+	BYTE $0x90 // nothing, up to a multiple of 16
 
 	// turn:
 	BYTE $0x55 // pushq %rbp
@@ -7652,11 +7677,11 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x894c; BYTE $0xfa // movq %r15, %rdx
 	LONG $0xfce28348 // andq $-4, %rdx
 	LONG $0x28958948; WORD $0xffff; BYTE $0xff // movq %rdx, -216(%rbp)
-	QUAD $0x000055b50d6ffdc5 // vmovdqa .LCPI46_3(%rip), %ymm1
-	QUAD $0x0054d415597de2c4; BYTE $0x00 // vpbroadcastq .LCPI46_4(%rip), %ymm2
-	QUAD $0x55c21d6f48fdf162; WORD $0x0000 // vmovdqa64 .LCPI46_0(%rip), %zmm3
-	QUAD $0x55f8256f48fdf162; WORD $0x0000 // vmovdqa64 .LCPI46_1(%rip), %zmm4
-	QUAD $0x54c62d5948fdf262; WORD $0x0000 // vpbroadcastq .LCPI46_2(%rip), %zmm5
+	QUAD $0x000058250d6ffdc5 // vmovdqa .LCPI46_3(%rip), %ymm1
+	QUAD $0x0056c415597de2c4; BYTE $0x00 // vpbroadcastq .LCPI46_4(%rip), %ymm2
+	QUAD $0x56f21d6f48fdf162; WORD $0x0000 // vmovdqa64 .LCPI46_0(%rip), %zmm3
+	QUAD $0x5728256f48fdf162; WORD $0x0000 // vmovdqa64 .LCPI46_1(%rip), %zmm4
+	QUAD $0x56b62d5948fdf262; WORD $0x0000 // vpbroadcastq .LCPI46_2(%rip), %zmm5
 	QUAD $0x00000000bd148d4c // leaq (,%rdi,4), %r10
 	WORD $0x014c; BYTE $0xf8 // addq %r15, %rax
 	LONG $0xc0858948; WORD $0xfffe; BYTE $0xff // movq %rax, -320(%rbp)
@@ -8907,7 +8932,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x2041; BYTE $0xda // andb %bl, %r10b
 	LONG $0x06e1c148 // shlq $6, %rcx
 	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
-	QUAD $0x43eb0d66487df162; WORD $0x0000 // vpcmpgtd .LCPI54_0(%rip), %zmm0, %k1
+	QUAD $0x451b0d66487df162; WORD $0x0000 // vpcmpgtd .LCPI54_0(%rip), %zmm0, %k1
 	WORD $0x8948; BYTE $0xd3 // movq %rdx, %rbx
 	LONG $0x06e3c148 // shlq $6, %rbx
 	WORD $0x1beb // jmp .LBB54_2
@@ -8991,7 +9016,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8949; BYTE $0xf0 // movq %rsi, %r8
 	LONG $0x06e0c149 // shlq $6, %r8
 	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
-	QUAD $0x000041f10528fcc5 // vmovaps .LCPI55_1(%rip), %ymm0
+	QUAD $0x000044a10528fcc5 // vmovaps .LCPI55_1(%rip), %ymm0
 	BYTE $0x90 // nothing, up to a multiple of 16
 	// .LBB55_8:
 	LONG $0xc846fdc5 // kxnorb %k0, %k0, %k1
@@ -9070,7 +9095,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x06e1c149 // shlq $6, %r9
 	LONG $0x0a3c8d4a // leaq (%rdx,%r9), %rdi
 	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
-	QUAD $0x41b80528487cf162; WORD $0x0000 // vmovaps .LCPI55_0(%rip), %zmm0
+	QUAD $0x42e80528487cf162; WORD $0x0000 // vmovaps .LCPI55_0(%rip), %zmm0
 	WORD $0x8949; BYTE $0xd3 // movq %rdx, %r11
 	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB55_10:
@@ -9186,189 +9211,260 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x5541 // pushq %r13
 	WORD $0x5441 // pushq %r12
 	BYTE $0x53 // pushq %rbx
-	LONG $0x40ec8348 // subq $64, %rsp
-	LONG $0x28478b4c // movq 40(%rdi), %r8
-	LONG $0x304f8b48 // movq 48(%rdi), %rcx
-	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
-	LONG $0x04e0c148 // shlq $4, %rax
-	LONG $0xb87d8948 // movq %rdi, -72(%rbp)
-	LONG $0x50578b48 // movq 80(%rdi), %rdx
-	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
-	LONG $0xfeaf0f48 // imulq %rsi, %rdi
-	WORD $0x2948; BYTE $0xfa // subq %rdi, %rdx
-	WORD $0x3948; BYTE $0xc2 // cmpq %rax, %rdx
-	LONG $0xd04d0f48 // cmovgeq %rax, %rdx
-	LONG $0xa045894c // movq %r8, -96(%rbp)
-	WORD $0x854d; BYTE $0xc0 // testq %r8, %r8
-	LONG $0x077f8e0f; WORD $0x0000 // jle .LBB56_21
-	LONG $0xb8458b48 // movq -72(%rbp), %rax
-	LONG $0x58708b4c // movq 88(%rax), %r14
-	WORD $0x894d; BYTE $0xf1 // movq %r14, %r9
+	LONG $0x88ec8148; WORD $0x0000; BYTE $0x00 // subq $136, %rsp
+	LONG $0x30478b48 // movq 48(%rdi), %rax
+	LONG $0x504f8b48 // movq 80(%rdi), %rcx
+	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
+	LONG $0x04e2c148 // shlq $4, %rdx
+	WORD $0x8949; BYTE $0xd0 // movq %rdx, %r8
+	LONG $0x88758948 // movq %rsi, -120(%rbp)
+	LONG $0xc6af0f4c // imulq %rsi, %r8
+	WORD $0x294c; BYTE $0xc1 // subq %r8, %rcx
+	LONG $0xa87d8948 // movq %rdi, -88(%rbp)
+	LONG $0x587f8b48 // movq 88(%rdi), %rdi
+	WORD $0x3948; BYTE $0xd1 // cmpq %rdx, %rcx
+	LONG $0xca4d0f48 // cmovgeq %rdx, %rcx
+	WORD $0x8548; BYTE $0xff // testq %rdi, %rdi
+	LONG $0x098a8e0f; WORD $0x0000 // jle .LBB56_30
+	LONG $0xa8558b48 // movq -88(%rbp), %rdx
+	LONG $0x28528b48 // movq 40(%rdx), %rdx
+	LONG $0x78958948; WORD $0xffff; BYTE $0xff // movq %rdx, -136(%rbp)
+	WORD $0x8949; BYTE $0xf9 // movq %rdi, %r9
 	LONG $0x07e1c149 // shlq $7, %r9
-	WORD $0x894d; BYTE $0xf2 // movq %r14, %r10
-	LONG $0x06e2c149 // shlq $6, %r10
-	WORD $0x894c; BYTE $0xf3 // movq %r14, %rbx
-	LONG $0x08e3c148 // shlq $8, %rbx
-	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
-	LONG $0x07e0c148 // shlq $7, %rax
-	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
-	LONG $0xa8458948 // movq %rax, -88(%rbp)
-	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0xc0d76948; WORD $0x0001; BYTE $0x00 // imulq $448, %rdi, %rdx
+	LONG $0x90558948 // movq %rdx, -112(%rbp)
+	WORD $0x8948; BYTE $0xfb // movq %rdi, %rbx
+	LONG $0x09e3c148 // shlq $9, %rbx
+	WORD $0x8949; BYTE $0xfe // movq %rdi, %r14
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0xc0ef694c; WORD $0x0002; BYTE $0x00 // imulq $704, %rdi, %r13
+	WORD $0x8948; BYTE $0xfa // movq %rdi, %rdx
+	LONG $0x08e2c148 // shlq $8, %rdx
+	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
+	LONG $0x07e6c148 // shlq $7, %rsi
+	LONG $0x76348d48 // leaq (%rsi,%rsi,2), %rsi
+	LONG $0x58b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -168(%rbp)
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x000008be; BYTE $0x00 // movl $8, %esi
+	LONG $0x00c0b841; WORD $0x0000 // movl $192, %r8d
+	LONG $0x8045894c // movq %r8, -128(%rbp)
+	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
+	LONG $0xa07d8948 // movq %rdi, -96(%rbp)
+	WORD $0x33eb // jmp .LBB56_3
+	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
+	// .LBB56_2:
+	LONG $0x60b58b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rsi
+	LONG $0x08c68348 // addq $8, %rsi
+	QUAD $0x0000020080458148 // addq $512, -128(%rbp)
+	LONG $0xa07d8b48 // movq -96(%rbp), %rdi
+	LONG $0x68858b4c; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %r8
+	WORD $0x3949; BYTE $0xf8 // cmpq %rdi, %r8
+	LONG $0x08ec8d0f; WORD $0x0000 // jge .LBB56_30
+	// .LBB56_3:
+	WORD $0x3948; BYTE $0xf7 // cmpq %rsi, %rdi
+	LONG $0x60b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -160(%rbp)
+	LONG $0xf74c0f48 // cmovlq %rdi, %rsi
+	LONG $0x50b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -176(%rbp)
+	LONG $0x9845894c // movq %r8, -104(%rbp)
+	LONG $0x08708d49 // leaq 8(%r8), %rsi
+	WORD $0x3948; BYTE $0xfe // cmpq %rdi, %rsi
+	LONG $0x68b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -152(%rbp)
+	LONG $0xfe4c0f48 // cmovlq %rsi, %rdi
+	LONG $0xb07d8948 // movq %rdi, -80(%rbp)
+	QUAD $0x00ffffff78bd8348 // cmpq $0, -136(%rbp)
+	WORD $0xa07e // jle .LBB56_2
+	LONG $0x98758b48 // movq -104(%rbp), %rsi
+	LONG $0x04ce8348 // orq $4, %rsi
+	LONG $0x70b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -144(%rbp)
 	QUAD $0x00000000c845c748 // movq $0, -56(%rbp)
 	QUAD $0x00000000d045c748 // movq $0, -48(%rbp)
-	LONG $0xb075894c // movq %r14, -80(%rbp)
-	WORD $0x26eb // jmp .LBB56_2
-	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB56_20:
-	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
+	WORD $0x37eb // jmp .LBB56_5
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB56_29:
+	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
 	LONG $0x06c78348 // addq $6, %rdi
-	LONG $0xd0458b48 // movq -48(%rbp), %rax
-	LONG $0xa8450348 // addq -88(%rbp), %rax
-	LONG $0xd0458948 // movq %rax, -48(%rbp)
-	LONG $0xc87d8948 // movq %rdi, -56(%rbp)
-	LONG $0xa07d3b48 // cmpq -96(%rbp), %rdi
-	LONG $0x07138d0f; WORD $0x0000 // jge .LBB56_21
-	// .LBB56_2:
-	LONG $0x04fe8349 // cmpq $4, %r14
-	LONG $0x01648d0f; WORD $0x0000 // jge .LBB56_22
-	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
-	// .LBB56_4:
-	WORD $0x894c; BYTE $0xc7 // movq %r8, %rdi
-	LONG $0x02cf8348 // orq $2, %rdi
-	WORD $0x394c; BYTE $0xf7 // cmpq %r14, %rdi
-	LONG $0x04d18e0f; WORD $0x0000 // jle .LBB56_5
-	// .LBB56_12:
-	LONG $0xb0758b4c // movq -80(%rbp), %r14
-	WORD $0x394d; BYTE $0xf0 // cmpq %r14, %r8
-	WORD $0xb87d // jge .LBB56_20
-	LONG $0xc8458b48 // movq -56(%rbp), %rax
-	LONG $0xc6af0f49 // imulq %r14, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0xb87d8b48 // movq -72(%rbp), %rdi
-	LONG $0x08470348 // addq 8(%rdi), %rax
-	LONG $0x605f8b4c // movq 96(%rdi), %r11
-	LONG $0xc05d894c // movq %r11, -64(%rbp)
-	LONG $0x107f8b4c // movq 16(%rdi), %r15
-	LONG $0xd07d034c // addq -48(%rbp), %r15
-	WORD $0x894d; BYTE $0xc4 // movq %r8, %r12
+	LONG $0xc8758b48 // movq -56(%rbp), %rsi
+	LONG $0x58b50348; WORD $0xffff; BYTE $0xff // addq -168(%rbp), %rsi
+	LONG $0xc8758948 // movq %rsi, -56(%rbp)
+	LONG $0xd07d8948 // movq %rdi, -48(%rbp)
+	LONG $0x78bd3b48; WORD $0xffff; BYTE $0xff // cmpq -136(%rbp), %rdi
+	LONG $0xff488d0f; WORD $0xffff // jge .LBB56_2
+	// .LBB56_5:
+	LONG $0x985d8b4c // movq -104(%rbp), %r11
+	LONG $0x70b58b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rsi
+	LONG $0xb0753b48 // cmpq -80(%rbp), %rsi
+	LONG $0x01938e0f; WORD $0x0000 // jle .LBB56_6
+	// .LBB56_13:
+	LONG $0x02738d49 // leaq 2(%r11), %rsi
+	LONG $0xb0753b48 // cmpq -80(%rbp), %rsi
+	LONG $0x05c58e0f; WORD $0x0000 // jle .LBB56_14
+	// .LBB56_21:
+	LONG $0xb05d3b4c // cmpq -80(%rbp), %r11
+	WORD $0xaf7d // jge .LBB56_29
+	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
+	LONG $0x7daf0f48; BYTE $0xa0 // imulq -96(%rbp), %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0xa8758b48 // movq -88(%rbp), %rsi
+	LONG $0x087e0348 // addq 8(%rsi), %rdi
+	LONG $0xb87d8948 // movq %rdi, -72(%rbp)
+	LONG $0x607e8b48 // movq 96(%rsi), %rdi
+	LONG $0xc07d8948 // movq %rdi, -64(%rbp)
+	LONG $0x10568b4c // movq 16(%rsi), %r10
+	LONG $0xc855034c // addq -56(%rbp), %r10
+	WORD $0x894d; BYTE $0xd8 // movq %r11, %r8
+	LONG $0x06e0c149 // shlq $6, %r8
+	LONG $0x1846034c // addq 24(%rsi), %r8
+	WORD $0x4feb // jmp .LBB56_23
+	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB56_28:
+	WORD $0xff49; BYTE $0xc3 // incq %r11
+	LONG $0x487cd162; WORD $0x1429; BYTE $0x24 // vmovaps %zmm2, (%r12)
+	LONG $0x487c9162; WORD $0x1c29; BYTE $0x34 // vmovaps %zmm3, (%r12,%r14)
+	LONG $0x487c9162; WORD $0x0c29; BYTE $0x0c // vmovaps %zmm1, (%r12,%r9)
+	LONG $0x76348d4b // leaq (%r14,%r14,2), %rsi
+	LONG $0x487cd162; WORD $0x2429; BYTE $0x34 // vmovaps %zmm4, (%r12,%rsi)
+	LONG $0x487cd162; WORD $0x0429; BYTE $0x14 // vmovaps %zmm0, (%r12,%rdx)
+	LONG $0xb6348d4b // leaq (%r14,%r14,4), %rsi
+	LONG $0x487cd162; WORD $0x2c29; BYTE $0x34 // vmovaps %zmm5, (%r12,%rsi)
+	LONG $0x40c08349 // addq $64, %r8
+	LONG $0x509d3b4c; WORD $0xffff; BYTE $0xff // cmpq -176(%rbp), %r11
+	LONG $0xff2a840f; WORD $0xffff // je .LBB56_29
+	// .LBB56_23:
+	WORD $0x894d; BYTE $0xdc // movq %r11, %r12
 	LONG $0x06e4c149 // shlq $6, %r12
-	LONG $0x1867034c // addq 24(%rdi), %r12
-	WORD $0x55eb // jmp .LBB56_14
-	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB56_19:
-	WORD $0xff49; BYTE $0xc0 // incq %r8
-	LONG $0x487cd162; WORD $0x5529; BYTE $0x00 // vmovaps %zmm2, (%r13)
-	QUAD $0x00155c29487c9162 // vmovaps %zmm3, (%r13,%r10)
-	QUAD $0x000d4c29487c9162 // vmovaps %zmm1, (%r13,%r9)
-	LONG $0x52348d4b // leaq (%r10,%r10,2), %rsi
-	QUAD $0x00356429487cd162 // vmovaps %zmm4, (%r13,%rsi)
-	QUAD $0x001d4429487cd162 // vmovaps %zmm0, (%r13,%rbx)
-	LONG $0x92348d4b // leaq (%r10,%r10,4), %rsi
-	QUAD $0x00356c29487cd162 // vmovaps %zmm5, (%r13,%rsi)
-	LONG $0x40c48349 // addq $64, %r12
-	LONG $0xb0758b4c // movq -80(%rbp), %r14
-	WORD $0x394d; BYTE $0xf0 // cmpq %r14, %r8
-	WORD $0x8948; BYTE $0xfe // movq %rdi, %rsi
-	LONG $0xff32840f; WORD $0xffff // je .LBB56_20
-	// .LBB56_14:
-	WORD $0x894d; BYTE $0xc5 // movq %r8, %r13
-	LONG $0x06e5c149 // shlq $6, %r13
-	WORD $0x0149; BYTE $0xc5 // addq %rax, %r13
+	LONG $0xb865034c // addq -72(%rbp), %r12
+	LONG $0x49348d4b // leaq (%r9,%r9,2), %rsi
+	LONG $0x0c0d0f42; BYTE $0x26 // prefetchw (%rsi,%r12)
+	LONG $0x90758b48 // movq -112(%rbp), %rsi
+	LONG $0x0c0d0f42; BYTE $0x26 // prefetchw (%rsi,%r12)
+	LONG $0x0c0d0f42; BYTE $0x23 // prefetchw (%rbx,%r12)
+	LONG $0xf6348d4b // leaq (%r14,%r14,8), %rsi
+	LONG $0x0c0d0f42; BYTE $0x26 // prefetchw (%rsi,%r12)
+	LONG $0x89348d4b // leaq (%r9,%r9,4), %rsi
+	LONG $0x0c0d0f42; BYTE $0x26 // prefetchw (%rsi,%r12)
+	LONG $0x4c0d0f43; WORD $0x0025 // prefetchw (%r13,%r12)
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
 	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0xc0753b48 // cmpq -64(%rbp), %rsi
-	WORD $0x3774 // je .LBB56_16
-	LONG $0x487cd162; WORD $0x5528; BYTE $0x00 // vmovaps (%r13), %zmm2
-	QUAD $0x00155c28487c9162 // vmovaps (%r13,%r10), %zmm3
-	QUAD $0x000d4c28487c9162 // vmovaps (%r13,%r9), %zmm1
-	LONG $0x523c8d4b // leaq (%r10,%r10,2), %rdi
-	QUAD $0x003d6428487cd162 // vmovaps (%r13,%rdi), %zmm4
-	QUAD $0x001d4428487cd162 // vmovaps (%r13,%rbx), %zmm0
-	LONG $0x923c8d4b // leaq (%r10,%r10,4), %rdi
-	QUAD $0x003d6c28487cd162 // vmovaps (%r13,%rdi), %zmm5
-	// .LBB56_16:
-	WORD $0x8948; BYTE $0xf7 // movq %rsi, %rdi
-	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
-	LONG $0xff478e0f; WORD $0xffff // jle .LBB56_19
-	WORD $0x894c; BYTE $0xe6 // movq %r12, %rsi
-	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
-	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB56_18:
-	LONG $0x9f348d4f // leaq (%r15,%r11,4), %r14
-	LONG $0x487cf162; WORD $0x3628 // vmovaps (%rsi), %zmm6
-	LONG $0x584d9262; WORD $0x14b8; BYTE $0x9f // vfmadd231ps (%r15,%r11,4){1to16}, %zmm6, %zmm2
-	LONG $0x584db262; WORD $0x1cb8; BYTE $0x31 // vfmadd231ps (%rcx,%r14){1to16}, %zmm6, %zmm3
-	WORD $0x0149; BYTE $0xce // addq %rcx, %r14
-	LONG $0x584db262; WORD $0x0cb8; BYTE $0x31 // vfmadd231ps (%rcx,%r14){1to16}, %zmm6, %zmm1
-	WORD $0x0149; BYTE $0xce // addq %rcx, %r14
-	LONG $0x584db262; WORD $0x24b8; BYTE $0x31 // vfmadd231ps (%rcx,%r14){1to16}, %zmm6, %zmm4
-	WORD $0x0149; BYTE $0xce // addq %rcx, %r14
-	LONG $0x584db262; WORD $0x04b8; BYTE $0x31 // vfmadd231ps (%rcx,%r14){1to16}, %zmm6, %zmm0
-	WORD $0x0149; BYTE $0xce // addq %rcx, %r14
-	LONG $0x584db262; WORD $0x2cb8; BYTE $0x31 // vfmadd231ps (%rcx,%r14){1to16}, %zmm6, %zmm5
-	WORD $0xff49; BYTE $0xc3 // incq %r11
-	WORD $0x014c; BYTE $0xd6 // addq %r10, %rsi
-	WORD $0x394c; BYTE $0xda // cmpq %r11, %rdx
-	WORD $0xb575 // jne .LBB56_18
-	LONG $0xfffef0e9; BYTE $0xff // jmp .LBB56_19
-	// .LBB56_22:
-	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
-	LONG $0xfeaf0f49 // imulq %r14, %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0xb8458b48 // movq -72(%rbp), %rax
-	LONG $0x08780348 // addq 8(%rax), %rdi
-	LONG $0xc07d8948 // movq %rdi, -64(%rbp)
-	LONG $0x60788b48 // movq 96(%rax), %rdi
-	LONG $0x987d8948 // movq %rdi, -104(%rbp)
-	LONG $0x10788b48 // movq 16(%rax), %rdi
-	LONG $0xd07d0348 // addq -48(%rbp), %rdi
-	LONG $0x18408b48 // movq 24(%rax), %rax
-	LONG $0x00c0b841; WORD $0x0000 // movl $192, %r8d
-	WORD $0x014c; BYTE $0xc0 // addq %r8, %rax
-	LONG $0x0004bb41; WORD $0x0000 // movl $4, %r11d
-	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
-	LONG $0x0000dee9; BYTE $0x00 // jmp .LBB56_23
-	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB56_26:
-	LONG $0x487c5162; WORD $0x1f29 // vmovaps %zmm11, (%r15)
-	LONG $0x487c5162; WORD $0x6729; BYTE $0x01 // vmovaps %zmm12, 64(%r15)
-	LONG $0x487c5162; WORD $0x5729; BYTE $0x02 // vmovaps %zmm10, 128(%r15)
-	LONG $0x487c5162; WORD $0x6f29; BYTE $0x03 // vmovaps %zmm13, 192(%r15)
-	LONG $0x487c1162; WORD $0x0c29; BYTE $0x17 // vmovaps %zmm9, (%r15,%r10)
-	QUAD $0x01177429487c1162 // vmovaps %zmm14, 64(%r15,%r10)
-	QUAD $0x02174429487c1162 // vmovaps %zmm8, 128(%r15,%r10)
-	QUAD $0x03177c29487c1162 // vmovaps %zmm15, 192(%r15,%r10)
-	LONG $0x487c9162; WORD $0x3c29; BYTE $0x0f // vmovaps %zmm7, (%r15,%r9)
-	QUAD $0x010f4429487c8162 // vmovaps %zmm16, 64(%r15,%r9)
-	QUAD $0x020f7429487c9162 // vmovaps %zmm6, 128(%r15,%r9)
-	QUAD $0x030f4c29487c8162 // vmovaps %zmm17, 192(%r15,%r9)
-	LONG $0x521c8d4f // leaq (%r10,%r10,2), %r11
-	LONG $0x487c9162; WORD $0x2c29; BYTE $0x1f // vmovaps %zmm5, (%r15,%r11)
-	QUAD $0x011f5429487c8162 // vmovaps %zmm18, 64(%r15,%r11)
-	QUAD $0x021f6429487c9162 // vmovaps %zmm4, 128(%r15,%r11)
-	QUAD $0x031f5c29487c8162 // vmovaps %zmm19, 192(%r15,%r11)
-	LONG $0x487cd162; WORD $0x1c29; BYTE $0x1f // vmovaps %zmm3, (%r15,%rbx)
-	QUAD $0x011f6429487cc162 // vmovaps %zmm20, 64(%r15,%rbx)
-	QUAD $0x021f5429487cd162 // vmovaps %zmm2, 128(%r15,%rbx)
-	QUAD $0x031f6c29487cc162 // vmovaps %zmm21, 192(%r15,%rbx)
-	LONG $0x921c8d4f // leaq (%r10,%r10,4), %r11
-	LONG $0x487c9162; WORD $0x0c29; BYTE $0x1f // vmovaps %zmm1, (%r15,%r11)
-	QUAD $0x011f7429487c8162 // vmovaps %zmm22, 64(%r15,%r11)
-	QUAD $0x021f4429487c9162 // vmovaps %zmm0, 128(%r15,%r11)
-	QUAD $0x031f7c29487c8162 // vmovaps %zmm23, 192(%r15,%r11)
-	LONG $0x04588d4d // leaq 4(%r8), %r11
-	LONG $0x01000548; WORD $0x0000 // addq $256, %rax
-	WORD $0x394d; BYTE $0xf3 // cmpq %r14, %r11
-	LONG $0xfd7e8f0f; WORD $0xffff // jg .LBB56_4
-	// .LBB56_23:
+	LONG $0xc0758b48 // movq -64(%rbp), %rsi
+	LONG $0x88753948 // cmpq %rsi, -120(%rbp)
+	WORD $0x3274 // je .LBB56_25
+	LONG $0x487cd162; WORD $0x1428; BYTE $0x24 // vmovaps (%r12), %zmm2
+	LONG $0x487c9162; WORD $0x1c28; BYTE $0x34 // vmovaps (%r12,%r14), %zmm3
+	LONG $0x487c9162; WORD $0x0c28; BYTE $0x0c // vmovaps (%r12,%r9), %zmm1
+	LONG $0x76348d4b // leaq (%r14,%r14,2), %rsi
+	LONG $0x487cd162; WORD $0x2428; BYTE $0x34 // vmovaps (%r12,%rsi), %zmm4
+	LONG $0x487cd162; WORD $0x0428; BYTE $0x14 // vmovaps (%r12,%rdx), %zmm0
+	LONG $0xb6348d4b // leaq (%r14,%r14,4), %rsi
+	LONG $0x487cd162; WORD $0x2c28; BYTE $0x34 // vmovaps (%r12,%rsi), %zmm5
+	// .LBB56_25:
+	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
+	LONG $0xff238e0f; WORD $0xffff // jle .LBB56_28
 	WORD $0x894d; BYTE $0xc7 // movq %r8, %r15
-	WORD $0x894d; BYTE $0xd8 // movq %r11, %r8
-	LONG $0x06e7c149 // shlq $6, %r15
-	LONG $0xc07d034c // addq -64(%rbp), %r15
+	WORD $0xff31 // xorl %edi, %edi
+	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB56_27:
+	LONG $0xba348d49 // leaq (%r10,%rdi,4), %rsi
+	LONG $0x487cd162; WORD $0x3728 // vmovaps (%r15), %zmm6
+	LONG $0x584dd262; WORD $0x14b8; BYTE $0xba // vfmadd231ps (%r10,%rdi,4){1to16}, %zmm6, %zmm2
+	LONG $0x584df262; WORD $0x1cb8; BYTE $0x30 // vfmadd231ps (%rax,%rsi){1to16}, %zmm6, %zmm3
+	WORD $0x0148; BYTE $0xc6 // addq %rax, %rsi
+	LONG $0x584df262; WORD $0x0cb8; BYTE $0x30 // vfmadd231ps (%rax,%rsi){1to16}, %zmm6, %zmm1
+	WORD $0x0148; BYTE $0xc6 // addq %rax, %rsi
+	LONG $0x584df262; WORD $0x24b8; BYTE $0x30 // vfmadd231ps (%rax,%rsi){1to16}, %zmm6, %zmm4
+	WORD $0x0148; BYTE $0xc6 // addq %rax, %rsi
+	LONG $0x584df262; WORD $0x04b8; BYTE $0x30 // vfmadd231ps (%rax,%rsi){1to16}, %zmm6, %zmm0
+	WORD $0x0148; BYTE $0xc6 // addq %rax, %rsi
+	LONG $0x584df262; WORD $0x2cb8; BYTE $0x30 // vfmadd231ps (%rax,%rsi){1to16}, %zmm6, %zmm5
+	WORD $0xff48; BYTE $0xc7 // incq %rdi
+	WORD $0x014d; BYTE $0xf7 // addq %r14, %r15
+	WORD $0x3948; BYTE $0xf9 // cmpq %rdi, %rcx
+	WORD $0xb575 // jne .LBB56_27
+	LONG $0xfffec0e9; BYTE $0xff // jmp .LBB56_28
+	// .LBB56_6:
+	LONG $0xd0758b48 // movq -48(%rbp), %rsi
+	LONG $0x75af0f48; BYTE $0xa0 // imulq -96(%rbp), %rsi
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0xa87d8b48 // movq -88(%rbp), %rdi
+	LONG $0x08770348 // addq 8(%rdi), %rsi
+	LONG $0xb8758948 // movq %rsi, -72(%rbp)
+	LONG $0x60778b48 // movq 96(%rdi), %rsi
+	LONG $0xc0758948 // movq %rsi, -64(%rbp)
+	LONG $0x10778b48 // movq 16(%rdi), %rsi
+	LONG $0xc8750348 // addq -56(%rbp), %rsi
+	LONG $0x187f8b4c // movq 24(%rdi), %r15
+	LONG $0x807d034c // addq -128(%rbp), %r15
+	LONG $0x70858b4c; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %r8
+	LONG $0x985d8b4c // movq -104(%rbp), %r11
+	LONG $0x0000e2e9; BYTE $0x00 // jmp .LBB56_7
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB56_12:
+	LONG $0x487c7162; WORD $0x1f29 // vmovaps %zmm11, (%rdi)
+	LONG $0x487c7162; WORD $0x6729; BYTE $0x01 // vmovaps %zmm12, 64(%rdi)
+	LONG $0x487c7162; WORD $0x5729; BYTE $0x02 // vmovaps %zmm10, 128(%rdi)
+	LONG $0x487c7162; WORD $0x6f29; BYTE $0x03 // vmovaps %zmm13, 192(%rdi)
+	LONG $0x487c3162; WORD $0x0c29; BYTE $0x37 // vmovaps %zmm9, (%rdi,%r14)
+	QUAD $0x01377429487c3162 // vmovaps %zmm14, 64(%rdi,%r14)
+	QUAD $0x02374429487c3162 // vmovaps %zmm8, 128(%rdi,%r14)
+	QUAD $0x03377c29487c3162 // vmovaps %zmm15, 192(%rdi,%r14)
+	LONG $0x487cb162; WORD $0x3c29; BYTE $0x0f // vmovaps %zmm7, (%rdi,%r9)
+	QUAD $0x010f4429487ca162 // vmovaps %zmm16, 64(%rdi,%r9)
+	QUAD $0x020f7429487cb162 // vmovaps %zmm6, 128(%rdi,%r9)
+	QUAD $0x030f4c29487ca162 // vmovaps %zmm17, 192(%rdi,%r9)
+	LONG $0x76048d4f // leaq (%r14,%r14,2), %r8
+	LONG $0x487cb162; WORD $0x2c29; BYTE $0x07 // vmovaps %zmm5, (%rdi,%r8)
+	QUAD $0x01075429487ca162 // vmovaps %zmm18, 64(%rdi,%r8)
+	QUAD $0x02076429487cb162 // vmovaps %zmm4, 128(%rdi,%r8)
+	QUAD $0x03075c29487ca162 // vmovaps %zmm19, 192(%rdi,%r8)
+	LONG $0x487cf162; WORD $0x1c29; BYTE $0x17 // vmovaps %zmm3, (%rdi,%rdx)
+	QUAD $0x01176429487ce162 // vmovaps %zmm20, 64(%rdi,%rdx)
+	QUAD $0x02175429487cf162 // vmovaps %zmm2, 128(%rdi,%rdx)
+	QUAD $0x03176c29487ce162 // vmovaps %zmm21, 192(%rdi,%rdx)
+	LONG $0xb6048d4f // leaq (%r14,%r14,4), %r8
+	LONG $0x487cb162; WORD $0x0c29; BYTE $0x07 // vmovaps %zmm1, (%rdi,%r8)
+	QUAD $0x01077429487ca162 // vmovaps %zmm22, 64(%rdi,%r8)
+	QUAD $0x02074429487cb162 // vmovaps %zmm0, 128(%rdi,%r8)
+	QUAD $0x03077c29487ca162 // vmovaps %zmm23, 192(%rdi,%r8)
+	LONG $0x04438d4d // leaq 4(%r11), %r8
+	LONG $0x00c78149; WORD $0x0001; BYTE $0x00 // addq $256, %r15
+	LONG $0xb0453b4c // cmpq -80(%rbp), %r8
+	LONG $0xfd4a8f0f; WORD $0xffff // jg .LBB56_13
+	// .LBB56_7:
+	WORD $0x894c; BYTE $0xdf // movq %r11, %rdi
+	WORD $0x894d; BYTE $0xc3 // movq %r8, %r11
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0xb87d0348 // addq -72(%rbp), %rdi
+	LONG $0x49048d4f // leaq (%r9,%r9,2), %r8
+	LONG $0x0c0d0f41; BYTE $0x38 // prefetchw (%r8,%rdi)
+	LONG $0x4c0d0f41; WORD $0x4038 // prefetchw 64(%r8,%rdi)
+	QUAD $0x000080388c0d0f41; BYTE $0x00 // prefetchw 128(%r8,%rdi)
+	QUAD $0x0000c0388c0d0f41; BYTE $0x00 // prefetchw 192(%r8,%rdi)
+	LONG $0x90458b4c // movq -112(%rbp), %r8
+	LONG $0x0c0d0f41; BYTE $0x38 // prefetchw (%r8,%rdi)
+	LONG $0x4c0d0f41; WORD $0x4038 // prefetchw 64(%r8,%rdi)
+	QUAD $0x000080388c0d0f41; BYTE $0x00 // prefetchw 128(%r8,%rdi)
+	QUAD $0x0000c0388c0d0f41; BYTE $0x00 // prefetchw 192(%r8,%rdi)
+	LONG $0x3b0c0d0f // prefetchw (%rbx,%rdi)
+	LONG $0x3b4c0d0f; BYTE $0x40 // prefetchw 64(%rbx,%rdi)
+	QUAD $0x000000803b8c0d0f // prefetchw 128(%rbx,%rdi)
+	QUAD $0x000000c03b8c0d0f // prefetchw 192(%rbx,%rdi)
+	LONG $0xf6048d4f // leaq (%r14,%r14,8), %r8
+	LONG $0x0c0d0f41; BYTE $0x38 // prefetchw (%r8,%rdi)
+	LONG $0x4c0d0f41; WORD $0x4038 // prefetchw 64(%r8,%rdi)
+	QUAD $0x000080388c0d0f41; BYTE $0x00 // prefetchw 128(%r8,%rdi)
+	QUAD $0x0000c0388c0d0f41; BYTE $0x00 // prefetchw 192(%r8,%rdi)
+	LONG $0x89048d4f // leaq (%r9,%r9,4), %r8
+	LONG $0x0c0d0f41; BYTE $0x38 // prefetchw (%r8,%rdi)
+	LONG $0x4c0d0f41; WORD $0x4038 // prefetchw 64(%r8,%rdi)
+	QUAD $0x000080388c0d0f41; BYTE $0x00 // prefetchw 128(%r8,%rdi)
+	QUAD $0x0000c0388c0d0f41; BYTE $0x00 // prefetchw 192(%r8,%rdi)
+	LONG $0x4c0d0f41; WORD $0x003d // prefetchw (%r13,%rdi)
+	LONG $0x4c0d0f41; WORD $0x403d // prefetchw 64(%r13,%rdi)
+	QUAD $0x0000803d8c0d0f41; BYTE $0x00 // prefetchw 128(%r13,%rdi)
+	QUAD $0x0000c03d8c0d0f41; BYTE $0x00 // prefetchw 192(%r13,%rdi)
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
@@ -9393,127 +9489,145 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x0054a162; WORD $0xed57 // vxorps %xmm21, %xmm21, %xmm21
 	LONG $0x004ca162; WORD $0xf657 // vxorps %xmm22, %xmm22, %xmm22
 	LONG $0x0044a162; WORD $0xff57 // vxorps %xmm23, %xmm23, %xmm23
-	LONG $0x98753b48 // cmpq -104(%rbp), %rsi
-	LONG $0x00be840f; WORD $0x0000 // je .LBB56_25
-	LONG $0x487c5162; WORD $0x1f28 // vmovaps (%r15), %zmm11
-	LONG $0x487c5162; WORD $0x6728; BYTE $0x01 // vmovaps 64(%r15), %zmm12
-	LONG $0x487c5162; WORD $0x5728; BYTE $0x02 // vmovaps 128(%r15), %zmm10
-	LONG $0x487c5162; WORD $0x6f28; BYTE $0x03 // vmovaps 192(%r15), %zmm13
-	LONG $0x487c1162; WORD $0x0c28; BYTE $0x17 // vmovaps (%r15,%r10), %zmm9
-	QUAD $0x01177428487c1162 // vmovaps 64(%r15,%r10), %zmm14
-	QUAD $0x02174428487c1162 // vmovaps 128(%r15,%r10), %zmm8
-	QUAD $0x03177c28487c1162 // vmovaps 192(%r15,%r10), %zmm15
-	LONG $0x487c9162; WORD $0x3c28; BYTE $0x0f // vmovaps (%r15,%r9), %zmm7
-	QUAD $0x010f4428487c8162 // vmovaps 64(%r15,%r9), %zmm16
-	QUAD $0x020f7428487c9162 // vmovaps 128(%r15,%r9), %zmm6
-	QUAD $0x030f4c28487c8162 // vmovaps 192(%r15,%r9), %zmm17
-	LONG $0x521c8d4f // leaq (%r10,%r10,2), %r11
-	LONG $0x487c9162; WORD $0x2c28; BYTE $0x1f // vmovaps (%r15,%r11), %zmm5
-	QUAD $0x011f5428487c8162 // vmovaps 64(%r15,%r11), %zmm18
-	QUAD $0x021f6428487c9162 // vmovaps 128(%r15,%r11), %zmm4
-	QUAD $0x031f5c28487c8162 // vmovaps 192(%r15,%r11), %zmm19
-	LONG $0x487cd162; WORD $0x1c28; BYTE $0x1f // vmovaps (%r15,%rbx), %zmm3
-	QUAD $0x011f6428487cc162 // vmovaps 64(%r15,%rbx), %zmm20
-	QUAD $0x021f5428487cd162 // vmovaps 128(%r15,%rbx), %zmm2
-	QUAD $0x031f6c28487cc162 // vmovaps 192(%r15,%rbx), %zmm21
-	LONG $0x921c8d4f // leaq (%r10,%r10,4), %r11
-	LONG $0x487c9162; WORD $0x0c28; BYTE $0x1f // vmovaps (%r15,%r11), %zmm1
-	QUAD $0x011f7428487c8162 // vmovaps 64(%r15,%r11), %zmm22
-	QUAD $0x021f4428487c9162 // vmovaps 128(%r15,%r11), %zmm0
-	QUAD $0x031f7c28487c8162 // vmovaps 192(%r15,%r11), %zmm23
-	// .LBB56_25:
-	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
-	LONG $0xfdd88e0f; WORD $0xffff // jle .LBB56_26
-	WORD $0x8949; BYTE $0xc5 // movq %rax, %r13
-	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
-	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB56_28:
-	LONG $0xa71c8d4e // leaq (%rdi,%r12,4), %r11
-	LONG $0x487d2262; WORD $0x0418; BYTE $0xa7 // vbroadcastss (%rdi,%r12,4), %zmm24
-	LONG $0x487c4162; WORD $0x4d28; BYTE $0xfd // vmovaps -192(%r13), %zmm25
-	LONG $0x487c4162; WORD $0x5528; BYTE $0xfe // vmovaps -128(%r13), %zmm26
-	LONG $0x487c4162; WORD $0x5d28; BYTE $0xff // vmovaps -64(%r13), %zmm27
-	LONG $0x487c4162; WORD $0x6528; BYTE $0x00 // vmovaps (%r13), %zmm28
+	LONG $0xc0458b4c // movq -64(%rbp), %r8
+	LONG $0x8845394c // cmpq %r8, -120(%rbp)
+	LONG $0x00be840f; WORD $0x0000 // je .LBB56_9
+	LONG $0x487c7162; WORD $0x1f28 // vmovaps (%rdi), %zmm11
+	LONG $0x487c7162; WORD $0x6728; BYTE $0x01 // vmovaps 64(%rdi), %zmm12
+	LONG $0x487c7162; WORD $0x5728; BYTE $0x02 // vmovaps 128(%rdi), %zmm10
+	LONG $0x487c7162; WORD $0x6f28; BYTE $0x03 // vmovaps 192(%rdi), %zmm13
+	LONG $0x487c3162; WORD $0x0c28; BYTE $0x37 // vmovaps (%rdi,%r14), %zmm9
+	QUAD $0x01377428487c3162 // vmovaps 64(%rdi,%r14), %zmm14
+	QUAD $0x02374428487c3162 // vmovaps 128(%rdi,%r14), %zmm8
+	QUAD $0x03377c28487c3162 // vmovaps 192(%rdi,%r14), %zmm15
+	LONG $0x487cb162; WORD $0x3c28; BYTE $0x0f // vmovaps (%rdi,%r9), %zmm7
+	QUAD $0x010f4428487ca162 // vmovaps 64(%rdi,%r9), %zmm16
+	QUAD $0x020f7428487cb162 // vmovaps 128(%rdi,%r9), %zmm6
+	QUAD $0x030f4c28487ca162 // vmovaps 192(%rdi,%r9), %zmm17
+	LONG $0x76048d4f // leaq (%r14,%r14,2), %r8
+	LONG $0x487cb162; WORD $0x2c28; BYTE $0x07 // vmovaps (%rdi,%r8), %zmm5
+	QUAD $0x01075428487ca162 // vmovaps 64(%rdi,%r8), %zmm18
+	QUAD $0x02076428487cb162 // vmovaps 128(%rdi,%r8), %zmm4
+	QUAD $0x03075c28487ca162 // vmovaps 192(%rdi,%r8), %zmm19
+	LONG $0x487cf162; WORD $0x1c28; BYTE $0x17 // vmovaps (%rdi,%rdx), %zmm3
+	QUAD $0x01176428487ce162 // vmovaps 64(%rdi,%rdx), %zmm20
+	QUAD $0x02175428487cf162 // vmovaps 128(%rdi,%rdx), %zmm2
+	QUAD $0x03176c28487ce162 // vmovaps 192(%rdi,%rdx), %zmm21
+	LONG $0xb6048d4f // leaq (%r14,%r14,4), %r8
+	LONG $0x487cb162; WORD $0x0c28; BYTE $0x07 // vmovaps (%rdi,%r8), %zmm1
+	QUAD $0x01077428487ca162 // vmovaps 64(%rdi,%r8), %zmm22
+	QUAD $0x02074428487cb162 // vmovaps 128(%rdi,%r8), %zmm0
+	QUAD $0x03077c28487ca162 // vmovaps 192(%rdi,%r8), %zmm23
+	// .LBB56_9:
+	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
+	LONG $0xfd178e0f; WORD $0xffff // jle .LBB56_12
+	WORD $0x894d; BYTE $0xfc // movq %r15, %r12
+	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
+	BYTE $0x90 // nothing, up to a multiple of 16
+	// .LBB56_11:
+	LONG $0x96048d4e // leaq (%rsi,%r10,4), %r8
+	LONG $0x487d2262; WORD $0x0418; BYTE $0x96 // vbroadcastss (%rsi,%r10,4), %zmm24
+	QUAD $0xfd244c28487c4162 // vmovaps -192(%r12), %zmm25
+	QUAD $0xfe245428487c4162 // vmovaps -128(%r12), %zmm26
+	QUAD $0xff245c28487c4162 // vmovaps -64(%r12), %zmm27
+	LONG $0x487c4162; WORD $0x2428; BYTE $0x24 // vmovaps (%r12), %zmm28
 	LONG $0x403d1262; WORD $0xd9b8 // vfmadd231ps %zmm25, %zmm24, %zmm11
 	LONG $0x403d1262; WORD $0xe2b8 // vfmadd231ps %zmm26, %zmm24, %zmm12
 	LONG $0x403d1262; WORD $0xd3b8 // vfmadd231ps %zmm27, %zmm24, %zmm10
-	LONG $0x487d2262; WORD $0x2c18; BYTE $0x19 // vbroadcastss (%rcx,%r11), %zmm29
+	LONG $0x487d2262; WORD $0x2c18; BYTE $0x00 // vbroadcastss (%rax,%r8), %zmm29
 	LONG $0x401d1262; WORD $0xe8b8 // vfmadd231ps %zmm24, %zmm28, %zmm13
-	WORD $0x0149; BYTE $0xcb // addq %rcx, %r11
+	WORD $0x0149; BYTE $0xc0 // addq %rax, %r8
 	LONG $0x40151262; WORD $0xc9b8 // vfmadd231ps %zmm25, %zmm29, %zmm9
 	LONG $0x40151262; WORD $0xf2b8 // vfmadd231ps %zmm26, %zmm29, %zmm14
 	LONG $0x40151262; WORD $0xc3b8 // vfmadd231ps %zmm27, %zmm29, %zmm8
 	LONG $0x401d1262; WORD $0xfdb8 // vfmadd231ps %zmm29, %zmm28, %zmm15
-	LONG $0x487d2262; WORD $0x0418; BYTE $0x19 // vbroadcastss (%rcx,%r11), %zmm24
-	WORD $0x0149; BYTE $0xcb // addq %rcx, %r11
+	LONG $0x487d2262; WORD $0x0418; BYTE $0x00 // vbroadcastss (%rax,%r8), %zmm24
+	WORD $0x0149; BYTE $0xc0 // addq %rax, %r8
 	LONG $0x403d9262; WORD $0xf9b8 // vfmadd231ps %zmm25, %zmm24, %zmm7
 	LONG $0x403d8262; WORD $0xc2b8 // vfmadd231ps %zmm26, %zmm24, %zmm16
 	LONG $0x403d9262; WORD $0xf3b8 // vfmadd231ps %zmm27, %zmm24, %zmm6
 	LONG $0x401d8262; WORD $0xc8b8 // vfmadd231ps %zmm24, %zmm28, %zmm17
-	LONG $0x487d2262; WORD $0x0418; BYTE $0x19 // vbroadcastss (%rcx,%r11), %zmm24
-	WORD $0x0149; BYTE $0xcb // addq %rcx, %r11
+	LONG $0x487d2262; WORD $0x0418; BYTE $0x00 // vbroadcastss (%rax,%r8), %zmm24
+	WORD $0x0149; BYTE $0xc0 // addq %rax, %r8
 	LONG $0x403d9262; WORD $0xe9b8 // vfmadd231ps %zmm25, %zmm24, %zmm5
 	LONG $0x403d8262; WORD $0xd2b8 // vfmadd231ps %zmm26, %zmm24, %zmm18
 	LONG $0x403d9262; WORD $0xe3b8 // vfmadd231ps %zmm27, %zmm24, %zmm4
 	LONG $0x401d8262; WORD $0xd8b8 // vfmadd231ps %zmm24, %zmm28, %zmm19
-	LONG $0x487d2262; WORD $0x0418; BYTE $0x19 // vbroadcastss (%rcx,%r11), %zmm24
-	WORD $0x0149; BYTE $0xcb // addq %rcx, %r11
+	LONG $0x487d2262; WORD $0x0418; BYTE $0x00 // vbroadcastss (%rax,%r8), %zmm24
+	WORD $0x0149; BYTE $0xc0 // addq %rax, %r8
 	LONG $0x403d9262; WORD $0xd9b8 // vfmadd231ps %zmm25, %zmm24, %zmm3
 	LONG $0x403d8262; WORD $0xe2b8 // vfmadd231ps %zmm26, %zmm24, %zmm20
 	LONG $0x403d9262; WORD $0xd3b8 // vfmadd231ps %zmm27, %zmm24, %zmm2
-	LONG $0x487d2262; WORD $0x2c18; BYTE $0x19 // vbroadcastss (%rcx,%r11), %zmm29
+	LONG $0x487d2262; WORD $0x2c18; BYTE $0x00 // vbroadcastss (%rax,%r8), %zmm29
 	LONG $0x401d8262; WORD $0xe8b8 // vfmadd231ps %zmm24, %zmm28, %zmm21
 	LONG $0x40159262; WORD $0xc9b8 // vfmadd231ps %zmm25, %zmm29, %zmm1
 	LONG $0x40158262; WORD $0xf2b8 // vfmadd231ps %zmm26, %zmm29, %zmm22
 	LONG $0x40159262; WORD $0xc3b8 // vfmadd231ps %zmm27, %zmm29, %zmm0
 	LONG $0x40158262; WORD $0xfcb8 // vfmadd231ps %zmm28, %zmm29, %zmm23
-	WORD $0xff49; BYTE $0xc4 // incq %r12
-	WORD $0x014d; BYTE $0xd5 // addq %r10, %r13
-	WORD $0x394c; BYTE $0xe2 // cmpq %r12, %rdx
-	LONG $0xff0b850f; WORD $0xffff // jne .LBB56_28
-	LONG $0xfffcd6e9; BYTE $0xff // jmp .LBB56_26
-	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB56_5:
-	LONG $0xc8458b48 // movq -56(%rbp), %rax
-	LONG $0xc6af0f49 // imulq %r14, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0xb85d8b4c // movq -72(%rbp), %r11
-	LONG $0x08430349 // addq 8(%r11), %rax
-	LONG $0x18738b4d // movq 24(%r11), %r14
-	LONG $0x607b8b4d // movq 96(%r11), %r15
-	LONG $0xc07d894c // movq %r15, -64(%rbp)
-	LONG $0x107b8b4d // movq 16(%r11), %r15
-	LONG $0xd07d034c // addq -48(%rbp), %r15
-	WORD $0x894d; BYTE $0xc3 // movq %r8, %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	WORD $0x014d; BYTE $0xde // addq %r11, %r14
-	LONG $0x40c68349 // addq $64, %r14
-	LONG $0x00007de9; BYTE $0x00 // jmp .LBB56_6
-	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB56_11:
-	LONG $0x487cd162; WORD $0x6d29; BYTE $0x00 // vmovaps %zmm5, (%r13)
-	LONG $0x487cd162; WORD $0x7529; BYTE $0x01 // vmovaps %zmm6, 64(%r13)
-	QUAD $0x00156429487c9162 // vmovaps %zmm4, (%r13,%r10)
-	QUAD $0x01157c29487c9162 // vmovaps %zmm7, 64(%r13,%r10)
-	QUAD $0x000d5c29487c9162 // vmovaps %zmm3, (%r13,%r9)
-	QUAD $0x010d4429487c1162 // vmovaps %zmm8, 64(%r13,%r9)
-	LONG $0x523c8d4b // leaq (%r10,%r10,2), %rdi
-	QUAD $0x003d5429487cd162 // vmovaps %zmm2, (%r13,%rdi)
-	QUAD $0x013d4c29487c5162 // vmovaps %zmm9, 64(%r13,%rdi)
-	QUAD $0x001d4c29487cd162 // vmovaps %zmm1, (%r13,%rbx)
-	QUAD $0x011d5429487c5162 // vmovaps %zmm10, 64(%r13,%rbx)
-	LONG $0x923c8d4b // leaq (%r10,%r10,4), %rdi
-	QUAD $0x003d4429487cd162 // vmovaps %zmm0, (%r13,%rdi)
-	QUAD $0x013d5c29487c5162 // vmovaps %zmm11, 64(%r13,%rdi)
-	LONG $0x02788d49 // leaq 2(%r8), %rdi
-	LONG $0x80ee8349 // subq $-128, %r14
-	LONG $0xb07d3b48 // cmpq -80(%rbp), %rdi
-	LONG $0xfa778f0f; WORD $0xffff // jg .LBB56_12
-	// .LBB56_6:
-	WORD $0x894d; BYTE $0xc5 // movq %r8, %r13
-	WORD $0x8949; BYTE $0xf8 // movq %rdi, %r8
-	LONG $0x06e5c149 // shlq $6, %r13
-	WORD $0x0149; BYTE $0xc5 // addq %rax, %r13
+	WORD $0xff49; BYTE $0xc2 // incq %r10
+	WORD $0x014d; BYTE $0xf4 // addq %r14, %r12
+	WORD $0x394c; BYTE $0xd1 // cmpq %r10, %rcx
+	LONG $0xff08850f; WORD $0xffff // jne .LBB56_11
+	LONG $0xfffc13e9; BYTE $0xff // jmp .LBB56_12
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB56_14:
+	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
+	LONG $0x7daf0f48; BYTE $0xa0 // imulq -96(%rbp), %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0xa8458b4c // movq -88(%rbp), %r8
+	LONG $0x08780349 // addq 8(%r8), %rdi
+	LONG $0xb87d8948 // movq %rdi, -72(%rbp)
+	LONG $0x18788b49 // movq 24(%r8), %rdi
+	LONG $0x60508b4d // movq 96(%r8), %r10
+	LONG $0xc055894c // movq %r10, -64(%rbp)
+	LONG $0x10788b4d // movq 16(%r8), %r15
+	LONG $0xc87d034c // addq -56(%rbp), %r15
+	WORD $0x894d; BYTE $0xd8 // movq %r11, %r8
+	LONG $0x06e0c149 // shlq $6, %r8
+	WORD $0x014c; BYTE $0xc7 // addq %r8, %rdi
+	LONG $0x40c78348 // addq $64, %rdi
+	WORD $0x77eb // jmp .LBB56_15
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB56_20:
+	LONG $0x487cd162; WORD $0x2c29; BYTE $0x24 // vmovaps %zmm5, (%r12)
+	QUAD $0x01247429487cd162 // vmovaps %zmm6, 64(%r12)
+	LONG $0x487c9162; WORD $0x2429; BYTE $0x34 // vmovaps %zmm4, (%r12,%r14)
+	QUAD $0x01347c29487c9162 // vmovaps %zmm7, 64(%r12,%r14)
+	LONG $0x487c9162; WORD $0x1c29; BYTE $0x0c // vmovaps %zmm3, (%r12,%r9)
+	QUAD $0x010c4429487c1162 // vmovaps %zmm8, 64(%r12,%r9)
+	LONG $0x76348d4b // leaq (%r14,%r14,2), %rsi
+	LONG $0x487cd162; WORD $0x1429; BYTE $0x34 // vmovaps %zmm2, (%r12,%rsi)
+	QUAD $0x01344c29487c5162 // vmovaps %zmm9, 64(%r12,%rsi)
+	LONG $0x487cd162; WORD $0x0c29; BYTE $0x14 // vmovaps %zmm1, (%r12,%rdx)
+	QUAD $0x01145429487c5162 // vmovaps %zmm10, 64(%r12,%rdx)
+	LONG $0xb6348d4b // leaq (%r14,%r14,4), %rsi
+	LONG $0x487cd162; WORD $0x0429; BYTE $0x34 // vmovaps %zmm0, (%r12,%rsi)
+	QUAD $0x01345c29487c5162 // vmovaps %zmm11, 64(%r12,%rsi)
+	LONG $0x02738d49 // leaq 2(%r11), %rsi
+	LONG $0x80ef8348 // subq $-128, %rdi
+	LONG $0xb0753b48 // cmpq -80(%rbp), %rsi
+	LONG $0xf9878f0f; WORD $0xffff // jg .LBB56_21
+	// .LBB56_15:
+	WORD $0x894d; BYTE $0xdc // movq %r11, %r12
+	WORD $0x8949; BYTE $0xf3 // movq %rsi, %r11
+	LONG $0x06e4c149 // shlq $6, %r12
+	LONG $0xb865034c // addq -72(%rbp), %r12
+	LONG $0x49348d4b // leaq (%r9,%r9,2), %rsi
+	LONG $0x0c0d0f42; BYTE $0x26 // prefetchw (%rsi,%r12)
+	LONG $0x4c0d0f42; WORD $0x4026 // prefetchw 64(%rsi,%r12)
+	LONG $0x90758b48 // movq -112(%rbp), %rsi
+	LONG $0x0c0d0f42; BYTE $0x26 // prefetchw (%rsi,%r12)
+	LONG $0x4c0d0f42; WORD $0x4026 // prefetchw 64(%rsi,%r12)
+	LONG $0x0c0d0f42; BYTE $0x23 // prefetchw (%rbx,%r12)
+	LONG $0x4c0d0f42; WORD $0x4023 // prefetchw 64(%rbx,%r12)
+	LONG $0xf6348d4b // leaq (%r14,%r14,8), %rsi
+	LONG $0x0c0d0f42; BYTE $0x26 // prefetchw (%rsi,%r12)
+	LONG $0x4c0d0f42; WORD $0x4026 // prefetchw 64(%rsi,%r12)
+	LONG $0x89348d4b // leaq (%r9,%r9,4), %rsi
+	LONG $0x0c0d0f42; BYTE $0x26 // prefetchw (%rsi,%r12)
+	LONG $0x4c0d0f42; WORD $0x4026 // prefetchw 64(%rsi,%r12)
+	LONG $0x4c0d0f43; WORD $0x0025 // prefetchw (%r13,%r12)
+	LONG $0x4c0d0f43; WORD $0x4025 // prefetchw 64(%r13,%r12)
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
@@ -9526,61 +9640,62 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
 	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
 	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
-	LONG $0xc0753b48 // cmpq -64(%rbp), %rsi
-	WORD $0x6674 // je .LBB56_8
-	LONG $0x487cd162; WORD $0x6d28; BYTE $0x00 // vmovaps (%r13), %zmm5
-	LONG $0x487cd162; WORD $0x7528; BYTE $0x01 // vmovaps 64(%r13), %zmm6
-	QUAD $0x00156428487c9162 // vmovaps (%r13,%r10), %zmm4
-	QUAD $0x01157c28487c9162 // vmovaps 64(%r13,%r10), %zmm7
-	QUAD $0x000d5c28487c9162 // vmovaps (%r13,%r9), %zmm3
-	QUAD $0x010d4428487c1162 // vmovaps 64(%r13,%r9), %zmm8
-	LONG $0x523c8d4b // leaq (%r10,%r10,2), %rdi
-	QUAD $0x003d5428487cd162 // vmovaps (%r13,%rdi), %zmm2
-	QUAD $0x013d4c28487c5162 // vmovaps 64(%r13,%rdi), %zmm9
-	QUAD $0x001d4c28487cd162 // vmovaps (%r13,%rbx), %zmm1
-	QUAD $0x011d5428487c5162 // vmovaps 64(%r13,%rbx), %zmm10
-	LONG $0x923c8d4b // leaq (%r10,%r10,4), %rdi
-	QUAD $0x003d4428487cd162 // vmovaps (%r13,%rdi), %zmm0
-	QUAD $0x013d5c28487c5162 // vmovaps 64(%r13,%rdi), %zmm11
-	// .LBB56_8:
-	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
-	LONG $0xfed28e0f; WORD $0xffff // jle .LBB56_11
-	WORD $0x894d; BYTE $0xf4 // movq %r14, %r12
-	WORD $0xff31 // xorl %edi, %edi
+	LONG $0xc0758b48 // movq -64(%rbp), %rsi
+	LONG $0x88753948 // cmpq %rsi, -120(%rbp)
+	WORD $0x6274 // je .LBB56_17
+	LONG $0x487cd162; WORD $0x2c28; BYTE $0x24 // vmovaps (%r12), %zmm5
+	QUAD $0x01247428487cd162 // vmovaps 64(%r12), %zmm6
+	LONG $0x487c9162; WORD $0x2428; BYTE $0x34 // vmovaps (%r12,%r14), %zmm4
+	QUAD $0x01347c28487c9162 // vmovaps 64(%r12,%r14), %zmm7
+	LONG $0x487c9162; WORD $0x1c28; BYTE $0x0c // vmovaps (%r12,%r9), %zmm3
+	QUAD $0x010c4428487c1162 // vmovaps 64(%r12,%r9), %zmm8
+	LONG $0x76348d4b // leaq (%r14,%r14,2), %rsi
+	LONG $0x487cd162; WORD $0x1428; BYTE $0x34 // vmovaps (%r12,%rsi), %zmm2
+	QUAD $0x01344c28487c5162 // vmovaps 64(%r12,%rsi), %zmm9
+	LONG $0x487cd162; WORD $0x0c28; BYTE $0x14 // vmovaps (%r12,%rdx), %zmm1
+	QUAD $0x01145428487c5162 // vmovaps 64(%r12,%rdx), %zmm10
+	LONG $0xb6348d4b // leaq (%r14,%r14,4), %rsi
+	LONG $0x487cd162; WORD $0x0428; BYTE $0x34 // vmovaps (%r12,%rsi), %zmm0
+	QUAD $0x01345c28487c5162 // vmovaps 64(%r12,%rsi), %zmm11
+	// .LBB56_17:
+	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
+	LONG $0xfe828e0f; WORD $0xffff // jle .LBB56_20
+	WORD $0x8949; BYTE $0xfa // movq %rdi, %r10
+	WORD $0xf631 // xorl %esi, %esi
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB56_10:
-	LONG $0x487d5262; WORD $0x2418; BYTE $0xbf // vbroadcastss (%r15,%rdi,4), %zmm12
-	LONG $0xbf1c8d4d // leaq (%r15,%rdi,4), %r11
-	QUAD $0xff246c28487c5162 // vmovaps -64(%r12), %zmm13
-	LONG $0x487c5162; WORD $0x3428; BYTE $0x24 // vmovaps (%r12), %zmm14
+	// .LBB56_19:
+	LONG $0x487d5262; WORD $0x2418; BYTE $0xb7 // vbroadcastss (%r15,%rsi,4), %zmm12
+	LONG $0xb7048d4d // leaq (%r15,%rsi,4), %r8
+	LONG $0x487c5162; WORD $0x6a28; BYTE $0xff // vmovaps -64(%r10), %zmm13
+	LONG $0x487c5162; WORD $0x3228 // vmovaps (%r10), %zmm14
 	LONG $0x481dd262; WORD $0xedb8 // vfmadd231ps %zmm13, %zmm12, %zmm5
 	LONG $0x480dd262; WORD $0xf4b8 // vfmadd231ps %zmm12, %zmm14, %zmm6
-	LONG $0x487d3262; WORD $0x2418; BYTE $0x19 // vbroadcastss (%rcx,%r11), %zmm12
-	WORD $0x0149; BYTE $0xcb // addq %rcx, %r11
+	LONG $0x487d3262; WORD $0x2418; BYTE $0x00 // vbroadcastss (%rax,%r8), %zmm12
+	WORD $0x0149; BYTE $0xc0 // addq %rax, %r8
 	LONG $0x481dd262; WORD $0xe5b8 // vfmadd231ps %zmm13, %zmm12, %zmm4
 	LONG $0x480dd262; WORD $0xfcb8 // vfmadd231ps %zmm12, %zmm14, %zmm7
-	LONG $0x487d3262; WORD $0x2418; BYTE $0x19 // vbroadcastss (%rcx,%r11), %zmm12
-	WORD $0x0149; BYTE $0xcb // addq %rcx, %r11
+	LONG $0x487d3262; WORD $0x2418; BYTE $0x00 // vbroadcastss (%rax,%r8), %zmm12
+	WORD $0x0149; BYTE $0xc0 // addq %rax, %r8
 	LONG $0x481dd262; WORD $0xddb8 // vfmadd231ps %zmm13, %zmm12, %zmm3
-	LONG $0x487d3262; WORD $0x3c18; BYTE $0x19 // vbroadcastss (%rcx,%r11), %zmm15
+	LONG $0x487d3262; WORD $0x3c18; BYTE $0x00 // vbroadcastss (%rax,%r8), %zmm15
 	LONG $0x480d5262; WORD $0xc4b8 // vfmadd231ps %zmm12, %zmm14, %zmm8
-	WORD $0x0149; BYTE $0xcb // addq %rcx, %r11
+	WORD $0x0149; BYTE $0xc0 // addq %rax, %r8
 	LONG $0x4805d262; WORD $0xd5b8 // vfmadd231ps %zmm13, %zmm15, %zmm2
 	LONG $0x480d5262; WORD $0xcfb8 // vfmadd231ps %zmm15, %zmm14, %zmm9
-	LONG $0x487d3262; WORD $0x2418; BYTE $0x19 // vbroadcastss (%rcx,%r11), %zmm12
-	WORD $0x0149; BYTE $0xcb // addq %rcx, %r11
+	LONG $0x487d3262; WORD $0x2418; BYTE $0x00 // vbroadcastss (%rax,%r8), %zmm12
+	WORD $0x0149; BYTE $0xc0 // addq %rax, %r8
 	LONG $0x481dd262; WORD $0xcdb8 // vfmadd231ps %zmm13, %zmm12, %zmm1
 	LONG $0x480d5262; WORD $0xd4b8 // vfmadd231ps %zmm12, %zmm14, %zmm10
-	LONG $0x487d3262; WORD $0x2418; BYTE $0x19 // vbroadcastss (%rcx,%r11), %zmm12
+	LONG $0x487d3262; WORD $0x2418; BYTE $0x00 // vbroadcastss (%rax,%r8), %zmm12
 	LONG $0x481dd262; WORD $0xc5b8 // vfmadd231ps %zmm13, %zmm12, %zmm0
 	LONG $0x481d5262; WORD $0xdeb8 // vfmadd231ps %zmm14, %zmm12, %zmm11
-	WORD $0xff48; BYTE $0xc7 // incq %rdi
-	WORD $0x014d; BYTE $0xd4 // addq %r10, %r12
-	WORD $0x3948; BYTE $0xfa // cmpq %rdi, %rdx
-	LONG $0xff60850f; WORD $0xffff // jne .LBB56_10
-	LONG $0xfffe1be9; BYTE $0xff // jmp .LBB56_11
-	// .LBB56_21:
-	LONG $0x40c48348 // addq $64, %rsp
+	WORD $0xff48; BYTE $0xc6 // incq %rsi
+	WORD $0x014d; BYTE $0xf2 // addq %r14, %r10
+	WORD $0x3948; BYTE $0xf1 // cmpq %rsi, %rcx
+	LONG $0xff62850f; WORD $0xffff // jne .LBB56_19
+	LONG $0xfffdcde9; BYTE $0xff // jmp .LBB56_20
+	// .LBB56_30:
+	LONG $0x88c48148; WORD $0x0000; BYTE $0x00 // addq $136, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
 	WORD $0x5d41 // popq %r13
@@ -9589,7 +9704,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	BYTE $0x5d // popq %rbp
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
-	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
+	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
 
 	// pairs:
 	BYTE $0x55 // pushq %rbp
@@ -12143,19 +12258,19 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x604f8b48 // movq 96(%rdi), %rcx
 	LONG $0xc84d8948 // movq %rcx, -56(%rbp)
 	LONG $0xc0a28d4d; WORD $0x0000; BYTE $0x00 // leaq 192(%r10), %r12
-	QUAD $0x091e055948fdf262; WORD $0x0000 // vpbroadcastq .LCPI60_0(%rip), %zmm0
-	QUAD $0x093c0d5948fdf262; WORD $0x0000 // vpbroadcastq .LCPI60_1(%rip), %zmm1
+	QUAD $0x08fe055948fdf262; WORD $0x0000 // vpbroadcastq .LCPI60_0(%rip), %zmm0
+	QUAD $0x091c0d5948fdf262; WORD $0x0000 // vpbroadcastq .LCPI60_1(%rip), %zmm1
 	LONG $0xfcb18d4d; WORD $0xb291; BYTE $0x04 // leaq 78811644(%r9), %r14
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	QUAD $0x087b1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI60_18(%rip), %zmm11
-	QUAD $0x08892d18487d7262; WORD $0x0000 // vbroadcastss .LCPI60_6(%rip), %zmm13
-	QUAD $0x07eb0518487d7262; WORD $0x0000 // vbroadcastss .LCPI60_7(%rip), %zmm8
-	QUAD $0x087d3518487d7262; WORD $0x0000 // vbroadcastss .LCPI60_8(%rip), %zmm14
-	QUAD $0x08b73d18487d7262; WORD $0x0000 // vbroadcastss .LCPI60_9(%rip), %zmm15
-	QUAD $0x07ad0518487de262; WORD $0x0000 // vbroadcastss .LCPI60_10(%rip), %zmm16
-	QUAD $0x080f0d18487de262; WORD $0x0000 // vbroadcastss .LCPI60_12(%rip), %zmm17
-	QUAD $0x08192518487d7262; WORD $0x0000 // vbroadcastss .LCPI60_13(%rip), %zmm12
-	QUAD $0x076b1518487de262; WORD $0x0000 // vbroadcastss .LCPI60_17(%rip), %zmm18
+	QUAD $0x085b1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI60_18(%rip), %zmm11
+	QUAD $0x08692d18487d7262; WORD $0x0000 // vbroadcastss .LCPI60_6(%rip), %zmm13
+	QUAD $0x07cb0518487d7262; WORD $0x0000 // vbroadcastss .LCPI60_7(%rip), %zmm8
+	QUAD $0x085d3518487d7262; WORD $0x0000 // vbroadcastss .LCPI60_8(%rip), %zmm14
+	QUAD $0x08973d18487d7262; WORD $0x0000 // vbroadcastss .LCPI60_9(%rip), %zmm15
+	QUAD $0x078d0518487de262; WORD $0x0000 // vbroadcastss .LCPI60_10(%rip), %zmm16
+	QUAD $0x07ef0d18487de262; WORD $0x0000 // vbroadcastss .LCPI60_12(%rip), %zmm17
+	QUAD $0x07f92518487d7262; WORD $0x0000 // vbroadcastss .LCPI60_13(%rip), %zmm12
+	QUAD $0x074b1518487de262; WORD $0x0000 // vbroadcastss .LCPI60_17(%rip), %zmm18
 	LONG $0x404da362; WORD $0xf625; BYTE $0xff // vpternlogd $255, %zmm22, %zmm22, %zmm22
 	LONG $0xd06d8b4c // movq -48(%rbp), %r13
 	LONG $0xb07d894c // movq %r15, -80(%rbp)
@@ -12169,7 +12284,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x06e0c148 // shlq $6, %rax
 	LONG $0x487cf162; WORD $0x1428; BYTE $0x02 // vmovaps (%rdx,%rax), %zmm2
 	LONG $0x4854f162; WORD $0xc2c2; BYTE $0x01 // vcmpltps %zmm2, %zmm5, %k0
-	QUAD $0x08271554586cf162; WORD $0x0000 // vandps .LCPI60_5(%rip){1to16}, %zmm2, %zmm2
+	QUAD $0x08071554586cf162; WORD $0x0000 // vandps .LCPI60_5(%rip){1to16}, %zmm2, %zmm2
 	LONG $0x4814f162; WORD $0xd25d // vminps %zmm2, %zmm13, %zmm2
 	LONG $0x487cd162; WORD $0xd828 // vmovaps %zmm8, %zmm3
 	LONG $0x486dd262; WORD $0xdeba // vfmsub231ps %zmm14, %zmm2, %zmm3
@@ -12348,8 +12463,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xe0c1; BYTE $0x06 // shll $6, %eax
 	QUAD $0x01041472486dd162 // vpsrld $1, (%r12,%rax), %zmm2
 	LONG $0x487c6162; WORD $0xc25b // vcvtdq2ps %zmm2, %zmm24
-	QUAD $0x03571518487df262; WORD $0x0000 // vbroadcastss .LCPI60_3(%rip), %zmm2
-	QUAD $0x04110598586d6262; WORD $0x0000 // vfmadd132ps .LCPI60_2(%rip){1to16}, %zmm2, %zmm24
+	QUAD $0x03371518487df262; WORD $0x0000 // vbroadcastss .LCPI60_3(%rip), %zmm2
+	QUAD $0x03f10598586d6262; WORD $0x0000 // vfmadd132ps .LCPI60_2(%rip){1to16}, %zmm2, %zmm24
 	LONG $0xa84d8b48 // movq -88(%rbp), %rcx
 	LONG $0xb86d8b4c // movq -72(%rbp), %r13
 	LONG $0xa904634a // movslq (%rcx,%r13,4), %rax
@@ -12357,13 +12472,13 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xc839 // cmpl %ecx, %eax
 	LONG $0x01048d0f; WORD $0x0000 // jge .LBB60_24
 	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
-	QUAD $0x03870d18487d6262; WORD $0x0000 // vbroadcastss .LCPI60_4(%rip), %zmm25
+	QUAD $0x03670d18487d6262; WORD $0x0000 // vbroadcastss .LCPI60_4(%rip), %zmm25
 	LONG $0xb07d8b4c // movq -80(%rbp), %r15
-	QUAD $0x03f90d18487d7262; WORD $0x0000 // vbroadcastss .LCPI60_11(%rip), %zmm9
-	QUAD $0x032f1518487d7262; WORD $0x0000 // vbroadcastss .LCPI60_14(%rip), %zmm10
-	QUAD $0x03991d18487de262; WORD $0x0000 // vbroadcastss .LCPI60_15(%rip), %zmm19
-	QUAD $0x03472518487de262; WORD $0x0000 // vbroadcastss .LCPI60_16(%rip), %zmm20
-	QUAD $0x034d2d58487de262; WORD $0x0000 // vpbroadcastd .LCPI60_19(%rip), %zmm21
+	QUAD $0x03d90d18487d7262; WORD $0x0000 // vbroadcastss .LCPI60_11(%rip), %zmm9
+	QUAD $0x030f1518487d7262; WORD $0x0000 // vbroadcastss .LCPI60_14(%rip), %zmm10
+	QUAD $0x03791d18487de262; WORD $0x0000 // vbroadcastss .LCPI60_15(%rip), %zmm19
+	QUAD $0x03272518487de262; WORD $0x0000 // vbroadcastss .LCPI60_16(%rip), %zmm20
+	QUAD $0x032d2d58487de262; WORD $0x0000 // vpbroadcastd .LCPI60_19(%rip), %zmm21
 	WORD $0x53eb // jmp .LBB60_8
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB60_11:
@@ -12403,10 +12518,10 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB60_24:
 	LONG $0xc87d8348; BYTE $0x00 // cmpq $0, -56(%rbp)
-	QUAD $0x03010d18487d7262; WORD $0x0000 // vbroadcastss .LCPI60_11(%rip), %zmm9
-	QUAD $0x02371518487d7262; WORD $0x0000 // vbroadcastss .LCPI60_14(%rip), %zmm10
-	QUAD $0x02a11d18487de262; WORD $0x0000 // vbroadcastss .LCPI60_15(%rip), %zmm19
-	QUAD $0x024f2518487de262; WORD $0x0000 // vbroadcastss .LCPI60_16(%rip), %zmm20
+	QUAD $0x02e10d18487d7262; WORD $0x0000 // vbroadcastss .LCPI60_11(%rip), %zmm9
+	QUAD $0x02171518487d7262; WORD $0x0000 // vbroadcastss .LCPI60_14(%rip), %zmm10
+	QUAD $0x02811d18487de262; WORD $0x0000 // vbroadcastss .LCPI60_15(%rip), %zmm19
+	QUAD $0x022f2518487de262; WORD $0x0000 // vbroadcastss .LCPI60_16(%rip), %zmm20
 	LONG $0xfaae850f; WORD $0xffff // jne .LBB60_13
 	LONG $0xfffb50e9; BYTE $0xff // jmp .LBB60_22
 	// .LBB60_14:
@@ -12449,8 +12564,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
 	WORD $0x8949; BYTE $0xc0 // movq %rax, %r8
 	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
-	QUAD $0x01201518487d7262; WORD $0x0000 // vbroadcastss .LCPI60_17(%rip), %zmm10
-	QUAD $0x017e1d58487de262; WORD $0x0000 // vpbroadcastd .LCPI60_19(%rip), %zmm19
+	QUAD $0x01001518487d7262; WORD $0x0000 // vbroadcastss .LCPI60_17(%rip), %zmm10
+	QUAD $0x015e1d58487de262; WORD $0x0000 // vpbroadcastd .LCPI60_19(%rip), %zmm19
 	WORD $0x9066 // nothing, up to a multiple of 16
 	// .LBB60_17:
 	LONG $0x487cd162; WORD $0x3828 // vmovaps (%r8), %zmm7
@@ -12500,10 +12615,6 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	BYTE $0xc3 // retq
 
 	// Constants.
-	QUAD $0xcccccccccccccccc
-	QUAD $0xcccccccccccccccc
-	QUAD $0xcccccccccccccccc
-	QUAD $0xcccccccccccccccc
 	QUAD $0xcccccccccccccccc
 	QUAD $0xcccccccccccccccc
 	QUAD $0xcccccccccccccccc
@@ -12559,35 +12670,11 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0x0400000000cd9e8d
 	QUAD $0x8300000000000000
 	QUAD $0x103fe45f306dc9c8
-	QUAD $0x0000000000000000
-	QUAD $0x0100000009000000
-	QUAD $0x020000000a000000
-	QUAD $0x030000000a000000
-	QUAD $0x040000000b000000
-	QUAD $0x000000000d000000
-	QUAD $0x0000000000000000
-	QUAD $0x0500000000000000
-	QUAD $0x060000000e000000
-	QUAD $0x000000000e000000
-	QUAD $0x0000000000000000
-	QUAD $0x0700000000000000
-	QUAD $0x000000000f000000
-	QUAD $0x8000000040000000
-	QUAD $0x00000000c0000000
-	QUAD $0x8000000140000001
-	QUAD $0x00000001c0000001
-	QUAD $0x0700000000000000
-	QUAD $0x0000000000000000
-	QUAD $0x0300000000000000
-	QUAD $0x0000000000000000
-	QUAD $0x0a00000002000000
-	QUAD $0x0000000000000000
-	QUAD $0x0500000000000000
-	QUAD $0x0000000007000000
-	QUAD $0x0100000000000000
-	QUAD $0x0200000000000000
-	QUAD $0x0300000000000000
-	QUAD $0x0800000000000000
+	QUAD $0xcc00000000000000
+	QUAD $0xcccccccccccccccc
+	QUAD $0xcccccccccccccccc
+	QUAD $0xcccccccccccccccc
+	QUAD $0x08cccccccccccccc
 	QUAD $0x0900000000000000
 	QUAD $0x0a00000000000000
 	QUAD $0x0b00000000000000
@@ -12619,4 +12706,12 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0x8000000240000002
 	QUAD $0x00000002c0000002
 	QUAD $0x8000000340000003
-	LONG $0xc0000003; WORD $0x0003; BYTE $0x00
+	QUAD $0x00000003c0000003
+	QUAD $0x8000000040000000
+	QUAD $0x00000000c0000000
+	QUAD $0x8000000140000001
+	QUAD $0x00000001c0000001
+	QUAD $0x0100000000000000
+	QUAD $0x0200000000000000
+	QUAD $0x0300000000000000
+	LONG $0x00000000; WORD $0x0000; BYTE $0x00

@@ -95,7 +95,7 @@ func TestKernelsOfSeveralOperandsGiveTheBitsOfPlainGo(t *testing.T) {
 
 func TestProductsGiveTheBitsOfPlainGo(t *testing.T) {
 	r := rand.New(rand.NewPCG(5, 6))
-	for _, tc := range []struct{ outputs, inputs, vectors, times int }{{1, 1, 1, 1}, {6, 2, 2, 1}, {2, 5, 3, 1}, {8, 3, 5, 2}, {13, 7, 1, 3}, {64, 9, 2, 1}, {31, 64, 3, 2}, {16, 5, 7, 2}, {25, 3, 6, 1}, {2, 4, 7, 1}} {
+	for _, tc := range []struct{ outputs, inputs, vectors, times int }{{1, 1, 1, 1}, {6, 2, 2, 1}, {2, 5, 3, 1}, {8, 3, 5, 2}, {13, 7, 1, 3}, {64, 9, 2, 1}, {31, 64, 3, 2}, {16, 5, 7, 2}, {25, 3, 6, 1}, {2, 4, 7, 1}, {20, 196, 1, 1}} {
 		panels := (tc.outputs + Panel - 1) / Panel
 		w, packed, bias := aligned(r, tc.outputs*tc.inputs), aligned(r, panels*Panel*tc.inputs), aligned(r, panels*Panel)
 		for _, strides := range [][2]int{{tc.inputs, 1}, {1, tc.outputs}} {
@@ -142,7 +142,7 @@ func TestConvolutionsGiveTheBitsOfPlainGo(t *testing.T) {
 
 func TestKernelsThatMoveRowsGiveTheBitsOfPlainGo(t *testing.T) {
 	r := rand.New(rand.NewPCG(7, 8))
-	for _, tc := range []struct{ features, vectors, rows, lead int }{{1, 1, 5, 1}, {2, 2, 70, 1}, {9, 1, 33, 2}, {24, 3, 100, 1}, {17, 2, 64, 3}, {110, 1, 30, 1}} {
+	for _, tc := range []struct{ features, vectors, rows, lead int }{{1, 1, 5, 1}, {2, 2, 70, 1}, {9, 1, 33, 2}, {24, 3, 100, 1}, {17, 2, 64, 3}, {110, 1, 30, 1}, {170, 2, 40, 1}} {
 		size, rows := tc.features*tc.vectors*Lanes, tc.vectors*Lanes
 		outside, inside := aligned(r, tc.lead*tc.rows*tc.features), aligned(r, tc.lead*size)
 		o := Op{N: int64(tc.features), M: int64(tc.vectors), X: int64(tc.rows), Y: int64(tc.lead)}

@@ -6371,187 +6371,231 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xd65f03c0 // ret
 
 	// pack:
-	WORD $0xf9403009 // ldr x9, [x0,
-	WORD $0xa940a808 // ldp x8, x10, [x0,
-	WORD $0xf100053f // cmp x9,
+	WORD $0xf81c0ff9 // str x25, [sp,
+	WORD $0xa9015ff8 // stp x24, x23, [sp,
+	WORD $0xa90257f6 // stp x22, x21, [sp,
+	WORD $0xa9034ff4 // stp x20, x19, [sp,
+	WORD $0xf9403008 // ldr x8, [x0,
+	WORD $0xa940a40a // ldp x10, x9, [x0,
+	WORD $0xf100051f // cmp x8,
 	WORD $0x540000e1 // b.ne .LBB44_3
-	WORD $0xf940280b // ldr x11, [x0,
-	WORD $0xf240097f // tst x11,
-	WORD $0x54000081 // b.ne .LBB44_3
-	WORD $0xf940140c // ldr x12, [x0,
-	WORD $0xf100219f // cmp x12,
-	WORD $0x5400088a // b.ge .LBB44_22
-	// .LBB44_3:
-	WORD $0xaa1f03ef // mov x15, xzr
-	// .LBB44_4:
-	WORD $0xf9402c0c // ldr x12, [x0,
-	WORD $0xf940140b // ldr x11, [x0,
-	WORD $0xf100059f // cmp x12,
-	WORD $0x54000081 // b.ne .LBB44_6
-	WORD $0x910019f1 // add x17, x15,
-	WORD $0xeb0b023f // cmp x17, x11
-	WORD $0x540004ed // b.le .LBB44_17
-	// .LBB44_6:
-	WORD $0xeb0b01ff // cmp x15, x11
-	WORD $0x5400048a // b.ge .LBB44_16
-	WORD $0x9b0c7dee // mul x14, x15, x12
-	WORD $0x8b0c0590 // add x16, x12, x12, lsl
 	WORD $0xf940280d // ldr x13, [x0,
-	WORD $0xd37ef529 // lsl x9, x9,
-	WORD $0xd37ef58c // lsl x12, x12,
-	WORD $0x8b0e094a // add x10, x10, x14, lsl
-	WORD $0xd37df20e // lsl x14, x16,
-	WORD $0x14000005 // b .LBB44_9
+	WORD $0xf10021ae // subs x14, x13,
+	WORD $0x5400008b // b.lt .LBB44_3
+	WORD $0xf940140f // ldr x15, [x0,
+	WORD $0xf10021ff // cmp x15,
+	WORD $0x54000c4a // b.ge .LBB44_25
+	// .LBB44_3:
+	WORD $0xaa1f03ec // mov x12, xzr
+	WORD $0xaa0a03eb // mov x11, x10
+	// .LBB44_4:
+	WORD $0xf9402c0e // ldr x14, [x0,
+	WORD $0xf940140d // ldr x13, [x0,
+	WORD $0xf10005df // cmp x14,
+	WORD $0x54000641 // b.ne .LBB44_14
+	WORD $0xb201f3eb // mov x11,
+	WORD $0xd241056b // eor x11, x11,
+	WORD $0x9b4b7dab // smulh x11, x13, x11
+	WORD $0x8b4bfd6b // add x11, x11, x11, lsr
+	WORD $0x8b0b056c // add x12, x11, x11, lsl
+	WORD $0xf940280b // ldr x11, [x0,
+	WORD $0xd37ff98c // lsl x12, x12,
+	WORD $0xf100057f // cmp x11,
+	WORD $0x540004eb // b.lt .LBB44_13
+	WORD $0x8b0b0571 // add x17, x11, x11, lsl
+	WORD $0xd37be90f // lsl x15, x8,
+	WORD $0xd37ef510 // lsl x16, x8,
+	WORD $0xaa1f03e3 // mov x3, xzr
+	WORD $0xaa0a03e1 // mov x1, x10
+	WORD $0xaa0903e2 // mov x2, x9
+	WORD $0xd37df231 // lsl x17, x17,
+	WORD $0x14000006 // b .LBB44_8
+	// .LBB44_7:
+	WORD $0xeb0b009f // cmp x4, x11
+	WORD $0x8b0f0042 // add x2, x2, x15
+	WORD $0x91030021 // add x1, x1,
+	WORD $0xaa0403e3 // mov x3, x4
+	WORD $0x5400034a // b.ge .LBB44_13
 	// .LBB44_8:
-	WORD $0x910019ef // add x15, x15,
-	WORD $0x8b0e014a // add x10, x10, x14
-	WORD $0xeb0b01ff // cmp x15, x11
-	WORD $0x5400030a // b.ge .LBB44_16
-	// .LBB44_9:
-	WORD $0xf10005bf // cmp x13,
-	WORD $0x54ffff6b // b.lt .LBB44_8
-	WORD $0xaa1f03f0 // mov x16, xzr
-	WORD $0x910015f1 // add x17, x15,
-	WORD $0xaa0a03e0 // mov x0, x10
-	WORD $0x14000005 // b .LBB44_12
+	WORD $0xf100059f // cmp x12,
+	WORD $0x91002064 // add x4, x3,
+	WORD $0x54ffff2b // b.lt .LBB44_7
+	WORD $0xeb0b009f // cmp x4, x11
+	WORD $0xaa1f03e5 // mov x5, xzr
+	WORD $0xaa0103e7 // mov x7, x1
+	WORD $0x9a8bb086 // csel x6, x4, x11, lt
+	WORD $0xaa0203f3 // mov x19, x2
+	// .LBB44_10:
+	WORD $0xaa0703f4 // mov x20, x7
+	WORD $0xaa1303f5 // mov x21, x19
+	WORD $0xaa0303f6 // mov x22, x3
 	// .LBB44_11:
-	WORD $0x91000610 // add x16, x16,
-	WORD $0x8b090000 // add x0, x0, x9
-	WORD $0xeb0d021f // cmp x16, x13
-	WORD $0x54fffe60 // b.eq .LBB44_8
-	// .LBB44_12:
-	WORD $0xaa0003e1 // mov x1, x0
-	WORD $0xaa0f03e2 // mov x2, x15
-	WORD $0x14000006 // b .LBB44_14
+	WORD $0xf9400ab7 // ldr x23, [x21,
+	WORD $0x3dc002a0 // ldr q0, [x21]
+	WORD $0x910006d6 // add x22, x22,
+	WORD $0xeb0602df // cmp x22, x6
+	WORD $0x8b1002b5 // add x21, x21, x16
+	WORD $0xf9000a97 // str x23, [x20,
+	WORD $0x3c818680 // str q0, [x20],
+	WORD $0x54ffff2b // b.lt .LBB44_11
+	WORD $0x910018a5 // add x5, x5,
+	WORD $0x91006273 // add x19, x19,
+	WORD $0x8b1100e7 // add x7, x7, x17
+	WORD $0xeb0c00bf // cmp x5, x12
+	WORD $0x54fffe2b // b.lt .LBB44_10
+	WORD $0x17ffffe3 // b .LBB44_7
 	// .LBB44_13:
+	WORD $0x9b0c7d6b // mul x11, x11, x12
+	WORD $0x8b0b094b // add x11, x10, x11, lsl
+	// .LBB44_14:
+	WORD $0xeb0d019f // cmp x12, x13
+	WORD $0x5400048a // b.ge .LBB44_24
+	WORD $0x9b0e7d8f // mul x15, x12, x14
+	WORD $0x8b0e05d0 // add x16, x14, x14, lsl
+	WORD $0xf940280a // ldr x10, [x0,
+	WORD $0xd37ef508 // lsl x8, x8,
+	WORD $0xd37ef5ce // lsl x14, x14,
+	WORD $0x8b0f0929 // add x9, x9, x15, lsl
+	WORD $0xd37df20f // lsl x15, x16,
+	WORD $0x14000005 // b .LBB44_17
+	// .LBB44_16:
+	WORD $0x9100198c // add x12, x12,
+	WORD $0x8b0f0129 // add x9, x9, x15
+	WORD $0xeb0d019f // cmp x12, x13
+	WORD $0x5400030a // b.ge .LBB44_24
+	// .LBB44_17:
+	WORD $0xf100055f // cmp x10,
+	WORD $0x54ffff6b // b.lt .LBB44_16
+	WORD $0xaa1f03f0 // mov x16, xzr
+	WORD $0x91001591 // add x17, x12,
+	WORD $0xaa0903e0 // mov x0, x9
+	WORD $0x14000005 // b .LBB44_20
+	// .LBB44_19:
+	WORD $0x91000610 // add x16, x16,
+	WORD $0x8b080000 // add x0, x0, x8
+	WORD $0xeb0a021f // cmp x16, x10
+	WORD $0x54fffe60 // b.eq .LBB44_16
+	// .LBB44_20:
+	WORD $0xaa0003e1 // mov x1, x0
+	WORD $0xaa0c03e2 // mov x2, x12
+	WORD $0x14000006 // b .LBB44_22
+	// .LBB44_21:
 	WORD $0xeb11005f // cmp x2, x17
 	WORD $0x91000442 // add x2, x2,
-	WORD $0x8b0c0021 // add x1, x1, x12
-	WORD $0xbc004500 // str s0, [x8],
-	WORD $0x54fffeaa // b.ge .LBB44_11
-	// .LBB44_14:
-	WORD $0x2f00e400 // movi d0,
-	WORD $0xeb0b005f // cmp x2, x11
-	WORD $0x54ffff2a // b.ge .LBB44_13
-	WORD $0xbd400020 // ldr s0, [x1]
-	WORD $0x17fffff7 // b .LBB44_13
-	// .LBB44_16:
-	WORD $0xd65f03c0 // ret
-	// .LBB44_17:
-	WORD $0xf940280d // ldr x13, [x0,
-	WORD $0x8b0f094e // add x14, x10, x15, lsl
-	WORD $0xd37ef530 // lsl x16, x9,
-	WORD $0x14000005 // b .LBB44_19
-	// .LBB44_18:
-	WORD $0x910019f1 // add x17, x15,
-	WORD $0x910061ce // add x14, x14,
-	WORD $0xeb0b023f // cmp x17, x11
-	WORD $0x54fffa6c // b.gt .LBB44_6
-	// .LBB44_19:
-	WORD $0xf10005bf // cmp x13,
-	WORD $0xaa1103ef // mov x15, x17
-	WORD $0x54ffff4b // b.lt .LBB44_18
-	WORD $0xaa0e03f1 // mov x17, x14
-	WORD $0xaa0d03e1 // mov x1, x13
-	// .LBB44_21:
-	WORD $0xf9400a22 // ldr x2, [x17,
-	WORD $0x3dc00220 // ldr q0, [x17]
-	WORD $0xf1000421 // subs x1, x1,
-	WORD $0x8b100231 // add x17, x17, x16
-	WORD $0xf9000902 // str x2, [x8,
-	WORD $0x3c818500 // str q0, [x8],
-	WORD $0x54ffff41 // b.ne .LBB44_21
-	WORD $0x17fffff0 // b .LBB44_18
+	WORD $0x8b0e0021 // add x1, x1, x14
+	WORD $0xbc004560 // str s0, [x11],
+	WORD $0x54fffeaa // b.ge .LBB44_19
 	// .LBB44_22:
-	WORD $0xaa1f03ed // mov x13, xzr
-	WORD $0xaa1f03ee // mov x14, xzr
-	WORD $0x14000007 // b .LBB44_24
-	// .LBB44_23:
-	WORD $0x910039d0 // add x16, x14,
-	WORD $0x910019cf // add x15, x14,
-	WORD $0x910061ad // add x13, x13,
-	WORD $0xeb0c021f // cmp x16, x12
-	WORD $0xaa0f03ee // mov x14, x15
-	WORD $0x54fff6cc // b.gt .LBB44_4
+	WORD $0x2f00e400 // movi d0,
+	WORD $0xeb0d005f // cmp x2, x13
+	WORD $0x54ffff2a // b.ge .LBB44_21
+	WORD $0xbd400020 // ldr s0, [x1]
+	WORD $0x17fffff7 // b .LBB44_21
 	// .LBB44_24:
-	WORD $0xf100057f // cmp x11,
-	WORD $0x54ffff2b // b.lt .LBB44_23
+	WORD $0xa9434ff4 // ldp x20, x19, [sp,
+	WORD $0xa94257f6 // ldp x22, x21, [sp,
+	WORD $0xa9415ff8 // ldp x24, x23, [sp,
+	WORD $0xf84407f9 // ldr x25, [sp],
+	WORD $0xd65f03c0 // ret
+	// .LBB44_25:
 	WORD $0xf9402c10 // ldr x16, [x0,
+	WORD $0x8b0d05ab // add x11, x13, x13, lsl
 	WORD $0xaa1f03f1 // mov x17, xzr
-	WORD $0x9b0d2a0f // madd x15, x16, x13, x10
-	WORD $0xd37ef610 // lsl x16, x16,
+	WORD $0xd37ef607 // lsl x7, x16,
+	WORD $0x8b10060c // add x12, x16, x16, lsl
+	WORD $0xd37df161 // lsl x1, x11,
+	WORD $0xd37bea13 // lsl x19, x16,
+	WORD $0xd37df202 // lsl x2, x16,
+	WORD $0xd37cee04 // lsl x4, x16,
+	WORD $0x8b1000eb // add x11, x7, x16
+	WORD $0xd37ef583 // lsl x3, x12,
+	WORD $0xd37df186 // lsl x6, x12,
+	WORD $0xd37ef565 // lsl x5, x11,
+	WORD $0xcb070267 // sub x7, x19, x7
+	WORD $0x52800313 // mov w19,
+	WORD $0xaa0a03eb // mov x11, x10
 	// .LBB44_26:
-	WORD $0x8b1001e1 // add x1, x15, x16
-	WORD $0x91002231 // add x17, x17,
-	WORD $0x8b100022 // add x2, x1, x16
-	WORD $0xad400021 // ldp q1, q0, [x1]
-	WORD $0x8b100041 // add x1, x2, x16
-	WORD $0xad400845 // ldp q5, q2, [x2]
-	WORD $0x8b100022 // add x2, x1, x16
-	WORD $0xad401c23 // ldp q3, q7, [x1]
-	WORD $0x8b100043 // add x3, x2, x16
-	WORD $0xad404c54 // ldp q20, q19, [x2]
-	WORD $0xacc145e4 // ldp q4, q17, [x15],
-	WORD $0xad404075 // ldp q21, q16, [x3]
-	WORD $0x4e8338b7 // zip1 v23.4s, v5.4s, v3.4s
-	WORD $0x4e8378b2 // zip2 v18.4s, v5.4s, v3.4s
-	WORD $0xeb0b023f // cmp x17, x11
-	WORD $0x4e815896 // uzp2 v22.4s, v4.4s, v1.4s
-	WORD $0x4e816886 // trn2 v6.4s, v4.4s, v1.4s
-	WORD $0x4e805a39 // uzp2 v25.4s, v17.4s, v0.4s
-	WORD $0x0e953a98 // zip1 v24.2s, v20.2s, v21.2s
-	WORD $0x4e956a9a // trn2 v26.4s, v20.4s, v21.4s
-	WORD $0x4e81389b // zip1 v27.4s, v4.4s, v1.4s
-	WORD $0x4e806a3c // trn2 v28.4s, v17.4s, v0.4s
-	WORD $0x4e903a7d // zip1 v29.4s, v19.4s, v16.4s
-	WORD $0x6e1740b7 // ext v23.16b, v5.16b, v23.16b,
-	WORD $0x6e144692 // mov v18.s[2], v20.s[2]
-	WORD $0x4e845ad6 // uzp2 v22.4s, v22.4s, v4.4s
-	WORD $0x6e1424a6 // mov v6.s[2], v5.s[1]
-	WORD $0x4e915b39 // uzp2 v25.4s, v25.4s, v17.4s
-	WORD $0xfd000918 // str d24, [x8,
-	WORD $0x4e955a98 // uzp2 v24.4s, v20.4s, v21.4s
-	WORD $0x6e14449a // mov v26.s[2], v4.s[2]
-	WORD $0x4e906a64 // trn2 v4.4s, v19.4s, v16.4s
-	WORD $0x6e1846fb // mov v27.d[1], v23.d[1]
-	WORD $0x4e873857 // zip1 v23.4s, v2.4s, v7.4s
-	WORD $0x6e1d427d // ext v29.16b, v19.16b, v29.16b,
-	WORD $0x6e14245c // mov v28.s[2], v2.s[1]
-	WORD $0x6e1c46b2 // mov v18.s[3], v21.s[2]
-	WORD $0x6e1464b6 // mov v22.s[2], v5.s[3]
-	WORD $0x4e877845 // zip2 v5.4s, v2.4s, v7.4s
-	WORD $0x6e146459 // mov v25.s[2], v2.s[3]
-	WORD $0x4e945b14 // uzp2 v20.4s, v24.4s, v20.4s
-	WORD $0x6e1c443a // mov v26.s[3], v1.s[2]
-	WORD $0x6e134261 // ext v1.16b, v19.16b, v19.16b,
-	WORD $0x6e144624 // mov v4.s[2], v17.s[2]
-	WORD $0x6e104202 // ext v2.16b, v16.16b, v16.16b,
-	WORD $0x6e1c2466 // mov v6.s[3], v3.s[1]
-	WORD $0x6e1847b7 // mov v23.d[1], v29.d[1]
-	WORD $0x6e1c24fc // mov v28.s[3], v7.s[1]
-	WORD $0x3d80011b // str q27, [x8]
-	WORD $0x6e144665 // mov v5.s[2], v19.s[2]
-	WORD $0x6e1c6476 // mov v22.s[3], v3.s[3]
-	WORD $0x6e1c64f9 // mov v25.s[3], v7.s[3]
-	WORD $0x6e140634 // mov v20.s[2], v17.s[0]
-	WORD $0x3c838112 // stur q18, [x8,
-	WORD $0x6e1c4404 // mov v4.s[3], v0.s[2]
-	WORD $0x3c818106 // stur q6, [x8,
-	WORD $0x3c82811a // stur q26, [x8,
-	WORD $0x6e1c4605 // mov v5.s[3], v16.s[2]
-	WORD $0x3c848116 // stur q22, [x8,
-	WORD $0x6e1c0414 // mov v20.s[3], v0.s[0]
-	WORD $0x0e827820 // zip2 v0.2s, v1.2s, v2.2s
-	WORD $0x3c868117 // stur q23, [x8,
-	WORD $0x3c87811c // stur q28, [x8,
-	WORD $0x3c888104 // stur q4, [x8,
-	WORD $0x3c898105 // stur q5, [x8,
-	WORD $0x3c8a8119 // stur q25, [x8,
-	WORD $0x3c858114 // stur q20, [x8,
-	WORD $0xfd005d00 // str d0, [x8,
-	WORD $0x91030108 // add x8, x8,
-	WORD $0x54fff76b // b.lt .LBB44_26
-	WORD $0x17ffffae // b .LBB44_23
+	WORD $0x9b117e0c // mul x12, x16, x17
+	WORD $0xaa1f03f4 // mov x20, xzr
+	WORD $0x8b0c092c // add x12, x9, x12, lsl
+	// .LBB44_27:
+	WORD $0xaa1403f5 // mov x21, x20
+	WORD $0x91002294 // add x20, x20,
+	WORD $0xeb0d029f // cmp x20, x13
+	WORD $0x9a95c1d5 // csel x21, x14, x21, gt
+	WORD $0x8b150996 // add x22, x12, x21, lsl
+	WORD $0x9b132eb5 // madd x21, x21, x19, x11
+	WORD $0x8b0202d8 // add x24, x22, x2
+	WORD $0x8b0402d9 // add x25, x22, x4
+	WORD $0x8b100ad7 // add x23, x22, x16, lsl
+	WORD $0xad400707 // ldp q7, q1, [x24]
+	WORD $0x8b0502d8 // add x24, x22, x5
+	WORD $0xad400b34 // ldp q20, q2, [x25]
+	WORD $0x8b0602d9 // add x25, x22, x6
+	WORD $0xad401715 // ldp q21, q5, [x24]
+	WORD $0x8b0702d8 // add x24, x22, x7
+	WORD $0xad401b36 // ldp q22, q6, [x25]
+	WORD $0xad404317 // ldp q23, q16, [x24]
+	WORD $0xad4002c3 // ldp q3, q0, [x22]
+	WORD $0x8b0302d6 // add x22, x22, x3
+	WORD $0x4e953a98 // zip1 v24.4s, v20.4s, v21.4s
+	WORD $0xad4012d3 // ldp q19, q4, [x22]
+	WORD $0x4e973ad9 // zip1 v25.4s, v22.4s, v23.4s
+	WORD $0xad4046f2 // ldp q18, q17, [x23]
+	WORD $0x4e957a94 // zip2 v20.4s, v20.4s, v21.4s
+	WORD $0x4e977ad5 // zip2 v21.4s, v22.4s, v23.4s
+	WORD $0x4e9338fa // zip1 v26.4s, v7.4s, v19.4s
+	WORD $0x4e9378e7 // zip2 v7.4s, v7.4s, v19.4s
+	WORD $0x4e853853 // zip1 v19.4s, v2.4s, v5.4s
+	WORD $0x4e92387b // zip1 v27.4s, v3.4s, v18.4s
+	WORD $0x4e927863 // zip2 v3.4s, v3.4s, v18.4s
+	WORD $0x4e857842 // zip2 v2.4s, v2.4s, v5.4s
+	WORD $0x4ed97b12 // zip2 v18.2d, v24.2d, v25.2d
+	WORD $0x6e180738 // mov v24.d[1], v25.d[0]
+	WORD $0x4e9038d9 // zip1 v25.4s, v6.4s, v16.4s
+	WORD $0x4ed57a97 // zip2 v23.2d, v20.2d, v21.2d
+	WORD $0x6e1806b4 // mov v20.d[1], v21.d[0]
+	WORD $0x4e913815 // zip1 v21.4s, v0.4s, v17.4s
+	WORD $0x4e917800 // zip2 v0.4s, v0.4s, v17.4s
+	WORD $0x4e9078c5 // zip2 v5.4s, v6.4s, v16.4s
+	WORD $0x4eb31e66 // mov v6.16b, v19.16b
+	WORD $0x4eda7b76 // zip2 v22.2d, v27.2d, v26.2d
+	WORD $0x6e18075b // mov v27.d[1], v26.d[0]
+	WORD $0x3c8282b2 // stur q18, [x21,
+	WORD $0x4ec77872 // zip2 v18.2d, v3.2d, v7.2d
+	WORD $0x6e1804e3 // mov v3.d[1], v7.d[0]
+	WORD $0x4e843827 // zip1 v7.4s, v1.4s, v4.4s
+	WORD $0x4eb51eb0 // mov v16.16b, v21.16b
+	WORD $0x4e847821 // zip2 v1.4s, v1.4s, v4.4s
+	WORD $0x4ea01c11 // mov v17.16b, v0.16b
+	WORD $0x6e180726 // mov v6.d[1], v25.d[0]
+	WORD $0x3c8582b7 // stur q23, [x21,
+	WORD $0xad0062bb // stp q27, q24, [x21]
+	WORD $0xad01d2a3 // stp q3, q20, [x21,
+	WORD $0x4ed97a63 // zip2 v3.2d, v19.2d, v25.2d
+	WORD $0x6e1804f0 // mov v16.d[1], v7.d[0]
+	WORD $0x4ec77aa4 // zip2 v4.2d, v21.2d, v7.2d
+	WORD $0x4ea21c47 // mov v7.16b, v2.16b
+	WORD $0x6e180431 // mov v17.d[1], v1.d[0]
+	WORD $0x4ec57842 // zip2 v2.2d, v2.2d, v5.2d
+	WORD $0x4ec17800 // zip2 v0.2d, v0.2d, v1.2d
+	WORD $0x3c8182b6 // stur q22, [x21,
+	WORD $0x6e1804a7 // mov v7.d[1], v5.d[0]
+	WORD $0x3c8482b2 // stur q18, [x21,
+	WORD $0xad031ab0 // stp q16, q6, [x21,
+	WORD $0x3c8882a3 // stur q3, [x21,
+	WORD $0x3c8782a4 // stur q4, [x21,
+	WORD $0xad049eb1 // stp q17, q7, [x21,
+	WORD $0x3c8b82a2 // stur q2, [x21,
+	WORD $0x3c8a82a0 // stur q0, [x21,
+	WORD $0x54fff76b // b.lt .LBB44_27
+	WORD $0x91003a34 // add x20, x17,
+	WORD $0x91001a2c // add x12, x17,
+	WORD $0x8b01016b // add x11, x11, x1
+	WORD $0xeb0f029f // cmp x20, x15
+	WORD $0xaa0c03f1 // mov x17, x12
+	WORD $0x54fff64d // b.le .LBB44_26
+	WORD $0x17ffff42 // b .LBB44_4
 
 	// turn:
 	WORD $0xf81c0ff9 // str x25, [sp,
@@ -7680,15 +7724,15 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x540008ab // b.lt .LBB54_10
 	WORD $0xd37ced30 // lsl x16, x9,
 	WORD $0xeb0e017f // cmp x11, x14
-	WORD $0x100102cc // adr x12, .LCPI54_0
-	WORD $0x100103ad // adr x13, .LCPI54_1
+	WORD $0x1001094c // adr x12, .LCPI54_0
+	WORD $0x10010a2d // adr x13, .LCPI54_1
 	WORD $0x3dc00180 // ldr q0, [x12]
-	WORD $0x100102ec // adr x12, .LCPI54_3
+	WORD $0x1001096c // adr x12, .LCPI54_3
 	WORD $0x4b1001eb // sub w11, w15, w16
 	WORD $0x3dc001a1 // ldr q1, [x13]
 	WORD $0x3dc00184 // ldr q4, [x12]
 	WORD $0x4e040d63 // dup v3.4s, w11
-	WORD $0x1001034b // adr x11, .LCPI54_2
+	WORD $0x100109cb // adr x11, .LCPI54_2
 	WORD $0xf940300d // ldr x13, [x0,
 	WORD $0x3dc00162 // ldr q2, [x11]
 	WORD $0xa940b00b // ldp x11, x12, [x0,
@@ -7781,169 +7825,219 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xd65f03c0 // ret
 
 	// across:
-	WORD $0xa942c408 // ldp x8, x17, [x0,
-	WORD $0xf940280a // ldr x10, [x0,
-	WORD $0xd37cee29 // lsl x9, x17,
-	WORD $0x9b01a92a // msub x10, x9, x1, x10
-	WORD $0xeb09015f // cmp x10, x9
-	WORD $0x9a89b14a // csel x10, x10, x9, lt
-	WORD $0xf100051f // cmp x8,
-	WORD $0x5400126b // b.lt .LBB56_12
-	WORD $0x6dba33ed // stp d13, d12, [sp,
-	WORD $0x6d012beb // stp d11, d10, [sp,
-	WORD $0x6d0223e9 // stp d9, d8, [sp,
-	WORD $0xa9035ff8 // stp x24, x23, [sp,
-	WORD $0xa90457f6 // stp x22, x21, [sp,
-	WORD $0xa9054ff4 // stp x20, x19, [sp,
-	WORD $0xf9402c0b // ldr x11, [x0,
-	WORD $0xd37ae631 // lsl x17, x17,
-	WORD $0xaa1f03e2 // mov x2, xzr
-	WORD $0x8b0b056e // add x14, x11, x11, lsl
-	WORD $0x8b0b096f // add x15, x11, x11, lsl
-	WORD $0xd379e16c // lsl x12, x11,
-	WORD $0xd378dd6d // lsl x13, x11,
-	WORD $0xd37ae570 // lsl x16, x11,
-	WORD $0xd37ae5ce // lsl x14, x14,
-	WORD $0xd37ae5ef // lsl x15, x15,
-	WORD $0x14000004 // b .LBB56_3
+	WORD $0xd10343ff // sub sp, sp,
+	WORD $0x6d0433ed // stp d13, d12, [sp,
+	WORD $0x6d052beb // stp d11, d10, [sp,
+	WORD $0x6d0623e9 // stp d9, d8, [sp,
+	WORD $0xf9003bfd // str x29, [sp,
+	WORD $0xa9086ffe // stp x30, x27, [sp,
+	WORD $0xa90967fa // stp x26, x25, [sp,
+	WORD $0xa90a5ff8 // stp x24, x23, [sp,
+	WORD $0xa90b57f6 // stp x22, x21, [sp,
+	WORD $0xa90c4ff4 // stp x20, x19, [sp,
+	WORD $0xf9401808 // ldr x8, [x0,
+	WORD $0xa945240a // ldp x10, x9, [x0,
+	WORD $0xf90007e0 // str x0, [sp,
+	WORD $0xd37ced0b // lsl x11, x8,
+	WORD $0x9b01a96a // msub x10, x11, x1, x10
+	WORD $0xf90013eb // str x11, [sp,
+	WORD $0xeb0b015f // cmp x10, x11
+	WORD $0x9a8bb158 // csel x24, x10, x11, lt
+	WORD $0xf100053f // cmp x9,
+	WORD $0x540015cb // b.lt .LBB56_13
+	WORD $0xf94007eb // ldr x11, [sp,
+	WORD $0x8b09052a // add x10, x9, x9, lsl
+	WORD $0x8b09092d // add x13, x9, x9, lsl
+	WORD $0xd377d930 // lsl x16, x9,
+	WORD $0xd37ae531 // lsl x17, x9,
+	WORD $0x5280580c // mov w12,
+	WORD $0xf940156b // ldr x11, [x11,
+	WORD $0xf9000fff // str xzr, [sp,
+	WORD $0xaa1f03e0 // mov x0, xzr
+	WORD $0x9b0c7d2e // mul x14, x9, x12
+	WORD $0xd379e14f // lsl x15, x10,
+	WORD $0xd379e1a3 // lsl x3, x13,
+	WORD $0xf9003feb // str x11, [sp,
+	WORD $0x8b090d2b // add x11, x9, x9, lsl
+	WORD $0xd379e124 // lsl x4, x9,
+	WORD $0xd37ae545 // lsl x5, x10,
+	WORD $0xd378dd26 // lsl x6, x9,
+	WORD $0xd37ae5a7 // lsl x7, x13,
+	WORD $0xd37ae562 // lsl x2, x11,
+	WORD $0xd37ae513 // lsl x19, x8,
+	WORD $0xcb110214 // sub x20, x16, x17
+	WORD $0x14000006 // b .LBB56_3
 	// .LBB56_2:
-	WORD $0x91001842 // add x2, x2,
-	WORD $0xeb08005f // cmp x2, x8
-	WORD $0x54000f2a // b.ge .LBB56_11
+	WORD $0xa94123e0 // ldp x0, x8, [sp,
+	WORD $0xeb09001f // cmp x0, x9
+	WORD $0x91080108 // add x8, x8,
+	WORD $0xf9000fe8 // str x8, [sp,
+	WORD $0x5400126a // b.ge .LBB56_13
 	// .LBB56_3:
-	WORD $0xf100057f // cmp x11,
-	WORD $0x54ffff8b // b.lt .LBB56_2
-	WORD $0x9b0b7c44 // mul x4, x2, x11
-	WORD $0xa9409c05 // ldp x5, x7, [x0,
-	WORD $0xaa1f03e3 // mov x3, xzr
-	WORD $0x52800035 // mov w21,
-	WORD $0x9b097c46 // mul x6, x2, x9
-	WORD $0x8b0418a4 // add x4, x5, x4, lsl
-	WORD $0xf9400c05 // ldr x5, [x0,
-	WORD $0x8b0608e6 // add x6, x7, x6, lsl
-	WORD $0xf9403007 // ldr x7, [x0,
-	WORD $0x14000015 // b .LBB56_6
+	WORD $0x91002008 // add x8, x0,
+	WORD $0x9100200a // add x10, x0,
+	WORD $0xf9000be8 // str x8, [sp,
+	WORD $0xf9403fe8 // ldr x8, [sp,
+	WORD $0xeb09015f // cmp x10, x9
+	WORD $0x9a89b156 // csel x22, x10, x9, lt
+	WORD $0xf100051f // cmp x8,
+	WORD $0x54fffe8b // b.lt .LBB56_2
+	WORD $0xf94007ea // ldr x10, [sp,
+	WORD $0xaa1f03f7 // mov x23, xzr
+	WORD $0xf940054b // ldr x11, [x10,
+	WORD $0xf940315a // ldr x26, [x10,
+	WORD $0xf9001feb // str x11, [sp,
+	WORD $0xa941214b // ldp x11, x8, [x10,
+	WORD $0xf9400fea // ldr x10, [sp,
+	WORD $0x8b0a0108 // add x8, x8, x10
+	WORD $0xa902afe8 // stp x8, x11, [sp,
+	WORD $0x14000005 // b .LBB56_6
 	// .LBB56_5:
-	WORD $0xad007e9e // stp q30, q31, [x20]
-	WORD $0xeb0b007f // cmp x3, x11
-	WORD $0x91000475 // add x21, x3,
-	WORD $0xad01729d // stp q29, q28, [x20,
-	WORD $0x8b0c0274 // add x20, x19, x12
-	WORD $0x910100a5 // add x5, x5,
-	WORD $0xad000e85 // stp q5, q3, [x20]
-	WORD $0xad011a90 // stp q16, q6, [x20,
-	WORD $0x8b0e0274 // add x20, x19, x14
-	WORD $0xad004a75 // stp q21, q18, [x19]
-	WORD $0xad011e71 // stp q17, q7, [x19,
-	WORD $0xad005296 // stp q22, q20, [x20]
-	WORD $0xad015e98 // stp q24, q23, [x20,
-	WORD $0x8b0d0274 // add x20, x19, x13
-	WORD $0x8b0f0273 // add x19, x19, x15
-	WORD $0xad001280 // stp q0, q4, [x20]
-	WORD $0xad010a81 // stp q1, q2, [x20,
-	WORD $0xad006e7a // stp q26, q27, [x19]
-	WORD $0xad016673 // stp q19, q25, [x19,
-	WORD $0x54fffbc0 // b.eq .LBB56_2
+	WORD $0xf9403fe8 // ldr x8, [sp,
+	WORD $0x91001af7 // add x23, x23,
+	WORD $0xeb0802ff // cmp x23, x8
+	WORD $0x54fffcca // b.ge .LBB56_2
 	// .LBB56_6:
-	WORD $0x8b031893 // add x19, x4, x3, lsl
-	WORD $0xeb07003f // cmp x1, x7
-	WORD $0xaa1503e3 // mov x3, x21
-	WORD $0x8b0b1a74 // add x20, x19, x11, lsl
-	WORD $0x54000341 // b.ne .LBB56_8
-	WORD $0x6f00e400 // movi v0.2d,
-	WORD $0x6f00e404 // movi v4.2d,
-	WORD $0x6f00e401 // movi v1.2d,
-	WORD $0x6f00e402 // movi v2.2d,
-	WORD $0x6f00e405 // movi v5.2d,
-	WORD $0x6f00e403 // movi v3.2d,
-	WORD $0x6f00e410 // movi v16.2d,
-	WORD $0x6f00e406 // movi v6.2d,
-	WORD $0x6f00e415 // movi v21.2d,
-	WORD $0x6f00e412 // movi v18.2d,
-	WORD $0x6f00e411 // movi v17.2d,
-	WORD $0x6f00e407 // movi v7.2d,
-	WORD $0x6f00e41e // movi v30.2d,
-	WORD $0x6f00e41f // movi v31.2d,
-	WORD $0x6f00e41d // movi v29.2d,
-	WORD $0x6f00e41c // movi v28.2d,
-	WORD $0x6f00e416 // movi v22.2d,
-	WORD $0x6f00e414 // movi v20.2d,
-	WORD $0x6f00e418 // movi v24.2d,
-	WORD $0x6f00e417 // movi v23.2d,
-	WORD $0x6f00e41a // movi v26.2d,
-	WORD $0x6f00e41b // movi v27.2d,
-	WORD $0x6f00e413 // movi v19.2d,
-	WORD $0x6f00e419 // movi v25.2d,
-	WORD $0x14000011 // b .LBB56_9
+	WORD $0xa94257ea // ldp x10, x21, [sp,
+	WORD $0x9b097ee8 // mul x8, x23, x9
+	WORD $0xf9401feb // ldr x11, [sp,
+	WORD $0xaa0003ed // mov x13, x0
+	WORD $0x9b0a7eea // mul x10, x23, x10
+	WORD $0x8b08197d // add x29, x11, x8, lsl
+	WORD $0xf9401be8 // ldr x8, [sp,
+	WORD $0x8b0a0919 // add x25, x8, x10, lsl
+	WORD $0xb240000a // orr x10, x0,
+	WORD $0x14000015 // b .LBB56_8
+	// .LBB56_7:
+	WORD $0xad005978 // stp q24, q22, [x11]
+	WORD $0xeb1601bf // cmp x13, x22
+	WORD $0x910005aa // add x10, x13,
+	WORD $0xad014171 // stp q17, q16, [x11,
+	WORD $0x910102b5 // add x21, x21,
+	WORD $0xad00791f // stp q31, q30, [x8]
+	WORD $0xad01751c // stp q28, q29, [x8,
+	WORD $0x8b040168 // add x8, x11, x4
+	WORD $0xad001907 // stp q7, q6, [x8]
+	WORD $0xad011504 // stp q4, q5, [x8,
+	WORD $0x8b050168 // add x8, x11, x5
+	WORD $0xad005517 // stp q23, q21, [x8]
+	WORD $0xad015113 // stp q19, q20, [x8,
+	WORD $0x8b060168 // add x8, x11, x6
+	WORD $0xad000d01 // stp q1, q3, [x8]
+	WORD $0xad010900 // stp q0, q2, [x8,
+	WORD $0x8b070168 // add x8, x11, x7
+	WORD $0xad004919 // stp q25, q18, [x8]
+	WORD $0xad01691b // stp q27, q26, [x8,
+	WORD $0x54fffbea // b.ge .LBB56_5
 	// .LBB56_8:
-	WORD $0x8b0c0275 // add x21, x19, x12
-	WORD $0xad411e71 // ldp q17, q7, [x19,
-	WORD $0xad411ab0 // ldp q16, q6, [x21,
-	WORD $0xad400ea5 // ldp q5, q3, [x21]
-	WORD $0x8b0e0275 // add x21, x19, x14
-	WORD $0xad415eb8 // ldp q24, q23, [x21,
-	WORD $0xad4052b6 // ldp q22, q20, [x21]
-	WORD $0x8b0d0275 // add x21, x19, x13
-	WORD $0xad410aa1 // ldp q1, q2, [x21,
-	WORD $0xad4012a0 // ldp q0, q4, [x21]
-	WORD $0x8b0f0275 // add x21, x19, x15
-	WORD $0xad404a75 // ldp q21, q18, [x19]
-	WORD $0xad41729d // ldp q29, q28, [x20,
-	WORD $0xad407e9e // ldp q30, q31, [x20]
-	WORD $0xad4166b3 // ldp q19, q25, [x21,
-	WORD $0xad406eba // ldp q26, q27, [x21]
-	// .LBB56_9:
-	WORD $0xf100015f // cmp x10,
-	WORD $0xaa0503f5 // mov x21, x5
-	WORD $0xaa0a03f6 // mov x22, x10
-	WORD $0xaa0603f7 // mov x23, x6
-	WORD $0x54fff74d // b.le .LBB56_5
+	WORD $0x8b0d1bab // add x11, x29, x13, lsl
+	WORD $0xeb1a003f // cmp x1, x26
+	WORD $0xaa0a03ed // mov x13, x10
+	WORD $0x8b091968 // add x8, x11, x9, lsl
+	WORD $0xf8af6970 // prfm pstl1keep, [x11, x15]
+	WORD $0xf8b46970 // prfm pstl1keep, [x11, x20]
+	WORD $0xf8b06970 // prfm pstl1keep, [x11, x16]
+	WORD $0xf8a26970 // prfm pstl1keep, [x11, x2]
+	WORD $0xf8a36970 // prfm pstl1keep, [x11, x3]
+	WORD $0xf8ae6970 // prfm pstl1keep, [x11, x14]
+	WORD $0x54000341 // b.ne .LBB56_10
+	WORD $0x6f00e401 // movi v1.2d,
+	WORD $0x6f00e403 // movi v3.2d,
+	WORD $0x6f00e400 // movi v0.2d,
+	WORD $0x6f00e402 // movi v2.2d,
+	WORD $0x6f00e407 // movi v7.2d,
+	WORD $0x6f00e406 // movi v6.2d,
+	WORD $0x6f00e404 // movi v4.2d,
+	WORD $0x6f00e405 // movi v5.2d,
+	WORD $0x6f00e418 // movi v24.2d,
+	WORD $0x6f00e416 // movi v22.2d,
+	WORD $0x6f00e411 // movi v17.2d,
+	WORD $0x6f00e410 // movi v16.2d,
+	WORD $0x6f00e41f // movi v31.2d,
+	WORD $0x6f00e41e // movi v30.2d,
+	WORD $0x6f00e41c // movi v28.2d,
+	WORD $0x6f00e41d // movi v29.2d,
+	WORD $0x6f00e417 // movi v23.2d,
+	WORD $0x6f00e415 // movi v21.2d,
+	WORD $0x6f00e413 // movi v19.2d,
+	WORD $0x6f00e414 // movi v20.2d,
+	WORD $0x6f00e419 // movi v25.2d,
+	WORD $0x6f00e412 // movi v18.2d,
+	WORD $0x6f00e41b // movi v27.2d,
+	WORD $0x6f00e41a // movi v26.2d,
+	WORD $0x14000011 // b .LBB56_11
 	// .LBB56_10:
-	WORD $0xad412aa8 // ldp q8, q10, [x21,
-	WORD $0x8b1102f8 // add x24, x23, x17
-	WORD $0xad402ea9 // ldp q9, q11, [x21]
-	WORD $0xf10006d6 // subs x22, x22,
-	WORD $0x4ddfcaec // ld1r { v12.4s }, [x23],
-	WORD $0x8b1002b5 // add x21, x21, x16
-	WORD $0x4dd1cb0d // ld1r { v13.4s }, [x24], x17
-	WORD $0x4e2ccd72 // fmla v18.4s, v11.4s, v12.4s
-	WORD $0x4e2ccd35 // fmla v21.4s, v9.4s, v12.4s
-	WORD $0x4e2ccd11 // fmla v17.4s, v8.4s, v12.4s
-	WORD $0x4e2ccd47 // fmla v7.4s, v10.4s, v12.4s
-	WORD $0x4dd1cb0c // ld1r { v12.4s }, [x24], x17
-	WORD $0x4e2dcd1d // fmla v29.4s, v8.4s, v13.4s
-	WORD $0x4e2dcd7f // fmla v31.4s, v11.4s, v13.4s
-	WORD $0x4e2dcd3e // fmla v30.4s, v9.4s, v13.4s
-	WORD $0x4e2dcd5c // fmla v28.4s, v10.4s, v13.4s
-	WORD $0x4dd1cb0d // ld1r { v13.4s }, [x24], x17
-	WORD $0x4e2ccd46 // fmla v6.4s, v10.4s, v12.4s
-	WORD $0x4e2ccd10 // fmla v16.4s, v8.4s, v12.4s
-	WORD $0x4e2ccd63 // fmla v3.4s, v11.4s, v12.4s
-	WORD $0x4e2ccd25 // fmla v5.4s, v9.4s, v12.4s
-	WORD $0x4dd1cb0c // ld1r { v12.4s }, [x24], x17
-	WORD $0x4e2dcd57 // fmla v23.4s, v10.4s, v13.4s
-	WORD $0x4e2dcd18 // fmla v24.4s, v8.4s, v13.4s
-	WORD $0x4e2dcd74 // fmla v20.4s, v11.4s, v13.4s
-	WORD $0x4e2dcd36 // fmla v22.4s, v9.4s, v13.4s
-	WORD $0xbd40030d // ldr s13, [x24]
-	WORD $0x4e2ccd42 // fmla v2.4s, v10.4s, v12.4s
-	WORD $0x4e2ccd01 // fmla v1.4s, v8.4s, v12.4s
-	WORD $0x4e2ccd64 // fmla v4.4s, v11.4s, v12.4s
-	WORD $0x4e2ccd20 // fmla v0.4s, v9.4s, v12.4s
-	WORD $0x4f8d1159 // fmla v25.4s, v10.4s, v13.s[0]
-	WORD $0x4f8d1113 // fmla v19.4s, v8.4s, v13.s[0]
-	WORD $0x4f8d117b // fmla v27.4s, v11.4s, v13.s[0]
-	WORD $0x4f8d113a // fmla v26.4s, v9.4s, v13.s[0]
-	WORD $0x54fffba1 // b.ne .LBB56_10
-	WORD $0x17ffff95 // b .LBB56_5
+	WORD $0x8b04016a // add x10, x11, x4
+	WORD $0xad414171 // ldp q17, q16, [x11,
+	WORD $0xad411544 // ldp q4, q5, [x10,
+	WORD $0xad401947 // ldp q7, q6, [x10]
+	WORD $0x8b05016a // add x10, x11, x5
+	WORD $0xad415153 // ldp q19, q20, [x10,
+	WORD $0xad405557 // ldp q23, q21, [x10]
+	WORD $0x8b06016a // add x10, x11, x6
+	WORD $0xad410940 // ldp q0, q2, [x10,
+	WORD $0xad400d41 // ldp q1, q3, [x10]
+	WORD $0x8b07016a // add x10, x11, x7
+	WORD $0xad405978 // ldp q24, q22, [x11]
+	WORD $0xad41751c // ldp q28, q29, [x8,
+	WORD $0xad40791f // ldp q31, q30, [x8]
+	WORD $0xad41695b // ldp q27, q26, [x10,
+	WORD $0xad404959 // ldp q25, q18, [x10]
 	// .LBB56_11:
-	WORD $0xa9454ff4 // ldp x20, x19, [sp,
-	WORD $0xa94457f6 // ldp x22, x21, [sp,
-	WORD $0xa9435ff8 // ldp x24, x23, [sp,
-	WORD $0x6d4223e9 // ldp d9, d8, [sp,
-	WORD $0x6d412beb // ldp d11, d10, [sp,
-	WORD $0x6cc633ed // ldp d13, d12, [sp],
+	WORD $0xf100031f // cmp x24,
+	WORD $0xaa1503fb // mov x27, x21
+	WORD $0xaa1803ea // mov x10, x24
+	WORD $0xaa1903fe // mov x30, x25
+	WORD $0x54fff68d // b.le .LBB56_7
 	// .LBB56_12:
+	WORD $0xad412b68 // ldp q8, q10, [x27,
+	WORD $0x8b1303cc // add x12, x30, x19
+	WORD $0xad402f69 // ldp q9, q11, [x27]
+	WORD $0xf100054a // subs x10, x10,
+	WORD $0x4ddfcbcc // ld1r { v12.4s }, [x30],
+	WORD $0x8b11037b // add x27, x27, x17
+	WORD $0x4dd3c98d // ld1r { v13.4s }, [x12], x19
+	WORD $0x4e2ccd76 // fmla v22.4s, v11.4s, v12.4s
+	WORD $0x4e2ccd38 // fmla v24.4s, v9.4s, v12.4s
+	WORD $0x4e2ccd11 // fmla v17.4s, v8.4s, v12.4s
+	WORD $0x4e2ccd50 // fmla v16.4s, v10.4s, v12.4s
+	WORD $0x4dd3c98c // ld1r { v12.4s }, [x12], x19
+	WORD $0x4e2dcd1c // fmla v28.4s, v8.4s, v13.4s
+	WORD $0x4e2dcd7e // fmla v30.4s, v11.4s, v13.4s
+	WORD $0x4e2dcd3f // fmla v31.4s, v9.4s, v13.4s
+	WORD $0x4e2dcd5d // fmla v29.4s, v10.4s, v13.4s
+	WORD $0x4dd3c98d // ld1r { v13.4s }, [x12], x19
+	WORD $0x4e2ccd45 // fmla v5.4s, v10.4s, v12.4s
+	WORD $0x4e2ccd04 // fmla v4.4s, v8.4s, v12.4s
+	WORD $0x4e2ccd66 // fmla v6.4s, v11.4s, v12.4s
+	WORD $0x4e2ccd27 // fmla v7.4s, v9.4s, v12.4s
+	WORD $0x4dd3c98c // ld1r { v12.4s }, [x12], x19
+	WORD $0x4e2dcd54 // fmla v20.4s, v10.4s, v13.4s
+	WORD $0x4e2dcd13 // fmla v19.4s, v8.4s, v13.4s
+	WORD $0x4e2dcd75 // fmla v21.4s, v11.4s, v13.4s
+	WORD $0x4e2dcd37 // fmla v23.4s, v9.4s, v13.4s
+	WORD $0xbd40018d // ldr s13, [x12]
+	WORD $0x4e2ccd42 // fmla v2.4s, v10.4s, v12.4s
+	WORD $0x4e2ccd00 // fmla v0.4s, v8.4s, v12.4s
+	WORD $0x4e2ccd63 // fmla v3.4s, v11.4s, v12.4s
+	WORD $0x4e2ccd21 // fmla v1.4s, v9.4s, v12.4s
+	WORD $0x4f8d115a // fmla v26.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d111b // fmla v27.4s, v8.4s, v13.s[0]
+	WORD $0x4f8d1172 // fmla v18.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d1139 // fmla v25.4s, v9.4s, v13.s[0]
+	WORD $0x54fffba1 // b.ne .LBB56_12
+	WORD $0x17ffff8f // b .LBB56_7
+	// .LBB56_13:
+	WORD $0xa94c4ff4 // ldp x20, x19, [sp,
+	WORD $0xf9403bfd // ldr x29, [sp,
+	WORD $0xa94b57f6 // ldp x22, x21, [sp,
+	WORD $0xa94a5ff8 // ldp x24, x23, [sp,
+	WORD $0xa94967fa // ldp x26, x25, [sp,
+	WORD $0xa9486ffe // ldp x30, x27, [sp,
+	WORD $0x6d4623e9 // ldp d9, d8, [sp,
+	WORD $0x6d452beb // ldp d11, d10, [sp,
+	WORD $0x6d4433ed // ldp d13, d12, [sp,
+	WORD $0x910343ff // add sp, sp,
 	WORD $0xd65f03c0 // ret
 
 	// pairs:
@@ -9863,12 +9957,13 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 
 	// Constants.
 	WORD $0x00000000; WORD $0x00000000
-	WORD $0x00000000; WORD $0x00000008
-	WORD $0x00000009; WORD $0x0000000a
-	WORD $0x0000000b; WORD $0x0000000c
-	WORD $0x0000000d; WORD $0x0000000e
-	WORD $0x0000000f; WORD $0x00000004
-	WORD $0x00000005; WORD $0x00000006
-	WORD $0x00000007; WORD $0x00000000
-	WORD $0x00000001; WORD $0x00000002
-	WORD $0x00000003
+	WORD $0x00000000; WORD $0x00000000
+	WORD $0x00000000; WORD $0x00000000
+	WORD $0x00000008; WORD $0x00000009
+	WORD $0x0000000a; WORD $0x0000000b
+	WORD $0x0000000c; WORD $0x0000000d
+	WORD $0x0000000e; WORD $0x0000000f
+	WORD $0x00000004; WORD $0x00000005
+	WORD $0x00000006; WORD $0x00000007
+	WORD $0x00000000; WORD $0x00000001
+	WORD $0x00000002; WORD $0x00000003

@@ -333,17 +333,21 @@ void pack(const Op *restrict o) {
 	const float *w = o->a;
 	float *to = o->out;
 	int64_t p = 0;
-	if (o->z == 1 && o->x % 8 == 0)
-		for (; p + 8 <= o->n; p += PANEL)
-			for (int64_t k = 0; k < o->x; k += 8, to += 8 * PANEL) { // eight outputs are turned, of which the last two are written over
-				float eight[64] __attribute__((aligned(32)));
-				turn8(eight, 8, w + p * o->y + k, o->y);
-				EACH (int i = 0; i < 8; i++)
-					EACH (int j = 0; j < PANEL; j++) to[i * PANEL + j] = eight[i * 8 + j];
+	if (o->z == 1 && o->x >= 8)
+		for (; p + 8 <= o->n; p += PANEL, to += o->x * PANEL)
+			for (int64_t next = 0; next < o->x; next += 8) { // eight outputs are turned, of which the last two are written over, also in the next panel
+				int64_t k = next + 8 <= o->x ? next : o->x - 8;
+				W eight[8];
+				turn8((float *)eight, 8, w + p * o->y + k, o->y);
+				EACH (int i = 0; i < 8; i++) *(W *)(to + (k + i) * PANEL) = eight[i];
 			}
-	if (o->y == 1)
-		for (; p + PANEL <= o->n; p += PANEL)
-			for (int64_t k = 0; k < o->x; k++, to += PANEL) *(Outputs *)to = *(const Outputs *)(w + p + k * o->z);
+	if (o->y == 1) {
+		p = o->n / PANEL * PANEL;
+		for (int64_t from = 0; from < o->x; from += 8) // few rows at a time: those of a wide matrix compete for the same sets of the cache
+			for (int64_t q = 0; q < p; q += PANEL)
+				for (int64_t k = from; k < from + 8 && k < o->x; k++) *(Outputs *)((float *)o->out + q * o->x + k * PANEL) = *(const Outputs *)(w + q + k * o->z);
+		to = (float *)o->out + p * o->x;
+	}
 	for (; p < o->n; p += PANEL)
 		for (int64_t k = 0; k < o->x; k++)
 			for (int64_t i = p; i < p + PANEL; i++) *to++ = i < o->n ? w[i * o->y + k * o->z] : 0;
@@ -454,10 +458,11 @@ void gather(const Op *restrict o) {
 // out [n][y·16] += Σ over the rows of a block, in order, of a[i][row]·b[row][j]: a [n][m], b [m·16][y·16] as turn makes it. x is the number of all rows;
 // the sums begin with block z. Rows of out and features of a are computed six at a time: there is room after the last.
 #define ACROSS(vectors) \
-	for (; j + vectors <= width; j += vectors) { \
+	for (; j + vectors <= to; j += vectors) { \
 		V *y = (V *)o->out + i * width + j, s[PANEL * vectors]; \
 		const V *b = (const V *)o->b + j; \
 		const float *a = (const float *)o->a + i * rows; \
+		EACH (int k = 0; k < PANEL * vectors; k++) __builtin_prefetch(y + (PANEL + k / vectors) * width + k % vectors, 1); \
 		EACH (int k = 0; k < PANEL * vectors; k++) s[k] = block == o->z ? ALL(0) : y[k / vectors * width + k % vectors]; \
 		TERMS (int64_t r = 0; r < left; r++, b += width, a++) \
 			EACH (int k = 0; k < PANEL * vectors; k++) s[k] = fma(ALL(a[k / vectors * rows]), b[k % vectors], s[k]); \
@@ -466,10 +471,13 @@ void gather(const Op *restrict o) {
 void across(const Op *restrict o, int64_t block) {
 	int64_t rows = o->m * LANES, left = o->x - block * rows, width = o->y;
 	if (left > rows) left = rows;
-	for (int64_t i = 0; i < o->n; i += PANEL) {
-		int64_t j = 0;
-		WIDE(ACROSS(4) ACROSS(2))
-		ACROSS(1)
+	for (int64_t from = 0; from < width; from += 8) { // so much of b stays in the first-level cache
+		int64_t to = from + 8 < width ? from + 8 : width;
+		for (int64_t i = 0; i < o->n; i += PANEL) {
+			int64_t j = from;
+			WIDE(ACROSS(4) ACROSS(2))
+			ACROSS(1)
+		}
 	}
 }
 
