@@ -26,7 +26,7 @@ type Config struct {
 	DecayRate float64 `yaml:"decay_rate"` // exponential_decay: factor in each step
 	MinValue  float64 `yaml:"min_value"`  // exponential_decay: lowest value
 
-	Milestones []int   `yaml:"milestones"` // multistep: steps at which the value drops
+	Milestones []int   `yaml:"milestones"` // multistep, trapezoid: steps at which the value drops
 	Gamma      float64 `yaml:"gamma"`      // multistep: factor of a drop
 
 	WarmupSteps      int     `yaml:"warmup_steps"`       // warmup: steps until the main schedule begins
@@ -159,6 +159,9 @@ func (c Config) validate(key string) error {
 	if kind.has("steps") && c.Steps < 1 && c.Steps != WholeRun {
 		fault("steps", "%d, want at least 1", c.Steps)
 	}
+	if c.WarmupSteps < 0 {
+		fault("warmup_steps", "%d, want 0 or more", c.WarmupSteps)
+	}
 	switch c.Kind {
 	case "exponential_decay":
 		if !(c.DecayRate > 0 && c.DecayRate <= 1) {
@@ -167,8 +170,8 @@ func (c Config) validate(key string) error {
 		if c.MinValue < 0 {
 			fault("min_value", "%g, want 0 or more", c.MinValue)
 		}
-	case "multistep":
-		if len(c.Milestones) == 0 {
+	case "multistep", "trapezoid":
+		if len(c.Milestones) == 0 && c.Kind == "multistep" {
 			fault("milestones", "empty, want steps in rising order")
 		}
 		for i, m := range c.Milestones {
@@ -181,9 +184,6 @@ func (c Config) validate(key string) error {
 			fault("gamma", "%g, want a positive number", c.Gamma)
 		}
 	case "warmup":
-		if c.WarmupSteps < 0 {
-			fault("warmup_steps", "%d, want 0 or more", c.WarmupSteps)
-		}
 		if c.WarmupInitFactor < 0 {
 			fault("warmup_init_factor", "%g, want 0 or more", c.WarmupInitFactor)
 		}
@@ -202,10 +202,9 @@ func (c Config) validate(key string) error {
 		if c.TEnd < c.TStart {
 			fault("t_end", "%g, want at least t_start, %g", c.TEnd, c.TStart)
 		}
-	case "hold_linear", "hold_cosine":
-		if !(c.Hold >= 0 && c.Hold < 1) {
-			fault("hold", "%g, want a value in [0, 1)", c.Hold)
-		}
+	}
+	if !(c.Hold >= 0 && c.Hold < 1) {
+		fault("hold", "%g, want a value in [0, 1)", c.Hold)
 	}
 	return errors.Join(errs...)
 }
@@ -223,6 +222,8 @@ func (c Config) extremes() []extreme {
 		return []extreme{{"", c.Start}}
 	case "linear", "cosine", "hold_linear", "hold_cosine":
 		return []extreme{{"start", c.Start}, {"end", c.End}}
+	case "trapezoid":
+		return []extreme{{"start", c.Start}, {"kind", 0}}
 	case "warmup":
 		var out []extreme
 		for _, e := range c.Main.extremes() {
@@ -278,6 +279,27 @@ func (c Config) build() Schedule {
 		return newWarmup(c.Main.build(), c.WarmupSteps, c.WarmupInitFactor)
 	case "temperature":
 		return temperature{c}
+	case "trapezoid":
+		return trapezoid{c}
 	}
 	return fixed(c.Start)
+}
+
+// trapezoid is the kind of that name.
+type trapezoid struct{ Config }
+
+func (t trapezoid) At(n int) float64 {
+	if n = max(n, 0); n >= t.Steps {
+		return 0
+	}
+	top, from, to := t.Start, 0, t.Steps
+	for _, m := range t.Milestones {
+		if m > n {
+			to = min(to, m)
+			break
+		}
+		top, from = top*t.Gamma, m
+	}
+	rise, fall := float64(n-from+1)/float64(max(t.WarmupSteps, 1)), float64(to-n)/float64(to-from)/(1-t.Hold)
+	return top * min(rise, 1, fall)
 }

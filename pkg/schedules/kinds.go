@@ -68,6 +68,16 @@ func Kinds() []Kind {
 		{"hold_cosine", "Stays at the start, then half a cosine to the end.",
 			"f(n) = start for n ≤ hold·N; end + ½ (start − end)(1 + cos(π (n − hold·N)/(N − hold·N))) for n < N; else end",
 			"Kelvin", []Param{start, end, length, hold}},
+		{"trapezoid", "Rises, stays, and falls in a straight line to 0, again in each phase between two milestones.",
+			"f(n) = start · gammaᵖ · min((i + 1)/W, 1, (1 − i/L)/(1 − hold)) at step i of phase p with L steps; 0 from step N on",
+			"Zhai et al. 2022, with restarts", []Param{
+				{"start", "highest value of the first phase", ""},
+				{"milestones", "steps at which further phases begin, positive and rising", "[]"},
+				{"gamma", "factor from a phase to the next, positive", "0.1"},
+				{"warmup_steps", "steps W in which a phase rises, 0 or more", ""},
+				length,
+				{"hold", "part of a phase before it falls, in [0, 1)", "0.5"},
+			}},
 	}
 }
 

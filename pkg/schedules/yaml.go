@@ -91,7 +91,7 @@ func (o option) read(c *Config, v any) error {
 		if !ok {
 			return fmt.Errorf("%s, want a list of whole numbers", quote(v))
 		}
-		*o.list(c) = list
+		*o.list(c) = append([]int(nil), list...) // an empty list is the same as none
 	case o.flag != nil:
 		b, ok := v.(bool)
 		if !ok {
