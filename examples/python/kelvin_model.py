@@ -131,7 +131,7 @@ def _unrolled(model, example):
 
 
 def export(model, example, path="energy.onnx"):
-    """Writes a module to one file. example is a batch of states, or a tuple (x, t) or (x, t, y) for a field."""
+    """Writes a module to one file. example is a batch of states, or a tuple: (x, sigma) for noise levels, (x, t) or (x, t, y) for a field."""
     import torch
 
     example = example if isinstance(example, tuple) else (example,)
@@ -224,7 +224,7 @@ def log_mixture(saved, z):
 
 
 def export_jax(f, params, example, path="energy.mlir", weights="first.safetensors"):
-    """Writes f(params, x), and the first weights next to it. example is a batch of states, or a tuple (x, t) or (x, t, y) for a field."""
+    """Writes f(params, x), and the first weights next to it. example is as for export."""
     import jax
     import numpy as np
     from safetensors.numpy import save_file

@@ -171,6 +171,9 @@ func (d *Descent) model(pieces []*Node, n programs.Nodes) losses.Model {
 			m.Network, m.Base = f, base.LogDensity
 		}
 	}
+	if noisy, ok := d.Network.(*models.Noisy); ok {
+		m.AtNoise, m.Levels = noisy.At(pieces), noisy.NoiseLevels
+	}
 	if field, ok := d.Network.(models.Field); ok {
 		m.Field = models.FieldAt(field, pieces)
 		if h, ok := field.(models.Hidden); ok {
@@ -199,7 +202,7 @@ func (d *Descent) Wanted(rows, step int, shard uint32) (in []programs.Input) {
 // batch returns the batch for the loss from a step's inputs.
 func (d *Descent) batch(n programs.Nodes) losses.Batch {
 	b := losses.Batch{X: n["rows"], Labels: n["labels"], Source: n["source"], Data: n["uncoupled"], Weights: n["weights"],
-		Negatives: negatives(n), DataWeights: n["data_weights"], NegativeWeights: n["negative_weights"]}
+		Negatives: negatives(n), NegativeSigmas: n["negative_sigmas"], DataWeights: n["data_weights"], NegativeWeights: n["negative_weights"]}
 	needs := d.Loss.Needs(b.X.Shape().Dimensions[0], d.Network.Dim())
 	for i := range needs.Scalars {
 		b.Scalars = append(b.Scalars, Reshape(Slice(n["scalars"], AxisElem(i))))

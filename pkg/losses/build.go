@@ -17,6 +17,8 @@ func (c Config) makeContrastive() (Loss, error) {
 	return ContrastiveDivergence{c.Penalties()}, nil
 }
 
+func (c Config) makeDenoisingCD() (Loss, error) { return denoisingCD{*c.ContrastWeight}, nil }
+
 func (c Config) makeScoreMatching() (Loss, error) {
 	l := ScoreMatching{Penalties: c.Penalties()}
 	if c.HessianMethod == "hutchinson" {

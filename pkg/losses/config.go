@@ -65,6 +65,9 @@ type Config struct {
 
 	NegateVelocity *bool `yaml:"negate_velocity,omitempty"` // flow_matching
 
+	ContrastFrom   *int     `yaml:"contrast_from,omitempty"` // denoising_cd
+	ContrastWeight *float64 `yaml:"contrast_weight,omitempty"`
+
 	FlowWeightCutoff *float64         `yaml:"flow_weight_cutoff,omitempty"` // energy_matching
 	LambdaCD         schedules.Config `yaml:"lambda_cd,omitempty"`
 	EpsilonMax       *float64         `yaml:"epsilon_max,omitempty"`

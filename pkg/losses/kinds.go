@@ -118,6 +118,11 @@ func builtIn() []Kind {
 				compat("a ring buffer whose starts are copies, with jitter instead of fresh starts")), Traits{New: Config.makeContrastive, Negatives: NegativesPersistent}},
 		{"contrastive_divergence", "Contrastive divergence with negatives from short chains that start at the data.",
 			"mean E(x⁺) − mean E(x⁻)", torchEBM + "ContrastiveDivergence; Hinton 2002", append(ofChains("0.0001"), noise), Traits{New: Config.makeContrastive, Negatives: NegativesFromData}},
+		{"denoising_cd", "For tempering.path: noise. Denoising score matching teaches E(x, σ) the shapes at all noise levels; from a step on, contrastive divergence on all rungs corrects the weights of the modes.",
+			"mean ‖σ∇E(x + σz, σ) − z‖² + contrast_weight·(mean E(x + σₖz, σₖ) − mean E(xₖ⁻, σₖ)), σₖ the levels of the rungs", "Vincent 2011; Song and Ermon 2019; Tieleman 2008", []KindParam{
+				{Key: "contrast_from", Doc: "number of steps of score matching alone, after which the chains and the contrastive part begin; 0 or more", Default: "7/12 of the steps"},
+				option("contrast_weight", "weight of the contrastive part, positive", 1.0),
+			}, Traits{New: Config.makeDenoisingCD, Negatives: NegativesTempered}},
 		{"score_matching", "Score matching by the trace of the Hessian: no negatives, no normaliser; costs a pass a coordinate, or a probe.",
 			"mean ½‖∇E‖² − tr ∇²E", torchEBM + "ScoreMatching; Hyvärinen 2005; Hutchinson 1989", slices.Concat(ofEither, []KindParam{labels,
 				option("hessian_method", "exact: every coordinate; hutchinson: tr ∇²E ≈ vᵀ∇²E v with random probes v", "exact"),
@@ -229,6 +234,8 @@ var numbers = []struct {
 	{"noise_fraction", "a value in [0, 1]", func(v float64) bool { return v >= 0 && v <= 1 }},
 	{"cd_trim_fraction", "a value in [0, 1)", func(v float64) bool { return v >= 0 && v < 1 }},
 	{"cd_clamp", "a finite number", finite},
+	{"contrast_from", "0 or more", notNegative},
+	{"contrast_weight", "a positive number", positive},
 }
 
 func finite(v float64) bool      { return math.Abs(v) <= math.MaxFloat64 }

@@ -87,6 +87,9 @@ type Model struct {
 	Field models.FieldFn // f(x, t, y), [batch, dim]
 	// Hidden builds the activations of the last hidden layer, [batch, width]; nil for a field without access to them.
 	Hidden models.FieldFn
+	// AtNoise is [models.NoiseConditional.AtNoise], and Levels has its range of levels; nil and zero for other networks.
+	AtNoise func(x, sigma *Node) (energy, kappa *Node)
+	Levels  models.NoiseLevels
 }
 
 // Batch is the input of one step.
@@ -99,6 +102,8 @@ type Batch struct {
 	Draws     []*Node // see Needs
 	Scalars   []*Node
 	Negatives *Node // the ends of the chains, [rows, dim]
+	// NegativeSigmas are the noise levels of the rungs that the negatives come from, [rows], on the path noise; else nil.
+	NegativeSigmas *Node
 	// DataWeights, [batch], and NegativeWeights, [rows], are the weights of the rows in means, held constant; nil if they are equal. They
 	// sum to 1 over all rows of a step; a shard may have only a part of these.
 	DataWeights, NegativeWeights *Node

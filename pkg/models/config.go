@@ -186,7 +186,7 @@ func (c Config) someDim() int {
 	side := 0 // side of an image
 	switch c = c.WithDefaults(); {
 	case c.Channels != nil: // halved between two stages
-		side = 1 << min(max(1, len(c.Channels)), 16)
+		side = max(1, min(or(c.PatchSize, 1), 1<<8)) << min(max(1, len(c.Channels)), 16)
 	case c.PatchSize != nil:
 		side = max(1, min(*c.PatchSize, 1<<16))
 	default:

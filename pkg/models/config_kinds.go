@@ -20,6 +20,8 @@ type Fit struct {
 	Mixture *NormalMixture
 	// Fixed has the result of [Fitted] for other data, if the model will get parameters that were trained on them; nil to use these data.
 	Fixed []float64
+	// Noise has the levels of a [Noisy] network; nil unless the rungs are noise levels.
+	Noise *NoiseLevels
 }
 
 // width returns the numbers per site: one for each value of a category, otherwise one.
@@ -321,7 +323,14 @@ func (c Config) makeFromFile(in Input) (Network, error) {
 		return nil, inFile(err)
 	}
 	field, isField := n.(Field)
+	noisy, isNoisy := n.(NoiseConditional)
 	switch {
+	case isNoisy && in.Noise != nil:
+		return &Noisy{noisy, *in.Noise}, nil
+	case isNoisy:
+		return nil, inFile(errors.New("it is an energy of a state and a noise level: use tempering.path: noise, or export a function of x alone"))
+	case in.Noise != nil:
+		return nil, inFile(errors.New("tempering.path: noise needs an energy E(x, sigma) with sigma [batch] as its second input: export it with both, or use another path"))
 	case isField && c.IsField():
 		return field, nil
 	case c.IsField():

@@ -142,11 +142,10 @@ func (m *Conv) Prepare(weights []*Node) Fn {
 			ready[p.Name] = w
 			continue
 		}
-		out, in := p.Shape[0], p.Shape[1]
-		if m.config.SpectralNorm {
-			w = spectralNormalised(Reshape(w, out, p.Size()/out))
+		if out := p.Shape[0]; m.config.SpectralNorm {
+			w = Reshape(spectralNormalised(Reshape(w, out, p.Size()/out)), p.Shape...)
 		}
-		ready[p.Name] = Reshape(TransposeAllAxes(Reshape(w, out, in, -1), 2, 1, 0), p.Size()/out, out)
+		ready[p.Name] = kernelMatrix(w)
 	}
 	return func(x *Node) *Node { return m.forward(x, ready) }
 }

@@ -69,7 +69,10 @@ func (o FileOptions) energy(m *imported.Model) (Energy, error) {
 		return nil, err
 	}
 	e, ok := n.(Energy)
+	_, noisy := n.(NoiseConditional)
 	switch {
+	case noisy:
+		return nil, errors.New("it is an energy of a state and a noise level: export a function of x alone, or train it with tempering.path: noise and sample the run")
 	case !ok:
 		return nil, errors.New("it gives as many numbers as a state has, a field, which has no density to sample: want one number a state")
 	case o.Values > 0:

@@ -32,6 +32,7 @@ type Traits struct {
 	Sites       bool // it starts as independent coordinates with the frequencies of the data
 	Conditional bool // the distribution of a site given the others is known, see [Conditional]
 	File        bool // it comes from a file that was written in Python
+	Noise       bool // it is a [Noisy] network
 }
 
 // Input describes the states and labels for which a model is made.
@@ -109,6 +110,7 @@ func builtIn() []Kind {
 	classes := KindParam{Key: "num_classes", Doc: "labels, without the null label, which means none", Default: "those of the data if the loss is conditional, else 0"}
 	energy := option("energy", "none: a field; dot (or mean): the energy x·f(x, 0); l2: the energy −½|f(x, 0)|²", "none")
 	const torchEBM = "TorchEBM 0.8.9, "
+	const denoiserFormula = "b(x, σ) + ½ Σᵢ [(xᵢ − μᵢ(x, σ))²/(σ² + vᵢ(x, σ)) + log 2π(σ² + vᵢ(x, σ))], μ within the range of the data"
 	return slices.Concat([]Kind{
 		{"mlp", "A multilayer perceptron with one output.", "Wₙ φ(… φ(W₁x + b₁) …) + bₙ",
 			torchEBM + "the MLPEnergy of its introduction", append(perceptron(), KindParam{Key: "waves", Doc: "number of sines of the state, sin(Ωx + φ) with trained Ω and φ, as additional inputs: with them a network learns edges and narrow structure", Default: "64 with base: mixture, else 0", Value: 0}), Traits{New: Config.makeMLP}},
@@ -121,6 +123,18 @@ func builtIn() []Kind {
 				option("activation", activation, "silu"),
 				option("spectral_norm", "divide every kernel, as a matrix [out, in·3·3], by its largest singular value", false),
 			}, Traits{New: Config.makeConv}},
+		{"noise_mlp", "A noise-conditional MLP, for tempering.path: noise. The level σ sets a gain and a shift of every unit.", denoiserFormula,
+			"Kelvin; FiLM after Perez et al. 2018", []KindParam{
+				dim, option("hidden", "widths of the hidden layers; a layer as wide as the one before is residual", []int{256, 256, 256}),
+			}, Traits{New: Config.makeNoiseMLP, Noise: true}},
+		{"unet", "A noise-conditional U-Net for images, for tempering.path: noise, with an MLP over all pixels of its last stage.", denoiserFormula,
+			"Ronneberger et al. 2015; FiLM after Perez et al. 2018", []KindParam{
+				dim, image,
+				{Key: "patch_size", Doc: "side of the square patches whose pixels become channels", Default: "2; 1 for an odd height or width", Value: 2},
+				{Key: "channels", Doc: "channels of each stage; between two stages the image is halved by 2×2 means", Default: "16, 32, 64, 64, … until a side is at most 8 or odd; twice as many for colour", Value: []int{16, 32}},
+				option("blocks", "residual convolutions of each stage on the way up", 1),
+				option("hidden", "widths of the layers of the MLP", []int{256, 256}),
+			}, Traits{New: Config.makeUNet, Noise: true}},
 		{"mixture", "Round Gaussians of a fixed width whose means and masses are trained: two parameters show how a sampler treats separate modes.",
 			"−log Σₖ exp(aₖ − ½‖x − mₖ‖²/std²), the last a at 0", "Kelvin", []KindParam{
 				dim, required("means", "first values of the centres m, one list of coordinates each"),

@@ -26,6 +26,9 @@ type python struct {
 // PythonEnergy is an energy that was written in Python.
 type PythonEnergy struct{ python }
 
+// pythonNoisy is a [NoiseConditional] that was written in Python.
+type pythonNoisy struct{ python }
+
 // PythonField is a field that was written in Python.
 type PythonField struct {
 	python
@@ -36,8 +39,9 @@ type PythonField struct {
 // own shape, for example [batch, 28, 28]; classes is the number of labels of a field. The weights start at the values in the file, for any
 // seed.
 //
-// An energy gives one number for each state, [batch] or [batch, 1]; a field gives a value of the state's shape, from x and perhaps a time t
-// [batch] and a label y [batch]. The model is built once here, so that errors in the file are found early.
+// An energy gives one number for each state, [batch] or [batch, 1]; with a noise level [batch] as its second input it is a
+// [NoiseConditional]. A field gives a value of the state's shape, from x and perhaps a time t [batch] and a label y [batch].
+// The model is built once here, so that errors in the file are found early.
 func FromPython(m *imported.Model, dim, classes int) (Network, error) {
 	roles, err := m.Roles()
 	if err != nil {
@@ -70,8 +74,11 @@ func FromPython(m *imported.Model, dim, classes int) (Network, error) {
 		}
 	}
 	if numbers(out) == 3 && (dim > 1 || len(roles) == 1) {
+		if slices.Equal(roles, []imported.Role{imported.State, imported.Time}) {
+			return &pythonNoisy{p}, nil
+		}
 		if len(roles) > 1 {
-			return nil, errors.New("an energy of more than the state: want a function of x alone, or a field, which gives as many numbers as a state has")
+			return nil, errors.New("an energy of more than the state: want a function of x alone or of x and a noise level, or a field, which gives as many numbers as a state has")
 		}
 		return &PythonEnergy{p}, nil
 	}
@@ -177,6 +184,12 @@ func (e *PythonEnergy) Energy(x *Node, weights []*Node) *Node {
 	analytic{e.model.Format, e.dim}.check(x)
 	checkWeights(e.model.Format, e.params, weights)
 	return Reshape(e.build(x, nil, nil, 0, weights), x.Shape().Dimensions[0])
+}
+
+func (e *pythonNoisy) AtNoise(x, sigma *Node, weights []*Node) (energy, kappa *Node) {
+	analytic{e.model.Format, e.dim}.check(x)
+	checkWeights(e.model.Format, e.params, weights)
+	return Reshape(e.build(x, sigma, nil, 0, weights), x.Shape().Dimensions[0]), nil
 }
 
 // Classes is the number of labels that the field knows.

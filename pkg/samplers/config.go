@@ -415,3 +415,9 @@ func (c Config) RungStepSizes(eps float64, betas, referenceStd []float64) []floa
 	}
 	return out
 }
+
+// OnNoiseLevels reports whether the sampler can explore rungs that are noise levels: it must evaluate the states that it proposes last, in all
+// of space, without scales of its own.
+func (c Config) OnNoiseLevels() bool {
+	return slices.Contains([]string{"mala", "hmc", "langevin"}, c.Kind) && c.Slices == 0 && !c.Learns() && len(c.Box) == 0 && len(c.Clamp) == 0
+}

@@ -42,6 +42,7 @@ const (
 	Sweep      Purpose = 22 // sites of discrete states drawn on the host: (scan, row)
 	Settings   Purpose = 23 // settings that `coordinator sweep --samples` tries: (key, sample)
 	Augment    Purpose = 24 // flips and shifts of training images: (batch + 1, place in it)
+	Descent    Purpose = 25 // a descent from the reference over noise levels: (step or batch, group)
 )
 
 const (

@@ -1,0 +1,176 @@
+package models
+
+import (
+	"errors"
+	"fmt"
+	"math"
+
+	. "github.com/gomlx/gomlx/pkg/core/graph"
+)
+
+// NoiseConditional is an energy E(x, σ) of the data with Gaussian noise of any standard deviation σ. The rungs of a ladder on the path noise
+// are its distributions at several σ.
+type NoiseConditional interface {
+	Network
+	// AtNoise builds E(x, σ), [batch], of x [batch, dim] and sigma [batch], both in the units of the states. kappa [batch, dim] estimates the
+	// variance of each clean coordinate given x, divided by σ². It only shapes the proposals of swaps, which are exact for any kappa; nil
+	// stands for 0. No gradient flows from kappa into the weights that the energy uses.
+	AtNoise(x, sigma *Node, weights []*Node) (energy, kappa *Node)
+}
+
+// NoiseLevels has the range of the data and of the noise levels, in the units of the states.
+type NoiseLevels struct {
+	Low, High          float64 // the smallest and the largest number of the training rows
+	SigmaMin, SigmaMax float64 // of the target rung, and of the reference
+}
+
+// span is the width of the range of the data.
+func (l NoiseLevels) span() float64 { return l.High - l.Low }
+
+// Noisy is a [NoiseConditional] with its levels. As an [Energy] it is E(x, SigmaMin), the model that is sampled and evaluated.
+type Noisy struct {
+	NoiseConditional
+	NoiseLevels
+}
+
+// Energy builds E(x, SigmaMin), [batch].
+func (n *Noisy) Energy(x *Node, weights []*Node) *Node {
+	e, _ := n.At(weights)(x, BroadcastToDims(Scalar(x.Graph(), x.DType(), n.SigmaMin), x.Shape().Dimensions[0]))
+	return e
+}
+
+// At returns [NoiseConditional.AtNoise] for given weights, which may be followed by the numbers of [Noisy.Fitted].
+func (n *Noisy) At(weights []*Node) func(x, sigma *Node) (energy, kappa *Node) {
+	weights = weights[:len(n.Params())]
+	return func(x, sigma *Node) (energy, kappa *Node) { return n.AtNoise(x, sigma, weights) }
+}
+
+// Fitted implements [Fitted]: Low and High.
+func (n *Noisy) Fitted() []float64 { return []float64{n.Low, n.High} }
+
+// Notes returns those of a network from a file.
+func (n *Noisy) Notes() []string {
+	if m, ok := n.NoiseConditional.(interface{ Notes() []string }); ok {
+		return m.Notes()
+	}
+	return nil
+}
+
+// TakesNoise reports whether the kind is a built-in network of E(x, σ). A network from a file may be one too.
+func (c Config) TakesNoise() bool { return c.traits().Noise }
+
+// levels returns the levels for which a network is made; without data those of pixels in [0, 1].
+func (in Input) levels() NoiseLevels {
+	if in.Noise == nil {
+		return NoiseLevels{0, 1, 0.1, 4}
+	}
+	return *in.Noise
+}
+
+// denoiser is the part that the built-in noise-conditional networks share. With u the state and s the level in units of the data's range,
+// a body gives each coordinate a mean μ in (0, 1) and a variance v in (0, ¼), and each state one number b:
+//
+//	E(x, σ) = b + ½ Σᵢ [(uᵢ − μᵢ)²/(s² + vᵢ) + log 2π(s² + vᵢ)] + dim·log(range)
+//
+// Since μ and v are bounded and b grows at most linearly, exp(−E) has a finite integral for all weights: no base and no energy penalty are needed.
+type denoiser struct {
+	kind   string
+	dim    int
+	levels NoiseLevels
+	params []Param
+	body   denoiserBody
+}
+
+// denoiserBody is the network between the input and the heads of a [denoiser].
+type denoiserBody interface {
+	layer
+	// heads builds the heads without their biases from input [batch, dim] and level [batch, levelFeatures].
+	heads(input, level *Node, weights map[string]*Node) heads
+}
+
+// heads has the logits of μ, 4v and κ/2, [batch, dim] each, and b, [batch, 1].
+type heads struct{ mean, variance, kappa, scalar *Node }
+
+// levelFeatures is the number of functions of the noise level from which the layers compute their gains and shifts.
+const levelFeatures = 5
+
+// newDenoiser returns a network whose first distribution at every level is that of independent coordinates with the moments of the data.
+func newDenoiser(kind string, in Input, body denoiserBody) (*Noisy, error) {
+	levels := in.levels()
+	if !(levels.span() > 0 && levels.SigmaMin > 0 && levels.SigmaMax > levels.SigmaMin) {
+		return nil, fmt.Errorf("data from %g to %g, noise from %g to %g: want ranges of positive width", levels.Low, levels.High, levels.SigmaMin, levels.SigmaMax)
+	}
+	if in.Sites != nil {
+		return nil, errors.New("Gaussian noise needs real states, want data.states: real")
+	}
+	each := func(of func(mean, variance float64) float64) Init {
+		return func([]int, *Stream) []float64 {
+			out := make([]float64, in.Dim)
+			for i := range out {
+				mean, std := 0.5, 0.25
+				if q := in.Gaussian; q != nil {
+					mean, std = (q.Mean[i]-levels.Low)/levels.span(), q.Std[i]/levels.span()
+				}
+				out[i] = of(mean, std*std)
+			}
+			return out
+		}
+	}
+	logit := func(p float64) float64 {
+		p = min(max(p, 0.01), 0.99)
+		return math.Log(p / (1 - p))
+	}
+	d := &denoiser{kind: kind, dim: in.Dim, levels: levels, body: body, params: append(body.Params(),
+		Param{"centre", []int{in.Dim}, each(func(mean, _ float64) float64 { return mean })},
+		Param{"mean.bias", []int{in.Dim}, each(func(mean, _ float64) float64 { return logit(mean) })},
+		Param{"variance.bias", []int{in.Dim}, each(func(_, variance float64) float64 { return logit(4 * variance) })},
+		Param{"kappa.bias", []int{in.Dim}, each(func(_, _ float64) float64 { return -2 })})}
+	return &Noisy{d, levels}, nil
+}
+
+func (d *denoiser) Dim() int        { return d.dim }
+func (d *denoiser) Params() []Param { return d.params[:len(d.params):len(d.params)] }
+
+func (d *denoiser) AtNoise(x, sigma *Node, weights []*Node) (energy, kappa *Node) {
+	analytic{d.kind, d.dim}.check(x)
+	checkWeights(d.kind, d.params, weights)
+	w := map[string]*Node{}
+	for i, p := range d.params {
+		w[p.Name] = weights[i]
+	}
+	span := d.levels.span()
+	u, sigma := MulScalar(AddScalar(x, -d.levels.Low), 1/span), ExpandAxes(sigma, -1)
+	noise := Square(MulScalar(sigma, 1/span))
+	// The input has about the same variance at every level. The centre is stored with the weights, and is not trained.
+	input := Mul(addBias(u, Neg(StopGradient(w["centre"]))), MulScalar(Rsqrt(AddScalar(noise, 0.05)), 2))
+	h := d.body.heads(input, d.features(sigma), w)
+
+	mean := sigmoid(addBias(h.mean, w["mean.bias"]), 1)
+	variance := Add(sigmoid(addBias(h.variance, w["variance.bias"]), 0.25), noise)
+	terms := ReduceSum(Add(Div(Square(Sub(u, mean)), variance), Log(variance)), -1)
+	constant := float64(d.dim) * math.Log(span*math.Sqrt(2*math.Pi))
+	energy = AddScalar(Add(MulScalar(terms, 0.5), Reshape(h.scalar, x.Shape().Dimensions[0])), constant)
+	return energy, sigmoid(addBias(h.kappa, w["kappa.bias"]), 2)
+}
+
+// features builds 1, t, t², sin 3t and cos 3t, [batch, levelFeatures], with t the logarithm of sigma [batch, 1] mapped to [−1, 1].
+func (d *denoiser) features(sigma *Node) *Node {
+	t := AddScalar(MulScalar(Log(MulScalar(sigma, 1/d.levels.SigmaMin)), 2/math.Log(d.levels.SigmaMax/d.levels.SigmaMin)), -1)
+	return StopGradient(Concatenate([]*Node{OnesLike(t), t, Square(t), Sin(MulScalar(t, 3)), Cos(MulScalar(t, 3))}, -1))
+}
+
+// sigmoid is top/(1 + exp(−x)), by way of tanh as in [silu].
+func sigmoid(x *Node, top float64) *Node {
+	return AddScalar(MulScalar(Tanh(MulScalar(x, 0.5)), top/2), top/2)
+}
+
+// filmParams has the parameters of FiLM (Perez et al. 2018) for a layer: a gain and a shift of each unit that are linear in the features of the
+// level. They start as the identity. The shift is also the layer's bias.
+func filmParams(name string, units int) []Param {
+	return []Param{{name + ".gain", []int{units, levelFeatures}, zeroInit}, {name + ".shift", []int{units, levelFeatures}, zeroInit}}
+}
+
+// film builds the gain and the shift of a layer, [batch, units] each.
+func film(name string, level *Node, w map[string]*Node) (gain, shift *Node) {
+	return OnePlus(times(level, w[name+".gain"])), times(level, w[name+".shift"])
+}

@@ -1,0 +1,120 @@
+package models_test
+
+import (
+	"math"
+	"slices"
+	"strings"
+	"testing"
+
+	. "github.com/gomlx/gomlx/pkg/core/graph"
+	"github.com/gomlx/gomlx/pkg/core/dtypes"
+
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/rng"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
+)
+
+var smallDenoisers = []models.Config{
+	{Kind: "noise_mlp", Hidden: []int{6, 6}},
+	{Kind: "unet", Image: []int{2, 4, 4}, Channels: []int{3, 4}, PatchSize: new(2), Hidden: []int{5}},
+}
+
+const denoiserDim = 2 * 4 * 4
+
+func noisyOf(t *testing.T, c models.Config, fit models.Fit) *models.Noisy {
+	t.Helper()
+	n, err := c.BuildFitted(nil, denoiserDim, 0, fit)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return n.(*models.Noisy)
+}
+
+func normals(seed uint64, n int, scale float64) []float64 {
+	out, z := make([]float64, n), rng.New(seed, rng.Dataset, 0, 0)
+	for i := range out {
+		out[i] = scale * z.Normal()
+	}
+	return out
+}
+
+// atNoise returns E, ∇ₓE, κ and the gradient of Σκ with respect to the parameters.
+func atNoise(t *testing.T, b *backend.Backend, n *models.Noisy, theta, x, sigma []float64) [][]float64 {
+	t.Helper()
+	in := []testutil.Tensor{testutil.Array(theta, len(theta)), testutil.Array(x, len(sigma), n.Dim()), testutil.Array(sigma, len(sigma))}
+	return testutil.Eval(t, b, dtypes.Float32, in, func(in []*Node) []*Node {
+		e, kappa := n.At(models.Unpack(n, in[0]))(in[1], in[2])
+		return []*Node{e, Gradient(ReduceAllSum(e), in[1])[0], kappa, Gradient(ReduceAllSum(kappa), in[0])[0]}
+	})
+}
+
+func TestDenoisersStartAsTheGaussianOfTheData(t *testing.T) {
+	q := models.Gaussian{Mean: slices.Repeat([]float64{100}, denoiserDim), Std: slices.Repeat([]float64{60}, denoiserDim)}
+	for _, c := range smallDenoisers {
+		n := noisyOf(t, c, models.Fit{Gaussian: &q, Noise: &models.NoiseLevels{High: 255, SigmaMin: 25, SigmaMax: 1000}})
+		x, sigma := normals(1, 2*denoiserDim, 100), []float64{25, 400}
+		got := atNoise(t, testutil.Backend(t, backend.Go), n, models.InitParams(n, 1), x, sigma)[0]
+		for row, s := range sigma {
+			want, variance := 0.0, 60*60+s*s
+			for _, v := range x[row*denoiserDim:][:denoiserDim] {
+				want += ((v-100)*(v-100)/variance + math.Log(2*math.Pi*variance)) / 2
+			}
+			if math.Abs(got[row]-want) > 1e-4*want {
+				t.Errorf("%s at σ = %g: energy %g, want −log N = %g", c.Kind, s, got[row], want)
+			}
+		}
+	}
+}
+
+func TestDenoisersWithAnyWeights(t *testing.T) {
+	for _, c := range smallDenoisers {
+		t.Run(c.Kind, func(t *testing.T) {
+			n := noisyOf(t, c, models.Fit{})
+			theta, x, sigma := normals(2, models.NumParams(n), 0.3), normals(3, 3*denoiserDim, 0.5), []float64{0.1, 0.7, 4}
+			onGo := testutil.Backend(t, backend.Go)
+			want := atNoise(t, onGo, n, theta, x, sigma)
+			same := func(what string, got, want []float64) {
+				t.Helper()
+				for i := range got {
+					if !(math.Abs(got[i]-want[i]) <= 1e-3*(1+math.Abs(want[i]))) {
+						t.Fatalf("%s: number %d is %g, want %g", what, i, got[i], want[i])
+					}
+				}
+			}
+			// Each backend has its own layout of images.
+			testutil.Backends(t, func(t *testing.T, b *backend.Backend) {
+				for i, got := range atNoise(t, b, n, theta, x, sigma) {
+					same([]string{"E", "∇E", "κ", "∇κ"}[i], got, want[i])
+				}
+			})
+			same("a row without its batch", atNoise(t, onGo, n, theta, x[denoiserDim:2*denoiserDim], sigma[1:2])[1], want[1][denoiserDim:])
+
+			at := 0
+			for _, p := range n.Params() {
+				size := p.Size()
+				if moves := slices.ContainsFunc(want[3][at:at+size], func(g float64) bool { return g != 0 }); moves != strings.HasPrefix(p.Name, "kappa.") {
+					t.Errorf("the gradient of κ reaches %s: %t", p.Name, moves)
+				}
+				at += size
+			}
+
+			// Far from the data the energy grows like ‖x‖²/2(σ² + ¼) at least, so that exp(−E) is integrable.
+			far := normals(4, denoiserDim, 1e4)
+			least := 0.0
+			for _, v := range far {
+				least += 0.9 * v * v / (2 * (0.01 + 0.25))
+			}
+			if e := atNoise(t, onGo, n, theta, far, sigma[:1])[0][0]; !(e > least) {
+				t.Errorf("energy %g far away, want above %g", e, least)
+			}
+		})
+	}
+}
+
+func TestUNetNamesSizesThatDoNotFit(t *testing.T) {
+	_, err := models.Config{Kind: "unet", Image: []int{1, 6, 6}, PatchSize: new(2), Channels: []int{4, 4}}.Build(36)
+	if err == nil || !strings.Contains(err.Error(), "multiples of 4") {
+		t.Errorf("error %v, want one about multiples of 4", err)
+	}
+}
