@@ -169,6 +169,11 @@ func (t *Trainer) rungStepSizes(eps float64) []float64 {
 		std = slices.Repeat([]float64{1}, sp.dim())
 	}
 	out := sp.Sampler.RungStepSizes(eps, t.betas(), std)
+	if sp.noisy() != nil { // the noise sets the narrowest direction of a rung
+		for k, sigma := range sp.sigmas(t.betas()) {
+			out[k] = eps * float64(sigma*sigma)
+		}
+	}
 	for k, f := range t.factors() {
 		out[k] = min(out[k]*f, sp.longest())
 	}
@@ -198,6 +203,9 @@ func (t *Trainer) observeSteps(r Result) {
 // observeSwaps records the results of a scan and its sweep, for the ladder.
 func (t *Trainer) observeSwaps(r Result, swept tempering.Swept) {
 	t.adapting.swaps.Observe(swept)
+	if t.cfg.Spec.noisy() != nil { // V before a swap says nothing about the state after it
+		return
+	}
 	t.moves.add(r.V0, r.V)
 	if !t.cfg.Spec.pooled() && t.group.past == nil { // else sweepPast has set it
 		t.drift.before = r.V

@@ -49,6 +49,8 @@ func (l *liveRows) post(key Key, shard int, rows []int32) error {
 func (g *group) exchange(d Draw, live *liveRows) ([]explore.Draw, error) {
 	draws := make([]explore.Draw, len(g.shards))
 	switch {
+	case g.spec.noisy() != nil: // its swaps are applied already
+		return draws, nil
 	case g.labels != nil:
 		if err := g.sweep(d.Perm); err != nil {
 			return nil, fmt.Errorf("engine: draw: permutation: %w", err)

@@ -38,9 +38,10 @@ type group struct {
 	onAll   bool              // every shard computes a part of the gradient
 	trained uint64            // the last call that made an optimizer step
 	asked   bool              // the programs that are needed first have been requested
+	noSwaps bool              // see [tempering.Config.NoSwaps]
 	joining bool              // the program of whole steps has been requested
 
-	betas, steps []float32   // of the rungs
+	betas, steps []float32   // of the rungs; their σ in place of β if they are noise levels
 	past         *pastModels // nil if all rungs have the current parameters
 	agreed       agreement
 }
@@ -85,7 +86,8 @@ func newGroup(b *backend.Backend, cfg TrainerConfig) (*group, error) {
 	if err != nil {
 		return nil, err
 	}
-	g := &group{learning: l, positions: newPositions(spec, p.places, layout.Split), spec: spec, onAll: cfg.GradientOn == "all" && several}
+	g := &group{learning: l, positions: newPositions(spec, p.places, layout.Split), spec: spec, onAll: cfg.GradientOn == "all" && several,
+		noSwaps: cfg.Tempering.NoSwaps && spec.noisy() != nil}
 	if spec.Past {
 		unused := thetaTensor(make([]float32, l.theta.Size))
 		g.past = newPastModels(spec.Rungs, onChains(b, l.programs, spec, unused))
@@ -161,6 +163,7 @@ func (g *group) Load(st State) error {
 		return err
 	}
 	g.agreed.setTheta(st.Theta)
+	g.agreed.swaps = 0
 	if err := g.loadPast(st.Past); err != nil {
 		return err
 	}
@@ -210,6 +213,9 @@ func (g *group) Energies(x []float32) ([]float64, error) {
 
 // SetLadder sets β and the step size of each rung. They are inputs of the programs, not constants in them.
 func (g *group) SetLadder(betas, stepSizes []float64) {
+	if g.spec.noisy() != nil {
+		betas = g.spec.sigmas(betas)
+	}
 	g.betas, g.steps = backend.To32(betas), backend.To32(stepSizes)
 	g.agreed.setLadder(betas, stepSizes)
 	g.setRows()

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/gomlx/gomlx/pkg/core/graph"
+
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/rng"
@@ -55,6 +57,8 @@ const (
 // have a χ² distribution with four degrees of freedom, where p_β is the precision of the rung. There are two scans, one of each parity, or
 // the first two windows if the schedule has windows. A rung fails below the level of 0.001, shared by all tests (Bonferroni).
 //
+// On the path noise the rungs are Gaussians whose variances depend on σ, and the ladder has the placement of the configuration.
+//
 // Chains need not reach equilibrium, so that errors of a few per cent are visible at once. If step sizes and ladder adapt, they first adapt
 // on other chains, since a kernel that hardly moves would pass the test. Steps without a Metropolis test fail because of their bias if they
 // are long enough. The windowed schedule also fails if energies stay correlated within a window, see [tempering.Schedules].
@@ -85,6 +89,9 @@ func Invariance(ctx context.Context, b *backend.Backend, cfg InvarianceConfig) (
 		precisions[k] = invarianceSteep * beta
 		if sc.Spec.Reference != nil {
 			precisions[k] += 1 - beta
+		}
+		if sc.Spec.noisy() != nil {
+			precisions[k] = 1 / noisyVariance(sc.Spec.sigmas(betas)[k])
 		}
 		report.Rungs = append(report.Rungs, InvarianceRung{Beta: beta, P: 1})
 	}
@@ -169,12 +176,35 @@ func (cfg InvarianceConfig) sampler() (SamplerConfig, error) {
 	if out.Tempering.Path == "linear" {
 		out.Spec.Reference = &models.Gaussian{Mean: make([]float64, invarianceDim), Std: slices.Repeat([]float64{1}, invarianceDim)}
 	}
+	if out.Tempering.Path == tempering.PathNoise {
+		if !sampler.OnNoiseLevels() {
+			return out, fmt.Errorf("sampler.kind: %s on the path noise, want mala, hmc or langevin, without slices and learnt scales", sampler.Kind)
+		}
+		levels := models.NoiseLevels{High: 1, SigmaMin: out.Tempering.SigmaMin, SigmaMax: out.Tempering.SigmaMax}
+		out.Spec.Network = &models.Noisy{NoiseConditional: noisyGaussian{}, NoiseLevels: levels}
+		out.Spec.Reference = &models.Gaussian{Mean: make([]float64, invarianceDim), Std: slices.Repeat([]float64{math.Sqrt(noisyVariance(levels.SigmaMax))}, invarianceDim)}
+		out.layout = Layout{Placement: out.Tempering.Placement, Split: 1, Rungs: out.Spec.Rungs, Chains: ladders, Groups: 1}
+	}
 	return out, nil
+}
+
+// noisyGaussian is the energy of the test on the path noise. Its variance grows faster than noise would make it, and its κ is arbitrary, so
+// that the proposals of swaps are wrong, and only their test keeps the distributions.
+type noisyGaussian struct{}
+
+func noisyVariance(sigma float64) float64 { return 1/invarianceSteep + 1.5*sigma*sigma }
+
+func (noisyGaussian) Dim() int               { return invarianceDim }
+func (noisyGaussian) Params() []models.Param { return nil }
+
+func (noisyGaussian) AtNoise(x, sigma *graph.Node, _ []*graph.Node) (energy, kappa *graph.Node) {
+	twice := graph.AddScalar(graph.MulScalar(graph.Square(sigma), 2*(noisyVariance(1)-noisyVariance(0))), 2*noisyVariance(0))
+	return graph.Div(graph.ReduceSum(graph.Square(x), -1), twice), graph.Square(graph.Tanh(x))
 }
 
 // adapted returns the step sizes, the ladder and the window from adapting rounds on other chains.
 func adapted(ctx context.Context, b *backend.Backend, cfg SamplerConfig) (_ Adapted, window int, err error) {
-	cfg.Spec.Chains, cfg.Tempering.Chains = adaptLadders, adaptLadders
+	cfg.Spec.Chains, cfg.Tempering.Chains, cfg.layout = adaptLadders, adaptLadders, Layout{}
 	s, err := NewSampler(b, cfg)
 	if err != nil {
 		return Adapted{}, 0, err

@@ -31,6 +31,7 @@ const (
 	// its own.
 	PartBlob Kind = 8
 	// AroundBlob has the states of a rung after a scan, in the format of RowsBlob, for a neighbouring rung that has a model of its own.
+	// If the rungs are noise levels, it has the rung's offers for its partner in the scan.
 	AroundBlob Kind = 9
 )
 

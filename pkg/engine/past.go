@@ -181,7 +181,7 @@ func (g *group) neighbours(shard int) (others []int) {
 
 // gatherAround puts the results of [group.around] of all shards into the order of the group: below [rows], then above [rows].
 func (g *group) gatherAround(found [][]float64) []float64 {
-	if g.past == nil {
+	if !g.paired() {
 		return nil
 	}
 	below, above := make([][]float64, len(found)), make([][]float64, len(found))

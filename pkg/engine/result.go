@@ -40,7 +40,8 @@ type Result struct {
 	// a rung of independent draws it equals V, except for rounding.
 	V0 []float64
 	// Below and Above are V of the model of each rung at the states of the rung below it, and of the one above it, [rows]. Only if the rungs have
-	// models of their own (Spec.Past); 0 where there is no such rung, and for the reference.
+	// models of their own (Spec.Past); 0 where there is no such rung, and for the reference. If the rungs are noise levels, they are
+	// each chain's part of the work of the path that begins at it, and of the one that ends at it, see [explore.NoiseChains].
 	Below, Above []float64
 
 	Accept    []float64 // acceptance of each rung's explorer; 1 on a rung of independent draws and for Langevin

@@ -27,7 +27,8 @@ type watch struct {
 	scans         int
 	rungs, chains int
 	record        *tempering.Record
-	accept        []float64 // [K], mean
+	work          *workRecord // nil unless the rungs are noise levels
+	accept        []float64   // [K], mean
 	nonFinite     int
 	sweeps        []float64 // milliseconds
 
@@ -53,6 +54,9 @@ func (s *Sampler) newWatch(o RoundOptions) (*watch, error) {
 	var err error
 	if w.record, err = tempering.NewRecord(sp.Rungs, sp.Chains, min(recordedScans, max(2, recordedSize/sp.rows()))); err != nil {
 		return nil, fmt.Errorf("engine: round: %w", err)
+	}
+	if sp.noisy() != nil {
+		w.work = newWorkRecord(sp.Rungs, sp.Chains)
 	}
 	w.series = make([][][]float64, len(w.stats))
 	for i := range w.series {
@@ -91,13 +95,16 @@ func everySecond[T any](v []T) []T {
 func (w *watch) scan(s *Sampler, r Result) error {
 	t := s.t
 	w.record.Add(r.V)
+	if w.work != nil {
+		w.work.add(t.scan-1, r)
+	}
 	for k, a := range r.Accept {
 		w.accept[k] += (a - w.accept[k]) / float64(w.scans+1)
 	}
 	w.nonFinite += r.NonFinite
 	w.sweeps = append(w.sweeps, t.swept.time.Seconds()*1000)
 	still := make([]int, len(s.still))
-	for row, from := range t.perm {
+	for row, from := range t.swept.perm {
 		if int(from) == row {
 			still[row] = s.still[row] + 1
 		}
@@ -146,9 +153,11 @@ func (w *watch) states(s *Sampler, r Result) error {
 	return nil
 }
 
-// logReference is log q at a state x [dim]; gaussian is q where that is a Gaussian, which may have moved. It is 0 on the power path.
+// logReference is log q at a state x [dim]; gaussian is q where that is a Gaussian, which may have moved. It is 0 on the power path and
+// for noise levels, where V is −E.
 func (s Spec) logReference(gaussian models.Gaussian, x []float32) float64 {
 	switch {
+	case s.noisy() != nil:
 	case s.SiteReference != nil:
 		return s.SiteReference.LogProb(x)
 	case s.Reference != nil && s.Mixture != nil:
@@ -182,7 +191,7 @@ func (w *watch) round(s *Sampler, took time.Duration) (*tempering.Round, error) 
 		Path: cfg.Path, Schedule: cfg.Schedule, Explorer: sp.Sampler.Kind, Slices: sp.Sampler.Slices, Reference: cfg.Reference,
 		Unadjusted: !sp.Sampler.Adjusted(), Settles: sp.Sampler.Settles(), Discrete: sp.Sampler.Discrete(), SingleMatrices: models.SingleMatrices(sp.Network),
 		Betas: t.adapting.ladder.Betas(), StepSizes: t.StepSizes(), Rejections: stats.Rejections(), Accept: w.accept, TargetAccept: sp.Sampler.TargetAccept(),
-		RhoV: t.Exploration(), Overlap: w.record.Overlap(overlapBins), Histograms: w.record.Histograms(histogramBins),
+		RhoV: t.Exploration(), Histograms: w.record.Histograms(histogramBins),
 		Restarts: stats.Restarts, Trips: stats.Trips, TripRate: t.ensemble.TripRate(),
 		RHat: rhat, ESS: ess, Up: t.ensemble.UpFraction(), Index: w.index, IndexStride: w.indexEvery,
 		NonFinite: uint64(w.nonFinite) + stats.NonFinite, Seconds: took.Seconds(),
@@ -190,6 +199,13 @@ func (w *watch) round(s *Sampler, took time.Duration) (*tempering.Round, error) 
 	}
 	if w.adapts {
 		r.Kind = "adapt"
+	}
+	logZ := func() (tempering.LogZ, error) { return w.record.LogZ(r.Betas) }
+	if w.work != nil {
+		r.Sigmas, logZ = sp.sigmas(r.Betas), func() (tempering.LogZ, error) { return tempering.LogZAlong(w.work.pairs) }
+		r.Halves = w.halves()
+	} else {
+		r.Overlap = w.record.Overlap(overlapBins)
 	}
 	if cfg.Path == "power" {
 		r.Reference = ""
@@ -241,7 +257,7 @@ func (w *watch) round(s *Sampler, took time.Duration) (*tempering.Round, error) 
 		}
 	}
 	if sp.reference() != nil && sp.Sampler.Adjusted() {
-		if z, err := w.record.LogZ(r.Betas); err == nil {
+		if z, err := logZ(); err == nil {
 			r.LogZ = new(z.From(t.logMass()))
 		} else { // only the energies are invalid; everything else is valid
 			r.LogZFault = strings.TrimPrefix(err.Error(), "tempering: log Z: ")

@@ -28,6 +28,8 @@ type SamplerConfig struct {
 	Beside *Trainer
 	// Programs can be shared with other samplers on the same backend; nil: those of Beside, or new ones.
 	Programs *Programs
+
+	layout Layout // for the test of placements; zero for one shard
 }
 
 // Sampler explores a fixed distribution along a ladder, in rounds: first rounds that adapt the ladder, then rounds that measure.
@@ -67,13 +69,13 @@ func NewSampler(b *backend.Backend, cfg SamplerConfig) (*Sampler, error) {
 			cfg.Init = "reference"
 		}
 	}
-	cfg.Tempering.Scans = 1
+	cfg.Tempering.Scans, cfg.Tempering.NoSwaps = 1, false
 	shared := cfg.Programs
 	if shared == nil && cfg.Beside != nil {
 		shared = cfg.Beside.programs
 	}
 	t, err := NewTrainer(b, TrainerConfig{Spec: sp, Tempering: cfg.Tempering, Start: cfg.Start, StepsBefore: cfg.StepsBefore,
-		Buffer: buffer.Config{Size: sp.Chains, Init: cfg.Init}, Data: cfg.Data, Programs: shared})
+		Buffer: buffer.Config{Size: sp.Chains, Init: cfg.Init}, Data: cfg.Data, Programs: shared, Layout: cfg.layout})
 	if err != nil {
 		return nil, err
 	}
@@ -232,6 +234,9 @@ func (s *Sampler) Round(ctx context.Context, o RoundOptions) (*tempering.Round, 
 	}
 	t.ensemble.Reset()
 	t.moves.reset()
+	for _, chains := range t.group.heldShards() { // a round has the same bits after Resume
+		chains.Noise().Forget()
+	}
 	began := time.Now()
 	for w.scans < o.Scans {
 		if err := ctx.Err(); err != nil {

@@ -24,7 +24,7 @@ import (
 // Spec has the constants in the programs of a shard: the model, the path, the shapes. Values that may change during a run (β, step sizes,
 // learning rate, random keys) are inputs of every call.
 type Spec struct {
-	Network   models.Energy    // f_θ
+	Network   models.Energy    // f_θ; the rungs of a [models.Noisy] are its noise levels, see [tempering.PathNoise]
 	Base      *models.Gaussian // E = f_θ − log Base; nil for E = f_θ
 	Reference *models.Gaussian // q of the linear path, whose draws are rung 0; nil for the power path
 
@@ -118,6 +118,7 @@ func (s Spec) validate() error {
 	if s.Past && (s.Rungs < tempering.LeastPast || s.reference() == nil || s.Variational || s.byLabel() || s.pooled() || s.Ladder > 0) {
 		errs = append(errs, fmt.Errorf("past models as rungs: want at least %d rungs, a reference that stays, exchange of states, and neither a pool nor fresh starts", tempering.LeastPast))
 	}
+	errs = append(errs, s.validateNoise())
 	if s.Exchange != "" && !slices.Contains(Exchanges(), s.Exchange) {
 		errs = append(errs, fmt.Errorf("exchange: %q, want one of %s", s.Exchange, strings.Join(Exchanges(), ", ")))
 	}
@@ -166,6 +167,9 @@ func (s Spec) byLabel() bool { return s.Exchange == "label" }
 
 // negatives is the number of negatives of a step, the last rows of all.
 func (s Spec) negatives() int {
+	if s.noisy() != nil { // all rungs but the reference
+		return s.rows() - s.Chains
+	}
 	if s.Virtual {
 		return min(2, s.Rungs) * s.Chains
 	}
@@ -204,6 +208,9 @@ func (s Spec) Energy() models.Energy { return models.WithDensity(s.Network, s.ba
 // learning returns the configuration for training the network.
 func (s Spec) learning() learn.Config {
 	loss := s.Objective
+	if loss == nil && s.noisy() != nil {
+		loss, _ = s.Loss.Build() // validateNoise reports the error if the chains train
+	}
 	if loss == nil {
 		loss = losses.ContrastiveDivergence{Penalties: losses.Penalties{Energy: s.Loss.EnergyPenalty, Gradient: s.Loss.GradientPenalty}}
 	}

@@ -26,6 +26,12 @@ func (t *Trainer) startAt(theta []float32) error {
 		columns = sp.Pool
 	}
 	rows := make([]float32, sp.Rungs*columns*sp.dim())
+	if sp.noisy() != nil {
+		if err := t.begin(theta, rows, nil); err != nil {
+			return err
+		}
+		return t.descend()
+	}
 	t.fillColumns(rng.InitChains, 0, rows, columns, nil)
 	if strange, err := t.startWith(theta, rows); err != nil || !strange || sp.FromData {
 		return err

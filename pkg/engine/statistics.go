@@ -125,7 +125,7 @@ func (m *moments) gaussian(q models.Gaussian) models.Gaussian {
 // agreement has hashes of everything that must be the same in all processes of a group. Each process computes everything itself from the
 // same energies; if two results ever differed, the run would continue with meaningless numbers. So the energies of every shard have a hash
 // of everything from which they were computed, and the lead compares it with its own.
-type agreement struct{ theta, ladder, tables, reference, past fnv }
+type agreement struct{ theta, ladder, tables, reference, past, swaps fnv }
 
 // fnv is a running 64-bit FNV-1a hash over words.
 type fnv uint64
@@ -173,6 +173,9 @@ func (a *agreement) hash(scan uint64, perm []int32) uint64 {
 	h := fnvStart.add(uint64(a.theta), uint64(a.ladder), uint64(a.tables), uint64(a.reference), scan, uint64(len(perm)))
 	if a.past != 0 {
 		h = h.add(uint64(a.past))
+	}
+	if a.swaps != 0 {
+		h = h.add(uint64(a.swaps))
 	}
 	for _, from := range perm {
 		h = h.add(uint64(from))

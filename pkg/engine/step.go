@@ -27,9 +27,9 @@ func (g *group) Train(scan uint64, step int, lr float64, positives []float32, d 
 		return Result{}, err
 	}
 	g.call++
-	g.ahead()
+	g.ahead(step)
 	live := g.newLiveRows()
-	inputs, err := g.stepInputs(positives, d, live)
+	inputs, err := g.stepInputs(step, positives, d, live)
 	if err != nil {
 		return Result{}, err
 	}
@@ -37,7 +37,7 @@ func (g *group) Train(scan uint64, step int, lr float64, positives []float32, d 
 	if err != nil {
 		return Result{}, err
 	}
-	if g.alone {
+	if g.alone && g.spec.noisy() == nil {
 		return g.trainAlone(scan, step, g.theta.Learn(lr, step, g.inputs(0, step, inputs[0])), draws[0])
 	}
 	theta, scores, err := g.learn(lr, step, g.onAll, false, func(i int, run func([]programs.Input) ([]float32, error)) ([]float32, error) {
@@ -48,7 +48,7 @@ func (g *group) Train(scan uint64, step int, lr float64, positives []float32, d 
 	}
 	g.agreed.setTheta(theta)
 	g.trained = g.call
-	r, err := g.explore(scan, d.Perm, draws)
+	r, err := g.explore(scan, d.Perm, draws, g.spec.matching(step))
 	r.score(scores, g.theta.Parts())
 	return r, err
 }
@@ -91,34 +91,49 @@ func (g *group) Scan(scan uint64, d Draw) (Result, error) {
 		return Result{}, err
 	}
 	g.call++
-	g.ahead()
+	g.ahead(0)
 	draws, err := g.exchange(d, g.newLiveRows())
 	if err != nil {
 		return Result{}, err
 	}
-	return g.explore(scan, d.Perm, draws)
+	return g.explore(scan, d.Perm, draws, false)
 }
 
-// explore runs the exploration of every local shard in parallel, and collects the results of all shards.
-func (g *group) explore(scan uint64, perm []int32, draws []explore.Draw) (Result, error) {
-	if g.alone {
-		_, found, err := g.shards[0].Scan(scan, draws[0], nil)
-		if err != nil {
-			return Result{}, err
-		}
-		return g.result([]explore.Found{found}), nil
+// scanShards runs the exploration of every local shard in parallel. around has what else decides the swaps, see [group.around] and
+// [group.scanNoise]. If idle is set, the chains of noise levels stay where they are.
+func (g *group) scanShards(scan uint64, draws []explore.Draw, idle bool) (found []explore.Found, around [][]float64, err error) {
+	if g.spec.noisy() != nil {
+		return g.scanNoise(scan, idle)
 	}
-	hash, found := g.agreed.hash(scan, perm), make([]explore.Found, len(g.shards))
+	found = make([]explore.Found, len(g.shards))
+	if g.alone {
+		_, found[0], err = g.shards[0].Scan(scan, draws[0], nil)
+		return found, nil, err
+	}
 	if err := g.each(func(i int) (err error) {
 		_, found[i], err = g.shards[i].Scan(scan, draws[i], nil)
 		return err
 	}); err != nil {
-		return Result{}, err
+		return nil, nil, err
 	}
-	around, err := g.around()
+	around, err = g.around()
+	return found, around, err
+}
+
+// explore makes a scan, and collects the results of all shards.
+func (g *group) explore(scan uint64, perm []int32, draws []explore.Draw, idle bool) (Result, error) {
+	found, around, err := g.scanShards(scan, draws, idle)
 	if err != nil {
 		return Result{}, err
 	}
+	if g.alone {
+		r := g.result(found)
+		if both := g.gatherAround(around); both != nil {
+			r.Below, r.Above = both[:len(r.V)], both[len(r.V):]
+		}
+		return r, nil
+	}
+	hash := g.agreed.hash(scan, perm)
 	for i := range g.heldShards() {
 		f := found[i]
 		told := backend.To32(slices.Concat(f.V, f.V0, around[i], g.rates(i, f.Accept), []float64{float64(f.NonFinite)}))
@@ -153,7 +168,7 @@ func (g *group) gather(scan, hash uint64) (r Result, err error) {
 		r = g.result(found)
 		g.mesh.Post(key, Bytes(backend.To32(slices.Concat(r.V, g.gatherAround(around), r.Accept, []float64{float64(r.NonFinite)}))))
 	}
-	others := 2 * rows * b2i(g.past != nil)
+	others := 2 * rows * b2i(g.paired())
 	// The lead reads its own blob too, so that all have the same bits.
 	all, err := pull[float32](g.mesh, key, rows+others+rungs+1)
 	if err != nil {
@@ -168,6 +183,9 @@ func (g *group) gather(scan, hash uint64) (r Result, err error) {
 	return r, nil
 }
 
+// paired reports whether V alone does not decide a swap, so that every chain reports two more numbers, see [Result].
+func (g *group) paired() bool { return g.past != nil || g.spec.noisy() != nil }
+
 // energies returns the number of chains whose energies a scan returns: 0 without swaps.
 func (g *group) energies() int {
 	if g.spec.ladder() == 1 {
@@ -181,7 +199,7 @@ func (g *group) energies() int {
 func (g *group) found(i int, scan, hash uint64) (found explore.Found, around []float64, err error) {
 	place, rates := g.places[i], g.numRates(i)
 	n := min(place.Rows(), g.energies())
-	others := 2 * n * b2i(g.past != nil)
+	others := 2 * n * b2i(g.paired())
 	blob, err := pull[float32](g.mesh, g.key(EnergiesBlob, i), 2*n+others+rates+1+hashWords)
 	if err != nil {
 		return found, nil, err

@@ -14,6 +14,7 @@ import (
 // stepInput has the rows from which a shard learns, [·dim], and their weights.
 type stepInput struct {
 	positives, positiveWeights, negatives, weights []float32
+	sigmas                                         []float32 // levels of the negatives, if the rungs are noise levels
 
 	chosen []int32 // rows of the device that are the negatives, if there is one shard
 }
@@ -25,25 +26,31 @@ func (g *group) inputs(i, step int, l stepInput) []programs.Input {
 		up, down = LargestPart(up, len(g.places)), LargestPart(g.spec.Chains, len(g.places))*(down/g.spec.Chains)
 	}
 	in := []programs.Input{programs.Brought("rows", l.positives, up, dim)}
-	if g.onOneDevice() {
+	contrast := !g.spec.matching(step)
+	switch {
+	case !contrast:
+	case g.onOneDevice():
 		in = append(in, g.shards[i].Rows("live"), programs.Brought("chosen", l.chosen, down))
-	} else {
+	default:
 		in = append(in, programs.Brought("negatives", l.negatives, down, dim))
+	}
+	if contrast && g.spec.noisy() != nil {
+		in = append(in, programs.Brought("negative_sigmas", l.sigmas, down))
 	}
 	if g.spec.WeightedRows || g.onAll {
 		in = append(in, programs.Brought("data_weights", l.positiveWeights, up))
 	}
-	if g.spec.Weighted || g.onAll {
+	if contrast && (g.spec.Weighted || g.onAll) {
 		in = append(in, programs.Brought("negative_weights", l.weights, down))
 	}
 	return append(in, g.theta.Wanted(up, step, g.places[i].ID)...)
 }
 
-// onOneDevice reports whether all chains and the parameters are on one device.
-func (g *group) onOneDevice() bool { return g.alone && !g.shards[0].Apart() }
+// onOneDevice reports whether all chains and the parameters are on one device, from which a step takes its negatives.
+func (g *group) onOneDevice() bool { return g.alone && !g.shards[0].Apart() && g.spec.noisy() == nil }
 
 // ahead starts to compile the programs that are needed first, in parallel; each call waits only for its own program.
-func (g *group) ahead() {
+func (g *group) ahead(step int) {
 	if g.asked {
 		return
 	}
@@ -51,7 +58,7 @@ func (g *group) ahead() {
 	var first []programs.Program
 	for i, s := range g.heldShards() {
 		s.Ahead()
-		switch in := g.inputs(i, 0, stepInput{}); {
+		switch in := g.inputs(i, step, stepInput{}); {
 		case g.spec.Batch == 0 || !g.onAll && i != g.layout.Lead():
 		case g.onAll || g.sync:
 			first = append(first, g.theta.Gradient(in))
@@ -67,6 +74,7 @@ func (g *group) ahead() {
 type negative struct {
 	position
 	worker int
+	sigma  float32 // of its rung, if the rungs are noise levels
 }
 
 // negatives lists the negatives of a step in the order of their rows after the sweep.
@@ -79,15 +87,15 @@ func (g *group) negatives(perm []int32) []negative {
 	}
 	out := make([]negative, 0, g.spec.negatives())
 	for of := g.spec.rows() - g.spec.negatives(); of < g.spec.rows(); of++ {
-		out = append(out, negative{g.at[perm[of]], workers[of%g.spec.Chains]})
+		out = append(out, negative{g.at[perm[of]], workers[of%g.spec.Chains], g.betas[of/g.spec.Chains]})
 	}
 	return out
 }
 
 // stepInputs returns the inputs of all local shards.
-func (g *group) stepInputs(positives []float32, d Draw, live *liveRows) ([]stepInput, error) {
+func (g *group) stepInputs(step int, positives []float32, d Draw, live *liveRows) ([]stepInput, error) {
 	out := make([]stepInput, len(g.places))
-	if g.alone {
+	if g.alone && g.spec.noisy() == nil {
 		out[0] = stepInput{positives: positives, positiveWeights: d.PositiveWeights, weights: d.Weights, chosen: make([]int32, g.spec.negatives())}
 		for i, row := range d.Perm[g.spec.rows()-g.spec.negatives() : g.spec.rows()] {
 			out[0].chosen[i] = int32(g.at[row].row)
@@ -98,7 +106,10 @@ func (g *group) stepInputs(positives []float32, d Draw, live *liveRows) ([]stepI
 		}
 		return out, err
 	}
-	negatives := g.negatives(d.Perm)
+	var negatives []negative
+	if !g.spec.matching(step) {
+		negatives = g.negatives(d.Perm)
+	}
 	if err := g.sendNegatives(negatives, live); err != nil {
 		return nil, err
 	}
@@ -109,6 +120,11 @@ func (g *group) stepInputs(positives []float32, d Draw, live *liveRows) ([]stepI
 		var err error
 		if out[i].negatives, err = g.pullNegatives(i, negatives, live); err != nil {
 			return nil, err
+		}
+		for _, n := range negatives {
+			if n.worker == i && g.spec.noisy() != nil {
+				out[i].sigmas = append(out[i].sigmas, n.sigma)
+			}
 		}
 		if g.onAll {
 			g.part(i, &out[i], positives, negatives, d)
@@ -145,6 +161,9 @@ func (g *group) part(i int, l *stepInput, positives []float32, negatives []negat
 	}
 	pad(&l.positives, &l.positiveWeights, LargestPart(g.spec.Batch, n))
 	pad(&l.negatives, &l.weights, LargestPart(g.spec.Chains, n)*(g.spec.negatives()/g.spec.Chains))
+	for g.spec.noisy() != nil && len(l.sigmas) < len(l.weights) {
+		l.sigmas = append(l.sigmas, g.betas[0])
+	}
 }
 
 // sendNegatives posts the states that shards in other processes learn from.

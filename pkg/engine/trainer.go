@@ -84,7 +84,8 @@ type Trainer struct {
 // sweepNote has the results of the last sweep for the next report.
 type sweepNote struct {
 	time      time.Duration
-	restarted []bool // [B]
+	restarted []bool  // [B]
+	perm      []int32 // how the walkers moved
 }
 
 // NewTrainer creates the shards; programs are compiled at their first call.
@@ -170,9 +171,9 @@ func (t *Trainer) Stats() tempering.Stats {
 }
 
 // Exploration returns, for each rung, the correlation of V before and after the exploration of a scan, since the last ResetPairs. Above ½,
-// successive swaps use similar energies. NaN if not known; nil for a single rung.
+// successive swaps use similar energies. NaN if not known; nil for a single rung, and for noise levels, whose swaps renew the states themselves.
 func (t *Trainer) Exploration() []float64 {
-	if t.ensemble == nil {
+	if t.ensemble == nil || t.cfg.Spec.noisy() != nil {
 		return nil
 	}
 	return t.moves.rates(t.cfg.Spec.drawn() / t.cfg.Spec.Chains)
@@ -223,6 +224,7 @@ func (t *Trainer) TrainStep() (Report, error) {
 		return Report{}, err
 	}
 	t.batch(t.step, t.positives)
+	matching := t.cfg.Spec.matching(t.step)
 	weights := t.weights // weights of the rows that end here, not of those that start
 	draw, next := t.draw(nil, t.step+1)
 	draw.Weights, draw.PositiveWeights = weights, t.cfg.PositiveWeights
@@ -235,6 +237,9 @@ func (t *Trainer) TrainStep() (Report, error) {
 	if fault := r.notFinite(t.step); fault != nil {
 		t.findLost(fault)
 		return Report{}, fault
+	}
+	if matching {
+		return t.endMatching(Report{Step: t.step, Loss: r.Scores.Loss, GradNorm: r.Scores.GradNorm, Rate: rate, Parts: r.Parts})
 	}
 	t.drift.measure(draw.Perm, r.V0, t.betas())
 	t.pace.see(t.drift.ess)
@@ -314,20 +319,25 @@ func (t *Trainer) sweep(r Result, plan buffer.Plan, commit bool) error {
 	t.scan++
 	t.observeSteps(r)
 	var restarted []bool
-	if t.ensemble != nil {
+	if t.ensemble != nil && !t.group.noSwaps {
 		start := time.Now()
 		var swept tempering.Swept
 		var err error
-		if t.group.past != nil {
+		switch {
+		case t.group.past != nil:
 			swept, err = t.sweepPast(scan, r)
-		} else {
+		case t.cfg.Spec.noisy() != nil:
+			swept, err = t.sweepNoise(scan, r)
+		default:
 			swept, err = t.ensemble.Sweep(scan, plan.Draw, r.V)
 		}
 		if err != nil {
 			return fmt.Errorf("engine: %w", err)
 		}
-		t.swept = sweepNote{time.Since(start), swept.Restarted}
-		t.perm, restarted = swept.Perm, swept.Restarted
+		t.swept = sweepNote{time.Since(start), swept.Restarted, swept.Perm}
+		if restarted = swept.Restarted; t.cfg.Spec.noisy() == nil {
+			t.perm = swept.Perm
+		}
 		t.observeSwaps(r, swept)
 		t.weigh(swept)
 	}

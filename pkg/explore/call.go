@@ -38,11 +38,16 @@ type Found struct {
 
 // Whole reports whether a scan is a single program, which can be joined with others. Longer scans are divided into blocks, so that the
 // compile time does not depend on their length.
-func (c *Chains) Whole() bool { return len(c.blockLen) == 1 && !c.spec.Given && !c.spec.OnHost() }
+func (c *Chains) Whole() bool {
+	return len(c.blockLen) == 1 && !c.spec.Given && !c.spec.OnHost() && c.noise == nil
+}
 
 // Scan makes one scan: it puts the states in place and makes the chain steps. first, if not nil, is a program that runs before the scan in
 // the same call, and whose results are returned; it needs Whole.
 func (c *Chains) Scan(scan uint64, d Draw, first *programs.Program) (said []float32, f Found, err error) {
+	if c.noise != nil {
+		return nil, Found{}, errors.New("engine: chains on noise levels make their scans by Propose, Receive and Settle")
+	}
 	if c.spec.Given {
 		backend.Release(c.live)
 		c.live = c.vectors(d.Starts)
@@ -109,6 +114,9 @@ func (c *Chains) Joined(scan uint64, d Draw, first *programs.Program) programs.P
 
 // First returns the programs that the chains need first, so that they can be compiled ahead.
 func (c *Chains) First() []programs.Program {
+	if c.noise != nil {
+		return nil // they first wait for score matching, and their calls depend on the partners
+	}
 	if c.Whole() {
 		return []programs.Program{c.Joined(0, Draw{}, nil)}
 	}

@@ -39,6 +39,9 @@ type Chains struct {
 	factor, width         *tensors.Tensor   // for the rungs that make chain steps, see SetScales; nil if the steps use none
 	stepTable, noiseTable []*tensors.Tensor // for each block
 
+	noise *NoiseChains // nil unless the rungs are noise levels
+	betas []float32    // of SetRows
+
 	blockLen []int // the number of chain steps in each block of a scan
 }
 
@@ -50,7 +53,11 @@ func New(d programs.Device, s Spec, theta **tensors.Tensor, seed uint64, shard u
 	s.same = s.Reference != nil && !s.Moves && reflect.DeepEqual(s.Base, s.Reference)
 	base, reference := programs.NewDistribution("base", s.Base), programs.NewDistribution("reference", s.Reference)
 	c := &Chains{Seed: seed, shard: shard, spec: s, theta: theta, base: base, reference: reference}
-	if c.device = d; s.drawnRows() < s.rows() {
+	noisy, _ := s.Network.(*models.Noisy)
+	if noisy != nil {
+		c.noise = newNoiseChains(c, noisy)
+	}
+	if c.device = d; s.drawnRows() < s.rows() || noisy != nil {
 		c.device = d.ForChains(c.typical())
 	}
 	c.apart = c.device != d
@@ -73,6 +80,11 @@ func (c *Chains) typical() programs.Program {
 	rows, dim := c.spec.rows(), c.spec.dim()
 	in := append(programs.Theta(c.spec.Network, programs.Shaped("theta", f32, max(1, models.NumParams(c.spec.Network)))), programs.Shaped("live", f32, rows, dim))
 	in = append(in, c.ends()...)
+	if c.noise != nil {
+		return programs.New("evaluate", "", append(in, programs.Shaped("sigma", f32, rows)), func(n programs.Nodes) []*Node {
+			return []*Node{c.noise.evaluate(n, n["live"], n["sigma"]).slope}
+		})
+	}
 	if c.spec.OnHost() {
 		return programs.New("energies", "", in, func(n programs.Nodes) []*Node { return []*Node{c.path(n, n.Weights(c.spec.Network)).V(n["live"])} })
 	}
@@ -113,6 +125,7 @@ func (c *Chains) cut(most int) {
 // Close frees the device memory.
 func (c *Chains) Close() {
 	backend.Release(c.live, c.pool, c.beta, c.stepSizes, c.factor, c.width)
+	c.noise.close()
 	c.base.Close()
 	c.reference.Close()
 	backend.Release(slices.Concat(c.memory, c.stepTable, c.noiseTable)...)
@@ -122,6 +135,7 @@ func (c *Chains) Close() {
 func (c *Chains) Load(live, pool []float32) {
 	backend.Release(c.live, c.pool)
 	c.live, c.pool = c.vectors(live), nil
+	c.noise.Forget()
 	if c.spec.Pool > 0 {
 		c.pool = c.vectors(pool)
 	}
@@ -162,6 +176,7 @@ func (c *Chains) Rows(name string) programs.Input { return programs.Kept(name, &
 // SetRows sets β and the step size of every row. They are inputs of the programs, not constants in them.
 func (c *Chains) SetRows(betas, stepSizes []float32) {
 	backend.Release(c.beta, c.stepSizes)
+	c.betas = betas
 	c.beta, c.stepSizes = tensors.FromFlatDataAndDimensions(betas, len(betas)), tensors.FromFlatDataAndDimensions(stepSizes, len(stepSizes))
 }
 

@@ -121,7 +121,7 @@ func (c *Chains) redrawn(x, beta *Node, q models.Density, key *Node) *Node {
 // there, so that no gradient is computed twice, and the velocity of an accelerated descent. With a single block there is nothing to keep.
 func (c *Chains) remembered() []string {
 	switch {
-	case len(c.blockLen) == 1 || c.spec.drawnRows() == c.spec.rows():
+	case len(c.blockLen) == 1 || c.spec.drawnRows() == c.spec.rows() || c.noise != nil:
 		return nil
 	case c.spec.Sampler.Adjusted():
 		return []string{"v", "log_density", "slope"}

@@ -97,7 +97,11 @@ func (s Spec) Gradients() int {
 		blocks := (s.Sampler.Steps + s.blockSteps() - 1) / s.blockSteps()
 		sweeps = blocks * s.Sampler.Slices * samplers.SliceSteps{}.Gradients()
 	}
-	return (s.Sampler.Steps*each + sweeps) * (s.rows() - s.drawnRows())
+	swaps := 0
+	if _, noisy := s.Network.(*models.Noisy); noisy {
+		swaps = s.rows()
+	}
+	return (s.Sampler.Steps*each+sweeps)*(s.rows()-s.drawnRows()) + swaps
 }
 
 // kernel returns the kernel of one chain step; weights and the reference are nodes of the graph, or nil if only its size is needed.

@@ -1,6 +1,7 @@
 package tempering
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math"
@@ -16,11 +17,17 @@ type Config struct {
 	Ladder string `yaml:"ladder"` // one of Ladders, see [NewLadder]; adaptive moves it towards equal rejection
 	// Betas are β of every rung, hottest first, the last 1: the ladder if it is fixed, its start if it is adaptive.
 	Betas   []float64 `yaml:"betas,flow,omitempty"`
-	Path    string    `yaml:"path"`     // linear, power or trajectory
+	Path    string    `yaml:"path"`     // linear, power, trajectory or noise
 	BetaMin float64   `yaml:"beta_min"` // β of rung 0 on the power path, in (0, 1); the linear path starts at 0
 	// FreezeAt is the share of rejected swaps between the model and the last earlier one from which the model becomes a rung too, on the path
 	// trajectory.
 	FreezeAt float64 `yaml:"freeze_at,omitempty"`
+	// SigmaMin and SigmaMax are the noise of the target and of the reference on the path noise, as shares of the range of the data.
+	SigmaMin float64 `yaml:"sigma_min,omitempty"`
+	SigmaMax float64 `yaml:"sigma_max,omitempty"`
+	// NoSwaps trains on the path noise with persistent chains that never swap: the control for what swaps contribute.
+	NoSwaps bool `yaml:"no_swaps,omitempty"`
+
 	// Reference of the linear path: gaussian, fitted to the data once, or variational, refitted to the target rung.
 	Reference string `yaml:"reference"`
 	// ReferenceScale is the width of the Gaussian reference in standard deviations of the training data.
@@ -48,7 +55,7 @@ type Config struct {
 // The values that Config accepts.
 var (
 	Ladders    = []string{"adaptive", "cubic", "geometric", "uniform", "fixed"}
-	Paths      = []string{"linear", "power", PathTrajectory}
+	Paths      = []string{"linear", "power", PathTrajectory, PathNoise}
 	References = []string{"gaussian", "variational", "sites", "uniform"}
 	Exchanges  = []string{"state", "label"}
 	Placements = []string{"ladder", "rung"}
@@ -87,6 +94,9 @@ func (c Config) WithDefaults() Config {
 		if c.FreezeAt == 0 {
 			c.FreezeAt = 0.5
 		}
+	}
+	if c.Path == PathNoise { // for pixels
+		c.SigmaMin, c.SigmaMax = cmp.Or(c.SigmaMin, 0.1), cmp.Or(c.SigmaMax, 4)
 	}
 	set(&c.Placement, "ladder")
 	if c.Rungs == 0 {
@@ -165,10 +175,10 @@ func (c Config) Validate() error {
 	if c.Path == "power" && c.Rungs > 1 && len(c.Betas) == 0 && !(c.BetaMin > 0 && c.BetaMin < 1) {
 		fault("beta_min: %g, want a value in (0, 1)", c.BetaMin)
 	}
-	if c.Path == "linear" && c.Ladder == "geometric" {
-		fault("ladder: geometric needs path: power, since the linear path starts at β = 0; use cubic")
+	if (c.Path == "linear" || c.Path == PathNoise) && c.Ladder == "geometric" {
+		fault("ladder: geometric needs path: power, since the %s path starts at β = 0; use cubic", c.Path)
 	}
-	errs = append(errs, c.validatePast()...)
+	errs = append(append(errs, c.validatePast()...), c.validateNoise()...)
 	if c.Path == "power" && c.Reference == "variational" {
 		fault("reference: variational needs path: linear; the power path has no reference")
 	}
@@ -235,8 +245,8 @@ func (c Config) validateBetas() (errs []error) {
 		fault("betas: %d numbers, want %d, one for each of rungs", len(c.Betas), c.Rungs)
 	case c.Path == "power" && !(c.Betas[0] > 0):
 		fault("betas: %g on rung 0, want a positive number on the power path", c.Betas[0])
-	case c.Path == "linear" && c.Rungs > 1 && c.Betas[0] != 0:
-		fault("betas: %g on rung 0, want 0 on the linear path, whose hottest rung is the reference", c.Betas[0])
+	case (c.Path == "linear" || c.Path == PathNoise) && c.Rungs > 1 && c.Betas[0] != 0:
+		fault("betas: %g on rung 0, want 0 on the %s path, whose hottest rung is the reference", c.Betas[0], c.Path)
 	default:
 		if _, err := LadderOf(c.Betas); err != nil {
 			fault("betas: %s", strings.TrimPrefix(err.Error(), "tempering: ladder: "))

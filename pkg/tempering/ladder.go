@@ -38,7 +38,7 @@ type Ladder struct{ betas []float64 }
 //	cubic      β_j = β_min + (1 − β_min)·(j/N)³
 //	uniform    β_j = β_min + (1 − β_min)·j/N
 //	geometric  β_j = β_min^{1 − j/N}: one ratio between neighbours; on the power path
-//	adaptive   cfg.Betas if given, else cubic, and geometric on the power path
+//	adaptive   cfg.Betas if given, else cubic; geometric on the power path, uniform on the path noise
 //	fixed      cfg.Betas
 //
 // One rung is the target alone, [1], on either path.
@@ -55,8 +55,11 @@ func NewLadder(cfg Config) (*Ladder, error) {
 	}
 	if form == "adaptive" {
 		form = "cubic"
-		if cfg.Path == "power" {
+		switch cfg.Path {
+		case "power":
 			form = "geometric"
+		case PathNoise:
+			form = "uniform"
 		}
 	}
 	betas := make([]float64, cfg.Rungs)

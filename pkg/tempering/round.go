@@ -32,6 +32,7 @@ type Round struct {
 
 	Betas     []float64 `json:"betas"`                // [K]
 	RungSteps []int     `json:"rung_steps,omitempty"` // on a path of past models: the training steps of the rungs, -1 for the reference, [K]
+	Sigmas    []float64 `json:"sigmas,omitempty"`     // on the path noise: the levels of the rungs in the units of the states, [K]
 	StepSizes []float64 `json:"step_sizes"`           // [K]
 
 	Rejections   []float64 `json:"rejections"`    // [K−1]
@@ -64,6 +65,8 @@ type Round struct {
 	ESS       map[string]float64 `json:"ess"`         // effective samples of the target rung over all ladders, by statistic
 
 	Known []Comparison `json:"known,omitempty"` // known values of the target distribution, with the results of the target chains
+	// Halves compares the two halves of a measuring round on the path noise; nil for other rounds, and with too few scans or ladders.
+	Halves *Halves `json:"halves,omitempty"`
 	// Elsewhere has the result for ladders whose target chains began in other places; nil if there were none.
 	Elsewhere *Elsewhere `json:"elsewhere,omitempty"`
 	// Temperatures has log Z along a ladder of temperatures, for a round along past models; nil if it is not known.
@@ -96,6 +99,11 @@ func (r *Round) Sampler() string {
 	return r.Explorer
 }
 
+// Fresh reports whether rung 0 is drawn from the reference, and not explored.
+func (r *Round) Fresh() bool {
+	return r.Path == "linear" || r.Path == PathTrajectory || r.Path == PathNoise
+}
+
 // biased reports whether the step size of the explorer changes the distribution. For chains that settle, only a known distribution can be
 // compared.
 func (r *Round) biased() bool { return r.Unadjusted && !r.Settles }
@@ -119,7 +127,7 @@ func (r *Round) Header() []string {
 // a swap sweep.
 func (r *Round) Row() []string {
 	explorer := r.Accept
-	if (r.Path == "linear" || r.Path == PathTrajectory) && len(explorer) > 1 { // rung 0 is drawn, not explored
+	if r.Fresh() && len(explorer) > 1 {
 		explorer = explorer[1:]
 	}
 	barrier := cell(2, r.Barrier)

@@ -33,7 +33,7 @@ const FewestForRHat = 3
 
 // rules are the checks for every round. Each skips values that the round does not have.
 var rules = []func(*Round) []diagnosis{
-	(*Round).otherStarts, (*Round).bothPaths, (*Round).nearly, (*Round).travel, (*Round).agreement, (*Round).knownDistribution, (*Round).numbers, (*Round).pairs, (*Round).exploration, (*Round).energies,
+	(*Round).otherStarts, (*Round).bothPaths, (*Round).drift, (*Round).nearly, (*Round).travel, (*Round).agreement, (*Round).knownDistribution, (*Round).numbers, (*Round).pairs, (*Round).exploration, (*Round).energies,
 	(*Round).evidence, (*Round).healthy,
 }
 
@@ -98,7 +98,7 @@ func (r *Round) Verdict() string {
 		return "not known: one rung, and no R̂"
 	case math.IsNaN(rhat):
 		return "not known: no R̂ of the target rung, whose numbers are constant or not finite"
-	case !mixed(rhat):
+	case !mixed(rhat) || r.drift() != nil:
 		return "not yet mixed: " + gravest
 	case warnings > 0:
 		return fmt.Sprintf("mixes, with %s: %s; %s", number(warnings, "warning"), r.summary(), gravest)

@@ -191,7 +191,7 @@ func (r *Round) smootherPath() string {
 	switch {
 	case r.Path == "power":
 		return "use " + r.set("tempering.path", "linear") + " and " + r.set("tempering.reference", "variational")
-	case r.Reference == "variational", r.Reference == "sites":
+	case r.Reference == "variational", r.Reference == "sites", r.Path == PathNoise:
 		return "use " + adaptive + " and more rungs"
 	case r.Reference == "uniform":
 		return "use a " + r.key("tempering.reference") + " with the frequencies of the distribution, sites for those of data, else variational, and " + adaptive
@@ -220,7 +220,7 @@ func (r *Round) exploration() (out []diagnosis) {
 		off := make([]float64, len(r.Accept))
 		for i, a := range r.Accept {
 			off[i] = math.Abs(a - r.TargetAccept)
-			if i == 0 && (r.Path == "linear" || r.Path == PathTrajectory) && len(r.Betas) > 1 { // independent draws
+			if i == 0 && r.Fresh() && len(r.Betas) > 1 { // independent draws
 				off[i] = math.NaN()
 			}
 			if r.Discrete && a > r.TargetAccept { // sites that hardly depend on each other may all change at once
