@@ -66,6 +66,7 @@ type Config struct {
 	notes   []string
 
 	perceptron func() bool // whether the model's file has only linear layers and activations; nil if no file was read
+	sizeOf     sizeReader  // for defaults that follow the data; nil if files must not be read
 }
 
 // TrainConfig is the `train` section: how long to train, and what to save meanwhile. Exactly one of Steps and Epochs is set.
@@ -129,21 +130,26 @@ func Load(path string, sets []string) (*Config, error) {
 	if err != nil {
 		return nil, whole("cannot be read: %v", err)
 	}
-	c, err := parseText(path, raw, sets, true)
+	return ParseLocal(path, raw, sets)
+}
+
+// Parse is Load for a text. Errors call the file name, and relative paths start at its folder. It opens no file, so the text must
+// have data.dataset, the defaults of the path noise do not follow the data, and images get that path only if the text names it.
+func Parse(name string, raw []byte, sets []string) (*Config, error) {
+	return parseWith(name, raw, sets, nil)
+}
+
+// ParseLocal is [Parse] for a text whose files are on this machine: as with [Load], defaults may follow them.
+func ParseLocal(name string, raw []byte, sets []string) (*Config, error) {
+	c, err := parseWith(name, raw, sets, newSizeReader())
 	if err == nil {
 		c.SeeModel()
 	}
 	return c, err
 }
 
-// Parse is Load for a text. Errors call the file name, and relative paths start at its folder. It opens no file, so the text must
-// have data.dataset.
-func Parse(name string, raw []byte, sets []string) (*Config, error) {
-	return parseText(name, raw, sets, false)
-}
-
-// parseText is Parse; with detect, a missing data.dataset is detected from the content of data.path.
-func parseText(name string, raw []byte, sets []string, detect bool) (*Config, error) {
+// parseWith is Parse if sizeOf is nil; otherwise it may open the data, also to detect a missing data.dataset.
+func parseWith(name string, raw []byte, sets []string, sizeOf sizeReader) (*Config, error) {
 	from := Origin{File: name}
 	src, unread := readSource(raw, from)
 	fail := func(faults []Fault) error {
@@ -178,12 +184,12 @@ func parseText(name string, raw []byte, sets []string, detect bool) (*Config, er
 			r.apply(root, o)
 		}
 	}
-	if detect {
+	if sizeOf != nil {
 		r.detectDataset(root, name)
 	}
-	c, faults := build(root, name, r.faults)
+	c, faults := build(root, name, r.faults, sizeOf)
 	if len(faults) > 0 && len(overrides) > 0 {
-		s := &switching{file: name, text: src.text, overrides: overrides, faults: r.faults}
+		s := &switching{file: name, text: src.text, overrides: overrides, faults: r.faults, sizeOf: sizeOf}
 		c, faults = s.dropStaleKeys(root, c, faults)
 	}
 	if len(faults) > 0 {
@@ -193,8 +199,8 @@ func parseText(name string, raw []byte, sets []string, detect bool) (*Config, er
 }
 
 // build turns a tree into an experiment with its defaults, and returns all its faults after the known ones.
-func build(root *node, name string, known []Fault) (*Config, []Fault) {
-	c := &Config{Dir: filepath.Dir(name)}
+func build(root *node, name string, known []Fault, sizeOf sizeReader) (*Config, []Fault) {
+	c := &Config{Dir: filepath.Dir(name), sizeOf: sizeOf}
 	d := &decoder{faults: slices.Clone(known), origins: map[string]Origin{}, excused: map[string]bool{}}
 	for _, f := range known {
 		if f.Path != "" {
@@ -248,7 +254,7 @@ func (d *decoder) origin(path string, file Origin) Origin {
 func (c *Config) Equal(other *Config) bool {
 	a, b := *c, *other
 	for _, x := range []*Config{&a, &b} {
-		x.Dir, x.Files, x.origins, x.filled, x.notes, x.perceptron = "", nil, nil, nil, nil, nil
+		x.Dir, x.Files, x.origins, x.filled, x.notes, x.perceptron, x.sizeOf = "", nil, nil, nil, nil, nil, nil
 	}
 	return reflect.DeepEqual(a, b)
 }

@@ -57,6 +57,12 @@ func (c *Config) Resolve() {
 	fill(c, "seed", &c.Seed, 0)
 	fillSection(c, "data", &c.Data, c.dataDefaults())
 
+	if c.wantsNoise() {
+		fill(c, "tempering.path", &c.Tempering.Path, tempering.PathNoise)
+	}
+	if c.onNoise() {
+		c.fillNoise()
+	}
 	fill(c, "loss.kind", &c.Loss.Kind, temperedCD)
 	fill(c, "loss.compat", &c.Loss.Compat, "none")
 	torch := c.Loss.Compat == "torchebm"
@@ -137,7 +143,10 @@ func (c *Config) Resolve() {
 	// The first gradients of fields and couplings are large but correct.
 	fill(c, "optimizer.clip_norm", &o.ClipNorm, pick(o.Kind == "sgd" && c.independentStart(), 0, 1.0))
 	fill(c, "optimizer.clip_value", &o.ClipValue, 0)
-	fill(c, "optimizer.ema", &o.EMA, 0)
+	later := c.onNoise() && c.Train.Steps == 0 // fillPhases needs the number of steps
+	if !later {
+		fill(c, "optimizer.ema", &o.EMA, 0)
+	}
 	fill(c, "optimizer.min_drift_ess", &o.MinDriftESS, pick(c.Loss.Negatives() == losses.NegativesTempered && c.measuresDrift() && !torch && !c.written(), usualDriftESS, 0))
 
 	fill(c, "optimizer.max_kl", &o.MaxKL, pick(c.Tempering.Path == tempering.PathTrajectory && c.takesBound(), usualKL, 0))
@@ -177,6 +186,9 @@ func (c *Config) TotalSteps(nTrain int) int {
 // Complete sets what depends on the number of training rows: the length of schedules without their own, and the batch if it is all rows. 0
 // means that the number is not known yet.
 func (c *Config) Complete(nTrain int) {
+	if c.onNoise() && nTrain > 0 && c.filled != nil {
+		c.fillPhases(c.TotalSteps(nTrain))
+	}
 	c.stretch(max(1, c.TotalSteps(nTrain)))
 	if nTrain > 0 {
 		c.countRows(nTrain)
@@ -220,7 +232,7 @@ const usualKL = 0.01
 
 // takesBound reports whether a step can be bounded by how much it changes the model: one shard must have both the gradient and the negatives.
 func (c *Config) takesBound() bool {
-	return c.Loss.Chains() && c.Tempering.GradientOn != "all" && c.Averaging.Outer != "sync"
+	return c.Loss.Chains() && !c.onNoise() && c.Tempering.GradientOn != "all" && c.Averaging.Outer != "sync"
 }
 
 // usualDriftESS is the effective share of the chains below which they follow a model with a delay.
@@ -229,7 +241,7 @@ const usualDriftESS = 0.9
 // measuresDrift reports whether a step shows how far it has moved the distributions of the chains: these are on a ladder, and all of them
 // move in every scan.
 func (c *Config) measuresDrift() bool {
-	return c.hasBuffer() && c.tempered() && c.Buffer.Reinit == 0 && c.Buffer.Size <= c.Tempering.Chains
+	return c.hasBuffer() && c.tempered() && !c.onNoise() && c.Buffer.Reinit == 0 && c.Buffer.Size <= c.Tempering.Chains
 }
 
 // startsAtData reports whether a chain starts at every row of the batch.
@@ -252,6 +264,8 @@ func (c *Config) negated() (is, timed bool) {
 func (c *Config) UsualRate() schedules.Config {
 	start := 2e-3
 	switch {
+	case c.onNoise():
+		return c.usualTrapezoid()
 	case c.Loss.Compat == "torchebm" || c.Optimizer.Kind == "sgd":
 		return schedules.Constant(1e-3)
 	case c.Loss.Negatives() == losses.NegativesTempered && (c.Model.Kind == "mlp" || c.Model.Kind == "mixture" || c.perceptron != nil && c.perceptron()):
@@ -297,7 +311,7 @@ func (c *Config) independentStart() bool { return c.Model.HasSites() }
 // usualBase is the default of model.base, the distribution that the network corrects.
 func (c *Config) usualBase() string {
 	switch {
-	case c.independentStart() || !c.Tempering.Fresh():
+	case c.independentStart() || !c.Tempering.Fresh() || c.onNoise():
 		return "none"
 	case c.discrete():
 		return "sites"

@@ -13,6 +13,7 @@ type switching struct {
 	file      string
 	text      string
 	overrides []override
+	sizeOf    sizeReader
 	faults    []Fault // syntax faults of the file and the overrides
 
 	before         map[string]bool // keys with faults in the file alone
@@ -45,7 +46,7 @@ func (s *switching) dropStaleKeys(root *node, c *Config, faults []Fault) (*Confi
 		for _, path := range out {
 			gone = append(gone, leftOut{path, root.remove(path)})
 		}
-		c, faults = build(root, s.file, s.faults)
+		c, faults = build(root, s.file, s.faults, s.sizeOf)
 		for i := len(gone) - 1; i >= 0; i-- {
 			path := gone[i].path
 			if !names(faults, path) {
@@ -59,7 +60,7 @@ func (s *switching) dropStaleKeys(root *node, c *Config, faults []Fault) (*Confi
 				gone = slices.Delete(gone, i, i+1)
 				s.needed[path] = true
 			}
-			c, faults = build(root, s.file, s.faults)
+			c, faults = build(root, s.file, s.faults, s.sizeOf)
 		}
 	}
 	if len(gone) > 0 {
@@ -112,7 +113,7 @@ func (s *switching) faultKeys(overrides []override) map[string]bool {
 	for _, o := range overrides {
 		r.apply(root, o)
 	}
-	_, faults := build(root, s.file, r.faults)
+	_, faults := build(root, s.file, r.faults, s.sizeOf)
 	paths := map[string]bool{}
 	for _, f := range faults {
 		paths[f.Path] = true
@@ -130,7 +131,7 @@ func (s *switching) requiring(root *node, path string) (by string, e *entry) {
 			continue
 		}
 		e := root.remove(by)
-		if _, faults := build(root, s.file, s.faults); !names(faults, path) {
+		if _, faults := build(root, s.file, s.faults, s.sizeOf); !names(faults, path) {
 			return by, e
 		}
 		root.restore(by, e)

@@ -10,7 +10,7 @@ import (
 
 // table reports whether a network learns a table of real numbers with a ladder, and the other keys allow a mixture as its base.
 func (c *Config) table() bool {
-	return c.Data.IsTable() && !c.discrete() && c.Model.Kind == "mlp" && c.Loss.Compat != "torchebm" && c.mixtureFault() == ""
+	return c.Data.IsTable() && !c.onNoise() && !c.discrete() && c.Model.Kind == "mlp" && c.Loss.Compat != "torchebm" && c.mixtureFault() == ""
 }
 
 // mixtureFault returns the setting that cannot be combined with a mixture as the base; "" if there is none.

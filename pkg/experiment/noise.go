@@ -1,0 +1,226 @@
+package experiment
+
+import (
+	"math"
+	"reflect"
+	"slices"
+	"strings"
+
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/hostmem"
+	"github.com/kelvin-ebm/kelvin/pkg/schedules"
+	"github.com/kelvin-ebm/kelvin/pkg/tempering"
+)
+
+// This file has the defaults and the rules of tempering.path: noise. docs/decisions/038-noise-levels.md gives the reasons for the numbers.
+
+const denoisingCD = "denoising_cd"
+
+// dataSize is what the defaults of the path noise take from the data. It is zero if they could not be read.
+type dataSize struct {
+	rows, dim int
+	image     []int // channels, height, width; nil if the rows are not images
+}
+
+// sizeReader returns the size of the data of an experiment.
+type sizeReader func(c *Config) dataSize
+
+// newSizeReader returns a reader that opens the data once for each data section. The training reports their faults.
+func newSizeReader() sizeReader {
+	var last *datasets.Config
+	var size dataSize
+	return func(c *Config) dataSize {
+		if last != nil && reflect.DeepEqual(*last, c.Data) {
+			return size
+		}
+		last, size = new(c.Data), dataSize{}
+		d, _, err := datasets.Open(c.Data, c.Seed, c.Dir, datasets.View{Image: c.Model.Image})
+		if err != nil {
+			return size
+		}
+		size = dataSize{rows: d.N(), dim: d.Dim}
+		if channels, height, width, ok := d.Picture(); ok && min(height, width) >= smallestSide {
+			size.image = []int{channels, height, width}
+		}
+		if d.Rows == nil { // large data must not be in memory twice
+			hostmem.Release()
+		}
+		return size
+	}
+}
+
+// smallestSide tells images from other arrays with several axes, such as a few channels of a time series.
+const smallestSide = 8
+
+// size returns the size of the data. Without them it is that of MNIST at 14×14, for which the defaults were measured.
+func (c *Config) size() dataSize {
+	var s dataSize
+	if c.sizeOf != nil && !c.written() {
+		s = c.sizeOf(c)
+	}
+	if s.dim > 0 {
+		return s
+	}
+	s = dataSize{rows: 60_000, dim: usualPixels}
+	if dim, _, toy := c.Data.Generated(); toy {
+		s.dim = dim
+	} else if !c.Data.IsTable() {
+		s.image = []int{1, 14, 14}
+	}
+	return s
+}
+
+const usualPixels = 14 * 14
+
+// onNoise reports whether the rungs are noise levels.
+func (c *Config) onNoise() bool { return c.Tempering.Path == tempering.PathNoise }
+
+// wantsNoise reports whether an experiment that names no path gets the path noise: if its loss or its model need it, or if it has images and
+// no key that belongs to another recipe.
+func (c *Config) wantsNoise() bool {
+	switch {
+	case c.isSet("tempering.path", c.Tempering.Path):
+		return false
+	case c.Loss.Kind == denoisingCD || c.Model.TakesNoise():
+		return true
+	case c.sizeOf == nil || c.Data.Path == "" || c.Data.IsTable() || c.discrete() || value(c.Data.Standardise):
+		return false
+	case c.Loss.Kind != "" || c.Model.Kind != "" || c.Sampler.Kind != "":
+		return false
+	}
+	if c.sizeOf(c).image == nil {
+		return false
+	}
+	with := c.Clone()
+	with.Tempering.Path = tempering.PathNoise
+	with.Resolve()
+	return with.Validate() == nil && !c.sets("sampler") // step sizes have other units there
+}
+
+// sets reports whether the file or a flag sets a key of a section.
+func (c *Config) sets(section string) bool {
+	for path := range c.origins {
+		if strings.HasPrefix(path, section+".") {
+			return true
+		}
+	}
+	return false
+}
+
+// fillNoise sets the defaults of the path noise, before the general ones.
+func (c *Config) fillNoise() {
+	s, t, o := c.size(), &c.Tempering, &c.Optimizer
+	images, root := s.image != nil, math.Sqrt(float64(s.dim))
+	fill(c, "loss.kind", &c.Loss.Kind, denoisingCD)
+	fill(c, "model.kind", &c.Model.Kind, pick(images && s.dim > 256, "unet", "noise_mlp"))
+	if c.Model.Kind == "unet" && images {
+		c.fillUNet(s.image)
+	}
+
+	// At sigma_max the noise must hide the correlations of the data, whose largest variance grows with the dimension.
+	fill(c, "tempering.sigma_min", &t.SigmaMin, pick(images, 0.1, 0.01))
+	fill(c, "tempering.sigma_max", &t.SigmaMax, math.Round(max(2, root/3.5)))
+	barrier := 0.43 * root * max(1, math.Log(2/t.SigmaMin)/math.Log(20))
+	if len(t.Betas) == 0 && barrier < 1e6 {
+		fill(c, "tempering.rungs", &t.Rungs, max(9, 2*int(math.Round(barrier))+1))
+	}
+	split := max(1, t.Split)
+	fill(c, "tempering.chains", &t.Chains, (pick(s.dim > 256, 8, 16)+split-1)/split*split)
+	fill(c, "tempering.scans", &t.Scans, 2)
+	fill(c, "sampler.kind", &c.Sampler.Kind, "mala")
+	fill(c, "sampler.steps", &c.Sampler.Steps, 1)
+	fill(c, "sampler.step_size", &c.Sampler.StepSize, schedules.Constant(0.15))
+
+	if !c.isSet("train.epochs", c.Train.Epochs) { // a few thousand rows overfit in a longer training
+		fill(c, "train.steps", &c.Train.Steps, min(12_000, max(2400, s.rows/1200*1200)))
+	}
+	fill(c, "train.frames", &c.Train.Frames, pick(s.dim == 2, 40, 0))
+	fill(c, "optimizer.beta1", &o.Beta1, 0.9)
+	fill(c, "optimizer.beta2", &o.Beta2, 0.99)
+	fill(c, "optimizer.clip_norm", &o.ClipNorm, math.Round(100*root/14))
+	fill(c, "evaluate.samples", &c.Evaluate.Samples, 1000)
+	if c.Train.Steps > 0 {
+		c.fillPhases(c.Train.Steps)
+	}
+}
+
+// fillUNet fits the stages of a U-Net to an image.
+func (c *Config) fillUNet(image []int) {
+	m := &c.Model
+	fill(c, "model.patch_size", &m.PatchSize, new(pick(image[1]%2 == 0 && image[2]%2 == 0, 2, 1)))
+	patch := max(1, value(m.PatchSize))
+	first := pick(image[0] > 1, 32, 16)
+	channels := []int{first}
+	for height, width := image[1]/patch, image[2]/patch; min(height, width) > 8 && height%2 == 0 && width%2 == 0; height, width = height/2, width/2 {
+		channels = append(channels, min(2*channels[len(channels)-1], 4*first))
+	}
+	fill(c, "model.channels", &m.Channels, channels)
+}
+
+// fillPhases sets the defaults that depend on the number of steps.
+func (c *Config) fillPhases(steps int) {
+	if c.Loss.Kind != denoisingCD {
+		return
+	}
+	fill(c, "loss.contrast_from", &c.Loss.ContrastFrom, new(steps*7/12))
+	from := value(c.Loss.ContrastFrom)
+	rate := c.usualTrapezoid()
+	rate.WarmupSteps = min(rate.WarmupSteps, steps/20)
+	if from > 0 {
+		rate.Milestones = []int{from}
+	} else {
+		rate.Start *= rate.Gamma
+	}
+	if c.filled["optimizer.lr"] && reflect.DeepEqual(c.Optimizer.LR, c.usualTrapezoid()) { // before the number of steps was known
+		c.Optimizer.LR = rate
+	}
+	fill(c, "optimizer.lr", &c.Optimizer.LR, rate)
+	// The average covers the last fifth of the contrastive phase.
+	contrast := pick(steps > from, steps-from, steps/4)
+	fill(c, "optimizer.ema", &c.Optimizer.EMA, 1-1/float64(max(2, contrast/5)))
+	// A scan of the evaluation takes a sixth of a contrastive step, and may take up to four times evaluate.measure of them.
+	fill(c, "evaluate.scans", &c.Evaluate.Scans, max(10, steps/12))
+	fill(c, "evaluate.measure", &c.Evaluate.Measure, max(10, steps/4))
+}
+
+// usualTrapezoid is the default learning rate of the path noise, without its phases.
+func (c *Config) usualTrapezoid() schedules.Config {
+	return schedules.Config{Kind: "trapezoid", Start: 3e-3, Gamma: 0.135, WarmupSteps: 100, Hold: 0.33, Steps: schedules.WholeRun}
+}
+
+// validateNoise checks the other sections against the path noise.
+func (c *Config) validateNoise() (errs clashes) {
+	if !c.onNoise() {
+		_ = errs.when(c.Loss.Kind == denoisingCD, "tempering.path: %s under loss.kind: %s, want noise", c.Tempering.Path, denoisingCD) ||
+			errs.when(c.Model.TakesNoise(), "tempering.path: %s under model.kind: %s, which takes a noise level: want noise, or model.kind: mlp or conv", c.Tempering.Path, c.Model.Kind)
+		return errs
+	}
+	const under = "under tempering.path: noise"
+	if errs.when(c.discrete(), "tempering.path: noise adds Gaussian noise to real numbers, want linear under data.states: %s", c.Data.StateKind()) {
+		return errs
+	}
+	s := c.Sampler
+	errs.when(c.Loss.Kind != denoisingCD, "loss.kind: %s %s, want %s, or leave it out", c.Loss.Kind, under, denoisingCD)
+	errs.when(!c.Model.TakesNoise() && !c.Model.FromFile(), "model.kind: %s takes no noise level, want noise_mlp, unet, onnx or jax %s, or leave it out", c.Model.Kind, under)
+	errs.when(c.Model.FromFile() && c.Model.Base != "none", "model.base: %s %s, want none: the file's E(x, sigma) must confine the states itself", c.Model.Base, under)
+	errs.when(!s.OnNoiseLevels(), "sampler.kind: %s %s, want mala, hmc or langevin, without box, clamp, slices and mass: adapt", s.Kind, under)
+	errs.when(c.Tempering.ReferenceScale != (tempering.Config{}).WithDefaults().ReferenceScale, "tempering.reference_scale: %g, leave it out %s: tempering.sigma_max sets the width of the reference", c.Tempering.ReferenceScale, under)
+	errs.when(c.Buffer.Size > c.Tempering.Chains, "buffer.size: %d, want tempering.chains, %d, %s, which learns from all chains in every step", c.Buffer.Size, c.Tempering.Chains, under)
+	errs.when(c.Buffer.Reinit > 0, "buffer.reinit: %g, want 0 %s: new chains come from the reference", c.Buffer.Reinit, under)
+	errs.when(value(c.Data.Standardise) && slices.Contains([]string{"idx", "images"}, c.Data.Dataset),
+		"data.standardise: true gives every pixel a scale of its own, want false %s, whose levels follow the range of the data", under)
+	return errs
+}
+
+// SlowerFrom returns the first step of the contrastive phase on the path noise, and how many times as long as a step of score matching its
+// steps take, by a count of passes through the network. Both are 0 if all steps are alike.
+func (c *Config) SlowerFrom() (step int, times float64) {
+	if !c.onNoise() || value(c.Loss.ContrastFrom) == 0 {
+		return 0, 0
+	}
+	const gradient, learning, matching = 2, 3, 6 // in forward passes: ∇ₓE, ∇_θ E, and ∇_θ of a function of ∇ₓE
+	t := c.Tempering
+	rows, gradients := t.Rungs*t.Chains, c.Sampler.Steps*max(1, c.Sampler.LeapfrogSteps)+pick(t.NoSwaps, 0, 1)
+	contrast := 2*learning*(rows-t.Chains) + gradient*rows*(1+t.Scans*gradients)
+	return *c.Loss.ContrastFrom, 1 + float64(contrast)/float64(matching*c.Train.Batch)
+}

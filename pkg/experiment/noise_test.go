@@ -1,0 +1,92 @@
+package experiment
+
+import (
+	"encoding/binary"
+	"os"
+	"path/filepath"
+	"reflect"
+	"strings"
+	"testing"
+)
+
+// withImages loads an experiment next to images.idx, which has 20 images of a side, and table.csv.
+func withImages(t *testing.T, side int, yaml string, sets ...string) (*Config, error) {
+	t.Helper()
+	idx := []byte{0, 0, 8, 3}
+	for _, n := range []int{20, side, side} {
+		idx = binary.BigEndian.AppendUint32(idx, uint32(n))
+	}
+	for i := range 20 * side * side {
+		idx = append(idx, byte(i*i))
+	}
+	dir := t.TempDir()
+	for name, content := range map[string][]byte{"images.idx": idx, "table.csv": []byte("a,b\n" + strings.Repeat("1.5,2.5\n0.5,4.5\n", 10)), "e.yaml": []byte(yaml)} {
+		if err := os.WriteFile(filepath.Join(dir, name), content, 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return Load(filepath.Join(dir, "e.yaml"), sets)
+}
+
+func TestWhichExperimentsGetThePathNoise(t *testing.T) {
+	const images, steps = "data: {dataset: idx, path: images.idx}\n", "train: {steps: 100}\n"
+	for yaml, want := range map[string]string{
+		images: "noise",
+		images + steps + "optimizer: {lr: 0.001}":              "noise",
+		images + "model: {kind: noise_mlp}":                    "noise",
+		"data: {dataset: two_moons}\ntempering: {path: noise}": "noise",
+
+		images + steps + "model: {kind: conv}":                              "linear",
+		images + steps + "loss: {kind: parallel_tempering_cd}":              "linear",
+		images + steps + "sampler: {steps: 20}":                             "linear",
+		images + steps + "tempering: {path: linear}":                        "linear",
+		images + steps + "tempering: {reference_scale: 1}":                  "linear",
+		images + steps + "buffer: {size: 1000}":                             "linear",
+		steps + "data: {dataset: csv, path: table.csv}":                     "linear",
+		steps + "data: {dataset: idx, path: images.idx, standardise: true}": "linear",
+	} {
+		if c, err := withImages(t, 8, yaml); err != nil {
+			t.Errorf("%s: %v", yaml, err)
+		} else if c.Tempering.Path != want {
+			t.Errorf("%s: path %s, want %s", yaml, c.Tempering.Path, want)
+		}
+	}
+}
+
+func TestNoiseDefaultsFollowTheData(t *testing.T) {
+	for side, want := range map[int]struct {
+		model string
+		rungs int
+	}{14: {"noise_mlp", 13}, 28: {"unet", 25}} {
+		c, err := withImages(t, side, "data: {path: images.idx}", "train.steps=1200")
+		if err != nil {
+			t.Fatal(err)
+		}
+		if c.Model.Kind != want.model || c.Tempering.Rungs != want.rungs || *c.Loss.ContrastFrom != 700 || !reflect.DeepEqual(c.Optimizer.LR.Milestones, []int{700}) {
+			t.Errorf("side %d: %s on %d rungs, chains from step %d, rates %+v", side, c.Model.Kind, c.Tempering.Rungs, *c.Loss.ContrastFrom, c.Optimizer.LR)
+		}
+		// Coordinators and replicas read the text without the data.
+		text, err := c.Marshal()
+		if err != nil {
+			t.Fatal(err)
+		}
+		if again, err := parse(t, string(text)).Marshal(); err != nil || string(again) != string(text) {
+			t.Errorf("side %d: written and read without the data (%v):\n%s\nwant\n%s", side, err, again, text)
+		}
+	}
+}
+
+func TestNoiseRefusesKeysThatItWouldIgnore(t *testing.T) {
+	for _, set := range []string{"loss.kind=score_matching", "model.kind=mlp", "sampler.kind=slice", "buffer.size=1000", "buffer.reinit=0.1", "tempering.exchange=label",
+		"tempering.schedule=seo", "tempering.reference=variational", "tempering.reference_scale=3", "tempering.virtual_swaps=true", "tempering.rungs=1", "tempering.sigma_max=0.01"} {
+		key, _, _ := strings.Cut(set, "=")
+		if _, err := withImages(t, 8, "data: {path: images.idx}\ntempering: {path: noise}", set); err == nil || !strings.Contains(err.Error(), key[strings.Index(key, ".")+1:]) {
+			t.Errorf("%s: error %v, want one that names the key", set, err)
+		}
+	}
+	for _, set := range []string{"tempering.sigma_min=0.1", "tempering.no_swaps=true", "loss.contrast_from=5"} {
+		if _, err := withImages(t, 8, "data: {dataset: two_moons}\ntrain: {steps: 10}", set); err == nil {
+			t.Errorf("%s is accepted on the linear path", set)
+		}
+	}
+}
