@@ -81,11 +81,10 @@ func readExperiment(cmd *cobra.Command, file string, sets []string) (*experiment
 	if err != nil {
 		return nil, err
 	}
-	cfg, err := experiment.Parse(filepath.Join(dir, "standard input"), text, sets)
+	cfg, err := experiment.ParseLocal(filepath.Join(dir, "standard input"), text, sets)
 	if err != nil {
 		return nil, usageError{err}
 	}
-	cfg.SeeModel()
 	return cfg, sayNotes(cmd, cfg)
 }
 

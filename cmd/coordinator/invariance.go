@@ -9,6 +9,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/local"
+	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
 // errInvariance is returned if a sampler changes the distribution of a rung.
@@ -38,6 +39,7 @@ func testInvariance(cmd *cobra.Command, e *energyFlags, l *ladderFlags, seed uin
 	if cmd.Flags().Changed("chains") {
 		cfg.Ladders = l.chains
 	}
+	l.noise = true
 	if cfg.Tempering, err = l.config(cmd, usual); err != nil {
 		return err
 	}
@@ -54,14 +56,21 @@ func testInvariance(cmd *cobra.Command, e *energyFlags, l *ladderFlags, seed uin
 		return err
 	}
 	w := cmd.OutOrStdout()
-	t := newTable(w, "rung", "β", "KS distance", "p", "distribution")
+	place, places := "β", make([]float64, len(report.Rungs))
+	for k, r := range report.Rungs {
+		places[k] = r.Beta
+	}
+	if c := cfg.Tempering; c.Path == tempering.PathNoise {
+		place, places = "σ", tempering.Sigmas(places, c.SigmaMin, c.SigmaMax)
+	}
+	t := newTable(w, "rung", place, "KS distance", "p", "distribution")
 	t.SetTitle("%s, %s, %s path, on %s", cfg.Sampler.Kind, cfg.Tempering.Schedule, cfg.Tempering.Path, b.Kind())
 	for k, r := range report.Rungs {
 		remark := "kept"
 		if !(r.P >= report.Level) {
 			remark = "changed"
 		}
-		t.AppendRow(table.Row{k, fmt.Sprintf("%.4g", r.Beta), fmt.Sprintf("%.4f", r.D), fmt.Sprintf("%.3g", r.P), remark})
+		t.AppendRow(table.Row{k, fmt.Sprintf("%.4g", places[k]), fmt.Sprintf("%.4f", r.D), fmt.Sprintf("%.3g", r.P), remark})
 	}
 	t.Render()
 	if !report.Passed {

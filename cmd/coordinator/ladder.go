@@ -20,6 +20,7 @@ type ladderFlags struct {
 	path          string
 	betaMin       float64
 	reference     referenceFlags
+	noise         bool // the energy takes a noise level
 }
 
 var ladderFlagNames = []string{"tempering", "rungs", "chains", "path", "beta-min", "reference-std", "reference-mean", "reference"}
@@ -29,7 +30,7 @@ func (l *ladderFlags) add(cmd *cobra.Command, rungs int, usage string) {
 	f.StringArrayVar(&l.sets, "tempering", nil, "a key of the tempering section, `key=value`, such as schedule=seo or reference=variational, with --energy; may be given several times")
 	f.IntVar(&l.rungs, "rungs", rungs, usage)
 	f.IntVar(&l.chains, "chains", 64, "chains, or ladders, in parallel, with --energy")
-	f.StringVar(&l.path, "path", "linear", "linear or power, with --energy and --model; trajectory, with --run: along earlier models of the training")
+	f.StringVar(&l.path, "path", "linear", "linear or power, with --energy and --model; trajectory, with --run: along earlier models of the training; noise, with --invariance-test")
 	f.Float64Var(&l.betaMin, "beta-min", 0.1, "β of the hottest rung on the power path, with --energy")
 	l.reference.add(cmd)
 }
@@ -67,6 +68,9 @@ func (l *ladderFlags) config(cmd *cobra.Command, usual int) (tempering.Config, e
 	c, err := local.TemperingConfig(append(sets, l.sets...))
 	if err != nil {
 		return c, usageError{err}
+	}
+	if c.Path == tempering.PathNoise && !l.noise {
+		return c, usageErrorf("path: noise needs a trained energy E(x, σ), want linear or power, or --run with such a run")
 	}
 	return c, nil
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/jedib0t/go-pretty/v6/text"
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datafiles"
 	"github.com/kelvin-ebm/kelvin/pkg/local"
 	"github.com/kelvin-ebm/kelvin/pkg/plan"
@@ -29,12 +30,16 @@ type planned struct {
 	Measured       string    `json:"measured,omitempty"`         // the run with the measured swap acceptance
 	Barrier        float64   `json:"barrier,omitempty"`
 	SuggestedRungs int       `json:"suggested_rungs,omitempty"`
+
+	Time *plan.Time `json:"time,omitempty"`
 }
 
 func newPlanCommand() *cobra.Command {
 	var replicas int
 	var stepsPerSecond float64
 	var memory, run, output string
+	var timed bool
+	var b backendFlags
 	cmd := &cobra.Command{
 		Use:   "plan FILE",
 		Short: "Show what a training takes: bytes on each device and on the wire",
@@ -43,7 +48,10 @@ device, and the bytes that replicas send each other in a training step, for both
 
 All numbers are exact, except for those after ~: the workspace of a device is estimated from the sizes of the network's
 layers, and the numbers of rows (and of negatives, if each shard has one rung) are means over random swaps. Without --run, a
-third of the swaps is assumed to be accepted.`,
+third of the swaps is assumed to be accepted.
+
+--time makes a few steps on this machine, and predicts the time of a step on the replicas from them, without the time on the
+wire. On the path noise this is the default if the training fits into half of this machine's memory.`,
 		Example: `  coordinator plan two-moons.yaml --set tempering.placement=rung --replicas 3
   coordinator plan digits.yaml --set tempering.split=4 --device-memory 80GiB --steps-per-second 20 --run runs/digits -o json`,
 		Args: exactlyOneFile,
@@ -54,6 +62,8 @@ third of the swaps is assumed to be accepted.`,
 	f.Float64Var(&stepsPerSecond, "steps-per-second", 0, "training steps per second, for bytes per second")
 	f.StringVar(&memory, "device-memory", "", "memory of one device, such as 80GiB or 16GB: say whether it is enough")
 	f.StringVar(&run, "run", "", "the folder of a run whose "+local.TemperingFile+" gives the acceptance of swaps and the rungs that the barrier asks for")
+	f.BoolVar(&timed, "time", false, "time a few steps on this machine, and predict the time of a step on the replicas")
+	b.add(cmd)
 	addOutputFlag(cmd, &output, "table", "table", "json")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		switch {
@@ -87,6 +97,14 @@ third of the swaps is assumed to be accepted.`,
 		}
 		if out.Plan, err = parts.Plan(cmd.Context(), replicas, measured); err != nil {
 			return err
+		}
+		if !f.Changed("time") {
+			timed = cfg.Tempering.Path == tempering.PathNoise && out.fitsHere()
+		}
+		if timed {
+			if out.Time, err = parts.PredictTime(cmd.Context(), b.options(cmd.ErrOrStderr()), out.Plan); err != nil {
+				return err
+			}
 		}
 		out.Name = cfg.Name
 		out.judge()
@@ -125,6 +143,34 @@ func (p *planned) judge() {
 	}
 }
 
+// fitsHere reports whether all replicas together need at most half of this machine's memory.
+func (p *planned) fitsHere() bool {
+	var need int64
+	for _, r := range p.Replicas {
+		need += int64(r.Memory.Total)
+	}
+	return need <= backend.Memory()/2
+}
+
+// timeLines prints the predicted time of a step.
+func (p *planned) timeLines(w io.Writer) {
+	t := p.Time
+	if t == nil {
+		return
+	}
+	line := func(where string, step, matching float64) {
+		fmt.Fprintf(w, "time a step, %s: ~%.2g s", where, step)
+		if matching > 0 {
+			fmt.Fprintf(w, " with chains, ~%.2g s of score matching before", matching)
+		}
+		fmt.Fprintln(w)
+	}
+	line("all on this machine ("+t.Backend+")", t.Shared, t.SharedMatching)
+	if len(p.Replicas) > 1 {
+		line("such a machine for each replica", t.Step, t.Matching)
+	}
+}
+
 // largest returns the replica that needs the most device memory.
 func (p *planned) largest() plan.Replica {
 	most := p.Replicas[0]
@@ -157,6 +203,7 @@ func (p *planned) render(w io.Writer) error {
 		toLeads = size(float64(p.Cut.ToLeads)) + " to the leads, "
 	}
 	fmt.Fprintf(w, "a checkpoint: %s%s to the coordinator\n", toLeads, size(float64(p.Cut.ToCoordinator)))
+	p.timeLines(w)
 	if p.Measured != "" {
 		fmt.Fprintf(w, "rungs: %d; %s asks for %d, its barrier Λ being %.2f\n", p.Rungs, p.Measured, p.SuggestedRungs, p.Barrier)
 	}

@@ -88,19 +88,22 @@ func (t *roundTable) line(cells []string) {
 
 // rungTable prints a row for each rung. The numbers of a pair are in the row of its hotter rung.
 func rungTable(w io.Writer, r *tempering.Round) {
-	place := "β"
-	if len(r.RungSteps) > 0 {
+	place, places := "β", r.Betas
+	switch {
+	case len(r.RungSteps) > 0:
 		place = "model of step"
+	case len(r.Sigmas) > 0:
+		place, places = "σ", r.Sigmas
 	}
 	t := newTable(w, "rung", place, "step size", "swaps", "accept", "ρ_V", "overlap", "up")
 	t.SetTitle("%d rungs, %d ladders, %s path, %s, %s", len(r.Betas), r.Ladders, r.Path, r.Schedule, r.Sampler())
 	swaps := r.SwapAccept()
-	for k, beta := range r.Betas {
+	for k, value := range places {
 		step, accept := share("%.3g", r.StepSizes, k), share("%.3f", r.Accept, k)
-		if k == 0 && (r.Path == "linear" || r.Path == tempering.PathTrajectory) {
+		if k == 0 && r.Fresh() {
 			step, accept = "drawn", "–"
 		}
-		at := fmt.Sprintf("%.4g", beta)
+		at := fmt.Sprintf("%.4g", value)
 		if k < len(r.RungSteps) {
 			if at = strconv.Itoa(r.RungSteps[k]); k == 0 {
 				at = "reference"

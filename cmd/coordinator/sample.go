@@ -17,7 +17,7 @@ func newSampleCommand() *cobra.Command {
 	var dir, out, temperingOut, output, betas string
 	var label int
 	var guidance float64
-	var invariance bool
+	var invariance, raw, quick bool
 	var energy energyFlags
 	var ladder ladderFlags
 	var stop stopFlags
@@ -55,6 +55,10 @@ are also compared with the known mean, variance and log Z.
 Descents and annealed chains end at some place, so every sample is the end of its own chain with --steps steps; --chains,
 --burn and --gap have no effect.
 
+A run with tempering.path: noise gives denoised samples, or with --raw the states of the target rung, which have its noise. Its
+--burn and --gap follow from evaluate.scans and evaluate.measure. --quick descends the noise levels without tests, as a diffusion
+model does: this takes seconds, and the samples are approximate.
+
 Ctrl-C ends the measured scans early: the results so far are written and shown, and the exit code is 130.
 
 --invariance-test draws no samples. It starts every rung of a ladder (5 by default) in its exact distribution, a Gaussian in
@@ -90,6 +94,8 @@ Metropolis test and with large steps: try --sampler langevin --step-size 0.05.`,
 	f.BoolVar(&s.Trajectory, "trajectory", false, "also write the chains one after another: trajectory [chains, draws, dim] and trajectory_energy [chains, draws], as ArviZ takes them")
 	f.IntVar(&label, "label", 0, "label of every sample of a conditional field, with --run (default: every label in turn)")
 	f.Float64Var(&guidance, "guidance", 1, "scale of classifier-free guidance, with --run (default: the experiment's)")
+	f.BoolVar(&raw, "raw", false, "keep the noise of the target rung in the samples, with --run on the path noise")
+	f.BoolVar(&quick, "quick", false, "approximate samples by a descent of the noise levels, with --run on the path noise")
 	f.BoolVar(&invariance, "invariance-test", false, "test that sampler and ladder keep every rung's distribution, and draw nothing")
 	f.StringVar(&betas, "beta", "1", "inverse temperatures to sample at, such as 0.7,1,1.3; with --energy and --model")
 	detail.addVerbose(cmd)
@@ -111,7 +117,7 @@ Metropolis test and with large steps: try --sampler langevin --step-size 0.05.`,
 		if invariance {
 			own := "the invariance test has its own distribution, states and scans: leave this flag out"
 			if err := refuse(own, "run", "energy", "dim", "diagnostics", "scans", "restarts", "time", "rhat", "check-serial", "figure", "samples", "out", "tempering-out",
-				"burn", "gap", "tune", "thin", "trajectory", "label", "guidance", "params", "reference-std", "reference-mean", "reference", "model", "beta", "output"); err != nil {
+				"burn", "gap", "tune", "thin", "trajectory", "label", "guidance", "params", "reference-std", "reference-mean", "reference", "model", "beta", "output", "raw", "quick"); err != nil {
 				return err
 			}
 			return testInvariance(cmd, &energy, &ladder, s.Seed, b)
@@ -151,7 +157,7 @@ Metropolis test and with large steps: try --sampler langevin --step-size 0.05.`,
 			if out == "" {
 				out = filepath.Join(dir, "samples.npz")
 			}
-			o := local.DrawOptions{Samples: s.Samples, Burn: s.Burn, Gap: s.Gap, Trajectory: s.Trajectory}
+			o := local.DrawOptions{Samples: s.Samples, Burn: s.Burn, Gap: s.Gap, Trajectory: s.Trajectory, Raw: raw, Quick: quick}
 			if f.Changed("seed") {
 				o.Seed = s.Seed
 			}
@@ -164,6 +170,9 @@ Metropolis test and with large steps: try --sampler langevin --step-size 0.05.`,
 			return sampleRun(cmd, dir, out, temperingOut, o, along, &stop, show, drawnFile, b)
 		}
 		if err := refuse("works only with --run; an energy has no labels", "label", "guidance"); err != nil {
+			return err
+		}
+		if err := refuse("works only with --run, on the path noise", "raw", "quick"); err != nil {
 			return err
 		}
 		if out == "" {
@@ -222,6 +231,9 @@ func sampleRun(cmd *cobra.Command, dir, out, temperingOut string, o local.DrawOp
 			return usageErrorf("--%s: works only with chains, and %s is sampled by a flow", name, dir)
 		}
 	}
+	if err := suitNoise(cmd, run.Parts, dir, &o); err != nil {
+		return err
+	}
 	feed := heard(cmd).feed
 	feed.Phase(runlog.PhaseSample, 0, 0)
 	rounds := &roundTable{w: cmd.ErrOrStderr(), feed: feed, show: show}
@@ -256,8 +268,12 @@ func sampleRun(cmd *cobra.Command, dir, out, temperingOut string, o local.DrawOp
 			return err
 		}
 	}
-	feed.Tell("samples", drawnObject(n, out, x.Tempering, x.Round, ""))
 	var lines []string
+	var verdict string
+	if o.Quick {
+		lines, verdict = []string{wrapped("", approximate)}, approximate
+	}
+	feed.Tell("samples", drawnObject(n, out, x.Tempering, x.Round, verdict))
 	if t := x.Tempering; t != nil {
 		lines = append(append(swapLines(t, stop), logZLines(t, nil)...), verdictLines(t.Final())...)
 		if temperingOut != "" {

@@ -367,7 +367,7 @@ func tunedSections(r *tempering.Round, l *temperedTarget) string {
 		line("  reference: %s", r.Reference)
 	}
 	switch {
-	case r.Path == "power":
+	case r.Path == "power" || r.Path == tempering.PathNoise:
 	case l.scale > 0:
 		line("  reference_scale: %g", l.scale)
 	case l.std > 0 && r.Reference != tempering.MixtureReference:
@@ -392,6 +392,10 @@ func tunedSections(r *tempering.Round, l *temperedTarget) string {
 	if r.Slices > 0 {
 		line("  slices: %d", r.Slices)
 	}
-	line("  step_size: %.3g", r.StepSizes[len(r.StepSizes)-1])
+	step := r.StepSizes[len(r.StepSizes)-1]
+	if n := len(r.Sigmas); n > 0 { // the key is in units of σ²
+		step /= r.Sigmas[n-1] * r.Sigmas[n-1]
+	}
+	line("  step_size: %.3g", step)
 	return b.String()
 }

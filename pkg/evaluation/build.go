@@ -185,19 +185,27 @@ func (p *Parts) buildNetwork(given models.Network, constants *Constants) error {
 			return fmt.Errorf("model.num_classes: %d, want at least the %d of the data %s", p.Classes, n, p.Data.Name)
 		}
 	}
+	levels, err := p.noiseLevels(constants)
+	if err != nil {
+		return err
+	}
 	p.Network, p.Own = given, given != nil
+	if n, ok := given.(models.NoiseConditional); ok && levels != nil {
+		p.Network = &models.Noisy{NoiseConditional: n, NoiseLevels: *levels}
+	} else if given != nil && levels != nil {
+		return fmt.Errorf("model: %T takes no noise level, want a models.NoiseConditional under tempering.path: noise", given)
+	}
 	if given == nil {
 		model := cfg.Model
 		if err := model.Untrained(); err != nil { // independent of its options and the data
 			return fmt.Errorf("model.%w", err)
 		}
-		var err error
 		if model.TakesImages() {
 			if model.Image, err = p.Data.ImageFor(model.Image); err != nil {
 				return fmt.Errorf("model.%w", err)
 			}
 		}
-		fit := models.Fit{Sites: p.sites}
+		fit := models.Fit{Sites: p.sites, Noise: levels}
 		if constants != nil {
 			fit.Fixed = constants.Fitted
 		}

@@ -221,7 +221,7 @@ func (c *Constants) validate() error {
 		}
 	}
 	for _, t := range c.tensors() {
-		if len(t.Shape) == 1 && !slices.Contains(ofMixture, t.Name) && t.Shape[0] != len(c.Data.Scale) {
+		if len(t.Shape) == 1 && !slices.Contains(ofMixture, t.Name) && t.Name != fittedKey && t.Shape[0] != len(c.Data.Scale) {
 			errs = append(errs, fmt.Errorf("%s: %d numbers, want %d as %s has", t.Name, t.Shape[0], len(c.Data.Scale), dataScale))
 		}
 	}

@@ -50,6 +50,9 @@ type DrawOptions struct {
 	// Trajectory requests the states ordered by chain too.
 	Trajectory bool
 	Guidance   *float64 // scale of classifier-free guidance; nil: the experiment's
+	// Raw and Quick are for the path noise. Raw returns the states of the target rung with their noise. Quick denoises draws of the
+	// reference from level to level without tests, instead of running the ladder: these samples are approximate.
+	Raw, Quick bool
 }
 
 // field returns the model if it is a field; nil for an energy.
@@ -90,8 +93,13 @@ func (p *Parts) draw(ctx context.Context, b *backend.Backend, w taught, o DrawOp
 		return nil, errors.New("label, guidance: the experiment has no conditional flow, want none of the two")
 	case o.Label != nil && (*o.Label < 0 || *o.Label >= p.Classes):
 		return nil, fmt.Errorf("label: %d, want 0 to %d", *o.Label, p.Classes-1)
+	case (o.Raw || o.Quick) && p.noisy() == nil:
+		return nil, errors.New("raw, quick: for a model with tempering.path: noise, want none of the two")
 	case o.Seed == 0:
 		o.Seed = rng.Uint64(p.Config.Seed, rng.Sample, 0, 0, 0) // independent of all draws of the training
+	}
+	if p.noisy() != nil {
+		return p.drawNoise(ctx, b, w, o)
 	}
 	if p.field() == nil && !cfg.Settles() {
 		return p.explore(ctx, b, w, o)

@@ -30,12 +30,14 @@ type Evaluation struct {
 	LogZ     *float64 `json:"log_z"`        // log Z used for the NLL
 	Entropy  *float64 `json:"entropy"`      // entropy of the data's distribution, the lowest expected NLL of any model
 	// TrueNLL is the NLL of the test rows under the data's own distribution. It depends on the test rows, so it may be below the entropy.
-	TrueNLL  *float64    `json:"true_nll"`
-	NLLBox   *[2]float64 `json:"nll_box"` // range of the square to which the density was restricted if it has no finite integral; else null
-	NLLNote  string      `json:"nll_note,omitempty"`
-	NLLDoubt string      `json:"nll_doubt,omitempty"` // why the NLL is not reliable, if its log Z is uncertain; else empty
-	Notes    []string    `json:"notes,omitempty"`     // why some figures are missing
-	TestRows int         `json:"test_rows"`
+	TrueNLL *float64    `json:"true_nll"`
+	NLLBox  *[2]float64 `json:"nll_box"` // range of the square to which the density was restricted if it has no finite integral; else null
+	NLLNote string      `json:"nll_note,omitempty"`
+	// NLLNoise is the standard deviation of the noise that was added to the rows for all likelihoods, on the path noise; else 0.
+	NLLNoise float64  `json:"nll_noise,omitempty"`
+	NLLDoubt string   `json:"nll_doubt,omitempty"` // why the NLL is not reliable, if its log Z is uncertain; else empty
+	Notes    []string `json:"notes,omitempty"`     // why some figures are missing
+	TestRows int      `json:"test_rows"`
 
 	TrainNLL   *float64   `json:"train_nll"`                  // mean −log p(x) over the training rows
 	Gap        *float64   `json:"generalisation_gap"`         // how much less likely test rows are than training rows, in nats; needs no log Z
@@ -174,8 +176,12 @@ func (p *Parts) Evaluate(ctx context.Context, b *backend.Backend, l engine.Learn
 	figure(nil)
 	figure(p.sample(ctx, b, w, ev, l))
 	if p.Test.N() > 0 {
-		figure(p.likelihood(ctx, b, w, ev, l))
-		figure(p.judge(ev, l))
+		modelled := p.withNoise()
+		figure(modelled.likelihood(ctx, b, w, ev, l))
+		figure(modelled.judge(ev, l))
+		if n := p.noisy(); n != nil {
+			ev.NLLNoise = n.SigmaMin
+		}
 	}
 	if ctx.Err() != nil {
 		err := fmt.Errorf("evaluate: %w", ctx.Err())
@@ -212,7 +218,7 @@ func (p *Parts) TrimMemory() {
 // sample draws the samples of an evaluation, and records the statistics.
 func (p *Parts) sample(ctx context.Context, b *backend.Backend, w taught, ev *Evaluation, l engine.Learner) error {
 	e := p.Config.Evaluate
-	o := DrawOptions{Samples: e.Samples, Burn: e.Scans, Gap: max(1, e.Scans/10)}
+	o := p.UsualDraw(e.Samples)
 	if p.Config.Tempering.Rungs > 1 {
 		o.Scans = max(e.Measure, (e.Samples+p.Config.Tempering.Chains-1)/p.Config.Tempering.Chains*o.Gap)
 		o.Scans, o.Stop = p.untilSure(o.Scans)

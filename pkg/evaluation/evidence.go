@@ -76,7 +76,7 @@ func (p *Parts) nllWith(logZ float64, l engine.Learner) (nll, stdErr float64, er
 // reference, so it is replaced by a linear path with as many rungs.
 func (p *Parts) forLogZ(w taught, seed uint64) (engine.SamplerConfig, error) {
 	cfg, err := p.tempered(w, seed, true)
-	if err != nil || cfg.Tempering.Path == "linear" {
+	if err != nil || cfg.Tempering.Path == "linear" || p.noisy() != nil {
 		return cfg, err
 	}
 	cfg.Tempering.Path, cfg.Tempering.Ladder, cfg.Tempering.Betas = "linear", "adaptive", nil

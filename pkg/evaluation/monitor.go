@@ -31,12 +31,12 @@ func (m *Monitor) Close() {
 func (m *Monitor) Judge(ctx context.Context, p *Parts, b *backend.Backend, l engine.Learner) (out runlog.Judgement, err error) {
 	due := DueAt(p.Config, l.Step(), p.Steps)
 	if due.Likelihood {
-		if out.Values, err = m.likelihood(ctx, p.judging(), b, l); err != nil {
+		if out.Values, err = m.likelihood(ctx, p.judging().withNoise(), b, l); err != nil {
 			err = fmt.Errorf("no likelihood of them: %w", err)
 		}
 	}
 	if due.Gap {
-		m.generalisation(p, l, &out)
+		m.generalisation(p.withNoise(), l, &out)
 	}
 	return out, err
 }

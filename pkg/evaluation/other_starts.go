@@ -99,7 +99,7 @@ func (o *besides) places(ctx context.Context, b *backend.Backend, s *engine.Samp
 			return farAndNear(rows, target, s.Dim(), cfg.Spec.Chains/2, cfg.Spec.Seed), tempering.FromData, nil
 		}
 	}
-	if cfg.Spec.Space.Discrete() || cfg.Spec.Mixture != nil {
+	if cfg.Spec.Space.Discrete() || cfg.Spec.Mixture != nil || cfg.Tempering.Path == tempering.PathNoise {
 		return nil, "", nil
 	}
 	lows, err := searchMinima(ctx, b, cfg.Spec, theta, target, z)
@@ -286,6 +286,13 @@ func hollowsOnLines(ctx context.Context, at *engine.Evaluator, point []float64, 
 // witnesses returns the training rows of the model. If the run was opened without them, it reads them. Nil if they are not available, have
 // changed, or are too many.
 func (p *Parts) witnesses() *datasets.Dataset {
+	if p.noisy() != nil {
+		return p.noisyRows(p.trainingRows(), rowsAsked, 0)
+	}
+	return p.trainingRows()
+}
+
+func (p *Parts) trainingRows() *datasets.Dataset {
 	if p.Data.N() > 0 || p.facts == nil {
 		return p.Data
 	}

@@ -32,7 +32,7 @@ func (p *Parts) Plan(ctx context.Context, replicas int, measured *tempering.Roun
 	}
 	if cfg.Loss.Chains() {
 		e.Mix, e.FromData, e.Virtual, e.Fresh = chains.Mix, chains.FromData, chains.Virtual, chains.Reference != nil || chains.SiteReference != nil
-		e.Past = cfg.Tempering.Path == tempering.PathTrajectory
+		e.Past, e.Noise = cfg.Tempering.Path == tempering.PathTrajectory, p.noisy() != nil
 		e.Twice, e.OnAll = cfg.Loss.GradientPenalty > 0, cfg.Tempering.GradientOn == "all"
 		if chains.Mix || chains.Pool > chains.Chains {
 			e.Pool = chains.Pool

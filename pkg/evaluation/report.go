@@ -155,6 +155,9 @@ func (ev *Evaluation) NLLRemark() string {
 	if ev.NLLError != nil {
 		remark = fmt.Sprintf("nats ± %.4f, %d test rows", *ev.NLLError, ev.TestRows)
 	}
+	if ev.NLLNoise > 0 {
+		remark += fmt.Sprintf(" with noise σ = %.3g", ev.NLLNoise)
+	}
 	switch ev.NLLKind {
 	case "quadrature":
 		return remark + "; exact, by quadrature"

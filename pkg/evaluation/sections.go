@@ -39,6 +39,10 @@ func TemperingConfig(sets []string) (tempering.Config, error) {
 	}
 	training := map[string]string{"scans": "--scans", "adapt_every": "the rounds of --burn or --adapt-scans", "virtual_swaps": "no such key",
 		"placement": "no such key", "split": "no such key", "reference_scale": "--reference-std"}
+	if c.Tempering.Path == tempering.PathNoise { // its swaps differ by placement, which the invariance test checks
+		delete(training, "placement")
+		training["no_swaps"] = "no such key"
+	}
 	var errs []error
 	for _, set := range sets {
 		key, _, _ := strings.Cut(set, "=")

@@ -45,6 +45,14 @@ func (p realSpace) distributions(spec *engine.Spec, given *Constants) error {
 	for i, sd := range q.Std { // the model is trained on rows with noise
 		q.Std[i] = math.Hypot(sd, cfg.Tempering.ReferenceScale*cfg.Loss.DataNoise)
 	}
+	if n := p.noisy(); n != nil {
+		if q, err = p.gaussian(1); err != nil {
+			return fmt.Errorf("data: %w", err)
+		}
+		for i, sd := range q.Std {
+			q.Std[i] = math.Hypot(sd, n.SigmaMax)
+		}
+	}
 	based := cfg.Model.Base == "gaussian" || cfg.Model.Base == "mixture"
 	switch {
 	case given != nil:

@@ -56,12 +56,12 @@ func TemperingKinds(dir string) ([]string, error) {
 func (t *Tempering) plot() plots.Tempering {
 	last := t.Final()
 	p := plots.Tempering{
-		Name: t.Name, Betas: last.Betas, Steps: last.RungSteps, Rejections: last.Rejections, Up: last.Up, Overlap: last.Overlap,
+		Name: t.Name, Betas: last.Betas, Steps: last.RungSteps, Sigmas: last.Sigmas, Rejections: last.Rejections, Up: last.Up, Overlap: last.Overlap,
 		GridBeta: last.LambdaAt, GridLambda: last.LambdaDensity, GridBarrier: last.LambdaBarrier,
 		Barrier: last.Barrier, LowerBound: last.BarrierLowerBound, Suggested: last.SuggestedRungs,
 		Index: last.Index, IndexStride: last.IndexStride, EnergyName: "V = −E − log q (nats)",
 	}
-	if last.Path == "power" {
+	if last.Path == "power" || last.Path == tempering.PathNoise {
 		p.EnergyName = "V = −E (nats)"
 	}
 	if !slices.ContainsFunc(p.Rejections, isKnown) {

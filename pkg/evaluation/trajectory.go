@@ -34,6 +34,9 @@ const (
 // of the mass, temperatures miss it and past models lead to it. It first selects the rungs. The last round has log Z along temperatures
 // too, which is measured before; if this is interrupted, its result is returned.
 func (p *Parts) Along(ctx context.Context, b *backend.Backend, l engine.Learner, past []PastModel, seed uint64, o TemperOptions) (*Tempering, error) {
+	if p.noisy() != nil {
+		return nil, errors.New("--path trajectory: the rungs of this run are noise levels: leave the flag out")
+	}
 	if len(past) == 0 {
 		return nil, errors.New("--path trajectory: the run has kept no past models, like runs of earlier versions: use the run's own ladder, or train it again")
 	}

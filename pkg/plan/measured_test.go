@@ -103,6 +103,10 @@ func TestTrainingsMoveWhatIsPlanned(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	noisy, err := models.Config{Kind: "noise_mlp", Hidden: []int{4}}.Build(2)
+	if err != nil {
+		t.Fatal(err)
+	}
 	draws := rng.New(5, rng.Dataset, 0, 0)
 	data := make([]float64, 2*64)
 	for i := range data {
@@ -121,6 +125,9 @@ func TestTrainingsMoveWhatIsPlanned(t *testing.T) {
 		optimizer           learn.OptimizerConfig
 		holders             []int
 	}{
+		{"rung", "noise", 1, false, false, adam, []int{0, 1, 2}}, // noise stands for the path, which exchanges states
+		{"rung", "noise", 2, false, true, adam, []int{0, 0, 1, 1, 2, 0}},
+		{"ladder", "noise", 2, false, false, adam, []int{1, 0}},
 		{"rung", "state", 1, false, false, adam, []int{0, 1, 2}},
 		{"rung", "state", 2, true, false, momentum, []int{0, 0, 1, 1, 2, 0}},
 		{"rung", "state", 2, true, true, momentum, []int{0, 0, 1, 1, 2, 0}},
@@ -136,10 +143,14 @@ func TestTrainingsMoveWhatIsPlanned(t *testing.T) {
 			if past {
 				rungs, path = 4, tempering.PathTrajectory
 			}
+			f, base, loss, noise := f, &q, "parallel_tempering_cd", tc.exchange == "noise"
+			if noise {
+				f, base, loss, path, tc.exchange = noisy, nil, "denoising_cd", tempering.PathNoise, "state"
+			}
 			layout := engine.Layout{Placement: tc.placement, Split: tc.split, Rungs: rungs, Chains: chains, Groups: 1}
 			cfg := engine.TrainerConfig{
-				Spec: engine.Spec{Network: f, Base: &q, Reference: &q, Rungs: rungs, Chains: chains, Pool: chains, Batch: batch, Exchange: tc.exchange, Weighted: tc.virtual, Virtual: tc.virtual, Past: past, Seed: 3,
-					Loss: losses.Config{Kind: "parallel_tempering_cd"}, Sampler: samplers.Config{Kind: "mala", Steps: 1, StepSize: schedules.Constant(0.05)}.WithDefaults(), Optimizer: tc.optimizer},
+				Spec: engine.Spec{Network: f, Base: base, Reference: &q, Rungs: rungs, Chains: chains, Pool: chains, Batch: batch, Exchange: tc.exchange, Weighted: tc.virtual, Virtual: tc.virtual, Past: past, Seed: 3,
+					Loss: losses.Config{Kind: loss}, Sampler: samplers.Config{Kind: "mala", Steps: 1, StepSize: schedules.Constant(0.05)}.WithDefaults(), Optimizer: tc.optimizer},
 				Tempering: tempering.Config{Rungs: rungs, Chains: chains, Path: path, Exchange: tc.exchange, AdaptEvery: 1000}.WithDefaults(),
 				Buffer:    buffer.Config{Size: chains, Init: "reference"}, Layout: layout, Data: data,
 				GradientOn: map[bool]string{true: "all"}[tc.onAll],
@@ -179,7 +190,7 @@ func TestTrainingsMoveWhatIsPlanned(t *testing.T) {
 					}
 				}
 			}
-			e := plan.Experiment{Layout: layout, Exchange: tc.exchange, Scans: 1, Params: models.NumParams(f), Dim: 2, Batch: batch, Fresh: true, Virtual: tc.virtual, Past: past, OnAll: tc.onAll, Optimizer: tc.optimizer}
+			e := plan.Experiment{Layout: layout, Exchange: tc.exchange, Scans: 1, Params: models.NumParams(f), Dim: 2, Batch: batch, Fresh: true, Virtual: tc.virtual, Past: past, Noise: noise, OnAll: tc.onAll, Optimizer: tc.optimizer}
 			for _, n := range runs[0].accepted {
 				e.Accept = append(e.Accept, float64(n)/(chains*measured/2))
 			}

@@ -11,7 +11,7 @@ import (
 //	parameters  4·P for each group of which the replica holds shards
 //	optimizer   4·P for each vector of the optimizer's state, with the lead
 //	average     4·P where optimizer.ema keeps an average, with the lead
-//	chains      4·n·(D + 2): states, β and step size of n rows
+//	chains      4·n·(D + 2): states, β and step size of n rows; on noise levels 4·n·(7D + 4): state and candidate, each with E, ∇E and κ, and the offer
 //	pool        4·k·m·D of a replay buffer that is larger than the chains: k rungs of the part, m = M / split columns, that a shard keeps
 //	inputs      what a call brings: positives 4·batch·D and, where the group has several shards, the negatives, with the lead, or
 //	            with each shard its slice of both, where all compute the gradient;
@@ -54,6 +54,9 @@ func (e Experiment) replica(id int, holders []int) Replica {
 				m.Parameters += 4 * e.Params
 			}
 			m.Chains += 4 * n * (e.Dim + 2)
+			if e.Noise {
+				m.Chains += 4 * n * (6*e.Dim + 2)
+			}
 			switch {
 			case e.FromData:
 				m.Inputs += 4 * n * e.Dim
@@ -112,11 +115,17 @@ func (e Experiment) learning(m *Memory) int {
 	if e.Virtual {
 		negatives *= min(2, l.Rungs)
 	}
+	if e.Noise {
+		negatives *= l.Rungs - 1
+	}
 	m.Inputs += 4 * batch * e.Dim
-	if l.PerGroup() > 1 || e.synchronous() {
+	if l.PerGroup() > 1 || e.synchronous() || e.Noise {
 		m.Inputs += 4 * negatives * e.Dim
 	}
 	kept := 2 * e.Products
+	if e.Noise { // score matching contains a gradient; the contrast has a noisy row for every negative
+		return 4 * ((batch+negatives)*2*kept + e.Params)
+	}
 	if e.Twice {
 		kept *= 2
 	}

@@ -51,6 +51,7 @@ type Experiment struct {
 	Fresh    bool // rung 0 is an independent draw at every scan
 	Virtual  bool // the negatives of a step come from the two coldest rungs
 	Past     bool // the rungs between the reference and the target are earlier models, see [engine.Spec]
+	Noise    bool // the rungs are noise levels; the estimates are those of the contrastive phase
 
 	Optimizer learn.OptimizerConfig
 
@@ -179,7 +180,7 @@ func New(e Experiment, holders []int) (*Plan, error) {
 	p := &Plan{Params: e.Params, Dim: e.Dim, Placement: l.Placement, Split: l.Split, Rungs: l.Rungs, Groups: l.Groups, Cut: e.cut(holders)}
 	p.Traffic = []Traffic{e.traffic(e.Exchange, holders)}
 	for _, other := range engine.Exchanges() {
-		if other != e.Exchange && !e.Past {
+		if other != e.Exchange && !e.Past && !e.Noise {
 			p.Traffic = append(p.Traffic, e.traffic(other, holders))
 		}
 	}

@@ -179,3 +179,25 @@ func TestFaultsAreReportedTogether(t *testing.T) {
 		}
 	}
 }
+
+func TestPredictDividesTheWork(t *testing.T) {
+	work := plan.Work{Learning: 4, Scans: 8, Matching: 2}
+	for _, tc := range []struct {
+		name                   string
+		groups                 int
+		onAll                  bool
+		holders                []int
+		step, matching, shared float64
+	}{
+		{"one replica", 1, false, []int{0, 0, 0, 0}, 12, 2, 12},
+		{"the lead learns", 1, false, []int{0, 1, 2, 3}, 4 + 2, 2, 12},
+		{"all learn", 1, true, []int{0, 1, 2, 3}, 1 + 2, 0.5, 12},
+		{"the busiest has three shards", 1, true, []int{0, 0, 0, 1}, 3 + 6, 1.5, 12},
+		{"a replica for each group", 2, false, []int{0, 0, 0, 0, 1, 1, 1, 1}, 12, 2, 24},
+	} {
+		e := plan.Experiment{Layout: engine.Layout{Placement: "ladder", Split: 4, Rungs: 3, Chains: 8, Groups: tc.groups}, Exchange: "state", Scans: 1, Params: 10, Dim: 2, Batch: 8, OnAll: tc.onAll}
+		if got := must(t, e, tc.holders...).Predict(work, tc.onAll); !near(got.Step, tc.step) || !near(got.Matching, tc.matching) || !near(got.Shared, tc.shared) {
+			t.Errorf("%s: %+v, want %g, %g and %g s", tc.name, got, tc.step, tc.matching, tc.shared)
+		}
+	}
+}

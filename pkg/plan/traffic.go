@@ -14,9 +14,9 @@ import (
 //	energies   a scan: 4·(2n + r + 3) of every shard to the lead: V, V₀, acceptance, non-finite proposals, a hash; then
 //	           4·(K·B + K + 1) of the lead to each of the R − 1 others: V, acceptance, non-finite proposals of the group
 //	rows       a scan, placement rung, exchange of states: 4·D each way for every accepted swap of two replicas; none to
-//	           a rung 0 that is drawn again
 //	           a rung 0 that is drawn again. With earlier models as rungs also 4·D each way for every chain of two neighbouring rungs
-//	           that have models of their own, and V at these states is in the energies
+//	           that have models of their own, and V at these states is in the energies. With noise levels as rungs, 4·D each way
+//	           for every chain of a pair that is tried, accepted or not, and the two parts of its work are in the energies
 //	negatives  a step: 4·D for each chain that is a negative of the step and not where it is learnt from: with the lead or, where
 //	           all shards compute the gradient, with the shard that has its slice of the ladders
 //	theta      a step: 4·(P + 5) of the lead to each of the R − 1 others; the five are the scores of the step
@@ -120,6 +120,12 @@ func (e Experiment) transfers(exchange string, holders []int, yield func(transfe
 				continue
 			}
 			upper, ladders := places[i+1], lower.Ladders[1]-lower.Ladders[0]
+			if e.Noise { // a pair is tried in every second scan
+				offers := scans / 2 * float64(ladders) * state
+				send(transfer{engine.AroundBlob, holders[lower.ID], holders[upper.ID], scans / 2, offers})
+				send(transfer{engine.AroundBlob, holders[upper.ID], holders[lower.ID], scans / 2, offers})
+				continue
+			}
 			if e.Past && lower.Rungs[0] > 0 { // both models evaluate the states of the other
 				all := scans * float64(ladders) * state
 				send(transfer{engine.AroundBlob, holders[lower.ID], holders[upper.ID], scans, all})
@@ -180,7 +186,7 @@ func (e Experiment) energies(exchange string, p engine.Place) int {
 	if e.Layout.Rungs == 1 {
 		n = 0 // a single rung has no swaps
 	}
-	if e.Past { // also V at the states of both neighbours
+	if e.Past || e.Noise { // two more numbers decide a swap
 		n *= 2
 	}
 	return 4 * (2*n + rates + 3)
@@ -192,7 +198,7 @@ func (e Experiment) gathered() int {
 	if e.Layout.Rungs == 1 {
 		rows = 0
 	}
-	if e.Past {
+	if e.Past || e.Noise {
 		rows *= 3
 	}
 	return 4 * (rows + e.Layout.Rungs + 1)
@@ -217,6 +223,9 @@ func (e Experiment) negativesTo(exchange string, p engine.Place, places []engine
 // counted where they were before it.
 func (e Experiment) negatives(exchange string, p engine.Place) float64 {
 	ladders, k := float64(p.Ladders[1]-p.Ladders[0]), e.Layout.Rungs
+	if e.Noise { // all rungs but the reference, and the swaps have been applied
+		return ladders * float64(p.Rungs[1]-max(1, p.Rungs[0]))
+	}
 	rungs := []int{k - 1}
 	if e.Virtual && k > 1 {
 		rungs = append(rungs, k-2)

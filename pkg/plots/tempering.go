@@ -29,6 +29,7 @@ type Tempering struct {
 	Name       string
 	Betas      []float64 // β of every rung, [K], rising
 	Steps      []int     // on a ladder of past models, the training step of every rung, [K], -1 for the reference; else nil
+	Sigmas     []float64 // on a ladder of noise levels, σ of every rung, [K], falling; β is then only its place; else nil
 	Rejections []float64 // share of rejected swaps of every pair of neighbours, [K-1]; NaN: not tried
 	Up         []float64 // share of the walkers seen on a rung that were on rung 0 last, not on the target, [K]; NaN: none seen
 	Overlap    []float64 // shared mass of the energy histograms of neighbours, [K-1]; NaN: not known
@@ -75,9 +76,17 @@ type temperingPicture struct {
 	wide    bool
 }
 
+// placeName says what β is.
+func (t Tempering) placeName() string {
+	if t.Sigmas != nil {
+		return "place on the noise path"
+	}
+	return "inverse temperature"
+}
+
 func (t Tempering) pictures() []temperingPicture {
 	return []temperingPicture{
-		{"ladder", len(t.Rejections) > 0, t.LadderFigure, "Inverse temperature of every rung and how often neighbours swap.", false},
+		{"ladder", len(t.Rejections) > 0, t.LadderFigure, strings.ToUpper(t.placeName()[:1]) + t.placeName()[1:] + " of every rung and how often neighbours swap.", false},
 		{"barrier", len(t.GridBeta) > 0, t.BarrierFigure, "Where along the ladder swaps are lost. An ideal ladder cuts Λ(β) into equal shares.", false},
 		{"trips", len(t.Rounds) > 0, t.TripsFigure, "Round trips from the hottest rung to the target and back, measured and as the rejections allow.", false},
 		{"updown", len(t.Up) > 2, t.UpFigure, "Walkers on their way from the hottest rung. A straight line is ideal; a cliff is a bottleneck.", false},
@@ -136,8 +145,14 @@ func (t Tempering) table() DataTable {
 	if t.Steps != nil {
 		d.Title, d.Columns[1] = "Rungs, from the reference to the target", "model of step"
 	}
+	if t.Sigmas != nil {
+		d.Title, d.Columns[1] = "Rungs, from the reference to the target", "σ"
+	}
 	for i, b := range t.Betas {
 		place := shortNumber(b)
+		if i < len(t.Sigmas) {
+			place = shortNumber(t.Sigmas[i])
+		}
 		if i < len(t.Steps) {
 			if place = fmt.Sprint(t.Steps[i]); t.Steps[i] < 0 {
 				place = "reference"

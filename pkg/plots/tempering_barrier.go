@@ -97,7 +97,7 @@ func (t Tempering) globalBarrierAxes(scale betaScale) func(th Theme) *plot.Plot 
 		at[i] = interpolate(t.GridBeta, t.GridBarrier, b)
 	}
 	return func(th Theme) *plot.Plot {
-		p := newAxes(th, "inverse temperature β", "Λ(β)")
+		p := newAxes(th, t.placeName()+" β", "Λ(β)")
 		t.betaAxis(&p.X, scale)
 		p.Y.Min, p.Y.Max = 0, 1.08*slices.Max(t.GridBarrier)
 		if p.Y.Max == 0 {

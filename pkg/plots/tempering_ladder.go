@@ -107,7 +107,7 @@ func (t Tempering) betaStrip() strip {
 	for i := range rungs {
 		rungs[i] = float64(i)
 	}
-	return strip{title: "inverse temperature β", height: 150, axes: func(th Theme) *plot.Plot {
+	return strip{title: t.placeName() + " β", height: 150, axes: func(th Theme) *plot.Plot {
 		p := newAxes(th, "", "β")
 		rungAxis(&p.X, n)
 		p.Y.Min, p.Y.Max = scale.pad(t.Betas[0], t.Betas[n-1])

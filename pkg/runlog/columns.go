@@ -38,7 +38,7 @@ var columnTable = []Column{
 	{Key: "grad_norm", Title: "norm of the gradient", About: "Before `optimizer.clip_norm`."},
 	{Key: "swap_accept", Title: "swap acceptance", Unit: "share", By: "pair", About: "Mean probability that two neighbouring rungs swap their states. A pair below 0.1 lets little through."},
 	{Key: "explorer_accept", Title: "explorer acceptance", Unit: "share", By: "rung", About: "Share of the sampler's proposals that are accepted, since the record before."},
-	{Key: "beta", Title: "rungs", Unit: "β", By: "rung", Only: onlyRun, About: "Inverse temperature of each rung: 0 is the reference, 1 the model."},
+	{Key: "beta", Title: "rungs", Unit: "β", By: "rung", Only: onlyRun, About: "Inverse temperature of each rung: 0 is the reference, 1 the model. On the path noise, its place between `tempering.sigma_max` and `sigma_min`, linear in 1/√σ."},
 	{Key: "rung_steps", Title: "models on the rungs", Unit: "step", By: "rung", Only: onlyRun, About: "Training step of the model on each rung, if the ladder leads along earlier models: −1 is the reference."},
 
 	{Key: "test_nll_in_doubt", Title: "test NLL in doubt", Unit: "nats", Only: onlyDetail, About: "As `test_nll`, if log Z is not reliable enough to report it."},
@@ -52,6 +52,8 @@ var columnTable = []Column{
 	{Key: "cd_loss", Title: "contrastive part of the loss", Only: onlyDetail, About: "Part of energy matching, with its weight."},
 	{Key: "cd_value", Title: "contrastive divergence", Unit: "nats", Only: onlyDetail, About: "Part of energy matching: mean energy of the data less that of the negatives, before it is clamped."},
 	{Key: "cd_clamped", Title: "clamped contrastive divergence", Only: onlyDetail, About: "Part of energy matching: 1 for a step whose contrastive part was at its bound."},
+	{Key: "score_matching", Title: "score matching loss", Only: onlyDetail, About: "Part of `denoising_cd`: squared error of the predicted noise, summed over the numbers of a row."},
+	{Key: "contrast", Title: "contrastive divergence of the noise levels", Unit: "nats", Only: onlyDetail, About: "Part of `denoising_cd`: mean energy of noisy rows less that of the chains, over all rungs; 0 before `loss.contrast_from`."},
 	{Key: "dispersion", Title: "dispersion", Only: onlyDetail, About: "Part of equilibrium matching that keeps features apart."},
 	{Key: "learning_rate", Title: "learning rate", Only: onlyDetail, About: "Of the step: `optimizer.lr`, lowered if chains cannot follow the model (`optimizer.min_drift_ess`)."},
 	{Key: "step_size", Title: "step size", By: "rung", Only: onlyDetail, About: "Of the sampler, which adapts it."},

@@ -43,6 +43,10 @@ type ProgressOptions struct {
 	Total int    // number of steps, at least 1
 	Start int    // steps that were made before the run was resumed
 
+	// From the step SlowerFrom on, a step takes Slower times as long as before; 0 if all steps are alike.
+	SlowerFrom int
+	Slower     float64
+
 	Replicas int // number of replicas; if there are several, each has a line
 
 	Quiet    bool             // show only log lines
@@ -51,6 +55,14 @@ type ProgressOptions struct {
 	Width    int              // columns if w itself is not a terminal; 80 by default
 	Color    bool             // with colours
 	Now      func() time.Time // time.Now by default
+}
+
+// StepsLeft returns the work after a step, in steps that take as long as this one.
+func (o ProgressOptions) StepsLeft(step int) float64 {
+	if step < o.SlowerFrom && o.SlowerFrom < o.Total {
+		return float64(o.SlowerFrom-step) + o.Slower*float64(o.Total-o.SlowerFrom)
+	}
+	return float64(o.Total - step)
 }
 
 // ForTerminal sets Terminal and Color for f: a bar if f is a terminal that can redraw a line, with colours unless the
@@ -200,7 +212,7 @@ type pace struct {
 	start    time.Time
 	step     int
 	now      time.Time
-	total    int
+	o        ProgressOptions
 	marks    []progressMark // steps and their times, oldest first, about evenly spaced
 	interval time.Duration
 }
@@ -214,11 +226,13 @@ const maxMarks = 64
 
 func newPace(o ProgressOptions) pace {
 	now := o.Now()
-	return pace{start: now, now: now, step: o.Start, total: o.Total, marks: []progressMark{{o.Start, now}}, interval: 50 * time.Millisecond}
+	return pace{start: now, now: now, step: o.Start, o: o, marks: []progressMark{{o.Start, now}}, interval: 50 * time.Millisecond}
 }
 
 func (p *pace) update(step int, now time.Time) {
-	if len(p.marks) == 1 && p.step == p.marks[0].step && step > p.step {
+	if p.step < p.o.SlowerFrom && step >= p.o.SlowerFrom { // earlier steps say nothing about the new rate
+		p.marks = []progressMark{{step, now}}
+	} else if len(p.marks) == 1 && p.step == p.marks[0].step && step > p.step {
 		// The first step includes compiling, so measure from its end.
 		p.marks = append(p.marks, progressMark{step, now})
 	} else if now.Sub(p.marks[len(p.marks)-1].at) >= p.interval {
@@ -260,7 +274,7 @@ func (p *pace) left() time.Duration {
 	if rate <= 0 {
 		return 0
 	}
-	return time.Duration(float64(p.total-p.step) / rate * float64(time.Second))
+	return time.Duration(p.o.StepsLeft(p.step) / rate * float64(time.Second))
 }
 
 func formatRate(rate float64) string {

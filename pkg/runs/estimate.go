@@ -7,10 +7,11 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
 // EstimateTime makes the first steps of a training for about a second and discards them. It returns the time per step, and the time before
-// the first step. It writes nothing.
+// the first step. If later steps take longer, the time is their mean. It writes nothing.
 func EstimateTime(ctx context.Context, cfg *experiment.Config, opts Options) (before, step time.Duration, err error) {
 	const enough = time.Second
 	began := time.Now()
@@ -43,5 +44,8 @@ func EstimateTime(ctx context.Context, cfg *experiment.Config, opts Options) (be
 			return 0, 0, err
 		}
 	}
-	return before, time.Since(since) / time.Duration(max(1, l.Step()-from)), nil
+	work := runlog.ProgressOptions{Total: parts.Steps}
+	work.SlowerFrom, work.Slower = parts.Config.SlowerFrom()
+	each := float64(time.Since(since)) / float64(max(1, l.Step()-from))
+	return before, time.Duration(each * work.StepsLeft(0) / float64(parts.Steps)), nil
 }

@@ -222,7 +222,7 @@ func (r *Run) Figure(ctx context.Context, kind string) (*plots.Figure, error) {
 // shown returns at most n samples for a figure.
 func (r *Run) shown(ctx context.Context, n int) (*evaluation.Samples, error) {
 	e := r.Parts.Config.Evaluate
-	return r.Samples(ctx, evaluation.DrawOptions{Samples: min(e.Samples, n), Burn: e.Scans, Gap: max(1, e.Scans/10)})
+	return r.Samples(ctx, r.Parts.UsualDraw(min(e.Samples, n)))
 }
 
 // SaveFigure writes a figure as png, svg or pdf, as format says. The file's ending does not matter.

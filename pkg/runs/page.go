@@ -19,6 +19,7 @@ import (
 func (r *run) progress() runlog.Progress {
 	o := r.opts.Show
 	o.Name, o.Total, o.Start, o.Replicas = r.parts.Config.Name, r.parts.Steps, r.trainer.Step(), r.opts.Replicas
+	o.SlowerFrom, o.Slower = r.parts.Config.SlowerFrom()
 	w := r.opts.Progress
 	if w == nil {
 		w, o.Quiet = io.Discard, true

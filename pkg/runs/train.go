@@ -39,6 +39,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
+	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 	"github.com/kelvin-ebm/kelvin/pkg/training"
 )
 
@@ -284,7 +285,7 @@ func Train(ctx context.Context, cfg *experiment.Config, opts Options) (summary *
 		return nil, err
 	}
 	r.showReplicas()
-	if parts.Config.Loss.Chains() { // only then is the distribution of earlier models useful for sampling
+	if c := parts.Config; c.Loss.Chains() && c.Tempering.Path != tempering.PathNoise { // only then is the distribution of earlier models useful for sampling
 		r.past = pastSteps(parts.Steps, models.NumParams(parts.Network))
 	}
 	r.loop.Ready = func() error {

@@ -108,6 +108,7 @@ func (l *Loop) Run(ctx context.Context) error {
 	recorder := NewRecorder(l.Config)
 	lastCut := time.Now()
 	var pace timeLeft
+	pace.slowerFrom, pace.slower = l.Config.SlowerFrom()
 	var slower slowdown
 	if err := l.start(ctx); err != nil {
 		return err
@@ -132,6 +133,9 @@ func (l *Loop) Run(ctx context.Context) error {
 		}
 		if line := pace.see(report.Step, l.Steps, time.Now()); line != "" {
 			l.tell(line, runlog.Note{Code: "pace", Step: report.Step, Text: line})
+		}
+		if report.Step == pace.slowerFrom {
+			slower = slowdown{}
 		}
 		if line := slower.see(report.Step, time.Now()); line != "" {
 			l.tell(line, runlog.Note{Code: "slower", Step: report.Step, Text: line, Warning: true})

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"math"
 	"time"
+
+	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
 // timeLeft reports once, early in a training, how long it will take.
@@ -11,6 +13,9 @@ type timeLeft struct {
 	from  int       // first step that is not measured: it compiles
 	since time.Time // zero before it
 	done  bool
+
+	slowerFrom int // see [experiment.Config.SlowerFrom]
+	slower     float64
 }
 
 // see is called for every step, and returns the message when the speed is known. Trainings of less than a minute have none.
@@ -27,11 +32,15 @@ func (f *timeLeft) see(step, total int, now time.Time) string {
 		return ""
 	}
 	f.done = true
-	left := time.Duration(float64(took) / float64(made) * float64(total-step))
+	steps := runlog.ProgressOptions{Total: total, SlowerFrom: f.slowerFrom, Slower: f.slower}.StepsLeft(step)
+	left, each := time.Duration(float64(took)/float64(made)*steps), took.Seconds()/float64(made)
 	if left < time.Minute {
 		return ""
 	}
-	return fmt.Sprintf("%s at this pace: %d steps, %.2g s each", Roughly(left), total-step, took.Seconds()/float64(made))
+	if steps > float64(total-step) {
+		return fmt.Sprintf("%s at this pace: %d steps of score matching, %.2g s each, then %d with chains, about %.2g s each", Roughly(left), f.slowerFrom-step, each, total-f.slowerFrom, f.slower*each)
+	}
+	return fmt.Sprintf("%s at this pace: %d steps, %.2g s each", Roughly(left), total-step, each)
 }
 
 // paceKnown reports whether so many steps in such a time show the pace: many steps, or long ones.

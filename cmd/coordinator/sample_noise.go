@@ -1,0 +1,40 @@
+package main
+
+import (
+	"slices"
+
+	"github.com/spf13/cobra"
+
+	"github.com/kelvin-ebm/kelvin/pkg/local"
+	"github.com/kelvin-ebm/kelvin/pkg/tempering"
+)
+
+// approximate is the verdict of sample --quick.
+const approximate = "approximate: a descent of the noise levels without Metropolis tests, whose samples need not follow the model; leave out --quick for exact ones"
+
+// suitNoise refuses flags that do not suit the path of a run, and on the path noise sets the burn-in and the gap that are not given.
+func suitNoise(cmd *cobra.Command, parts *local.Parts, dir string, o *local.DrawOptions) error {
+	f := cmd.Flags()
+	if parts.Config.Tempering.Path != tempering.PathNoise {
+		if o.Raw || o.Quick {
+			return usageErrorf("--raw, --quick: work only with tempering.path: noise, which %s does not have: leave them out", dir)
+		}
+		return nil
+	}
+	if f.Changed("path") {
+		return usageErrorf("--path: the rungs of %s are noise levels, leave it out", dir)
+	}
+	for _, name := range slices.Concat(stopFlagNames, []string{"burn", "gap", "trajectory", "tempering-out", "chains", "sampler", "steps", "step-size", "noise-scale"}) {
+		if o.Quick && f.Changed(name) {
+			return usageErrorf("--%s: is about chains, and --quick runs none: leave one of the two out", name)
+		}
+	}
+	usual := parts.UsualDraw(o.Samples)
+	if !f.Changed("burn") {
+		o.Burn = usual.Burn
+	}
+	if !f.Changed("gap") {
+		o.Gap = usual.Gap
+	}
+	return nil
+}
