@@ -1,0 +1,54 @@
+"""Judges samples of MNIST by a small classifier of 14 × 14 images: the Fréchet distance (FD) to the test images in its 64 features, and the
+total variation (TV) between the shares of the classes. 1,000 training images have an FD of about 5 and a TV of 0.03 to 0.06."""
+import gzip
+import pathlib
+
+import numpy as np
+import torch
+from torch import Tensor, nn
+
+
+def read(folder: pathlib.Path, part: str) -> tuple[Tensor, Tensor]:
+    """Images [n, 196] in [0, 1] and labels [n] of the part train or t10k."""
+
+    def content(kind: str, header: int) -> np.ndarray:
+        file = min(folder.glob(f"{part}-{kind}?idx*"))
+        return np.frombuffer(gzip.decompress(file.read_bytes()) if file.suffix == ".gz" else file.read_bytes(), np.uint8, offset=header)
+
+    return pooled(content("images", 16).reshape(-1, 784)), torch.tensor(content("labels", 8)).long()
+
+
+def pooled(pixels: np.ndarray) -> Tensor:
+    """Images of 14 × 14 or 28 × 28 pixels from 0 to 255, as [n, 196] in [0, 1]."""
+    by = round((pixels[0].size / 196) ** 0.5)
+    return torch.tensor((pixels.reshape(-1, 14, by, 14, by).mean((2, 4)) / 255).astype("f4")).flatten(1).clamp(0, 1)
+
+
+class Judge:
+    """Trains the classifier on the files in a folder, which takes about half a minute."""
+
+    def __init__(self, folder: pathlib.Path) -> None:
+        torch.manual_seed(0)
+        (x, y), steps = read(folder, "train"), 1200
+        self.net = nn.Sequential(nn.Unflatten(1, (1, 14, 14)), nn.Conv2d(1, 16, 3, 1, 1), nn.ReLU(), nn.Conv2d(16, 32, 3, 2, 1), nn.ReLU(),
+                                 nn.Conv2d(32, 32, 3, 2, 1), nn.ReLU(), nn.Flatten(), nn.Linear(512, 64), nn.ReLU(), nn.Linear(64, 10))
+        optimiser = torch.optim.Adam(self.net.parameters())
+        schedule = torch.optim.lr_scheduler.OneCycleLR(optimiser, 6e-3, total_steps=steps)
+        for _ in range(steps):  # with a little noise, so that it looks at shapes and not at grain
+            rows = torch.randint(len(x), (96,))
+            noisy = (x[rows] + 0.15 * torch.rand(96, 1) * torch.randn(96, 196)).clamp(0, 1)
+            optimiser.zero_grad()
+            nn.functional.cross_entropy(self.net(noisy), y[rows]).backward()
+            optimiser.step()
+            schedule.step()
+        self.net.requires_grad_(False)
+        self.test, self.shares = self.net[:-1](read(folder, "t10k")[0]).double(), y.bincount() / len(y)
+
+    def __call__(self, pixels: np.ndarray) -> tuple[float, float]:
+        """FD and TV of images with pixels from 0 to 255."""
+        features = self.net[:-1](pooled(pixels))
+        shares = self.net[-1](features).argmax(1).bincount(minlength=10) / len(pixels)
+        ours, theirs = features.double().T.cov(), self.test.T.cov()
+        cross = torch.linalg.eigvals(ours @ theirs).real.clamp(min=0).sqrt().sum()
+        distance = (features.double().mean(0) - self.test.mean(0)).square().sum() + ours.trace() + theirs.trace() - 2 * cross
+        return float(distance), float((shares - self.shares).abs().sum() / 2)

@@ -1,0 +1,82 @@
+"""tempering.path: noise on MNIST.
+
+samples  trains examples/mnist.yaml, and judges 1,000 exact samples of each model. The control trains the same network with as many gradients,
+         but with a second MALA step in place of each swap. Both are sampled by a ladder with swaps, so that the figures describe the models.
+step     compares the processor time of a training step with that of the same step in JAX, in turns."""
+import argparse
+import json
+import os
+import pathlib
+import statistics
+import subprocess
+import sys
+import tempfile
+
+import numpy as np
+from program import built
+
+HERE = pathlib.Path(__file__).resolve().parent
+EXAMPLE = HERE.parent / "examples" / "mnist.yaml"
+CONTROL = ["tempering.no_swaps=true", "sampler.steps=2"]
+
+
+def flags(settings: list[str]) -> list[str]:
+    return [word for setting in settings for word in ("--set", setting)]
+
+
+def samples(program: pathlib.Path, args: argparse.Namespace, out: pathlib.Path) -> None:
+    from mnist_judge import Judge
+
+    judge = Judge(args.mnist)
+    print("| training | seed | FD | TV | test NLL | log Z | barrier | mixes |\n|---|---|---|---|---|---|---|---|")
+    for name, seed in [("swaps", s) for s in args.seeds] + [("control", s) for s in args.control_seeds]:
+        run = out / f"{name}-{seed}"
+        if not (run / "evaluation.json").exists():
+            settings = [f"data.path={args.mnist.resolve()}", f"seed={seed}", *args.set, *(CONTROL if name == "control" else [])]
+            subprocess.run([program, "train", EXAMPLE, "--out", run, "--backend", "go", "-q", *flags(settings)], check=True, stdout=sys.stderr)
+        figures = json.loads((run / "evaluation.json").read_text())
+        ladder = json.loads((run / "tempering.json").read_text())["rounds"][-1]
+        fd, tv = judge(np.load(run / "samples.npz")["x"])
+        nll = "not reliable" if figures.get("nll_doubt") else f"{figures['nll']:.1f}"
+        log_z = f"{ladder['log_z']['bridge']:.2f} ± {ladder['log_z']['bridge_err']:.2f}"
+        print(f"| {name} | {seed} | {fd:.1f} | {tv:.3f} | {nll} | {log_z} | {ladder['barrier']:.1f} | {'no' if figures.get('samples_doubt') else 'yes'} |", flush=True)
+
+
+def step(program: pathlib.Path, args: argparse.Namespace) -> None:
+    cores = sorted(os.sched_getaffinity(0))
+    print("| cores | phase | Kelvin, ms | JAX, ms | ratio |\n|---|---|---|---|---|")
+    for n in sorted({1, min(2, len(cores))}):
+        os.sched_setaffinity(0, cores[:n])
+        times: dict[str, list[tuple[float, float]]] = {"matching": [], "contrast": []}
+        for _ in range(args.rounds):
+            theirs = json.loads(subprocess.check_output([sys.executable, HERE / "jax_noise_step.py"]))
+            for phase, first in ("matching", 7000), ("contrast", 0):
+                settings = [f"data.path={args.mnist.resolve()}", f"backend.threads={n}", f"loss.contrast_from={first}"]
+                ours = json.loads(subprocess.check_output([program, "bench", "train", EXAMPLE, "--backend", "go", "--repeat", "100", "-o", "json", *flags(settings)], stderr=subprocess.DEVNULL))
+                times[phase].append((ours["experiments"][0]["cpu_median_ms"], 1000 * theirs[phase]))
+        for phase, pairs in times.items():
+            kelvin, jax = (statistics.median(column) for column in zip(*pairs, strict=True))
+            print(f"| {n} | {phase} | {kelvin:.1f} | {jax:.1f} | {statistics.median(a / b for a, b in pairs):.2f} |", flush=True)
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("what", choices=["samples", "step"])
+    parser.add_argument("mnist", type=pathlib.Path, help="the folder with MNIST's four files")
+    parser.add_argument("--seeds", type=int, nargs="*", default=[1, 2, 3])
+    parser.add_argument("--control-seeds", type=int, nargs="*", default=[1])
+    parser.add_argument("--set", action="append", default=[], help="a key of the experiment, such as data.resize=[28,28]")
+    parser.add_argument("--out", type=pathlib.Path, help="a folder that keeps the runs; finished ones are not trained again")
+    parser.add_argument("--rounds", type=int, default=5)
+    parser.add_argument("--coordinator", help="the program; by default it is built")
+    args = parser.parse_args()
+    with tempfile.TemporaryDirectory() as folder:
+        program = built(folder, args.coordinator)
+        if args.what == "step":
+            step(program, args)
+        else:
+            samples(program, args, args.out or pathlib.Path(folder))
+
+
+if __name__ == "__main__":
+    main()
