@@ -196,7 +196,7 @@ func (f *serveFlags) serve(cmd *cobra.Command) error {
 	if cfg.Notices, err = f.hooks.targets(f.tls.CA, cfg.Insecure); err != nil {
 		return usageError{err}
 	}
-	if cfg.People, err = f.people.people(f.tls.CA); err != nil {
+	if cfg.People, err = f.people.people(f.tls.CA, cfg.Log); err != nil {
 		return usageError{err}
 	}
 	for flag, at := range map[string]string{"advertise": cfg.Consensus.API, "nats-advertise": cfg.Consensus.NATS, "nats-url": cfg.NATS.URL} {

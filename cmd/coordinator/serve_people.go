@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"log/slog"
 	"maps"
 	"net/url"
 	"os"
@@ -35,15 +36,16 @@ func (f *peopleFlags) add(flags *pflag.FlagSet) {
 	flags.StringVar(&f.cfg.User, "oidc-user-claim", people.DefaultUser, "`claim` with the name of a person, which the audit log shows and quotas use")
 	flags.StringVar(&f.cfg.Groups, "oidc-groups-claim", people.DefaultGroups, "`claim` with the groups of a person")
 	flags.StringArrayVar(&f.roles, "oidc-role", nil, "what a group may do, as `GROUP=SCOPE` with the scope read, operate or admin; * is everybody who can sign in. Can be given several times")
+	flags.StringSliceVar(&f.cfg.Scopes, "oidc-scopes", nil, "`scopes` to request besides openid, separated by commas (default: profile, email, and the name of the groups claim if the provider lists it)")
 	flags.StringVar(&f.page, "oidc-page", "", "`URL` of this coordinator for browsers (default: --advertise); the provider must know it with /ui/signed-in at the end")
 	flags.Var(local.Duration(&f.session, 12*time.Hour), "oidc-session", "time after which people have to sign in again")
 }
 
 // people checks the flags. ca is the file with the authority of the coordinators, which the provider may use too; "" for none.
-func (f *peopleFlags) people(ca string) (out server.People, err error) {
+func (f *peopleFlags) people(ca string, log *slog.Logger) (out server.People, err error) {
 	if f.cfg.Issuer == "" {
-		if f.cfg.Client != "" || f.secret != "" || len(f.roles) > 0 || f.page != "" {
-			return out, errors.New("--oidc-client, --oidc-secret-file, --oidc-role, --oidc-page: are for people who sign in, also give --oidc-issuer")
+		if f.cfg.Client != "" || f.secret != "" || len(f.roles) > 0 || f.page != "" || len(f.cfg.Scopes) > 0 {
+			return out, errors.New("--oidc-client, --oidc-secret-file, --oidc-role, --oidc-scopes, --oidc-page: are for people who sign in, also give --oidc-issuer")
 		}
 		return out, nil
 	}
@@ -58,6 +60,7 @@ func (f *peopleFlags) people(ca string) (out server.People, err error) {
 		out.Page = u.Scheme + "://" + u.Host
 	}
 	cfg := f.cfg
+	cfg.Scopes = strings.Fields(strings.Join(cfg.Scopes, " ")) // providers write them with spaces
 	if cfg.Roles, err = rolesOf(f.roles); err != nil {
 		return out, err
 	}
@@ -77,7 +80,29 @@ func (f *peopleFlags) people(ca string) (out server.People, err error) {
 	if out.Provider, err = people.New(cfg); err != nil {
 		return out, fmt.Errorf("--oidc-issuer: %w", err)
 	}
+	for _, warning := range risksOf(cfg) {
+		log.Warn(warning)
+	}
 	return out, nil
+}
+
+// risksOf returns warnings about settings that are valid, but may let in more people than the operator expects.
+func risksOf(cfg people.Config) (warnings []string) {
+	host := ""
+	if u, err := url.Parse(cfg.Issuer); err == nil {
+		host = u.Hostname()
+	}
+	if scope, open := cfg.Roles[people.Everybody]; open {
+		who, instead := "everybody who can sign in at "+host+", also guests and people who registered themselves,", "name groups instead"
+		if host == "accounts.google.com" {
+			who, instead = "every Google account, unless the client is internal,", "use --oidc-groups-claim hd --oidc-role YOUR-DOMAIN="+scope.String()+" instead"
+		}
+		warnings = append(warnings, fmt.Sprintf("--oidc-role *=%s: %s has this scope, and can read all experiments, data and checkpoints: %s", scope, who, instead))
+	}
+	if entra := host == "login.microsoftonline.com" || host == "sts.windows.net"; entra && cfg.User == "email" {
+		warnings = append(warnings, "--oidc-user-claim email: in Entra ID an address can change, and two accounts can have the same one: use --oidc-user-claim oid")
+	}
+	return warnings
 }
 
 // rolesOf reads the values of --oidc-role.

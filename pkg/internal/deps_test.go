@@ -74,6 +74,7 @@ var only = map[string][]string{
 	"github.com/nats-io":                    {"pkg/transport"},
 	"github.com/hashicorp":                  {"pkg/coordinator/consensus"},
 	"github.com/coreos/go-oidc":             {"pkg/coordinator/people"},
+	"github.com/go-jose":                    {"pkg/coordinator/people"},
 	"github.com/prometheus":                 {"pkg/coordinator/server"},
 	"k8s.io/client-go":                      {"pkg/kube"},
 	"golang.org/x/text":                     {"pkg/internal/usertext"},

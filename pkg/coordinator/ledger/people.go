@@ -1,6 +1,9 @@
 package ledger
 
-import "time"
+import (
+	"strings"
+	"time"
+)
 
 // SignOut ends all sessions of a person that have begun so far. The sessions themselves are not stored: each has the time of the last SignOut
 // before it, and is valid until there is a later one. The person can sign in again. An earlier time than that of the last one changes nothing.
@@ -30,8 +33,16 @@ func (s *State) peopleTable(c *coder) {
 	table(c, s.people, leastSignOut, (*SignOut).fields, func(v *SignOut) string { return v.Person })
 }
 
-// SignedOut returns the time of the last [SignOut] of a person, which a new session must keep; zero without one.
-func (s *State) SignedOut(person string) time.Time { return s.people[person].At }
+// SignedOut returns the time of the last [SignOut] of a person, which a new session must keep; zero without one. Upper and lower case
+// do not matter, since providers spell an address as its owner typed it.
+func (s *State) SignedOut(person string) (last time.Time) {
+	for name, out := range s.people {
+		if strings.EqualFold(name, person) && out.At.After(last) {
+			last = out.At
+		}
+	}
+	return last
+}
 
 func (s *State) signOut(c SignOut) {
 	if c.At.After(s.people[c.Person].At) {

@@ -19,3 +19,15 @@ func TestPeopleAreSignedOutUntilTheLastTime(t *testing.T) {
 	}
 	sound(t, j.s)
 }
+
+func TestSignOutIgnoresCase(t *testing.T) {
+	j := upgraded(t)
+	later := noon.Add(time.Hour)
+	j.do(ID{}, SignOut{Person: "Ada.Byron@example.org", At: noon})
+	j.do(ID{}, SignOut{Person: "ada.byron@example.org", At: later})
+	for _, name := range []string{"Ada.Byron@example.org", "ada.byron@example.org", "ADA.BYRON@EXAMPLE.ORG"} {
+		if at := j.s.SignedOut(name); at != later {
+			t.Errorf("%s is signed out at %v, want %v", name, at, later)
+		}
+	}
+}

@@ -15,10 +15,10 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 	"sync"
 	"time"
-	"unicode"
 
 	"github.com/coreos/go-oidc/v3/oidc"
 	"golang.org/x/oauth2"
@@ -53,6 +53,9 @@ type Config struct {
 
 	Transport http.RoundTripper // nil: [http.DefaultTransport]
 	Now       func() time.Time  // nil: [time.Now]
+
+	// Scopes are the OAuth scopes to request besides openid. None: profile, email, and the name of the groups claim if the provider lists it.
+	Scopes []string
 }
 
 // Person is somebody who has signed in.
@@ -61,6 +64,8 @@ type Person struct {
 	Scope ledger.Scope
 	Begun time.Time // when the provider issued the token
 	Until time.Time // when the provider's token expires
+	// Subject is the claim sub. Unlike the name, it never changes and is never given to somebody else.
+	Subject string
 }
 
 // Attempt has the secrets of a sign-in that has begun. Only the browser that began it may know them.
@@ -76,7 +81,7 @@ type Provider struct {
 	client *http.Client
 
 	mu     sync.Mutex
-	found  *oidc.Provider
+	found  *discovered
 	tried  time.Time // when the last search failed
 	failed error
 }
@@ -110,7 +115,7 @@ func New(cfg Config) (*Provider, error) {
 	if cfg.Transport == nil {
 		cfg.Transport = http.DefaultTransport
 	}
-	return &Provider{cfg: cfg, client: &http.Client{Transport: &sparing{next: cfg.Transport, now: cfg.Now}, Timeout: answerTime}}, nil
+	return &Provider{cfg: cfg, client: &http.Client{Transport: outages{cfg.Transport}, Timeout: answerTime}}, nil
 }
 
 func loopback(host string) bool { return host == "localhost" || host == "127.0.0.1" || host == "::1" }
@@ -120,8 +125,29 @@ func IsIDToken(secret string) bool {
 	return strings.HasPrefix(secret, "eyJ") && strings.Count(secret, ".") == 2
 }
 
-// search returns the provider's addresses and keys, which it asks for once.
-func (p *Provider) search() (*oidc.Provider, error) {
+// outages is a transport that turns the answers of a failing or overloaded server into errors, so that they are not taken for refusals.
+type outages struct{ next http.RoundTripper }
+
+// RoundTrip implements [http.RoundTripper].
+func (o outages) RoundTrip(r *http.Request) (*http.Response, error) {
+	res, err := o.next.RoundTrip(r)
+	if err == nil && (res.StatusCode >= http.StatusInternalServerError || res.StatusCode == http.StatusTooManyRequests) {
+		res.Body.Close()
+		return nil, fmt.Errorf("it answers %s", res.Status)
+	}
+	return res, err
+}
+
+// discovered is what the provider publishes about itself.
+type discovered struct {
+	*oidc.Provider
+	scopes     []string
+	algorithms []string // of its signatures with public keys
+	keys       *keySet
+}
+
+// search returns the provider's addresses, which it asks for once.
+func (p *Provider) search() (*discovered, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.found != nil {
@@ -130,68 +156,62 @@ func (p *Provider) search() (*oidc.Provider, error) {
 	if p.failed != nil && time.Since(p.tried) < searchPause {
 		return nil, p.failed
 	}
+	var says struct {
+		Keys       string   `json:"jwks_uri"`
+		Scopes     []string `json:"scopes_supported"`
+		Algorithms []string `json:"id_token_signing_alg_values_supported"`
+	}
 	found, err := oidc.NewProvider(p.context(context.Background()), p.cfg.Issuer)
+	if err == nil {
+		err = found.Claims(&says)
+	}
 	if err != nil {
 		p.tried, p.failed = time.Now(), fmt.Errorf("%w: %s: %w", ErrUnreachable, p.cfg.Issuer, err)
 		return nil, p.failed
 	}
-	p.found = found
-	return found, nil
+	algorithms := slices.DeleteFunc(says.Algorithms, func(name string) bool { return name == "none" || strings.HasPrefix(name, "HS") })
+	p.found = &discovered{found, says.Scopes, algorithms, &keySet{url: says.Keys, client: p.client, now: p.cfg.Now}}
+	return p.found, nil
 }
 
 func (p *Provider) context(ctx context.Context) context.Context {
 	return oidc.ClientContext(ctx, p.client)
 }
 
-// Verify checks an ID token that the provider has issued for this application, and returns its person.
+// Verify checks an ID token that the provider has issued to this application, and returns its person. It refuses access tokens. The name
+// and the groups must be in the token: UserInfo cannot be asked with it.
 func (p *Provider) Verify(ctx context.Context, token string) (Person, error) {
-	person, _, err := p.verify(ctx, token)
-	return person, err
+	verified, c, err := p.verify(ctx, token)
+	if err != nil {
+		return Person{}, err
+	}
+	if why := c.otherKind(token); why != "" {
+		return Person{}, fmt.Errorf("the token is not an ID token, since %s: send the provider's id_token, not its access_token", why)
+	}
+	return p.person(verified, c)
 }
 
-func (p *Provider) verify(ctx context.Context, raw string) (who Person, nonce string, err error) {
+// verify checks the signature, issuer, recipient and times of a token.
+func (p *Provider) verify(ctx context.Context, raw string) (token *oidc.IDToken, c claims, err error) {
 	found, err := p.search()
 	if err != nil {
-		return who, "", err
+		return nil, nil, err
 	}
-	token, err := found.Verifier(&oidc.Config{ClientID: p.cfg.Client, Now: p.cfg.Now}).Verify(p.context(ctx), raw)
+	signature := &signatureCheck{keys: found.keys}
+	token, err = oidc.NewVerifier(p.cfg.Issuer, signature, &oidc.Config{ClientID: p.cfg.Client, SupportedSigningAlgs: found.algorithms, Now: p.cfg.Now}).Verify(ctx, raw)
+	if errors.Is(signature.err, ErrUnreachable) {
+		return nil, nil, signature.err
+	}
+	if err == nil {
+		err = token.Claims(&c)
+	}
+	if err == nil {
+		err = c.issuedTo(p.cfg.Client, token.Audience)
+	}
 	if err != nil {
-		return who, "", fmt.Errorf("ID token: %w", err)
+		return nil, nil, fmt.Errorf("ID token: %w", err)
 	}
-	var claims map[string]any
-	if err := token.Claims(&claims); err != nil {
-		return who, "", fmt.Errorf("ID token: %w", err)
-	}
-	who.Begun, who.Until = token.IssuedAt, token.Expiry
-	who.Name, _ = claims[p.cfg.User].(string)
-	if who.Name == "" || len(who.Name) > mostName || strings.ContainsFunc(who.Name, func(r rune) bool { return !unicode.IsPrint(r) }) {
-		return who, "", fmt.Errorf("ID token: the claim %q is %.60q, want the name of a person", p.cfg.User, fmt.Sprint(claims[p.cfg.User]))
-	}
-	if verified, said := claims["email_verified"].(bool); p.cfg.User == "email" && said && !verified { // anybody can enter any address
-		return who, "", fmt.Errorf("ID token: the provider has not verified the address %s", who.Name)
-	}
-	who.Scope = p.scope(claims[p.cfg.Groups])
-	if who.Scope == 0 {
-		return who, "", fmt.Errorf("%w for %s, whose groups are %v", ErrNoRole, who.Name, claims[p.cfg.Groups])
-	}
-	return who, token.Nonce, nil
-}
-
-// scope returns the largest scope of some groups; 0 for none.
-func (p *Provider) scope(groups any) (most ledger.Scope) {
-	all := []any{Everybody}
-	switch g := groups.(type) {
-	case string:
-		all = append(all, g)
-	case []any:
-		all = append(all, g...)
-	}
-	for i, group := range all {
-		if name, is := group.(string); is && (i == 0 || name != Everybody) {
-			most = max(most, p.cfg.Roles[name])
-		}
-	}
-	return most
+	return token, c, nil
 }
 
 // Begin returns the address at which a browser signs in. The provider sends it to redirect afterwards, with a state and a code.
@@ -204,7 +224,7 @@ func (p *Provider) Begin(redirect string) (address string, a Attempt, err error)
 	return flow.AuthCodeURL(a.State, oidc.Nonce(a.Nonce), oauth2.S256ChallengeOption(a.Verifier)), a, nil
 }
 
-// Finish exchanges the code for the ID token of the person.
+// Finish exchanges the code for the ID token of the person. It asks UserInfo if the token lacks the name or the groups.
 func (p *Provider) Finish(ctx context.Context, redirect, state, code string, a Attempt) (who Person, err error) {
 	if a.State == "" || subtle.ConstantTimeCompare([]byte(state), []byte(a.State)) != 1 {
 		return who, errors.New("this browser has not begun this sign-in, or did so too long ago")
@@ -224,11 +244,43 @@ func (p *Provider) Finish(ctx context.Context, redirect, state, code string, a A
 	if raw == "" {
 		return who, errors.New("the identity provider sent no ID token")
 	}
-	who, nonce, err := p.verify(ctx, raw)
-	if err == nil && subtle.ConstantTimeCompare([]byte(nonce), []byte(a.Nonce)) != 1 {
-		err = errors.New("ID token: it is that of another sign-in")
+	verified, c, err := p.verify(ctx, raw)
+	if err != nil {
+		return who, err
 	}
-	return who, err
+	if subtle.ConstantTimeCompare([]byte(verified.Nonce), []byte(a.Nonce)) != 1 {
+		return who, errors.New("ID token: it is that of another sign-in")
+	}
+	if c[p.cfg.User] == nil || c[p.cfg.Groups] == nil && p.needsGroups() {
+		info, err := p.userInfo(ctx, token, verified.Subject)
+		if err != nil {
+			return who, err
+		}
+		c.complete(info, p.cfg.User, p.cfg.Groups)
+	}
+	return p.person(verified, c)
+}
+
+// userInfo returns the claims that a provider need not put into the ID token (OpenID Connect Core 1.0, 5.4); none if it has no such endpoint.
+func (p *Provider) userInfo(ctx context.Context, access *oauth2.Token, subject string) (c claims, err error) {
+	found, err := p.search()
+	if err != nil || found.UserInfoEndpoint() == "" {
+		return nil, err
+	}
+	info, err := found.UserInfo(p.context(ctx), oauth2.StaticTokenSource(access))
+	if _, is := errors.AsType[*url.Error](err); is {
+		return nil, fmt.Errorf("%w: %w", ErrUnreachable, err)
+	}
+	if err == nil {
+		err = info.Claims(&c)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("the ID token lacks the claim %q or %q, and UserInfo fails: %.200q", p.cfg.User, p.cfg.Groups, err.Error())
+	}
+	if info.Subject != subject { // 5.3.2
+		return nil, fmt.Errorf("UserInfo is about the subject %.60q, want %.60q as in the ID token", info.Subject, subject)
+	}
+	return c, nil
 }
 
 func (p *Provider) flow(redirect string) (*oauth2.Config, error) {
@@ -236,16 +288,15 @@ func (p *Provider) flow(redirect string) (*oauth2.Config, error) {
 	if err != nil {
 		return nil, err
 	}
-	scopes := []string{oidc.ScopeOpenID, "profile", "email"}
-	var says struct {
-		Scopes []string `json:"scopes_supported"`
-	}
-	if found.Claims(&says) == nil { // some providers send groups only with a scope of that name, and others refuse it
-		for _, s := range says.Scopes {
-			if s == p.cfg.Groups {
-				scopes = append(scopes, s)
-			}
+	scopes := p.cfg.Scopes
+	if len(scopes) == 0 {
+		scopes = []string{"profile", "email"}
+		if slices.Contains(found.scopes, p.cfg.Groups) { // some providers send groups only with a scope of that name, and others refuse it
+			scopes = append(scopes, p.cfg.Groups)
 		}
+	}
+	if !slices.Contains(scopes, oidc.ScopeOpenID) {
+		scopes = append([]string{oidc.ScopeOpenID}, scopes...)
 	}
 	return &oauth2.Config{ClientID: p.cfg.Client, ClientSecret: p.cfg.Secret, Endpoint: found.Endpoint(), RedirectURL: redirect, Scopes: scopes}, nil
 }

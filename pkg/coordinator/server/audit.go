@@ -21,6 +21,7 @@ type Deed struct {
 	Error       string    `json:"error,omitempty"`
 	Details     any       `json:"details,omitempty"` // what the client asked for
 	Coordinator string    `json:"coordinator"`
+	Subject     string    `json:"sub,omitempty"` // the identity provider's id of the person in By, since two people can have one name
 }
 
 // tell writes a line to the audit log.

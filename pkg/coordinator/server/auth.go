@@ -108,8 +108,8 @@ func (c *call) lookUp(secret string) (found ledger.Token, ok bool) {
 		return ledger.Token{Name: p.name(), Scope: ledger.Join, Experiments: p.experiments}, true
 	}
 	if who, ok, err := c.person(cluster, secret); ok || err != nil {
-		c.refused = err
-		return tokenOfPerson(who, secret), ok
+		c.refused, c.deed.Subject = err, who.Subject
+		return c.tokenOfPerson(who, secret), ok
 	}
 	hash := sha256.Sum256([]byte(secret))
 	for _, t := range tokens {

@@ -33,7 +33,9 @@ type People struct {
 // A session is what a person gets for signing in. It contains the person and its end, and a signature with the secret of the cluster, so that
 // every coordinator knows it. It also contains when an admin last ended the sessions of this person, and is valid until that happens again:
 //
-//	ks.<person>.<scope>.<expires, Unix seconds>.<last end, Unix milliseconds>.<HMAC-SHA256>
+//	ks.<person>.<scope>.<expires, Unix seconds>.<last end, Unix milliseconds>.<subject>.<HMAC-SHA256>
+//
+// Sessions of earlier versions lack the subject.
 //
 // The page has it in a cookie that scripts cannot read. `coordinator login` gets a code first, of the same form and with a challenge (RFC 7636)
 // before the signature, which it exchanges for the session.
@@ -60,6 +62,7 @@ type attempt struct {
 // seal signs a person and more fields. The person's Begun is the last end of the sessions before this one.
 func seal(cluster [32]byte, mark string, who people.Person, more ...string) string {
 	fields := append([]string{hex.EncodeToString([]byte(who.Name)), who.Scope.String(), strconv.FormatInt(who.Until.Unix(), 10), strconv.FormatInt(who.Begun.UnixMilli(), 10)}, more...)
+	fields = append(fields, hex.EncodeToString([]byte(who.Subject)))
 	text := mark + strings.Join(fields, ".")
 	return text + "." + signPerson(cluster, text)
 }
@@ -77,15 +80,19 @@ func unseal(cluster [32]byte, mark, text string, n int, now time.Time) (who peop
 		return who, nil, false
 	}
 	fields := strings.Split(text[len(mark):cut], ".")
-	if len(fields) != 4+n {
+	if len(fields) == 4+n { // without a subject
+		fields = append(fields, "")
+	}
+	if len(fields) != 5+n {
 		return who, nil, false
 	}
 	name, err1 := hex.DecodeString(fields[0])
 	scope, err2 := parse("scope", fields[1], ledger.Read, ledger.Operate, ledger.Admin)
 	until, err3 := strconv.ParseInt(fields[2], 10, 64)
 	begun, err4 := strconv.ParseInt(fields[3], 10, 64)
-	who = people.Person{Name: string(name), Scope: scope, Begun: time.UnixMilli(begun), Until: time.Unix(until, 0)}
-	return who, fields[4:], errors.Join(err1, err2, err3, err4) == nil && now.Before(who.Until)
+	subject, err5 := hex.DecodeString(fields[4+n])
+	who = people.Person{Name: string(name), Subject: string(subject), Scope: scope, Begun: time.UnixMilli(begun), Until: time.Unix(until, 0)}
+	return who, fields[4 : 4+n], errors.Join(err1, err2, err3, err4, err5) == nil && now.Before(who.Until)
 }
 
 // person finds the person who has signed in with a secret: a session, or an ID token of the provider. The error says why an ID token is refused.
@@ -124,8 +131,27 @@ func refusal(err error) error {
 }
 
 // tokenOfPerson returns a token with the rights of a person. The person owns what is submitted with it.
-func tokenOfPerson(who people.Person, secret string) ledger.Token {
-	return ledger.Token{Name: who.Name, Owner: who.Name, Scope: who.Scope, Expires: who.Until, Hash: sha256.Sum256([]byte(secret))}
+func (c *call) tokenOfPerson(who people.Person, secret string) ledger.Token {
+	return ledger.Token{Name: who.Name, Owner: c.ownerOf(who.Name), Scope: who.Scope, Expires: who.Until, Hash: sha256.Sum256([]byte(secret))}
+}
+
+// ownerOf returns the name of a person as the owner of experiments. An address is spelt as in its quota, which would otherwise not count.
+func (c *call) ownerOf(person string) string {
+	if !strings.Contains(person, "@") {
+		return person
+	}
+	var quotas []ledger.Quota
+	_, _, _ = c.node.View(c.r.Context(), consensus.Stale, func(st *ledger.State) { quotas = st.Quotas() }) // never fails
+	owner := person
+	for _, q := range quotas {
+		if q.Owner == person {
+			return person
+		}
+		if strings.EqualFold(q.Owner, person) {
+			owner = q.Owner
+		}
+	}
+	return owner
 }
 
 // nameInEvents returns the name of a token or person as the ledger can store it. Its entries take only letters, digits, dots, dashes and
@@ -244,7 +270,11 @@ func (c *call) signedIn() (any, error) {
 	c.setCookie(attemptCookie, "", 0, http.SameSiteLaxMode)
 	query := c.r.URL.Query()
 	if fault := query.Get("error"); fault != "" {
-		return nil, &api.Error{Code: api.Unauthorized, Message: fmt.Sprintf("the identity provider says %.300q", strings.TrimSpace(fault+" "+query.Get("error_description")))}
+		refused := &api.Error{Code: api.Unauthorized, Message: fmt.Sprintf("the identity provider says %.300q", strings.TrimSpace(fault+" "+query.Get("error_description")))}
+		if fault == "invalid_scope" {
+			refused.Next = "start the coordinators with --oidc-scopes and the scopes that their client has at the provider"
+		}
+		return nil, refused
 	}
 	who, err := c.people.Provider.Finish(c.r.Context(), c.people.Page+signedInPath, query.Get("state"), query.Get("code"), a.Attempt)
 	if err != nil {
@@ -273,6 +303,7 @@ func (c *call) signedIn() (any, error) {
 // nowKnown names a person for the audit log.
 func (c *call) nowKnown(who people.Person) {
 	c.silent, c.token = false, ledger.Token{Name: who.Name}
+	c.deed.Subject = who.Subject
 	c.deed.Details = map[string]any{"scope": who.Scope.String()}
 }
 
@@ -309,7 +340,7 @@ func sessionOf(name string, scope ledger.Scope, until time.Time) api.Session {
 	return api.Session{Meta: api.Kind("Session"), Name: name, Scope: scope.String(), Expires: until.UTC()}
 }
 
-// endSession takes the session out of the browser.
+// endSession takes the session out of the browser. Sessions are not stored, so a copy stays valid until it expires or signOut ends it.
 func (c *call) endSession() (any, error) {
 	token, known := c.lookUp(c.bearer())
 	c.token, c.silent = token, !known

@@ -235,3 +235,72 @@ func TestAProgramGetsASession(t *testing.T) {
 		t.Errorf("%+v, %v", who, err)
 	}
 }
+
+// The provider's spelling of an address gets around neither the end of its sessions nor its quota.
+func TestAddressesAreComparedWithoutCase(t *testing.T) {
+	c, idp := startWithPeople(t, &book{})
+	idp.Person["email"] = "Ada.Byron@example.org"
+	c.apply(t, ledger.ID{}, ledger.QuotaPut{Quota: ledger.Quota{Owner: "ada.byron@example.org", Experiments: 1}})
+	ada := newVisitor(t)
+	ada.do("GET", c.url+"/ui/sign-in", "")
+	var exp api.Experiment
+	_, status, text := ada.do("POST", c.url+"/v1/experiments", `{"name": "moons", "yaml": "shards: 1", "uid": "0123456789abcdef0123456789abcdef"}`)
+	if json.Unmarshal([]byte(text), &exp) != nil || exp.Owner != "ada.byron@example.org" {
+		t.Errorf("submit: %d %s, want the owner of the quota", status, text)
+	}
+	if err := c.admin(t).SignOut(t.Context(), "ada.byron@example.org"); err != nil {
+		t.Fatal(err)
+	}
+	for _, want := range []int{http.StatusUnauthorized, http.StatusOK} {
+		if _, status, text := ada.do("GET", c.url+"/v1/session", ""); status != want {
+			t.Errorf("%d %s, want %d", status, text, want)
+		}
+		ada.do("GET", c.url+"/ui/sign-in", "")
+	}
+}
+
+// Two accounts with one address can be told apart in the audit log, whether they use a session or an ID token.
+func TestAuditLogHasTheSubject(t *testing.T) {
+	b := &book{}
+	c, idp := startWithPeople(t, b)
+	ada := newVisitor(t)
+	ada.do("GET", c.url+"/ui/sign-in", "")
+	ada.do("DELETE", c.url+"/v1/tokens/x", "")
+	c.call(t, "DELETE", "/v1/tokens/x", idp.IDToken(map[string]any{"sub": "2"}), nil)
+	c.call(t, "DELETE", "/v1/tokens/x", c.firstToken(t), nil)
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	var got []string
+	for line := range strings.Lines(b.text.String()) {
+		var d Deed
+		if err := json.Unmarshal([]byte(line), &d); err != nil {
+			t.Fatal(err)
+		}
+		got = append(got, d.Action+" "+d.By+" "+d.Subject)
+	}
+	if want := "session.begin ada@example.org 1, token.revoke ada@example.org 1, token.revoke ada@example.org 2, token.revoke bootstrap "; strings.Join(got, ", ") != want {
+		t.Errorf("%q, want %q", got, want)
+	}
+}
+
+func TestSessionsWithoutASubjectStayValid(t *testing.T) {
+	cluster, text := [32]byte{1}, "ks.616461.operate.2000.5"
+	who, _, ok := unseal(cluster, sessionMark, text+"."+signPerson(cluster, text), 0, time.Unix(1000, 0))
+	if want := (people.Person{Name: "ada", Scope: ledger.Operate, Begun: time.UnixMilli(5), Until: time.Unix(2000, 0)}); !ok || who != want {
+		t.Errorf("%+v, %t; want %+v", who, ok, want)
+	}
+}
+
+func TestFaultsOfTheProviderAreExplained(t *testing.T) {
+	c, idp := startWithPeople(t, &book{})
+	if _, _, text := newVisitor(t).do("GET", c.url+"/ui/signed-in?error=invalid_scope", ""); !strings.Contains(text, "--oidc-scopes") {
+		t.Errorf("a scope that the client lacks: %s", text)
+	}
+	if _, _, err := c.people.Provider.Begin(c.url); err != nil { // its addresses are known, its keys not yet
+		t.Fatal(err)
+	}
+	idp.Close()
+	if status, text, _ := c.call(t, "GET", "/v1/session", idp.IDToken(nil), nil); status != http.StatusServiceUnavailable {
+		t.Errorf("without its keys: %d %s, want 503", status, text)
+	}
+}
