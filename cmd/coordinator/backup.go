@@ -34,7 +34,7 @@ new files are downloaded. The leader can make such backups automatically, see ` 
 	}
 	cluster.add(cmd)
 	var keep time.Duration
-	cmd.Flags().Var(local.Duration(&keep, 0), "keep", "in a folder, remove backups that are older than this one by this time; the last three are kept (default: none)")
+	cmd.Flags().Var(local.Duration(&keep, 0), "keep", "in a folder, remove backups of this cluster that are older than this one by this time; the last three are kept (default: none)")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if keep < 0 || keep > 0 && !backups.IsFolder(args[0]) {
 			return usageErrorf("--keep: %v, want a positive time, for a folder", keep)
@@ -77,6 +77,9 @@ func backupInto(ctx context.Context, cmd *cobra.Command, c *api.Client, dir stri
 	folder, err := backups.Create(dir, 0, nil)
 	if err != nil {
 		return fmt.Errorf("backup: %w", err)
+	}
+	if err := noteDamaged(cmd, dir); err != nil {
+		return err
 	}
 	fetch := func(ctx context.Context, d ledger.Digest) (io.ReadCloser, int64, error) {
 		file, err := os.CreateTemp(dir, ".blob-")
@@ -125,6 +128,16 @@ func backupInto(ctx context.Context, cmd *cobra.Command, c *api.Client, dir stri
 	}
 }
 
+// noteDamaged names the backups in a folder that the command skips. path may also be a file or one backup.
+func noteDamaged(cmd *cobra.Command, path string) error {
+	for _, fault := range backups.Damaged(path) {
+		if err := printf(cmd.ErrOrStderr(), "note: skipped a %v: delete its folder, or repair it\n", fault); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // lacking returns an error if something is missing in a backup.
 func lacking(path string, m backups.Manifest) error {
 	if lack := m.Lack(); lack != "" {
@@ -143,10 +156,13 @@ func newBackupVerifyCommand() *cobra.Command {
 		Use:   "verify FILE|FOLDER",
 		Short: "Check that a backup can be restored, by reading all of it",
 		Long: `Read a whole backup and check that it can be restored. For a folder, this is the newest backup in it, unless you name
-another. No cluster is needed.`,
+another; you must name one if the folder has backups of several clusters. No cluster is needed.`,
 		Example: "  coordinator backup verify /mnt/backups\n  coordinator backup verify kelvin-2026-11-25.tar",
 		Args:    exactlyOneFile,
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if err := noteDamaged(cmd, args[0]); err != nil {
+				return err
+			}
 			m, n, err := verifyBackup(cmd.Context(), args[0])
 			if err != nil {
 				return fmt.Errorf("%s: %w", args[0], err)
@@ -215,14 +231,17 @@ func newBackupListCommand() *cobra.Command {
 		if err != nil {
 			return err
 		}
+		if err := noteDamaged(cmd, args[0]); err != nil {
+			return err
+		}
 		list := backupList{Items: []listedBackup{}}
 		for _, b := range all {
 			list.Items = append(list.Items, listedBackup{b.Name, b.At, b.Cluster, len(b.Blobs)})
 		}
 		return out.print(cmd.OutOrStdout(), list, func() *sheet {
-			s := &sheet{header: []string{"name", "made", "files"}}
+			s := &sheet{header: []string{"name", "made", "files", "cluster"}}
 			for _, b := range list.Items {
-				s.row(b.Name, since(b.At), fmt.Sprint(b.Files))
+				s.row(b.Name, since(b.At), fmt.Sprint(b.Files), b.Cluster)
 			}
 			return s
 		})
@@ -238,13 +257,16 @@ func newRestoreCommand() *cobra.Command {
 		Short: "Restore a backup to a new cluster",
 		Long: `Restore a backup to a new cluster without experiments. To restore it to a cluster that has some, which will be lost, use
 --force with the id of that cluster from ` + "`coordinator version`" + `. Afterwards the tokens of the backup are valid. For a folder,
-the newest backup in it is restored, unless you name another.`,
+the newest backup in it is restored, unless you name another; you must name one if it has backups of several clusters.`,
 		Example: "  coordinator restore kelvin-2026-11-25.tar\n  coordinator restore /mnt/backups/2026-11-25T03-00-00Z",
 		Args:    exactlyOneFile,
 	}
 	cluster.add(cmd)
 	cmd.Flags().StringVar(&force, "force", "", "the `id` of the cluster whose state will be lost")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if err := noteDamaged(cmd, args[0]); err != nil {
+			return err
+		}
 		length, open, err := restorable(cmd.Context(), args[0])
 		if err != nil {
 			return err

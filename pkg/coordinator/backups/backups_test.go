@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
@@ -240,5 +241,85 @@ func TestDamagedTarsAreRefused(t *testing.T) {
 		if _, _, err := VerifyTar(bytes.NewReader(spoil(bytes.Clone(tar.Bytes())))); !errors.Is(err, ErrDamaged) {
 			t.Errorf("%v, want ErrDamaged", err)
 		}
+	}
+}
+
+// A cluster neither replaces nor prunes the backups of another, and nobody chooses between them in silence.
+func TestFolderOfTwoClusters(t *testing.T) {
+	old, dir := newCluster(t), t.TempDir()
+	f, err := Create(dir, 0, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	old.names(1, "thesis")
+	for day := 1; day <= 5; day++ {
+		old.add(f, day)
+	}
+	rebuilt := &cluster{t: t, state: ledger.New()}
+	rebuilt.do(ledger.ID{}, ledger.ClusterInit{Cluster: ledger.ID{7}, Secret: [32]byte{8}})
+	if a := rebuilt.add(f, 5); a.Name != "2026-01-05T03-00-01Z" {
+		t.Errorf("a backup of the same second is called %s", a.Name)
+	}
+	for day := 6; day <= 9; day++ {
+		rebuilt.add(f, day)
+	}
+	if _, err := f.Prune(t.Context(), time.Hour); err != nil || namesIn(t, dir) != "01 02 03 04 05 07 08 09" {
+		t.Errorf("%s are left, %v; want all of the old cluster and three of the new", namesIn(t, dir), err)
+	}
+	_, _, err = Find(dir)
+	for _, want := range []string{"2026-01-05T03-00-00Z (cluster " + ledger.ID{1}.String() + ", 1 experiment)", "2026-01-09T03-00-00Z (cluster " + ledger.ID{7}.String() + ", 0 experiments)"} {
+		if err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%v, want %s", err, want)
+		}
+	}
+}
+
+func TestDamagedBackupsAreSkippedAndReported(t *testing.T) {
+	write := func(text string) func(string) error {
+		return func(path string) error { return os.WriteFile(filepath.Join(path, head), []byte(text), 0o600) }
+	}
+	for _, tc := range []struct {
+		name  string
+		spoil func(path string) error
+		blobs int // after pruning: that of the damaged backup stays if its state does
+	}{
+		{"no manifest", func(path string) error { return os.Remove(filepath.Join(path, head)) }, 1},
+		{"no state", func(path string) error { return os.Remove(filepath.Join(path, stateFile)) }, 0},
+		{"half a manifest", write(`{"version": 1, "clu`), 1},
+		{"an empty manifest", write(`{}`), 1},
+		{"a file", func(path string) error { return errors.Join(os.RemoveAll(path), os.WriteFile(path, nil, 0o600)) }, 0},
+	} {
+		t.Run(tc.name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				c, dir := newCluster(t), t.TempDir()
+				f, err := Create(dir, 0, nil)
+				if err != nil {
+					t.Fatal(err)
+				}
+				c.names(1, "first")
+				spoilt := c.add(f, 1).Name
+				c.drop(1)
+				interrupted := filepath.Join(dir, removing, "rest")
+				if err := errors.Join(tc.spoil(filepath.Join(dir, spoilt)), os.MkdirAll(interrupted, 0o700)); err != nil {
+					t.Fatal(err)
+				}
+				for day := 2; day <= 5; day++ {
+					c.add(f, day)
+				}
+				time.Sleep(24 * time.Hour) // beyond the grace period of blobs
+				if _, err := f.Prune(t.Context(), time.Hour); err != nil || namesIn(t, dir) != "03 04 05" || blobsOf(t, dir) != tc.blobs {
+					t.Errorf("%s and %d blobs are left, %v; want 03 04 05 and %d", namesIn(t, dir), blobsOf(t, dir), err, tc.blobs)
+				}
+				if _, err := os.Stat(filepath.Dir(interrupted)); err == nil {
+					t.Error("the rest of an interrupted deletion is still there")
+				}
+				if _, name, err := Find(dir); err != nil || name != "2026-01-05T03-00-00Z" {
+					t.Errorf("found %s, %v", name, err)
+				}
+				if faults := Damaged(dir); len(faults) != 1 || !errors.Is(faults[0], ErrDamaged) || !strings.Contains(faults[0].Error(), spoilt) {
+					t.Errorf("%v, want one that names %s", faults, spoilt)
+				}
+			})
+		})
 	}
 }

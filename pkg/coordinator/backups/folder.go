@@ -12,10 +12,12 @@ import (
 	"io"
 	"io/fs"
 	"log/slog"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
+	"syscall"
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/blobs"
@@ -25,8 +27,10 @@ import (
 
 // A backup folder contains a folder for each backup, with its manifest and state, and one for the blobs of all backups.
 const (
-	blobsIn = "blobs"
-	nameAs  = "2006-01-02T15-04-05Z" // name of a backup: its time in UTC
+	blobsIn  = "blobs"
+	nameAs   = "2006-01-02T15-04-05Z" // name of a backup: its time in UTC
+	adding   = ".new"                 // a backup that is being written
+	removing = ".old"                 // one that is being deleted
 )
 
 // Stored is a backup in a folder.
@@ -35,35 +39,66 @@ type Stored struct {
 	Manifest
 }
 
-// List returns the backups in a folder, oldest first. It skips everything that is not a backup. If there is no folder, the list is empty.
+// List returns the backups in a folder, of all clusters, oldest first. It skips everything that is not a backup, and those that [Damaged]
+// reports. If there is no folder, the list is empty.
 func List(dir string) ([]Stored, error) {
+	all, _, err := scan(dir)
+	return all, err
+}
+
+// Damaged returns an error for each entry of a folder that has the name of a backup, but no readable manifest or no state.
+func Damaged(dir string) (faults []error) {
+	_, damaged, _ := scan(dir) // List reports a folder that cannot be read
+	for _, name := range slices.Sorted(maps.Keys(damaged)) {
+		faults = append(faults, damaged[name])
+	}
+	return faults
+}
+
+// scan returns the backups in a folder, oldest first, and the faults of the damaged ones by name.
+func scan(dir string) (all []Stored, damaged map[string]error, err error) {
 	entries, err := os.ReadDir(dir)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return nil, err
+		return nil, nil, err
 	}
-	var out []Stored
+	damaged = map[string]error{}
 	for _, e := range entries {
 		if _, err := time.Parse(nameAs, e.Name()); err != nil {
 			continue
 		}
-		text, err := os.ReadFile(filepath.Join(dir, e.Name(), head))
-		if err != nil {
-			return nil, err
+		if m, err := manifestIn(filepath.Join(dir, e.Name())); err != nil {
+			damaged[e.Name()] = err
+		} else {
+			all = append(all, Stored{e.Name(), m})
 		}
-		one := Stored{Name: e.Name()}
-		if err := json.Unmarshal(text, &one.Manifest); err != nil {
-			return nil, fmt.Errorf("%w: %s: %w", ErrDamaged, filepath.Join(dir, e.Name(), head), err)
-		}
-		out = append(out, one)
 	}
-	slices.SortFunc(out, func(a, b Stored) int { return cmp.Or(a.At.Compare(b.At), cmp.Compare(a.Name, b.Name)) })
-	return out, nil
+	slices.SortFunc(all, func(a, b Stored) int { return cmp.Or(a.At.Compare(b.At), cmp.Compare(a.Name, b.Name)) })
+	return all, damaged, nil
+}
+
+// manifestIn reads the manifest of one backup, and checks that its state is there.
+func manifestIn(path string) (m Manifest, err error) {
+	text, err := os.ReadFile(filepath.Join(path, head))
+	if err == nil {
+		_, err = os.Stat(filepath.Join(path, stateFile))
+	}
+	if err != nil {
+		return m, fmt.Errorf("%w: %w", ErrDamaged, err)
+	}
+	if err = json.Unmarshal(text, &m); err == nil && (m.Version == 0 || m.Cluster == "") {
+		err = errors.New("no version or no cluster")
+	}
+	if err != nil {
+		return m, fmt.Errorf("%w: %s: %w", ErrDamaged, filepath.Join(path, head), err)
+	}
+	return m, nil
 }
 
 // Folder is a folder for backups. Only one process may use it at a time.
 type Folder struct {
-	dir   string
-	blobs *blobs.Store
+	dir     string
+	blobs   *blobs.Store
+	cluster string // of the last backup that was added
 }
 
 // reserve is the fraction of the disk that backups must leave free.
@@ -79,7 +114,7 @@ func Create(dir string, rate int64, log *slog.Logger) (*Folder, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Folder{dir, store}, nil
+	return &Folder{dir: dir, blobs: store}, nil
 }
 
 // Added describes what a backup added to the folder.
@@ -111,8 +146,7 @@ func (f *Folder) Add(ctx context.Context, m Moment, open Opener) (a Added, err e
 	if err != nil {
 		return a, err
 	}
-	a.Name = m.Manifest.At.Format(nameAs)
-	temp, final := filepath.Join(f.dir, ".new"), filepath.Join(f.dir, a.Name)
+	temp := filepath.Join(f.dir, adding)
 	if err := errors.Join(os.RemoveAll(temp), os.Mkdir(temp, 0o700)); err != nil {
 		return a, err
 	}
@@ -124,37 +158,87 @@ func (f *Folder) Add(ctx context.Context, m Moment, open Opener) (a Added, err e
 	if _, _, err := Read(f.dir, filepath.Base(temp)); err != nil { // the state must be restorable
 		return a, err
 	}
-	if err := os.RemoveAll(final); err != nil { // an earlier backup from the same second
+	// A backup from the same second may be another cluster's, so it is never replaced.
+	for at := m.Manifest.At; ; at = at.Add(time.Second) {
+		a.Name = at.Format(nameAs)
+		if _, err := os.Lstat(filepath.Join(f.dir, a.Name)); err != nil {
+			break
+		}
+	}
+	if err := os.Rename(temp, filepath.Join(f.dir, a.Name)); err != nil {
 		return a, err
 	}
-	return a, errors.Join(os.Rename(temp, final), atomicfile.SyncDir(f.dir))
+	f.cluster = m.Manifest.Cluster
+	return a, atomicfile.SyncDir(f.dir)
 }
 
 // least is the number of backups that are always kept, even if they are old: a wrong clock must not delete all of them.
 const least = 3
 
-// Prune removes the backups that are older than the newest one by more than keep, except for the last three. It also removes the blobs that
-// no remaining backup needs.
+// Prune removes the backups of one cluster that are older than its newest one by more than keep, except for its last three. The cluster is
+// that of the last [Folder.Add]; without one, that of the newest backup. Prune also removes the blobs that no remaining backup needs. It
+// leaves damaged backups and their blobs alone.
 func (f *Folder) Prune(ctx context.Context, keep time.Duration) (removed []string, err error) {
-	all, err := List(f.dir)
+	all, damaged, err := scan(f.dir)
 	if err != nil || len(all) == 0 {
 		return nil, err
 	}
-	newest := all[len(all)-1].At
-	for len(all) > least && newest.Sub(all[0].At) > keep {
-		if err := os.RemoveAll(filepath.Join(f.dir, all[0].Name)); err != nil {
+	if err := os.RemoveAll(filepath.Join(f.dir, removing)); err != nil { // left by an interruption
+		return nil, err
+	}
+	cluster := cmp.Or(f.cluster, all[len(all)-1].Cluster)
+	own := slices.DeleteFunc(slices.Clone(all), func(one Stored) bool { return one.Cluster != cluster })
+	for ; len(own) > least && own[len(own)-1].At.Sub(own[0].At) > keep; own = own[1:] {
+		if err := f.remove(own[0].Name); err != nil {
 			return removed, err
 		}
-		removed, all = append(removed, all[0].Name), all[1:]
+		removed = append(removed, own[0].Name)
 	}
 	needed := map[string]bool{}
 	for _, one := range all {
-		for _, d := range one.Blobs {
-			needed[d] = true
+		if !slices.Contains(removed, one.Name) {
+			for _, d := range one.Blobs {
+				needed[d] = true
+			}
+		}
+	}
+	for name := range damaged {
+		digests, known := blobsOfDamaged(filepath.Join(f.dir, name))
+		if !known {
+			return removed, nil
+		}
+		for _, d := range digests {
+			needed[d.String()] = true
 		}
 	}
 	_, err = f.blobs.GC(ctx, func(d ledger.Digest) bool { return needed[d.String()] })
 	return removed, err
+}
+
+// remove renames a backup before it deletes it, so that an interruption leaves no half of one.
+func (f *Folder) remove(name string) error {
+	aside := filepath.Join(f.dir, removing)
+	if err := os.Rename(filepath.Join(f.dir, name), aside); err != nil {
+		return err
+	}
+	if err := atomicfile.SyncDir(f.dir); err != nil {
+		return err
+	}
+	return os.RemoveAll(aside)
+}
+
+// blobsOfDamaged returns the blobs that a damaged backup needs if it is repaired, or if its fault was temporary. They are not known if its
+// state is there but cannot be read.
+func blobsOfDamaged(path string) (digests []ledger.Digest, known bool) {
+	data, err := os.ReadFile(filepath.Join(path, stateFile))
+	if err != nil {
+		return nil, errors.Is(err, fs.ErrNotExist) || errors.Is(err, syscall.ENOTDIR)
+	}
+	state, err := ledger.Restore(data)
+	if err != nil {
+		return nil, true // nothing can be restored from it
+	}
+	return named(state), true
 }
 
 // reread is the time in which every blob is checked once.
@@ -183,20 +267,54 @@ func (f *Folder) Check(ctx context.Context) (broken []string, err error) {
 	return broken, nil
 }
 
-// Find returns the folder and the name of a backup. path is either one backup, or a folder with backups: then Find returns the newest one.
+// Find returns the folder and the name of a backup. path is either one backup, or a folder with backups: then Find returns the newest one
+// that [List] has. If they are of several clusters, it does not choose: the error names the newest of each.
 func Find(path string) (dir, name string, err error) {
 	if _, err := os.Stat(filepath.Join(path, head)); err == nil {
 		path, err := filepath.Abs(path)
 		return filepath.Dir(path), filepath.Base(path), err
 	}
 	all, err := List(path)
-	if err == nil && len(all) == 0 {
-		err = fmt.Errorf("%s: no backup in it", path)
-	}
 	if err != nil {
 		return "", "", err
 	}
-	return path, all[len(all)-1].Name, nil
+	var newest []Stored // of each cluster
+	for _, one := range slices.Backward(all) {
+		if !slices.ContainsFunc(newest, func(other Stored) bool { return other.Cluster == one.Cluster }) {
+			newest = append(newest, one)
+		}
+	}
+	switch len(newest) {
+	case 0:
+		if _, err := time.Parse(nameAs, filepath.Base(path)); err == nil {
+			_, err = manifestIn(path) // it has none
+			return "", "", err
+		}
+		return "", "", fmt.Errorf("%s: no backup in it", path)
+	case 1:
+		return path, newest[0].Name, nil
+	}
+	var choices []string
+	for _, one := range newest {
+		choices = append(choices, fmt.Sprintf("%s (cluster %s, %s)", filepath.Join(path, one.Name), one.Cluster, contents(path, one.Name)))
+	}
+	return "", "", fmt.Errorf("backups of %d clusters are in %s, name one; the newest of each: %s", len(newest), path, strings.Join(choices, ", "))
+}
+
+// contents says how many experiments a backup has.
+func contents(dir, name string) string {
+	m, _, err := Read(dir, name)
+	if err != nil {
+		return "damaged"
+	}
+	state, err := ledger.Restore(m.State)
+	if err != nil {
+		return "damaged"
+	}
+	if n := len(state.Experiments()); n != 1 {
+		return fmt.Sprintf("%d experiments", n)
+	}
+	return "1 experiment"
 }
 
 // Read reads and checks a backup in a folder, without its blobs; the returned opener opens these. Read does not write anything.

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/backups"
+	"github.com/kelvin-ebm/kelvin/pkg/coordinator/consensus"
+	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
 )
 
 // Backups says where and how often the leader writes backups.
@@ -51,7 +53,14 @@ func (s *Server) backUp(ctx context.Context) {
 	}
 	var folder *backups.Folder
 	for {
-		wait, err := s.untilBackup()
+		wait, err := s.untilBackup(ctx)
+		if errors.Is(err, errRestoreFirst) {
+			s.log.Warn("backups wait", "folder", s.backups.Dir, "reason", err)
+			if !s.awaitExperiment(ctx) {
+				return
+			}
+			continue
+		}
 		if err == nil {
 			select {
 			case <-ctx.Done():
@@ -80,15 +89,47 @@ func (s *Server) backUp(ctx context.Context) {
 	}
 }
 
+// awaitExperiment waits until the cluster has an experiment. It returns false if ctx ends first, as it does after a restore.
+func (s *Server) awaitExperiment(ctx context.Context) bool {
+	for {
+		changed, some := s.node.Changed(), false
+		_, _, _ = s.node.View(ctx, consensus.Stale, func(st *ledger.State) { some = len(st.Experiments()) > 0 }) // never fails
+		if some {
+			return true
+		}
+		select {
+		case <-ctx.Done():
+			return false
+		case <-changed:
+		}
+	}
+}
+
+// errRestoreFirst is why a rebuilt cluster makes no backups yet: its empty state would be the newest backup in the folder.
+var errRestoreFirst = errors.New("this cluster has no experiments, and the folder has only backups of others: `coordinator restore FOLDER` restores them; backups begin then, or with the first experiment")
+
 // untilBackup returns the time until the next backup. It is at most the interval between two, in case the clock was changed.
-func (s *Server) untilBackup() (time.Duration, error) {
+func (s *Server) untilBackup(ctx context.Context) (time.Duration, error) {
 	all, err := backups.List(s.backups.Dir)
-	if err != nil || len(all) == 0 {
+	if err != nil {
 		return 0, err
 	}
-	last := all[len(all)-1].At
-	s.backedUp.set(last)
-	return min(last.Add(s.backups.Every).Sub(s.now()), s.backups.Every), nil
+	var cluster ledger.ID
+	var empty bool
+	if _, _, err := s.node.View(ctx, consensus.Stale, func(st *ledger.State) { cluster, _, _ = st.Cluster(); empty = len(st.Experiments()) == 0 }); err != nil {
+		return 0, err
+	}
+	for _, one := range slices.Backward(all) {
+		if one.Cluster == cluster.String() {
+			s.backedUp.set(one.At)
+			return min(one.At.Add(s.backups.Every).Sub(s.now()), s.backups.Every), nil
+		}
+	}
+	s.backedUp.set(time.Time{}) // a restore may have changed the cluster's identity
+	if empty && len(all) > 0 {
+		return 0, errRestoreFirst
+	}
+	return 0, nil
 }
 
 // backUpOnce makes a backup, deletes old ones, and verifies files that were not read for a long time.
@@ -96,6 +137,9 @@ func (s *Server) backUpOnce(ctx context.Context, folder *backups.Folder) error {
 	added, err := s.addBackup(ctx, folder)
 	if err != nil {
 		return err
+	}
+	for _, fault := range backups.Damaged(s.backups.Dir) {
+		s.log.Warn("a backup is skipped: delete its folder, or repair it", "error", fault)
 	}
 	removed, err := folder.Prune(ctx, s.backups.Keep)
 	if err != nil {
