@@ -31,14 +31,18 @@ type Message struct {
 type Target interface {
 	// Name returns a name for users, without any secrets.
 	Name() string
-	// Send returns nil when the target has accepted the message. After a [*LaterError] the caller must wait before it sends again.
+	// Send returns nil when the target has accepted the message. After a [*LaterError] the caller must wait before it sends any
+	// message, and after [ErrGone] it must send none.
 	Send(ctx context.Context, m Message) error
 }
 
-// LaterError is returned if a target refuses a message and asks for a pause.
+// ErrGone is returned if a target wants no more messages.
+var ErrGone = errors.New("the target wants no more messages")
+
+// LaterError is returned if a target refuses a message and asks for a pause, or is overloaded.
 type LaterError struct {
 	Err   error
-	After time.Duration
+	After time.Duration // 0 if the target does not say how long
 }
 
 func (e *LaterError) Error() string { return e.Err.Error() }
@@ -113,10 +117,30 @@ func (w *Webhook) Send(ctx context.Context, m Message) error {
 		return nil
 	}
 	err = fmt.Errorf("it answers %s", res.Status)
-	if seconds, bad := strconv.Atoi(res.Header.Get("Retry-After")); bad == nil && seconds > 0 {
-		return &LaterError{err, time.Duration(min(seconds, 1<<30)) * time.Second}
+	after := retryAfter(res.Header, time.Now())
+	switch status := res.StatusCode; {
+	case status == http.StatusGone:
+		return fmt.Errorf("%w: %w", ErrGone, err)
+	case after > 0, status == http.StatusTooManyRequests, status == http.StatusBadGateway, status == http.StatusGatewayTimeout:
+		return &LaterError{err, after}
 	}
 	return err
+}
+
+// retryAfter returns the pause that Retry-After asks for, in seconds or as a date (RFC 9110, 10.2.3); 0 for none.
+func retryAfter(h http.Header, now time.Time) time.Duration {
+	text := h.Get("Retry-After")
+	if seconds, err := strconv.ParseUint(text, 10, 30); err == nil || errors.Is(err, strconv.ErrRange) { // then it is the largest
+		return time.Duration(seconds) * time.Second
+	}
+	until, err := http.ParseTime(text)
+	if err != nil {
+		return 0
+	}
+	if sent, err := http.ParseTime(h.Get("Date")); err == nil { // the receiver's clock may differ from ours
+		now = sent
+	}
+	return max(0, until.Sub(now))
 }
 
 // sign returns the header with a signature by each key over ID, time and body.

@@ -125,3 +125,40 @@ func TestProgram(t *testing.T) {
 		t.Error("a file that cannot be run is taken")
 	}
 }
+
+// answering is a transport that gives one answer.
+type answering http.Response
+
+func (a *answering) RoundTrip(*http.Request) (*http.Response, error) { return (*http.Response)(a), nil }
+
+func TestAnswersThatAskForAPauseOrAnEnd(t *testing.T) {
+	const noon, tenPast = "Wed, 25 Nov 2026 12:00:00 GMT", "Wed, 25 Nov 2026 12:10:00 GMT"
+	secrets := file(t, secret, 0o600)
+	for _, tc := range []struct {
+		status           int
+		retryAfter, want string
+	}{
+		{410, "", "gone"}, {410, "600", "gone"},
+		{429, "", "0s"}, {502, "", "0s"}, {504, "", "0s"}, {429, "soon", "0s"}, {429, "-5", "0s"},
+		{429, "600", "10m0s"}, {503, tenPast, "10m0s"}, {503, "Wed Nov 25 12:10:00 2026", "10m0s"},
+		{429, "99999999999999999999", "298261h37m3s"}, // 2³⁰ − 1 seconds
+		{503, "Wed, 25 Nov 2026 11:00:00 GMT", "failed"}, {500, "", "failed"}, {404, "", "failed"},
+	} {
+		hook, err := NewWebhook("https://hooks.example.org", secrets, false, &answering{StatusCode: tc.status, Body: http.NoBody, Header: http.Header{"Date": {noon}, "Retry-After": {tc.retryAfter}}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		err, got := hook.Send(t.Context(), Message{ID: "1"}), "failed"
+		if later, is := errors.AsType[*LaterError](err); is {
+			got = later.After.String()
+		} else if errors.Is(err, ErrGone) {
+			got = "gone"
+		}
+		if err == nil || got != tc.want {
+			t.Errorf("%d, Retry-After %q: %s, %v; want %s", tc.status, tc.retryAfter, got, err, tc.want)
+		}
+	}
+	if got := retryAfter(http.Header{"Retry-After": {tenPast}}, time.Date(2026, 11, 25, 12, 9, 0, 0, time.UTC)); got != time.Minute {
+		t.Errorf("without the receiver's Date: %v, want a minute", got)
+	}
+}

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"log/slog"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -31,6 +32,8 @@ const (
 	// firstRetry is the pause after the first failure. Each further pause is three times as long, up to mostRetry.
 	firstRetry = 5 * time.Second
 	mostRetry  = time.Hour
+	// triesInTurn is how often a notice is tried before later ones go first, so that one that always fails cannot block a paused target.
+	triesInTurn = 3
 	// noticePause is the shortest time between two reads of the ledger.
 	noticePause = 100 * time.Millisecond
 )
@@ -44,10 +47,18 @@ type notifier struct {
 	cluster string
 
 	deliveries map[uint64]*delivery // by the index of their notices in the log
-	busy       []bool               // by target: a message is being sent to it
+	states     []targetState        // by target
 	results    chan sent
 	warned     bool
 	early      time.Time // first time that the ledger refused notices because some coordinators do not support them; zero: it did not
+}
+
+// targetState is what the leader knows of a target.
+type targetState struct {
+	busy      bool      // a message is being sent to it
+	throttled int       // pauses that it has asked for since its last success
+	paused    time.Time // it gets no message before this time
+	gone      error     // its answer that it wants no more messages; nil otherwise
 }
 
 // delivery is a notice that is being delivered.
@@ -74,7 +85,7 @@ type sent struct {
 
 func newNotifier(n Notices, l Ledger, log *slog.Logger) *notifier {
 	n.Life = cmp.Or(n.Life, usualLife)
-	return &notifier{Notices: n, ledger: l, log: log, deliveries: map[uint64]*delivery{}, busy: make([]bool, len(n.Targets)), results: make(chan sent, len(n.Targets))}
+	return &notifier{Notices: n, ledger: l, log: log, deliveries: map[uint64]*delivery{}, states: make([]targetState, len(n.Targets)), results: make(chan sent, len(n.Targets))}
 }
 
 // lead delivers notices until the leadership, and with it ctx, ends.
@@ -90,7 +101,7 @@ func (p *notifier) lead(ctx context.Context) {
 		}
 		for i := range p.Targets {
 			if l := p.due(i); l != nil {
-				p.busy[i] = true
+				p.states[i].busy = true
 				sending.Go(func() { p.results <- sent{l, i, p.Targets[i].Send(ctx, l.message)} })
 			}
 		}
@@ -104,7 +115,7 @@ func (p *notifier) lead(ctx context.Context) {
 		case <-changed:
 		case <-timer:
 		case r := <-p.results:
-			p.busy[r.target] = false
+			p.states[r.target].busy = false
 			p.note(ctx, r)
 		}
 		select {
@@ -169,14 +180,19 @@ func (p *notifier) look(ctx context.Context) (next time.Time, err error) {
 			l = &delivery{Notice: n, message: p.write(n), tries: make([]attempts, len(p.Targets))}
 			p.deliveries[n.Index] = l
 		}
+		if p.skipGone(ctx, l) {
+			continue
+		}
 		if over := n.At.Add(p.Life); now.Before(over) {
 			soonest(over)
 		} else if err := p.giveUp(ctx, l); err != nil {
 			return next, err
 		}
-		for _, t := range l.tries {
-			if !t.done && t.next.After(now) {
-				soonest(t.next)
+		for i, t := range l.tries {
+			for _, at := range []time.Time{t.next, p.states[i].paused} {
+				if !t.done && at.After(now) {
+					soonest(at)
+				}
 			}
 		}
 	}
@@ -210,51 +226,81 @@ func (p *notifier) giveUp(ctx context.Context, l *delivery) error {
 	return p.apply(ctx, ledger.ID{}, ledger.NoticeDelete{Index: l.Index})
 }
 
-// due returns the oldest notice that a target should get now; nil if there is none.
+// skipGone ends the delivery of a notice to the targets that want no more messages, and reports whether that has finished it.
+func (p *notifier) skipGone(ctx context.Context, l *delivery) (finished bool) {
+	for i, target := range p.states {
+		if target.gone != nil && !l.tries[i].done {
+			p.say(ctx, l, fmt.Sprintf("%s: not delivered to %s: %v", l.Phase, p.Targets[i].Name(), target.gone))
+			finished = p.finish(ctx, l, i)
+		}
+	}
+	return finished
+}
+
+// finish ends the delivery of a notice to a target. After the last target it deletes the notice, and returns true.
+func (p *notifier) finish(ctx context.Context, l *delivery, target int) bool {
+	l.tries[target].done = true
+	if slices.ContainsFunc(l.tries, func(t attempts) bool { return !t.done }) {
+		return false
+	}
+	if err := p.apply(ctx, ledger.ID{}, ledger.NoticeDelete{Index: l.Index}); err != nil && ctx.Err() == nil {
+		p.log.Warn("a delivered message may be sent again", "error", err)
+	}
+	return true
+}
+
+// due returns the notice that a target should get now, usually the oldest; nil if there is none.
 func (p *notifier) due(target int) (first *delivery) {
-	if p.busy[target] {
+	now := time.Now()
+	if state := p.states[target]; state.busy || state.gone != nil || state.paused.After(now) {
 		return nil
 	}
-	now := time.Now()
+	turn := func(l *delivery) int { return l.tries[target].failed / triesInTurn }
 	for _, l := range p.deliveries {
-		if t := l.tries[target]; !t.done && !t.next.After(now) && (first == nil || l.Index < first.Index) {
+		if t := l.tries[target]; !t.done && !t.next.After(now) && (first == nil || cmp.Or(cmp.Compare(turn(l), turn(first)), cmp.Compare(l.Index, first.Index)) < 0) {
 			first = l
 		}
 	}
 	return first
 }
 
+// backoff returns the pause after a failure that follows some earlier ones.
+func backoff(earlier int) time.Duration {
+	pause := firstRetry
+	for range earlier {
+		pause = min(3*pause, mostRetry)
+	}
+	return pause
+}
+
 // note records the result of an attempt.
 func (p *notifier) note(ctx context.Context, r sent) {
-	t, name := &r.tries[r.target], p.Targets[r.target].Name()
-	if r.err == nil {
-		t.done = true
+	t, target, name := &r.tries[r.target], &p.states[r.target], p.Targets[r.target].Name()
+	switch {
+	case r.err == nil:
+		target.throttled = 0
 		p.log.Info("message delivered", "experiment", r.Name, "phase", r.Phase, "target", name)
 		if t.failed > 1 {
 			p.say(ctx, r.delivery, fmt.Sprintf("%s: delivered to %s", r.Phase, name))
 		}
-		for _, other := range r.tries {
-			if !other.done {
-				return
-			}
-		}
-		if err := p.apply(ctx, ledger.ID{}, ledger.NoticeDelete{Index: r.Index}); err != nil && ctx.Err() == nil {
-			p.log.Warn("a delivered message may be sent again", "error", err)
-		}
+		p.finish(ctx, r.delivery, r.target)
+		return
+	case ctx.Err() != nil:
+		return
+	case errors.Is(r.err, hooks.ErrGone):
+		target.gone = r.err
+		p.log.Error("this leader sends a target no more messages: remove or correct its --webhook", "target", name, "error", r.err)
 		return
 	}
-	if ctx.Err() != nil {
-		return
-	}
-	pause := firstRetry
-	for range t.failed {
-		pause = min(3*pause, mostRetry)
-	}
+	now, pause := time.Now(), backoff(t.failed)
+	t.next = now.Add(pause + rand.N(pause/4)) // different pauses, so that not all failed messages are sent at the same moment
 	if later, is := errors.AsType[*hooks.LaterError](r.err); is {
-		pause = max(pause, min(later.After, mostRetry))
+		rest := max(backoff(target.throttled), min(later.After, p.Life))
+		target.throttled++
+		pause = max(pause, rest)
+		target.paused, t.next = now.Add(rest), now.Add(pause) // without jitter, so that the notice keeps its place
 	}
 	t.failed++
-	t.next = time.Now().Add(pause + rand.N(pause/4)) // different pauses, so that not all failed messages are sent at the same moment
 	p.log.Warn("message not delivered", "experiment", r.Name, "phase", r.Phase, "target", name, "error", r.err, "again in", pause)
 	if t.failed > 1 && !r.reported { // a single failure needs no event
 		r.reported = true

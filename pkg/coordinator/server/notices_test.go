@@ -197,6 +197,68 @@ func TestNoticesComeLaterWhereThatIsAskedFor(t *testing.T) {
 	})
 }
 
+// A pause holds for all messages to that target, and for no other target.
+func TestAPauseIsThatOfTheTarget(t *testing.T) {
+	for asked, want := range map[time.Duration]time.Duration{0: firstRetry, 10 * time.Minute: 10 * time.Minute, 3 * time.Hour: 3 * time.Hour} {
+		noticeTest(t, func(s *stage, r *receiver, n Notices) {
+			other := &receiver{}
+			n.Targets = append(n.Targets, other)
+			defer s.delivers(n)()
+			r.breaks(&hooks.LaterError{Err: errors.New("it answers 429"), After: asked})
+			s.finish("one", ledger.Completed)
+			time.Sleep(time.Second)
+			r.breaks(nil)
+			s.finish("two", ledger.Completed)
+			time.Sleep(want - 2*time.Second)
+			s.expect("told early", r.news(), "")
+			s.expect("the other target", other.news(), "experiment.completed one, experiment.completed two")
+			time.Sleep(3 * time.Second)
+			s.expect("told", r.news(), "experiment.completed one, experiment.completed two")
+		})
+	}
+}
+
+// choking is a receiver whose gateway fails for the messages about one experiment.
+type choking struct{ *receiver }
+
+func (c choking) Send(ctx context.Context, m hooks.Message) error {
+	if strings.Contains(string(m.Body), `"name":"one"`) {
+		return &hooks.LaterError{Err: errors.New("it answers 502")}
+	}
+	return c.receiver.Send(ctx, m)
+}
+
+func TestOneMessageDoesNotBlockATarget(t *testing.T) {
+	noticeTest(t, func(s *stage, r *receiver, n Notices) {
+		n.Targets = []hooks.Target{choking{r}}
+		defer s.delivers(n)()
+		s.finish("one", ledger.Completed)
+		s.finish("two", ledger.Completed)
+		time.Sleep(70 * time.Second) // three pauses: 5, 15 and 45 s
+		s.expect("told", r.news(), "experiment.completed two")
+	})
+}
+
+// A target that is gone gets nothing more, its notices do not wait, and the experiments' events say so.
+func TestATargetThatIsGone(t *testing.T) {
+	noticeTest(t, func(s *stage, r *receiver, n Notices) {
+		other := &receiver{}
+		n.Targets = append(n.Targets, other)
+		defer s.delivers(n)()
+		r.breaks(hooks.ErrGone)
+		for _, name := range []string{"one", "two"} {
+			s.finish(name, ledger.Completed)
+			time.Sleep(time.Hour)
+			if events := fmt.Sprint(s.exp(name).Events); strings.Count(events, "not delivered to https://hooks.lab: the target wants no more messages") != 1 {
+				t.Errorf("events %s", events)
+			}
+		}
+		left, _ := s.notices()
+		s.expect("waiting notices, and tries", fmt.Sprint(left, len(r.tries)), "0 1")
+		s.expect("the other target", other.news(), "experiment.completed one, experiment.completed two")
+	})
+}
+
 // An experiment that waits for a quarter of an hour causes one message, even if it waits for something else in the meantime.
 func TestLongWaitsAreTold(t *testing.T) {
 	noticeTest(t, func(s *stage, r *receiver, n Notices) {
