@@ -54,6 +54,7 @@ spec:
         - podSelector: {matchLabels: {app.kubernetes.io/name: kelvin, app.kubernetes.io/component: client}}
       ports:
         - {protocol: TCP, port: 8443}
+  # An identity provider and webhooks need a further policy: see "What is allowed" in docs/kubernetes.md.
   egress:
     - to:
         - podSelector: {matchLabels: {app.kubernetes.io/name: kelvin, app.kubernetes.io/component: coordinator}}

@@ -69,8 +69,8 @@ func see(job *batch.Job, pods []core.Pod, warnings []core.Event) *Seen {
 	})
 	for i := range pods {
 		pod := Pod{Name: pods[i].Name, Index: index(&pods[i]), Node: pods[i].Spec.NodeName}
-		// Ignore the problems of a pod that was already replaced.
-		old := i > 0 && pod.Index >= 0 && index(&pods[i-1]) == pod.Index
+		// Ignore the problems of a pod that was already replaced, unless its successor will have them too.
+		old := i > 0 && pod.Index >= 0 && index(&pods[i-1]) == pod.Index && !overLimit(&pods[i])
 		found := judgePod(job, &pods[i], &pod, warned[string(pods[i].UID)])
 		s.Replicas = append(s.Replicas, pod)
 		if found != nil && !old {
@@ -193,8 +193,19 @@ func judgePod(job *batch.Job, p *core.Pod, out *Pod, warned map[string]string) *
 		return nil
 	case p.Status.Phase == core.PodFailed:
 		out.State = "failed"
+		// The reason of the cluster comes first: the exit code only says how the replica reacted.
+		cause := cmp.Or(oneLine(p.Status.Message), p.Status.Reason)
+		if p.Status.Reason == evicted {
+			cause = strings.TrimSuffix("it was evicted: "+oneLine(p.Status.Message), ": ")
+		}
+		if overLimit(p) {
+			return found(cause, "the next pod will reach that limit too: raise it in the Job that `coordinator k8s render` prints, or put the data on a claim (--data)")
+		}
 		if ended == nil {
-			return found(cmp.Or(oneLine(p.Status.Message), p.Status.Reason, "it was ended by the cluster"), describe)
+			return found(cmp.Or(cause, "it was ended by the cluster"), describe)
+		}
+		if cause != "" {
+			return found(fmt.Sprintf("%s (exit code %d)", cause, ended.ExitCode), describe)
 		}
 		what, fix := exit(ended, logs)
 		out.Why = what
@@ -231,6 +242,20 @@ func judgePod(job *batch.Job, p *core.Pod, out *Pod, warned map[string]string) *
 	}
 	out.State = "starting"
 	return starting(p, status.State.Waiting, warned, found, describe)
+}
+
+// evicted is the reason of a pod that the kubelet has ended to get a resource back.
+const evicted = "Evicted"
+
+// overLimit reports whether a pod was evicted for its own limit of local storage. Kubernetes does not mark that as a disruption, since it
+// will happen again. If the replica ends with 143, the Job counts no failure either, and replaces the pod for ever.
+func overLimit(p *core.Pod) bool {
+	if p.Status.Reason != evicted || slices.ContainsFunc(p.Status.Conditions, func(c core.PodCondition) bool {
+		return c.Type == core.DisruptionTarget && c.Status == core.ConditionTrue
+	}) {
+		return false
+	}
+	return strings.Contains(p.Status.Message, "limit") // a node under pressure also rejects new pods with this reason
 }
 
 // starting returns why a container does not start.

@@ -214,3 +214,37 @@ func TestStatusIsThatOfTheReplica(t *testing.T) {
 		t.Errorf("%+v, want the state of the replica", p)
 	}
 }
+
+// The message of an eviction goes before the exit code. One for the pod's own limit stays a finding when the pod is replaced, since it
+// will happen again.
+func TestEvictionsAreExplained(t *testing.T) {
+	const full, low = `Usage of EmptyDir volume "tmp" exceeds the limit "2Gi".`, "The node was low on resource: memory."
+	for _, tc := range []struct {
+		message   string
+		code      int32
+		disrupted bool
+		why       string
+		findings  int // once the index has a new pod
+	}{
+		{full, 143, false, "it was evicted: " + full, 1},
+		{full, 137, false, "it was evicted: " + full, 1},
+		{low, 143, true, "it was evicted: " + low + " (exit code 143)", 0},
+	} {
+		old := pod(0, func(p *core.Pod) {
+			ended(tc.code, "Error")(p)
+			p.Name, p.CreationTimestamp = "digits-0-old", meta.NewTime(time.Unix(1_600_000_000, 0))
+			p.Status.Reason, p.Status.Message = "Evicted", tc.message+" "
+			if tc.disrupted {
+				p.Status.Conditions = []core.PodCondition{{Type: core.DisruptionTarget, Status: core.ConditionTrue}}
+			}
+		})
+		job := digits(func(*batch.Job) {})
+		if seen := look(t, job, []core.Pod{old}, nil); seen.Replicas[0].Why != tc.why || len(seen.Findings) != 1 || seen.Findings[0].What != tc.why {
+			t.Errorf("%+v, want %s", seen, tc.why)
+		}
+		next := pod(0, func(p *core.Pod) { p.Status.ContainerStatuses[0].Ready = true })
+		if seen := look(t, job, []core.Pod{old, next}, nil); len(seen.Findings) != tc.findings {
+			t.Errorf("%s: findings %+v after the replacement, want %d", tc.message, seen.Findings, tc.findings)
+		}
+	}
+}
