@@ -137,7 +137,9 @@ func read(path string) (code []byte, at map[string]uint64, err error) {
 // stack is the part of its 4 KiB of stack that a kernel may use in addition to saved registers.
 const stack = 2048
 
-var frame = regexp.MustCompile(`^(?:subq\s+\$(\d+), %rsp|sub\s+sp, sp, #(\d+))`)
+// frame finds the instructions that make room on the stack: the size, and on ARM64 its shift. There an aligned frame goes through another
+// register.
+var frame = regexp.MustCompile(`^(?:subq\s+\$(\w+), %rsp|sub\s+(?:sp|x\d+), sp, #(\w+)(?:, lsl #(\d+))?)`)
 
 // reserved finds the registers that code for ARM64 must not use. The compiler ignores options that it does not know.
 var reserved = regexp.MustCompile(`\b[xw](18|28)\b`)
@@ -199,19 +201,11 @@ func (t target) listed(code []byte, listing string, symbols map[string]uint64) (
 			continue
 		}
 		n := strings.Count(line[m[2]:m[3]], ",") + 1
-		what, _, _ := strings.Cut(strings.TrimSpace(line[:m[0]]), "#")
-		if m := frame.FindStringSubmatch(what); m != nil {
-			if n, err := strconv.Atoi(cmp.Or(m[1], m[2])); err != nil || n > stack {
-				return nil, fmt.Errorf("%q: more than %d bytes of stack", what, stack)
-			}
+		what, err := t.instruction(line[:m[0]])
+		if err != nil {
+			return nil, err
 		}
-		if t.arch == "arm64" && reserved.MatchString(what) {
-			return nil, fmt.Errorf("%q: a register that this code must not use", what)
-		}
-		if strings.HasPrefix(what, "call") || strings.HasPrefix(what, "bl\t") {
-			return nil, fmt.Errorf("%q: a call to a function that Go does not have", what)
-		}
-		if what, _, _ = strings.Cut(what, "//"); t.arch == "amd64" && strings.HasPrefix(what, "j") {
+		if t.arch == "amd64" && strings.HasPrefix(what, "j") {
 			switch first := code[at]; {
 			case first == 0xe9:
 				n = 5
@@ -219,7 +213,7 @@ func (t target) listed(code []byte, listing string, symbols map[string]uint64) (
 				n = 6
 			}
 		}
-		if err := emit(n, strings.Join(strings.Fields(what), " ")); err != nil {
+		if err := emit(n, what); err != nil {
 			return nil, err
 		}
 	}
@@ -230,6 +224,30 @@ func (t target) listed(code []byte, listing string, symbols map[string]uint64) (
 		}
 	}
 	return out.Bytes(), nil
+}
+
+// instruction returns a line of the listing without its comment, or an error if a kernel must not have that instruction.
+func (t target) instruction(line string) (string, error) {
+	comment := "#"
+	if t.arch == "arm64" { // where # begins a constant
+		comment = "//"
+	}
+	what, _, _ := strings.Cut(line, comment)
+	what = strings.Join(strings.Fields(what), " ")
+	if m := frame.FindStringSubmatch(what); m != nil {
+		n, err := strconv.ParseUint(cmp.Or(m[1], m[2]), 0, 32)
+		shift, _ := strconv.Atoi(m[3]) // 0 without one
+		if err != nil || n<<shift > stack {
+			return "", fmt.Errorf("%q: more than %d bytes of stack", what, stack)
+		}
+	}
+	if t.arch == "arm64" && reserved.MatchString(what) {
+		return "", fmt.Errorf("%q: a register that this code must not use", what)
+	}
+	if strings.HasPrefix(what, "call") || strings.HasPrefix(what, "bl ") {
+		return "", fmt.Errorf("%q: a call to a function that Go does not have", what)
+	}
+	return what, nil
 }
 
 // bytes writes some bytes as one line.
