@@ -187,18 +187,23 @@ type Standing struct {
 	Scans    int    // made in the round
 	Restarts uint64 // in the round, over all ladders
 	Elapsed  time.Duration
-	trips    func() float64
-	rhats    func() map[string]float64
+	lazy     *lazyFigures // a pointer, so that a Standing can be compared with ==
+}
+
+// lazyFigures computes the figures of a round that are too costly for every scan.
+type lazyFigures struct {
+	trips func() float64
+	rhats func() map[string]float64
 }
 
 // ExpectedTrips returns the number of round trips that the swap acceptance of the round allows in its scans after the first 2K, over all
 // ladders; NaN until every pair was tried.
-func (s Standing) ExpectedTrips() float64 { return s.trips() }
+func (s Standing) ExpectedTrips() float64 { return s.lazy.trips() }
 
 // RHat returns the largest split R̂ of the round so far; NaN if it is too early.
 func (s Standing) RHat() float64 {
 	worst := math.NaN()
-	for _, v := range s.rhats() {
+	for _, v := range s.lazy.rhats() {
 		if math.IsNaN(worst) || v > worst {
 			worst = v
 		}
@@ -257,9 +262,9 @@ func (s *Sampler) Round(ctx context.Context, o RoundOptions) (*tempering.Round, 
 		if o.Each == nil {
 			continue
 		}
-		err = o.Each(Standing{w.scans, t.Stats().Restarts, time.Since(began), func() float64 {
+		err = o.Each(Standing{w.scans, t.Stats().Restarts, time.Since(began), &lazyFigures{func() float64 {
 			return t.predictedTripRate(t.Stats().Rejections()) * float64(max(w.scans-2*w.rungs, 0)*w.chains)
-		}, w.rhat})
+		}, w.rhat}})
 		if errors.Is(err, ErrEnough) {
 			break
 		}

@@ -1,6 +1,7 @@
 package samplers
 
 import (
+	"fmt"
 	"math"
 
 	. "github.com/gomlx/gomlx/pkg/core/graph"
@@ -64,7 +65,22 @@ func (k Langevin) Step(t Target, p Point, eps *Node, n Noise) (Point, Info) {
 // MALA is the Metropolis-adjusted Langevin algorithm (Roberts and Tweedie 1996): the Langevin proposal, accepted with
 // probability min(1, π_β(y)q(x|y) / π_β(x)q(y|x)). A proposal whose log density is not finite is rejected.
 type MALA struct {
-	Mass []float64 // m: a coordinate steps in units of 1/√m; one number for all, or one each; nil = 1
+	// Mass is m, as a []float64 or a [Mass]: a coordinate steps in units of 1/√m; one number for all, or one each; nil = 1. Its type is an
+	// interface so that kernels can be compared with ==, which panics only if both have a mass.
+	Mass any
+}
+
+// mass panics for a value of another type, as graph builders do.
+func (k MALA) mass() Mass {
+	switch m := k.Mass.(type) {
+	case nil:
+		return nil
+	case []float64:
+		return m
+	case Mass:
+		return m
+	}
+	panic(fmt.Errorf("mala: mass of type %T, want []float64", k.Mass))
 }
 
 // NeedsUniform is true.
@@ -76,7 +92,7 @@ func (MALA) Gradients() int { return 1 }
 // Step moves every row once.
 func (k MALA) Step(t Target, p Point, eps *Node, n Noise) (Point, Info) {
 	column := ExpandAxes(eps, -1)
-	if mass := (HMC{Mass: k.Mass}).mass(p.X); mass != nil && !Mass(k.Mass).Adapts() {
+	if mass := (HMC{Mass: k.mass()}).mass(p.X); mass != nil && !k.mass().Adapts() {
 		t.Scales = &Scales{Factor: BroadcastToDims(Reciprocal(Sqrt(mass)), 1, p.X.Shape().Dimensions[1])}
 	}
 	if t.Scales != nil && t.Scales.Factor != nil {
@@ -118,7 +134,12 @@ func cooling(c Config) []float64 {
 	return out
 }
 
-func newMALA(c Config, _ *Node) Kernel { return MALA{c.Mass} }
+func newMALA(c Config, _ *Node) Kernel {
+	if len(c.Mass) == 0 {
+		return MALA{}
+	}
+	return MALA{c.Mass}
+}
 
 func newLangevin(c Config, scale *Node) Kernel {
 	k := Langevin{Scale: scale, Heun: c.Integrator == "heun"}
