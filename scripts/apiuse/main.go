@@ -1,6 +1,6 @@
 // Apiuse finds where programs that were written for an earlier tree of this module would not compile with the current tree. It uses every
-// exported name as a program could, functions and methods by their signatures, fields by their types, and lets the compiler judge: a type
-// that has moved and left an alias is still the same type.
+// exported name as a program could, functions and methods by their signatures, fields by their types, comparable types with ==, and lets
+// the compiler judge: a type that has moved and left an alias is still the same type.
 //
 //	go run ./scripts/apiuse OLD_TREE
 package main
@@ -17,6 +17,7 @@ import (
 	"log"
 	"os"
 	"os/exec"
+	"path"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -217,7 +218,16 @@ func (f *file) function(name string, s *types.Signature) {
 	f.declare("var _ %s = %s", f.text(s), name)
 }
 
+// retyped has the fields that literals and assignments can still set as before, but that programs read with another type now.
+var retyped = map[string]bool{
+	// MALA could be compared with == at 29f4110, and had a slice at 40f897bd. No type allows both.
+	"samplers.MALA.Mass": true,
+}
+
 func (f *file) typeOf(name string, t types.Type) {
+	if _, is := t.Underlying().(*types.Interface); !is && types.Comparable(t) {
+		f.declare("var _ = func(a, b %s) bool { return a == b }", name)
+	}
 	switch u := t.Underlying().(type) {
 	case *types.Interface:
 		if !u.IsMethodSet() { // a constraint
@@ -229,7 +239,9 @@ func (f *file) typeOf(name string, t types.Type) {
 	case *types.Struct:
 		for field := range u.Fields() {
 			if field.Exported() {
-				f.declare("var _ = func(v *%s) *%s { return &v.%s }", name, f.text(field.Type()), field.Name())
+				if _, short, _ := strings.Cut(name, "."); !retyped[path.Base(f.self)+"."+short+"."+field.Name()] {
+					f.declare("var _ = func(v *%s) *%s { return &v.%s }", name, f.text(field.Type()), field.Name())
+				}
 				f.declare("var _ = func(v %s) %s { return %s{%s: v} }", f.text(field.Type()), name, name, field.Name())
 			}
 		}
