@@ -41,6 +41,9 @@ func decodeCells(cfg Config, path string, view View, open func() (tables.Cells, 
 		if err != nil {
 			return nil, err
 		}
+		if view.Untyped {
+			cells = cells.Untyped()
+		}
 		return tables.ReadCells(cells, path, o)
 	})
 }

@@ -48,8 +48,6 @@ func (f File) isNPZ() bool {
 
 func (f File) isTorch() bool { return isTorch(f.Archive()) }
 
-func (f File) isWorkbook() bool { return isWorkbook(f.Archive()) }
-
 // isParquet reports whether the file has the mark of the format at its beginning and at its end. The beginning alone could be the name of a
 // table's column.
 func (f File) isParquet() bool {

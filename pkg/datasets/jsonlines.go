@@ -48,7 +48,7 @@ func (f File) isJSON() bool {
 	}
 }
 
-// readJSONLines reads records by the rules of tables in text.
+// readJSONLines reads a table with one row for each record.
 func readJSONLines(cfg Config, path string, view View) (*table, error) {
 	f, _, err := openFile("jsonl", path)
 	if err != nil {
@@ -67,7 +67,7 @@ func readJSONLines(cfg Config, path string, view View) (*table, error) {
 			if err := records.open(f); err != nil {
 				return tables.Cells{}, fmt.Errorf("%s: %w", path, err)
 			}
-			return tables.Cells{Next: records.next, Place: records.place}, nil
+			return tables.Cells{Next: records.next, Numbers: func() []bool { return records.numbers }, Place: records.place, Records: true, Names: records.names}, nil
 		})
 		if !errors.Is(err, errNewKey) {
 			return t, err
@@ -84,12 +84,12 @@ type jsonRecords struct {
 	names []string       // of the columns; nil where records are lists
 	at    map[string]int // index of each name
 
-	dec    *json.Decoder
-	listed bool // the file is one list of records
-	number int  // number of the latest record, from 1
-	nested bool // some record had a list or an object as a value
-	named  bool // next has returned the names
-	cells  []string
+	dec     *json.Decoder
+	listed  bool // the file is one list of records
+	number  int  // number of the latest record, from 1
+	nested  bool // some record had a list or an object as a value
+	cells   []string
+	numbers []bool // which cells of the latest record are numbers
 }
 
 // learn collects the keys of the first records, 0 for all.
@@ -99,20 +99,20 @@ func (j *jsonRecords) learn(f *os.File, sample int) error {
 	}
 	objects := 0
 	for sample == 0 || j.number < sample {
-		names, _, err := j.record()
+		r, err := j.record()
 		if err == io.EOF {
 			break
 		}
 		if err != nil {
 			return err
 		}
-		if names != nil {
+		if r.named {
 			objects++
 		}
 		if objects > 0 && objects < j.number {
 			return j.mixed()
 		}
-		for _, name := range names {
+		for _, name := range r.names {
 			if _, known := j.at[name]; !known {
 				j.at[name] = len(j.names)
 				j.names = append(j.names, name)
@@ -122,6 +122,8 @@ func (j *jsonRecords) learn(f *os.File, sample int) error {
 	switch {
 	case j.number == 0:
 		return errors.New("no records")
+	case objects > 0 && j.names == nil:
+		return errors.New("no record has a value")
 	case j.number == 1 && j.nested:
 		return errors.New("a single record with lists or objects in it: want a record for each row, as DataFrame.to_json(path, orient=\"records\", lines=True) writes them")
 	}
@@ -144,7 +146,7 @@ func (j *jsonRecords) open(f *os.File) error {
 	if j.at == nil {
 		j.at = map[string]int{}
 	}
-	j.dec, j.listed, j.number, j.named = json.NewDecoder(&plainJSON{text: bufio.NewReader(text)}), one, 0, false
+	j.dec, j.listed, j.number = json.NewDecoder(&plainJSON{text: bufio.NewReader(text)}), one, 0
 	j.dec.UseNumber()
 	if one {
 		_, err = j.dec.Token()
@@ -189,24 +191,23 @@ func isOneList(f *os.File) (bool, error) {
 	}
 }
 
-// next returns the cells of the next record; the first call returns the names of the columns.
+// next returns the cells of the next record.
 func (j *jsonRecords) next() ([]string, error) {
-	if !j.named && j.names != nil {
-		j.named = true
-		return j.names, nil
-	}
-	names, cells, err := j.record()
+	r, err := j.record()
 	switch {
 	case err != nil:
 		return nil, err
-	case (names == nil) != (j.names == nil):
+	case r.named != (j.names != nil):
 		return nil, j.mixed()
-	case names == nil:
-		return cells, nil
+	case !r.named:
+		j.numbers = r.numbers
+		return r.cells, nil
 	}
 	j.cells = slices.Grow(j.cells[:0], len(j.names))[:len(j.names)]
+	j.numbers = slices.Grow(j.numbers[:0], len(j.names))[:len(j.names)]
 	clear(j.cells)
-	for i, name := range names {
+	clear(j.numbers)
+	for i, name := range r.names {
 		at := i
 		if i >= len(j.names) || j.names[i] != name {
 			var known bool
@@ -214,7 +215,7 @@ func (j *jsonRecords) next() ([]string, error) {
 				return nil, errNewKey
 			}
 		}
-		j.cells[at] = cells[i]
+		j.cells[at], j.numbers[at] = r.cells[i], r.numbers[i]
 	}
 	return j.cells, nil
 }
@@ -227,27 +228,27 @@ func (j *jsonRecords) place(row, column int) string {
 	if j.names == nil {
 		return fmt.Sprintf("record %d, value %d", row, column)
 	}
-	return fmt.Sprintf("record %d, key %s", row-1, j.names[min(column, len(j.names))-1])
+	return fmt.Sprintf("record %d, key %s", row, j.names[min(column, len(j.names))-1])
 }
 
-// record reads the next record. names are the names of its values, nil for a list; cells are the values as text.
-func (j *jsonRecords) record() (names, cells []string, err error) {
+// record reads the next record.
+func (j *jsonRecords) record() (*jsonRecord, error) {
 	if j.listed && !j.dec.More() {
 		if _, err := j.dec.Token(); err != nil && err != io.EOF {
-			return nil, nil, fmt.Errorf("after record %d: %w", j.number, err)
+			return nil, fmt.Errorf("after record %d: %w", j.number, err)
 		}
-		return nil, nil, io.EOF
+		return nil, io.EOF
 	}
 	token, err := j.dec.Token()
 	if err == io.EOF {
-		return nil, nil, err
+		return nil, err
 	}
 	j.number++
-	fail := func(err error) ([]string, []string, error) {
+	fail := func(err error) (*jsonRecord, error) {
 		if err == io.EOF {
 			err = io.ErrUnexpectedEOF
 		}
-		return nil, nil, fmt.Errorf("record %d: %w", j.number, err)
+		return nil, fmt.Errorf("record %d: %w", j.number, err)
 	}
 	if err != nil {
 		return fail(err)
@@ -260,19 +261,17 @@ func (j *jsonRecords) record() (names, cells []string, err error) {
 		return fail(err)
 	}
 	j.nested = j.nested || r.nested
-	if r.named && r.names == nil {
-		r.names = []string{}
-	}
-	return r.names, r.cells, nil
+	return r, nil
 }
 
 // jsonRecord is a record that is being read.
 type jsonRecord struct {
-	dec    *json.Decoder
-	named  bool // an object
-	nested bool
-	names  []string
-	cells  []string
+	dec     *json.Decoder
+	named   bool // an object
+	nested  bool
+	names   []string // of the values; nil for a list
+	cells   []string // the values as text
+	numbers []bool   // which values are numbers
 }
 
 // values reads the values of an object or a list up to its end.
@@ -315,7 +314,8 @@ func (r *jsonRecord) values(name string, kind json.Delim, depth int) error {
 		case bool:
 			cell = strconv.FormatBool(v)
 		}
-		r.cells = append(r.cells, cell)
+		_, number := token.(json.Number)
+		r.cells, r.numbers = append(r.cells, cell), append(r.numbers, number)
 		if r.named {
 			r.names = append(r.names, key)
 		}

@@ -209,10 +209,10 @@ func builtIn() []Kind {
 		{"fasta", "aligned sequences of a family in FASTA, Stockholm, Clustal or PHYLIP format, plain or packed by gzip: categories, the gap first, or whatever letters the file has", fastaParams(), Traits{Holds: File.isAligned, States: "categorical", Aligned: true, read: readAlignment}},
 		{"csv", "the rows of a table in text, plain or packed by gzip: what separates its fields, its decimal mark, encoding and header are found if they are certain",
 			weightsWithin(tableParams(FileParams("the file"))), Traits{Table: true, read: readCSV}},
-		{"xlsx", "the rows of a sheet of an Excel workbook, by the rules of tables in text", weightsWithin(cellParams(sheetParam, "separator", "encoding")), Traits{Table: true, Holds: File.isWorkbook, read: readWorkbook}},
-		{"parquet", "the rows of a Parquet file, by the rules of tables in text; a list is a column for each of its values", weightsWithin(cellParams(nil, "separator", "encoding", "decimal", "header", "skip")),
+		{"xlsx", "the rows of a sheet of an Excel workbook; titles, units and totals are found as in a table in text", weightsWithin(cellParams(sheetParam, "separator", "encoding")), Traits{Table: true, Holds: File.isWorkbook, read: readWorkbook}},
+		{"parquet", "the rows of a Parquet file, without the index of pandas; a list is a column for each of its values, a map for each of its keys", weightsWithin(cellParams(nil, "separator", "encoding", "decimal", "header", "skip")),
 			Traits{Table: true, Holds: File.isParquet, read: readParquet}},
-		{"jsonl", "the records of JSON Lines, objects or lists, or of one JSON list of them, by the rules of tables in text; nested values are columns such as position.x",
+		{"jsonl", "the records of JSON Lines, objects or lists, or of one JSON list of them; nested values are columns such as position.x",
 			weightsWithin(cellParams(nil, "separator", "encoding", "decimal", "skip")), Traits{Table: true, Holds: File.isJSON, read: readJSONLines}},
 	}
 }

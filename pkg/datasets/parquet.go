@@ -1,24 +1,20 @@
 package datasets
 
 import (
-	"encoding/binary"
 	"errors"
 	"fmt"
 	"io"
-	"math/big"
 	"slices"
-	"strconv"
 	"strings"
-	"time"
-	"unicode/utf8"
 
 	"github.com/parquet-go/parquet-go"
+	"github.com/parquet-go/parquet-go/encoding/thrift"
 	"github.com/parquet-go/parquet-go/format"
 
 	"github.com/kelvin-ebm/kelvin/pkg/internal/tables"
 )
 
-// readParquet reads the table of a Parquet file by the rules of tables in text.
+// readParquet reads the table of a Parquet file.
 func readParquet(cfg Config, path string, view View) (t *table, err error) {
 	f, size, err := openFile("parquet", path)
 	if err != nil {
@@ -29,97 +25,86 @@ func readParquet(cfg Config, path string, view View) (t *table, err error) {
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", path, err)
 	}
-	defer func() { // the library panics on some damaged files
+	defer func() { // the library panics on some corrupt files
 		if fault := recover(); fault != nil {
-			t, err = nil, fmt.Errorf("%s: a damaged Parquet file: %v", path, fault)
+			t, err = nil, fmt.Errorf("%s: %w", path, undecodable(fmt.Errorf("%v", fault)))
 		}
 	}()
-	file, err := parquet.OpenFile(r, size, parquet.SkipPageIndex(true), parquet.SkipBloomFilters(true))
+	file, err := openParquet(r, size)
 	if err != nil {
-		return nil, fmt.Errorf("%s: a damaged Parquet file, or a truncated one: %w", path, err)
+		return nil, fmt.Errorf("%s: %w", path, err)
+	}
+	schema, err := readSchema(file)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", path, undecodable(err))
 	}
 	var rows *parquetRows
 	defer func() { rows.close() }()
 	cfg.Header = new(true)
-	return decodeCells(cfg, path, view, func() (tables.Cells, error) {
+	t, err = decodeCells(cfg, path, view, func() (tables.Cells, error) {
 		rows.close()
-		rows = &parquetRows{groups: file.RowGroups()}
-		rows.addColumns(file.Root())
-		rows.readHalves(file.Metadata().Schema)
-		if err := rows.begin(); err != nil {
-			return tables.Cells{}, fmt.Errorf("%s: %w", path, err)
+		rows = &parquetRows{columns: slices.Clone(schema.columns), groups: file.RowGroups()}
+		cells, err := rows.begin()
+		if err != nil {
+			err = fmt.Errorf("%s: %w", path, err)
 		}
-		names := rows.names
-		return tables.Cells{Next: rows.next, Place: func(row, column int) string {
-			return fmt.Sprintf("row %d, column %s", row-1, names[min(column, len(names))-1])
-		}}, nil
+		return cells, err
 	})
+	switch {
+	case err == nil:
+		t.notes = append(schema.notes, t.notes...)
+	case len(schema.notes) > 0:
+		err = fmt.Errorf("%w (%s)", err, strings.Join(schema.notes, "; "))
+	}
+	return t, err
 }
 
-// parquetColumn is a column of the file. A column of lists has several values per row.
-type parquetColumn struct {
-	name  string
-	list  bool
-	width int // number of values per row
-	text  func(parquet.Value) string
+const rewriteParquet = `write it again, as by pandas.read_parquet(file).to_parquet(other)`
+
+// openParquet reads the metadata of a file.
+func openParquet(r io.ReaderAt, size int64) (*parquet.File, error) {
+	var end [4]byte
+	if _, err := r.ReadAt(end[:], size-4); err != nil || string(end[:]) != "PAR1" {
+		return nil, errors.New("not a Parquet file, or a truncated or encrypted one: it does not end in PAR1")
+	}
+	file, err := parquet.OpenFile(r, size, parquet.SkipPageIndex(true), parquet.SkipBloomFilters(true))
+	if _, lacks := errors.AsType[*thrift.MissingField](err); lacks { // the library requires fields that the format makes optional
+		return nil, fmt.Errorf("unsupported Parquet metadata, such as a key without a value: %s", rewriteParquet)
+	}
+	if err != nil {
+		return nil, undecodable(err)
+	}
+	for _, group := range file.Metadata().RowGroups {
+		for _, chunk := range group.Columns {
+			if codec := chunk.MetaData.Codec; codec == format.Lz4 || codec == format.LZO {
+				return nil, fmt.Errorf("unsupported Parquet compression %s, want Snappy, gzip, Brotli, Zstandard or LZ4_RAW: %s", codec, rewriteParquet)
+			}
+		}
+	}
+	return file, nil
 }
 
-// parquetRows returns the rows of a file as text, after the names of the columns.
+// undecodable explains an error of the library, which fails in the same way for corrupt files and for some rare valid ones.
+func undecodable(err error) error {
+	return fmt.Errorf("an unsupported feature of Parquet, or a corrupt file (%w): if other programs read it, %s", err, rewriteParquet)
+}
+
+// parquetRows returns the rows of a file as text.
 type parquetRows struct {
 	columns []parquetColumn
-	names   []string // names of the cells in a row
 
 	groups []parquet.RowGroup
 	rows   parquet.Rows // rows of the current group; nil between groups
 	batch  []parquet.Row
 	left   []parquet.Row // rest of the batch
 	number int           // number of the latest row, from 1
-	named  bool          // next has returned the names
 	cells  []string
 }
 
-// addColumns lists the columns below a node. A column of lists has the name of the lists, not of their elements.
-func (p *parquetRows) addColumns(c *parquet.Column) {
-	if !c.Leaf() {
-		for _, child := range c.Columns() {
-			p.addColumns(child)
-		}
-		return
-	}
-	path := slices.Clone(c.Path())
-	for len(path) > 1 && c.MaxRepetitionLevel() > 0 && slices.Contains([]string{"list", "element", "item", "array", "bag", "array_element"}, path[len(path)-1]) {
-		path = path[:len(path)-1]
-	}
-	name := strings.Join(path, ".")
-	if strings.HasPrefix(name, "__index_level_") { // pandas uses this name for an unnamed index
-		name = "index"
-	}
-	p.columns = append(p.columns, parquetColumn{name: name, list: c.MaxRepetitionLevel() > 0, width: 1, text: parquetText(c.Type())})
-}
-
-// readHalves sets how columns of float16 become text. The library does not know this type and returns bytes.
-func (p *parquetRows) readHalves(schema []format.SchemaElement) {
-	column := 0
-	for _, e := range schema {
-		if e.NumChildren.V > 0 {
-			continue
-		}
-		if _, is := e.LogicalType.Value.(*format.Float16Type); is && column < len(p.columns) {
-			p.columns[column].text = func(v parquet.Value) string {
-				if raw := v.ByteArray(); len(raw) == 2 {
-					return strconv.FormatFloat(half(binary.LittleEndian.Uint16(raw)), 'g', -1, 64)
-				}
-				return ""
-			}
-		}
-		column++
-	}
-}
-
 // begin reads the first rows, which show how long the lists are.
-func (p *parquetRows) begin() error {
+func (p *parquetRows) begin() (tables.Cells, error) {
 	if err := p.fill(); err != nil && err != io.EOF {
-		return err
+		return tables.Cells{}, err
 	}
 	for _, row := range p.left {
 		row.Range(func(i int, values []parquet.Value) bool {
@@ -129,19 +114,26 @@ func (p *parquetRows) begin() error {
 			return true
 		})
 	}
+	var names []string
+	var numbers []bool
+	var index []int
 	for _, c := range p.columns {
-		if !c.list {
-			p.names = append(p.names, c.name)
-			continue
-		}
-		for k := range c.width {
-			p.names = append(p.names, fmt.Sprintf("%s.%d", c.name, k))
+		for _, name := range c.names() {
+			if c.index {
+				index = append(index, len(names))
+			}
+			names, numbers = append(names, name), append(numbers, c.number)
 		}
 	}
-	if len(p.names) == 0 {
-		return errors.New("a Parquet file without columns")
+	if len(names) == 0 {
+		return tables.Cells{}, errors.New("a Parquet file without columns that can be read")
 	}
-	return nil
+	return tables.Cells{
+		Next: p.next, Numbers: func() []bool { return numbers }, Records: true, Names: names, Index: index,
+		Place: func(row, column int) string {
+			return fmt.Sprintf("row %d, column %s", row, names[min(column, len(names))-1])
+		},
+	}, nil
 }
 
 // fill reads the next rows of the file.
@@ -162,7 +154,7 @@ func (p *parquetRows) fill() error {
 		}
 		n, err := p.rows.ReadRows(p.batch)
 		if err != nil && err != io.EOF {
-			return fmt.Errorf("a damaged Parquet file, or a truncated one, at row %d: %w", p.number+1, err)
+			return fmt.Errorf("row %d: %w", p.number+1, undecodable(err))
 		}
 		if err == io.EOF || n == 0 {
 			p.close()
@@ -181,12 +173,8 @@ func (p *parquetRows) close() {
 	}
 }
 
-// next gives the cells of the next row.
+// next gives the cells of the next row. A null is an empty cell.
 func (p *parquetRows) next() ([]string, error) {
-	if !p.named {
-		p.named = true
-		return p.names, nil
-	}
 	if len(p.left) == 0 {
 		if err := p.fill(); err != nil {
 			return nil, err
@@ -195,95 +183,28 @@ func (p *parquetRows) next() ([]string, error) {
 	row := p.left[0]
 	p.left, p.number, p.cells = p.left[1:], p.number+1, p.cells[:0]
 	var err error
+	var keys []parquet.Value // of the latest map, whose values follow them
 	row.Range(func(i int, values []parquet.Value) bool {
-		c := p.columns[i]
-		if len(values) > c.width || len(values) > 1 && len(values) < c.width {
+		c, from := &p.columns[i], len(p.cells)
+		if c.width == 0 {
+			keys = values
+			return true
+		}
+		if c.of == nil && (len(values) > c.width || len(values) > 1 && len(values) < c.width) {
 			err = fmt.Errorf("row %d: column %s has a list of %d values, others have %d: want lists of one length", p.number, c.name, len(values), c.width)
 			return false
 		}
-		for k := range c.width {
-			cell := ""
-			if k < len(values) && !values[k].IsNull() {
-				cell = c.text(values[k])
+		p.cells = append(p.cells, make([]string, c.width)...)
+		for k, v := range values {
+			if v.IsNull() {
+				continue
 			}
-			p.cells = append(p.cells, cell)
+			if c.of != nil {
+				k, _ = slices.BinarySearch(c.of.keys, p.columns[c.of.column].text(keys[k]))
+			}
+			p.cells[from+k] = c.text(v)
 		}
 		return true
 	})
 	return p.cells, err
-}
-
-// parquetText returns the function that writes values of a type as tables in text have them.
-func parquetText(t parquet.Type) func(parquet.Value) string {
-	var logical format.LogicalTypeValue
-	if l := t.LogicalType(); l != nil {
-		logical = l.Value
-	}
-	switch l := logical.(type) {
-	case *format.IntType:
-		if !l.IsSigned {
-			return func(v parquet.Value) string {
-				if v.Kind() == parquet.Int32 {
-					return strconv.FormatUint(uint64(v.Uint32()), 10)
-				}
-				return strconv.FormatUint(v.Uint64(), 10)
-			}
-		}
-	case *format.DateType:
-		return func(v parquet.Value) string { return time.Unix(int64(v.Int32())*86400, 0).UTC().Format(time.DateOnly) }
-	case *format.TimestampType:
-		return func(v parquet.Value) string {
-			step := int64(l.Unit.Value.Duration())
-			perSecond := int64(time.Second) / step
-			n := v.Int64()
-			return time.Unix(n/perSecond, n%perSecond*step).UTC().Format("2006-01-02 15:04:05.999999999")
-		}
-	case *format.TimeType:
-		return func(v parquet.Value) string {
-			n := int64(v.Int32())
-			if v.Kind() == parquet.Int64 {
-				n = v.Int64()
-			}
-			return time.Unix(0, n*int64(l.Unit.Value.Duration())).UTC().Format("15:04:05.999999999")
-		}
-	case *format.DecimalType:
-		return func(v parquet.Value) string { return decimalText(v, int(l.Scale)) }
-	}
-	return func(v parquet.Value) string {
-		switch v.Kind() {
-		case parquet.Float:
-			return strconv.FormatFloat(float64(v.Float()), 'g', -1, 32)
-		case parquet.Double:
-			return strconv.FormatFloat(v.Double(), 'g', -1, 64)
-		case parquet.Int96: // nanoseconds of the day, then the Julian day
-			i := v.Int96()
-			day, nanos := int64(i[2])-2440588, int64(i[1])<<32|int64(i[0])
-			return time.Unix(day*86400, nanos).UTC().Format("2006-01-02 15:04:05.999999999")
-		case parquet.ByteArray, parquet.FixedLenByteArray:
-			if raw := v.ByteArray(); !utf8.Valid(raw) {
-				return fmt.Sprintf("(%d bytes)", len(raw))
-			}
-		}
-		return v.String()
-	}
-}
-
-// decimalText writes a whole number with some of its digits after the point.
-func decimalText(v parquet.Value, scale int) string {
-	n := new(big.Int)
-	switch v.Kind() {
-	case parquet.Int32:
-		n.SetInt64(int64(v.Int32()))
-	case parquet.Int64:
-		n.SetInt64(v.Int64())
-	default: // big-endian, in two's complement
-		raw := v.ByteArray()
-		if n.SetBytes(raw); len(raw) > 0 && raw[0] >= 0x80 {
-			n.Sub(n, new(big.Int).Lsh(big.NewInt(1), uint(8*len(raw))))
-		}
-	}
-	if scale < 0 || scale > 100 {
-		return fmt.Sprintf("%de%d", n, -scale)
-	}
-	return new(big.Rat).SetFrac(n, new(big.Int).Exp(big.NewInt(10), big.NewInt(int64(scale)), nil)).FloatString(scale)
 }

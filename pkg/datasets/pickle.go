@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"slices"
 	"strings"
 )
 
@@ -24,6 +25,7 @@ type torchTensor struct {
 	storage        torchStorage
 	offset         int // index of the first number in the storage
 	shape, strides []int
+	negated        bool // the tensor has the numbers of the storage with the other sign, as z.conj().imag
 }
 
 // pickled values are int, float64, bool, string, nil, pickleTuple, *pickleList, *pickleDict, pickleName, torchStorage and torchTensor.
@@ -42,10 +44,14 @@ type (
 var storageTypes = map[pickleName]dtype{
 	"torch.FloatStorage": "<f4", "torch.DoubleStorage": "<f8", "torch.HalfStorage": "<f2", "torch.BFloat16Storage": "<V2",
 	"torch.ByteStorage": "|u1", "torch.CharStorage": "|i1", "torch.ShortStorage": "<i2", "torch.IntStorage": "<i4", "torch.LongStorage": "<i8", "torch.BoolStorage": "|b1",
+	"torch.storage.UntypedStorage": "|u1", // bytes, whose type the tensor names
 }
 
+// untypedTensors are the types of numbers that have no storage of their own.
+var untypedTensors = map[pickleName]dtype{"torch.uint16": "<u2", "torch.uint32": "<u4", "torch.uint64": "<u8"}
+
 // torchNames are the other names that a file of tensors uses.
-var torchNames = []pickleName{"torch._utils._rebuild_tensor_v2", "torch._utils._rebuild_tensor", "torch._utils._rebuild_parameter", "collections.OrderedDict"}
+var torchNames = []pickleName{"torch._utils._rebuild_tensor_v3", "torch._utils._rebuild_tensor_v2", "torch._utils._rebuild_tensor", "torch._utils._rebuild_parameter", "collections.OrderedDict"}
 
 // Limits of a pickle.
 const (
@@ -315,21 +321,22 @@ func (u *unpickler) fill(op byte) error {
 // name pushes a class or a function if this reader knows it.
 func (u *unpickler) name(module, name string) error {
 	full := pickleName(module + "." + name)
-	if _, ok := storageTypes[full]; !ok {
-		ok := false
-		for _, known := range torchNames {
-			ok = ok || full == known
-		}
-		if !ok {
-			way := "save only tensors, or a dictionary of them"
-			if strings.HasPrefix(module, "numpy") {
-				way = "use torch.from_numpy, or numpy.save"
-			}
-			return foreignObject(fmt.Sprintf("holds a %.100s, which is not run: %s", full, way))
-		}
+	if storageTypes[full] != "" || untypedTensors[full] != "" || slices.Contains(torchNames, full) {
+		u.push(full)
+		return nil
 	}
-	u.push(full)
-	return nil
+	way := "save only tensors, or a dictionary of them"
+	switch {
+	case strings.HasPrefix(module, "numpy"):
+		way = "use torch.from_numpy, or numpy.save"
+	case module == "torch" && strings.HasPrefix(strings.ToLower(name), "complex"):
+		return foreignObject("holds complex numbers: save torch.view_as_real(x)")
+	case module == "torch" && strings.HasPrefix(name, "float"):
+		return foreignObject(fmt.Sprintf("holds numbers of the unsupported type %.100s: save x.float()", full))
+	case name == "_rebuild_sparse_tensor":
+		return foreignObject("holds a sparse tensor: save x.to_dense()")
+	}
+	return foreignObject(fmt.Sprintf("holds a %.100s, which is not run: %s", full, way))
 }
 
 // storage reads what PyTorch writes for the numbers of a tensor: ("storage", type, key, device, how many).
@@ -377,11 +384,45 @@ func (u *unpickler) call() error {
 		shape, ok3 := wholes(args[2])
 		strides, ok4 := wholes(args[3])
 		if ok && ok2 && ok3 && ok4 && offset >= 0 && len(shape) == len(strides) && len(shape) <= 32 {
-			u.push(torchTensor{storage, offset, shape, strides})
-			return nil
+			t := torchTensor{storage: storage, offset: offset, shape: shape, strides: strides}
+			err := t.describe(function, args[min(6, len(args)):]) // after requires_grad and the hooks
+			u.push(t)
+			return err
 		}
 	}
 	return errPickle
+}
+
+// describe applies the last arguments of the function that makes a tensor: the type of its numbers in version 3, then optional flags.
+func (t *torchTensor) describe(function pickleName, args []any) error {
+	if function == "torch._utils._rebuild_tensor_v3" {
+		if len(args) == 0 {
+			return errPickle
+		}
+		name, _ := args[0].(pickleName)
+		size, _, err := untypedTensors[name].numbers()
+		if err != nil || t.storage.dtype != "|u1" {
+			return errPickle
+		}
+		t.storage.dtype, t.storage.n, args = untypedTensors[name], t.storage.n/size, args[1:]
+	}
+	if len(args) == 0 || args[0] == nil {
+		return nil
+	}
+	flags, ok := args[0].(*pickleDict)
+	if !ok {
+		return errPickle
+	}
+	for i, key := range flags.keys {
+		switch name, _ := key.(string); {
+		case flags.values[i] == false:
+		case name == "neg" && !t.storage.dtype.whole():
+			t.negated = true
+		default:
+			return foreignObject(fmt.Sprintf("holds a tensor with the unsupported flag %.40q: save x.clone()", name))
+		}
+	}
+	return nil
 }
 
 // wholes returns the numbers of a tuple, which must be whole and at least 0.

@@ -13,6 +13,10 @@ type View struct {
 	Image []int // [channels, height, width] shape that a model expects; nil if any shape is right
 	Flat  bool  // the model reads a row as a vector: its numbers stay in the order of the file
 
+	// Untyped reads workbooks, Parquet and JSON Lines by all the rules of text, as earlier versions did. It is only for runs that were
+	// trained on rows that were read in this way.
+	Untyped bool
+
 	plain      bool       // return the numbers as the file has them, without noise
 	scored     bool       // the rows will be scored: keys that select rows for training are ignored
 	second     bool       // the file has test rows, and may lack columns that the training rows leave out

@@ -174,7 +174,7 @@ func (t torchTensor) open(e *zip.File, big bool) (io.ReadCloser, *npyHeader, int
 	if err != nil {
 		return fail(err)
 	}
-	if inOrder {
+	if inOrder && !t.negated {
 		if _, err := io.CopyN(io.Discard, r, int64(t.offset*size)); err != nil {
 			r.Close()
 			return fail(fmt.Errorf("truncated: %w", err))
@@ -191,6 +191,15 @@ func (t torchTensor) open(e *zip.File, big bool) (io.ReadCloser, *npyHeader, int
 	stored := make([]byte, t.storage.n*size)
 	if _, err := io.ReadFull(r, stored); err != nil {
 		return fail(fmt.Errorf("truncated: %w", err))
+	}
+	if t.negated {
+		sign := size - 1 // the byte of a float that has its sign
+		if big {
+			sign = 0
+		}
+		for ; sign < len(stored); sign += size {
+			stored[sign] ^= 0x80
+		}
 	}
 	return io.NopCloser(&strided{torchTensor: t, stored: stored, size: size, left: n, index: make([]int, len(t.shape)), at: t.offset}), h, int64(n * size), nil
 }

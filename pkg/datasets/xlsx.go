@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net/url"
 	"path"
 	"slices"
 	"strconv"
@@ -24,14 +25,28 @@ const (
 	mostSheetRows    = 1 << 20
 	mostSheetColumns = 1 << 14
 	mostSheetGaps    = 1 << 25 // limit of empty cells between others, which the file leaves out
+	mostStrayGaps    = 1 << 22 // limit of all empty cells, if fewer than one cell in a hundred has a value
 	mostSheetBytes   = 4 << 30 // limit of a sheet, decompressed
 	mostWordBytes    = 1 << 30 // limit of the shared words and of each other part, decompressed
 )
 
-// isWorkbook reports whether an archive is an Excel workbook.
-func isWorkbook(names []string) bool { return slices.Contains(names, "xl/workbook.xml") }
+// usualWorkbook is the name that Excel gives to the main part. Relationships may name another.
+const usualWorkbook = "xl/workbook.xml"
 
-// readWorkbook reads a sheet of a workbook by the rules of tables in text.
+// isWorkbook reports whether the file is an Excel workbook.
+func (f File) isWorkbook() bool {
+	names := f.Archive()
+	if slices.Contains(names, usualWorkbook) {
+		return true
+	}
+	if !slices.Contains(names, "_rels/.rels") {
+		return false
+	}
+	w, err := openParts(f.file, f.size)
+	return err == nil && w.readSheets() == nil
+}
+
+// readWorkbook reads the table on a sheet of a workbook.
 func readWorkbook(cfg Config, path string, view View) (*table, error) {
 	f, size, err := openFile("xlsx", path)
 	if err != nil {
@@ -51,7 +66,10 @@ func readWorkbook(cfg Config, path string, view View) (*table, error) {
 		if err != nil {
 			return tables.Cells{}, fmt.Errorf("%s: %w", path, err)
 		}
-		return tables.Cells{Next: rows.next, Place: func(row, column int) string { return name + "!" + columnName(column) + strconv.Itoa(row) }}, nil
+		return tables.Cells{
+			Next: rows.next, Numbers: func() []bool { return rows.numbers },
+			Place: func(row, column int) string { return name + "!" + columnName(column) + strconv.Itoa(row) },
+		}, nil
 	})
 	if err == nil && note != "" {
 		t.notes = append([]string{note}, t.notes...)
@@ -61,7 +79,9 @@ func readWorkbook(cfg Config, path string, view View) (*table, error) {
 
 // workbook has the parts of a file that all sheets share.
 type workbook struct {
-	files  map[string]*zip.File
+	files  map[string]*zip.File // by partName
+	main   string               // the part with the list of sheets
+	links  []relationship       // of that part
 	sheets []sheetAbout
 	words  []string // shared words, which cells refer to by their index
 	dates  []bool   // for each style, whether it shows a date or a time
@@ -77,13 +97,9 @@ type sheetAbout struct {
 var excelEpoch = time.Date(1899, 12, 30, 0, 0, 0, 0, time.UTC)
 
 func openWorkbook(r io.ReaderAt, size int64) (*workbook, error) {
-	z, err := zip.NewReader(r, size)
+	w, err := openParts(r, size)
 	if err != nil {
-		return nil, fmt.Errorf("not an Excel workbook, or a truncated one: %w", err)
-	}
-	w := &workbook{files: map[string]*zip.File{}, since: excelEpoch}
-	for _, e := range z.File {
-		w.files[strings.TrimPrefix(e.Name, "/")] = e
+		return nil, err
 	}
 	for _, read := range []func() error{w.readSheets, w.readWords, w.readStyles} {
 		if err := read(); err != nil {
@@ -93,9 +109,68 @@ func openWorkbook(r io.ReaderAt, size int64) (*workbook, error) {
 	return w, nil
 }
 
+// openParts lists the parts of a file, and finds the main one.
+func openParts(r io.ReaderAt, size int64) (*workbook, error) {
+	z, err := zip.NewReader(r, size)
+	if err != nil {
+		return nil, fmt.Errorf("not an Excel workbook, or a truncated one: %w", err)
+	}
+	w := &workbook{files: map[string]*zip.File{}, since: excelEpoch}
+	for _, e := range z.File {
+		w.files[partName(e.Name)] = e
+	}
+	links, err := w.relationships("")
+	if err != nil {
+		return nil, err
+	}
+	w.main = target(links, "officeDocument", usualWorkbook)
+	w.links, err = w.relationships(w.main)
+	return w, err
+}
+
+// partName returns the form in which names of parts are compared: they are URIs, and their case does not matter.
+func partName(name string) string {
+	if plain, err := url.PathUnescape(name); err == nil {
+		name = plain
+	}
+	return strings.ToLower(strings.TrimPrefix(strings.ReplaceAll(name, `\`, "/"), "/"))
+}
+
+// relationship is a link from one part to another (ECMA-376 part 2).
+type relationship struct {
+	ID     string `xml:"Id,attr"`
+	Target string `xml:"Target,attr"`
+	Type   string `xml:"Type,attr"`
+}
+
+// relationships returns the links of a part, or of the whole file for "". Their targets start at the root of the file.
+func (w *workbook) relationships(part string) ([]relationship, error) {
+	var all struct {
+		Links []relationship `xml:"Relationship"`
+	}
+	folder, name := path.Split(part)
+	err := w.walk(folder+"_rels/"+name+".rels", &all)
+	for i, l := range all.Links {
+		if !path.IsAbs(l.Target) {
+			all.Links[i].Target = path.Join(folder, l.Target)
+		}
+	}
+	return all.Links, err
+}
+
+// target returns the part to which the link of a type leads; usual if there is no such link.
+func target(links []relationship, kind, usual string) string {
+	for _, l := range links {
+		if strings.HasSuffix(l.Type, "/"+kind) {
+			return l.Target
+		}
+	}
+	return usual
+}
+
 // part opens a part of the file; nil if there is none.
 func (w *workbook) part(name string, most uint64) (io.Reader, error) {
-	e := w.files[name]
+	e := w.files[partName(name)]
 	if e == nil {
 		return nil, nil
 	}
@@ -133,21 +208,11 @@ func (w *workbook) readSheets() error {
 			Attrs []xml.Attr `xml:",any,attr"`
 		} `xml:"sheets>sheet"`
 	}
-	if err := w.walk("xl/workbook.xml", &book); err != nil {
+	if err := w.walk(w.main, &book); err != nil {
 		return err
 	}
 	if book.About.From1904 == "1" || book.About.From1904 == "true" {
 		w.since = time.Date(1904, 1, 1, 0, 0, 0, 0, time.UTC)
-	}
-	var links struct {
-		Links []struct {
-			ID     string `xml:"Id,attr"`
-			Target string `xml:"Target,attr"`
-			Type   string `xml:"Type,attr"`
-		} `xml:"Relationship"`
-	}
-	if err := w.walk("xl/_rels/workbook.xml.rels", &links); err != nil {
-		return err
 	}
 	for _, s := range book.Sheets {
 		id := ""
@@ -156,16 +221,9 @@ func (w *workbook) readSheets() error {
 				id = a.Value
 			}
 		}
-		for _, l := range links.Links {
-			if l.ID != id || !strings.HasSuffix(l.Type, "/worksheet") {
-				continue
-			}
-			file := strings.TrimPrefix(l.Target, "/")
-			if file == l.Target {
-				file = path.Join("xl", l.Target)
-			}
-			if w.files[file] != nil {
-				w.sheets = append(w.sheets, sheetAbout{s.Name, file, s.State == "hidden" || s.State == "veryHidden"})
+		for _, l := range w.links {
+			if l.ID == id && strings.HasSuffix(l.Type, "/worksheet") && w.files[partName(l.Target)] != nil {
+				w.sheets = append(w.sheets, sheetAbout{s.Name, l.Target, s.State == "hidden" || s.State == "veryHidden"})
 			}
 		}
 	}
@@ -177,7 +235,8 @@ func (w *workbook) readSheets() error {
 
 // readWords reads the words that cells share. A word with mixed formatting is split into pieces.
 func (w *workbook) readWords() error {
-	r, err := w.part("xl/sharedStrings.xml", mostWordBytes)
+	name := target(w.links, "sharedStrings", "xl/sharedStrings.xml")
+	r, err := w.part(name, mostWordBytes)
 	if r == nil || err != nil {
 		return err
 	}
@@ -188,12 +247,12 @@ func (w *workbook) readWords() error {
 			return nil
 		}
 		if err != nil {
-			return fmt.Errorf("xl/sharedStrings.xml: %w", err)
+			return fmt.Errorf("%s: %w", name, err)
 		}
 		if e, ok := token.(xml.StartElement); ok && e.Name.Local == "si" {
 			word, err := textWithin(dec, "si")
 			if err != nil {
-				return fmt.Errorf("xl/sharedStrings.xml: %w", err)
+				return fmt.Errorf("%s: %w", name, err)
 			}
 			w.words = append(w.words, word)
 		}
@@ -242,7 +301,7 @@ func (w *workbook) readStyles() error {
 			Format int `xml:"numFmtId,attr"`
 		} `xml:"cellXfs>xf"`
 	}
-	if err := w.walk("xl/styles.xml", &styles); err != nil {
+	if err := w.walk(target(w.links, "styles", "xl/styles.xml"), &styles); err != nil {
 		return err
 	}
 	own := map[int]bool{}
@@ -333,221 +392,4 @@ func (w *workbook) choose(name string) (sheet, note string, err error) {
 func isNumber(cell string) bool {
 	_, err := strconv.ParseFloat(cell, 64)
 	return err == nil
-}
-
-// sheetRows reads the rows of a sheet.
-type sheetRows struct {
-	*workbook
-	name  string
-	dec   *xml.Decoder
-	row   int // number of the row in cells, from 1
-	blank int // empty rows before it that were not yet returned
-	held  bool
-	cells []string
-	width int // width of the widest row so far
-	gaps  int // empty cells that the file left out so far
-}
-
-func (w *workbook) open(name string) (*sheetRows, error) {
-	i := slices.IndexFunc(w.sheets, func(s sheetAbout) bool { return s.name == name })
-	r, err := w.part(w.sheets[i].file, mostSheetBytes)
-	if err != nil {
-		return nil, fmt.Errorf("sheet %s: %w", name, err)
-	}
-	return &sheetRows{workbook: w, name: name, dec: xml.NewDecoder(r)}, nil
-}
-
-// next returns the cells of the next row.
-func (s *sheetRows) next() ([]string, error) {
-	if !s.held {
-		before := s.row
-		if err := s.read(); err != nil {
-			if err != io.EOF {
-				err = fmt.Errorf("sheet %s: after row %d: %w", s.name, before, err)
-			}
-			return nil, err
-		}
-		for s.width = max(s.width, len(s.cells)); len(s.cells) > 0 && len(s.cells) < s.width; { // the file leaves out empty cells at the end of a row
-			s.cells = append(s.cells, "")
-		}
-		s.held, s.blank = true, s.row-before-1
-	}
-	if s.blank > 0 {
-		s.blank--
-		return nil, nil
-	}
-	s.held = false
-	return s.cells, nil
-}
-
-func attribute(e xml.StartElement, name string) string {
-	for _, a := range e.Attr {
-		if a.Name.Local == name {
-			return a.Value
-		}
-	}
-	return ""
-}
-
-// read reads the next row that is in the file.
-func (s *sheetRows) read() error {
-	in := false
-	for {
-		token, err := s.dec.RawToken()
-		if err != nil {
-			return err
-		}
-		switch e := token.(type) {
-		case xml.StartElement:
-			switch e.Name.Local {
-			case "row":
-				number := s.row + 1
-				if at := attribute(e, "r"); at != "" {
-					if number, err = strconv.Atoi(at); err != nil || number <= s.row || number > mostSheetRows {
-						return fmt.Errorf("a row of the number %.20q, want a larger one, up to %d", at, mostSheetRows)
-					}
-				}
-				s.row, s.cells, in = number, s.cells[:0], true
-			case "c":
-				if in {
-					if err := s.cell(e); err != nil {
-						return err
-					}
-				}
-			}
-		case xml.EndElement:
-			if e.Name.Local == "row" && in {
-				return nil
-			}
-			if e.Name.Local == "sheetData" {
-				return io.EOF
-			}
-		}
-	}
-}
-
-// cell appends a cell to the row.
-func (s *sheetRows) cell(c xml.StartElement) error {
-	at := attribute(c, "r")
-	if letters := strings.TrimRight(at, "0123456789"); letters != "" {
-		column := 0
-		for _, l := range []byte(strings.ToUpper(letters)) {
-			if column = 26*column + int(l) - 'A' + 1; l < 'A' || l > 'Z' || column > mostSheetColumns {
-				return fmt.Errorf("a cell %.20q", at)
-			}
-		}
-		s.gaps += max(0, column-1-len(s.cells))
-		if column <= len(s.cells) || s.gaps > mostSheetGaps {
-			return fmt.Errorf("cell %s: after another one, or cells too far from each other", at)
-		}
-		for len(s.cells) < column-1 {
-			s.cells = append(s.cells, "")
-		}
-	}
-	value, text, formula := "", "", ""
-	for done := false; !done; {
-		token, err := s.dec.RawToken()
-		if err != nil {
-			return errors.Join(err, io.ErrUnexpectedEOF)
-		}
-		switch e := token.(type) {
-		case xml.StartElement:
-			switch e.Name.Local {
-			case "is":
-				if text, err = textWithin(s.dec, "is"); err != nil {
-					return err
-				}
-			case "v":
-				value, err = charsOf(s.dec)
-			case "f":
-				formula, err = charsOf(s.dec)
-				formula = "=" + formula
-			}
-			if err != nil {
-				return err
-			}
-		case xml.EndElement:
-			done = e.Name.Local == "c"
-		}
-	}
-	style, _ := strconv.Atoi(attribute(c, "s"))
-	text, err := s.text(attribute(c, "t"), value, text, style >= 0 && style < len(s.dates) && s.dates[style])
-	if err != nil {
-		return fmt.Errorf("cell %s: %w", at, err)
-	}
-	if text == "" && value == "" && formula != "" {
-		return fmt.Errorf("cell %s has the formula %.40s without its value, which Excel and LibreOffice keep with it when they save the workbook", at, formula)
-	}
-	if len(s.cells) == mostSheetColumns {
-		return fmt.Errorf("more than %d cells in a row", mostSheetColumns)
-	}
-	s.cells = append(s.cells, text)
-	return nil
-}
-
-// charsOf returns the text up to the end of an element.
-func charsOf(dec *xml.Decoder) (string, error) {
-	var text strings.Builder
-	for {
-		token, err := dec.RawToken()
-		if err != nil {
-			return "", errors.Join(err, io.ErrUnexpectedEOF)
-		}
-		switch e := token.(type) {
-		case xml.CharData:
-			text.Write(e)
-		case xml.EndElement:
-			return text.String(), nil
-		}
-	}
-}
-
-// text returns the value of a cell as text.
-func (s *sheetRows) text(kind, value, inline string, date bool) (string, error) {
-	switch kind {
-	case "s":
-		i, err := strconv.Atoi(strings.TrimSpace(value))
-		if err != nil || i < 0 || i >= len(s.words) {
-			return "", fmt.Errorf("word %.20q of %d", value, len(s.words))
-		}
-		return s.words[i], nil
-	case "inlineStr":
-		return inline, nil
-	case "b":
-		return map[string]string{"1": "true", "0": "false"}[strings.TrimSpace(value)], nil
-	case "", "n":
-		if date && value != "" {
-			return s.date(value), nil
-		}
-	}
-	return value, nil // a number, a word, a date, or an error such as #N/A
-}
-
-// date converts the number of days since the workbook's epoch to a date, with the time if there is one.
-func (s *sheetRows) date(value string) string {
-	days, err := strconv.ParseFloat(strings.TrimSpace(value), 64)
-	if err != nil || !(days >= 0 && days < 1e7) {
-		return value
-	}
-	whole := int(days)
-	at := s.since.AddDate(0, 0, whole).Add(time.Duration((days-float64(whole))*86400e3+0.5) * time.Millisecond)
-	switch {
-	case whole == 0:
-		return at.Format("15:04:05.999")
-	case whole < 60 && s.since.Equal(excelEpoch):
-		at = at.AddDate(0, 0, 1)
-	}
-	if days == float64(whole) {
-		return at.Format(time.DateOnly)
-	}
-	return at.Format("2006-01-02 15:04:05.999")
-}
-
-// columnName is the name of a column in spreadsheets: A, …, Z, AA, ….
-func columnName(column int) string {
-	name := ""
-	for ; column > 0; column = (column - 1) / 26 {
-		name = string(rune('A'+(column-1)%26)) + name
-	}
-	return name
 }

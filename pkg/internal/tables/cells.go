@@ -11,19 +11,55 @@ type Cells struct {
 	// Next returns the cells of the next row as text, and io.EOF after the last row. Numbers have a decimal point and no separators between
 	// thousands. Rows may differ in length, and an empty row counts too. The slice may be reused for the next row.
 	Next func() ([]string, error)
+	// Numbers reports for each cell of the latest row whether the file stores it as a number. The slice may be shorter than the row, and
+	// may be reused. If Numbers is nil, the cells are read as those of a text.
+	Numbers func() []bool
 	// Place names a cell in messages, such as "Sheet1!B3"; row and column count from 1 on.
 	Place func(row, column int) string
+
+	// Records says that every row is data, even if it has no values: there are no titles, comments, units or totals. It needs Numbers.
+	Records bool
+	// Names are the names of the columns of records; nil if the file has none.
+	Names []string
+	// Index has the columns, from 0 on, that the file declares to be the index of its records. They are only data if a key names them.
+	Index []int
+}
+
+// Untyped returns the cells as a text would have them: without types, and with the names in the first row.
+func (c Cells) Untyped() Cells {
+	if c.Names == nil {
+		return Cells{Next: c.Next, Place: c.Place}
+	}
+	named := false
+	return Cells{
+		Next: func() ([]string, error) {
+			if !named {
+				named = true
+				return c.Names, nil
+			}
+			return c.Next()
+		},
+		Place: func(row, column int) string { return c.Place(row-1, max(column, 1)) },
+	}
 }
 
 // sampleCells is the number of rows from which the form of a table is found.
 const sampleCells = 5000
 
-// ReadCells reads a table as [Read] does, with the same rules for titles, names of columns, units, sums and everything else. Options about
-// text (the separator, the encoding) have no effect. path is the name of the file in errors.
+// ReadCells reads a table as [Read] does, but infers only what the file does not tell. Options about text (the separator, the encoding)
+// have no effect, and the decimal mark applies only to cells of text. path is the name of the file in errors.
 func ReadCells(c Cells, path string, o Options) (*Table, error) {
 	t := newReader(path, o)
-	t.placeOf, t.comma, t.numbers = c.Place, none.comma, &numbers{lenient: true}
-	rows := &cellRows{next: c.Next}
+	t.placeOf, t.comma, t.numbers, t.index = c.Place, none.comma, &numbers{lenient: true}, c.Index
+	rows := &cellRows{Cells: c}
+	switch {
+	case c.Records:
+		t.source = fromRecords
+	case c.Numbers != nil:
+		t.source = fromSheet
+	default:
+		rows.Numbers = func() []bool { return nil }
+	}
 	for ; t.skipped < t.Skip; t.skipped++ {
 		if _, err := c.Next(); err == io.EOF {
 			return nil, fmt.Errorf("%s: data.skip: %d, but the table has %d rows", path, t.Skip, t.skipped)
@@ -43,7 +79,12 @@ func ReadCells(c Cells, path string, o Options) (*Table, error) {
 	default:
 		t.numbers.learn(records)
 	}
-	h, err := t.findHead(records)
+	var h *head
+	if c.Records {
+		h, err = t.recordsHead(c.Names, records)
+	} else {
+		h, err = t.findHead(records)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -52,6 +93,7 @@ func ReadCells(c Cells, path string, o Options) (*Table, error) {
 		return nil, err
 	}
 	rows.seek(h.first)
+	body.stored = rows.numbers
 	if err := body.read(rows, t.skipped); err != nil {
 		return nil, err
 	}
@@ -60,27 +102,28 @@ func ReadCells(c Cells, path string, o Options) (*Table, error) {
 
 // cellRows returns the rows of the sample again, and then the others.
 type cellRows struct {
-	next func() ([]string, error)
-	kept [][]string // the sample
-	row  int        // number of the latest row, from 1 on
+	Cells
+	kept  [][]string // the sample
+	types [][]bool   // the result of Numbers for each row of the sample
+	row   int        // number of the latest row, from 1 on
 }
 
-// sample keeps the first rows, and returns those that are not empty.
+// sample keeps the first rows, and returns those that are records or not empty.
 func (c *cellRows) sample() (records []record, err error) {
 	for len(c.kept) < sampleCells {
-		cells, err := c.next()
+		cells, err := c.Next()
 		if err == io.EOF {
 			break
 		}
 		if err != nil {
 			return nil, err
 		}
-		c.kept = append(c.kept, slices.Clone(cells))
-		r := record{line: len(c.kept), fields: make([]string, len(cells)), columns: make([]int, len(cells))}
+		c.kept, c.types = append(c.kept, slices.Clone(cells)), append(c.types, slices.Clone(c.Numbers()))
+		r := record{line: len(c.kept), fields: make([]string, len(cells)), columns: make([]int, len(cells)), numbers: c.types[len(c.kept)-1]}
 		for i, cell := range cells {
 			r.fields[i], r.columns[i] = tidy(cell), i+1
 		}
-		if r.width() > 0 {
+		if c.Records || r.width() > 0 {
 			records = append(records, r)
 		}
 	}
@@ -100,7 +143,15 @@ func (c *cellRows) Read() ([]string, error) {
 	if c.row <= len(c.kept) {
 		return c.kept[c.row-1], nil
 	}
-	return c.next()
+	return c.Next()
+}
+
+// numbers is Numbers for the latest row of Read.
+func (c *cellRows) numbers() []bool {
+	if c.row <= len(c.kept) {
+		return c.types[c.row-1]
+	}
+	return c.Numbers()
 }
 
 // FieldPos implements lines.

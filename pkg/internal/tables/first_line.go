@@ -15,8 +15,8 @@ import (
 // words next to numbers.
 func (t *reader) judgeFirst(body []record, width int) (isHeader bool, err error) {
 	first, rows := body[0], body[1:]
-	if t.Header != nil || t.asks(first) {
-		return true, nil // only header: true gets here
+	if t.Header != nil || t.asks(first) || isTextAboveNumbers(first, rows) {
+		return true, nil // header: false does not get here
 	}
 	var words, text int // how many words are above numbers, and above words
 	var values []float64

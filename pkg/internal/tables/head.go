@@ -23,8 +23,10 @@ type head struct {
 func (t *reader) findHead(records []record) (*head, error) {
 	var remarks []record
 	body := records[:0:0]
+	wide := slices.ContainsFunc(records, func(r record) bool { return r.filled() > 1 })
 	for _, r := range records {
-		if t.isRemark(r) {
+		// In a sheet, "% fat" is a name and "#ff0000" a value: only a single cell above a wider table can be a comment.
+		if t.isRemark(r) && (t.source == fromText || wide && len(body) == 0 && r.filled() == 1) {
 			if len(body) == 0 {
 				remarks = append(remarks, r)
 			}
@@ -417,6 +419,9 @@ func (h *head) begin(t *reader, rows []record, names *record, width int) error {
 	if len(found) == width-1 && names.width() == width-1 && t.namesRows(rows) {
 		found = append([]string{""}, found...)
 	}
+	if t.source != fromText && len(found) < width && slices.ContainsFunc(found[1:], func(name string) bool { return name != "" }) {
+		found = append(found, make([]string, width-len(found))...) // files leave out empty cells at the end of a row
+	}
 	if n := len(found); len(rows) > 0 && (names.width() > width || n < width) {
 		return refuse(t.place(rows[0], 0), Keys{}, "%d fields, want %d as the first line has%s", len(rows[0].fields), n, t.commaHint(n, len(rows[0].fields)))
 	}
@@ -450,7 +455,7 @@ func (h *head) begin(t *reader, rows []record, names *record, width int) error {
 // namesRows reports whether the first column has the names or numbers of the rows, in a table with one name less than columns. R writes and
 // prints tables in this way. If commas separate the cells, a few numbers without quotes are not enough: 1,5 may be one number.
 func (t *reader) namesRows(rows []record) bool {
-	if len(rows) < 2 {
+	if len(rows) < 2 || t.source != fromText {
 		return false
 	}
 	if t.comma != ' ' && t.comma != '\t' && !(t.sample != nil && bytes.HasPrefix(t.from(rows[0].line), []byte(`"`))) && len(rows) < 5 {

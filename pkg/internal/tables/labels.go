@@ -15,6 +15,7 @@ type labels struct {
 	field  int
 	name   string
 	chosen bool // the reader chose the column, not the experiment
+	text   bool // the file stores the column as text, so 01 and 1 are two classes
 	codes  map[string]int32
 	words  []string
 	places [][2]int // line and column where each word appears first
@@ -35,6 +36,9 @@ func (l *labels) add(word string, line, column int) {
 // lacks reports whether a row has no class. An empty cell is not a class; words such as NA are not either if rows that lack a value are left out.
 func (l *labels) lacks(row int) bool {
 	word := l.words[l.rowsOf[row]]
+	if l.text && l.rows.source == fromRecords { // records have null, so None and NA are names; Python writes NaN for a missing text
+		return word == "" || l.rows.Missing == "drop" && (word == "NaN" || slices.Contains(l.rows.MissingValues, word))
+	}
 	return word == "" || l.rows.Missing == "drop" && isMissing(word)
 }
 
@@ -57,7 +61,7 @@ func (l *labels) number() (numbers []int, names []string, err error) {
 	for _, code := range l.rowsOf {
 		used[code] = true
 	}
-	byNumber, fractions := true, false
+	byNumber, fractions := !l.text, false
 	values := make([]int, len(l.words))
 	for i, word := range l.words {
 		if !used[i] {

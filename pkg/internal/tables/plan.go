@@ -9,8 +9,11 @@ import (
 
 // plan decides which columns are read as numbers, and which one as classes.
 func (t *reader) plan(h *head) (*rows, error) {
-	b := &rows{reader: t, head: h, nameField: -1}
-	sample := slices.DeleteFunc(slices.Clone(h.sample), func(r record) bool { return len(h.names) > 1 && r.filled() == 1 }) // a source, a heading
+	b := &rows{reader: t, head: h, stored: func() []bool { return nil }}
+	sample := h.sample
+	if t.source != fromRecords {
+		sample = slices.DeleteFunc(slices.Clone(sample), func(r record) bool { return len(h.names) > 1 && r.filled() == 1 }) // a source, a heading
+	}
 	find := func(key, name string) (int, error) {
 		if i := indexOf(h.names, name); i >= 0 {
 			return i, nil
@@ -30,8 +33,10 @@ func (t *reader) plan(h *head) (*rows, error) {
 	}
 	add := func(i int) *column {
 		c := &column{name: h.names[i], field: i, nameless: h.blank[i], whole: t.Whole != nil && t.Whole(h.names[i])}
-		if categories[i] || t.Words && hasWords(h.sample, i) {
+		if categories[i] || t.Words && (hasWords(h.sample, i) || t.holdsText(sample, i)) {
 			c.words = &words{codes: map[string]int{}}
+		} else if t.source == fromRecords && t.Columns == nil {
+			c.plain = true
 		} else if c.unit = unitOf(sample, i); c.unit != "" {
 			t.note("column %s has its unit with each number (%s): left out of them", c.name, c.unit)
 		}
@@ -52,16 +57,18 @@ func (t *reader) plan(h *head) (*rows, error) {
 	if err != nil {
 		return nil, err
 	}
-	var text, ids, truths []string
+	var text, ids, truths, index []string
 	textAt := -1
 	for i, name := range h.names {
 		switch isID := identifiers.MatchString(name) && !h.blank[i]; {
 		case i == label || t.Columns != nil || out[i]:
 		case categories[i]:
 			add(i)
+		case slices.Contains(t.index, i):
+			index = append(index, name)
 		case isID && !t.Words && hasWords(sample, i) && !isMostlyMissing(sample, i):
 			ids = append(ids, name)
-		case !t.Words && isTextColumn(sample, i):
+		case !t.Words && t.holdsText(sample, i):
 			if i == 0 && h.named && h.blank[0] {
 				t.note("the names of the rows are left out: the first column, which has no name")
 				continue
@@ -73,6 +80,12 @@ func (t *reader) plan(h *head) (*rows, error) {
 				c.booleans, truths = true, append(truths, name)
 			}
 		}
+	}
+	if len(index) > 0 {
+		t.note("the index of the table is left out: %s; data.columns or data.labels takes it by name", listed(index))
+	}
+	if t.source != fromText && t.Columns == nil {
+		t.sayConverted(sample, b.columns)
 	}
 	if len(ids) > 0 {
 		t.note("columns that identify rows are left out: %s", listed(ids))
@@ -89,7 +102,7 @@ func (t *reader) plan(h *head) (*rows, error) {
 		t.sayText(text, label)
 	}
 	if label >= 0 {
-		b.label = &labels{rows: b, field: label, name: h.names[label], chosen: t.Labels == "", codes: map[string]int32{}}
+		b.label = &labels{rows: b, field: label, name: h.names[label], chosen: t.Labels == "", text: t.source != fromText && t.holdsText(sample, label), codes: map[string]int32{}}
 	}
 	read := map[int]bool{}
 	for _, c := range b.columns {
@@ -97,12 +110,13 @@ func (t *reader) plan(h *head) (*rows, error) {
 		read[c.field] = true
 	}
 	b.needed = max(b.needed, label+1)
+	b.nameFields = t.index
 	for i, name := range h.names {
-		if !read[i] {
+		if !read[i] && t.source != fromRecords {
 			b.telling = append(b.telling, i)
 		}
-		if b.nameField < 0 && (i == 0 && h.named && h.blank[0] || identifiers.MatchString(name) || i != label && isTextColumn(sample, i) && !repeats(sample, i)) {
-			b.nameField = i
+		if len(b.nameFields) == 0 && (i == 0 && h.named && h.blank[0] || identifiers.MatchString(name) || i != label && t.holdsText(sample, i) && !repeats(sample, i)) {
+			b.nameFields = []int{i}
 		}
 	}
 	return b, nil
@@ -123,7 +137,7 @@ func (t *reader) categories(h *head, sample []record, label int) (map[int]bool, 
 		if strings.Contains(pattern, "*") {
 			like := likePattern(pattern)
 			for i, name := range h.names {
-				if i != label && like.MatchString(name) && (t.Other || isTextColumn(sample, i) && repeats(sample, i)) {
+				if i != label && like.MatchString(name) && !slices.Contains(t.index, i) && (t.Other || t.holdsText(sample, i) && repeats(sample, i)) {
 					out[i], found = true, true
 				}
 			}
@@ -167,7 +181,12 @@ func (t *reader) leftOut(h *head, label int) (map[int]bool, error) {
 
 // noNumbers returns the error for a table without columns of numbers.
 func (t *reader) noNumbers(h *head, text, ids []string, label int) error {
+	numeric := slices.DeleteFunc(slices.Clone(text), func(name string) bool { return !isColumnOfNumbers(h.sample, slices.Index(h.names, name)) })
 	switch {
+	case t.source != fromText && len(numeric) > 0:
+		out := refuse(h.at, Keys{Columns: numeric}, "no column of numbers: %s %s stored as text", listed(numeric), verb(numeric, "is", "are"))
+		out.Does = "converts such text to numbers"
+		return out
 	case label >= 0 && len(text)+len(ids) == 0:
 		return noData(h.at, "the only column is that of the labels, want one with data")
 	case len(text) > 0 && slices.ContainsFunc(text, func(name string) bool { return repeats(h.sample, slices.Index(h.names, name)) }):

@@ -7,6 +7,7 @@ import (
 	"io"
 	"math"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -17,6 +18,7 @@ type column struct {
 	nameless bool   // the file has no name for it
 	booleans bool   // true and false are 1 and 0
 	unit     string // written with each number
+	plain    bool   // text is only a number if it has no unit and no separators
 	whole    bool   // its numbers must be whole
 	lacks    int    // rows without a value
 	at       string // where the first such cell is
@@ -36,13 +38,16 @@ type rows struct {
 	telling []int // the fields of columns without numbers: their words tell what a row is
 	sums    []*sumRow
 	footers []footer
-	line    int  // the number of lines above the first record
-	ended   bool // some line ended before a column of words
+	line    int           // the number of lines above the first record
+	stored  func() []bool // which fields of the latest row are stored as numbers
+	empty   []string      // the lines with only empty cells; for Every
+	between int           // how many of them are above a row
+	ended   bool          // some line ended before a column of words
 
-	namesIn   map[int]bool   // whether rows have words in a column; filled by hasNames
-	nameField int            // the field with the names of the rows, or −1; for Every
-	names     []string       // of each row
-	unfit     map[int]string // the rows that lack numbers, and why
+	namesIn    map[int]bool   // whether rows have words in a column; filled by hasNames
+	nameFields []int          // the fields with the names of the rows; for Every
+	names      []string       // of each row
+	unfit      map[int]string // the rows that lack numbers, and why
 }
 
 // footer is a line that may follow the last row, where it is not a fault.
@@ -86,6 +91,9 @@ func (b *rows) read(r lines, line int) error {
 	if b.n == 0 && len(b.footers) > 0 {
 		return b.footers[0].err
 	}
+	if lines := b.empty[:b.between]; len(lines) > 0 {
+		b.note("%s %s only empty cells: left out, without a result", verb(lines, "line", "lines")+" "+listed(lines), verb(lines, "has", "have"))
+	}
 	for _, f := range b.footers {
 		b.note("line %d below the rows is left out: %s", f.line, f.text)
 	}
@@ -112,18 +120,22 @@ func (b *rows) add(r lines, fields []string) error {
 	for width > 0 && tidy(fields[width-1]) == "" {
 		width--
 	}
-	if width == 0 {
-		return nil // empty rows of a spreadsheet are not data
-	}
 	lineOf := func() int { line, _ := r.FieldPos(0); return line + b.line }
-	if b.isComment(tidy(fields[0])) && (len(fields) != len(b.head.names) || b.firstIsNumber()) {
+	records, stored := b.source == fromRecords, b.stored()
+	if width == 0 && !records { // empty rows of a spreadsheet are not data
+		if b.Every && b.n > 0 && (len(fields) > 1 || b.source == fromSheet) { // pandas writes a row of NaN in the same way
+			b.empty = append(b.empty, strconv.Itoa(lineOf()))
+		}
+		return nil
+	}
+	if !records && b.isCommentAmongRows(fields, width) {
 		if len(fields) > 1 && len(fields) == len(b.head.names) {
 			b.note("line %d begins with %.1s: left out", lineOf(), tidy(fields[0]))
 		}
 		return nil
 	}
 	place := func(field int) string {
-		line, column := r.FieldPos(min(field, len(fields)-1))
+		line, column := r.FieldPos(max(0, min(field, len(fields)-1)))
 		return b.at(line+b.line, column)
 	}
 	if want := len(b.head.names); width > want {
@@ -139,11 +151,11 @@ func (b *rows) add(r lines, fields []string) error {
 		} else if c.words != nil {
 			short = true
 		}
-		v, err := b.number(c, cell)
+		v, err := b.number(c, cell, isStored(stored, c.field))
 		if err == nil {
 			numbers++
 		} else if v = math.NaN(); !b.lacksValue(tidy(cell)) {
-			if f, whole := figureOf(tidy(cell)); f != noFigure && sum == nil && c.words == nil && c.field == firstFilled(fields) {
+			if f, whole := figureOf(tidy(cell)); f != noFigure && !records && sum == nil && c.words == nil && c.field == firstFilled(fields) {
 				sum = &sumRow{word: strings.Clone(tidy(cell)), figure: f, whole: whole}
 			} else if fault == nil && (sum == nil || sum.word != tidy(cell)) {
 				fault = b.wrong(c, place(c.field), tidy(cell), err)
@@ -151,13 +163,13 @@ func (b *rows) add(r lines, fields []string) error {
 		}
 		b.data = append(b.data, v)
 	}
-	if fault != nil && numbers == 0 && b.repeatsNames(fields) {
+	if fault != nil && numbers == 0 && !records && b.repeatsNames(fields) {
 		b.data = b.data[:at]
 		b.note("line %d has the names of the columns again: left out", lineOf())
 		return nil
 	}
 	if fault != nil && sum == nil {
-		if numbers == 0 && (width < b.needed || b.needed == 1 && strings.ContainsAny(tidy(fields[0]), " :")) {
+		if numbers == 0 && !records && (width < b.needed || b.needed == 1 && strings.ContainsAny(tidy(fields[0]), " :")) {
 			// Only words, and fewer than in a row: this is not a fault if no row follows.
 			b.data = b.data[:at]
 			b.footers = append(b.footers, footer{lineOf(), brief(record{fields: slices.Clone(fields)}), fault})
@@ -167,7 +179,7 @@ func (b *rows) add(r lines, fields []string) error {
 			return fault
 		}
 	}
-	if fault == nil && sum == nil && numbers == 0 && width < b.needed && b.Missing != "drop" && !b.Every && len(fields) == 1 {
+	if fault == nil && sum == nil && numbers == 0 && !records && width < b.needed && b.Missing != "drop" && !b.Every && len(fields) == 1 {
 		// A cell without a separator: a source below the rows, or a heading among them.
 		fault = refuse(place(0), Keys{Missing: "drop"}, "%.40q alone on its line, want numbers", tidy(fields[0]))
 		fault.Does = "leaves out rows that lack a value"
@@ -209,14 +221,25 @@ func (b *rows) add(r lines, fields []string) error {
 		if b.label.field < len(fields) {
 			cell = tidy(fields[b.label.field])
 		}
-		line, column := r.FieldPos(min(b.label.field, len(fields)-1))
+		line, column := r.FieldPos(max(0, min(b.label.field, len(fields)-1)))
 		b.label.add(cell, line+b.line, column)
 	}
 	if b.Every {
 		b.keep(fields, at, fault)
 	}
-	b.n++
+	b.n, b.between = b.n+1, len(b.empty)
 	return nil
+}
+
+// isCommentAmongRows reports whether a line below the names is a comment. width is its number of fields, without empty ones at the end.
+func (b *rows) isCommentAmongRows(fields []string, width int) bool {
+	switch {
+	case !b.isComment(tidy(fields[0])):
+		return false
+	case b.source == fromSheet:
+		return width == 1 && len(b.head.names) > 1 && b.firstIsNumber()
+	}
+	return len(fields) != len(b.head.names) || b.firstIsNumber()
 }
 
 // lack describes a cell without a value.
@@ -233,12 +256,14 @@ func (l lack) count() {
 
 // keep stores the name of a row and, if a number is missing, why the row cannot be used.
 func (b *rows) keep(fields []string, at int, fault *Refusal) {
-	if b.nameField >= 0 {
-		name := ""
-		if b.nameField < len(fields) {
-			name = strings.Clone(tidy(fields[b.nameField]))
+	if len(b.nameFields) > 0 {
+		parts := make([]string, len(b.nameFields))
+		for i, field := range b.nameFields {
+			if field < len(fields) {
+				parts[i] = strings.Clone(tidy(fields[field]))
+			}
 		}
-		b.names = append(b.names, name)
+		b.names = append(b.names, strings.Join(parts, ", "))
 	}
 	for i, c := range b.columns {
 		if math.IsNaN(b.data[at+i]) && b.unfit[b.n] == "" {
@@ -285,12 +310,16 @@ func (b *rows) lacksValue(cell string) bool {
 	return len(b.marked) > 0 && b.isMarked(cell)
 }
 
-// number reads a cell of a column.
-func (b *rows) number(c *column, cell string) (float64, error) {
+// number reads a cell of a column. stored says that the file has it as a number.
+func (b *rows) number(c *column, cell string, stored bool) (float64, error) {
 	if c.words != nil {
 		return c.words.code(tidy(cell)), nil
 	}
-	v, err := b.numbers.parse(cell)
+	parse := b.numbers.parse
+	if stored || c.plain {
+		parse = storedNumber
+	}
+	v, err := parse(cell)
 	if err == nil && isShare(c.unit) {
 		return 0, errNumber
 	}
@@ -301,7 +330,7 @@ func (b *rows) number(c *column, cell string) (float64, error) {
 		if digits, unit, ok := amountOf(cell); ok && unit == c.unit {
 			cell = digits
 		}
-		v, err = b.numbers.parse(cell)
+		v, err = parse(cell)
 	}
 	if err == errNumber && c.booleans {
 		if v, ok := truth(cell); ok {
@@ -328,6 +357,9 @@ func (b *rows) isMarked(cell string) bool {
 	}
 	n := *b.numbers
 	v, err := n.parse(cell)
+	if err != nil && b.source != fromText {
+		v, err = storedNumber(cell)
+	}
 	return err == nil && slices.Contains(b.marked, float32(v))
 }
 
@@ -339,8 +371,11 @@ var (
 // wrong returns the refusal for a cell, with a solution.
 func (b *rows) wrong(c *column, at, cell string, err error) *Refusal {
 	if err == errWhole {
-		v, _ := b.numbers.parse(cell)
-		return refuse(at, Keys{}, "%g, %v", v, err)
+		v, err := b.numbers.parse(cell)
+		if err != nil {
+			v, _ = storedNumber(cell)
+		}
+		return refuse(at, Keys{}, "%g, %v", v, errWhole)
 	}
 	out := refuse(at, Keys{}, "%.40q, %v", cell, err)
 	switch err {
@@ -381,7 +416,7 @@ func (b *rows) oddCells(c *column, cell string) (odd []string, usable bool) {
 			continue
 		}
 		f := r.fields[c.field]
-		if _, err := b.number(c, f); err == nil {
+		if _, err := b.number(c, f, isStored(r.numbers, c.field)); err == nil {
 			numbers++
 			continue
 		}

@@ -66,6 +66,7 @@ type record struct {
 	fields  []string // trimmed
 	line    int      // line in the sample, from 1 on
 	columns []int    // where the fields begin in the line, in bytes from 1 on
+	numbers []bool   // see [Cells.Numbers]; nil in a text
 }
 
 // width returns the number of fields up to the last one that is not empty.

@@ -3,7 +3,7 @@
 // The form of a file is found from its beginning: the encoding, the separator, the decimal mark, titles, the names of the columns, and
 // which columns are numbers or words. If something was left out or assumed, there is a note; if something can have two meanings, there is
 // an error that names the key of the experiment which decides it. The rows are then read one by one, so that only their numbers need
-// memory.
+// memory. Workbooks, Parquet and JSON tell some of this themselves, and it is then not inferred, see [Cells].
 package tables
 
 import (
@@ -66,6 +66,8 @@ type Table struct {
 type reader struct {
 	Options
 	path    string
+	source  source
+	index   []int // see [Cells.Index]
 	comma   rune
 	open    doubt // whether the file may be one column of numbers with decimal commas
 	sample  []byte
@@ -214,7 +216,10 @@ func (t *reader) findForm(sample []byte, whole bool) ([]record, error) {
 func (n *numbers) learn(records []record) {
 	points, commas := 0, 0
 	for _, r := range records {
-		for _, f := range r.fields {
+		for c, f := range r.fields {
+			if isStored(r.numbers, c) {
+				continue
+			}
 			if digits, _, ok := amountOf(f); ok {
 				f = digits
 			}
@@ -243,6 +248,9 @@ func (t *reader) note(format string, args ...any) {
 func (t *reader) lineOf(r record) int { return t.skipped + r.line }
 
 func (t *reader) place(r record, field int) string {
+	if len(r.columns) == 0 { // a record without values
+		return t.at(t.lineOf(r), 1)
+	}
 	return t.at(t.lineOf(r), r.columns[min(field, len(r.columns)-1)])
 }
 
