@@ -86,7 +86,7 @@ func (t *reader) findHead(records []record) (*head, error) {
 
 // widthOf returns the number of columns: the usual number of fields, without empty ones at the end of all rows.
 func (t *reader) widthOf(body []record) int {
-	width, _, _ := usualWidth(body, t.comma)
+	width := t.usualFields(body)
 	filled := 0
 	for _, r := range body {
 		if len(r.fields) <= width || r.width() <= width {
@@ -96,10 +96,19 @@ func (t *reader) widthOf(body []record) int {
 	return max(1, min(width, filled))
 }
 
+// usualFields returns the most frequent number of fields. In a text, lines that may be comments do not count.
+func (t *reader) usualFields(body []record) int {
+	if t.source != fromText {
+		return usualLength(body)
+	}
+	width, _, _ := usualWidth(body, t.comma)
+	return width
+}
+
 // belowPreamble removes the lines above a table that have fewer fields: descriptions by instruments and databases, which may contain
 // numbers. A line with one field less is kept, since R writes the names of columns that way.
 func (t *reader) belowPreamble(body []record) []record {
-	usual, _, _ := usualWidth(body, t.comma)
+	usual := t.usualFields(body)
 	i := slices.IndexFunc(body, func(r record) bool { return len(r.fields) == usual })
 	if i <= 0 || usual < 3 || t.commaHint(len(body[i-1].fields), usual) != "" {
 		return body

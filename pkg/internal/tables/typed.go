@@ -71,12 +71,12 @@ func isTextAboveNumbers(first record, rows []record) bool {
 	return false
 }
 
-// usualLength returns the most frequent number of fields, at least 1; in a tie the one that reached this count first.
+// usualLength returns the most frequent number of fields, at least 1; in a tie the larger one.
 func usualLength(rows []record) int {
 	counts, usual := map[int]int{}, 1
 	for _, r := range rows {
 		if n := len(r.fields); n > 0 {
-			if counts[n]++; counts[n] > counts[usual] {
+			if counts[n]++; counts[n] > counts[usual] || counts[n] == counts[usual] && n > usual {
 				usual = n
 			}
 		}
