@@ -220,13 +220,7 @@ func (r *membership) alive() []string {
 // require only accepts replicas that read the same rows as the training so far. Other replicas lose their lease, and cannot get a new one.
 func (r *membership) require(rows string) {
 	r.mu.Lock()
-	r.registry.rows = rows
-	var others []string
-	for id, m := range r.registry.members {
-		if m.rows != "" && m.rows != rows {
-			others = append(others, id)
-		}
-	}
+	others := r.registry.require(rows)
 	r.mu.Unlock()
 	for _, id := range others {
 		r.drop(id)

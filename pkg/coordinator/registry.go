@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/rowsum"
 	"github.com/kelvin-ebm/kelvin/pkg/replica"
 	"github.com/kelvin-ebm/kelvin/pkg/transport"
 )
@@ -52,7 +53,7 @@ func (r *registry) claim(now time.Time, m transport.Register) (token uint64, err
 		}
 		return 0, fmt.Errorf("%w: replica %s is %q, want %q: the numbers would differ", transport.ErrVersion, m.Replica, m.Platform, r.platform)
 	}
-	if r.rows != "" && m.Rows != "" && m.Rows != r.rows {
+	if r.rows != "" && m.Rows != "" && !rowsum.Agree(m.Rows, r.rows) {
 		return 0, fmt.Errorf("%w: replica %s reads other data than the training: %s, want %s: copy the same files to every machine, or submit the experiment without --dir, which uploads them",
 			transport.ErrVersion, m.Replica, m.Rows, r.rows)
 	}
@@ -79,10 +80,24 @@ func (r *registry) admit(now time.Time, m transport.Register, token uint64) {
 	if r.platform == "" {
 		r.platform = m.Platform
 	}
-	if r.rows == "" {
+	if r.rows == "" || rowsum.Extends(m.Rows, r.rows) { // a cut of an earlier version lacks the full checksum
 		r.rows = m.Rows
 	}
 	r.members[m.Replica] = &leaseHolder{id: m.Replica, token: token, incarnation: m.Incarnation, heard: now, rows: m.Rows}
+}
+
+// require sets the required data, and returns the replicas that read other data. If rows lacks the full checksum, that of the replicas
+// is kept.
+func (r *registry) require(rows string) (others []string) {
+	if !rowsum.Extends(r.rows, rows) {
+		r.rows = rows
+	}
+	for id, m := range r.members {
+		if m.rows != "" && !rowsum.Agree(m.rows, r.rows) {
+			others = append(others, id)
+		}
+	}
+	return others
 }
 
 // beat renews the lease with a token; for an unknown token the error is transport.ErrStale.

@@ -158,6 +158,32 @@ func TestNextStop(t *testing.T) {
 	}
 }
 
+// A cut of an earlier version lacks the full checksum. Replicas continue from it, and must still agree with each other in all rows.
+func TestReplicasContinueFromAnEarlierChecksum(t *testing.T) {
+	const earlier, full, other = "60 rows, checksum a", "60 rows, checksum a, full checksum b", "60 rows, checksum a, full checksum c"
+	now := time.Unix(1, 0)
+	who := func(id, rows string) transport.Register {
+		return transport.Register{Replica: id, Incarnation: 1, Platform: "go", Rows: rows}
+	}
+	r := newRegistry("", time.Second)
+	r.require(earlier)
+	if _, err := r.claim(now, who("0", full)); err != nil {
+		t.Fatal(err)
+	}
+	r.admit(now, who("0", full), 1)
+	if others := r.require(earlier); others != nil {
+		t.Errorf("replicas %v are dropped", others)
+	}
+	for _, rows := range []string{other, "60 rows, checksum z, full checksum b"} {
+		if _, err := r.claim(now, who("1", rows)); !errors.Is(err, transport.ErrVersion) {
+			t.Errorf("%s: %v, want a refusal", rows, err)
+		}
+	}
+	if others := r.require(other); len(others) != 1 {
+		t.Errorf("a cut of other rows drops %v, want replica 0", others)
+	}
+}
+
 // Replicas that read different data at one path do not train together.
 func TestReplicasReadTheSameRows(t *testing.T) {
 	now := time.Unix(1, 0)

@@ -73,11 +73,11 @@ type Dataset struct {
 	source  *source // the rows if Rows is nil
 	advice  tables.Keys
 	numbers []string
-	sum     []byte // checksum of rows that were in a source, see [Checksum]
-	counts  bool   // Weights were computed from the rows
-	image   []int  // [channels, height, width] of a row, also if Shape is flat; nil if not known
-	last    bool   // a row has its channels last
-	unsure  error  // why the order of the image's axes could not be decided
+	sums    rowHashes // of rows that were in a source, see [Checksum]
+	counts  bool      // Weights were computed from the rows
+	image   []int     // [channels, height, width] of a row, also if Shape is flat; nil if not known
+	last    bool      // a row has its channels last
+	unsure  error     // why the order of the image's axes could not be decided
 }
 
 // N is the number of rows.

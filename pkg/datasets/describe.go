@@ -1,8 +1,6 @@
 package datasets
 
 import (
-	"crypto/sha256"
-	"encoding/binary"
 	"fmt"
 	"math"
 	"reflect"
@@ -302,52 +300,4 @@ func (a About) Fits(d *Dataset) error {
 		return fmt.Errorf("%s: columns %s, want %s", d.Name, listed(d.Columns), listed(a.Columns))
 	}
 	return nil
-}
-
-// mostSummed is how many numbers of a set a checksum reads: 512 MiB. In a larger set it reads evenly spaced rows.
-const mostSummed = 1 << 26
-
-// Checksum identifies sets of rows by a short text with the beginning of their SHA-256. The hash covers the numbers as the file has them,
-// before scaling, the labels, the weights, and the words for the values.
-func Checksum(sets ...*Dataset) string {
-	all, rows := sha256.New(), 0
-	for _, d := range sets {
-		if d == nil {
-			continue
-		}
-		rows += d.N()
-		all.Write(d.summed())
-	}
-	return fmt.Sprintf("%d rows, checksum %x", rows, all.Sum(nil)[:8])
-}
-
-// summed returns the SHA-256 of a set of rows.
-func (d *Dataset) summed() []byte {
-	if d.sum != nil {
-		return d.sum
-	}
-	h := sha256.New()
-	n, width, read := d.N(), d.Dim, d.ReadRow
-	if s := d.source; s != nil { // unscaled numbers, since a later version may compute the scaling differently
-		width = s.numbers.row()
-		read = func(out []float64, i int) { s.numbers.read(out, s.rows[i]*width) }
-	}
-	fmt.Fprintf(h, "%d rows of %d, %q\n", n, width, d.ValueNames)
-	row, text := make([]float64, width), make([]byte, 0, 8*width+16)
-	for i, looked := 0, min(n, max(1, mostSummed/max(1, width))); i < looked; i++ {
-		at := i * n / looked
-		read(row, at)
-		text = text[:0]
-		for _, v := range row {
-			text = binary.LittleEndian.AppendUint64(text, math.Float64bits(v))
-		}
-		if len(d.Labels) == n {
-			text = binary.LittleEndian.AppendUint64(text, uint64(d.Labels[at]))
-		}
-		if len(d.Weights) == n && !d.counts {
-			text = binary.LittleEndian.AppendUint64(text, math.Float64bits(d.Weights[at]))
-		}
-		h.Write(text)
-	}
-	return h.Sum(nil)
 }

@@ -3,6 +3,7 @@ package datasets
 import (
 	"fmt"
 	"math"
+	"sync"
 
 	"github.com/kelvin-ebm/kelvin/pkg/internal/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
@@ -19,6 +20,9 @@ type source struct {
 	space   states.Space // of discrete states, one number for each site
 
 	relatives *kinship // of all rows of the file, if they were split by clusters; else nil
+
+	hashOnce sync.Once
+	hash     []byte // see [Dataset.hashNumbers]
 }
 
 // read fills out with the numbers of row i from the given column on, with noise but unscaled.
@@ -108,7 +112,7 @@ func openData(cfg Config, seed uint64, path, validation string, view View) (trai
 // hold copies all rows into Rows.
 func (d *Dataset) hold() {
 	if d.source != nil {
-		d.sum = d.summed()
+		d.sums = d.hashes()
 		d.Rows, d.source = d.Block(0, d.N()), nil
 	}
 }

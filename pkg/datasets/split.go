@@ -76,7 +76,7 @@ func (t *table) part(cfg Config, rows []int, noise uint64) *Dataset {
 		dim = t.space.Dim()
 	}
 	d := &Dataset{Name: filepath.Base(t.path), Dim: dim, Space: t.space, Shape: t.shape[1:], ClassNames: t.classes, Columns: t.columns, ValueNames: t.values, Categories: t.encoded, Letters: t.letters, Notes: t.notes,
-		source: &source{&t.array, rows, seed, noisy, t.space, t.relatives}, advice: t.advice, numbers: t.numbers, image: t.image, last: t.last, unsure: t.unsure}
+		source: &source{numbers: &t.array, rows: rows, noise: seed, noisy: noisy, space: t.space, relatives: t.relatives}, advice: t.advice, numbers: t.numbers, image: t.image, last: t.last, unsure: t.unsure}
 	if len(d.Shape) == 0 || cfg.Flatten != nil && *cfg.Flatten {
 		d.Shape = []int{d.Dim}
 	}

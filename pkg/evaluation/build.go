@@ -43,8 +43,9 @@ type Parts struct {
 	// Changed is [datasets.Checksum] of Data and Test if they are not the rows that the model was trained on; else "".
 	Changed string
 
-	facts *Facts // from which the model was built; nil if it was built from the data
-	kept  func() ([]checkpoint.Tensor, error)
+	facts    *Facts // from which the model was built; nil if it was built from the data
+	kept     func() ([]checkpoint.Tensor, error)
+	rowsNote string // for rows that agree with the facts of an earlier version; "" if there is nothing to say
 
 	past    []PastModel                          // earlier models that an evaluation uses as a ladder; nil for the ladder of the experiment
 	fitted  *models.Gaussian                     // fitted to the training rows, with their width; nil until gaussian is called
@@ -71,9 +72,9 @@ type Own struct {
 }
 
 // rows returns the training and the test data.
-func (o Own) rows(cfg *experiment.Config) (data, test *datasets.Dataset, err error) {
+func (o Own) rows(cfg *experiment.Config, untyped bool) (data, test *datasets.Dataset, err error) {
 	if o.Data == nil {
-		return datasets.Open(cfg.Data, cfg.Seed, cfg.Dir, datasets.View{Image: cfg.Model.Image, Flat: o.Network != nil || !cfg.Model.TakesImages()})
+		return datasets.Open(cfg.Data, cfg.Seed, cfg.Dir, datasets.View{Image: cfg.Model.Image, Flat: o.Network != nil || !cfg.Model.TakesImages(), Untyped: untyped})
 	}
 	if test = o.Test; test == nil {
 		test = datasets.AboutOf(o.Data, nil).Empty(o.Data.Affine)

@@ -11,6 +11,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/rowsum"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
@@ -186,7 +187,7 @@ func (p *Parts) TrainedOn() string {
 	return p.facts.Data.Checksum
 }
 
-// RowsNote tells the user that the training rows of the model are missing or have changed; "" otherwise.
+// RowsNote tells the user that the training rows of the model are missing, have changed, or could only be checked in part; "" otherwise.
 func (p *Parts) RowsNote() string {
 	switch {
 	case p.Missing != nil:
@@ -195,7 +196,7 @@ func (p *Parts) RowsNote() string {
 		return fmt.Sprintf("%s has changed since the training: it has %s now, and had %s; results are for the rows that it has now, and the model may have been trained on them",
 			p.Data.Name, p.Changed, p.TrainedOn())
 	}
-	return ""
+	return p.rowsNote
 }
 
 // TrainingRows is the number of rows for training, or of those that trained the model if they are missing.
@@ -223,9 +224,13 @@ func (p *Parts) read(cfg *experiment.Config, o Own, given *Constants, wanted boo
 			return nil
 		}
 	}
-	data, test, err := o.rows(cfg)
-	if err == nil && p.facts != nil {
-		err = p.facts.Data.Fits(data)
+	data, test, err := p.checkedRows(cfg, o, false)
+	if (err != nil || p.Changed != "") && p.facts != nil && o.Data == nil && slices.Contains([]string{"xlsx", "parquet", "jsonl"}, cfg.Data.Dataset) {
+		earlier := &Parts{facts: p.facts}
+		if d, t, failed := earlier.checkedRows(cfg, o, true); failed == nil && earlier.Changed == "" {
+			data, test, err, p.Changed = d, t, nil, ""
+			p.rowsNote = fmt.Sprintf("%s is read by the rules of text, as the earlier version that trained the run did; a new run would get other rows or columns, see `coordinator data show`", d.Name)
+		}
 	}
 	if err != nil {
 		if p.facts == nil {
@@ -242,10 +247,27 @@ func (p *Parts) read(cfg *experiment.Config, o Own, given *Constants, wanted boo
 			}
 		}
 	}
-	if p.facts != nil && p.facts.Data.Checksum != "" {
-		if now := datasets.Checksum(data, data.Validation, test); now != p.facts.Data.Checksum {
-			p.Changed = now
-		}
-	}
 	return nil
+}
+
+// checkedRows reads the rows and compares them with the facts, if there are any. It sets Changed, or returns an error if their form differs.
+func (p *Parts) checkedRows(cfg *experiment.Config, o Own, untyped bool) (data, test *datasets.Dataset, err error) {
+	if data, test, err = o.rows(cfg, untyped); err != nil || p.facts == nil {
+		return data, test, err
+	}
+	was := p.facts.Data
+	if err := was.Fits(data); err != nil || was.Checksum == "" {
+		return data, test, err
+	}
+	switch now := datasets.Checksum(data, data.Validation, test); {
+	case !rowsum.Agree(now, was.Checksum):
+		p.Changed = now
+	case o.Data == nil && !slices.Equal(data.ClassNames, was.ClassNames): // the checksum covers only the numbers of the classes
+		p.Changed = now + " with other names of the classes"
+	case o.Data == nil && !slices.Equal(data.Shape, was.Shape):
+		p.Changed = fmt.Sprintf("%s with the shape %v instead of %v", now, data.Shape, was.Shape)
+	case rowsum.Extends(now, was.Checksum):
+		p.rowsNote = fmt.Sprintf("the run is from an earlier version, whose checksum covers only evenly spaced rows: whether other rows of %s have changed is not known", data.Name)
+	}
+	return data, test, nil
 }
