@@ -202,6 +202,8 @@ func build(root *node, name string, known []Fault) (*Config, []Fault) {
 			c.Name = usertext.Name(c.Name, 100)
 		}
 		c.filled = map[string]bool{"name": true}
+	} else if !nameForm.MatchString(c.Name) && isOrdinaryName(c.Name) {
+		c.Name = usertext.Name(c.Name, 100)
 	}
 	c.Resolve()
 	errs := flatten(c.Validate())

@@ -8,12 +8,18 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+	"unicode"
 
 	"github.com/kelvin-ebm/kelvin/pkg/internal/lazyregexp"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 )
 
 var nameForm = lazyregexp.New(`^[A-Za-z0-9_][A-Za-z0-9._-]{0,99}$`)
+
+// isOrdinaryName reports whether people could give a folder this name, such as "my run" or "größe". A path is not a name.
+func isOrdinaryName(name string) bool {
+	return strings.Trim(name, ". ") != "" && !strings.ContainsFunc(name, func(r rune) bool { return r == '/' || r == '\\' || unicode.IsControl(r) })
+}
 
 // unreadKey is the fault of a key that the experiment does not read, whatever its value.
 type unreadKey struct{ error }

@@ -1,4 +1,4 @@
-name: two moons
+name: two/moons
 data: {dataset: two_moons, nois: 0.05, samples: -3}
 smapler:
   kind: mala
