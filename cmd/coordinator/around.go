@@ -182,6 +182,9 @@ func withEvents(cmd *cobra.Command, work func() error) error {
 		}
 		cmd.SetOut(cmd.ErrOrStderr()) // the readable output
 	} else {
+		if err := checkFreeName("--events", file, "jsonl", "ndjson", "json"); err != nil {
+			return err
+		}
 		f, err := os.Create(file)
 		if err != nil {
 			return usageErrorf("--events: %w", err)

@@ -39,6 +39,9 @@ new files are downloaded. The leader can make such backups automatically, see ` 
 		if keep < 0 || keep > 0 && !backups.IsFolder(args[0]) {
 			return usageErrorf("--keep: %v, want a positive time, for a folder", keep)
 		}
+		if err := checkFreeName("backup", args[0], "tar"); err != nil && !backups.IsFolder(args[0]) {
+			return err
+		}
 		return cluster.with(cmd, func(ctx context.Context, c *api.Client) error {
 			if backups.IsFolder(args[0]) {
 				return backupInto(ctx, cmd, c, args[0], keep)

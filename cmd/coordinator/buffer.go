@@ -85,6 +85,9 @@ func newBufferExportCommand() *cobra.Command {
 		if out == "" {
 			return usageErrorf("--out: missing, want the npz file to write")
 		}
+		if err := checkOutput("--out", out, "npz"); err != nil {
+			return err
+		}
 		cut, _, done, err := from.load(cmd, args)
 		if err != nil {
 			return err

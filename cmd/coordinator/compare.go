@@ -7,7 +7,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -72,15 +71,15 @@ running training. NAME is an experiment of a cluster, for which only the loss is
 	return cmd
 }
 
-// pictureFormat returns the format for a file's ending; png without an ending.
+// pictureFormat returns the format for a file's ending; png without a file.
 func pictureFormat(flag, file string) (string, error) {
 	if file == "" {
 		return "png", nil
 	}
-	if ending := strings.TrimPrefix(filepath.Ext(file), "."); slices.Contains(plots.Formats(), ending) {
+	if ending := formatOf(file); slices.Contains(plots.Formats(), ending) {
 		return ending, nil
 	}
-	return "", usageErrorf("--%s: %s, want a name that ends in .png, .svg or .pdf", flag, file)
+	return "", wrongEnding("--"+flag, file, plots.Formats())
 }
 
 // outcomes reads the run of each argument, which is a folder or an experiment of the coordinators.

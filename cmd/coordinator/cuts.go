@@ -238,6 +238,9 @@ manifest.json. ` + "`coordinator cut restore --from`" + ` restores it.`,
 		if out == "" {
 			return usageErrorf("--out: missing, give a folder for the checkpoint")
 		}
+		if err := checkFolderName("--out", out); err != nil {
+			return err
+		}
 		cut, _, done, err := from.load(cmd, args)
 		if err != nil {
 			return err

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -19,6 +20,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/local"
+	"github.com/kelvin-ebm/kelvin/pkg/plots"
 )
 
 func newDataCommand() *cobra.Command {
@@ -49,9 +51,12 @@ that the notes recommend.`,
 		Args: exactlyOneFile,
 	}
 	sets := addSetFlag(cmd)
-	cmd.Flags().StringVar(&picture, "out", "", "of images: draw the first ones into this `file`, as PNG")
+	cmd.Flags().StringVar(&picture, "out", "", "of images: draw the first ones into this `file`, .png, .svg or .pdf")
 	addOutputFlag(cmd, &output, "table", "table", "json")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if err := checkOutput("--out", picture, plots.Formats()...); err != nil {
+			return err
+		}
 		cfg, err := dataOf(cmd, args[0], *sets)
 		if err != nil {
 			return err
@@ -65,7 +70,7 @@ that the notes recommend.`,
 			if err != nil {
 				return usageErrorf("--out: %w", err)
 			}
-			if err := local.SaveFigure(fig, picture, "png"); err != nil {
+			if err := local.SaveFigure(fig, picture, cmp.Or(formatOf(picture), "png")); err != nil {
 				return err
 			}
 		}

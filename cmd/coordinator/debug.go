@@ -53,6 +53,9 @@ Settings and logs need a token of scope admin.`,
 		if len(args) > 0 {
 			path = args[0]
 		}
+		if err := checkFreeName("debug bundle", path, "tar.gz", "tgz"); err != nil && !strings.HasSuffix(strings.ToLower(path), ".tar.gz") {
+			return err
+		}
 		access, err := cluster.access()
 		if err != nil {
 			return err

@@ -65,6 +65,9 @@ with several arrays, x is used, or the one given by --read array=….`,
 		if err := (&energyFlags{name: name, model: file}).oneOf(dir); err != nil {
 			return err
 		}
+		if err := checkOutput("--out", out, "npz", "csv"); err != nil {
+			return err
+		}
 		if err := judge.read(cmd, args[0], readings); err != nil {
 			return err
 		}

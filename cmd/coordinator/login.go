@@ -37,6 +37,9 @@ The browser must run on this machine. Elsewhere, use a token.`,
 	cmd.Flags().StringVar(&out, "out", "", "`file` for the session, used like a token (default: one next to the contexts, which the context uses from now on)")
 	cmd.Flags().Var(local.Duration(&wait, 5*time.Minute), "wait", "how long to wait for the browser")
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
+		if err := checkFreeName("--out", out, "token", "txt"); err != nil {
+			return err
+		}
 		to, err := cluster.access()
 		if err != nil {
 			return err

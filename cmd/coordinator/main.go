@@ -8,6 +8,8 @@ import (
 	"context"
 	"os"
 	"os/signal"
+	"slices"
+	"strings"
 	"syscall"
 
 	"github.com/spf13/cobra"
@@ -25,7 +27,11 @@ func run(args []string) int {
 	root := newRootCommand()
 	root.SetArgs(args)
 	datasets.Tell(func(line string) { _ = printf(root.ErrOrStderr(), "%s\n", line) })
-	if cmd, err := root.ExecuteContextC(ctx); err != nil {
+	cmd, err := checkCommand(root, args)
+	if err == nil {
+		cmd, err = root.ExecuteContextC(ctx)
+	}
+	if err != nil {
 		readForms(cmd, args)
 		printError(root.ErrOrStderr(), cmd, err)
 		return exitCode(err)
@@ -73,6 +79,41 @@ To start: ` + "`coordinator demo`" + ` trains an example to look at, and ` + "`c
 	root.SetHelpCommandGroupID("machine")
 	root.SetCompletionCommandGroupID("machine")
 	return root
+}
+
+// checkCommand returns the error for a command that does not exist, with the command in which it was looked for. Cobra reads the flags
+// first, so it would blame them, or answer --help as if the command existed.
+func checkCommand(root *cobra.Command, args []string) (*cobra.Command, error) {
+	if len(args) > 0 && strings.HasPrefix(args[0], cobra.ShellCompRequestCmd) { // a shell completes a word
+		return root, nil
+	}
+	root.InitDefaultHelpCmd()
+	root.InitDefaultCompletionCmd(args...)
+	if len(args) > 0 && args[0] == "help" {
+		args = args[1:]
+	}
+	cmd, rest, err := root.Find(args)
+	if err != nil || !cmd.HasSubCommands() {
+		return cmd, nil
+	}
+	for i := 0; i < len(rest); i++ {
+		word := rest[i]
+		if !strings.HasPrefix(word, "-") {
+			if slices.ContainsFunc(cmd.Commands(), func(sub *cobra.Command) bool { return sub.Name() == word }) {
+				break // after a flag that Cobra adds later
+			}
+			return cmd, cmd.ValidateArgs([]string{word}) // backup also takes a file here
+		}
+		name, _, hasValue := strings.Cut(strings.TrimLeft(word, "-"), "=")
+		f := cmd.Flag(name)
+		if f == nil && name != "help" && name != "h" {
+			break // the flag is the first mistake
+		}
+		if f != nil && f.NoOptDefVal == "" && !hasValue {
+			i++
+		}
+	}
+	return cmd, nil
 }
 
 // helpWithoutCommand makes commands with subcommands show these if none is given. An unknown subcommand is a usage error with exit code 2.

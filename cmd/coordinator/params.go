@@ -53,6 +53,9 @@ they are computed from the experiment's data, which must be on this machine.`,
 		if out == "" {
 			return usageErrorf("--out: missing, want the safetensors file to write")
 		}
+		if err := checkOutput("--out", out, "safetensors"); err != nil {
+			return err
+		}
 		cut, src, done, err := from.load(cmd, args)
 		if err != nil {
 			return err
@@ -105,6 +108,9 @@ the reason; --no-report leaves them out.`,
 	var b backendFlags
 	b.add(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if err := checkFolderName("--out", out); err != nil {
+			return err
+		}
 		step, err := from.step()
 		if err != nil {
 			return err

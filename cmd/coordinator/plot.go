@@ -61,7 +61,7 @@ func newPlotKind(kind, short string, formats ...string) *cobra.Command {
 	addOutputFlag(cmd, &output, "png", formats...)
 	known := cmd.PreRunE
 	cmd.PreRunE = func(cmd *cobra.Command, args []string) error {
-		if ending := strings.TrimPrefix(filepath.Ext(output), "."); ending != "" && file == "" { // -o fig.svg
+		if ending := formatOf(output); ending != "" && file == "" { // -o fig.svg
 			file, output = output, ending
 		}
 		return known(cmd, args)
@@ -75,12 +75,16 @@ func newPlotKind(kind, short string, formats ...string) *cobra.Command {
 		b.add(cmd)
 	}
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
-		if ending := strings.TrimPrefix(filepath.Ext(file), "."); ending != output && slices.Contains([]string{"png", "svg", "pdf", "gif"}, ending) {
+		flag := "--file"
+		if changed(cmd, "out") {
+			flag = "--out"
+		}
+		if err := checkOutput(flag, file, formats...); err != nil {
+			return err
+		}
+		if ending := formatOf(file); ending != "" && ending != output {
 			if changed(cmd, "output") {
-				return usageErrorf("--file: %s, want a name that ends in .%s, as -o says", file, output)
-			}
-			if !slices.Contains(formats, ending) {
-				return usageErrorf("--file: %s, want a name that ends in .%s", file, strings.Join(formats, " or ."))
+				return usageErrorf("%s: %s, want a name that ends in .%s, as -o says", flag, file, output)
 			}
 			output = ending
 		}
@@ -246,6 +250,9 @@ shows how the landscape formed; it always has its own layout.`,
 	b.add(cmd)
 	cmd.RunE = func(cmd *cobra.Command, _ []string) (err error) {
 		if err := needRun(dir); err != nil {
+			return err
+		}
+		if err := checkFolderName("--out", out); err != nil {
 			return err
 		}
 		if paper.panel != "" {

@@ -300,7 +300,10 @@ func (to sampling) at(path string, beta float64, several bool) string {
 	if !several || path == "" {
 		return path
 	}
-	ending := filepath.Ext(path)
+	ending := ""
+	if formatOf(path) != "" {
+		ending = filepath.Ext(path)
+	}
 	return fmt.Sprintf("%s-%g%s", strings.TrimSuffix(path, ending), beta, ending)
 }
 
@@ -310,7 +313,7 @@ func (e *energyFlags) write(dim int, out string, got *local.EnergySamples) (file
 	if n == 0 { // interrupted before the first sample sample
 		return nil, nil
 	}
-	if err := local.WriteArrays(out, got.Arrays(dim)); err != nil {
+	if err := writeEnergySamples(out, got, dim); err != nil {
 		return nil, err
 	}
 	if e.diagnostics == "" {

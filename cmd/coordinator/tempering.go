@@ -77,6 +77,9 @@ func (t *temperingFlags) open(cmd *cobra.Command) (*temperedTarget, error) {
 	if err := t.energy.oneOf(t.run); err != nil {
 		return nil, err
 	}
+	if err := checkFolderName("--out", t.out); err != nil {
+		return nil, err
+	}
 	if t.adaptScans < 0 {
 		return nil, usageErrorf("--adapt-scans: %d, want 0 or more", t.adaptScans)
 	}

@@ -107,6 +107,9 @@ func (f *clusterFlags) pageLink(t api.NewToken) (string, error) {
 // cannot be stored.
 func keepSecret(cmd *cobra.Command, out outputFlag, file string, make func() (api.NewToken, error)) (err error) {
 	var f *os.File
+	if err := checkFreeName("--out", file, "token", "txt"); err != nil {
+		return err
+	}
 	if file != "" {
 		if f, err = os.OpenFile(file, os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o600); err != nil {
 			return fmt.Errorf("--out: %w, use a new file", err)

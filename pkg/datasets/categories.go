@@ -2,6 +2,7 @@ package datasets
 
 import (
 	"fmt"
+	"math"
 	"slices"
 	"strconv"
 
@@ -98,7 +99,7 @@ func FileColumns(columns []string, encoded []Category) (out []string) {
 	return out
 }
 
-// Record appends a row as its file would have it: numbers with six digits, and for each category the value whose number is the largest.
+// Record appends a row as its file would have it: numbers with all their digits, and for each category the value whose number is the largest.
 func Record(out []string, row []float64, encoded []Category) []string {
 	for i := 0; i < len(row); i++ {
 		if at := slices.IndexFunc(encoded, func(c Category) bool { return c.At == i }); at >= 0 {
@@ -108,9 +109,20 @@ func Record(out []string, row []float64, encoded []Category) []string {
 			i += len(part) - 1
 			continue
 		}
-		out = append(out, strconv.FormatFloat(row[i], 'g', 6, 64))
+		out = append(out, numberText(row[i]))
 	}
 	return out
+}
+
+// numberText returns the shortest text that identifies a number: among those of float32 if it is one, since models compute in that type.
+func numberText(v float64) string {
+	switch {
+	case v == math.Trunc(v) && math.Abs(v) < 1<<53:
+		return strconv.FormatInt(int64(v), 10)
+	case float64(float32(v)) == v:
+		return strconv.FormatFloat(v, 'g', -1, 32)
+	}
+	return strconv.FormatFloat(v, 'g', -1, 64)
 }
 
 func categoryNames(encoded []Category) (out []string) {

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"math"
-	"path/filepath"
 
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -225,12 +224,12 @@ func (p *Parts) Samples(ctx context.Context, b *backend.Backend, l engine.Learne
 	return p.draw(ctx, b, w, o)
 }
 
-// WriteSamples writes samples to a file, see [Samples]: npz, fasta for aligned sequences, or csv for a table of bits or categories.
+// WriteSamples writes samples to a file, see [Samples]: by the ending of its name as csv, as fasta for aligned sequences, or else as npz.
 func (p *Parts) WriteSamples(path string, s *Samples, l engine.Learner) error {
-	switch ending := filepath.Ext(path); {
-	case ending == ".fasta":
+	switch {
+	case hasEnding(path, ".fasta"):
 		return p.WriteSequences(path, s)
-	case ending == ".csv" && (p.tabular() || p.mixed()):
+	case hasEnding(path, ".csv"):
 		return p.WriteTable(path, s)
 	}
 	energy, err := l.Energies(s.X)

@@ -8,10 +8,8 @@ import (
 	"fmt"
 	"io"
 	"math"
-	"path/filepath"
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -101,7 +99,7 @@ func (s *Scores) Arrays() []datasets.Array {
 // Write writes the scores to a file: as a table if its name ends in .csv, else as npz. After an error there is no new file.
 func (s *Scores) Write(path string) error {
 	fill := func(w io.Writer) error { return datasets.WriteNPZ(w, s.Arrays()) }
-	if filepath.Ext(path) == ".csv" {
+	if hasEnding(path, ".csv") {
 		fill = s.writeTable
 	}
 	return atomicfile.Write(path, 0o644, fill)
@@ -266,86 +264,4 @@ func (p *Parts) WriteSequences(path string, s *Samples) error {
 		}
 		return out.Flush()
 	})
-}
-
-// TableFile, in a run's folder, has the samples of a model for a table of words, in the same form.
-const TableFile = "samples.csv"
-
-// tabular reports whether samples are rows of a table of bits or categories with named columns.
-func (p *Parts) tabular() bool {
-	return p.Data.Space.Discrete() && len(p.Data.Columns) == p.Data.Space.Sites
-}
-
-// mixed reports whether the data are a table with numbers and categories.
-func (p *Parts) mixed() bool { return len(p.Data.Categories) > 0 }
-
-// writeMixed writes samples as rows of a table of numbers and categories, in the units of that table. The category of a row is the one
-// closest to its numbers.
-func (p *Parts) writeMixed(path string, s *Samples) error {
-	return atomicfile.Write(path, 0o644, func(w io.Writer) error {
-		out := csv.NewWriter(w)
-		record := datasets.FileColumns(p.Data.Columns, p.Data.Categories)
-		if err := out.Write(record); err != nil {
-			return err
-		}
-		dim, x := p.Data.Dim, p.Constants().Data.Raw(backend.To64(s.X))
-		of := p.Config.Data
-		for row := range slices.Chunk(x, dim) {
-			for j, name := range p.Data.Columns { // whole numbers had noise from 0 to 1
-				if of.Dequantise == "uniform" && len(of.DequantiseColumns) == 0 || slices.Contains(of.DequantiseColumns, name) {
-					row[j] = math.Floor(row[j])
-				}
-			}
-			if err := out.Write(datasets.Record(record[:0], row, p.Data.Categories)); err != nil {
-				return err
-			}
-		}
-		out.Flush()
-		return out.Error()
-	})
-}
-
-// WriteTable writes samples of a model of a table with bits or categories as text, with the columns and the words of that table.
-func (p *Parts) WriteTable(path string, s *Samples) error {
-	if p.mixed() {
-		return p.writeMixed(path, s)
-	}
-	if !p.tabular() {
-		return fmt.Errorf("%s: the data of the run are no table of bits or categories, want a name that ends in .npz", path)
-	}
-	space := p.Data.Space
-	states, err := space.Compact(s.X)
-	if err != nil {
-		return err
-	}
-	return atomicfile.Write(path, 0o644, func(w io.Writer) error {
-		out := bufio.NewWriter(w)
-		write := func(column int, text string) {
-			out.WriteString(csvField(text))
-			end := byte(',')
-			if column == space.Sites-1 {
-				end = '\n'
-			}
-			out.WriteByte(end)
-		}
-		for i, name := range p.Data.Columns {
-			write(i, name)
-		}
-		for i, v := range states {
-			site, text := i%space.Sites, strconv.Itoa(int(v))
-			if p.Data.ValueNames != nil && p.Data.ValueNames[site] != nil {
-				text = p.Data.ValueNames[site][v]
-			}
-			write(site, text)
-		}
-		return out.Flush()
-	})
-}
-
-// csvField formats a field of a CSV table, with quotes if necessary. A single empty field also needs them, since the line would be empty.
-func csvField(text string) string {
-	if text == "" || strings.ContainsAny(text, "\",;\t\r\n ") {
-		return `"` + strings.ReplaceAll(text, `"`, `""`) + `"`
-	}
-	return text
 }

@@ -1,0 +1,57 @@
+package main
+
+import (
+	"bytes"
+	"encoding/csv"
+	"slices"
+	"strconv"
+
+	"github.com/kelvin-ebm/kelvin/pkg/local"
+)
+
+// checkSampleFiles checks the names of the files that sample writes. ofRun says that a trained model is sampled.
+func checkSampleFiles(out, diagnostics, temperingOut string, ofRun, trajectory bool) error {
+	formats := []string{"npz", "csv"}
+	if ofRun {
+		formats = append(formats, "fasta")
+	}
+	if err := checkOutput("--out", out, formats...); err != nil {
+		return err
+	}
+	if trajectory && slices.Contains(formats[1:], formatOf(out)) {
+		return usageErrorf("--out: %s, want a name that ends in .npz with --trajectory", out)
+	}
+	if err := checkOutput("--diagnostics", diagnostics, "npz"); err != nil {
+		return err
+	}
+	return checkFolderName("--tempering-out", temperingOut)
+}
+
+// checkSamplesOf returns a usage error if the samples of a run cannot have the format that out says.
+func checkSamplesOf(run *local.Run, out string) error {
+	if formatOf(out) == "fasta" && run.Parts.Data.Letters == "" {
+		return usageErrorf("--out: %s, but the data of the run are no aligned sequences: want a name that ends in .npz or .csv", out)
+	}
+	return nil
+}
+
+// writeEnergySamples writes samples of dim coordinates as npz, or as a table with the columns x1, x2, … if the name ends in .csv.
+func writeEnergySamples(path string, s *local.EnergySamples, dim int) error {
+	if formatOf(path) != "csv" {
+		return local.WriteArrays(path, s.Arrays(dim))
+	}
+	var text bytes.Buffer
+	table, record := csv.NewWriter(&text), make([]string, dim)
+	for j := range record {
+		record[j] = "x" + strconv.Itoa(j+1)
+	}
+	_ = table.Write(record) // cannot fail: it writes to memory
+	for row := range slices.Chunk(s.X, dim) {
+		for j, v := range row {
+			record[j] = strconv.FormatFloat(float64(v), 'g', -1, 32)
+		}
+		_ = table.Write(record)
+	}
+	table.Flush()
+	return local.WriteFile(path, text.Bytes())
+}
