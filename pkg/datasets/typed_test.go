@@ -212,6 +212,7 @@ func TestJSONIsReadByItsTypes(t *testing.T) {
 		{name: "no separators of thousands", file: lines(`{"x": 1.5}`, `{"x": "1,234"}`), want: `error: record 2, key x: "1,234", want a number`},
 		{name: "None is a class", file: lines(`{"x": 0.5, "k": "None"}`, `{"x": 1.5, "k": "NA"}`, `{"x": 2.5, "k": "None"}`, `{"x": 3.5, "k": NaN}`), keys: Config{Missing: "drop"}, want: "x [0.5 1.5 2.5] [1 0 1] [NA None]"},
 		{name: "codes are text", file: lines(`{"zip": "01", "x": 0.5}`, `{"zip": "1", "x": 1.5}`, `{"zip": "01", "x": 2.5}`), want: "x [0.5 1.5 2.5] [0 1 0] [01 1]"},
+		{name: "a UUID is no date", file: lines(`{"u": "7ce-4b0-b19", "x": 0.5}`, `{"u": "8ea-4c7-fb1", "x": 1.5}`), want: "x [0.5 1.5]", note: "column u is text"},
 		{name: "amounts are text", file: weights, want: "x [0.5 1.5]", note: "column w is text"},
 		{name: "text that is asked for", file: weights, keys: Config{Columns: []string{"w"}}, want: "w [12 13]"},
 		{name: "a comma in text beside numbers", file: lines(`{"s": "1,5", "x": 0.125}`, `{"s": "2,5", "x": 1.125}`), keys: Config{Columns: []string{"s", "x"}}, want: "s|x [1.5 0.125 2.5 1.125]"},

@@ -108,7 +108,7 @@ func (t *reader) holdsText(sample []record, c int) bool {
 			codes++
 		case k == boolean, isPlainNumber(f), isInfinite(f), t.source == fromSheet && (k == number || k == amount):
 			values++
-		case '0' <= f[0] && f[0] <= '9' && isDate(f):
+		case '0' <= f[0] && f[0] <= '9' && isDate(f) && strings.Trim(f, "0123456789-/.:+ TZ") == "": // a UUID has dashes too
 			dates++
 		default:
 			words++
