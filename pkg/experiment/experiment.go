@@ -217,6 +217,8 @@ func build(root *node, name string, known []Fault, sizeOf sizeReader) (*Config, 
 			c.Name = usertext.Name(c.Name, 100)
 		}
 		c.filled = map[string]bool{"name": true}
+	} else if !nameForm.MatchString(c.Name) && isOrdinaryName(c.Name) {
+		c.Name = usertext.Name(c.Name, 100)
 	}
 	c.Resolve()
 	errs := flatten(c.Validate())

@@ -23,8 +23,10 @@ type head struct {
 func (t *reader) findHead(records []record) (*head, error) {
 	var remarks []record
 	body := records[:0:0]
+	wide := slices.ContainsFunc(records, func(r record) bool { return r.filled() > 1 })
 	for _, r := range records {
-		if t.isRemark(r) {
+		// In a sheet, "% fat" is a name and "#ff0000" a value: only a single cell above a wider table can be a comment.
+		if t.isRemark(r) && (t.source == fromText || wide && len(body) == 0 && r.filled() == 1) {
 			if len(body) == 0 {
 				remarks = append(remarks, r)
 			}
@@ -84,7 +86,7 @@ func (t *reader) findHead(records []record) (*head, error) {
 
 // widthOf returns the number of columns: the usual number of fields, without empty ones at the end of all rows.
 func (t *reader) widthOf(body []record) int {
-	width, _, _ := usualWidth(body, t.comma)
+	width := t.usualFields(body)
 	filled := 0
 	for _, r := range body {
 		if len(r.fields) <= width || r.width() <= width {
@@ -94,10 +96,19 @@ func (t *reader) widthOf(body []record) int {
 	return max(1, min(width, filled))
 }
 
+// usualFields returns the most frequent number of fields. In a text, lines that may be comments do not count.
+func (t *reader) usualFields(body []record) int {
+	if t.source != fromText {
+		return usualLength(body)
+	}
+	width, _, _ := usualWidth(body, t.comma)
+	return width
+}
+
 // belowPreamble removes the lines above a table that have fewer fields: descriptions by instruments and databases, which may contain
 // numbers. A line with one field less is kept, since R writes the names of columns that way.
 func (t *reader) belowPreamble(body []record) []record {
-	usual, _, _ := usualWidth(body, t.comma)
+	usual := t.usualFields(body)
 	i := slices.IndexFunc(body, func(r record) bool { return len(r.fields) == usual })
 	if i <= 0 || usual < 3 || t.commaHint(len(body[i-1].fields), usual) != "" {
 		return body
@@ -417,6 +428,9 @@ func (h *head) begin(t *reader, rows []record, names *record, width int) error {
 	if len(found) == width-1 && names.width() == width-1 && t.namesRows(rows) {
 		found = append([]string{""}, found...)
 	}
+	if t.source != fromText && len(found) < width && slices.ContainsFunc(found[1:], func(name string) bool { return name != "" }) {
+		found = append(found, make([]string, width-len(found))...) // files leave out empty cells at the end of a row
+	}
 	if n := len(found); len(rows) > 0 && (names.width() > width || n < width) {
 		return refuse(t.place(rows[0], 0), Keys{}, "%d fields, want %d as the first line has%s", len(rows[0].fields), n, t.commaHint(n, len(rows[0].fields)))
 	}
@@ -450,7 +464,7 @@ func (h *head) begin(t *reader, rows []record, names *record, width int) error {
 // namesRows reports whether the first column has the names or numbers of the rows, in a table with one name less than columns. R writes and
 // prints tables in this way. If commas separate the cells, a few numbers without quotes are not enough: 1,5 may be one number.
 func (t *reader) namesRows(rows []record) bool {
-	if len(rows) < 2 {
+	if len(rows) < 2 || t.source != fromText {
 		return false
 	}
 	if t.comma != ' ' && t.comma != '\t' && !(t.sample != nil && bytes.HasPrefix(t.from(rows[0].line), []byte(`"`))) && len(rows) < 5 {
