@@ -68,7 +68,7 @@ def here() -> Platform:
     xla = (
         tag == "linux_x86_64"
         and any(shutil.which(c) for c in (os.environ.get("CC", "cc"), "gcc", "clang"))
-        and "musl" not in machine.libc_ver()[0]
+        and machine.libc_ver()[0] == "glibc"  # on musl the name is empty in older Pythons
     )
     return Platform("here", tag, {"CGO_ENABLED": "1" if xla else "0"}, xla=xla)
 
@@ -193,6 +193,10 @@ def build(to: Platform, folder: Path) -> Path:
 # The hooks of PEP 517.
 
 
+class UnsupportedOperation(NotImplementedError):
+    """Tells a frontend that there is no source archive, so that it may build a wheel from the checkout."""
+
+
 def get_requires_for_build_wheel(config_settings: Any = None) -> list[str]:
     return []
 
@@ -202,7 +206,7 @@ def build_wheel(wheel_directory: str, config_settings: Any = None, metadata_dire
 
 
 def build_sdist(sdist_directory: str, config_settings: Any = None) -> str:
-    raise NotImplementedError("there is no source archive: the program is built from a checkout")
+    raise UnsupportedOperation("there is no source archive: the program is built from a checkout, with `python -m build --wheel`")
 
 
 def main() -> None:
