@@ -71,7 +71,12 @@ func TestLaddersOfDiscreteModels(t *testing.T) {
 					t.Fatal(err)
 				}
 				round(t, s, RoundOptions{Scans: 50}, nil)
-				const scans = 300
+				// Over 300 scans, log Z of the spins has a standard deviation of 0.05 from seed to seed, as the jackknife says too, since
+				// walkers pass the transition slowly. Five times as many scans make it 0.05/√5 = 0.022: the tolerance is 4.5 of these.
+				scans := 300
+				if tc.barrier > 2 {
+					scans *= 5
+				}
 				values := tc.energy.Space().Values
 				shares := make([]float64, cfg.Chains) // of the first value in each ladder: they are independent of each other
 				r := round(t, s, RoundOptions{Scans: scans}, func(x []float32) {
