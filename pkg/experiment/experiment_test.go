@@ -487,6 +487,25 @@ func FuzzParse(f *testing.F) {
 	})
 }
 
+// The mass of 1 that hmc has by default goes with a mixture, also in the run's own file, where it is written out.
+func TestTablesWithHMC(t *testing.T) {
+	const table = "name: a\ndata: {dataset: csv, path: a.csv}\ntrain: {steps: 9}\n"
+	for settings, want := range map[string]string{
+		"sampler: {kind: hmc}":                                  "mixture",
+		"sampler: {kind: hmc, mass: 1}\nmodel: {base: mixture}": "mixture",
+		"sampler: {kind: hmc, mass: 1}":                         "gaussian",
+		"sampler: {kind: hmc, mass: 2}":                         "gaussian",
+	} {
+		if c := parse(t, table+settings); c.Model.Base != want {
+			t.Errorf("%s: model.base: %s, want %s", settings, c.Model.Base, want)
+		}
+	}
+	_, err := Parse("a.yaml", []byte(table+"sampler: {kind: hmc, mass: 2}\nmodel: {base: mixture}"), nil)
+	if err == nil || !strings.Contains(err.Error(), "mixture cannot be combined with sampler.box, clamp or mass") {
+		t.Errorf("a mixture with a mass of 2: error %v, want one about the mass", err)
+	}
+}
+
 func TestRecordsBeginAsAMixture(t *testing.T) {
 	for data, want := range map[string]string{
 		"{dataset: csv, path: a.csv}":                "mixture",

@@ -3,14 +3,16 @@ package experiment
 import (
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
-// table reports whether a network learns a table of real numbers with a ladder, and the other keys allow a mixture as its base.
+// table reports whether a network learns a table of real numbers with a ladder, and the other keys allow a mixture as its base. An
+// experiment that sets sampler.mass has a Gaussian by default, also with a mass of 1.
 func (c *Config) table() bool {
-	return c.Data.IsTable() && !c.discrete() && c.Model.Kind == "mlp" && c.Loss.Compat != "torchebm" && c.mixtureFault() == ""
+	return c.Data.IsTable() && !c.discrete() && c.Model.Kind == "mlp" && c.Loss.Compat != "torchebm" && len(c.Sampler.Mass) == 0 && c.mixtureFault() == ""
 }
 
 // mixtureFault returns the setting that cannot be combined with a mixture as the base; "" if there is none.
@@ -25,7 +27,7 @@ func (c *Config) mixtureFault() string {
 		return "tempering.reference: " + c.Tempering.Reference + ", want gaussian: the mixture takes its place"
 	case c.Tempering.ReferenceScale != 0 && c.Tempering.ReferenceScale != usual.ReferenceScale:
 		return fmt.Sprintf("tempering.reference_scale: %g, leave it out: the mixture has its own widths", c.Tempering.ReferenceScale)
-	case len(s.Box) > 0 || len(s.Clamp) > 0 || len(s.Mass) > 0:
+	case len(s.Box) > 0 || len(s.Clamp) > 0 || slices.ContainsFunc(s.Mass, func(m float64) bool { return m != 1 }): // hmc fills in a mass of 1
 		return "sampler.box, clamp or mass, want none of them"
 	case c.Model.SpectralNorm != nil && *c.Model.SpectralNorm:
 		return "model.spectral_norm: true, want false: the network starts at 0"
