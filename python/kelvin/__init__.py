@@ -10,6 +10,7 @@ A program that is part of this package does all the computing. `kelvin --help` i
 from __future__ import annotations
 
 import importlib
+import os
 from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
@@ -18,6 +19,8 @@ if TYPE_CHECKING:
     from ._run import Run, open
     from ._samples import Samples
     from ._work import sample, train
+
+    __version__: str
 
 __all__ = ["EnergyDensity", "KelvinError", "KelvinWarning", "Run", "Samples", "open", "sample", "train"]
 
@@ -35,10 +38,20 @@ _HOMES = {
 
 def __getattr__(name: str) -> Any:
     """Loads a name when it is first used: the command line needs no NumPy."""
+    if name == "__version__":
+        return _version()
     if name not in _HOMES:
         raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
     return getattr(importlib.import_module(f".{_HOMES[name]}", __name__), name)
 
 
+def _version() -> str:
+    """The version in the metadata next to this package: another installation may be on the path too. A checkout has none."""
+    from importlib import metadata
+
+    folder = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
+    return next((found.version for found in metadata.distributions(name="kelvin-ebm", path=[folder])), "0+unknown")
+
+
 def __dir__() -> list[str]:
-    return sorted(__all__)
+    return sorted([*__all__, "__version__"])

@@ -29,9 +29,11 @@ class EnergyDensity(DensityMixin, BaseEstimator):
     def fit(self, X: Any, y: Any = None) -> EnergyDensity:
         """Trains on rows X [n, columns]; y is ignored."""
         X = validate_data(self, X, dtype="float64", ensure_min_samples=2)
-        seed = check_random_state(self.random_state).randint(1, 2**31 - 1)
-        self.run_ = train(X, steps=self.steps, out=self.out, progress=False, **{"seed": int(seed), **(self.sections or {})})
+        self.run_ = train(X, steps=self.steps, out=self.out, progress=False, **{"seed": self._seed(), **(self.sections or {})})
         return self
+
+    def _seed(self) -> int:
+        return int(check_random_state(self.random_state).randint(1, 2**31 - 1))
 
     def score_samples(self, X: Any) -> np.ndarray:
         """log p(x) [n] in nats. If log Z is not reliable, there is a warning: then only differences between rows can be trusted."""
@@ -47,6 +49,6 @@ class EnergyDensity(DensityMixin, BaseEstimator):
         return float(np.mean(self.score_samples(X)))
 
     def sample(self, n_samples: int = 1) -> np.ndarray:
-        """Draws rows [n_samples, columns] from the model."""
+        """Draws rows [n_samples, columns] from the model; the same at each call if random_state is a number, as in scikit-learn."""
         check_is_fitted(self)
-        return np.asarray(self.run_.sample(n_samples))
+        return np.asarray(self.run_.sample(n_samples, seed=self._seed()))

@@ -18,6 +18,8 @@ import weakref
 from collections.abc import Callable, Iterator
 from typing import IO, Any, NoReturn
 
+from . import _keywords
+
 Event = dict[str, Any]
 
 
@@ -223,11 +225,11 @@ def _end(process: subprocess.Popen[bytes], errors: IO[bytes]) -> None:
 
 
 def warn(text: str) -> None:
-    """Issues a warning that points to the user's line that called this package."""
+    """Issues a warning that points to the user's line that called this package. Flags and keys in the text become keywords."""
     level, frame = 1, sys._getframe()
     while frame.f_back and frame.f_globals.get("__package__") == __package__:
         level, frame = level + 1, frame.f_back
-    warnings.warn(text, KelvinWarning, stacklevel=level)
+    warnings.warn(_keywords.advice(text), KelvinWarning, stacklevel=level)
 
 
 def failure(said: str, code: int) -> KelvinError:
@@ -251,7 +253,7 @@ def failure(said: str, code: int) -> KelvinError:
 def _sentence(fault: Event) -> str:
     place = ":".join(str(fault[k]) for k in ("file", "line") if fault.get(k))
     text = fault["text"] if not place or str(fault.get("file")) in fault["text"] else f"{place}: {fault['text']}"
-    return f"{text}; {fault['next']}" if fault.get("next") else text
+    return _keywords.flags(f"{text}; {fault['next']}" if fault.get("next") else text)
 
 
 def main() -> NoReturn:
@@ -261,5 +263,9 @@ def main() -> NoReturn:
     except KelvinError as missing:
         sys.exit(f"kelvin: {missing}")
     if sys.platform == "win32":  # there a process cannot replace itself by another
+        # The console sends Ctrl+C to both processes. On KeyboardInterrupt, subprocess would kill the program while it saves.
+        for name in ("SIGINT", "SIGBREAK"):
+            if hasattr(signal, name):
+                signal.signal(getattr(signal, name), lambda *_: None)  # the program would inherit SIG_IGN
         sys.exit(subprocess.call([program, *sys.argv[1:]], env=environment()))
     os.execve(program, ["kelvin", *sys.argv[1:]], environment())

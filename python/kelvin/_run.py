@@ -5,13 +5,16 @@ from __future__ import annotations
 import builtins
 import html
 import json
+import operator
 import os
+import secrets
 import tempfile
 from typing import Any
 
 import numpy as np
 
-from . import _data, _models, _program
+from . import _checks, _data, _keywords, _models, _program
+from ._figure import Figure
 from ._samples import Samples
 
 
@@ -28,6 +31,10 @@ class Run:
         self._session: tuple[float, _program.Session] | None = None  # and the time of the state that it has read
         if not os.path.exists(self._path("run.json")):
             raise FileNotFoundError(f"{self.folder}: no run.json in it, want the folder of a run")
+
+    def __getstate__(self) -> dict[str, Any]:
+        """A copy or a pickle names the folder, and starts its own process."""
+        return {**self.__dict__, "_session": None}
 
     def _path(self, name: str) -> str:
         return os.path.join(self.folder, name)
@@ -75,11 +82,20 @@ class Run:
         return _models.load(model, self.folder)
 
     def sample(self, n: int = 1000, *, seed: int | None = None, label: int | None = None) -> Samples:
-        """Draws n states from the model, in the units of the data. A model with labels draws them in turn, or only the given one."""
+        """Draws n states from the model, in the units of the data. A model with labels draws them in turn, or only the given one.
+
+        Each call gives new rows, unless it has the same seed. If the chains have not mixed, there is a KelvinWarning.
+        """
+        fields = {"samples": operator.index(n), "seed": secrets.randbits(63) if seed is None else operator.index(seed)}
+        if label is not None:
+            fields["label"] = operator.index(label)
         with tempfile.TemporaryDirectory() as folder:
             out = os.path.join(folder, "samples.npz")
-            named = {key: value for key, value in (("seed", seed), ("label", label)) if value is not None}
-            return read_samples(out, self._ask("sample", samples=n, trajectory=True, out=out, **named))
+            found = self._ask("sample", trajectory=True, out=out, **fields)
+            samples = read_samples(out, found)
+        # Every chain makes a fixed number of scans for each of its rows, so that more rows measure longer.
+        _checks.sampling(found, longer=f"draw n={max(4 * n, 4000)} rows")
+        return samples
 
     def energy(self, x: Any, gradient: bool = False) -> Any:
         """E(x) [n] of rows x [n, ...]; with gradient also ∇E, of x's shape. Low energies are likely."""
@@ -96,27 +112,23 @@ class Run:
         evaluation = self.evaluation
         doubt = evaluation.get("nll_doubt") or ("" if evaluation.get("log_z") is not None else "log Z was not measured")
         if doubt:
-            raise _program.KelvinError(f"{self.folder}: no log_prob: {doubt}", "invalid")
+            raise _program.KelvinError(f"{self.folder}: no log_prob: {_keywords.advice(doubt)}", "invalid")
         return np.asarray(-self.energy(x) - evaluation["log_z"])
 
     def diagnose(self) -> dict[str, Any]:
-        """How well the ladder mixes, as `coordinator tempering diagnose` finds it."""
-        return dict(json.loads(_program.run("tempering", "diagnose", "--run", self.folder, "-o", "json")))
+        """How well the ladder mixes, as `coordinator tempering diagnose` finds it. If it does not mix, there is a KelvinWarning."""
+        found = dict(json.loads(_program.run("tempering", "diagnose", "--run", self.folder, "-o", "json")))
+        _checks.ladder(found.get("verdict"), self.folder)
+        return found
 
-    def plot(self, kind: str = "landscape") -> Any:
+    def plot(self, kind: str = "landscape") -> Figure:
         """A figure by the program: landscape, samples, curves, ladder, barrier, trips and others of `coordinator plot`. A notebook shows
-        it."""
-        from IPython.display import SVG
+        it, and its method save writes it to a file."""
+        return Figure(self.folder, kind)
 
-        with tempfile.TemporaryDirectory() as folder:
-            out = os.path.join(folder, "figure.svg")
-            _program.run("plot", kind, "--run", self.folder, "--out", out)
-            with builtins.open(out, encoding="utf-8") as f:
-                return SVG(f.read())
-
-    def to_arviz(self, n: int = 4000) -> Any:
+    def to_arviz(self, n: int = 4000, *, seed: int | None = None) -> Any:
         """Chains with n states together, as ArviZ's InferenceData."""
-        return self.sample(n).to_arviz()
+        return self.sample(n, seed=seed).to_arviz()
 
     def _repr_html_(self) -> str:
         """In a notebook a run shows its report."""
@@ -147,5 +159,5 @@ def read_samples(path: str, found: dict[str, Any], shape: tuple[int, ...] | None
         trajectory=trajectory,
         log_z=log_z.get("value"),
         log_z_error=log_z.get("std_err"),
-        verdict=found.get("verdict"),
+        verdict=_keywords.advice(found["verdict"]) if found.get("verdict") else None,
     )

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import copy
 from typing import Any
 
 import numpy as np
@@ -11,8 +12,8 @@ class Samples(np.ndarray):
     """An array [n, ...] of states in the units of the data, with what the sampler found.
 
     energy [n] is E(x) of each state, chain [n] the number of its chain, log_z the logarithm of the integral of exp(-E) with its standard
-    error log_z_error, and verdict says in words whether the chains have mixed. Values that do not exist are None. Selections and results of
-    arithmetic are plain arrays.
+    error log_z_error, and verdict says in words whether the chains have mixed. Values that do not exist are None. Copies and pickles keep
+    all of them; selections and results of arithmetic are plain arrays.
     """
 
     energy: np.ndarray | None
@@ -32,6 +33,25 @@ class Samples(np.ndarray):
     def __array_finalize__(self, of: Any) -> None:
         for name in Samples.__annotations__:
             setattr(self, name, None)
+
+    def _found(self) -> dict[str, Any]:
+        return {name: getattr(self, name) for name in Samples.__annotations__}
+
+    def copy(self, order: Any = "C") -> Samples:
+        return Samples(self.x.copy(order), **copy.deepcopy(self._found()))
+
+    def astype(self, *args: Any, **options: Any) -> Any:
+        converted = super().astype(*args, **options)
+        return Samples(converted, **self._found()) if isinstance(converted, Samples) else converted
+
+    def __copy__(self) -> Samples:
+        return self.copy("K")
+
+    def __deepcopy__(self, memo: Any) -> Samples:
+        return self.copy("K")
+
+    def __reduce_ex__(self, protocol: Any) -> tuple[Any, ...]:
+        return _unpickle, (self.x, self._found())
 
     def __getitem__(self, key: Any) -> Any:
         return np.asarray(self)[key]
@@ -60,3 +80,8 @@ class Samples(np.ndarray):
             return arviz.from_dict(posterior={"x": self.trajectory})
         except TypeError:  # since ArviZ 1
             return arviz.from_dict({"posterior": {"x": self.trajectory}})
+
+
+def _unpickle(x: np.ndarray, found: dict[str, Any]) -> Samples:
+    """Pickles name this function, so it must keep its name and its module."""
+    return Samples(x, **found)

@@ -4,16 +4,19 @@ from __future__ import annotations
 
 import itertools
 import json
+import math
 import os
 import tempfile
 from typing import Any
 
 import numpy as np
 
-from . import _data, _models, _program
+from . import _checks, _data, _models, _program
 from ._progress import Progress
 from ._run import Run, read_samples
 from ._samples import Samples
+
+_CHAINS = 64  # ladders in parallel, as in `coordinator sample`
 
 
 def train(
@@ -38,6 +41,8 @@ def train(
     sections: the sections of an experiment, with the keys of the reference: tempering={"rungs": 8}, optimizer={"lr": 1e-3}, seed=7.
 
     An interrupt, such as a notebook's stop button, saves the state; the same call with resume=True continues from there.
+
+    There is a KelvinWarning if the chains do not mix, if the model is no better than a simple estimate, or if the network was discarded.
     """
     folder = os.fspath(out) if out is not None else _new_folder("runs", "model")
     with tempfile.TemporaryDirectory(prefix="kelvin-") as inputs:  # the run keeps copies of these files
@@ -55,9 +60,18 @@ def train(
             json.dump(experiment, f, indent=1, default=_plain)  # JSON is YAML
         # A run keeps the settings with which it began; only the number of steps may change.
         going_on = ["--resume", "--set", f"train.steps={experiment['train']['steps']}"] if resume else []
+        warned: set[str] = set()
         with Progress(folder, show=progress) as shown:
-            _program.run("train", file, "--out", folder, "--keep-data", *going_on, events=shown)
-    return Run(folder)
+
+            def hear(event: dict[str, Any]) -> None:
+                if event.get("event") == "note" and event.get("level") == "warning":
+                    warned.add(event.get("code", ""))
+                shown(event)
+
+            _program.run("train", file, "--out", folder, "--keep-data", *going_on, events=hear)
+    run = Run(folder)
+    _checks.training(run.evaluation, warned)
+    return run
 
 
 def _plain(value: Any) -> Any:
@@ -88,6 +102,7 @@ def sample(
     scale: float | None = None,
     beta: float = 1.0,
     seed: int = 1,
+    scans: int | None = None,
     progress: bool = True,
     **sections: Any,
 ) -> Samples:
@@ -95,9 +110,11 @@ def sample(
 
     energy: a function in torch or jax.numpy that takes states [batch, dim] and returns [batch], a torch.nn.Module, or (f, params) of JAX.
     scale: a width around 0 that includes all modes, where the ladder begins; by default it is found automatically.
+    scans: the number of scans to measure at least, 2500 by default.
     sections: `tempering` and `sampler` with the keys of their reference, such as tempering={"rungs": 12}, sampler={"kind": "hmc"}.
 
-    The result is an array with energies, log_z and a verdict in words, see Samples.
+    The result is an array with energies, log_z and a verdict in words, see Samples. Unless the verdict is "mixes", there is a
+    KelvinWarning.
     """
     shape = (dim,) if isinstance(dim, int) else tuple(dim)
     if unknown := set(sections) - {"tempering", "sampler"}:
@@ -106,6 +123,12 @@ def sample(
     flags: list[object] = ["--samples", n, "--beta", beta, "--seed", seed, "--dim", int(np.prod(shape))]
     if scale is not None:
         flags += ["--reference-std", scale]
+    if scans is not None:
+        if scans < 1:
+            raise ValueError(f"scans: {scans}, want at least 1")
+        # The program ends when it has n rows, whatever --scans says: so the gap between the rows of a chain sets the length.
+        chains = tempering.pop("chains", _CHAINS)
+        flags += ["--chains", chains, "--gap", math.ceil(scans / max(1, math.ceil(n / max(1, chains))))]
     for key, flag in (("kind", "--sampler"), ("steps", "--steps"), ("step_size", "--step-size")):
         if key in sampler:
             flags += [flag, json.dumps(sampler.pop(key), default=_plain).strip('"')]
@@ -127,4 +150,6 @@ def sample(
             shown(event)
 
         _program.run("sample", "--model", keys["path"], *weights, *flags, "--trajectory", "--out", out, events=hear)
-        return read_samples(out, found, shape)
+        samples = read_samples(out, found, shape)
+    _checks.sampling(found)
+    return samples

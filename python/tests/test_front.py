@@ -1,8 +1,11 @@
 """Tests the package without the program that computes: what it passes on, and how it handles the answers."""
 
 import _thread
+import copy
 import json
 import os
+import pickle
+import signal
 import subprocess
 import sys
 import threading
@@ -157,6 +160,40 @@ def test_samples_are_an_array_with_more(program, tmp_path):
     assert type(s[s[:, 0] > 5]) is np.ndarray and type(s.mean(0)) is np.ndarray and s.mean() == 5.5 and type(s * 2) is np.ndarray
     assert program.calls[0][:3] == ["session", "--run", str(tmp_path / "r")]
     assert (program.calls[1]["samples"], program.calls[1]["seed"]) == (6, 3)
+
+
+@pytest.mark.parametrize(
+    "duplicate",
+    [lambda s: s.copy(), copy.copy, copy.deepcopy, lambda s: s.astype("float64")]
+    + [lambda s, p=p: pickle.loads(pickle.dumps(s, p)) for p in (2, pickle.HIGHEST_PROTOCOL)],
+)
+def test_copies_of_samples_keep_what_was_found(duplicate):
+    s = kelvin.Samples(np.float32([[1, 2], [3, 4]]), energy=np.array([5.0, 6.0]), log_z=1.25, log_z_error=0.01, verdict="mixes")
+    other = duplicate(s)
+    assert type(other) is kelvin.Samples and other.tolist() == [[1, 2], [3, 4]] and not np.shares_memory(s, other)
+    assert (other.log_z, other.log_z_error, other.verdict, list(other.energy), other.chain) == (1.25, 0.01, "mixes", [5, 6], None)
+
+
+def test_a_run_that_has_answered_can_be_copied(program, tmp_path):
+    np.savez(tmp_path / "e.npz", energy=np.array([1.0, 2.0]))
+    program.plays(session={"energy": {"copy": str(tmp_path / "e.npz"), "result": {}}})
+    run = kelvin.open(run_folder(tmp_path / "r"))
+    run.energy(np.zeros((2, 2)))
+    for other in (copy.deepcopy(run), pickle.loads(pickle.dumps(run))):
+        assert list(other.log_prob(np.zeros((2, 2)))) == [-2.5, -3.5]
+
+
+def test_on_windows_the_command_waits_for_the_program_after_an_interrupt(program, tmp_path):
+    """The program gets no signal here, and ends when its input does: it is as slow to save as the test wants."""
+    ready = tmp_path / "ready"
+    program.plays(version={"wait": str(ready), "errors": ["saved"], "exit": 130})
+    code = "import signal, sys, kelvin._program as p; signal.signal(2, signal.default_int_handler); sys.platform = 'win32'; p.main()"
+    env = {**os.environ, "PYTHONPATH": os.pathsep.join(sys.path)}
+    with subprocess.Popen([sys.executable, "-c", code, "version"], env=env, stdin=subprocess.PIPE, stderr=subprocess.PIPE) as command:
+        while not ready.exists() and command.poll() is None:
+            time.sleep(0.01)
+        command.send_signal(signal.SIGINT)
+        assert command.communicate()[1] == b"saved\n" and command.returncode == 130
 
 
 def test_a_log_z_in_doubt_gives_no_log_prob(program, tmp_path):

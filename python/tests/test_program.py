@@ -13,7 +13,10 @@ import numpy as np
 import pytest
 
 REAL = os.environ.get("KELVIN_TEST_PROGRAM", "")
-pytestmark = pytest.mark.skipif(not REAL, reason="KELVIN_TEST_PROGRAM names no program")
+pytestmark = [
+    pytest.mark.skipif(not REAL, reason="KELVIN_TEST_PROGRAM names no program"),
+    pytest.mark.filterwarnings("ignore::kelvin.KelvinWarning"),  # most trainings here are too short to be good
+]
 EXAMPLES = pathlib.Path(__file__).parents[2] / "examples/python"
 SMALL = {
     "tempering": {"rungs": 3, "chains": 16},
@@ -44,6 +47,45 @@ def test_from_an_array_to_samples_and_likelihoods():
     assert np.allclose((up - down) / (2 * h), gradient[:, 0], atol=0.02)  # single precision
     again = kelvin.open("r")
     assert np.array_equal(again.energy(x[:3]), energy)
+
+
+def test_samples_are_new_unless_they_have_a_seed():
+    run = kelvin.train(rows(), steps=5, out="r", **SMALL)
+    first, second, seeded, other = run.sample(32), run.sample(32), run.sample(32, seed=np.int64(7)), run.sample(32, seed=8)
+    assert not np.isin(first, second).any() and not np.isin(seeded, other).any()
+    assert np.array_equal(seeded, run.sample(32, seed=7)) and np.array_equal(seeded, kelvin.open("r").sample(32, seed=7))
+
+
+def test_figures_need_no_ipython(monkeypatch):
+    monkeypatch.setitem(sys.modules, "IPython", None)
+    figure = kelvin.train(rows(), steps=20, out="r", **SMALL).plot()
+    assert "<svg" in figure.data and figure._repr_svg_() == figure.data
+    figure.save("my figure.png")
+    assert pathlib.Path("my figure.png").read_bytes().startswith(b"\x89PNG")
+
+
+def test_a_model_that_has_not_learnt_warns():
+    x = rows()
+    x[::2] += [8, 0]  # two clusters, which the Gaussian base does not have
+    with pytest.warns(kelvin.KelvinWarning, match=r"explains the test rows better by .* more steps=… than 2"):
+        kelvin.train(x, {"base": "gaussian"}, steps=2, **SMALL)
+
+
+def test_a_discarded_network_warns():
+    """The rows are normal, so that the base is right, and large steps can only harm it."""
+    with pytest.warns(kelvin.KelvinWarning, match="the network was discarded.*the model is a normal distribution"):
+        run = kelvin.train(rows(), steps=50, optimizer={"lr": 0.1, "min_drift_ess": 0}, **SMALL)
+    assert run.evaluation["kept_step"] == 0
+
+
+def test_chains_that_do_not_mix_warn_and_their_advice_can_be_followed(monkeypatch):
+    exported(monkeypatch, EXAMPLES.parents[1] / "pkg/models/testdata/python/TwoWells.onnx")
+    measured = []
+    monkeypatch.setattr("kelvin._progress.Progress.__call__", lambda _, event: measured.append(event.get("scans") or 0))
+    with pytest.warns(kelvin.KelvinWarning, match=r"the samples are not reliable: .*\(scans=\d+\)"):
+        kelvin.sample(object(), dim=2, n=8, scans=1, tempering={"rungs": 12, "chains": 8})
+    kelvin.sample(object(), dim=2, n=8, scans=3000, tempering={"rungs": 12, "chains": 8})
+    assert max(measured) >= 3000
 
 
 def test_an_interrupted_training_comes_to_the_same_digest():
@@ -123,7 +165,7 @@ def test_the_example_of_the_package_index_runs(quick):
     pytest.importorskip("sklearn")
     readme = (EXAMPLES.parents[1] / "python/README.md").read_text(encoding="utf-8")
     exec(readme.split("```python\n")[1].split("```")[0], found := {})
-    assert found["run"].evaluation["step"] == 30
+    assert found["run"].evaluation["step"] == 20
 
 
 @pytest.mark.parametrize("name", ["density", "network", "posterior"])

@@ -57,6 +57,8 @@ def test_every_file_is_recorded_and_the_program_may_run(wheel):
 def test_it_works_in_an_environment_and_in_a_folder(wheel, tmp_path):
     pip("--target", tmp_path / "folder", wheel)
     assert "this" in run(sys.executable, "-m", "kelvin", "version", PYTHONPATH=str(tmp_path / "folder"))
+    version = run(sys.executable, "-c", "import kelvin; print(kelvin.__version__)", PYTHONPATH=str(tmp_path / "folder"))
+    assert version.strip() == wheel.name.split("-")[1]
     run(sys.executable, "-m", "venv", "--without-pip", tmp_path / "env")
     site = next((tmp_path / "env").glob("lib/python*/site-packages"))
     pip("--prefix", tmp_path / "env", "--ignore-installed", wheel)

@@ -1,0 +1,63 @@
+"""Warns of results that must not be used as they are."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Container
+from typing import Any
+
+from ._program import warn
+
+
+def fails(verdict: str | None) -> bool:
+    """Reports whether there is a verdict, and it is not "mixes". Flows have none."""
+    return verdict is not None and verdict != "" and not verdict.startswith("mixes")
+
+
+def sampling(found: dict[str, Any], longer: str = "") -> None:
+    """Warns unless the chains of `coordinator sample` have mixed. longer says how to measure longer, if the program does not."""
+    if fails(found.get("verdict")):
+        warn(_with_longer("; ".join([f"the samples are not reliable: {found['verdict']}", *found.get("warnings", [])]), longer))
+
+
+def ladder(verdict: str | None, folder: str) -> None:
+    """Warns unless the ladder of `coordinator tempering diagnose` has mixed."""
+    if fails(verdict):
+        warn(_with_longer(f"the ladder is not reliable: {verdict}", f"run `kelvin tempering diagnose --run {folder} --scans N`"))
+
+
+def training(evaluation: dict[str, Any], warned: Container[str]) -> None:
+    """Warns of what an evaluation has found. warned has the codes of the warnings during the training, which are not repeated."""
+    troubles, advice = evaluation.get("troubles", []), evaluation.get("advice", [])
+    for i, text in enumerate(advice):  # it begins with a sentence for each trouble
+        if i >= len(troubles) or troubles[i]["key"] not in warned:
+            warn(text)
+    if evaluation.get("kept_step") == 0:
+        warn(_discarded(evaluation.get("base")))
+    compared = [e for e in evaluation.get("simple_estimates", []) if e["better"] is not None and e["better"] >= 0]
+    if compared and not any(e["name"] in text for e in compared for text in advice):  # the program names only a certain difference
+        best = min(compared, key=lambda e: e["nll"])
+        warn(
+            f"the model is no better than a {best['name']} ({best['setting']}), which explains the test rows better by "
+            f"{best['better']:.3f} ± {best['std_err']:.3f} nats{', with log Z in doubt' if evaluation.get('nll_doubt') else ''}: "
+            "use that, or more train.steps, a larger network or more rows"
+        )
+    for verdict in dict.fromkeys([evaluation.get("verdict"), evaluation.get("samples_verdict")]):
+        if fails(verdict):
+            warn(_with_longer(f"the evaluation is not reliable: {verdict}", "raise evaluate.samples and evaluate.measure"))
+
+
+def _with_longer(text: str, how: str) -> str:
+    """Adds how to measure longer to a verdict that asks for it. The flag --scans has no keyword there."""
+    if not how or not re.search("measure (both )?longer|too short to say", text):
+        return text
+    return re.sub(r" \(--scans[^)]*\)", "", text) + f"; to measure longer, {how}"
+
+
+def _discarded(base: str | None) -> str:
+    why = "the network was discarded, since no step of the training made held-out rows more likely"
+    if base:
+        return f"{why}: the model is {base}; use more rows, or model.base: gaussian, with which the network learns the density itself"
+    return (
+        f"{why}: the model has its first weights; use a smaller optimizer.lr, more rows, or train.patience: 0, which keeps the last weights"
+    )

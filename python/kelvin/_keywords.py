@@ -1,0 +1,74 @@
+"""Rewrites the program's advice, which names flags and keys of an experiment file, with the keywords of this package."""
+
+from __future__ import annotations
+
+import json
+import re
+
+# The keyword of each flag that has one. With a dot it is a key of a section.
+_FLAGS = {
+    "beta": "beta",
+    "chains": "tempering.chains",
+    "dim": "dim",
+    "label": "label",
+    "out": "out",
+    "path": "tempering.path",
+    "reference-std": "scale",
+    "rungs": "tempering.rungs",
+    "sampler": "sampler.kind",
+    "samples": "n",
+    "scans": "scans",
+    "seed": "seed",
+    "step-size": "sampler.step_size",
+    "steps": "sampler.steps",
+}
+_NAMED = ("path", "sampler")  # flags whose value is a word
+
+_NUMBER = r"-?\d+(?:\.\d+)?(?:e[+-]?\d+)?"
+_VALUE = rf"\[[^\]]*\]|{_NUMBER}(?![\w-])|\w+|…"
+_COMMAND = r"`(?:coordinator|kelvin) (?P<command>[^`]*)`"
+_SETTING = rf"--(?P<setter>set|tempering) (?P<setting>[\w.]*\w)(?:=(?P<set_to>{_VALUE}))?"
+_FLAG = rf"--(?:(?P<named>{'|'.join(_NAMED)}) (?P<word>\w+)|(?P<flag>[a-z][a-z-]*)(?: (?P<number>{_NUMBER})\b)?)"
+_FLAGS_AND_COMMANDS = re.compile(rf"{_COMMAND}|(?<![^\s(])(?:{_SETTING}|{_FLAG})")
+
+# A key is not part of a path or of a file's name, such as data.csv. It has a value if a clause ends after that: in
+# "train.patience: no likelihood was certain" it has none.
+_SECTIONS = "averaging|backend|buffer|data|evaluate|loss|model|optimizer|sampler|tempering|train"
+_ENDINGS = "csv|json|mlir|npy|npz|onnx|parquet|safetensors|yaml"
+_KEY = rf"(?P<key>(?:{_SECTIONS})\.(?!(?:{_ENDINGS})\b)[a-z]\w*)(?:: (?P<value>{_VALUE})(?=$|[,;.)]| and | or ))?"
+_KEYS = re.compile(rf"`[^`]*`|(?<![^\s(]){_KEY}")
+
+
+def flags(text: str) -> str:
+    """A message with keywords in place of flags: `--rungs 12` becomes `tempering={"rungs": 12}`. Keys stay, since errors are about them."""
+    return _FLAGS_AND_COMMANDS.sub(_flag, text)
+
+
+def advice(text: str) -> str:
+    """A message with keywords in place of flags and keys: `optimizer.lr` becomes `optimizer={"lr": …}`."""
+    return _KEYS.sub(lambda m: _keyword(m["key"], m["value"]) if m["key"] else m[0], flags(text))
+
+
+def _flag(m: re.Match[str]) -> str:
+    if m["command"]:
+        return "kelvin.sample" if m["command"].startswith("sample --model") else f"`kelvin {m['command']}`"
+    if m["setter"]:
+        return _keyword(("tempering." if m["setter"] == "tempering" else "") + m["setting"], m["set_to"])
+    flag = m["named"] or m["flag"]
+    if flag == "resume":
+        return "resume=True"
+    return _keyword(_FLAGS[flag], m["word"] or m["number"]) if flag in _FLAGS else f"the command line's {m[0]}"
+
+
+def _keyword(key: str, value: str | None) -> str:
+    """The argument that sets a key to a value of YAML."""
+    if value is None or value == "…":
+        value = "…"
+    elif value in ("true", "false"):
+        value = value.title()
+    elif not re.fullmatch(rf"\[.*|{_NUMBER}", value):
+        value = json.dumps(value)
+    name, *inner = ["steps"] if key == "train.steps" else key.split(".")
+    for part in reversed(inner):
+        value = f'{{"{part}": {value}}}'
+    return f"{name}={value}"
