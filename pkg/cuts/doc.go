@@ -61,8 +61,8 @@ type Explored struct {
 
 // Add adds the statistics of a step.
 func (e *Explored) Add(accept []float64, nonFinite int) {
-	if e.Accept == nil {
-		e.Accept = make([]float64, len(accept))
+	if e.Accept == nil || len(e.Accept) < len(accept) { // on noise levels, the first steps have no chains
+		*e = Explored{Accept: make([]float64, len(accept))}
 	}
 	for k, a := range accept {
 		e.Accept[k] += a

@@ -66,11 +66,11 @@ func TestNoiseDefaultsFollowTheData(t *testing.T) {
 			t.Errorf("side %d: %s on %d rungs, chains from step %d, rates %+v", side, c.Model.Kind, c.Tempering.Rungs, *c.Loss.ContrastFrom, c.Optimizer.LR)
 		}
 		// Coordinators and replicas read the text without the data.
-		text, err := c.Marshal()
+		text, err := Marshal(c)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if again, err := parse(t, string(text)).Marshal(); err != nil || string(again) != string(text) {
+		if again, err := Marshal(parse(t, string(text))); err != nil || string(again) != string(text) {
 			t.Errorf("side %d: written and read without the data (%v):\n%s\nwant\n%s", side, err, again, text)
 		}
 	}

@@ -98,7 +98,7 @@ func (e Experiment) transfers(exchange string, holders []int, yield func(transfe
 			if e.Layout.Chains > 0 {
 				send(transfer{engine.GatheredBlob, lead, to, scans, scans * float64(e.gathered())})
 			}
-			send(transfer{engine.ThetaBlob, lead, to, 1, float64(4 * (e.Params + engine.NumScores))})
+			send(transfer{engine.ThetaBlob, lead, to, 1, float64(4 * (e.Params + e.scores()))})
 		}
 		for _, p := range places {
 			if e.Layout.Chains == 0 {
@@ -110,7 +110,7 @@ func (e Experiment) transfers(exchange string, holders []int, yield func(transfe
 			})
 		}
 		e.parts(places, func(from, to engine.Place) {
-			send(transfer{engine.PartBlob, holders[from.ID], holders[to.ID], 1, float64(4 * (e.Params + engine.NumScores))})
+			send(transfer{engine.PartBlob, holders[from.ID], holders[to.ID], 1, float64(4 * (e.Params + e.scores()))})
 		})
 		if e.Layout.Placement != "rung" || exchange != "state" {
 			continue
@@ -256,4 +256,12 @@ func (e Experiment) swaps(pair int) float64 {
 		return 0
 	}
 	return e.accepted(pair)
+}
+
+// scores is the number of scores of a step: the loss, the norm of the gradient, and the parts of the loss.
+func (e Experiment) scores() int {
+	if e.Noise {
+		return 4
+	}
+	return engine.NumScores
 }

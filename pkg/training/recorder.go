@@ -36,7 +36,8 @@ type Recorder struct {
 	schedule string
 	since    time.Time // time of the last record
 
-	sums cuts.Explored // over the steps after it, in this process
+	steps int           // after it, in this process
+	sums  cuts.Explored // over those of them that had chains
 }
 
 // NewRecorder returns a recorder that begins now.
@@ -46,6 +47,7 @@ func NewRecorder(cfg *experiment.Config) *Recorder {
 
 // Add adds the report of a step.
 func (r *Recorder) Add(report engine.Report) {
+	r.steps++
 	r.sums.Add(report.Accept, report.NonFinite)
 }
 
@@ -62,7 +64,7 @@ func (r *Recorder) explored(chains engine.Chained) cuts.Explored {
 // Record returns the record of the step that was added last; chains is nil without chains, and seconds is the time since the training
 // began. The caller resets the statistics of the pairs.
 func (r *Recorder) Record(report engine.Report, chains engine.Chained, seconds float64) runlog.Record {
-	rate := float64(r.sums.Steps) / max(time.Since(r.since).Seconds(), 1e-9)
+	rate := float64(r.steps) / max(time.Since(r.since).Seconds(), 1e-9)
 	stats := Swaps(chains)
 	rec := runlog.Record{Step: report.Step, Seconds: seconds}
 	rec.Set("loss", report.Loss)

@@ -31,52 +31,57 @@ def is_jax(energy: Any) -> bool:
     return isinstance(energy, tuple) and len(energy) == 2 and callable(energy[0])
 
 
-def export(energy: Any, example: np.ndarray, folder: str) -> dict[str, Any]:
+def export(energy: Any, example: np.ndarray, folder: str, noise: bool = False) -> dict[str, Any]:
     """Writes an energy into a folder and returns the keys of the section `model` that read it.
 
     energy is a module of PyTorch, a pair (f, params) of JAX with f(params, x), or a function of x in either library. example is a batch of
-    at least two states.
+    at least two states. With noise, the energy takes the noise level of each state, [batch], after x.
     """
-    example = np.ascontiguousarray(example[:2], "float32")
+    states = np.ascontiguousarray(example[:2], "float32")
+    inputs = (states, np.array([0.5, 1], "float32")) if noise else (states,)
     if is_jax(energy):
-        return _export_jax(energy[0], energy[1], example, folder)
+        return _export_jax(energy[0], energy[1], inputs, folder)
     if not callable(energy):
         raise TypeError(f"an energy of type {type(energy).__name__}: want a torch.nn.Module, a function of x, or (f, params) of JAX")
     try:
         import torch
     except ImportError:
-        return _export_jax(lambda _, x: energy(x), {}, example, folder)
+        return _export_jax(lambda _, *x: energy(*x), {}, inputs, folder)
     module = energy
     if not isinstance(energy, torch.nn.Module):
         try:
-            out = energy(torch.tensor(example))
+            out = energy(*map(torch.tensor, inputs))
         except Exception as refused:
-            return _other_library(energy, example, folder, refused)
+            return _other_library(energy, inputs, folder, refused)
         if not isinstance(out, torch.Tensor):
-            return _other_library(energy, example, folder, TypeError(f"it returned {type(out).__name__}"))
+            return _other_library(energy, inputs, folder, TypeError(f"it returned {type(out).__name__}"))
 
         class Function(torch.nn.Module):
             def forward(self, x: torch.Tensor) -> Any:
                 return energy(x)
 
-        module = Function()
+        class FunctionOfNoise(torch.nn.Module):
+            def forward(self, x: torch.Tensor, sigma: torch.Tensor) -> Any:
+                return energy(x, sigma)
+
+        module = FunctionOfNoise() if noise else Function()
     with contextlib.ExitStack() as quiet:  # the exporter prints its steps, and packages that could be installed
         quiet.enter_context(contextlib.redirect_stdout(io.StringIO()))
         quiet.callback(logging.disable, logging.root.manager.disable)
         logging.disable(logging.WARNING)
-        _helper().export(module, torch.tensor(example), os.path.join(folder, "energy.onnx"))
+        _helper().export(module, tuple(map(torch.tensor, inputs)), os.path.join(folder, "energy.onnx"))
     return {"kind": "onnx", "path": os.path.join(folder, "energy.onnx")}
 
 
-def _other_library(energy: Any, example: np.ndarray, folder: str, refused: Exception) -> dict[str, Any]:
+def _other_library(energy: Any, inputs: tuple[np.ndarray, ...], folder: str, refused: Exception) -> dict[str, Any]:
     """Treats a function as one of JAX if it does not work with PyTorch."""
     try:
         import jax.numpy as jnp
     except ImportError:
         raise _unwritable(refused) from refused
     try:
-        jnp.asarray(energy(jnp.asarray(example)))
-        return _export_jax(lambda _, x: energy(x), {}, example, folder)
+        jnp.asarray(energy(*map(jnp.asarray, inputs)))
+        return _export_jax(lambda _, *x: energy(*x), {}, inputs, folder)
     except Exception as also:
         raise _unwritable(also) from refused
 
@@ -88,9 +93,9 @@ def _unwritable(why: Exception) -> TypeError:
     )
 
 
-def _export_jax(f: Any, params: Any, example: np.ndarray, folder: str) -> dict[str, Any]:
+def _export_jax(f: Any, params: Any, inputs: tuple[np.ndarray, ...], folder: str) -> dict[str, Any]:
     paths = {"path": os.path.join(folder, "energy.mlir"), "params": os.path.join(folder, "first.safetensors")}
-    _helper().export_jax(f, params, example, paths["path"], paths["params"])
+    _helper().export_jax(f, params, inputs, paths["path"], paths["params"])
     return {"kind": "jax", **paths}
 
 

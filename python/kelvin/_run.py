@@ -81,20 +81,23 @@ class Run:
         """Puts the trained weights into a torch.nn.Module and returns it; for params of JAX it returns the trained params."""
         return _models.load(model, self.folder)
 
-    def sample(self, n: int = 1000, *, seed: int | None = None, label: int | None = None) -> Samples:
+    def sample(self, n: int = 1000, *, seed: int | None = None, label: int | None = None, raw: bool = False, quick: bool = False) -> Samples:
         """Draws n states from the model, in the units of the data. A model with labels draws them in turn, or only the given one.
 
         Each call gives new rows, unless it has the same seed. If the chains have not mixed, there is a KelvinWarning.
+
+        On the path noise the rows are denoised, unless raw is true. quick descends the noise levels without tests: these rows are approximate.
         """
         fields = {"samples": operator.index(n), "seed": secrets.randbits(63) if seed is None else operator.index(seed)}
         if label is not None:
             fields["label"] = operator.index(label)
+        fields |= {name: True for name, given in [("raw", raw), ("quick", quick), ("trajectory", not quick)] if given}
         with tempfile.TemporaryDirectory() as folder:
             out = os.path.join(folder, "samples.npz")
-            found = self._ask("sample", trajectory=True, out=out, **fields)
+            found = self._ask("sample", out=out, **fields)
             samples = read_samples(out, found)
-        # Every chain makes a fixed number of scans for each of its rows, so that more rows measure longer.
-        _checks.sampling(found, longer=f"draw n={max(4 * n, 4000)} rows")
+        if not quick:  # every chain makes a fixed number of scans for each of its rows, so that more rows measure longer
+            _checks.sampling(found, longer=f"draw n={max(4 * n, 4000)} rows")
         return samples
 
     def energy(self, x: Any, gradient: bool = False) -> Any:
@@ -108,7 +111,10 @@ class Run:
                 return (found["energy"], -found["score"].reshape(x.shape)) if gradient else found["energy"]
 
     def log_prob(self, x: Any) -> np.ndarray:
-        """log p(x) = -E(x) - log Z of rows x [n, ...], in nats. It is refused if log Z is not reliable enough."""
+        """log p(x) = -E(x) - log Z of rows x [n, ...], in nats. It is refused if log Z is not reliable enough.
+
+        On the path noise, p is the density of rows with the noise evaluation["nll_noise"].
+        """
         evaluation = self.evaluation
         doubt = evaluation.get("nll_doubt") or ("" if evaluation.get("log_z") is not None else "log Z was not measured")
         if doubt:

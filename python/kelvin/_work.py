@@ -34,8 +34,8 @@ def train(
 
     data: rows [n, ...] of NumPy, PyTorch, JAX, pandas or polars, or the path of a file or a folder.
     model: None for Kelvin's own network, a torch.nn.Module, or (f, params) of JAX with f(params, x) -> [n]; a dict has keys of the section
-        `model`, such as {"hidden": [128, 128]}.
-    steps: training steps, 3000 unless the section `train` says otherwise.
+        `model`, such as {"hidden": [128, 128]}. With tempering={"path": "noise"}, your model takes (x, sigma), with sigma [n].
+    steps: training steps, 3000 unless the section `train` says otherwise. On the path noise, the default for images, they follow from the data.
     out: the run's folder; by default a new one in runs/. A folder that contains a run is refused unless resume is true.
     labels: a class for each row, for models with labels.
     sections: the sections of an experiment, with the keys of the reference: tempering={"rungs": 8}, optimizer={"lr": 1e-3}, seed=7.
@@ -51,15 +51,15 @@ def train(
         if isinstance(model, dict):
             experiment["model"] = {**model, **sections.get("model", {})}
         elif model is not None:
-            experiment["model"] = {**_models.export(model, _example(data), inputs), **sections.get("model", {})}
-        experiment["train"] = {"steps": 3000 if steps is None else steps, **sections.get("train", {})}
-        if steps is not None:
-            experiment["train"]["steps"] = steps
+            noise = sections.get("tempering", {}).get("path") == "noise"
+            experiment["model"] = {**_models.export(model, _example(data), inputs, noise), **sections.get("model", {})}
+        length = experiment["train"] = {**sections.get("train", {}), **({} if steps is None else {"steps": steps})}
         file = os.path.join(inputs, "experiment.yaml")
-        with open(file, "w", encoding="utf-8") as f:
-            json.dump(experiment, f, indent=1, default=_plain)  # JSON is YAML
+        if "steps" not in length and not _has_own_length(experiment, data, file):
+            length["steps"] = 3000
+        _write(experiment, file)
         # A run keeps the settings with which it began; only the number of steps may change.
-        going_on = ["--resume", "--set", f"train.steps={experiment['train']['steps']}"] if resume else []
+        going_on = ["--resume", *(["--set", f"train.steps={length['steps']}"] if "steps" in length else [])] if resume else []
         warned: set[str] = set()
         with Progress(folder, show=progress) as shown:
 
@@ -72,6 +72,25 @@ def train(
     run = Run(folder)
     _checks.training(run.evaluation, warned)
     return run
+
+
+def _write(experiment: dict[str, Any], file: str) -> None:
+    with open(file, "w", encoding="utf-8") as f:
+        json.dump(experiment, f, indent=1, default=_plain)  # JSON is YAML
+
+
+def _has_own_length(experiment: dict[str, Any], data: Any, file: str) -> bool:
+    """Reports whether an experiment is on the path noise, which needs no train.steps. For data that may be images, the program decides."""
+    if "path" in experiment.get("tempering", {}):
+        return bool(experiment["tempering"]["path"] == "noise")
+    if not _data.is_path(data) and np.prod(np.shape(data)[1:]) < 64:
+        return False
+    _write(experiment, file)
+    try:
+        _program.run("config", "validate", file)
+    except _program.KelvinError:  # the training reports other faults than the missing steps
+        return False
+    return True
 
 
 def _plain(value: Any) -> Any:

@@ -177,3 +177,39 @@ def test_notebooks_run(name, quick):
         if cell["cell_type"] == "code":
             exec("".join(cell["source"]), found)
     assert found.get("run", found.get("s")) is not None
+
+
+def test_images_get_the_path_noise_and_its_number_of_steps():
+    images = np.random.default_rng(0).uniform(0, 255, (60, 8, 8))
+    small = {**SMALL, "tempering": {"rungs": 3, "chains": 2}, "train": {"batch": 4}}
+    run = kelvin.train(images, {"hidden": [4]}, out="r", **small)
+    assert run.evaluation["step"] == 2400
+    assert run.evaluation["nll_noise"] == pytest.approx(25.5, rel=0.01)
+    denoised, raw, quick = run.sample(8, seed=1), run.sample(8, seed=1, raw=True), run.sample(8, quick=True)
+    assert 0 <= denoised.min() and denoised.max() <= 255
+    assert raw.min() < 0
+    assert quick.verdict.startswith("approximate")
+
+
+@pytest.mark.parametrize("library", ["torch", "jax"])
+def test_an_energy_of_your_own_takes_the_noise_level(library):
+    module = pytest.importorskip(library)
+    if library == "jax":
+        model = (lambda p, x, sigma: ((x - p["mean"]) ** 2).sum(-1) / (2 + 2 * sigma**2), {"mean": module.numpy.zeros(2)})
+    else:
+        pytest.importorskip("onnxscript")
+
+        class Gaussian(module.nn.Module):
+            def __init__(self):
+                super().__init__()
+                self.mean = module.nn.Parameter(module.zeros(2))
+
+            def forward(self, x, sigma):
+                return ((x - self.mean) ** 2).sum(-1) / (2 + 2 * sigma**2)
+
+        model = Gaussian()
+    x = np.random.default_rng(0).normal([1, -2], 1, (2000, 2))
+    small = {**SMALL, "tempering": {"path": "noise", "rungs": 5}}
+    run = kelvin.train(x, model, steps=300, out="r", optimizer={"lr": 0.03}, **small)
+    _, gradient = run.energy(np.zeros((1, 2)), gradient=True)
+    assert -gradient[0] == pytest.approx([1, -2], abs=0.2)
