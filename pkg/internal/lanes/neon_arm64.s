@@ -8,94 +8,94 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	PCALIGN $64
 
 	// copy:
-	WORD $0xa942a408 // ldp x8, x9, [x0,
+	WORD $0xa942a408 // ldp x8, x9, [x0, #40]
 	WORD $0x9b087d28 // mul x8, x9, x8
-	WORD $0xf100051f // cmp x8,
+	WORD $0xf100051f // cmp x8, #1
 	WORD $0x5400010b // b.lt .LBB0_3
-	WORD $0xa940a40a // ldp x10, x9, [x0,
+	WORD $0xa940a40a // ldp x10, x9, [x0, #8]
 	// .LBB0_2:
-	WORD $0xad410520 // ldp q0, q1, [x9,
-	WORD $0xf1000508 // subs x8, x8,
-	WORD $0xacc20923 // ldp q3, q2, [x9],
-	WORD $0xad010540 // stp q0, q1, [x10,
-	WORD $0xac820943 // stp q3, q2, [x10],
+	WORD $0xad410520 // ldp q0, q1, [x9, #32]
+	WORD $0xf1000508 // subs x8, x8, #1
+	WORD $0xacc20923 // ldp q3, q2, [x9], #64
+	WORD $0xad010540 // stp q0, q1, [x10, #32]
+	WORD $0xac820943 // stp q3, q2, [x10], #64
 	WORD $0x54ffff61 // b.ne .LBB0_2
 	// .LBB0_3:
 	WORD $0xd65f03c0 // ret
 
 	// neg:
-	WORD $0xa942a408 // ldp x8, x9, [x0,
+	WORD $0xa942a408 // ldp x8, x9, [x0, #40]
 	WORD $0x9b087d28 // mul x8, x9, x8
-	WORD $0xf100051f // cmp x8,
+	WORD $0xf100051f // cmp x8, #1
 	WORD $0x5400018b // b.lt .LBB1_3
-	WORD $0xa940a40a // ldp x10, x9, [x0,
+	WORD $0xa940a40a // ldp x10, x9, [x0, #8]
 	// .LBB1_2:
-	WORD $0xad410520 // ldp q0, q1, [x9,
-	WORD $0xf1000508 // subs x8, x8,
-	WORD $0xacc20d22 // ldp q2, q3, [x9],
+	WORD $0xad410520 // ldp q0, q1, [x9, #32]
+	WORD $0xf1000508 // subs x8, x8, #1
+	WORD $0xacc20d22 // ldp q2, q3, [x9], #64
 	WORD $0x6ea0f800 // fneg v0.4s, v0.4s
 	WORD $0x6ea0f821 // fneg v1.4s, v1.4s
 	WORD $0x6ea0f842 // fneg v2.4s, v2.4s
 	WORD $0x6ea0f863 // fneg v3.4s, v3.4s
-	WORD $0xad010540 // stp q0, q1, [x10,
-	WORD $0xac820d42 // stp q2, q3, [x10],
+	WORD $0xad010540 // stp q0, q1, [x10, #32]
+	WORD $0xac820d42 // stp q2, q3, [x10], #64
 	WORD $0x54fffee1 // b.ne .LBB1_2
 	// .LBB1_3:
 	WORD $0xd65f03c0 // ret
 
 	// abs_:
-	WORD $0xa942a408 // ldp x8, x9, [x0,
+	WORD $0xa942a408 // ldp x8, x9, [x0, #40]
 	WORD $0x9b087d28 // mul x8, x9, x8
-	WORD $0xf100051f // cmp x8,
+	WORD $0xf100051f // cmp x8, #1
 	WORD $0x5400018b // b.lt .LBB2_3
-	WORD $0xa940a40a // ldp x10, x9, [x0,
+	WORD $0xa940a40a // ldp x10, x9, [x0, #8]
 	// .LBB2_2:
-	WORD $0xad410520 // ldp q0, q1, [x9,
-	WORD $0xf1000508 // subs x8, x8,
-	WORD $0xacc20d22 // ldp q2, q3, [x9],
-	WORD $0x6f047400 // bic v0.4s,
-	WORD $0x6f047401 // bic v1.4s,
-	WORD $0x6f047402 // bic v2.4s,
-	WORD $0x6f047403 // bic v3.4s,
-	WORD $0xad010540 // stp q0, q1, [x10,
-	WORD $0xac820d42 // stp q2, q3, [x10],
+	WORD $0xad410520 // ldp q0, q1, [x9, #32]
+	WORD $0xf1000508 // subs x8, x8, #1
+	WORD $0xacc20d22 // ldp q2, q3, [x9], #64
+	WORD $0x6f047400 // bic v0.4s, #128, lsl #24
+	WORD $0x6f047401 // bic v1.4s, #128, lsl #24
+	WORD $0x6f047402 // bic v2.4s, #128, lsl #24
+	WORD $0x6f047403 // bic v3.4s, #128, lsl #24
+	WORD $0xad010540 // stp q0, q1, [x10, #32]
+	WORD $0xac820d42 // stp q2, q3, [x10], #64
 	WORD $0x54fffee1 // b.ne .LBB2_2
 	// .LBB2_3:
 	WORD $0xd65f03c0 // ret
 
 	// sqrt_:
-	WORD $0xa942a408 // ldp x8, x9, [x0,
+	WORD $0xa942a408 // ldp x8, x9, [x0, #40]
 	WORD $0x9b087d28 // mul x8, x9, x8
-	WORD $0xf100051f // cmp x8,
+	WORD $0xf100051f // cmp x8, #1
 	WORD $0x540001ab // b.lt .LBB3_3
-	WORD $0xa940a40a // ldp x10, x9, [x0,
+	WORD $0xa940a40a // ldp x10, x9, [x0, #8]
 	// .LBB3_2:
 	WORD $0xad400520 // ldp q0, q1, [x9]
-	WORD $0xf1000508 // subs x8, x8,
-	WORD $0xad410923 // ldp q3, q2, [x9,
-	WORD $0x91010129 // add x9, x9,
+	WORD $0xf1000508 // subs x8, x8, #1
+	WORD $0xad410923 // ldp q3, q2, [x9, #32]
+	WORD $0x91010129 // add x9, x9, #64
 	WORD $0x6ea1f800 // fsqrt v0.4s, v0.4s
 	WORD $0x6ea1f842 // fsqrt v2.4s, v2.4s
 	WORD $0x6ea1f863 // fsqrt v3.4s, v3.4s
 	WORD $0x6ea1f821 // fsqrt v1.4s, v1.4s
-	WORD $0xad010943 // stp q3, q2, [x10,
-	WORD $0xac820540 // stp q0, q1, [x10],
+	WORD $0xad010943 // stp q3, q2, [x10, #32]
+	WORD $0xac820540 // stp q0, q1, [x10], #64
 	WORD $0x54fffec1 // b.ne .LBB3_2
 	// .LBB3_3:
 	WORD $0xd65f03c0 // ret
 
 	// rsqrt:
-	WORD $0xa942a408 // ldp x8, x9, [x0,
+	WORD $0xa942a408 // ldp x8, x9, [x0, #40]
 	WORD $0x9b087d28 // mul x8, x9, x8
-	WORD $0xf100051f // cmp x8,
+	WORD $0xf100051f // cmp x8, #1
 	WORD $0x5400024b // b.lt .LBB4_3
-	WORD $0x4f03f600 // fmov v0.4s,
-	WORD $0xa940a40a // ldp x10, x9, [x0,
+	WORD $0x4f03f600 // fmov v0.4s, #1.00000000
+	WORD $0xa940a40a // ldp x10, x9, [x0, #8]
 	// .LBB4_2:
 	WORD $0xad401121 // ldp q1, q4, [x9]
-	WORD $0xf1000508 // subs x8, x8,
-	WORD $0xad410923 // ldp q3, q2, [x9,
-	WORD $0x91010129 // add x9, x9,
+	WORD $0xf1000508 // subs x8, x8, #1
+	WORD $0xad410923 // ldp q3, q2, [x9, #32]
+	WORD $0x91010129 // add x9, x9, #64
 	WORD $0x6ea1f821 // fsqrt v1.4s, v1.4s
 	WORD $0x6ea1f842 // fsqrt v2.4s, v2.4s
 	WORD $0x6ea1f863 // fsqrt v3.4s, v3.4s
@@ -104,61 +104,61 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6e22fc02 // fdiv v2.4s, v0.4s, v2.4s
 	WORD $0x6e23fc03 // fdiv v3.4s, v0.4s, v3.4s
 	WORD $0x6e24fc04 // fdiv v4.4s, v0.4s, v4.4s
-	WORD $0xad010943 // stp q3, q2, [x10,
-	WORD $0xac821141 // stp q1, q4, [x10],
+	WORD $0xad010943 // stp q3, q2, [x10, #32]
+	WORD $0xac821141 // stp q1, q4, [x10], #64
 	WORD $0x54fffe41 // b.ne .LBB4_2
 	// .LBB4_3:
 	WORD $0xd65f03c0 // ret
 
 	// exp_:
-	WORD $0xa942a408 // ldp x8, x9, [x0,
+	WORD $0xa942a408 // ldp x8, x9, [x0, #40]
 	WORD $0x9b087d28 // mul x8, x9, x8
-	WORD $0xf100051f // cmp x8,
+	WORD $0xf100051f // cmp x8, #1
 	WORD $0x5400174b // b.lt .LBB5_4
-	WORD $0xd10183ff // sub sp, sp,
-	WORD $0x6d023bef // stp d15, d14, [sp,
-	WORD $0x6d0333ed // stp d13, d12, [sp,
-	WORD $0x6d042beb // stp d11, d10, [sp,
-	WORD $0x6d0523e9 // stp d9, d8, [sp,
-	WORD $0x52b85a09 // mov w9,
-	WORD $0x52a8564a // mov w10,
-	WORD $0x5295476b // mov w11,
+	WORD $0xd10183ff // sub sp, sp, #96
+	WORD $0x6d023bef // stp d15, d14, [sp, #32]
+	WORD $0x6d0333ed // stp d13, d12, [sp, #48]
+	WORD $0x6d042beb // stp d11, d10, [sp, #64]
+	WORD $0x6d0523e9 // stp d9, d8, [sp, #80]
+	WORD $0x52b85a09 // mov w9, #-1026555904
+	WORD $0x52a8564a // mov w10, #1118961664
+	WORD $0x5295476b // mov w11, #43579
 	WORD $0x4e040d20 // dup v0.4s, w9
-	WORD $0x52a96809 // mov w9,
+	WORD $0x52a96809 // mov w9, #1262485504
 	WORD $0x4e040d41 // dup v1.4s, w10
 	WORD $0x4e040d23 // dup v3.4s, w9
-	WORD $0x52b96809 // mov w9,
-	WORD $0x5297d1ca // mov w10,
+	WORD $0x52b96809 // mov w9, #-884998144
+	WORD $0x5297d1ca // mov w10, #48782
 	WORD $0x4e040d22 // dup v2.4s, w9
-	WORD $0x528e4009 // mov w9,
-	WORD $0x72b6b7ea // movk w10,
-	WORD $0x72b7e629 // movk w9,
+	WORD $0x528e4009 // mov w9, #29184
+	WORD $0x72b6b7ea // movk w10, #46527, lsl #16
+	WORD $0x72b7e629 // movk w9, #48945, lsl #16
 	WORD $0x4e040d46 // dup v6.4s, w10
-	WORD $0x5290fdca // mov w10,
+	WORD $0x5290fdca // mov w10, #34798
 	WORD $0x4e040d25 // dup v5.4s, w9
-	WORD $0x5289cf69 // mov w9,
-	WORD $0x72a7810a // movk w10,
-	WORD $0x72a72a29 // movk w9,
-	WORD $0x72a7f70b // movk w11,
+	WORD $0x5289cf69 // mov w9, #20091
+	WORD $0x72a7810a // movk w10, #15368, lsl #16
+	WORD $0x72a72a29 // movk w9, #14673, lsl #16
+	WORD $0x72a7f70b // movk w11, #16312, lsl #16
 	WORD $0x4e040d51 // dup v17.4s, w10
 	WORD $0x4e040d27 // dup v7.4s, w9
-	WORD $0x529438c9 // mov w9,
-	WORD $0x5295556a // mov w10,
-	WORD $0x72a756c9 // movk w9,
+	WORD $0x529438c9 // mov w9, #41414
+	WORD $0x5295556a // mov w10, #43691
+	WORD $0x72a756c9 // movk w9, #15030, lsl #16
 	WORD $0x4e040d64 // dup v4.4s, w11
-	WORD $0x72a7c54a // movk w10,
+	WORD $0x72a7c54a // movk w10, #15914, lsl #16
 	WORD $0x4e040d30 // dup v16.4s, w9
-	WORD $0x52954f09 // mov w9,
-	WORD $0x52b6980b // mov w11,
-	WORD $0x72a7a549 // movk w9,
-	WORD $0x4f03f612 // fmov v18.4s,
+	WORD $0x52954f09 // mov w9, #43640
+	WORD $0x52b6980b // mov w11, #-1262485504
+	WORD $0x72a7a549 // movk w9, #15658, lsl #16
+	WORD $0x4f03f612 // fmov v18.4s, #1.00000000
 	WORD $0x4e040d54 // dup v20.4s, w10
 	WORD $0x4e040d33 // dup v19.4s, w9
 	WORD $0x4e040d75 // dup v21.4s, w11
 	WORD $0xad0013e2 // stp q2, q4, [sp]
-	WORD $0xa940a40a // ldp x10, x9, [x0,
+	WORD $0xa940a40a // ldp x10, x9, [x0, #8]
 	// .LBB5_2:
-	WORD $0xad415d36 // ldp q22, q23, [x9,
+	WORD $0xad415d36 // ldp q22, q23, [x9, #32]
 	WORD $0x4eb11e2a // mov v10.16b, v17.16b
 	WORD $0xad406538 // ldp q24, q25, [x9]
 	WORD $0x4eb11e2c // mov v12.16b, v17.16b
@@ -169,10 +169,10 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb41e8d // mov v13.16b, v20.16b
 	WORD $0x6eb8e41b // fcmgt v27.4s, v0.4s, v24.4s
 	WORD $0x6eb9e41d // fcmgt v29.4s, v0.4s, v25.4s
-	WORD $0x4f0167ee // movi v14.4s,
-	WORD $0x4f0167ef // movi v15.4s,
-	WORD $0xf1000508 // subs x8, x8,
-	WORD $0x91010129 // add x9, x9,
+	WORD $0x4f0167ee // movi v14.4s, #63, lsl #24
+	WORD $0x4f0167ef // movi v15.4s, #63, lsl #24
+	WORD $0xf1000508 // subs x8, x8, #1
+	WORD $0x91010129 // add x9, x9, #64
 	WORD $0x6eba1c16 // bit v22.16b, v0.16b, v26.16b
 	WORD $0x6ebc1c17 // bit v23.16b, v0.16b, v28.16b
 	WORD $0x4ebb1f7a // mov v26.16b, v27.16b
@@ -212,14 +212,14 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e29ccb6 // fmla v22.4s, v5.4s, v9.4s
 	WORD $0x4e3fccd8 // fmla v24.4s, v6.4s, v31.4s
 	WORD $0x4eb01e1f // mov v31.16b, v16.16b
-	WORD $0x4f3f0442 // sshr v2.4s, v2.4s,
+	WORD $0x4f3f0442 // sshr v2.4s, v2.4s, #1
 	WORD $0x4e28ccd7 // fmla v23.4s, v6.4s, v8.4s
 	WORD $0x4eb01e08 // mov v8.16b, v16.16b
 	WORD $0x4e39ccfe // fmla v30.4s, v7.4s, v25.4s
 	WORD $0x4e29ccd6 // fmla v22.4s, v6.4s, v9.4s
 	WORD $0x4eb01e09 // mov v9.16b, v16.16b
 	WORD $0x6ea2875a // sub v26.4s, v26.4s, v2.4s
-	WORD $0x4f375442 // shl v2.4s, v2.4s,
+	WORD $0x4f375442 // shl v2.4s, v2.4s, #23
 	WORD $0x4e38cce8 // fmla v8.4s, v7.4s, v24.4s
 	WORD $0x4e37ccff // fmla v31.4s, v7.4s, v23.4s
 	WORD $0x4e3ecf2a // fmla v10.4s, v25.4s, v30.4s
@@ -227,7 +227,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e36cce9 // fmla v9.4s, v7.4s, v22.4s
 	WORD $0x6e37dee4 // fmul v4.4s, v23.4s, v23.4s
 	WORD $0x4eb28442 // add v2.4s, v2.4s, v18.4s
-	WORD $0x4f37575a // shl v26.4s, v26.4s,
+	WORD $0x4f37575a // shl v26.4s, v26.4s, #23
 	WORD $0x4e28cf0b // fmla v11.4s, v24.4s, v8.4s
 	WORD $0x4eb31e68 // mov v8.16b, v19.16b
 	WORD $0x4e3fceec // fmla v12.4s, v23.4s, v31.4s
@@ -244,9 +244,9 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb41e9e // mov v30.16b, v20.16b
 	WORD $0x4e28ceec // fmla v12.4s, v23.4s, v8.4s
 	WORD $0x4e3fcf2b // fmla v11.4s, v25.4s, v31.4s
-	WORD $0x4f0167ff // movi v31.4s,
+	WORD $0x4f0167ff // movi v31.4s, #63, lsl #24
 	WORD $0x4e29cf1e // fmla v30.4s, v24.4s, v9.4s
-	WORD $0x4f0167e8 // movi v8.4s,
+	WORD $0x4f0167e8 // movi v8.4s, #63, lsl #24
 	WORD $0x4eb587a9 // add v9.4s, v29.4s, v21.4s
 	WORD $0x4e2acecd // fmla v13.4s, v22.4s, v10.4s
 	WORD $0x4eb5878a // add v10.4s, v28.4s, v21.4s
@@ -258,29 +258,29 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb5877e // add v30.4s, v27.4s, v21.4s
 	WORD $0x4e2dcec8 // fmla v8.4s, v22.4s, v13.4s
 	WORD $0x6e36decd // fmul v13.4s, v22.4s, v22.4s
-	WORD $0x4f3f0529 // sshr v9.4s, v9.4s,
-	WORD $0x4f3f054a // sshr v10.4s, v10.4s,
+	WORD $0x4f3f0529 // sshr v9.4s, v9.4s, #1
+	WORD $0x4f3f054a // sshr v10.4s, v10.4s, #1
 	WORD $0x4e24cdd7 // fmla v23.4s, v14.4s, v4.4s
-	WORD $0x4f3f07c4 // sshr v4.4s, v30.4s,
+	WORD $0x4f3f07c4 // sshr v4.4s, v30.4s, #1
 	WORD $0x4e2bcdf9 // fmla v25.4s, v15.4s, v11.4s
 	WORD $0x4e2ccff8 // fmla v24.4s, v31.4s, v12.4s
-	WORD $0x4f37553e // shl v30.4s, v9.4s,
+	WORD $0x4f37553e // shl v30.4s, v9.4s, #23
 	WORD $0x6ea987bd // sub v29.4s, v29.4s, v9.4s
 	WORD $0x4e2dcd16 // fmla v22.4s, v8.4s, v13.4s
-	WORD $0x4f37555f // shl v31.4s, v10.4s,
+	WORD $0x4f37555f // shl v31.4s, v10.4s, #23
 	WORD $0x6eaa879c // sub v28.4s, v28.4s, v10.4s
 	WORD $0x6ea4877b // sub v27.4s, v27.4s, v4.4s
-	WORD $0x4f375484 // shl v4.4s, v4.4s,
+	WORD $0x4f375484 // shl v4.4s, v4.4s, #23
 	WORD $0x4e32d739 // fadd v25.4s, v25.4s, v18.4s
 	WORD $0x4e32d6f7 // fadd v23.4s, v23.4s, v18.4s
 	WORD $0x4eb287de // add v30.4s, v30.4s, v18.4s
 	WORD $0x4e32d718 // fadd v24.4s, v24.4s, v18.4s
 	WORD $0x4eb287ff // add v31.4s, v31.4s, v18.4s
-	WORD $0x4f3757bd // shl v29.4s, v29.4s,
+	WORD $0x4f3757bd // shl v29.4s, v29.4s, #23
 	WORD $0x4e32d6d6 // fadd v22.4s, v22.4s, v18.4s
 	WORD $0x4eb28484 // add v4.4s, v4.4s, v18.4s
-	WORD $0x4f37579c // shl v28.4s, v28.4s,
-	WORD $0x4f37577b // shl v27.4s, v27.4s,
+	WORD $0x4f37579c // shl v28.4s, v28.4s, #23
+	WORD $0x4f37577b // shl v27.4s, v27.4s, #23
 	WORD $0x6e3edf39 // fmul v25.4s, v25.4s, v30.4s
 	WORD $0x6e22dee2 // fmul v2.4s, v23.4s, v2.4s
 	WORD $0x4eb287bd // add v29.4s, v29.4s, v18.4s
@@ -293,95 +293,95 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6e37df17 // fmul v23.4s, v24.4s, v23.4s
 	WORD $0x6e36dc42 // fmul v2.4s, v2.4s, v22.4s
 	WORD $0x6e3adc84 // fmul v4.4s, v4.4s, v26.4s
-	WORD $0xad015d59 // stp q25, q23, [x10,
-	WORD $0xac821142 // stp q2, q4, [x10],
+	WORD $0xad015d59 // stp q25, q23, [x10, #32]
+	WORD $0xac821142 // stp q2, q4, [x10], #64
 	WORD $0x54ffeee1 // b.ne .LBB5_2
-	WORD $0x6d4523e9 // ldp d9, d8, [sp,
-	WORD $0x6d442beb // ldp d11, d10, [sp,
-	WORD $0x6d4333ed // ldp d13, d12, [sp,
-	WORD $0x6d423bef // ldp d15, d14, [sp,
-	WORD $0x910183ff // add sp, sp,
+	WORD $0x6d4523e9 // ldp d9, d8, [sp, #80]
+	WORD $0x6d442beb // ldp d11, d10, [sp, #64]
+	WORD $0x6d4333ed // ldp d13, d12, [sp, #48]
+	WORD $0x6d423bef // ldp d15, d14, [sp, #32]
+	WORD $0x910183ff // add sp, sp, #96
 	// .LBB5_4:
 	WORD $0xd65f03c0 // ret
 
 	// expm1_:
-	WORD $0xa942a408 // ldp x8, x9, [x0,
+	WORD $0xa942a408 // ldp x8, x9, [x0, #40]
 	WORD $0x9b087d28 // mul x8, x9, x8
-	WORD $0xf100051f // cmp x8,
+	WORD $0xf100051f // cmp x8, #1
 	WORD $0x540029eb // b.lt .LBB6_4
-	WORD $0xd10683ff // sub sp, sp,
-	WORD $0x6d153bef // stp d15, d14, [sp,
-	WORD $0x6d1633ed // stp d13, d12, [sp,
-	WORD $0x6d172beb // stp d11, d10, [sp,
-	WORD $0x6d1823e9 // stp d9, d8, [sp,
-	WORD $0xf900cbfd // str x29, [sp,
-	WORD $0x5295476a // mov w10,
-	WORD $0x52a9680b // mov w11,
-	WORD $0x52a85409 // mov w9,
-	WORD $0x72a7f70a // movk w10,
+	WORD $0xd10683ff // sub sp, sp, #416
+	WORD $0x6d153bef // stp d15, d14, [sp, #336]
+	WORD $0x6d1633ed // stp d13, d12, [sp, #352]
+	WORD $0x6d172beb // stp d11, d10, [sp, #368]
+	WORD $0x6d1823e9 // stp d9, d8, [sp, #384]
+	WORD $0xf900cbfd // str x29, [sp, #400]
+	WORD $0x5295476a // mov w10, #43579
+	WORD $0x52a9680b // mov w11, #1262485504
+	WORD $0x52a85409 // mov w9, #1117782016
+	WORD $0x72a7f70a // movk w10, #16312, lsl #16
 	WORD $0x4e040d60 // dup v0.4s, w11
 	WORD $0x4e040d28 // dup v8.4s, w9
 	WORD $0x4e040d41 // dup v1.4s, w10
-	WORD $0x52b96809 // mov w9,
-	WORD $0x5289cf6a // mov w10,
-	WORD $0x72a72a2a // movk w10,
-	WORD $0x52b6980b // mov w11,
-	WORD $0xad0587e0 // stp q0, q1, [sp,
+	WORD $0x52b96809 // mov w9, #-884998144
+	WORD $0x5289cf6a // mov w10, #20091
+	WORD $0x72a72a2a // movk w10, #14673, lsl #16
+	WORD $0x52b6980b // mov w11, #-1262485504
+	WORD $0xad0587e0 // stp q0, q1, [sp, #176]
 	WORD $0x4e040d21 // dup v1.4s, w9
-	WORD $0x528e4009 // mov w9,
-	WORD $0x72b7e629 // movk w9,
+	WORD $0x528e4009 // mov w9, #29184
+	WORD $0x72b7e629 // movk w9, #48945, lsl #16
 	WORD $0x4e040d20 // dup v0.4s, w9
-	WORD $0x5297d1c9 // mov w9,
-	WORD $0x72b6b7e9 // movk w9,
-	WORD $0xad0487e0 // stp q0, q1, [sp,
+	WORD $0x5297d1c9 // mov w9, #48782
+	WORD $0x72b6b7e9 // movk w9, #46527, lsl #16
+	WORD $0xad0487e0 // stp q0, q1, [sp, #144]
 	WORD $0x4e040d21 // dup v1.4s, w9
 	WORD $0x4e040d40 // dup v0.4s, w10
-	WORD $0x529438c9 // mov w9,
-	WORD $0x52954f0a // mov w10,
-	WORD $0x3dc027eb // ldr q11, [sp,
-	WORD $0x72a756c9 // movk w9,
-	WORD $0x72a7a54a // movk w10,
-	WORD $0xad0387e0 // stp q0, q1, [sp,
+	WORD $0x529438c9 // mov w9, #41414
+	WORD $0x52954f0a // mov w10, #43640
+	WORD $0x3dc027eb // ldr q11, [sp, #144]
+	WORD $0x72a756c9 // movk w9, #15030, lsl #16
+	WORD $0x72a7a54a // movk w10, #15658, lsl #16
+	WORD $0xad0387e0 // stp q0, q1, [sp, #112]
 	WORD $0x4e040d21 // dup v1.4s, w9
-	WORD $0x5290fdc9 // mov w9,
-	WORD $0x72a78109 // movk w9,
+	WORD $0x5290fdc9 // mov w9, #34798
+	WORD $0x72a78109 // movk w9, #15368, lsl #16
 	WORD $0x4e040d20 // dup v0.4s, w9
-	WORD $0x52955569 // mov w9,
-	WORD $0x72a7c549 // movk w9,
-	WORD $0xad0287e0 // stp q0, q1, [sp,
+	WORD $0x52955569 // mov w9, #43691
+	WORD $0x72a7c549 // movk w9, #15914, lsl #16
+	WORD $0xad0287e0 // stp q0, q1, [sp, #80]
 	WORD $0x4e040d41 // dup v1.4s, w10
 	WORD $0x4e040d20 // dup v0.4s, w9
-	WORD $0x52b85a09 // mov w9,
-	WORD $0x52a8564a // mov w10,
-	WORD $0xad0187e0 // stp q0, q1, [sp,
+	WORD $0x52b85a09 // mov w9, #-1026555904
+	WORD $0x52a8564a // mov w10, #1118961664
+	WORD $0xad0187e0 // stp q0, q1, [sp, #48]
 	WORD $0x4e040d21 // dup v1.4s, w9
 	WORD $0x4e040d40 // dup v0.4s, w10
-	WORD $0xa940a40a // ldp x10, x9, [x0,
-	WORD $0xad0087e0 // stp q0, q1, [sp,
+	WORD $0xa940a40a // ldp x10, x9, [x0, #8]
+	WORD $0xad0087e0 // stp q0, q1, [sp, #16]
 	WORD $0x4e040d60 // dup v0.4s, w11
 	WORD $0x3d8003e0 // str q0, [sp]
 	// .LBB6_2:
-	WORD $0x4f05f7c2 // fmov v2.4s,
+	WORD $0x4f05f7c2 // fmov v2.4s, #-30.00000000
 	WORD $0xad401524 // ldp q4, q5, [x9]
-	WORD $0xad411933 // ldp q19, q6, [x9,
-	WORD $0xf1000508 // subs x8, x8,
-	WORD $0x3dc00be1 // ldr q1, [sp,
-	WORD $0xad459ff1 // ldp q17, q7, [sp,
-	WORD $0x3dc02bf2 // ldr q18, [sp,
-	WORD $0x91010129 // add x9, x9,
-	WORD $0x3d804be4 // str q4, [sp,
+	WORD $0xad411933 // ldp q19, q6, [x9, #32]
+	WORD $0xf1000508 // subs x8, x8, #1
+	WORD $0x3dc00be1 // ldr q1, [sp, #32]
+	WORD $0xad459ff1 // ldp q17, q7, [sp, #176]
+	WORD $0x3dc02bf2 // ldr q18, [sp, #160]
+	WORD $0x91010129 // add x9, x9, #64
+	WORD $0x3d804be4 // str q4, [sp, #288]
 	WORD $0x6ea5e440 // fcmgt v0.4s, v2.4s, v5.4s
 	WORD $0x6ea6e423 // fcmgt v3.4s, v1.4s, v6.4s
 	WORD $0x4ea61cd4 // mov v20.16b, v6.16b
-	WORD $0x3d804fe6 // str q6, [sp,
+	WORD $0x3d804fe6 // str q6, [sp, #304]
 	WORD $0x6eb3e438 // fcmgt v24.4s, v1.4s, v19.4s
 	WORD $0x6ea5e439 // fcmgt v25.4s, v1.4s, v5.4s
 	WORD $0x6ea4e43c // fcmgt v28.4s, v1.4s, v4.4s
-	WORD $0x3d8053e5 // str q5, [sp,
+	WORD $0x3d8053e5 // str q5, [sp, #320]
 	WORD $0x4eb11e3a // mov v26.16b, v17.16b
 	WORD $0x6e651c40 // bsl v0.16b, v2.16b, v5.16b
 	WORD $0x6e661c23 // bsl v3.16b, v1.16b, v6.16b
-	WORD $0x3dc007e6 // ldr q6, [sp,
+	WORD $0x3dc007e6 // ldr q6, [sp, #16]
 	WORD $0x6e731c38 // bsl v24.16b, v1.16b, v19.16b
 	WORD $0x4eb91f2e // mov v14.16b, v25.16b
 	WORD $0x4eb11e39 // mov v25.16b, v17.16b
@@ -406,15 +406,15 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6ea6e704 // fcmgt v4.4s, v24.4s, v6.4s
 	WORD $0x6ea8e410 // fcmgt v16.4s, v0.4s, v8.4s
 	WORD $0x4ea31c76 // mov v22.16b, v3.16b
-	WORD $0xad084ff5 // stp q21, q19, [sp,
-	WORD $0x3d8037e3 // str q3, [sp,
+	WORD $0xad084ff5 // stp q21, q19, [sp, #256]
+	WORD $0x3d8037e3 // str q3, [sp, #208]
 	WORD $0x6eb4e443 // fcmgt v3.4s, v2.4s, v20.4s
 	WORD $0x4e32d6b5 // fadd v21.4s, v21.4s, v18.4s
 	WORD $0x6ea8e5af // fcmgt v15.4s, v13.4s, v8.4s
 	WORD $0x4e32d6db // fadd v27.4s, v22.4s, v18.4s
-	WORD $0xad43dbf7 // ldp q23, q22, [sp,
+	WORD $0xad43dbf7 // ldp q23, q22, [sp, #112]
 	WORD $0x4eb01e1f // mov v31.16b, v16.16b
-	WORD $0x3dc01bf0 // ldr q16, [sp,
+	WORD $0x3dc01bf0 // ldr q16, [sp, #96]
 	WORD $0x6e741c43 // bsl v3.16b, v2.16b, v20.16b
 	WORD $0x4e35cd7d // fmla v29.4s, v11.4s, v21.4s
 	WORD $0x4eb11e34 // mov v20.16b, v17.16b
@@ -439,9 +439,9 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6e631d0a // bsl v10.16b, v8.16b, v3.16b
 	WORD $0x4eb11e23 // mov v3.16b, v17.16b
 	WORD $0x4eb41e98 // mov v24.16b, v20.16b
-	WORD $0x3d803ff4 // str q20, [sp,
+	WORD $0x3d803ff4 // str q20, [sp, #240]
 	WORD $0x4e29cee2 // fmla v2.4s, v23.4s, v9.4s
-	WORD $0xad4253f3 // ldp q19, q20, [sp,
+	WORD $0xad4253f3 // ldp q19, q20, [sp, #64]
 	WORD $0x6e6e1ccd // bsl v13.16b, v6.16b, v14.16b
 	WORD $0x4ea51cae // mov v14.16b, v5.16b
 	WORD $0x4e35ccf9 // fmla v25.4s, v7.4s, v21.4s
@@ -453,12 +453,12 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e32d706 // fadd v6.4s, v24.4s, v18.4s
 	WORD $0x4eb11e38 // mov v24.16b, v17.16b
 	WORD $0x4e2dcce3 // fmla v3.4s, v7.4s, v13.4s
-	WORD $0x3dc00ffc // ldr q28, [sp,
+	WORD $0x3dc00ffc // ldr q28, [sp, #48]
 	WORD $0x4e32d41e // fadd v30.4s, v0.4s, v18.4s
 	WORD $0x4e3bcfa4 // fmla v4.4s, v29.4s, v27.4s
 	WORD $0x4e22cd25 // fmla v5.4s, v9.4s, v2.4s
 	WORD $0x4eb31e62 // mov v2.16b, v19.16b
-	WORD $0x3d803bfa // str q26, [sp,
+	WORD $0x3d803bfa // str q26, [sp, #224]
 	WORD $0x4eb01e1b // mov v27.16b, v16.16b
 	WORD $0x4e2eccf8 // fmla v24.4s, v7.4s, v14.4s
 	WORD $0x4e32d747 // fadd v7.4s, v26.4s, v18.4s
@@ -479,13 +479,13 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e3ececf // fmla v15.4s, v22.4s, v30.4s
 	WORD $0x4eb41e9e // mov v30.16b, v20.16b
 	WORD $0x4e22cfa5 // fmla v5.4s, v29.4s, v2.4s
-	WORD $0x4f0167e2 // movi v2.4s,
+	WORD $0x4f0167e2 // movi v2.4s, #63, lsl #24
 	WORD $0x4e27ceca // fmla v10.4s, v22.4s, v7.4s
 	WORD $0x4e3aced5 // fmla v21.4s, v22.4s, v26.4s
 	WORD $0x6e3ddfba // fmul v26.4s, v29.4s, v29.4s
 	WORD $0x4e32cd6e // fmla v14.4s, v11.4s, v18.4s
 	WORD $0x4e24cd26 // fmla v6.4s, v9.4s, v4.4s
-	WORD $0x4f0167e4 // movi v4.4s,
+	WORD $0x4f0167e4 // movi v4.4s, #63, lsl #24
 	WORD $0x4e31cecd // fmla v13.4s, v22.4s, v17.4s
 	WORD $0x4e3fceec // fmla v12.4s, v23.4s, v31.4s
 	WORD $0x4eb41e87 // mov v7.16b, v20.16b
@@ -514,7 +514,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb41e90 // mov v16.16b, v20.16b
 	WORD $0x4eb31e64 // mov v4.16b, v19.16b
 	WORD $0x3dc003f7 // ldr q23, [sp]
-	WORD $0x4f03f601 // fmov v1.4s,
+	WORD $0x4f03f601 // fmov v1.4s, #1.00000000
 	WORD $0x4e27cff1 // fmla v17.4s, v31.4s, v7.4s
 	WORD $0x4eb31e67 // mov v7.16b, v19.16b
 	WORD $0x4e32cdf0 // fmla v16.4s, v15.4s, v18.4s
@@ -524,41 +524,41 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb41e82 // mov v2.16b, v20.16b
 	WORD $0x4e25cd44 // fmla v4.4s, v10.4s, v5.4s
 	WORD $0x4eb31e74 // mov v20.16b, v19.16b
-	WORD $0x4f0167e5 // movi v5.4s,
-	WORD $0x3dc037fe // ldr q30, [sp,
+	WORD $0x4f0167e5 // movi v5.4s, #63, lsl #24
+	WORD $0x3dc037fe // ldr q30, [sp, #208]
 	WORD $0x4e31cff6 // fmla v22.4s, v31.4s, v17.4s
 	WORD $0x4ebc1f91 // mov v17.16b, v28.16b
 	WORD $0x4e3acdc2 // fmla v2.4s, v14.4s, v26.4s
 	WORD $0x4ebc1f9a // mov v26.16b, v28.16b
 	WORD $0x4e30cde7 // fmla v7.4s, v15.4s, v16.4s
 	WORD $0x4e3bcdb4 // fmla v20.4s, v13.4s, v27.4s
-	WORD $0x4f0167f0 // movi v16.4s,
+	WORD $0x4f0167f0 // movi v16.4s, #63, lsl #24
 	WORD $0x4e24cd52 // fmla v18.4s, v10.4s, v4.4s
 	WORD $0x4ebc1f84 // mov v4.16b, v28.16b
-	WORD $0x4f0167fb // movi v27.4s,
+	WORD $0x4f0167fb // movi v27.4s, #63, lsl #24
 	WORD $0x4e26ceba // fmla v26.4s, v21.4s, v6.4s
 	WORD $0x4ebc1f86 // mov v6.16b, v28.16b
 	WORD $0x6e3fdffc // fmul v28.4s, v31.4s, v31.4s
 	WORD $0x4e22cdd3 // fmla v19.4s, v14.4s, v2.4s
-	WORD $0x4f0167e2 // movi v2.4s,
+	WORD $0x4f0167e2 // movi v2.4s, #63, lsl #24
 	WORD $0x4e34cdb1 // fmla v17.4s, v13.4s, v20.4s
 	WORD $0x4e32cd50 // fmla v16.4s, v10.4s, v18.4s
 	WORD $0x6e35deb2 // fmul v18.4s, v21.4s, v21.4s
 	WORD $0x4e27cde6 // fmla v6.4s, v15.4s, v7.4s
-	WORD $0x4f0167e7 // movi v7.4s,
-	WORD $0x4f375734 // shl v20.4s, v25.4s,
+	WORD $0x4f0167e7 // movi v7.4s, #63, lsl #24
+	WORD $0x4f375734 // shl v20.4s, v25.4s, #23
 	WORD $0x4e3acea5 // fmla v5.4s, v21.4s, v26.4s
-	WORD $0x4f0167fa // movi v26.4s,
+	WORD $0x4f0167fa // movi v26.4s, #63, lsl #24
 	WORD $0x4e33cdc4 // fmla v4.4s, v14.4s, v19.4s
 	WORD $0x4e36cfe2 // fmla v2.4s, v31.4s, v22.4s
 	WORD $0x4eb787d3 // add v19.4s, v30.4s, v23.4s
 	WORD $0x4e31cdbb // fmla v27.4s, v13.4s, v17.4s
 	WORD $0x6e2add51 // fmul v17.4s, v10.4s, v10.4s
-	WORD $0x4f07f616 // fmov v22.4s,
+	WORD $0x4f07f616 // fmov v22.4s, #-1.00000000
 	WORD $0x4ea18699 // add v25.4s, v20.4s, v1.4s
 	WORD $0x6e2dddb4 // fmul v20.4s, v13.4s, v13.4s
 	WORD $0x4e26cdfa // fmla v26.4s, v15.4s, v6.4s
-	WORD $0x4f3f0673 // sshr v19.4s, v19.4s,
+	WORD $0x4f3f0673 // sshr v19.4s, v19.4s, #1
 	WORD $0x4e32ccb5 // fmla v21.4s, v5.4s, v18.4s
 	WORD $0x4e24cdc7 // fmla v7.4s, v14.4s, v4.4s
 	WORD $0x4e3ccc5f // fmla v31.4s, v2.4s, v28.4s
@@ -566,43 +566,43 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6e2fdde4 // fmul v4.4s, v15.4s, v15.4s
 	WORD $0x4eb78405 // add v5.4s, v0.4s, v23.4s
 	WORD $0x4e31ce0a // fmla v10.4s, v16.4s, v17.4s
-	WORD $0x4f375666 // shl v6.4s, v19.4s,
+	WORD $0x4f375666 // shl v6.4s, v19.4s, #23
 	WORD $0x4e21d530 // fadd v16.4s, v9.4s, v1.4s
 	WORD $0x4e36d73c // fadd v28.4s, v25.4s, v22.4s
 	WORD $0x6eb387d2 // sub v18.4s, v30.4s, v19.4s
 	WORD $0x4e34cf6d // fmla v13.4s, v27.4s, v20.4s
 	WORD $0x4e22ccee // fmla v14.4s, v7.4s, v2.4s
 	WORD $0x4eb78702 // add v2.4s, v24.4s, v23.4s
-	WORD $0x4f3f04a5 // sshr v5.4s, v5.4s,
+	WORD $0x4f3f04a5 // sshr v5.4s, v5.4s, #1
 	WORD $0x4e24cf4f // fmla v15.4s, v26.4s, v4.4s
 	WORD $0x4eb78464 // add v4.4s, v3.4s, v23.4s
 	WORD $0x4ea184c6 // add v6.4s, v6.4s, v1.4s
-	WORD $0xad471ff1 // ldp q17, q7, [sp,
+	WORD $0xad471ff1 // ldp q17, q7, [sp, #224]
 	WORD $0x4e39cebc // fmla v28.4s, v21.4s, v25.4s
-	WORD $0x4f3f0442 // sshr v2.4s, v2.4s,
+	WORD $0x4f3f0442 // sshr v2.4s, v2.4s, #1
 	WORD $0x6ea58400 // sub v0.4s, v0.4s, v5.4s
-	WORD $0x4f3754a5 // shl v5.4s, v5.4s,
-	WORD $0x4f3f0484 // sshr v4.4s, v4.4s,
+	WORD $0x4f3754a5 // shl v5.4s, v5.4s, #23
+	WORD $0x4f3f0484 // sshr v4.4s, v4.4s, #1
 	WORD $0x6e26de06 // fmul v6.4s, v16.4s, v6.4s
-	WORD $0x3dc043f0 // ldr q16, [sp,
-	WORD $0x4f375631 // shl v17.4s, v17.4s,
+	WORD $0x3dc043f0 // ldr q16, [sp, #256]
+	WORD $0x4f375631 // shl v17.4s, v17.4s, #23
 	WORD $0x4e21d5f3 // fadd v19.4s, v15.4s, v1.4s
-	WORD $0x4f3754e7 // shl v7.4s, v7.4s,
+	WORD $0x4f3754e7 // shl v7.4s, v7.4s, #23
 	WORD $0x6ea28714 // sub v20.4s, v24.4s, v2.4s
-	WORD $0x4f375442 // shl v2.4s, v2.4s,
+	WORD $0x4f375442 // shl v2.4s, v2.4s, #23
 	WORD $0x4ea184a5 // add v5.4s, v5.4s, v1.4s
 	WORD $0x6ea48463 // sub v3.4s, v3.4s, v4.4s
-	WORD $0x4f375400 // shl v0.4s, v0.4s,
-	WORD $0x4f375610 // shl v16.4s, v16.4s,
+	WORD $0x4f375400 // shl v0.4s, v0.4s, #23
+	WORD $0x4f375610 // shl v16.4s, v16.4s, #23
 	WORD $0x4ea18631 // add v17.4s, v17.4s, v1.4s
-	WORD $0x4f375484 // shl v4.4s, v4.4s,
+	WORD $0x4f375484 // shl v4.4s, v4.4s, #23
 	WORD $0x4e21d5d5 // fadd v21.4s, v14.4s, v1.4s
 	WORD $0x4ea184e7 // add v7.4s, v7.4s, v1.4s
 	WORD $0x4ea18442 // add v2.4s, v2.4s, v1.4s
-	WORD $0x4f375652 // shl v18.4s, v18.4s,
+	WORD $0x4f375652 // shl v18.4s, v18.4s, #23
 	WORD $0x6e25de65 // fmul v5.4s, v19.4s, v5.4s
-	WORD $0x4f375693 // shl v19.4s, v20.4s,
-	WORD $0x4f375463 // shl v3.4s, v3.4s,
+	WORD $0x4f375693 // shl v19.4s, v20.4s, #23
+	WORD $0x4f375463 // shl v3.4s, v3.4s, #23
 	WORD $0x4e21d5b8 // fadd v24.4s, v13.4s, v1.4s
 	WORD $0x4ea18400 // add v0.4s, v0.4s, v1.4s
 	WORD $0x4e36d634 // fadd v20.4s, v17.4s, v22.4s
@@ -613,19 +613,19 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e36d4f5 // fadd v21.4s, v7.4s, v22.4s
 	WORD $0x4ea18673 // add v19.4s, v19.4s, v1.4s
 	WORD $0x4ea18463 // add v3.4s, v3.4s, v1.4s
-	WORD $0x3dc04fe1 // ldr q1, [sp,
+	WORD $0x3dc04fe1 // ldr q1, [sp, #304]
 	WORD $0x6e20dca0 // fmul v0.4s, v5.4s, v0.4s
-	WORD $0x3dc047e5 // ldr q5, [sp,
+	WORD $0x3dc047e5 // ldr q5, [sp, #272]
 	WORD $0x6e24df04 // fmul v4.4s, v24.4s, v4.4s
 	WORD $0x4e36d618 // fadd v24.4s, v16.4s, v22.4s
 	WORD $0x4e31cd54 // fmla v20.4s, v10.4s, v17.4s
 	WORD $0x6ea8e431 // fcmgt v17.4s, v1.4s, v8.4s
-	WORD $0x3dc04be1 // ldr q1, [sp,
+	WORD $0x3dc04be1 // ldr q1, [sp, #288]
 	WORD $0x6ea8e4a5 // fcmgt v5.4s, v5.4s, v8.4s
 	WORD $0x4e27cff5 // fmla v21.4s, v31.4s, v7.4s
 	WORD $0x6e32dcc6 // fmul v6.4s, v6.4s, v18.4s
 	WORD $0x6ea8e427 // fcmgt v7.4s, v1.4s, v8.4s
-	WORD $0x3dc053e1 // ldr q1, [sp,
+	WORD $0x3dc053e1 // ldr q1, [sp, #320]
 	WORD $0x6e33dc42 // fmul v2.4s, v2.4s, v19.4s
 	WORD $0x4e30cfb8 // fmla v24.4s, v29.4s, v16.4s
 	WORD $0x6e23dc83 // fmul v3.4s, v4.4s, v3.4s
@@ -635,92 +635,92 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6ee71ea2 // bif v2.16b, v21.16b, v7.16b
 	WORD $0x6e741cc5 // bsl v5.16b, v6.16b, v20.16b
 	WORD $0x6ee41f03 // bif v3.16b, v24.16b, v4.16b
-	WORD $0xad011540 // stp q0, q5, [x10,
-	WORD $0xac820d42 // stp q2, q3, [x10],
+	WORD $0xad011540 // stp q0, q5, [x10, #32]
+	WORD $0xac820d42 // stp q2, q3, [x10], #64
 	WORD $0x54ffdd81 // b.ne .LBB6_2
-	WORD $0x6d5823e9 // ldp d9, d8, [sp,
-	WORD $0xf940cbfd // ldr x29, [sp,
-	WORD $0x6d572beb // ldp d11, d10, [sp,
-	WORD $0x6d5633ed // ldp d13, d12, [sp,
-	WORD $0x6d553bef // ldp d15, d14, [sp,
-	WORD $0x910683ff // add sp, sp,
+	WORD $0x6d5823e9 // ldp d9, d8, [sp, #384]
+	WORD $0xf940cbfd // ldr x29, [sp, #400]
+	WORD $0x6d572beb // ldp d11, d10, [sp, #368]
+	WORD $0x6d5633ed // ldp d13, d12, [sp, #352]
+	WORD $0x6d553bef // ldp d15, d14, [sp, #336]
+	WORD $0x910683ff // add sp, sp, #416
 	// .LBB6_4:
 	WORD $0xd65f03c0 // ret
 
 	// log_:
-	WORD $0xa942a408 // ldp x8, x9, [x0,
+	WORD $0xa942a408 // ldp x8, x9, [x0, #40]
 	WORD $0x9b087d28 // mul x8, x9, x8
-	WORD $0xf100051f // cmp x8,
+	WORD $0xf100051f // cmp x8, #1
 	WORD $0x54001f0b // b.lt .LBB7_4
-	WORD $0xd10483ff // sub sp, sp,
-	WORD $0x6d0d3bef // stp d15, d14, [sp,
-	WORD $0x6d0e33ed // stp d13, d12, [sp,
-	WORD $0x6d0f2beb // stp d11, d10, [sp,
-	WORD $0x6d1023e9 // stp d9, d8, [sp,
-	WORD $0xf9008bfd // str x29, [sp,
-	WORD $0x529f61aa // mov w10,
-	WORD $0x52a97009 // mov w9,
-	WORD $0x529ffeeb // mov w11,
-	WORD $0x72b8194a // movk w10,
+	WORD $0xd10483ff // sub sp, sp, #288
+	WORD $0x6d0d3bef // stp d15, d14, [sp, #208]
+	WORD $0x6d0e33ed // stp d13, d12, [sp, #224]
+	WORD $0x6d0f2beb // stp d11, d10, [sp, #240]
+	WORD $0x6d1023e9 // stp d9, d8, [sp, #256]
+	WORD $0xf9008bfd // str x29, [sp, #272]
+	WORD $0x529f61aa // mov w10, #64269
+	WORD $0x52a97009 // mov w9, #1266679808
+	WORD $0x529ffeeb // mov w11, #65527
+	WORD $0x72b8194a // movk w10, #49354, lsl #16
 	WORD $0x4e040d21 // dup v1.4s, w9
-	WORD $0x52809e69 // mov w9,
+	WORD $0x52809e69 // mov w9, #1267
 	WORD $0x4e040d40 // dup v0.4s, w10
-	WORD $0x72a7e6a9 // movk w9,
-	WORD $0x52943dca // mov w10,
-	WORD $0x72b7bfaa // movk w10,
-	WORD $0x72b7cfeb // movk w11,
-	WORD $0xad0587e0 // stp q0, q1, [sp,
+	WORD $0x72a7e6a9 // movk w9, #16181, lsl #16
+	WORD $0x52943dca // mov w10, #41454
+	WORD $0x72b7bfaa // movk w10, #48637, lsl #16
+	WORD $0x72b7cfeb // movk w11, #48767, lsl #16
+	WORD $0xad0587e0 // stp q0, q1, [sp, #176]
 	WORD $0x4e040d21 // dup v1.4s, w9
-	WORD $0x52943aa9 // mov w9,
-	WORD $0x72a7b1a9 // movk w9,
+	WORD $0x52943aa9 // mov w9, #41429
+	WORD $0x72a7b1a9 // movk w9, #15757, lsl #16
 	WORD $0x4e040d20 // dup v0.4s, w9
-	WORD $0x528e49a9 // mov w9,
-	WORD $0x72b7be29 // movk w9,
-	WORD $0xad0487e0 // stp q0, q1, [sp,
+	WORD $0x528e49a9 // mov w9, #29261
+	WORD $0x72b7be29 // movk w9, #48625, lsl #16
+	WORD $0xad0487e0 // stp q0, q1, [sp, #144]
 	WORD $0x4e040d21 // dup v1.4s, w9
-	WORD $0x5284d6c9 // mov w9,
-	WORD $0x72a7be69 // movk w9,
+	WORD $0x5284d6c9 // mov w9, #9910
+	WORD $0x72a7be69 // movk w9, #15859, lsl #16
 	WORD $0x4e040d20 // dup v0.4s, w9
-	WORD $0x52933069 // mov w9,
-	WORD $0x72a7c229 // movk w9,
-	WORD $0xad0387e0 // stp q0, q1, [sp,
+	WORD $0x52933069 // mov w9, #39299
+	WORD $0x72a7c229 // movk w9, #15889, lsl #16
+	WORD $0xad0387e0 // stp q0, q1, [sp, #112]
 	WORD $0x4e040d41 // dup v1.4s, w10
 	WORD $0x4e040d20 // dup v0.4s, w9
-	WORD $0x52962e09 // mov w9,
-	WORD $0x529a542a // mov w10,
-	WORD $0x72b7c549 // movk w9,
-	WORD $0x72a7c98a // movk w10,
-	WORD $0xad0287e0 // stp q0, q1, [sp,
-	WORD $0x6f01d7e0 // mvni v0.4s,
+	WORD $0x52962e09 // mov w9, #45424
+	WORD $0x529a542a // mov w10, #53921
+	WORD $0x72b7c549 // movk w9, #48682, lsl #16
+	WORD $0x72a7c98a // movk w10, #15948, lsl #16
+	WORD $0xad0287e0 // stp q0, q1, [sp, #80]
+	WORD $0x6f01d7e0 // mvni v0.4s, #63, msl #16
 	WORD $0x4e040d23 // dup v3.4s, w9
 	WORD $0x4e040d42 // dup v2.4s, w10
-	WORD $0x6f03d7e1 // mvni v1.4s,
-	WORD $0x52955469 // mov w9,
-	WORD $0x5297d1ca // mov w10,
-	WORD $0x72a7d549 // movk w9,
+	WORD $0x6f03d7e1 // mvni v1.4s, #127, msl #16
+	WORD $0x52955469 // mov w9, #43683
+	WORD $0x5297d1ca // mov w10, #48782
+	WORD $0x72a7d549 // movk w9, #16042, lsl #16
 	WORD $0x6ea0f800 // fneg v0.4s, v0.4s
-	WORD $0x72a6b7ea // movk w10,
+	WORD $0x72a6b7ea // movk w10, #13759, lsl #16
 	WORD $0x4e040d3b // dup v27.4s, w9
-	WORD $0xad018fe2 // stp q2, q3, [sp,
+	WORD $0xad018fe2 // stp q2, q3, [sp, #48]
 	WORD $0x4e040d62 // dup v2.4s, w11
-	WORD $0x528e400b // mov w11,
-	WORD $0x72a7e62b // movk w11,
+	WORD $0x528e400b // mov w11, #29184
+	WORD $0x72a7e62b // movk w11, #16177, lsl #16
 	WORD $0x6ea0f839 // fneg v25.4s, v1.4s
 	WORD $0x4e040d7d // dup v29.4s, w11
-	WORD $0xad008be0 // stp q0, q2, [sp,
+	WORD $0xad008be0 // stp q0, q2, [sp, #16]
 	WORD $0x4e040d40 // dup v0.4s, w10
-	WORD $0xa940a40a // ldp x10, x9, [x0,
+	WORD $0xa940a40a // ldp x10, x9, [x0, #8]
 	WORD $0x3d8003e0 // str q0, [sp]
 	// .LBB7_2:
-	WORD $0x4f044402 // movi v2.4s,
+	WORD $0x4f044402 // movi v2.4s, #128, lsl #16
 	WORD $0xad40253e // ldp q30, q9, [x9]
-	WORD $0xad417d28 // ldp q8, q31, [x9,
-	WORD $0x4f01f71a // fmov v26.4s,
-	WORD $0x3dc033e3 // ldr q3, [sp,
-	WORD $0xad441fe5 // ldp q5, q7, [sp,
-	WORD $0x3dc01ff2 // ldr q18, [sp,
-	WORD $0xf1000508 // subs x8, x8,
-	WORD $0x91010129 // add x9, x9,
+	WORD $0xad417d28 // ldp q8, q31, [x9, #32]
+	WORD $0x4f01f71a // fmov v26.4s, #24.00000000
+	WORD $0x3dc033e3 // ldr q3, [sp, #192]
+	WORD $0xad441fe5 // ldp q5, q7, [sp, #128]
+	WORD $0x3dc01ff2 // ldr q18, [sp, #112]
+	WORD $0xf1000508 // subs x8, x8, #1
+	WORD $0x91010129 // add x9, x9, #64
 	WORD $0x6ea9e44f // fcmgt v15.4s, v2.4s, v9.4s
 	WORD $0x6ebee44e // fcmgt v14.4s, v2.4s, v30.4s
 	WORD $0x6e23dfc4 // fmul v4.4s, v30.4s, v3.4s
@@ -730,7 +730,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6e23dff4 // fmul v20.4s, v31.4s, v3.4s
 	WORD $0x6e23dd38 // fmul v24.4s, v9.4s, v3.4s
 	WORD $0x4ea51cb0 // mov v16.16b, v5.16b
-	WORD $0xad450be3 // ldp q3, q2, [sp,
+	WORD $0xad450be3 // ldp q3, q2, [sp, #160]
 	WORD $0x4eb21e51 // mov v17.16b, v18.16b
 	WORD $0x4eaf1dea // mov v10.16b, v15.16b
 	WORD $0x6eee1fc4 // bif v4.16b, v30.16b, v14.16b
@@ -744,20 +744,20 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ea284d8 // add v24.4s, v6.4s, v2.4s
 	WORD $0x4ea28694 // add v20.4s, v20.4s, v2.4s
 	WORD $0x4ea28546 // add v6.4s, v10.4s, v2.4s
-	WORD $0x4f03d7e2 // movi v2.4s,
+	WORD $0x4f03d7e2 // movi v2.4s, #127, msl #16
 	WORD $0x4e221c8a // and v10.16b, v4.16b, v2.16b
 	WORD $0x4e221f0b // and v11.16b, v24.16b, v2.16b
 	WORD $0x4e221e8c // and v12.16b, v20.16b, v2.16b
 	WORD $0x4e221ccd // and v13.16b, v6.16b, v2.16b
-	WORD $0x4f290718 // sshr v24.4s, v24.4s,
-	WORD $0x4f290694 // sshr v20.4s, v20.4s,
-	WORD $0x4f290484 // sshr v4.4s, v4.4s,
-	WORD $0x4f2904c6 // sshr v6.4s, v6.4s,
+	WORD $0x4f290718 // sshr v24.4s, v24.4s, #23
+	WORD $0x4f290694 // sshr v20.4s, v20.4s, #23
+	WORD $0x4f290484 // sshr v4.4s, v4.4s, #23
+	WORD $0x4f2904c6 // sshr v6.4s, v6.4s, #23
 	WORD $0x4ea3854a // add v10.4s, v10.4s, v3.4s
 	WORD $0x4ea3856b // add v11.4s, v11.4s, v3.4s
 	WORD $0x4ea38582 // add v2.4s, v12.4s, v3.4s
 	WORD $0x4ea385ad // add v13.4s, v13.4s, v3.4s
-	WORD $0x4f07f603 // fmov v3.4s,
+	WORD $0x4f07f603 // fmov v3.4s, #-1.00000000
 	WORD $0x4e21db18 // scvtf v24.4s, v24.4s
 	WORD $0x4e21da94 // scvtf v20.4s, v20.4s
 	WORD $0x4e21d884 // scvtf v4.4s, v4.4s
@@ -779,7 +779,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb21e42 // mov v2.16b, v18.16b
 	WORD $0x4e30cd87 // fmla v7.4s, v12.4s, v16.4s
 	WORD $0x4eb21e50 // mov v16.16b, v18.16b
-	WORD $0xad42cbf3 // ldp q19, q18, [sp,
+	WORD $0xad42cbf3 // ldp q19, q18, [sp, #80]
 	WORD $0x4e23cd62 // fmla v2.4s, v11.4s, v3.4s
 	WORD $0x4eb21e43 // mov v3.16b, v18.16b
 	WORD $0x4e25cdb0 // fmla v16.4s, v13.4s, v5.4s
@@ -788,7 +788,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb21e51 // mov v17.16b, v18.16b
 	WORD $0x4e27cd85 // fmla v5.4s, v12.4s, v7.4s
 	WORD $0x4eb21e47 // mov v7.16b, v18.16b
-	WORD $0xad41cbf6 // ldp q22, q18, [sp,
+	WORD $0xad41cbf6 // ldp q22, q18, [sp, #48]
 	WORD $0x4e22cd71 // fmla v17.4s, v11.4s, v2.4s
 	WORD $0x4eb31e62 // mov v2.16b, v19.16b
 	WORD $0x4e30cda7 // fmla v7.4s, v13.4s, v16.4s
@@ -811,8 +811,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e3a1c36 // and v22.16b, v1.16b, v26.16b
 	WORD $0x4ea0d701 // fsub v1.4s, v24.4s, v0.4s
 	WORD $0x4e23cdb2 // fmla v18.4s, v13.4s, v3.4s
-	WORD $0x3dc00be3 // ldr q3, [sp,
-	WORD $0x4f0567fa // movi v26.4s,
+	WORD $0x3dc00be3 // ldr q3, [sp, #32]
+	WORD $0x4f0567fa // movi v26.4s, #191, lsl #24
 	WORD $0x4e31cd42 // fmla v2.4s, v10.4s, v17.4s
 	WORD $0x4e25cd93 // fmla v19.4s, v12.4s, v5.4s
 	WORD $0x4ea31c65 // mov v5.16b, v3.16b
@@ -855,7 +855,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e22ceb3 // fmla v19.4s, v21.4s, v2.4s
 	WORD $0x4e36ce87 // fmla v7.4s, v20.4s, v22.4s
 	WORD $0x4e30ce25 // fmla v5.4s, v17.4s, v16.4s
-	WORD $0x6f03d7f0 // mvni v16.4s,
+	WORD $0x6f03d7f0 // mvni v16.4s, #127, msl #16
 	WORD $0x4e37d563 // fadd v3.4s, v11.4s, v23.4s
 	WORD $0x4e33d582 // fadd v2.4s, v12.4s, v19.4s
 	WORD $0x4e27d547 // fadd v7.4s, v10.4s, v7.4s
@@ -869,128 +869,128 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e24cfa5 // fmla v5.4s, v29.4s, v4.4s
 	WORD $0x4e39e524 // fcmeq v4.4s, v9.4s, v25.4s
 	WORD $0x6e631f20 // bsl v0.16b, v25.16b, v3.16b
-	WORD $0x4ea0dbe3 // fcmeq v3.4s, v31.4s,
+	WORD $0x4ea0dbe3 // fcmeq v3.4s, v31.4s, #0.0
 	WORD $0x6e621f21 // bsl v1.16b, v25.16b, v2.16b
-	WORD $0x4ea0d902 // fcmeq v2.4s, v8.4s,
+	WORD $0x4ea0d902 // fcmeq v2.4s, v8.4s, #0.0
 	WORD $0x6e671f26 // bsl v6.16b, v25.16b, v7.16b
-	WORD $0x4ea0dbc7 // fcmeq v7.4s, v30.4s,
+	WORD $0x4ea0dbc7 // fcmeq v7.4s, v30.4s, #0.0
 	WORD $0x6e651f24 // bsl v4.16b, v25.16b, v5.16b
-	WORD $0x4ea0d925 // fcmeq v5.4s, v9.4s,
+	WORD $0x4ea0d925 // fcmeq v5.4s, v9.4s, #0.0
 	WORD $0x6ea31e00 // bit v0.16b, v16.16b, v3.16b
-	WORD $0x6ea0cbe3 // fcmge v3.4s, v31.4s,
+	WORD $0x6ea0cbe3 // fcmge v3.4s, v31.4s, #0.0
 	WORD $0x6ea21e01 // bit v1.16b, v16.16b, v2.16b
-	WORD $0x6ea0c902 // fcmge v2.4s, v8.4s,
+	WORD $0x6ea0c902 // fcmge v2.4s, v8.4s, #0.0
 	WORD $0x6ea71e06 // bit v6.16b, v16.16b, v7.16b
-	WORD $0x6ea0cbc7 // fcmge v7.4s, v30.4s,
+	WORD $0x6ea0cbc7 // fcmge v7.4s, v30.4s, #0.0
 	WORD $0x6ea51e04 // bit v4.16b, v16.16b, v5.16b
-	WORD $0x6ea0c925 // fcmge v5.4s, v9.4s,
-	WORD $0x3dc007f0 // ldr q16, [sp,
+	WORD $0x6ea0c925 // fcmge v5.4s, v9.4s, #0.0
+	WORD $0x3dc007f0 // ldr q16, [sp, #16]
 	WORD $0x6ee21e01 // bif v1.16b, v16.16b, v2.16b
 	WORD $0x6ee31e00 // bif v0.16b, v16.16b, v3.16b
 	WORD $0x4ea71ce2 // mov v2.16b, v7.16b
 	WORD $0x4ea51ca3 // mov v3.16b, v5.16b
 	WORD $0x6e701cc2 // bsl v2.16b, v6.16b, v16.16b
-	WORD $0xad010141 // stp q1, q0, [x10,
+	WORD $0xad010141 // stp q1, q0, [x10, #32]
 	WORD $0x6e701c83 // bsl v3.16b, v4.16b, v16.16b
-	WORD $0xac820d42 // stp q2, q3, [x10],
+	WORD $0xac820d42 // stp q2, q3, [x10], #64
 	WORD $0x54ffe961 // b.ne .LBB7_2
-	WORD $0x6d5023e9 // ldp d9, d8, [sp,
-	WORD $0xf9408bfd // ldr x29, [sp,
-	WORD $0x6d4f2beb // ldp d11, d10, [sp,
-	WORD $0x6d4e33ed // ldp d13, d12, [sp,
-	WORD $0x6d4d3bef // ldp d15, d14, [sp,
-	WORD $0x910483ff // add sp, sp,
+	WORD $0x6d5023e9 // ldp d9, d8, [sp, #256]
+	WORD $0xf9408bfd // ldr x29, [sp, #272]
+	WORD $0x6d4f2beb // ldp d11, d10, [sp, #240]
+	WORD $0x6d4e33ed // ldp d13, d12, [sp, #224]
+	WORD $0x6d4d3bef // ldp d15, d14, [sp, #208]
+	WORD $0x910483ff // add sp, sp, #288
 	// .LBB7_4:
 	WORD $0xd65f03c0 // ret
 
 	// log1p_:
-	WORD $0xa942a408 // ldp x8, x9, [x0,
+	WORD $0xa942a408 // ldp x8, x9, [x0, #40]
 	WORD $0x9b087d28 // mul x8, x9, x8
-	WORD $0xf100051f // cmp x8,
+	WORD $0xf100051f // cmp x8, #1
 	WORD $0x540023cb // b.lt .LBB8_4
-	WORD $0xd10583ff // sub sp, sp,
-	WORD $0x6d113bef // stp d15, d14, [sp,
-	WORD $0x6d1233ed // stp d13, d12, [sp,
-	WORD $0x6d132beb // stp d11, d10, [sp,
-	WORD $0x6d1423e9 // stp d9, d8, [sp,
-	WORD $0xf900abfd // str x29, [sp,
-	WORD $0x529f61aa // mov w10,
-	WORD $0x52a97009 // mov w9,
-	WORD $0x529ffeeb // mov w11,
-	WORD $0x72b8194a // movk w10,
+	WORD $0xd10583ff // sub sp, sp, #352
+	WORD $0x6d113bef // stp d15, d14, [sp, #272]
+	WORD $0x6d1233ed // stp d13, d12, [sp, #288]
+	WORD $0x6d132beb // stp d11, d10, [sp, #304]
+	WORD $0x6d1423e9 // stp d9, d8, [sp, #320]
+	WORD $0xf900abfd // str x29, [sp, #336]
+	WORD $0x529f61aa // mov w10, #64269
+	WORD $0x52a97009 // mov w9, #1266679808
+	WORD $0x529ffeeb // mov w11, #65527
+	WORD $0x72b8194a // movk w10, #49354, lsl #16
 	WORD $0x4e040d21 // dup v1.4s, w9
-	WORD $0x52809e69 // mov w9,
+	WORD $0x52809e69 // mov w9, #1267
 	WORD $0x4e040d40 // dup v0.4s, w10
-	WORD $0x72a7e6a9 // movk w9,
-	WORD $0x52943dca // mov w10,
-	WORD $0x72b7bfaa // movk w10,
-	WORD $0x72b7cfeb // movk w11,
-	WORD $0xad0687e0 // stp q0, q1, [sp,
+	WORD $0x72a7e6a9 // movk w9, #16181, lsl #16
+	WORD $0x52943dca // mov w10, #41454
+	WORD $0x72b7bfaa // movk w10, #48637, lsl #16
+	WORD $0x72b7cfeb // movk w11, #48767, lsl #16
+	WORD $0xad0687e0 // stp q0, q1, [sp, #208]
 	WORD $0x4e040d21 // dup v1.4s, w9
-	WORD $0x52943aa9 // mov w9,
-	WORD $0x72a7b1a9 // movk w9,
+	WORD $0x52943aa9 // mov w9, #41429
+	WORD $0x72a7b1a9 // movk w9, #15757, lsl #16
 	WORD $0x4e040d20 // dup v0.4s, w9
-	WORD $0x528e49a9 // mov w9,
-	WORD $0x72b7be29 // movk w9,
-	WORD $0xad0587e0 // stp q0, q1, [sp,
+	WORD $0x528e49a9 // mov w9, #29261
+	WORD $0x72b7be29 // movk w9, #48625, lsl #16
+	WORD $0xad0587e0 // stp q0, q1, [sp, #176]
 	WORD $0x4e040d21 // dup v1.4s, w9
-	WORD $0x5284d6c9 // mov w9,
-	WORD $0x72a7be69 // movk w9,
+	WORD $0x5284d6c9 // mov w9, #9910
+	WORD $0x72a7be69 // movk w9, #15859, lsl #16
 	WORD $0x4e040d20 // dup v0.4s, w9
-	WORD $0x52933069 // mov w9,
-	WORD $0x72a7c229 // movk w9,
-	WORD $0xad0487e0 // stp q0, q1, [sp,
+	WORD $0x52933069 // mov w9, #39299
+	WORD $0x72a7c229 // movk w9, #15889, lsl #16
+	WORD $0xad0487e0 // stp q0, q1, [sp, #144]
 	WORD $0x4e040d41 // dup v1.4s, w10
 	WORD $0x4e040d20 // dup v0.4s, w9
-	WORD $0x52962e09 // mov w9,
-	WORD $0x529a542a // mov w10,
-	WORD $0x72b7c549 // movk w9,
-	WORD $0x72a7c98a // movk w10,
-	WORD $0xad0387e0 // stp q0, q1, [sp,
-	WORD $0x6f01d7e0 // mvni v0.4s,
+	WORD $0x52962e09 // mov w9, #45424
+	WORD $0x529a542a // mov w10, #53921
+	WORD $0x72b7c549 // movk w9, #48682, lsl #16
+	WORD $0x72a7c98a // movk w10, #15948, lsl #16
+	WORD $0xad0387e0 // stp q0, q1, [sp, #112]
+	WORD $0x6f01d7e0 // mvni v0.4s, #63, msl #16
 	WORD $0x4e040d23 // dup v3.4s, w9
 	WORD $0x4e040d42 // dup v2.4s, w10
-	WORD $0x6f03d7e1 // mvni v1.4s,
-	WORD $0x52955469 // mov w9,
-	WORD $0x5297d1ca // mov w10,
-	WORD $0x72a7d549 // movk w9,
+	WORD $0x6f03d7e1 // mvni v1.4s, #127, msl #16
+	WORD $0x52955469 // mov w9, #43683
+	WORD $0x5297d1ca // mov w10, #48782
+	WORD $0x72a7d549 // movk w9, #16042, lsl #16
 	WORD $0x6ea0f800 // fneg v0.4s, v0.4s
-	WORD $0x72a6b7ea // movk w10,
-	WORD $0xad028fe2 // stp q2, q3, [sp,
+	WORD $0x72a6b7ea // movk w10, #13759, lsl #16
+	WORD $0xad028fe2 // stp q2, q3, [sp, #80]
 	WORD $0x4e040d62 // dup v2.4s, w11
 	WORD $0x6ea0f83e // fneg v30.4s, v1.4s
 	WORD $0x4e040d21 // dup v1.4s, w9
-	WORD $0x528e400b // mov w11,
-	WORD $0x72a7e62b // movk w11,
-	WORD $0xad018be0 // stp q0, q2, [sp,
+	WORD $0x528e400b // mov w11, #29184
+	WORD $0x72a7e62b // movk w11, #16177, lsl #16
+	WORD $0xad018be0 // stp q0, q2, [sp, #48]
 	WORD $0x4e040d40 // dup v0.4s, w10
-	WORD $0xa940a40a // ldp x10, x9, [x0,
-	WORD $0xad0087e0 // stp q0, q1, [sp,
+	WORD $0xa940a40a // ldp x10, x9, [x0, #8]
+	WORD $0xad0087e0 // stp q0, q1, [sp, #16]
 	WORD $0x4e040d60 // dup v0.4s, w11
 	WORD $0x3d8003e0 // str q0, [sp]
 	// .LBB8_2:
-	WORD $0x4f03f600 // fmov v0.4s,
-	WORD $0xad411921 // ldp q1, q6, [x9,
-	WORD $0xad4693f1 // ldp q17, q4, [sp,
-	WORD $0x4f07f613 // fmov v19.4s,
-	WORD $0xad45cbfb // ldp q27, q18, [sp,
-	WORD $0x4f07f61a // fmov v26.4s,
-	WORD $0x3d803fe1 // str q1, [sp,
-	WORD $0xad44aff8 // ldp q24, q11, [sp,
+	WORD $0x4f03f600 // fmov v0.4s, #1.00000000
+	WORD $0xad411921 // ldp q1, q6, [x9, #32]
+	WORD $0xad4693f1 // ldp q17, q4, [sp, #208]
+	WORD $0x4f07f613 // fmov v19.4s, #-1.00000000
+	WORD $0xad45cbfb // ldp q27, q18, [sp, #176]
+	WORD $0x4f07f61a // fmov v26.4s, #-1.00000000
+	WORD $0x3d803fe1 // str q1, [sp, #240]
+	WORD $0xad44aff8 // ldp q24, q11, [sp, #144]
 	WORD $0x4e20d429 // fadd v9.4s, v1.4s, v0.4s
 	WORD $0xad400535 // ldp q21, q1, [x9]
 	WORD $0x4e20d4ca // fadd v10.4s, v6.4s, v0.4s
-	WORD $0x3dc023fd // ldr q29, [sp,
-	WORD $0xf1000508 // subs x8, x8,
+	WORD $0x3dc023fd // ldr q29, [sp, #128]
+	WORD $0xf1000508 // subs x8, x8, #1
 	WORD $0x4eab1d74 // mov v20.16b, v11.16b
 	WORD $0x4eb81f0c // mov v12.16b, v24.16b
 	WORD $0x4eb81f17 // mov v23.16b, v24.16b
 	WORD $0x4e20d6a8 // fadd v8.4s, v21.4s, v0.4s
 	WORD $0x4e20d43f // fadd v31.4s, v1.4s, v0.4s
-	WORD $0x4f044400 // movi v0.4s,
-	WORD $0x3d8043e1 // str q1, [sp,
+	WORD $0x4f044400 // movi v0.4s, #128, lsl #16
+	WORD $0x3d8043e1 // str q1, [sp, #256]
 	WORD $0x6e24dd21 // fmul v1.4s, v9.4s, v4.4s
-	WORD $0x91010129 // add x9, x9,
+	WORD $0x91010129 // add x9, x9, #64
 	WORD $0x6e24dd43 // fmul v3.4s, v10.4s, v4.4s
 	WORD $0x4e3ad556 // fadd v22.4s, v10.4s, v26.4s
 	WORD $0x6eaae407 // fcmgt v7.4s, v0.4s, v10.4s
@@ -1006,7 +1006,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6eed1d02 // bif v2.16b, v8.16b, v13.16b
 	WORD $0x6ee01fe4 // bif v4.16b, v31.16b, v0.16b
 	WORD $0x4ea6d6a6 // fsub v6.4s, v21.4s, v6.4s
-	WORD $0x3dc01bf5 // ldr q21, [sp,
+	WORD $0x3dc01bf5 // ldr q21, [sp, #96]
 	WORD $0x6e6a1c65 // bsl v5.16b, v3.16b, v10.16b
 	WORD $0x4eb18423 // add v3.4s, v1.4s, v17.4s
 	WORD $0x4eb51ebc // mov v28.16b, v21.16b
@@ -1014,15 +1014,15 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb18499 // add v25.4s, v4.4s, v17.4s
 	WORD $0x6e28fcc6 // fdiv v6.4s, v6.4s, v8.4s
 	WORD $0x4eb184b0 // add v16.4s, v5.4s, v17.4s
-	WORD $0x4f03d7f1 // movi v17.4s,
+	WORD $0x4f03d7f1 // movi v17.4s, #127, msl #16
 	WORD $0x4e311c41 // and v1.16b, v2.16b, v17.16b
 	WORD $0x4e311c64 // and v4.16b, v3.16b, v17.16b
 	WORD $0x4e311e05 // and v5.16b, v16.16b, v17.16b
 	WORD $0x4e311f31 // and v17.16b, v25.16b, v17.16b
-	WORD $0x4f290610 // sshr v16.4s, v16.4s,
-	WORD $0x4f290463 // sshr v3.4s, v3.4s,
-	WORD $0x4f290442 // sshr v2.4s, v2.4s,
-	WORD $0x4f290739 // sshr v25.4s, v25.4s,
+	WORD $0x4f290610 // sshr v16.4s, v16.4s, #23
+	WORD $0x4f290463 // sshr v3.4s, v3.4s, #23
+	WORD $0x4f290442 // sshr v2.4s, v2.4s, #23
+	WORD $0x4f290739 // sshr v25.4s, v25.4s, #23
 	WORD $0x4eb28421 // add v1.4s, v1.4s, v18.4s
 	WORD $0x4eb28484 // add v4.4s, v4.4s, v18.4s
 	WORD $0x4eb284a5 // add v5.4s, v5.4s, v18.4s
@@ -1049,7 +1049,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e33cc37 // fmla v23.4s, v1.4s, v19.4s
 	WORD $0x4ebd1fb1 // mov v17.16b, v29.16b
 	WORD $0x4ebd1fb3 // mov v19.16b, v29.16b
-	WORD $0x3dc01ffd // ldr q29, [sp,
+	WORD $0x3dc01ffd // ldr q29, [sp, #112]
 	WORD $0x4e2bccb2 // fmla v18.4s, v5.4s, v11.4s
 	WORD $0x4e2ccdd4 // fmla v20.4s, v14.4s, v12.4s
 	WORD $0x4e38cc9b // fmla v27.4s, v4.4s, v24.4s
@@ -1058,14 +1058,14 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ebd1fac // mov v12.16b, v29.16b
 	WORD $0x4e37cc31 // fmla v17.4s, v1.4s, v23.4s
 	WORD $0x4ebd1fb7 // mov v23.16b, v29.16b
-	WORD $0x4f01f71d // fmov v29.4s,
+	WORD $0x4f01f71d // fmov v29.4s, #24.00000000
 	WORD $0x4e32ccb3 // fmla v19.4s, v5.4s, v18.4s
 	WORD $0x4eb51eb2 // mov v18.16b, v21.16b
 	WORD $0x4e34cdd8 // fmla v24.4s, v14.4s, v20.4s
 	WORD $0x4eb51eb4 // mov v20.16b, v21.16b
 	WORD $0x4e3bcc97 // fmla v23.4s, v4.4s, v27.4s
 	WORD $0x4eb51ebb // mov v27.16b, v21.16b
-	WORD $0x3dc017f5 // ldr q21, [sp,
+	WORD $0x3dc017f5 // ldr q21, [sp, #80]
 	WORD $0x4e3d1ce7 // and v7.16b, v7.16b, v29.16b
 	WORD $0x4e31cc2c // fmla v12.4s, v1.4s, v17.4s
 	WORD $0x4e33ccab // fmla v11.4s, v5.4s, v19.4s
@@ -1079,7 +1079,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb51eb0 // mov v16.16b, v21.16b
 	WORD $0x4e37cc9c // fmla v28.4s, v4.4s, v23.4s
 	WORD $0x4eb51eb7 // mov v23.16b, v21.16b
-	WORD $0x3dc013f5 // ldr q21, [sp,
+	WORD $0x3dc013f5 // ldr q21, [sp, #64]
 	WORD $0x4e2ccc32 // fmla v18.4s, v1.4s, v12.4s
 	WORD $0x4e2bccbb // fmla v27.4s, v5.4s, v11.4s
 	WORD $0x4eafd463 // fsub v3.4s, v3.4s, v15.4s
@@ -1088,7 +1088,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb51eab // mov v11.16b, v21.16b
 	WORD $0x4eadd442 // fsub v2.4s, v2.4s, v13.4s
 	WORD $0x4e3ccc97 // fmla v23.4s, v4.4s, v28.4s
-	WORD $0xad40b3fc // ldp q28, q12, [sp,
+	WORD $0xad40b3fc // ldp q28, q12, [sp, #16]
 	WORD $0x4e32cc33 // fmla v19.4s, v1.4s, v18.4s
 	WORD $0x4ebdd736 // fsub v22.4s, v25.4s, v29.4s
 	WORD $0x4eb51eb8 // mov v24.16b, v21.16b
@@ -1109,10 +1109,10 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eac1d92 // mov v18.16b, v12.16b
 	WORD $0x4e2bcdd5 // fmla v21.4s, v14.4s, v11.4s
 	WORD $0x6e3cdecb // fmul v11.4s, v22.4s, v28.4s
-	WORD $0x4f0567fc // movi v28.4s,
+	WORD $0x4f0567fc // movi v28.4s, #191, lsl #24
 	WORD $0x6e2edddb // fmul v27.4s, v14.4s, v14.4s
 	WORD $0x6e25dcb3 // fmul v19.4s, v5.4s, v5.4s
-	WORD $0x4f07f60d // fmov v13.4s,
+	WORD $0x4f07f60d // fmov v13.4s, #-1.00000000
 	WORD $0x4e38cc92 // fmla v18.4s, v4.4s, v24.4s
 	WORD $0x4e3acc2f // fmla v15.4s, v1.4s, v26.4s
 	WORD $0x4e34ccac // fmla v12.4s, v5.4s, v20.4s
@@ -1126,7 +1126,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6e33dcb3 // fmul v19.4s, v5.4s, v19.4s
 	WORD $0x4e2dd538 // fadd v24.4s, v9.4s, v13.4s
 	WORD $0x4e30ce59 // fmla v25.4s, v18.4s, v16.4s
-	WORD $0xad47d3f0 // ldp q16, q20, [sp,
+	WORD $0xad47d3f0 // ldp q16, q20, [sp, #240]
 	WORD $0x4e37cdfd // fmla v29.4s, v15.4s, v23.4s
 	WORD $0x4e3bceb1 // fmla v17.4s, v21.4s, v27.4s
 	WORD $0x4e2dd7f2 // fadd v18.4s, v31.4s, v13.4s
@@ -1138,7 +1138,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e31d5d1 // fadd v17.4s, v14.4s, v17.4s
 	WORD $0x4eb2d692 // fsub v18.4s, v20.4s, v18.4s
 	WORD $0x4e2bd4a5 // fadd v5.4s, v5.4s, v11.4s
-	WORD $0x6f03d7f4 // mvni v20.4s,
+	WORD $0x6f03d7f4 // mvni v20.4s, #127, msl #16
 	WORD $0x6e29fe10 // fdiv v16.4s, v16.4s, v9.4s
 	WORD $0x4e23ce64 // fmla v4.4s, v19.4s, v3.4s
 	WORD $0x4e3ee523 // fcmeq v3.4s, v9.4s, v30.4s
@@ -1149,23 +1149,23 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e3ee7f3 // fcmeq v19.4s, v31.4s, v30.4s
 	WORD $0x4e3ee502 // fcmeq v2.4s, v8.4s, v30.4s
 	WORD $0x6e641fc3 // bsl v3.16b, v30.16b, v4.16b
-	WORD $0x4ea0d924 // fcmeq v4.4s, v9.4s,
+	WORD $0x4ea0d924 // fcmeq v4.4s, v9.4s, #0.0
 	WORD $0x6ea71fc1 // bit v1.16b, v30.16b, v7.16b
-	WORD $0x4ea0d947 // fcmeq v7.4s, v10.4s,
+	WORD $0x4ea0d947 // fcmeq v7.4s, v10.4s, #0.0
 	WORD $0x6eb31fc5 // bit v5.16b, v30.16b, v19.16b
-	WORD $0x4ea0dbf3 // fcmeq v19.4s, v31.4s,
+	WORD $0x4ea0dbf3 // fcmeq v19.4s, v31.4s, #0.0
 	WORD $0x6e711fc2 // bsl v2.16b, v30.16b, v17.16b
-	WORD $0x4ea0d911 // fcmeq v17.4s, v8.4s,
+	WORD $0x4ea0d911 // fcmeq v17.4s, v8.4s, #0.0
 	WORD $0x6ea41e83 // bit v3.16b, v20.16b, v4.16b
-	WORD $0x6ea0c924 // fcmge v4.4s, v9.4s,
+	WORD $0x6ea0c924 // fcmge v4.4s, v9.4s, #0.0
 	WORD $0x6e3ffe52 // fdiv v18.4s, v18.4s, v31.4s
 	WORD $0x6ea71e81 // bit v1.16b, v20.16b, v7.16b
-	WORD $0x6ea0c947 // fcmge v7.4s, v10.4s,
+	WORD $0x6ea0c947 // fcmge v7.4s, v10.4s, #0.0
 	WORD $0x6eb31e85 // bit v5.16b, v20.16b, v19.16b
-	WORD $0x6ea0cbf3 // fcmge v19.4s, v31.4s,
+	WORD $0x6ea0cbf3 // fcmge v19.4s, v31.4s, #0.0
 	WORD $0x6eb11e82 // bit v2.16b, v20.16b, v17.16b
-	WORD $0x3dc00ff4 // ldr q20, [sp,
-	WORD $0x6ea0c911 // fcmge v17.4s, v8.4s,
+	WORD $0x3dc00ff4 // ldr q20, [sp, #48]
+	WORD $0x6ea0c911 // fcmge v17.4s, v8.4s, #0.0
 	WORD $0x6ee41e83 // bif v3.16b, v20.16b, v4.16b
 	WORD $0x6ee71e81 // bif v1.16b, v20.16b, v7.16b
 	WORD $0x4eb31e64 // mov v4.16b, v19.16b
@@ -1184,82 +1184,82 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e24d652 // fadd v18.4s, v18.4s, v4.4s
 	WORD $0x6e621cc1 // bsl v1.16b, v6.16b, v2.16b
 	WORD $0x4eb31e62 // mov v2.16b, v19.16b
-	WORD $0xad010143 // stp q3, q0, [x10,
+	WORD $0xad010143 // stp q3, q0, [x10, #32]
 	WORD $0x6e641e42 // bsl v2.16b, v18.16b, v4.16b
-	WORD $0xac820941 // stp q1, q2, [x10],
+	WORD $0xac820941 // stp q1, q2, [x10], #64
 	WORD $0x54ffe4c1 // b.ne .LBB8_2
-	WORD $0x6d5423e9 // ldp d9, d8, [sp,
-	WORD $0xf940abfd // ldr x29, [sp,
-	WORD $0x6d532beb // ldp d11, d10, [sp,
-	WORD $0x6d5233ed // ldp d13, d12, [sp,
-	WORD $0x6d513bef // ldp d15, d14, [sp,
-	WORD $0x910583ff // add sp, sp,
+	WORD $0x6d5423e9 // ldp d9, d8, [sp, #320]
+	WORD $0xf940abfd // ldr x29, [sp, #336]
+	WORD $0x6d532beb // ldp d11, d10, [sp, #304]
+	WORD $0x6d5233ed // ldp d13, d12, [sp, #288]
+	WORD $0x6d513bef // ldp d15, d14, [sp, #272]
+	WORD $0x910583ff // add sp, sp, #352
 	// .LBB8_4:
 	WORD $0xd65f03c0 // ret
 
 	// sin_:
-	WORD $0xa942a408 // ldp x8, x9, [x0,
+	WORD $0xa942a408 // ldp x8, x9, [x0, #40]
 	WORD $0x9b087d28 // mul x8, x9, x8
-	WORD $0xf100051f // cmp x8,
+	WORD $0xf100051f // cmp x8, #1
 	WORD $0x5400238b // b.lt .LBB9_4
-	WORD $0xd10443ff // sub sp, sp,
-	WORD $0x6d0c3bef // stp d15, d14, [sp,
-	WORD $0x6d0d33ed // stp d13, d12, [sp,
-	WORD $0x6d0e2beb // stp d11, d10, [sp,
-	WORD $0x6d0f23e9 // stp d9, d8, [sp,
-	WORD $0xf90083fd // str x29, [sp,
-	WORD $0xd2991069 // mov x9,
-	WORD $0xd285a30a // mov x10,
-	WORD $0xd28b80eb // mov x11,
-	WORD $0xf2adb929 // movk x9,
-	WORD $0xf2aa888a // movk x10,
-	WORD $0xf2a6628b // movk x11,
-	WORD $0xf2cbe609 // movk x9,
-	WORD $0xf2c43f6a // movk x10,
-	WORD $0xf2d4c4cb // movk x11,
-	WORD $0xf2e7fc89 // movk x9,
-	WORD $0xf2f7ff2a // movk x10,
-	WORD $0xf2f7922b // movk x11,
+	WORD $0xd10443ff // sub sp, sp, #272
+	WORD $0x6d0c3bef // stp d15, d14, [sp, #192]
+	WORD $0x6d0d33ed // stp d13, d12, [sp, #208]
+	WORD $0x6d0e2beb // stp d11, d10, [sp, #224]
+	WORD $0x6d0f23e9 // stp d9, d8, [sp, #240]
+	WORD $0xf90083fd // str x29, [sp, #256]
+	WORD $0xd2991069 // mov x9, #51331
+	WORD $0xd285a30a // mov x10, #11544
+	WORD $0xd28b80eb // mov x11, #23559
+	WORD $0xf2adb929 // movk x9, #28105, lsl #16
+	WORD $0xf2aa888a // movk x10, #21572, lsl #16
+	WORD $0xf2a6628b // movk x11, #13076, lsl #16
+	WORD $0xf2cbe609 // movk x9, #24368, lsl #32
+	WORD $0xf2c43f6a // movk x10, #8699, lsl #32
+	WORD $0xf2d4c4cb // movk x11, #42534, lsl #32
+	WORD $0xf2e7fc89 // movk x9, #16356, lsl #48
+	WORD $0xf2f7ff2a // movk x10, #49145, lsl #48
+	WORD $0xf2f7922b // movk x11, #48273, lsl #48
 	WORD $0x4e080d21 // dup v1.2d, x9
 	WORD $0x4e080d40 // dup v0.2d, x10
-	WORD $0xd2a20009 // mov x9,
-	WORD $0xf2f7fe09 // movk x9,
-	WORD $0x529077ea // mov w10,
-	WORD $0x72a7810a // movk w10,
-	WORD $0xad0487e0 // stp q0, q1, [sp,
+	WORD $0xd2a20009 // mov x9, #268435456
+	WORD $0xf2f7fe09 // movk x9, #49136, lsl #48
+	WORD $0x529077ea // mov w10, #33727
+	WORD $0x72a7810a // movk w10, #15368, lsl #16
+	WORD $0xad0487e0 // stp q0, q1, [sp, #144]
 	WORD $0x4e080d61 // dup v1.2d, x11
 	WORD $0x4e080d20 // dup v0.2d, x9
-	WORD $0x52a96809 // mov w9,
-	WORD $0x529554ab // mov w11,
-	WORD $0x72a7a54b // movk w11,
-	WORD $0xad0387e0 // stp q0, q1, [sp,
+	WORD $0x52a96809 // mov w9, #1262485504
+	WORD $0x529554ab // mov w11, #43685
+	WORD $0x72a7a54b // movk w11, #15658, lsl #16
+	WORD $0xad0387e0 // stp q0, q1, [sp, #112]
 	WORD $0x4e040d21 // dup v1.4s, w9
-	WORD $0x52956b09 // mov w9,
-	WORD $0x72b72989 // movk w9,
+	WORD $0x52956b09 // mov w9, #43864
+	WORD $0x72b72989 // movk w9, #47436, lsl #16
 	WORD $0x4e040d20 // dup v0.4s, w9
-	WORD $0x52955469 // mov w9,
-	WORD $0x72b7c549 // movk w9,
-	WORD $0xad0287e0 // stp q0, q1, [sp,
+	WORD $0x52955469 // mov w9, #43683
+	WORD $0x72b7c549 // movk w9, #48682, lsl #16
+	WORD $0xad0287e0 // stp q0, q1, [sp, #80]
 	WORD $0x4e040d41 // dup v1.4s, w10
 	WORD $0x4e040d20 // dup v0.4s, w9
-	WORD $0x529eace9 // mov w9,
-	WORD $0x5280c2ea // mov w10,
-	WORD $0x72a6f989 // movk w9,
-	WORD $0x72b756ca // movk w10,
-	WORD $0xad0187e0 // stp q0, q1, [sp,
+	WORD $0x529eace9 // mov w9, #62823
+	WORD $0x5280c2ea // mov w10, #1559
+	WORD $0x72a6f989 // movk w9, #14284, lsl #16
+	WORD $0x72b756ca // movk w10, #47798, lsl #16
+	WORD $0xad0187e0 // stp q0, q1, [sp, #48]
 	WORD $0x4e040d21 // dup v1.4s, w9
 	WORD $0x4e040d40 // dup v0.4s, w10
-	WORD $0xa940a40a // ldp x10, x9, [x0,
-	WORD $0xad0087e0 // stp q0, q1, [sp,
+	WORD $0xa940a40a // ldp x10, x9, [x0, #8]
+	WORD $0xad0087e0 // stp q0, q1, [sp, #16]
 	WORD $0x4e040d60 // dup v0.4s, w11
 	WORD $0x3d8003e0 // str q0, [sp]
 	// .LBB9_2:
 	WORD $0xad401132 // ldp q18, q4, [x9]
-	WORD $0x6f02f602 // fmov v2.2d,
-	WORD $0xad415139 // ldp q25, q20, [x9,
-	WORD $0xf1000508 // subs x8, x8,
-	WORD $0xad4487e0 // ldp q0, q1, [sp,
-	WORD $0x91010129 // add x9, x9,
+	WORD $0x6f02f602 // fmov v2.2d, #0.25000000
+	WORD $0xad415139 // ldp q25, q20, [x9, #32]
+	WORD $0xf1000508 // subs x8, x8, #1
+	WORD $0xad4487e0 // ldp q0, q1, [sp, #144]
+	WORD $0x91010129 // add x9, x9, #64
 	WORD $0x0e61788f // fcvtl v15.2d, v4.2s
 	WORD $0x0e617a4e // fcvtl v14.2d, v18.2s
 	WORD $0x4e617884 // fcvtl2 v4.2d, v4.4s
@@ -1268,7 +1268,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e617a4d // fcvtl2 v13.2d, v18.4s
 	WORD $0x4e617a8b // fcvtl2 v11.2d, v20.4s
 	WORD $0x4e617b29 // fcvtl2 v9.2d, v25.4s
-	WORD $0x3dc013e3 // ldr q3, [sp,
+	WORD $0x3dc013e3 // ldr q3, [sp, #64]
 	WORD $0x6e61ddf2 // fmul v18.2d, v15.2d, v1.2d
 	WORD $0x6e61ddd4 // fmul v20.2d, v14.2d, v1.2d
 	WORD $0x6e61dc9a // fmul v26.2d, v4.2d, v1.2d
@@ -1284,7 +1284,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e618bbe // frintn v30.2d, v29.2d
 	WORD $0x4e618b9a // frintn v26.2d, v28.2d
 	WORD $0x4e6188bc // frintn v28.2d, v5.2d
-	WORD $0x3dc023e1 // ldr q1, [sp,
+	WORD $0x3dc023e1 // ldr q1, [sp, #128]
 	WORD $0x4ea31c74 // mov v20.16b, v3.16b
 	WORD $0x4e79cc0f // fmla v15.2d, v0.2d, v25.2d
 	WORD $0x4e618a5d // frintn v29.2d, v18.2d
@@ -1300,7 +1300,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6e62dfc5 // fmul v5.2d, v30.2d, v2.2d
 	WORD $0x4e79cc2f // fmla v15.2d, v1.2d, v25.2d
 	WORD $0x4e7dcc09 // fmla v9.2d, v0.2d, v29.2d
-	WORD $0x3dc01fe0 // ldr q0, [sp,
+	WORD $0x3dc01fe0 // ldr q0, [sp, #112]
 	WORD $0x4e68cc2e // fmla v14.2d, v1.2d, v8.2d
 	WORD $0x4e7fcc2c // fmla v12.2d, v1.2d, v31.2d
 	WORD $0x4e619a10 // frintm v16.2d, v16.2d
@@ -1320,7 +1320,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x0e616956 // fcvtn v22.2s, v10.2d
 	WORD $0x6eece40c // fcmgt v12.2d, v0.2d, v12.2d
 	WORD $0x6eede417 // fcmgt v23.2d, v0.2d, v13.2d
-	WORD $0x4f07f601 // fmov v1.4s,
+	WORD $0x4f07f601 // fmov v1.4s, #-1.00000000
 	WORD $0x4e616887 // fcvtn2 v7.4s, v4.2d
 	WORD $0x6eebe404 // fcmgt v4.2d, v0.2d, v11.2d
 	WORD $0x6ee9e418 // fcmgt v24.2d, v0.2d, v9.2d
@@ -1332,15 +1332,15 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ea31c6b // mov v11.16b, v3.16b
 	WORD $0x4ea31c6d // mov v13.16b, v3.16b
 	WORD $0x4e9719d7 // uzp1 v23.4s, v14.4s, v23.4s
-	WORD $0x6f04f603 // fmov v3.2d,
+	WORD $0x6f04f603 // fmov v3.2d, #-4.00000000
 	WORD $0x4e841984 // uzp1 v4.4s, v12.4s, v4.4s
 	WORD $0x6e62df8c // fmul v12.2d, v28.2d, v2.2d
-	WORD $0x3dc00fea // ldr q10, [sp,
+	WORD $0x3dc00fea // ldr q10, [sp, #48]
 	WORD $0x4e981800 // uzp1 v0.4s, v0.4s, v24.4s
 	WORD $0x6e62df78 // fmul v24.2d, v27.2d, v2.2d
 	WORD $0x6eb31c27 // bit v7.16b, v1.16b, v19.16b
 	WORD $0x6e62dfb3 // fmul v19.2d, v29.2d, v2.2d
-	WORD $0x3d802fea // str q10, [sp,
+	WORD $0x3d802fea // str q10, [sp, #176]
 	WORD $0x6e63de10 // fmul v16.2d, v16.2d, v3.2d
 	WORD $0x6eb71c31 // bit v17.16b, v1.16b, v23.16b
 	WORD $0x6e63dcc6 // fmul v6.2d, v6.2d, v3.2d
@@ -1349,7 +1349,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6e63dca5 // fmul v5.2d, v5.2d, v3.2d
 	WORD $0x6e761c20 // bsl v0.16b, v1.16b, v22.16b
 	WORD $0x6e62df36 // fmul v22.2d, v25.2d, v2.2d
-	WORD $0x4f03f602 // fmov v2.4s,
+	WORD $0x4f03f602 // fmov v2.4s, #1.00000000
 	WORD $0x4e619b17 // frintm v23.2d, v24.2d
 	WORD $0x4e619a73 // frintm v19.2d, v19.2d
 	WORD $0x4e61998e // frintm v14.2d, v12.2d
@@ -1370,7 +1370,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x0e6168a5 // fcvtn v5.2s, v5.2d
 	WORD $0x4eb81f04 // mov v4.16b, v24.16b
 	WORD $0x4ea81d1e // mov v30.16b, v8.16b
-	WORD $0x3dc007f8 // ldr q24, [sp,
+	WORD $0x3dc007f8 // ldr q24, [sp, #16]
 	WORD $0x4ea11c28 // mov v8.16b, v1.16b
 	WORD $0x6e751c5f // bsl v31.16b, v2.16b, v21.16b
 	WORD $0x6e63ddf5 // fmul v21.2d, v15.2d, v3.2d
@@ -1381,12 +1381,12 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6e63ddd3 // fmul v19.2d, v14.2d, v3.2d
 	WORD $0x6e711c5e // bsl v30.16b, v2.16b, v17.16b
 	WORD $0x6e601c48 // bsl v8.16b, v2.16b, v0.16b
-	WORD $0x3dc017e2 // ldr q2, [sp,
+	WORD $0x3dc017e2 // ldr q2, [sp, #80]
 	WORD $0x6e63dec0 // fmul v0.2d, v22.2d, v3.2d
 	WORD $0x4eb81f11 // mov v17.16b, v24.16b
 	WORD $0x4eb81f16 // mov v22.16b, v24.16b
 	WORD $0x4eaa1d4e // mov v14.16b, v10.16b
-	WORD $0x3dc02fea // ldr q10, [sp,
+	WORD $0x3dc02fea // ldr q10, [sp, #176]
 	WORD $0x4e75d755 // fadd v21.2d, v26.2d, v21.2d
 	WORD $0x4e67d7a7 // fadd v7.2d, v29.2d, v7.2d
 	WORD $0x6e24dc9b // fmul v27.4s, v4.4s, v4.4s
@@ -1395,7 +1395,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6e3fdffd // fmul v29.4s, v31.4s, v31.4s
 	WORD $0x6e28dd0f // fmul v15.4s, v8.4s, v8.4s
 	WORD $0x4e60d720 // fadd v0.2d, v25.2d, v0.2d
-	WORD $0x4f0567e3 // movi v3.4s,
+	WORD $0x4f0567e3 // movi v3.4s, #191, lsl #24
 	WORD $0x4e616ab0 // fcvtn2 v16.4s, v21.2d
 	WORD $0x4e3bcc4d // fmla v13.4s, v2.4s, v27.4s
 	WORD $0x4e6168e5 // fcvtn2 v5.4s, v7.2d
@@ -1404,7 +1404,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e2fcc52 // fmla v18.4s, v2.4s, v15.4s
 	WORD $0x3dc003f8 // ldr q24, [sp]
 	WORD $0x4e3dcc54 // fmla v20.4s, v2.4s, v29.4s
-	WORD $0x3dc00be2 // ldr q2, [sp,
+	WORD $0x3dc00be2 // ldr q2, [sp, #32]
 	WORD $0x0e616800 // fcvtn v0.2s, v0.2d
 	WORD $0x4eb81f19 // mov v25.16b, v24.16b
 	WORD $0x4e616a66 // fcvtn2 v6.4s, v19.2d
@@ -1414,22 +1414,22 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb81f15 // mov v21.16b, v24.16b
 	WORD $0x4e3ccc56 // fmla v22.4s, v2.4s, v28.4s
 	WORD $0x4e3dcc57 // fmla v23.4s, v2.4s, v29.4s
-	WORD $0x3dc01be2 // ldr q2, [sp,
+	WORD $0x3dc01be2 // ldr q2, [sp, #96]
 	WORD $0x4e34cfac // fmla v12.4s, v29.4s, v20.4s
-	WORD $0x4f03f614 // fmov v20.4s,
+	WORD $0x4f03f614 // fmov v20.4s, #1.00000000
 	WORD $0x4e32cdee // fmla v14.4s, v15.4s, v18.4s
-	WORD $0x4f03f612 // fmov v18.4s,
+	WORD $0x4f03f612 // fmov v18.4s, #1.00000000
 	WORD $0x4e616820 // fcvtn2 v0.4s, v1.2d
 	WORD $0x4e2dcf6a // fmla v10.4s, v27.4s, v13.4s
 	WORD $0x4e27cdf9 // fmla v25.4s, v15.4s, v7.4s
-	WORD $0x4f03f607 // fmov v7.4s,
+	WORD $0x4f03f607 // fmov v7.4s, #1.00000000
 	WORD $0x4e31cf78 // fmla v24.4s, v27.4s, v17.4s
 	WORD $0x6e3bdf71 // fmul v17.4s, v27.4s, v27.4s
 	WORD $0x4e2bcf89 // fmla v9.4s, v28.4s, v11.4s
 	WORD $0x4e37cfb3 // fmla v19.4s, v29.4s, v23.4s
 	WORD $0x4e3bcc74 // fmla v20.4s, v3.4s, v27.4s
 	WORD $0x4e36cf95 // fmla v21.4s, v28.4s, v22.4s
-	WORD $0x4f03f601 // fmov v1.4s,
+	WORD $0x4f03f601 // fmov v1.4s, #1.00000000
 	WORD $0x6e3cdf96 // fmul v22.4s, v28.4s, v28.4s
 	WORD $0x4e3ccc72 // fmla v18.4s, v3.4s, v28.4s
 	WORD $0x6e3ddfb7 // fmul v23.4s, v29.4s, v29.4s
@@ -1438,7 +1438,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e22d4a5 // fadd v5.4s, v5.4s, v2.4s
 	WORD $0x4e22d4c6 // fadd v6.4s, v6.4s, v2.4s
 	WORD $0x4e22d400 // fadd v0.4s, v0.4s, v2.4s
-	WORD $0x4f000422 // movi v2.4s,
+	WORD $0x4f000422 // movi v2.4s, #1
 	WORD $0x4e38ce34 // fmla v20.4s, v17.4s, v24.4s
 	WORD $0x6e2cdfb1 // fmul v17.4s, v29.4s, v12.4s
 	WORD $0x6e2eddfa // fmul v26.4s, v15.4s, v14.4s
@@ -1455,112 +1455,112 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e221c11 // and v17.16b, v0.16b, v2.16b
 	WORD $0x4e3acd08 // fmla v8.4s, v8.4s, v26.4s
 	WORD $0x4e39cd61 // fmla v1.4s, v11.4s, v25.4s
-	WORD $0x4f3e54a5 // shl v5.4s, v5.4s,
-	WORD $0x4f3e54c6 // shl v6.4s, v6.4s,
+	WORD $0x4f3e54a5 // shl v5.4s, v5.4s, #30
+	WORD $0x4f3e54c6 // shl v6.4s, v6.4s, #30
 	WORD $0x4e35cfde // fmla v30.4s, v30.4s, v21.4s
 	WORD $0x4e33cc84 // fmla v4.4s, v4.4s, v19.4s
-	WORD $0x4ea09ad6 // cmeq v22.4s, v22.4s,
-	WORD $0x4ea09af5 // cmeq v21.4s, v23.4s,
-	WORD $0x4ea09b13 // cmeq v19.4s, v24.4s,
-	WORD $0x4ea09a31 // cmeq v17.4s, v17.4s,
-	WORD $0x4f3e5610 // shl v16.4s, v16.4s,
-	WORD $0x4f3e5400 // shl v0.4s, v0.4s,
-	WORD $0x6f027405 // bic v5.4s,
+	WORD $0x4ea09ad6 // cmeq v22.4s, v22.4s, #0
+	WORD $0x4ea09af5 // cmeq v21.4s, v23.4s, #0
+	WORD $0x4ea09b13 // cmeq v19.4s, v24.4s, #0
+	WORD $0x4ea09a31 // cmeq v17.4s, v17.4s, #0
+	WORD $0x4f3e5610 // shl v16.4s, v16.4s, #30
+	WORD $0x4f3e5400 // shl v0.4s, v0.4s, #30
+	WORD $0x6f027405 // bic v5.4s, #64, lsl #24
 	WORD $0x6eb61d01 // bit v1.16b, v8.16b, v22.16b
-	WORD $0x6f027406 // bic v6.4s,
+	WORD $0x6f027406 // bic v6.4s, #64, lsl #24
 	WORD $0x6eb51fe7 // bit v7.16b, v31.16b, v21.16b
 	WORD $0x6eb31fd2 // bit v18.16b, v30.16b, v19.16b
 	WORD $0x6ef11e84 // bif v4.16b, v20.16b, v17.16b
-	WORD $0x6f027410 // bic v16.4s,
-	WORD $0x6f027400 // bic v0.4s,
+	WORD $0x6f027410 // bic v16.4s, #64, lsl #24
+	WORD $0x6f027400 // bic v0.4s, #64, lsl #24
 	WORD $0x6e211ca1 // eor v1.16b, v5.16b, v1.16b
 	WORD $0x6e271cc5 // eor v5.16b, v6.16b, v7.16b
 	WORD $0x6e321e06 // eor v6.16b, v16.16b, v18.16b
 	WORD $0x6e241c00 // eor v0.16b, v0.16b, v4.16b
-	WORD $0xad011541 // stp q1, q5, [x10,
-	WORD $0xac820146 // stp q6, q0, [x10],
+	WORD $0xad011541 // stp q1, q5, [x10, #32]
+	WORD $0xac820146 // stp q6, q0, [x10], #64
 	WORD $0x54ffe3e1 // b.ne .LBB9_2
-	WORD $0x6d4f23e9 // ldp d9, d8, [sp,
-	WORD $0xf94083fd // ldr x29, [sp,
-	WORD $0x6d4e2beb // ldp d11, d10, [sp,
-	WORD $0x6d4d33ed // ldp d13, d12, [sp,
-	WORD $0x6d4c3bef // ldp d15, d14, [sp,
-	WORD $0x910443ff // add sp, sp,
+	WORD $0x6d4f23e9 // ldp d9, d8, [sp, #240]
+	WORD $0xf94083fd // ldr x29, [sp, #256]
+	WORD $0x6d4e2beb // ldp d11, d10, [sp, #224]
+	WORD $0x6d4d33ed // ldp d13, d12, [sp, #208]
+	WORD $0x6d4c3bef // ldp d15, d14, [sp, #192]
+	WORD $0x910443ff // add sp, sp, #272
 	// .LBB9_4:
 	WORD $0xd65f03c0 // ret
 
 	// cos_:
-	WORD $0xa942a408 // ldp x8, x9, [x0,
+	WORD $0xa942a408 // ldp x8, x9, [x0, #40]
 	WORD $0x9b087d28 // mul x8, x9, x8
-	WORD $0xf100051f // cmp x8,
+	WORD $0xf100051f // cmp x8, #1
 	WORD $0x5400246b // b.lt .LBB10_4
-	WORD $0xd103c3ff // sub sp, sp,
-	WORD $0x6d0b3bef // stp d15, d14, [sp,
-	WORD $0x6d0c33ed // stp d13, d12, [sp,
-	WORD $0x6d0d2beb // stp d11, d10, [sp,
-	WORD $0x6d0e23e9 // stp d9, d8, [sp,
-	WORD $0xd2991069 // mov x9,
-	WORD $0xd285a30a // mov x10,
-	WORD $0xd28b80eb // mov x11,
-	WORD $0xf2adb929 // movk x9,
-	WORD $0xf2aa888a // movk x10,
-	WORD $0xf2a6628b // movk x11,
-	WORD $0xf2cbe609 // movk x9,
-	WORD $0xf2c43f6a // movk x10,
-	WORD $0xf2d4c4cb // movk x11,
-	WORD $0xf2e7fc89 // movk x9,
-	WORD $0xf2f7ff2a // movk x10,
-	WORD $0xf2f7922b // movk x11,
+	WORD $0xd103c3ff // sub sp, sp, #240
+	WORD $0x6d0b3bef // stp d15, d14, [sp, #176]
+	WORD $0x6d0c33ed // stp d13, d12, [sp, #192]
+	WORD $0x6d0d2beb // stp d11, d10, [sp, #208]
+	WORD $0x6d0e23e9 // stp d9, d8, [sp, #224]
+	WORD $0xd2991069 // mov x9, #51331
+	WORD $0xd285a30a // mov x10, #11544
+	WORD $0xd28b80eb // mov x11, #23559
+	WORD $0xf2adb929 // movk x9, #28105, lsl #16
+	WORD $0xf2aa888a // movk x10, #21572, lsl #16
+	WORD $0xf2a6628b // movk x11, #13076, lsl #16
+	WORD $0xf2cbe609 // movk x9, #24368, lsl #32
+	WORD $0xf2c43f6a // movk x10, #8699, lsl #32
+	WORD $0xf2d4c4cb // movk x11, #42534, lsl #32
+	WORD $0xf2e7fc89 // movk x9, #16356, lsl #48
+	WORD $0xf2f7ff2a // movk x10, #49145, lsl #48
+	WORD $0xf2f7922b // movk x11, #48273, lsl #48
 	WORD $0x4e080d20 // dup v0.2d, x9
-	WORD $0xd2a20009 // mov x9,
-	WORD $0x4f0567f7 // movi v23.4s,
-	WORD $0xf2f7fe09 // movk x9,
-	WORD $0x3d801be0 // str q0, [sp,
+	WORD $0xd2a20009 // mov x9, #268435456
+	WORD $0x4f0567f7 // movi v23.4s, #191, lsl #24
+	WORD $0xf2f7fe09 // movk x9, #49136, lsl #48
+	WORD $0x3d801be0 // str q0, [sp, #96]
 	WORD $0x4e080d40 // dup v0.2d, x10
-	WORD $0x529077ea // mov w10,
-	WORD $0x72a7810a // movk w10,
-	WORD $0x3d8013e0 // str q0, [sp,
+	WORD $0x529077ea // mov w10, #33727
+	WORD $0x72a7810a // movk w10, #15368, lsl #16
+	WORD $0x3d8013e0 // str q0, [sp, #64]
 	WORD $0x4e080d60 // dup v0.2d, x11
-	WORD $0x5295546b // mov w11,
-	WORD $0x72b7c54b // movk w11,
-	WORD $0x3d800be0 // str q0, [sp,
+	WORD $0x5295546b // mov w11, #43683
+	WORD $0x72b7c54b // movk w11, #48682, lsl #16
+	WORD $0x3d800be0 // str q0, [sp, #32]
 	WORD $0x4e080d20 // dup v0.2d, x9
-	WORD $0x52a96809 // mov w9,
+	WORD $0x52a96809 // mov w9, #1262485504
 	WORD $0x4e040d21 // dup v1.4s, w9
-	WORD $0x52956b09 // mov w9,
-	WORD $0x72b72989 // movk w9,
+	WORD $0x52956b09 // mov w9, #43864
+	WORD $0x72b72989 // movk w9, #47436, lsl #16
 	WORD $0x3d8003e0 // str q0, [sp]
 	WORD $0x4e040d20 // dup v0.4s, w9
-	WORD $0x529eace9 // mov w9,
-	WORD $0x72a6f989 // movk w9,
-	WORD $0xad0487e0 // stp q0, q1, [sp,
+	WORD $0x529eace9 // mov w9, #62823
+	WORD $0x72a6f989 // movk w9, #14284, lsl #16
+	WORD $0xad0487e0 // stp q0, q1, [sp, #144]
 	WORD $0x4e040d41 // dup v1.4s, w10
 	WORD $0x4e040d60 // dup v0.4s, w11
-	WORD $0x5280c2ea // mov w10,
-	WORD $0x529554ab // mov w11,
-	WORD $0x72b756ca // movk w10,
-	WORD $0x72a7a54b // movk w11,
-	WORD $0xad0387e0 // stp q0, q1, [sp,
+	WORD $0x5280c2ea // mov w10, #1559
+	WORD $0x529554ab // mov w11, #43685
+	WORD $0x72b756ca // movk w10, #47798, lsl #16
+	WORD $0x72a7a54b // movk w11, #15658, lsl #16
+	WORD $0xad0387e0 // stp q0, q1, [sp, #112]
 	WORD $0x4e040d20 // dup v0.4s, w9
-	WORD $0x3d8017e0 // str q0, [sp,
+	WORD $0x3d8017e0 // str q0, [sp, #80]
 	WORD $0x4e040d40 // dup v0.4s, w10
-	WORD $0xa940a40a // ldp x10, x9, [x0,
-	WORD $0x3d800fe0 // str q0, [sp,
+	WORD $0xa940a40a // ldp x10, x9, [x0, #8]
+	WORD $0x3d800fe0 // str q0, [sp, #48]
 	WORD $0x4e040d60 // dup v0.4s, w11
-	WORD $0x3d8007e0 // str q0, [sp,
+	WORD $0x3d8007e0 // str q0, [sp, #16]
 	// .LBB10_2:
 	WORD $0xad40113b // ldp q27, q4, [x9]
-	WORD $0x4f03f618 // fmov v24.4s,
-	WORD $0x3dc01be0 // ldr q0, [sp,
-	WORD $0x3dc013e1 // ldr q1, [sp,
-	WORD $0x6f02f619 // fmov v25.2d,
-	WORD $0x3dc00be2 // ldr q2, [sp,
-	WORD $0xad41252a // ldp q10, q9, [x9,
+	WORD $0x4f03f618 // fmov v24.4s, #1.00000000
+	WORD $0x3dc01be0 // ldr q0, [sp, #96]
+	WORD $0x3dc013e1 // ldr q1, [sp, #64]
+	WORD $0x6f02f619 // fmov v25.2d, #0.25000000
+	WORD $0x3dc00be2 // ldr q2, [sp, #32]
+	WORD $0xad41252a // ldp q10, q9, [x9, #32]
 	WORD $0x4e61789f // fcvtl2 v31.2d, v4.4s
 	WORD $0x0e617888 // fcvtl v8.2d, v4.2s
 	WORD $0x3dc003e3 // ldr q3, [sp]
-	WORD $0xf1000508 // subs x8, x8,
-	WORD $0x91010129 // add x9, x9,
+	WORD $0xf1000508 // subs x8, x8, #1
+	WORD $0x91010129 // add x9, x9, #64
 	WORD $0x0e61792c // fcvtl v12.2d, v9.2s
 	WORD $0x0e61794e // fcvtl v14.2d, v10.2s
 	WORD $0x4e61792d // fcvtl2 v13.2d, v9.4s
@@ -1599,7 +1599,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e941914 // uzp1 v20.4s, v8.4s, v20.4s
 	WORD $0x6e60ddbf // fmul v31.2d, v13.2d, v0.2d
 	WORD $0x6e60ddc8 // fmul v8.2d, v14.2d, v0.2d
-	WORD $0x4f07f600 // fmov v0.4s,
+	WORD $0x4f07f600 // fmov v0.4s, #-1.00000000
 	WORD $0x4e7dcc44 // fmla v4.2d, v2.2d, v29.2d
 	WORD $0x4e7ecc5b // fmla v27.2d, v2.2d, v30.2d
 	WORD $0x4e619a10 // frintm v16.2d, v16.2d
@@ -1616,16 +1616,16 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e68cc2b // fmla v11.2d, v1.2d, v8.2d
 	WORD $0x4e616895 // fcvtn2 v21.4s, v4.2d
 	WORD $0x4e8f1b64 // uzp1 v4.4s, v27.4s, v15.4s
-	WORD $0x3dc017e1 // ldr q1, [sp,
+	WORD $0x3dc017e1 // ldr q1, [sp, #80]
 	WORD $0x4e7fcc4d // fmla v13.2d, v2.2d, v31.2d
 	WORD $0x4eb61edb // mov v27.16b, v22.16b
 	WORD $0x4e6acc4e // fmla v14.2d, v2.2d, v10.2d
 	WORD $0x4e68cc4b // fmla v11.2d, v2.2d, v8.2d
 	WORD $0x6e751c04 // bsl v4.16b, v0.16b, v21.16b
 	WORD $0x0e616995 // fcvtn v21.2s, v12.2d
-	WORD $0x3dc00fe2 // ldr q2, [sp,
-	WORD $0x4f03f60c // fmov v12.4s,
-	WORD $0x6f04f600 // fmov v0.2d,
+	WORD $0x3dc00fe2 // ldr q2, [sp, #48]
+	WORD $0x4f03f60c // fmov v12.4s, #1.00000000
+	WORD $0x6f04f600 // fmov v0.2d, #-4.00000000
 	WORD $0x6e741f1b // bsl v27.16b, v24.16b, v20.16b
 	WORD $0x6eede465 // fcmgt v5.2d, v3.2d, v13.2d
 	WORD $0x4ea21c54 // mov v20.16b, v2.16b
@@ -1635,7 +1635,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6eb8e493 // fcmgt v19.4s, v4.4s, v24.4s
 	WORD $0x4e6169b5 // fcvtn2 v21.4s, v13.2d
 	WORD $0x6e79dd4d // fmul v13.2d, v10.2d, v25.2d
-	WORD $0x3dc007e3 // ldr q3, [sp,
+	WORD $0x3dc007e3 // ldr q3, [sp, #16]
 	WORD $0x6e60de31 // fmul v17.2d, v17.2d, v0.2d
 	WORD $0x6e60de10 // fmul v16.2d, v16.2d, v0.2d
 	WORD $0x6e3bdf6f // fmul v15.4s, v27.4s, v27.4s
@@ -1646,7 +1646,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ea31c66 // mov v6.16b, v3.16b
 	WORD $0x4eb31e6b // mov v11.16b, v19.16b
 	WORD $0x4e6199ae // frintm v14.2d, v13.2d
-	WORD $0x4f07f60d // fmov v13.4s,
+	WORD $0x4f07f60d // fmov v13.4s, #-1.00000000
 	WORD $0x4ea21c53 // mov v19.16b, v2.16b
 	WORD $0x4e71d791 // fadd v17.2d, v28.2d, v17.2d
 	WORD $0x4e70d7d0 // fadd v16.2d, v30.2d, v16.2d
@@ -1674,15 +1674,15 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e26cc8c // fmla v12.4s, v4.4s, v6.4s
 	WORD $0x6e79df46 // fmul v6.2d, v26.2d, v25.2d
 	WORD $0x4e619a94 // frintm v20.2d, v20.2d
-	WORD $0x4f03f604 // fmov v4.4s,
+	WORD $0x4f03f604 // fmov v4.4s, #1.00000000
 	WORD $0x4e2dcc33 // fmla v19.4s, v1.4s, v13.4s
-	WORD $0x3dc023f9 // ldr q25, [sp,
+	WORD $0x3dc023f9 // ldr q25, [sp, #128]
 	WORD $0x6e651f1c // bsl v28.16b, v24.16b, v5.16b
 	WORD $0x6e60deb5 // fmul v21.2d, v21.2d, v0.2d
 	WORD $0x6e721f1e // bsl v30.16b, v24.16b, v18.16b
 	WORD $0x4ea31c72 // mov v18.16b, v3.16b
 	WORD $0x6e60ded6 // fmul v22.2d, v22.2d, v0.2d
-	WORD $0x3dc01ff8 // ldr q24, [sp,
+	WORD $0x3dc01ff8 // ldr q24, [sp, #112]
 	WORD $0x4e6198c6 // frintm v6.2d, v6.2d
 	WORD $0x6e60de94 // fmul v20.2d, v20.2d, v0.2d
 	WORD $0x4eb91f25 // mov v5.16b, v25.16b
@@ -1696,7 +1696,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6e60dcc6 // fmul v6.2d, v6.2d, v0.2d
 	WORD $0x4e74d7b4 // fadd v20.2d, v29.2d, v20.2d
 	WORD $0x4eb91f3d // mov v29.16b, v25.16b
-	WORD $0x3dc027e0 // ldr q0, [sp,
+	WORD $0x3dc027e0 // ldr q0, [sp, #144]
 	WORD $0x4eb91f3f // mov v31.16b, v25.16b
 	WORD $0x4e32ce64 // fmla v4.4s, v19.4s, v18.4s
 	WORD $0x6e3edfd2 // fmul v18.4s, v30.4s, v30.4s
@@ -1712,15 +1712,15 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e616aa8 // fcvtn2 v8.4s, v21.2d
 	WORD $0x4e32cc05 // fmla v5.4s, v0.4s, v18.4s
 	WORD $0x4e2dcc1f // fmla v31.4s, v0.4s, v13.4s
-	WORD $0x3dc02be0 // ldr q0, [sp,
+	WORD $0x3dc02be0 // ldr q0, [sp, #160]
 	WORD $0x4e3dcd34 // fmla v20.4s, v9.4s, v29.4s
 	WORD $0x4eb81f1d // mov v29.16b, v24.16b
 	WORD $0x4e29cc36 // fmla v22.4s, v1.4s, v9.4s
 	WORD $0x4e6168d1 // fcvtn2 v17.4s, v6.2d
-	WORD $0x4f03f606 // fmov v6.4s,
+	WORD $0x4f03f606 // fmov v6.4s, #1.00000000
 	WORD $0x4e32cc22 // fmla v2.4s, v1.4s, v18.4s
 	WORD $0x4e33cdfa // fmla v26.4s, v15.4s, v19.4s
-	WORD $0x4f03f613 // fmov v19.4s,
+	WORD $0x4f03f613 // fmov v19.4s, #1.00000000
 	WORD $0x4e20d508 // fadd v8.4s, v8.4s, v0.4s
 	WORD $0x4e25ce5d // fmla v29.4s, v18.4s, v5.4s
 	WORD $0x4ea31c65 // mov v5.16b, v3.16b
@@ -1729,7 +1729,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e20d610 // fadd v16.4s, v16.4s, v0.4s
 	WORD $0x4eb81f15 // mov v21.16b, v24.16b
 	WORD $0x4e20d631 // fadd v17.4s, v17.4s, v0.4s
-	WORD $0x4f000420 // movi v0.4s,
+	WORD $0x4f000420 // movi v0.4s, #1
 	WORD $0x4e29cee6 // fmla v6.4s, v23.4s, v9.4s
 	WORD $0x4e36cd25 // fmla v5.4s, v9.4s, v22.4s
 	WORD $0x6e29dd36 // fmul v22.4s, v9.4s, v9.4s
@@ -1746,21 +1746,21 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e23ce53 // fmla v19.4s, v18.4s, v3.4s
 	WORD $0x4e201e12 // and v18.16b, v16.16b, v0.16b
 	WORD $0x4e3dcfde // fmla v30.4s, v30.4s, v29.4s
-	WORD $0x4ea09a94 // cmeq v20.4s, v20.4s,
+	WORD $0x4ea09a94 // cmeq v20.4s, v20.4s, #0
 	WORD $0x6e35ddb5 // fmul v21.4s, v13.4s, v21.4s
-	WORD $0x4f3e5516 // shl v22.4s, v8.4s,
-	WORD $0x4f3e5610 // shl v16.4s, v16.4s,
-	WORD $0x4f3e5631 // shl v17.4s, v17.4s,
+	WORD $0x4f3e5516 // shl v22.4s, v8.4s, #30
+	WORD $0x4f3e5610 // shl v16.4s, v16.4s, #30
+	WORD $0x4f3e5631 // shl v17.4s, v17.4s, #30
 	WORD $0x4e25cf7b // fmla v27.4s, v27.4s, v5.4s
-	WORD $0x4ea09a45 // cmeq v5.4s, v18.4s,
+	WORD $0x4ea09a45 // cmeq v5.4s, v18.4s, #0
 	WORD $0x4eb41e92 // mov v18.16b, v20.16b
 	WORD $0x4e35cd6b // fmla v11.4s, v11.4s, v21.4s
 	WORD $0x4e201cf5 // and v21.16b, v7.16b, v0.16b
-	WORD $0x4f026400 // movi v0.4s,
-	WORD $0x4f3e54e7 // shl v7.4s, v7.4s,
+	WORD $0x4f026400 // movi v0.4s, #64, lsl #24
+	WORD $0x4f3e54e7 // shl v7.4s, v7.4s, #30
 	WORD $0x6e7e1e72 // bsl v18.16b, v19.16b, v30.16b
-	WORD $0x4ea09b53 // cmeq v19.4s, v26.4s,
-	WORD $0x4ea09ab5 // cmeq v21.4s, v21.4s,
+	WORD $0x4ea09b53 // cmeq v19.4s, v26.4s, #0
+	WORD $0x4ea09ab5 // cmeq v21.4s, v21.4s, #0
 	WORD $0x6ee51d64 // bif v4.16b, v11.16b, v5.16b
 	WORD $0x4ea086d6 // add v22.4s, v22.4s, v0.4s
 	WORD $0x4ea084e7 // add v7.4s, v7.4s, v0.4s
@@ -1768,87 +1768,87 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ea08610 // add v16.4s, v16.4s, v0.4s
 	WORD $0x4ea08631 // add v17.4s, v17.4s, v0.4s
 	WORD $0x6ef51f86 // bif v6.16b, v28.16b, v21.16b
-	WORD $0x6f027416 // bic v22.4s,
-	WORD $0x6f027407 // bic v7.4s,
+	WORD $0x6f027416 // bic v22.4s, #64, lsl #24
+	WORD $0x6f027407 // bic v7.4s, #64, lsl #24
 	WORD $0x6e7b1d85 // bsl v5.16b, v12.16b, v27.16b
-	WORD $0x6f027410 // bic v16.4s,
-	WORD $0x6f027411 // bic v17.4s,
+	WORD $0x6f027410 // bic v16.4s, #64, lsl #24
+	WORD $0x6f027411 // bic v17.4s, #64, lsl #24
 	WORD $0x6e321ed2 // eor v18.16b, v22.16b, v18.16b
 	WORD $0x6e261ce6 // eor v6.16b, v7.16b, v6.16b
 	WORD $0x6e241e04 // eor v4.16b, v16.16b, v4.16b
 	WORD $0x6e251e25 // eor v5.16b, v17.16b, v5.16b
-	WORD $0xad011952 // stp q18, q6, [x10,
-	WORD $0xac821544 // stp q4, q5, [x10],
+	WORD $0xad011952 // stp q18, q6, [x10, #32]
+	WORD $0xac821544 // stp q4, q5, [x10], #64
 	WORD $0x54ffe341 // b.ne .LBB10_2
-	WORD $0x6d4e23e9 // ldp d9, d8, [sp,
-	WORD $0x6d4d2beb // ldp d11, d10, [sp,
-	WORD $0x6d4c33ed // ldp d13, d12, [sp,
-	WORD $0x6d4b3bef // ldp d15, d14, [sp,
-	WORD $0x9103c3ff // add sp, sp,
+	WORD $0x6d4e23e9 // ldp d9, d8, [sp, #224]
+	WORD $0x6d4d2beb // ldp d11, d10, [sp, #208]
+	WORD $0x6d4c33ed // ldp d13, d12, [sp, #192]
+	WORD $0x6d4b3bef // ldp d15, d14, [sp, #176]
+	WORD $0x9103c3ff // add sp, sp, #240
 	// .LBB10_4:
 	WORD $0xd65f03c0 // ret
 
 	// tanh_:
-	WORD $0xa942a408 // ldp x8, x9, [x0,
+	WORD $0xa942a408 // ldp x8, x9, [x0, #40]
 	WORD $0x9b087d28 // mul x8, x9, x8
-	WORD $0xf100051f // cmp x8,
+	WORD $0xf100051f // cmp x8, #1
 	WORD $0x5400164b // b.lt .LBB11_4
-	WORD $0x6dbc3bef // stp d15, d14, [sp,
-	WORD $0x6d0133ed // stp d13, d12, [sp,
-	WORD $0x6d022beb // stp d11, d10, [sp,
-	WORD $0x6d0323e9 // stp d9, d8, [sp,
-	WORD $0x52954769 // mov w9,
-	WORD $0x52a9680a // mov w10,
-	WORD $0x5295556b // mov w11,
-	WORD $0x72a7f709 // movk w9,
+	WORD $0x6dbc3bef // stp d15, d14, [sp, #-64]!
+	WORD $0x6d0133ed // stp d13, d12, [sp, #16]
+	WORD $0x6d022beb // stp d11, d10, [sp, #32]
+	WORD $0x6d0323e9 // stp d9, d8, [sp, #48]
+	WORD $0x52954769 // mov w9, #43579
+	WORD $0x52a9680a // mov w10, #1262485504
+	WORD $0x5295556b // mov w11, #43691
+	WORD $0x72a7f709 // movk w9, #16312, lsl #16
 	WORD $0x4e040d43 // dup v3.4s, w10
-	WORD $0x528e400a // mov w10,
+	WORD $0x528e400a // mov w10, #29184
 	WORD $0x4e040d22 // dup v2.4s, w9
-	WORD $0x52b96809 // mov w9,
-	WORD $0x72b7e62a // movk w10,
+	WORD $0x52b96809 // mov w9, #-884998144
+	WORD $0x72b7e62a // movk w10, #48945, lsl #16
 	WORD $0x4e040d24 // dup v4.4s, w9
-	WORD $0x5297d1c9 // mov w9,
+	WORD $0x5297d1c9 // mov w9, #48782
 	WORD $0x4e040d45 // dup v5.4s, w10
-	WORD $0x72b6b7e9 // movk w9,
-	WORD $0x529438ca // mov w10,
-	WORD $0x4f05f7c1 // fmov v1.4s,
+	WORD $0x72b6b7e9 // movk w9, #46527, lsl #16
+	WORD $0x529438ca // mov w10, #41414
+	WORD $0x4f05f7c1 // fmov v1.4s, #-30.00000000
 	WORD $0x4e040d26 // dup v6.4s, w9
-	WORD $0x5289cf69 // mov w9,
-	WORD $0x72a756ca // movk w10,
-	WORD $0x72a72a29 // movk w9,
+	WORD $0x5289cf69 // mov w9, #20091
+	WORD $0x72a756ca // movk w10, #15030, lsl #16
+	WORD $0x72a72a29 // movk w9, #14673, lsl #16
 	WORD $0x4e040d50 // dup v16.4s, w10
-	WORD $0x52954f0a // mov w10,
+	WORD $0x52954f0a // mov w10, #43640
 	WORD $0x4e040d27 // dup v7.4s, w9
-	WORD $0x5290fdc9 // mov w9,
-	WORD $0x72a7a54a // movk w10,
-	WORD $0x72a78109 // movk w9,
-	WORD $0x72a7c54b // movk w11,
-	WORD $0x4f046414 // movi v20.4s,
-	WORD $0x4f03f612 // fmov v18.4s,
-	WORD $0x4f07f613 // fmov v19.4s,
+	WORD $0x5290fdc9 // mov w9, #34798
+	WORD $0x72a7a54a // movk w10, #15658, lsl #16
+	WORD $0x72a78109 // movk w9, #15368, lsl #16
+	WORD $0x72a7c54b // movk w11, #15914, lsl #16
+	WORD $0x4f046414 // movi v20.4s, #128, lsl #24
+	WORD $0x4f03f612 // fmov v18.4s, #1.00000000
+	WORD $0x4f07f613 // fmov v19.4s, #-1.00000000
 	WORD $0x4e040d20 // dup v0.4s, w9
 	WORD $0x4e040d56 // dup v22.4s, w10
 	WORD $0x4e040d77 // dup v23.4s, w11
-	WORD $0xa940a40a // ldp x10, x9, [x0,
+	WORD $0xa940a40a // ldp x10, x9, [x0, #8]
 	// .LBB11_2:
-	WORD $0x3dc00938 // ldr q24, [x9,
-	WORD $0x4f066411 // movi v17.4s,
+	WORD $0x3dc00938 // ldr q24, [x9, #32]
+	WORD $0x4f066411 // movi v17.4s, #192, lsl #24
 	WORD $0x4ea31c6a // mov v10.16b, v3.16b
 	WORD $0x4ea31c69 // mov v9.16b, v3.16b
 	WORD $0x4eb01e0c // mov v12.16b, v16.16b
-	WORD $0xf1000508 // subs x8, x8,
+	WORD $0xf1000508 // subs x8, x8, #1
 	WORD $0x4eb81f19 // mov v25.16b, v24.16b
 	WORD $0x4ea01c0d // mov v13.16b, v0.16b
-	WORD $0x4f0167ef // movi v15.4s,
+	WORD $0x4f0167ef // movi v15.4s, #63, lsl #24
 	WORD $0x4ea01c15 // mov v21.16b, v0.16b
 	WORD $0x4e341f18 // and v24.16b, v24.16b, v20.16b
-	WORD $0x6f047419 // bic v25.4s,
+	WORD $0x6f047419 // bic v25.4s, #128, lsl #24
 	WORD $0x6e31df3a // fmul v26.4s, v25.4s, v17.4s
-	WORD $0x3dc00d39 // ldr q25, [x9,
+	WORD $0x3dc00d39 // ldr q25, [x9, #48]
 	WORD $0x4eb91f3c // mov v28.16b, v25.16b
 	WORD $0x4e341f39 // and v25.16b, v25.16b, v20.16b
 	WORD $0x6ebae43b // fcmgt v27.4s, v1.4s, v26.4s
-	WORD $0x6f04741c // bic v28.4s,
+	WORD $0x6f04741c // bic v28.4s, #128, lsl #24
 	WORD $0x4ebb1f7e // mov v30.16b, v27.16b
 	WORD $0x6e31df9b // fmul v27.4s, v28.4s, v17.4s
 	WORD $0x6e7a1c3e // bsl v30.16b, v1.16b, v26.16b
@@ -1858,12 +1858,12 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e341f5a // and v26.16b, v26.16b, v20.16b
 	WORD $0x4e3ecc4a // fmla v10.4s, v2.4s, v30.4s
 	WORD $0x6e7b1c3c // bsl v28.16b, v1.16b, v27.16b
-	WORD $0x6f04741d // bic v29.4s,
-	WORD $0x3dc0053b // ldr q27, [x9,
-	WORD $0x91010129 // add x9, x9,
+	WORD $0x6f04741d // bic v29.4s, #128, lsl #24
+	WORD $0x3dc0053b // ldr q27, [x9, #16]
+	WORD $0x91010129 // add x9, x9, #64
 	WORD $0x4e24d55f // fadd v31.4s, v10.4s, v4.4s
 	WORD $0x6e31dfbd // fmul v29.4s, v29.4s, v17.4s
-	WORD $0x4f37554a // shl v10.4s, v10.4s,
+	WORD $0x4f37554a // shl v10.4s, v10.4s, #23
 	WORD $0x4e3ccc49 // fmla v9.4s, v2.4s, v28.4s
 	WORD $0x4eb2854a // add v10.4s, v10.4s, v18.4s
 	WORD $0x4e3fccbe // fmla v30.4s, v5.4s, v31.4s
@@ -1874,7 +1874,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6ea81c3d // bit v29.16b, v1.16b, v8.16b
 	WORD $0x4e2bccbc // fmla v28.4s, v5.4s, v11.4s
 	WORD $0x4ea31c68 // mov v8.16b, v3.16b
-	WORD $0x6f04741f // bic v31.4s,
+	WORD $0x6f04741f // bic v31.4s, #128, lsl #24
 	WORD $0x4e3eccec // fmla v12.4s, v7.4s, v30.4s
 	WORD $0x4e3dcc48 // fmla v8.4s, v2.4s, v29.4s
 	WORD $0x4e2bccdc // fmla v28.4s, v6.4s, v11.4s
@@ -1903,18 +1903,18 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb01e15 // mov v21.16b, v16.16b
 	WORD $0x4e2dcdfe // fmla v30.4s, v15.4s, v13.4s
 	WORD $0x4eb71eed // mov v13.16b, v23.16b
-	WORD $0x4f0167ef // movi v15.4s,
+	WORD $0x4f0167ef // movi v15.4s, #63, lsl #24
 	WORD $0x4e3dccf5 // fmla v21.4s, v7.4s, v29.4s
 	WORD $0x4e2eccbf // fmla v31.4s, v5.4s, v14.4s
 	WORD $0x4e2ccf8d // fmla v13.4s, v28.4s, v12.4s
 	WORD $0x4ea01c0c // mov v12.16b, v0.16b
 	WORD $0x4e2acfd1 // fmla v17.4s, v30.4s, v10.4s
-	WORD $0x4f37553e // shl v30.4s, v9.4s,
+	WORD $0x4f37553e // shl v30.4s, v9.4s, #23
 	WORD $0x4eb61ec9 // mov v9.16b, v22.16b
 	WORD $0x4e35cfac // fmla v12.4s, v29.4s, v21.4s
 	WORD $0x6e3cdf95 // fmul v21.4s, v28.4s, v28.4s
 	WORD $0x4e2eccdf // fmla v31.4s, v6.4s, v14.4s
-	WORD $0x4f02640e // movi v14.4s,
+	WORD $0x4f02640e // movi v14.4s, #64, lsl #24
 	WORD $0x4e2dcf8f // fmla v15.4s, v28.4s, v13.4s
 	WORD $0x4eb287de // add v30.4s, v30.4s, v18.4s
 	WORD $0x4ea0fa2a // fabs v10.4s, v17.4s
@@ -1926,11 +1926,11 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e33d7d5 // fadd v21.4s, v30.4s, v19.4s
 	WORD $0x4e3fccec // fmla v12.4s, v7.4s, v31.4s
 	WORD $0x4e29cfad // fmla v13.4s, v29.4s, v9.4s
-	WORD $0x4f0167e9 // movi v9.4s,
+	WORD $0x4f0167e9 // movi v9.4s, #63, lsl #24
 	WORD $0x6e31fd51 // fdiv v17.4s, v10.4s, v17.4s
 	WORD $0x4ea01c0a // mov v10.16b, v0.16b
 	WORD $0x4e3ecf95 // fmla v21.4s, v28.4s, v30.4s
-	WORD $0x4f37551c // shl v28.4s, v8.4s,
+	WORD $0x4f37551c // shl v28.4s, v8.4s, #23
 	WORD $0x6e3ddfbe // fmul v30.4s, v29.4s, v29.4s
 	WORD $0x4eb61ec8 // mov v8.16b, v22.16b
 	WORD $0x4e2ccfea // fmla v10.4s, v31.4s, v12.4s
@@ -1943,9 +1943,9 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ea0faaa // fabs v10.4s, v21.4s
 	WORD $0x4e2ed6b5 // fadd v21.4s, v21.4s, v14.4s
 	WORD $0x4e28cfe9 // fmla v9.4s, v31.4s, v8.4s
-	WORD $0x4f0167e8 // movi v8.4s,
+	WORD $0x4f0167e8 // movi v8.4s, #63, lsl #24
 	WORD $0x4e3ccfbe // fmla v30.4s, v29.4s, v28.4s
-	WORD $0x4f37557c // shl v28.4s, v11.4s,
+	WORD $0x4f37557c // shl v28.4s, v11.4s, #23
 	WORD $0x6e3fdffd // fmul v29.4s, v31.4s, v31.4s
 	WORD $0x6e35fd55 // fdiv v21.4s, v10.4s, v21.4s
 	WORD $0x4eb11f11 // orr v17.16b, v24.16b, v17.16b
@@ -1961,151 +1961,151 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb51f35 // orr v21.16b, v25.16b, v21.16b
 	WORD $0x4ea0fbbc // fabs v28.4s, v29.4s
 	WORD $0x4e2ed7bd // fadd v29.4s, v29.4s, v14.4s
-	WORD $0xad015551 // stp q17, q21, [x10,
+	WORD $0xad015551 // stp q17, q21, [x10, #32]
 	WORD $0x6e3dff9c // fdiv v28.4s, v28.4s, v29.4s
 	WORD $0x4ebe1f59 // orr v25.16b, v26.16b, v30.16b
 	WORD $0x4ebc1f18 // orr v24.16b, v24.16b, v28.16b
-	WORD $0xac826159 // stp q25, q24, [x10],
+	WORD $0xac826159 // stp q25, q24, [x10], #64
 	WORD $0x54ffef21 // b.ne .LBB11_2
-	WORD $0x6d4323e9 // ldp d9, d8, [sp,
-	WORD $0x6d422beb // ldp d11, d10, [sp,
-	WORD $0x6d4133ed // ldp d13, d12, [sp,
-	WORD $0x6cc43bef // ldp d15, d14, [sp],
+	WORD $0x6d4323e9 // ldp d9, d8, [sp, #48]
+	WORD $0x6d422beb // ldp d11, d10, [sp, #32]
+	WORD $0x6d4133ed // ldp d13, d12, [sp, #16]
+	WORD $0x6cc43bef // ldp d15, d14, [sp], #64
 	// .LBB11_4:
 	WORD $0xd65f03c0 // ret
 
 	// erf_:
-	WORD $0xa942a408 // ldp x8, x9, [x0,
+	WORD $0xa942a408 // ldp x8, x9, [x0, #40]
 	WORD $0x9b087d28 // mul x8, x9, x8
-	WORD $0xf100051f // cmp x8,
+	WORD $0xf100051f // cmp x8, #1
 	WORD $0x540032cb // b.lt .LBB12_4
-	WORD $0x6dbb3bef // stp d15, d14, [sp,
-	WORD $0x6d0133ed // stp d13, d12, [sp,
-	WORD $0x6d022beb // stp d11, d10, [sp,
-	WORD $0x6d0323e9 // stp d9, d8, [sp,
-	WORD $0xf90023fd // str x29, [sp,
-	WORD $0xd10803ff // sub sp, sp,
-	WORD $0x529d45c9 // mov w9,
-	WORD $0x5297348a // mov w10,
-	WORD $0x5299eb6b // mov w11,
-	WORD $0x72b6e1e9 // movk w9,
-	WORD $0x72a71c6a // movk w10,
-	WORD $0x72b74b8b // movk w11,
+	WORD $0x6dbb3bef // stp d15, d14, [sp, #-80]!
+	WORD $0x6d0133ed // stp d13, d12, [sp, #16]
+	WORD $0x6d022beb // stp d11, d10, [sp, #32]
+	WORD $0x6d0323e9 // stp d9, d8, [sp, #48]
+	WORD $0xf90023fd // str x29, [sp, #64]
+	WORD $0xd10803ff // sub sp, sp, #512
+	WORD $0x529d45c9 // mov w9, #59950
+	WORD $0x5297348a // mov w10, #47524
+	WORD $0x5299eb6b // mov w11, #53083
+	WORD $0x72b6e1e9 // movk w9, #46863, lsl #16
+	WORD $0x72a71c6a // movk w10, #14563, lsl #16
+	WORD $0x72b74b8b // movk w11, #47708, lsl #16
 	WORD $0x4e040d21 // dup v1.4s, w9
 	WORD $0x4e040d40 // dup v0.4s, w10
-	WORD $0x529dcc69 // mov w9,
-	WORD $0x72a77549 // movk w9,
-	WORD $0x52821e6a // mov w10,
-	WORD $0x72b79b8a // movk w10,
-	WORD $0xad0c07e0 // stp q0, q1, [sp,
+	WORD $0x529dcc69 // mov w9, #61027
+	WORD $0x72a77549 // movk w9, #15274, lsl #16
+	WORD $0x52821e6a // mov w10, #4339
+	WORD $0x72b79b8a // movk w10, #48348, lsl #16
+	WORD $0xad0c07e0 // stp q0, q1, [sp, #384]
 	WORD $0x4e040d61 // dup v1.4s, w11
 	WORD $0x4e040d20 // dup v0.4s, w9
-	WORD $0x5282ea09 // mov w9,
-	WORD $0x5295556b // mov w11,
-	WORD $0x72a7bce9 // movk w9,
-	WORD $0x72a7c54b // movk w11,
-	WORD $0xad0b07e0 // stp q0, q1, [sp,
+	WORD $0x5282ea09 // mov w9, #5968
+	WORD $0x5295556b // mov w11, #43691
+	WORD $0x72a7bce9 // movk w9, #15847, lsl #16
+	WORD $0x72a7c54b // movk w11, #15914, lsl #16
+	WORD $0xad0b07e0 // stp q0, q1, [sp, #352]
 	WORD $0x4e040d41 // dup v1.4s, w10
 	WORD $0x4e040d20 // dup v0.4s, w9
-	WORD $0x52927449 // mov w9,
-	WORD $0x528eba8a // mov w10,
-	WORD $0x72b7d809 // movk w9,
-	WORD $0x72a7c06a // movk w10,
-	WORD $0xad0a07e0 // stp q0, q1, [sp,
+	WORD $0x52927449 // mov w9, #37794
+	WORD $0x528eba8a // mov w10, #30164
+	WORD $0x72b7d809 // movk w9, #48832, lsl #16
+	WORD $0x72a7c06a // movk w10, #15875, lsl #16
+	WORD $0xad0a07e0 // stp q0, q1, [sp, #320]
 	WORD $0x4e040d21 // dup v1.4s, w9
 	WORD $0x4e040d40 // dup v0.4s, w10
-	WORD $0x528f5469 // mov w9,
-	WORD $0x528fda6a // mov w10,
-	WORD $0x72a6ce89 // movk w9,
-	WORD $0x72a769ea // movk w10,
-	WORD $0xad0907e0 // stp q0, q1, [sp,
+	WORD $0x528f5469 // mov w9, #31395
+	WORD $0x528fda6a // mov w10, #32467
+	WORD $0x72a6ce89 // movk w9, #13940, lsl #16
+	WORD $0x72a769ea // movk w10, #15183, lsl #16
+	WORD $0xad0907e0 // stp q0, q1, [sp, #288]
 	WORD $0x4e040d21 // dup v1.4s, w9
-	WORD $0x529126e9 // mov w9,
-	WORD $0x72b6fee9 // movk w9,
+	WORD $0x529126e9 // mov w9, #35127
+	WORD $0x72b6fee9 // movk w9, #47095, lsl #16
 	WORD $0x4e040d20 // dup v0.4s, w9
-	WORD $0x52939989 // mov w9,
-	WORD $0x72b72169 // movk w9,
-	WORD $0xad0807e0 // stp q0, q1, [sp,
+	WORD $0x52939989 // mov w9, #40140
+	WORD $0x72b72169 // movk w9, #47371, lsl #16
+	WORD $0xad0807e0 // stp q0, q1, [sp, #256]
 	WORD $0x4e040d21 // dup v1.4s, w9
 	WORD $0x4e040d40 // dup v0.4s, w10
-	WORD $0x529e69a9 // mov w9,
-	WORD $0x5295644a // mov w10,
-	WORD $0x72b79789 // movk w9,
-	WORD $0x72a7e44a // movk w10,
-	WORD $0xad0707e0 // stp q0, q1, [sp,
+	WORD $0x529e69a9 // mov w9, #62285
+	WORD $0x5295644a // mov w10, #43810
+	WORD $0x72b79789 // movk w9, #48316, lsl #16
+	WORD $0x72a7e44a // movk w10, #16162, lsl #16
+	WORD $0xad0707e0 // stp q0, q1, [sp, #224]
 	WORD $0x4e040d21 // dup v1.4s, w9
-	WORD $0x528b7089 // mov w9,
-	WORD $0x72a7bb09 // movk w9,
+	WORD $0x528b7089 // mov w9, #23428
+	WORD $0x72a7bb09 // movk w9, #15832, lsl #16
 	WORD $0x4e040d20 // dup v0.4s, w9
-	WORD $0x528ebb49 // mov w9,
-	WORD $0x72a7f209 // movk w9,
-	WORD $0xad0607e0 // stp q0, q1, [sp,
+	WORD $0x528ebb49 // mov w9, #30170
+	WORD $0x72a7f209 // movk w9, #16272, lsl #16
+	WORD $0xad0607e0 // stp q0, q1, [sp, #192]
 	WORD $0x4e040d41 // dup v1.4s, w10
 	WORD $0x4e040d20 // dup v0.4s, w9
-	WORD $0x52b855c9 // mov w9,
-	WORD $0x5295476a // mov w10,
+	WORD $0x52b855c9 // mov w9, #-1028784128
+	WORD $0x5295476a // mov w10, #43579
 	WORD $0x4e040d3a // dup v26.4s, w9
-	WORD $0x52a85609 // mov w9,
-	WORD $0x72a7f70a // movk w10,
+	WORD $0x52a85609 // mov w9, #1118830592
+	WORD $0x72a7f70a // movk w10, #16312, lsl #16
 	WORD $0x4e040d3b // dup v27.4s, w9
-	WORD $0x52a96809 // mov w9,
-	WORD $0xad0507e0 // stp q0, q1, [sp,
+	WORD $0x52a96809 // mov w9, #1262485504
+	WORD $0xad0507e0 // stp q0, q1, [sp, #160]
 	WORD $0x4e040d41 // dup v1.4s, w10
 	WORD $0x4e040d20 // dup v0.4s, w9
-	WORD $0x528e400a // mov w10,
-	WORD $0x52b96809 // mov w9,
-	WORD $0x72b7e62a // movk w10,
-	WORD $0xad0407e0 // stp q0, q1, [sp,
+	WORD $0x528e400a // mov w10, #29184
+	WORD $0x52b96809 // mov w9, #-884998144
+	WORD $0x72b7e62a // movk w10, #48945, lsl #16
+	WORD $0xad0407e0 // stp q0, q1, [sp, #128]
 	WORD $0x4e040d21 // dup v1.4s, w9
 	WORD $0x4e040d40 // dup v0.4s, w10
-	WORD $0x5297d1c9 // mov w9,
-	WORD $0x529438ca // mov w10,
-	WORD $0x72b6b7e9 // movk w9,
-	WORD $0x72a756ca // movk w10,
-	WORD $0xad0307e0 // stp q0, q1, [sp,
+	WORD $0x5297d1c9 // mov w9, #48782
+	WORD $0x529438ca // mov w10, #41414
+	WORD $0x72b6b7e9 // movk w9, #46527, lsl #16
+	WORD $0x72a756ca // movk w10, #15030, lsl #16
+	WORD $0xad0307e0 // stp q0, q1, [sp, #96]
 	WORD $0x4e040d21 // dup v1.4s, w9
-	WORD $0x5289cf69 // mov w9,
-	WORD $0x72a72a29 // movk w9,
+	WORD $0x5289cf69 // mov w9, #20091
+	WORD $0x72a72a29 // movk w9, #14673, lsl #16
 	WORD $0x4e040d20 // dup v0.4s, w9
-	WORD $0x5290fdc9 // mov w9,
-	WORD $0x72a78109 // movk w9,
-	WORD $0xad0207e0 // stp q0, q1, [sp,
+	WORD $0x5290fdc9 // mov w9, #34798
+	WORD $0x72a78109 // movk w9, #15368, lsl #16
+	WORD $0xad0207e0 // stp q0, q1, [sp, #64]
 	WORD $0x4e040d41 // dup v1.4s, w10
 	WORD $0x4e040d20 // dup v0.4s, w9
-	WORD $0x52954f0a // mov w10,
-	WORD $0x72a7a54a // movk w10,
-	WORD $0xad0107e0 // stp q0, q1, [sp,
+	WORD $0x52954f0a // mov w10, #43640
+	WORD $0x72a7a54a // movk w10, #15658, lsl #16
+	WORD $0xad0107e0 // stp q0, q1, [sp, #32]
 	WORD $0x4e040d41 // dup v1.4s, w10
 	WORD $0x4e040d60 // dup v0.4s, w11
-	WORD $0xa940a40a // ldp x10, x9, [x0,
+	WORD $0xa940a40a // ldp x10, x9, [x0, #8]
 	WORD $0xad0007e0 // stp q0, q1, [sp]
 	// .LBB12_2:
-	WORD $0xad411125 // ldp q5, q4, [x9,
-	WORD $0x4f00f600 // fmov v0.4s,
+	WORD $0xad411125 // ldp q5, q4, [x9, #32]
+	WORD $0x4f00f600 // fmov v0.4s, #4.00000000
 	WORD $0xad406528 // ldp q8, q25, [x9]
-	WORD $0xf1000508 // subs x8, x8,
-	WORD $0x3dc043f5 // ldr q21, [sp,
-	WORD $0x3dc05fef // ldr q15, [sp,
-	WORD $0x91010129 // add x9, x9,
+	WORD $0xf1000508 // subs x8, x8, #1
+	WORD $0x3dc043f5 // ldr q21, [sp, #256]
+	WORD $0x3dc05fef // ldr q15, [sp, #368]
+	WORD $0x91010129 // add x9, x9, #64
 	WORD $0x4ea0f8b0 // fabs v16.4s, v5.4s
 	WORD $0x4ea0f883 // fabs v3.4s, v4.4s
-	WORD $0x3dc017eb // ldr q11, [sp,
+	WORD $0x3dc017eb // ldr q11, [sp, #80]
 	WORD $0x4ea0f902 // fabs v2.4s, v8.4s
 	WORD $0x4ea0fb21 // fabs v1.4s, v25.4s
 	WORD $0x4eb51eb3 // mov v19.16b, v21.16b
 	WORD $0x4eb51eb4 // mov v20.16b, v21.16b
-	WORD $0xad0d67e8 // stp q8, q25, [sp,
+	WORD $0xad0d67e8 // stp q8, q25, [sp, #416]
 	WORD $0x6e39df3c // fmul v28.4s, v25.4s, v25.4s
 	WORD $0x4eaf1dec // mov v12.16b, v15.16b
 	WORD $0x4eaf1dee // mov v14.16b, v15.16b
 	WORD $0x4eaf1df9 // mov v25.16b, v15.16b
 	WORD $0x6ea0e606 // fcmgt v6.4s, v16.4s, v0.4s
 	WORD $0x6ea0e467 // fcmgt v7.4s, v3.4s, v0.4s
-	WORD $0xad0e8ff0 // stp q16, q3, [sp,
+	WORD $0xad0e8ff0 // stp q16, q3, [sp, #464]
 	WORD $0x6ea0e451 // fcmgt v17.4s, v2.4s, v0.4s
 	WORD $0x6ea0e432 // fcmgt v18.4s, v1.4s, v0.4s
-	WORD $0x3d8073e1 // str q1, [sp,
-	WORD $0x3d807fe2 // str q2, [sp,
+	WORD $0x3d8073e1 // str q1, [sp, #448]
+	WORD $0x3d807fe2 // str q2, [sp, #496]
 	WORD $0x6ea61c10 // bit v16.16b, v0.16b, v6.16b
 	WORD $0x6e631c07 // bsl v7.16b, v0.16b, v3.16b
 	WORD $0x4eb11e26 // mov v6.16b, v17.16b
@@ -2113,8 +2113,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb51eb2 // mov v18.16b, v21.16b
 	WORD $0x6e621c06 // bsl v6.16b, v0.16b, v2.16b
 	WORD $0x6e611c11 // bsl v17.16b, v0.16b, v1.16b
-	WORD $0x3dc047e0 // ldr q0, [sp,
-	WORD $0x3dc03fe1 // ldr q1, [sp,
+	WORD $0x3dc047e0 // ldr q0, [sp, #272]
+	WORD $0x3dc03fe1 // ldr q1, [sp, #240]
 	WORD $0x6ea0fa18 // fneg v24.4s, v16.4s
 	WORD $0x4e30cc13 // fmla v19.4s, v0.4s, v16.4s
 	WORD $0x4e27cc12 // fmla v18.4s, v0.4s, v7.4s
@@ -2122,12 +2122,12 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ea11c37 // mov v23.16b, v1.16b
 	WORD $0x4e26cc14 // fmla v20.4s, v0.4s, v6.4s
 	WORD $0x4e31cc15 // fmla v21.4s, v0.4s, v17.4s
-	WORD $0x3dc03be0 // ldr q0, [sp,
+	WORD $0x3dc03be0 // ldr q0, [sp, #224]
 	WORD $0x4e33ce16 // fmla v22.4s, v16.4s, v19.4s
 	WORD $0x4ea11c33 // mov v19.16b, v1.16b
 	WORD $0x4e32ccf7 // fmla v23.4s, v7.4s, v18.4s
 	WORD $0x4ea11c32 // mov v18.16b, v1.16b
-	WORD $0xad4c07e9 // ldp q9, q1, [sp,
+	WORD $0xad4c07e9 // ldp q9, q1, [sp, #384]
 	WORD $0x4e34ccd3 // fmla v19.4s, v6.4s, v20.4s
 	WORD $0x4ea01c14 // mov v20.16b, v0.16b
 	WORD $0x4e35ce32 // fmla v18.4s, v17.4s, v21.4s
@@ -2138,7 +2138,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ea01c16 // mov v22.16b, v0.16b
 	WORD $0x4e37ccf5 // fmla v21.4s, v7.4s, v23.4s
 	WORD $0x4ea01c17 // mov v23.16b, v0.16b
-	WORD $0x3dc037e0 // ldr q0, [sp,
+	WORD $0x3dc037e0 // ldr q0, [sp, #208]
 	WORD $0x4e33ccd6 // fmla v22.4s, v6.4s, v19.4s
 	WORD $0x4ea01c13 // mov v19.16b, v0.16b
 	WORD $0x4e32ce37 // fmla v23.4s, v17.4s, v18.4s
@@ -2147,7 +2147,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ea01c14 // mov v20.16b, v0.16b
 	WORD $0x4e35ccf2 // fmla v18.4s, v7.4s, v21.4s
 	WORD $0x4ea01c15 // mov v21.16b, v0.16b
-	WORD $0x3dc033e0 // ldr q0, [sp,
+	WORD $0x3dc033e0 // ldr q0, [sp, #192]
 	WORD $0x4e36ccd4 // fmla v20.4s, v6.4s, v22.4s
 	WORD $0x4ea01c16 // mov v22.16b, v0.16b
 	WORD $0x4e37ce35 // fmla v21.4s, v17.4s, v23.4s
@@ -2156,7 +2156,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ea01c13 // mov v19.16b, v0.16b
 	WORD $0x4e32ccf7 // fmla v23.4s, v7.4s, v18.4s
 	WORD $0x4ea01c12 // mov v18.16b, v0.16b
-	WORD $0x3dc02fe0 // ldr q0, [sp,
+	WORD $0x3dc02fe0 // ldr q0, [sp, #176]
 	WORD $0x4e34ccd3 // fmla v19.4s, v6.4s, v20.4s
 	WORD $0x4ea01c14 // mov v20.16b, v0.16b
 	WORD $0x4e35ce32 // fmla v18.4s, v17.4s, v21.4s
@@ -2165,7 +2165,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ea01c16 // mov v22.16b, v0.16b
 	WORD $0x4e37ccf5 // fmla v21.4s, v7.4s, v23.4s
 	WORD $0x4ea01c17 // mov v23.16b, v0.16b
-	WORD $0x3dc02be0 // ldr q0, [sp,
+	WORD $0x3dc02be0 // ldr q0, [sp, #160]
 	WORD $0x4e33ccd6 // fmla v22.4s, v6.4s, v19.4s
 	WORD $0x4ea01c13 // mov v19.16b, v0.16b
 	WORD $0x4e32ce37 // fmla v23.4s, v17.4s, v18.4s
@@ -2176,7 +2176,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e35ccf2 // fmla v18.4s, v7.4s, v21.4s
 	WORD $0x4ea01c07 // mov v7.16b, v0.16b
 	WORD $0x6ea0f8d5 // fneg v21.4s, v6.4s
-	WORD $0xad4403fd // ldp q29, q0, [sp,
+	WORD $0xad4403fd // ldp q29, q0, [sp, #128]
 	WORD $0x4e36ccd0 // fmla v16.4s, v6.4s, v22.4s
 	WORD $0x6ea0fa26 // fneg v6.4s, v17.4s
 	WORD $0x6e24dc96 // fmul v22.4s, v4.4s, v4.4s
@@ -2196,7 +2196,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6e711f47 // bsl v7.16b, v26.16b, v17.16b
 	WORD $0x4e3fcf0c // fmla v12.4s, v24.4s, v31.4s
 	WORD $0x4eb31e71 // mov v17.16b, v19.16b
-	WORD $0x3dc05bff // ldr q31, [sp,
+	WORD $0x3dc05bff // ldr q31, [sp, #352]
 	WORD $0x4e3ecef9 // fmla v25.4s, v23.4s, v30.4s
 	WORD $0x6eb41f50 // bit v16.16b, v26.16b, v20.16b
 	WORD $0x6e721f51 // bsl v17.16b, v26.16b, v18.16b
@@ -2218,7 +2218,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e30cc12 // fmla v18.4s, v0.4s, v16.4s
 	WORD $0x4e31cc13 // fmla v19.4s, v0.4s, v17.4s
 	WORD $0x4e26cc1d // fmla v29.4s, v0.4s, v6.4s
-	WORD $0xad4303e2 // ldp q2, q0, [sp,
+	WORD $0xad4303e2 // ldp q2, q0, [sp, #96]
 	WORD $0x4e3ccc35 // fmla v21.4s, v1.4s, v28.4s
 	WORD $0x4e29cece // fmla v14.4s, v22.4s, v9.4s
 	WORD $0x4ebf1fe1 // mov v1.16b, v31.16b
@@ -2229,27 +2229,27 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e20d7a0 // fadd v0.4s, v29.4s, v0.4s
 	WORD $0x4e35cf8f // fmla v15.4s, v28.4s, v21.4s
 	WORD $0x4e39cee9 // fmla v9.4s, v23.4s, v25.4s
-	WORD $0x4f375673 // shl v19.4s, v19.4s,
+	WORD $0x4f375673 // shl v19.4s, v19.4s, #23
 	WORD $0x4e28cc47 // fmla v7.4s, v2.4s, v8.4s
 	WORD $0x4e2dcc50 // fmla v16.4s, v2.4s, v13.4s
 	WORD $0x4e2acc51 // fmla v17.4s, v2.4s, v10.4s
 	WORD $0x4e20cc46 // fmla v6.4s, v2.4s, v0.4s
 	WORD $0x4ebf1fe2 // mov v2.16b, v31.16b
 	WORD $0x4e2fcf81 // fmla v1.4s, v28.4s, v15.4s
-	WORD $0x3dc053ef // ldr q15, [sp,
+	WORD $0x3dc053ef // ldr q15, [sp, #320]
 	WORD $0x4e28cd67 // fmla v7.4s, v11.4s, v8.4s
 	WORD $0x4ebf1fe8 // mov v8.16b, v31.16b
 	WORD $0x4e2dcd70 // fmla v16.4s, v11.4s, v13.4s
-	WORD $0x3dc00fed // ldr q13, [sp,
-	WORD $0x3dc057ff // ldr q31, [sp,
+	WORD $0x3dc00fed // ldr q13, [sp, #48]
+	WORD $0x3dc057ff // ldr q31, [sp, #336]
 	WORD $0x4e2acd71 // fmla v17.4s, v11.4s, v10.4s
 	WORD $0x4e20cd66 // fmla v6.4s, v11.4s, v0.4s
-	WORD $0x3dc013eb // ldr q11, [sp,
+	WORD $0x3dc013eb // ldr q11, [sp, #64]
 	WORD $0x4e2ecec2 // fmla v2.4s, v22.4s, v14.4s
 	WORD $0x4ead1daa // mov v10.16b, v13.16b
 	WORD $0x4e2ccf08 // fmla v8.4s, v24.4s, v12.4s
 	WORD $0x4ebf1fe3 // mov v3.16b, v31.16b
-	WORD $0x3dc00bee // ldr q14, [sp,
+	WORD $0x3dc00bee // ldr q14, [sp, #32]
 	WORD $0x4ead1da0 // mov v0.16b, v13.16b
 	WORD $0x4ead1dac // mov v12.16b, v13.16b
 	WORD $0x4ebf1ff5 // mov v21.16b, v31.16b
@@ -2260,7 +2260,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e28cf03 // fmla v3.4s, v24.4s, v8.4s
 	WORD $0x4ebf1fe8 // mov v8.16b, v31.16b
 	WORD $0x4e31cd60 // fmla v0.4s, v11.4s, v17.4s
-	WORD $0x3dc007ff // ldr q31, [sp,
+	WORD $0x3dc007ff // ldr q31, [sp, #16]
 	WORD $0x4e30cd6c // fmla v12.4s, v11.4s, v16.4s
 	WORD $0x4e22ced5 // fmla v21.4s, v22.4s, v2.4s
 	WORD $0x4eae1dc2 // mov v2.16b, v14.16b
@@ -2272,7 +2272,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ebf1fe9 // mov v9.16b, v31.16b
 	WORD $0x4e2cce02 // fmla v2.4s, v16.4s, v12.4s
 	WORD $0x4eae1dcc // mov v12.16b, v14.16b
-	WORD $0x4f0167ee // movi v14.4s,
+	WORD $0x4f0167ee // movi v14.4s, #63, lsl #24
 	WORD $0x4e20ce2a // fmla v10.4s, v17.4s, v0.4s
 	WORD $0x4eaf1de0 // mov v0.16b, v15.16b
 	WORD $0x4e39cce1 // fmla v1.4s, v7.4s, v25.4s
@@ -2285,17 +2285,17 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ebf1fea // mov v10.16b, v31.16b
 	WORD $0x3dc003ff // ldr q31, [sp]
 	WORD $0x4e35cecd // fmla v13.4s, v22.4s, v21.4s
-	WORD $0x4f0167f5 // movi v21.4s,
+	WORD $0x4f0167f5 // movi v21.4s, #63, lsl #24
 	WORD $0x4ebf1fe2 // mov v2.16b, v31.16b
 	WORD $0x4ebf1fe8 // mov v8.16b, v31.16b
 	WORD $0x4e2cccca // fmla v10.4s, v6.4s, v12.4s
 	WORD $0x4ebf1fec // mov v12.16b, v31.16b
 	WORD $0x4e21cce2 // fmla v2.4s, v7.4s, v1.4s
-	WORD $0x4f0167e1 // movi v1.4s,
+	WORD $0x4f0167e1 // movi v1.4s, #63, lsl #24
 	WORD $0x4e39ce28 // fmla v8.4s, v17.4s, v25.4s
 	WORD $0x4ebf1ff9 // mov v25.16b, v31.16b
 	WORD $0x4e29ce0c // fmla v12.4s, v16.4s, v9.4s
-	WORD $0x4f0167e9 // movi v9.4s,
+	WORD $0x4f0167e9 // movi v9.4s, #63, lsl #24
 	WORD $0x4e2accd9 // fmla v25.4s, v6.4s, v10.4s
 	WORD $0x4eaf1dea // mov v10.16b, v15.16b
 	WORD $0x4e22cce1 // fmla v1.4s, v7.4s, v2.4s
@@ -2305,7 +2305,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e2cce09 // fmla v9.4s, v16.4s, v12.4s
 	WORD $0x6e26dccc // fmul v12.4s, v6.4s, v6.4s
 	WORD $0x4e23cf0a // fmla v10.4s, v24.4s, v3.4s
-	WORD $0x3dc04fe3 // ldr q3, [sp,
+	WORD $0x3dc04fe3 // ldr q3, [sp, #304]
 	WORD $0x4e39ccce // fmla v14.4s, v6.4s, v25.4s
 	WORD $0x4e22cc27 // fmla v7.4s, v1.4s, v2.4s
 	WORD $0x4eaf1de1 // mov v1.16b, v15.16b
@@ -2313,7 +2313,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ea31c7f // mov v31.16b, v3.16b
 	WORD $0x4e28ceb1 // fmla v17.4s, v21.4s, v8.4s
 	WORD $0x4e3ecee1 // fmla v1.4s, v23.4s, v30.4s
-	WORD $0x3dc04bfe // ldr q30, [sp,
+	WORD $0x3dc04bfe // ldr q30, [sp, #288]
 	WORD $0x4e2acf19 // fmla v25.4s, v24.4s, v10.4s
 	WORD $0x4e20cf9f // fmla v31.4s, v28.4s, v0.4s
 	WORD $0x6e30de00 // fmul v0.4s, v16.4s, v16.4s
@@ -2321,7 +2321,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ebe1fd5 // mov v21.16b, v30.16b
 	WORD $0x4ebe1fc2 // mov v2.16b, v30.16b
 	WORD $0x4e39cf15 // fmla v21.4s, v24.4s, v25.4s
-	WORD $0x4f03f619 // fmov v25.4s,
+	WORD $0x4f03f619 // fmov v25.4s, #1.00000000
 	WORD $0x4e20cd30 // fmla v16.4s, v9.4s, v0.4s
 	WORD $0x4ea31c60 // mov v0.16b, v3.16b
 	WORD $0x4ea31c78 // mov v24.16b, v3.16b
@@ -2329,7 +2329,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e39d631 // fadd v17.4s, v17.4s, v25.4s
 	WORD $0x4e2dcec0 // fmla v0.4s, v22.4s, v13.4s
 	WORD $0x4e21cef8 // fmla v24.4s, v23.4s, v1.4s
-	WORD $0x4f375681 // shl v1.4s, v20.4s,
+	WORD $0x4f375681 // shl v1.4s, v20.4s, #23
 	WORD $0x4ebe1fd4 // mov v20.16b, v30.16b
 	WORD $0x4e39d610 // fadd v16.4s, v16.4s, v25.4s
 	WORD $0x4e39d4e7 // fadd v7.4s, v7.4s, v25.4s
@@ -2337,17 +2337,17 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb18671 // add v17.4s, v19.4s, v17.4s
 	WORD $0x4ea51cb3 // mov v19.16b, v5.16b
 	WORD $0x4e20ced4 // fmla v20.4s, v22.4s, v0.4s
-	WORD $0x4f375640 // shl v0.4s, v18.4s,
-	WORD $0x4f3757b2 // shl v18.4s, v29.4s,
+	WORD $0x4f375640 // shl v0.4s, v18.4s, #23
+	WORD $0x4f3757b2 // shl v18.4s, v29.4s, #23
 	WORD $0x4ea78421 // add v1.4s, v1.4s, v7.4s
 	WORD $0x4ebe1fc7 // mov v7.16b, v30.16b
 	WORD $0x4e25ceb3 // fmla v19.4s, v21.4s, v5.4s
-	WORD $0x4f046415 // movi v21.4s,
+	WORD $0x4f046415 // movi v21.4s, #128, lsl #24
 	WORD $0x4eb1d731 // fsub v17.4s, v25.4s, v17.4s
 	WORD $0x4eb08400 // add v0.4s, v0.4s, v16.4s
 	WORD $0x4ea41c90 // mov v16.16b, v4.16b
 	WORD $0x4ea68646 // add v6.4s, v18.4s, v6.4s
-	WORD $0xad4d5be3 // ldp q3, q22, [sp,
+	WORD $0xad4d5be3 // ldp q3, q22, [sp, #416]
 	WORD $0x4e38cee7 // fmla v7.4s, v23.4s, v24.4s
 	WORD $0x4ea1d721 // fsub v1.4s, v25.4s, v1.4s
 	WORD $0x4e24ce90 // fmla v16.4s, v20.4s, v4.4s
@@ -2360,12 +2360,12 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb61ed1 // mov v17.16b, v22.16b
 	WORD $0x4ea11ca1 // orr v1.16b, v5.16b, v1.16b
 	WORD $0x4e23ccf2 // fmla v18.4s, v7.4s, v3.4s
-	WORD $0xad4ed3e7 // ldp q7, q20, [sp,
+	WORD $0xad4ed3e7 // ldp q7, q20, [sp, #464]
 	WORD $0x4e351c63 // and v3.16b, v3.16b, v21.16b
 	WORD $0x4e351ec5 // and v5.16b, v22.16b, v21.16b
-	WORD $0x3dc07ff5 // ldr q21, [sp,
+	WORD $0x3dc07ff5 // ldr q21, [sp, #496]
 	WORD $0x4e36cc51 // fmla v17.4s, v2.4s, v22.4s
-	WORD $0x3dc073e2 // ldr q2, [sp,
+	WORD $0x3dc073e2 // ldr q2, [sp, #448]
 	WORD $0x6ea7e727 // fcmgt v7.4s, v25.4s, v7.4s
 	WORD $0x6eb4e734 // fcmgt v20.4s, v25.4s, v20.4s
 	WORD $0x6eb5e735 // fcmgt v21.4s, v25.4s, v21.4s
@@ -2376,84 +2376,84 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6eb41e04 // bit v4.16b, v16.16b, v20.16b
 	WORD $0x6eb51e40 // bit v0.16b, v18.16b, v21.16b
 	WORD $0x6e631e22 // bsl v2.16b, v17.16b, v3.16b
-	WORD $0xad011141 // stp q1, q4, [x10,
-	WORD $0xac820940 // stp q0, q2, [x10],
+	WORD $0xad011141 // stp q1, q4, [x10, #32]
+	WORD $0xac820940 // stp q0, q2, [x10], #64
 	WORD $0x54ffdac1 // b.ne .LBB12_2
-	WORD $0x910803ff // add sp, sp,
-	WORD $0x6d4323e9 // ldp d9, d8, [sp,
-	WORD $0xf94023fd // ldr x29, [sp,
-	WORD $0x6d422beb // ldp d11, d10, [sp,
-	WORD $0x6d4133ed // ldp d13, d12, [sp,
-	WORD $0x6cc53bef // ldp d15, d14, [sp],
+	WORD $0x910803ff // add sp, sp, #512
+	WORD $0x6d4323e9 // ldp d9, d8, [sp, #48]
+	WORD $0xf94023fd // ldr x29, [sp, #64]
+	WORD $0x6d422beb // ldp d11, d10, [sp, #32]
+	WORD $0x6d4133ed // ldp d13, d12, [sp, #16]
+	WORD $0x6cc53bef // ldp d15, d14, [sp], #80
 	// .LBB12_4:
 	WORD $0xd65f03c0 // ret
 
 	// logistic:
-	WORD $0xa942a408 // ldp x8, x9, [x0,
+	WORD $0xa942a408 // ldp x8, x9, [x0, #40]
 	WORD $0x9b087d28 // mul x8, x9, x8
-	WORD $0xf100051f // cmp x8,
+	WORD $0xf100051f // cmp x8, #1
 	WORD $0x5400180b // b.lt .LBB13_4
-	WORD $0x6dbd33ed // stp d13, d12, [sp,
-	WORD $0x6d012beb // stp d11, d10, [sp,
-	WORD $0x6d0223e9 // stp d9, d8, [sp,
-	WORD $0x52a85a09 // mov w9,
-	WORD $0x52b85a0a // mov w10,
-	WORD $0x52a8564b // mov w11,
+	WORD $0x6dbd33ed // stp d13, d12, [sp, #-48]!
+	WORD $0x6d012beb // stp d11, d10, [sp, #16]
+	WORD $0x6d0223e9 // stp d9, d8, [sp, #32]
+	WORD $0x52a85a09 // mov w9, #1120927744
+	WORD $0x52b85a0a // mov w10, #-1026555904
+	WORD $0x52a8564b // mov w11, #1118961664
 	WORD $0x4e040d20 // dup v0.4s, w9
-	WORD $0x52954769 // mov w9,
+	WORD $0x52954769 // mov w9, #43579
 	WORD $0x4e040d41 // dup v1.4s, w10
-	WORD $0x72a7f709 // movk w9,
-	WORD $0x52a9680a // mov w10,
+	WORD $0x72a7f709 // movk w9, #16312, lsl #16
+	WORD $0x52a9680a // mov w10, #1262485504
 	WORD $0x4e040d62 // dup v2.4s, w11
 	WORD $0x4e040d23 // dup v3.4s, w9
-	WORD $0x52b96809 // mov w9,
+	WORD $0x52b96809 // mov w9, #-884998144
 	WORD $0x4e040d44 // dup v4.4s, w10
 	WORD $0x4e040d25 // dup v5.4s, w9
-	WORD $0x528e4009 // mov w9,
-	WORD $0x5297d1ca // mov w10,
-	WORD $0x72b7e629 // movk w9,
-	WORD $0x72b6b7ea // movk w10,
-	WORD $0x52b6980b // mov w11,
+	WORD $0x528e4009 // mov w9, #29184
+	WORD $0x5297d1ca // mov w10, #48782
+	WORD $0x72b7e629 // movk w9, #48945, lsl #16
+	WORD $0x72b6b7ea // movk w10, #46527, lsl #16
+	WORD $0x52b6980b // mov w11, #-1262485504
 	WORD $0x4e040d26 // dup v6.4s, w9
-	WORD $0x5289cf69 // mov w9,
+	WORD $0x5289cf69 // mov w9, #20091
 	WORD $0x4e040d47 // dup v7.4s, w10
-	WORD $0x72a72a29 // movk w9,
-	WORD $0x5290fdca // mov w10,
-	WORD $0x4f03f613 // fmov v19.4s,
+	WORD $0x72a72a29 // movk w9, #14673, lsl #16
+	WORD $0x5290fdca // mov w10, #34798
+	WORD $0x4f03f613 // fmov v19.4s, #1.00000000
 	WORD $0x4e040d30 // dup v16.4s, w9
-	WORD $0x529438c9 // mov w9,
-	WORD $0x72a7810a // movk w10,
-	WORD $0x72a756c9 // movk w9,
+	WORD $0x529438c9 // mov w9, #41414
+	WORD $0x72a7810a // movk w10, #15368, lsl #16
+	WORD $0x72a756c9 // movk w9, #15030, lsl #16
 	WORD $0x4e040d52 // dup v18.4s, w10
-	WORD $0x5295556a // mov w10,
+	WORD $0x5295556a // mov w10, #43691
 	WORD $0x4e040d31 // dup v17.4s, w9
-	WORD $0x52954f09 // mov w9,
-	WORD $0x72a7c54a // movk w10,
-	WORD $0x72a7a549 // movk w9,
+	WORD $0x52954f09 // mov w9, #43640
+	WORD $0x72a7c54a // movk w10, #15914, lsl #16
+	WORD $0x72a7a549 // movk w9, #15658, lsl #16
 	WORD $0x4e040d55 // dup v21.4s, w10
 	WORD $0x4e040d76 // dup v22.4s, w11
 	WORD $0x4e040d34 // dup v20.4s, w9
-	WORD $0xa940a40a // ldp x10, x9, [x0,
+	WORD $0xa940a40a // ldp x10, x9, [x0, #8]
 	// .LBB13_2:
 	WORD $0xad406137 // ldp q23, q24, [x9]
 	WORD $0x4ea41c9d // mov v29.16b, v4.16b
 	WORD $0x4eb11e29 // mov v9.16b, v17.16b
 	WORD $0x4eb11e2a // mov v10.16b, v17.16b
-	WORD $0x4f0167eb // movi v11.4s,
+	WORD $0x4f0167eb // movi v11.4s, #63, lsl #24
 	WORD $0x4eb11e2d // mov v13.16b, v17.16b
-	WORD $0xf1000508 // subs x8, x8,
+	WORD $0xf1000508 // subs x8, x8, #1
 	WORD $0x6ea0faf9 // fneg v25.4s, v23.4s
 	WORD $0x6ea0e6f7 // fcmgt v23.4s, v23.4s, v0.4s
 	WORD $0x6ea0e71f // fcmgt v31.4s, v24.4s, v0.4s
 	WORD $0x6e791c37 // bsl v23.16b, v1.16b, v25.16b
-	WORD $0x3dc00d39 // ldr q25, [x9,
+	WORD $0x3dc00d39 // ldr q25, [x9, #48]
 	WORD $0x6ea0fb3b // fneg v27.4s, v25.4s
 	WORD $0x6ea0e739 // fcmgt v25.4s, v25.4s, v0.4s
 	WORD $0x6ea2e6fa // fcmgt v26.4s, v23.4s, v2.4s
 	WORD $0x6e771c5a // bsl v26.16b, v2.16b, v23.16b
 	WORD $0x4eb91f37 // mov v23.16b, v25.16b
-	WORD $0x3dc00939 // ldr q25, [x9,
-	WORD $0x91010129 // add x9, x9,
+	WORD $0x3dc00939 // ldr q25, [x9, #32]
+	WORD $0x91010129 // add x9, x9, #64
 	WORD $0x6ea0fb3c // fneg v28.4s, v25.4s
 	WORD $0x6ea0e739 // fcmgt v25.4s, v25.4s, v0.4s
 	WORD $0x6e7b1c37 // bsl v23.16b, v1.16b, v27.16b
@@ -2501,27 +2501,27 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb41e9f // mov v31.16b, v20.16b
 	WORD $0x4e38ce0d // fmla v13.4s, v16.4s, v24.4s
 	WORD $0x4e28ceff // fmla v31.4s, v23.4s, v8.4s
-	WORD $0x4f3f0528 // sshr v8.4s, v9.4s,
+	WORD $0x4f3f0528 // sshr v8.4s, v9.4s, #1
 	WORD $0x4eb21e49 // mov v9.16b, v18.16b
 	WORD $0x4e2acd7a // fmla v26.4s, v11.4s, v10.4s
 	WORD $0x4eb51eaa // mov v10.16b, v21.16b
-	WORD $0x4f0167eb // movi v11.4s,
+	WORD $0x4f0167eb // movi v11.4s, #63, lsl #24
 	WORD $0x4e2cccdc // fmla v28.4s, v6.4s, v12.4s
 	WORD $0x4e2dcf09 // fmla v9.4s, v24.4s, v13.4s
 	WORD $0x6ea887bd // sub v29.4s, v29.4s, v8.4s
 	WORD $0x4e3fceea // fmla v10.4s, v23.4s, v31.4s
-	WORD $0x4f37551f // shl v31.4s, v8.4s,
+	WORD $0x4f37551f // shl v31.4s, v8.4s, #23
 	WORD $0x4eb41e88 // mov v8.16b, v20.16b
 	WORD $0x4e33d75a // fadd v26.4s, v26.4s, v19.4s
 	WORD $0x4e2cccfc // fmla v28.4s, v7.4s, v12.4s
-	WORD $0x4f3757bd // shl v29.4s, v29.4s,
+	WORD $0x4f3757bd // shl v29.4s, v29.4s, #23
 	WORD $0x4eb6876c // add v12.4s, v27.4s, v22.4s
 	WORD $0x4eb387ff // add v31.4s, v31.4s, v19.4s
 	WORD $0x4e29cf08 // fmla v8.4s, v24.4s, v9.4s
 	WORD $0x4e2aceeb // fmla v11.4s, v23.4s, v10.4s
 	WORD $0x6e37deea // fmul v10.4s, v23.4s, v23.4s
 	WORD $0x4eb387bd // add v29.4s, v29.4s, v19.4s
-	WORD $0x4f3f0589 // sshr v9.4s, v12.4s,
+	WORD $0x4f3f0589 // sshr v9.4s, v12.4s, #1
 	WORD $0x6e3fdf5a // fmul v26.4s, v26.4s, v31.4s
 	WORD $0x4eb11e3f // mov v31.16b, v17.16b
 	WORD $0x4e2acd77 // fmla v23.4s, v11.4s, v10.4s
@@ -2529,36 +2529,36 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb21e4b // mov v11.16b, v18.16b
 	WORD $0x4e3cce1f // fmla v31.4s, v16.4s, v28.4s
 	WORD $0x6ea9877b // sub v27.4s, v27.4s, v9.4s
-	WORD $0x4f375529 // shl v9.4s, v9.4s,
+	WORD $0x4f375529 // shl v9.4s, v9.4s, #23
 	WORD $0x6e3ddf5a // fmul v26.4s, v26.4s, v29.4s
 	WORD $0x4eb41e9d // mov v29.16b, v20.16b
 	WORD $0x4e28cf0a // fmla v10.4s, v24.4s, v8.4s
-	WORD $0x4f0167e8 // movi v8.4s,
+	WORD $0x4f0167e8 // movi v8.4s, #63, lsl #24
 	WORD $0x4e33d6f7 // fadd v23.4s, v23.4s, v19.4s
 	WORD $0x4eb38529 // add v9.4s, v9.4s, v19.4s
-	WORD $0x4f37577b // shl v27.4s, v27.4s,
+	WORD $0x4f37577b // shl v27.4s, v27.4s, #23
 	WORD $0x4e3fcf8b // fmla v11.4s, v28.4s, v31.4s
 	WORD $0x4eb6873f // add v31.4s, v25.4s, v22.4s
 	WORD $0x4e33d75a // fadd v26.4s, v26.4s, v19.4s
 	WORD $0x4e2acf08 // fmla v8.4s, v24.4s, v10.4s
 	WORD $0x6e38df0a // fmul v10.4s, v24.4s, v24.4s
 	WORD $0x4eb3877b // add v27.4s, v27.4s, v19.4s
-	WORD $0x4f3f07ff // sshr v31.4s, v31.4s,
+	WORD $0x4f3f07ff // sshr v31.4s, v31.4s, #1
 	WORD $0x6e29def7 // fmul v23.4s, v23.4s, v9.4s
 	WORD $0x4e2bcf9d // fmla v29.4s, v28.4s, v11.4s
 	WORD $0x6e3afe7a // fdiv v26.4s, v19.4s, v26.4s
 	WORD $0x4e2acd18 // fmla v24.4s, v8.4s, v10.4s
 	WORD $0x4eb51ea8 // mov v8.16b, v21.16b
 	WORD $0x6ebf8739 // sub v25.4s, v25.4s, v31.4s
-	WORD $0x4f3757ff // shl v31.4s, v31.4s,
+	WORD $0x4f3757ff // shl v31.4s, v31.4s, #23
 	WORD $0x6e3bdef7 // fmul v23.4s, v23.4s, v27.4s
 	WORD $0x4eb687db // add v27.4s, v30.4s, v22.4s
 	WORD $0x4e3dcf88 // fmla v8.4s, v28.4s, v29.4s
-	WORD $0x4f0167fd // movi v29.4s,
-	WORD $0x4f375739 // shl v25.4s, v25.4s,
+	WORD $0x4f0167fd // movi v29.4s, #63, lsl #24
+	WORD $0x4f375739 // shl v25.4s, v25.4s, #23
 	WORD $0x4e33d718 // fadd v24.4s, v24.4s, v19.4s
 	WORD $0x4eb387ff // add v31.4s, v31.4s, v19.4s
-	WORD $0x4f3f077b // sshr v27.4s, v27.4s,
+	WORD $0x4f3f077b // sshr v27.4s, v27.4s, #1
 	WORD $0x4e33d6f7 // fadd v23.4s, v23.4s, v19.4s
 	WORD $0x4eb38739 // add v25.4s, v25.4s, v19.4s
 	WORD $0x4e28cf9d // fmla v29.4s, v28.4s, v8.4s
@@ -2567,11 +2567,11 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6e37fe77 // fdiv v23.4s, v19.4s, v23.4s
 	WORD $0x4e28cfbc // fmla v28.4s, v29.4s, v8.4s
 	WORD $0x6e39df18 // fmul v24.4s, v24.4s, v25.4s
-	WORD $0x4f375779 // shl v25.4s, v27.4s,
+	WORD $0x4f375779 // shl v25.4s, v27.4s, #23
 	WORD $0x6ebb87db // sub v27.4s, v30.4s, v27.4s
 	WORD $0x4e33d79c // fadd v28.4s, v28.4s, v19.4s
 	WORD $0x4eb38739 // add v25.4s, v25.4s, v19.4s
-	WORD $0x4f37577b // shl v27.4s, v27.4s,
+	WORD $0x4f37577b // shl v27.4s, v27.4s, #23
 	WORD $0x4e33d718 // fadd v24.4s, v24.4s, v19.4s
 	WORD $0x4eb3877b // add v27.4s, v27.4s, v19.4s
 	WORD $0x6e39df99 // fmul v25.4s, v28.4s, v25.4s
@@ -2579,36 +2579,36 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6e3bdf39 // fmul v25.4s, v25.4s, v27.4s
 	WORD $0x4e33d739 // fadd v25.4s, v25.4s, v19.4s
 	WORD $0x6e39fe79 // fdiv v25.4s, v19.4s, v25.4s
-	WORD $0xad015d58 // stp q24, q23, [x10,
-	WORD $0xac82655a // stp q26, q25, [x10],
+	WORD $0xad015d58 // stp q24, q23, [x10, #32]
+	WORD $0xac82655a // stp q26, q25, [x10], #64
 	WORD $0x54ffedc1 // b.ne .LBB13_2
-	WORD $0x6d4223e9 // ldp d9, d8, [sp,
-	WORD $0x6d412beb // ldp d11, d10, [sp,
-	WORD $0x6cc333ed // ldp d13, d12, [sp],
+	WORD $0x6d4223e9 // ldp d9, d8, [sp, #32]
+	WORD $0x6d412beb // ldp d11, d10, [sp, #16]
+	WORD $0x6cc333ed // ldp d13, d12, [sp], #48
 	// .LBB13_4:
 	WORD $0xd65f03c0 // ret
 
 	// sign:
-	WORD $0xa942a408 // ldp x8, x9, [x0,
+	WORD $0xa942a408 // ldp x8, x9, [x0, #40]
 	WORD $0x9b087d28 // mul x8, x9, x8
-	WORD $0xf100051f // cmp x8,
+	WORD $0xf100051f // cmp x8, #1
 	WORD $0x5400048b // b.lt .LBB14_3
-	WORD $0x4f03f600 // fmov v0.4s,
-	WORD $0x6f046401 // mvni v1.4s,
-	WORD $0xa940a40a // ldp x10, x9, [x0,
+	WORD $0x4f03f600 // fmov v0.4s, #1.00000000
+	WORD $0x6f046401 // mvni v1.4s, #128, lsl #24
+	WORD $0xa940a40a // ldp x10, x9, [x0, #8]
 	// .LBB14_2:
-	WORD $0xad410d22 // ldp q2, q3, [x9,
+	WORD $0xad410d22 // ldp q2, q3, [x9, #32]
 	WORD $0x4ea11c36 // mov v22.16b, v1.16b
-	WORD $0xacc21d26 // ldp q6, q7, [x9],
-	WORD $0xf1000508 // subs x8, x8,
-	WORD $0x4ea0c844 // fcmgt v4.4s, v2.4s,
-	WORD $0x4ea0e845 // fcmlt v5.4s, v2.4s,
-	WORD $0x4ea0c870 // fcmgt v16.4s, v3.4s,
-	WORD $0x4ea0e871 // fcmlt v17.4s, v3.4s,
-	WORD $0x4ea0c8d2 // fcmgt v18.4s, v6.4s,
-	WORD $0x4ea0e8d3 // fcmlt v19.4s, v6.4s,
-	WORD $0x4ea0c8f4 // fcmgt v20.4s, v7.4s,
-	WORD $0x4ea0e8f5 // fcmlt v21.4s, v7.4s,
+	WORD $0xacc21d26 // ldp q6, q7, [x9], #64
+	WORD $0xf1000508 // subs x8, x8, #1
+	WORD $0x4ea0c844 // fcmgt v4.4s, v2.4s, #0.0
+	WORD $0x4ea0e845 // fcmlt v5.4s, v2.4s, #0.0
+	WORD $0x4ea0c870 // fcmgt v16.4s, v3.4s, #0.0
+	WORD $0x4ea0e871 // fcmlt v17.4s, v3.4s, #0.0
+	WORD $0x4ea0c8d2 // fcmgt v18.4s, v6.4s, #0.0
+	WORD $0x4ea0e8d3 // fcmlt v19.4s, v6.4s, #0.0
+	WORD $0x4ea0c8f4 // fcmgt v20.4s, v7.4s, #0.0
+	WORD $0x4ea0e8f5 // fcmlt v21.4s, v7.4s, #0.0
 	WORD $0x6e621c16 // bsl v22.16b, v0.16b, v2.16b
 	WORD $0x4ea41ca4 // orr v4.16b, v5.16b, v4.16b
 	WORD $0x4ea11c25 // mov v5.16b, v1.16b
@@ -2626,211 +2626,211 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb41e85 // mov v5.16b, v20.16b
 	WORD $0x6e661e24 // bsl v4.16b, v17.16b, v6.16b
 	WORD $0x6e671e65 // bsl v5.16b, v19.16b, v7.16b
-	WORD $0xad010d42 // stp q2, q3, [x10,
-	WORD $0xac821544 // stp q4, q5, [x10],
+	WORD $0xad010d42 // stp q2, q3, [x10, #32]
+	WORD $0xac821544 // stp q4, q5, [x10], #64
 	WORD $0x54fffc21 // b.ne .LBB14_2
 	// .LBB14_3:
 	WORD $0xd65f03c0 // ret
 
 	// floor_:
-	WORD $0xa942a408 // ldp x8, x9, [x0,
+	WORD $0xa942a408 // ldp x8, x9, [x0, #40]
 	WORD $0x9b087d28 // mul x8, x9, x8
-	WORD $0xf100051f // cmp x8,
+	WORD $0xf100051f // cmp x8, #1
 	WORD $0x5400018b // b.lt .LBB15_3
-	WORD $0xa940a40a // ldp x10, x9, [x0,
+	WORD $0xa940a40a // ldp x10, x9, [x0, #8]
 	// .LBB15_2:
-	WORD $0xad410520 // ldp q0, q1, [x9,
-	WORD $0xf1000508 // subs x8, x8,
-	WORD $0xacc20d22 // ldp q2, q3, [x9],
+	WORD $0xad410520 // ldp q0, q1, [x9, #32]
+	WORD $0xf1000508 // subs x8, x8, #1
+	WORD $0xacc20d22 // ldp q2, q3, [x9], #64
 	WORD $0x4e219800 // frintm v0.4s, v0.4s
 	WORD $0x4e219821 // frintm v1.4s, v1.4s
 	WORD $0x4e219842 // frintm v2.4s, v2.4s
 	WORD $0x4e219863 // frintm v3.4s, v3.4s
-	WORD $0xad010540 // stp q0, q1, [x10,
-	WORD $0xac820d42 // stp q2, q3, [x10],
+	WORD $0xad010540 // stp q0, q1, [x10, #32]
+	WORD $0xac820d42 // stp q2, q3, [x10], #64
 	WORD $0x54fffee1 // b.ne .LBB15_2
 	// .LBB15_3:
 	WORD $0xd65f03c0 // ret
 
 	// ceil_:
-	WORD $0xa942a408 // ldp x8, x9, [x0,
+	WORD $0xa942a408 // ldp x8, x9, [x0, #40]
 	WORD $0x9b087d28 // mul x8, x9, x8
-	WORD $0xf100051f // cmp x8,
+	WORD $0xf100051f // cmp x8, #1
 	WORD $0x5400018b // b.lt .LBB16_3
-	WORD $0xa940a40a // ldp x10, x9, [x0,
+	WORD $0xa940a40a // ldp x10, x9, [x0, #8]
 	// .LBB16_2:
-	WORD $0xad410520 // ldp q0, q1, [x9,
-	WORD $0xf1000508 // subs x8, x8,
-	WORD $0xacc20d22 // ldp q2, q3, [x9],
+	WORD $0xad410520 // ldp q0, q1, [x9, #32]
+	WORD $0xf1000508 // subs x8, x8, #1
+	WORD $0xacc20d22 // ldp q2, q3, [x9], #64
 	WORD $0x4ea18800 // frintp v0.4s, v0.4s
 	WORD $0x4ea18821 // frintp v1.4s, v1.4s
 	WORD $0x4ea18842 // frintp v2.4s, v2.4s
 	WORD $0x4ea18863 // frintp v3.4s, v3.4s
-	WORD $0xad010540 // stp q0, q1, [x10,
-	WORD $0xac820d42 // stp q2, q3, [x10],
+	WORD $0xad010540 // stp q0, q1, [x10, #32]
+	WORD $0xac820d42 // stp q2, q3, [x10], #64
 	WORD $0x54fffee1 // b.ne .LBB16_2
 	// .LBB16_3:
 	WORD $0xd65f03c0 // ret
 
 	// round_:
-	WORD $0xa942a408 // ldp x8, x9, [x0,
+	WORD $0xa942a408 // ldp x8, x9, [x0, #40]
 	WORD $0x9b087d28 // mul x8, x9, x8
-	WORD $0xf100051f // cmp x8,
+	WORD $0xf100051f // cmp x8, #1
 	WORD $0x5400018b // b.lt .LBB17_3
-	WORD $0xa940a40a // ldp x10, x9, [x0,
+	WORD $0xa940a40a // ldp x10, x9, [x0, #8]
 	// .LBB17_2:
-	WORD $0xad410520 // ldp q0, q1, [x9,
-	WORD $0xf1000508 // subs x8, x8,
-	WORD $0xacc20d22 // ldp q2, q3, [x9],
+	WORD $0xad410520 // ldp q0, q1, [x9, #32]
+	WORD $0xf1000508 // subs x8, x8, #1
+	WORD $0xacc20d22 // ldp q2, q3, [x9], #64
 	WORD $0x4e218800 // frintn v0.4s, v0.4s
 	WORD $0x4e218821 // frintn v1.4s, v1.4s
 	WORD $0x4e218842 // frintn v2.4s, v2.4s
 	WORD $0x4e218863 // frintn v3.4s, v3.4s
-	WORD $0xad010540 // stp q0, q1, [x10,
-	WORD $0xac820d42 // stp q2, q3, [x10],
+	WORD $0xad010540 // stp q0, q1, [x10, #32]
+	WORD $0xac820d42 // stp q2, q3, [x10], #64
 	WORD $0x54fffee1 // b.ne .LBB17_2
 	// .LBB17_3:
 	WORD $0xd65f03c0 // ret
 
 	// finite:
-	WORD $0xa942a408 // ldp x8, x9, [x0,
+	WORD $0xa942a408 // ldp x8, x9, [x0, #40]
 	WORD $0x9b087d28 // mul x8, x9, x8
-	WORD $0xf100051f // cmp x8,
+	WORD $0xf100051f // cmp x8, #1
 	WORD $0x5400020b // b.lt .LBB18_3
-	WORD $0xa940a40a // ldp x10, x9, [x0,
+	WORD $0xa940a40a // ldp x10, x9, [x0, #8]
 	// .LBB18_2:
-	WORD $0xad410520 // ldp q0, q1, [x9,
-	WORD $0xf1000508 // subs x8, x8,
-	WORD $0xacc20d22 // ldp q2, q3, [x9],
+	WORD $0xad410520 // ldp q0, q1, [x9, #32]
+	WORD $0xf1000508 // subs x8, x8, #1
+	WORD $0xacc20d22 // ldp q2, q3, [x9], #64
 	WORD $0x4ea0d400 // fsub v0.4s, v0.4s, v0.4s
 	WORD $0x4ea1d421 // fsub v1.4s, v1.4s, v1.4s
 	WORD $0x4ea2d442 // fsub v2.4s, v2.4s, v2.4s
 	WORD $0x4ea3d463 // fsub v3.4s, v3.4s, v3.4s
-	WORD $0x4ea0d800 // fcmeq v0.4s, v0.4s,
-	WORD $0x4ea0d821 // fcmeq v1.4s, v1.4s,
-	WORD $0x4ea0d842 // fcmeq v2.4s, v2.4s,
-	WORD $0x4ea0d863 // fcmeq v3.4s, v3.4s,
-	WORD $0xad010540 // stp q0, q1, [x10,
-	WORD $0xac820d42 // stp q2, q3, [x10],
+	WORD $0x4ea0d800 // fcmeq v0.4s, v0.4s, #0.0
+	WORD $0x4ea0d821 // fcmeq v1.4s, v1.4s, #0.0
+	WORD $0x4ea0d842 // fcmeq v2.4s, v2.4s, #0.0
+	WORD $0x4ea0d863 // fcmeq v3.4s, v3.4s, #0.0
+	WORD $0xad010540 // stp q0, q1, [x10, #32]
+	WORD $0xac820d42 // stp q2, q3, [x10], #64
 	WORD $0x54fffe61 // b.ne .LBB18_2
 	// .LBB18_3:
 	WORD $0xd65f03c0 // ret
 
 	// not_:
-	WORD $0xa942a408 // ldp x8, x9, [x0,
+	WORD $0xa942a408 // ldp x8, x9, [x0, #40]
 	WORD $0x9b087d28 // mul x8, x9, x8
-	WORD $0xf100051f // cmp x8,
+	WORD $0xf100051f // cmp x8, #1
 	WORD $0x5400018b // b.lt .LBB19_3
-	WORD $0xa940a40a // ldp x10, x9, [x0,
+	WORD $0xa940a40a // ldp x10, x9, [x0, #8]
 	// .LBB19_2:
-	WORD $0xad410520 // ldp q0, q1, [x9,
-	WORD $0xf1000508 // subs x8, x8,
-	WORD $0xacc20d22 // ldp q2, q3, [x9],
+	WORD $0xad410520 // ldp q0, q1, [x9, #32]
+	WORD $0xf1000508 // subs x8, x8, #1
+	WORD $0xacc20d22 // ldp q2, q3, [x9], #64
 	WORD $0x6e205800 // mvn v0.16b, v0.16b
 	WORD $0x6e205821 // mvn v1.16b, v1.16b
 	WORD $0x6e205842 // mvn v2.16b, v2.16b
 	WORD $0x6e205863 // mvn v3.16b, v3.16b
-	WORD $0xad010540 // stp q0, q1, [x10,
-	WORD $0xac820d42 // stp q2, q3, [x10],
+	WORD $0xad010540 // stp q0, q1, [x10, #32]
+	WORD $0xac820d42 // stp q2, q3, [x10], #64
 	WORD $0x54fffee1 // b.ne .LBB19_2
 	// .LBB19_3:
 	WORD $0xd65f03c0 // ret
 
 	// number:
-	WORD $0xa942a408 // ldp x8, x9, [x0,
+	WORD $0xa942a408 // ldp x8, x9, [x0, #40]
 	WORD $0x9b087d28 // mul x8, x9, x8
-	WORD $0xf100051f // cmp x8,
+	WORD $0xf100051f // cmp x8, #1
 	WORD $0x540001ab // b.lt .LBB20_3
-	WORD $0x4f03f600 // fmov v0.4s,
-	WORD $0xa940a40a // ldp x10, x9, [x0,
+	WORD $0x4f03f600 // fmov v0.4s, #1.00000000
+	WORD $0xa940a40a // ldp x10, x9, [x0, #8]
 	// .LBB20_2:
-	WORD $0xad410921 // ldp q1, q2, [x9,
-	WORD $0xf1000508 // subs x8, x8,
-	WORD $0xacc21123 // ldp q3, q4, [x9],
+	WORD $0xad410921 // ldp q1, q2, [x9, #32]
+	WORD $0xf1000508 // subs x8, x8, #1
+	WORD $0xacc21123 // ldp q3, q4, [x9], #64
 	WORD $0x4e201c21 // and v1.16b, v1.16b, v0.16b
 	WORD $0x4e201c42 // and v2.16b, v2.16b, v0.16b
 	WORD $0x4e201c63 // and v3.16b, v3.16b, v0.16b
 	WORD $0x4e201c84 // and v4.16b, v4.16b, v0.16b
-	WORD $0xad010941 // stp q1, q2, [x10,
-	WORD $0xac821143 // stp q3, q4, [x10],
+	WORD $0xad010941 // stp q1, q2, [x10, #32]
+	WORD $0xac821143 // stp q3, q4, [x10], #64
 	WORD $0x54fffee1 // b.ne .LBB20_2
 	// .LBB20_3:
 	WORD $0xd65f03c0 // ret
 
 	// truth:
-	WORD $0xa942a408 // ldp x8, x9, [x0,
+	WORD $0xa942a408 // ldp x8, x9, [x0, #40]
 	WORD $0x9b087d28 // mul x8, x9, x8
-	WORD $0xf100051f // cmp x8,
+	WORD $0xf100051f // cmp x8, #1
 	WORD $0x5400020b // b.lt .LBB21_3
-	WORD $0xa940a40a // ldp x10, x9, [x0,
+	WORD $0xa940a40a // ldp x10, x9, [x0, #8]
 	// .LBB21_2:
-	WORD $0xad410520 // ldp q0, q1, [x9,
-	WORD $0xf1000508 // subs x8, x8,
-	WORD $0xacc20d22 // ldp q2, q3, [x9],
-	WORD $0x4ea0d800 // fcmeq v0.4s, v0.4s,
-	WORD $0x4ea0d821 // fcmeq v1.4s, v1.4s,
-	WORD $0x4ea0d842 // fcmeq v2.4s, v2.4s,
-	WORD $0x4ea0d863 // fcmeq v3.4s, v3.4s,
+	WORD $0xad410520 // ldp q0, q1, [x9, #32]
+	WORD $0xf1000508 // subs x8, x8, #1
+	WORD $0xacc20d22 // ldp q2, q3, [x9], #64
+	WORD $0x4ea0d800 // fcmeq v0.4s, v0.4s, #0.0
+	WORD $0x4ea0d821 // fcmeq v1.4s, v1.4s, #0.0
+	WORD $0x4ea0d842 // fcmeq v2.4s, v2.4s, #0.0
+	WORD $0x4ea0d863 // fcmeq v3.4s, v3.4s, #0.0
 	WORD $0x6e205800 // mvn v0.16b, v0.16b
 	WORD $0x6e205821 // mvn v1.16b, v1.16b
 	WORD $0x6e205842 // mvn v2.16b, v2.16b
 	WORD $0x6e205863 // mvn v3.16b, v3.16b
-	WORD $0xad010540 // stp q0, q1, [x10,
-	WORD $0xac820d42 // stp q2, q3, [x10],
+	WORD $0xad010540 // stp q0, q1, [x10, #32]
+	WORD $0xac820d42 // stp q2, q3, [x10], #64
 	WORD $0x54fffe61 // b.ne .LBB21_2
 	// .LBB21_3:
 	WORD $0xd65f03c0 // ret
 
 	// add:
-	WORD $0xa9412009 // ldp x9, x8, [x0,
-	WORD $0xf940280c // ldr x12, [x0,
-	WORD $0xf940040a // ldr x10, [x0,
-	WORD $0xf940140b // ldr x11, [x0,
+	WORD $0xa9412009 // ldp x9, x8, [x0, #16]
+	WORD $0xf940280c // ldr x12, [x0, #80]
+	WORD $0xf940040a // ldr x10, [x0, #8]
+	WORD $0xf940140b // ldr x11, [x0, #40]
 	WORD $0xb400024c // cbz x12, .LBB22_3
-	WORD $0xf940180c // ldr x12, [x0,
+	WORD $0xf940180c // ldr x12, [x0, #48]
 	WORD $0x9b0b7d8b // mul x11, x12, x11
-	WORD $0xf100057f // cmp x11,
+	WORD $0xf100057f // cmp x11, #1
 	WORD $0x5400060b // b.lt .LBB22_9
 	// .LBB22_2:
-	WORD $0xad410d00 // ldp q0, q3, [x8,
-	WORD $0xf100056b // subs x11, x11,
-	WORD $0xad410921 // ldp q1, q2, [x9,
-	WORD $0xacc21904 // ldp q4, q6, [x8],
+	WORD $0xad410d00 // ldp q0, q3, [x8, #32]
+	WORD $0xf100056b // subs x11, x11, #1
+	WORD $0xad410921 // ldp q1, q2, [x9, #32]
+	WORD $0xacc21904 // ldp q4, q6, [x8], #64
 	WORD $0x4e20d420 // fadd v0.4s, v1.4s, v0.4s
 	WORD $0x4e23d442 // fadd v2.4s, v2.4s, v3.4s
-	WORD $0xacc21521 // ldp q1, q5, [x9],
+	WORD $0xacc21521 // ldp q1, q5, [x9], #64
 	WORD $0x4e24d421 // fadd v1.4s, v1.4s, v4.4s
 	WORD $0x4e26d4a3 // fadd v3.4s, v5.4s, v6.4s
-	WORD $0xad010940 // stp q0, q2, [x10,
-	WORD $0xac820d41 // stp q1, q3, [x10],
+	WORD $0xad010940 // stp q0, q2, [x10, #32]
+	WORD $0xac820d41 // stp q1, q3, [x10], #64
 	WORD $0x54fffea1 // b.ne .LBB22_2
 	WORD $0x14000023 // b .LBB22_9
 	// .LBB22_3:
-	WORD $0xf100057f // cmp x11,
+	WORD $0xf100057f // cmp x11, #1
 	WORD $0x5400042b // b.lt .LBB22_9
-	WORD $0xf940180c // ldr x12, [x0,
-	WORD $0xb980380d // ldrsw x13, [x0,
+	WORD $0xf940180c // ldr x12, [x0, #48]
+	WORD $0xb980380d // ldrsw x13, [x0, #56]
 	WORD $0xaa1f03ef // mov x15, xzr
-	WORD $0xb980400e // ldrsw x14, [x0,
+	WORD $0xb980400e // ldrsw x14, [x0, #64]
 	WORD $0x14000006 // b .LBB22_6
 	// .LBB22_5:
-	WORD $0x910005ef // add x15, x15,
+	WORD $0x910005ef // add x15, x15, #1
 	WORD $0x8b0d0129 // add x9, x9, x13
 	WORD $0x8b0e0108 // add x8, x8, x14
 	WORD $0xeb0b01ff // cmp x15, x11
 	WORD $0x540002e0 // b.eq .LBB22_9
 	// .LBB22_6:
-	WORD $0xf100059f // cmp x12,
+	WORD $0xf100059f // cmp x12, #1
 	WORD $0x54ffff4b // b.lt .LBB22_5
-	WORD $0xb9803c10 // ldrsw x16, [x0,
-	WORD $0xb9804411 // ldrsw x17, [x0,
+	WORD $0xb9803c10 // ldrsw x16, [x0, #60]
+	WORD $0xb9804411 // ldrsw x17, [x0, #68]
 	WORD $0xaa0903e1 // mov x1, x9
 	WORD $0xaa0803e2 // mov x2, x8
 	WORD $0xaa0c03e3 // mov x3, x12
 	// .LBB22_8:
-	WORD $0xad410c40 // ldp q0, q3, [x2,
-	WORD $0xf1000463 // subs x3, x3,
-	WORD $0xad410821 // ldp q1, q2, [x1,
+	WORD $0xad410c40 // ldp q0, q3, [x2, #32]
+	WORD $0xf1000463 // subs x3, x3, #1
+	WORD $0xad410821 // ldp q1, q2, [x1, #32]
 	WORD $0xad401844 // ldp q4, q6, [x2]
 	WORD $0x8b110042 // add x2, x2, x17
 	WORD $0x4e20d420 // fadd v0.4s, v1.4s, v0.4s
@@ -2839,63 +2839,63 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8b100021 // add x1, x1, x16
 	WORD $0x4e24d421 // fadd v1.4s, v1.4s, v4.4s
 	WORD $0x4e26d4a3 // fadd v3.4s, v5.4s, v6.4s
-	WORD $0xad010940 // stp q0, q2, [x10,
-	WORD $0xac820d41 // stp q1, q3, [x10],
+	WORD $0xad010940 // stp q0, q2, [x10, #32]
+	WORD $0xac820d41 // stp q1, q3, [x10], #64
 	WORD $0x54fffe61 // b.ne .LBB22_8
 	WORD $0x17ffffe6 // b .LBB22_5
 	// .LBB22_9:
 	WORD $0xd65f03c0 // ret
 
 	// sub:
-	WORD $0xa9412009 // ldp x9, x8, [x0,
-	WORD $0xf940280c // ldr x12, [x0,
-	WORD $0xf940040a // ldr x10, [x0,
-	WORD $0xf940140b // ldr x11, [x0,
+	WORD $0xa9412009 // ldp x9, x8, [x0, #16]
+	WORD $0xf940280c // ldr x12, [x0, #80]
+	WORD $0xf940040a // ldr x10, [x0, #8]
+	WORD $0xf940140b // ldr x11, [x0, #40]
 	WORD $0xb400024c // cbz x12, .LBB23_3
-	WORD $0xf940180c // ldr x12, [x0,
+	WORD $0xf940180c // ldr x12, [x0, #48]
 	WORD $0x9b0b7d8b // mul x11, x12, x11
-	WORD $0xf100057f // cmp x11,
+	WORD $0xf100057f // cmp x11, #1
 	WORD $0x5400060b // b.lt .LBB23_9
 	// .LBB23_2:
-	WORD $0xad410d00 // ldp q0, q3, [x8,
-	WORD $0xf100056b // subs x11, x11,
-	WORD $0xad410921 // ldp q1, q2, [x9,
-	WORD $0xacc21904 // ldp q4, q6, [x8],
+	WORD $0xad410d00 // ldp q0, q3, [x8, #32]
+	WORD $0xf100056b // subs x11, x11, #1
+	WORD $0xad410921 // ldp q1, q2, [x9, #32]
+	WORD $0xacc21904 // ldp q4, q6, [x8], #64
 	WORD $0x4ea0d420 // fsub v0.4s, v1.4s, v0.4s
 	WORD $0x4ea3d442 // fsub v2.4s, v2.4s, v3.4s
-	WORD $0xacc21521 // ldp q1, q5, [x9],
+	WORD $0xacc21521 // ldp q1, q5, [x9], #64
 	WORD $0x4ea4d421 // fsub v1.4s, v1.4s, v4.4s
 	WORD $0x4ea6d4a3 // fsub v3.4s, v5.4s, v6.4s
-	WORD $0xad010940 // stp q0, q2, [x10,
-	WORD $0xac820d41 // stp q1, q3, [x10],
+	WORD $0xad010940 // stp q0, q2, [x10, #32]
+	WORD $0xac820d41 // stp q1, q3, [x10], #64
 	WORD $0x54fffea1 // b.ne .LBB23_2
 	WORD $0x14000023 // b .LBB23_9
 	// .LBB23_3:
-	WORD $0xf100057f // cmp x11,
+	WORD $0xf100057f // cmp x11, #1
 	WORD $0x5400042b // b.lt .LBB23_9
-	WORD $0xf940180c // ldr x12, [x0,
-	WORD $0xb980380d // ldrsw x13, [x0,
+	WORD $0xf940180c // ldr x12, [x0, #48]
+	WORD $0xb980380d // ldrsw x13, [x0, #56]
 	WORD $0xaa1f03ef // mov x15, xzr
-	WORD $0xb980400e // ldrsw x14, [x0,
+	WORD $0xb980400e // ldrsw x14, [x0, #64]
 	WORD $0x14000006 // b .LBB23_6
 	// .LBB23_5:
-	WORD $0x910005ef // add x15, x15,
+	WORD $0x910005ef // add x15, x15, #1
 	WORD $0x8b0d0129 // add x9, x9, x13
 	WORD $0x8b0e0108 // add x8, x8, x14
 	WORD $0xeb0b01ff // cmp x15, x11
 	WORD $0x540002e0 // b.eq .LBB23_9
 	// .LBB23_6:
-	WORD $0xf100059f // cmp x12,
+	WORD $0xf100059f // cmp x12, #1
 	WORD $0x54ffff4b // b.lt .LBB23_5
-	WORD $0xb9803c10 // ldrsw x16, [x0,
-	WORD $0xb9804411 // ldrsw x17, [x0,
+	WORD $0xb9803c10 // ldrsw x16, [x0, #60]
+	WORD $0xb9804411 // ldrsw x17, [x0, #68]
 	WORD $0xaa0903e1 // mov x1, x9
 	WORD $0xaa0803e2 // mov x2, x8
 	WORD $0xaa0c03e3 // mov x3, x12
 	// .LBB23_8:
-	WORD $0xad410c40 // ldp q0, q3, [x2,
-	WORD $0xf1000463 // subs x3, x3,
-	WORD $0xad410821 // ldp q1, q2, [x1,
+	WORD $0xad410c40 // ldp q0, q3, [x2, #32]
+	WORD $0xf1000463 // subs x3, x3, #1
+	WORD $0xad410821 // ldp q1, q2, [x1, #32]
 	WORD $0xad401844 // ldp q4, q6, [x2]
 	WORD $0x8b110042 // add x2, x2, x17
 	WORD $0x4ea0d420 // fsub v0.4s, v1.4s, v0.4s
@@ -2904,63 +2904,63 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8b100021 // add x1, x1, x16
 	WORD $0x4ea4d421 // fsub v1.4s, v1.4s, v4.4s
 	WORD $0x4ea6d4a3 // fsub v3.4s, v5.4s, v6.4s
-	WORD $0xad010940 // stp q0, q2, [x10,
-	WORD $0xac820d41 // stp q1, q3, [x10],
+	WORD $0xad010940 // stp q0, q2, [x10, #32]
+	WORD $0xac820d41 // stp q1, q3, [x10], #64
 	WORD $0x54fffe61 // b.ne .LBB23_8
 	WORD $0x17ffffe6 // b .LBB23_5
 	// .LBB23_9:
 	WORD $0xd65f03c0 // ret
 
 	// mul:
-	WORD $0xa9412009 // ldp x9, x8, [x0,
-	WORD $0xf940280c // ldr x12, [x0,
-	WORD $0xf940040a // ldr x10, [x0,
-	WORD $0xf940140b // ldr x11, [x0,
+	WORD $0xa9412009 // ldp x9, x8, [x0, #16]
+	WORD $0xf940280c // ldr x12, [x0, #80]
+	WORD $0xf940040a // ldr x10, [x0, #8]
+	WORD $0xf940140b // ldr x11, [x0, #40]
 	WORD $0xb400024c // cbz x12, .LBB24_3
-	WORD $0xf940180c // ldr x12, [x0,
+	WORD $0xf940180c // ldr x12, [x0, #48]
 	WORD $0x9b0b7d8b // mul x11, x12, x11
-	WORD $0xf100057f // cmp x11,
+	WORD $0xf100057f // cmp x11, #1
 	WORD $0x5400060b // b.lt .LBB24_9
 	// .LBB24_2:
-	WORD $0xad410d00 // ldp q0, q3, [x8,
-	WORD $0xf100056b // subs x11, x11,
-	WORD $0xad410921 // ldp q1, q2, [x9,
-	WORD $0xacc21904 // ldp q4, q6, [x8],
+	WORD $0xad410d00 // ldp q0, q3, [x8, #32]
+	WORD $0xf100056b // subs x11, x11, #1
+	WORD $0xad410921 // ldp q1, q2, [x9, #32]
+	WORD $0xacc21904 // ldp q4, q6, [x8], #64
 	WORD $0x6e20dc20 // fmul v0.4s, v1.4s, v0.4s
 	WORD $0x6e23dc42 // fmul v2.4s, v2.4s, v3.4s
-	WORD $0xacc21521 // ldp q1, q5, [x9],
+	WORD $0xacc21521 // ldp q1, q5, [x9], #64
 	WORD $0x6e24dc21 // fmul v1.4s, v1.4s, v4.4s
 	WORD $0x6e26dca3 // fmul v3.4s, v5.4s, v6.4s
-	WORD $0xad010940 // stp q0, q2, [x10,
-	WORD $0xac820d41 // stp q1, q3, [x10],
+	WORD $0xad010940 // stp q0, q2, [x10, #32]
+	WORD $0xac820d41 // stp q1, q3, [x10], #64
 	WORD $0x54fffea1 // b.ne .LBB24_2
 	WORD $0x14000023 // b .LBB24_9
 	// .LBB24_3:
-	WORD $0xf100057f // cmp x11,
+	WORD $0xf100057f // cmp x11, #1
 	WORD $0x5400042b // b.lt .LBB24_9
-	WORD $0xf940180c // ldr x12, [x0,
-	WORD $0xb980380d // ldrsw x13, [x0,
+	WORD $0xf940180c // ldr x12, [x0, #48]
+	WORD $0xb980380d // ldrsw x13, [x0, #56]
 	WORD $0xaa1f03ef // mov x15, xzr
-	WORD $0xb980400e // ldrsw x14, [x0,
+	WORD $0xb980400e // ldrsw x14, [x0, #64]
 	WORD $0x14000006 // b .LBB24_6
 	// .LBB24_5:
-	WORD $0x910005ef // add x15, x15,
+	WORD $0x910005ef // add x15, x15, #1
 	WORD $0x8b0d0129 // add x9, x9, x13
 	WORD $0x8b0e0108 // add x8, x8, x14
 	WORD $0xeb0b01ff // cmp x15, x11
 	WORD $0x540002e0 // b.eq .LBB24_9
 	// .LBB24_6:
-	WORD $0xf100059f // cmp x12,
+	WORD $0xf100059f // cmp x12, #1
 	WORD $0x54ffff4b // b.lt .LBB24_5
-	WORD $0xb9803c10 // ldrsw x16, [x0,
-	WORD $0xb9804411 // ldrsw x17, [x0,
+	WORD $0xb9803c10 // ldrsw x16, [x0, #60]
+	WORD $0xb9804411 // ldrsw x17, [x0, #68]
 	WORD $0xaa0903e1 // mov x1, x9
 	WORD $0xaa0803e2 // mov x2, x8
 	WORD $0xaa0c03e3 // mov x3, x12
 	// .LBB24_8:
-	WORD $0xad410c40 // ldp q0, q3, [x2,
-	WORD $0xf1000463 // subs x3, x3,
-	WORD $0xad410821 // ldp q1, q2, [x1,
+	WORD $0xad410c40 // ldp q0, q3, [x2, #32]
+	WORD $0xf1000463 // subs x3, x3, #1
+	WORD $0xad410821 // ldp q1, q2, [x1, #32]
 	WORD $0xad401844 // ldp q4, q6, [x2]
 	WORD $0x8b110042 // add x2, x2, x17
 	WORD $0x6e20dc20 // fmul v0.4s, v1.4s, v0.4s
@@ -2969,98 +2969,98 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8b100021 // add x1, x1, x16
 	WORD $0x6e24dc21 // fmul v1.4s, v1.4s, v4.4s
 	WORD $0x6e26dca3 // fmul v3.4s, v5.4s, v6.4s
-	WORD $0xad010940 // stp q0, q2, [x10,
-	WORD $0xac820d41 // stp q1, q3, [x10],
+	WORD $0xad010940 // stp q0, q2, [x10, #32]
+	WORD $0xac820d41 // stp q1, q3, [x10], #64
 	WORD $0x54fffe61 // b.ne .LBB24_8
 	WORD $0x17ffffe6 // b .LBB24_5
 	// .LBB24_9:
 	WORD $0xd65f03c0 // ret
 
 	// div_:
-	WORD $0xa9412009 // ldp x9, x8, [x0,
-	WORD $0xf940280c // ldr x12, [x0,
-	WORD $0xf940040a // ldr x10, [x0,
-	WORD $0xf940140b // ldr x11, [x0,
+	WORD $0xa9412009 // ldp x9, x8, [x0, #16]
+	WORD $0xf940280c // ldr x12, [x0, #80]
+	WORD $0xf940040a // ldr x10, [x0, #8]
+	WORD $0xf940140b // ldr x11, [x0, #40]
 	WORD $0xb40002ac // cbz x12, .LBB25_3
-	WORD $0xf940180c // ldr x12, [x0,
+	WORD $0xf940180c // ldr x12, [x0, #48]
 	WORD $0x9b0b7d8b // mul x11, x12, x11
-	WORD $0xf100057f // cmp x11,
+	WORD $0xf100057f // cmp x11, #1
 	WORD $0x5400068b // b.lt .LBB25_9
 	// .LBB25_2:
 	WORD $0xad400d00 // ldp q0, q3, [x8]
-	WORD $0xf100056b // subs x11, x11,
+	WORD $0xf100056b // subs x11, x11, #1
 	WORD $0xad400921 // ldp q1, q2, [x9]
-	WORD $0xad411105 // ldp q5, q4, [x8,
-	WORD $0x91010108 // add x8, x8,
+	WORD $0xad411105 // ldp q5, q4, [x8, #32]
+	WORD $0x91010108 // add x8, x8, #64
 	WORD $0x6e20fc20 // fdiv v0.4s, v1.4s, v0.4s
-	WORD $0x3dc00d21 // ldr q1, [x9,
+	WORD $0x3dc00d21 // ldr q1, [x9, #48]
 	WORD $0x6e24fc21 // fdiv v1.4s, v1.4s, v4.4s
-	WORD $0x3dc00924 // ldr q4, [x9,
-	WORD $0x91010129 // add x9, x9,
+	WORD $0x3dc00924 // ldr q4, [x9, #32]
+	WORD $0x91010129 // add x9, x9, #64
 	WORD $0x6e25fc84 // fdiv v4.4s, v4.4s, v5.4s
 	WORD $0x6e23fc42 // fdiv v2.4s, v2.4s, v3.4s
-	WORD $0xad010544 // stp q4, q1, [x10,
-	WORD $0xac820940 // stp q0, q2, [x10],
+	WORD $0xad010544 // stp q4, q1, [x10, #32]
+	WORD $0xac820940 // stp q0, q2, [x10], #64
 	WORD $0x54fffe41 // b.ne .LBB25_2
 	WORD $0x14000024 // b .LBB25_9
 	// .LBB25_3:
-	WORD $0xf100057f // cmp x11,
+	WORD $0xf100057f // cmp x11, #1
 	WORD $0x5400044b // b.lt .LBB25_9
-	WORD $0xf940180c // ldr x12, [x0,
-	WORD $0xb980380d // ldrsw x13, [x0,
+	WORD $0xf940180c // ldr x12, [x0, #48]
+	WORD $0xb980380d // ldrsw x13, [x0, #56]
 	WORD $0xaa1f03ef // mov x15, xzr
-	WORD $0xb980400e // ldrsw x14, [x0,
+	WORD $0xb980400e // ldrsw x14, [x0, #64]
 	WORD $0x14000006 // b .LBB25_6
 	// .LBB25_5:
-	WORD $0x910005ef // add x15, x15,
+	WORD $0x910005ef // add x15, x15, #1
 	WORD $0x8b0d0129 // add x9, x9, x13
 	WORD $0x8b0e0108 // add x8, x8, x14
 	WORD $0xeb0b01ff // cmp x15, x11
 	WORD $0x54000300 // b.eq .LBB25_9
 	// .LBB25_6:
-	WORD $0xf100059f // cmp x12,
+	WORD $0xf100059f // cmp x12, #1
 	WORD $0x54ffff4b // b.lt .LBB25_5
-	WORD $0xb9803c10 // ldrsw x16, [x0,
-	WORD $0xb9804411 // ldrsw x17, [x0,
+	WORD $0xb9803c10 // ldrsw x16, [x0, #60]
+	WORD $0xb9804411 // ldrsw x17, [x0, #68]
 	WORD $0xaa0903e1 // mov x1, x9
 	WORD $0xaa0803e2 // mov x2, x8
 	WORD $0xaa0c03e3 // mov x3, x12
 	// .LBB25_8:
 	WORD $0xad400c40 // ldp q0, q3, [x2]
-	WORD $0xf1000463 // subs x3, x3,
+	WORD $0xf1000463 // subs x3, x3, #1
 	WORD $0xad400821 // ldp q1, q2, [x1]
-	WORD $0xad411045 // ldp q5, q4, [x2,
+	WORD $0xad411045 // ldp q5, q4, [x2, #32]
 	WORD $0x8b110042 // add x2, x2, x17
 	WORD $0x6e20fc20 // fdiv v0.4s, v1.4s, v0.4s
-	WORD $0x3dc00c21 // ldr q1, [x1,
+	WORD $0x3dc00c21 // ldr q1, [x1, #48]
 	WORD $0x6e24fc21 // fdiv v1.4s, v1.4s, v4.4s
-	WORD $0x3dc00824 // ldr q4, [x1,
+	WORD $0x3dc00824 // ldr q4, [x1, #32]
 	WORD $0x8b100021 // add x1, x1, x16
 	WORD $0x6e25fc84 // fdiv v4.4s, v4.4s, v5.4s
 	WORD $0x6e23fc42 // fdiv v2.4s, v2.4s, v3.4s
-	WORD $0xad010544 // stp q4, q1, [x10,
-	WORD $0xac820940 // stp q0, q2, [x10],
+	WORD $0xad010544 // stp q4, q1, [x10, #32]
+	WORD $0xac820940 // stp q0, q2, [x10], #64
 	WORD $0x54fffe41 // b.ne .LBB25_8
 	WORD $0x17ffffe5 // b .LBB25_5
 	// .LBB25_9:
 	WORD $0xd65f03c0 // ret
 
 	// max_:
-	WORD $0xa9412009 // ldp x9, x8, [x0,
-	WORD $0xf940280c // ldr x12, [x0,
-	WORD $0xf940040a // ldr x10, [x0,
-	WORD $0xf940140b // ldr x11, [x0,
+	WORD $0xa9412009 // ldp x9, x8, [x0, #16]
+	WORD $0xf940280c // ldr x12, [x0, #80]
+	WORD $0xf940040a // ldr x10, [x0, #8]
+	WORD $0xf940140b // ldr x11, [x0, #40]
 	WORD $0xb400040c // cbz x12, .LBB26_3
-	WORD $0xf940180c // ldr x12, [x0,
+	WORD $0xf940180c // ldr x12, [x0, #48]
 	WORD $0x9b0b7d8b // mul x11, x12, x11
-	WORD $0xf100057f // cmp x11,
+	WORD $0xf100057f // cmp x11, #1
 	WORD $0x5400098b // b.lt .LBB26_9
 	// .LBB26_2:
-	WORD $0xad410520 // ldp q0, q1, [x9,
-	WORD $0xf100056b // subs x11, x11,
-	WORD $0xad411502 // ldp q2, q5, [x8,
-	WORD $0xacc21123 // ldp q3, q4, [x9],
-	WORD $0xacc24510 // ldp q16, q17, [x8],
+	WORD $0xad410520 // ldp q0, q1, [x9, #32]
+	WORD $0xf100056b // subs x11, x11, #1
+	WORD $0xad411502 // ldp q2, q5, [x8, #32]
+	WORD $0xacc21123 // ldp q3, q4, [x9], #64
+	WORD $0xacc24510 // ldp q16, q17, [x8], #64
 	WORD $0x6ea2e406 // fcmgt v6.4s, v0.4s, v2.4s
 	WORD $0x4e20e407 // fcmeq v7.4s, v0.4s, v0.4s
 	WORD $0x6ea5e432 // fcmgt v18.4s, v1.4s, v5.4s
@@ -3078,37 +3078,37 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb21e42 // mov v2.16b, v18.16b
 	WORD $0x6e631e02 // bsl v2.16b, v16.16b, v3.16b
 	WORD $0x4eb31e63 // mov v3.16b, v19.16b
-	WORD $0xad010540 // stp q0, q1, [x10,
+	WORD $0xad010540 // stp q0, q1, [x10, #32]
 	WORD $0x6e641e23 // bsl v3.16b, v17.16b, v4.16b
-	WORD $0xac820d42 // stp q2, q3, [x10],
+	WORD $0xac820d42 // stp q2, q3, [x10], #64
 	WORD $0x54fffce1 // b.ne .LBB26_2
 	WORD $0x14000031 // b .LBB26_9
 	// .LBB26_3:
-	WORD $0xf100057f // cmp x11,
+	WORD $0xf100057f // cmp x11, #1
 	WORD $0x540005eb // b.lt .LBB26_9
-	WORD $0xf940180c // ldr x12, [x0,
-	WORD $0xb980380d // ldrsw x13, [x0,
+	WORD $0xf940180c // ldr x12, [x0, #48]
+	WORD $0xb980380d // ldrsw x13, [x0, #56]
 	WORD $0xaa1f03ef // mov x15, xzr
-	WORD $0xb980400e // ldrsw x14, [x0,
+	WORD $0xb980400e // ldrsw x14, [x0, #64]
 	WORD $0x14000006 // b .LBB26_6
 	// .LBB26_5:
-	WORD $0x910005ef // add x15, x15,
+	WORD $0x910005ef // add x15, x15, #1
 	WORD $0x8b0d0129 // add x9, x9, x13
 	WORD $0x8b0e0108 // add x8, x8, x14
 	WORD $0xeb0b01ff // cmp x15, x11
 	WORD $0x540004a0 // b.eq .LBB26_9
 	// .LBB26_6:
-	WORD $0xf100059f // cmp x12,
+	WORD $0xf100059f // cmp x12, #1
 	WORD $0x54ffff4b // b.lt .LBB26_5
-	WORD $0xb9803c10 // ldrsw x16, [x0,
-	WORD $0xb9804411 // ldrsw x17, [x0,
+	WORD $0xb9803c10 // ldrsw x16, [x0, #60]
+	WORD $0xb9804411 // ldrsw x17, [x0, #68]
 	WORD $0xaa0903e1 // mov x1, x9
 	WORD $0xaa0803e2 // mov x2, x8
 	WORD $0xaa0c03e3 // mov x3, x12
 	// .LBB26_8:
-	WORD $0xad410420 // ldp q0, q1, [x1,
-	WORD $0xf1000463 // subs x3, x3,
-	WORD $0xad411442 // ldp q2, q5, [x2,
+	WORD $0xad410420 // ldp q0, q1, [x1, #32]
+	WORD $0xf1000463 // subs x3, x3, #1
+	WORD $0xad411442 // ldp q2, q5, [x2, #32]
 	WORD $0xad401023 // ldp q3, q4, [x1]
 	WORD $0x8b100021 // add x1, x1, x16
 	WORD $0xad404450 // ldp q16, q17, [x2]
@@ -3128,32 +3128,32 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6ea61c40 // bit v0.16b, v2.16b, v6.16b
 	WORD $0x6ea71ca1 // bit v1.16b, v5.16b, v7.16b
 	WORD $0x4eb21e42 // mov v2.16b, v18.16b
-	WORD $0xad010540 // stp q0, q1, [x10,
+	WORD $0xad010540 // stp q0, q1, [x10, #32]
 	WORD $0x6e631e02 // bsl v2.16b, v16.16b, v3.16b
 	WORD $0x4eb31e63 // mov v3.16b, v19.16b
 	WORD $0x6e641e23 // bsl v3.16b, v17.16b, v4.16b
-	WORD $0xac820d42 // stp q2, q3, [x10],
+	WORD $0xac820d42 // stp q2, q3, [x10], #64
 	WORD $0x54fffca1 // b.ne .LBB26_8
 	WORD $0x17ffffd8 // b .LBB26_5
 	// .LBB26_9:
 	WORD $0xd65f03c0 // ret
 
 	// min_:
-	WORD $0xa9412009 // ldp x9, x8, [x0,
-	WORD $0xf940280c // ldr x12, [x0,
-	WORD $0xf940040a // ldr x10, [x0,
-	WORD $0xf940140b // ldr x11, [x0,
+	WORD $0xa9412009 // ldp x9, x8, [x0, #16]
+	WORD $0xf940280c // ldr x12, [x0, #80]
+	WORD $0xf940040a // ldr x10, [x0, #8]
+	WORD $0xf940140b // ldr x11, [x0, #40]
 	WORD $0xb400040c // cbz x12, .LBB27_3
-	WORD $0xf940180c // ldr x12, [x0,
+	WORD $0xf940180c // ldr x12, [x0, #48]
 	WORD $0x9b0b7d8b // mul x11, x12, x11
-	WORD $0xf100057f // cmp x11,
+	WORD $0xf100057f // cmp x11, #1
 	WORD $0x5400098b // b.lt .LBB27_9
 	// .LBB27_2:
-	WORD $0xad410520 // ldp q0, q1, [x9,
-	WORD $0xf100056b // subs x11, x11,
-	WORD $0xad411502 // ldp q2, q5, [x8,
-	WORD $0xacc21123 // ldp q3, q4, [x9],
-	WORD $0xacc24510 // ldp q16, q17, [x8],
+	WORD $0xad410520 // ldp q0, q1, [x9, #32]
+	WORD $0xf100056b // subs x11, x11, #1
+	WORD $0xad411502 // ldp q2, q5, [x8, #32]
+	WORD $0xacc21123 // ldp q3, q4, [x9], #64
+	WORD $0xacc24510 // ldp q16, q17, [x8], #64
 	WORD $0x6ea0e446 // fcmgt v6.4s, v2.4s, v0.4s
 	WORD $0x4e20e407 // fcmeq v7.4s, v0.4s, v0.4s
 	WORD $0x6ea1e4b2 // fcmgt v18.4s, v5.4s, v1.4s
@@ -3171,37 +3171,37 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb21e42 // mov v2.16b, v18.16b
 	WORD $0x6e631e02 // bsl v2.16b, v16.16b, v3.16b
 	WORD $0x4eb31e63 // mov v3.16b, v19.16b
-	WORD $0xad010540 // stp q0, q1, [x10,
+	WORD $0xad010540 // stp q0, q1, [x10, #32]
 	WORD $0x6e641e23 // bsl v3.16b, v17.16b, v4.16b
-	WORD $0xac820d42 // stp q2, q3, [x10],
+	WORD $0xac820d42 // stp q2, q3, [x10], #64
 	WORD $0x54fffce1 // b.ne .LBB27_2
 	WORD $0x14000031 // b .LBB27_9
 	// .LBB27_3:
-	WORD $0xf100057f // cmp x11,
+	WORD $0xf100057f // cmp x11, #1
 	WORD $0x540005eb // b.lt .LBB27_9
-	WORD $0xf940180c // ldr x12, [x0,
-	WORD $0xb980380d // ldrsw x13, [x0,
+	WORD $0xf940180c // ldr x12, [x0, #48]
+	WORD $0xb980380d // ldrsw x13, [x0, #56]
 	WORD $0xaa1f03ef // mov x15, xzr
-	WORD $0xb980400e // ldrsw x14, [x0,
+	WORD $0xb980400e // ldrsw x14, [x0, #64]
 	WORD $0x14000006 // b .LBB27_6
 	// .LBB27_5:
-	WORD $0x910005ef // add x15, x15,
+	WORD $0x910005ef // add x15, x15, #1
 	WORD $0x8b0d0129 // add x9, x9, x13
 	WORD $0x8b0e0108 // add x8, x8, x14
 	WORD $0xeb0b01ff // cmp x15, x11
 	WORD $0x540004a0 // b.eq .LBB27_9
 	// .LBB27_6:
-	WORD $0xf100059f // cmp x12,
+	WORD $0xf100059f // cmp x12, #1
 	WORD $0x54ffff4b // b.lt .LBB27_5
-	WORD $0xb9803c10 // ldrsw x16, [x0,
-	WORD $0xb9804411 // ldrsw x17, [x0,
+	WORD $0xb9803c10 // ldrsw x16, [x0, #60]
+	WORD $0xb9804411 // ldrsw x17, [x0, #68]
 	WORD $0xaa0903e1 // mov x1, x9
 	WORD $0xaa0803e2 // mov x2, x8
 	WORD $0xaa0c03e3 // mov x3, x12
 	// .LBB27_8:
-	WORD $0xad410420 // ldp q0, q1, [x1,
-	WORD $0xf1000463 // subs x3, x3,
-	WORD $0xad411442 // ldp q2, q5, [x2,
+	WORD $0xad410420 // ldp q0, q1, [x1, #32]
+	WORD $0xf1000463 // subs x3, x3, #1
+	WORD $0xad411442 // ldp q2, q5, [x2, #32]
 	WORD $0xad401023 // ldp q3, q4, [x1]
 	WORD $0x8b100021 // add x1, x1, x16
 	WORD $0xad404450 // ldp q16, q17, [x2]
@@ -3221,66 +3221,66 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6ea61c40 // bit v0.16b, v2.16b, v6.16b
 	WORD $0x6ea71ca1 // bit v1.16b, v5.16b, v7.16b
 	WORD $0x4eb21e42 // mov v2.16b, v18.16b
-	WORD $0xad010540 // stp q0, q1, [x10,
+	WORD $0xad010540 // stp q0, q1, [x10, #32]
 	WORD $0x6e631e02 // bsl v2.16b, v16.16b, v3.16b
 	WORD $0x4eb31e63 // mov v3.16b, v19.16b
 	WORD $0x6e641e23 // bsl v3.16b, v17.16b, v4.16b
-	WORD $0xac820d42 // stp q2, q3, [x10],
+	WORD $0xac820d42 // stp q2, q3, [x10], #64
 	WORD $0x54fffca1 // b.ne .LBB27_8
 	WORD $0x17ffffd8 // b .LBB27_5
 	// .LBB27_9:
 	WORD $0xd65f03c0 // ret
 
 	// equal:
-	WORD $0xa9412009 // ldp x9, x8, [x0,
-	WORD $0xf940280c // ldr x12, [x0,
-	WORD $0xf940040a // ldr x10, [x0,
-	WORD $0xf940140b // ldr x11, [x0,
+	WORD $0xa9412009 // ldp x9, x8, [x0, #16]
+	WORD $0xf940280c // ldr x12, [x0, #80]
+	WORD $0xf940040a // ldr x10, [x0, #8]
+	WORD $0xf940140b // ldr x11, [x0, #40]
 	WORD $0xb400024c // cbz x12, .LBB28_3
-	WORD $0xf940180c // ldr x12, [x0,
+	WORD $0xf940180c // ldr x12, [x0, #48]
 	WORD $0x9b0b7d8b // mul x11, x12, x11
-	WORD $0xf100057f // cmp x11,
+	WORD $0xf100057f // cmp x11, #1
 	WORD $0x5400060b // b.lt .LBB28_9
 	// .LBB28_2:
-	WORD $0xad410d00 // ldp q0, q3, [x8,
-	WORD $0xf100056b // subs x11, x11,
-	WORD $0xad410921 // ldp q1, q2, [x9,
-	WORD $0xacc21904 // ldp q4, q6, [x8],
+	WORD $0xad410d00 // ldp q0, q3, [x8, #32]
+	WORD $0xf100056b // subs x11, x11, #1
+	WORD $0xad410921 // ldp q1, q2, [x9, #32]
+	WORD $0xacc21904 // ldp q4, q6, [x8], #64
 	WORD $0x4e20e420 // fcmeq v0.4s, v1.4s, v0.4s
 	WORD $0x4e23e442 // fcmeq v2.4s, v2.4s, v3.4s
-	WORD $0xacc21521 // ldp q1, q5, [x9],
+	WORD $0xacc21521 // ldp q1, q5, [x9], #64
 	WORD $0x4e24e421 // fcmeq v1.4s, v1.4s, v4.4s
 	WORD $0x4e26e4a3 // fcmeq v3.4s, v5.4s, v6.4s
-	WORD $0xad010940 // stp q0, q2, [x10,
-	WORD $0xac820d41 // stp q1, q3, [x10],
+	WORD $0xad010940 // stp q0, q2, [x10, #32]
+	WORD $0xac820d41 // stp q1, q3, [x10], #64
 	WORD $0x54fffea1 // b.ne .LBB28_2
 	WORD $0x14000023 // b .LBB28_9
 	// .LBB28_3:
-	WORD $0xf100057f // cmp x11,
+	WORD $0xf100057f // cmp x11, #1
 	WORD $0x5400042b // b.lt .LBB28_9
-	WORD $0xf940180c // ldr x12, [x0,
-	WORD $0xb980380d // ldrsw x13, [x0,
+	WORD $0xf940180c // ldr x12, [x0, #48]
+	WORD $0xb980380d // ldrsw x13, [x0, #56]
 	WORD $0xaa1f03ef // mov x15, xzr
-	WORD $0xb980400e // ldrsw x14, [x0,
+	WORD $0xb980400e // ldrsw x14, [x0, #64]
 	WORD $0x14000006 // b .LBB28_6
 	// .LBB28_5:
-	WORD $0x910005ef // add x15, x15,
+	WORD $0x910005ef // add x15, x15, #1
 	WORD $0x8b0d0129 // add x9, x9, x13
 	WORD $0x8b0e0108 // add x8, x8, x14
 	WORD $0xeb0b01ff // cmp x15, x11
 	WORD $0x540002e0 // b.eq .LBB28_9
 	// .LBB28_6:
-	WORD $0xf100059f // cmp x12,
+	WORD $0xf100059f // cmp x12, #1
 	WORD $0x54ffff4b // b.lt .LBB28_5
-	WORD $0xb9803c10 // ldrsw x16, [x0,
-	WORD $0xb9804411 // ldrsw x17, [x0,
+	WORD $0xb9803c10 // ldrsw x16, [x0, #60]
+	WORD $0xb9804411 // ldrsw x17, [x0, #68]
 	WORD $0xaa0903e1 // mov x1, x9
 	WORD $0xaa0803e2 // mov x2, x8
 	WORD $0xaa0c03e3 // mov x3, x12
 	// .LBB28_8:
-	WORD $0xad410c40 // ldp q0, q3, [x2,
-	WORD $0xf1000463 // subs x3, x3,
-	WORD $0xad410821 // ldp q1, q2, [x1,
+	WORD $0xad410c40 // ldp q0, q3, [x2, #32]
+	WORD $0xf1000463 // subs x3, x3, #1
+	WORD $0xad410821 // ldp q1, q2, [x1, #32]
 	WORD $0xad401844 // ldp q4, q6, [x2]
 	WORD $0x8b110042 // add x2, x2, x17
 	WORD $0x4e20e420 // fcmeq v0.4s, v1.4s, v0.4s
@@ -3289,67 +3289,67 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8b100021 // add x1, x1, x16
 	WORD $0x4e24e421 // fcmeq v1.4s, v1.4s, v4.4s
 	WORD $0x4e26e4a3 // fcmeq v3.4s, v5.4s, v6.4s
-	WORD $0xad010940 // stp q0, q2, [x10,
-	WORD $0xac820d41 // stp q1, q3, [x10],
+	WORD $0xad010940 // stp q0, q2, [x10, #32]
+	WORD $0xac820d41 // stp q1, q3, [x10], #64
 	WORD $0x54fffe61 // b.ne .LBB28_8
 	WORD $0x17ffffe6 // b .LBB28_5
 	// .LBB28_9:
 	WORD $0xd65f03c0 // ret
 
 	// unequal:
-	WORD $0xa9412009 // ldp x9, x8, [x0,
-	WORD $0xf940280c // ldr x12, [x0,
-	WORD $0xf940040a // ldr x10, [x0,
-	WORD $0xf940140b // ldr x11, [x0,
+	WORD $0xa9412009 // ldp x9, x8, [x0, #16]
+	WORD $0xf940280c // ldr x12, [x0, #80]
+	WORD $0xf940040a // ldr x10, [x0, #8]
+	WORD $0xf940140b // ldr x11, [x0, #40]
 	WORD $0xb40002cc // cbz x12, .LBB29_3
-	WORD $0xf940180c // ldr x12, [x0,
+	WORD $0xf940180c // ldr x12, [x0, #48]
 	WORD $0x9b0b7d8b // mul x11, x12, x11
-	WORD $0xf100057f // cmp x11,
+	WORD $0xf100057f // cmp x11, #1
 	WORD $0x5400070b // b.lt .LBB29_9
 	// .LBB29_2:
-	WORD $0xad410d00 // ldp q0, q3, [x8,
-	WORD $0xf100056b // subs x11, x11,
-	WORD $0xad410921 // ldp q1, q2, [x9,
-	WORD $0xacc21904 // ldp q4, q6, [x8],
+	WORD $0xad410d00 // ldp q0, q3, [x8, #32]
+	WORD $0xf100056b // subs x11, x11, #1
+	WORD $0xad410921 // ldp q1, q2, [x9, #32]
+	WORD $0xacc21904 // ldp q4, q6, [x8], #64
 	WORD $0x4e20e420 // fcmeq v0.4s, v1.4s, v0.4s
 	WORD $0x4e23e442 // fcmeq v2.4s, v2.4s, v3.4s
-	WORD $0xacc21521 // ldp q1, q5, [x9],
+	WORD $0xacc21521 // ldp q1, q5, [x9], #64
 	WORD $0x4e24e421 // fcmeq v1.4s, v1.4s, v4.4s
 	WORD $0x4e26e4a3 // fcmeq v3.4s, v5.4s, v6.4s
 	WORD $0x6e205800 // mvn v0.16b, v0.16b
 	WORD $0x6e205842 // mvn v2.16b, v2.16b
 	WORD $0x6e205821 // mvn v1.16b, v1.16b
 	WORD $0x6e205863 // mvn v3.16b, v3.16b
-	WORD $0xad010940 // stp q0, q2, [x10,
-	WORD $0xac820d41 // stp q1, q3, [x10],
+	WORD $0xad010940 // stp q0, q2, [x10, #32]
+	WORD $0xac820d41 // stp q1, q3, [x10], #64
 	WORD $0x54fffe21 // b.ne .LBB29_2
 	WORD $0x14000027 // b .LBB29_9
 	// .LBB29_3:
-	WORD $0xf100057f // cmp x11,
+	WORD $0xf100057f // cmp x11, #1
 	WORD $0x540004ab // b.lt .LBB29_9
-	WORD $0xf940180c // ldr x12, [x0,
-	WORD $0xb980380d // ldrsw x13, [x0,
+	WORD $0xf940180c // ldr x12, [x0, #48]
+	WORD $0xb980380d // ldrsw x13, [x0, #56]
 	WORD $0xaa1f03ef // mov x15, xzr
-	WORD $0xb980400e // ldrsw x14, [x0,
+	WORD $0xb980400e // ldrsw x14, [x0, #64]
 	WORD $0x14000006 // b .LBB29_6
 	// .LBB29_5:
-	WORD $0x910005ef // add x15, x15,
+	WORD $0x910005ef // add x15, x15, #1
 	WORD $0x8b0d0129 // add x9, x9, x13
 	WORD $0x8b0e0108 // add x8, x8, x14
 	WORD $0xeb0b01ff // cmp x15, x11
 	WORD $0x54000360 // b.eq .LBB29_9
 	// .LBB29_6:
-	WORD $0xf100059f // cmp x12,
+	WORD $0xf100059f // cmp x12, #1
 	WORD $0x54ffff4b // b.lt .LBB29_5
-	WORD $0xb9803c10 // ldrsw x16, [x0,
-	WORD $0xb9804411 // ldrsw x17, [x0,
+	WORD $0xb9803c10 // ldrsw x16, [x0, #60]
+	WORD $0xb9804411 // ldrsw x17, [x0, #68]
 	WORD $0xaa0903e1 // mov x1, x9
 	WORD $0xaa0803e2 // mov x2, x8
 	WORD $0xaa0c03e3 // mov x3, x12
 	// .LBB29_8:
-	WORD $0xad410c40 // ldp q0, q3, [x2,
-	WORD $0xf1000463 // subs x3, x3,
-	WORD $0xad410821 // ldp q1, q2, [x1,
+	WORD $0xad410c40 // ldp q0, q3, [x2, #32]
+	WORD $0xf1000463 // subs x3, x3, #1
+	WORD $0xad410821 // ldp q1, q2, [x1, #32]
 	WORD $0xad401844 // ldp q4, q6, [x2]
 	WORD $0x8b110042 // add x2, x2, x17
 	WORD $0x4e20e420 // fcmeq v0.4s, v1.4s, v0.4s
@@ -3362,63 +3362,63 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6e205842 // mvn v2.16b, v2.16b
 	WORD $0x6e205821 // mvn v1.16b, v1.16b
 	WORD $0x6e205863 // mvn v3.16b, v3.16b
-	WORD $0xad010940 // stp q0, q2, [x10,
-	WORD $0xac820d41 // stp q1, q3, [x10],
+	WORD $0xad010940 // stp q0, q2, [x10, #32]
+	WORD $0xac820d41 // stp q1, q3, [x10], #64
 	WORD $0x54fffde1 // b.ne .LBB29_8
 	WORD $0x17ffffe2 // b .LBB29_5
 	// .LBB29_9:
 	WORD $0xd65f03c0 // ret
 
 	// greater:
-	WORD $0xa9412009 // ldp x9, x8, [x0,
-	WORD $0xf940280c // ldr x12, [x0,
-	WORD $0xf940040a // ldr x10, [x0,
-	WORD $0xf940140b // ldr x11, [x0,
+	WORD $0xa9412009 // ldp x9, x8, [x0, #16]
+	WORD $0xf940280c // ldr x12, [x0, #80]
+	WORD $0xf940040a // ldr x10, [x0, #8]
+	WORD $0xf940140b // ldr x11, [x0, #40]
 	WORD $0xb400024c // cbz x12, .LBB30_3
-	WORD $0xf940180c // ldr x12, [x0,
+	WORD $0xf940180c // ldr x12, [x0, #48]
 	WORD $0x9b0b7d8b // mul x11, x12, x11
-	WORD $0xf100057f // cmp x11,
+	WORD $0xf100057f // cmp x11, #1
 	WORD $0x5400060b // b.lt .LBB30_9
 	// .LBB30_2:
-	WORD $0xad410d00 // ldp q0, q3, [x8,
-	WORD $0xf100056b // subs x11, x11,
-	WORD $0xad410921 // ldp q1, q2, [x9,
-	WORD $0xacc21904 // ldp q4, q6, [x8],
+	WORD $0xad410d00 // ldp q0, q3, [x8, #32]
+	WORD $0xf100056b // subs x11, x11, #1
+	WORD $0xad410921 // ldp q1, q2, [x9, #32]
+	WORD $0xacc21904 // ldp q4, q6, [x8], #64
 	WORD $0x6ea0e420 // fcmgt v0.4s, v1.4s, v0.4s
 	WORD $0x6ea3e442 // fcmgt v2.4s, v2.4s, v3.4s
-	WORD $0xacc21521 // ldp q1, q5, [x9],
+	WORD $0xacc21521 // ldp q1, q5, [x9], #64
 	WORD $0x6ea4e421 // fcmgt v1.4s, v1.4s, v4.4s
 	WORD $0x6ea6e4a3 // fcmgt v3.4s, v5.4s, v6.4s
-	WORD $0xad010940 // stp q0, q2, [x10,
-	WORD $0xac820d41 // stp q1, q3, [x10],
+	WORD $0xad010940 // stp q0, q2, [x10, #32]
+	WORD $0xac820d41 // stp q1, q3, [x10], #64
 	WORD $0x54fffea1 // b.ne .LBB30_2
 	WORD $0x14000023 // b .LBB30_9
 	// .LBB30_3:
-	WORD $0xf100057f // cmp x11,
+	WORD $0xf100057f // cmp x11, #1
 	WORD $0x5400042b // b.lt .LBB30_9
-	WORD $0xf940180c // ldr x12, [x0,
-	WORD $0xb980380d // ldrsw x13, [x0,
+	WORD $0xf940180c // ldr x12, [x0, #48]
+	WORD $0xb980380d // ldrsw x13, [x0, #56]
 	WORD $0xaa1f03ef // mov x15, xzr
-	WORD $0xb980400e // ldrsw x14, [x0,
+	WORD $0xb980400e // ldrsw x14, [x0, #64]
 	WORD $0x14000006 // b .LBB30_6
 	// .LBB30_5:
-	WORD $0x910005ef // add x15, x15,
+	WORD $0x910005ef // add x15, x15, #1
 	WORD $0x8b0d0129 // add x9, x9, x13
 	WORD $0x8b0e0108 // add x8, x8, x14
 	WORD $0xeb0b01ff // cmp x15, x11
 	WORD $0x540002e0 // b.eq .LBB30_9
 	// .LBB30_6:
-	WORD $0xf100059f // cmp x12,
+	WORD $0xf100059f // cmp x12, #1
 	WORD $0x54ffff4b // b.lt .LBB30_5
-	WORD $0xb9803c10 // ldrsw x16, [x0,
-	WORD $0xb9804411 // ldrsw x17, [x0,
+	WORD $0xb9803c10 // ldrsw x16, [x0, #60]
+	WORD $0xb9804411 // ldrsw x17, [x0, #68]
 	WORD $0xaa0903e1 // mov x1, x9
 	WORD $0xaa0803e2 // mov x2, x8
 	WORD $0xaa0c03e3 // mov x3, x12
 	// .LBB30_8:
-	WORD $0xad410c40 // ldp q0, q3, [x2,
-	WORD $0xf1000463 // subs x3, x3,
-	WORD $0xad410821 // ldp q1, q2, [x1,
+	WORD $0xad410c40 // ldp q0, q3, [x2, #32]
+	WORD $0xf1000463 // subs x3, x3, #1
+	WORD $0xad410821 // ldp q1, q2, [x1, #32]
 	WORD $0xad401844 // ldp q4, q6, [x2]
 	WORD $0x8b110042 // add x2, x2, x17
 	WORD $0x6ea0e420 // fcmgt v0.4s, v1.4s, v0.4s
@@ -3427,63 +3427,63 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8b100021 // add x1, x1, x16
 	WORD $0x6ea4e421 // fcmgt v1.4s, v1.4s, v4.4s
 	WORD $0x6ea6e4a3 // fcmgt v3.4s, v5.4s, v6.4s
-	WORD $0xad010940 // stp q0, q2, [x10,
-	WORD $0xac820d41 // stp q1, q3, [x10],
+	WORD $0xad010940 // stp q0, q2, [x10, #32]
+	WORD $0xac820d41 // stp q1, q3, [x10], #64
 	WORD $0x54fffe61 // b.ne .LBB30_8
 	WORD $0x17ffffe6 // b .LBB30_5
 	// .LBB30_9:
 	WORD $0xd65f03c0 // ret
 
 	// greater_equal:
-	WORD $0xa9412009 // ldp x9, x8, [x0,
-	WORD $0xf940280c // ldr x12, [x0,
-	WORD $0xf940040a // ldr x10, [x0,
-	WORD $0xf940140b // ldr x11, [x0,
+	WORD $0xa9412009 // ldp x9, x8, [x0, #16]
+	WORD $0xf940280c // ldr x12, [x0, #80]
+	WORD $0xf940040a // ldr x10, [x0, #8]
+	WORD $0xf940140b // ldr x11, [x0, #40]
 	WORD $0xb400024c // cbz x12, .LBB31_3
-	WORD $0xf940180c // ldr x12, [x0,
+	WORD $0xf940180c // ldr x12, [x0, #48]
 	WORD $0x9b0b7d8b // mul x11, x12, x11
-	WORD $0xf100057f // cmp x11,
+	WORD $0xf100057f // cmp x11, #1
 	WORD $0x5400060b // b.lt .LBB31_9
 	// .LBB31_2:
-	WORD $0xad410d00 // ldp q0, q3, [x8,
-	WORD $0xf100056b // subs x11, x11,
-	WORD $0xad410921 // ldp q1, q2, [x9,
-	WORD $0xacc21904 // ldp q4, q6, [x8],
+	WORD $0xad410d00 // ldp q0, q3, [x8, #32]
+	WORD $0xf100056b // subs x11, x11, #1
+	WORD $0xad410921 // ldp q1, q2, [x9, #32]
+	WORD $0xacc21904 // ldp q4, q6, [x8], #64
 	WORD $0x6e20e420 // fcmge v0.4s, v1.4s, v0.4s
 	WORD $0x6e23e442 // fcmge v2.4s, v2.4s, v3.4s
-	WORD $0xacc21521 // ldp q1, q5, [x9],
+	WORD $0xacc21521 // ldp q1, q5, [x9], #64
 	WORD $0x6e24e421 // fcmge v1.4s, v1.4s, v4.4s
 	WORD $0x6e26e4a3 // fcmge v3.4s, v5.4s, v6.4s
-	WORD $0xad010940 // stp q0, q2, [x10,
-	WORD $0xac820d41 // stp q1, q3, [x10],
+	WORD $0xad010940 // stp q0, q2, [x10, #32]
+	WORD $0xac820d41 // stp q1, q3, [x10], #64
 	WORD $0x54fffea1 // b.ne .LBB31_2
 	WORD $0x14000023 // b .LBB31_9
 	// .LBB31_3:
-	WORD $0xf100057f // cmp x11,
+	WORD $0xf100057f // cmp x11, #1
 	WORD $0x5400042b // b.lt .LBB31_9
-	WORD $0xf940180c // ldr x12, [x0,
-	WORD $0xb980380d // ldrsw x13, [x0,
+	WORD $0xf940180c // ldr x12, [x0, #48]
+	WORD $0xb980380d // ldrsw x13, [x0, #56]
 	WORD $0xaa1f03ef // mov x15, xzr
-	WORD $0xb980400e // ldrsw x14, [x0,
+	WORD $0xb980400e // ldrsw x14, [x0, #64]
 	WORD $0x14000006 // b .LBB31_6
 	// .LBB31_5:
-	WORD $0x910005ef // add x15, x15,
+	WORD $0x910005ef // add x15, x15, #1
 	WORD $0x8b0d0129 // add x9, x9, x13
 	WORD $0x8b0e0108 // add x8, x8, x14
 	WORD $0xeb0b01ff // cmp x15, x11
 	WORD $0x540002e0 // b.eq .LBB31_9
 	// .LBB31_6:
-	WORD $0xf100059f // cmp x12,
+	WORD $0xf100059f // cmp x12, #1
 	WORD $0x54ffff4b // b.lt .LBB31_5
-	WORD $0xb9803c10 // ldrsw x16, [x0,
-	WORD $0xb9804411 // ldrsw x17, [x0,
+	WORD $0xb9803c10 // ldrsw x16, [x0, #60]
+	WORD $0xb9804411 // ldrsw x17, [x0, #68]
 	WORD $0xaa0903e1 // mov x1, x9
 	WORD $0xaa0803e2 // mov x2, x8
 	WORD $0xaa0c03e3 // mov x3, x12
 	// .LBB31_8:
-	WORD $0xad410c40 // ldp q0, q3, [x2,
-	WORD $0xf1000463 // subs x3, x3,
-	WORD $0xad410821 // ldp q1, q2, [x1,
+	WORD $0xad410c40 // ldp q0, q3, [x2, #32]
+	WORD $0xf1000463 // subs x3, x3, #1
+	WORD $0xad410821 // ldp q1, q2, [x1, #32]
 	WORD $0xad401844 // ldp q4, q6, [x2]
 	WORD $0x8b110042 // add x2, x2, x17
 	WORD $0x6e20e420 // fcmge v0.4s, v1.4s, v0.4s
@@ -3492,63 +3492,63 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8b100021 // add x1, x1, x16
 	WORD $0x6e24e421 // fcmge v1.4s, v1.4s, v4.4s
 	WORD $0x6e26e4a3 // fcmge v3.4s, v5.4s, v6.4s
-	WORD $0xad010940 // stp q0, q2, [x10,
-	WORD $0xac820d41 // stp q1, q3, [x10],
+	WORD $0xad010940 // stp q0, q2, [x10, #32]
+	WORD $0xac820d41 // stp q1, q3, [x10], #64
 	WORD $0x54fffe61 // b.ne .LBB31_8
 	WORD $0x17ffffe6 // b .LBB31_5
 	// .LBB31_9:
 	WORD $0xd65f03c0 // ret
 
 	// and_:
-	WORD $0xa9412009 // ldp x9, x8, [x0,
-	WORD $0xf940280c // ldr x12, [x0,
-	WORD $0xf940040a // ldr x10, [x0,
-	WORD $0xf940140b // ldr x11, [x0,
+	WORD $0xa9412009 // ldp x9, x8, [x0, #16]
+	WORD $0xf940280c // ldr x12, [x0, #80]
+	WORD $0xf940040a // ldr x10, [x0, #8]
+	WORD $0xf940140b // ldr x11, [x0, #40]
 	WORD $0xb400024c // cbz x12, .LBB32_3
-	WORD $0xf940180c // ldr x12, [x0,
+	WORD $0xf940180c // ldr x12, [x0, #48]
 	WORD $0x9b0b7d8b // mul x11, x12, x11
-	WORD $0xf100057f // cmp x11,
+	WORD $0xf100057f // cmp x11, #1
 	WORD $0x5400060b // b.lt .LBB32_9
 	// .LBB32_2:
-	WORD $0xad410d00 // ldp q0, q3, [x8,
-	WORD $0xf100056b // subs x11, x11,
-	WORD $0xad410921 // ldp q1, q2, [x9,
-	WORD $0xacc21904 // ldp q4, q6, [x8],
+	WORD $0xad410d00 // ldp q0, q3, [x8, #32]
+	WORD $0xf100056b // subs x11, x11, #1
+	WORD $0xad410921 // ldp q1, q2, [x9, #32]
+	WORD $0xacc21904 // ldp q4, q6, [x8], #64
 	WORD $0x4e211c00 // and v0.16b, v0.16b, v1.16b
 	WORD $0x4e221c62 // and v2.16b, v3.16b, v2.16b
-	WORD $0xacc21521 // ldp q1, q5, [x9],
-	WORD $0xad010940 // stp q0, q2, [x10,
+	WORD $0xacc21521 // ldp q1, q5, [x9], #64
+	WORD $0xad010940 // stp q0, q2, [x10, #32]
 	WORD $0x4e211c81 // and v1.16b, v4.16b, v1.16b
 	WORD $0x4e251cc3 // and v3.16b, v6.16b, v5.16b
-	WORD $0xac820d41 // stp q1, q3, [x10],
+	WORD $0xac820d41 // stp q1, q3, [x10], #64
 	WORD $0x54fffea1 // b.ne .LBB32_2
 	WORD $0x14000023 // b .LBB32_9
 	// .LBB32_3:
-	WORD $0xf100057f // cmp x11,
+	WORD $0xf100057f // cmp x11, #1
 	WORD $0x5400042b // b.lt .LBB32_9
-	WORD $0xf940180c // ldr x12, [x0,
-	WORD $0xb980380d // ldrsw x13, [x0,
+	WORD $0xf940180c // ldr x12, [x0, #48]
+	WORD $0xb980380d // ldrsw x13, [x0, #56]
 	WORD $0xaa1f03ef // mov x15, xzr
-	WORD $0xb980400e // ldrsw x14, [x0,
+	WORD $0xb980400e // ldrsw x14, [x0, #64]
 	WORD $0x14000006 // b .LBB32_6
 	// .LBB32_5:
-	WORD $0x910005ef // add x15, x15,
+	WORD $0x910005ef // add x15, x15, #1
 	WORD $0x8b0d0129 // add x9, x9, x13
 	WORD $0x8b0e0108 // add x8, x8, x14
 	WORD $0xeb0b01ff // cmp x15, x11
 	WORD $0x540002e0 // b.eq .LBB32_9
 	// .LBB32_6:
-	WORD $0xf100059f // cmp x12,
+	WORD $0xf100059f // cmp x12, #1
 	WORD $0x54ffff4b // b.lt .LBB32_5
-	WORD $0xb9803c10 // ldrsw x16, [x0,
-	WORD $0xb9804411 // ldrsw x17, [x0,
+	WORD $0xb9803c10 // ldrsw x16, [x0, #60]
+	WORD $0xb9804411 // ldrsw x17, [x0, #68]
 	WORD $0xaa0903e1 // mov x1, x9
 	WORD $0xaa0803e2 // mov x2, x8
 	WORD $0xaa0c03e3 // mov x3, x12
 	// .LBB32_8:
-	WORD $0xad410c40 // ldp q0, q3, [x2,
-	WORD $0xf1000463 // subs x3, x3,
-	WORD $0xad410821 // ldp q1, q2, [x1,
+	WORD $0xad410c40 // ldp q0, q3, [x2, #32]
+	WORD $0xf1000463 // subs x3, x3, #1
+	WORD $0xad410821 // ldp q1, q2, [x1, #32]
 	WORD $0xad401844 // ldp q4, q6, [x2]
 	WORD $0x8b110042 // add x2, x2, x17
 	WORD $0x4e211c00 // and v0.16b, v0.16b, v1.16b
@@ -3557,63 +3557,63 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8b100021 // add x1, x1, x16
 	WORD $0x4e211c81 // and v1.16b, v4.16b, v1.16b
 	WORD $0x4e251cc3 // and v3.16b, v6.16b, v5.16b
-	WORD $0xad010940 // stp q0, q2, [x10,
-	WORD $0xac820d41 // stp q1, q3, [x10],
+	WORD $0xad010940 // stp q0, q2, [x10, #32]
+	WORD $0xac820d41 // stp q1, q3, [x10], #64
 	WORD $0x54fffe61 // b.ne .LBB32_8
 	WORD $0x17ffffe6 // b .LBB32_5
 	// .LBB32_9:
 	WORD $0xd65f03c0 // ret
 
 	// or_:
-	WORD $0xa9412009 // ldp x9, x8, [x0,
-	WORD $0xf940280c // ldr x12, [x0,
-	WORD $0xf940040a // ldr x10, [x0,
-	WORD $0xf940140b // ldr x11, [x0,
+	WORD $0xa9412009 // ldp x9, x8, [x0, #16]
+	WORD $0xf940280c // ldr x12, [x0, #80]
+	WORD $0xf940040a // ldr x10, [x0, #8]
+	WORD $0xf940140b // ldr x11, [x0, #40]
 	WORD $0xb400024c // cbz x12, .LBB33_3
-	WORD $0xf940180c // ldr x12, [x0,
+	WORD $0xf940180c // ldr x12, [x0, #48]
 	WORD $0x9b0b7d8b // mul x11, x12, x11
-	WORD $0xf100057f // cmp x11,
+	WORD $0xf100057f // cmp x11, #1
 	WORD $0x5400060b // b.lt .LBB33_9
 	// .LBB33_2:
-	WORD $0xad410d00 // ldp q0, q3, [x8,
-	WORD $0xf100056b // subs x11, x11,
-	WORD $0xad410921 // ldp q1, q2, [x9,
-	WORD $0xacc21904 // ldp q4, q6, [x8],
+	WORD $0xad410d00 // ldp q0, q3, [x8, #32]
+	WORD $0xf100056b // subs x11, x11, #1
+	WORD $0xad410921 // ldp q1, q2, [x9, #32]
+	WORD $0xacc21904 // ldp q4, q6, [x8], #64
 	WORD $0x4ea11c00 // orr v0.16b, v0.16b, v1.16b
 	WORD $0x4ea21c62 // orr v2.16b, v3.16b, v2.16b
-	WORD $0xacc21521 // ldp q1, q5, [x9],
-	WORD $0xad010940 // stp q0, q2, [x10,
+	WORD $0xacc21521 // ldp q1, q5, [x9], #64
+	WORD $0xad010940 // stp q0, q2, [x10, #32]
 	WORD $0x4ea11c81 // orr v1.16b, v4.16b, v1.16b
 	WORD $0x4ea51cc3 // orr v3.16b, v6.16b, v5.16b
-	WORD $0xac820d41 // stp q1, q3, [x10],
+	WORD $0xac820d41 // stp q1, q3, [x10], #64
 	WORD $0x54fffea1 // b.ne .LBB33_2
 	WORD $0x14000023 // b .LBB33_9
 	// .LBB33_3:
-	WORD $0xf100057f // cmp x11,
+	WORD $0xf100057f // cmp x11, #1
 	WORD $0x5400042b // b.lt .LBB33_9
-	WORD $0xf940180c // ldr x12, [x0,
-	WORD $0xb980380d // ldrsw x13, [x0,
+	WORD $0xf940180c // ldr x12, [x0, #48]
+	WORD $0xb980380d // ldrsw x13, [x0, #56]
 	WORD $0xaa1f03ef // mov x15, xzr
-	WORD $0xb980400e // ldrsw x14, [x0,
+	WORD $0xb980400e // ldrsw x14, [x0, #64]
 	WORD $0x14000006 // b .LBB33_6
 	// .LBB33_5:
-	WORD $0x910005ef // add x15, x15,
+	WORD $0x910005ef // add x15, x15, #1
 	WORD $0x8b0d0129 // add x9, x9, x13
 	WORD $0x8b0e0108 // add x8, x8, x14
 	WORD $0xeb0b01ff // cmp x15, x11
 	WORD $0x540002e0 // b.eq .LBB33_9
 	// .LBB33_6:
-	WORD $0xf100059f // cmp x12,
+	WORD $0xf100059f // cmp x12, #1
 	WORD $0x54ffff4b // b.lt .LBB33_5
-	WORD $0xb9803c10 // ldrsw x16, [x0,
-	WORD $0xb9804411 // ldrsw x17, [x0,
+	WORD $0xb9803c10 // ldrsw x16, [x0, #60]
+	WORD $0xb9804411 // ldrsw x17, [x0, #68]
 	WORD $0xaa0903e1 // mov x1, x9
 	WORD $0xaa0803e2 // mov x2, x8
 	WORD $0xaa0c03e3 // mov x3, x12
 	// .LBB33_8:
-	WORD $0xad410c40 // ldp q0, q3, [x2,
-	WORD $0xf1000463 // subs x3, x3,
-	WORD $0xad410821 // ldp q1, q2, [x1,
+	WORD $0xad410c40 // ldp q0, q3, [x2, #32]
+	WORD $0xf1000463 // subs x3, x3, #1
+	WORD $0xad410821 // ldp q1, q2, [x1, #32]
 	WORD $0xad401844 // ldp q4, q6, [x2]
 	WORD $0x8b110042 // add x2, x2, x17
 	WORD $0x4ea11c00 // orr v0.16b, v0.16b, v1.16b
@@ -3622,63 +3622,63 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8b100021 // add x1, x1, x16
 	WORD $0x4ea11c81 // orr v1.16b, v4.16b, v1.16b
 	WORD $0x4ea51cc3 // orr v3.16b, v6.16b, v5.16b
-	WORD $0xad010940 // stp q0, q2, [x10,
-	WORD $0xac820d41 // stp q1, q3, [x10],
+	WORD $0xad010940 // stp q0, q2, [x10, #32]
+	WORD $0xac820d41 // stp q1, q3, [x10], #64
 	WORD $0x54fffe61 // b.ne .LBB33_8
 	WORD $0x17ffffe6 // b .LBB33_5
 	// .LBB33_9:
 	WORD $0xd65f03c0 // ret
 
 	// xor_:
-	WORD $0xa9412009 // ldp x9, x8, [x0,
-	WORD $0xf940280c // ldr x12, [x0,
-	WORD $0xf940040a // ldr x10, [x0,
-	WORD $0xf940140b // ldr x11, [x0,
+	WORD $0xa9412009 // ldp x9, x8, [x0, #16]
+	WORD $0xf940280c // ldr x12, [x0, #80]
+	WORD $0xf940040a // ldr x10, [x0, #8]
+	WORD $0xf940140b // ldr x11, [x0, #40]
 	WORD $0xb400024c // cbz x12, .LBB34_3
-	WORD $0xf940180c // ldr x12, [x0,
+	WORD $0xf940180c // ldr x12, [x0, #48]
 	WORD $0x9b0b7d8b // mul x11, x12, x11
-	WORD $0xf100057f // cmp x11,
+	WORD $0xf100057f // cmp x11, #1
 	WORD $0x5400060b // b.lt .LBB34_9
 	// .LBB34_2:
-	WORD $0xad410d00 // ldp q0, q3, [x8,
-	WORD $0xf100056b // subs x11, x11,
-	WORD $0xad410921 // ldp q1, q2, [x9,
-	WORD $0xacc21904 // ldp q4, q6, [x8],
+	WORD $0xad410d00 // ldp q0, q3, [x8, #32]
+	WORD $0xf100056b // subs x11, x11, #1
+	WORD $0xad410921 // ldp q1, q2, [x9, #32]
+	WORD $0xacc21904 // ldp q4, q6, [x8], #64
 	WORD $0x6e211c00 // eor v0.16b, v0.16b, v1.16b
 	WORD $0x6e221c62 // eor v2.16b, v3.16b, v2.16b
-	WORD $0xacc21521 // ldp q1, q5, [x9],
-	WORD $0xad010940 // stp q0, q2, [x10,
+	WORD $0xacc21521 // ldp q1, q5, [x9], #64
+	WORD $0xad010940 // stp q0, q2, [x10, #32]
 	WORD $0x6e211c81 // eor v1.16b, v4.16b, v1.16b
 	WORD $0x6e251cc3 // eor v3.16b, v6.16b, v5.16b
-	WORD $0xac820d41 // stp q1, q3, [x10],
+	WORD $0xac820d41 // stp q1, q3, [x10], #64
 	WORD $0x54fffea1 // b.ne .LBB34_2
 	WORD $0x14000023 // b .LBB34_9
 	// .LBB34_3:
-	WORD $0xf100057f // cmp x11,
+	WORD $0xf100057f // cmp x11, #1
 	WORD $0x5400042b // b.lt .LBB34_9
-	WORD $0xf940180c // ldr x12, [x0,
-	WORD $0xb980380d // ldrsw x13, [x0,
+	WORD $0xf940180c // ldr x12, [x0, #48]
+	WORD $0xb980380d // ldrsw x13, [x0, #56]
 	WORD $0xaa1f03ef // mov x15, xzr
-	WORD $0xb980400e // ldrsw x14, [x0,
+	WORD $0xb980400e // ldrsw x14, [x0, #64]
 	WORD $0x14000006 // b .LBB34_6
 	// .LBB34_5:
-	WORD $0x910005ef // add x15, x15,
+	WORD $0x910005ef // add x15, x15, #1
 	WORD $0x8b0d0129 // add x9, x9, x13
 	WORD $0x8b0e0108 // add x8, x8, x14
 	WORD $0xeb0b01ff // cmp x15, x11
 	WORD $0x540002e0 // b.eq .LBB34_9
 	// .LBB34_6:
-	WORD $0xf100059f // cmp x12,
+	WORD $0xf100059f // cmp x12, #1
 	WORD $0x54ffff4b // b.lt .LBB34_5
-	WORD $0xb9803c10 // ldrsw x16, [x0,
-	WORD $0xb9804411 // ldrsw x17, [x0,
+	WORD $0xb9803c10 // ldrsw x16, [x0, #60]
+	WORD $0xb9804411 // ldrsw x17, [x0, #68]
 	WORD $0xaa0903e1 // mov x1, x9
 	WORD $0xaa0803e2 // mov x2, x8
 	WORD $0xaa0c03e3 // mov x3, x12
 	// .LBB34_8:
-	WORD $0xad410c40 // ldp q0, q3, [x2,
-	WORD $0xf1000463 // subs x3, x3,
-	WORD $0xad410821 // ldp q1, q2, [x1,
+	WORD $0xad410c40 // ldp q0, q3, [x2, #32]
+	WORD $0xf1000463 // subs x3, x3, #1
+	WORD $0xad410821 // ldp q1, q2, [x1, #32]
 	WORD $0xad401844 // ldp q4, q6, [x2]
 	WORD $0x8b110042 // add x2, x2, x17
 	WORD $0x6e211c00 // eor v0.16b, v0.16b, v1.16b
@@ -3687,71 +3687,71 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8b100021 // add x1, x1, x16
 	WORD $0x6e211c81 // eor v1.16b, v4.16b, v1.16b
 	WORD $0x6e251cc3 // eor v3.16b, v6.16b, v5.16b
-	WORD $0xad010940 // stp q0, q2, [x10,
-	WORD $0xac820d41 // stp q1, q3, [x10],
+	WORD $0xad010940 // stp q0, q2, [x10, #32]
+	WORD $0xac820d41 // stp q1, q3, [x10], #64
 	WORD $0x54fffe61 // b.ne .LBB34_8
 	WORD $0x17ffffe6 // b .LBB34_5
 	// .LBB34_9:
 	WORD $0xd65f03c0 // ret
 
 	// where:
-	WORD $0xa941a408 // ldp x8, x9, [x0,
-	WORD $0xf940280d // ldr x13, [x0,
-	WORD $0xa940a80b // ldp x11, x10, [x0,
-	WORD $0xf940140c // ldr x12, [x0,
+	WORD $0xa941a408 // ldp x8, x9, [x0, #24]
+	WORD $0xf940280d // ldr x13, [x0, #80]
+	WORD $0xa940a80b // ldp x11, x10, [x0, #8]
+	WORD $0xf940140c // ldr x12, [x0, #40]
 	WORD $0xb40002ad // cbz x13, .LBB35_3
-	WORD $0xf940180d // ldr x13, [x0,
+	WORD $0xf940180d // ldr x13, [x0, #48]
 	WORD $0x9b0c7dac // mul x12, x13, x12
-	WORD $0xf100059f // cmp x12,
+	WORD $0xf100059f // cmp x12, #1
 	WORD $0x5400076b // b.lt .LBB35_9
 	// .LBB35_2:
-	WORD $0xad410540 // ldp q0, q1, [x10,
-	WORD $0xf100058c // subs x12, x12,
-	WORD $0xad410d02 // ldp q2, q3, [x8,
-	WORD $0xad411524 // ldp q4, q5, [x9,
+	WORD $0xad410540 // ldp q0, q1, [x10, #32]
+	WORD $0xf100058c // subs x12, x12, #1
+	WORD $0xad410d02 // ldp q2, q3, [x8, #32]
+	WORD $0xad411524 // ldp q4, q5, [x9, #32]
 	WORD $0x6e651c61 // bsl v1.16b, v3.16b, v5.16b
 	WORD $0x6e641c40 // bsl v0.16b, v2.16b, v4.16b
-	WORD $0xacc21902 // ldp q2, q6, [x8],
-	WORD $0xacc21d23 // ldp q3, q7, [x9],
-	WORD $0xacc21544 // ldp q4, q5, [x10],
-	WORD $0xad010560 // stp q0, q1, [x11,
+	WORD $0xacc21902 // ldp q2, q6, [x8], #64
+	WORD $0xacc21d23 // ldp q3, q7, [x9], #64
+	WORD $0xacc21544 // ldp q4, q5, [x10], #64
+	WORD $0xad010560 // stp q0, q1, [x11, #32]
 	WORD $0x6ee41c62 // bif v2.16b, v3.16b, v4.16b
 	WORD $0x4ea51ca3 // mov v3.16b, v5.16b
 	WORD $0x6e671cc3 // bsl v3.16b, v6.16b, v7.16b
-	WORD $0xac820d62 // stp q2, q3, [x11],
+	WORD $0xac820d62 // stp q2, q3, [x11], #64
 	WORD $0x54fffe41 // b.ne .LBB35_2
 	WORD $0x1400002b // b .LBB35_9
 	// .LBB35_3:
-	WORD $0xf100059f // cmp x12,
+	WORD $0xf100059f // cmp x12, #1
 	WORD $0x5400052b // b.lt .LBB35_9
-	WORD $0xf940180d // ldr x13, [x0,
-	WORD $0xb980380e // ldrsw x14, [x0,
+	WORD $0xf940180d // ldr x13, [x0, #48]
+	WORD $0xb980380e // ldrsw x14, [x0, #56]
 	WORD $0xaa1f03f1 // mov x17, xzr
-	WORD $0xb980400f // ldrsw x15, [x0,
-	WORD $0xb9804810 // ldrsw x16, [x0,
+	WORD $0xb980400f // ldrsw x15, [x0, #64]
+	WORD $0xb9804810 // ldrsw x16, [x0, #72]
 	WORD $0x14000007 // b .LBB35_6
 	// .LBB35_5:
-	WORD $0x91000631 // add x17, x17,
+	WORD $0x91000631 // add x17, x17, #1
 	WORD $0x8b0e014a // add x10, x10, x14
 	WORD $0x8b0f0108 // add x8, x8, x15
 	WORD $0xeb0c023f // cmp x17, x12
 	WORD $0x8b100129 // add x9, x9, x16
 	WORD $0x540003a0 // b.eq .LBB35_9
 	// .LBB35_6:
-	WORD $0xf10005bf // cmp x13,
+	WORD $0xf10005bf // cmp x13, #1
 	WORD $0x54ffff2b // b.lt .LBB35_5
-	WORD $0xb9803c01 // ldrsw x1, [x0,
-	WORD $0xb9804402 // ldrsw x2, [x0,
+	WORD $0xb9803c01 // ldrsw x1, [x0, #60]
+	WORD $0xb9804402 // ldrsw x2, [x0, #68]
 	WORD $0xaa0a03e3 // mov x3, x10
-	WORD $0xb9804c04 // ldrsw x4, [x0,
+	WORD $0xb9804c04 // ldrsw x4, [x0, #76]
 	WORD $0xaa0803e5 // mov x5, x8
 	WORD $0xaa0903e6 // mov x6, x9
 	WORD $0xaa0d03e7 // mov x7, x13
 	// .LBB35_8:
-	WORD $0xad410460 // ldp q0, q1, [x3,
-	WORD $0xf10004e7 // subs x7, x7,
-	WORD $0xad410ca2 // ldp q2, q3, [x5,
-	WORD $0xad4114c4 // ldp q4, q5, [x6,
+	WORD $0xad410460 // ldp q0, q1, [x3, #32]
+	WORD $0xf10004e7 // subs x7, x7, #1
+	WORD $0xad410ca2 // ldp q2, q3, [x5, #32]
+	WORD $0xad4114c4 // ldp q4, q5, [x6, #32]
 	WORD $0x6e651c61 // bsl v1.16b, v3.16b, v5.16b
 	WORD $0x6e641c40 // bsl v0.16b, v2.16b, v4.16b
 	WORD $0xad4018a2 // ldp q2, q6, [x5]
@@ -3760,73 +3760,73 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8b0400c6 // add x6, x6, x4
 	WORD $0xad401464 // ldp q4, q5, [x3]
 	WORD $0x8b010063 // add x3, x3, x1
-	WORD $0xad010560 // stp q0, q1, [x11,
+	WORD $0xad010560 // stp q0, q1, [x11, #32]
 	WORD $0x6ee41c62 // bif v2.16b, v3.16b, v4.16b
 	WORD $0x4ea51ca3 // mov v3.16b, v5.16b
 	WORD $0x6e671cc3 // bsl v3.16b, v6.16b, v7.16b
-	WORD $0xac820d62 // stp q2, q3, [x11],
+	WORD $0xac820d62 // stp q2, q3, [x11], #64
 	WORD $0x54fffde1 // b.ne .LBB35_8
 	WORD $0x17ffffdf // b .LBB35_5
 	// .LBB35_9:
 	WORD $0xd65f03c0 // ret
 
 	// muladd:
-	WORD $0xa941a408 // ldp x8, x9, [x0,
-	WORD $0xf940280d // ldr x13, [x0,
-	WORD $0xa940a80b // ldp x11, x10, [x0,
-	WORD $0xf940140c // ldr x12, [x0,
+	WORD $0xa941a408 // ldp x8, x9, [x0, #24]
+	WORD $0xf940280d // ldr x13, [x0, #80]
+	WORD $0xa940a80b // ldp x11, x10, [x0, #8]
+	WORD $0xf940140c // ldr x12, [x0, #40]
 	WORD $0xb400028d // cbz x13, .LBB36_3
-	WORD $0xf940180d // ldr x13, [x0,
+	WORD $0xf940180d // ldr x13, [x0, #48]
 	WORD $0x9b0c7dac // mul x12, x13, x12
-	WORD $0xf100059f // cmp x12,
+	WORD $0xf100059f // cmp x12, #1
 	WORD $0x5400072b // b.lt .LBB36_9
 	// .LBB36_2:
-	WORD $0xad410540 // ldp q0, q1, [x10,
-	WORD $0xf100058c // subs x12, x12,
-	WORD $0xad410d02 // ldp q2, q3, [x8,
-	WORD $0xad411524 // ldp q4, q5, [x9,
+	WORD $0xad410540 // ldp q0, q1, [x10, #32]
+	WORD $0xf100058c // subs x12, x12, #1
+	WORD $0xad410d02 // ldp q2, q3, [x8, #32]
+	WORD $0xad411524 // ldp q4, q5, [x9, #32]
 	WORD $0x4e21cc65 // fmla v5.4s, v3.4s, v1.4s
 	WORD $0x4e20cc44 // fmla v4.4s, v2.4s, v0.4s
-	WORD $0xacc21900 // ldp q0, q6, [x8],
-	WORD $0xacc21d21 // ldp q1, q7, [x9],
-	WORD $0xacc20d42 // ldp q2, q3, [x10],
-	WORD $0xad011564 // stp q4, q5, [x11,
+	WORD $0xacc21900 // ldp q0, q6, [x8], #64
+	WORD $0xacc21d21 // ldp q1, q7, [x9], #64
+	WORD $0xacc20d42 // ldp q2, q3, [x10], #64
+	WORD $0xad011564 // stp q4, q5, [x11, #32]
 	WORD $0x4e22cc01 // fmla v1.4s, v0.4s, v2.4s
 	WORD $0x4e23ccc7 // fmla v7.4s, v6.4s, v3.4s
-	WORD $0xac821d61 // stp q1, q7, [x11],
+	WORD $0xac821d61 // stp q1, q7, [x11], #64
 	WORD $0x54fffe61 // b.ne .LBB36_2
 	WORD $0x1400002a // b .LBB36_9
 	// .LBB36_3:
-	WORD $0xf100059f // cmp x12,
+	WORD $0xf100059f // cmp x12, #1
 	WORD $0x5400050b // b.lt .LBB36_9
-	WORD $0xf940180d // ldr x13, [x0,
-	WORD $0xb980380e // ldrsw x14, [x0,
+	WORD $0xf940180d // ldr x13, [x0, #48]
+	WORD $0xb980380e // ldrsw x14, [x0, #56]
 	WORD $0xaa1f03f1 // mov x17, xzr
-	WORD $0xb980400f // ldrsw x15, [x0,
-	WORD $0xb9804810 // ldrsw x16, [x0,
+	WORD $0xb980400f // ldrsw x15, [x0, #64]
+	WORD $0xb9804810 // ldrsw x16, [x0, #72]
 	WORD $0x14000007 // b .LBB36_6
 	// .LBB36_5:
-	WORD $0x91000631 // add x17, x17,
+	WORD $0x91000631 // add x17, x17, #1
 	WORD $0x8b0e014a // add x10, x10, x14
 	WORD $0x8b0f0108 // add x8, x8, x15
 	WORD $0xeb0c023f // cmp x17, x12
 	WORD $0x8b100129 // add x9, x9, x16
 	WORD $0x54000380 // b.eq .LBB36_9
 	// .LBB36_6:
-	WORD $0xf10005bf // cmp x13,
+	WORD $0xf10005bf // cmp x13, #1
 	WORD $0x54ffff2b // b.lt .LBB36_5
-	WORD $0xb9803c01 // ldrsw x1, [x0,
-	WORD $0xb9804402 // ldrsw x2, [x0,
+	WORD $0xb9803c01 // ldrsw x1, [x0, #60]
+	WORD $0xb9804402 // ldrsw x2, [x0, #68]
 	WORD $0xaa0a03e3 // mov x3, x10
-	WORD $0xb9804c04 // ldrsw x4, [x0,
+	WORD $0xb9804c04 // ldrsw x4, [x0, #76]
 	WORD $0xaa0803e5 // mov x5, x8
 	WORD $0xaa0903e6 // mov x6, x9
 	WORD $0xaa0d03e7 // mov x7, x13
 	// .LBB36_8:
-	WORD $0xad410460 // ldp q0, q1, [x3,
-	WORD $0xf10004e7 // subs x7, x7,
-	WORD $0xad410ca2 // ldp q2, q3, [x5,
-	WORD $0xad4114c4 // ldp q4, q5, [x6,
+	WORD $0xad410460 // ldp q0, q1, [x3, #32]
+	WORD $0xf10004e7 // subs x7, x7, #1
+	WORD $0xad410ca2 // ldp q2, q3, [x5, #32]
+	WORD $0xad4114c4 // ldp q4, q5, [x6, #32]
 	WORD $0x4e21cc65 // fmla v5.4s, v3.4s, v1.4s
 	WORD $0x4e20cc44 // fmla v4.4s, v2.4s, v0.4s
 	WORD $0xad4018a0 // ldp q0, q6, [x5]
@@ -3835,72 +3835,72 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8b0400c6 // add x6, x6, x4
 	WORD $0xad400c62 // ldp q2, q3, [x3]
 	WORD $0x8b010063 // add x3, x3, x1
-	WORD $0xad011564 // stp q4, q5, [x11,
+	WORD $0xad011564 // stp q4, q5, [x11, #32]
 	WORD $0x4e22cc01 // fmla v1.4s, v0.4s, v2.4s
 	WORD $0x4e23ccc7 // fmla v7.4s, v6.4s, v3.4s
-	WORD $0xac821d61 // stp q1, q7, [x11],
+	WORD $0xac821d61 // stp q1, q7, [x11], #64
 	WORD $0x54fffe01 // b.ne .LBB36_8
 	WORD $0x17ffffe0 // b .LBB36_5
 	// .LBB36_9:
 	WORD $0xd65f03c0 // ret
 
 	// mulsub:
-	WORD $0xa941a408 // ldp x8, x9, [x0,
-	WORD $0xf940280d // ldr x13, [x0,
-	WORD $0xa940a80b // ldp x11, x10, [x0,
-	WORD $0xf940140c // ldr x12, [x0,
+	WORD $0xa941a408 // ldp x8, x9, [x0, #24]
+	WORD $0xf940280d // ldr x13, [x0, #80]
+	WORD $0xa940a80b // ldp x11, x10, [x0, #8]
+	WORD $0xf940140c // ldr x12, [x0, #40]
 	WORD $0xb400028d // cbz x13, .LBB37_3
-	WORD $0xf940180d // ldr x13, [x0,
+	WORD $0xf940180d // ldr x13, [x0, #48]
 	WORD $0x9b0c7dac // mul x12, x13, x12
-	WORD $0xf100059f // cmp x12,
+	WORD $0xf100059f // cmp x12, #1
 	WORD $0x5400072b // b.lt .LBB37_9
 	// .LBB37_2:
-	WORD $0xad410540 // ldp q0, q1, [x10,
-	WORD $0xf100058c // subs x12, x12,
-	WORD $0xad410d02 // ldp q2, q3, [x8,
-	WORD $0xad411524 // ldp q4, q5, [x9,
+	WORD $0xad410540 // ldp q0, q1, [x10, #32]
+	WORD $0xf100058c // subs x12, x12, #1
+	WORD $0xad410d02 // ldp q2, q3, [x8, #32]
+	WORD $0xad411524 // ldp q4, q5, [x9, #32]
 	WORD $0x4ea1cc65 // fmls v5.4s, v3.4s, v1.4s
 	WORD $0x4ea0cc44 // fmls v4.4s, v2.4s, v0.4s
-	WORD $0xacc21900 // ldp q0, q6, [x8],
-	WORD $0xacc21d21 // ldp q1, q7, [x9],
-	WORD $0xacc20d42 // ldp q2, q3, [x10],
-	WORD $0xad011564 // stp q4, q5, [x11,
+	WORD $0xacc21900 // ldp q0, q6, [x8], #64
+	WORD $0xacc21d21 // ldp q1, q7, [x9], #64
+	WORD $0xacc20d42 // ldp q2, q3, [x10], #64
+	WORD $0xad011564 // stp q4, q5, [x11, #32]
 	WORD $0x4ea2cc01 // fmls v1.4s, v0.4s, v2.4s
 	WORD $0x4ea3ccc7 // fmls v7.4s, v6.4s, v3.4s
-	WORD $0xac821d61 // stp q1, q7, [x11],
+	WORD $0xac821d61 // stp q1, q7, [x11], #64
 	WORD $0x54fffe61 // b.ne .LBB37_2
 	WORD $0x1400002a // b .LBB37_9
 	// .LBB37_3:
-	WORD $0xf100059f // cmp x12,
+	WORD $0xf100059f // cmp x12, #1
 	WORD $0x5400050b // b.lt .LBB37_9
-	WORD $0xf940180d // ldr x13, [x0,
-	WORD $0xb980380e // ldrsw x14, [x0,
+	WORD $0xf940180d // ldr x13, [x0, #48]
+	WORD $0xb980380e // ldrsw x14, [x0, #56]
 	WORD $0xaa1f03f1 // mov x17, xzr
-	WORD $0xb980400f // ldrsw x15, [x0,
-	WORD $0xb9804810 // ldrsw x16, [x0,
+	WORD $0xb980400f // ldrsw x15, [x0, #64]
+	WORD $0xb9804810 // ldrsw x16, [x0, #72]
 	WORD $0x14000007 // b .LBB37_6
 	// .LBB37_5:
-	WORD $0x91000631 // add x17, x17,
+	WORD $0x91000631 // add x17, x17, #1
 	WORD $0x8b0e014a // add x10, x10, x14
 	WORD $0x8b0f0108 // add x8, x8, x15
 	WORD $0xeb0c023f // cmp x17, x12
 	WORD $0x8b100129 // add x9, x9, x16
 	WORD $0x54000380 // b.eq .LBB37_9
 	// .LBB37_6:
-	WORD $0xf10005bf // cmp x13,
+	WORD $0xf10005bf // cmp x13, #1
 	WORD $0x54ffff2b // b.lt .LBB37_5
-	WORD $0xb9803c01 // ldrsw x1, [x0,
-	WORD $0xb9804402 // ldrsw x2, [x0,
+	WORD $0xb9803c01 // ldrsw x1, [x0, #60]
+	WORD $0xb9804402 // ldrsw x2, [x0, #68]
 	WORD $0xaa0a03e3 // mov x3, x10
-	WORD $0xb9804c04 // ldrsw x4, [x0,
+	WORD $0xb9804c04 // ldrsw x4, [x0, #76]
 	WORD $0xaa0803e5 // mov x5, x8
 	WORD $0xaa0903e6 // mov x6, x9
 	WORD $0xaa0d03e7 // mov x7, x13
 	// .LBB37_8:
-	WORD $0xad410460 // ldp q0, q1, [x3,
-	WORD $0xf10004e7 // subs x7, x7,
-	WORD $0xad410ca2 // ldp q2, q3, [x5,
-	WORD $0xad4114c4 // ldp q4, q5, [x6,
+	WORD $0xad410460 // ldp q0, q1, [x3, #32]
+	WORD $0xf10004e7 // subs x7, x7, #1
+	WORD $0xad410ca2 // ldp q2, q3, [x5, #32]
+	WORD $0xad4114c4 // ldp q4, q5, [x6, #32]
 	WORD $0x4ea1cc65 // fmls v5.4s, v3.4s, v1.4s
 	WORD $0x4ea0cc44 // fmls v4.4s, v2.4s, v0.4s
 	WORD $0xad4018a0 // ldp q0, q6, [x5]
@@ -3909,32 +3909,32 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8b0400c6 // add x6, x6, x4
 	WORD $0xad400c62 // ldp q2, q3, [x3]
 	WORD $0x8b010063 // add x3, x3, x1
-	WORD $0xad011564 // stp q4, q5, [x11,
+	WORD $0xad011564 // stp q4, q5, [x11, #32]
 	WORD $0x4ea2cc01 // fmls v1.4s, v0.4s, v2.4s
 	WORD $0x4ea3ccc7 // fmls v7.4s, v6.4s, v3.4s
-	WORD $0xac821d61 // stp q1, q7, [x11],
+	WORD $0xac821d61 // stp q1, q7, [x11], #64
 	WORD $0x54fffe01 // b.ne .LBB37_8
 	WORD $0x17ffffe0 // b .LBB37_5
 	// .LBB37_9:
 	WORD $0xd65f03c0 // ret
 
 	// silu:
-	WORD $0xa942a408 // ldp x8, x9, [x0,
+	WORD $0xa942a408 // ldp x8, x9, [x0, #40]
 	WORD $0x9b097d08 // mul x8, x8, x9
-	WORD $0xd37ff908 // lsl x8, x8,
-	WORD $0xf1000509 // subs x9, x8,
+	WORD $0xd37ff908 // lsl x8, x8, #1
+	WORD $0xf1000509 // subs x9, x8, #1
 	WORD $0x5400184b // b.lt .LBB38_4
-	WORD $0x6dbe2beb // stp d11, d10, [sp,
-	WORD $0x6d0123e9 // stp d9, d8, [sp,
-	WORD $0x52a8440b // mov w11,
-	WORD $0x52b8440c // mov w12,
-	WORD $0x5295476d // mov w13,
+	WORD $0x6dbe2beb // stp d11, d10, [sp, #-32]!
+	WORD $0x6d0123e9 // stp d9, d8, [sp, #16]
+	WORD $0x52a8440b // mov w11, #1109393408
+	WORD $0x52b8440c // mov w12, #-1038090240
+	WORD $0x5295476d // mov w13, #43579
 	WORD $0x4e040d60 // dup v0.4s, w11
-	WORD $0xa940a80b // ldp x11, x10, [x0,
-	WORD $0x72b7f70d // movk w13,
-	WORD $0xf100093f // cmp x9,
+	WORD $0xa940a80b // ldp x11, x10, [x0, #8]
+	WORD $0x72b7f70d // movk w13, #49080, lsl #16
+	WORD $0xf100093f // cmp x9, #2
 	WORD $0xad400545 // ldp q5, q1, [x10]
-	WORD $0xad414951 // ldp q17, q18, [x10,
+	WORD $0xad414951 // ldp q17, q18, [x10, #32]
 	WORD $0x6ea0e422 // fcmgt v2.4s, v1.4s, v0.4s
 	WORD $0x6ea0e4a6 // fcmgt v6.4s, v5.4s, v0.4s
 	WORD $0x6ea0e633 // fcmgt v19.4s, v17.4s, v0.4s
@@ -3943,10 +3943,10 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6eb31c11 // bit v17.16b, v0.16b, v19.16b
 	WORD $0x6e611c03 // bsl v3.16b, v0.16b, v1.16b
 	WORD $0x4e040d81 // dup v1.4s, w12
-	WORD $0x52a9680c // mov w12,
+	WORD $0x52a9680c // mov w12, #1262485504
 	WORD $0x4e040d82 // dup v2.4s, w12
-	WORD $0x5284760c // mov w12,
-	WORD $0x72a85f4c // movk w12,
+	WORD $0x5284760c // mov w12, #9136
+	WORD $0x72a85f4c // movk w12, #17146, lsl #16
 	WORD $0x6ea5e426 // fcmgt v6.4s, v1.4s, v5.4s
 	WORD $0x6eb1e436 // fcmgt v22.4s, v1.4s, v17.4s
 	WORD $0x6ea3e424 // fcmgt v4.4s, v1.4s, v3.4s
@@ -3957,28 +3957,28 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ea21c56 // mov v22.16b, v2.16b
 	WORD $0x6e631c24 // bsl v4.16b, v1.16b, v3.16b
 	WORD $0x4e040da3 // dup v3.4s, w13
-	WORD $0x528dff8d // mov w13,
-	WORD $0x72a8768d // movk w13,
+	WORD $0x528dff8d // mov w13, #28668
+	WORD $0x72a8768d // movk w13, #17332, lsl #16
 	WORD $0x6e651c34 // bsl v20.16b, v1.16b, v5.16b
 	WORD $0x6ea0e645 // fcmgt v5.4s, v18.4s, v0.4s
 	WORD $0x4e24cc70 // fmla v16.4s, v3.4s, v4.4s
 	WORD $0x4e34cc75 // fmla v21.4s, v3.4s, v20.4s
 	WORD $0x6ea51c12 // bit v18.16b, v0.16b, v5.16b
 	WORD $0x4e040d85 // dup v5.4s, w12
-	WORD $0x5280004c // mov w12,
+	WORD $0x5280004c // mov w12, #2
 	WORD $0x4eb0d447 // fsub v7.4s, v2.4s, v16.4s
 	WORD $0x9a8c312c // csel x12, x9, x12, lo
-	WORD $0x4f375610 // shl v16.4s, v16.4s,
-	WORD $0x8b0c154c // add x12, x10, x12, lsl
+	WORD $0x4f375610 // shl v16.4s, v16.4s, #23
+	WORD $0x8b0c154c // add x12, x10, x12, lsl #5
 	WORD $0x4eb5d457 // fsub v23.4s, v2.4s, v21.4s
 	WORD $0x6eb2e439 // fcmgt v25.4s, v1.4s, v18.4s
-	WORD $0x4f3756b5 // shl v21.4s, v21.4s,
+	WORD $0x4f3756b5 // shl v21.4s, v21.4s, #23
 	WORD $0xad40719b // ldp q27, q28, [x12]
-	WORD $0xf940100c // ldr x12, [x0,
+	WORD $0xf940100c // ldr x12, [x0, #32]
 	WORD $0x4e24cc67 // fmla v7.4s, v3.4s, v4.4s
 	WORD $0x4e040da4 // dup v4.4s, w13
-	WORD $0x5295808d // mov w13,
-	WORD $0x72a8314d // movk w13,
+	WORD $0x5295808d // mov w13, #44036
+	WORD $0x72a8314d // movk w13, #16778, lsl #16
 	WORD $0x4e040da6 // dup v6.4s, w13
 	WORD $0x4e34cc77 // fmla v23.4s, v3.4s, v20.4s
 	WORD $0x6eb91c32 // bit v18.16b, v1.16b, v25.16b
@@ -3994,7 +3994,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e25d69e // fadd v30.4s, v20.4s, v5.4s
 	WORD $0x4eb9d45d // fsub v29.4s, v2.4s, v25.4s
 	WORD $0x4eb6d45f // fsub v31.4s, v2.4s, v22.4s
-	WORD $0x4f375739 // shl v25.4s, v25.4s,
+	WORD $0x4f375739 // shl v25.4s, v25.4s, #23
 	WORD $0x4eb81f13 // mov v19.16b, v24.16b
 	WORD $0x4e27cf58 // fmla v24.4s, v26.4s, v7.4s
 	WORD $0x4e31cc7d // fmla v29.4s, v3.4s, v17.4s
@@ -4029,7 +4029,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e25d6e8 // fadd v8.4s, v23.4s, v5.4s
 	WORD $0x4e35ccdc // fmla v28.4s, v6.4s, v21.4s
 	WORD $0x4ea21c50 // mov v16.16b, v2.16b
-	WORD $0x4f3756d5 // shl v21.4s, v22.4s,
+	WORD $0x4f3756d5 // shl v21.4s, v22.4s, #23
 	WORD $0x6e741c3b // bsl v27.16b, v1.16b, v20.16b
 	WORD $0x6e33fe31 // fdiv v17.4s, v17.4s, v19.4s
 	WORD $0x4eba1f54 // mov v20.16b, v26.16b
@@ -4047,19 +4047,19 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e38cc77 // fmla v23.4s, v3.4s, v24.4s
 	WORD $0x4e35d678 // fadd v24.4s, v19.4s, v21.4s
 	WORD $0x4e39d699 // fadd v25.4s, v20.4s, v25.4s
-	WORD $0x4f03f615 // fmov v21.4s,
+	WORD $0x4f03f615 // fmov v21.4s, #1.00000000
 	WORD $0x4e3bcc76 // fmla v22.4s, v3.4s, v27.4s
 	// .LBB38_2:
-	WORD $0x91000daf // add x15, x13,
-	WORD $0xd37be9ae // lsl x14, x13,
+	WORD $0x91000daf // add x15, x13, #3
+	WORD $0xd37be9ae // lsl x14, x13, #5
 	WORD $0x4ea41c88 // mov v8.16b, v4.16b
 	WORD $0xeb0901ff // cmp x15, x9
 	WORD $0x4ea41c89 // mov v9.16b, v4.16b
-	WORD $0x910005ad // add x13, x13,
+	WORD $0x910005ad // add x13, x13, #1
 	WORD $0x9a89b1ef // csel x15, x15, x9, lt
 	WORD $0x8b0e0150 // add x16, x10, x14
 	WORD $0xeb0d011f // cmp x8, x13
-	WORD $0x8b0f154f // add x15, x10, x15, lsl
+	WORD $0x8b0f154f // add x15, x10, x15, lsl #5
 	WORD $0x3dc0021a // ldr q26, [x16]
 	WORD $0xad4075fc // ldp q28, q29, [x15]
 	WORD $0x6ebae43b // fcmgt v27.4s, v1.4s, v26.4s
@@ -4075,7 +4075,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6e3bdf5a // fmul v26.4s, v26.4s, v27.4s
 	WORD $0x6e7c1c14 // bsl v20.16b, v0.16b, v28.16b
 	WORD $0x6e7d1c19 // bsl v25.16b, v0.16b, v29.16b
-	WORD $0x3dc0061c // ldr q28, [x16,
+	WORD $0x3dc0061c // ldr q28, [x16, #16]
 	WORD $0x6e37defd // fmul v29.4s, v23.4s, v23.4s
 	WORD $0x4e3eccc8 // fmla v8.4s, v6.4s, v30.4s
 	WORD $0x4e25d7de // fadd v30.4s, v30.4s, v5.4s
@@ -4086,11 +4086,11 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e25d7bd // fadd v29.4s, v29.4s, v5.4s
 	WORD $0x4e7f1cff // bic v31.16b, v7.16b, v31.16b
 	WORD $0x6e38fe67 // fdiv v7.4s, v19.4s, v24.4s
-	WORD $0x4f375658 // shl v24.4s, v18.4s,
+	WORD $0x4f375658 // shl v24.4s, v18.4s, #23
 	WORD $0x4ea21c52 // mov v18.16b, v2.16b
 	WORD $0x6e741c2b // bsl v11.16b, v1.16b, v20.16b
 	WORD $0x6e791c2a // bsl v10.16b, v1.16b, v25.16b
-	WORD $0x4f375619 // shl v25.4s, v16.4s,
+	WORD $0x4f375619 // shl v25.4s, v16.4s, #23
 	WORD $0x4ea21c50 // mov v16.16b, v2.16b
 	WORD $0x4ea91d33 // mov v19.16b, v9.16b
 	WORD $0x4ea81d14 // mov v20.16b, v8.16b
@@ -4116,87 +4116,87 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e2bcc76 // fmla v22.4s, v3.4s, v11.4s
 	WORD $0xad007ddb // stp q27, q31, [x14]
 	WORD $0x54fff7e1 // b.ne .LBB38_2
-	WORD $0x6d4123e9 // ldp d9, d8, [sp,
-	WORD $0x6cc22beb // ldp d11, d10, [sp],
+	WORD $0x6d4123e9 // ldp d9, d8, [sp, #16]
+	WORD $0x6cc22beb // ldp d11, d10, [sp], #32
 	// .LBB38_4:
 	WORD $0xd65f03c0 // ret
 
 	// tanh_slope:
-	WORD $0xa942a408 // ldp x8, x9, [x0,
+	WORD $0xa942a408 // ldp x8, x9, [x0, #40]
 	WORD $0x9b087d28 // mul x8, x9, x8
-	WORD $0xf100051f // cmp x8,
+	WORD $0xf100051f // cmp x8, #1
 	WORD $0x5400178b // b.lt .LBB39_4
-	WORD $0x6dbc3bef // stp d15, d14, [sp,
-	WORD $0x6d0133ed // stp d13, d12, [sp,
-	WORD $0x6d022beb // stp d11, d10, [sp,
-	WORD $0x6d0323e9 // stp d9, d8, [sp,
-	WORD $0x52954769 // mov w9,
-	WORD $0x52a9680a // mov w10,
-	WORD $0x5295556b // mov w11,
-	WORD $0x72a7f709 // movk w9,
+	WORD $0x6dbc3bef // stp d15, d14, [sp, #-64]!
+	WORD $0x6d0133ed // stp d13, d12, [sp, #16]
+	WORD $0x6d022beb // stp d11, d10, [sp, #32]
+	WORD $0x6d0323e9 // stp d9, d8, [sp, #48]
+	WORD $0x52954769 // mov w9, #43579
+	WORD $0x52a9680a // mov w10, #1262485504
+	WORD $0x5295556b // mov w11, #43691
+	WORD $0x72a7f709 // movk w9, #16312, lsl #16
 	WORD $0x4e040d43 // dup v3.4s, w10
-	WORD $0x528e400a // mov w10,
+	WORD $0x528e400a // mov w10, #29184
 	WORD $0x4e040d22 // dup v2.4s, w9
-	WORD $0x52b96809 // mov w9,
-	WORD $0x72b7e62a // movk w10,
+	WORD $0x52b96809 // mov w9, #-884998144
+	WORD $0x72b7e62a // movk w10, #48945, lsl #16
 	WORD $0x4e040d24 // dup v4.4s, w9
-	WORD $0x5297d1c9 // mov w9,
+	WORD $0x5297d1c9 // mov w9, #48782
 	WORD $0x4e040d45 // dup v5.4s, w10
-	WORD $0x72b6b7e9 // movk w9,
-	WORD $0x529438ca // mov w10,
-	WORD $0x4f05f7c1 // fmov v1.4s,
+	WORD $0x72b6b7e9 // movk w9, #46527, lsl #16
+	WORD $0x529438ca // mov w10, #41414
+	WORD $0x4f05f7c1 // fmov v1.4s, #-30.00000000
 	WORD $0x4e040d26 // dup v6.4s, w9
-	WORD $0x5289cf69 // mov w9,
-	WORD $0x72a756ca // movk w10,
-	WORD $0x72a72a29 // movk w9,
+	WORD $0x5289cf69 // mov w9, #20091
+	WORD $0x72a756ca // movk w10, #15030, lsl #16
+	WORD $0x72a72a29 // movk w9, #14673, lsl #16
 	WORD $0x4e040d50 // dup v16.4s, w10
-	WORD $0x52954f0a // mov w10,
+	WORD $0x52954f0a // mov w10, #43640
 	WORD $0x4e040d27 // dup v7.4s, w9
-	WORD $0x5290fdc9 // mov w9,
-	WORD $0x72a7a54a // movk w10,
-	WORD $0x72a78109 // movk w9,
-	WORD $0x72a7c54b // movk w11,
-	WORD $0x4f046414 // movi v20.4s,
-	WORD $0x4f03f612 // fmov v18.4s,
-	WORD $0x4f07f613 // fmov v19.4s,
+	WORD $0x5290fdc9 // mov w9, #34798
+	WORD $0x72a7a54a // movk w10, #15658, lsl #16
+	WORD $0x72a78109 // movk w9, #15368, lsl #16
+	WORD $0x72a7c54b // movk w11, #15914, lsl #16
+	WORD $0x4f046414 // movi v20.4s, #128, lsl #24
+	WORD $0x4f03f612 // fmov v18.4s, #1.00000000
+	WORD $0x4f07f613 // fmov v19.4s, #-1.00000000
 	WORD $0x4e040d20 // dup v0.4s, w9
 	WORD $0x4e040d56 // dup v22.4s, w10
 	WORD $0x4e040d77 // dup v23.4s, w11
-	WORD $0xf940100b // ldr x11, [x0,
-	WORD $0xa940a40a // ldp x10, x9, [x0,
+	WORD $0xf940100b // ldr x11, [x0, #32]
+	WORD $0xa940a40a // ldp x10, x9, [x0, #8]
 	// .LBB39_2:
 	WORD $0xad406538 // ldp q24, q25, [x9]
-	WORD $0x4f066411 // movi v17.4s,
+	WORD $0x4f066411 // movi v17.4s, #192, lsl #24
 	WORD $0x4ea31c6a // mov v10.16b, v3.16b
 	WORD $0x4ea31c69 // mov v9.16b, v3.16b
 	WORD $0x4eb01e0c // mov v12.16b, v16.16b
 	WORD $0x4ea01c0d // mov v13.16b, v0.16b
-	WORD $0x4f0167ef // movi v15.4s,
-	WORD $0xf1000508 // subs x8, x8,
+	WORD $0x4f0167ef // movi v15.4s, #63, lsl #24
+	WORD $0xf1000508 // subs x8, x8, #1
 	WORD $0x4eb81f1a // mov v26.16b, v24.16b
 	WORD $0x4ea01c15 // mov v21.16b, v0.16b
 	WORD $0x4e341f18 // and v24.16b, v24.16b, v20.16b
-	WORD $0x6f04741a // bic v26.4s,
+	WORD $0x6f04741a // bic v26.4s, #128, lsl #24
 	WORD $0x6e31df5b // fmul v27.4s, v26.4s, v17.4s
-	WORD $0x3dc00d3a // ldr q26, [x9,
+	WORD $0x3dc00d3a // ldr q26, [x9, #48]
 	WORD $0x4eba1f5d // mov v29.16b, v26.16b
 	WORD $0x4e341f5a // and v26.16b, v26.16b, v20.16b
 	WORD $0x6ebbe43c // fcmgt v28.4s, v1.4s, v27.4s
-	WORD $0x6f04741d // bic v29.4s,
+	WORD $0x6f04741d // bic v29.4s, #128, lsl #24
 	WORD $0x4ebc1f9e // mov v30.16b, v28.16b
 	WORD $0x6e31dfbc // fmul v28.4s, v29.4s, v17.4s
 	WORD $0x6e7b1c3e // bsl v30.16b, v1.16b, v27.16b
-	WORD $0x3dc0093b // ldr q27, [x9,
-	WORD $0x91010129 // add x9, x9,
+	WORD $0x3dc0093b // ldr q27, [x9, #32]
+	WORD $0x91010129 // add x9, x9, #64
 	WORD $0x6ebce43d // fcmgt v29.4s, v1.4s, v28.4s
 	WORD $0x4ebb1f7f // mov v31.16b, v27.16b
 	WORD $0x4e341f7b // and v27.16b, v27.16b, v20.16b
 	WORD $0x4e3ecc4a // fmla v10.4s, v2.4s, v30.4s
 	WORD $0x6ebd1c3c // bit v28.16b, v1.16b, v29.16b
-	WORD $0x6f04741f // bic v31.4s,
+	WORD $0x6f04741f // bic v31.4s, #128, lsl #24
 	WORD $0x4e24d548 // fadd v8.4s, v10.4s, v4.4s
 	WORD $0x6e31dffd // fmul v29.4s, v31.4s, v17.4s
-	WORD $0x4f37554a // shl v10.4s, v10.4s,
+	WORD $0x4f37554a // shl v10.4s, v10.4s, #23
 	WORD $0x4e3ccc49 // fmla v9.4s, v2.4s, v28.4s
 	WORD $0x4eb2854a // add v10.4s, v10.4s, v18.4s
 	WORD $0x4e28ccbe // fmla v30.4s, v5.4s, v8.4s
@@ -4207,7 +4207,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6ebf1c3d // bit v29.16b, v1.16b, v31.16b
 	WORD $0x4e2bccbc // fmla v28.4s, v5.4s, v11.4s
 	WORD $0x4e341f39 // and v25.16b, v25.16b, v20.16b
-	WORD $0x6f047408 // bic v8.4s,
+	WORD $0x6f047408 // bic v8.4s, #128, lsl #24
 	WORD $0x4e3eccec // fmla v12.4s, v7.4s, v30.4s
 	WORD $0x4e2bccdc // fmla v28.4s, v6.4s, v11.4s
 	WORD $0x4eb61ecb // mov v11.16b, v22.16b
@@ -4237,18 +4237,18 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb01e15 // mov v21.16b, v16.16b
 	WORD $0x4e2dcdfe // fmla v30.4s, v15.4s, v13.4s
 	WORD $0x4eb71eed // mov v13.16b, v23.16b
-	WORD $0x4f0167ef // movi v15.4s,
+	WORD $0x4f0167ef // movi v15.4s, #63, lsl #24
 	WORD $0x4e3dccf5 // fmla v21.4s, v7.4s, v29.4s
 	WORD $0x4e2eccbf // fmla v31.4s, v5.4s, v14.4s
 	WORD $0x4e2ccf8d // fmla v13.4s, v28.4s, v12.4s
 	WORD $0x4ea01c0c // mov v12.16b, v0.16b
 	WORD $0x4e2acfd1 // fmla v17.4s, v30.4s, v10.4s
-	WORD $0x4f37553e // shl v30.4s, v9.4s,
+	WORD $0x4f37553e // shl v30.4s, v9.4s, #23
 	WORD $0x4eb61ec9 // mov v9.16b, v22.16b
 	WORD $0x4e35cfac // fmla v12.4s, v29.4s, v21.4s
 	WORD $0x6e3cdf95 // fmul v21.4s, v28.4s, v28.4s
 	WORD $0x4e2eccdf // fmla v31.4s, v6.4s, v14.4s
-	WORD $0x4f02640e // movi v14.4s,
+	WORD $0x4f02640e // movi v14.4s, #64, lsl #24
 	WORD $0x4e2dcf8f // fmla v15.4s, v28.4s, v13.4s
 	WORD $0x4eb287de // add v30.4s, v30.4s, v18.4s
 	WORD $0x4ea0fa2a // fabs v10.4s, v17.4s
@@ -4260,11 +4260,11 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e33d7d5 // fadd v21.4s, v30.4s, v19.4s
 	WORD $0x4e3fccec // fmla v12.4s, v7.4s, v31.4s
 	WORD $0x4e29cfad // fmla v13.4s, v29.4s, v9.4s
-	WORD $0x4f0167e9 // movi v9.4s,
+	WORD $0x4f0167e9 // movi v9.4s, #63, lsl #24
 	WORD $0x6e31fd51 // fdiv v17.4s, v10.4s, v17.4s
 	WORD $0x4ea01c0a // mov v10.16b, v0.16b
 	WORD $0x4e3ecf95 // fmla v21.4s, v28.4s, v30.4s
-	WORD $0x4f37551c // shl v28.4s, v8.4s,
+	WORD $0x4f37551c // shl v28.4s, v8.4s, #23
 	WORD $0x6e3ddfbe // fmul v30.4s, v29.4s, v29.4s
 	WORD $0x4eb61ec8 // mov v8.16b, v22.16b
 	WORD $0x4e2ccfea // fmla v10.4s, v31.4s, v12.4s
@@ -4277,13 +4277,13 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ea0faaa // fabs v10.4s, v21.4s
 	WORD $0x4e2ed6b5 // fadd v21.4s, v21.4s, v14.4s
 	WORD $0x4e28cfe9 // fmla v9.4s, v31.4s, v8.4s
-	WORD $0x4f0167e8 // movi v8.4s,
+	WORD $0x4f0167e8 // movi v8.4s, #63, lsl #24
 	WORD $0x4e3ccfbe // fmla v30.4s, v29.4s, v28.4s
-	WORD $0x4f37557c // shl v28.4s, v11.4s,
+	WORD $0x4f37557c // shl v28.4s, v11.4s, #23
 	WORD $0x6e3fdffd // fmul v29.4s, v31.4s, v31.4s
 	WORD $0x6e35fd55 // fdiv v21.4s, v10.4s, v21.4s
 	WORD $0x4eb11f11 // orr v17.16b, v24.16b, v17.16b
-	WORD $0x4f03f618 // fmov v24.4s,
+	WORD $0x4f03f618 // fmov v24.4s, #1.00000000
 	WORD $0x4e29cfe8 // fmla v8.4s, v31.4s, v9.4s
 	WORD $0x4eb2879c // add v28.4s, v28.4s, v18.4s
 	WORD $0x4ea0fbc9 // fabs v9.4s, v30.4s
@@ -4294,146 +4294,146 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e3ccffd // fmla v29.4s, v31.4s, v28.4s
 	WORD $0x6e3efd3e // fdiv v30.4s, v9.4s, v30.4s
 	WORD $0x4eb51f55 // orr v21.16b, v26.16b, v21.16b
-	WORD $0x4f03f61a // fmov v26.4s,
+	WORD $0x4f03f61a // fmov v26.4s, #1.00000000
 	WORD $0x4ea0fbbc // fabs v28.4s, v29.4s
 	WORD $0x4e2ed7bd // fadd v29.4s, v29.4s, v14.4s
 	WORD $0x4eb5ceba // fmls v26.4s, v21.4s, v21.4s
 	WORD $0x6e3dff9c // fdiv v28.4s, v28.4s, v29.4s
-	WORD $0x4f03f61d // fmov v29.4s,
+	WORD $0x4f03f61d // fmov v29.4s, #1.00000000
 	WORD $0x4ebe1f7b // orr v27.16b, v27.16b, v30.16b
 	WORD $0x4ebbcf7d // fmls v29.4s, v27.4s, v27.4s
-	WORD $0xad01555b // stp q27, q21, [x10,
+	WORD $0xad01555b // stp q27, q21, [x10, #32]
 	WORD $0x4ebc1f39 // orr v25.16b, v25.16b, v28.16b
-	WORD $0x4f03f61c // fmov v28.4s,
-	WORD $0xac826551 // stp q17, q25, [x10],
+	WORD $0x4f03f61c // fmov v28.4s, #1.00000000
+	WORD $0xac826551 // stp q17, q25, [x10], #64
 	WORD $0x4eb9cf3c // fmls v28.4s, v25.4s, v25.4s
-	WORD $0xad01697d // stp q29, q26, [x11,
-	WORD $0xac827178 // stp q24, q28, [x11],
+	WORD $0xad01697d // stp q29, q26, [x11, #32]
+	WORD $0xac827178 // stp q24, q28, [x11], #64
 	WORD $0x54ffee01 // b.ne .LBB39_2
-	WORD $0x6d4323e9 // ldp d9, d8, [sp,
-	WORD $0x6d422beb // ldp d11, d10, [sp,
-	WORD $0x6d4133ed // ldp d13, d12, [sp,
-	WORD $0x6cc43bef // ldp d15, d14, [sp],
+	WORD $0x6d4323e9 // ldp d9, d8, [sp, #48]
+	WORD $0x6d422beb // ldp d11, d10, [sp, #32]
+	WORD $0x6d4133ed // ldp d13, d12, [sp, #16]
+	WORD $0x6cc43bef // ldp d15, d14, [sp], #64
 	// .LBB39_4:
 	WORD $0xd65f03c0 // ret
 
 	// softplus:
-	WORD $0xa942a408 // ldp x8, x9, [x0,
+	WORD $0xa942a408 // ldp x8, x9, [x0, #40]
 	WORD $0x9b087d28 // mul x8, x9, x8
-	WORD $0xf100051f // cmp x8,
+	WORD $0xf100051f // cmp x8, #1
 	WORD $0x54003e0b // b.lt .LBB40_4
-	WORD $0x6dbb3bef // stp d15, d14, [sp,
-	WORD $0x6d0133ed // stp d13, d12, [sp,
-	WORD $0x6d022beb // stp d11, d10, [sp,
-	WORD $0x6d0323e9 // stp d9, d8, [sp,
-	WORD $0xf90023fd // str x29, [sp,
-	WORD $0xd10903ff // sub sp, sp,
-	WORD $0x52a855c9 // mov w9,
-	WORD $0x52b855ca // mov w10,
-	WORD $0x52a8560b // mov w11,
+	WORD $0x6dbb3bef // stp d15, d14, [sp, #-80]!
+	WORD $0x6d0133ed // stp d13, d12, [sp, #16]
+	WORD $0x6d022beb // stp d11, d10, [sp, #32]
+	WORD $0x6d0323e9 // stp d9, d8, [sp, #48]
+	WORD $0xf90023fd // str x29, [sp, #64]
+	WORD $0xd10903ff // sub sp, sp, #576
+	WORD $0x52a855c9 // mov w9, #1118699520
+	WORD $0x52b855ca // mov w10, #-1028784128
+	WORD $0x52a8560b // mov w11, #1118830592
 	WORD $0x4e040d21 // dup v1.4s, w9
 	WORD $0x4e040d40 // dup v0.4s, w10
-	WORD $0x52954769 // mov w9,
-	WORD $0x72a7f709 // movk w9,
-	WORD $0x52a9680a // mov w10,
-	WORD $0x5295546c // mov w12,
-	WORD $0x5297d1cd // mov w13,
-	WORD $0x528e400e // mov w14,
-	WORD $0x72a7d54c // movk w12,
-	WORD $0xad0c07e0 // stp q0, q1, [sp,
+	WORD $0x52954769 // mov w9, #43579
+	WORD $0x72a7f709 // movk w9, #16312, lsl #16
+	WORD $0x52a9680a // mov w10, #1262485504
+	WORD $0x5295546c // mov w12, #43683
+	WORD $0x5297d1cd // mov w13, #48782
+	WORD $0x528e400e // mov w14, #29184
+	WORD $0x72a7d54c // movk w12, #16042, lsl #16
+	WORD $0xad0c07e0 // stp q0, q1, [sp, #384]
 	WORD $0x4e040d61 // dup v1.4s, w11
 	WORD $0x4e040d20 // dup v0.4s, w9
-	WORD $0x52b96809 // mov w9,
-	WORD $0xf940100b // ldr x11, [x0,
-	WORD $0x72a6b7ed // movk w13,
-	WORD $0x72a7e62e // movk w14,
-	WORD $0xad0b07e0 // stp q0, q1, [sp,
+	WORD $0x52b96809 // mov w9, #-884998144
+	WORD $0xf940100b // ldr x11, [x0, #32]
+	WORD $0x72a6b7ed // movk w13, #13759, lsl #16
+	WORD $0x72a7e62e // movk w14, #16177, lsl #16
+	WORD $0xad0b07e0 // stp q0, q1, [sp, #352]
 	WORD $0x4e040d41 // dup v1.4s, w10
 	WORD $0x4e040d20 // dup v0.4s, w9
-	WORD $0x528e4009 // mov w9,
-	WORD $0x5297d1ca // mov w10,
-	WORD $0x72b7e629 // movk w9,
-	WORD $0x72b6b7ea // movk w10,
-	WORD $0xad0a07e0 // stp q0, q1, [sp,
+	WORD $0x528e4009 // mov w9, #29184
+	WORD $0x5297d1ca // mov w10, #48782
+	WORD $0x72b7e629 // movk w9, #48945, lsl #16
+	WORD $0x72b6b7ea // movk w10, #46527, lsl #16
+	WORD $0xad0a07e0 // stp q0, q1, [sp, #320]
 	WORD $0x4e040d21 // dup v1.4s, w9
 	WORD $0x4e040d40 // dup v0.4s, w10
-	WORD $0x5289cf69 // mov w9,
-	WORD $0x5290fdca // mov w10,
-	WORD $0x72a72a29 // movk w9,
-	WORD $0x72a7810a // movk w10,
-	WORD $0xad0907e0 // stp q0, q1, [sp,
+	WORD $0x5289cf69 // mov w9, #20091
+	WORD $0x5290fdca // mov w10, #34798
+	WORD $0x72a72a29 // movk w9, #14673, lsl #16
+	WORD $0x72a7810a // movk w10, #15368, lsl #16
+	WORD $0xad0907e0 // stp q0, q1, [sp, #288]
 	WORD $0x4e040d21 // dup v1.4s, w9
-	WORD $0x529438c9 // mov w9,
-	WORD $0x72a756c9 // movk w9,
+	WORD $0x529438c9 // mov w9, #41414
+	WORD $0x72a756c9 // movk w9, #15030, lsl #16
 	WORD $0x4e040d20 // dup v0.4s, w9
-	WORD $0x52954f09 // mov w9,
-	WORD $0x72a7a549 // movk w9,
-	WORD $0xad0807e0 // stp q0, q1, [sp,
+	WORD $0x52954f09 // mov w9, #43640
+	WORD $0x72a7a549 // movk w9, #15658, lsl #16
+	WORD $0xad0807e0 // stp q0, q1, [sp, #256]
 	WORD $0x4e040d41 // dup v1.4s, w10
 	WORD $0x4e040d20 // dup v0.4s, w9
-	WORD $0x52955569 // mov w9,
-	WORD $0x52a8440a // mov w10,
-	WORD $0x72a7c549 // movk w9,
-	WORD $0xad0707e0 // stp q0, q1, [sp,
+	WORD $0x52955569 // mov w9, #43691
+	WORD $0x52a8440a // mov w10, #1109393408
+	WORD $0x72a7c549 // movk w9, #15914, lsl #16
+	WORD $0xad0707e0 // stp q0, q1, [sp, #224]
 	WORD $0x4e040d21 // dup v1.4s, w9
 	WORD $0x4e040d40 // dup v0.4s, w10
-	WORD $0x529f61aa // mov w10,
-	WORD $0x52a97009 // mov w9,
-	WORD $0x72b8194a // movk w10,
-	WORD $0xad0607e0 // stp q0, q1, [sp,
+	WORD $0x529f61aa // mov w10, #64269
+	WORD $0x52a97009 // mov w9, #1266679808
+	WORD $0x72b8194a // movk w10, #49354, lsl #16
+	WORD $0xad0607e0 // stp q0, q1, [sp, #192]
 	WORD $0x4e040d21 // dup v1.4s, w9
 	WORD $0x4e040d40 // dup v0.4s, w10
-	WORD $0x52809e69 // mov w9,
-	WORD $0x528e49aa // mov w10,
-	WORD $0x72a7e6a9 // movk w9,
-	WORD $0x72b7be2a // movk w10,
-	WORD $0xad0507e0 // stp q0, q1, [sp,
+	WORD $0x52809e69 // mov w9, #1267
+	WORD $0x528e49aa // mov w10, #29261
+	WORD $0x72a7e6a9 // movk w9, #16181, lsl #16
+	WORD $0x72b7be2a // movk w10, #48625, lsl #16
+	WORD $0xad0507e0 // stp q0, q1, [sp, #160]
 	WORD $0x4e040d21 // dup v1.4s, w9
-	WORD $0x52943aa9 // mov w9,
-	WORD $0x72a7b1a9 // movk w9,
+	WORD $0x52943aa9 // mov w9, #41429
+	WORD $0x72a7b1a9 // movk w9, #15757, lsl #16
 	WORD $0x4e040d20 // dup v0.4s, w9
-	WORD $0x5284d6c9 // mov w9,
-	WORD $0x72a7be69 // movk w9,
-	WORD $0xad0407e0 // stp q0, q1, [sp,
+	WORD $0x5284d6c9 // mov w9, #9910
+	WORD $0x72a7be69 // movk w9, #15859, lsl #16
+	WORD $0xad0407e0 // stp q0, q1, [sp, #128]
 	WORD $0x4e040d41 // dup v1.4s, w10
 	WORD $0x4e040d20 // dup v0.4s, w9
-	WORD $0x52943dc9 // mov w9,
-	WORD $0x52962e0a // mov w10,
-	WORD $0x72b7bfa9 // movk w9,
-	WORD $0x72b7c54a // movk w10,
+	WORD $0x52943dc9 // mov w9, #41454
+	WORD $0x52962e0a // mov w10, #45424
+	WORD $0x72b7bfa9 // movk w9, #48637, lsl #16
+	WORD $0x72b7c54a // movk w10, #48682, lsl #16
 	WORD $0x4e040d22 // dup v2.4s, w9
-	WORD $0x52933069 // mov w9,
-	WORD $0xad0307e0 // stp q0, q1, [sp,
-	WORD $0x6f01d7e0 // mvni v0.4s,
-	WORD $0x72a7c229 // movk w9,
+	WORD $0x52933069 // mov w9, #39299
+	WORD $0xad0307e0 // stp q0, q1, [sp, #96]
+	WORD $0x6f01d7e0 // mvni v0.4s, #63, msl #16
+	WORD $0x72a7c229 // movk w9, #15889, lsl #16
 	WORD $0x4e040d21 // dup v1.4s, w9
-	WORD $0x529a5429 // mov w9,
-	WORD $0x72a7c989 // movk w9,
+	WORD $0x529a5429 // mov w9, #53921
+	WORD $0x72a7c989 // movk w9, #15948, lsl #16
 	WORD $0x6ea0f800 // fneg v0.4s, v0.4s
-	WORD $0xad020be1 // stp q1, q2, [sp,
+	WORD $0xad020be1 // stp q1, q2, [sp, #64]
 	WORD $0x4e040d41 // dup v1.4s, w10
-	WORD $0x529ffeea // mov w10,
-	WORD $0x72b7cfea // movk w10,
-	WORD $0xad0107e0 // stp q0, q1, [sp,
+	WORD $0x529ffeea // mov w10, #65527
+	WORD $0x72b7cfea // movk w10, #48767, lsl #16
+	WORD $0xad0107e0 // stp q0, q1, [sp, #32]
 	WORD $0x4e040d21 // dup v1.4s, w9
 	WORD $0x4e040d40 // dup v0.4s, w10
-	WORD $0xa940a40a // ldp x10, x9, [x0,
+	WORD $0xa940a40a // ldp x10, x9, [x0, #8]
 	WORD $0xad0007e0 // stp q0, q1, [sp]
 	// .LBB40_2:
-	WORD $0xad410125 // ldp q5, q0, [x9,
-	WORD $0x4f0167e8 // movi v8.4s,
-	WORD $0x3dc067e2 // ldr q2, [sp,
-	WORD $0x3dc043f7 // ldr q23, [sp,
-	WORD $0x4f0167e9 // movi v9.4s,
-	WORD $0xf1000508 // subs x8, x8,
-	WORD $0x3d8087e0 // str q0, [sp,
+	WORD $0xad410125 // ldp q5, q0, [x9, #32]
+	WORD $0x4f0167e8 // movi v8.4s, #63, lsl #24
+	WORD $0x3dc067e2 // ldr q2, [sp, #400]
+	WORD $0x3dc043f7 // ldr q23, [sp, #256]
+	WORD $0x4f0167e9 // movi v9.4s, #63, lsl #24
+	WORD $0xf1000508 // subs x8, x8, #1
+	WORD $0x3d8087e0 // str q0, [sp, #528]
 	WORD $0x4ea0f804 // fabs v4.4s, v0.4s
 	WORD $0xad400121 // ldp q1, q0, [x9]
-	WORD $0x91010129 // add x9, x9,
+	WORD $0x91010129 // add x9, x9, #64
 	WORD $0x4ea0f803 // fabs v3.4s, v0.4s
-	WORD $0xad1117e0 // stp q0, q5, [sp,
+	WORD $0xad1117e0 // stp q0, q5, [sp, #544]
 	WORD $0x4ea0f8a0 // fabs v0.4s, v5.4s
-	WORD $0x3d8083e1 // str q1, [sp,
+	WORD $0x3d8083e1 // str q1, [sp, #512]
 	WORD $0x4ea0f821 // fabs v1.4s, v1.4s
 	WORD $0x6ea0f885 // fneg v5.4s, v4.4s
 	WORD $0x6ea2e486 // fcmgt v6.4s, v4.4s, v2.4s
@@ -4441,7 +4441,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6ea2e414 // fcmgt v20.4s, v0.4s, v2.4s
 	WORD $0x6ea0f867 // fneg v7.4s, v3.4s
 	WORD $0x6ea2e432 // fcmgt v18.4s, v1.4s, v2.4s
-	WORD $0x3dc063e2 // ldr q2, [sp,
+	WORD $0x3dc063e2 // ldr q2, [sp, #384]
 	WORD $0x6ea0f831 // fneg v17.4s, v1.4s
 	WORD $0x6ea0f813 // fneg v19.4s, v0.4s
 	WORD $0x6ea61c45 // bit v5.16b, v2.16b, v6.16b
@@ -4451,7 +4451,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb21e47 // mov v7.16b, v18.16b
 	WORD $0x6e731c50 // bsl v16.16b, v2.16b, v19.16b
 	WORD $0x6e711c47 // bsl v7.16b, v2.16b, v17.16b
-	WORD $0x3dc05fe2 // ldr q2, [sp,
+	WORD $0x3dc05fe2 // ldr q2, [sp, #368]
 	WORD $0x6ea2e4b1 // fcmgt v17.4s, v5.4s, v2.4s
 	WORD $0x6ea2e4d2 // fcmgt v18.4s, v6.4s, v2.4s
 	WORD $0x6ea2e616 // fcmgt v22.4s, v16.4s, v2.4s
@@ -4461,32 +4461,32 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6eb51c47 // bit v7.16b, v2.16b, v21.16b
 	WORD $0x6e651c53 // bsl v19.16b, v2.16b, v5.16b
 	WORD $0x6e661c51 // bsl v17.16b, v2.16b, v6.16b
-	WORD $0x3dc057e6 // ldr q6, [sp,
+	WORD $0x3dc057e6 // ldr q6, [sp, #336]
 	WORD $0x4eb61ec5 // mov v5.16b, v22.16b
 	WORD $0x4ea61cd4 // mov v20.16b, v6.16b
 	WORD $0x4ea61cd2 // mov v18.16b, v6.16b
 	WORD $0x6e701c45 // bsl v5.16b, v2.16b, v16.16b
-	WORD $0x3dc05be2 // ldr q2, [sp,
+	WORD $0x3dc05be2 // ldr q2, [sp, #352]
 	WORD $0x4ea61cd0 // mov v16.16b, v6.16b
 	WORD $0x4e33cc54 // fmla v20.4s, v2.4s, v19.4s
 	WORD $0x4e31cc52 // fmla v18.4s, v2.4s, v17.4s
 	WORD $0x4e27cc50 // fmla v16.4s, v2.4s, v7.4s
 	WORD $0x4e25cc46 // fmla v6.4s, v2.4s, v5.4s
-	WORD $0x3dc053e2 // ldr q2, [sp,
+	WORD $0x3dc053e2 // ldr q2, [sp, #320]
 	WORD $0x4e22d695 // fadd v21.4s, v20.4s, v2.4s
 	WORD $0x4e22d656 // fadd v22.4s, v18.4s, v2.4s
-	WORD $0x4f375694 // shl v20.4s, v20.4s,
+	WORD $0x4f375694 // shl v20.4s, v20.4s, #23
 	WORD $0x4e22d618 // fadd v24.4s, v16.4s, v2.4s
-	WORD $0x4f375652 // shl v18.4s, v18.4s,
-	WORD $0x4f375610 // shl v16.4s, v16.4s,
+	WORD $0x4f375652 // shl v18.4s, v18.4s, #23
+	WORD $0x4f375610 // shl v16.4s, v16.4s, #23
 	WORD $0x4e22d4d9 // fadd v25.4s, v6.4s, v2.4s
-	WORD $0x3dc04fe2 // ldr q2, [sp,
-	WORD $0x4f3754c6 // shl v6.4s, v6.4s,
+	WORD $0x3dc04fe2 // ldr q2, [sp, #304]
+	WORD $0x4f3754c6 // shl v6.4s, v6.4s, #23
 	WORD $0x4e35cc53 // fmla v19.4s, v2.4s, v21.4s
 	WORD $0x4e36cc51 // fmla v17.4s, v2.4s, v22.4s
 	WORD $0x4e38cc47 // fmla v7.4s, v2.4s, v24.4s
 	WORD $0x4e39cc45 // fmla v5.4s, v2.4s, v25.4s
-	WORD $0x3dc04be2 // ldr q2, [sp,
+	WORD $0x3dc04be2 // ldr q2, [sp, #288]
 	WORD $0x4e35cc53 // fmla v19.4s, v2.4s, v21.4s
 	WORD $0x4eb71ef5 // mov v21.16b, v23.16b
 	WORD $0x4e36cc51 // fmla v17.4s, v2.4s, v22.4s
@@ -4494,16 +4494,16 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb71ef6 // mov v22.16b, v23.16b
 	WORD $0x4eb71ef8 // mov v24.16b, v23.16b
 	WORD $0x4e39cc45 // fmla v5.4s, v2.4s, v25.4s
-	WORD $0x3dc047e2 // ldr q2, [sp,
+	WORD $0x3dc047e2 // ldr q2, [sp, #272]
 	WORD $0x4eb71ef9 // mov v25.16b, v23.16b
-	WORD $0x3dc03ff7 // ldr q23, [sp,
+	WORD $0x3dc03ff7 // ldr q23, [sp, #240]
 	WORD $0x4e33cc55 // fmla v21.4s, v2.4s, v19.4s
 	WORD $0x4e31cc56 // fmla v22.4s, v2.4s, v17.4s
 	WORD $0x4eb71efc // mov v28.16b, v23.16b
 	WORD $0x4e27cc58 // fmla v24.4s, v2.4s, v7.4s
 	WORD $0x4eb71efd // mov v29.16b, v23.16b
 	WORD $0x4e25cc59 // fmla v25.4s, v2.4s, v5.4s
-	WORD $0xad468bff // ldp q31, q2, [sp,
+	WORD $0xad468bff // ldp q31, q2, [sp, #208]
 	WORD $0x4e35ce7c // fmla v28.4s, v19.4s, v21.4s
 	WORD $0x4eb71ef5 // mov v21.16b, v23.16b
 	WORD $0x4ea21c5e // mov v30.16b, v2.16b
@@ -4517,17 +4517,17 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ea21c59 // mov v25.16b, v2.16b
 	WORD $0x4e35ce38 // fmla v24.4s, v17.4s, v21.4s
 	WORD $0x4ea21c55 // mov v21.16b, v2.16b
-	WORD $0x3dc033e2 // ldr q2, [sp,
+	WORD $0x3dc033e2 // ldr q2, [sp, #192]
 	WORD $0x4e3ece7c // fmla v28.4s, v19.4s, v30.4s
 	WORD $0x4ebf1ffe // mov v30.16b, v31.16b
 	WORD $0x4e3dccf9 // fmla v25.4s, v7.4s, v29.4s
-	WORD $0x4f0167fd // movi v29.4s,
+	WORD $0x4f0167fd // movi v29.4s, #63, lsl #24
 	WORD $0x6ea2e484 // fcmgt v4.4s, v4.4s, v2.4s
 	WORD $0x4e36ccb5 // fmla v21.4s, v5.4s, v22.4s
 	WORD $0x4ebf1ff6 // mov v22.16b, v31.16b
 	WORD $0x6ea2e421 // fcmgt v1.4s, v1.4s, v2.4s
 	WORD $0x4e38ce3e // fmla v30.4s, v17.4s, v24.4s
-	WORD $0x4f0167f8 // movi v24.4s,
+	WORD $0x4f0167f8 // movi v24.4s, #63, lsl #24
 	WORD $0x4e39ccff // fmla v31.4s, v7.4s, v25.4s
 	WORD $0x6e33de79 // fmul v25.4s, v19.4s, v19.4s
 	WORD $0x4e3cce7d // fmla v29.4s, v19.4s, v28.4s
@@ -4540,7 +4540,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e39cfb3 // fmla v19.4s, v29.4s, v25.4s
 	WORD $0x4e36cca9 // fmla v9.4s, v5.4s, v22.4s
 	WORD $0x4e35cd11 // fmla v17.4s, v8.4s, v21.4s
-	WORD $0x4f03f615 // fmov v21.4s,
+	WORD $0x4f03f615 // fmov v21.4s, #1.00000000
 	WORD $0x4e3ccf07 // fmla v7.4s, v24.4s, v28.4s
 	WORD $0x4e3ecd25 // fmla v5.4s, v9.4s, v30.4s
 	WORD $0x4e35d673 // fadd v19.4s, v19.4s, v21.4s
@@ -4556,17 +4556,17 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e641e62 // bic v2.16b, v19.16b, v4.16b
 	WORD $0x4e741e20 // bic v0.16b, v17.16b, v20.16b
 	WORD $0x4e611ce3 // bic v3.16b, v7.16b, v1.16b
-	WORD $0x3dc02fe1 // ldr q1, [sp,
+	WORD $0x3dc02fe1 // ldr q1, [sp, #176]
 	WORD $0x4e721ca4 // bic v4.16b, v5.16b, v18.16b
 	WORD $0x4e35d446 // fadd v6.4s, v2.4s, v21.4s
 	WORD $0x4e35d405 // fadd v5.4s, v0.4s, v21.4s
 	WORD $0x4e35d470 // fadd v16.4s, v3.4s, v21.4s
-	WORD $0xad0d0be3 // stp q3, q2, [sp,
-	WORD $0xad0e93e0 // stp q0, q4, [sp,
+	WORD $0xad0d0be3 // stp q3, q2, [sp, #416]
+	WORD $0xad0e93e0 // stp q0, q4, [sp, #464]
 	WORD $0x4e35d487 // fadd v7.4s, v4.4s, v21.4s
-	WORD $0x4f044400 // movi v0.4s,
+	WORD $0x4f044400 // movi v0.4s, #128, lsl #16
 	WORD $0x6e21dcd1 // fmul v17.4s, v6.4s, v1.4s
-	WORD $0x4f03f604 // fmov v4.4s,
+	WORD $0x4f03f604 // fmov v4.4s, #1.00000000
 	WORD $0x6e21dcb2 // fmul v18.4s, v5.4s, v1.4s
 	WORD $0x6e21de15 // fmul v21.4s, v16.4s, v1.4s
 	WORD $0x6ea6e41e // fcmgt v30.4s, v0.4s, v6.4s
@@ -4574,8 +4574,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6eb0e419 // fcmgt v25.4s, v0.4s, v16.4s
 	WORD $0x6ea7e414 // fcmgt v20.4s, v0.4s, v7.4s
 	WORD $0x6e21dcf6 // fmul v22.4s, v7.4s, v1.4s
-	WORD $0x3dc02be0 // ldr q0, [sp,
-	WORD $0x4f03d7e1 // movi v1.4s,
+	WORD $0x3dc02be0 // ldr q0, [sp, #160]
+	WORD $0x4f03d7e1 // movi v1.4s, #127, msl #16
 	WORD $0x6efe1cd1 // bif v17.16b, v6.16b, v30.16b
 	WORD $0x6ef31cb2 // bif v18.16b, v5.16b, v19.16b
 	WORD $0x6ef91e15 // bif v21.16b, v16.16b, v25.16b
@@ -4585,44 +4585,44 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ea086a8 // add v8.4s, v21.4s, v0.4s
 	WORD $0x4ea086c9 // add v9.4s, v22.4s, v0.4s
 	WORD $0x6e30fc80 // fdiv v0.4s, v4.4s, v16.4s
-	WORD $0x4f07f611 // fmov v17.4s,
+	WORD $0x4f07f611 // fmov v17.4s, #-1.00000000
 	WORD $0x4e211db2 // and v18.16b, v13.16b, v1.16b
 	WORD $0x4e211ff5 // and v21.16b, v31.16b, v1.16b
 	WORD $0x4e211d16 // and v22.16b, v8.16b, v1.16b
 	WORD $0x4e211d3c // and v28.16b, v9.16b, v1.16b
-	WORD $0x3dc01be1 // ldr q1, [sp,
-	WORD $0x4f290529 // sshr v9.4s, v9.4s,
+	WORD $0x3dc01be1 // ldr q1, [sp, #96]
+	WORD $0x4f290529 // sshr v9.4s, v9.4s, #23
 	WORD $0x4e31d4da // fadd v26.4s, v6.4s, v17.4s
-	WORD $0x4f290508 // sshr v8.4s, v8.4s,
-	WORD $0x4f2907ff // sshr v31.4s, v31.4s,
+	WORD $0x4f290508 // sshr v8.4s, v8.4s, #23
+	WORD $0x4f2907ff // sshr v31.4s, v31.4s, #23
 	WORD $0x4ea11c2e // mov v14.16b, v1.16b
 	WORD $0x4e21d929 // scvtf v9.4s, v9.4s
 	WORD $0x4e21d908 // scvtf v8.4s, v8.4s
 	WORD $0x4e21dbff // scvtf v31.4s, v31.4s
 	WORD $0x4ebad45a // fsub v26.4s, v2.4s, v26.4s
 	WORD $0x6e26fc84 // fdiv v4.4s, v4.4s, v6.4s
-	WORD $0x3d807fe0 // str q0, [sp,
-	WORD $0x3dc027e0 // ldr q0, [sp,
+	WORD $0x3d807fe0 // str q0, [sp, #496]
+	WORD $0x3dc027e0 // ldr q0, [sp, #144]
 	WORD $0x4ea08652 // add v18.4s, v18.4s, v0.4s
 	WORD $0x4ea086b5 // add v21.4s, v21.4s, v0.4s
 	WORD $0x4ea086dd // add v29.4s, v22.4s, v0.4s
 	WORD $0x4e31d658 // fadd v24.4s, v18.4s, v17.4s
 	WORD $0x4ea08792 // add v18.4s, v28.4s, v0.4s
 	WORD $0x4e31d6b6 // fadd v22.4s, v21.4s, v17.4s
-	WORD $0xad4383f5 // ldp q21, q0, [sp,
+	WORD $0xad4383f5 // ldp q21, q0, [sp, #112]
 	WORD $0x4e31d7bd // fadd v29.4s, v29.4s, v17.4s
 	WORD $0x4e31d65c // fadd v28.4s, v18.4s, v17.4s
-	WORD $0x4f03f612 // fmov v18.4s,
+	WORD $0x4f03f612 // fmov v18.4s, #1.00000000
 	WORD $0x4eb51eab // mov v11.16b, v21.16b
 	WORD $0x4eb51eaf // mov v15.16b, v21.16b
 	WORD $0x4eb51eaa // mov v10.16b, v21.16b
 	WORD $0x4e3dcc15 // fmla v21.4s, v0.4s, v29.4s
-	WORD $0x3d8073e4 // str q4, [sp,
+	WORD $0x3d8073e4 // str q4, [sp, #448]
 	WORD $0x4e31d4a4 // fadd v4.4s, v5.4s, v17.4s
 	WORD $0x4e38cc0b // fmla v11.4s, v0.4s, v24.4s
 	WORD $0x4e36cc0f // fmla v15.4s, v0.4s, v22.4s
 	WORD $0x4e3ccc0a // fmla v10.4s, v0.4s, v28.4s
-	WORD $0x3dc017e0 // ldr q0, [sp,
+	WORD $0x3dc017e0 // ldr q0, [sp, #80]
 	WORD $0x4ea01c1b // mov v27.16b, v0.16b
 	WORD $0x4e2bcf0e // fmla v14.4s, v24.4s, v11.4s
 	WORD $0x4ea11c2b // mov v11.16b, v1.16b
@@ -4632,15 +4632,15 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ea01c0e // mov v14.16b, v0.16b
 	WORD $0x4e35cfaf // fmla v15.4s, v29.4s, v21.4s
 	WORD $0x4ea11c35 // mov v21.16b, v1.16b
-	WORD $0x3dc007e1 // ldr q1, [sp,
+	WORD $0x3dc007e1 // ldr q1, [sp, #16]
 	WORD $0x4e2acf95 // fmla v21.4s, v28.4s, v10.4s
 	WORD $0x4ea01c0a // mov v10.16b, v0.16b
 	WORD $0x4e2bceca // fmla v10.4s, v22.4s, v11.4s
 	WORD $0x4ea01c0b // mov v11.16b, v0.16b
-	WORD $0xad4183ec // ldp q12, q0, [sp,
+	WORD $0xad4183ec // ldp q12, q0, [sp, #48]
 	WORD $0x4e35cf8e // fmla v14.4s, v28.4s, v21.4s
 	WORD $0x6e26ff55 // fdiv v21.4s, v26.4s, v6.4s
-	WORD $0x4f2905ba // sshr v26.4s, v13.4s,
+	WORD $0x4f2905ba // sshr v26.4s, v13.4s, #23
 	WORD $0x4e31d60d // fadd v13.4s, v16.4s, v17.4s
 	WORD $0x4e2fcfab // fmla v11.4s, v29.4s, v15.4s
 	WORD $0x4ea01c0f // mov v15.16b, v0.16b
@@ -4653,7 +4653,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ea01c0a // mov v10.16b, v0.16b
 	WORD $0x4e2bcfaa // fmla v10.4s, v29.4s, v11.4s
 	WORD $0x4ea01c0b // mov v11.16b, v0.16b
-	WORD $0x4f01f700 // fmov v0.4s,
+	WORD $0x4f01f700 // fmov v0.4s, #24.00000000
 	WORD $0x4e2ecf8b // fmla v11.4s, v28.4s, v14.4s
 	WORD $0x4eac1d8e // mov v14.16b, v12.16b
 	WORD $0x4e201fde // and v30.16b, v30.16b, v0.16b
@@ -4699,7 +4699,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e2ccf1b // fmla v27.4s, v24.4s, v12.4s
 	WORD $0x6e38df0c // fmul v12.4s, v24.4s, v24.4s
 	WORD $0x4e29cec2 // fmla v2.4s, v22.4s, v9.4s
-	WORD $0x4f0567e9 // movi v9.4s,
+	WORD $0x4f0567e9 // movi v9.4s, #191, lsl #24
 	WORD $0x4e28cf8d // fmla v13.4s, v28.4s, v8.4s
 	WORD $0x6e2bdf37 // fmul v23.4s, v25.4s, v11.4s
 	WORD $0x6e2bde80 // fmul v0.4s, v20.4s, v11.4s
@@ -4712,14 +4712,14 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6e21df81 // fmul v1.4s, v28.4s, v1.4s
 	WORD $0x4e2ccd3a // fmla v26.4s, v9.4s, v12.4s
 	WORD $0x6e2cdf0c // fmul v12.4s, v24.4s, v12.4s
-	WORD $0x3dc077ef // ldr q15, [sp,
+	WORD $0x3dc077ef // ldr q15, [sp, #464]
 	WORD $0x4e23cd2b // fmla v11.4s, v9.4s, v3.4s
 	WORD $0x6e23dec3 // fmul v3.4s, v22.4s, v3.4s
 	WORD $0x4ea4d5e4 // fsub v4.4s, v15.4s, v4.4s
 	WORD $0x4e21cda0 // fmla v0.4s, v13.4s, v1.4s
 	WORD $0x4e28cdd7 // fmla v23.4s, v14.4s, v8.4s
 	WORD $0x4e2ccf7a // fmla v26.4s, v27.4s, v12.4s
-	WORD $0x6f03d7fb // mvni v27.4s,
+	WORD $0x6f03d7fb // mvni v27.4s, #127, msl #16
 	WORD $0x4e23cc4b // fmla v11.4s, v2.4s, v3.4s
 	WORD $0x6e25fc81 // fdiv v1.4s, v4.4s, v5.4s
 	WORD $0x4e040dc4 // dup v4.4s, w14
@@ -4728,9 +4728,9 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e20d780 // fadd v0.4s, v28.4s, v0.4s
 	WORD $0x4e3ad703 // fadd v3.4s, v24.4s, v26.4s
 	WORD $0x4e31d4f8 // fadd v24.4s, v7.4s, v17.4s
-	WORD $0x3dc07bfd // ldr q29, [sp,
+	WORD $0x3dc07bfd // ldr q29, [sp, #480]
 	WORD $0x4e2bd6d6 // fadd v22.4s, v22.4s, v11.4s
-	WORD $0x3dc00bf1 // ldr q17, [sp,
+	WORD $0x3dc00bf1 // ldr q17, [sp, #32]
 	WORD $0x4e22e4da // fcmeq v26.4s, v6.4s, v2.4s
 	WORD $0x4e34cc80 // fmla v0.4s, v4.4s, v20.4s
 	WORD $0x4e39cc97 // fmla v23.4s, v4.4s, v25.4s
@@ -4741,44 +4741,44 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e22e4e4 // fcmeq v4.4s, v7.4s, v2.4s
 	WORD $0x4e22e4b9 // fcmeq v25.4s, v5.4s, v2.4s
 	WORD $0x6eba1c43 // bit v3.16b, v2.16b, v26.16b
-	WORD $0x4ea0d8da // fcmeq v26.4s, v6.4s,
+	WORD $0x4ea0d8da // fcmeq v26.4s, v6.4s, #0.0
 	WORD $0x6e771c54 // bsl v20.16b, v2.16b, v23.16b
-	WORD $0x4ea0da17 // fcmeq v23.4s, v16.4s,
+	WORD $0x4ea0da17 // fcmeq v23.4s, v16.4s, #0.0
 	WORD $0x6e27ff18 // fdiv v24.4s, v24.4s, v7.4s
 	WORD $0x6eb91c56 // bit v22.16b, v2.16b, v25.16b
 	WORD $0x6ea41c40 // bit v0.16b, v2.16b, v4.16b
-	WORD $0x4ea0d8a2 // fcmeq v2.4s, v5.4s,
-	WORD $0x4ea0d8e4 // fcmeq v4.4s, v7.4s,
-	WORD $0x6ea0ca10 // fcmge v16.4s, v16.4s,
-	WORD $0x6ea0c8c6 // fcmge v6.4s, v6.4s,
-	WORD $0x6ea0c8e7 // fcmge v7.4s, v7.4s,
+	WORD $0x4ea0d8a2 // fcmeq v2.4s, v5.4s, #0.0
+	WORD $0x4ea0d8e4 // fcmeq v4.4s, v7.4s, #0.0
+	WORD $0x6ea0ca10 // fcmge v16.4s, v16.4s, #0.0
+	WORD $0x6ea0c8c6 // fcmge v6.4s, v6.4s, #0.0
+	WORD $0x6ea0c8e7 // fcmge v7.4s, v7.4s, #0.0
 	WORD $0x6eba1f63 // bit v3.16b, v27.16b, v26.16b
 	WORD $0x4e21e439 // fcmeq v25.4s, v1.4s, v1.4s
 	WORD $0x6eb71f74 // bit v20.16b, v27.16b, v23.16b
-	WORD $0x6ea0c8b7 // fcmge v23.4s, v5.4s,
+	WORD $0x6ea0c8b7 // fcmge v23.4s, v5.4s, #0.0
 	WORD $0x6e761f62 // bsl v2.16b, v27.16b, v22.16b
 	WORD $0x6ea41f60 // bit v0.16b, v27.16b, v4.16b
 	WORD $0x4eb01e04 // mov v4.16b, v16.16b
-	WORD $0xad516ffa // ldp q26, q27, [sp,
+	WORD $0xad516ffa // ldp q26, q27, [sp, #544]
 	WORD $0x6ee61e23 // bif v3.16b, v17.16b, v6.16b
 	WORD $0x4e35e6a6 // fcmeq v6.4s, v21.4s, v21.4s
 	WORD $0x6e711e84 // bsl v4.16b, v20.16b, v17.16b
 	WORD $0x6ef71e22 // bif v2.16b, v17.16b, v23.16b
 	WORD $0x6ee71e20 // bif v0.16b, v17.16b, v7.16b
-	WORD $0xad5047fc // ldp q28, q17, [sp,
+	WORD $0xad5047fc // ldp q28, q17, [sp, #512]
 	WORD $0x6e25fe45 // fdiv v5.4s, v18.4s, v5.4s
 	WORD $0x4e23d6a7 // fadd v7.4s, v21.4s, v3.4s
 	WORD $0x4e3ee7d5 // fcmeq v21.4s, v30.4s, v30.4s
-	WORD $0x6ea0db57 // fcmle v23.4s, v26.4s,
-	WORD $0x3dc06bf2 // ldr q18, [sp,
+	WORD $0x6ea0db57 // fcmle v23.4s, v26.4s, #0.0
+	WORD $0x3dc06bf2 // ldr q18, [sp, #416]
 	WORD $0x4e24d7d6 // fadd v22.4s, v30.4s, v4.4s
-	WORD $0x6ea0db94 // fcmle v20.4s, v28.4s,
+	WORD $0x6ea0db94 // fcmle v20.4s, v28.4s, #0.0
 	WORD $0x4e22d421 // fadd v1.4s, v1.4s, v2.4s
-	WORD $0x6ea0da30 // fcmle v16.4s, v17.4s,
+	WORD $0x6ea0da30 // fcmle v16.4s, v17.4s, #0.0
 	WORD $0x6ea61ce3 // bit v3.16b, v7.16b, v6.16b
 	WORD $0x4e38e706 // fcmeq v6.4s, v24.4s, v24.4s
 	WORD $0x4e20d707 // fadd v7.4s, v24.4s, v0.4s
-	WORD $0x6ea0db78 // fcmle v24.4s, v27.4s,
+	WORD $0x6ea0db78 // fcmle v24.4s, v27.4s, #0.0
 	WORD $0x6eb51ec4 // bit v4.16b, v22.16b, v21.16b
 	WORD $0x6ef91c41 // bif v1.16b, v2.16b, v25.16b
 	WORD $0x4e741f82 // bic v2.16b, v28.16b, v20.16b
@@ -4788,105 +4788,105 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e771f46 // bic v6.16b, v26.16b, v23.16b
 	WORD $0x4e781f67 // bic v7.16b, v27.16b, v24.16b
 	WORD $0x4e24d442 // fadd v2.4s, v2.4s, v4.4s
-	WORD $0x4ea0ca24 // fcmgt v4.4s, v17.4s,
+	WORD $0x4ea0ca24 // fcmgt v4.4s, v17.4s, #0.0
 	WORD $0x4e23d603 // fadd v3.4s, v16.4s, v3.4s
-	WORD $0xad4de3f1 // ldp q17, q24, [sp,
+	WORD $0xad4de3f1 // ldp q17, q24, [sp, #432]
 	WORD $0x4e21d4c1 // fadd v1.4s, v6.4s, v1.4s
-	WORD $0x4ea0cb86 // fcmgt v6.4s, v28.4s,
+	WORD $0x4ea0cb86 // fcmgt v6.4s, v28.4s, #0.0
 	WORD $0x4e20d4e0 // fadd v0.4s, v7.4s, v0.4s
-	WORD $0x4ea0cb47 // fcmgt v7.4s, v26.4s,
-	WORD $0x4ea0cb70 // fcmgt v16.4s, v27.4s,
+	WORD $0x4ea0cb47 // fcmgt v7.4s, v26.4s, #0.0
+	WORD $0x4ea0cb70 // fcmgt v16.4s, v27.4s, #0.0
 	WORD $0x6e25ddf7 // fmul v23.4s, v15.4s, v5.4s
 	WORD $0x6e38de35 // fmul v21.4s, v17.4s, v24.4s
-	WORD $0x3dc07ff1 // ldr q17, [sp,
+	WORD $0x3dc07ff1 // ldr q17, [sp, #496]
 	WORD $0x6e31de56 // fmul v22.4s, v18.4s, v17.4s
-	WORD $0xad010d40 // stp q0, q3, [x10,
+	WORD $0xad010d40 // stp q0, q3, [x10, #32]
 	WORD $0x4ea41c83 // mov v3.16b, v4.16b
-	WORD $0xac820542 // stp q2, q1, [x10],
+	WORD $0xac820542 // stp q2, q1, [x10], #64
 	WORD $0x4ea61cc2 // mov v2.16b, v6.16b
 	WORD $0x4ea71ce1 // mov v1.16b, v7.16b
 	WORD $0x6e741e70 // bsl v16.16b, v19.16b, v20.16b
 	WORD $0x6e751f03 // bsl v3.16b, v24.16b, v21.16b
 	WORD $0x6e761e22 // bsl v2.16b, v17.16b, v22.16b
 	WORD $0x6e771ca1 // bsl v1.16b, v5.16b, v23.16b
-	WORD $0xad010d70 // stp q16, q3, [x11,
-	WORD $0xac820562 // stp q2, q1, [x11],
+	WORD $0xad010d70 // stp q16, q3, [x11, #32]
+	WORD $0xac820562 // stp q2, q1, [x11], #64
 	WORD $0x54ffcf21 // b.ne .LBB40_2
-	WORD $0x910903ff // add sp, sp,
-	WORD $0x6d4323e9 // ldp d9, d8, [sp,
-	WORD $0xf94023fd // ldr x29, [sp,
-	WORD $0x6d422beb // ldp d11, d10, [sp,
-	WORD $0x6d4133ed // ldp d13, d12, [sp,
-	WORD $0x6cc53bef // ldp d15, d14, [sp],
+	WORD $0x910903ff // add sp, sp, #576
+	WORD $0x6d4323e9 // ldp d9, d8, [sp, #48]
+	WORD $0xf94023fd // ldr x29, [sp, #64]
+	WORD $0x6d422beb // ldp d11, d10, [sp, #32]
+	WORD $0x6d4133ed // ldp d13, d12, [sp, #16]
+	WORD $0x6cc53bef // ldp d15, d14, [sp], #80
 	// .LBB40_4:
 	WORD $0xd65f03c0 // ret
 
 	// gelu:
-	WORD $0xa942a408 // ldp x8, x9, [x0,
+	WORD $0xa942a408 // ldp x8, x9, [x0, #40]
 	WORD $0x9b087d28 // mul x8, x9, x8
-	WORD $0xf100051f // cmp x8,
+	WORD $0xf100051f // cmp x8, #1
 	WORD $0x5400220b // b.lt .LBB41_4
-	WORD $0xd10583ff // sub sp, sp,
-	WORD $0x6d113bef // stp d15, d14, [sp,
-	WORD $0x6d1233ed // stp d13, d12, [sp,
-	WORD $0x6d132beb // stp d11, d10, [sp,
-	WORD $0x6d1423e9 // stp d9, d8, [sp,
-	WORD $0xf900abfd // str x29, [sp,
-	WORD $0x52884549 // mov w9,
-	WORD $0x5284e26a // mov w10,
-	WORD $0x528ba9cb // mov w11,
-	WORD $0x72a7e989 // movk w9,
-	WORD $0x72a7a6ea // movk w10,
-	WORD $0x72a7c12b // movk w11,
+	WORD $0xd10583ff // sub sp, sp, #352
+	WORD $0x6d113bef // stp d15, d14, [sp, #272]
+	WORD $0x6d1233ed // stp d13, d12, [sp, #288]
+	WORD $0x6d132beb // stp d11, d10, [sp, #304]
+	WORD $0x6d1423e9 // stp d9, d8, [sp, #320]
+	WORD $0xf900abfd // str x29, [sp, #336]
+	WORD $0x52884549 // mov w9, #16938
+	WORD $0x5284e26a // mov w10, #10003
+	WORD $0x528ba9cb // mov w11, #23886
+	WORD $0x72a7e989 // movk w9, #16204, lsl #16
+	WORD $0x72a7a6ea // movk w10, #15671, lsl #16
+	WORD $0x72a7c12b // movk w11, #15881, lsl #16
 	WORD $0x4e040d2d // dup v13.4s, w9
-	WORD $0x52954769 // mov w9,
+	WORD $0x52954769 // mov w9, #43579
 	WORD $0x4e040d41 // dup v1.4s, w10
-	WORD $0x72a7f709 // movk w9,
-	WORD $0x52a9680a // mov w10,
+	WORD $0x72a7f709 // movk w9, #16312, lsl #16
+	WORD $0x52a9680a // mov w10, #1262485504
 	WORD $0x4e040d20 // dup v0.4s, w9
-	WORD $0x52b96809 // mov w9,
-	WORD $0xad0507e0 // stp q0, q1, [sp,
+	WORD $0x52b96809 // mov w9, #-884998144
+	WORD $0xad0507e0 // stp q0, q1, [sp, #160]
 	WORD $0x4e040d41 // dup v1.4s, w10
 	WORD $0x4e040d20 // dup v0.4s, w9
-	WORD $0x528e4009 // mov w9,
-	WORD $0x5297d1ca // mov w10,
-	WORD $0x72b7e629 // movk w9,
-	WORD $0x72b6b7ea // movk w10,
-	WORD $0xad0407e0 // stp q0, q1, [sp,
+	WORD $0x528e4009 // mov w9, #29184
+	WORD $0x5297d1ca // mov w10, #48782
+	WORD $0x72b7e629 // movk w9, #48945, lsl #16
+	WORD $0x72b6b7ea // movk w10, #46527, lsl #16
+	WORD $0xad0407e0 // stp q0, q1, [sp, #128]
 	WORD $0x4e040d21 // dup v1.4s, w9
 	WORD $0x4e040d40 // dup v0.4s, w10
-	WORD $0x5289cf69 // mov w9,
-	WORD $0x5290fdca // mov w10,
-	WORD $0x72a72a29 // movk w9,
-	WORD $0x72a7810a // movk w10,
-	WORD $0xad0307e0 // stp q0, q1, [sp,
+	WORD $0x5289cf69 // mov w9, #20091
+	WORD $0x5290fdca // mov w10, #34798
+	WORD $0x72a72a29 // movk w9, #14673, lsl #16
+	WORD $0x72a7810a // movk w10, #15368, lsl #16
+	WORD $0xad0307e0 // stp q0, q1, [sp, #96]
 	WORD $0x4e040d21 // dup v1.4s, w9
-	WORD $0x529438c9 // mov w9,
-	WORD $0x72a756c9 // movk w9,
-	WORD $0x3dc01ffb // ldr q27, [sp,
+	WORD $0x529438c9 // mov w9, #41414
+	WORD $0x72a756c9 // movk w9, #15030, lsl #16
+	WORD $0x3dc01ffb // ldr q27, [sp, #112]
 	WORD $0x4e040d20 // dup v0.4s, w9
-	WORD $0x52954f09 // mov w9,
-	WORD $0x72a7a549 // movk w9,
-	WORD $0xad0207e0 // stp q0, q1, [sp,
+	WORD $0x52954f09 // mov w9, #43640
+	WORD $0x72a7a549 // movk w9, #15658, lsl #16
+	WORD $0xad0207e0 // stp q0, q1, [sp, #64]
 	WORD $0x4e040d41 // dup v1.4s, w10
 	WORD $0x4e040d20 // dup v0.4s, w9
-	WORD $0x5295556a // mov w10,
-	WORD $0x3dc017fa // ldr q26, [sp,
-	WORD $0x72a7c54a // movk w10,
-	WORD $0xad0107e0 // stp q0, q1, [sp,
+	WORD $0x5295556a // mov w10, #43691
+	WORD $0x3dc017fa // ldr q26, [sp, #80]
+	WORD $0x72a7c54a // movk w10, #15914, lsl #16
+	WORD $0xad0107e0 // stp q0, q1, [sp, #32]
 	WORD $0x4e040d41 // dup v1.4s, w10
 	WORD $0x4e040d60 // dup v0.4s, w11
-	WORD $0xa940a40a // ldp x10, x9, [x0,
-	WORD $0xf940100b // ldr x11, [x0,
+	WORD $0xa940a40a // ldp x10, x9, [x0, #8]
+	WORD $0xf940100b // ldr x11, [x0, #32]
 	WORD $0xad0007e0 // stp q0, q1, [sp]
 	// .LBB41_2:
-	WORD $0xad417d3e // ldp q30, q31, [x9,
-	WORD $0x4f03f600 // fmov v0.4s,
-	WORD $0x3dc02fe7 // ldr q7, [sp,
+	WORD $0xad417d3e // ldp q30, q31, [x9, #32]
+	WORD $0x4f03f600 // fmov v0.4s, #1.00000000
+	WORD $0x3dc02fe7 // ldr q7, [sp, #176]
 	WORD $0xad407129 // ldp q9, q28, [x9]
-	WORD $0x4f066405 // movi v5.4s,
-	WORD $0x4f05f7d1 // fmov v17.4s,
-	WORD $0x3dc023f4 // ldr q20, [sp,
+	WORD $0x4f066405 // movi v5.4s, #192, lsl #24
+	WORD $0x4f05f7d1 // fmov v17.4s, #-30.00000000
+	WORD $0x3dc023f4 // ldr q20, [sp, #128]
 	WORD $0x6e3fdfe2 // fmul v2.4s, v31.4s, v31.4s
 	WORD $0x6e2ddfe1 // fmul v1.4s, v31.4s, v13.4s
 	WORD $0x6e3edfd0 // fmul v16.4s, v30.4s, v30.4s
@@ -4894,34 +4894,34 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6e2ddfc6 // fmul v6.4s, v30.4s, v13.4s
 	WORD $0x6e3cdf8b // fmul v11.4s, v28.4s, v28.4s
 	WORD $0x6e2ddf98 // fmul v24.4s, v28.4s, v13.4s
-	WORD $0x3dc01bf9 // ldr q25, [sp,
-	WORD $0x4f0167f2 // movi v18.4s,
-	WORD $0xad40bbef // ldp q15, q14, [sp,
-	WORD $0xf1000508 // subs x8, x8,
+	WORD $0x3dc01bf9 // ldr q25, [sp, #96]
+	WORD $0x4f0167f2 // movi v18.4s, #63, lsl #24
+	WORD $0xad40bbef // ldp q15, q14, [sp, #16]
+	WORD $0xf1000508 // subs x8, x8, #1
 	WORD $0x4e22cce0 // fmla v0.4s, v7.4s, v2.4s
-	WORD $0x3d8043e2 // str q2, [sp,
+	WORD $0x3d8043e2 // str q2, [sp, #256]
 	WORD $0x6e29dd22 // fmul v2.4s, v9.4s, v9.4s
-	WORD $0x91010129 // add x9, x9,
+	WORD $0x91010129 // add x9, x9, #64
 	WORD $0x6e20dc21 // fmul v1.4s, v1.4s, v0.4s
-	WORD $0x4f03f600 // fmov v0.4s,
-	WORD $0xad070be1 // stp q1, q2, [sp,
+	WORD $0x4f03f600 // fmov v0.4s, #1.00000000
+	WORD $0xad070be1 // stp q1, q2, [sp, #224]
 	WORD $0x4ea0f821 // fabs v1.4s, v1.4s
 	WORD $0x4e22cce0 // fmla v0.4s, v7.4s, v2.4s
 	WORD $0x6e25dc21 // fmul v1.4s, v1.4s, v5.4s
 	WORD $0x6e20dc62 // fmul v2.4s, v3.4s, v0.4s
-	WORD $0x4f03f600 // fmov v0.4s,
+	WORD $0x4f03f600 // fmov v0.4s, #1.00000000
 	WORD $0x6ea1e623 // fcmgt v3.4s, v17.4s, v1.4s
 	WORD $0x4ea0f844 // fabs v4.4s, v2.4s
 	WORD $0x4e30cce0 // fmla v0.4s, v7.4s, v16.4s
-	WORD $0xad060bf0 // stp q16, q2, [sp,
-	WORD $0xad418bec // ldp q12, q2, [sp,
+	WORD $0xad060bf0 // stp q16, q2, [sp, #192]
+	WORD $0xad418bec // ldp q12, q2, [sp, #48]
 	WORD $0x4ea31c77 // mov v23.16b, v3.16b
 	WORD $0x6e20dcc8 // fmul v8.4s, v6.4s, v0.4s
-	WORD $0x4f03f603 // fmov v3.4s,
+	WORD $0x4f03f603 // fmov v3.4s, #1.00000000
 	WORD $0x4ea21c53 // mov v19.16b, v2.16b
 	WORD $0x6e611e37 // bsl v23.16b, v17.16b, v1.16b
 	WORD $0x6e25dc81 // fmul v1.4s, v4.4s, v5.4s
-	WORD $0xad44f7e4 // ldp q4, q29, [sp,
+	WORD $0xad44f7e4 // ldp q4, q29, [sp, #144]
 	WORD $0x4ea0f906 // fabs v6.4s, v8.4s
 	WORD $0x4e2bcce3 // fmla v3.4s, v7.4s, v11.4s
 	WORD $0x4ea41c95 // mov v21.16b, v4.16b
@@ -4937,7 +4937,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e21cfa0 // fmla v0.4s, v29.4s, v1.4s
 	WORD $0x4e36cf77 // fmla v23.4s, v27.4s, v22.4s
 	WORD $0x4e34d407 // fadd v7.4s, v0.4s, v20.4s
-	WORD $0x4f375400 // shl v0.4s, v0.4s,
+	WORD $0x4f375400 // shl v0.4s, v0.4s, #23
 	WORD $0x4e36cf37 // fmla v23.4s, v25.4s, v22.4s
 	WORD $0x4ea31c76 // mov v22.16b, v3.16b
 	WORD $0x6e25df03 // fmul v3.4s, v24.4s, v5.4s
@@ -4962,23 +4962,23 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e30cf76 // fmla v22.4s, v27.4s, v16.4s
 	WORD $0x4e27cef3 // fmla v19.4s, v23.4s, v7.4s
 	WORD $0x4eac1d87 // mov v7.16b, v12.16b
-	WORD $0x4f3756a4 // shl v4.4s, v21.4s,
+	WORD $0x4f3756a4 // shl v4.4s, v21.4s, #23
 	WORD $0x4e38cfa3 // fmla v3.4s, v29.4s, v24.4s
 	WORD $0x4e25cc27 // fmla v7.4s, v1.4s, v5.4s
 	WORD $0x6e37dee5 // fmul v5.4s, v23.4s, v23.4s
 	WORD $0x4e30cf36 // fmla v22.4s, v25.4s, v16.4s
 	WORD $0x4e33cef2 // fmla v18.4s, v23.4s, v19.4s
 	WORD $0x4eae1dd0 // mov v16.16b, v14.16b
-	WORD $0x4f03f61d // fmov v29.4s,
+	WORD $0x4f03f61d // fmov v29.4s, #1.00000000
 	WORD $0x4e34d473 // fadd v19.4s, v3.4s, v20.4s
 	WORD $0x4e27cc30 // fmla v16.4s, v1.4s, v7.4s
 	WORD $0x4ea21c47 // mov v7.16b, v2.16b
-	WORD $0x4f07f614 // fmov v20.4s,
+	WORD $0x4f07f614 // fmov v20.4s, #-1.00000000
 	WORD $0x4e25ce57 // fmla v23.4s, v18.4s, v5.4s
 	WORD $0x4eaf1de5 // mov v5.16b, v15.16b
 	WORD $0x4ebd8484 // add v4.4s, v4.4s, v29.4s
-	WORD $0x4f0167f2 // movi v18.4s,
-	WORD $0x4f375463 // shl v3.4s, v3.4s,
+	WORD $0x4f0167f2 // movi v18.4s, #63, lsl #24
+	WORD $0x4f375463 // shl v3.4s, v3.4s, #23
 	WORD $0x4e36cf47 // fmla v7.4s, v26.4s, v22.4s
 	WORD $0x4e33cf78 // fmla v24.4s, v27.4s, v19.4s
 	WORD $0x4e30cc25 // fmla v5.4s, v1.4s, v16.4s
@@ -4992,8 +4992,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eae1dc5 // mov v5.16b, v14.16b
 	WORD $0x4e24cef1 // fmla v17.4s, v23.4s, v4.4s
 	WORD $0x6e21dc24 // fmul v4.4s, v1.4s, v1.4s
-	WORD $0x4f026413 // movi v19.4s,
-	WORD $0xad46e7f5 // ldp q21, q25, [sp,
+	WORD $0x4f026413 // movi v19.4s, #64, lsl #24
+	WORD $0xad46e7f5 // ldp q21, q25, [sp, #208]
 	WORD $0x4e30cec5 // fmla v5.4s, v22.4s, v16.4s
 	WORD $0x4e38cf42 // fmla v2.4s, v26.4s, v24.4s
 	WORD $0x4e24ce41 // fmla v1.4s, v18.4s, v4.4s
@@ -5001,16 +5001,16 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e34d4e4 // fadd v4.4s, v7.4s, v20.4s
 	WORD $0x4ea0fa20 // fabs v0.4s, v17.4s
 	WORD $0x4e33d630 // fadd v16.4s, v17.4s, v19.4s
-	WORD $0x4f03f611 // fmov v17.4s,
+	WORD $0x4f03f611 // fmov v17.4s, #1.00000000
 	WORD $0x4e25ced2 // fmla v18.4s, v22.4s, v5.4s
-	WORD $0x4f0167e5 // movi v5.4s,
+	WORD $0x4f0167e5 // movi v5.4s, #63, lsl #24
 	WORD $0x4e22cf0c // fmla v12.4s, v24.4s, v2.4s
 	WORD $0x4e27cc24 // fmla v4.4s, v1.4s, v7.4s
-	WORD $0x4f3754c1 // shl v1.4s, v6.4s,
+	WORD $0x4f3754c1 // shl v1.4s, v6.4s, #23
 	WORD $0x6e36dec6 // fmul v6.4s, v22.4s, v22.4s
-	WORD $0x4f0167e7 // movi v7.4s,
+	WORD $0x4f0167e7 // movi v7.4s, #63, lsl #24
 	WORD $0x6e30fc00 // fdiv v0.4s, v0.4s, v16.4s
-	WORD $0x4f0167e2 // movi v2.4s,
+	WORD $0x4f0167e2 // movi v2.4s, #63, lsl #24
 	WORD $0x4e32cec5 // fmla v5.4s, v22.4s, v18.4s
 	WORD $0x4e2ccf0e // fmla v14.4s, v24.4s, v12.4s
 	WORD $0x4ebd8421 // add v1.4s, v1.4s, v29.4s
@@ -5025,36 +5025,36 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e2fcf07 // fmla v7.4s, v24.4s, v15.4s
 	WORD $0x6e24fe04 // fdiv v4.4s, v16.4s, v4.4s
 	WORD $0x4e34d470 // fadd v16.4s, v3.4s, v20.4s
-	WORD $0x4f046414 // movi v20.4s,
+	WORD $0x4f046414 // movi v20.4s, #128, lsl #24
 	WORD $0x4e21ccf8 // fmla v24.4s, v7.4s, v1.4s
 	WORD $0x4ea0f8a6 // fabs v6.4s, v5.4s
 	WORD $0x4e33d4a5 // fadd v5.4s, v5.4s, v19.4s
 	WORD $0x4e341f36 // and v22.16b, v25.16b, v20.16b
 	WORD $0x4e341ebe // and v30.16b, v21.16b, v20.16b
 	WORD $0x3dc003f5 // ldr q21, [sp]
-	WORD $0x3dc033f9 // ldr q25, [sp,
+	WORD $0x3dc033f9 // ldr q25, [sp, #192]
 	WORD $0x6e22dd27 // fmul v7.4s, v9.4s, v2.4s
 	WORD $0x4e341d17 // and v23.16b, v8.16b, v20.16b
 	WORD $0x4e341d49 // and v9.16b, v10.16b, v20.16b
-	WORD $0x4f03f60a // fmov v10.4s,
+	WORD $0x4f03f60a // fmov v10.4s, #1.00000000
 	WORD $0x4e23cf10 // fmla v16.4s, v24.4s, v3.4s
-	WORD $0x4f03f618 // fmov v24.4s,
+	WORD $0x4f03f618 // fmov v24.4s, #1.00000000
 	WORD $0x4ea01ec0 // orr v0.16b, v22.16b, v0.16b
 	WORD $0x6e2ddce8 // fmul v8.4s, v7.4s, v13.4s
 	WORD $0x6e25fcc5 // fdiv v5.4s, v6.4s, v5.4s
-	WORD $0x4f03f606 // fmov v6.4s,
+	WORD $0x4f03f606 // fmov v6.4s, #1.00000000
 	WORD $0x4ea0cc0a // fmls v10.4s, v0.4s, v0.4s
 	WORD $0x4ea0fa01 // fabs v1.4s, v16.4s
 	WORD $0x4e33d603 // fadd v3.4s, v16.4s, v19.4s
-	WORD $0x4f03f610 // fmov v16.4s,
+	WORD $0x4f03f610 // fmov v16.4s, #1.00000000
 	WORD $0x6e22dff3 // fmul v19.4s, v31.4s, v2.4s
 	WORD $0x4e3dd41f // fadd v31.4s, v0.4s, v29.4s
 	WORD $0x4ea41fc4 // orr v4.16b, v30.16b, v4.16b
-	WORD $0x4f03f61e // fmov v30.4s,
+	WORD $0x4f03f61e // fmov v30.4s, #1.00000000
 	WORD $0x4e39cea6 // fmla v6.4s, v21.4s, v25.4s
-	WORD $0xad47e7f4 // ldp q20, q25, [sp,
+	WORD $0xad47e7f4 // ldp q20, q25, [sp, #240]
 	WORD $0x4e2bceb0 // fmla v16.4s, v21.4s, v11.4s
-	WORD $0x4f03f60b // fmov v11.4s,
+	WORD $0x4f03f60b // fmov v11.4s, #1.00000000
 	WORD $0x6e2dde76 // fmul v22.4s, v19.4s, v13.4s
 	WORD $0x4e39ceb1 // fmla v17.4s, v21.4s, v25.4s
 	WORD $0x4e34ceb8 // fmla v24.4s, v21.4s, v20.4s
@@ -5070,7 +5070,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6e26dee6 // fmul v6.4s, v23.4s, v6.4s
 	WORD $0x4e3dd497 // fadd v23.4s, v4.4s, v29.4s
 	WORD $0x6e30df90 // fmul v16.4s, v28.4s, v16.4s
-	WORD $0x4f03f61c // fmov v28.4s,
+	WORD $0x4f03f61c // fmov v28.4s, #1.00000000
 	WORD $0x6e37dce0 // fmul v0.4s, v7.4s, v23.4s
 	WORD $0x6e22dfe7 // fmul v7.4s, v31.4s, v2.4s
 	WORD $0x6e22dee4 // fmul v4.4s, v23.4s, v2.4s
@@ -5086,80 +5086,80 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6e22ded2 // fmul v18.4s, v22.4s, v2.4s
 	WORD $0x6e36dc21 // fmul v1.4s, v1.4s, v22.4s
 	WORD $0x4e26cfd3 // fmla v19.4s, v30.4s, v6.4s
-	WORD $0xad011543 // stp q3, q5, [x10,
+	WORD $0xad011543 // stp q3, q5, [x10, #32]
 	WORD $0x4e30cf92 // fmla v18.4s, v28.4s, v16.4s
-	WORD $0xac820540 // stp q0, q1, [x10],
-	WORD $0xad011d73 // stp q19, q7, [x11,
-	WORD $0xac824964 // stp q4, q18, [x11],
+	WORD $0xac820540 // stp q0, q1, [x10], #64
+	WORD $0xad011d73 // stp q19, q7, [x11, #32]
+	WORD $0xac824964 // stp q4, q18, [x11], #64
 	WORD $0x54ffe5a1 // b.ne .LBB41_2
-	WORD $0x6d5423e9 // ldp d9, d8, [sp,
-	WORD $0xf940abfd // ldr x29, [sp,
-	WORD $0x6d532beb // ldp d11, d10, [sp,
-	WORD $0x6d5233ed // ldp d13, d12, [sp,
-	WORD $0x6d513bef // ldp d15, d14, [sp,
-	WORD $0x910583ff // add sp, sp,
+	WORD $0x6d5423e9 // ldp d9, d8, [sp, #320]
+	WORD $0xf940abfd // ldr x29, [sp, #336]
+	WORD $0x6d532beb // ldp d11, d10, [sp, #304]
+	WORD $0x6d5233ed // ldp d13, d12, [sp, #288]
+	WORD $0x6d513bef // ldp d15, d14, [sp, #272]
+	WORD $0x910583ff // add sp, sp, #352
 	// .LBB41_4:
 	WORD $0xd65f03c0 // ret
 
 	// product:
-	WORD $0xd102c3ff // sub sp, sp,
-	WORD $0x6d0233ed // stp d13, d12, [sp,
-	WORD $0x6d032beb // stp d11, d10, [sp,
-	WORD $0x6d0423e9 // stp d9, d8, [sp,
-	WORD $0xf9002bfd // str x29, [sp,
-	WORD $0xa9066ffe // stp x30, x27, [sp,
-	WORD $0xa90767fa // stp x26, x25, [sp,
-	WORD $0xa9085ff8 // stp x24, x23, [sp,
-	WORD $0xa90957f6 // stp x22, x21, [sp,
-	WORD $0xa90a4ff4 // stp x20, x19, [sp,
-	WORD $0xf9402c08 // ldr x8, [x0,
-	WORD $0xf100051f // cmp x8,
-	WORD $0xf9000fe8 // str x8, [sp,
+	WORD $0xd102c3ff // sub sp, sp, #176
+	WORD $0x6d0233ed // stp d13, d12, [sp, #32]
+	WORD $0x6d032beb // stp d11, d10, [sp, #48]
+	WORD $0x6d0423e9 // stp d9, d8, [sp, #64]
+	WORD $0xf9002bfd // str x29, [sp, #80]
+	WORD $0xa9066ffe // stp x30, x27, [sp, #96]
+	WORD $0xa90767fa // stp x26, x25, [sp, #112]
+	WORD $0xa9085ff8 // stp x24, x23, [sp, #128]
+	WORD $0xa90957f6 // stp x22, x21, [sp, #144]
+	WORD $0xa90a4ff4 // stp x20, x19, [sp, #160]
+	WORD $0xf9402c08 // ldr x8, [x0, #88]
+	WORD $0xf100051f // cmp x8, #1
+	WORD $0xf9000fe8 // str x8, [sp, #24]
 	WORD $0x5400506b // b.lt .LBB42_55
-	WORD $0xa942ac08 // ldp x8, x11, [x0,
-	WORD $0x928000ac // mov x12,
-	WORD $0xf940300e // ldr x14, [x0,
-	WORD $0xf9402807 // ldr x7, [x0,
-	WORD $0x52800021 // mov w1,
-	WORD $0xa941900f // ldp x15, x4, [x0,
+	WORD $0xa942ac08 // ldp x8, x11, [x0, #40]
+	WORD $0x928000ac // mov x12, #-6
+	WORD $0xf940300e // ldr x14, [x0, #96]
+	WORD $0xf9402807 // ldr x7, [x0, #80]
+	WORD $0x52800021 // mov w1, #1
+	WORD $0xa941900f // ldp x15, x4, [x0, #24]
 	WORD $0xaa1f03e9 // mov x9, xzr
-	WORD $0xd100050d // sub x13, x8,
-	WORD $0x8b0704e6 // add x6, x7, x7, lsl
-	WORD $0xd37ae573 // lsl x19, x11,
+	WORD $0xd100050d // sub x13, x8, #1
+	WORD $0x8b0704e6 // add x6, x7, x7, lsl #1
+	WORD $0xd37ae573 // lsl x19, x11, #6
 	WORD $0x9b0c39ac // madd x12, x13, x12, x14
 	WORD $0xaa1f03ea // mov x10, xzr
-	WORD $0x52800317 // mov w23,
-	WORD $0xd37df0c6 // lsl x6, x6,
-	WORD $0xf100119f // cmp x12,
-	WORD $0xf9002fec // str x12, [sp,
+	WORD $0x52800317 // mov w23, #24
+	WORD $0xd37df0c6 // lsl x6, x6, #3
+	WORD $0xf100119f // cmp x12, #4
+	WORD $0xf9002fec // str x12, [sp, #88]
 	WORD $0x9a8dc10d // csel x13, x8, x13, gt
 	WORD $0x9b0e7d68 // mul x8, x11, x14
-	WORD $0x8b0d05ac // add x12, x13, x13, lsl
+	WORD $0x8b0d05ac // add x12, x13, x13, lsl #1
 	WORD $0x9b0b7cee // mul x14, x7, x11
-	WORD $0xd37ff983 // lsl x3, x12,
-	WORD $0xd37df195 // lsl x21, x12,
-	WORD $0xb37ff981 // bfi x1, x12,
-	WORD $0x9100086c // add x12, x3,
+	WORD $0xd37ff983 // lsl x3, x12, #1
+	WORD $0xd37df195 // lsl x21, x12, #3
+	WORD $0xb37ff981 // bfi x1, x12, #1, #63
+	WORD $0x9100086c // add x12, x3, #2
 	WORD $0x9b073eb0 // madd x16, x21, x7, x15
-	WORD $0xd37ae508 // lsl x8, x8,
+	WORD $0xd37ae508 // lsl x8, x8, #6
 	WORD $0x8b150095 // add x21, x4, x21
 	WORD $0x9b0b7d9e // mul x30, x12, x11
-	WORD $0x91000c6c // add x12, x3,
-	WORD $0xd37ae5ce // lsl x14, x14,
+	WORD $0x91000c6c // add x12, x3, #3
+	WORD $0xd37ae5ce // lsl x14, x14, #6
 	WORD $0x9b0b7c71 // mul x17, x3, x11
 	WORD $0xa9003be8 // stp x8, x14, [sp]
 	WORD $0x9b0b7c21 // mul x1, x1, x11
 	WORD $0x9b0b7d83 // mul x3, x12, x11
-	WORD $0xa940b005 // ldp x5, x12, [x0,
-	WORD $0x91010196 // add x22, x12,
-	WORD $0xf9000be3 // str x3, [sp,
+	WORD $0xa940b005 // ldp x5, x12, [x0, #8]
+	WORD $0x91010196 // add x22, x12, #64
+	WORD $0xf9000be3 // str x3, [sp, #16]
 	WORD $0x1400000b // b .LBB42_3
 	// .LBB42_2:
-	WORD $0xf9400fe8 // ldr x8, [sp,
-	WORD $0x9100054a // add x10, x10,
+	WORD $0xf9400fe8 // ldr x8, [sp, #24]
+	WORD $0x9100054a // add x10, x10, #1
 	WORD $0xf94003ee // ldr x14, [sp]
 	WORD $0xeb08015f // cmp x10, x8
-	WORD $0xf94007e8 // ldr x8, [sp,
+	WORD $0xf94007e8 // ldr x8, [sp, #8]
 	WORD $0x8b0e00a5 // add x5, x5, x14
 	WORD $0x8b0e0129 // add x9, x9, x14
 	WORD $0x8b08018c // add x12, x12, x8
@@ -5167,72 +5167,72 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x54004a60 // b.eq .LBB42_55
 	// .LBB42_3:
 	WORD $0xaa1e03e3 // mov x3, x30
-	WORD $0xf100057f // cmp x11,
+	WORD $0xf100057f // cmp x11, #1
 	WORD $0x54001beb // b.lt .LBB42_19
 	WORD $0xaa1f03f8 // mov x24, xzr
 	WORD $0xaa0c03e0 // mov x0, x12
-	WORD $0x52800028 // mov w8,
+	WORD $0x52800028 // mov w8, #1
 	WORD $0x14000005 // b .LBB42_6
 	// .LBB42_5:
 	WORD $0xeb0b031f // cmp x24, x11
-	WORD $0x91000708 // add x8, x24,
-	WORD $0x91010000 // add x0, x0,
+	WORD $0x91000708 // add x8, x24, #1
+	WORD $0x91010000 // add x0, x0, #64
 	WORD $0x54001ae0 // b.eq .LBB42_19
 	// .LBB42_6:
-	WORD $0xf10005bf // cmp x13,
+	WORD $0xf10005bf // cmp x13, #1
 	WORD $0xaa1803fa // mov x26, x24
 	WORD $0xaa0803f8 // mov x24, x8
 	WORD $0x54ffff2b // b.lt .LBB42_5
-	WORD $0x8b1a18bb // add x27, x5, x26, lsl
+	WORD $0x8b1a18bb // add x27, x5, x26, lsl #6
 	WORD $0xaa1f03fe // mov x30, xzr
-	WORD $0x52800028 // mov w8,
+	WORD $0x52800028 // mov w8, #1
 	WORD $0x14000020 // b .LBB42_10
 	// .LBB42_8:
 	WORD $0x9b0b7e94 // mul x20, x20, x11
-	WORD $0x8b0e18ae // add x14, x5, x14, lsl
-	WORD $0x91000919 // add x25, x8,
+	WORD $0x8b0e18ae // add x14, x5, x14, lsl #6
+	WORD $0x91000919 // add x25, x8, #2
 	WORD $0xad0075da // stp q26, q29, [x14]
 	WORD $0x9b0b7f39 // mul x25, x25, x11
-	WORD $0xad017dde // stp q30, q31, [x14,
-	WORD $0x91000d0e // add x14, x8,
+	WORD $0xad017dde // stp q30, q31, [x14, #32]
+	WORD $0x91000d0e // add x14, x8, #3
 	WORD $0x9b0b7dce // mul x14, x14, x11
-	WORD $0x8b141b74 // add x20, x27, x20, lsl
+	WORD $0x8b141b74 // add x20, x27, x20, lsl #6
 	WORD $0xad006698 // stp q24, q25, [x20]
-	WORD $0x8b191b79 // add x25, x27, x25, lsl
-	WORD $0xad01729b // stp q27, q28, [x20,
-	WORD $0x91001114 // add x20, x8,
-	WORD $0x91001508 // add x8, x8,
+	WORD $0x8b191b79 // add x25, x27, x25, lsl #6
+	WORD $0xad01729b // stp q27, q28, [x20, #32]
+	WORD $0x91001114 // add x20, x8, #4
+	WORD $0x91001508 // add x8, x8, #5
 	WORD $0x9b0b7e94 // mul x20, x20, x11
-	WORD $0x8b0e1b6e // add x14, x27, x14, lsl
+	WORD $0x8b0e1b6e // add x14, x27, x14, lsl #6
 	WORD $0xad005733 // stp q19, q21, [x25]
-	WORD $0xad015f36 // stp q22, q23, [x25,
+	WORD $0xad015f36 // stp q22, q23, [x25, #32]
 	WORD $0xad0051d2 // stp q18, q20, [x14]
 	WORD $0x9b0b6908 // madd x8, x8, x11, x26
-	WORD $0xad0145d0 // stp q16, q17, [x14,
-	WORD $0x8b141b74 // add x20, x27, x20, lsl
+	WORD $0xad0145d0 // stp q16, q17, [x14, #32]
+	WORD $0x8b141b74 // add x20, x27, x20, lsl #6
 	WORD $0xad000680 // stp q0, q1, [x20]
-	WORD $0xad010a83 // stp q3, q2, [x20,
+	WORD $0xad010a83 // stp q3, q2, [x20, #32]
 	// .LBB42_9:
-	WORD $0x8b0818ae // add x14, x5, x8, lsl
+	WORD $0x8b0818ae // add x14, x5, x8, lsl #6
 	WORD $0xeb0d03bf // cmp x29, x13
-	WORD $0x910007a8 // add x8, x29,
+	WORD $0x910007a8 // add x8, x29, #1
 	WORD $0xaa1d03fe // mov x30, x29
 	WORD $0xad001dc4 // stp q4, q7, [x14]
-	WORD $0xad0115c6 // stp q6, q5, [x14,
+	WORD $0xad0115c6 // stp q6, q5, [x14, #32]
 	WORD $0x54fffac0 // b.eq .LBB42_5
 	// .LBB42_10:
 	WORD $0xaa0803fd // mov x29, x8
 	WORD $0xb4000384 // cbz x4, .LBB42_12
 	WORD $0x9b1713c8 // madd x8, x30, x23, x4
 	WORD $0xaa0803ee // mov x14, x8
-	WORD $0x91004119 // add x25, x8,
-	WORD $0x4ddfc9da // ld1r { v26.4s }, [x14],
+	WORD $0x91004119 // add x25, x8, #16
+	WORD $0x4ddfc9da // ld1r { v26.4s }, [x14], #4
 	WORD $0x4d40cb20 // ld1r { v0.4s }, [x25]
-	WORD $0x91002119 // add x25, x8,
+	WORD $0x91002119 // add x25, x8, #8
 	WORD $0x4d40c9d8 // ld1r { v24.4s }, [x14]
-	WORD $0xbd401504 // ldr s4, [x8,
+	WORD $0xbd401504 // ldr s4, [x8, #20]
 	WORD $0x4d40cb33 // ld1r { v19.4s }, [x25]
-	WORD $0x91003119 // add x25, x8,
+	WORD $0x91003119 // add x25, x8, #12
 	WORD $0x4d40cb32 // ld1r { v18.4s }, [x25]
 	WORD $0x4ea01c01 // mov v1.16b, v0.16b
 	WORD $0x4ea01c03 // mov v3.16b, v0.16b
@@ -5251,30 +5251,30 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb21e51 // mov v17.16b, v18.16b
 	WORD $0x14000016 // b .LBB42_13
 	// .LBB42_12:
-	WORD $0x6f00e400 // movi v0.2d,
-	WORD $0x2f00e404 // movi d4,
-	WORD $0x6f00e401 // movi v1.2d,
-	WORD $0x6f00e403 // movi v3.2d,
-	WORD $0x6f00e402 // movi v2.2d,
-	WORD $0x6f00e413 // movi v19.2d,
-	WORD $0x6f00e415 // movi v21.2d,
-	WORD $0x6f00e416 // movi v22.2d,
-	WORD $0x6f00e417 // movi v23.2d,
-	WORD $0x6f00e41a // movi v26.2d,
-	WORD $0x6f00e41d // movi v29.2d,
-	WORD $0x6f00e41e // movi v30.2d,
-	WORD $0x6f00e41f // movi v31.2d,
-	WORD $0x6f00e418 // movi v24.2d,
-	WORD $0x6f00e419 // movi v25.2d,
-	WORD $0x6f00e41b // movi v27.2d,
-	WORD $0x6f00e41c // movi v28.2d,
-	WORD $0x6f00e412 // movi v18.2d,
-	WORD $0x6f00e414 // movi v20.2d,
-	WORD $0x6f00e410 // movi v16.2d,
-	WORD $0x6f00e411 // movi v17.2d,
+	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
+	WORD $0x2f00e404 // movi d4, #0000000000000000
+	WORD $0x6f00e401 // movi v1.2d, #0000000000000000
+	WORD $0x6f00e403 // movi v3.2d, #0000000000000000
+	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
+	WORD $0x6f00e413 // movi v19.2d, #0000000000000000
+	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
+	WORD $0x6f00e416 // movi v22.2d, #0000000000000000
+	WORD $0x6f00e417 // movi v23.2d, #0000000000000000
+	WORD $0x6f00e41a // movi v26.2d, #0000000000000000
+	WORD $0x6f00e41d // movi v29.2d, #0000000000000000
+	WORD $0x6f00e41e // movi v30.2d, #0000000000000000
+	WORD $0x6f00e41f // movi v31.2d, #0000000000000000
+	WORD $0x6f00e418 // movi v24.2d, #0000000000000000
+	WORD $0x6f00e419 // movi v25.2d, #0000000000000000
+	WORD $0x6f00e41b // movi v27.2d, #0000000000000000
+	WORD $0x6f00e41c // movi v28.2d, #0000000000000000
+	WORD $0x6f00e412 // movi v18.2d, #0000000000000000
+	WORD $0x6f00e414 // movi v20.2d, #0000000000000000
+	WORD $0x6f00e410 // movi v16.2d, #0000000000000000
+	WORD $0x6f00e411 // movi v17.2d, #0000000000000000
 	// .LBB42_13:
 	WORD $0x4e040484 // dup v4.4s, v4.s[0]
-	WORD $0xf10000ff // cmp x7,
+	WORD $0xf10000ff // cmp x7, #0
 	WORD $0x5400056d // b.le .LBB42_16
 	WORD $0x9b063fd4 // madd x20, x30, x6, x15
 	WORD $0x4ea41c87 // mov v7.16b, v4.16b
@@ -5284,10 +5284,10 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xaa0703ee // mov x14, x7
 	// .LBB42_15:
 	WORD $0xaa1403e8 // mov x8, x20
-	WORD $0xad412329 // ldp q9, q8, [x25,
+	WORD $0xad412329 // ldp q9, q8, [x25, #32]
 	WORD $0xad402f2a // ldp q10, q11, [x25]
-	WORD $0xf10005ce // subs x14, x14,
-	WORD $0x4ddfc90c // ld1r { v12.4s }, [x8],
+	WORD $0xf10005ce // subs x14, x14, #1
+	WORD $0x4ddfc90c // ld1r { v12.4s }, [x8], #4
 	WORD $0xbd40010d // ldr s13, [x8]
 	WORD $0x8b130339 // add x25, x25, x19
 	WORD $0x4f8d111c // fmla v28.4s, v8.4s, v13.s[0]
@@ -5298,7 +5298,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e2ccd1f // fmla v31.4s, v8.4s, v12.4s
 	WORD $0x4f8d1179 // fmla v25.4s, v11.4s, v13.s[0]
 	WORD $0x4f8d1158 // fmla v24.4s, v10.4s, v13.s[0]
-	WORD $0x2d41368c // ldp s12, s13, [x20,
+	WORD $0x2d41368c // ldp s12, s13, [x20, #8]
 	WORD $0x4f8c1136 // fmla v22.4s, v9.4s, v12.s[0]
 	WORD $0x4f8c1175 // fmla v21.4s, v11.4s, v12.s[0]
 	WORD $0x4f8c1153 // fmla v19.4s, v10.4s, v12.s[0]
@@ -5307,8 +5307,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4f8d1174 // fmla v20.4s, v11.4s, v13.s[0]
 	WORD $0x4f8d1152 // fmla v18.4s, v10.4s, v13.s[0]
 	WORD $0x4f8d1111 // fmla v17.4s, v8.4s, v13.s[0]
-	WORD $0x2d42368c // ldp s12, s13, [x20,
-	WORD $0x91006294 // add x20, x20,
+	WORD $0x2d42368c // ldp s12, s13, [x20, #16]
+	WORD $0x91006294 // add x20, x20, #24
 	WORD $0x4f8c1123 // fmla v3.4s, v9.4s, v12.s[0]
 	WORD $0x4f8c1161 // fmla v1.4s, v11.4s, v12.s[0]
 	WORD $0x4f8c1140 // fmla v0.4s, v10.4s, v12.s[0]
@@ -5324,134 +5324,134 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ea41c86 // mov v6.16b, v4.16b
 	WORD $0x4ea41c85 // mov v5.16b, v4.16b
 	// .LBB42_17:
-	WORD $0x8b1e07c8 // add x8, x30, x30, lsl
-	WORD $0xd37ff908 // lsl x8, x8,
+	WORD $0x8b1e07c8 // add x8, x30, x30, lsl #1
+	WORD $0xd37ff908 // lsl x8, x8, #1
 	WORD $0x9b0b690e // madd x14, x8, x11, x26
-	WORD $0xb2400114 // orr x20, x8,
+	WORD $0xb2400114 // orr x20, x8, #0x1
 	WORD $0xb5ffef64 // cbnz x4, .LBB42_8
 	WORD $0x9b0b6a94 // madd x20, x20, x11, x26
-	WORD $0xd37ae5ce // lsl x14, x14,
-	WORD $0x91000919 // add x25, x8,
-	WORD $0x91000d02 // add x2, x8,
+	WORD $0xd37ae5ce // lsl x14, x14, #6
+	WORD $0x91000919 // add x25, x8, #2
+	WORD $0x91000d02 // add x2, x8, #3
 	WORD $0x8b0e013e // add x30, x9, x14
 	WORD $0x9b0b6b39 // madd x25, x25, x11, x26
-	WORD $0xad4123c9 // ldp q9, q8, [x30,
+	WORD $0xad4123c9 // ldp q9, q8, [x30, #32]
 	WORD $0xad402bcb // ldp q11, q10, [x30]
 	WORD $0x9b0b6842 // madd x2, x2, x11, x26
-	WORD $0xd37ae694 // lsl x20, x20,
+	WORD $0xd37ae694 // lsl x20, x20, #6
 	WORD $0x8b0e00be // add x30, x5, x14
 	WORD $0x6e28dfff // fmul v31.4s, v31.4s, v8.4s
 	WORD $0x6e29dfde // fmul v30.4s, v30.4s, v9.4s
 	WORD $0x8b14012e // add x14, x9, x20
 	WORD $0x6e2bdf5a // fmul v26.4s, v26.4s, v11.4s
 	WORD $0x6e2adfbd // fmul v29.4s, v29.4s, v10.4s
-	WORD $0xad4125c8 // ldp q8, q9, [x14,
-	WORD $0xd37ae739 // lsl x25, x25,
+	WORD $0xad4125c8 // ldp q8, q9, [x14, #32]
+	WORD $0xd37ae739 // lsl x25, x25, #6
 	WORD $0xad402dca // ldp q10, q11, [x14]
-	WORD $0xd37ae44e // lsl x14, x2,
+	WORD $0xd37ae44e // lsl x14, x2, #6
 	WORD $0x8b1400a2 // add x2, x5, x20
 	WORD $0x8b190134 // add x20, x9, x25
-	WORD $0xad017fde // stp q30, q31, [x30,
+	WORD $0xad017fde // stp q30, q31, [x30, #32]
 	WORD $0x6e28df7b // fmul v27.4s, v27.4s, v8.4s
 	WORD $0x6e29df9c // fmul v28.4s, v28.4s, v9.4s
 	WORD $0xad0077da // stp q26, q29, [x30]
 	WORD $0x6e2adf18 // fmul v24.4s, v24.4s, v10.4s
 	WORD $0x6e2bdf39 // fmul v25.4s, v25.4s, v11.4s
 	WORD $0x8b1900b9 // add x25, x5, x25
-	WORD $0xad41769a // ldp q26, q29, [x20,
+	WORD $0xad41769a // ldp q26, q29, [x20, #32]
 	WORD $0xad407e9e // ldp q30, q31, [x20]
 	WORD $0x8b0e0134 // add x20, x9, x14
-	WORD $0xad01705b // stp q27, q28, [x2,
+	WORD $0xad01705b // stp q27, q28, [x2, #32]
 	WORD $0x8b0e00ae // add x14, x5, x14
 	WORD $0xad006458 // stp q24, q25, [x2]
-	WORD $0x91001102 // add x2, x8,
+	WORD $0x91001102 // add x2, x8, #4
 	WORD $0x6e3aded6 // fmul v22.4s, v22.4s, v26.4s
 	WORD $0x6e3fdeb5 // fmul v21.4s, v21.4s, v31.4s
 	WORD $0x6e3ddef7 // fmul v23.4s, v23.4s, v29.4s
 	WORD $0x6e3ede73 // fmul v19.4s, v19.4s, v30.4s
 	WORD $0x9b0b6842 // madd x2, x2, x11, x26
 	WORD $0xad406299 // ldp q25, q24, [x20]
-	WORD $0x91001508 // add x8, x8,
+	WORD $0x91001508 // add x8, x8, #5
 	WORD $0x9b0b6908 // madd x8, x8, x11, x26
 	WORD $0xad005733 // stp q19, q21, [x25]
 	WORD $0x6e38de94 // fmul v20.4s, v20.4s, v24.4s
 	WORD $0x6e39de52 // fmul v18.4s, v18.4s, v25.4s
-	WORD $0xad015f36 // stp q22, q23, [x25,
-	WORD $0xad415a93 // ldp q19, q22, [x20,
-	WORD $0xd37ae442 // lsl x2, x2,
+	WORD $0xad015f36 // stp q22, q23, [x25, #32]
+	WORD $0xad415a93 // ldp q19, q22, [x20, #32]
+	WORD $0xd37ae442 // lsl x2, x2, #6
 	WORD $0x6e36de31 // fmul v17.4s, v17.4s, v22.4s
 	WORD $0x6e33de10 // fmul v16.4s, v16.4s, v19.4s
 	WORD $0x8b020134 // add x20, x9, x2
 	WORD $0xad0051d2 // stp q18, q20, [x14]
-	WORD $0xad414a93 // ldp q19, q18, [x20,
+	WORD $0xad414a93 // ldp q19, q18, [x20, #32]
 	WORD $0xad405295 // ldp q21, q20, [x20]
-	WORD $0x8b081934 // add x20, x9, x8, lsl
-	WORD $0xad0145d0 // stp q16, q17, [x14,
+	WORD $0x8b081934 // add x20, x9, x8, lsl #6
+	WORD $0xad0145d0 // stp q16, q17, [x14, #32]
 	WORD $0x6e33dc63 // fmul v3.4s, v3.4s, v19.4s
 	WORD $0x6e32dc42 // fmul v2.4s, v2.4s, v18.4s
-	WORD $0xad414690 // ldp q16, q17, [x20,
+	WORD $0xad414690 // ldp q16, q17, [x20, #32]
 	WORD $0x6e34dc21 // fmul v1.4s, v1.4s, v20.4s
 	WORD $0xad404e92 // ldp q18, q19, [x20]
 	WORD $0x6e35dc00 // fmul v0.4s, v0.4s, v21.4s
 	WORD $0x8b0200ae // add x14, x5, x2
 	WORD $0x6e31dca5 // fmul v5.4s, v5.4s, v17.4s
 	WORD $0x6e30dcc6 // fmul v6.4s, v6.4s, v16.4s
-	WORD $0xad0109c3 // stp q3, q2, [x14,
+	WORD $0xad0109c3 // stp q3, q2, [x14, #32]
 	WORD $0x6e33dce7 // fmul v7.4s, v7.4s, v19.4s
 	WORD $0x6e32dc84 // fmul v4.4s, v4.4s, v18.4s
 	WORD $0xad0005c0 // stp q0, q1, [x14]
 	WORD $0x17ffff4b // b .LBB42_9
 	// .LBB42_19:
-	WORD $0xf9402fe8 // ldr x8, [sp,
+	WORD $0xf9402fe8 // ldr x8, [sp, #88]
 	WORD $0xaa0303fe // mov x30, x3
-	WORD $0xf9400be3 // ldr x3, [sp,
-	WORD $0xf100111f // cmp x8,
+	WORD $0xf9400be3 // ldr x3, [sp, #16]
+	WORD $0xf100111f // cmp x8, #4
 	WORD $0x54ffe22c // b.gt .LBB42_2
-	WORD $0xf9402fe8 // ldr x8, [sp,
-	WORD $0xf100091f // cmp x8,
+	WORD $0xf9402fe8 // ldr x8, [sp, #88]
+	WORD $0xf100091f // cmp x8, #2
 	WORD $0x540011ad // b.le .LBB42_32
-	WORD $0xf100057f // cmp x11,
+	WORD $0xf100057f // cmp x11, #1
 	WORD $0x54ffe18b // b.lt .LBB42_2
-	WORD $0x8b0118b8 // add x24, x5, x1, lsl
-	WORD $0x8b1e18b9 // add x25, x5, x30, lsl
+	WORD $0x8b0118b8 // add x24, x5, x1, lsl #6
+	WORD $0x8b1e18b9 // add x25, x5, x30, lsl #6
 	WORD $0xaa1f03fd // mov x29, xzr
 	WORD $0xaa0c03fa // mov x26, x12
-	WORD $0x52800028 // mov w8,
+	WORD $0x52800028 // mov w8, #1
 	WORD $0x14000035 // b .LBB42_25
 	// .LBB42_23:
-	WORD $0xd37ae508 // lsl x8, x8,
+	WORD $0xd37ae508 // lsl x8, x8, #6
 	WORD $0x8b1d0020 // add x0, x1, x29
 	WORD $0x8b1d03c2 // add x2, x30, x29
-	WORD $0xd37ae400 // lsl x0, x0,
+	WORD $0xd37ae400 // lsl x0, x0, #6
 	WORD $0x8b08012e // add x14, x9, x8
 	WORD $0x8b0800a8 // add x8, x5, x8
-	WORD $0xad4161d9 // ldp q25, q24, [x14,
+	WORD $0xad4161d9 // ldp q25, q24, [x14, #32]
 	WORD $0x6e38def7 // fmul v23.4s, v23.4s, v24.4s
 	WORD $0xad4061da // ldp q26, q24, [x14]
 	WORD $0x8b00012e // add x14, x9, x0
 	WORD $0x6e39deb5 // fmul v21.4s, v21.4s, v25.4s
 	WORD $0x8b0000a0 // add x0, x5, x0
 	WORD $0x6e38ded6 // fmul v22.4s, v22.4s, v24.4s
-	WORD $0xad4161d9 // ldp q25, q24, [x14,
+	WORD $0xad4161d9 // ldp q25, q24, [x14, #32]
 	WORD $0x6e3ade73 // fmul v19.4s, v19.4s, v26.4s
-	WORD $0xad015d15 // stp q21, q23, [x8,
+	WORD $0xad015d15 // stp q21, q23, [x8, #32]
 	WORD $0xad405dd5 // ldp q21, q23, [x14]
 	WORD $0x6e39de52 // fmul v18.4s, v18.4s, v25.4s
 	WORD $0x6e38de94 // fmul v20.4s, v20.4s, v24.4s
-	WORD $0xd37ae44e // lsl x14, x2,
+	WORD $0xd37ae44e // lsl x14, x2, #6
 	WORD $0x6e35de10 // fmul v16.4s, v16.4s, v21.4s
 	WORD $0x8b0e0122 // add x2, x9, x14
 	WORD $0x6e37de31 // fmul v17.4s, v17.4s, v23.4s
 	WORD $0xad005913 // stp q19, q22, [x8]
 	WORD $0x8b1d0068 // add x8, x3, x29
 	WORD $0x8b0e00ae // add x14, x5, x14
-	WORD $0xad015012 // stp q18, q20, [x0,
+	WORD $0xad015012 // stp q18, q20, [x0, #32]
 	WORD $0xad404c52 // ldp q18, q19, [x2]
-	WORD $0xad415454 // ldp q20, q21, [x2,
-	WORD $0x8b081922 // add x2, x9, x8, lsl
+	WORD $0xad415454 // ldp q20, q21, [x2, #32]
+	WORD $0x8b081922 // add x2, x9, x8, lsl #6
 	WORD $0xad004410 // stp q16, q17, [x0]
 	WORD $0x6e33dc84 // fmul v4.4s, v4.4s, v19.4s
-	WORD $0xad414450 // ldp q16, q17, [x2,
+	WORD $0xad414450 // ldp q16, q17, [x2, #32]
 	WORD $0x6e32dc00 // fmul v0.4s, v0.4s, v18.4s
 	WORD $0xad404c52 // ldp q18, q19, [x2]
 	WORD $0x6e34dcc6 // fmul v6.4s, v6.4s, v20.4s
@@ -5461,26 +5461,26 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6e33dca5 // fmul v5.4s, v5.4s, v19.4s
 	WORD $0x6e32dc63 // fmul v3.4s, v3.4s, v18.4s
 	WORD $0x3d8001c0 // str q0, [x14]
-	WORD $0xad011dc6 // stp q6, q7, [x14,
+	WORD $0xad011dc6 // stp q6, q7, [x14, #32]
 	// .LBB42_24:
-	WORD $0x3d8005c4 // str q4, [x14,
-	WORD $0x8b0818ae // add x14, x5, x8, lsl
-	WORD $0x91000768 // add x8, x27,
+	WORD $0x3d8005c4 // str q4, [x14, #16]
+	WORD $0x8b0818ae // add x14, x5, x8, lsl #6
+	WORD $0x91000768 // add x8, x27, #1
 	WORD $0xeb0b037f // cmp x27, x11
-	WORD $0x9101035a // add x26, x26,
+	WORD $0x9101035a // add x26, x26, #64
 	WORD $0xaa1b03fd // mov x29, x27
 	WORD $0xad0015c3 // stp q3, q5, [x14]
-	WORD $0xad0105c2 // stp q2, q1, [x14,
+	WORD $0xad0105c2 // stp q2, q1, [x14, #32]
 	WORD $0x54ffda40 // b.eq .LBB42_2
 	// .LBB42_25:
 	WORD $0xaa0803fb // mov x27, x8
 	WORD $0xb4000224 // cbz x4, .LBB42_27
 	WORD $0xaa1503e8 // mov x8, x21
-	WORD $0x910022ae // add x14, x21,
-	WORD $0x4ddfc913 // ld1r { v19.4s }, [x8],
+	WORD $0x910022ae // add x14, x21, #8
+	WORD $0x4ddfc913 // ld1r { v19.4s }, [x8], #4
 	WORD $0x4d40c9c0 // ld1r { v0.4s }, [x14]
 	WORD $0x4d40c910 // ld1r { v16.4s }, [x8]
-	WORD $0xbd400ea1 // ldr s1, [x21,
+	WORD $0xbd400ea1 // ldr s1, [x21, #12]
 	WORD $0x4ea01c04 // mov v4.16b, v0.16b
 	WORD $0x4ea01c06 // mov v6.16b, v0.16b
 	WORD $0x4ea01c07 // mov v7.16b, v0.16b
@@ -5492,22 +5492,22 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb01e14 // mov v20.16b, v16.16b
 	WORD $0x1400000e // b .LBB42_28
 	// .LBB42_27:
-	WORD $0x6f00e400 // movi v0.2d,
-	WORD $0x2f00e401 // movi d1,
-	WORD $0x6f00e404 // movi v4.2d,
-	WORD $0x6f00e406 // movi v6.2d,
-	WORD $0x6f00e407 // movi v7.2d,
-	WORD $0x6f00e413 // movi v19.2d,
-	WORD $0x6f00e416 // movi v22.2d,
-	WORD $0x6f00e415 // movi v21.2d,
-	WORD $0x6f00e417 // movi v23.2d,
-	WORD $0x6f00e410 // movi v16.2d,
-	WORD $0x6f00e411 // movi v17.2d,
-	WORD $0x6f00e412 // movi v18.2d,
-	WORD $0x6f00e414 // movi v20.2d,
+	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
+	WORD $0x2f00e401 // movi d1, #0000000000000000
+	WORD $0x6f00e404 // movi v4.2d, #0000000000000000
+	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
+	WORD $0x6f00e407 // movi v7.2d, #0000000000000000
+	WORD $0x6f00e413 // movi v19.2d, #0000000000000000
+	WORD $0x6f00e416 // movi v22.2d, #0000000000000000
+	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
+	WORD $0x6f00e417 // movi v23.2d, #0000000000000000
+	WORD $0x6f00e410 // movi v16.2d, #0000000000000000
+	WORD $0x6f00e411 // movi v17.2d, #0000000000000000
+	WORD $0x6f00e412 // movi v18.2d, #0000000000000000
+	WORD $0x6f00e414 // movi v20.2d, #0000000000000000
 	// .LBB42_28:
 	WORD $0x4e040423 // dup v3.4s, v1.s[0]
-	WORD $0xf10000ff // cmp x7,
+	WORD $0xf10000ff // cmp x7, #0
 	WORD $0xaa1a03e8 // mov x8, x26
 	WORD $0xaa0703ee // mov x14, x7
 	WORD $0xaa1003e0 // mov x0, x16
@@ -5517,10 +5517,10 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x5400036d // b.le .LBB42_30
 	// .LBB42_29:
 	WORD $0xaa0003e2 // mov x2, x0
-	WORD $0xad416119 // ldp q25, q24, [x8,
+	WORD $0xad416119 // ldp q25, q24, [x8, #32]
 	WORD $0xad406d1a // ldp q26, q27, [x8]
-	WORD $0xf10005ce // subs x14, x14,
-	WORD $0x4ddfc85c // ld1r { v28.4s }, [x2],
+	WORD $0xf10005ce // subs x14, x14, #1
+	WORD $0x4ddfc85c // ld1r { v28.4s }, [x2], #4
 	WORD $0xbd40005d // ldr s29, [x2]
 	WORD $0x8b130108 // add x8, x8, x19
 	WORD $0x4f9d1314 // fmla v20.4s, v24.4s, v29.s[0]
@@ -5531,8 +5531,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e3ccf17 // fmla v23.4s, v24.4s, v28.4s
 	WORD $0x4f9d1371 // fmla v17.4s, v27.4s, v29.s[0]
 	WORD $0x4f9d1350 // fmla v16.4s, v26.4s, v29.s[0]
-	WORD $0x2d41741c // ldp s28, s29, [x0,
-	WORD $0x91006000 // add x0, x0,
+	WORD $0x2d41741c // ldp s28, s29, [x0, #8]
+	WORD $0x91006000 // add x0, x0, #24
 	WORD $0x4f9c1326 // fmla v6.4s, v25.4s, v28.s[0]
 	WORD $0x4f9c1364 // fmla v4.4s, v27.4s, v28.s[0]
 	WORD $0x4f9c1340 // fmla v0.4s, v26.4s, v28.s[0]
@@ -5545,61 +5545,61 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	// .LBB42_30:
 	WORD $0x8b1d0228 // add x8, x17, x29
 	WORD $0xb4fff124 // cbz x4, .LBB42_23
-	WORD $0x8b0818a8 // add x8, x5, x8, lsl
-	WORD $0xd37ae7ae // lsl x14, x29,
+	WORD $0x8b0818a8 // add x8, x5, x8, lsl #6
+	WORD $0xd37ae7ae // lsl x14, x29, #6
 	WORD $0xad005913 // stp q19, q22, [x8]
-	WORD $0xad015d15 // stp q21, q23, [x8,
+	WORD $0xad015d15 // stp q21, q23, [x8, #32]
 	WORD $0x8b0e0308 // add x8, x24, x14
 	WORD $0x8b0e032e // add x14, x25, x14
 	WORD $0xad004510 // stp q16, q17, [x8]
-	WORD $0xad015112 // stp q18, q20, [x8,
+	WORD $0xad015112 // stp q18, q20, [x8, #32]
 	WORD $0x8b1d0068 // add x8, x3, x29
-	WORD $0xad011dc6 // stp q6, q7, [x14,
+	WORD $0xad011dc6 // stp q6, q7, [x14, #32]
 	WORD $0x3d8001c0 // str q0, [x14]
 	WORD $0x17ffffa8 // b .LBB42_24
 	// .LBB42_32:
-	WORD $0xf100097f // cmp x11,
+	WORD $0xf100097f // cmp x11, #2
 	WORD $0x54000a4a // b.ge .LBB42_45
 	WORD $0xaa1f03f8 // mov x24, xzr
 	// .LBB42_34:
 	WORD $0xeb0b031f // cmp x24, x11
 	WORD $0x54ffcfaa // b.ge .LBB42_2
-	WORD $0xd37ae719 // lsl x25, x24,
-	WORD $0xb240030e // orr x14, x24,
+	WORD $0xd37ae719 // lsl x25, x24, #6
+	WORD $0xb240030e // orr x14, x24, #0x1
 	WORD $0x1400000d // b .LBB42_38
 	// .LBB42_36:
-	WORD $0x8b0e18a0 // add x0, x5, x14, lsl
+	WORD $0x8b0e18a0 // add x0, x5, x14, lsl #6
 	WORD $0x8b18002e // add x14, x1, x24
 	WORD $0xad001404 // stp q4, q5, [x0]
-	WORD $0xad011c06 // stp q6, q7, [x0,
+	WORD $0xad011c06 // stp q6, q7, [x0, #32]
 	// .LBB42_37:
-	WORD $0x8b0e18a0 // add x0, x5, x14, lsl
-	WORD $0x9100050e // add x14, x8,
+	WORD $0x8b0e18a0 // add x0, x5, x14, lsl #6
+	WORD $0x9100050e // add x14, x8, #1
 	WORD $0xeb0b011f // cmp x8, x11
-	WORD $0x91010339 // add x25, x25,
+	WORD $0x91010339 // add x25, x25, #64
 	WORD $0xaa0803f8 // mov x24, x8
 	WORD $0xad000c02 // stp q2, q3, [x0]
-	WORD $0xad010001 // stp q1, q0, [x0,
+	WORD $0xad010001 // stp q1, q0, [x0, #32]
 	WORD $0x54ffcdc0 // b.eq .LBB42_2
 	// .LBB42_38:
 	WORD $0xaa0e03e8 // mov x8, x14
 	WORD $0xb4000104 // cbz x4, .LBB42_40
 	WORD $0xaa1503ee // mov x14, x21
-	WORD $0x4ddfc9c4 // ld1r { v4.4s }, [x14],
+	WORD $0x4ddfc9c4 // ld1r { v4.4s }, [x14], #4
 	WORD $0xbd4001c0 // ldr s0, [x14]
 	WORD $0x4ea41c85 // mov v5.16b, v4.16b
 	WORD $0x4ea41c86 // mov v6.16b, v4.16b
 	WORD $0x4ea41c87 // mov v7.16b, v4.16b
 	WORD $0x14000006 // b .LBB42_41
 	// .LBB42_40:
-	WORD $0x6f00e404 // movi v4.2d,
-	WORD $0x2f00e400 // movi d0,
-	WORD $0x6f00e405 // movi v5.2d,
-	WORD $0x6f00e406 // movi v6.2d,
-	WORD $0x6f00e407 // movi v7.2d,
+	WORD $0x6f00e404 // movi v4.2d, #0000000000000000
+	WORD $0x2f00e400 // movi d0, #0000000000000000
+	WORD $0x6f00e405 // movi v5.2d, #0000000000000000
+	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
+	WORD $0x6f00e407 // movi v7.2d, #0000000000000000
 	// .LBB42_41:
 	WORD $0x4e040402 // dup v2.4s, v0.s[0]
-	WORD $0xf10000ff // cmp x7,
+	WORD $0xf10000ff // cmp x7, #0
 	WORD $0xaa1903ee // mov x14, x25
 	WORD $0xaa0703e0 // mov x0, x7
 	WORD $0xaa1003fa // mov x26, x16
@@ -5609,12 +5609,12 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x5400026d // b.le .LBB42_43
 	// .LBB42_42:
 	WORD $0x8b0e0182 // add x2, x12, x14
-	WORD $0xf1000400 // subs x0, x0,
+	WORD $0xf1000400 // subs x0, x0, #1
 	WORD $0x8b1301ce // add x14, x14, x19
 	WORD $0xad404450 // ldp q16, q17, [x2]
-	WORD $0xad414853 // ldp q19, q18, [x2,
-	WORD $0x91006342 // add x2, x26,
-	WORD $0x4ddfcb54 // ld1r { v20.4s }, [x26],
+	WORD $0xad414853 // ldp q19, q18, [x2, #32]
+	WORD $0x91006342 // add x2, x26, #24
+	WORD $0x4ddfcb54 // ld1r { v20.4s }, [x26], #4
 	WORD $0xbd400355 // ldr s21, [x26]
 	WORD $0xaa0203fa // mov x26, x2
 	WORD $0x4f951261 // fmla v1.4s, v19.4s, v21.s[0]
@@ -5629,59 +5629,59 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	// .LBB42_43:
 	WORD $0x8b18022e // add x14, x17, x24
 	WORD $0xb5fff944 // cbnz x4, .LBB42_36
-	WORD $0xd37ae5c0 // lsl x0, x14,
+	WORD $0xd37ae5c0 // lsl x0, x14, #6
 	WORD $0x8b18002e // add x14, x1, x24
-	WORD $0x8b0e1934 // add x20, x9, x14, lsl
+	WORD $0x8b0e1934 // add x20, x9, x14, lsl #6
 	WORD $0x8b000122 // add x2, x9, x0
 	WORD $0x8b0000a0 // add x0, x5, x0
-	WORD $0xad414052 // ldp q18, q16, [x2,
+	WORD $0xad414052 // ldp q18, q16, [x2, #32]
 	WORD $0xad404c51 // ldp q17, q19, [x2]
 	WORD $0x6e30dce7 // fmul v7.4s, v7.4s, v16.4s
 	WORD $0x6e32dcc6 // fmul v6.4s, v6.4s, v18.4s
 	WORD $0x6e31dc84 // fmul v4.4s, v4.4s, v17.4s
-	WORD $0xad414690 // ldp q16, q17, [x20,
+	WORD $0xad414690 // ldp q16, q17, [x20, #32]
 	WORD $0x6e33dca5 // fmul v5.4s, v5.4s, v19.4s
 	WORD $0xad404e92 // ldp q18, q19, [x20]
 	WORD $0x6e31dc00 // fmul v0.4s, v0.4s, v17.4s
 	WORD $0x6e30dc21 // fmul v1.4s, v1.4s, v16.4s
-	WORD $0xad011c06 // stp q6, q7, [x0,
+	WORD $0xad011c06 // stp q6, q7, [x0, #32]
 	WORD $0x6e33dc63 // fmul v3.4s, v3.4s, v19.4s
 	WORD $0x6e32dc42 // fmul v2.4s, v2.4s, v18.4s
 	WORD $0xad001404 // stp q4, q5, [x0]
 	WORD $0x17ffffba // b .LBB42_37
 	// .LBB42_45:
-	WORD $0x8b1118b9 // add x25, x5, x17, lsl
-	WORD $0x8b0118ba // add x26, x5, x1, lsl
+	WORD $0x8b1118b9 // add x25, x5, x17, lsl #6
+	WORD $0x8b0118ba // add x26, x5, x1, lsl #6
 	WORD $0xaa1f03fd // mov x29, xzr
 	WORD $0xaa1603fb // mov x27, x22
-	WORD $0x52800048 // mov w8,
+	WORD $0x52800048 // mov w8, #2
 	WORD $0x14000014 // b .LBB42_48
 	// .LBB42_46:
-	WORD $0xb24003ae // orr x14, x29,
-	WORD $0x8b0818a8 // add x8, x5, x8, lsl
-	WORD $0x8b1d1b42 // add x2, x26, x29, lsl
-	WORD $0x8b0e1b20 // add x0, x25, x14, lsl
+	WORD $0xb24003ae // orr x14, x29, #0x1
+	WORD $0x8b0818a8 // add x8, x5, x8, lsl #6
+	WORD $0x8b1d1b42 // add x2, x26, x29, lsl #6
+	WORD $0x8b0e1b20 // add x0, x25, x14, lsl #6
 	WORD $0xad005913 // stp q19, q22, [x8]
-	WORD $0xad015d15 // stp q21, q23, [x8,
+	WORD $0xad015d15 // stp q21, q23, [x8, #32]
 	WORD $0x8b0101c8 // add x8, x14, x1
 	WORD $0xad004410 // stp q16, q17, [x0]
-	WORD $0xad015012 // stp q18, q20, [x0,
+	WORD $0xad015012 // stp q18, q20, [x0, #32]
 	WORD $0xad001440 // stp q0, q5, [x2]
-	WORD $0xad011c46 // stp q6, q7, [x2,
+	WORD $0xad011c46 // stp q6, q7, [x2, #32]
 	// .LBB42_47:
-	WORD $0x8b0818ae // add x14, x5, x8, lsl
-	WORD $0x91000b08 // add x8, x24,
-	WORD $0x9102037b // add x27, x27,
+	WORD $0x8b0818ae // add x14, x5, x8, lsl #6
+	WORD $0x91000b08 // add x8, x24, #2
+	WORD $0x9102037b // add x27, x27, #128
 	WORD $0xeb0b011f // cmp x8, x11
 	WORD $0xaa1803fd // mov x29, x24
 	WORD $0xad0011c2 // stp q2, q4, [x14]
-	WORD $0xad0105c3 // stp q3, q1, [x14,
+	WORD $0xad0105c3 // stp q3, q1, [x14, #32]
 	WORD $0x54fff30c // b.gt .LBB42_34
 	// .LBB42_48:
 	WORD $0xaa0803f8 // mov x24, x8
 	WORD $0xb4000204 // cbz x4, .LBB42_50
 	WORD $0xaa1503e8 // mov x8, x21
-	WORD $0x4ddfc913 // ld1r { v19.4s }, [x8],
+	WORD $0x4ddfc913 // ld1r { v19.4s }, [x8], #4
 	WORD $0xbd400101 // ldr s1, [x8]
 	WORD $0x4e040420 // dup v0.4s, v1.s[0]
 	WORD $0x4eb31e76 // mov v22.16b, v19.16b
@@ -5696,22 +5696,22 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb31e74 // mov v20.16b, v19.16b
 	WORD $0x1400000e // b .LBB42_51
 	// .LBB42_50:
-	WORD $0x6f00e400 // movi v0.2d,
-	WORD $0x2f00e401 // movi d1,
-	WORD $0x6f00e405 // movi v5.2d,
-	WORD $0x6f00e406 // movi v6.2d,
-	WORD $0x6f00e407 // movi v7.2d,
-	WORD $0x6f00e413 // movi v19.2d,
-	WORD $0x6f00e416 // movi v22.2d,
-	WORD $0x6f00e415 // movi v21.2d,
-	WORD $0x6f00e417 // movi v23.2d,
-	WORD $0x6f00e410 // movi v16.2d,
-	WORD $0x6f00e411 // movi v17.2d,
-	WORD $0x6f00e412 // movi v18.2d,
-	WORD $0x6f00e414 // movi v20.2d,
+	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
+	WORD $0x2f00e401 // movi d1, #0000000000000000
+	WORD $0x6f00e405 // movi v5.2d, #0000000000000000
+	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
+	WORD $0x6f00e407 // movi v7.2d, #0000000000000000
+	WORD $0x6f00e413 // movi v19.2d, #0000000000000000
+	WORD $0x6f00e416 // movi v22.2d, #0000000000000000
+	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
+	WORD $0x6f00e417 // movi v23.2d, #0000000000000000
+	WORD $0x6f00e410 // movi v16.2d, #0000000000000000
+	WORD $0x6f00e411 // movi v17.2d, #0000000000000000
+	WORD $0x6f00e412 // movi v18.2d, #0000000000000000
+	WORD $0x6f00e414 // movi v20.2d, #0000000000000000
 	// .LBB42_51:
 	WORD $0x4e040422 // dup v2.4s, v1.s[0]
-	WORD $0xf10000ff // cmp x7,
+	WORD $0xf10000ff // cmp x7, #0
 	WORD $0xaa1b03e8 // mov x8, x27
 	WORD $0xaa0703ee // mov x14, x7
 	WORD $0xaa1003e0 // mov x0, x16
@@ -5721,14 +5721,14 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x5400038d // b.le .LBB42_53
 	// .LBB42_52:
 	WORD $0xaa0003e2 // mov x2, x0
-	WORD $0xf10005ce // subs x14, x14,
-	WORD $0x91006000 // add x0, x0,
-	WORD $0x4ddfc858 // ld1r { v24.4s }, [x2],
+	WORD $0xf10005ce // subs x14, x14, #1
+	WORD $0x91006000 // add x0, x0, #24
+	WORD $0x4ddfc858 // ld1r { v24.4s }, [x2], #4
 	WORD $0xbd400049 // ldr s9, [x2]
-	WORD $0xad7e6919 // ldp q25, q26, [x8,
-	WORD $0xad7f6d1c // ldp q28, q27, [x8,
+	WORD $0xad7e6919 // ldp q25, q26, [x8, #-64]
+	WORD $0xad7f6d1c // ldp q28, q27, [x8, #-32]
 	WORD $0xad40791d // ldp q29, q30, [x8]
-	WORD $0xad417d08 // ldp q8, q31, [x8,
+	WORD $0xad417d08 // ldp q8, q31, [x8, #32]
 	WORD $0x4e38cf56 // fmla v22.4s, v26.4s, v24.4s
 	WORD $0x4e38cf33 // fmla v19.4s, v25.4s, v24.4s
 	WORD $0x4e38cf95 // fmla v21.4s, v28.4s, v24.4s
@@ -5750,39 +5750,39 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	// .LBB42_53:
 	WORD $0x8b1103a8 // add x8, x29, x17
 	WORD $0xb5fff544 // cbnz x4, .LBB42_46
-	WORD $0xd37ae508 // lsl x8, x8,
-	WORD $0xb24003a0 // orr x0, x29,
+	WORD $0xd37ae508 // lsl x8, x8, #6
+	WORD $0xb24003a0 // orr x0, x29, #0x1
 	WORD $0x8b110002 // add x2, x0, x17
 	WORD $0x8b08012e // add x14, x9, x8
-	WORD $0xd37ae442 // lsl x2, x2,
+	WORD $0xd37ae442 // lsl x2, x2, #6
 	WORD $0x8b0800a8 // add x8, x5, x8
-	WORD $0xad4161d9 // ldp q25, q24, [x14,
+	WORD $0xad4161d9 // ldp q25, q24, [x14, #32]
 	WORD $0x6e38def7 // fmul v23.4s, v23.4s, v24.4s
 	WORD $0xad4061da // ldp q26, q24, [x14]
 	WORD $0x8b02012e // add x14, x9, x2
 	WORD $0x6e39deb5 // fmul v21.4s, v21.4s, v25.4s
 	WORD $0x8b0200a2 // add x2, x5, x2
 	WORD $0x6e38ded6 // fmul v22.4s, v22.4s, v24.4s
-	WORD $0xad4161d9 // ldp q25, q24, [x14,
+	WORD $0xad4161d9 // ldp q25, q24, [x14, #32]
 	WORD $0x6e3ade73 // fmul v19.4s, v19.4s, v26.4s
 	WORD $0xad4069db // ldp q27, q26, [x14]
 	WORD $0x8b0103ae // add x14, x29, x1
-	WORD $0xad015d15 // stp q21, q23, [x8,
+	WORD $0xad015d15 // stp q21, q23, [x8, #32]
 	WORD $0x6e38de94 // fmul v20.4s, v20.4s, v24.4s
 	WORD $0x6e39de52 // fmul v18.4s, v18.4s, v25.4s
-	WORD $0xd37ae5ce // lsl x14, x14,
+	WORD $0xd37ae5ce // lsl x14, x14, #6
 	WORD $0x6e3ade31 // fmul v17.4s, v17.4s, v26.4s
 	WORD $0x6e3bde10 // fmul v16.4s, v16.4s, v27.4s
 	WORD $0x8b0e0134 // add x20, x9, x14
 	WORD $0xad005913 // stp q19, q22, [x8]
 	WORD $0x8b010008 // add x8, x0, x1
-	WORD $0x8b081920 // add x0, x9, x8, lsl
+	WORD $0x8b081920 // add x0, x9, x8, lsl #6
 	WORD $0x8b0e00ae // add x14, x5, x14
-	WORD $0xad015052 // stp q18, q20, [x2,
+	WORD $0xad015052 // stp q18, q20, [x2, #32]
 	WORD $0xad405293 // ldp q19, q20, [x20]
-	WORD $0xad415692 // ldp q18, q21, [x20,
+	WORD $0xad415692 // ldp q18, q21, [x20, #32]
 	WORD $0xad004450 // stp q16, q17, [x2]
-	WORD $0xad414410 // ldp q16, q17, [x0,
+	WORD $0xad414410 // ldp q16, q17, [x0, #32]
 	WORD $0x6e33dc00 // fmul v0.4s, v0.4s, v19.4s
 	WORD $0x6e34dca5 // fmul v5.4s, v5.4s, v20.4s
 	WORD $0x6e32dcc6 // fmul v6.4s, v6.4s, v18.4s
@@ -5793,67 +5793,67 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6e33dc84 // fmul v4.4s, v4.4s, v19.4s
 	WORD $0x6e32dc42 // fmul v2.4s, v2.4s, v18.4s
 	WORD $0xad0015c0 // stp q0, q5, [x14]
-	WORD $0xad011dc6 // stp q6, q7, [x14,
+	WORD $0xad011dc6 // stp q6, q7, [x14, #32]
 	WORD $0x17ffff88 // b .LBB42_47
 	// .LBB42_55:
-	WORD $0xa94a4ff4 // ldp x20, x19, [sp,
-	WORD $0xf9402bfd // ldr x29, [sp,
-	WORD $0xa94957f6 // ldp x22, x21, [sp,
-	WORD $0xa9485ff8 // ldp x24, x23, [sp,
-	WORD $0xa94767fa // ldp x26, x25, [sp,
-	WORD $0xa9466ffe // ldp x30, x27, [sp,
-	WORD $0x6d4423e9 // ldp d9, d8, [sp,
-	WORD $0x6d432beb // ldp d11, d10, [sp,
-	WORD $0x6d4233ed // ldp d13, d12, [sp,
-	WORD $0x9102c3ff // add sp, sp,
+	WORD $0xa94a4ff4 // ldp x20, x19, [sp, #160]
+	WORD $0xf9402bfd // ldr x29, [sp, #80]
+	WORD $0xa94957f6 // ldp x22, x21, [sp, #144]
+	WORD $0xa9485ff8 // ldp x24, x23, [sp, #128]
+	WORD $0xa94767fa // ldp x26, x25, [sp, #112]
+	WORD $0xa9466ffe // ldp x30, x27, [sp, #96]
+	WORD $0x6d4423e9 // ldp d9, d8, [sp, #64]
+	WORD $0x6d432beb // ldp d11, d10, [sp, #48]
+	WORD $0x6d4233ed // ldp d13, d12, [sp, #32]
+	WORD $0x9102c3ff // add sp, sp, #176
 	WORD $0xd65f03c0 // ret
 
 	// product_times:
-	WORD $0xf9402c08 // ldr x8, [x0,
-	WORD $0xf100051f // cmp x8,
+	WORD $0xf9402c08 // ldr x8, [x0, #88]
+	WORD $0xf100051f // cmp x8, #1
 	WORD $0x540042cb // b.lt .LBB43_35
-	WORD $0x6db733ed // stp d13, d12, [sp,
-	WORD $0x6d012beb // stp d11, d10, [sp,
-	WORD $0x6d0223e9 // stp d9, d8, [sp,
-	WORD $0xf9001bfd // str x29, [sp,
-	WORD $0xa9046ffe // stp x30, x27, [sp,
-	WORD $0xa90567fa // stp x26, x25, [sp,
-	WORD $0xa9065ff8 // stp x24, x23, [sp,
-	WORD $0xa90757f6 // stp x22, x21, [sp,
-	WORD $0xa9084ff4 // stp x20, x19, [sp,
-	WORD $0xa942a80d // ldp x13, x10, [x0,
-	WORD $0x928000ab // mov x11,
-	WORD $0xf940300f // ldr x15, [x0,
-	WORD $0xf940280c // ldr x12, [x0,
-	WORD $0x52800021 // mov w1,
+	WORD $0x6db733ed // stp d13, d12, [sp, #-144]!
+	WORD $0x6d012beb // stp d11, d10, [sp, #16]
+	WORD $0x6d0223e9 // stp d9, d8, [sp, #32]
+	WORD $0xf9001bfd // str x29, [sp, #48]
+	WORD $0xa9046ffe // stp x30, x27, [sp, #64]
+	WORD $0xa90567fa // stp x26, x25, [sp, #80]
+	WORD $0xa9065ff8 // stp x24, x23, [sp, #96]
+	WORD $0xa90757f6 // stp x22, x21, [sp, #112]
+	WORD $0xa9084ff4 // stp x20, x19, [sp, #128]
+	WORD $0xa942a80d // ldp x13, x10, [x0, #40]
+	WORD $0x928000ab // mov x11, #-6
+	WORD $0xf940300f // ldr x15, [x0, #96]
+	WORD $0xf940280c // ldr x12, [x0, #80]
+	WORD $0x52800021 // mov w1, #1
 	WORD $0xaa1f03e9 // mov x9, xzr
-	WORD $0xd10005ae // sub x14, x13,
+	WORD $0xd10005ae // sub x14, x13, #1
 	WORD $0x9b0f7d53 // mul x19, x10, x15
-	WORD $0xd37ae547 // lsl x7, x10,
+	WORD $0xd37ae547 // lsl x7, x10, #6
 	WORD $0x9b0b3dcb // madd x11, x14, x11, x15
-	WORD $0x8b0c058f // add x15, x12, x12, lsl
+	WORD $0x8b0c058f // add x15, x12, x12, lsl #1
 	WORD $0x9b0a7d86 // mul x6, x12, x10
-	WORD $0xd37ae673 // lsl x19, x19,
-	WORD $0xf100117f // cmp x11,
+	WORD $0xd37ae673 // lsl x19, x19, #6
+	WORD $0xf100117f // cmp x11, #4
 	WORD $0x9a8ec1ad // csel x13, x13, x14, gt
-	WORD $0xd37df1ee // lsl x14, x15,
-	WORD $0x8b0d05b1 // add x17, x13, x13, lsl
-	WORD $0xa941900f // ldp x15, x4, [x0,
+	WORD $0xd37df1ee // lsl x14, x15, #3
+	WORD $0x8b0d05b1 // add x17, x13, x13, lsl #1
+	WORD $0xa941900f // ldp x15, x4, [x0, #24]
 	WORD $0x9b0d3dd0 // madd x16, x14, x13, x15
-	WORD $0xa9408005 // ldp x5, x0, [x0,
-	WORD $0xd37ffa23 // lsl x3, x17,
-	WORD $0xb37ffa21 // bfi x1, x17,
-	WORD $0xd37ae4c6 // lsl x6, x6,
+	WORD $0xa9408005 // ldp x5, x0, [x0, #8]
+	WORD $0xd37ffa23 // lsl x3, x17, #1
+	WORD $0xb37ffa21 // bfi x1, x17, #1, #63
+	WORD $0xd37ae4c6 // lsl x6, x6, #6
 	WORD $0x9b0a7c71 // mul x17, x3, x10
-	WORD $0x91000862 // add x2, x3,
-	WORD $0x91000c63 // add x3, x3,
-	WORD $0x91010014 // add x20, x0,
+	WORD $0x91000862 // add x2, x3, #2
+	WORD $0x91000c63 // add x3, x3, #3
+	WORD $0x91010014 // add x20, x0, #64
 	WORD $0x9b0a7c21 // mul x1, x1, x10
 	WORD $0x9b0a7c42 // mul x2, x2, x10
 	WORD $0x9b0a7c63 // mul x3, x3, x10
 	WORD $0x14000008 // b .LBB43_3
 	// .LBB43_2:
-	WORD $0x91000529 // add x9, x9,
+	WORD $0x91000529 // add x9, x9, #1
 	WORD $0x8b1300a5 // add x5, x5, x19
 	WORD $0x8b130084 // add x4, x4, x19
 	WORD $0xeb08013f // cmp x9, x8
@@ -5861,97 +5861,97 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8b060294 // add x20, x20, x6
 	WORD $0x54003bc0 // b.eq .LBB43_34
 	// .LBB43_3:
-	WORD $0xf100055f // cmp x10,
+	WORD $0xf100055f // cmp x10, #1
 	WORD $0x5400174b // b.lt .LBB43_13
 	WORD $0xaa1f03f5 // mov x21, xzr
 	WORD $0xaa0003f6 // mov x22, x0
-	WORD $0x52800038 // mov w24,
+	WORD $0x52800038 // mov w24, #1
 	WORD $0x14000005 // b .LBB43_6
 	// .LBB43_5:
 	WORD $0xeb0a02bf // cmp x21, x10
-	WORD $0x910006b8 // add x24, x21,
-	WORD $0x910102d6 // add x22, x22,
+	WORD $0x910006b8 // add x24, x21, #1
+	WORD $0x910102d6 // add x22, x22, #64
 	WORD $0x54001640 // b.eq .LBB43_13
 	// .LBB43_6:
-	WORD $0xf10005bf // cmp x13,
+	WORD $0xf10005bf // cmp x13, #1
 	WORD $0xaa1503f7 // mov x23, x21
 	WORD $0xaa1803f5 // mov x21, x24
 	WORD $0x54ffff2b // b.lt .LBB43_5
 	WORD $0xaa1f03f9 // mov x25, xzr
-	WORD $0x5280003a // mov w26,
+	WORD $0x5280003a // mov w26, #1
 	WORD $0x14000069 // b .LBB43_10
 	// .LBB43_8:
-	WORD $0x6f00e404 // movi v4.2d,
-	WORD $0x6f00e405 // movi v5.2d,
-	WORD $0x6f00e406 // movi v6.2d,
-	WORD $0x6f00e407 // movi v7.2d,
-	WORD $0x6f00e410 // movi v16.2d,
-	WORD $0x6f00e411 // movi v17.2d,
-	WORD $0x6f00e412 // movi v18.2d,
-	WORD $0x6f00e413 // movi v19.2d,
-	WORD $0x6f00e414 // movi v20.2d,
-	WORD $0x6f00e415 // movi v21.2d,
-	WORD $0x6f00e416 // movi v22.2d,
-	WORD $0x6f00e417 // movi v23.2d,
-	WORD $0x6f00e418 // movi v24.2d,
-	WORD $0x6f00e419 // movi v25.2d,
-	WORD $0x6f00e41a // movi v26.2d,
-	WORD $0x6f00e41b // movi v27.2d,
-	WORD $0x6f00e41c // movi v28.2d,
-	WORD $0x6f00e41d // movi v29.2d,
-	WORD $0x6f00e41e // movi v30.2d,
-	WORD $0x6f00e41f // movi v31.2d,
+	WORD $0x6f00e404 // movi v4.2d, #0000000000000000
+	WORD $0x6f00e405 // movi v5.2d, #0000000000000000
+	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
+	WORD $0x6f00e407 // movi v7.2d, #0000000000000000
+	WORD $0x6f00e410 // movi v16.2d, #0000000000000000
+	WORD $0x6f00e411 // movi v17.2d, #0000000000000000
+	WORD $0x6f00e412 // movi v18.2d, #0000000000000000
+	WORD $0x6f00e413 // movi v19.2d, #0000000000000000
+	WORD $0x6f00e414 // movi v20.2d, #0000000000000000
+	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
+	WORD $0x6f00e416 // movi v22.2d, #0000000000000000
+	WORD $0x6f00e417 // movi v23.2d, #0000000000000000
+	WORD $0x6f00e418 // movi v24.2d, #0000000000000000
+	WORD $0x6f00e419 // movi v25.2d, #0000000000000000
+	WORD $0x6f00e41a // movi v26.2d, #0000000000000000
+	WORD $0x6f00e41b // movi v27.2d, #0000000000000000
+	WORD $0x6f00e41c // movi v28.2d, #0000000000000000
+	WORD $0x6f00e41d // movi v29.2d, #0000000000000000
+	WORD $0x6f00e41e // movi v30.2d, #0000000000000000
+	WORD $0x6f00e41f // movi v31.2d, #0000000000000000
 	// .LBB43_9:
-	WORD $0x8b19073a // add x26, x25, x25, lsl
-	WORD $0x5280003d // mov w29,
+	WORD $0x8b19073a // add x26, x25, x25, lsl #1
+	WORD $0x5280003d // mov w29, #1
 	WORD $0xeb0d031f // cmp x24, x13
-	WORD $0xd37ffb59 // lsl x25, x26,
-	WORD $0xb37ffb5d // bfi x29, x26,
+	WORD $0xd37ffb59 // lsl x25, x26, #1
+	WORD $0xb37ffb5d // bfi x29, x26, #1, #63
 	WORD $0x9b0a5f3b // madd x27, x25, x10, x23
 	WORD $0x9b0a5fbd // madd x29, x29, x10, x23
-	WORD $0xd37ae77b // lsl x27, x27,
+	WORD $0xd37ae77b // lsl x27, x27, #6
 	WORD $0x8b1b009a // add x26, x4, x27
-	WORD $0xad41234b // ldp q11, q8, [x26,
+	WORD $0xad41234b // ldp q11, q8, [x26, #32]
 	WORD $0xad402b49 // ldp q9, q10, [x26]
 	WORD $0x8b1b00ba // add x26, x5, x27
-	WORD $0xd37ae7bb // lsl x27, x29,
+	WORD $0xd37ae7bb // lsl x27, x29, #6
 	WORD $0x6e28dfff // fmul v31.4s, v31.4s, v8.4s
 	WORD $0x6e2bdfde // fmul v30.4s, v30.4s, v11.4s
 	WORD $0x6e29df9c // fmul v28.4s, v28.4s, v9.4s
 	WORD $0x6e2adfbd // fmul v29.4s, v29.4s, v10.4s
 	WORD $0x8b1b009d // add x29, x4, x27
 	WORD $0x8b1b00bb // add x27, x5, x27
-	WORD $0xad017f5e // stp q30, q31, [x26,
+	WORD $0xad017f5e // stp q30, q31, [x26, #32]
 	WORD $0xad00775c // stp q28, q29, [x26]
-	WORD $0x91000b3a // add x26, x25,
-	WORD $0xad4173bf // ldp q31, q28, [x29,
+	WORD $0x91000b3a // add x26, x25, #2
+	WORD $0xad4173bf // ldp q31, q28, [x29, #32]
 	WORD $0x9b0a5f5a // madd x26, x26, x10, x23
 	WORD $0xad407bbd // ldp q29, q30, [x29]
 	WORD $0x6e3cdf7b // fmul v27.4s, v27.4s, v28.4s
 	WORD $0x6e3fdf5a // fmul v26.4s, v26.4s, v31.4s
 	WORD $0x6e3ddf18 // fmul v24.4s, v24.4s, v29.4s
 	WORD $0x6e3edf39 // fmul v25.4s, v25.4s, v30.4s
-	WORD $0xd37ae75a // lsl x26, x26,
-	WORD $0xad016f7a // stp q26, q27, [x27,
+	WORD $0xd37ae75a // lsl x26, x26, #6
+	WORD $0xad016f7a // stp q26, q27, [x27, #32]
 	WORD $0x8b1a009d // add x29, x4, x26
 	WORD $0x8b1a00ba // add x26, x5, x26
 	WORD $0xad006778 // stp q24, q25, [x27]
-	WORD $0x91000f3b // add x27, x25,
-	WORD $0xad4163bb // ldp q27, q24, [x29,
+	WORD $0x91000f3b // add x27, x25, #3
+	WORD $0xad4163bb // ldp q27, q24, [x29, #32]
 	WORD $0x9b0a5f7b // madd x27, x27, x10, x23
 	WORD $0xad406bb9 // ldp q25, q26, [x29]
 	WORD $0x6e38def7 // fmul v23.4s, v23.4s, v24.4s
 	WORD $0x6e3bded6 // fmul v22.4s, v22.4s, v27.4s
 	WORD $0x6e39de94 // fmul v20.4s, v20.4s, v25.4s
 	WORD $0x6e3adeb5 // fmul v21.4s, v21.4s, v26.4s
-	WORD $0xd37ae77b // lsl x27, x27,
-	WORD $0xad015f56 // stp q22, q23, [x26,
+	WORD $0xd37ae77b // lsl x27, x27, #6
+	WORD $0xad015f56 // stp q22, q23, [x26, #32]
 	WORD $0x8b1b009d // add x29, x4, x27
 	WORD $0x8b1b00bb // add x27, x5, x27
 	WORD $0xad005754 // stp q20, q21, [x26]
-	WORD $0x9100133a // add x26, x25,
-	WORD $0x91001739 // add x25, x25,
-	WORD $0xad4153b7 // ldp q23, q20, [x29,
+	WORD $0x9100133a // add x26, x25, #4
+	WORD $0x91001739 // add x25, x25, #5
+	WORD $0xad4153b7 // ldp q23, q20, [x29, #32]
 	WORD $0x9b0a5f5a // madd x26, x26, x10, x23
 	WORD $0xad405bb5 // ldp q21, q22, [x29]
 	WORD $0x9b0a5f39 // madd x25, x25, x10, x23
@@ -5959,13 +5959,13 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6e37de52 // fmul v18.4s, v18.4s, v23.4s
 	WORD $0x6e35de10 // fmul v16.4s, v16.4s, v21.4s
 	WORD $0x6e36de31 // fmul v17.4s, v17.4s, v22.4s
-	WORD $0xd37ae75a // lsl x26, x26,
-	WORD $0xad014f72 // stp q18, q19, [x27,
+	WORD $0xd37ae75a // lsl x26, x26, #6
+	WORD $0xad014f72 // stp q18, q19, [x27, #32]
 	WORD $0x8b1a009d // add x29, x4, x26
-	WORD $0xd37ae739 // lsl x25, x25,
+	WORD $0xd37ae739 // lsl x25, x25, #6
 	WORD $0xad004770 // stp q16, q17, [x27]
 	WORD $0x8b1a00ba // add x26, x5, x26
-	WORD $0xad4143b3 // ldp q19, q16, [x29,
+	WORD $0xad4143b3 // ldp q19, q16, [x29, #32]
 	WORD $0x8b19009b // add x27, x4, x25
 	WORD $0xad404bb1 // ldp q17, q18, [x29]
 	WORD $0x8b1900b9 // add x25, x5, x25
@@ -5973,56 +5973,56 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6e33dcc6 // fmul v6.4s, v6.4s, v19.4s
 	WORD $0x6e31dc84 // fmul v4.4s, v4.4s, v17.4s
 	WORD $0x6e32dca5 // fmul v5.4s, v5.4s, v18.4s
-	WORD $0xad011f46 // stp q6, q7, [x26,
+	WORD $0xad011f46 // stp q6, q7, [x26, #32]
 	WORD $0xad001744 // stp q4, q5, [x26]
-	WORD $0x9100071a // add x26, x24,
-	WORD $0xad411764 // ldp q4, q5, [x27,
+	WORD $0x9100071a // add x26, x24, #1
+	WORD $0xad411764 // ldp q4, q5, [x27, #32]
 	WORD $0x6e24dc63 // fmul v3.4s, v3.4s, v4.4s
 	WORD $0xad401b64 // ldp q4, q6, [x27]
 	WORD $0x6e25dc42 // fmul v2.4s, v2.4s, v5.4s
 	WORD $0x6e24dc00 // fmul v0.4s, v0.4s, v4.4s
 	WORD $0x6e26dc21 // fmul v1.4s, v1.4s, v6.4s
-	WORD $0xad010b23 // stp q3, q2, [x25,
+	WORD $0xad010b23 // stp q3, q2, [x25, #32]
 	WORD $0xad000720 // stp q0, q1, [x25]
 	WORD $0xaa1803f9 // mov x25, x24
 	WORD $0x54fff1c0 // b.eq .LBB43_5
 	// .LBB43_10:
-	WORD $0x6f00e400 // movi v0.2d,
-	WORD $0x6f00e401 // movi v1.2d,
-	WORD $0xf100059f // cmp x12,
-	WORD $0x6f00e403 // movi v3.2d,
-	WORD $0x6f00e402 // movi v2.2d,
+	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
+	WORD $0x6f00e401 // movi v1.2d, #0000000000000000
+	WORD $0xf100059f // cmp x12, #1
+	WORD $0x6f00e403 // movi v3.2d, #0000000000000000
+	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
 	WORD $0xaa1a03f8 // mov x24, x26
 	WORD $0x54fff24b // b.lt .LBB43_8
 	WORD $0x9b0e3f3a // madd x26, x25, x14, x15
-	WORD $0x6f00e404 // movi v4.2d,
-	WORD $0x6f00e405 // movi v5.2d,
-	WORD $0x6f00e406 // movi v6.2d,
-	WORD $0x6f00e407 // movi v7.2d,
-	WORD $0x6f00e410 // movi v16.2d,
-	WORD $0x6f00e411 // movi v17.2d,
+	WORD $0x6f00e404 // movi v4.2d, #0000000000000000
+	WORD $0x6f00e405 // movi v5.2d, #0000000000000000
+	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
+	WORD $0x6f00e407 // movi v7.2d, #0000000000000000
+	WORD $0x6f00e410 // movi v16.2d, #0000000000000000
+	WORD $0x6f00e411 // movi v17.2d, #0000000000000000
 	WORD $0xaa1603fb // mov x27, x22
 	WORD $0xaa0c03fd // mov x29, x12
-	WORD $0x6f00e412 // movi v18.2d,
-	WORD $0x6f00e413 // movi v19.2d,
-	WORD $0x6f00e414 // movi v20.2d,
-	WORD $0x6f00e415 // movi v21.2d,
-	WORD $0x6f00e416 // movi v22.2d,
-	WORD $0x6f00e417 // movi v23.2d,
-	WORD $0x6f00e418 // movi v24.2d,
-	WORD $0x6f00e419 // movi v25.2d,
-	WORD $0x6f00e41a // movi v26.2d,
-	WORD $0x6f00e41b // movi v27.2d,
-	WORD $0x6f00e41c // movi v28.2d,
-	WORD $0x6f00e41d // movi v29.2d,
-	WORD $0x6f00e41e // movi v30.2d,
-	WORD $0x6f00e41f // movi v31.2d,
+	WORD $0x6f00e412 // movi v18.2d, #0000000000000000
+	WORD $0x6f00e413 // movi v19.2d, #0000000000000000
+	WORD $0x6f00e414 // movi v20.2d, #0000000000000000
+	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
+	WORD $0x6f00e416 // movi v22.2d, #0000000000000000
+	WORD $0x6f00e417 // movi v23.2d, #0000000000000000
+	WORD $0x6f00e418 // movi v24.2d, #0000000000000000
+	WORD $0x6f00e419 // movi v25.2d, #0000000000000000
+	WORD $0x6f00e41a // movi v26.2d, #0000000000000000
+	WORD $0x6f00e41b // movi v27.2d, #0000000000000000
+	WORD $0x6f00e41c // movi v28.2d, #0000000000000000
+	WORD $0x6f00e41d // movi v29.2d, #0000000000000000
+	WORD $0x6f00e41e // movi v30.2d, #0000000000000000
+	WORD $0x6f00e41f // movi v31.2d, #0000000000000000
 	// .LBB43_12:
 	WORD $0xaa1a03fe // mov x30, x26
-	WORD $0xad412369 // ldp q9, q8, [x27,
+	WORD $0xad412369 // ldp q9, q8, [x27, #32]
 	WORD $0xad402f6a // ldp q10, q11, [x27]
-	WORD $0xf10007bd // subs x29, x29,
-	WORD $0x4ddfcbcc // ld1r { v12.4s }, [x30],
+	WORD $0xf10007bd // subs x29, x29, #1
+	WORD $0x4ddfcbcc // ld1r { v12.4s }, [x30], #4
 	WORD $0xbd4003cd // ldr s13, [x30]
 	WORD $0x8b07037b // add x27, x27, x7
 	WORD $0x4f8d111b // fmla v27.4s, v8.4s, v13.s[0]
@@ -6033,7 +6033,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e2ccd1f // fmla v31.4s, v8.4s, v12.4s
 	WORD $0x4f8d1179 // fmla v25.4s, v11.4s, v13.s[0]
 	WORD $0x4f8d1158 // fmla v24.4s, v10.4s, v13.s[0]
-	WORD $0x2d41374c // ldp s12, s13, [x26,
+	WORD $0x2d41374c // ldp s12, s13, [x26, #8]
 	WORD $0x4f8c1136 // fmla v22.4s, v9.4s, v12.s[0]
 	WORD $0x4f8c1175 // fmla v21.4s, v11.4s, v12.s[0]
 	WORD $0x4f8c1154 // fmla v20.4s, v10.4s, v12.s[0]
@@ -6042,8 +6042,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4f8d1171 // fmla v17.4s, v11.4s, v13.s[0]
 	WORD $0x4f8d1150 // fmla v16.4s, v10.4s, v13.s[0]
 	WORD $0x4f8d1113 // fmla v19.4s, v8.4s, v13.s[0]
-	WORD $0x2d42374c // ldp s12, s13, [x26,
-	WORD $0x9100635a // add x26, x26,
+	WORD $0x2d42374c // ldp s12, s13, [x26, #16]
+	WORD $0x9100635a // add x26, x26, #24
 	WORD $0x4f8c1126 // fmla v6.4s, v9.4s, v12.s[0]
 	WORD $0x4f8c1165 // fmla v5.4s, v11.4s, v12.s[0]
 	WORD $0x4f8c1144 // fmla v4.4s, v10.4s, v12.s[0]
@@ -6055,49 +6055,49 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x54fffbc1 // b.ne .LBB43_12
 	WORD $0x17ffff6b // b .LBB43_9
 	// .LBB43_13:
-	WORD $0xf100117f // cmp x11,
+	WORD $0xf100117f // cmp x11, #4
 	WORD $0x54ffe7ac // b.gt .LBB43_2
-	WORD $0xf100097f // cmp x11,
+	WORD $0xf100097f // cmp x11, #2
 	WORD $0x54000dad // b.le .LBB43_21
-	WORD $0xf100055f // cmp x10,
+	WORD $0xf100055f // cmp x10, #1
 	WORD $0x54ffe72b // b.lt .LBB43_2
 	WORD $0xaa1f03f7 // mov x23, xzr
 	WORD $0xaa0003f5 // mov x21, x0
-	WORD $0x52800038 // mov w24,
+	WORD $0x52800038 // mov w24, #1
 	WORD $0x14000036 // b .LBB43_18
 	// .LBB43_17:
 	WORD $0x8b170238 // add x24, x17, x23
 	WORD $0xeb0a02df // cmp x22, x10
-	WORD $0x910102b5 // add x21, x21,
-	WORD $0xd37ae718 // lsl x24, x24,
+	WORD $0x910102b5 // add x21, x21, #64
+	WORD $0xd37ae718 // lsl x24, x24, #6
 	WORD $0x8b180099 // add x25, x4, x24
 	WORD $0x8b1800b8 // add x24, x5, x24
 	WORD $0xad406738 // ldp q24, q25, [x25]
 	WORD $0x6e38ded6 // fmul v22.4s, v22.4s, v24.4s
-	WORD $0xad41633a // ldp q26, q24, [x25,
+	WORD $0xad41633a // ldp q26, q24, [x25, #32]
 	WORD $0x6e39deb5 // fmul v21.4s, v21.4s, v25.4s
 	WORD $0x8b170039 // add x25, x1, x23
-	WORD $0xd37ae739 // lsl x25, x25,
+	WORD $0xd37ae739 // lsl x25, x25, #6
 	WORD $0x6e38def7 // fmul v23.4s, v23.4s, v24.4s
 	WORD $0x6e3ade94 // fmul v20.4s, v20.4s, v26.4s
 	WORD $0xad005716 // stp q22, q21, [x24]
-	WORD $0xad015f14 // stp q20, q23, [x24,
+	WORD $0xad015f14 // stp q20, q23, [x24, #32]
 	WORD $0x8b190098 // add x24, x4, x25
 	WORD $0xad405714 // ldp q20, q21, [x24]
 	WORD $0x6e34de52 // fmul v18.4s, v18.4s, v20.4s
-	WORD $0xad415316 // ldp q22, q20, [x24,
+	WORD $0xad415316 // ldp q22, q20, [x24, #32]
 	WORD $0x6e35de31 // fmul v17.4s, v17.4s, v21.4s
 	WORD $0x8b1900b8 // add x24, x5, x25
 	WORD $0x8b170059 // add x25, x2, x23
-	WORD $0xd37ae739 // lsl x25, x25,
+	WORD $0xd37ae739 // lsl x25, x25, #6
 	WORD $0x8b170077 // add x23, x3, x23
 	WORD $0x6e34de73 // fmul v19.4s, v19.4s, v20.4s
 	WORD $0x6e36de10 // fmul v16.4s, v16.4s, v22.4s
-	WORD $0xd37ae6f7 // lsl x23, x23,
+	WORD $0xd37ae6f7 // lsl x23, x23, #6
 	WORD $0xad004712 // stp q18, q17, [x24]
-	WORD $0xad014f10 // stp q16, q19, [x24,
+	WORD $0xad014f10 // stp q16, q19, [x24, #32]
 	WORD $0x8b190098 // add x24, x4, x25
-	WORD $0xad414313 // ldp q19, q16, [x24,
+	WORD $0xad414313 // ldp q19, q16, [x24, #32]
 	WORD $0xad404b11 // ldp q17, q18, [x24]
 	WORD $0x8b1900b8 // add x24, x5, x25
 	WORD $0x8b170099 // add x25, x4, x23
@@ -6106,48 +6106,48 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6e33dcc6 // fmul v6.4s, v6.4s, v19.4s
 	WORD $0x6e31dc84 // fmul v4.4s, v4.4s, v17.4s
 	WORD $0x6e32dca5 // fmul v5.4s, v5.4s, v18.4s
-	WORD $0xad011f06 // stp q6, q7, [x24,
+	WORD $0xad011f06 // stp q6, q7, [x24, #32]
 	WORD $0xad001704 // stp q4, q5, [x24]
-	WORD $0x910006d8 // add x24, x22,
-	WORD $0xad411724 // ldp q4, q5, [x25,
+	WORD $0x910006d8 // add x24, x22, #1
+	WORD $0xad411724 // ldp q4, q5, [x25, #32]
 	WORD $0x6e24dc63 // fmul v3.4s, v3.4s, v4.4s
 	WORD $0xad401b24 // ldp q4, q6, [x25]
 	WORD $0x6e25dc42 // fmul v2.4s, v2.4s, v5.4s
 	WORD $0x6e24dc00 // fmul v0.4s, v0.4s, v4.4s
 	WORD $0x6e26dc21 // fmul v1.4s, v1.4s, v6.4s
-	WORD $0xad010ae3 // stp q3, q2, [x23,
+	WORD $0xad010ae3 // stp q3, q2, [x23, #32]
 	WORD $0xad0006e0 // stp q0, q1, [x23]
 	WORD $0xaa1603f7 // mov x23, x22
 	WORD $0x54ffe000 // b.eq .LBB43_2
 	// .LBB43_18:
-	WORD $0x6f00e400 // movi v0.2d,
-	WORD $0x6f00e401 // movi v1.2d,
-	WORD $0xf100059f // cmp x12,
-	WORD $0x6f00e403 // movi v3.2d,
-	WORD $0x6f00e402 // movi v2.2d,
+	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
+	WORD $0x6f00e401 // movi v1.2d, #0000000000000000
+	WORD $0xf100059f // cmp x12, #1
+	WORD $0x6f00e403 // movi v3.2d, #0000000000000000
+	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
 	WORD $0xaa1803f6 // mov x22, x24
-	WORD $0x6f00e404 // movi v4.2d,
-	WORD $0x6f00e405 // movi v5.2d,
-	WORD $0x6f00e406 // movi v6.2d,
-	WORD $0x6f00e407 // movi v7.2d,
-	WORD $0x6f00e412 // movi v18.2d,
-	WORD $0x6f00e411 // movi v17.2d,
-	WORD $0x6f00e410 // movi v16.2d,
-	WORD $0x6f00e413 // movi v19.2d,
-	WORD $0x6f00e416 // movi v22.2d,
-	WORD $0x6f00e415 // movi v21.2d,
-	WORD $0x6f00e414 // movi v20.2d,
-	WORD $0x6f00e417 // movi v23.2d,
+	WORD $0x6f00e404 // movi v4.2d, #0000000000000000
+	WORD $0x6f00e405 // movi v5.2d, #0000000000000000
+	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
+	WORD $0x6f00e407 // movi v7.2d, #0000000000000000
+	WORD $0x6f00e412 // movi v18.2d, #0000000000000000
+	WORD $0x6f00e411 // movi v17.2d, #0000000000000000
+	WORD $0x6f00e410 // movi v16.2d, #0000000000000000
+	WORD $0x6f00e413 // movi v19.2d, #0000000000000000
+	WORD $0x6f00e416 // movi v22.2d, #0000000000000000
+	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
+	WORD $0x6f00e414 // movi v20.2d, #0000000000000000
+	WORD $0x6f00e417 // movi v23.2d, #0000000000000000
 	WORD $0x54fff72b // b.lt .LBB43_17
 	WORD $0xaa1503f8 // mov x24, x21
 	WORD $0xaa0c03f9 // mov x25, x12
 	WORD $0xaa1003fa // mov x26, x16
 	// .LBB43_20:
 	WORD $0xaa1a03fb // mov x27, x26
-	WORD $0xad416319 // ldp q25, q24, [x24,
+	WORD $0xad416319 // ldp q25, q24, [x24, #32]
 	WORD $0xad406f1a // ldp q26, q27, [x24]
-	WORD $0xf1000739 // subs x25, x25,
-	WORD $0x4ddfcb7c // ld1r { v28.4s }, [x27],
+	WORD $0xf1000739 // subs x25, x25, #1
+	WORD $0x4ddfcb7c // ld1r { v28.4s }, [x27], #4
 	WORD $0xbd40037d // ldr s29, [x27]
 	WORD $0x8b070318 // add x24, x24, x7
 	WORD $0x4f9d1313 // fmla v19.4s, v24.4s, v29.s[0]
@@ -6158,8 +6158,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e3ccf17 // fmla v23.4s, v24.4s, v28.4s
 	WORD $0x4f9d1371 // fmla v17.4s, v27.4s, v29.s[0]
 	WORD $0x4f9d1352 // fmla v18.4s, v26.4s, v29.s[0]
-	WORD $0x2d41775c // ldp s28, s29, [x26,
-	WORD $0x9100635a // add x26, x26,
+	WORD $0x2d41775c // ldp s28, s29, [x26, #8]
+	WORD $0x9100635a // add x26, x26, #24
 	WORD $0x4f9c1326 // fmla v6.4s, v25.4s, v28.s[0]
 	WORD $0x4f9c1365 // fmla v5.4s, v27.4s, v28.s[0]
 	WORD $0x4f9c1344 // fmla v4.4s, v26.4s, v28.s[0]
@@ -6171,25 +6171,25 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x54fffce1 // b.ne .LBB43_20
 	WORD $0x17ffff9b // b .LBB43_17
 	// .LBB43_21:
-	WORD $0xf100095f // cmp x10,
+	WORD $0xf100095f // cmp x10, #2
 	WORD $0x540008aa // b.ge .LBB43_29
 	WORD $0xaa1f03f5 // mov x21, xzr
 	// .LBB43_23:
 	WORD $0xeb0a02bf // cmp x21, x10
 	WORD $0x54ffd94a // b.ge .LBB43_2
-	WORD $0xd37ae6b6 // lsl x22, x21,
-	WORD $0xb24002b8 // orr x24, x21,
+	WORD $0xd37ae6b6 // lsl x22, x21, #6
+	WORD $0xb24002b8 // orr x24, x21, #0x1
 	WORD $0x1400001e // b .LBB43_26
 	// .LBB43_25:
 	WORD $0x8b150238 // add x24, x17, x21
 	WORD $0x8b150035 // add x21, x1, x21
 	WORD $0xeb0a02ff // cmp x23, x10
-	WORD $0xd37ae718 // lsl x24, x24,
-	WORD $0xd37ae6b5 // lsl x21, x21,
-	WORD $0x910102d6 // add x22, x22,
+	WORD $0xd37ae718 // lsl x24, x24, #6
+	WORD $0xd37ae6b5 // lsl x21, x21, #6
+	WORD $0x910102d6 // add x22, x22, #64
 	WORD $0x8b180099 // add x25, x4, x24
 	WORD $0x8b1800b8 // add x24, x5, x24
-	WORD $0xad414333 // ldp q19, q16, [x25,
+	WORD $0xad414333 // ldp q19, q16, [x25, #32]
 	WORD $0xad404b31 // ldp q17, q18, [x25]
 	WORD $0x8b150099 // add x25, x4, x21
 	WORD $0x8b1500b5 // add x21, x5, x21
@@ -6197,42 +6197,42 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6e33dcc6 // fmul v6.4s, v6.4s, v19.4s
 	WORD $0x6e31dc84 // fmul v4.4s, v4.4s, v17.4s
 	WORD $0x6e32dca5 // fmul v5.4s, v5.4s, v18.4s
-	WORD $0xad011f06 // stp q6, q7, [x24,
+	WORD $0xad011f06 // stp q6, q7, [x24, #32]
 	WORD $0xad001704 // stp q4, q5, [x24]
-	WORD $0x910006f8 // add x24, x23,
-	WORD $0xad411724 // ldp q4, q5, [x25,
+	WORD $0x910006f8 // add x24, x23, #1
+	WORD $0xad411724 // ldp q4, q5, [x25, #32]
 	WORD $0x6e24dc63 // fmul v3.4s, v3.4s, v4.4s
 	WORD $0xad401b24 // ldp q4, q6, [x25]
 	WORD $0x6e25dc42 // fmul v2.4s, v2.4s, v5.4s
 	WORD $0x6e24dc00 // fmul v0.4s, v0.4s, v4.4s
 	WORD $0x6e26dc21 // fmul v1.4s, v1.4s, v6.4s
-	WORD $0xad010aa3 // stp q3, q2, [x21,
+	WORD $0xad010aa3 // stp q3, q2, [x21, #32]
 	WORD $0xad0006a0 // stp q0, q1, [x21]
 	WORD $0xaa1703f5 // mov x21, x23
 	WORD $0x54ffd540 // b.eq .LBB43_2
 	// .LBB43_26:
-	WORD $0x6f00e400 // movi v0.2d,
-	WORD $0x6f00e401 // movi v1.2d,
-	WORD $0xf100059f // cmp x12,
-	WORD $0x6f00e403 // movi v3.2d,
-	WORD $0x6f00e402 // movi v2.2d,
+	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
+	WORD $0x6f00e401 // movi v1.2d, #0000000000000000
+	WORD $0xf100059f // cmp x12, #1
+	WORD $0x6f00e403 // movi v3.2d, #0000000000000000
+	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
 	WORD $0xaa1803f7 // mov x23, x24
-	WORD $0x6f00e404 // movi v4.2d,
-	WORD $0x6f00e405 // movi v5.2d,
-	WORD $0x6f00e406 // movi v6.2d,
-	WORD $0x6f00e407 // movi v7.2d,
+	WORD $0x6f00e404 // movi v4.2d, #0000000000000000
+	WORD $0x6f00e405 // movi v5.2d, #0000000000000000
+	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
+	WORD $0x6f00e407 // movi v7.2d, #0000000000000000
 	WORD $0x54fffb2b // b.lt .LBB43_25
 	WORD $0xaa1603f8 // mov x24, x22
 	WORD $0xaa0c03f9 // mov x25, x12
 	WORD $0xaa1003fa // mov x26, x16
 	// .LBB43_28:
 	WORD $0x8b18001b // add x27, x0, x24
-	WORD $0xf1000739 // subs x25, x25,
+	WORD $0xf1000739 // subs x25, x25, #1
 	WORD $0x8b070318 // add x24, x24, x7
 	WORD $0xad404770 // ldp q16, q17, [x27]
-	WORD $0xad414b73 // ldp q19, q18, [x27,
-	WORD $0x9100635b // add x27, x26,
-	WORD $0x4ddfcb54 // ld1r { v20.4s }, [x26],
+	WORD $0xad414b73 // ldp q19, q18, [x27, #32]
+	WORD $0x9100635b // add x27, x26, #24
+	WORD $0x4ddfcb54 // ld1r { v20.4s }, [x26], #4
 	WORD $0xbd400355 // ldr s21, [x26]
 	WORD $0xaa1b03fa // mov x26, x27
 	WORD $0x4f951263 // fmla v3.4s, v19.4s, v21.s[0]
@@ -6248,29 +6248,29 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	// .LBB43_29:
 	WORD $0xaa1f03f7 // mov x23, xzr
 	WORD $0xaa1403f6 // mov x22, x20
-	WORD $0x52800058 // mov w24,
+	WORD $0x52800058 // mov w24, #2
 	WORD $0x14000037 // b .LBB43_31
 	// .LBB43_30:
 	WORD $0x8b1102f8 // add x24, x23, x17
-	WORD $0x910202d6 // add x22, x22,
-	WORD $0xd37ae718 // lsl x24, x24,
+	WORD $0x910202d6 // add x22, x22, #128
+	WORD $0xd37ae718 // lsl x24, x24, #6
 	WORD $0x8b180099 // add x25, x4, x24
 	WORD $0x8b1800b8 // add x24, x5, x24
 	WORD $0xad406738 // ldp q24, q25, [x25]
 	WORD $0x6e38ded6 // fmul v22.4s, v22.4s, v24.4s
-	WORD $0xad41633a // ldp q26, q24, [x25,
+	WORD $0xad41633a // ldp q26, q24, [x25, #32]
 	WORD $0x6e39deb5 // fmul v21.4s, v21.4s, v25.4s
-	WORD $0xb24002f9 // orr x25, x23,
+	WORD $0xb24002f9 // orr x25, x23, #0x1
 	WORD $0x8b0102f7 // add x23, x23, x1
 	WORD $0x8b11033a // add x26, x25, x17
-	WORD $0xd37ae6f7 // lsl x23, x23,
+	WORD $0xd37ae6f7 // lsl x23, x23, #6
 	WORD $0x6e38def7 // fmul v23.4s, v23.4s, v24.4s
 	WORD $0x6e3ade94 // fmul v20.4s, v20.4s, v26.4s
-	WORD $0xd37ae75a // lsl x26, x26,
+	WORD $0xd37ae75a // lsl x26, x26, #6
 	WORD $0xad005716 // stp q22, q21, [x24]
-	WORD $0xad015f14 // stp q20, q23, [x24,
+	WORD $0xad015f14 // stp q20, q23, [x24, #32]
 	WORD $0x8b1a0098 // add x24, x4, x26
-	WORD $0xad415317 // ldp q23, q20, [x24,
+	WORD $0xad415317 // ldp q23, q20, [x24, #32]
 	WORD $0xad405b15 // ldp q21, q22, [x24]
 	WORD $0x8b1a00b8 // add x24, x5, x26
 	WORD $0x8b17009a // add x26, x4, x23
@@ -6279,65 +6279,65 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6e37de52 // fmul v18.4s, v18.4s, v23.4s
 	WORD $0x6e35de10 // fmul v16.4s, v16.4s, v21.4s
 	WORD $0x6e36de31 // fmul v17.4s, v17.4s, v22.4s
-	WORD $0xad014f12 // stp q18, q19, [x24,
+	WORD $0xad014f12 // stp q18, q19, [x24, #32]
 	WORD $0xad004710 // stp q16, q17, [x24]
 	WORD $0x8b010338 // add x24, x25, x1
-	WORD $0xad414353 // ldp q19, q16, [x26,
-	WORD $0xd37ae718 // lsl x24, x24,
+	WORD $0xad414353 // ldp q19, q16, [x26, #32]
+	WORD $0xd37ae718 // lsl x24, x24, #6
 	WORD $0xad404b51 // ldp q17, q18, [x26]
 	WORD $0x8b180099 // add x25, x4, x24
 	WORD $0x6e30dce7 // fmul v7.4s, v7.4s, v16.4s
 	WORD $0x6e33dcc6 // fmul v6.4s, v6.4s, v19.4s
 	WORD $0x6e31dc84 // fmul v4.4s, v4.4s, v17.4s
 	WORD $0x6e32dca5 // fmul v5.4s, v5.4s, v18.4s
-	WORD $0xad011ee6 // stp q6, q7, [x23,
+	WORD $0xad011ee6 // stp q6, q7, [x23, #32]
 	WORD $0xad0016e4 // stp q4, q5, [x23]
 	WORD $0x8b1800b7 // add x23, x5, x24
-	WORD $0x91000ab8 // add x24, x21,
-	WORD $0xad411724 // ldp q4, q5, [x25,
+	WORD $0x91000ab8 // add x24, x21, #2
+	WORD $0xad411724 // ldp q4, q5, [x25, #32]
 	WORD $0xeb0a031f // cmp x24, x10
 	WORD $0x6e24dc63 // fmul v3.4s, v3.4s, v4.4s
 	WORD $0xad401b24 // ldp q4, q6, [x25]
 	WORD $0x6e25dc42 // fmul v2.4s, v2.4s, v5.4s
 	WORD $0x6e24dc00 // fmul v0.4s, v0.4s, v4.4s
 	WORD $0x6e26dc21 // fmul v1.4s, v1.4s, v6.4s
-	WORD $0xad010ae3 // stp q3, q2, [x23,
+	WORD $0xad010ae3 // stp q3, q2, [x23, #32]
 	WORD $0xad0006e0 // stp q0, q1, [x23]
 	WORD $0xaa1503f7 // mov x23, x21
 	WORD $0x54fff08c // b.gt .LBB43_23
 	// .LBB43_31:
-	WORD $0x6f00e400 // movi v0.2d,
-	WORD $0x6f00e401 // movi v1.2d,
-	WORD $0xf100059f // cmp x12,
-	WORD $0x6f00e403 // movi v3.2d,
-	WORD $0x6f00e402 // movi v2.2d,
+	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
+	WORD $0x6f00e401 // movi v1.2d, #0000000000000000
+	WORD $0xf100059f // cmp x12, #1
+	WORD $0x6f00e403 // movi v3.2d, #0000000000000000
+	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
 	WORD $0xaa1803f5 // mov x21, x24
-	WORD $0x6f00e404 // movi v4.2d,
-	WORD $0x6f00e405 // movi v5.2d,
-	WORD $0x6f00e406 // movi v6.2d,
-	WORD $0x6f00e407 // movi v7.2d,
-	WORD $0x6f00e410 // movi v16.2d,
-	WORD $0x6f00e411 // movi v17.2d,
-	WORD $0x6f00e412 // movi v18.2d,
-	WORD $0x6f00e413 // movi v19.2d,
-	WORD $0x6f00e416 // movi v22.2d,
-	WORD $0x6f00e415 // movi v21.2d,
-	WORD $0x6f00e414 // movi v20.2d,
-	WORD $0x6f00e417 // movi v23.2d,
+	WORD $0x6f00e404 // movi v4.2d, #0000000000000000
+	WORD $0x6f00e405 // movi v5.2d, #0000000000000000
+	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
+	WORD $0x6f00e407 // movi v7.2d, #0000000000000000
+	WORD $0x6f00e410 // movi v16.2d, #0000000000000000
+	WORD $0x6f00e411 // movi v17.2d, #0000000000000000
+	WORD $0x6f00e412 // movi v18.2d, #0000000000000000
+	WORD $0x6f00e413 // movi v19.2d, #0000000000000000
+	WORD $0x6f00e416 // movi v22.2d, #0000000000000000
+	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
+	WORD $0x6f00e414 // movi v20.2d, #0000000000000000
+	WORD $0x6f00e417 // movi v23.2d, #0000000000000000
 	WORD $0x54fff70b // b.lt .LBB43_30
 	WORD $0xaa1603f8 // mov x24, x22
 	WORD $0xaa0c03f9 // mov x25, x12
 	WORD $0xaa1003fa // mov x26, x16
 	// .LBB43_33:
 	WORD $0xaa1a03fb // mov x27, x26
-	WORD $0xf1000739 // subs x25, x25,
-	WORD $0x9100635a // add x26, x26,
-	WORD $0x4ddfcb78 // ld1r { v24.4s }, [x27],
+	WORD $0xf1000739 // subs x25, x25, #1
+	WORD $0x9100635a // add x26, x26, #24
+	WORD $0x4ddfcb78 // ld1r { v24.4s }, [x27], #4
 	WORD $0xbd400369 // ldr s9, [x27]
-	WORD $0xad7e6b19 // ldp q25, q26, [x24,
-	WORD $0xad7f6f1c // ldp q28, q27, [x24,
+	WORD $0xad7e6b19 // ldp q25, q26, [x24, #-64]
+	WORD $0xad7f6f1c // ldp q28, q27, [x24, #-32]
 	WORD $0xad407b1d // ldp q29, q30, [x24]
-	WORD $0xad417f08 // ldp q8, q31, [x24,
+	WORD $0xad417f08 // ldp q8, q31, [x24, #32]
 	WORD $0x4e38cf55 // fmla v21.4s, v26.4s, v24.4s
 	WORD $0x4e38cf36 // fmla v22.4s, v25.4s, v24.4s
 	WORD $0x4e38cf94 // fmla v20.4s, v28.4s, v24.4s
@@ -6358,64 +6358,64 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x54fffcc1 // b.ne .LBB43_33
 	WORD $0x17ffff99 // b .LBB43_30
 	// .LBB43_34:
-	WORD $0xa9484ff4 // ldp x20, x19, [sp,
-	WORD $0xf9401bfd // ldr x29, [sp,
-	WORD $0xa94757f6 // ldp x22, x21, [sp,
-	WORD $0xa9465ff8 // ldp x24, x23, [sp,
-	WORD $0xa94567fa // ldp x26, x25, [sp,
-	WORD $0xa9446ffe // ldp x30, x27, [sp,
-	WORD $0x6d4223e9 // ldp d9, d8, [sp,
-	WORD $0x6d412beb // ldp d11, d10, [sp,
-	WORD $0x6cc933ed // ldp d13, d12, [sp],
+	WORD $0xa9484ff4 // ldp x20, x19, [sp, #128]
+	WORD $0xf9401bfd // ldr x29, [sp, #48]
+	WORD $0xa94757f6 // ldp x22, x21, [sp, #112]
+	WORD $0xa9465ff8 // ldp x24, x23, [sp, #96]
+	WORD $0xa94567fa // ldp x26, x25, [sp, #80]
+	WORD $0xa9446ffe // ldp x30, x27, [sp, #64]
+	WORD $0x6d4223e9 // ldp d9, d8, [sp, #32]
+	WORD $0x6d412beb // ldp d11, d10, [sp, #16]
+	WORD $0x6cc933ed // ldp d13, d12, [sp], #144
 	// .LBB43_35:
 	WORD $0xd65f03c0 // ret
 
 	// pack:
-	WORD $0xf9403009 // ldr x9, [x0,
-	WORD $0xa940a808 // ldp x8, x10, [x0,
-	WORD $0xf100053f // cmp x9,
+	WORD $0xf9403009 // ldr x9, [x0, #96]
+	WORD $0xa940a808 // ldp x8, x10, [x0, #8]
+	WORD $0xf100053f // cmp x9, #1
 	WORD $0x540000e1 // b.ne .LBB44_3
-	WORD $0xf940280b // ldr x11, [x0,
-	WORD $0xf240097f // tst x11,
+	WORD $0xf940280b // ldr x11, [x0, #80]
+	WORD $0xf240097f // tst x11, #0x7
 	WORD $0x54000081 // b.ne .LBB44_3
-	WORD $0xf940140c // ldr x12, [x0,
-	WORD $0xf100219f // cmp x12,
+	WORD $0xf940140c // ldr x12, [x0, #40]
+	WORD $0xf100219f // cmp x12, #8
 	WORD $0x5400088a // b.ge .LBB44_22
 	// .LBB44_3:
 	WORD $0xaa1f03ef // mov x15, xzr
 	// .LBB44_4:
-	WORD $0xf9402c0c // ldr x12, [x0,
-	WORD $0xf940140b // ldr x11, [x0,
-	WORD $0xf100059f // cmp x12,
+	WORD $0xf9402c0c // ldr x12, [x0, #88]
+	WORD $0xf940140b // ldr x11, [x0, #40]
+	WORD $0xf100059f // cmp x12, #1
 	WORD $0x54000081 // b.ne .LBB44_6
-	WORD $0x910019f1 // add x17, x15,
+	WORD $0x910019f1 // add x17, x15, #6
 	WORD $0xeb0b023f // cmp x17, x11
 	WORD $0x540004ed // b.le .LBB44_17
 	// .LBB44_6:
 	WORD $0xeb0b01ff // cmp x15, x11
 	WORD $0x5400048a // b.ge .LBB44_16
 	WORD $0x9b0c7dee // mul x14, x15, x12
-	WORD $0x8b0c0590 // add x16, x12, x12, lsl
-	WORD $0xf940280d // ldr x13, [x0,
-	WORD $0xd37ef529 // lsl x9, x9,
-	WORD $0xd37ef58c // lsl x12, x12,
-	WORD $0x8b0e094a // add x10, x10, x14, lsl
-	WORD $0xd37df20e // lsl x14, x16,
+	WORD $0x8b0c0590 // add x16, x12, x12, lsl #1
+	WORD $0xf940280d // ldr x13, [x0, #80]
+	WORD $0xd37ef529 // lsl x9, x9, #2
+	WORD $0xd37ef58c // lsl x12, x12, #2
+	WORD $0x8b0e094a // add x10, x10, x14, lsl #2
+	WORD $0xd37df20e // lsl x14, x16, #3
 	WORD $0x14000005 // b .LBB44_9
 	// .LBB44_8:
-	WORD $0x910019ef // add x15, x15,
+	WORD $0x910019ef // add x15, x15, #6
 	WORD $0x8b0e014a // add x10, x10, x14
 	WORD $0xeb0b01ff // cmp x15, x11
 	WORD $0x5400030a // b.ge .LBB44_16
 	// .LBB44_9:
-	WORD $0xf10005bf // cmp x13,
+	WORD $0xf10005bf // cmp x13, #1
 	WORD $0x54ffff6b // b.lt .LBB44_8
 	WORD $0xaa1f03f0 // mov x16, xzr
-	WORD $0x910015f1 // add x17, x15,
+	WORD $0x910015f1 // add x17, x15, #5
 	WORD $0xaa0a03e0 // mov x0, x10
 	WORD $0x14000005 // b .LBB44_12
 	// .LBB44_11:
-	WORD $0x91000610 // add x16, x16,
+	WORD $0x91000610 // add x16, x16, #1
 	WORD $0x8b090000 // add x0, x0, x9
 	WORD $0xeb0d021f // cmp x16, x13
 	WORD $0x54fffe60 // b.eq .LBB44_8
@@ -6425,12 +6425,12 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x14000006 // b .LBB44_14
 	// .LBB44_13:
 	WORD $0xeb11005f // cmp x2, x17
-	WORD $0x91000442 // add x2, x2,
+	WORD $0x91000442 // add x2, x2, #1
 	WORD $0x8b0c0021 // add x1, x1, x12
-	WORD $0xbc004500 // str s0, [x8],
+	WORD $0xbc004500 // str s0, [x8], #4
 	WORD $0x54fffeaa // b.ge .LBB44_11
 	// .LBB44_14:
-	WORD $0x2f00e400 // movi d0,
+	WORD $0x2f00e400 // movi d0, #0000000000000000
 	WORD $0xeb0b005f // cmp x2, x11
 	WORD $0x54ffff2a // b.ge .LBB44_13
 	WORD $0xbd400020 // ldr s0, [x1]
@@ -6438,28 +6438,28 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	// .LBB44_16:
 	WORD $0xd65f03c0 // ret
 	// .LBB44_17:
-	WORD $0xf940280d // ldr x13, [x0,
-	WORD $0x8b0f094e // add x14, x10, x15, lsl
-	WORD $0xd37ef530 // lsl x16, x9,
+	WORD $0xf940280d // ldr x13, [x0, #80]
+	WORD $0x8b0f094e // add x14, x10, x15, lsl #2
+	WORD $0xd37ef530 // lsl x16, x9, #2
 	WORD $0x14000005 // b .LBB44_19
 	// .LBB44_18:
-	WORD $0x910019f1 // add x17, x15,
-	WORD $0x910061ce // add x14, x14,
+	WORD $0x910019f1 // add x17, x15, #6
+	WORD $0x910061ce // add x14, x14, #24
 	WORD $0xeb0b023f // cmp x17, x11
 	WORD $0x54fffa6c // b.gt .LBB44_6
 	// .LBB44_19:
-	WORD $0xf10005bf // cmp x13,
+	WORD $0xf10005bf // cmp x13, #1
 	WORD $0xaa1103ef // mov x15, x17
 	WORD $0x54ffff4b // b.lt .LBB44_18
 	WORD $0xaa0e03f1 // mov x17, x14
 	WORD $0xaa0d03e1 // mov x1, x13
 	// .LBB44_21:
-	WORD $0xf9400a22 // ldr x2, [x17,
+	WORD $0xf9400a22 // ldr x2, [x17, #16]
 	WORD $0x3dc00220 // ldr q0, [x17]
-	WORD $0xf1000421 // subs x1, x1,
+	WORD $0xf1000421 // subs x1, x1, #1
 	WORD $0x8b100231 // add x17, x17, x16
-	WORD $0xf9000902 // str x2, [x8,
-	WORD $0x3c818500 // str q0, [x8],
+	WORD $0xf9000902 // str x2, [x8, #16]
+	WORD $0x3c818500 // str q0, [x8], #24
 	WORD $0x54ffff41 // b.ne .LBB44_21
 	WORD $0x17fffff0 // b .LBB44_18
 	// .LBB44_22:
@@ -6467,22 +6467,22 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xaa1f03ee // mov x14, xzr
 	WORD $0x14000007 // b .LBB44_24
 	// .LBB44_23:
-	WORD $0x910039d0 // add x16, x14,
-	WORD $0x910019cf // add x15, x14,
-	WORD $0x910061ad // add x13, x13,
+	WORD $0x910039d0 // add x16, x14, #14
+	WORD $0x910019cf // add x15, x14, #6
+	WORD $0x910061ad // add x13, x13, #24
 	WORD $0xeb0c021f // cmp x16, x12
 	WORD $0xaa0f03ee // mov x14, x15
 	WORD $0x54fff6cc // b.gt .LBB44_4
 	// .LBB44_24:
-	WORD $0xf100057f // cmp x11,
+	WORD $0xf100057f // cmp x11, #1
 	WORD $0x54ffff2b // b.lt .LBB44_23
-	WORD $0xf9402c10 // ldr x16, [x0,
+	WORD $0xf9402c10 // ldr x16, [x0, #88]
 	WORD $0xaa1f03f1 // mov x17, xzr
 	WORD $0x9b0d2a0f // madd x15, x16, x13, x10
-	WORD $0xd37ef610 // lsl x16, x16,
+	WORD $0xd37ef610 // lsl x16, x16, #2
 	// .LBB44_26:
 	WORD $0x8b1001e1 // add x1, x15, x16
-	WORD $0x91002231 // add x17, x17,
+	WORD $0x91002231 // add x17, x17, #8
 	WORD $0x8b100022 // add x2, x1, x16
 	WORD $0xad400021 // ldp q1, q0, [x1]
 	WORD $0x8b100041 // add x1, x2, x16
@@ -6491,7 +6491,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xad401c23 // ldp q3, q7, [x1]
 	WORD $0x8b100043 // add x3, x2, x16
 	WORD $0xad404c54 // ldp q20, q19, [x2]
-	WORD $0xacc145e4 // ldp q4, q17, [x15],
+	WORD $0xacc145e4 // ldp q4, q17, [x15], #32
 	WORD $0xad404075 // ldp q21, q16, [x3]
 	WORD $0x4e8338b7 // zip1 v23.4s, v5.4s, v3.4s
 	WORD $0x4e8378b2 // zip2 v18.4s, v5.4s, v3.4s
@@ -6504,18 +6504,18 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e81389b // zip1 v27.4s, v4.4s, v1.4s
 	WORD $0x4e806a3c // trn2 v28.4s, v17.4s, v0.4s
 	WORD $0x4e903a7d // zip1 v29.4s, v19.4s, v16.4s
-	WORD $0x6e1740b7 // ext v23.16b, v5.16b, v23.16b,
+	WORD $0x6e1740b7 // ext v23.16b, v5.16b, v23.16b, #8
 	WORD $0x6e144692 // mov v18.s[2], v20.s[2]
 	WORD $0x4e845ad6 // uzp2 v22.4s, v22.4s, v4.4s
 	WORD $0x6e1424a6 // mov v6.s[2], v5.s[1]
 	WORD $0x4e915b39 // uzp2 v25.4s, v25.4s, v17.4s
-	WORD $0xfd000918 // str d24, [x8,
+	WORD $0xfd000918 // str d24, [x8, #16]
 	WORD $0x4e955a98 // uzp2 v24.4s, v20.4s, v21.4s
 	WORD $0x6e14449a // mov v26.s[2], v4.s[2]
 	WORD $0x4e906a64 // trn2 v4.4s, v19.4s, v16.4s
 	WORD $0x6e1846fb // mov v27.d[1], v23.d[1]
 	WORD $0x4e873857 // zip1 v23.4s, v2.4s, v7.4s
-	WORD $0x6e1d427d // ext v29.16b, v19.16b, v29.16b,
+	WORD $0x6e1d427d // ext v29.16b, v19.16b, v29.16b, #8
 	WORD $0x6e14245c // mov v28.s[2], v2.s[1]
 	WORD $0x6e1c46b2 // mov v18.s[3], v21.s[2]
 	WORD $0x6e1464b6 // mov v22.s[2], v5.s[3]
@@ -6523,9 +6523,9 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6e146459 // mov v25.s[2], v2.s[3]
 	WORD $0x4e945b14 // uzp2 v20.4s, v24.4s, v20.4s
 	WORD $0x6e1c443a // mov v26.s[3], v1.s[2]
-	WORD $0x6e134261 // ext v1.16b, v19.16b, v19.16b,
+	WORD $0x6e134261 // ext v1.16b, v19.16b, v19.16b, #8
 	WORD $0x6e144624 // mov v4.s[2], v17.s[2]
-	WORD $0x6e104202 // ext v2.16b, v16.16b, v16.16b,
+	WORD $0x6e104202 // ext v2.16b, v16.16b, v16.16b, #8
 	WORD $0x6e1c2466 // mov v6.s[3], v3.s[1]
 	WORD $0x6e1847b7 // mov v23.d[1], v29.d[1]
 	WORD $0x6e1c24fc // mov v28.s[3], v7.s[1]
@@ -6534,75 +6534,75 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6e1c6476 // mov v22.s[3], v3.s[3]
 	WORD $0x6e1c64f9 // mov v25.s[3], v7.s[3]
 	WORD $0x6e140634 // mov v20.s[2], v17.s[0]
-	WORD $0x3c838112 // stur q18, [x8,
+	WORD $0x3c838112 // stur q18, [x8, #56]
 	WORD $0x6e1c4404 // mov v4.s[3], v0.s[2]
-	WORD $0x3c818106 // stur q6, [x8,
-	WORD $0x3c82811a // stur q26, [x8,
+	WORD $0x3c818106 // stur q6, [x8, #24]
+	WORD $0x3c82811a // stur q26, [x8, #40]
 	WORD $0x6e1c4605 // mov v5.s[3], v16.s[2]
-	WORD $0x3c848116 // stur q22, [x8,
+	WORD $0x3c848116 // stur q22, [x8, #72]
 	WORD $0x6e1c0414 // mov v20.s[3], v0.s[0]
 	WORD $0x0e827820 // zip2 v0.2s, v1.2s, v2.2s
-	WORD $0x3c868117 // stur q23, [x8,
-	WORD $0x3c87811c // stur q28, [x8,
-	WORD $0x3c888104 // stur q4, [x8,
-	WORD $0x3c898105 // stur q5, [x8,
-	WORD $0x3c8a8119 // stur q25, [x8,
-	WORD $0x3c858114 // stur q20, [x8,
-	WORD $0xfd005d00 // str d0, [x8,
-	WORD $0x91030108 // add x8, x8,
+	WORD $0x3c868117 // stur q23, [x8, #104]
+	WORD $0x3c87811c // stur q28, [x8, #120]
+	WORD $0x3c888104 // stur q4, [x8, #136]
+	WORD $0x3c898105 // stur q5, [x8, #152]
+	WORD $0x3c8a8119 // stur q25, [x8, #168]
+	WORD $0x3c858114 // stur q20, [x8, #88]
+	WORD $0xfd005d00 // str d0, [x8, #184]
+	WORD $0x91030108 // add x8, x8, #192
 	WORD $0x54fff76b // b.lt .LBB44_26
 	WORD $0x17ffffae // b .LBB44_23
 
 	// turn:
-	WORD $0xf81c0ff9 // str x25, [sp,
-	WORD $0xa9015ff8 // stp x24, x23, [sp,
-	WORD $0xa90257f6 // stp x22, x21, [sp,
-	WORD $0xa9034ff4 // stp x20, x19, [sp,
-	WORD $0xa942a009 // ldp x9, x8, [x0,
-	WORD $0xf9402c0d // ldr x13, [x0,
-	WORD $0xa940b80f // ldp x15, x14, [x0,
-	WORD $0xd37ef5ab // lsl x11, x13,
-	WORD $0xd37ced10 // lsl x16, x8,
-	WORD $0xd37ae50a // lsl x10, x8,
-	WORD $0xf100213f // cmp x9,
+	WORD $0xf81c0ff9 // str x25, [sp, #-64]!
+	WORD $0xa9015ff8 // stp x24, x23, [sp, #16]
+	WORD $0xa90257f6 // stp x22, x21, [sp, #32]
+	WORD $0xa9034ff4 // stp x20, x19, [sp, #48]
+	WORD $0xa942a009 // ldp x9, x8, [x0, #40]
+	WORD $0xf9402c0d // ldr x13, [x0, #88]
+	WORD $0xa940b80f // ldp x15, x14, [x0, #8]
+	WORD $0xd37ef5ab // lsl x11, x13, #2
+	WORD $0xd37ced10 // lsl x16, x8, #4
+	WORD $0xd37ae50a // lsl x10, x8, #6
+	WORD $0xf100213f // cmp x9, #8
 	WORD $0x5400078a // b.ge .LBB45_14
 	WORD $0xaa1f03ec // mov x12, xzr
 	// .LBB45_2:
 	WORD $0xeb09019f // cmp x12, x9
 	WORD $0x5400068a // b.ge .LBB45_13
-	WORD $0xd37ae531 // lsl x17, x9,
+	WORD $0xd37ae531 // lsl x17, x9, #6
 	WORD $0x9b087d81 // mul x1, x12, x8
-	WORD $0xf100061f // cmp x16,
-	WORD $0xd1010231 // sub x17, x17,
+	WORD $0xf100061f // cmp x16, #1
+	WORD $0xd1010231 // sub x17, x17, #64
 	WORD $0x9b113900 // madd x0, x8, x17, x14
 	WORD $0x9a9fc611 // csinc x17, x16, xzr, gt
-	WORD $0xf1001e1f // cmp x16,
+	WORD $0xf1001e1f // cmp x16, #7
 	WORD $0x8b110122 // add x2, x9, x17
-	WORD $0xfa41c9a0 // ccmp x13,
-	WORD $0xd379e50d // ubfx x13, x8,
-	WORD $0x8b0209e2 // add x2, x15, x2, lsl
-	WORD $0x8b0c09ef // add x15, x15, x12, lsl
-	WORD $0x8b0119ce // add x14, x14, x1, lsl
+	WORD $0xfa41c9a0 // ccmp x13, #1, #0, gt
+	WORD $0xd379e50d // ubfx x13, x8, #57, #1
+	WORD $0x8b0209e2 // add x2, x15, x2, lsl #2
+	WORD $0x8b0c09ef // add x15, x15, x12, lsl #2
+	WORD $0x8b0119ce // add x14, x14, x1, lsl #6
 	WORD $0x1a9f17e1 // cset w1, eq
-	WORD $0xd1001050 // sub x16, x2,
-	WORD $0x8b110800 // add x0, x0, x17, lsl
+	WORD $0xd1001050 // sub x16, x2, #4
+	WORD $0x8b110800 // add x0, x0, x17, lsl #2
 	WORD $0xeb0001ff // cmp x15, x0
-	WORD $0xfa5031c2 // ccmp x14, x16,
+	WORD $0xfa5031c2 // ccmp x14, x16, #2, lo
 	WORD $0x1a9f25b0 // csinc w16, w13, wzr, hs
-	WORD $0x927cea2d // and x13, x17,
-	WORD $0x9242f9ad // and x13, x13,
+	WORD $0x927cea2d // and x13, x17, #0x7ffffffffffffff0
+	WORD $0x9242f9ad // and x13, x13, #0xdfffffffffffffff
 	WORD $0x2a210210 // orn w16, w16, w1
 	WORD $0x14000006 // b .LBB45_5
 	// .LBB45_4:
-	WORD $0x9100058c // add x12, x12,
-	WORD $0x910011ef // add x15, x15,
+	WORD $0x9100058c // add x12, x12, #1
+	WORD $0x910011ef // add x15, x15, #4
 	WORD $0x8b0a01ce // add x14, x14, x10
 	WORD $0xeb09019f // cmp x12, x9
 	WORD $0x54000300 // b.eq .LBB45_13
 	// .LBB45_5:
-	WORD $0xf100051f // cmp x8,
+	WORD $0xf100051f // cmp x8, #1
 	WORD $0x54ffff4b // b.lt .LBB45_4
-	WORD $0x36000070 // tbz w16,
+	WORD $0x36000070 // tbz w16, #0, .LBB45_8
 	WORD $0xaa1f03e0 // mov x0, xzr
 	WORD $0x1400000b // b .LBB45_11
 	// .LBB45_8:
@@ -6610,9 +6610,9 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xaa0f03e1 // mov x1, x15
 	WORD $0xaa0d03e2 // mov x2, x13
 	// .LBB45_9:
-	WORD $0x3cc10400 // ldr q0, [x0],
-	WORD $0xf1001042 // subs x2, x2,
-	WORD $0x3c810420 // str q0, [x1],
+	WORD $0x3cc10400 // ldr q0, [x0], #16
+	WORD $0xf1001042 // subs x2, x2, #4
+	WORD $0x3c810420 // str q0, [x1], #16
 	WORD $0x54ffffa1 // b.ne .LBB45_9
 	WORD $0xeb0d023f // cmp x17, x13
 	WORD $0xaa0d03e0 // mov x0, x13
@@ -6620,42 +6620,42 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	// .LBB45_11:
 	WORD $0x9b007d61 // mul x1, x11, x0
 	// .LBB45_12:
-	WORD $0xbc6079c0 // ldr s0, [x14, x0, lsl
-	WORD $0x91000400 // add x0, x0,
+	WORD $0xbc6079c0 // ldr s0, [x14, x0, lsl #2]
+	WORD $0x91000400 // add x0, x0, #1
 	WORD $0xeb00023f // cmp x17, x0
 	WORD $0xbc2169e0 // str s0, [x15, x1]
 	WORD $0x8b0b0021 // add x1, x1, x11
 	WORD $0x54ffff61 // b.ne .LBB45_12
 	WORD $0x17ffffe5 // b .LBB45_4
 	// .LBB45_13:
-	WORD $0xa9434ff4 // ldp x20, x19, [sp,
-	WORD $0xa94257f6 // ldp x22, x21, [sp,
-	WORD $0xa9415ff8 // ldp x24, x23, [sp,
-	WORD $0xf84407f9 // ldr x25, [sp],
+	WORD $0xa9434ff4 // ldp x20, x19, [sp, #48]
+	WORD $0xa94257f6 // ldp x22, x21, [sp, #32]
+	WORD $0xa9415ff8 // ldp x24, x23, [sp, #16]
+	WORD $0xf84407f9 // ldr x25, [sp], #64
 	WORD $0xd65f03c0 // ret
 	// .LBB45_14:
-	WORD $0x8b0d05ac // add x12, x13, x13, lsl
-	WORD $0xd37be9a0 // lsl x0, x13,
+	WORD $0x8b0d05ac // add x12, x13, x13, lsl #1
+	WORD $0xd37be9a0 // lsl x0, x13, #5
 	WORD $0x8b0d0162 // add x2, x11, x13
-	WORD $0xd37cedb1 // lsl x17, x13,
-	WORD $0xd37df1a1 // lsl x1, x13,
-	WORD $0xd37ef442 // lsl x2, x2,
-	WORD $0xd37df183 // lsl x3, x12,
-	WORD $0xd37ef584 // lsl x4, x12,
+	WORD $0xd37cedb1 // lsl x17, x13, #4
+	WORD $0xd37df1a1 // lsl x1, x13, #3
+	WORD $0xd37ef442 // lsl x2, x2, #2
+	WORD $0xd37df183 // lsl x3, x12, #3
+	WORD $0xd37ef584 // lsl x4, x12, #2
 	WORD $0xcb0b0005 // sub x5, x0, x11
-	WORD $0xd377d906 // lsl x6, x8,
-	WORD $0x52800114 // mov w20,
+	WORD $0xd377d906 // lsl x6, x8, #9
+	WORD $0x52800114 // mov w20, #8
 	WORD $0xaa0e03e7 // mov x7, x14
 	WORD $0xaa0f03f3 // mov x19, x15
 	WORD $0x14000006 // b .LBB45_16
 	// .LBB45_15:
-	WORD $0x91002194 // add x20, x12,
-	WORD $0x91008273 // add x19, x19,
+	WORD $0x91002194 // add x20, x12, #8
+	WORD $0x91008273 // add x19, x19, #32
 	WORD $0x8b0600e7 // add x7, x7, x6
 	WORD $0xeb09029f // cmp x20, x9
 	WORD $0x54fff68c // b.gt .LBB45_2
 	// .LBB45_16:
-	WORD $0xf100051f // cmp x8,
+	WORD $0xf100051f // cmp x8, #1
 	WORD $0xaa1403ec // mov x12, x20
 	WORD $0xaa1f03f4 // mov x20, xzr
 	WORD $0x5400092b // b.lt .LBB45_19
@@ -6663,7 +6663,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xaa1303f6 // mov x22, x19
 	// .LBB45_18:
 	WORD $0x8b0a02b7 // add x23, x21, x10
-	WORD $0x91002294 // add x20, x20,
+	WORD $0x91002294 // add x20, x20, #8
 	WORD $0x8b0a02f8 // add x24, x23, x10
 	WORD $0xad405ae7 // ldp q7, q22, [x23]
 	WORD $0x8b0a0317 // add x23, x24, x10
@@ -6676,7 +6676,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xad400b33 // ldp q19, q2, [x25]
 	WORD $0x8b0a0319 // add x25, x24, x10
 	WORD $0xad401314 // ldp q20, q4, [x24]
-	WORD $0xacc15ea3 // ldp q3, q23, [x21],
+	WORD $0xacc15ea3 // ldp q3, q23, [x21], #32
 	WORD $0xad401b35 // ldp q21, q6, [x25]
 	WORD $0x4e9038b9 // zip1 v25.4s, v5.4s, v16.4s
 	WORD $0x4e933a3a // zip1 v26.4s, v17.4s, v19.4s
@@ -6736,7 +6736,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xeb10029f // cmp x20, x16
 	WORD $0x54fff5ca // b.ge .LBB45_15
 	WORD $0x9b144d75 // madd x21, x11, x20, x19
-	WORD $0xd37ef696 // lsl x22, x20,
+	WORD $0xd37ef696 // lsl x22, x20, #2
 	// .LBB45_21:
 	WORD $0xaa1f03f7 // mov x23, xzr
 	WORD $0xaa1603f8 // mov x24, x22
@@ -6744,121 +6744,121 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xbc7868e0 // ldr s0, [x7, x24]
 	WORD $0x8b0a0318 // add x24, x24, x10
 	WORD $0xbc376aa0 // str s0, [x21, x23]
-	WORD $0x910012f7 // add x23, x23,
-	WORD $0xf10082ff // cmp x23,
+	WORD $0x910012f7 // add x23, x23, #4
+	WORD $0xf10082ff // cmp x23, #32
 	WORD $0x54ffff61 // b.ne .LBB45_22
-	WORD $0x91000694 // add x20, x20,
-	WORD $0x910012d6 // add x22, x22,
+	WORD $0x91000694 // add x20, x20, #1
+	WORD $0x910012d6 // add x22, x22, #4
 	WORD $0x8b0b02b5 // add x21, x21, x11
 	WORD $0xeb10029f // cmp x20, x16
 	WORD $0x54fffe81 // b.ne .LBB45_21
 	WORD $0x17ffff9e // b .LBB45_15
 
 	// load:
-	WORD $0xd102c3ff // sub sp, sp,
-	WORD $0xf9002bfd // str x29, [sp,
-	WORD $0xa9066ffe // stp x30, x27, [sp,
-	WORD $0xa90767fa // stp x26, x25, [sp,
-	WORD $0xa9085ff8 // stp x24, x23, [sp,
-	WORD $0xa90957f6 // stp x22, x21, [sp,
-	WORD $0xa90a4ff4 // stp x20, x19, [sp,
-	WORD $0xf940180b // ldr x11, [x0,
-	WORD $0xa9455c09 // ldp x9, x23, [x0,
-	WORD $0xd37ced68 // lsl x8, x11,
+	WORD $0xd102c3ff // sub sp, sp, #176
+	WORD $0xf9002bfd // str x29, [sp, #80]
+	WORD $0xa9066ffe // stp x30, x27, [sp, #96]
+	WORD $0xa90767fa // stp x26, x25, [sp, #112]
+	WORD $0xa9085ff8 // stp x24, x23, [sp, #128]
+	WORD $0xa90957f6 // stp x22, x21, [sp, #144]
+	WORD $0xa90a4ff4 // stp x20, x19, [sp, #160]
+	WORD $0xf940180b // ldr x11, [x0, #48]
+	WORD $0xa9455c09 // ldp x9, x23, [x0, #80]
+	WORD $0xd37ced68 // lsl x8, x11, #4
 	WORD $0x9b01a50f // msub x15, x8, x1, x9
 	WORD $0xeb0801ff // cmp x15, x8
 	WORD $0x9a88b1ea // csel x10, x15, x8, lt
-	WORD $0xf10006ff // cmp x23,
+	WORD $0xf10006ff // cmp x23, #1
 	WORD $0x5400212b // b.lt .LBB46_41
-	WORD $0xf940140d // ldr x13, [x0,
-	WORD $0xd37ae56e // lsl x14, x11,
+	WORD $0xf940140d // ldr x13, [x0, #40]
+	WORD $0xd37ae56e // lsl x14, x11, #6
 	WORD $0xeb0801ff // cmp x15, x8
-	WORD $0xa940c404 // ldp x4, x17, [x0,
-	WORD $0x5280300f // mov w15,
+	WORD $0xa940c404 // ldp x4, x17, [x0, #8]
+	WORD $0x5280300f // mov w15, #384
 	WORD $0x9b0d7d6c // mul x12, x11, x13
-	WORD $0xcb0909c0 // sub x0, x14, x9, lsl
-	WORD $0xfa41b9a8 // ccmp x13,
-	WORD $0x52803810 // mov w16,
-	WORD $0x52802806 // mov w6,
+	WORD $0xcb0909c0 // sub x0, x14, x9, lsl #2
+	WORD $0xfa41b9a8 // ccmp x13, #1, #8, lt
+	WORD $0x52803810 // mov w16, #448
+	WORD $0x52802806 // mov w6, #320
 	WORD $0xcb0a0103 // sub x3, x8, x10
 	WORD $0x9b007da7 // mul x7, x13, x0
-	WORD $0x52801800 // mov w0,
-	WORD $0xd377d974 // lsl x20, x11,
-	WORD $0x8b0b1c95 // add x21, x4, x11, lsl
-	WORD $0x8b0b2096 // add x22, x4, x11, lsl
-	WORD $0xd37ef5b9 // lsl x25, x13,
+	WORD $0x52801800 // mov w0, #192
+	WORD $0xd377d974 // lsl x20, x11, #9
+	WORD $0x8b0b1c95 // add x21, x4, x11, lsl #7
+	WORD $0x8b0b2096 // add x22, x4, x11, lsl #8
+	WORD $0xd37ef5b9 // lsl x25, x13, #2
 	WORD $0x9b0d7d25 // mul x5, x9, x13
-	WORD $0xcb0b13fb // neg x27, x11, lsl
+	WORD $0xcb0b13fb // neg x27, x11, lsl #4
 	WORD $0xaa1f03f3 // mov x19, xzr
-	WORD $0x927ef47d // and x29, x3,
+	WORD $0x927ef47d // and x29, x3, #0xfffffffffffffffc
 	WORD $0x8b0e009e // add x30, x4, x14
-	WORD $0xf90027ff // str xzr, [sp,
+	WORD $0xf90027ff // str xzr, [sp, #72]
 	WORD $0x9b017d81 // mul x1, x12, x1
-	WORD $0xf9000ff7 // str x23, [sp,
+	WORD $0xf9000ff7 // str x23, [sp, #24]
 	WORD $0x9b0f1162 // madd x2, x11, x15, x4
 	WORD $0x1a9fa7ef // cset w15, lt
-	WORD $0xb90037ef // str w15, [sp,
+	WORD $0xb90037ef // str w15, [sp, #52]
 	WORD $0x9b101170 // madd x16, x11, x16, x4
-	WORD $0x8b011a29 // add x9, x17, x1, lsl
+	WORD $0x8b011a29 // add x9, x17, x1, lsl #6
 	WORD $0x9b001160 // madd x0, x11, x0, x4
 	WORD $0xcb09008f // sub x15, x4, x9
-	WORD $0xa9009fef // stp x15, x7, [sp,
+	WORD $0xa9009fef // stp x15, x7, [sp, #8]
 	WORD $0x9b061167 // madd x7, x11, x6, x4
-	WORD $0xd37ae58f // lsl x15, x12,
-	WORD $0xd37ef4ac // lsl x12, x5,
-	WORD $0x8b0a0886 // add x6, x4, x10, lsl
-	WORD $0xa9023fec // stp x12, x15, [sp,
-	WORD $0xd37be9ac // lsl x12, x13,
+	WORD $0xd37ae58f // lsl x15, x12, #6
+	WORD $0xd37ef4ac // lsl x12, x5, #2
+	WORD $0x8b0a0886 // add x6, x4, x10, lsl #2
+	WORD $0xa9023fec // stp x12, x15, [sp, #32]
+	WORD $0xd37be9ac // lsl x12, x13, #5
 	WORD $0xaa0403ef // mov x15, x4
-	WORD $0xf9002fec // str x12, [sp,
+	WORD $0xf9002fec // str x12, [sp, #88]
 	WORD $0x1400000c // b .LBB46_3
 	// .LBB46_2:
-	WORD $0xf94027eb // ldr x11, [sp,
-	WORD $0xf94017ec // ldr x12, [sp,
-	WORD $0x9100056b // add x11, x11,
+	WORD $0xf94027eb // ldr x11, [sp, #72]
+	WORD $0xf94017ec // ldr x12, [sp, #40]
+	WORD $0x9100056b // add x11, x11, #1
 	WORD $0x8b0c01ef // add x15, x15, x12
 	WORD $0x8b0c0273 // add x19, x19, x12
-	WORD $0xf90027eb // str x11, [sp,
+	WORD $0xf90027eb // str x11, [sp, #72]
 	WORD $0xeb17017f // cmp x11, x23
-	WORD $0xf94013eb // ldr x11, [sp,
+	WORD $0xf94013eb // ldr x11, [sp, #32]
 	WORD $0x8b0c00c6 // add x6, x6, x12
 	WORD $0x8b0b0129 // add x9, x9, x11
 	WORD $0x54001a80 // b.eq .LBB46_41
 	// .LBB46_3:
-	WORD $0xf10005bf // cmp x13,
-	WORD $0xa903cfe6 // stp x6, x19, [sp,
+	WORD $0xf10005bf // cmp x13, #1
+	WORD $0xa903cfe6 // stp x6, x19, [sp, #56]
 	WORD $0x540000a1 // b.ne .LBB46_6
-	WORD $0xf100215f // cmp x10,
+	WORD $0xf100215f // cmp x10, #8
 	WORD $0x540003aa // b.ge .LBB46_13
 	WORD $0xaa1f03eb // mov x11, xzr
 	WORD $0x14000026 // b .LBB46_15
 	// .LBB46_6:
-	WORD $0xf100215f // cmp x10,
+	WORD $0xf100215f // cmp x10, #8
 	WORD $0x54000bea // b.ge .LBB46_31
 	WORD $0xaa1f03f1 // mov x17, xzr
 	// .LBB46_8:
-	WORD $0xf9400ff7 // ldr x23, [sp,
+	WORD $0xf9400ff7 // ldr x23, [sp, #24]
 	WORD $0xeb0a023f // cmp x17, x10
 	WORD $0x5400072a // b.ge .LBB46_22
 	WORD $0x9b117f2b // mul x11, x25, x17
-	WORD $0xd37ef621 // lsl x1, x17,
+	WORD $0xd37ef621 // lsl x1, x17, #2
 	WORD $0x14000006 // b .LBB46_11
 	// .LBB46_10:
-	WORD $0x91000631 // add x17, x17,
+	WORD $0x91000631 // add x17, x17, #1
 	WORD $0x8b19016b // add x11, x11, x25
-	WORD $0x91001021 // add x1, x1,
+	WORD $0x91001021 // add x1, x1, #4
 	WORD $0xeb0a023f // cmp x17, x10
 	WORD $0x54000620 // b.eq .LBB46_22
 	// .LBB46_11:
-	WORD $0xf10005bf // cmp x13,
+	WORD $0xf10005bf // cmp x13, #1
 	WORD $0xaa0d03e5 // mov x5, x13
 	WORD $0xaa0103e6 // mov x6, x1
 	WORD $0xaa0b03f3 // mov x19, x11
 	WORD $0x54fffeeb // b.lt .LBB46_10
 	// .LBB46_12:
 	WORD $0xbc736920 // ldr s0, [x9, x19]
-	WORD $0xf10004a5 // subs x5, x5,
-	WORD $0x91001273 // add x19, x19,
+	WORD $0xf10004a5 // subs x5, x5, #1
+	WORD $0x91001273 // add x19, x19, #4
 	WORD $0xbc2669e0 // str s0, [x15, x6]
 	WORD $0x8b0e00c6 // add x6, x6, x14
 	WORD $0x54ffff61 // b.ne .LBB46_12
@@ -6868,98 +6868,98 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xaa1f03eb // mov x11, xzr
 	// .LBB46_14:
 	WORD $0x8b11012c // add x12, x9, x17
-	WORD $0x91004161 // add x1, x11,
-	WORD $0x9100216b // add x11, x11,
+	WORD $0x91004161 // add x1, x11, #16
+	WORD $0x9100216b // add x11, x11, #8
 	WORD $0xad400181 // ldp q1, q0, [x12]
 	WORD $0x8b1101ec // add x12, x15, x17
 	WORD $0xeb0a003f // cmp x1, x10
-	WORD $0x91008231 // add x17, x17,
+	WORD $0x91008231 // add x17, x17, #32
 	WORD $0xad000181 // stp q1, q0, [x12]
 	WORD $0x54ffff0d // b.le .LBB46_14
 	// .LBB46_15:
 	WORD $0xeb0b014c // subs x12, x10, x11
 	WORD $0x5400030d // b.le .LBB46_22
-	WORD $0xf100119f // cmp x12,
+	WORD $0xf100119f // cmp x12, #4
 	WORD $0x54000223 // b.lo .LBB46_21
-	WORD $0xa94087e5 // ldp x5, x1, [sp,
-	WORD $0xf94027f1 // ldr x17, [sp,
+	WORD $0xa94087e5 // ldp x5, x1, [sp, #8]
+	WORD $0xf94027f1 // ldr x17, [sp, #72]
 	WORD $0x9b111431 // madd x17, x1, x17, x5
-	WORD $0xf100823f // cmp x17,
+	WORD $0xf100823f // cmp x17, #32
 	WORD $0x54000183 // b.lo .LBB46_21
-	WORD $0x92400551 // and x17, x10,
-	WORD $0xd37ef561 // lsl x1, x11,
+	WORD $0x92400551 // and x17, x10, #0x3
+	WORD $0xd37ef561 // lsl x1, x11, #2
 	WORD $0xcb110191 // sub x17, x12, x17
 	WORD $0x8b11016b // add x11, x11, x17
 	// .LBB46_19:
 	WORD $0x3ce16920 // ldr q0, [x9, x1]
-	WORD $0xf1001231 // subs x17, x17,
+	WORD $0xf1001231 // subs x17, x17, #4
 	WORD $0x3ca169e0 // str q0, [x15, x1]
-	WORD $0x91004021 // add x1, x1,
+	WORD $0x91004021 // add x1, x1, #16
 	WORD $0x54ffff81 // b.ne .LBB46_19
-	WORD $0x9240054c // and x12, x10,
+	WORD $0x9240054c // and x12, x10, #0x3
 	WORD $0xb40000cc // cbz x12, .LBB46_22
 	// .LBB46_21:
-	WORD $0xbc6b7920 // ldr s0, [x9, x11, lsl
-	WORD $0xbc2b79e0 // str s0, [x15, x11, lsl
-	WORD $0x9100056b // add x11, x11,
+	WORD $0xbc6b7920 // ldr s0, [x9, x11, lsl #2]
+	WORD $0xbc2b79e0 // str s0, [x15, x11, lsl #2]
+	WORD $0x9100056b // add x11, x11, #1
 	WORD $0xeb0b015f // cmp x10, x11
 	WORD $0x54ffff81 // b.ne .LBB46_21
 	// .LBB46_22:
-	WORD $0xa943cfe6 // ldp x6, x19, [sp,
-	WORD $0xb94037eb // ldr w11, [sp,
-	WORD $0x3707f5cb // tbnz w11,
+	WORD $0xa943cfe6 // ldp x6, x19, [sp, #56]
+	WORD $0xb94037eb // ldr w11, [sp, #52]
+	WORD $0x3707f5cb // tbnz w11, #0, .LBB46_2
 	WORD $0xaa1f03eb // mov x11, xzr
 	WORD $0xaa0f03f1 // mov x17, x15
 	WORD $0xaa0603e1 // mov x1, x6
 	WORD $0x14000006 // b .LBB46_25
 	// .LBB46_24:
-	WORD $0x9100056b // add x11, x11,
+	WORD $0x9100056b // add x11, x11, #1
 	WORD $0x8b0e0021 // add x1, x1, x14
 	WORD $0x8b0e0231 // add x17, x17, x14
 	WORD $0xeb0d017f // cmp x11, x13
 	WORD $0x54fff4a0 // b.eq .LBB46_2
 	// .LBB46_25:
 	WORD $0x9b087d6c // mul x12, x11, x8
-	WORD $0xf100107f // cmp x3,
-	WORD $0x8b0c09ec // add x12, x15, x12, lsl
-	WORD $0x8b0a098c // add x12, x12, x10, lsl
-	WORD $0xbc5fc180 // ldur s0, [x12,
+	WORD $0xf100107f // cmp x3, #4
+	WORD $0x8b0c09ec // add x12, x15, x12, lsl #2
+	WORD $0x8b0a098c // add x12, x12, x10, lsl #2
+	WORD $0xbc5fc180 // ldur s0, [x12, #-4]
 	WORD $0xaa0a03ec // mov x12, x10
 	WORD $0x54000143 // b.lo .LBB46_29
 	WORD $0x4e040401 // dup v1.4s, v0.s[0]
-	WORD $0x927ef46c // and x12, x3,
+	WORD $0x927ef46c // and x12, x3, #0xfffffffffffffffc
 	WORD $0xaa0103e5 // mov x5, x1
 	// .LBB46_27:
-	WORD $0xf100118c // subs x12, x12,
-	WORD $0x3c8104a1 // str q1, [x5],
+	WORD $0xf100118c // subs x12, x12, #4
+	WORD $0x3c8104a1 // str q1, [x5], #16
 	WORD $0x54ffffc1 // b.ne .LBB46_27
 	WORD $0xeb1d007f // cmp x3, x29
 	WORD $0x8b1d014c // add x12, x10, x29
 	WORD $0x54fffd80 // b.eq .LBB46_24
 	// .LBB46_29:
-	WORD $0x8b0c0a25 // add x5, x17, x12, lsl
+	WORD $0x8b0c0a25 // add x5, x17, x12, lsl #2
 	WORD $0x8b0c036c // add x12, x27, x12
 	// .LBB46_30:
-	WORD $0xb100058c // adds x12, x12,
-	WORD $0xbc0044a0 // str s0, [x5],
+	WORD $0xb100058c // adds x12, x12, #1
+	WORD $0xbc0044a0 // str s0, [x5], #4
 	WORD $0x54ffffc3 // b.lo .LBB46_30
 	WORD $0x17ffffe6 // b .LBB46_24
 	// .LBB46_31:
 	WORD $0xaa0f03e6 // mov x6, x15
 	WORD $0xaa0903e1 // mov x1, x9
 	WORD $0xaa1303e5 // mov x5, x19
-	WORD $0x5280010b // mov w11,
+	WORD $0x5280010b // mov w11, #8
 	WORD $0x14000008 // b .LBB46_33
 	// .LBB46_32:
-	WORD $0xf9402fec // ldr x12, [sp,
-	WORD $0x9100222b // add x11, x17,
-	WORD $0x910080a5 // add x5, x5,
+	WORD $0xf9402fec // ldr x12, [sp, #88]
+	WORD $0x9100222b // add x11, x17, #8
+	WORD $0x910080a5 // add x5, x5, #32
 	WORD $0xeb0a017f // cmp x11, x10
-	WORD $0x910080c6 // add x6, x6,
+	WORD $0x910080c6 // add x6, x6, #32
 	WORD $0x8b0c0021 // add x1, x1, x12
 	WORD $0x54fff30c // b.gt .LBB46_8
 	// .LBB46_33:
-	WORD $0xf10021bf // cmp x13,
+	WORD $0xf10021bf // cmp x13, #8
 	WORD $0xaa0b03f1 // mov x17, x11
 	WORD $0xaa1f03f7 // mov x23, xzr
 	WORD $0x5400096b // b.lt .LBB46_36
@@ -6979,7 +6979,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xad400b54 // ldp q20, q2, [x26]
 	WORD $0x8b19019a // add x26, x12, x25
 	WORD $0xad401590 // ldp q16, q5, [x12]
-	WORD $0xacc10e64 // ldp q4, q3, [x19],
+	WORD $0xacc10e64 // ldp q4, q3, [x19], #32
 	WORD $0xad401b51 // ldp q17, q6, [x26]
 	WORD $0x4e973ad9 // zip1 v25.4s, v22.4s, v23.4s
 	WORD $0x4e943a5a // zip1 v26.4s, v18.4s, v20.4s
@@ -7026,13 +7026,13 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ec07860 // zip2 v0.2d, v3.2d, v0.2d
 	WORD $0xad00659b // stp q27, q25, [x12]
 	WORD $0x8b0b02ac // add x12, x21, x11
-	WORD $0x910042f8 // add x24, x23,
+	WORD $0x910042f8 // add x24, x23, #16
 	WORD $0xad001985 // stp q5, q6, [x12]
 	WORD $0x8b0b004c // add x12, x2, x11
 	WORD $0xeb0d031f // cmp x24, x13
 	WORD $0xad004593 // stp q19, q17, [x12]
 	WORD $0x8b0b000c // add x12, x0, x11
-	WORD $0x910022f7 // add x23, x23,
+	WORD $0x910022f7 // add x23, x23, #8
 	WORD $0xad004184 // stp q4, q16, [x12]
 	WORD $0x8b0b020c // add x12, x16, x11
 	WORD $0x8b14016b // add x11, x11, x20
@@ -7042,7 +7042,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xeb0d02ff // cmp x23, x13
 	WORD $0x54fff54a // b.ge .LBB46_32
 	WORD $0x9b1719cb // madd x11, x14, x23, x6
-	WORD $0xd37ef6fa // lsl x26, x23,
+	WORD $0xd37ef6fa // lsl x26, x23, #2
 	// .LBB46_38:
 	WORD $0xaa1f03ec // mov x12, xzr
 	WORD $0xaa1a03f3 // mov x19, x26
@@ -7050,93 +7050,93 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xbc736820 // ldr s0, [x1, x19]
 	WORD $0x8b190273 // add x19, x19, x25
 	WORD $0xbc2c6960 // str s0, [x11, x12]
-	WORD $0x9100118c // add x12, x12,
-	WORD $0xf100819f // cmp x12,
+	WORD $0x9100118c // add x12, x12, #4
+	WORD $0xf100819f // cmp x12, #32
 	WORD $0x54ffff61 // b.ne .LBB46_39
-	WORD $0x910006f7 // add x23, x23,
-	WORD $0x9100135a // add x26, x26,
+	WORD $0x910006f7 // add x23, x23, #1
+	WORD $0x9100135a // add x26, x26, #4
 	WORD $0x8b0e016b // add x11, x11, x14
 	WORD $0xeb0d02ff // cmp x23, x13
 	WORD $0x54fffe81 // b.ne .LBB46_38
 	WORD $0x17ffff9a // b .LBB46_32
 	// .LBB46_41:
-	WORD $0xa94a4ff4 // ldp x20, x19, [sp,
-	WORD $0xf9402bfd // ldr x29, [sp,
-	WORD $0xa94957f6 // ldp x22, x21, [sp,
-	WORD $0xa9485ff8 // ldp x24, x23, [sp,
-	WORD $0xa94767fa // ldp x26, x25, [sp,
-	WORD $0xa9466ffe // ldp x30, x27, [sp,
-	WORD $0x9102c3ff // add sp, sp,
+	WORD $0xa94a4ff4 // ldp x20, x19, [sp, #160]
+	WORD $0xf9402bfd // ldr x29, [sp, #80]
+	WORD $0xa94957f6 // ldp x22, x21, [sp, #144]
+	WORD $0xa9485ff8 // ldp x24, x23, [sp, #128]
+	WORD $0xa94767fa // ldp x26, x25, [sp, #112]
+	WORD $0xa9466ffe // ldp x30, x27, [sp, #96]
+	WORD $0x9102c3ff // add sp, sp, #176
 	WORD $0xd65f03c0 // ret
 
 	// store:
-	WORD $0xd10243ff // sub sp, sp,
-	WORD $0xf9001bfd // str x29, [sp,
-	WORD $0xa9046ffe // stp x30, x27, [sp,
-	WORD $0xa90567fa // stp x26, x25, [sp,
-	WORD $0xa9065ff8 // stp x24, x23, [sp,
-	WORD $0xa90757f6 // stp x22, x21, [sp,
-	WORD $0xa9084ff4 // stp x20, x19, [sp,
-	WORD $0xf940180a // ldr x10, [x0,
-	WORD $0xa9457811 // ldp x17, x30, [x0,
-	WORD $0xd37ced48 // lsl x8, x10,
+	WORD $0xd10243ff // sub sp, sp, #144
+	WORD $0xf9001bfd // str x29, [sp, #48]
+	WORD $0xa9046ffe // stp x30, x27, [sp, #64]
+	WORD $0xa90567fa // stp x26, x25, [sp, #80]
+	WORD $0xa9065ff8 // stp x24, x23, [sp, #96]
+	WORD $0xa90757f6 // stp x22, x21, [sp, #112]
+	WORD $0xa9084ff4 // stp x20, x19, [sp, #128]
+	WORD $0xf940180a // ldr x10, [x0, #48]
+	WORD $0xa9457811 // ldp x17, x30, [x0, #80]
+	WORD $0xd37ced48 // lsl x8, x10, #4
 	WORD $0x9b01c509 // msub x9, x8, x1, x17
 	WORD $0xeb08013f // cmp x9, x8
 	WORD $0x9a88b129 // csel x9, x9, x8, lt
-	WORD $0xf10007df // cmp x30,
+	WORD $0xf10007df // cmp x30, #1
 	WORD $0x54001d6b // b.lt .LBB47_32
-	WORD $0xf940140c // ldr x12, [x0,
-	WORD $0xd37ef62f // lsl x15, x17,
-	WORD $0xd37ae54d // lsl x13, x10,
+	WORD $0xf940140c // ldr x12, [x0, #40]
+	WORD $0xd37ef62f // lsl x15, x17, #2
+	WORD $0xd37ae54d // lsl x13, x10, #6
 	WORD $0x9b017d47 // mul x7, x10, x1
-	WORD $0x52800390 // mov w16,
-	WORD $0x52800302 // mov w2,
+	WORD $0x52800390 // mov w16, #28
+	WORD $0x52800302 // mov w2, #24
 	WORD $0xcb0d01ef // sub x15, x15, x13
-	WORD $0x52800103 // mov w3,
-	WORD $0x52800284 // mov w4,
+	WORD $0x52800103 // mov w3, #8
+	WORD $0x52800284 // mov w4, #20
 	WORD $0x9b0c7d4e // mul x14, x10, x12
-	WORD $0x52800205 // mov w5,
-	WORD $0x52800094 // mov w20,
-	WORD $0xd377d956 // lsl x22, x10,
-	WORD $0xd37ef597 // lsl x23, x12,
+	WORD $0x52800205 // mov w5, #16
+	WORD $0x52800094 // mov w20, #4
+	WORD $0xd377d956 // lsl x22, x10, #9
+	WORD $0xd37ef597 // lsl x23, x12, #2
 	WORD $0xaa1f03e8 // mov x8, xzr
 	WORD $0x9b0f7d8f // mul x15, x12, x15
 	WORD $0xaa1f03eb // mov x11, xzr
-	WORD $0xf9000ffe // str x30, [sp,
-	WORD $0xb37ae4f0 // bfi x16, x7,
-	WORD $0xb37ae4e2 // bfi x2, x7,
-	WORD $0xb37ae4e3 // bfi x3, x7,
+	WORD $0xf9000ffe // str x30, [sp, #24]
+	WORD $0xb37ae4f0 // bfi x16, x7, #6, #58
+	WORD $0xb37ae4e2 // bfi x2, x7, #6, #58
+	WORD $0xb37ae4e3 // bfi x3, x7, #6, #58
 	WORD $0x9b0c7e33 // mul x19, x17, x12
-	WORD $0xb37ae4e4 // bfi x4, x7,
-	WORD $0xb37ae4e5 // bfi x5, x7,
-	WORD $0xb37ae4f4 // bfi x20, x7,
+	WORD $0xb37ae4e4 // bfi x4, x7, #6, #58
+	WORD $0xb37ae4e5 // bfi x5, x7, #6, #58
+	WORD $0xb37ae4f4 // bfi x20, x7, #6, #58
 	WORD $0x9b017dc6 // mul x6, x14, x1
-	WORD $0x52800181 // mov w1,
-	WORD $0xd37ae5ce // lsl x14, x14,
-	WORD $0xb37ae4e1 // bfi x1, x7,
-	WORD $0xf9000bef // str x15, [sp,
-	WORD $0xf940040f // ldr x15, [x0,
+	WORD $0x52800181 // mov w1, #12
+	WORD $0xd37ae5ce // lsl x14, x14, #6
+	WORD $0xb37ae4e1 // bfi x1, x7, #6, #58
+	WORD $0xf9000bef // str x15, [sp, #16]
+	WORD $0xf940040f // ldr x15, [x0, #8]
 	WORD $0x9b103d90 // madd x16, x12, x16, x15
-	WORD $0xd37ae4e7 // lsl x7, x7,
-	WORD $0xf9400800 // ldr x0, [x0,
+	WORD $0xd37ae4e7 // lsl x7, x7, #6
+	WORD $0xf9400800 // ldr x0, [x0, #16]
 	WORD $0x9b013d91 // madd x17, x12, x1, x15
-	WORD $0xf9001fe7 // str x7, [sp,
-	WORD $0xd37ef667 // lsl x7, x19,
-	WORD $0x8b0619e6 // add x6, x15, x6, lsl
+	WORD $0xf9001fe7 // str x7, [sp, #56]
+	WORD $0xd37ef667 // lsl x7, x19, #2
+	WORD $0x8b0619e6 // add x6, x15, x6, lsl #6
 	WORD $0x9b023d81 // madd x1, x12, x2, x15
-	WORD $0xa9021fee // stp x14, x7, [sp,
+	WORD $0xa9021fee // stp x14, x7, [sp, #32]
 	WORD $0xcb0000ca // sub x10, x6, x0
 	WORD $0xaa0603fa // mov x26, x6
 	WORD $0x9b033d82 // madd x2, x12, x3, x15
-	WORD $0xf90007ea // str x10, [sp,
+	WORD $0xf90007ea // str x10, [sp, #8]
 	WORD $0x9b043d83 // madd x3, x12, x4, x15
 	WORD $0x9b053d84 // madd x4, x12, x5, x15
 	WORD $0x9b143d85 // madd x5, x12, x20, x15
-	WORD $0xd37be994 // lsl x20, x12,
+	WORD $0xd37be994 // lsl x20, x12, #5
 	WORD $0x14000009 // b .LBB47_3
 	// .LBB47_2:
-	WORD $0xa9422bee // ldp x14, x10, [sp,
-	WORD $0x9100056b // add x11, x11,
+	WORD $0xa9422bee // ldp x14, x10, [sp, #32]
+	WORD $0x9100056b // add x11, x11, #1
 	WORD $0xeb1e017f // cmp x11, x30
 	WORD $0x8b0a0108 // add x8, x8, x10
 	WORD $0x8b0e0000 // add x0, x0, x14
@@ -7144,39 +7144,39 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8b0a035a // add x26, x26, x10
 	WORD $0x54001640 // b.eq .LBB47_32
 	// .LBB47_3:
-	WORD $0xf100059f // cmp x12,
+	WORD $0xf100059f // cmp x12, #1
 	WORD $0x540000a1 // b.ne .LBB47_6
-	WORD $0xf100213f // cmp x9,
+	WORD $0xf100213f // cmp x9, #8
 	WORD $0x540003aa // b.ge .LBB47_13
 	WORD $0xaa1f03ea // mov x10, xzr
 	WORD $0x14000026 // b .LBB47_15
 	// .LBB47_6:
-	WORD $0xf100219f // cmp x12,
+	WORD $0xf100219f // cmp x12, #8
 	WORD $0x540007aa // b.ge .LBB47_22
 	WORD $0xaa1f03fb // mov x27, xzr
 	// .LBB47_8:
-	WORD $0xf9400ffe // ldr x30, [sp,
+	WORD $0xf9400ffe // ldr x30, [sp, #24]
 	WORD $0xeb0c037f // cmp x27, x12
 	WORD $0x54fffdaa // b.ge .LBB47_2
 	WORD $0x9b1b7daa // mul x10, x13, x27
-	WORD $0x8b1b0b4e // add x14, x26, x27, lsl
+	WORD $0x8b1b0b4e // add x14, x26, x27, lsl #2
 	WORD $0x14000006 // b .LBB47_11
 	// .LBB47_10:
-	WORD $0x9100077b // add x27, x27,
+	WORD $0x9100077b // add x27, x27, #1
 	WORD $0x8b0d014a // add x10, x10, x13
-	WORD $0x910011ce // add x14, x14,
+	WORD $0x910011ce // add x14, x14, #4
 	WORD $0xeb0c037f // cmp x27, x12
 	WORD $0x54fffca0 // b.eq .LBB47_2
 	// .LBB47_11:
-	WORD $0xf100053f // cmp x9,
+	WORD $0xf100053f // cmp x9, #1
 	WORD $0xaa0903f8 // mov x24, x9
 	WORD $0xaa0e03f9 // mov x25, x14
 	WORD $0xaa0a03fd // mov x29, x10
 	WORD $0x54fffeeb // b.lt .LBB47_10
 	// .LBB47_12:
 	WORD $0xbc7d6800 // ldr s0, [x0, x29]
-	WORD $0xf1000718 // subs x24, x24,
-	WORD $0x910013bd // add x29, x29,
+	WORD $0xf1000718 // subs x24, x24, #1
+	WORD $0x910013bd // add x29, x29, #4
 	WORD $0xbd000320 // str s0, [x25]
 	WORD $0x8b170339 // add x25, x25, x23
 	WORD $0x54ffff61 // b.ne .LBB47_12
@@ -7186,39 +7186,39 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xaa1f03ea // mov x10, xzr
 	// .LBB47_14:
 	WORD $0x8b0e0013 // add x19, x0, x14
-	WORD $0x91004155 // add x21, x10,
-	WORD $0x9100214a // add x10, x10,
+	WORD $0x91004155 // add x21, x10, #16
+	WORD $0x9100214a // add x10, x10, #8
 	WORD $0xad400261 // ldp q1, q0, [x19]
 	WORD $0x8b0e0353 // add x19, x26, x14
 	WORD $0xeb0902bf // cmp x21, x9
-	WORD $0x910081ce // add x14, x14,
+	WORD $0x910081ce // add x14, x14, #32
 	WORD $0xad000261 // stp q1, q0, [x19]
 	WORD $0x54ffff0d // b.le .LBB47_14
 	// .LBB47_15:
 	WORD $0xeb0a012e // subs x14, x9, x10
 	WORD $0x54fff98d // b.le .LBB47_2
-	WORD $0xf10011df // cmp x14,
+	WORD $0xf10011df // cmp x14, #4
 	WORD $0x54000203 // b.lo .LBB47_21
-	WORD $0xa9409ff3 // ldp x19, x7, [sp,
+	WORD $0xa9409ff3 // ldp x19, x7, [sp, #8]
 	WORD $0x9b0b4cf3 // madd x19, x7, x11, x19
-	WORD $0xf100827f // cmp x19,
+	WORD $0xf100827f // cmp x19, #32
 	WORD $0x54000183 // b.lo .LBB47_21
-	WORD $0x92400527 // and x7, x9,
-	WORD $0xd37ef558 // lsl x24, x10,
+	WORD $0x92400527 // and x7, x9, #0x3
+	WORD $0xd37ef558 // lsl x24, x10, #2
 	WORD $0xcb0701ce // sub x14, x14, x7
 	WORD $0x8b0e014a // add x10, x10, x14
 	// .LBB47_19:
 	WORD $0x3cf86800 // ldr q0, [x0, x24]
-	WORD $0xf10011ce // subs x14, x14,
+	WORD $0xf10011ce // subs x14, x14, #4
 	WORD $0x3cb86b40 // str q0, [x26, x24]
-	WORD $0x91004318 // add x24, x24,
+	WORD $0x91004318 // add x24, x24, #16
 	WORD $0x54ffff81 // b.ne .LBB47_19
-	WORD $0x9240052e // and x14, x9,
+	WORD $0x9240052e // and x14, x9, #0x3
 	WORD $0xb4fff76e // cbz x14, .LBB47_2
 	// .LBB47_21:
-	WORD $0xbc6a7800 // ldr s0, [x0, x10, lsl
-	WORD $0xbc2a7b40 // str s0, [x26, x10, lsl
-	WORD $0x9100054a // add x10, x10,
+	WORD $0xbc6a7800 // ldr s0, [x0, x10, lsl #2]
+	WORD $0xbc2a7b40 // str s0, [x26, x10, lsl #2]
+	WORD $0x9100054a // add x10, x10, #1
 	WORD $0xeb0a013f // cmp x9, x10
 	WORD $0x54ffff81 // b.ne .LBB47_21
 	WORD $0x17ffffb5 // b .LBB47_2
@@ -7226,17 +7226,17 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xaa0f03fd // mov x29, x15
 	WORD $0xaa0003fe // mov x30, x0
 	WORD $0xaa0803f9 // mov x25, x8
-	WORD $0x5280010a // mov w10,
+	WORD $0x5280010a // mov w10, #8
 	WORD $0x14000007 // b .LBB47_24
 	// .LBB47_23:
-	WORD $0x9100236a // add x10, x27,
-	WORD $0x91008339 // add x25, x25,
+	WORD $0x9100236a // add x10, x27, #8
+	WORD $0x91008339 // add x25, x25, #32
 	WORD $0x8b1603de // add x30, x30, x22
 	WORD $0xeb0c015f // cmp x10, x12
-	WORD $0x910083bd // add x29, x29,
+	WORD $0x910083bd // add x29, x29, #32
 	WORD $0x54fff76c // b.gt .LBB47_8
 	// .LBB47_24:
-	WORD $0xf100213f // cmp x9,
+	WORD $0xf100213f // cmp x9, #8
 	WORD $0xaa0a03fb // mov x27, x10
 	WORD $0xaa1f03ee // mov x14, xzr
 	WORD $0x5400096b // b.lt .LBB47_27
@@ -7256,7 +7256,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xad400ab4 // ldp q20, q2, [x21]
 	WORD $0x8b0d0275 // add x21, x19, x13
 	WORD $0xad401670 // ldp q16, q5, [x19]
-	WORD $0xacc10f04 // ldp q4, q3, [x24],
+	WORD $0xacc10f04 // ldp q4, q3, [x24], #32
 	WORD $0xad401ab1 // ldp q17, q6, [x21]
 	WORD $0x4e973ad9 // zip1 v25.4s, v22.4s, v23.4s
 	WORD $0x4e943a5a // zip1 v26.4s, v18.4s, v20.4s
@@ -7303,13 +7303,13 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ec07860 // zip2 v0.2d, v3.2d, v0.2d
 	WORD $0xad0064fb // stp q27, q25, [x7]
 	WORD $0x8b0a0047 // add x7, x2, x10
-	WORD $0x910041d3 // add x19, x14,
+	WORD $0x910041d3 // add x19, x14, #16
 	WORD $0xad0018e5 // stp q5, q6, [x7]
 	WORD $0x8b0a0027 // add x7, x1, x10
 	WORD $0xeb09027f // cmp x19, x9
 	WORD $0xad0044f3 // stp q19, q17, [x7]
 	WORD $0x8b0a0227 // add x7, x17, x10
-	WORD $0x910021ce // add x14, x14,
+	WORD $0x910021ce // add x14, x14, #8
 	WORD $0xad0040e4 // stp q4, q16, [x7]
 	WORD $0x8b0a0207 // add x7, x16, x10
 	WORD $0x8b14014a // add x10, x10, x20
@@ -7318,8 +7318,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	// .LBB47_27:
 	WORD $0xeb0901df // cmp x14, x9
 	WORD $0x54fff56a // b.ge .LBB47_23
-	WORD $0xd37ef5d3 // lsl x19, x14,
-	WORD $0xf9401fea // ldr x10, [sp,
+	WORD $0xd37ef5d3 // lsl x19, x14, #2
+	WORD $0xf9401fea // ldr x10, [sp, #56]
 	WORD $0x8b13014a // add x10, x10, x19
 	WORD $0x9b0a7598 // madd x24, x12, x10, x29
 	// .LBB47_29:
@@ -7329,125 +7329,125 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xbc6a6bc0 // ldr s0, [x30, x10]
 	WORD $0x8b0d014a // add x10, x10, x13
 	WORD $0xbc356b00 // str s0, [x24, x21]
-	WORD $0x910012b5 // add x21, x21,
-	WORD $0xf10082bf // cmp x21,
+	WORD $0x910012b5 // add x21, x21, #4
+	WORD $0xf10082bf // cmp x21, #32
 	WORD $0x54ffff61 // b.ne .LBB47_30
-	WORD $0x910005ce // add x14, x14,
-	WORD $0x91001273 // add x19, x19,
+	WORD $0x910005ce // add x14, x14, #1
+	WORD $0x91001273 // add x19, x19, #4
 	WORD $0x8b170318 // add x24, x24, x23
 	WORD $0xeb0901df // cmp x14, x9
 	WORD $0x54fffe81 // b.ne .LBB47_29
 	WORD $0x17ffff99 // b .LBB47_23
 	// .LBB47_32:
-	WORD $0xa9484ff4 // ldp x20, x19, [sp,
-	WORD $0xf9401bfd // ldr x29, [sp,
-	WORD $0xa94757f6 // ldp x22, x21, [sp,
-	WORD $0xa9465ff8 // ldp x24, x23, [sp,
-	WORD $0xa94567fa // ldp x26, x25, [sp,
-	WORD $0xa9446ffe // ldp x30, x27, [sp,
-	WORD $0x910243ff // add sp, sp,
+	WORD $0xa9484ff4 // ldp x20, x19, [sp, #128]
+	WORD $0xf9401bfd // ldr x29, [sp, #48]
+	WORD $0xa94757f6 // ldp x22, x21, [sp, #112]
+	WORD $0xa9465ff8 // ldp x24, x23, [sp, #96]
+	WORD $0xa94567fa // ldp x26, x25, [sp, #80]
+	WORD $0xa9446ffe // ldp x30, x27, [sp, #64]
+	WORD $0x910243ff // add sp, sp, #144
 	WORD $0xd65f03c0 // ret
 
 	// spread:
-	WORD $0xf9401408 // ldr x8, [x0,
-	WORD $0xf100051f // cmp x8,
+	WORD $0xf9401408 // ldr x8, [x0, #40]
+	WORD $0xf100051f // cmp x8, #1
 	WORD $0x540000eb // b.lt .LBB48_3
-	WORD $0xa940a40a // ldp x10, x9, [x0,
+	WORD $0xa940a40a // ldp x10, x9, [x0, #8]
 	// .LBB48_2:
-	WORD $0x4ddfc920 // ld1r { v0.4s }, [x9],
-	WORD $0xf1000508 // subs x8, x8,
-	WORD $0xad010140 // stp q0, q0, [x10,
-	WORD $0xac820140 // stp q0, q0, [x10],
+	WORD $0x4ddfc920 // ld1r { v0.4s }, [x9], #4
+	WORD $0xf1000508 // subs x8, x8, #1
+	WORD $0xad010140 // stp q0, q0, [x10, #32]
+	WORD $0xac820140 // stp q0, q0, [x10], #64
 	WORD $0x54ffff81 // b.ne .LBB48_2
 	// .LBB48_3:
 	WORD $0xd65f03c0 // ret
 
 	// move:
-	WORD $0xf9401408 // ldr x8, [x0,
-	WORD $0xf100051f // cmp x8,
+	WORD $0xf9401408 // ldr x8, [x0, #40]
+	WORD $0xf100051f // cmp x8, #1
 	WORD $0x5400034b // b.lt .LBB49_5
-	WORD $0xf9401809 // ldr x9, [x0,
-	WORD $0xa941ac0a // ldp x10, x11, [x0,
-	WORD $0xa940b00f // ldp x15, x12, [x0,
+	WORD $0xf9401809 // ldr x9, [x0, #48]
+	WORD $0xa941ac0a // ldp x10, x11, [x0, #24]
+	WORD $0xa940b00f // ldp x15, x12, [x0, #8]
 	WORD $0xaa1f03ee // mov x14, xzr
-	WORD $0xd37ae52d // lsl x13, x9,
+	WORD $0xd37ae52d // lsl x13, x9, #6
 	WORD $0x14000004 // b .LBB49_3
 	// .LBB49_2:
-	WORD $0x910005ce // add x14, x14,
+	WORD $0x910005ce // add x14, x14, #1
 	WORD $0xeb0801df // cmp x14, x8
 	WORD $0x54000220 // b.eq .LBB49_5
 	// .LBB49_3:
-	WORD $0xf100053f // cmp x9,
+	WORD $0xf100053f // cmp x9, #1
 	WORD $0xaa0c03f0 // mov x16, x12
 	WORD $0xaa0903f1 // mov x17, x9
 	WORD $0x54ffff4b // b.lt .LBB49_2
 	// .LBB49_4:
-	WORD $0xb86e7960 // ldr w0, [x11, x14, lsl
+	WORD $0xb86e7960 // ldr w0, [x11, x14, lsl #2]
 	WORD $0x9b0041a1 // madd x1, x13, x0, x16
-	WORD $0x7100001f // cmp w0,
-	WORD $0x91010210 // add x16, x16,
+	WORD $0x7100001f // cmp w0, #0
+	WORD $0x91010210 // add x16, x16, #64
 	WORD $0x9a814140 // csel x0, x10, x1, mi
-	WORD $0xf1000631 // subs x17, x17,
-	WORD $0xad410400 // ldp q0, q1, [x0,
+	WORD $0xf1000631 // subs x17, x17, #1
+	WORD $0xad410400 // ldp q0, q1, [x0, #32]
 	WORD $0xad400803 // ldp q3, q2, [x0]
-	WORD $0xad0105e0 // stp q0, q1, [x15,
-	WORD $0xac8209e3 // stp q3, q2, [x15],
+	WORD $0xad0105e0 // stp q0, q1, [x15, #32]
+	WORD $0xac8209e3 // stp q3, q2, [x15], #64
 	WORD $0x54fffec1 // b.ne .LBB49_4
 	WORD $0x17ffffee // b .LBB49_2
 	// .LBB49_5:
 	WORD $0xd65f03c0 // ret
 
 	// sum:
-	WORD $0xf9401408 // ldr x8, [x0,
-	WORD $0xf100051f // cmp x8,
+	WORD $0xf9401408 // ldr x8, [x0, #40]
+	WORD $0xf100051f // cmp x8, #1
 	WORD $0x5400062b // b.lt .LBB50_9
-	WORD $0xa945300a // ldp x10, x12, [x0,
+	WORD $0xa945300a // ldp x10, x12, [x0, #80]
 	WORD $0xaa1f03e9 // mov x9, xzr
-	WORD $0xf940180b // ldr x11, [x0,
-	WORD $0xa940b811 // ldp x17, x14, [x0,
+	WORD $0xf940180b // ldr x11, [x0, #48]
+	WORD $0xa940b811 // ldp x17, x14, [x0, #8]
 	WORD $0x9b0c7d6b // mul x11, x11, x12
 	WORD $0x9b0a7d6f // mul x15, x11, x10
-	WORD $0xd37ae56d // lsl x13, x11,
+	WORD $0xd37ae56d // lsl x13, x11, #6
 	WORD $0x9b0b7d4c // mul x12, x10, x11
 	WORD $0x8b0d01d0 // add x16, x14, x13
-	WORD $0xd37ae5ef // lsl x15, x15,
+	WORD $0xd37ae5ef // lsl x15, x15, #6
 	WORD $0x14000008 // b .LBB50_4
 	// .LBB50_2:
 	WORD $0xaa1103e2 // mov x2, x17
 	// .LBB50_3:
-	WORD $0x91000529 // add x9, x9,
-	WORD $0x8b0c19ce // add x14, x14, x12, lsl
+	WORD $0x91000529 // add x9, x9, #1
+	WORD $0x8b0c19ce // add x14, x14, x12, lsl #6
 	WORD $0x8b0f0210 // add x16, x16, x15
 	WORD $0xeb08013f // cmp x9, x8
 	WORD $0xaa0203f1 // mov x17, x2
 	WORD $0x540003e0 // b.eq .LBB50_9
 	// .LBB50_4:
-	WORD $0xf100057f // cmp x11,
+	WORD $0xf100057f // cmp x11, #1
 	WORD $0x54ffff0b // b.lt .LBB50_2
 	WORD $0xaa1f03e0 // mov x0, xzr
 	WORD $0xaa1003e1 // mov x1, x16
 	WORD $0x14000009 // b .LBB50_7
 	// .LBB50_6:
-	WORD $0x91000400 // add x0, x0,
-	WORD $0x91010222 // add x2, x17,
+	WORD $0x91000400 // add x0, x0, #1
+	WORD $0x91010222 // add x2, x17, #64
 	WORD $0xad000a23 // stp q3, q2, [x17]
-	WORD $0xad010221 // stp q1, q0, [x17,
+	WORD $0xad010221 // stp q1, q0, [x17, #32]
 	WORD $0xeb0b001f // cmp x0, x11
-	WORD $0x91010021 // add x1, x1,
+	WORD $0x91010021 // add x1, x1, #64
 	WORD $0xaa0203f1 // mov x17, x2
 	WORD $0x54fffdc0 // b.eq .LBB50_3
 	// .LBB50_7:
-	WORD $0x8b0019c2 // add x2, x14, x0, lsl
-	WORD $0xf100095f // cmp x10,
-	WORD $0xd1000543 // sub x3, x10,
-	WORD $0xad410041 // ldp q1, q0, [x2,
+	WORD $0x8b0019c2 // add x2, x14, x0, lsl #6
+	WORD $0xf100095f // cmp x10, #2
+	WORD $0xd1000543 // sub x3, x10, #1
+	WORD $0xad410041 // ldp q1, q0, [x2, #32]
 	WORD $0xad400843 // ldp q3, q2, [x2]
 	WORD $0xaa0103e2 // mov x2, x1
 	WORD $0x54fffe4b // b.lt .LBB50_6
 	// .LBB50_8:
 	WORD $0xad401045 // ldp q5, q4, [x2]
-	WORD $0xf1000463 // subs x3, x3,
-	WORD $0xad411847 // ldp q7, q6, [x2,
+	WORD $0xf1000463 // subs x3, x3, #1
+	WORD $0xad411847 // ldp q7, q6, [x2, #32]
 	WORD $0x8b0d0042 // add x2, x2, x13
 	WORD $0x4e24d442 // fadd v2.4s, v2.4s, v4.4s
 	WORD $0x4e25d463 // fadd v3.4s, v3.4s, v5.4s
@@ -7459,56 +7459,56 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xd65f03c0 // ret
 
 	// multiply:
-	WORD $0xf9401408 // ldr x8, [x0,
-	WORD $0xf100051f // cmp x8,
+	WORD $0xf9401408 // ldr x8, [x0, #40]
+	WORD $0xf100051f // cmp x8, #1
 	WORD $0x5400062b // b.lt .LBB51_9
-	WORD $0xa945300a // ldp x10, x12, [x0,
+	WORD $0xa945300a // ldp x10, x12, [x0, #80]
 	WORD $0xaa1f03e9 // mov x9, xzr
-	WORD $0xf940180b // ldr x11, [x0,
-	WORD $0xa940b811 // ldp x17, x14, [x0,
+	WORD $0xf940180b // ldr x11, [x0, #48]
+	WORD $0xa940b811 // ldp x17, x14, [x0, #8]
 	WORD $0x9b0c7d6b // mul x11, x11, x12
 	WORD $0x9b0a7d6f // mul x15, x11, x10
-	WORD $0xd37ae56d // lsl x13, x11,
+	WORD $0xd37ae56d // lsl x13, x11, #6
 	WORD $0x9b0b7d4c // mul x12, x10, x11
 	WORD $0x8b0d01d0 // add x16, x14, x13
-	WORD $0xd37ae5ef // lsl x15, x15,
+	WORD $0xd37ae5ef // lsl x15, x15, #6
 	WORD $0x14000008 // b .LBB51_4
 	// .LBB51_2:
 	WORD $0xaa1103e2 // mov x2, x17
 	// .LBB51_3:
-	WORD $0x91000529 // add x9, x9,
-	WORD $0x8b0c19ce // add x14, x14, x12, lsl
+	WORD $0x91000529 // add x9, x9, #1
+	WORD $0x8b0c19ce // add x14, x14, x12, lsl #6
 	WORD $0x8b0f0210 // add x16, x16, x15
 	WORD $0xeb08013f // cmp x9, x8
 	WORD $0xaa0203f1 // mov x17, x2
 	WORD $0x540003e0 // b.eq .LBB51_9
 	// .LBB51_4:
-	WORD $0xf100057f // cmp x11,
+	WORD $0xf100057f // cmp x11, #1
 	WORD $0x54ffff0b // b.lt .LBB51_2
 	WORD $0xaa1f03e0 // mov x0, xzr
 	WORD $0xaa1003e1 // mov x1, x16
 	WORD $0x14000009 // b .LBB51_7
 	// .LBB51_6:
-	WORD $0x91000400 // add x0, x0,
-	WORD $0x91010222 // add x2, x17,
+	WORD $0x91000400 // add x0, x0, #1
+	WORD $0x91010222 // add x2, x17, #64
 	WORD $0xad000a23 // stp q3, q2, [x17]
-	WORD $0xad010221 // stp q1, q0, [x17,
+	WORD $0xad010221 // stp q1, q0, [x17, #32]
 	WORD $0xeb0b001f // cmp x0, x11
-	WORD $0x91010021 // add x1, x1,
+	WORD $0x91010021 // add x1, x1, #64
 	WORD $0xaa0203f1 // mov x17, x2
 	WORD $0x54fffdc0 // b.eq .LBB51_3
 	// .LBB51_7:
-	WORD $0x8b0019c2 // add x2, x14, x0, lsl
-	WORD $0xf100095f // cmp x10,
-	WORD $0xd1000543 // sub x3, x10,
-	WORD $0xad410041 // ldp q1, q0, [x2,
+	WORD $0x8b0019c2 // add x2, x14, x0, lsl #6
+	WORD $0xf100095f // cmp x10, #2
+	WORD $0xd1000543 // sub x3, x10, #1
+	WORD $0xad410041 // ldp q1, q0, [x2, #32]
 	WORD $0xad400843 // ldp q3, q2, [x2]
 	WORD $0xaa0103e2 // mov x2, x1
 	WORD $0x54fffe4b // b.lt .LBB51_6
 	// .LBB51_8:
 	WORD $0xad401045 // ldp q5, q4, [x2]
-	WORD $0xf1000463 // subs x3, x3,
-	WORD $0xad411847 // ldp q7, q6, [x2,
+	WORD $0xf1000463 // subs x3, x3, #1
+	WORD $0xad411847 // ldp q7, q6, [x2, #32]
 	WORD $0x8b0d0042 // add x2, x2, x13
 	WORD $0x6e24dc42 // fmul v2.4s, v2.4s, v4.4s
 	WORD $0x6e25dc63 // fmul v3.4s, v3.4s, v5.4s
@@ -7520,60 +7520,60 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xd65f03c0 // ret
 
 	// most:
-	WORD $0xf9401408 // ldr x8, [x0,
-	WORD $0xf100051f // cmp x8,
+	WORD $0xf9401408 // ldr x8, [x0, #40]
+	WORD $0xf100051f // cmp x8, #1
 	WORD $0x540007ab // b.lt .LBB52_9
-	WORD $0xa945300a // ldp x10, x12, [x0,
+	WORD $0xa945300a // ldp x10, x12, [x0, #80]
 	WORD $0xaa1f03e9 // mov x9, xzr
-	WORD $0xf940180b // ldr x11, [x0,
-	WORD $0xa940b811 // ldp x17, x14, [x0,
+	WORD $0xf940180b // ldr x11, [x0, #48]
+	WORD $0xa940b811 // ldp x17, x14, [x0, #8]
 	WORD $0x9b0c7d6b // mul x11, x11, x12
 	WORD $0x9b0a7d6f // mul x15, x11, x10
-	WORD $0xd37ae56d // lsl x13, x11,
+	WORD $0xd37ae56d // lsl x13, x11, #6
 	WORD $0x9b0b7d4c // mul x12, x10, x11
 	WORD $0x8b0d01d0 // add x16, x14, x13
-	WORD $0xd37ae5ef // lsl x15, x15,
+	WORD $0xd37ae5ef // lsl x15, x15, #6
 	WORD $0x14000008 // b .LBB52_4
 	// .LBB52_2:
 	WORD $0xaa1103e2 // mov x2, x17
 	// .LBB52_3:
-	WORD $0x91000529 // add x9, x9,
-	WORD $0x8b0c19ce // add x14, x14, x12, lsl
+	WORD $0x91000529 // add x9, x9, #1
+	WORD $0x8b0c19ce // add x14, x14, x12, lsl #6
 	WORD $0x8b0f0210 // add x16, x16, x15
 	WORD $0xeb08013f // cmp x9, x8
 	WORD $0xaa0203f1 // mov x17, x2
 	WORD $0x54000560 // b.eq .LBB52_9
 	// .LBB52_4:
-	WORD $0xf100057f // cmp x11,
+	WORD $0xf100057f // cmp x11, #1
 	WORD $0x54ffff0b // b.lt .LBB52_2
 	WORD $0xaa1f03e0 // mov x0, xzr
 	WORD $0xaa1003e1 // mov x1, x16
 	WORD $0x14000009 // b .LBB52_7
 	// .LBB52_6:
-	WORD $0x91000400 // add x0, x0,
-	WORD $0x91010222 // add x2, x17,
+	WORD $0x91000400 // add x0, x0, #1
+	WORD $0x91010222 // add x2, x17, #64
 	WORD $0xad000a23 // stp q3, q2, [x17]
-	WORD $0xad010221 // stp q1, q0, [x17,
+	WORD $0xad010221 // stp q1, q0, [x17, #32]
 	WORD $0xeb0b001f // cmp x0, x11
-	WORD $0x91010021 // add x1, x1,
+	WORD $0x91010021 // add x1, x1, #64
 	WORD $0xaa0203f1 // mov x17, x2
 	WORD $0x54fffdc0 // b.eq .LBB52_3
 	// .LBB52_7:
-	WORD $0x8b0019c2 // add x2, x14, x0, lsl
-	WORD $0xf100095f // cmp x10,
-	WORD $0xd1000543 // sub x3, x10,
-	WORD $0xad410041 // ldp q1, q0, [x2,
+	WORD $0x8b0019c2 // add x2, x14, x0, lsl #6
+	WORD $0xf100095f // cmp x10, #2
+	WORD $0xd1000543 // sub x3, x10, #1
+	WORD $0xad410041 // ldp q1, q0, [x2, #32]
 	WORD $0xad400843 // ldp q3, q2, [x2]
 	WORD $0xaa0103e2 // mov x2, x1
 	WORD $0x54fffe4b // b.lt .LBB52_6
 	// .LBB52_8:
 	WORD $0xad401444 // ldp q4, q5, [x2]
 	WORD $0x4e22e450 // fcmeq v16.4s, v2.4s, v2.4s
-	WORD $0xad411847 // ldp q7, q6, [x2,
+	WORD $0xad411847 // ldp q7, q6, [x2, #32]
 	WORD $0x4e23e471 // fcmeq v17.4s, v3.4s, v3.4s
 	WORD $0x4e21e432 // fcmeq v18.4s, v1.4s, v1.4s
 	WORD $0x4e20e413 // fcmeq v19.4s, v0.4s, v0.4s
-	WORD $0xf1000463 // subs x3, x3,
+	WORD $0xf1000463 // subs x3, x3, #1
 	WORD $0x6ea5e454 // fcmgt v20.4s, v2.4s, v5.4s
 	WORD $0x6ea4e475 // fcmgt v21.4s, v3.4s, v4.4s
 	WORD $0x8b0d0042 // add x2, x2, x13
@@ -7593,60 +7593,60 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xd65f03c0 // ret
 
 	// least:
-	WORD $0xf9401408 // ldr x8, [x0,
-	WORD $0xf100051f // cmp x8,
+	WORD $0xf9401408 // ldr x8, [x0, #40]
+	WORD $0xf100051f // cmp x8, #1
 	WORD $0x540007ab // b.lt .LBB53_9
-	WORD $0xa945300a // ldp x10, x12, [x0,
+	WORD $0xa945300a // ldp x10, x12, [x0, #80]
 	WORD $0xaa1f03e9 // mov x9, xzr
-	WORD $0xf940180b // ldr x11, [x0,
-	WORD $0xa940b811 // ldp x17, x14, [x0,
+	WORD $0xf940180b // ldr x11, [x0, #48]
+	WORD $0xa940b811 // ldp x17, x14, [x0, #8]
 	WORD $0x9b0c7d6b // mul x11, x11, x12
 	WORD $0x9b0a7d6f // mul x15, x11, x10
-	WORD $0xd37ae56d // lsl x13, x11,
+	WORD $0xd37ae56d // lsl x13, x11, #6
 	WORD $0x9b0b7d4c // mul x12, x10, x11
 	WORD $0x8b0d01d0 // add x16, x14, x13
-	WORD $0xd37ae5ef // lsl x15, x15,
+	WORD $0xd37ae5ef // lsl x15, x15, #6
 	WORD $0x14000008 // b .LBB53_4
 	// .LBB53_2:
 	WORD $0xaa1103e2 // mov x2, x17
 	// .LBB53_3:
-	WORD $0x91000529 // add x9, x9,
-	WORD $0x8b0c19ce // add x14, x14, x12, lsl
+	WORD $0x91000529 // add x9, x9, #1
+	WORD $0x8b0c19ce // add x14, x14, x12, lsl #6
 	WORD $0x8b0f0210 // add x16, x16, x15
 	WORD $0xeb08013f // cmp x9, x8
 	WORD $0xaa0203f1 // mov x17, x2
 	WORD $0x54000560 // b.eq .LBB53_9
 	// .LBB53_4:
-	WORD $0xf100057f // cmp x11,
+	WORD $0xf100057f // cmp x11, #1
 	WORD $0x54ffff0b // b.lt .LBB53_2
 	WORD $0xaa1f03e0 // mov x0, xzr
 	WORD $0xaa1003e1 // mov x1, x16
 	WORD $0x14000009 // b .LBB53_7
 	// .LBB53_6:
-	WORD $0x91000400 // add x0, x0,
-	WORD $0x91010222 // add x2, x17,
+	WORD $0x91000400 // add x0, x0, #1
+	WORD $0x91010222 // add x2, x17, #64
 	WORD $0xad000a23 // stp q3, q2, [x17]
-	WORD $0xad010221 // stp q1, q0, [x17,
+	WORD $0xad010221 // stp q1, q0, [x17, #32]
 	WORD $0xeb0b001f // cmp x0, x11
-	WORD $0x91010021 // add x1, x1,
+	WORD $0x91010021 // add x1, x1, #64
 	WORD $0xaa0203f1 // mov x17, x2
 	WORD $0x54fffdc0 // b.eq .LBB53_3
 	// .LBB53_7:
-	WORD $0x8b0019c2 // add x2, x14, x0, lsl
-	WORD $0xf100095f // cmp x10,
-	WORD $0xd1000543 // sub x3, x10,
-	WORD $0xad410041 // ldp q1, q0, [x2,
+	WORD $0x8b0019c2 // add x2, x14, x0, lsl #6
+	WORD $0xf100095f // cmp x10, #2
+	WORD $0xd1000543 // sub x3, x10, #1
+	WORD $0xad410041 // ldp q1, q0, [x2, #32]
 	WORD $0xad400843 // ldp q3, q2, [x2]
 	WORD $0xaa0103e2 // mov x2, x1
 	WORD $0x54fffe4b // b.lt .LBB53_6
 	// .LBB53_8:
 	WORD $0xad401444 // ldp q4, q5, [x2]
 	WORD $0x4e22e450 // fcmeq v16.4s, v2.4s, v2.4s
-	WORD $0xad411847 // ldp q7, q6, [x2,
+	WORD $0xad411847 // ldp q7, q6, [x2, #32]
 	WORD $0x4e23e471 // fcmeq v17.4s, v3.4s, v3.4s
 	WORD $0x4e21e432 // fcmeq v18.4s, v1.4s, v1.4s
 	WORD $0x4e20e413 // fcmeq v19.4s, v0.4s, v0.4s
-	WORD $0xf1000463 // subs x3, x3,
+	WORD $0xf1000463 // subs x3, x3, #1
 	WORD $0x6ea2e4b4 // fcmgt v20.4s, v5.4s, v2.4s
 	WORD $0x6ea3e495 // fcmgt v21.4s, v4.4s, v3.4s
 	WORD $0x8b0d0042 // add x2, x2, x13
@@ -7666,19 +7666,19 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xd65f03c0 // ret
 
 	// total:
-	WORD $0xa942b808 // ldp x8, x14, [x0,
-	WORD $0xf940280a // ldr x10, [x0,
+	WORD $0xa942b808 // ldp x8, x14, [x0, #40]
+	WORD $0xf940280a // ldr x10, [x0, #80]
 	WORD $0x9b0e7c29 // mul x9, x1, x14
-	WORD $0xcb09114f // sub x15, x10, x9, lsl
-	WORD $0x91003de9 // add x9, x15,
-	WORD $0xf10001ff // cmp x15,
+	WORD $0xcb09114f // sub x15, x10, x9, lsl #4
+	WORD $0x91003de9 // add x9, x15, #15
+	WORD $0xf10001ff // cmp x15, #0
 	WORD $0x9a8f4129 // csel x9, x9, x15, mi
-	WORD $0x9344fd2b // asr x11, x9,
+	WORD $0x9344fd2b // asr x11, x9, #4
 	WORD $0xeb0e017f // cmp x11, x14
 	WORD $0x9a8eb169 // csel x9, x11, x14, lt
-	WORD $0xf100051f // cmp x8,
+	WORD $0xf100051f // cmp x8, #1
 	WORD $0x540008ab // b.lt .LBB54_10
-	WORD $0xd37ced30 // lsl x16, x9,
+	WORD $0xd37ced30 // lsl x16, x9, #4
 	WORD $0xeb0e017f // cmp x11, x14
 	WORD $0x100102cc // adr x12, .LCPI54_0
 	WORD $0x100103ad // adr x13, .LCPI54_1
@@ -7689,11 +7689,11 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x3dc00184 // ldr q4, [x12]
 	WORD $0x4e040d63 // dup v3.4s, w11
 	WORD $0x1001034b // adr x11, .LCPI54_2
-	WORD $0xf940300d // ldr x13, [x0,
+	WORD $0xf940300d // ldr x13, [x0, #96]
 	WORD $0x3dc00162 // ldr q2, [x11]
-	WORD $0xa940b00b // ldp x11, x12, [x0,
-	WORD $0xfa50b1e4 // ccmp x15, x16,
-	WORD $0xd37ae5ce // lsl x14, x14,
+	WORD $0xa940b00b // ldp x11, x12, [x0, #8]
+	WORD $0xfa50b1e4 // ccmp x15, x16, #4, lt
+	WORD $0xd37ae5ce // lsl x14, x14, #6
 	WORD $0xaa1f03ea // mov x10, xzr
 	WORD $0x4ea03460 // cmgt v0.4s, v3.4s, v0.4s
 	WORD $0x4ea13461 // cmgt v1.4s, v3.4s, v1.4s
@@ -7702,35 +7702,35 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x1a9fd7ef // cset w15, gt
 	WORD $0x14000007 // b .LBB54_3
 	// .LBB54_2:
-	WORD $0x9100054a // add x10, x10,
+	WORD $0x9100054a // add x10, x10, #1
 	WORD $0x8b0e018c // add x12, x12, x14
 	WORD $0xad001e06 // stp q6, q7, [x16]
 	WORD $0xeb08015f // cmp x10, x8
-	WORD $0xad011205 // stp q5, q4, [x16,
+	WORD $0xad011205 // stp q5, q4, [x16, #32]
 	WORD $0x54000500 // b.eq .LBB54_10
 	// .LBB54_3:
-	WORD $0x8b0a1970 // add x16, x11, x10, lsl
+	WORD $0x8b0a1970 // add x16, x11, x10, lsl #6
 	WORD $0xeb0d003f // cmp x1, x13
 	WORD $0x54000101 // b.ne .LBB54_5
-	WORD $0x6f00e406 // movi v6.2d,
-	WORD $0x6f00e407 // movi v7.2d,
-	WORD $0x6f00e405 // movi v5.2d,
-	WORD $0x6f00e404 // movi v4.2d,
-	WORD $0xf100053f // cmp x9,
+	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
+	WORD $0x6f00e407 // movi v7.2d, #0000000000000000
+	WORD $0x6f00e405 // movi v5.2d, #0000000000000000
+	WORD $0x6f00e404 // movi v4.2d, #0000000000000000
+	WORD $0xf100053f // cmp x9, #1
 	WORD $0x540000ca // b.ge .LBB54_6
 	WORD $0x14000010 // b .LBB54_8
 	// .LBB54_5:
-	WORD $0xad411205 // ldp q5, q4, [x16,
+	WORD $0xad411205 // ldp q5, q4, [x16, #32]
 	WORD $0xad401e06 // ldp q6, q7, [x16]
-	WORD $0xf100053f // cmp x9,
+	WORD $0xf100053f // cmp x9, #1
 	WORD $0x5400018b // b.lt .LBB54_8
 	// .LBB54_6:
 	WORD $0xaa1f03f1 // mov x17, xzr
 	// .LBB54_7:
-	WORD $0x8b111980 // add x0, x12, x17, lsl
-	WORD $0x91000631 // add x17, x17,
+	WORD $0x8b111980 // add x0, x12, x17, lsl #6
+	WORD $0x91000631 // add x17, x17, #1
 	WORD $0xeb11013f // cmp x9, x17
-	WORD $0xad414410 // ldp q16, q17, [x0,
+	WORD $0xad414410 // ldp q16, q17, [x0, #32]
 	WORD $0xad404c12 // ldp q18, q19, [x0]
 	WORD $0x4e30d4a5 // fadd v5.4s, v5.4s, v16.4s
 	WORD $0x4e31d484 // fadd v4.4s, v4.4s, v17.4s
@@ -7738,11 +7738,11 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e32d4c6 // fadd v6.4s, v6.4s, v18.4s
 	WORD $0x54fffee1 // b.ne .LBB54_7
 	// .LBB54_8:
-	WORD $0x3607fc2f // tbz w15,
-	WORD $0x8b091991 // add x17, x12, x9, lsl
-	WORD $0xad40c231 // ldp q17, q16, [x17,
+	WORD $0x3607fc2f // tbz w15, #0, .LBB54_2
+	WORD $0x8b091991 // add x17, x12, x9, lsl #6
+	WORD $0xad40c231 // ldp q17, q16, [x17, #16]
 	WORD $0x3dc00232 // ldr q18, [x17]
-	WORD $0x3dc00e33 // ldr q19, [x17,
+	WORD $0x3dc00e33 // ldr q19, [x17, #48]
 	WORD $0x4e321c52 // and v18.16b, v2.16b, v18.16b
 	WORD $0x4e301c10 // and v16.16b, v0.16b, v16.16b
 	WORD $0x4e331c73 // and v19.16b, v3.16b, v19.16b
@@ -7756,17 +7756,17 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xd65f03c0 // ret
 
 	// gather:
-	WORD $0xf9401408 // ldr x8, [x0,
-	WORD $0xf100051f // cmp x8,
+	WORD $0xf9401408 // ldr x8, [x0, #40]
+	WORD $0xf100051f // cmp x8, #1
 	WORD $0x5400024b // b.lt .LBB55_3
-	WORD $0xa940a809 // ldp x9, x10, [x0,
+	WORD $0xa940a809 // ldp x9, x10, [x0, #8]
 	// .LBB55_2:
 	WORD $0x6d400540 // ldp d0, d1, [x10]
-	WORD $0xf1000508 // subs x8, x8,
-	WORD $0x6d420d42 // ldp d2, d3, [x10,
-	WORD $0x6d411544 // ldp d4, d5, [x10,
-	WORD $0x6d431d46 // ldp d6, d7, [x10,
-	WORD $0x9101014a // add x10, x10,
+	WORD $0xf1000508 // subs x8, x8, #1
+	WORD $0x6d420d42 // ldp d2, d3, [x10, #32]
+	WORD $0x6d411544 // ldp d4, d5, [x10, #16]
+	WORD $0x6d431d46 // ldp d6, d7, [x10, #48]
+	WORD $0x9101014a // add x10, x10, #64
 	WORD $0x0e22d400 // fadd v0.2s, v0.2s, v2.2s
 	WORD $0x0e23d421 // fadd v1.2s, v1.2s, v3.2s
 	WORD $0x0e26d482 // fadd v2.2s, v4.2s, v6.2s
@@ -7775,135 +7775,135 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x0e23d421 // fadd v1.2s, v1.2s, v3.2s
 	WORD $0x0e21d400 // fadd v0.2s, v0.2s, v1.2s
 	WORD $0x7e30d800 // faddp s0, v0.2s
-	WORD $0xbc004520 // str s0, [x9],
+	WORD $0xbc004520 // str s0, [x9], #4
 	WORD $0x54fffe21 // b.ne .LBB55_2
 	// .LBB55_3:
 	WORD $0xd65f03c0 // ret
 
 	// across:
-	WORD $0xa942c408 // ldp x8, x17, [x0,
-	WORD $0xf940280a // ldr x10, [x0,
-	WORD $0xd37cee29 // lsl x9, x17,
+	WORD $0xa942c408 // ldp x8, x17, [x0, #40]
+	WORD $0xf940280a // ldr x10, [x0, #80]
+	WORD $0xd37cee29 // lsl x9, x17, #4
 	WORD $0x9b01a92a // msub x10, x9, x1, x10
 	WORD $0xeb09015f // cmp x10, x9
 	WORD $0x9a89b14a // csel x10, x10, x9, lt
-	WORD $0xf100051f // cmp x8,
+	WORD $0xf100051f // cmp x8, #1
 	WORD $0x5400126b // b.lt .LBB56_12
-	WORD $0x6dba33ed // stp d13, d12, [sp,
-	WORD $0x6d012beb // stp d11, d10, [sp,
-	WORD $0x6d0223e9 // stp d9, d8, [sp,
-	WORD $0xa9035ff8 // stp x24, x23, [sp,
-	WORD $0xa90457f6 // stp x22, x21, [sp,
-	WORD $0xa9054ff4 // stp x20, x19, [sp,
-	WORD $0xf9402c0b // ldr x11, [x0,
-	WORD $0xd37ae631 // lsl x17, x17,
+	WORD $0x6dba33ed // stp d13, d12, [sp, #-96]!
+	WORD $0x6d012beb // stp d11, d10, [sp, #16]
+	WORD $0x6d0223e9 // stp d9, d8, [sp, #32]
+	WORD $0xa9035ff8 // stp x24, x23, [sp, #48]
+	WORD $0xa90457f6 // stp x22, x21, [sp, #64]
+	WORD $0xa9054ff4 // stp x20, x19, [sp, #80]
+	WORD $0xf9402c0b // ldr x11, [x0, #88]
+	WORD $0xd37ae631 // lsl x17, x17, #6
 	WORD $0xaa1f03e2 // mov x2, xzr
-	WORD $0x8b0b056e // add x14, x11, x11, lsl
-	WORD $0x8b0b096f // add x15, x11, x11, lsl
-	WORD $0xd379e16c // lsl x12, x11,
-	WORD $0xd378dd6d // lsl x13, x11,
-	WORD $0xd37ae570 // lsl x16, x11,
-	WORD $0xd37ae5ce // lsl x14, x14,
-	WORD $0xd37ae5ef // lsl x15, x15,
+	WORD $0x8b0b056e // add x14, x11, x11, lsl #1
+	WORD $0x8b0b096f // add x15, x11, x11, lsl #2
+	WORD $0xd379e16c // lsl x12, x11, #7
+	WORD $0xd378dd6d // lsl x13, x11, #8
+	WORD $0xd37ae570 // lsl x16, x11, #6
+	WORD $0xd37ae5ce // lsl x14, x14, #6
+	WORD $0xd37ae5ef // lsl x15, x15, #6
 	WORD $0x14000004 // b .LBB56_3
 	// .LBB56_2:
-	WORD $0x91001842 // add x2, x2,
+	WORD $0x91001842 // add x2, x2, #6
 	WORD $0xeb08005f // cmp x2, x8
 	WORD $0x54000f2a // b.ge .LBB56_11
 	// .LBB56_3:
-	WORD $0xf100057f // cmp x11,
+	WORD $0xf100057f // cmp x11, #1
 	WORD $0x54ffff8b // b.lt .LBB56_2
 	WORD $0x9b0b7c44 // mul x4, x2, x11
-	WORD $0xa9409c05 // ldp x5, x7, [x0,
+	WORD $0xa9409c05 // ldp x5, x7, [x0, #8]
 	WORD $0xaa1f03e3 // mov x3, xzr
-	WORD $0x52800035 // mov w21,
+	WORD $0x52800035 // mov w21, #1
 	WORD $0x9b097c46 // mul x6, x2, x9
-	WORD $0x8b0418a4 // add x4, x5, x4, lsl
-	WORD $0xf9400c05 // ldr x5, [x0,
-	WORD $0x8b0608e6 // add x6, x7, x6, lsl
-	WORD $0xf9403007 // ldr x7, [x0,
+	WORD $0x8b0418a4 // add x4, x5, x4, lsl #6
+	WORD $0xf9400c05 // ldr x5, [x0, #24]
+	WORD $0x8b0608e6 // add x6, x7, x6, lsl #2
+	WORD $0xf9403007 // ldr x7, [x0, #96]
 	WORD $0x14000015 // b .LBB56_6
 	// .LBB56_5:
 	WORD $0xad007e9e // stp q30, q31, [x20]
 	WORD $0xeb0b007f // cmp x3, x11
-	WORD $0x91000475 // add x21, x3,
-	WORD $0xad01729d // stp q29, q28, [x20,
+	WORD $0x91000475 // add x21, x3, #1
+	WORD $0xad01729d // stp q29, q28, [x20, #32]
 	WORD $0x8b0c0274 // add x20, x19, x12
-	WORD $0x910100a5 // add x5, x5,
+	WORD $0x910100a5 // add x5, x5, #64
 	WORD $0xad000e85 // stp q5, q3, [x20]
-	WORD $0xad011a90 // stp q16, q6, [x20,
+	WORD $0xad011a90 // stp q16, q6, [x20, #32]
 	WORD $0x8b0e0274 // add x20, x19, x14
 	WORD $0xad004a75 // stp q21, q18, [x19]
-	WORD $0xad011e71 // stp q17, q7, [x19,
+	WORD $0xad011e71 // stp q17, q7, [x19, #32]
 	WORD $0xad005296 // stp q22, q20, [x20]
-	WORD $0xad015e98 // stp q24, q23, [x20,
+	WORD $0xad015e98 // stp q24, q23, [x20, #32]
 	WORD $0x8b0d0274 // add x20, x19, x13
 	WORD $0x8b0f0273 // add x19, x19, x15
 	WORD $0xad001280 // stp q0, q4, [x20]
-	WORD $0xad010a81 // stp q1, q2, [x20,
+	WORD $0xad010a81 // stp q1, q2, [x20, #32]
 	WORD $0xad006e7a // stp q26, q27, [x19]
-	WORD $0xad016673 // stp q19, q25, [x19,
+	WORD $0xad016673 // stp q19, q25, [x19, #32]
 	WORD $0x54fffbc0 // b.eq .LBB56_2
 	// .LBB56_6:
-	WORD $0x8b031893 // add x19, x4, x3, lsl
+	WORD $0x8b031893 // add x19, x4, x3, lsl #6
 	WORD $0xeb07003f // cmp x1, x7
 	WORD $0xaa1503e3 // mov x3, x21
-	WORD $0x8b0b1a74 // add x20, x19, x11, lsl
+	WORD $0x8b0b1a74 // add x20, x19, x11, lsl #6
 	WORD $0x54000341 // b.ne .LBB56_8
-	WORD $0x6f00e400 // movi v0.2d,
-	WORD $0x6f00e404 // movi v4.2d,
-	WORD $0x6f00e401 // movi v1.2d,
-	WORD $0x6f00e402 // movi v2.2d,
-	WORD $0x6f00e405 // movi v5.2d,
-	WORD $0x6f00e403 // movi v3.2d,
-	WORD $0x6f00e410 // movi v16.2d,
-	WORD $0x6f00e406 // movi v6.2d,
-	WORD $0x6f00e415 // movi v21.2d,
-	WORD $0x6f00e412 // movi v18.2d,
-	WORD $0x6f00e411 // movi v17.2d,
-	WORD $0x6f00e407 // movi v7.2d,
-	WORD $0x6f00e41e // movi v30.2d,
-	WORD $0x6f00e41f // movi v31.2d,
-	WORD $0x6f00e41d // movi v29.2d,
-	WORD $0x6f00e41c // movi v28.2d,
-	WORD $0x6f00e416 // movi v22.2d,
-	WORD $0x6f00e414 // movi v20.2d,
-	WORD $0x6f00e418 // movi v24.2d,
-	WORD $0x6f00e417 // movi v23.2d,
-	WORD $0x6f00e41a // movi v26.2d,
-	WORD $0x6f00e41b // movi v27.2d,
-	WORD $0x6f00e413 // movi v19.2d,
-	WORD $0x6f00e419 // movi v25.2d,
+	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
+	WORD $0x6f00e404 // movi v4.2d, #0000000000000000
+	WORD $0x6f00e401 // movi v1.2d, #0000000000000000
+	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
+	WORD $0x6f00e405 // movi v5.2d, #0000000000000000
+	WORD $0x6f00e403 // movi v3.2d, #0000000000000000
+	WORD $0x6f00e410 // movi v16.2d, #0000000000000000
+	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
+	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
+	WORD $0x6f00e412 // movi v18.2d, #0000000000000000
+	WORD $0x6f00e411 // movi v17.2d, #0000000000000000
+	WORD $0x6f00e407 // movi v7.2d, #0000000000000000
+	WORD $0x6f00e41e // movi v30.2d, #0000000000000000
+	WORD $0x6f00e41f // movi v31.2d, #0000000000000000
+	WORD $0x6f00e41d // movi v29.2d, #0000000000000000
+	WORD $0x6f00e41c // movi v28.2d, #0000000000000000
+	WORD $0x6f00e416 // movi v22.2d, #0000000000000000
+	WORD $0x6f00e414 // movi v20.2d, #0000000000000000
+	WORD $0x6f00e418 // movi v24.2d, #0000000000000000
+	WORD $0x6f00e417 // movi v23.2d, #0000000000000000
+	WORD $0x6f00e41a // movi v26.2d, #0000000000000000
+	WORD $0x6f00e41b // movi v27.2d, #0000000000000000
+	WORD $0x6f00e413 // movi v19.2d, #0000000000000000
+	WORD $0x6f00e419 // movi v25.2d, #0000000000000000
 	WORD $0x14000011 // b .LBB56_9
 	// .LBB56_8:
 	WORD $0x8b0c0275 // add x21, x19, x12
-	WORD $0xad411e71 // ldp q17, q7, [x19,
-	WORD $0xad411ab0 // ldp q16, q6, [x21,
+	WORD $0xad411e71 // ldp q17, q7, [x19, #32]
+	WORD $0xad411ab0 // ldp q16, q6, [x21, #32]
 	WORD $0xad400ea5 // ldp q5, q3, [x21]
 	WORD $0x8b0e0275 // add x21, x19, x14
-	WORD $0xad415eb8 // ldp q24, q23, [x21,
+	WORD $0xad415eb8 // ldp q24, q23, [x21, #32]
 	WORD $0xad4052b6 // ldp q22, q20, [x21]
 	WORD $0x8b0d0275 // add x21, x19, x13
-	WORD $0xad410aa1 // ldp q1, q2, [x21,
+	WORD $0xad410aa1 // ldp q1, q2, [x21, #32]
 	WORD $0xad4012a0 // ldp q0, q4, [x21]
 	WORD $0x8b0f0275 // add x21, x19, x15
 	WORD $0xad404a75 // ldp q21, q18, [x19]
-	WORD $0xad41729d // ldp q29, q28, [x20,
+	WORD $0xad41729d // ldp q29, q28, [x20, #32]
 	WORD $0xad407e9e // ldp q30, q31, [x20]
-	WORD $0xad4166b3 // ldp q19, q25, [x21,
+	WORD $0xad4166b3 // ldp q19, q25, [x21, #32]
 	WORD $0xad406eba // ldp q26, q27, [x21]
 	// .LBB56_9:
-	WORD $0xf100015f // cmp x10,
+	WORD $0xf100015f // cmp x10, #0
 	WORD $0xaa0503f5 // mov x21, x5
 	WORD $0xaa0a03f6 // mov x22, x10
 	WORD $0xaa0603f7 // mov x23, x6
 	WORD $0x54fff74d // b.le .LBB56_5
 	// .LBB56_10:
-	WORD $0xad412aa8 // ldp q8, q10, [x21,
+	WORD $0xad412aa8 // ldp q8, q10, [x21, #32]
 	WORD $0x8b1102f8 // add x24, x23, x17
 	WORD $0xad402ea9 // ldp q9, q11, [x21]
-	WORD $0xf10006d6 // subs x22, x22,
-	WORD $0x4ddfcaec // ld1r { v12.4s }, [x23],
+	WORD $0xf10006d6 // subs x22, x22, #1
+	WORD $0x4ddfcaec // ld1r { v12.4s }, [x23], #4
 	WORD $0x8b1002b5 // add x21, x21, x16
 	WORD $0x4dd1cb0d // ld1r { v13.4s }, [x24], x17
 	WORD $0x4e2ccd72 // fmla v18.4s, v11.4s, v12.4s
@@ -7937,82 +7937,82 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x54fffba1 // b.ne .LBB56_10
 	WORD $0x17ffff95 // b .LBB56_5
 	// .LBB56_11:
-	WORD $0xa9454ff4 // ldp x20, x19, [sp,
-	WORD $0xa94457f6 // ldp x22, x21, [sp,
-	WORD $0xa9435ff8 // ldp x24, x23, [sp,
-	WORD $0x6d4223e9 // ldp d9, d8, [sp,
-	WORD $0x6d412beb // ldp d11, d10, [sp,
-	WORD $0x6cc633ed // ldp d13, d12, [sp],
+	WORD $0xa9454ff4 // ldp x20, x19, [sp, #80]
+	WORD $0xa94457f6 // ldp x22, x21, [sp, #64]
+	WORD $0xa9435ff8 // ldp x24, x23, [sp, #48]
+	WORD $0x6d4223e9 // ldp d9, d8, [sp, #32]
+	WORD $0x6d412beb // ldp d11, d10, [sp, #16]
+	WORD $0x6cc633ed // ldp d13, d12, [sp], #96
 	// .LBB56_12:
 	WORD $0xd65f03c0 // ret
 
 	// pairs:
-	WORD $0xf9401408 // ldr x8, [x0,
-	WORD $0xf100051f // cmp x8,
+	WORD $0xf9401408 // ldr x8, [x0, #40]
+	WORD $0xf100051f // cmp x8, #1
 	WORD $0x540007cb // b.lt .LBB57_14
-	WORD $0xf940040b // ldr x11, [x0,
-	WORD $0xf9403009 // ldr x9, [x0,
+	WORD $0xf940040b // ldr x11, [x0, #8]
+	WORD $0xf9403009 // ldr x9, [x0, #96]
 	WORD $0xaa1f03ea // mov x10, xzr
 	WORD $0x14000006 // b .LBB57_4
 	// .LBB57_2:
 	WORD $0xaa0b03e1 // mov x1, x11
 	// .LBB57_3:
-	WORD $0x9100054a // add x10, x10,
+	WORD $0x9100054a // add x10, x10, #1
 	WORD $0xaa0103eb // mov x11, x1
 	WORD $0xeb08015f // cmp x10, x8
 	WORD $0x540006a0 // b.eq .LBB57_14
 	// .LBB57_4:
-	WORD $0xf100053f // cmp x9,
+	WORD $0xf100053f // cmp x9, #1
 	WORD $0x54ffff4b // b.lt .LBB57_2
-	WORD $0xf940180c // ldr x12, [x0,
+	WORD $0xf940180c // ldr x12, [x0, #48]
 	WORD $0xaa1f03ed // mov x13, xzr
 	WORD $0x14000006 // b .LBB57_8
 	// .LBB57_6:
 	WORD $0xaa0b03e1 // mov x1, x11
 	// .LBB57_7:
-	WORD $0x910005ad // add x13, x13,
+	WORD $0x910005ad // add x13, x13, #1
 	WORD $0xaa0103eb // mov x11, x1
 	WORD $0xeb0901bf // cmp x13, x9
 	WORD $0x54fffe60 // b.eq .LBB57_3
 	// .LBB57_8:
-	WORD $0xf100059f // cmp x12,
+	WORD $0xf100059f // cmp x12, #1
 	WORD $0x54ffff4b // b.lt .LBB57_6
-	WORD $0xb980380e // ldrsw x14, [x0,
-	WORD $0xb9804011 // ldrsw x17, [x0,
-	WORD $0xa941400f // ldp x15, x16, [x0,
+	WORD $0xb980380e // ldrsw x14, [x0, #56]
+	WORD $0xb9804011 // ldrsw x17, [x0, #64]
+	WORD $0xa941400f // ldp x15, x16, [x0, #16]
 	WORD $0x9b0e3d4e // madd x14, x10, x14, x15
 	WORD $0x9b1141af // madd x15, x13, x17, x16
-	WORD $0xf9402810 // ldr x16, [x0,
+	WORD $0xf9402810 // ldr x16, [x0, #80]
 	WORD $0xaa1f03f1 // mov x17, xzr
 	WORD $0x14000008 // b .LBB57_11
 	// .LBB57_10:
-	WORD $0x91000631 // add x17, x17,
-	WORD $0x91010161 // add x1, x11,
+	WORD $0x91000631 // add x17, x17, #1
+	WORD $0x91010161 // add x1, x11, #64
 	WORD $0xad000d60 // stp q0, q3, [x11]
 	WORD $0xeb0c023f // cmp x17, x12
-	WORD $0xad010961 // stp q1, q2, [x11,
+	WORD $0xad010961 // stp q1, q2, [x11, #32]
 	WORD $0xaa0103eb // mov x11, x1
 	WORD $0x54fffd80 // b.eq .LBB57_7
 	// .LBB57_11:
-	WORD $0x6f00e400 // movi v0.2d,
-	WORD $0x6f00e403 // movi v3.2d,
-	WORD $0xf100061f // cmp x16,
-	WORD $0x6f00e401 // movi v1.2d,
-	WORD $0x6f00e402 // movi v2.2d,
+	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
+	WORD $0x6f00e403 // movi v3.2d, #0000000000000000
+	WORD $0xf100061f // cmp x16, #1
+	WORD $0x6f00e401 // movi v1.2d, #0000000000000000
+	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
 	WORD $0x54fffe8b // b.lt .LBB57_10
-	WORD $0xd37ae624 // lsl x4, x17,
-	WORD $0xb9803c01 // ldrsw x1, [x0,
-	WORD $0xb9804402 // ldrsw x2, [x0,
+	WORD $0xd37ae624 // lsl x4, x17, #6
+	WORD $0xb9803c01 // ldrsw x1, [x0, #60]
+	WORD $0xb9804402 // ldrsw x2, [x0, #68]
 	WORD $0xaa1003e5 // mov x5, x16
 	WORD $0x8b0401e3 // add x3, x15, x4
 	WORD $0x8b0401c4 // add x4, x14, x4
 	// .LBB57_13:
 	WORD $0xad401484 // ldp q4, q5, [x4]
-	WORD $0xf10004a5 // subs x5, x5,
+	WORD $0xf10004a5 // subs x5, x5, #1
 	WORD $0xad401c66 // ldp q6, q7, [x3]
-	WORD $0xad414091 // ldp q17, q16, [x4,
+	WORD $0xad414091 // ldp q17, q16, [x4, #32]
 	WORD $0x8b010084 // add x4, x4, x1
-	WORD $0xad414873 // ldp q19, q18, [x3,
+	WORD $0xad414873 // ldp q19, q18, [x3, #32]
 	WORD $0x8b020063 // add x3, x3, x2
 	WORD $0x4e25cce3 // fmla v3.4s, v7.4s, v5.4s
 	WORD $0x4e24ccc0 // fmla v0.4s, v6.4s, v4.4s
@@ -8024,153 +8024,153 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xd65f03c0 // ret
 
 	// convolve:
-	WORD $0xb9804408 // ldrsw x8, [x0,
-	WORD $0x7100051f // cmp w8,
+	WORD $0xb9804408 // ldrsw x8, [x0, #68]
+	WORD $0x7100051f // cmp w8, #1
 	WORD $0x5400302b // b.lt .LBB58_40
-	WORD $0xd103c3ff // sub sp, sp,
-	WORD $0x6d0633ed // stp d13, d12, [sp,
-	WORD $0x6d072beb // stp d11, d10, [sp,
-	WORD $0x6d0823e9 // stp d9, d8, [sp,
-	WORD $0xf9004bfd // str x29, [sp,
-	WORD $0xa90a6ffe // stp x30, x27, [sp,
-	WORD $0xa90b67fa // stp x26, x25, [sp,
-	WORD $0xa90c5ff8 // stp x24, x23, [sp,
-	WORD $0xa90d57f6 // stp x22, x21, [sp,
-	WORD $0xa90e4ff4 // stp x20, x19, [sp,
-	WORD $0xa942a40a // ldp x10, x9, [x0,
-	WORD $0x928000ac // mov x12,
-	WORD $0xf9402810 // ldr x16, [x0,
-	WORD $0xf940300d // ldr x13, [x0,
-	WORD $0x52800317 // mov w23,
+	WORD $0xd103c3ff // sub sp, sp, #240
+	WORD $0x6d0633ed // stp d13, d12, [sp, #96]
+	WORD $0x6d072beb // stp d11, d10, [sp, #112]
+	WORD $0x6d0823e9 // stp d9, d8, [sp, #128]
+	WORD $0xf9004bfd // str x29, [sp, #144]
+	WORD $0xa90a6ffe // stp x30, x27, [sp, #160]
+	WORD $0xa90b67fa // stp x26, x25, [sp, #176]
+	WORD $0xa90c5ff8 // stp x24, x23, [sp, #192]
+	WORD $0xa90d57f6 // stp x22, x21, [sp, #208]
+	WORD $0xa90e4ff4 // stp x20, x19, [sp, #224]
+	WORD $0xa942a40a // ldp x10, x9, [x0, #40]
+	WORD $0x928000ac // mov x12, #-6
+	WORD $0xf9402810 // ldr x16, [x0, #80]
+	WORD $0xf940300d // ldr x13, [x0, #96]
+	WORD $0x52800317 // mov w23, #24
 	WORD $0x9b097e0b // mul x11, x16, x9
-	WORD $0xd37ffa01 // lsl x1, x16,
-	WORD $0xd379e124 // lsl x4, x9,
-	WORD $0xd378dd26 // lsl x6, x9,
-	WORD $0xd37ae533 // lsl x19, x9,
+	WORD $0xd37ffa01 // lsl x1, x16, #1
+	WORD $0xd379e124 // lsl x4, x9, #7
+	WORD $0xd378dd26 // lsl x6, x9, #8
+	WORD $0xd37ae533 // lsl x19, x9, #6
 	WORD $0x9b0c354e // madd x14, x10, x12, x13
-	WORD $0x6947b011 // ldpsw x17, x12, [x0,
+	WORD $0x6947b011 // ldpsw x17, x12, [x0, #60]
 	WORD $0x8b0c0108 // add x8, x8, x12
 	WORD $0x9b117d6b // mul x11, x11, x17
-	WORD $0xa903c7f0 // stp x16, x17, [sp,
+	WORD $0xa903c7f0 // stp x16, x17, [sp, #56]
 	WORD $0xf90003e8 // str x8, [sp]
-	WORD $0x8b090528 // add x8, x9, x9, lsl
-	WORD $0x910019cf // add x15, x14,
-	WORD $0xd100062e // sub x14, x17,
+	WORD $0x8b090528 // add x8, x9, x9, lsl #1
+	WORD $0x910019cf // add x15, x14, #6
+	WORD $0xd100062e // sub x14, x17, #1
 	WORD $0x8b100031 // add x17, x1, x16
-	WORD $0xa90287ee // stp x14, x1, [sp,
+	WORD $0xa90287ee // stp x14, x1, [sp, #40]
 	WORD $0x9b097dae // mul x14, x13, x9
-	WORD $0xd379e10d // lsl x13, x8,
-	WORD $0xd37ae505 // lsl x5, x8,
-	WORD $0xd1000588 // sub x8, x12,
-	WORD $0xf9004fed // str x13, [sp,
-	WORD $0x8b09092d // add x13, x9, x9, lsl
-	WORD $0xd37ae574 // lsl x20, x11,
-	WORD $0xd37ae5a7 // lsl x7, x13,
-	WORD $0xa900bbe8 // stp x8, x14, [sp,
+	WORD $0xd379e10d // lsl x13, x8, #7
+	WORD $0xd37ae505 // lsl x5, x8, #6
+	WORD $0xd1000588 // sub x8, x12, #1
+	WORD $0xf9004fed // str x13, [sp, #152]
+	WORD $0x8b09092d // add x13, x9, x9, lsl #2
+	WORD $0xd37ae574 // lsl x20, x11, #6
+	WORD $0xd37ae5a7 // lsl x7, x13, #6
+	WORD $0xa900bbe8 // stp x8, x14, [sp, #8]
 	WORD $0x14000007 // b .LBB58_3
 	// .LBB58_2:
 	WORD $0xa94023eb // ldp x11, x8, [sp]
-	WORD $0x9100058c // add x12, x12,
+	WORD $0x9100058c // add x12, x12, #1
 	WORD $0xeb0b019f // cmp x12, x11
-	WORD $0x91000508 // add x8, x8,
-	WORD $0xf90007e8 // str x8, [sp,
+	WORD $0x91000508 // add x8, x8, #1
+	WORD $0xf90007e8 // str x8, [sp, #8]
 	WORD $0x5400290a // b.ge .LBB58_39
 	// .LBB58_3:
-	WORD $0xf94023e8 // ldr x8, [sp,
-	WORD $0x7100051f // cmp w8,
+	WORD $0xf94023e8 // ldr x8, [sp, #64]
+	WORD $0x7100051f // cmp w8, #1
 	WORD $0x54ffff0b // b.lt .LBB58_2
-	WORD $0xf94007e8 // ldr x8, [sp,
-	WORD $0xf100019f // cmp x12,
-	WORD $0xf94023eb // ldr x11, [sp,
-	WORD $0x9280000d // mov x13,
+	WORD $0xf94007e8 // ldr x8, [sp, #8]
+	WORD $0xf100019f // cmp x12, #0
+	WORD $0xf94023eb // ldr x11, [sp, #64]
+	WORD $0x9280000d // mov x13, #-1
 	WORD $0xaa1f03ee // mov x14, xzr
 	WORD $0x1a9f17fa // cset w26, eq
 	WORD $0x9a881508 // cinc x8, x8, eq
 	WORD $0x9b083568 // madd x8, x11, x8, x13
 	WORD $0x9b0b7d8b // mul x11, x12, x11
 	WORD $0x9b087e08 // mul x8, x16, x8
-	WORD $0xf9002be8 // str x8, [sp,
-	WORD $0xf9400408 // ldr x8, [x0,
-	WORD $0xa901afe8 // stp x8, x11, [sp,
+	WORD $0xf9002be8 // str x8, [sp, #80]
+	WORD $0xf9400408 // ldr x8, [x0, #8]
+	WORD $0xa901afe8 // stp x8, x11, [sp, #24]
 	WORD $0x14000009 // b .LBB58_6
 	// .LBB58_5:
-	WORD $0xa9443be8 // ldp x8, x14, [sp,
-	WORD $0xf9401ff0 // ldr x16, [sp,
-	WORD $0x910005ce // add x14, x14,
+	WORD $0xa9443be8 // ldp x8, x14, [sp, #64]
+	WORD $0xf9401ff0 // ldr x16, [sp, #56]
+	WORD $0x910005ce // add x14, x14, #1
 	WORD $0xeb0801df // cmp x14, x8
-	WORD $0xf9402be8 // ldr x8, [sp,
+	WORD $0xf9402be8 // ldr x8, [sp, #80]
 	WORD $0x8b100108 // add x8, x8, x16
-	WORD $0xf9002be8 // str x8, [sp,
+	WORD $0xf9002be8 // str x8, [sp, #80]
 	WORD $0x54fffc40 // b.eq .LBB58_2
 	// .LBB58_6:
-	WORD $0xa942a3eb // ldp x11, x8, [sp,
-	WORD $0xf10001df // cmp x14,
+	WORD $0xa942a3eb // ldp x11, x8, [sp, #40]
+	WORD $0xf10001df // cmp x14, #0
 	WORD $0x9a9f021e // csel x30, x16, xzr, eq
-	WORD $0xf90027ee // str x14, [sp,
+	WORD $0xf90027ee // str x14, [sp, #72]
 	WORD $0xeb0b01df // cmp x14, x11
 	WORD $0x9a910116 // csel x22, x8, x17, eq
-	WORD $0xf100055f // cmp x10,
+	WORD $0xf100055f // cmp x10, #1
 	WORD $0x54fffe2b // b.lt .LBB58_5
-	WORD $0xf94027e8 // ldr x8, [sp,
-	WORD $0xf94013eb // ldr x11, [sp,
+	WORD $0xf94027e8 // ldr x8, [sp, #72]
+	WORD $0xf94013eb // ldr x11, [sp, #32]
 	WORD $0xaa1f03f0 // mov x16, xzr
 	WORD $0x8b0b0108 // add x8, x8, x11
-	WORD $0xf9400beb // ldr x11, [sp,
+	WORD $0xf9400beb // ldr x11, [sp, #16]
 	WORD $0x9b087d68 // mul x8, x11, x8
-	WORD $0xf9402beb // ldr x11, [sp,
+	WORD $0xf9402beb // ldr x11, [sp, #80]
 	WORD $0x8b0b03cb // add x11, x30, x11
 	WORD $0x9b0b7e6b // mul x11, x19, x11
-	WORD $0xf9002feb // str x11, [sp,
-	WORD $0xf9400feb // ldr x11, [sp,
-	WORD $0x8b081975 // add x21, x11, x8, lsl
+	WORD $0xf9002feb // str x11, [sp, #88]
+	WORD $0xf9400feb // ldr x11, [sp, #24]
+	WORD $0x8b081975 // add x21, x11, x8, lsl #6
 	WORD $0x14000006 // b .LBB58_9
 	// .LBB58_8:
-	WORD $0xf9404fe8 // ldr x8, [sp,
-	WORD $0x91000610 // add x16, x16,
+	WORD $0xf9404fe8 // ldr x8, [sp, #152]
+	WORD $0x91000610 // add x16, x16, #1
 	WORD $0xeb0a021f // cmp x16, x10
 	WORD $0x8b0802b5 // add x21, x21, x8
 	WORD $0x54fffbe0 // b.eq .LBB58_5
 	// .LBB58_9:
-	WORD $0xd1000548 // sub x8, x10,
+	WORD $0xd1000548 // sub x8, x10, #1
 	WORD $0xeb08021f // cmp x16, x8
 	WORD $0x54000bcb // b.lt .LBB58_21
-	WORD $0xf10015ff // cmp x15,
+	WORD $0xf10015ff // cmp x15, #5
 	WORD $0x54000b8a // b.ge .LBB58_21
-	WORD $0xf10009ff // cmp x15,
+	WORD $0xf10009ff // cmp x15, #2
 	WORD $0x540019ad // b.le .LBB58_30
-	WORD $0xf100053f // cmp x9,
+	WORD $0xf100053f // cmp x9, #1
 	WORD $0x54fffe6b // b.lt .LBB58_8
-	WORD $0xf9401008 // ldr x8, [x0,
+	WORD $0xf9401008 // ldr x8, [x0, #32]
 	WORD $0x9b17220d // madd x13, x16, x23, x8
-	WORD $0xb980380e // ldrsw x14, [x0,
-	WORD $0x8b100601 // add x1, x16, x16, lsl
-	WORD $0xf9402ff9 // ldr x25, [sp,
+	WORD $0xb980380e // ldrsw x14, [x0, #56]
+	WORD $0x8b100601 // add x1, x16, x16, lsl #1
+	WORD $0xf9402ff9 // ldr x25, [sp, #88]
 	WORD $0xaa1f03eb // mov x11, xzr
 	WORD $0x14000011 // b .LBB58_15
 	// .LBB58_14:
-	WORD $0x8b0b1aa8 // add x8, x21, x11, lsl
-	WORD $0x9100056b // add x11, x11,
-	WORD $0x91010339 // add x25, x25,
+	WORD $0x8b0b1aa8 // add x8, x21, x11, lsl #6
+	WORD $0x9100056b // add x11, x11, #1
+	WORD $0x91010339 // add x25, x25, #64
 	WORD $0xeb09017f // cmp x11, x9
-	WORD $0x8b091902 // add x2, x8, x9, lsl
+	WORD $0x8b091902 // add x2, x8, x9, lsl #6
 	WORD $0xad005d11 // stp q17, q23, [x8]
-	WORD $0xad015915 // stp q21, q22, [x8,
+	WORD $0xad015915 // stp q21, q22, [x8, #32]
 	WORD $0xad004c46 // stp q6, q19, [x2]
-	WORD $0xad015052 // stp q18, q20, [x2,
+	WORD $0xad015052 // stp q18, q20, [x2, #32]
 	WORD $0x8b040102 // add x2, x8, x4
 	WORD $0x8b050108 // add x8, x8, x5
 	WORD $0xad001c42 // stp q2, q7, [x2]
-	WORD $0xad014045 // stp q5, q16, [x2,
+	WORD $0xad014045 // stp q5, q16, [x2, #32]
 	WORD $0xad000101 // stp q1, q0, [x8]
-	WORD $0xad011103 // stp q3, q4, [x8,
+	WORD $0xad011103 // stp q3, q4, [x8, #32]
 	WORD $0x54fffb80 // b.eq .LBB58_8
 	// .LBB58_15:
 	WORD $0xaa0d03e8 // mov x8, x13
-	WORD $0x910031a2 // add x2, x13,
+	WORD $0x910031a2 // add x2, x13, #12
 	WORD $0xaa1903fb // mov x27, x25
-	WORD $0x4ddfc911 // ld1r { v17.4s }, [x8],
+	WORD $0x4ddfc911 // ld1r { v17.4s }, [x8], #4
 	WORD $0x4d40c841 // ld1r { v1.4s }, [x2]
-	WORD $0x910021a2 // add x2, x13,
+	WORD $0x910021a2 // add x2, x13, #8
 	WORD $0x4d40c906 // ld1r { v6.4s }, [x8]
 	WORD $0xaa1a03fd // mov x29, x26
 	WORD $0x4d40c842 // ld1r { v2.4s }, [x2]
@@ -8188,9 +8188,9 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb11e36 // mov v22.16b, v17.16b
 	WORD $0x14000005 // b .LBB58_17
 	// .LBB58_16:
-	WORD $0x910007bd // add x29, x29,
+	WORD $0x910007bd // add x29, x29, #1
 	WORD $0x8b14037b // add x27, x27, x20
-	WORD $0xf1000fbf // cmp x29,
+	WORD $0xf1000fbf // cmp x29, #3
 	WORD $0x54fffae0 // b.eq .LBB58_14
 	// .LBB58_17:
 	WORD $0x8b0c03a8 // add x8, x29, x12
@@ -8199,17 +8199,17 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xeb1e02df // cmp x22, x30
 	WORD $0x54ffff0d // b.le .LBB58_16
 	WORD $0x8b0103a8 // add x8, x29, x1
-	WORD $0xa9410c02 // ldp x2, x3, [x0,
+	WORD $0xa9410c02 // ldp x2, x3, [x0, #16]
 	WORD $0x9b087a28 // madd x8, x17, x8, x30
 	WORD $0xcb1e02d8 // sub x24, x22, x30
 	WORD $0x8b1b0042 // add x2, x2, x27
 	WORD $0x9b170d08 // madd x8, x8, x23, x3
 	// .LBB58_20:
 	WORD $0xaa0803e3 // mov x3, x8
-	WORD $0xad416059 // ldp q25, q24, [x2,
+	WORD $0xad416059 // ldp q25, q24, [x2, #32]
 	WORD $0xad406c5a // ldp q26, q27, [x2]
-	WORD $0xf1000718 // subs x24, x24,
-	WORD $0x4ddfc87c // ld1r { v28.4s }, [x3],
+	WORD $0xf1000718 // subs x24, x24, #1
+	WORD $0x4ddfc87c // ld1r { v28.4s }, [x3], #4
 	WORD $0xbd40007d // ldr s29, [x3]
 	WORD $0x8b130042 // add x2, x2, x19
 	WORD $0x4f9d1314 // fmla v20.4s, v24.4s, v29.s[0]
@@ -8220,8 +8220,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e3ccf16 // fmla v22.4s, v24.4s, v28.4s
 	WORD $0x4f9d1373 // fmla v19.4s, v27.4s, v29.s[0]
 	WORD $0x4f9d1346 // fmla v6.4s, v26.4s, v29.s[0]
-	WORD $0x2d41751c // ldp s28, s29, [x8,
-	WORD $0x91006108 // add x8, x8,
+	WORD $0x2d41751c // ldp s28, s29, [x8, #8]
+	WORD $0x91006108 // add x8, x8, #24
 	WORD $0x4f9c1325 // fmla v5.4s, v25.4s, v28.s[0]
 	WORD $0x4f9c1367 // fmla v7.4s, v27.4s, v28.s[0]
 	WORD $0x4f9c1342 // fmla v2.4s, v26.4s, v28.s[0]
@@ -8233,49 +8233,49 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x54fffce1 // b.ne .LBB58_20
 	WORD $0x17ffffd7 // b .LBB58_16
 	// .LBB58_21:
-	WORD $0xf100053f // cmp x9,
+	WORD $0xf100053f // cmp x9, #1
 	WORD $0x54fff34b // b.lt .LBB58_8
-	WORD $0xf9401008 // ldr x8, [x0,
+	WORD $0xf9401008 // ldr x8, [x0, #32]
 	WORD $0x9b172219 // madd x25, x16, x23, x8
-	WORD $0xb980381b // ldrsw x27, [x0,
-	WORD $0x8b10060d // add x13, x16, x16, lsl
-	WORD $0xf9402feb // ldr x11, [sp,
+	WORD $0xb980381b // ldrsw x27, [x0, #56]
+	WORD $0x8b10060d // add x13, x16, x16, lsl #1
+	WORD $0xf9402feb // ldr x11, [sp, #88]
 	WORD $0xaa1f03e1 // mov x1, xzr
 	WORD $0x14000017 // b .LBB58_24
 	// .LBB58_23:
-	WORD $0x8b011aa8 // add x8, x21, x1, lsl
-	WORD $0x91000421 // add x1, x1,
-	WORD $0x9101016b // add x11, x11,
+	WORD $0x8b011aa8 // add x8, x21, x1, lsl #6
+	WORD $0x91000421 // add x1, x1, #1
+	WORD $0x9101016b // add x11, x11, #64
 	WORD $0xeb09003f // cmp x1, x9
-	WORD $0x8b09190e // add x14, x8, x9, lsl
+	WORD $0x8b09190e // add x14, x8, x9, lsl #6
 	WORD $0xad007d15 // stp q21, q31, [x8]
-	WORD $0xad01791d // stp q29, q30, [x8,
+	WORD $0xad01791d // stp q29, q30, [x8, #32]
 	WORD $0xad006dd2 // stp q18, q27, [x14]
-	WORD $0xad0171da // stp q26, q28, [x14,
+	WORD $0xad0171da // stp q26, q28, [x14, #32]
 	WORD $0x8b04010e // add x14, x8, x4
 	WORD $0xad0061d1 // stp q17, q24, [x14]
-	WORD $0xad0165d7 // stp q23, q25, [x14,
+	WORD $0xad0165d7 // stp q23, q25, [x14, #32]
 	WORD $0x8b05010e // add x14, x8, x5
 	WORD $0xad0051c5 // stp q5, q20, [x14]
-	WORD $0xad0159d3 // stp q19, q22, [x14,
+	WORD $0xad0159d3 // stp q19, q22, [x14, #32]
 	WORD $0x8b06010e // add x14, x8, x6
 	WORD $0x8b070108 // add x8, x8, x7
 	WORD $0xad001dc2 // stp q2, q7, [x14]
-	WORD $0xad0141c6 // stp q6, q16, [x14,
+	WORD $0xad0141c6 // stp q6, q16, [x14, #32]
 	WORD $0xad000500 // stp q0, q1, [x8]
-	WORD $0xad011103 // stp q3, q4, [x8,
+	WORD $0xad011103 // stp q3, q4, [x8, #32]
 	WORD $0x54ffefa0 // b.eq .LBB58_8
 	// .LBB58_24:
 	WORD $0xaa1903e8 // mov x8, x25
-	WORD $0x9100532e // add x14, x25,
+	WORD $0x9100532e // add x14, x25, #20
 	WORD $0xaa1a03fd // mov x29, x26
-	WORD $0x4ddfc915 // ld1r { v21.4s }, [x8],
+	WORD $0x4ddfc915 // ld1r { v21.4s }, [x8], #4
 	WORD $0x4d40c9c0 // ld1r { v0.4s }, [x14]
-	WORD $0x9100432e // add x14, x25,
+	WORD $0x9100432e // add x14, x25, #16
 	WORD $0x4d40c912 // ld1r { v18.4s }, [x8]
-	WORD $0x91002328 // add x8, x25,
+	WORD $0x91002328 // add x8, x25, #8
 	WORD $0x4d40c9c2 // ld1r { v2.4s }, [x14]
-	WORD $0x9100332e // add x14, x25,
+	WORD $0x9100332e // add x14, x25, #12
 	WORD $0x4d40c911 // ld1r { v17.4s }, [x8]
 	WORD $0x4d40c9c5 // ld1r { v5.4s }, [x14]
 	WORD $0x4ea01c01 // mov v1.16b, v0.16b
@@ -8299,9 +8299,9 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xaa0b03ee // mov x14, x11
 	WORD $0x14000005 // b .LBB58_26
 	// .LBB58_25:
-	WORD $0x910007bd // add x29, x29,
+	WORD $0x910007bd // add x29, x29, #1
 	WORD $0x8b1401ce // add x14, x14, x20
-	WORD $0xf1000fbf // cmp x29,
+	WORD $0xf1000fbf // cmp x29, #3
 	WORD $0x54fff8e0 // b.eq .LBB58_23
 	// .LBB58_26:
 	WORD $0x8b0c03a8 // add x8, x29, x12
@@ -8310,18 +8310,18 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xeb1e02df // cmp x22, x30
 	WORD $0x54ffff0d // b.le .LBB58_25
 	WORD $0x8b0d03a8 // add x8, x29, x13
-	WORD $0xf9400c02 // ldr x2, [x0,
+	WORD $0xf9400c02 // ldr x2, [x0, #24]
 	WORD $0x9b087a28 // madd x8, x17, x8, x30
 	WORD $0x9b170903 // madd x3, x8, x23, x2
-	WORD $0xf9400808 // ldr x8, [x0,
+	WORD $0xf9400808 // ldr x8, [x0, #16]
 	WORD $0x8b0e0102 // add x2, x8, x14
 	WORD $0xcb1e02c8 // sub x8, x22, x30
 	// .LBB58_29:
 	WORD $0xaa0303f8 // mov x24, x3
-	WORD $0xad412049 // ldp q9, q8, [x2,
+	WORD $0xad412049 // ldp q9, q8, [x2, #32]
 	WORD $0xad402c4a // ldp q10, q11, [x2]
-	WORD $0xf1000508 // subs x8, x8,
-	WORD $0x4ddfcb0c // ld1r { v12.4s }, [x24],
+	WORD $0xf1000508 // subs x8, x8, #1
+	WORD $0x4ddfcb0c // ld1r { v12.4s }, [x24], #4
 	WORD $0xbd40030d // ldr s13, [x24]
 	WORD $0x8b130042 // add x2, x2, x19
 	WORD $0x4f8d111c // fmla v28.4s, v8.4s, v13.s[0]
@@ -8332,7 +8332,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e2ccd1e // fmla v30.4s, v8.4s, v12.4s
 	WORD $0x4f8d117b // fmla v27.4s, v11.4s, v13.s[0]
 	WORD $0x4f8d1152 // fmla v18.4s, v10.4s, v13.s[0]
-	WORD $0x2d41346c // ldp s12, s13, [x3,
+	WORD $0x2d41346c // ldp s12, s13, [x3, #8]
 	WORD $0x4f8c1137 // fmla v23.4s, v9.4s, v12.s[0]
 	WORD $0x4f8c1178 // fmla v24.4s, v11.4s, v12.s[0]
 	WORD $0x4f8c1151 // fmla v17.4s, v10.4s, v12.s[0]
@@ -8341,8 +8341,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4f8d1174 // fmla v20.4s, v11.4s, v13.s[0]
 	WORD $0x4f8d1145 // fmla v5.4s, v10.4s, v13.s[0]
 	WORD $0x4f8d1116 // fmla v22.4s, v8.4s, v13.s[0]
-	WORD $0x2d42346c // ldp s12, s13, [x3,
-	WORD $0x91006063 // add x3, x3,
+	WORD $0x2d42346c // ldp s12, s13, [x3, #16]
+	WORD $0x91006063 // add x3, x3, #24
 	WORD $0x4f8c1126 // fmla v6.4s, v9.4s, v12.s[0]
 	WORD $0x4f8c1167 // fmla v7.4s, v11.4s, v12.s[0]
 	WORD $0x4f8c1142 // fmla v2.4s, v10.4s, v12.s[0]
@@ -8354,30 +8354,30 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x54fffbc1 // b.ne .LBB58_29
 	WORD $0x17ffffcd // b .LBB58_25
 	// .LBB58_30:
-	WORD $0xf100053f // cmp x9,
+	WORD $0xf100053f // cmp x9, #1
 	WORD $0x54ffe4eb // b.lt .LBB58_8
-	WORD $0xf9401008 // ldr x8, [x0,
+	WORD $0xf9401008 // ldr x8, [x0, #32]
 	WORD $0x9b17220d // madd x13, x16, x23, x8
-	WORD $0xb980380e // ldrsw x14, [x0,
-	WORD $0x8b100601 // add x1, x16, x16, lsl
-	WORD $0xf9402ff9 // ldr x25, [sp,
+	WORD $0xb980380e // ldrsw x14, [x0, #56]
+	WORD $0x8b100601 // add x1, x16, x16, lsl #1
+	WORD $0xf9402ff9 // ldr x25, [sp, #88]
 	WORD $0xaa1f03eb // mov x11, xzr
 	WORD $0x1400000b // b .LBB58_33
 	// .LBB58_32:
-	WORD $0x8b0b1aa8 // add x8, x21, x11, lsl
-	WORD $0x9100056b // add x11, x11,
-	WORD $0x91010339 // add x25, x25,
+	WORD $0x8b0b1aa8 // add x8, x21, x11, lsl #6
+	WORD $0x9100056b // add x11, x11, #1
+	WORD $0x91010339 // add x25, x25, #64
 	WORD $0xeb09017f // cmp x11, x9
-	WORD $0x8b091902 // add x2, x8, x9, lsl
+	WORD $0x8b091902 // add x2, x8, x9, lsl #6
 	WORD $0xad001d02 // stp q2, q7, [x8]
-	WORD $0xad011905 // stp q5, q6, [x8,
+	WORD $0xad011905 // stp q5, q6, [x8, #32]
 	WORD $0xad000041 // stp q1, q0, [x2]
-	WORD $0xad011043 // stp q3, q4, [x2,
+	WORD $0xad011043 // stp q3, q4, [x2, #32]
 	WORD $0x54ffe2c0 // b.eq .LBB58_8
 	// .LBB58_33:
 	WORD $0xaa0d03e8 // mov x8, x13
 	WORD $0xaa1a03e2 // mov x2, x26
-	WORD $0x4ddfc902 // ld1r { v2.4s }, [x8],
+	WORD $0x4ddfc902 // ld1r { v2.4s }, [x8], #4
 	WORD $0x4d40c901 // ld1r { v1.4s }, [x8]
 	WORD $0xaa1903e8 // mov x8, x25
 	WORD $0x4ea11c20 // mov v0.16b, v1.16b
@@ -8388,9 +8388,9 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ea21c46 // mov v6.16b, v2.16b
 	WORD $0x14000005 // b .LBB58_35
 	// .LBB58_34:
-	WORD $0x91000442 // add x2, x2,
+	WORD $0x91000442 // add x2, x2, #1
 	WORD $0x8b140108 // add x8, x8, x20
-	WORD $0xf1000c5f // cmp x2,
+	WORD $0xf1000c5f // cmp x2, #3
 	WORD $0x54fffce0 // b.eq .LBB58_32
 	// .LBB58_35:
 	WORD $0x8b0c0043 // add x3, x2, x12
@@ -8399,18 +8399,18 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xeb1e02df // cmp x22, x30
 	WORD $0x54ffff0d // b.le .LBB58_34
 	WORD $0x8b010043 // add x3, x2, x1
-	WORD $0xf9400c18 // ldr x24, [x0,
+	WORD $0xf9400c18 // ldr x24, [x0, #24]
 	WORD $0xcb1e02db // sub x27, x22, x30
 	WORD $0x9b037a23 // madd x3, x17, x3, x30
 	WORD $0x9b17607d // madd x29, x3, x23, x24
-	WORD $0xf9400803 // ldr x3, [x0,
+	WORD $0xf9400803 // ldr x3, [x0, #16]
 	WORD $0x8b080078 // add x24, x3, x8
 	// .LBB58_38:
-	WORD $0xad414311 // ldp q17, q16, [x24,
-	WORD $0x910063a3 // add x3, x29,
+	WORD $0xad414311 // ldp q17, q16, [x24, #32]
+	WORD $0x910063a3 // add x3, x29, #24
 	WORD $0xad404f12 // ldp q18, q19, [x24]
-	WORD $0xf100077b // subs x27, x27,
-	WORD $0x4ddfcbb4 // ld1r { v20.4s }, [x29],
+	WORD $0xf100077b // subs x27, x27, #1
+	WORD $0x4ddfcbb4 // ld1r { v20.4s }, [x29], #4
 	WORD $0xbd4003b5 // ldr s21, [x29]
 	WORD $0x8b130318 // add x24, x24, x19
 	WORD $0xaa0303fd // mov x29, x3
@@ -8425,67 +8425,67 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x54fffe01 // b.ne .LBB58_38
 	WORD $0x17ffffdf // b .LBB58_34
 	// .LBB58_39:
-	WORD $0xa94e4ff4 // ldp x20, x19, [sp,
-	WORD $0xf9404bfd // ldr x29, [sp,
-	WORD $0xa94d57f6 // ldp x22, x21, [sp,
-	WORD $0xa94c5ff8 // ldp x24, x23, [sp,
-	WORD $0xa94b67fa // ldp x26, x25, [sp,
-	WORD $0xa94a6ffe // ldp x30, x27, [sp,
-	WORD $0x6d4823e9 // ldp d9, d8, [sp,
-	WORD $0x6d472beb // ldp d11, d10, [sp,
-	WORD $0x6d4633ed // ldp d13, d12, [sp,
-	WORD $0x9103c3ff // add sp, sp,
+	WORD $0xa94e4ff4 // ldp x20, x19, [sp, #224]
+	WORD $0xf9404bfd // ldr x29, [sp, #144]
+	WORD $0xa94d57f6 // ldp x22, x21, [sp, #208]
+	WORD $0xa94c5ff8 // ldp x24, x23, [sp, #192]
+	WORD $0xa94b67fa // ldp x26, x25, [sp, #176]
+	WORD $0xa94a6ffe // ldp x30, x27, [sp, #160]
+	WORD $0x6d4823e9 // ldp d9, d8, [sp, #128]
+	WORD $0x6d472beb // ldp d11, d10, [sp, #112]
+	WORD $0x6d4633ed // ldp d13, d12, [sp, #96]
+	WORD $0x9103c3ff // add sp, sp, #240
 	// .LBB58_40:
 	WORD $0xd65f03c0 // ret
 
 	// convolve_across:
-	WORD $0xd103c3ff // sub sp, sp,
-	WORD $0x6d0633ed // stp d13, d12, [sp,
-	WORD $0x6d072beb // stp d11, d10, [sp,
-	WORD $0x6d0823e9 // stp d9, d8, [sp,
-	WORD $0xf9004bfd // str x29, [sp,
-	WORD $0xa90a6ffe // stp x30, x27, [sp,
-	WORD $0xa90b67fa // stp x26, x25, [sp,
-	WORD $0xa90c5ff8 // stp x24, x23, [sp,
-	WORD $0xa90d57f6 // stp x22, x21, [sp,
-	WORD $0xa90e4ff4 // stp x20, x19, [sp,
-	WORD $0x2948a802 // ldp w2, w10, [x0,
-	WORD $0x528aaac9 // mov w9,
-	WORD $0xa945b007 // ldp x7, x12, [x0,
-	WORD $0x72aaaaa9 // movk w9,
-	WORD $0xf9400405 // ldr x5, [x0,
-	WORD $0xf9401808 // ldr x8, [x0,
+	WORD $0xd103c3ff // sub sp, sp, #240
+	WORD $0x6d0633ed // stp d13, d12, [sp, #96]
+	WORD $0x6d072beb // stp d11, d10, [sp, #112]
+	WORD $0x6d0823e9 // stp d9, d8, [sp, #128]
+	WORD $0xf9004bfd // str x29, [sp, #144]
+	WORD $0xa90a6ffe // stp x30, x27, [sp, #160]
+	WORD $0xa90b67fa // stp x26, x25, [sp, #176]
+	WORD $0xa90c5ff8 // stp x24, x23, [sp, #192]
+	WORD $0xa90d57f6 // stp x22, x21, [sp, #208]
+	WORD $0xa90e4ff4 // stp x20, x19, [sp, #224]
+	WORD $0x2948a802 // ldp w2, w10, [x0, #68]
+	WORD $0x528aaac9 // mov w9, #21846
+	WORD $0xa945b007 // ldp x7, x12, [x0, #88]
+	WORD $0x72aaaaa9 // movk w9, #21845, lsl #16
+	WORD $0xf9400405 // ldr x5, [x0, #8]
+	WORD $0xf9401808 // ldr x8, [x0, #48]
 	WORD $0x9b297d4b // smull x11, w10, w9
-	WORD $0xf9402809 // ldr x9, [x0,
-	WORD $0x7100215f // cmp w10,
-	WORD $0xf90027e5 // str x5, [sp,
+	WORD $0xf9402809 // ldr x9, [x0, #80]
+	WORD $0x7100215f // cmp w10, #8
+	WORD $0xf90027e5 // str x5, [sp, #72]
 	WORD $0x9b077d85 // mul x5, x12, x7
-	WORD $0xd37ced0e // lsl x14, x8,
-	WORD $0xb9803804 // ldrsw x4, [x0,
-	WORD $0x92800011 // mov x17,
-	WORD $0xf9002be7 // str x7, [sp,
-	WORD $0xd360fd6d // lsr x13, x11,
+	WORD $0xd37ced0e // lsl x14, x8, #4
+	WORD $0xb9803804 // ldrsw x4, [x0, #56]
+	WORD $0x92800011 // mov x17, #-1
+	WORD $0xf9002be7 // str x7, [sp, #80]
+	WORD $0xd360fd6d // lsr x13, x11, #32
 	WORD $0x9b01a5d0 // msub x16, x14, x1, x9
 	WORD $0x93407c42 // sxtw x2, w2
-	WORD $0x69478409 // ldpsw x9, x1, [x0,
-	WORD $0x8b4bfda3 // add x3, x13, x11, lsr
-	WORD $0x8b4bfdab // add x11, x13, x11, lsr
+	WORD $0x69478409 // ldpsw x9, x1, [x0, #60]
+	WORD $0x8b4bfda3 // add x3, x13, x11, lsr #63
+	WORD $0x8b4bfdab // add x11, x13, x11, lsr #63
 	WORD $0x9b077d0f // mul x15, x8, x7
-	WORD $0xf9000fe5 // str x5, [sp,
-	WORD $0x51002945 // sub w5, w10,
-	WORD $0xd37ae513 // lsl x19, x8,
-	WORD $0x51000463 // sub w3, w3,
+	WORD $0xf9000fe5 // str x5, [sp, #24]
+	WORD $0x51002945 // sub w5, w10, #10
+	WORD $0xd37ae513 // lsl x19, x8, #6
+	WORD $0x51000463 // sub w3, w3, #1
 	WORD $0x8b010042 // add x2, x2, x1
 	WORD $0x9b0c7dcc // mul x12, x14, x12
 	WORD $0x1a83c0ad // csel w13, w5, w3, gt
 	WORD $0xeb0e021f // cmp x16, x14
-	WORD $0x0b0b056b // add w11, w11, w11, lsl
+	WORD $0x0b0b056b // add w11, w11, w11, lsl #1
 	WORD $0x93407dad // sxtw x13, w13
 	WORD $0x9a8eb21e // csel x30, x16, x14, lt
-	WORD $0x8b0704e3 // add x3, x7, x7, lsl
+	WORD $0x8b0704e3 // add x3, x7, x7, lsl #1
 	WORD $0x9b097de6 // mul x6, x15, x9
 	WORD $0x2a2b03eb // mvn w11, w11
-	WORD $0xd376d5e5 // lsl x5, x15,
+	WORD $0xd376d5e5 // lsl x5, x15, #10
 	WORD $0xab0d003f // cmn x1, x13
 	WORD $0x8b0d004e // add x14, x2, x13
 	WORD $0xcb0d0090 // sub x16, x4, x13
@@ -8493,171 +8493,171 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xeb0401df // cmp x14, x4
 	WORD $0x9b097c2e // mul x14, x1, x9
 	WORD $0x9a82c210 // csel x16, x16, x2, gt
-	WORD $0x7100215f // cmp w10,
+	WORD $0x7100215f // cmp w10, #8
 	WORD $0x0b0a016a // add w10, w11, w10
-	WORD $0x8b0708eb // add x11, x7, x7, lsl
+	WORD $0x8b0708eb // add x11, x7, x7, lsl #2
 	WORD $0x93407d4a // sxtw x10, w10
-	WORD $0xd376d4c6 // lsl x6, x6,
-	WORD $0xd37ae56b // lsl x11, x11,
+	WORD $0xd376d4c6 // lsl x6, x6, #10
+	WORD $0xd37ae56b // lsl x11, x11, #6
 	WORD $0x9a8ac235 // csel x21, x17, x10, gt
 	WORD $0x9a9fd548 // csinc x8, x10, xzr, le
-	WORD $0xf90007ee // str x14, [sp,
-	WORD $0xd379e0ee // lsl x14, x7,
-	WORD $0xf9000be8 // str x8, [sp,
-	WORD $0xa90387ee // stp x14, x1, [sp,
-	WORD $0xd37ae46e // lsl x14, x3,
-	WORD $0xf9001bee // str x14, [sp,
-	WORD $0xd378dcee // lsl x14, x7,
-	WORD $0xd37ae4e7 // lsl x7, x7,
-	WORD $0xa9023beb // stp x11, x14, [sp,
+	WORD $0xf90007ee // str x14, [sp, #8]
+	WORD $0xd379e0ee // lsl x14, x7, #7
+	WORD $0xf9000be8 // str x8, [sp, #16]
+	WORD $0xa90387ee // stp x14, x1, [sp, #56]
+	WORD $0xd37ae46e // lsl x14, x3, #6
+	WORD $0xf9001bee // str x14, [sp, #48]
+	WORD $0xd378dcee // lsl x14, x7, #8
+	WORD $0xd37ae4e7 // lsl x7, x7, #6
+	WORD $0xa9023beb // stp x11, x14, [sp, #32]
 	WORD $0x14000008 // b .LBB59_2
 	// .LBB59_1:
-	WORD $0xa9412be8 // ldp x8, x10, [sp,
+	WORD $0xa9412be8 // ldp x8, x10, [sp, #16]
 	WORD $0xeb0802bf // cmp x21, x8
-	WORD $0xf94027e8 // ldr x8, [sp,
-	WORD $0x910006b5 // add x21, x21,
-	WORD $0x8b0a1908 // add x8, x8, x10, lsl
-	WORD $0xf90027e8 // str x8, [sp,
+	WORD $0xf94027e8 // ldr x8, [sp, #72]
+	WORD $0x910006b5 // add x21, x21, #1
+	WORD $0x8b0a1908 // add x8, x8, x10, lsl #6
+	WORD $0xf90027e8 // str x8, [sp, #72]
 	WORD $0x54002000 // b.eq .LBB59_42
 	// .LBB59_2:
-	WORD $0xf9402be8 // ldr x8, [sp,
-	WORD $0xf10002bf // cmp x21,
+	WORD $0xf9402be8 // ldr x8, [sp, #80]
+	WORD $0xf10002bf // cmp x21, #0
 	WORD $0x1a9fd7ea // cset w10, gt
-	WORD $0xf100051f // cmp x8,
+	WORD $0xf100051f // cmp x8, #1
 	WORD $0x54fffeab // b.lt .LBB59_1
-	WORD $0xd37ffea8 // lsr x8, x21,
-	WORD $0xf94007eb // ldr x11, [sp,
-	WORD $0xf9401419 // ldr x25, [x0,
+	WORD $0xd37ffea8 // lsr x8, x21, #63
+	WORD $0xf94007eb // ldr x11, [sp, #8]
+	WORD $0xf9401419 // ldr x25, [x0, #40]
 	WORD $0xaa1f03f8 // mov x24, xzr
 	WORD $0xcb0a013a // sub x26, x9, x10
-	WORD $0x5280002a // mov w10,
+	WORD $0x5280002a // mov w10, #1
 	WORD $0x8b08016b // add x11, x11, x8
 	WORD $0x9b0b7ca4 // mul x4, x5, x11
 	WORD $0x14000006 // b .LBB59_5
 	// .LBB59_4:
-	WORD $0xf9402bea // ldr x10, [sp,
-	WORD $0x91010084 // add x4, x4,
+	WORD $0xf9402bea // ldr x10, [sp, #80]
+	WORD $0x91010084 // add x4, x4, #64
 	WORD $0xeb0a031f // cmp x24, x10
-	WORD $0x9100070a // add x10, x24,
+	WORD $0x9100070a // add x10, x24, #1
 	WORD $0x54fffce0 // b.eq .LBB59_1
 	// .LBB59_5:
-	WORD $0xf94027eb // ldr x11, [sp,
-	WORD $0xf100073f // cmp x25,
-	WORD $0x8b18197b // add x27, x11, x24, lsl
+	WORD $0xf94027eb // ldr x11, [sp, #72]
+	WORD $0xf100073f // cmp x25, #1
+	WORD $0x8b18197b // add x27, x11, x24, lsl #6
 	WORD $0xaa0a03f8 // mov x24, x10
 	WORD $0x5400048b // b.lt .LBB59_12
-	WORD $0xad410361 // ldp q1, q0, [x27,
-	WORD $0xf1000b3f // cmp x25,
+	WORD $0xad410361 // ldp q1, q0, [x27, #32]
+	WORD $0xf1000b3f // cmp x25, #2
 	WORD $0xad400f64 // ldp q4, q3, [x27]
 	WORD $0x54000603 // b.lo .LBB59_13
-	WORD $0xf9402bea // ldr x10, [sp,
-	WORD $0xf1000f3f // cmp x25,
-	WORD $0x8b0a1b6a // add x10, x27, x10, lsl
-	WORD $0xad414147 // ldp q7, q16, [x10,
+	WORD $0xf9402bea // ldr x10, [sp, #80]
+	WORD $0xf1000f3f // cmp x25, #3
+	WORD $0x8b0a1b6a // add x10, x27, x10, lsl #6
+	WORD $0xad414147 // ldp q7, q16, [x10, #32]
 	WORD $0xad404d46 // ldp q6, q19, [x10]
 	WORD $0x54001563 // b.lo .LBB59_36
-	WORD $0xf9401fea // ldr x10, [sp,
-	WORD $0xf100133f // cmp x25,
+	WORD $0xf9401fea // ldr x10, [sp, #56]
+	WORD $0xf100133f // cmp x25, #4
 	WORD $0x8b0a036a // add x10, x27, x10
-	WORD $0xad415152 // ldp q18, q20, [x10,
+	WORD $0xad415152 // ldp q18, q20, [x10, #32]
 	WORD $0xad404545 // ldp q5, q17, [x10]
 	WORD $0x54001643 // b.lo .LBB59_37
-	WORD $0xf9401bea // ldr x10, [sp,
-	WORD $0xf100173f // cmp x25,
+	WORD $0xf9401bea // ldr x10, [sp, #48]
+	WORD $0xf100173f // cmp x25, #5
 	WORD $0x8b0a036a // add x10, x27, x10
-	WORD $0xad416d5a // ldp q26, q27, [x10,
+	WORD $0xad416d5a // ldp q26, q27, [x10, #32]
 	WORD $0xad406558 // ldp q24, q25, [x10]
 	WORD $0x54001723 // b.lo .LBB59_38
-	WORD $0xf94017ea // ldr x10, [sp,
-	WORD $0xf1001b3f // cmp x25,
+	WORD $0xf94017ea // ldr x10, [sp, #40]
+	WORD $0xf1001b3f // cmp x25, #6
 	WORD $0x8b0a036a // add x10, x27, x10
-	WORD $0xad415d56 // ldp q22, q23, [x10,
+	WORD $0xad415d56 // ldp q22, q23, [x10, #32]
 	WORD $0xad405542 // ldp q2, q21, [x10]
 	WORD $0x54001823 // b.lo .LBB59_40
-	WORD $0xf94013ea // ldr x10, [sp,
+	WORD $0xf94013ea // ldr x10, [sp, #32]
 	WORD $0x8b0a036a // add x10, x27, x10
-	WORD $0xad417d5e // ldp q30, q31, [x10,
+	WORD $0xad417d5e // ldp q30, q31, [x10, #32]
 	WORD $0xad40755c // ldp q28, q29, [x10]
-	WORD $0x5280002a // mov w10,
-	WORD $0xb9009fea // str w10, [sp,
+	WORD $0x5280002a // mov w10, #1
+	WORD $0xb9009fea // str w10, [sp, #156]
 	WORD $0x140000c0 // b .LBB59_41
 	// .LBB59_12:
-	WORD $0xf9004fff // str xzr, [sp,
+	WORD $0xf9004fff // str xzr, [sp, #152]
 	WORD $0x2a1f03f4 // mov w20, wzr
 	WORD $0x2a1f03eb // mov w11, wzr
-	WORD $0x6f00e402 // movi v2.2d,
-	WORD $0x6f00e415 // movi v21.2d,
-	WORD $0x6f00e416 // movi v22.2d,
-	WORD $0x6f00e417 // movi v23.2d,
-	WORD $0x6f00e405 // movi v5.2d,
-	WORD $0x6f00e411 // movi v17.2d,
-	WORD $0x6f00e412 // movi v18.2d,
-	WORD $0x6f00e414 // movi v20.2d,
-	WORD $0x6f00e404 // movi v4.2d,
-	WORD $0x6f00e403 // movi v3.2d,
-	WORD $0x6f00e401 // movi v1.2d,
-	WORD $0x6f00e400 // movi v0.2d,
+	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
+	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
+	WORD $0x6f00e416 // movi v22.2d, #0000000000000000
+	WORD $0x6f00e417 // movi v23.2d, #0000000000000000
+	WORD $0x6f00e405 // movi v5.2d, #0000000000000000
+	WORD $0x6f00e411 // movi v17.2d, #0000000000000000
+	WORD $0x6f00e412 // movi v18.2d, #0000000000000000
+	WORD $0x6f00e414 // movi v20.2d, #0000000000000000
+	WORD $0x6f00e404 // movi v4.2d, #0000000000000000
+	WORD $0x6f00e403 // movi v3.2d, #0000000000000000
+	WORD $0x6f00e401 // movi v1.2d, #0000000000000000
+	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
 	WORD $0x1400000c // b .LBB59_14
 	// .LBB59_13:
-	WORD $0x6f00e402 // movi v2.2d,
-	WORD $0x6f00e415 // movi v21.2d,
+	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
+	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
 	WORD $0x2a1f03f4 // mov w20, wzr
-	WORD $0x6f00e416 // movi v22.2d,
-	WORD $0x6f00e417 // movi v23.2d,
+	WORD $0x6f00e416 // movi v22.2d, #0000000000000000
+	WORD $0x6f00e417 // movi v23.2d, #0000000000000000
 	WORD $0x2a1f03eb // mov w11, wzr
-	WORD $0x6f00e405 // movi v5.2d,
-	WORD $0x6f00e411 // movi v17.2d,
-	WORD $0xf9004fff // str xzr, [sp,
-	WORD $0x6f00e412 // movi v18.2d,
-	WORD $0x6f00e414 // movi v20.2d,
+	WORD $0x6f00e405 // movi v5.2d, #0000000000000000
+	WORD $0x6f00e411 // movi v17.2d, #0000000000000000
+	WORD $0xf9004fff // str xzr, [sp, #152]
+	WORD $0x6f00e412 // movi v18.2d, #0000000000000000
+	WORD $0x6f00e414 // movi v20.2d, #0000000000000000
 	// .LBB59_14:
-	WORD $0x6f00e406 // movi v6.2d,
-	WORD $0x6f00e413 // movi v19.2d,
-	WORD $0xb9005fff // str wzr, [sp,
-	WORD $0x6f00e407 // movi v7.2d,
-	WORD $0x6f00e410 // movi v16.2d,
+	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
+	WORD $0x6f00e413 // movi v19.2d, #0000000000000000
+	WORD $0xb9005fff // str wzr, [sp, #92]
+	WORD $0x6f00e407 // movi v7.2d, #0000000000000000
+	WORD $0x6f00e410 // movi v16.2d, #0000000000000000
 	// .LBB59_15:
-	WORD $0x6f00e418 // movi v24.2d,
-	WORD $0x6f00e419 // movi v25.2d,
-	WORD $0x6f00e41a // movi v26.2d,
-	WORD $0x6f00e41b // movi v27.2d,
-	WORD $0x6f00e41c // movi v28.2d,
-	WORD $0x6f00e41d // movi v29.2d,
-	WORD $0x6f00e41e // movi v30.2d,
-	WORD $0x6f00e41f // movi v31.2d,
+	WORD $0x6f00e418 // movi v24.2d, #0000000000000000
+	WORD $0x6f00e419 // movi v25.2d, #0000000000000000
+	WORD $0x6f00e41a // movi v26.2d, #0000000000000000
+	WORD $0x6f00e41b // movi v27.2d, #0000000000000000
+	WORD $0x6f00e41c // movi v28.2d, #0000000000000000
+	WORD $0x6f00e41d // movi v29.2d, #0000000000000000
+	WORD $0x6f00e41e // movi v30.2d, #0000000000000000
+	WORD $0x6f00e41f // movi v31.2d, #0000000000000000
 	// .LBB59_16:
-	WORD $0xf94023ef // ldr x15, [sp,
+	WORD $0xf94023ef // ldr x15, [sp, #64]
 	WORD $0xaa0403f7 // mov x23, x4
 	WORD $0xeb1001ff // cmp x15, x16
 	WORD $0x5400034b // b.lt .LBB59_25
 	// .LBB59_17:
-	WORD $0xf100033f // cmp x25,
+	WORD $0xf100033f // cmp x25, #0
 	WORD $0x5400006d // b.le .LBB59_19
 	WORD $0xad000f64 // stp q4, q3, [x27]
-	WORD $0xad010361 // stp q1, q0, [x27,
+	WORD $0xad010361 // stp q1, q0, [x27, #32]
 	// .LBB59_19:
 	WORD $0x340009b4 // cbz w20, .LBB59_31
-	WORD $0xf9402bea // ldr x10, [sp,
-	WORD $0x8b0a1b6a // add x10, x27, x10, lsl
+	WORD $0xf9402bea // ldr x10, [sp, #80]
+	WORD $0x8b0a1b6a // add x10, x27, x10, lsl #6
 	WORD $0xad004d46 // stp q6, q19, [x10]
-	WORD $0xad014147 // stp q7, q16, [x10,
+	WORD $0xad014147 // stp q7, q16, [x10, #32]
 	WORD $0x3500092b // cbnz w11, .LBB59_32
 	// .LBB59_21:
-	WORD $0xb9409bea // ldr w10, [sp,
+	WORD $0xb9409bea // ldr w10, [sp, #152]
 	WORD $0x340009aa // cbz w10, .LBB59_33
 	// .LBB59_22:
-	WORD $0xf9401bea // ldr x10, [sp,
+	WORD $0xf9401bea // ldr x10, [sp, #48]
 	WORD $0x8b0a036a // add x10, x27, x10
 	WORD $0xad006558 // stp q24, q25, [x10]
-	WORD $0xad016d5a // stp q26, q27, [x10,
-	WORD $0xb9405fea // ldr w10, [sp,
+	WORD $0xad016d5a // stp q26, q27, [x10, #32]
+	WORD $0xb9405fea // ldr w10, [sp, #92]
 	WORD $0x3500092a // cbnz w10, .LBB59_34
 	// .LBB59_23:
-	WORD $0xb9409fea // ldr w10, [sp,
+	WORD $0xb9409fea // ldr w10, [sp, #156]
 	WORD $0x34fff28a // cbz w10, .LBB59_4
 	WORD $0x1400004c // b .LBB59_35
 	// .LBB59_24:
-	WORD $0x910005ef // add x15, x15,
+	WORD $0x910005ef // add x15, x15, #1
 	WORD $0x8b0602f7 // add x23, x23, x6
 	WORD $0xeb1001ff // cmp x15, x16
 	WORD $0x54fffd0a // b.ge .LBB59_17
@@ -8667,28 +8667,28 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8b0d01ea // add x10, x15, x13
 	WORD $0xaa0803f6 // mov x22, x8
 	WORD $0x9b095542 // madd x2, x10, x9, x21
-	WORD $0xa9412801 // ldp x1, x10, [x0,
+	WORD $0xa9412801 // ldp x1, x10, [x0, #16]
 	WORD $0x8b17015d // add x29, x10, x23
 	WORD $0x14000005 // b .LBB59_28
 	// .LBB59_27:
-	WORD $0x910006d6 // add x22, x22,
+	WORD $0x910006d6 // add x22, x22, #1
 	WORD $0x8b0503bd // add x29, x29, x5
 	WORD $0xeb1a02df // cmp x22, x26
 	WORD $0x54fffe2a // b.ge .LBB59_24
 	// .LBB59_28:
-	WORD $0xf10007df // cmp x30,
+	WORD $0xf10007df // cmp x30, #1
 	WORD $0x54ffff6b // b.lt .LBB59_27
 	WORD $0x8b16004a // add x10, x2, x22
 	WORD $0xaa1e03ee // mov x14, x30
 	WORD $0x9b0c7d4a // mul x10, x10, x12
-	WORD $0x8b0a0823 // add x3, x1, x10, lsl
+	WORD $0x8b0a0823 // add x3, x1, x10, lsl #2
 	WORD $0xaa1d03ea // mov x10, x29
 	// .LBB59_30:
-	WORD $0xad412948 // ldp q8, q10, [x10,
+	WORD $0xad412948 // ldp q8, q10, [x10, #32]
 	WORD $0x8b130071 // add x17, x3, x19
 	WORD $0xad402d49 // ldp q9, q11, [x10]
-	WORD $0xf10005ce // subs x14, x14,
-	WORD $0x4ddfc86c // ld1r { v12.4s }, [x3],
+	WORD $0xf10005ce // subs x14, x14, #1
+	WORD $0x4ddfc86c // ld1r { v12.4s }, [x3], #4
 	WORD $0x8b07014a // add x10, x10, x7
 	WORD $0x4dd3ca2d // ld1r { v13.4s }, [x17], x19
 	WORD $0x4e2ccd63 // fmla v3.4s, v11.4s, v12.4s
@@ -8724,171 +8724,171 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	// .LBB59_31:
 	WORD $0x34fff72b // cbz w11, .LBB59_21
 	// .LBB59_32:
-	WORD $0xf9401fea // ldr x10, [sp,
+	WORD $0xf9401fea // ldr x10, [sp, #56]
 	WORD $0x8b0a036a // add x10, x27, x10
 	WORD $0xad004545 // stp q5, q17, [x10]
-	WORD $0xad015152 // stp q18, q20, [x10,
-	WORD $0xb9409bea // ldr w10, [sp,
+	WORD $0xad015152 // stp q18, q20, [x10, #32]
+	WORD $0xb9409bea // ldr w10, [sp, #152]
 	WORD $0x35fff6aa // cbnz w10, .LBB59_22
 	// .LBB59_33:
-	WORD $0xb9405fea // ldr w10, [sp,
+	WORD $0xb9405fea // ldr w10, [sp, #92]
 	WORD $0x34fff72a // cbz w10, .LBB59_23
 	// .LBB59_34:
-	WORD $0xf94017ea // ldr x10, [sp,
+	WORD $0xf94017ea // ldr x10, [sp, #40]
 	WORD $0x8b0a036a // add x10, x27, x10
 	WORD $0xad005542 // stp q2, q21, [x10]
-	WORD $0xad015d56 // stp q22, q23, [x10,
-	WORD $0xb9409fea // ldr w10, [sp,
+	WORD $0xad015d56 // stp q22, q23, [x10, #32]
+	WORD $0xb9409fea // ldr w10, [sp, #156]
 	WORD $0x34ffe90a // cbz w10, .LBB59_4
 	// .LBB59_35:
-	WORD $0xf94013ea // ldr x10, [sp,
+	WORD $0xf94013ea // ldr x10, [sp, #32]
 	WORD $0x8b0a036a // add x10, x27, x10
 	WORD $0xad00755c // stp q28, q29, [x10]
-	WORD $0xad017d5e // stp q30, q31, [x10,
+	WORD $0xad017d5e // stp q30, q31, [x10, #32]
 	WORD $0x17ffff43 // b .LBB59_4
 	// .LBB59_36:
-	WORD $0xf9004fff // str xzr, [sp,
+	WORD $0xf9004fff // str xzr, [sp, #152]
 	WORD $0x2a1f03eb // mov w11, wzr
-	WORD $0x6f00e402 // movi v2.2d,
-	WORD $0xb9005fff // str wzr, [sp,
-	WORD $0x6f00e415 // movi v21.2d,
-	WORD $0x6f00e416 // movi v22.2d,
-	WORD $0x6f00e417 // movi v23.2d,
-	WORD $0x6f00e405 // movi v5.2d,
-	WORD $0x6f00e411 // movi v17.2d,
-	WORD $0x6f00e412 // movi v18.2d,
-	WORD $0x6f00e414 // movi v20.2d,
-	WORD $0x52800034 // mov w20,
+	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
+	WORD $0xb9005fff // str wzr, [sp, #92]
+	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
+	WORD $0x6f00e416 // movi v22.2d, #0000000000000000
+	WORD $0x6f00e417 // movi v23.2d, #0000000000000000
+	WORD $0x6f00e405 // movi v5.2d, #0000000000000000
+	WORD $0x6f00e411 // movi v17.2d, #0000000000000000
+	WORD $0x6f00e412 // movi v18.2d, #0000000000000000
+	WORD $0x6f00e414 // movi v20.2d, #0000000000000000
+	WORD $0x52800034 // mov w20, #1
 	WORD $0x17ffff83 // b .LBB59_15
 	// .LBB59_37:
-	WORD $0xf9004fff // str xzr, [sp,
-	WORD $0x6f00e402 // movi v2.2d,
-	WORD $0x6f00e415 // movi v21.2d,
-	WORD $0xb9005fff // str wzr, [sp,
-	WORD $0x6f00e416 // movi v22.2d,
-	WORD $0x6f00e417 // movi v23.2d,
-	WORD $0x6f00e418 // movi v24.2d,
-	WORD $0x6f00e419 // movi v25.2d,
-	WORD $0x6f00e41a // movi v26.2d,
-	WORD $0x6f00e41b // movi v27.2d,
-	WORD $0x6f00e41c // movi v28.2d,
-	WORD $0x6f00e41d // movi v29.2d,
+	WORD $0xf9004fff // str xzr, [sp, #152]
+	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
+	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
+	WORD $0xb9005fff // str wzr, [sp, #92]
+	WORD $0x6f00e416 // movi v22.2d, #0000000000000000
+	WORD $0x6f00e417 // movi v23.2d, #0000000000000000
+	WORD $0x6f00e418 // movi v24.2d, #0000000000000000
+	WORD $0x6f00e419 // movi v25.2d, #0000000000000000
+	WORD $0x6f00e41a // movi v26.2d, #0000000000000000
+	WORD $0x6f00e41b // movi v27.2d, #0000000000000000
+	WORD $0x6f00e41c // movi v28.2d, #0000000000000000
+	WORD $0x6f00e41d // movi v29.2d, #0000000000000000
 	WORD $0x1400000a // b .LBB59_39
 	// .LBB59_38:
-	WORD $0x6f00e402 // movi v2.2d,
-	WORD $0x6f00e415 // movi v21.2d,
-	WORD $0x5280002a // mov w10,
-	WORD $0x6f00e416 // movi v22.2d,
-	WORD $0x6f00e417 // movi v23.2d,
-	WORD $0xb9005fff // str wzr, [sp,
-	WORD $0x6f00e41c // movi v28.2d,
-	WORD $0x6f00e41d // movi v29.2d,
-	WORD $0x29137fea // stp w10, wzr, [sp,
+	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
+	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
+	WORD $0x5280002a // mov w10, #1
+	WORD $0x6f00e416 // movi v22.2d, #0000000000000000
+	WORD $0x6f00e417 // movi v23.2d, #0000000000000000
+	WORD $0xb9005fff // str wzr, [sp, #92]
+	WORD $0x6f00e41c // movi v28.2d, #0000000000000000
+	WORD $0x6f00e41d // movi v29.2d, #0000000000000000
+	WORD $0x29137fea // stp w10, wzr, [sp, #152]
 	// .LBB59_39:
-	WORD $0x6f00e41e // movi v30.2d,
-	WORD $0x6f00e41f // movi v31.2d,
-	WORD $0x52800034 // mov w20,
-	WORD $0x5280002b // mov w11,
+	WORD $0x6f00e41e // movi v30.2d, #0000000000000000
+	WORD $0x6f00e41f // movi v31.2d, #0000000000000000
+	WORD $0x52800034 // mov w20, #1
+	WORD $0x5280002b // mov w11, #1
 	WORD $0x17ffff70 // b .LBB59_16
 	// .LBB59_40:
-	WORD $0xb9009fff // str wzr, [sp,
-	WORD $0x6f00e41c // movi v28.2d,
-	WORD $0x6f00e41d // movi v29.2d,
-	WORD $0x6f00e41e // movi v30.2d,
-	WORD $0x6f00e41f // movi v31.2d,
-	WORD $0x5280002a // mov w10,
+	WORD $0xb9009fff // str wzr, [sp, #156]
+	WORD $0x6f00e41c // movi v28.2d, #0000000000000000
+	WORD $0x6f00e41d // movi v29.2d, #0000000000000000
+	WORD $0x6f00e41e // movi v30.2d, #0000000000000000
+	WORD $0x6f00e41f // movi v31.2d, #0000000000000000
+	WORD $0x5280002a // mov w10, #1
 	// .LBB59_41:
-	WORD $0x52800034 // mov w20,
-	WORD $0x5280002b // mov w11,
-	WORD $0xb9009bea // str w10, [sp,
-	WORD $0xb9005fea // str w10, [sp,
+	WORD $0x52800034 // mov w20, #1
+	WORD $0x5280002b // mov w11, #1
+	WORD $0xb9009bea // str w10, [sp, #152]
+	WORD $0xb9005fea // str w10, [sp, #92]
 	WORD $0x17ffff65 // b .LBB59_16
 	// .LBB59_42:
-	WORD $0xa94e4ff4 // ldp x20, x19, [sp,
-	WORD $0xf9404bfd // ldr x29, [sp,
-	WORD $0xa94d57f6 // ldp x22, x21, [sp,
-	WORD $0xa94c5ff8 // ldp x24, x23, [sp,
-	WORD $0xa94b67fa // ldp x26, x25, [sp,
-	WORD $0xa94a6ffe // ldp x30, x27, [sp,
-	WORD $0x6d4823e9 // ldp d9, d8, [sp,
-	WORD $0x6d472beb // ldp d11, d10, [sp,
-	WORD $0x6d4633ed // ldp d13, d12, [sp,
-	WORD $0x9103c3ff // add sp, sp,
+	WORD $0xa94e4ff4 // ldp x20, x19, [sp, #224]
+	WORD $0xf9404bfd // ldr x29, [sp, #144]
+	WORD $0xa94d57f6 // ldp x22, x21, [sp, #208]
+	WORD $0xa94c5ff8 // ldp x24, x23, [sp, #192]
+	WORD $0xa94b67fa // ldp x26, x25, [sp, #176]
+	WORD $0xa94a6ffe // ldp x30, x27, [sp, #160]
+	WORD $0x6d4823e9 // ldp d9, d8, [sp, #128]
+	WORD $0x6d472beb // ldp d11, d10, [sp, #112]
+	WORD $0x6d4633ed // ldp d13, d12, [sp, #96]
+	WORD $0x9103c3ff // add sp, sp, #240
 	WORD $0xd65f03c0 // ret
 
 	// sweep:
-	WORD $0xd105c3ff // sub sp, sp,
-	WORD $0x6d0d3bef // stp d15, d14, [sp,
-	WORD $0x6d0e33ed // stp d13, d12, [sp,
-	WORD $0x6d0f2beb // stp d11, d10, [sp,
-	WORD $0x6d1023e9 // stp d9, d8, [sp,
-	WORD $0xf9008bfd // str x29, [sp,
-	WORD $0xa9126ffe // stp x30, x27, [sp,
-	WORD $0xa91367fa // stp x26, x25, [sp,
-	WORD $0xa9145ff8 // stp x24, x23, [sp,
-	WORD $0xa91557f6 // stp x22, x21, [sp,
-	WORD $0xa9164ff4 // stp x20, x19, [sp,
-	WORD $0xa942a408 // ldp x8, x9, [x0,
+	WORD $0xd105c3ff // sub sp, sp, #368
+	WORD $0x6d0d3bef // stp d15, d14, [sp, #208]
+	WORD $0x6d0e33ed // stp d13, d12, [sp, #224]
+	WORD $0x6d0f2beb // stp d11, d10, [sp, #240]
+	WORD $0x6d1023e9 // stp d9, d8, [sp, #256]
+	WORD $0xf9008bfd // str x29, [sp, #272]
+	WORD $0xa9126ffe // stp x30, x27, [sp, #288]
+	WORD $0xa91367fa // stp x26, x25, [sp, #304]
+	WORD $0xa9145ff8 // stp x24, x23, [sp, #320]
+	WORD $0xa91557f6 // stp x22, x21, [sp, #336]
+	WORD $0xa9164ff4 // stp x20, x19, [sp, #352]
+	WORD $0xa942a408 // ldp x8, x9, [x0, #40]
 	WORD $0xeb09011f // cmp x8, x9
-	WORD $0xf90023e8 // str x8, [sp,
-	WORD $0xf9002fe9 // str x9, [sp,
+	WORD $0xf90023e8 // str x8, [sp, #64]
+	WORD $0xf9002fe9 // str x9, [sp, #88]
 	WORD $0x54007cea // b.ge .LBB60_23
-	WORD $0xa941240c // ldp x12, x9, [x0,
-	WORD $0x5283ea6d // mov w13,
-	WORD $0xa9452808 // ldp x8, x10, [x0,
-	WORD $0x5291aaef // mov w15,
-	WORD $0x72ba4a2d // movk w13,
-	WORD $0x72b9b3cf // movk w15,
-	WORD $0xf940100e // ldr x14, [x0,
+	WORD $0xa941240c // ldp x12, x9, [x0, #16]
+	WORD $0x5283ea6d // mov w13, #8019
+	WORD $0xa9452808 // ldp x8, x10, [x0, #80]
+	WORD $0x5291aaef // mov w15, #36183
+	WORD $0x72ba4a2d // movk w13, #53841, lsl #16
+	WORD $0x72b9b3cf // movk w15, #52638, lsl #16
+	WORD $0xf940100e // ldr x14, [x0, #32]
 	WORD $0x0e040da0 // dup v0.2s, w13
 	WORD $0x0e040de1 // dup v1.2s, w15
-	WORD $0xf940040b // ldr x11, [x0,
-	WORD $0x8b080928 // add x8, x9, x8, lsl
-	WORD $0xf9002be9 // str x9, [sp,
-	WORD $0xf9403009 // ldr x9, [x0,
-	WORD $0x528c13b6 // mov w22,
-	WORD $0x528d1337 // mov w23,
-	WORD $0x529b4ad8 // mov w24,
-	WORD $0x91001104 // add x4, x8,
-	WORD $0x5282e3d9 // mov w25,
-	WORD $0x528a81fa // mov w26,
-	WORD $0x5298b47b // mov w27,
-	WORD $0x5299b91d // mov w29,
-	WORD $0x528e851e // mov w30,
-	WORD $0x5288f028 // mov w8,
-	WORD $0x528455b1 // mov w17,
-	WORD $0xf94023e7 // ldr x7, [sp,
-	WORD $0x528f3733 // mov w19,
-	WORD $0x529e6e54 // mov w20,
-	WORD $0x528ba155 // mov w21,
-	WORD $0x910201c6 // add x6, x14,
-	WORD $0x910301c3 // add x3, x14,
-	WORD $0x72a2e2b6 // movk w22,
-	WORD $0x72b520d7 // movk w23,
-	WORD $0x72b6a998 // movk w24,
-	WORD $0x72ac8dd9 // movk w25,
-	WORD $0x72aa709a // movk w26,
-	WORD $0x72a3fabb // movk w27,
-	WORD $0x72be377d // movk w29,
-	WORD $0x72bb67be // movk w30,
-	WORD $0x72b1fe68 // movk w8,
-	WORD $0x72b2d4b1 // movk w17,
-	WORD $0x72b3c6f3 // movk w19,
-	WORD $0x72a78dd4 // movk w20,
-	WORD $0x72aed9f5 // movk w21,
-	WORD $0xf90027e9 // str x9, [sp,
+	WORD $0xf940040b // ldr x11, [x0, #8]
+	WORD $0x8b080928 // add x8, x9, x8, lsl #2
+	WORD $0xf9002be9 // str x9, [sp, #80]
+	WORD $0xf9403009 // ldr x9, [x0, #96]
+	WORD $0x528c13b6 // mov w22, #24733
+	WORD $0x528d1337 // mov w23, #26777
+	WORD $0x529b4ad8 // mov w24, #55894
+	WORD $0x91001104 // add x4, x8, #4
+	WORD $0x5282e3d9 // mov w25, #5918
+	WORD $0x528a81fa // mov w26, #21519
+	WORD $0x5298b47b // mov w27, #50595
+	WORD $0x5299b91d // mov w29, #52680
+	WORD $0x528e851e // mov w30, #29736
+	WORD $0x5288f028 // mov w8, #18305
+	WORD $0x528455b1 // mov w17, #8877
+	WORD $0xf94023e7 // ldr x7, [sp, #64]
+	WORD $0x528f3733 // mov w19, #31161
+	WORD $0x529e6e54 // mov w20, #62322
+	WORD $0x528ba155 // mov w21, #23818
+	WORD $0x910201c6 // add x6, x14, #128
+	WORD $0x910301c3 // add x3, x14, #192
+	WORD $0x72a2e2b6 // movk w22, #5909, lsl #16
+	WORD $0x72b520d7 // movk w23, #43270, lsl #16
+	WORD $0x72b6a998 // movk w24, #46412, lsl #16
+	WORD $0x72ac8dd9 // movk w25, #25710, lsl #16
+	WORD $0x72aa709a // movk w26, #21380, lsl #16
+	WORD $0x72a3fabb // movk w27, #8149, lsl #16
+	WORD $0x72be377d // movk w29, #61883, lsl #16
+	WORD $0x72bb67be // movk w30, #56125, lsl #16
+	WORD $0x72b1fe68 // movk w8, #36851, lsl #16
+	WORD $0x72b2d4b1 // movk w17, #38565, lsl #16
+	WORD $0x72b3c6f3 // movk w19, #40503, lsl #16
+	WORD $0x72a78dd4 // movk w20, #15470, lsl #16
+	WORD $0x72aed9f5 // movk w21, #30415, lsl #16
+	WORD $0xf90027e9 // str x9, [sp, #72]
 	WORD $0x1400008a // b .LBB60_5
 	// .LBB60_2:
 	WORD $0x4eb91f2d // mov v13.16b, v25.16b
-	WORD $0xf94027e9 // ldr x9, [sp,
-	WORD $0x52800021 // mov w1,
-	WORD $0x52b855c2 // mov w2,
+	WORD $0xf94027e9 // ldr x9, [sp, #72]
+	WORD $0x52800021 // mov w1, #1
+	WORD $0x52b855c2 // mov w2, #-1028784128
 	WORD $0xb4005629 // cbz x9, .LBB60_17
 	// .LBB60_3:
-	WORD $0x8b0a1969 // add x9, x11, x10, lsl
+	WORD $0x8b0a1969 // add x9, x11, x10, lsl #6
 	WORD $0x4ebb1f6c // mov v12.16b, v27.16b
 	WORD $0xad40793f // ldp q31, q30, [x9]
-	WORD $0xad41713d // ldp q29, q28, [x9,
+	WORD $0xad41713d // ldp q29, q28, [x9, #32]
 	WORD $0x4ea0fbca // fabs v10.4s, v30.4s
 	WORD $0x4ea0fbe8 // fabs v8.4s, v31.4s
 	WORD $0x4ea0fba2 // fabs v2.4s, v29.4s
@@ -8911,10 +8911,10 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e31cd87 // fmla v7.4s, v12.4s, v17.4s
 	WORD $0x4e3bcd88 // fmla v8.4s, v12.4s, v27.4s
 	WORD $0x4e2dd44b // fadd v11.4s, v2.4s, v13.4s
-	WORD $0x4f375442 // shl v2.4s, v2.4s,
+	WORD $0x4f375442 // shl v2.4s, v2.4s, #23
 	WORD $0x4e36d676 // fadd v22.4s, v19.4s, v22.4s
 	WORD $0x4e2dd4ea // fadd v10.4s, v7.4s, v13.4s
-	WORD $0x4f3754e7 // shl v7.4s, v7.4s,
+	WORD $0x4f3754e7 // shl v7.4s, v7.4s, #23
 	WORD $0x4e2dd519 // fadd v25.4s, v8.4s, v13.4s
 	WORD $0x4e2bce49 // fmla v9.4s, v18.4s, v11.4s
 	WORD $0x4e36ce46 // fmla v6.4s, v18.4s, v22.4s
@@ -8947,19 +8947,19 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ea51cb8 // mov v24.16b, v5.16b
 	WORD $0x4ea51cb9 // mov v25.16b, v5.16b
 	WORD $0x4e3accc5 // fmla v5.4s, v6.4s, v26.4s
-	WORD $0x4f0167fa // movi v26.4s,
+	WORD $0x4f0167fa // movi v26.4s, #63, lsl #24
 	WORD $0x4e36ce39 // fmla v25.4s, v17.4s, v22.4s
 	WORD $0x4e35cd38 // fmla v24.4s, v9.4s, v21.4s
 	WORD $0x4ea31c75 // mov v21.16b, v3.16b
 	WORD $0x4e34cf77 // fmla v23.4s, v27.4s, v20.4s
 	WORD $0x4ea31c74 // mov v20.16b, v3.16b
-	WORD $0x4f0167f6 // movi v22.4s,
+	WORD $0x4f0167f6 // movi v22.4s, #63, lsl #24
 	WORD $0x4e25ccd5 // fmla v21.4s, v6.4s, v5.4s
-	WORD $0x3dc01be5 // ldr q5, [sp,
+	WORD $0x3dc01be5 // ldr q5, [sp, #96]
 	WORD $0x4e39ce34 // fmla v20.4s, v17.4s, v25.4s
-	WORD $0x4f0167f9 // movi v25.4s,
+	WORD $0x4f0167f9 // movi v25.4s, #63, lsl #24
 	WORD $0x4e38cd33 // fmla v19.4s, v9.4s, v24.4s
-	WORD $0x4f0167f8 // movi v24.4s,
+	WORD $0x4f0167f8 // movi v24.4s, #63, lsl #24
 	WORD $0x4e37cf63 // fmla v3.4s, v27.4s, v23.4s
 	WORD $0x6e26dcd7 // fmul v23.4s, v6.4s, v6.4s
 	WORD $0x4e35ccd6 // fmla v22.4s, v6.4s, v21.4s
@@ -8969,15 +8969,15 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e33cd39 // fmla v25.4s, v9.4s, v19.4s
 	WORD $0x6e3bdf73 // fmul v19.4s, v27.4s, v27.4s
 	WORD $0x4e23cf78 // fmla v24.4s, v27.4s, v3.4s
-	WORD $0x4f03f603 // fmov v3.4s,
+	WORD $0x4f03f603 // fmov v3.4s, #1.00000000
 	WORD $0x4e37cec6 // fmla v6.4s, v22.4s, v23.4s
 	WORD $0x4eb21e56 // mov v22.16b, v18.16b
 	WORD $0x4e35cf51 // fmla v17.4s, v26.4s, v21.4s
 	WORD $0x4e34cf29 // fmla v9.4s, v25.4s, v20.4s
 	WORD $0x4eb01e15 // mov v21.16b, v16.16b
 	WORD $0x4e33cf1b // fmla v27.4s, v24.4s, v19.4s
-	WORD $0x4f375550 // shl v16.4s, v10.4s,
-	WORD $0x4f375514 // shl v20.4s, v8.4s,
+	WORD $0x4f375550 // shl v16.4s, v10.4s, #23
+	WORD $0x4f375514 // shl v20.4s, v8.4s, #23
 	WORD $0x4e23d4c6 // fadd v6.4s, v6.4s, v3.4s
 	WORD $0x4e23d631 // fadd v17.4s, v17.4s, v3.4s
 	WORD $0x4e23d532 // fadd v18.4s, v9.4s, v3.4s
@@ -8985,10 +8985,10 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ea68606 // add v6.4s, v16.4s, v6.4s
 	WORD $0x4eb184e7 // add v7.4s, v7.4s, v17.4s
 	WORD $0x4eb28442 // add v2.4s, v2.4s, v18.4s
-	WORD $0x4ea0cb91 // fcmgt v17.4s, v28.4s,
+	WORD $0x4ea0cb91 // fcmgt v17.4s, v28.4s, #0.0
 	WORD $0x4eb38690 // add v16.4s, v20.4s, v19.4s
-	WORD $0x4ea0cbf2 // fcmgt v18.4s, v31.4s,
-	WORD $0x4ea0cbd3 // fcmgt v19.4s, v30.4s,
+	WORD $0x4ea0cbf2 // fcmgt v18.4s, v31.4s, #0.0
+	WORD $0x4ea0cbd3 // fcmgt v19.4s, v30.4s, #0.0
 	WORD $0x4e23d4c6 // fadd v6.4s, v6.4s, v3.4s
 	WORD $0x4e23d4e7 // fadd v7.4s, v7.4s, v3.4s
 	WORD $0x4e23d442 // fadd v2.4s, v2.4s, v3.4s
@@ -8997,7 +8997,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6e27dca7 // fmul v7.4s, v5.4s, v7.4s
 	WORD $0x6e22dc82 // fmul v2.4s, v4.4s, v2.4s
 	WORD $0x6e30dea5 // fmul v5.4s, v21.4s, v16.4s
-	WORD $0x4ea0cbb0 // fcmgt v16.4s, v29.4s,
+	WORD $0x4ea0cbb0 // fcmgt v16.4s, v29.4s, #0.0
 	WORD $0x6ea6e466 // fcmgt v6.4s, v3.4s, v6.4s
 	WORD $0x6ea7e467 // fcmgt v7.4s, v3.4s, v7.4s
 	WORD $0x6ea2e462 // fcmgt v2.4s, v3.4s, v2.4s
@@ -9010,52 +9010,52 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e231ce7 // and v7.16b, v7.16b, v3.16b
 	WORD $0x4e231c42 // and v2.16b, v2.16b, v3.16b
 	WORD $0x4e231ca5 // and v5.16b, v5.16b, v3.16b
-	WORD $0xad011d26 // stp q6, q7, [x9,
+	WORD $0xad011d26 // stp q6, q7, [x9, #32]
 	WORD $0xad001522 // stp q2, q5, [x9]
 	// .LBB60_4:
-	WORD $0xf9402fe9 // ldr x9, [sp,
-	WORD $0xf9408fea // ldr x10, [sp,
+	WORD $0xf9402fe9 // ldr x9, [sp, #88]
+	WORD $0xf9408fea // ldr x10, [sp, #280]
 	WORD $0xeb0900ff // cmp x7, x9
-	WORD $0x9100054a // add x10, x10,
+	WORD $0x9100054a // add x10, x10, #1
 	WORD $0x54006620 // b.eq .LBB60_23
 	// .LBB60_5:
-	WORD $0xf2400549 // ands x9, x10,
-	WORD $0xf90063e7 // str x7, [sp,
-	WORD $0xf9008fea // str x10, [sp,
-	WORD $0xf9005be9 // str x9, [sp,
+	WORD $0xf2400549 // ands x9, x10, #0x3
+	WORD $0xf90063e7 // str x7, [sp, #192]
+	WORD $0xf9008fea // str x10, [sp, #280]
+	WORD $0xf9005be9 // str x9, [sp, #176]
 	WORD $0x540000a0 // b.eq .LBB60_7
-	WORD $0xf94023e9 // ldr x9, [sp,
-	WORD $0xf94063ea // ldr x10, [sp,
+	WORD $0xf94023e9 // ldr x9, [sp, #64]
+	WORD $0xf94063ea // ldr x10, [sp, #192]
 	WORD $0xeb09015f // cmp x10, x9
 	WORD $0x54003341 // b.ne .LBB60_9
 	// .LBB60_7:
-	WORD $0xf9408fe9 // ldr x9, [sp,
+	WORD $0xf9408fe9 // ldr x9, [sp, #280]
 	WORD $0xaa1f03e0 // mov x0, xzr
-	WORD $0x52800030 // mov w16,
-	WORD $0xd3428529 // ubfx x9, x9,
+	WORD $0x52800030 // mov w16, #1
+	WORD $0xd3428529 // ubfx x9, x9, #2, #32
 	WORD $0x9baf7d2a // umull x10, w9, w15
-	WORD $0xd360fd49 // lsr x9, x10,
+	WORD $0xd360fd49 // lsr x9, x10, #32
 	// .LBB60_8:
-	WORD $0xd37be800 // lsl x0, x0,
-	WORD $0xb941c9c1 // ldr w1, [x14,
-	WORD $0xb941c1c5 // ldr w5, [x14,
-	WORD $0x5295d0a7 // mov w7,
+	WORD $0xd37be800 // lsl x0, x0, #5
+	WORD $0xb941c9c1 // ldr w1, [x14, #456]
+	WORD $0xb941c1c5 // ldr w5, [x14, #448]
+	WORD $0x5295d0a7 // mov w7, #44677
 	WORD $0x8b0000c2 // add x2, x6, x0
-	WORD $0xb941c5c6 // ldr w6, [x14,
+	WORD $0xb941c5c6 // ldr w6, [x14, #452]
 	WORD $0x9bad7ca5 // umull x5, w5, w13
 	WORD $0xad400845 // ldp q5, q2, [x2]
 	WORD $0xca010122 // eor x2, x9, x1
 	WORD $0x4e080c46 // dup v6.2d, x2
-	WORD $0xb941cdc2 // ldr w2, [x14,
-	WORD $0x72b76ce7 // movk w7,
+	WORD $0xb941cdc2 // ldr w2, [x14, #460]
+	WORD $0x72b76ce7 // movk w7, #47975, lsl #16
 	WORD $0x8b000060 // add x0, x3, x0
-	WORD $0x6f20a447 // ushll2 v7.2d, v2.4s,
-	WORD $0x2f20a442 // ushll v2.2d, v2.2s,
-	WORD $0x6f20a4b0 // ushll2 v16.2d, v5.4s,
-	WORD $0x2f20a4a5 // ushll v5.2d, v5.2s,
+	WORD $0x6f20a447 // ushll2 v7.2d, v2.4s, #0
+	WORD $0x2f20a442 // ushll v2.2d, v2.2s, #0
+	WORD $0x6f20a4b0 // ushll2 v16.2d, v5.4s, #0
+	WORD $0x2f20a4a5 // ushll v5.2d, v5.2s, #0
 	WORD $0x4a060046 // eor w6, w2, w6
 	WORD $0x0b070047 // add w7, w2, w7
-	WORD $0xca4580c6 // eor x6, x6, x5, lsr
+	WORD $0xca4580c6 // eor x6, x6, x5, lsr #32
 	WORD $0x4a0500e5 // eor w5, w7, w5
 	WORD $0x0b150047 // add w7, w2, w21
 	WORD $0x6e271cc7 // eor v7.16b, v6.16b, v7.16b
@@ -9074,17 +9074,17 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e080ca2 // dup v2.2d, x5
 	WORD $0x0b130025 // add w5, w1, w19
 	WORD $0x4a0a00a5 // eor w5, w5, w10
-	WORD $0xca4680a5 // eor x5, x5, x6, lsr
-	WORD $0x6f600611 // ushr v17.2d, v16.2d,
-	WORD $0x6f6004f2 // ushr v18.2d, v7.2d,
-	WORD $0x6f6004d3 // ushr v19.2d, v6.2d,
-	WORD $0x6f6004b4 // ushr v20.2d, v5.2d,
+	WORD $0xca4680a5 // eor x5, x5, x6, lsr #32
+	WORD $0x6f600611 // ushr v17.2d, v16.2d, #32
+	WORD $0x6f6004f2 // ushr v18.2d, v7.2d, #32
+	WORD $0x6f6004d3 // ushr v19.2d, v6.2d, #32
+	WORD $0x6f6004b4 // ushr v20.2d, v5.2d, #32
 	WORD $0x9bad7ca5 // umull x5, w5, w13
 	WORD $0x6e311c51 // eor v17.16b, v2.16b, v17.16b
 	WORD $0x6e321c52 // eor v18.16b, v2.16b, v18.16b
 	WORD $0x6e331c53 // eor v19.16b, v2.16b, v19.16b
 	WORD $0x6e341c42 // eor v2.16b, v2.16b, v20.16b
-	WORD $0xca4580e7 // eor x7, x7, x5, lsr
+	WORD $0xca4580e7 // eor x7, x7, x5, lsr #32
 	WORD $0x0ea12a31 // xtn v17.2s, v17.2d
 	WORD $0x0ea12a52 // xtn v18.2s, v18.2d
 	WORD $0x0ea12a73 // xtn v19.2s, v19.2d
@@ -9092,8 +9092,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e080cf4 // dup v20.2d, x7
 	WORD $0x0b140027 // add w7, w1, w20
 	WORD $0x4a0600e6 // eor w6, w7, w6
-	WORD $0x528da567 // mov w7,
-	WORD $0x72bb54c7 // movk w7,
+	WORD $0x528da567 // mov w7, #27947
+	WORD $0x72bb54c7 // movk w7, #55974, lsl #16
 	WORD $0x2ea1c231 // umull v17.2d, v17.2s, v1.2s
 	WORD $0x2ea1c242 // umull v2.2d, v18.2s, v1.2s
 	WORD $0x2ea1c272 // umull v18.2d, v19.2s, v1.2s
@@ -9104,16 +9104,16 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6e261e86 // eor v6.16b, v20.16b, v6.16b
 	WORD $0x6e251e85 // eor v5.16b, v20.16b, v5.16b
 	WORD $0x0b070026 // add w6, w1, w7
-	WORD $0x528171e7 // mov w7,
-	WORD $0x6f600636 // ushr v22.2d, v17.2d,
-	WORD $0x6f600454 // ushr v20.2d, v2.2d,
-	WORD $0x6f600658 // ushr v24.2d, v18.2d,
+	WORD $0x528171e7 // mov w7, #2959
+	WORD $0x6f600636 // ushr v22.2d, v17.2d, #32
+	WORD $0x6f600454 // ushr v20.2d, v2.2d, #32
+	WORD $0x6f600658 // ushr v24.2d, v18.2d, #32
 	WORD $0x0ea128f7 // xtn v23.2s, v7.2d
 	WORD $0x0ea12a10 // xtn v16.2s, v16.2d
 	WORD $0x0ea128d9 // xtn v25.2s, v6.2d
-	WORD $0x6f60067a // ushr v26.2d, v19.2d,
+	WORD $0x6f60067a // ushr v26.2d, v19.2d, #32
 	WORD $0x0ea128a5 // xtn v5.2s, v5.2d
-	WORD $0x72a646e7 // movk w7,
+	WORD $0x72a646e7 // movk w7, #12855, lsl #16
 	WORD $0x6e361eb6 // eor v22.16b, v21.16b, v22.16b
 	WORD $0x6e341eb4 // eor v20.16b, v21.16b, v20.16b
 	WORD $0x6e381eb8 // eor v24.16b, v21.16b, v24.16b
@@ -9128,34 +9128,34 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x2ea1c0a5 // umull v5.2d, v5.2s, v1.2s
 	WORD $0x0ea12abb // xtn v27.2s, v21.2d
 	WORD $0x0b070046 // add w6, w2, w7
-	WORD $0x529cdc87 // mov w7,
-	WORD $0x6f6004f9 // ushr v25.2d, v7.2d,
+	WORD $0x529cdc87 // mov w7, #59108
+	WORD $0x6f6004f9 // ushr v25.2d, v7.2d, #32
 	WORD $0x4a0500c5 // eor w5, w6, w5
-	WORD $0x6f6004dc // ushr v28.2d, v6.2d,
+	WORD $0x6f6004dc // ushr v28.2d, v6.2d, #32
 	WORD $0x2ea0c2d8 // umull v24.2d, v22.2s, v0.2s
 	WORD $0x2ea0c295 // umull v21.2d, v20.2s, v0.2s
 	WORD $0x2ea0c2f7 // umull v23.2d, v23.2s, v0.2s
 	WORD $0x6e311f51 // eor v17.16b, v26.16b, v17.16b
-	WORD $0x6f600616 // ushr v22.2d, v16.2d,
+	WORD $0x6f600616 // ushr v22.2d, v16.2d, #32
 	WORD $0x6e321f52 // eor v18.16b, v26.16b, v18.16b
 	WORD $0x2ea0c374 // umull v20.2d, v27.2s, v0.2s
 	WORD $0x6e221f42 // eor v2.16b, v26.16b, v2.16b
-	WORD $0x6f6004bd // ushr v29.2d, v5.2d,
+	WORD $0x6f6004bd // ushr v29.2d, v5.2d, #32
 	WORD $0x6e331f53 // eor v19.16b, v26.16b, v19.16b
-	WORD $0x52974286 // mov w6,
-	WORD $0x72af1ba7 // movk w7,
+	WORD $0x52974286 // mov w6, #47636
+	WORD $0x72af1ba7 // movk w7, #30941, lsl #16
 	WORD $0x6e391e31 // eor v17.16b, v17.16b, v25.16b
 	WORD $0x4e080cb9 // dup v25.2d, x5
-	WORD $0x6f60071a // ushr v26.2d, v24.2d,
+	WORD $0x6f60071a // ushr v26.2d, v24.2d, #32
 	WORD $0x6e361e52 // eor v18.16b, v18.16b, v22.16b
-	WORD $0x6f6006b6 // ushr v22.2d, v21.2d,
-	WORD $0x6f6006fb // ushr v27.2d, v23.2d,
+	WORD $0x6f6006b6 // ushr v22.2d, v21.2d, #32
+	WORD $0x6f6006fb // ushr v27.2d, v23.2d, #32
 	WORD $0x6e3c1c42 // eor v2.16b, v2.16b, v28.16b
 	WORD $0x6e3d1e73 // eor v19.16b, v19.16b, v29.16b
-	WORD $0x6f60069c // ushr v28.2d, v20.2d,
+	WORD $0x6f60069c // ushr v28.2d, v20.2d, #32
 	WORD $0x0ea12a31 // xtn v17.2s, v17.2d
 	WORD $0x6e3a1f3a // eor v26.16b, v25.16b, v26.16b
-	WORD $0x72bdb3c6 // movk w6,
+	WORD $0x72bdb3c6 // movk w6, #60830, lsl #16
 	WORD $0x6e361f36 // eor v22.16b, v25.16b, v22.16b
 	WORD $0x6e3b1f3b // eor v27.16b, v25.16b, v27.16b
 	WORD $0x0ea12a5d // xtn v29.2s, v18.2d
@@ -9179,27 +9179,27 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x0b170046 // add w6, w2, w23
 	WORD $0x2ea1c2d6 // umull v22.2d, v22.2s, v1.2s
 	WORD $0x2ea1c37a // umull v26.2d, v27.2s, v1.2s
-	WORD $0x6f60065f // ushr v31.2d, v18.2d,
+	WORD $0x6f60065f // ushr v31.2d, v18.2d, #32
 	WORD $0x6e381f98 // eor v24.16b, v28.16b, v24.16b
 	WORD $0x2ea1c3bb // umull v27.2d, v29.2s, v1.2s
 	WORD $0x6e271fc7 // eor v7.16b, v30.16b, v7.16b
 	WORD $0x6e261fc6 // eor v6.16b, v30.16b, v6.16b
 	WORD $0x6e301fd0 // eor v16.16b, v30.16b, v16.16b
-	WORD $0x6f600448 // ushr v8.2d, v2.2d,
-	WORD $0x6f600629 // ushr v9.2d, v17.2d,
+	WORD $0x6f600448 // ushr v8.2d, v2.2d, #32
+	WORD $0x6f600629 // ushr v9.2d, v17.2d, #32
 	WORD $0x6e351f95 // eor v21.16b, v28.16b, v21.16b
 	WORD $0x6e371f97 // eor v23.16b, v28.16b, v23.16b
-	WORD $0x6f60067d // ushr v29.2d, v19.2d,
+	WORD $0x6f60067d // ushr v29.2d, v19.2d, #32
 	WORD $0x6e341f94 // eor v20.16b, v28.16b, v20.16b
-	WORD $0x6f60073c // ushr v28.2d, v25.2d,
+	WORD $0x6f60073c // ushr v28.2d, v25.2d, #32
 	WORD $0x6e251fc5 // eor v5.16b, v30.16b, v5.16b
 	WORD $0x6e3f1f18 // eor v24.16b, v24.16b, v31.16b
-	WORD $0x6f6006de // ushr v30.2d, v22.2d,
-	WORD $0x6f60075f // ushr v31.2d, v26.2d,
+	WORD $0x6f6006de // ushr v30.2d, v22.2d, #32
+	WORD $0x6f60075f // ushr v31.2d, v26.2d, #32
 	WORD $0x6e281eb5 // eor v21.16b, v21.16b, v8.16b
 	WORD $0x6e291ef7 // eor v23.16b, v23.16b, v9.16b
 	WORD $0x6e3d1e94 // eor v20.16b, v20.16b, v29.16b
-	WORD $0x6f60077d // ushr v29.2d, v27.2d,
+	WORD $0x6f60077d // ushr v29.2d, v27.2d, #32
 	WORD $0x6e3c1ce7 // eor v7.16b, v7.16b, v28.16b
 	WORD $0x6e3e1cc6 // eor v6.16b, v6.16b, v30.16b
 	WORD $0x0ea12b18 // xtn v24.2s, v24.2d
@@ -9222,23 +9222,23 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e080cdd // dup v29.2d, x6
 	WORD $0x0b190045 // add w5, w2, w25
 	WORD $0x2ea0c3d8 // umull v24.2d, v30.2s, v0.2s
-	WORD $0x6f60061e // ushr v30.2d, v16.2d,
-	WORD $0x910201c6 // add x6, x14,
+	WORD $0x6f60061e // ushr v30.2d, v16.2d, #32
+	WORD $0x910201c6 // add x6, x14, #128
 	WORD $0x2ea0c3f7 // umull v23.2d, v31.2s, v0.2s
-	WORD $0x6f6004e8 // ushr v8.2d, v7.2d,
-	WORD $0x6f6004df // ushr v31.2d, v6.2d,
-	WORD $0x6f6004a9 // ushr v9.2d, v5.2d,
-	WORD $0x6f6006aa // ushr v10.2d, v21.2d,
+	WORD $0x6f6004e8 // ushr v8.2d, v7.2d, #32
+	WORD $0x6f6004df // ushr v31.2d, v6.2d, #32
+	WORD $0x6f6004a9 // ushr v9.2d, v5.2d, #32
+	WORD $0x6f6006aa // ushr v10.2d, v21.2d, #32
 	WORD $0x6e321fb2 // eor v18.16b, v29.16b, v18.16b
-	WORD $0x6f60068b // ushr v11.2d, v20.2d,
+	WORD $0x6f60068b // ushr v11.2d, v20.2d, #32
 	WORD $0x6e221fa2 // eor v2.16b, v29.16b, v2.16b
 	WORD $0x6e391f99 // eor v25.16b, v28.16b, v25.16b
-	WORD $0x6f60070c // ushr v12.2d, v24.2d,
+	WORD $0x6f60070c // ushr v12.2d, v24.2d, #32
 	WORD $0x6e311fb1 // eor v17.16b, v29.16b, v17.16b
 	WORD $0x6e361f96 // eor v22.16b, v28.16b, v22.16b
 	WORD $0x6e3a1f9a // eor v26.16b, v28.16b, v26.16b
 	WORD $0x6e3b1f9b // eor v27.16b, v28.16b, v27.16b
-	WORD $0x6f6006ed // ushr v13.2d, v23.2d,
+	WORD $0x6f6006ed // ushr v13.2d, v23.2d, #32
 	WORD $0x6e2a1e52 // eor v18.16b, v18.16b, v10.16b
 	WORD $0x6e2b1c42 // eor v2.16b, v2.16b, v11.16b
 	WORD $0x6e3e1f39 // eor v25.16b, v25.16b, v30.16b
@@ -9273,19 +9273,19 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6e301d10 // eor v16.16b, v8.16b, v16.16b
 	WORD $0x6e371ff7 // eor v23.16b, v31.16b, v23.16b
 	WORD $0x2ea1c3d9 // umull v25.2d, v30.2s, v1.2s
-	WORD $0x6f60077c // ushr v28.2d, v27.2d,
-	WORD $0x6f60075d // ushr v29.2d, v26.2d,
-	WORD $0x6f600449 // ushr v9.2d, v2.2d,
-	WORD $0x6f60065e // ushr v30.2d, v18.2d,
+	WORD $0x6f60077c // ushr v28.2d, v27.2d, #32
+	WORD $0x6f60075d // ushr v29.2d, v26.2d, #32
+	WORD $0x6f600449 // ushr v9.2d, v2.2d, #32
+	WORD $0x6f60065e // ushr v30.2d, v18.2d, #32
 	WORD $0x6e271d07 // eor v7.16b, v8.16b, v7.16b
-	WORD $0x6f60062a // ushr v10.2d, v17.2d,
-	WORD $0x6f6006cb // ushr v11.2d, v22.2d,
-	WORD $0x6f60066c // ushr v12.2d, v19.2d,
+	WORD $0x6f60062a // ushr v10.2d, v17.2d, #32
+	WORD $0x6f6006cb // ushr v11.2d, v22.2d, #32
+	WORD $0x6f60066c // ushr v12.2d, v19.2d, #32
 	WORD $0x6e261d06 // eor v6.16b, v8.16b, v6.16b
 	WORD $0x6e251d05 // eor v5.16b, v8.16b, v5.16b
 	WORD $0x6e3c1e10 // eor v16.16b, v16.16b, v28.16b
 	WORD $0x6e291eb5 // eor v21.16b, v21.16b, v9.16b
-	WORD $0x6f60073f // ushr v31.2d, v25.2d,
+	WORD $0x6f60073f // ushr v31.2d, v25.2d, #32
 	WORD $0x6e3d1ce7 // eor v7.16b, v7.16b, v29.16b
 	WORD $0x6e2a1e94 // eor v20.16b, v20.16b, v10.16b
 	WORD $0x6e2b1f18 // eor v24.16b, v24.16b, v11.16b
@@ -9317,17 +9317,17 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x2ea0c3d5 // umull v21.2d, v30.2s, v0.2s
 	WORD $0x2ea0c3b7 // umull v23.2d, v29.2s, v0.2s
 	WORD $0x2ea0c3f4 // umull v20.2d, v31.2s, v0.2s
-	WORD $0x6f60061d // ushr v29.2d, v16.2d,
-	WORD $0x6f6004fe // ushr v30.2d, v7.2d,
-	WORD $0x6f6004bf // ushr v31.2d, v5.2d,
-	WORD $0x6f60070a // ushr v10.2d, v24.2d,
-	WORD $0x6f6004c9 // ushr v9.2d, v6.2d,
+	WORD $0x6f60061d // ushr v29.2d, v16.2d, #32
+	WORD $0x6f6004fe // ushr v30.2d, v7.2d, #32
+	WORD $0x6f6004bf // ushr v31.2d, v5.2d, #32
+	WORD $0x6f60070a // ushr v10.2d, v24.2d, #32
+	WORD $0x6f6004c9 // ushr v9.2d, v6.2d, #32
 	WORD $0x6e221f82 // eor v2.16b, v28.16b, v2.16b
 	WORD $0x6e311f91 // eor v17.16b, v28.16b, v17.16b
-	WORD $0x6f6006eb // ushr v11.2d, v23.2d,
-	WORD $0x6f6006ac // ushr v12.2d, v21.2d,
+	WORD $0x6f6006eb // ushr v11.2d, v23.2d, #32
+	WORD $0x6f6006ac // ushr v12.2d, v21.2d, #32
 	WORD $0x6e3d1f7b // eor v27.16b, v27.16b, v29.16b
-	WORD $0x6f60068d // ushr v13.2d, v20.2d,
+	WORD $0x6f60068d // ushr v13.2d, v20.2d, #32
 	WORD $0x6e3e1f5a // eor v26.16b, v26.16b, v30.16b
 	WORD $0x6e3f1e52 // eor v18.16b, v18.16b, v31.16b
 	WORD $0x6e2a1c42 // eor v2.16b, v2.16b, v10.16b
@@ -9364,17 +9364,17 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6e341d14 // eor v20.16b, v8.16b, v20.16b
 	WORD $0x6e261fe6 // eor v6.16b, v31.16b, v6.16b
 	WORD $0x2ea1c3d9 // umull v25.2d, v30.2s, v1.2s
-	WORD $0x6f60063e // ushr v30.2d, v17.2d,
-	WORD $0x6f600449 // ushr v9.2d, v2.2d,
-	WORD $0x6f60065d // ushr v29.2d, v18.2d,
-	WORD $0x6f60066c // ushr v12.2d, v19.2d,
-	WORD $0x6f6006dc // ushr v28.2d, v22.2d,
-	WORD $0x6f60076a // ushr v10.2d, v27.2d,
-	WORD $0x6f60074b // ushr v11.2d, v26.2d,
+	WORD $0x6f60063e // ushr v30.2d, v17.2d, #32
+	WORD $0x6f600449 // ushr v9.2d, v2.2d, #32
+	WORD $0x6f60065d // ushr v29.2d, v18.2d, #32
+	WORD $0x6f60066c // ushr v12.2d, v19.2d, #32
+	WORD $0x6f6006dc // ushr v28.2d, v22.2d, #32
+	WORD $0x6f60076a // ushr v10.2d, v27.2d, #32
+	WORD $0x6f60074b // ushr v11.2d, v26.2d, #32
 	WORD $0x6e3e1ef7 // eor v23.16b, v23.16b, v30.16b
 	WORD $0x6e291eb5 // eor v21.16b, v21.16b, v9.16b
 	WORD $0x6e3d1f18 // eor v24.16b, v24.16b, v29.16b
-	WORD $0x6f60073d // ushr v29.2d, v25.2d,
+	WORD $0x6f60073d // ushr v29.2d, v25.2d, #32
 	WORD $0x6e2c1e94 // eor v20.16b, v20.16b, v12.16b
 	WORD $0x6e3c1e10 // eor v16.16b, v16.16b, v28.16b
 	WORD $0x6e2a1ce7 // eor v7.16b, v7.16b, v10.16b
@@ -9404,22 +9404,22 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x2a1003e1 // mov w1, w16
 	WORD $0x2a1f03f0 // mov w16, wzr
 	WORD $0x2ea0c0a5 // umull v5.2d, v5.2s, v0.2s
-	WORD $0x6f6006fe // ushr v30.2d, v23.2d,
-	WORD $0x6f6006bf // ushr v31.2d, v21.2d,
+	WORD $0x6f6006fe // ushr v30.2d, v23.2d, #32
+	WORD $0x6f6006bf // ushr v31.2d, v21.2d, #32
 	WORD $0x2ea0c0c6 // umull v6.2d, v6.2s, v0.2s
-	WORD $0x6f60071d // ushr v29.2d, v24.2d,
-	WORD $0x6f600688 // ushr v8.2d, v20.2d,
+	WORD $0x6f60071d // ushr v29.2d, v24.2d, #32
+	WORD $0x6f600688 // ushr v8.2d, v20.2d, #32
 	WORD $0x6e321f92 // eor v18.16b, v28.16b, v18.16b
 	WORD $0x6e311f91 // eor v17.16b, v28.16b, v17.16b
 	WORD $0x6e221f82 // eor v2.16b, v28.16b, v2.16b
 	WORD $0x6e3e1f7b // eor v27.16b, v27.16b, v30.16b
 	WORD $0x6e3f1f5a // eor v26.16b, v26.16b, v31.16b
-	WORD $0x6f6004fe // ushr v30.2d, v7.2d,
+	WORD $0x6f6004fe // ushr v30.2d, v7.2d, #32
 	WORD $0x6e3d1ed6 // eor v22.16b, v22.16b, v29.16b
 	WORD $0x6e281f39 // eor v25.16b, v25.16b, v8.16b
-	WORD $0x6f60061d // ushr v29.2d, v16.2d,
-	WORD $0x6f6004bf // ushr v31.2d, v5.2d,
-	WORD $0x6f6004c8 // ushr v8.2d, v6.2d,
+	WORD $0x6f60061d // ushr v29.2d, v16.2d, #32
+	WORD $0x6f6004bf // ushr v31.2d, v5.2d, #32
+	WORD $0x6f6004c8 // ushr v8.2d, v6.2d, #32
 	WORD $0x6e331f93 // eor v19.16b, v28.16b, v19.16b
 	WORD $0x6e3e1e31 // eor v17.16b, v17.16b, v30.16b
 	WORD $0x4e981af7 // uzp1 v23.4s, v23.4s, v24.4s
@@ -9431,80 +9431,80 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6e281e73 // eor v19.16b, v19.16b, v8.16b
 	WORD $0x4e9018e7 // uzp1 v7.4s, v7.4s, v16.4s
 	WORD $0x4e8518c5 // uzp1 v5.4s, v6.4s, v5.4s
-	WORD $0xad025c14 // stp q20, q23, [x0,
+	WORD $0xad025c14 // stp q20, q23, [x0, #64]
 	WORD $0x4e921a31 // uzp1 v17.4s, v17.4s, v18.4s
 	WORD $0xad005819 // stp q25, q22, [x0]
 	WORD $0x4e821a62 // uzp1 v2.4s, v19.4s, v2.4s
-	WORD $0xad061c05 // stp q5, q7, [x0,
-	WORD $0xad044402 // stp q2, q17, [x0,
-	WORD $0x52800020 // mov w0,
-	WORD $0x3707cdc1 // tbnz w1,
+	WORD $0xad061c05 // stp q5, q7, [x0, #192]
+	WORD $0xad044402 // stp q2, q17, [x0, #128]
+	WORD $0x52800020 // mov w0, #1
+	WORD $0x3707cdc1 // tbnz w1, #0, .LBB60_8
 	// .LBB60_9:
-	WORD $0xf9405be9 // ldr x9, [sp,
-	WORD $0x52a85610 // mov w16,
-	WORD $0xf94063e7 // ldr x7, [sp,
+	WORD $0xf9405be9 // ldr x9, [sp, #176]
+	WORD $0x52a85610 // mov w16, #1118830592
+	WORD $0xf94063e7 // ldr x7, [sp, #192]
 	WORD $0x4e040e0d // dup v13.4s, w16
-	WORD $0x52954770 // mov w16,
-	WORD $0x4f016603 // movi v3.4s,
-	WORD $0x8b091869 // add x9, x3, x9, lsl
-	WORD $0x72a7f710 // movk w16,
+	WORD $0x52954770 // mov w16, #43579
+	WORD $0x4f016603 // movi v3.4s, #48, lsl #24
+	WORD $0x8b091869 // add x9, x3, x9, lsl #6
+	WORD $0x72a7f710 // movk w16, #16312, lsl #16
 	WORD $0x4e040e1b // dup v27.4s, w16
-	WORD $0x52a96810 // mov w16,
-	WORD $0xad411522 // ldp q2, q5, [x9,
+	WORD $0x52a96810 // mov w16, #1262485504
+	WORD $0xad411522 // ldp q2, q5, [x9, #32]
 	WORD $0x4e040e13 // dup v19.4s, w16
 	WORD $0xad401d26 // ldp q6, q7, [x9]
-	WORD $0x52a5f009 // mov w9,
+	WORD $0x52a5f009 // mov w9, #796917760
 	WORD $0x4e040d24 // dup v4.4s, w9
-	WORD $0xf9402be9 // ldr x9, [sp,
-	WORD $0x52b96810 // mov w16,
-	WORD $0x6f3f04b0 // ushr v16.4s, v5.4s,
+	WORD $0xf9402be9 // ldr x9, [sp, #80]
+	WORD $0x52b96810 // mov w16, #-884998144
+	WORD $0x6f3f04b0 // ushr v16.4s, v5.4s, #1
 	WORD $0x4e040e16 // dup v22.4s, w16
-	WORD $0x528e4010 // mov w16,
-	WORD $0xb8a7792a // ldrsw x10, [x9, x7, lsl
-	WORD $0x910004e7 // add x7, x7,
-	WORD $0x72b7e630 // movk w16,
+	WORD $0x528e4010 // mov w16, #29184
+	WORD $0xb8a7792a // ldrsw x10, [x9, x7, lsl #2]
+	WORD $0x910004e7 // add x7, x7, #1
+	WORD $0x72b7e630 // movk w16, #48945, lsl #16
 	WORD $0x4e040e12 // dup v18.4s, w16
-	WORD $0xb8a77930 // ldrsw x16, [x9, x7, lsl
-	WORD $0x5297d1c9 // mov w9,
+	WORD $0xb8a77930 // ldrsw x16, [x9, x7, lsl #2]
+	WORD $0x5297d1c9 // mov w9, #48782
 	WORD $0x6e21da11 // ucvtf v17.4s, v16.4s
 	WORD $0x4ea41c94 // mov v20.16b, v4.16b
-	WORD $0x72b6b7e9 // movk w9,
+	WORD $0x72b6b7e9 // movk w9, #46527, lsl #16
 	WORD $0x4e040d3a // dup v26.4s, w9
-	WORD $0x5289cf69 // mov w9,
-	WORD $0x6f3f0442 // ushr v2.4s, v2.4s,
-	WORD $0x72a72a29 // movk w9,
-	WORD $0x6f3f04e7 // ushr v7.4s, v7.4s,
-	WORD $0x6f3f04c6 // ushr v6.4s, v6.4s,
+	WORD $0x5289cf69 // mov w9, #20091
+	WORD $0x6f3f0442 // ushr v2.4s, v2.4s, #1
+	WORD $0x72a72a29 // movk w9, #14673, lsl #16
+	WORD $0x6f3f04e7 // ushr v7.4s, v7.4s, #1
+	WORD $0x6f3f04c6 // ushr v6.4s, v6.4s, #1
 	WORD $0x4e040d37 // dup v23.4s, w9
-	WORD $0x529438c9 // mov w9,
+	WORD $0x529438c9 // mov w9, #41414
 	WORD $0x4ea41c98 // mov v24.16b, v4.16b
 	WORD $0x4e31cc74 // fmla v20.4s, v3.4s, v17.4s
-	WORD $0x72a756c9 // movk w9,
+	WORD $0x72a756c9 // movk w9, #15030, lsl #16
 	WORD $0x6e21d842 // ucvtf v2.4s, v2.4s
 	WORD $0x4e040d35 // dup v21.4s, w9
-	WORD $0x5290fdc9 // mov w9,
+	WORD $0x5290fdc9 // mov w9, #34798
 	WORD $0x6e21d8c6 // ucvtf v6.4s, v6.4s
 	WORD $0x6e21d8e7 // ucvtf v7.4s, v7.4s
-	WORD $0x72a78109 // movk w9,
+	WORD $0x72a78109 // movk w9, #15368, lsl #16
 	WORD $0x4ea41c90 // mov v16.16b, v4.16b
 	WORD $0x6b10015f // cmp w10, w16
-	WORD $0x3d801bf4 // str q20, [sp,
+	WORD $0x3d801bf4 // str q20, [sp, #96]
 	WORD $0x4e040d34 // dup v20.4s, w9
-	WORD $0x52954f09 // mov w9,
-	WORD $0x72a7a549 // movk w9,
+	WORD $0x52954f09 // mov w9, #43640
+	WORD $0x72a7a549 // movk w9, #15658, lsl #16
 	WORD $0x4e22cc78 // fmla v24.4s, v3.4s, v2.4s
 	WORD $0x4e26cc64 // fmla v4.4s, v3.4s, v6.4s
 	WORD $0x4e040d25 // dup v5.4s, w9
-	WORD $0x52955569 // mov w9,
+	WORD $0x52955569 // mov w9, #43691
 	WORD $0x4e27cc70 // fmla v16.4s, v3.4s, v7.4s
-	WORD $0x72a7c549 // movk w9,
+	WORD $0x72a7c549 // movk w9, #15914, lsl #16
 	WORD $0x4e040d23 // dup v3.4s, w9
 	WORD $0x5400098a // b.ge .LBB60_16
-	WORD $0x6f04e51c // movi v28.2d,
-	WORD $0x6f04e51d // movi v29.2d,
+	WORD $0x6f04e51c // movi v28.2d, #0xff000000ff000000
+	WORD $0x6f04e51d // movi v29.2d, #0xff000000ff000000
 	WORD $0xaa0a03e9 // mov x9, x10
-	WORD $0x6f04e51e // movi v30.2d,
-	WORD $0x6f04e51f // movi v31.2d,
+	WORD $0x6f04e51e // movi v30.2d, #0xff000000ff000000
+	WORD $0x6f04e51f // movi v31.2d, #0xff000000ff000000
 	WORD $0x4ead1db9 // mov v25.16b, v13.16b
 	WORD $0x14000027 // b .LBB60_13
 	// .LBB60_11:
@@ -9512,17 +9512,17 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ea21c47 // mov v7.16b, v2.16b
 	WORD $0x4ea21c51 // mov v17.16b, v2.16b
 	// .LBB60_12:
-	WORD $0xad42a9c9 // ldp q9, q10, [x14,
-	WORD $0x8b091969 // add x9, x11, x9, lsl
-	WORD $0xad41b1cf // ldp q15, q12, [x14,
+	WORD $0xad42a9c9 // ldp q9, q10, [x14, #80]
+	WORD $0x8b091969 // add x9, x11, x9, lsl #6
+	WORD $0xad41b1cf // ldp q15, q12, [x14, #48]
 	WORD $0xeb10001f // cmp x0, x16
-	WORD $0x3dc01dcb // ldr q11, [x14,
+	WORD $0x3dc01dcb // ldr q11, [x14, #112]
 	WORD $0x3dc001ce // ldr q14, [x14]
 	WORD $0x4f86914a // fmul v10.4s, v10.4s, v6.s[0]
 	WORD $0x4f869129 // fmul v9.4s, v9.4s, v6.s[0]
 	WORD $0x4f86918c // fmul v12.4s, v12.4s, v6.s[0]
 	WORD $0x4f869166 // fmul v6.4s, v11.4s, v6.s[0]
-	WORD $0xad40adcd // ldp q13, q11, [x14,
+	WORD $0xad40adcd // ldp q13, q11, [x14, #16]
 	WORD $0x4e2dcd09 // fmla v9.4s, v8.4s, v13.4s
 	WORD $0x4e2bccea // fmla v10.4s, v7.4s, v11.4s
 	WORD $0x4e3ce787 // fcmeq v7.4s, v28.4s, v28.4s
@@ -9536,7 +9536,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6eace7ae // fcmgt v14.4s, v29.4s, v12.4s
 	WORD $0x6ea6e7ef // fcmgt v15.4s, v31.4s, v6.4s
 	WORD $0xad00252c // stp q12, q9, [x9]
-	WORD $0xad01192a // stp q10, q6, [x9,
+	WORD $0xad01192a // stp q10, q6, [x9, #32]
 	WORD $0xaa0003e9 // mov x9, x0
 	WORD $0x4e6b1ce7 // bic v7.16b, v7.16b, v11.16b
 	WORD $0x4e681c42 // bic v2.16b, v2.16b, v8.16b
@@ -9548,29 +9548,29 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6ea81cdf // bit v31.16b, v6.16b, v8.16b
 	WORD $0x54ffada0 // b.eq .LBB60_2
 	// .LBB60_13:
-	WORD $0xb8a97881 // ldrsw x1, [x4, x9, lsl
-	WORD $0x91000520 // add x0, x9,
-	WORD $0xd37df025 // lsl x5, x1,
-	WORD $0xb8a07881 // ldrsw x1, [x4, x0, lsl
+	WORD $0xb8a97881 // ldrsw x1, [x4, x9, lsl #2]
+	WORD $0x91000520 // add x0, x9, #1
+	WORD $0xd37df025 // lsl x5, x1, #3
+	WORD $0xb8a07881 // ldrsw x1, [x4, x0, lsl #2]
 	WORD $0x8b050182 // add x2, x12, x5
-	WORD $0xd37df021 // lsl x1, x1,
-	WORD $0x910040a5 // add x5, x5,
+	WORD $0xd37df021 // lsl x1, x1, #3
+	WORD $0x910040a5 // add x5, x5, #16
 	WORD $0x4d40c842 // ld1r { v2.4s }, [x2]
-	WORD $0xbd400846 // ldr s6, [x2,
+	WORD $0xbd400846 // ldr s6, [x2, #8]
 	WORD $0xeb0100bf // cmp x5, x1
 	WORD $0x54fffa0a // b.ge .LBB60_11
 	WORD $0x4ea21c48 // mov v8.16b, v2.16b
 	WORD $0x4ea21c47 // mov v7.16b, v2.16b
 	WORD $0x8b010181 // add x1, x12, x1
 	WORD $0x4ea21c51 // mov v17.16b, v2.16b
-	WORD $0x91004042 // add x2, x2,
+	WORD $0x91004042 // add x2, x2, #16
 	// .LBB60_15:
-	WORD $0x91002045 // add x5, x2,
-	WORD $0x4ddfc849 // ld1r { v9.4s }, [x2],
+	WORD $0x91002045 // add x5, x2, #8
+	WORD $0x4ddfc849 // ld1r { v9.4s }, [x2], #4
 	WORD $0xb9800042 // ldrsw x2, [x2]
 	WORD $0xeb0100bf // cmp x5, x1
-	WORD $0x8b021962 // add x2, x11, x2, lsl
-	WORD $0xad412c4a // ldp q10, q11, [x2,
+	WORD $0x8b021962 // add x2, x11, x2, lsl #6
+	WORD $0xad412c4a // ldp q10, q11, [x2, #32]
 	WORD $0xad40344c // ldp q12, q13, [x2]
 	WORD $0xaa0503e2 // mov x2, x5
 	WORD $0x4e29cd71 // fmla v17.4s, v11.4s, v9.4s
@@ -9580,32 +9580,32 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x54fffe83 // b.lo .LBB60_15
 	WORD $0x17ffffc0 // b .LBB60_12
 	// .LBB60_16:
-	WORD $0xf94027e9 // ldr x9, [sp,
+	WORD $0xf94027e9 // ldr x9, [sp, #72]
 	WORD $0xb5ffaa49 // cbnz x9, .LBB60_3
 	WORD $0x17fffdd0 // b .LBB60_4
 	// .LBB60_17:
-	WORD $0xad00c3f8 // stp q24, q16, [sp,
-	WORD $0x6f00e418 // movi v24.2d,
-	WORD $0x6f00e409 // movi v9.2d,
-	WORD $0x6f00e40a // movi v10.2d,
-	WORD $0x6f00e40b // movi v11.2d,
-	WORD $0x8b0a1969 // add x9, x11, x10, lsl
+	WORD $0xad00c3f8 // stp q24, q16, [sp, #16]
+	WORD $0x6f00e418 // movi v24.2d, #0000000000000000
+	WORD $0x6f00e409 // movi v9.2d, #0000000000000000
+	WORD $0x6f00e40a // movi v10.2d, #0000000000000000
+	WORD $0x6f00e40b // movi v11.2d, #0000000000000000
+	WORD $0x8b0a1969 // add x9, x11, x10, lsl #6
 	WORD $0x4ead1db9 // mov v25.16b, v13.16b
 	WORD $0xcb0a020a // sub x10, x16, x10
-	WORD $0x3d800fe4 // str q4, [sp,
+	WORD $0x3d800fe4 // str q4, [sp, #48]
 	WORD $0xaa0a03f0 // mov x16, x10
 	WORD $0xaa0903e0 // mov x0, x9
-	WORD $0xad03d7e5 // stp q5, q21, [sp,
-	WORD $0xad04efe3 // stp q3, q27, [sp,
-	WORD $0xad05cbfa // stp q26, q18, [sp,
+	WORD $0xad03d7e5 // stp q5, q21, [sp, #112]
+	WORD $0xad04efe3 // stp q3, q27, [sp, #144]
+	WORD $0xad05cbfa // stp q26, q18, [sp, #176]
 	// .LBB60_18:
 	WORD $0xad401c06 // ldp q6, q7, [x0]
 	WORD $0x4e040c4c // dup v12.4s, w2
-	WORD $0xad410811 // ldp q17, q2, [x0,
+	WORD $0xad410811 // ldp q17, q2, [x0, #32]
 	WORD $0x4eb61ec8 // mov v8.16b, v22.16b
-	WORD $0x3dc02be3 // ldr q3, [sp,
-	WORD $0x3dc01ffb // ldr q27, [sp,
-	WORD $0xf1000610 // subs x16, x16,
+	WORD $0x3dc02be3 // ldr q3, [sp, #160]
+	WORD $0x3dc01ffb // ldr q27, [sp, #112]
+	WORD $0xf1000610 // subs x16, x16, #1
 	WORD $0x4ebdd4c6 // fsub v6.4s, v6.4s, v29.4s
 	WORD $0x4ebcd4e7 // fsub v7.4s, v7.4s, v28.4s
 	WORD $0x4ebed631 // fsub v17.4s, v17.4s, v30.4s
@@ -9638,13 +9638,13 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e2ecc66 // fmla v6.4s, v3.4s, v14.4s
 	WORD $0x4e2dcc67 // fmla v7.4s, v3.4s, v13.4s
 	WORD $0x4e36d624 // fadd v4.4s, v17.4s, v22.4s
-	WORD $0x4f375631 // shl v17.4s, v17.4s,
+	WORD $0x4f375631 // shl v17.4s, v17.4s, #23
 	WORD $0x4e36d445 // fadd v5.4s, v2.4s, v22.4s
 	WORD $0x4e36d4c3 // fadd v3.4s, v6.4s, v22.4s
-	WORD $0x4f375442 // shl v2.4s, v2.4s,
+	WORD $0x4f375442 // shl v2.4s, v2.4s, #23
 	WORD $0x4e36d4f0 // fadd v16.4s, v7.4s, v22.4s
-	WORD $0x4f3754c6 // shl v6.4s, v6.4s,
-	WORD $0x4f3754e7 // shl v7.4s, v7.4s,
+	WORD $0x4f3754c6 // shl v6.4s, v6.4s, #23
+	WORD $0x4f3754e7 // shl v7.4s, v7.4s, #23
 	WORD $0x4e24ce4c // fmla v12.4s, v18.4s, v4.4s
 	WORD $0x4e25ce4f // fmla v15.4s, v18.4s, v5.4s
 	WORD $0x4e23ce4e // fmla v14.4s, v18.4s, v3.4s
@@ -9679,19 +9679,19 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ebb1f72 // mov v18.16b, v27.16b
 	WORD $0x4e34cd85 // fmla v5.4s, v12.4s, v20.4s
 	WORD $0x4e33cdd0 // fmla v16.4s, v14.4s, v19.4s
-	WORD $0x3dc027f3 // ldr q19, [sp,
+	WORD $0x3dc027f3 // ldr q19, [sp, #144]
 	WORD $0x4e23cdb2 // fmla v18.4s, v13.4s, v3.4s
 	WORD $0x4eb31e7b // mov v27.16b, v19.16b
 	WORD $0x4eb31e63 // mov v3.16b, v19.16b
 	WORD $0x4eb31e74 // mov v20.16b, v19.16b
 	WORD $0x4e24cdf3 // fmla v19.4s, v15.4s, v4.4s
-	WORD $0x4f0167e4 // movi v4.4s,
+	WORD $0x4f0167e4 // movi v4.4s, #63, lsl #24
 	WORD $0x4e25cd9b // fmla v27.4s, v12.4s, v5.4s
-	WORD $0x4f0167e5 // movi v5.4s,
+	WORD $0x4f0167e5 // movi v5.4s, #63, lsl #24
 	WORD $0x4e32cda3 // fmla v3.4s, v13.4s, v18.4s
-	WORD $0x4f0167f2 // movi v18.4s,
+	WORD $0x4f0167f2 // movi v18.4s, #63, lsl #24
 	WORD $0x4e30cdd4 // fmla v20.4s, v14.4s, v16.4s
-	WORD $0x4f0167f0 // movi v16.4s,
+	WORD $0x4f0167f0 // movi v16.4s, #63, lsl #24
 	WORD $0x4e33cde5 // fmla v5.4s, v15.4s, v19.4s
 	WORD $0x6e2eddd3 // fmul v19.4s, v14.4s, v14.4s
 	WORD $0x4e23cdb2 // fmla v18.4s, v13.4s, v3.4s
@@ -9702,16 +9702,16 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e36ccaf // fmla v15.4s, v5.4s, v22.4s
 	WORD $0x4ea81d16 // mov v22.16b, v8.16b
 	WORD $0x4e23ce4d // fmla v13.4s, v18.4s, v3.4s
-	WORD $0x4f03f603 // fmov v3.4s,
+	WORD $0x4f03f603 // fmov v3.4s, #1.00000000
 	WORD $0x4e33cc8e // fmla v14.4s, v4.4s, v19.4s
 	WORD $0x4e34ce0c // fmla v12.4s, v16.4s, v20.4s
 	WORD $0x4eba1f54 // mov v20.16b, v26.16b
 	WORD $0x4eb71ef3 // mov v19.16b, v23.16b
 	WORD $0x4eb51eb7 // mov v23.16b, v21.16b
-	WORD $0xad45cbfa // ldp q26, q18, [sp,
-	WORD $0x3dc023f5 // ldr q21, [sp,
+	WORD $0xad45cbfa // ldp q26, q18, [sp, #176]
+	WORD $0x3dc023f5 // ldr q21, [sp, #128]
 	WORD $0x4e23d5e3 // fadd v3.4s, v15.4s, v3.4s
-	WORD $0x4f03f60f // fmov v15.4s,
+	WORD $0x4f03f60f // fmov v15.4s, #1.00000000
 	WORD $0x4e2fd5c4 // fadd v4.4s, v14.4s, v15.4s
 	WORD $0x4e2fd5a5 // fadd v5.4s, v13.4s, v15.4s
 	WORD $0x4e2fd590 // fadd v16.4s, v12.4s, v15.4s
@@ -9724,38 +9724,38 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e25d54a // fadd v10.4s, v10.4s, v5.4s
 	WORD $0x4e23d56b // fadd v11.4s, v11.4s, v3.4s
 	WORD $0xad001002 // stp q2, q4, [x0]
-	WORD $0xad010c05 // stp q5, q3, [x0,
-	WORD $0x91010000 // add x0, x0,
+	WORD $0xad010c05 // stp q5, q3, [x0, #32]
+	WORD $0x91010000 // add x0, x0, #64
 	WORD $0x54fff021 // b.ne .LBB60_18
-	WORD $0x3dc00fe2 // ldr q2, [sp,
-	WORD $0x6f00e415 // movi v21.2d,
-	WORD $0x6f00e406 // movi v6.2d,
-	WORD $0x6f00e411 // movi v17.2d,
-	WORD $0x6f00e412 // movi v18.2d,
+	WORD $0x3dc00fe2 // ldr q2, [sp, #48]
+	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
+	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
+	WORD $0x6f00e411 // movi v17.2d, #0000000000000000
+	WORD $0x6f00e412 // movi v18.2d, #0000000000000000
 	WORD $0xaa0a03f0 // mov x16, x10
 	WORD $0x6e29dc43 // fmul v3.4s, v2.4s, v9.4s
-	WORD $0x3dc00be2 // ldr q2, [sp,
-	WORD $0x6f00e413 // movi v19.2d,
-	WORD $0x6f00e416 // movi v22.2d,
-	WORD $0x6f00e417 // movi v23.2d,
+	WORD $0x3dc00be2 // ldr q2, [sp, #32]
+	WORD $0x6f00e413 // movi v19.2d, #0000000000000000
+	WORD $0x6f00e416 // movi v22.2d, #0000000000000000
+	WORD $0x6f00e417 // movi v23.2d, #0000000000000000
 	WORD $0xaa0903e0 // mov x0, x9
 	WORD $0x6e38dc42 // fmul v2.4s, v2.4s, v24.4s
-	WORD $0x6f00e418 // movi v24.2d,
-	WORD $0x6f00e419 // movi v25.2d,
-	WORD $0x6f00e41a // movi v26.2d,
-	WORD $0x6f00e41b // movi v27.2d,
-	WORD $0x6f00e41c // movi v28.2d,
-	WORD $0x4f026407 // movi v7.4s,
-	WORD $0xad058fe2 // stp q2, q3, [sp,
-	WORD $0x3dc007e2 // ldr q2, [sp,
+	WORD $0x6f00e418 // movi v24.2d, #0000000000000000
+	WORD $0x6f00e419 // movi v25.2d, #0000000000000000
+	WORD $0x6f00e41a // movi v26.2d, #0000000000000000
+	WORD $0x6f00e41b // movi v27.2d, #0000000000000000
+	WORD $0x6f00e41c // movi v28.2d, #0000000000000000
+	WORD $0x4f026407 // movi v7.4s, #64, lsl #24
+	WORD $0xad058fe2 // stp q2, q3, [sp, #176]
+	WORD $0x3dc007e2 // ldr q2, [sp, #16]
 	WORD $0x6e2adc50 // fmul v16.4s, v2.4s, v10.4s
-	WORD $0x3dc01be2 // ldr q2, [sp,
+	WORD $0x3dc01be2 // ldr q2, [sp, #96]
 	WORD $0x6e2bdc54 // fmul v20.4s, v2.4s, v11.4s
 	// .LBB60_20:
-	WORD $0xad411003 // ldp q3, q4, [x0,
-	WORD $0xf1000610 // subs x16, x16,
+	WORD $0xad411003 // ldp q3, q4, [x0, #32]
+	WORD $0xf1000610 // subs x16, x16, #1
 	WORD $0xad40201f // ldp q31, q8, [x0]
-	WORD $0x3dc033e5 // ldr q5, [sp,
+	WORD $0x3dc033e5 // ldr q5, [sp, #192]
 	WORD $0x4e2fe489 // fcmeq v9.4s, v4.4s, v15.4s
 	WORD $0x4e2fe462 // fcmeq v2.4s, v3.4s, v15.4s
 	WORD $0x4e2fe7fd // fcmeq v29.4s, v31.4s, v15.4s
@@ -9785,13 +9785,13 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6eb4e79f // fcmgt v31.4s, v28.4s, v20.4s
 	WORD $0x6eb0e763 // fcmgt v3.4s, v27.4s, v16.4s
 	WORD $0x6ea5e74e // fcmgt v14.4s, v26.4s, v5.4s
-	WORD $0x3dc02fe5 // ldr q5, [sp,
+	WORD $0x3dc02fe5 // ldr q5, [sp, #176]
 	WORD $0x6ea5e6a5 // fcmgt v5.4s, v21.4s, v5.4s
 	WORD $0x4e681fff // bic v31.16b, v31.16b, v8.16b
 	WORD $0x4e641c63 // bic v3.16b, v3.16b, v4.16b
 	WORD $0x4eb11da4 // orr v4.16b, v13.16b, v17.16b
 	WORD $0x4e6f1dc8 // bic v8.16b, v14.16b, v15.16b
-	WORD $0x4f03f60f // fmov v15.4s,
+	WORD $0x4f03f60f // fmov v15.4s, #1.00000000
 	WORD $0x4e271dad // and v13.16b, v13.16b, v7.16b
 	WORD $0x4e641ca4 // bic v4.16b, v5.16b, v4.16b
 	WORD $0x4eb31ff3 // orr v19.16b, v31.16b, v19.16b
@@ -9806,10 +9806,10 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eab1dc2 // orr v2.16b, v14.16b, v11.16b
 	WORD $0x4ea91d9d // orr v29.16b, v12.16b, v9.16b
 	WORD $0x4ead1d43 // orr v3.16b, v10.16b, v13.16b
-	WORD $0xad010805 // stp q5, q2, [x0,
-	WORD $0xac820c1d // stp q29, q3, [x0],
+	WORD $0xad010805 // stp q5, q2, [x0, #32]
+	WORD $0xac820c1d // stp q29, q3, [x0], #64
 	WORD $0x54fff901 // b.ne .LBB60_20
-	WORD $0x4f02641e // movi v30.4s,
+	WORD $0x4f02641e // movi v30.4s, #64, lsl #24
 	WORD $0x6e205ac2 // mvn v2.16b, v22.16b
 	WORD $0x6e205ae5 // mvn v5.16b, v23.16b
 	WORD $0x6e205b07 // mvn v7.16b, v24.16b
@@ -9821,10 +9821,10 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	// .LBB60_22:
 	WORD $0x9e670143 // fmov d3, x10
 	WORD $0x9e670024 // fmov d4, x1
-	WORD $0xf100054a // subs x10, x10,
+	WORD $0xf100054a // subs x10, x10, #1
 	WORD $0xad405d36 // ldp q22, q23, [x9]
 	WORD $0x6ee48c63 // cmeq v3.2d, v3.2d, v4.2d
-	WORD $0xad415124 // ldp q4, q20, [x9,
+	WORD $0xad415124 // ldp q4, q20, [x9, #32]
 	WORD $0x4e3ee6da // fcmeq v26.4s, v22.4s, v30.4s
 	WORD $0x4e3ee6fc // fcmeq v28.4s, v23.4s, v30.4s
 	WORD $0x4e080463 // dup v3.2d, v3.d[0]
@@ -9843,22 +9843,22 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6eb81e74 // bit v20.16b, v19.16b, v24.16b
 	WORD $0x6e771e23 // bsl v3.16b, v17.16b, v23.16b
 	WORD $0x6e761cd5 // bsl v21.16b, v6.16b, v22.16b
-	WORD $0xad015124 // stp q4, q20, [x9,
-	WORD $0xac820d35 // stp q21, q3, [x9],
+	WORD $0xad015124 // stp q4, q20, [x9, #32]
+	WORD $0xac820d35 // stp q21, q3, [x9], #64
 	WORD $0x54fffcc1 // b.ne .LBB60_22
 	WORD $0x17fffccc // b .LBB60_4
 	// .LBB60_23:
-	WORD $0xa9564ff4 // ldp x20, x19, [sp,
-	WORD $0xf9408bfd // ldr x29, [sp,
-	WORD $0xa95557f6 // ldp x22, x21, [sp,
-	WORD $0xa9545ff8 // ldp x24, x23, [sp,
-	WORD $0xa95367fa // ldp x26, x25, [sp,
-	WORD $0xa9526ffe // ldp x30, x27, [sp,
-	WORD $0x6d5023e9 // ldp d9, d8, [sp,
-	WORD $0x6d4f2beb // ldp d11, d10, [sp,
-	WORD $0x6d4e33ed // ldp d13, d12, [sp,
-	WORD $0x6d4d3bef // ldp d15, d14, [sp,
-	WORD $0x9105c3ff // add sp, sp,
+	WORD $0xa9564ff4 // ldp x20, x19, [sp, #352]
+	WORD $0xf9408bfd // ldr x29, [sp, #272]
+	WORD $0xa95557f6 // ldp x22, x21, [sp, #336]
+	WORD $0xa9545ff8 // ldp x24, x23, [sp, #320]
+	WORD $0xa95367fa // ldp x26, x25, [sp, #304]
+	WORD $0xa9526ffe // ldp x30, x27, [sp, #288]
+	WORD $0x6d5023e9 // ldp d9, d8, [sp, #256]
+	WORD $0x6d4f2beb // ldp d11, d10, [sp, #240]
+	WORD $0x6d4e33ed // ldp d13, d12, [sp, #224]
+	WORD $0x6d4d3bef // ldp d15, d14, [sp, #208]
+	WORD $0x9105c3ff // add sp, sp, #368
 	WORD $0xd65f03c0 // ret
 
 	// Constants.
