@@ -31,7 +31,7 @@ type keyDoc struct {
 // docs describes every key of Config outside `data` and `model`, whose packages describe their own.
 func docs() map[string]keyDoc {
 	return map[string]keyDoc{
-		"name": {text: "name of the run and of its folder; spaces and other signs become dashes, so my run is my-run", follows: "the file's name"},
+		"name": {text: "name of the run and of its folder", follows: "the file's name"},
 		"seed": {text: "seed of all random numbers: the same seed gives exactly the same results on the same backend", min: 0},
 
 		"data":         {text: "the data to learn; each dataset has its own keys"},
