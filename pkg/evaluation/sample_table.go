@@ -59,7 +59,7 @@ func (p *Parts) WriteTable(path string, s *Samples) error {
 
 // sampleRecords returns the header of a table of samples, nil for none, and a function that appends the fields of sample i.
 func (p *Parts) sampleRecords(s *Samples) (names []string, record func(out []string, i int) []string, err error) {
-	d, of := p.Data, p.Config.Data
+	d := p.Data
 	if space := d.Space; space.Discrete() {
 		states, err := space.Compact(s.X)
 		letters := strings.Split(d.Letters, "")
@@ -74,7 +74,7 @@ func (p *Parts) sampleRecords(s *Samples) (names []string, record func(out []str
 			return out
 		}, err
 	}
-	columns, scaling := namesOr(d.Columns, d.Dim), p.Constants().Data
+	of, columns, scaling := p.Config.Data, namesOr(d.Columns, d.Dim), p.Constants().Data
 	whole := make([]bool, d.Dim) // columns of whole numbers, which had noise from 0 to 1
 	for j, name := range columns {
 		whole[j] = of.Dequantise == "uniform" && len(of.DequantiseColumns) == 0 || slices.Contains(of.DequantiseColumns, name)
