@@ -14,6 +14,11 @@ def fails(verdict: str | None) -> bool:
     return verdict is not None and verdict != "" and not verdict.startswith("mixes")
 
 
+def too_short(verdict: str | None) -> bool:
+    """Reports whether a verdict may become "mixes" with more scans."""
+    return str(verdict).startswith(("too short to say", "not yet mixed"))
+
+
 def sampling(found: dict[str, Any], longer: str = "") -> None:
     """Warns unless the chains of `coordinator sample` have mixed. longer says how to measure longer, if the program does not."""
     if fails(found.get("verdict")):
@@ -48,7 +53,7 @@ def training(evaluation: dict[str, Any], warned: Container[str]) -> None:
 
 
 def _with_longer(text: str, how: str) -> str:
-    """Adds how to measure longer to a verdict that asks for it. The flag --scans has no keyword there."""
+    """Adds how to measure longer to a verdict that asks for it. It replaces the flag --scans."""
     if not how or not re.search("measure (both )?longer|too short to say", text):
         return text
     return re.sub(r" \(--scans[^)]*\)", "", text) + f"; to measure longer, {how}"

@@ -5,6 +5,7 @@ from __future__ import annotations
 import builtins
 import html
 import json
+import math
 import operator
 import os
 import secrets
@@ -16,6 +17,9 @@ import numpy as np
 from . import _checks, _data, _keywords, _models, _program
 from ._figure import Figure
 from ._samples import Samples
+
+_GAP = 10  # scans between two rows of a chain, as in `coordinator sample`
+_SCANS = 1000  # about as many as an evaluation measures
 
 
 def open(folder: str | os.PathLike[str]) -> Run:
@@ -81,21 +85,35 @@ class Run:
         """Puts the trained weights into a torch.nn.Module and returns it; for params of JAX it returns the trained params."""
         return _models.load(model, self.folder)
 
-    def sample(self, n: int = 1000, *, seed: int | None = None, label: int | None = None) -> Samples:
+    def sample(self, n: int = 1000, *, seed: int | None = None, label: int | None = None, scans: int | None = None) -> Samples:
         """Draws n states from the model, in the units of the data. A model with labels draws them in turn, or only the given one.
 
         Each call gives new rows, unless it has the same seed. If the chains have not mixed, there is a KelvinWarning.
+
+        scans: the number of scans to measure at least. By default they are those that the rows need, or 1000 if a ladder cannot show in
+        so few that it mixes; scans=1 is fastest.
         """
         fields = {"samples": operator.index(n), "seed": secrets.randbits(63) if seed is None else operator.index(seed)}
         if label is not None:
             fields["label"] = operator.index(label)
+        if scans is not None and scans < 1:
+            raise ValueError(f"scans: {scans}, want at least 1")
+        samples, found = self._draw(fields)
+        if scans is None and (found.get("log_z") or found.get("log_z_doubt")) and _checks.too_short(found.get("verdict")):
+            scans = _SCANS
+        # The program ends when it has n rows, so the gap between the rows of a chain sets the length. Only a draw shows their number.
+        draws = 1 if samples.trajectory is None else samples.trajectory.shape[1]
+        gap = max(_GAP, math.ceil((scans or 1) / draws))
+        if gap > _GAP:
+            samples, found = self._draw({**fields, "gap": gap})
+        _checks.sampling(found, longer=f"use scans={max(4 * gap * draws, _SCANS)}")
+        return samples
+
+    def _draw(self, fields: dict[str, int]) -> tuple[Samples, dict[str, Any]]:
         with tempfile.TemporaryDirectory() as folder:
             out = os.path.join(folder, "samples.npz")
             found = self._ask("sample", trajectory=True, out=out, **fields)
-            samples = read_samples(out, found)
-        # Every chain makes a fixed number of scans for each of its rows, so that more rows measure longer.
-        _checks.sampling(found, longer=f"draw n={max(4 * n, 4000)} rows")
-        return samples
+            return read_samples(out, found), found
 
     def energy(self, x: Any, gradient: bool = False) -> Any:
         """E(x) [n] of rows x [n, ...]; with gradient also ∇E, of x's shape. Low energies are likely."""

@@ -109,4 +109,22 @@ def test_every_verdict_but_mixes_warns(program, tmp_path, monkeypatch, verdict, 
     assert [len(of_energy), len(of_run), len(of_ladder)] == [warns] * 3
     if verdict == APART:
         assert s.verdict.endswith('measure longer (scans=6528) or raise sampler={"steps": …} above 10') and of_energy[0].endswith(s.verdict)
-        assert of_run[0].endswith("to measure longer, draw n=8000 rows") and "scans" not in of_run[0]
+        assert of_run[0].endswith("to measure longer, use scans=1000") and "--" not in of_run[0]
+
+
+@pytest.mark.parametrize(
+    "verdict, scans, gaps",
+    [
+        ("mixes", None, [None]),
+        (APART, None, [None]),
+        ("too short to say", None, [None, 250]),
+        ("too short to say", 1, [None]),
+        ("mixes", 90, [None, 23]),
+    ],
+)
+def test_a_ladder_measures_long_enough_for_a_verdict(program, tmp_path, verdict, scans, gaps):
+    np.savez(tmp_path / "s.npz", x=np.zeros((12, 2)), trajectory=np.zeros((3, 4, 2)))
+    (tmp_path / "run.json").write_text("{}")
+    program.plays(session={"sample": {"copy": "s.npz", "result": {"verdict": verdict, "log_z_doubt": "few restarts"}}})
+    warned(lambda: kelvin.open(tmp_path).sample(12, seed=5, scans=scans))
+    assert [(call["seed"], call.get("gap")) for call in program.calls[1:]] == [(5, gap) for gap in gaps]
