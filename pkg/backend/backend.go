@@ -378,7 +378,7 @@ func (b *Backend) Builder(name string) backends.Builder {
 	case Go:
 		return inner // it wraps the operations that it leaves to GoMLX
 	case CPU:
-		return &cpuBuilder{inner, map[backends.Op]bool{}}
+		return &cpuBuilder{Builder: inner, sums: map[backends.Op]bool{}}
 	case CUDA:
 		return &tableBuilder{inner}
 	}

@@ -60,6 +60,9 @@ func compileSteps(how string) error {
 	if err != nil {
 		return err
 	}
+	if how == "few rows" {
+		return compileFewRows(b)
+	}
 	if how == "plain" {
 		b = backend.Plain(b)
 	}
@@ -89,6 +92,47 @@ func compileSteps(how string) error {
 		hv := Gradient(ReduceAllSum(Mul(score, v)), x)[0]
 		loss := Sub(MulScalar(ReduceAllMean(ReduceSum(Square(score), -1)), 0.5), ReduceAllMean(ReduceSum(Mul(hv, v), -1)))
 		return append(Gradient(loss, weights...), loss)
+	})
+	return err
+}
+
+// The gradient of a bias from a small batch is computed before all gradients are joined. Otherwise it would be a part of the
+// loop over all weights, and a step with 2.5 million of them would take seven times as long.
+func TestSumsOfFewRowsAreNotRepeatedForEveryWeight(t *testing.T) {
+	dir := t.TempDir()
+	cmd := exec.Command(os.Args[0])
+	cmd.Env = append(os.Environ(), envDump+"=few rows", "XLA_FLAGS="+testutil.DumpFlags(dir))
+	if out, err := cmd.CombinedOutput(); err != nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
+	files, err := filepath.Glob(filepath.Join(dir, "*after_optimizations.txt"))
+	if err != nil || len(files) != 1 {
+		t.Fatalf("dumps %v, %v, want one", files, err)
+	}
+	text, err := os.ReadFile(files[0])
+	if err != nil {
+		t.Fatal(err)
+	}
+	joins := 0
+	for computation := range strings.SplitSeq(string(text), "\n}\n") {
+		if strings.Contains(computation, " concatenate(") {
+			joins++
+			if n := strings.Count(computation, " add("); n > 0 {
+				t.Errorf("%d additions in the loop that joins the gradients, want none", n)
+			}
+		}
+	}
+	if joins == 0 {
+		t.Error("no loop joins the gradients")
+	}
+}
+
+// compileFewRows compiles the squares of a layer's gradients from 32 rows, in one array.
+func compileFewRows(b *backend.Backend) error {
+	m := model{dims: [][]int{{32, dumpHidden}, {32, 100}}}
+	_, err := backend.Compile(b, "few-rows", m.inputs(dtypes.Float32), func(in []*Node) []*Node {
+		weights := DotGeneral(in[0], []int{0}, nil, in[1], []int{0}, nil)
+		return []*Node{Square(Concatenate([]*Node{ReduceSum(in[0], 0), Reshape(weights, -1)}, 0))}
 	})
 	return err
 }

@@ -27,6 +27,7 @@ import (
 type cpuBuilder struct {
 	backends.Builder
 	sums map[backends.Op]bool // results of ReduceSum
+	few  int                  // the size of the largest result of sumFew for a single matrix, see [cpuBuilder.Concatenate]
 }
 
 const (
@@ -270,11 +271,57 @@ func (b *cpuBuilder) ReduceSum(x backends.Op, axes ...int) (backends.Op, error) 
 // sumFew returns the sum of the rows of each of many matrices with few rows.
 func (b *cpuBuilder) sumFew(x backends.Op, dims []int) (backends.Op, error) {
 	rows := len(dims) - 2
+	if size(dims[:rows]) == 1 {
+		b.few = max(b.few, dims[rows+1])
+	}
 	total, err := b.total(dims[rows], func(i int) (backends.Op, error) { return part(b, x, dims, rows, i, i+1) })
 	if err != nil {
 		return nil, err
 	}
 	return b.Builder.Reshape(total, slices.Delete(slices.Clone(dims), rows, rows+1)...)
+}
+
+// Concatenate implements [backends.Builder]. Vectors that may come from sumFew are stored before they are joined, as the gradients of a
+// network are. XLA would fuse the additions for each bias into the loop over all weights, and make them for every weight: with
+// 2.5 million weights and 32 rows, a step would take seven times as long. XLA's own sum has no such problem, but gives other bits.
+func (b *cpuBuilder) Concatenate(axis int, parts ...backends.Op) (backends.Op, error) {
+	parts = slices.Clone(parts)
+	for i, x := range parts {
+		shape, err := b.OpShape(x)
+		if err == nil && shape.Rank() == 1 && isFloat(shape.DType) && vector <= shape.Size() && shape.Size() <= b.few {
+			parts[i], err = b.stored(x, shape)
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+	return b.Builder.Concatenate(axis, parts...)
+}
+
+// stored returns a vector as the sum of itself and a row of zeros. XLA does not fuse a sum into the loop that reads its result.
+func (b *cpuBuilder) stored(x backends.Op, shape shapes.Shape) (backends.Op, error) {
+	both := shapes.Make(shape.DType, 2, shape.Size())
+	first, err := b.Constant([]bool{true, false}, 2)
+	if err != nil {
+		return nil, err
+	}
+	if first, err = b.BroadcastInDim(first, shapes.Make(dtypes.Bool, both.Dimensions...), []int{0}); err != nil {
+		return nil, err
+	}
+	zeros, err := constant(b, shape.DType, []float64{0})
+	if err != nil {
+		return nil, err
+	}
+	if zeros, err = b.BroadcastInDim(zeros, both, nil); err != nil {
+		return nil, err
+	}
+	if x, err = b.BroadcastInDim(x, both, []int{1}); err != nil {
+		return nil, err
+	}
+	if x, err = b.Where(first, x, zeros); err != nil {
+		return nil, err
+	}
+	return b.Builder.ReduceSum(x, 0)
 }
 
 // sumLong returns the sum of n numbers, such as all weights of a network: it adds the sixteenths of the array to each other until few
