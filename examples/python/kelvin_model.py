@@ -223,6 +223,59 @@ def log_mixture(saved, z):
     return terms.flatten(0, 1).logsumexp(0)
 
 
+def _replaced_in_jax():
+    """Replacements for the special functions that JAX 0.12 computes from the bits of numbers. Those have no derivatives, and the export
+    loses JAX's own rules for them. Each branch gets numbers for which it is finite, since its gradient is multiplied by 0."""
+    import jax.numpy as jnp
+    from jax import lax
+    from jax._src.lax import special as rules
+    from jax._src.scipy import special
+
+    def erfcx(x):  # from 5 on, the continued fraction 7.9.2 of NIST's Digital Library of Mathematical Functions (DLMF)
+        near, far = jnp.where(x < 5, x, 0), jnp.where(x < 5, 5, x)
+        fraction = far
+        for k in range(16, 0, -1):
+            fraction = far + k / 2 / fraction
+        return jnp.where(x < 5, jnp.exp(near * near) * lax.erfc(near), 1 / math.sqrt(math.pi) / fraction)
+
+    def ndtr(x):
+        return lax.erfc(-x / math.sqrt(2)) / 2
+
+    def log_ndtr(x):
+        low = jnp.where(x > 0, -x, x)
+        tail = jnp.log(erfcx(-low / math.sqrt(2)) / 2) - low * low / 2
+        return jnp.where(x > 0, jnp.log1p(-jnp.exp(tail)), tail)
+
+    def ndtri(p):  # Newton's method on log_ndtr, from the approximation 26.2.22 of Abramowitz and Stegun
+        edge = (p == 0) | (p == 1)
+        log = jnp.log(jnp.where(edge, 0.5, jnp.where(p > 0.5, 1 - p, p)))
+        t = jnp.sqrt(-2 * log)
+        x = (2.30753 + 0.27061 * t) / (1 + 0.99229 * t + 0.04481 * t * t) - t
+        for _ in range(3 if p.dtype == "float64" else 2):
+            half = erfcx(-x / math.sqrt(2)) / 2
+            x -= (jnp.log(half) - x * x / 2 - log) * half * math.sqrt(2 * math.pi)
+        x = jnp.where(edge, -jnp.inf, x)
+        return jnp.where(p > 0.5, -x, x)
+
+    def stirling(x):  # the series of DLMF 5.11.1
+        return sum(c * (1 / x) ** (2 * k + 1) for k, c in enumerate([1 / 12, -1 / 360, 1 / 1260, -1 / 1680]))
+
+    def betaln(a, b):  # for a large q, the leading terms of log Γ(q) − log Γ(p + q) cancel
+        p, q = jnp.where(a < b, a, b), jnp.where(a < b, b, a)
+        large = (q >= 8) & (p > 0)
+        s, t = jnp.where(large, p, 1), jnp.where(large, q, 8)
+        ratio = s - (t - 0.5) * jnp.log1p(s / t) - s * jnp.log(s + t) + stirling(t) - stirling(s + t)
+        return lax.lgamma(p) + jnp.where(large, ratio, lax.lgamma(q) - lax.lgamma(p + q))
+
+    def gamma(x):
+        return jnp.where((x < 0) & (jnp.floor(x) % 2 == 1), -1, 1) * jnp.exp(lax.lgamma(x))
+
+    # The public functions call these names, so that it does not matter how a model has imported them.
+    found = {"_erfcx": erfcx, "_ndtr": ndtr, "_log_ndtr": log_ndtr, "_ndtri": ndtri, "_betaln": betaln, "gamma_real": gamma}
+    found = [(special, name, f) for name, f in found.items()] + [(rules, "exp_neg_sq", lambda x: jnp.exp(-x * x))]  # the slope of erfc
+    return [mock.patch.object(*f) for f in found if hasattr(*f[:2])]
+
+
 def export_jax(f, params, example, path="energy.mlir", weights="first.safetensors"):
     """Writes f(params, x), and the first weights next to it. example is a batch of states, or a tuple (x, t) or (x, t, y) for a field."""
     import jax
@@ -232,8 +285,19 @@ def export_jax(f, params, example, path="energy.mlir", weights="first.safetensor
     example = example if isinstance(example, tuple) else (example,)
     (batch,) = jax.export.symbolic_shape("batch")
     shapes = [jax.ShapeDtypeStruct((batch, *a.shape[1:]), a.dtype) for a in example]
-    with open(path, "w") as out:
-        out.write(jax.export.export(jax.jit(f))(params, *shapes).mlir_module())
+    text = jax.export.export(jax.jit(f))(params, *shapes).mlir_module()
+    if "bitcast_convert" in text:
+        with contextlib.ExitStack() as stack:
+            for change in _replaced_in_jax():
+                stack.enter_context(change)
+            if hasattr(jax.config, "jax_accurate_erf_inv"):
+                stack.callback(jax.config.update, "jax_accurate_erf_inv", jax.config.jax_accurate_erf_inv)
+                jax.config.update("jax_accurate_erf_inv", False)
+            jax.clear_caches()  # of traced functions, which would keep the old operations, and afterwards the new ones
+            stack.callback(jax.clear_caches)
+            text = jax.export.export(jax.jit(f))(params, *shapes).mlir_module()
+    with open(path, "w", encoding="utf-8") as out:
+        out.write(text)
     leaves, _ = jax.tree_util.tree_flatten_with_path(params)
     save_file({jax.tree_util.keystr(key): np.array(leaf, order="C") for key, leaf in leaves}, weights)
 

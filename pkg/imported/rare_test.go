@@ -143,3 +143,55 @@ func TestGammaFunctions(t *testing.T) {
 		}
 	}
 }
+
+// JAX 0.12 writes lgamma and digamma as functions that read bits, or as library calls. Values and derivatives are those of the NIST Digital
+// Library of Mathematical Functions, 5.4 and 5.15, with the recurrences of 5.5 for −8½.
+func TestGammaFunctionsOfJAX(t *testing.T) {
+	const module = `module @gamma {
+  func.func public @main(%arg0: tensor<?x1xf32>) -> tensor<?x1xf32> {
+    %n = stablehlo.get_dimension_size %arg0, dim = 0 : (tensor<?x1xf32>) -> tensor<i32>
+    %0 = CALL : (tensor<i32>, tensor<?x1xf32>) -> tensor<?x1xf32>
+    return %0 : tensor<?x1xf32>
+  }
+  func.func private @"jvp(<lambda>)"(%arg0: tensor<i32>, %arg1: tensor<?x1xf32>) -> tensor<?x1xf32> {
+    %0 = stablehlo.bitcast_convert %arg1 : (tensor<?x1xf32>) -> tensor<?x1xi32>
+    return %0 : tensor<?x1xi32>
+  }
+}
+`
+	const euler, zeta2 = 0.5772156649015329, math.Pi * math.Pi / 6
+	x := []float64{1, 2, 3, -8.5}
+	lgamma := []float64{0, 0, math.Ln2, math.Log(math.Pi) / 2}
+	digamma := []float64{-euler, 1 - euler, 1.5 - euler, -euler - 2*math.Ln2}
+	trigamma := []float64{zeta2, zeta2 - 1, zeta2 - 1.25, 3 * zeta2}
+	for v := 0.5; v < 9; v++ {
+		lgamma[3], digamma[3], trigamma[3] = lgamma[3]-math.Log(v), digamma[3]+1/v, trigamma[3]+1/(v*v)
+	}
+	for call, want := range map[string][][]float64{
+		"call @lgamma_impl(%n, %arg0)":                      {lgamma, digamma},
+		"call @digamma_impl_3(%n, %arg0)":                   {digamma, trigamma},
+		"stablehlo.custom_call @cpu_lgamma_ffi(%arg0, %n)":  {lgamma, digamma},
+		"stablehlo.custom_call @cpu_digamma_ffi(%arg0, %n)": {digamma, trigamma},
+		`call @"jvp(<lambda>)"(%n, %arg0)`:                  nil,
+	} {
+		m, err := imported.ReadStableHLO([]byte(strings.Replace(module, "CALL", call, 1)), nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		got := testutil.Eval(t, testutil.Backend(t, backend.Go), dtypes.Float64, []testutil.Tensor{testutil.Array(x, len(x), 1)}, func(in []*Node) (out []*Node) {
+			defer func() {
+				if r := recover(); r != nil {
+					err, out = imported.Recovered(r), in
+				}
+			}()
+			e := m.Build([]imported.Argument{{Node: in[0]}}, nil)
+			return []*Node{e, Gradient(ReduceAllSum(e), in[0])[0]}
+		})
+		if (want == nil) != (err != nil) || err != nil && !strings.Contains(err.Error(), "export with export_jax") {
+			t.Fatalf("%s: error %v, want one with the way out only for bits", call, err)
+		}
+		for i := range want {
+			testutil.Compare(t, call, got[i], testutil.Array(want[i], len(x), 1), testutil.Tolerance{ATol: 1e-9})
+		}
+	}
+}

@@ -198,7 +198,8 @@ func (s *hloScope) exchanges(o hloOp, in []value, values map[string]value) []val
 	return out
 }
 
-var hloCallee = lazyregexp.New(`@([\w.$-]+)`)
+// hloCallee matches the name of a function, which has quotes if it is not a word: @"<lambda>".
+var hloCallee = lazyregexp.New(`@([\w.$-]+|"[^"]*")`)
 
 func (s *hloScope) build(o hloOp, values map[string]value) {
 	defer func() {
@@ -239,7 +240,9 @@ func (s *hloScope) build(o hloOp, values map[string]value) {
 		if callee == nil {
 			panic(errors.New("no function"))
 		}
-		out = s.call(callee[1], in)
+		if out = s.b.hloGamma(callee[1], in); out == nil {
+			out = s.call(callee[1], in)
+		}
 	case "optimization_barrier":
 		out = in
 	case "while":

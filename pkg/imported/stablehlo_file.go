@@ -103,8 +103,8 @@ func parseHLO(content []byte) (map[string]*hloFunc, error) {
 			return nil, fmt.Errorf("more than %d lines", maxNodes)
 		}
 		if rest, ok := strings.CutPrefix(line, "func.func "); ok {
-			_, rest, _ = strings.Cut(rest, "@")
-			name, args, ok := strings.Cut(rest, "(")
+			name := strings.TrimPrefix(hloCallee.FindString(rest), "@")
+			_, args, ok := strings.Cut(rest, "@"+name+"(")
 			if !ok {
 				return nil, fmt.Errorf("line %d: %.40q", n, line)
 			}

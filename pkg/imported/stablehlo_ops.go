@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"math"
 	"slices"
 	"strings"
 
@@ -176,6 +177,10 @@ func (b *builder) hlo(o hloOp, in []value) value {
 	case "triangular_solve":
 		return b.solveTriangular(in[0], in[1], triangle{upper: strings.Contains(o.text, "lower = false"), unit: strings.Contains(o.text, "unit_diagonal = true"),
 			turned: strings.Contains(o.text, "<TRANSPOSE>") || strings.Contains(o.text, "transpose TRANSPOSE") || strings.Contains(o.text, "ADJOINT"), right: strings.Contains(o.text, "left_side = false")})
+	}
+	if o.op == "bitcast_convert" {
+		panic(errors.New("the bits of a number have no derivative: export with export_jax of the latest kelvin_model.py, which replaces " +
+			"special functions that use them, or use other operations"))
 	}
 	if slices.Contains([]string{"shift_left", "shift_right_logical", "shift_right_arithmetic", "rng_bit_generator", "rng"}, o.op) {
 		panic(errors.New("random numbers of JAX, or bits: want a function of the state alone, and what was drawn once among its parameters"))
@@ -373,6 +378,29 @@ func (s *hloScope) fold(o hloOp, in []value, values map[string]value) []value {
 	return out
 }
 
+// hloGammas matches what JAX 0.12 writes for its operations lgamma and digamma: a function, or a library call.
+var hloGammas = lazyregexp.New(`^(?:(lgamma|digamma)_impl(?:_\d+)?|(?:cpu|cu|hip)_(lgamma|digamma)_ffi)$`)
+
+// hloGamma builds a call of one of [hloGammas], and returns nil for any other. JAX's own code is not meant to be differentiated: it reads
+// bits, and its derivative is NaN at 1, 2 and 3. Operands that are whole numbers are sizes.
+func (b *builder) hloGamma(callee string, in []value) []value {
+	m := hloGammas.FindStringSubmatch(callee)
+	in = slices.DeleteFunc(slices.Clone(in), func(v value) bool { return v.kind != float })
+	if m == nil || len(in) != 1 {
+		return nil
+	}
+	// Negative numbers are reflected (NIST Digital Library of Mathematical Functions, 5.5.3 and 5.5.4).
+	name, x := m[1]+m[2], in[0]
+	below := b.compare("lt", x, num(0))
+	y := b.apply(name, b.where(below, b.sub(num(1), x), x))
+	angle := b.mul(num(math.Pi), b.where(below, b.sub(x, b.apply("round", x)), num(0.25)))
+	reflected := b.sub(y, b.div(num(math.Pi), b.apply("tan", angle)))
+	if name == "lgamma" {
+		reflected = b.sub(b.apply("log", b.div(num(math.Pi), b.apply("abs", b.apply("sin", angle)))), y)
+	}
+	return []value{b.where(below, reflected, y)}
+}
+
 var hloFactor = lazyregexp.New(`_[sd]?(potrf|trsm)(_ffi)?$`)
 
 // hloCustom builds the library calls that JAX writes for matrices, which depend on the machine that exports.
@@ -380,6 +408,9 @@ func (b *builder) hloCustom(o hloOp, in []value) []value {
 	name := hloCallee.FindStringSubmatch(o.text)
 	if name == nil {
 		panic(errors.New("no function"))
+	}
+	if out := b.hloGamma(name[1], in); out != nil {
+		return out
 	}
 	letter := func(key string, l rune) bool { v := o.list(key); return len(v) == 1 && v[0] == int(l) }
 	if f := hloFactor.FindStringSubmatch(name[1]); f != nil && f[1] == "potrf" {
