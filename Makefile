@@ -1,5 +1,6 @@
 # make test       the tests, with the XLA plugin installed first (pinned, checked by hash)
 # make test-xla   the statistical tests of Markov chains on XLA; make test runs them on kind go
+# make test-guides  the commands and the Python code of the guides; installs PyTorch and JAX into bin/
 # make test-long  also the tests that take minutes each
 # make race       the tests of concurrent code, with Go's race detector
 # make check      format, vet, staticcheck, import rules, compatibility of the Go API, and the tests
@@ -9,7 +10,7 @@ STATICCHECK ?= honnef.co/go/tools/cmd/staticcheck@v0.8.2
 # Compilers and tests collect garbage less often: they take a tenth less processor time, and up to 3 GB of memory.
 vet staticcheck test test-xla race: export GOGC ?= 400
 
-.PHONY: all test test-xla test-long race check fmt vet staticcheck python python-program kernels fused apidiff build xla xla-cuda bench chaos gpu-check gpu-check-build images release wheels kube-test
+.PHONY: all test test-xla test-guides test-long race check fmt vet staticcheck python python-program kernels fused apidiff build xla xla-cuda bench chaos gpu-check gpu-check-build images release wheels kube-test
 
 all: build
 
@@ -34,9 +35,19 @@ test: xla
 test-xla: xla
 	KELVIN_TEST_BACKENDS=xla:cpu $(TEST) $$(grep -rl --include='*_test.go' 'testutil\.Chains(' pkg | xargs -n1 dirname | sort -u | sed 's|^|./|')
 
+# PyTorch and JAX are installed here anyway, so the tests of the Python package that need them run too.
+GUIDES = scripts/python-env.sh test/guides/requirements.txt
+
+test-guides: xla
+	$(GO) build -o bin/ ./cmd/coordinator
+	env=$$($(GUIDES)) && export PATH="$$env/bin:$$PATH" && KELVIN_TEST_LONG=1 $(TEST) -count=1 ./test/guides && \
+		KELVIN_TEST_PROGRAM=$$PWD/bin/coordinator PYTHONPATH=python PYTHONDONTWRITEBYTECODE=1 \
+		pytest -q -p no:cacheprovider python/tests -k 'jax or notebooks or frame or numpy'
+
 # Longer statistical tests, with many seeds and scans. When make test skips them, they say what they add (go test -v).
+# If pip cannot install their packages, the guides with Python code are skipped.
 test-long: xla
-	KELVIN_TEST_LONG=1 $(GO) test -timeout 120m ./...
+	env=$$($(GUIDES)) && export PATH="$$env/bin:$$PATH"; KELVIN_TEST_LONG=1 $(GO) test -timeout 120m ./...
 
 # The tag makes go-xla lock its pools, whose synchronisation the detector cannot see otherwise.
 race: xla

@@ -5,15 +5,9 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 needs=python/requirements-dev.txt
-env=$PWD/bin/python-$(sha256sum "$needs" | cut -c1-12)
-if [[ ! -f $env/ready ]]; then
-	rm -rf "$env"
-	if ! python3 -m venv "$env" 2>/dev/null || ! "$env/bin/pip" install --quiet --disable-pip-version-check -r "$needs" 2>/dev/null; then
-		rm -rf "$env"
-		echo "python: skipped: pip cannot install $needs here"
-		exit 0
-	fi
-	touch "$env/ready"
+if ! env=$(scripts/python-env.sh "$needs" 2>/dev/null); then
+	echo "python: skipped: pip cannot install $needs here"
+	exit 0
 fi
 if [[ ${1:-} != tests ]]; then
 	git ls-files -z '*.py' | xargs -0 "$env/bin/ruff" check --no-cache --quiet --select E9,F

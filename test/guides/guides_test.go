@@ -1,6 +1,7 @@
 package guides_test
 
 import (
+	"errors"
 	"fmt"
 	"net"
 	"os"
@@ -10,14 +11,15 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"testing"
 )
 
-// long skips a test that takes minutes, except with `make test-long`.
+// long skips a test that takes minutes, except with `make test-guides` and `make test-long`.
 func long(t *testing.T, adds string) {
 	t.Helper()
 	if os.Getenv("KELVIN_TEST_LONG") == "" {
-		t.Skip("for make test-long, which adds: " + adds)
+		t.Skip("for make test-guides, which adds: " + adds)
 	}
 }
 
@@ -43,6 +45,28 @@ search:
 	return 0
 }
 
+// programs is the folder into which build puts the programs, once for all tests.
+var programs string
+
+func TestMain(m *testing.M) {
+	var err error
+	if programs, err = os.MkdirTemp("", "kelvin-guides-"); err != nil {
+		panic(err)
+	}
+	defer os.RemoveAll(programs)
+	m.Run()
+}
+
+// build gives the programs the version that the pages show: that of a checkout depends on its commit, on its changes and on -buildvcs.
+var build = sync.OnceValue(func() error {
+	cmd := exec.Command("go", "build", "-ldflags=-s -w -X github.com/kelvin-ebm/kelvin/pkg/replica.released=5f9ce594431a", "-o", programs+"/", "./cmd/...")
+	cmd.Dir = filepath.Join("..", "..")
+	if out, err := cmd.CombinedOutput(); err != nil {
+		return fmt.Errorf("%w\n%s", err, out)
+	}
+	return nil
+})
+
 // checkout creates a folder with what the guides expect: the programs, the scripts and the examples. Its home folder has the plugin.
 func checkout(t *testing.T, first int) (dir string, env []string) {
 	t.Helper()
@@ -51,10 +75,8 @@ func checkout(t *testing.T, first int) (dir string, env []string) {
 		t.Fatal(err)
 	}
 	dir = t.TempDir()
-	build := exec.Command("go", "build", "-ldflags=-s -w", "-o", filepath.Join(dir, "bin")+"/", "./cmd/...")
-	build.Dir = root
-	if out, err := build.CombinedOutput(); err != nil {
-		t.Fatalf("%v\n%s", err, out)
+	if err := errors.Join(build(), os.Symlink(programs, filepath.Join(dir, "bin"))); err != nil {
+		t.Fatal(err)
 	}
 	for _, name := range []string{"scripts", "examples"} {
 		if err := os.CopyFS(filepath.Join(dir, name), os.DirFS(filepath.Join(root, name))); err != nil {

@@ -24,17 +24,10 @@ func TestGuidesByJob(t *testing.T) {
 			dir, env := checkout(t, 0)
 			s := newShell(t, dir, env)
 			photos(t, filepath.Join(dir, "photos"))
-			python(t, s, dir, page)
+			python(t, s, dir, page, false)
 			for _, c := range readPage(t, page) {
 				text, _, _ := strings.Cut(c.text, "  #")
-				file := regexp.MustCompile(`--model (\S+)`).FindStringSubmatch(text)
-				switch {
-				case file != nil:
-					if _, err := os.Stat(filepath.Join(dir, file[1])); err != nil {
-						t.Logf("line %d: %s: left out, the Python code that writes the model was not run", c.line, text)
-						continue
-					}
-				case strings.Contains(text, "--run runs/two-moons"): // which the reader has
+				if strings.Contains(text, "--run runs/two-moons") { // which the reader has
 					s.do(command{text: "coordinator train examples/two-moons.yaml -q --set train.steps=50"})
 				}
 				output := s.do(command{c.line, text, c.want})
@@ -48,6 +41,7 @@ func TestGuidesByJob(t *testing.T) {
 					}
 				}
 			}
+			python(t, s, dir, page, true)
 			for _, name := range makes {
 				if info, err := os.Stat(filepath.Join(dir, name)); err != nil || info.Size() == 0 {
 					t.Errorf("no %s: %v", name, err)
@@ -82,29 +76,15 @@ func photos(t *testing.T, dir string) {
 	}
 }
 
-// python runs the blocks of Python of a page whose packages are there.
-func python(t *testing.T, s *shell, dir, page string) {
+// python runs the blocks of Python of a page that read samples.npz, or the others, which write the files of its commands.
+func python(t *testing.T, s *shell, dir, page string, reading bool) {
 	t.Helper()
-	text, err := os.ReadFile(filepath.Join("..", "..", "docs", page))
-	if err != nil {
-		t.Fatal(err)
-	}
-	if helper, err := os.ReadFile(filepath.Join(dir, "examples", "python", "kelvin_model.py")); err != nil {
-		t.Fatal(err)
-	} else if err := os.WriteFile(filepath.Join(dir, "kelvin_model.py"), helper, 0o600); err != nil {
-		t.Fatal(err)
-	}
-	for _, b := range block.FindAllStringSubmatch(string(text), -1) {
-		needs := "numpy"
-		if strings.Contains(b[2], "torch") {
-			needs = "torch, onnx, onnxscript, safetensors"
-		}
-		if b[1] != "python" || strings.Contains(b[2], "arviz") || !hasPython(needs) {
+	for _, code := range pythonOf(t, page) {
+		if strings.Contains(code, `np.load("samples.npz")`) != reading {
 			continue
 		}
-		if err := os.WriteFile(filepath.Join(dir, "page.py"), []byte(b[2]), 0o600); err != nil {
-			t.Fatal(err)
-		}
-		s.do(command{text: "python3 page.py"})
+		needPython(t)
+		write(t, dir, "page.py", code)
+		s.do(command{text: "PYTHONPATH=examples/python python3 page.py"})
 	}
 }

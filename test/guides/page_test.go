@@ -79,9 +79,17 @@ func shape(line string, seen map[string]string) string {
 	return strings.TrimSpace(frames.ReplaceAllString(numbers.ReplaceAllString(line, "#"), " "))
 }
 
+var wrapped = regexp.MustCompile(`(?m)^(verdict|warning|note): .*(\n {6,}\S.*)+`)
+
+// unwrapped joins the lines of each verdict and remark, since their breaks depend on the digits of their numbers.
+func unwrapped(text string) string {
+	return wrapped.ReplaceAllStringFunc(text, func(lines string) string { return strings.Join(strings.Fields(lines), " ") })
+}
+
 // missing returns the first line of want that got lacks, in order; "" if all are there. A line ⋮ stands for any lines; otherwise there must
 // be no other lines in between. A line that ends with … is only a beginning.
 func missing(want []string, got string) string {
+	want, got = strings.Split(unwrapped(strings.Join(want, "\n")), "\n"), unwrapped(got)
 	seen, seenGot := map[string]string{}, map[string]string{}
 	var have []string
 	for line := range strings.Lines(got) {
@@ -211,6 +219,8 @@ func TestOutputsAreCompared(t *testing.T) {
 		{"x\n  ⋮\ny", "x\nbetween\ny", ""},
 		{"y\nx", "x\ny", "x"},
 		{"x\n  ⋮\ny\nz", "x\ny\nx\ny\nz", ""}, // the first y is not the one that z comes after
+		{"verdict: a 1\n         b c", "verdict: a 10 b\n         c\nnote: d", ""},
+		{"verdict: a\n         b", "verdict: a\n         c", "verdict: a b"},
 		{"1  yes …", "7 yes  no", ""},
 		{"1  yes …", "7 no  yes", "1  yes …"},
 		{one + "\n" + one, two + "\n" + two, ""},

@@ -1,0 +1,17 @@
+#!/usr/bin/env bash
+# Prints the folder of a virtual environment in bin/ with the packages of a requirements file, and makes it if it is missing. It fails, with
+# pip's reason on standard error, if they cannot be installed.
+set -euo pipefail
+cd "$(dirname "$0")/.."
+needs=$1
+env=$PWD/bin/python-$(sha256sum "$needs" | cut -c1-12)
+if [[ ! -f $env/ready ]]; then
+	rm -rf "$env"
+	if ! { python3 -m venv "$env" && "$env/bin/pip" install --quiet --disable-pip-version-check -r "$needs"; } >&2; then
+		rm -rf "$env"
+		echo "pip cannot install $needs here" >&2
+		exit 1
+	fi
+	touch "$env/ready"
+fi
+echo "$env"
