@@ -231,15 +231,18 @@ def _replaced_in_jax():
     from jax._src.lax import special as rules
     from jax._src.scipy import special
 
+    def erfc(x):  # JAX's starts from |x|, so that its slope at 0 would be 0
+        return jnp.where(jnp.abs(x) < 0.5, 1 - lax.erf(x), lax.erfc(x))
+
     def erfcx(x):  # from 5 on, the continued fraction 7.9.2 of NIST's Digital Library of Mathematical Functions (DLMF)
         near, far = jnp.where(x < 5, x, 0), jnp.where(x < 5, 5, x)
         fraction = far
         for k in range(16, 0, -1):
             fraction = far + k / 2 / fraction
-        return jnp.where(x < 5, jnp.exp(near * near) * lax.erfc(near), 1 / math.sqrt(math.pi) / fraction)
+        return jnp.where(x < 5, jnp.exp(near * near) * erfc(near), 1 / math.sqrt(math.pi) / fraction)
 
     def ndtr(x):
-        return lax.erfc(-x / math.sqrt(2)) / 2
+        return erfc(-x / math.sqrt(2)) / 2
 
     def log_ndtr(x):
         low = jnp.where(x > 0, -x, x)

@@ -19,7 +19,7 @@ from ._figure import Figure
 from ._samples import Samples
 
 _GAP = 10  # scans between two rows of a chain, as in `coordinator sample`
-_SCANS = 1000  # about as many as an evaluation measures
+_SCANS = 1000  # twice as many as an evaluation measures
 
 
 def open(folder: str | os.PathLike[str]) -> Run:

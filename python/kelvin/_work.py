@@ -16,7 +16,7 @@ from ._progress import Progress
 from ._run import Run, read_samples
 from ._samples import Samples
 
-_CHAINS = 64  # ladders in parallel, as in `coordinator sample`
+_CHAINS, _SCANS = 64, 2500  # ladders in parallel, and the scans that they measure, as in `coordinator sample`
 
 
 def train(
@@ -151,5 +151,6 @@ def sample(
 
         _program.run("sample", "--model", keys["path"], *weights, *flags, "--trajectory", "--out", out, events=hear)
         samples = read_samples(out, found, shape)
-    _checks.sampling(found)
+    said = " ".join([found.get("verdict") or "", *found.get("warnings", [])])
+    _checks.sampling(found, longer="" if "--scans" in said else f"use scans={4 * (scans or _SCANS)}")
     return samples

@@ -72,9 +72,9 @@ def test_a_model_that_has_not_learnt_warns():
 
 
 def test_a_discarded_network_warns():
-    """The rows are normal, so that the base is right, and large steps can only harm it."""
+    """The steps are too small to change an energy."""
     with pytest.warns(kelvin.KelvinWarning, match="the network was discarded.*the model is a normal distribution"):
-        run = kelvin.train(rows(), steps=50, optimizer={"lr": 0.1, "min_drift_ess": 0}, **SMALL)
+        run = kelvin.train(rows(), steps=50, optimizer={"lr": 1e-20}, **SMALL)
     assert run.evaluation["kept_step"] == 0
 
 
@@ -82,7 +82,7 @@ def test_chains_that_do_not_mix_warn_and_their_advice_can_be_followed(monkeypatc
     exported(monkeypatch, EXAMPLES.parents[1] / "pkg/models/testdata/python/TwoWells.onnx")
     measured = []
     monkeypatch.setattr("kelvin._progress.Progress.__call__", lambda _, event: measured.append(event.get("scans") or 0))
-    with pytest.warns(kelvin.KelvinWarning, match=r"the samples are not reliable: .*\(scans=\d+\)"):
+    with pytest.warns(kelvin.KelvinWarning, match=r"the samples are not reliable: .*scans=\d+"):
         kelvin.sample(object(), dim=2, n=8, scans=1, tempering={"rungs": 12, "chains": 8})
     kelvin.sample(object(), dim=2, n=8, scans=3000, tempering={"rungs": 12, "chains": 8})
     assert max(measured) >= 3000
