@@ -3,6 +3,7 @@ package models
 import (
 	"fmt"
 	"math"
+	"math/bits"
 	"slices"
 	"strings"
 
@@ -26,7 +27,7 @@ type ConvConfig struct {
 //
 //	h ← stem ∗ x
 //	h ← shortcut(h) + conv2 ∗ φ(conv1 ∗ φ(h))    each block; the first of a stage changes the number of channels
-//	h ← mean over 2×2 pixels                     between two stages
+//	h ← mean over 2×2 pixels                     between two stages; an odd side is padded with zeros first
 //	E = head · Σ φ(h)                            sum over pixels
 //
 // Kernels are 3×3 with zero padding, [out, in, 3, 3]. The shortcut is the identity if the number of channels stays the same, else
@@ -48,8 +49,8 @@ func NewConv(config ConvConfig) (*Conv, error) {
 		switch {
 		case size < 1:
 			f.add("image", "%s %d, want at least 1", side, size)
-		case i > 0 && (halvings > 16 || size%(1<<halvings) != 0):
-			f.add("image", "%s %d, want a multiple of %d, which %d stages can halve", side, size, 1<<min(halvings, 16), halvings+1)
+		case i > 0 && halvings > bits.Len(uint(size-1)):
+			f.add("image", "%s %d is a single pixel after %d stages: want no more of them in channels, which has %d", side, size, bits.Len(uint(size-1))+1, halvings+1)
 		}
 	}
 	if len(config.Channels) == 0 {
@@ -229,8 +230,26 @@ func addToChannels(h, bias *Node) *Node {
 	return Add(h, derivatives.Set(spread, derivatives.By{X: one, Back: func(v *Node) *Node { return kernelGradient(ones, v, 1) }}))
 }
 
-// halved is the mean over 2×2 pixels, [batch, height, width, channels] → [batch, height/2, width/2, channels].
+// oneMore appends zeros to an axis, and oneFewer removes its last entry. Each is the derivative of the other.
+func oneMore(x *Node, axis int) *Node {
+	edge := x.Shape().Clone()
+	edge.Dimensions[axis] = 1
+	y := Concatenate([]*Node{x, Zeros(x.Graph(), edge)}, axis)
+	return derivatives.Set(y, derivatives.By{X: x, Back: func(v *Node) *Node { return oneFewer(v, axis) }})
+}
+
+func oneFewer(x *Node, axis int) *Node {
+	y := SliceAxis(x, axis, AxisRange(0, x.Shape().Dimensions[axis]-1))
+	return derivatives.Set(y, derivatives.By{X: x, Back: func(v *Node) *Node { return oneMore(v, axis) }})
+}
+
+// halved is the mean over 2×2 pixels, [batch, height, width, channels] → [batch, ⌈height/2⌉, ⌈width/2⌉, channels].
 func halved(h *Node) *Node {
+	for axis := 1; axis <= 2; axis++ {
+		if h.Shape().Dimensions[axis]%2 == 1 {
+			h = oneMore(h, axis)
+		}
+	}
 	d := h.Shape().Dimensions
 	return ReduceMean(Reshape(h, append([]int{d[0], d[1] / 2, 2, d[2] / 2, 2}, d[3:]...)...), 2, 4)
 }

@@ -69,10 +69,8 @@ func (m image) activated() image {
 }
 
 func (m image) halved() image {
-	y := newImage(len(m), len(m[0])/2, len(m[0][0])/2)
-	y.each(func(c, i, j int) {
-		y[c][i][j] = (m[c][2*i][2*j] + m[c][2*i+1][2*j] + m[c][2*i][2*j+1] + m[c][2*i+1][2*j+1]) / 4
-	})
+	y := newImage(len(m), (len(m[0])+1)/2, (len(m[0][0])+1)/2)
+	m.each(func(c, i, j int) { y[c][i/2][j/2] += m[c][i][j] / 4 })
 	return y
 }
 
@@ -131,6 +129,40 @@ func TestConvAgainstLoops(t *testing.T) {
 	})
 }
 
+// Sides of 6 and 5 pixels are halved to 3 and 3, and then to 2 and 2.
+func TestConvWithOddSides(t *testing.T) {
+	e := must(t)(models.New("conv", 0, map[string]any{"image": []int{1, 6, 5}, "channels": []int{2, 2, 2}}))
+	x, weights := somewhere(1, 30), weightsOf(e, 2)
+	named := map[string]testutil.Tensor{}
+	for i, p := range e.Params() {
+		named[p.Name] = weights[i]
+	}
+	// Central differences of the loops give the gradient, and the derivative of its sum.
+	const h = 1e-4
+	at := func(pixel int, one, all float64) float64 {
+		m := newImage(1, 6, 5)
+		m.each(func(c, i, j int) { m[c][i][j] = x.Data[5*i+j] + all })
+		m[0][pixel/5][pixel%5] += one
+		return convEnergy(m, 3, 1, named)
+	}
+	slope, curvature := make([]float64, 30), make([]float64, 30)
+	for i := range slope {
+		slope[i] = (at(i, h, 0) - at(i, -h, 0)) / (2 * h)
+		curvature[i] = (at(i, h, h) - at(i, -h, h) - at(i, h, -h) + at(i, -h, -h)) / (4 * h * h)
+	}
+	testutil.Backends(t, func(t *testing.T, b *backend.Backend) {
+		double, single := evalBoth(t, b, append([]testutil.Tensor{x}, weights...), func(in []*Node) []*Node {
+			x := models.Pass(in[0])
+			energy, grad := models.EnergyAndGradAt(models.At(e, in[1:]), x)
+			return []*Node{energy, grad, Gradient(ReduceAllSum(grad), x)[0]}
+		})
+		for i, want := range []testutil.Tensor{tensor([]float64{at(0, 0, 0)}, 1), tensor(slope, 1, 30), tensor(curvature, 1, 30)} {
+			testutil.Compare(t, fmt.Sprint("derivative ", i), double[i], want, testutil.Tolerance{RTol: 1e-5, ATol: 1e-6})
+			testutil.Compare(t, fmt.Sprint("in float32, derivative ", i), single[i], want, testutil.Tolerance{RTol: 1e-3, ATol: 1e-5})
+		}
+	})
+}
+
 // With spectral_norm the energy is that of the plain network at kernels divided by their largest singular values, found
 // by LAPACK, and so does not depend on the size of the kernels.
 func TestConvSpectralNormDividesKernels(t *testing.T) {
@@ -177,7 +209,8 @@ func TestConvFaults(t *testing.T) {
 		{"no square", models.Config{Kind: "conv"}, 60, "image: missing, and 60 numbers in a row are not a square: give [channels, height, width]"},
 		{"two sides", models.Config{Kind: "conv", Image: []int{8, 8}}, 64, "image: 2 numbers, want three, [channels, height, width]"},
 		{"an image for other data", models.Config{Kind: "conv", Image: []int{1, 8, 8}}, 128, "dim: 64 by kind conv, but 128 by the data"},
-		{"an odd image", models.Config{Kind: "conv"}, 49, "image: height 7, want a multiple of 2, which 2 stages can halve\nimage: width 7"},
+		{"an odd image", models.Config{Kind: "conv"}, 49, ""},
+		{"too many stages", models.Config{Kind: "conv", Channels: []int{1, 1, 1, 1}}, 9, "image: height 3 is a single pixel after 3 stages: want no more of them in channels, which has 4\nimage: width 3"},
 		{"an odd image that nobody halves", models.Config{Kind: "conv", Channels: []int{4}}, 49, ""},
 		{"nothing right", models.Config{Kind: "conv", Channels: []int{0}, Blocks: -1, Activation: "sin"}, 16,
 			"channels: stage 0 has 0, want at least 1\nblocks: -1, want at least 1\nactivation: \"sin\", want one of "},

@@ -116,7 +116,7 @@ func builtIn() []Kind {
 			"Du and Mordatch 2019", []KindParam{
 				dim, base,
 				image,
-				option("channels", "channels of each stage; between two stages the image is halved by 2×2 means", []int{32, 64}),
+				option("channels", "channels of each stage; between two stages the image is halved by 2×2 means, an odd side after padding with zeros", []int{32, 64}),
 				option("blocks", "residual blocks a stage", 1),
 				option("activation", activation, "silu"),
 				option("spectral_norm", "divide every kernel, as a matrix [out, in·3·3], by its largest singular value", false),
