@@ -9,7 +9,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"sync/atomic"
+
+	"github.com/kelvin-ebm/kelvin/pkg/internal/notice"
 )
 
 // FileError is a fault in a data file that the user can correct. Its text is that of Err.
@@ -40,22 +41,11 @@ func inFile(path string, err error) error {
 	return e
 }
 
-var listener atomic.Pointer[func(line string)]
+// Tell sets the function that gets lines about work on data that takes more than some seconds, such as fitting a mixture. nil, the default,
+// is silent.
+func Tell(listen func(line string)) { notice.Listen(listen) }
 
-// Tell sets the function that gets one line before any work on data that takes more than some seconds. nil, the default, is silent.
-func Tell(listen func(line string)) {
-	if listen == nil {
-		listener.Store(nil)
-		return
-	}
-	listener.Store(&listen)
-}
-
-func tell(line string) {
-	if listen := listener.Load(); listen != nil {
-		(*listen)(line)
-	}
-}
+func tell(line string) { notice.Say(line) }
 
 // foreign is a format that people have but that cannot be read: how its files begin, what it is called, and how to convert it. In way, FILE
 // stands for the name of the file in quotes, and STEM. for the same without its ending.

@@ -17,6 +17,7 @@ import (
 	"sync"
 
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/notice"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 
@@ -118,7 +119,10 @@ func fit(rows []float64, dim int, o Options) (*models.NormalMixture, About, erro
 		scaled[i] = (v - units.Mean[i%dim]) / units.Std[i%dim]
 	}
 	s := newSearch(evenly(scaled, dim, o.Rows), dim, o.Seed)
+	s.slow = len(whole)*dim >= slowFit
+	s.say("%d rows of %d numbers, components: at most %d", len(whole)/dim, dim, s.most())
 	best := s.run()
+	s.say("chose %d, fitting to all rows", best.components)
 	final := s.final(scaled, best)
 	q := &models.NormalMixture{Shares: shares(best.tails.shares), Widths: backend.Single(best.tails.widths)}
 	about := About{Components: len(final.weights), Held: best.held}
@@ -201,6 +205,16 @@ type search struct {
 	diagonal bool
 	seed     uint64
 	folds    []fold
+	slow     bool // the fit takes seconds, so its progress is shown
+}
+
+// slowFit is the number of rows times the square of their length from which a fit shows its progress.
+const slowFit = 200_000
+
+func (s *search) say(format string, args ...any) {
+	if s.slow {
+		notice.Say("fitting a mixture: " + fmt.Sprintf(format, args...))
+	}
 }
 
 // fold has a held-out part of the rows, and the rest.
@@ -266,6 +280,7 @@ func (s *search) run() choice {
 			}
 		}
 		shrink = here.shrink
+		s.say("tried %d", k)
 		if best.components == 0 || here.held > best.held {
 			if best.components == 0 || here.held > best.held+0.003 {
 				without = 0
