@@ -105,12 +105,14 @@ type Config struct {
 	Reinit float64 `yaml:"reinit"` // share of the drawn columns that start afresh, in [0, 1]
 	Init   string  `yaml:"init"`   // first states: one of Inits
 	// Point [dim] is where every chain starts with init: point. Chains that all start in one mode show whether a sampler reaches the others.
-	Point  []float64 `yaml:"point,flow,omitempty"`
+	Point []float64 `yaml:"point,flow,omitempty"`
+	// Range is [lo, hi] of every coordinate with init: uniform.
+	Range  []float64 `yaml:"range,flow,omitempty"`
 	Warmup int       `yaml:"warmup"` // chain steps on the fresh chains before training
 }
 
 // Inits are the names that Config.Init knows.
-var Inits = []string{"reference", "normal", "data", "point"}
+var Inits = []string{"reference", "normal", "data", "point", "uniform"}
 
 // Validate reports every fault of the section with its key. chains is tempering.chains.
 func (c Config) Validate(chains int) error {
@@ -132,6 +134,12 @@ func (c Config) Validate(chains int) error {
 		errs = append(errs, errors.New("point: missing, want the coordinates at which every chain starts under init: point"))
 	case c.Init != "point" && len(c.Point) > 0:
 		errs = append(errs, fmt.Errorf("point: not read under init: %s, want init: point, or no point", c.Init))
+	}
+	switch r := c.Range; {
+	case c.Init != "uniform" && len(r) > 0:
+		errs = append(errs, fmt.Errorf("range: not read under init: %s, want init: uniform, or no range", c.Init))
+	case c.Init == "uniform" && !(len(r) == 2 && r[0] < r[1] && !math.IsInf(r[1]-r[0], 0)):
+		errs = append(errs, fmt.Errorf("range: %v, want [lo, hi] with lo < hi, both finite", r))
 	}
 	for i, v := range c.Point {
 		if math.IsNaN(v) || math.IsInf(v, 0) {

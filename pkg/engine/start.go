@@ -145,6 +145,14 @@ func (t *Trainer) startDistribution() func(z *rng.Stream, rung int, into []float
 		case sp.Space.Discrete():
 			sp.Space.Expand(sites.Draw(z.Float64), into)
 			return
+		case init == "uniform":
+			lo, hi := -1.0, 1.0
+			if r := t.cfg.Buffer.Range; len(r) == 2 {
+				lo, hi = r[0], r[1]
+			}
+			for i := range state {
+				state[i] = lo + float64((hi-lo)*z.Float64())
+			}
 		case sp.Mixture != nil && init != "normal" && !t.ring():
 			sp.Mixture.Draw(z.Float64, z.Normal, state)
 		default:

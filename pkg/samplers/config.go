@@ -30,6 +30,10 @@ type Config struct {
 	StepSize schedules.Config `yaml:"step_size,omitempty"`
 	// NoiseScale is s in x ← x − ε∇E + s√(2ε)z (langevin, annealed_langevin); s² is the temperature.
 	NoiseScale schedules.Config `yaml:"noise_scale,omitempty"`
+	// NoiseStd is σ in x ← x − ε∇E + sσz, which replaces √(2ε) (langevin): short-run recipes state the noise independently of the step.
+	NoiseStd *float64 `yaml:"noise_std,omitempty"`
+	// ClipValue limits every element of ∇E to ±ClipValue (langevin; it changes the stationary distribution).
+	ClipValue *float64 `yaml:"clip_value,omitempty"`
 	// Integrator says how a step follows the drift (langevin, flow): one of Integrators.
 	Integrator string `yaml:"integrator,omitempty"`
 	// Clamp keeps every coordinate in [lo, hi] (langevin; it changes the stationary distribution). Empty: no clamp.
@@ -191,19 +195,22 @@ func (c Config) TargetAccept() float64 {
 }
 
 // EffectiveBeta is the β for which steps at β = 1 aim at exp(−βE) in the limit of small steps: 1 for kernels with a Metropolis test, which
-// reach it at any size, and 1/s² for Langevin steps of noise scale s, x ← x − ε∇E + s√(2ε)z. It is +Inf without noise, and the result is
+// reach it at any size, and 1/s² for Langevin steps of noise scale s, x ← x − ε∇E + s√(2ε)z, or 2ε/(sσ)² with noise_std. It is +Inf without noise, and the result is
 // false if steps do not have a single target distribution: a noise scale on a schedule, an annealing, a descent, a flow.
 func (c Config) EffectiveBeta() (float64, bool) {
 	switch c = c.WithDefaults(); {
 	case c.Adjusted():
 		return 1, true
-	case !c.Settles() && c.NoiseScale.Kind == "constant":
+	case c.NoiseStd != nil && c.NoiseScale.Kind == "constant" && c.StepSize.Kind == "constant":
+		sigma := c.NoiseScale.Start * *c.NoiseStd
+		return 2 * c.StepSize.Start / (sigma * sigma), true
+	case c.NoiseStd == nil && !c.Settles() && c.NoiseScale.Kind == "constant":
 		return 1 / (c.NoiseScale.Start * c.NoiseScale.Start), true
 	}
 	return 0, false
 }
 
-// OtherTarget returns the key because of which chains do not sample exp(−E): box, clamp, noise_scale, or kind for a descent, which has no
+// OtherTarget returns the key because of which chains do not sample exp(−E): box, clamp, noise_std, clip_value, noise_scale, or kind for a descent, which has no
 // distribution; "" if they sample exp(−E).
 func (c Config) OtherTarget() string {
 	switch c = c.WithDefaults(); {
@@ -211,6 +218,10 @@ func (c Config) OtherTarget() string {
 		return "box"
 	case len(c.Clamp) == 2:
 		return "clamp"
+	case c.NoiseStd != nil:
+		return "noise_std"
+	case c.ClipValue != nil:
+		return "clip_value"
 	case c.traits().Descent:
 		return "kind"
 	case c.NoiseScale.Kind != "" && !c.NoiseScale.IsConstant(1):
@@ -324,6 +335,8 @@ func (c Config) validateKernel(kind kinds.Description) (errs []error) {
 		}
 		return *v
 	}
+	check("noise_std", number(d.NoiseStd) == 0 || positive(number(d.NoiseStd)), number(d.NoiseStd), "0 or more")
+	check("clip_value", positive(number(d.ClipValue)), number(d.ClipValue), "a positive number")
 	check("metric_strength", number(d.MetricStrength) >= 0, number(d.MetricStrength), "0 or more")
 	check("momentum", number(d.Momentum) >= 0 && number(d.Momentum) < 1, number(d.Momentum), "a value in [0, 1)")
 	if c.Kind == "annealed_langevin" {

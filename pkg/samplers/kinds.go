@@ -105,6 +105,8 @@ func builtIn() []Kind {
 		{"langevin", "Unadjusted Langevin dynamics: every step is taken; cheaper, and biased by its step size.", "x ← x − ε∇E + s√(2ε)z",
 			torchEBM + "LangevinDynamics", []KindParam{
 				steps(5), langevinSize, option("noise_scale", "s, a number or a schedule; s² is the temperature", schedules.Constant(1)),
+				follows("noise_std", "σ: the noise is sσz whatever the step size, as short-run recipes state it; the temperature is then (sσ)²/2ε", "√(2ε)"),
+				follows("clip_value", "cut every element of ∇E off at ± this, which changes the distribution", "none"),
 				option("integrator", "how a step follows the drift: "+strings.Join(integrators.SDENames(), ", "), "euler_maruyama"),
 				follows("clamp", "[lo, hi]: cut every coordinate off there after a step, which changes the distribution", "none"),
 				follows("box", "[lo, hi] of every coordinate: restricts the distribution to it, by walls that reflect; not with clamp", "none"),
@@ -149,7 +151,7 @@ func builtIn() []Kind {
 				option("prediction", "what the field gives: velocity, score or noise", "velocity"),
 				follows("integrator", "any scheme; with mode: sde one of "+strings.Join(integrators.SDENames(), ", "), "dopri5, with mode: sde euler_maruyama"),
 				follows("sample_eps", "distance to keep from the ends of [0, 1] if the field's prediction has no limit there", "0.001, for velocities 0"),
-				option("negate_velocity", "the velocity is −f: a field trained by equilibrium matching", false),
+				option("negate_velocity", "the velocity is −f: a field trained by equilibrium matching, or f = ∇E of an energy trained by energy matching", false),
 				follows("time_invariant", "with negate_velocity: show the field time 0 always", "true"),
 				follows("duration", "with negate_velocity, ode: how long to follow the field, which does not know the time; data are near after about 1/ct_multiplier, and much later only the field's zeros are left", "1"),
 				option("reverse", "from data to noise (ode)", false),

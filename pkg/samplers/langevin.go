@@ -18,6 +18,8 @@ type Langevin struct {
 	// fixed-point iteration (backward Euler). It converges if ε times the curvature is below 1. It cannot be combined
 	// with Heun.
 	Implicit int
+	Std      *float64 // σ: the noise is sσz instead of s√(2ε)z; nil = the latter
+	Clip     float64  // largest element of a gradient; 0 = no limit
 }
 
 // implicitRounds is the value of Langevin.Implicit for a Config, as in TorchEBM.
@@ -38,15 +40,18 @@ func (k Langevin) Gradients() int {
 func (k Langevin) Step(t Target, p Point, eps *Node, n Noise) (Point, Info) {
 	column := ExpandAxes(eps, -1)
 	noise := Mul(Sqrt(MulScalar(column, 2)), n.Z)
+	if k.Std != nil {
+		noise = MulScalar(n.Z, *k.Std)
+	}
 	if k.Scale != nil {
 		noise = Mul(noise, k.Scale)
 	}
-	drift := p.Grad
+	drift := k.clipped(p)
 	if k.Heun {
-		drift = MulScalar(Add(drift, t.At(Add(p.X, Mul(column, drift))).Grad), 0.5)
+		drift = MulScalar(Add(drift, k.clipped(t.At(Add(p.X, Mul(column, drift))))), 0.5)
 	}
 	for range k.Implicit - 1 { // the gradient at x is the first evaluation
-		drift = t.At(Add(p.X, Mul(column, drift))).Grad
+		drift = k.clipped(t.At(Add(p.X, Mul(column, drift))))
 	}
 	x := Add(Add(p.X, Mul(column, drift)), noise)
 	// Check this before the clamp, which would turn an infinite coordinate into a bound, and before the walls. The energy of an
@@ -59,6 +64,14 @@ func (k Langevin) Step(t Target, p Point, eps *Node, n Noise) (Point, Info) {
 		x = t.box.Reflect(x)
 	}
 	return t.At(x), Info{NonFinite: nonFinite}
+}
+
+// clipped returns the gradient at a point, within the limit.
+func (k Langevin) clipped(p Point) *Node {
+	if k.Clip == 0 {
+		return p.Grad
+	}
+	return ClipScalar(p.Grad, -k.Clip, k.Clip)
 }
 
 // MALA is the Metropolis-adjusted Langevin algorithm (Roberts and Tweedie 1996): the Langevin proposal, accepted with
@@ -121,7 +134,10 @@ func cooling(c Config) []float64 {
 func newMALA(c Config, _ *Node) Kernel { return MALA{c.Mass} }
 
 func newLangevin(c Config, scale *Node) Kernel {
-	k := Langevin{Scale: scale, Heun: c.Integrator == "heun"}
+	k := Langevin{Scale: scale, Heun: c.Integrator == "heun", Std: c.NoiseStd}
+	if c.ClipValue != nil {
+		k.Clip = *c.ClipValue
+	}
 	if c.Integrator == "backward_euler_maruyama" {
 		k.Implicit = implicitRounds
 	}

@@ -22,7 +22,7 @@ import (
 // RunOptions configures [Run].
 type RunOptions struct {
 	Sampler Config // WithDefaults is applied
-	// Network is what to sample: a models.Energy, or for kind flow a models.Field.
+	// Network is what to sample: a models.Energy, or for kind flow a models.Field. A flow with negate_velocity also follows −∇E.
 	Network models.Network
 	Params  []float32 // its flat parameter vector, as models.Unpack cuts it
 
@@ -120,6 +120,7 @@ func (t *Trace) states(x []float64) any {
 
 // Validate reports every fault of the options, each by its name.
 func (o RunOptions) Validate() error {
+	o = o.withField()
 	var errs []error
 	fault := func(format string, args ...any) { errs = append(errs, fmt.Errorf(format, args...)) }
 	config := o.Sampler.WithDefaults()
@@ -231,6 +232,7 @@ func Run(ctx context.Context, b *backend.Backend, o RunOptions) (*Trace, error) 
 	if err := o.Validate(); err != nil {
 		return nil, fmt.Errorf("samplers: %w", err)
 	}
+	o = o.withField()
 	o.Sampler = o.Sampler.WithDefaults()
 	o.Thin, o.StartStd = cmp.Or(o.Thin, 1), cmp.Or(o.StartStd, 1)
 	o.BlockGradients = cmp.Or(o.BlockGradients, 10) // XLA fuses unrolled steps of an analytic energy into one kernel, whose compile time grows with the square of their number
