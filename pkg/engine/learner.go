@@ -87,7 +87,7 @@ type NonFiniteError struct {
 }
 
 func (e *NonFiniteError) Error() string {
-	return fmt.Sprintf("step %d: %s is %v; start again with a lower optimizer.lr or sampler.step_size, or with optimizer.clip_norm", e.Step, e.Place, e.Value)
+	return fmt.Sprintf("step %d: %s is %v; start again with a lower optimizer.lr, or a lower sampler.step_size if the loss has chains", e.Step, e.Place, e.Value)
 }
 
 // placeOf describes the parts of a loss, whose names in the metrics are short.

@@ -46,6 +46,9 @@ type Parts struct {
 	facts *Facts // from which the model was built; nil if it was built from the data
 	kept  func() ([]checkpoint.Tensor, error)
 
+	trained *experiment.Config // of the training, if Config has overrides, see With; else nil
+	lengths lengths
+
 	past    []PastModel                          // earlier models that an evaluation uses as a ladder; nil for the ladder of the experiment
 	fitted  *models.Gaussian                     // fitted to the training rows, with their width; nil until gaussian is called
 	batches interface{ Indices(step int) []int } // depends only on the step

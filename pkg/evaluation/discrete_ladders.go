@@ -29,9 +29,9 @@ func (p *Parts) fewLadders(cfg *engine.SamplerConfig, o *TemperOptions, theta []
 	t, all := &cfg.Tempering, min(cfg.Spec.Chains, ladderChains)
 	cfg.Spec.Chains = min(all, fewLadders)
 	t.Chains, t.Split = cfg.Spec.Chains, 1
-	o.Tune, o.AdaptScans = true, max(o.AdaptScans, fewestAdapting)
+	o.Tune, o.AdaptScans = true, p.lengths.adapting(o.AdaptScans, fewestAdapting)
 	longer := all / cfg.Spec.Chains
-	o.Scans, o.Stop = untilSure(p.Config.Evaluate.Measure*min(longer, fewestLonger), p.Config.Evaluate.Measure*longer*patience, cfg.Spec.Chains)
+	o.Scans, o.Stop = untilSure(p.Config.Evaluate.Measure*min(longer, fewestLonger), p.Config.Evaluate.Measure*longer*p.lengths.longest(), cfg.Spec.Chains)
 	o.Stop.LogZ.Expect = true
 	if !p.layered() {
 		return nil

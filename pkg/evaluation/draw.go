@@ -93,7 +93,10 @@ func (p *Parts) draw(ctx context.Context, b *backend.Backend, w taught, o DrawOp
 	case o.Seed == 0:
 		o.Seed = rng.Uint64(p.Config.Seed, rng.Sample, 0, 0, 0) // independent of all draws of the training
 	}
-	if p.field() == nil && !cfg.Settles() {
+	if p.shortRun() {
+		return p.drawShortRun(ctx, b, w, o)
+	}
+	if p.field() == nil && !cfg.Settles() && !cfg.IsFlow() {
 		return p.explore(ctx, b, w, o)
 	}
 	if o.Trajectory {
@@ -101,6 +104,10 @@ func (p *Parts) draw(ctx context.Context, b *backend.Backend, w taught, o DrawOp
 	}
 	run := samplers.RunOptions{Sampler: cfg, Network: p.Network, Params: w.theta, Chains: o.Samples, Seed: o.Seed}
 	switch {
+	case p.field() == nil && cfg.IsFlow(): // along −∇E itself, whatever the temperature of the loss
+		if p.Base != nil {
+			run.Network = models.WithBase(p.Network.(models.Energy), *p.Base)
+		}
 	case p.field() == nil:
 		run.Network = p.chains.Spec.Network
 	case !cfg.IsFlow():

@@ -72,6 +72,9 @@ func (o SampleOptions) Validate() error {
 		if hot := o.Sampler.NoiseScale; hot.Kind != "" && !hot.IsConstant(1) {
 			errs = append(errs, errors.New("noise_scale: β is the temperature on a ladder, want 1, or --rungs 1"))
 		}
+		if o.Sampler.NoiseStd != nil {
+			errs = append(errs, errors.New("noise_std: β is the temperature on a ladder, leave it out, or use --rungs 1"))
+		}
 		if o.Thin > 0 || o.Diagnostics {
 			errs = append(errs, errors.New("thin and diagnostics are of chains without swaps: use --rungs 1"))
 		}

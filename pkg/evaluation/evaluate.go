@@ -89,10 +89,17 @@ type Evaluation struct {
 	Frechet        *float64 `json:"frechet"`           // squared Fréchet distance in the classifier's features
 	FrechetNull    *float64 `json:"frechet_null"`      // the same between two parts of the data
 
-	noise     float64 // data noise to recommend for overfitted models; 0 if not known
-	samples   *Samples
-	pairsOf   [2]*diagnostics.Pairs // of the training rows and of the samples; nil for real numbers
-	tempering *Tempering            // ladder with an exact kernel; nil without a ladder
+	// The replay buffer of a short-run model, judged like the samples; left out for other models.
+	BufferMMD2    *float64 `json:"buffer_mmd2,omitempty"`
+	BufferFrechet *float64 `json:"buffer_frechet,omitempty"`
+	BufferClassTV *float64 `json:"buffer_class_tv,omitempty"`
+
+	buffer     []float32               // the states that these are of
+	classifier *diagnostics.Classifier // nil until one is trained
+	noise      float64                 // data noise to recommend for overfitted models; 0 if not known
+	samples    *Samples
+	pairsOf    [2]*diagnostics.Pairs // of the training rows and of the samples; nil for real numbers
+	tempering  *Tempering            // ladder with an exact kernel; nil without a ladder
 }
 
 // States returns the samples of the evaluation; nil if there were none, and if the evaluation was read from a file.
@@ -117,6 +124,10 @@ const mostChains = 10_000
 // sampler returns a trainer of the same model with fixed weights and new chains. Schedules of the sampler have their value at the step of
 // the weights.
 func (p *Parts) sampler(b *backend.Backend, w taught, seed uint64, samples int) (*engine.Trainer, error) {
+	return startedAt(b, p.samplerConfig(w, seed, samples), w.theta)
+}
+
+func (p *Parts) samplerConfig(w taught, seed uint64, samples int) engine.TrainerConfig {
 	cfg := p.chains
 	sp := &cfg.Spec
 	if p.sites != nil { // one chain for each sample, since pair correlations need independent samples, and chains of discrete states decorrelate slowly
@@ -126,7 +137,7 @@ func (p *Parts) sampler(b *backend.Backend, w taught, seed uint64, samples int) 
 	sp.Pool, sp.Mix, sp.FromData, sp.Batch = sp.Chains, false, false, 0
 	sp.Optimizer.EMA = 0
 	sp.Seed = seed
-	cfg.StepsBefore, cfg.Start = w.steps, w.adapted
+	cfg.StepsBefore, cfg.Start = w.steps, p.startOf(w)
 	cfg.Layout = engine.Layout{}
 	cfg.Tempering.Scans, cfg.Buffer.Warmup, cfg.Buffer.Reinit = 1, 0, 0
 	if cfg.Buffer.Init == "" || cfg.Buffer.Init == "data" {
@@ -135,11 +146,16 @@ func (p *Parts) sampler(b *backend.Backend, w taught, seed uint64, samples int) 
 			cfg.Buffer.Init = "reference"
 		}
 	}
+	return cfg
+}
+
+// startedAt returns a trainer whose chains have made their first scan under the given weights.
+func startedAt(b *backend.Backend, cfg engine.TrainerConfig, theta []float32) (*engine.Trainer, error) {
 	t, err := engine.NewTrainer(b, cfg)
 	if err != nil {
 		return nil, err
 	}
-	if err := t.StartAt(w.theta); err != nil {
+	if err := t.StartAt(theta); err != nil {
 		t.Close()
 		return nil, err
 	}
@@ -149,10 +165,16 @@ func (p *Parts) sampler(b *backend.Backend, w taught, seed uint64, samples int) 
 // Evaluate samples the model and compares it with the test rows. If ctx is cancelled after something was measured, it returns the error
 // together with the figures so far.
 func (p *Parts) Evaluate(ctx context.Context, b *backend.Backend, l engine.Learner) (*Evaluation, error) {
+	p, shortened, err := p.withinBudget(ctx, l.Step())
+	if err != nil {
+		return nil, err
+	}
 	cfg := p.Config
 	ev := &Evaluation{Name: cfg.Name, Step: l.Step(), Backend: b.Kind(), TestRows: p.Test.N(), Samples: cfg.Evaluate.Samples, Explorer: explorer(cfg.Sampler)}
-	if note := p.RowsNote(); note != "" {
-		ev.Notes = append(ev.Notes, note)
+	for _, note := range []string{p.RowsNote(), shortened} {
+		if note != "" {
+			ev.Notes = append(ev.Notes, note)
+		}
 	}
 	if q := p.Mixture; q != nil {
 		ev.Base = fmt.Sprintf("a mixture of %d normal distributions", len(q.Weights))
@@ -197,6 +219,7 @@ func (p *Parts) Evaluate(ctx context.Context, b *backend.Backend, l engine.Learn
 		figure(p.space().distances(ev))
 		figure(p.classify(ev))
 	}
+	figure(p.judgeBuffer(ev, l))
 	ev.Advice = p.advise(ev)
 	return ev, nil
 }
@@ -213,6 +236,10 @@ func (p *Parts) TrimMemory() {
 func (p *Parts) sample(ctx context.Context, b *backend.Backend, w taught, ev *Evaluation, l engine.Learner) error {
 	e := p.Config.Evaluate
 	o := DrawOptions{Samples: e.Samples, Burn: e.Scans, Gap: max(1, e.Scans/10)}
+	if burn, separate := p.ChainScans(w.steps); separate {
+		o.Burn = burn
+		ev.Explorer += fmt.Sprintf(", short-run: %d steps of a new chain for each sample", burn*p.Config.Sampler.Steps)
+	}
 	if p.Config.Tempering.Rungs > 1 {
 		o.Scans = max(e.Measure, (e.Samples+p.Config.Tempering.Chains-1)/p.Config.Tempering.Chains*o.Gap)
 		o.Scans, o.Stop = p.untilSure(o.Scans)
@@ -222,7 +249,10 @@ func (p *Parts) sample(ctx context.Context, b *backend.Backend, w taught, ev *Ev
 	}
 	draw := func() (*Samples, error) { return p.draw(ctx, b, w, o) }
 	if p.past != nil {
-		if p.Config.Tempering.Path != tempering.PathTrajectory { // asked for where temperatures do not do
+		switch {
+		case p.lengths.measureGiven:
+			o.Scans, o.Stop = p.untilSure(max(1, e.Measure))
+		case p.Config.Tempering.Path != tempering.PathTrajectory: // asked for where temperatures do not do
 			o.Scans, o.Stop = 0, Until{}
 		}
 		draw = func() (*Samples, error) { return p.drawAlong(ctx, b, l, p.past, o) }

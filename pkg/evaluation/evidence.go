@@ -31,6 +31,9 @@ func (p *Parts) evidence(ctx context.Context, b *backend.Backend, w taught, ev *
 	if ev.tempering == nil || ev.tempering.Final().LogZ == nil {
 		if ev.NLL == nil && ev.NLLNote == "" {
 			ev.NLLNote = fmt.Sprintf("no quadrature in %d dimensions, and no log Z was measured", p.Data.Dim)
+			if why := p.withoutDensity(); why != "" {
+				ev.NLLNote = why
+			}
 			if ev.tempering != nil && ev.tempering.Final().LogZFault != "" {
 				ev.NLLNote = "no log Z: " + ev.tempering.Final().LogZFault
 			}
@@ -90,7 +93,7 @@ const patience = 4
 
 // untilSure returns rules that allow more scans than the given ones if log Z needs them and they will probably help.
 func (p *Parts) untilSure(scans int) (most int, stop Until) {
-	return untilSure(scans, patience*scans, p.Config.Tempering.Chains)
+	return untilSure(scans, p.lengths.longest()*scans, p.Config.Tempering.Chains)
 }
 
 func untilSure(scans, most, ladders int) (int, Until) {
@@ -100,7 +103,7 @@ func untilSure(scans, most, ladders int) (int, Until) {
 // measures reports whether log Z needs a ladder of its own: if it is not known from that of the samples, or not reliable although two layers
 // may give a reliable one.
 func (p *Parts) measures(ev *Evaluation, known bool) bool {
-	if ev.NLL != nil || p.Config.Evaluate.Measure == 0 {
+	if ev.NLL != nil || p.Config.Evaluate.Measure == 0 || p.withoutDensity() != "" && !p.lengths.asked {
 		return false
 	}
 	return !known || p.past == nil && p.layered() && ev.tempering.Final().LogZDoubt() != ""

@@ -123,6 +123,9 @@ func (p *Parts) SamplesFigure(samples *Samples, step int) (*plots.Figure, error)
 	title, subtitle := p.title("samples", step)
 	x := backend.To64(samples.X)
 	if as, image := imagesOf(p.Data); image {
+		if samples.Tempering == nil && samples.Chains > 0 { // without swaps, later states of a chain look like its first
+			x = x[:min(len(x), samples.Chains*p.Data.Dim)]
+		}
 		return p.imagesFigure(as, x, samples.Labels, title, subtitle)
 	}
 	return p.space().picture(spread(p.Test, ShownPoints), firstPoints(x, p.Data.Dim), plots.SamplesOptions{Title: title, Subtitle: subtitle})
@@ -335,6 +338,9 @@ func (p *Parts) pictures(dir string, t engine.Learner, ev *Evaluation) (figures 
 	kinds := p.FigureKinds()
 	if slices.Contains(kinds, "samples") && ev.samples != nil {
 		add("samples.png", "Held-out data and samples of the model.", true, func() (*plots.Figure, error) { return p.SamplesFigure(ev.samples, t.Step()) })
+	}
+	if slices.Contains(kinds, "samples") && ev.buffer != nil {
+		add("buffer.png", "Held-out data and states of the replay buffer.", true, func() (*plots.Figure, error) { return p.bufferFigure(ev.buffer, t.Step()) })
 	}
 	if ev.pairsOf[0] != nil {
 		add("pairs.png", "Frequencies and pair correlations of samples and of the training rows.", true, func() (*plots.Figure, error) {

@@ -75,16 +75,18 @@ func (as images) shades(rows []float64, lo, hi float64) *dashboard.Images {
 
 // classify compares samples and data with a classifier for the data's labels: by the labels that it assigns to samples, and by the Fréchet
 // distance in its features. Points in the plane are left to the other figures.
-func (p *Parts) classify(ev *Evaluation) error {
+func (p *Parts) classify(ev *Evaluation) (err error) {
 	classes := p.Data.Classes()
 	if p.Data.Dim <= 2 || classes < 2 || p.Data.CheckLabels() != nil {
 		return nil
 	}
 	rows, labels := labelled(p.Data, impression(p.Data))
-	c, err := diagnostics.TrainClassifierFrom(rows, labels, classes, diagnostics.ClassifierOptions{Seed: p.Config.Seed})
-	if err != nil {
-		return err
+	if ev.classifier == nil {
+		if ev.classifier, err = diagnostics.TrainClassifierFrom(rows, labels, classes, diagnostics.ClassifierOptions{Seed: p.Config.Seed, Epochs: classifierEpochs(rows)}); err != nil {
+			return err
+		}
 	}
+	c := ev.classifier
 	ev.Classes = classes
 	var real []float64 // features of the test rows
 	test, right := impression(p.Test), 0

@@ -183,7 +183,7 @@ func (p *Parts) advise(ev *Evaluation) (out []string) {
 		out = append(out, sentence(t.Text))
 	}
 	if ev.Outside != nil && *ev.Outside > 0.1 {
-		out = append(out, fmt.Sprintf("%.0f %% of the samples are far outside of all data: use a smaller optimizer.lr, or model.base: gaussian, which confines the model.", 100**ev.Outside))
+		out = append(out, fmt.Sprintf("%.0f %% of the samples are far outside of all data: use %s.", 100**ev.Outside, confining(p.Config)))
 	}
 	c := p.Config
 	if ev.Overfitted {
@@ -193,7 +193,7 @@ func (p *Parts) advise(ev *Evaluation) (out []string) {
 		}
 		remedy := ev.moreNoise(c.Loss.DataNoise)
 		if p.sites != nil { // noise is not possible for discrete states
-			remedy = "train.patience"
+			remedy = regularising(c)
 		}
 		out = append(out, text+fmt.Sprintf("; use more rows than %d, fewer steps than %d (evaluate.every shows where the test likelihood turns), smaller layers, or %s.",
 			p.Data.N(), ev.Step, remedy))
@@ -219,7 +219,11 @@ func (p *Parts) moreLearning() string {
 	if rate.Kind == "constant" {
 		falling = " and an optimizer.lr that falls over the run, as the default does"
 	}
-	return fmt.Sprintf("more train.steps than %d%s, then wider layers or more tempering.chains than %d", p.Steps, falling, c.Tempering.Chains)
+	text := fmt.Sprintf("more train.steps than %d%s, then wider layers", p.Steps, falling)
+	if c.Loss.Chains() {
+		text += fmt.Sprintf(" or more tempering.chains than %d", c.Tempering.Chains)
+	}
+	return text
 }
 
 // moreNoise recommends a noise for the training rows that prevents overfitting: half of the kernel width of a kernel density estimate. With
@@ -239,27 +243,39 @@ func sentence(text string) string {
 	return strings.ToUpper(text[:1]) + text[1:] + "."
 }
 
-// outside returns the share of samples that are outside of the data's range in some coordinate. The range is extended on every side by its width.
-func outside(samples []float64, data *datasets.Dataset) float64 {
-	dim := data.Dim
+// learntNoise is the standard deviation of the noise that the loss adds to the rows, so that the model learns it too.
+func (p *Parts) learntNoise() float64 {
+	l := p.Config.Loss
+	return math.Hypot(l.DataNoise, max(l.Sigma.Start, l.Sigma.End, numberOf(l.SigmaMin)))
+}
+
+// outside returns the share of samples that are far outside of the range of the data, which have noise of a given standard deviation. The
+// distance from the range is measured in each coordinate in units of its width, which includes three deviations of the noise on each side.
+// Coordinates count if it exceeds 1, and a sample is far if their squares add up to a tenth of the dimension: a single odd pixel does not.
+func outside(samples []float64, data *datasets.Dataset, noise float64) float64 {
+	dim, read := data.Dim, augmented(data)
 	lo, hi, row := slices.Clone(data.Row(0)), slices.Clone(data.Row(0)), make([]float64, dim)
 	for _, i := range impression(data) {
-		data.ReadRow(row, i)
+		read(row, i)
 		for j, v := range row {
 			lo[j], hi[j] = min(lo[j], v), max(hi[j], v)
 		}
 	}
 	widest := 0.0
 	for j := range lo {
+		lo[j], hi[j] = lo[j]-3*noise, hi[j]+3*noise
 		widest = max(widest, hi[j]-lo[j])
 	}
 	far := 0
-	for at := 0; at < len(samples); at += dim {
-		for j, v := range samples[at : at+dim] {
-			if width := max(hi[j]-lo[j], 0.1*widest); v < lo[j]-width || v > hi[j]+width {
-				far++
-				break
+	for sample := range slices.Chunk(samples, dim) {
+		squares := 0.0
+		for j, v := range sample {
+			if beyond := max(lo[j]-v, v-hi[j]) / max(hi[j]-lo[j], 0.1*widest); beyond > 1 {
+				squares += beyond * beyond
 			}
+		}
+		if squares > float64(dim)/10 {
+			far++
 		}
 	}
 	return float64(far) / float64(len(samples)/dim)

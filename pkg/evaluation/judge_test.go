@@ -33,7 +33,7 @@ func TestOutside(t *testing.T) {
 	t.Parallel()
 	data := []float64{0, 5, 1, 5} // a column from 0 to 1, and a constant one
 	samples := []float64{0.5, 5, 1.9, 5.05, 2.1, 5, 0.5, 5.2}
-	if got := outside(samples, &datasets.Dataset{Dim: 2, Rows: data}); got != 0.5 {
+	if got := outside(samples, &datasets.Dataset{Dim: 2, Rows: data}, 0); got != 0.5 {
 		t.Errorf("%g, want the last two of four", got)
 	}
 }

@@ -182,10 +182,6 @@ func (m *Monitor) generalisation(p *Parts, l engine.Learner, out *runlog.Judgeme
 		return
 	}
 	m.warned = true
-	remedy := "loss.data_noise"
-	if p.sites != nil {
-		remedy = "train.patience"
-	}
 	out.Notes = append(out.Notes, fmt.Sprintf("overfitting: held-out rows are %.2f ± %.2f nats less likely than training rows; use more rows than %d, fewer steps, or %s",
-		g.gap, g.stdErr, p.Data.N(), remedy))
+		g.gap, g.stdErr, p.Data.N(), regularising(p.Config)))
 }

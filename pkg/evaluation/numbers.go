@@ -67,6 +67,9 @@ func (ev *Evaluation) Numbers() []Number {
 		{Key: "mode_tv", Title: "mode weights, TV", Format: "%.4f", Better: Lower, Value: ev.ModeTV, Remark: "total variation from those of the data's distribution"},
 		{Key: "frechet", Title: "Fréchet distance", Format: "%.4g", Better: Lower, Head: true, Value: ev.Frechet, Remark: fmt.Sprintf("%.3g between two parts of the data; in a classifier's features", numberOf(ev.FrechetNull))},
 		{Key: "class_tv", Title: "class shares, TV", Format: "%.4f", Value: ev.ClassTV, Remark: "total variation, by a classifier"},
+		{Key: "buffer_mmd2", Title: "MMD² of the replay buffer", Format: "%.3g", Value: ev.BufferMMD2, Remark: "the chains of the training, not new ones"},
+		{Key: "buffer_frechet", Title: "Fréchet distance of the replay buffer", Format: "%.4g", Value: ev.BufferFrechet},
+		{Key: "buffer_class_tv", Title: "class shares of the replay buffer, TV", Format: "%.4f", Value: ev.BufferClassTV},
 		{Key: "label_accuracy", Title: "samples that show their label", Format: "%.3f", Better: Higher, Head: true, Value: ev.LabelAccuracy, Remark: fmt.Sprintf("by a classifier, right on %.1f %% of the test rows", 100*numberOf(ev.ClassifierTest))},
 	}...)
 }

@@ -136,7 +136,7 @@ func (p realSpace) distances(ev *Evaluation) error {
 		return err
 	}
 	ev.SlicedW1, ev.SlicedW2 = &w.W1, &w.W2
-	ev.Outside = new(outside(samples, p.Data))
+	ev.Outside = new(outside(samples, p.Data, p.learntNoise()))
 	distribution := p.Test.Law
 	if distribution == nil || len(distribution.Modes) == 0 {
 		return nil

@@ -453,6 +453,14 @@ const ladderRungs = 8
 // needs far fewer.
 const ladderChains = 100
 
+// exactSampler returns MALA with the steps of a sampler without a Metropolis test. The steps of a flow are not those of a chain.
+func exactSampler(s samplers.Config) samplers.Config {
+	if s.IsFlow() {
+		s = samplers.Config{}
+	}
+	return samplers.Config{Kind: "mala", Steps: s.Steps, StepSize: s.StepSize}.WithDefaults()
+}
+
 // tempered returns the configuration for exploring the model on a ladder. exact requests a kernel with a Metropolis test instead of the
 // experiment's, since only such a kernel samples exp(−E) exactly.
 func (p *Parts) tempered(w taught, seed uint64, exact bool) (engine.SamplerConfig, error) {
@@ -466,7 +474,7 @@ func (p *Parts) tempered(w taught, seed uint64, exact bool) (engine.SamplerConfi
 	if g, ok := energy.(models.GradientOnly); ok {
 		return engine.SamplerConfig{}, fmt.Errorf("model: only the gradient of its energy is known (its value is %s), want an energy to temper", g.GradientOnly())
 	}
-	cfg := engine.SamplerConfig{Spec: p.chains.Spec, Tempering: p.chains.Tempering.WithDefaults(), StepsBefore: w.steps, Start: w.adapted, Beside: w.by}
+	cfg := engine.SamplerConfig{Spec: p.chains.Spec, Tempering: p.chains.Tempering.WithDefaults(), StepsBefore: w.steps, Start: p.startOf(w), Beside: w.by}
 	if cfg.Spec.Rungs < 2 {
 		cfg.Tempering.Rungs, cfg.Tempering.Betas, cfg.Tempering.Path, cfg.Tempering.Ladder = ladderRungs, nil, "linear", "adaptive"
 		cfg.Spec.Rungs = ladderRungs
@@ -481,7 +489,7 @@ func (p *Parts) tempered(w taught, seed uint64, exact bool) (engine.SamplerConfi
 	case exact && !s.Adjusted() && s.Discrete():
 		cfg.Spec.Sampler.Test = new(true)
 	case exact && !s.Adjusted():
-		cfg.Spec.Sampler = samplers.Config{Kind: "mala", Steps: s.Steps, StepSize: s.StepSize}.WithDefaults()
+		cfg.Spec.Sampler = exactSampler(s)
 		cfg.Start.Factors = nil
 	}
 	return cfg, nil

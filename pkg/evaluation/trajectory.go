@@ -78,7 +78,7 @@ func (p *Parts) Along(ctx context.Context, b *backend.Backend, l engine.Learner,
 		return nil, err
 	}
 	defer t.Close()
-	if err := t.Adapt(ctx, max(o.AdaptScans, adaptPastScans)); err != nil {
+	if err := t.Adapt(ctx, p.lengths.adapting(o.AdaptScans, adaptPastScans)); err != nil {
 		return nil, err
 	}
 	most := o.Scans * max(o.Patience, 1)

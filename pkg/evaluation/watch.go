@@ -26,6 +26,9 @@ type Watch struct {
 	largest float64         // largest norm of the gradient so far
 	said    map[string]bool
 	lasting []Trouble
+
+	cfg        *experiment.Config // nil if it is not known
+	divergence divergence
 }
 
 // A decision needs this number of records, and of steps between the first and the last of them. With the default tempering.adapt_every, the
@@ -36,8 +39,11 @@ const (
 )
 
 // NewWatch returns a watch that continues after the given records.
-func NewWatch(before []runlog.Record) *Watch {
-	w := &Watch{said: map[string]bool{}}
+func NewWatch(before []runlog.Record) *Watch { return NewWatchOf(nil, before) }
+
+// NewWatchOf is [NewWatch] for a known experiment, to whose settings it fits its advice.
+func NewWatchOf(cfg *experiment.Config, before []runlog.Record) *Watch {
+	w := &Watch{said: map[string]bool{}, cfg: cfg}
 	for i := range before {
 		w.See(&before[i])
 	}
@@ -57,10 +63,11 @@ func (w *Watch) See(rec *runlog.Record) (fresh []Trouble) {
 		w.largest = max(w.largest, norm)
 	}
 	w.lasting = nil
-	if len(w.records) < sureRecords || rec.Step-w.records[0].Step < sureSteps {
-		return nil
+	rules := []func(*Watch) (Trouble, bool){func(w *Watch) (Trouble, bool) { return w.diverged(rec) }}
+	if len(w.records) >= sureRecords && rec.Step-w.records[0].Step >= sureSteps {
+		rules = append(rules, (*Watch).collapsed, (*Watch).unswapped, (*Watch).frozen, (*Watch).astray)
 	}
-	for _, rule := range []func(*Watch) (Trouble, bool){(*Watch).collapsed, (*Watch).unswapped, (*Watch).frozen, (*Watch).astray} {
+	for _, rule := range rules {
 		t, is := rule(w)
 		if !is {
 			continue
@@ -163,8 +170,8 @@ func (w *Watch) frozen() (Trouble, bool) {
 	}
 	slices.Sort(rungs)
 	names := strings.Trim(strings.ReplaceAll(fmt.Sprint(rungs), " ", ", "), "[]")
-	return Trouble{"frozen_chains", fmt.Sprintf("the chains of rung %s have stood still since step %d: their proposals are refused, however short; use a smaller sampler.step_size or optimizer.lr",
-		names, w.since())}, true
+	return Trouble{"frozen_chains", fmt.Sprintf("the chains of rung %s have stood still since step %d: their proposals are refused, however short; use %s",
+		names, w.since(), unfreezing(w.cfg))}, true
 }
 
 // astray detects chains in regions that the model considers far more likely than all data: holes in its energy where there are no data.
@@ -182,8 +189,8 @@ func (w *Watch) astray() (Trouble, bool) {
 	if gap < 100 {
 		return Trouble{}, false
 	}
-	return Trouble{"chains_astray", fmt.Sprintf("the chains have left the data: since step %d their energies are at least %.0f nats below those of the rows; use a smaller optimizer.lr, or model.base: gaussian, which confines them",
-		w.since(), gap)}, true
+	return Trouble{"chains_astray", fmt.Sprintf("the chains have left the data: since step %d their energies are at least %.0f nats below those of the rows; use %s",
+		w.since(), gap, confining(w.cfg))}, true
 }
 
 // Intervals returns the intervals, in steps, at which records are made. They affect the results of a run through the statistics for

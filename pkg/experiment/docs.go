@@ -81,7 +81,8 @@ func docs() map[string]keyDoc {
 		"buffer.size":   {text: "number of columns, at least tempering.chains and a multiple of tempering.split, since each shard has an equal part", follows: "tempering.chains and loss.compat", min: 1},
 		"buffer.reinit": {text: "share of the drawn columns that start again from new states, in [0, 1]", follows: "loss.kind", min: 0, max: 1},
 		"buffer.point":  {text: "coordinates at which every chain starts with init: point"},
-		"buffer.init":   {text: "first states: reference, from the Gaussian reference; normal, from N(0, I); data, at rows of the data (on a ladder only those of the target rung); point, all at one point", follows: "tempering.path, tempering.rungs and model.base", oneOf: buffer.Inits},
+		"buffer.range":  {text: "[lo, hi] of every coordinate with init: uniform; by default the sampler's clamp or box, else [−1, 1]"},
+		"buffer.init":   {text: "first states: reference, from the Gaussian reference; normal, from N(0, I); data, at rows of the data (on a ladder only those of the target rung); point, all at one point; uniform, in buffer.range", follows: "tempering.path, tempering.rungs and model.base", oneOf: buffer.Inits},
 		"buffer.warmup": {text: "chain steps before the training starts", follows: "loss.compat", min: 0},
 
 		"optimizer":      {text: "how gradients change the parameters"},
@@ -121,11 +122,13 @@ func docs() map[string]keyDoc {
 
 		"evaluate":             {text: "how the trained model is compared with the test set"},
 		"evaluate.samples":     {text: "model samples for MMD, sliced Wasserstein distance and mode coverage", min: 2},
-		"evaluate.scans":       {text: "scans of new chains before their states count as samples; a ladder adapts during these", min: 1},
+		"evaluate.scans":       {text: "scans of new chains before their states count as samples; a ladder adapts during these; for a short-run model, 200 means at most the mean age of the chains in its training", min: 1},
 		"evaluate.measure":     {text: "scans of a ladder that measure log Z, for the likelihood in any dimension, or up to four times as many if that makes it reliable; for bits and categories there are 8 ladders, which make up to 48 times as many; 0 = no log Z unless samples need a ladder", min: 0},
 		"evaluate.every":       {text: "training steps between two measurements of the test likelihood; 0 = none during the training", min: 0},
 		"evaluate.projections": {text: "directions of the sliced Wasserstein distance", min: 1},
-		"evaluate.figures":     {text: "draw figures at the end; without them report.html has only numbers, and a run ends some seconds earlier"},
+		"evaluate.budget": {text: "largest work of the evaluation as a share of the training's, both in gradients: scans and measure shrink to fit, unless the evaluation takes only seconds; 0 = no limit; by default 0.5, or 0 if scans or measure is set",
+			follows: "evaluate.scans and evaluate.measure", min: 0},
+		"evaluate.figures": {text: "draw figures at the end; without them report.html has only numbers, and a run ends some seconds earlier"},
 
 		"backend":         {text: "the library that computes; `backend: auto` is short for {kind: auto}"},
 		"backend.kind":    {text: "auto uses the fastest one that works: XLA on CUDA, XLA on the CPU, pure Go", oneOf: backend.Kinds()},

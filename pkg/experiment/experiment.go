@@ -95,6 +95,8 @@ type EvaluateConfig struct {
 	Every       int  `yaml:"every"`       // training steps between two measurements of the test likelihood; 0 = only at the end
 	Projections int  `yaml:"projections"` // number of directions for the sliced Wasserstein distance
 	Figures     bool `yaml:"figures"`     // whether pictures are drawn at the end
+	// Budget is the largest work of the evaluation's chains as a share of the training's, both in gradients of the energy; 0 = no limit.
+	Budget float64 `yaml:"budget,omitempty"`
 }
 
 // Notes tells the user what was left out or assumed when the experiment was read, one line each. Nil if there is nothing to tell.

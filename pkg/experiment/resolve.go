@@ -120,6 +120,9 @@ func (c *Config) Resolve() {
 		fill(c, "buffer.size", &c.Buffer.Size, pick(torch, max(10_000, t.Chains), t.Chains))
 		fill(c, "buffer.reinit", &c.Buffer.Reinit, pick(c.Loss.Negatives() == losses.NegativesPersistent, 0.05, 0))
 		fill(c, "buffer.init", &c.Buffer.Init, pick(c.hasReference() && !torch, "reference", "normal"))
+		if c.Buffer.Init == "uniform" {
+			fill(c, "buffer.range", &c.Buffer.Range, c.startRange())
+		}
 		fill(c, "buffer.warmup", &c.Buffer.Warmup, pick(torch, 100, 0))
 	}
 
@@ -144,6 +147,7 @@ func (c *Config) Resolve() {
 
 	fillSection(c, "averaging", &c.Averaging, c.Averaging.WithDefaults())
 
+	c.fillBudget()
 	fill(c, "evaluate.samples", &c.Evaluate.Samples, 2000)
 	fill(c, "evaluate.scans", &c.Evaluate.Scans, 200)
 	fill(c, "evaluate.measure", &c.Evaluate.Measure, 500)
@@ -241,6 +245,8 @@ func (c *Config) negated() (is, timed bool) {
 	switch {
 	case l.Teaches() == losses.Descent && (l.Prediction == "" || l.Prediction == "velocity"):
 		return true, l.TimeInvariant != nil && !*l.TimeInvariant
+	case c.followsGradient():
+		return true, false
 	case l.NegateVelocity != nil && *l.NegateVelocity:
 		return true, true
 	}
@@ -265,7 +271,7 @@ func (c *Config) usualSampler() string {
 	switch {
 	case c.Model.IsField() && c.scores():
 		return "langevin" // a score has no energy for an accept test
-	case c.Model.IsField():
+	case c.Model.IsField() || c.flowsByDefault():
 		return "flow"
 	case c.Loss.Teaches() == losses.Descent:
 		return "gradient_descent" // the energy has minima at the data, but defines no distribution

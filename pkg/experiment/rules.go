@@ -53,8 +53,8 @@ func (c *Config) unreadKeys() (unread unreadKeys) {
 		{"tempering.gradient_on", c.Tempering.Shards() < 2, "not read with one shard per group, set tempering.split to at least 2 or placement: rung, or leave the key out"},
 		{"tempering.betas tempering.reference tempering.schedule tempering.exchange", c.Tempering.Rungs == 1, oneRung},
 		{"tempering.adapt_every", c.Tempering.Rungs == 1 && sampler.AcceptTarget == nil, oneRung},
-		{"evaluate.measure evaluate.every", c.Model.IsField(), "not read by a vector field, which has no density: leave the key out"},
-		{"evaluate.scans", sampler.IsFlow() || sampler.Settles(), "not read by sampler.kind: " + sampler.Kind + ", which makes each sample by a separate run: leave out scans"},
+		{"evaluate.measure evaluate.every evaluate.budget", c.Model.IsField(), "not read by a vector field, which has no density: leave the key out"},
+		{"evaluate.scans", sampler.IsFlow() && !c.followsGradient() || sampler.Settles(), "not read by sampler.kind: " + sampler.Kind + ", which makes each sample by a separate run: leave out scans"},
 	} {
 		if rule.applies {
 			unread = append(unread, struct{ keys, why string }{rule.keys, rule.why})
@@ -104,7 +104,10 @@ func (c *Config) validateFit() (errs clashes) {
 	}
 	errs.when(c.Loss.LabelDropout > 0 && !c.conditional(), "loss.label_dropout: %g, want a conditional model (model.num_classes), or 0", c.Loss.LabelDropout)
 	errs.when(value(c.Loss.Coupling.WithinClasses) && !c.conditional(), "loss.coupling.within_classes: true, want a conditional model (model.num_classes), or false")
-	_ = errs.when(s.IsFlow() && !field, "sampler.kind: flow draws from a vector field, and model.kind: %s is an energy: use mala, hmc or langevin", c.Model.Kind) ||
+	_ = errs.when(s.IsFlow() && !field && !c.followsGradient(), "sampler.kind: flow draws from a vector field, and model.kind: %s is an energy: use mala, hmc or langevin", c.Model.Kind) ||
+		errs.when(s.IsFlow() && !field && !value(s.NegateVelocity), "sampler.negate_velocity: false, and the flow of an energy is −∇E: leave it out") ||
+		errs.when(s.IsFlow() && !field && c.tempered(), "sampler.kind: flow has no distribution to temper, use tempering.rungs: 1, or mala, hmc or langevin") ||
+		errs.when(c.tempered() && s.NoiseStd != nil, "sampler.noise_std: on a ladder β is the temperature, leave it out, or use loss.kind: %s", plainPCD) ||
 		errs.when(field && s.Adjusted(), "sampler.kind: %s needs an energy for its test, and model.kind: %s is a vector field: use flow, or model.energy: dot", s.Kind, c.Model.Kind) ||
 		errs.when(s.IsFlow() && c.scores(), "sampler.kind: flow follows a velocity, and loss.kind: %s teaches the gradient of an energy: use langevin", loss) ||
 		errs.when(field && !s.IsFlow() && !c.gradient(), "sampler.kind: %s follows the gradient of an energy, but loss.kind: %s does not teach one: use flow", s.Kind, loss) ||
@@ -165,7 +168,7 @@ func (c *Config) validateStates() (errs clashes) {
 	errs.when(c.Loss.DataNoise == losses.AutoNoise, "loss.data_noise: auto chooses between real numbers, want 0 under %s", under)
 	errs.when(c.Loss.DataNoise > 0, "loss.data_noise: %g makes real numbers of whole ones, want 0 under %s", c.Loss.DataNoise, under)
 	errs.when(c.Loss.Compat == "torchebm", "loss.compat: torchebm has real numbers, leave it out under %s", under)
-	errs.when(c.hasBuffer() && c.Buffer.Init == "normal", "buffer.init: normal under %s, want reference or data", under)
+	errs.when(c.hasBuffer() && (c.Buffer.Init == "normal" || c.Buffer.Init == "uniform"), "buffer.init: %s under %s, want reference or data", c.Buffer.Init, under)
 	for i, v := range c.Buffer.Point {
 		errs.when(v != 0 && v != 1, "buffer.point: number %d is %g, want 0 or 1", i+1, v)
 	}

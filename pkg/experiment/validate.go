@@ -193,5 +193,8 @@ func (c EvaluateConfig) Validate() error {
 			errs = append(errs, fmt.Errorf("%s: %d, want %d to %d", k.key, k.value, k.lo, k.hi))
 		}
 	}
+	if !(c.Budget >= 0 && c.Budget <= math.MaxFloat64) {
+		errs = append(errs, fmt.Errorf("budget: %g, want a share of the training's work, or 0 for no limit", c.Budget))
+	}
 	return errors.Join(errs...)
 }

@@ -197,7 +197,7 @@ func sectionEntries() (out []entry, err error) {
 			out = append(out, entry{name: section, doc: sentence(k.Doc), example: sectionExamples[section]})
 		}
 	}
-	return out, nil
+	return append(out, shortRun), nil
 }
 
 // ownPages are the sections that have separate pages.

@@ -67,6 +67,7 @@ var columnTable = []Column{
 	{Key: "energy_correlation", Title: "correlation of energies", By: "rung", Only: onlyDetail, About: "Between a chain's energy before and after the sampler's steps: near 1 the sampler explores little."},
 	{Key: "drift_ess", Title: "chains that still count", Unit: "share", By: "rung", Only: onlyDetail, About: "Effective share of a rung's chains after the parameters have moved. Below 0.9 the chains cannot follow."},
 	{Key: "steps_per_second", Title: "steps a second", Only: onlyDetail, About: "Since the record before."},
+	{Key: "diverged", Title: "the training has diverged", Only: onlyDetail, About: "1 while the loss is 10,000 times as large as in the first record, or below −10⁹, with chains −10⁶. Four records in a row beyond ±10⁹ end the training."},
 	{Key: "collapsed", Title: "the model has collapsed", Only: onlyDetail, About: "1 while the gradient is gone, and no weight moves."},
 	{Key: "dead_swaps", Title: "rungs that do not swap", Only: onlyDetail, About: "1 while some pair of neighbours swaps less than once in 200 tries."},
 	{Key: "frozen_chains", Title: "chains that do not move", Only: onlyDetail, About: "1 while the chains of some rung do not move."},

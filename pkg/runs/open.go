@@ -141,7 +141,7 @@ func (r *Run) evaluate(ctx context.Context, parts *evaluation.Parts) (*evaluatio
 		return nil, err
 	}
 	if records, err := runlog.ReadMetrics(r.Dir); err == nil { // a folder may have only cuts
-		r.Parts.Trouble(ev, evaluation.NewWatch(records).Lasting())
+		r.Parts.Trouble(ev, evaluation.NewWatchOf(r.Parts.Config, records).Lasting())
 		if info, err := runlog.ReadRunInfo(r.Dir); err == nil && !info.Finished.IsZero() { // without run.json, the weights are those of the last cut
 			loop := &training.Loop{Config: r.Parts.Config, Before: records}
 			loop.Begin()
@@ -222,7 +222,8 @@ func (r *Run) Figure(ctx context.Context, kind string) (*plots.Figure, error) {
 // shown returns at most n samples for a figure.
 func (r *Run) shown(ctx context.Context, n int) (*evaluation.Samples, error) {
 	e := r.Parts.Config.Evaluate
-	return r.Samples(ctx, evaluation.DrawOptions{Samples: min(e.Samples, n), Burn: e.Scans, Gap: max(1, e.Scans/10)})
+	burn, _ := r.Parts.ChainScans(r.Trainer.Step())
+	return r.Samples(ctx, evaluation.DrawOptions{Samples: min(e.Samples, n), Burn: burn, Gap: max(1, e.Scans/10)})
 }
 
 // SaveFigure writes a figure as png, svg or pdf, as format says. The file's ending does not matter.

@@ -67,7 +67,7 @@ var ErrNoGradient = errors.New("step 1: the gradient of the loss is exactly 0, a
 
 // Begin evaluates the records of earlier steps. Run calls it if the caller has not.
 func (l *Loop) Begin() {
-	l.watch, l.early, l.began = evaluation.NewWatch(l.Before), earlyStop{most: l.Config.Train.Patience}, time.Now()
+	l.watch, l.early, l.began = evaluation.NewWatchOf(l.Config, l.Before), earlyStop{most: l.Config.Train.Patience}, time.Now()
 	for _, rec := range l.Before {
 		l.early.see(rec)
 	}
@@ -100,7 +100,7 @@ func (l *Loop) Stopped() string {
 }
 
 // Run makes the remaining steps: each is a call of the learner's TrainStep, after which the hooks that are due are called. It ends after the
-// last step, when train.patience stops the training, or when a step or a hook returns an error.
+// last step, when train.patience stops the training, with an [*evaluation.DivergedError], or when a step or a hook returns an error.
 func (l *Loop) Run(ctx context.Context) error {
 	if l.watch == nil {
 		l.Begin()
@@ -212,7 +212,7 @@ func (l *Loop) record(ctx context.Context, recorder *Recorder, report engine.Rep
 	if chains != nil {
 		chains.ResetPairs()
 	}
-	return nil
+	return l.watch.Hopeless()
 }
 
 // tell sends a line of text to people, and a note to programs.

@@ -17,6 +17,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/cuts"
 	"github.com/kelvin-ebm/kelvin/pkg/dashboard"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/replica"
 	"github.com/kelvin-ebm/kelvin/pkg/training"
 	"github.com/kelvin-ebm/kelvin/pkg/transport"
@@ -240,7 +241,7 @@ func (d *driver) conclude(lead context.Context, err error) (goesOn bool) {
 		d.say(lead, ledger.Failed, nonFinite.Error())
 	case broken:
 		d.say(lead, ledger.Failed, replica.Error())
-	case errors.Is(err, errSpec), errors.Is(err, training.ErrNoGradient):
+	case errors.Is(err, errSpec), errors.Is(err, training.ErrNoGradient), errors.As(err, new(*evaluation.DivergedError)):
 		d.say(lead, ledger.Failed, err.Error())
 	default:
 		d.retry = true

@@ -90,7 +90,7 @@ var (
 	trips        = describe("round_trips_total", "Round trips of walkers.", "experiment")
 	loss         = describe("loss", "Loss at the last record.", "experiment")
 	lossTrend    = describe("loss_trend", "Mean loss of the last 10 records, minus that of the 10 before.", "experiment")
-	trouble      = describe("trouble", "1 while a training shows that it has gone wrong, by what is seen: collapsed, dead_swaps, frozen_chains, chains_astray.", "experiment", "kind")
+	trouble      = describe("trouble", "1 while a training shows that it has gone wrong, by what is seen: diverged, collapsed, dead_swaps, frozen_chains, chains_astray.", "experiment", "kind")
 	certificate  = describe("certificate_expiry_timestamp_seconds", "When the certificate of this coordinator expires.")
 	bufferFill   = describe("buffer_fill", "Part of the replay buffer's columns that were ever drawn.", "experiment")
 )

@@ -1,0 +1,81 @@
+package experiment
+
+import (
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// This file has the settings for sampling and evaluating a trained model.
+
+const energyMatching = "energy_matching"
+
+// followsGradient reports whether the loss trains −∇E to carry noise to data, so that a flow can sample the energy.
+func (c *Config) followsGradient() bool { return c.Loss.Kind == energyMatching && !c.Model.IsField() }
+
+// flowsByDefault reports whether such an energy is sampled by its flow. Keys of chains or of a ladder ask for chains instead.
+func (c *Config) flowsByDefault() bool {
+	flow := c.Sampler
+	flow.Kind, flow.NegateVelocity = "flow", new(true)
+	return c.followsGradient() && !c.tempered() && flow.WithDefaults().Validate() == nil
+}
+
+// usualBudget is the default of evaluate.budget.
+const usualBudget = 0.5
+
+// fillBudget limits the work of an evaluation, unless the experiment chooses its lengths. Runs of earlier versions have no limit.
+func (c *Config) fillBudget() {
+	e := &c.Evaluate
+	fill(c, "evaluate.budget", &e.Budget, pick(c.Model.IsField() || c.isSet("evaluate.scans", e.Scans) || c.isSet("evaluate.measure", e.Measure), 0, usualBudget))
+}
+
+// startRange is the default of buffer.range.
+func (c *Config) startRange() []float64 {
+	for _, bounds := range [][]float64{c.Sampler.Box, c.Sampler.Clamp} {
+		if len(bounds) == 2 {
+			return slices.Clone(bounds)
+		}
+	}
+	return []float64{-1, 1}
+}
+
+// ForSampling returns the experiment of a trained model with overrides, "sampler.steps=60", of the keys that only say how it is sampled and
+// evaluated: those of sampler and evaluate, tempering.chains, and the starts of chains in buffer. The result is not for training.
+func (c *Config) ForSampling(sets []string) (*Config, error) {
+	var others []string
+	chains := c.Tempering.Chains
+	for _, set := range sets {
+		key, value, _ := strings.Cut(set, "=")
+		key = strings.TrimSpace(key)
+		section, _, _ := strings.Cut(key, ".")
+		switch {
+		case key == "tempering.chains": // the batch, the buffer and the shards of the training do not limit it
+			var err error
+			if chains, err = strconv.Atoi(strings.TrimSpace(value)); err != nil || chains < 1 {
+				return nil, fmt.Errorf("tempering.chains: %s, want a whole number of at least 1", value)
+			}
+			if s := c.Sampler; c.Model.IsField() || s.IsFlow() || s.Settles() {
+				return nil, fmt.Errorf("tempering.chains: sampler.kind: %s makes each sample by a separate run: leave it out", s.Kind)
+			}
+		case section == "sampler" || section == "evaluate" || slices.Contains([]string{"buffer.init", "buffer.range", "buffer.point"}, key):
+			others = append(others, set)
+		default:
+			return nil, fmt.Errorf("--set %s: %s belongs to the training, want a key of sampler or evaluate, tempering.chains, or buffer.init, range or point", set, key)
+		}
+	}
+	text, err := Marshal(c)
+	if err != nil {
+		return nil, err
+	}
+	changed, err := Parse(filepath.Join(c.Dir, "experiment.yaml"), text, others)
+	if err != nil {
+		return nil, err
+	}
+	changed.Files = c.Files
+	if chains != c.Tempering.Chains {
+		changed.Tempering.Chains, changed.Tempering.Split, changed.Buffer.Size = chains, 1, chains
+	}
+	return changed, nil
+}
