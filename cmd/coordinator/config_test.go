@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -34,13 +35,19 @@ func TestCommandsOfTheDocsRun(t *testing.T) {
 			for _, w := range word.FindAllString(rest, -1) {
 				args = append(args, strings.Trim(w, "'"))
 			}
+			small := []string{"--samples", "32", "--burn", "2", "--chains", "16", "--backend", "go", "--out", filepath.Join(t.TempDir(), "x.npz")}
+			for flag := range slices.Chunk(small, 2) { // instead of the page's own values
+				if at := slices.Index(args, flag[0]); at >= 0 {
+					args = slices.Delete(args, at, at+2)
+				}
+			}
 			ran++
 			t.Run(rest, func(t *testing.T) {
 				var output bytes.Buffer
 				root := newRootCommand()
 				root.SetOut(&output)
 				root.SetErr(&output)
-				root.SetArgs(append(args, "--samples", "32", "--burn", "2", "--chains", "16", "--backend", "go", "--out", filepath.Join(t.TempDir(), "x.npz")))
+				root.SetArgs(append(args, small...))
 				if err := root.ExecuteContext(t.Context()); err != nil {
 					t.Errorf("%s: %v\n%s", filepath.Base(file), err, output.String())
 				}

@@ -22,12 +22,17 @@ func newEvaluateCommand() *cobra.Command {
 		Long: `Evaluate a trained model on held-out data. The results are: the test likelihood, by quadrature in one or two dimensions and
 with log Z from a ladder in others; whether the ladder mixes; the maximum mean discrepancy and the sliced Wasserstein
 distance between samples and test set; and the coverage of known modes. Ctrl-C while log Z is measured shows the results so far;
-the exit code is then 130.`,
-		Example: "  coordinator evaluate --run runs/two-moons -o json",
-		Args:    noArgs,
+the exit code is then 130.
+
+Unless the experiment sets its lengths, an evaluation does at most half the work of the training, counted in gradients.
+--scans, --measure, --samples and --chains make it shorter or longer, with any ladder; --budget 0 only removes the limit.`,
+		Example: `  coordinator evaluate --run runs/two-moons -o json
+  coordinator evaluate --run runs/two-moons --scans 50 --measure 100 --samples 500`,
+		Args: noArgs,
 	}
 	cmd.Flags().StringVar(&dir, "run", "", "the run's folder")
 	cmd.Flags().StringVar(&path, "path", "", "trajectory: draw the samples, and measure log Z, along earlier models of the training instead of the run's ladder")
+	addLengthFlags(cmd)
 	addOutputFlag(cmd, &output, "table", "table", "json")
 	b.add(cmd)
 	b.addParams(cmd, "instead of the run's")
@@ -44,11 +49,15 @@ the exit code is then 130.`,
 			return err
 		}
 		defer func() { err = errors.Join(err, run.Close()) }()
+		shown, err := withOverrides(cmd, run, lengthKeys)
+		if err != nil {
+			return err
+		}
 		feed := heard(cmd).feed
 		feed.Phase(runlog.PhaseEvaluate, 0, 0)
-		evaluate := run.Evaluate
+		evaluate := shown.Evaluate
 		if path != "" {
-			evaluate = run.EvaluateAlong
+			evaluate = shown.EvaluateAlong
 		}
 		ev, fault := evaluate(cmd.Context())
 		if ev == nil {

@@ -15,13 +15,14 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 )
 
 // Codes of errors that do not come from coordinators, in addition to those of package api.
 const (
 	codeInterrupted api.Code = "interrupted" // by a signal, or because the parent ended; the text says what was saved
-	codeDiverged    api.Code = "diverged"    // a training had numbers that are not finite
+	codeDiverged    api.Code = "diverged"    // a training had numbers that are not finite, or a loss without bound
 )
 
 // failure is one error for programs: a line of --errors json.
@@ -87,6 +88,7 @@ func codeOf(err error) api.Code {
 	_, misfit := errors.AsType[*experiment.Misfit](err)
 	_, file := errors.AsType[*datasets.FileError](err)
 	_, diverged := errors.AsType[*engine.NonFiniteError](err)
+	_, hopeless := errors.AsType[*evaluation.DivergedError](err)
 	switch exitCode(err) {
 	case exitUsage:
 		return api.Invalid
@@ -106,7 +108,7 @@ func codeOf(err error) api.Code {
 	switch {
 	case misfit, file:
 		return api.Invalid
-	case diverged:
+	case diverged, hopeless:
 		return codeDiverged
 	case errors.Is(err, fs.ErrNotExist):
 		return api.NotFound

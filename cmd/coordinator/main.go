@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/flagonce"
 	_ "github.com/kelvin-ebm/kelvin/pkg/backend/hugepages"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
@@ -70,9 +71,19 @@ To start: ` + "`coordinator demo`" + ` trains an example to look at, and ` + "`c
 	}
 	fitHelp(root)
 	helpWithoutCommand(root)
+	refuseRepeatedFlags(root)
 	root.SetHelpCommandGroupID("machine")
 	root.SetCompletionCommandGroupID("machine")
 	return root
+}
+
+// refuseRepeatedFlags makes a second value for a flag a usage error, in a command and all below it.
+func refuseRepeatedFlags(cmd *cobra.Command) {
+	flagonce.Guard(cmd.Flags())
+	flagonce.Guard(cmd.PersistentFlags())
+	for _, sub := range cmd.Commands() {
+		refuseRepeatedFlags(sub)
+	}
 }
 
 // helpWithoutCommand makes commands with subcommands show these if none is given. An unknown subcommand is a usage error with exit code 2.

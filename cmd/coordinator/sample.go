@@ -52,6 +52,10 @@ estimates.
 A verdict says whether the chains have mixed: R̂ must be below 1.01 for every statistic. For an analytic energy, the samples
 are also compared with the known mean, variance and log Z.
 
+With --run, --chains, --sampler, --steps, --step-size, --noise-scale and --set sampler.key=value replace the settings of the
+experiment for these samples. A short-run model, trained by Langevin chains with little noise, is sampled as it was trained:
+every sample is the end of a new chain with as many scans as those of the training had on average, or --burn.
+
 Descents and annealed chains end at some place, so every sample is the end of its own chain with --steps steps; --chains,
 --burn and --gap have no effect.
 
@@ -140,9 +144,9 @@ Metropolis test and with large steps: try --sampler langevin --step-size 0.05.`,
 			if err != nil {
 				return err
 			}
-			own := slices.DeleteFunc(slices.Clone(ladderFlagNames), func(name string) bool { return name == "path" })
-			if err := refuse("works only with --energy and --model; a run has its own sampler, see its experiment.yaml",
-				append(append([]string{"thin", "diagnostics", "beta", "output"}, own...), energyFlagNames...)...); err != nil {
+			own := slices.DeleteFunc(slices.Clone(ladderFlagNames), func(name string) bool { return name == "path" || name == "chains" })
+			if err := refuse("works only with --energy and --model; a run has its own model and ladder, see its experiment.yaml",
+				append([]string{"thin", "diagnostics", "beta", "output", "dim"}, own...)...); err != nil {
 				return err
 			}
 			if err := refuse("works only with --energy; `coordinator tempering` tunes and checks the ladder of a run", "tune", "check-serial"); err != nil {
@@ -211,12 +215,23 @@ const ladderOfModel, burnOfModel, scansOfModel, beyondSamples = 8, 500, 2500, 4
 
 func sampleRun(cmd *cobra.Command, dir, out, temperingOut string, o local.DrawOptions, along bool, stop *stopFlags, show runlog.ProgressOptions, to figureFile, b backendFlags) (err error) {
 	b.withoutRows = to.path == "" // a figure compares the samples with held-out rows
-	run, err := openRun(cmd, dir, b)
+	opened, err := openRun(cmd, dir, b)
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, run.Close()) }()
+	defer func() { err = errors.Join(err, opened.Close()) }()
+	run, err := withOverrides(cmd, opened, samplingKeys)
+	if err != nil {
+		return err
+	}
 	cfg := run.Parts.Config
+	burn, separate := run.Parts.ChainScans(run.Trainer.Step())
+	if (separate || cfg.Flagged("evaluate.scans")) && !cmd.Flags().Changed("burn") {
+		o.Burn = burn
+	}
+	if separate && cmd.Flags().Changed("gap") {
+		return usageErrorf("--gap: %s is a short-run model, whose samples each have their own chain of --burn scans: leave it out", dir)
+	}
 	for _, name := range []string{"burn", "gap"} {
 		if cmd.Flags().Changed(name) && cfg.Sampler.IsFlow() {
 			return usageErrorf("--%s: works only with chains, and %s is sampled by a flow", name, dir)

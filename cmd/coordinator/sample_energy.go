@@ -38,10 +38,10 @@ func (e *energyFlags) add(cmd *cobra.Command) {
 	f.StringVar(&e.model, "model", "", modelUse)
 	f.StringArrayVar(&e.sets, "set", nil, "a parameter of the energy, `key=value`, what a file leaves open, such as states=spins, or one of the sampler, sampler.key=value; may be given several times")
 	f.IntVar(&e.dim, "dim", 0, "coordinates of a state, if the energy leaves it open (default 2)")
-	f.StringVar(&e.sampler, "sampler", "mala", strings.Join(samplers.KernelNames(), ", ")+", with --energy")
-	f.IntVar(&e.steps, "steps", 0, "chain steps per scan, or of a descent or an annealing, with --energy (default 10, or the sampler's)")
-	f.StringVar(&e.stepSize, "step-size", "", "step size of the target rung, a number or a schedule, with --energy (default 0.01, or the sampler's)")
-	f.StringVar(&e.noiseScale, "noise-scale", "", "noise scale of the Langevin kinds, a number or a schedule, with --energy (default 1)")
+	f.StringVar(&e.sampler, "sampler", "mala", strings.Join(samplers.KernelNames(), ", ")+"; with --run the experiment's unless it is given")
+	f.IntVar(&e.steps, "steps", 0, "chain steps per scan, or of a descent or an annealing (default 10, or the sampler's or the run's)")
+	f.StringVar(&e.stepSize, "step-size", "", "step size of the target rung, a number or a schedule (default 0.01, or the sampler's or the run's)")
+	f.StringVar(&e.noiseScale, "noise-scale", "", "noise scale of the Langevin kinds, a number or a schedule (default 1, or the run's)")
 }
 
 // overrides separates the settings of the energy from those of the sampler, and adds the flags to the latter.

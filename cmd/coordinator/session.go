@@ -273,6 +273,7 @@ func (s *session) answer(ctx context.Context, r request) (a answer) {
 		return fail(err)
 	}
 	cmd := call.command()
+	refuseRepeatedFlags(cmd)
 	var out, events bytes.Buffer
 	cmd.SetArgs(slices.Concat(s.fixed, call.flags, args))
 	cmd.SetOut(&out)

@@ -18,6 +18,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/flagonce"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	_ "github.com/kelvin-ebm/kelvin/pkg/backend/hugepages"
 	"github.com/kelvin-ebm/kelvin/pkg/certs"
@@ -113,6 +114,7 @@ and 43 would another attempt fail again.`,
 	f.BoolVar(&o.noInstall, "no-install", false, "never download the XLA plugin (also KELVIN_NO_INSTALL=1)")
 	f.StringVar(&o.logFormat, "log", "auto", "text, json or auto, which is text at a terminal")
 	f.StringVar(&o.logLevel, "log-level", "info", "debug, info, warn or error")
+	flagonce.Guard(f)
 	return cmd
 }
 

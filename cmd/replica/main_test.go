@@ -60,6 +60,14 @@ func TestFaultsOfTheCommandLine(t *testing.T) {
 	}
 }
 
+func TestReplicaRefusesAFlagGivenTwice(t *testing.T) {
+	cmd := newCommand()
+	cmd.SetArgs([]string{"--id", "a", "--id", "b"})
+	if err := cmd.ExecuteContext(t.Context()); !errors.Is(err, replica.ErrConfig) || !strings.Contains(err.Error(), `given twice, first as "a"`) {
+		t.Errorf("%v, want both values", err)
+	}
+}
+
 func TestReplicaSaysWhichLogFormatsThereAre(t *testing.T) {
 	t.Setenv(api.TokenVariable, "secret")
 	cmd := newCommand()
