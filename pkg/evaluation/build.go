@@ -47,6 +47,9 @@ type Parts struct {
 	kept     func() ([]checkpoint.Tensor, error)
 	rowsNote string // for rows that agree with the facts of an earlier version; "" if there is nothing to say
 
+	trained *experiment.Config // of the training, if Config has overrides, see With; else nil
+	lengths lengths
+
 	past    []PastModel                          // earlier models that an evaluation uses as a ladder; nil for the ladder of the experiment
 	fitted  *models.Gaussian                     // fitted to the training rows, with their width; nil until gaussian is called
 	batches interface{ Indices(step int) []int } // depends only on the step

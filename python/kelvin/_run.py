@@ -107,11 +107,14 @@ class Run:
             raise ValueError(f"scans: {scans} with quick, which runs no chains: leave one of the two out")
         if quick:
             return self._draw(fields)[0]
-        if scans is None and os.path.exists(self._path("evaluation.json")) and self.evaluation.get("nll_noise"):
-            samples, found = self._draw(fields)  # the program measures as long as the evaluation did
+        if os.path.exists(self._path("evaluation.json")) and self.evaluation.get("nll_noise"):  # by default as long as the evaluation
+            if scans is not None:
+                trial = self._draw({**fields, "burn": 0, "gap": 1})[0].trajectory
+                fields["gap"] = math.ceil(scans / (1 if trial is None else trial.shape[1]))
+            samples, found = self._draw(fields)
             _checks.sampling(found, longer="set scans")
             return samples
-        samples, found = self._draw(fields if scans is None else {**fields, "gap": _GAP})
+        samples, found = self._draw(fields)
         if scans is None and (found.get("log_z") or found.get("log_z_doubt")) and _checks.too_short(found.get("verdict")):
             scans = _SCANS
         # The program ends when it has n rows, so the gap between the rows of a chain sets the length. Only a draw shows their number.
