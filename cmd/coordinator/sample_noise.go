@@ -21,9 +21,6 @@ func suitNoise(cmd *cobra.Command, parts *local.Parts, dir string, o *local.Draw
 		}
 		return nil
 	}
-	if f.Changed("path") {
-		return usageErrorf("--path: the rungs of %s are noise levels, leave it out", dir)
-	}
 	for _, name := range slices.Concat(stopFlagNames, []string{"burn", "gap", "trajectory", "tempering-out", "chains", "sampler", "steps", "step-size", "noise-scale"}) {
 		if o.Quick && f.Changed(name) {
 			return usageErrorf("--%s: is about chains, and --quick runs none: leave one of the two out", name)

@@ -54,7 +54,11 @@ func (p *Parts) stepGradients() float64 {
 	if s.IsFlow() { // log Z is measured with the default sampler
 		s = exactSampler(s)
 	}
-	return float64(s.Steps * max(1, s.LeapfrogSteps))
+	n := s.Steps * max(1, s.LeapfrogSteps)
+	if p.noisy() != nil { // a swap evaluates its candidate
+		n++
+	}
+	return float64(n)
 }
 
 // trainingGradients estimates the work of one group in a number of training steps. The gradient of a loss for the weights counts 1.5 for a
@@ -63,6 +67,9 @@ func (p *Parts) trainingGradients(steps int) float64 {
 	c := p.Config
 	if !c.Loss.Chains() {
 		return float64(steps) * 3 * float64(c.Train.Batch)
+	}
+	if from, times := c.SlowerFrom(); times > 0 {
+		return 3 * float64(c.Train.Batch) * (float64(min(steps, from)) + times*float64(max(0, steps-from)))
 	}
 	t := c.Tempering
 	return float64(steps) * (float64(t.Scans*t.Rungs*t.Chains)*p.stepGradients() + 1.5*float64(c.Train.Batch+t.Chains))
@@ -76,7 +83,7 @@ func (p *Parts) evaluationGradients(steps int) float64 {
 	if p.sites != nil && rungs == 1 {
 		chains = max(chains, min(e.Samples, mostChains))
 	}
-	drawing := (e.Samples + chains - 1) / chains * max(1, e.Scans/10)
+	drawing := (e.Samples + chains - 1) / chains * p.UsualDraw(e.Samples).Gap
 	logZ := e.Measure > 0 && !p.integrable() && (p.withoutDensity() == "" || p.lengths.asked) && !p.NoLaw
 	scans := 0 // of single chains
 	switch burn, separate := p.ChainScans(steps); {

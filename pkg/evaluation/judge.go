@@ -192,7 +192,7 @@ func (p *Parts) advise(ev *Evaluation) (out []string) {
 			text += fmt.Sprintf(" (NLL %.3f, and %.3f on training rows)", *ev.NLL, *ev.TrainNLL)
 		}
 		remedy := ev.moreNoise(c.Loss.DataNoise)
-		if p.sites != nil { // noise is not possible for discrete states
+		if p.sites != nil || p.noisy() != nil { // discrete states can have no noise, and noise levels have their own key
 			remedy = regularising(c)
 		}
 		out = append(out, text+fmt.Sprintf("; use more rows than %d, fewer steps than %d (evaluate.every shows where the test likelihood turns), smaller layers, or %s.",

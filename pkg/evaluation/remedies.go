@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
 // This file has the settings that advice recommends. None of them is set already, and the experiment accepts each. A nil experiment is one
@@ -35,6 +36,14 @@ func more(key string, now float64, example string) string {
 	return fmt.Sprintf("a larger %s than %g", key, now)
 }
 
+// smoothing returns the remedy for a density that is too sharp.
+func smoothing(c *experiment.Config) string {
+	if c.Tempering.Path == tempering.PathNoise {
+		return more("tempering.sigma_min", c.Tempering.SigmaMin, "")
+	}
+	return more("loss.data_noise", c.Loss.DataNoise, "")
+}
+
 func realStates(c *experiment.Config) bool { return c.Data.StateKind() == "real" }
 
 // confining returns the remedies for chains or samples that leave the data.
@@ -51,6 +60,8 @@ func confining(c *experiment.Config) remedies {
 			r.when(true, "a shorter sampler.duration than %g", *s.Duration)
 		}
 		return r
+	case c.Tempering.Path == tempering.PathNoise:
+		return append(r, "more train.steps")
 	case c.Loss.Kind == "energy_matching":
 		return remedies{"sampler.kind: flow, which follows the paths that the loss trains"}
 	}
@@ -68,7 +79,7 @@ func unfreezing(c *experiment.Config) remedies {
 		return r
 	}
 	r.when(c.Sampler.StepSize.Kind != "", "a smaller sampler.step_size")
-	r.when(realStates(c), "%s, without which the density grows very narrow where the data are constant", more("loss.data_noise", c.Loss.DataNoise, ""))
+	r.when(realStates(c), "%s, without which the density grows very narrow where the data are constant", smoothing(c))
 	return r
 }
 
@@ -83,7 +94,7 @@ func stabilising(c *experiment.Config, rate float64) remedies {
 		r.when(c.Loss.Takes("energy_penalty"), "%s", more("loss.energy_penalty", c.Loss.EnergyPenalty, ", such as 0.1"))
 		r.when(true, "more sampler.steps than %d", c.Sampler.Steps)
 	}
-	r.when(!c.Loss.Chains() && realStates(c), "%s", more("loss.data_noise", c.Loss.DataNoise, ""))
+	r.when(!c.Loss.Chains() && realStates(c), "%s", smoothing(c))
 	return r
 }
 
@@ -91,7 +102,7 @@ func stabilising(c *experiment.Config, rate float64) remedies {
 func regularising(c *experiment.Config) string {
 	switch {
 	case realStates(c):
-		return more("loss.data_noise", c.Loss.DataNoise, "")
+		return smoothing(c)
 	case c.Train.Patience == 0:
 		return "train.patience"
 	}

@@ -178,9 +178,9 @@ func (c *Config) fillPhases(steps int) {
 	// The average covers the last fifth of the contrastive phase.
 	contrast := pick(steps > from, steps-from, steps/4)
 	fill(c, "optimizer.ema", &c.Optimizer.EMA, 1-1/float64(max(2, contrast/5)))
-	// A scan of the evaluation takes a sixth of a contrastive step, and may take up to four times evaluate.measure of them.
+	// Together a quarter of the training's work. On MNIST, 16 ladders need some 5,000 scans for an R̂ below 1.01.
 	fill(c, "evaluate.scans", &c.Evaluate.Scans, max(10, steps/12))
-	fill(c, "evaluate.measure", &c.Evaluate.Measure, max(10, steps/4))
+	fill(c, "evaluate.measure", &c.Evaluate.Measure, max(10, steps/2))
 }
 
 // usualTrapezoid is the default learning rate of the path noise, without its phases.
@@ -204,7 +204,6 @@ func (c *Config) validateNoise() (errs clashes) {
 	errs.when(!c.Model.TakesNoise() && !c.Model.FromFile(), "model.kind: %s takes no noise level, want noise_mlp, unet, onnx or jax %s, or leave it out", c.Model.Kind, under)
 	errs.when(c.Model.FromFile() && c.Model.Base != "none", "model.base: %s %s, want none: the file's E(x, sigma) must confine the states itself", c.Model.Base, under)
 	errs.when(!s.OnNoiseLevels(), "sampler.kind: %s %s, want mala, hmc or langevin, without box, clamp, slices and mass: adapt", s.Kind, under)
-	errs.when(c.Tempering.ReferenceScale != (tempering.Config{}).WithDefaults().ReferenceScale, "tempering.reference_scale: %g, leave it out %s: tempering.sigma_max sets the width of the reference", c.Tempering.ReferenceScale, under)
 	errs.when(c.Buffer.Size > c.Tempering.Chains, "buffer.size: %d, want tempering.chains, %d, %s, which learns from all chains in every step", c.Buffer.Size, c.Tempering.Chains, under)
 	errs.when(c.Buffer.Reinit > 0, "buffer.reinit: %g, want 0 %s: new chains come from the reference", c.Buffer.Reinit, under)
 	errs.when(value(c.Data.Standardise) && slices.Contains([]string{"idx", "images"}, c.Data.Dataset),
@@ -213,14 +212,14 @@ func (c *Config) validateNoise() (errs clashes) {
 }
 
 // SlowerFrom returns the first step of the contrastive phase on the path noise, and how many times as long as a step of score matching its
-// steps take, by a count of passes through the network. Both are 0 if all steps are alike.
+// steps take, by a count of passes through the network. Both are 0 on other paths.
 func (c *Config) SlowerFrom() (step int, times float64) {
-	if !c.onNoise() || value(c.Loss.ContrastFrom) == 0 {
+	if !c.onNoise() {
 		return 0, 0
 	}
 	const gradient, learning, matching = 2, 3, 6 // in forward passes: ∇ₓE, ∇_θ E, and ∇_θ of a function of ∇ₓE
 	t := c.Tempering
 	rows, gradients := t.Rungs*t.Chains, c.Sampler.Steps*max(1, c.Sampler.LeapfrogSteps)+pick(t.NoSwaps, 0, 1)
 	contrast := 2*learning*(rows-t.Chains) + gradient*rows*(1+t.Scans*gradients)
-	return *c.Loss.ContrastFrom, 1 + float64(contrast)/float64(matching*c.Train.Batch)
+	return value(c.Loss.ContrastFrom), 1 + float64(contrast)/float64(matching*c.Train.Batch)
 }

@@ -141,6 +141,9 @@ func (r *Round) otherStarts() []diagnosis {
 	if e.Places == FromData {
 		cure = "sample along past models (--path trajectory)"
 	}
+	if r.Path == PathNoise {
+		cure = "train with more train.steps, or a larger tempering.sigma_min"
+	}
 	if !e.Apart {
 		return []diagnosis{{"bad", fmt.Sprintf("the ladder misses a part of the distribution: about %s of it should be at another minimum of the energy, and %s of the samples are",
 			percent(e.Expected), percent(e.Found)), cure}}
