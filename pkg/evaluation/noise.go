@@ -114,14 +114,14 @@ func (p *Parts) drawNoise(ctx context.Context, b *backend.Backend, w taught, o D
 	return out, err
 }
 
-// UsualDraw returns the default burn-in and gap for n samples. On noise levels, the states of a ladder are about one restart apart, and
-// few samples are spread over enough scans for a verdict.
+// UsualDraw returns the default burn-in and gap for n samples. On noise levels, the samples of a ladder are about as many scans apart
+// as it has rungs, which is of the order of the time between two restarts, and few samples are spread over enough scans for a verdict.
 func (p *Parts) UsualDraw(n int) DrawOptions {
 	e, t := p.Config.Evaluate, p.Config.Tempering
 	o := DrawOptions{Samples: n, Burn: e.Scans, Gap: max(1, e.Scans/10)}
 	if p.noisy() != nil {
 		each := (n + t.Chains - 1) / t.Chains
-		o.Gap = max(min(2*t.Rungs, e.Scans/10), (e.Measure+each-1)/each, 1)
+		o.Gap = max(min(t.Rungs, e.Scans/10), (e.Measure+each-1)/each, 1)
 	}
 	return o
 }

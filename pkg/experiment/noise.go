@@ -138,6 +138,7 @@ func (c *Config) fillNoise() {
 	fill(c, "optimizer.beta1", &o.Beta1, 0.9)
 	fill(c, "optimizer.beta2", &o.Beta2, 0.99)
 	fill(c, "optimizer.clip_norm", &o.ClipNorm, math.Round(100*root/14))
+	c.fillBudget() // before the lengths have defaults
 	fill(c, "evaluate.samples", &c.Evaluate.Samples, 1000)
 	if c.Train.Steps > 0 {
 		c.fillPhases(c.Train.Steps)
