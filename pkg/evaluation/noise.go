@@ -115,7 +115,7 @@ func (p *Parts) drawNoise(ctx context.Context, b *backend.Backend, w taught, o D
 }
 
 // UsualDraw returns the default burn-in and gap for n samples. On noise levels, the samples of a ladder are about as many scans apart
-// as it has rungs, which is of the order of the time between two restarts, and few samples are spread over enough scans for a verdict.
+// as it has rungs, which is of the order of the time between two restarts. Few samples are spread over enough scans for a verdict.
 func (p *Parts) UsualDraw(n int) DrawOptions {
 	e, t := p.Config.Evaluate, p.Config.Tempering
 	o := DrawOptions{Samples: n, Burn: e.Scans, Gap: max(1, e.Scans/10)}

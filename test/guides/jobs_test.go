@@ -16,7 +16,7 @@ func TestGuidesByJob(t *testing.T) {
 	long(t, "docs/howto/anomalies.md, images.md, own-energy.md and energy-files.md as they stand")
 	for page, makes := range map[string][]string{
 		"howto/anomalies.md":    {"scores.csv", "energies.png", "runs/orders/report.html"},
-		"howto/images.md":       {"runs/digits-transformer/samples.png", "threes.npz", "threes.png", "sheet.png"},
+		"howto/images.md":       {"runs/mnist/samples.png", "runs/digits-transformer/samples.png", "threes.npz", "threes.png", "sheet.png"},
 		"howto/own-energy.md":   {"samples.npz", "posterior.png"},
 		"howto/energy-files.md": {"samples.npz"},
 	} {
@@ -29,6 +29,9 @@ func TestGuidesByJob(t *testing.T) {
 				text, _, _ := strings.Cut(c.text, "  #")
 				if strings.Contains(text, "--run runs/two-moons") { // which the reader has
 					s.do(command{text: "coordinator train examples/two-moons.yaml -q --set train.steps=50"})
+				}
+				if strings.Contains(text, "/path/to/mnist") { // which the reader downloads
+					text = strings.Replace(text, "/path/to/mnist", mnist(t), 1) + " --set train.steps=24"
 				}
 				output := s.do(command{c.line, text, c.want})
 				t.Logf("line %d: $ %s\n%s", c.line, text, output)
@@ -49,6 +52,20 @@ func TestGuidesByJob(t *testing.T) {
 			}
 		})
 	}
+}
+
+// mnist makes a folder with images in the format of MNIST.
+func mnist(t *testing.T) string {
+	dir, idx := t.TempDir(), []byte{0, 0, 8, 3, 0, 0, 1, 0, 0, 0, 0, 28, 0, 0, 0, 28} // 256 images of 28 × 28 bytes
+	for i := range 256 * 28 * 28 {
+		idx = append(idx, byte(i*i>>8))
+	}
+	for _, part := range []string{"train", "t10k"} {
+		if err := os.WriteFile(filepath.Join(dir, part+"-images-idx3-ubyte"), idx, 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return dir
 }
 
 // photos makes a folder of small images with two classes.
