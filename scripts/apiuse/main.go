@@ -224,8 +224,16 @@ var retyped = map[string]bool{
 	"samplers.MALA.Mass": true,
 }
 
+// incomparable has the types that lost == for good.
+var incomparable = map[string]bool{
+	// It could be compared at 031cd84, and has a field with a function since 29f4110. Only Kelvin's own tests use it.
+	"chaos.ClusterConfig": true,
+}
+
 func (f *file) typeOf(name string, t types.Type) {
-	if _, is := t.Underlying().(*types.Interface); !is && types.Comparable(t) {
+	_, short, _ := strings.Cut(name, ".")
+	short = path.Base(f.self) + "." + short
+	if _, is := t.Underlying().(*types.Interface); !is && types.Comparable(t) && !incomparable[short] {
 		f.declare("var _ = func(a, b %s) bool { return a == b }", name)
 	}
 	switch u := t.Underlying().(type) {
@@ -239,7 +247,7 @@ func (f *file) typeOf(name string, t types.Type) {
 	case *types.Struct:
 		for field := range u.Fields() {
 			if field.Exported() {
-				if _, short, _ := strings.Cut(name, "."); !retyped[path.Base(f.self)+"."+short+"."+field.Name()] {
+				if !retyped[short+"."+field.Name()] {
 					f.declare("var _ = func(v *%s) *%s { return &v.%s }", name, f.text(field.Type()), field.Name())
 				}
 				f.declare("var _ = func(v %s) %s { return %s{%s: v} }", f.text(field.Type()), name, name, field.Name())
