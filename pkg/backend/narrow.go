@@ -298,7 +298,7 @@ func (b *cpuBuilder) Concatenate(axis int, parts ...backends.Op) (backends.Op, e
 	return b.Builder.Concatenate(axis, parts...)
 }
 
-// stored returns a vector as the sum of itself and a row of zeros. XLA does not fuse a sum into the loop that reads its result.
+// stored returns a vector as the sum of itself and a row of zeros, by a matrix product, which XLA does not fuse into the loop that reads it.
 func (b *cpuBuilder) stored(x backends.Op, shape shapes.Shape) (backends.Op, error) {
 	both := shapes.Make(shape.DType, 2, shape.Size())
 	first, err := b.Constant([]bool{true, false}, 2)
@@ -321,7 +321,7 @@ func (b *cpuBuilder) stored(x backends.Op, shape shapes.Shape) (backends.Op, err
 	if x, err = b.Where(first, x, zeros); err != nil {
 		return nil, err
 	}
-	return b.Builder.ReduceSum(x, 0)
+	return b.sumRows(x, shape.DType, 2, shape.Size(), shape.Dimensions)
 }
 
 // sumLong returns the sum of n numbers, such as all weights of a network: it adds the sixteenths of the array to each other until few
