@@ -16,7 +16,7 @@ func BenchmarkNoise(b *testing.B) {
 		for _, size := range []struct {
 			model              string
 			dim, rungs, chains int
-		}{{"noise_mlp", 14 * 14, 13, 16}, {"unet", 28 * 28, 25, 8}} {
+		}{{"noise_mlp", 14 * 14, 13, 16}, {"unet", 28 * 28, 19, 16}} {
 			for phase, from := range []int{math.MaxInt, 0} {
 				b.Run(fmt.Sprintf("%s/%s/phase%d", kind, size.model, phase+1), func(b *testing.B) {
 					on, err := backend.Open(context.Background(), backend.Config{Kind: kind, Threads: 1, Chains: backend.Go}, backend.Options{NoInstall: true})

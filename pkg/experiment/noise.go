@@ -111,28 +111,30 @@ func (c *Config) sets(section string) bool {
 func (c *Config) fillNoise() {
 	s, t, o := c.size(), &c.Tempering, &c.Optimizer
 	images, root := s.image != nil, math.Sqrt(float64(s.dim))
+	large := images && s.dim > 256
 	fill(c, "loss.kind", &c.Loss.Kind, denoisingCD)
-	fill(c, "model.kind", &c.Model.Kind, pick(images && s.dim > 256, "unet", "noise_mlp"))
+	fill(c, "model.kind", &c.Model.Kind, pick(large, "unet", "noise_mlp"))
 	if c.Model.Kind == "unet" && images {
 		c.fillUNet(s.image)
 	}
 
-	// At sigma_max the noise must hide the correlations of the data, whose largest variance grows with the dimension.
-	fill(c, "tempering.sigma_min", &t.SigmaMin, pick(images, 0.1, 0.01))
+	// At sigma_max the noise must hide the correlations of the data, whose largest variance grows with the dimension. Neighbouring pixels
+	// of a larger image average their noise, so that it can have more.
+	fill(c, "tempering.sigma_min", &t.SigmaMin, pick(images, pick(large, 0.2, 0.1), 0.01))
 	fill(c, "tempering.sigma_max", &t.SigmaMax, math.Round(max(2, root/3.5)))
-	barrier := 0.43 * root * max(1, math.Log(2/t.SigmaMin)/math.Log(20))
+	barrier := 0.43 * root * math.Log(2/t.SigmaMin)/math.Log(20)
 	if len(t.Betas) == 0 && barrier < 1e6 {
 		fill(c, "tempering.rungs", &t.Rungs, max(9, 2*int(math.Round(barrier))+1))
 	}
 	split := max(1, t.Split)
-	fill(c, "tempering.chains", &t.Chains, (pick(s.dim > 256, 8, 16)+split-1)/split*split)
+	fill(c, "tempering.chains", &t.Chains, (16+split-1)/split*split)
 	fill(c, "tempering.scans", &t.Scans, 2)
 	fill(c, "sampler.kind", &c.Sampler.Kind, "mala")
 	fill(c, "sampler.steps", &c.Sampler.Steps, 1)
 	fill(c, "sampler.step_size", &c.Sampler.StepSize, schedules.Constant(0.15))
 
 	if !c.isSet("train.epochs", c.Train.Epochs) { // a few thousand rows overfit in a longer training
-		fill(c, "train.steps", &c.Train.Steps, min(12_000, max(2400, s.rows/1200*1200)))
+		fill(c, "train.steps", &c.Train.Steps, min(pick(large, 7200, 12_000), max(2400, s.rows/1200*1200)))
 	}
 	fill(c, "train.frames", &c.Train.Frames, pick(s.dim == 2, 40, 0))
 	fill(c, "optimizer.beta1", &o.Beta1, 0.9)

@@ -57,7 +57,7 @@ func TestNoiseDefaultsFollowTheData(t *testing.T) {
 	for side, want := range map[int]struct {
 		model string
 		rungs int
-	}{14: {"noise_mlp", 13}, 28: {"unet", 25}} {
+	}{14: {"noise_mlp", 13}, 28: {"unet", 19}} {
 		c, err := withImages(t, side, "data: {path: images.idx}", "train.steps=1200")
 		if err != nil {
 			t.Fatal(err)
