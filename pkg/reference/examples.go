@@ -84,6 +84,7 @@ model:
   activation: silu
   spectral_norm: true
 `,
+	"model unet": "data: {dataset: idx, path: train-images-idx3-ubyte.gz}\nmodel:\n  kind: unet\n  channels: [32, 64]\n",
 	"model conv": strings.Replace(mnist, "  labels: train-labels-idx1-ubyte.gz\n", "", 1) + `model:
   kind: conv
   image: [1, 28, 28]
