@@ -86,7 +86,14 @@ class Run:
         return _models.load(model, self.folder)
 
     def sample(
-        self, n: int = 1000, *, seed: int | None = None, label: int | None = None, scans: int | None = None, raw: bool = False, quick: bool = False
+        self,
+        n: int = 1000,
+        *,
+        seed: int | None = None,
+        label: int | None = None,
+        scans: int | None = None,
+        raw: bool = False,
+        quick: bool = False,
     ) -> Samples:
         """Draws n states from the model, in the units of the data. A model with labels draws them in turn, or only the given one.
 
