@@ -29,7 +29,10 @@ func TestServeRefusesFlagsThatComeToNothing(t *testing.T) {
 		{"--join a:7000 --bootstrap-expect 3 --peers a:7000,b:7000,c:7000", "set only one of the two"},
 	} {
 		root := newRootCommand()
-		root.SetArgs(append([]string{"serve", "--data-dir", t.TempDir(), "--listen", "127.0.0.1:0", "--nats-listen", "127.0.0.1:0", "--peer-listen", "127.0.0.1:0"}, strings.Fields(tc.flags)...))
+		if !strings.Contains(tc.flags, "--peer-listen") {
+			tc.flags += " --peer-listen 127.0.0.1:0"
+		}
+		root.SetArgs(append([]string{"serve", "--data-dir", t.TempDir(), "--listen", "127.0.0.1:0", "--nats-listen", "127.0.0.1:0"}, strings.Fields(tc.flags)...))
 		ctx := &expiring{t.Context(), 0} // none of them may start to serve
 		if err := root.ExecuteContext(ctx); exitCode(err) != exitUsage || !strings.Contains(err.Error(), tc.want) {
 			t.Errorf("%s: %v, exit code %d, want %d and %q", tc.flags, err, exitCode(err), exitUsage, tc.want)

@@ -92,9 +92,9 @@ type Evaluation struct {
 	FrechetNull    *float64 `json:"frechet_null"`      // the same between two parts of the data
 
 	// The replay buffer of a short-run model, judged like the samples; left out for other models.
-	BufferMMD2    *float64 `json:"buffer_mmd2,omitempty"`
-	BufferFrechet *float64 `json:"buffer_frechet,omitempty"`
-	BufferClassTV *float64 `json:"buffer_class_tv,omitempty"`
+	BufferMMD2    *float64 `json:"buffer_mmd2"`
+	BufferFrechet *float64 `json:"buffer_frechet"`
+	BufferClassTV *float64 `json:"buffer_class_tv"`
 
 	buffer     []float32               // the states that these are of
 	classifier *diagnostics.Classifier // nil until one is trained

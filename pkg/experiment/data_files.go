@@ -99,7 +99,7 @@ func (c *Config) validateGenerated() (errs []error) {
 		fault("model.means: points of %d coordinates, and %s: want the same, or model.kind: mlp", len(m.Means[0]), rows)
 	}
 	if side := int(math.Round(math.Sqrt(float64(dim)))); m.TakesImages() && len(m.Image) == 0 && (dim == 1 || side*side != dim) && m.Validate() == nil {
-		fault("model.kind: %s takes images, and %s: want %s", m.Kind, rows, pick(c.transport(), "field_mlp", "mlp"))
+		fault("model.kind: %s takes images, and %s: want %s", m.Kind, rows, pick(c.transport(), "field_mlp", pick(c.Loss.Kind == denoisingCD, "noise_mlp", "mlp")))
 	}
 	if c.conditional() && !labelled {
 		fault("model.num_classes: %d, and data.dataset: %s has no labels: want 0, or data with labels", *m.NumClasses, c.Data.Dataset)

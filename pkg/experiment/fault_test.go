@@ -105,7 +105,7 @@ func TestFaults(t *testing.T) {
 		{"a negative step", minimal + "sampler: {step_size: -0.1}\n", nil, []string{"f.yaml:3:11: sampler.step_size: -0.1, want a positive number"}},
 		{"a negative step in a schedule", minimal + "sampler: {step_size: {kind: linear, start: 0.1, end: -0.1}}\n", nil, []string{"f.yaml:3:49: sampler.step_size.end: -0.1, want a positive number"}},
 		{"an unknown schedule", minimal + "optimizer: {lr: {kind: cosinus, start: 1}}\n", nil, []string{
-			`f.yaml:3:18: optimizer.lr.kind: "cosinus", want one of constant, exponential_decay, linear, cosine, multistep, warmup, temperature, hold_linear, hold_cosine`}},
+			`f.yaml:3:18: optimizer.lr.kind: "cosinus", want one of constant, exponential_decay, linear, cosine, multistep, warmup, temperature, hold_linear, hold_cosine, trapezoid`}},
 		{"a schedule without its values", minimal + "optimizer: {lr: {kind: linear, start: 1}}\n", nil, []string{
 			"f.yaml:3:13: optimizer.lr.end: missing, kind linear needs it: value from step `steps` on"}},
 		{"a fault in a nested schedule", minimal + "optimizer: {lr: {kind: warmup, warmup_steps: 10, main: {kind: linear, start: x, end: 0}}}\n", nil, []string{

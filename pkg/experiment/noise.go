@@ -8,6 +8,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/hostmem"
+	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 	"github.com/kelvin-ebm/kelvin/pkg/schedules"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -191,20 +192,42 @@ func (c *Config) usualTrapezoid() schedules.Config {
 	return schedules.Config{Kind: "trapezoid", Start: 3e-3, Gamma: 0.135, WarmupSteps: 100, Hold: 0.33, Steps: schedules.WholeRun}
 }
 
+// noiseClash returns the first kind of data, model, loss or sampler that does not go with the path; nil if there is none. Other faults mostly follow from
+// it, so they are not reported with it.
+func (c *Config) noiseClash() error {
+	var errs clashes
+	loss, model, states := c.Loss.Kind, c.Model.Kind, c.Data.StateKind()
+	named := func(key string) bool { return !c.filled[key] }
+	switch {
+	case !c.onNoise():
+		errs.when(loss == denoisingCD, "tempering.path: %s under loss.kind: %s, want noise", c.Tempering.Path, denoisingCD)
+		errs.when(c.Model.TakesNoise(), "tempering.path: %s under model.kind: %s, which takes a noise level: want noise, or model.kind: mlp or conv", c.Tempering.Path, model)
+	case c.discrete():
+		errs.when(named("tempering.path"), "tempering.path: noise adds Gaussian noise to real numbers, want linear under data.states: %s", states)
+		errs.when(named("loss.kind") && loss == denoisingCD, "loss.kind: %s adds Gaussian noise to real numbers, want %s under data.states: %s", loss, temperedCD, states)
+		errs.when(true, "model.kind: %s takes real numbers with noise, and data.states: %s has bits and categories, want mlp", model, states)
+	case slices.Contains(namesOf("model"), model) && slices.Contains(namesOf("loss"), loss):
+		if model == "unet" {
+			errs = c.validateGenerated()
+		}
+		errs.when(loss != denoisingCD, "loss.kind: %s does not train noise levels, want %s under tempering.path: noise, or leave it out", loss, denoisingCD)
+		errs.when(!c.Model.TakesNoise() && !c.Model.FromFile(), "model.kind: %s takes no noise level, want noise_mlp, unet, onnx or jax under tempering.path: noise, or leave it out", model)
+		kind := samplers.Config{Kind: c.Sampler.Kind}
+		errs.when(slices.Contains(namesOf("sampler"), kind.Kind) && !kind.OnNoiseLevels(), "sampler.kind: %s under tempering.path: noise, want mala, hmc or langevin", kind.Kind)
+	}
+	if len(errs) == 0 {
+		return nil
+	}
+	return errs[0]
+}
+
 // validateNoise checks the other sections against the path noise.
 func (c *Config) validateNoise() (errs clashes) {
 	if !c.onNoise() {
-		_ = errs.when(c.Loss.Kind == denoisingCD, "tempering.path: %s under loss.kind: %s, want noise", c.Tempering.Path, denoisingCD) ||
-			errs.when(c.Model.TakesNoise(), "tempering.path: %s under model.kind: %s, which takes a noise level: want noise, or model.kind: mlp or conv", c.Tempering.Path, c.Model.Kind)
-		return errs
+		return nil
 	}
 	const under = "under tempering.path: noise"
-	if errs.when(c.discrete(), "tempering.path: noise adds Gaussian noise to real numbers, want linear under data.states: %s", c.Data.StateKind()) {
-		return errs
-	}
 	s := c.Sampler
-	errs.when(c.Loss.Kind != denoisingCD, "loss.kind: %s %s, want %s, or leave it out", c.Loss.Kind, under, denoisingCD)
-	errs.when(!c.Model.TakesNoise() && !c.Model.FromFile(), "model.kind: %s takes no noise level, want noise_mlp, unet, onnx or jax %s, or leave it out", c.Model.Kind, under)
 	errs.when(c.Model.FromFile() && c.Model.Base != "none", "model.base: %s %s, want none: the file's E(x, sigma) must confine the states itself", c.Model.Base, under)
 	errs.when(!s.OnNoiseLevels(), "sampler.kind: %s %s, want mala, hmc or langevin, without box, clamp, slices and mass: adapt", s.Kind, under)
 	errs.when(c.Buffer.Size > c.Tempering.Chains, "buffer.size: %d, want tempering.chains, %d, %s, which learns from all chains in every step", c.Buffer.Size, c.Tempering.Chains, under)

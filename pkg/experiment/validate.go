@@ -42,6 +42,12 @@ func (c *Config) Validate() error {
 		c = c.Clone()
 		c.countRows(usualBatch * max(1, c.Train.Split) * max(1, c.Tempering.Split))
 	}
+	if err := c.noiseClash(); err != nil {
+		if c.Model.TakesNoise() { // keys of another network must be known, so that an override can leave them out
+			return errors.Join(append(under("model", c.Model.Validate()), err)...)
+		}
+		return err
+	}
 	var errs clashes
 	errs.when(!nameForm.MatchString(c.Name), "name: %q, want at most 100 letters, digits, dots, dashes and underscores: it names the run's folder", c.Name)
 	if c.Data.Dataset == "" {

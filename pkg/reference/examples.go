@@ -283,6 +283,7 @@ loss:
 	"schedule warmup":            "optimizer:\n  lr:\n    kind: warmup\n    warmup_steps: 500\n    main: {kind: cosine, start: 0.01, end: 1.0e-4}\n",
 	"schedule temperature":       "sampler:\n  kind: langevin\n  noise_scale: {kind: temperature, epsilon_max: 0.15, tau_star: 0.2, steps: 5000}\nloss: {kind: persistent_cd}\n",
 	"schedule hold_linear":       "optimizer:\n  lr: {kind: hold_linear, start: 0.01, end: 1.0e-4, hold: 0.5}\n",
+	"schedule trapezoid":         "optimizer:\n  lr: {kind: trapezoid, start: 0.003, warmup_steps: 100, milestones: [3000], gamma: 0.2}\n",
 	"schedule hold_cosine":       "optimizer:\n  lr: {kind: hold_cosine, start: 0.01, end: 1.0e-4, hold: 0.5}\n",
 
 	"data mixture": "data:\n  dataset: mixture\n  means: [[-6], [6]]\n  weights: [0.3, 0.7]\n  std: 1\n",

@@ -98,6 +98,7 @@ func families(dir string) []family {
 			"persistent_cd":          anEnergy("loss.kind=persistent_cd", "buffer.size=16"),
 			"contrastive_divergence": anEnergy("loss.kind=contrastive_divergence"),
 			"score_matching":         {{text: tinyEnergy, sets: []string{"sampler={kind: hmc, steps: 1, leapfrog_steps: 2}", "evaluate.scans=2"}, run: true}},
+			"denoising_cd":           anEnergy(noise("model={kind: noise_mlp, hidden: [4]}")...),
 			"sliced_score_matching": append(anEnergy("loss={kind: sliced_score_matching, n_projections: 1}"),
 				aField("loss={kind: sliced_score_matching, n_projections: 1}", "sampler={kind: langevin, steps: 2}")...), // a field for the gradient
 			"denoising_score_matching": anEnergy("loss={kind: denoising_score_matching, sigma: 0.3}"),
@@ -150,11 +151,13 @@ func families(dir string) []family {
 			"generalised_leapfrog":    anEnergy("sampler={kind: rmhmc, steps: 1, leapfrog_steps: 2, solver_steps: 2}"),
 		}},
 		{"model", trainable(), map[string][]row{
-			"mlp":      anEnergy("model={kind: mlp, hidden: [4], spectral_norm: true, base: gaussian}"),
-			"conv":     anEnergy(images, "model={kind: conv, channels: [2, 2]}"),
-			"onnx":     anEnergy(chains, "model={kind: onnx, path: "+testutil.Root()+"/examples/python/energy.onnx}"),
-			"jax":      anEnergy(chains, "model={kind: jax, path: "+recorded+"/MLP.mlir, params: "+recorded+"/MLP.safetensors}"),
-			"pairwise": anEnergy(bits, "model={kind: pairwise}", "loss.kind=parallel_tempering_cd", "tempering.rungs=3", "sampler={kind: gibbs, steps: 2}"),
+			"mlp":       anEnergy("model={kind: mlp, hidden: [4], spectral_norm: true, base: gaussian}"),
+			"noise_mlp": anEnergy(noise(images, "model={kind: noise_mlp, hidden: [4, 4]}")...),
+			"unet":      anEnergy(noise(images, "model={kind: unet, channels: [2, 2], hidden: [4]}")...),
+			"conv":      anEnergy(images, "model={kind: conv, channels: [2, 2]}"),
+			"onnx":      anEnergy(chains, "model={kind: onnx, path: "+testutil.Root()+"/examples/python/energy.onnx}"),
+			"jax":       anEnergy(chains, "model={kind: jax, path: "+recorded+"/MLP.mlir, params: "+recorded+"/MLP.safetensors}"),
+			"pairwise":  anEnergy(bits, "model={kind: pairwise}", "loss.kind=parallel_tempering_cd", "tempering.rungs=3", "sampler={kind: gibbs, steps: 2}"),
 			"rbm": {
 				{name: " of bits", text: tinyEnergy, sets: []string{bits, rbm, "loss.kind=parallel_tempering_cd", "tempering.rungs=3", "sampler={kind: gibbs, steps: 2}"}},
 				{name: " of bits with gaussian units", text: tinyEnergy, sets: []string{chains, bits, "model={kind: rbm, hidden_units: 3, hidden_kind: gaussian}", "sampler={kind: dmala, steps: 2}"}},
@@ -207,9 +210,15 @@ func families(dir string) []family {
 			"warmup":            anEnergy("optimizer.lr={kind: warmup, warmup_steps: 1, main: {kind: linear, start: 0.01, end: 0.001}}"),
 			"temperature":       anEnergy("optimizer.lr={kind: temperature, epsilon_max: 0.01, tau_star: 0, steps: 2}"),
 			"hold_linear":       anEnergy("optimizer.lr={kind: hold_linear, start: 0.01, end: 0.001}"),
+			"trapezoid":         anEnergy("optimizer.lr={kind: trapezoid, start: 0.01, warmup_steps: 1, milestones: [1]}"),
 			"hold_cosine":       anEnergy("optimizer.lr={kind: hold_cosine, start: 0.01, end: 0.001, hold: 0.2}"),
 		}},
 	}
+}
+
+// noise adds the settings of the path noise, with a step of each phase.
+func noise(sets ...string) []string {
+	return append(sets, "loss={kind: denoising_cd, contrast_from: 1}", "tempering={path: noise, rungs: 3, chains: 4}")
 }
 
 // trainable returns the kinds of models with parameters.

@@ -18,6 +18,7 @@ var answers = []struct {
 	set   string
 }{
 	{regexp.MustCompile(`^data\.path: missing`), "data.path=rows.dat"},
+	{regexp.MustCompile(`^train\.steps: missing`), "train.steps=100"},
 	{regexp.MustCompile(`^data\.means: missing`), "data.means=[[-6, 0], [6, 0]]"},
 	{regexp.MustCompile(`^model\.path: missing`), "model.path=net.onnx"},
 	{regexp.MustCompile(`^model\.params: missing`), "model.params=first.safetensors"},
@@ -32,7 +33,8 @@ var answers = []struct {
 	{regexp.MustCompile(`^model\.means: points of .* (?:want|use) the same, or model\.kind: (mlp)`), "model.kind=$1"},
 	{regexp.MustCompile(`^model\.hidden_units: missing`), "model.hidden_units=8"},
 	{regexp.MustCompile(`^model\.kind: .* has bits and categories, (?:want|use) (mlp)`), "model.kind=$1"},
-	{regexp.MustCompile(`^loss\.kind: .* (?:want|use) (parallel_tempering_cd)`), "loss.kind=$1"},
+	{regexp.MustCompile(`^model\.kind: .* takes no noise level, want (noise_mlp)`), "model.kind=$1"},
+	{regexp.MustCompile(`^loss\.kind: .* (?:want|use) (parallel_tempering_cd|denoising_cd)`), "loss.kind=$1"},
 	{regexp.MustCompile(`^sampler\.kind: .* moves real numbers.* (?:want|use) (gibbs|dmala)`), "sampler.kind=$1"},
 	{regexp.MustCompile(`^sampler\.kind: gibbs needs .* (?:want|use) (dmala)`), "sampler.kind=$1"},
 	{regexp.MustCompile(`^sampler\.kind: .* (?:want|use) (mala|flow|langevin)`), "sampler.kind=$1"},
