@@ -72,11 +72,8 @@ the position of a program in memory can make a similar difference. Nothing is wr
 			if err != nil {
 				return err
 			}
-			if b.kind != "" {
-				cfg.Backend.Kind = b.kind
-				if err := cfg.Backend.Validate(); err != nil {
-					return usageErrorf("--backend: %w", err)
-				}
+			if err := b.override(cfg); err != nil {
+				return err
 			}
 			configs = append(configs, cfg)
 		}

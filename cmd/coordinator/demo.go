@@ -46,11 +46,8 @@ rungs of their ladder. You can watch this on a page in the browser, and the run'
 		if err != nil {
 			return usageError{err}
 		}
-		if b.kind != "" {
-			cfg.Backend.Kind = b.kind
-			if err := cfg.Backend.Validate(); err != nil {
-				return usageErrorf("--backend: %w", err)
-			}
+		if err := b.override(cfg); err != nil {
+			return err
 		}
 		if out == "" {
 			out = freeFolder("runs/" + cfg.Name)

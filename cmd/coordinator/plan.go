@@ -85,6 +85,9 @@ wire. On the path noise this is the default if the training fits into half of th
 		if err != nil {
 			return err
 		}
+		if err := b.override(cfg); err != nil {
+			return err
+		}
 		parts, err := local.Build(cfg, nil, nil)
 		if err != nil {
 			return err

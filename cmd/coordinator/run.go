@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/local"
 )
 
@@ -32,6 +33,18 @@ func (f *backendFlags) addParams(cmd *cobra.Command, use string) {
 func (f *backendFlags) add(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&f.kind, "backend", "", "auto, xla:cuda, xla:cpu or go, instead of the experiment's")
 	cmd.Flags().BoolVar(&f.noInstall, "no-install", false, "never download the XLA plugin (also KELVIN_NO_INSTALL=1)")
+}
+
+// override puts --backend into an experiment.
+func (f *backendFlags) override(cfg *experiment.Config) error {
+	if f.kind == "" {
+		return nil
+	}
+	cfg.Backend.Kind = f.kind
+	if err := cfg.Backend.Validate(); err != nil {
+		return usageErrorf("--backend: %w", err)
+	}
+	return nil
 }
 
 func (f *backendFlags) options(progress io.Writer) backend.Options {

@@ -57,11 +57,8 @@ optimizer.lr, train.steps and sampler.step_size with --set; run.json records the
 		if err != nil {
 			return err
 		}
-		if b.kind != "" {
-			cfg.Backend.Kind = b.kind
-			if err := cfg.Backend.Validate(); err != nil {
-				return usageErrorf("--backend: %w", err)
-			}
+		if err := b.override(cfg); err != nil {
+			return err
 		}
 		if opts.Params = b.params; opts.Params != "" && opts.Resume {
 			return usageErrorf("--params: a resumed run has its own weights, leave out --resume")

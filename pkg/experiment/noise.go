@@ -123,7 +123,7 @@ func (c *Config) fillNoise() {
 	// of a larger image average their noise, so that it can have more.
 	fill(c, "tempering.sigma_min", &t.SigmaMin, pick(images, pick(large, 0.2, 0.1), 0.01))
 	fill(c, "tempering.sigma_max", &t.SigmaMax, math.Round(max(2, root/3.5)))
-	barrier := 0.43 * root * math.Log(2/t.SigmaMin)/math.Log(20)
+	barrier := 0.43 * root * math.Log(2/t.SigmaMin) / math.Log(20)
 	if len(t.Betas) == 0 && barrier < 1e6 {
 		fill(c, "tempering.rungs", &t.Rungs, max(9, 2*int(math.Round(barrier))+1))
 	}
