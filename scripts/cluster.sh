@@ -52,6 +52,8 @@ launch() {
 	shift
 	nohup "$@" >>"$dir/$name.log" 2>&1 </dev/null &
 	echo $! >"$dir/$name.pid"
+	# On a busy machine the process may still be the shell or nohup, which would be taken for one that has ended.
+	while kill -0 $! 2>/dev/null && [[ $(ps -p $! -o comm= 2>/dev/null) =~ (nohup|bash|cluster.sh)$ ]]; do sleep 0.05; done
 	echo "$name: process $!, log $dir/$name.log"
 }
 

@@ -18,6 +18,7 @@ func TestDiscreteGuide(t *testing.T) {
 	}
 	for _, c := range readPage(t, "howto/discrete.md") {
 		text, _, _ := strings.Cut(c.text, "  #")
+		text = strings.Replace(text, " --samples 10000", "", 1)
 		words := strings.Fields(text)
 		more, known := shorter[strings.Join(words[:min(2, len(words))], " ")]
 		if !known {
