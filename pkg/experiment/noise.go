@@ -118,6 +118,10 @@ func (c *Config) fillNoise() {
 	if c.Model.Kind == "unet" && images {
 		c.fillUNet(s.image)
 	}
+	if c.Model.Kind == "noise_mlp" { // wide layers overfit few rows
+		width := min(256, (max(64, s.dim, s.rows/32)+15)/16*16)
+		fill(c, "model.hidden", &c.Model.Hidden, []int{width, width, width})
+	}
 
 	// At sigma_max the noise must hide the correlations of the data, whose largest variance grows with the dimension. Neighbouring pixels
 	// of a larger image average their noise, so that it can have more.
@@ -182,9 +186,9 @@ func (c *Config) fillPhases(steps int) {
 	// The average covers the last fifth of the contrastive phase.
 	contrast := pick(steps > from, steps-from, steps/4)
 	fill(c, "optimizer.ema", &c.Optimizer.EMA, 1-1/float64(max(2, contrast/5)))
-	// Together a quarter of the training's work. On MNIST, 16 ladders need some 5,000 scans for an R̂ below 1.01.
+	// 16 ladders need 4,000 to 6,000 scans for an R̂ below 1.01. For MNIST that is a quarter of the training's work.
 	fill(c, "evaluate.scans", &c.Evaluate.Scans, max(10, steps/12))
-	fill(c, "evaluate.measure", &c.Evaluate.Measure, max(10, steps/2))
+	fill(c, "evaluate.measure", &c.Evaluate.Measure, max(10, steps/2, min(4000, 2*steps)))
 }
 
 // usualTrapezoid is the default learning rate of the path noise, without its phases.

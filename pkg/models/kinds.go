@@ -125,7 +125,7 @@ func builtIn() []Kind {
 			}, Traits{New: Config.makeConv}},
 		{"noise_mlp", "A noise-conditional MLP, for tempering.path: noise. The level σ sets a gain and a shift of every unit.", denoiserFormula,
 			"Kelvin; FiLM after Perez et al. 2018", []KindParam{
-				dim, option("hidden", "widths of the hidden layers; a layer as wide as the one before is residual", []int{256, 256, 256}),
+				dim, {Key: "hidden", Doc: "widths of the hidden layers; a layer as wide as the one before is residual", Default: "three of 256; down to 64 for few rows", Value: []int{256, 256, 256}},
 			}, Traits{New: Config.makeNoiseMLP, Noise: true}},
 		{"unet", "A noise-conditional U-Net for images, for tempering.path: noise, with an MLP over all pixels of its last stage.", denoiserFormula,
 			"Ronneberger et al. 2015; FiLM after Perez et al. 2018", []KindParam{

@@ -135,7 +135,7 @@ class Run:
     def _draw(self, fields: dict[str, int]) -> tuple[Samples, dict[str, Any]]:
         with tempfile.TemporaryDirectory() as folder:
             out = os.path.join(folder, "samples.npz")
-            found = self._ask("sample", trajectory="quick" not in fields, out=out, **fields)
+            found = self._ask("sample", out=out, **(fields if "quick" in fields else {"trajectory": True, **fields}))
             return read_samples(out, found), found
 
     def energy(self, x: Any, gradient: bool = False) -> Any:

@@ -135,7 +135,7 @@ def test_a_mistake_names_its_key():
 
 def exported(monkeypatch, file):
     """Replaces every energy by that of a file from PyTorch's exporter, so that training and sampling need no PyTorch."""
-    monkeypatch.setattr("kelvin._models.export", lambda energy, example, folder: {"kind": "onnx", "path": str(file)})
+    monkeypatch.setattr("kelvin._models.export", lambda energy, example, folder, noise: {"kind": "onnx", "path": str(file)})
 
 
 def test_an_exported_network_trains(monkeypatch):
@@ -210,6 +210,6 @@ def test_an_energy_of_your_own_takes_the_noise_level(library):
         model = Gaussian()
     x = np.random.default_rng(0).normal([1, -2], 1, (2000, 2))
     small = {**SMALL, "tempering": {"path": "noise", "rungs": 5}}
-    run = kelvin.train(x, model, steps=300, out="r", optimizer={"lr": 0.03}, **small)
+    run = kelvin.train(x, model, steps=300, out="r", optimizer={"lr": {"kind": "cosine", "start": 0.05, "end": 0}}, **small)
     _, gradient = run.energy(np.zeros((1, 2)), gradient=True)
     assert -gradient[0] == pytest.approx([1, -2], abs=0.2)
