@@ -28,7 +28,7 @@ def samples(program: pathlib.Path, args: argparse.Namespace, out: pathlib.Path) 
     from mnist_judge import Judge
 
     judge = Judge(args.mnist)
-    print("| training | seed | FD | TV | test NLL | log Z | barrier | mixes |\n|---|---|---|---|---|---|---|---|")
+    print("| training | seed | FD | TV | test NLL | log Z | barrier | verdict |\n|---|---|---|---|---|---|---|---|")
     for name, seed in [("swaps", s) for s in args.seeds] + [("control", s) for s in args.control_seeds]:
         run = out / f"{name}-{seed}"
         if not (run / "evaluation.json").exists():
@@ -39,7 +39,7 @@ def samples(program: pathlib.Path, args: argparse.Namespace, out: pathlib.Path) 
         fd, tv = judge(np.load(run / "samples.npz")["x"])
         nll = "not reliable" if figures.get("nll_doubt") else f"{figures['nll']:.1f}"
         log_z = f"{ladder['log_z']['bridge']:.2f} ± {ladder['log_z']['bridge_err']:.2f}"
-        print(f"| {name} | {seed} | {fd:.1f} | {tv:.3f} | {nll} | {log_z} | {ladder['barrier']:.1f} | {'no' if figures.get('samples_doubt') else 'yes'} |", flush=True)
+        print(f"| {name} | {seed} | {fd:.1f} | {tv:.3f} | {nll} | {log_z} | {ladder['barrier']:.1f} | {figures['verdict'].split(':')[0]} |", flush=True)
 
 
 def step(program: pathlib.Path, args: argparse.Namespace) -> None:
