@@ -86,7 +86,7 @@ func (c *Config) wantsNoise() bool {
 		return true
 	case c.sizeOf == nil || c.Data.Path == "" || c.Data.IsTable() || c.discrete() || value(c.Data.Standardise):
 		return false
-	case c.Loss.Kind != "" || c.Model.Kind != "" || c.Sampler.Kind != "":
+	case c.Loss.Kind != "" || c.Model.Kind != "" || c.Sampler.Kind != "" || c.sets("sampler"): // step sizes have other units there
 		return false
 	}
 	if c.sizeOf(c).image == nil {
@@ -95,7 +95,7 @@ func (c *Config) wantsNoise() bool {
 	with := c.Clone()
 	with.Tempering.Path = tempering.PathNoise
 	with.Resolve()
-	return with.Validate() == nil && !c.sets("sampler") // step sizes have other units there
+	return with.Validate() == nil
 }
 
 // sets reports whether the file or a flag sets a key of a section.
