@@ -37,13 +37,13 @@ func (p *Parts) offDensity() string {
 }
 
 // shortRun reports whether the model is sampled like a short-run model: by Langevin chains that do not aim at exp(−E), or that most scans
-// of the training start anew.
+// of the training restart.
 func (p *Parts) shortRun() bool {
 	c := p.Config
 	return c.Sampler.Kind == "langevin" && c.Tempering.Rungs == 1 && c.Loss.Chains() && (p.offDensity() != "" || p.restarts() >= 0.5)
 }
 
-// restarts is the share of the training's chains that start anew in a scan. TorchEBM's buffer only adds noise to that share.
+// restarts is the share of the training's chains that restart in a scan. TorchEBM's buffer only adds noise to that share.
 func (p *Parts) restarts() float64 {
 	if p.Config.Loss.Compat == "torchebm" {
 		return 0
