@@ -135,7 +135,7 @@ def test_a_mistake_names_its_key():
 
 def exported(monkeypatch, file):
     """Replaces every energy by that of a file from PyTorch's exporter, so that training and sampling need no PyTorch."""
-    monkeypatch.setattr("kelvin._models.export", lambda energy, example, folder, noise: {"kind": "onnx", "path": str(file)})
+    monkeypatch.setattr("kelvin._models.export", lambda energy, example, folder, noise=False: {"kind": "onnx", "path": str(file)})
 
 
 def test_an_exported_network_trains(monkeypatch):
