@@ -1,5 +1,5 @@
 """Trains experiments of four lines on tables with few rows, many columns or difficult shapes, and compares them with scikit-learn's
-Gaussian mixture, whose number of components is chosen by BIC, and, with --flow, a neural spline flow
+Gaussian mixture, whose number of components is chosen by BIC among up to 64, and, with --flow, a neural spline flow
 (Durkan et al. 2019) of the package zuko. One table: mean log density of the test rows, in nats, in standardised
 columns."""
 import argparse
@@ -66,7 +66,7 @@ TABLES = {"pinwheel": drawn(pinwheel, 2000), "checkerboard": drawn(checkerboard,
 def mixture(train: Rows, test: Rows) -> float:
     """The best mixture by BIC among those with fewer parameters than half the number of rows."""
     dim = train.shape[1]
-    sizes = [k for k in (1, 2, 3, 4, 6, 8, 12, 16) if k == 1 or 2 * k * (1 + dim + dim * (dim + 1) // 2) <= len(train)]
+    sizes = [k for k in (1, 2, 3, 4, 6, 8, 12, 16, 32, 64) if k == 1 or 2 * k * (1 + dim + dim * (dim + 1) // 2) <= len(train)]
     return min((GaussianMixture(k, random_state=0).fit(train) for k in sizes), key=lambda fit: fit.bic(train)).score(test)
 
 

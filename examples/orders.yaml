@@ -9,9 +9,7 @@ data:
   dataset: csv
   path: data/orders.csv
   leave_out: [odd]
-  categories: ["*"]            # kind and payment
-  dequantise_columns: [items]  # whole numbers have no density
-  standardise: true
+  categories: ["*"]  # kind and payment
 
 train:
   steps: 600

@@ -38,7 +38,7 @@ func newDataShowCommand() *cobra.Command {
 		Use:   "show FILE|EXPERIMENT",
 		Short: "Show what is read from a file or a folder, or for an experiment",
 		Long: `Show the data that a training would get: the number and the shape of the rows, the columns with their moments in the units
-of the file, the classes, and what was left out, converted or assumed. The format is detected from the content: a table
+of the file and how they were recorded (steps, bounds, point masses, rare categories), the classes, and what was left out, converted or assumed. The format is detected from the content: a table
 (text, Excel, Parquet, JSON Lines), arrays (npz, npy, safetensors, PyTorch tensors, IDX), aligned sequences, or a folder of
 images. For an experiment (.yaml), its data section is used. --set accepts the keys of that section, with or without "data."
 in front.
@@ -64,6 +64,13 @@ that the notes recommend.`,
 		d, err := datasets.Whole(cfg.Data, cfg.Seed, cfg.Dir)
 		if err != nil {
 			return err
+		}
+		if len(cfg.Data.DequantiseColumns) > 0 || cfg.Data.Dequantise == "uniform" && cfg.Data.IsTable() { // Whole ignores these keys, a training does not
+			whole := cfg.Data
+			whole.ValidationFraction, whole.TestFraction, whole.TestPath, whole.TestLabels = nil, new(0.0), "", ""
+			if _, _, err := datasets.Open(whole, cfg.Seed, cfg.Dir, datasets.View{}); err != nil {
+				return err
+			}
 		}
 		if picture != "" {
 			fig, err := local.DataFigure(d)
@@ -153,8 +160,17 @@ func renderData(w io.Writer, d *datasets.Description) error {
 	if len(d.Shape) == 3 {
 		head = "channel, y, x"
 	}
-	t := newTable(w, head, "mean", "std", "min", "max")
-	for i := range min(len(d.Mean), shownColumns) {
+	heads := []string{head, "mean", "std", "min", "max"}
+	recorded := slices.ContainsFunc(d.Recorded, func(s string) bool { return s != "" })
+	if recorded {
+		heads = append(heads, "recorded as")
+	}
+	t := newTable(w, heads...)
+	shown := shownColumns
+	if len(d.Columns) > 0 { // unlike pixels, each column of a table says something else
+		shown *= 4
+	}
+	for i := range min(len(d.Mean), shown) {
 		name := strconv.Itoa(i + 1)
 		switch {
 		case i < len(d.Columns):
@@ -170,11 +186,14 @@ func renderData(w io.Writer, d *datasets.Description) error {
 		for _, v := range []float64{mean, d.Std[i], d.Least[i], d.Largest[i]} {
 			row = append(row, fmt.Sprintf("%.5g", v))
 		}
+		if recorded {
+			row = append(row, d.Recorded[i])
+		}
 		t.AppendRow(row)
 	}
 	rightAligned(t, 5)
 	t.Render()
-	if more := len(d.Mean) - shownColumns; more > 0 {
+	if more := len(d.Mean) - shown; more > 0 {
 		if err := printf(w, "and %d more: -o json has them all\n", more); err != nil {
 			return err
 		}

@@ -22,7 +22,7 @@ func newEnergiesCommand() *cobra.Command {
 	var dir, name, file, out, output string
 	var sets, readings []string
 	var dim int
-	var scores bool
+	var scores, outliers bool
 	var b backendFlags
 	var judge energyJudge
 	cmd := &cobra.Command{
@@ -37,6 +37,10 @@ dim], and the names of the rows if there are any. --out scores.csv writes the sa
 
 Points are in the units of the run's data. exp(-energy) is the density in these units up to a constant, and score = -∇E the
 gradient of its logarithm. ` + "`coordinator evaluate`" + ` gives the constant, log Z.
+
+For the default model of tables, --outliers adds outlier_score [n], by which --top and --labels then rank the rows. It is about
+-log of the share of the model's rows that are as odd: as far from the others, or of a far higher energy. The energy alone
+also makes a row look odd for not having a frequent value, such as 0.
 
 A file with the format of the run's data is read with the settings of the experiment; --read changes them. From an npz file
 with several arrays, x is used, or the one given by --read array=….`,
@@ -56,6 +60,7 @@ with several arrays, x is used, or the one given by --read array=….`,
 	f.IntVar(&dim, "dim", 0, "coordinates of a point, with --energy and --model (default: as in the points)")
 	f.StringArrayVar(&readings, "read", nil, "how POINTS are read, a `key=value` of the data section; may be given several times")
 	f.BoolVar(&scores, "gradients", false, "write the scores too")
+	f.BoolVar(&outliers, "outliers", false, "write outlier scores too, for the default model of tables; --top and --labels imply it there")
 	f.StringVar(&out, "out", "energies.npz", "npz `file`, or a table if it ends in .csv")
 	judge.add(cmd)
 	addOutputFlag(cmd, &output, "table", "table", "json")
@@ -77,7 +82,9 @@ with several arrays, x is used, or the one given by --read array=….`,
 		case dir != "" && (len(sets) > 0 || dim != 0):
 			return usageErrorf("--set, --dim: work only with --energy and --model; a run has its own model")
 		case dir != "":
-			got, err = energiesOfRun(cmd, dir, args[0], readings, scores, b)
+			got, err = energiesOfRun(cmd, dir, args[0], readings, scores, outliers, judge.top > 0 || judge.labels != "", b)
+		case outliers:
+			return usageErrorf("--outliers: works only with --run, for the default model of tables; rank by the energy instead")
 		case file != "":
 			got, err = energiesOfFile(cmd, file, dim, sets, args[0], readings, scores, b)
 		case b.params != "":
@@ -106,7 +113,8 @@ with several arrays, x is used, or the one given by --read array=….`,
 	return cmd
 }
 
-func energiesOfRun(cmd *cobra.Command, dir, path string, readings []string, scores bool, b backendFlags) (_ *local.Scores, err error) {
+// energiesOfRun evaluates a trained model. outliers asks for outlier scores, and ranked for them if the model has any.
+func energiesOfRun(cmd *cobra.Command, dir, path string, readings []string, scores, outliers, ranked bool, b backendFlags) (_ *local.Scores, err error) {
 	b.withoutRows = true
 	run, err := openRun(cmd, dir, b)
 	if err != nil {
@@ -122,7 +130,13 @@ func energiesOfRun(cmd *cobra.Command, dir, path string, readings []string, scor
 			return nil, err
 		}
 	}
-	return run.Score(cmd.Context(), points, scores)
+	got, err := run.Score(cmd.Context(), points, scores)
+	if err == nil && (outliers || ranked && run.Parts.Config.Model.Transform == "auto") {
+		if got.Outlier, err = run.Parts.OutlierScores(cmd.Context(), run.Backend, run.Trainer, points.Block(0, points.N()), got.Energy); err != nil {
+			return nil, fmt.Errorf("--outliers: %w", err)
+		}
+	}
+	return got, err
 }
 
 func energiesOfKind(cmd *cobra.Command, name string, dim int, sets []string, path string, readings []string, scores bool, b backendFlags) (_ *local.Scores, err error) {
@@ -267,15 +281,17 @@ type energySummary struct {
 	Scores    bool     `json:"scores"`
 	Out       string   `json:"out"`
 
-	ROCArea *float64    `json:"roc_area,omitempty"` // with --labels
-	Top     []scoredRow `json:"top,omitempty"`      // with --top
+	ROCArea       *float64    `json:"roc_area,omitempty"`        // with --labels; of the outlier scores if there are any
+	EnergyROCArea *float64    `json:"roc_area_energy,omitempty"` // that of the energies, beside it
+	Top           []scoredRow `json:"top,omitempty"`             // with --top
 
 	about string // the ROC area in words
 }
 
 type scoredRow struct {
-	Name   string  `json:"name"`
-	Energy float64 `json:"energy"`
+	Name    string   `json:"name"`
+	Energy  float64  `json:"energy"`
+	Outlier *float64 `json:"outlier_score,omitempty"`
 }
 
 // energyJudge finds the rows of a file with the highest energies, and measures how well energies separate known classes.
@@ -291,7 +307,7 @@ type energyJudge struct {
 func (j *energyJudge) add(cmd *cobra.Command) {
 	f := cmd.Flags()
 	f.StringVar(&j.labels, "labels", "", "a `column` of POINTS with two values, the second of which marks the rows that should stand out: how well energies tell them apart")
-	f.IntVar(&j.top, "top", 0, "name this many rows with the highest energies, which fit the model least")
+	f.IntVar(&j.top, "top", 0, "name this many rows with the highest energies or outlier scores, which fit the model least")
 	j.to.what = "how the energies are distributed"
 	j.to.add(cmd)
 }
@@ -332,7 +348,12 @@ func (j *energyJudge) judge(s *local.Scores, into *energySummary) error {
 	} else {
 		sets[0].Name = "rows"
 	}
+	by, title, axis := s.Energy, "Energies", "energy (nats)"
+	if s.Outlier != nil {
+		by, title, axis = s.Outlier, "Outlier scores", "outlier score"
+	}
 	var order []int
+	var energies [2][]float64
 	for i, v := range s.Energy {
 		if math.IsNaN(v) || math.IsInf(v, 0) {
 			continue
@@ -342,19 +363,27 @@ func (j *energyJudge) judge(s *local.Scores, into *energySummary) error {
 		if j.known != nil {
 			set = j.known[i]
 		}
-		sets[set].Values = append(sets[set].Values, v)
+		sets[set].Values, energies[set] = append(sets[set].Values, by[i]), append(energies[set], v)
 	}
 	if area := diagnostics.ROCArea(sets[0].Values, sets[len(sets)-1].Values); j.known != nil && !math.IsNaN(area) {
 		into.ROCArea = &area
 		into.about = fmt.Sprintf("area under the ROC curve %.3f: how often a row with %s has more energy than one with %s", area, sets[1].Name, sets[0].Name)
+		if s.Outlier != nil {
+			into.EnergyROCArea = new(diagnostics.ROCArea(energies[0], energies[1]))
+			into.about = fmt.Sprintf("area under the ROC curve %.3f: how often a row with %s has a higher outlier score than one with %s; %.3f by energy", area, sets[1].Name, sets[0].Name, *into.EnergyROCArea)
+		}
 	}
-	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(s.Energy[b], s.Energy[a]) })
+	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(by[b], by[a]) })
 	for _, i := range order[:min(j.top, len(order))] {
-		into.Top = append(into.Top, scoredRow{s.Name(i), s.Energy[i]})
+		row := scoredRow{Name: s.Name(i), Energy: s.Energy[i]}
+		if s.Outlier != nil {
+			row.Outlier = &s.Outlier[i]
+		}
+		into.Top = append(into.Top, row)
 	}
 	return j.to.save(func() (*plots.Figure, error) {
 		area, _, _ := strings.Cut(into.about, ":")
-		return plots.Histograms("Energies", area, "energy (nats)", sets...)
+		return plots.Histograms(title, area, axis, sets...)
 	})
 }
 
@@ -388,9 +417,17 @@ func (s *energySummary) print(w io.Writer) error {
 		t.Render()
 	}
 	if len(s.Top) > 0 {
-		t := newTable(w, "row", "energy")
+		heads := []string{"row", "energy"}
+		if s.Top[0].Outlier != nil {
+			heads = append(heads, "outlier score")
+		}
+		t := newTable(w, heads...)
 		for _, row := range s.Top {
-			t.AppendRow([]any{oneLine(row.Name), fmt.Sprintf("%.5g", row.Energy)})
+			cells := []any{oneLine(row.Name), fmt.Sprintf("%.5g", row.Energy)}
+			if row.Outlier != nil {
+				cells = append(cells, fmt.Sprintf("%.3g", *row.Outlier))
+			}
+			t.AppendRow(cells)
 		}
 		t.Render()
 	}

@@ -88,7 +88,7 @@ Metropolis test and with large steps: try --sampler langevin --step-size 0.05.`,
 	ladder.add(cmd, 1, "rungs of the ladder, with --energy; 1 is no tempering (6 where --tempering says no other)")
 	stop.add(cmd, 0, "end after this many scans that count (default: as many as the samples need)")
 	f.IntVar(&s.Samples, "samples", s.Samples, "states to draw")
-	f.StringVar(&out, "out", "", "`file` of the samples: .npz, .csv for a table, or .fasta for a run of aligned sequences (default samples.npz; in the run's folder with --run)")
+	f.StringVar(&out, "out", "", "`file` of the samples: .npz, .csv for a table, .parquet for the table of a run, or .fasta for a run of aligned sequences (default samples.npz; in the run's folder with --run)")
 	f.StringVar(&temperingOut, "tempering-out", "", "`folder` for "+local.TemperingFile+", which the plot command draws; with a ladder")
 	f.IntVar(&s.Burn, "burn", s.Burn, "scans before the first state counts, in which a ladder adapts")
 	f.IntVar(&s.Gap, "gap", s.Gap, "scans between two states of a chain; with --model more if few samples are drawn, so that 2500 scans are measured")

@@ -13,7 +13,7 @@ import (
 func checkSampleFiles(out, diagnostics, temperingOut string, ofRun, trajectory bool) error {
 	formats := []string{"npz", "csv"}
 	if ofRun {
-		formats = append(formats, "fasta")
+		formats = append(formats, "parquet", "fasta")
 	}
 	if err := checkOutput("--out", out, formats...); err != nil {
 		return err

@@ -151,6 +151,9 @@ func printSummary(w io.Writer, s *local.Summary) error {
 		if ev.NLLKind == "bridge" {
 			text += " by bridge sampling"
 		}
+		if ev.BaseNLL != nil {
+			text += fmt.Sprintf(" (the mixture alone %.3f)", *ev.BaseNLL)
+		}
 		if ev.Entropy != nil {
 			text += fmt.Sprintf(" (entropy of the data distribution %.3f)", *ev.Entropy)
 		}

@@ -127,7 +127,7 @@ func tableParams(file []Param) []Param {
 		{Key: "leave_out", Doc: "columns that are not data, by their names or by patterns such as sensor_*; marks in them such as Total still count", Want: "a list of different names", valid: names},
 		{Key: "labels", Doc: "name of the column of classes: whole numbers, or words, which are numbered in alphabetical order; left out, a single column of repeated words, or none", Want: "a name"},
 		{Key: "categories", Doc: "columns of categories in a model of real numbers, by their names or by patterns: \"*\" takes all with words that repeat; each value becomes a column that is 1 in its rows and 0 in others, with even noise of width 1 around it", Want: "a list of different names", valid: names},
-		{Key: "missing", Doc: "drop: leave out the rows that lack a value (an empty cell, NA, NaN, null, ?, …); left out, they are refused", Want: "refuse or drop", valid: oneOf("refuse", "drop")},
+		{Key: "missing", Doc: "drop: leave out the rows that lack a value (an empty cell, NA, NaN, null, ?, …); refuse: such a row is an error; left out, up to a quarter of the rows are dropped, with a note", Want: "refuse or drop", valid: oneOf("refuse", "drop")},
 		{Key: "missing_values", Doc: "numbers and words that stand for a missing value in this file, such as -200, besides the usual ones", Want: "a list of different numbers and words", valid: names},
 		{Key: "separator", Doc: "what separates the fields; left out, found", Want: "comma, semicolon, tab, space, pipe or the character itself", valid: text(tables.CheckSeparator)},
 		{Key: "decimal", Doc: "the decimal mark; left out, found, and refused where 1,234 can mean two numbers", Want: "point or comma", valid: oneOf("point", "comma")},

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/kelvin-ebm/kelvin/pkg/internal/columns"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/tables"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
 	"gonum.org/v1/gonum/floats"
@@ -25,6 +26,10 @@ type Description struct {
 	Std     []float64 `json:"std"`
 	Least   []float64 `json:"min"`
 	Largest []float64 `json:"max"`
+
+	// Recorded says for each number in a row of a table how it was recorded, in a few words or "": its step, bounds and point masses, or
+	// that it is a rare category. The default model of tables keeps these.
+	Recorded []string `json:"recorded"`
 
 	Classes []string `json:"classes"` // names of the labels, or their numbers if they have no names
 	Counts  []int    `json:"counts"`  // rows of each class
@@ -98,7 +103,7 @@ func (d *Dataset) Describe() *Description {
 	out := &Description{
 		Name: d.Name, Rows: d.N(), Shape: slices.Clone(d.Shape), Columns: append([]string{}, d.numberNames()...), Notes: append([]string{}, d.Notes...),
 		Mean: make([]float64, d.Dim), Std: make([]float64, d.Dim), Least: make([]float64, d.Dim), Largest: make([]float64, d.Dim),
-		Classes: []string{}, Counts: []int{},
+		Recorded: d.recorded(), Classes: []string{}, Counts: []int{},
 	}
 	if channels, height, width, ok := d.Image(); ok {
 		out.Shape = []int{channels, height, width}
@@ -130,6 +135,30 @@ func (d *Dataset) Describe() *Description {
 		}
 		if label >= 0 {
 			out.Counts[label]++
+		}
+	}
+	return out
+}
+
+// recorded returns [Description.Recorded], from at most 50,000 rows; it is empty unless the rows are those of a table in a file.
+func (d *Dataset) recorded() []string {
+	if d.Name == "" || d.Law != nil || d.Space.Discrete() || len(d.Shape) != 1 || d.image != nil || d.Columns == nil && d.Dim > mostColumns || d.Scale != nil {
+		return []string{}
+	}
+	n := min(d.N(), 50_000, max(1, held/d.Dim))
+	values, row, out := make([]float64, d.Dim*n), make([]float64, d.Dim), make([]string, d.Dim)
+	for i := range n {
+		d.ReadRow(row, i*d.N()/n)
+		for j, v := range row {
+			values[j*n+i] = v
+		}
+	}
+	for j := range out {
+		column := values[j*n : (j+1)*n]
+		if !slices.ContainsFunc(d.Categories, func(c Category) bool { return j >= c.At && j < c.At+len(c.Values) }) {
+			out[j] = columns.Detect(column).String()
+		} else if rows := floats.Count(func(v float64) bool { return v >= 0.5 }, column); 100*rows < n {
+			out[j] = fmt.Sprintf("rare: %.2g %%", 100*float64(rows)/float64(n))
 		}
 	}
 	return out
@@ -244,9 +273,6 @@ func (c Config) with(k tables.Keys) Config {
 	}
 	more(&c.LeaveOut, k.LeaveOut)
 	more(&c.MissingValues, k.MissingValues)
-	if c.Dequantise == "" {
-		more(&c.DequantiseColumns, k.Dequantise)
-	}
 	return c
 }
 

@@ -258,7 +258,7 @@ func TestBadIDXImagesAndCSV(t *testing.T) {
 		{"no such label column", labelled(table, "z"), text("x,y\n1,2\n"), `/data.csv:1:1: data.labels: no column "z", the file has x, y`},
 		{"labels alone", labelled(table, "x"), text("x\n1\n"), "/data.csv:1:1: the only column is that of the labels"},
 		{"a label that is not whole", labelled(table, "y"), text("x,y\n1,0.5\n"), `/data.csv:2:3: "0.5", want whole numbers as labels`},
-		{"no label", labelled(table, "y"), text("x,y\n1,cat\n1,\n"), `/data.csv:3:3: "", want a label`},
+		{"no label", labelled(table, "y"), text("x,y\n1,cat\n1,\n2,\n"), `/data.csv:3:3: "", want a label`},
 		{"dequantise a table that is not whole", Config{Dataset: "csv", Path: "data.csv", Dequantise: "uniform"}, text("x\n0.5\n"),
 			"/data.csv:2:1: 0.5, want whole numbers with dequantise: uniform"},
 	} {

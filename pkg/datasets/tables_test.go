@@ -40,6 +40,7 @@ func TestTablesThatPeopleBring(t *testing.T) {
 		{"emptyrows.csv", Config{}, []float64{1, 1, 2, 2}, "x y", nil, nil, ""},
 		{"spaces-only-line.csv", Config{}, []float64{0.5, 1, 0.7, 2}, "x y", nil, nil, ""},
 		{"headerless-mnist.csv", Config{Header: new(false), Labels: "1"}, []float64{0, 0, 0, 12, 0, 0, 7, 255, 0, 0, 0, 3}, "2 3 4 5", []int{2, 0, 1}, []string{"0", "4", "5"}, "one value alone"},
+		{"headerless-na.csv", Config{Header: new(false)}, []float64{4.9, 3, 1.5, 7, 3.2, 4.7}, "1 2 3", nil, nil, "1 row of 3 left out because a value is missing, as in column 2 at headerless-na.csv:1:5"},
 		{"headerless-na.csv", Config{Header: new(false), Missing: "drop"}, []float64{4.9, 3, 1.5, 7, 3.2, 4.7}, "1 2 3", nil, nil, "1 row of 3 left out"},
 		{"iris.data", Config{Header: new(false)}, []float64{5.1, 3.5, 1.4, 0.2, 4.9, 3, 1.4, 0.2, 7, 3.2, 4.7, 1.4}, "1 2 3 4", []int{0, 0, 1}, []string{"Iris-setosa", "Iris-versicolor"}, "column 5 is text: used as the classes"},
 		{"onebased.csv", Config{Labels: "label"}, []float64{0.25, 1, 0.5, 2, 0.6, 2}, "x y", []int{0, 1, 2}, []string{"1", "2", "3"}, "the labels 1, 2, 3 are the classes 0 to 2"},
@@ -117,8 +118,8 @@ func TestTablesThatAreRefused(t *testing.T) {
 	}{
 		{"decimal-comma-one-column.csv", Config{}, []string{"data.decimal: comma", "data.header: false"}},
 		{"decimal-comma-one-column.csv", Config{Header: new(false)}, []string{"data.decimal: comma", "data.separator: comma"}},
-		{"headerless-na.csv", Config{}, []string{"no header", "data.header: false and data.missing: drop read the table"}},
-		{"headerless-na.csv", Config{Header: new(false)}, []string{":1:5:", `"NA"`, "data.missing: drop", "1 of 3"}},
+		{"headerless-na.csv", Config{}, []string{"no header", "data.header: false reads the line as a row"}},
+		{"headerless-na.csv", Config{Header: new(false), Missing: "refuse"}, []string{":1:5:", `"NA"`, "data.missing: drop", "1 of 3"}},
 		{"headerless-mnist.csv", Config{}, []string{"data.header: false"}},
 		{"iris.data", Config{}, []string{"no header", "data.header: false", "column 5 is text", "data.labels"}},
 		{"kaggle.zip", Config{}, []string{"a zip archive", "train.csv", "unpack its file"}},

@@ -37,6 +37,8 @@ func TestScansKeepTheDistributionOfEveryRung(t *testing.T) {
 		{"hmc in learnt scales", samplers.Config{Kind: "hmc", Steps: 1, LeapfrogSteps: 4, Mass: samplers.AdaptMass}, tempering.Config{}, true},
 		{"slices", samplers.Config{Kind: "slice", Steps: 1}, tempering.Config{}, true},
 		{"slices among mala", samplers.Config{Kind: "mala", Steps: 2, Slices: 1}, tempering.Config{}, true},
+		{"proposals from the reference", samplers.Config{Kind: "mala", Steps: 1, Independent: 2}, tempering.Config{}, true},
+		{"the same by labels, in two programs", samplers.Config{Kind: "mala", Steps: 12, Independent: 1}, tempering.Config{Exchange: "label"}, true},
 		{"langevin", samplers.Config{Kind: "langevin", Steps: 2, StepSize: schedules.Constant(0.05)}, tempering.Config{Ladder: "cubic"}, false},
 	} {
 		t.Run(tc.name, func(t *testing.T) {

@@ -128,6 +128,9 @@ func (s Spec) validate() error {
 	if (s.Sampler.Learns() || s.Sampler.Slices > 0) && s.byLabel() {
 		errs = append(errs, errors.New("exchange: label moves the rungs between the rows, whose scales stay: use state with sampler.mass: adapt, sampler.slices and sampler.kind: slice"))
 	}
+	if s.Sampler.Independent > 0 && (s.Reference == nil || s.Past) {
+		errs = append(errs, fmt.Errorf("sampler.independent: %d, whose proposals are draws of a reference: want a linear path of at least 2 rungs, or 0", s.Sampler.Independent))
+	}
 	if s.byLabel() && s.ladder() < 2 {
 		errs = append(errs, fmt.Errorf("exchange: label of %d rung, want at least 2 rungs", s.Rungs))
 	}

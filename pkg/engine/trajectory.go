@@ -78,7 +78,7 @@ func (cfg *TrajectoryConfig) check() error {
 		return fmt.Errorf("engine: trajectory: %d models, %d ladders, want at least 1 of each", len(cfg.Models), s.Chains)
 	case s.reference() == nil:
 		return errors.New("engine: trajectory: no reference, want one that can be drawn from")
-	case !s.Sampler.Adjusted() || s.Sampler.Learns() || s.Sampler.Slices > 0:
+	case !s.Sampler.Adjusted() || s.Sampler.Learns() || s.Sampler.Slices > 0 || s.Sampler.Independent > 0:
 		return fmt.Errorf("engine: trajectory: sampler.kind: %s, want one with a Metropolis test, and without scales that it learns", s.Sampler.Kind)
 	}
 	n := models.NumParams(s.Network)

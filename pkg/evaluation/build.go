@@ -11,6 +11,8 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/columns"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -50,6 +52,9 @@ type Parts struct {
 	trained *experiment.Config // of the training, if Config has overrides, see With; else nil
 	lengths lengths
 
+	// transform maps rows in the units of the file to the states of the chains; nil if these are the rows of Data. See transform.go.
+	transform *columns.Transform
+
 	past    []PastModel                          // earlier models that an evaluation uses as a ladder; nil for the ladder of the experiment
 	fitted  *models.Gaussian                     // fitted to the training rows, with their width; nil until gaussian is called
 	batches interface{ Indices(step int) []int } // depends only on the step
@@ -58,6 +63,9 @@ type Parts struct {
 	data    engine.DataConfig                    // for a loss without chains
 	ownRows bool                                 // Data come from the caller
 	sampled bool                                 // Data are samples, see Sampled
+
+	// jacobians has log |det ∂z/∂x| for each row of Data and Test if these are states instead of rows, see modelled; else nil.
+	jacobians map[*datasets.Dataset][]float64
 }
 
 // Build loads the data and makes the model, the reference and the ladder. network and loss replace those of the sections; nil uses the
@@ -120,6 +128,7 @@ func build(cfg *experiment.Config, o Own, given *Constants, facts *Facts, rows b
 	}
 	cfg = cfg.Clone()
 	cfg.Complete(n)
+	cfg.CompleteTable(n, data.Dim)
 	p.Config, p.Steps = cfg, cfg.TotalSteps(n)
 	p.kept = sync.OnceValues(func() ([]checkpoint.Tensor, error) {
 		f, err := p.Facts()
@@ -151,6 +160,7 @@ func build(cfg *experiment.Config, o Own, given *Constants, facts *Facts, rows b
 	if err := p.buildNetwork(network, given); err != nil {
 		return nil, err
 	}
+	p.noteColumns()
 	if network == nil { // an error of the model's file is more useful than later ones
 		if err := cfg.KeepModel(); err != nil {
 			return nil, err
@@ -221,7 +231,9 @@ func (p *Parts) buildNetwork(given models.Network, constants *Constants) error {
 			fit.Gaussian = &q
 		}
 		if cfg.Loss.Chains() && (model.Base == "mixture" || constants != nil && constants.Mixture != nil) {
-			if p.Mixture, err = p.mixture(constants); err != nil {
+			if constants != nil {
+				p.Mixture, p.transform = constants.Mixture, constants.transform
+			} else if err := p.fitMixture(); err != nil {
 				return fmt.Errorf("model.base: mixture: %w", err)
 			}
 			fit.Mixture = p.Mixture
@@ -308,6 +320,12 @@ func (p *Parts) buildChains(energy models.Energy, given *Constants) error {
 		Facts:      p.kept,
 		Positives:  func(step int, into []float32) { p.rows(step, into, nil) },
 	}
+	if p.transform != nil {
+		p.chains.Data, p.chains.ReadData = nil, func(out []float64, i int) {
+			p.Data.ReadRow(out, i)
+			p.dequantise(out, rng.New(cfg.Seed, rng.Dequantise, uint64(i), fixedNoise))
+		}
+	}
 	if p.allRows() {
 		p.chains.Spec.WeightedRows, p.chains.PositiveWeights = true, shares(p.Data.Weights)
 	}
@@ -390,8 +408,12 @@ func (p *Parts) buildData(loss losses.Loss) (err error) {
 // rows writes the batch of a step, and the labels of its rows unless that is nil.
 func (p *Parts) rows(step int, x []float32, labels []int32) {
 	values, data := make([]float64, p.Data.Dim), p.Config.Data
+	noise := rng.New(p.Config.Seed, rng.Dequantise, uint64(step), batchNoise)
 	for i, row := range p.batches.Indices(step) {
-		if from := p.Data.Rows; from != nil && data.RandomFlip == "" && data.RandomShift == nil { // in memory, where a copy would take as long as the rest
+		if p.transform != nil {
+			p.Data.ReadRow(values, row)
+			p.dequantise(values, noise)
+		} else if from := p.Data.Rows; from != nil && data.RandomFlip == "" && data.RandomShift == nil { // in memory, where a copy would take as long as the rest
 			values = from[row*p.Data.Dim:][:p.Data.Dim]
 		} else {
 			p.Data.ReadRow(values, row)

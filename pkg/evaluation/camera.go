@@ -127,8 +127,9 @@ func NewCamera(p *Parts) *Camera {
 	}
 	c.data = c.sample(rows)
 	if p.Data.Dim > 2 && p.Data.Dim <= mostSliceDim && p.field() == nil && !p.Data.Space.Discrete() {
-		if plane, err := principalPlane(p.Data); err == nil {
-			c.plane, c.rows = plane, plane.Of(spread(p.Data, shownRows))
+		states := p.sliced().Data
+		if plane, err := principalPlane(states); err == nil {
+			c.plane, c.rows = plane, plane.Of(spread(states, shownRows))
 		}
 	}
 	return c
@@ -192,8 +193,8 @@ func (c *Camera) Take(l engine.Learner) (dashboard.Picture, error) {
 		if err != nil {
 			return out, err
 		}
-		chains = backend.To64(x[:min(len(x), c.most()*p.Data.Dim)])
-		out.Samples = c.sample(chains)
+		x = x[:min(len(x), c.most()*p.Data.Dim)]
+		chains, out.Samples = backend.To64(x), c.sample(p.rowsOfStates(x))
 	}
 	if p.Data.Space.Discrete() {
 		out.Charts = c.charts(l)

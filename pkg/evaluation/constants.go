@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"reflect"
 	"slices"
 	"strconv"
 	"strings"
@@ -12,6 +13,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/columns"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
@@ -20,7 +22,8 @@ import (
 //
 //	E(x) = (f(z) − log q(z)) / Temperature
 //
-// and exp(−E) its density up to a constant. A field has no energy and only uses Data.
+// and exp(−E) its density up to a constant. A field has no energy and only uses Data. For a table with model.transform: auto, z is a
+// monotone map of each column instead, and E has the term −log |det ∂z/∂x| too: use [Parts.EnergiesAt].
 type Constants struct {
 	Base        *models.Gaussian      // q; nil for E = f/Temperature
 	Mixture     *models.NormalMixture // q instead of Base, which then has its moments; nil for most models
@@ -28,6 +31,8 @@ type Constants struct {
 	Fitted      []float64             // numbers of the network itself, see [models.Fitted]; nil for most models
 	Data        datasets.Affine       // with an entry for each number of a state, also if z = x
 	Temperature float64               // temperature of the loss, usually 1
+
+	transform *columns.Transform // from the units of the data to z; nil for most models
 }
 
 // Names of the constants in files with weights, in the metadata and as tensors.
@@ -45,6 +50,7 @@ const (
 	// These two can be computed from the mixture, and are only stored for other programs.
 	whiteningMean   = constantsPrefix + "whitening.mean"
 	whiteningMatrix = constantsPrefix + "whitening.matrix" // [dim, dim], or [dim] of a diagonal
+	transformKey    = constantsPrefix + "transform"        // JSON; as bytes in a tensor, which earlier versions refuse
 	fittedKey       = constantsPrefix + "fitted"
 	dataShift       = constantsPrefix + "data.shift"
 	dataScale       = constantsPrefix + "data.scale"
@@ -57,7 +63,7 @@ const listedNumbers = 100_000
 // Constants returns the constants of the model.
 func (p *Parts) Constants() Constants {
 	dim := p.Data.Dim
-	c := Constants{Base: p.Base, Mixture: p.Mixture, Temperature: 1, Data: datasets.Affine{Shift: make([]float64, dim), Scale: slices.Repeat([]float64{1}, dim)}}
+	c := Constants{Base: p.Base, Mixture: p.Mixture, transform: p.transform, Temperature: 1, Data: datasets.Affine{Shift: make([]float64, dim), Scale: slices.Repeat([]float64{1}, dim)}}
 	if q := p.chains.Spec.SiteBase; q != nil {
 		c.Sites = q.Logs
 	}
@@ -107,6 +113,10 @@ func (c Constants) tensors() []checkpoint.Tensor {
 		add(baseShares, q.Shares)
 		add(baseWidths, q.Widths)
 	}
+	if c.transform != nil {
+		text, _ := json.Marshal(c.transform) // cannot fail, since all numbers are finite
+		out = append(out, checkpoint.Tensor{Name: transformKey, Shape: []int{len(text)}, Data: text})
+	}
 	return out
 }
 
@@ -143,13 +153,18 @@ func (c Constants) metadata() map[string]string {
 		out[constantsPrefix+"energy"] = "E(x) = (f(W (z - m)) - log q(z)) / temperature, z = (x - data.shift) * data.scale, m = whitening.mean, W = whitening.matrix, " +
 			"q(z) = sum over k, j of base.weights[k] base.shares[j] N(z; base.means[k], base.widths[j]^2 L L^T), L = base.factors[k]"
 	}
+	if c.transform != nil {
+		out[constantsPrefix+"energy"] = strings.Replace(out[constantsPrefix+"energy"], "/ temperature, z = (x - data.shift) * data.scale", "- log |det dz/dx|, z = transform(x)", 1)
+	}
 	if c.Sites != nil {
 		out[baseKey] = "sites"
 		out[constantsPrefix+"energy"] = "E(x) = f(x) - sum(x * base.logs), up to a constant"
 	}
 	for _, t := range c.tensors() {
-		values := t.Data.([]float64)
+		values, numbers := t.Data.([]float64)
 		switch {
+		case !numbers:
+			out[t.Name] = string(t.Data.([]byte))
 		case len(t.Shape) == 0:
 			out[t.Name] = strconv.FormatFloat(values[0], 'g', -1, 64)
 		case len(values) <= listedNumbers:
@@ -178,9 +193,14 @@ func TakeConstants(tensors []checkpoint.Tensor, metadata map[string]string) (res
 		}
 		found[name] = values
 	}
+	transform := []byte(metadata[transformKey])
 	for _, t := range tensors {
 		if !strings.HasPrefix(t.Name, constantsPrefix) {
 			rest = append(rest, t)
+			continue
+		}
+		if text, is := t.Data.([]byte); is && t.Name == transformKey {
+			transform = text
 			continue
 		}
 		switch values := t.Data.(type) {
@@ -206,6 +226,11 @@ func TakeConstants(tensors []checkpoint.Tensor, metadata map[string]string) (res
 		q := c.Mixture.Moments()
 		c.Base = &q
 	}
+	if len(transform) > 0 {
+		if c.transform, err = columns.Parse(transform, len(c.Data.Scale)); err != nil {
+			return nil, nil, fmt.Errorf("%s: %w", transformKey, err)
+		}
+	}
 	if t := found[temperatureKey]; len(t) == 1 {
 		c.Temperature = t[0]
 	}
@@ -221,7 +246,7 @@ func (c *Constants) validate() error {
 		}
 	}
 	for _, t := range c.tensors() {
-		if len(t.Shape) == 1 && !slices.Contains(ofMixture, t.Name) && t.Name != fittedKey && t.Shape[0] != len(c.Data.Scale) {
+		if len(t.Shape) == 1 && !slices.Contains(ofMixture, t.Name) && t.Name != fittedKey && t.Name != transformKey && t.Shape[0] != len(c.Data.Scale) {
 			errs = append(errs, fmt.Errorf("%s: %d numbers, want %d as %s has", t.Name, t.Shape[0], len(c.Data.Scale), dataScale))
 		}
 	}
@@ -263,7 +288,7 @@ func (c Constants) Differs(from Constants) string {
 	var what []string
 	if (c.Base == nil) != (from.Base == nil) || c.Base != nil && !same(c.Base.Mean, c.Base.Std, from.Base.Mean, from.Base.Std) {
 		what = append(what, "the base")
-	} else if !sameMixture(c.Mixture, from.Mixture) {
+	} else if !sameMixture(c.Mixture, from.Mixture) || !reflect.DeepEqual(c.transform, from.transform) {
 		what = append(what, "the base")
 	}
 	ones := func(v []float64) []float64 { return slices.Repeat([]float64{1}, len(v)) }

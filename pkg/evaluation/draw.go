@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"math"
+	"slices"
 
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -19,7 +20,7 @@ import (
 
 // Samples are states of a model.
 type Samples struct {
-	X      []float32 // [n, dim], in the scaling of the network
+	X      []float32 // [n, dim], in the scaling of [Parts.Data]
 	Labels []int32   // [n], the requested label of each; nil for a model without labels
 	// Chains is the number of chains: row i belongs to chain i mod Chains. 0 if each state was drawn separately.
 	Chains     int
@@ -33,6 +34,8 @@ type Samples struct {
 	Round *tempering.Round
 
 	half []float32 // discrete states of the same chains after half of the scans; nil for a ladder, where restarts are more informative
+	// recorded is X as the file of a table would have it, for a model with a transform of the columns: in its units, and without noise.
+	recorded, recordedTrajectory []float64
 }
 
 // DrawOptions has the number of samples to draw, and settings that differ from the experiment.
@@ -104,7 +107,8 @@ func (p *Parts) draw(ctx context.Context, b *backend.Backend, w taught, o DrawOp
 		return p.drawShortRun(ctx, b, w, o)
 	}
 	if p.field() == nil && !cfg.Settles() && !cfg.IsFlow() {
-		return p.explore(ctx, b, w, o)
+		s, err := p.explore(ctx, b, w, o)
+		return p.asRows(s), err
 	}
 	if o.Trajectory {
 		return nil, fmt.Errorf("trajectory: sampler.kind: %s draws every sample separately, leave it out", cfg.Kind)
@@ -134,7 +138,10 @@ func (p *Parts) draw(ctx context.Context, b *backend.Backend, w taught, o DrawOp
 		return nil, err
 	}
 	out := &Samples{X: backend.To32(trace.X), Labels: run.Labels}
-	return out, firstNonFinite(out.X, p.Data.Dim)
+	if err := firstNonFinite(out.X, p.Data.Dim); err != nil {
+		return out, err
+	}
+	return p.asRows(out), nil
 }
 
 // labels returns the labels for the samples of a field; nil for a field without labels.
@@ -239,38 +246,44 @@ func (p *Parts) Samples(ctx context.Context, b *backend.Backend, l engine.Learne
 	return p.draw(ctx, b, w, o)
 }
 
-// WriteSamples writes samples to a file, see [Samples]: by the ending of its name as csv, as fasta for aligned sequences, or else as npz.
+// WriteSamples writes samples to a file, see [Samples]: by the ending of its name as csv or parquet, as fasta for aligned sequences, or else as npz.
 func (p *Parts) WriteSamples(path string, s *Samples, l engine.Learner) error {
 	switch {
 	case hasEnding(path, ".fasta"):
 		return p.WriteSequences(path, s)
-	case hasEnding(path, ".csv"):
+	case hasEnding(path, ".csv") || hasEnding(path, ".parquet"):
 		return p.WriteTable(path, s)
 	}
-	energy, err := l.Energies(s.X)
+	energiesOf := func(x []float32, recorded []float64) ([]float64, error) {
+		if p.transform != nil {
+			return p.energiesInUnits(l, p.inUnits(x, recorded))
+		}
+		return l.Energies(x)
+	}
+	energy, err := energiesOf(s.X, s.recorded)
 	if err != nil && !errors.Is(err, engine.ErrNoEnergy) {
 		return err
 	}
 	dim := p.Data.Dim
 	scaling := p.Constants().Data
 	scaled := !scaling.Identity()
-	inUnits := func(x []float32) any {
-		if scaled {
-			return scaling.Raw(backend.To64(x))
+	inUnits := func(x []float32, recorded []float64) any {
+		if scaled || recorded != nil {
+			return p.inUnits(x, recorded)
 		}
 		return x
 	}
-	arrays, note := stateArrays(inUnits(s.X), len(s.X)/dim, dim, energy, s.Chains), fmt.Sprintf("%s, step %d: x in the units of the data", p.Config.Name, l.Step())
+	arrays, note := stateArrays(inUnits(s.X, s.recorded), len(s.X)/dim, dim, energy, s.Chains), fmt.Sprintf("%s, step %d: x in the units of the data", p.Config.Name, l.Step())
 	if energy != nil {
 		note += "; energy is E(x) of the model, whose density is exp(-E(x)) up to a constant"
 	}
 	if t := s.Trajectory; t != nil {
 		draws := len(t) / dim / s.Chains
-		energies, err := l.Energies(t)
+		energies, err := energiesOf(t, s.recordedTrajectory)
 		if err != nil {
 			return err
 		}
-		arrays = append(arrays, datasets.Array{Name: "trajectory", Shape: []int{s.Chains, draws, dim}, Data: inUnits(t)},
+		arrays = append(arrays, datasets.Array{Name: "trajectory", Shape: []int{s.Chains, draws, dim}, Data: inUnits(t, s.recordedTrajectory)},
 			datasets.Array{Name: "trajectory_energy", Shape: []int{s.Chains, draws}, Data: energies})
 	}
 	if space := p.Data.Space; space.Discrete() {
@@ -284,9 +297,21 @@ func (p *Parts) WriteSamples(path string, s *Samples, l engine.Learner) error {
 	if s.Labels != nil {
 		arrays = append(arrays, datasets.Array{Name: "labels", Shape: []int{len(s.Labels)}, Data: s.Labels})
 	}
+	if names := p.Data.Columns; len(names) == dim && !p.Data.Space.Discrete() {
+		arrays = append(arrays, datasets.Array{Name: "columns", Shape: []int{dim}, Data: names})
+		if len(p.Data.Categories) > 0 {
+			of := make([]string, dim)
+			for _, c := range p.Data.Categories {
+				copy(of[c.At:], slices.Repeat([]string{c.Name}, len(c.Values)))
+			}
+			arrays = append(arrays, datasets.Array{Name: "indicator_of", Shape: []int{dim}, Data: of})
+		}
+	}
 	if scaled {
 		arrays = append(arrays, datasets.Array{Name: "data_shift", Shape: []int{dim}, Data: scaling.Shift}, datasets.Array{Name: "data_scale", Shape: []int{dim}, Data: scaling.Scale})
-		note += "; the network sees (x - data_shift) * data_scale"
+		if p.transform == nil {
+			note += "; the network sees (x - data_shift) * data_scale"
+		}
 	}
 	return atomicfile.Write(path, 0o644, func(w io.Writer) error { return datasets.WriteNotedNPZ(w, arrays, note) })
 }

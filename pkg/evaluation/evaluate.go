@@ -24,7 +24,7 @@ type Evaluation struct {
 	Backend string `json:"backend"`
 
 	NLL      *float64 `json:"nll"`          // mean −log p(x) over the test rows, in nats
-	NLLKind  string   `json:"nll_kind"`     // quadrature: exact; bridge: with log Z from the ladder; empty without an NLL
+	NLLKind  string   `json:"nll_kind"`     // quadrature: exact; bridge: with log Z from the ladder; importance: from draws of the mixture; empty without an NLL
 	NLLError *float64 `json:"nll_std_err"`  // standard error over the test rows and, for a bridge, over the ladders
 	BitsPer  *float64 `json:"bits_per_dim"` // the same in bits per number, in the units of the data's file
 	LogZ     *float64 `json:"log_z"`        // log Z used for the NLL
@@ -44,7 +44,9 @@ type Evaluation struct {
 	GapError   *float64   `json:"generalisation_gap_std_err"` // its standard error over the rows
 	Overfitted bool       `json:"overfitted"`                 // the gap is certainly larger than in a normal fit
 	Base       string     `json:"base,omitempty"`             // the base that the network improves, if it was selected with held-out rows
+	BaseNLL    *float64   `json:"base_nll"`                   // mean −log p(x) over the test rows under that base alone
 	Kept       *int       `json:"kept_step,omitempty"`        // step of the model's weights if train.patience selected them; 0 is the start
+	Transforms []string   `json:"transforms,omitempty"`       // for each column of numbers under model.transform: auto: linear, log or normal_scores
 	Estimates  []Estimate `json:"simple_estimates,omitempty"` // the same rows under a kernel density estimate and a Gaussian mixture
 	Outside    *float64   `json:"samples_outside"`            // share of the samples far outside of all data
 	Troubles   []Trouble  `json:"troubles,omitempty"`         // problems at the end of the training
@@ -179,10 +181,12 @@ func (p *Parts) Evaluate(ctx context.Context, b *backend.Backend, l engine.Learn
 		}
 	}
 	if q := p.Mixture; q != nil {
-		ev.Base = fmt.Sprintf("a mixture of %d normal distributions", len(q.Weights))
-		if len(q.Weights) == 1 {
+		k := len(q.Weights) - min(1, numberOf(cfg.Model.Components)) // without the component for gross outliers
+		ev.Base = fmt.Sprintf("a mixture of %d normal distributions", k)
+		if k == 1 {
 			ev.Base = "a normal distribution"
 		}
+		ev.Transforms = p.transforms()
 	}
 	w, err := learnt(l)
 	if err != nil {
@@ -198,7 +202,7 @@ func (p *Parts) Evaluate(ctx context.Context, b *backend.Backend, l engine.Learn
 	figure(nil)
 	figure(p.sample(ctx, b, w, ev, l))
 	if p.Test.N() > 0 {
-		modelled := p.withNoise()
+		modelled := p.modelled()
 		figure(modelled.likelihood(ctx, b, w, ev, l))
 		figure(modelled.judge(ev, l))
 		if n := p.noisy(); n != nil {
@@ -306,7 +310,7 @@ func (p *Parts) likelihood(ctx context.Context, b *backend.Backend, w taught, ev
 	if err := p.insideWalls(); err != nil {
 		return err
 	}
-	return errors.Join(p.space().exact(b, w, ev, l, engine.MaxEnumerated), p.evidence(ctx, b, w, ev, l))
+	return errors.Join(p.space().exact(b, w, ev, l, engine.MaxEnumerated), p.besideMixture(ctx, b, w, ev, l), p.evidence(ctx, b, w, ev, l))
 }
 
 // insideWalls returns an error if test rows are outside of the sampler's box.

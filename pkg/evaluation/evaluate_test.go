@@ -89,7 +89,7 @@ func TestBitsOfANumber(t *testing.T) {
 		{"data={dataset: swiss_roll, samples: 300, test_samples: 0}", 1},
 		{"data={dataset: csv, path: " + path + ", standardise: true, test_fraction: 0, validation_fraction: 0}", 2.5 + math.Log2(20.0/19)/2}, // columns of width 4 and 2, except for n/(n−1)
 	} {
-		p, err := Build(parse(t, "go", small, tc.data), nil, nil)
+		p, err := Build(parse(t, "go", small, tc.data, "model.base=gaussian"), nil, nil)
 		if err != nil {
 			t.Fatal(err)
 		}

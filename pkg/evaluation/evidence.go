@@ -64,7 +64,7 @@ func (p *Parts) evidence(ctx context.Context, b *backend.Backend, w taught, ev *
 
 // nllWith returns the mean −log p(x) over the test rows for a given log Z, in nats, and its standard error over the rows.
 func (p *Parts) nllWith(logZ float64, l engine.Learner) (nll, stdErr float64, err error) {
-	energy, err := rowEnergies(l, p.Test, p.Test.N())
+	energy, err := p.rowEnergies(l, p.Test, p.Test.N())
 	if err != nil {
 		return 0, 0, err
 	}
@@ -141,7 +141,9 @@ func (p *Parts) likely(ev *Evaluation, kind string, nll, logZ, stdErr float64) {
 	if n == 0 {
 		n = p.Data.Dim
 		for _, scale := range p.Constants().Data.Scale {
-			sum -= math.Log(math.Abs(scale))
+			if p.transform == nil { // whose Jacobian has the scale
+				sum -= math.Log(math.Abs(scale))
+			}
 		}
 	}
 	ev.BitsPer = new(sum / float64(n) / math.Ln2)

@@ -50,7 +50,7 @@ func (p *Parts) LandscapeFigure(t engine.Learner) (*plots.Figure, error) {
 	if err != nil {
 		return nil, err
 	}
-	if grid.Values, err = energies(t)(grid.Points()); err != nil {
+	if grid.Values, err = p.energiesOfRows(t)(grid.Points()); err != nil {
 		return nil, err
 	}
 	density, err := grid.Density()
@@ -95,6 +95,7 @@ func (p *Parts) Sampled(x []float32) *Parts {
 
 // sliceFigure draws the energy on the plane through the mean of the data and their first two principal axes.
 func (p *Parts) sliceFigure(t engine.Learner) (*plots.Figure, error) {
+	p = p.sliced()
 	slice, err := principalPlane(p.Data)
 	if err != nil {
 		return nil, fmt.Errorf("landscape: %w", err)
@@ -108,6 +109,9 @@ func (p *Parts) sliceFigure(t engine.Learner) (*plots.Figure, error) {
 	of := "data"
 	if p.sampled {
 		of = "samples"
+	}
+	if p.transform != nil {
+		of = "transformed " + of
 	}
 	return plots.Landscape(grid, plots.LandscapeOptions{Title: title, Subtitle: fmt.Sprintf("%s, through the mean of the %s in %d dimensions", subtitle, of, p.Data.Dim), Quantity: plots.Energy,
 		Points: points, Label: of + ", projected", XLabel: "widest direction of the " + of, YLabel: "second widest"})

@@ -15,7 +15,9 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/columns"
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
 )
 
@@ -32,6 +34,8 @@ type Landscape struct {
 	N              int       // points per side
 	Energy         []float64 // [N, N], row by row from Y0 up
 	Points         []float64 // [n, 2]
+
+	axes *frameAxes // for a frame without states whose model has a transform; else nil
 }
 
 // Landscape evaluates the energy on a grid of n×n points over the data and a margin around them. The dimension must be 2.
@@ -40,7 +44,7 @@ func (p *Parts) Landscape(l engine.Learner, n int) (*Landscape, error) {
 	if c := ChainsOf(p.Config, l); err == nil && c != nil {
 		var chains []float32
 		if chains, err = c.TargetChains(); err == nil {
-			out.Points = backend.To64(chains)
+			out.Points = p.rowsOfStates(chains)
 		}
 	}
 	return out, err
@@ -54,7 +58,7 @@ func (p *Parts) surface(l engine.Learner, n int) (*Landscape, error) {
 	out := &Landscape{Step: l.Step(), N: n}
 	out.X0, out.X1, out.Y0, out.Y1 = frame(all(p.Data))
 	var err error
-	out.Energy, err = energies(l)(out.grid().Points())
+	out.Energy, err = p.energiesOfRows(l)(out.grid().Points())
 	return out, err
 }
 
@@ -192,8 +196,20 @@ func (p *Parts) Surface(l engine.Learner) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+	if p.transform != nil {
+		surface.axes = &frameAxes{p.transform, p.Constants().Data}
+	}
 	return packFrames([]*Landscape{surface})
 }
+
+// frameAxes tells the leader, which has no model, where the states of chains are in a frame.
+type frameAxes struct {
+	Transform *columns.Transform
+	Scaling   datasets.Affine
+}
+
+// axesKey is the name of frameAxes, as JSON, in the metadata of a page.
+const axesKey = "axes"
 
 // FrameStore collects the frames of a training in pages.
 type FrameStore struct {
@@ -212,7 +228,11 @@ func (a *FrameStore) Add(surface []byte, states []float32) error {
 	if len(frames) != 1 {
 		return fmt.Errorf("%d frames of a step, want one", len(frames))
 	}
-	frames[0].show(backend.To64(states))
+	points := backend.To64(states)
+	if a := frames[0].axes; a != nil {
+		points, frames[0].axes = a.Scaling.Scaled(recordedRows(a.Transform, states)), nil
+	}
+	frames[0].show(points)
 	if len(a.last) == framesAPage {
 		a.last = nil
 	}
@@ -234,6 +254,10 @@ func packFrames(frames []*Landscape) ([]byte, error) {
 			return nil, err
 		}
 		all, boxes[step] = append(all, tensors...), box
+		if l.axes != nil {
+			text, _ := json.Marshal(l.axes) // cannot fail, since all numbers are finite
+			boxes[axesKey] = string(text)
+		}
 	}
 	var out bytes.Buffer
 	err := checkpoint.EncodeSafetensors(&out, all, boxes)
@@ -255,6 +279,9 @@ func UnpackFrames(page []byte) (frames []*Landscape, err error) {
 		if err == nil {
 			_, err = fmt.Sscanf(step, "%d", &l.Step)
 		}
+		if text, has := boxes[axesKey]; has && err == nil {
+			l.axes, err = parseAxes(text)
+		}
 		if err != nil {
 			return nil, fmt.Errorf("frame of step %s: %w", step, err)
 		}
@@ -262,4 +289,19 @@ func UnpackFrames(page []byte) (frames []*Landscape, err error) {
 	}
 	slices.SortFunc(frames, func(a, b *Landscape) int { return cmp.Compare(a.Step, b.Step) })
 	return frames, nil
+}
+
+func parseAxes(text string) (*frameAxes, error) {
+	var raw struct {
+		Transform json.RawMessage
+		Scaling   datasets.Affine
+	}
+	if err := json.Unmarshal([]byte(text), &raw); err != nil {
+		return nil, err
+	}
+	if len(raw.Scaling.Shift) != 2 || len(raw.Scaling.Scale) != 2 {
+		return nil, errors.New("axes without the scaling of two columns")
+	}
+	transform, err := columns.Parse(raw.Transform, 2)
+	return &frameAxes{transform, raw.Scaling}, err
 }

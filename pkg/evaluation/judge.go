@@ -44,7 +44,7 @@ func (p *Parts) generalise(l engine.Learner, testEnergy weighed) (g generalisati
 	if len(testEnergy.values) < 2 {
 		return g, 0, errors.New("generalisation gap: 1 test row, want at least 2")
 	}
-	energy, err := rowEnergies(l, p.Data, max(len(testEnergy.values), 1000))
+	energy, err := p.rowEnergies(l, p.Data, max(len(testEnergy.values), 1000))
 	if err != nil {
 		return g, 0, err
 	}
@@ -80,7 +80,7 @@ func (p *Parts) judge(ev *Evaluation, l engine.Learner) error {
 	if p.field() != nil || p.NoLaw {
 		return nil
 	}
-	energy, err := rowEnergies(l, p.Test, p.Test.N())
+	energy, err := p.rowEnergies(l, p.Test, p.Test.N())
 	if err != nil {
 		return err
 	}
@@ -108,7 +108,7 @@ func (p *Parts) compare(ev *Evaluation, energy []float64) error {
 	m := min(n, comparedRows)
 	own := make([]float64, m)
 	for i := range m {
-		own[i] = energy[i*n/m] + *ev.LogZ
+		own[i] = energy[i*n/m] + *ev.LogZ + p.jacobian(p.Test, i*n/m) // the estimates get the transformed columns too
 	}
 	estimates, err := diagnostics.SimpleEstimates(spread(p.Data, 2*atOnce/dim), spread(p.Test, m), dim, diagnostics.EstimateOptions{Seed: p.Config.Seed})
 	if errors.Is(err, diagnostics.ErrNoEstimate) {
@@ -129,7 +129,9 @@ func (p *Parts) compare(ev *Evaluation, energy []float64) error {
 			better[i] = own[i] + l
 			nll -= (near[i] + l) / float64(m)
 		}
-		ev.noise = max(ev.noise, e.Width/2)
+		if ev.noise = max(ev.noise, e.Width/2); p.transform != nil {
+			e.Setting += ", on the transformed columns"
+		}
 		by, stdErr := meanAndError(better)
 		if ev.NLLKind == "bridge" && ev.Evidence != nil && ev.Evidence.BridgeErr > 0 {
 			stdErr = math.Hypot(stdErr, ev.Evidence.BridgeErr)
@@ -192,7 +194,7 @@ func (p *Parts) advise(ev *Evaluation) (out []string) {
 			text += fmt.Sprintf(" (NLL %.3f, and %.3f on training rows)", *ev.NLL, *ev.TrainNLL)
 		}
 		remedy := ev.moreNoise(c.Loss.DataNoise)
-		if p.sites != nil || p.noisy() != nil { // discrete states can have no noise, and noise levels have their own key
+		if p.sites != nil || p.transform != nil || p.noisy() != nil { // the first two can have no noise, and noise levels have their own key
 			remedy = regularising(c)
 		}
 		out = append(out, text+fmt.Sprintf("; use more rows than %d, fewer steps than %d (evaluate.every shows where the test likelihood turns), smaller layers, or %s.",

@@ -1,31 +1,59 @@
 package evaluation
 
 import (
+	"context"
+	"fmt"
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/rng"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/tablefit"
 	"github.com/kelvin-ebm/kelvin/pkg/mixtures"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
-// mostFitted limits the number of rows for fitting a mixture.
-const mostFitted = 20_000
+// This file fits the mixture that is the base of a network, and measures what the network adds to it.
 
-// mixture returns the mixture in the given constants, which may be nil, or without constants a mixture that is fitted to the rows.
-func (p *Parts) mixture(given *Constants) (*models.NormalMixture, error) {
-	if given != nil {
-		return given.Mixture, nil
+// mostFittedRows limits the rows for fitting a mixture.
+const mostFittedRows = 50_000
+
+// fitMixture sets Mixture and transform. The rows that judge the network are left out: on rows that the mixture has seen, a network would
+// gain by overfitting further.
+func (p *Parts) fitMixture() (err error) {
+	m, d := p.Config.Model, p.Data
+	if m.Components == nil || *m.Components == 0 {
+		p.Mixture, err = p.earlierMixture()
+		return err
 	}
-	return p.fitMixture()
+	o := tablefit.Options{Seed: p.Config.Seed, Components: *m.Components, Transform: m.Transform == "auto"}
+	n := min(d.N(), mostFittedRows, max(1, atOnce/d.Dim))
+	rows := make([]float64, n*d.Dim)
+	for i := range n {
+		augmented(d)(rows[i*d.Dim:(i+1)*d.Dim], i*d.N()/n)
+	}
+	if o.Transform {
+		for row := range slices.Chunk(rows, d.Dim) {
+			p.unscale(row)
+		}
+		for _, c := range d.Categories {
+			o.Categories = append(o.Categories, [2]int{c.At, len(c.Values)})
+		}
+	}
+	base, err := tablefit.Fit(rows, d.Dim, o)
+	if err != nil {
+		return err
+	}
+	p.Mixture, p.transform = base.Mixture, base.Transform
+	return nil
 }
 
-// fitMixture fits the mixture to the training rows, including those that judge the network, since the mixture is selected with its own
-// held-out rows.
-func (p *Parts) fitMixture() (*models.NormalMixture, error) {
+// earlierMixture fits the mixture of model.components: 0, to the training rows including those that judge the network.
+func (p *Parts) earlierMixture() (*models.NormalMixture, error) {
+	const mostFitted = 20_000 // rows
 	sets := []*datasets.Dataset{p.Data}
 	if p.Data.Validation != nil {
 		sets = append(sets, p.Data.Validation)
@@ -52,47 +80,96 @@ func (p *Parts) fitMixture() (*models.NormalMixture, error) {
 
 // mixtureDraws has states of a mixture for measuring log Z. They are the same for all measurements in a training, so that these can be compared.
 type mixtureDraws struct {
-	x    []float32 // [n·dim]
-	logs []float64 // log q
+	x        []float64        // [n·dim]
+	programs *engine.Programs // of the network; whoever makes the draws closes them
 }
 
-const manyDraws = 10_000
+// Numbers of draws for log Z, and of the training rows at which wells are looked for.
+const drawsInTraining, drawsAtEnd, rowsForWells = 40_000, 200_000, 20_000
 
-func (p *Parts) drawsOfMixture() *mixtureDraws {
-	dim, stream := p.Data.Dim, rng.New(p.Config.Seed, rng.Evaluate, 0, 4)
-	d, row := &mixtureDraws{}, make([]float64, dim)
-	for range manyDraws {
+// byImportance is the [Evaluation.NLLKind] of a log Z from draws of the mixture.
+const byImportance = "importance"
+
+// drawsOfMixture returns n draws, or fewer if they are long.
+func (p *Parts) drawsOfMixture(n int) *mixtureDraws {
+	dim, stream := p.Data.Dim, rng.New(p.Config.Seed, rng.Evaluate, uint64(n), 4)
+	d := &mixtureDraws{x: make([]float64, min(n, max(10_000, atOnce/dim))*dim), programs: &engine.Programs{}}
+	for row := range slices.Chunk(d.x, dim) {
 		p.Mixture.Draw(stream.Float64, stream.Normal, row)
-		for i, v := range row {
-			d.x = append(d.x, float32(v))
-			row[i] = float64(float32(v))
-		}
-		d.logs = append(d.logs, p.Mixture.LogProb(row))
 	}
 	return d
 }
 
-// logZ is log E[exp(−f)] under the mixture, with its standard error. sure reports whether the importance weights are reliable: their tail
-// has a finite variance, and the error is small.
-func (d *mixtureDraws) logZ(l engine.Learner) (logZ, stdErr float64, sure bool, err error) {
-	energy, err := l.Energies(d.x)
+// networkGain compares a network f with the mixture q to which it is added, in nats.
+type networkGain struct {
+	logZ, logZErr float64 // log E[exp(−f)] under q, with its standard error
+	gain, gainErr float64 // mean of log p − log q over the test rows, with its standard error over these
+	doubt         string  // why log Z is not reliable; "" if it is
+}
+
+// heaviestDraw is the largest share of Z that one more draw may have, at the lowest f that is known or possible. A well that n draws miss
+// has a probability of about 1/n under q, so this is the share of the mass that can hide in it.
+const heaviestDraw = 0.05
+
+// gain measures the network with the weights theta. p must have states as its rows, see [Parts.modelled].
+func (d *mixtureDraws) gain(ctx context.Context, p *Parts, b *backend.Backend, theta []float32) (g networkGain, err error) {
+	network := func(x []float64) (f []float64) {
+		if err == nil && len(x) > 0 {
+			f, _, err = engine.AtPointsAgain(ctx, b, d.programs, p.Network.(models.Energy), theta, x, false)
+		}
+		return f
+	}
+	drawn, test, lowest := network(d.x), network(all(p.Test)), math.Inf(1)
+	bound := numberOf(p.Config.Model.Bound)
+	if bound > 0 {
+		lowest = -bound
+	} else if rows := network(spread(p.Data, rowsForWells)); len(rows) > 0 { // a network digs its wells where rows are
+		lowest = slices.Min(rows)
+	}
 	if err != nil {
-		return 0, 0, false, err
+		return g, err
 	}
-	weights, top := make([]float64, len(energy)), math.Inf(-1)
-	for i, e := range energy {
-		weights[i] = -e - d.logs[i]
-		top = max(top, weights[i])
+	top := -slices.Min(drawn)
+	logs, weights := make([]float64, len(drawn)), make([]float64, len(drawn))
+	for i, f := range drawn {
+		logs[i], weights[i] = -f, math.Exp(-f-top)
 	}
-	shares := make([]float64, len(weights))
-	for i, w := range weights {
-		shares[i] = math.Exp(w - top)
+	mean, stdErr := meanAndError(weights)
+	g.logZ, g.logZErr = top+math.Log(mean), stdErr/mean
+	mean, g.gainErr = meanAndError(test)
+	if g.gain = -mean - g.logZ; math.IsNaN(g.gain) || math.IsInf(g.gain, 0) {
+		return g, fmt.Errorf("log Z is %v, and the mean of the network over the test rows %v: no likelihood", g.logZ, mean)
 	}
-	mean, spread := meanAndError(shares)
-	logZ, stdErr = top+math.Log(mean), spread/mean
-	// Equal weights have no tail, which gives NaN.
-	k := diagnostics.ParetoK(weights)
-	return logZ, stdErr, stdErr < 0.05 && (k <= 0.7 || stdErr < 1e-3), nil
+	depth := max(-lowest, top) - g.logZ
+	switch {
+	case math.Exp(depth) > heaviestDraw*float64(len(drawn)):
+		g.doubt = fmt.Sprintf("the network may have wells of %.3g nats, whose mass %d draws of the mixture cannot measure: use model.bound: 5, or a larger loss.energy_penalty", depth, len(drawn))
+	case !(g.logZErr < 0.05) || bound == 0 && g.logZErr >= 1e-3 && !(diagnostics.ParetoK(logs) <= 0.7): // bounded weights have no tail
+		g.doubt = "the model is far from its mixture"
+	}
+	return g, nil
+}
+
+// besideMixture adds the likelihood under the mixture alone to an evaluation, and that of the model if it has none yet and draws of the
+// mixture give a reliable log Z.
+func (p *Parts) besideMixture(ctx context.Context, b *backend.Backend, w taught, ev *Evaluation, l engine.Learner) error {
+	if p.Mixture == nil {
+		return nil
+	}
+	if ev.BaseNLL = new(p.nllOfMixture()); ev.NLL != nil {
+		return nil
+	}
+	draws := p.drawsOfMixture(drawsAtEnd)
+	defer draws.programs.Close()
+	g, err := draws.gain(ctx, p, b, w.theta)
+	if err != nil || g.doubt != "" {
+		return err
+	}
+	nll, stdErr, err := p.nllWith(g.logZ, l)
+	if err == nil {
+		p.likely(ev, byImportance, nll, g.logZ, math.Hypot(stdErr, g.logZErr))
+	}
+	return err
 }
 
 // nllOfMixture returns the mean −log q over the test rows, in nats.
@@ -100,27 +177,17 @@ func (p *Parts) nllOfMixture() float64 {
 	row, sum := make([]float64, p.Test.Dim), 0.0
 	for i := range p.Test.N() {
 		p.Test.ReadRow(row, i)
-		sum -= p.Mixture.LogProb(row)
+		sum -= p.Mixture.LogProb(row) + p.jacobian(p.Test, i)
 	}
 	return sum / float64(p.Test.N())
 }
 
-// gain returns how much better the network explains the test rows than the mixture alone, in nats per row, with the standard error over the rows.
-func (p *Parts) gain(nll float64, l engine.Learner) (gain, stdErr float64, err error) {
-	energy, err := rowEnergies(l, p.Test, p.Test.N())
-	if err != nil {
-		return 0, 0, err
-	}
-	_, stdErr = p.aboveMixture(p.Test, energy).mean()
-	return p.nllOfMixture() - nll, stdErr, nil
-}
-
-// aboveMixture returns the network's part of the energies from [rowEnergies].
+// aboveMixture returns the network's part of the energies from [Parts.rowEnergies].
 func (p *Parts) aboveMixture(d *datasets.Dataset, energy weighed) weighed {
 	out, row := weighed{values: slices.Clone(energy.values), weights: energy.weights}, make([]float64, d.Dim)
 	for i := range out.values {
 		d.ReadRow(row, i*d.N()/len(out.values))
-		out.values[i] += p.Mixture.LogProb(row)
+		out.values[i] += p.Mixture.LogProb(row) + p.jacobian(d, i*d.N()/len(out.values))
 	}
 	return out
 }

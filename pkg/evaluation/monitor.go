@@ -25,18 +25,21 @@ func (m *Monitor) Close() {
 	if m.sampler != nil {
 		m.sampler.Close()
 	}
+	if m.draws != nil {
+		m.draws.programs.Close()
+	}
 }
 
 // Judge computes the figures for held-out rows that are due at the learner's step.
 func (m *Monitor) Judge(ctx context.Context, p *Parts, b *backend.Backend, l engine.Learner) (out runlog.Judgement, err error) {
 	due := DueAt(p.Config, l.Step(), p.Steps)
 	if due.Likelihood {
-		if out.Values, err = m.likelihood(ctx, p.judging().withNoise(), b, l); err != nil {
+		if out.Values, err = m.likelihood(ctx, p.judging().modelled(), b, l); err != nil {
 			err = fmt.Errorf("no likelihood of them: %w", err)
 		}
 	}
 	if due.Gap {
-		m.generalisation(p.withNoise(), l, &out)
+		m.generalisation(p.modelled(), l, &out)
 	}
 	return out, err
 }
@@ -51,8 +54,8 @@ const (
 	GainStdErrKey = "gain_std_err"
 )
 
-// likelihood returns the likelihood of held-out rows: by quadrature in one or two dimensions, by enumeration of few discrete states, else
-// with log Z from new chains on the training's ladder. It also returns log_z if it is known. A model without a density has neither.
+// likelihood returns the likelihood of held-out rows: by importance sampling from a mixture that is the base, by quadrature in one or two
+// dimensions, by enumeration of few discrete states, else with log Z from new chains on the training's ladder. It also returns log_z if it is known. A model without a density has neither.
 func (m *Monitor) likelihood(ctx context.Context, p *Parts, b *backend.Backend, l engine.Learner) (out []runlog.Value, err error) {
 	if p.Test.N() == 0 || p.NoLaw || p.field() != nil {
 		return nil, nil
@@ -65,45 +68,30 @@ func (m *Monitor) likelihood(ctx context.Context, p *Parts, b *backend.Backend, 
 	addNLL := func() {
 		if ev.Quoted() == nil {
 			add(NLLInDoubtKey, *ev.NLL)
-			return
-		}
-		add(NLLKey, *ev.NLL)
-		if p.Mixture == nil {
-			return
-		}
-		if gain, stdErr, err := p.gain(*ev.NLL, l); err == nil && !math.IsNaN(stdErr) {
-			add(GainKey, gain)
-			add(GainStdErrKey, stdErr)
-		}
-	}
-	if p.Mixture != nil { // no chains are needed while the model is close to the mixture
-		if m.draws == nil {
-			m.draws = p.drawsOfMixture()
-		}
-		logZ, stdErr, sure, err := m.draws.logZ(l)
-		if err != nil {
-			return nil, err
-		}
-		nll, _, err := p.nllWith(logZ, l)
-		if err != nil {
-			return nil, err
-		}
-		// With unreliable weights, log Z tends to be too low and the likelihood too good. If the likelihood is still worse than the
-		// mixture's, no ladder is needed.
-		if worse := nll > p.nllOfMixture(); sure || worse {
-			ev.NLL = &nll
-			if !sure {
-				ev.NLLDoubt = "the model is far from its mixture"
-			}
-			addNLL()
-			add("log_z", logZ)
-			add("log_z_std_err", stdErr)
-			return out, nil
+		} else {
+			add(NLLKey, *ev.NLL)
 		}
 	}
 	w, err := learnt(l)
 	if err != nil {
 		return nil, err
+	}
+	if p.Mixture != nil { // chains are not asked: they miss the same wells as in the training
+		if m.draws == nil {
+			m.draws = p.drawsOfMixture(drawsInTraining)
+		}
+		g, err := m.draws.gain(ctx, p, b, w.theta)
+		if err != nil {
+			return nil, err
+		}
+		ev.NLL, ev.NLLDoubt = new(p.nllOfMixture()-g.gain), g.doubt
+		if addNLL(); g.doubt == "" && !math.IsNaN(g.gainErr) {
+			add(GainKey, g.gain)
+			add(GainStdErrKey, g.gainErr)
+		}
+		add("log_z", g.logZ)
+		add("log_z_std_err", g.logZErr)
+		return out, nil
 	}
 	switch err := p.space().exact(b, w, ev, l, quicklyEnumerated); {
 	case errors.Is(err, diagnostics.ErrNotIntegrable): // this can happen temporarily for a network without a base
@@ -133,9 +121,7 @@ func (m *Monitor) likelihood(ctx context.Context, p *Parts, b *backend.Backend, 
 		return nil, err
 	}
 	var o TemperOptions
-	if o.Scans, o.Stop = p.untilSure(max(1, e.Measure)); p.Mixture != nil { // fewer scans, since there are many measurements and another one at the end
-		o.Scans = max(1, e.Measure)
-	}
+	o.Scans, o.Stop = p.untilSure(max(1, e.Measure))
 	round, err := m.sampler.Round(ctx, engine.RoundOptions{Scans: o.Scans, Each: o.collect(ctx, m.sampler, &Tempering{}, false)})
 	if err != nil {
 		return nil, err
@@ -169,7 +155,7 @@ func (m *Monitor) generalisation(p *Parts, l engine.Learner, out *runlog.Judgeme
 	if p.Test.N() < 2 || p.NoLaw || p.field() != nil {
 		return
 	}
-	test, err := rowEnergies(l, p.Test, 1000)
+	test, err := p.rowEnergies(l, p.Test, 1000)
 	if err != nil {
 		return // the end of the training reports it
 	}

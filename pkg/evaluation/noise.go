@@ -5,8 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"math"
-	"slices"
-	"strings"
 
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -40,9 +38,6 @@ func (p *Parts) noiseLevels(given *Constants) (*models.NoiseLevels, error) {
 	}
 	if !(l.High > l.Low) {
 		return nil, fmt.Errorf("data: every number of %s is %g, want data with a range for tempering.path: noise", p.Data.Name, l.Low)
-	}
-	if p.Config.Model.TakesNoise() { // these networks divide by the range themselves, so the advice to scale the rows does not apply
-		p.Data.Notes = slices.DeleteFunc(slices.Clone(p.Data.Notes), func(note string) bool { return strings.Contains(note, "data.standardise: true, or data.divide") })
 	}
 	l.SigmaMin, l.SigmaMax = t.SigmaMin*(l.High-l.Low), t.SigmaMax*(l.High-l.Low)
 	return &l, nil

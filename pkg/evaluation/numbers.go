@@ -56,10 +56,11 @@ func (ev *Evaluation) Numbers() []Number {
 		modes = new(float64(*ev.ModesHit))
 	}
 	return append(out, []Number{
+		{Key: "base_nll", Title: "NLL of the mixture alone", Unit: "nats", Format: "%.4f", Value: ev.BaseNLL, Remark: "same rows; without the network"},
 		{Key: "true_nll", Title: "NLL of the data's own distribution", Unit: "nats", Format: "%.4f", Head: true, Value: ev.TrueNLL, Remark: "same rows; the best that a model can expect"},
 		{Key: "entropy", Title: "entropy of the data distribution", Unit: "nats", Format: "%.4f", Head: ev.TrueNLL == nil, Value: ev.Entropy, Remark: "nats; what that is on average, whatever the rows"},
 		{Key: "bits_per_dim", Title: "bits per number", Format: "%.4f", Head: true, Value: bits, Remark: "the test NLL, in the numbers of the data's file"},
-		{Key: "log_z", Title: "log Z", Unit: "nats", Format: "%.4f", Value: ev.LogZ, Remark: map[string]string{"quadrature": "by quadrature", "bridge": "by the bridge", "enumeration": "all states added up"}[ev.NLLKind]},
+		{Key: "log_z", Title: "log Z", Unit: "nats", Format: "%.4f", Value: ev.LogZ, Remark: map[string]string{"quadrature": "by quadrature", "bridge": "by the bridge", byImportance: "by importance sampling", "enumeration": "all states added up"}[ev.NLLKind]},
 		{Key: "mmd2", Title: "MMD²", Format: "%.3g", Better: Lower, Head: true, Value: ev.MMD2, Remark: fmt.Sprintf("± %.2g if both distributions were equal", numberOf(ev.MMDNullSD)), Missing: ev.SamplesDoubt},
 		{Key: "sliced_w1", Title: "sliced Wasserstein-1", Format: "%.4f", Head: true, Value: ev.SlicedW1, Remark: fmt.Sprintf("%d samples", ev.Samples)},
 		{Key: "sliced_w2", Title: "sliced Wasserstein-2", Format: "%.4f", Better: Lower, Value: ev.SlicedW2, Remark: fmt.Sprintf("%d samples", ev.Samples)},

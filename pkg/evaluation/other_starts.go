@@ -289,7 +289,11 @@ func (p *Parts) witnesses() *datasets.Dataset {
 	if p.noisy() != nil {
 		return p.noisyRows(p.trainingRows(), rowsAsked, 0)
 	}
-	return p.trainingRows()
+	rows := p.trainingRows()
+	if p.transform != nil && rows != nil && p.jacobians[rows] == nil {
+		rows, _ = p.statesOf(rows, rowsAsked)
+	}
+	return rows
 }
 
 func (p *Parts) trainingRows() *datasets.Dataset {

@@ -41,6 +41,9 @@ func smoothing(c *experiment.Config) string {
 	if c.Tempering.Path == tempering.PathNoise {
 		return more("tempering.sigma_min", c.Tempering.SigmaMin, "")
 	}
+	if c.Model.Transform == "auto" { // which takes no noise
+		return more("optimizer.weight_decay", c.Optimizer.WeightDecay, "")
+	}
 	return more("loss.data_noise", c.Loss.DataNoise, "")
 }
 

@@ -163,6 +163,8 @@ func (ev *Evaluation) NLLRemark() string {
 		return remark + "; exact, by quadrature"
 	case "enumeration":
 		return remark + "; exact, all states added up"
+	case byImportance:
+		return remark + "; by importance sampling from the mixture"
 	case "bridge":
 		if ev.Evidence != nil {
 			return remark + fmt.Sprintf("; by bridge sampling on %d rungs", len(ev.Evidence.Rungs))

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
@@ -150,8 +151,8 @@ func (w weighed) mean() (mean, stdErr float64) {
 	return mean, math.Sqrt(spread) / sum
 }
 
-// rowEnergies returns the energies of at most n evenly spaced rows.
-func rowEnergies(l engine.Learner, d *datasets.Dataset, n int) (out weighed, err error) {
+// rowEnergies returns the energies of at most n evenly spaced rows of Data or Test, with the Jacobian of a transform.
+func (p *Parts) rowEnergies(l engine.Learner, d *datasets.Dataset, n int) (out weighed, err error) {
 	n = min(n, d.N())
 	out.values = make([]float64, 0, n)
 	row := make([]float64, d.Dim)
@@ -174,6 +175,9 @@ func rowEnergies(l engine.Learner, d *datasets.Dataset, n int) (out weighed, err
 			return out, err
 		}
 		out.values = append(out.values, energy...)
+	}
+	for i := range out.values {
+		out.values[i] -= p.jacobian(d, i*d.N()/n)
 	}
 	return out, nil
 }
@@ -278,4 +282,31 @@ func (p *Parts) checkedRows(cfg *experiment.Config, o Own, untyped bool) (data, 
 		p.rowsNote = fmt.Sprintf("the run is from an earlier version, whose checksum covers only evenly spaced rows: whether other rows of %s have changed is not known", data.Name)
 	}
 	return data, test, nil
+}
+
+// noteColumns fits the notes about the data to the model. Some models scale the rows themselves, and one without a transform of the columns
+// cannot fit those with few different values.
+func (p *Parts) noteColumns() {
+	d := p.Data
+	if p.Mixture != nil || p.noisy() != nil && p.Config.Model.TakesNoise() {
+		d.Notes = slices.DeleteFunc(slices.Clone(d.Notes), func(note string) bool { return strings.Contains(note, "data.standardise: true, or data.divide") })
+	}
+	if p.transform != nil || p.ownRows || d.Space.Discrete() || len(d.Columns) != d.Dim || d.N() == 0 {
+		return
+	}
+	var few []string
+	rows := spread(d, 2000)
+	for j, name := range d.Columns {
+		values := map[float64]bool{}
+		for at := j; at < len(rows) && len(values) <= 30; at += d.Dim {
+			values[rows[at]] = true
+		}
+		if n := len(values); n > 1 && n <= 30 && 10*n <= d.N() {
+			few = append(few, name)
+		}
+	}
+	if len(few) > 0 {
+		d.Notes = append(slices.Clip(d.Notes), fmt.Sprintf("columns with few different values, which this model cannot fit: %s; name them in data.categories, or use the default model of tables",
+			strings.Join(few[:min(len(few), 10)], ", ")))
+	}
 }

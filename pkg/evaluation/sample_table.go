@@ -10,12 +10,11 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/atomicfile"
 )
 
-// TableFile, in a run's folder, has the samples of a model for a table of words, in the same form.
+// TableFile, in a run's folder, has the samples of the default model of tables, and of any model for a table of words, in the same form.
 const TableFile = "samples.csv"
 
 // hasEnding reports whether the name of a file has an ending such as .csv, in upper or lower case.
@@ -26,7 +25,7 @@ func (p *Parts) tabular() bool {
 	return p.Data.Space.Discrete() && len(p.Data.Columns) == p.Data.Space.Sites
 }
 
-// WriteTable writes samples as CSV, one row each, with the columns, units and words of the data. The columns of arrays are called x1, x2, …;
+// WriteTable writes samples as CSV, or as Parquet if the name ends in .parquet: one row each, with the columns, units and words of the data. The columns of arrays are called x1, x2, …;
 // a table of real numbers without a header gets none. If the samples have labels, these are the last column.
 func (p *Parts) WriteTable(path string, s *Samples) error {
 	names, record, err := p.sampleRecords(s)
@@ -40,21 +39,49 @@ func (p *Parts) WriteTable(path string, s *Samples) error {
 		}
 		names = append(slices.Clone(names), name)
 	}
-	return atomicfile.Write(path, 0o644, func(w io.Writer) error {
-		out := bufio.NewWriter(w) // Flush reports the first error
-		if names != nil {
-			writeRecord(out, names)
-		}
+	records := func(yield func([]string) bool) {
 		var fields []string
 		for i := range len(s.X) / p.Data.Dim {
 			fields = record(fields[:0], i)
 			if s.Labels != nil {
 				fields = append(fields, wordFor(p.Data.ClassNames, int(s.Labels[i])))
 			}
+			if !yield(fields) {
+				return
+			}
+		}
+	}
+	return atomicfile.Write(path, 0o644, func(w io.Writer) error {
+		if hasEnding(path, ".parquet") {
+			return datasets.WriteParquet(w, names, p.textColumns(s.Labels != nil), records)
+		}
+		out := bufio.NewWriter(w) // Flush reports the first error
+		if names != nil {
+			writeRecord(out, names)
+		}
+		for fields := range records {
 			writeRecord(out, fields)
 		}
 		return out.Flush()
 	})
+}
+
+// textColumns reports for each column of a table of samples whether it has words.
+func (p *Parts) textColumns(labelled bool) (text []bool) {
+	d := p.Data
+	for site := range d.Space.Sites {
+		text = append(text, d.Letters != "" || d.ValueNames != nil && d.ValueNames[site] != nil)
+	}
+	for j := 0; j < d.Dim && !d.Space.Discrete(); j++ {
+		at := slices.IndexFunc(d.Categories, func(c datasets.Category) bool { return c.At == j })
+		if text = append(text, at >= 0); at >= 0 {
+			j += len(d.Categories[at].Values) - 1
+		}
+	}
+	if labelled {
+		text = append(text, d.ClassNames != nil)
+	}
+	return text
 }
 
 // sampleRecords returns the header of a table of samples, nil for none, and a function that appends the fields of sample i.
@@ -74,19 +101,12 @@ func (p *Parts) sampleRecords(s *Samples) (names []string, record func(out []str
 			return out
 		}, err
 	}
-	of, columns, scaling := p.Config.Data, namesOr(d.Columns, d.Dim), p.Constants().Data
-	whole := make([]bool, d.Dim) // columns of whole numbers, which had noise from 0 to 1
-	for j, name := range columns {
-		whole[j] = of.Dequantise == "uniform" && len(of.DequantiseColumns) == 0 || slices.Contains(of.DequantiseColumns, name)
-	}
-	for _, c := range d.Categories { // the largest of their numbers decides, which rounding would hide
-		clear(whole[c.At : c.At+len(c.Values)])
-	}
+	of, columns, whole, rows := p.Config.Data, namesOr(d.Columns, d.Dim), p.noisyColumns(), p.inUnits(s.X, s.recorded)
 	if names = datasets.FileColumns(columns, d.Categories); isNumbered(names) && (of.Header == nil || !*of.Header) {
 		names = nil // a header of numbers would be read as a row
 	}
 	return names, func(out []string, i int) []string {
-		row := scaling.Raw(backend.To64(s.X[i*d.Dim : (i+1)*d.Dim]))
+		row := slices.Clone(rows[i*d.Dim : (i+1)*d.Dim])
 		for j := range row {
 			if whole[j] {
 				row[j] = math.Floor(row[j])
@@ -94,6 +114,23 @@ func (p *Parts) sampleRecords(s *Samples) (names []string, record func(out []str
 		}
 		return datasets.Record(out, row, d.Categories)
 	}, nil
+}
+
+// noisyColumns reports for each column of Data whether it has whole numbers with noise from 0 to 1, by data.dequantise or
+// data.dequantise_columns. The indicators of categories have other noise.
+func (p *Parts) noisyColumns() []bool {
+	of, d := p.Config.Data, p.Data
+	whole := make([]bool, d.Dim)
+	if of.Dequantise != "uniform" && len(of.DequantiseColumns) == 0 {
+		return whole
+	}
+	for j, name := range namesOr(d.Columns, d.Dim) {
+		whole[j] = len(of.DequantiseColumns) == 0 || slices.Contains(of.DequantiseColumns, name)
+	}
+	for _, c := range d.Categories {
+		clear(whole[c.At : c.At+len(c.Values)])
+	}
+	return whole
 }
 
 // namesOr returns the names of n columns, or x1, x2, … if they have none.

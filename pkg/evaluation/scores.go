@@ -24,6 +24,7 @@ type Scores struct {
 	Names   []string       // [n] names of the rows; nil if the file has none
 	Columns []string       // [dim] names of the coordinates; nil if they have none
 	Unfit   map[int]string // why a row has no energy, by its number from 0 on
+	Outlier []float64      // [n] outlier scores, see [Parts.OutlierScores]; nil unless requested
 }
 
 // ScoreRows evaluates all rows of d that are not unfit. energies evaluates rows [n·dim].
@@ -83,6 +84,9 @@ func (s *Scores) Name(i int) string {
 // no energy.
 func (s *Scores) Arrays() []datasets.Array {
 	out, n := s.PointEnergies.Arrays(), len(s.Energy)
+	if s.Outlier != nil {
+		out = append(out, datasets.Array{Name: "outlier_score", Shape: []int{n}, Data: s.Outlier})
+	}
 	if s.Names != nil {
 		out = append(out, datasets.Array{Name: "name", Shape: []int{n}, Data: s.Names})
 	}
@@ -116,7 +120,10 @@ func (s *Scores) writeTable(w io.Writer) error {
 		}
 		head = append(head, "score_"+name)
 	}
-	_ = table.Write(append(head, "note")) // cannot fail: it writes to memory
+	if head = append(head, "note"); s.Outlier != nil {
+		head = append(head, "outlier_score")
+	}
+	_ = table.Write(head) // cannot fail: it writes to memory
 	number := func(v float64) string { return strconv.FormatFloat(v, 'g', -1, 64) }
 	for i, energy := range s.Energy {
 		row := []string{s.Name(i), number(energy)}
@@ -125,7 +132,10 @@ func (s *Scores) writeTable(w io.Writer) error {
 				row = append(row, number(v))
 			}
 		}
-		_ = table.Write(append(row, s.Unfit[i]))
+		if row = append(row, s.Unfit[i]); s.Outlier != nil {
+			row = append(row, number(s.Outlier[i]))
+		}
+		_ = table.Write(row)
 		if text.Len() > 1<<20 {
 			table.Flush()
 			if _, err := text.WriteTo(w); err != nil {
@@ -227,6 +237,9 @@ func (p *Parts) EnergiesAgain(ctx context.Context, b *backend.Backend, compiled 
 	theta, err := l.Theta()
 	if err != nil {
 		return nil, err
+	}
+	if p.transform != nil {
+		return p.transformedEnergies(ctx, b, compiled, theta, x, scores)
 	}
 	out, err := energiesAt(ctx, b, compiled, p.chains.Spec.Energy(), theta, scaling.Scaled(x), scores)
 	if err != nil {

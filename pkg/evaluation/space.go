@@ -133,6 +133,11 @@ func (p *Parts) quadrature(ev *Evaluation, l engine.Learner) error {
 	if err != nil {
 		return err
 	}
+	if p.transform != nil {
+		if nll.NLL, nll.StdErr, err = p.nllWith(nll.LogZ, l); err != nil {
+			return err
+		}
+	}
 	p.likely(ev, "quadrature", nll.NLL, nll.LogZ, nll.StdErr)
 	return nil
 }

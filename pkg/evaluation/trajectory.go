@@ -54,7 +54,7 @@ func (p *Parts) Along(ctx context.Context, b *backend.Backend, l engine.Learner,
 	if err != nil {
 		return nil, fmt.Errorf("--path trajectory: %w", err)
 	}
-	if s := p.Config.Sampler; ladder.Spec.Sampler.Learns() || ladder.Spec.Sampler.Slices > 0 { // scales of a rung are learnt along temperatures alone
+	if s := p.Config.Sampler; ladder.Spec.Sampler.Learns() || ladder.Spec.Sampler.Slices > 0 || ladder.Spec.Sampler.Independent > 0 { // scales of a rung are learnt along temperatures alone
 		ladder.Spec.Sampler = samplers.Config{Kind: "mala", Steps: s.Steps, StepSize: s.StepSize}.WithDefaults()
 	}
 	cfg := engine.TrajectoryConfig{Spec: ladder.Spec, Programs: &engine.Programs{}}

@@ -28,7 +28,7 @@ var inSeconds = map[string]bool{"train.cut_every": true}
 var allRows = map[string]bool{"train.batch": true, "tempering.chains": true}
 
 // orAuto has the keys that take a number of at least 0 or the word auto, with the number that stands for it.
-var orAuto = map[string]float64{"loss.data_noise": losses.AutoNoise}
+var orAuto = map[string]float64{"loss.data_noise": losses.AutoNoise, "optimizer.weight_decay": byTable, "model.waves": byTable, "model.components": byTable}
 
 // selfDecoding is a type that reads its own YAML, such as a schedule. The faults that it reports start with key paths
 // relative to it.
@@ -290,7 +290,12 @@ func (n *node) listed(of reflect.Kind) *node {
 
 func (d *decoder) integer(n *node, v reflect.Value, path string, at Origin) {
 	i, err := n.integer()
+	auto, takesAuto := orAuto[path]
 	switch {
+	case takesAuto && strings.EqualFold(n.text, "auto"):
+		v.SetInt(int64(auto))
+	case takesAuto && err == nil && i.Sign() < 0:
+		d.fault(at, path, "%s: %s, want 0 or more, or auto", path, n.text)
 	case allRows[path] && strings.EqualFold(n.text, "all"):
 		v.SetInt(AllRows)
 	case allRows[path] && err == nil && i.Sign() < 0: // AllRows is -1, but users must write all

@@ -3,6 +3,7 @@ package experiment
 import (
 	"fmt"
 	"regexp"
+	"strings"
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/pkg/schedules"
@@ -64,7 +65,9 @@ func TestEarlierRunsStay(t *testing.T) {
 		of                   func(*Config) string
 	}{
 		{"data: {dataset: two_moons}\ntrain: {steps: 100}\n", "chains", "auto", "same", func(c *Config) string { return c.Backend.Chains }},
-		{"data: {dataset: csv, path: rows.csv}\ntrain: {steps: 100}\n", "waves", "64", "0", func(c *Config) string { return fmt.Sprint(*c.Model.Waves) }},
+		{"data: {dataset: csv, path: rows.csv}\ntrain: {steps: 100}\n", "waves", "auto", "0", func(c *Config) string { return strings.Replace(fmt.Sprint(*c.Model.Waves), "-1", "auto", 1) }},
+		{"data: {dataset: csv, path: rows.csv}\ntrain: {steps: 100}\n", "independent", "2", "0", func(c *Config) string { return fmt.Sprint(c.Sampler.Independent) }},
+		{"data: {dataset: csv, path: rows.csv}\ntrain: {steps: 100}\n", "transform", "auto", "", func(c *Config) string { return c.Model.Transform }},
 		{"data: {dataset: two_moons}\ntrain: {steps: 100}\n", "min_drift_ess", "0.9", "0", func(c *Config) string { return fmt.Sprint(c.Optimizer.MinDriftESS) }},
 	} {
 		t.Run(tc.key, func(t *testing.T) {

@@ -96,7 +96,7 @@ func (w *writer) line(indent, path, key string, v reflect.Value) error {
 	if allRows[path] && v.Int() == AllRows {
 		value = "all"
 	}
-	if auto, ok := orAuto[path]; ok && v.Float() == auto {
+	if auto, ok := orAuto[path]; ok && value == fmt.Sprint(auto) {
 		value = "auto"
 	}
 	text := indent + key + ": " + value

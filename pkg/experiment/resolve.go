@@ -66,6 +66,9 @@ func (c *Config) Resolve() {
 	fill(c, "loss.kind", &c.Loss.Kind, temperedCD)
 	fill(c, "loss.compat", &c.Loss.Compat, "none")
 	torch := c.Loss.Compat == "torchebm"
+	if c.correctsMixture() {
+		c.fillCorrection()
+	}
 	fill(c, "loss.energy_penalty", &c.Loss.EnergyPenalty, pick(!c.Loss.Chains() || !c.Loss.Takes("energy_penalty") || c.independentStart(), 0, pick(torch, 1e-3, 1e-4)))
 	fill(c, "loss.data_noise", &c.Loss.DataNoise, 0)
 	fillSection(c, "loss", &c.Loss, c.Loss.WithDefaults())

@@ -87,7 +87,7 @@ func Schema() ([]byte, error) {
 		section, _ := root.Properties.Get(name)
 		number, _ := section.Properties.Get(key)
 		section.Properties.Set(key, &jsonschema.Schema{Description: number.Description, Default: number.Default,
-			AnyOf: []*jsonschema.Schema{{Type: "number", Minimum: number.Minimum}, {Type: "string", Pattern: anyCase("auto")}}})
+			AnyOf: []*jsonschema.Schema{{Type: number.Type, Minimum: "0"}, {Type: "string", Pattern: anyCase("auto")}}})
 	}
 	for path := range asWritten {
 		_, key, _ := cutSection(path)

@@ -1,8 +1,10 @@
 package experiment
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
@@ -40,8 +42,68 @@ const (
 	fewestSteps    = 25   // between two measurements, at least
 	patienceOfLook = 6    // measurements without a better likelihood that end the training
 	usualWaves     = 64   // sines among the inputs of the network
-	heldOut        = 0.15 // share of the rows that judge the network; the mixture is fitted to these as well
+	heldOut        = 0.15 // share of the rows that judge the network
+	// usualBound is in nats. Whatever the network does, a region that 40,000 draws of the mixture miss then has little mass.
+	usualBound     = 5.0
+	mostComponents = 1024
 )
+
+// correctsMixture reports whether an MLP will get a mixture as its base, before the defaults that decide it are filled in. It is false for an
+// experiment that [Marshal] wrote: one of an earlier version must get the same model again.
+func (c *Config) correctsMixture() bool {
+	later := *c
+	later.Model.Kind, later.Tempering.Rungs = cmp.Or(c.Model.Kind, "mlp"), cmp.Or(c.Tempering.Rungs, len(c.Tempering.Betas), 2)
+	later.Tempering = later.Tempering.WithDefaults()
+	return !c.written() && later.Model.Kind == "mlp" && later.mixtureFault() == "" && (c.Model.Base == "mixture" || c.Model.Base == "" && later.table())
+}
+
+// fillCorrection sets the defaults of an MLP that corrects a mixture; docs/decisions/039-tables.md has the reasons. What is left to learn is
+// small, so that overfitting and the noise of the gradient limit the gain, not the mixing of the chains.
+func (c *Config) fillCorrection() {
+	m, t := &c.Model, &c.Tempering
+	fill(c, "model.bound", &m.Bound, new(usualBound))
+	fill(c, "model.components", &m.Components, new(byTable))
+	fill(c, "model.transform", &m.Transform, pick(c.Data.IsTable() && c.Loss.DataNoise == 0 && *m.Components != 0, "auto", "none"))
+	fill(c, "model.hidden", &m.Hidden, []int{96, 96, 96})
+	fill(c, "model.waves", &m.Waves, new(byTable))
+	fill(c, "loss.energy_penalty", &c.Loss.EnergyPenalty, 0.003)
+	if !c.isSet("train.batch", c.Train.Batch) && c.Buffer.Size == 0 { // the size of a buffer must fit the chains
+		fill(c, "train.batch", &c.Train.Batch, 4*usualBatch)
+		fill(c, "tempering.chains", &t.Chains, 2*usualBatch)
+	}
+	if len(t.Betas) == 0 && (t.Placement == "" || t.Placement == "ladder") { // other placements give rungs to replicas
+		fill(c, "tempering.rungs", &t.Rungs, 3)
+	}
+	if fill(c, "sampler.kind", &c.Sampler.Kind, "mala"); c.Sampler.Kind == "mala" {
+		fill(c, "sampler.steps", &c.Sampler.Steps, 1)
+		fill(c, "sampler.independent", &c.Sampler.Independent, 2)
+	}
+	if fill(c, "optimizer.kind", &c.Optimizer.Kind, "adamw"); c.Optimizer.Kind == "adamw" {
+		fill(c, "optimizer.weight_decay", &c.Optimizer.WeightDecay, byTable)
+		fill(c, "optimizer.beta1", &c.Optimizer.Beta1, 0.9)
+	}
+}
+
+// byTable stands for the word auto in model.waves and in the keys that [Config.CompleteTable] sets.
+const byTable = -1
+
+// waitsForTable reports whether a key is auto until the size of the data is known.
+func (c *Config) waitsForTable() bool {
+	return c.Model.Components != nil && *c.Model.Components == byTable || c.Optimizer.WeightDecay == byTable
+}
+
+// CompleteTable replaces auto in model.components and optimizer.weight_decay by values for the number of training rows and
+// of their coordinates. In few dimensions, many rows show edges: a network with waves learns these from a coarse mixture, and would not
+// with weight decay. In more dimensions it would memorise rows.
+func (c *Config) CompleteTable(rows, dim int) {
+	if n := c.Model.Components; n != nil && *n == byTable {
+		// Full covariances of K components need K·dim² multiplications for each row, and in each step of a chain.
+		c.Model.Components = new(max(1, min(pick(rows > 4000, 8*dim*dim, 128), 128, 1<<15/(dim*dim))))
+	}
+	if c.Optimizer.WeightDecay == byTable {
+		c.Optimizer.WeightDecay = pick(dim <= 3, 0, math.Round(200*min(1, 20_000/float64(max(1, rows))))/1000)
+	}
+}
 
 // fillTable sets the defaults that keep a network on top of a mixture from being worse than the mixture alone. The network starts at 0,
 // some rows are held out, and the weights with the best likelihood on these are kept, which may be the first ones.
@@ -59,8 +121,20 @@ func (c *Config) fillTable() {
 
 // validateTable checks the keys that a mixture as the base depends on.
 func (c *Config) validateTable() []error {
-	if c.Model.Base != "mixture" {
+	m := c.Model
+	switch {
+	case m.Base != "mixture" && (m.Components != nil || m.Transform != "") && m.Kind == "mlp":
+		return []error{fmt.Errorf("model.components, model.transform: for base: mixture, and the base is %s: leave them out", m.Base)}
+	case m.Base != "mixture":
 		return nil
+	case m.Components != nil && (*m.Components < 0 || *m.Components > mostComponents):
+		return []error{fmt.Errorf("model.components: %d, want 0 to %d", *m.Components, mostComponents)}
+	case m.Transform != "" && m.Transform != "auto" && m.Transform != "none":
+		return []error{fmt.Errorf("model.transform: %q, want auto or none", m.Transform)}
+	case m.Transform == "auto" && (m.Components == nil || *m.Components == 0):
+		return []error{errors.New("model.transform: auto needs model.components of at least 1, or use transform: none")}
+	case m.Transform == "auto" && c.Loss.DataNoise != 0:
+		return []error{errors.New("model.transform: auto with loss.data_noise, which is in the units of the data: want transform: none, or no noise")}
 	}
 	if why := c.mixtureFault(); why != "" {
 		return []error{errors.New("model.base: mixture cannot be combined with " + why + ", or base: gaussian")}

@@ -42,6 +42,10 @@ func (c *Config) Validate() error {
 		c = c.Clone()
 		c.countRows(usualBatch * max(1, c.Train.Split) * max(1, c.Tempering.Split))
 	}
+	if c.waitsForTable() { // the size of the data is not known yet: any will do
+		c = c.Clone()
+		c.CompleteTable(1, 1)
+	}
 	if err := c.noiseClash(); err != nil {
 		if c.Model.TakesNoise() { // keys of another network must be known, so that an override can leave them out
 			return errors.Join(append(under("model", c.Model.Validate()), err)...)

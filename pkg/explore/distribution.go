@@ -67,3 +67,17 @@ func (s Spec) unconfined(network models.Fn, base, reference models.Density) samp
 	}
 	return samplers.Linear(models.Over(network, base), reference.LogDensity)
 }
+
+// independent makes the independence Metropolis steps of sampler.independent (Tierney 1994), from the states x [rows, dim] with their V.
+// The proposals come from the reference q, so that under π ∝ q·exp(βV) only V decides. They jump between all components of a mixture, where
+// a local step is as short as the narrowest one.
+func (s Spec) independent(path samplers.Path, reference models.Density, beta, x, v *Node, source *samplers.Source) *Node {
+	rows := x.Shape().Dimensions[0]
+	for range s.Sampler.Independent {
+		proposal := s.draw(source, rows, reference)
+		there := path.V(proposal)
+		accept := LessThan(Log(source.Uniform(rows)), Mul(beta, Sub(there, v))) // false for NaN
+		x, v = Where(wide(accept, x), proposal, x), Where(accept, there, v)
+	}
+	return x
+}

@@ -210,11 +210,17 @@ func (c *Chains) explored(n programs.Nodes, steps int) []*Node {
 		}, clamped: len(c.spec.Sampler.Clamp) > 0,
 			steps: steps, sizes: walking(n["step_size"]), stepTable: n["step_table"], noiseTable: n["noise_table"]}
 		w.source = samplers.NewSource(n["key"], f32, steps*samplers.StepCount(c.spec.kernel(nil, nil, nil), rows-still, c.spec.dim())+
-			c.spec.Sampler.Slices*samplers.StepCount(samplers.SliceSteps{}, rows-still, c.spec.dim()))
+			c.spec.Sampler.Slices*samplers.StepCount(samplers.SliceSteps{}, rows-still, c.spec.dim())+
+			c.spec.Sampler.Independent*(c.spec.drawCount(rows-still)+rows-still))
 		target, to, from := c.target(n, weights, walking(beta))
 		target.Scales = scalesOf(n)
 		start := recall(n, target, to(walking(live)))
-		end, accepted, nonFinite := w.from(target, start)
+		begin := start
+		if c.spec.Sampler.Independent > 0 {
+			start.V = path.V(walking(live)) // without the gradient, which is only needed where the chain is afterwards
+			begin = target.At(to(c.spec.independent(path, c.reference.In(n), walking(beta), walking(live), start.V, w.source)))
+		}
+		end, accepted, nonFinite := w.from(target, begin)
 		for range c.spec.Sampler.Slices {
 			sweep := samplers.SliceSteps{}
 			width := MulScalar(OnesLike(w.sizes), samplers.SliceWidth)

@@ -47,7 +47,7 @@ var layers = [][]string{
 	{"pkg/engine"},
 	{"pkg/learn", "pkg/explore"},
 	{"pkg/transport", "pkg/programs", "pkg/cuts"},
-	{"pkg/losses", "pkg/samplers", "pkg/checkpoint", "pkg/mixtures"},
+	{"pkg/losses", "pkg/samplers", "pkg/checkpoint", "pkg/mixtures", "pkg/internal/tablefit"},
 	{"pkg/interpolants", "pkg/integrators", "pkg/couplings"},
 	{"pkg/models", "pkg/datasets"},
 	{"pkg/imported"},
@@ -55,9 +55,9 @@ var layers = [][]string{
 	{"pkg/backend", "pkg/taylor"},
 	{"pkg/tempering", "pkg/averaging", "pkg/buffer", "pkg/schedules"},
 	{"pkg/diagnostics", "pkg/internal/tables", "pkg/certs", "pkg/internal/blocks"},
-	{"pkg/internal/lanes"},
+	{"pkg/internal/lanes", "pkg/internal/em", "pkg/internal/columns"},
 	{"pkg/internal/atomicfile", "pkg/internal/rng", "pkg/internal/usertext", "pkg/internal/duration", "pkg/internal/browser", "pkg/internal/hostmem", "pkg/coordinator/hooks", "pkg/coordinator/people/peopletest", "pkg/internal/disk", "pkg/internal/transfer", "pkg/backend/hugepages", "pkg/backend/kept", "pkg/internal/nodes", "pkg/states", "pkg/kinds", "pkg/internal/lanes/gen"},
-	{"pkg/internal/lazyregexp", "pkg/internal/rowsum", "pkg/internal/notice", "internal/flagonce"},
+	{"pkg/internal/lazyregexp", "pkg/internal/rowsum", "pkg/internal/notice", "pkg/internal/memo", "internal/flagonce"},
 }
 
 // only says which packages alone may import a third-party module (or one of its packages).

@@ -4,12 +4,11 @@
 //	fmt.Println(about) // 4 components, −2.31 nats per held-out row
 //
 // Cross-validation chooses the number of components, how much their covariances are shrunk towards a common one, and how heavy the tails
-// are. The result depends only on the rows and the seed.
+// are. The result depends only on the rows and the seed, and must stay the same in every version: replicas of a stored experiment fit its
+// base again.
 package mixtures
 
 import (
-	"crypto/sha256"
-	"encoding/binary"
 	"errors"
 	"fmt"
 	"math"
@@ -17,6 +16,8 @@ import (
 	"sync"
 
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/em"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/memo"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/notice"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -52,45 +53,21 @@ const (
 	rowsEach       = 8   // of a component, at least
 )
 
-// narrowest is the smallest standard deviation within a component, in units of the column's standard deviation. Without it, the width could
-// become 0 for a column with few different values. It is that of scikit-learn's GaussianMixture (reg_covar: 1e-6), so that likelihoods of
-// such columns, which depend on it, can be compared.
-const narrowest = 1e-3
-
 // recent has the last fits of this process, since the parts of an experiment are built several times: for its replicas, its report and its files.
-var recent struct {
-	sync.Mutex // locked during a fit, so that the same fit is not made twice at the same time
-	fits       []remembered
-}
+var recent memo.Last[result]
 
-type remembered struct {
-	of    [sha256.Size]byte
+type result struct {
 	q     *models.NormalMixture
 	about About
 }
 
-const mostRemembered = 8
-
 // Fit fits a mixture to rows [n·dim], row-major and finite. Callers share the result and must not change it.
 func Fit(rows []float64, dim int, o Options) (*models.NormalMixture, About, error) {
-	h := sha256.New()
-	fmt.Fprintln(h, dim, o)
-	if err := binary.Write(h, binary.LittleEndian, rows); err != nil {
-		return nil, About{}, fmt.Errorf("mixtures: %w", err)
-	}
-	key := [sha256.Size]byte(h.Sum(nil))
-	recent.Lock()
-	defer recent.Unlock()
-	for _, r := range recent.fits {
-		if r.of == key {
-			return r.q, r.about, nil
-		}
-	}
-	q, about, err := fit(rows, dim, o)
-	if err == nil {
-		recent.fits = append(recent.fits[max(0, len(recent.fits)+1-mostRemembered):], remembered{key, q, about})
-	}
-	return q, about, err
+	r, err := recent.Of(rows, fmt.Sprint(dim, o), func() (r result, err error) {
+		r.q, r.about, err = fit(rows, dim, o)
+		return r, err
+	})
+	return r.q, r.about, err
 }
 
 func fit(rows []float64, dim int, o Options) (*models.NormalMixture, About, error) {
@@ -124,13 +101,13 @@ func fit(rows []float64, dim int, o Options) (*models.NormalMixture, About, erro
 	best := s.run()
 	s.say("chose %d, fitting to all rows", best.components)
 	final := s.final(scaled, best)
-	q := &models.NormalMixture{Shares: shares(best.tails.shares), Widths: backend.Single(best.tails.widths)}
-	about := About{Components: len(final.weights), Held: best.held}
+	q := &models.NormalMixture{Shares: em.SingleShares(best.tails.Shares), Widths: backend.Single(best.tails.Widths)}
+	about := About{Components: len(final.Weights), Held: best.held}
 	for _, sd := range units.Std {
 		about.Held -= math.Log(sd)
 	}
-	for k, w := range shares(final.weights) {
-		mean, factor := backend.Single(final.means[k]), backend.Single(final.factors[k])
+	for k, w := range em.SingleShares(final.Weights) {
+		mean, factor := backend.Single(final.Means[k]), backend.Single(final.Factors[k])
 		for i, m := range mean {
 			mean[i] = units.Mean[i] + float64(units.Std[i]*m)
 		}
@@ -144,18 +121,6 @@ func fit(rows []float64, dim int, o Options) (*models.NormalMixture, About, erro
 		q.Weights, q.Means, q.Factors = append(q.Weights, w), append(q.Means, mean), append(q.Factors, factor)
 	}
 	return q, about, q.Validate()
-}
-
-// shares is [backend.Single] for numbers whose sum is 1.
-func shares(v []float64) []float64 {
-	out, sum := backend.Single(v), 0.0
-	for _, x := range out { // in this order on every architecture, unlike floats.Sum
-		sum += x
-	}
-	for i := range out {
-		out[i] /= sum
-	}
-	return out
 }
 
 // unitsOf returns the standard deviations of the columns. A constant column has the one from the Gaussian base.
@@ -191,7 +156,7 @@ func evenly(rows []float64, dim, n int) []float64 {
 // choice has the settings that a search compares, and their result.
 type choice struct {
 	components, shrink int // the latter is an index of shrinkages
-	tails              tails
+	tails              em.Tails
 	held               float64 // mean log density of held-out rows, in standard deviations
 }
 
@@ -220,7 +185,7 @@ func (s *search) say(format string, args ...any) {
 // fold has a held-out part of the rows, and the rest.
 type fold struct {
 	held, rest []float64
-	fits       map[int]*fitted // the last fit for each number of components, from which the next one starts
+	fits       map[int]*em.Mixture // the last fit for each number of components, from which the next one starts
 }
 
 func newSearch(rows []float64, dim int, seed uint64) *search {
@@ -233,7 +198,7 @@ func newSearch(rows []float64, dim int, seed uint64) *search {
 	parts = min(parts, n)
 	order := rng.New(seed, rng.Split, 1, 0).Perm(n)
 	for p := range parts {
-		f := fold{fits: map[int]*fitted{}}
+		f := fold{fits: map[int]*em.Mixture{}}
 		for i, row := range order {
 			if x := rows[row*dim : (row+1)*dim]; i%parts == p && parts > 1 {
 				f.held = append(f.held, x...)
@@ -295,45 +260,50 @@ func (s *search) run() choice {
 	return best
 }
 
+// options returns the settings of EM for an index of shrinkages.
+func (s *search) options(shrink int) em.Options {
+	return em.Options{Shrink: shrinkages[shrink] * float64(s.dim), Tolerance: 1e-3}
+}
+
 // try fits every fold, and evaluates the fits with the held-out rows.
 func (s *search) try(k, shrink int) choice {
-	squares, scales := make([][]float64, len(s.folds)), make([][]float64, len(s.folds))
+	held := make([]em.Distances, len(s.folds))
 	var group sync.WaitGroup
 	for i := range s.folds {
 		group.Go(func() {
 			f := &s.folds[i]
 			m := f.fits[k]
 			if m == nil {
-				m = begin(f.rest, s.dim, k, s.diagonal, rng.New(s.seed, rng.Split, 2, uint32(k)))
+				m = em.KMeans(f.rest, s.dim, k, s.diagonal, rng.New(s.seed, rng.Split, 2, uint32(k)))
 			}
-			m = m.improved(f.rest, shrinkages[shrink]*float64(s.dim))
+			m = m.Improved(f.rest, s.options(shrink))
 			f.fits[k] = m
-			squares[i], scales[i] = m.distances(f.held)
+			held[i] = m.Distances(f.held, k)
 		})
 	}
 	group.Wait()
 	c := choice{components: k, shrink: shrink}
-	c.tails, c.held = fitTails(slices.Concat(squares...), slices.Concat(scales...), k, s.dim)
+	c.tails, c.held = em.Join(held).BestTails()
 	return c
 }
 
 // final fits the chosen mixture to all rows: it returns the best of a few starts.
-func (s *search) final(rows []float64, c choice) *fitted {
-	var fits [3]*fitted
+func (s *search) final(rows []float64, c choice) *em.Mixture {
+	var fits [3]*em.Mixture
 	var group sync.WaitGroup
 	for i := range fits {
 		if c.components == 1 && i > 0 {
 			break
 		}
 		group.Go(func() {
-			m := begin(rows, s.dim, c.components, s.diagonal, rng.New(s.seed, rng.Split, 3+uint64(i), uint32(c.components)))
-			fits[i] = m.improved(rows, shrinkages[c.shrink]*float64(s.dim))
+			m := em.KMeans(rows, s.dim, c.components, s.diagonal, rng.New(s.seed, rng.Split, 3+uint64(i), uint32(c.components)))
+			fits[i] = m.Improved(rows, s.options(c.shrink))
 		})
 	}
 	group.Wait()
 	best := fits[0]
 	for _, m := range fits[1:] {
-		if m != nil && m.likelihood > best.likelihood {
+		if m != nil && m.Likelihood > best.Likelihood {
 			best = m
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"reflect"
 	"testing"
 
+	"github.com/kelvin-ebm/kelvin/pkg/internal/em"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
@@ -103,7 +104,7 @@ func TestFitIsNarrowWhereRowsAre(t *testing.T) {
 	z := rng.New(5, rng.Sample, 0, 0)
 	const n = 1200
 	normal := 0.5 * math.Log(2*math.Pi*math.E) // entropy of a standard normal distribution, in nats
-	narrow := -math.Log(2 * narrowest)         // log density at a number that repeats, for a component of twice the narrowest width
+	narrow := -math.Log(2 * em.Narrowest)      // log density at a number that repeats, for a component of twice the narrowest width
 	for _, tc := range []struct {
 		name string
 		want float64 // mean log density, at least

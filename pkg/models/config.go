@@ -28,7 +28,10 @@ type Config struct {
 	InitStd      *float64 `yaml:"init_std,omitempty"`      // mlp with init: normal
 	ZeroLast     *bool    `yaml:"zero_last,omitempty"`     // mlp: the last layer starts at 0
 	SpectralNorm *bool    `yaml:"spectral_norm,omitempty"` // mlp: weights divided by their largest singular value
-	Waves        *int     `yaml:"waves,omitempty"`         // mlp: sines of the state as additional inputs
+	Waves        *int     `yaml:"waves,omitempty"`         // mlp: sines of the state as additional inputs; -1 for auto
+	Bound        *float64 `yaml:"bound,omitempty"`         // mlp: |f| stays below it; 0 for no bound
+	Components   *int     `yaml:"components,omitempty"`    // mlp with base: mixture: its largest number of components
+	Transform    string   `yaml:"transform,omitempty"`     // mlp with base: mixture: auto or none, for the columns
 
 	Image    []int `yaml:"image,flow,omitempty"`    // conv: channels, height and width of a state
 	Channels []int `yaml:"channels,flow,omitempty"` // conv: channels of each stage
@@ -252,7 +255,12 @@ func (c Config) make(in Input) (Network, error) {
 
 func (c Config) makeMLP(in Input) (Network, error) {
 	config := c.mlpConfig()
-	config.Waves, config.whitenedBy = *c.Waves, in.Mixture
+	if config.Waves, config.whitenedBy = *c.Waves, in.Mixture; c.Bound != nil {
+		config.Bound = *c.Bound
+	}
+	if config.Waves == -1 { // auto: in more dimensions, waves mostly memorise rows
+		config.Waves = map[bool]int{true: 64}[in.Dim <= 3]
+	}
 	return networkOr(NewMLP(in.Dim, config))
 }
 

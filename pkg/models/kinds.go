@@ -113,7 +113,10 @@ func builtIn() []Kind {
 	const denoiserFormula = "b(x, σ) + ½ Σᵢ [(xᵢ − μᵢ(x, σ))²/(σ² + vᵢ(x, σ)) + log 2π(σ² + vᵢ(x, σ))], μ within the range of the data"
 	return slices.Concat([]Kind{
 		{"mlp", "A multilayer perceptron with one output.", "Wₙ φ(… φ(W₁x + b₁) …) + bₙ",
-			torchEBM + "the MLPEnergy of its introduction", append(perceptron(), KindParam{Key: "waves", Doc: "number of sines of the state, sin(Ωx + φ) with trained Ω and φ, as additional inputs: with them a network learns edges and narrow structure", Default: "64 with base: mixture, else 0", Value: 0}), Traits{New: Config.makeMLP}},
+			torchEBM + "the MLPEnergy of its introduction", append(perceptron(), KindParam{Key: "waves", Doc: "number of sines of the state, sin(Ωx + φ) with trained Ω and φ, as additional inputs: with them a network learns edges and narrow structure; auto: 64 for up to three coordinates, else none", Default: "auto with base: mixture, else 0", Value: 0},
+				KindParam{Key: "bound", Doc: "f = bound·tanh(output/bound), in nats: the network changes the density of its base by a factor of at most exp(2·bound); 0: no bound", Default: "5 with base: mixture, else 0"},
+				KindParam{Key: "components", Doc: "for base: mixture: the largest number of its components; held-out rows choose among fewer; auto: 128, but fewer for more than 16 coordinates, and for many rows of fewer than 4; 0: the fit of commit 40f897bd, of at most 32 on 2000 rows", Default: "auto"},
+				KindParam{Key: "transform", Doc: "for base: mixture: auto finds the steps, bounds and point masses of each column, and chooses its transform (linear, log or normal scores) on held-out rows; none: a density of the numbers as they are", Default: "auto for a table, without loss.data_noise"}), Traits{New: Config.makeMLP}},
 		{"conv", "A residual convolutional network for images, one number an image.", "head · Σ φ(h), h from a stem and residual blocks of 3×3 kernels",
 			"Du and Mordatch 2019", []KindParam{
 				dim, base,

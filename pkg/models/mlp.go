@@ -2,6 +2,7 @@ package models
 
 import (
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
@@ -17,6 +18,9 @@ type MLPConfig struct {
 	ZeroLast     bool    // the last layer starts at 0, and so does the energy
 	SpectralNorm bool    // divide every weight matrix by its largest singular value
 	Waves        int     // sines of the state as additional inputs, with trained frequencies and phases
+	// Bound, if not 0, makes the energy Bound·tanh(output/Bound), in nats. The network can then change the density of its base by a factor
+	// of at most exp(2·Bound), and cannot put its mass where draws of the base do not find it.
+	Bound float64
 
 	whitenedBy *NormalMixture // defines the coordinates of the states and the first wavelengths; nil for none
 }
@@ -38,6 +42,9 @@ type MLP struct {
 func NewMLP(dim int, config MLPConfig) (*MLP, error) {
 	if err := config.checkWaves(); err != nil {
 		return nil, err
+	}
+	if !(config.Bound >= 0) || math.IsInf(config.Bound, 0) {
+		return nil, fmt.Errorf("bound: %g, want a positive number of nats, or 0 for no bound", config.Bound)
 	}
 	m, err := newPerceptron("mlp", dim, dim+config.Waves, 1, config)
 	if err == nil && config.Waves > 0 {
@@ -136,6 +143,9 @@ func (m *MLP) Prepare(weights []*Node) Fn {
 			layers, sines = ready[2:], waves{}.of(x, ready[:2])
 		}
 		out, _ := perceptron(x, sines, layers, m.activation)
+		if b := m.config.Bound; b > 0 {
+			out = MulScalar(Tanh(MulScalar(out, 1/b)), b)
+		}
 		return Reshape(out, x.Shape().Dimensions[0])
 	}
 }

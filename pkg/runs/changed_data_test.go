@@ -47,9 +47,10 @@ func TestARunKeepsTheRowsThatAnEarlierVersionRead(t *testing.T) {
 		t.Fatal(err)
 	}
 	write(t, file, `{"x": null, "y": null}`+"\n"+text)
-	if _, err := datasets.Whole(cfg.Data, 0, dir); err == nil {
-		t.Error("a new run accepts the record of nulls")
+	if d, err := datasets.Whole(cfg.Data, 0, dir); err != nil || !strings.Contains(fmt.Sprint(d.Notes), "1 row of 41 left out") {
+		t.Errorf("%v, want a note about the record of nulls", err)
 	}
+	cfg.Data.Missing = "refuse"
 	p, err := evaluation.BuildFrom(cfg, evaluation.Own{}, facts, true)
 	if err != nil || p.Missing != nil || p.Changed != "" || p.RowsSeen() != facts.Data.Checksum || !strings.Contains(p.RowsNote(), "as the earlier version") {
 		t.Errorf("%v: %q, want the rows of the training and a note", err, p.RowsNote())

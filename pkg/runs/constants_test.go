@@ -63,7 +63,7 @@ func TestARunExportsItsWholeModel(t *testing.T) {
 	for _, tc := range []struct {
 		base               string
 		network, constants int // numbers of tensors: the network on a mixture has waves
-	}{{"gaussian", 6, 5}, {"mixture", 8, 10}} {
+	}{{"gaussian", 6, 5}, {"mixture", 8, 11}} {
 		t.Run(tc.base, func(t *testing.T) { exportsItsWholeModel(t, tc.base, tc.network, tc.constants) })
 	}
 }

@@ -47,6 +47,7 @@ type Config struct {
 	LeapfrogSteps  int      `yaml:"leapfrog_steps,omitempty"`  // hmc, rmhmc: steps in a proposal
 	Mass           Mass     `yaml:"mass,flow,omitempty"`       // hmc, mala
 	Slices         int      `yaml:"slices,omitempty"`          // mala, hmc: sweeps of slice steps in a program
+	Independent    int      `yaml:"independent,omitempty"`     // mala, hmc: proposals from the reference in a program
 	Metric         string   `yaml:"metric,omitempty"`          // rmhmc: one of Metrics
 	MetricStrength *float64 `yaml:"metric_strength,omitempty"` // rmhmc: g in diag(1 + g·x²)
 	SolverSteps    int      `yaml:"solver_steps,omitempty"`    // rmhmc: rounds for an implicit equation
@@ -326,6 +327,7 @@ func (c Config) validateKernel(kind kinds.Description) (errs []error) {
 	check("leapfrog_steps", c.LeapfrogSteps >= 1, c.LeapfrogSteps, "at least 1")
 	check("mass", c.Mass.Adapts() || !slices.ContainsFunc(c.Mass, func(m float64) bool { return !positive(m) }), c.Mass, "positive numbers")
 	check("slices", c.Slices >= 0, c.Slices, "0 or more")
+	check("independent", c.Independent >= 0 && c.Independent <= 16, c.Independent, "0 to 16")
 	check("metric", slices.Contains(Metrics(), c.Metric), fmt.Sprintf("%q", c.Metric), "one of "+strings.Join(Metrics(), ", "))
 	check("solver_steps", c.SolverSteps >= 1, c.SolverSteps, "at least 1")
 	d := c.WithDefaults()
@@ -432,5 +434,5 @@ func (c Config) RungStepSizes(eps float64, betas, referenceStd []float64) []floa
 // OnNoiseLevels reports whether the sampler can explore rungs that are noise levels: it must evaluate the states that it proposes last, in all
 // of space, without scales of its own.
 func (c Config) OnNoiseLevels() bool {
-	return slices.Contains([]string{"mala", "hmc", "langevin"}, c.Kind) && c.Slices == 0 && !c.Learns() && len(c.Box) == 0 && len(c.Clamp) == 0
+	return slices.Contains([]string{"mala", "hmc", "langevin"}, c.Kind) && c.Slices == 0 && c.Independent == 0 && !c.Learns() && len(c.Box) == 0 && len(c.Clamp) == 0
 }

@@ -145,6 +145,9 @@ func (o RunOptions) Validate() error {
 	if o.StartStd < 0 || o.StartStd != 0 && !positive(o.StartStd) {
 		fault("start_std: %g, want a positive number", o.StartStd)
 	}
+	if config.Independent > 0 {
+		fault("independent: %d needs a ladder, whose reference makes the proposals; use --rungs of at least 2, or 0", config.Independent)
+	}
 	if config.Mass.Adapts() || config.Slices > 0 {
 		fault("mass: adapt, slices: need a ladder, which learns the scales of its rungs; use --rungs of at least 2, or another mass and no slices")
 	}

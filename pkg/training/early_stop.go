@@ -34,13 +34,21 @@ func (p *earlyStop) see(rec runlog.Record) (better bool) {
 	}
 	stdErr, _ := rec.Number("log_z_std_err")
 	if !quoted || math.IsNaN(nll) || p.found && !(p.nll-nll > math.Hypot(stdErr, p.stdErr) && certain(rec)) {
-		if p.found {
+		if p.found && !(quoted && p.level(rec, nll)) {
 			p.without++
 		}
 		return false
 	}
 	p.found, p.step, p.nll, p.stdErr, p.without = true, rec.Step, nll, stdErr, 0
 	return true
+}
+
+// level reports whether a network that clearly improves its mixture is as good as at its best, within the noise of a high learning rate.
+// It is not overfitting yet, and gains more when the rate falls.
+func (p *earlyStop) level(rec runlog.Record, nll float64) bool {
+	gain, ok := rec.Number(evaluation.GainKey)
+	stdErr, _ := rec.Number(evaluation.GainStdErrKey)
+	return ok && gain > 5*stdErr && nll-p.nll < 2*stdErr
 }
 
 // certain reports whether a network is significantly better than the mixture with which it begins, if there is one: with many evaluations

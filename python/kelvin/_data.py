@@ -22,6 +22,10 @@ def is_path(data: Any) -> bool:
     return isinstance(data, (str, os.PathLike))
 
 
+def is_frame(data: Any) -> bool:
+    return (hasattr(data, "to_csv") or hasattr(data, "write_csv")) and getattr(data, "ndim", 2) == 2
+
+
 def keys(data: Any, labels: Any, folder: str) -> dict[str, Any]:
     """Writes the rows into a folder if needed, and returns the keys of the section `data` that read them.
 
@@ -32,10 +36,9 @@ def keys(data: Any, labels: Any, folder: str) -> dict[str, Any]:
             raise TypeError("labels: a file has its own, named by data={'labels': ...}")
         path = os.path.abspath(os.fspath(data))
         return {"dataset": json.loads(_program.run("data", "show", path, "-o", "json"))["dataset"], "path": path}
-    write = getattr(data, "to_csv", None) or getattr(data, "write_csv", None)
-    if write and getattr(data, "ndim", 2) == 2 and labels is None:
+    if is_frame(data) and labels is None:
         path = os.path.join(folder, "data.csv")
-        write(path, index=False) if hasattr(data, "to_csv") else write(path)
+        data.to_csv(path, index=False) if hasattr(data, "to_csv") else data.write_csv(path)
         return {"dataset": "csv", "path": path}
     rows = {"x": array(data)}
     if rows["x"].ndim < 2:

@@ -97,7 +97,8 @@ class Run:
     ) -> Samples:
         """Draws n states from the model, in the units of the data. A model with labels draws them in turn, or only the given one.
 
-        Each call gives new rows, unless it has the same seed. If the chains have not mixed, there is a KelvinWarning.
+        Each call gives new rows, unless it has the same seed; to_frame() of the result is a data frame.
+        If the chains have not mixed, there is a KelvinWarning.
 
         scans: the number of scans to measure at least. By default they are those that the rows need, or 1000 if a ladder cannot show in
         so few that it mixes; scans=1 is fastest.
@@ -139,14 +140,27 @@ class Run:
             return read_samples(out, found), found
 
     def energy(self, x: Any, gradient: bool = False) -> Any:
-        """E(x) [n] of rows x [n, ...]; with gradient also ∇E, of x's shape. Low energies are likely."""
-        x = _data.array(x)
+        """E(x) [n] of rows x [n, ...], or of a data frame with words; with gradient also ∇E, of x's shape. Low energies are likely."""
+        found, shape = self._score(x, gradient=gradient)
+        return (found["energy"], -found["score"].reshape(shape or found["score"].shape)) if gradient else found["energy"]
+
+    def outlier_score(self, x: Any) -> np.ndarray:
+        """How odd each row is, [n], for the default model of tables: about -log of the share of the model's rows that are as odd."""
+        return self._score(x, outliers=True)[0]["outlier_score"]
+
+    def _score(self, x: Any, **fields: Any) -> tuple[dict[str, np.ndarray], tuple[int, ...] | None]:
+        """The arrays of `coordinator energies`, and the shape of x unless it has words."""
+        rows = _data.array(x)
         with tempfile.TemporaryDirectory() as folder:
             points, out = os.path.join(folder, "x.npy"), os.path.join(folder, "energies.npz")
-            np.save(points, x)
-            self._ask("energy", points=points, out=out, gradient=gradient)
+            words = rows.dtype.kind == "O" and _data.is_frame(x)
+            if words:
+                points = _data.keys(x, None, folder)["path"]
+            else:
+                np.save(points, rows)
+            self._ask("energy", points=points, out=out, **fields)
             with np.load(out) as found:
-                return (found["energy"], -found["score"].reshape(x.shape)) if gradient else found["energy"]
+                return dict(found), None if words else rows.shape
 
     def log_prob(self, x: Any) -> np.ndarray:
         """log p(x) = -E(x) - log Z of rows x [n, ...], in nats. It is refused if log Z is not reliable enough.
@@ -201,6 +215,8 @@ def read_samples(path: str, found: dict[str, Any], shape: tuple[int, ...] | None
         energy=arrays.get("energy"),
         chain=arrays.get("chain"),
         trajectory=trajectory,
+        names=arrays["columns"].tolist() if "columns" in arrays else None,
+        indicator_of=arrays["indicator_of"].tolist() if "indicator_of" in arrays else None,
         log_z=log_z.get("value"),
         log_z_error=log_z.get("std_err"),
         verdict=_keywords.advice(found["verdict"]) if found.get("verdict") else None,

@@ -22,7 +22,8 @@ class Samples(np.ndarray):
     log_z: float | None
     log_z_error: float | None
     verdict: str | None
-    names: list[str] | None
+    names: list[str] | None  # of the columns of a table; a column of categories has one for each value, called column=value
+    indicator_of: list[str] | None  # for each of names, the column of categories that it belongs to, or ""
 
     def __new__(cls, x: np.ndarray, **found: Any) -> Samples:
         self = np.asarray(x).view(cls)
@@ -69,6 +70,23 @@ class Samples(np.ndarray):
     @property
     def x(self) -> np.ndarray:
         return np.asarray(self)
+
+    def to_frame(self) -> Any:
+        """The rows as a data frame of pandas, with the columns of the table: categories by their words, and whole numbers as integers."""
+        import pandas
+
+        rows = self.x.reshape(len(self), -1)
+        names = self.names or [f"x{j + 1}" for j in range(rows.shape[1])]
+        of = self.indicator_of or [""] * len(names)
+        columns: dict[str, Any] = {}
+        for j, name in enumerate(names):
+            if not of[j]:
+                whole = np.array_equal(rows[:, j], np.round(rows[:, j])) and np.abs(rows[:, j]).max(initial=0) < 2**53
+                columns[name] = rows[:, j].astype("int64") if whole else rows[:, j]
+            elif of[j] not in columns:
+                own = [k for k, column in enumerate(of) if column == of[j]]
+                columns[of[j]] = pandas.Categorical.from_codes(rows[:, own].argmax(1), [names[k][len(of[j]) + 1 :] for k in own])
+        return pandas.DataFrame(columns)
 
     def to_arviz(self) -> Any:
         """The chains as ArviZ's InferenceData, with the variable x."""

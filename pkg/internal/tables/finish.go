@@ -3,6 +3,7 @@ package tables
 import (
 	"fmt"
 	"math"
+	"path/filepath"
 	"slices"
 	"strings"
 )
@@ -197,6 +198,9 @@ func (b *rows) whole(i int) bool {
 	return true
 }
 
+// Without data.missing, one row in so many may be left out: with more, the rest may no longer represent the table.
+const mostlyComplete = 4
+
 // lacking finds the rows that lack a value; if that is a fault, it returns an error for the first.
 func (b *rows) lacking(keep []bool) (drop func(row int) bool, err error) {
 	if b.Every {
@@ -216,7 +220,7 @@ func (b *rows) lacking(keep []bool) (drop func(row int) bool, err error) {
 		}
 		return b.label != nil && b.label.lacks(row)
 	}
-	if first == nil && b.Missing != "drop" {
+	if first == nil && b.Missing == "refuse" {
 		return nil, nil
 	}
 	rows := 0
@@ -225,8 +229,11 @@ func (b *rows) lacking(keep []bool) (drop func(row int) bool, err error) {
 			rows++
 		}
 	}
-	if b.Missing == "drop" && rows < b.n {
+	if b.Missing == "drop" && rows < b.n || b.Missing == "" && !b.cut && rows < b.n && rows <= max(1, b.n/mostlyComplete) {
 		return drop, nil
+	}
+	if first == nil && b.Missing != "drop" { // the labels report it
+		return nil, nil
 	}
 	at, problem := b.path, "data.missing: drop leaves no row: each lacks a value"
 	if first != nil && b.Missing != "drop" {
@@ -320,11 +327,23 @@ func (b *rows) compact(keep []bool, drop func(row int) bool) {
 		}
 		rows++
 	}
-	if lost := b.n - rows; lost > 0 {
+	if lost := b.n - rows; lost > 0 && b.Missing == "drop" {
 		b.note("%s of %d left out because a value is missing (data.missing: drop)", count(lost, "row"), b.n)
+	} else if lost > 0 {
+		b.note("%s of %d left out because a value is missing%s; data.missing: refuse makes this an error", count(lost, "row"), b.n, b.firstLacking(keep))
 	}
 	b.data, b.n = b.data[:to], rows
 	if b.label != nil {
 		b.label.rowsOf = b.label.rowsOf[:rows]
 	}
+}
+
+// firstLacking tells, for a note, where a value is missing in the first column that lacks any; "" if only labels are missing.
+func (b *rows) firstLacking(keep []bool) string {
+	for i, c := range b.columns {
+		if keep[i] && c.lacks > 0 {
+			return fmt.Sprintf(", as in column %s at %s", c.name, filepath.Base(c.at))
+		}
+	}
+	return ""
 }

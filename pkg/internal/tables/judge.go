@@ -7,41 +7,34 @@ import (
 	"strings"
 )
 
-// judgeColumns warns about columns that do not look continuous, since a density on them has no upper bound, and about numbers that may
-// stand for a missing value.
+// judgeColumns warns about constant columns, about numbers that may stand for a missing value, and about empty categories.
 func (b *rows) judgeColumns(t *Table) {
 	b.findMarks(t)
 	if b.Discrete {
 		return
 	}
-	var constant, few, whole []string
+	var constant, empty []string
 	for i, name := range t.Columns {
 		if t.Values != nil && t.Values[i] != nil {
+			if slices.Contains(t.Values[i], "") {
+				empty = append(empty, name)
+			}
 			continue
 		}
-		values, isWhole := map[float64]bool{}, true
-		for row := 0; row < b.n && len(values) <= 30; row++ {
-			v := b.data[row*len(t.Columns)+i]
-			values[v] = true
-			isWhole = isWhole && v == math.Trunc(v)
+		varies := b.n == 1 || b.Whole != nil && b.Whole(name)
+		for row := 1; row < b.n && !varies; row++ {
+			varies = b.data[row*len(t.Columns)+i] != b.data[i]
 		}
-		switch {
-		case b.Whole != nil && b.Whole(name):
-		case len(values) == 1 && b.n > 1:
+		if !varies {
 			constant = append(constant, name)
-		case len(values) <= 30 && 10*len(values) <= b.n:
-			if few = append(few, name); isWhole {
-				whole = append(whole, name)
-			}
 		}
 	}
 	if len(constant) > 0 && len(constant) < len(t.Columns) {
 		b.suggest(b.without(constant...))
 		b.note("%s one value alone: %s; %s", verb(constant, "a column has", "columns have"), listed(constant), b.leaving(constant))
 	}
-	if len(few) > 0 {
-		b.suggest(Keys{Dequantise: whole})
-		b.note("%s few different values, which a continuous density cannot fit: %s; data.labels takes classes, data.dequantise_columns spreads whole numbers", verb(few, "a column has", "columns have"), listed(few))
+	if len(empty) > 0 {
+		b.note("empty cells of categories are a value of their own, and their rows are kept: %s", listed(empty))
 	}
 }
 
@@ -135,7 +128,8 @@ func markIn(end, other []extreme) int {
 		for _, e := range end[:k] {
 			apart := gap > width || isNines(e.value) && e.value < 0 && inner >= 0 && far >= 0
 			large := math.Abs(e.value) >= 5*max(math.Abs(inner), math.Abs(far)) && math.Mod(e.value, 100) == 0 && e.rows > 1
-			right = right && apart && (isFill(e.value) || large)
+			capped := isNines(e.value) && e.value > 0 && 4*inner > e.value && e.rows > 1 // values that nearly reach it were cut off there
+			right = right && apart && !capped && (isFill(e.value) || large)
 		}
 		if right {
 			return k

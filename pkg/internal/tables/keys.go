@@ -21,7 +21,6 @@ type Keys struct {
 	MissingValues      []string
 	States             string
 	Standardise        bool
-	Dequantise         []string
 }
 
 // None reports whether no key is needed.
@@ -45,7 +44,7 @@ func (k Keys) String() string {
 	for _, list := range []struct {
 		key   string
 		items []string
-	}{{"columns", k.Columns}, {"leave_out", k.LeaveOut}, {"missing_values", k.MissingValues}, {"dequantise_columns", k.Dequantise}} {
+	}{{"columns", k.Columns}, {"leave_out", k.LeaveOut}, {"missing_values", k.MissingValues}} {
 		if len(list.items) > 0 {
 			words := make([]string, len(list.items))
 			for i, item := range list.items {
@@ -107,7 +106,6 @@ func (k Keys) And(more Keys) Keys {
 		return a
 	}
 	out.LeaveOut, out.MissingValues = union(k.LeaveOut, more.LeaveOut), union(k.MissingValues, more.MissingValues)
-	out.Dequantise = slices.DeleteFunc(union(k.Dequantise, more.Dequantise), func(name string) bool { return slices.Contains(out.LeaveOut, name) })
 	out.Standardise = k.Standardise || more.Standardise
 	return out
 }

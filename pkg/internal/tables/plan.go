@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/kelvin-ebm/kelvin/pkg/internal/lazyregexp"
 )
 
 // plan decides which columns are read as numbers, and which one as classes.
@@ -209,7 +211,7 @@ func isTextColumn(sample []record, c int) bool {
 		}
 		f, _ := figureOf(r.fields[c])
 		switch k := kindOf(r.fields[c]); {
-		case k == word:
+		case k == word, band.MatchString(strings.TrimSpace(r.fields[c])):
 			words++
 		case k == blank, f != noFigure: // such as 50%, the name of a row
 		case k == number:
@@ -220,6 +222,9 @@ func isTextColumn(sample []record, c int) bool {
 	}
 	return words > others
 }
+
+// band matches the names of classes that are ranges: <=50K, 18-24, 65+. Among numbers, such cells are still faults.
+var band = lazyregexp.New(`^([<>≤≥]=? ?[0-9].*|[0-9]{1,3}[kK]?(\+| ?[-–] ?[0-9]{1,3}[kK]?))$`)
 
 // isBoolean reports whether a column has true and false, and nothing else.
 func isBoolean(sample []record, c int) bool {

@@ -42,6 +42,7 @@ type rows struct {
 	stored  func() []bool // which fields of the latest row are stored as numbers
 	empty   []string      // the lines with only empty cells; for Every
 	between int           // how many of them are above a row
+	cut     bool          // some line ended before a column of numbers, as in a file that was cut off
 	ended   bool          // some line ended before a column of words
 
 	namesIn    map[int]bool   // whether rows have words in a column; filled by hasNames
@@ -195,6 +196,7 @@ func (b *rows) add(r lines, fields []string) error {
 			continue
 		}
 		l := lack{column: c}
+		b.cut = b.cut || c.field >= len(fields) && sum == nil && b.source == fromText
 		if c.lacks == 0 || sum != nil {
 			if c.field >= len(fields) {
 				l.at, l.problem = place(0), fmt.Sprintf("%d fields, want %d as the first line has", width, len(b.head.names))

@@ -30,7 +30,7 @@ type Options struct {
 	Columns   []string // the columns to read, in this order
 	Labels    string   // the column of the classes
 	LeaveOut  []string // columns that are not data, by name or by a pattern such as sensor_*
-	Missing   string   // drop leaves out rows that lack a value; otherwise they are a fault
+	Missing   string   // drop leaves out rows that lack a value, refuse makes them a fault, and "" leaves out up to a quarter
 
 	MissingValues []string // more cells that stand for a missing value: words, or numbers in any notation
 	Largest       float64  // larger numbers are refused; 0: the limit is that of float32

@@ -153,7 +153,7 @@ func TestRowsBeyondTheSample(t *testing.T) {
 		t.Fatalf("%v", err)
 	}
 	for row, want := range map[string]string{"2,5": "", "abc,1": `"abc", want a number`, "1,2,3": "3 fields, want 2", "\"2,5\",1": "data.decimal", "1,": "data.missing"} {
-		_, err := Read(strings.NewReader(text+row+"\n"), "x.csv", 0, Options{})
+		_, err := Read(strings.NewReader(text+row+"\n"), "x.csv", 0, Options{Missing: "refuse"})
 		if place := fmt.Sprintf("x.csv:%d:", lines+2); (err == nil) != (want == "") || err != nil && (!strings.Contains(err.Error(), want) || !strings.HasPrefix(err.Error(), place)) {
 			t.Errorf("%s: %v, want %s %s", row, err, place, want)
 		}
@@ -250,4 +250,23 @@ func FuzzRead(f *testing.F) {
 			}
 		}
 	})
+}
+
+// Advice from reading real tables: classes that look like bounds are classes, a cap is no mark for a missing value, and a table may lose a
+// quarter of its rows with a note, but no more.
+func TestColumnsOfRealTables(t *testing.T) {
+	text := "gain,age,band\n"
+	for i := range 40 {
+		text += fmt.Sprintf("%d,%d,%s\n", []int{0, 7688, 41310, 99999}[i%4], 20+i, []string{"<=50K", ">50K", "18-24", "65+"}[i%4])
+	}
+	got, err := Read(strings.NewReader(text), "x.csv", 0, Options{})
+	if err != nil || len(got.Classes) != 4 || len(got.Data) != 80 || got.Advice.MissingValues != nil {
+		t.Fatalf("%+v, %v, want four classes and no missing values", got, err)
+	}
+	if got, err = Read(strings.NewReader(text+strings.Repeat(",30,65+\n", 13)), "x.csv", 0, Options{}); err != nil || !strings.Contains(fmt.Sprint(got.Notes), "13 rows of 53 left out") {
+		t.Errorf("%+v, %v, want a note about 13 rows", got, err)
+	}
+	if _, err = Read(strings.NewReader(text+strings.Repeat(",30,65+\n", 14)), "x.csv", 0, Options{}); err == nil || !strings.Contains(err.Error(), "data.missing: drop") {
+		t.Errorf("%v, want a refusal of 14 rows with the key that reads the table", err)
+	}
 }

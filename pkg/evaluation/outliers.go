@@ -1,0 +1,149 @@
+package evaluation
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math"
+	"runtime"
+	"slices"
+
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
+
+	"golang.org/x/sync/errgroup"
+)
+
+const (
+	neighbourRows  = 2000 // rows of the model to which distances are measured, and as many that calibrate the scores
+	neighbourShare = 0.03 // of them, the nearest ones; the default of Gu et al. 2019
+	// energyMargin is log 100: the energy decides only for rows that it finds a hundred times rarer than the distance does.
+	energyMargin = 4.605
+)
+
+// OutlierScores returns how odd each row is under the learner's model of a table, [n]. x [n·dim] has the rows in the units of the data, and
+// energy [n] their energies; a row without an energy gets NaN. The model must have model.transform: auto.
+//
+// A density alone ranks outliers poorly: it is highest on point masses and in narrow clusters, however few rows these have. So the score is
+// the larger of two surprisals, −log of the share of the model's own rows that have a larger value: that of the distance to measure (the
+// mean squared distance to the nearest 3 % of these rows, in standardised columns; Gu, Akoglu and Rinaldo 2019), and that of the energy less
+// log 100, which finds rows that break a tight relation between columns.
+func (p *Parts) OutlierScores(ctx context.Context, b *backend.Backend, l engine.Learner, x, energy []float64) ([]float64, error) {
+	dim := p.Data.Dim
+	if p.transform == nil {
+		return nil, errors.New("the model has no outlier scores, want one with model.transform: auto; rank by the energy instead")
+	}
+	if len(x) != len(energy)*dim {
+		return nil, fmt.Errorf("%d numbers for %d energies, want rows of %d", len(x), len(energy), dim)
+	}
+	rows, err := p.resampled(ctx, b, l, 2*neighbourRows)
+	if err != nil {
+		return nil, err
+	}
+	known, others := rows[:neighbourRows*dim], rows[neighbourRows*dim:]
+	usualEnergy, err := p.energiesInUnits(l, others)
+	if err != nil {
+		return nil, err
+	}
+	known = p.standardised(known)
+	usualDistance, err := distancesToMeasure(ctx, p.standardised(others), known, dim)
+	if err != nil {
+		return nil, err
+	}
+	scores, err := distancesToMeasure(ctx, p.standardised(x), known, dim)
+	if err != nil {
+		return nil, err
+	}
+	byDistance, byEnergy := surprisal(usualDistance), surprisal(usualEnergy)
+	for i, e := range energy {
+		scores[i] = max(byDistance(scores[i]), byEnergy(e)-energyMargin)
+	}
+	return scores, nil
+}
+
+// resampled returns n rows of the model in the units of the data, [n·dim], by importance resampling of draws of its mixture. They depend
+// only on the model and the seed.
+func (p *Parts) resampled(ctx context.Context, b *backend.Backend, l engine.Learner, n int) ([]float64, error) {
+	theta, err := l.Theta()
+	if err != nil {
+		return nil, err
+	}
+	dim, draws := p.Data.Dim, p.drawsOfMixture(drawsInTraining)
+	defer draws.programs.Close()
+	weights, _, err := engine.AtPointsAgain(ctx, b, draws.programs, p.Network.(models.Energy), theta, draws.x, false)
+	if err != nil {
+		return nil, err
+	}
+	lowest := slices.Min(weights)
+	for i, f := range weights {
+		weights[i] = math.Exp(lowest - f)
+	}
+	var states []float64
+	for _, i := range datasets.NewWeightedBatcher(weights, n, p.Config.Seed).Indices(0) {
+		states = append(states, draws.x[i*dim:(i+1)*dim]...)
+	}
+	return recordedRows(p.transform, backend.To32(states)), nil
+}
+
+// standardised returns rows [n·dim] with each number divided by its standard deviation in the training rows. Indicators of categories stay
+// 0 and 1.
+func (p *Parts) standardised(rows []float64) []float64 {
+	out := slices.Clone(rows)
+	for row := range slices.Chunk(out, p.Data.Dim) {
+		for i := range p.transform.Numbers {
+			n := &p.transform.Numbers[i]
+			row[n.At] /= n.Std
+		}
+	}
+	return out
+}
+
+// distancesToMeasure returns for each row the root of its mean squared distance to the nearest neighbourShare of the known rows.
+func distancesToMeasure(ctx context.Context, rows, known []float64, dim int) ([]float64, error) {
+	const block = 256 // rows
+	k, out := int(neighbourShare*float64(len(known)/dim)), make([]float64, len(rows)/dim)
+	var group errgroup.Group
+	group.SetLimit(runtime.GOMAXPROCS(0))
+	for from := 0; from < len(out); from += block {
+		group.Go(func() error {
+			nearest := make([]float64, 0, k+1) // sorted
+			for i := from; i < min(from+block, len(out)) && ctx.Err() == nil; i++ {
+				nearest = nearest[:0]
+				for other := range slices.Chunk(known, dim) {
+					if d := squaredDistance(rows[i*dim:(i+1)*dim], other); len(nearest) < k || d < nearest[k-1] {
+						at, _ := slices.BinarySearch(nearest, d)
+						nearest = slices.Insert(nearest, at, d)
+						nearest = nearest[:min(k, len(nearest))]
+					}
+				}
+				mean, _ := meanAndError(nearest)
+				out[i] = math.Sqrt(mean)
+			}
+			return ctx.Err()
+		})
+	}
+	return out, group.Wait()
+}
+
+// surprisal returns an increasing function that gives −log of the share of the usual values above its argument. Beyond their 99 % quantile
+// it continues as for a Pareto tail with the slope between the 90 % and the 99 % quantile.
+func surprisal(usual []float64) func(v float64) float64 {
+	slices.Sort(usual)
+	n := len(usual)
+	high := usual[n*99/100]
+	scale := max((high-usual[n*9/10])/math.Ln10, 1e-3)
+	return func(v float64) float64 {
+		if !(v < high) {
+			const shape = 0.1
+			return math.Log(100) + math.Log1p(shape*(v-high)/scale)/shape
+		}
+		i, _ := slices.BinarySearch(usual, v)
+		below := float64(i)
+		if i > 0 { // between two values, so that different rows have different scores
+			below += (v-usual[i-1])/(usual[i]-usual[i-1]) - 1
+		}
+		return -math.Log1p(-below / float64(n))
+	}
+}

@@ -1,0 +1,390 @@
+// Package em fits mixtures of normal distributions with heavy tails by expectation maximisation (EM):
+//
+//	m := em.KMeans(rows, dim, 4, false, stream).Improved(rows, em.Options{Shrink: 10, Tolerance: 1e-3})
+//	tails, density := m.Distances(heldOut, 4).BestTails()
+//
+// Rows are [n·dim], row-major, with standard deviations near 1. Results do not depend on the number of processors. Callers choose the
+// number of components and the shrinkage.
+package em
+
+import (
+	"math"
+	"slices"
+	"sync"
+
+	"gonum.org/v1/gonum/floats"
+	"gonum.org/v1/gonum/mat"
+)
+
+// Narrowest is the smallest standard deviation within a component. Without it, the width could become 0 for a column with few different
+// values. It is that of scikit-learn's GaussianMixture (reg_covar: 1e-6), so that likelihoods of such columns can be compared.
+const Narrowest = 1e-3
+
+// Mixture is a mixture with the responsibilities of its components for the rows that it was fitted to. Methods do not change it.
+type Mixture struct {
+	Dim        int
+	Diagonal   bool
+	Weights    []float64   // [K]
+	Means      [][]float64 // [K][Dim]
+	Factors    [][]float64 // L of the covariances LLᵀ, [K][Dim·Dim], or [K][Dim] if these are diagonal
+	Tails      Tails
+	Likelihood float64 // mean log density of the rows, in nats
+
+	inverse [][]float64 // L⁻¹, the rows of its lower triangle one after another
+	scales  []float64   // log density of each component at its mean, including its weight
+	shares  [][]share   // for each row
+	sums    moments
+}
+
+// share is the responsibility of a component for a row.
+type share struct {
+	of   int32
+	mass float64
+	pull float64 // the mass, each part divided by the square of its width: the weight of the row in the mean and the covariance
+}
+
+// Options are the settings of [Mixture.Improved].
+type Options struct {
+	// Shrink is the number of rows that the common covariance of all components counts like. Its diagonal counts like a third of them.
+	Shrink     float64
+	Tolerance  float64 // the gain of an iteration, in nats per row, below which EM ends
+	Iterations int     // at most; 0 for 100
+	// Sparse ignores small responsibilities, and looks for new ones only in every fourth iteration (Neal and Hinton 1998).
+	Sparse   bool
+	FitTails bool    // the tails are fitted too; they must have three widths
+	Fewest   float64 // a component with fewer rows is removed
+}
+
+const (
+	mostIterations = 100
+	// Terms that are this many nats below the largest one of their row count as 0.
+	exactCutoff, sparseCutoff = 40, 7
+	refresh                   = 4
+)
+
+// Improved continues EM from the responsibilities of m, which must be for as many rows. The rows themselves may have changed.
+func (m *Mixture) Improved(rows []float64, o Options) *Mixture {
+	now, every, before := m, 1, math.Inf(-1)
+	if o.Sparse && len(m.Weights) > 2*refresh {
+		every = refresh
+	}
+	if o.Iterations == 0 {
+		o.Iterations = mostIterations
+	}
+	for i := range o.Iterations {
+		next := now.maximised(rows, o)
+		measures := i%every == 0 || i == o.Iterations-1
+		if removed := len(next.Weights) < len(now.Weights); measures || removed {
+			next.expect(rows, nil, o.Sparse)
+			if removed {
+				before = math.Inf(-1)
+			}
+		} else {
+			next.expect(rows, now.shares, true)
+		}
+		if now = next; measures {
+			if now.Likelihood-before < o.Tolerance*float64(every) {
+				break
+			}
+			before = now.Likelihood
+		}
+	}
+	return now
+}
+
+// For returns the mixture with its responsibilities for other rows, and with the given tails.
+func (m *Mixture) For(rows []float64, tails Tails) *Mixture {
+	out := *m
+	out.Tails = tails
+	out.expect(rows, nil, true)
+	return &out
+}
+
+// parts is the number of goroutines that share many rows. It is fixed, since the order of sums depends on it.
+const parts = 4
+
+// inParts calls do for parts of n rows, side by side if the work of all rows, in multiplications, is worth it.
+func inParts(n, work int, do func(part, from, to int)) {
+	var group sync.WaitGroup
+	for p := range parts {
+		if work < 1<<20 {
+			do(p, p*n/parts, (p+1)*n/parts)
+		} else {
+			group.Go(func() { do(p, p*n/parts, (p+1)*n/parts) })
+		}
+	}
+	group.Wait()
+}
+
+// triangle is the number of values that describe a covariance.
+func (m *Mixture) triangle() int {
+	if m.Diagonal {
+		return m.Dim
+	}
+	return m.Dim * (m.Dim + 1) / 2
+}
+
+// vectors is the length from which gonum's vector instructions are faster than a loop.
+const vectors = 12
+
+// maximised returns the mixture with the largest penalised likelihood for rows with the responsibilities of m.
+func (m *Mixture) maximised(rows []float64, o Options) *Mixture {
+	dim, n, k := m.Dim, len(m.shares), len(m.Weights)
+	counts, pulls, means := slices.Repeat([]float64{1e-9}, k), slices.Repeat([]float64{1e-9}, k), make([]float64, k*dim) // 1e-9: a component may have no rows
+	for i, shares := range m.shares {
+		row := rows[i*dim : (i+1)*dim]
+		for _, s := range shares {
+			counts[s.of] += s.mass
+			pulls[s.of] += s.pull
+			mean := means[int(s.of)*dim:][:len(row)]
+			for j, v := range row {
+				mean[j] += float64(s.pull * v)
+			}
+		}
+	}
+	for i := range means {
+		means[i] /= pulls[i/dim]
+	}
+	spreads, size := m.spreads(rows, means), m.triangle()
+	pooled := make([]float64, size)
+	for spread := range slices.Chunk(spreads, size) {
+		floats.Add(pooled, spread)
+	}
+	for i, j, at := 0, 0, 0; at < size; at++ { // the common covariance is itself shrunk towards its diagonal
+		if m.Diagonal || i == j {
+			pooled[at], i, j = pooled[at]/float64(n)+Narrowest*Narrowest, i+1, 0
+		} else {
+			pooled[at], j = pooled[at]/(float64(n)+o.Shrink/3), j+1
+		}
+	}
+	out := &Mixture{Dim: dim, Diagonal: m.Diagonal, Tails: m.Tails}
+	if o.FitTails && m.Means != nil {
+		out.Tails = m.sums.maximised(Heavy(), dim)
+		// Widths and covariances have a common factor that the likelihood leaves open: the most frequent width stays 1.
+		unit := out.Tails.Widths[floats.MaxIdx(out.Tails.Shares)]
+		floats.Scale(1/unit, out.Tails.Widths)
+		floats.Scale(unit*unit, spreads)
+		floats.Scale(unit*unit, pooled)
+	}
+	for c, count := range counts {
+		if count < min(o.Fewest, slices.Max(counts)) {
+			continue
+		}
+		spread := spreads[c*size : (c+1)*size]
+		floats.AddScaled(spread, o.Shrink, pooled)
+		floats.Scale(1/(count+o.Shrink), spread)
+		out.Weights, out.Means = append(out.Weights, count+1), append(out.Means, means[c*dim:(c+1)*dim])
+		out.addCovariance(spread)
+	}
+	floats.Scale(1/floats.Sum(out.Weights), out.Weights)
+	out.setScales()
+	return out
+}
+
+// spreads returns the weighted sums of (x − mean)(x − mean)ᵀ of all components, [K·triangle].
+func (m *Mixture) spreads(rows, means []float64) []float64 {
+	dim, size := m.Dim, m.triangle()
+	var sums [parts][]float64
+	inParts(len(m.shares), len(m.shares)*size*min(len(m.Weights), 4), func(part, from, to int) {
+		sum, apart := make([]float64, len(m.Weights)*size), make([]float64, dim)
+		for i := from; i < to; i++ {
+			for _, s := range m.shares[i] {
+				spread := sum[int(s.of)*size:][:size]
+				mean, row := means[int(s.of)*dim:][:len(apart)], rows[i*dim:][:len(apart)]
+				for j := range apart {
+					apart[j] = row[j] - mean[j]
+					a := s.pull * apart[j]
+					if m.Diagonal {
+						spread[j] += float64(a * apart[j])
+						continue
+					}
+					line := spread[:j+1]
+					if spread = spread[j+1:]; j >= vectors {
+						floats.AddScaled(line, a, apart[:j+1])
+						continue
+					}
+					for l, v := range apart[:len(line)] {
+						line[l] += float64(a * v)
+					}
+				}
+			}
+		}
+		sums[part] = sum
+	})
+	for _, sum := range sums[1:] {
+		floats.Add(sums[0], sum)
+	}
+	return sums[0]
+}
+
+// addCovariance adds the factor of the next component from the lower triangle of its covariance.
+func (m *Mixture) addCovariance(covariance []float64) {
+	dim := m.Dim
+	if m.Diagonal {
+		factor, inverse := make([]float64, dim), make([]float64, dim)
+		for i, v := range covariance {
+			factor[i] = math.Sqrt(v + Narrowest*Narrowest)
+			inverse[i] = 1 / factor[i]
+		}
+		m.Factors, m.inverse = append(m.Factors, factor), append(m.inverse, inverse)
+		return
+	}
+	sym := mat.NewSymDense(dim, nil)
+	for i := range dim {
+		for j := range i + 1 {
+			sym.SetSym(i, j, covariance[i*(i+1)/2+j])
+		}
+	}
+	var chol mat.Cholesky
+	for floor := Narrowest * Narrowest; ; floor *= 100 { // only rounding can make the first attempt fail
+		for i := range dim {
+			sym.SetSym(i, i, sym.At(i, i)+floor)
+		}
+		if chol.Factorize(sym) || math.IsInf(floor, 0) {
+			break
+		}
+	}
+	var lower, inverted mat.TriDense
+	chol.LTo(&lower)
+	_ = inverted.InverseTri(&lower) // its condition number is limited by the smallest deviation
+	factor, inverse := make([]float64, dim*dim), make([]float64, 0, m.triangle())
+	for i := range dim {
+		for j := range i + 1 {
+			factor[i*dim+j], inverse = lower.At(i, j), append(inverse, inverted.At(i, j))
+		}
+	}
+	m.Factors, m.inverse = append(m.Factors, factor), append(m.inverse, inverse)
+}
+
+// setScales computes scales from the weights and the factors.
+func (m *Mixture) setScales() {
+	m.scales = make([]float64, len(m.Weights))
+	for c, factor := range m.Factors {
+		m.scales[c] = math.Log(m.Weights[c]) - float64(0.5*float64(m.Dim)*math.Log(2*math.Pi))
+		for j := range m.Dim {
+			at := j
+			if !m.Diagonal {
+				at = j*m.Dim + j
+			}
+			m.scales[c] -= math.Log(factor[at])
+		}
+	}
+}
+
+// square returns the squared Mahalanobis distance of a row from component c. apart is memory for Dim numbers.
+func (m *Mixture) square(c int, row, apart []float64) (sum float64) {
+	mean, inverse := m.Means[c][:len(apart)], m.inverse[c]
+	for j, v := range row[:len(apart)] {
+		apart[j] = v - mean[j]
+		z := 0.0
+		switch {
+		case m.Diagonal:
+			z = inverse[j] * apart[j]
+		case j >= vectors:
+			z, inverse = floats.Dot(inverse[:j+1], apart[:j+1]), inverse[j+1:]
+		default:
+			line := inverse[:j+1]
+			for l, v := range apart[:len(line)] {
+				z += float64(line[l] * v)
+			}
+			inverse = inverse[j+1:]
+		}
+		sum += float64(z * z)
+	}
+	return sum
+}
+
+// expect finds the responsibilities and the likelihood. If among is not nil, a row only gets the components that it has there.
+func (m *Mixture) expect(rows []float64, among [][]share, sparse bool) {
+	dim, n, k, widths := m.Dim, len(rows)/m.Dim, len(m.Weights), len(m.Tails.Widths)
+	logs, cutoff := m.Tails.logs(dim), float64(exactCutoff)
+	if sparse {
+		cutoff = sparseCutoff
+	}
+	var precisions [mostWidths]float64
+	for w, s := range m.Tails.Widths {
+		precisions[w] = 1 / (s * s)
+	}
+	every := make([]share, k)
+	for c := range every {
+		every[c].of = int32(c)
+	}
+	var sums [parts]moments
+	var densities [parts]float64
+	m.shares = make([][]share, n)
+	inParts(n, n*k*m.triangle(), func(part, from, to int) {
+		apart, squares, terms := make([]float64, dim), make([]float64, k), make([]float64, k*widths)
+		var memory []share
+		var sum moments
+		density := 0.0
+		for i := from; i < to; i++ {
+			tried := every
+			if among != nil {
+				tried = among[i]
+			}
+			for at, s := range tried {
+				squares[at] = m.square(int(s.of), rows[i*dim:], apart)
+				for w := range widths {
+					terms[at*widths+w] = m.scales[s.of] + logs[w] - float64(0.5*squares[at]*precisions[w])
+				}
+			}
+			density += normalise(terms[:len(tried)*widths], cutoff)
+			if cap(memory) < len(tried) {
+				memory = make([]share, 0, max(k, min(1024, (to-i)*len(tried))))
+			}
+			for at, s := range tried {
+				s.mass, s.pull = 0, 0
+				for w, mass := range terms[at*widths : (at+1)*widths] {
+					s.mass, s.pull = s.mass+mass, s.pull+float64(mass*precisions[w])
+					sum.mass[w] += mass
+					sum.squares[w] += float64(mass * squares[at])
+				}
+				if s.mass > 0 {
+					memory = append(memory, s)
+				}
+			}
+			m.shares[i], memory = memory, memory[len(memory):]
+		}
+		sums[part], densities[part] = sum, density
+	})
+	m.Likelihood, m.sums = 0, moments{}
+	for part, sum := range sums {
+		m.Likelihood += densities[part] / float64(n)
+		floats.Add(m.sums.mass[:], sum.mass[:])
+		floats.Add(m.sums.squares[:], sum.squares[:])
+	}
+}
+
+// normalise turns logarithms into shares with sum 1, and returns the logarithm of their original sum. Those that are cutoff or more below
+// the largest become 0.
+func normalise(logs []float64, cutoff float64) float64 {
+	top, sum := math.Inf(-1), 0.0
+	for _, l := range logs {
+		if l > top {
+			top = l
+		}
+	}
+	for i, l := range logs {
+		if l -= top; l > -cutoff {
+			logs[i] = math.Exp(l)
+			sum += logs[i]
+		} else {
+			logs[i] = 0
+		}
+	}
+	floats.Scale(1/sum, logs)
+	return top + math.Log(sum)
+}
+
+// SingleShares rounds numbers whose sum is 1 to float32, since the last bits of a fit depend on the architecture, and restores their sum.
+func SingleShares(v []float64) []float64 {
+	out, sum := make([]float64, len(v)), 0.0
+	for i, x := range v { // in this order on every architecture, unlike floats.Sum
+		out[i] = float64(float32(x))
+		sum += out[i]
+	}
+	for i := range out {
+		out[i] /= sum
+	}
+	return out
+}
