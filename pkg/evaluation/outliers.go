@@ -11,13 +11,14 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 
 	"golang.org/x/sync/errgroup"
 )
 
 const (
-	neighbourRows  = 2000 // rows of the model to which distances are measured, and as many that calibrate the scores
+	neighbourRows  = 2000 // draws to which distances are measured, and as many that calibrate the scores
 	neighbourShare = 0.03 // of them, the nearest ones; the default of Gu et al. 2019
 	// energyMargin is log 100: the energy decides only for rows that it finds a hundred times rarer than the distance does.
 	energyMargin = 4.605
@@ -38,17 +39,26 @@ func (p *Parts) OutlierScores(ctx context.Context, b *backend.Backend, l engine.
 	if len(x) != len(energy)*dim {
 		return nil, fmt.Errorf("%d numbers for %d energies, want rows of %d", len(x), len(energy), dim)
 	}
-	rows, err := p.resampled(ctx, b, l, 2*neighbourRows)
+	draws := p.drawsOfMixture(drawsInTraining)
+	defer draws.programs.Close()
+	rows, err := p.resampled(ctx, b, l, draws, neighbourRows)
 	if err != nil {
 		return nil, err
 	}
-	known, others := rows[:neighbourRows*dim], rows[neighbourRows*dim:]
-	usualEnergy, err := p.energiesInUnits(l, others)
+	usualEnergy, err := p.energiesInUnits(l, rows)
 	if err != nil {
 		return nil, err
 	}
-	known = p.standardised(known)
-	usualDistance, err := distancesToMeasure(ctx, p.standardised(others), known, dim)
+	// Distances see only the coarse shape of the data, which EM has fitted to convergence, and a network that stopped early may not have.
+	// The known rows stand for the training rows, so they are drawn without the tails that allow for new ones.
+	core, stream, states := *p.Mixture, rng.New(p.Config.Seed, rng.Evaluate, 0, 5), make([]float64, neighbourRows*dim)
+	core.Shares, core.Widths = []float64{1}, []float64{1}
+	for state := range slices.Chunk(states, dim) {
+		core.Draw(stream.Float64, stream.Normal, state)
+	}
+	known := p.standardised(recordedRows(p.transform, backend.To32(states)))
+	others := p.standardised(recordedRows(p.transform, backend.To32(draws.x[:neighbourRows*dim])))
+	usualDistance, err := distancesToMeasure(ctx, others, known, dim)
 	if err != nil {
 		return nil, err
 	}
@@ -65,13 +75,12 @@ func (p *Parts) OutlierScores(ctx context.Context, b *backend.Backend, l engine.
 
 // resampled returns n rows of the model in the units of the data, [n·dim], by importance resampling of draws of its mixture. They depend
 // only on the model and the seed.
-func (p *Parts) resampled(ctx context.Context, b *backend.Backend, l engine.Learner, n int) ([]float64, error) {
+func (p *Parts) resampled(ctx context.Context, b *backend.Backend, l engine.Learner, draws *mixtureDraws, n int) ([]float64, error) {
 	theta, err := l.Theta()
 	if err != nil {
 		return nil, err
 	}
-	dim, draws := p.Data.Dim, p.drawsOfMixture(drawsInTraining)
-	defer draws.programs.Close()
+	dim := p.Data.Dim
 	weights, _, err := engine.AtPointsAgain(ctx, b, draws.programs, p.Network.(models.Energy), theta, draws.x, false)
 	if err != nil {
 		return nil, err

@@ -203,7 +203,7 @@ func TestAdviceOnTablesWorks(t *testing.T) {
 		for row := range slices.Chunk(w.data, width) {
 			if slices.ContainsFunc(row, math.IsNaN) {
 				marked = true
-				if cfg.Data.Missing == "drop" || slices.ContainsFunc(d.Notes, func(note string) bool { return strings.Contains(note, "1 row of") }) {
+				if cfg.Data.Missing == "drop" || slices.ContainsFunc(d.Notes, func(note string) bool { return strings.Contains(note, "left out because") }) {
 					continue
 				}
 			}

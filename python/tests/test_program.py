@@ -213,3 +213,17 @@ def test_an_energy_of_your_own_takes_the_noise_level(library):
     run = kelvin.train(x, model, steps=300, out="r", optimizer={"lr": {"kind": "cosine", "start": 0.05, "end": 0}}, **small)
     _, gradient = run.energy(np.zeros((1, 2)), gradient=True)
     assert -gradient[0] == pytest.approx([1, -2], abs=0.2)
+
+
+def test_a_frame_comes_back_as_a_frame_and_its_odd_row_is_found():
+    pandas = pytest.importorskip("pandas")
+    rng = np.random.default_rng(0)
+    paid = rng.random(400) < 0.6
+    tip = np.where(paid, rng.gamma(4, 0.5, 400).round(2), 0)
+    frame = pandas.DataFrame({"riders": rng.integers(1, 5, 400), "pay": np.where(paid, "card", "cash"), "tip": tip})
+    frame.loc[7, "tip"] = 90.0
+    run = kelvin.train(frame, steps=10, **{**SMALL, "data": {"categories": ["*"]}})
+    made = run.sample(500, seed=1, scans=1).to_frame()
+    assert list(made) == list(frame) and made.riders.dtype == "int64" and set(made.pay) == {"card", "cash"}
+    assert made.riders.between(1, 4).all() and made.tip.min() == 0 and abs((made.tip == 0).mean() - 0.4) < 0.1
+    assert run.outlier_score(frame).argmax() == 7
