@@ -54,7 +54,7 @@ race: xla
 	$(GO) test -race -tags race_mu -vet=off -timeout 40m ./pkg/coordinator/... ./pkg/replica ./pkg/transport ./pkg/programs ./pkg/dashboard
 
 fmt:
-	@files=$$(gofmt -l benchmarks cmd examples images k8s pkg test); test -z "$$files" || { echo "not gofmt'd:" $$files; exit 1; }
+	@files=$$(gofmt -l *.go benchmarks cmd examples images internal k8s pkg test); test -z "$$files" || { echo "not gofmt'd:" $$files; exit 1; }
 
 # Without cgo some packages use other files. make release builds everything, also for other systems.
 vet:

@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/local"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -29,7 +30,7 @@ func (l *ladderFlags) add(cmd *cobra.Command, rungs int, usage string) {
 	f := cmd.Flags()
 	f.StringArrayVar(&l.sets, "tempering", nil, "a key of the tempering section, `key=value`, such as schedule=seo or reference=variational, with --energy; may be given several times")
 	f.IntVar(&l.rungs, "rungs", rungs, usage)
-	f.IntVar(&l.chains, "chains", 64, "chains, or ladders, in parallel; with --run the experiment's unless it is given")
+	f.IntVar(&l.chains, "chains", sampling.Chains, "chains, or ladders, in parallel; with --run the experiment's unless it is given")
 	f.StringVar(&l.path, "path", "linear", "linear or power, with --energy and --model; trajectory, with --run: along earlier models of the training; noise, with --invariance-test")
 	f.Float64Var(&l.betaMin, "beta-min", 0.1, "β of the hottest rung on the power path, with --energy")
 	l.reference.add(cmd)

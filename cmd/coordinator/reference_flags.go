@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/local"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -20,7 +21,7 @@ type referenceFlags struct{ mean, std, file string }
 
 func (r *referenceFlags) add(cmd *cobra.Command) {
 	f := cmd.Flags()
-	f.StringVar(&r.std, "reference-std", "3", "standard deviation of the Gaussian reference, and of the first states: a number, or one a coordinate, as 1,2.5; not with --run")
+	f.StringVar(&r.std, "reference-std", strconv.Itoa(sampling.ReferenceStd), "standard deviation of the Gaussian reference, and of the first states: a number, or one a coordinate, as 1,2.5; not with --run")
 	f.StringVar(&r.mean, "reference-mean", "0", "mean of the Gaussian reference, and of the first states: a number, or one a coordinate, such as 0,-3; not with --run")
 	f.StringVar(&r.file, "reference", "", "`file` of points, of any format of data, to which the reference is fitted, twice as wide; not with --run")
 }

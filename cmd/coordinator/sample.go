@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/local"
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -23,7 +24,7 @@ func newSampleCommand() *cobra.Command {
 	var stop stopFlags
 	var b backendFlags
 	var detail detailFlags
-	s := local.SampleOptions{Samples: 1000, Burn: 200, Gap: 10}
+	s := local.SampleOptions{Samples: 1000, Burn: 200, Gap: sampling.Gap}
 	cmd := &cobra.Command{
 		Use:   "sample --run DIR | --energy NAME | --model FILE",
 		Short: "Draw from a trained energy, an analytic one, or one of your own",
@@ -93,7 +94,7 @@ Metropolis test and with large steps: try --sampler langevin --step-size 0.05.`,
 	f.IntVar(&s.Burn, "burn", s.Burn, "scans before the first state counts, in which a ladder adapts")
 	f.IntVar(&s.Gap, "gap", s.Gap, "scans between two states of a chain; with --model more if few samples are drawn, so that 2500 scans are measured")
 	f.BoolVar(&s.Tune, "tune", false, "change the number of rungs too while the ladder adapts, with --energy")
-	f.Uint64Var(&s.Seed, "seed", 1, "seed; with --run the experiment's unless it is given")
+	f.Uint64Var(&s.Seed, "seed", sampling.Seed, "seed; with --run the experiment's unless it is given")
 	f.IntVar(&s.Thin, "thin", 0, "chain steps between two states of a chain, instead of --gap, with --energy and one rung")
 	f.BoolVar(&s.Trajectory, "trajectory", false, "also write the chains one after another: trajectory [chains, draws, dim] and trajectory_energy [chains, draws], as ArviZ takes them")
 	f.IntVar(&label, "label", 0, "label of every sample of a conditional field, with --run (default: every label in turn)")
@@ -187,12 +188,12 @@ Metropolis test and with large steps: try --sampler langevin --step-size 0.05.`,
 		}
 		usual := 0
 		if energy.model != "" { // nothing is known about it, so use everything that helps to find its modes
-			usual = ladderOfModel
+			usual = sampling.Rungs
 			if !f.Changed("rungs") {
 				ladder.rungs, s.Tune = usual, !f.Changed("tune") || s.Tune
 			}
 			if !f.Changed("burn") {
-				s.Burn = burnOfModel
+				s.Burn = sampling.Burn
 			}
 		}
 		if energy.name != "" {
@@ -204,8 +205,7 @@ Metropolis test and with large steps: try --sampler langevin --step-size 0.05.`,
 			return err
 		}
 		if chains := s.Tempering.Chains; energy.model != "" && !f.Changed("gap") && s.Tempering.Rungs > 1 {
-			// If there are few samples, increase the gap between them: the chains still need many scans to show that they agree.
-			s.Gap = max(s.Gap, (scansOfModel*chains+s.Samples-1)/s.Samples)
+			s.Gap = sampling.GapFor(s.Samples, chains)
 		}
 		if s.Tempering.Rungs > 1 {
 			s.Scans = stop.forSamples(cmd, s.Samples, s.Gap, s.Tempering.Chains)
@@ -213,17 +213,13 @@ Metropolis test and with large steps: try --sampler langevin --step-size 0.05.`,
 			return err
 		}
 		if energy.model != "" && s.Tempering.Rungs > 1 && stop.any(cmd) == "" {
-			s.Beyond = beyondSamples * s.Scans
+			s.Beyond = sampling.Beyond * s.Scans
 		}
 		s.Stop, s.CheckSerial = stop.until, stop.checkSerial
-		return energy.sample(cmd, sampling{out: out, temperingOut: temperingOut, json: output == "json", betas: betas, reference: &ladder.reference, show: show, figure: drawnFile}, s, &stop, b)
+		return energy.sample(cmd, sampleFiles{out: out, temperingOut: temperingOut, json: output == "json", betas: betas, reference: &ladder.reference, show: show, figure: drawnFile}, s, &stop, b)
 	}
 	return cmd
 }
-
-// Defaults for an energy from a file: ladderOfModel is the initial number of rungs, burnOfModel the scans in which they adapt, and
-// scansOfModel the smallest number of measured scans. If the ladders then nearly agree, up to beyondSamples times as many scans are made.
-const ladderOfModel, burnOfModel, scansOfModel, beyondSamples = 8, 500, 2500, 4
 
 func sampleRun(cmd *cobra.Command, dir, out, temperingOut string, o local.DrawOptions, along bool, stop *stopFlags, show runlog.ProgressOptions, to figureFile, b backendFlags) (err error) {
 	b.withoutRows = to.path == "" // a figure compares the samples with held-out rows

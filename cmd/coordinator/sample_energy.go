@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/local"
@@ -97,14 +98,12 @@ type energyOf struct {
 
 func (e *energyOf) spins() bool { return e.file != nil && e.file.Spins }
 
-// unknownDistribution returns sampler settings for an unknown distribution of real numbers. Every rung learns its own scales, and in these
-// units a few leapfrog steps are enough to decorrelate.
+// unknownDistribution returns sampler settings for an unknown distribution of real numbers.
 func (e *energyFlags) unknownDistribution(cmd *cobra.Command) ([]string, error) {
 	own := *e
 	usual := []string{"mass=adapt"}
 	if !cmd.Flags().Changed("sampler") {
-		own.sampler = "hmc"
-		usual = []string{"steps=2", "step_size=0.1", "leapfrog_steps=3", "mass=adapt"}
+		own.sampler, usual = "hmc", sampling.Kernel()
 	}
 	_, sampler, err := own.overrides(cmd)
 	if err != nil || own.sampler != "hmc" && own.sampler != "mala" {
@@ -115,8 +114,11 @@ func (e *energyFlags) unknownDistribution(cmd *cobra.Command) ([]string, error) 
 
 // addsSlices reports whether a ladder may mix in slice steps by itself: for an energy from a file, unless the user has set their number.
 func (e *energyFlags) addsSlices(of *energyOf, s samplers.Config) bool {
-	set := func(p string) bool { return strings.HasPrefix(p, "sampler.slices=") }
-	return of.file != nil && s.Mass.Adapts() && !slices.ContainsFunc(e.sets, set)
+	var keys []string
+	for _, set := range e.sets {
+		keys = append(keys, strings.TrimPrefix(set, "sampler."))
+	}
+	return of.file != nil && sampling.AddsSlices(s, keys)
 }
 
 // read makes the energy and the sampler from the flags. params are the weights of an energy from JAX; laddered is set if there are several rungs.
@@ -181,8 +183,8 @@ func readModel(cmd *cobra.Command, path string, o local.EnergyFileOptions, dim i
 	return e, nil
 }
 
-// sampling has the output files for samples of an energy, and the temperatures.
-type sampling struct {
+// sampleFiles has the output files for samples of an energy, and the temperatures.
+type sampleFiles struct {
 	out, temperingOut string
 	json              bool
 	betas             string
@@ -191,7 +193,7 @@ type sampling struct {
 	figure            figureFile
 }
 
-func (e *energyFlags) sample(cmd *cobra.Command, to sampling, s local.SampleOptions, stop *stopFlags, flags backendFlags) (err error) {
+func (e *energyFlags) sample(cmd *cobra.Command, to sampleFiles, s local.SampleOptions, stop *stopFlags, flags backendFlags) (err error) {
 	betas, err := numbersIn("beta", to.betas, 0)
 	if err != nil {
 		return err
@@ -296,7 +298,7 @@ func (e *energyFlags) sample(cmd *cobra.Command, to sampling, s local.SampleOpti
 }
 
 // at returns the file for one of several temperatures, such as samples-0.7.npz.
-func (to sampling) at(path string, beta float64, several bool) string {
+func (to sampleFiles) at(path string, beta float64, several bool) string {
 	if !several || path == "" {
 		return path
 	}

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
-	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/arrays"
 )
 
 // BufferStats summarise the replay buffer of a cut, over all groups.
@@ -148,21 +148,21 @@ func (b *Buffer) name(group int, format string, args ...any) string {
 // Arrays returns the buffer as arrays for an npz file, for every group: rung0 to rungN [columns, dim], from the hottest to the target;
 // ages [columns], in scans; and with a ladder labels [rungs, columns], the walker on each rung, and betas [rungs]. With several
 // groups, the names begin with group0_ and so on.
-func (b *Buffer) Arrays() []datasets.Array {
-	var out []datasets.Array
+func (b *Buffer) Arrays() []arrays.Array {
+	var out []arrays.Array
 	for i, g := range b.groups {
 		size := g.Pool * g.Dim
 		for k := range g.Rungs {
-			out = append(out, datasets.Array{Name: b.name(i, "rung%d", k), Shape: []int{g.Pool, g.Dim}, Data: g.States[k*size : (k+1)*size]})
+			out = append(out, arrays.Array{Name: b.name(i, "rung%d", k), Shape: []int{g.Pool, g.Dim}, Data: g.States[k*size : (k+1)*size]})
 		}
 		scans := make([]int64, g.Pool)
 		for c, age := range ages(g) {
 			scans[c] = int64(age)
 		}
-		out = append(out, datasets.Array{Name: b.name(i, "ages"), Shape: []int{g.Pool}, Data: scans})
+		out = append(out, arrays.Array{Name: b.name(i, "ages"), Shape: []int{g.Pool}, Data: scans})
 		if g.Live != nil {
-			out = append(out, datasets.Array{Name: b.name(i, "labels"), Shape: []int{g.Rungs, g.Pool}, Data: g.Live.Labels},
-				datasets.Array{Name: b.name(i, "betas"), Shape: []int{g.Rungs}, Data: g.Betas})
+			out = append(out, arrays.Array{Name: b.name(i, "labels"), Shape: []int{g.Rungs, g.Pool}, Data: g.Live.Labels},
+				arrays.Array{Name: b.name(i, "betas"), Shape: []int{g.Rungs}, Data: g.Betas})
 		}
 	}
 	return out
@@ -172,9 +172,9 @@ func (b *Buffer) Arrays() []datasets.Array {
 // labels are optional and otherwise stay the same; betas are ignored, since the ladder belongs to the training. cut is the one that the
 // buffer was read from. If an array has a wrong shape, a number is not finite, or a column does not have each walker once, neither the
 // buffer nor cut changes.
-func (b *Buffer) SetArrays(cut *checkpoint.Cut, arrays []datasets.Array) error {
-	byName := map[string]datasets.Array{}
-	for _, a := range arrays {
+func (b *Buffer) SetArrays(cut *checkpoint.Cut, given []arrays.Array) error {
+	byName := map[string]arrays.Array{}
+	for _, a := range given {
 		byName[a.Name] = a
 	}
 	var faults []error
@@ -234,7 +234,7 @@ func (b *Buffer) SetArrays(cut *checkpoint.Cut, arrays []datasets.Array) error {
 		delete(byName, b.name(i, "betas"))
 		changed[i] = &g
 	}
-	for _, a := range arrays {
+	for _, a := range given {
 		if _, left := byName[a.Name]; left {
 			faults = append(faults, fmt.Errorf("array %q: not one of a buffer of %d rungs of %d columns", a.Name, b.groups[0].Rungs, b.groups[0].Pool))
 		}

@@ -9,14 +9,12 @@ import (
 	"strings"
 	"time"
 	"unicode/utf8"
+
+	"github.com/kelvin-ebm/kelvin/pkg/internal/arrays"
 )
 
-// Array is a named array of an npz file, row-major.
-type Array struct {
-	Name  string
-	Shape []int
-	Data  any // []float32, []float64, []int32, []int64, []uint8 or []string
-}
+// Array is a named array of an npz file: Name, Shape, and row-major Data as []float32, []float64, []int32, []int64, []uint8 or []string.
+type Array = arrays.Array
 
 // WriteNPZ writes arrays as a NumPy .npz file (numpy.load reads it). The same arrays give the same bytes.
 func WriteNPZ(w io.Writer, arrays []Array) error { return WriteNotedNPZ(w, arrays, "") }

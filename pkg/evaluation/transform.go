@@ -150,6 +150,9 @@ func (p *Parts) asRows(s *Samples) *Samples {
 	return s
 }
 
+// InUnits returns samples in the units of the data, [n·dim], as [Parts.EnergiesAt] takes them.
+func (p *Parts) InUnits(s *Samples) []float64 { return p.inUnits(s.X, s.recorded) }
+
 // inUnits returns the rows x of samples in the units of the file. recorded has them already, unless a caller made or cut the samples.
 func (p *Parts) inUnits(x []float32, recorded []float64) []float64 {
 	if len(recorded) == len(x) {

@@ -29,7 +29,7 @@ type listed struct {
 var layers = [][]string{
 	{"cmd/coordinator", "cmd/replica"},
 	{"test/chaos", "pkg/coordinator/server", "pkg/kube", "pkg/sweep"},
-	{"pkg/local", "pkg/reference", "examples"},
+	{"pkg/local", "pkg/reference", "examples", "internal/sampling"},
 	{"pkg/runs"},
 	{"pkg/training"},
 	{"pkg/evaluation"},
@@ -57,7 +57,7 @@ var layers = [][]string{
 	{"pkg/diagnostics", "pkg/internal/tables", "pkg/certs", "pkg/internal/blocks"},
 	{"pkg/internal/lanes", "pkg/internal/em", "pkg/internal/columns"},
 	{"pkg/internal/atomicfile", "pkg/internal/rng", "pkg/internal/usertext", "pkg/internal/duration", "pkg/internal/browser", "pkg/internal/hostmem", "pkg/coordinator/hooks", "pkg/coordinator/people/peopletest", "pkg/internal/disk", "pkg/internal/transfer", "pkg/backend/hugepages", "pkg/backend/kept", "pkg/internal/nodes", "pkg/states", "pkg/kinds", "pkg/internal/lanes/gen"},
-	{"pkg/internal/lazyregexp", "pkg/internal/rowsum", "pkg/internal/notice", "pkg/internal/memo", "internal/flagonce"},
+	{"pkg/internal/lazyregexp", "pkg/internal/rowsum", "pkg/internal/notice", "pkg/internal/memo", "pkg/internal/arrays", "internal/flagonce"},
 }
 
 // only says which packages alone may import a third-party module (or one of its packages).
@@ -67,7 +67,6 @@ var only = map[string][]string{
 	"github.com/gomlx/go-xla":               {"pkg/backend"},
 	"github.com/spf13/cobra":                {"cmd/coordinator", "cmd/replica"},
 	"github.com/goccy/go-yaml":              {"pkg/experiment", "cmd/coordinator"},
-	"github.com/sbinet/npyio":               {"pkg/datasets"},
 	"github.com/parquet-go/parquet-go":      {"pkg/datasets"},
 	"gonum.org/v1/plot":                     {"pkg/plots"},
 	"github.com/vbauerster/mpb":             {"pkg/runlog", "pkg/internal/transfer"},
@@ -97,10 +96,13 @@ var (
 	}
 )
 
-// never has imports that the layers would allow, but that would mix separate parts: exploring does not know losses, and cuts need no device.
+// never has imports that the layers would allow, but that would mix separate parts: exploring does not know losses, cuts need no device,
+// and the engine compiles no file format.
 var never = map[string][]string{
-	"pkg/explore": {"pkg/losses", "pkg/checkpoint"},
-	"pkg/cuts":    {"pkg/backend", "pkg/samplers", "pkg/losses"},
+	"pkg/explore":  {"pkg/losses", "pkg/checkpoint"},
+	"pkg/cuts":     {"pkg/backend", "pkg/samplers", "pkg/losses", "pkg/datasets"},
+	"pkg/samplers": {"pkg/datasets"},
+	"pkg/engine":   {"pkg/datasets"},
 }
 
 // pure packages import only the standard library, golang.org/x/sys/cpu, gonum and the counter-based generator.

@@ -156,7 +156,8 @@ func (r *Run) WriteEvaluation(ev *evaluation.Evaluation) error {
 	return writeEvaluation(folder{dir: r.Dir}, ev)
 }
 
-// Samples draws states of the run's model.
+// Samples draws states of the run's model. They are scaled like the training rows, while [Run.EnergiesAt] takes the units of the data:
+// [evaluation.Parts.InUnits] converts them.
 func (r *Run) Samples(ctx context.Context, o evaluation.DrawOptions) (*evaluation.Samples, error) {
 	if past := ownRungs(r.Trainer); past != nil {
 		return r.samplesAlong(ctx, past, o)

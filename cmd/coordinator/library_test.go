@@ -1,0 +1,68 @@
+package main
+
+import (
+	"bytes"
+	"path/filepath"
+	"slices"
+	"testing"
+
+	"github.com/kelvin-ebm/kelvin"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+)
+
+// sampledBy returns x of the samples that the command writes with the given flags.
+func sampledBy(t *testing.T, flags ...string) []float64 {
+	t.Helper()
+	out, cmd := filepath.Join(t.TempDir(), "samples.npz"), newSampleCommand()
+	var said bytes.Buffer
+	cmd.SetArgs(append(flags, "--out", out))
+	cmd.SetOut(&said)
+	cmd.SetErr(&said)
+	if err := cmd.ExecuteContext(t.Context()); err != nil {
+		t.Fatalf("%v\n%s", err, &said)
+	}
+	arrays, err := datasets.ReadNPZ(out)
+	if err != nil {
+		t.Fatal(err)
+	}
+	x := arrays[slices.IndexFunc(arrays, func(a datasets.Array) bool { return a.Name == "x" })].Data
+	if single, is := x.([]float32); is {
+		return backend.To64(single)
+	}
+	return x.([]float64)
+}
+
+// The root package gives the rows of the commands for the same seed.
+func TestTheLibrarySamplesLikeTheCommand(t *testing.T) {
+	t.Setenv("KELVIN_BACKEND", "go")
+	const file = "../../pkg/models/testdata/python/TwoWells.onnx"
+	energy, err := kelvin.ReadEnergy(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := kelvin.Sample(t.Context(), energy, 100, kelvin.WithSeed(5), kelvin.WithSet("tempering.chains=8"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if !slices.Equal(slices.Concat(s.Rows...), sampledBy(t, "--model", file, "--samples", "100", "--seed", "5", "--chains", "8")) {
+		t.Error("an energy from a file: other rows")
+	}
+
+	var rows [][]float64
+	for i := range 200 {
+		rows = append(rows, []float64{500 + float64(i*i%41), float64(i%7) / 4})
+	}
+	dir := filepath.Join(t.TempDir(), "run")
+	model, err := kelvin.Train(t.Context(), rows, kelvin.Options{Steps: 5, Dir: dir, Set: []string{"model.hidden=[8]", "train.batch=16", "evaluate.figures=false"}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer model.Close()
+	if s, err = model.Sample(t.Context(), 50); err != nil {
+		t.Fatal(err)
+	}
+	if !slices.Equal(slices.Concat(s.Rows...), sampledBy(t, "--run", dir, "--samples", "50")) {
+		t.Error("a trained model: other rows")
+	}
+}

@@ -1,0 +1,149 @@
+package kelvin_test
+
+import (
+	"errors"
+	"math"
+	"os"
+	"path/filepath"
+	"reflect"
+	"strings"
+	"testing"
+
+	"github.com/kelvin-ebm/kelvin"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
+	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+)
+
+func TestMain(m *testing.M) {
+	os.Setenv("KELVIN_BACKEND", "go") // no download, and no compiler
+	m.Run()
+}
+
+var brief = []string{"model.hidden=[8]", "train.batch=32", "evaluate.measure=20", "evaluate.scans=10", "evaluate.samples=64", "evaluate.figures=false"}
+
+func trained(t *testing.T, rows [][]float64, o kelvin.Options) *kelvin.Model {
+	t.Helper()
+	o.Set = append(brief[:len(brief):len(brief)], o.Set...)
+	m, err := kelvin.Train(t.Context(), rows, o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { m.Close() })
+	return m
+}
+
+func drawn(t *testing.T, m *kelvin.Model, options ...kelvin.SampleOption) [][]float64 {
+	t.Helper()
+	s, err := m.Sample(t.Context(), 200, options...)
+	if err != nil || len(s.Rows) != 200 {
+		t.Fatalf("%+v, %v", s, err)
+	}
+	return s.Rows
+}
+
+// Rows and densities are in the units of the data, whatever the model sees.
+func TestEverythingIsInTheUnitsOfTheData(t *testing.T) {
+	own, err := models.Config{Kind: "mlp", Hidden: []int{8}, ZeroLast: new(true)}.Build(2)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, o := range map[string]kelvin.Options{
+		"the default":       {},
+		"scaled, as it is":  {Set: []string{"data.standardise=true", "model.transform=none"}},
+		"an energy of mine": {Energy: own, Set: []string{"data.standardise=true"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			o.Steps = 5
+			m, height := trained(t, people(400), o), 0.0
+			for _, row := range drawn(t, m) {
+				height += row[0] / 200
+			}
+			var grid [][]float64
+			for x := 70.0; x < 270; x += 2 {
+				for y := -30.0; y < 170; y += 2 {
+					grid = append(grid, []float64{x, y})
+				}
+			}
+			logP, err := m.LogProb(t.Context(), grid)
+			sum := 0.0
+			for _, l := range logP {
+				sum += 4 * math.Exp(l)
+			}
+			if err != nil || math.Abs(height-170) > 5 || math.Abs(sum-1) > 0.01 {
+				t.Errorf("mean height %.1f, integral %.4f (%v), want 170 and 1", height, sum, err)
+			}
+		})
+	}
+}
+
+func TestAFolderOpensAndResumes(t *testing.T) {
+	rows, dir, records := people(200), filepath.Join(t.TempDir(), "my run"), 0
+	o := kelvin.Options{Steps: 10, Dir: dir, Set: []string{"train.patience=0"}, Each: func(runlog.Record) { records++ }}
+	m := trained(t, rows, o)
+	first, second := drawn(t, m), drawn(t, m)
+	again, err := kelvin.Open(t.Context(), dir, kelvin.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer again.Close()
+	if reflect.DeepEqual(first, second) || !reflect.DeepEqual(first, drawn(t, again)) || !reflect.DeepEqual(drawn(t, m, kelvin.WithSeed(7)), drawn(t, again, kelvin.WithSeed(7))) {
+		t.Error("want new rows at each call, and equal ones for the first calls and for equal seeds")
+	}
+	if _, err := kelvin.Train(t.Context(), rows, o); err == nil {
+		t.Error("a second training replaced the run")
+	}
+	o.Steps, o.Resume = 20, true
+	if step := trained(t, rows, o).Evaluation().Step; step != 20 || records == 0 {
+		t.Errorf("resumed up to step %d with %d records, want 20 and some", step, records)
+	}
+}
+
+func TestATrainingWithoutAFolderLeavesNothing(t *testing.T) {
+	scratch := t.TempDir()
+	t.Setenv("TMPDIR", scratch)
+	m := trained(t, people(100), kelvin.Options{Steps: 1, Set: []string{"data.test_fraction=0"}})
+	if _, err := m.LogProb(t.Context(), people(1)); !errors.Is(err, kelvin.ErrNoLogZ) {
+		t.Errorf("%v, want ErrNoLogZ without test rows", err)
+	}
+	if err := m.Close(); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := m.Sample(t.Context(), 1); err == nil {
+		t.Error("a closed model samples")
+	}
+	for want, o := range map[string]kelvin.Options{"tempering.rung": {Set: []string{"tempering.rung=3"}}, "train.steps": {Steps: -1}, "Resume": {Resume: true}} {
+		if _, err := kelvin.Train(t.Context(), people(100), o); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%v, want an error about %s", err, want)
+		}
+	}
+	for want, rows := range map[string][][]float64{"no rows": nil, "rows[1] has 1": {{1, 2}, {3}}, "rows[0][1] is NaN": {{1, math.NaN()}}} {
+		if _, err := kelvin.Train(t.Context(), rows, kelvin.Options{}); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%v, want %q", err, want)
+		}
+	}
+	if left, _ := os.ReadDir(scratch); len(left) > 0 {
+		t.Errorf("%v are left", left)
+	}
+}
+
+// The Go code of the README and of the guide is part of the examples, which run.
+func TestTheSnippetsOfTheDocsAreExamples(t *testing.T) {
+	read := func(path string) string {
+		text, err := os.ReadFile(path)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return strings.ReplaceAll(string(text), "\t", "")
+	}
+	for _, page := range []string{"README.md", "docs/howto/go.md"} {
+		snippets := strings.Split(read(page), "```go\n")[1:]
+		if len(snippets) == 0 {
+			t.Errorf("%s has no Go code", page)
+		}
+		for _, rest := range snippets {
+			if snippet, _, _ := strings.Cut(rest, "```"); !strings.Contains(read("example_test.go"), snippet) {
+				t.Errorf("%s: example_test.go lacks\n%s", page, snippet)
+			}
+		}
+	}
+}

@@ -1,0 +1,120 @@
+package kelvin
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+	"github.com/kelvin-ebm/kelvin/pkg/losses"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
+	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
+	"github.com/kelvin-ebm/kelvin/pkg/samplers"
+)
+
+// Options are the settings of [Train]. The zero value trains the default model of tables.
+type Options struct {
+	Steps int    // optimizer steps; 0 for 3000. The training ends earlier if held-out rows no longer gain.
+	Seed  uint64 // of everything that is random; equal rows, options and seeds give equal models
+	// Set has further keys of the experiment, as the flag --set has them: "model.hidden=[128, 128]", "tempering.rungs=8".
+	Set []string
+
+	// Dir is the folder of the run, with its report and a copy of the rows. It must not hold a run already, unless Resume is set. With ""
+	// the files are temporary, and [Model.Close] removes them.
+	Dir    string
+	Resume bool // continue the training in Dir from its last checkpoint
+
+	// Energy, Loss and Kernel replace the network, the loss and the chain steps of the experiment; see [runs.Options]. Your own energy gets
+	// the rows as they are, on a Gaussian base: "data.standardise=true" scales them for it.
+	Energy models.Energy
+	Loss   losses.Loss
+	Kernel samplers.Kernel
+
+	Progress io.Writer           // gets the progress of the training; nil for none
+	Each     func(runlog.Record) // gets every record of the metrics, while the training waits; may be nil
+}
+
+const usualSteps = 3000
+
+// Train trains a model on rows of equal length and finite numbers. A fifth of them is held out for [Model.Evaluation]. If ctx is cancelled,
+// the error is [runs.ErrInterrupted], and a training with a Dir can be resumed. The caller closes the model.
+func Train(ctx context.Context, rows [][]float64, o Options) (_ *Model, err error) {
+	if o.Resume && o.Dir == "" {
+		return nil, errors.New("kelvin: Resume without Dir, want the folder of the run")
+	}
+	x, err := flatten(rows, 0)
+	if err != nil {
+		return nil, err
+	}
+	scratch, err := os.MkdirTemp("", "kelvin-")
+	if err != nil {
+		return nil, fmt.Errorf("kelvin: %w", err)
+	}
+	defer func() {
+		if err != nil || o.Dir != "" {
+			err = errors.Join(err, os.RemoveAll(scratch))
+		}
+	}()
+	// The rows go through a file, so that the run is one that the commands can open.
+	if err := runs.WriteArrays(filepath.Join(scratch, "data.npz"), []datasets.Array{{Name: "x", Shape: []int{len(rows), len(rows[0])}, Data: x}}); err != nil {
+		return nil, fmt.Errorf("kelvin: %w", err)
+	}
+	cfg, err := experiment.Parse(filepath.Join(scratch, "model.yaml"), o.experiment(), o.sets())
+	if err != nil {
+		return nil, fmt.Errorf("kelvin: Options: %s", strings.ReplaceAll(err.Error(), scratch+string(filepath.Separator), ""))
+	}
+	dir := cmp.Or(o.Dir, filepath.Join(scratch, "run"))
+	_, err = runs.Train(ctx, cfg, runs.Options{Out: dir, Resume: o.Resume, KeepData: o.Dir != "", Network: o.Energy, Loss: o.Loss, Kernel: o.Kernel,
+		Progress: o.Progress, Each: o.Each, Backend: backend.Options{Progress: o.Progress}})
+	if err != nil {
+		return nil, fmt.Errorf("kelvin: %w", err)
+	}
+	m, err := open(ctx, dir, o)
+	if err == nil && o.Dir == "" {
+		m.scratch = scratch
+	}
+	return m, err
+}
+
+// experiment returns the YAML that [Options.sets] changes.
+func (o Options) experiment() []byte {
+	return fmt.Appendf(nil, "seed: %d\ndata: {dataset: npz, path: data.npz, table: %t}\nevaluate: {figures: %t}\n", o.Seed, o.Energy == nil, o.Dir != "")
+}
+
+// sets returns Set, after the number of steps: a resumed run accepts another length only as an override.
+func (o Options) sets() []string {
+	if o.Steps == 0 && slices.ContainsFunc(o.Set, func(set string) bool { return strings.HasPrefix(set, "train.epochs=") }) {
+		return o.Set
+	}
+	return append([]string{fmt.Sprintf("train.steps=%d", cmp.Or(o.Steps, usualSteps))}, o.Set...)
+}
+
+// flatten returns rows as [n·dim]; with dim 0 the first row sets the length.
+func flatten(rows [][]float64, dim int) ([]float64, error) {
+	if len(rows) == 0 || len(rows[0]) == 0 {
+		return nil, errors.New("kelvin: no rows, want at least one with a number")
+	}
+	dim = cmp.Or(dim, len(rows[0]))
+	x := make([]float64, 0, len(rows)*dim)
+	for i, row := range rows {
+		if len(row) != dim {
+			return nil, fmt.Errorf("kelvin: rows[%d] has %d numbers, want %d", i, len(row), dim)
+		}
+		for j, v := range row {
+			if v-v != 0 {
+				return nil, fmt.Errorf("kelvin: rows[%d][%d] is %g, want a finite number: leave the row out", i, j, v)
+			}
+		}
+		x = append(x, row...)
+	}
+	return x, nil
+}
