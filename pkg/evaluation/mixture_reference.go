@@ -24,12 +24,34 @@ const (
 // untilCovered tempers the energy with a Gaussian reference. Four findings show that chains do not come from one place to another easily: the
 // ladders disagree or need slice steps, chains that begin at other minima stay apart, or the ladder has far fewer states at a minimum than the
 // curvature of the energy promises. It then fits a mixture of normal distributions to the states of all places, and tempers again with this as the reference,
-// from which chains come to every place directly. A reference that the user has set stays.
+// from which chains come to every place directly. If a search finds modes that the Gaussian does not cover, the reference is a mixture of
+// these from the start. A reference that the user has set stays.
 func (o SampleOptions) untilCovered(ctx context.Context, b *backend.Backend, e models.Energy, temper func(cfg engine.SamplerConfig, other *besides, refit bool) (*Tempering, error)) error {
 	cfg := o.ladder(e)
 	dim := e.Dim()
 	_, walled := o.Sampler.Bounds()
 	refit := o.FindReference && !walled && cfg.Spec.Reference != nil
+	var modes *survey
+	surveyed := false // whether the reference is the mixture of these modes
+	coverModes := func() {
+		if q, err := modes.mixture(o.Reference); err == nil { // otherwise the verdict says what is missing
+			moments := q.Moments()
+			cfg.Tempering.Reference, surveyed = "gaussian", true
+			cfg.Spec.Mixture, cfg.Spec.Reference, cfg.Spec.Start = q, &moments, &moments
+			if s := &cfg.Spec.Sampler; s.Kind == "mala" || s.Kind == "hmc" { // one step size does not suit modes of different widths
+				s.Independent = max(1, s.Independent)
+			}
+		}
+	}
+	if refit && dim <= surveyDim && !models.FactorsMatrices(e) {
+		var err error
+		if modes, err = surveyModes(ctx, b, e, o.Weights, o.ReferenceStd, o.Seed); err != nil {
+			return err
+		}
+		if modes.beyond(o.Reference) {
+			coverModes()
+		}
+	}
 	var states []float64
 	narrow := false // whether scales differ from place to place
 	for i := range coveringRounds {
@@ -50,7 +72,13 @@ func (o SampleOptions) untilCovered(ctx context.Context, b *backend.Backend, e m
 			}
 			other.found = append(other.found, missed...)
 		}
+		checkRounding(last, t.X, t.Energy, dim)
 		missed := last.Elsewhere != nil && last.Elsewhere.Missed()
+		if t.Ended != "interrupted" && modes.check(last, t.X) && refit && !surveyed && !missed {
+			if coverModes(); surveyed {
+				continue
+			}
+		}
 		if !refit || t.Ended == "interrupted" || !missed && !t.unfinished && !last.Disagree() {
 			return nil
 		}

@@ -69,6 +69,8 @@ type Round struct {
 	Halves *Halves `json:"halves,omitempty"`
 	// Elsewhere has the result for ladders whose target chains began in other places; nil if there were none.
 	Elsewhere *Elsewhere `json:"elsewhere,omitempty"`
+	// Checks has findings that need more than the chains, such as a search for modes. A text may end in "; do: " and what helps.
+	Checks []Finding `json:"checks,omitempty"`
 	// Temperatures has log Z along a ladder of temperatures, for a round along past models; nil if it is not known.
 	Temperatures *OtherPath `json:"temperatures,omitempty"`
 

@@ -39,6 +39,10 @@ var rules = []func(*Round) []diagnosis{
 
 func (r *Round) diagnose() []diagnosis {
 	var all []diagnosis
+	for _, f := range r.Checks { // first among equally serious ones: they name a cause, the chains only its symptoms
+		what, cure, _ := strings.Cut(f.Text, "; do: ")
+		all = append(all, diagnosis{f.Level, what, cure})
+	}
 	for _, rule := range rules {
 		all = append(all, rule(r)...)
 	}

@@ -1,0 +1,109 @@
+package evaluation
+
+import (
+	"math"
+	"strings"
+	"testing"
+
+	. "github.com/gomlx/gomlx/pkg/core/graph"
+
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
+	"github.com/kelvin-ebm/kelvin/pkg/samplers"
+	"github.com/kelvin-ebm/kelvin/pkg/tempering"
+)
+
+// inPlane is an energy of two coordinates without parameters.
+type inPlane func(x *Node) *Node
+
+func (inPlane) Dim() int                          { return 2 }
+func (inPlane) Params() []models.Param            { return nil }
+func (f inPlane) Energy(x *Node, _ []*Node) *Node { return f(x) }
+
+// eggBox is that of Feroz, Hobson and Bridges (2009), with its uniform prior on [0, 10π]²: 18 modes, of which 10 lie on the edge.
+func eggBox(x *Node) *Node {
+	c := Cos(MulScalar(x, 0.5))
+	product := MulScalar(Sub(Square(ReduceSum(c, -1)), ReduceSum(Square(c), -1)), 0.5)
+	base := AddScalar(product, 2)
+	energy := AddScalar(Neg(Mul(base, Square(Square(base)))), 2*math.Log(10*math.Pi))
+	outside := ReduceMax(StopGradient(Abs(AddScalar(x, -5*math.Pi))), -1)
+	return Where(LessThan(outside, ConstAs(outside, 5*math.Pi)), energy, AddScalar(ZerosLike(energy), math.Inf(1)))
+}
+
+// farModes has four modes of equal mass: each coordinate is half N(0, 1) and half N(30, 0.1²).
+func farModes(x *Node) *Node {
+	near := MulScalar(Square(x), -0.5)
+	far := AddScalar(MulScalar(Square(AddScalar(x, -30)), -50), math.Log(10))
+	top := StopGradient(Max(near, far))
+	each := Add(top, Log(Add(Exp(Sub(near, top)), Exp(Sub(far, top)))))
+	return AddScalar(Neg(ReduceSum(each, -1)), math.Log(8*math.Pi))
+}
+
+func sampledUnknown(t *testing.T, e inPlane, seed uint64) *EnergySamples {
+	t.Helper()
+	o := SampleOptions{Samples: 4000, Burn: 500, Gap: 10, Seed: seed, ReferenceStd: 3, FindReference: true, Tune: true, AddSlices: true, Beyond: 2560,
+		Sampler: samplers.Config{Kind: "hmc", Steps: 2, LeapfrogSteps: 3, Mass: samplers.AdaptMass}, Tempering: tempering.Config{Rungs: 8, Chains: 64}}
+	s, err := SampleEnergy(t.Context(), testutil.Backend(t, backend.Go), e, o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+// Modes far from the first starts, and many modes of equal depth, are all found.
+func TestFarAndManyModesAreFound(t *testing.T) {
+	for name, tc := range map[string]struct {
+		energy        inPlane
+		spacing, logZ float64 // of the modes
+		modes         int
+	}{"egg-box": {eggBox, 2 * math.Pi, 235.856, 18}, "far modes": {farModes, 30, 0, 4}} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			for seed := range uint64(testutil.Often(1, 5)) {
+				s, modes := sampledUnknown(t, tc.energy, seed+1), map[[2]float64]bool{}
+				for i := 0; i < len(s.X); i += 2 {
+					modes[[2]float64{math.Round(float64(s.X[i]) / tc.spacing), math.Round(float64(s.X[i+1]) / tc.spacing)}] = true
+				}
+				z := s.Round.LogZ
+				t.Log(s.Verdict())
+				if !s.Round.Mixes() || len(modes) != tc.modes || math.Abs(z.Bridge-tc.logZ) > 4*z.BridgeErr+0.001 { // the known value has three decimals
+					t.Errorf("seed %d: %d modes, log Z %.4f ± %.4f, %s; want %d and %g", seed+1, len(modes), z.Bridge, z.BridgeErr, s.Verdict(), tc.modes, tc.logZ)
+				}
+			}
+		})
+	}
+}
+
+func TestSamplesThatLackASurveyedModeDoNotMix(t *testing.T) {
+	b := testutil.Backend(t, backend.Go)
+	var s *survey
+	for seed := range uint64(testutil.Often(3, 20)) {
+		box, err := surveyModes(t.Context(), b, inPlane(eggBox), nil, 3, seed)
+		if err == nil {
+			s, err = surveyModes(t.Context(), b, inPlane(farModes), nil, 3, seed)
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		if len(box.modes) != 18 || len(s.modes) != 4 || math.Abs(s.logMass()) > 0.01 {
+			t.Errorf("seed %d: %d and %d modes, the latter with the log mass %.3f, want 18, 4 and 0", seed, len(box.modes), len(s.modes), s.logMass())
+		}
+	}
+	r := &tempering.Round{}
+	if !s.check(r, make([]float32, 2*1000)) || !strings.HasPrefix(r.Verdict(), "does not mix: the mode at") {
+		t.Errorf("%q for samples of one mode", r.Verdict())
+	}
+}
+
+func TestRoundingIsNotHidden(t *testing.T) {
+	t.Parallel()
+	date := sampledUnknown(t, func(x *Node) *Node { return MulScalar(ReduceSum(Square(AddScalar(x, -2459000.25)), -1), 1250) }, 1)
+	if v := date.Verdict(); !strings.HasPrefix(v, "does not mix") || !strings.Contains(v+strings.Join(date.Round.Warnings(), " "), "float32 has steps of 0.25") {
+		t.Errorf("a Julian date: %s", v)
+	}
+	large := sampledUnknown(t, func(x *Node) *Node { return AddScalar(MulScalar(ReduceSum(Square(x), -1), 0.5), 1e7) }, 1)
+	if z := large.Round.LogZ; math.Abs(z.Bridge+1e7-math.Log(2*math.Pi)) > 2*z.BridgeErr || strings.HasPrefix(large.Verdict(), "mixes:") {
+		t.Errorf("a large constant: log Z %.3f ± %.3f, %s", z.Bridge, z.BridgeErr, large.Verdict())
+	}
+}

@@ -1,0 +1,54 @@
+package evaluation
+
+import (
+	"fmt"
+	"math"
+
+	"github.com/kelvin-ebm/kelvin/pkg/tempering"
+)
+
+// Chains compute in float32. This file tells when that is too coarse for a distribution, since the chains then agree on a wrong one.
+
+const (
+	fewestSpacings = 8   // of float32 within a standard deviation of a coordinate
+	coarseEnergy   = 0.1 // spacing of the energies, in nats, from which the density is visibly wrong
+)
+
+// spacing returns the distance from |v| to the next larger float32.
+func spacing(v float64) float64 {
+	at := float32(math.Abs(v))
+	return float64(math.Nextafter32(at, math.MaxFloat32) - at)
+}
+
+// checkRounding adds findings about the rounding of real states x [n·dim] and of their energies [n] to a round, and the rounding of the
+// energies to the error of its log Z.
+func checkRounding(r *tempering.Round, x []float32, energy []float64, dim int) {
+	n := len(x) / dim
+	if n < 2 || r.Discrete {
+		return
+	}
+	column := make([]float64, n)
+	for j := range dim {
+		for i := range column {
+			column[i] = float64(x[i*dim+j])
+		}
+		mean, stdErr := meanAndError(column)
+		if std, step := stdErr*math.Sqrt(float64(n)), spacing(mean); std < fewestSpacings*step && n >= 100 {
+			r.Checks = append(r.Checks, tempering.Finding{Level: "bad", Text: fmt.Sprintf(
+				"x_%d has a standard deviation of %.2g at %.7g, where float32 has steps of %.2g; do: subtract %.7g from this parameter and from its data", j, step*math.Round(1e3*std/step)/1e3, mean, step, mean)})
+			break
+		}
+	}
+	if len(energy) == 0 {
+		return
+	}
+	mean, _ := meanAndError(energy)
+	step := spacing(mean)
+	if z := r.LogZ; z != nil {
+		z.BridgeErr = math.Hypot(z.BridgeErr, step/2)
+	}
+	if step >= coarseEnergy {
+		r.Checks = append(r.Checks, tempering.Finding{Level: "warn", Text: fmt.Sprintf(
+			"energies near %.3g have steps of %.2g nats in float32, which distort the density and log Z; do: leave the constant out of the energy", mean, step)})
+	}
+}
