@@ -64,6 +64,7 @@ type Parts struct {
 	ownRows bool                                 // Data come from the caller
 	sampled bool                                 // Data are samples, see Sampled
 
+	weightsOf *int // the step whose weights early stopping kept, for the titles of figures; nil for the learner's
 	// jacobians has log |det ∂z/∂x| for each row of Data and Test if these are states instead of rows, see modelled; else nil.
 	jacobians map[*datasets.Dataset][]float64
 }

@@ -28,6 +28,9 @@ const ShownPoints = 2000
 
 // title returns the title and the subtitle of a run's figures.
 func (p *Parts) title(what string, step int) (title, subtitle string) {
+	if p.weightsOf != nil && *p.weightsOf != step {
+		return p.Config.Name + ": " + what, fmt.Sprintf("step %d, the best of %d", *p.weightsOf, step)
+	}
 	return p.Config.Name + ": " + what, fmt.Sprintf("step %d", step)
 }
 
@@ -316,6 +319,8 @@ func Figures(dir string, info runlog.RunInfo, p *Parts, t engine.Learner, ev *Ev
 
 // pictures draws a run's figures into its folder, and returns them for the report.
 func (p *Parts) pictures(dir string, t engine.Learner, ev *Evaluation) (figures []plots.ReportFigure, err error) {
+	titled := *p
+	titled.weightsOf, p = ev.Kept, &titled
 	add := func(file, caption string, wide bool, draw func() (*plots.Figure, error)) {
 		var fig *plots.Figure
 		err := drawn(func() (err error) { fig, err = draw(); return err })

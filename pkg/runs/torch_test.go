@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil"
 )
 
@@ -27,7 +28,15 @@ func TestPyTorchComputesTheEnergiesOfARun(t *testing.T) {
 		t.Fatal("the guide has no such lines")
 	}
 	dir := t.TempDir()
-	scaledRun(t, filepath.Join(dir, "runs", "two-moons"), "model.base=gaussian")
+	example, err := experiment.Load(filepath.Join(testutil.Root(), "examples", "two-moons.yaml"), nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	model, err := experiment.Section(example, "model") // that of the run which the guide names
+	if err != nil {
+		t.Fatal(err)
+	}
+	scaledRun(t, filepath.Join(dir, "runs", "two-moons"), "model={"+strings.ReplaceAll(strings.TrimSpace(model), "\n", ", ")+"}")
 	const lacking = 77
 	script := fmt.Sprintf("import sys\ntry:\n    import numpy, safetensors, torch\nexcept ImportError as e:\n    print(e)\n    sys.exit(%d)\n", lacking) +
 		"from safetensors.torch import load_file\n" + lines + `

@@ -13,10 +13,11 @@ import (
 
 // The guides by job, each in a folder of its own: their commands as they stand, and the files that they promise.
 func TestGuidesByJob(t *testing.T) {
-	long(t, "docs/howto/anomalies.md, images.md, own-energy.md and energy-files.md as they stand")
+	long(t, "docs/start.md, howto/anomalies.md, images.md, own-energy.md and energy-files.md as they stand")
 	for page, makes := range map[string][]string{
 		"howto/anomalies.md":    {"scores.csv", "energies.png", "runs/orders/report.html"},
 		"howto/images.md":       {"runs/mnist/samples.png", "runs/digits-transformer/samples.png", "threes.npz", "threes.png", "sheet.png"},
+		"start.md":              {"moons.csv", "runs/two-moons/report.html"},
 		"howto/own-energy.md":   {"samples.npz", "posterior.png"},
 		"howto/energy-files.md": {"samples.npz"},
 	} {
@@ -27,7 +28,10 @@ func TestGuidesByJob(t *testing.T) {
 			python(t, s, dir, page, false)
 			for _, c := range readPage(t, page) {
 				text, _, _ := strings.Cut(c.text, "  #")
-				if strings.Contains(text, "--run runs/two-moons") { // which the reader has
+				if strings.HasPrefix(text, "go install") { // test/install does it
+					continue
+				}
+				if strings.Contains(text, "--run runs/two-moons") && page != "start.md" { // which the reader has
 					s.do(command{text: "coordinator train examples/two-moons.yaml -q --set train.steps=50"})
 				}
 				if strings.Contains(text, "/path/to/mnist") { // which the reader downloads
