@@ -33,7 +33,7 @@ def keys(data: Any, labels: Any, folder: str) -> dict[str, Any]:
     """
     if is_path(data):
         if labels is not None:
-            raise TypeError("labels: a file has its own, named by data={'labels': ...}")
+            raise TypeError("labels: a file has its own, named by read={'labels': ...}")
         path = os.path.abspath(os.fspath(data))
         return {"dataset": json.loads(_program.run("data", "show", path, "-o", "json"))["dataset"], "path": path}
     if is_frame(data) and labels is None:

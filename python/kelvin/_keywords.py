@@ -71,4 +71,4 @@ def _keyword(key: str, value: str | None) -> str:
     name, *inner = ["steps"] if key == "train.steps" else key.split(".")
     for part in reversed(inner):
         value = f'{{"{part}": {value}}}'
-    return f"{name}={value}"
+    return f"{'read' if name == 'data' else name}={value}"  # the argument data has the rows

@@ -46,7 +46,7 @@ def export(energy: Any, example: np.ndarray, folder: str, noise: bool = False) -
     try:
         import torch
     except ImportError:
-        return _export_jax(lambda _, *x: energy(*x), {}, inputs, folder)
+        return _export_jax(_without_params(energy, len(inputs)), {}, inputs, folder)
     module = energy
     if not isinstance(energy, torch.nn.Module):
         try:
@@ -81,9 +81,14 @@ def _other_library(energy: Any, inputs: tuple[np.ndarray, ...], folder: str, ref
         raise _unwritable(refused) from refused
     try:
         jnp.asarray(energy(*map(jnp.asarray, inputs)))
-        return _export_jax(lambda _, *x: energy(*x), {}, inputs, folder)
+        return _export_jax(_without_params(energy, len(inputs)), {}, inputs, folder)
     except Exception as also:
         raise _unwritable(also) from refused
+
+
+def _without_params(energy: Any, inputs: int) -> Any:
+    """f(params, x) of a function without parameters. The arguments need names: with *args, an export would call x a parameter, [0]."""
+    return (lambda _, x: energy(x)) if inputs == 1 else (lambda _, x, sigma: energy(x, sigma))
 
 
 def _unwritable(why: Exception) -> TypeError:

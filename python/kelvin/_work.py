@@ -26,6 +26,7 @@ def train(
     steps: int | None = None,
     out: str | os.PathLike[str] | None = None,
     labels: Any = None,
+    read: dict[str, Any] | None = None,
     resume: bool = False,
     progress: bool = True,
     **sections: Any,
@@ -38,7 +39,8 @@ def train(
     steps: training steps, 3000 unless the section `train` says otherwise. On the path noise, the default for images, they follow from the data.
     out: the run's folder; by default a new one in runs/. A folder that contains a run is refused unless resume is true.
     labels: a class for each row, for models with labels.
-    sections: the sections of an experiment, with the keys of the reference: tempering={"rungs": 8}, optimizer={"lr": 1e-3}, seed=7.
+    read: keys of the section `data`, such as {"categories": ["*"]} to model the columns of words of a table too.
+    sections: the other sections of an experiment, with the keys of the reference: tempering={"rungs": 8}, optimizer={"lr": 1e-3}, seed=7.
 
     An interrupt, such as a notebook's stop button, saves the state; the same call with resume=True continues from there.
 
@@ -47,7 +49,7 @@ def train(
     folder = os.fspath(out) if out is not None else _new_folder("runs", "model")
     with tempfile.TemporaryDirectory(prefix="kelvin-") as inputs:  # the run keeps copies of these files
         experiment = {"name": os.path.basename(os.path.abspath(folder)), **sections}
-        experiment["data"] = {**_data.keys(data, labels, inputs), **sections.get("data", {})}
+        experiment["data"] = {**_data.keys(data, labels, inputs), **(read or {})}
         if isinstance(model, dict):
             experiment["model"] = {**model, **sections.get("model", {})}
         elif model is not None:

@@ -222,8 +222,14 @@ def test_a_frame_comes_back_as_a_frame_and_its_odd_row_is_found():
     tip = np.where(paid, rng.gamma(4, 0.5, 400).round(2), 0)
     frame = pandas.DataFrame({"riders": rng.integers(1, 5, 400), "pay": np.where(paid, "card", "cash"), "tip": tip})
     frame.loc[7, "tip"] = 90.0
-    run = kelvin.train(frame, steps=10, **{**SMALL, "data": {"categories": ["*"]}})
+    run = kelvin.train(frame, steps=10, read={"categories": ["*"]}, **SMALL)
     made = run.sample(500, seed=1, scans=1).to_frame()
     assert list(made) == list(frame) and made.riders.dtype == "int64" and set(made.pay) == {"card", "cash"}
     assert made.riders.between(1, 4).all() and made.tip.min() == 0 and abs((made.tip == 0).mean() - 0.4) < 0.1
     assert run.outlier_score(frame).argmax() == 7
+
+
+def test_a_plain_function_of_jax_is_sampled():
+    jnp = pytest.importorskip("jax.numpy")
+    s = kelvin.sample(lambda x: 2 * jnp.sum(jnp.square(x - 3), 1), dim=2, n=640, scans=200)
+    assert np.allclose(s.mean(0), 3, atol=0.1) and np.allclose(s.std(0), 0.5, atol=0.1)
