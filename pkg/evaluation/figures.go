@@ -66,6 +66,10 @@ func (p *Parts) LandscapeFigure(t engine.Learner) (*plots.Figure, error) {
 	if p.sampled {
 		o.Subtitle, o.Label = subtitle+", with samples of the model", "samples"
 	}
+	if p.hasPointMasses() { // on a linear scale of the density only these would show
+		o.Title, _ = p.title("model energy", t.Step())
+		o.Quantity, density = plots.Energy, grid
+	}
 	return plots.Landscape(density, o)
 }
 
@@ -332,6 +336,9 @@ func (p *Parts) pictures(dir string, t engine.Learner, ev *Evaluation) (figures 
 	}
 	if p.hasLandscape() {
 		caption := "The model's density, with the training data."
+		if p.hasPointMasses() {
+			caption = "The model's energy, with the training data."
+		}
 		if p.Data.Dim > 2 {
 			caption = "The model's energy on a slice through the mean of the data, along the two directions in which they spread most, with the data projected onto it."
 		}

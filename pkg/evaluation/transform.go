@@ -212,3 +212,8 @@ func (p *Parts) transforms() (kinds []string) {
 	}
 	return kinds
 }
+
+// hasPointMasses reports whether the transform spreads a point mass of some column.
+func (p *Parts) hasPointMasses() bool {
+	return p.transform != nil && slices.ContainsFunc(p.transform.Numbers, func(n columns.Number) bool { return len(n.Masses) > 0 })
+}

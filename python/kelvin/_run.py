@@ -163,7 +163,7 @@ class Run:
                 return dict(found), None if words else rows.shape
 
     def log_prob(self, x: Any) -> np.ndarray:
-        """log p(x) = -E(x) - log Z of rows x [n, ...], in nats. It is refused if log Z is not reliable enough.
+        """log p(x) of rows x [n, ...], in nats and in the units of the data. It is refused if log Z is not reliable enough.
 
         On the path noise, p is the density of rows with the noise evaluation["nll_noise"].
         """
@@ -171,7 +171,18 @@ class Run:
         doubt = evaluation.get("nll_doubt") or ("" if evaluation.get("log_z") is not None else "log Z was not measured")
         if doubt:
             raise _program.KelvinError(f"{self.folder}: no log_prob: {_keywords.advice(doubt)}", "invalid")
-        return np.asarray(-self.energy(x) - evaluation["log_z"])
+        return np.asarray(-self.energy(x) - evaluation["log_z"] + self._log_scale())
+
+    def _log_scale(self) -> float:
+        """The Jacobian of data.standardise and data.divide, which log Z lacks unless a transform of the columns has it."""
+        from safetensors import safe_open
+
+        if not os.path.exists(self._path("model.safetensors")):
+            return 0.0
+        with safe_open(self._path("model.safetensors"), "numpy") as saved:
+            names = saved.keys()
+            scaled = "kelvin.data.scale" in names and "kelvin.transform" not in names
+            return float(np.log(np.abs(saved.get_tensor("kelvin.data.scale"))).sum()) if scaled else 0.0
 
     def diagnose(self) -> dict[str, Any]:
         """How well the ladder mixes, as `coordinator tempering diagnose` finds it. If it does not mix, there is a KelvinWarning."""

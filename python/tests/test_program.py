@@ -233,3 +233,10 @@ def test_a_plain_function_of_jax_is_sampled():
     jnp = pytest.importorskip("jax.numpy")
     s = kelvin.sample(lambda x: 2 * jnp.sum(jnp.square(x - 3), 1), dim=2, n=640, scans=200)
     assert np.allclose(s.mean(0), 3, atol=0.1) and np.allclose(s.std(0), 0.5, atol=0.1)
+
+
+@pytest.mark.parametrize("transform", ["auto", "none"])
+def test_log_prob_is_in_the_units_of_scaled_data(transform):
+    x = 100 * rows()
+    run = kelvin.train(x, {"transform": transform}, steps=1, read={"standardise": True}, **SMALL)
+    assert abs(run.log_prob(x).mean() + np.log(2 * np.pi * np.e * 50 * 200)) < 0.15  # the entropy; 400 rows have an error of 0.05
