@@ -56,6 +56,7 @@ type Cluster struct {
 	closed    bool
 	ends      []error // for processes that should not have ended
 	temporary int     // the number of replicas that ended and were started again
+	expired   bool    // the latest fault set a coordinator's clock beyond the end of the join token
 }
 
 // Coordinator is a [Place] for a coordinator.
@@ -208,14 +209,15 @@ func (c *Cluster) place(name, program string, args ...string) *Place {
 }
 
 // ended records that a process ended by itself. Replicas may do so after they lost contact with all coordinators, and are started
-// again, as Kubernetes would.
+// again, as Kubernetes would. So are those that ask for work while a coordinator's clock says that their token has expired: whether one
+// does depends on when an experiment ends.
 func (c *Cluster) ended(name, program string, code int) (again bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.closed {
 		return false
 	}
-	if program == "replica" && code == temporary {
+	if program == "replica" && (code == temporary || code == permanent && c.expired) {
 		c.temporary++
 		return true
 	}
@@ -323,12 +325,15 @@ func (c *Cluster) firstToken(ctx context.Context) (string, error) {
 	}
 }
 
+// joinLife is how long the token of the replicas is valid, the most that coordinators allow.
+const joinLife = 24 * time.Hour
+
 // joinToken creates the token of the replicas. It waits until the coordinators accept the first token, whose file exists a moment earlier.
 func (c *Cluster) joinToken(ctx context.Context) (api.NewToken, error) {
 	ctx, cancel := context.WithTimeout(ctx, time.Minute)
 	defer cancel()
 	for {
-		join, err := c.client.CreateToken(ctx, api.CreateToken{Name: "replicas", Scope: api.ScopeJoin})
+		join, err := c.client.CreateToken(ctx, api.CreateToken{Name: "replicas", Scope: api.ScopeJoin, TTLSeconds: joinLife.Seconds()})
 		if refused, is := errors.AsType[*api.Error](err); !is || refused.Code != api.Unauthorized {
 			return join, err
 		}

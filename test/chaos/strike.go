@@ -16,6 +16,9 @@ func (c *Cluster) strike(ctx context.Context, f Fault) (whom string, heal func()
 	if err != nil {
 		return "", nil, err
 	}
+	c.mu.Lock()
+	c.expired = (f.Kind == JumpLeader || f.Kind == JumpFollower) && f.Jump > joinLife
+	c.mu.Unlock()
 	follower := leader
 	if len(followers) > 0 {
 		follower = followers[f.Pick%uint64(len(followers))]
@@ -155,8 +158,9 @@ func end(p *Place) (whom string, heal func() error, err error) {
 	}, err
 }
 
-// The exit codes after which a program is started again.
+// The exit codes after which a program may be started again.
 const (
+	permanent = 42 // only after a jump of a clock, see Cluster.ended
 	temporary = 75
 	preempted = 143
 )
