@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"sync"
 
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
@@ -99,7 +100,7 @@ func (m *Model) Sample(ctx context.Context, n int, options ...SampleOption) (out
 			return err
 		}
 		p := own.Parts
-		o := evaluation.DrawOptions{Samples: n, Burn: 200, Gap: 10, Seed: asked.seed}
+		o := evaluation.DrawOptions{Samples: n, Burn: 200, Gap: sampling.Gap, Seed: asked.seed}
 		if burn, separate := p.ChainScans(run.Trainer.Step()); separate {
 			o.Burn = burn
 		} else if p.Config.Tempering.Path == "noise" {

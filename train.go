@@ -53,7 +53,7 @@ func Train(ctx context.Context, rows [][]float64, o Options) (_ *Model, err erro
 	}
 	x, err := flatten(rows, 0)
 	if err != nil {
-		return nil, err
+		return nil, fmt.Errorf("kelvin: %w", err)
 	}
 	scratch, err := os.MkdirTemp("", "kelvin-")
 	if err != nil {
@@ -101,17 +101,17 @@ func (o Options) sets() []string {
 // flatten returns rows as [n·dim]; with dim 0 the first row sets the length.
 func flatten(rows [][]float64, dim int) ([]float64, error) {
 	if len(rows) == 0 || len(rows[0]) == 0 {
-		return nil, errors.New("kelvin: no rows, want at least one with a number")
+		return nil, errors.New("no rows, want at least one with a number")
 	}
 	dim = cmp.Or(dim, len(rows[0]))
 	x := make([]float64, 0, len(rows)*dim)
 	for i, row := range rows {
 		if len(row) != dim {
-			return nil, fmt.Errorf("kelvin: rows[%d] has %d numbers, want %d", i, len(row), dim)
+			return nil, fmt.Errorf("rows[%d] has %d numbers, want %d", i, len(row), dim)
 		}
 		for j, v := range row {
 			if v-v != 0 {
-				return nil, fmt.Errorf("kelvin: rows[%d][%d] is %g, want a finite number: leave the row out", i, j, v)
+				return nil, fmt.Errorf("rows[%d][%d] is %g, want a finite number: leave the row out", i, j, v)
 			}
 		}
 		x = append(x, row...)
