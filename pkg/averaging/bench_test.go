@@ -3,7 +3,7 @@ package averaging
 import (
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/rng"
+	"github.com/kelvin-ebm/kelvin/internal/rng"
 )
 
 // BenchmarkMean measures decoding and the tree sum of 8 groups, in bytes of float32.

@@ -1,8 +1,8 @@
 package averaging_test
 
 import (
+	"github.com/kelvin-ebm/kelvin/internal/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/averaging"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/rng"
 )
 
 // fataler has the methods that tests, fuzz targets and rapid share.

@@ -19,7 +19,7 @@ import (
 	"time"
 
 	"github.com/gomlx/go-xla/pkg/installer"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/atomicfile"
+	"github.com/kelvin-ebm/kelvin/internal/atomicfile"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/transfer"
 )
 

@@ -34,7 +34,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/atomicfile"
+	"github.com/kelvin-ebm/kelvin/internal/atomicfile"
 )
 
 // Year is the default validity of certificates.

@@ -27,7 +27,7 @@ import (
 	"os"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/rng"
+	"github.com/kelvin-ebm/kelvin/internal/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/tables"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
 )

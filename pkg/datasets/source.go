@@ -6,7 +6,7 @@ import (
 	"math"
 	"sync"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/rng"
+	"github.com/kelvin-ebm/kelvin/internal/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
 
 	"gonum.org/v1/gonum/stat"

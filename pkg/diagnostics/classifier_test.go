@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/rng"
+	"github.com/kelvin-ebm/kelvin/internal/rng"
 
 	"gonum.org/v1/gonum/diff/fd"
 )

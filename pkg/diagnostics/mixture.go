@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"math"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/rng"
+	"github.com/kelvin-ebm/kelvin/internal/rng"
 
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/mat"

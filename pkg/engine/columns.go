@@ -1,8 +1,8 @@
 package engine
 
 import (
+	"github.com/kelvin-ebm/kelvin/internal/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/buffer"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/rng"
 )
 
 // warmUp runs Buffer.Warmup chain steps on every column, as many columns at a time as a scan has.

@@ -10,11 +10,11 @@ import (
 	"strconv"
 	"sync"
 
+	"github.com/kelvin-ebm/kelvin/internal/atomicfile"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/atomicfile"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"

@@ -10,8 +10,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/atomicfile"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/atomicfile"
 )
 
 // TableFile, in a run's folder, has the samples of the default model of tables, and of any model for a table of words, in the same form.

@@ -56,7 +56,7 @@ var layers = [][]string{
 	{"pkg/tempering", "pkg/averaging", "pkg/buffer", "pkg/schedules"},
 	{"pkg/diagnostics", "pkg/internal/tables", "pkg/certs", "pkg/internal/blocks"},
 	{"pkg/internal/lanes", "pkg/internal/em", "pkg/internal/columns"},
-	{"pkg/internal/atomicfile", "pkg/internal/rng", "pkg/internal/usertext", "pkg/internal/duration", "pkg/internal/browser", "pkg/internal/hostmem", "pkg/coordinator/hooks", "pkg/coordinator/people/peopletest", "pkg/internal/disk", "pkg/internal/transfer", "pkg/backend/hugepages", "pkg/backend/kept", "pkg/internal/nodes", "pkg/states", "pkg/kinds", "pkg/internal/lanes/gen"},
+	{"internal/atomicfile", "internal/rng", "pkg/internal/usertext", "pkg/internal/duration", "pkg/internal/browser", "pkg/internal/hostmem", "pkg/coordinator/hooks", "pkg/coordinator/people/peopletest", "pkg/internal/disk", "pkg/internal/transfer", "pkg/backend/hugepages", "pkg/backend/kept", "pkg/internal/nodes", "pkg/states", "pkg/kinds", "pkg/internal/lanes/gen"},
 	{"pkg/internal/lazyregexp", "pkg/internal/rowsum", "pkg/internal/notice", "pkg/internal/memo", "pkg/internal/arrays", "internal/flagonce"},
 }
 
@@ -106,11 +106,11 @@ var never = map[string][]string{
 }
 
 // pure packages import only the standard library, golang.org/x/sys/cpu, gonum and the counter-based generator.
-var pure = []string{"pkg/tempering", "pkg/averaging", "pkg/buffer", "pkg/diagnostics", "pkg/schedules", "pkg/states", "pkg/kinds", "pkg/internal/rng", "pkg/certs"}
+var pure = []string{"pkg/tempering", "pkg/averaging", "pkg/buffer", "pkg/diagnostics", "pkg/schedules", "pkg/states", "pkg/kinds", "internal/rng", "pkg/certs"}
 
 // TestImportRules checks the imports between packages, and which packages may import which library. Test files are not checked.
 func TestImportRules(t *testing.T) {
-	cmd := exec.Command("go", "list", "-json=ImportPath,Imports,Dir,GoFiles,CgoFiles,IgnoredGoFiles", "./cmd/...", "./pkg/...")
+	cmd := exec.Command("go", "list", "-json=ImportPath,Imports,Dir,GoFiles,CgoFiles,IgnoredGoFiles", "./cmd/...", "./pkg/...", "./internal/...")
 	cmd.Dir = testfiles.Root()
 	out, err := cmd.Output()
 	if err != nil {

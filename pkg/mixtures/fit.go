@@ -15,11 +15,11 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/kelvin-ebm/kelvin/internal/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/em"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/memo"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/notice"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 
 	"gonum.org/v1/gonum/floats"

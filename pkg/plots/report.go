@@ -16,7 +16,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/atomicfile"
+	"github.com/kelvin-ebm/kelvin/internal/atomicfile"
 )
 
 // ReportData is what report.html shows, from the top. Only Name is needed; empty parts are left out.

@@ -7,9 +7,9 @@ import (
 	"strings"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/atomicfile"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/atomicfile"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 

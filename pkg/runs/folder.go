@@ -10,10 +10,10 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/atomicfile"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/atomicfile"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/disk"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )

@@ -9,8 +9,8 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/kelvin-ebm/kelvin/internal/atomicfile"
 	"github.com/kelvin-ebm/kelvin/pkg/dashboard"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/atomicfile"
 )
 
 // notesFile, in a run's folder, has the user's notes about the run. Trainings neither read nor change it.

@@ -8,9 +8,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kelvin-ebm/kelvin/internal/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/rng"
 )
 
 // tableRun trains the default model of tables briefly on a CSV text, and opens the run without its rows.

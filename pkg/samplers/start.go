@@ -8,8 +8,8 @@ import (
 
 	"github.com/gomlx/gomlx/pkg/core/tensors"
 
+	"github.com/kelvin-ebm/kelvin/internal/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/rng"
 )
 
 // Starts finds first states for chains: those where the energy and its gradient are finite. A chain that begins elsewhere rejects every

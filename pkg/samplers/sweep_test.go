@@ -6,8 +6,8 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/kelvin-ebm/kelvin/internal/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 	"github.com/kelvin-ebm/kelvin/pkg/states"

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/rng"
 )
 
 // Search searches for good settings and learns from earlier trainings, with a tree-structured Parzen estimator (Bergstra et al. 2011,

@@ -6,8 +6,8 @@ import (
 
 	"gonum.org/v1/gonum/stat/distuv"
 
+	"github.com/kelvin-ebm/kelvin/internal/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/rng"
 )
 
 // gaussianPath is a ladder between centred Gaussians in four dimensions: rung k has precision base + slope·β_k, so that

@@ -20,9 +20,9 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/atomicfile"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/blobs"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/atomicfile"
 )
 
 // A backup folder contains a folder for each backup, with its manifest and state, and one for the blobs of all backups.

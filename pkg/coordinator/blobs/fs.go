@@ -7,7 +7,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/atomicfile"
+	"github.com/kelvin-ebm/kelvin/internal/atomicfile"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/disk"
 )
 

@@ -15,7 +15,7 @@ import (
 
 	"github.com/hashicorp/raft-wal/types"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/atomicfile"
+	"github.com/kelvin-ebm/kelvin/internal/atomicfile"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/disk"
 )
 

@@ -18,9 +18,9 @@ import (
 
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
+	"github.com/kelvin-ebm/kelvin/internal/atomicfile"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/blobs"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/atomicfile"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/disk"
 )
 

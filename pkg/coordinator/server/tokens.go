@@ -12,10 +12,10 @@ import (
 	"os"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/atomicfile"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/consensus"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/atomicfile"
 )
 
 // Names of the first tokens: the first leader writes one to its disk, and a client exchanges it for the other.

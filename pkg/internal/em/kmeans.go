@@ -3,7 +3,7 @@ package em
 import (
 	"math"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/rng"
+	"github.com/kelvin-ebm/kelvin/internal/rng"
 
 	"gonum.org/v1/gonum/floats"
 )

@@ -5,7 +5,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/rng"
+	"github.com/kelvin-ebm/kelvin/internal/rng"
 
 	"gonum.org/v1/gonum/floats"
 )

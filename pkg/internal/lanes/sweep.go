@@ -3,7 +3,7 @@ package lanes
 import (
 	"unsafe"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/rng"
+	"github.com/kelvin-ebm/kelvin/internal/rng"
 )
 
 // Link is a coupling of a number with another one in [Sweep]. The first two links of each number hold its field and its logarithm under the

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/kelvin-ebm/kelvin/internal/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/em"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/rng"
 
 	"gonum.org/v1/gonum/floats"
 )

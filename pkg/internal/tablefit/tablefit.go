@@ -13,12 +13,12 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/columns"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/em"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/memo"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/notice"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/rng"
+	"github.com/kelvin-ebm/kelvin/internal/rng"
 )
 
 // BenchmarkRead reads 100,000 rows of 10 numbers; MB/s is of text.
