@@ -26,8 +26,8 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
-	"github.com/kelvin-ebm/kelvin/pkg/local"
 	"github.com/kelvin-ebm/kelvin/pkg/replica"
+	"github.com/kelvin-ebm/kelvin/pkg/training"
 	"github.com/kelvin-ebm/kelvin/pkg/transport"
 )
 
@@ -51,7 +51,7 @@ const (
 
 func main() {
 	if url := os.Getenv(asReplica); url != "" {
-		err := replica.Main(context.Background(), replica.Options{URL: url, Token: token, ID: os.Args[1], Build: local.Replicated})
+		err := replica.Main(context.Background(), replica.Options{URL: url, Token: token, ID: os.Args[1], Build: training.Replicated})
 		if err != nil {
 			fmt.Fprintln(os.Stderr, err)
 		}
@@ -94,7 +94,7 @@ func measure(name string, cfg *experiment.Config, replicas, turns, steps int) (e
 	if err != nil {
 		return err
 	}
-	exp, err := local.Replicated(yaml, dir)
+	exp, err := training.Replicated(yaml, dir)
 	if err != nil {
 		return err
 	}

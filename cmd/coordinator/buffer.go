@@ -6,8 +6,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
+	"github.com/kelvin-ebm/kelvin/pkg/cuts"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
-	"github.com/kelvin-ebm/kelvin/pkg/local"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
 
 func newBufferCommand() *cobra.Command {
@@ -38,20 +39,20 @@ last started from the reference.`,
 			return err
 		}
 		defer done()
-		buffer, err := local.ReadBuffer(cut)
+		buffer, err := cuts.ReadBuffer(cut)
 		if err != nil {
 			return err
 		}
 		stats := struct {
 			api.Meta
-			local.BufferStats
+			cuts.BufferStats
 		}{api.Kind("BufferStats"), buffer.Stats()}
-		return out.print(cmd.OutOrStdout(), stats, func() *sheet { return bufferSheet(src.name(), stats.BufferStats) })
+		return out.print(cmd.OutOrStdout(), stats, func() *sheet { return bufferSheet(src.Name(), stats.BufferStats) })
 	}
 	return cmd
 }
 
-func bufferSheet(name string, b local.BufferStats) *sheet {
+func bufferSheet(name string, b cuts.BufferStats) *sheet {
 	s := &sheet{header: []string{"rung", "β", "mean", "std", "min", "max"}}
 	s.title = fmt.Sprintf("%s, step %d", name, b.Step)
 	s.notes = []string{
@@ -93,11 +94,11 @@ func newBufferExportCommand() *cobra.Command {
 			return err
 		}
 		defer done()
-		buffer, err := local.ReadBuffer(cut)
+		buffer, err := cuts.ReadBuffer(cut)
 		if err != nil {
 			return err
 		}
-		if err := local.WriteArrays(out, buffer.Arrays()); err != nil {
+		if err := runs.WriteArrays(out, buffer.Arrays()); err != nil {
 			return err
 		}
 		s := buffer.Stats()
@@ -134,26 +135,26 @@ not be training, and an experiment must be paused (` + "`coordinator pause NAME 
 			return err
 		}
 		defer done()
-		version, err := src.version(cmd.Context()) // before the cut is read
+		version, err := src.Version(cmd.Context()) // before the cut is read
 		if err != nil {
 			return err
 		}
-		cut, err := src.load(cmd.Context(), last)
+		cut, err := src.Load(cmd.Context(), last)
 		if err != nil {
 			return err
 		}
-		buffer, err := local.ReadBuffer(cut)
+		buffer, err := cuts.ReadBuffer(cut)
 		if err != nil {
 			return err
 		}
 		if err := buffer.SetArrays(cut, arrays); err != nil {
 			return usageErrorf("%s: %w", file, err)
 		}
-		if err := src.replace(cmd.Context(), cut, version); err != nil {
+		if err := src.Replace(cmd.Context(), cut, version); err != nil {
 			return err
 		}
 		s := buffer.Stats()
-		return printf(cmd.OutOrStdout(), "%d columns of %d rungs from %s are in the checkpoint of step %d; %s\n", s.Groups*s.Columns, len(s.Rungs), file, s.Step, src.goOn())
+		return printf(cmd.OutOrStdout(), "%d columns of %d rungs from %s are in the checkpoint of step %d; %s\n", s.Groups*s.Columns, len(s.Rungs), file, s.Step, src.HowToContinue())
 	}
 	return cmd
 }

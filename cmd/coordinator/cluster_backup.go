@@ -15,7 +15,8 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/backups"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
-	"github.com/kelvin-ebm/kelvin/pkg/local"
+	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
 
 func newBackupCommand() *cobra.Command {
@@ -34,7 +35,7 @@ new files are downloaded. The leader can make such backups automatically, see ` 
 	}
 	cluster.add(cmd)
 	var keep time.Duration
-	cmd.Flags().Var(local.Duration(&keep, 0), "keep", "in a folder, remove backups of this cluster that are older than this one by this time; the last three are kept (default: none)")
+	cmd.Flags().Var(experiment.Duration(&keep, 0), "keep", "in a folder, remove backups of this cluster that are older than this one by this time; the last three are kept (default: none)")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if keep < 0 || keep > 0 && !backups.IsFolder(args[0]) {
 			return usageErrorf("--keep: %v, want a positive time, for a folder", keep)
@@ -47,7 +48,7 @@ new files are downloaded. The leader can make such backups automatically, see ` 
 				return backupInto(ctx, cmd, c, args[0], keep)
 			}
 			var n int64
-			err := local.WriteSecret(args[0], func(w io.Writer) (err error) {
+			err := runs.WriteSecret(args[0], func(w io.Writer) (err error) {
 				n, err = c.Backup(ctx, w)
 				return err
 			})

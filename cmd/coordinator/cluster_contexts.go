@@ -16,7 +16,8 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/pkg/certs"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
-	"github.com/kelvin-ebm/kelvin/pkg/local"
+	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
 
 // Variables of the environment that replace flags.
@@ -96,7 +97,7 @@ func (f contextFile) write() error {
 	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
 		return fmt.Errorf("contexts: %w", err)
 	}
-	return local.WriteFile(path, text)
+	return runs.WriteFile(path, text)
 }
 
 func (f contextFile) find(name string) int {
@@ -120,11 +121,11 @@ type clusterFlags struct {
 func (f *clusterFlags) add(cmd *cobra.Command) {
 	f.cmd = cmd
 	cmd.Flags().StringSliceVar(&f.server, "server", nil, "`URLs` of the coordinators, with commas between (default: the variable "+serverVariable+", else the current context)")
-	cmd.Flags().StringVar(&f.tokenFile, "token-file", "", "`file` with the token (default: the variable "+local.TokenVariable+", else the context's)")
+	cmd.Flags().StringVar(&f.tokenFile, "token-file", "", "`file` with the token (default: the variable "+api.TokenVariable+", else the context's)")
 	cmd.Flags().StringVar(&f.ca, "ca", "", "`file` with the certificates of authorities to trust (default: the variable "+caVariable+", else the context's)")
-	cmd.Flags().BoolVar(&f.insecure, "insecure", false, "connect without TLS to any address, if something else encrypts the network (default: the variable "+local.InsecureVariable+", else the context's)")
+	cmd.Flags().BoolVar(&f.insecure, "insecure", false, "connect without TLS to any address, if something else encrypts the network (default: the variable "+api.InsecureVariable+", else the context's)")
 	cmd.Flags().StringVar(&f.name, "context", "", "`name` of the context to use instead of the current one")
-	cmd.Flags().Var(local.Duration(&f.patience, 10*time.Second), "patience", "how long to try again while no coordinator answers or none leads; 0 tries once")
+	cmd.Flags().Var(experiment.Duration(&f.patience, 10*time.Second), "patience", "how long to try again while no coordinator answers or none leads; 0 tries once")
 	if err := cmd.RegisterFlagCompletionFunc("context", completeContexts); err != nil {
 		panic(err) // cannot happen: the flag exists
 	}
@@ -162,7 +163,7 @@ func (f *clusterFlags) access() (clusterAccess, error) {
 	}
 	if f.tokenFile != "" {
 		a.TokenFile = f.tokenFile
-	} else if os.Getenv(local.TokenVariable) != "" {
+	} else if os.Getenv(api.TokenVariable) != "" {
 		a.TokenFile = ""
 	}
 	if f.ca != "" {
@@ -172,7 +173,7 @@ func (f *clusterFlags) access() (clusterAccess, error) {
 	}
 	if f.cmd != nil && changed(f.cmd, "insecure") { // the flag may be --insecure=false
 		a.Insecure = f.insecure
-	} else if os.Getenv(local.InsecureVariable) == "1" {
+	} else if os.Getenv(api.InsecureVariable) == "1" {
 		a.Insecure = true
 	}
 	return a, nil
@@ -193,8 +194,8 @@ func (f *clusterFlags) open() (*api.Client, error) {
 // client makes a client of a cluster. Close it.
 func (f *clusterFlags) client(a clusterAccess) (_ *api.Client, err error) {
 	cfg := api.Config{Endpoints: a.Endpoints, Patience: max(f.patience, 1), Insecure: a.Insecure}
-	if a.TokenFile != "" || os.Getenv(local.TokenVariable) != "" { // without a token, the coordinators explain what is missing
-		if cfg.Token, err = local.ReadToken(a.TokenFile); err != nil {
+	if a.TokenFile != "" || os.Getenv(api.TokenVariable) != "" { // without a token, the coordinators explain what is missing
+		if cfg.Token, err = api.ExperimentToken(a.TokenFile); err != nil {
 			return nil, usageError{err}
 		}
 	}

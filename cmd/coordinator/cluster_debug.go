@@ -17,7 +17,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
-	"github.com/kelvin-ebm/kelvin/pkg/local"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
 
 func newDebugCommand() *cobra.Command {
@@ -61,8 +61,8 @@ Settings and logs need a token of scope admin.`,
 			return err
 		}
 		b := &bundle{at: now}
-		if access.TokenFile != "" || os.Getenv(local.TokenVariable) != "" {
-			token, err := local.ReadToken(access.TokenFile)
+		if access.TokenFile != "" || os.Getenv(api.TokenVariable) != "" {
+			token, err := api.ExperimentToken(access.TokenFile)
 			if err != nil {
 				return usageError{err}
 			}
@@ -72,7 +72,7 @@ Settings and logs need a token of scope admin.`,
 			if _, err := c.Build(ctx); err != nil { // if no coordinator answers, there is nothing to collect
 				return err
 			}
-			err := local.WriteSecret(path, func(w io.Writer) error {
+			err := runs.WriteSecret(path, func(w io.Writer) error {
 				packed := gzip.NewWriter(w)
 				b.tar = tar.NewWriter(packed)
 				b.cluster(ctx, c)

@@ -14,7 +14,6 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
-	"github.com/kelvin-ebm/kelvin/pkg/local"
 )
 
 func newSubmitCommand() *cobra.Command {
@@ -175,7 +174,7 @@ are ` + oneOf(phases()) + `.`,
 	}
 	cluster.add(cmd)
 	cmd.Flags().StringVar(&phase, "for", api.Completed, "the `phase`")
-	cmd.Flags().Var(local.Duration(&timeout, 0), "timeout", "give up after this time (default: never)")
+	cmd.Flags().Var(experiment.Duration(&timeout, 0), "timeout", "give up after this time (default: never)")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if !slices.Contains(phases(), phase) {
 			return usageErrorf("--for: %q, want %s", phase, oneOf(phases()))
@@ -243,7 +242,7 @@ func newDesiredCommand(verb, desired, phase, short, long string) *cobra.Command 
 
 func addWaitFlags(cmd *cobra.Command, wait *bool, timeout *time.Duration, use string) {
 	cmd.Flags().BoolVar(wait, "wait", false, use)
-	cmd.Flags().Var(local.Duration(timeout, 0), "timeout", "stop waiting after this time, with exit code 7 (default: never)")
+	cmd.Flags().Var(experiment.Duration(timeout, 0), "timeout", "stop waiting after this time, with exit code 7 (default: never)")
 }
 
 func newPauseCommand() *cobra.Command {
@@ -323,8 +322,8 @@ results do not change. You can change --keep even after the experiment has ended
 	cluster.add(cmd)
 	cmd.Flags().Uint32Var(&replicas, "replicas", 0, "replicas at most; 0: as many as there are shards")
 	cmd.Flags().Int32Var(&priority, "priority", 0, "higher priorities start first")
-	cmd.Flags().Var(local.Duration(&limit, 0), "time-limit", "how long it may work; 0: for ever")
-	cmd.Flags().Var(local.Duration(&keep, 0), "keep", "how long after its end it is deleted; 0: as the coordinators are set")
+	cmd.Flags().Var(experiment.Duration(&limit, 0), "time-limit", "how long it may work; 0: for ever")
+	cmd.Flags().Var(experiment.Duration(&keep, 0), "keep", "how long after its end it is deleted; 0: as the coordinators are set")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		var p api.Patch
 		if cmd.Flags().Changed("replicas") {

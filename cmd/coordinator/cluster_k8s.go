@@ -14,7 +14,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/kube"
-	"github.com/kelvin-ebm/kelvin/pkg/local"
+	"github.com/kelvin-ebm/kelvin/pkg/training"
 )
 
 func newKubernetesCommand() *cobra.Command {
@@ -151,7 +151,7 @@ both.`,
 		if err != nil {
 			return err
 		}
-		led, err := local.ReadOutline(text, dir)
+		led, err := training.ReadOutline(text, dir)
 		if err != nil {
 			return err
 		}

@@ -14,8 +14,8 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/pkg/certs"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
+	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/kube"
-	"github.com/kelvin-ebm/kelvin/pkg/local"
 )
 
 // mostCoordinators is a limit above any useful number.
@@ -144,7 +144,7 @@ k8s/components/join-token. You need a token of the scope admin.`,
 		Args:    noArgs,
 	}
 	cmd.Flags().StringVar(&name, "secret", "kelvin-join", "that it goes to")
-	cmd.Flags().Var(local.Duration(&ttl, 24*time.Hour), "ttl", "how long it is valid")
+	cmd.Flags().Var(experiment.Duration(&ttl, 24*time.Hour), "ttl", "how long it is valid")
 	k.add(cmd)
 	cluster.add(cmd)
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {

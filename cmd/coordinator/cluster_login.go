@@ -16,7 +16,8 @@ import (
 	"golang.org/x/oauth2"
 
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
-	"github.com/kelvin-ebm/kelvin/pkg/local"
+	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
 
 func newLoginCommand() *cobra.Command {
@@ -35,7 +36,7 @@ The browser must run on this machine. Elsewhere, use a token.`,
 	}
 	cluster.add(cmd)
 	cmd.Flags().StringVar(&out, "out", "", "`file` for the session, used like a token (default: one next to the contexts, which the context uses from now on)")
-	cmd.Flags().Var(local.Duration(&wait, 5*time.Minute), "wait", "how long to wait for the browser")
+	cmd.Flags().Var(experiment.Duration(&wait, 5*time.Minute), "wait", "how long to wait for the browser")
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		if err := checkFreeName("--out", out, "token", "txt"); err != nil {
 			return err
@@ -128,7 +129,7 @@ func signIn(ctx context.Context, cmd *cobra.Command, c *api.Client, server strin
 }
 
 func writeSession(path string, session api.NewSession) error {
-	return local.WriteSecret(path, func(w io.Writer) error {
+	return runs.WriteSecret(path, func(w io.Writer) error {
 		_, err := io.WriteString(w, session.Secret+"\n")
 		return err
 	})

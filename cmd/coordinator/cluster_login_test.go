@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/people/peopletest"
-	"github.com/kelvin-ebm/kelvin/pkg/local"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
 
 // identityProvider runs a provider that signs in everybody as ada, and writes its URL to a file: `identityprovider FILE`.
@@ -20,7 +20,7 @@ func identityProvider() {
 	p, err := peopletest.New("kelvin")
 	if err == nil {
 		p.Person = map[string]any{"email": "ada@example.org", "groups": []string{"lab"}}
-		err = local.WriteFile(os.Args[1], fmt.Appendf(nil, `{"api": %q}`, p.URL))
+		err = runs.WriteFile(os.Args[1], fmt.Appendf(nil, `{"api": %q}`, p.URL))
 	}
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)

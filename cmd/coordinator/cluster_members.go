@@ -8,8 +8,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
-	"github.com/kelvin-ebm/kelvin/pkg/local"
 	"github.com/kelvin-ebm/kelvin/pkg/replica"
+	"github.com/kelvin-ebm/kelvin/pkg/training"
 )
 
 func newMembersCommand() *cobra.Command {
@@ -93,14 +93,14 @@ func newReplicaActCommand(verb, short, long, done string, do func(*api.Client, c
 
 // newReplicaCommand is for `train --spawn process`. Users start the program replica, which has more options.
 func newReplicaCommand() *cobra.Command {
-	o := replica.Options{BuildOffer: local.ReplicatedOffer, Version: version()}
+	o := replica.Options{BuildOffer: training.ReplicatedOffer, Version: version()}
 	cmd := &cobra.Command{
 		Use:    "replica",
 		Hidden: true,
 		Args:   noArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			signal.Ignore(os.Interrupt) // Ctrl-C reaches all processes of a terminal: the coordinator ends its replicas itself
-			o.Token = os.Getenv(local.TokenVariable)
+			o.Token = os.Getenv(api.TokenVariable)
 			return replica.Main(cmd.Context(), o)
 		},
 	}

@@ -23,8 +23,9 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/consensus"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/server"
-	"github.com/kelvin-ebm/kelvin/pkg/local"
+	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
 	"github.com/kelvin-ebm/kelvin/pkg/transport"
 )
 
@@ -91,9 +92,9 @@ Ctrl-C or SIGTERM hands over the leadership and ends the process. Exit code 75 m
 	flags.StringSliceVar(&c.Peers, "peers", nil, "`addresses` of their peer ports, with or without this one's")
 	flags.StringVar(&c.Join, "join", "", "`address` of the peer port of any coordinator of a cluster to join")
 	flags.BoolVar(&c.Nonvoter, "nonvoter", false, "with --join: follow without voting")
-	flags.Var(local.Duration(&c.Heartbeat, time.Second), "heartbeat", "how long a follower waits for a leader before an election")
-	flags.Var(local.Duration(&c.Election, time.Second), "election", "how long a candidate waits for votes")
-	flags.Var(local.Duration(&c.Lease, 0), "lease", "how long a leader continues without a majority; at most --heartbeat (default: half of it)")
+	flags.Var(experiment.Duration(&c.Heartbeat, time.Second), "heartbeat", "how long a follower waits for a leader before an election")
+	flags.Var(experiment.Duration(&c.Election, time.Second), "election", "how long a candidate waits for votes")
+	flags.Var(experiment.Duration(&c.Lease, 0), "lease", "how long a leader continues without a majority; at most --heartbeat (default: half of it)")
 	flags.Float64Var(&f.blobRate, "blob-write-rate", 200, "limit for writing blobs, in `MB/s`, since the log uses the same disk")
 	flags.StringVar(&f.tls.Cert, "tls-cert", "", "`file` with the certificate, PEM; see coordinator certs")
 	flags.StringVar(&f.tls.Key, "tls-key", "", "`file` with its key")
@@ -101,12 +102,12 @@ Ctrl-C or SIGTERM hands over the leadership and ends the process. Exit code 75 m
 	flags.BoolVar(&f.cfg.Insecure, "insecure", false, "listen anywhere without TLS, also with the peer port, if something else encrypts the network")
 	flags.BoolVar(&f.cfg.OpenMetrics, "open-metrics", false, "answer /metrics without a token, for scrapers that send none; then everyone who can reach --listen sees the names of experiments")
 	flags.BoolVar(&f.cfg.Preempt, "preempt", false, "let running experiments give up replicas, at a checkpoint, for higher priorities and for owners below their share")
-	flags.Var(local.Duration(&f.cfg.KeepEnded, 0), "keep-ended", "delete experiments so long after their end, unless they say otherwise (default: never)")
+	flags.Var(experiment.Duration(&f.cfg.KeepEnded, 0), "keep-ended", "delete experiments so long after their end, unless they say otherwise (default: never)")
 	f.hooks.add(flags)
 	f.people.add(flags)
 	flags.StringVar(&f.cfg.Backups.Dir, "backup-dir", "", "`folder` in which the leader makes backups by itself, on another disk; best one that all coordinators share")
-	flags.Var(local.Duration(&f.cfg.Backups.Every, 24*time.Hour), "backup-every", "time between two of these backups")
-	flags.Var(local.Duration(&f.cfg.Backups.Keep, 30*24*time.Hour), "backup-keep", "how long they are kept; the last three always")
+	flags.Var(experiment.Duration(&f.cfg.Backups.Every, 24*time.Hour), "backup-every", "time between two of these backups")
+	flags.Var(experiment.Duration(&f.cfg.Backups.Keep, 30*24*time.Hour), "backup-keep", "how long they are kept; the last three always")
 	flags.StringVar(&f.audit, "audit-log", "", "`file` that gets a line of JSON for each change that somebody makes or may not make; - is the standard output")
 	flags.StringVar(&f.cfg.Admin, "admin-listen", "", "`address` for profiles and metrics, without tokens; keep it to this machine")
 	flags.StringVar(&f.cfg.TokenFile, "admin-token-file", "", "`file` for the first token (default: admin-token in the data directory)")
@@ -119,7 +120,7 @@ Ctrl-C or SIGTERM hands over the leadership and ends the process. Exit code 75 m
 func (f *serveFlags) serve(cmd *cobra.Command) error {
 	cfg := &f.cfg
 	flags := cmd.Flags()
-	if err := local.Adopt(cmd.Context(), cfg.Consensus.DataDir); err != nil {
+	if err := runs.Adopt(cmd.Context(), cfg.Consensus.DataDir); err != nil {
 		return fmt.Errorf("--data-dir: %w", err)
 	}
 	if !flags.Changed("name") { // use the stored name, since a new container with an old volume has another host name
@@ -295,7 +296,7 @@ func writeReady(path string, r server.Reached) error {
 	if err != nil {
 		return err
 	}
-	return local.WriteFile(path, append(text, '\n'))
+	return runs.WriteFile(path, append(text, '\n'))
 }
 
 // secure loads the certificates.

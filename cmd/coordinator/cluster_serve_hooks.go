@@ -13,7 +13,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/hooks"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/server"
-	"github.com/kelvin-ebm/kelvin/pkg/local"
+	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 )
 
 // hookFlags are the flags of `serve` for notices about experiments.
@@ -29,8 +29,8 @@ func (f *hookFlags) add(flags *pflag.FlagSet) {
 	flags.StringArrayVar(&f.webhooks, "webhook", nil, "`URL` to notify when an experiment ends, fails or waits for long; can be given several times")
 	flags.StringVar(&f.secrets, "webhook-secret-file", "", "`file` with the secrets that sign what goes to --webhook, whsec_ and base64, one a line")
 	flags.StringArrayVar(&f.programs, "hook", nil, "`program` on this machine that gets the same notices on its standard input; can be given several times")
-	flags.Var(local.Duration(&f.waiting, 15*time.Minute), "notify-after", "report an experiment that has waited for replicas or space for this time; 0: never")
-	flags.Var(local.Duration(&f.life, 72*time.Hour), "notify-for", "how long to keep trying a webhook or program that fails")
+	flags.Var(experiment.Duration(&f.waiting, 15*time.Minute), "notify-after", "report an experiment that has waited for replicas or space for this time; 0: never")
+	flags.Var(experiment.Duration(&f.life, 72*time.Hour), "notify-for", "how long to keep trying a webhook or program that fails")
 }
 
 // targets checks the flags. ca is the file with the authority of the coordinators, which webhooks may use too; "" for none.

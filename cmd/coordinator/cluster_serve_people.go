@@ -17,7 +17,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/people"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/server"
-	"github.com/kelvin-ebm/kelvin/pkg/local"
+	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 )
 
 // peopleFlags are the flags of `serve` with which people sign in at an identity provider.
@@ -38,7 +38,7 @@ func (f *peopleFlags) add(flags *pflag.FlagSet) {
 	flags.StringArrayVar(&f.roles, "oidc-role", nil, "what a group may do, as `GROUP=SCOPE` with the scope read, operate or admin; * is everybody who can sign in. Can be given several times")
 	flags.StringSliceVar(&f.cfg.Scopes, "oidc-scopes", nil, "`scopes` to request besides openid, separated by commas (default: profile, email, and the name of the groups claim if the provider lists it)")
 	flags.StringVar(&f.page, "oidc-page", "", "`URL` of this coordinator for browsers (default: --advertise); the provider must know it with /ui/signed-in at the end")
-	flags.Var(local.Duration(&f.session, 12*time.Hour), "oidc-session", "time after which people have to sign in again")
+	flags.Var(experiment.Duration(&f.session, 12*time.Hour), "oidc-session", "time after which people have to sign in again")
 }
 
 // people checks the flags. ca is the file with the authority of the coordinators, which the provider may use too; "" for none.

@@ -9,8 +9,8 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
-	"github.com/kelvin-ebm/kelvin/pkg/local"
 )
 
 // submission has the flags of commands that submit an experiment to the coordinators.
@@ -37,7 +37,7 @@ func (s *submission) add(cmd *cobra.Command, where, dry string) {
 	f.BoolVar(&s.DryRun, "dry-run", false, dry)
 	f.StringVar(&s.wait, "wait", "", "wait until it is running or completed")
 	f.Lookup("wait").NoOptDefVal = api.Completed
-	f.Var(local.Duration(&s.timeout, 0), "timeout", "stop waiting after this time (default: never)")
+	f.Var(experiment.Duration(&s.timeout, 0), "timeout", "stop waiting after this time (default: never)")
 }
 
 // addLimits adds the flags for the data folder, owner, replicas and priority.
@@ -47,8 +47,8 @@ func (s *submission) addLimits(cmd *cobra.Command, where string) {
 	f.StringVar(&s.Owner, "owner", "", "the `owner` whose quota counts (default: the token's; another needs the scope admin)")
 	f.Uint32Var(&s.MinReplicas, "min-replicas", 1, "replicas to begin with")
 	f.Int32Var(&s.Priority, "priority", 0, "higher priorities start first, then older experiments")
-	f.Var(local.Duration(&s.limit, 0), "time-limit", "cancel it, at a checkpoint, once it has worked for so long (default: never)")
-	f.Var(local.Duration(&s.keep, 0), "keep", "delete it so long after its end, with its checkpoints (default: as the coordinators are set)")
+	f.Var(experiment.Duration(&s.limit, 0), "time-limit", "cancel it, at a checkpoint, once it has worked for so long (default: never)")
+	f.Var(experiment.Duration(&s.keep, 0), "keep", "delete it so long after its end, with its checkpoints (default: as the coordinators are set)")
 	f.StringArrayVar(&s.labels, "label", nil, "`key=value` to find it by, see -l of other commands; can be given several times")
 }
 
@@ -82,7 +82,7 @@ func (s *submission) take(cmd *cobra.Command, cfg *experiment.Config) (err error
 		cfg.Name = s.Name
 	}
 	if s.missing == nil && cfg.ModelElsewhere() { // the model is only read on the replicas
-		if _, err := local.Build(cfg, nil, nil); err != nil {
+		if _, err := evaluation.Build(cfg, nil, nil); err != nil {
 			return err
 		}
 	}

@@ -14,7 +14,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/dashboard"
-	"github.com/kelvin-ebm/kelvin/pkg/local"
+	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 )
 
 func newTokenCommand() *cobra.Command {
@@ -54,7 +54,7 @@ the live page instead: everybody who has it can see the page until the token exp
 	f.StringVar(&t.Scope, "scope", api.ScopeRead, "what it allows: "+oneOf(scopes))
 	f.StringVar(&t.Owner, "owner", "", "whose quota counts for experiments that are submitted with it (default: its name)")
 	f.StringVar(&t.Experiments, "experiments", "", "the only experiment that it is for, or the beginning of several names: ada-* (default: all)")
-	f.Var(local.Duration(&ttl, 0), "ttl", "how long it is valid (default: for ever; with the scope join 24h, which is also the most)")
+	f.Var(experiment.Duration(&ttl, 0), "ttl", "how long it is valid (default: for ever; with the scope join 24h, which is also the most)")
 	f.Uint32Var(&t.Uses, "uses", 0, "how many replicas may use it, of the scope join (default: any number)")
 	f.BoolVar(&link, "link", false, "show a link to the live page with the token in it, of the scope read")
 	f.StringVar(&file, "out", "", "`file` for the secret, instead of the standard output")

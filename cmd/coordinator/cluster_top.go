@@ -11,7 +11,7 @@ import (
 	"golang.org/x/term"
 
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
-	"github.com/kelvin-ebm/kelvin/pkg/local"
+	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 )
 
 func newTopCommand() *cobra.Command {
@@ -26,7 +26,7 @@ func newTopCommand() *cobra.Command {
 		Example: "  coordinator top --interval 5s",
 		Args:    noArgs,
 	}
-	cmd.Flags().Var(local.Duration(&interval, 2*time.Second), "interval", "time between two updates")
+	cmd.Flags().Var(experiment.Duration(&interval, 2*time.Second), "interval", "time between two updates")
 	cmd.Flags().IntVar(&times, "times", 0, "end after this many updates (default: never)")
 	cluster.add(cmd)
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {

@@ -13,8 +13,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kelvin-ebm/kelvin/pkg/local"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
 
 // This file has what all commands share: how errors are written, the events for programs, and interrupts.
@@ -115,7 +115,7 @@ func keepsNothing(cmd *cobra.Command) bool {
 }
 
 // errNothingKept is returned for a command that was interrupted before there was anything to keep.
-var errNothingKept = fmt.Errorf("%w: nothing was written", local.ErrInterrupted)
+var errNothingKept = fmt.Errorf("%w: nothing was written", runs.ErrInterrupted)
 
 // leave runs work, but returns if work continues for long after an interrupt. The process then ends.
 func leave(cmd *cobra.Command, work func() error) error {
@@ -136,13 +136,13 @@ func leave(cmd *cobra.Command, work func() error) error {
 
 // inWords replaces "context canceled" in an error by the reason.
 func inWords(cmd *cobra.Command, err error) error {
-	if cmd.Context().Err() == nil || !errors.Is(err, context.Canceled) || errors.Is(err, local.ErrInterrupted) {
+	if cmd.Context().Err() == nil || !errors.Is(err, context.Canceled) || errors.Is(err, runs.ErrInterrupted) {
 		return err
 	}
 	if computes(cmd) || keepsNothing(cmd) {
 		return errNothingKept
 	}
-	return local.ErrInterrupted
+	return runs.ErrInterrupted
 }
 
 // addEvents gives a command the flag --events.

@@ -11,9 +11,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
-	"github.com/kelvin-ebm/kelvin/pkg/local"
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
 
 func newCompareCommand() *cobra.Command {
@@ -50,18 +50,18 @@ running training. NAME is an experiment of a cluster, for which only the loss is
 		if err != nil {
 			return err
 		}
-		runs, err := outcomes(cmd, cluster, args)
+		all, err := outcomes(cmd, cluster, args)
 		if err != nil {
 			return err
 		}
-		c, err := local.Compare(runs)
+		c, err := runs.Compare(all)
 		if err != nil {
 			return err
 		}
 		if file == "" {
-			file = filepath.Join(runs[0].Dir, "compared.png")
+			file = filepath.Join(all[0].Dir, "compared.png")
 		}
-		if err := saved(file, format, on)(c.Curves()); errors.Is(err, local.ErrNoRecords) {
+		if err := saved(file, format, on)(c.Curves()); errors.Is(err, runs.ErrNoRecords) {
 			file = ""
 		} else if err != nil {
 			return err
@@ -83,15 +83,15 @@ func pictureFormat(flag, file string) (string, error) {
 }
 
 // outcomes reads the run of each argument, which is a folder or an experiment of the coordinators.
-func outcomes(cmd *cobra.Command, cluster clusterFlags, args []string) (runs []*local.Outcome, err error) {
+func outcomes(cmd *cobra.Command, cluster clusterFlags, args []string) (all []*runs.Outcome, err error) {
 	var client *api.Client
 	for _, arg := range args {
 		if info, err := os.Stat(arg); err == nil && info.IsDir() {
-			run, err := local.ReadOutcome(arg)
+			run, err := runs.ReadOutcome(arg)
 			if err != nil {
 				return nil, err
 			}
-			runs = append(runs, run)
+			all = append(all, run)
 			continue
 		}
 		if client == nil {
@@ -104,22 +104,22 @@ func outcomes(cmd *cobra.Command, cluster clusterFlags, args []string) (runs []*
 		if err != nil {
 			return nil, fmt.Errorf("%s: no folder of a run; as an experiment: %w", arg, err)
 		}
-		runs = append(runs, run)
+		all = append(all, run)
 	}
-	return runs, nil
+	return all, nil
 }
 
 // clusterOutcome returns what the coordinators know about the training of an experiment.
-func clusterOutcome(ctx context.Context, c *api.Client, name string) (*local.Outcome, error) {
+func clusterOutcome(ctx context.Context, c *api.Client, name string) (*runs.Outcome, error) {
 	exp, err := c.Experiment(ctx, name)
 	if err != nil {
 		return nil, err
 	}
-	cfg, err := clusterSource{c, name}.parse(exp)
+	cfg, err := clusterSource(c, name).Parse(exp)
 	if err != nil {
 		return nil, err
 	}
-	run := &local.Outcome{Name: name, Config: cfg, Info: runlog.RunInfo{Name: name, Steps: int(exp.Step), StepsWanted: int(exp.Steps), Ended: exp.Phase, Why: exp.Message}}
+	run := &runs.Outcome{Name: name, Config: cfg, Info: runlog.RunInfo{Name: name, Steps: int(exp.Step), StepsWanted: int(exp.Steps), Ended: exp.Phase, Why: exp.Message}}
 	for m, err := range c.Metrics(ctx, name, -1, false) {
 		if err != nil {
 			return nil, err
@@ -151,7 +151,7 @@ type compared struct {
 	Runs    []comparedRun `json:"runs"`
 }
 
-func comparedObject(c *local.Comparison, file string) compared {
+func comparedObject(c *runs.Comparison, file string) compared {
 	out := compared{Picture: file}
 	for i, r := range c.Runs {
 		run := comparedRun{Name: c.Names[i], Dir: r.Dir, Steps: r.Info.Steps, StepsWanted: r.Info.StepsWanted, Settings: map[string]string{}, Figures: figuresOf(r)}
@@ -167,9 +167,9 @@ func comparedObject(c *local.Comparison, file string) compared {
 }
 
 // figuresOf returns the key figures of a run, by key.
-func figuresOf(r *local.Outcome) map[string]float64 {
+func figuresOf(r *runs.Outcome) map[string]float64 {
 	out := map[string]float64{}
-	for _, f := range local.KeyFigures() {
+	for _, f := range runs.KeyFigures() {
 		if v, has := f.Of(r); has {
 			out[f.Key] = v
 		}
@@ -178,7 +178,7 @@ func figuresOf(r *local.Outcome) map[string]float64 {
 }
 
 // comparedSheet has a column for each run if there are few, and a row for each if there are many.
-func comparedSheet(c *local.Comparison, file string) *sheet {
+func comparedSheet(c *runs.Comparison, file string) *sheet {
 	const few = 5
 	table := [][]any{{""}} // a row for each run below the titles
 	for _, d := range c.Settings {

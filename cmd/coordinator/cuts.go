@@ -10,9 +10,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/cutsource"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
-	"github.com/kelvin-ebm/kelvin/pkg/local"
+	"github.com/kelvin-ebm/kelvin/pkg/cuts"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
 
 func newCutCommand() *cobra.Command {
@@ -41,7 +43,7 @@ func newCutListCommand() *cobra.Command {
 			return err
 		}
 		defer done()
-		cuts, err := src.list(cmd.Context())
+		cuts, err := src.List(cmd.Context())
 		if err != nil {
 			return err
 		}
@@ -147,8 +149,8 @@ and that the replay buffer is complete. The exit code is 1 if all checkpoints ar
 	return cmd
 }
 
-func allSteps(ctx context.Context, src source) ([]int, error) {
-	cuts, err := src.list(ctx)
+func allSteps(ctx context.Context, src cutsource.Source) ([]int, error) {
+	cuts, err := src.List(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -159,27 +161,27 @@ func allSteps(ctx context.Context, src source) ([]int, error) {
 		}
 	}
 	if len(steps) == 0 {
-		return nil, &api.Error{Code: api.NotFound, Message: src.name() + ": no checkpoint"}
+		return nil, &api.Error{Code: api.NotFound, Message: src.Name() + ": no checkpoint"}
 	}
 	return steps, nil
 }
 
 // verify reads and checks cuts. It only returns an error if they cannot be accessed; damage is in the verdicts.
-func verify(ctx context.Context, src source, steps []int) ([]verdict, error) {
+func verify(ctx context.Context, src cutsource.Source, steps []int) ([]verdict, error) {
 	var out []verdict
 	for _, step := range steps {
 		v := verdict{Step: step}
-		cut, err := src.load(ctx, step)
+		cut, err := src.Load(ctx, step)
 		_, refused := errors.AsType[*api.Error](err)
-		_, damaged := errors.AsType[damage](err)
+		_, damaged := errors.AsType[cutsource.DamageError](err)
 		if refused && !damaged || ctx.Err() != nil || errors.Is(err, checkpoint.ErrNoCut) {
 			return nil, err
 		}
 		if err == nil {
 			v.Step, v.Digest = cut.Step, cut.Digest
-			c, broken := local.CheckCut(cut)
+			c, broken := runs.CheckCut(cut)
 			if err = broken; err == nil {
-				sums := conservation(c)
+				sums := cutsource.Conservation(c)
 				v.Conservation, v.Whole = &sums, true
 			}
 		}
@@ -256,7 +258,7 @@ manifest.json. ` + "`coordinator cut restore --from`" + ` restores it.`,
 }
 
 // load reads the cut of --cut, and returns its source.
-func (f *sourceFlags) load(cmd *cobra.Command, args []string) (*checkpoint.Cut, source, func(), error) {
+func (f *sourceFlags) load(cmd *cobra.Command, args []string) (*checkpoint.Cut, cutsource.Source, func(), error) {
 	step, err := f.step()
 	if err != nil {
 		return nil, nil, nil, err
@@ -265,7 +267,7 @@ func (f *sourceFlags) load(cmd *cobra.Command, args []string) (*checkpoint.Cut, 
 	if err != nil {
 		return nil, nil, nil, err
 	}
-	cut, err := src.load(cmd.Context(), step)
+	cut, err := src.Load(cmd.Context(), step)
 	if err != nil {
 		done()
 		return nil, nil, nil, err
@@ -307,33 +309,33 @@ paused (` + "`coordinator pause NAME --wait`" + `).`,
 	return cmd
 }
 
-func restoreCut(ctx context.Context, w io.Writer, src source, step int, dir string, yes bool) error {
-	load := src.load
+func restoreCut(ctx context.Context, w io.Writer, src cutsource.Source, step int, dir string, yes bool) error {
+	load := src.Load
 	if dir != "" {
-		load = runSource{dir, checkpoint.Store{Dir: dir}}.load
+		load = cutsource.Folder{Dir: dir, Store: checkpoint.Store{Dir: dir}}.Load
 	}
 	cut, err := load(ctx, step)
 	if err != nil {
 		return err
 	}
-	if _, err := local.CheckCut(cut); err != nil {
+	if _, err := runs.CheckCut(cut); err != nil {
 		return err
 	}
-	version, err := src.version(ctx) // before the list, on which the user decides
+	version, err := src.Version(ctx) // before the list, on which the user decides
 	if err != nil {
 		return err
 	}
-	there, err := src.list(ctx)
+	there, err := src.List(ctx)
 	if err != nil {
 		return err
 	}
 	if dir != "" {
 		for i := len(there) - 1; i >= 0; i-- { // the newest complete cut shows which training this is
-			present, err := src.load(ctx, int(there[i].Step))
+			present, err := src.Load(ctx, int(there[i].Step))
 			if err != nil {
 				continue
 			}
-			if err := local.SameTraining(cut, present); err != nil {
+			if err := cuts.SameTraining(cut, present); err != nil {
 				return fmt.Errorf("the checkpoint in %s is not of this training: %w", dir, err)
 			}
 			break
@@ -349,8 +351,8 @@ func restoreCut(ctx context.Context, w io.Writer, src source, step int, dir stri
 		return usageErrorf("restoring the checkpoint of step %d deletes %s of step %s: confirm with --yes",
 			cut.Step, plural(len(dropped), "the checkpoint"), strings.Join(dropped, ", "))
 	}
-	if err := src.replace(ctx, cut, version); err != nil {
+	if err := src.Replace(ctx, cut, version); err != nil {
 		return err
 	}
-	return printf(w, "%s is at step %d; %s\n", src.name(), cut.Step, src.goOn())
+	return printf(w, "%s is at step %d; %s\n", src.Name(), cut.Step, src.HowToContinue())
 }

@@ -18,9 +18,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
-	"github.com/kelvin-ebm/kelvin/pkg/local"
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
 
 func newDataCommand() *cobra.Command {
@@ -73,11 +74,11 @@ that the notes recommend.`,
 			}
 		}
 		if picture != "" {
-			fig, err := local.DataFigure(d)
+			fig, err := evaluation.DataFigure(d)
 			if err != nil {
 				return usageErrorf("--out: %w", err)
 			}
-			if err := local.SaveFigure(fig, picture, cmp.Or(formatOf(picture), "png")); err != nil {
+			if err := runs.SaveFigure(fig, picture, cmp.Or(formatOf(picture), "png")); err != nil {
 				return err
 			}
 		}

@@ -12,8 +12,8 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/examples"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
-	"github.com/kelvin-ebm/kelvin/pkg/local"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
 
 // demoSettings split the example into four shards, one for each replica.
@@ -57,8 +57,8 @@ rungs of their ladder. You can watch this on a page in the browser, and the run'
 		if err != nil {
 			return err
 		}
-		opts := local.Options{Out: out, Command: append([]string{"coordinator", "demo"}, commandArgs(cmd, nil)...), Version: version(),
-			Backend: b.options(stderr), Progress: stderr, Show: show, Replicas: 4, Spawn: local.SpawnGoroutine}
+		opts := runs.Options{Out: out, Command: append([]string{"coordinator", "demo"}, commandArgs(cmd, nil)...), Version: version(),
+			Backend: b.options(stderr), Progress: stderr, Show: show, Replicas: 4, Spawn: runs.SpawnGoroutine}
 		if !noUI {
 			p, live, err := openTrainingPage(anyPort, out)
 			if err != nil {
@@ -73,7 +73,7 @@ rungs of their ladder. You can watch this on a page in the browser, and the run'
 				browse(p.Link())
 			}
 		}
-		summary, err := local.Train(cmd.Context(), cfg, opts)
+		summary, err := runs.Train(cmd.Context(), cfg, opts)
 		if err != nil {
 			return err
 		}

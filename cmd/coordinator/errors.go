@@ -9,10 +9,11 @@ import (
 	"os"
 	"strings"
 
+	"github.com/spf13/cobra"
+
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/consensus"
-	"github.com/kelvin-ebm/kelvin/pkg/local"
-	"github.com/spf13/cobra"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
 
 // Exit codes, as the distributed specification lists them for the coordinator's commands.
@@ -68,11 +69,11 @@ func exitCode(err error) int {
 		return exitUsage
 	case errors.As(err, &fatal):
 		return fatal.Code
-	case errors.Is(err, context.Canceled), errors.Is(err, local.ErrInterrupted):
+	case errors.Is(err, context.Canceled), errors.Is(err, runs.ErrInterrupted):
 		return exitInterrupt
-	case errors.Is(err, local.ErrNoRun):
+	case errors.Is(err, runs.ErrNoRun):
 		return exitNotFound
-	case errors.Is(err, local.ErrRunExists), errors.Is(err, fs.ErrExist):
+	case errors.Is(err, runs.ErrRunExists), errors.Is(err, fs.ErrExist):
 		return exitConflict
 	case errors.As(err, &partial):
 		return exitPartial
@@ -91,9 +92,9 @@ func wayOut(cmd *cobra.Command, e *api.Error) string {
 	_, stranger := errors.AsType[x509.UnknownAuthorityError](e)
 	switch {
 	case e.Code == api.Unauthorized && has("no token") && strings.Contains(e.Next, "Bearer"): // a code for programs
-		return "use --token-file FILE, the variable " + local.TokenVariable + ", or `coordinator ctx set NAME --token-file FILE`"
-	case e.Code == api.Unauthorized && has("token is not known") && os.Getenv(local.TokenVariable) != "" && !changed(cmd, "token-file"):
-		return "it is that of the variable " + local.TokenVariable + ", which goes before a context's: unset it, or name the right one by --token-file FILE"
+		return "use --token-file FILE, the variable " + api.TokenVariable + ", or `coordinator ctx set NAME --token-file FILE`"
+	case e.Code == api.Unauthorized && has("token is not known") && os.Getenv(api.TokenVariable) != "" && !changed(cmd, "token-file"):
+		return "it is that of the variable " + api.TokenVariable + ", which goes before a context's: unset it, or name the right one by --token-file FILE"
 	case e.Next != "" || e.Code != api.Unavailable:
 		return e.Next
 	case has("coordinator certs renew"), has("compare the clocks"): // of certs.Explain

@@ -8,8 +8,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kelvin-ebm/kelvin/pkg/local"
+	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
@@ -64,7 +65,7 @@ Unless the experiment sets its lengths, an evaluation does at most half the work
 			return fault
 		}
 		if fault != nil {
-			fault = fmt.Errorf("%w: the figures are those that were known by then", local.ErrInterrupted)
+			fault = fmt.Errorf("%w: the figures are those that were known by then", runs.ErrInterrupted)
 		}
 		defer func() { err = errors.Join(err, fault) }()
 		tellEvaluation(feed, ev)
@@ -82,7 +83,7 @@ Unless the experiment sets its lengths, an evaluation does at most half the work
 }
 
 // tellEvaluation writes a model's figures and notes to the events.
-func tellEvaluation(feed *runlog.Feed, ev *local.Evaluation) {
+func tellEvaluation(feed *runlog.Feed, ev *evaluation.Evaluation) {
 	for _, t := range ev.Troubles {
 		feed.Note(runlog.Note{Code: t.Key, Step: ev.Step, Text: t.Text, Warning: true})
 	}
@@ -100,14 +101,14 @@ func tellEvaluation(feed *runlog.Feed, ev *local.Evaluation) {
 }
 
 // openRun opens a run, and prints notes about damaged cuts and the weights of --params.
-func openRun(cmd *cobra.Command, dir string, b backendFlags) (*local.Run, error) {
+func openRun(cmd *cobra.Command, dir string, b backendFlags) (*runs.Run, error) {
 	if k := keptFor(cmd); k != nil {
 		return k.run, nil
 	}
 	l := heard(cmd)
 	l.run = dir
 	l.feed.Phase(runlog.PhaseCompile, 0, 0)
-	run, err := local.OpenRun(cmd.Context(), dir, local.OpenOptions{Kind: b.kind, Backend: b.until(cmd), Params: b.params, WithoutRows: b.withoutRows})
+	run, err := runs.OpenRun(cmd.Context(), dir, runs.OpenOptions{Kind: b.kind, Backend: b.until(cmd), Params: b.params, WithoutRows: b.withoutRows})
 	if err != nil {
 		return nil, err
 	}
@@ -127,7 +128,7 @@ func openRun(cmd *cobra.Command, dir string, b backendFlags) (*local.Run, error)
 }
 
 // evaluationSheet has a row for each figure of a model, for the terminal w.
-func evaluationSheet(w io.Writer, ev *local.Evaluation) *sheet {
+func evaluationSheet(w io.Writer, ev *evaluation.Evaluation) *sheet {
 	s := &sheet{title: fmt.Sprintf("%s, step %d, on %s", ev.Name, ev.Step, ev.Backend), header: []string{"figure", "value", "remark"}}
 	for _, r := range ev.Rows() {
 		s.row(r.Title, r.Value, r.Remark)
@@ -143,7 +144,7 @@ func evaluationSheet(w io.Writer, ev *local.Evaluation) *sheet {
 }
 
 // adviceLines returns the verdict on a model's ladder, and the advice about the model.
-func adviceLines(w io.Writer, ev *local.Evaluation) (lines []string) {
+func adviceLines(w io.Writer, ev *evaluation.Evaluation) (lines []string) {
 	if t := ev.Drawn(); t != nil {
 		lines = verdictLines(t.Final())
 		if ev.Verdict != t.Final().Verdict() {

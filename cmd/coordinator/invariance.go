@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
-	"github.com/kelvin-ebm/kelvin/pkg/local"
+	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
@@ -26,7 +26,7 @@ func testInvariance(cmd *cobra.Command, e *energyFlags, l *ladderFlags, seed uin
 		return usageErrorf("--set: the invariance test has its own distribution, give only keys of the sampler, sampler.key=value")
 	}
 	cfg := engine.InvarianceConfig{Seed: seed}
-	if cfg.Sampler, err = local.SamplerConfig(overrides); err != nil {
+	if cfg.Sampler, err = evaluation.SamplerConfig(overrides); err != nil {
 		return usageError{err}
 	}
 	if cfg.Sampler.IsFlow() || cfg.Sampler.Settles() {

@@ -10,7 +10,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
-	"github.com/kelvin-ebm/kelvin/pkg/local"
+	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
+	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
@@ -66,7 +68,7 @@ func (l *ladderFlags) config(cmd *cobra.Command, usual int) (tempering.Config, e
 	if cmd.Flags().Changed("beta-min") {
 		sets = append(sets, fmt.Sprintf("beta_min=%g", l.betaMin))
 	}
-	c, err := local.TemperingConfig(append(sets, l.sets...))
+	c, err := evaluation.TemperingConfig(append(sets, l.sets...))
 	if err != nil {
 		return c, usageError{err}
 	}
@@ -79,7 +81,7 @@ func (l *ladderFlags) config(cmd *cobra.Command, usual int) (tempering.Config, e
 // stopFlags are the flags that say when to stop measuring a ladder, and how to check it.
 type stopFlags struct {
 	scans       int
-	until       local.Until
+	until       evaluation.Until
 	checkSerial int
 }
 
@@ -89,7 +91,7 @@ func (s *stopFlags) add(cmd *cobra.Command, scans int, usage string) {
 	f := cmd.Flags()
 	f.IntVar(&s.scans, "scans", scans, usage)
 	f.Uint64Var(&s.until.Restarts, "restarts", 0, "end after this many restarts: walkers that came from the reference to the target, over all ladders")
-	f.Var(local.Duration(&s.until.Time, 0), "time", "end after so much time, such as 30s")
+	f.Var(experiment.Duration(&s.until.Time, 0), "time", "end after so much time, such as 30s")
 	f.Float64Var(&s.until.RHat, "rhat", 0, "end when the largest split R̂ of the target chains is below this, such as 1.01")
 	f.IntVar(&s.checkSerial, "check-serial", 0, "first make this many adaptation rounds twice, and compare all states bit by bit")
 }
@@ -138,7 +140,7 @@ func (s *stopFlags) forSamples(cmd *cobra.Command, samples, gap, chains int) int
 }
 
 // ended describes which rule ended the scans.
-func (s *stopFlags) ended(t *local.Tempering, samples bool) string {
+func (s *stopFlags) ended(t *evaluation.Tempering, samples bool) string {
 	scans := fmt.Sprintf("%d scans", t.Final().Scans)
 	switch {
 	case t.Ended == "interrupted":
@@ -164,9 +166,9 @@ func (s *stopFlags) ended(t *local.Tempering, samples bool) string {
 }
 
 // interrupted returns the error for a tempering that was interrupted, after the results so far were shown.
-func interrupted(t *local.Tempering) error {
+func interrupted(t *evaluation.Tempering) error {
 	if t == nil || t.Ended != "interrupted" {
 		return nil
 	}
-	return fmt.Errorf("%w after %d scans that count: all results are from these", local.ErrInterrupted, t.Final().Scans)
+	return fmt.Errorf("%w after %d scans that count: all results are from these", runs.ErrInterrupted, t.Final().Scans)
 }

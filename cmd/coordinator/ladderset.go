@@ -12,8 +12,8 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
-	"github.com/kelvin-ebm/kelvin/pkg/local"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
@@ -28,7 +28,7 @@ func newLadderCommand() *cobra.Command {
 
 func newLadderSetCommand() *cobra.Command {
 	var from sourceFlags
-	var to local.Ladder
+	var to runs.Ladder
 	var timeout time.Duration
 	cmd := &cobra.Command{
 		Use:   "set NAME | --run DIR",
@@ -49,7 +49,7 @@ pause. Earlier checkpoints are deleted, since they have the old ladder. ` + "`co
 	from.add(cmd, "")
 	cmd.Flags().IntVar(&to.Rungs, "rungs", 0, "the number of rungs, at least 2")
 	cmd.Flags().Float64SliceVar(&to.Betas, "betas", nil, "`β` of all rungs, separated by commas, hottest first, the last 1")
-	cmd.Flags().Var(local.Duration(&timeout, 0), "timeout", "stop waiting for the pause after this time, with exit code 7 (default: never)")
+	cmd.Flags().Var(experiment.Duration(&timeout, 0), "timeout", "stop waiting for the pause after this time, with exit code 7 (default: never)")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		switch {
 		case cmd.Flags().Changed("rungs") == cmd.Flags().Changed("betas"):
@@ -68,7 +68,7 @@ pause. Earlier checkpoints are deleted, since they have the old ladder. ` + "`co
 			return usageErrorf("--timeout: is for an experiment's NAME, not for a run's folder")
 		}
 		if from.run != "" {
-			_, cut, err := local.SetLadder(from.run, to)
+			_, cut, err := runs.SetLadder(from.run, to)
 			if err != nil {
 				return err
 			}
@@ -84,7 +84,7 @@ pause. Earlier checkpoints are deleted, since they have the old ladder. ` + "`co
 			}
 			goesOn := "is to run"
 			if exp.Desired != api.Run {
-				goesOn = clusterSource{c, exp.Name}.goOn()
+				goesOn = clusterSource(c, exp.Name).HowToContinue()
 			}
 			return printf(cmd.OutOrStdout(), "%s is at step %d on %d rungs, shards: %d; %s\n", exp.Name, exp.Step, max(to.Rungs, len(to.Betas)), exp.Shards, goesOn)
 		})
@@ -138,21 +138,21 @@ func atRest(ctx context.Context, c *api.Client, name string, timeout time.Durati
 }
 
 // putLadder gives a paused experiment and its last cut another ladder.
-func putLadder(ctx context.Context, c *api.Client, exp api.Experiment, to local.Ladder) (api.Experiment, error) {
-	src := clusterSource{c, exp.Name}
-	cfg, err := src.parse(exp)
+func putLadder(ctx context.Context, c *api.Client, exp api.Experiment, to runs.Ladder) (api.Experiment, error) {
+	src := clusterSource(c, exp.Name)
+	cfg, err := src.Parse(exp)
 	if err != nil {
 		return exp, err
 	}
-	cut, err := src.load(ctx, last)
+	cut, err := src.Load(ctx, last)
 	if err != nil {
 		return exp, err
 	}
-	next, changed, err := local.Reladder(cfg, cut, to)
+	next, changed, err := runs.Reladder(cfg, cut, to)
 	if err != nil {
 		return exp, err
 	}
-	put, err := src.upload(ctx, changed)
+	put, err := src.Upload(ctx, changed)
 	if err != nil {
 		return exp, err
 	}

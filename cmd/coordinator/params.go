@@ -16,9 +16,10 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
+	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
-	"github.com/kelvin-ebm/kelvin/pkg/local"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
 
 func newParamsCommand() *cobra.Command {
@@ -61,11 +62,11 @@ they are computed from the experiment's data, which must be on this machine.`,
 			return err
 		}
 		defer done()
-		cfg, err := src.config(cmd.Context())
+		cfg, err := src.Config(cmd.Context())
 		if err != nil {
 			return err
 		}
-		m, err := local.NewModelFile(cfg, cut)
+		m, err := evaluation.NewModelFile(cfg, cut)
 		if err != nil {
 			return err
 		}
@@ -171,20 +172,20 @@ func exportRun(ctx context.Context, c *api.Client, name string, step int, dir st
 	if err != nil {
 		return nil, exp, err
 	}
-	source := clusterSource{c, name}
-	cut, err := source.load(ctx, step)
+	source := clusterSource(c, name)
+	cut, err := source.Load(ctx, step)
 	if err != nil {
 		return nil, exp, err
 	}
-	platform, err := source.attachment(ctx, cut.Step, coordinator.PlatformPart)
+	platform, err := source.Attachment(ctx, cut.Step, coordinator.PlatformPart)
 	if err != nil {
 		return nil, exp, err
 	}
-	best, err := source.attachment(ctx, cut.Step, coordinator.BestPart)
+	best, err := source.Attachment(ctx, cut.Step, coordinator.BestPart)
 	if err != nil {
 		return nil, exp, err
 	}
-	frames, err := source.attachments(ctx, cut.Step, coordinator.FramesPart)
+	frames, err := source.Attachments(ctx, cut.Step, coordinator.FramesPart)
 	if err != nil {
 		return nil, exp, err
 	}
@@ -202,7 +203,7 @@ func exportRun(ctx context.Context, c *api.Client, name string, step int, dir st
 		return nil, exp, err
 	}
 	info.Seconds = seconds
-	cfg, err := source.parse(exp)
+	cfg, err := source.Parse(exp)
 	if err != nil {
 		return nil, exp, err
 	}
@@ -216,9 +217,9 @@ func exportRun(ctx context.Context, c *api.Client, name string, step int, dir st
 	if err != nil {
 		return nil, exp, err
 	}
-	err = local.Export{
+	err = runs.Export{
 		Experiment: text, Dir: exp.Dir, Info: info, Best: best, Frames: frames, Cached: cached,
-		Blob: func(digest string) ([]byte, error) { return source.blob(ctx, digest) },
+		Blob: func(digest string) ([]byte, error) { return source.Blob(ctx, digest) },
 		Cut: func(store checkpoint.Store) error {
 			_, err := store.Save(*cut)
 			return err

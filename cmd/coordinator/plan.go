@@ -13,7 +13,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datafiles"
-	"github.com/kelvin-ebm/kelvin/pkg/local"
+	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/plan"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
@@ -61,7 +61,7 @@ wire. On the path noise this is the default if the training fits into half of th
 	f.IntVar(&replicas, "replicas", 0, "replicas; 0 is one for each shard")
 	f.Float64Var(&stepsPerSecond, "steps-per-second", 0, "training steps per second, for bytes per second")
 	f.StringVar(&memory, "device-memory", "", "memory of one device, such as 80GiB or 16GB: say whether it is enough")
-	f.StringVar(&run, "run", "", "the folder of a run whose "+local.TemperingFile+" gives the acceptance of swaps and the rungs that the barrier asks for")
+	f.StringVar(&run, "run", "", "the folder of a run whose "+evaluation.TemperingFile+" gives the acceptance of swaps and the rungs that the barrier asks for")
 	f.BoolVar(&timed, "time", false, "time a few steps on this machine, and predict the time of a step on the replicas")
 	b.add(cmd)
 	addOutputFlag(cmd, &output, "table", "table", "json")
@@ -88,7 +88,7 @@ wire. On the path noise this is the default if the training fits into half of th
 		if err := b.override(cfg); err != nil {
 			return err
 		}
-		parts, err := local.Build(cfg, nil, nil)
+		parts, err := evaluation.Build(cfg, nil, nil)
 		if err != nil {
 			return err
 		}
@@ -120,8 +120,8 @@ wire. On the path noise this is the default if the training fits into half of th
 }
 
 // measure reads the measurements of a run's ladder.
-func (p *planned) measure(run string, parts *local.Parts) (*tempering.Round, error) {
-	t, err := local.ReadTempering(run)
+func (p *planned) measure(run string, parts *evaluation.Parts) (*tempering.Round, error) {
+	t, err := evaluation.ReadTempering(run)
 	if err != nil {
 		return nil, err
 	}
@@ -129,7 +129,7 @@ func (p *planned) measure(run string, parts *local.Parts) (*tempering.Round, err
 	if got, want := len(r.Betas), parts.Config.Tempering.Rungs; got != want {
 		return nil, usageErrorf("--run: the ladder of %s has %d rungs, want the %d of the experiment; --set tempering.rungs=%d", run, got, want, got)
 	}
-	p.Measured, p.Barrier, p.SuggestedRungs = filepath.Join(run, local.TemperingFile), r.Barrier, r.SuggestedRungs
+	p.Measured, p.Barrier, p.SuggestedRungs = filepath.Join(run, evaluation.TemperingFile), r.Barrier, r.SuggestedRungs
 	return r, nil
 }
 

@@ -12,8 +12,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kelvin-ebm/kelvin/pkg/local"
+	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
 
 func newPlotCommand() *cobra.Command {
@@ -66,9 +67,9 @@ func newPlotKind(kind, short string, formats ...string) *cobra.Command {
 		}
 		return known(cmd, args)
 	}
-	tempered := slices.Contains(local.TemperingFigures, kind)
+	tempered := slices.Contains(evaluation.TemperingFigures, kind)
 	if tempered {
-		cmd.Long = short + ". It is read from the " + local.TemperingFile + " that\n" +
+		cmd.Long = short + ". It is read from the " + evaluation.TemperingFile + " that\n" +
 			"training with a ladder leaves in the run's folder, and that `coordinator tempering diagnose` and\n" +
 			"`coordinator sample --tempering-out` write, also into folders that hold nothing else."
 	} else if kind != "curves" {
@@ -115,9 +116,9 @@ func newPlotKind(kind, short string, formats ...string) *cobra.Command {
 		}
 		switch {
 		case len(dirs) > 1:
-			err = saved(file, output, on)(local.CompareCurves(dirs))
+			err = saved(file, output, on)(runs.CompareCurves(dirs))
 		case tempered:
-			err = saved(file, output, on)(local.TemperingFigure(dirs[0], kind))
+			err = saved(file, output, on)(evaluation.TemperingFigure(dirs[0], kind))
 		default:
 			err = drawTo(cmd, kind, dirs[0], output, file, on, b)
 		}
@@ -227,7 +228,7 @@ func saved(file, output string, on plots.Paper) func(*plots.Figure, error) error
 		if fig, err = fig.On(on); err != nil {
 			return usageError{err}
 		}
-		return local.SaveFigure(fig, file, output)
+		return runs.SaveFigure(fig, file, output)
 	}
 }
 
@@ -287,24 +288,24 @@ shows how the landscape formed; it always has its own layout.`,
 				return err
 			}
 		}
-		if err := save("curves")(local.CurvesFigure(dir, run.Parts.Config.Name)); err != nil {
+		if err := save("curves")(evaluation.CurvesFigure(dir, run.Parts.Config.Name)); err != nil {
 			return err
 		}
-		kinds, err := local.TemperingKinds(dir)
+		kinds, err := evaluation.TemperingKinds(dir)
 		if err != nil {
 			return err
 		}
 		for _, kind := range kinds {
-			if err := save(kind)(local.TemperingFigure(dir, kind)); err != nil {
+			if err := save(kind)(evaluation.TemperingFigure(dir, kind)); err != nil {
 				return err
 			}
 		}
-		gif, err := local.FormingGIF(dir, run.Parts.Config.Name)
+		gif, err := evaluation.FormingGIF(dir, run.Parts.Config.Name)
 		if gif == nil || err != nil { // nil: the training kept no pictures of the landscape
 			return err
 		}
 		file := filepath.Join(out, "landscape.gif")
-		if err := local.WriteFile(file, gif); err != nil {
+		if err := runs.WriteFile(file, gif); err != nil {
 			return err
 		}
 		return printf(cmd.OutOrStdout(), "%s\n", file)
@@ -313,23 +314,23 @@ shows how the landscape formed; it always has its own layout.`,
 }
 
 func drawTo(cmd *cobra.Command, kind, dir, output, file string, on plots.Paper, b backendFlags) (err error) {
-	cfg, err := local.LoadExperiment(dir)
+	cfg, err := runs.LoadExperiment(dir)
 	if err != nil {
 		return err
 	}
 	var fig *plots.Figure
 	switch {
 	case output == "gif":
-		gif, err := local.FormingGIF(dir, cfg.Name)
+		gif, err := evaluation.FormingGIF(dir, cfg.Name)
 		if err != nil {
 			return err
 		}
 		if gif == nil {
 			return fmt.Errorf("run %s: no frames in it, use train.frames above 0 and data of 2 dimensions", dir)
 		}
-		return local.WriteFile(file, gif)
+		return runs.WriteFile(file, gif)
 	case kind == "curves":
-		if fig, err = local.CurvesFigure(dir, cfg.Name); err != nil {
+		if fig, err = evaluation.CurvesFigure(dir, cfg.Name); err != nil {
 			return err
 		}
 	default:

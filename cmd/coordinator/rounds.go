@@ -11,7 +11,7 @@ import (
 	"github.com/jedib0t/go-pretty/v6/table"
 	"github.com/jedib0t/go-pretty/v6/text"
 
-	"github.com/kelvin-ebm/kelvin/pkg/local"
+	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -128,9 +128,9 @@ func share(format string, v []float64, i int) string {
 }
 
 // swapLines describes the swaps of the last round, and why it ended.
-func swapLines(t *local.Tempering, stop *stopFlags) []string {
+func swapLines(t *evaluation.Tempering, stop *stopFlags) []string {
 	r := t.Final()
-	return []string{fmt.Sprintf("swap acceptance %s, %d %s; %s", local.Shares(r.SwapAccept()), r.Restarts, plural(int(r.Restarts), "restart"), stop.ended(t, true))}
+	return []string{fmt.Sprintf("swap acceptance %s, %d %s; %s", evaluation.Shares(r.SwapAccept()), r.Restarts, plural(int(r.Restarts), "restart"), stop.ended(t, true))}
 }
 
 // yieldLine describes the effective samples per time and per gradient in the last round; empty if not known.
@@ -143,7 +143,7 @@ func yieldLine(r *tempering.Round) []string {
 }
 
 // logZLines describes the estimate of log Z in the last round; known is the true value, nil if it is not known.
-func logZLines(t *local.Tempering, known *float64) []string {
+func logZLines(t *evaluation.Tempering, known *float64) []string {
 	r := t.Final()
 	if r.LogZ == nil {
 		switch {
@@ -157,7 +157,7 @@ func logZLines(t *local.Tempering, known *float64) []string {
 		return nil
 	}
 	z := r.LogZ
-	line := fmt.Sprintf("log Z %s by the bridge", local.Uncertain(z.Bridge, z.BridgeErr))
+	line := fmt.Sprintf("log Z %s by the bridge", evaluation.Uncertain(z.Bridge, z.BridgeErr))
 	if known != nil {
 		line += fmt.Sprintf(", known %.4f", *known)
 	}
@@ -169,8 +169,8 @@ func logZLines(t *local.Tempering, known *float64) []string {
 		relation = "not between"
 	}
 	lines := []string{line, fmt.Sprintf("  %s forward %s (%s) and reverse %s (%s)", relation,
-		local.Uncertain(z.Forward, z.ForwardErr), local.ParetoRemark(z.ForwardK), local.Uncertain(z.Reverse, z.ReverseErr), local.ParetoRemark(z.ReverseK))}
-	if both := local.BothPaths(r); both != "" {
+		evaluation.Uncertain(z.Forward, z.ForwardErr), evaluation.ParetoRemark(z.ForwardK), evaluation.Uncertain(z.Reverse, z.ReverseErr), evaluation.ParetoRemark(z.ReverseK))}
+	if both := evaluation.BothPaths(r); both != "" {
 		lines = append(lines, wrapped("", both))
 	}
 	return lines

@@ -10,11 +10,11 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
-	"github.com/kelvin-ebm/kelvin/pkg/local"
+	"github.com/kelvin-ebm/kelvin/pkg/replica"
 )
 
 // version returns the version of the module, or the commit that it was built from.
-func version() string { return local.Version() }
+func version() string { return replica.Version() }
 
 // backendFlags are the flags of every command that computes.
 type backendFlags struct {

@@ -5,7 +5,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kelvin-ebm/kelvin/pkg/local"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
 
 // keyFlag is a flag that is short for --set with a key of a run's experiment.
@@ -30,7 +30,7 @@ func addLengthFlags(cmd *cobra.Command) {
 
 // withOverrides returns a run with the settings of --set and of the flags that are keys. The run that was opened stays as it is, since a
 // session uses it again.
-func withOverrides(cmd *cobra.Command, run *local.Run, keys []keyFlag) (*local.Run, error) {
+func withOverrides(cmd *cobra.Command, run *runs.Run, keys []keyFlag) (*runs.Run, error) {
 	var sets []string
 	for _, k := range keys {
 		if cmd.Flags().Changed(k.flag) {

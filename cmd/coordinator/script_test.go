@@ -18,8 +18,9 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
-	"github.com/kelvin-ebm/kelvin/pkg/local"
 	"github.com/kelvin-ebm/kelvin/pkg/replica"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
+	"github.com/kelvin-ebm/kelvin/pkg/training"
 )
 
 var update = flag.Bool("update", false, "rewrite the expected output in testdata/script")
@@ -52,7 +53,7 @@ func poolReplica() {
 		defer c.Close()
 		ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
 		defer stop()
-		return replica.Pool(ctx, replica.PoolOptions{Coordinators: c, Options: replica.Options{ID: id, BuildOffer: local.ReplicatedOffer, Version: version(), Log: slog.New(slog.NewTextHandler(os.Stderr, nil))}})
+		return replica.Pool(ctx, replica.PoolOptions{Coordinators: c, Options: replica.Options{ID: id, BuildOffer: training.ReplicatedOffer, Version: version(), Log: slog.New(slog.NewTextHandler(os.Stderr, nil))}})
 	}
 	if err := work(os.Args[1], os.Args[2], os.Args[3]); err != nil && !errors.Is(err, replica.ErrPreempted) {
 		fmt.Fprintln(os.Stderr, "error:", err)
@@ -157,9 +158,9 @@ func TestExitCodes(t *testing.T) {
 	}{
 		{errors.New("any"), 1},
 		{usageErrorf("--x: wrong"), 2},
-		{fmt.Errorf("run x: %w", local.ErrNoRun), 3},
-		{fmt.Errorf("output folder x: %w", local.ErrRunExists), 4},
-		{fmt.Errorf("%w at step 3", local.ErrInterrupted), 130},
+		{fmt.Errorf("run x: %w", runs.ErrNoRun), 3},
+		{fmt.Errorf("output folder x: %w", runs.ErrRunExists), 4},
+		{fmt.Errorf("%w at step 3", runs.ErrInterrupted), 130},
 		{fmt.Errorf("sampling: %w", context.Canceled), 130},
 		{fmt.Errorf("get: %w", &api.Error{Code: api.Conflict}), 4},
 		{fmt.Errorf("get: %w", &api.Error{Code: api.Forbidden}), 5},

@@ -15,10 +15,12 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kelvin-ebm/kelvin/pkg/local"
+	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
 	"github.com/kelvin-ebm/kelvin/pkg/sweep"
+	"github.com/kelvin-ebm/kelvin/pkg/training"
 )
 
 // sweepFlags are those of `coordinator sweep`.
@@ -76,7 +78,7 @@ run the same command with a longer budget. After eight trainings, settings.png i
 	fl := cmd.Flags()
 	fl.StringArrayVar(&f.sets, "set", nil, "`KEY=VALUES` with commas between, or a range FROM..TO; may be given several times")
 	fl.IntVar(&f.plan.Samples, "samples", 0, "train this many random combinations (default: all)")
-	fl.Var(local.Duration(&f.budget, 0), "budget", "search for good settings for this time, such as 10m; the search learns from every training")
+	fl.Var(experiment.Duration(&f.budget, 0), "budget", "search for good settings for this time, such as 10m; the search learns from every training")
 	fl.BoolVar(&f.plan.SkipInvalid, "skip-invalid", false, "leave out combinations that are no valid experiment")
 	fl.StringVar(&f.dir, "out", "", "the sweep's folder (default runs/<name>-sweep)")
 	fl.StringVar(&f.by, "by", "", "the `figure` that decides: "+oneOf(figureKeys())+" (default: the first of nll, mmd2 and loss that all have)")
@@ -98,7 +100,7 @@ run the same command with a longer budget. After eight trainings, settings.png i
 }
 
 func figureKeys() (keys []string) {
-	for _, f := range local.KeyFigures() {
+	for _, f := range runs.KeyFigures() {
 		keys = append(keys, f.Key)
 	}
 	return keys
@@ -111,7 +113,7 @@ func (f *sweepFlags) check(cmd *cobra.Command) error {
 			return usageErrorf("--%s: %d, want at least 1", name, n)
 		}
 	}
-	if _, known := local.KeyFigureNamed(f.by); f.by != "" && !known {
+	if _, known := runs.KeyFigureNamed(f.by); f.by != "" && !known {
 		return usageErrorf("--by: %q, want %s", f.by, oneOf(figureKeys()))
 	}
 	switch {
@@ -249,7 +251,7 @@ func nothingToChoose(r *sweep.Result) error {
 	case ev.MMD2 == nil && ev.SamplesDoubt != "":
 		text += " to report (" + ev.SamplesDoubt + ")"
 	}
-	for _, f := range local.KeyFigures() {
+	for _, f := range runs.KeyFigures() {
 		if f.Key != r.By.Key && f.Key != "generalisation_gap" && anyHas(finished, f) {
 			return fmt.Errorf("%s: use --by %s with the same command, which trains nothing again", text, f.Key)
 		}
@@ -258,14 +260,14 @@ func nothingToChoose(r *sweep.Result) error {
 }
 
 // anyHas reports whether any of the trainings has a figure.
-func anyHas(of []sweep.Ranked, f local.KeyFigure) bool {
+func anyHas(of []sweep.Ranked, f runs.KeyFigure) bool {
 	return slices.ContainsFunc(of, func(t sweep.Ranked) bool { _, has := f.Of(t.Outcome); return has })
 }
 
 // localOptions are those of each training in this process. A training shows its own progress if only one runs at a time.
-func (f *sweepFlags) localOptions(cmd *cobra.Command, file string, parallel int) local.Options {
+func (f *sweepFlags) localOptions(cmd *cobra.Command, file string, parallel int) runs.Options {
 	stderr := cmd.ErrOrStderr()
-	opts := local.Options{Version: version(), Backend: f.backend.options(stderr), Replicas: max(1, f.replicas), Spawn: local.SpawnGoroutine, Events: heard(cmd).feed}
+	opts := runs.Options{Version: version(), Backend: f.backend.options(stderr), Replicas: max(1, f.replicas), Spawn: runs.SpawnGoroutine, Events: heard(cmd).feed}
 	opts.Command = []string{"coordinator", "sweep", file}
 	for _, s := range f.sets {
 		opts.Command = append(opts.Command, "--set", s)
@@ -299,7 +301,7 @@ func (f *sweepFlags) announce(cmd *cobra.Command, plan *sweep.Plan) error {
 		if err != nil {
 			return err
 		}
-		text += "; " + local.Roughly(takes)
+		text += "; " + training.Roughly(takes)
 		f.told.say(takes)
 	}
 	return printf(stderr, "%s\n", text)
@@ -316,9 +318,9 @@ func (f *sweepFlags) announceSearch(cmd *cobra.Command, plan *sweep.Plan, left [
 			return err
 		}
 		if takes > f.budget {
-			return usageErrorf("--budget: %v, and one training takes %s: want a longer one, or fewer train.steps", f.budget, local.Roughly(takes))
+			return usageErrorf("--budget: %v, and one training takes %s: want a longer one, or fewer train.steps", f.budget, training.Roughly(takes))
 		}
-		text += "; a training takes " + local.Roughly(takes)
+		text += "; a training takes " + training.Roughly(takes)
 	}
 	return printf(cmd.ErrOrStderr(), "%s\n", text)
 }
@@ -328,7 +330,7 @@ func (f *sweepFlags) estimate(ctx context.Context, plan *sweep.Plan, left []*swe
 	if takes, measured := plan.Remaining(f.parallel, f.stopEarly); measured {
 		return takes, nil
 	}
-	before, step, err := local.EstimateTime(ctx, left[0].Config, local.Options{Backend: f.backend.options(io.Discard)})
+	before, step, err := runs.EstimateTime(ctx, left[0].Config, runs.Options{Backend: f.backend.options(io.Discard)})
 	if err != nil {
 		return 0, fmt.Errorf("--set %s: %w", strings.Join(left[0].Set, " --set "), err)
 	}
@@ -351,14 +353,14 @@ func (f *sweepFlags) tell(w io.Writer, plan *sweep.Plan, o *sweep.Options) {
 		}
 		fmt.Fprintf(w, "%02d  %s%s\n", t.Number, plan.Varied(t), goesOn)
 	}
-	o.End = func(t *sweep.Trial, outcome *local.Outcome) {
+	o.End = func(t *sweep.Trial, outcome *runs.Outcome) {
 		text := t.State
 		if t.Why != "" {
 			text += ": " + short(t.Why, 300)
 		}
 		if t.State == sweep.Finished && outcome != nil {
 			var figures []string
-			for _, fig := range local.KeyFigures() {
+			for _, fig := range runs.KeyFigures() {
 				if _, has := fig.Of(outcome); has && (fig.Key == "nll" || fig.Key == "mmd2" || fig.Key == f.by) {
 					figures = append(figures, fig.Title+" "+fig.Text(outcome))
 				}
@@ -369,7 +371,7 @@ func (f *sweepFlags) tell(w io.Writer, plan *sweep.Plan, o *sweep.Options) {
 		if left > 0 && f.budget == 0 {
 			text += fmt.Sprintf("; %d to go", left)
 			if takes, measured := plan.Remaining(o.Parallel, f.stopEarly); measured {
-				text += ", " + local.Roughly(takes)
+				text += ", " + training.Roughly(takes)
 				f.told.say(takes)
 			}
 		}
@@ -380,7 +382,7 @@ func (f *sweepFlags) tell(w io.Writer, plan *sweep.Plan, o *sweep.Options) {
 	}
 	o.Each = func(t *sweep.Trial) {
 		if takes, measured := plan.Remaining(o.Parallel, f.stopEarly); measured && f.told.wrong(takes) && !f.bars {
-			fmt.Fprintf(w, "%02d  slower than it looked at first: %s to go\n", t.Number, local.Roughly(takes))
+			fmt.Fprintf(w, "%02d  slower than it looked at first: %s to go\n", t.Number, training.Roughly(takes))
 		}
 	}
 }
@@ -428,8 +430,8 @@ func varied(plan *sweep.Plan, t *sweep.Trial) []any {
 
 // sweepSheet shows the trials, the best first, with the deciding figure in the first column.
 func sweepSheet(plan *sweep.Plan, r *sweep.Result, matters string) *sheet {
-	figures := []local.KeyFigure{r.By}
-	for _, f := range local.KeyFigures() {
+	figures := []runs.KeyFigure{r.By}
+	for _, f := range runs.KeyFigures() {
 		if f.Key != r.By.Key && anyHas(r.Ranked, f) {
 			figures = append(figures, f)
 		}

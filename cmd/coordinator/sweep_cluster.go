@@ -11,8 +11,8 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
-	"github.com/kelvin-ebm/kelvin/pkg/local"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
 	"github.com/kelvin-ebm/kelvin/pkg/sweep"
 )
 
@@ -61,7 +61,7 @@ func (s *clusterSweep) known(ctx context.Context, t *sweep.Trial, sub submission
 	if err != nil {
 		return nil, err
 	}
-	theirs, err := clusterSource{s.client, sub.Name}.parse(exp)
+	theirs, err := clusterSource(s.client, sub.Name).Parse(exp)
 	if err != nil {
 		return nil, err
 	}
@@ -93,7 +93,7 @@ func (s *clusterSweep) train(ctx context.Context, job sweep.Job) error {
 	if !job.Resume { // with Resume, only the evaluation is missing
 		if err := s.fetch(ctx, job); err != nil {
 			if ctx.Err() != nil {
-				return fmt.Errorf("%w: %s continues in the cluster", local.ErrInterrupted, job.Trial.Config.Name)
+				return fmt.Errorf("%w: %s continues in the cluster", runs.ErrInterrupted, job.Trial.Config.Name)
 			}
 			return err
 		}

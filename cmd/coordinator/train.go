@@ -9,13 +9,14 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kelvin-ebm/kelvin/pkg/local"
+	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
 
 func newTrainCommand() *cobra.Command {
 	var b backendFlags
-	var opts local.Options
+	var opts runs.Options
 	var detail detailFlags
 	var tokenFile, ui string
 	var fromCut int
@@ -44,9 +45,9 @@ optimizer.lr, train.steps and sampler.step_size with --set; run.json records the
 	detail.add(cmd)
 	cmd.Flags().IntVar(&opts.CheckSerial, "check-serial", 0, "first make this many adaptation rounds of tempering.adapt_every steps twice, with a checkpoint and a restore in between, and compare all bits")
 	cmd.Flags().IntVar(&opts.Replicas, "replicas", 1, "number of workers that share the experiment's shards; the results do not depend on it")
-	cmd.Flags().StringVar(&opts.Spawn, "spawn", local.SpawnGoroutine, "what a worker is: "+oneOf(local.Spawns()))
+	cmd.Flags().StringVar(&opts.Spawn, "spawn", runs.SpawnGoroutine, "what a worker is: "+oneOf(runs.Spawns()))
 	cmd.Flags().StringVar(&opts.Listen, "listen", "127.0.0.1:4222", "address for replicas that you start yourself, with --spawn none")
-	cmd.Flags().StringVar(&tokenFile, "token-file", "", "file with the token that they show, with --spawn none (default: the variable "+local.TokenVariable+")")
+	cmd.Flags().StringVar(&tokenFile, "token-file", "", "file with the token that they show, with --spawn none (default: the variable "+api.TokenVariable+")")
 	cmd.Flags().StringVar(&ui, "ui", "", "show the run on a page in the browser as it goes; --ui=127.0.0.1:8080 names the `address`")
 	cmd.Flags().Lookup("ui").NoOptDefVal = anyPort
 	b.add(cmd)
@@ -73,15 +74,15 @@ optimizer.lr, train.steps and sampler.step_size with --set; run.json records the
 			return err
 		}
 		switch {
-		case !slices.Contains(local.Spawns(), opts.Spawn):
-			return usageErrorf("--spawn: %q, want %s", opts.Spawn, oneOf(local.Spawns()))
+		case !slices.Contains(runs.Spawns(), opts.Spawn):
+			return usageErrorf("--spawn: %q, want %s", opts.Spawn, oneOf(runs.Spawns()))
 		case opts.CheckSerial < 0:
 			return usageErrorf("--check-serial: %d, want 0 or more rounds", opts.CheckSerial)
 		case opts.CheckSerial > 0 && opts.Resume:
 			return usageErrorf("--check-serial: checks the first steps of a new run, leave out --resume")
 		}
-		if opts.Spawn == local.SpawnNone {
-			if opts.Token, err = local.ReadToken(tokenFile); err != nil {
+		if opts.Spawn == runs.SpawnNone {
+			if opts.Token, err = api.ExperimentToken(tokenFile); err != nil {
 				return usageError{err}
 			}
 		} else if opts.Listen = ""; cmd.Flags().Changed("listen") || tokenFile != "" {
@@ -110,7 +111,7 @@ optimizer.lr, train.steps and sampler.step_size with --set; run.json records the
 				return err
 			}
 		}
-		summary, err := local.Train(cmd.Context(), cfg, opts)
+		summary, err := runs.Train(cmd.Context(), cfg, opts)
 		if err != nil {
 			return err
 		}
@@ -137,7 +138,7 @@ func commandArgs(cmd *cobra.Command, args []string) []string {
 	return out
 }
 
-func printSummary(w io.Writer, s *local.Summary) error {
+func printSummary(w io.Writer, s *runs.Summary) error {
 	ev := s.Evaluation
 	var parts []string
 	switch {

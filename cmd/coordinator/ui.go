@@ -15,7 +15,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kelvin-ebm/kelvin/pkg/dashboard"
-	"github.com/kelvin-ebm/kelvin/pkg/local"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
 
 // anyPort is the default address of the page.
@@ -73,9 +73,9 @@ func (p *page) Close() error {
 // of the run.
 func openTrainingPage(address, out string) (*page, *dashboard.Live, error) {
 	live := dashboard.NewLive()
-	p, err := openPage(address, dashboard.Join(live, local.NewGallery(filepath.Dir(filepath.Clean(out)))))
+	p, err := openPage(address, dashboard.Join(live, runs.NewGallery(filepath.Dir(filepath.Clean(out)))))
 	if err == nil { // without this, the link would open the newest run
-		p.open.Set("run", local.PageID(out))
+		p.open.Set("run", runs.PageID(out))
 	}
 	return p, live, err
 }
@@ -99,7 +99,7 @@ It can only be reached from this machine, and loads nothing from other hosts. Ct
 		if len(args) == 0 {
 			args = []string{"runs"}
 		}
-		gallery := local.NewGallery(args...)
+		gallery := runs.NewGallery(args...)
 		for _, dir := range args {
 			if _, err := os.Stat(dir); err != nil {
 				return usageErrorf("%s: no such folder, give that of a run (--out of `coordinator train`) or one with such folders in it", dir)

@@ -13,8 +13,8 @@ import (
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
-	"github.com/kelvin-ebm/kelvin/pkg/local"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
 
 // hollows is the energy −Σₖ exp(dₖ − ½ exp(wₖ) ‖x − cₖ‖²): n hollows in the plane, whose positions, widths and depths are learned.
@@ -50,13 +50,13 @@ train: {steps: 4000, batch: 512}
 `
 
 // train trains an energy; sets override settings as --set does on the command line.
-func train(ctx context.Context, energy models.Energy, opts local.Options, sets ...string) (*local.Summary, error) {
+func train(ctx context.Context, energy models.Energy, opts runs.Options, sets ...string) (*runs.Summary, error) {
 	config, err := experiment.Parse("settings", []byte(settings), sets)
 	if err != nil {
 		return nil, err
 	}
 	opts.Network = energy
-	return local.Train(ctx, config, opts)
+	return runs.Train(ctx, config, opts)
 }
 
 func main() {
@@ -69,7 +69,7 @@ func main() {
 			log.Fatal(err)
 		}
 	}
-	summary, err := train(context.Background(), energy, local.Options{Progress: os.Stderr}, flag.Args()...)
+	summary, err := train(context.Background(), energy, runs.Options{Progress: os.Stderr}, flag.Args()...)
 	if err != nil {
 		log.Fatal(err)
 	}

@@ -4,8 +4,8 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/pkg/local"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
 
 // Both energies finish a short training in pure Go. A non-finite loss would be an error.
@@ -16,7 +16,7 @@ func TestEnergiesTrain(t *testing.T) {
 	}
 	for name, energy := range map[string]models.Energy{"hollows": hollows{8}, "gomlx": fromGoMLX} {
 		t.Run(name, func(t *testing.T) {
-			summary, err := train(t.Context(), energy, local.Options{Out: filepath.Join(t.TempDir(), "run")},
+			summary, err := train(t.Context(), energy, runs.Options{Out: filepath.Join(t.TempDir(), "run")},
 				"backend.kind=go", "train.steps=12", "train.batch=32", "tempering.chains=16", "tempering.rungs=3", "train.frames=0",
 				"data.samples=200", "data.test_samples=0", "evaluate={samples: 32, scans: 2, measure: 0, figures: false}") // no test rows: a short evaluation
 			if err != nil {

@@ -14,8 +14,8 @@ import (
 	"math"
 
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
-	"github.com/kelvin-ebm/kelvin/pkg/local"
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
 )
 
@@ -46,7 +46,7 @@ func train(ctx context.Context, file string, opts backend.Options, sets ...strin
 	if err != nil {
 		return out, err
 	}
-	parts, err := local.Build(config, nil, nil)
+	parts, err := evaluation.Build(config, nil, nil)
 	if err != nil {
 		return out, err
 	}

@@ -38,7 +38,7 @@ func (p *Parts) With(sets []string) (*Parts, error) {
 }
 
 // startOf returns the adaptation that new chains begin with. Step sizes and scales of the training do not fit another sampler.
-func (p *Parts) startOf(w taught) engine.Adapted {
+func (p *Parts) startOf(w trainedState) engine.Adapted {
 	if p.trained != nil {
 		now, was := p.Config.Sampler, p.trained.Sampler
 		if now.Steps = was.Steps; !reflect.DeepEqual(now, was) {

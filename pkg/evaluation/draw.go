@@ -63,20 +63,20 @@ func (p *Parts) field() models.Field {
 	return f
 }
 
-// taught is the result of a training: the weights, and the adapted ladder and step sizes.
-type taught struct {
+// trainedState is the result of a training: the weights, and the adapted ladder and step sizes.
+type trainedState struct {
 	theta   []float32
 	steps   int
 	adapted engine.Adapted
 	by      *engine.Trainer // the trainer, whose compiled programs samplers can use; nil for learners of other types
 }
 
-func learnt(l engine.Learner) (taught, error) {
+func trainedStateOf(l engine.Learner) (trainedState, error) {
 	theta, err := l.Theta()
 	if err != nil {
-		return taught{}, err
+		return trainedState{}, err
 	}
-	out := taught{theta: theta, steps: l.Step()}
+	out := trainedState{theta: theta, steps: l.Step()}
 	out.by, _ = l.(*engine.Trainer)
 	if c, ok := l.(engine.Chained); ok { // empty for a fleet without chains
 		out.adapted = c.Adapted()
@@ -88,7 +88,7 @@ func learnt(l engine.Learner) (taught, error) {
 }
 
 // draw draws states of the model with the experiment's sampler.
-func (p *Parts) draw(ctx context.Context, b *backend.Backend, w taught, o DrawOptions) (*Samples, error) {
+func (p *Parts) draw(ctx context.Context, b *backend.Backend, w trainedState, o DrawOptions) (*Samples, error) {
 	cfg := p.Config.Sampler
 	switch {
 	case (o.Label != nil || o.Guidance != nil) && (p.Classes == 0 || !cfg.IsFlow()):
@@ -164,7 +164,7 @@ func (p *Parts) labels(o DrawOptions) []int32 {
 }
 
 // explore draws states of an energy from chains, along the experiment's ladder if it has one.
-func (p *Parts) explore(ctx context.Context, b *backend.Backend, w taught, o DrawOptions) (*Samples, error) {
+func (p *Parts) explore(ctx context.Context, b *backend.Backend, w trainedState, o DrawOptions) (*Samples, error) {
 	if p.Config.Tempering.Rungs > 1 {
 		return p.exploreLadder(ctx, b, w, o)
 	}
@@ -180,7 +180,7 @@ func (p *Parts) explore(ctx context.Context, b *backend.Backend, w taught, o Dra
 	return out, err
 }
 
-func (p *Parts) exploreLadder(ctx context.Context, b *backend.Backend, w taught, o DrawOptions) (*Samples, error) {
+func (p *Parts) exploreLadder(ctx context.Context, b *backend.Backend, w trainedState, o DrawOptions) (*Samples, error) {
 	cfg, err := p.tempered(w, o.Seed, false)
 	if err != nil {
 		return nil, err
@@ -239,7 +239,7 @@ func explorer(s samplers.Config) string {
 
 // Samples draws states of the learner's model.
 func (p *Parts) Samples(ctx context.Context, b *backend.Backend, l engine.Learner, o DrawOptions) (*Samples, error) {
-	w, err := learnt(l)
+	w, err := trainedStateOf(l)
 	if err != nil {
 		return nil, err
 	}

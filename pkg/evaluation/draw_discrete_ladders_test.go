@@ -50,7 +50,7 @@ func TestLogZOfDiscreteModelsWithoutALadder(t *testing.T) {
 			if p.layered() != tc.layers {
 				t.Errorf("two layers: %t, want %t", p.layered(), tc.layers)
 			}
-			w, err := learnt(l)
+			w, err := trainedStateOf(l)
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -91,7 +91,7 @@ func (p *Parts) denoise(ctx context.Context, b *backend.Backend, theta, x []floa
 const quickLevels = 4
 
 // drawNoise draws samples of a model of noise levels.
-func (p *Parts) drawNoise(ctx context.Context, b *backend.Backend, w taught, o DrawOptions) (out *Samples, err error) {
+func (p *Parts) drawNoise(ctx context.Context, b *backend.Backend, w trainedState, o DrawOptions) (out *Samples, err error) {
 	switch {
 	case o.Quick && o.Trajectory:
 		return nil, errors.New("trajectory: a quick descent draws every sample separately, leave one of the two out")

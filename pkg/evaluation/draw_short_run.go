@@ -84,7 +84,7 @@ func (p *Parts) ChainScans(steps int) (scans int, separate bool) {
 }
 
 // drawShortRun returns the ends of new chains after o.Burn scans, one chain for each sample.
-func (p *Parts) drawShortRun(ctx context.Context, b *backend.Backend, w taught, o DrawOptions) (*Samples, error) {
+func (p *Parts) drawShortRun(ctx context.Context, b *backend.Backend, w trainedState, o DrawOptions) (*Samples, error) {
 	if o.Trajectory {
 		return nil, errors.New("trajectory: every sample of a short-run model is the end of its own chain, leave it out")
 	}

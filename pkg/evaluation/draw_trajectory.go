@@ -43,7 +43,7 @@ func (p *Parts) Along(ctx context.Context, b *backend.Backend, l engine.Learner,
 	if err := o.Validate(); err != nil {
 		return nil, err
 	}
-	w, err := learnt(l)
+	w, err := trainedStateOf(l)
 	if err != nil {
 		return nil, err
 	}
@@ -189,7 +189,7 @@ func averaged(past []PastModel, last PastModel) (models [][]float32, steps []int
 	return append(models, last.Theta), append(steps, last.Step)
 }
 
-// Travelled returns the parts with earlier models, along which their evaluations draw samples, see Along.
+// Travelled returns the parts with past models, along which their evaluations draw samples, see Along.
 func (p *Parts) Travelled(past []PastModel) *Parts {
 	along := *p
 	along.past = past

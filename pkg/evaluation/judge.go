@@ -5,11 +5,11 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strings"
 
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/progress"
 )
 
 // Estimate is the result of a simple density estimate that was fitted to the training rows, for the same test rows as the model.
@@ -25,7 +25,7 @@ type Estimate struct {
 // and does not need log Z.
 type generalisation struct {
 	gap, stdErr float64
-	// learnt is the network's part of the difference, and learntErr its error. It is all of it, unless a mixture as the base was already
+	// trainedStateOf is the network's part of the difference, and learntErr its error. It is all of it, unless a mixture as the base was already
 	// selected with held-out rows.
 	learnt, learntErr float64
 }
@@ -182,7 +182,7 @@ func (p *Parts) Trouble(ev *Evaluation, lasting []Trouble) {
 // advise returns sentences about certain problems of the model and what to change, the most serious first.
 func (p *Parts) advise(ev *Evaluation) (out []string) {
 	for _, t := range ev.Troubles {
-		out = append(out, sentence(t.Text))
+		out = append(out, progress.Sentence(t.Text))
 	}
 	if ev.Outside != nil && *ev.Outside > 0.1 {
 		out = append(out, fmt.Sprintf("%.0f %% of the samples are far outside of all data: use %s.", 100**ev.Outside, confining(p.Config)))
@@ -235,14 +235,6 @@ func (ev *Evaluation) moreNoise(now float64) string {
 		return fmt.Sprintf("loss.data_noise of %.2g", ev.noise)
 	}
 	return fmt.Sprintf("loss.data_noise above %.2g", now)
-}
-
-// sentence makes a sentence of a text; "" stays "".
-func sentence(text string) string {
-	if text == "" {
-		return ""
-	}
-	return strings.ToUpper(text[:1]) + text[1:] + "."
 }
 
 // learntNoise is the standard deviation of the noise that the loss adds to the rows, so that the model learns it too.

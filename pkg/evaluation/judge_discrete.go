@@ -30,7 +30,7 @@ func (p siteSpace) distributions(spec *engine.Spec, given *Constants) error {
 	return nil
 }
 
-func (p siteSpace) exact(b *backend.Backend, w taught, ev *Evaluation, l engine.Learner, most float64) error {
+func (p siteSpace) exact(b *backend.Backend, w trainedState, ev *Evaluation, l engine.Learner, most float64) error {
 	if engine.Enumerable(p.chains.Spec) > most {
 		return nil
 	}

@@ -127,11 +127,11 @@ const mostChains = 10_000
 
 // sampler returns a trainer of the same model with fixed weights and new chains. Schedules of the sampler have their value at the step of
 // the weights.
-func (p *Parts) sampler(b *backend.Backend, w taught, seed uint64, samples int) (*engine.Trainer, error) {
+func (p *Parts) sampler(b *backend.Backend, w trainedState, seed uint64, samples int) (*engine.Trainer, error) {
 	return startedAt(b, p.samplerConfig(w, seed, samples), w.theta)
 }
 
-func (p *Parts) samplerConfig(w taught, seed uint64, samples int) engine.TrainerConfig {
+func (p *Parts) samplerConfig(w trainedState, seed uint64, samples int) engine.TrainerConfig {
 	cfg := p.chains
 	sp := &cfg.Spec
 	if p.sites != nil { // one chain for each sample, since pair correlations need independent samples, and chains of discrete states decorrelate slowly
@@ -188,7 +188,7 @@ func (p *Parts) Evaluate(ctx context.Context, b *backend.Backend, l engine.Learn
 		}
 		ev.Transforms = p.transforms()
 	}
-	w, err := learnt(l)
+	w, err := trainedStateOf(l)
 	if err != nil {
 		return nil, err
 	}
@@ -243,7 +243,7 @@ func (p *Parts) TrimMemory() {
 }
 
 // sample draws the samples of an evaluation, and records the statistics.
-func (p *Parts) sample(ctx context.Context, b *backend.Backend, w taught, ev *Evaluation, l engine.Learner) error {
+func (p *Parts) sample(ctx context.Context, b *backend.Backend, w trainedState, ev *Evaluation, l engine.Learner) error {
 	e := p.Config.Evaluate
 	o := p.UsualDraw(e.Samples)
 	if burn, separate := p.ChainScans(w.steps); separate {
@@ -289,7 +289,7 @@ func (p *Parts) sample(ctx context.Context, b *backend.Backend, w taught, ev *Ev
 	return err
 }
 
-func (p *Parts) likelihood(ctx context.Context, b *backend.Backend, w taught, ev *Evaluation, l engine.Learner) error {
+func (p *Parts) likelihood(ctx context.Context, b *backend.Backend, w trainedState, ev *Evaluation, l engine.Learner) error {
 	if distribution := p.Test.Law; distribution != nil {
 		if h := distribution.Entropy(); !math.IsNaN(h) {
 			ev.Entropy = &h

@@ -15,7 +15,7 @@ import (
 )
 
 // evidence measures log Z on a ladder, and computes the likelihood from it if there is none by quadrature.
-func (p *Parts) evidence(ctx context.Context, b *backend.Backend, w taught, ev *Evaluation, l engine.Learner) error {
+func (p *Parts) evidence(ctx context.Context, b *backend.Backend, w trainedState, ev *Evaluation, l engine.Learner) error {
 	if known := ev.tempering != nil && ev.tempering.Final().LogZ != nil; p.measures(ev, known) {
 		t, err := p.measure(ctx, b, w)
 		switch {
@@ -77,7 +77,7 @@ func (p *Parts) nllWith(logZ float64, l engine.Learner) (nll, stdErr float64, er
 
 // forLogZ returns the configuration for measuring log Z, with an exact kernel and a reference whose Z is known. The power path has no such
 // reference, so it is replaced by a linear path with as many rungs.
-func (p *Parts) forLogZ(w taught, seed uint64) (engine.SamplerConfig, error) {
+func (p *Parts) forLogZ(w trainedState, seed uint64) (engine.SamplerConfig, error) {
 	cfg, err := p.tempered(w, seed, true)
 	if err != nil || cfg.Tempering.Path == "linear" || p.noisy() != nil {
 		return cfg, err
@@ -110,7 +110,7 @@ func (p *Parts) measures(ev *Evaluation, known bool) bool {
 }
 
 // measure tempers the model with an exact kernel, only for log Z.
-func (p *Parts) measure(ctx context.Context, b *backend.Backend, w taught) (*Tempering, error) {
+func (p *Parts) measure(ctx context.Context, b *backend.Backend, w trainedState) (*Tempering, error) {
 	cfg, err := p.forLogZ(w, rng.Uint64(p.Config.Seed, rng.Evaluate, 0, 2, 0))
 	if err != nil {
 		return nil, err

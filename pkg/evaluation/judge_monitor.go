@@ -72,7 +72,7 @@ func (m *Monitor) likelihood(ctx context.Context, p *Parts, b *backend.Backend, 
 			add(NLLKey, *ev.NLL)
 		}
 	}
-	w, err := learnt(l)
+	w, err := trainedStateOf(l)
 	if err != nil {
 		return nil, err
 	}

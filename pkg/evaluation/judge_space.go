@@ -17,7 +17,7 @@ type space interface {
 	// distributions sets the base and the reference of the chains. given has the constants of a model whose weights are used; nil for none.
 	distributions(spec *engine.Spec, given *Constants) error
 	// exact computes the likelihood of the test rows with an exact log Z, if there are at most so many discrete states, or dimensions to integrate.
-	exact(b *backend.Backend, w taught, ev *Evaluation, l engine.Learner, states float64) error
+	exact(b *backend.Backend, w trainedState, ev *Evaluation, l engine.Learner, states float64) error
 	// distances compares the samples with the rows.
 	distances(ev *Evaluation) error
 	// picture draws samples that are not images next to held-out rows, if there are any.
@@ -74,7 +74,7 @@ func (p realSpace) distributions(spec *engine.Spec, given *Constants) error {
 	return nil
 }
 
-func (p realSpace) exact(_ *backend.Backend, _ taught, ev *Evaluation, l engine.Learner, _ float64) error {
+func (p realSpace) exact(_ *backend.Backend, _ trainedState, ev *Evaluation, l engine.Learner, _ float64) error {
 	if !p.integrable() {
 		return nil
 	}

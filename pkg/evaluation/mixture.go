@@ -152,7 +152,7 @@ func (d *mixtureDraws) gain(ctx context.Context, p *Parts, b *backend.Backend, t
 
 // besideMixture adds the likelihood under the mixture alone to an evaluation, and that of the model if it has none yet and draws of the
 // mixture give a reliable log Z.
-func (p *Parts) besideMixture(ctx context.Context, b *backend.Backend, w taught, ev *Evaluation, l engine.Learner) error {
+func (p *Parts) besideMixture(ctx context.Context, b *backend.Backend, w trainedState, ev *Evaluation, l engine.Learner) error {
 	if p.Mixture == nil {
 		return nil
 	}

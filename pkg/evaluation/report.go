@@ -12,6 +12,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/dashboard"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/progress"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -25,7 +26,7 @@ func (p *Parts) writeReport(dir string, figures []plots.ReportFigure, sections [
 	d := plots.ReportData{
 		Name:     p.Config.Name,
 		Subtitle: fmt.Sprintf("%d steps on %s in %.1f s", ev.Step, ev.Backend, info.Seconds),
-		Verdict:  strings.TrimSpace(ev.verdict() + " " + sentence(info.Chosen)),
+		Verdict:  strings.TrimSpace(ev.verdict() + " " + progress.Sentence(info.Chosen)),
 		Figures:  figures,
 		Sections: sections,
 		Commands: []string{runlog.CommandLine("coordinator", "evaluate", "--run", dir, "-o", "json"), runlog.CommandLine("coordinator", "sample", "--run", dir, "--samples", "5000")},
@@ -58,7 +59,7 @@ func (ev *Evaluation) verdict() string {
 	var parts []string
 	for _, t := range ev.Troubles {
 		before, _, _ := strings.Cut(t.Text, ":") // the rest is among the warnings
-		parts = append(parts, sentence(before))
+		parts = append(parts, progress.Sentence(before))
 	}
 	if ev.Overfitted {
 		parts = append(parts, "The model is overfitted.")

@@ -15,7 +15,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/states"
 )
 
-// Camera takes pictures of a model in training for the live page, while one is open. It reads the learner and does not change it.
+// Camera is a previewer: it draws a model in training for the live page, while one is open. It reads the learner and does not change it.
 type Camera struct {
 	of    *experiment.Config // experiment whose parts are built for the first picture; nil if they exist already
 	parts *Parts
@@ -114,7 +114,7 @@ const (
 	mostSliceDim = 256 // largest dimension for slices during the training
 )
 
-// NewCamera takes pictures of the parts' model.
+// NewCamera is a previewer: it draws the parts' model.
 func NewCamera(p *Parts) *Camera {
 	c := &Camera{parts: p}
 	rows := spread(p.Data, shownRows)

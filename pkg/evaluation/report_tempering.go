@@ -16,6 +16,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/progress"
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
@@ -89,9 +90,9 @@ func (t *Tempering) section(training []plots.TemperingRound) (plots.Section, err
 	if err != nil { // keep the other figures
 		err = fmt.Errorf("tempering: %w", err)
 	}
-	s.Verdict = sentence(t.Final().Verdict())
+	s.Verdict = progress.Sentence(t.Final().Verdict())
 	for _, f := range t.Warnings() {
-		s.Notes = append(s.Notes, sentence(f))
+		s.Notes = append(s.Notes, progress.Sentence(f))
 	}
 	return s, err
 }
@@ -142,7 +143,7 @@ func histogramOf(h tempering.Histogram) plots.EnergyHistogram {
 // Temper adapts a ladder to the learner's model and measures it, see [Temper]. Seed 0 derives one from the experiment's that differs from
 // the training.
 func (p *Parts) Temper(ctx context.Context, b *backend.Backend, l engine.Learner, seed uint64, o TemperOptions) (*Tempering, error) {
-	w, err := learnt(l)
+	w, err := trainedStateOf(l)
 	if err != nil {
 		return nil, err
 	}

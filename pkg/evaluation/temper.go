@@ -463,7 +463,7 @@ func exactSampler(s samplers.Config) samplers.Config {
 
 // tempered returns the configuration for exploring the model on a ladder. exact requests a kernel with a Metropolis test instead of the
 // experiment's, since only such a kernel samples exp(−E) exactly.
-func (p *Parts) tempered(w taught, seed uint64, exact bool) (engine.SamplerConfig, error) {
+func (p *Parts) tempered(w trainedState, seed uint64, exact bool) (engine.SamplerConfig, error) {
 	energy, isEnergy := p.Network.(models.Energy)
 	switch {
 	case !isEnergy:

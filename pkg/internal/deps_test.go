@@ -28,12 +28,12 @@ type listed struct {
 // layers, from the top: a package imports only packages of layers below its own.
 var layers = [][]string{
 	{"cmd/coordinator", "cmd/replica"},
-	{"test/chaos", "pkg/coordinator/server", "pkg/kube", "pkg/sweep"},
+	{"test/chaos", "pkg/coordinator/server", "pkg/kube", "pkg/sweep", "internal/bench", "internal/cutsource"},
 	{"pkg/local", "pkg/reference", "examples", "internal/sampling"},
 	{"pkg/runs"},
 	{"pkg/training"},
 	{"pkg/evaluation"},
-	{"pkg/coordinator"},
+	{"pkg/coordinator", "pkg/internal/progress"},
 	{"pkg/coordinator/consensus"},
 	{"pkg/coordinator/backups", "pkg/coordinator/people"},
 	{"pkg/coordinator/blobs"},
@@ -93,6 +93,9 @@ var (
 		"pkg/training": {"replicated.go"},                                             // what a replica trains
 		"pkg/runs":     {"fleet.go", "replica_table.go", "adopt.go", "export_cut.go"}, // replicas in this process, and cuts that go to a cluster
 		"pkg/local":    {"local.go"},                                                  // earlier names
+
+		"internal/bench":     {"swap.go", "swap_member.go"},
+		"internal/cutsource": {"cutsource.go", "folder.go", "cluster.go"},
 	}
 )
 

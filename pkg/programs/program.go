@@ -18,6 +18,7 @@ import (
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 	"github.com/gomlx/gomlx/pkg/core/shapes"
 	"github.com/gomlx/gomlx/pkg/core/tensors"
+
 	"github.com/kelvin-ebm/kelvin/internal/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -48,7 +49,7 @@ type Input struct {
 	bring func(to *backend.Backend) (*tensors.Tensor, error) // returns the value for a call, if it comes from the host
 	at    **tensors.Tensor                                   // the array on the device; nil if the value comes from the host
 	state bool                                               // the graph replaces the array
-	small bool                                               // few numbers from the host, which are sent together with others, see parcel
+	small bool                                               // few numbers from the host, which are sent together with others, see packInputs
 	flat  []float32                                          // these numbers
 }
 
@@ -154,7 +155,7 @@ func (d Device) Run(p Program) ([]*tensors.Tensor, error) {
 	}
 	in := p.In
 	if sendsTogether(d.Backend) {
-		if in, err = parcel(in); err != nil {
+		if in, err = packInputs(in); err != nil {
 			return nil, err
 		}
 	}

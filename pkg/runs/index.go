@@ -22,7 +22,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
-// Gallery shows runs from the disk on the live page: finished ones, and those that other processes train. It reads their folders again when
+// Gallery is an index of the runs on disk, for the live page: finished ones, and those that other processes train. It reads their folders again when
 // they change. It only writes the users' notes, and a file that tells a training that its page is open.
 type Gallery struct {
 	dirs []string

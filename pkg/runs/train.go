@@ -1,10 +1,10 @@
-// Package runs trains an experiment in the folder of a run, resumes runs, and opens, compares and exports their folders. Programs use it
-// through package local.
+// Package runs trains an experiment in the folder of a run, resumes runs, and opens, compares and exports their folders. Package kelvin is
+// the simpler way in.
 //
 // The calls of a training, from the command to a step and back:
 //
 //	coordinator train FILE      cmd/coordinator/train.go turns flags into Options
-//	experiment.Load             the file with all defaults, or every fault at once
+//	experiment.Load             the file with all defaults, or every error at once
 //	runs.Train                  locks the run's folder, and calls the following
 //	  evaluation.Build          data, model, reference and ladder
 //	  evaluation.Parts.Open     an engine.Learner on a device; with --replicas a coordinator.Fleet is the learner
@@ -22,9 +22,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
-	"slices"
-	"strings"
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -149,92 +146,31 @@ func Train(ctx context.Context, cfg *experiment.Config, opts Options) (summary *
 			}
 		}
 	}()
-	if opts.Backend.Interrupt == nil {
-		opts.Backend.Interrupt = ctx.Done()
-	}
-	if opts.Out == "" {
-		opts.Out = "runs/" + cfg.Name
-	}
-	if opts.Page == nil { // a page that is never shown
-		opts.Page = dashboard.NewLive()
-	}
-	if opts.FromCut == nil && (folder{dir: opts.Out}).unstarted() {
-		opts.Resume = false
-	}
+	opts = opts.withDefaults(ctx, cfg.Name)
 	if opts.Resume {
-		if began, err := LoadExperiment(opts.Out); err == nil { // run.changes reports the error
-			cfg = cfg.Clone()
-			cfg.KeepDefaults(began)
-			if undecided(cfg) {
-				cfg.Loss.DataNoise = began.Loss.DataNoise
-			}
-			folder{dir: opts.Out}.readKept(cfg, began)
-			if info, err := runlog.ReadRunInfo(opts.Out); err == nil {
-				cfg.Reopen(info.StepsWanted)
-			}
-		}
+		cfg = asResumed(cfg, opts.Out)
 	}
 	choose := undecided(cfg) && !opts.Resume
 	if choose { // everything else is checked before the noise is chosen
 		cfg = cfg.Clone()
 		cfg.Loss.DataNoise = 0
 	}
-	if opts.KeepData && opts.Data != nil {
-		return nil, errors.New("keep data: the rows come from a program, want those of a file")
-	}
-	var notes []string
-	parts, err := apart(ctx, func() (p *evaluation.Parts, err error) {
-		if !opts.Resume {
-			return evaluation.BuildWith(cfg, opts.own(), nil)
-		}
-		f := folder{dir: opts.Out}
-		facts, err := f.facts()
-		if err != nil {
-			return nil, err
-		}
-		p, notes, err = f.parts(cfg, opts.own(), facts, true)
-		return p, err
-	})
-	if ctx.Err() != nil {
-		return nil, fmt.Errorf("%w while the data and the model were read: nothing was written", ErrInterrupted)
-	}
+	parts, notes, err := buildParts(ctx, cfg, opts)
 	if err != nil {
 		return nil, err
 	}
-	if err := errors.Join(parts.CheckPatience(), parts.CheckMemory(backend.Memory())); err != nil {
+	if err := checkParts(ctx, parts, opts); err != nil {
 		return nil, err
 	}
-	if opts.Spawn != "" && !slices.Contains(Spawns(), opts.Spawn) {
-		return nil, fmt.Errorf("spawn: %q, want one of %s", opts.Spawn, strings.Join(Spawns(), ", "))
-	}
-	if opts.CheckSerial > 0 {
-		if err := parts.CheckSerial(ctx, opts.Backend, opts.Params, opts.CheckSerial); err != nil {
-			return nil, fmt.Errorf("check serial: %w", err)
-		}
-		if opts.Progress != nil {
-			fmt.Fprintf(opts.Progress, "check serial: the first steps, made twice and with a cut and a restore between, give the same bits\n")
-		}
-	}
-	r := &run{opts: opts, parts: parts, folder: folder{dir: opts.Out}, lastCut: -1}
+	r := &run{opts: opts, parts: parts, folder: folder{dir: opts.Out}, lastCut: -1, notes: notes}
 	var cut *checkpoint.Cut
 	var skipped []error
 	if opts.Resume {
-		if r.info, err = runlog.ReadRunInfo(opts.Out); errors.Is(err, os.ErrNotExist) { // it was killed right after its first cut
-			r.info = r.newInfo()
-		} else if err != nil {
-			return nil, fmt.Errorf("resume: %w", err)
-		}
-		r.notes = notes
-		if r.changed, err = r.changes(); err != nil {
-			return nil, err
-		}
-		if err := r.sameRows(); err != nil {
-			return nil, err
-		}
-		if cut, skipped, err = r.startingCut(); err != nil {
-			return nil, err
-		}
-	} else if r.folder, err = createFolder(opts.Out); err != nil {
+		cut, skipped, err = r.checkResume()
+	} else {
+		r.folder, err = createFolder(opts.Out)
+	}
+	if err != nil {
 		return nil, err
 	}
 	defer func() {
@@ -284,9 +220,14 @@ func Train(ctx context.Context, cfg *experiment.Config, opts Options) (summary *
 	case err != nil:
 		return nil, err
 	}
+	return r.train(ctx)
+}
+
+// train makes the remaining steps of a started run, then evaluates it.
+func (r *run) train(ctx context.Context) (summary *Summary, err error) {
 	r.showReplicas()
-	if c := parts.Config; c.Loss.Chains() && c.Tempering.Path != tempering.PathNoise { // only then is the distribution of earlier models useful for sampling
-		r.past = pastSteps(parts.Steps, models.NumParams(parts.Network))
+	if c := r.parts.Config; c.Loss.Chains() && c.Tempering.Path != tempering.PathNoise { // only then is the distribution of earlier models useful for sampling
+		r.past = pastSteps(r.parts.Steps, models.NumParams(r.parts.Network))
 	}
 	r.loop.Ready = func() error {
 		if err := r.interrupted(ctx); err != nil {
@@ -300,12 +241,12 @@ func Train(ctx context.Context, cfg *experiment.Config, opts Options) (summary *
 		}
 		return nil, r.explain(err)
 	}
-	if r.replicas != nil && !opts.Show.Brief {
+	if r.replicas != nil && !r.opts.Show.Brief {
 		r.show.Log(r.replicas.total(r.trainer.(*fleet).Moved()))
 	}
 	r.show.Done("evaluating the model and drawing its figures …")
-	opts.Page.Change(func(st *dashboard.State) { st.Phase = "evaluating" })
-	opts.Events.Phase(runlog.PhaseEvaluate, 0, 0)
+	r.opts.Page.Change(func(st *dashboard.State) { st.Phase = "evaluating" })
+	r.opts.Events.Phase(runlog.PhaseEvaluate, 0, 0)
 	if summary, err = r.finish(ctx); err != nil && ctx.Err() != nil {
 		return nil, fmt.Errorf("%w while the model was evaluated, its training is saved in %s: continue with the same command and --resume", ErrInterrupted, r.folder.dir)
 	}

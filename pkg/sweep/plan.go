@@ -8,8 +8,8 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
-	"github.com/kelvin-ebm/kelvin/pkg/local"
 )
 
 // Plan is the list of trainings of a sweep. All of them are valid experiments.
@@ -19,10 +19,10 @@ type Plan struct {
 	Trials []*Trial
 	Notes  []string // tell what was left out, one line each
 
-	base *experiment.Config // the experiment without any setting
-	name string
-	dir  string
-	book book
+	base  *experiment.Config // the experiment without any setting
+	name  string
+	dir   string
+	index trialIndex
 
 	search *Search // nil for a grid or random samples
 
@@ -183,7 +183,7 @@ func (b buildable) steps(cfg *experiment.Config) (int, error) {
 		key += text + "\n"
 	}
 	if _, known := b[key]; !known {
-		parts, err := local.Build(cfg.Clone(), nil, nil)
+		parts, err := evaluation.Build(cfg.Clone(), nil, nil)
 		if err != nil {
 			return 0, err
 		}

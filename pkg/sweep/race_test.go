@@ -9,8 +9,8 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
-	"github.com/kelvin-ebm/kelvin/pkg/local"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
 
 // A continued training is compared by its best result over all steps, including those before the interruption.
@@ -36,7 +36,7 @@ func TestATrainingThatGoesOnKeepsItsBest(t *testing.T) {
 		if !interrupted {
 			for _, rec := range each(40, 60, 80, 100) { // from the cut of step 30
 				if job.Each(rec); ctx.Err() != nil {
-					return fmt.Errorf("%w at step %d", local.ErrInterrupted, rec.Step)
+					return fmt.Errorf("%w at step %d", runs.ErrInterrupted, rec.Step)
 				}
 			}
 			return m.train(ctx, Job{Trial: job.Trial, Dir: job.Dir})

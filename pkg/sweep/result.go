@@ -5,20 +5,20 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/pkg/local"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
 
 // Result is the result of a sweep.
 type Result struct {
-	By       local.KeyFigure // figure that decides
-	Ranked   []Ranked        // the best first; trials without the figure last
-	BestFile string          // file with the experiment of the best trial; "" if none has the figure
+	By       runs.KeyFigure // figure that decides
+	Ranked   []Ranked       // the best first; trials without the figure last
+	BestFile string         // file with the experiment of the best trial; "" if none has the figure
 }
 
 // Ranked is a trial with its outcome.
 type Ranked struct {
 	*Trial
-	Outcome *local.Outcome // nil if there is none
+	Outcome *runs.Outcome // nil if there is none
 }
 
 // Best returns the best trial; false if none has the figure.
@@ -30,7 +30,7 @@ func (r *Result) Best() (Ranked, bool) {
 }
 
 // figure returns the deciding figure of a finished trial.
-func (r Ranked) figure(f local.KeyFigure) (float64, bool) {
+func (r Ranked) figure(f runs.KeyFigure) (float64, bool) {
 	if r.State != Finished {
 		return 0, false
 	}
@@ -52,7 +52,7 @@ func (p *Plan) result(by string) (*Result, error) {
 func (p *Plan) rank(by string) (_ *Result, found bool, err error) {
 	r := &Result{}
 	for _, t := range p.Trials {
-		outcome, err := local.ReadOutcome(p.Folder(t))
+		outcome, err := runs.ReadOutcome(p.Folder(t))
 		if err != nil && t.State == Finished {
 			return nil, false, err
 		}
@@ -60,7 +60,7 @@ func (p *Plan) rank(by string) (_ *Result, found bool, err error) {
 	}
 	r.By = usual(r.Ranked)
 	if by != "" {
-		r.By, _ = local.KeyFigureNamed(by)
+		r.By, _ = runs.KeyFigureNamed(by)
 	}
 	slices.SortStableFunc(r.Ranked, func(a, b Ranked) int {
 		x, hasX := a.figure(r.By)
@@ -81,10 +81,10 @@ func (p *Plan) rank(by string) (_ *Result, found bool, err error) {
 
 // usual returns the first of test NLL, MMD² and loss that all finished models can have; for example, a field has no likelihood. A model
 // whose likelihood or samples are unreliable still counts as having them, and is ranked last.
-func usual(all []Ranked) local.KeyFigure {
-	var f local.KeyFigure
+func usual(all []Ranked) runs.KeyFigure {
+	var f runs.KeyFigure
 	for _, key := range []string{"nll", "mmd2", lossKey} {
-		f, _ = local.KeyFigureNamed(key)
+		f, _ = runs.KeyFigureNamed(key)
 		if !slices.ContainsFunc(all, func(r Ranked) bool {
 			if r.State != Finished {
 				return false

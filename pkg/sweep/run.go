@@ -10,8 +10,8 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/kelvin-ebm/kelvin/pkg/local"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
 
 // Job is a training that a sweep starts. It must write a run's folder with an evaluation.
@@ -24,22 +24,22 @@ type Job struct {
 
 // Options are the options of Run.
 type Options struct {
-	Train     func(context.Context, Job) error // trains a job; returns local.ErrInterrupted if the context was cancelled and the state is saved
+	Train     func(context.Context, Job) error // trains a job; returns runs.ErrInterrupted if the context was cancelled and the state is saved
 	Parallel  int                              // number of trainings at the same time; 0 is 1
-	By        string                           // key of the figure that decides, see [local.KeyFigures]; "" takes the first that all have
+	By        string                           // key of the figure that decides, see [runs.KeyFigures]; "" takes the first that all have
 	StopEarly bool                             // end trainings that are worse than the others
 
-	Begin func(*Trial)                 // called when a training begins
-	End   func(*Trial, *local.Outcome) // called when a training has ended, with its outcome or nil
-	Each  func(*Trial)                 // called after each record of a training; may be nil
+	Begin func(*Trial)                // called when a training begins
+	End   func(*Trial, *runs.Outcome) // called when a training has ended, with its outcome or nil
+	Each  func(*Trial)                // called after each record of a training; may be nil
 }
 
 // Here returns a function for Options.Train that trains in this process.
-func Here(opts local.Options) func(context.Context, Job) error {
+func Here(opts runs.Options) func(context.Context, Job) error {
 	return func(ctx context.Context, job Job) error {
 		opts := opts
 		opts.Out, opts.Resume, opts.Each, opts.Events = job.Dir, job.Resume, job.Each, opts.Events.Of(job.Dir)
-		_, err := local.Train(ctx, job.Trial.Config, opts)
+		_, err := runs.Train(ctx, job.Trial.Config, opts)
 		return err
 	}
 }
@@ -55,7 +55,7 @@ func (p *Plan) Left(stopEarly bool) (left []*Trial) {
 }
 
 // Run trains the remaining trials and returns the ranking. If the context is cancelled, running trainings save their state, the error is
-// local.ErrInterrupted, and a new plan in the same folder continues them. If a training fails, the others continue.
+// runs.ErrInterrupted, and a new plan in the same folder continues them. If a training fails, the others continue.
 func (p *Plan) Run(ctx context.Context, o Options) (_ *Result, err error) {
 	leave, err := p.enter()
 	if err != nil {
@@ -75,9 +75,9 @@ func (p *Plan) Run(ctx context.Context, o Options) (_ *Result, err error) {
 	return p.result(o.By)
 }
 
-// run trains some trials. It only returns errors of the sweep itself, and local.ErrInterrupted.
+// run trains some trials. It only returns errors of the sweep itself, and runs.ErrInterrupted.
 func (p *Plan) run(ctx context.Context, trials []*Trial, o Options, race *race) error {
-	var mu sync.Mutex // guards the book, and serialises the callbacks
+	var mu sync.Mutex // guards the index, and serialises the callbacks
 	group, within := errgroup.WithContext(ctx)
 	group.SetLimit(max(1, o.Parallel))
 	for _, t := range trials {
@@ -105,7 +105,7 @@ func (p *Plan) run(ctx context.Context, trials []*Trial, o Options, race *race) 
 			t.Took += time.Since(began).Seconds()
 			p.clock.Unlock()
 			if o.End != nil && state != Interrupted {
-				outcome, _ := local.ReadOutcome(p.Folder(t)) // a training that failed early has no outcome
+				outcome, _ := runs.ReadOutcome(p.Folder(t)) // a training that failed early has no outcome
 				o.End(t, outcome)
 			}
 			return p.write()
@@ -116,7 +116,7 @@ func (p *Plan) run(ctx context.Context, trials []*Trial, o Options, race *race) 
 	}
 	if ctx.Err() != nil {
 		done := len(p.Trials) - len(p.Left(o.StopEarly))
-		return fmt.Errorf("%w after %d of %d trainings, saved in %s: continue with the same command", local.ErrInterrupted, done, len(p.Trials), p.dir)
+		return fmt.Errorf("%w after %d of %d trainings, saved in %s: continue with the same command", runs.ErrInterrupted, done, len(p.Trials), p.dir)
 	}
 	return nil
 }
@@ -138,7 +138,7 @@ func (p *Plan) train(ctx context.Context, t *Trial, o Options, race *race) (stat
 		}
 		job.Each = func(rec runlog.Record) {
 			if why := race.see(t, rec); why != "" {
-				cancel(local.Stop{Why: why})
+				cancel(runs.Stop{Why: why})
 			}
 		}
 	}
@@ -152,11 +152,11 @@ func (p *Plan) train(ctx context.Context, t *Trial, o Options, race *race) (stat
 		}
 	}
 	err = o.Train(ctx, job)
-	behind, late := errors.AsType[local.Stop](context.Cause(ctx))
+	behind, late := errors.AsType[runs.Stop](context.Cause(ctx))
 	switch {
 	case err == nil:
 		return Finished, "", nil
-	case errors.Is(err, local.ErrInterrupted) && late:
+	case errors.Is(err, runs.ErrInterrupted) && late:
 		return Stopped, behind.Why, nil
 	case ctx.Err() != nil:
 		return Interrupted, "", nil

@@ -321,7 +321,7 @@ func (s Search) alone(key string) bool {
 
 // remember adds the trials of earlier searches in the folder.
 func (p *Plan) remember() error {
-	for _, old := range p.book.Trials {
+	for _, old := range p.index.Trials {
 		if slices.Contains(p.Trials, old) || !slices.ContainsFunc(p.search.Settings, func(s Setting) bool { return old.Value(s.Key) != "" }) {
 			continue
 		}

@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/kelvin-ebm/kelvin/pkg/local"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
 
 // problem is a function of settings whose minimum is 0.
@@ -111,11 +111,11 @@ func TestASearchEndsWithItsBudgetAndGoesOn(t *testing.T) {
 		}
 		result, err := plan.Search(context.Background(), Options{Train: func(ctx context.Context, job Job) error {
 			trained = append(trained, job.Dir)
-			if _, err := local.Train(ctx, job.Trial.Config, local.Options{Out: job.Dir}); err != nil {
+			if _, err := runs.Train(ctx, job.Trial.Config, runs.Options{Out: job.Dir}); err != nil {
 				return err
 			}
 			return nil
-		}, End: func(trial *Trial, _ *local.Outcome) { trial.Took = 10 }}, budget)
+		}, End: func(trial *Trial, _ *runs.Outcome) { trial.Took = 10 }}, budget)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -133,10 +133,10 @@ func TestASearchEndsWithItsBudgetAndGoesOn(t *testing.T) {
 }
 
 func TestTheSettingThatDecidesIsFound(t *testing.T) {
-	seconds, _ := local.KeyFigureNamed("seconds")
+	seconds, _ := runs.KeyFigureNamed("seconds")
 	r := &Result{By: seconds}
 	for i := range 40 { // only the rate matters; the batch alternates
-		outcome := &local.Outcome{}
+		outcome := &runs.Outcome{}
 		outcome.Info.Seconds = float64(i + 1)
 		r.Ranked = append(r.Ranked, Ranked{&Trial{State: Finished, Set: []string{"rate=" + strconv.Itoa(i), "batch=" + strconv.Itoa(i%4)}}, outcome})
 	}

@@ -16,8 +16,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
-	"github.com/kelvin-ebm/kelvin/pkg/local"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
 
 const moons = `# Moons.
@@ -230,7 +230,7 @@ func (m *made) train(ctx context.Context, job Job) error {
 			job.Each(rec)
 		}
 		if ctx.Err() != nil {
-			return errors.Join(fmt.Errorf("%w at step %d", local.ErrInterrupted, step), w.Close())
+			return errors.Join(fmt.Errorf("%w at step %d", runs.ErrInterrupted, step), w.Close())
 		}
 	}
 	info.Steps, info.Finished = job.Trial.Steps, time.Unix(2, 0)
@@ -266,7 +266,7 @@ func TestSweepGoesOn(t *testing.T) {
 		return nil
 	}}
 	_, err := open(t, file, dir, sets...).Run(ctx, Options{Train: first.train})
-	if !errors.Is(err, local.ErrInterrupted) || !strings.Contains(err.Error(), "after 5 of 12 trainings") {
+	if !errors.Is(err, runs.ErrInterrupted) || !strings.Contains(err.Error(), "after 5 of 12 trainings") {
 		t.Fatalf("%v, want an interruption after 5 of 12", err)
 	}
 	second := &made{quality: best}

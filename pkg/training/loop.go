@@ -18,6 +18,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/progress"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
@@ -114,7 +115,7 @@ func (l *Loop) Run(ctx context.Context) error {
 		return err
 	}
 	for l.Learner.Step() < l.Steps && !l.early.over() {
-		if l.Ready != nil && evaluation.Settled(l.Learner) {
+		if l.Ready != nil && progress.Settled(l.Learner) {
 			if err := l.Ready(); err != nil {
 				return err
 			}
@@ -141,7 +142,7 @@ func (l *Loop) Run(ctx context.Context) error {
 			l.tell(line, runlog.Note{Code: "slower", Step: report.Step, Text: line, Warning: true})
 		}
 		last := report.Step == l.Steps
-		if evaluation.Recorded(l.Config, report.Step, l.Steps) {
+		if progress.Recorded(l.Config, report.Step, l.Steps) {
 			if err := l.record(ctx, recorder, report); err != nil {
 				return err
 			}
@@ -150,12 +151,12 @@ func (l *Loop) Run(ctx context.Context) error {
 			last = true
 			l.tellAt(report.Step, "stopped", why, false)
 		}
-		if l.Frame != nil && l.Config.Train.Frames > 0 && (last || report.Step%evaluation.FrameEvery(l.Config, l.Steps) == 0) {
+		if l.Frame != nil && l.Config.Train.Frames > 0 && (last || report.Step%progress.FrameEvery(l.Config, l.Steps) == 0) {
 			if err := l.Frame(); err != nil {
 				return err
 			}
 		}
-		if l.Cut != nil && (last || l.CutEvery > 0 && time.Since(lastCut) >= l.CutEvery && evaluation.Settled(l.Learner)) {
+		if l.Cut != nil && (last || l.CutEvery > 0 && time.Since(lastCut) >= l.CutEvery && progress.Settled(l.Learner)) {
 			if err := l.Cut(); err != nil {
 				return err
 			}
@@ -197,14 +198,14 @@ func (l *Loop) judge(rec runlog.Record, fresh []evaluation.Trouble) error {
 // record makes the record of a step, and checks the training with it.
 func (l *Loop) record(ctx context.Context, recorder *Recorder, report engine.Report) error {
 	var heldOut runlog.Judgement
-	if l.HeldOut != nil && evaluation.DueAt(l.Config, report.Step, l.Steps).Any() {
+	if l.HeldOut != nil && progress.DueAt(l.Config, report.Step, l.Steps).Any() {
 		var err error
 		// After an interruption the next step does this.
 		if heldOut, err = l.HeldOut(ctx); err != nil && ctx.Err() == nil {
 			l.tellAt(report.Step, "held_out", fmt.Sprintf("held-out rows: %v", err), true)
 		}
 	}
-	chains := evaluation.ChainsOf(l.Config, l.Learner)
+	chains := progress.ChainsOf(l.Config, l.Learner)
 	rec := recorder.Record(report, chains, l.Seconds())
 	rec.Values = append(rec.Values, heldOut.Values...)
 	for _, note := range heldOut.Notes {

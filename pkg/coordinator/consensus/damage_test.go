@@ -283,8 +283,8 @@ func TestJournalKnowsOfSnapshotsThatAreGone(t *testing.T) {
 func TestTheNextLifeIsLaterWhateverTheClockShows(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
-	seen := witnessed{Since: time.Now().Add(365 * 24 * time.Hour).UnixNano(), Start: "unknown here", Applied: 100}
-	w, err := openWitness(dir, false, 0, time.Second)
+	seen := peerMemory{Since: time.Now().Add(365 * 24 * time.Hour).UnixNano(), Start: "unknown here", Applied: 100}
+	w, err := openRollbackDetector(dir, false, 0, time.Second)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -298,7 +298,7 @@ func TestTheNextLifeIsLaterWhateverTheClockShows(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if w, err = openWitness(dir, false, went.Since, time.Second); err != nil {
+	if w, err = openRollbackDetector(dir, false, went.Since, time.Second); err != nil {
 		t.Fatal(err)
 	}
 	if lost := w.lost(seen, 0); lost != "" {
@@ -309,13 +309,13 @@ func TestTheNextLifeIsLaterWhateverTheClockShows(t *testing.T) {
 // A node that has just started has applied little of its log. What it had before is still remembered, also if nobody saw most of its starts.
 func TestAStartIsNoReasonToForget(t *testing.T) {
 	t.Parallel()
-	w := &witness{others: map[string]witnessed{}}
+	w := &rollbackDetector{others: map[string]peerMemory{}}
 	see := func(start string, applied uint64) {
 		w.see(&status{Name: "c", Applied: applied, Life: &life{Since: 7, Starts: []string{start}}})
 	}
 	see("first", 150)
 	see("hundredth", 0)
-	if got, want := w.of("c"), (witnessed{Since: 7, Start: "hundredth", Applied: 150}); got != want {
+	if got, want := w.of("c"), (peerMemory{Since: 7, Start: "hundredth", Applied: 150}); got != want {
 		t.Errorf("remembers %+v, want %+v", got, want)
 	}
 }
@@ -339,11 +339,11 @@ func (c *cluster) image(name string) string {
 }
 
 // remembers waits until a node has written down what is wanted about another one.
-func (c *cluster) remembers(name, about string, is func(witnessed) bool) {
+func (c *cluster) remembers(name, about string, is func(peerMemory) bool) {
 	c.t.Helper()
 	eventually(c.t, name+" to write down what it saw of "+about, func() bool {
-		seen := map[string]witnessed{}
-		err := readJSON(filepath.Join(c.cfg[name].DataDir, witnessFile), &seen)
+		seen := map[string]peerMemory{}
+		err := readJSON(filepath.Join(c.cfg[name].DataDir, peerMemoryFile), &seen)
 		return err == nil && is(seen[about])
 	})
 }
@@ -357,7 +357,7 @@ func (c *cluster) copied(name string, more func()) string {
 	last := c.nodes[name].raft.AppliedIndex()
 	for other := range c.nodes {
 		if other != name {
-			c.remembers(other, name, func(seen witnessed) bool { return seen.Applied >= last })
+			c.remembers(other, name, func(seen peerMemory) bool { return seen.Applied >= last })
 		}
 	}
 	return dir
@@ -456,8 +456,8 @@ func TestADiskThatWentBackHasNoVote(t *testing.T) {
 			c.start("c")
 		}
 		c.has("before")
-		self, last := c.nodes["c"].witness.self, c.nodes["c"].raft.AppliedIndex()
-		c.remembers("b", "c", func(seen witnessed) bool {
+		self, last := c.nodes["c"].rollback.self, c.nodes["c"].raft.AppliedIndex()
+		c.remembers("b", "c", func(seen peerMemory) bool {
 			return seen.Start == self.Starts[len(self.Starts)-1] && seen.Applied >= last
 		})
 		c.kill("b")
@@ -505,8 +505,8 @@ func TestNobodyUsesRaftWithADiskThatWentBack(t *testing.T) {
 		copied := c.image("c")
 		c.start("c")
 		c.has("before")
-		starts := c.nodes["c"].witness.self.Starts
-		c.remembers("b", "c", func(seen witnessed) bool { return seen.Start == starts[len(starts)-1] })
+		starts := c.nodes["c"].rollback.self.Starts
+		c.remembers("b", "c", func(seen peerMemory) bool { return seen.Start == starts[len(starts)-1] })
 		if ran {
 			c.net.isolate("b", true)
 		} else {

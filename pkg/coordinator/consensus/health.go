@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/hashicorp/raft"
+
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/blobs"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/disk"
@@ -275,7 +276,7 @@ type status struct {
 	Expires time.Time `json:"expires,omitzero"`
 	Life    *life     `json:"life,omitempty"`
 	// Remembers is what it remembers about the node that asks.
-	Remembers *witnessed `json:"remembers,omitempty"`
+	Remembers *peerMemory `json:"remembers,omitempty"`
 }
 
 // request is the request of an empty node to become a member.
@@ -296,8 +297,8 @@ func (n *Node) status() status {
 		Empty: n.raft.LastIndex() == 0, Seen: n.seen.Load(), Applied: n.raft.AppliedIndex(), Missing: n.blobs.Awaited(), Full: n.disk.full.Load(),
 		Expires: n.expires(),
 	}
-	if n.witness != nil {
-		shown := n.witness.shown()
+	if n.rollback != nil {
+		shown := n.rollback.shown()
 		s.Life = &shown
 	}
 	if n.fsm.replaying() { // the number is still unknown
@@ -363,7 +364,7 @@ func (n *Node) serveStatus(w http.ResponseWriter, r *http.Request) {
 				return
 			}
 		}
-		remembers := n.witness.of(from)
+		remembers := n.rollback.of(from)
 		s.Remembers = &remembers
 	}
 	w.Header().Set("Content-Type", "application/json")

@@ -18,6 +18,7 @@ import (
 
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
+
 	"github.com/kelvin-ebm/kelvin/internal/atomicfile"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/blobs"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
@@ -41,18 +42,18 @@ type Node struct {
 	raft       *raft.Raft
 	fsm        *fsm
 
-	ctx     context.Context // ends with Close
-	cancel  context.CancelCauseFunc
-	wg      sync.WaitGroup
-	waiting sync.WaitGroup // calls that wait for an answer of raft
-	renew   chan struct{}  // gets a value when the state was replaced: the leadership then begins again
-	fatal   chan error
-	seen    atomic.Bool // see status.Seen
-	disk    diskState
-	witness *witness      // nil without a peer port
-	asked   chan struct{} // closed when this node has asked all others what they remember about it, see askAll
-	went    putAside      // about an older copy of the disk that was moved away; empty without one
-	stats   counters
+	ctx      context.Context // ends with Close
+	cancel   context.CancelCauseFunc
+	wg       sync.WaitGroup
+	waiting  sync.WaitGroup // calls that wait for an answer of raft
+	renew    chan struct{}  // gets a value when the state was replaced: the leadership then begins again
+	fatal    chan error
+	seen     atomic.Bool // see status.Seen
+	disk     diskState
+	rollback *rollbackDetector // nil without a peer port
+	asked    chan struct{}     // closed when this node has asked all others what they remember about it, see askAll
+	went     putAside          // about an older copy of the disk that was moved away; empty without one
+	stats    counters
 
 	closing sync.Once
 	closed  error
@@ -260,7 +261,7 @@ func (n *Node) start() error {
 		return err
 	}
 	if n.peer != nil {
-		if n.witness, err = openWitness(n.cfg.DataDir, known, n.went.Since, n.pace(keepPeers)); err != nil {
+		if n.rollback, err = openRollbackDetector(n.cfg.DataDir, known, n.went.Since, n.pace(keepPeers)); err != nil {
 			return err
 		}
 		n.peer.meet = n.meet

@@ -9,7 +9,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/consensus"
 )
 
-// Deed is a line of the audit log: a change, or a request that was refused. The coordinator that handles the request writes the line. That
+// Deed is an audit entry, one line of the audit log: a change, or a request that was refused. The coordinator that handles the request writes the line. That
 // is usually the leader, so read the logs of all coordinators together; each line is in one of them.
 type Deed struct {
 	Time        time.Time `json:"time"`

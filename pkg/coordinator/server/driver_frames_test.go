@@ -16,8 +16,8 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
-	"github.com/kelvin-ebm/kelvin/pkg/local"
 	"github.com/kelvin-ebm/kelvin/pkg/replica"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
 	"github.com/kelvin-ebm/kelvin/pkg/training"
 )
 
@@ -81,7 +81,7 @@ func TestClusterKeepsFrames(t *testing.T) {
 		t.Fatal(err)
 	}
 	dir := filepath.Join(t.TempDir(), "run")
-	if _, err := local.Train(t.Context(), cfg, local.Options{Out: dir}); err != nil {
+	if _, err := runs.Train(t.Context(), cfg, runs.Options{Out: dir}); err != nil {
 		t.Fatal(err)
 	}
 	want, err := evaluation.Frames(dir, 0)

@@ -24,8 +24,8 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil"
-	"github.com/kelvin-ebm/kelvin/pkg/local"
 	"github.com/kelvin-ebm/kelvin/pkg/replica"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
 	"github.com/kelvin-ebm/kelvin/pkg/training"
 	"github.com/kelvin-ebm/kelvin/pkg/transport"
 )
@@ -344,7 +344,7 @@ backend: {kind: go, threads: 1}
 		t.Fatal(err)
 	}
 	dir := filepath.Join(t.TempDir(), "run")
-	alone, err := local.Train(t.Context(), cfg, local.Options{Out: dir})
+	alone, err := runs.Train(t.Context(), cfg, runs.Options{Out: dir})
 	if err != nil {
 		t.Fatal(err)
 	}

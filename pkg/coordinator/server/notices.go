@@ -18,7 +18,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
 )
 
-// Notices configures the messages about the ends and long waits of experiments. Only the operator of a coordinator can set it, so that no
+// Notices is the notification config: it sets the webhooks for the ends and long waits of experiments. Only the operator of a coordinator can set it, so that no
 // user can make a coordinator connect to an address of their choice.
 type Notices struct {
 	Targets []hooks.Target
@@ -321,7 +321,7 @@ func (p *notifier) apply(ctx context.Context, exp ledger.ID, cmd ledger.Command)
 	return errors.Join(err, out.Err)
 }
 
-// News is the body of a message, as JSON.
+// News is the webhook payload: the JSON body of a notification.
 type News struct {
 	Type      string    `json:"type"` // "experiment." and the phase
 	Timestamp time.Time `json:"timestamp"`

@@ -27,7 +27,7 @@ type Backend struct {
 	kernels          *lanes.Set
 
 	mu    sync.Mutex
-	crews []*crew // that do not work
+	pools []*workerPool // idle ones
 	fall  map[backends.OpType]int
 	// Nanoseconds of all work, of products, of products of two arrays of each row, and of moving numbers next to each other: see Slow.
 	work, products, pairs, moved float64
@@ -47,23 +47,23 @@ func (b *Backend) On(set *lanes.Set) *Backend {
 	return &Backend{Backend: b.Backend, wrap: b.wrap, threads: b.threads, cores: b.cores, kernels: set, fall: map[backends.OpType]int{}}
 }
 
-// crew returns a crew that does not work.
-func (b *Backend) crew() *crew {
+// idlePool returns a worker pool that is idle.
+func (b *Backend) idlePool() *workerPool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if last := len(b.crews) - 1; last >= 0 {
-		c := b.crews[last]
-		b.crews = b.crews[:last]
+	if last := len(b.pools) - 1; last >= 0 {
+		c := b.pools[last]
+		b.pools = b.pools[:last]
 		return c
 	}
-	return new(crew)
+	return new(workerPool)
 }
 
-func (b *Backend) dismiss(c *crew) {
+func (b *Backend) dismiss(c *workerPool) {
 	c.end()
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	b.crews = append(b.crews, c)
+	b.pools = append(b.pools, c)
 }
 
 // Builder implements [backends.Backend].
@@ -178,7 +178,7 @@ func (e *executable) Outputs() (out []shapes.Shape) {
 // Execute implements [backends.Executable].
 func (e *executable) Execute(arguments []backends.Buffer, donate []bool, _ backends.DeviceNum) ([]backends.Buffer, error) {
 	inner := e.owner.Backend
-	c := e.owner.crew()
+	c := e.owner.idlePool()
 	c.begin(e.threads)
 	f := e.frame()
 	defer e.put(f)

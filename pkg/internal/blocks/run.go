@@ -210,7 +210,7 @@ func (p *program) put(f *frame) {
 }
 
 // run runs all tasks in a frame.
-func (p *program) run(f *frame, c *crew) error {
+func (p *program) run(f *frame, c *workerPool) error {
 	for i, t := range p.tasks {
 		switch {
 		case t.blocks != nil:
@@ -238,7 +238,7 @@ func (b *Backend) threadsOf(s *blocked) int {
 }
 
 // blocks runs a stretch on all threads, or on fewer if there is too little work for all.
-func (p *program) blocks(f *frame, b *blocked, ops [][]lanes.Op, c *crew) {
+func (p *program) blocks(f *frame, b *blocked, ops [][]lanes.Op, c *workerPool) {
 	each := b.separately
 	if b.pieces > 1 {
 		each = b.together

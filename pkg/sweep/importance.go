@@ -9,7 +9,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
 )
 
-// Matter says how much the result of a sweep depended on a setting.
+// Matter is the importance of a setting: how much the result of a sweep depended on it.
 type Matter struct {
 	Key   string
 	Share float64 // share of the variance between trainings that the setting explains, from 0 to 1

@@ -12,7 +12,6 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/disk"
-	"github.com/kelvin-ebm/kelvin/pkg/local"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
@@ -25,16 +24,16 @@ const (
 	lockFile = "lock" // locked while a sweep is running
 )
 
-// book records the settings of every training in the folder. A later sweep of the same experiment in the same folder reuses the trainings
+// trialIndex records the settings of every training in the folder. A later sweep of the same experiment in the same folder reuses the trainings
 // that exist, even if its settings are others.
-type book struct {
+type trialIndex struct {
 	Trials []*Trial `json:"trials"`
 }
 
 // Open sets the folder of the sweep. It numbers the trials, and reads their progress in earlier sweeps there. It writes nothing. Call it
 // once, before Run.
 func (p *Plan) Open(dir string) error {
-	b := &p.book
+	b := &p.index
 	p.dir = dir
 	path := filepath.Join(dir, bookFile)
 	text, err := os.ReadFile(path)
@@ -64,7 +63,7 @@ func (p *Plan) Open(dir string) error {
 
 // adopt gives trial i a number, or the number and the progress that it has in the folder.
 func (p *Plan) adopt(i int) {
-	b, t := &p.book, p.Trials[i]
+	b, t := &p.index, p.Trials[i]
 	if known := slices.IndexFunc(b.Trials, func(o *Trial) bool { return slices.Equal(o.Set, t.Set) }); known >= 0 {
 		old := b.Trials[known]
 		old.Config, old.Steps = t.Config, t.Steps
@@ -144,7 +143,7 @@ func (p *Plan) enter() (leave func() error, err error) {
 	}, nil
 }
 
-// write writes the book, and the first time also the experiment.
+// write writes the index, and the first time also the experiment.
 func (p *Plan) write() error {
 	dir := p.dir
 	if path := filepath.Join(dir, baseFile); !exists(path) {
@@ -156,15 +155,15 @@ func (p *Plan) write() error {
 		if err != nil {
 			return err
 		}
-		if err := local.WriteFile(path, text); err != nil {
+		if err := runs.WriteFile(path, text); err != nil {
 			return err
 		}
 	}
-	text, err := json.MarshalIndent(p.book, "", "  ")
+	text, err := json.MarshalIndent(p.index, "", "  ")
 	if err != nil {
 		return err
 	}
-	return local.WriteFile(filepath.Join(dir, bookFile), append(text, '\n'))
+	return runs.WriteFile(filepath.Join(dir, bookFile), append(text, '\n'))
 }
 
 func exists(path string) bool {
@@ -185,5 +184,5 @@ func (p *Plan) writeBest(t *Trial, why string) (string, error) {
 	}
 	path := filepath.Join(p.dir, bestFile)
 	note := fmt.Sprintf("# %s with %s: %s.\n", filepath.Base(p.File), strings.Join(t.Set, ", "), why)
-	return path, local.WriteFile(path, append([]byte(note), text...))
+	return path, runs.WriteFile(path, append([]byte(note), text...))
 }

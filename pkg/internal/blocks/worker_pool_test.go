@@ -7,8 +7,8 @@ import (
 )
 
 // Every part of every stretch is done once when it ends, also after the helpers have ended, and with more or fewer threads than before.
-func TestCrewSharesEveryStretch(t *testing.T) {
-	var c crew
+func TestWorkerPoolSharesEveryStretch(t *testing.T) {
+	var c workerPool
 	for i := range 3000 {
 		threads := 2 + i%4
 		parts, next := make([]int, 20), atomic.Int32{}
@@ -38,8 +38,8 @@ func TestCrewSharesEveryStretch(t *testing.T) {
 }
 
 // A helper waits longer only if the last calls came quickly: on a busy machine others need its processor.
-func TestCrewWaitsLongerForQuickCalls(t *testing.T) {
-	var c crew
+func TestWorkerPoolWaitsLongerForQuickCalls(t *testing.T) {
+	var c workerPool
 	call := func(quick bool) time.Duration {
 		c.ended = time.Time{}
 		if quick {
@@ -64,8 +64,8 @@ func TestCrewWaitsLongerForQuickCalls(t *testing.T) {
 }
 
 // A helper whose thread gets no processor does not hold up the others.
-func TestCrewDoesNotWaitForWhoHasNotBegun(t *testing.T) {
-	c := crew{helpers: []*helper{new(helper)}}
+func TestWorkerPoolDoesNotWaitForWhoHasNotBegun(t *testing.T) {
+	c := workerPool{helpers: []*helper{new(helper)}}
 	c.helpers[0].state.Store(waiting) // but nobody is there
 	for range 3 {
 		worked := false
@@ -86,7 +86,7 @@ func jointOf(steps int) (j *joint, runs *[2]atomic.Int64) {
 
 // All pieces of a step run once, after those of the step before, by any threads.
 func TestJointGoesStepByStep(t *testing.T) {
-	var c crew
+	var c workerPool
 	for range 200 {
 		j, _ := jointOf(30)
 		var finished atomic.Int64

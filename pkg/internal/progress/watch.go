@@ -1,4 +1,5 @@
-package evaluation
+// Package progress follows a training through its records: it says when a record is due, and warns of problems as soon as they are certain.
+package progress
 
 import (
 	"fmt"
@@ -7,8 +8,6 @@ import (
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/pkg/dashboard"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
-	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
@@ -27,7 +26,7 @@ type Watch struct {
 	said    map[string]bool
 	lasting []Trouble
 
-	cfg        *experiment.Config // nil if it is not known
+	advice     Advice
 	divergence divergence
 }
 
@@ -38,12 +37,16 @@ const (
 	sureSteps   = 100
 )
 
-// NewWatch returns a watch that continues after the given records.
-func NewWatch(before []runlog.Record) *Watch { return NewWatchOf(nil, before) }
+// Advice has the changes to an experiment that a warning recommends, as lists such as "a, b, or c".
+type Advice struct {
+	Frozen   string                    // for chains whose proposals are all rejected
+	Astray   string                    // for chains that have left the data
+	Diverged func(rate float64) string // for a loss that diverges at this learning rate
+}
 
-// NewWatchOf is [NewWatch] for a known experiment, to whose settings it fits its advice.
-func NewWatchOf(cfg *experiment.Config, before []runlog.Record) *Watch {
-	w := &Watch{said: map[string]bool{}, cfg: cfg}
+// NewWatch returns a watch that continues after the given records.
+func NewWatch(advice Advice, before []runlog.Record) *Watch {
+	w := &Watch{said: map[string]bool{}, advice: advice}
 	for i := range before {
 		w.See(&before[i])
 	}
@@ -91,9 +94,17 @@ func (w *Watch) Shown() []dashboard.Trouble { return ShownTroubles(w.lasting) }
 // ShownTroubles converts problems for the live page.
 func ShownTroubles(of []Trouble) (out []dashboard.Trouble) {
 	for _, t := range of {
-		out = append(out, dashboard.Trouble{Key: t.Key, Text: sentence(t.Text)})
+		out = append(out, dashboard.Trouble{Key: t.Key, Text: Sentence(t.Text)})
 	}
 	return out
+}
+
+// Sentence capitalises a message and ends it with a full stop; "" stays "".
+func Sentence(text string) string {
+	if text == "" {
+		return ""
+	}
+	return strings.ToUpper(text[:1]) + text[1:] + "."
 }
 
 // since is the step of the first record in the window.
@@ -171,7 +182,7 @@ func (w *Watch) frozen() (Trouble, bool) {
 	slices.Sort(rungs)
 	names := strings.Trim(strings.ReplaceAll(fmt.Sprint(rungs), " ", ", "), "[]")
 	return Trouble{"frozen_chains", fmt.Sprintf("the chains of rung %s have stood still since step %d: their proposals are refused, however short; use %s",
-		names, w.since(), unfreezing(w.cfg))}, true
+		names, w.since(), w.advice.Frozen)}, true
 }
 
 // astray detects chains in regions that the model considers far more likely than all data: holes in its energy where there are no data.
@@ -190,65 +201,5 @@ func (w *Watch) astray() (Trouble, bool) {
 		return Trouble{}, false
 	}
 	return Trouble{"chains_astray", fmt.Sprintf("the chains have left the data: since step %d their energies are at least %.0f nats below those of the rows; use %s",
-		w.since(), gap, confining(w.cfg))}, true
-}
-
-// Intervals returns the intervals, in steps, at which records are made. They affect the results of a run through the statistics for
-// adapting the ladder, so every leader of a training must use the same.
-func Intervals(cfg *experiment.Config) []int { return []int{cfg.Train.LogEvery, cfg.Evaluate.Every} }
-
-// Recorded reports whether there is a record for a step. The last step of a training always has one.
-func Recorded(cfg *experiment.Config, step, last int) bool {
-	return step == last || slices.ContainsFunc(Intervals(cfg), func(n int) bool { return n > 0 && step%n == 0 })
-}
-
-// Looks returns the intervals at which a [Loop] needs more than reports, for which all replicas must be at the same step.
-func Looks(cfg *experiment.Config, steps int) []int {
-	out := Intervals(cfg)
-	if cfg.Train.Frames > 0 {
-		out = append(out, FrameEvery(cfg, steps))
-	}
-	return out
-}
-
-// FrameEvery is the number of steps between two frames, if there are frames.
-func FrameEvery(cfg *experiment.Config, steps int) int {
-	n := cfg.Train.Frames
-	return (steps + n - 1) / n
-}
-
-// Due says which figures for held-out rows are measured at a step.
-type Due struct {
-	Likelihood bool // test_nll
-	Gap        bool // generalisation_gap
-}
-
-// Any reports whether any figure is due.
-func (d Due) Any() bool { return d.Likelihood || d.Gap }
-
-// looksAtGap is how often during a training the energies of training and test rows are compared.
-const looksAtGap = 20
-
-// DueAt returns what is due at a step with a record. It depends only on the step, so that an interrupted run has the same records.
-func DueAt(cfg *experiment.Config, step, last int) Due {
-	every := cfg.Evaluate.Every
-	return Due{
-		Likelihood: every > 0 && (step%every == 0 && step != last || step == last && cfg.Train.Patience > 0),
-		Gap:        step != last && step%max(1, last/looksAtGap) < cfg.Train.LogEvery,
-	}
-}
-
-// Settled reports whether a learner is at the step of its last report: replicas may be ahead for a while.
-func Settled(l engine.Learner) bool {
-	f, ok := l.(interface{ Settled() bool })
-	return !ok || f.Settled()
-}
-
-// ChainsOf returns the chains of a learner; nil if it has none.
-func ChainsOf(cfg *experiment.Config, l engine.Learner) engine.Chained {
-	c, ok := l.(engine.Chained)
-	if !ok || !cfg.Loss.Chains() {
-		return nil
-	}
-	return c
+		w.since(), gap, w.advice.Astray)}, true
 }

@@ -25,10 +25,10 @@ import (
 // two nodes use raft, each asks the other one, which may not have answered earlier.
 
 const (
-	lifeFile    = "life.json"       // about this node: since when it has its state, and its starts since then
-	witnessFile = "witnessed.json"  // what this node remembers about the other nodes
-	wentFile    = "went-back.json"  // written when this disk is found to be an older copy: at the next start, its state is moved away
-	asideFolder = "raft-went-back-" // name of the folder for this state, followed by the time
+	lifeFile       = "life.json"       // about this node: since when it has its state, and its starts since then
+	peerMemoryFile = "witnessed.json"  // what this node remembers about the other nodes
+	wentFile       = "went-back.json"  // written when this disk is found to be an older copy: at the next start, its state is moved away
+	asideFolder    = "raft-went-back-" // name of the folder for this state, followed by the time
 
 	mostStarts = 4096             // of its own starts that a node remembers
 	watchPeers = 2 * time.Second  // between two requests to the other nodes
@@ -48,32 +48,32 @@ type life struct {
 	Starts []string `json:"starts"` // the starts of its process since then, each a random text, the current one last
 }
 
-// witnessed is what one node remembers about another.
-type witnessed struct {
+// peerMemory is what one node remembers about another.
+type peerMemory struct {
 	Since   int64  `json:"since"`
 	Start   string `json:"start"`
 	Applied uint64 `json:"applied"` // last entry that it had applied
 }
 
-// witness stores the information with which nodes detect an older copy of a disk.
-type witness struct {
+// rollbackDetector stores the information with which nodes detect an older copy of a disk.
+type rollbackDetector struct {
 	dir  string
 	self life
 	keep time.Duration // time between two writes of how far the other nodes had applied the log
 
 	mu      sync.Mutex
-	others  map[string]witnessed
+	others  map[string]peerMemory
 	news    bool // others has changes that were not written yet
 	written time.Time
 	met     map[string]bool // peer ports whose nodes remember nothing that this disk has forgotten
 	back    error           // an [ErrWentBack] once another node remembered more than this disk contains
 }
 
-// openWitness reads both files and adds this start. A node without a state begins a new life.
+// openRollbackDetector reads both files and adds this start. A node without a state begins a new life.
 // That life is later than after, the one that another node remembers, whatever the clock shows.
-func openWitness(dir string, known bool, after int64, keep time.Duration) (*witness, error) {
-	w := &witness{dir: dir, keep: keep, others: map[string]witnessed{}, met: map[string]bool{}}
-	for name, into := range map[string]any{lifeFile: &w.self, witnessFile: &w.others} {
+func openRollbackDetector(dir string, known bool, after int64, keep time.Duration) (*rollbackDetector, error) {
+	w := &rollbackDetector{dir: dir, keep: keep, others: map[string]peerMemory{}, met: map[string]bool{}}
+	for name, into := range map[string]any{lifeFile: &w.self, peerMemoryFile: &w.others} {
 		if err := readJSON(filepath.Join(dir, name), into); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return nil, err
 		}
@@ -97,7 +97,7 @@ func readJSON(path string, into any) error {
 	return nil
 }
 
-func (w *witness) write(name string, v any) error {
+func (w *rollbackDetector) write(name string, v any) error {
 	data, err := json.Marshal(v)
 	if err != nil {
 		return err
@@ -106,12 +106,12 @@ func (w *witness) write(name string, v any) error {
 }
 
 // shown returns what this node sends to the others: its last start is enough.
-func (w *witness) shown() life {
+func (w *rollbackDetector) shown() life {
 	return life{w.self.Since, w.self.Starts[len(w.self.Starts)-1:]}
 }
 
 // of returns what this node remembers about another one.
-func (w *witness) of(name string) witnessed {
+func (w *rollbackDetector) of(name string) peerMemory {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return w.others[name]
@@ -119,13 +119,13 @@ func (w *witness) of(name string) witnessed {
 
 // see remembers the status of another node, which must have compared its disk with what is remembered here before it answered: otherwise
 // this could be forgotten too. A node that has just started has applied less than before, but its log still has it.
-func (w *witness) see(s *status) {
+func (w *rollbackDetector) see(s *status) {
 	if s.Life == nil || len(s.Life.Starts) == 0 || s.Empty { // an earlier version, or a node without a state
 		return
 	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	was, now := w.others[s.Name], witnessed{s.Life.Since, s.Life.Starts[len(s.Life.Starts)-1], s.Applied}
+	was, now := w.others[s.Name], peerMemory{s.Life.Since, s.Life.Starts[len(s.Life.Starts)-1], s.Applied}
 	if now.Since == was.Since {
 		now.Applied = max(now.Applied, was.Applied)
 	}
@@ -139,18 +139,18 @@ func (w *witness) see(s *status) {
 }
 
 // save writes the changes, but not too often.
-func (w *witness) save() error {
+func (w *rollbackDetector) save() error {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if !w.news || time.Since(w.written) < w.keep {
 		return nil
 	}
 	w.news, w.written = false, time.Now()
-	return w.write(witnessFile, w.others)
+	return w.write(peerMemoryFile, w.others)
 }
 
 // lost describes what another node remembers but this disk has forgotten; "" if there is nothing. last is the end of this node's log.
-func (w *witness) lost(seen witnessed, last uint64) string {
+func (w *rollbackDetector) lost(seen peerMemory, last uint64) string {
 	switch {
 	case seen.Since == 0 || seen.Since < w.self.Since: // the other node remembers nothing, or only the time before this node lost its state
 		return ""
@@ -208,9 +208,9 @@ func (n *Node) checked(ctx context.Context) error {
 	case <-ctx.Done():
 		return ctx.Err()
 	}
-	n.witness.mu.Lock()
-	defer n.witness.mu.Unlock()
-	return n.witness.back
+	n.rollback.mu.Lock()
+	defer n.rollback.mu.Unlock()
+	return n.rollback.back
 }
 
 // meet is called before every connection for raft. It lets the node at a peer port check whether its disk went back, and checks that of this
@@ -230,9 +230,9 @@ func (n *Node) answer(ctx context.Context, address string) error {
 	if err := n.checked(ctx); err != nil {
 		return err
 	}
-	n.witness.mu.Lock()
-	met := n.witness.met[address]
-	n.witness.mu.Unlock()
+	n.rollback.mu.Lock()
+	met := n.rollback.met[address]
+	n.rollback.mu.Unlock()
 	if met || address == n.address {
 		return nil
 	}
@@ -252,13 +252,13 @@ func (n *Node) compare(ctx context.Context, address string, back bool) (other st
 		return other, err
 	}
 	if other.Remembers != nil {
-		if lost := n.witness.lost(*other.Remembers, n.raft.LastIndex()); lost != "" {
+		if lost := n.rollback.lost(*other.Remembers, n.raft.LastIndex()); lost != "" {
 			return other, n.wentBack(other.Name, lost, other.Remembers.Since)
 		}
 	}
-	n.witness.mu.Lock()
-	n.witness.met[address] = true
-	n.witness.mu.Unlock()
+	n.rollback.mu.Lock()
+	n.rollback.met[address] = true
+	n.rollback.mu.Unlock()
 	return other, nil
 }
 
@@ -275,10 +275,10 @@ type putAside struct {
 
 // wentBack ends a node whose disk is an older copy. The node starts again empty, and has no vote until it has received the state from the others.
 func (n *Node) wentBack(who, lost string, since int64) error {
-	n.witness.mu.Lock()
-	defer n.witness.mu.Unlock()
-	if n.witness.back != nil { // several nodes remember more
-		return n.witness.back
+	n.rollback.mu.Lock()
+	defer n.rollback.mu.Unlock()
+	if n.rollback.back != nil { // several nodes remember more
+		return n.rollback.back
 	}
 	servers, err := n.servers()
 	if err != nil {
@@ -291,9 +291,9 @@ func (n *Node) wentBack(who, lost string, since int64) error {
 		}
 	}
 	err = fmt.Errorf("%w: %s remembers %s. Its state is put aside at the next start, and the others fill it again. "+
-		"Where all coordinators were put back to copies, remove %s from every data directory and rename %s* to raft", ErrWentBack, who, lost, witnessFile, asideFolder)
-	n.witness.back = err
-	n.fail(exitTemporary, errors.Join(err, n.witness.write(wentFile, note)))
+		"Where all coordinators were put back to copies, remove %s from every data directory and rename %s* to raft", ErrWentBack, who, lost, peerMemoryFile, asideFolder)
+	n.rollback.back = err
+	n.fail(exitTemporary, errors.Join(err, n.rollback.write(wentFile, note)))
 	n.stopRaft() // the process takes a while to end, and must not vote meanwhile
 	return err
 }
@@ -311,7 +311,7 @@ func putOldAside(dir string) (putAside, error) {
 		return note, err
 	}
 	note.Done = true
-	return note, (&witness{dir: dir}).write(wentFile, note)
+	return note, (&rollbackDetector{dir: dir}).write(wentFile, note)
 }
 
 // watch requests the status of the other nodes from time to time, so that each node remembers how much the others had. A node that has
@@ -337,13 +337,13 @@ func (n *Node) watch() {
 			}
 			wg.Go(func() {
 				if st, err := n.compare(ctx, string(s.Address), false); err == nil && st.Name == string(s.ID) {
-					n.witness.see(&st)
+					n.rollback.see(&st)
 				}
 			})
 		}
 		wg.Wait()
 		cancel()
-		if err := n.witness.save(); err != nil {
+		if err := n.rollback.save(); err != nil {
 			n.log.Warn("what the others had is not kept", "error", err)
 		}
 	}

@@ -1,4 +1,4 @@
-package evaluation
+package progress
 
 import (
 	"fmt"
@@ -57,7 +57,7 @@ func (w *Watch) diverged(rec *runlog.Record) (Trouble, bool) {
 	}
 	rate, _ := rec.Number("learning_rate")
 	return Trouble{"diverged", fmt.Sprintf("the training has diverged: its loss has been out of bounds since step %d, and is %.3g; start again with %s",
-		d.since, loss, stabilising(w.cfg, rate))}, d.records >= divergedRecords
+		d.since, loss, w.advice.Diverged(rate))}, d.records >= divergedRecords
 }
 
 // Hopeless returns a [*DivergedError] if the records so far show that the training cannot recover; else nil.

@@ -8,12 +8,12 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/internal/lanes"
 )
 
-// crew has the goroutines that share a stretch with its caller. Waking a sleeping thread takes up to 50 µs, as long as a small stretch takes.
+// workerPool has the goroutines that share a stretch with its caller. Waking a sleeping thread takes up to 50 µs, as long as a small stretch takes.
 // So a helper that has finished waits without sleeping for the next stretch, of this call or the next one, and ends after patience.
 //
 // Between two calls another backend may compute the loss, on one thread. The helper then waits for it too, if that has been quick in the
 // last calls: other programs would have delayed some of them, and need the processor.
-type crew struct {
+type workerPool struct {
 	work    func(thread int) bool // the current stretch
 	helpers []*helper
 	left    atomic.Int64 // helpers that have not finished it
@@ -49,7 +49,7 @@ const (
 )
 
 // begin gathers the helpers for a call.
-func (c *crew) begin(threads int) {
+func (c *workerPool) begin(threads int) {
 	if time.Since(c.ended) < longPatience {
 		c.quick++
 	} else {
@@ -64,10 +64,10 @@ func (c *crew) begin(threads int) {
 }
 
 // end says that a call has ended.
-func (c *crew) end() { c.ended = time.Now() }
+func (c *workerPool) end() { c.ended = time.Now() }
 
 // gather starts the helpers for a number of threads, if they are not there. Their threads wake up while the caller goes on.
-func (c *crew) gather(threads int) {
+func (c *workerPool) gather(threads int) {
 	for len(c.helpers) < threads-1 {
 		c.helpers = append(c.helpers, new(helper))
 	}
@@ -81,7 +81,7 @@ func (c *crew) gather(threads int) {
 // share calls work(thread) for thread 0 here, and for threads 1 to threads−1 by helpers, and waits for those that have begun. work returns true when
 // nothing is left to do, so that a helper whose thread has to wait for a processor is not needed any more. A helper for which work returns false lets
 // others use its processor for a while, and then works again.
-func (c *crew) share(threads int, work func(thread int) bool) {
+func (c *workerPool) share(threads int, work func(thread int) bool) {
 	c.work = work
 	c.left.Store(int64(threads - 1))
 	c.done.Add(threads - 1)
@@ -103,7 +103,7 @@ func (c *crew) share(threads int, work func(thread int) bool) {
 }
 
 // help works on one stretch after another.
-func (c *crew) help(h *helper, thread int) {
+func (c *workerPool) help(h *helper, thread int) {
 	for soon(func() bool { return h.state.Load() == called }, time.Duration(c.patience.Load())) || !h.state.CompareAndSwap(waiting, absent) {
 		if h.state.CompareAndSwap(called, working) {
 			if !c.work(thread) {
@@ -130,7 +130,7 @@ func (h *helper) sleep() {
 }
 
 // finished says that a helper is not needed any more for the current stretch.
-func (c *crew) finished() {
+func (c *workerPool) finished() {
 	c.left.Add(-1)
 	c.done.Done()
 }

@@ -16,8 +16,8 @@ const mostSmall = 4096
 // array, kind go almost nothing.
 func sendsTogether(b *backend.Backend) bool { return b.Kind() != backend.Go }
 
-// parcel replaces the small inputs by one array after the others, with their numbers one after another.
-func parcel(all []Input) ([]Input, error) {
+// packInputs replaces the small inputs by one array after the others, with their numbers one after another.
+func packInputs(all []Input) ([]Input, error) {
 	out, numbers := make([]Input, 0, len(all)+1), make([]float32, 0, 512)
 	for _, in := range all {
 		if !in.small {
@@ -35,7 +35,7 @@ func parcel(all []Input) ([]Input, error) {
 	return append(out, Brought("parcel", numbers, len(numbers))), nil
 }
 
-// unpacking returns the inputs and the graph of the program for inputs from [parcel].
+// unpacking returns the inputs and the graph of the program for inputs from [packInputs].
 func (p Program) unpacking() ([]backend.Input, func([]*Node) []*Node) {
 	var whole []Input
 	size := 0

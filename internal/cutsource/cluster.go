@@ -1,0 +1,182 @@
+package cutsource
+
+import (
+	"bytes"
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
+	"github.com/kelvin-ebm/kelvin/pkg/coordinator"
+	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
+	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
+	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
+)
+
+// Cluster is an experiment of the coordinators.
+type Cluster struct {
+	Client     *api.Client
+	Experiment string
+	// PlaceData makes the data of the experiment readable on this machine, for Config.
+	PlaceData func(context.Context, *experiment.Config) error
+}
+
+func (s Cluster) Name() string { return s.Experiment }
+func (s Cluster) HowToContinue() string {
+	return "`coordinator resume " + s.Experiment + "` continues from it"
+}
+
+func (s Cluster) Config(ctx context.Context) (*experiment.Config, error) {
+	exp, err := s.Client.Experiment(ctx, s.Experiment)
+	if err != nil {
+		return nil, err
+	}
+	cfg, err := s.Parse(exp)
+	if err != nil {
+		return nil, err
+	}
+	if err := s.PlaceData(ctx, cfg); err != nil {
+		return nil, err
+	}
+	return cfg, cfg.FetchModel(func(digest string) ([]byte, error) { return s.Blob(ctx, digest) })
+}
+
+// Parse returns the experiment as it was submitted, without its data and model files.
+func (s Cluster) Parse(exp api.Experiment) (*experiment.Config, error) {
+	return experiment.Parse(filepath.Join(exp.Dir, s.Experiment+".yaml"), []byte(exp.YAML), nil)
+}
+
+func (s Cluster) List(ctx context.Context) ([]api.Cut, error) {
+	list, err := s.Client.Cuts(ctx, s.Experiment)
+	return list.Items, err
+}
+
+func (s Cluster) Load(ctx context.Context, step int) (*checkpoint.Cut, error) {
+	cut, err := s.find(ctx, step)
+	if err != nil {
+		return nil, err
+	}
+	manifest, err := s.Blob(ctx, cut.Manifest)
+	if err != nil {
+		return nil, fmt.Errorf("checkpoint of step %d: %s: %w", cut.Step, checkpoint.Manifest, err)
+	}
+	return checkpoint.FromBlobs(manifest, func(_ string, sum [sha256.Size]byte) ([]byte, error) {
+		return s.Blob(ctx, hex.EncodeToString(sum[:]))
+	})
+}
+
+// Attachment returns an additional part of a cut at the coordinators, such as [coordinator.PlatformPart]; nil if there is no such part.
+func (s Cluster) Attachment(ctx context.Context, step int, name string) ([]byte, error) {
+	found, err := s.Attachments(ctx, step, name)
+	if err != nil || len(found) == 0 {
+		return nil, err
+	}
+	return found[0], nil
+}
+
+// Attachments returns all such parts whose names begin with a prefix, by their names.
+func (s Cluster) Attachments(ctx context.Context, step int, prefix string) (found [][]byte, err error) {
+	cut, err := s.find(ctx, step)
+	if err != nil {
+		return nil, err
+	}
+	for _, p := range cut.Parts { // the parts are sorted
+		if strings.HasPrefix(p.Name, prefix) {
+			data, err := s.Blob(ctx, p.Digest)
+			if err != nil {
+				return nil, err
+			}
+			found = append(found, data)
+		}
+	}
+	return found, nil
+}
+
+// find returns what the coordinators know about a cut, without reading it.
+func (s Cluster) find(ctx context.Context, step int) (api.Cut, error) {
+	cuts, err := s.List(ctx)
+	if err != nil {
+		return api.Cut{}, err
+	}
+	for _, c := range slices.Backward(cuts) {
+		if !c.Refused && (step == Last || int(c.Step) == step) {
+			return c, nil
+		}
+	}
+	message := fmt.Sprintf("experiment %s: no checkpoint of step %d", s.Experiment, step)
+	if step == Last {
+		message = fmt.Sprintf("experiment %s: no checkpoint yet", s.Experiment)
+	}
+	return api.Cut{}, &api.Error{Code: api.NotFound, Message: message, Next: "see `coordinator cut ls " + s.Experiment + "`"}
+}
+
+// DamageError is an error about a missing or damaged blob of a cut.
+type DamageError struct{ error }
+
+func (d DamageError) Unwrap() error { return d.error }
+
+// Blob reads a blob from the coordinators and verifies it.
+func (s Cluster) Blob(ctx context.Context, digest string) ([]byte, error) {
+	var b bytes.Buffer
+	_, err := s.Client.Blob(ctx, digest, &b)
+	if e, is := errors.AsType[*api.Error](err); is && e.Status != 0 && e.Code != api.NoLeader && e.Code != api.Unauthorized && e.Code != api.Forbidden {
+		err = DamageError{err}
+	}
+	return b.Bytes(), err
+}
+
+func (s Cluster) Version(ctx context.Context) (uint64, error) {
+	exp, err := s.Client.Experiment(ctx, s.Experiment)
+	return exp.Version, err
+}
+
+func (s Cluster) Replace(ctx context.Context, cut *checkpoint.Cut, version uint64) error {
+	put, err := s.Upload(ctx, cut)
+	if err != nil {
+		return err
+	}
+	_, err = s.Client.ReplaceCut(ctx, s.Experiment, uint64(cut.Step), put, version)
+	return err
+}
+
+// Upload checks the conservation laws of a cut, sends its blobs to the coordinators, and returns their names.
+func (s Cluster) Upload(ctx context.Context, cut *checkpoint.Cut) (put api.ReplaceCut, err error) {
+	conserved, err := runs.CheckCut(cut)
+	if err != nil {
+		return put, err
+	}
+	blobs, _, err := cut.Blobs()
+	if err != nil {
+		return put, err
+	}
+	put.Conservation = Conservation(conserved)
+	contents := map[string][]byte{}
+	for _, b := range blobs {
+		digest := hex.EncodeToString(b.SHA256[:])
+		contents[digest] = b.Data
+		if b.Name == checkpoint.Manifest {
+			put.Manifest = digest
+		} else {
+			put.Parts = append(put.Parts, api.Part{Name: b.Name, Digest: digest, Bytes: uint64(len(b.Data))})
+		}
+	}
+	if old, err := s.find(ctx, cut.Step); err == nil { // the cut that it replaces
+		for _, part := range old.Parts {
+			if coordinator.Attachment(part.Name) {
+				put.Parts = append(put.Parts, part)
+			}
+		}
+	}
+	return put, s.Client.PutBlobs(ctx, contents)
+}
+
+// Conservation converts the sums of a checkpoint for the API.
+func Conservation(c ledger.Conservation) api.Conservation {
+	return api.Conservation{Ladders: c.Ladders, Rungs: c.Rungs, Labels: c.Labels, Created: c.Created, Retired: c.Retired, Live: c.Live}
+}
