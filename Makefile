@@ -33,7 +33,7 @@ test: xla
 
 # The packages that call testutil.Chains.
 test-xla: xla
-	KELVIN_TEST_BACKENDS=xla:cpu $(TEST) $$(grep -rl --include='*_test.go' 'testutil\.Chains(' pkg | xargs -n1 dirname | sort -u | sed 's|^|./|')
+	KELVIN_TEST_BACKENDS=xla:cpu $(TEST) $$(grep -rl --include='*_test.go' 'testutil\.Chains(' pkg | xargs -n1 dirname | sort -u | sed 's|^|./|') ./internal/sampling
 
 # PyTorch and JAX are installed here anyway, so the tests of the Python package that need them run too.
 GUIDES = scripts/python-env.sh test/guides/requirements.txt

@@ -146,7 +146,7 @@ func inWords(cmd *cobra.Command, err error) error {
 }
 
 // addEvents gives a command the flag --events.
-func addEvents(cmd *cobra.Command) {
+func addEvents(cmd call) {
 	cmd.Flags().String("events", "", "`file` for the progress, as JSON lines for programs: phases, metrics, notes and the end; - is standard output")
 }
 
@@ -159,7 +159,7 @@ type listener struct {
 type listenerKey struct{}
 
 // heard returns the listener of a command, or one that ignores everything.
-func heard(cmd *cobra.Command) *listener {
+func heard(cmd call) *listener {
 	if l, ok := cmd.Context().Value(listenerKey{}).(*listener); ok {
 		return l
 	}

@@ -22,7 +22,7 @@ func addSetFlag(cmd *cobra.Command) *[]string {
 }
 
 // loadExperiment reads an experiment and prints its notes. Faults in the file or the overrides are usage errors.
-func loadExperiment(cmd *cobra.Command, path string, sets []string) (*experiment.Config, error) {
+func loadExperiment(cmd call, path string, sets []string) (*experiment.Config, error) {
 	c, err := experiment.Load(path, sets)
 	var faults *experiment.Error
 	if errors.As(err, &faults) {
@@ -35,7 +35,7 @@ func loadExperiment(cmd *cobra.Command, path string, sets []string) (*experiment
 }
 
 // sayNotes prints the notes of an experiment to standard error.
-func sayNotes(cmd *cobra.Command, c *experiment.Config) error {
+func sayNotes(cmd call, c *experiment.Config) error {
 	for _, note := range c.Notes() {
 		heard(cmd).feed.Note(runlog.Note{Code: "experiment", Text: note, Warning: true})
 		if err := printf(cmd.ErrOrStderr(), "note: %s\n", note); err != nil {

@@ -108,7 +108,7 @@ that the notes recommend.`,
 }
 
 // dataOf returns an experiment with the data section to show: from an experiment's file, or made for a data file.
-func dataOf(cmd *cobra.Command, path string, sets []string) (*experiment.Config, error) {
+func dataOf(cmd call, path string, sets []string) (*experiment.Config, error) {
 	sets = inDataSection(sets)
 	if isExperiment(path) {
 		return loadExperiment(cmd, path, sets)

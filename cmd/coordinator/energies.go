@@ -18,13 +18,19 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
 )
 
+// energiesRequest has the settings of the command energies, and of a session's call energy.
+type energiesRequest struct {
+	points, dir, name, file, out string
+	sets, readings               []string
+	dim                          int
+	scores, outliers             bool
+	backend                      backendFlags
+	judge                        energyJudge
+}
+
 func newEnergiesCommand() *cobra.Command {
-	var dir, name, file, out, output string
-	var sets, readings []string
-	var dim int
-	var scores, outliers bool
-	var b backendFlags
-	var judge energyJudge
+	var r energiesRequest
+	var output string
 	cmd := &cobra.Command{
 		Use:   "energies POINTS --run DIR | --energy NAME | --model FILE",
 		Short: "Evaluate an energy at given points",
@@ -52,57 +58,12 @@ with several arrays, x is used, or the one given by --read array=….`,
   coordinator energies points.npy --model energy.onnx --gradients`,
 		Args: exactlyOneFile,
 	}
-	f := cmd.Flags()
-	f.StringVar(&dir, "run", "", "the folder of a run")
-	f.StringVar(&name, "energy", "", "`name` of an analytic energy, see coordinator sample --help")
-	f.StringVar(&file, "model", "", modelUse)
-	f.StringArrayVar(&sets, "set", nil, "a parameter of the analytic energy, or what a file leaves open, `key=value`; may be given several times")
-	f.IntVar(&dim, "dim", 0, "coordinates of a point, with --energy and --model (default: as in the points)")
-	f.StringArrayVar(&readings, "read", nil, "how POINTS are read, a `key=value` of the data section; may be given several times")
-	f.BoolVar(&scores, "gradients", false, "write the scores too")
-	f.BoolVar(&outliers, "outliers", false, "write outlier scores too, for the default model of tables; --top and --labels imply it there")
-	f.StringVar(&out, "out", "energies.npz", "npz `file`, or a table if it ends in .csv")
-	judge.add(cmd)
+	r.bind(cmd)
 	addOutputFlag(cmd, &output, "table", "table", "json")
-	b.add(cmd)
-	b.addParams(cmd, "instead of the run's, with --run; those of the .mlir of JAX, with --model")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		if err := (&energyFlags{name: name, model: file}).oneOf(dir); err != nil {
-			return err
-		}
-		if err := checkOutput("--out", out, "npz", "csv"); err != nil {
-			return err
-		}
-		if err := judge.read(cmd, args[0], readings); err != nil {
-			return err
-		}
-		var got *local.Scores
-		var err error
-		switch {
-		case dir != "" && (len(sets) > 0 || dim != 0):
-			return usageErrorf("--set, --dim: work only with --energy and --model; a run has its own model")
-		case dir != "":
-			got, err = energiesOfRun(cmd, dir, args[0], readings, scores, outliers, judge.top > 0 || judge.labels != "", b)
-		case outliers:
-			return usageErrorf("--outliers: works only with --run, for the default model of tables; rank by the energy instead")
-		case file != "":
-			got, err = energiesOfFile(cmd, file, dim, sets, args[0], readings, scores, b)
-		case b.params != "":
-			return usageErrorf("--params: works only with --run and --model; an analytic energy has no weights")
-		default:
-			got, err = energiesOfKind(cmd, name, dim, sets, args[0], readings, scores, b)
-		}
+		r.points = args[0]
+		summary, err := r.evaluate(cmd)
 		if err != nil {
-			return err
-		}
-		if err := got.Write(out); err != nil {
-			return err
-		}
-		if err := sayUnfit(cmd.ErrOrStderr(), args[0], got); err != nil {
-			return err
-		}
-		summary := summarise(got, out)
-		if err := judge.judge(got, summary); err != nil {
 			return err
 		}
 		if output == "json" {
@@ -113,8 +74,68 @@ with several arrays, x is used, or the one given by --read array=….`,
 	return cmd
 }
 
+// bind gives every setting but the points its name and its default.
+func (r *energiesRequest) bind(cmd call) {
+	f := cmd.Flags()
+	f.StringVar(&r.dir, "run", "", "the folder of a run")
+	f.StringVar(&r.name, "energy", "", "`name` of an analytic energy, see coordinator sample --help")
+	f.StringVar(&r.file, "model", "", modelUse)
+	f.StringArrayVar(&r.sets, "set", nil, "a parameter of the analytic energy, or what a file leaves open, `key=value`; may be given several times")
+	f.IntVar(&r.dim, "dim", 0, "coordinates of a point, with --energy and --model (default: as in the points)")
+	f.StringArrayVar(&r.readings, "read", nil, "how POINTS are read, a `key=value` of the data section; may be given several times")
+	f.BoolVar(&r.scores, "gradients", false, "write the scores too")
+	f.BoolVar(&r.outliers, "outliers", false, "write outlier scores too, for the default model of tables; --top and --labels imply it there")
+	f.StringVar(&r.out, "out", "energies.npz", "npz `file`, or a table if it ends in .csv")
+	r.judge.add(cmd)
+	r.backend.add(cmd)
+	r.backend.addParams(cmd, "instead of the run's, with --run; those of the .mlir of JAX, with --model")
+}
+
+func (r *energiesRequest) setPoints(file string)        { r.points = file }
+func (r *energiesRequest) answer(cmd call) (any, error) { return r.evaluate(cmd) }
+
+// evaluate writes the energies of the points, and returns their summary.
+func (r *energiesRequest) evaluate(cmd call) (*energySummary, error) {
+	if err := (&energyFlags{name: r.name, model: r.file}).oneOf(r.dir); err != nil {
+		return nil, err
+	}
+	if err := checkOutput("--out", r.out, "npz", "csv"); err != nil {
+		return nil, err
+	}
+	if err := r.judge.read(cmd, r.points, r.readings); err != nil {
+		return nil, err
+	}
+	var got *local.Scores
+	var err error
+	switch {
+	case r.dir != "" && (len(r.sets) > 0 || r.dim != 0):
+		err = usageErrorf("--set, --dim: work only with --energy and --model; a run has its own model")
+	case r.dir != "":
+		got, err = energiesOfRun(cmd, r.dir, r.points, r.readings, r.scores, r.outliers, r.judge.top > 0 || r.judge.labels != "", r.backend)
+	case r.outliers:
+		err = usageErrorf("--outliers: works only with --run, for the default model of tables; rank by the energy instead")
+	case r.file != "":
+		got, err = energiesOfFile(cmd, r.file, r.dim, r.sets, r.points, r.readings, r.scores, r.backend)
+	case r.backend.params != "":
+		err = usageErrorf("--params: works only with --run and --model; an analytic energy has no weights")
+	default:
+		got, err = energiesOfKind(cmd, r.name, r.dim, r.sets, r.points, r.readings, r.scores, r.backend)
+	}
+	if err != nil {
+		return nil, err
+	}
+	if err := got.Write(r.out); err != nil {
+		return nil, err
+	}
+	if err := sayUnfit(cmd.ErrOrStderr(), r.points, got); err != nil {
+		return nil, err
+	}
+	summary := summarise(got, r.out)
+	return summary, r.judge.judge(got, summary)
+}
+
 // energiesOfRun evaluates a trained model. outliers asks for outlier scores, and ranked for them if the model has any.
-func energiesOfRun(cmd *cobra.Command, dir, path string, readings []string, scores, outliers, ranked bool, b backendFlags) (_ *local.Scores, err error) {
+func energiesOfRun(cmd call, dir, path string, readings []string, scores, outliers, ranked bool, b backendFlags) (_ *local.Scores, err error) {
 	b.withoutRows = true
 	run, err := openRun(cmd, dir, b)
 	if err != nil {
@@ -139,7 +160,7 @@ func energiesOfRun(cmd *cobra.Command, dir, path string, readings []string, scor
 	return got, err
 }
 
-func energiesOfKind(cmd *cobra.Command, name string, dim int, sets []string, path string, readings []string, scores bool, b backendFlags) (_ *local.Scores, err error) {
+func energiesOfKind(cmd call, name string, dim int, sets []string, path string, readings []string, scores bool, b backendFlags) (_ *local.Scores, err error) {
 	options, sampler, err := (&energyFlags{sets: sets}).overrides(cmd)
 	if err != nil {
 		return nil, err
@@ -172,7 +193,7 @@ func energiesOfKind(cmd *cobra.Command, name string, dim int, sets []string, pat
 }
 
 // energiesOfFile evaluates an energy from a file, unchanged.
-func energiesOfFile(cmd *cobra.Command, file string, dim int, sets []string, path string, readings []string, scores bool, b backendFlags) (_ *local.Scores, err error) {
+func energiesOfFile(cmd call, file string, dim int, sets []string, path string, readings []string, scores bool, b backendFlags) (_ *local.Scores, err error) {
 	points, err := readPoints(cmd, path, readings, nil, readPlain)
 	if err != nil {
 		return nil, err
@@ -211,7 +232,7 @@ func readPlain(data datasets.Config, dir string) (*datasets.Dataset, error) {
 
 // readPoints reads the rows of a file in their own units, and prints the notes. like is the data section of a run. A file of the same
 // format is read in the same way if possible, with the same columns, and otherwise with detected settings.
-func readPoints(cmd *cobra.Command, path string, readings []string, like *datasets.Config, read func(data datasets.Config, dir string) (*datasets.Dataset, error)) (*datasets.Dataset, error) {
+func readPoints(cmd call, path string, readings []string, like *datasets.Config, read func(data datasets.Config, dir string) (*datasets.Dataset, error)) (*datasets.Dataset, error) {
 	cfg, err := dataOf(cmd, path, readings)
 	if err != nil {
 		return nil, err
@@ -304,7 +325,7 @@ type energyJudge struct {
 	names []string
 }
 
-func (j *energyJudge) add(cmd *cobra.Command) {
+func (j *energyJudge) add(cmd call) {
 	f := cmd.Flags()
 	f.StringVar(&j.labels, "labels", "", "a `column` of POINTS with two values, the second of which marks the rows that should stand out: how well energies tell them apart")
 	f.IntVar(&j.top, "top", 0, "name this many rows with the highest energies or outlier scores, which fit the model least")
@@ -312,7 +333,7 @@ func (j *energyJudge) add(cmd *cobra.Command) {
 	j.to.add(cmd)
 }
 
-func (j *energyJudge) read(cmd *cobra.Command, path string, readings []string) error {
+func (j *energyJudge) read(cmd call, path string, readings []string) error {
 	if j.top < 0 {
 		return usageErrorf("--top: %d, want 0 or more rows", j.top)
 	}

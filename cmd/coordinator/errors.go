@@ -113,7 +113,7 @@ func wayOut(cmd *cobra.Command, e *api.Error) string {
 	return ""
 }
 
-func changed(cmd *cobra.Command, flag string) bool {
+func changed(cmd call, flag string) bool {
 	f := cmd.Flags().Lookup(flag)
 	return f != nil && f.Changed
 }

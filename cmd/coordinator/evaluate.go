@@ -101,7 +101,7 @@ func tellEvaluation(feed *runlog.Feed, ev *evaluation.Evaluation) {
 }
 
 // openRun opens a run, and prints notes about damaged cuts and the weights of --params.
-func openRun(cmd *cobra.Command, dir string, b backendFlags) (*runs.Run, error) {
+func openRun(cmd call, dir string, b backendFlags) (*runs.Run, error) {
 	if k := keptFor(cmd); k != nil {
 		return k.run, nil
 	}

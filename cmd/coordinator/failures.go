@@ -135,8 +135,8 @@ func checkErrorsFlag(cmd *cobra.Command) error {
 }
 
 // flagValue returns the value of a flag, "" if the command does not have it.
-func flagValue(cmd *cobra.Command, name string) string {
-	if f := cmd.Flag(name); f != nil {
+func flagValue(cmd call, name string) string {
+	if f := cmd.Flags().Lookup(name); f != nil {
 		return f.Value.String()
 	}
 	return ""
@@ -145,7 +145,7 @@ func flagValue(cmd *cobra.Command, name string) string {
 // readForms reads the flags for the form of errors from the arguments, because parsing stops at a mistake in an earlier argument.
 func readForms(cmd *cobra.Command, args []string) {
 	for _, name := range []string{"errors", "output"} {
-		f := cmd.Flag(name)
+		f := cmd.Flags().Lookup(name)
 		if f == nil || f.Changed {
 			continue
 		}

@@ -5,7 +5,6 @@ import (
 	"fmt"
 
 	"github.com/jedib0t/go-pretty/v6/table"
-	"github.com/spf13/cobra"
 
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
@@ -17,7 +16,7 @@ var errInvariance = errors.New("the scans change the distribution of a rung")
 
 // testInvariance tests the sampler and the ladder of the flags on distributions that are known
 // exactly.
-func testInvariance(cmd *cobra.Command, e *energyFlags, l *ladderFlags, seed uint64, flags backendFlags) (err error) {
+func testInvariance(cmd call, e *energyFlags, l *ladderFlags, seed uint64, flags backendFlags) (err error) {
 	params, overrides, err := e.overrides(cmd)
 	if err != nil {
 		return err

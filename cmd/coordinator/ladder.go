@@ -7,8 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/spf13/cobra"
-
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
@@ -28,7 +26,7 @@ type ladderFlags struct {
 
 var ladderFlagNames = []string{"tempering", "rungs", "chains", "path", "beta-min", "reference-std", "reference-mean", "reference"}
 
-func (l *ladderFlags) add(cmd *cobra.Command, rungs int, usage string) {
+func (l *ladderFlags) add(cmd call, rungs int, usage string) {
 	f := cmd.Flags()
 	f.StringArrayVar(&l.sets, "tempering", nil, "a key of the tempering section, `key=value`, such as schedule=seo or reference=variational, with --energy; may be given several times")
 	f.IntVar(&l.rungs, "rungs", rungs, usage)
@@ -39,7 +37,7 @@ func (l *ladderFlags) add(cmd *cobra.Command, rungs int, usage string) {
 }
 
 // along reports whether to sample a run along its earlier models, and refuses other paths.
-func (l *ladderFlags) along(cmd *cobra.Command) (bool, error) {
+func (l *ladderFlags) along(cmd call) (bool, error) {
 	if !cmd.Flags().Changed("path") {
 		return false, nil
 	}
@@ -51,7 +49,7 @@ func (l *ladderFlags) along(cmd *cobra.Command) (bool, error) {
 
 // config returns the tempering section of the flags. --tempering overrides flags for single keys. usual is the number of rungs if
 // --tempering does not set them; 0 uses the section's default.
-func (l *ladderFlags) config(cmd *cobra.Command, usual int) (tempering.Config, error) {
+func (l *ladderFlags) config(cmd call, usual int) (tempering.Config, error) {
 	if err := positive(map[string]int{"rungs": l.rungs, "chains": l.chains}); err != nil {
 		return tempering.Config{}, err
 	}
@@ -87,7 +85,7 @@ type stopFlags struct {
 
 var stopFlagNames = []string{"scans", "restarts", "time", "rhat"}
 
-func (s *stopFlags) add(cmd *cobra.Command, scans int, usage string) {
+func (s *stopFlags) add(cmd call, scans int, usage string) {
 	f := cmd.Flags()
 	f.IntVar(&s.scans, "scans", scans, usage)
 	f.Uint64Var(&s.until.Restarts, "restarts", 0, "end after this many restarts: walkers that came from the reference to the target, over all ladders")
@@ -97,7 +95,7 @@ func (s *stopFlags) add(cmd *cobra.Command, scans int, usage string) {
 }
 
 // check refuses rules that can never apply.
-func (s *stopFlags) check(cmd *cobra.Command) error {
+func (s *stopFlags) check(cmd call) error {
 	f := cmd.Flags()
 	switch {
 	case f.Changed("scans") && s.scans < 1:
@@ -115,7 +113,7 @@ func (s *stopFlags) check(cmd *cobra.Command) error {
 }
 
 // any returns the name of a stop flag that was given.
-func (s *stopFlags) any(cmd *cobra.Command) string {
+func (s *stopFlags) any(cmd call) string {
 	for _, name := range stopFlagNames {
 		if cmd.Flags().Changed(name) {
 			return name
@@ -126,7 +124,7 @@ func (s *stopFlags) any(cmd *cobra.Command) string {
 
 // forSamples returns the largest number of scans for drawing samples. Drawing stops when all samples are there, unless only other rules
 // were given.
-func (s *stopFlags) forSamples(cmd *cobra.Command, samples, gap, chains int) int {
+func (s *stopFlags) forSamples(cmd call, samples, gap, chains int) int {
 	needed := (samples + chains - 1) / chains * gap
 	switch {
 	case !cmd.Flags().Changed("samples") && cmd.Flags().Changed("scans"):

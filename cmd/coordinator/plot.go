@@ -138,7 +138,7 @@ type paperFlags struct {
 
 var paperFlagNames = []string{"width", "font-size", "title", "panel"}
 
-func (p *paperFlags) add(cmd *cobra.Command) {
+func (p *paperFlags) add(cmd call) {
 	f := cmd.Flags()
 	f.StringVar(&p.width, "width", "", "`length` of the figure on paper, such as 3.3in, 84mm or 240pt (default: as on a screen)")
 	f.Float64Var(&p.fontSize, "font-size", 9, "points of the names of axes")
@@ -152,7 +152,7 @@ var lengthUnits = []struct {
 	points float64
 }{{"in", 72}, {"mm", 72 / 25.4}, {"cm", 72 / 2.54}, {"pt", 1}}
 
-func (p *paperFlags) read(cmd *cobra.Command) (on plots.Paper, err error) {
+func (p *paperFlags) read(cmd call) (on plots.Paper, err error) {
 	if changed(cmd, "width") {
 		for _, unit := range lengthUnits {
 			if number, is := strings.CutSuffix(p.width, unit.name); is {
@@ -187,12 +187,12 @@ type figureFile struct {
 	on    plots.Paper
 }
 
-func (f *figureFile) add(cmd *cobra.Command) {
+func (f *figureFile) add(cmd call) {
 	cmd.Flags().StringVar(&f.path, "figure", "", "draw "+cmp.Or(f.what, "the samples")+" into this `file`, .png, .svg or .pdf")
 	f.paper.add(cmd)
 }
 
-func (f *figureFile) read(cmd *cobra.Command) (err error) {
+func (f *figureFile) read(cmd call) (err error) {
 	if f.path == "" {
 		for _, name := range paperFlagNames {
 			if changed(cmd, name) {

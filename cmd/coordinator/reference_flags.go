@@ -8,8 +8,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/spf13/cobra"
-
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/local"
@@ -19,7 +17,7 @@ import (
 // referenceFlags are the flags for the Gaussian reference of a ladder and the first states, if there is no experiment.
 type referenceFlags struct{ mean, std, file string }
 
-func (r *referenceFlags) add(cmd *cobra.Command) {
+func (r *referenceFlags) add(cmd call) {
 	f := cmd.Flags()
 	f.StringVar(&r.std, "reference-std", strconv.Itoa(sampling.ReferenceStd), "standard deviation of the Gaussian reference, and of the first states: a number, or one a coordinate, as 1,2.5; not with --run")
 	f.StringVar(&r.mean, "reference-mean", "0", "mean of the Gaussian reference, and of the first states: a number, or one a coordinate, such as 0,-3; not with --run")
@@ -27,7 +25,7 @@ func (r *referenceFlags) add(cmd *cobra.Command) {
 }
 
 // apply adds the flags to the options. Without any of them, the reference for an energy from a file is found automatically.
-func (r *referenceFlags) apply(cmd *cobra.Command, e *energyOf, o *local.SampleOptions) error {
+func (r *referenceFlags) apply(cmd call, e *energyOf, o *local.SampleOptions) error {
 	given := func(name string) bool { return cmd.Flags().Changed(name) }
 	if _, discrete := e.energy.(models.Discrete); discrete {
 		for _, name := range []string{"reference-mean", "reference-std", "reference"} {

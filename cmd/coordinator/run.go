@@ -26,11 +26,11 @@ type backendFlags struct {
 }
 
 // addParams adds the flag that names a file of weights.
-func (f *backendFlags) addParams(cmd *cobra.Command, use string) {
+func (f *backendFlags) addParams(cmd call, use string) {
 	cmd.Flags().StringVar(&f.params, "params", "", "safetensors `file` of weights by name, also one of TorchEBM's: "+use)
 }
 
-func (f *backendFlags) add(cmd *cobra.Command) {
+func (f *backendFlags) add(cmd call) {
 	cmd.Flags().StringVar(&f.kind, "backend", "", "auto, xla:cuda, xla:cpu or go, instead of the experiment's")
 	cmd.Flags().BoolVar(&f.noInstall, "no-install", false, "never download the XLA plugin (also KELVIN_NO_INSTALL=1)")
 }
@@ -52,14 +52,14 @@ func (f *backendFlags) options(progress io.Writer) backend.Options {
 }
 
 // until returns the options of a command's backend. Compiling ends with the command.
-func (f *backendFlags) until(cmd *cobra.Command) backend.Options {
+func (f *backendFlags) until(cmd call) backend.Options {
 	o := f.options(cmd.ErrOrStderr())
 	o.Interrupt = cmd.Context().Done()
 	return o
 }
 
 // open opens the backend for a command without an experiment.
-func (f *backendFlags) open(cmd *cobra.Command) (*backend.Backend, error) {
+func (f *backendFlags) open(cmd call) (*backend.Backend, error) {
 	if k := keptFor(cmd); k != nil {
 		return k.device, nil
 	}
@@ -72,7 +72,7 @@ func (f *backendFlags) open(cmd *cobra.Command) (*backend.Backend, error) {
 }
 
 // free closes the backend of a command, unless a session keeps it.
-func free(cmd *cobra.Command, b *backend.Backend) error {
+func free(cmd call, b *backend.Backend) error {
 	if keptFor(cmd) != nil {
 		return nil
 	}

@@ -30,7 +30,7 @@ func addLengthFlags(cmd *cobra.Command) {
 
 // withOverrides returns a run with the settings of --set and of the flags that are keys. The run that was opened stays as it is, since a
 // session uses it again.
-func withOverrides(cmd *cobra.Command, run *runs.Run, keys []keyFlag) (*runs.Run, error) {
+func withOverrides(cmd call, run *runs.Run, keys []keyFlag) (*runs.Run, error) {
 	var sets []string
 	for _, k := range keys {
 		if cmd.Flags().Changed(k.flag) {

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"path/filepath"
 	"slices"
@@ -14,17 +15,23 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
+// sampleRequest has the settings of the command sample, and of a session's call with that name.
+type sampleRequest struct {
+	dir, out, temperingOut, output, betas string
+	label                                 int
+	guidance                              float64
+	invariance, raw, quick                bool
+	options                               local.SampleOptions
+	energy                                energyFlags
+	ladder                                ladderFlags
+	stop                                  stopFlags
+	backend                               backendFlags
+	detail                                detailFlags
+	figure                                figureFile
+}
+
 func newSampleCommand() *cobra.Command {
-	var dir, out, temperingOut, output, betas string
-	var label int
-	var guidance float64
-	var invariance, raw, quick bool
-	var energy energyFlags
-	var ladder ladderFlags
-	var stop stopFlags
-	var b backendFlags
-	var detail detailFlags
-	s := local.SampleOptions{Samples: 1000, Burn: 200, Gap: sampling.Gap}
+	var r sampleRequest
 	cmd := &cobra.Command{
 		Use:   "sample --run DIR | --energy NAME | --model FILE",
 		Short: "Draw from a trained energy, an analytic one, or one of your own",
@@ -82,158 +89,198 @@ Metropolis test and with large steps: try --sampler langevin --step-size 0.05.`,
   coordinator sample --invariance-test --sampler hmc --step-size 0.1`,
 		Args: noArgs,
 	}
+	r.bind(cmd)
+	addOutputFlag(cmd, &r.output, "table", "table", "json")
+	addEvents(cmd)
+	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
+		if r.invariance {
+			own := "the invariance test has its own distribution, states and scans: leave this flag out"
+			if err := refuseFlags(cmd, own, "run", "energy", "dim", "diagnostics", "scans", "restarts", "time", "rhat", "check-serial", "figure", "samples", "out", "tempering-out",
+				"burn", "gap", "tune", "thin", "trajectory", "label", "guidance", "params", "reference-std", "reference-mean", "reference", "model", "beta", "output", "raw", "quick"); err != nil {
+				return err
+			}
+			return testInvariance(cmd, &r.energy, &r.ladder, r.options.Seed, r.backend)
+		}
+		_, err := r.draw(cmd)
+		return err
+	}
+	return cmd
+}
+
+// bind gives every setting its name and its default.
+func (r *sampleRequest) bind(cmd call) {
+	r.options = local.SampleOptions{Samples: 1000, Burn: 200, Gap: sampling.Gap}
+	s := &r.options
 	f := cmd.Flags()
-	f.StringVar(&dir, "run", "", "the folder of a run")
-	energy.add(cmd)
-	f.StringVar(&energy.diagnostics, "diagnostics", "", "npz file for mean, variance, energy and acceptance_rate of every kept step, with --energy and one rung")
-	ladder.add(cmd, 1, "rungs of the ladder, with --energy; 1 is no tempering (6 where --tempering says no other)")
-	stop.add(cmd, 0, "end after this many scans that count (default: as many as the samples need)")
+	f.StringVar(&r.dir, "run", "", "the folder of a run")
+	r.energy.add(cmd)
+	f.StringVar(&r.energy.diagnostics, "diagnostics", "", "npz file for mean, variance, energy and acceptance_rate of every kept step, with --energy and one rung")
+	r.ladder.add(cmd, 1, "rungs of the ladder, with --energy; 1 is no tempering (6 where --tempering says no other)")
+	r.stop.add(cmd, 0, "end after this many scans that count (default: as many as the samples need)")
 	f.IntVar(&s.Samples, "samples", s.Samples, "states to draw")
-	f.StringVar(&out, "out", "", "`file` of the samples: .npz, .csv for a table, .parquet for the table of a run, or .fasta for a run of aligned sequences (default samples.npz; in the run's folder with --run)")
-	f.StringVar(&temperingOut, "tempering-out", "", "`folder` for "+local.TemperingFile+", which the plot command draws; with a ladder")
+	f.StringVar(&r.out, "out", "", "`file` of the samples: .npz, .csv for a table, .parquet for the table of a run, or .fasta for a run of aligned sequences (default samples.npz; in the run's folder with --run)")
+	f.StringVar(&r.temperingOut, "tempering-out", "", "`folder` for "+local.TemperingFile+", which the plot command draws; with a ladder")
 	f.IntVar(&s.Burn, "burn", s.Burn, "scans before the first state counts, in which a ladder adapts")
 	f.IntVar(&s.Gap, "gap", s.Gap, "scans between two states of a chain; with --model more if few samples are drawn, so that 2500 scans are measured")
 	f.BoolVar(&s.Tune, "tune", false, "change the number of rungs too while the ladder adapts, with --energy")
 	f.Uint64Var(&s.Seed, "seed", sampling.Seed, "seed; with --run the experiment's unless it is given")
 	f.IntVar(&s.Thin, "thin", 0, "chain steps between two states of a chain, instead of --gap, with --energy and one rung")
 	f.BoolVar(&s.Trajectory, "trajectory", false, "also write the chains one after another: trajectory [chains, draws, dim] and trajectory_energy [chains, draws], as ArviZ takes them")
-	f.IntVar(&label, "label", 0, "label of every sample of a conditional field, with --run (default: every label in turn)")
-	f.Float64Var(&guidance, "guidance", 1, "scale of classifier-free guidance, with --run (default: the experiment's)")
-	f.BoolVar(&raw, "raw", false, "keep the noise of the target rung in the samples, with --run on the path noise")
-	f.BoolVar(&quick, "quick", false, "approximate samples by a descent of the noise levels, with --run on the path noise")
-	f.BoolVar(&invariance, "invariance-test", false, "test that sampler and ladder keep every rung's distribution, and draw nothing")
-	f.StringVar(&betas, "beta", "1", "inverse temperatures to sample at, such as 0.7,1,1.3; with --energy and --model")
-	detail.addVerbose(cmd)
-	var drawnFile figureFile
-	drawnFile.add(cmd)
-	addOutputFlag(cmd, &output, "table", "table", "json")
-	b.add(cmd)
-	b.addParams(cmd, "instead of the run's, with --run; those of the .mlir of JAX, with --model")
-	addEvents(cmd)
-	refuse := func(why string, names ...string) error {
-		for _, name := range names {
-			if f.Changed(name) {
-				return usageErrorf("--%s: %s", name, why)
-			}
-		}
-		return nil
-	}
-	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
-		if invariance {
-			own := "the invariance test has its own distribution, states and scans: leave this flag out"
-			if err := refuse(own, "run", "energy", "dim", "diagnostics", "scans", "restarts", "time", "rhat", "check-serial", "figure", "samples", "out", "tempering-out",
-				"burn", "gap", "tune", "thin", "trajectory", "label", "guidance", "params", "reference-std", "reference-mean", "reference", "model", "beta", "output", "raw", "quick"); err != nil {
-				return err
-			}
-			return testInvariance(cmd, &energy, &ladder, s.Seed, b)
-		}
-		show, err := detail.show(cmd.ErrOrStderr())
-		if err != nil {
-			return err
-		}
-		if err := drawnFile.read(cmd); err != nil {
-			return err
-		}
-		if err := energy.oneOf(dir); err != nil {
-			return err
-		}
-		if err := checkSampleFiles(out, energy.diagnostics, temperingOut, dir != "", s.Trajectory); err != nil {
-			return err
-		}
-		if err := positive(map[string]int{"samples": s.Samples, "gap": s.Gap}); err != nil {
-			return err
-		}
-		if s.Burn < 0 {
-			return usageErrorf("--burn: %d, want 0 or more", s.Burn)
-		}
-		if err := stop.check(cmd); err != nil {
-			return err
-		}
-		if dir != "" {
-			along, err := ladder.along(cmd)
-			if err != nil {
-				return err
-			}
-			own := slices.DeleteFunc(slices.Clone(ladderFlagNames), func(name string) bool { return name == "path" || name == "chains" })
-			if err := refuse("works only with --energy and --model; a run has its own model and ladder, see its experiment.yaml",
-				append([]string{"thin", "diagnostics", "beta", "output", "dim"}, own...)...); err != nil {
-				return err
-			}
-			if err := refuse("works only with --energy; `coordinator tempering` tunes and checks the ladder of a run", "tune", "check-serial"); err != nil {
-				return err
-			}
-			if out == "" {
-				out = filepath.Join(dir, "samples.npz")
-			}
-			o := local.DrawOptions{Samples: s.Samples, Burn: s.Burn, Gap: s.Gap, Trajectory: s.Trajectory, Raw: raw, Quick: quick}
-			if f.Changed("seed") {
-				o.Seed = s.Seed
-			}
-			if f.Changed("label") {
-				o.Label = &label
-			}
-			if f.Changed("guidance") {
-				o.Guidance = &guidance
-			}
-			return sampleRun(cmd, dir, out, temperingOut, o, along, &stop, show, drawnFile, b)
-		}
-		if err := refuse("works only with --run; an energy has no labels", "label", "guidance"); err != nil {
-			return err
-		}
-		if err := refuse("works only with --run, on the path noise", "raw", "quick"); err != nil {
-			return err
-		}
-		if out == "" {
-			out = "samples.npz"
-		}
-		usual := 0
-		if energy.model != "" { // nothing is known about it, so use everything that helps to find its modes
-			usual = sampling.Rungs
-			if !f.Changed("rungs") {
-				ladder.rungs, s.Tune = usual, !f.Changed("tune") || s.Tune
-			}
-			if !f.Changed("burn") {
-				s.Burn = sampling.Burn
-			}
-		}
-		if energy.name != "" {
-			if err := energy.suit(cmd, &ladder); err != nil {
-				return err
-			}
-		}
-		if s.Tempering, err = ladder.config(cmd, usual); err != nil {
-			return err
-		}
-		if chains := s.Tempering.Chains; energy.model != "" && !f.Changed("gap") && s.Tempering.Rungs > 1 {
-			s.Gap = sampling.GapFor(s.Samples, chains)
-		}
-		if s.Tempering.Rungs > 1 {
-			s.Scans = stop.forSamples(cmd, s.Samples, s.Gap, s.Tempering.Chains)
-		} else if err := refuse("needs a ladder, give --rungs of at least 2", append(stopFlagNames, "tempering-out", "tune", "check-serial")...); err != nil {
-			return err
-		}
-		if energy.model != "" && s.Tempering.Rungs > 1 && stop.any(cmd) == "" {
-			s.Beyond = sampling.Beyond * s.Scans
-		}
-		s.Stop, s.CheckSerial = stop.until, stop.checkSerial
-		return energy.sample(cmd, sampleFiles{out: out, temperingOut: temperingOut, json: output == "json", betas: betas, reference: &ladder.reference, show: show, figure: drawnFile}, s, &stop, b)
-	}
-	return cmd
+	f.IntVar(&r.label, "label", 0, "label of every sample of a conditional field, with --run (default: every label in turn)")
+	f.Float64Var(&r.guidance, "guidance", 1, "scale of classifier-free guidance, with --run (default: the experiment's)")
+	f.BoolVar(&r.raw, "raw", false, "keep the noise of the target rung in the samples, with --run on the path noise")
+	f.BoolVar(&r.quick, "quick", false, "approximate samples by a descent of the noise levels, with --run on the path noise")
+	f.BoolVar(&r.invariance, "invariance-test", false, "test that sampler and ladder keep every rung's distribution, and draw nothing")
+	f.StringVar(&r.betas, "beta", "1", "inverse temperatures to sample at, such as 0.7,1,1.3; with --energy and --model")
+	r.detail.addVerbose(cmd)
+	r.figure.add(cmd)
+	r.backend.add(cmd)
+	r.backend.addParams(cmd, "instead of the run's, with --run; those of the .mlir of JAX, with --model")
 }
 
-func sampleRun(cmd *cobra.Command, dir, out, temperingOut string, o local.DrawOptions, along bool, stop *stopFlags, show runlog.ProgressOptions, to figureFile, b backendFlags) (err error) {
+// answer is the result for a session: the event that the command would send.
+func (r *sampleRequest) answer(cmd call) (any, error) {
+	drawn, err := r.draw(cmd)
+	return struct {
+		Event string `json:"event"`
+		drawnStates
+	}{"samples", drawn}, err
+}
+
+// refuseFlags returns a usage error if one of the flags was given.
+func refuseFlags(cmd call, why string, names ...string) error {
+	for _, name := range names {
+		if cmd.Flags().Changed(name) {
+			return usageErrorf("--%s: %s", name, why)
+		}
+	}
+	return nil
+}
+
+// draw writes the samples and prints what is known about them. With several temperatures, the result is that of the last.
+func (r *sampleRequest) draw(cmd call) (drawnStates, error) {
+	show, err := r.detail.show(cmd.ErrOrStderr())
+	if err == nil {
+		err = r.check(cmd)
+	}
+	switch {
+	case err != nil:
+		return drawnStates{}, err
+	case r.dir != "":
+		o, along, err := r.ofRun(cmd)
+		if err != nil {
+			return drawnStates{}, err
+		}
+		return sampleRun(cmd, r.dir, cmp.Or(r.out, filepath.Join(r.dir, "samples.npz")), r.temperingOut, o, along, &r.stop, show, r.figure, r.backend)
+	}
+	s, err := r.ofEnergy(cmd)
+	if err != nil {
+		return drawnStates{}, err
+	}
+	to := sampleFiles{out: cmp.Or(r.out, "samples.npz"), temperingOut: r.temperingOut, json: r.output == "json", betas: r.betas, reference: &r.ladder.reference, show: show, figure: r.figure}
+	return r.energy.sample(cmd, to, s, &r.stop, r.backend)
+}
+
+// check refuses settings that are wrong for every kind of model.
+func (r *sampleRequest) check(cmd call) error {
+	s := r.options
+	if err := r.figure.read(cmd); err != nil {
+		return err
+	}
+	if err := r.energy.oneOf(r.dir); err != nil {
+		return err
+	}
+	if err := checkSampleFiles(r.out, r.energy.diagnostics, r.temperingOut, r.dir != "", s.Trajectory); err != nil {
+		return err
+	}
+	if err := positive(map[string]int{"samples": s.Samples, "gap": s.Gap}); err != nil {
+		return err
+	}
+	if s.Burn < 0 {
+		return usageErrorf("--burn: %d, want 0 or more", s.Burn)
+	}
+	return r.stop.check(cmd)
+}
+
+// ofRun returns the options for a trained model, and whether to sample along its earlier models.
+func (r *sampleRequest) ofRun(cmd call) (o local.DrawOptions, along bool, err error) {
+	if along, err = r.ladder.along(cmd); err != nil {
+		return o, false, err
+	}
+	own := slices.DeleteFunc(slices.Clone(ladderFlagNames), func(name string) bool { return name == "path" || name == "chains" })
+	if err := refuseFlags(cmd, "works only with --energy and --model; a run has its own model and ladder, see its experiment.yaml",
+		append([]string{"thin", "diagnostics", "beta", "output", "dim"}, own...)...); err != nil {
+		return o, false, err
+	}
+	if err := refuseFlags(cmd, "works only with --energy; `coordinator tempering` tunes and checks the ladder of a run", "tune", "check-serial"); err != nil {
+		return o, false, err
+	}
+	s, f := r.options, cmd.Flags()
+	o = local.DrawOptions{Samples: s.Samples, Burn: s.Burn, Gap: s.Gap, Trajectory: s.Trajectory, Raw: r.raw, Quick: r.quick}
+	if f.Changed("seed") {
+		o.Seed = s.Seed
+	}
+	if f.Changed("label") {
+		o.Label = &r.label
+	}
+	if f.Changed("guidance") {
+		o.Guidance = &r.guidance
+	}
+	return o, along, nil
+}
+
+// ofEnergy returns the options for an analytic energy or one from a file, apart from its sampler and its reference.
+func (r *sampleRequest) ofEnergy(cmd call) (s local.SampleOptions, err error) {
+	s = r.options
+	f, unknown := cmd.Flags(), r.energy.model != ""
+	if err := refuseFlags(cmd, "works only with --run; an energy has no labels", "label", "guidance"); err != nil {
+		return s, err
+	}
+	if err := refuseFlags(cmd, "works only with --run, on the path noise", "raw", "quick"); err != nil {
+		return s, err
+	}
+	usual := 0
+	if unknown { // use everything that helps to find its modes
+		usual = sampling.Rungs
+		if !f.Changed("rungs") {
+			r.ladder.rungs, s.Tune = usual, !f.Changed("tune") || s.Tune
+		}
+		if !f.Changed("burn") {
+			s.Burn = sampling.Burn
+		}
+	} else if err := r.energy.suit(cmd, &r.ladder); err != nil {
+		return s, err
+	}
+	if s.Tempering, err = r.ladder.config(cmd, usual); err != nil {
+		return s, err
+	}
+	s.Stop, s.CheckSerial = r.stop.until, r.stop.checkSerial
+	if s.Tempering.Rungs < 2 {
+		return s, refuseFlags(cmd, "needs a ladder, give --rungs of at least 2", append(stopFlagNames, "tempering-out", "tune", "check-serial")...)
+	}
+	if unknown && !f.Changed("gap") {
+		s.Gap = sampling.GapFor(s.Samples, s.Tempering.Chains)
+	}
+	s.Scans = r.stop.forSamples(cmd, s.Samples, s.Gap, s.Tempering.Chains)
+	if unknown && r.stop.any(cmd) == "" {
+		s.Beyond = sampling.Beyond * s.Scans
+	}
+	return s, nil
+}
+
+func sampleRun(cmd call, dir, out, temperingOut string, o local.DrawOptions, along bool, stop *stopFlags, show runlog.ProgressOptions, to figureFile, b backendFlags) (drawn drawnStates, err error) {
 	b.withoutRows = to.path == "" // a figure compares the samples with held-out rows
 	opened, err := openRun(cmd, dir, b)
 	if err != nil {
-		return err
+		return drawn, err
 	}
 	defer func() { err = errors.Join(err, opened.Close()) }()
 	run, err := withOverrides(cmd, opened, samplingKeys)
 	if err != nil {
-		return err
+		return drawn, err
 	}
 	if err := checkSamplesOf(run, out); err != nil {
-		return err
+		return drawn, err
 	}
 	cfg := run.Parts.Config
 	burn, separate := run.Parts.ChainScans(run.Trainer.Step())
@@ -241,15 +288,15 @@ func sampleRun(cmd *cobra.Command, dir, out, temperingOut string, o local.DrawOp
 		o.Burn = burn
 	}
 	if separate && cmd.Flags().Changed("gap") {
-		return usageErrorf("--gap: %s is a short-run model, whose samples each have their own chain of --burn scans: leave it out", dir)
+		return drawn, usageErrorf("--gap: %s is a short-run model, whose samples each have their own chain of --burn scans: leave it out", dir)
 	}
 	for _, name := range []string{"burn", "gap"} {
 		if cmd.Flags().Changed(name) && cfg.Sampler.IsFlow() {
-			return usageErrorf("--%s: works only with chains, and %s is sampled by a flow", name, dir)
+			return drawn, usageErrorf("--%s: works only with chains, and %s is sampled by a flow", name, dir)
 		}
 	}
 	if err := suitNoise(cmd, run.Parts, dir, &o); err != nil {
-		return err
+		return drawn, err
 	}
 	feed := heard(cmd).feed
 	feed.Phase(runlog.PhaseSample, 0, 0)
@@ -259,7 +306,7 @@ func sampleRun(cmd *cobra.Command, dir, out, temperingOut string, o local.DrawOp
 	} else {
 		for _, name := range append(stopFlagNames, "tempering-out") {
 			if cmd.Flags().Changed(name) {
-				return usageErrorf("--%s: needs a ladder, and %s has none", name, dir)
+				return drawn, usageErrorf("--%s: needs a ladder, and %s has none", name, dir)
 			}
 		}
 	}
@@ -270,19 +317,19 @@ func sampleRun(cmd *cobra.Command, dir, out, temperingOut string, o local.DrawOp
 	x, err := draw(cmd.Context(), o)
 	rounds.done()
 	if err = errors.Join(err, rounds.err); err != nil {
-		return err
+		return drawn, err
 	}
 	n := len(x.X) / run.Parts.Data.Dim
 	if n > 0 {
 		if err := run.WriteSamples(out, x); err != nil {
-			return err
+			return drawn, err
 		}
 	} else {
 		out = "nowhere"
 	}
 	if n > 0 {
 		if err := to.save(func() (*plots.Figure, error) { return run.Parts.SamplesFigure(x, run.Trainer.Step()) }); err != nil {
-			return err
+			return drawn, err
 		}
 	}
 	var lines []string
@@ -290,12 +337,13 @@ func sampleRun(cmd *cobra.Command, dir, out, temperingOut string, o local.DrawOp
 	if o.Quick {
 		lines, verdict = []string{wrapped("", approximate)}, approximate
 	}
-	feed.Tell("samples", drawnObject(n, out, x.Tempering, x.Round, verdict))
+	drawn = drawnObject(n, out, x.Tempering, x.Round, verdict)
+	feed.Tell("samples", drawn)
 	if t := x.Tempering; t != nil {
 		lines = append(append(swapLines(t, stop), logZLines(t, nil)...), verdictLines(t.Final())...)
 		if temperingOut != "" {
 			if err := t.Write(temperingOut); err != nil {
-				return err
+				return drawn, err
 			}
 			lines = append(lines, filepath.Join(temperingOut, local.TemperingFile))
 		}
@@ -306,7 +354,7 @@ func sampleRun(cmd *cobra.Command, dir, out, temperingOut string, o local.DrawOp
 		lines[i] += "\n"
 	}
 	if err := printf(cmd.OutOrStdout(), "%s%d samples of %s → %s\n", strings.Join(lines, ""), n, cfg.Name, out); err != nil {
-		return err
+		return drawn, err
 	}
-	return interrupted(x.Tempering)
+	return drawn, interrupted(x.Tempering)
 }

@@ -8,8 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/spf13/cobra"
-
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -33,7 +31,7 @@ type energyFlags struct {
 
 var energyFlagNames = []string{"dim", "set", "sampler", "steps", "step-size", "noise-scale"}
 
-func (e *energyFlags) add(cmd *cobra.Command) {
+func (e *energyFlags) add(cmd call) {
 	f := cmd.Flags()
 	f.StringVar(&e.name, "energy", "", "name of an analytic energy: "+strings.Join(models.AnalyticKinds(), ", "))
 	f.StringVar(&e.model, "model", "", modelUse)
@@ -46,7 +44,7 @@ func (e *energyFlags) add(cmd *cobra.Command) {
 }
 
 // overrides separates the settings of the energy from those of the sampler, and adds the flags to the latter.
-func (e *energyFlags) overrides(cmd *cobra.Command) (energy map[string]any, sampler []string, err error) {
+func (e *energyFlags) overrides(cmd call) (energy map[string]any, sampler []string, err error) {
 	energy, sampler = map[string]any{}, []string{"kind=" + e.sampler}
 	short := e.sampler == "mala" || e.sampler == "langevin" // kinds whose scans have many short steps
 	for _, o := range []struct{ flag, key, value, usual string }{
@@ -99,7 +97,7 @@ type energyOf struct {
 func (e *energyOf) spins() bool { return e.file != nil && e.file.Spins }
 
 // unknownDistribution returns sampler settings for an unknown distribution of real numbers.
-func (e *energyFlags) unknownDistribution(cmd *cobra.Command) ([]string, error) {
+func (e *energyFlags) unknownDistribution(cmd call) ([]string, error) {
 	own := *e
 	usual := []string{"mass=adapt"}
 	if !cmd.Flags().Changed("sampler") {
@@ -122,7 +120,7 @@ func (e *energyFlags) addsSlices(of *energyOf, s samplers.Config) bool {
 }
 
 // read makes the energy and the sampler from the flags. params are the weights of an energy from JAX; laddered is set if there are several rungs.
-func (e *energyFlags) read(cmd *cobra.Command, params string, laddered bool) (*energyOf, samplers.Config, error) {
+func (e *energyFlags) read(cmd call, params string, laddered bool) (*energyOf, samplers.Config, error) {
 	fail := func(err error) (*energyOf, samplers.Config, error) { return nil, samplers.Config{}, err }
 	energyOptions, samplerOptions, err := e.overrides(cmd)
 	if err != nil {
@@ -158,7 +156,7 @@ func (e *energyFlags) read(cmd *cobra.Command, params string, laddered bool) (*e
 }
 
 // readModel reads an energy from a file and prints its notes. dim is the dimension of points if the file does not fix it.
-func readModel(cmd *cobra.Command, path string, o local.EnergyFileOptions, dim int) (*local.FileEnergy, error) {
+func readModel(cmd call, path string, o local.EnergyFileOptions, dim int) (*local.FileEnergy, error) {
 	if k := keptFor(cmd); k != nil {
 		if len(o.Settings) > 0 {
 			return nil, usageErrorf("--set: the model was read when the session began: only settings of the sampler can change, sampler.key=value")
@@ -193,41 +191,41 @@ type sampleFiles struct {
 	figure            figureFile
 }
 
-func (e *energyFlags) sample(cmd *cobra.Command, to sampleFiles, s local.SampleOptions, stop *stopFlags, flags backendFlags) (err error) {
+func (e *energyFlags) sample(cmd call, to sampleFiles, s local.SampleOptions, stop *stopFlags, flags backendFlags) (last drawnStates, err error) {
 	betas, err := numbersIn("beta", to.betas, 0)
 	if err != nil {
-		return err
+		return last, err
 	}
 	of, sampler, err := e.read(cmd, flags.params, s.Tempering.Rungs > 1)
 	if err != nil {
-		return err
+		return last, err
 	}
 	s.Sampler, s.Spins, s.AddSlices = sampler, of.spins(), e.addsSlices(of, sampler)
 	s.Diagnostics = e.diagnostics != ""
 	if err := to.reference.apply(cmd, of, &s); err != nil {
-		return err
+		return last, err
 	}
 	if len(betas) > 1 && (e.diagnostics != "" || to.temperingOut != "") {
-		return usageErrorf("--beta: %s, want one with --diagnostics and --tempering-out", to.betas)
+		return last, usageErrorf("--beta: %s, want one with --diagnostics and --tempering-out", to.betas)
 	}
 	for _, s.Beta = range betas {
 		if !(s.Beta > 0) {
-			return usageErrorf("--beta: %s, want positive numbers", to.betas)
+			return last, usageErrorf("--beta: %s, want positive numbers", to.betas)
 		}
 		if err := s.Validate(); err != nil {
-			return usageError{err}
+			return last, usageError{err}
 		}
 	}
 	if s.Tempering.Rungs > 1 {
 		if err := local.CheckNormalisable(of.energy, sampler); err != nil {
-			return usageErrorf("--energy: %w", err)
+			return last, usageErrorf("--energy: %w", err)
 		}
 	}
 	feed := heard(cmd).feed
 	feed.Phase(runlog.PhaseCompile, 0, 0)
 	b, err := flags.open(cmd)
 	if err != nil {
-		return err
+		return last, err
 	}
 	defer func() { err = errors.Join(err, free(cmd, b)) }()
 	feed.Phase(runlog.PhaseSample, 0, 0)
@@ -243,34 +241,35 @@ func (e *energyFlags) sample(cmd *cobra.Command, to sampleFiles, s local.SampleO
 		s.Each, s.Scan = rounds.add, rounds.scan
 		if len(betas) > 1 {
 			if err := printf(cmd.ErrOrStderr(), "β = %g:\n", s.Beta); err != nil {
-				return err
+				return last, err
 			}
 		}
 		got, err := local.SampleEnergy(cmd.Context(), b, of.energy, s)
 		rounds.done()
 		if err = errors.Join(err, rounds.err); err != nil {
-			return err
+			return last, err
 		}
 		drawn := &drawnEnergy{EnergySamples: got, of: of, sampler: sampler, backend: b.Kind()}
 		if drawn.files, err = e.write(of.energy.Dim(), to.at(to.out, s.Beta, len(betas) > 1), got); err != nil {
-			return err
+			return last, err
 		}
 		if len(got.Energy) > 0 {
 			figure := to.figure
 			figure.path = to.at(figure.path, s.Beta, len(betas) > 1)
 			if err := figure.save(func() (*plots.Figure, error) { return drawn.figure() }); err != nil {
-				return err
+				return last, err
 			}
 			if figure.path != "" {
 				drawn.files = append(drawn.files, figure.path)
 			}
 		}
-		feed.Tell("samples", drawnObject(len(got.Energy), strings.Join(drawn.files[:min(1, len(drawn.files))], ""), got.Tempering, got.Round, got.Verdict()))
+		last = drawnObject(len(got.Energy), strings.Join(drawn.files[:min(1, len(drawn.files))], ""), got.Tempering, got.Round, got.Verdict())
+		feed.Tell("samples", last)
 		if got.Tempering != nil {
 			got.Tempering.Name = of.name
 			if to.temperingOut != "" {
 				if err := got.Tempering.Write(to.temperingOut); err != nil {
-					return err
+					return last, err
 				}
 				drawn.files = append(drawn.files, filepath.Join(to.temperingOut, local.TemperingFile))
 			}
@@ -278,23 +277,23 @@ func (e *energyFlags) sample(cmd *cobra.Command, to sampleFiles, s local.SampleO
 		all = append(all, drawn)
 		if !to.json && len(betas) == 1 {
 			if err := drawn.print(cmd.OutOrStdout(), stop); err != nil {
-				return err
+				return last, err
 			}
 		}
 		if err := interrupted(got.Tempering); err != nil {
 			if to.json {
 				err = errors.Join(writeDrawn(cmd.OutOrStdout(), all), err)
 			}
-			return err
+			return last, err
 		}
 	}
 	if to.json {
-		return writeDrawn(cmd.OutOrStdout(), all)
+		return last, writeDrawn(cmd.OutOrStdout(), all)
 	}
 	if len(all) > 1 {
-		return printTemperatures(cmd.OutOrStdout(), all)
+		return last, printTemperatures(cmd.OutOrStdout(), all)
 	}
-	return nil
+	return last, nil
 }
 
 // at returns the file for one of several temperatures, such as samples-0.7.npz.

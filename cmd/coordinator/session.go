@@ -13,11 +13,12 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
+	"github.com/kelvin-ebm/kelvin/internal/flagonce"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/local"
-	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
 const (
@@ -38,7 +39,7 @@ type kept struct {
 type keptKey struct{}
 
 // keptFor returns what the session keeps for the command; nil outside of a session.
-func keptFor(cmd *cobra.Command) *kept {
+func keptFor(cmd call) *kept {
 	k, _ := cmd.Context().Value(keptKey{}).(*kept)
 	return k
 }
@@ -78,12 +79,12 @@ most 10 million samples.`,
 		if dir != "" && (energy.dim != 0 || energy.sets != nil) {
 			return usageErrorf("--dim, --set: work only with --model; a run has its own model")
 		}
-		s := &session{cmd: cmd, out: cmd.OutOrStdout(), fixed: []string{"--run", dir}}
+		s := &session{cmd: cmd, out: cmd.OutOrStdout(), source: "run", path: dir}
 		var free func() error
 		if dir != "" {
 			s.kept, free, err = keepRun(cmd, dir, b)
 		} else {
-			s.fixed = []string{"--model", energy.model}
+			s.source, s.path = "model", energy.model
 			s.kept, free, err = keepModel(cmd, &energy, b)
 		}
 		if err != nil {
@@ -134,9 +135,10 @@ func keepModel(cmd *cobra.Command, e *energyFlags, b backendFlags) (*kept, func(
 // session answers requests about what is kept.
 type session struct {
 	*kept
-	cmd   *cobra.Command
-	out   io.Writer
-	fixed []string // flags that all calls share: the model
+	cmd *cobra.Command
+	out io.Writer
+	// source is the flag that named the model, run or model, and path its value.
+	source, path string
 }
 
 // ready is the first line of the output.
@@ -227,14 +229,19 @@ func read(ctx context.Context, in io.Reader, lines chan<- request) {
 	}
 }
 
-// calls has the commands that a session can run, with their positional argument and additional flags.
-var calls = map[string]struct {
-	command func() *cobra.Command
-	points  bool
-	flags   []string
-}{
-	"energy": {newEnergiesCommand, true, []string{"--output", "json"}},
-	"sample": {newSampleCommand, false, nil},
+// operation is a typed request. Its fields are the flags of the command that does the same.
+type operation interface {
+	bind(cmd call)                // names the fields, and sets their defaults
+	answer(cmd call) (any, error) // does the work; the result is sent as JSON
+}
+
+// onPoints is an operation that needs a file of points, which is the argument of its command.
+type onPoints interface{ setPoints(file string) }
+
+// operations has the calls of a session.
+var operations = map[string]func() operation{
+	"energy": func() operation { return &energiesRequest{} },
+	"sample": func() operation { return &sampleRequest{} },
 }
 
 // given lists the flags that the session has already, or that have no meaning in it.
@@ -264,46 +271,50 @@ func (s *session) answer(ctx context.Context, r request) (a answer) {
 		a.ID, _ = json.Marshal(id)
 	}
 	name, _ := fields["call"].(string)
-	call, known := calls[name]
+	newOperation, known := operations[name]
 	if !known {
-		return fail(usageErrorf("call: %q, want %s", name, oneOf(slices.Sorted(maps.Keys(calls)))))
+		return fail(usageErrorf("call: %q, want %s", name, oneOf(slices.Sorted(maps.Keys(operations)))))
 	}
-	args, err := arguments(fields, call.points)
-	if err != nil {
+	op := newOperation()
+	asked := sessionCall{context.WithValue(ctx, keptKey{}, s.kept), pflag.NewFlagSet(name, pflag.ContinueOnError), s.cmd.ErrOrStderr()}
+	op.bind(asked)
+	if err := s.decode(fields, op, asked.flags); err != nil {
 		return fail(err)
 	}
-	cmd := call.command()
-	refuseRepeatedFlags(cmd)
-	var out, events bytes.Buffer
-	cmd.SetArgs(slices.Concat(s.fixed, call.flags, args))
-	cmd.SetOut(&out)
-	cmd.SetErr(s.cmd.ErrOrStderr()) // notes go to standard error
-	cmd.SilenceErrors, cmd.SilenceUsage = true, true
-	cmd.SetFlagErrorFunc(func(_ *cobra.Command, err error) error { return usageError{err} })
-	ctx = context.WithValue(context.WithValue(ctx, keptKey{}, s.kept), listenerKey{}, &listener{feed: runlog.NewFeed(&events)})
-	if err := cmd.ExecuteContext(ctx); err != nil {
-		return fail(inWords(cmd, err))
+	result, err := op.answer(asked)
+	if errors.Is(err, context.Canceled) && !errors.Is(err, local.ErrInterrupted) {
+		err = errNothingKept
 	}
-	a.Result = bytes.TrimSpace(out.Bytes())
-	if name == "sample" {
-		a.Result = bytes.TrimSpace(events.Bytes()[1+bytes.LastIndexByte(bytes.TrimSpace(events.Bytes()), '\n'):])
+	if err == nil {
+		a.Result, err = json.Marshal(result)
+	}
+	if err != nil {
+		return fail(err)
 	}
 	return a
 }
 
-// arguments converts the fields of a request to command line arguments.
-func arguments(fields map[string]any, points bool) (args []string, err error) {
+// decode sets the fields of an operation, which it has bound to flags, and the model of the session.
+func (s *session) decode(fields map[string]any, op operation, flags *pflag.FlagSet) error {
+	flagonce.Guard(flags)
+	withPoints, needsPoints := op.(onPoints)
+	if n, is := fields["samples"].(json.Number); is {
+		if n, err := n.Int64(); err != nil || n > mostDrawn {
+			return usageErrorf("samples: %v, want at most %d in one request", fields["samples"], mostDrawn)
+		}
+	}
 	for _, key := range slices.Sorted(maps.Keys(fields)) {
 		flag := strings.ReplaceAll(key, "_", "-")
 		switch {
-		case key == "id" || key == "call":
+		case key == "id" || key == "call" || key == "points" && needsPoints:
 			continue
 		case key == "gradient":
 			flag = "gradients"
-		case slices.Contains(given, key):
-			return nil, usageErrorf("%s: is fixed when the session begins: leave this field out", key)
-		case key == "points" && points:
-			continue
+		case slices.Contains(given, strings.ReplaceAll(key, "-", "_")):
+			return usageErrorf("%s: is fixed when the session begins: leave this field out", key)
+		}
+		if flags.Lookup(flag) == nil {
+			return usageErrorf("unknown flag: --%s", flag)
 		}
 		values, several := fields[key].([]any)
 		if !several {
@@ -312,25 +323,26 @@ func arguments(fields map[string]any, points bool) (args []string, err error) {
 		for _, v := range values {
 			switch v.(type) {
 			case string, json.Number, bool:
-				args = append(args, fmt.Sprintf("--%s=%v", flag, v))
+				if err := flags.Set(flag, fmt.Sprint(v)); err != nil {
+					return usageError{err}
+				}
 			default:
-				return nil, usageErrorf("%s: want text, a number, true or false, or a list of these", key)
+				return usageErrorf("%s: want text, a number, true or false, or a list of these", key)
 			}
 		}
 	}
-	if n, is := fields["samples"].(json.Number); is {
-		if n, err := n.Int64(); err != nil || n > mostDrawn {
-			return nil, usageErrorf("samples: %v, want at most %d in one request", fields["samples"], mostDrawn)
+	if needsPoints {
+		file, _ := fields["points"].(string)
+		if file == "" {
+			return usageErrorf("points: missing, give the path of a file with points")
 		}
-	}
-	if file, is := fields["points"].(string); points {
-		if !is || file == "" {
-			return nil, usageErrorf("points: missing, give the path of a file with points")
-		}
-		args = append(args, "--", file)
+		withPoints.setPoints(file)
 	}
 	if out, _ := fields["out"].(string); out == "" {
-		return nil, usageErrorf("out: missing, want the path of an npz file for the arrays")
+		return usageErrorf("out: missing, want the path of an npz file for the arrays")
 	}
-	return args, nil
+	if flags.Lookup(s.source) == nil {
+		return usageErrorf("call: %s does not work in a session with --%s", flags.Name(), s.source)
+	}
+	return flags.Set(s.source, s.path)
 }

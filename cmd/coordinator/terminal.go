@@ -34,12 +34,12 @@ func terminalWidth(w io.Writer) int {
 // detailFlags has -q and -v for long-running commands.
 type detailFlags struct{ quiet, verbose bool }
 
-func (d *detailFlags) add(cmd *cobra.Command) {
+func (d *detailFlags) add(cmd call) {
 	cmd.Flags().BoolVarP(&d.quiet, "quiet", "q", false, "show no progress")
 	d.addVerbose(cmd)
 }
 
-func (d *detailFlags) addVerbose(cmd *cobra.Command) {
+func (d *detailFlags) addVerbose(cmd call) {
 	cmd.Flags().BoolVarP(&d.verbose, "verbose", "v", false, "show every round, and what each replica does")
 }
 

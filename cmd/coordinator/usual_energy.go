@@ -7,8 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/spf13/cobra"
-
 	"github.com/kelvin-ebm/kelvin/pkg/local"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
@@ -17,7 +15,7 @@ import (
 const usualRungs = 6
 
 // analyticEnergy makes the energy of --energy. Missing parameters get default values, which are printed.
-func analyticEnergy(cmd *cobra.Command, name string, dim int, options map[string]any) (models.Energy, error) {
+func analyticEnergy(cmd call, name string, dim int, options map[string]any) (models.Energy, error) {
 	options = maps.Clone(options)
 	var chosen []string
 	usual := usualOptions(name, dim, options)
@@ -73,7 +71,7 @@ func usualOptions(name string, dim int, options map[string]any) map[string]any {
 
 // suit sets defaults for sampling an analytic energy: a ladder for discrete states, and a sampler without a Metropolis test if rows depend
 // on each other.
-func (e *energyFlags) suit(cmd *cobra.Command, ladder *ladderFlags) error {
+func (e *energyFlags) suit(cmd call, ladder *ladderFlags) error {
 	options, _, err := e.overrides(cmd)
 	if err != nil {
 		return err

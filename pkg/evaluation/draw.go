@@ -5,11 +5,11 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"math"
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/atomicfile"
 	"github.com/kelvin-ebm/kelvin/internal/rng"
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -138,7 +138,7 @@ func (p *Parts) draw(ctx context.Context, b *backend.Backend, w trainedState, o 
 		return nil, err
 	}
 	out := &Samples{X: backend.To32(trace.X), Labels: run.Labels}
-	if err := firstNonFinite(out.X, p.Data.Dim); err != nil {
+	if err := sampling.FirstNonFinite(out.X, p.Data.Dim); err != nil {
 		return out, err
 	}
 	return p.asRows(out), nil
@@ -185,56 +185,18 @@ func (p *Parts) exploreLadder(ctx context.Context, b *backend.Backend, w trained
 	if err != nil {
 		return nil, err
 	}
-	got, draws, err := drawLadder(ctx, b, cfg, w.theta, o.Samples, TemperOptions{AdaptScans: o.Burn, Scans: o.Scans, Stop: o.Stop, Gap: o.Gap, Each: o.Each, Scan: o.Scan,
-		besides: &besides{rows: p.witnesses}})
+	temper := TemperOptions{AdaptScans: o.Burn, Scans: o.Scans, Stop: o.Stop, Gap: o.Gap, Each: o.Each, Scan: o.Scan}
+	got, draws, err := sampling.DrawLadder(ctx, b, cfg, w.theta, o.Samples, sampling.CheckedFrom(temper, p.startingRows))
 	if err != nil {
 		return nil, err
 	}
 	got.Name = p.Config.Name
 	out := &Samples{X: got.X, Tempering: got, Round: got.Final()}
-	out.keepChains(o, draws.x, cfg.Spec.Chains, p.Data.Dim)
+	out.keepChains(o, draws.X, cfg.Spec.Chains, p.Data.Dim)
 	if p.Config.Sampler.Adjusted() {
 		out.Accept = got.Final().Accept
 	}
 	return out, nil
-}
-
-// sampleError is the error for an invalid sample, which is not finite or from a chain that never moved.
-type sampleError struct {
-	row    int
-	value  float32
-	frozen int // number of frozen chains; row is then the first
-	steps  int // that they had
-}
-
-func (e *sampleError) Error() string {
-	if e.frozen > 0 {
-		return fmt.Sprintf("%d chains never moved in %d steps, chain %d first: no samples; use a smaller sampler.step_size", e.frozen, e.steps, e.row)
-	}
-	return fmt.Sprintf("sample %d is at %v: no samples; use a smaller sampler.step_size, or another sampler.kind", e.row, e.value)
-}
-
-// firstNonFinite returns a *sampleError for the first row that is not finite; nil if there is none.
-func firstNonFinite(samples []float32, dim int) error {
-	for i, v := range samples {
-		if f := float64(v); math.IsNaN(f) || math.IsInf(f, 0) {
-			return &sampleError{row: i / dim, value: v}
-		}
-	}
-	return nil
-}
-
-// explorer returns the name of a sampler, with a remark if it is biased.
-func explorer(s samplers.Config) string {
-	switch {
-	case s.IsFlow():
-		return fmt.Sprintf("flow (%s, %s)", s.Mode, s.Integrator)
-	case s.Deterministic():
-		return s.Kind + " (an optimiser)"
-	case !s.Adjusted():
-		return s.Kind + " (biased)"
-	}
-	return s.Kind
 }
 
 // Samples draws states of the learner's model.
@@ -273,7 +235,7 @@ func (p *Parts) WriteSamples(path string, s *Samples, l engine.Learner) error {
 		}
 		return x
 	}
-	arrays, note := stateArrays(inUnits(s.X, s.recorded), len(s.X)/dim, dim, energy, s.Chains), fmt.Sprintf("%s, step %d: x in the units of the data", p.Config.Name, l.Step())
+	arrays, note := sampling.StateArrays(inUnits(s.X, s.recorded), len(s.X)/dim, dim, energy, s.Chains), fmt.Sprintf("%s, step %d: x in the units of the data", p.Config.Name, l.Step())
 	if energy != nil {
 		note += "; energy is E(x) of the model, whose density is exp(-E(x)) up to a constant"
 	}

@@ -1,6 +1,7 @@
 package evaluation
 
 import (
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
@@ -45,6 +46,11 @@ func (p *Parts) fewLadders(cfg *engine.SamplerConfig, o *TemperOptions, theta []
 	cfg.Spec.Sampler, cfg.Start = samplers.Config{Kind: "gibbs", Steps: p.Config.Sampler.Steps}.WithDefaults(), engine.Adapted{}
 	cfg.Spec.Rungs, cfg.Spec.Exchange = layeredRungs, "state"
 	t.Rungs, t.Betas, t.Ladder, t.Path, t.Reference, t.Exchange, t.Schedule = layeredRungs, nil, "adaptive", "linear", "sites", "state", "deo"
-	o.besides.extended = func(rows []float32) []float32 { return e.States(rows, theta) }
+	*o = sampling.CheckedFrom(*o, func() []float32 {
+		if rows := p.startingRows(); rows != nil {
+			return e.States(rows, theta)
+		}
+		return nil
+	})
 	return nil
 }

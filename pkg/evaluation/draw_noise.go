@@ -7,6 +7,7 @@ import (
 	"math"
 
 	"github.com/kelvin-ebm/kelvin/internal/rng"
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -99,7 +100,7 @@ func (p *Parts) drawNoise(ctx context.Context, b *backend.Backend, w trainedStat
 		spec := p.chains.Spec
 		spec.Seed, out = o.Seed, &Samples{}
 		if out.X, err = engine.Descend(ctx, b, spec, w.theta, quickLevels*spec.Rungs, o.Samples); err == nil {
-			err = firstNonFinite(out.X, p.Data.Dim)
+			err = sampling.FirstNonFinite(out.X, p.Data.Dim)
 		}
 	default:
 		out, err = p.exploreLadder(ctx, b, w, o)

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"math"
 
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/cuts"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -105,7 +106,7 @@ func (p *Parts) drawShortRun(ctx context.Context, b *backend.Backend, w trainedS
 		}
 		if out.X = append(out.X, rows...); len(out.X) >= want {
 			out.X = out.X[:want]
-			return out, firstNonFinite(out.X, t.Dim())
+			return out, sampling.FirstNonFinite(out.X, t.Dim())
 		}
 		if err := ctx.Err(); err != nil {
 			return nil, err
@@ -131,7 +132,7 @@ func (p *Parts) judgeBuffer(ev *Evaluation, l engine.Learner) error {
 		return fmt.Errorf("replay buffer: %w", err)
 	}
 	states := buffer.Arrays()[0].Data.([]float32) // of the first group, whose model is evaluated
-	ev.buffer = backend.To32(evenly(backend.To64(states), p.Data.Dim, p.Config.Evaluate.Samples))
+	ev.buffer = backend.To32(sampling.Evenly(backend.To64(states), p.Data.Dim, p.Config.Evaluate.Samples))
 	own := &Evaluation{samples: &Samples{X: ev.buffer}, classifier: ev.classifier}
 	err = errors.Join(p.discrepancy(own), p.classify(own))
 	ev.BufferMMD2, ev.BufferFrechet, ev.BufferClassTV = own.MMD2, own.Frechet, own.ClassTV

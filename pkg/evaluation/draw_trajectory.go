@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/rng"
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
@@ -97,9 +98,9 @@ func (p *Parts) Along(ctx context.Context, b *backend.Backend, l engine.Learner,
 		}
 		kept.add(at.Scans, x)
 		if at.Scans < most && t.Old() > 0.01 { // log Z needs states that came from the reference
-			return Until{Restarts: o.Stop.Restarts, Time: o.Stop.Time, RHat: o.Stop.RHat}.end(ctx, at, out)
+			return sampling.EndByRules(ctx, Until{Restarts: o.Stop.Restarts, Time: o.Stop.Time, RHat: o.Stop.RHat}, at, out)
 		}
-		return o.Stop.end(ctx, at, out)
+		return sampling.EndByRules(ctx, o.Stop, at, out)
 	}})
 	if err != nil {
 		return nil, err
@@ -114,7 +115,7 @@ func (p *Parts) Along(ctx context.Context, b *backend.Backend, l engine.Learner,
 	if len(out.X) == 0 {
 		return out, nil
 	}
-	if err := firstNonFinite(out.X, p.Data.Dim); err != nil {
+	if err := sampling.FirstNonFinite(out.X, p.Data.Dim); err != nil {
 		return nil, err
 	}
 	out.Energy, err = l.Energies(out.X)
@@ -214,7 +215,7 @@ func (p *Parts) drawAlong(ctx context.Context, b *backend.Backend, l engine.Lear
 func (p *Parts) SamplesAlong(ctx context.Context, b *backend.Backend, l engine.Learner, past []PastModel, o DrawOptions) (*Samples, error) {
 	s, err := p.drawAlong(ctx, b, l, past, o)
 	if err == nil && o.Trajectory {
-		s.Trajectory = chainwise(s.X[:len(s.X)/(s.Chains*p.Data.Dim)*s.Chains*p.Data.Dim], s.Chains, p.Data.Dim)
+		s.Trajectory = sampling.Chainwise(s.X[:len(s.X)/(s.Chains*p.Data.Dim)*s.Chains*p.Data.Dim], s.Chains, p.Data.Dim)
 	}
 	return s, err
 }

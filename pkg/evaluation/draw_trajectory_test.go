@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"gonum.org/v1/gonum/floats"
+
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/internal/rng"
@@ -91,7 +93,7 @@ backend: {kind: KIND}
 	}
 	inside := 0.0
 	for at := 0; at < len(ev.samples.X); at += e.dim {
-		if x := backend.To64(ev.samples.X[at : at+e.dim]); dot(x, x) < 1 {
+		if x := backend.To64(ev.samples.X[at : at+e.dim]); floats.Dot(x, x) < 1 {
 			inside += float64(e.dim) / float64(len(ev.samples.X))
 		}
 	}

@@ -1,13 +1,12 @@
 package evaluation
 
 import (
+	"context"
 	"path/filepath"
 	"strings"
 	"testing"
 
-	"github.com/gomlx/gomlx/pkg/core/graph"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
-	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
 // small is an experiment that trains quickly. With few test rows the quadrature is short.
@@ -61,14 +60,15 @@ func parse(t *testing.T, kind, text string, sets ...string) *experiment.Config {
 	return c
 }
 
-// drifting is an energy that is different each time it is built.
-type drifting struct {
-	models.Network
-	energy models.Energy
-	built  *int
+// expiring is a context that is cancelled after a number of calls of Err.
+type expiring struct {
+	context.Context
+	left int
 }
 
-func (d drifting) Energy(x *graph.Node, weights []*graph.Node) *graph.Node {
-	*d.built++
-	return graph.MulScalar(d.energy.Energy(x, weights), 1+float64(*d.built)/100)
+func (c *expiring) Err() error {
+	if c.left--; c.left < 0 {
+		return context.Canceled
+	}
+	return nil
 }

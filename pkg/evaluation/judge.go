@@ -6,6 +6,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -132,7 +133,7 @@ func (p *Parts) compare(ev *Evaluation, energy []float64) error {
 		if ev.noise = max(ev.noise, e.Width/2); p.transform != nil {
 			e.Setting += ", on the transformed columns"
 		}
-		by, stdErr := meanAndError(better)
+		by, stdErr := sampling.MeanAndError(better)
 		if ev.NLLKind == "bridge" && ev.Evidence != nil && ev.Evidence.BridgeErr > 0 {
 			stdErr = math.Hypot(stdErr, ev.Evidence.BridgeErr)
 		}

@@ -8,6 +8,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -174,7 +175,7 @@ func (p *Parts) Evaluate(ctx context.Context, b *backend.Backend, l engine.Learn
 		return nil, err
 	}
 	cfg := p.Config
-	ev := &Evaluation{Name: cfg.Name, Step: l.Step(), Backend: b.Kind(), TestRows: p.Test.N(), Samples: cfg.Evaluate.Samples, Explorer: explorer(cfg.Sampler)}
+	ev := &Evaluation{Name: cfg.Name, Step: l.Step(), Backend: b.Kind(), TestRows: p.Test.N(), Samples: cfg.Evaluate.Samples, Explorer: sampling.Explorer(cfg.Sampler)}
 	for _, note := range []string{p.RowsNote(), shortened} {
 		if note != "" {
 			ev.Notes = append(ev.Notes, note)
@@ -295,7 +296,7 @@ func (p *Parts) likelihood(ctx context.Context, b *backend.Backend, w trainedSta
 			ev.Entropy = &h
 		}
 		if known := p.trueNLL(p.Test.N()); len(known) > 0 {
-			mean, _ := meanAndError(known)
+			mean, _ := sampling.MeanAndError(known)
 			ev.TrueNLL = &mean
 		}
 	}

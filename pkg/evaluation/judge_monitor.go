@@ -7,6 +7,7 @@ import (
 	"math"
 
 	"github.com/kelvin-ebm/kelvin/internal/rng"
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -122,7 +123,7 @@ func (m *Monitor) likelihood(ctx context.Context, p *Parts, b *backend.Backend, 
 	}
 	var o TemperOptions
 	o.Scans, o.Stop = p.untilSure(max(1, e.Measure))
-	round, err := m.sampler.Round(ctx, engine.RoundOptions{Scans: o.Scans, Each: o.collect(ctx, m.sampler, &Tempering{}, false)})
+	round, err := m.sampler.Round(ctx, engine.RoundOptions{Scans: o.Scans, Each: func(at engine.Standing) error { return sampling.EndByRules(ctx, o.Stop, at, &Tempering{}) }})
 	if err != nil {
 		return nil, err
 	}

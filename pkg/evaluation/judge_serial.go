@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 )
@@ -62,26 +63,7 @@ func (p *Parts) CheckSerial(ctx context.Context, o backend.Options, params strin
 		}
 		return out, nil
 	}
-	return sameTwice(digests, steps/2, func(i int) string { return fmt.Sprintf("at step %d", min((i+1)*every, steps)) })
-}
-
-// sameTwice compares the digests of two runs of a computation: one without interruption, and one that is continued by a new object in the
-// middle. at describes a digest by its index.
-func sameTwice(digests func(takeOver int) ([]string, error), middle int, at func(i int) string) error {
-	first, err := digests(-1)
-	if err != nil {
-		return err
-	}
-	second, err := digests(middle)
-	if err != nil {
-		return err
-	}
-	for i := range first {
-		if first[i] != second[i] {
-			return fmt.Errorf("%w: %s the digests are %.12s and %.12s, want equal ones", ErrSerial, at(i), first[i], second[i])
-		}
-	}
-	return nil
+	return sampling.SameTwice(digests, steps/2, func(i int) string { return fmt.Sprintf("at step %d", min((i+1)*every, steps)) })
 }
 
 // restored closes l and returns a new learner in the same state.

@@ -2,6 +2,7 @@ package evaluation
 
 import (
 	"errors"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -93,4 +94,15 @@ func steps(t *testing.T, b *backend.Backend, text string, sets []string) error {
 		}
 	}
 	return nil
+}
+
+func TestAnEnergyWithoutParametersIsNotTrained(t *testing.T) {
+	path, err := filepath.Abs("../../internal/sampling/testdata/quartic.onnx")
+	if err != nil {
+		t.Fatal(err)
+	}
+	want := "model.path: " + path + " has no parameters to train; `coordinator sample --model " + path + "` draws from it as it is"
+	if _, err := Build(parse(t, backend.Go, small, "model={kind: onnx, path: "+path+"}"), nil, nil); err == nil || err.Error() != want {
+		t.Errorf("a training of it: %v, want %s", err, want)
+	}
 }

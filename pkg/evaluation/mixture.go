@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/rng"
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
@@ -134,9 +135,9 @@ func (d *mixtureDraws) gain(ctx context.Context, p *Parts, b *backend.Backend, t
 	for i, f := range drawn {
 		logs[i], weights[i] = -f, math.Exp(-f-top)
 	}
-	mean, stdErr := meanAndError(weights)
+	mean, stdErr := sampling.MeanAndError(weights)
 	g.logZ, g.logZErr = top+math.Log(mean), stdErr/mean
-	mean, g.gainErr = meanAndError(test)
+	mean, g.gainErr = sampling.MeanAndError(test)
 	if g.gain = -mean - g.logZ; math.IsNaN(g.gain) || math.IsInf(g.gain, 0) {
 		return g, fmt.Errorf("log Z is %v, and the mean of the network over the test rows %v: no likelihood", g.logZ, mean)
 	}

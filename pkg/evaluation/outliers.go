@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/rng"
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -121,13 +122,13 @@ func distancesToMeasure(ctx context.Context, rows, known []float64, dim int) ([]
 			for i := from; i < min(from+block, len(out)) && ctx.Err() == nil; i++ {
 				nearest = nearest[:0]
 				for other := range slices.Chunk(known, dim) {
-					if d := squaredDistance(rows[i*dim:(i+1)*dim], other); len(nearest) < k || d < nearest[k-1] {
+					if d := sampling.SquaredDistance(rows[i*dim:(i+1)*dim], other); len(nearest) < k || d < nearest[k-1] {
 						at, _ := slices.BinarySearch(nearest, d)
 						nearest = slices.Insert(nearest, at, d)
 						nearest = nearest[:min(k, len(nearest))]
 					}
 				}
-				mean, _ := meanAndError(nearest)
+				mean, _ := sampling.MeanAndError(nearest)
 				out[i] = math.Sqrt(mean)
 			}
 			return ctx.Err()

@@ -226,15 +226,6 @@ func ParetoRemark(k float64) string {
 	return fmt.Sprintf("k̂ %.2f", k)
 }
 
-// Uncertain formats a number with its standard error, to two digits of the error.
-func Uncertain(v, stdErr float64) string {
-	if !(stdErr > 0) || math.IsInf(stdErr, 0) {
-		return fmt.Sprintf("%.4f", v)
-	}
-	decimals := min(max(1-int(math.Floor(math.Log10(stdErr))), 0), 6)
-	return fmt.Sprintf("%.*f ± %.*f", decimals, v, decimals, stdErr)
-}
-
 // configTable shows the resolved experiment, with one row for each section.
 func configTable(c *experiment.Config) plots.Table {
 	t := plots.Table{Title: "Experiment"}

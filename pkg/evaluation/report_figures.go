@@ -11,6 +11,7 @@ import (
 	"sync"
 
 	"github.com/kelvin-ebm/kelvin/internal/atomicfile"
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
@@ -258,21 +259,7 @@ func byLabel[L int | int32](row func(i int) []float64, labels []L, classes, n in
 }
 
 // firstPoints limits rows [n, dim] to the number that a figure shows.
-func firstPoints(rows []float64, dim int) []float64 { return evenly(rows, dim, ShownPoints) }
-
-// evenly returns at most n evenly spaced rows, since toy sets may be sorted.
-func evenly(rows []float64, dim, n int) []float64 {
-	of := len(rows) / dim
-	if of <= n {
-		return rows
-	}
-	out := make([]float64, 0, n*dim)
-	for i := range n {
-		at := i * of / n
-		out = append(out, rows[at*dim:(at+1)*dim]...)
-	}
-	return out
-}
+func firstPoints(rows []float64, dim int) []float64 { return sampling.Evenly(rows, dim, ShownPoints) }
 
 // FormingGIF draws the landscapes that were saved during the run as an animation; nil if there are none.
 func FormingGIF(dir, name string) ([]byte, error) {
@@ -440,7 +427,7 @@ func (ev *Evaluation) ladderSection(dir string) (section plots.Section, err erro
 		if err != nil {
 			return err
 		}
-		section, err = t.section(training)
+		section, err = temperingSection(t, training)
 		return err
 	})
 	return section, err

@@ -2,18 +2,15 @@ package evaluation
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
 	"math"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/internal/atomicfile"
 	"github.com/kelvin-ebm/kelvin/internal/rng"
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/progress"
@@ -31,7 +28,7 @@ func TemperingFigure(dir, kind string) (*plots.Figure, error) {
 	if err != nil {
 		return nil, err
 	}
-	p := t.plot()
+	p := temperingPlot(t)
 	if kinds := p.Kinds(); p.Steps != nil && slices.Contains(TemperingFigures, kind) && !slices.Contains(kinds, kind) {
 		return nil, fmt.Errorf("%s: its last tempering was along past models, which has no figure %s: draw %s, or repeat `coordinator tempering diagnose` without --path", dir, kind, strings.Join(kinds, " or "))
 	}
@@ -50,11 +47,11 @@ func TemperingKinds(dir string) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	return t.plot().Kinds(), nil
+	return temperingPlot(t).Kinds(), nil
 }
 
-// plot converts the tempering for the figures. Everything except the rounds comes from the last round.
-func (t *Tempering) plot() plots.Tempering {
+// temperingPlot converts the tempering for the figures. Everything except the rounds comes from the last round.
+func temperingPlot(t *Tempering) plots.Tempering {
 	last := t.Final()
 	p := plots.Tempering{
 		Name: t.Name, Betas: last.Betas, Steps: last.RungSteps, Sigmas: last.Sigmas, Rejections: last.Rejections, Up: last.Up, Overlap: last.Overlap,
@@ -82,9 +79,9 @@ func (t *Tempering) plot() plots.Tempering {
 
 func isKnown(x float64) bool { return !math.IsNaN(x) }
 
-// section returns the part of a report about the tempering. It has the warnings, except for the most serious one, which is in the verdict.
-func (t *Tempering) section(training []plots.TemperingRound) (plots.Section, error) {
-	p := t.plot()
+// temperingSection returns the part of a report about the tempering. It has the warnings, except for the most serious one, which is in the verdict.
+func temperingSection(t *Tempering, training []plots.TemperingRound) (plots.Section, error) {
+	p := temperingPlot(t)
 	p.Training = training
 	s, err := p.Section()
 	if err != nil { // keep the other figures
@@ -96,9 +93,6 @@ func (t *Tempering) section(training []plots.TemperingRound) (plots.Section, err
 	}
 	return s, err
 }
-
-// Warnings returns the findings of the last round in addition to its verdict, which has the most serious one.
-func (t *Tempering) Warnings() []string { return t.Final().Warnings() }
 
 // shownLadders limits the number of points in time at which a training's ladder is drawn.
 const shownLadders = 400
@@ -154,49 +148,10 @@ func (p *Parts) Temper(ctx context.Context, b *backend.Backend, l engine.Learner
 	if err != nil {
 		return nil, err
 	}
-	o.besides = &besides{rows: p.witnesses}
-	t, err := Temper(ctx, b, cfg, w.theta, o)
+	t, err := Temper(ctx, b, cfg, w.theta, sampling.CheckedFrom(o, p.startingRows))
 	if err != nil {
 		return nil, err
 	}
 	t.Name = p.Config.Name
-	return t, nil
-}
-
-// TemperingFile has the last tempering of a run's distribution.
-const TemperingFile = "tempering.json"
-
-// Write saves the tempering in a folder, for `coordinator plot`.
-func (t *Tempering) Write(dir string) error {
-	text, err := json.MarshalIndent(t, "", " ")
-	if err != nil {
-		return fmt.Errorf("tempering: %w", err)
-	}
-	if err := os.MkdirAll(dir, 0o755); err != nil {
-		return fmt.Errorf("tempering: %w", err)
-	}
-	return atomicfile.WriteFile(filepath.Join(dir, TemperingFile), append(text, '\n'), 0o644)
-}
-
-// ErrNotDiagnosed is returned for a folder without a tempering.
-var ErrNotDiagnosed = errors.New("no " + TemperingFile + " in it, want one that `coordinator tempering diagnose` wrote")
-
-// ReadTempering reads what Write wrote.
-func ReadTempering(dir string) (*Tempering, error) {
-	path := filepath.Join(dir, TemperingFile)
-	text, err := os.ReadFile(path)
-	switch {
-	case errors.Is(err, fs.ErrNotExist):
-		return nil, fmt.Errorf("%s: %w", dir, ErrNotDiagnosed)
-	case err != nil:
-		return nil, fmt.Errorf("tempering: %w", err)
-	}
-	t := &Tempering{}
-	if err := json.Unmarshal(text, t); err != nil {
-		return nil, fmt.Errorf("%s: %w", path, err)
-	}
-	if len(t.Rounds) == 0 || slices.Contains(t.Rounds, nil) {
-		return nil, fmt.Errorf("%s: no rounds, want at least one", path)
-	}
 	return t, nil
 }

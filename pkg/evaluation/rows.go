@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -136,7 +137,7 @@ type weighed struct{ values, weights []float64 }
 // mean returns the weighted mean with its standard error, NaN for a single number.
 func (w weighed) mean() (mean, stdErr float64) {
 	if w.weights == nil {
-		return meanAndError(w.values)
+		return sampling.MeanAndError(w.values)
 	}
 	sum := 0.0
 	for i, weight := range w.weights {

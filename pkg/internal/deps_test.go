@@ -29,10 +29,11 @@ type listed struct {
 var layers = [][]string{
 	{"cmd/coordinator", "cmd/replica"},
 	{"test/chaos", "pkg/coordinator/server", "pkg/kube", "pkg/sweep", "internal/bench", "internal/cutsource"},
-	{"pkg/local", "pkg/reference", "examples", "internal/sampling"},
+	{"pkg/local", "pkg/reference", "examples"},
 	{"pkg/runs"},
 	{"pkg/training"},
 	{"pkg/evaluation"},
+	{"internal/sampling"},
 	{"pkg/coordinator", "pkg/internal/progress"},
 	{"pkg/coordinator/consensus"},
 	{"pkg/coordinator/backups", "pkg/coordinator/people"},
@@ -100,12 +101,13 @@ var (
 )
 
 // never has imports that the layers would allow, but that would mix separate parts: exploring does not know losses, cuts need no device,
-// and the engine compiles no file format.
+// the engine compiles no file format, and the sampler of fixed energies draws and prints nothing.
 var never = map[string][]string{
-	"pkg/explore":  {"pkg/losses", "pkg/checkpoint"},
-	"pkg/cuts":     {"pkg/backend", "pkg/samplers", "pkg/losses", "pkg/datasets"},
-	"pkg/samplers": {"pkg/datasets"},
-	"pkg/engine":   {"pkg/datasets"},
+	"pkg/explore":       {"pkg/losses", "pkg/checkpoint"},
+	"internal/sampling": {"pkg/plots", "pkg/dashboard", "pkg/runlog"},
+	"pkg/cuts":          {"pkg/backend", "pkg/samplers", "pkg/losses", "pkg/datasets"},
+	"pkg/samplers":      {"pkg/datasets"},
+	"pkg/engine":        {"pkg/datasets"},
 }
 
 // pure packages import only the standard library, golang.org/x/sys/cpu, gonum and the counter-based generator.

@@ -60,6 +60,23 @@ func exportedBy(file *ast.File) (names []string) {
 	return names
 }
 
+// aliasedMembers returns the fields and methods of the types of internal/sampling that the package evaluation exports as aliases.
+func aliasedMembers(t *testing.T, root string, exported []string) (members []string) {
+	paths, _ := filepath.Glob(filepath.Join(root, "internal", "sampling", "*.go"))
+	for _, path := range slices.DeleteFunc(paths, func(p string) bool { return strings.HasSuffix(p, "_test.go") }) {
+		file, err := parser.ParseFile(token.NewFileSet(), path, nil, parser.SkipObjectResolution)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, name := range exportedBy(file) {
+			if owner, _, is := strings.Cut(name, "."); is && slices.Contains(exported, "evaluation."+owner) {
+				members = append(members, "evaluation."+name)
+			}
+		}
+	}
+	return members
+}
+
 // Every exported name outside of internal packages is a promise for ever, so a new one needs an edit of exported.txt that a review sees.
 func TestExportedNamesAreListed(t *testing.T) {
 	root := testfiles.Root()
@@ -89,6 +106,7 @@ func TestExportedNamesAreListed(t *testing.T) {
 			names = append(names, file.Name.Name+"."+name)
 		}
 	}
+	names = append(names, aliasedMembers(t, root, names)...)
 	slices.Sort(names)
 	names = slices.Compact(names) // of files for several systems
 	const list = "exported.txt"

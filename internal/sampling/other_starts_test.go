@@ -1,4 +1,4 @@
-package evaluation
+package sampling
 
 import (
 	"math"
@@ -7,10 +7,7 @@ import (
 
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 
-	"github.com/kelvin-ebm/kelvin/internal/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/datasets"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 	"github.com/kelvin-ebm/kelvin/pkg/schedules"
@@ -41,7 +38,7 @@ func (e normals) Energy(x *Node, _ []*Node) *Node {
 
 // A narrow mode has 0.9 of the mass, but no temperature leads to it: all ladders find only the wide mode, with log Z = ln 0.1 = −2.303 and
 // R̂ = 1.000. If both modes have the same width, the same ladder finds both, and there must be no warning.
-func TestLaddersThatMissAModeDoNotMix(t *testing.T) { testutil.Chains(t, laddersThatMissAMode) }
+func TestLaddersThatMissAModeDoNotMix(t *testing.T) { onBackends(t, laddersThatMissAMode) }
 
 func laddersThatMissAMode(t *testing.T, b *backend.Backend) {
 	for _, tc := range []struct {
@@ -77,7 +74,7 @@ func laddersThatMissAMode(t *testing.T, b *backend.Backend) {
 func TestReferenceThatCoversAModeApart(t *testing.T) {
 	e := normals{12, []float64{0.9, 0.1}, []float64{-1.5, 1.2}, []float64{0.3, 1}}
 	o := SampleOptions{Samples: 6400, Burn: 126, Gap: 4, ReferenceStd: 3, Seed: 1, FindReference: true, Tempering: tempering.Config{Rungs: 6, Chains: 32}.WithDefaults(), Sampler: samplers.Config{Kind: "mala", Steps: 5}.WithDefaults()}
-	got, err := SampleEnergy(t.Context(), testutil.Backend(t, backend.Go), e, o)
+	got, err := SampleEnergy(t.Context(), testBackend(t, backend.Go), e, o)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -98,7 +95,7 @@ func TestReferenceForLaddersThatDisagree(t *testing.T) {
 	e := normals{2, []float64{0.5, 0.5}, []float64{-2, 2}, []float64{0.05, 2}}
 	o := SampleOptions{Samples: 3200, Burn: 254, Gap: 8, ReferenceStd: 3, Seed: 1, FindReference: true, AddSlices: true, Tempering: tempering.Config{Rungs: 4, Chains: 32},
 		Sampler: samplers.Config{Kind: "hmc", Steps: 2, LeapfrogSteps: 3, StepSize: schedules.Constant(0.1), Mass: samplers.AdaptMass}}
-	got, err := SampleEnergy(t.Context(), testutil.Backend(t, backend.Go), e, o)
+	got, err := SampleEnergy(t.Context(), testBackend(t, backend.Go), e, o)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -119,7 +116,7 @@ func TestScansUntilLaddersAgree(t *testing.T) {
 	e := normals{6, []float64{1}, []float64{1}, []float64{0.3}}
 	for _, beyond := range []int{0, 3000} {
 		o := SampleOptions{Samples: 640, Burn: 126, Gap: 3, Scans: 60, Beyond: beyond, ReferenceStd: 3, Seed: 1, Tempering: tempering.Config{Rungs: 4, Chains: 32}, Sampler: samplers.Config{Kind: "mala", Steps: 1}}
-		got, err := SampleEnergy(t.Context(), testutil.Backend(t, backend.Go), e, o)
+		got, err := SampleEnergy(t.Context(), testBackend(t, backend.Go), e, o)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -127,70 +124,5 @@ func TestScansUntilLaddersAgree(t *testing.T) {
 		if more != (r.Scans > 60) || more != r.Mixes() || r.Scans > max(60, beyond) || more != (got.Tempering.Ended == "agreement") || len(got.Energy) != 640 {
 			t.Errorf("at most %d scans: %d samples, %d scans, ended by %s: %s", beyond, len(got.Energy), r.Scans, got.Tempering.Ended, r.Verdict())
 		}
-	}
-}
-
-// taughtNormals is the same energy with an unused weight, like a trained model.
-type taughtNormals struct{ normals }
-
-func (taughtNormals) Params() []models.Param {
-	return []models.Param{{Name: "nothing", Shape: []int{1}, Init: func([]int, *models.Stream) []float64 { return []float64{0} }}}
-}
-
-func (e taughtNormals) Energy(x *Node, weights []*Node) *Node {
-	return Add(e.normals.Energy(x, nil), MulScalar(Reshape(weights[0]), 0))
-}
-
-// Some rows of the data are in a narrow mode that the ladder of a trained model misses; the path along past models finds it. Samples of
-// such a ladder are not compared with the data.
-func TestRowsOfTheDataShowAModeThatTheLadderMisses(t *testing.T) {
-	testutil.Chains(t, func(t *testing.T, b *backend.Backend) { rowsShowAMissedMode(t, b.Kind()) })
-}
-
-func rowsShowAMissedMode(t *testing.T, kind string) {
-	e := taughtNormals{normals{8, []float64{0.8, 0.2}, []float64{0, 1.5}, []float64{0.15, 1}}}
-	rows := make([]float64, 2000*e.dim)
-	z := rng.New(1, rng.Sample, 0, 0)
-	for at := 0; at < len(rows); at += e.dim {
-		k := 0
-		if z.Float64() > e.weights[0] {
-			k = 1
-		}
-		for j := range e.dim {
-			rows[at+j] = e.means[k] + e.stds[k]*z.Normal()
-		}
-	}
-	cfg := parse(t, kind, `
-name: two-widths
-data: {dataset: npy, path: x.npy, test_fraction: 0}
-loss: {kind: parallel_tempering_cd}
-model: {kind: mlp, base: none}
-sampler: {kind: mala, steps: 5}
-tempering: {rungs: 8, chains: 32}
-train: {steps: 1, batch: 32}
-evaluate: {samples: 320, scans: 126, measure: 400}
-backend: {kind: KIND}
-`)
-	all := &datasets.Dataset{Name: "two widths", Dim: e.dim, Rows: rows}
-	train, test := *all, *all
-	train.Rows, test.Rows = rows[:1600*e.dim], rows[1600*e.dim:]
-	p, err := BuildWith(cfg, Own{Network: e, Data: &train, Test: &test}, nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	b, l := start(t, p)
-	ev, err := p.Evaluate(t.Context(), b, l)
-	if err != nil {
-		t.Fatal(err)
-	}
-	const want = "does not mix: the ladder misses a part of the distribution: chains that begin at rows of the data stay apart"
-	if !strings.HasPrefix(ev.SamplesVerdict, want) || !strings.Contains(ev.SamplesVerdict, "--path trajectory") {
-		t.Errorf("verdict %q, want %q and the path along past models", ev.SamplesVerdict, want)
-	}
-	if ev.MMD2 != nil || ev.SlicedW1 != nil || ev.Outside != nil || ev.SamplesDoubt != "verdict of its ladder: "+ev.SamplesVerdict {
-		t.Errorf("figures of samples %+v, doubt %q: want none, and why", ev, ev.SamplesDoubt)
-	}
-	if said := ev.Sentences()[0]; !strings.HasPrefix(said, "There is no reliable likelihood and no reliable figure of its samples: verdict of its ladder: does not mix") {
-		t.Errorf("the report says %q", said)
 	}
 }

@@ -1,4 +1,4 @@
-package evaluation
+package sampling
 
 import (
 	"cmp"
@@ -237,7 +237,7 @@ func SampleEnergy(ctx context.Context, b *backend.Backend, e models.Energy, opts
 	if opts.Spins {
 		out.spins()
 	}
-	if out.Explorer = explorer(opts.Sampler); !opts.Sampler.Adjusted() {
+	if out.Explorer = Explorer(opts.Sampler); !opts.Sampler.Adjusted() {
 		out.Accept = nil
 	} else if out.Round != nil && out.Tempering != nil {
 		out.Explorer = out.Round.Sampler()
@@ -288,7 +288,7 @@ func (o SampleOptions) chains(ctx context.Context, b *backend.Backend, e models.
 	if trace.Lost > 0 {
 		return nil, fmt.Errorf("%d of %d chains left the finite numbers, chain %d first, at step %d: use a smaller step size", trace.Lost, trace.Chains, trace.FirstChain, trace.FirstStep)
 	}
-	if steps := run.Burn + run.Sampler.Steps; trace.Frozen > 0 && (steps >= fewestSteps || trace.Frozen == trace.Chains) {
+	if steps := run.Burn + run.Sampler.Steps; trace.Frozen > 0 && (steps >= FewestSteps || trace.Frozen == trace.Chains) {
 		return nil, fmt.Errorf("%d of %d chains never moved in %d steps, chain %d first: no samples; use a smaller --step-size, one that adapts (--set sampler.target_accept=0.6), or starts nearer to the distribution (--reference-std)",
 			trace.Frozen, trace.Chains, steps, trace.FirstFrozen)
 	}
@@ -318,16 +318,16 @@ func (o SampleOptions) chains(ctx context.Context, b *backend.Backend, e models.
 
 const (
 	mostLookedAt = 1 << 24 // limit for the values of states that are kept for the verdict, in addition to the samples
-	fewestSteps  = 100     // number of steps after which a chain must have moved; in fewer it may stay by chance
+	FewestSteps  = 100     // number of steps after which a chain must have moved; in fewer it may stay by chance
 )
 
 // untempered makes a round from the kept states of chains without swaps.
 func (o SampleOptions) untempered(t *samplers.Trace) *tempering.Round {
-	s, x := newChainStatistics(o.Seed, t.Chains, t.Dim, true), backend.To32(t.Trajectory)
+	s, x := NewChainStatistics(o.Seed, t.Chains, t.Dim, true), backend.To32(t.Trajectory)
 	for at := range t.Chains * t.Kept {
-		s.add(at/t.Kept, x[at*t.Dim:(at+1)*t.Dim], t.TrajectoryEnergy[at])
+		s.Add(at/t.Kept, x[at*t.Dim:(at+1)*t.Dim], t.TrajectoryEnergy[at])
 	}
-	r := s.round(o.Sampler, []float64{t.AcceptRate})
+	r := s.Round(o.Sampler, []float64{t.AcceptRate})
 	r.Flags = true
 	r.NonFinite = uint64(t.NonFinite)
 	return r
@@ -362,9 +362,9 @@ func thinned(t *samplers.Trace, n int) *samplers.Trace {
 // tempered runs ladders of chains that swap.
 func (o SampleOptions) tempered(ctx context.Context, b *backend.Backend, e models.Energy) (*EnergySamples, error) {
 	var got *Tempering
-	var draws draws
+	var draws Draws
 	err := o.untilCovered(ctx, b, e, func(cfg engine.SamplerConfig, other *besides, refit bool) (t *Tempering, err error) {
-		got, draws, err = drawLadder(ctx, b, cfg, o.Weights, o.Samples, TemperOptions{AdaptScans: o.Burn, Tune: o.Tune, Scans: o.Scans, Beyond: o.Beyond, Stop: o.Stop, Gap: o.Gap,
+		got, draws, err = DrawLadder(ctx, b, cfg, o.Weights, o.Samples, TemperOptions{AdaptScans: o.Burn, Tune: o.Tune, Scans: o.Scans, Beyond: o.Beyond, Stop: o.Stop, Gap: o.Gap,
 			CheckSerial: o.CheckSerial, Each: o.Each, Scan: o.Scan, besides: other, flags: true, slices: o.AddSlices && (cfg.Spec.Mixture == nil || !refit), refit: refit})
 		return got, err
 	})
@@ -373,15 +373,15 @@ func (o SampleOptions) tempered(ctx context.Context, b *backend.Backend, e model
 	}
 	out := &EnergySamples{X: got.X, Energy: got.Energy, Accept: got.Final().Accept, Tempering: got, Round: got.Final()}
 	if chains := o.Tempering.Chains; o.Trajectory {
-		out.Trace = &samplers.Trace{Chains: chains, Dim: e.Dim(), Kept: len(draws.energy) / chains,
-			Trajectory: backend.To64(chainwise(draws.x, chains, e.Dim())), TrajectoryEnergy: chainwise(draws.energy, chains, 1)}
+		out.Trace = &samplers.Trace{Chains: chains, Dim: e.Dim(), Kept: len(draws.Energy) / chains,
+			Trajectory: backend.To64(Chainwise(draws.X, chains, e.Dim())), TrajectoryEnergy: Chainwise(draws.Energy, chains, 1)}
 	}
 	return out, nil
 }
 
 // Arrays returns the samples as arrays for an npz file: x, energy, chain and, if it was requested, the trajectory.
 func (s *EnergySamples) Arrays(dim int) []datasets.Array {
-	out := stateArrays(s.X, len(s.Energy), dim, s.Energy, s.Chains)
+	out := StateArrays(s.X, len(s.Energy), dim, s.Energy, s.Chains)
 	if s.Trace != nil {
 		for _, a := range s.Trace.Arrays() {
 			if strings.HasPrefix(a.Name, "trajectory") {
@@ -470,7 +470,7 @@ func (s *EnergySamples) moments(dim, chains int) {
 		}
 		s.Mean[j] = sum / float64(n)
 		s.Variance[j] = square/float64(n) - s.Mean[j]*s.Mean[j]
-		_, s.StdErr[j] = meanAndError(chainMeans(s.X, dim, min(chains, n), func(row []float32) float64 { return float64(row[j]) }))
+		_, s.StdErr[j] = MeanAndError(ChainMeans(s.X, dim, min(chains, n), func(row []float32) float64 { return float64(row[j]) }))
 	}
 }
 

@@ -1,4 +1,4 @@
-package evaluation
+package sampling
 
 import (
 	"fmt"
@@ -132,3 +132,12 @@ func (s *EnergySamples) observe(e models.Energy, o SampleOptions) {
 
 // String formats the value with as many digits as its error justifies.
 func (o Observable) String() string { return fmt.Sprintf("%s %s", o.Name, Uncertain(o.Value, o.Err)) }
+
+// Uncertain formats a number with its standard error, to two digits of the error.
+func Uncertain(v, stdErr float64) string {
+	if !(stdErr > 0) || math.IsInf(stdErr, 0) {
+		return fmt.Sprintf("%.4f", v)
+	}
+	decimals := min(max(1-int(math.Floor(math.Log10(stdErr))), 0), 6)
+	return fmt.Sprintf("%.*f ± %.*f", decimals, v, decimals, stdErr)
+}

@@ -1,4 +1,4 @@
-package evaluation
+package sampling
 
 import (
 	"math"
@@ -8,7 +8,6 @@ import (
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
@@ -44,7 +43,7 @@ func sampledUnknown(t *testing.T, e inPlane, seed uint64) *EnergySamples {
 	t.Helper()
 	o := SampleOptions{Samples: 4000, Burn: 500, Gap: 10, Seed: seed, ReferenceStd: 3, FindReference: true, Tune: true, AddSlices: true, Beyond: 2560,
 		Sampler: samplers.Config{Kind: "hmc", Steps: 2, LeapfrogSteps: 3, Mass: samplers.AdaptMass}, Tempering: tempering.Config{Rungs: 8, Chains: 64}}
-	s, err := SampleEnergy(t.Context(), testutil.Backend(t, backend.Go), e, o)
+	s, err := SampleEnergy(t.Context(), testBackend(t, backend.Go), e, o)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -60,7 +59,7 @@ func TestFarAndManyModesAreFound(t *testing.T) {
 	}{"egg-box": {eggBox, 2 * math.Pi, 235.856, 18}, "far modes": {farModes, 30, 0, 4}} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			for seed := range uint64(testutil.Often(1, 5)) {
+			for seed := range uint64(often(1, 5)) {
 				s, modes := sampledUnknown(t, tc.energy, seed+1), map[[2]float64]bool{}
 				for i := 0; i < len(s.X); i += 2 {
 					modes[[2]float64{math.Round(float64(s.X[i]) / tc.spacing), math.Round(float64(s.X[i+1]) / tc.spacing)}] = true
@@ -76,9 +75,9 @@ func TestFarAndManyModesAreFound(t *testing.T) {
 }
 
 func TestSamplesThatLackASurveyedModeDoNotMix(t *testing.T) {
-	b := testutil.Backend(t, backend.Go)
+	b := testBackend(t, backend.Go)
 	var s *survey
-	for seed := range uint64(testutil.Often(3, 20)) {
+	for seed := range uint64(often(3, 20)) {
 		box, err := surveyModes(t.Context(), b, inPlane(eggBox), nil, 3, seed)
 		if err == nil {
 			s, err = surveyModes(t.Context(), b, inPlane(farModes), nil, 3, seed)

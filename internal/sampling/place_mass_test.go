@@ -1,4 +1,4 @@
-package evaluation
+package sampling
 
 import (
 	"math"
@@ -6,14 +6,13 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
 // Chains that hardly ever enter a narrow mode with 0.3 of the mass are found out by a single state in it; chains that have their share there
 // are not accused.
 func TestMassOfPlaces(t *testing.T) {
-	b := testutil.Backend(t, backend.Go)
+	b := testBackend(t, backend.Go)
 	e := normals{2, []float64{0.3, 0.7}, []float64{-4, 3}, []float64{0.1, 1}}
 	for _, tc := range []struct {
 		inNarrow int // of 1000 states

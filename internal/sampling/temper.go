@@ -1,4 +1,4 @@
-package evaluation
+package sampling
 
 import (
 	"context"
@@ -9,8 +9,6 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
-	"github.com/kelvin-ebm/kelvin/pkg/models"
-	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
@@ -245,7 +243,7 @@ func Temper(ctx context.Context, b *backend.Backend, cfg engine.SamplerConfig, t
 		return nil, err
 	}
 	if len(out.X) > 0 {
-		err := firstNonFinite(out.X, s.Dim())
+		err := FirstNonFinite(out.X, s.Dim())
 		switch {
 		case o.looked && err != nil: // the findings describe the problem
 			out.X = nil
@@ -294,7 +292,7 @@ func (o TemperOptions) collect(ctx context.Context, s *engine.Sampler, out *Temp
 			out.unfinished = true
 			return engine.ErrEnough
 		}
-		if err := o.Stop.end(ctx, at, out); err != nil || at.Scans < o.Scans || o.Beyond <= o.Scans {
+		if err := EndByRules(ctx, o.Stop, at, out); err != nil || at.Scans < o.Scans || o.Beyond <= o.Scans {
 			return err
 		}
 		if at.Scans > o.Scans && at.Scans%(o.Scans/4+1) != 0 { // R̂ takes time
@@ -323,8 +321,8 @@ func (o TemperOptions) agreesAfter(at engine.Standing) float64 {
 	return (rhat*rhat - 1) / (enough*enough - 1) * float64(at.Scans)
 }
 
-// end ends a round if a rule is met or ctx cancelled, and notes which.
-func (u Until) end(ctx context.Context, at engine.Standing, out *Tempering) error {
+// EndByRules ends a round if a rule is met or ctx cancelled, and notes which.
+func EndByRules(ctx context.Context, u Until, at engine.Standing, out *Tempering) error {
 	rule := u.met(at)
 	if ctx.Err() != nil {
 		rule = "interrupted"
@@ -443,54 +441,27 @@ func checkSerial(ctx context.Context, b *backend.Backend, cfg engine.SamplerConf
 		}
 		return out, nil
 	}
-	return sameTwice(digests, o.CheckSerial/2, func(i int) string { return fmt.Sprintf("after round %d", i+1) })
+	return SameTwice(digests, o.CheckSerial/2, func(i int) string { return fmt.Sprintf("after round %d", i+1) })
 }
 
-// ladderRungs is the default number of rungs if the experiment has no ladder.
-const ladderRungs = 8
+// Warnings returns the findings of the last round in addition to its verdict, which has the most serious one.
+func (t *Tempering) Warnings() []string { return t.Final().Warnings() }
 
-// ladderChains limits the number of such ladders for discrete states. Training uses many persistent chains to have enough negatives; log Z
-// needs far fewer.
-const ladderChains = 100
-
-// exactSampler returns MALA with the steps of a sampler without a Metropolis test. The steps of a flow are not those of a chain.
-func exactSampler(s samplers.Config) samplers.Config {
-	if s.IsFlow() {
-		s = samplers.Config{}
+// SameTwice compares the digests of two runs of a computation: one without interruption, and one that is continued by a new object in the
+// middle. at describes a digest by its index.
+func SameTwice(digests func(takeOver int) ([]string, error), middle int, at func(i int) string) error {
+	first, err := digests(-1)
+	if err != nil {
+		return err
 	}
-	return samplers.Config{Kind: "mala", Steps: s.Steps, StepSize: s.StepSize}.WithDefaults()
-}
-
-// tempered returns the configuration for exploring the model on a ladder. exact requests a kernel with a Metropolis test instead of the
-// experiment's, since only such a kernel samples exp(−E) exactly.
-func (p *Parts) tempered(w trainedState, seed uint64, exact bool) (engine.SamplerConfig, error) {
-	energy, isEnergy := p.Network.(models.Energy)
-	switch {
-	case !isEnergy:
-		return engine.SamplerConfig{}, fmt.Errorf("model.kind: %s is a vector field, want an energy to temper", p.ModelName())
-	case p.NoLaw:
-		return engine.SamplerConfig{}, fmt.Errorf("loss.kind: %s teaches an energy that is no log density, use another loss to temper what it teaches", p.Config.Loss.Kind)
+	second, err := digests(middle)
+	if err != nil {
+		return err
 	}
-	if g, ok := energy.(models.GradientOnly); ok {
-		return engine.SamplerConfig{}, fmt.Errorf("model: only the gradient of its energy is known (its value is %s), want an energy to temper", g.GradientOnly())
-	}
-	cfg := engine.SamplerConfig{Spec: p.chains.Spec, Tempering: p.chains.Tempering.WithDefaults(), StepsBefore: w.steps, Start: p.startOf(w), Beside: w.by}
-	if cfg.Spec.Rungs < 2 {
-		cfg.Tempering.Rungs, cfg.Tempering.Betas, cfg.Tempering.Path, cfg.Tempering.Ladder = ladderRungs, nil, "linear", "adaptive"
-		cfg.Spec.Rungs = ladderRungs
-		cfg.Start = engine.Adapted{}
-		if p.sites != nil && cfg.Spec.Chains > ladderChains {
-			cfg.Spec.Chains, cfg.Tempering.Chains = ladderChains, ladderChains
+	for i := range first {
+		if first[i] != second[i] {
+			return fmt.Errorf("%w: %s the digests are %.12s and %.12s, want equal ones", ErrSerial, at(i), first[i], second[i])
 		}
-		p.setReference(&cfg.Spec)
 	}
-	cfg.Spec.Seed = seed
-	switch s := p.Config.Sampler; {
-	case exact && !s.Adjusted() && s.Discrete():
-		cfg.Spec.Sampler.Test = new(true)
-	case exact && !s.Adjusted():
-		cfg.Spec.Sampler = exactSampler(s)
-		cfg.Start.Factors = nil
-	}
-	return cfg, nil
+	return nil
 }

@@ -1,4 +1,4 @@
-package evaluation
+package sampling
 
 import (
 	"cmp"
@@ -8,7 +8,6 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
@@ -16,20 +15,23 @@ import (
 
 // Settings for comparing ladders from other starting points with those of a round.
 const (
-	fewestBesides = 4       // smallest number of ladders, since half of them are moved
-	firstBesides  = 32      // scans before the first comparison; each further one takes twice as many
-	rowsAsked     = 2000    // rows of the data from which starting points are selected
-	mostWitnessed = 1 << 26 // largest number of values to read from the data only for this
-	differentLows = 4       // number of lowest minima used as starting points
-	lowsWithin    = 20      // range of the search, in standard deviations of the reference, since some energies decrease forever
+	fewestBesides = 4  // smallest number of ladders, since half of them are moved
+	firstBesides  = 32 // scans before the first comparison; each further one takes twice as many
+	differentLows = 4  // number of lowest minima used as starting points
+	lowsWithin    = 20 // range of the search, in standard deviations of the reference, since some energies decrease forever
 )
 
 // besides provides other starting points for chains than those that a ladder finds.
 type besides struct {
-	rows  func() *datasets.Dataset // training rows of the model, nil if they are not available; the function is nil for an energy
-	found []float32                // the starting points that a comparison used, [n·dim]
-	// extended makes states of the ladder from rows of the data, if it has more sites than these; nil: they are states.
-	extended func(rows []float32) []float32
+	rows  func() []float32 // see [CheckedFrom]; nil for an energy
+	found []float32        // the starting points that a comparison used, [n·dim]
+}
+
+// CheckedFrom returns options that also check whether chains from other starting points agree with the ladder. rows returns states [n·dim]
+// of the training data, or nil if they are not available.
+func CheckedFrom(o TemperOptions, rows func() []float32) TemperOptions {
+	o.besides = &besides{rows: rows}
+	return o
 }
 
 // compare moves the target chains of half of the ladders to other starting points, and reports whether they still agree with the round. A
@@ -82,12 +84,7 @@ func (o *besides) places(ctx context.Context, b *backend.Backend, s *engine.Samp
 	}
 	var rows []float32
 	if o.rows != nil {
-		if data := o.rows(); data != nil && data.N() > 0 {
-			rows = backend.To32(spread(data, rowsAsked))
-			if o.extended != nil {
-				rows = o.extended(rows)
-			}
-		}
+		rows = o.rows()
 	}
 	if len(rows) > 0 {
 		energy, err := s.Energies(rows)
@@ -112,7 +109,7 @@ func farAndNear(rows, states []float32, dim, n int, seed uint64) []float32 {
 	for i := range distance {
 		distance[i] = math.Inf(1)
 		for at := 0; at < len(states); at += dim {
-			distance[i] = min(distance[i], squaredDistance(rows[i*dim:(i+1)*dim], states[at:at+dim]))
+			distance[i] = min(distance[i], SquaredDistance(rows[i*dim:(i+1)*dim], states[at:at+dim]))
 		}
 	}
 	order := make([]int, len(distance))
@@ -132,7 +129,7 @@ func farAndNear(rows, states []float32, dim, n int, seed uint64) []float32 {
 	return out
 }
 
-func squaredDistance[T float32 | float64](a, b []T) (sum float64) {
+func SquaredDistance[T float32 | float64](a, b []T) (sum float64) {
 	for i, v := range a {
 		sum += float64(v-b[i]) * float64(v-b[i])
 	}
@@ -198,7 +195,7 @@ func searchMinima(ctx context.Context, b *backend.Backend, sp engine.Spec, theta
 	for _, d := range paths {
 		same := false
 		for k := 0; k < len(lows); k += dim {
-			same = same || squaredDistance(lows[k:k+dim], d.x) < 1e-3*dot(q.Std, q.Std)
+			same = same || SquaredDistance(lows[k:k+dim], d.x) < 1e-3*dot(q.Std, q.Std)
 		}
 		if same || len(lows) == differentLows*dim {
 			continue
@@ -281,31 +278,4 @@ func hollowsOnLines(ctx context.Context, at *engine.Evaluator, point []float64, 
 		out = append(out, x[h.at*dim:(h.at+1)*dim])
 	}
 	return out, nil
-}
-
-// witnesses returns the training rows of the model. If the run was opened without them, it reads them. Nil if they are not available, have
-// changed, or are too many.
-func (p *Parts) witnesses() *datasets.Dataset {
-	if p.noisy() != nil {
-		return p.noisyRows(p.trainingRows(), rowsAsked, 0)
-	}
-	rows := p.trainingRows()
-	if p.transform != nil && rows != nil && p.jacobians[rows] == nil {
-		rows, _ = p.statesOf(rows, rowsAsked)
-	}
-	return rows
-}
-
-func (p *Parts) trainingRows() *datasets.Dataset {
-	if p.Data.N() > 0 || p.facts == nil {
-		return p.Data
-	}
-	if p.Missing != nil || p.facts.Data.Rows*p.facts.Data.Dim > mostWitnessed {
-		return nil
-	}
-	with := &Parts{facts: p.facts}
-	if err := with.read(p.Config, Own{}, &p.facts.Constants, true); err != nil || with.Missing != nil || with.Changed != "" {
-		return nil
-	}
-	return with.Data
 }

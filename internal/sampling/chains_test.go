@@ -1,18 +1,17 @@
-package evaluation
+package sampling
 
 import (
 	"slices"
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
 // The trajectory of a ladder has the samples chain by chain, with the energies that belong to them.
 func TestTrajectoryOfALadder(t *testing.T) {
-	b := testutil.Backend(t, backend.Go)
+	b := testBackend(t, backend.Go)
 	e, err := AnalyticEnergy("harmonic", 2, nil)
 	if err != nil {
 		t.Fatal(err)

@@ -1,4 +1,4 @@
-package evaluation
+package sampling
 
 import (
 	"fmt"
@@ -32,7 +32,7 @@ func checkRounding(r *tempering.Round, x []float32, energy []float64, dim int) {
 		for i := range column {
 			column[i] = float64(x[i*dim+j])
 		}
-		mean, stdErr := meanAndError(column)
+		mean, stdErr := MeanAndError(column)
 		if std, step := stdErr*math.Sqrt(float64(n)), spacing(mean); std < fewestSpacings*step && n >= 100 {
 			r.Checks = append(r.Checks, tempering.Finding{Level: "bad", Text: fmt.Sprintf(
 				"x_%d has a standard deviation of %.2g at %.7g, where float32 has steps of %.2g; do: subtract %.7g from this parameter and from its data", j, step*math.Round(1e3*std/step)/1e3, mean, step, mean)})
@@ -42,7 +42,7 @@ func checkRounding(r *tempering.Round, x []float32, energy []float64, dim int) {
 	if len(energy) == 0 {
 		return
 	}
-	mean, _ := meanAndError(energy)
+	mean, _ := MeanAndError(energy)
 	step := spacing(mean)
 	if z := r.LogZ; z != nil {
 		z.BridgeErr = math.Hypot(z.BridgeErr, step/2)

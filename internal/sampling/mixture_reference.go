@@ -1,4 +1,4 @@
-package evaluation
+package sampling
 
 import (
 	"context"
@@ -91,7 +91,7 @@ func (o SampleOptions) untilCovered(ctx context.Context, b *backend.Backend, e m
 				states = append(states, x...)
 			}
 			if i == 0 { // as many states of the ladder as of a place
-				states = append(states, evenly(backend.To64(t.passed), dim, placeChains*placeSteps/placeThin)...)
+				states = append(states, Evenly(backend.To64(t.passed), dim, placeChains*placeSteps/placeThin)...)
 			}
 		} else {
 			states = backend.To64(t.passed)

@@ -1,8 +1,10 @@
-// Package sampling has the defaults for sampling an energy of which nothing is known, such as a posterior. They use everything that helps to
-// find its modes. The commands start from the same values, and their flags replace single ones.
+// Package sampling draws from a fixed energy by parallel tempering, measures log Z, and says whether the result can be trusted. [Defaults]
+// has the options for an energy of which nothing is known, such as a posterior; the commands start from the same values, and their flags
+// replace single ones. The package evaluation exports the main types and functions to users, so their exported fields and methods are
+// promises.
 //
 //	o, err := sampling.Defaults(energy, 4000, nil, nil)
-//	samples, err := evaluation.SampleEnergy(ctx, backend, energy, o)
+//	samples, err := SampleEnergy(ctx, backend, energy, o)
 package sampling
 
 import (
@@ -10,7 +12,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 )
@@ -49,17 +50,17 @@ func has(keys []string, key string) bool {
 
 // Defaults returns the options for n samples of an energy. sampler and ladder have keys of the sections sampler and tempering, as
 // key=value, that replace the defaults. The error names every faulty key.
-func Defaults(e models.Energy, n int, sampler, ladder []string) (o evaluation.SampleOptions, err error) {
+func Defaults(e models.Energy, n int, sampler, ladder []string) (o SampleOptions, err error) {
 	if n < 1 {
 		return o, fmt.Errorf("samples: %d, want at least 1", n)
 	}
 	_, discrete := e.(models.Discrete)
-	o = evaluation.SampleOptions{Samples: n, Burn: Burn, Gap: Gap, Seed: Seed, ReferenceStd: ReferenceStd, FindReference: !discrete}
+	o = SampleOptions{Samples: n, Burn: Burn, Gap: Gap, Seed: Seed, ReferenceStd: ReferenceStd, FindReference: !discrete}
 	usual := []string{fmt.Sprintf("chains=%d", Chains)}
 	if o.Tune = !has(ladder, "rungs") && !has(ladder, "betas"); o.Tune {
 		usual = append(usual, fmt.Sprintf("rungs=%d", Rungs))
 	}
-	if o.Tempering, err = evaluation.TemperingConfig(append(usual, ladder...)); err != nil {
+	if o.Tempering, err = TemperingConfig(append(usual, ladder...)); err != nil {
 		return o, err
 	}
 	laddered := o.Tempering.Rungs > 1
@@ -71,7 +72,7 @@ func Defaults(e models.Energy, n int, sampler, ladder []string) (o evaluation.Sa
 	default:
 		usual = Kernel()
 	}
-	if o.Sampler, err = evaluation.SamplerConfig(append(usual, sampler...)); err != nil {
+	if o.Sampler, err = SamplerConfig(append(usual, sampler...)); err != nil {
 		return o, err
 	}
 	if chains := o.Tempering.Chains; laddered {

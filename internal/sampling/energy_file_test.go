@@ -1,4 +1,4 @@
-package evaluation
+package sampling
 
 import (
 	"math"
@@ -11,7 +11,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 	"github.com/kelvin-ebm/kelvin/pkg/schedules"
@@ -20,7 +19,7 @@ import (
 
 // Reads an energy without parameters from PyTorch and from JAX: Σ x⁴ − 2x².
 func TestEnergiesWithoutParameters(t *testing.T) {
-	b := testutil.Backend(t, backend.Go)
+	b := testBackend(t, backend.Go)
 	x := []float64{0.5, -1, 2, 0}
 	for _, name := range []string{"quartic.onnx", "quartic.mlir"} {
 		f, err := ReadEnergy(filepath.Join("testdata", name), EnergyFileOptions{})
@@ -41,14 +40,6 @@ func TestEnergiesWithoutParameters(t *testing.T) {
 				t.Errorf("%s: score %g, want %g", name, got.Score[i], want)
 			}
 		}
-	}
-	path, err := filepath.Abs("testdata/quartic.onnx")
-	if err != nil {
-		t.Fatal(err)
-	}
-	want := "model.path: " + path + " has no parameters to train; `coordinator sample --model " + path + "` draws from it as it is"
-	if _, err := Build(parse(t, backend.Go, small, "model={kind: onnx, path: "+path+"}"), nil, nil); err == nil || err.Error() != want {
-		t.Errorf("a training of it: %v, want %s", err, want)
 	}
 }
 
@@ -82,7 +73,7 @@ func writeNPZ(t *testing.T, arrays ...datasets.Array) string {
 // A spin glass from a file has the energies of its formula, and at every temperature the averages from enumeration.
 func TestSpinGlassFromAFile(t *testing.T) {
 	const n = 10
-	b := testutil.Backend(t, backend.Go)
+	b := testBackend(t, backend.Go)
 	h, j := ring(n)
 	path := writeNPZ(t, datasets.Array{Name: "h", Shape: []int{n}, Data: h}, datasets.Array{Name: "J", Shape: []int{n, n}, Data: j})
 	f, err := ReadEnergy(path, EnergyFileOptions{Settings: map[string]any{"states": "spins"}})
@@ -159,7 +150,7 @@ func zOf(energies []float64, beta float64) (z float64) {
 // Couplings of categories have the same meaning in all allowed shapes, and in either triangle.
 func TestShapesOfCouplings(t *testing.T) {
 	const sites, q = 3, 4
-	b := testutil.Backend(t, backend.Go)
+	b := testBackend(t, backend.Go)
 	z := rng.New(6, rng.InitChains, 0, 0)
 	flat, blocks, lower := make([]float64, sites*q*sites*q), make([]float64, sites*sites*q*q), make([]float64, sites*q*sites*q)
 	for i := range sites {
@@ -221,7 +212,7 @@ func TestReadEnergyNamesWhatIsWrong(t *testing.T) {
 
 // The reference is found for any position and scale of the distribution.
 func TestReferenceIsFound(t *testing.T) {
-	b := testutil.Backend(t, backend.Go)
+	b := testBackend(t, backend.Go)
 	e, err := models.New("gaussian", 3, map[string]any{"mean": []float64{300, -0.02, 7}, "cov": [][]float64{{100, 0, 0}, {0, 1e-4, 0}, {0, 0, 4}}})
 	if err != nil {
 		t.Fatal(err)

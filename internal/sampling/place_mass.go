@@ -1,4 +1,4 @@
-package evaluation
+package sampling
 
 import (
 	"cmp"
@@ -84,7 +84,7 @@ func (o SampleOptions) weigh(ctx context.Context, b *backend.Backend, e models.E
 
 // lowestFirst returns some of the states x [n·dim], those with the lowest energy first.
 func lowestFirst(ctx context.Context, at *engine.Evaluator, x []float64, dim int) ([][]float64, error) {
-	some := evenly(x, dim, statesWeighed)
+	some := Evenly(x, dim, statesWeighed)
 	energy, _, err := at.At(ctx, some)
 	if err != nil {
 		return nil, err

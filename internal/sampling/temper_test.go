@@ -1,4 +1,4 @@
-package evaluation
+package sampling
 
 import (
 	"context"
@@ -10,7 +10,6 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 	"github.com/kelvin-ebm/kelvin/pkg/schedules"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
@@ -42,7 +41,7 @@ func (c *expiring) Err() error {
 
 // If a tempering is cancelled while it measures, it returns the results so far.
 func TestInterruptedTempering(t *testing.T) {
-	b := testutil.Backend(t, backend.Go)
+	b := testBackend(t, backend.Go)
 	got, err := Temper(&expiring{t.Context(), 60}, b, tiltedWell(t, b, 4), nil, TemperOptions{AdaptScans: 14, Scans: 1000, Samples: 160, Gap: 2})
 	if err != nil {
 		t.Fatal(err)
@@ -59,7 +58,7 @@ func TestInterruptedTempering(t *testing.T) {
 // A ladder with far more rungs than its barrier needs becomes shorter, one with far too few grows, and the rungs of the new ladder start
 // from the states of hotter ones.
 func TestTuningChangesTheNumberOfRungs(t *testing.T) {
-	b := testutil.Backend(t, backend.Go)
+	b := testBackend(t, backend.Go)
 	for _, rungs := range []int{14, 2} {
 		got, err := Temper(t.Context(), b, tiltedWell(t, b, rungs), nil, TemperOptions{AdaptScans: 250, Tune: true, Scans: 100})
 		if err != nil {
@@ -78,7 +77,7 @@ func TestTuningChangesTheNumberOfRungs(t *testing.T) {
 
 // On every rung chains begin at the reference: at first, those on cold rungs are where the distribution has almost no mass.
 func TestAFixedLadderIsMeasuredOnceItsChainsHaveSettled(t *testing.T) {
-	b := testutil.Backend(t, backend.Go)
+	b := testBackend(t, backend.Go)
 	got, err := Temper(t.Context(), b, tiltedWell(t, b, 8), nil, TemperOptions{Settle: 100, Scans: 300})
 	if err != nil {
 		t.Fatal(err)
@@ -98,7 +97,7 @@ func TestLooksAtRHat(t *testing.T) {
 	if len(at) != 6 || at[0] != 64 || at[1] != 96 || at[5] != 486 {
 		t.Errorf("looks after %v scans, want 64, 96, 144, 216, 324, 486", at)
 	}
-	b := testutil.Backend(t, backend.Go)
+	b := testBackend(t, backend.Go)
 	got, err := Temper(t.Context(), b, tiltedWell(t, b, 4), nil, TemperOptions{Scans: 2000, Stop: Until{RHat: 1.1}})
 	if err != nil {
 		t.Fatal(err)
@@ -114,7 +113,7 @@ func TestLooksAtRHat(t *testing.T) {
 // In the second run another sampler takes over in the middle. It must give the same bits; it does not if the energy is different each time
 // it is built.
 func TestCheckSerialOfALadder(t *testing.T) {
-	b := testutil.Backend(t, backend.Go)
+	b := testBackend(t, backend.Go)
 	o := TemperOptions{CheckSerial: 3, Scans: 1}
 	cfg := tiltedWell(t, b, 3)
 	if err := checkSerial(t.Context(), b, cfg, nil, o); err != nil {

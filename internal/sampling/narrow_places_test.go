@@ -1,4 +1,4 @@
-package evaluation
+package sampling
 
 import (
 	"math"
@@ -9,7 +9,6 @@ import (
 	"gonum.org/v1/gonum/floats"
 
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/mixtures"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
@@ -68,7 +67,7 @@ func TestNarrowPlacesCompleteAReference(t *testing.T) {
 		}
 		return floats.LogSumExp(weights) - math.Log(draws)
 	}
-	narrow, err := SampleOptions{Seed: 1}.narrowPlaces(t.Context(), testutil.Backend(t, backend.Go), e, states)
+	narrow, err := SampleOptions{Seed: 1}.narrowPlaces(t.Context(), testBackend(t, backend.Go), e, states)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,4 +1,4 @@
-package evaluation
+package sampling
 
 import (
 	"fmt"
@@ -9,7 +9,6 @@ import (
 
 	"github.com/gomlx/gomlx/pkg/core/graph"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 	"github.com/kelvin-ebm/kelvin/pkg/schedules"
@@ -27,7 +26,7 @@ func analytic(t *testing.T, name string, dim int, params map[string]any) models.
 
 // Chains without swaps get a verdict like ladders: it says why they are not samples of the distribution.
 func TestVerdictWithoutALadder(t *testing.T) {
-	b := testutil.Backend(t, backend.Go)
+	b := testBackend(t, backend.Go)
 	apart := map[string]any{"means": [][]float64{{-4, 0}, {4, 0}}, "stds": []float64{0.5}}
 	mala := samplers.Config{Kind: "mala", Steps: 10, StepSize: schedules.Constant(0.3)}
 	for _, tc := range []struct {
@@ -78,7 +77,7 @@ func (e halfLine) Energy(x *graph.Node, _ []*graph.Node) *graph.Node {
 
 // With and without a ladder, no sample is where the density is 0; a sampler that cannot ensure this reports it.
 func TestSamplesStayWhereTheDistributionIs(t *testing.T) {
-	b := testutil.Backend(t, backend.Go)
+	b := testBackend(t, backend.Go)
 	for _, infinite := range []bool{false, true} {
 		for _, rungs := range []int{1, 4} {
 			o := SampleOptions{Samples: 3200, Burn: 60, Gap: 2, Seed: 1, ReferenceStd: 4, Sampler: samplers.Config{Kind: "mala", Steps: 10, StepSize: schedules.Constant(0.5)},
@@ -142,7 +141,7 @@ func TestImproperEnergies(t *testing.T) {
 
 // The errors of the comparison are right for independent chains: in many sets of exact draws, the largest deviation is rarely large.
 func TestComparisons(t *testing.T) {
-	b := testutil.Backend(t, backend.Go)
+	b := testBackend(t, backend.Go)
 	far := 0
 	for seed := range uint64(20) {
 		got, err := SampleEnergy(t.Context(), b, analytic(t, "harmonic", 3, nil), SampleOptions{Samples: 640, Burn: 10, Gap: 2, Seed: seed + 1, ReferenceStd: 1,

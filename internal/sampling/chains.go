@@ -1,0 +1,180 @@
+package sampling
+
+import (
+	"context"
+	"fmt"
+	"math"
+	"slices"
+
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/samplers"
+	"github.com/kelvin-ebm/kelvin/pkg/tempering"
+)
+
+// ChainStatistics collects statistics of chains without swaps, so that they get a verdict like ladders.
+type ChainStatistics struct {
+	of     diagnostics.Statistics
+	names  []string
+	series [][][]float64 // [statistic][chain][draw]
+}
+
+// NewChainStatistics returns statistics of the states, and of the energies if these are known.
+func NewChainStatistics(seed uint64, chains, dim int, energies bool) *ChainStatistics {
+	s := &ChainStatistics{of: diagnostics.NewStatistics(seed, dim)}
+	s.names = s.of.Names()
+	if energies {
+		s.names = append(s.names, "energy")
+	}
+	s.series = make([][][]float64, len(s.names))
+	for i := range s.series {
+		s.series[i] = make([][]float64, chains)
+	}
+	return s
+}
+
+// Add adds the next draw of a chain.
+func (s *ChainStatistics) Add(chain int, x []float32, energy ...float64) {
+	for i, v := range append(s.of.Of(x), energy...) {
+		s.series[i][chain] = append(s.series[i][chain], v)
+	}
+}
+
+// Round summarises the chains as a round with a single rung.
+func (s *ChainStatistics) Round(sampler samplers.Config, accept []float64) *tempering.Round {
+	r := &tempering.Round{Number: 1, Kind: "measure", Scans: len(s.series[0][0]), Ladders: len(s.series[0]), ChainSteps: sampler.Steps,
+		Explorer: sampler.Kind, Unadjusted: !sampler.Adjusted(), Settles: sampler.Settles(), Discrete: sampler.Discrete(), Betas: []float64{1}, Accept: slices.Clone(accept)}
+	r.RHat, r.ESS = diagnostics.Compared(s.names, s.series)
+	return r
+}
+
+// Chainwise reorders rows from [draws, chains, width] to [chains, draws, width].
+func Chainwise[T any](rows []T, chains, width int) []T {
+	out := make([]T, 0, len(rows))
+	for c := range chains {
+		for i := c * width; i < len(rows); i += chains * width {
+			out = append(out, rows[i:i+width]...)
+		}
+	}
+	return out
+}
+
+// Draws has states in the order of the draws, each with one state per chain.
+type Draws struct {
+	X      []float32 // [n, dim]
+	Energy []float64 // [n]
+}
+
+// DrawLadder tempers a distribution, see [Temper], and returns n states. The tempering completes the last draw. With o.Scans 0, it makes as
+// many scans as the states need.
+func DrawLadder(ctx context.Context, b *backend.Backend, cfg engine.SamplerConfig, theta []float32, n int, o TemperOptions) (*Tempering, Draws, error) {
+	times := (n + cfg.Spec.Chains - 1) / cfg.Spec.Chains
+	o.Samples, o.Gap = times*cfg.Spec.Chains, max(1, o.Gap)
+	if o.Scans == 0 {
+		o.Scans = times * o.Gap
+	}
+	t, err := Temper(ctx, b, cfg, theta, o)
+	if err != nil {
+		return nil, Draws{}, err
+	}
+	all := Draws{t.X, t.Energy}
+	t.X, t.Energy = t.X[:min(len(t.X), n*cfg.Spec.Network.Dim())], t.Energy[:min(len(t.Energy), n)]
+	return t, all, nil
+}
+
+// ChainMeans returns for each chain the mean of f over its states. Row i of x [n·dim] belongs to chain i mod chains.
+func ChainMeans(x []float32, dim, chains int, f func(row []float32) float64) []float64 {
+	means, counts := make([]float64, chains), make([]float64, chains)
+	for i := range len(x) / dim {
+		means[i%chains] += f(x[i*dim : (i+1)*dim])
+		counts[i%chains]++
+	}
+	for c, n := range counts {
+		means[c] /= n
+	}
+	return means
+}
+
+// StateArrays returns n states as arrays for an npz file: x, energy unless it is nil, and chain unless chains is 0; row i then belongs to
+// chain i mod chains.
+func StateArrays(x any, n, dim int, energy []float64, chains int) []datasets.Array {
+	out := []datasets.Array{{Name: "x", Shape: []int{n, dim}, Data: x}}
+	if energy != nil {
+		out = append(out, datasets.Array{Name: "energy", Shape: []int{n}, Data: energy})
+	}
+	if chains > 0 {
+		of := make([]int32, n)
+		for i := range of {
+			of[i] = int32(i % chains)
+		}
+		out = append(out, datasets.Array{Name: "chain", Shape: []int{n}, Data: of})
+	}
+	return out
+}
+
+// SampleError is the error for an invalid sample, which is not finite or from a chain that never moved.
+type SampleError struct {
+	Row    int
+	Value  float32
+	Frozen int // number of frozen chains; row is then the first
+	Steps  int // that they had
+}
+
+func (e *SampleError) Error() string {
+	if e.Frozen > 0 {
+		return fmt.Sprintf("%d chains never moved in %d steps, chain %d first: no samples; use a smaller sampler.step_size", e.Frozen, e.Steps, e.Row)
+	}
+	return fmt.Sprintf("sample %d is at %v: no samples; use a smaller sampler.step_size, or another sampler.kind", e.Row, e.Value)
+}
+
+// FirstNonFinite returns a *SampleError for the first row that is not finite; nil if there is none.
+func FirstNonFinite(samples []float32, dim int) error {
+	for i, v := range samples {
+		if f := float64(v); math.IsNaN(f) || math.IsInf(f, 0) {
+			return &SampleError{Row: i / dim, Value: v}
+		}
+	}
+	return nil
+}
+
+// Explorer returns the name of a sampler, with a remark if it is biased.
+func Explorer(s samplers.Config) string {
+	switch {
+	case s.IsFlow():
+		return fmt.Sprintf("flow (%s, %s)", s.Mode, s.Integrator)
+	case s.Deterministic():
+		return s.Kind + " (an optimiser)"
+	case !s.Adjusted():
+		return s.Kind + " (biased)"
+	}
+	return s.Kind
+}
+
+// MeanAndError returns the mean of independent numbers and its standard error, NaN for a single number.
+func MeanAndError(v []float64) (mean, stdErr float64) {
+	for _, x := range v {
+		mean += x / float64(len(v))
+	}
+	spread := 0.0
+	for _, x := range v {
+		spread += (x - mean) * (x - mean)
+	}
+	n := float64(len(v))
+	return mean, math.Sqrt(spread / (n - 1) / n)
+}
+
+// Evenly returns at most n evenly spaced rows, since toy sets may be sorted.
+func Evenly(rows []float64, dim, n int) []float64 {
+	of := len(rows) / dim
+	if of <= n {
+		return rows
+	}
+	out := make([]float64, 0, n*dim)
+	for i := range n {
+		at := i * of / n
+		out = append(out, rows[at*dim:(at+1)*dim]...)
+	}
+	return out
+}

@@ -1,0 +1,101 @@
+package evaluation
+
+import (
+	"math"
+	"strings"
+	"testing"
+
+	. "github.com/gomlx/gomlx/pkg/core/graph"
+	"github.com/kelvin-ebm/kelvin/internal/rng"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
+)
+
+// normals is −log of a sum of weighted normal distributions, each with the same width in all directions and equal coordinates of its mean:
+// log Z is 0.
+type normals struct {
+	dim                  int
+	weights, means, stds []float64
+}
+
+func (e normals) Dim() int               { return e.dim }
+func (e normals) Params() []models.Param { return nil }
+
+func (e normals) Energy(x *Node, _ []*Node) *Node {
+	var parts []*Node
+	for i, w := range e.weights {
+		s, n := e.stds[i], float64(e.dim)
+		constant := math.Log(w) - n*math.Log(s) - n/2*math.Log(2*math.Pi)
+		parts = append(parts, AddScalar(MulScalar(ReduceSum(Square(AddScalar(x, -e.means[i])), -1), -0.5/s/s), constant))
+	}
+	all := Stack(parts, -1)
+	top := StopGradient(ReduceMax(all, -1))
+	return Neg(Add(top, Log(ReduceSum(Exp(Sub(all, InsertAxes(top, -1))), -1))))
+}
+
+// taughtNormals is the same energy with an unused weight, like a trained model.
+type taughtNormals struct{ normals }
+
+func (taughtNormals) Params() []models.Param {
+	return []models.Param{{Name: "nothing", Shape: []int{1}, Init: func([]int, *models.Stream) []float64 { return []float64{0} }}}
+}
+
+func (e taughtNormals) Energy(x *Node, weights []*Node) *Node {
+	return Add(e.normals.Energy(x, nil), MulScalar(Reshape(weights[0]), 0))
+}
+
+// Some rows of the data are in a narrow mode that the ladder of a trained model misses; the path along past models finds it. Samples of
+// such a ladder are not compared with the data.
+func TestRowsOfTheDataShowAModeThatTheLadderMisses(t *testing.T) {
+	testutil.Chains(t, func(t *testing.T, b *backend.Backend) { rowsShowAMissedMode(t, b.Kind()) })
+}
+
+func rowsShowAMissedMode(t *testing.T, kind string) {
+	e := taughtNormals{normals{8, []float64{0.8, 0.2}, []float64{0, 1.5}, []float64{0.15, 1}}}
+	rows := make([]float64, 2000*e.dim)
+	z := rng.New(1, rng.Sample, 0, 0)
+	for at := 0; at < len(rows); at += e.dim {
+		k := 0
+		if z.Float64() > e.weights[0] {
+			k = 1
+		}
+		for j := range e.dim {
+			rows[at+j] = e.means[k] + e.stds[k]*z.Normal()
+		}
+	}
+	cfg := parse(t, kind, `
+name: two-widths
+data: {dataset: npy, path: x.npy, test_fraction: 0}
+loss: {kind: parallel_tempering_cd}
+model: {kind: mlp, base: none}
+sampler: {kind: mala, steps: 5}
+tempering: {rungs: 8, chains: 32}
+train: {steps: 1, batch: 32}
+evaluate: {samples: 320, scans: 126, measure: 400}
+backend: {kind: KIND}
+`)
+	all := &datasets.Dataset{Name: "two widths", Dim: e.dim, Rows: rows}
+	train, test := *all, *all
+	train.Rows, test.Rows = rows[:1600*e.dim], rows[1600*e.dim:]
+	p, err := BuildWith(cfg, Own{Network: e, Data: &train, Test: &test}, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	b, l := start(t, p)
+	ev, err := p.Evaluate(t.Context(), b, l)
+	if err != nil {
+		t.Fatal(err)
+	}
+	const want = "does not mix: the ladder misses a part of the distribution: chains that begin at rows of the data stay apart"
+	if !strings.HasPrefix(ev.SamplesVerdict, want) || !strings.Contains(ev.SamplesVerdict, "--path trajectory") {
+		t.Errorf("verdict %q, want %q and the path along past models", ev.SamplesVerdict, want)
+	}
+	if ev.MMD2 != nil || ev.SlicedW1 != nil || ev.Outside != nil || ev.SamplesDoubt != "verdict of its ladder: "+ev.SamplesVerdict {
+		t.Errorf("figures of samples %+v, doubt %q: want none, and why", ev, ev.SamplesDoubt)
+	}
+	if said := ev.Sentences()[0]; !strings.HasPrefix(said, "There is no reliable likelihood and no reliable figure of its samples: verdict of its ladder: does not mix") {
+		t.Errorf("the report says %q", said)
+	}
+}
