@@ -50,6 +50,15 @@ func TestLengthsOfTimeOnThePage(t *testing.T) {
 	}
 }
 
+// The numbers of a column of the table have the same decimals, whatever their sizes.
+func TestAColumnHasOneFormat(t *testing.T) {
+	got := script(t, `import { columnFormat } from "./dom.js";
+for (const c of [[0.0102, 0.002, -0.000229, undefined], [0.303, 10.24, 1.788], [2, 2000], [3e-9, 2e-7], [0.3, 0.31, 4e12], [-0.0001, 0.5, 0.6], []]) console.log(c.map(columnFormat(c)).join("|"));`)
+	if want := "0.0102|0.0020|−0.0002|–\n0.303|10.240|1.788\n2|2,000\n3.00e−9|2.00e−7\n0.300|0.310|4.00e+12\n0.000|0.500|0.600"; got != want {
+		t.Errorf("%s\nwant\n%s", got, want)
+	}
+}
+
 // Of a long run fewer records are kept, by those who tell it and by the page, and those with a likelihood are among them.
 func TestLongRunsKeepWhatIsMeasuredSeldom(t *testing.T) {
 	record := func(step int) []byte {

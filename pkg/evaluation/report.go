@@ -1,6 +1,7 @@
 package evaluation
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"math"
@@ -55,6 +56,8 @@ func (p *Parts) writeReport(dir string, figures []plots.ReportFigure, sections [
 	return plots.Report(filepath.Join(dir, reportFile), d)
 }
 
+// verdict is the opening paragraph of the report: problems, the likelihood, the samples, and which weights were kept. Each sentence says
+// one thing and names its subject, since any of them may be the first.
 func (ev *Evaluation) verdict() string {
 	var parts []string
 	for _, t := range ev.Troubles {
@@ -62,60 +65,66 @@ func (ev *Evaluation) verdict() string {
 		parts = append(parts, progress.Sentence(before))
 	}
 	if ev.Overfitted {
-		parts = append(parts, "The model is overfitted.")
+		parts = append(parts, "The model overfits.")
 	}
-	switch {
-	case ev.NLLDoubt != "" && ev.NLLDoubt == ev.SamplesDoubt:
-		parts = append(parts, "There is no reliable likelihood and no reliable figure of its samples: "+ev.NLLDoubt+".")
-	case ev.NLLDoubt != "":
-		parts = append(parts, "There is no reliable likelihood: "+ev.NLLDoubt+".")
-	case ev.NLL != nil && ev.NLLBox != nil:
-		parts = append(parts, "The model's density has no finite integral: it explains the data only inside a box.")
-	case ev.NLL != nil && ev.TrueNLL != nil:
-		parts = append(parts, fmt.Sprintf("The model explains the test rows %.3f nats worse than the data's own distribution, the best that any model can expect.", *ev.NLL-*ev.TrueNLL))
-	case ev.NLL != nil && ev.Entropy != nil:
-		parts = append(parts, fmt.Sprintf("The model is %.3f nats above the entropy of the data's distribution, the best that any model can reach.", *ev.NLL-*ev.Entropy))
-	}
-	if ev.SamplesDoubt != "" && ev.SamplesDoubt != ev.NLLDoubt {
-		parts = append(parts, "There is no reliable figure of its samples: "+ev.SamplesDoubt+".")
-	}
-	parts = append(parts, ev.compared(), ev.chosen())
-	if ev.LabelAccuracy != nil {
-		parts = append(parts, fmt.Sprintf("%.3g %% of its samples show the label that was asked for.", 100**ev.LabelAccuracy))
-	}
-	if ev.Frechet != nil && ev.FrechetNull != nil {
-		parts = append(parts, fmt.Sprintf("The Fréchet distance of its samples to held-out data is %.3g; that between two parts of the data is %.3g.", *ev.Frechet, *ev.FrechetNull))
-	}
-	if ev.MMD2 != nil {
-		switch sd := *ev.MMD2 / *ev.MMDNullSD; {
-		case sd < 3 && (ev.Overfitted || len(ev.Troubles) > 0):
-			parts = append(parts, fmt.Sprintf("The maximum mean discrepancy of its samples does not show that: it is %.1f standard deviations from that of equal distributions.", math.Abs(sd)))
-		case sd < 3:
-			parts = append(parts, fmt.Sprintf("The maximum mean discrepancy does not distinguish its samples from held-out data: it is %.1f standard deviations from that of equal distributions.", math.Abs(sd)))
-		default:
-			parts = append(parts, fmt.Sprintf("Its samples differ from held-out data: the maximum mean discrepancy is %.1f standard deviations above that of equal distributions.", sd))
-		}
-	}
-	parts = slices.DeleteFunc(parts, func(s string) bool { return s == "" })
-	if len(parts) > 0 {
-		parts[0] = named.Replace(parts[0])
-	}
-	return strings.Join(parts, " ")
+	parts = append(parts, ev.aboutLikelihood(), ev.compared())
+	parts = append(append(parts, ev.aboutSamples()...), ev.chosen())
+	return strings.Join(slices.DeleteFunc(parts, func(s string) bool { return s == "" }), " ")
 }
 
-// named replaces pronouns in the first sentence of a verdict, which has none before it to refer to.
-var named = strings.NewReplacer("It explains", "The model explains", "Its samples", "The model's samples", "% of its samples", "% of the model's samples", "distance of its samples", "distance of the model's samples", "distinguish its samples", "distinguish the model's samples")
+// aboutLikelihood states the test NLL, or why there is none; "" for a model without a density.
+func (ev *Evaluation) aboutLikelihood() string {
+	switch {
+	case ev.NLLDoubt != "" && ev.NLLDoubt == ev.SamplesDoubt:
+		return "Neither the likelihood nor the samples are reliable: " + ev.NLLDoubt + "."
+	case ev.NLLDoubt != "":
+		return "The likelihood is not reliable: " + ev.NLLDoubt + "."
+	case ev.NLL == nil:
+		return ""
+	case ev.NLLBox != nil:
+		return "The model's density has no finite integral: it explains the data only inside a box."
+	}
+	text := fmt.Sprintf("The test NLL is %.3f nats per row", *ev.NLL)
+	if best := cmp.Or(ev.TrueNLL, ev.Entropy); best != nil {
+		text += fmt.Sprintf("; the true distribution has %.3f", *best)
+	}
+	return text + "."
+}
 
-// compared compares the model with the best simple estimate in words; "" if the estimate is certainly better, since the advice says so.
+// compared compares the model with the best baseline; "" if the baseline is certainly better, since the advice says so.
 func (ev *Evaluation) compared() string {
 	best := ev.best(func(Estimate) bool { return true })
 	if best == nil || ev.Quoted() == nil || ev.better() != nil {
 		return ""
 	}
 	if by := -*best.Better; by > sure**best.StdErr {
-		return fmt.Sprintf("It explains the test rows by %s nats per row better than the best simple estimate, a %s (%s).", Uncertain(by, *best.StdErr), best.Name, best.Setting)
+		return fmt.Sprintf("The model beats the best baseline, a %s, by %s nats.", best.Name, Uncertain(by, *best.StdErr))
 	}
-	return fmt.Sprintf("It explains the test rows as well as the best simple estimate, a %s (%s).", best.Name, best.Setting)
+	return fmt.Sprintf("The model is as good as the best baseline, a %s.", best.Name)
+}
+
+// aboutSamples compares the samples with held-out data.
+func (ev *Evaluation) aboutSamples() (out []string) {
+	if ev.SamplesDoubt != "" && ev.SamplesDoubt != ev.NLLDoubt {
+		out = append(out, "The samples are not reliable: "+ev.SamplesDoubt+".")
+	}
+	if ev.LabelAccuracy != nil {
+		out = append(out, fmt.Sprintf("%.3g %% of the samples show the requested label.", 100**ev.LabelAccuracy))
+	}
+	if ev.Frechet != nil && ev.FrechetNull != nil {
+		out = append(out, fmt.Sprintf("The samples have a Fréchet distance of %.3g from held-out data; real data have %.3g.", *ev.Frechet, *ev.FrechetNull))
+	}
+	if ev.MMD2 != nil {
+		switch sd := *ev.MMD2 / *ev.MMDNullSD; {
+		case sd < 3 && (ev.Overfitted || len(ev.Troubles) > 0):
+			out = append(out, fmt.Sprintf("An MMD test of the samples does not detect this problem (%.1f σ).", math.Abs(sd)))
+		case sd < 3:
+			out = append(out, fmt.Sprintf("An MMD test cannot tell the samples from held-out data (%.1f σ).", math.Abs(sd)))
+		default:
+			out = append(out, fmt.Sprintf("An MMD test finds that the samples differ from held-out data (%.1f σ).", sd))
+		}
+	}
+	return out
 }
 
 // chosen describes what was selected with held-out rows; "" for nothing.
@@ -124,13 +133,13 @@ func (ev *Evaluation) chosen() string {
 	case ev.Base == "" && ev.Kept == nil:
 		return ""
 	case ev.Kept == nil:
-		return fmt.Sprintf("Chosen by rows left out: %s, which the network improves.", ev.Base)
+		return fmt.Sprintf("The model is %s, corrected by the network.", ev.Base)
 	case ev.Base == "":
-		return fmt.Sprintf("Chosen by held-out rows: the weights of step %d.", *ev.Kept)
+		return fmt.Sprintf("Early stopping kept the weights of step %d.", *ev.Kept)
 	case *ev.Kept == 0:
-		return fmt.Sprintf("Chosen by rows left out: %s; no step of the network's training improved it, so that it is the model.", ev.Base)
+		return fmt.Sprintf("The model is %s; the network did not improve it and was discarded.", ev.Base)
 	}
-	return fmt.Sprintf("Chosen by rows left out: %s, improved by the network of step %d.", ev.Base, *ev.Kept)
+	return fmt.Sprintf("The model is %s, corrected by the network of step %d.", ev.Base, *ev.Kept)
 }
 
 func (p *Parts) metricsTable(ev *Evaluation, info runlog.RunInfo) plots.Table {
@@ -145,8 +154,8 @@ func (p *Parts) metricsTable(ev *Evaluation, info runlog.RunInfo) plots.Table {
 		}
 	}
 	row("seed", fmt.Sprint(p.Config.Seed), "")
-	row("digest", info.Digest, "SHA-256 over the last cut's contents")
-	row("bits depend on", info.Fingerprint, "")
+	row("digest", info.Digest, "SHA-256 of the last checkpoint")
+	row("computed with", info.Fingerprint, "")
 	return t
 }
 

@@ -27,6 +27,14 @@ const landscapeGrid = 240
 // ShownPoints limits the number of points in a figure, since more would hide what is below them.
 const ShownPoints = 2000
 
+// WithKeptStep returns the parts for the weights that early stopping kept at a step, which figures then name in their titles. With nil
+// they name the learner's step.
+func (p *Parts) WithKeptStep(step *int) *Parts {
+	titled := *p
+	titled.weightsOf = step
+	return &titled
+}
+
 // title returns the title and the subtitle of a run's figures.
 func (p *Parts) title(what string, step int) (title, subtitle string) {
 	if p.weightsOf != nil && *p.weightsOf != step {
@@ -310,8 +318,7 @@ func Figures(dir string, info runlog.RunInfo, p *Parts, t engine.Learner, ev *Ev
 
 // pictures draws a run's figures into its folder, and returns them for the report.
 func (p *Parts) pictures(dir string, t engine.Learner, ev *Evaluation) (figures []plots.ReportFigure, err error) {
-	titled := *p
-	titled.weightsOf, p = ev.Kept, &titled
+	p = p.WithKeptStep(ev.Kept)
 	add := func(file, caption string, wide bool, draw func() (*plots.Figure, error)) {
 		var fig *plots.Figure
 		err := drawn(func() (err error) { fig, err = draw(); return err })

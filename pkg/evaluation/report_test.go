@@ -109,3 +109,18 @@ func TestPicturesOfTablesBeginWithNumbers(t *testing.T) {
 		}
 	}
 }
+
+// The opening paragraph of a report begins with the likelihood, and each sentence can stand first.
+func TestTheOpeningParagraph(t *testing.T) {
+	for want, ev := range map[string]Evaluation{
+		"The test NLL is 0.303 nats per row; the true distribution has 0.290.":                      {NLL: new(0.303), TrueNLL: new(0.29), Entropy: new(0.28)},
+		"The test NLL is 2.000 nats per row. Early stopping kept the weights of step 50.":           {NLL: new(2.0), Kept: new(50)},
+		"The model overfits. The likelihood is not reliable: why.":                                  {NLL: new(2.0), NLLDoubt: "why", Overfitted: true},
+		"An MMD test finds that the samples differ from held-out data (5.0 σ).":                     {MMD2: new(0.5), MMDNullSD: new(0.1)},
+		"The model is a mixture of 3 components; the network did not improve it and was discarded.": {Base: "a mixture of 3 components", Kept: new(0)},
+	} {
+		if got := ev.verdict(); got != want {
+			t.Errorf("got  %s\nwant %s", got, want)
+		}
+	}
+}

@@ -193,9 +193,11 @@ func dataURI(kind string, data []byte) string {
 	return "data:" + kind + ";base64," + base64.StdEncoding.EncodeToString(data)
 }
 
-// prose returns a text as HTML, with the text between back quotes as code.
+var unbroken = strings.NewReplacer(" ± ", "\u00a0±\u00a0", " σ)", "\u00a0σ)")
+
+// prose returns a text as HTML, with the text between back quotes as code. No line ends between a number and its error or unit.
 func prose(text string) template.HTML {
-	parts := strings.Split(template.HTMLEscapeString(text), "`")
+	parts := strings.Split(template.HTMLEscapeString(unbroken.Replace(text)), "`")
 	for i := 1; i < len(parts)-1; i += 2 {
 		parts[i] = "<code>" + parts[i] + "</code>"
 	}

@@ -344,17 +344,21 @@ func (x *exhibit) fresh() (out []dashboard.Picture, err error) {
 
 // end reads the evaluation and the samples.
 func (x *exhibit) end(info runlog.RunInfo) []dashboard.Picture {
+	step := info.Steps // of the weights that the samples come from
 	if ev, err := readEvaluation(x.dir); err == nil {
 		x.verdict, x.nll = verdictOf(info, ev), ev.Quoted()
+		if ev.Kept != nil {
+			step = *ev.Kept
+		}
 	}
 	if len(x.frames) > 0 || x.camera == nil {
 		return nil // the last frame shows the samples
 	}
-	samples := dashboard.Picture{Step: info.Steps}
+	samples := dashboard.Picture{Step: step}
 	arrays, _ := datasets.ReadNPZ(x.path(samplesFile)) // without a file, the training's last chains are shown
 	for _, a := range arrays {
 		if rows, ok := a.Data.([]float64); ok && a.Name == "x" {
-			samples = x.camera.Still(info.Steps, rows)
+			samples = x.camera.Still(step, rows)
 		}
 	}
 	x.forgetModel()

@@ -18,7 +18,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
-	"github.com/kelvin-ebm/kelvin/pkg/training"
 )
 
 // Run is a run read back from its folder, with its model on a device.
@@ -95,9 +94,14 @@ func OpenRun(ctx context.Context, dir string, opts OpenOptions) (*Run, error) {
 	if cut, err = cuts.GroupCut(cut, 0); err != nil {
 		return nil, fmt.Errorf("run %s: %w", dir, err)
 	}
+	var kept *int
 	if opts.Params == "" {
 		if opts.Params, err = f.bestParams(cfg); err != nil {
 			return nil, err
+		}
+		if opts.Params != "" {
+			records, _ := runlog.ReadMetrics(dir) // a folder may have only cuts
+			kept = keptStepOf(cfg, records)
 		}
 	}
 	if opts.Params != "" {
@@ -107,6 +111,7 @@ func OpenRun(ctx context.Context, dir string, opts OpenOptions) (*Run, error) {
 		}
 		notes = append(notes, taken...)
 	}
+	parts = parts.WithKeptStep(kept)
 	b, t, err := parts.Open(ctx, opts.Backend)
 	if err != nil {
 		return nil, err
@@ -143,9 +148,7 @@ func (r *Run) evaluate(ctx context.Context, parts *evaluation.Parts) (*evaluatio
 	if records, err := runlog.ReadMetrics(r.Dir); err == nil { // a folder may have only cuts
 		r.Parts.Trouble(ev, evaluation.NewWatchOf(r.Parts.Config, records).Lasting())
 		if info, err := runlog.ReadRunInfo(r.Dir); err == nil && !info.Finished.IsZero() { // without run.json, the weights are those of the last cut
-			loop := &training.Loop{Config: r.Parts.Config, Before: records}
-			loop.Begin()
-			ev.Kept = keptStep(loop)
+			ev.Kept = keptStepOf(r.Parts.Config, records)
 		}
 	}
 	return ev, err

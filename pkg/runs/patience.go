@@ -106,6 +106,13 @@ func keptStep(l *training.Loop) *int {
 	return &step
 }
 
+// keptStepOf is [keptStep] for the records of a finished training.
+func keptStepOf(cfg *experiment.Config, records []runlog.Record) *int {
+	loop := &training.Loop{Config: cfg, Before: records}
+	loop.Begin()
+	return keptStep(loop)
+}
+
 // bestParams returns the file with the weights of a run that ended by train.patience; "" for other runs, whose weights are in the last cut.
 func (f folder) bestParams(cfg *experiment.Config) (string, error) {
 	if cfg.Train.Patience == 0 {

@@ -129,6 +129,19 @@ func TestANetworkCannotRuinItsMixture(t *testing.T) {
 	if ev := s.Evaluation; ev.Quoted() == nil || *ev.NLL > *ev.BaseNLL+1e-3 || *ev.Kept != 0 {
 		t.Errorf("NLL %v (%s) of step %d, want that of the mixture, %.4f", ev.Quoted(), ev.NLLDoubt, *ev.Kept, *ev.BaseNLL)
 	}
+	// Figures that are drawn later name the step of these weights, not the last one.
+	run := opened(t, s.Dir, OpenOptions{})
+	x, err := run.Samples(t.Context(), evaluation.DrawOptions{Samples: 16, Gap: 1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	figure, err := run.Parts.SamplesFigure(x, run.Trainer.Step())
+	if err != nil {
+		t.Fatal(err)
+	}
+	if svg, err := figure.As("svg"); err != nil || !strings.Contains(string(svg), fmt.Sprintf("step 0, the best of %d", s.Steps)) {
+		t.Errorf("the figure of the samples does not name step 0 of %d: %v", s.Steps, err)
+	}
 }
 
 // A row that is far from the others, and one that only breaks their relation, have the highest outlier scores.

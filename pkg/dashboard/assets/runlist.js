@@ -1,7 +1,7 @@
 // The table of runs. It is the whole page if no run is chosen, and otherwise a narrow list next to the chosen ones.
 import * as address from "./address.js";
 import { Columns } from "./columns.js";
-import { el, number, duration, began, clock } from "./dom.js";
+import { el, columnFormat, number, duration, began, clock } from "./dom.js";
 import * as rows from "./rows.js";
 import { shortValue } from "./tables.js";
 
@@ -44,6 +44,10 @@ export class RunList {
     const [name, phase, ...figures] = fixed, likelihood = figures.filter((c) => c.key === "nll");
     const [key, down] = this.order(), every = [name, ...(this.brief ? [] : [phase]), ...likelihood, ...settings, ...figures.filter((c) => c.key !== "nll")];
     this.columns = whole ? this.picked.of(every, key, room) : [name];
+    this.formats = new Map(figures.map((c) => [c.key, columnFormat(found.map(c.of))]));
+    const formatted = [...this.formats.values()].map((f) => f.look).join();
+    if (formatted !== this.formatted) this.made.clear(); // their numbers look different now
+    this.formatted = formatted;
     const column = [...fixed, ...settings].find((c) => c.key === key);
     const ordered = column ? rows.sorted(found, column, down) : this.store.order.map((id) => this.store.rows.get(id)).filter((r) => found.includes(r));
     const least = fixed.filter((c) => c.least), marksOf = (of) => new Map(least.map((c) => [c.key, rows.best(of, c)]));
@@ -168,9 +172,11 @@ export class RunList {
       case "phase": return el("td", { class: "state" }, el("span", { class: `phase ${phaseClass(row.phase)}` }, state(row)), d.why ? el("small", { title: d.why }, d.why.replace(/^(stopped|interrupted):? /, "")) : "");
       case "seconds": return el("td", {}, value ? duration(value) : "–");
       case "started": return el("td", { title: clock(value) }, began(value));
-      default: return el("td", { class: isBest ? "best" : "", title: isBest ? "The best of the runs on the same data" : typeof value === "string" ? value : undefined }, typeof value === "number" ? number(value) : shortValue(value), isBest ? el("span", { class: "unseen" }, " (best)") : "");
+      default: return el("td", { class: isBest ? "best" : "", title: isBest ? "The best of the runs on the same data" : typeof value === "string" ? value : undefined }, this.text(c, value), isBest ? el("span", { class: "unseen" }, " (best)") : "");
     }
   }
+
+  text(c, value) { return typeof value === "number" ? (this.formats.get(c.key) ?? number)(value) : shortValue(value); }
 
   // groupRow is a group folded into one row: how its runs are, and the values of the best of them.
   groupRow({ group, rows: of }) {
@@ -189,7 +195,7 @@ export class RunList {
       if (!has || c.key === "step") return el("td");
       if (c.key === "seconds") return el("td", {}, duration(of.reduce((sum, r) => sum + (rows.details(r).seconds ?? 0), 0)));
       const value = c.of(top);
-      return el("td", { title: `of ${top.name}, the best of them` }, c === by ? el("span", { class: "note" }, "best ") : "", typeof value === "number" ? number(value) : shortValue(value));
+      return el("td", { title: `of ${top.name}, the best of them` }, c === by ? el("span", { class: "note" }, "best ") : "", this.text(c, value));
     }));
   }
 }

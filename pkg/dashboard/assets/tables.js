@@ -1,5 +1,5 @@
 // What is known of runs in words and numbers: figures at the top, members, checkpoints, events, files, settings, and a comparison.
-import { el, replace, number, prose, duration, clock, bytes, swatch, percent } from "./dom.js";
+import { el, replace, columnFormat, number, prose, duration, clock, bytes, swatch, percent } from "./dom.js";
 import { recent } from "./curves.js";
 
 // pace gives the recent number of steps per second, and the seconds that are left.
@@ -98,7 +98,8 @@ export function comparison(parent, runs, named, colors) {
   const figures = [["test NLL", "nats", (r) => r.nll, true], ["loss", "", (r) => recent(r, "loss")], ["generalisation gap", "nats", (r) => r.last("generalisation_gap")],
     ["step", "", (r) => r.state.step], ["time", "", (r) => r.state.seconds, false, duration], ["steps/s", "", (r) => r.last("steps_per_second")]].filter(([, , of]) => runs.some((r) => of(r) !== undefined));
   const settings = differing(runs), least = figures.filter(([, , , low]) => low).map(([title, , of]) => [title, Math.min(...runs.map((r) => of(r) ?? Infinity))]);
-  const value = (r, [title, , of, , write = number]) => el("span", { class: least.some(([t, v]) => t === title && of(r) === v) && runs.length > 1 ? "best" : "" }, write(of(r)));
+  for (const f of figures) f[4] ??= columnFormat(runs.map(f[2]));
+  const value = (r, [title, , of, , write]) => el("span", { class: least.some(([t, v]) => t === title && of(r) === v) && runs.length > 1 ? "best" : "" }, write(of(r)));
   const head = runs.map((r, i) => el("span", { class: "run" }, swatch(colors[i]), named[i]));
   const state = runs.some((r) => r.state.phase !== runs[0].state.phase) || runs[0].state.phase !== "finished" ? [["state", runs.map((r) => r.state.phase)]] : [];
   const title = settings.length ? "Settings that differ, and results" : "Results; these runs have the same settings";
