@@ -91,7 +91,7 @@ check: fmt vet staticcheck python fused apidiff test test-xla
 bench:
 	python3 benchmarks/run.py
 
-# Trains on three coordinators and eight replicas while they are killed, frozen and cut off; docs/reliability.md has the results.
+# Trains on three coordinators and eight replicas while they are killed, frozen and cut off; docs/benchmarks.md has the results.
 # KELVIN_CHAOS_SEED repeats a run.
 chaos:
 	KELVIN_CHAOS=long $(GO) test -count=1 -timeout 60m -p 1 -v ./pkg/coordinator/consensus ./test/chaos

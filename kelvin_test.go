@@ -125,25 +125,3 @@ func TestATrainingWithoutAFolderLeavesNothing(t *testing.T) {
 		t.Errorf("%v are left", left)
 	}
 }
-
-// The Go code of the README and of the guide is part of the examples, which run.
-func TestTheSnippetsOfTheDocsAreExamples(t *testing.T) {
-	read := func(path string) string {
-		text, err := os.ReadFile(path)
-		if err != nil {
-			t.Fatal(err)
-		}
-		return strings.ReplaceAll(string(text), "\t", "")
-	}
-	for _, page := range []string{"README.md", "docs/howto/go.md"} {
-		snippets := strings.Split(read(page), "```go\n")[1:]
-		if len(snippets) == 0 {
-			t.Errorf("%s has no Go code", page)
-		}
-		for _, rest := range snippets {
-			if snippet, _, _ := strings.Cut(rest, "```"); !strings.Contains(read("example_test.go"), snippet) {
-				t.Errorf("%s: example_test.go lacks\n%s", page, snippet)
-			}
-		}
-	}
-}

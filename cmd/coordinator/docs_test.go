@@ -55,7 +55,7 @@ var typed = regexp.MustCompile(`(?m)^(?:\$ |#   )?coordinator (.*)$`)
 func TestCommandsOfTheDocsAreThere(t *testing.T) {
 	root := filepath.Join("..", "..")
 	found := 0
-	for _, top := range []string{"README.md", "docs", "examples"} {
+	for _, top := range []string{"README.md", "benchmarks/README.md", "docs", "examples"} {
 		err := filepath.WalkDir(filepath.Join(root, top), func(path string, d fs.DirEntry, err error) error {
 			if ext := filepath.Ext(path); err != nil || d.IsDir() || ext != ".md" && ext != ".yaml" {
 				return err
@@ -65,6 +65,7 @@ func TestCommandsOfTheDocsAreThere(t *testing.T) {
 				return err
 			}
 			for _, m := range typed.FindAllStringSubmatch(strings.ReplaceAll(string(text), "\\\n", " "), -1) {
+				m[1] = strings.ReplaceAll(m[1], " …", "") // flags that are left out
 				args := shellWords(m[1])
 				if strings.HasSuffix(m[1], ":") || len(args) == 0 || strings.ContainsAny(m[1], "…[]") && !strings.Contains(m[1], "=[") { // a sentence, or a sketch
 					continue

@@ -1,4 +1,4 @@
-# Rules for Prometheus, for the alerts of docs/operations.md: add this file to rule_files. Metrics with the label experiment come only from
+# Rules for Prometheus, for the alerts of docs/alerts.md: add this file to rule_files. Metrics with the label experiment come only from
 # the leader, so the rules sum or compare them over all coordinators.
 groups:
   - name: kelvin

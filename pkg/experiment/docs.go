@@ -90,7 +90,7 @@ func docs() map[string]keyDoc {
 
 		"optimizer":      {text: "how gradients change the parameters"},
 		"optimizer.kind": {text: "the update rule", oneOf: learn.OptimizerKinds},
-		"optimizer.lr": {text: "learning rate: a number or a schedule over training steps; by default half a cosine over the run, to a hundredth, from 0.01 for a tempered mlp, also one from a file, and 0.002 otherwise",
+		"optimizer.lr": {text: "learning rate: a number or a schedule over training steps; by default half a cosine over the run, to a hundredth, from 0.01 for a tempered mlp, also one from a file, and 0.002 otherwise. A rate that falls ends much better than a constant one",
 			follows: "loss.kind and model.kind"},
 		"optimizer.beta1":        {text: "adam, adamw: decay of the mean of the gradient; by default 0.5 with chains, else 0.9", follows: "loss.kind", min: 0, below: 1},
 		"optimizer.beta2":        {text: "adam, adamw: decay of the mean of its square", min: 0, below: 1},
@@ -118,7 +118,7 @@ func docs() map[string]keyDoc {
 		"averaging":          {text: "groups of chains that train in parallel, each with its own parameters, which are averaged regularly"},
 		"averaging.groups":   {text: "number of groups, each with tempering.chains ladders and train.batch rows in a step", min: 1},
 		"averaging.every":    {text: "training steps between two averaging rounds; 1 with outer: sync", follows: "averaging.outer", min: 1},
-		"averaging.outer":    {text: "mean: mean of the parameters; nesterov: momentum on the mean change of the groups (DiLoCo); sync: mean of the gradients at every step", oneOf: averaging.Outers},
+		"averaging.outer":    {text: "mean: mean of the parameters; nesterov: momentum on the mean change of the groups (DiLoCo); sync: mean of the gradients at every step. With more groups and fewer steps, mean and sync need a larger optimizer.lr", oneOf: averaging.Outers},
 		"averaging.lr":       {text: "nesterov: learning rate of the outer step", follows: "averaging.outer", above: 0},
 		"averaging.momentum": {text: "nesterov: momentum of the outer step", follows: "averaging.outer", min: 0, below: 1},
 		"averaging.format":   {text: "number format for sending vectors: 4, 2 or about 1 byte per element, the last with error feedback", oneOf: averaging.Formats},

@@ -63,12 +63,3 @@ func TestGoOfTheGuideRuns(t *testing.T) {
 		}
 	}
 }
-
-func TestFilesThatTheGuideLinksAreThere(t *testing.T) {
-	docs := filepath.Join(testutil.Root(), "docs")
-	for _, m := range regexp.MustCompile(`\]\(([^)#]+)(#[^)]*)?\)`).FindAllStringSubmatch(guide(t), -1) {
-		if _, err := os.Stat(filepath.Join(docs, m[1])); err != nil {
-			t.Errorf("a link to a file that is not there: %v", err)
-		}
-	}
-}

@@ -18,6 +18,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/atomicfile"
@@ -63,7 +64,7 @@ func Pages() ([]Page, error) {
 	for _, f := range all {
 		pages = append(pages, Page{f.file, f.page()})
 	}
-	pages = append(pages, Page{metricsFile, metricsPage()})
+	pages = append(pages, Page{metricsFile, metricsPage()}, Page{environmentFile, environmentPage()})
 	return pages, nil
 }
 
@@ -104,6 +105,7 @@ Every component by its name in an experiment's file, with its options, its formu
 		fmt.Fprintf(&b, "| [%s](%s) | %s |\n", f.title, f.file, strings.Join(links, ", "))
 	}
 	fmt.Fprintf(&b, "| [Metrics](%s) | the keys of `%s` |\n", metricsFile, runlog.MetricsFile)
+	fmt.Fprintf(&b, "| [Environment](%s) | the variables that Kelvin reads and sets |\n", environmentFile)
 	return b.String()
 }
 
@@ -121,7 +123,7 @@ func metricsPage() string {
 		}
 		fmt.Fprintf(&b, "| `%s` | %s | %s | %s |\n", c.Key, c.Title, unit, c.About)
 	}
-	b.WriteString("\n## Evaluation\n\n`evaluation.json` and `coordinator evaluate -o json` have these figures of a trained model, null where there is none. `coordinator compare` and `sweep --by` know those of which one value is better.\n\n| key | what it is | better |\n|---|---|---|\n")
+	b.WriteString("\n## Evaluation\n\n`evaluation.json` and `coordinator evaluate -o json` have these metrics of a trained model, null where there is none. `coordinator compare` and `sweep --by` know those of which one value is better.\n\n| key | what it is | better |\n|---|---|---|\n")
 	for _, n := range (&evaluation.Evaluation{}).Numbers() {
 		if n.Key != "" {
 			fmt.Fprintf(&b, "| `%s` | %s | %s |\n", n.Key, n.Title, n.Better)
@@ -137,22 +139,66 @@ func (f family) page() string {
 	for _, e := range f.entries {
 		fmt.Fprintf(&b, "| [%s](#%s) | %s |\n", e.name, e.name, cell(e.doc))
 	}
+	shared := f.sharedOptions()
+	if len(shared) > 0 {
+		b.WriteString("\n### Shared keys\n\nEach entry names those that it has.\n")
+		optionTable(&b, shared)
+	}
 	for _, e := range f.entries {
-		e.write(&b)
+		e.write(&b, shared)
 	}
 	return b.String()
 }
 
-func (e entry) write(b *strings.Builder) {
+// sharedOptions returns the options that at least four entries have in the same words, in order of appearance. They are listed once, if that
+// saves a hundred rows; on shorter pages it is more convenient to find all keys at the entry. Of two meanings of a key, the first is shared.
+func (f family) sharedOptions() (shared []option) {
+	count, saved := map[option]int{}, 0
+	for _, e := range f.entries {
+		for _, o := range e.options {
+			count[o]++
+		}
+	}
+	for _, e := range f.entries {
+		for _, o := range e.options {
+			if count[o] >= 4 && !slices.ContainsFunc(shared, func(s option) bool { return s.key == o.key }) {
+				shared, saved = append(shared, o), saved+count[o]-1
+			}
+		}
+	}
+	if saved < 100 {
+		return nil
+	}
+	return shared
+}
+
+func optionTable(b *strings.Builder, options []option) {
+	b.WriteString("\n| key | what it says | default |\n|---|---|---|\n")
+	for _, o := range options {
+		fmt.Fprintf(b, "| `%s` | %s | %s |\n", o.key, cell(o.doc), value(o.def))
+	}
+}
+
+// write writes an entry. It only names those of its options that are among the shared ones.
+func (e entry) write(b *strings.Builder, shared []option) {
 	fmt.Fprintf(b, "\n## %s\n\n%s\n", e.name, e.doc)
 	if e.formula != "" {
 		block(b, "text", e.formula)
 	}
-	if len(e.options) > 0 {
-		b.WriteString("\n| key | what it says | default |\n|---|---|---|\n")
-		for _, o := range e.options {
-			fmt.Fprintf(b, "| `%s` | %s | %s |\n", o.key, cell(o.doc), value(o.def))
+	var own []option
+	var named []string
+	for _, o := range e.options {
+		if slices.Contains(shared, o) {
+			named = append(named, "`"+o.key+"`")
+		} else {
+			own = append(own, o)
 		}
+	}
+	if len(own) > 0 {
+		optionTable(b, own)
+	}
+	if len(named) > 0 {
+		fmt.Fprintf(b, "\n[Shared keys](#shared-keys): %s.\n", strings.Join(named, ", "))
 	}
 	if len(e.facts) > 0 {
 		b.WriteString("\n| fact | value |\n|---|---|\n")

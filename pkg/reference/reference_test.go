@@ -1,6 +1,7 @@
 package reference_test
 
 import (
+	"io/fs"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -70,21 +71,28 @@ func TestEveryEntryHasAnExampleThatLoads(t *testing.T) {
 	}
 }
 
-func TestLinksLead(t *testing.T) {
-	all := map[string]string{}
-	for _, page := range pages(t) {
-		all[page.File] = page.Text
-	}
-	link := regexp.MustCompile(`\]\(([a-z]*\.md)?#([^)]+)\)`)
-	for file, text := range all {
-		for _, m := range link.FindAllStringSubmatch(text, -1) {
-			to := m[1]
-			if to == "" {
-				to = file
+// Every variable KELVIN_… that the programs or the Python package name is in the reference.
+func TestEveryVariableIsListed(t *testing.T) {
+	all := pages(t)
+	page, variable := all[len(all)-1].Text, regexp.MustCompile(`"(KELVIN_[A-Z_]+)`)
+	for _, top := range []string{"cmd", "internal", "pkg", "python/kelvin"} {
+		err := filepath.WalkDir(filepath.Join(testutil.Root(), top), func(path string, d fs.DirEntry, err error) error {
+			if err == nil && d.Name() == "testutil" {
+				return fs.SkipDir
 			}
-			if !strings.Contains(all[to], "\n## "+m[2]+"\n") {
-				t.Errorf("%s: the link %s leads nowhere", file, m[0])
+			if ext := filepath.Ext(path); err != nil || ext != ".go" && ext != ".py" || strings.HasSuffix(path, "_test.go") {
+				return err
 			}
+			text, err := os.ReadFile(path)
+			for _, m := range variable.FindAllSubmatch(text, -1) {
+				if !strings.Contains(page, "`"+string(m[1])+"`") {
+					t.Errorf("%s names %s: add it to pkg/reference/environment.go", path, m[1])
+				}
+			}
+			return err
+		})
+		if err != nil {
+			t.Fatal(err)
 		}
 	}
 }

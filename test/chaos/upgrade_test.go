@@ -16,7 +16,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
-// An upgrade as in docs/operations.md: the coordinators of KELVIN_UPGRADE_FROM, a revision of this repository, are replaced one after
+// An upgrade as in docs/operations/recovery.md: the coordinators of KELVIN_UPGRADE_FROM, a revision of this repository, are replaced one after
 // another, with the leader last (the first one goes back to the old version once in between); then the replicas of a paused training. The
 // result must be the same as with this version in one process from the same cut.
 func TestRollingUpgrade(t *testing.T) {

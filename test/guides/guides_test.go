@@ -109,13 +109,10 @@ func here(text string, first int) string {
 	})
 }
 
+// readPage returns the commands of a page below docs/, except for those of notRun. The test fails if it ends without running all snippets.
 func readPage(t *testing.T, name string) []command {
 	t.Helper()
-	text, err := os.ReadFile(filepath.Join("..", "..", "docs", name))
-	if err != nil {
-		t.Fatal(err)
-	}
-	return commands(string(text))
+	return runnable(followedBy(t).open(name))
 }
 
 // The guide to a cluster, word for word: three coordinators and three replicas, of which a leader and a replica are killed and a disk is
@@ -133,15 +130,10 @@ func TestClusterGuide(t *testing.T) {
 		}
 	})
 	for _, c := range readPage(t, "howto/cluster.md") {
-		switch {
-		case strings.HasPrefix(c.text, "make build"), strings.HasPrefix(c.text, "export PATH"): // done
-		case strings.HasPrefix(c.text, "replica --coordinator"): // what the script has just started
-		default:
-			if strings.HasPrefix(c.text, "coordinator version -o") { // another coordinator may be the leader
-				s.do(command{line: c.line, text: "coordinator members lead b"})
-			}
-			c.text = here(c.text, first)
-			t.Logf("line %d: $ %s\n%s", c.line, c.text, s.do(c))
+		if strings.HasPrefix(c.text, "coordinator version -o") { // another coordinator may be the leader
+			s.do(command{text: "coordinator members lead b"})
 		}
+		c.text = here(c.text, first)
+		t.Logf("line %d: $ %s\n%s", c.line, c.text, s.do(c))
 	}
 }

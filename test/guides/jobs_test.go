@@ -28,9 +28,6 @@ func TestGuidesByJob(t *testing.T) {
 			python(t, s, dir, page, false)
 			for _, c := range readPage(t, page) {
 				text, _, _ := strings.Cut(c.text, "  #")
-				if strings.HasPrefix(text, "go install") { // test/install does it
-					continue
-				}
 				if strings.Contains(text, "--run runs/two-moons") && page != "start.md" { // which the reader has
 					s.do(command{text: "coordinator train examples/two-moons.yaml -q --set train.steps=50"})
 				}

@@ -9,7 +9,7 @@ import (
 
 // Guides whose commands need one machine and the reader's own files, which are small here.
 func TestGuidesOnOneMachine(t *testing.T) {
-	long(t, "docs/howto/data.md, sweep.md, compare.md and replicas.md as they stand")
+	long(t, "docs/howto/data.md, sweep.md and replicas.md as they stand")
 	first := freePorts(t)
 	dir, env := checkout(t, first)
 	files := map[string]string{
@@ -27,13 +27,13 @@ func TestGuidesOnOneMachine(t *testing.T) {
 	}
 	s := newShell(t, dir, env)
 	defer s.run("kill $(jobs -p); wait")
-	for _, page := range []string{"howto/data.md", "howto/sweep.md", "howto/compare.md", "howto/replicas.md"} {
+	for _, page := range []string{"howto/data.md", "howto/sweep.md", "howto/replicas.md"} {
 		for _, c := range readPage(t, page) {
 			text, _, _ := strings.Cut(here(c.text, first), "  #")
 			text = strings.TrimSpace(text)
 			switch {
-			case strings.HasPrefix(text, "coordinator init two-moons"): // the file is there, and is smaller
-				continue
+			case strings.HasPrefix(text, "coordinator init two-moons"): // the next commands get a smaller experiment
+				text = "mkdir init && (cd init && " + text + ")"
 			case text == "coordinator ui": // until the reader ends it
 				text = "(timeout 10 coordinator ui || true) | grep http://127.0.0.1"
 			case strings.HasPrefix(text, "coordinator compare runs/two-moons runs/short"): // two runs that the reader has

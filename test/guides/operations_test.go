@@ -5,32 +5,11 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 )
-
-// elsewhere has the commands of docs/operations.md that need several machines or a damaged cluster, and says where they are tested.
-var elsewhere = map[string]string{
-	"coordinator serve --name a --data-dir /var/lib/kelvin": "three machines; TestClusterGuide has three processes",
-	"coordinator members remove c":                          "cmd/coordinator/testdata/script/members.txtar",
-	"coordinator serve --name d":                            "cmd/coordinator/testdata/script/members.txtar",
-	"coordinator serve …":                                   "TestWebhookLearnsOfWhatHappenedBeforeARestart, TestLeaderMakesBackupsByItself",
-	`echo "whsec_`:                                          "pkg/coordinator/hooks",
-	"echo '[{":                                              "pkg/coordinator/consensus",
-	"coordinator serve --name b --data-dir b --join":        "cmd/coordinator/testdata/script/members.txtar",
-	"coordinator serve --name c --data-dir c --join":        "cmd/coordinator/testdata/script/members.txtar",
-	"coordinator members":                                   "TestClusterGuide",
-}
-
-func isElsewhere(text string) bool {
-	for prefix := range elsewhere {
-		if strings.HasPrefix(text, prefix) {
-			return true
-		}
-	}
-	return false
-}
 
 // small is an experiment of a few steps, to have something to back up.
 const small = `name: small
@@ -43,10 +22,10 @@ evaluate: {samples: 16, scans: 2, measure: 2, figures: false}
 backend: go
 `
 
-// Runs the page about coordinators on one machine: certificates, tokens, quotas, a backup that is restored into another cluster, and a
+// Runs the pages about coordinators on one machine: certificates, tokens, quotas, a backup that is restored into another cluster, and a
 // laptop's training that continues in a cluster.
 func TestOperationsGuide(t *testing.T) {
-	long(t, "docs/operations.md as it stands")
+	long(t, "docs/operations and docs/alerts.md as they stand")
 	first := freePorts(t)
 	dir, env := checkout(t, first)
 	for _, name := range []string{"small.yaml", "digits.yaml"} {
@@ -60,12 +39,13 @@ func TestOperationsGuide(t *testing.T) {
 		return fmt.Sprintf(" --listen 127.0.0.1:%d --peer-listen 127.0.0.1:%d --nats-listen 127.0.0.1:%d --log text >>serve.log 2>&1 &", first+api, first+api+3, first+api+6)
 	}
 	now := func(text string) { s.do(command{text: text}) }
+	var afterStart []command
 	days := regexp.MustCompile(`kelvin-\d{4}-\d\d-\d\d`)
-	for _, c := range readPage(t, "operations.md") {
+	setup := readPage(t, "operations/setup.md")
+	laptop := slices.IndexFunc(setup, func(c command) bool { return strings.HasPrefix(c.text, "coordinator train") })
+	for _, c := range slices.Concat(setup[:laptop], readPage(t, "operations/access.md"), readPage(t, "operations/scheduling.md"),
+		readPage(t, "operations/recovery.md"), setup[laptop:], readPage(t, "alerts.md")) {
 		text, _, _ := strings.Cut(c.text, "  #")
-		if isElsewhere(text) {
-			continue
-		}
 		text = days.ReplaceAllString(text, "kelvin-"+time.Now().Format(time.DateOnly))
 		text = strings.ReplaceAll(text, "https://a:8443,https://b:8443,https://c:8443", "https://a:8443")
 		text = strings.ReplaceAll(text, "https://a:8443", fmt.Sprintf("https://127.0.0.1:%d", first))
@@ -78,19 +58,27 @@ func TestOperationsGuide(t *testing.T) {
 			text += " --token-file a/admin-token --patience 60s"
 		case strings.HasPrefix(text, "coordinator ctx set"):
 			text += " && coordinator ctx use prod"
+		case strings.HasPrefix(text, "coordinator get members"): // before the first coordinator runs; TestClusterGuide has three
+			afterStart = append(afterStart, c)
+			continue
 		case strings.HasPrefix(text, "coordinator backup"):
+			for _, c := range afterStart {
+				s.do(c)
+			}
 			now("coordinator token create worker --scope join --out worker.token && coordinator submit small.yaml")
 			now(fmt.Sprintf("replica --coordinator https://127.0.0.1:%d --ca ca.pem --token-file worker.token --id r >>replica.log 2>&1 &", first))
 			now("worker=$!")
 			now("coordinator wait small")
 			now("kill $worker; wait $worker || true")
-		case strings.HasPrefix(text, "coordinator train"): // the last part of the page, on a machine with nothing else
+		case strings.HasPrefix(text, "coordinator train"): // the run of a laptop, on a machine with nothing else
 			now("kill $(jobs -p); wait; rm -f *.token")
 			text = "timeout -s INT 30 " + text + " -q; grep -q digest runs/two-moons/run.json"
 		case strings.HasPrefix(text, "coordinator serve --name train"):
 			text += listen(0)
 		case strings.HasPrefix(text, "coordinator token create prometheus"), strings.HasPrefix(text, "coordinator debug bundle"): // of the cluster that is left
 			text += fmt.Sprintf(" --server http://127.0.0.1:%d --token-file admin.token", first)
+		case strings.HasPrefix(text, "echo '[{"):
+			text = "mkdir -p DATA-DIR/raft && " + text
 		case strings.HasPrefix(text, "replica --coordinator"):
 			text += " >>replica.log 2>&1 &"
 		}

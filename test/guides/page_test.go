@@ -20,10 +20,15 @@ type command struct {
 	want []string
 }
 
-// typed matches the beginning of commands; a block without $ and without any of them shows output.
-var typed = regexp.MustCompile(`^(coordinator|replica|scripts/\S+|make|export|echo|head) `)
+// typed matches the beginning of commands. In a block without $, TestEverySnippetHasATest allows no other lines.
+var typed = regexp.MustCompile(`^(coordinator|replica|scripts/\S+|make|export|echo|head|go|pip|python3) `)
 
-// commands finds the commands in the blocks without a language of a Markdown page. If a block has lines that begin with $, its other lines
+// isShell reports whether blocks in a language have commands.
+func isShell(language string) bool {
+	return language == "" || language == "sh" || language == "console"
+}
+
+// commands finds the commands in the shell blocks of a Markdown page. If a block has lines that begin with $, its other lines
 // are output.
 func commands(page string) (found []command) {
 	inside, prompt := false, false
@@ -31,7 +36,7 @@ func commands(page string) (found []command) {
 	for i := 0; i < len(lines); i++ {
 		line := lines[i]
 		if strings.HasPrefix(line, "```") {
-			inside = !inside && line == "```"
+			inside = !inside && isShell(line[3:])
 			prompt = inside && i+1 < len(lines) && strings.HasPrefix(lines[i+1], "$ ")
 			if !inside && line != "```" { // a block in some language
 				for i++; i < len(lines) && lines[i] != "```"; i++ {
@@ -184,6 +189,7 @@ var asked = regexp.MustCompile(`^coordinator (get|version|describe|logs|members$
 // do runs a command of a page, repeatedly if necessary, until it prints what the page shows.
 func (s *shell) do(c command) (output string) {
 	s.t.Helper()
+	followedBy(s.t).did(c)
 	began := time.Now()
 	for {
 		output, status := s.run(c.text)

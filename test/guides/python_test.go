@@ -31,11 +31,9 @@ func needPython(t *testing.T) {
 // blocks returns the blocks of a page, each as the whole match, its language and its text.
 func blocks(t *testing.T, page string) [][]string {
 	t.Helper()
-	text, err := os.ReadFile(filepath.Join("..", "..", "docs", page))
-	if err != nil {
-		t.Fatal(err)
-	}
-	return block.FindAllStringSubmatch(string(text), -1)
+	f := followedBy(t)
+	f.python[page] = true
+	return block.FindAllStringSubmatch(f.open(page), -1)
 }
 
 // pythonOf returns the Python code of a page, block by block.

@@ -25,7 +25,7 @@ func TestMonitoringFilesNameServedMetrics(t *testing.T) {
 		served[f.GetName()] = true
 	}
 	name := regexp.MustCompile(`kelvin_[a-z_]+`)
-	for _, file := range []string{"k8s/monitoring/rules.yaml", "k8s/monitoring/grafana.json", "docs/operations.md", "docs/alerts.md"} {
+	for _, file := range []string{"k8s/monitoring/rules.yaml", "k8s/monitoring/grafana.json", "docs/operations/setup.md", "docs/alerts.md"} {
 		text, err := os.ReadFile(filepath.Join("..", "..", "..", filepath.FromSlash(file)))
 		if err != nil {
 			t.Fatal(err)
@@ -69,10 +69,9 @@ func TestEveryAlertIsExplained(t *testing.T) {
 			t.Errorf("the rule %s does not lead to the page", alert[1])
 		}
 	}
-	for _, row := range regexp.MustCompile("(?m)^\\| `(kelvin_[a-z_]+)[^|]*\\| (.*) \\|$").FindAllStringSubmatch(read("docs/operations.md"), -1) {
-		metric := strings.TrimSuffix(row[1], "_sum")
-		if !strings.Contains(page, metric) && !strings.Contains(rules, metric) {
-			t.Errorf("nothing says what to do about %s: %s", metric, row[2])
+	for _, metric := range regexp.MustCompile(`kelvin_[a-z_]+`).FindAllString(rules, -1) {
+		if !strings.Contains(page, strings.TrimSuffix(strings.TrimSuffix(metric, "_sum"), "_count")) {
+			t.Errorf("the page does not say when %s fires an alert", metric)
 		}
 	}
 }

@@ -1,0 +1,72 @@
+package guides_test
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"testing"
+)
+
+// The README: its first command, and its programs for the command line, Python and Go.
+func TestReadme(t *testing.T) {
+	long(t, "README.md as it stands")
+	needPython(t)
+	root, err := filepath.Abs(filepath.Join("..", ".."))
+	if err != nil {
+		t.Fatal(err)
+	}
+	dir, env := checkout(t, 0)
+	s := newShell(t, dir, append(env, "PYTHONPATH="+filepath.Join(root, "python"), "PYTHONDONTWRITEBYTECODE=1", "KELVIN_PROGRAM="+filepath.Join(dir, "bin", "coordinator")))
+	for _, c := range readPage(t, "../README.md") {
+		c.text = strings.Replace(c.text, "go run ./cmd/coordinator", "coordinator", 1) // which is built already
+		t.Logf("line %d: $ %s\n%s", c.line, c.text, s.do(c))
+	}
+	learntMoons(t, filepath.Join(dir, "runs", "two-moons"), 0.289+0.04) // the README has 0.303 to 0.315
+	s.do(command{text: "test -s runs/two-moons/report.html && test $(wc -l <new.csv) = 1001"})
+	for _, b := range blocks(t, "../README.md") {
+		switch b[1] {
+		case "python": // the log-normal distribution has the mean √e and the standard deviation 2.2
+			write(t, dir, "page.py", b[2]+"assert samples.shape == (1000, 2) and abs(samples.mean() - np.exp(0.5)) < 0.3, samples.mean()\n")
+			t.Log(s.do(command{text: "python3 page.py"}))
+		case "go":
+			write(t, dir, "main.go", b[2])
+			run := exec.CommandContext(t.Context(), "go", "run", filepath.Join(dir, "main.go"))
+			run.Dir = root
+			out, err := run.Output()
+			first, _, _ := strings.Cut(strings.TrimPrefix(string(out), "["), " ")
+			if x, _ := strconv.ParseFloat(first, 64); err != nil || x < 400 || x > 600 {
+				t.Errorf("the Go program: %v, and %q, want a row near 500", err, out)
+			}
+		}
+	}
+}
+
+// The pages that assume a trained run of two moons. In the one for users of TorchEBM, all Python is one script.
+func TestPagesAboutARun(t *testing.T) {
+	long(t, "docs/runs.md, scripting.md and coming-from-torchebm.md as they stand")
+	needPython(t)
+	dir, env := checkout(t, 0)
+	s := newShell(t, dir, append(env, "PYTHONPATH="+os.Getenv("PYTHONPATH")))
+	s.do(command{text: "coordinator train examples/two-moons.yaml -q --set train.steps=200"})
+
+	write(t, dir, "page.py", strings.Join(pythonOf(t, "coming-from-torchebm.md"), "")+`
+import numpy
+samples = numpy.load("runs/two-moons/samples.npz")
+off = (energy(torch.from_numpy(samples["x"])) - torch.from_numpy(samples["energy"])).abs().max().item()
+assert off < 1e-4, off
+numpy.save("x.npy", samples["x"][:40])
+`)
+	s.do(command{text: "python3 page.py"})
+	for _, b := range blocks(t, "scripting.md") {
+		if b[1] == "json" && strings.Contains(b[2], `"call"`) {
+			write(t, dir, "requests.jsonl", b[2])
+		}
+	}
+	for _, page := range []string{"coming-from-torchebm.md", "scripting.md", "runs.md"} {
+		for _, c := range readPage(t, page) {
+			t.Logf("%s, line %d: $ %s\n%s", page, c.line, c.text, s.do(c))
+		}
+	}
+}
