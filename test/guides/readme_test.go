@@ -24,11 +24,12 @@ func TestReadme(t *testing.T) {
 		t.Logf("line %d: $ %s\n%s", c.line, c.text, s.do(c))
 	}
 	learntMoons(t, filepath.Join(dir, "runs", "two-moons"), 0.289+0.04) // the README has 0.303 to 0.315
-	s.do(command{text: "test -s runs/two-moons/report.html && test $(wc -l <new.csv) = 1001"})
+	s.do(command{text: "test -s runs/two-moons/report.html && test $(wc -l <new.csv) = 10001"})
 	for _, b := range blocks(t, "../README.md") {
 		switch b[1] {
-		case "python": // the log-normal distribution has the mean √e and the standard deviation 2.2
-			write(t, dir, "page.py", b[2]+"assert samples.shape == (1000, 2) and abs(samples.mean() - np.exp(0.5)) < 0.3, samples.mean()\n")
+		case "python": // both coordinates have the mean 4/(3π) and the standard deviation 0.26; nothing warns
+			write(t, dir, "page.py", "import warnings, kelvin\nwarnings.simplefilter('error', kelvin.KelvinWarning)\n"+b[2]+
+				"assert samples.shape == (1000, 2) and abs(samples.mean() - 4 / 3 / np.pi) < 0.03, samples.mean()\n")
 			t.Log(s.do(command{text: "python3 page.py"}))
 		case "go":
 			write(t, dir, "main.go", b[2])
@@ -48,7 +49,7 @@ func TestPagesAboutARun(t *testing.T) {
 	long(t, "docs/runs.md, scripting.md and coming-from-torchebm.md as they stand")
 	needPython(t)
 	dir, env := checkout(t, 0)
-	s := newShell(t, dir, append(env, "PYTHONPATH="+os.Getenv("PYTHONPATH")))
+	s := newShell(t, dir, append(env, "PYTHONPATH="+os.Getenv("PYTHONPATH"), "OMP_NUM_THREADS=1")) // small tensors: more threads only wait
 	s.do(command{text: "coordinator train examples/two-moons.yaml -q --set train.steps=200"})
 
 	write(t, dir, "page.py", strings.Join(pythonOf(t, "coming-from-torchebm.md"), "")+`
