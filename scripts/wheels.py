@@ -146,6 +146,8 @@ def metadata(to: Platform) -> str:
         *(f'Requires-Dist: {name}; extra == "torch"' for name in ("torch", "onnx", "onnxscript")),
         "Provides-Extra: cuda13",
         f'Requires-Dist: jax-cuda13-plugin[with-cuda]=={cuda}; extra == "cuda13"',
+        "Provides-Extra: cuda12",
+        f'Requires-Dist: jax-cuda12-plugin[with-cuda]=={pinned("cuda12")}; extra == "cuda12"',
         "Description-Content-Type: text/markdown",
     ]
     return "\n".join(lines) + "\n\n" + (ROOT / "python/README.md").read_text(encoding="utf-8")

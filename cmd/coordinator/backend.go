@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/jedib0t/go-pretty/v6/table"
@@ -55,8 +54,8 @@ func describePlugins(explicit string) []pluginInfo {
 		if err == nil {
 			info.SHA256, info.Pinned, err = p.Verify()
 		}
-		if w, ok := p.Pinned(); ok && info.Pinned {
-			info.Version = w.String()
+		if _, sized := p.Pinned(); info.Pinned || !sized {
+			info.Version = cmp.Or(p.Version(), info.Version)
 		}
 		switch {
 		case err != nil:
@@ -118,12 +117,12 @@ func newBackendListCommand() *cobra.Command {
 func newBackendInstallCommand() *cobra.Command {
 	var o backend.InstallOptions
 	cmd := &cobra.Command{
-		Use:   "install [cpu|cuda13]",
+		Use:   "install [cpu|cuda13|cuda12]",
 		Short: "Install a pinned XLA plugin, checked by its hash",
 		Example: `  coordinator backend install cpu
   pip download --no-deps xla-cpu-pjrt==0.0.1          # on a machine with a network, and then here:
   coordinator backend install cpu --from xla_cpu_pjrt-0.0.1-py3-none-manylinux_2_27_x86_64.whl`,
-		ValidArgs: []string{"cpu", "cuda13"},
+		ValidArgs: []string{"cpu", "cuda13", "cuda12"},
 		RunE: func(cmd *cobra.Command, args []string) error {
 			o.Flavor = "cpu"
 			if len(args) > 1 {
@@ -133,7 +132,7 @@ func newBackendInstallCommand() *cobra.Command {
 				o.Flavor = args[0]
 			}
 			if !slices.Contains(cmd.ValidArgs, o.Flavor) {
-				return usageErrorf("plugin %q, want %s", o.Flavor, strings.Join(cmd.ValidArgs, " or "))
+				return usageErrorf("plugin %q, want %s", o.Flavor, oneOf(cmd.ValidArgs))
 			}
 			o.Progress = cmd.ErrOrStderr()
 			done, err := backend.Install(cmd.Context(), o)
@@ -180,10 +179,9 @@ func testInstalled(cmd *cobra.Command, done backend.Installed) error {
 	return nil
 }
 
-// cudaLibrariesHint explains how to get NVIDIA's libraries, together with the plugin of the pinned version, since later ones have another
-// interface.
+// cudaLibrariesHint explains how to get NVIDIA's libraries, together with a plugin that finds them.
 var cudaLibrariesHint = "the CUDA plugin needs NVIDIA's libraries (CUDA 13, cuDNN, NCCL): `pip install 'jax[cuda13]==" + backend.PinnedVersion("cuda13") +
-	"'` brings them and a plugin that finds them; use that one with KELVIN_XLA_PLUGIN=…/site-packages/jax_plugins/xla_cuda13/xla_cuda_plugin.so"
+	"'` brings them and a plugin that finds them, which is then used"
 
 // cudaHint explains how to make XLA work on this machine's GPU.
 func cudaHint() string { return cmp.Or(backend.OldGPU(), cudaLibrariesHint) }

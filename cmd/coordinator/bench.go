@@ -65,6 +65,9 @@ func newBenchStepCommand() *cobra.Command {
 					err = closing
 				}
 			}()
+			if b.Kind() != backend.CUDA && (cfg.Precision != backend.Float32 || cfg.Convolutions != backend.XLAConvolutions) {
+				return usageErrorf("--precision, --convolutions: are for %s, and this is %s", backend.CUDA, b.Kind())
+			}
 			result.Backend, result.Threads = b.Kind(), cfg.Threads
 			if err := result.Run(b, network); err != nil {
 				return err
@@ -86,6 +89,8 @@ func newBenchStepCommand() *cobra.Command {
 	f.IntVar(&result.Repeat, "repeat", 200, "training steps to time")
 	f.StringVar(&cfg.Kind, "backend", "auto", "auto, xla:cuda, xla:cpu or go")
 	f.StringVar(&cfg.Chains, "chains", "auto", "where chain steps compute: auto, go or same")
+	f.StringVar(&cfg.Precision, "precision", backend.Float32, "of products on a GPU: "+oneOf(backend.Precisions()))
+	f.StringVar(&cfg.Convolutions, "convolutions", backend.XLAConvolutions, "how a GPU computes them: "+oneOf(backend.ConvolutionKinds()))
 	f.IntVar(&cfg.Threads, "threads", 2, "threads on the CPU")
 	f.BoolVar(&opts.NoInstall, "no-install", false, "never download the XLA plugin")
 	addOutputFlag(cmd, &output, "table", "table", "json")

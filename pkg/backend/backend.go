@@ -65,7 +65,8 @@ type Backend struct {
 	unspare func()   // see spareProcessor; nil without single
 	part    bool     // it belongs to another backend, and shares its chains
 
-	convolves bool // see Convolves
+	convolves bool   // see Convolves
+	cuda      Config // precision and convolutions; zero for other kinds
 }
 
 // heapFloors has an array for each kind of backend that was opened. It is never touched. It therefore takes no memory, but Go counts it as a
@@ -78,6 +79,8 @@ const heapFloor = 16 << 20
 // Open opens the backend that cfg names; kind auto selects the fastest available one. If a named backend is not available, the error names
 // the command that helps. If there is no plugin for the CPU and opts allow it, Open installs one.
 //
+// A GPU is tested first with a product and a convolution, so that auto can pass over a broken installation.
+//
 // XLA takes its flags and the size of its thread pool from the environment when it is loaded: Open sets NPROC, and XLA_FLAGS if it is not
 // set.
 func Open(ctx context.Context, cfg Config, opts Options) (*Backend, error) {
@@ -85,6 +88,12 @@ func Open(ctx context.Context, cfg Config, opts Options) (*Backend, error) {
 	b, err := o.open(ctx, cfg)
 	if err != nil {
 		return nil, err
+	}
+	if b.kind != CUDA && cfg.Precision == TF32 {
+		b.why += "; in float32, since backend.precision: tf32 is for GPUs"
+	}
+	if b.kind != CUDA && cfg.Convolutions == Patches {
+		b.why += "; backend.convolutions: patches is for GPUs"
 	}
 	b.interrupts = newInterrupts(opts.Interrupt)
 	if err := o.openChains(b, cfg); err != nil {
@@ -99,6 +108,7 @@ type opener struct {
 	plugin string // explicit path
 	auto   string // the kind that auto selects; "": the best available one
 	dirs   []string
+	sites  []string // folders of Python packages
 	cgo    bool
 	gpu    func() bool
 	oldGPU func() string // returns the reason why CUDA 13 cannot run here; nil: unknown
@@ -107,7 +117,7 @@ type opener struct {
 }
 
 func newOpener(opts Options) *opener {
-	o := &opener{opts: opts, plugin: cmp.Or(opts.Plugin, os.Getenv(EnvPlugin)), auto: os.Getenv(EnvAuto), dirs: searchDirs(), cgo: cgoEnabled, gpu: HasGPU, oldGPU: thisHost().old, load: loadXLA}
+	o := &opener{opts: opts, plugin: cmp.Or(opts.Plugin, os.Getenv(EnvPlugin)), auto: os.Getenv(EnvAuto), dirs: searchDirs(), sites: sitePackages(), cgo: cgoEnabled, gpu: HasGPU, oldGPU: thisHost().old, load: loadXLA}
 	if opts.Dir != "" {
 		o.dirs = append([]string{opts.Dir}, o.dirs...)
 	}
@@ -135,19 +145,19 @@ func (o *opener) open(ctx context.Context, cfg Config) (*Backend, error) {
 	case Go:
 		return o.openGo(cfg, "as asked for")
 	case CUDA, CPU:
-		b, err := o.openXLA(ctx, cfg.Kind, cfg.Threads)
+		b, err := o.openXLA(ctx, cfg.Kind, cfg)
 		if err != nil {
 			return nil, fmt.Errorf("backend: %w", err)
 		}
 		b.why = cfg.Kind + ": as asked for"
 		return b, nil
 	}
-	b, cudaErr := o.openXLA(ctx, CUDA, cfg.Threads)
+	b, cudaErr := o.openXLA(ctx, CUDA, cfg)
 	if cudaErr == nil {
 		b.why = CUDA + ": the fastest"
 		return b, nil
 	}
-	b, cpuErr := o.openXLA(ctx, CPU, cfg.Threads)
+	b, cpuErr := o.openXLA(ctx, CPU, cfg)
 	if cpuErr == nil {
 		b.why = "computing on the CPU (" + CPU + ": no NVIDIA GPU is here)"
 		if o.gpu() { // but it could not be opened
@@ -158,7 +168,11 @@ func (o *opener) open(ctx context.Context, cfg Config) (*Backend, error) {
 	if ctx.Err() != nil {
 		return nil, fmt.Errorf("backend: %w", ctx.Err())
 	}
-	return o.openGo(cfg, fmt.Sprintf("slower than %s for convolutions and transformers; not %v", CPU, cpuErr))
+	why := fmt.Sprintf("slower than %s for convolutions and transformers; not %v", CPU, cpuErr)
+	if o.cgo && o.gpu() {
+		why += fmt.Sprintf("; not %v", cudaErr)
+	}
+	return o.openGo(cfg, why)
 }
 
 func (o *opener) openGo(cfg Config, why string) (*Backend, error) {
@@ -172,7 +186,7 @@ func (o *opener) openGo(cfg Config, why string) (*Backend, error) {
 }
 
 // openXLA finds, checks and loads the plugin of a kind. Its errors begin with the kind.
-func (o *opener) openXLA(ctx context.Context, kind string, threads int) (*Backend, error) {
+func (o *opener) openXLA(ctx context.Context, kind string, cfg Config) (*Backend, error) {
 	if !o.cgo {
 		return nil, fmt.Errorf("%s: this program was built without cgo; build it with a C compiler and CGO_ENABLED=1, or use backend kind %s", kind, Go)
 	}
@@ -184,17 +198,20 @@ func (o *opener) openXLA(ctx context.Context, kind string, threads int) (*Backen
 		return nil, fmt.Errorf("%s: %w", kind, err)
 	}
 	if err := plugin.Check(); err != nil {
-		return nil, fmt.Errorf("%s: %w; remove it, then `coordinator backend install %s`", kind, err, flavorOf(kind))
+		return nil, fmt.Errorf("%s: %w; remove it, then `coordinator backend install %s`", kind, err, o.flavorOf(kind))
 	}
-	inner, err := o.loadWithEnvironment(plugin, threads)
+	if kind == CUDA {
+		return o.openCUDA(plugin, cfg)
+	}
+	inner, _, err := o.loadWithEnvironment(plugin, cfg)
 	if err != nil {
-		if old := o.old(kind); old != "" {
-			return nil, fmt.Errorf("%s: plugin %s: %w; %s", kind, plugin.Path, firstLine(err), old)
-		}
 		return nil, fmt.Errorf("%s: plugin %s: %w; `coordinator doctor` says more", kind, plugin.Path, firstLine(err))
 	}
-	b := newBackend(inner, kind, threads, "", plugin)
-	b.load = func(threads int) (backends.Backend, error) { return o.loadWithEnvironment(plugin, threads) }
+	b := newBackend(inner, kind, cfg.Threads, "", plugin)
+	b.load = func(threads int) (backends.Backend, error) {
+		inner, _, err := o.loadWithEnvironment(plugin, Config{Threads: threads})
+		return inner, err
+	}
 	if fresh {
 		if _, err := SelfTest(b); err != nil {
 			return nil, errors.Join(fmt.Errorf("%s: the plugin just installed fails its test: %w", kind, err), b.Close())
@@ -203,47 +220,36 @@ func (o *opener) openXLA(ctx context.Context, kind string, threads int) (*Backen
 	return b, nil
 }
 
-// old returns the reason why a plugin for CUDA 13 cannot run on this machine's card, and what can; "" if there is no known reason.
-func (o *opener) old(kind string) string {
-	if kind != CUDA || o.oldGPU == nil {
-		return ""
+// flavorOf returns the argument of `backend install` for a kind on this machine.
+func (o *opener) flavorOf(kind string) string {
+	switch {
+	case kind != CUDA:
+		return "cpu"
+	case o.old() != "":
+		return "cuda12"
 	}
-	return takeCUDA12(o.oldGPU())
-}
-
-// takeCUDA12 adds the solution to the reason why CUDA 13 cannot run: the pinned version of JAX's plugin for CUDA 12, with NVIDIA's libraries.
-func takeCUDA12(why string) string {
-	if why == "" {
-		return ""
-	}
-	return why + ": `pip install 'jax[cuda12]==" + PinnedVersion("cuda13") + "'`, and " + EnvPlugin + "=…/site-packages/jax_plugins/xla_cuda12/xla_cuda_plugin.so"
-}
-
-func flavorOf(kind string) string {
-	if kind == CUDA {
-		return "cuda13"
-	}
-	return "cpu"
+	return "cuda13"
 }
 
 // pluginFor finds the plugin, or installs it if that is allowed. fresh reports that it was installed just now.
 func (o *opener) pluginFor(ctx context.Context, kind string) (p Plugin, fresh bool, err error) {
+	if kind == CUDA {
+		p, err = o.cudaPlugin()
+		return p, false, err
+	}
 	for _, p := range findPlugins(o.plugin, o.dirs) {
 		if p.Kind == kind {
 			return p, false, nil
 		}
 	}
-	mend := fmt.Sprintf("`coordinator backend install %s`", flavorOf(kind))
-	if kind == CUDA {
-		return p, false, fmt.Errorf("no plugin found; %s", cmp.Or(o.old(kind), mend))
-	}
+	const mend = "`coordinator backend install cpu`"
 	if o.opts.NoInstall {
 		return p, false, fmt.Errorf("no plugin found, and installing one is turned off; %s", mend)
 	}
 	if w := o.opts.Progress; w != nil {
 		fmt.Fprintln(w, "no XLA plugin found: installing it once (turn off with --no-install)")
 	}
-	done, err := Install(ctx, InstallOptions{Flavor: flavorOf(kind), Dir: o.opts.Dir, Progress: o.opts.Progress, Fetch: o.opts.Fetch, wheel: o.wheel})
+	done, err := Install(ctx, InstallOptions{Flavor: o.flavorOf(kind), Dir: o.opts.Dir, Progress: o.opts.Progress, Fetch: o.opts.Fetch, wheel: o.wheel})
 	if err != nil {
 		if ctx.Err() != nil {
 			return p, false, ctx.Err()
@@ -256,29 +262,32 @@ func (o *opener) pluginFor(ctx context.Context, kind string) (p Plugin, fresh bo
 // loading guards the environment variables of the process while a plugin reads them.
 var loading sync.Mutex
 
-func (o *opener) loadWithEnvironment(p Plugin, threads int) (backends.Backend, error) {
+// loadWithEnvironment creates a client. c says how its programs are compiled; it is nil if that is left to the plugin.
+func (o *opener) loadWithEnvironment(p Plugin, cfg Config) (inner backends.Backend, c *client, err error) {
 	loading.Lock()
 	defer loading.Unlock()
-	set := map[string]string{"NPROC": strconv.Itoa(threads)}
+	set := map[string]string{"NPROC": strconv.Itoa(cfg.Threads)}
 	if flags := xlaFlags(os.Getenv("XLA_FLAGS"), p, hasAVX512()); flags != os.Getenv("XLA_FLAGS") {
 		set["XLA_FLAGS"] = flags
 	}
-	if p.Kind == CUDA {
-		// Matrix products of float32 keep all 24 bits; on some GPUs the default is TF32 with 11 bits. NVIDIA's libraries read this
-		// variable, and a flag turns off XLA's own kernels. Cards have the same numbers as in nvidia-smi.
-		for k, v := range map[string]string{"NVIDIA_TF32_OVERRIDE": "0", deviceOrder: "PCI_BUS_ID"} {
-			if _, ok := os.LookupEnv(k); !ok {
-				set[k] = v
-			}
-		}
+	if _, ok := os.LookupEnv(deviceOrder); !ok && p.Kind == CUDA {
+		set[deviceOrder] = "PCI_BUS_ID" // cards have the same numbers as in nvidia-smi
 	}
 	for k, v := range set {
 		if err := os.Setenv(k, v); err != nil {
-			return nil, err
+			return nil, nil, err
 		}
 	}
-	defer interceptCalls(p)()
-	return o.load(p.Path)
+	c, done := interceptCalls(p, cfg)
+	defer done()
+	if _, ok := os.LookupEnv(tf32Override); !ok && c == nil && p.Kind == CUDA && cfg.Precision != TF32 {
+		// Its programs do not state their precision, and the default is TF32.
+		if err := os.Setenv(tf32Override, "0"); err != nil {
+			return nil, nil, err
+		}
+	}
+	inner, err = o.load(p.Path)
+	return inner, c, err
 }
 
 // xlaFlags adds the flags that the plugin needs to those of the user. An unknown flag would end the process. Therefore optional flags are
@@ -295,7 +304,7 @@ func xlaFlags(user string, p Plugin, avx512 bool) string {
 	}
 	if p.Kind == CUDA {
 		add("xla_gpu_deterministic_ops", "true")
-		// These kernels of XLA compute products of float32 in TF32, with 11 bits, and ignore the settings of NVIDIA's libraries.
+		// Products go to cuBLAS. XLA's own kernels for them are only fast if it chooses among them by measuring, which changes bits between runs.
 		const triton = "xla_gpu_enable_triton_gemm"
 		if _, pinned := p.Pinned(); pinned || knowsFlag(p.Path, triton) {
 			add(triton, "false")
@@ -344,6 +353,12 @@ func (b *Backend) Fingerprint() Fingerprint { return b.fingerprint }
 // Convolves reports whether XLA's programs call this project's convolutions. These are several times as fast as its own, in graphs whose images lie
 // side by side in groups of 16: [groups, height, width, channels, 16], with kernels [1, 3, 3, in, out] or [1, 1, 1, in, out] and zeros beyond the edges.
 func (b *Backend) Convolves() bool { return b.convolves }
+
+// NativeConvolutions reports whether graphs should use the backend's own convolution instead of a product with patches. On XLA's CPU it is
+// two to four times as fast, and on a GPU it takes less than a third of the memory; in pure Go it is five to ten times slower.
+func (b *Backend) NativeConvolutions() bool {
+	return b.kind == CPU || b.kind == CUDA && b.cuda.Convolutions != Patches
+}
 
 // Contractions returns how many derivatives of matrix products the graphs built so far contain, counted for each factor: those computed as
 // matrix products, and those computed as sums.

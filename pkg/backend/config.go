@@ -26,6 +26,24 @@ const Same = "same"
 // ChainKinds lists the values of [Config.Chains].
 func ChainKinds() []string { return []string{Auto, Go, Same} }
 
+// The values of [Config.Precision].
+const (
+	Float32 = "float32" // the factors of products keep their 24 bits
+	TF32    = "tf32"    // tensor cores round them to 11 bits; sums keep 24
+)
+
+// Precisions lists the values of [Config.Precision], the default first.
+func Precisions() []string { return []string{Float32, TF32} }
+
+// The values of [Config.Convolutions].
+const (
+	XLAConvolutions = "xla"     // XLA's own operation, which calls cuDNN
+	Patches         = "patches" // a matrix product with the neighbours of all pixels, copied side by side
+)
+
+// ConvolutionKinds lists the values of [Config.Convolutions], the default first.
+func ConvolutionKinds() []string { return []string{XLAConvolutions, Patches} }
+
 // Config is the `backend` section of an experiment.
 type Config struct {
 	Kind    string `yaml:"kind" json:"kind"`       // auto, xla:cuda, xla:cpu or go
@@ -33,6 +51,11 @@ type Config struct {
 	// Chains selects the backend for Markov chains: kind go, or the same backend as for everything else. Auto selects go for the networks
 	// that it is fast at, if Kind is auto too and selects xla:cpu; see [Backend.ForChains]. "" means same.
 	Chains string `yaml:"chains" json:"chains"`
+	// Precision is that of matrix products and convolutions on a GPU; "" means float32. Other backends always compute in float32, and
+	// [Backend.Why] says so.
+	Precision string `yaml:"precision,omitempty" json:"precision,omitempty"`
+	// Convolutions says how a GPU computes convolutions; "" means xla.
+	Convolutions string `yaml:"convolutions,omitempty" json:"convolutions,omitempty"`
 }
 
 // DefaultConfig returns the configuration for experiments without this section.
@@ -52,6 +75,12 @@ func (c Config) Validate() error {
 	}
 	if c.Chains != "" && !slices.Contains(ChainKinds(), c.Chains) {
 		errs = append(errs, fmt.Errorf("chains: %q, want one of %s", c.Chains, strings.Join(ChainKinds(), ", ")))
+	}
+	if c.Precision != "" && !slices.Contains(Precisions(), c.Precision) {
+		errs = append(errs, fmt.Errorf("precision: %q, want one of %s", c.Precision, strings.Join(Precisions(), ", ")))
+	}
+	if c.Convolutions != "" && !slices.Contains(ConvolutionKinds(), c.Convolutions) {
+		errs = append(errs, fmt.Errorf("convolutions: %q, want one of %s", c.Convolutions, strings.Join(ConvolutionKinds(), ", ")))
 	}
 	return errors.Join(errs...)
 }

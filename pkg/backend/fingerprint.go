@@ -1,6 +1,7 @@
 package backend
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"runtime"
@@ -25,11 +26,15 @@ type Fingerprint struct {
 	Chains string `json:"chains,omitempty"`
 	// Small is the number of threads for small losses, see [Backend.ForLoss]; 0 if it is the same as Threads.
 	Small int `json:"small,omitempty"`
+	// Arithmetic has, for a GPU, the precision, the kind of convolutions, and NVIDIA's libraries that compute them.
+	Arithmetic string `json:"arithmetic,omitempty"`
 }
 
-// revision 2 runs chain steps in short blocks, in separate programs. The last revision of each kind moves ladders with the same bits on every
+// Revision 2 of each kind runs chain steps in short blocks, in separate programs. The current ones move ladders with the same bits on every
 // architecture.
-const revision = 3
+
+// cudaRevision is the revision of XLA on CUDA. Revision 4 joins learning and exploring from the first step on, and has other sweeps over sites.
+const cudaRevision = 4
 
 // cpuRevision is the revision of XLA on the CPU. Revision 3 sums the gradient of a first layer's weights in another order. Revision 5 has sines
 // of its own, and revision 6 convolutions.
@@ -47,6 +52,9 @@ func (f Fingerprint) String() string {
 	s := f.Kind + ", " + f.Plugin
 	if f.Kind != Go || f.Device != "" {
 		s = fmt.Sprintf("%s, %s, %d threads", s, f.Device, f.Threads)
+	}
+	if f.Arithmetic != "" {
+		s += ", " + f.Arithmetic
 	}
 	if f.Flags != "" {
 		s += ", " + f.Flags
@@ -73,11 +81,8 @@ func newFingerprint(b *Backend, p Plugin) Fingerprint {
 	if b.kind == Go {
 		return Fingerprint{Kind: Go, Plugin: "gomlx " + moduleVersion("github.com/gomlx/gomlx") + " " + runtime.Version(), Revision: goRevision}
 	}
-	f := Fingerprint{Kind: b.kind, Threads: b.threads, Device: instructionSets(), Revision: revision}
-	f.Plugin = fmt.Sprintf("%d bytes", p.Size)
-	if w, ok := p.Pinned(); ok {
-		f.Plugin = w.String()
-	}
+	f := Fingerprint{Kind: b.kind, Threads: b.threads, Device: instructionSets(), Revision: cudaRevision}
+	f.Plugin = cmp.Or(p.Version(), fmt.Sprintf("%d bytes", p.Size))
 	if b.kind == CUDA {
 		if f.Device = thisHost().model(); f.Device == "" { // as on WSL
 			f.Device = b.DeviceDescription(0)

@@ -19,6 +19,7 @@ import (
 const (
 	visibleDevices = "CUDA_VISIBLE_DEVICES" // cards that CUDA may use, by number or UUID, separated by commas; an empty value hides all cards
 	deviceOrder    = "CUDA_DEVICE_ORDER"    // the order of their numbers; PCI_BUS_ID is the order of nvidia-smi and of the driver's folder
+	envGPURoot     = "KELVIN_GPU_ROOT"      // a folder whose dev and proc describe the cards, instead of the machine's; for tests
 )
 
 // gpu is the driver's description of a card.
@@ -47,8 +48,9 @@ type visible struct {
 
 func thisHost() gpuHost {
 	devices, set := os.LookupEnv(visibleDevices)
+	root := os.Getenv(envGPURoot)
 	return gpuHost{
-		nodes: "/dev/nvidia", driver: "/proc/driver/nvidia", wsl: "/usr/lib/wsl/lib/libcuda.so*", visible: visible{devices, set}, smi: nvidiaSMI,
+		nodes: root + "/dev/nvidia", driver: root + "/proc/driver/nvidia", wsl: root + "/usr/lib/wsl/lib/libcuda.so*", visible: visible{devices, set}, smi: nvidiaSMI,
 		lazy: func() bool { _, err := exec.LookPath("nvidia-modprobe"); return err == nil },
 	}
 }
@@ -200,6 +202,9 @@ func namesIn(list string) (names []string) {
 	return names
 }
 
+// Cards returns the names of the cards and MIG slices that programs can use here, as values for CUDA_VISIBLE_DEVICES. A backend uses the first.
+func Cards() []string { return thisHost().names() }
+
 // DeviceFor returns the value of CUDA_VISIBLE_DEVICES for the i-th of several processes. Each process gets its own card or MIG slice as
 // long as there are enough. It is "" if there is nothing to choose.
 func DeviceFor(i int) string { return thisHost().deviceFor(i) }
@@ -262,9 +267,14 @@ var driverVersion = lazyregexp.New(`\b(\d{3,})\.\d+(\.\d+)?\b`)
 // no known reason.
 func OldGPU() string { return takeCUDA12(thisHost().old()) }
 
+// version returns the driver's version and its first number; nil if it is unknown.
+func (h gpuHost) version() []string {
+	text, _ := os.ReadFile(filepath.Join(h.driver, "version"))
+	return driverVersion.FindStringSubmatch(string(text))
+}
+
 func (h gpuHost) old() string {
-	text, err := os.ReadFile(filepath.Join(h.driver, "version"))
-	if m := driverVersion.FindStringSubmatch(string(text)); err == nil && m != nil {
+	if m := h.version(); m != nil {
 		if major, _ := strconv.Atoi(m[1]); major < cuda13Driver {
 			return fmt.Sprintf("the NVIDIA driver is %s, and CUDA 13 needs %d or later", m[0], cuda13Driver)
 		}

@@ -28,7 +28,7 @@ type Fetch func(ctx context.Context, w Wheel) (body io.ReadCloser, size int64, e
 
 // InstallOptions tells [Install] what to install, from where and to where.
 type InstallOptions struct {
-	Flavor   string    // cpu or cuda13
+	Flavor   string    // cpu, cuda13 or cuda12
 	From     string    // a wheel on disk; empty: download
 	Dir      string    // the folder to install to; empty: InstallDir
 	Progress io.Writer // bar or lines; nil: nowhere
@@ -304,7 +304,7 @@ var lockFile []byte
 
 // Wheel is a pinned Python wheel with an XLA plugin in it.
 type Wheel struct {
-	Flavor        string `json:"flavor"`         // cpu or cuda13, the argument of `backend install`
+	Flavor        string `json:"flavor"`         // cpu, cuda13 or cuda12, the argument of `backend install`
 	Name          string `json:"name"`           // of the package
 	Version       string `json:"version"`        // of the package
 	File          string `json:"file"`           // of the wheel

@@ -254,7 +254,7 @@ func (f writerFunc) Write(p []byte) (int, error) { return f(p) }
 
 func TestUnknownFlavor(t *testing.T) {
 	_, err := Install(context.Background(), InstallOptions{Flavor: "tpu"})
-	if err == nil || !strings.Contains(err.Error(), `plugin "tpu", want one of cpu, cuda13`) {
+	if err == nil || !strings.Contains(err.Error(), `plugin "tpu", want one of cpu, cuda13, cuda12`) {
 		t.Errorf("got %v", err)
 	}
 }

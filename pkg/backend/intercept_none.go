@@ -2,7 +2,11 @@
 
 package backend
 
+type client struct{}
+
+func (*client) keep(...string) {}
+
 // interceptCalls does nothing: there are pinned plugins only for Linux.
-func interceptCalls(Plugin) (done func()) { return func() {} }
+func interceptCalls(Plugin, Config) (c *client, done func()) { return nil, func() {} }
 
 func convolves(Plugin) bool { return false }

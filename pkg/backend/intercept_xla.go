@@ -15,10 +15,11 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/backend/kept"
 )
 
-// intercepted is the pinned plugin for the CPU, once it is loaded. Some entries of its function table are replaced, so that its clients can
-// do what go-xla has no functions for: keep compiled programs, call functions of this project, and run programs on the calling thread.
+// intercepted has the plugins whose function tables have entries replaced, so that their clients can do what go-xla has no functions for:
+// keep compiled programs, call functions of this project, state the precision of products, and choose where and when programs run. They are
+// the pinned plugin for the CPU and the first plugin for CUDA.
 var intercepted struct {
-	once         sync.Once
+	once         sync.Once // for the CPU
 	ok           bool
 	convolutions bool   // programs can call the kernels of package lanes
 	flags        string // XLA_FLAGS when the plugin was loaded: it reads them once
@@ -32,38 +33,70 @@ var intercepted struct {
 // program on the calling thread, which saves waking two threads (decision 005). Later plugins have the option "asynchronous" for this.
 var callbackCounters = map[string]uint64{"88c3f28c5900f48ad4a82cab9e79bba9537809743395e341485f8794268820dc": 0x70}
 
+// client says how the programs of one of our clients are compiled.
 type client struct {
-	store    *kept.Store // nil: its programs are not kept
-	settings string      // what compiled programs depend on
+	rewrite  func(program []byte) []byte // nil: they stay as they are
+	store    *kept.Store                 // nil: they are not kept
+	settings string                      // what compiled programs depend on
 }
 
-// interceptCalls changes how programs are compiled for the client that is created before the call of done. It only does so for the pinned plugin for
-// the CPU; other plugins were not tested. The caller must hold [loading].
-func interceptCalls(p Plugin) (done func()) {
+// keep keeps the programs that are compiled from now on, which must not have begun. A nil client keeps none.
+func (c *client) keep(settings ...string) {
+	if c != nil && !strings.Contains(os.Getenv("XLA_FLAGS"), "xla_dump") { // a dump needs the compiler to run
+		c.settings = strings.Join(settings, "\n")
+		c.store, _ = OpenPrograms() // `coordinator doctor` reports the reason; everything works without the folder, but programs are compiled each time
+	}
+}
+
+// interceptCalls changes how programs are compiled for the client that is created before the call of done. The client is nil if the plugin
+// is left as it is. The caller must hold [loading].
+func interceptCalls(p Plugin, cfg Config) (c *client, done func()) {
+	if p.Kind == CUDA {
+		c = cudaClient(p, cfg)
+	} else {
+		c = cpuClient(p)
+	}
+	setMaking(c)
+	return c, func() { setMaking(nil) }
+}
+
+// cudaClient uses only the documented interface of plugins, so it accepts every version.
+func cudaClient(p Plugin, cfg Config) *client {
+	path := C.CString(p.Path)
+	defer C.free(unsafe.Pointer(path))
+	if C.intercept(C.CUDA_PLUGIN, path) != 0 {
+		return nil
+	}
+	C.execute_without_waiting()
+	return &client{rewrite: func(program []byte) []byte { return withPrecision(program, cfg.Precision) }}
+}
+
+// cpuClient is nil except for the pinned plugin; others were not tested.
+func cpuClient(p Plugin) *client {
 	wheel, pinned := p.Pinned()
-	if !pinned || p.Kind != CPU {
-		return func() {}
+	if !pinned {
+		return nil
 	}
 	i := &intercepted
 	i.once.Do(func() {
 		path := C.CString(p.Path)
 		defer C.free(unsafe.Pointer(path))
-		if i.ok = C.intercept(path) == 0; i.ok {
-			i.convolutions, i.flags, i.clients = registerConvolutions(), os.Getenv("XLA_FLAGS"), map[*C.PJRT_Client]*client{}
+		if i.ok = C.intercept(C.CPU_PLUGIN, path) == 0; i.ok {
+			i.convolutions, i.flags = registerConvolutions(), os.Getenv("XLA_FLAGS")
 			if offset, known := callbackCounters[wheel.LibrarySHA256]; known {
 				C.execute_on_caller(C.size_t(offset))
 			}
 		}
 	})
 	if !i.ok {
-		return func() {}
+		return nil
 	}
-	c := &client{settings: strings.Join([]string{wheel.LibrarySHA256, processor(), os.Getenv("NPROC") + " threads", i.flags}, "\n")}
-	if !strings.Contains(os.Getenv("XLA_FLAGS"), "xla_dump") { // a dump needs the compiler to run
-		c.store, _ = OpenPrograms() // `coordinator doctor` reports the reason; everything works without the folder, but programs are compiled each time
+	c := &client{}
+	if i.convolutions {
+		c.rewrite = withOwnConvolutions
 	}
-	setMaking(c)
-	return func() { setMaking(nil) }
+	c.keep(wheel.LibrarySHA256, processor(), os.Getenv("NPROC")+" threads", i.flags)
+	return c
 }
 
 // convolves reports whether the clients of a plugin call the convolutions of package lanes.
@@ -86,21 +119,24 @@ func clientCreated(created *C.PJRT_Client) {
 		delete(intercepted.clients, created) // an earlier client may have had the same address
 		return
 	}
+	if intercepted.clients == nil {
+		intercepted.clients = map[*C.PJRT_Client]*client{}
+	}
 	intercepted.clients[created] = intercepted.making
 }
 
 //export compileOurs
-func compileOurs(args *C.PJRT_Client_Compile_Args) *C.PJRT_Error {
+func compileOurs(kind C.plugin_kind, args *C.PJRT_Client_Compile_Args) *C.PJRT_Error {
 	intercepted.mu.Lock()
 	c := intercepted.clients[args.client]
 	intercepted.mu.Unlock()
 	if c == nil {
-		return C.compile_program(args)
+		return C.compile_program(kind, args)
 	}
-	if intercepted.convolutions {
+	if c.rewrite != nil {
 		given := args.program
 		defer func() { args.program = given }()
-		code := withOwnConvolutions(text(given.code, given.code_size))
+		code := c.rewrite(text(given.code, given.code_size))
 		program := (*C.PJRT_Program)(C.malloc(C.sizeof_PJRT_Program))
 		*program = *given
 		program.code, program.code_size = (*C.char)(C.CBytes(code)), C.size_t(len(code))
@@ -109,7 +145,7 @@ func compileOurs(args *C.PJRT_Client_Compile_Args) *C.PJRT_Error {
 		args.program = program
 	}
 	if c.store == nil {
-		return C.compile_program(args)
+		return C.compile_program(kind, args)
 	}
-	return compileKept(c.store, c.settings, args)
+	return compileKept(kind, c.store, c.settings, args)
 }

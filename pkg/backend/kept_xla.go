@@ -20,20 +20,20 @@ import (
 
 // compileKept compiles a program, or loads it if it was compiled before, on this machine and with the same settings. go-xla has no function
 // for this (decision 027).
-func compileKept(store *kept.Store, settings string, args *C.PJRT_Client_Compile_Args) *C.PJRT_Error {
+func compileKept(kind C.plugin_kind, store *kept.Store, settings string, args *C.PJRT_Client_Compile_Args) *C.PJRT_Error {
 	key := programKey(settings, text(args.program.format, args.program.format_size), text(args.options, args.options_size),
 		text(args.program.code, args.program.code_size))
 	if code, ok := store.Load(key); ok {
-		if C.load_program(args.client, (*C.char)(unsafe.Pointer(&code[0])), C.size_t(len(code)), &args.executable) == 0 {
+		if C.load_program(kind, args.client, (*C.char)(unsafe.Pointer(&code[0])), C.size_t(len(code)), &args.executable) == 0 {
 			return nil
 		}
 		store.Remove(key)
 	}
-	if err := C.compile_program(args); err != nil {
+	if err := C.compile_program(kind, args); err != nil {
 		return err
 	}
 	var out C.serialized_program
-	if C.serialize_program(args.executable, &out) == 0 {
+	if C.serialize_program(kind, args.executable, &out) == 0 {
 		_ = store.Save(key, text(out.bytes, out.size)) // if the disk is full, only the next start takes longer
 		C.free_program(&out)
 	}

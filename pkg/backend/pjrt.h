@@ -38,19 +38,26 @@ typedef struct {
   void* try_get_call[2];
 } PJRT_Client_Create_Args;
 
+// One plugin of each kind can be intercepted.
+typedef enum { CPU_PLUGIN, CUDA_PLUGIN } plugin_kind;
+
 // intercept puts Go in front of the two functions by which the plugin at path makes clients and compiles. The plugin is loaded,
 // and stays so. It returns 0, or 1 where the plugin's interface is not the one above.
-int intercept(const char* path);
+int intercept(plugin_kind kind, const char* path);
 
-// execute_on_caller lets the intercepted plugin run programs on the thread that asks for them, as XLA does for a thread that is inside a callback. offset is
+// execute_without_waiting lets calls of the intercepted plugin for CUDA return once a program is queued on the card. Later programs and
+// copies wait for its results there, and report its errors.
+void execute_without_waiting(void);
+
+// execute_on_caller lets the intercepted plugin for the CPU run programs on the thread that asks for them, as XLA does for a thread that is inside a callback. offset is
 // where the plugin counts such callbacks, an int among the variables that each thread has.
 void execute_on_caller(size_t offset);
 
 // compile_program calls the plugin's own function.
-PJRT_Error* compile_program(PJRT_Client_Compile_Args* args);
+PJRT_Error* compile_program(plugin_kind kind, PJRT_Client_Compile_Args* args);
 
 // load_program makes an executable from what serialize_program gave. It returns 0, or 1 where the plugin rejects the bytes.
-int load_program(PJRT_Client* client, const char* bytes, size_t size, PJRT_LoadedExecutable** loaded);
+int load_program(plugin_kind kind, PJRT_Client* client, const char* bytes, size_t size, PJRT_LoadedExecutable** loaded);
 
 // A serialized program, until free_program.
 typedef struct {
@@ -61,7 +68,7 @@ typedef struct {
 } serialized_program;
 
 // serialize_program returns 0, or 1 where the plugin cannot.
-int serialize_program(PJRT_LoadedExecutable* loaded, serialized_program* out);
+int serialize_program(plugin_kind kind, PJRT_LoadedExecutable* loaded, serialized_program* out);
 void free_program(serialized_program* p);
 
 // register_function makes a function callable by programs for the CPU, as a custom call with that name. It returns 0, or 1 if the plugin has no

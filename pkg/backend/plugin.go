@@ -60,8 +60,10 @@ func searchDirs() []string {
 }
 
 // FindPlugins returns the plugins on this machine. If explicit is not empty, it is the path of the plugin to use for its kind; it comes
-// first, even if it does not exist.
-func FindPlugins(explicit string) []Plugin { return findPlugins(explicit, searchDirs()) }
+// first, even if it does not exist. JAX's plugins for CUDA in Python's environment come last.
+func FindPlugins(explicit string) []Plugin {
+	return append(findPlugins(explicit, searchDirs()), jaxPlugins(explicit, sitePackages())...)
+}
 
 func findPlugins(explicit string, dirs []string) []Plugin {
 	var found []Plugin
@@ -145,6 +147,22 @@ func (p Plugin) Pinned() (Wheel, bool) {
 		}
 	}
 	return Wheel{}, false
+}
+
+// Version returns the name and the version of the package that the plugin comes from; "" if they are unknown.
+func (p Plugin) Version() string {
+	if w, ok := p.Pinned(); ok {
+		return w.String()
+	}
+	// pip puts site-packages/jax_cuda13_pjrt-0.12.1.dist-info next to site-packages/jax_plugins/xla_cuda13.
+	dir := filepath.Dir(p.Path)
+	flavor, ok := strings.CutPrefix(filepath.Base(dir), "xla_")
+	prefix := "jax_" + flavor + "_pjrt-"
+	found, _ := filepath.Glob(filepath.Join(dir, "..", "..", prefix+"*.dist-info"))
+	if !ok || len(found) != 1 {
+		return ""
+	}
+	return "jax-" + flavor + "-pjrt " + strings.TrimSuffix(strings.TrimPrefix(filepath.Base(found[0]), prefix), ".dist-info")
 }
 
 // Verify returns the hash of the library. pinned is true if it is exactly a library of the lock file.

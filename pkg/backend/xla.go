@@ -3,7 +3,10 @@
 package backend
 
 import (
+	"fmt"
 	"io"
+	"os"
+	"strconv"
 
 	"github.com/gomlx/go-xla/pkg/pjrt"
 	"github.com/gomlx/gomlx/backends"
@@ -22,9 +25,12 @@ func loadXLA(path string) (backends.Backend, error) {
 	if pluginKind(path) == CPU {
 		config += ",shared_buffers" // host and device share memory; go-xla only knows this for plugins that it found by name
 	}
+	options, err := clientOptions(pluginKind(path))
+	if err != nil {
+		return nil, err
+	}
 	var b *xla.Backend
-	var err error
-	withoutSignals(func() { b, err = xla.NewWithOptions(config, clientOptions(pluginKind(path))) })
+	withoutSignals(func() { b, err = xla.NewWithOptions(config, options) })
 	if err != nil {
 		return nil, err
 	}
@@ -33,12 +39,27 @@ func loadXLA(path string) (backends.Backend, error) {
 
 // clientOptions returns the options for a plugin's client. Their names are defined in pjrt_c_api_cpu_internal.cc and
 // pjrt_c_api_gpu_internal.cc of openxla/xla.
-func clientOptions(kind string) pjrt.NamedValuesMap {
+func clientOptions(kind string) (pjrt.NamedValuesMap, error) {
 	if kind == CUDA {
-		// By default, the client takes three quarters of the memory of every visible card, and computes on the first one.
-		return pjrt.NamedValuesMap{"preallocate": false, "visible_devices": []int64{0}}
+		// By default, the client takes three quarters of the memory of every visible card, never more, and computes on the first one.
+		share, err := memoryShare()
+		return pjrt.NamedValuesMap{"preallocate": false, "memory_fraction": share, "visible_devices": []int64{0}}, err
 	}
 	// By default, the client creates four devices with at least one thread for each, and ignores NPROC. If there are more threads than
 	// cores, threads that look for work take time from those that compute.
-	return pjrt.NamedValuesMap{cpuDevices: int64(1)}
+	return pjrt.NamedValuesMap{cpuDevices: int64(1)}, nil
+}
+
+// memoryShare returns the share of a card's memory up to which a client may allocate: all of it, or what JAX's variable says.
+func memoryShare() (float32, error) {
+	const name = "XLA_CLIENT_MEM_FRACTION"
+	text := os.Getenv(name)
+	if text == "" {
+		return 1, nil
+	}
+	share, err := strconv.ParseFloat(text, 32)
+	if err != nil || !(share > 0 && share <= 1) {
+		return 0, fmt.Errorf("%s: %q, want a share of the card's memory in (0, 1]", name, text)
+	}
+	return float32(share), nil
 }

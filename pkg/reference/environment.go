@@ -12,6 +12,7 @@ var variables = [][2]string{
 	{"KELVIN_BACKEND", "the only backend that `backend.kind: auto` may open: `go`, `xla:cpu` or `xla:cuda`"},
 	{"KELVIN_XLA_PLUGIN", "the path of the XLA plugin to use, instead of a search"},
 	{"KELVIN_NO_INSTALL", "any value except 0: never download a plugin"},
+	{"KELVIN_GPU_ROOT", "for tests: a folder whose `dev` and `proc` describe the [GPUs](../gpu.md#what-is-known), instead of the machine's"},
 	{"KELVIN_PROGRAMS", "the folder of [compiled programs](../commands.md#compiled-programs), or `off`"},
 	{"KELVIN_PROGRAM", "for the Python package: the path of a `coordinator` to use instead of its own"},
 	{"KELVIN_SERVER", "the URLs of the coordinators, as `--server`"},

@@ -73,6 +73,7 @@ def environment() -> dict[str, str]:
 def _plugins() -> Iterator[tuple[str, str]]:
     if glob.glob("/dev/nvidia[0-9]*") and os.environ.get("CUDA_VISIBLE_DEVICES", "0") not in ("", "-1"):
         yield "jax_plugins", os.path.join("xla_cuda13", "xla_cuda_plugin.so")
+        yield "jax_plugins", os.path.join("xla_cuda12", "xla_cuda_plugin.so")
     yield "xla_plugins", os.path.join("xla_cpu_pjrt", "xla_cpu_pjrt.so")
 
 

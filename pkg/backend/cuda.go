@@ -1,0 +1,229 @@
+package backend
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"fmt"
+	"math"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/gomlx/gomlx/pkg/core/graph"
+	"github.com/gomlx/gomlx/pkg/core/tensors"
+)
+
+// tf32Override is read by cuBLAS and cuDNN: 0 forbids TF32, whatever a program asks for.
+const tf32Override = "NVIDIA_TF32_OVERRIDE"
+
+// openCUDA loads a plugin for CUDA and tests it. Its errors begin with the kind, and end with the cure.
+func (o *opener) openCUDA(plugin Plugin, cfg Config) (_ *Backend, err error) {
+	if cfg.Precision == TF32 && os.Getenv(tf32Override) == "0" {
+		return nil, fmt.Errorf("%s: backend.precision: tf32, and %s=0 forbids it: unset one of them", CUDA, tf32Override)
+	}
+	// The plugin for the CPU must not find the flags for CUDA: it would take them for the user's, and compute other bits.
+	flags, set := os.LookupEnv("XLA_FLAGS")
+	defer func() {
+		switch {
+		case err == nil:
+			return
+		case set:
+			_ = os.Setenv("XLA_FLAGS", flags) // it was a valid value before
+		default:
+			_ = os.Unsetenv("XLA_FLAGS")
+		}
+		err = fmt.Errorf("%s: plugin %s: %w; %s", CUDA, plugin.Path, firstLine(err), o.cure(plugin, err.Error()))
+	}()
+	inner, client, err := o.loadWithEnvironment(plugin, cfg)
+	if err != nil {
+		return nil, err
+	}
+	b := newBackend(inner, CUDA, cfg.Threads, "", plugin)
+	b.cuda = Config{Precision: cmp.Or(cfg.Precision, Float32), Convolutions: cmp.Or(cfg.Convolutions, XLAConvolutions)}
+	if _, err = SelfTest(b); err == nil && b.NativeConvolutions() {
+		err = testConvolution(b)
+	}
+	if err != nil {
+		return nil, errors.Join(err, b.Close())
+	}
+	maps, _ := os.ReadFile("/proc/self/maps") // the tests have loaded the libraries
+	b.fingerprint.Arithmetic = arithmetic(b.cuda, string(maps))
+	// Only now: a test that is loaded from the cache would not find a broken compiler.
+	client.keep(plugin.Path, b.fingerprint.String(), fmt.Sprint(thisHost().version()), identity(filepath.Join(cudaDataDir(plugin.Path), "bin", "ptxas")))
+	return b, nil
+}
+
+// testConvolution counts the neighbours of the pixels of an image. cuDNN loads its kernels only when a convolution needs them.
+func testConvolution(b *Backend) error {
+	const side, channels = 4, 8
+	x, w := tensors.FromScalarAndDimensions(float32(1), 1, side, side, channels), tensors.FromScalarAndDimensions(float32(1), 3, 3, channels, channels)
+	defer Release(x, w)
+	p, err := Compile(b, "self-test of convolutions", []Input{{"x", x.Shape()}, {"w", w.Shape()}}, func(n []*graph.Node) []*graph.Node {
+		return []*graph.Node{graph.ReduceAllSum(graph.Convolve(n[0], n[1]).Strides(1).PadSame().Done())}
+	})
+	if err != nil {
+		return err
+	}
+	defer p.Close()
+	out, err := p.Run(x, w)
+	if err != nil {
+		return err
+	}
+	defer Release(out...)
+	got, err := Read[float32](out[0])
+	if err != nil {
+		return err
+	}
+	const want = (3*side - 2) * (3*side - 2) * channels * channels
+	if !(math.Abs(float64(got[0])/want-1) <= b.tolerance()) {
+		return fmt.Errorf("backend: self-test on %s: a convolution sums to %g, want %d", CUDA, got[0], want)
+	}
+	return nil
+}
+
+// cure returns the way out of a fault of a plugin, which XLA or CUDA describes by text.
+func (o *opener) cure(p Plugin, text string) string {
+	says := func(parts ...string) bool {
+		return slices.ContainsFunc(parts, func(part string) bool { return strings.Contains(strings.ToLower(text), part) })
+	}
+	install := "`pip install 'jax[" + cudaFlavor(p) + "]==" + PinnedVersion(cudaFlavor(p)) + "'`"
+	switch old := o.old(); {
+	case old != "" && cudaFlavor(p) == "cuda13":
+		return takeCUDA12(old)
+	case says("out of memory", "out_of_memory", "resource_exhausted", "devices_unavailable"):
+		return "another process has the card or its memory: see `nvidia-smi`, and choose a free card with " + visibleDevices
+	case says("ptxas too old"):
+		return "this compiler does not know the card: for a card before Turing `pip install 'jax[cuda12]==" + PinnedVersion("cuda12") + "'`, else a later JAX"
+	case says("ptx", "libdevice", "nvlink"):
+		return "NVIDIA's compiler is missing or damaged: " + install + " brings it"
+	case says("cudnn", "dnn library", "cublas", "blas support"):
+		return "NVIDIA's libraries are missing or of another version: " + install + " brings them; LD_LIBRARY_PATH must not name others"
+	case says("no visible gpu", "cuinit", "no_device", "no cuda-capable", "driver"):
+		return "CUDA finds no card: `nvidia-smi` must list one, and " + visibleDevices + " must not hide it"
+	}
+	return "`coordinator doctor` says more"
+}
+
+// old returns the reason why a plugin for CUDA 13 cannot run on this machine's card; "" if there is no known reason.
+func (o *opener) old() string {
+	if o.oldGPU == nil {
+		return ""
+	}
+	return o.oldGPU()
+}
+
+// takeCUDA12 adds the solution to the reason why CUDA 13 cannot run: the pinned version of JAX's plugin for CUDA 12, with NVIDIA's libraries.
+func takeCUDA12(why string) string {
+	if why == "" {
+		return ""
+	}
+	return why + ": `pip install 'jax[cuda12]==" + PinnedVersion("cuda12") + "'`"
+}
+
+// cudaFlavor returns cuda12 or cuda13, by the name of the plugin or of its folder.
+func cudaFlavor(p Plugin) string {
+	if strings.Contains(filepath.Base(filepath.Dir(p.Path))+filepath.Base(p.Path), "cuda12") {
+		return "cuda12"
+	}
+	return "cuda13"
+}
+
+// cudaPlugin chooses among the plugins for CUDA, since a process should load only one: the one that the user names, else the first that
+// suits the card and has NVIDIA's libraries next to it, else the first that suits the card.
+func (o *opener) cudaPlugin() (Plugin, error) {
+	found := slices.DeleteFunc(append(findPlugins(o.plugin, o.dirs), jaxPlugins(o.plugin, o.sites)...), func(p Plugin) bool { return p.Kind != CUDA })
+	if len(found) == 0 {
+		return Plugin{}, fmt.Errorf("no plugin found; %s", cmp.Or(takeCUDA12(o.old()),
+			"`pip install 'jax[cuda13]=="+PinnedVersion("cuda13")+"'`, or with NVIDIA's libraries on the system `coordinator backend install cuda13`"))
+	}
+	if len(found) == 1 || found[0].Path == o.plugin {
+		return found[0], nil
+	}
+	old := o.old() != ""
+	faults := func(p Plugin) (n int) {
+		if old && cudaFlavor(p) == "cuda13" {
+			n += 2
+		}
+		if CUDALibraries(p.Path) == "" {
+			n++
+		}
+		return n
+	}
+	return slices.MinFunc(found, func(a, b Plugin) int { return faults(a) - faults(b) }), nil
+}
+
+// sitePackages returns the folders in which pip installs for the user's Python, without starting it.
+func sitePackages() (sites []string) {
+	prefixes := []string{os.Getenv("VIRTUAL_ENV"), os.Getenv("CONDA_PREFIX")}
+	if python, err := exec.LookPath("python3"); err == nil {
+		prefixes = append(prefixes, filepath.Dir(filepath.Dir(python)))
+	}
+	if home, err := os.UserHomeDir(); err == nil {
+		prefixes = append(prefixes, filepath.Join(home, ".local"))
+	}
+	for _, prefix := range append(prefixes, "/usr/local") {
+		if !filepath.IsAbs(prefix) {
+			continue
+		}
+		found, _ := filepath.Glob(filepath.Join(prefix, "lib", "python3*", "*-packages"))
+		for _, site := range found {
+			if !slices.Contains(sites, site) {
+				sites = append(sites, site)
+			}
+		}
+	}
+	return sites
+}
+
+// jaxPlugins returns JAX's plugins for CUDA in folders of Python packages, except for the one at explicit.
+func jaxPlugins(explicit string, sites []string) (found []Plugin) {
+	for _, site := range sites {
+		for _, flavor := range []string{"cuda13", "cuda12"} {
+			path := filepath.Join(site, "jax_plugins", "xla_"+flavor, "xla_cuda_plugin.so")
+			if info, err := os.Stat(path); err == nil && path != explicit {
+				found = append(found, Plugin{CUDA, path, info.Size()})
+			}
+		}
+	}
+	return found
+}
+
+// arithmetic describes what the products on a card depend on. maps lists the files that the process has loaded, as /proc/self/maps does.
+// The names of NVIDIA's libraries have only their major versions, so their sizes tell the others apart.
+func arithmetic(cfg Config, maps string) string {
+	var libraries []string
+	for line := range strings.Lines(maps) {
+		_, path, _ := strings.Cut(strings.TrimSpace(line), " /")
+		if name, _, _ := strings.Cut(filepath.Base(path), ".so"); name == "libcublas" || name == "libcublasLt" || name == "libcudnn" || name == "libcudnn_graph" {
+			libraries = append(libraries, identity("/"+path))
+		}
+	}
+	slices.Sort(libraries)
+	parts := []string{cfg.Precision, cfg.Convolutions + " convolutions"}
+	if v, ok := os.LookupEnv(tf32Override); ok {
+		parts = append(parts, tf32Override+"="+v)
+	}
+	return strings.Join(append(parts, slices.Compact(libraries)...), ", ")
+}
+
+// identity returns the name of a file with its size.
+func identity(path string) string {
+	info, err := os.Stat(path)
+	if err != nil {
+		return filepath.Base(path)
+	}
+	return fmt.Sprintf("%s of %d bytes", filepath.Base(path), info.Size())
+}
+
+// withPrecision returns a program whose products and convolutions state their precision. GoMLX writes DEFAULT, which lets a card use
+// TF32. The two values are those that JAX writes for float32 and tensorfloat32.
+func withPrecision(program []byte, precision string) []byte {
+	stated := "#stablehlo<precision HIGHEST>"
+	if precision == TF32 {
+		stated = "#stablehlo<precision HIGH>"
+	}
+	return bytes.ReplaceAll(program, []byte("#stablehlo<precision DEFAULT>"), []byte(stated))
+}
