@@ -41,6 +41,9 @@ type group struct {
 	noSwaps bool              // see [tempering.Config.NoSwaps]
 	joining bool              // the program of whole steps has been requested
 
+	sameBatch bool            // every step learns from the first batch, see [TrainerConfig.SameRows]
+	resident  []residentBatch // for each place
+
 	betas, steps []float32   // of the rungs; their σ in place of β if they are noise levels
 	past         *pastModels // nil if all rungs have the current parameters
 	agreed       agreement
@@ -88,6 +91,7 @@ func newGroup(b *backend.Backend, cfg TrainerConfig) (*group, error) {
 	}
 	g := &group{learning: l, positions: newPositions(spec, p.places, layout.Split), spec: spec, onAll: cfg.GradientOn == "all" && several,
 		noSwaps: cfg.Tempering.NoSwaps && spec.noisy() != nil}
+	g.sameBatch, g.resident = cfg.SameRows && g.onGPU() && spec.Loss.DataNoise == 0 && !spec.FromData, make([]residentBatch, len(p.places))
 	if spec.Past {
 		unused := thetaTensor(make([]float32, l.theta.Size))
 		g.past = newPastModels(spec.Rungs, onChains(b, l.programs, spec, unused))
@@ -131,6 +135,9 @@ func (g *group) heldShards() iter.Seq2[int, *explore.Chains] {
 func (g *group) Close() {
 	for _, s := range g.heldShards() {
 		s.Close()
+	}
+	for _, r := range g.resident {
+		backend.Release(r.rows, r.weights)
 	}
 	g.past.close()
 	g.learning.close()

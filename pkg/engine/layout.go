@@ -18,6 +18,7 @@ type Layout struct {
 	Rungs     int    // K
 	Chains    int    // B, ladders of a group
 	Groups    int
+	Drawn     bool // with placement rung: the shards of rung 0 only draw from the reference, which is little work
 }
 
 // Validate reports the first fault.
@@ -72,6 +73,29 @@ func Spread(n, replicas int) []int {
 	holders := make([]int, n)
 	for shard := range holders {
 		holders[shard] = shard * min(replicas, n) / n
+	}
+	return holders
+}
+
+// Units returns, for each shard, the number of the unit of work that it belongs to; a replica gets whole units. Every shard is a unit,
+// except on GPUs, where a rung that is only drawn goes with the next one instead of leaving a card idle.
+func (l Layout) Units(onGPUs bool) []int {
+	units, next := make([]int, l.NumShards()), 0
+	for shard := range units {
+		units[shard] = next
+		if !onGPUs || !l.Drawn || l.Placement != "rung" || shard%l.Rungs > 0 {
+			next++
+		}
+	}
+	return units
+}
+
+// Holders returns the number of the replica for each shard at the start of a training: the [Spread] of [Layout.Units].
+func (l Layout) Holders(replicas int, onGPUs bool) []int {
+	holders := l.Units(onGPUs)
+	spread := Spread(holders[len(holders)-1]+1, replicas)
+	for shard, unit := range holders {
+		holders[shard] = spread[unit]
 	}
 	return holders
 }

@@ -42,6 +42,8 @@ func (l *learning) close() {
 	}
 }
 
+func (l *learning) onGPU() bool { return l.theta.Device.Backend.Kind() == backend.CUDA }
+
 // Step returns the number of finished training steps.
 func (l *learning) Step() int { return l.step }
 

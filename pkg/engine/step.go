@@ -13,7 +13,8 @@ import (
 
 // JoinedFrom is the step from which on learning and a short scan are one call of one program. With short steps this saves a tenth of the
 // time or more, but the program takes as long to compile as the two separate ones, and is compiled while these are running. It depends only
-// on the step, so that a training has the same bits regardless of interruptions.
+// on the step, so that a training has the same bits regardless of interruptions. On a GPU, where every call costs a transfer and a wait,
+// they are one call from the first step on.
 const JoinedFrom = 1000
 
 // Train makes one training step: sweep → negatives → loss → gradient → clip → optimizer → draw → explore with the new parameters. scan is
@@ -53,11 +54,15 @@ func (g *group) Train(scan uint64, step int, lr float64, positives []float32, d 
 	return r, err
 }
 
+// joined reports whether learning and the scan of a step are one call.
+func (g *group) joined(step int) bool {
+	return g.onOneDevice() && g.shards[0].Whole() && (step >= JoinedFrom || g.onGPU())
+}
+
 // trainAlone learns and explores on one device, in two calls or in one.
 func (g *group) trainAlone(scan uint64, step int, learn programs.Program, d explore.Draw) (Result, error) {
 	chains := g.shards[0]
-	whole := chains.Whole() && g.onOneDevice()
-	if whole && step >= JoinedFrom {
+	if g.joined(step) {
 		scores, found, err := chains.Scan(scan, d, &learn)
 		if err != nil {
 			return Result{}, err
@@ -66,7 +71,7 @@ func (g *group) trainAlone(scan uint64, step int, learn programs.Program, d expl
 		r.score(scores, g.theta.Parts())
 		return r, nil
 	}
-	if whole && step >= JoinedFrom/4 && !g.joining {
+	if step >= JoinedFrom/4 && !g.joining && g.joined(JoinedFrom) {
 		g.joining = true
 		g.theta.Device.Ahead(chains.Joined(scan, d, &learn))
 	}

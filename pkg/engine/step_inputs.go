@@ -3,6 +3,10 @@ package engine
 import (
 	"slices"
 
+	"github.com/gomlx/gomlx/pkg/core/dtypes"
+	"github.com/gomlx/gomlx/pkg/core/tensors"
+
+	"github.com/kelvin-ebm/kelvin/pkg/explore"
 	"github.com/kelvin-ebm/kelvin/pkg/programs"
 )
 
@@ -25,7 +29,7 @@ func (g *group) inputs(i, step int, l stepInput) []programs.Input {
 	if g.onAll {
 		up, down = LargestPart(up, len(g.places)), LargestPart(g.spec.Chains, len(g.places))*(down/g.spec.Chains)
 	}
-	in := []programs.Input{programs.Brought("rows", l.positives, up, dim)}
+	in := []programs.Input{g.data("rows", &g.resident[i].rows, l.positives, up, dim)}
 	contrast := !g.spec.matching(step)
 	switch {
 	case !contrast:
@@ -38,12 +42,28 @@ func (g *group) inputs(i, step int, l stepInput) []programs.Input {
 		in = append(in, programs.Brought("negative_sigmas", l.sigmas, down))
 	}
 	if g.spec.WeightedRows || g.onAll {
-		in = append(in, programs.Brought("data_weights", l.positiveWeights, up))
+		in = append(in, g.data("data_weights", &g.resident[i].weights, l.positiveWeights, up))
 	}
 	if contrast && (g.spec.Weighted || g.onAll) {
 		in = append(in, programs.Brought("negative_weights", l.weights, down))
 	}
 	return append(in, g.theta.Wanted(up, step, g.places[i].ID)...)
+}
+
+// residentBatch has a shard's part of a batch that is the same in every step, on the device; nil before the first step.
+type residentBatch struct{ rows, weights *tensors.Tensor }
+
+// data returns the input for rows of the data or their weights. If all batches are the same, they are sent once and then stay at kept.
+func (g *group) data(name string, kept **tensors.Tensor, values []float32, dims ...int) programs.Input {
+	switch {
+	case !g.sameBatch:
+		return programs.Brought(name, values, dims...)
+	case values == nil: // for a program that is only compiled
+		return programs.Shaped(name, dtypes.Float32, dims...)
+	case *kept == nil:
+		*kept = tensors.FromFlatDataAndDimensions(values, dims...)
+	}
+	return programs.Kept(name, kept)
 }
 
 // onOneDevice reports whether all chains and the parameters are on one device, from which a step takes its negatives.
@@ -60,6 +80,9 @@ func (g *group) ahead(step int) {
 		s.Ahead()
 		switch in := g.inputs(i, step, stepInput{}); {
 		case g.spec.Batch == 0 || !g.onAll && i != g.layout.Lead():
+		case g.onGPU() && g.joined(step):
+			learn := g.theta.Learn(0, 0, in)
+			first = append(first, s.Joined(0, explore.Draw{}, &learn))
 		case g.onAll || g.sync:
 			first = append(first, g.theta.Gradient(in))
 		default:

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/kelvin-ebm/kelvin/internal/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/buffer"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
@@ -39,8 +38,11 @@ type TrainerConfig struct {
 	Start Adapted
 	// StepsBefore is added to the step for schedules of the sampler: the number of steps with which the given weights were trained.
 	StepsBefore int
-	// Positives writes batch number n, [batch·dim]; several groups use the batches in turn. It must depend only on the number.
+	// Positives writes batch number n, [batch·dim]; several groups use the batches in turn. It must depend only on the number. On
+	// a GPU another goroutine calls it during the previous step.
 	Positives func(n int, into []float32)
+	// SameRows says that all batches have the same rows, in some order. A GPU then keeps the first one, unless noise is added to it.
+	SameRows bool
 	// PositiveWeights has the weights of the rows of every batch, [batch], with sum 1, if Spec.WeightedRows is set.
 	PositiveWeights []float32
 	// Data has the training rows [n·dim], from which chains start if Buffer.Init is data.
@@ -79,6 +81,7 @@ type Trainer struct {
 	strange bool // since the start, a scan has found an energy that is not finite, apart from the draws of rung 0
 
 	positives, starts []float32
+	batches           batches
 }
 
 // sweepNote has the results of the last sweep for the next report.
@@ -154,8 +157,11 @@ func (t *Trainer) SetTheta(theta []float32) error {
 	return nil
 }
 
-// Close frees the device memory.
-func (t *Trainer) Close() { t.group.Close() }
+// Close frees the device memory, and waits for the batch in preparation.
+func (t *Trainer) Close() {
+	_ = t.batches.wait() // no step needs it
+	t.group.Close()
+}
 
 // Dim returns the dimension of a state, Chains the number of ladders, Rungs the number of their rungs.
 func (t *Trainer) Dim() int    { return t.cfg.Spec.dim() }
@@ -223,7 +229,9 @@ func (t *Trainer) TrainStep() (Report, error) {
 	if err := t.setSteps(t.step); err != nil {
 		return Report{}, err
 	}
-	t.batch(t.step, t.positives)
+	if err := t.nextBatch(); err != nil {
+		return Report{}, err
+	}
 	matching := t.cfg.Spec.matching(t.step)
 	weights := t.weights // weights of the rows that end here, not of those that start
 	draw, next := t.draw(nil, t.step+1)
@@ -268,18 +276,6 @@ func (t *Trainer) TrainStep() (Report, error) {
 		}
 	}
 	return report, nil
-}
-
-// batch writes the positives of a step, with their noise.
-func (t *Trainer) batch(step int, into []float32) {
-	sp := t.cfg.Spec
-	t.cfg.Positives(step*max(1, t.cfg.Layout.Groups)+t.cfg.Group, into)
-	if sigma := sp.Loss.DataNoise; sigma > 0 {
-		z := rng.New(sp.Seed, rng.DataNoise, uint64(step), sp.Shard)
-		for i := range into {
-			into[i] += float32(sigma * z.Normal())
-		}
-	}
 }
 
 // findLost adds to the fault of a step the chain that caused it, if a chain's state was not finite before. All processes of a group must

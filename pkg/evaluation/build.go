@@ -327,6 +327,8 @@ func (p *Parts) buildChains(energy models.Energy, given *Constants) error {
 			p.dequantise(out, rng.New(cfg.Seed, rng.Dequantise, uint64(i), fixedNoise))
 		}
 	}
+	augmented := p.transform != nil || cfg.Data.RandomFlip != "" || cfg.Data.RandomShift != nil
+	p.chains.SameRows = !augmented && (p.allRows() || p.Data.Weights == nil && cfg.Train.Batch == p.Data.N())
 	if p.allRows() {
 		p.chains.Spec.WeightedRows, p.chains.PositiveWeights = true, shares(p.Data.Weights)
 	}

@@ -1,6 +1,7 @@
 package evaluation
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -14,7 +15,7 @@ import (
 )
 
 // Plan estimates the resources for training the experiment on a number of replicas; 0 means one for each shard. measured, if not nil, is a
-// round of a ladder with as many rungs, whose swap acceptance is used. It opens no device.
+// round of a ladder with as many rungs, whose swap acceptance is used. It opens no device; it plans for GPUs if the experiment names them, or would find one here.
 func (p *Parts) Plan(ctx context.Context, replicas int, measured *tempering.Round) (_ *plan.Plan, err error) {
 	cfg, chains := p.Config, p.chains.Spec
 	// Only shapes are needed, so use the backend that needs no plugin.
@@ -29,6 +30,12 @@ func (p *Parts) Plan(ctx context.Context, replicas int, measured *tempering.Roun
 	}
 	if e.Products, err = models.Products(b, p.Network); err != nil {
 		return nil, err
+	}
+	onGPUs := cfg.Backend.Kind == backend.CUDA || cfg.Backend.Kind == backend.Auto && backend.HasGPU()
+	if onGPUs && cfg.Backend.Convolutions == backend.Patches {
+		if e.Patches, err = models.Patches(b, p.Network); err != nil {
+			return nil, err
+		}
 	}
 	if cfg.Loss.Chains() {
 		e.Mix, e.FromData, e.Virtual, e.Fresh = chains.Mix, chains.FromData, chains.Virtual, chains.Reference != nil || chains.SiteReference != nil
@@ -47,15 +54,11 @@ func (p *Parts) Plan(ctx context.Context, replicas int, measured *tempering.Roun
 		}
 		e.Accept = measured.SwapAccept()
 	}
-	shards := e.Layout.NumShards()
-	if replicas == 0 {
-		replicas = shards
-	}
-	out, err := plan.New(e, engine.Spread(shards, replicas))
+	out, err := plan.New(e, e.Layout.Holders(cmp.Or(replicas, e.Layout.NumShards()), onGPUs))
 	if err != nil {
 		return nil, err
 	}
-	out.Standbys = max(0, replicas-shards)
+	out.Standbys = max(0, replicas-len(out.Replicas))
 	out.Data = p.Data.Bytes() + p.Test.Bytes()
 	return out, nil
 }
@@ -95,7 +98,8 @@ func LayoutOf(cfg *experiment.Config) engine.Layout {
 		return engine.Layout{Placement: "ladder", Split: cfg.Train.Split, Rungs: 1, Chains: cfg.Train.Split, Groups: cfg.Averaging.Groups}
 	}
 	t := cfg.Tempering
-	return engine.Layout{Placement: t.Placement, Split: t.Split, Rungs: t.Rungs, Chains: t.Chains, Groups: cfg.Averaging.Groups}
+	drawn := t.Placement == "rung" && t.Exchange != "label" && (t.Path == "linear" || t.Path == tempering.PathTrajectory)
+	return engine.Layout{Placement: t.Placement, Split: t.Split, Rungs: t.Rungs, Chains: t.Chains, Groups: cfg.Averaging.Groups, Drawn: drawn}
 }
 
 func (p *Parts) Layout() engine.Layout { return LayoutOf(p.Config) }

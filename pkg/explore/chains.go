@@ -35,9 +35,10 @@ type Chains struct {
 	sweeps   sweeper // sweeps on the host, and the parameters they were made for
 	sweepsOf *tensors.Tensor
 
-	beta, stepSizes       *tensors.Tensor   // [rows]
-	factor, width         *tensors.Tensor   // for the rungs that make chain steps, see SetScales; nil if the steps use none
-	stepTable, noiseTable []*tensors.Tensor // for each block
+	beta, stepSizes           *tensors.Tensor   // [rows]
+	factor, width             *tensors.Tensor   // for the rungs that make chain steps, see SetScales; nil if the steps use none
+	stepTable, noiseTable     []*tensors.Tensor // for each block
+	stepFactors, noiseFactors []float64         // the numbers in these tables
 
 	noise *NoiseChains // nil unless the rungs are noise levels
 	betas []float32    // of SetRows
@@ -115,7 +116,7 @@ func (c *Chains) cut(most int) {
 	n := c.spec.Sampler.Steps
 	blocks := (n + most - 1) / most
 	size := (n + blocks - 1) / blocks
-	c.blockLen = nil
+	c.blockLen, c.stepFactors, c.noiseFactors = nil, nil, nil
 	for left := n; left > 0; left -= size {
 		c.blockLen = append(c.blockLen, min(left, size))
 	}
@@ -175,9 +176,12 @@ func (c *Chains) Rows(name string) programs.Input { return programs.Kept(name, &
 
 // SetRows sets β and the step size of every row. They are inputs of the programs, not constants in them.
 func (c *Chains) SetRows(betas, stepSizes []float32) {
-	backend.Release(c.beta, c.stepSizes)
-	c.betas = betas
-	c.beta, c.stepSizes = tensors.FromFlatDataAndDimensions(betas, len(betas)), tensors.FromFlatDataAndDimensions(stepSizes, len(stepSizes))
+	if c.beta == nil || !slices.Equal(betas, c.betas) { // a schedule changes only the step sizes, and a GPU waits for every array
+		backend.Release(c.beta)
+		c.betas, c.beta = slices.Clone(betas), tensors.FromFlatDataAndDimensions(betas, len(betas))
+	}
+	backend.Release(c.stepSizes)
+	c.stepSizes = tensors.FromFlatDataAndDimensions(stepSizes, len(stepSizes))
 }
 
 // SetReference moves the reference q of a linear path, without a new program; needs Spec.Moves. The next scan uses it; the values V of the
@@ -188,14 +192,17 @@ func (c *Chains) SetReference(q models.Gaussian) {
 
 // SetTables sets, for every chain step of a scan, the factor on the step size and Langevin's noise scale.
 func (c *Chains) SetTables(steps, noise []float64) {
-	set := func(old *[]*tensors.Tensor, v []float64) {
+	set := func(old *[]*tensors.Tensor, was *[]float64, v []float64) {
+		if slices.Equal(*was, v) {
+			return
+		}
 		backend.Release(*old...)
-		*old = nil
+		*old, *was = nil, slices.Clone(v)
 		for _, n := range c.blockLen {
 			*old = append(*old, tensors.FromFlatDataAndDimensions(backend.To32(v[:n]), n))
 			v = v[n:]
 		}
 	}
-	set(&c.stepTable, steps)
-	set(&c.noiseTable, noise)
+	set(&c.stepTable, &c.stepFactors, steps)
+	set(&c.noiseTable, &c.noiseFactors, noise)
 }

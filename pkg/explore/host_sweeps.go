@@ -4,8 +4,10 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/gomlx/gomlx/pkg/core/dtypes"
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 	"github.com/gomlx/gomlx/pkg/core/tensors"
+	"github.com/kelvin-ebm/kelvin/internal/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/programs"
@@ -162,41 +164,44 @@ func (c *Chains) withBase(n programs.Nodes, weights []*Node) []*Node {
 }
 
 // mostDraws is the most sites that one program draws one after another: XLA takes too long to compile longer programs.
-const mostDraws = 32
+const mostDraws = 70
 
-// sweepOnDevice makes the sweeps on a GPU, where many chains take little longer than one. Each program draws at most mostDraws sites.
+// sweepOnDevice makes the sweeps on a GPU, where many chains take little longer than one. Each program draws at most mostDraws sites. The
+// key and the number of the call stay on the device, so that the host sends nothing between two calls.
 func (c *Chains) sweepOnDevice(scan uint64) error {
 	sites := c.spec.Space.Sites
 	parts := (sites + mostDraws - 1) / mostDraws
 	size := (sites + parts - 1) / parts
-	for sweep := range c.spec.Sampler.Steps {
-		for part := range parts {
-			first := part * size
-			out, err := c.device.Run(c.sweepOf(scan, sweep*parts+part, first, min(size, sites-first)))
-			if err != nil {
+	key := tensors.FromFlatDataAndDimensions([]uint64{rng.Uint64(c.Seed, rng.Explore, scan, c.shard, 1), 0, 0}, samplers.KeyShape.Dimensions...)
+	defer func() { backend.Release(key) }()
+	for range c.spec.Sampler.Steps {
+		for first := 0; first < sites; first += size {
+			if _, err := c.device.Run(c.sweepOf(&key, size, min(size, sites-first))); err != nil {
 				return err
 			}
-			backend.Release(out...)
 		}
 	}
 	return nil
 }
 
-// sweepOf returns the program that draws the sites first to first+sites−1 of every row, except for rows drawn from the reference. part
-// distinguishes the programs of a scan.
-func (c *Chains) sweepOf(scan uint64, part, first, sites int) programs.Program {
-	in := []programs.Input{programs.Kept("theta", c.theta), programs.State("live", &c.live), programs.Kept("beta", &c.beta), c.key("key", scan, part+1), programs.Brought("first", []int32{int32(first)}, 1)}
+// sweepOf returns the program that draws the next sites of every row, except for rows drawn from the reference. The last number of the key,
+// the upper half of the generator's counter, counts the calls; so it also says where in a sweep a call begins, which is a multiple of size.
+func (c *Chains) sweepOf(key **tensors.Tensor, size, sites int) programs.Program {
+	in := []programs.Input{programs.Kept("theta", c.theta), programs.State("live", &c.live), programs.Kept("beta", &c.beta), programs.State("key", key)}
 	in = append(in, c.ends()...)
-	still, rows := c.spec.drawnRows(), c.spec.rows()
+	still, rows, width := c.spec.drawnRows(), c.spec.rows(), c.spec.Space.Width()
 	return programs.New(fmt.Sprintf("sweep of %d sites", sites), c.of, in, func(n programs.Nodes) []*Node {
+		call := ConvertDType(Reshape(Slice(n["key"], AxisElem(2))), dtypes.Int32)
+		first := MulScalar(ModScalar(call, float64((c.spec.Space.Sites+size-1)/size)), float64(size))
 		live, beta := n["live"], Slice(n["beta"], AxisRange(still))
 		var logs *Node
 		if q, ok := c.reference.In(n).(*models.Sites); ok {
 			logs = q.Row(live)
 		}
-		u := samplers.NewSource(n["key"], f32, (rows-still)*sites).Uniform(rows-still, sites)
+		u := samplers.NewSource(n["key"], f32, (rows-still)*sites*width).Uniform(rows-still, sites, width)
+		n["key"] = Add(n["key"], Const(live.Graph(), []uint64{0, 0, 1}))
 		weights := c.withBase(n, models.Unpack(c.spec.Network, n["theta"]))
-		drawn := c.spec.Network.(*models.Pairwise).SweepSites(Slice(live, AxisRange(still)), Reshape(n["first"]), beta, logs, u, weights)
+		drawn := c.spec.Network.(*models.Pairwise).SweepSites(Slice(live, AxisRange(still)), first, beta, logs, u, weights)
 		if still > 0 {
 			drawn = Concatenate([]*Node{Slice(live, AxisRange(0, still)), drawn}, 0)
 		}

@@ -151,3 +151,47 @@ func TestSweepsOnTheDeviceKeepTheirDistribution(t *testing.T) {
 		}
 	})
 }
+
+// A sweep of several calls, the last one shorter, draws every site, with numbers that no other site, call or scan has.
+func TestSweepsOfSeveralCallsDrawEverySiteAnew(t *testing.T) {
+	testutil.Backends(t, func(t *testing.T, b *backend.Backend) {
+		if b.Kind() == backend.Go {
+			return
+		}
+		const chains, sites = 64, mostDraws + 1
+		space := states.Space{Sites: sites, Values: 2}
+		network, err := models.NewPairwise(models.UniformSites(space))
+		if err != nil {
+			t.Fatal(err)
+		}
+		cache := &programs.Cache{}
+		defer cache.Close()
+		parameters := tensors.FromScalarAndDimensions(float32(0), sites+sites*sites) // fair coins
+		seen := map[[chains]float32]bool{{}: true}                                   // two sites agree in all chains with a chance of 2⁻⁶⁴
+		for _, c := range [][2]int{{0, 1}, {0, 2}, {1, 1}} {
+			s := New(programs.On(b, cache), Spec{Network: network, Space: space, Rungs: 1, Chains: chains, Alone: true, Sampler: samplers.Config{Kind: "gibbs", Steps: 1}.WithDefaults()}, &parameters, 3, 0)
+			defer s.Close()
+			s.spec.Sampler.Steps = c[1]
+			s.Load(make([]float32, chains*sites), nil)
+			one := slices.Repeat([]float32{1}, chains)
+			s.SetRows(one, one)
+			if err := s.sweepOnDevice(uint64(c[0])); err != nil {
+				t.Fatal(err)
+			}
+			live, err := s.Live()
+			if err != nil {
+				t.Fatal(err)
+			}
+			for site := range sites {
+				var column [chains]float32
+				for i := range column {
+					column[i] = live[i*sites+site]
+				}
+				if seen[column] {
+					t.Fatalf("scan %d, %d sweeps: site %d was not drawn, or with the numbers of another", c[0], c[1], site)
+				}
+				seen[column] = true
+			}
+		}
+	})
+}

@@ -99,11 +99,10 @@ func sideBySide(x *Node) bool {
 // together is the number of images in a group.
 const together = 16
 
-// convolves reports whether to use the backend's own convolution. On XLA's CPU it is two to four times as fast as the product with patches.
-// In pure Go it is five to ten times slower, and on CUDA it needs cuDNN, which selects its algorithm by measuring.
+// convolves reports whether to use the backend's own convolution.
 func convolves(g *Graph) bool {
 	b, ok := g.Backend().(*backend.Backend)
-	return ok && b.Kind() == backend.CPU
+	return ok && b.NativeConvolutions()
 }
 
 // mixChannels multiplies the channels of images h by w [in, out].

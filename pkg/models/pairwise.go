@@ -92,35 +92,74 @@ func (e *Pairwise) above(couplings *Node) *Node {
 // is the index of the first site, a scalar, beta [rows], logs [1, dim] the Logs of the reference, nil for none, and u [rows, number of
 // sites to draw] uniform in [0, 1). The same program works for all parts of a sweep. It is for devices that process whole batches quickly;
 // otherwise drawing on the host is faster.
+//
+// u may instead have a number for every value of a site, [rows, sites, values]. A site then takes the value with the largest sum of its
+// logit and Gumbel noise, which is a single kernel on a GPU.
 func (e *Pairwise) SweepSites(x, first, beta, logs, u *Node, weights []*Node) *Node {
-	rows, dim, width := x.Shape().Dimensions[0], e.Dim(), e.space.Width()
+	g, rows, dim, width, sites := x.Graph(), x.Shape().Dimensions[0], e.Dim(), e.space.Width(), u.Shape().Dimensions[1]
+	at, zero := MulScalar(first, float64(width)), ScalarZero(g, first.DType())
+	part := func(v *Node) *Node { // the columns of the sites to draw
+		return DynamicSlice(v, []*Node{zero, at}, []int{v.Shape().Dimensions[0], sites * width})
+	}
 	couplings := e.above(weights[1])
-	couplings = Add(couplings, Transpose(couplings, 0, 1))
-	field := Add(ExpandAxes(weights[0], 0), Dot(x, couplings)) // field on every number from the other sites
-	column, zero := ExpandAxes(beta, -1), ScalarZero(x.Graph(), first.DType())
-	of := func(v *Node, at *Node) *Node {
-		return DynamicSlice(v, []*Node{zero, at}, []int{v.Shape().Dimensions[0], width})
+	couplings = part(Add(couplings, Transpose(couplings, 0, 1)))
+
+	// One product has the field from all sites that have not been drawn yet when it is a site's turn.
+	site := func(axis int) *Node {
+		return DivScalar(Iota(g, shapes.Make(first.DType(), dim, sites*width), axis), float64(width))
 	}
-	for i := range u.Shape().Dimensions[1] {
-		at := MulScalar(AddScalar(first, float64(i)), float64(width))
-		logits := Mul(column, of(field, at))
-		if logs != nil {
-			logits = Add(logits, Mul(OneMinus(column), of(logs, at)))
-		}
-		draw := Slice(u, AxisRange(), AxisRange(i, i+1))
-		var value *Node
+	earlier := LogicalAnd(GreaterOrEqual(site(0), first), LessThan(site(0), Add(site(1), first)))
+	field := Dot(x, Where(earlier, ZerosLike(couplings), couplings))
+
+	column := ExpandAxes(beta, -1)
+	known := Add(Mul(column, part(ExpandAxes(weights[0], 0))), part(ExpandAxes(ConstAs(x, maskRow(e.space)), 0))) // of the logits, whatever the other sites
+	if logs != nil {
+		known = Add(known, Mul(OneMinus(column), part(logs)))
+	}
+	gumbel := u.Rank() == 3 && width > 1
+	if u = Reshape(u, rows, -1); gumbel {
+		known = Sub(known, Log(Neg(Log(u))))
+	}
+	numbers := func(drawn []*Node) *Node {
 		if width == 1 {
-			value = ConvertDType(LessThan(draw, Sigmoid(logits)), x.DType())
-		} else {
-			absent, last := ExpandAxes(ConstAs(x, maskRow(e.space)), 0), Reshape(ConstAs(x, lastEdges(e.space)), 1, dim)
-			value = pick(Add(logits, of(absent, at)), of(last, at), draw)
+			return Concatenate(drawn, -1)
 		}
-		change := Sub(value, of(x, at))
-		field = Add(field, Dot(change, DynamicSlice(couplings, []*Node{at, zero}, []int{width, dim})))
-		x = DynamicUpdateSlice(x, value, []*Node{zero, at})
+		return Reshape(OneHot(Concatenate(drawn, -1), width, x.DType()), rows, len(drawn)*width)
 	}
-	return Reshape(x, rows, dim)
+
+	among := DynamicSlice(couplings, []*Node{at, zero}, []int{sites * width, sites * width})
+	table := Reshape(among, -1, width) // row (j·width + v)·sites + i is the field on site i from value v of site j
+	drawn := make([]*Node, sites)      // [rows, 1] each: a bit, or the index of a value
+	added := 0                         // the number of drawn sites that field includes
+	for i := range drawn {
+		if i-added == mostLookups {
+			field, added = Add(field, Dot(numbers(drawn[added:i]), Slice(among, AxisRange(added*width, i*width)))), i
+		}
+		own := func(v *Node) *Node { return Slice(v, AxisRange(), AxisRange(i*width, (i+1)*width)) }
+		on := own(field)
+		for j := added; j < i; j++ {
+			if row := j*width*sites + i; width == 1 {
+				on = Add(on, Mul(drawn[j], Slice(table, AxisElem(row))))
+			} else {
+				on = Add(on, Gather(table, AddScalar(MulScalar(drawn[j], float64(sites)), float64(row))))
+			}
+		}
+		logits := Add(own(known), Mul(column, on))
+		switch {
+		case width == 1:
+			drawn[i] = ConvertDType(LessThan(own(u), Sigmoid(logits)), x.DType())
+			continue
+		case !gumbel:
+			logits = pick(logits, own(part(Reshape(ConstAs(x, lastEdges(e.space)), 1, dim))), Slice(u, AxisRange(), AxisRange(i, i+1)))
+		}
+		drawn[i] = ExpandAxes(ArgMax(logits, -1), -1)
+	}
+	return DynamicUpdateSlice(x, numbers(drawn), []*Node{zero, at})
 }
+
+// mostLookups is the number of drawn sites whose fields are added by one product. Until then each site looks them up itself; with more of
+// them, XLA takes two kernels for a site.
+const mostLookups = 14
 
 // Coupled is implemented by energies whose value at one row depends on the other rows of the batch. The gradient of the sum over the batch
 // moves all rows together, which works for unadjusted Langevin dynamics. Accepting or rejecting single rows, swapping rows and scores of
@@ -242,16 +281,27 @@ func (c Config) makeInteraction(in Input) (Network, error) {
 // give for each state. A backward pass keeps about that many in memory, since everything in between can be recomputed. It
 // is 0 for analytic energies.
 func Products(b *backend.Backend, f Network) (int, error) {
-	one, err := productsOf(b, f, 1)
+	return valuesOf(b, f, func(n *Node) bool {
+		return n.Type() == NodeTypeDot || n.Type() == NodeTypeDotGeneral || n.Type() == NodeTypeConvGeneral
+	})
+}
+
+// Patches is like [Products] for the copies of pixels that convolutions make on a backend without [backend.Backend.NativeConvolutions].
+func Patches(b *backend.Backend, f Network) (int, error) {
+	return valuesOf(b, f, func(n *Node) bool { return n.Type() == NodeTypeConcatenate && n.Rank() >= 4 && len(n.Inputs()) > 2 })
+}
+
+// valuesOf counts the values of some nodes of one evaluation, for each state.
+func valuesOf(b *backend.Backend, f Network, counts func(*Node) bool) (int, error) {
+	one, err := valuesOfBatch(b, f, 1, counts)
 	if err != nil {
 		return 0, err
 	}
-	two, err := productsOf(b, f, 2)
+	two, err := valuesOfBatch(b, f, 2, counts)
 	return two - one, err // computations that only involve the weights cancel
 }
 
-// productsOf counts for a batch.
-func productsOf(b *backend.Backend, f Network, batch int) (n int, err error) {
+func valuesOfBatch(b *backend.Backend, f Network, batch int, counts func(*Node) bool) (n int, err error) {
 	in := []backend.Input{
 		{Name: "theta", Shape: shapes.Make(dtypes.Float32, max(1, NumParams(f)))},
 		{Name: "x", Shape: shapes.Make(dtypes.Float32, batch, f.Dim())},
@@ -269,8 +319,7 @@ func productsOf(b *backend.Backend, f Network, batch int) (n int, err error) {
 			panic(fmt.Errorf("models: %T is neither an energy nor a field", f))
 		}
 		for _, node := range out.Graph().Nodes() {
-			switch node.Type() {
-			case NodeTypeDot, NodeTypeDotGeneral, NodeTypeConvGeneral:
+			if counts(node) {
 				n += node.Shape().Size()
 			}
 		}

@@ -19,8 +19,9 @@ import (
 //	            goes into the pool and out of it; fresh starts
 //	workspace   the larger of exploring, 4·n·(2A + 6D), and learning, 4·(m·2A + P), with A values of the products in the
 //	            network for a state and m = batch + negatives, or a slice of them: forward and backward each keep the product's output; six states
-//	            a row are the chain's, its proposal's, their gradients, the noise and the result; a gradient that contains one
-//	            counts 4A. With the lead, learning takes 4·P more for the new parameters and for each vector of the optimizer's state and the
+//	            a row are the chain's, its proposal's, their gradients, the noise and the result; rows that are drawn need
+//	            no gradient and come before the others, with A each; a gradient that contains one
+//	            counts 4A. Learning also keeps the patches of convolutions, if there are any. With the lead, learning takes 4·P more for the new parameters and for each vector of the optimizer's state and the
 //	            average: the old ones are freed after the step. Shards of a replica work at the same time. What a compiler fuses, or
 //	            saves for speed, is not seen
 type Memory struct {
@@ -72,7 +73,11 @@ func (e Experiment) replica(id int, holders []int) Replica {
 			if e.Mix {
 				m.Inputs += 4 * n * (e.Dim + 1)
 			}
-			exploring += 4 * n * (2*e.Products + 6*e.Dim)
+			drawn := 0
+			if e.Fresh && !e.Noise && e.Exchange == "state" && p.Rungs[0] == 0 {
+				drawn = p.Ladders[1] - p.Ladders[0]
+			}
+			exploring += 4 * (max(2*(n-drawn), drawn)*e.Products + n*6*e.Dim)
 			if i == e.Layout.Lead() {
 				m.Optimizer += 4 * e.Params * e.Optimizer.Moments()
 				m.Average += 4 * e.Params * e.averages()
@@ -122,7 +127,7 @@ func (e Experiment) learning(m *Memory) int {
 	if l.PerGroup() > 1 || e.synchronous() || e.Noise {
 		m.Inputs += 4 * negatives * e.Dim
 	}
-	kept := 2 * e.Products
+	kept := 2*e.Products + e.Patches
 	if e.Noise { // score matching contains a gradient; the contrast has a noisy row for every negative
 		return 4 * ((batch+negatives)*2*kept + e.Params)
 	}

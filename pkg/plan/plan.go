@@ -60,6 +60,8 @@ type Experiment struct {
 	// derivative.
 	Products int
 	Twice    bool
+	// Patches is the number of values that convolutions copy for a state, if they are products with patches on a GPU; else 0.
+	Patches int
 
 	Averaging averaging.Config
 }
@@ -81,7 +83,7 @@ func (e Experiment) Validate() error {
 		name         string
 		value, least int
 	}{{"rungs", e.Layout.Rungs, 1}, {"chains", e.Layout.Chains, 0}, {"scans", e.Scans, 1}, {"window", e.Window, 0}, {"parameters", e.Params, 1}, {"dimension", e.Dim, 1},
-		{"batch", e.Batch, 1}, {"pool", e.Pool, 0}, {"products", e.Products, 0}} {
+		{"batch", e.Batch, 1}, {"pool", e.Pool, 0}, {"products", e.Products, 0}, {"patches", e.Patches, 0}} {
 		if n.value < n.least {
 			fault("%s: %d, want at least %d", n.name, n.value, n.least)
 		}

@@ -82,7 +82,7 @@ func (c *Cache) get(b *backend.Backend, what Program) (*backend.Program, error) 
 	}
 	inputs, build := what.inputs(), what.build
 	if sendsTogether(b) {
-		inputs, build = what.unpacking()
+		inputs, build = what.unpacking(b)
 	}
 	var err error
 	s.program, err = backend.Compile(b, what.Name, inputs, build)

@@ -13,6 +13,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"unsafe"
 
 	"github.com/gomlx/gomlx/pkg/core/dtypes"
 	. "github.com/gomlx/gomlx/pkg/core/graph"
@@ -49,8 +50,8 @@ type Input struct {
 	bring func(to *backend.Backend) (*tensors.Tensor, error) // returns the value for a call, if it comes from the host
 	at    **tensors.Tensor                                   // the array on the device; nil if the value comes from the host
 	state bool                                               // the graph replaces the array
-	small bool                                               // few numbers from the host, which are sent together with others, see packInputs
-	flat  []float32                                          // these numbers
+	words []float32                                          // the memory of numbers from the host, of any type, which may be sent together with others, see packInputs
+	host  bool                                               // the input has words, unless a program is only compiled
 }
 
 // Brought is an array that is sent from the host at every call. values may be nil if a program is only compiled.
@@ -62,9 +63,7 @@ func Brought[T float32 | float64 | int32 | uint64](name string, values []T, dims
 		}
 		return to.Upload(values, in.shape)
 	}
-	if in.flat, in.small = any(values).([]float32); in.small {
-		in.small = in.shape.Size() <= mostSmall
-	}
+	in.words, in.host = unsafe.Slice((*float32)(unsafe.Pointer(unsafe.SliceData(values))), len(values)*in.wordsEach()), true
 	return in
 }
 
@@ -155,7 +154,7 @@ func (d Device) Run(p Program) ([]*tensors.Tensor, error) {
 	}
 	in := p.In
 	if sendsTogether(d.Backend) {
-		if in, err = packInputs(in); err != nil {
+		if in, err = packInputs(in, d.Backend); err != nil {
 			return nil, err
 		}
 	}

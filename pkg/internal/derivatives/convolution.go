@@ -80,11 +80,10 @@ func (c correlation) toKernels(x, v *Node) *Node {
 		By{v, func(u *Node) *Node { return c.forward(x, u) }})
 }
 
-// native reports whether to use the backend's own convolution. On XLA's CPU it is two to four times as fast as the product with patches. In
-// pure Go it is slower, and on CUDA it needs another library, cuDNN, which chooses its algorithm by measuring.
+// native reports whether to use the backend's own convolution.
 func native(g *Graph) bool {
 	b, ok := g.Backend().(*backend.Backend)
-	return ok && b.Kind() == backend.CPU
+	return ok && b.NativeConvolutions()
 }
 
 // correlate is a convolution without derivatives. spread, if not nil, is the distance at which the pixels of x are first placed.
