@@ -39,6 +39,7 @@ type Fleet struct {
 	members members
 	now     func() time.Time
 	over    func() error // returns why this coordinator no longer leads; nil while it does
+	onGPUs  func() bool  // reports whether the replicas compute on GPUs; nil: they do not
 
 	generation uint64
 	holders    []string // the replica of each shard; nil before the first generation

@@ -27,7 +27,7 @@ func (f *Fleet) Cut() (checkpoint.Cut, error) {
 		if err := f.settled(); err != nil {
 			return err
 		}
-		if f.at < f.cfg.Steps && f.members.unbalanced(f.holders) { // a replica has joined, and gets its share of the shards now
+		if f.at < f.cfg.Steps && f.members.unbalanced(f.unitHolders()) { // a replica has joined, and gets its share of the shards now
 			return f.open()
 		}
 		return nil
@@ -52,7 +52,7 @@ func (f *Fleet) beginCut() error {
 		f.cutsAreCostly = true
 		f.cfg.Notice(fmt.Sprintf("taking a checkpoint stops the training for %v, more than 1 %% of train.cut_every, %v: a longer interval costs less", took.Round(time.Millisecond), f.cfg.CutEvery))
 	}
-	if !f.members.unbalanced(f.holders) {
+	if !f.members.unbalanced(f.unitHolders()) {
 		return nil
 	}
 	if err := f.settled(); err != nil { // a replica is waiting for its share

@@ -94,8 +94,12 @@ func (f *Fleet) open() error {
 		return err
 	}
 	holders := f.holders
-	if spare := len(ids) - len(holders); spare > 0 && !again {
-		f.cfg.Notice(fmt.Sprintf("%d replicas for %d shards: %d wait as standbys", len(ids), len(holders), spare))
+	if units := len(f.unitHolders()); len(ids) > units && !again {
+		text := fmt.Sprintf("%d replicas for %d shards: %d wait as standbys", len(ids), len(holders), len(ids)-units)
+		if units < len(holders) {
+			text += ", since rung 0 is only drawn and shares the GPU of rung 1"
+		}
+		f.cfg.Notice(text)
 	}
 	_, err = f.all(replica.Command{Op: replica.Open, Holders: holders})
 	if first { // another coordinator led the replicas before: the steps since its last cut are repeated
@@ -288,7 +292,7 @@ func (f *Fleet) placeShards() (ids []string, err error) {
 			f.cfg.Waits(false)
 			continue
 		}
-		holders := placed(f.cfg.Layout.NumShards(), ids, f.holders)
+		holders := f.place(ids)
 		if holders == nil {
 			where := "the start"
 			if f.last != nil {
@@ -310,4 +314,31 @@ func (f *Fleet) placeShards() (ids []string, err error) {
 		f.members.setHolders(holders)
 		return ids, nil
 	}
+}
+
+// units returns the unit of work of each shard, see [engine.Layout.Units].
+func (f *Fleet) units() []int { return f.cfg.Layout.Units(f.onGPUs != nil && f.onGPUs()) }
+
+// unitHolders returns the replica of each unit; nil before the first generation.
+func (f *Fleet) unitHolders() (holders []string) {
+	units := f.units()
+	for shard, id := range f.holders {
+		if units[shard] == len(holders) {
+			holders = append(holders, id)
+		}
+	}
+	return holders
+}
+
+// place returns the replica of each shard in the next generation; nil without ids.
+func (f *Fleet) place(ids []string) (holders []string) {
+	if len(ids) == 0 {
+		return nil
+	}
+	units := f.units()
+	of := placed(units[len(units)-1]+1, ids, f.unitHolders())
+	for _, unit := range units {
+		holders = append(holders, of[unit])
+	}
+	return holders
 }

@@ -290,6 +290,13 @@ func (r *membership) leaving(holders []string) bool {
 	})
 }
 
+// onGPUs reports whether the replicas compute on GPUs; false until the first has registered.
+func (r *membership) onGPUs() bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return replica.OnGPU(r.registry.platform)
+}
+
 // unbalanced reports whether the shards could be distributed more evenly among the current live replicas.
 func (r *membership) unbalanced(holders []string) bool {
 	next := placed(len(holders), r.alive(), holders)

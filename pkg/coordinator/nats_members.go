@@ -146,6 +146,7 @@ func New(ctx context.Context, cfg Config) (*Fleet, error) {
 	}
 	d.recall(leases)
 	f := newFleet(cfg, store, d, time.Now)
+	f.onGPUs = d.onGPUs
 	f.over = func() error { return context.Cause(cfg.Lead) }
 	if err := d.serve(cfg.Experiment); err != nil {
 		d.close()

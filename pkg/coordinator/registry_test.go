@@ -202,3 +202,14 @@ func TestReplicasReadTheSameRows(t *testing.T) {
 		t.Errorf("other rows: %v, want a refusal with both", err)
 	}
 }
+
+// A replica that joins later must not split a drawn rung from the next one, and the two move together after a loss.
+func TestADrawnRungStaysWithTheNextOnGPUs(t *testing.T) {
+	f := &Fleet{onGPUs: func() bool { return true }}
+	f.cfg.Layout.Placement, f.cfg.Layout.Split, f.cfg.Layout.Rungs, f.cfg.Layout.Groups, f.cfg.Layout.Drawn = "rung", 1, 4, 1, true
+	for _, c := range [][2][]string{{{"a", "b", "c"}, {"a", "a", "b", "c"}}, {{"a", "b", "c", "d"}, {"a", "a", "b", "c"}}, {{"b", "c", "d"}, {"d", "d", "b", "c"}}} {
+		if f.holders = f.place(c[0]); !slices.Equal(f.holders, c[1]) || heaviest(f.unitHolders()) != 1 {
+			t.Errorf("replicas %v hold %v, want %v", c[0], f.holders, c[1])
+		}
+	}
+}

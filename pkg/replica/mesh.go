@@ -37,7 +37,7 @@ const (
 
 // Mesh exchanges the blobs of one generation between the shards of this replica and those of others. A blob between two local shards never
 // leaves the process. Blobs that others need for their next step are sent immediately. All other blobs, and those that are too large or get
-// lost, are sent on request. It implements [engine.Mesh] and is safe for concurrent use.
+// lost, are sent on request. Replicas of one machine pass large blobs through [sharedMemory]. It implements [engine.Mesh] and is safe for concurrent use.
 type Mesh struct {
 	conn       *transport.Conn
 	blobs      *transport.BlobServer
@@ -52,6 +52,7 @@ type Mesh struct {
 	local      engine.LocalMesh
 	counts     *meshCounts
 	status     *Status
+	shared     *sharedMemory // with replicas in other processes of this machine; nil if there is none
 
 	mu       sync.Mutex
 	arrivals map[transport.Key]*arrival
@@ -141,6 +142,9 @@ func newMesh(conn *transport.Conn, blobs *transport.BlobServer, subjects transpo
 	m := &Mesh{conn: conn, blobs: blobs, subjects: subjects, self: self, generation: generation, holders: holders, layout: layout, overdue: overdue, counts: counts,
 		arrivals: map[transport.Key]*arrival{}}
 	m.ctx, m.abort = context.WithCancelCause(context.Background())
+	if !conn.Within() && slices.ContainsFunc(holders, func(id string) bool { return id != self }) && slices.Contains(holders, self) {
+		m.shared = openShared(conn.ServerID(), subjects.Group(generation, 0), self)
+	}
 	return m
 }
 
@@ -212,12 +216,19 @@ func (m *Mesh) Post(key engine.Key, data []byte) {
 	if len(others) == 0 {
 		return
 	}
+	var near []string
+	if unasked(key.Kind) {
+		near = m.shared.put(m.wire(key), data, others) // first, so that it is there when a request finds the blob
+	}
 	if err := m.blobs.Put(m.wire(key), data); err != nil {
 		m.abort(err)
 		return
 	}
 	switch {
 	case !unasked(key.Kind):
+	case near != nil:
+		m.bring(m.wire(key), nil, near) // an empty blob tells them to look
+		m.bring(m.wire(key), data, slices.DeleteFunc(others, func(id string) bool { return slices.Contains(near, id) }))
 	case forAll(key.Kind) && len(others) > 1 && !m.conn.Within(): // replicas in one process share the memory instead
 		m.conn.Bring(m.wire(key), data, m.subjects.Group(m.generation, m.group(key.Shard)))
 	default:
@@ -315,8 +326,8 @@ func (m *Mesh) pull(ctx context.Context, key engine.Key) ([]byte, error) {
 			return nil, err
 		}
 	}
-	if data == nil {
-		data, err = m.conn.Pull(ctx, transport.Pull{Subject: m.subjects.Exchange(token), Key: m.wire(key), Max: transport.MaxBlob, Grace: meshGrace})
+	if len(data) == 0 {
+		data, err = m.fetch(ctx, holder, transport.Pull{Subject: m.subjects.Exchange(token), Key: m.wire(key), Max: transport.MaxBlob, Grace: meshGrace})
 	}
 	if err != nil {
 		return nil, &LostError{holder, err}
@@ -327,9 +338,29 @@ func (m *Mesh) pull(ctx context.Context, key engine.Key) ([]byte, error) {
 	return data, nil
 }
 
+// fetch gets a blob that has not been brought: from shared memory if possible, else by a request.
+func (m *Mesh) fetch(ctx context.Context, holder string, request transport.Pull) ([]byte, error) {
+	if m.shared.has(holder) {
+		if data := m.shared.get(request.Key); data != nil {
+			return data, nil
+		}
+		// A long step is still computing it. A request waits for it and notices a lost replica, but need not bring a large blob.
+		small := request
+		small.Max = leastShared - 1
+		if data, err := m.conn.Pull(ctx, small); !errors.Is(err, transport.ErrTooLarge) {
+			return data, err
+		}
+		if data := m.shared.get(request.Key); data != nil {
+			return data, nil
+		}
+	}
+	return m.conn.Pull(ctx, request)
+}
+
 // Release implements [engine.Mesh].
 func (m *Mesh) Release(shard uint32, scan uint64) {
 	m.local.Release(shard, scan)
+	m.shared.release(shard, scan)
 	m.blobs.Release(func(k transport.Key) bool {
 		return k.Generation == m.generation && k.Kind != transport.KindBulk && k.Shard == shard && k.Scan < scan
 	})
@@ -342,6 +373,7 @@ func (m *Mesh) Release(shard uint32, scan uint64) {
 // close ends all waits of the generation and drops its blobs.
 func (m *Mesh) close() {
 	m.abort(errAborted)
+	m.shared.close()
 	m.mu.Lock()
 	hears := m.hears
 	m.hears = nil

@@ -37,7 +37,7 @@ func sides(t *testing.T, holders []string, perGroup int) map[string]*side {
 	return sidesAt(t, transport.Options{Server: server}, holders, perGroup)
 }
 
-func sidesAt(t *testing.T, to transport.Options, holders []string, perGroup int) map[string]*side {
+func sidesAt(t testing.TB, to transport.Options, holders []string, perGroup int) map[string]*side {
 	t.Helper()
 	place := Meet("x")
 	layout := engine.Layout{Placement: "rung", Split: 1, Rungs: perGroup, Chains: 1, Groups: len(holders) / perGroup} // the last shard of a group leads

@@ -10,6 +10,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 	"github.com/kelvin-ebm/kelvin/pkg/averaging"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/cuts"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -200,6 +201,9 @@ func Meet(token string) Meeting {
 
 // Platform is what the results of a run depend on, bit for bit, besides the experiment: the program and the backend.
 func Platform(version, fingerprint string) string { return version + " on " + fingerprint }
+
+// OnGPU reports whether a [Platform] is that of a GPU.
+func OnGPU(platform string) bool { return strings.Contains(platform, " on "+backend.CUDA+",") }
 
 // VersionOf is the version of the program in a [Platform].
 func VersionOf(platform string) string {

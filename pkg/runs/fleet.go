@@ -32,10 +32,13 @@ const (
 	SpawnGoroutine = "goroutine" // replicas are goroutines in this process and share its backend
 	SpawnProcess   = "process"   // each replica is a new process of this program
 	SpawnNone      = "none"      // users start the program replica themselves, with Options.Listen and Options.Token
+	// SpawnAuto is SpawnProcess if the training has several GPUs, since a process uses only one, and else SpawnGoroutine. Like SpawnProcess
+	// it is for programs that have the command replica.
+	SpawnAuto = "auto"
 )
 
 // Spawns lists the values of Options.Spawn.
-func Spawns() []string { return []string{SpawnGoroutine, SpawnProcess, SpawnNone} }
+func Spawns() []string { return []string{SpawnAuto, SpawnGoroutine, SpawnProcess, SpawnNone} }
 
 // distributed reports whether a training needs a coordinator, as it does with several replicas or several groups.
 func distributed(cfg *experiment.Config, replicas int) bool {
@@ -62,6 +65,7 @@ func shared(p *evaluation.Parts) func([]byte, string) (replica.Experiment, error
 type fleet struct {
 	*coordinator.Fleet
 	server *transport.Server
+	onGPUs bool
 	wait   sync.WaitGroup
 	end    context.CancelFunc      // ends the context of replicas that continue after the training
 	lost   context.CancelCauseFunc // ends the training when no replica is left
@@ -107,8 +111,8 @@ func (f *fleet) retry(ctx context.Context, run func() error) (err error) {
 	return err
 }
 
-// openFleet starts the replicas and waits until all are connected.
-func openFleet(ctx context.Context, p *evaluation.Parts, b *backend.Backend, opts Options, generations uint64, notice func(string)) (_ *fleet, err error) {
+// openFleet starts the replicas and waits until all are connected. cards has the GPU of each process; nil if they use none.
+func openFleet(ctx context.Context, p *evaluation.Parts, b *backend.Backend, opts Options, cards []string, generations uint64, notice func(string)) (_ *fleet, err error) {
 	yaml, err := experiment.Marshal(p.Config)
 	if err != nil {
 		return nil, err
@@ -128,7 +132,7 @@ func openFleet(ctx context.Context, p *evaluation.Parts, b *backend.Backend, opt
 	case SpawnNone:
 		server.Listen = opts.Listen
 	}
-	f := &fleet{}
+	f := &fleet{onGPUs: b.Kind() == backend.CUDA}
 	build := shared(p)
 	if f.server, err = transport.StartServer(ctx, server); err != nil {
 		return nil, err
@@ -159,7 +163,7 @@ func openFleet(ctx context.Context, p *evaluation.Parts, b *backend.Backend, opt
 		}
 		if opts.Spawn == SpawnProcess {
 			work = func() error {
-				return f.retry(living, func() error { return runReplica(living, f.server.URL(), token, i, own) })
+				return f.retry(living, func() error { return runReplica(living, f.server.URL(), token, i, own, cards) })
 			}
 		}
 		f.wait.Go(func() {
@@ -209,7 +213,7 @@ func (f *fleet) stop() {
 // runReplica starts this program again as one of several replicas and waits until it ends. It kills the process when ctx ends. Each replica
 // gets its share of the processors, unless the environment sets another number: with more threads than processors, idle threads that search
 // for work would slow the others down.
-func runReplica(ctx context.Context, url, token string, id, of int) error {
+func runReplica(ctx context.Context, url, token string, id, of int, cards []string) error {
 	program, err := os.Executable()
 	if err != nil {
 		return err
@@ -218,12 +222,11 @@ func runReplica(ctx context.Context, url, token string, id, of int) error {
 	cmd := exec.CommandContext(ctx, program, "replica", "--coordinator", url, "--id", strconv.Itoa(id))
 	share := fmt.Sprintf("GOMAXPROCS=%d", max(1, runtime.GOMAXPROCS(0)/of))
 	cmd.Env = append(append([]string{share}, os.Environ()...), api.TokenVariable+"="+token) // if a variable has two values, the last one counts
-	device, err := backend.DeviceBeside(id)
-	if err != nil {
-		return fmt.Errorf("replica %d: %w", id, err)
-	}
-	if device != "" {
-		cmd.Env = append(cmd.Env, "CUDA_VISIBLE_DEVICES="+device)
+	if cards != nil {
+		cmd.Env = append(cmd.Env, backend.EnvAuto+"="+backend.CUDA) // if its card fails, it says why instead of using the CPU
+		if cards[id] != "" {
+			cmd.Env = append(cmd.Env, "CUDA_VISIBLE_DEVICES="+cards[id])
+		}
 	}
 	cmd.Stderr = &said
 	if err := cmd.Run(); err != nil {
@@ -242,13 +245,17 @@ func (r *run) open(ctx context.Context) (err error) {
 	if r.opts.Spawn == SpawnNone && (r.opts.Listen == "" || r.opts.Token == "") {
 		return errors.New("spawn: none needs an address to listen on and a token, so that replicas can find the training")
 	}
-	if r.opts.Spawn != "" && r.opts.Spawn != SpawnGoroutine && r.opts.own() != (evaluation.Own{}) {
+	if (r.opts.Spawn == SpawnProcess || r.opts.Spawn == SpawnNone) && r.opts.own() != (evaluation.Own{}) {
 		return errors.New("spawn: " + r.opts.Spawn + " cannot pass on a program's own components, want goroutine")
 	}
 	if r.backend, err = backend.Open(ctx, r.parts.Config.Backend, r.opts.Backend); err != nil {
 		return err
 	}
-	f, err := openFleet(ctx, r.parts, r.backend, r.opts, uint64(r.info.Generations), func(text string) {
+	cards, err := r.chooseCards()
+	if err != nil {
+		return errors.Join(err, r.backend.Close())
+	}
+	f, err := openFleet(ctx, r.parts, r.backend, r.opts, cards, uint64(r.info.Generations), func(text string) {
 		if r.show != nil {
 			r.show.Log(text)
 			r.showReplicas()

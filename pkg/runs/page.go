@@ -34,6 +34,9 @@ func (r *run) announce() {
 		text += ", chains on " + on
 	}
 	r.note(runlog.Note{Code: "backend", Text: text})
+	for _, n := range r.cards {
+		r.note(n)
+	}
 	t := cfg.Tempering
 	chains := fmt.Sprintf("%d chains", t.Chains)
 	switch {

@@ -42,7 +42,7 @@ const freshness = time.Second
 func (f *fleet) snapshot(layout engine.Layout) fleetSnapshot {
 	now := fleetSnapshot{time.Now(), f.Step(), f.Generations(), f.Holders(), f.Replicas(), f.Moved()}
 	if now.holders == nil && len(now.living) > 0 { // replicas compile before they get shards
-		for _, i := range engine.Spread(layout.NumShards(), len(now.living)) {
+		for _, i := range layout.Holders(len(now.living), f.onGPUs) {
 			now.holders = append(now.holders, now.living[i])
 		}
 	}

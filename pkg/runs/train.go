@@ -109,6 +109,7 @@ var ErrInterrupted = errors.New("interrupted")
 
 // run is a running training.
 type run struct {
+	cards    []runlog.Note // say which GPUs the replicas use
 	opts     Options
 	parts    *evaluation.Parts
 	folder   folder

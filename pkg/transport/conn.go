@@ -94,6 +94,9 @@ type call struct {
 // Within reports whether the server is in this process.
 func (c *Conn) Within() bool { return c.server != nil }
 
+// ServerID identifies the server of the connection; it is new at every start of a server, and "" while there is no connection.
+func (c *Conn) ServerID() string { return c.nats.ConnectedServerId() }
+
 // Dial connects to a server. The error is ErrUnauthorized if the server refuses the credentials in o.
 func Dial(ctx context.Context, o Options) (*Conn, error) {
 	if err := o.check(); err != nil {

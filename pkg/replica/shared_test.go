@@ -1,0 +1,100 @@
+//go:build linux
+
+package replica
+
+import (
+	"bytes"
+	"os"
+	"testing"
+
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/transport"
+)
+
+// apart returns replicas that reach their server by TCP, as processes do.
+func apart(t testing.TB, holders ...string) map[string]*side {
+	t.Helper()
+	server, err := transport.StartServer(t.Context(), transport.ServerOptions{Listen: "127.0.0.1:0", Token: "secret"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(server.Close)
+	return sidesAt(t, transport.Options{URL: server.URL(), Token: "secret"}, holders, len(holders))
+}
+
+func TestParametersPassThroughSharedMemory(t *testing.T) {
+	all := apart(t, "a", "b", "far", "lead")
+	lead, shared := all["lead"].mesh, all["lead"].mesh.shared
+	if shared == nil {
+		t.Skip("this machine has no " + sharedRoot)
+	}
+	if other := apart(t, "a", "lead")["lead"].mesh.shared; other.dir == shared.dir {
+		t.Errorf("two trainings with one token share %s", other.dir)
+	}
+	if err := shared.root.Remove(markOf("far")); err != nil { // as on another machine
+		t.Fatal(err)
+	}
+	all["far"].mesh.shared.root.Close()
+	all["b"].mesh.overdue = 0 // as in a long step, after which it requests the blob
+
+	// The file is changed after it is posted, which shows who reads it.
+	key := engine.Key{Shard: 3, Kind: engine.ThetaBlob, Scan: 1}
+	posted, inMemory := bytes.Repeat([]byte{1}, 2*leastShared), bytes.Repeat([]byte{2}, 2*leastShared)
+	lead.Post(key, posted)
+	if got := shared.get(lead.wire(key)); !bytes.Equal(got, posted) {
+		t.Fatalf("%d bytes in shared memory, want the %d that were posted", len(got), len(posted))
+	}
+	if err := shared.root.WriteFile(fileOf(lead.wire(key)), inMemory, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	expect := func(id string, want []byte) {
+		t.Helper()
+		if got, err := all[id].mesh.Pull(t.Context(), key); err != nil || !bytes.Equal(got, want) {
+			t.Errorf("scan %d, replica %s: %d bytes, %.1x…, %v, want %.1x…", key.Scan, id, len(got), got, err, want)
+		}
+	}
+	expect("a", inMemory)
+	expect("b", inMemory)
+	expect("far", posted)
+	if lead.Release(3, 2); shared.get(lead.wire(key)) != nil {
+		t.Error("a released blob is still in memory")
+	}
+
+	key.Scan++ // a blob that is awaited before it exists
+	done := make(chan struct{})
+	go func() { defer close(done); expect("b", posted) }()
+	lead.Post(key, posted)
+	<-done
+
+	all["b"].mesh.close() // which removes the folder under the others
+	if _, err := os.Stat(shared.dir); err == nil {
+		t.Errorf("%s is left", shared.dir)
+	}
+	expect("a", posted)
+	key.Scan++
+	lead.Post(key, posted)
+	expect("a", posted)
+}
+
+// The parameters of 5 million weights, from the lead to seven replicas.
+func BenchmarkParameters(b *testing.B) {
+	for _, way := range []string{"memory", "messages"} {
+		b.Run(way, func(b *testing.B) {
+			all := apart(b, "0", "1", "2", "3", "4", "5", "6", "lead")
+			lead, theta, key := all["lead"].mesh, make([]byte, 20e6), engine.Key{Shard: 7, Kind: engine.ThetaBlob}
+			if way == "messages" {
+				lead.shared.close()
+			}
+			for b.Loop() {
+				key.Scan++
+				lead.Post(key, theta)
+				for _, s := range all {
+					if _, err := s.mesh.Pull(b.Context(), key); err != nil {
+						b.Fatal(err)
+					}
+				}
+				lead.Release(7, key.Scan+1)
+			}
+		})
+	}
+}
