@@ -2,6 +2,7 @@
 # make test-xla   the statistical tests of Markov chains on XLA; make test runs them on kind go
 # make test-guides  the commands and the Python code of the guides; installs PyTorch and JAX into bin/
 # make test-long  also the tests that take minutes each
+# make gpu-compile  compiles the examples for a GPU without one, and counts launches, memory, transfers and waits
 # make race       the tests of concurrent code, with Go's race detector
 # make check      format, vet, staticcheck, import rules, compatibility of the Go API, and the tests
 GO          ?= go
@@ -10,7 +11,7 @@ STATICCHECK ?= honnef.co/go/tools/cmd/staticcheck@v0.8.2
 # Compilers and tests collect garbage less often: they take a tenth less processor time, and up to 3 GB of memory.
 vet staticcheck test test-xla race: export GOGC ?= 400
 
-.PHONY: all test test-xla test-guides test-long race check fmt vet staticcheck python python-program kernels fused apidiff build xla xla-cuda bench chaos gpu-check gpu-check-build images release wheels kube-test
+.PHONY: all test test-xla test-guides test-long race check fmt vet staticcheck python python-program kernels fused apidiff build xla xla-cuda bench chaos gpu-compile gpu-check gpu-check-build images release wheels kube-test
 
 all: build
 
@@ -100,6 +101,11 @@ chaos:
 # which takes some minutes.
 kube-test: xla
 	cd test/kube && $(GO) run ./cmd/build && $(GO) test -count=1 -v -timeout 20m ./...
+
+# docs/gpu.md has the table. pip installs XLA's compiler for CUDA into bin/. GPU_COMPILE=--help lists the options.
+gpu-compile: xla
+	$(GO) build -o bin/ ./cmd/coordinator
+	GO="$(GO)" python3 -B test/gpu/compile/main.py $(GPU_COMPILE)
 
 gpu-check-build:
 	scripts/gpu-check.sh build

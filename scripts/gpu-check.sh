@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# Numerics tests and the step benchmark on an NVIDIA GPU. `make gpu-check` builds them and runs them here. For a machine without Go or
-# without a network, `make gpu-check-build` writes everything that is needed to the folder .gpu. Copy this folder, and run there
+# What only an NVIDIA GPU can tell: numerics tests, the time of a step beside JAX's with both precisions and both kinds of convolutions, and
+# whether two cards give equal bits. `make gpu-check` builds the programs and runs them here. For a machine without Go or without a
+# network, `make gpu-check-build` writes everything that is needed to the folder .gpu. Copy this folder, and run there
 #
 #   .gpu/gpu-check.sh
 #
@@ -65,25 +66,88 @@ build() {
 		[[ ! -d pkg/$p/testdata ]] || cp -r "pkg/$p/testdata" "$out/pkg/$p/"
 	done
 	cp -r testdata/reference "$out/testdata/"
-	cp scripts/gpu-check.sh "$out/"
+	cp scripts/gpu-check.sh benchmarks/jax_step.py benchmarks/timed_step.py examples/replicas.yaml examples/digits/conv.yaml examples/data/digits.npz "$out/"
 	go build -o "$out/coordinator" ./cmd/coordinator # last: it marks the folder as complete
 }
 
 # row WHAT COMMAND… runs a command and records the result; why is the most informative line of its output.
-rows=() failed=0
+rows=() failed=0 format='%-52s %-7s %5d s  %s'
 row() {
 	local what=$1 log=$out/last.log result=passed why= start=$SECONDS
 	shift
 	echo "gpu-check: $what"
 	if "$@" >"$log" 2>&1; then
-		why=$(sed -n 's/.*"median_ms":\([0-9.]*\).*/\1 ms a step/p; s/.*"fingerprint": "\(.*\)"/\1/p' "$log" | tail -n 1)
+		why=$(sed -n 's/.*"median_ms": *\([0-9]*\.\{0,1\}[0-9]\{0,3\}\).*/\1 ms a step/p; s/^equal: //p; s/.*"fingerprint": "\(.*\)"/\1/p' "$log" | tail -n 1)
 	else
 		result=FAILED failed=1
 		why=$(grep -oE '^ *--- FAIL: [^ ]+|^panic: .*|^error: .*|"why": ".*"' "$log" | sed 's/^ *--- FAIL: //' | head -n 5 | paste -sd ' ' || true)
 		why=${why:-$(tail -n 1 "$log")}
 		cat "$log" >&2
 	fi
-	rows+=("$(printf '%-26s %-7s %5d s  %s' "$what" "$result" $((SECONDS - start)) "$why")")
+	rows+=("$(printf "$format" "$what" "$result" $((SECONDS - start)) "$why")")
+}
+
+skip() { rows+=("$(printf "$format" "$1" skipped 0 "$2")"); }
+
+# steps NAME OPTION… times a step in both precisions, in Kelvin and in JAX.
+steps() {
+	local name=$1 precision convolutions kinds=xla precisions=float32
+	shift
+	if [[ $backend == xla:cuda ]]; then
+		precisions="float32 tf32"
+		[[ $1 != --image ]] || kinds="xla patches"
+	fi
+	for precision in $precisions; do
+		for convolutions in $kinds; do
+			row "$name, $precision$([[ $1 != --image ]] || echo ", $convolutions")" \
+				"$out/coordinator" bench step --backend "$backend" --precision "$precision" --convolutions "$convolutions" "${@/CHANNELS/64,128}" -o json
+		done
+		if [[ -n $jax ]]; then
+			# JAX's script takes the channels as two words.
+			row "$name, $precision, JAX" env JAX_DEFAULT_MATMUL_PRECISION="${precision/tf32/tensorfloat32}" "$jax" "$out/jax_step.py" ${*/CHANNELS/64 128}
+		fi
+	done
+}
+
+# digest CARDS ARGUMENT… trains for a few steps, and prints the digest of the result.
+digest() {
+	local cards=$1
+	shift
+	rm -rf "$out/run"
+	CUDA_VISIBLE_DEVICES=$cards "$out/coordinator" train "$@" --backend "$backend" --out "$out/run" --quiet --set train.steps=50 \
+		--set evaluate.figures=false --set evaluate.scans=2 --set evaluate.measure=0 >&2 && grep -m 1 -o '"digest": "[^"]*"' "$out/run/run.json"
+}
+
+# equal CARDS OTHERS FILE OPTION… trains twice, first with a new cache of programs. The second training has a replica on each of its cards;
+# it compiles again, unless it has the same card.
+equal() {
+	local first=$1 second=$2 a b
+	shift 2
+	export KELVIN_PROGRAMS=$out/programs
+	rm -rf "$KELVIN_PROGRAMS"
+	a=$(digest "$first" "$@") || return
+	[[ $first == "$second" ]] || rm -rf "$KELVIN_PROGRAMS"
+	b=$(digest "$second" "$@" --replicas "$(wc -w <<<"${second//,/ }")") || return
+	[[ $a == "$b" ]] || { echo "error: $a, then $b" && return 1; }
+	echo "equal: ${a:11:16}"
+}
+
+bits() {
+	local cards=${CUDA_VISIBLE_DEVICES:-$(nvidia-smi --query-gpu=index --format=csv,noheader 2>/dev/null | paste -sd , || true)} first second
+	local digits=("$out/conv.yaml" --set "data.path=$out/digits.npz")
+	IFS=, read -r first second _ <<<"$cards"
+	if [[ -z $first ]]; then
+		skip "equal bits" "nvidia-smi lists no card"
+		return
+	fi
+	row "equal bits, compiled and loaded" equal "$first" "$first" "${digits[@]}"
+	if [[ -z $second ]]; then
+		skip "equal bits on two cards" "one card is visible"
+		return
+	fi
+	row "equal bits on two cards, convolutions" equal "$first" "$second" "${digits[@]}"
+	row "equal bits on two cards, convolutions, tf32" equal "$first" "$second" "${digits[@]}" --set backend.precision=tf32
+	row "equal bits, one replica and two" equal "$first" "$first,$second" "$out/replicas.yaml"
 }
 
 works() {
@@ -91,7 +155,7 @@ works() {
 	grep -q '"ok": true' "$out/probe.json"
 }
 
-tests() { cd "$out/pkg/$1" && "./$1.test" -test.timeout 20m; }
+tests() { (cd "$out/pkg/$1" && "./$1.test" -test.timeout 20m); }
 
 run() {
 	if [[ ! -x $out/coordinator ]]; then
@@ -112,9 +176,17 @@ run() {
 	for p in "${packages[@]}"; do
 		[[ ! -x $out/pkg/$p/$p.test ]] || row "tests of pkg/$p" tests "$p"
 	done
+	local jax=${PYTHON:-python3}
+	export JAX_PLATFORMS=${backend#xla:} # so that JAX fails instead of timing the CPU
+	if [[ ! -f $out/jax_step.py ]] || ! "$jax" -c 'import jax; jax.devices()' >/dev/null 2>&1; then
+		skip "steps in JAX" "$jax has no JAX for $JAX_PLATFORMS"
+		jax=
+	fi
 	for size in "128 64" "256 128" "1024 128" "4096 256"; do
-		row "step, batch × width ${size/ / × }" "$out/coordinator" bench step --backend "$backend" --batch "${size% *}" --hidden "${size#* }" --steps 10 -o json
+		steps "step, batch × width ${size/ / × }" --batch "${size% *}" --hidden "${size#* }" --steps 10
 	done
+	steps "step, 128 images of 32 × 32" --image 32 --channels CHANNELS --batch 128 --steps 10 --repeat 50
+	[[ $backend != xla:cuda ]] || bits
 	printf '\nplugin %s\n' "$KELVIN_XLA_PLUGIN"
 	printf '%s\n' "${rows[@]}"
 	((!failed)) || fail "failed"

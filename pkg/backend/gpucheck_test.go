@@ -58,7 +58,9 @@ func TestGPUCheckFindsThePluginAndRunsWhatWasBuilt(t *testing.T) {
 		t.Errorf("without Python: got %q, %v", got, err)
 	}
 
-	run := []string{"KELVIN_XLA_PLUGIN=" + plugin, "GPU_DIR=" + built}
+	program(t, filepath.Join(site, "bin", "nvidia-smi"), "exit 1") // also on a machine with cards
+	path := "PATH=" + filepath.Join(site, "bin") + ":" + os.Getenv("PATH")
+	run := []string{"KELVIN_XLA_PLUGIN=" + plugin, "GPU_DIR=" + built, path}
 	copied := filepath.Join(built, "gpu-check.sh") // what is in the folder finds the rest there
 	text, err := os.ReadFile(filepath.Join(testutil.Sources(t), "scripts", "gpu-check.sh"))
 	if err == nil {
@@ -68,7 +70,7 @@ func TestGPUCheckFindsThePluginAndRunsWhatWasBuilt(t *testing.T) {
 		t.Fatal(err)
 	}
 	cmd := exec.Command(copied)
-	cmd.Env = []string{"PATH=" + os.Getenv("PATH"), run[0]}
+	cmd.Env = []string{path, run[0]}
 	for _, check := range []func() (string, error){
 		func() (string, error) { return gpuCheck(t, "run", run...) },
 		func() (string, error) { out, err := cmd.CombinedOutput(); return string(out), err },
@@ -77,12 +79,23 @@ func TestGPUCheckFindsThePluginAndRunsWhatWasBuilt(t *testing.T) {
 		if err != nil {
 			t.Fatalf("%v\n%s", err, got)
 		}
-		for _, want := range []string{`xla:cuda +passed .* xla:cuda, a card`, `tests of pkg/backend +passed`, `step, batch × width 4096 × 256 +passed .* 0.25 ms a step`, `gpu-check: passed`} {
+		for _, want := range []string{`xla:cuda +passed .* xla:cuda, a card`, `tests of pkg/backend +passed`, `step, batch × width 4096 × 256, tf32 +passed .* 0.25 ms a step`,
+			`32 × 32, float32, patches +passed`, `steps in JAX +skipped`, `gpu-check: passed`} {
 			if !regexp.MustCompile(want).MatchString(got) {
 				t.Errorf("lacks %q:\n%s", want, got)
 			}
 		}
 	}
+	// Trainings whose digest depends on the card only with TF32.
+	program(t, coordinator, fits+`
+[ "$1" = train ] || exit 0
+case "$*" in *tf32*) card=$CUDA_VISIBLE_DEVICES ;; esac
+mkdir "$GPU_DIR/run" && echo "\"digest\": \"abc$card\"" >"$GPU_DIR/run/run.json"`)
+	if got, err := gpuCheck(t, "run", append(run, "CUDA_VISIBLE_DEVICES=3,5")...); err == nil ||
+		!regexp.MustCompile(`loaded +passed.*\n.*cards, convolutions +passed.*\n.*tf32 +FAILED.*abc3.*abc5.*\n.*replica and two +passed`).MatchString(got) {
+		t.Errorf("two cards: %v, want only the row of tf32 to fail\n%s", err, got)
+	}
+	program(t, coordinator, fits)
 	program(t, tests, `echo "--- FAIL: TestX (0.1s)"; echo "test $KELVIN_TEST_BACKENDS $KELVIN_XLA_PLUGIN $LD_LIBRARY_PATH $REFERENCE_DIR $KELVIN_NO_INSTALL"; exit 1`)
 	got, err := gpuCheck(t, "run", run...)
 	if err == nil || !regexp.MustCompile(`tests of pkg/backend +FAILED .* TestX\n`).MatchString(got) || !strings.Contains(got, "gpu-check: failed") {
@@ -103,9 +116,9 @@ func TestGPUCheckFindsThePluginAndRunsWhatWasBuilt(t *testing.T) {
 	}
 }
 
-// What the message says to install is the plugin that is pinned: a later one speaks a later interface than go-xla.
+// What the message says to install is the plugin that is pinned.
 func TestGPUCheckNamesThePinnedVersion(t *testing.T) {
-	for _, name := range []string{"scripts/gpu-check.sh", "docs/benchmarks.md"} {
+	for _, name := range []string{"scripts/gpu-check.sh", "docs/gpu.md"} {
 		text, err := os.ReadFile(filepath.Join(testutil.Sources(t), filepath.FromSlash(name)))
 		if err != nil {
 			t.Fatal(err)

@@ -1,0 +1,245 @@
+"""`make gpu-compile`: compiles the programs of the examples for a GPU on a machine without one, and counts what a training step costs.
+
+The stand-in plugin records the programs and calls of a short run, in which it computes nothing: so no count depends on the processor. XLA's
+plugin for CUDA then compiles each program. The exit status is 1 if one does not compile, if a count is a tenth above that of counts.json, or if
+a limit is exceeded. Run it from the project's root, with bin/coordinator built and the plugin for the CPU installed.
+"""
+import argparse
+import collections
+import concurrent.futures
+import dataclasses
+import hashlib
+import json
+import os
+import shlex
+import shutil
+import subprocess
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+
+import card
+from compiler import Compiled, CompileError, Compiler
+
+HERE = Path(__file__).resolve().parent
+WORK = Path("bin/gpu-compile").resolve()
+COORDINATOR = "bin/coordinator"
+MIB = 2**20
+
+SHORT = "--set evaluate.scans=2 --set evaluate.measure=0"
+CIFAR = shlex.quote(str(WORK / "cifar-size.yaml"))
+TRAININGS = {
+    "two moons": f"examples/two-moons.yaml {SHORT}",
+    "two moons, tf32": f"examples/two-moons.yaml {SHORT} --set backend.precision=tf32",
+    "ONNX, HMC and slices": f"examples/python/two-moons.yaml {SHORT} --set sampler.kind=hmc --set sampler.slices=1",
+    "flow matching": "examples/flow-matching.yaml",
+    "score matching": f"examples/score-matching.yaml {SHORT}",
+    "digits, convolutional": f"examples/digits/conv.yaml {SHORT}",
+    "digits, transformer": "examples/digits/transformer.yaml",
+    "digits, noise ladder": f"examples/digits/noise.yaml {SHORT} --set loss.contrast_from=4",
+    "RBM": f"examples/rbm-digits.yaml {SHORT}",
+    "Ising": f"examples/ising.yaml {SHORT}",
+    "Potts": f"examples/rna/potts.yaml {SHORT}",
+    "CIFAR size": CIFAR,
+    "CIFAR size, patches": f"{CIFAR} --set backend.convolutions=patches",
+}
+# Options that `coordinator bench step` and benchmarks/jax_step.py both have.
+STEPS = {"MLP step": "--batch 128 --hidden 64 --steps 10", "convolutional step": "--image 28 --batch 16 --steps 5"}
+LIMITS = {("two moons", "waits"): 3, ("Potts", "launches"): 1999, ("Potts", "bytes_up"): 9999, ("CIFAR size", "learning"): 3 * 2**30}
+LEARNING = ("learn", "gradient")  # how the names of the programs begin with which a step begins
+
+
+@dataclasses.dataclass
+class Recording:
+    """What the stand-in saw of a run."""
+
+    programs: list[Path]
+    flags: str  # those that Kelvin gave XLA
+    step: list[tuple[str, int, str]]  # the calls of a usual step: what, bytes or arguments, and the name of a program
+
+
+def run(*command: object, env: dict[str, str] | None = None) -> str:
+    done = subprocess.run([str(word) for word in command], env=env, stdin=subprocess.DEVNULL, capture_output=True, text=True)
+    if done.returncode:
+        sys.exit(f"gpu-compile: {shlex.join(map(str, command))}: exit status {done.returncode}\n{done.stderr[-4000:]}")
+    return done.stdout
+
+
+def install() -> Path:
+    """Returns the folder with the packages of requirements.txt."""
+    needs = HERE / "requirements.txt"
+    packages = WORK / f"packages-{hashlib.sha256(needs.read_bytes()).hexdigest()[:12]}"
+    if not packages.exists():
+        part = WORK / "packages.part"
+        shutil.rmtree(part, ignore_errors=True)
+        run(sys.executable, "-m", "pip", "install", "--quiet", "--no-deps", "--no-compile", "--target", part, "-r", needs)
+        part.rename(packages)
+    return packages
+
+
+def prepare(packages: Path) -> dict[str, str]:
+    """Builds the two C programs and the data, and returns the environment in which Kelvin finds one card and the stand-in."""
+    header = run(os.environ.get("GO", "go"), "list", "-m", "-f", "{{.Dir}}", "github.com/gomlx/go-xla").strip() + "/pkg/pjrt"
+    standin = HERE.parent / "standin"
+    run("cc", "-O2", "-I", header, "-shared", "-fPIC", standin / "standin.c", "-o", WORK / "standin_cuda.so", "-ldl")
+    run("cc", "-O2", "-I", header, HERE / "deviceless.c", "-o", WORK / "deviceless", "-ldl")
+    shutil.copy(HERE / "cifar-size.yaml", WORK)
+    images = "import sys, numpy as n; n.savez(sys.argv[1], images=n.random.default_rng(0).integers(0, 256, (512, 32, 32, 3), 'uint8'))"
+    run(sys.executable, "-c", images, WORK / "noise.npz", env=os.environ | {"PYTHONPATH": str(packages)})
+    (WORK / "dev").mkdir(exist_ok=True)
+    (WORK / "dev" / "nvidia0").touch()
+    env = {name: value for name, value in os.environ.items() if not name.startswith(("KELVIN_", "XLA_", "CUDA_", "NVIDIA_"))}
+    plugins = json.loads(run(COORDINATOR, "backend", "list", "-o", "json", env=env))["plugins"]
+    cpu = next((p["path"] for p in plugins if p["kind"] == "xla:cpu"), None) or sys.exit("gpu-compile: no plugin for the CPU: `make xla`")
+    return env | {
+        "KELVIN_XLA_PLUGIN": str(WORK / "standin_cuda.so"), "KELVIN_GPU_ROOT": str(WORK), "KELVIN_PROGRAMS": "off", "KELVIN_NO_INSTALL": "1",
+        "STANDIN_PLUGIN": cpu, "STANDIN_REWRITE": shlex.join([sys.executable, "-S", str(standin / "rewrite.py"), "dry"]),
+    }  # fmt: skip
+
+
+def folder_of(name: str) -> Path:
+    folder = WORK / "runs" / "".join(c if c.isalnum() else "-" for c in name)
+    shutil.rmtree(folder, ignore_errors=True)
+    folder.mkdir(parents=True)
+    return folder
+
+
+def record(name: str, env: dict[str, str]) -> Recording:
+    folder = folder_of(name)
+    if name in STEPS:
+        command = ["bench", "step", "--repeat", "8", *STEPS[name].split()]
+    else:
+        sets = "--set train.cut_every=0 --set evaluate.figures=false --set evaluate.samples=64"
+        sets += f" --set train.steps={60 if name.startswith('CIFAR') else 300}"  # so that some steps save no past model
+        command = ["train", *shlex.split(TRAININGS[name]), *sets.split(), "--quiet", "--out", str(folder / "run")]
+    run(COORDINATOR, *command, "--backend", "xla:cuda", env=env | {"STANDIN_OUT": str(folder)})
+    shutil.rmtree(folder / "run", ignore_errors=True)
+    calls = [(what, int(n), rest) for what, n, rest in (line.split(" ", 2) for line in next(folder.glob("calls.*")).read_text().splitlines())]
+    flags = next(rest for what, _, rest in calls if what == "flags")
+    flags = " ".join(flag for flag in flags.split() if "cuda_data_dir" not in flag)
+    return Recording(sorted(folder.glob("*.mlir")), flags, usual_step(calls))
+
+
+def usual_step(calls: list[tuple[str, int, str]]) -> list[tuple[str, int, str]]:
+    """Returns the step with the fewest calls in the second half of a run: others also adapt, measure or save.
+
+    A step reaches from one program that learns to the next; if several shards compute gradients, from one of the optimizer to the next."""
+    calls = [call for call in calls if call[0] in ("execute", "up", "down", "wait")]
+    first = ("descend",) if any(name.startswith("descend") for _, _, name in calls) else LEARNING
+    starts = [i for i, (what, _, name) in enumerate(calls) if what == "execute" and name.startswith(first)]
+    starts = starts[len(starts) // 2 :]
+    return min((calls[a:b] for a, b in zip(starts, starts[1:])), key=len)
+
+
+def record_jax(name: str, packages: Path, flags: str) -> Recording:
+    program = folder_of(name + " in JAX") / "step.mlir"
+    program.write_text(run(sys.executable, "-B", HERE / "jax_programs.py", *STEPS[name].split(), env=os.environ | {"PYTHONPATH": str(packages)}))
+    return Recording([program], flags, [("execute", 0, "step")])
+
+
+def count(r: Recording, compiled: dict[str, Compiled]) -> dict[str, int]:
+    """Memory is that of the step's largest program, and learning that of the one with the gradient."""
+    calls = collections.Counter(what for what, _, _ in r.step)
+    ran = [name for what, _, name in r.step if what == "execute"]
+    return {
+        "launches": sum(compiled[name].launches for name in ran), "memory": max(compiled[name].bytes for name in ran),
+        "learning": max((compiled[name].bytes for name in ran if name.startswith(LEARNING)), default=0), "executions": len(ran),
+        "uploads": calls["up"], "bytes_up": sum(n for what, n, _ in r.step if what == "up"),
+        "downloads": calls["down"], "bytes_down": sum(n for what, n, _ in r.step if what == "down"), "waits": calls["wait"],
+    }  # fmt: skip
+
+
+def planned(name: str, env: dict[str, str]) -> dict[str, int]:
+    """The bytes that `coordinator plan` promises for a single card, and for the card that learns if each has one rung."""
+    promised = {}
+    for key, placement in (("memory", "ladder"), ("learning", "rung")):
+        plan = run(COORDINATOR, "plan", *shlex.split(TRAININGS[name]), "--set", f"tempering.placement={placement}", "--backend", "xla:cuda", "-o", "json", env=env)
+        promised[key] = json.loads(plan)["replicas"][-1]["memory"]["total"]
+    return promised
+
+
+def faults(counts: dict[str, dict[str, int]], before: dict[str, dict[str, int]], plans: dict[str, dict[str, int]]) -> Iterator[str]:
+    for name, row in counts.items():
+        if name not in before:
+            yield f"{name}: not in counts.json; `make gpu-compile GPU_COMPILE=--update` adds it"
+        for key, was in before.get(name, {}).items():
+            if row[key] > 1.1 * was:
+                yield f"{name}: {key} {row[key]}, more than a tenth above {was}; if that is meant, `make gpu-compile GPU_COMPILE=--update`"
+        for (of, key), most in LIMITS.items():
+            if of == name and row[key] > most:
+                yield f"{name}: {key} {row[key]}, want at most {most}"
+        for key, factor in (("launches", 1.1), ("memory", 2)) if name in STEPS else ():
+            if row[key] > factor * (jax := counts[name + " in JAX"][key]):
+                yield f"{name}: {key} {row[key]}, want at most {factor} times JAX's {jax}"
+        for key, promised in plans.get(name, {}).items():
+            if abs(promised - row[key]) > row[key] / 4:
+                yield f"{name}: {key}: plan says {promised} bytes, want within a quarter of {row[key]}"
+
+
+def table(counts: dict[str, dict[str, int]]) -> str:
+    lines = ["| step | launches | MiB | executions | uploads | downloads | waits |", "|---|---|---|---|---|---|---|"]
+    for name, c in counts.items():
+        calls = f"{c['executions']} | {c['uploads']}, {c['bytes_up'] / 1e3:,.1f} kB | {c['downloads']}, {c['bytes_down'] / 1e3:,.1f} kB | {c['waits']}"
+        lines.append(f"| {name} | {c['launches']:,} | {c['memory'] / MIB:,.1f} | {'– | – | – | –' if name.endswith('JAX') else calls} |")
+    return "\n".join(lines)
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--update", action="store_true", help="write the counts to counts.json")
+    parser.add_argument("--only", action="append", choices=[*TRAININGS, *STEPS], metavar="STEP", help="a row of the table; may be repeated")
+    parser.add_argument("--card", default="a100", choices=card.CARDS, help="counts are only checked for the default")
+    parser.add_argument("--plugin", type=Path, help="a folder into which pip installed another jax-cuda*-pjrt; counts are then not checked")
+    parser.add_argument("--jobs", type=int, default=min(8, len(os.sched_getaffinity(0))), help="programs that are compiled at the same time")
+    args = parser.parse_args()
+    checked = args.card == "a100" and not args.plugin
+    if args.update and not checked:
+        parser.error("--update: counts.json is for the default card and plugin")
+    WORK.mkdir(parents=True, exist_ok=True)
+    packages = install()
+    env = prepare(packages)
+    plugin = (args.plugin or packages).resolve()
+    compiler = Compiler(WORK / "deviceless", plugin, plugin if any(plugin.glob("nvidia/*/bin/ptxas")) else packages, args.card, WORK / "results")
+
+    counts, failed = {}, []
+    with concurrent.futures.ThreadPoolExecutor(args.jobs) as pool:
+        names = args.only or [*TRAININGS, *STEPS]
+        recordings = {}
+        for name, r in zip(names, pool.map(lambda name: record(name, env), names)):
+            recordings[name] = r
+            if name in STEPS:
+                recordings[name + " in JAX"] = record_jax(name, packages, r.flags)
+        jobs: dict[tuple[bytes, str], concurrent.futures.Future[Compiled]] = {}  # runs have programs in common
+        for r in recordings.values():
+            for p in r.programs:
+                if (key := (p.read_bytes(), r.flags)) not in jobs:
+                    jobs[key] = pool.submit(compiler.compile, p, r.flags)
+        for name, r in recordings.items():
+            compiled = {}
+            for p in r.programs:
+                try:
+                    compiled[p.stem] = jobs[p.read_bytes(), r.flags].result()
+                except CompileError as err:
+                    failed.append(f"{name}: {p} does not compile: {err}")
+            if len(compiled) == len(r.programs):
+                counts[name] = count(r, compiled)
+    print(table(counts))
+    plans = {name: planned(name, env) for name in counts if name.startswith("CIFAR")}
+    for name, promised in plans.items():
+        print(f"{name}:", "; ".join(f"{key} {counts[name][key] / MIB:,.0f} MiB, plan says {n / MIB:,.0f}" for key, n in promised.items()))
+    if checked and not failed:
+        file = HERE / "counts.json"
+        before = json.loads(file.read_text())
+        if args.update:
+            before |= counts
+            file.write_text("{\n" + ",\n".join(f"  {json.dumps(name)}: {json.dumps(row)}" for name, row in before.items()) + "\n}\n")
+        failed += faults(counts, before, plans)
+    for fault in failed:
+        print("gpu-compile:", fault, file=sys.stderr)
+    if not failed:
+        print(f"gpu-compile: {len(jobs)} programs compile for {args.card} with {compiler.version}")
+    return int(bool(failed))
+
+
+if __name__ == "__main__":
+    sys.exit(main())
