@@ -210,7 +210,7 @@ func TestMeshBringsSmallBlobs(t *testing.T) {
 
 // A blob in parts is complete when all have arrived, in any order and with any repetitions.
 func TestMeshPutsPartsTogether(t *testing.T) {
-	m := newMesh(nil, nil, transport.Subjects{}, "b", 1, []string{"a", "b"}, engine.Layout{}, &meshCounts{})
+	m := newMesh(new(transport.Conn), nil, transport.Subjects{}, "b", 1, []string{"a", "b"}, engine.Layout{}, &meshCounts{})
 	key := transport.Key{Kind: transport.KindTheta, Generation: 1, Scan: 4}
 	a := m.arrival(key)
 	for _, at := range []int{4, 4, 0, 8} {
