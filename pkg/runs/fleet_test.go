@@ -160,7 +160,7 @@ func TestFleetFaults(t *testing.T) {
 		change func(*Options)
 		want   string
 	}{
-		{"unknown spawn", func(o *Options) { o.Spawn = "thread" }, `spawn: "thread", want one of goroutine, process, none`},
+		{"unknown spawn", func(o *Options) { o.Spawn = "thread" }, `spawn: "thread", want one of auto, goroutine, process, none`},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			opts := options(filepath.Join(t.TempDir(), "run"))
