@@ -9,6 +9,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gomlx/gomlx/pkg/core/graph"
+
 	"github.com/kelvin-ebm/kelvin"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -123,5 +125,27 @@ func TestATrainingWithoutAFolderLeavesNothing(t *testing.T) {
 	}
 	if left, _ := os.ReadDir(scratch); len(left) > 0 {
 		t.Errorf("%v are left", left)
+	}
+}
+
+// Bounds and float64 reach the sampler: an exponential distribution of the scale 0.01 that begins at 10⁷.
+func TestPosterior(t *testing.T) {
+	energy := kelvin.EnergyFunc(1, func(x *graph.Node) *graph.Node {
+		return graph.MulScalar(graph.ReduceSum(graph.AddScalar(x, -1e7), -1), 100)
+	})
+	known := kelvin.WithPosterior(kelvin.Posterior{Lower: []float64{1e7}, Names: []string{"time"}})
+	s, err := kelvin.Sample(t.Context(), energy, 2000, known)
+	if err != nil {
+		t.Fatal(err)
+	}
+	mean := 0.0
+	for _, row := range s.Rows {
+		mean += (row[0] - 1e7) / 2000
+	}
+	if !s.Mixes || math.Abs(mean-0.01) > 0.0015 || !(math.Abs(s.LogZ-math.Log(0.01)) < 4*s.LogZError) {
+		t.Errorf("mean %g, %s", mean, s.Verdict)
+	}
+	if _, err := kelvin.Sample(t.Context(), energy, 10, known, kelvin.WithSet("sampler.kind=mala")); err == nil {
+		t.Error("bounds with a kernel of the user's are ignored")
 	}
 }

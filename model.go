@@ -94,6 +94,9 @@ func (m *Model) Sample(ctx context.Context, n int, options ...SampleOption) (out
 		return nil, fmt.Errorf("kelvin: %d samples, want at least 1", n)
 	}
 	asked := sampleOptions(options)
+	if asked.known != nil {
+		return nil, errors.New("kelvin: WithPosterior is an option of the function Sample, not of a trained model")
+	}
 	err = m.with(func(run *runs.Run) (err error) {
 		own := *run
 		if own.Parts, err = run.Parts.With(asked.sets); err != nil {

@@ -8,6 +8,7 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/gomlx/gomlx/pkg/core/graph"
 
@@ -44,8 +45,9 @@ func newSamples(x []float64, dim int, round *tempering.Round) *Samples {
 type SampleOption func(*sampleSettings)
 
 type sampleSettings struct {
-	seed uint64 // 0 if not given
-	sets []string
+	seed  uint64 // 0 if not given
+	sets  []string
+	known *Posterior // nil if not given
 }
 
 func sampleOptions(options []SampleOption) (s sampleSettings) {
@@ -63,7 +65,39 @@ func WithSet(sets ...string) SampleOption {
 	return func(s *sampleSettings) { s.sets = append(s.sets, sets...) }
 }
 
-// Sample draws n states from the density exp(−E)/Z by parallel tempering, and measures log Z. It searches for the scale of the density and
+// Posterior says what is known about a density of real numbers, and how exact [Sample] must be. Every field may be left out.
+type Posterior struct {
+	Names        []string    // of the coordinates, for the verdict
+	Lower, Upper []float64   // bounds, [dim]; infinite for a coordinate without
+	Prior        [][]float64 // at least 20 draws of the prior: modes are searched from them, and the wide reference is fitted to them
+	Starts       [][]float64 // points from which modes are searched too
+
+	ESS       float64       // the minimum effective sample size; by default n, at least 1000
+	LogZError float64       // the standard error of log Z; by default 0.02
+	Time      time.Duration // a limit, after which the result has what is known so far
+}
+
+// WithPosterior is an option of [Sample]. Of [WithSet] it allows only tempering.chains and tempering.rungs.
+func WithPosterior(p Posterior) SampleOption { return func(s *sampleSettings) { s.known = &p } }
+
+// apply adds what is known to the options for an energy.
+func (p *Posterior) apply(o *evaluation.SampleOptions, dim int) error {
+	to := sampling.AutomaticOf(*o)
+	if to == nil {
+		return errors.New("WithPosterior: needs real numbers, and a kernel and a reference that Kelvin chooses: leave out the keys of WithSet")
+	}
+	if slices.ContainsFunc(slices.Concat(p.Prior, p.Starts), func(row []float64) bool { return len(row) != dim }) {
+		return fmt.Errorf("WithPosterior: want rows of %d numbers in Prior and Starts", dim)
+	}
+	to.Lower, to.Upper, to.ESS, to.LogZError, to.Time = p.Lower, p.Upper, p.ESS, p.LogZError, p.Time
+	if len(p.Prior) > 0 {
+		to.Prior = slices.Concat(p.Prior...)
+	}
+	to.Starts, *o = slices.Concat(p.Starts...), sampling.Named(*o, p.Names)
+	return nil
+}
+
+// Sample draws n states from the density exp(−E)/Z by parallel tempering, and measures log Z. It searches for the modes of the density and
 // adapts the ladder, as `coordinator sample --model` does, whose rows it gives for the same seed. Without [WithSeed] the seed is 1.
 func Sample(ctx context.Context, energy models.Energy, n int, options ...SampleOption) (_ *Samples, err error) {
 	defer func() {
@@ -86,7 +120,11 @@ func Sample(ctx context.Context, energy models.Energy, n int, options ...SampleO
 	if err != nil {
 		return nil, err
 	}
-	o.Seed = cmp.Or(asked.seed, o.Seed)
+	if o.Seed = cmp.Or(asked.seed, o.Seed); asked.known != nil {
+		if err := asked.known.apply(&o, energy.Dim()); err != nil {
+			return nil, err
+		}
+	}
 	b, err := backend.Open(ctx, backend.DefaultConfig(), backend.Options{})
 	if err != nil {
 		return nil, err
@@ -96,7 +134,7 @@ func Sample(ctx context.Context, energy models.Energy, n int, options ...SampleO
 	if err = cmp.Or(err, ctx.Err()); err != nil {
 		return nil, err
 	}
-	s := newSamples(backend.To64(got.X), energy.Dim(), got.Round)
+	s := newSamples(sampling.Values(got), energy.Dim(), got.Round)
 	s.Verdict, s.Mixes = got.Verdict(), s.Mixes && got.Improper == ""
 	if r := got.Round; r != nil && r.LogZ != nil && r.LogZDoubt() == "" {
 		s.LogZ, s.LogZError = r.LogZ.Bridge, r.LogZ.BridgeErr

@@ -147,6 +147,12 @@ func (s *stopFlags) ended(t *evaluation.Tempering, samples bool) string {
 		return fmt.Sprintf("ended after %s by --restarts %d", scans, s.until.Restarts)
 	case t.Ended == "time":
 		return fmt.Sprintf("ended after %s by --time %v", scans, s.until.Time.Round(time.Millisecond))
+	case t.Ended == "precision" && !t.Final().Mixes():
+		return fmt.Sprintf("ended after %s, since more would not help", scans)
+	case t.Ended == "precision":
+		return fmt.Sprintf("ended after %s, enough for --ess and --log-z-error", scans)
+	case t.Ended == "effort":
+		return fmt.Sprintf("ended after %s, the most without --scans or --time, before --ess and --log-z-error were reached", scans)
 	case t.Ended == "rhat":
 		return fmt.Sprintf("ended after %s by --rhat %g", scans, s.until.RHat)
 	case t.Ended == "log_z" && t.Final().LogZDoubt() == "":

@@ -6,6 +6,7 @@ import (
 	"math"
 	"strconv"
 	"strings"
+	"time"
 	"unicode/utf8"
 
 	"github.com/jedib0t/go-pretty/v6/table"
@@ -26,13 +27,18 @@ type roundTable struct {
 	err     error // first error of writing
 	bar     runlog.Progress
 	last    runlog.Status
+	told    time.Time // of the last event about the scans
 }
 
 // asBar reports whether a bar replaces the rows.
 func (t *roundTable) asBar() bool { return t.show.Terminal && t.show.Brief }
 
-// scan moves the bar.
+// scan moves the bar, and tells programs how far the scans are.
 func (t *roundTable) scan(made, most int) {
+	if t.feed != nil && time.Since(t.told) > time.Second/2 {
+		t.told = time.Now()
+		t.feed.Tell("scans", map[string]int{"made": made, "most": most})
+	}
 	if !t.asBar() {
 		return
 	}
@@ -40,7 +46,7 @@ func (t *roundTable) scan(made, most int) {
 		t.show.Total, t.last.Loss = most, math.NaN()
 		t.bar = runlog.NewProgress(t.w, t.show)
 	}
-	t.bar.Update(made, t.last)
+	t.bar.Update(made*t.show.Total/max(most, 1), t.last) // most may change
 }
 
 // done ends the bar, so that other lines can follow.
@@ -181,7 +187,7 @@ func verdictLines(r *tempering.Round) []string { return saidOf(r, r.Verdict()) }
 
 func saidOf(r *tempering.Round, verdict string) (lines []string) {
 	sentence := func(prefix, s string) { lines = append(lines, wrapped(prefix, s)) }
-	if r.Reference == tempering.MixtureReference {
+	if r.Reference == tempering.MixtureReference && r.Search == nil {
 		sentence("reference: ", "a mixture of normal distributions, fitted to the chains, since with a single one they hardly came from one place to another")
 	}
 	sentence("verdict: ", verdict)

@@ -24,6 +24,7 @@ type sampleRequest struct {
 	options                               local.SampleOptions
 	energy                                energyFlags
 	ladder                                ladderFlags
+	posterior                             posteriorFlags
 	stop                                  stopFlags
 	backend                               backendFlags
 	detail                                detailFlags
@@ -42,10 +43,14 @@ of the target rung). --trajectory adds the same values ordered by chain.
 
 The file of --model has an energy E(x), whose density is exp(-E(x)) up to a constant. It is .onnx from PyTorch or .mlir from
 JAX, with or without parameters, or .npz or .safetensors with the fields and couplings of E = -h·x - Σ_{i<j} xᵢJᵢⱼxⱼ; there
---set states=spins means that x is -1 or 1. Defaults are: a ladder of 8 rungs at first, then as many as the barrier requires
-(--rungs sets a fixed number); a reference that is found by a search (or set with --reference-mean, --reference-std or
---reference); and for real numbers Hamiltonian Monte Carlo in scales that every rung learns, sampler.mass: adapt (or the
-sampler of --sampler), with slice steps if these scales differ from place to place (--set sampler.slices=0 for none).
+--set states=spins means that x is -1 or 1.
+
+For real numbers Kelvin searches for modes, fits a reference to them, and runs ladders in float64 until --ess and --log-z-error
+are reached, or --time has passed. --lower, --upper, --prior and --starts tell it where to search; --chains and --rungs fix the
+ladders' size. Any other flag about the kernel, the reference or the adaptation selects the ladder on the device, in float32,
+as for discrete states: 8 rungs at first, a Gaussian reference that is found by a search (or set with --reference-mean,
+--reference-std or --reference), and Hamiltonian Monte Carlo in scales that every rung learns (or --sampler), with slice steps
+if these scales differ from place to place (--set sampler.slices=0 for none).
 
 --beta 0.7,1,1.3 draws from exp(-βE) at each β, with a file for each. The mean energy, the heat capacity β²Var E and, if log
 Z is reliable, the entropy log Z + β⟨E⟩ are printed, in units of E and in nats.
@@ -53,7 +58,7 @@ Z is reliable, the entropy log Z + β⟨E⟩ are printed, in units of E and in n
 A ladder (--rungs, or any --tempering) adapts during the scans of --burn, in rounds that become longer, and is then fixed
 for the measured scans. These end when there are enough samples, or earlier by --scans, --restarts, --time or --rhat,
 whichever is reached first. If you set one of these, the number of samples only ends the scans if --samples is set too.
-With --model and none of these, up to four times as many scans are made if the ladders then agree.
+With --model on the device and none of these, up to four times as many scans are made if the ladders then agree.
 --rhat may never be reached, so set --time as well. You also get log Z from the bridge, with its forward and reverse
 estimates.
 
@@ -80,6 +85,7 @@ Metropolis test and with large steps: try --sampler langevin --step-size 0.05.`,
 		Example: `  coordinator sample --run runs/two-moons --samples 5000 --out moons.npz
   coordinator sample --run runs/two-moons --trajectory --out chains.npz
   coordinator sample --model posterior.onnx --figure posterior.pdf --width 3.3in
+  coordinator sample --model posterior.mlir --names mu,sigma --lower -inf,0 --time 60s --report posterior
   coordinator sample --model glass.npz --set states=spins --beta 0.5,1,2 -o json
   coordinator sample --energy double_well --dim 2 --set h=3 --samples 4000 --step-size 0.02
   coordinator sample --energy double_well_tilted --set a=10 --set c=0.5 --rungs 6 --reference-std 2
@@ -99,6 +105,9 @@ Metropolis test and with large steps: try --sampler langevin --step-size 0.05.`,
 				"burn", "gap", "tune", "thin", "trajectory", "label", "guidance", "params", "reference-std", "reference-mean", "reference", "model", "beta", "output", "raw", "quick"); err != nil {
 				return err
 			}
+			if err := refuseFlags(cmd, own, append(posteriorFlagNames, "names", "report")...); err != nil {
+				return err
+			}
 			return testInvariance(cmd, &r.energy, &r.ladder, r.options.Seed, r.backend)
 		}
 		_, err := r.draw(cmd)
@@ -116,12 +125,13 @@ func (r *sampleRequest) bind(cmd call) {
 	r.energy.add(cmd)
 	f.StringVar(&r.energy.diagnostics, "diagnostics", "", "npz file for mean, variance, energy and acceptance_rate of every kept step, with --energy and one rung")
 	r.ladder.add(cmd, 1, "rungs of the ladder, with --energy; 1 is no tempering (6 where --tempering says no other)")
+	r.posterior.add(cmd)
 	r.stop.add(cmd, 0, "end after this many scans that count (default: as many as the samples need)")
 	f.IntVar(&s.Samples, "samples", s.Samples, "states to draw")
 	f.StringVar(&r.out, "out", "", "`file` of the samples: .npz, .csv for a table, .parquet for the table of a run, or .fasta for a run of aligned sequences (default samples.npz; in the run's folder with --run)")
 	f.StringVar(&r.temperingOut, "tempering-out", "", "`folder` for "+local.TemperingFile+", which the plot command draws; with a ladder")
 	f.IntVar(&s.Burn, "burn", s.Burn, "scans before the first state counts, in which a ladder adapts")
-	f.IntVar(&s.Gap, "gap", s.Gap, "scans between two states of a chain; with --model more if few samples are drawn, so that 2500 scans are measured")
+	f.IntVar(&s.Gap, "gap", s.Gap, "scans between two states of a chain; with --model as many as the precision needs, and at least this many if it is given")
 	f.BoolVar(&s.Tune, "tune", false, "change the number of rungs too while the ladder adapts, with --energy")
 	f.Uint64Var(&s.Seed, "seed", sampling.Seed, "seed; with --run the experiment's unless it is given")
 	f.IntVar(&s.Thin, "thin", 0, "chain steps between two states of a chain, instead of --gap, with --energy and one rung")
@@ -177,7 +187,7 @@ func (r *sampleRequest) draw(cmd call) (drawnStates, error) {
 	if err != nil {
 		return drawnStates{}, err
 	}
-	to := sampleFiles{out: cmp.Or(r.out, "samples.npz"), temperingOut: r.temperingOut, json: r.output == "json", betas: r.betas, reference: &r.ladder.reference, show: show, figure: r.figure}
+	to := sampleFiles{out: cmp.Or(r.out, "samples.npz"), temperingOut: r.temperingOut, json: r.output == "json", betas: r.betas, reference: &r.ladder.reference, posterior: &r.posterior, show: show, figure: r.figure}
 	return r.energy.sample(cmd, to, s, &r.stop, r.backend)
 }
 
@@ -189,6 +199,14 @@ func (r *sampleRequest) check(cmd call) error {
 	}
 	if err := r.energy.oneOf(r.dir); err != nil {
 		return err
+	}
+	if err := checkFolderName("--report", r.posterior.report); err != nil {
+		return err
+	}
+	if r.dir != "" {
+		if err := refuseFlags(cmd, "works only with --model; a run has its own model and report", append(posteriorFlagNames, "names", "report")...); err != nil {
+			return err
+		}
 	}
 	if err := checkSampleFiles(r.out, r.energy.diagnostics, r.temperingOut, r.dir != "", s.Trajectory); err != nil {
 		return err
@@ -256,7 +274,7 @@ func (r *sampleRequest) ofEnergy(cmd call) (s local.SampleOptions, err error) {
 	}
 	s.Stop, s.CheckSerial = r.stop.until, r.stop.checkSerial
 	if s.Tempering.Rungs < 2 {
-		return s, refuseFlags(cmd, "needs a ladder, give --rungs of at least 2", append(stopFlagNames, "tempering-out", "tune", "check-serial")...)
+		return s, refuseFlags(cmd, "needs a ladder, give --rungs of at least 2", append(stopFlagNames, "tempering-out", "tune", "check-serial", "report")...)
 	}
 	if unknown && !f.Changed("gap") {
 		s.Gap = sampling.GapFor(s.Samples, s.Tempering.Chains)

@@ -187,6 +187,7 @@ type sampleFiles struct {
 	json              bool
 	betas             string
 	reference         *referenceFlags
+	posterior         *posteriorFlags
 	show              runlog.ProgressOptions
 	figure            figureFile
 }
@@ -204,6 +205,12 @@ func (e *energyFlags) sample(cmd call, to sampleFiles, s local.SampleOptions, st
 	s.Diagnostics = e.diagnostics != ""
 	if err := to.reference.apply(cmd, of, &s); err != nil {
 		return last, err
+	}
+	if err := to.posterior.apply(cmd, e, of, stop, &s); err != nil {
+		return last, err
+	}
+	if len(betas) > 1 && to.posterior.report != "" {
+		return last, usageErrorf("--beta: %s, want one with --report", to.betas)
 	}
 	if len(betas) > 1 && (e.diagnostics != "" || to.temperingOut != "") {
 		return last, usageErrorf("--beta: %s, want one with --diagnostics and --tempering-out", to.betas)
@@ -266,7 +273,14 @@ func (e *energyFlags) sample(cmd call, to sampleFiles, s local.SampleOptions, st
 		last = drawnObject(len(got.Energy), strings.Join(drawn.files[:min(1, len(drawn.files))], ""), got.Tempering, got.Round, got.Verdict())
 		feed.Tell("samples", last)
 		if got.Tempering != nil {
-			got.Tempering.Name = of.name
+			got.Tempering.Name, drawn.backend = of.name, got.Tempering.Backend
+			if to.posterior.report != "" && len(got.Energy) > 0 {
+				page, err := drawn.writeReport(to.posterior.report)
+				if err != nil {
+					return last, err
+				}
+				drawn.files = append(drawn.files, page)
+			}
 			if to.temperingOut != "" {
 				if err := got.Tempering.Write(to.temperingOut); err != nil {
 					return last, err

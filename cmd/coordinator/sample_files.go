@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/local"
 )
 
@@ -35,7 +36,7 @@ func checkSamplesOf(run *local.Run, out string) error {
 	return nil
 }
 
-// writeEnergySamples writes samples of dim coordinates as npz, or as a table with the columns x1, x2, … if the name ends in .csv.
+// writeEnergySamples writes samples of dim coordinates as npz, or as a table with their names or x1, x2, … as columns if the name ends in .csv.
 func writeEnergySamples(path string, s *local.EnergySamples, dim int) error {
 	if formatOf(path) != "csv" {
 		return local.WriteArrays(path, s.Arrays(dim))
@@ -45,10 +46,15 @@ func writeEnergySamples(path string, s *local.EnergySamples, dim int) error {
 	for j := range record {
 		record[j] = "x" + strconv.Itoa(j+1)
 	}
+	copy(record, s.Names)
+	bits := 32
+	if s.X64 != nil {
+		bits = 64
+	}
 	_ = table.Write(record) // cannot fail: it writes to memory
-	for row := range slices.Chunk(s.X, dim) {
+	for row := range slices.Chunk(sampling.Values(s), dim) {
 		for j, v := range row {
-			record[j] = strconv.FormatFloat(float64(v), 'g', -1, 32)
+			record[j] = strconv.FormatFloat(v, 'g', -1, bits)
 		}
 		_ = table.Write(record)
 	}

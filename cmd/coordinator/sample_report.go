@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/jedib0t/go-pretty/v6/table"
-	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/local"
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
@@ -37,7 +37,11 @@ func (d *drawnEnergy) print(w io.Writer, stop *stopFlags) error {
 		facts.Mean, facts.Variance, facts.LogZ = nil, nil, nil
 	}
 	for i := range min(len(d.Mean), 10) {
-		t.AppendRow(table.Row{i, fmt.Sprintf("%.4f", d.Mean[i]), stdErr(d.StdErr[i]), share("%.4f", facts.Mean, i), fmt.Sprintf("%.4f", d.Variance[i]), share("%.4f", facts.Variance, i)})
+		var name any = i
+		if d.Names != nil {
+			name = d.Names[i]
+		}
+		t.AppendRow(table.Row{name, fmt.Sprintf("%.4f", d.Mean[i]), stdErr(d.StdErr[i]), share("%.4f", facts.Mean, i), fmt.Sprintf("%.4f", d.Variance[i]), share("%.4f", facts.Variance, i)})
 	}
 	if len(d.Energy) > 0 { // empty if interrupted before the first sample
 		t.Render()
@@ -78,11 +82,7 @@ func (d *drawnEnergy) figure() (*plots.Figure, error) {
 	if d.Beta != 1 {
 		title += fmt.Sprintf(", β %g", d.Beta)
 	}
-	names := make([]string, dim)
-	for i := range names {
-		names[i] = fmt.Sprintf("x_%d", i) // the names that verdicts use
-	}
-	return plots.Pairs(nil, backend.To64(d.X), dim, plots.PairsOptions{Title: title, Subtitle: d.Explorer, Names: names})
+	return plots.Pairs(nil, sampling.Values(d.EnergySamples), dim, plots.PairsOptions{Title: title, Subtitle: d.Explorer, Names: sampling.NamesOf(d.EnergySamples, dim)})
 }
 
 // printTemperatures prints the observables at several temperatures next to each other, with the verdicts of unreliable ones.
@@ -126,6 +126,8 @@ func writeDrawn(w io.Writer, all []*drawnEnergy) error {
 		Chains      int                 `json:"chains"`
 		Explorer    string              `json:"explorer"`
 		Backend     string              `json:"backend"`
+		Names       []string            `json:"names,omitempty"`
+		Search      *tempering.Search   `json:"search,omitempty"`
 		Mean        []*float64          `json:"mean"`
 		StdErr      []*float64          `json:"mean_std_err"`
 		Variance    []*float64          `json:"variance"`
@@ -148,12 +150,13 @@ func writeDrawn(w io.Writer, all []*drawnEnergy) error {
 	}
 	out := make([]one, 0, len(all))
 	for _, d := range all {
-		o := one{Name: d.of.name, Beta: d.Beta, Samples: len(d.Energy), Chains: d.Chains, Explorer: d.Explorer, Backend: d.backend,
+		o := one{Name: d.of.name, Beta: d.Beta, Samples: len(d.Energy), Chains: d.Chains, Explorer: d.Explorer, Backend: d.backend, Names: d.Names,
 			Mean: list(d.Mean), StdErr: list(d.StdErr), Variance: list(d.Variance), Observables: map[string]estimate{}, Verdict: d.Verdict(), Warnings: []string{}, Files: d.files}
 		for _, v := range d.Observables {
 			o.Observables[v.Name] = estimate{finite(v.Value), finite(v.Err)}
 		}
 		if r := d.Round; r != nil {
+			o.Search = r.Search
 			o.Mixes, o.Warnings = r.Mixes() && d.Improper == "", append(o.Warnings, r.Warnings()...)
 			worst := math.NaN()
 			for _, v := range r.RHat {
@@ -183,7 +186,8 @@ type drawnStates struct {
 	Verdict string    `json:"verdict,omitempty"` // "" if there were no chains
 	Mixes   bool      `json:"mixes"`
 	// Warnings are problems even though the chains mix.
-	Warnings []string `json:"warnings,omitempty"`
+	Warnings []string          `json:"warnings,omitempty"`
+	Search   *tempering.Search `json:"search,omitempty"` // for modes, if there was one
 }
 
 // estimate is a number with its standard error in the JSON output; null for one that is not finite.
@@ -211,7 +215,7 @@ func drawnObject(n int, out string, t *local.Tempering, round *tempering.Round, 
 		return d
 	}
 	d.Verdict, d.Mixes, d.Warnings = cmp.Or(verdict, round.Verdict()), round.Mixes(), round.Warnings()
-	if t == nil {
+	if d.Search = round.Search; t == nil {
 		return d
 	}
 	if d.Doubt = round.LogZDoubt(); d.Doubt == "" {

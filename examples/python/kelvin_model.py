@@ -7,6 +7,7 @@ import functools
 import glob
 import math
 import os
+import re
 from unittest import mock
 
 SPECTRAL_ROUNDS = 16  # power iterations of a spectral norm, which always starts from the same vectors in a file
@@ -224,15 +225,39 @@ def log_mixture(saved, z):
 
 
 def _replaced_in_jax():
-    """Replacements for the special functions that JAX 0.12 computes from the bits of numbers. Those have no derivatives, and the export
-    loses JAX's own rules for them. Each branch gets numbers for which it is finite, since its gradient is multiplied by 0."""
+    """Replacements for the special functions whose code has no derivatives, since it reads the bits of numbers, or wrong ones at whole
+    numbers: the export loses JAX's own rules for them. Each branch gets numbers for which it is finite, since its gradient is multiplied
+    by 0."""
+    import jax
     import jax.numpy as jnp
     from jax import lax
+    from jax._src.lax import other
     from jax._src.lax import special as rules
     from jax._src.scipy import special
 
+    own_erfc = lax.erfc_p.bind
+
     def erfc(x):  # JAX's starts from |x|, so that its slope at 0 would be 0
-        return jnp.where(jnp.abs(x) < 0.5, 1 - lax.erf(x), lax.erfc(x))
+        near = jnp.abs(x) < 0.5
+        return jnp.where(near, 1 - lax.erf(x), own_erfc(jnp.where(near, 1, x)))
+
+    def called(primitive):  # Kelvin knows a function of this name, and uses its own code for it
+        def function(x, bind=primitive.bind):
+            return bind(x)
+
+        function.__name__ = function.__qualname__ = primitive.name + "_impl"
+        return jax.jit(function)
+
+    def times_log(log, edge):  # x log y is 0 at x = 0, and has the slope log y there
+        def function(x, y):
+            return x * log(jnp.where((x == 0) & ((y <= edge) | (y == jnp.inf)), edge + 1.0, y))
+
+        return function
+
+    def logaddexp(a, b):  # one test selects both terms, so that their slopes fit where a equals b; softplus uses it too
+        a, b = jnp.asarray(a), jnp.asarray(b)
+        apart = jnp.where(a > b, b - a, a - b)
+        return jnp.where(jnp.isnan(apart), a + b, jnp.where(a > b, a, b) + jnp.log1p(jnp.exp(jnp.where(jnp.isnan(apart), 0, apart))))
 
     def erfcx(x):  # from 5 on, the continued fraction 7.9.2 of NIST's Digital Library of Mathematical Functions (DLMF)
         near, far = jnp.where(x < 5, x, 0), jnp.where(x < 5, 5, x)
@@ -270,12 +295,17 @@ def _replaced_in_jax():
         ratio = s - (t - 0.5) * jnp.log1p(s / t) - s * jnp.log(s + t) + stirling(t) - stirling(s + t)
         return lax.lgamma(p) + jnp.where(large, ratio, lax.lgamma(q) - lax.lgamma(p + q))
 
+    def gammasgn(x):
+        return jnp.where((x < 0) & (jnp.floor(x) % 2 == 1), -1.0, 1.0).astype(x.dtype)
+
     def gamma(x):
-        return jnp.where((x < 0) & (jnp.floor(x) % 2 == 1), -1, 1) * jnp.exp(lax.lgamma(x))
+        return gammasgn(x) * jnp.exp(lax.lgamma(x))
 
     # The public functions call these names, so that it does not matter how a model has imported them.
-    found = {"_erfcx": erfcx, "_ndtr": ndtr, "_log_ndtr": log_ndtr, "_ndtri": ndtri, "_betaln": betaln, "gamma_real": gamma}
+    found = {"_erfcx": erfcx, "_ndtr": ndtr, "_log_ndtr": log_ndtr, "_ndtri": ndtri, "_betaln": betaln, "_betaln_impl": betaln, "gamma_real": gamma, "gammasgn": gammasgn}
     found = [(special, name, f) for name, f in found.items()] + [(rules, "exp_neg_sq", lambda x: jnp.exp(-x * x))]  # the slope of erfc
+    found += [(p, "bind", called(p)) for p in (lax.lgamma_p, lax.digamma_p)] + [(lax.erfc_p, "bind", erfc)]
+    found += [(special.xlogy, "fun", times_log(jnp.log, 0)), (special.xlog1py, "fun", times_log(jnp.log1p, -1)), (other.logaddexp, "fun", logaddexp)]
     return [mock.patch.object(*f) for f in found if hasattr(*f[:2])]
 
 
@@ -289,7 +319,7 @@ def export_jax(f, params, example, path="energy.mlir", weights="first.safetensor
     (batch,) = jax.export.symbolic_shape("batch")
     shapes = [jax.ShapeDtypeStruct((batch, *a.shape[1:]), a.dtype) for a in example]
     text = jax.export.export(jax.jit(f))(params, *shapes).mlir_module()
-    if "bitcast_convert" in text:
+    if re.search("bitcast_convert|lgamma|digamma|erfc|xlog1?p?y|logaddexp|softplus", text):  # the names of functions are in the locations
         with contextlib.ExitStack() as stack:
             for change in _replaced_in_jax():
                 stack.enter_context(change)

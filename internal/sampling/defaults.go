@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/posterior"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 )
@@ -49,7 +50,8 @@ func has(keys []string, key string) bool {
 }
 
 // Defaults returns the options for n samples of an energy. sampler and ladder have keys of the sections sampler and tempering, as
-// key=value, that replace the defaults. The error names every faulty key.
+// key=value, that replace the defaults. Real numbers without any but chains and rungs are sampled by package posterior, see [Automatic].
+// The error names every faulty key.
 func Defaults(e models.Energy, n int, sampler, ladder []string) (o SampleOptions, err error) {
 	if n < 1 {
 		return o, fmt.Errorf("samples: %d, want at least 1", n)
@@ -79,6 +81,16 @@ func Defaults(e models.Energy, n int, sampler, ladder []string) (o SampleOptions
 		o.Gap, o.AddSlices = GapFor(n, chains), AddsSlices(o.Sampler, sampler)
 		o.Scans = (n + chains - 1) / chains * o.Gap
 		o.Beyond = Beyond * o.Scans
+	}
+	chosen := func(set string) bool { return !strings.HasPrefix(set, "chains=") && !strings.HasPrefix(set, "rungs=") }
+	if laddered && !discrete && len(sampler) == 0 && !slices.ContainsFunc(ladder, chosen) {
+		o.automatic = &posterior.Options{}
+		if has(ladder, "chains") {
+			o.automatic.Ladders = o.Tempering.Chains
+		}
+		if has(ladder, "rungs") {
+			o.automatic.Rungs = o.Tempering.Rungs
+		}
 	}
 	return o, o.Validate()
 }

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/posterior"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -54,6 +55,9 @@ type SampleOptions struct {
 	Thin        int  // with one rung: chain steps between two states of a chain, instead of Gap; 0: Gap scans
 	Trajectory  bool // also return the states ordered by chain, in Trace
 	Diagnostics bool // with one rung: keep mean, variance, energy and acceptance of every kept step
+
+	automatic *posterior.Options // see [Automatic]
+	names     []string           // of the coordinates; may be nil
 }
 
 // Validate reports every fault, each by its key.
@@ -104,7 +108,10 @@ func (o SampleOptions) Validate() error {
 
 // EnergySamples are draws from an analytic energy.
 type EnergySamples struct {
-	X              []float32 // [samples, dim]
+	X []float32 // [samples, dim]
+	// X64 has the same samples in float64 if they were drawn so, of an energy that is written so; otherwise it is nil.
+	X64            []float64
+	Names          []string  // of the coordinates; nil if they have none
 	Energy         []float64 // [samples]
 	Mean, Variance []float64 // by coordinate
 	StdErr         []float64 // standard error of the mean, from the means of the independent chains; NaN with one chain
@@ -124,6 +131,8 @@ type EnergySamples struct {
 	Beta float64 // inverse temperature of the distribution, exp(−βE)
 	// Observables has the mean energy, the heat capacity and, if they are defined, entropy and magnetisation; nil for a descent.
 	Observables []Observable
+
+	moves []posterior.Move // in the order of the trajectory; may be nil
 }
 
 // Verdict returns a line that says whether the samples are reliable, and what to do if not; "" for a descent, which finds minima.
@@ -131,6 +140,8 @@ func (s *EnergySamples) Verdict() string {
 	switch {
 	case s.Round == nil:
 		return ""
+	case strings.Contains(s.Improper, "; do: "):
+		return "no distribution: " + s.Improper
 	case s.Improper != "":
 		return "no distribution: " + s.Improper + "; do: put it in a box, such as --set sampler.box=[-5,5]"
 	}
@@ -214,20 +225,22 @@ func SampleEnergy(ctx context.Context, b *backend.Backend, e models.Energy, opts
 			return nil, err
 		}
 	}
-	plain := e
-	e, err := opts.distribution(ctx, b, e)
-	if err != nil {
-		return nil, err
-	}
-	draw := opts.chains
-	if opts.Tempering.Rungs > 1 {
-		draw = opts.tempered
+	opts.Beta = cmp.Or(opts.Beta, 1)
+	plain, draw, hosted := e, opts.hosted, opts.onHost(e)
+	if !hosted {
+		var err error
+		if e, err = opts.distribution(ctx, b, e); err != nil {
+			return nil, err
+		}
+		if draw = opts.chains; opts.Tempering.Rungs > 1 {
+			draw = opts.tempered
+		}
 	}
 	out, err := draw(ctx, b, e)
 	if err != nil {
 		return nil, err
 	}
-	out.Improper, out.Beta = improper(plain, opts.Sampler), opts.Beta
+	out.Improper, out.Beta, out.Names = cmp.Or(out.Improper, improper(plain, opts.Sampler)), opts.Beta, opts.names
 	if i := slices.IndexFunc(out.Energy, func(v float64) bool { return math.IsNaN(v) || math.IsInf(v, 0) }); i >= 0 {
 		return nil, fmt.Errorf("sample %d is where the energy is %v, outside of its distribution: no samples; use a sampler with a Metropolis test, such as mala, which stays inside", i, out.Energy[i])
 	}
@@ -242,7 +255,7 @@ func SampleEnergy(ctx context.Context, b *backend.Backend, e models.Energy, opts
 	} else if out.Round != nil && out.Tempering != nil {
 		out.Explorer = out.Round.Sampler()
 	}
-	chains := opts.Tempering.Chains
+	chains := cmp.Or(out.Chains, opts.Tempering.Chains)
 	if opts.Sampler.Settles() {
 		chains = opts.Samples
 	} else {
@@ -253,8 +266,10 @@ func SampleEnergy(ctx context.Context, b *backend.Backend, e models.Energy, opts
 		out.Round = nil
 	}
 	if out.Round != nil && len(out.Energy) > 0 {
-		facts, _ := KnownFacts(e, opts.Sampler)
-		compare(out.Round, facts, out.X, e.Dim())
+		if !hosted || opts.Beta == 1 { // otherwise the facts are those of another temperature
+			facts, _ := KnownFacts(e, opts.Sampler)
+			compare(out.Round, facts, out.X, e.Dim())
+		}
 		out.observe(e, opts)
 	}
 	return out, nil
@@ -382,14 +397,23 @@ func (o SampleOptions) tempered(ctx context.Context, b *backend.Backend, e model
 // Arrays returns the samples as arrays for an npz file: x, energy, chain and, if it was requested, the trajectory.
 func (s *EnergySamples) Arrays(dim int) []datasets.Array {
 	out := StateArrays(s.X, len(s.Energy), dim, s.Energy, s.Chains)
+	if s.X64 != nil {
+		out[0].Data = s.X64
+	}
+	if s.Names != nil {
+		out = append(out, datasets.Array{Name: "columns", Shape: []int{dim}, Data: s.Names})
+	}
 	if s.Trace != nil {
 		for _, a := range s.Trace.Arrays() {
+			if a.Name == "trajectory" && s.X64 != nil {
+				a.Data = s.Trace.Trajectory
+			}
 			if strings.HasPrefix(a.Name, "trajectory") {
 				out = append(out, a)
 			}
 		}
 	}
-	return out
+	return append(out, s.moveArrays()...)
 }
 
 // TemperEnergy adapts a ladder to exp(−E) and measures it. It only uses the sampler, the ladder, the reference and the seed of opts.
@@ -460,17 +484,18 @@ func (o SampleOptions) ladder(e models.Energy) engine.SamplerConfig {
 
 // moments computes mean, variance and the standard error of the mean. Row i belongs to chain i mod chains.
 func (s *EnergySamples) moments(dim, chains int) {
-	n := len(s.X) / dim
+	x, n := Values(s), len(s.X)/dim
 	s.Mean, s.Variance, s.StdErr = make([]float64, dim), make([]float64, dim), make([]float64, dim)
 	for j := range dim {
-		sum, square := 0.0, 0.0
 		for i := range n {
-			v := float64(s.X[i*dim+j])
-			sum, square = sum+v, square+v*v
+			s.Mean[j] += x[i*dim+j]
 		}
-		s.Mean[j] = sum / float64(n)
-		s.Variance[j] = square/float64(n) - s.Mean[j]*s.Mean[j]
-		_, s.StdErr[j] = MeanAndError(ChainMeans(s.X, dim, min(chains, n), func(row []float32) float64 { return float64(row[j]) }))
+		s.Mean[j] /= float64(n)
+		for i := range n {
+			s.Variance[j] += math.Pow(x[i*dim+j]-s.Mean[j], 2)
+		}
+		s.Variance[j] /= float64(n)
+		_, s.StdErr[j] = MeanAndError(ChainMeans(x, dim, min(chains, n), func(row []float64) float64 { return row[j] }))
 	}
 }
 

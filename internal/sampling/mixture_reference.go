@@ -72,7 +72,7 @@ func (o SampleOptions) untilCovered(ctx context.Context, b *backend.Backend, e m
 			}
 			other.found = append(other.found, missed...)
 		}
-		checkRounding(last, t.X, t.Energy, dim)
+		checkRounding(last, backend.To64(t.X), t.Energy, dim, o.names)
 		missed := last.Elsewhere != nil && last.Elsewhere.Missed()
 		if t.Ended != "interrupted" && modes.check(last, t.X) && refit && !surveyed && !missed {
 			if coverModes(); surveyed {

@@ -7,7 +7,11 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
-// Chains compute in float32. This file tells when that is too coarse for a distribution, since the chains then agree on a wrong one.
+// This file tells when float32 is too coarse for a distribution. Chains that compute in it agree on a wrong one, and so do all chains if
+// the data in the energy were rounded to it.
+
+// inFloat64 is the cure for both.
+const inFloat64 = "write the energy in float64 (in JAX set jax_enable_x64, in PyTorch use tensors of torch.float64) and leave the kernel to Kelvin"
 
 const (
 	fewestSpacings = 8   // of float32 within a standard deviation of a coordinate
@@ -22,7 +26,7 @@ func spacing(v float64) float64 {
 
 // checkRounding adds findings about the rounding of real states x [n·dim] and of their energies [n] to a round, and the rounding of the
 // energies to the error of its log Z.
-func checkRounding(r *tempering.Round, x []float32, energy []float64, dim int) {
+func checkRounding(r *tempering.Round, x, energy []float64, dim int, names []string) {
 	n := len(x) / dim
 	if n < 2 || r.Discrete {
 		return
@@ -30,12 +34,13 @@ func checkRounding(r *tempering.Round, x []float32, energy []float64, dim int) {
 	column := make([]float64, n)
 	for j := range dim {
 		for i := range column {
-			column[i] = float64(x[i*dim+j])
+			column[i] = x[i*dim+j]
 		}
 		mean, stdErr := MeanAndError(column)
 		if std, step := stdErr*math.Sqrt(float64(n)), spacing(mean); std < fewestSpacings*step && n >= 100 {
 			r.Checks = append(r.Checks, tempering.Finding{Level: "bad", Text: fmt.Sprintf(
-				"x_%d has a standard deviation of %.2g at %.7g, where float32 has steps of %.2g; do: subtract %.7g from this parameter and from its data", j, step*math.Round(1e3*std/step)/1e3, mean, step, mean)})
+				"%s has a standard deviation of %.2g at %.7g, where float32 has steps of %.2g; do: %s, or subtract %.7g from this parameter and from its data",
+				namesOr(names, dim)[j], step*math.Round(1e3*std/step)/1e3, mean, step, inFloat64, mean)})
 			break
 		}
 	}
@@ -49,6 +54,6 @@ func checkRounding(r *tempering.Round, x []float32, energy []float64, dim int) {
 	}
 	if step >= coarseEnergy {
 		r.Checks = append(r.Checks, tempering.Finding{Level: "warn", Text: fmt.Sprintf(
-			"energies near %.3g have steps of %.2g nats in float32, which distort the density and log Z; do: leave the constant out of the energy", mean, step)})
+			"energies near %.3g have steps of %.2g nats in float32, which distort the density and log Z; do: leave the constant out of the energy, or %s", mean, step, inFloat64)})
 	}
 }

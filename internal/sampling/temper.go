@@ -129,7 +129,7 @@ type Tempering struct {
 	Step    int                `json:"step"` // training steps before the distribution was measured
 	Backend string             `json:"backend"`
 	Rounds  []*tempering.Round `json:"rounds"` // the adapting rounds, followed by the measured one
-	Ended   string             `json:"ended"`  // what ended the last round: scans, restarts, time, rhat, log_z, agreement or interrupted
+	Ended   string             `json:"ended"`  // what ended the last round: scans, restarts, time, rhat, log_z, agreement, precision, effort or interrupted
 
 	X      []float32 `json:"-"` // [n, dim], states of the target rung
 	Energy []float64 `json:"-"` // [n]

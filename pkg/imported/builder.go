@@ -17,18 +17,19 @@ type value struct {
 	known *array
 	// labels is set for values that are computed only from labels: the largest possible label plus 1. Otherwise it is 0.
 	labels int
-	list   []value // a sequence of arrays, as PyTorch's chunk returns it; all other fields are empty
-	gate   *Node   // set for the result of a sigmoid: its argument
-	hot    *Node   // set for categories, without any other field: see [categories]
-	soft   *Node   // set for truth values about categories, without any other field: 0 and 1, with slopes
-	whole  elem    // type of whole numbers in the file, if it is known
-	order  *Node   // set for the pivots of a factorization: the order of rows after their exchanges, see [builder.factors]
-	from1  *value  // set for pivots that count from 1: the same pivots counted from 0
-	fill   *array  // set for an array of equal numbers that is too large for known: one of them
+	list   []value    // a sequence of arrays, as PyTorch's chunk returns it; all other fields are empty
+	gate   *Node      // set for the result of a sigmoid: its argument
+	hot    *Node      // set for categories, without any other field: see [categories]
+	soft   *Node      // set for truth values about categories, without any other field: 0 and 1, with slopes
+	whole  elem       // type of whole numbers in the file, if it is known
+	order  *Node      // set for the pivots of a factorization: the order of rows after their exchanges, see [builder.factors]
+	from1  *value     // set for pivots that count from 1: the same pivots counted from 0
+	rows   *rowUpdate // set within a loop for an array that is filled row by row, without any other field
+	fill   *array     // set for an array of equal numbers that is too large for known: one of them
 }
 
 func (v value) ok() bool {
-	return v.node != nil || v.known != nil || v.list != nil || v.hot != nil || v.soft != nil
+	return v.node != nil || v.known != nil || v.list != nil || v.hot != nil || v.soft != nil || v.rows != nil
 }
 
 func (v value) dims() []int {
@@ -78,7 +79,7 @@ type builder struct {
 }
 
 const (
-	maxBuilt = 1 << 18
+	maxBuilt = 1 << 19
 	maxHeld  = 1 << 27
 )
 

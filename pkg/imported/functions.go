@@ -35,7 +35,8 @@ var functions = map[string]function{
 	"acos":  {math.Acos, func(x *Node) *Node { return AddScalar(Neg(atan(Div(x, Sqrt(OneMinus(Square(x)))))), math.Pi/2) }},
 	"asinh": {math.Asinh, func(x *Node) *Node {
 		a := Mul(x, StopGradient(Sign(x)))
-		return Mul(StopGradient(Sign(x)), Log(Add(a, Sqrt(OnePlus(Square(a))))))
+		y := Mul(StopGradient(Sign(x)), Log(Add(a, Sqrt(OnePlus(Square(a))))))
+		return withSlope(y, x, func(x *Node) *Node { return Div(OnesLike(x), Sqrt(OnePlus(Square(x)))) }) // also at 0
 	}},
 	"acosh":   {math.Acosh, func(x *Node) *Node { return Log(Add(x, Sqrt(AddScalar(Square(x), -1)))) }},
 	"atanh":   {math.Atanh, func(x *Node) *Node { return MulScalar(Sub(Log1P(x), Log1P(Neg(x))), 0.5) }},

@@ -44,6 +44,11 @@ func (m *Model) Columns() int { return int(m.columns.Load()) }
 // SingleMatrices reports whether the model factorises matrices in float32, which fails if they are nearly singular. It is only known after Build.
 func (m *Model) SingleMatrices() bool { return m.single.Load() }
 
+// Float64 reports whether the inputs of the model are float64 in the file.
+func (m *Model) Float64() bool {
+	return slices.ContainsFunc(m.inputs, func(in input) bool { return in.double })
+}
+
 // Param is an array of a model's file.
 type Param struct {
 	Name  string
@@ -204,7 +209,7 @@ type Argument struct {
 // A model whose inputs are float64 in the file is computed in float64, for any type of the states.
 func (m *Model) Build(in []Argument, weights []*Node) *Node {
 	dtype := in[0].Node.DType()
-	if slices.ContainsFunc(m.inputs, func(in input) bool { return in.double }) && dtype != dtypes.Float64 {
+	if m.Float64() && dtype != dtypes.Float64 {
 		in, weights = slices.Clone(in), slices.Clone(weights)
 		for i, a := range in {
 			if a.Node.DType().IsFloat() {

@@ -75,7 +75,7 @@ func ReadStableHLO(content []byte, first []Array) (*Model, error) {
 				args[i], in = in[0], in[1:]
 			}
 		}
-		return (&hloScope{b, funcs, places, 0}).call("main", args)
+		return (&hloScope{b, funcs, places, 0, 0}).call("main", args)
 	}
 	return m, nil
 }
@@ -96,6 +96,7 @@ type hloScope struct {
 	funcs  map[string]*hloFunc
 	places map[string]string
 	depth  int
+	loops  int // around the current operation
 }
 
 func (s *hloScope) call(name string, in []value) []value {
@@ -126,7 +127,7 @@ func (s *hloScope) run(name string, f *hloFunc, in []value, values map[string]va
 }
 
 // maxRounds is the largest number of iterations of a loop, which are built one after another.
-const maxRounds = 1024
+const maxRounds = 1 << 14
 
 // loop builds all iterations of a loop, such as lax.scan and lax.fori_loop write. Their number must not depend on the states.
 func (s *hloScope) loop(o hloOp, in []value, values map[string]value) []value {
@@ -140,13 +141,15 @@ func (s *hloScope) loop(o hloOp, in []value, values map[string]value) []value {
 }
 
 func (s *hloScope) rounds(o hloOp, in []value, values map[string]value) []value {
+	s.loops++
+	defer func() { s.loops-- }()
 	for range maxRounds {
 		goes := s.run("cond", o.regions[0], in, maps.Clone(values))
 		if len(goes) != 1 || goes[0].known == nil {
 			panic(errors.New("a loop whose length depends on the states, use one that is the same for all"))
 		}
 		if goes[0].known.data[0] == 0 {
-			return in
+			return s.b.wholes(in)
 		}
 		if in = s.run("do", o.regions[1], in, maps.Clone(values)); len(in) != len(o.regions[1].args) {
 			panic(errors.New("a loop that loses a value"))
@@ -230,7 +233,17 @@ func (s *hloScope) build(o hloOp, values map[string]value) {
 	if o.op == "composite" && strings.HasPrefix(strings.TrimSpace(o.text), `"chlo.top_k"`) {
 		o.op = "chlo.top_k" // its decomposition sorts all numbers
 	}
+	if o.op == "composite" && strings.HasPrefix(strings.TrimSpace(o.text), `"chlo.asinh"`) && len(in) == 1 {
+		o.op = "chlo.asinh" // the slope of its decomposition is NaN at 0
+	}
+	if o.op != "call" && o.op != "func.call" && o.op != "dynamic_update_slice" { // these pass an unfinished array on
+		in = s.b.wholes(in)
+	}
 	switch o.op {
+	case "dynamic_update_slice":
+		if out = s.updateRow(in); out == nil {
+			out = []value{s.b.hlo(o, s.b.wholes(in))}
+		}
 	case "call", "func.call", "composite":
 		text := o.text
 		if o.op == "composite" {

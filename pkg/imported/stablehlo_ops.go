@@ -295,7 +295,7 @@ func (b *builder) hloConvolution(o hloOp, in []value) value {
 // choose builds the branch with the index at if that is a constant. If it depends on the weights or the states, it builds all branches and
 // selects one.
 func (s *hloScope) choose(o hloOp, at value, values map[string]value) []value {
-	branch := func(i int) []value { return s.run(o.op, o.regions[i], nil, maps.Clone(values)) }
+	branch := func(i int) []value { return s.b.wholes(s.run(o.op, o.regions[i], nil, maps.Clone(values))) }
 	n := len(o.regions)
 	if at.rank() > 0 || n == 0 {
 		panic(fmt.Errorf("%d branches by an array of %v", n, at.dims()))
@@ -385,8 +385,10 @@ var hloGammas = lazyregexp.New(`^(?:(lgamma|digamma)_impl(?:_\d+)?|(?:cpu|cu|hip
 // bits, and its derivative is NaN at 1, 2 and 3. Operands that are whole numbers are sizes.
 func (b *builder) hloGamma(callee string, in []value) []value {
 	m := hloGammas.FindStringSubmatch(callee)
-	in = slices.DeleteFunc(slices.Clone(in), func(v value) bool { return v.kind != float })
-	if m == nil || len(in) != 1 {
+	if m == nil {
+		return nil
+	}
+	if in = slices.DeleteFunc(b.wholes(in), func(v value) bool { return v.kind != float }); len(in) != 1 {
 		return nil
 	}
 	// Negative numbers are reflected (NIST Digital Library of Mathematical Functions, 5.5.3 and 5.5.4).

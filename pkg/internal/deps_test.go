@@ -35,8 +35,8 @@ var layers = [][]string{
 	{"pkg/evaluation"},
 	{"internal/sampling"},
 	{"pkg/coordinator", "pkg/internal/progress"},
-	{"pkg/coordinator/consensus"},
-	{"pkg/coordinator/backups", "pkg/coordinator/people"},
+	{"pkg/coordinator/consensus", "internal/posterior"},
+	{"internal/tape", "pkg/coordinator/backups", "pkg/coordinator/people"},
 	{"pkg/coordinator/blobs"},
 	{"pkg/replica"},
 	{"pkg/datafiles"},
@@ -63,8 +63,8 @@ var layers = [][]string{
 
 // only says which packages alone may import a third-party module (or one of its packages).
 var only = map[string][]string{
-	"github.com/gomlx/gomlx/pkg/core/graph": {"pkg/backend", "pkg/internal/nodes", "pkg/internal/derivatives", "pkg/imported", "pkg/models", "pkg/integrators", "pkg/interpolants", "pkg/losses", "pkg/samplers", "pkg/programs", "pkg/learn", "pkg/explore", "pkg/engine", "pkg/taylor"},
-	"github.com/gomlx/gomlx/backends":       {"pkg/backend", "pkg/internal/blocks"},
+	"github.com/gomlx/gomlx/pkg/core/graph": {"pkg/backend", "internal/tape", "internal/sampling", "pkg/internal/nodes", "pkg/internal/derivatives", "pkg/imported", "pkg/models", "pkg/integrators", "pkg/interpolants", "pkg/losses", "pkg/samplers", "pkg/programs", "pkg/learn", "pkg/explore", "pkg/engine", "pkg/taylor"},
+	"github.com/gomlx/gomlx/backends":       {"pkg/backend", "pkg/internal/blocks", "internal/tape"},
 	"github.com/gomlx/go-xla":               {"pkg/backend"},
 	"github.com/spf13/cobra":                {"cmd/coordinator", "cmd/replica"},
 	"github.com/goccy/go-yaml":              {"pkg/experiment", "cmd/coordinator"},

@@ -161,6 +161,12 @@ func FactorsMatrices(n Network) bool {
 	return ok && e.model.Columns() > columnsInBlocks
 }
 
+// WrittenInFloat32 reports whether a network was exported in float32, to which its constants are then rounded, whatever type it is computed in.
+func WrittenInFloat32(n Network) bool {
+	e, ok := n.(*PythonEnergy)
+	return ok && !e.model.Float64()
+}
+
 // SingleMatrices reports whether a network factorises matrices in float32, which fails if they are nearly singular.
 func SingleMatrices(n Network) bool {
 	e, ok := n.(*PythonEnergy)

@@ -71,6 +71,8 @@ type Round struct {
 	Elsewhere *Elsewhere `json:"elsewhere,omitempty"`
 	// Checks has findings that need more than the chains, such as a search for modes. A text may end in "; do: " and what helps.
 	Checks []Finding `json:"checks,omitempty"`
+	// Search says where modes were looked for, if the sampler has chosen reference, ladder and steps by itself; otherwise it is nil.
+	Search *Search `json:"search,omitempty"`
 	// Temperatures has log Z along a ladder of temperatures, for a round along past models; nil if it is not known.
 	Temperatures *OtherPath `json:"temperatures,omitempty"`
 
@@ -88,6 +90,27 @@ type Round struct {
 	SwapP50   float64 `json:"swap_p50"` // milliseconds a sweep
 	SwapP99   float64 `json:"swap_p99"`
 	Gradients uint64  `json:"gradients"` // gradients of the energy
+}
+
+// Search describes a search for the modes of a distribution.
+type Search struct {
+	Region   string `json:"region"`              // where it started, in words
+	Modes    int    `json:"modes"`               // isolated minima of the energy with at least 0.1 % of the mass
+	Ridges   bool   `json:"ridges,omitempty"`    // there is also mass around minima that are not isolated
+	Arrivals uint64 `json:"arrivals"`            // states that came from the wide reference to the target during the round
+	CutShort bool   `json:"cut_short,omitempty"` // the time ran out before it ended
+}
+
+// String returns a phrase such as "18 modes, searched within the bounds".
+func (s *Search) String() string {
+	found := number(s.Modes, "mode")
+	switch {
+	case s.Modes == 0:
+		found = "a ridge, plateau or funnel"
+	case s.Ridges:
+		found += " and a ridge"
+	}
+	return found + ", searched " + s.Region
 }
 
 // MixtureReference is the name of a reference that is a mixture of normal distributions, fitted to the chains.

@@ -90,6 +90,8 @@ func (r *Round) Verdict() string {
 		return "does not mix: " + gravest
 	case r.Settles:
 		return "not known: every sample is the end of its own chain, and nothing shows whether the chain was long enough"
+	case r.Search != nil && r.Search.CutShort:
+		return "too short to say: the time ran out during the search for modes; do: allow more (--time)"
 	case r.tooShort():
 		line := "too short to say: " + r.length()
 		if warnings > 0 {
@@ -146,10 +148,16 @@ func (r *Round) LogZDoubt() string {
 	if !r.Mixes() {
 		return "verdict of its ladder: " + r.Verdict()
 	}
-	if rounded(r.LogZ.ForwardK, 2) > 0.7 && rounded(r.LogZ.ReverseK, 2) > 0.7 {
+	if r.heavyTailed() {
 		return fmt.Sprintf("k̂ %.2f and %.2f of its weights, want 0.7 or less", r.LogZ.ForwardK, r.LogZ.ReverseK)
 	}
 	return ""
+}
+
+// heavyTailed reports whether the weights of both one-sided estimates are too uneven to trust. After a search the error of
+// log Z includes the mass that swaps do not reach; k̂ says nothing there, since a close reference has nearly equal weights of any shape.
+func (r *Round) heavyTailed() bool {
+	return r.Search == nil && rounded(r.LogZ.ForwardK, 2) > 0.7 && rounded(r.LogZ.ReverseK, 2) > 0.7
 }
 
 // SamplesDoubt says why no statistic of the samples, such as a distance from the data, must be reported: the model would be blamed for what
@@ -202,13 +210,16 @@ func (r *Round) summary() string {
 	if _, rhat := largest(r.RHat, 1); !math.IsNaN(rhat) {
 		parts = append(parts, fmt.Sprintf("R̂ %.3f", rhat))
 	}
-	if z := r.LogZ; z != nil && r.Restarts >= RestartsForLogZ(r.Ladders) {
+	if z := r.LogZ; z != nil && r.Restarts >= RestartsForLogZ(r.Ladders) && !r.heavyTailed() {
 		decimals := decimalsOf(z.BridgeErr)
 		text := fmt.Sprintf("log Z %.*f", decimals, z.Bridge)
 		if !math.IsNaN(z.BridgeErr) {
 			text += fmt.Sprintf(" ± %.*f", decimals, z.BridgeErr)
 		}
 		parts = append(parts, text)
+	}
+	if r.Search != nil {
+		parts = append(parts, r.Search.String())
 	}
 	return strings.Join(parts, ", ")
 }

@@ -42,6 +42,9 @@ func (r *Round) longer() string {
 }
 
 func (r *Round) moreSteps() string {
+	if r.Search != nil {
+		return "write the model so that the scales of its parameters do not depend on each other (non-centred)"
+	}
 	return fmt.Sprintf("raise %s above %d", r.key("sampler.steps"), r.ChainSteps)
 }
 

@@ -124,7 +124,7 @@ func (r *Round) pairs() (out []diagnosis) {
 			out = append(out, diagnosis{"warn", accepts(i, r.Rejections[i]), r.moreRungs(missing(r.share(i)))})
 		}
 	}
-	if r.Kind == "measure" && r.Attempts >= 100 && 1-least > 2*(1-rejection) {
+	if r.Kind == "measure" && r.Search == nil && r.Attempts >= 100 && 1-least > 2*(1-rejection) {
 		out = append(out, diagnosis{"warn", fmt.Sprintf("uneven ladder, %s and %s", accepts(pair, rejection), pairAt(easy, least)), "adapt it longer"})
 	}
 	if most := 6*r.Barrier + 2; float64(k) > most && !r.BarrierLowerBound {
@@ -189,6 +189,8 @@ func (r *Round) firstOrder() bool {
 func (r *Round) smootherPath() string {
 	adaptive := r.set("tempering.ladder", "adaptive")
 	switch {
+	case r.Search != nil:
+		return r.moreSteps()
 	case r.Path == "power":
 		return "use " + r.set("tempering.path", "linear") + " and " + r.set("tempering.reference", "variational")
 	case r.Reference == "variational", r.Reference == "sites", r.Path == PathNoise:
@@ -273,6 +275,7 @@ func (r *Round) evidence() (out []diagnosis) {
 		out = append(out, diagnosis{"warn", fmt.Sprintf("log Z is not reliable after %s of %s, want %d", number(r.Restarts, "restart"), number(r.Ladders, "ladder"), want), r.longer()})
 	}
 	switch forward, reverse := rounded(z.ForwardK, 2) > 0.7, rounded(z.ReverseK, 2) > 0.7; {
+	case r.Search != nil:
 	case forward && reverse:
 		out = append(out, diagnosis{"warn", fmt.Sprintf("forward and reverse log Z are unreliable, k̂ %.2f and %.2f of their weights, want 0.7 or less", z.ForwardK, z.ReverseK), "add rungs"})
 	case forward:

@@ -132,7 +132,7 @@ func TestVerdict(t *testing.T) {
 			"mixes: 4896 restarts, R̂ 1.003, log Z -0.4406 ± 0.0065",
 			"note", "forward log Z is unreliable, k̂ 0.75 of its weights"},
 		{"unreliable weights both ways", func(r *Round) { r.LogZ.ForwardK, r.LogZ.ReverseK = 0.71, 1.2 },
-			"mixes, with 1 warning: 4896 restarts, R̂ 1.003, log Z -0.4406 ± 0.0065; forward and reverse log Z are unreliable, k̂ 0.71 and 1.20 of their weights, want 0.7 or less; do: add rungs",
+			"mixes, with 1 warning: 4896 restarts, R̂ 1.003; forward and reverse log Z are unreliable, k̂ 0.71 and 1.20 of their weights, want 0.7 or less; do: add rungs",
 			"warn", "forward and reverse log Z are unreliable"},
 		{"few ladders", func(r *Round) { r.Ladders = 4 },
 			"mixes: 4896 restarts, R̂ 1.003, log Z -0.4406 ± 0.0065",

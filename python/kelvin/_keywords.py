@@ -10,17 +10,26 @@ _FLAGS = {
     "beta": "beta",
     "chains": "tempering.chains",
     "dim": "dim",
+    "ess": "ess",
     "label": "label",
+    "log-z-error": "log_z_error",
+    "lower": "bounds",
+    "names": "names",
     "out": "out",
     "path": "tempering.path",
+    "prior": "prior",
     "reference-std": "scale",
     "rungs": "tempering.rungs",
     "sampler": "sampler.kind",
     "samples": "n",
+    "scale": "scale",
     "scans": "scans",
     "seed": "seed",
+    "starts": "starts",
     "step-size": "sampler.step_size",
     "steps": "sampler.steps",
+    "time": "time",
+    "upper": "bounds",
 }
 _NAMED = ("path", "sampler")  # flags whose value is a word
 
@@ -41,7 +50,7 @@ _KEYS = re.compile(rf"`[^`]*`|(?<![^\s(]){_KEY}")
 
 def flags(text: str) -> str:
     """A message with keywords in place of flags: `--rungs 12` becomes `tempering={"rungs": 12}`. Keys stay, since errors are about them."""
-    return _FLAGS_AND_COMMANDS.sub(_flag, text)
+    return _FLAGS_AND_COMMANDS.sub(_flag, text.replace("--lower, --upper", "--lower"))
 
 
 def advice(text: str) -> str:

@@ -8,6 +8,7 @@ import importlib.util
 import io
 import logging
 import os
+import sys
 from types import ModuleType
 from typing import Any
 
@@ -31,18 +32,40 @@ def is_jax(energy: Any) -> bool:
     return isinstance(energy, tuple) and len(energy) == 2 and callable(energy[0])
 
 
-def export(energy: Any, example: np.ndarray, folder: str, noise: bool = False) -> dict[str, Any]:
+def dtype_of(energy: Any, example: np.ndarray) -> str:
+    """The type in which an energy is written: float64 if JAX has 64 bits switched on, or if PyTorch needs or returns them."""
+    torch, jax = sys.modules.get("torch"), sys.modules.get("jax")  # a library that the energy uses is imported
+
+    def of_torch(dtype: str) -> Any:
+        try:
+            out = energy(torch.tensor(example.astype(dtype))) if torch and not is_jax(energy) else None
+        except Exception:  # it is no function of such tensors; the export reports that
+            return None
+        return out.dtype if torch and isinstance(out, torch.Tensor) else None
+
+    single, of_jax = of_torch("float32"), bool(jax and jax.config.jax_enable_x64)
+    if torch and (single or of_torch("float64")):
+        wide = single != torch.float32 or torch.get_default_dtype() == torch.float64 or of_jax  # plain operators suit both
+        return "float64" if wide and of_torch("float64") else "float32"
+    return "float64" if of_jax else "float32"
+
+
+def export(energy: Any, example: np.ndarray, folder: str, noise: bool = False, dtype: str = "float32") -> dict[str, Any]:
     """Writes an energy into a folder and returns the keys of the section `model` that read it.
 
     energy is a module of PyTorch, a pair (f, params) of JAX with f(params, x), or a function of x in either library. example is a batch of
-    at least two states. With noise, the energy takes the noise level of each state, [batch], after x.
+    at least two states, which the energy gets as dtype. With noise, the energy takes the noise level
+    of each state, [batch], after x.
     """
-    states = np.ascontiguousarray(example[:2], "float32")
+    states = np.ascontiguousarray(example[:2], dtype)
     inputs = (states, np.array([0.5, 1], "float32")) if noise else (states,)
     if is_jax(energy):
         return _export_jax(energy[0], energy[1], inputs, folder)
     if not callable(energy):
         raise TypeError(f"an energy of type {type(energy).__name__}: want a torch.nn.Module, a function of x, or (f, params) of JAX")
+    if "torch" not in sys.modules and "jax" in sys.modules:  # then it is hardly a function of PyTorch, whose import takes seconds
+        with contextlib.suppress(Exception):  # the attempts below say what is wrong
+            return _export_jax(_without_params(energy, len(inputs)), {}, inputs, folder)
     try:
         import torch
     except ImportError:
@@ -76,11 +99,11 @@ def export(energy: Any, example: np.ndarray, folder: str, noise: bool = False) -
 def _other_library(energy: Any, inputs: tuple[np.ndarray, ...], folder: str, refused: Exception) -> dict[str, Any]:
     """Treats a function as one of JAX if it does not work with PyTorch."""
     try:
-        import jax.numpy as jnp
+        import jax
     except ImportError:
         raise _unwritable(refused) from refused
     try:
-        jnp.asarray(energy(*map(jnp.asarray, inputs)))
+        jax.eval_shape(energy, *inputs)  # a call would compile every operation
         return _export_jax(_without_params(energy, len(inputs)), {}, inputs, folder)
     except Exception as also:
         raise _unwritable(also) from refused

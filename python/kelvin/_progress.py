@@ -66,7 +66,9 @@ class Progress:
             self._phase, self._steps = PHASES.get(phase, phase), int(event.get("steps", self._steps))
         elif kind == "metrics":
             self._metrics = event
-        if kind == "phase" or kind == "metrics" and time.monotonic() - self._shown > 0.5:
+        elif kind == "scans":
+            self._phase = f"sampling: scan {event['made']} of about {event['most']}" if event["made"] else "searching for modes"
+        if kind in ("phase", "scans") or kind == "metrics" and time.monotonic() - self._shown > 0.5:
             self._show()
 
     def _text(self) -> str:

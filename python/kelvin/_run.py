@@ -220,7 +220,9 @@ def read_samples(path: str, found: dict[str, Any], shape: tuple[int, ...] | None
     if shape is not None:
         x = x.reshape(-1, *shape)
         trajectory = trajectory.reshape(*trajectory.shape[:2], *shape) if trajectory is not None else None
-    log_z = found.get("log_z") or {}
+    log_z, verdict = found.get("log_z") or {}, found.get("verdict")
+    if verdict and verdict.startswith("mixes"):  # it counts its warnings, and no KelvinWarning shows them
+        verdict = "; also: ".join([verdict, *found.get("warnings", [])])
     return Samples(
         x,
         energy=arrays.get("energy"),
@@ -230,5 +232,8 @@ def read_samples(path: str, found: dict[str, Any], shape: tuple[int, ...] | None
         indicator_of=arrays["indicator_of"].tolist() if "indicator_of" in arrays else None,
         log_z=log_z.get("value"),
         log_z_error=log_z.get("std_err"),
-        verdict=_keywords.advice(found["verdict"]) if found.get("verdict") else None,
+        verdict=_keywords.advice(verdict) if verdict else None,
+        warnings=[_keywords.advice(text) for text in found.get("warnings", [])],
+        search=found.get("search"),
+        sample_stats={name.removeprefix("trajectory_"): a for name, a in arrays.items() if name.startswith("trajectory_")},
     )

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import copy
+import warnings
 from typing import Any
 
 import numpy as np
@@ -22,7 +23,12 @@ class Samples(np.ndarray):
     log_z: float | None
     log_z_error: float | None
     verdict: str | None
-    names: list[str] | None  # of the columns of a table; a column of categories has one for each value, called column=value
+    warnings: list[str] | None  # findings besides the first one of the verdict
+    search: dict[str, Any] | None  # for modes: their number "modes", and the "region" that was searched
+    sample_stats: dict[str, np.ndarray] | None  # [chains, draws] each: energy, and for a posterior acceptance_rate, step_size and n_steps
+    names: (
+        list[str] | None
+    )  # of the coordinates, or the columns of a table; a column of categories has one for each value, called column=value
     indicator_of: list[str] | None  # for each of names, the column of categories that it belongs to, or ""
 
     def __new__(cls, x: np.ndarray, **found: Any) -> Samples:
@@ -89,15 +95,23 @@ class Samples(np.ndarray):
         return pandas.DataFrame(columns)
 
     def to_arviz(self) -> Any:
-        """The chains as ArviZ's InferenceData, with the variable x."""
+        """The chains as ArviZ's InferenceData, with a variable for each name or else x, and with sample_stats."""
         import arviz
 
         if self.trajectory is None:
             raise ValueError("these samples do not come from chains")
-        try:
-            return arviz.from_dict(posterior={"x": self.trajectory})
-        except TypeError:  # since ArviZ 1
-            return arviz.from_dict({"posterior": {"x": self.trajectory}})
+        groups = {"posterior": {"x": self.trajectory}}
+        if self.names and self.search:  # the samples of a table have always had x
+            columns = self.trajectory.reshape(*self.trajectory.shape[:2], -1)
+            groups["posterior"] = {name: columns[:, :, j] for j, name in enumerate(self.names)}
+        if stats := dict(self.sample_stats or {}):
+            groups["sample_stats"] = {"lp": -stats.pop("energy"), **stats}  # ArviZ's energy is the Hamiltonian
+        with warnings.catch_warnings():
+            warnings.filterwarnings("ignore", "More chains|Found chain dimension")  # it suspects exchanged axes
+            try:
+                return arviz.from_dict(**groups)
+            except TypeError:  # since ArviZ 1
+                return arviz.from_dict(groups)
 
 
 def _unpickle(x: np.ndarray, found: dict[str, Any]) -> Samples:

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import functools
 import itertools
 import json
 import math
 import os
 import tempfile
+from collections.abc import Sequence
 from typing import Any
 
 import numpy as np
@@ -16,7 +18,8 @@ from ._progress import Progress
 from ._run import Run, read_samples
 from ._samples import Samples
 
-_CHAINS, _SCANS = 64, 2500  # ladders in parallel, and the scans that they measure, as in `coordinator sample`
+_CHAINS, _SCANS = 32, 2500  # ladders in parallel if scans are given, and the scans of which advice asks for a multiple
+_PRIOR_DRAWS = 2000
 
 
 def train(
@@ -120,58 +123,145 @@ def sample(
     dim: int | tuple[int, ...],
     n: int = 1000,
     *,
+    bounds: Any = None,
+    prior: Any = None,
+    starts: Any = None,
+    names: Sequence[str] | None = None,
     scale: float | None = None,
+    ess: float | None = None,
+    log_z_error: float | None = None,
+    time: float | None = None,
+    scans: int | None = None,
     beta: float = 1.0,
     seed: int = 1,
-    scans: int | None = None,
+    out: str | os.PathLike[str] | None = None,
     progress: bool = True,
     **sections: Any,
 ) -> Samples:
     """Draws n states from the density exp(-energy) / Z by parallel tempering.
 
     energy: a function in torch or jax.numpy that takes states [batch, dim] and returns [batch], a torch.nn.Module, or (f, params) of JAX.
-    scale: a width around 0 that includes all modes, where the ladder begins; by default it is found automatically.
-    scans: the number of scans to measure at least, 2500 by default.
-    sections: `tempering` and `sampler` with the keys of their reference, such as tempering={"rungs": 12}, sampler={"kind": "hmc"}.
+        It may be +inf or NaN outside of its support. The samples are float64 if it is written so.
+    bounds: (lower, upper) for all coordinates, or such a pair for each; None stands for no bound.
+    prior: draws [m, dim] of the prior, or a distribution of SciPy, PyTorch or NumPyro. It says where to search for modes; the energy must
+        still contain the prior.
+    starts: points [m, dim] from which modes are searched too.
+    names: one for each coordinate, for the verdict, the report, to_frame() and to_arviz().
+    scale: the width around 0 at which the search for modes begins, 1 by default.
+    ess, log_z_error: sampling ends at this minimum effective sample size (n, at least 1000) and this standard error of log Z (0.02).
+    time: a limit in seconds, after the export. The result then has what is known so far, and may have fewer than n states.
+    scans: the number of scans to measure at least.
+    out: a folder for samples.npz and report.html.
+    sections: `tempering` and `sampler` with the keys of their reference, such as tempering={"rungs": 12}, sampler={"kind": "hmc"}. Keys
+        other than rungs and chains select the ladder on the device, which computes in float32 and takes no bounds, prior or starts.
 
     The result is an array with energies, log_z and a verdict in words, see Samples. Unless the verdict is "mixes", there is a
     KelvinWarning.
     """
     shape = (dim,) if isinstance(dim, int) else tuple(dim)
-    if unknown := set(sections) - {"tempering", "sampler"}:
-        raise TypeError(f"{', '.join(sorted(unknown))}: no section of sampling, want tempering or sampler")
-    tempering, sampler = dict(sections.get("tempering", {})), dict(sections.get("sampler", {}))
-    flags: list[object] = ["--samples", n, "--beta", beta, "--seed", seed, "--dim", int(np.prod(shape))]
-    if scale is not None:
-        flags += ["--reference-std", scale]
-    if scans is not None:
-        if scans < 1:
-            raise ValueError(f"scans: {scans}, want at least 1")
-        # The program ends when it has n rows, whatever --scans says: so the gap between the rows of a chain sets the length.
-        chains = tempering.pop("chains", _CHAINS)
-        flags += ["--chains", chains, "--gap", math.ceil(scans / max(1, math.ceil(n / max(1, chains))))]
-    for key, flag in (("kind", "--sampler"), ("steps", "--steps"), ("step_size", "--step-size")):
-        if key in sampler:
-            flags += [flag, json.dumps(sampler.pop(key), default=_plain).strip('"')]
-    if "rungs" in tempering:
-        flags += ["--rungs", tempering.pop("rungs")]
-    for key, value in tempering.items():
-        flags += ["--tempering", f"{key}={json.dumps(value, default=_plain)}"]
-    for key, value in sampler.items():
-        flags += ["--set", f"sampler.{key}={json.dumps(value, default=_plain)}"]
+    size = int(np.prod(shape))
+    flags: list[object] = ["--samples", n, "--beta", beta, "--seed", seed, "--dim", size, *_ladder_flags(sections, n, scans, scale)]
+    for flag, value in (("--ess", ess), ("--log-z-error", log_z_error), ("--time", None if time is None else f"{time:.3f}s")):
+        flags += [] if value is None else [flag, value]
+    if bounds is not None:
+        flags += _bound_flags(bounds, size)
+    if names is not None:
+        if isinstance(names, str) or len(names) != size:
+            raise ValueError(f"names: {names!r}, want a list of {size}, one for each coordinate")
+        flags += ["--names", ",".join('"' + str(name).replace('"', '""') + '"' for name in names)]  # as a row of CSV
     with tempfile.TemporaryDirectory() as folder, Progress(None, show=progress) as shown:
-        example = np.random.default_rng(0).normal(0, scale or 1.0, (2, *shape)).astype("float32")
-        keys = _models.export(energy, example, folder)
-        weights = ["--params", keys["params"]] if "params" in keys else []
-        out, found = os.path.join(folder, "samples.npz"), dict[str, Any]()
+        for name, points in (("prior", None if prior is None else _draws(prior, size, seed)), ("starts", starts)):
+            if points is not None:
+                np.save(os.path.join(folder, f"{name}.npy"), _rows(name, points, shape))
+                flags += [f"--{name}", os.path.join(folder, f"{name}.npy")]
+        example = np.random.default_rng(0).normal(0, scale or 1.0, (2, *shape))
+        if starts is not None:  # PyTorch's distributions refuse states outside of their support
+            example = _rows("starts", starts, shape)[[0, -1]].reshape(example.shape)
+        dtype = _models.dtype_of(energy, example)
+        if dtype == "float64" and _models.is_jax(energy):  # weights would be read as float32
+            energy = functools.partial(*energy)
+        keys = _models.export(energy, example, folder, False, dtype)
+        flags += ["--params", keys["params"]] if "params" in keys else []
+        if out is not None:
+            os.makedirs(out, exist_ok=True)
+            flags += ["--report", os.fspath(out)]
+        file, found = os.path.join(folder if out is None else out, "samples.npz"), dict[str, Any]()
 
         def hear(event: dict[str, Any]) -> None:
             if event.get("event") == "samples":
                 found.update(event)
             shown(event)
 
-        _program.run("sample", "--model", keys["path"], *weights, *flags, "--trajectory", "--out", out, events=hear)
-        samples = read_samples(out, found, shape)
+        _program.run("sample", "--model", keys["path"], *flags, "--trajectory", "--out", file, events=hear)
+        samples = read_samples(file, found, shape)
     said = " ".join([found.get("verdict") or "", *found.get("warnings", [])])
-    _checks.sampling(found, longer="" if "--scans" in said else f"use scans={4 * (scans or _SCANS)}")
+    _checks.sampling(found, longer="" if "--scans" in said or "--time" in said else f"use scans={4 * (scans or _SCANS)}")
     return samples
+
+
+def _ladder_flags(sections: dict[str, Any], n: int, scans: int | None, scale: float | None) -> list[object]:
+    if unknown := set(sections) - {"tempering", "sampler"}:
+        raise TypeError(f"{', '.join(sorted(unknown))}: no section of sampling, want tempering or sampler")
+    tempering, sampler = dict(sections.get("tempering", {})), dict(sections.get("sampler", {}))
+    flags: list[object] = []
+    if scale is not None:
+        on_device = sampler or set(tempering) - {"rungs", "chains"} or tempering.get("rungs") == 1
+        flags += ["--reference-std" if on_device else "--scale", scale]
+    if scans is not None:
+        if scans < 1:
+            raise ValueError(f"scans: {scans}, want at least 1")
+        # --scans would be the most: the gap between the rows of a chain sets the fewest.
+        chains = tempering.setdefault("chains", _CHAINS)
+        flags += ["--gap", math.ceil(scans / max(1, math.ceil(n / max(1, chains))))]
+    for key, flag in (("kind", "--sampler"), ("steps", "--steps"), ("step_size", "--step-size")):
+        if key in sampler:
+            flags += [flag, json.dumps(sampler.pop(key), default=_plain).strip('"')]
+    for key, value in tempering.items():
+        flags += [f"--{key}", value] if key in ("rungs", "chains") else ["--tempering", f"{key}={json.dumps(value, default=_plain)}"]
+    for key, value in sampler.items():
+        flags += ["--set", f"sampler.{key}={json.dumps(value, default=_plain)}"]
+    return flags
+
+
+def _bound_flags(bounds: Any, size: int) -> list[object]:
+    pairs = np.array(bounds, object)
+    if pairs.shape not in ((2,), (size, 2)):
+        raise ValueError(f"bounds: {bounds!r}, want (lower, upper), or {size} such pairs, one for each coordinate")
+    lower, upper = pairs.reshape(-1, 2).T
+    sides = (("--lower", lower, -math.inf), ("--upper", upper, math.inf))
+    return [f"{flag}={','.join(repr(float(none if v is None else v)) for v in side)}" for flag, side, none in sides]
+
+
+def _draws(prior: Any, size: int, seed: int) -> Any:
+    """Draws of a distribution of SciPy, NumPyro or PyTorch; one of single numbers is that of every coordinate. An array stays."""
+    if hasattr(prior, "rvs"):
+
+        def draw(n: int) -> Any:
+            return prior.rvs(size=n, random_state=seed)
+
+    elif type(prior).__module__.startswith("numpyro"):
+        import jax
+
+        def draw(n: int) -> Any:
+            return prior.sample(jax.random.key(seed), (n,))
+
+    elif hasattr(prior, "rsample"):
+        import torch
+
+        def draw(n: int) -> Any:
+            with torch.random.fork_rng():
+                torch.manual_seed(seed)
+                return prior.sample((n,))
+
+    else:
+        return prior
+    draws = np.asarray(draw(_PRIOR_DRAWS))
+    return np.asarray(draw(_PRIOR_DRAWS * size)).reshape(-1, size) if draws.ndim == 1 else draws
+
+
+def _rows(name: str, points: Any, shape: tuple[int, ...]) -> np.ndarray:
+    """One state or several as rows of float64."""
+    rows, size = np.asarray(points.detach() if hasattr(points, "detach") else points, "float64"), int(np.prod(shape))
+    if rows.size == 0 or not (rows.shape in (shape, (size,)) or rows.shape[1:] in (shape, (size,)) or size == 1 and rows.ndim < 2):
+        raise ValueError(f"{name}: an array of {rows.shape}, want states of {shape}, one below the other")
+    return rows.reshape(-1, size)

@@ -1,5 +1,6 @@
 """Tests the package with the program that computes, from KELVIN_TEST_PROGRAM: small trainings in pure Go."""
 
+import importlib.util
 import json
 import os
 import pathlib
@@ -83,7 +84,7 @@ def test_chains_that_do_not_mix_warn_and_their_advice_can_be_followed(monkeypatc
     measured = []
     monkeypatch.setattr("kelvin._progress.Progress.__call__", lambda _, event: measured.append(event.get("scans") or 0))
     with pytest.warns(kelvin.KelvinWarning, match=r"the samples are not reliable: .*scans=\d+"):
-        kelvin.sample(object(), dim=2, n=8, scans=1, tempering={"rungs": 12, "chains": 8})
+        kelvin.sample(object(), dim=2, n=8, scans=1, tempering={"rungs": 12, "chains": 8}, sampler={"kind": "hmc"})
     kelvin.sample(object(), dim=2, n=8, scans=3000, tempering={"rungs": 12, "chains": 8})
     assert max(measured) >= 3000
 
@@ -135,7 +136,7 @@ def test_a_mistake_names_its_key():
 
 def exported(monkeypatch, file):
     """Replaces every energy by that of a file from PyTorch's exporter, so that training and sampling need no PyTorch."""
-    monkeypatch.setattr("kelvin._models.export", lambda energy, example, folder, noise=False: {"kind": "onnx", "path": str(file)})
+    monkeypatch.setattr("kelvin._models.export", lambda energy, example, folder, *_: {"kind": "onnx", "path": str(file)})
 
 
 def test_an_exported_network_trains(monkeypatch):
@@ -240,3 +241,33 @@ def test_log_prob_is_in_the_units_of_scaled_data(transform):
     x = 100 * rows()
     run = kelvin.train(x, {"transform": transform}, steps=1, read={"standardise": True}, **SMALL)
     assert abs(run.log_prob(x).mean() + np.log(2 * np.pi * np.e * 50 * 200)) < 0.15  # the entropy; 400 rows have an error of 0.05
+
+
+def test_a_posterior_with_all_that_is_known(tmp_path):
+    jax, stats = pytest.importorskip("jax"), pytest.importorskip("scipy.stats")
+    known = {"bounds": [(None, None), (0, None)], "starts": [2459000, 1], "prior": stats.uniform(0, 5), "names": ["t, in days", "rate"]}
+    with jax.enable_x64():
+        s = kelvin.sample(lambda x: 1250 * (x[:, 0] - 2459000.36) ** 2 + x[:, 1], 2, 2000, time=600, out=tmp_path / "p", **known)
+    assert s.dtype == np.float64 and s.verdict.startswith("mixes: ") and s.search["modes"] == 1 and s.warnings == []
+    assert np.allclose(s.mean(0), [2459000.36, 1], rtol=0, atol=[0.003, 0.15]) and abs(s[:, 0].std() - 0.02) < 0.002
+    assert abs(s.log_z - np.log(0.02 * np.sqrt(2 * np.pi))) < 4 * s.log_z_error
+    assert "t, in days" in (tmp_path / "p" / "report.html").read_text(encoding="utf-8") and (tmp_path / "p" / "samples.npz").exists()
+    if importlib.util.find_spec("arviz"):
+        data = s.to_arviz()
+        assert list(data.posterior.data_vars) == known["names"]
+        assert set(data.sample_stats.data_vars) == {"lp", "acceptance_rate", "step_size", "n_steps"}
+
+
+def test_float32_that_is_too_coarse_and_an_improper_posterior_warn():
+    pytest.importorskip("jax")
+    with pytest.warns(kelvin.KelvinWarning, match="does not mix: t has a standard deviation of .* jax_enable_x64"):
+        kelvin.sample(lambda x: 1250 * (x[:, 0] - 2459000.25) ** 2, 1, names=["t"])
+    with pytest.warns(kelvin.KelvinWarning, match="improper: the density does not fall off along b; do: give this parameter a prior"):
+        assert kelvin.sample(lambda x: x[:, 0] ** 2, 2, names=["a", "b"]).log_z is None
+
+
+def test_pytorch_in_float64_is_sampled_so():
+    torch = pytest.importorskip("torch")
+    date = torch.tensor([2459000.36], dtype=torch.float64)
+    s = kelvin.sample(lambda x: 1250 * (x - date).square().sum(1), 1)
+    assert s.dtype == np.float64 and abs(s.mean() - 2459000.36) < 0.004 and s.verdict.startswith("mixes: ")

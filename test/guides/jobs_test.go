@@ -13,13 +13,12 @@ import (
 
 // The guides by job, each in a folder of its own: their commands as they stand, and the files that they promise.
 func TestGuidesByJob(t *testing.T) {
-	long(t, "docs/start.md, howto/anomalies.md, images.md, own-energy.md and energy-files.md as they stand")
+	long(t, "docs/start.md, howto/anomalies.md, images.md, and own-energy.md as they stand")
 	for page, makes := range map[string][]string{
 		"howto/anomalies.md":    {"scores.csv", "energies.png", "runs/orders/report.html"},
 		"howto/images.md":       {"runs/mnist/samples.png", "runs/digits-transformer/samples.png", "threes.npz", "threes.png", "sheet.png"},
 		"start.md":              {"moons.csv", "runs/two-moons/report.html"},
-		"howto/own-energy.md":   {"samples.npz", "posterior.png"},
-		"howto/energy-files.md": {"samples.npz"},
+		"howto/own-energy.md":   {"samples.npz", "posterior.png", "gp/report.html"},
 	} {
 		t.Run(strings.TrimSuffix(filepath.Base(page), ".md"), func(t *testing.T) {
 			dir, env := checkout(t, 0)

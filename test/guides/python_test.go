@@ -99,6 +99,29 @@ assert abs(s.log_z - exact) < 4 * s.log_z_error < 0.1, (s.log_z, s.log_z_error)
 	learntMoons(t, filepath.Join(dir, "runs", "mine"), nearEntropy)
 }
 
+// The posterior of the page has the log Z and the mean frequency of a sum over a grid.
+func TestPosteriorsGuide(t *testing.T) {
+	long(t, "docs/howto/posteriors.md as it stands")
+	needPython(t)
+	dir, env := checkout(t, 0)
+	source, err := filepath.Abs(filepath.Join("..", "..", "python"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	s := newShell(t, dir, append(env, "PYTHONPATH="+source, "PYTHONDONTWRITEBYTECODE=1", "KELVIN_PROGRAM="+filepath.Join(dir, "bin", "coordinator")))
+	write(t, dir, "page.py", `import os, warnings, kelvin
+warnings.simplefilter("error", kelvin.KelvinWarning)
+`+strings.Join(pythonOf(t, "howto/posteriors.md"), "")+`
+axes = [(np.arange(n) + 0.5) / n * end for n, end in ((1000, 1), (40, 2 * np.pi), (60, 4))]
+grid = np.stack(np.meshgrid(*axes), -1).reshape(-1, 3)
+mass = np.exp(-np.asarray(jax.jit(energy)(grid))) * 8 * np.pi / len(grid)
+assert abs(s.log_z - np.log(mass.sum())) < 4 * s.log_z_error < 0.1, (s.log_z, s.log_z_error, np.log(mass.sum()))
+assert abs(s[:, 0].mean() - mass @ grid[:, 0] / mass.sum()) < 0.1 * s[:, 0].std()
+assert s.search["modes"] > 3 and "lp" in data.sample_stats and os.path.exists("signal/report.html")
+`)
+	t.Log(s.do(command{text: "python3 page.py"}))
+}
+
 // The page about energies from Python, block after block: modules are exported, learn, are loaded back, and give the same energies as Kelvin.
 func TestPythonGuide(t *testing.T) {
 	long(t, "docs/howto/python-energies.md as it stands")

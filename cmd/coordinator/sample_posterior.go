@@ -1,0 +1,181 @@
+package main
+
+import (
+	"fmt"
+	"math"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+
+	"gonum.org/v1/gonum/stat"
+
+	"github.com/kelvin-ebm/kelvin/internal/posterior"
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
+	"github.com/kelvin-ebm/kelvin/pkg/plots"
+)
+
+// posteriorFlags say what the user knows about the density of --model, and how exact the result must be.
+type posteriorFlags struct {
+	lower, upper, prior, starts, report string
+	names                               []string
+	scale, ess, logZError               float64
+}
+
+var (
+	// posteriorFlagNames need the sampler that chooses everything by itself.
+	posteriorFlagNames = []string{"lower", "upper", "prior", "starts", "scale", "ess", "log-z-error"}
+	// kernelFlagNames choose a part of the kernel or of the ladder, which the ladder on the device then follows.
+	kernelFlagNames = []string{"sampler", "steps", "step-size", "noise-scale", "tempering", "path", "beta-min", "reference-std", "reference-mean", "reference",
+		"burn", "tune", "thin", "diagnostics", "restarts", "rhat", "check-serial"}
+)
+
+func (p *posteriorFlags) add(cmd call) {
+	f := cmd.Flags()
+	f.StringVar(&p.lower, "lower", "", "lower `bounds` of the coordinates, with --model: a number, or one a coordinate, such as 0,-inf")
+	f.StringVar(&p.upper, "upper", "", "upper `bounds`, as --lower")
+	f.StringVar(&p.prior, "prior", "", "`file` of draws from the prior, with --model: modes are searched from them, and the wide reference is fitted to them")
+	f.StringVar(&p.starts, "starts", "", "`file` of points from which modes are searched too, with --model")
+	f.Float64Var(&p.scale, "scale", 0, "width around 0 at which the search for modes begins, with --model (default 1)")
+	f.StringSliceVar(&p.names, "names", nil, "`names` of the coordinates, such as mu,sigma; with --energy and --model")
+	f.Float64Var(&p.ess, "ess", 0, fmt.Sprintf("minimum effective sample size to reach, with --model (default: --samples, at least %d)", posterior.FewestESS))
+	f.Float64Var(&p.logZError, "log-z-error", 0, fmt.Sprintf("standard error of log Z to reach, with --model (default %g)", posterior.LogZError))
+	f.StringVar(&p.report, "report", "", "`folder` for report.html and "+evaluation.TemperingFile+"; with --energy and --model, and a ladder")
+}
+
+// apply leaves kernel, ladder and effort to the sampler, with what the flags say, unless the user has chosen some of these.
+func (p *posteriorFlags) apply(cmd call, e *energyFlags, of *energyOf, stop *stopFlags, s *sampling.SampleOptions) error {
+	dim, f := of.energy.Dim(), cmd.Flags()
+	*s = sampling.Named(*s, p.names)
+	if err := (posterior.Options{Names: p.names}).Validate(dim); err != nil {
+		return usageErrorf("--%w", err)
+	}
+	_, discrete := of.energy.(models.Discrete)
+	switch own := slices.IndexFunc(kernelFlagNames, f.Changed); {
+	case of.file == nil || discrete:
+		return refuseFlags(cmd, "works only with --model, for real numbers", posteriorFlagNames...)
+	case s.Tempering.Rungs < 2:
+		return refuseFlags(cmd, "needs a ladder, give --rungs of at least 2", posteriorFlagNames...)
+	case own >= 0:
+		return refuseFlags(cmd, "works only if Kelvin chooses the kernel and the reference: leave out --"+kernelFlagNames[own], posteriorFlagNames...)
+	case slices.ContainsFunc(e.sets, func(set string) bool { return strings.HasPrefix(set, "sampler.") }):
+		return refuseFlags(cmd, "works only if Kelvin chooses the kernel and the reference: leave out the keys of the sampler", posteriorFlagNames...)
+	}
+	for name, v := range map[string]float64{"scale": p.scale, "ess": p.ess, "log-z-error": p.logZError} {
+		if f.Changed(name) && !(v > 0 && v < math.Inf(1)) {
+			return usageErrorf("--%s: %g, want a positive number", name, v)
+		}
+	}
+	o := posterior.Options{Names: p.names, Scale: p.scale, ESS: p.ess, LogZError: p.logZError, Time: stop.until.Time, FewestScans: stop.scans, MostScans: stop.scans}
+	if f.Changed("chains") {
+		o.Ladders = s.Tempering.Chains
+	}
+	if f.Changed("rungs") {
+		o.Rungs = s.Tempering.Rungs
+	}
+	var err error
+	if o.Lower, err = boundsIn("lower", p.lower, dim); err != nil {
+		return err
+	}
+	if o.Upper, err = boundsIn("upper", p.upper, dim); err != nil {
+		return err
+	}
+	if o.Prior, err = rowsIn(cmd, p.prior, dim); err != nil {
+		return err
+	}
+	if o.Starts, err = rowsIn(cmd, p.starts, dim); err != nil {
+		return err
+	}
+	if err := o.Validate(dim); err != nil {
+		return usageError{err}
+	}
+	*s = sampling.Automatic(*s, o)
+	return nil
+}
+
+// boundsIn reads a bound for each coordinate, or one for all; nil for "".
+func boundsIn(flag, text string, dim int) (bounds []float64, err error) {
+	if text == "" {
+		return nil, nil
+	}
+	for part := range strings.SplitSeq(strings.Trim(text, "[]"), ",") {
+		v, err := strconv.ParseFloat(strings.TrimSpace(part), 64)
+		if err != nil || math.IsNaN(v) {
+			return nil, usageErrorf("--%s: %q, want a number, or several as 0,-inf", flag, text)
+		}
+		bounds = append(bounds, v)
+	}
+	if len(bounds) != 1 && len(bounds) != dim {
+		return nil, usageErrorf("--%s: %d numbers, want one, or %d as a state has", flag, len(bounds), dim)
+	}
+	return slices.Repeat(bounds, dim/len(bounds)), nil
+}
+
+// rowsIn reads the states [n·dim] of a file; nil for "".
+func rowsIn(cmd call, path string, dim int) ([]float64, error) {
+	if path == "" {
+		return nil, nil
+	}
+	points, err := readPoints(cmd, path, nil, nil, func(data datasets.Config, dir string) (*datasets.Dataset, error) {
+		return datasets.ToScore(data, 0, dir, datasets.View{Flat: true})
+	})
+	if err != nil {
+		return nil, err
+	}
+	if points.Dim != dim {
+		return nil, fmt.Errorf("%s: rows of %d numbers, want %d as a state has", path, points.Dim, dim)
+	}
+	return points.Block(0, points.N()), nil
+}
+
+// writeReport writes the page about samples of a ladder into a folder, with the rounds for `coordinator plot`, and returns the page's path.
+func (d *drawnEnergy) writeReport(dir string) (string, error) {
+	if err := os.MkdirAll(dir, 0o755); err != nil {
+		return "", err
+	}
+	if err := d.Tempering.Write(dir); err != nil {
+		return "", err
+	}
+	r, dim := d.Round, d.of.energy.Dim()
+	page := plots.ReportData{Name: d.of.name, Subtitle: fmt.Sprintf("%d samples of %d ladders", len(d.Energy), d.Chains), Verdict: d.Verdict(), Warnings: r.Warnings(), Footer: "Kelvin " + version()}
+	if r.LogZDoubt() == "" {
+		page.Numbers = append(page.Numbers, plots.Number{Label: "log Z", Value: evaluation.Uncertain(r.LogZ.Bridge, r.LogZ.BridgeErr), Note: "nats"})
+	}
+	if name, effective, _, _ := r.Yield(); effective > 0 {
+		page.Numbers = append(page.Numbers, plots.Number{Label: "minimum ESS", Value: fmt.Sprintf("%.0f", effective), Note: "of " + name + ", over all scans"})
+	}
+	if r.Search != nil {
+		page.Numbers = append(page.Numbers, plots.Number{Label: "isolated modes", Value: strconv.Itoa(r.Search.Modes), Note: "searched " + r.Search.Region})
+	}
+	table := plots.DataTable{Title: "Parameters", Columns: []string{"parameter", "mean", "deviation", "5 %", "median", "95 %"}}
+	x, column := sampling.Values(d.EnergySamples), make([]float64, len(d.Energy))
+	for j, name := range sampling.NamesOf(d.EnergySamples, dim) {
+		for i := range column {
+			column[i] = x[i*dim+j]
+		}
+		slices.Sort(column)
+		row, std := []string{name}, math.Sqrt(d.Variance[j])
+		quantile := func(p float64) float64 { return stat.Quantile(p, stat.Empirical, column, nil) }
+		for _, v := range []float64{d.Mean[j], std, quantile(0.05), quantile(0.5), quantile(0.95)} {
+			row = append(row, strconv.FormatFloat(v, 'f', int(min(max(2-math.Floor(math.Log10(std)), 0), 15)), 64)) // three digits of the deviation
+		}
+		table.Rows = append(table.Rows, row)
+	}
+	pairs, err := d.figure()
+	if err != nil {
+		return "", err
+	}
+	ladder := plots.Section{Title: "Tempering"}
+	for _, kind := range []string{"ladder", "barrier", "energies"} {
+		if figure, err := evaluation.TemperingFigure(dir, kind); err == nil { // a round that was cut short has no data for some
+			ladder.Figures = append(ladder.Figures, plots.ReportFigure{Figure: figure})
+		}
+	}
+	page.Sections = []plots.Section{{Title: "Samples", Figures: []plots.ReportFigure{{Figure: pairs, Wide: true}}, Tables: []plots.DataTable{table}}, ladder}
+	path := filepath.Join(dir, "report.html")
+	return path, plots.Report(path, page)
+}

@@ -1,0 +1,213 @@
+package posterior
+
+import (
+	"cmp"
+	"context"
+	"math"
+	"slices"
+
+	"gonum.org/v1/gonum/floats"
+)
+
+// Energy returns E [n] and ∂E/∂x [n·dim] of rows x [n·dim]. An energy that is not finite marks a point outside of the support.
+type Energy func(ctx context.Context, x []float64) (energy, gradient []float64, err error)
+
+// point is a position in unbounded coordinates, with the energy and its gradient there. Its slices never change once it is evaluated.
+type point struct {
+	y, gradient []float64
+	energy      float64 // with the Jacobian of the bounds; +Inf outside of the support
+}
+
+func (p point) inside() bool { return p.energy < math.Inf(1) }
+
+func lowerEnergy(a, b point) int { return cmp.Compare(a.energy, b.energy) }
+
+func finite(v float64) bool { return math.Abs(v) <= math.MaxFloat64 }
+
+// interval has the bounds of a coordinate, which may be infinite. Chains move in a coordinate y without bounds: the logit of the
+// position between two bounds, or the logarithm of the distance from one.
+type interval struct{ lo, hi float64 }
+
+func (b interval) free() bool   { return !finite(b.lo) && !finite(b.hi) }
+func (b interval) closed() bool { return finite(b.lo) && finite(b.hi) }
+
+// at returns x(y), dx/dy, log |dx/dy| and the derivative of the latter.
+func (b interval) at(y float64) (x, slope, logSlope, pull float64) {
+	switch {
+	case b.free():
+		return y, 1, 0, 0
+	case !finite(b.hi):
+		return b.lo + math.Exp(y), math.Exp(y), y, 1
+	case !finite(b.lo):
+		return b.hi - math.Exp(y), -math.Exp(y), y, 1
+	}
+	width, odds := b.hi-b.lo, math.Exp(-math.Abs(y))
+	share := odds / (1 + odds) // of the width, from the nearer bound
+	x, pull = b.lo+width*share, 1-2*share
+	if y > 0 {
+		x, pull = b.hi-width*share, -pull
+	}
+	return x, width * share * (1 - share), math.Log(width) - math.Abs(y) - 2*math.Log1p(odds), pull
+}
+
+// of returns y(x); it is not finite on and outside of the bounds.
+func (b interval) of(x float64) float64 {
+	switch {
+	case b.free():
+		return x
+	case !finite(b.hi):
+		return math.Log(x - b.lo)
+	case !finite(b.lo):
+		return math.Log(b.hi - x)
+	}
+	return math.Log(x-b.lo) - math.Log(b.hi-x)
+}
+
+// target evaluates the energy in unbounded coordinates. After an error every point is outside, so that callers need to check only
+// between their phases.
+type target struct {
+	ctx       context.Context
+	energy    Energy
+	bounds    []interval
+	err       error
+	gradients uint64
+	lowest    float64    // the lowest energy that has passed the test for noise
+	seen      []interval // the range of every coordinate over all points inside
+}
+
+func (t *target) dim() int { return len(t.bounds) }
+
+// original returns the coordinates of the user, and log |dx/dy|.
+func (t *target) original(y []float64) (x []float64, logSlope float64) {
+	x = make([]float64, len(y))
+	for j, b := range t.bounds {
+		v, _, log, _ := b.at(y[j])
+		x[j], logSlope = v, logSlope+log
+	}
+	return x, logSlope
+}
+
+func (t *target) unbounded(x []float64) []float64 {
+	y := make([]float64, len(x))
+	for j, b := range t.bounds {
+		y[j] = b.of(x[j])
+	}
+	return y
+}
+
+// at evaluates positions, which the points keep.
+func (t *target) at(ys [][]float64) []point {
+	points := t.unchecked(ys)
+	t.dropNoise(points)
+	for _, p := range points {
+		for j := 0; j < len(p.y) && p.inside(); j++ {
+			if s := &t.seen[j]; p.y[j] < s.lo || p.y[j] > s.hi {
+				s.lo, s.hi = min(s.lo, p.y[j]), max(s.hi, p.y[j])
+			}
+		}
+	}
+	return points
+}
+
+func (t *target) unchecked(ys [][]float64) []point {
+	dim, points := t.dim(), make([]point, len(ys))
+	work := make([]float64, 3*len(ys)*dim)
+	x, slopes, pulls := work[:len(ys)*dim], work[len(ys)*dim:2*len(ys)*dim], work[2*len(ys)*dim:]
+	for i, y := range ys {
+		points[i].y = y
+		for j, b := range t.bounds {
+			var logSlope float64
+			x[i*dim+j], slopes[i*dim+j], logSlope, pulls[i*dim+j] = b.at(y[j])
+			if points[i].energy -= logSlope; !finite(x[i*dim+j]) {
+				points[i].energy = math.NaN()
+			}
+		}
+	}
+	var energy, gradient []float64
+	if t.err == nil && len(ys) > 0 {
+		energy, gradient, t.err = t.energy(t.ctx, x)
+		t.gradients += uint64(len(ys))
+	}
+	for i := range points {
+		p := &points[i]
+		if t.err != nil || !finite(p.energy+energy[i]) {
+			p.energy = math.Inf(1)
+			continue
+		}
+		p.energy, p.gradient = p.energy+energy[i], gradient[i*dim:(i+1)*dim]
+		for j, g := range p.gradient {
+			// A branch of a where that is not taken may spoil the gradient of a valid energy. Any function of the position keeps HMC exact.
+			if p.gradient[j] = g*slopes[i*dim+j] - pulls[i*dim+j]; !finite(p.gradient[j]) {
+				p.gradient[j] = 0
+			}
+		}
+	}
+	return points
+}
+
+// dropNoise puts points outside whose record low energy is a rounding error. Far from the posterior, terms such as log Γ(y+φ) − log Γ(φ)
+// cancel to any number, and deep in a funnel equal coordinates have a density without limit.
+func (t *target) dropNoise(points []point) {
+	const record = 5 // nats
+	for {
+		var low *point
+		for i, p := range points {
+			if p.energy < t.lowest-record && (low == nil || p.energy < low.energy) {
+				low = &points[i]
+			}
+		}
+		if low == nil {
+			return
+		}
+		if !t.noisy(*low) {
+			t.lowest = low.energy
+			return
+		}
+		low.energy = math.Inf(1)
+	}
+}
+
+// noisy reports whether the energy jumps when the last digits of a position change.
+func (t *target) noisy(p point) bool {
+	const jump, nudge = 0.5, 2e-14 // nats, and a share of a coordinate
+	near := make([][]float64, 6)
+	for i := range near {
+		near[i] = slices.Clone(p.y)
+		for j := range p.y {
+			near[i][j] *= 1 + nudge*math.Sin(float64((i+1)*(j+1)))
+		}
+	}
+	return slices.ContainsFunc(t.unchecked(near), func(q point) bool {
+		return q.inside() && math.Abs(q.energy-p.energy) > jump+1e-9*math.Abs(p.energy)
+	})
+}
+
+func difference(a, b []float64) []float64 { return floats.SubTo(make([]float64, len(a)), a, b) }
+
+// moved returns from + by·direction.
+func moved(from []float64, by float64, direction []float64) []float64 {
+	return floats.AddScaledTo(make([]float64, len(from)), from, by, direction)
+}
+
+// shifted returns from with another value of coordinate j.
+func shifted(from []float64, j int, to float64) []float64 {
+	y := slices.Clone(from)
+	y[j] = to
+	return y
+}
+
+func insideOnly(points []point) []point {
+	return slices.DeleteFunc(points, func(p point) bool { return !p.inside() })
+}
+
+// evenly returns at most n evenly spaced elements.
+func evenly[T any](all []T, n int) []T {
+	if len(all) <= n {
+		return all
+	}
+	out := make([]T, n)
+	for i := range out {
+		out[i] = all[i*len(all)/n]
+	}
+	return out
+}

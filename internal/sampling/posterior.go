@@ -1,0 +1,158 @@
+package sampling
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+
+	"github.com/gomlx/gomlx/pkg/core/graph"
+	"gonum.org/v1/gonum/floats"
+
+	"github.com/kelvin-ebm/kelvin/internal/posterior"
+	"github.com/kelvin-ebm/kelvin/internal/tape"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
+	"github.com/kelvin-ebm/kelvin/pkg/samplers"
+)
+
+// This file hands an energy of real numbers to package posterior if the user has left the kernel and the ladder to Kelvin.
+
+// hostDim is the largest dimension of an energy in float32 that is sampled on the host without need. Beyond it states are images and the
+// like, whose chains are faster on the device.
+const hostDim = 256
+
+// Automatic returns options with which the sampler chooses reference, kernel and effort by itself, as far as p leaves them open. Samples,
+// the seed and the callbacks stay those of o.
+func Automatic(o SampleOptions, p posterior.Options) SampleOptions {
+	o.automatic = &p
+	return o
+}
+
+// AutomaticOf returns what [Automatic] has set, to be changed; nil if the user has chosen a kernel or a ladder.
+func AutomaticOf(o SampleOptions) *posterior.Options { return o.automatic }
+
+// Named returns options whose samples have names for their coordinates.
+func Named(o SampleOptions, names []string) SampleOptions {
+	o.names = names
+	return o
+}
+
+// onHost reports whether package posterior samples the energy.
+func (o SampleOptions) onHost(e models.Energy) bool {
+	p := o.automatic
+	if _, discrete := e.(models.Discrete); p == nil || discrete || models.IsCoupled(e) || o.Burn != Burn {
+		return false
+	}
+	told := p.Lower != nil || p.Upper != nil || p.Prior != nil || p.Starts != nil || p.Scale != 0 || p.ESS != 0 || p.LogZError != 0
+	return told || e.Dim() <= hostDim || !models.WrittenInFloat32(e)
+}
+
+// hostEnergy returns βE and its gradient in float64, the operations that they take (0 if not known), and the name of what computes them:
+// a tape, or the backend if the graph does not suit one.
+func (o SampleOptions) hostEnergy(b *backend.Backend, e models.Energy) (f posterior.Energy, cost float64, by string, free func(), err error) {
+	weights := backend.To64(o.Weights)
+	if o.Weights == nil {
+		weights = models.InitParams(e, o.Seed)
+	}
+	if n := models.NumParams(e); len(weights) != n {
+		return nil, 0, "", nil, fmt.Errorf("%d weights, want %d", len(weights), n)
+	}
+	p, err := tape.Record(e.Dim(), func(x *graph.Node) []*graph.Node {
+		energy, gradient := models.EnergyAndGrad(models.At(e, models.Unpack(e, graph.Const(x.Graph(), append(weights, 0)))), x) // a constant cannot be empty
+		return []*graph.Node{energy, gradient}
+	})
+	var at posterior.Energy
+	if errors.Is(err, tape.ErrUnsuited) {
+		v, err := engine.NewEvaluator(b, e, backend.To32(weights), posterior.Ladders)
+		if err != nil {
+			return nil, 0, "", nil, err
+		}
+		at, by, free = v.At, engine.ForMatrices(b, e).Kind(), v.Close
+	} else {
+		cost, by, free = float64(p.Len()), backend.Go, func() {}
+		at = func(ctx context.Context, x []float64) (energy, gradient []float64, err error) {
+			energy, gradient = make([]float64, len(x)/e.Dim()), make([]float64, len(x))
+			p.Run(x, energy, gradient)
+			return energy, gradient, ctx.Err()
+		}
+	}
+	return func(ctx context.Context, x []float64) (energy, gradient []float64, err error) {
+		if energy, gradient, err = at(ctx, x); o.Beta != 1 {
+			floats.Scale(o.Beta, energy)
+			floats.Scale(o.Beta, gradient)
+		}
+		return energy, gradient, err
+	}, cost, by, free, nil
+}
+
+// hosted samples with package posterior. The energies of the result are those of βE.
+func (o SampleOptions) hosted(ctx context.Context, b *backend.Backend, e models.Energy) (*EnergySamples, error) {
+	p, dim := *o.automatic, e.Dim()
+	p.Samples, p.Seed, p.Names, p.Each, p.Scan = o.Samples, o.Seed, o.names, o.Each, o.Scan
+	if o.Gap != GapFor(o.Samples, o.Tempering.Chains) { // the caller's
+		ladders := cmp.Or(p.Ladders, posterior.Ladders)
+		p.FewestScans = max(p.FewestScans, (o.Samples+ladders-1)/ladders*o.Gap)
+	}
+	energy, cost, by, free, err := o.hostEnergy(b, e)
+	if err != nil {
+		return nil, err
+	}
+	defer free()
+	p.Cost = cost
+	got, err := posterior.Sample(ctx, energy, dim, p)
+	if err != nil {
+		return nil, err
+	}
+	n := min(len(got.Energy), o.Samples)
+	t := &Tempering{Backend: by, Rounds: got.Rounds, Ended: got.Ended, X: backend.To32(got.X[:n*dim]), Energy: slices.Clone(got.Energy[:n])}
+	out := &EnergySamples{X: t.X, Energy: t.Energy, Accept: t.Final().Accept, Tempering: t, Round: t.Final(), Improper: got.Improper, Chains: got.Ladders}
+	if models.WrittenInFloat32(e) {
+		checkRounding(out.Round, got.X, got.Energy, dim, o.names)
+	} else {
+		out.X64 = got.X[:n*dim]
+	}
+	if o.Trajectory {
+		out.Trace = &samplers.Trace{Chains: got.Ladders, Dim: dim, Kept: len(got.Energy) / got.Ladders,
+			Trajectory: Chainwise(got.X, got.Ladders, dim), TrajectoryEnergy: Chainwise(got.Energy, got.Ladders, 1)}
+		out.moves = Chainwise(got.Moves, got.Ladders, 1)
+	}
+	return out, nil
+}
+
+// moveArrays returns what the moves before the states of the trajectory did, [chains, draws] each; nil if that is not known.
+func (s *EnergySamples) moveArrays() []datasets.Array {
+	if s.moves == nil {
+		return nil
+	}
+	var accept, size []float64
+	var steps []int32
+	for _, m := range s.moves {
+		accept, size, steps = append(accept, m.Accept), append(size, m.StepSize), append(steps, int32(min(m.Steps, math.MaxInt32)))
+	}
+	shape := []int{s.Trace.Chains, s.Trace.Kept}
+	return []datasets.Array{{Name: "trajectory_acceptance_rate", Shape: shape, Data: accept}, {Name: "trajectory_step_size", Shape: shape, Data: size},
+		{Name: "trajectory_n_steps", Shape: shape, Data: steps}}
+}
+
+// Values returns the samples [samples·dim] with all the digits that they have.
+func Values(s *EnergySamples) []float64 {
+	if s.X64 != nil {
+		return s.X64
+	}
+	return backend.To64(s.X)
+}
+
+// NamesOf returns the names of the coordinates that verdicts use.
+func NamesOf(s *EnergySamples, dim int) []string { return namesOr(s.Names, dim) }
+
+func namesOr(names []string, dim int) []string {
+	for j := len(names); j < dim; j++ {
+		names = append(names, fmt.Sprintf("x_%d", j))
+	}
+	return names
+}

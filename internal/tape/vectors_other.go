@@ -1,0 +1,5 @@
+//go:build !amd64
+
+package tape
+
+func runVectors([]instruction, []register) int { return 0 }
