@@ -15,10 +15,10 @@ import (
 func TestGuidesByJob(t *testing.T) {
 	long(t, "docs/start.md, howto/anomalies.md, images.md, and own-energy.md as they stand")
 	for page, makes := range map[string][]string{
-		"howto/anomalies.md":    {"scores.csv", "energies.png", "runs/orders/report.html"},
-		"howto/images.md":       {"runs/mnist/samples.png", "runs/digits-transformer/samples.png", "threes.npz", "threes.png", "sheet.png"},
-		"start.md":              {"moons.csv", "runs/two-moons/report.html"},
-		"howto/own-energy.md":   {"samples.npz", "posterior.png", "gp/report.html"},
+		"howto/anomalies.md":  {"scores.csv", "energies.png", "runs/orders/report.html"},
+		"howto/images.md":     {"runs/mnist/samples.png", "runs/digits-transformer/samples.png", "threes.npz", "threes.png", "sheet.png"},
+		"start.md":            {"moons.csv", "runs/two-moons/report.html"},
+		"howto/own-energy.md": {"samples.npz", "posterior.png", "gp/report.html"},
 	} {
 		t.Run(strings.TrimSuffix(filepath.Base(page), ".md"), func(t *testing.T) {
 			dir, env := checkout(t, 0)
