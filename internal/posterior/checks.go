@@ -28,6 +28,9 @@ func (w *watch) check(r *tempering.Round, newMode bool) {
 	if modes, _ := w.modes(); w.crowded {
 		find("warn", "the search ended at %d modes while it still found more; do: bound the parameters (--lower, --upper), or order those that can be exchanged", modes)
 	}
+	if ratio := w.unequal(); ratio > 30 && w.dim() > 3 && w.Prior == nil && w.Starts == nil {
+		find("warn", "the modes differ in volume by a factor of %.2g, and in %d dimensions the search can miss a narrow one; do: give draws of the prior (--prior), or starting points (--starts)", ratio, w.dim())
+	}
 	if _, effective, _, _ := r.Yield(); r.LogZ != nil && effective > 0 {
 		// A region with less mass than one effective sample may have had no visit, and then is in no estimate. Where swaps do not reach, the
 		// ladders may all lack as much again.
@@ -40,6 +43,17 @@ func (w *watch) check(r *tempering.Round, newMode bool) {
 	if slices.ContainsFunc(w.unchecked(ys), w.noisy) {
 		find("bad", "the energy jumps with the last digits of float64 where the samples are; do: subtract large constants from the parameters, or write the model non-centred")
 	}
+}
+
+// unequal returns the ratio of the largest and the smallest volume of the modes with at least 1 % of the mass.
+func (w *watch) unequal() float64 {
+	lo, hi := math.Inf(1), math.Inf(-1)
+	for _, p := range w.places {
+		if p.isolated && p.logMass > w.logMass()+math.Log(0.01) {
+			lo, hi = min(lo, p.shape.logPeak), max(hi, p.shape.logPeak)
+		}
+	}
+	return math.Exp(hi - lo)
 }
 
 // unreached returns the share of the target's states that the next rung accepts less than once in fifty times. Only moves lead there.

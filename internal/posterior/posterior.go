@@ -88,6 +88,7 @@ type run struct {
 	footholds  []point  // the first points inside
 	places     []*place // the heaviest first
 	widest     float64  // of the starts of the search
+	passes     int      // of the search
 	crowded    bool     // the search has found more modes than it keeps
 	surprises  int      // times that new modes have arrived after the search
 	hard       bool     // a measurement was slow: the fit and the target rung now mind the tails
@@ -231,7 +232,7 @@ func (r *run) survey(ctx context.Context, energy Energy) error {
 	bounds, found := r.walls()
 	if found { // whatever is finite out there rules out a wall before it
 		for i := 0; i < firstWidths && !r.late(searchTime); i++ {
-			r.starts(r.width(i), 4)
+			r.starts(i, 2)
 		}
 		bounds, found = r.walls()
 	}

@@ -14,11 +14,14 @@ import (
 // makes a ladder look perfect, and blind to all others.
 
 const (
-	firstWidths = 9  // that are always searched: 1, √10, … 10⁴, times Options.Scale
-	mostWidths  = 21 // the search widens while the last two find modes
+	firstWidths = 17 // that are always searched: 1, √10, … 10⁸, times Options.Scale
+	denseWidths = 9  // of these get many probes; beyond them only modes with large basins are found
+	mostWidths  = 27 // the search widens while it finds modes near its edge
 	mostPasses  = 24 // over all widths
-	// Of the probes of a width, so many start a descent by chance, and so many because they seem to lie in an unknown basin.
-	blindStarts, suspectStarts = 8, 12
+	// startsOfAKind is the number of probes of a width that start a descent for each reason: twice as many by chance, and the rest because
+	// they seem to lie in an unknown basin.
+	startsOfAKind = 4
+	probesAtOnce  = 2048
 )
 
 // ErrNoSupport says that the search has found no point with a finite energy.
@@ -49,9 +52,9 @@ func (r *run) blind(width float64) []float64 {
 // foothold returns points inside of the support. If normal draws are not, it tries those that usual constraints allow: positive ones,
 // small ones, ordered ones, and equal ones.
 func (r *run) foothold() (found []point) {
-	for i := 0; i < 4*firstWidths && len(found) < 32 && r.err == nil; i++ {
+	for i := 0; i < 4*denseWidths && len(found) < 32 && r.err == nil; i++ {
 		var ys [][]float64
-		width := r.width(i / 2 * (1 - 2*(i%2)) % firstWidths)
+		width := r.width(i / 2 * (1 - 2*(i%2)) % denseWidths)
 		for k := range 320 {
 			y := r.blind(2 * width)
 			for j, b := range r.bounds {
@@ -113,39 +116,71 @@ func (r *run) probe(width float64) []float64 {
 	return y
 }
 
-// suspect reports whether the energy rises from p towards the nearest known place, which it never does if that is the only minimum of a
-// convex energy.
-func suspect(p point, known *mixture) bool {
+// surprise compares a probe with the known places. It returns by how much its energy is below what their curvature predicts, and whether
+// the energy rises towards the nearest one, which it never does if that is the only minimum of a convex energy. Both are 0 and false if
+// the places explain the probe.
+func (r *run) surprise(p point, known *mixture) (below float64, uphill bool) {
 	known.measure(p.y)
-	k := floats.MinIdx(known.squares)
-	return known.squares[k] > 0.25 && dot(p.gradient, floats.SubTo(known.scratch, p.y, known.parts[k].mean)) < 0
+	nearest, predicted := 0, math.Inf(1)
+	for k, square := range known.squares {
+		if energy := r.places[k].energy + square/2; energy < predicted {
+			nearest, predicted = k, energy
+		}
+	}
+	if below = predicted - p.energy; math.Abs(below) < 1+1e-3*known.squares[nearest] || known.squares[nearest] < 0.25 {
+		return 0, false
+	}
+	return below, dot(p.gradient, floats.SubTo(known.scratch, p.y, r.places[nearest].y)) < 0
 }
 
-// probes is their number for a width. A distribution with a few modes may well have another, so it gets more, and so does a cheap energy.
-func (r *run) probes() int {
-	operations := 2e7
-	if modes, _ := r.modes(); modes > 1 && modes < 16 && r.dim() > 2 {
-		operations *= 8
+// probes is their number for the width with an index. A cheap energy gets more. So do the first widths of the first passes in few dimensions, where probes can
+// hit small basins, or if there are a few modes, which may well have another beside them.
+func (r *run) probes(i int) int {
+	if i >= denseWidths {
+		return 256
 	}
-	cost := cmp.Or(r.Cost, 1e5) + (200+10*float64(len(r.places)*r.dim()))*float64(r.dim()) // with the host's
+	operations := 2e7
+	if modes, _ := r.modes(); i < 5 && r.passes < 3 && modes < 16 && (modes > 1 || r.dim() <= 3) {
+		operations *= 12
+	}
+	cost := cmp.Or(r.Cost, 1e5) + (300+10*float64(len(r.places)*r.dim()))*float64(r.dim()) // with the host's
 	return max(512, 4096/r.dim(), int(operations/cost))
 }
 
-// starts evaluates many probes of a width, and selects those to descend from. A probe costs a hundredth of a descent.
-func (r *run) starts(width float64, effort int) []point {
-	ys := make([][]float64, effort*r.probes())
-	for i := range ys {
-		ys[i] = r.probe(width)
-	}
+// starts evaluates many probes for the width with an index, and selects those to descend from. A probe costs a hundredth of a descent.
+func (r *run) starts(i, effort int) []point {
 	var shapes []*component
 	for _, p := range r.places {
 		shapes = append(shapes, p.shape)
 	}
-	probes, known := insideOnly(r.at(ys)), newMixture(shapes, slices.Repeat([]float64{1}, len(shapes)))
-	blind := probes[:min(len(probes), effort*blindStarts)]
-	suspects := slices.DeleteFunc(slices.Clone(probes[len(blind):]), func(p point) bool { return !suspect(p, known) })
-	low := func(p point) float64 { return -p.energy }
-	return slices.Concat(blind, highest(suspects, effort*suspectStarts/2, low), evenly(suspects, effort*suspectStarts/2), highest(probes, 1, low))
+	known, each := newMixture(shapes, slices.Repeat([]float64{1}, len(shapes))), effort*startsOfAKind
+	if i >= denseWidths {
+		each = effort
+	}
+	lowest := func(points []point, n int) []point {
+		return highest(points, n, func(p point) float64 { return -p.energy })
+	}
+	var blind, uphills, lows, deepest []point
+	for left := r.probes(i); left > 0 && (blind == nil || !r.late(searchTime)) && r.err == nil; left -= probesAtOnce {
+		ys := make([][]float64, min(left, probesAtOnce))
+		for k := range ys {
+			ys[k] = r.probe(r.width(i) * math.Pow(10, (r.z.Float64()-0.5)/2))
+		}
+		for _, p := range insideOnly(r.at(ys)) {
+			switch below, uphill := r.surprise(p, known); {
+			case len(blind) < 2*each:
+				blind = append(blind, p)
+			case uphill && len(uphills) < each:
+				uphills = append(uphills, p)
+			case uphill:
+				deepest = append(deepest, p)
+			case below > 0:
+				lows = append(lows, p)
+			}
+		}
+		deepest, lows = lowest(deepest, each), lowest(lows, each)
+	}
+	return slices.Concat(blind, uphills, deepest, lows)
 }
 
 // begin finds the first places, from the points of the user and from near the origin.
@@ -189,11 +224,11 @@ func (r *run) search() {
 	if !slices.ContainsFunc(r.bounds, func(b interval) bool { return !b.closed() }) {
 		effort = []int{3, 3, 3} // the widths only matter around places
 	}
-	for pass, idle := 0, 0; pass < mostPasses; pass++ {
+	for idle := 0; r.passes < mostPasses; r.passes++ {
 		var starts []point
 		var widthOf []int
 		for i, n := range effort {
-			starts = append(starts, r.starts(r.width(i), n)...)
+			starts = append(starts, r.starts(i, n)...)
 			widthOf = append(widthOf, slices.Repeat([]int{i}, len(starts)-len(widthOf))...)
 		}
 		r.widest = r.width(len(effort) - 1)
@@ -221,7 +256,7 @@ func (r *run) search() {
 func (r *run) modes() (n, once int) {
 	least := r.logMass() + math.Log(10*noMass)
 	for _, p := range r.places {
-		if p.isolated && (p.logMass > least || p.effective < 0.1 && p.mostMass() > least) {
+		if p.isolated && (p.logMass > least || p == r.places[0] || p.effective < 0.1 && p.mostMass() > least) {
 			if n++; p.hits == 1 {
 				once++
 			}
