@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"os"
@@ -73,6 +74,9 @@ func (p *posteriorFlags) apply(cmd call, e *energyFlags, of *energyOf, stop *sto
 	o := posterior.Options{Names: p.names, Scale: p.scale, ESS: p.ess, LogZError: p.logZError, Time: stop.until.Time, FewestScans: stop.scans, MostScans: stop.scans}
 	if f.Changed("chains") {
 		o.Ladders = s.Tempering.Chains
+	}
+	if ladders := cmp.Or(o.Ladders, posterior.Ladders); f.Changed("gap") {
+		o.FewestScans = max(o.FewestScans, (s.Samples+ladders-1)/ladders*s.Gap)
 	}
 	if f.Changed("rungs") {
 		o.Rungs = s.Tempering.Rungs

@@ -8,6 +8,7 @@ import glob
 import math
 import os
 import re
+import types
 from unittest import mock
 
 SPECTRAL_ROUNDS = 16  # power iterations of a spectral norm, which always starts from the same vectors in a file
@@ -304,7 +305,9 @@ def _replaced_in_jax():
     # The public functions call these names, so that it does not matter how a model has imported them.
     found = {"_erfcx": erfcx, "_ndtr": ndtr, "_log_ndtr": log_ndtr, "_ndtri": ndtri, "_betaln": betaln, "_betaln_impl": betaln, "gamma_real": gamma, "gammasgn": gammasgn}
     found = [(special, name, f) for name, f in found.items()] + [(rules, "exp_neg_sq", lambda x: jnp.exp(-x * x))]  # the slope of erfc
-    found += [(p, "bind", called(p)) for p in (lax.lgamma_p, lax.digamma_p)] + [(lax.erfc_p, "bind", erfc)]
+    # Only the functions of lax get other primitives: vmap binds the real ones again, and would never end.
+    binds = {"lgamma_p": called(lax.lgamma_p), "digamma_p": called(lax.digamma_p), "erfc_p": erfc}
+    found += [(rules, name, types.SimpleNamespace(bind=bind)) for name, bind in binds.items()]
     found += [(special.xlogy, "fun", times_log(jnp.log, 0)), (special.xlog1py, "fun", times_log(jnp.log1p, -1)), (other.logaddexp, "fun", logaddexp)]
     return [mock.patch.object(*f) for f in found if hasattr(*f[:2])]
 

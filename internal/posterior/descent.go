@@ -35,7 +35,7 @@ func (r *run) descend(starts []point) []*descent {
 	}
 	going := slices.Clone(all)
 	for range descentSteps {
-		if going = slices.DeleteFunc(going, func(d *descent) bool { return d.done }); len(going) == 0 || r.late(searchTime) {
+		if going = slices.DeleteFunc(going, func(d *descent) bool { return d.done }); len(going) == 0 || r.late(r.descendUntil) {
 			break
 		}
 		trials := make([][]float64, len(going))

@@ -202,7 +202,7 @@ func (r *run) settle(starts []point) (fruitful []int) {
 		order[i], apart[i] = i, math.Inf(1)
 	}
 	order = highest(order, len(order), func(i int) float64 { return -ends[i].energy })
-	for turn, light, ridges := 0, 0, 0; ridges < mostOdd && len(order) > 0 && (len(r.places) == 0 || !r.late(searchTime)); turn++ {
+	for turn, light, ridges := 0, 0, 0; ridges < mostOdd && len(order) > 0 && (len(r.places) == 0 || !r.late(r.descendUntil)); turn++ {
 		next := 0
 		for k, i := range order { // the lowest and the most remote in turn, so that one ridge does not use up all attempts
 			if turn%2 == 1 && apart[i] > apart[order[next]] {

@@ -74,8 +74,8 @@ type Result struct {
 	Improper string             // why there is no distribution, and what to do; "" if there is one
 }
 
-// Shares of Options.Time after which the phases end.
-const searchTime, annealTime, adaptTime = 0.4, 0.55, 0.75
+// Shares of Options.Time after which the phases end. The states that have arrived last are looked at after the limit.
+const searchTime, annealTime, adaptTime, lastDescentTime = 0.4, 0.55, 0.75, 1.1
 
 // run is the state of a call of Sample.
 type run struct {
@@ -84,17 +84,18 @@ type run struct {
 	z     *rng.Stream
 	began time.Time
 
-	prior      *mixture // fitted to Options.Prior
-	footholds  []point  // the first points inside
-	places     []*place // the heaviest first
-	widest     float64  // of the starts of the search
-	passes     int      // of the search
-	crowded    bool     // the search has found more modes than it keeps
-	surprises  int      // times that new modes have arrived after the search
-	hard       bool     // a measurement was slow: the fit and the target rung now mind the tails
-	cutShort   bool     // by the time
-	noIntegral string   // see Result.Improper
-	logZ       float64  // of the last round; −Inf before
+	prior        *mixture // fitted to Options.Prior
+	footholds    []point  // the first points inside
+	places       []*place // the heaviest first
+	widest       float64  // of the starts of the search
+	passes       int      // of the search
+	descendUntil float64  // the share of the time after which no descent goes on
+	crowded      bool     // the search has found more modes than it keeps
+	surprises    int      // times that new modes have arrived after the search
+	hard         bool     // a measurement was slow: the fit and the target rung now mind the tails
+	cutShort     bool     // by the time
+	noIntegral   string   // see Result.Improper
+	logZ         float64  // of the last round; −Inf before
 
 	fit          *mixture // the fitted reference without its guards
 	wideRef      *mixture
@@ -220,6 +221,8 @@ func (r *run) temper(ctx context.Context) (*Result, error) {
 
 // survey finds the support and the places.
 func (r *run) survey(ctx context.Context, energy Energy) error {
+	r.descendUntil = searchTime
+	defer func() { r.descendUntil = lastDescentTime }()
 	begin := func(bounds []interval, known [][]float64) error {
 		r.target = &target{ctx: ctx, energy: energy, bounds: bounds, lowest: math.Inf(1), seen: slices.Repeat([]interval{{math.Inf(1), math.Inf(-1)}}, len(bounds))}
 		r.places, r.crowded = nil, false

@@ -20,8 +20,7 @@ def test_slopes_are_those_of_jax(tmp_path):
     functions += [lambda x: stats.t.logpdf(0.3, x), lambda x: stats.nbinom.logpmf(3, x, 0.4), lambda x: stats.beta.logpdf(0.7, x, 2.0)]
     functions += [lambda x, f=f: f(x - 1) for f in at_zero]
 
-    def energy(x):
-        return sum(f(x[:, j]) for j, f in enumerate(functions))
+    energy = jax.vmap(lambda x: sum(f(x[j]) for j, f in enumerate(functions)))  # as for a model of NumPyro
 
     points = np.tile(np.array([[0.5], [1], [2], [3]], "float32"), len(functions))
     np.save(tmp_path / "x.npy", points)
