@@ -267,7 +267,7 @@ func columnOrder(shape []int, l layout) []int {
 
 // check refuses arrays without rows and numbers that are not finite or too large for models. With whole, it also refuses fractions. In
 // errors, rows and columns count from 0; if a row has several axes, the column is given by its index along each.
-func check(a *array, whole bool, largest float64) error {
+func check(a *array, whole bool, largest float64, gaps bool) error {
 	if len(a.shape) == 0 {
 		return errors.New("a single number, want an array of rows")
 	}
@@ -282,6 +282,9 @@ func check(a *array, whole bool, largest float64) error {
 		part := buf[:min(len(buf), a.len()-from)]
 		a.read(part, from)
 		for i, v := range part {
+			if gaps && math.IsNaN(v) {
+				continue
+			}
 			if math.IsNaN(v) || math.IsInf(v, 0) {
 				return fmt.Errorf("%s is %g, want finite numbers", a.place(from+i), v)
 			}

@@ -81,6 +81,14 @@ func (t *table) encode(seed uint64, view View) error {
 			next++
 		}
 	}
+	for i, gaps := range t.gaps {
+		t.gaps[i] = widened(gaps, func(j int) int {
+			if at := slices.IndexFunc(encoded, func(c Category) bool { return c.Name == t.columns[j] }); at >= 0 {
+				return len(encoded[at].Values)
+			}
+			return 1
+		})
+	}
 	t.array = array{data: out, shape: []int{n, len(names)}}
 	t.columns, t.values, t.encoded = names, nil, encoded
 	return nil

@@ -132,13 +132,18 @@ func appendFloat64s(text []byte, row []float64) []byte {
 	return text
 }
 
-// appendLabel appends the label of row i and the weight that the file gives it, if it has them.
+// appendLabel appends the label of row i, the weight that the file gives it, and the places of its gaps, if it has them.
 func (d *Dataset) appendLabel(text []byte, i int) []byte {
 	if len(d.Labels) == d.N() {
 		text = binary.LittleEndian.AppendUint64(text, uint64(d.Labels[i]))
 	}
 	if len(d.Weights) == d.N() && !d.counts {
 		text = binary.LittleEndian.AppendUint64(text, math.Float64bits(d.Weights[i]))
+	}
+	for j, gap := range d.gapsOf(i) {
+		if gap {
+			text = binary.LittleEndian.AppendUint64(text, uint64(j))
+		}
 	}
 	return text
 }

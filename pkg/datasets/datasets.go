@@ -27,6 +27,7 @@ import (
 	"os"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/filecells"
 	"github.com/kelvin-ebm/kelvin/internal/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/tables"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
@@ -68,6 +69,11 @@ type Dataset struct {
 	// Unfit has the rows that [ToScore] could not read, by their number from 0, with the reason. Their numbers have no meaning, and they
 	// get no energy.
 	Unfit map[int]string
+	// Gaps marks the numbers that the file lacks, [N][Dim], with nil for a complete row; it is nil if no row has any. In rows for a training
+	// (data.missing: keep), such a number is that of another, random row. See [View.Gaps] for rows to be scored.
+	Gaps [][]bool
+	// Sheet has the cells of a table as they are in the file, if [View.Gaps] asks for them.
+	Sheet *filecells.Sheet
 	// Validation holds the rows that were set aside to judge the training while it runs; nil if none were requested.
 	Validation *Dataset
 
@@ -79,6 +85,7 @@ type Dataset struct {
 	counts  bool      // Weights were computed from the rows
 	image   []int     // [channels, height, width] of a row, also if Shape is flat; nil if not known
 	last    bool      // a row has its channels last
+	turned  bool      // the file has the channels last, and a row has them first
 	unsure  error     // why the order of the image's axes could not be decided
 }
 

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/columns"
+	"github.com/kelvin-ebm/kelvin/internal/columns"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/tables"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
 	"gonum.org/v1/gonum/floats"
@@ -109,21 +109,25 @@ func (d *Dataset) Describe() *Description {
 		out.Shape = []int{channels, height, width}
 	}
 	// Welford's recurrence: one pass, and no loss of digits for columns far from 0.
-	row := make([]float64, d.Dim)
+	row, known := make([]float64, d.Dim), make([]int, d.Dim)
 	for i := range d.N() {
 		d.ReadRow(row, i)
+		gaps := d.gapsOf(i)
 		for j, v := range row {
-			if i == 0 {
+			if gaps != nil && gaps[j] {
+				continue
+			}
+			if known[j]++; known[j] == 1 {
 				out.Least[j], out.Largest[j] = v, v
 			}
 			off := v - out.Mean[j]
-			out.Mean[j] += off / float64(i+1)
+			out.Mean[j] += off / float64(known[j])
 			out.Std[j] += float64(off * (v - out.Mean[j]))
 			out.Least[j], out.Largest[j] = min(out.Least[j], v), max(out.Largest[j], v)
 		}
 	}
 	for j, squares := range out.Std {
-		out.Std[j] = math.Sqrt(squares / float64(max(1, d.N()-1)))
+		out.Std[j] = math.Sqrt(squares / float64(max(1, known[j]-1)))
 	}
 	for _, label := range d.Labels {
 		for label >= len(out.Counts) {
@@ -146,15 +150,18 @@ func (d *Dataset) recorded() []string {
 		return []string{}
 	}
 	n := min(d.N(), 50_000, max(1, held/d.Dim))
-	values, row, out := make([]float64, d.Dim*n), make([]float64, d.Dim), make([]string, d.Dim)
+	values, row, out := make([][]float64, d.Dim), make([]float64, d.Dim), make([]string, d.Dim)
 	for i := range n {
 		d.ReadRow(row, i*d.N()/n)
+		gaps := d.gapsOf(i * d.N() / n)
 		for j, v := range row {
-			values[j*n+i] = v
+			if gaps == nil || !gaps[j] {
+				values[j] = append(values[j], v)
+			}
 		}
 	}
-	for j := range out {
-		column := values[j*n : (j+1)*n]
+	for j, column := range values {
+		n := len(column)
 		if !slices.ContainsFunc(d.Categories, func(c Category) bool { return j >= c.At && j < c.At+len(c.Values) }) {
 			out[j] = columns.Detect(column).String()
 		} else if rows := floats.Count(func(v float64) bool { return v >= 0.5 }, column); 100*rows < n {
@@ -218,6 +225,9 @@ func Suggest(cfg Config, seed uint64, baseDir string, d *Dataset, about *Descrip
 		if share := cfg.ValidationFraction; share != nil && math.Round(*share*float64(d.N())) == 0 { // the default of tables, which is too small for few rows
 			cfg.ValidationFraction = new(0.0)
 		}
+	}
+	if cfg.Missing == "keep" && d.Gaps == nil {
+		cfg.Missing = ""
 	}
 	kind := cfg.kind()
 	cfg.keys(func(key string, field reflect.Value) {

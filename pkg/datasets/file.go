@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/filecells"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/tables"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
 )
@@ -40,6 +41,8 @@ type table struct {
 
 	names []string       // of the rows; nil if they have none
 	unfit map[int]string // rows to be scored that could not be read, and why
+	gaps  [][]bool       // see [Dataset.Gaps]
+	sheet *filecells.Sheet
 }
 
 // readTable reads a file or folder of any kind. Its errors begin with the file and the place in it.
@@ -68,12 +71,12 @@ func (k Kind) open(cfg Config, path string, view View) (*table, error) {
 
 // hold stores the numbers in the table. Messages call them name.
 func (t *table) hold(data *array, cfg Config, path, name string, view View) error {
-	if err := check(data, cfg.Dequantise == "uniform", max(view.largest, cfg.largest())); err != nil && !(view.scored && len(data.shape) > 0 && data.len() > 0) {
+	if err := check(data, cfg.Dequantise == "uniform", max(view.largest, cfg.largest()), cfg.Missing == "keep"); err != nil && !(view.scored && len(data.shape) > 0 && data.len() > 0) {
 		return fmt.Errorf("%s: %s: %w", path, name, err)
 	}
 	t.array = *data
 	if view.scored {
-		t.spoilStrange()
+		t.spoilStrange(view.Gaps != "")
 	}
 	t.see(turning{view, cfg.Channels})
 	return nil

@@ -2,6 +2,7 @@ package datasets
 
 import (
 	"fmt"
+	"io"
 	"math"
 	"reflect"
 	"slices"
@@ -29,8 +30,30 @@ func readCSV(cfg Config, path string, view View) (*table, error) {
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", path, err)
 		}
-		return tables.Read(r, path, size, o)
+		t, err := tables.Read(r, path, size, o)
+		if err == nil && t.Sheet != nil {
+			t.Sheet.Text = func() ([]byte, func([]byte) ([]byte, error), error) { return verbatim(path, t.Form) }
+		}
+		return t, err
 	})
+}
+
+// verbatim returns the text of a file for [sheet.Sheet.Text].
+func verbatim(path string, form usertext.Form) ([]byte, func([]byte) ([]byte, error), error) {
+	f, size, err := openFile("csv", path)
+	if err != nil {
+		return nil, nil, err
+	}
+	defer f.Close()
+	r, size, err := seekable(f, size)
+	if err != nil {
+		return nil, nil, fmt.Errorf("%s: %w", path, err)
+	}
+	data, err := io.ReadAll(io.NewSectionReader(r, 0, size))
+	if err != nil {
+		return nil, nil, fmt.Errorf("%s: %w", path, err)
+	}
+	return usertext.Verbatim(data, form)
 }
 
 // decodeCells reads a table that already consists of cells, such as a sheet of a workbook, with the keys that tables in text have. open
@@ -52,7 +75,8 @@ func decodeCells(cfg Config, path string, view View, open func() (tables.Cells, 
 // those that work.
 func tableOf(cfg Config, path string, view View, read func(tables.Options) (*tables.Table, error)) (*table, error) {
 	o := tables.Options{Separator: cfg.Separator, Decimal: cfg.Decimal, Encoding: cfg.Encoding, Header: cfg.Header, Columns: cfg.Columns, LeaveOut: cfg.LeaveOut, Labels: cfg.Labels, Missing: cfg.Missing, MissingValues: cfg.MissingValues,
-		Whole: cfg.dequantises, Discrete: cfg.StateKind() != "real", Words: cfg.StateKind() == "categorical", Largest: max(view.largest, cfg.largest()), Every: view.scored, Other: view.scored || view.second, Categories: cfg.Categories}
+		Whole: cfg.dequantises, Discrete: cfg.StateKind() != "real", Words: cfg.StateKind() == "categorical", Largest: max(view.largest, cfg.largest()), Every: view.scored, Other: view.scored || view.second, Categories: cfg.Categories,
+		Gaps: view.Gaps != "", Sheet: view.Gaps == gapsToFill}
 	if cfg.Skip != nil {
 		o.Skip = *cfg.Skip
 	}
@@ -82,7 +106,7 @@ func tableOf(cfg Config, path string, view View, read func(tables.Options) (*tab
 			return nil, fmt.Errorf("%s: data.dequantise_columns: no column %q among those read: %s", path, name, listed(t.Columns))
 		}
 	}
-	return &table{array: array{data: t.Data, shape: []int{len(t.Data) / len(t.Columns), len(t.Columns)}}, labels: t.Labels, classes: t.Classes, columns: t.Columns, values: t.Values, weights: weights, notes: t.Notes, advice: t.Advice, numbers: t.Numbers, names: t.Names, unfit: t.Unfit}, nil
+	return &table{array: array{data: t.Data, shape: []int{len(t.Data) / len(t.Columns), len(t.Columns)}}, labels: t.Labels, classes: t.Classes, columns: t.Columns, values: t.Values, weights: weights, notes: t.Notes, advice: t.Advice, numbers: t.Numbers, names: t.Names, unfit: t.Unfit, sheet: t.Sheet}, nil
 }
 
 // dequantises reports whether noise is added to the numbers of a column: to those that dequantise_columns names, else to all with
@@ -127,7 +151,7 @@ func tableParams(file []Param) []Param {
 		{Key: "leave_out", Doc: "columns that are not data, by their names or by patterns such as sensor_*; marks in them such as Total still count", Want: "a list of different names", valid: names},
 		{Key: "labels", Doc: "name of the column of classes: whole numbers, or words, which are numbered in alphabetical order; left out, a single column of repeated words, or none", Want: "a name"},
 		{Key: "categories", Doc: "columns of categories in a model of real numbers, by their names or by patterns: \"*\" takes all with words that repeat; each value becomes a column that is 1 in its rows and 0 in others, with even noise of width 1 around it", Want: "a list of different names", valid: names},
-		{Key: "missing", Doc: "drop: leave out the rows that lack a value (an empty cell, NA, NaN, null, ?, …); refuse: such a row is an error; left out, up to a quarter of the rows are dropped, with a note", Want: "refuse or drop", valid: oneOf("refuse", "drop")},
+		{Key: "missing", Doc: "for rows that lack a value (an empty cell, NA, NaN, null, ?, …). keep: their other cells are used, which is the default with model.transform: auto and needs it; drop: they are left out; refuse: they are an error; for other models, up to a quarter of the rows are dropped by default, with a note", Want: "keep, drop or refuse", valid: oneOf("keep", "drop", "refuse")},
 		{Key: "missing_values", Doc: "numbers and words that stand for a missing value in this file, such as -200, besides the usual ones", Want: "a list of different numbers and words", valid: names},
 		{Key: "separator", Doc: "what separates the fields; left out, found", Want: "comma, semicolon, tab, space, pipe or the character itself", valid: text(tables.CheckSeparator)},
 		{Key: "decimal", Doc: "the decimal mark; left out, found, and refused where 1,234 can mean two numbers", Want: "point or comma", valid: oneOf("point", "comma")},

@@ -154,11 +154,13 @@ func builtIn() []Kind {
 		"Images with their channels last are turned to [channels, height, width]")
 	isTable := Param{Key: "table", Default: false, Want: "true or false",
 		Doc: "each row is a record and each column a quantity of its own, as in a table of text: the model then begins as a mixture, see model.base"}
+	missing := Param{Key: "missing", Want: "keep or refuse", valid: func(v reflect.Value) bool { return v.String() == "keep" || v.String() == "refuse" },
+		Doc: "for rows with NaN. keep: their other numbers are used, which is the default with model.transform: auto and needs it; refuse: they are an error"}
 	// archiveParams are the keys of a file with several arrays; what is the word for such an array.
 	archiveParams := func(what string) []Param {
 		return weightsWithin(FileParams("the file",
 			Param{Key: "array", Doc: "name of the " + what + "; may be left out if the file has a single one besides the labels, or one that is called x, data or images", Want: "a name"},
-			Param{Key: "labels", Doc: "name of " + article(what) + " of whole numbers or words, one for each row, or with a column for each class; left out, the rows have no labels, unless the file names them", Want: "a name"}, isTable, channels))
+			Param{Key: "labels", Doc: "name of " + article(what) + " of whole numbers or words, one for each row, or with a column for each class; left out, the rows have no labels, unless the file names them", Want: "a name"}, isTable, missing, channels))
 	}
 	ring := number("radius", 1, 0, true, "radius R")
 	return []Kind{
@@ -201,7 +203,7 @@ func builtIn() []Kind {
 		{"npz", "an array of a NumPy .npz file, or the sparse matrix that SciPy saved, one row an entry of its first axis", archiveParams("array"), Traits{Holds: File.isNPZ, read: readNPZTable}},
 		{"safetensors", "a tensor of a safetensors file, one row an entry of its first axis", archiveParams("tensor"), Traits{Holds: File.isSafetensors, read: readSafetensorsTable}},
 		{"pt", "a tensor that torch.save wrote, alone or in a dictionary or a list, one row an entry of its first axis; nothing that the file asks for is run", archiveParams("tensor"), Traits{Holds: File.isTorch, read: readTorchTable}},
-		{"npy", "the array of a NumPy .npy file, one row an entry of its first axis", FileParams("the file", isTable, channels), Traits{Holds: func(f File) bool { return f.Begins("\x93NUMPY") }, read: readNPYTable}},
+		{"npy", "the array of a NumPy .npy file, one row an entry of its first axis", FileParams("the file", isTable, missing, channels), Traits{Holds: func(f File) bool { return f.Begins("\x93NUMPY") }, read: readNPYTable}},
 		{"idx", "an array of a file in MNIST's IDX format, plain or packed by gzip, one row for each entry of its first axis: [28, 28] for an image. " +
 			"Or a folder with MNIST's four files, of which t10k-images-idx3-ubyte has the test rows", FileParams("the file or the folder",
 			Param{Key: "labels", Doc: "IDX file of the labels; a relative path starts at the folder of path; left out, the rows have no labels", Want: "a file name", File: true},

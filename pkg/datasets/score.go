@@ -64,6 +64,9 @@ func (a About) translate(d *Dataset) {
 		for site := range sites {
 			at := i*sites + site
 			v, known := a.value(d, site, values[at])
+			if d.Gaps != nil && d.Gaps[i] != nil && d.Gaps[i][site] {
+				continue
+			}
 			if !known && d.Unfit[i] == "" {
 				d.spoil(i, fmt.Sprintf("%s is %s, which no row of the training has", a.site(site), wordOf(d, site, values[at])))
 			}
@@ -75,6 +78,9 @@ func (a About) translate(d *Dataset) {
 	d.Rows, d.source = make([]float64, len(wide)), nil
 	for i, v := range wide {
 		d.Rows[i] = float64(v)
+	}
+	for i, gaps := range d.Gaps {
+		d.Gaps[i] = widened(gaps, func(int) int { return a.Space.Width() })
 	}
 	d.Dim, d.Space, d.ValueNames = a.Space.Dim(), a.Space, a.ValueNames
 }
@@ -132,8 +138,8 @@ func (t *table) spoil(row int, why string) {
 	}
 }
 
-// spoilStrange marks the rows with numbers that no model can use.
-func (t *table) spoilStrange() {
+// spoilStrange marks the rows with numbers that no model can use; with gaps, NaN is not one of them.
+func (t *table) spoilStrange(gaps bool) {
 	a := &t.array
 	if len(a.shape) == 0 || a.len() == 0 || a.dtype.whole() {
 		return
@@ -142,7 +148,7 @@ func (t *table) spoilStrange() {
 	row := make([]float64, width)
 	for i := range a.len() / width {
 		a.read(row, i*width)
-		if j := slices.IndexFunc(row, func(v float64) bool { return !(math.Abs(v) <= math.MaxFloat32) }); j >= 0 {
+		if j := slices.IndexFunc(row, func(v float64) bool { return math.Abs(v) > math.MaxFloat32 || math.IsNaN(v) && !gaps }); j >= 0 {
 			t.spoil(i, fmt.Sprintf("number %d is %g, want finite ones of float32", j+1, row[j]))
 		}
 	}

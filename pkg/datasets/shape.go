@@ -16,6 +16,9 @@ type View struct {
 	// Untyped reads workbooks, Parquet and JSON Lines by all the rules of text, as earlier versions did. It is only for runs that were
 	// trained on rows that were read in this way.
 	Untyped bool
+	// Gaps is for [About.ToScore]. With "known", a row that lacks values is not unfit, and [Dataset.Gaps] marks them. With "fill", an empty
+	// cell is a gap even if the training took it for a category, and [Dataset.Sheet] has the cells of a table.
+	Gaps string
 
 	plain      bool       // return the numbers as the file has them, without noise
 	scored     bool       // the rows will be scored: keys that select rows for training are ignored

@@ -108,7 +108,7 @@ func openData(cfg Config, seed uint64, path, validation string, view View) (trai
 			}
 			size = d.N() * d.Dim
 		}
-		if size <= held {
+		if size <= held || d.Gaps != nil { // callers put their own values into gaps
 			d.hold()
 		}
 	}

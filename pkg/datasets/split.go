@@ -76,7 +76,7 @@ func (t *table) part(cfg Config, rows []int, noise uint64) *Dataset {
 		dim = t.space.Dim()
 	}
 	d := &Dataset{Name: filepath.Base(t.path), Dim: dim, Space: t.space, Shape: t.shape[1:], ClassNames: t.classes, Columns: t.columns, ValueNames: t.values, Categories: t.encoded, Letters: t.letters, Notes: t.notes,
-		source: &source{numbers: &t.array, rows: rows, noise: seed, noisy: noisy, space: t.space, relatives: t.relatives}, advice: t.advice, numbers: t.numbers, image: t.image, last: t.last, unsure: t.unsure}
+		source: &source{numbers: &t.array, rows: rows, noise: seed, noisy: noisy, space: t.space, relatives: t.relatives}, advice: t.advice, numbers: t.numbers, image: t.image, last: t.last, unsure: t.unsure, Sheet: t.sheet, turned: t.inFile != nil}
 	if len(d.Shape) == 0 || cfg.Flatten != nil && *cfg.Flatten {
 		d.Shape = []int{d.Dim}
 	}
@@ -89,6 +89,9 @@ func (t *table) part(cfg Config, rows []int, noise uint64) *Dataset {
 				d.Unfit = map[int]string{}
 			}
 			d.Unfit[to] = why
+		}
+		if t.gaps != nil {
+			d.Gaps = append(d.Gaps, t.gaps[i])
 		}
 		if t.labels != nil {
 			d.Labels = append(d.Labels, t.labels[i])
@@ -111,9 +114,15 @@ func openTable(cfg Config, seed uint64, path string, view View) (_ *table, err e
 	if err := t.weightRows(cfg, path); err != nil {
 		return nil, err
 	}
-	if len(cfg.Resize) > 0 {
+	if err := t.findGaps(cfg, seed, view); err != nil {
+		return nil, fmt.Errorf("%s: %w", path, err)
+	}
+	if size := t.row(); len(cfg.Resize) > 0 {
 		if err := t.resize(cfg); err != nil {
 			return nil, fmt.Errorf("%s: %w", path, err)
+		}
+		if t.gaps != nil && t.row() != size {
+			return nil, fmt.Errorf("%s: images with NaN cannot be resized to %v: give them that size, or mark the pixels by a mask", path, cfg.Resize)
 		}
 	}
 	if len(cfg.Categories) > 0 {

@@ -6,13 +6,13 @@ import (
 	"fmt"
 	"sync"
 
+	"github.com/kelvin-ebm/kelvin/internal/columns"
 	"github.com/kelvin-ebm/kelvin/internal/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/columns"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -54,6 +54,7 @@ type Parts struct {
 
 	// transform maps rows in the units of the file to the states of the chains; nil if these are the rows of Data. See transform.go.
 	transform *columns.Transform
+	imputer   *imputer // nil unless rows have gaps
 
 	past    []PastModel                          // earlier models that an evaluation uses as a ladder; nil for the ladder of the experiment
 	fitted  *models.Gaussian                     // fitted to the training rows, with their width; nil until gaussian is called
@@ -86,7 +87,11 @@ type Own struct {
 // rows returns the training and the test data.
 func (o Own) rows(cfg *experiment.Config, untyped bool) (data, test *datasets.Dataset, err error) {
 	if o.Data == nil {
-		return datasets.Open(cfg.Data, cfg.Seed, cfg.Dir, datasets.View{Image: cfg.Model.Image, Flat: o.Network != nil || !cfg.Model.TakesImages(), Untyped: untyped})
+		section := cfg.Data
+		if section.Missing == "keep" && (o.Network != nil || cfg.Model.Transform != "auto") { // no mixture could draw the gaps
+			section.Missing = ""
+		}
+		return datasets.Open(section, cfg.Seed, cfg.Dir, datasets.View{Image: cfg.Model.Image, Flat: o.Network != nil || !cfg.Model.TakesImages(), Untyped: untyped})
 	}
 	if test = o.Test; test == nil {
 		test = datasets.AboutOf(o.Data, nil).Empty(o.Data.Affine)
@@ -159,6 +164,9 @@ func build(cfg *experiment.Config, o Own, given *Constants, facts *Facts, rows b
 		p.sites = &q
 	}
 	if err := p.buildNetwork(network, given); err != nil {
+		return nil, err
+	}
+	if err := p.prepareGaps(); err != nil {
 		return nil, err
 	}
 	p.noteColumns()
@@ -323,8 +331,7 @@ func (p *Parts) buildChains(energy models.Energy, given *Constants) error {
 	}
 	if p.transform != nil {
 		p.chains.Data, p.chains.ReadData = nil, func(out []float64, i int) {
-			p.Data.ReadRow(out, i)
-			p.dequantise(out, rng.New(cfg.Seed, rng.Dequantise, uint64(i), fixedNoise))
+			p.state(out, p.Data, i, rng.New(cfg.Seed, rng.Dequantise, uint64(i), fixedNoise))
 		}
 	}
 	augmented := p.transform != nil || cfg.Data.RandomFlip != "" || cfg.Data.RandomShift != nil
@@ -414,8 +421,7 @@ func (p *Parts) rows(step int, x []float32, labels []int32) {
 	noise := rng.New(p.Config.Seed, rng.Dequantise, uint64(step), batchNoise)
 	for i, row := range p.batches.Indices(step) {
 		if p.transform != nil {
-			p.Data.ReadRow(values, row)
-			p.dequantise(values, noise)
+			p.state(values, p.Data, row, noise)
 		} else if from := p.Data.Rows; from != nil && data.RandomFlip == "" && data.RandomShift == nil { // in memory, where a copy would take as long as the rest
 			values = from[row*p.Data.Dim:][:p.Data.Dim]
 		} else {

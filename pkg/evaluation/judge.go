@@ -103,7 +103,7 @@ const comparedRows = 2000
 // compare compares simple density estimates with the model, row by row.
 func (p *Parts) compare(ev *Evaluation, energy []float64) error {
 	dim, n := p.Data.Dim, p.Test.N()
-	if dim > diagnostics.MaxEstimateDim || p.sites != nil { // densities are not comparable with probabilities of discrete states
+	if dim > diagnostics.MaxEstimateDim || p.sites != nil || p.imputer != nil { // the estimates know neither discrete states nor gaps
 		return nil
 	}
 	m := min(n, comparedRows)

@@ -206,6 +206,9 @@ func (p *Parts) Evaluate(ctx context.Context, b *backend.Backend, l engine.Learn
 		modelled := p.modelled()
 		figure(modelled.likelihood(ctx, b, w, ev, l))
 		figure(modelled.judge(ev, l))
+		if slices.ContainsFunc(p.Test.Gaps, func(gaps []bool) bool { return gaps != nil }) {
+			ev.Notes = append(ev.Notes, "test rows have gaps: the likelihood is that of their known cells; in pictures and distances the gaps are drawn from the mixture")
+		}
 		if n := p.noisy(); n != nil {
 			ev.NLLNoise = n.SigmaMin
 		}

@@ -35,6 +35,9 @@ func (p *Parts) fitMixture() (err error) {
 	rows := make([]float64, n*d.Dim)
 	for i := range n {
 		augmented(d)(rows[i*d.Dim:(i+1)*d.Dim], i*d.N()/n)
+		if d.Gaps != nil {
+			o.Gaps = append(o.Gaps, d.Gaps[i*d.N()/n])
+		}
 	}
 	if o.Transform {
 		for row := range slices.Chunk(rows, d.Dim) {

@@ -5,12 +5,12 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/columns"
 	"github.com/kelvin-ebm/kelvin/internal/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/columns"
 )
 
 // This file converts between the three forms that a row has under model.transform: auto.
@@ -58,12 +58,16 @@ func (p *Parts) dequantise(row []float64, stream *rng.Stream) float64 {
 	return p.transform.Forward(row, both[:len(row)], both[len(row):])
 }
 
-// statesOf returns at most n evenly spaced rows as states, each with fixed noise, and log |det ∂z/∂x| of each.
+// statesOf returns at most n evenly spaced rows as states, each with fixed noise, and log |det ∂z/∂x| of each. For a row with gaps
+// that term also divides by the density with which they were drawn, so that its likelihood is that of the known cells.
 func (p *Parts) statesOf(d *datasets.Dataset, n int) (*datasets.Dataset, []float64) {
-	out := &datasets.Dataset{Name: d.Name, Dim: d.Dim, Shape: d.Shape, Rows: slices.Clone(spread(d, min(n, max(1, impressionOf/d.Dim))))}
-	jacobians := make([]float64, out.N())
+	n = min(n, d.N(), max(1, impressionOf/d.Dim))
+	out, jacobians := &datasets.Dataset{Name: d.Name, Dim: d.Dim, Shape: d.Shape, Rows: make([]float64, n*d.Dim)}, make([]float64, n)
 	for i := range jacobians {
-		jacobians[i] = p.dequantise(out.Row(i), rng.New(p.Config.Seed, rng.Dequantise, uint64(i), fixedNoise))
+		var of *completions
+		if jacobians[i], of = p.state(out.Row(i), d, i*d.N()/n, rng.New(p.Config.Seed, rng.Dequantise, uint64(i), fixedNoise)); of != nil {
+			jacobians[i] = of.likelihood - p.Mixture.LogProb(out.Row(i))
+		}
 	}
 	return out, jacobians
 }

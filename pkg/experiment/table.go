@@ -7,6 +7,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -64,6 +65,9 @@ func (c *Config) fillCorrection() {
 	fill(c, "model.bound", &m.Bound, new(usualBound))
 	fill(c, "model.components", &m.Components, new(byTable))
 	fill(c, "model.transform", &m.Transform, pick(c.Data.IsTable() && c.Loss.DataNoise == 0 && *m.Components != 0, "auto", "none"))
+	if m.Transform == "auto" && c.takesMissing() {
+		fill(c, "data.missing", &c.Data.Missing, "keep")
+	}
 	fill(c, "model.hidden", &m.Hidden, []int{96, 96, 96})
 	fill(c, "model.waves", &m.Waves, new(byTable))
 	fill(c, "loss.energy_penalty", &c.Loss.EnergyPenalty, 0.003)
@@ -82,6 +86,13 @@ func (c *Config) fillCorrection() {
 		fill(c, "optimizer.weight_decay", &c.Optimizer.WeightDecay, byTable)
 		fill(c, "optimizer.beta1", &c.Optimizer.Beta1, 0.9)
 	}
+}
+
+// takesMissing reports whether the format of the data has the key data.missing.
+func (c *Config) takesMissing() bool {
+	return slices.ContainsFunc(datasets.Kinds(), func(k datasets.Kind) bool {
+		return k.Name == c.Data.Dataset && slices.ContainsFunc(k.Params, func(p datasets.Param) bool { return p.Key == "missing" })
+	})
 }
 
 // byTable stands for the word auto in model.waves and in the keys that [Config.CompleteTable] sets.
@@ -123,6 +134,8 @@ func (c *Config) fillTable() {
 func (c *Config) validateTable() []error {
 	m := c.Model
 	switch {
+	case c.Data.Missing == "keep" && m.Transform != "auto" && !c.written(): // there it may be the default of another model
+		return []error{errors.New("data.missing: keep needs the default model of tables, with model.transform: auto, whose mixture draws the gaps: use that model, or data.missing: drop")}
 	case m.Base != "mixture" && (m.Components != nil || m.Transform != "") && m.Kind == "mlp":
 		return []error{fmt.Errorf("model.components, model.transform: for base: mixture, and the base is %s: leave them out", m.Base)}
 	case m.Base != "mixture":

@@ -211,6 +211,9 @@ func TestAdviceOnTablesWorks(t *testing.T) {
 		}
 		got := slices.Clone(d.Rows)
 		for i := range got {
+			if gaps := d.Gaps; gaps != nil && gaps[i/width] != nil && gaps[i/width][i%width] && i < len(want) && math.IsNaN(want[i]) {
+				got[i], want[i] = 0, 0
+			}
 			if i < len(want) && math.IsNaN(want[i]) && got[i] == -9999 { // a note reports it
 				got[i], want[i] = 0, 0
 			}

@@ -164,3 +164,37 @@ func TestOutlierScoresFindBothKinds(t *testing.T) {
 		t.Errorf("the outliers have %.1f, the others a median of %.2f and at most %.1f: want them highest, and a median of log 2", scores[:2], usual[300], usual[599])
 	}
 }
+
+// The completions of rows with gaps depend only on the seed and the stored mixture.
+func TestGapsHaveTheSameDigestAfterAResumeAndOnReplicas(t *testing.T) {
+	t.Parallel()
+	dir, lines := t.TempDir(), strings.Split(rides(), "\n")[:301]
+	for i := 1; i < len(lines); i += 2 {
+		cells := strings.Split(lines[i], ",")
+		cells[i/2%4] = ""
+		lines[i] = strings.Join(cells, ",")
+	}
+	write(t, filepath.Join(dir, "table.csv"), strings.Join(lines, "\n"))
+	text := fmt.Sprintf(`
+data: {dataset: csv, path: %q, categories: [pay], standardise: true}
+model: {hidden: [8], components: 2}
+tempering: {split: 2, chains: 16}
+optimizer: {lr: 0.01}
+train: {steps: 6, batch: 32, frames: 0}
+evaluate: {samples: 16, scans: 2, measure: 2, projections: 2, figures: false}
+`, filepath.Join(dir, "table.csv"))
+	train := func(o Options, sets ...string) *Summary {
+		s, err := Train(t.Context(), parse(t, "go", text, sets...), o)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return s
+	}
+	want := train(Options{Out: dir + "/a"})
+	train(Options{Out: dir + "/b"}, "train.steps=3")
+	for name, got := range map[string]*Summary{"resumed": train(Options{Out: dir + "/b", Resume: true}, "train.steps=6"), "two replicas": train(Options{Out: dir + "/c", Replicas: 2})} {
+		if got.Digest != want.Digest {
+			t.Errorf("%s: digest %s, want %s", name, got.Digest, want.Digest)
+		}
+	}
+}

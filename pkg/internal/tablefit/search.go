@@ -142,9 +142,11 @@ func (s *search) grow(from trial, most int, tried func(trial)) trial {
 }
 
 // final continues the fits of a trial on all rows, and returns their average with tails for new rows. Each is another local maximum, and
-// averaging removes much of their variance. It takes the best fits, as many as have at most so many components in all.
-func (s *search) final(rows []float64, t trial, most int) *em.Mixture {
+// averaging removes much of their variance. It takes the best fits, as many as have at most so many components in all. rows has the given
+// number of copies of each row.
+func (s *search) final(rows []float64, copies int, t trial, most int) *em.Mixture {
 	o := s.options(t.shrink)
+	o.Shrink, o.Fewest = o.Shrink*float64(copies), o.Fewest*float64(copies)
 	o.Tolerance, o.FitTails = 3e-4, false
 	fits, held := make([]*em.Mixture, len(t.fits)), make([]em.Distances, len(t.fits))
 	var group sync.WaitGroup

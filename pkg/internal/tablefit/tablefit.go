@@ -13,9 +13,9 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/columns"
 	"github.com/kelvin-ebm/kelvin/internal/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/columns"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/em"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/memo"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/notice"
@@ -29,6 +29,9 @@ type Options struct {
 	Transform  bool // the columns get forms and maps; otherwise the mixture is a density of the numbers as they are
 	// Categories has the first index and the number of the indicators of each column of categories.
 	Categories [][2]int
+	// Gaps marks the numbers that are not known, [n][dim] with nil for a complete row; nil if all are. It needs Transform. The rows must have
+	// possible values there, with which the fit starts.
+	Gaps [][]bool
 }
 
 // Base is a density of rows. Callers share it and must not change it.
@@ -68,9 +71,18 @@ func fit(rows []float64, dim int, o Options) (*Base, error) {
 	}
 	t := newTable(rows, dim, o)
 	kinds := t.uniform(columns.Linear)
+	if o.Gaps != nil {
+		say("imputing the gaps")
+		for _, components := range []int{1, 4, choiceComponents} {
+			t.imputeUpTo(t.uniform(columns.NormalScores), components, choiceRows)
+		}
+	}
 	if o.Transform {
 		say("choosing the transforms of %d columns", len(t.numbers))
 		kinds = t.chooseKinds()
+	}
+	if o.Gaps != nil { // gaps from a coarse mixture would blur the rows, and the search would stop early
+		t.imputeUpTo(kinds, o.Components/2, len(t.rows))
 	}
 	s := t.search(t.split(len(t.rows)), kinds)
 	most := t.most()
@@ -81,17 +93,25 @@ func fit(rows []float64, dim int, o Options) (*Base, error) {
 	say("chose %d, fitting to all rows", best.components())
 	transform := t.transform(t.rows, kinds)
 	z, _ := t.coordinates(transform, t.rows)
-	m := s.final(z, best, o.Components)
-	base := &Base{Transform: transform, Held: best.held,
-		Mixture: &models.NormalMixture{Means: [][]float64{make([]float64, dim)}, Factors: [][]float64{background(dim, m.Diagonal)},
-			Weights: em.SingleShares(append([]float64{backgroundWeight}, m.Weights...)), Shares: em.SingleShares(m.Tails.Shares), Widths: backend.Single(m.Tails.Widths)}}
-	for k := range m.Weights {
-		base.Mixture.Means, base.Mixture.Factors = append(base.Mixture.Means, backend.Single(m.Means[k])), append(base.Mixture.Factors, backend.Single(m.Factors[k]))
+	copies := 1
+	if o.Gaps != nil {
+		z, copies = t.completions(kinds, s, best)
 	}
+	base := &Base{Transform: transform, Held: best.held, Mixture: normalMixture(s.final(z, copies, best, o.Components))}
 	if !o.Transform {
 		base.absorb()
 	}
 	return base, base.Mixture.Validate()
+}
+
+// normalMixture returns a fit with the background component, rounded to float32.
+func normalMixture(m *em.Mixture) *models.NormalMixture {
+	q := &models.NormalMixture{Means: [][]float64{make([]float64, m.Dim)}, Factors: [][]float64{background(m.Dim, m.Diagonal)},
+		Weights: em.SingleShares(append([]float64{backgroundWeight}, m.Weights...)), Shares: em.SingleShares(m.Tails.Shares), Widths: backend.Single(m.Tails.Widths)}
+	for k := range m.Weights {
+		q.Means, q.Factors = append(q.Means, backend.Single(m.Means[k])), append(q.Factors, backend.Single(m.Factors[k]))
+	}
+	return q
 }
 
 // The first component of every mixture is wide and nearly never drawn. It keeps the energy of a gross outlier at some tens of nats, so that
@@ -134,11 +154,15 @@ type table struct {
 	noise   []float64        // [n·dim], for the dequantisation
 	rows    []int            // those without gross outliers, in random order
 	numbers []columns.Number // without their maps
+	redraws uint64           // how often the gaps were drawn
 }
 
 func newTable(values []float64, dim int, o Options) *table {
 	if !o.Transform {
 		o.Categories = nil
+	}
+	if o.Gaps != nil { // the fit changes them
+		values = slices.Clone(values)
 	}
 	t, n := &table{Options: o, dim: dim, values: values, noise: make([]float64, len(values))}, len(values)/dim
 	stream := rng.New(o.Seed, rng.Split, 1, 0)
@@ -157,8 +181,9 @@ func newTable(values []float64, dim int, o Options) *table {
 		}
 		t.numbers = append(t.numbers, number)
 		lo, hi := columns.Outliers(column)
-		for i, v := range column {
-			gross[t.rows[i]] = gross[t.rows[i]] || v < lo || v > hi
+		for i := range gross {
+			v := values[i*dim+j]
+			gross[i] = gross[i] || (v < lo || v > hi) && !t.lacks(i, j)
 		}
 	}
 	// With many heavy-tailed columns, such rows are not exceptions.
@@ -168,10 +193,13 @@ func newTable(values []float64, dim int, o Options) *table {
 	return t
 }
 
+// column returns the known values of some rows in column j, or the value in a gap if none is known.
 func (t *table) column(j int, rows []int) []float64 {
-	out := make([]float64, len(rows))
+	out := make([]float64, 0, len(rows))
 	for k, i := range rows {
-		out[k] = t.values[i*t.dim+j]
+		if !t.lacks(i, j) || len(out) == 0 && k == len(rows)-1 {
+			out = append(out, t.values[i*t.dim+j])
+		}
 	}
 	return out
 }
@@ -235,7 +263,7 @@ func (t *table) transform(rows []int, kinds []columns.Kind) *columns.Transform {
 		counts := make([]int, c[1])
 		category := columns.FitCategory(c[0], counts)
 		for _, i := range t.rows { // all rows: the order of the values must be the same in every fold
-			if value := category.Value(t.values[i*t.dim:]); value >= 0 {
+			if value := category.Value(t.values[i*t.dim:]); value >= 0 && !t.lacks(i, c[0]) {
 				counts[value]++
 			}
 		}

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/kelvin-ebm/kelvin/internal/columns"
 	"github.com/kelvin-ebm/kelvin/internal/rng"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/columns"
 )
 
 func drawn(n int, seed uint64, row func(z *rng.Stream) []float64) (rows []float64) {

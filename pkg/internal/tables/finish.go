@@ -20,7 +20,7 @@ func (b *rows) finish() (*Table, error) {
 	var filled []int
 	for i, c := range b.columns {
 		switch {
-		case c.lacks < b.n:
+		case c.lacks < b.n, b.Gaps && (b.Columns != nil || !c.nameless || !b.head.named):
 			keep[i] = true
 			filled = append(filled, i)
 		case b.Columns != nil || !c.nameless && b.Missing != "drop":
@@ -54,7 +54,7 @@ func (b *rows) finish() (*Table, error) {
 	if err != nil {
 		return nil, err
 	}
-	out := &Table{Names: b.names, Unfit: b.unfit, Numbers: numbers}
+	out := &Table{Names: b.names, Unfit: b.unfit, Numbers: numbers, Sheet: b.finishSheet(keep)}
 	if b.n == len(b.unfit) && b.Every {
 		return nil, refuse(b.path, Keys{}, "no row has all its numbers: %s", b.unfit[0])
 	}
@@ -64,7 +64,9 @@ func (b *rows) finish() (*Table, error) {
 			out.Columns = append(out.Columns, c.name)
 		}
 	}
-	out.Data = b.data
+	if out.Data = b.data; b.keepsGaps() && !b.Every {
+		b.noteGaps(keep, len(out.Columns))
+	}
 	out.Values = b.nameValues(keep)
 	if b.label != nil && !b.Every {
 		if out.Labels, out.Classes, err = b.label.number(); err != nil {
@@ -208,17 +210,17 @@ func (b *rows) lacking(keep []bool) (drop func(row int) bool, err error) {
 	}
 	var first *column
 	for i, c := range b.columns {
-		if keep[i] && c.lacks > 0 && first == nil {
+		if keep[i] && c.lacks > 0 && first == nil && !b.keepsGaps() {
 			first = c
 		}
 	}
 	drop = func(row int) bool {
+		lacks, has := false, false
 		for i := range b.columns {
-			if keep[i] && math.IsNaN(b.data[row*len(b.columns)+i]) {
-				return true
-			}
+			gap := math.IsNaN(b.data[row*len(b.columns)+i])
+			lacks, has = lacks || keep[i] && gap, has || keep[i] && !gap
 		}
-		return b.label != nil && b.label.lacks(row)
+		return lacks && !(has && b.keepsGaps()) || b.label != nil && b.label.lacks(row)
 	}
 	if first == nil && b.Missing == "refuse" {
 		return nil, nil
@@ -229,7 +231,7 @@ func (b *rows) lacking(keep []bool) (drop func(row int) bool, err error) {
 			rows++
 		}
 	}
-	if b.Missing == "drop" && rows < b.n || b.Missing == "" && !b.cut && rows < b.n && rows <= max(1, b.n/mostlyComplete) {
+	if b.Missing == "drop" && rows < b.n || (b.Missing == "" || b.Missing == "keep") && !b.cut && rows < b.n && rows <= max(1, b.n/mostlyComplete) {
 		return drop, nil
 	}
 	if first == nil && b.Missing != "drop" { // the labels report it
@@ -315,7 +317,7 @@ func (b *rows) compact(keep []bool, drop func(row int) bool) {
 		}
 		for i, v := range b.data[row*width : (row+1)*width] {
 			if keep[i] {
-				if math.IsNaN(v) { // in a row that cannot be used
+				if math.IsNaN(v) && !b.keepsGaps() { // in a row that cannot be used
 					v = 0
 				}
 				b.data[to] = v
@@ -329,6 +331,8 @@ func (b *rows) compact(keep []bool, drop func(row int) bool) {
 	}
 	if lost := b.n - rows; lost > 0 && b.Missing == "drop" {
 		b.note("%s of %d left out because a value is missing (data.missing: drop)", count(lost, "row"), b.n)
+	} else if lost > 0 && b.keepsGaps() {
+		b.note("%s of %d left out because the label or all values are missing", count(lost, "row"), b.n)
 	} else if lost > 0 {
 		b.note("%s of %d left out because a value is missing%s; data.missing: refuse makes this an error", count(lost, "row"), b.n, b.firstLacking(keep))
 	}

@@ -183,7 +183,9 @@ func (b *rows) nameValues(keep []bool) [][]string {
 		found = true
 		used := make([]bool, len(c.words.list))
 		for k := at; k < len(b.data); k += width {
-			used[int(b.data[k])] = true
+			if !math.IsNaN(b.data[k]) {
+				used[int(b.data[k])] = true
+			}
 		}
 		for code, word := range c.words.list {
 			if used[code] {
@@ -192,8 +194,10 @@ func (b *rows) nameValues(keep []bool) [][]string {
 		}
 		slices.Sort(out[at])
 		for k := at; k < len(b.data); k += width {
-			number, _ := slices.BinarySearch(out[at], c.words.list[int(b.data[k])])
-			b.data[k] = float64(number)
+			if !math.IsNaN(b.data[k]) {
+				number, _ := slices.BinarySearch(out[at], c.words.list[int(b.data[k])])
+				b.data[k] = float64(number)
+			}
 		}
 	}
 	if !found {

@@ -21,11 +21,7 @@ func (b *rows) judgeColumns(t *Table) {
 			}
 			continue
 		}
-		varies := b.n == 1 || b.Whole != nil && b.Whole(name)
-		for row := 1; row < b.n && !varies; row++ {
-			varies = b.data[row*len(t.Columns)+i] != b.data[i]
-		}
-		if !varies {
+		if b.n > 1 && (b.Whole == nil || !b.Whole(name)) && len(b.extremes(i, len(t.Columns), 1)) == 1 {
 			constant = append(constant, name)
 		}
 	}
@@ -75,10 +71,13 @@ func (b *rows) findMarks(t *Table) {
 	if len(marks) == 0 || len(lost) == b.n {
 		return
 	}
-	way := Keys{MissingValues: marks, Missing: "drop"}
+	way, does := Keys{MissingValues: marks, Missing: "drop"}, "leave out"
+	if b.keepsGaps() {
+		way.Missing, does = "", "makes them gaps, in"
+	}
 	b.suggest(way)
-	b.note("%s far from all other values of %s, and may stand for a missing one: %s; %s leave out %s of %d", verb(marks, "a number is", "numbers are"), verb(names, "column", "columns")+" "+listed(names),
-		strings.Join(marks, ", "), way, count(len(lost), "row"), b.n)
+	b.note("%s far from all other values of %s, and may stand for a missing one: %s; %s %s %s of %d", verb(marks, "a number is", "numbers are"), verb(names, "column", "columns")+" "+listed(names),
+		strings.Join(marks, ", "), way, does, count(len(lost), "row"), b.n)
 }
 
 // mostMarks is the largest number of different marks that are looked for at each end of a column.
@@ -89,7 +88,7 @@ func (b *rows) extremes(i, width int, sign float64) []extreme {
 	out := make([]extreme, 0, mostMarks+2)
 	for row := range b.n {
 		v := sign * b.data[row*width+i]
-		if n := len(out); n == cap(out) && v > out[n-1].value {
+		if n := len(out); math.IsNaN(v) || n == cap(out) && v > out[n-1].value {
 			continue
 		}
 		at, found := slices.BinarySearchFunc(out, v, func(e extreme, v float64) int {

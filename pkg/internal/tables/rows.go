@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/kelvin-ebm/kelvin/internal/filecells"
 )
 
 // column is a column whose numbers are read.
@@ -49,6 +51,7 @@ type rows struct {
 	nameFields []int          // the fields with the names of the rows; for Every
 	names      []string       // of each row
 	unfit      map[int]string // the rows that lack numbers, and why
+	sheet      *filecells.Sheet
 }
 
 // footer is a line that may follow the last row, where it is not a fault.
@@ -123,7 +126,7 @@ func (b *rows) add(r lines, fields []string) error {
 	}
 	lineOf := func() int { line, _ := r.FieldPos(0); return line + b.line }
 	records, stored := b.source == fromRecords, b.stored()
-	if width == 0 && !records { // empty rows of a spreadsheet are not data
+	if width == 0 && !records && !(b.Sheet && b.source == fromText && len(fields) == len(b.head.names)) { // empty rows of a spreadsheet are not data
 		if b.Every && b.n > 0 && (len(fields) > 1 || b.source == fromSheet) { // pandas writes a row of NaN in the same way
 			b.empty = append(b.empty, strconv.Itoa(lineOf()))
 		}
@@ -229,6 +232,9 @@ func (b *rows) add(r lines, fields []string) error {
 	if b.Every {
 		b.keep(fields, at, fault)
 	}
+	if b.Sheet {
+		b.keepCells(r, fields)
+	}
 	b.n, b.between = b.n+1, len(b.empty)
 	return nil
 }
@@ -268,7 +274,7 @@ func (b *rows) keep(fields []string, at int, fault *Refusal) {
 		b.names = append(b.names, strings.Join(parts, ", "))
 	}
 	for i, c := range b.columns {
-		if math.IsNaN(b.data[at+i]) && b.unfit[b.n] == "" {
+		if math.IsNaN(b.data[at+i]) && b.unfit[b.n] == "" && (fault != nil || !b.Gaps) {
 			if b.unfit == nil {
 				b.unfit = map[int]string{}
 			}
@@ -315,7 +321,10 @@ func (b *rows) lacksValue(cell string) bool {
 // number reads a cell of a column. stored says that the file has it as a number.
 func (b *rows) number(c *column, cell string, stored bool) (float64, error) {
 	if c.words != nil {
-		return c.words.code(tidy(cell)), nil
+		if cell = tidy(cell); b.isGap(cell) {
+			return 0, errNumber
+		}
+		return c.words.code(cell), nil
 	}
 	parse := b.numbers.parse
 	if stored || c.plain {

@@ -16,6 +16,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/filecells"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/usertext"
 )
 
@@ -30,12 +31,14 @@ type Options struct {
 	Columns   []string // the columns to read, in this order
 	Labels    string   // the column of the classes
 	LeaveOut  []string // columns that are not data, by name or by a pattern such as sensor_*
-	Missing   string   // drop leaves out rows that lack a value, refuse makes them a fault, and "" leaves out up to a quarter
+	Missing   string   // keep keeps rows that lack a value, drop leaves them out, refuse makes them a fault, and "" leaves out up to a quarter
 
 	MissingValues []string // more cells that stand for a missing value: words, or numbers in any notation
 	Largest       float64  // larger numbers are refused; 0: the limit is that of float32
 	Other         bool     // the rows belong to a dataset that was read before: columns of LeaveOut may be missing
 	Every         bool     // every row is kept: a row that lacks numbers is listed in Unfit, and is not an error
+	Gaps          bool     // with Every: a cell without a value is NaN, and its row is not unfit
+	Sheet         bool     // with Gaps: [Table.Sheet] is wanted, and a line of separators alone is a row
 
 	// Whole reports whether the numbers of a column must be whole.
 	Whole func(column string) bool
@@ -50,7 +53,7 @@ type Options struct {
 // Table is the result.
 type Table struct {
 	Columns []string   // the names of the columns; a column without a name has its number, from 1 on
-	Data    []float64  // [rows, len(Columns)], all finite
+	Data    []float64  // [rows, len(Columns)], finite except for the NaN of gaps that were to be kept
 	Labels  []int      // the class of each row, from 0 on without gaps; nil if there are none
 	Classes []string   // the names of the classes; nil if these are just the numbers
 	Values  [][]string // for each column the words for which its numbers stand, or nil for a column of numbers; nil if no column has words
@@ -60,6 +63,9 @@ type Table struct {
 
 	Names []string       // with Options.Every: the names of the rows, nil if the file has none
 	Unfit map[int]string // with Options.Every: the rows that cannot be used, by their number from 0, and why; their numbers have no meaning
+
+	Sheet *filecells.Sheet // with Options.Sheet; its Text is left to the caller
+	Form  usertext.Form    // of a text
 }
 
 // reader has the state while a table is read.
@@ -150,7 +156,11 @@ func (t *reader) read(r io.Reader, size int64) (*Table, error) {
 	if form := decoded.Form(); form.Assumed {
 		t.note("the text is not UTF-8: read as Windows-1252; data.encoding says another encoding")
 	}
-	return body.finish()
+	out, err := body.finish()
+	if err == nil {
+		out.Form = decoded.Form()
+	}
+	return out, err
 }
 
 // from returns the sample from a line on; the first line is 1.

@@ -204,3 +204,39 @@ func (t *Transform) Record(row, z []float64) {
 		row[c.At+has] = 1
 	}
 }
+
+// Box returns what a row [Dim] says about its coordinates: each lies in [lo, hi]. A recorded value stands for its interval, a category for
+// the ranges of its coordinates, and a number that gaps [Dim] marks for the whole line; gaps may be nil. The probability of the box, with a
+// density in place of it where lo equals hi, times exp(logScale) is the density of the known cells in the units of the file.
+func (t *Transform) Box(row []float64, gaps []bool) (lo, hi []float64, logScale float64) {
+	lo, hi = slices.Repeat([]float64{math.Inf(-1)}, t.Dim()), slices.Repeat([]float64{math.Inf(1)}, t.Dim())
+	for i := range t.Numbers {
+		n := &t.Numbers[i]
+		if gaps != nil && gaps[n.At] {
+			continue
+		}
+		x, width := row[n.At], n.Interval(row[n.At])
+		var slope float64
+		lo[n.At], slope, _ = n.Map.At(x - width/2)
+		if hi[n.At], _, _ = n.Map.At(x + width/2); hi[n.At]-lo[n.At] > 1e-9 { // the length of a shorter one would be mostly rounding
+			logScale -= math.Log(width)
+		} else {
+			hi[n.At], logScale = lo[n.At], logScale+math.Log(slope)
+		}
+	}
+	for _, c := range t.Categories {
+		if gaps != nil && gaps[c.At] {
+			continue
+		}
+		has := c.Value(row)
+		for k, value := range c.Order {
+			threshold := mathext.NormalQuantile(1 - c.Shares[k])
+			if value == has {
+				lo[c.At+value] = threshold
+				break
+			}
+			hi[c.At+value] = threshold
+		}
+	}
+	return lo, hi, logScale
+}
