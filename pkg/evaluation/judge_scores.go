@@ -25,6 +25,8 @@ type Scores struct {
 	Columns []string       // [dim] names of the coordinates; nil if they have none
 	Unfit   map[int]string // why a row has no energy, by its number from 0 on
 	Outlier []float64      // [n] outlier scores, see [Parts.OutlierScores]; nil unless requested
+	// More has further results for each row, [n] each, of float64, int32 or text. Files have them after the others.
+	More []datasets.Array
 }
 
 // ScoreRows evaluates all rows of d that are not unfit. energies evaluates rows [n·dim].
@@ -97,7 +99,7 @@ func (s *Scores) Arrays() []datasets.Array {
 		}
 		out = append(out, datasets.Array{Name: "note", Shape: []int{n}, Data: notes})
 	}
-	return out
+	return append(out, s.More...)
 }
 
 // Write writes the scores to a file: as a table if its name ends in .csv, else as npz. After an error there is no new file.
@@ -123,6 +125,9 @@ func (s *Scores) writeTable(w io.Writer) error {
 	if head = append(head, "note"); s.Outlier != nil {
 		head = append(head, "outlier_score")
 	}
+	for _, a := range s.More {
+		head = append(head, a.Name)
+	}
 	_ = table.Write(head) // cannot fail: it writes to memory
 	number := func(v float64) string { return strconv.FormatFloat(v, 'g', -1, 64) }
 	for i, energy := range s.Energy {
@@ -134,6 +139,16 @@ func (s *Scores) writeTable(w io.Writer) error {
 		}
 		if row = append(row, s.Unfit[i]); s.Outlier != nil {
 			row = append(row, number(s.Outlier[i]))
+		}
+		for _, a := range s.More {
+			switch column := a.Data.(type) {
+			case []string:
+				row = append(row, column[i])
+			case []int32:
+				row = append(row, strconv.Itoa(int(column[i])))
+			case []float64:
+				row = append(row, number(column[i]))
+			}
 		}
 		_ = table.Write(row)
 		if text.Len() > 1<<20 {

@@ -33,6 +33,7 @@ var layers = [][]string{
 	{"pkg/runs"},
 	{"pkg/training"},
 	{"pkg/evaluation"},
+	{"internal/ask"},
 	{"internal/sampling"},
 	{"pkg/coordinator", "pkg/internal/progress"},
 	{"pkg/coordinator/consensus", "internal/posterior"},
@@ -49,21 +50,21 @@ var layers = [][]string{
 	{"pkg/learn", "pkg/explore"},
 	{"pkg/transport", "pkg/programs", "pkg/cuts"},
 	{"pkg/losses", "pkg/samplers", "pkg/checkpoint", "pkg/mixtures", "pkg/internal/tablefit"},
-	{"pkg/interpolants", "pkg/integrators", "pkg/couplings"},
+	{"pkg/interpolants", "pkg/integrators", "pkg/couplings", "internal/conditional"},
 	{"pkg/models", "pkg/datasets"},
 	{"pkg/imported"},
 	{"pkg/internal/derivatives"},
 	{"pkg/backend", "pkg/taylor"},
 	{"pkg/tempering", "pkg/averaging", "pkg/buffer", "pkg/schedules"},
 	{"pkg/diagnostics", "pkg/internal/tables", "pkg/certs", "pkg/internal/blocks"},
-	{"pkg/internal/lanes", "pkg/internal/em", "pkg/internal/columns"},
+	{"pkg/internal/lanes", "pkg/internal/em", "internal/columns"},
 	{"internal/atomicfile", "internal/rng", "pkg/internal/usertext", "pkg/internal/duration", "pkg/internal/browser", "pkg/internal/hostmem", "pkg/coordinator/hooks", "pkg/coordinator/people/peopletest", "pkg/internal/disk", "pkg/internal/transfer", "pkg/backend/hugepages", "pkg/backend/kept", "pkg/internal/nodes", "pkg/states", "pkg/kinds", "pkg/internal/lanes/gen"},
-	{"pkg/internal/lazyregexp", "pkg/internal/rowsum", "pkg/internal/notice", "pkg/internal/memo", "pkg/internal/arrays", "internal/flagonce"},
+	{"pkg/internal/lazyregexp", "pkg/internal/rowsum", "pkg/internal/notice", "pkg/internal/memo", "pkg/internal/arrays", "internal/flagonce", "internal/filecells"},
 }
 
 // only says which packages alone may import a third-party module (or one of its packages).
 var only = map[string][]string{
-	"github.com/gomlx/gomlx/pkg/core/graph": {"pkg/backend", "internal/tape", "internal/sampling", "pkg/internal/nodes", "pkg/internal/derivatives", "pkg/imported", "pkg/models", "pkg/integrators", "pkg/interpolants", "pkg/losses", "pkg/samplers", "pkg/programs", "pkg/learn", "pkg/explore", "pkg/engine", "pkg/taylor"},
+	"github.com/gomlx/gomlx/pkg/core/graph": {"pkg/backend", "internal/tape", "internal/sampling", "internal/ask", "pkg/internal/nodes", "pkg/internal/derivatives", "pkg/imported", "pkg/models", "pkg/integrators", "pkg/interpolants", "pkg/losses", "pkg/samplers", "pkg/programs", "pkg/learn", "pkg/explore", "pkg/engine", "pkg/taylor"},
 	"github.com/gomlx/gomlx/backends":       {"pkg/backend", "pkg/internal/blocks", "internal/tape"},
 	"github.com/gomlx/go-xla":               {"pkg/backend"},
 	"github.com/spf13/cobra":                {"cmd/coordinator", "cmd/replica"},

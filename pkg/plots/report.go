@@ -62,6 +62,7 @@ type DataTable struct {
 	Title   string
 	Columns []string
 	Rows    [][]string
+	Marked  [][]bool // the cells that stand out, with the shape of Rows; nil for none
 }
 
 // Table is a table of keys and values.

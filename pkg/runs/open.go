@@ -31,6 +31,8 @@ type Run struct {
 
 	points *engine.Programs // compiled programs for energies at points, if the run stays open; nil: each call compiles its own
 	kept   bool
+	// replaced says that the weights are not those of the run's evaluation.
+	replaced bool
 }
 
 // Keep returns a copy of the run whose [Run.Close] does nothing, for functions that would close it. Successive calls then share compiled
@@ -95,7 +97,8 @@ func OpenRun(ctx context.Context, dir string, opts OpenOptions) (*Run, error) {
 		return nil, fmt.Errorf("run %s: %w", dir, err)
 	}
 	var kept *int
-	if opts.Params == "" {
+	replaced := opts.Params != ""
+	if !replaced {
 		if opts.Params, err = f.bestParams(cfg); err != nil {
 			return nil, err
 		}
@@ -116,7 +119,7 @@ func OpenRun(ctx context.Context, dir string, opts OpenOptions) (*Run, error) {
 	if err != nil {
 		return nil, err
 	}
-	r := &Run{Dir: dir, Parts: parts, Backend: b, Trainer: t, Skipped: skipped, Notes: notes}
+	r := &Run{Dir: dir, Parts: parts, Backend: b, Trainer: t, Skipped: skipped, Notes: notes, replaced: replaced}
 	if err := t.Restore(cut); err != nil {
 		return nil, errors.Join(err, r.Close())
 	}
