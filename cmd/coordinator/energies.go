@@ -20,12 +20,13 @@ import (
 
 // energiesRequest has the settings of the command energies, and of a session's call energy.
 type energiesRequest struct {
-	points, dir, name, file, out string
-	sets, readings               []string
-	dim                          int
-	scores, outliers             bool
-	backend                      backendFlags
-	judge                        energyJudge
+	points, dir, out                    string
+	readings                            []string
+	scores, outliers, oddCells, classes bool
+	energy                              energyFlags
+	product                             productFlags
+	backend                             backendFlags
+	judge                               energyJudge
 }
 
 func newEnergiesCommand() *cobra.Command {
@@ -48,11 +49,16 @@ For the default model of tables, --outliers adds outlier_score [n], by which --t
 -log of the share of the model's rows that are as odd: as far from the others, or of a far higher energy. The energy alone
 also makes a row look odd for not having a frequent value, such as 0.
 
+A row with empty cells or NaN gets the energy of its known cells, -log ∫ exp(-E) over the others, and their number in gaps; it
+has no score and no outlier score. --odd-cells adds odd_column, odd_value, odd_expected and odd_score: by how many nats the rest
+of the row makes that value less likely. --classes adds class, the likeliest one, and p_CLASS for each.
+
 A file with the format of the run's data is read with the settings of the experiment; --read changes them. From an npz file
 with several arrays, x is used, or the one given by --read array=….`,
 		Example: `  coordinator energies points.csv --run runs/two-moons --gradients --out energies.npz
   coordinator energies mutants.fasta --run runs/family --out scores.csv
   coordinator energies orders.csv --run runs/orders --top 10 --labels odd --figure energies.png
+  coordinator energies orders.csv --run runs/orders --top 10 --odd-cells --out odd.csv
   coordinator energies runs/two-moons/samples.npz --run runs/two-moons
   coordinator energies grid.npy --energy double_well --set h=3 -o json
   coordinator energies points.npy --model energy.onnx --gradients`,
@@ -78,14 +84,17 @@ with several arrays, x is used, or the one given by --read array=….`,
 func (r *energiesRequest) bind(cmd call) {
 	f := cmd.Flags()
 	f.StringVar(&r.dir, "run", "", "the folder of a run")
-	f.StringVar(&r.name, "energy", "", "`name` of an analytic energy, see coordinator sample --help")
-	f.StringVar(&r.file, "model", "", modelUse)
-	f.StringArrayVar(&r.sets, "set", nil, "a parameter of the analytic energy, or what a file leaves open, `key=value`; may be given several times")
-	f.IntVar(&r.dim, "dim", 0, "coordinates of a point, with --energy and --model (default: as in the points)")
+	f.StringVar(&r.energy.name, "energy", "", "`name` of an analytic energy, see coordinator sample --help")
+	f.StringVar(&r.energy.model, "model", "", modelUse)
+	f.StringArrayVar(&r.energy.sets, "set", nil, "a parameter of the analytic energy, or what a file leaves open, `key=value`; may be given several times")
+	f.IntVar(&r.energy.dim, "dim", 0, "coordinates of a point, with --energy and --model (default: as in the points)")
 	f.StringArrayVar(&r.readings, "read", nil, "how POINTS are read, a `key=value` of the data section; may be given several times")
 	f.BoolVar(&r.scores, "gradients", false, "write the scores too")
 	f.BoolVar(&r.outliers, "outliers", false, "write outlier scores too, for the default model of tables; --top and --labels imply it there")
 	f.StringVar(&r.out, "out", "energies.npz", "npz `file`, or a table if it ends in .csv")
+	f.BoolVar(&r.oddCells, "odd-cells", false, "name the cell of each row that is least likely given the others, with the value that was expected")
+	f.BoolVar(&r.classes, "classes", false, "write p(class | x) too, for a run whose rows have labels")
+	r.product.add(cmd)
 	r.judge.add(cmd)
 	r.backend.add(cmd)
 	r.backend.addParams(cmd, "instead of the run's, with --run; those of the .mlir of JAX, with --model")
@@ -95,32 +104,25 @@ func (r *energiesRequest) setPoints(file string)        { r.points = file }
 func (r *energiesRequest) answer(cmd call) (any, error) { return r.evaluate(cmd) }
 
 // evaluate writes the energies of the points, and returns their summary.
-func (r *energiesRequest) evaluate(cmd call) (*energySummary, error) {
-	if err := (&energyFlags{name: r.name, model: r.file}).oneOf(r.dir); err != nil {
-		return nil, err
-	}
-	if err := checkOutput("--out", r.out, "npz", "csv"); err != nil {
+func (r *energiesRequest) evaluate(cmd call) (_ *energySummary, err error) {
+	if err := cmp.Or(r.energy.oneOf(r.dir), checkOutput("--out", r.out, "npz", "csv"), r.product.check()); err != nil {
 		return nil, err
 	}
 	if err := r.judge.read(cmd, r.points, r.readings); err != nil {
 		return nil, err
 	}
-	var got *local.Scores
-	var err error
 	switch {
-	case r.dir != "" && (len(r.sets) > 0 || r.dim != 0):
-		err = usageErrorf("--set, --dim: work only with --energy and --model; a run has its own model")
-	case r.dir != "":
-		got, err = energiesOfRun(cmd, r.dir, r.points, r.readings, r.scores, r.outliers, r.judge.top > 0 || r.judge.labels != "", r.backend)
-	case r.outliers:
-		err = usageErrorf("--outliers: works only with --run, for the default model of tables; rank by the energy instead")
-	case r.file != "":
-		got, err = energiesOfFile(cmd, r.file, r.dim, r.sets, r.points, r.readings, r.scores, r.backend)
-	case r.backend.params != "":
-		err = usageErrorf("--params: works only with --run and --model; an analytic energy has no weights")
-	default:
-		got, err = energiesOfKind(cmd, r.name, r.dim, r.sets, r.points, r.readings, r.scores, r.backend)
+	case r.outliers && r.dir == "":
+		return nil, usageErrorf("--outliers: works only with --run, for the default model of tables; rank by the energy instead")
+	case r.product.asked() && (r.outliers || r.scores):
+		return nil, usageErrorf("--gradients, --outliers: are those of one model, and do not work with --times or --weight: leave them out")
 	}
+	s, points, err := openWithPoints(cmd, r.dir, &r.energy, r.backend, r.points, r.readings, "known")
+	if err != nil {
+		return nil, err
+	}
+	defer func() { err = errors.Join(err, s.close()) }()
+	got, err := r.score(cmd, s, points)
 	if err != nil {
 		return nil, err
 	}
@@ -134,100 +136,36 @@ func (r *energiesRequest) evaluate(cmd call) (*energySummary, error) {
 	return summary, r.judge.judge(got, summary)
 }
 
-// energiesOfRun evaluates a trained model. outliers asks for outlier scores, and ranked for them if the model has any.
-func energiesOfRun(cmd call, dir, path string, readings []string, scores, outliers, ranked bool, b backendFlags) (_ *local.Scores, err error) {
-	b.withoutRows = true
-	run, err := openRun(cmd, dir, b)
-	if err != nil {
-		return nil, err
-	}
-	defer func() { err = errors.Join(err, run.Close()) }()
-	points, err := readPoints(cmd, path, readings, &run.Parts.Config.Data, run.ReadRows)
-	if err != nil {
-		return nil, err
+// ofWholeRows evaluates one model at the points that are not unfit. A run adds outlier scores if they are asked for, or would rank the rows.
+func (r *energiesRequest) ofWholeRows(cmd call, s *source, points *datasets.Dataset) (*local.Scores, error) {
+	ctx, run := cmd.Context(), s.run
+	if run == nil {
+		m, _ := s.model() // only that of a run can fail
+		if m.Data.Dim != points.Dim {
+			return nil, fmt.Errorf("%s: rows of %d numbers, want %d as %s has", r.points, points.Dim, m.Data.Dim, m.Name)
+		}
+		return local.ScoreRows(points, func(x []float64) (*local.PointEnergies, error) {
+			switch k := keptFor(cmd); {
+			case s.file == nil:
+				return local.EnergiesOf(ctx, s.device, m.Energy, x, r.scores)
+			case k != nil:
+				return s.file.EnergiesBy(ctx, k.points, x, r.scores)
+			}
+			return local.EnergiesOfFile(ctx, s.device, s.file, x, r.scores)
+		})
 	}
 	if run.Parts.NoLaw {
 		if err := printf(cmd.ErrOrStderr(), "loss.kind: %s teaches an energy whose exp(-E) is no density\n", run.Parts.Config.Loss.Kind); err != nil {
 			return nil, err
 		}
 	}
-	got, err := run.Score(cmd.Context(), points, scores)
-	if err == nil && (outliers || ranked && run.Parts.Config.Model.Transform == "auto") {
-		if got.Outlier, err = run.Parts.OutlierScores(cmd.Context(), run.Backend, run.Trainer, points.Block(0, points.N()), got.Energy); err != nil {
+	got, err := run.Score(ctx, points, r.scores)
+	if ranked := r.judge.top > 0 || r.judge.labels != ""; err == nil && (r.outliers || ranked && run.Parts.Config.Model.Transform == "auto") {
+		if got.Outlier, err = run.Parts.OutlierScores(ctx, run.Backend, run.Trainer, points.Block(0, points.N()), got.Energy); err != nil {
 			return nil, fmt.Errorf("--outliers: %w", err)
 		}
 	}
 	return got, err
-}
-
-func energiesOfKind(cmd call, name string, dim int, sets []string, path string, readings []string, scores bool, b backendFlags) (_ *local.Scores, err error) {
-	options, sampler, err := (&energyFlags{sets: sets}).overrides(cmd)
-	if err != nil {
-		return nil, err
-	}
-	if len(sampler) > 1 { // the kind is always there
-		return nil, usageErrorf("--set: sampler.%s: nothing is sampled, want a parameter of the energy", sampler[1])
-	}
-	points, err := readPoints(cmd, path, readings, nil, readPlain)
-	if err != nil {
-		return nil, err
-	}
-	if dim == 0 {
-		dim = points.Dim
-	}
-	energy, err := analyticEnergy(cmd, name, dim, options)
-	if err != nil {
-		return nil, err
-	}
-	if energy.Dim() != points.Dim {
-		return nil, fmt.Errorf("%s: rows of %d numbers, want %d as --energy %s has", path, points.Dim, energy.Dim(), name)
-	}
-	device, err := b.open(cmd)
-	if err != nil {
-		return nil, err
-	}
-	defer func() { err = errors.Join(err, device.Close()) }()
-	return local.ScoreRows(points, func(x []float64) (*local.PointEnergies, error) {
-		return local.EnergiesOf(cmd.Context(), device, energy, x, scores)
-	})
-}
-
-// energiesOfFile evaluates an energy from a file, unchanged.
-func energiesOfFile(cmd call, file string, dim int, sets []string, path string, readings []string, scores bool, b backendFlags) (_ *local.Scores, err error) {
-	points, err := readPoints(cmd, path, readings, nil, readPlain)
-	if err != nil {
-		return nil, err
-	}
-	options, sampler, err := (&energyFlags{sets: sets}).overrides(cmd)
-	if err != nil {
-		return nil, err
-	}
-	if len(sampler) > 1 { // the kind is always there
-		return nil, usageErrorf("--set: sampler.%s: nothing is sampled, want states or values", sampler[1])
-	}
-	e, err := readModel(cmd, file, local.EnergyFileOptions{Dim: dim, Weights: b.params, Settings: options}, points.Dim)
-	if err != nil {
-		return nil, err
-	}
-	if e.Energy.Dim() != points.Dim {
-		return nil, fmt.Errorf("%s: rows of %d numbers, want %d as %s has", path, points.Dim, e.Energy.Dim(), file)
-	}
-	device, err := b.open(cmd)
-	if err != nil {
-		return nil, err
-	}
-	defer func() { err = errors.Join(err, free(cmd, device)) }()
-	return local.ScoreRows(points, func(x []float64) (*local.PointEnergies, error) {
-		if k := keptFor(cmd); k != nil {
-			return e.EnergiesBy(cmd.Context(), k.points, x, scores)
-		}
-		return local.EnergiesOfFile(cmd.Context(), device, e, x, scores)
-	})
-}
-
-// readPlain reads every row of a file, for an energy that has no training data.
-func readPlain(data datasets.Config, dir string) (*datasets.Dataset, error) {
-	return datasets.ToScore(data, 0, dir, datasets.View{Flat: true})
 }
 
 // readPoints reads the rows of a file in their own units, and prints the notes. like is the data section of a run. A file of the same
@@ -299,6 +237,7 @@ type energySummary struct {
 	Least     *float64 `json:"min"`
 	Largest   *float64 `json:"max"`
 	NotFinite int      `json:"not_finite"`
+	WithGaps  int      `json:"with_gaps,omitempty"` // rows with the energy of their known cells, which are left out of all other fields
 	Scores    bool     `json:"scores"`
 	Out       string   `json:"out"`
 
@@ -313,6 +252,7 @@ type scoredRow struct {
 	Name    string   `json:"name"`
 	Energy  float64  `json:"energy"`
 	Outlier *float64 `json:"outlier_score,omitempty"`
+	OddCell string   `json:"odd_cell,omitempty"`
 }
 
 // energyJudge finds the rows of a file with the highest energies, and measures how well energies separate known classes.
@@ -376,7 +316,7 @@ func (j *energyJudge) judge(s *local.Scores, into *energySummary) error {
 	var order []int
 	var energies [2][]float64
 	for i, v := range s.Energy {
-		if math.IsNaN(v) || math.IsInf(v, 0) {
+		if math.IsNaN(v) || math.IsInf(v, 0) || hasGaps(s, i) {
 			continue
 		}
 		order = append(order, i)
@@ -396,7 +336,7 @@ func (j *energyJudge) judge(s *local.Scores, into *energySummary) error {
 	}
 	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(by[b], by[a]) })
 	for _, i := range order[:min(j.top, len(order))] {
-		row := scoredRow{Name: s.Name(i), Energy: s.Energy[i]}
+		row := scoredRow{Name: s.Name(i), Energy: s.Energy[i], OddCell: oddCellOf(s, i)}
 		if s.Outlier != nil {
 			row.Outlier = &s.Outlier[i]
 		}
@@ -411,9 +351,11 @@ func (j *energyJudge) judge(s *local.Scores, into *energySummary) error {
 func summarise(p *local.Scores, out string) *energySummary {
 	s := &energySummary{Points: len(p.Energy), Dim: p.Dim, Scores: p.Score != nil, Out: out}
 	var finite []float64
-	for _, v := range p.Energy {
+	for i, v := range p.Energy {
 		if math.IsNaN(v) || math.IsInf(v, 0) {
 			s.NotFinite++
+		} else if hasGaps(p, i) {
+			s.WithGaps++
 		} else {
 			finite = append(finite, v)
 		}
@@ -442,11 +384,17 @@ func (s *energySummary) print(w io.Writer) error {
 		if s.Top[0].Outlier != nil {
 			heads = append(heads, "outlier score")
 		}
+		if s.Top[0].OddCell != "" {
+			heads = append(heads, "odd cell")
+		}
 		t := newTable(w, heads...)
 		for _, row := range s.Top {
 			cells := []any{oneLine(row.Name), fmt.Sprintf("%.5g", row.Energy)}
 			if row.Outlier != nil {
 				cells = append(cells, fmt.Sprintf("%.3g", *row.Outlier))
+			}
+			if row.OddCell != "" {
+				cells = append(cells, oneLine(row.OddCell))
 			}
 			t.AppendRow(cells)
 		}
@@ -454,6 +402,11 @@ func (s *energySummary) print(w io.Writer) error {
 	}
 	if s.about != "" {
 		if err := printf(w, "%s\n", sentence(w, "", s.about)); err != nil {
+			return err
+		}
+	}
+	if s.WithGaps > 0 {
+		if err := printf(w, "%d %s gaps: the file has the energy of the known cells, which is not compared here\n", s.WithGaps, map[bool]string{true: "row has", false: "rows have"}[s.WithGaps == 1]); err != nil {
 			return err
 		}
 	}

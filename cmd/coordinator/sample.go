@@ -5,6 +5,7 @@ import (
 	"errors"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -18,7 +19,9 @@ import (
 // sampleRequest has the settings of the command sample, and of a session's call with that name.
 type sampleRequest struct {
 	dir, out, temperingOut, output, betas string
-	label                                 int
+	label                                 string
+	given                                 []string
+	product                               productFlags
 	guidance                              float64
 	invariance, raw, quick                bool
 	options                               local.SampleOptions
@@ -76,6 +79,10 @@ A run with tempering.path: noise gives denoised samples, or with --raw the state
 --burn and --gap follow from evaluate.scans and evaluate.measure. --quick descends the noise levels without tests, as a diffusion
 model does: this takes seconds, and the samples are approximate.
 
+--given fixes columns, pixels or sites, --label the class, and --times multiplies densities; they can be combined. log Z is then
+the log likelihood of what is given, or the integral of the product. The default model of tables is sampled by importance
+sampling, few discrete sites by enumeration, and all else by a ladder. The npz file has x and given [dim], and no energy.
+
 Ctrl-C ends the measured scans early: the results so far are written and shown, and the exit code is 130.
 
 --invariance-test draws no samples. It starts every rung of a ladder (5 by default) in its exact distribution, a Gaussian in
@@ -84,6 +91,8 @@ after each scan whether every rung still has its distribution. The test fails, w
 Metropolis test and with large steps: try --sampler langevin --step-size 0.05.`,
 		Example: `  coordinator sample --run runs/two-moons --samples 5000 --out moons.npz
   coordinator sample --run runs/two-moons --trajectory --out chains.npz
+  coordinator sample --run runs/houses --given rooms=3 --given district=north --out three-rooms.csv
+  coordinator sample --run runs/a --times runs/b --times runs/c^-0.5 --out product.npz
   coordinator sample --model posterior.onnx --figure posterior.pdf --width 3.3in
   coordinator sample --model posterior.mlir --names mu,sigma --lower -inf,0 --time 60s --report posterior
   coordinator sample --model glass.npz --set states=spins --beta 0.5,1,2 -o json
@@ -102,7 +111,7 @@ Metropolis test and with large steps: try --sampler langevin --step-size 0.05.`,
 		if r.invariance {
 			own := "the invariance test has its own distribution, states and scans: leave this flag out"
 			if err := refuseFlags(cmd, own, "run", "energy", "dim", "diagnostics", "scans", "restarts", "time", "rhat", "check-serial", "figure", "samples", "out", "tempering-out",
-				"burn", "gap", "tune", "thin", "trajectory", "label", "guidance", "params", "reference-std", "reference-mean", "reference", "model", "beta", "output", "raw", "quick"); err != nil {
+				"burn", "gap", "tune", "thin", "trajectory", "label", "guidance", "params", "reference-std", "reference-mean", "reference", "model", "beta", "output", "raw", "quick", "given", "times", "weight", "any-units"); err != nil {
 				return err
 			}
 			if err := refuseFlags(cmd, own, append(posteriorFlagNames, "names", "report")...); err != nil {
@@ -136,8 +145,10 @@ func (r *sampleRequest) bind(cmd call) {
 	f.Uint64Var(&s.Seed, "seed", sampling.Seed, "seed; with --run the experiment's unless it is given")
 	f.IntVar(&s.Thin, "thin", 0, "chain steps between two states of a chain, instead of --gap, with --energy and one rung")
 	f.BoolVar(&s.Trajectory, "trajectory", false, "also write the chains one after another: trajectory [chains, draws, dim] and trajectory_energy [chains, draws], as ArviZ takes them")
-	f.IntVar(&r.label, "label", 0, "label of every sample of a conditional field, with --run (default: every label in turn)")
-	f.Float64Var(&r.guidance, "guidance", 1, "scale of classifier-free guidance, with --run (default: the experiment's)")
+	f.StringArrayVar(&r.given, "given", nil, "sample the other columns given `column=value`; a column is a name, a number from 1 on, or a range such as 3-7; may be given several times")
+	r.product.add(cmd)
+	f.StringVar(&r.label, "label", "", "`class` of every sample, with --run (default: all classes; for a conditional field every label in turn)")
+	f.Float64Var(&r.guidance, "guidance", 1, "with --label of an energy the power of p(label | x); for a field the scale of classifier-free guidance (default: the experiment's)")
 	f.BoolVar(&r.raw, "raw", false, "keep the noise of the target rung in the samples, with --run on the path noise")
 	f.BoolVar(&r.quick, "quick", false, "approximate samples by a descent of the noise levels, with --run on the path noise")
 	f.BoolVar(&r.invariance, "invariance-test", false, "test that sampler and ladder keep every rung's distribution, and draw nothing")
@@ -176,6 +187,8 @@ func (r *sampleRequest) draw(cmd call) (drawnStates, error) {
 	switch {
 	case err != nil:
 		return drawnStates{}, err
+	case r.conditional(cmd):
+		return r.drawConditional(cmd, show)
 	case r.dir != "":
 		o, along, err := r.ofRun(cmd)
 		if err != nil {
@@ -217,7 +230,7 @@ func (r *sampleRequest) check(cmd call) error {
 	if s.Burn < 0 {
 		return usageErrorf("--burn: %d, want 0 or more", s.Burn)
 	}
-	return r.stop.check(cmd)
+	return cmp.Or(r.product.check(), r.stop.check(cmd))
 }
 
 // ofRun returns the options for a trained model, and whether to sample along its earlier models.
@@ -239,7 +252,11 @@ func (r *sampleRequest) ofRun(cmd call) (o local.DrawOptions, along bool, err er
 		o.Seed = s.Seed
 	}
 	if f.Changed("label") {
-		o.Label = &r.label
+		label, err := strconv.Atoi(r.label)
+		if err != nil {
+			return o, false, usageErrorf("--label: %q, want the number of a label for a field", r.label)
+		}
+		o.Label = &label
 	}
 	if f.Changed("guidance") {
 		o.Guidance = &r.guidance

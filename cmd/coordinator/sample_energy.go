@@ -163,6 +163,11 @@ func readModel(cmd call, path string, o local.EnergyFileOptions, dim int) (*loca
 		}
 		return k.model, nil
 	}
+	return readEnergyFile(cmd, path, o, dim)
+}
+
+// readEnergyFile is readModel for a file that is not the session's.
+func readEnergyFile(cmd call, path string, o local.EnergyFileOptions, dim int) (*local.FileEnergy, error) {
 	e, err := local.ReadEnergy(path, o)
 	if err != nil && o.Dim == 0 && dim > 0 {
 		o.Dim = dim

@@ -188,6 +188,8 @@ type drawnStates struct {
 	// Warnings are problems even though the chains mix.
 	Warnings []string          `json:"warnings,omitempty"`
 	Search   *tempering.Search `json:"search,omitempty"` // for modes, if there was one
+	// Normalised is set for conditionals and products: whether log Z is that of normalised densities.
+	Normalised *bool `json:"normalised,omitempty"`
 }
 
 // estimate is a number with its standard error in the JSON output; null for one that is not finite.

@@ -57,6 +57,7 @@ flags, with _ instead of -:
 
   {"id": 1, "call": "energy", "points": "x.npy", "gradient": true, "out": "e.npz"}    as coordinator energies
   {"id": 2, "call": "sample", "samples": 1000, "seed": 7, "out": "s.npz"}              as coordinator sample
+  {"id": 3, "call": "fill", "points": "gaps.csv", "out": "filled.csv"}                 as coordinator fill
 
 An answer has the id and either result or error; the session continues after an error. The first line says that the model is
 ready. Requests are answered one after another, until standard input ends. A request can have at most 1 MiB and ask for at
@@ -241,6 +242,7 @@ type onPoints interface{ setPoints(file string) }
 // operations has the calls of a session.
 var operations = map[string]func() operation{
 	"energy": func() operation { return &energiesRequest{} },
+	"fill":   func() operation { return &fillRequest{} },
 	"sample": func() operation { return &sampleRequest{} },
 }
 

@@ -1,0 +1,280 @@
+package main
+
+import (
+	"encoding/csv"
+	"errors"
+	"fmt"
+	"io"
+	"math"
+	"os"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/kelvin-ebm/kelvin/internal/ask"
+	"github.com/kelvin-ebm/kelvin/internal/atomicfile"
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
+)
+
+// This file has what fill, sample and energies share when they ask a model or a product of models.
+
+// productFlags name the further factors of a product.
+type productFlags struct {
+	times    []string
+	weight   float64
+	anyUnits bool
+}
+
+func (p *productFlags) add(cmd call) {
+	f := cmd.Flags()
+	f.StringArrayVar(&p.times, "times", nil, "multiply the density by that of another run or model file, `PATH[^WEIGHT]`, such as runs/b or runs/c^-0.5; may be given several times")
+	f.Float64Var(&p.weight, "weight", 1, "power of the first model's density in a product")
+	f.BoolVar(&p.anyUnits, "any-units", false, "multiply models even if their spreads suggest different units, with --times")
+}
+
+// asked reports whether the flags make a product.
+func (p *productFlags) asked() bool { return len(p.times) > 0 || p.weight != 1 }
+
+func (p *productFlags) check() error {
+	if p.anyUnits && len(p.times) == 0 {
+		return usageErrorf("--any-units: is about a product, use --times with it")
+	}
+	return nil
+}
+
+// product returns the product of a first model and the others. The caller closes it.
+func (p *productFlags) product(cmd call, b *backend.Backend, first *ask.Model) (*ask.Product, error) {
+	factors := []ask.Factor{{Model: first, Weight: p.weight}}
+	for _, path := range p.times {
+		f := ask.Factor{Weight: 1, AnyUnits: p.anyUnits}
+		if at := strings.LastIndex(path, "^"); at >= 0 && !exists(path) {
+			var err error
+			if f.Weight, err = strconv.ParseFloat(path[at+1:], 64); err != nil {
+				return nil, usageErrorf("--times: %q, want a number after ^, such as %s^0.5", path, path[:at])
+			}
+			path = path[:at]
+		}
+		var err error
+		if f.Model, err = readFactor(cmd, path, first); err != nil {
+			return nil, fmt.Errorf("--times: %w", err)
+		}
+		factors = append(factors, f)
+	}
+	product, err := ask.NewProduct(b, factors...)
+	if err != nil {
+		return nil, usageError{err}
+	}
+	return product, nil
+}
+
+func exists(path string) bool {
+	_, err := os.Stat(path)
+	return err == nil
+}
+
+// readFactor reads a run, or a model file for the kind of states that the first model has.
+func readFactor(cmd call, path string, first *ask.Model) (_ *ask.Model, err error) {
+	if isFolder(path) {
+		run, err := runs.OpenRun(cmd.Context(), path, runs.OpenOptions{Kind: backend.Go, WithoutRows: true}) // only its weights are read
+		if err != nil {
+			return nil, err
+		}
+		m, err := run.Ask()
+		return m, errors.Join(err, run.Close())
+	}
+	o := sampling.EnergyFileOptions{}
+	switch space := first.Data.Space; {
+	case first.Spins:
+		o.Settings = map[string]any{"states": "spins"}
+	case space.Binary():
+		o.Settings = map[string]any{"states": "binary"}
+	case space.Discrete():
+		o.Settings = map[string]any{"states": "categorical", "values": space.Values}
+	}
+	e, err := readEnergyFile(cmd, path, o, len(first.Cells()))
+	if err != nil {
+		return nil, err
+	}
+	return ask.Imported(path, e.Energy, e.Spins), nil
+}
+
+// source is the model of --run, --model or --energy on its device.
+type source struct {
+	device *backend.Backend
+	run    *runs.Run // nil for an imported model
+	file   *sampling.FileEnergy
+	model  func() (*ask.Model, error)
+	close  func() error
+}
+
+// openSource opens the model that exactly one of dir and the flags names. dim is that of the points, for a model that leaves it open; else 0.
+// Keys of the sampler in --set are left to the caller.
+func openSource(cmd call, dir string, e *energyFlags, b backendFlags, dim int) (*source, error) {
+	options, _, err := e.overrides(cmd)
+	if err != nil {
+		return nil, err
+	}
+	s := &source{}
+	switch {
+	case dir != "" && (len(options) > 0 || e.dim != 0):
+		return nil, usageErrorf("--set, --dim: work only with --energy and --model; a run has its own model")
+	case dir != "":
+		b.withoutRows = true
+		if s.run, err = openRun(cmd, dir, b); err != nil {
+			return nil, err
+		}
+		s.device, s.model, s.close = s.run.Backend, s.run.Ask, s.run.Close
+		return s, nil
+	case e.model != "":
+		if s.file, err = readModel(cmd, e.model, sampling.EnergyFileOptions{Dim: e.dim, Weights: b.params, Settings: options}, dim); err != nil {
+			return nil, err
+		}
+		s.model = func() (*ask.Model, error) { return ask.Imported(e.model, s.file.Energy, s.file.Spins), nil }
+	case b.params != "":
+		return nil, usageErrorf("--params: works only with --run and --model; an analytic energy has no weights")
+	default:
+		if e.dim != 0 {
+			dim = e.dim
+		}
+		energy, err := analyticEnergy(cmd, e.name, dim, options)
+		if err != nil {
+			return nil, err
+		}
+		s.model = func() (*ask.Model, error) { return ask.Imported("--energy "+e.name, energy, false), nil }
+	}
+	if s.device, err = b.open(cmd); err != nil {
+		return nil, err
+	}
+	s.close = func() error { return free(cmd, s.device) }
+	return s, nil
+}
+
+// openWithPoints opens a model and reads every row of a file for it. gaps is that of [datasets.View]. Nothing is sampled with the flags of
+// a sampler, so --set must have none.
+func openWithPoints(cmd call, dir string, e *energyFlags, b backendFlags, path string, readings []string, gaps string) (s *source, points *datasets.Dataset, err error) {
+	if at := slices.IndexFunc(e.sets, func(set string) bool { return strings.HasPrefix(set, "sampler.") }); at >= 0 && dir == "" {
+		want := "states or values"
+		if e.model == "" {
+			want = "a parameter of the energy"
+		}
+		return nil, nil, usageErrorf("--set: %s: nothing is sampled, want %s", e.sets[at], want)
+	} else if at >= 0 {
+		return nil, nil, usageErrorf("--set, --dim: work only with --energy and --model; a run has its own model")
+	}
+	if dir == "" {
+		points, err = readPoints(cmd, path, readings, nil, func(data datasets.Config, dir string) (*datasets.Dataset, error) {
+			return datasets.ToScore(data, 0, dir, datasets.View{Flat: true, Gaps: gaps})
+		})
+		if err == nil {
+			s, err = openSource(cmd, dir, e, b, points.Dim)
+		}
+		return s, points, err
+	}
+	if s, err = openSource(cmd, dir, e, b, 0); err != nil {
+		return nil, nil, err
+	}
+	cfg := s.run.Parts.Config
+	points, err = readPoints(cmd, path, readings, &cfg.Data, func(data datasets.Config, dir string) (*datasets.Dataset, error) {
+		about, view := datasets.AboutOf(s.run.Parts.Data, nil), datasets.View{Image: cfg.Model.Image, Flat: !cfg.Model.TakesImages(), Gaps: gaps}
+		d, err := about.ToScore(data, cfg.Seed, dir, view)
+		if err != nil && data.Header == nil && slices.Index(about.Columns, "1") == 0 { // a first row with gaps looks like names, which the training rows had none of
+			data.Header = new(false)
+			if again, failed := about.ToScore(data, cfg.Seed, dir, view); failed == nil {
+				d, err = again, nil
+			}
+		}
+		if err != nil {
+			return nil, err
+		}
+		return d, s.run.CheckPoints(d)
+	})
+	if err != nil {
+		return nil, nil, errors.Join(err, s.close())
+	}
+	return s, points, nil
+}
+
+// classifier returns p(class | x) of a run.
+func (s *source) classifier(cmd call, m *ask.Model) (*ask.Classifier, error) {
+	if s.run == nil {
+		return nil, usageErrorf("%s was not trained on rows, and has no labels: want --run", m.Name)
+	}
+	return s.run.Classifier(cmd.Context(), m, cmd.ErrOrStderr())
+}
+
+// rowsOf returns the rows of a file as a model is asked about them; nil for one that could not be read.
+func rowsOf(m *ask.Model, path string, points *datasets.Dataset) ([][]float64, error) {
+	x := slices.Clone(points.Block(0, points.N()))
+	for i := range points.Unfit {
+		copy(x[i*points.Dim:], slices.Repeat([]float64{math.NaN()}, points.Dim))
+	}
+	rows, err := m.Rows(x, points.Dim, points.Gaps)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", path, err)
+	}
+	for i := range points.Unfit {
+		rows[i] = nil
+	}
+	return rows, nil
+}
+
+// writeRecords writes a table as CSV with a separator, or as Parquet if the name ends so. header may be nil.
+func writeRecords(path string, header []string, records [][]string, separator rune) error {
+	return atomicfile.Write(path, 0o644, func(w io.Writer) error {
+		if formatOf(path) == "parquet" {
+			text := make([]bool, len(records[0]))
+			for _, record := range records {
+				for j, cell := range record {
+					_, err := strconv.ParseFloat(cell, 64)
+					text[j] = text[j] || err != nil
+				}
+			}
+			return datasets.WriteParquet(w, header, text, slices.Values(records))
+		}
+		out := csv.NewWriter(w)
+		out.Comma = separator
+		if header != nil {
+			_ = out.Write(header) // WriteAll reports the first error
+		}
+		return out.WriteAll(records)
+	})
+}
+
+// textsOf returns the cells of a row as a table has them.
+func textsOf(cells []ask.Cell, row []float64) []string {
+	out := make([]string, len(cells))
+	for j, v := range row {
+		out[j] = cells[j].Text(v)
+	}
+	return out
+}
+
+// headerOf returns the names of cells for the header of a table; nil if they are numbers, which would be read as a row.
+func headerOf(cells []ask.Cell) (names []string) {
+	numbered := true
+	for j, c := range cells {
+		names, numbered = append(names, c.Name), numbered && c.Name == strconv.Itoa(j+1)
+	}
+	if numbered {
+		return nil
+	}
+	return names
+}
+
+// columnArrays returns the names of the numbers of a row as an npz file of samples has them.
+func columnArrays(d *datasets.Dataset) (arrays []datasets.Array) {
+	if len(d.Columns) != d.Dim || d.Space.Discrete() {
+		return nil
+	}
+	arrays = append(arrays, datasets.Array{Name: "columns", Shape: []int{d.Dim}, Data: d.Columns})
+	if of := make([]string, d.Dim); len(d.Categories) > 0 {
+		for _, c := range d.Categories {
+			copy(of[c.At:], slices.Repeat([]string{c.Name}, len(c.Values)))
+		}
+		arrays = append(arrays, datasets.Array{Name: "indicator_of", Shape: []int{d.Dim}, Data: of})
+	}
+	return arrays
+}

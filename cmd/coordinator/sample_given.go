@@ -1,0 +1,228 @@
+package main
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"fmt"
+	"math"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/spf13/pflag"
+
+	"github.com/kelvin-ebm/kelvin/internal/ask"
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/plots"
+	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
+)
+
+// This file is sample with --given, with --times, and with the --label of an energy.
+
+// conditionalFlags are those that such a request takes, besides the flags of all commands.
+var conditionalFlags = slices.Concat([]string{"run", "model", "energy", "dim", "set", "params", "given", "times", "weight", "any-units", "label", "guidance", "samples", "seed", "out",
+	"figure", "output", "burn", "gap", "rungs", "chains", "tempering", "sampler", "steps", "step-size", "tempering-out", "verbose", "backend", "no-install", "events"}, paperFlagNames)
+
+// conditional reports whether the request is for a conditional distribution or a product. A field draws its labels itself.
+func (r *sampleRequest) conditional(cmd call) bool {
+	if len(r.given) > 0 || r.product.asked() {
+		return true
+	}
+	if r.dir == "" || !cmd.Flags().Changed("label") {
+		return false
+	}
+	cfg, err := runs.LoadExperiment(r.dir)
+	return err == nil && !cfg.Model.IsField() && !cfg.Sampler.IsFlow() && !cfg.Sampler.Settles()
+}
+
+// conditionalOptions returns the options of such a request, and refuses the flags that it does not take.
+func (r *sampleRequest) conditionalOptions(cmd call) (o ask.SampleOptions, err error) {
+	f, known := cmd.Flags(), pflag.NewFlagSet("", pflag.ContinueOnError)
+	(&sampleRequest{}).bind(sessionCall{flags: known})
+	known.VisitAll(func(flag *pflag.Flag) {
+		if err == nil && f.Changed(flag.Name) && !slices.Contains(conditionalFlags, flag.Name) {
+			err = usageErrorf("--%s: does not work with --given, --times or the --label of an energy: leave it out", flag.Name)
+		}
+	})
+	if err == nil && f.Changed("guidance") && !f.Changed("label") {
+		err = usageErrorf("--guidance: is the power of p(label | x), use --label with it")
+	}
+	o = ask.SampleOptions{Samples: r.options.Samples, Seed: r.options.Seed, Tempering: r.ladder.sets}
+	for _, key := range []struct {
+		flag, set string
+		into      *[]string
+	}{{"rungs", fmt.Sprint("rungs=", r.ladder.rungs), &o.Tempering}, {"chains", fmt.Sprint("chains=", r.ladder.chains), &o.Tempering}, {"sampler", "kind=" + r.energy.sampler, &o.Sampler},
+		{"steps", fmt.Sprint("steps=", r.energy.steps), &o.Sampler}, {"step-size", "step_size=" + r.energy.stepSize, &o.Sampler}} {
+		if f.Changed(key.flag) {
+			*key.into = append(*key.into, key.set)
+		}
+	}
+	for _, set := range r.energy.sets {
+		if key, is := strings.CutPrefix(set, "sampler."); is {
+			o.Sampler = append(o.Sampler, key)
+		}
+	}
+	if f.Changed("burn") {
+		o.Burn = max(1, r.options.Burn)
+	}
+	if f.Changed("gap") {
+		o.Gap = r.options.Gap
+	}
+	return o, err
+}
+
+// drawConditional writes the samples of such a request, and prints what is known about them.
+func (r *sampleRequest) drawConditional(cmd call, show runlog.ProgressOptions) (drawn drawnStates, err error) {
+	o, err := r.conditionalOptions(cmd)
+	if err != nil {
+		return drawn, err
+	}
+	s, err := openSource(cmd, r.dir, &r.energy, r.backend, 0)
+	if err != nil {
+		return drawn, err
+	}
+	defer func() { err = errors.Join(err, s.close()) }()
+	m, err := s.model()
+	if err != nil {
+		return drawn, usageError{err}
+	}
+	out := cmp.Or(r.out, filepath.Join(r.dir, "samples.npz"))
+	if s.run != nil {
+		if err := checkSamplesOf(s.run, out); err != nil {
+			return drawn, err
+		}
+	}
+	given, err := m.Given(r.given)
+	if err != nil {
+		return drawn, usageErrorf("--given: %w", err)
+	}
+	product, err := r.product.product(cmd, s.device, m)
+	if err != nil {
+		return drawn, err
+	}
+	defer product.Close()
+	conditions, class := slices.Clone(r.given), -1
+	if cmd.Flags().Changed("label") {
+		c, err := s.classifier(cmd, m)
+		if err != nil {
+			return drawn, fmt.Errorf("--label: %w", err)
+		}
+		defer c.Close()
+		if class, err = c.Class(r.label); err != nil {
+			return drawn, usageErrorf("--label: %w", err)
+		}
+		if err := product.WithLabel(c, class, r.guidance); err != nil {
+			return drawn, usageError{err}
+		}
+		conditions = append(conditions, "label "+c.Names[class])
+	}
+	feed := heard(cmd).feed
+	feed.Phase(runlog.PhaseSample, 0, 0)
+	rounds := &roundTable{w: cmd.ErrOrStderr(), feed: feed, show: show}
+	o.Each, o.Scan = rounds.add, rounds.scan
+	got, err := product.Sample(cmd.Context(), given, o)
+	rounds.done()
+	if err = errors.Join(err, rounds.err); err != nil {
+		return drawn, err
+	}
+	if len(got.Rows) == 0 {
+		return drawn, interrupted(got.Tempering)
+	}
+	if err := writeConditional(out, m, given, class, got); err != nil {
+		return drawn, err
+	}
+	name, about := r.product.name(m.Name), ""
+	if len(conditions) > 0 {
+		about = "given " + oneLine(strings.Join(conditions, ", "))
+	}
+	if err := r.figure.save(func() (*plots.Figure, error) { return product.SamplesFigure(name, about, given, got) }); err != nil {
+		return drawn, err
+	}
+	drawn = drawnStates{Samples: len(got.Rows), Out: out, Doubt: got.LogZDoubt, Verdict: got.Verdict, Mixes: got.Reliable, Normalised: new(product.Normalised())}
+	if got.LogZDoubt == "" {
+		drawn.LogZ = &estimate{finite(got.LogZ), finite(got.LogZError)}
+	}
+	lines := []string{wrapped("log Z ", logZOfConditional(got, product.Normalised(), r.product.asked() || r.guidance != 1)), wrapped("verdict: ", got.Verdict)}
+	if t := got.Tempering; t != nil {
+		drawn.Warnings = t.Final().Warnings()
+		lines = append([]string{lines[0]}, saidOf(t.Final(), got.Verdict)...)
+		if t.Name = name; r.temperingOut != "" {
+			err = t.Write(r.temperingOut)
+		}
+	} else if r.temperingOut != "" {
+		lines = append(lines, "--tempering-out: nothing is written, since no ladder was needed")
+	}
+	feed.Tell("samples", drawn)
+	if r.output == "json" {
+		return drawn, errors.Join(err, writeJSON(cmd.OutOrStdout(), []drawnStates{drawn}), interrupted(got.Tempering))
+	}
+	return drawn, errors.Join(err, printf(cmd.OutOrStdout(), "%s\n%d samples of %s → %s\n", strings.Join(lines, "\n"), len(got.Rows), strings.TrimSpace(name+" "+about), out), interrupted(got.Tempering))
+}
+
+// name returns the product as a formula.
+func (p *productFlags) name(first string) string {
+	if first = strings.TrimPrefix(first, "--energy "); p.weight != 1 {
+		first += fmt.Sprint("^", p.weight)
+	}
+	return strings.Join(append([]string{first}, p.times...), " × ")
+}
+
+// logZOfConditional returns log Z with its meaning.
+func logZOfConditional(s *ask.Samples, normalised, product bool) string {
+	value := sampling.Uncertain(s.LogZ, s.LogZError)
+	switch {
+	case s.LogZDoubt != "":
+		return "not known: " + s.LogZDoubt
+	case !normalised:
+		return value + " of exp(-E), whose own log Z is not known"
+	case product:
+		return value + " of the product of the normalised densities"
+	}
+	return value + ": the log likelihood of what is given"
+}
+
+// writeConditional writes samples in the format that the name says. class is their label, or −1.
+func writeConditional(path string, m *ask.Model, given []float64, class int, s *ask.Samples) error {
+	cells, n := m.Cells(), len(s.Rows)
+	switch formatOf(path) {
+	case "csv", "parquet":
+		records := make([][]string, n)
+		for i, row := range s.Rows {
+			records[i] = textsOf(cells, row)
+		}
+		return writeRecords(path, headerOf(cells), records, ',')
+	case "fasta":
+		var text bytes.Buffer
+		for i, row := range s.Rows {
+			fmt.Fprintf(&text, ">%s/%d\n%s\n", filepath.Base(m.Name), i+1, strings.Join(textsOf(cells, row), ""))
+		}
+		return runs.WriteFile(path, text.Bytes())
+	}
+	known := make([]uint8, m.Data.Dim)
+	for j, v := range m.Numbers([][]float64{given}) {
+		if !math.IsNaN(v) {
+			known[j] = 1
+		}
+	}
+	arrays := append([]datasets.Array{{Name: "x", Shape: []int{n, m.Data.Dim}, Data: m.Numbers(s.Rows)}, {Name: "given", Shape: []int{m.Data.Dim}, Data: known}}, columnArrays(m.Data)...)
+	if m.Data.Space.Discrete() {
+		var states []uint8
+		for _, v := range slices.Concat(s.Rows...) {
+			states = append(states, uint8(v))
+		}
+		arrays = append(arrays, datasets.Array{Name: "states", Shape: []int{n, len(cells)}, Data: states})
+	}
+	if class >= 0 {
+		arrays = append(arrays, datasets.Array{Name: "labels", Shape: []int{n}, Data: slices.Repeat([]int32{int32(class)}, n)})
+	}
+	if chain := make([]int32, n); s.Chains > 0 {
+		for i := range chain {
+			chain[i] = int32(i % s.Chains)
+		}
+		arrays = append(arrays, datasets.Array{Name: "chain", Shape: []int{n}, Data: chain})
+	}
+	return runs.WriteArrays(path, arrays)
+}
