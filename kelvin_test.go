@@ -3,6 +3,7 @@ package kelvin_test
 import (
 	"errors"
 	"math"
+	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"reflect"
@@ -118,7 +119,7 @@ func TestATrainingWithoutAFolderLeavesNothing(t *testing.T) {
 			t.Errorf("%v, want an error about %s", err, want)
 		}
 	}
-	for want, rows := range map[string][][]float64{"no rows": nil, "rows[1] has 1": {{1, 2}, {3}}, "rows[0][1] is NaN": {{1, math.NaN()}}} {
+	for want, rows := range map[string][][]float64{"no rows": nil, "rows[1] has 1": {{1, 2}, {3}}, "rows[0][1] is +Inf": {{1, math.Inf(1)}}} {
 		if _, err := kelvin.Train(t.Context(), rows, kelvin.Options{}); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%v, want %q", err, want)
 		}
@@ -148,4 +149,65 @@ func TestPosterior(t *testing.T) {
 	if _, err := kelvin.Sample(t.Context(), energy, 10, known, kelvin.WithSet("sampler.kind=mala")); err == nil {
 		t.Error("bounds with a kernel of the user's are ignored")
 	}
+}
+
+// In these rows the second column is 3 times the first plus standard normal noise, and the first has the classes at 10 and 20.
+func TestDensitiesAnswerQuestions(t *testing.T) {
+	gap, random := math.NaN(), rand.New(rand.NewPCG(1, 2))
+	var rows [][]float64
+	var labels []int
+	for i := range 1500 {
+		x := 10 + 10*float64(i%2) + random.NormFloat64()
+		row := []float64{x, 3*x + random.NormFloat64()}
+		if i%5 < 2 {
+			row[i%5] = gap
+		}
+		rows, labels = append(rows, row), append(labels, i%2)
+	}
+	m := trained(t, rows, kelvin.Options{Steps: 5, Labels: labels})
+	near := func(what string, got, want, within float64) {
+		t.Helper()
+		if !(math.Abs(got-want) <= within) {
+			t.Errorf("%s: %.3f, want %.3f ± %g", what, got, want, within)
+		}
+	}
+	f, err := m.Density().Fill(t.Context(), [][]float64{{20.5, gap}}, kelvin.FillOptions{Interval: 0.9, Draws: 3})
+	if err != nil || f.Rows[0][0] != 20.5 || len(f.Draws[0]) != 3 || len(f.Unreliable) > 0 {
+		t.Fatalf("%+v, %v", f, err)
+	}
+	near("filled", f.Rows[0][1], 61.5, 0.3)
+	near("length of its interval", f.Upper[0][1]-f.Lower[0][1], 2*1.645, 0.5)
+
+	logP, err := m.LogProb(t.Context(), [][]float64{{20, gap}})
+	s, again := m.Density().Sample(t.Context(), []float64{20, gap}, 100)
+	if err != nil || again != nil || !s.Mixes {
+		t.Fatal(err, again, s)
+	}
+	near("likelihood of a known cell", logP[0], math.Log(0.5/math.Sqrt(2*math.Pi)), 0.2)
+	near("log Z given it", s.LogZ, logP[0], 0.02)
+
+	// The energy x₁²/2·(1/100) prefers the first class by the factor exp(1.5).
+	wide := kelvin.DensityOf(kelvin.EnergyFunc(2, func(x *graph.Node) *graph.Node {
+		return graph.MulScalar(graph.ReduceSum(graph.Square(graph.Slice(x, graph.AxisRange(), graph.AxisRange(0, 1))), -1), 0.01)
+	}))
+	for want, d := range map[float64]kelvin.Density{1 / (1 + math.Exp(1.5)): m.Density().Times(wide.Pow(0.5)), 1: m.Density().OfClass("1")} {
+		s, err := d.Sample(t.Context(), nil, 2000)
+		if err != nil {
+			t.Fatal(err)
+		}
+		share := 0.0
+		for _, row := range s.Rows {
+			share += math.Max(0, math.Copysign(1, row[0]-15)) / 2000
+		}
+		near("share of the second class", share, want, 0.04)
+	}
+	probabilities, classes, err := m.ClassProb(t.Context(), [][]float64{{gap, 30}})
+	if err != nil || len(classes) != 2 || probabilities[0][0] < 0.95 {
+		t.Errorf("%v of the classes %v, %v; want the first", probabilities, classes, err)
+	}
+	odd, err := m.Density().OddCells(t.Context(), [][]float64{{10, 300}})
+	if err != nil || odd[0].Column != 1 {
+		t.Fatalf("%+v, %v; want the second column", odd, err)
+	}
+	near("expected value", odd[0].Expected, 30, 0.4)
 }

@@ -9,6 +9,7 @@ import (
 	"math"
 	"os"
 	"path/filepath"
+	"slices"
 	"sync"
 
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
@@ -33,8 +34,8 @@ var ErrNoLogZ = errors.New("no reliable log Z")
 // Open opens the folder of a run, whoever trained it: [Train], the command line, Python, or a cluster. Of o it reads Energy, Loss and Kernel,
 // which must be those of the training. The caller closes the model.
 func Open(ctx context.Context, dir string, o Options) (*Model, error) {
-	if o.Steps != 0 || o.Seed != 0 || o.Set != nil || o.Resume || o.Dir != "" && o.Dir != dir {
-		return nil, errors.New("kelvin: Open with Steps, Seed, Set, Resume or another Dir, which are for Train: leave them out")
+	if o.Steps != 0 || o.Seed != 0 || o.Set != nil || o.Labels != nil || o.Resume || o.Dir != "" && o.Dir != dir {
+		return nil, errors.New("kelvin: Open with Steps, Seed, Set, Labels, Resume or another Dir, which are for Train: leave them out")
 	}
 	return open(ctx, dir, o)
 }
@@ -128,7 +129,8 @@ func (m *Model) Sample(ctx context.Context, n int, options ...SampleOption) (out
 	return out, err
 }
 
-// Energy returns E of each row: exp(−E) is the density up to a constant.
+// Energy returns E of each row: exp(−E) is the density up to a constant. A row with NaN gets the energy of its known numbers, or NaN if that
+// needs a ladder, see [Density.Sample].
 func (m *Model) Energy(ctx context.Context, rows [][]float64) (energy []float64, err error) {
 	err = m.with(func(run *runs.Run) (err error) {
 		_, energy, err = energies(ctx, run, rows)
@@ -141,11 +143,16 @@ func energies(ctx context.Context, run *runs.Run, rows [][]float64) (x, energy [
 	if x, err = flatten(rows, run.Parts.Data.Dim); err != nil {
 		return nil, nil, err
 	}
+	for at, v := range x {
+		if math.IsNaN(v) {
+			x[at] = 0
+		}
+	}
 	got, err := run.EnergiesAt(ctx, x, false)
 	if err != nil {
 		return nil, nil, err
 	}
-	return x, got.Energy, nil
+	return x, got.Energy, knownEnergies(ctx, run, rows, got.Energy)
 }
 
 // LogProb returns the log density of each row in the units of the data, in nats. The error is [ErrNoLogZ], with the reason, if its level is
@@ -174,10 +181,15 @@ func (m *Model) LogProb(ctx context.Context, rows [][]float64) (logP []float64, 
 }
 
 // OutlierScores returns how odd each row is: about −log of the share of the model's rows that are as odd. It needs the default model of
-// tables; see [evaluation.Parts.OutlierScores].
+// tables; see [evaluation.Parts.OutlierScores]. A row with NaN gets NaN.
 func (m *Model) OutlierScores(ctx context.Context, rows [][]float64) (scores []float64, err error) {
 	err = m.with(func(run *runs.Run) error {
 		x, energy, err := energies(ctx, run, rows)
+		for i := 0; i < len(rows) && err == nil; i++ {
+			if slices.ContainsFunc(rows[i], math.IsNaN) {
+				energy[i] = math.NaN()
+			}
+		}
 		if err == nil {
 			scores, err = run.Parts.OutlierScores(ctx, run.Backend, run.Trainer, x, energy)
 		}

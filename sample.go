@@ -57,6 +57,19 @@ func sampleOptions(options []SampleOption) (s sampleSettings) {
 	return s
 }
 
+// sections returns the keys of [WithSet] by their sections.
+func (s sampleSettings) sections() (map[string][]string, error) {
+	keys := map[string][]string{}
+	for _, set := range s.sets {
+		section, key, _ := strings.Cut(set, ".")
+		if section != "sampler" && section != "tempering" {
+			return nil, fmt.Errorf("WithSet: %q, want sampler.key=value or tempering.key=value", set)
+		}
+		keys[section] = append(keys[section], key)
+	}
+	return keys, nil
+}
+
 // WithSeed makes the draws those of a seed, as the flag --seed does; 0 is no seed.
 func WithSeed(seed uint64) SampleOption { return func(s *sampleSettings) { s.seed = seed } }
 
@@ -108,13 +121,10 @@ func Sample(ctx context.Context, energy models.Energy, n int, options ...SampleO
 	if energy == nil || energy.Dim() < 1 {
 		return nil, errors.New("no energy, want one of at least 1 coordinate, such as that of EnergyFunc")
 	}
-	asked, keys := sampleOptions(options), map[string][]string{}
-	for _, set := range asked.sets {
-		section, key, _ := strings.Cut(set, ".")
-		if section != "sampler" && section != "tempering" {
-			return nil, fmt.Errorf("WithSet: %q, want sampler.key=value or tempering.key=value", set)
-		}
-		keys[section] = append(keys[section], key)
+	asked := sampleOptions(options)
+	keys, err := asked.sections()
+	if err != nil {
+		return nil, err
 	}
 	o, err := sampling.Defaults(energy, n, keys["sampler"], keys["tempering"])
 	if err != nil {

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math"
 	"os"
 	"path/filepath"
 	"slices"
@@ -27,6 +28,8 @@ type Options struct {
 	Seed  uint64 // of everything that is random; equal rows, options and seeds give equal models
 	// Set has further keys of the experiment, as the flag --set has them: "model.hidden=[128, 128]", "tempering.rungs=8".
 	Set []string
+	// Labels has the class of each row, from 0 on, for [Density.OfClass] and [Model.ClassProb]; nil for none.
+	Labels []int
 
 	// Dir is the folder of the run, with its report and a copy of the rows. It must not hold a run already, unless Resume is set. With ""
 	// the files are temporary, and [Model.Close] removes them.
@@ -45,7 +48,7 @@ type Options struct {
 
 const usualSteps = 3000
 
-// Train trains a model on rows of equal length and finite numbers. A fifth of them is held out for [Model.Evaluation]. If ctx is cancelled,
+// Train trains a model on rows of equal length; the default model takes NaN for a gap. A fifth of them is held out for [Model.Evaluation]. If ctx is cancelled,
 // the error is [runs.ErrInterrupted], and a training with a Dir can be resumed. The caller closes the model.
 func Train(ctx context.Context, rows [][]float64, o Options) (_ *Model, err error) {
 	if o.Resume && o.Dir == "" {
@@ -65,7 +68,15 @@ func Train(ctx context.Context, rows [][]float64, o Options) (_ *Model, err erro
 		}
 	}()
 	// The rows go through a file, so that the run is one that the commands can open.
-	if err := runs.WriteArrays(filepath.Join(scratch, "data.npz"), []datasets.Array{{Name: "x", Shape: []int{len(rows), len(rows[0])}, Data: x}}); err != nil {
+	arrays := []datasets.Array{{Name: "x", Shape: []int{len(rows), len(rows[0])}, Data: x}}
+	if o.Labels != nil {
+		labels := make([]int64, len(o.Labels))
+		for i, class := range o.Labels {
+			labels[i] = int64(class)
+		}
+		arrays = append(arrays, datasets.Array{Name: "y", Shape: []int{len(labels)}, Data: labels})
+	}
+	if err := runs.WriteArrays(filepath.Join(scratch, "data.npz"), arrays); err != nil {
 		return nil, fmt.Errorf("kelvin: %w", err)
 	}
 	cfg, err := experiment.Parse(filepath.Join(scratch, "model.yaml"), o.experiment(), o.sets())
@@ -87,7 +98,11 @@ func Train(ctx context.Context, rows [][]float64, o Options) (_ *Model, err erro
 
 // experiment returns the YAML that [Options.sets] changes.
 func (o Options) experiment() []byte {
-	return fmt.Appendf(nil, "seed: %d\ndata: {dataset: npz, path: data.npz, table: %t}\nevaluate: {figures: %t}\n", o.Seed, o.Energy == nil, o.Dir != "")
+	labels := ""
+	if o.Labels != nil {
+		labels = ", labels: \"y\""
+	}
+	return fmt.Appendf(nil, "seed: %d\ndata: {dataset: npz, path: data.npz, table: %t%s}\nevaluate: {figures: %t}\n", o.Seed, o.Energy == nil, labels, o.Dir != "")
 }
 
 // sets returns Set, after the number of steps: a resumed run accepts another length only as an override.
@@ -110,8 +125,8 @@ func flatten(rows [][]float64, dim int) ([]float64, error) {
 			return nil, fmt.Errorf("rows[%d] has %d numbers, want %d", i, len(row), dim)
 		}
 		for j, v := range row {
-			if v-v != 0 {
-				return nil, fmt.Errorf("rows[%d][%d] is %g, want a finite number: leave the row out", i, j, v)
+			if math.IsInf(v, 0) {
+				return nil, fmt.Errorf("rows[%d][%d] is %g, want a finite number, or NaN for a gap", i, j, v)
 			}
 		}
 		x = append(x, row...)

@@ -16,20 +16,23 @@ from typing import TYPE_CHECKING, Any
 if TYPE_CHECKING:
     from ._estimator import EnergyDensity
     from ._program import KelvinError, KelvinWarning
+    from ._questions import Filled, fill
     from ._run import Run, open
     from ._samples import Samples
     from ._work import sample, train
 
     __version__: str
 
-__all__ = ["EnergyDensity", "KelvinError", "KelvinWarning", "Run", "Samples", "open", "sample", "train"]
+__all__ = ["EnergyDensity", "Filled", "KelvinError", "KelvinWarning", "Run", "Samples", "fill", "open", "sample", "train"]
 
 _HOMES = {
     "EnergyDensity": "_estimator",
+    "Filled": "_questions",
     "KelvinError": "_program",
     "KelvinWarning": "_program",
     "Run": "_run",
     "Samples": "_samples",
+    "fill": "_questions",
     "open": "_run",
     "sample": "_work",
     "train": "_work",

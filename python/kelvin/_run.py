@@ -8,13 +8,15 @@ import json
 import math
 import operator
 import os
+import re
 import secrets
 import tempfile
+from collections.abc import Sequence
 from typing import Any
 
 import numpy as np
 
-from . import _checks, _data, _keywords, _models, _program
+from . import _checks, _data, _keywords, _models, _program, _questions
 from ._figure import Figure
 from ._samples import Samples
 
@@ -90,12 +92,18 @@ class Run:
         n: int = 1000,
         *,
         seed: int | None = None,
-        label: int | None = None,
+        label: int | str | None = None,
+        given: _questions.Given | None = None,
+        times: Sequence[Any] = (),
         scans: int | None = None,
         raw: bool = False,
         quick: bool = False,
     ) -> Samples:
-        """Draws n states from the model, in the units of the data. A model with labels draws them in turn, or only the given one.
+        """Draws n states from the model, in the units of the data. A field with labels draws them in turn.
+
+        label: draw only rows of this class. given: known values by the names of their columns, or by their positions from 0 on.
+        times: further runs or model files whose densities multiply this one, each alone or as (model, weight). With any of these, log_z of
+        the result is the log likelihood of what is given, or the integral of the product; it is None unless every log Z is known.
 
         Each call gives new rows, unless it has the same seed; to_frame() of the result is a data frame.
         If the chains have not mixed, there is a KelvinWarning.
@@ -106,8 +114,16 @@ class Run:
         approximate rows.
         """
         fields = {"samples": operator.index(n), "seed": secrets.randbits(63) if seed is None else operator.index(seed)}
+        if given or times or (label is not None and self._is_energy()):
+            if scans is not None or raw or quick:
+                raise ValueError("scans, raw, quick: do not work with given, times or the label of an energy: leave them out")
+            flags = ["--samples", fields["samples"], "--seed", fields["seed"], *_questions.given_flags(given)]
+            flags += [] if label is None else ["--label", label]
+            with tempfile.TemporaryDirectory() as folder:
+                out, found = _questions.sample([*_questions.model_flags(self, times, None, folder), *flags], folder)
+                return read_samples(out, found if found["normalised"] else {**found, "log_z": None})
         if label is not None:
-            fields["label"] = operator.index(label)
+            fields["label"] = operator.index(label)  # type: ignore[arg-type]
         if scans is not None and scans < 1:
             raise ValueError(f"scans: {scans}, want at least 1")
         fields |= {name: True for name, given in [("raw", raw), ("quick", quick)] if given}
@@ -133,6 +149,26 @@ class Run:
         _checks.sampling(found, longer=f"use scans={max(4 * gap * draws, _SCANS)}")
         return samples
 
+    def _is_energy(self) -> bool:
+        """Reports whether the model is an energy that chains sample: the experiment of a field has a flow as its sampler, or labels."""
+        if not os.path.exists(self._path("experiment.yaml")):
+            return False
+        return not re.search(r"^  (kind: flow|num_classes: [1-9])", self._text("experiment.yaml"), re.MULTILINE)
+
+    def fill(self, x: Any, **options: Any) -> _questions.Filled:
+        """Fills the NaN of rows x [n, ...], or the missing values of a data frame; `kelvin.fill` describes the options."""
+        return _questions.fill(self, x, **options)
+
+    def odd_cells(self, x: Any) -> dict[str, np.ndarray]:
+        """The cell of each row that is least likely given the others: its column, its value and the expected one, as text, and its score,
+        by how many nats the others make the value less likely; [n] each. pandas.DataFrame takes the result."""
+        found = self._score(x, odd_cells=True)[0]
+        return {key: found[f"odd_{key}"] for key in ("column", "value", "expected", "score")}
+
+    def class_prob(self, x: Any) -> dict[str, np.ndarray]:
+        """p(class | x) [n] for each class, by its name. The first call fits a classifier to the labels of the training rows."""
+        return {key[2:]: column for key, column in self._score(x, classes=True)[0].items() if key.startswith("p_")}
+
     def _draw(self, fields: dict[str, int]) -> tuple[Samples, dict[str, Any]]:
         with tempfile.TemporaryDirectory() as folder:
             out = os.path.join(folder, "samples.npz")
@@ -140,7 +176,10 @@ class Run:
             return read_samples(out, found), found
 
     def energy(self, x: Any, gradient: bool = False) -> Any:
-        """E(x) [n] of rows x [n, ...], or of a data frame with words; with gradient also ∇E, of x's shape. Low energies are likely."""
+        """E(x) [n] of rows x [n, ...], or of a data frame with words; with gradient also ∇E, of x's shape. Low energies are likely.
+
+        A row with NaN gets the energy of its known values.
+        """
         found, shape = self._score(x, gradient=gradient)
         return (found["energy"], -found["score"].reshape(shape or found["score"].shape)) if gradient else found["energy"]
 

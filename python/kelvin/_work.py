@@ -13,7 +13,7 @@ from typing import Any
 
 import numpy as np
 
-from . import _checks, _data, _models, _program
+from . import _checks, _data, _models, _program, _questions
 from ._progress import Progress
 from ._run import Run, read_samples
 from ._samples import Samples
@@ -127,6 +127,8 @@ def sample(
     prior: Any = None,
     starts: Any = None,
     names: Sequence[str] | None = None,
+    given: _questions.Given | None = None,
+    times: Sequence[Any] = (),
     scale: float | None = None,
     ess: float | None = None,
     log_z_error: float | None = None,
@@ -147,6 +149,8 @@ def sample(
         still contain the prior.
     starts: points [m, dim] from which modes are searched too.
     names: one for each coordinate, for the verdict, the report, to_frame() and to_arviz().
+    given: known coordinates, by their positions from 0 on; the others are sampled. times: further energies, runs or model files whose
+        densities multiply this one, each alone or as (model, weight). With either, only seed and the sections are taken.
     scale: the width around 0 at which the search for modes begins, 1 by default.
     ess, log_z_error: sampling ends at this minimum effective sample size (n, at least 1000) and this standard error of log Z (0.02).
     time: a limit in seconds, after the export. The result then has what is known so far, and may have fewer than n states.
@@ -160,6 +164,13 @@ def sample(
     """
     shape = (dim,) if isinstance(dim, int) else tuple(dim)
     size = int(np.prod(shape))
+    if given or times:
+        if beta != 1 or any(option is not None for option in (bounds, prior, starts, names, scale, ess, log_z_error, time, scans, out)):
+            raise ValueError("given, times: work only with seed, tempering and sampler: leave the other options out")
+        with tempfile.TemporaryDirectory() as folder:
+            asked = [*_questions.model_flags(energy, times, shape, folder), *_questions.given_flags(given)]
+            asked += ["--samples", n, "--seed", seed, *_ladder_flags(sections, n, None, None)]
+            return read_samples(*_questions.sample(asked, folder), shape)
     flags: list[object] = ["--samples", n, "--beta", beta, "--seed", seed, "--dim", size, *_ladder_flags(sections, n, scans, scale)]
     for flag, value in (("--ess", ess), ("--log-z-error", log_z_error), ("--time", None if time is None else f"{time:.3f}s")):
         flags += [] if value is None else [flag, value]

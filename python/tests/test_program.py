@@ -271,3 +271,48 @@ def test_pytorch_in_float64_is_sampled_so():
     date = torch.tensor([2459000.36], dtype=torch.float64)
     s = kelvin.sample(lambda x: 1250 * (x - date).square().sum(1), 1)
     assert s.dtype == np.float64 and abs(s.mean() - 2459000.36) < 0.004 and s.verdict.startswith("mixes: ")
+
+
+def test_questions_about_a_frame_with_gaps():
+    pandas = pytest.importorskip("pandas")
+    rng = np.random.default_rng(0)
+    large = rng.random(600) < 0.5
+    weight = np.where(large, 9, 1) + 0.3 * rng.normal(size=600)
+    frame = pandas.DataFrame(
+        {"kind": np.where(large, "large", "small"), "weight": weight, "price": 2 * weight + 0.1 * rng.normal(size=600)}
+    )
+    frame = frame.mask(rng.random(frame.shape) < 0.1).dropna(how="all")
+    run = kelvin.train(frame, steps=2, out="r", read={"categories": ["kind"]}, **SMALL)
+
+    asked = pandas.DataFrame({"note": ["a", None], "price": [None, 18.0], "kind": ["small", None], "weight": [1.1, 9.0]}, index=[7, 3])
+    filled = run.fill(asked, interval=0.9, draws=4)
+    assert list(filled.x.columns) == list(asked.columns) and filled.x.loc[3, "kind"] == "large" and filled.x["note"].isna()[3]
+    assert filled.x.loc[7, "price"] == pytest.approx(2.2, abs=0.1) and filled.x.loc[7, "weight"] == 1.1 and not filled.unreliable
+    price = filled.names.index("price")
+    assert filled.lower[0, price] < 2.2 < filled.upper[0, price] and filled.draws.shape == (2, 4, 4) and filled.filled.sum() == 3
+
+    s = run.sample(200, given={"kind": "large"})
+    assert set(s.to_frame()["kind"]) == {"large"} and np.exp(s.log_z) == pytest.approx(0.5, abs=0.07)
+    sharper = run.sample(200, given={"kind": "large"}, times=[(run, 3)]).to_frame()
+    assert sharper["weight"].std() == pytest.approx(0.15, abs=0.05)
+    assert run.odd_cells(pandas.DataFrame({"kind": ["small"], "weight": [9.0], "price": [18.0]}))["expected"].tolist() == ["large"]
+
+
+def test_labels_and_masks_of_an_array():
+    x = rows()
+    run = kelvin.train(x, labels=(x[:, 1] > -2).astype(int), steps=2, out="r", **SMALL)
+    assert (run.sample(200, label=1)[:, 1] > -2).mean() > 0.9 and run.class_prob([[1, -5]])["0"][0] > 0.95
+    filled = kelvin.fill(run, x[:3], mask=[True, False])
+    assert np.array_equal(filled.x[:, 1], x[:3, 1]) and np.allclose(filled.x[:, 0], 1, atol=0.25)
+
+
+def test_conditionals_and_products_of_functions():
+    pytest.importorskip("jax")
+
+    def pair(x):  # the second coordinate is the first plus standard normal noise
+        return x[:, 0] ** 2 / 2 + (x[:, 1] - x[:, 0]) ** 2 / 2
+
+    s = kelvin.sample(pair, 2, 2000, given={0: 3.0}, times=[(lambda x: x[:, 1] ** 2, 0.5)])
+    assert (s[:, 0] == 3).all() and s[:, 1].mean() == pytest.approx(1.5, abs=0.08) and s[:, 1].var() == pytest.approx(0.5, abs=0.08)
+    assert abs(s.log_z - (-4.5 - 2.25 + np.log(np.pi) / 2)) < 4 * s.log_z_error + 1e-4
+    assert kelvin.fill(pair, [[np.nan, 2.0]]).x[0, 0] == pytest.approx(1, abs=0.15)

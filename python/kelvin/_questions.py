@@ -1,0 +1,162 @@
+"""Questions to a model: filled gaps, samples given some columns or a label, and products."""
+
+from __future__ import annotations
+
+import dataclasses
+import functools
+import json
+import numbers
+import os
+import secrets
+import tempfile
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+import numpy as np
+
+from . import _data, _keywords, _models, _program
+
+Given = Mapping[Any, Any]
+
+
+@dataclasses.dataclass(frozen=True)
+class Filled:
+    """Rows whose gaps are filled; known values are unchanged.
+
+    x has the conditional mean of a number and the likeliest value of a category: a data frame of pandas if one was given, else an array
+    of the given shape. filled marks the gaps. lower and upper are the ends of the intervals, for a category both the probability of its
+    value, and draws is [n, draws, ...]; these arrays have the columns in names. ess [n] is inf for an exact answer. unreliable has the
+    rows whose answer is not reliable, by their position, with the reason.
+    """
+
+    x: Any
+    filled: np.ndarray
+    lower: np.ndarray | None
+    upper: np.ndarray | None
+    draws: np.ndarray | None
+    ess: np.ndarray
+    unreliable: dict[int, str]
+    names: list[str] | None
+
+
+def fill(
+    model: Any,
+    x: Any,
+    *,
+    mask: Any = None,
+    draws: int = 0,
+    interval: float | None = None,
+    times: Sequence[Any] = (),
+    scans: int | None = None,
+    seed: int | None = None,
+) -> Filled:
+    """Fills the NaN of rows x [n, ...], or the missing values of a data frame, from their distribution given the rest of each row.
+
+    model: a Run, the path of a run or of a model file, or an energy as for `kelvin.sample`.
+    mask: for an array, one row or n rows that are true where numbers are to be filled too.
+    draws: completions of each row, in addition. interval: the probability of central intervals, such as 0.9.
+    times: further models whose densities multiply that of the first, each alone or as (model, weight).
+    scans: measured scans for rows that need ladders, such as images; 600 by default.
+
+    If the answer for some rows is not reliable, there is a KelvinWarning.
+    """
+    with tempfile.TemporaryDirectory() as folder:
+        points, shape = write_rows(x, folder)
+        out = os.path.join(folder, "filled.npz")
+        flags = [*model_flags(model, times, shape, folder), "--seed", secrets.randbits(63) if seed is None else seed, "--out", out]
+        for flag, value in [("--draws", draws or None), ("--interval", interval), ("--scans", scans)]:
+            flags += [] if value is None else [flag, value]
+        if mask is not None:
+            np.save(os.path.join(folder, "mask.npy"), _data.array(mask).astype("uint8").reshape(1, -1))
+            flags += ["--mask", os.path.join(folder, "mask.npy")]
+        said = json.loads(_program.run("fill", points, *flags, "-o", "json"))
+        with np.load(out) as file:
+            found = dict(file)
+    unreliable = {row["row"] - 1: _keywords.advice(row["why"]) for row in said["unreliable"]}
+    if unreliable:
+        first = min(unreliable)
+        _program.warn(f"the answers for {len(unreliable)} of {said['rows']} rows are not reliable; row {first}: {unreliable[first]}")
+    names = found["columns"].tolist() if "columns" in found else None
+    rows = _filled_frame(x, found, names) if hasattr(x, "iloc") else found["x"]
+    return Filled(rows, found["filled"] > 0, found.get("lower"), found.get("upper"), found.get("draws"), found["ess"], unreliable, names)
+
+
+def write_rows(x: Any, folder: str) -> tuple[str, tuple[int, ...]]:
+    """Writes rows for a command, and returns the file and the shape of a row. A frame with named columns keeps their names and words."""
+    if _data.is_frame(x) and all(isinstance(name, str) for name in x.columns):
+        return _data.keys(x, None, folder)["path"], (len(x.columns),)
+    rows, path = _data.array(x), os.path.join(folder, "x.npy")
+    if rows.ndim < 2:
+        raise ValueError(f"x of shape {rows.shape}: want [n, ...], a row for each state; of a single row x[None]")
+    np.save(path, rows.astype("float64") if rows.dtype.kind == "O" else rows)
+    return path, rows.shape[1:]
+
+
+def _filled_frame(frame: Any, found: dict[str, np.ndarray], names: list[str] | None) -> Any:
+    """A copy of a frame of pandas with the filled values in its gaps. Other columns, the index and the order stay."""
+    out, rows = frame.copy(), found["x"].reshape(len(frame), -1)
+    gaps = found["filled"].reshape(rows.shape) > 0
+    of = found["indicator_of"].tolist() if "indicator_of" in found else [""] * rows.shape[1]
+    words = found["words"].reshape(rows.shape) if "words" in found else None
+    for j, name in enumerate(names or frame.columns):
+        column = of[j] or name
+        if not gaps[:, j].any() or (of[j] and j > 0 and of[j - 1] == of[j]):
+            continue
+        values = rows[:, j] if words is None or not words[gaps[:, j], j].any() else _like(frame[column], words[:, j])
+        if values.dtype.kind == "f":
+            out[column] = out[column].astype("float64")
+        elif hasattr(out[column], "cat"):
+            out[column] = out[column].cat.add_categories(sorted(set(values[gaps[:, j]]) - set(out[column].cat.categories)))
+        else:
+            out[column] = out[column].astype(object)
+        out.iloc[gaps[:, j], out.columns.get_loc(column)] = values[gaps[:, j]]
+    return out
+
+
+def _like(column: Any, words: np.ndarray) -> np.ndarray:
+    """The values of a column that are written as these words, such as True for "True"; a word stays if the column has no such value."""
+    known = {str(value): value for value in column.dropna().unique()}
+    return np.array([known.get(word, str(word)) for word in words], object)
+
+
+def model_flags(model: Any, times: Sequence[Any], shape: tuple[int, ...] | None, folder: str) -> list[object]:
+    """The flags that name a model and further factors. Energies are exported into the folder, for rows of the shape."""
+    path = _path(model, shape, os.path.join(folder, "first"))
+    flags: list[object] = ["--run", path] if os.path.isdir(path) else ["--model", path]
+    if shape is not None and not os.path.isdir(path):
+        flags += ["--dim", int(np.prod(shape))]
+    for i, factor in enumerate(times):
+        weighted = isinstance(factor, tuple) and len(factor) == 2 and isinstance(factor[1], numbers.Real)
+        other, weight = factor if weighted else (factor, 1)
+        flags += ["--times", f"{_path(other, shape, os.path.join(folder, str(i)))}^{float(weight)!r}"]
+    return flags
+
+
+def _path(model: Any, shape: tuple[int, ...] | None, folder: str) -> str:
+    if _data.is_path(model) or hasattr(model, "folder"):
+        return str(os.path.abspath(getattr(model, "folder", model)))
+    if shape is None:
+        raise TypeError("a function or a module as a factor: the shape of a row is not known, use kelvin.sample(energy, dim, times=[run])")
+    os.mkdir(folder)
+    example = np.random.default_rng(0).normal(size=(2, *shape))
+    dtype = _models.dtype_of(model, example)
+    if dtype == "float64" and _models.is_jax(model):  # weights would be read as float32
+        model = functools.partial(*model)
+    return str(_models.export(model, example, folder, False, dtype)["path"])
+
+
+def given_flags(given: Given | None) -> list[object]:
+    """The flags for columns by their names, or by their positions from 0 on."""
+    flags: list[object] = []
+    for column, value in (given or {}).items():
+        flags += ["--given", f"{int(column) + 1 if isinstance(column, numbers.Integral) else column}={value}"]
+    return flags
+
+
+def sample(flags: list[object], folder: str) -> tuple[str, dict[str, Any]]:
+    """Runs `coordinator sample` for a conditional or a product. Returns its file, in the folder, and its remarks."""
+    out = os.path.join(folder, "samples.npz")
+    found = dict(json.loads(_program.run("sample", *flags, "--out", out, "-o", "json"))[0])
+    if not found["mixes"]:
+        _program.warn(f"the samples are not reliable: {_keywords.advice(found['verdict'])}")
+    return out, found
