@@ -44,6 +44,10 @@ class Judge:
         self.net.requires_grad_(False)
         self.test, self.shares = self.net[:-1](read(folder, "t10k")[0]).double(), y.bincount() / len(y)
 
+    def classes(self, pixels: np.ndarray) -> np.ndarray:
+        """The digits that images with pixels from 0 to 255 are taken for, [n]."""
+        return self.net(pooled(pixels)).argmax(1).numpy()
+
     def __call__(self, pixels: np.ndarray) -> tuple[float, float]:
         """FD and TV of images with pixels from 0 to 255."""
         features = self.net[:-1](pooled(pixels))

@@ -3,6 +3,8 @@
     density    mean log density of test rows: a Gaussian mixture of up to 64 components, and with --flow a neural spline flow
     outliers   AUROC on six sets of ADBench: an isolation forest, and the distance to five neighbours
     synthetic  how well gradient boosting tells samples from real rows: an adversarial random forest (arfpy)
+    fill       error of filled cells with a fifth hidden, coverage of their intervals, and how often a wrong cell is found: KNNImputer
+    gaps       test likelihood after a training on rows with gaps: the complete rows alone, and the rows before their cells were hidden
 
 FOLDER has the files that docs/benchmarks.md lists. Times are processor seconds of one thread."""
 import argparse
@@ -23,6 +25,7 @@ from program import built
 from safetensors.numpy import load_file
 from scipy.special import logsumexp
 from sklearn.ensemble import HistGradientBoostingClassifier, IsolationForest
+from sklearn.impute import KNNImputer
 from sklearn.metrics import roc_auc_score
 from sklearn.mixture import GaussianMixture
 from sklearn.model_selection import StratifiedKFold, cross_val_predict
@@ -56,10 +59,15 @@ class Kelvin:
         """Returns the run's folder and the processor seconds of the whole command."""
         experiment = {"data": {"dataset": "csv", **data}, "model": {"kind": "mlp"}, "loss": {"kind": "parallel_tempering_cd"}, "train": {"steps": 6000}}
         (self.folder / f"{name}.yaml").write_text(json.dumps(experiment))
-        run, before = self.folder / "runs" / f"{name}-{seed}", resource.getrusage(resource.RUSAGE_CHILDREN)
-        self("train", f"{name}.yaml", "--out", run, "--quiet", "--backend", "go", *[f"--set={s}" for s in [f"seed={seed}", "backend.threads=1", *self.sets]])
+        run = self.folder / "runs" / f"{name}-{seed}"
+        return run, self.timed("train", f"{name}.yaml", "--out", run, "--quiet", "--backend", "go", *[f"--set={s}" for s in [f"seed={seed}", "backend.threads=1", *self.sets]])
+
+    def timed(self, *args: Any) -> float:
+        """Returns the processor seconds of a command."""
+        before = resource.getrusage(resource.RUSAGE_CHILDREN)
+        self(*args)
         after = resource.getrusage(resource.RUSAGE_CHILDREN)
-        return run, after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime
+        return after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime
 
 
 def density_rows(folder: pathlib.Path, name: str) -> tuple[Rows, Rows]:
@@ -214,9 +222,44 @@ def synthetic(args: argparse.Namespace, kelvin: Kelvin) -> None:
             print(f"| {name} | {seed} | {detection(made, test):.3f} | {forest} | {negative} | {zeros:.3f} |", flush=True)
 
 
+def fill(args: argparse.Namespace, kelvin: Kelvin) -> None:
+    """The first 1,000 test rows. A wrong cell has the value of another row that is at least one standard deviation away."""
+    print("| table | seed | RMSE | KNNImputer | coverage of 90 % | seconds | wrong cell found | by z-score |\n|" + "---|" * 8)
+    for name in args.only or STEPS:
+        train, test = density_rows(args.folder, name)
+        files = {"path": kelvin.write(f"{name}_train", train), "test_path": kelvin.write(f"{name}_test", test)}
+        test, rng = test[:1000], numpy.random.default_rng(1)
+        hidden = rng.random(test.shape) < 0.2
+        known, wrong, cells = numpy.where(hidden, numpy.nan, test), test.copy(), rng.integers(test.shape[1], size=len(test))
+        for row, j in zip(wrong, cells):
+            row[j] = rng.choice(train[abs(train[:, j] - row[j]) > 1, j])
+        neighbours = numpy.sqrt(((KNNImputer().fit(train).transform(known) - test)[hidden] ** 2).mean())
+        for seed in args.seeds:
+            run, _ = kelvin.train(name, seed, **files)
+            seconds = kelvin.timed("fill", kelvin.write(f"{name}_gaps", known), "--run", run, "--interval", 0.9, "--out", run / "filled.npz")
+            kelvin("energies", kelvin.write(f"{name}_wrong", wrong), "--run", run, "--odd-cells", "--out", run / "odd.npz")
+            filled, found = numpy.load(run / "filled.npz"), numpy.load(run / "odd.npz")["odd_column"] == [f"c{j}" for j in cells]
+            covered = ((filled["lower"] <= test) & (test <= filled["upper"]))[hidden].mean()
+            print(f"| {name} | {seed} | {numpy.sqrt(((filled['x'] - test)[hidden] ** 2).mean()):.3f} | {neighbours:.3f} | {covered:.3f} | {seconds:.1f} "
+                  f"| {found.mean():.3f} | {(abs(wrong).argmax(1) == cells).mean():.3f} |", flush=True)
+
+
+def gaps(args: argparse.Namespace, kelvin: Kelvin) -> None:
+    """A fifth of the training cells is hidden; the test rows are complete."""
+    print("| table | seed | all rows | complete rows alone | nothing hidden | seconds |\n|" + "---|" * 6)
+    for name in args.only or STEPS:
+        train, test = density_rows(args.folder, name)
+        known, test_path = numpy.where(numpy.random.default_rng(2).random(train.shape) < 0.2, numpy.nan, train), kelvin.write(f"{name}_test", test)
+        for seed in args.seeds:
+            runs = [kelvin.train(f"{name}_{kind}", seed, path=kelvin.write(f"{name}_{kind}", rows), test_path=test_path, missing=missing)
+                    for kind, rows, missing in [("kept", known, "keep"), ("dropped", known, "drop"), ("whole", train, "refuse")]]
+            likelihoods = " | ".join(f"{-json.loads((run / 'evaluation.json').read_text())['nll']:.3f}" for run, _ in runs)
+            print(f"| {name} | {seed} | {likelihoods} | {runs[0][1]:.0f} |", flush=True)
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    commands = {f.__name__: f for f in (density, outliers, synthetic)}
+    commands = {f.__name__: f for f in (density, outliers, synthetic, fill, gaps)}
     parser.add_argument("command", choices=commands)
     parser.add_argument("folder", metavar="FOLDER", type=pathlib.Path)
     parser.add_argument("--seeds", type=int, nargs="+", default=[1, 2, 3], help="of the trainings; the rows are the same")

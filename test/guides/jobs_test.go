@@ -54,6 +54,35 @@ func TestGuidesByJob(t *testing.T) {
 	}
 }
 
+func TestAskGuide(t *testing.T) {
+	long(t, "docs/howto/ask.md as it stands, with a short training of the digits")
+	dir, env := checkout(t, 0)
+	source, err := filepath.Abs("../../python")
+	if err != nil {
+		t.Fatal(err)
+	}
+	s := newShell(t, dir, append(env, "PYTHONPATH="+source, "PYTHONDONTWRITEBYTECODE=1", "KELVIN_PROGRAM="+filepath.Join(dir, "bin", "coordinator")))
+	for _, c := range readPage(t, "howto/ask.md") {
+		if strings.Contains(c.text, "digits/noise.yaml") {
+			c.text += " --set train.steps=200 --set model.hidden=[32]"
+		} else if strings.Contains(c.text, "--label 3") {
+			c.text += " --burn 50 --gap 20"
+		}
+		output := s.do(c)
+		if strings.Contains(c.text, " sample ") && !strings.Contains(c.text, "--label") && !regexp.MustCompile(`verdict: (mixes|reliable|exact)`).MatchString(output) {
+			t.Errorf("line %d: want reliable samples:\n%s", c.line, output)
+		}
+	}
+	needPython(t)
+	for _, code := range pythonOf(t, "howto/ask.md") {
+		write(t, dir, "page.py", code)
+		s.do(command{text: "python3 page.py"})
+	}
+	if filled := read(t, filepath.Join(dir, "filled.csv")); regexp.MustCompile(`(?m)^,|,,|,$`).MatchString(filled) {
+		t.Errorf("filled.csv has an empty cell:\n%s", filled)
+	}
+}
+
 // mnist makes a folder with images in the format of MNIST.
 func mnist(t *testing.T) string {
 	dir, idx := t.TempDir(), []byte{0, 0, 8, 3, 0, 0, 1, 0, 0, 0, 0, 28, 0, 0, 0, 28} // 256 images of 28 × 28 bytes
