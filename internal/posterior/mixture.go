@@ -220,7 +220,7 @@ func newMixture(parts []*component, weights []float64) *mixture {
 	m := &mixture{parts: parts, weights: floats.ScaleTo(make([]float64, n), 1/floats.Sum(weights), weights),
 		shares: make([]float64, n), squares: make([]float64, n), whitened: make([]float64, dim*n), scratch: make([]float64, dim)}
 	m.logs = slices.Clone(m.weights)
-	tape.Log(m.logs)
+	tape.Logs(m.logs)
 	if dim > stackedUpTo || n < 3 {
 		return m
 	}
@@ -274,7 +274,7 @@ func (m *mixture) logDensity(y []float64) float64 {
 			m.shares[k] = math.MaxFloat64
 		}
 	}
-	tape.Log(m.shares)
+	tape.Logs(m.shares)
 	top := math.Inf(-1)
 	for k, c := range m.parts {
 		if m.shares[k] = m.logs[k] + c.logPeak - (c.degrees+float64(len(y)))/2*m.shares[k]; m.shares[k] > top {
@@ -286,7 +286,7 @@ func (m *mixture) logDensity(y []float64) float64 {
 			m.shares[k] = -500
 		}
 	}
-	tape.Exp(m.shares)
+	tape.Exps(m.shares)
 	sum := floats.Sum(m.shares)
 	floats.Scale(1/sum, m.shares)
 	return top + math.Log(sum)

@@ -146,9 +146,9 @@ func (in *instruction) run(r []register) {
 	}
 }
 
-// Log and Exp replace numbers by their logarithms and exponentials, several times as fast as package math if the processor has vectors.
-func Log(v []float64) { inPlace(opLog, v) }
-func Exp(v []float64) { inPlace(opExp, v) }
+// Logs and Exps replace numbers by their logarithms and exponentials, several times as fast as package math if the processor has vectors.
+func Logs(v []float64) { inPlace(opLog, v) }
+func Exps(v []float64) { inPlace(opExp, v) }
 
 func inPlace(op opcode, v []float64) {
 	const few = 4 // that take less time one by one
