@@ -128,7 +128,8 @@ def usual_step(calls: list[tuple[str, int, str]]) -> list[tuple[str, int, str]]:
     first = ("descend",) if any(name.startswith("descend") for _, _, name in calls) else LEARNING
     starts = [i for i, (what, _, name) in enumerate(calls) if what == "execute" and name.startswith(first)]
     starts = starts[len(starts) // 2 :]
-    return min((calls[a:b] for a, b in zip(starts, starts[1:])), key=len)
+    # Which steps draw a picture depends on the clock, so a tie is not decided by the position.
+    return min((calls[a:b] for a, b in zip(starts, starts[1:])), key=lambda step: (len(step), sorted((what, n, name.split("-")[0]) for what, n, name in step)))
 
 
 def record_jax(name: str, packages: Path, flags: str) -> Recording:
