@@ -26,7 +26,7 @@ func (b *batches) wait() (err error) {
 func (t *Trainer) nextBatch() error {
 	b, g := &t.batches, t.group
 	switch {
-	case !g.onAll && !g.Lead() && !t.cfg.Spec.FromData:
+	case !g.onAll && !g.Lead():
 		return nil
 	case g.sameBatch:
 		if !b.first { // whichever step comes first, so that a restored trainer has the same bits

@@ -39,7 +39,7 @@ type TrainerConfig struct {
 	// StepsBefore is added to the step for schedules of the sampler: the number of steps with which the given weights were trained.
 	StepsBefore int
 	// Positives writes batch number n, [batch·dim]; several groups use the batches in turn. It must depend only on the number. On
-	// a GPU another goroutine calls it during the previous step.
+	// a GPU another goroutine calls it during the previous step, possibly at the same time as the trainer.
 	Positives func(n int, into []float32)
 	// SameRows says that all batches have the same rows, in some order. A GPU then keeps the first one, unless noise is added to it.
 	SameRows bool
