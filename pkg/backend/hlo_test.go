@@ -99,6 +99,9 @@ func compileSteps(how string) error {
 // The gradient of a bias from a small batch is computed before all gradients are joined. Otherwise it would be a part of the
 // loop over all weights, and a step with 2.5 million of them would take seven times as long.
 func TestSumsOfFewRowsAreNotRepeatedForEveryWeight(t *testing.T) {
+	if xlaKind() == backend.CUDA {
+		t.Skip("only programs for the CPU are changed in this way")
+	}
 	dir := t.TempDir()
 	cmd := exec.Command(os.Args[0])
 	cmd.Env = append(os.Environ(), envDump+"=few rows", "XLA_FLAGS="+testutil.DumpFlags(dir))
@@ -140,7 +143,7 @@ func compileFewRows(b *backend.Backend) error {
 // largestArray is the largest array that any instruction of the optimized HLO in dir has.
 func largestArray(t *testing.T, dir string) (largest int, instruction string) {
 	t.Helper()
-	files, err := filepath.Glob(filepath.Join(dir, "*after_optimizations.txt"))
+	files, err := filepath.Glob(filepath.Join(dir, "*step*after_optimizations.txt")) // not the self-tests of a GPU
 	if err != nil || len(files) < 2 {
 		t.Fatalf("%d HLO dumps (%v), want 2 or more", len(files), err)
 	}
