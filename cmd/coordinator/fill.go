@@ -223,6 +223,7 @@ type fillSummary struct {
 	Rows         int `json:"rows"`
 	RowsWithGaps int `json:"rows_with_gaps"`
 	Cells        int `json:"cells"`
+	Empty        int `json:"rows_without_known_cells"`
 	Tempered     int `json:"rows_by_ladders"`
 	// The median and the lowest ESS of the rows with gaps; null if all answers are exact.
 	MedianESS  *float64      `json:"ess_median"`
@@ -250,6 +251,9 @@ func (f *filling) summarise(out string) *fillSummary {
 		}
 		if s.Cells > before {
 			s.RowsWithGaps++
+		}
+		if s.Cells-before == len(f.cells) {
+			s.Empty++
 		}
 		if !math.IsInf(f.ESS[i], 1) {
 			sizes = append(sizes, f.ESS[i])
@@ -293,7 +297,7 @@ func (s *fillSummary) verdict() string {
 	return text
 }
 
-// doubts returns a line for each of the first rows that are not reliable, and one for columns that stay empty.
+// doubts returns a line for each of the first rows that are not reliable, and lines for empty rows and for columns that stay empty.
 func (s *fillSummary) doubts(most int) (lines []string) {
 	for _, row := range s.Unreliable[:min(len(s.Unreliable), most)] {
 		name := "row " + strconv.Itoa(row.Row)
@@ -304,6 +308,9 @@ func (s *fillSummary) doubts(most int) (lines []string) {
 	}
 	if more := len(s.Unreliable) - most; more > 0 {
 		lines = append(lines, fmt.Sprintf("and %d more; -o json lists all", more))
+	}
+	if s.Empty > 0 {
+		lines = append(lines, fmt.Sprintf("%d %s without any known cell: filled from the model alone", s.Empty, plural(s.Empty, "row")))
 	}
 	for _, name := range s.Unfilled {
 		lines = append(lines, fmt.Sprintf("column %s is not one of the model's: its empty cells stay", oneLine(name)))

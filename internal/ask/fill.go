@@ -118,6 +118,9 @@ func (f *Filled) add(p *Product, i int, row []float64, w *weighted, o FillOption
 	} else if w.remote {
 		f.Doubts[i] = remote
 	}
+	if j := p.unseen(row); j >= 0 {
+		f.Doubts[i] = p.first.cells[j].Name + " has a value that no training row has"
+	}
 	dim := p.lead().Data.Dim
 	drawn, shares := [][]float64{row}, []float64{1}
 	if w.ess > 0 {
@@ -128,6 +131,16 @@ func (f *Filled) add(p *Product, i int, row []float64, w *weighted, o FillOption
 		p.withoutEmpty(row, drawn, shares)
 	}
 	f.summarise(p, i, drawn, shares, o)
+}
+
+// unseen returns the first cell of a row whose category the training has not seen; −1 for none.
+func (p *Product) unseen(row []float64) int {
+	for j, c := range p.first.cells {
+		if c.Values != nil && row[j] < 0 {
+			return j
+		}
+	}
+	return -1
 }
 
 // withoutEmpty takes the weight from draws that fill a gap with the empty word, which some trainings took for a category.

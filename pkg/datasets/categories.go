@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
@@ -36,7 +37,7 @@ func (t *table) encode(seed uint64, view View) error {
 			names = append(names, name)
 			continue
 		}
-		if at := slices.IndexFunc(view.categories, func(c Category) bool { return c.Name == name }); at >= 0 {
+		if at := categoryNamed(view.categories, name); at >= 0 {
 			values = view.categories[at].Values
 		}
 		if len(values) > states.MaxValues {
@@ -92,6 +93,14 @@ func (t *table) encode(seed uint64, view View) error {
 	t.array = array{data: out, shape: []int{n, len(names)}}
 	t.columns, t.values, t.encoded = names, nil, encoded
 	return nil
+}
+
+// categoryNamed returns the index of the category with a name, as tables find a column: exactly, or else in another case; −1 for none.
+func categoryNamed(categories []Category, name string) int {
+	if at := slices.IndexFunc(categories, func(c Category) bool { return c.Name == name }); at >= 0 {
+		return at
+	}
+	return slices.IndexFunc(categories, func(c Category) bool { return strings.EqualFold(c.Name, name) })
 }
 
 // FileColumns returns the columns of the file again, after each column of categories became several numbers.

@@ -84,7 +84,7 @@ func (t *table) missingWords(cfg Config, view View) [][]bool {
 	}
 	for j, words := range t.values {
 		var known []string
-		if at := slices.IndexFunc(view.categories, func(c Category) bool { return c.Name == t.columns[j] }); at >= 0 {
+		if at := categoryNamed(view.categories, t.columns[j]); at >= 0 {
 			known = view.categories[at].Values
 		} else if j < len(view.like.ValueNames) {
 			known = view.like.ValueNames[j]

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"math"
+	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/atomicfile"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -253,7 +254,7 @@ func (r *Run) CheckPoints(d *datasets.Dataset) error {
 		return fmt.Errorf("%s: rows of %d numbers, want %d as the data of the run have", d.Name, d.Dim, data.Dim)
 	}
 	for i := range min(len(d.Columns), len(data.Columns)) {
-		if d.Columns[i] != data.Columns[i] {
+		if !strings.EqualFold(d.Columns[i], data.Columns[i]) { // the readers find columns in either case
 			return fmt.Errorf("%s: column %d is %q, want %q as in the data of the run", d.Name, i+1, d.Columns[i], data.Columns[i])
 		}
 	}

@@ -306,7 +306,7 @@ def test_labels_and_masks_of_an_array():
     assert np.array_equal(filled.x[:, 1], x[:3, 1]) and np.allclose(filled.x[:, 0], 1, atol=0.25)
 
 
-def test_conditionals_and_products_of_functions():
+def test_conditionals_and_products_of_jax_functions():
     pytest.importorskip("jax")
 
     def pair(x):  # the second coordinate is the first plus standard normal noise
