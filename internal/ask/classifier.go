@@ -17,6 +17,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/learn"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/schedules"
@@ -286,7 +287,7 @@ func FitClassifier(ctx context.Context, b *backend.Backend, m *Model, seed uint6
 	c := &Classifier{Names: rows.Names, NLL: math.Inf(1), network: newClassifierMLP(m, len(rows.Names)), programs: make([]engine.Programs, len(rows.Names))}
 	batches := datasets.NewBatcher(len(train), batch, seed)
 	trainer, err := engine.NewDataTrainer(b, engine.DataConfig{Network: c.network, Loss: crossEntropy{c.network}, Batch: batch, Classes: len(rows.Names), Seed: seed,
-		Optimizer: engine.OptimizerConfig{Kind: "adamw", LR: schedules.Config{Kind: "cosine", Start: 3e-3, End: 3e-5, Steps: steps}, Beta1: 0.9, Beta2: 0.999, Epsilon: 1e-8, WeightDecay: 0.05},
+		Optimizer: learn.OptimizerConfig{Kind: "adamw", LR: schedules.Config{Kind: "cosine", Start: 3e-3, End: 3e-5, Steps: steps}, Beta1: 0.9, Beta2: 0.999, Epsilon: 1e-8, WeightDecay: 0.05},
 		Rows: func(step int, x []float32, labels []int32) {
 			stream, state := rng.New(seed, rng.Classifier, uint64(step), 2), make([]float64, dim)
 			for k, i := range batches.Indices(step) {
