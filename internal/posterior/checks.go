@@ -25,7 +25,7 @@ func (w *watch) check(r *tempering.Round, newMode bool) {
 	if newMode {
 		find("bad", "a mode that the reference lacks has arrived at the end; do: give bounds (--lower, --upper), or starting points in every mode (--starts)")
 	}
-	if modes, _ := w.modes(); w.crowded {
+	if modes, _ := w.modes(); w.crowded && !w.dwindling {
 		find("warn", "the search ended at %d modes while it still found more; do: bound the parameters (--lower, --upper), or order those that can be exchanged", modes)
 	}
 	if ratio := w.unequal(); ratio > 30 && w.dim() > 3 && w.Prior == nil && w.Starts == nil {
@@ -34,7 +34,11 @@ func (w *watch) check(r *tempering.Round, newMode bool) {
 	if _, effective, _, _ := r.Yield(); r.LogZ != nil && effective > 0 {
 		// A region with less mass than one effective sample may have had no visit, and then is in no estimate. Where swaps do not reach, the
 		// ladders may all lack as much again.
-		r.LogZ.BridgeErr = math.Hypot(r.LogZ.BridgeErr, 1/effective+w.unreached(r))
+		lacking := 1/effective + w.unreached(r)
+		if !w.crowded { // otherwise the reference does not depend on the known modes
+			lacking += w.lightShare()
+		}
+		r.LogZ.BridgeErr = math.Hypot(r.LogZ.BridgeErr, lacking)
 	}
 	var ys [][]float64
 	for _, p := range evenly(w.states(0), 16) {

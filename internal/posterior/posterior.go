@@ -90,6 +90,7 @@ type run struct {
 	widest       float64  // of the starts of the search
 	passes       int      // of the search
 	descendUntil float64  // the share of the time after which no descent goes on
+	dwindling    bool     // it is crowded only by very light modes: the search has ended by itself
 	crowded      bool     // the search has found more modes than it keeps
 	surprises    int      // times that new modes have arrived after the search
 	hard         bool     // a measurement was slow: the fit and the target rung now mind the tails
@@ -250,6 +251,8 @@ func (r *run) survey(ctx context.Context, energy Energy) error {
 	}
 	if r.noIntegral = r.improper(); r.noIntegral == "" {
 		r.search()
+		r.dwindling = !r.crowded && r.lightShare() > mostLight
+		r.crowded = r.crowded || r.dwindling
 	}
 	return r.err
 }
@@ -404,9 +407,26 @@ func (r *run) shortfall(round *tempering.Round) float64 {
 	return factor
 }
 
+// burnIn lets the rungs between the reference and the target forget the states that they got from other β. With many modes that takes some
+// round trips.
+func (r *run) burnIn(ctx context.Context) error {
+	scans := 4 * (len(r.fitted.kernels) - 2)
+	if r.crowded {
+		scans *= 8
+	}
+	w, err := r.newWatch(false)
+	for err == nil && w.scans < scans && !r.late(adaptTime) && ctx.Err() == nil {
+		err = w.scan()
+	}
+	return err
+}
+
 // measure makes scans with a fixed ladder until one of the rules of Result.Ended is met. If it may retry, ended is "" after a new mode has
 // arrived, or after the ladders have proved too slow for the reference that they have.
 func (r *run) measure(ctx context.Context, mayRetry bool) (w *watch, ended string, err error) {
+	if err := r.burnIn(ctx); err != nil {
+		return nil, "", err
+	}
 	if w, err = r.newWatch(false); err != nil {
 		return nil, "", err
 	}

@@ -131,6 +131,19 @@ func TestKnownDensities(t *testing.T) {
 	}
 }
 
+// Rastrigin's function has hundreds of modes that are each too light to keep, and have 1 % of the mass together.
+func TestManyLightModesCount(t *testing.T) {
+	one := func(v float64) float64 { return v*v - 10*math.Cos(2*math.Pi*v) }
+	sum := 0.0
+	for i := -6000; i <= 6000; i++ {
+		sum += math.Exp(-one(float64(i)/1000)) / 1000
+	}
+	_, r := sampled(t, 3, func(x []float64) float64 { return one(x[0]) + one(x[1]) + one(x[2]) }, Options{})
+	if z := r.LogZ; !r.Mixes() || math.Abs(z.Bridge-3*math.Log(sum)) > 4*z.BridgeErr {
+		t.Errorf("%s, want log Z %.3f", r.Verdict(), 3*math.Log(sum))
+	}
+}
+
 func TestImproperDensitiesAreNamed(t *testing.T) {
 	for want, c := range map[string]struct {
 		energy  func(x []float64) float64

@@ -265,6 +265,21 @@ func (r *run) modes() (n, once int) {
 	return n, once
 }
 
+// mostLight is the largest [run.lightShare] with which the known modes stand for all.
+const mostLight = 0.003
+
+// lightShare returns the share of the mass in known modes that have less than 0.1 % each. Where masses dwindle, about as much again may
+// be in modes that are too light to be kept, or to keep the search going.
+func (r *run) lightShare() (share float64) {
+	all := r.logMass()
+	for _, p := range r.places {
+		if own := math.Exp(p.logMass - all); p.isolated && p.effective >= likeNormal && own < 10*noMass {
+			share += own
+		}
+	}
+	return share
+}
+
 // region describes where the search has started.
 func (r *run) region() string {
 	if !slices.ContainsFunc(r.bounds, func(b interval) bool { return !b.closed() }) {
