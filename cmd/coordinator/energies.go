@@ -14,7 +14,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
-	"github.com/kelvin-ebm/kelvin/pkg/local"
+	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
 )
 
@@ -137,21 +137,21 @@ func (r *energiesRequest) evaluate(cmd call) (_ *energySummary, err error) {
 }
 
 // ofWholeRows evaluates one model at the points that are not unfit. A run adds outlier scores if they are asked for, or would rank the rows.
-func (r *energiesRequest) ofWholeRows(cmd call, s *source, points *datasets.Dataset) (*local.Scores, error) {
+func (r *energiesRequest) ofWholeRows(cmd call, s *source, points *datasets.Dataset) (*evaluation.Scores, error) {
 	ctx, run := cmd.Context(), s.run
 	if run == nil {
 		m, _ := s.model() // only that of a run can fail
 		if m.Data.Dim != points.Dim {
 			return nil, fmt.Errorf("%s: rows of %d numbers, want %d as %s has", r.points, points.Dim, m.Data.Dim, m.Name)
 		}
-		return local.ScoreRows(points, func(x []float64) (*local.PointEnergies, error) {
+		return evaluation.ScoreRows(points, func(x []float64) (*evaluation.PointEnergies, error) {
 			switch k := keptFor(cmd); {
 			case s.file == nil:
-				return local.EnergiesOf(ctx, s.device, m.Energy, x, r.scores)
+				return evaluation.EnergiesOf(ctx, s.device, m.Energy, x, r.scores)
 			case k != nil:
 				return s.file.EnergiesBy(ctx, k.points, x, r.scores)
 			}
-			return local.EnergiesOfFile(ctx, s.device, s.file, x, r.scores)
+			return evaluation.EnergiesOfFile(ctx, s.device, s.file, x, r.scores)
 		})
 	}
 	if run.Parts.NoLaw {
@@ -211,7 +211,7 @@ func readPoints(cmd call, path string, readings []string, like *datasets.Config,
 const saidUnfit = 5
 
 // sayUnfit lists rows without an energy, with the reasons.
-func sayUnfit(w io.Writer, path string, s *local.Scores) error {
+func sayUnfit(w io.Writer, path string, s *evaluation.Scores) error {
 	rows := slices.Sorted(maps.Keys(s.Unfit))
 	for _, i := range rows[:min(len(rows), saidUnfit)] {
 		name := fmt.Sprintf("row %d", i+1)
@@ -299,7 +299,7 @@ func (j *energyJudge) read(cmd call, path string, readings []string) error {
 }
 
 // judge adds the results to the summary and draws them.
-func (j *energyJudge) judge(s *local.Scores, into *energySummary) error {
+func (j *energyJudge) judge(s *evaluation.Scores, into *energySummary) error {
 	if j.known != nil && len(j.known) != len(s.Energy) {
 		return usageErrorf("--labels: column %s has %d rows with a value, and there are %d energies: want a value in each row", j.labels, len(j.known), len(s.Energy))
 	}
@@ -348,7 +348,7 @@ func (j *energyJudge) judge(s *local.Scores, into *energySummary) error {
 	})
 }
 
-func summarise(p *local.Scores, out string) *energySummary {
+func summarise(p *evaluation.Scores, out string) *energySummary {
 	s := &energySummary{Points: len(p.Energy), Dim: p.Dim, Scores: p.Score != nil, Out: out}
 	var finite []float64
 	for i, v := range p.Energy {

@@ -11,7 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
-	"github.com/kelvin-ebm/kelvin/pkg/local"
+	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -24,7 +24,7 @@ type sampleRequest struct {
 	product                               productFlags
 	guidance                              float64
 	invariance, raw, quick                bool
-	options                               local.SampleOptions
+	options                               evaluation.SampleOptions
 	energy                                energyFlags
 	ladder                                ladderFlags
 	posterior                             posteriorFlags
@@ -127,7 +127,7 @@ Metropolis test and with large steps: try --sampler langevin --step-size 0.05.`,
 
 // bind gives every setting its name and its default.
 func (r *sampleRequest) bind(cmd call) {
-	r.options = local.SampleOptions{Samples: 1000, Burn: 200, Gap: sampling.Gap}
+	r.options = evaluation.SampleOptions{Samples: 1000, Burn: 200, Gap: sampling.Gap}
 	s := &r.options
 	f := cmd.Flags()
 	f.StringVar(&r.dir, "run", "", "the folder of a run")
@@ -138,7 +138,7 @@ func (r *sampleRequest) bind(cmd call) {
 	r.stop.add(cmd, 0, "end after this many scans that count (default: as many as the samples need)")
 	f.IntVar(&s.Samples, "samples", s.Samples, "states to draw")
 	f.StringVar(&r.out, "out", "", "`file` of the samples: .npz, .csv for a table, .parquet for the table of a run, or .fasta for a run of aligned sequences (default samples.npz; in the run's folder with --run)")
-	f.StringVar(&r.temperingOut, "tempering-out", "", "`folder` for "+local.TemperingFile+", which the plot command draws; with a ladder")
+	f.StringVar(&r.temperingOut, "tempering-out", "", "`folder` for "+evaluation.TemperingFile+", which the plot command draws; with a ladder")
 	f.IntVar(&s.Burn, "burn", s.Burn, "scans before the first state counts, in which a ladder adapts")
 	f.IntVar(&s.Gap, "gap", s.Gap, "scans between two states of a chain; with --model as many as the precision needs, and at least this many if it is given")
 	f.BoolVar(&s.Tune, "tune", false, "change the number of rungs too while the ladder adapts, with --energy")
@@ -234,7 +234,7 @@ func (r *sampleRequest) check(cmd call) error {
 }
 
 // ofRun returns the options for a trained model, and whether to sample along its earlier models.
-func (r *sampleRequest) ofRun(cmd call) (o local.DrawOptions, along bool, err error) {
+func (r *sampleRequest) ofRun(cmd call) (o evaluation.DrawOptions, along bool, err error) {
 	if along, err = r.ladder.along(cmd); err != nil {
 		return o, false, err
 	}
@@ -247,7 +247,7 @@ func (r *sampleRequest) ofRun(cmd call) (o local.DrawOptions, along bool, err er
 		return o, false, err
 	}
 	s, f := r.options, cmd.Flags()
-	o = local.DrawOptions{Samples: s.Samples, Burn: s.Burn, Gap: s.Gap, Trajectory: s.Trajectory, Raw: r.raw, Quick: r.quick}
+	o = evaluation.DrawOptions{Samples: s.Samples, Burn: s.Burn, Gap: s.Gap, Trajectory: s.Trajectory, Raw: r.raw, Quick: r.quick}
 	if f.Changed("seed") {
 		o.Seed = s.Seed
 	}
@@ -265,7 +265,7 @@ func (r *sampleRequest) ofRun(cmd call) (o local.DrawOptions, along bool, err er
 }
 
 // ofEnergy returns the options for an analytic energy or one from a file, apart from its sampler and its reference.
-func (r *sampleRequest) ofEnergy(cmd call) (s local.SampleOptions, err error) {
+func (r *sampleRequest) ofEnergy(cmd call) (s evaluation.SampleOptions, err error) {
 	s = r.options
 	f, unknown := cmd.Flags(), r.energy.model != ""
 	if err := refuseFlags(cmd, "works only with --run; an energy has no labels", "label", "guidance"); err != nil {
@@ -303,7 +303,7 @@ func (r *sampleRequest) ofEnergy(cmd call) (s local.SampleOptions, err error) {
 	return s, nil
 }
 
-func sampleRun(cmd call, dir, out, temperingOut string, o local.DrawOptions, along bool, stop *stopFlags, show runlog.ProgressOptions, to figureFile, b backendFlags) (drawn drawnStates, err error) {
+func sampleRun(cmd call, dir, out, temperingOut string, o evaluation.DrawOptions, along bool, stop *stopFlags, show runlog.ProgressOptions, to figureFile, b backendFlags) (drawn drawnStates, err error) {
 	b.withoutRows = to.path == "" // a figure compares the samples with held-out rows
 	opened, err := openRun(cmd, dir, b)
 	if err != nil {
@@ -380,7 +380,7 @@ func sampleRun(cmd call, dir, out, temperingOut string, o local.DrawOptions, alo
 			if err := t.Write(temperingOut); err != nil {
 				return drawn, err
 			}
-			lines = append(lines, filepath.Join(temperingOut, local.TemperingFile))
+			lines = append(lines, filepath.Join(temperingOut, evaluation.TemperingFile))
 		}
 	} else if x.Round != nil {
 		lines = append(lines, verdictLines(x.Round)...)

@@ -11,10 +11,11 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
-	"github.com/kelvin-ebm/kelvin/pkg/local"
+	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 )
 
@@ -91,7 +92,7 @@ func (e *energyFlags) oneOf(run string) error {
 type energyOf struct {
 	name   string
 	energy models.Energy
-	file   *local.FileEnergy // nil for an analytic energy
+	file   *evaluation.FileEnergy // nil for an analytic energy
 }
 
 func (e *energyOf) spins() bool { return e.file != nil && e.file.Spins }
@@ -131,7 +132,7 @@ func (e *energyFlags) read(cmd call, params string, laddered bool) (*energyOf, s
 	}
 	out := &energyOf{name: e.name}
 	if e.model != "" {
-		if out.file, err = readModel(cmd, e.model, local.EnergyFileOptions{Dim: e.dim, Weights: params, Settings: energyOptions}, 0); err != nil {
+		if out.file, err = readModel(cmd, e.model, evaluation.EnergyFileOptions{Dim: e.dim, Weights: params, Settings: energyOptions}, 0); err != nil {
 			return fail(err)
 		}
 		out.name, out.energy = out.file.Name, out.file.Energy
@@ -148,7 +149,7 @@ func (e *energyFlags) read(cmd call, params string, laddered bool) (*energyOf, s
 			return fail(err)
 		}
 	}
-	sampler, err := local.SamplerConfig(samplerOptions)
+	sampler, err := evaluation.SamplerConfig(samplerOptions)
 	if err != nil {
 		return fail(usageError{err})
 	}
@@ -156,7 +157,7 @@ func (e *energyFlags) read(cmd call, params string, laddered bool) (*energyOf, s
 }
 
 // readModel reads an energy from a file and prints its notes. dim is the dimension of points if the file does not fix it.
-func readModel(cmd call, path string, o local.EnergyFileOptions, dim int) (*local.FileEnergy, error) {
+func readModel(cmd call, path string, o evaluation.EnergyFileOptions, dim int) (*evaluation.FileEnergy, error) {
 	if k := keptFor(cmd); k != nil {
 		if len(o.Settings) > 0 {
 			return nil, usageErrorf("--set: the model was read when the session began: only settings of the sampler can change, sampler.key=value")
@@ -167,11 +168,11 @@ func readModel(cmd call, path string, o local.EnergyFileOptions, dim int) (*loca
 }
 
 // readEnergyFile is readModel for a file that is not the session's.
-func readEnergyFile(cmd call, path string, o local.EnergyFileOptions, dim int) (*local.FileEnergy, error) {
-	e, err := local.ReadEnergy(path, o)
+func readEnergyFile(cmd call, path string, o evaluation.EnergyFileOptions, dim int) (*evaluation.FileEnergy, error) {
+	e, err := evaluation.ReadEnergy(path, o)
 	if err != nil && o.Dim == 0 && dim > 0 {
 		o.Dim = dim
-		if again, second := local.ReadEnergy(path, o); second == nil {
+		if again, second := evaluation.ReadEnergy(path, o); second == nil {
 			e, err = again, nil
 		}
 	}
@@ -197,7 +198,7 @@ type sampleFiles struct {
 	figure            figureFile
 }
 
-func (e *energyFlags) sample(cmd call, to sampleFiles, s local.SampleOptions, stop *stopFlags, flags backendFlags) (last drawnStates, err error) {
+func (e *energyFlags) sample(cmd call, to sampleFiles, s evaluation.SampleOptions, stop *stopFlags, flags backendFlags) (last drawnStates, err error) {
 	betas, err := numbersIn("beta", to.betas, 0)
 	if err != nil {
 		return last, err
@@ -229,7 +230,7 @@ func (e *energyFlags) sample(cmd call, to sampleFiles, s local.SampleOptions, st
 		}
 	}
 	if s.Tempering.Rungs > 1 {
-		if err := local.CheckNormalisable(of.energy, sampler); err != nil {
+		if err := evaluation.CheckNormalisable(of.energy, sampler); err != nil {
 			return last, usageErrorf("--energy: %w", err)
 		}
 	}
@@ -256,7 +257,7 @@ func (e *energyFlags) sample(cmd call, to sampleFiles, s local.SampleOptions, st
 				return last, err
 			}
 		}
-		got, err := local.SampleEnergy(cmd.Context(), b, of.energy, s)
+		got, err := evaluation.SampleEnergy(cmd.Context(), b, of.energy, s)
 		rounds.done()
 		if err = errors.Join(err, rounds.err); err != nil {
 			return last, err
@@ -290,7 +291,7 @@ func (e *energyFlags) sample(cmd call, to sampleFiles, s local.SampleOptions, st
 				if err := got.Tempering.Write(to.temperingOut); err != nil {
 					return last, err
 				}
-				drawn.files = append(drawn.files, filepath.Join(to.temperingOut, local.TemperingFile))
+				drawn.files = append(drawn.files, filepath.Join(to.temperingOut, evaluation.TemperingFile))
 			}
 		}
 		all = append(all, drawn)
@@ -328,7 +329,7 @@ func (to sampleFiles) at(path string, beta float64, several bool) string {
 }
 
 // write writes the samples, if there are any, and the diagnostics if requested.
-func (e *energyFlags) write(dim int, out string, got *local.EnergySamples) (files []string, err error) {
+func (e *energyFlags) write(dim int, out string, got *evaluation.EnergySamples) (files []string, err error) {
 	n := len(got.Energy)
 	if n == 0 { // interrupted before the first sample sample
 		return nil, nil
@@ -340,7 +341,7 @@ func (e *energyFlags) write(dim int, out string, got *local.EnergySamples) (file
 		return []string{out}, nil
 	}
 	diagnostics := slices.DeleteFunc(got.Trace.Arrays(), func(a datasets.Array) bool { return a.Name == "x" || strings.HasPrefix(a.Name, "trajectory") })
-	return []string{out, e.diagnostics}, local.WriteArrays(e.diagnostics, diagnostics)
+	return []string{out, e.diagnostics}, runs.WriteArrays(e.diagnostics, diagnostics)
 }
 
 // stdErr formats a standard error; an unknown one is a dash.

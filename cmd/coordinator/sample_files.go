@@ -7,7 +7,8 @@ import (
 	"strconv"
 
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
-	"github.com/kelvin-ebm/kelvin/pkg/local"
+	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
 
 // checkSampleFiles checks the names of the files that sample writes. ofRun says that a trained model is sampled.
@@ -29,7 +30,7 @@ func checkSampleFiles(out, diagnostics, temperingOut string, ofRun, trajectory b
 }
 
 // checkSamplesOf returns a usage error if the samples of a run cannot have the format that out says.
-func checkSamplesOf(run *local.Run, out string) error {
+func checkSamplesOf(run *runs.Run, out string) error {
 	if formatOf(out) == "fasta" && run.Parts.Data.Letters == "" {
 		return usageErrorf("--out: %s, but the data of the run are no aligned sequences: want a name that ends in .npz or .csv", out)
 	}
@@ -37,9 +38,9 @@ func checkSamplesOf(run *local.Run, out string) error {
 }
 
 // writeEnergySamples writes samples of dim coordinates as npz, or as a table with their names or x1, x2, … as columns if the name ends in .csv.
-func writeEnergySamples(path string, s *local.EnergySamples, dim int) error {
+func writeEnergySamples(path string, s *evaluation.EnergySamples, dim int) error {
 	if formatOf(path) != "csv" {
-		return local.WriteArrays(path, s.Arrays(dim))
+		return runs.WriteArrays(path, s.Arrays(dim))
 	}
 	var text bytes.Buffer
 	table, record := csv.NewWriter(&text), make([]string, dim)
@@ -59,5 +60,5 @@ func writeEnergySamples(path string, s *local.EnergySamples, dim int) error {
 		_ = table.Write(record)
 	}
 	table.Flush()
-	return local.WriteFile(path, text.Bytes())
+	return runs.WriteFile(path, text.Bytes())
 }

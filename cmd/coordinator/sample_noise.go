@@ -3,7 +3,7 @@ package main
 import (
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/pkg/local"
+	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
@@ -11,7 +11,7 @@ import (
 const approximate = "approximate: a descent of the noise levels without Metropolis tests, whose samples need not follow the model; leave out --quick for exact ones"
 
 // suitNoise refuses flags that do not suit the path of a run, and on the path noise sets the burn-in and the gap that are not given.
-func suitNoise(cmd call, parts *local.Parts, dir string, o *local.DrawOptions) error {
+func suitNoise(cmd call, parts *evaluation.Parts, dir string, o *evaluation.DrawOptions) error {
 	f := cmd.Flags()
 	if parts.Config.Tempering.Path != tempering.PathNoise {
 		if o.Raw || o.Quick {

@@ -10,7 +10,7 @@ import (
 
 	"github.com/jedib0t/go-pretty/v6/table"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
-	"github.com/kelvin-ebm/kelvin/pkg/local"
+	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
@@ -18,7 +18,7 @@ import (
 
 // drawnEnergy has the samples of an energy at one temperature, for the output.
 type drawnEnergy struct {
-	*local.EnergySamples
+	*evaluation.EnergySamples
 	of      *energyOf
 	sampler samplers.Config
 	backend string
@@ -32,7 +32,7 @@ func (d *drawnEnergy) print(w io.Writer, stop *stopFlags) error {
 		at = fmt.Sprintf(", β %g", d.Beta)
 	}
 	t.SetTitle("%s%s, %d samples, %s on %s", d.of.name, at, len(d.Energy), d.Explorer, d.backend)
-	facts, because := local.KnownFacts(d.of.energy, d.sampler)
+	facts, because := evaluation.KnownFacts(d.of.energy, d.sampler)
 	if d.Beta != 1 {
 		facts.Mean, facts.Variance, facts.LogZ = nil, nil, nil
 	}
@@ -51,7 +51,7 @@ func (d *drawnEnergy) print(w io.Writer, stop *stopFlags) error {
 		lines = append(lines, swapLines(d.Tempering, stop)...)
 	}
 	if len(d.Accept) > 0 {
-		lines = append(lines, "explorer acceptance "+local.Shares(d.Accept).String())
+		lines = append(lines, "explorer acceptance "+evaluation.Shares(d.Accept).String())
 	}
 	if d.Rejected > 0 {
 		lines = append(lines, fmt.Sprintf("%d proposals were not finite and were rejected, the first by chain %d at step %d", d.Rejected, d.Trace.FirstChain, d.Trace.FirstStep))
@@ -102,7 +102,7 @@ func printTemperatures(w io.Writer, all []*drawnEnergy) error {
 			cell := "–"
 			for _, o := range d.Observables {
 				if o.Name == name {
-					cell = local.Uncertain(o.Value, o.Err)
+					cell = evaluation.Uncertain(o.Value, o.Err)
 				}
 			}
 			row = append(row, cell)
@@ -208,7 +208,7 @@ func finite(v float64) *float64 {
 
 // drawnObject summarises n states in a file. t is nil without a ladder, and round is nil without chains; with verdict "", the verdict of
 // the round is used.
-func drawnObject(n int, out string, t *local.Tempering, round *tempering.Round, verdict string) drawnStates {
+func drawnObject(n int, out string, t *evaluation.Tempering, round *tempering.Round, verdict string) drawnStates {
 	d := drawnStates{Samples: n, Out: out, Verdict: verdict}
 	if t != nil {
 		round = t.Final()

@@ -18,7 +18,8 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/flagonce"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
-	"github.com/kelvin-ebm/kelvin/pkg/local"
+	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
 
 const (
@@ -30,10 +31,10 @@ const (
 // kept is what a session keeps open between requests: a run, or an energy from a file.
 type kept struct {
 	device   *backend.Backend
-	run      *local.Run        // nil for an energy from a file
-	model    *local.FileEnergy // nil for a run
-	points   *engine.Evaluator // of the model
-	programs *engine.Programs  // compiled programs for sampling
+	run      *runs.Run              // nil for an energy from a file
+	model    *evaluation.FileEnergy // nil for a run
+	points   *engine.Evaluator      // of the model
+	programs *engine.Programs       // compiled programs for sampling
 }
 
 type keptKey struct{}
@@ -116,7 +117,7 @@ func keepModel(cmd *cobra.Command, e *energyFlags, b backendFlags) (*kept, func(
 		return nil, nil, usageErrorf("--set: sampler.%s: set it in the request that draws", sampler[1])
 	}
 	k := &kept{programs: &engine.Programs{}}
-	if k.model, err = readModel(cmd, e.model, local.EnergyFileOptions{Dim: e.dim, Weights: b.params, Settings: settings}, 0); err != nil {
+	if k.model, err = readModel(cmd, e.model, evaluation.EnergyFileOptions{Dim: e.dim, Weights: b.params, Settings: settings}, 0); err != nil {
 		return nil, nil, err
 	}
 	if k.device, err = b.open(cmd); err != nil {
@@ -284,7 +285,7 @@ func (s *session) answer(ctx context.Context, r request) (a answer) {
 		return fail(err)
 	}
 	result, err := op.answer(asked)
-	if errors.Is(err, context.Canceled) && !errors.Is(err, local.ErrInterrupted) {
+	if errors.Is(err, context.Canceled) && !errors.Is(err, runs.ErrInterrupted) {
 		err = errNothingKept
 	}
 	if err == nil {

@@ -10,7 +10,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/pkg/local"
+	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
@@ -54,14 +54,14 @@ func (t *temperingFlags) add(cmd *cobra.Command) {
 	t.stop.add(cmd, 1000, "scans that count, at most")
 	f.IntVar(&t.adaptScans, "adapt-scans", 500, "scans that adapt the ladder before")
 	f.Uint64Var(&t.seed, "seed", 1, "seed; with --run the experiment's unless it is given")
-	f.StringVar(&t.out, "out", "", "`folder` for "+local.TemperingFile+", which the plot command draws (default the run's; none with --energy)")
+	f.StringVar(&t.out, "out", "", "`folder` for "+evaluation.TemperingFile+", which the plot command draws (default the run's; none with --energy)")
 	t.backend.add(cmd)
 	t.backend.addParams(cmd, "instead of the run's, with --run; those of the .mlir of JAX, with --model")
 }
 
 // temperedTarget is the distribution that is tempered.
 type temperedTarget struct {
-	temper func(context.Context, local.TemperOptions) (*local.Tempering, error)
+	temper func(context.Context, evaluation.TemperOptions) (*evaluation.Tempering, error)
 	facts  models.Facts
 	// because explains why the properties of a known energy do not apply.
 	because string
@@ -101,29 +101,29 @@ func (t *temperingFlags) open(cmd *cobra.Command) (*temperedTarget, error) {
 		return nil, usageErrorf("--rungs: %d, want at least 2", ladder.Rungs)
 	}
 	energy := e.energy
-	o := local.SampleOptions{Samples: 1, Gap: 1, Sampler: sampler, Tempering: ladder, Seed: t.seed, Spins: e.spins(), AddSlices: t.energy.addsSlices(e, sampler)}
+	o := evaluation.SampleOptions{Samples: 1, Gap: 1, Sampler: sampler, Tempering: ladder, Seed: t.seed, Spins: e.spins(), AddSlices: t.energy.addsSlices(e, sampler)}
 	if err := t.ladder.reference.apply(cmd, e, &o); err != nil {
 		return nil, err
 	}
 	if err := o.Validate(); err != nil {
 		return nil, usageError{err}
 	}
-	if err := local.CheckNormalisable(energy, sampler); err != nil {
+	if err := evaluation.CheckNormalisable(energy, sampler); err != nil {
 		return nil, usageErrorf("--energy: %w", err)
 	}
 	b, err := t.backend.open(cmd)
 	if err != nil {
 		return nil, err
 	}
-	temper := func(ctx context.Context, to local.TemperOptions) (*local.Tempering, error) {
-		got, err := local.TemperEnergy(ctx, b, energy, o, to)
+	temper := func(ctx context.Context, to evaluation.TemperOptions) (*evaluation.Tempering, error) {
+		got, err := evaluation.TemperEnergy(ctx, b, energy, o, to)
 		if err != nil {
 			return nil, err
 		}
 		got.Name = e.name
 		return got, nil
 	}
-	facts, because := local.KnownFacts(energy, sampler)
+	facts, because := evaluation.KnownFacts(energy, sampler)
 	std := o.ReferenceStd
 	if _, discrete := energy.(models.Discrete); discrete || o.FindReference || o.Reference != nil { // not one for all coordinates
 		std = 0
@@ -154,13 +154,13 @@ func (t *temperingFlags) openRun(cmd *cobra.Command) (*temperedTarget, error) {
 	if t.out == "" {
 		t.out = t.run
 	}
-	temper := func(ctx context.Context, o local.TemperOptions) (*local.Tempering, error) {
+	temper := func(ctx context.Context, o evaluation.TemperOptions) (*evaluation.Tempering, error) {
 		return run.Temper(ctx, seed, o)
 	}
 	if along {
-		temper = func(ctx context.Context, o local.TemperOptions) (*local.Tempering, error) {
+		temper = func(ctx context.Context, o evaluation.TemperOptions) (*evaluation.Tempering, error) {
 			if t.stop.any(cmd) == "" {
-				o.Scans, o.Patience = local.AlongScans, local.AlongPatience
+				o.Scans, o.Patience = evaluation.AlongScans, evaluation.AlongPatience
 			}
 			return run.Along(ctx, seed, o)
 		}
@@ -169,19 +169,19 @@ func (t *temperingFlags) openRun(cmd *cobra.Command) (*temperedTarget, error) {
 }
 
 // options returns the options for both commands, with a table of rounds.
-func (t *temperingFlags) options(rounds *roundTable) local.TemperOptions {
-	return local.TemperOptions{AdaptScans: t.adaptScans, Scans: t.stop.scans, Stop: t.stop.until, CheckSerial: t.stop.checkSerial, Each: rounds.add}
+func (t *temperingFlags) options(rounds *roundTable) evaluation.TemperOptions {
+	return evaluation.TemperOptions{AdaptScans: t.adaptScans, Scans: t.stop.scans, Stop: t.stop.until, CheckSerial: t.stop.checkSerial, Each: rounds.add}
 }
 
 // write writes the results to the file in the flags.
-func (t *temperingFlags) write(w io.Writer, got *local.Tempering) error {
+func (t *temperingFlags) write(w io.Writer, got *evaluation.Tempering) error {
 	if t.out == "" {
 		return nil
 	}
 	if err := got.Write(t.out); err != nil {
 		return err
 	}
-	return printf(w, "%s; `%s` draws it\n", filepath.Join(t.out, local.TemperingFile), runlog.CommandLine("coordinator", "plot", "ladder", "--run", t.out))
+	return printf(w, "%s; `%s` draws it\n", filepath.Join(t.out, evaluation.TemperingFile), runlog.CommandLine("coordinator", "plot", "ladder", "--run", t.out))
 }
 
 func newDiagnoseCommand() *cobra.Command {
@@ -237,7 +237,7 @@ so far are shown and written, and the exit code is 130.`,
 }
 
 // writeDiagnosis writes the results with yield, findings and verdict as JSON.
-func writeDiagnosis(w io.Writer, got *local.Tempering) error {
+func writeDiagnosis(w io.Writer, got *evaluation.Tempering) error {
 	type yield struct {
 		Statistic        string  `json:"statistic"`
 		EffectiveSamples float64 `json:"effective_samples"`
@@ -249,7 +249,7 @@ func writeDiagnosis(w io.Writer, got *local.Tempering) error {
 		least = &yield{name, samples, perSecond, perGradient}
 	}
 	text, err := json.MarshalIndent(struct {
-		*local.Tempering
+		*evaluation.Tempering
 		Yield    *yield              `json:"yield"`
 		Findings []tempering.Finding `json:"findings"`
 		Verdict  string              `json:"verdict"`
@@ -262,7 +262,7 @@ func writeDiagnosis(w io.Writer, got *local.Tempering) error {
 }
 
 // report prints the last round: a table by rung, log Z and the verdict.
-func (t *temperingFlags) report(w io.Writer, l *temperedTarget, got *local.Tempering) error {
+func (t *temperingFlags) report(w io.Writer, l *temperedTarget, got *evaluation.Tempering) error {
 	if err := printf(w, "%s\n", t.stop.ended(got, false)); err != nil {
 		return err
 	}
