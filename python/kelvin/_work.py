@@ -145,8 +145,8 @@ def sample(
     energy: a function in torch or jax.numpy that takes states [batch, dim] and returns [batch], a torch.nn.Module, or (f, params) of JAX.
         It may be +inf or NaN outside of its support. The samples are float64 if it is written so.
     bounds: (lower, upper) for all coordinates, or such a pair for each; None stands for no bound.
-    prior: draws [m, dim] of the prior, or a distribution of SciPy, PyTorch or NumPyro. It says where to search for modes; the energy must
-        still contain the prior.
+    prior: draws [m, dim] of the prior, a distribution of SciPy, PyTorch or NumPyro, or a list with one for each coordinate. It says where
+        to search for modes; the energy must still contain the prior.
     starts: points [m, dim] from which modes are searched too.
     names: one for each coordinate, for the verdict, the report, to_frame() and to_arviz().
     given: known coordinates, by their positions from 0 on; the others are sampled. times: further energies, runs or model files whose
@@ -244,11 +244,21 @@ def _bound_flags(bounds: Any, size: int) -> list[object]:
 
 
 def _draws(prior: Any, size: int, seed: int) -> Any:
-    """Draws of a distribution of SciPy, NumPyro or PyTorch; one of single numbers is that of every coordinate. An array stays."""
+    """Draws of a distribution of SciPy, NumPyro or PyTorch; one of single numbers is that of every coordinate, and those of a list
+    follow each other. An array stays."""
+    if isinstance(prior, (list, tuple)) and prior and all(hasattr(p, "rvs") or hasattr(p, "sample") for p in prior):
+        return np.column_stack([_draws(p, 1, seed + i) for i, p in enumerate(prior)])
     if hasattr(prior, "rvs"):
+        # For a univariate distribution, which has .dist, the size includes the shape of its parameters.
+        batch = np.shape(prior.rvs(random_state=seed)) if hasattr(prior, "dist") else ()
 
         def draw(n: int) -> Any:
-            return prior.rvs(size=n, random_state=seed)
+            return prior.rvs(size=(n, *batch) if batch else n, random_state=seed)
+
+    elif type(prior).__module__.startswith("scipy") and hasattr(prior, "sample"):
+
+        def draw(n: int) -> Any:
+            return prior.sample((n,), rng=np.random.default_rng(seed))
 
     elif type(prior).__module__.startswith("numpyro"):
         import jax

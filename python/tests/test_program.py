@@ -258,6 +258,20 @@ def test_a_posterior_with_all_that_is_known(tmp_path):
         assert set(data.sample_stats.data_vars) == {"lp", "acceptance_rate", "step_size", "n_steps"}
 
 
+def test_a_prior_for_a_posterior_has_independent_coordinates():
+    stats, torch = pytest.importorskip("scipy.stats"), pytest.importorskip("torch")
+    for prior, means in [
+        (stats.norm(3), [3, 3]),
+        (stats.norm([3, 5]), [3, 5]),
+        (stats.multivariate_normal([3, 5]), [3, 5]),
+        ([stats.norm(3), stats.norm(5)], [3, 5]),
+        (stats.Normal(mu=[3, 5]), [3, 5]),
+        (torch.distributions.Normal(torch.tensor([3.0, 5.0]), 1), [3, 5]),
+    ]:
+        draws = kelvin._work._draws(prior, 2, seed=1)
+        assert np.allclose(draws.mean(0), means, atol=0.1) and np.allclose(np.cov(draws.T), np.eye(2), atol=0.15), prior
+
+
 def test_float32_that_is_too_coarse_and_an_improper_posterior_warn():
     pytest.importorskip("jax")
     with pytest.warns(kelvin.KelvinWarning, match="does not mix: t has a standard deviation of .* jax_enable_x64"):
