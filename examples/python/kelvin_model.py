@@ -132,6 +132,29 @@ def _unrolled(model, example):
     return mock.patch.object(model, "forward", forward)
 
 
+def _restore_float64(graph):
+    """The exporter writes a Python float as a constant of float32 that is cast afterwards, so 2459000.36 becomes 2459000.25. This
+    takes the exact number from the description of the operation that the constant was made for."""
+    import numpy as np
+    from onnxscript import ir
+
+    for node in graph:
+        if node.op_type != "Constant" or not all(use.op_type in ("Cast", "CastLike") and i == 0 for use, i in node.outputs[0].uses()):
+            continue
+        ((key, attribute),) = node.attributes.items()
+        rounded = attribute.value.numpy() if key == "value" else np.float32(attribute.value) if key == "value_float" else None
+        if rounded is None or rounded.dtype != np.float32 or rounded.ndim > 0:
+            continue
+        arguments = node.metadata_props.get("pkg.torch.onnx.fx_node", "").partition("(args = ")[2]
+        for number in map(float, re.findall(r"(?<![\w.])-?\d+(?:\.\d+)?(?:e[-+]\d+)?", arguments)):
+            with np.errstate(over="ignore"):
+                if np.float32(number) == rounded:
+                    node.attributes.clear()
+                    node.attributes["value"] = ir.AttrTensor("value", ir.tensor(np.float64(number)[...]))
+                    node.outputs[0].type = ir.TensorType(ir.DataType.DOUBLE)
+                    break
+
+
 def export(model, example, path="energy.onnx"):
     """Writes a module to one file. example is a batch of states, or a tuple: (x, sigma) for noise levels, (x, t) or (x, t, y) for a field."""
     import torch
@@ -146,6 +169,8 @@ def export(model, example, path="energy.onnx"):
             stack.enter_context(change)
         stack.enter_context(_unrolled(model.eval(), example))
         program = torch.onnx.export(model, example, dynamo=True, dynamic_shapes=[{0: "batch"}] * len(example), optimize=False)
+    if example[0].dtype == torch.float64:
+        _restore_float64(program.model.graph)
     for name, parameter in model.named_parameters():  # the exporter may remove frozen parameters: as buffers they stay
         if not parameter.requires_grad and name in program.model.graph.initializers:
             program.model.graph.initializers[name].metadata_props["pkg.torch.export.graph_signature.InputSpec.kind"] = "BUFFER"

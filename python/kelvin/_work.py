@@ -159,7 +159,7 @@ def sample(
     sections: `tempering` and `sampler` with the keys of their reference, such as tempering={"rungs": 12}, sampler={"kind": "hmc"}. Keys
         other than rungs and chains select the ladder on the device, which computes in float32 and takes no bounds, prior or starts.
 
-    The result is an array with energies, log_z and a verdict in words, see Samples. Unless the verdict is "mixes", there is a
+    The result is an array with energy, log_z and a verdict in words, see Samples. Unless the verdict is "mixes", there is a
     KelvinWarning.
     """
     shape = (dim,) if isinstance(dim, int) else tuple(dim)

@@ -258,6 +258,23 @@ def test_a_posterior_with_all_that_is_known(tmp_path):
         assert set(data.sample_stats.data_vars) == {"lp", "acceptance_rate", "step_size", "n_steps"}
 
 
+def test_python_floats_of_a_posterior_in_pytorch_keep_64_bits():
+    torch, _ = pytest.importorskip("torch"), pytest.importorskip("onnxscript")
+    day = 2459000.36  # float32 has 2459000.25 for it, and for day - 0.01
+
+    def energy(x):
+        t, y = x.double().unbind(1)
+        near = (t - day) ** 2 + (day - 0.01 - t) ** 2 + (t - torch.full_like(t, day)) ** 2 + (t.clamp(min=day) - t) ** 2
+        near = near + (t.masked_fill(y > 0.1, day) - t) ** 2 + (torch.where(y < 0.3, t, day) - t) ** 2 + (t / day - 1) ** 2 * day**2
+        return (
+            100.1 * near + torch.add(y**2, y.abs() ** 2.1, alpha=0.7) - torch.distributions.Normal(y, torch.ones_like(y)).log_prob(0.2 * y)
+        )
+
+    s = kelvin.sample(energy, 2, 500, starts=[day, 0])
+    assert s.dtype == np.float64 and abs(s[:, 0].mean() - day) < 0.01
+    assert np.allclose(s.energy, energy(torch.tensor(np.asarray(s))), rtol=0, atol=1e-6)
+
+
 def test_a_prior_for_a_posterior_has_independent_coordinates():
     stats, torch = pytest.importorskip("scipy.stats"), pytest.importorskip("torch")
     for prior, means in [
