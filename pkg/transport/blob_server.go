@@ -6,6 +6,7 @@ import (
 	"crypto/sha256"
 	"encoding/binary"
 	"fmt"
+	"io"
 	"maps"
 	"sync"
 	"time"
@@ -81,8 +82,14 @@ type BlobServer struct {
 }
 
 type blob struct {
-	data  []byte
-	offer func() Offer // computed at the first request
+	data []byte                 // nil for a blob of PutSource
+	open func() (Source, error) // does its work once, at the first request
+}
+
+// Source is a blob that is read when its chunks are requested, such as a file.
+type Source struct {
+	Offer
+	Content io.ReaderAt // several goroutines read it at the same time
 }
 
 // NewBlobServer returns a server without blobs.
@@ -104,10 +111,29 @@ func (g *BlobServer) Put(key Key, data []byte) error {
 		}
 		return nil
 	}
-	g.blobs[key] = blob{data, sync.OnceValue(func() Offer { return Offer{uint64(len(data)), sha256.Sum256(data)} })}
+	g.add(key, data, func() (Source, error) {
+		return Source{Offer{uint64(len(data)), sha256.Sum256(data)}, bytes.NewReader(data)}, nil
+	})
+	return nil
+}
+
+// PutSource keeps a blob that need not be in memory, under a key that is not taken. open is called once, at the first request, or never;
+// its error, and errors of reading, are the answer to requests. The content must not change until the blob is released.
+func (g *BlobServer) PutSource(key Key, open func() (Source, error)) error {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	if _, taken := g.blobs[key]; taken || !key.Kind.isKnown() {
+		return fmt.Errorf("transport: put: %v, want a key of a known kind that has no blob yet", key)
+	}
+	g.add(key, nil, open)
+	return nil
+}
+
+// add keeps a blob and wakes the requests that wait; g.mu is held.
+func (g *BlobServer) add(key Key, data []byte, open func() (Source, error)) {
+	g.blobs[key] = blob{data, sync.OnceValues(open)}
 	close(g.news)
 	g.news = make(chan struct{})
-	return nil
 }
 
 // Release drops the blobs for which drop returns true.
@@ -117,7 +143,7 @@ func (g *BlobServer) Release(drop func(Key) bool) {
 	maps.DeleteFunc(g.blobs, func(k Key, _ blob) bool { return drop(k) })
 }
 
-// Bytes is the size of the blobs that are kept.
+// Bytes is the size of the blobs that are kept, without those of PutSource.
 func (g *BlobServer) Bytes() (n int64) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -147,14 +173,23 @@ func (g *BlobServer) Handle(ctx context.Context, m Message) (Message, error) {
 	if err != nil {
 		return Message{}, err
 	}
-	offer := b.offer()
-	chunks := chunksOf(offer.Bytes)
+	source, err := b.open()
+	if err == nil && source.Bytes > MaxBlob {
+		err = fmt.Errorf("%w: blob of %d bytes, want at most %d", ErrTooLarge, source.Bytes, int64(MaxBlob))
+	}
+	if err != nil {
+		return Message{}, err
+	}
+	chunks := chunksOf(source.Bytes)
 	if m.Chunk >= chunks {
 		return Message{}, fmt.Errorf("GET: %w: chunk %d of %d", ErrMalformed, m.Chunk, chunks)
 	}
-	part := b.data[int(m.Chunk)*ChunkSize:]
-	part = part[:min(len(part), ChunkSize)]
-	payload := append(offer.append(make([]byte, 0, offerSize+len(part))), part...)
+	at := uint64(m.Chunk) * ChunkSize
+	payload := make([]byte, offerSize+min(source.Bytes-at, ChunkSize))
+	part := payload[len(source.append(payload[:0])):]
+	if n, err := source.Content.ReadAt(part, int64(at)); n < len(part) {
+		return Message{}, fmt.Errorf("GET: chunk %d of %v: %w", m.Chunk, key, err)
+	}
 	answer := m.Reply(TypeChunk, payload)
 	answer.Chunk, answer.Chunks = m.Chunk, chunks
 	return answer, nil

@@ -78,6 +78,7 @@ type Conn struct {
 	server     *Server // in this process; nil: elsewhere
 	notify     func(Event)
 	counts     counters
+	transit    chan struct{} // has a value for each requested chunk that has not arrived
 
 	mu       sync.Mutex
 	down     error                 // why requests fail immediately; nil while they can be sent
@@ -106,6 +107,7 @@ func Dial(ctx context.Context, o Options) (*Conn, error) {
 		return nil, fmt.Errorf("transport: dial: %w", err)
 	}
 	c := &Conn{experiment: o.Experiment, server: o.Server, notify: o.Notify, services: map[*Service]struct{}{}, calls: map[*call]struct{}{}}
+	c.transit = make(chan struct{}, mostInTransit)
 	if c.notify == nil {
 		c.notify = func(Event) {}
 	}

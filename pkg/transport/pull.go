@@ -2,20 +2,14 @@ package transport
 
 import (
 	"context"
-	"crypto/sha256"
 	"errors"
 	"fmt"
-	"hash"
-	"sync"
-	"sync/atomic"
+	"io"
 	"time"
 )
 
-const (
-	window = 4 // chunks requested at the same time; the fastest in measurements with chunks of 256 KiB
-	// damages is how often a chunk may arrive damaged before the transfer fails.
-	damages = 8
-)
+// damages is how often a chunk may arrive damaged before the transfer fails.
+const damages = 8
 
 // Pull describes which blob to fetch, and from where.
 type Pull struct {
@@ -28,59 +22,43 @@ type Pull struct {
 	Grace time.Duration
 }
 
-// Pull fetches a blob in chunks, four at a time, and verifies it by its SHA-256. It asks again for chunks that get lost, arrive
-// damaged or are not there yet, until ctx ends; other errors are returned at once, see Request. Pull can safely be repeated as
-// long as the blob server has not released the blob.
+// Pull fetches a blob in chunks, and verifies it by its SHA-256. The number of chunks in transit grows while the line keeps up, so that
+// 40 MB take seven round trips. Pull asks again for chunks that get lost, arrive damaged or are not there yet, until ctx ends; other errors
+// are returned at once, see Request. Pull can safely be repeated as long as the blob server has not released the blob.
 func (c *Conn) Pull(ctx context.Context, p Pull) ([]byte, error) {
-	if p.Timeout == 0 {
-		p.Timeout = 2 * hold
-	}
-	data, err := c.pull(ctx, p)
+	content, offer, err := c.Stream(ctx, p)
 	if err != nil {
-		return nil, fmt.Errorf("pull %v: %w", p.Key, err)
+		return nil, err
+	}
+	defer content.Close()
+	data := make([]byte, offer.Bytes)
+	if _, err := io.ReadFull(content, data); err != nil {
+		return nil, err
 	}
 	return data, nil
 }
 
-func (c *Conn) pull(ctx context.Context, p Pull) ([]byte, error) {
-	offer, part, err := c.chunk(ctx, p, 0)
-	if err != nil {
-		return nil, err
+// Stream is Pull for a blob that need not fit into memory: chunks are requested as content is read, at most 16 MiB ahead. If the blob does
+// not have the SHA-256 of its offer, reading fails with ErrChecksum before the last chunk. The caller must close content.
+func (c *Conn) Stream(ctx context.Context, p Pull) (content io.ReadCloser, offer Offer, err error) {
+	if p.Timeout == 0 {
+		p.Timeout = 2 * hold
 	}
-	if offer.Bytes > uint64(max(p.Max, 0)) {
-		return nil, fmt.Errorf("%w: blob of %d bytes, want at most %d", ErrTooLarge, offer.Bytes, p.Max)
-	}
-	chunks := chunksOf(offer.Bytes)
-	a := assembly{data: make([]byte, offer.Bytes), have: make([]bool, chunks), digest: sha256.New()}
-	a.put(0, part)
-
-	ctx, cancel := context.WithCancelCause(ctx)
-	defer cancel(nil)
-	var last atomic.Uint32 // the last chunk that was requested
-	var workers sync.WaitGroup
-	for range min(window, chunks-1) {
-		workers.Go(func() {
-			for i := last.Add(1); i < chunks; i = last.Add(1) {
-				o, part, err := c.chunk(ctx, p, i)
-				if err == nil && o != offer {
-					err = fmt.Errorf("%w: chunk %d is of another blob", ErrMalformed, i)
-				}
-				if err != nil {
-					cancel(err) // the first error is returned
-					return
-				}
-				a.put(int(i), part)
+	s, err := openStream(ctx, p, func(ctx context.Context, i uint32) (Offer, []byte, error) {
+		if i > 0 { // the first request may wait long for the blob, and must not hold up other pulls
+			select {
+			case c.transit <- struct{}{}:
+				defer func() { <-c.transit }()
+			case <-ctx.Done():
+				return Offer{}, nil, context.Cause(ctx)
 			}
-		})
+		}
+		return c.chunk(ctx, p, i)
+	})
+	if err != nil {
+		return nil, Offer{}, err
 	}
-	workers.Wait()
-	if err := context.Cause(ctx); err != nil {
-		return nil, err
-	}
-	if sum := [sha256.Size]byte(a.digest.Sum(nil)); sum != offer.Digest {
-		return nil, fmt.Errorf("%w: blob with SHA-256 %x, want %x", ErrChecksum, sum, offer.Digest)
-	}
-	return a.data, nil
+	return s, s.offer, nil
 }
 
 // chunk fetches one chunk, repeatedly if necessary.
@@ -142,25 +120,4 @@ func (c *Conn) getChunk(ctx context.Context, subject string, m Message) (Offer, 
 		err = fmt.Errorf("%w: chunk %d of %d with %d bytes of a blob of %d", ErrMalformed, m.Chunk, answer.Chunks, len(part), offer.Bytes)
 	}
 	return offer, part, err
-}
-
-// assembly is a blob that is being received. Chunks are hashed in order, as soon as all earlier ones have arrived.
-type assembly struct {
-	data []byte
-
-	mu     sync.Mutex
-	have   []bool
-	next   int // chunks before it are hashed
-	digest hash.Hash
-}
-
-func (a *assembly) put(i int, part []byte) {
-	copy(a.data[i*ChunkSize:], part)
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	a.have[i] = true
-	for ; a.next < len(a.have) && a.have[a.next]; a.next++ {
-		rest := a.data[a.next*ChunkSize:]
-		a.digest.Write(rest[:min(len(rest), ChunkSize)])
-	}
 }
