@@ -26,7 +26,8 @@ const (
 	maxManifest    = 64 << 20 // bytes
 )
 
-// Cut is a consistent snapshot of a training run.
+// Cut is a consistent snapshot of a training run. In a cut that was read, identical files of 1 MiB or more share their arrays, such as the
+// parameters of synchronous groups: replace the Data of a tensor instead of changing its numbers.
 type Cut struct {
 	Step  int                 // number of optimizer steps before the cut
 	Files map[string][]Tensor // content of the safetensors files, by name without the ending
@@ -116,7 +117,10 @@ func (s Store) Save(cut Cut) (digest string, err error) {
 		return fail(err)
 	}
 	m, err := s.fill(cut.Step, func(temp string) (manifest, error) {
-		m, err := cut.manifest(func(file string, fill func(io.Writer) error) error { return s.create(filepath.Join(temp, file), fill) })
+		m, err := cut.manifest(func(_ string, fill func(io.Writer) error) error { return fill(io.Discard) })
+		if err == nil {
+			err = s.writeFiles(temp, cut, m)
+		}
 		if err != nil {
 			return m, err
 		}
@@ -133,6 +137,23 @@ func (s Store) Save(cut Cut) (digest string, err error) {
 		return fail(err)
 	}
 	return m.Digest, nil
+}
+
+// writeFiles writes the files of a cut into a folder. Identical large ones are hard links to one file, if the file system has them.
+func (s Store) writeFiles(dir string, cut Cut, m manifest) error {
+	for i, from := range m.originals() {
+		name := m.Files[i].Name
+		if from != i && os.Link(filepath.Join(dir, m.Files[from].Name), filepath.Join(dir, name)) == nil {
+			continue // the name becomes durable with that of the manifest
+		}
+		err := s.create(filepath.Join(dir, name), func(w io.Writer) error {
+			return EncodeSafetensors(w, cut.Files[strings.TrimSuffix(name, extension)], nil)
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // Adopt is Save for a cut whose files already exist. text is its manifest. place must put the file with the given SHA-256 at a path, for
@@ -269,15 +290,35 @@ func (s Store) Load(step int) (*Cut, error) {
 	if err != nil {
 		return nil, fmt.Errorf("checkpoint: load step %d: %w", step, err)
 	}
-	cut := &Cut{Step: step, Files: map[string][]Tensor{}, Meta: m.Meta, Digest: m.Digest}
-	for _, file := range m.Files {
-		tensors, err := readVerified(filepath.Join(dir, file.Name), file)
-		if err != nil {
-			return nil, fmt.Errorf("checkpoint: load step %d: %w", step, err)
-		}
-		cut.Files[strings.TrimSuffix(file.Name, extension)] = tensors
+	cut, err := m.load(1, func(file manifestFile) ([]Tensor, error) {
+		return readVerified(filepath.Join(dir, file.Name), file, nil)
+	})
+	if err == nil {
+		err = verifyCopies(dir, m)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("checkpoint: load step %d: %w", step, err)
 	}
 	return cut, nil
+}
+
+// verifyCopies verifies the files that were not read because they should equal an earlier one, unless they are links to it.
+func verifyCopies(dir string, m manifest) error {
+	for i, from := range m.originals() {
+		if from == i {
+			continue
+		}
+		path := filepath.Join(dir, m.Files[i].Name)
+		a, errA := os.Stat(path)
+		b, errB := os.Stat(filepath.Join(dir, m.Files[from].Name))
+		if errA == nil && errB == nil && os.SameFile(a, b) {
+			continue
+		}
+		if _, err := readVerified(path, m.Files[i], func(string) bool { return false }); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // LoadFile reads and verifies one file of a cut, by its name without the ending; nil if the cut has no such file.
@@ -286,7 +327,7 @@ func (s Store) LoadFile(step int, name string) ([]Tensor, error) {
 	if err == nil {
 		for _, file := range m.Files {
 			if file.Name == name+extension {
-				tensors, err := readVerified(filepath.Join(s.path(step), file.Name), file)
+				tensors, err := readVerified(filepath.Join(s.path(step), file.Name), file, nil)
 				if err != nil {
 					return nil, fmt.Errorf("checkpoint: load step %d: %w", step, err)
 				}

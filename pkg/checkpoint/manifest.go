@@ -58,34 +58,27 @@ func (f manifestFile) sum() (s [sha256.Size]byte, err error) {
 }
 
 // manifest describes the cut, and passes its files to create one by one.
-func (c Cut) manifest(create func(file string, fill func(io.Writer) error) error) (m manifest, err error) {
-	m = manifest{Format: manifestFormat, Step: c.Step}
-	if m.Meta, err = json.Marshal(c.Meta); err != nil { // normalises the JSON of different writers
-		return m, fmt.Errorf("meta: %w", err)
+func (c Cut) manifest(create func(file string, fill func(io.Writer) error) error) (manifest, error) {
+	x := Index{Step: c.Step, Meta: c.Meta, Files: map[string]File{}}
+	for name := range c.Files {
+		x.Files[name] = File{}
 	}
-	names := slices.Sorted(maps.Keys(c.Files))
-	for _, name := range names {
-		if !plainName(name + extension) {
-			return m, fmt.Errorf("file name %q, want letters, digits, dots, dashes and underscores", name)
-		}
+	if m, err := x.manifest(); err != nil { // before anything is written
+		return m, err
 	}
-	for _, name := range names {
-		file := manifestFile{Name: name + extension}
+	for _, name := range slices.Sorted(maps.Keys(c.Files)) {
 		h := sha256.New()
-		err := create(file.Name, func(w io.Writer) error {
-			counted := &counter{w: io.MultiWriter(w, h)}
-			err := EncodeSafetensors(counted, c.Files[name], nil)
-			file.Bytes = counted.n
-			return err
+		counted := &counter{}
+		err := create(name+extension, func(w io.Writer) error {
+			counted.w = io.MultiWriter(w, h)
+			return EncodeSafetensors(counted, c.Files[name], nil)
 		})
 		if err != nil {
-			return m, err
+			return manifest{}, err
 		}
-		file.SHA256 = sum(h)
-		m.Files = append(m.Files, file)
+		x.Files[name] = File{counted.n, [sha256.Size]byte(h.Sum(nil))}
 	}
-	m.Digest = m.digest()
-	return m, nil
+	return x.manifest()
 }
 
 func readManifest(path string) (manifest, error) {
@@ -147,8 +140,8 @@ func plainName(name string) bool {
 	}) < 0
 }
 
-// readVerified reads a file once, decoding and hashing it at the same time.
-func readVerified(path string, want manifestFile) ([]Tensor, error) {
+// readVerified reads and verifies a file of a cut; for keep see decodeAs.
+func readVerified(path string, want manifestFile, keep func(name string) bool) ([]Tensor, error) {
 	f, err := os.Open(path)
 	if err != nil {
 		return nil, err
@@ -168,19 +161,25 @@ func readVerified(path string, want manifestFile) ([]Tensor, error) {
 		}
 		return nil, fmt.Errorf("%s: %d bytes, want %d: %s", path, info.Size(), want.Bytes, what)
 	}
-	h := sha256.New()
-	hashed := io.TeeReader(f, h)
-	tensors, _, decodeErr := DecodeSafetensors(hashed, want.Bytes)
-	if _, err := io.Copy(io.Discard, hashed); err != nil {
+	tensors, err := decodeVerified(f, want, keep)
+	if err != nil {
 		return nil, fmt.Errorf("%s: %w", path, err)
 	}
-	if got := sum(h); got != want.SHA256 {
-		return nil, fmt.Errorf("%s: damaged: SHA-256 %.12s, the manifest says %.12s", path, got, want.SHA256)
-	}
-	if decodeErr != nil {
-		return nil, fmt.Errorf("%s: %w", path, decodeErr)
-	}
 	return tensors, nil
+}
+
+// decodeVerified decodes a file while it hashes it; for keep see decodeAs.
+func decodeVerified(r io.Reader, want manifestFile, keep func(name string) bool) ([]Tensor, error) {
+	h := sha256.New()
+	hashed := io.TeeReader(r, h)
+	tensors, _, decodeErr := decodeAs(hashed, want.Bytes, kinds, keep)
+	if _, err := io.Copy(io.Discard, hashed); err != nil {
+		return nil, err
+	}
+	if got := sum(h); got != want.SHA256 {
+		return nil, fmt.Errorf("damaged: SHA-256 %.12s, the manifest says %.12s", got, want.SHA256)
+	}
+	return tensors, decodeErr
 }
 
 type counter struct {

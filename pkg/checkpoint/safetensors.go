@@ -62,7 +62,7 @@ func EncodeSafetensors(w io.Writer, tensors []Tensor, metadata map[string]string
 		if err != nil {
 			return err
 		}
-		if err := k.write(w, t.Data); err != nil {
+		if _, err := w.Write(k.bytes(t.Data)); err != nil {
 			return err
 		}
 	}
@@ -182,11 +182,11 @@ func openFile(path string) (f *os.File, size int64, err error) {
 // DecodeSafetensors reads the content of a file of size bytes from r. It allocates little more than size bytes, even if the header claims
 // larger sizes.
 func DecodeSafetensors(r io.Reader, size int64) ([]Tensor, map[string]string, error) {
-	return decodeAs(r, size, kinds)
+	return decodeAs(r, size, kinds, nil)
 }
 
-// decodeAs reads a file whose tensors are of the given kinds.
-func decodeAs(r io.Reader, size int64, kinds []kind) ([]Tensor, map[string]string, error) {
+// decodeAs reads a file whose tensors are of the given kinds. It skips the tensors that keep refuses, unless keep is nil.
+func decodeAs(r io.Reader, size int64, kinds []kind, keep func(name string) bool) ([]Tensor, map[string]string, error) {
 	var prefix [8]byte
 	if size < 8 {
 		return nil, nil, fmt.Errorf("%d bytes, want at least 8: truncated, or not safetensors", size)
@@ -227,6 +227,12 @@ func decodeAs(r io.Reader, size int64, kinds []kind) ([]Tensor, map[string]strin
 	}
 	tensors := make([]Tensor, 0, len(parts))
 	for _, p := range parts {
+		if keep != nil && !keep(p.name) {
+			if _, err := io.CopyN(io.Discard, buffered, p.end-p.begin); err != nil {
+				return nil, nil, fmt.Errorf("tensor %q: %w", p.name, noEOF(err))
+			}
+			continue
+		}
 		data, err := p.kind.read(buffered, p.n)
 		if err != nil {
 			return nil, nil, fmt.Errorf("tensor %q: %w", p.name, noEOF(err))

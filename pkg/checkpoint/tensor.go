@@ -10,7 +10,7 @@ import (
 	"io"
 	"math"
 	"slices"
-	"strings"
+	"unsafe"
 
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
@@ -32,7 +32,7 @@ type kind struct {
 	dtype string
 	size  int64 // bytes an element
 	count func(data any) (n int64, ok bool)
-	write func(w io.Writer, data any) error
+	bytes func(data any) []byte // as in the file; shares the memory of data if it can
 	read  func(r io.Reader, n int64) (any, error)
 }
 
@@ -41,6 +41,8 @@ var kinds = []kind{
 	kindOf[int64]("I64"), kindOf[int32]("I32"), kindOf[int16]("I16"), kindOf[int8]("I8"),
 	kindOf[uint64]("U64"), kindOf[uint32]("U32"), kindOf[uint16]("U16"), kindOf[uint8]("U8"), kindOf[bool]("BOOL"),
 }
+
+var littleEndian = binary.NativeEndian.Uint16([]byte{1, 0}) == 1
 
 func kindOf[T Element](dtype string) kind {
 	var zero T
@@ -53,19 +55,13 @@ func kindOf[T Element](dtype string) kind {
 			values, ok := data.([]T)
 			return int64(len(values)), ok
 		},
-		write: func(w io.Writer, data any) error {
+		bytes: func(data any) []byte {
 			values := data.([]T)
-			buf := make([]byte, 0, min(len(values)*size, chunkBytes))
-			for part := range slices.Chunk(values, step) {
-				var err error
-				if buf, err = binary.Append(buf[:0], binary.LittleEndian, part); err != nil {
-					return err
-				}
-				if _, err := w.Write(buf); err != nil {
-					return err
-				}
+			if littleEndian {
+				return unsafe.Slice((*byte)(unsafe.Pointer(unsafe.SliceData(values))), len(values)*size)
 			}
-			return nil
+			out, _ := binary.Append(nil, binary.LittleEndian, values) // cannot fail for elements
+			return out
 		},
 		read: func(r io.Reader, n int64) (any, error) {
 			values := make([]T, n)
@@ -155,7 +151,7 @@ func ParamTensors[T Element](n models.Network, flat []T) ([]Tensor, error) {
 // FlatParams is the flat parameter vector of a network, from tensors under the names of its parameters in any order. It
 // reports every parameter that is missing or has another type or shape, and every tensor that the network does not have.
 func FlatParams[T Element](n models.Network, tensors []Tensor) ([]T, error) {
-	var flat []T
+	flat := slices.Grow([]T(nil), models.NumParams(n))
 	var errs []error
 	known := map[string]bool{}
 	for _, p := range n.Params() {
@@ -212,8 +208,7 @@ func FromBlobs(manifest []byte, open func(name string, sha256 [sha256.Size]byte)
 	if err != nil {
 		return nil, fmt.Errorf("checkpoint: %s: %w", Manifest, err)
 	}
-	cut := &Cut{Step: m.Step, Files: map[string][]Tensor{}, Meta: m.Meta, Digest: m.Digest}
-	for _, file := range m.Files {
+	return m.load(1, func(file manifestFile) ([]Tensor, error) {
 		want, err := file.sum()
 		var data []byte
 		if err == nil {
@@ -229,9 +224,8 @@ func FromBlobs(manifest []byte, open func(name string, sha256 [sha256.Size]byte)
 		if err != nil {
 			return nil, fmt.Errorf("checkpoint: step %d: %s: %w", m.Step, file.Name, err)
 		}
-		cut.Files[strings.TrimSuffix(file.Name, extension)] = tensors
-	}
-	return cut, nil
+		return tensors, nil
+	})
 }
 
 // text returns the content of manifest.json.

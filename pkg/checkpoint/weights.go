@@ -47,7 +47,7 @@ func ReadWeights(path string) ([]Tensor, map[string]string, error) {
 		return nil, nil, err
 	}
 	defer f.Close()
-	tensors, metadata, err := decodeAs(f, size, weightKinds)
+	tensors, metadata, err := decodeAs(f, size, weightKinds, nil)
 	if err != nil {
 		if other := otherFormat(f, size); other != nil {
 			err = other

@@ -71,7 +71,7 @@ func TestHalfPrecisionIsExact(t *testing.T) {
 		{"BF16", []byte{0x80, 0x3f, 0x00, 0xc0, 0x01, 0x00, 0x7f, 0x7f, 0x80, 0xff}, []float64{1, -2, math.Ldexp(1, -133), 0x1.fep127, math.Inf(-1)}},
 	} {
 		raw := append(with(`{"a":{"dtype":"`+tc.dtype+`","shape":[5],"data_offsets":[0,10]}}`, 0), tc.bits...)
-		tensors, _, err := decodeAs(bytes.NewReader(raw), int64(len(raw)), weightKinds)
+		tensors, _, err := decodeAs(bytes.NewReader(raw), int64(len(raw)), weightKinds, nil)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -219,7 +219,7 @@ func FuzzWeights(f *testing.F) {
 	}
 	n := network(f)
 	f.Fuzz(func(t *testing.T, raw []byte) {
-		tensors, _, err := decodeAs(bytes.NewReader(raw), int64(len(raw)), weightKinds)
+		tensors, _, err := decodeAs(bytes.NewReader(raw), int64(len(raw)), weightKinds, nil)
 		if err != nil {
 			return
 		}

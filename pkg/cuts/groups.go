@@ -7,18 +7,21 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/kelvin-ebm/kelvin/pkg/averaging"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 )
 
 const (
-	// outerFile is the file of a cut that holds the state of the averaging.
-	outerFile = "outer"
+	// OuterFile is the file of a cut that holds the state of the averaging.
+	OuterFile = "outer"
 	// AveragingFile is the file of a group's cut for averaging. It has the parameters that were last published, "theta", and the part of
 	// the group's changes that was not sent yet, "residual".
 	AveragingFile = "averaging"
+	// ChainsFile is the file of a group's cut with its states, walkers and ladder.
+	ChainsFile = "chains"
+
+	groupPrefix = "group" // of the files of a cut of several groups
 )
 
 // groupsMeta is the meta data of a cut of several groups.
@@ -47,13 +50,13 @@ func Merge(groups []*checkpoint.Cut, outer *averaging.State) (checkpoint.Cut, er
 		}
 	}
 	if outer != nil {
-		out.Files[outerFile] = []checkpoint.Tensor{vector("round", []uint64{outer.Round})}
+		out.Files[OuterFile] = []checkpoint.Tensor{vector("round", []uint64{outer.Round})}
 		for name, v := range map[string][]float32{"theta": outer.Theta, "momentum": outer.Momentum, "residual": outer.Residual} {
 			if v != nil {
-				out.Files[outerFile] = append(out.Files[outerFile], vector(name, v))
+				out.Files[OuterFile] = append(out.Files[OuterFile], vector(name, v))
 			}
 		}
-		out.Files[outerFile] = append(out.Files[outerFile], vector("norms", outer.Norms))
+		out.Files[OuterFile] = append(out.Files[OuterFile], vector("norms", outer.Norms))
 	}
 	return out, nil
 }
@@ -62,7 +65,7 @@ func fileOf(group, groups int, name string) string {
 	if groups == 1 {
 		return name
 	}
-	return fmt.Sprintf("group%d-%s", group, name)
+	return fmt.Sprintf("%s%d-%s", groupPrefix, group, name)
 }
 
 // NumGroups is the number of groups in a cut.
@@ -80,24 +83,16 @@ func GroupCut(cut *checkpoint.Cut, group int) (*checkpoint.Cut, error) {
 	if group < 0 || group >= groups {
 		return nil, fmt.Errorf("cut of step %d: no group %d, want one below %d", cut.Step, group, groups)
 	}
-	out := &checkpoint.Cut{Step: cut.Step, Meta: cut.Meta, Files: map[string][]checkpoint.Tensor{}}
-	if groups == 1 {
-		maps.Copy(out.Files, cut.Files)
-		delete(out.Files, outerFile)
-	} else {
+	out := &checkpoint.Cut{Step: cut.Step, Meta: cut.Meta, Files: filesOf(cut.Files, group, groups)}
+	if groups > 1 {
 		var meta groupsMeta
 		if err := json.Unmarshal(cut.Meta, &meta); err != nil {
 			return nil, err
 		}
 		out.Meta = meta.Groups[group]
-		for name, file := range cut.Files {
-			if name, ok := strings.CutPrefix(name, fileOf(group, groups, "")); ok {
-				out.Files[name] = file
-			}
-		}
 	}
 	// The parts of the averaging's state that the group needs.
-	if theta, err := checkpoint.Values[float32](cut.Files[outerFile], "theta", -1); err == nil {
+	if theta, err := checkpoint.Values[float32](cut.Files[OuterFile], "theta", -1); err == nil {
 		out.Files[AveragingFile] = append([]checkpoint.Tensor{vector("theta", theta)}, out.Files[AveragingFile]...)
 	}
 	return out, nil
@@ -125,7 +120,7 @@ func WithChains(cut *checkpoint.Cut, groups []*checkpoint.Cut) (*checkpoint.Cut,
 // OuterState returns the state of the averaging in a cut.
 func OuterState(cut *checkpoint.Cut) (averaging.State, error) {
 	var s averaging.State
-	tensors := cut.Files[outerFile]
+	tensors := cut.Files[OuterFile]
 	round, err := checkpoint.Values[uint64](tensors, "round", 1)
 	if err != nil {
 		return s, fmt.Errorf("cut of step %d: %w", cut.Step, err)

@@ -148,9 +148,10 @@ func (r *ChainRecord) Write(cut *checkpoint.Cut) error {
 	if err != nil {
 		return fail(err)
 	}
+	pages.live, pages.pool = slices.Clone(pages.live), slices.Clone(pages.pool) // an identical file of another group may share the arrays
 	pages.each(func(column, row []float32) { copy(row, column) }, r.States)
 	for name, rows := range map[string][]float32{"live": pages.live, "pool": pages.pool} {
-		if i := slices.IndexFunc(chains, isNamed(name)); i >= 0 && r.Space.Discrete() {
+		if i := slices.IndexFunc(chains, isNamed(name)); i >= 0 {
 			if chains[i], err = WriteStates(name, r.Space, rows, r.Dim); err != nil {
 				return fail(err)
 			}
