@@ -18,6 +18,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/duration"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/progress"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -53,7 +54,7 @@ type Hooks struct {
 	KeepBest func() error
 	// Frame stores a picture of the model; it is called train.frames times in total.
 	Frame func() error
-	// Cut saves the state, every CutEvery and after the last step.
+	// Cut saves the state, every CutEvery and after the last step; less often if it would take more than a twentieth of the time.
 	Cut      func() error
 	CutEvery time.Duration // 0: only after the last step
 	// Say gets messages for people about the progress of the training.
@@ -108,6 +109,7 @@ func (l *Loop) Run(ctx context.Context) error {
 	}
 	recorder := NewRecorder(l.Config)
 	lastCut := time.Now()
+	var saves duration.Spacing
 	var pace timeLeft
 	pace.slowerFrom, pace.slower = l.Config.SlowerFrom()
 	var slower slowdown
@@ -156,12 +158,26 @@ func (l *Loop) Run(ctx context.Context) error {
 				return err
 			}
 		}
-		if l.Cut != nil && (last || l.CutEvery > 0 && time.Since(lastCut) >= l.CutEvery && progress.Settled(l.Learner)) {
-			if err := l.Cut(); err != nil {
+		if l.Cut != nil && (last || l.CutEvery > 0 && time.Since(lastCut) >= max(l.CutEvery, saves.Least()) && progress.Settled(l.Learner)) {
+			if err := l.save(&saves, last); err != nil {
 				return err
 			}
 			lastCut = time.Now()
 		}
+	}
+	return nil
+}
+
+// save calls Cut, and says so if slow cuts begin to lengthen the interval.
+func (l *Loop) save(saves *duration.Spacing, last bool) error {
+	start, longer := time.Now(), saves.Least() > l.CutEvery
+	if err := l.Cut(); err != nil {
+		return err
+	}
+	took := time.Since(start)
+	if saves.See(took); !last && !longer && saves.Least() > l.CutEvery {
+		l.tellAt(l.Learner.Step(), "slow_checkpoint", fmt.Sprintf("the checkpoint stopped the training for %v: checkpoints are now %v apart, not train.cut_every, %v",
+			took.Round(time.Millisecond), saves.Least().Round(time.Second), l.CutEvery), false)
 	}
 	return nil
 }

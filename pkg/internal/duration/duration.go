@@ -1,4 +1,5 @@
 // Package duration reads lengths of time as people write them: 90, 90s, 1m30s, "10 min", 500ms, 1.5h, 2 days. A number alone is seconds.
+// [Spacing] says how long to work between pauses.
 package duration
 
 import (
