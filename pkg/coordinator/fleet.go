@@ -24,7 +24,6 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/pkg/averaging"
-	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/cuts"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/replica"
@@ -36,6 +35,7 @@ import (
 type Fleet struct {
 	cfg     Config
 	store   Store
+	files   fileStore // the store, if it is one; nil: cuts are in memory
 	members members
 	now     func() time.Time
 	over    func() error // returns why this coordinator no longer leads; nil while it does
@@ -55,29 +55,29 @@ type Fleet struct {
 	moved   map[string]replica.Moved // by replica
 	took    time.Duration            // the steps of the last command, on the slowest replica; 0 if it had none
 	pace    time.Duration            // a step
-	way     time.Duration            // of a command to the replicas, and of their answers
 	idle    int                      // number of generations in a row that ended without a lost replica and without a step
 
-	begun         bool
-	weight        []float32       // argument of StartAt; nil: drawn with the seed
-	last          *checkpoint.Cut // the cut from which all replicas start again after a loss; nil before the first
-	taken         *checkpoint.Cut // a cut that is being written and becomes the last one; nil if there is none
-	settles       Commitment
-	marks         []int // steps since the last cut after which ResetPairs was called
-	cadence       cadence
-	cutsAreCostly bool // the user was warned that cuts take much of the time
-	outer         *averaging.Outer
-	redone        int
-	behind        int // the step that the replicas had reached when a generation was opened
-	lost          int
-	rounds        int
-	spent         time.Duration // total time of averaging rounds
+	begun        bool
+	weight       []float32 // argument of StartAt; nil: drawn with the seed
+	last         *keptCut  // the cut from which all replicas start again after a loss; nil before the first
+	taken        *takenCut // a cut that is being written and becomes the last one; nil if there is none
+	marks        []int     // steps since the last cut after which ResetPairs was called
+	cadence      cadence
+	toldStop     time.Duration // the longest stop for a cut of which the user was warned
+	toldInterval time.Duration // the same for the time between cuts
+	outer        *averaging.Outer
+	redone       int
+	behind       int // the step that the replicas had reached when a generation was opened
+	lost         int
+	rounds       int
+	spent        time.Duration // total time of averaging rounds
 }
 
 var _ engine.Learner = (*Fleet)(nil)
 
 func newFleet(cfg Config, store Store, members members, now func() time.Time) *Fleet {
-	return &Fleet{cfg: cfg, store: store, members: members, now: now, cadence: cadence{every: cfg.CutEvery}, over: func() error { return nil }, moved: map[string]replica.Moved{}}
+	files, _ := store.(fileStore)
+	return &Fleet{cfg: cfg, store: store, files: files, members: members, now: now, cadence: cadence{every: cfg.CutEvery}, over: func() error { return nil }, moved: map[string]replica.Moved{}}
 }
 
 const (
@@ -111,7 +111,7 @@ func (f *Fleet) StartAt(theta []float32) error {
 
 // Resume continues from the last cut in the store, or from the start if there is none.
 func (f *Fleet) Resume() error {
-	past, err := f.store.Past()
+	past, index, err := f.past()
 	if err != nil {
 		return err
 	}
@@ -119,23 +119,14 @@ func (f *Fleet) Resume() error {
 		f.cfg.Notice(fmt.Sprintf("skipped a damaged cut: %v", err))
 	}
 	f.generation, f.holders = past.Generation, past.Holders
-	if past.Cut == nil {
-		f.holders = nil
-		return f.Start()
+	switch {
+	case index != nil:
+		return f.continueFrom(&keptCut{Index: *index})
+	case past.Cut != nil:
+		return f.Restore(past.Cut)
 	}
-	return f.Restore(past.Cut)
-}
-
-// Restore implements [engine.Learner].
-func (f *Fleet) Restore(cut *checkpoint.Cut) error {
-	if n := cuts.NumGroups(cut); n != f.cfg.Layout.Groups {
-		return fmt.Errorf("coordinator: restore the cut of step %d: it is of %d groups, the experiment has %d", cut.Step, n, f.cfg.Layout.Groups)
-	}
-	if rows := cuts.Rows(cut); rows != "" {
-		f.members.require(rows)
-	}
-	f.last, f.taken, f.marks, f.given, f.begun, f.fault = cut, nil, nil, cut.Step, true, nil
-	return f.mended(f.open())
+	f.holders = nil
+	return f.Start()
 }
 
 // TrainStep implements [engine.Learner]. The replicas may be ahead of the report that it returns, see Settled.
@@ -235,13 +226,13 @@ func (f *Fleet) most() int {
 		return 1
 	}
 	report := f.cfg.Layout.Groups * (300 + 25*f.cfg.Layout.Rungs) // maximum bytes for a step
-	return max(1, min(int(min(stretch, f.cadence.room(f.now())-f.way)/f.pace), mostSteps, mostBytes/report))
+	return max(1, min(int(min(stretch, cmp.Or(f.cfg.CutEvery/2, stretch))/f.pace), mostSteps, mostBytes/report))
 }
 
 // measure notes how long a command with some steps took. The way to distant replicas may take longer than many steps.
 func (f *Fleet) measure(all time.Duration, steps int) {
 	took := min(cmp.Or(f.took, all), all)
-	f.pace, f.way = max(took/time.Duration(steps), 1), all-took
+	f.pace = max(took/time.Duration(steps), 1)
 }
 
 // catchUp trains until the replicas are at the step of the last report.

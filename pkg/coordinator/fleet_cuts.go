@@ -1,8 +1,10 @@
 package coordinator
 
 import (
+	"errors"
 	"fmt"
-	"math"
+	"io"
+	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -10,12 +12,27 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/averaging"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/cuts"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/cutfiles"
 	"github.com/kelvin-ebm/kelvin/pkg/replica"
+	"github.com/kelvin-ebm/kelvin/pkg/transport"
+	"golang.org/x/sync/errgroup"
 )
 
 // Cut implements [engine.Learner].
 func (f *Fleet) Cut() (checkpoint.Cut, error) {
-	err := f.retryGenerations(func() error {
+	if err := f.Save(); err != nil {
+		return checkpoint.Cut{}, err
+	}
+	cut, err := f.load(f.last, nil)
+	if err != nil {
+		return checkpoint.Cut{}, err
+	}
+	return *cut, nil
+}
+
+// Save takes the cut of the current step and waits until it is durable in the Store. Unlike Cut, it does not read it into memory.
+func (f *Fleet) Save() error {
+	return f.retryGenerations(func() error {
 		if err := f.catchUp(); err != nil {
 			return err
 		}
@@ -32,25 +49,34 @@ func (f *Fleet) Cut() (checkpoint.Cut, error) {
 		}
 		return nil
 	})
-	if err != nil {
-		return checkpoint.Cut{}, err
-	}
-	return *f.last, nil
 }
 
-// costlyCut is the fraction of the training time that cuts may take before the user gets a warning.
-const costlyCut = 0.01
+// takenCut is a cut that is being written.
+type takenCut struct {
+	Commitment
+	cut     keptCut       // complete when the Commitment is done
+	seq     uint64        // of the command whose blobs the leads must keep until then
+	marks   []int         // of the Fleet, which the cut replaces
+	stopped time.Duration // how long the replicas have stood still for it
+	unasked bool          // the training would have gone on without it
+}
 
-// beginCut takes a cut. It is written while the training continues; if this fails, the next call returns the error.
-func (f *Fleet) beginCut() error {
-	start := f.now()
+// secure takes a cut when one is due. It is written while the training continues, which only waits for a cut that seems to be stuck, and
+// for one after which shards move. If writing fails, a later call returns the error.
+func (f *Fleet) secure() error {
+	if f.taken != nil && (f.taken.Done() || f.cadence.stuck(f.now())) {
+		if err := f.settled(); err != nil {
+			return err
+		}
+	}
+	if f.taken != nil || !f.cadence.due(f.now()) {
+		return nil
+	}
 	if err := f.takeCut(); err != nil {
 		return err
 	}
-	took := f.now().Sub(start)
-	if !f.cutsAreCostly && took > time.Duration(costlyCut*float64(f.cfg.CutEvery)) {
-		f.cutsAreCostly = true
-		f.cfg.Notice(fmt.Sprintf("taking a checkpoint stops the training for %v, more than 1 %% of train.cut_every, %v: a longer interval costs less", took.Round(time.Millisecond), f.cfg.CutEvery))
+	if f.taken != nil {
+		f.taken.unasked = true
 	}
 	if !f.members.unbalanced(f.unitHolders()) {
 		return nil
@@ -61,23 +87,58 @@ func (f *Fleet) beginCut() error {
 	return f.open()
 }
 
-// settled waits until the cut that is being written is durable.
+// settled waits until the cut that is being written is durable. If a lead is lost before it has sent its files, the cut is given up, and
+// the error is a *brokenError.
 func (f *Fleet) settled() error {
-	if f.taken == nil {
+	t, start := f.taken, f.now()
+	if t == nil {
 		return nil
 	}
-	if err := f.settles.Wait(); err != nil {
+	if err := t.Wait(); err != nil {
+		if _, broken := errors.AsType[*brokenError](err); broken {
+			f.taken, f.marks = nil, append(t.marks, f.marks...)
+		}
 		return err
 	}
-	f.last, f.taken, f.settles = f.taken, nil, nil
-	f.cadence.acknowledge(f.now())
+	now := f.now()
+	t.stopped += now.Sub(start)
+	f.last, f.taken = &t.cut, nil
+	durable := now
+	if timed, ok := t.Commitment.(interface{ endedAt() time.Time }); ok { // a long step may have been running then
+		durable = timed.endedAt()
+	}
+	f.tellCost(t, durable.Sub(f.cadence.begun))
+	f.cadence.acknowledge(durable)
 	if f.last.Step == f.at { // there was no step since then
-		f.cadence.restart(f.now())
+		f.cadence.restart(now)
 	}
 	return nil
 }
 
-// takeCut collects the cut from all groups, and starts to write it.
+// tellCost warns of a cut that has stopped the training for more than 1 % of the interval, or has lengthened the interval. It warns again
+// when one of these times has doubled.
+func (f *Fleet) tellCost(t *takenCut, took time.Duration) {
+	every := f.cfg.CutEvery
+	interval := max(took, f.cadence.stops.Least())
+	stops := t.unasked && t.stopped > max(every/100, 2*f.toldStop)
+	longer := interval > max(every, 2*f.toldInterval)
+	if every == 0 || !stops && !longer {
+		return
+	}
+	text := fmt.Sprintf("the checkpoint of step %d stopped the training for %v and was durable after %v", t.cut.Step, t.stopped.Round(time.Millisecond), took.Round(time.Millisecond))
+	if interval > every {
+		f.toldInterval = interval
+		text += fmt.Sprintf(": checkpoints are now %v apart, not train.cut_every, %v, and a loss repeats more steps", interval.Round(time.Millisecond), every)
+	} else {
+		text += fmt.Sprintf(": more than 1 %% of train.cut_every, %v; a longer interval costs less", every)
+	}
+	if stops {
+		f.toldStop = t.stopped
+	}
+	f.cfg.Notice(text)
+}
+
+// takeCut lets the leads of all groups copy their state, and starts to write the cut.
 func (f *Fleet) takeCut() error {
 	if err := f.settled(); err != nil {
 		return err
@@ -86,106 +147,125 @@ func (f *Fleet) takeCut() error {
 	if f.last != nil && f.last.Step == f.at && !slices.ContainsFunc(f.marks, marked) { // the cut would be the same
 		return nil
 	}
-	f.cadence.begin(f.now())
-	answers, err := f.all(replica.Command{Op: replica.Cut})
+	start := f.now()
+	f.cadence.restart(start)
+	outer, err := f.outerPart()
 	if err != nil {
 		return err
 	}
-	groups := make([]*checkpoint.Cut, f.cfg.Layout.Groups)
+	answers, err := f.all(replica.Command{Op: replica.Cut, Files: true})
+	if err != nil {
+		return err
+	}
+	groups := make([]func() (cutfiles.Source, error), f.cfg.Layout.Groups)
 	for _, a := range answers {
-		data, err := f.fetch(a.Group)
-		if err != nil {
+		if groups[a.Group], err = f.groupFiles(a); err != nil {
 			return err
-		}
-		if groups[a.Group], err = replica.DecodeCut(data); err != nil {
-			return fmt.Errorf("coordinator: %w", err)
 		}
 	}
-	if replica.Rounds(f.cfg.Averaging) && f.outer == nil {
-		theta, err := f.askLead(replica.Command{Op: replica.Theta})
+	t, parallel := &takenCut{seq: f.seq}, f.members.parallel()
+	gather := func() (cutfiles.Source, error) {
+		source, err := mergeFiles(groups, outer, parallel)
+		t.cut.Index = source.Index
+		return source, err
+	}
+	if f.files != nil {
+		t.Commitment = f.files.commitFiles(f.generation, gather)
+	} else {
+		source, err := gather()
 		if err != nil {
 			return err
+		}
+		if t.cut.whole, err = source.Load(source.Open, parallel, nil); err != nil {
+			return err
+		}
+		t.Commitment = f.store.Commit(f.generation, *t.cut.whole)
+	}
+	t.marks = slices.DeleteFunc(slices.Clone(f.marks), func(step int) bool { return !marked(step) })
+	t.stopped = f.now().Sub(start)
+	f.cadence.stops.See(t.stopped)
+	f.taken, f.marks = t, slices.DeleteFunc(f.marks, marked)
+	return nil
+}
+
+// outerPart returns a cut that has only the state of the averaging; it has no file if there are no rounds.
+func (f *Fleet) outerPart() (checkpoint.Cut, error) {
+	if !replica.Rounds(f.cfg.Averaging) {
+		return checkpoint.Cut{}, nil
+	}
+	if f.outer == nil {
+		theta, err := f.askLead(replica.Command{Op: replica.Theta})
+		if err != nil {
+			return checkpoint.Cut{}, err
 		}
 		start, err := replica.Numbers[float32](theta)
 		if err != nil {
-			return fmt.Errorf("coordinator: %w", err)
+			return checkpoint.Cut{}, fmt.Errorf("coordinator: %w", err)
 		}
 		if f.outer, err = averaging.NewOuter(f.cfg.Averaging, start); err != nil {
-			return err
+			return checkpoint.Cut{}, err
 		}
 	}
-	var outer *averaging.State
-	if f.outer != nil {
-		s := f.outer.Snapshot()
-		outer = &s
-	}
-	cut, err := cuts.Merge(groups, outer)
-	if err != nil {
-		return err
-	}
-	f.taken, f.settles, f.marks = &cut, f.store.Commit(f.generation, cut), slices.DeleteFunc(f.marks, marked)
-	return nil
+	state := f.outer.Snapshot()
+	return cuts.Merge([]*checkpoint.Cut{{}}, &state)
 }
 
-// secure takes a cut when one is due. It waits until the cut is durable if otherwise a loss could cost more work than allowed.
-func (f *Fleet) secure() error {
-	if f.taken != nil && f.settles.Done() {
-		if err := f.settled(); err != nil {
-			return err
+// groupFiles returns a function that fetches the index of the cut that the lead of a group has just offered. Any goroutine may call it.
+func (f *Fleet) groupFiles(a replica.GroupAnswer) (func() (cutfiles.Source, error), error) {
+	if !a.Files { // a replica of an earlier version sends one blob, and keeps it only until the next command
+		data, err := f.fetch(a.Group)
+		if err != nil {
+			return nil, err
 		}
-	}
-	if f.taken == nil && f.cadence.due(f.now()) {
-		if err := f.beginCut(); err != nil {
-			return err
+		cut, err := replica.DecodeCut(data)
+		if err != nil {
+			return nil, fmt.Errorf("coordinator: %w", err)
 		}
+		return func() (cutfiles.Source, error) {
+			local, err := cutfiles.Of(*cut)
+			return local.Source(), err
+		}, nil
 	}
-	for (f.last == nil || f.last.Step < f.at) && f.cadence.room(f.now()) < f.pace {
-		if f.taken == nil {
-			if err := f.beginCut(); err != nil {
-				return err
+	members, lead, bulk := f.members, f.leadOf(a.Group), f.bulkKey(a.Group)
+	lost := func(err error) error { return &brokenError{[]string{lead}, err} }
+	return func() (cutfiles.Source, error) {
+		return cutfiles.Pull(bulk, func(key transport.Key) (io.ReadCloser, error) {
+			content, err := members.stream(lead, key)
+			if err != nil {
+				return nil, lost(err)
 			}
-		}
-		if err := f.settled(); err != nil {
+			return cutfiles.Explained(content, lost), nil
+		})
+	}, nil
+}
+
+// mergeFiles is [cuts.Merge] for files that are still with the leads. It asks all leads at once, since each hashes its files first; with
+// parallel below 2, one after another in the caller's goroutine.
+func mergeFiles(groups []func() (cutfiles.Source, error), outer checkpoint.Cut, parallel int) (cutfiles.Source, error) {
+	sources, indexes := make([]cutfiles.Source, len(groups)), make([]checkpoint.Index, len(groups))
+	var asking errgroup.Group
+	for g, pull := range groups {
+		ask := func() (err error) {
+			sources[g], err = pull()
+			indexes[g] = sources[g].Index
 			return err
 		}
+		if parallel > 1 {
+			asking.Go(ask)
+		} else if err := ask(); err != nil {
+			return cutfiles.Source{}, err
+		}
 	}
-	return nil
-}
-
-// cadence decides when a cut is due, and how long the training may continue before a cut is acknowledged, so that a loss never costs more
-// than the work of one interval. Cuts begin early enough to be acknowledged before the end of the interval. It has no clock: the caller
-// passes the time of each event.
-type cadence struct {
-	every time.Duration // 0: no cut is ever due, and there is no limit
-	since time.Time     // when the last acknowledged cut was taken
-	begun time.Time     // when the newest cut was taken, acknowledged or not
-	took  time.Duration // how long it took until recent cuts were acknowledged
-}
-
-// restart records that all replicas are at the last acknowledged cut.
-func (c *cadence) restart(now time.Time) { c.since, c.begun = now, now }
-
-// begin records that a cut is being taken.
-func (c *cadence) begin(now time.Time) { c.begun = now }
-
-// acknowledge records that the newest cut is durable.
-func (c *cadence) acknowledge(now time.Time) {
-	c.since = c.begun
-	c.took = max(now.Sub(c.begun), c.took*7/8) // a slow cut has an effect for some time
-}
-
-// due reports whether the next cut should begin.
-func (c *cadence) due(now time.Time) bool {
-	reserve := min(c.took+2*stretch, c.every/2)
-	return c.every > 0 && now.Sub(c.begun) >= c.every-reserve
-}
-
-// room returns how long the replicas may continue to train before a newer cut must be acknowledged.
-func (c *cadence) room(now time.Time) time.Duration {
-	if c.every == 0 {
-		return math.MaxInt64
+	own, err := cutfiles.Of(outer)
+	if err := errors.Join(asking.Wait(), err); err != nil {
+		return cutfiles.Source{}, err
 	}
-	return c.every - now.Sub(c.since)
+	index, err := cuts.MergeIndexes(indexes)
+	if err != nil {
+		return cutfiles.Source{}, err
+	}
+	maps.Copy(index.Files, own.Files)
+	return cutfiles.Source{Index: index, Open: cutfiles.Join(append(sources, own.Source())...)}, nil
 }
 
 // punctuality counts the averaging rounds that waited for a replica unusually long, compared with earlier rounds. This has no consequences

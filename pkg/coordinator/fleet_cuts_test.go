@@ -3,6 +3,7 @@ package coordinator
 import (
 	"errors"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -51,6 +52,7 @@ func (m *treadmill) leaving([]string) bool    { return false }
 func (m *treadmill) unbalanced([]string) bool { return false }
 func (m *treadmill) require(string)           {}
 func (m *treadmill) release()                 {}
+func (m *treadmill) parallel() int            { return 1 }
 func (m *treadmill) abort(uint64)             {}
 
 func (m *treadmill) ask(to []string, _ uint64, cmd replica.Command, _ func()) ([]replica.Answer, []error) {
@@ -83,6 +85,8 @@ func (m *treadmill) Commit(uint64, checkpoint.Cut) Commitment {
 
 func (u *underway) Done() bool { u.now(); return u.treadmill.underway != u }
 
+func (u *underway) endedAt() time.Time { return u.until }
+
 func (u *underway) Wait() error {
 	if u.commit == 0 && u.cuts > 1 {
 		u.deposed = true
@@ -98,36 +102,43 @@ func (u *underway) Wait() error {
 	return nil
 }
 
-// What a loss costs is bounded, however slowly cuts are acknowledged, and where they are in time nothing waits.
-func TestALossCostsOneIntervalAtMost(t *testing.T) {
-	const every, pace, taking = 10 * time.Second, 20 * time.Millisecond, 50 * time.Millisecond
+// A loss costs at most an interval while cuts are quick. Slow ones lengthen the interval, and only a stuck one stops the training.
+func TestSlowCutsLengthenTheInterval(t *testing.T) {
+	const s, ms = time.Second, time.Millisecond
+	const every, pace, taking = 10 * s, 20 * ms, 50 * ms
 	for _, tc := range []struct {
 		name                        string
 		every, pace, taking, commit time.Duration
-		waits                       bool
-		cuts                        [2]int // at least, at most, in 3,000 steps
+		loss                        time.Duration // the most work without an acknowledged cut
+		trains                      float64       // the least share of the time
+		cuts                        [2]int        // at least, at most, in 3,000 steps
+		says                        string        // the last notice
 	}{
-		{"quick commits", every, pace, taking, 30 * time.Millisecond, false, [2]int{6, 8}},
-		{"commits of a third of the interval", every, pace, taking, 3 * time.Second, false, [2]int{6, 16}},
-		{"commits longer than the interval", every, pace, taking, 25 * time.Second, true, [2]int{6, 14}},
-		{"a short interval", time.Second, pace, taking, 30 * time.Millisecond, false, [2]int{60, 100}},
-		{"gathering takes most of an interval", time.Second, pace, 600 * time.Millisecond, 30 * time.Millisecond, true, [2]int{60, 400}},
-		{"steps longer than the interval", time.Second, 3 * time.Second, taking, 30 * time.Millisecond, true, [2]int{2999, 3001}},
-		{"no interval", 0, pace, taking, 30 * time.Millisecond, false, [2]int{1, 1}},
-		{"commits that never end", every, pace, taking, 0, true, [2]int{2, 2}},
+		{"quick commits", every, pace, taking, 30 * ms, every, 0.99, [2]int{6, 8}, ""},
+		{"commits of a third of the interval", every, pace, taking, 3 * s, every, 0.99, [2]int{6, 16}, ""},
+		// One commit after the other: a loss at the end of one goes back to the start of the one before.
+		{"commits longer than the interval", every, pace, taking, 25 * s, 2 * (25*s + stretch), 0.99, [2]int{3, 4}, "was durable after 25.05s: checkpoints are now 25.05s apart"},
+		{"a short interval", s, pace, 5 * ms, 30 * ms, s, 0.99, [2]int{60, 100}, ""},
+		{"copies of 2 % of the interval", every, pace, 200 * ms, 30 * ms, every, 0.97, [2]int{6, 8}, "stopped the training for 200ms"},
+		{"copies of most of the interval", s, pace, 600 * ms, 30 * ms, 12*s + stretch, 0.94, [2]int{6, 8}, "checkpoints are now 12s apart"},
+		{"steps longer than the interval", s, 3 * s, 5 * ms, 30 * ms, 3*s + 30*ms, 0.99, [2]int{2999, 3001}, ""},
+		{"no interval", 0, pace, taking, 30 * ms, 3000 * pace, 1, [2]int{1, 1}, ""},
+		{"commits that never end", s, pace, 5 * ms, 0, 11*s + stretch, 0.99, [2]int{2, 2}, ""},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
+			said := ""
 			m := &treadmill{memoryStore: newMemoryStore(0), pace: tc.pace, taking: tc.taking, commit: tc.commit, clock: time.Unix(0, 0)}
 			if _, err := m.Register(transport.Register{Replica: "0"}); err != nil {
 				t.Fatal(err)
 			}
 			cfg := Config{Layout: engine.Layout{Placement: "ladder", Split: 1, Rungs: 2, Chains: 1, Groups: 1}, Averaging: averaging.Config{}.WithDefaults(),
-				Steps: 3000, Every: []int{1000}, CutEvery: tc.every, Notice: func(string) {}}
+				Steps: 3000, Every: []int{1000}, CutEvery: tc.every, Notice: func(text string) { said = text }}
 			f := newFleet(cfg, m, m, m.now)
 			if err := f.Start(); err != nil {
 				t.Fatal(err)
 			}
 			m.waited = 0 // for the first
+			start := m.clock
 			var err error
 			for err == nil && f.Step() < cfg.Steps {
 				_, err = f.TrainStep()
@@ -135,14 +146,14 @@ func TestALossCostsOneIntervalAtMost(t *testing.T) {
 			if err != nil && (!m.deposed || !errors.Is(err, ErrDeposed)) {
 				t.Fatal(err)
 			}
-			if bound := max(tc.every, tc.pace); tc.every > 0 && m.most > bound {
-				t.Errorf("%v of work without an acknowledged cut, want at most %v", m.most, bound)
+			if m.most > tc.loss || m.deposed != (tc.commit == 0) {
+				t.Errorf("%v of work without an acknowledged cut, stopped: %v, want at most %v", m.most, m.deposed, tc.loss)
 			}
-			if m.deposed && m.most < tc.every*9/10 {
-				t.Errorf("%v of work before it stopped, want nearly %v", m.most, tc.every)
+			if trains := float64(m.step) * float64(tc.pace) / float64(m.clock.Sub(start)); m.waited > 0 || trains < tc.trains {
+				t.Errorf("waited %v for cuts and trained %.3f of the time, want no wait and %g", m.waited, trains, tc.trains)
 			}
-			if (m.waited > 0) != tc.waits && !m.deposed {
-				t.Errorf("waited %v for cuts, want some: %v", m.waited, tc.waits)
+			if !strings.Contains(said, tc.says) || tc.says == "" && said != "" {
+				t.Errorf("notice %q, want %q", said, tc.says)
 			}
 			if m.cuts < tc.cuts[0] || m.cuts > tc.cuts[1] {
 				t.Errorf("%d cuts, want %d to %d", m.cuts, tc.cuts[0], tc.cuts[1])

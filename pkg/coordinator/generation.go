@@ -6,8 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/pkg/averaging"
-	"github.com/kelvin-ebm/kelvin/pkg/cuts"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/replica"
 	"github.com/kelvin-ebm/kelvin/pkg/transport"
@@ -63,7 +61,10 @@ func (f *Fleet) dropLost(b *brokenError) error {
 	if err := f.over(); err != nil {
 		return err
 	}
-	if err := f.settled(); err != nil { // writing the cut does not need the replicas any more
+	err := f.settled() // the leads that are left still send their files
+	if also, broken := errors.AsType[*brokenError](err); broken {
+		b.lost = slices.Compact(slices.Sorted(slices.Values(append(b.lost, also.lost...))))
+	} else if err != nil {
 		return err
 	}
 	if f.last != nil {
@@ -120,23 +121,7 @@ func (f *Fleet) open() error {
 		}
 		return f.tell(replica.Command{Op: replica.Start}, theta)
 	}
-	parts := map[int][]byte{}
-	for group := range f.cfg.Layout.Groups {
-		cut, err := cuts.GroupCut(f.last, group)
-		if err != nil {
-			return err
-		}
-		if parts[group], err = replica.EncodeCut(*cut); err != nil {
-			return err
-		}
-	}
-	if replica.Rounds(f.cfg.Averaging) {
-		if err := f.restoreOuter(); err != nil {
-			return err
-		}
-	}
-	f.at = f.last.Step
-	if err := f.tell(replica.Command{Op: replica.Restore}, parts); err != nil {
+	if err := f.restore(); err != nil {
 		return err
 	}
 	f.cadence.restart(f.now())
@@ -174,6 +159,9 @@ func (f *Fleet) all(cmd replica.Command) ([]replica.GroupAnswer, error) {
 func (f *Fleet) send(cmd replica.Command, to []string, failed func()) ([]replica.GroupAnswer, error) {
 	f.seq++
 	cmd.Seq = f.seq
+	if f.taken != nil {
+		cmd.Keep = f.taken.seq
+	}
 	answers, errs := f.members.ask(to, f.generation, cmd, failed)
 	var groups []replica.GroupAnswer
 	f.behind, f.took = 0, 0
@@ -261,19 +249,6 @@ func (f *Fleet) askLead(cmd replica.Command, x ...[]byte) ([]byte, error) {
 		return nil, err
 	}
 	return f.fetch(0)
-}
-
-func (f *Fleet) restoreOuter() error {
-	s, err := cuts.OuterState(f.last)
-	if err != nil {
-		return err
-	}
-	if f.outer == nil {
-		if f.outer, err = averaging.NewOuter(f.cfg.Averaging, s.Theta); err != nil {
-			return err
-		}
-	}
-	return f.outer.Restore(s)
 }
 
 // placeShards assigns the shards to the live replicas, and writes the result to the store as a new generation.

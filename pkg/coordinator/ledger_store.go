@@ -5,8 +5,8 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"io"
 	"slices"
-	"strings"
 	"sync/atomic"
 	"time"
 
@@ -15,6 +15,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/consensus"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
 	"github.com/kelvin-ebm/kelvin/pkg/cuts"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/cutfiles"
 	"github.com/kelvin-ebm/kelvin/pkg/transport"
 )
 
@@ -36,7 +37,8 @@ type LedgerStore struct {
 var _ Store = (*LedgerStore)(nil)
 
 // NewLedgerStore returns the store of an experiment. It works until lead ends, a context from [consensus.Node.Leadership]. If cost is not
-// nil, it is called for each cut with the time until the cut was durable.
+// nil, it is called for each cut with the time until the cut was durable. Of a cut that a [Fleet] streams from its replicas, cost only gets
+// the chains, without their states.
 func NewLedgerStore(lead context.Context, node *consensus.Node, exp ledger.ID, cost func(checkpoint.Cut, time.Duration)) *LedgerStore {
 	return &LedgerStore{node: node, exp: exp, lead: lead, cost: cost}
 }
@@ -99,27 +101,37 @@ func (j *LedgerStore) experiment() (exp ledger.Experiment, err error) {
 // Past implements [Store]. If blobs of a cut are damaged or missing on every node, it returns the last undamaged cut; if there is none, the
 // error is ErrNoCut of package checkpoint. If a node does not answer but may have a missing blob, Past waits for it.
 func (j *LedgerStore) Past() (Past, error) {
+	p, index, err := j.pastFiles()
+	if index != nil {
+		p.Cut, err = index.Load(j.readFile, cutfiles.Parallel, nil)
+	}
+	return p, err
+}
+
+// pastFiles implements [fileStore].
+func (j *LedgerStore) pastFiles() (Past, *checkpoint.Index, error) {
 	exp, err := j.experiment()
 	if err != nil {
-		return Past{}, err
+		return Past{}, nil, err
 	}
 	p := Past{Generation: exp.Generation, Holders: exp.Holders}
 	var faults []error
 	for _, c := range slices.Backward(exp.Cuts) {
-		if p.Cut, err = j.find(c); err == nil {
+		index, err := j.find(c)
+		if err == nil {
 			p.Damaged = faults
 			j.inherit(c.Parts)
-			return p, nil
+			return p, &index, nil
 		}
 		if _, unknown := errors.AsType[*unreachable](err); unknown {
-			return p, j.deposed(fmt.Errorf("coordinator: experiment %s: cut of step %d: %w", exp.Name, c.Step, err))
+			return p, nil, j.deposed(fmt.Errorf("coordinator: experiment %s: cut of step %d: %w", exp.Name, c.Step, err))
 		}
 		faults = append(faults, fmt.Errorf("cut of step %d: %w", c.Step, err))
 	}
 	if len(faults) > 0 {
-		return p, errors.Join(append([]error{fmt.Errorf("coordinator: experiment %s: %w", exp.Name, checkpoint.ErrNoCut)}, faults...)...)
+		return p, nil, errors.Join(append([]error{fmt.Errorf("coordinator: experiment %s: %w", exp.Name, checkpoint.ErrNoCut)}, faults...)...)
 	}
-	return p, nil
+	return p, nil, nil
 }
 
 // Leases implements [Store].
@@ -136,6 +148,14 @@ type unreachable struct{ error }
 
 func (e *unreachable) Unwrap() error { return e.error }
 
+// orUnreachable returns the error of a blob as *unreachable, unless every node has answered that it has no such blob.
+func orUnreachable(err error) error {
+	if errors.Is(err, blobs.ErrNotFound) {
+		return err
+	}
+	return &unreachable{err}
+}
+
 const (
 	// tries is the number of attempts for an operation that needs another node. pause is the time between them. Together they are long
 	// enough to restart a node.
@@ -143,14 +163,14 @@ const (
 	pause = 500 * time.Millisecond
 )
 
-// find fetches a cut. A cut only counts as damaged if no node has an undamaged copy; find asks nodes that do not answer again.
-func (j *LedgerStore) find(c ledger.Cut) (cut *checkpoint.Cut, err error) {
+// find fetches and verifies the files of a cut. A cut only counts as damaged if no node has an undamaged copy; find asks nodes that do not answer again.
+func (j *LedgerStore) find(c ledger.Cut) (index checkpoint.Index, err error) {
 	err = j.retryWhile(func() (again bool, err error) {
-		cut, err = j.read(c)
+		index, err = j.check(c)
 		_, again = errors.AsType[*unreachable](err)
 		return again, err
 	})
-	return cut, err
+	return index, err
 }
 
 // retryWhile repeats try, up to a limit, while it returns that another attempt may help.
@@ -168,16 +188,29 @@ func (j *LedgerStore) retryWhile(try func() (again bool, err error)) error {
 	}
 }
 
-// read fetches a cut.
-func (j *LedgerStore) read(c ledger.Cut) (*checkpoint.Cut, error) {
-	blob := func(d ledger.Digest) ([]byte, error) {
-		data, err := j.node.Blob(j.lead, d)
-		if err != nil && !errors.Is(err, blobs.ErrNotFound) {
-			err = &unreachable{err}
-		}
-		return data, err
+// check is one attempt of find.
+func (j *LedgerStore) check(c ledger.Cut) (checkpoint.Index, error) {
+	manifest, err := j.node.Blob(j.lead, c.Manifest)
+	if err != nil {
+		return checkpoint.Index{}, orUnreachable(err)
 	}
-	return ReadCut(c, blob)
+	index, err := checkpoint.ParseIndex(manifest)
+	if err != nil {
+		return index, err
+	}
+	// Decoding without any tensor checks the headers too: the files of an uploaded cut may be anything.
+	for {
+		_, err = index.Load(func(file checkpoint.File) (io.ReadCloser, error) {
+			content, err := j.readFile(file)
+			if err != nil {
+				return nil, orUnreachable(err)
+			}
+			return cutfiles.Explained(content, orUnreachable), nil
+		}, cutfiles.Parallel, func(string) bool { return false })
+		if !errors.Is(err, blobs.ErrCorrupt) { // a damaged copy has been moved away, and is fetched again
+			return index, err
+		}
+	}
 }
 
 // ReadCut reads a cut of the ledger from its blobs, and verifies all of them.
@@ -231,27 +264,20 @@ func (j *LedgerStore) Open(holders []string, from int) (uint64, error) {
 
 // Commit implements [Store].
 func (j *LedgerStore) Commit(generation uint64, cut checkpoint.Cut) Commitment {
-	c := &ledgerCommitment{done: make(chan struct{})}
-	flush := j.flush(generation) // the history up to the cut
-	attachments := j.attachments()
-	go func() {
-		defer close(c.done)
-		start := time.Now()
-		if c.err = flush(); c.err != nil {
-			return
-		}
-		if c.err = j.commit(generation, cut, attachments); c.err == nil && j.cost != nil {
-			j.cost(cut, time.Since(start))
-		}
-	}()
-	return c
+	return j.begin(generation, func() (cutfiles.Source, error) {
+		local, err := cutfiles.Of(cut)
+		return local.Source(), err
+	}, &cut)
 }
 
-// ledgerCommitment is a cut that is being written; err is valid when done is closed.
+// ledgerCommitment is a cut that is being written; err and ended are valid when done is closed.
 type ledgerCommitment struct {
-	done chan struct{}
-	err  error
+	done  chan struct{}
+	err   error
+	ended time.Time
 }
+
+func (c *ledgerCommitment) endedAt() time.Time { return c.ended }
 
 // Wait implements [Commitment].
 func (c *ledgerCommitment) Wait() error {
@@ -271,57 +297,17 @@ func (c *ledgerCommitment) Done() bool {
 
 // put makes the blobs for a new entry durable. This node keeps them until release is called.
 func (j *LedgerStore) put(data [][]byte) (release func(), err error) {
+	return j.durably(func() (func(), error) { return j.node.PutBlobs(j.lead, data...) })
+}
+
+// durably repeats put while too few nodes take the blobs.
+func (j *LedgerStore) durably(put func() (release func(), err error)) (release func(), err error) {
 	err = j.retryWhile(func() (again bool, err error) { // a node may be restarting
-		release, err = j.node.PutBlobs(j.lead, data...)
+		release, err = put()
 		j.noteRoom(err)
 		return errors.Is(err, blobs.ErrNoQuorum), err
 	})
 	return release, j.deposed(err)
-}
-
-func (j *LedgerStore) commit(generation uint64, cut checkpoint.Cut, attachments []*attachment) error {
-	cmd, parts, err := Entry(cut)
-	if err != nil {
-		return err
-	}
-	exp, err := j.experiment()
-	if err != nil {
-		return err
-	}
-	var data [][]byte
-	for _, b := range parts {
-		data = append(data, b.Data)
-	}
-	if text := PlatformOf(exp.Replicas); text != "" {
-		cmd.Parts = append(cmd.Parts, ledger.Part{Name: PlatformPart, Digest: sha256.Sum256([]byte(text)), Bytes: uint64(len(text))})
-		data = append(data, []byte(text))
-	}
-	for _, a := range attachments {
-		cmd.Parts = append(cmd.Parts, a.Part)
-		if fresh := a.data.Load(); fresh != nil {
-			data = append(data, *fresh)
-		}
-	}
-	slices.SortFunc(cmd.Parts, func(a, b ledger.Part) int { return strings.Compare(a.Name, b.Name) })
-	release, err := j.put(data)
-	if err != nil {
-		return fmt.Errorf("coordinator: cut of step %d: %w", cut.Step, err)
-	}
-	defer release()
-	cmd.Generation = generation
-	out, err := j.apply(cmd)
-	switch {
-	case err != nil:
-		return err
-	case errors.Is(out.Err, ledger.ErrInconsistent):
-		return fmt.Errorf("%w: step %d, generation %d: %w", ErrInconsistent, cut.Step, generation, out.Err)
-	case out.Err != nil:
-		return fmt.Errorf("coordinator: cut of step %d: %w", cut.Step, out.Err)
-	}
-	for _, a := range attachments {
-		a.data.Store(nil)
-	}
-	return nil
 }
 
 // PlatformPart is the part of a cut in the ledger with the platform on which it was made, see replica.Platform. It is not a part of the cut

@@ -3,6 +3,7 @@ package coordinator
 import (
 	"context"
 	"errors"
+	"io"
 
 	"github.com/kelvin-ebm/kelvin/pkg/replica"
 	"github.com/kelvin-ebm/kelvin/pkg/transport"
@@ -34,8 +35,13 @@ type members interface {
 	abort(generation uint64)
 	// pull fetches a blob from a member.
 	pull(id string, key transport.Key) ([]byte, error)
-	// give offers a blob to the members until release is called.
+	// stream is pull for a blob that is read piece by piece. parallel returns how many of them may be read at the same time, by any
+	// goroutines.
+	stream(id string, key transport.Key) (io.ReadCloser, error)
+	parallel() int
+	// give and giveSource offer a blob to the members until release is called.
 	give(key transport.Key, data []byte) error
+	giveSource(key transport.Key, open func() (transport.Source, error)) error
 	release()
 	// dismiss ends all replicas; close ends the connection.
 	dismiss(generation uint64)

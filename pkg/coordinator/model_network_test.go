@@ -1,9 +1,11 @@
 package coordinator
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"slices"
 	"time"
 
@@ -57,12 +59,12 @@ type ask struct {
 }
 
 // events are how often something happened to the processes of courses.
-type events struct{ killed, hung, left, restarted, deposed, wentBack, lost, refused int }
+type events struct{ killed, hung, left, restarted, deposed, wentBack, lost, refused, givenUp int }
 
 func (e *events) add(o events) {
 	e.killed, e.hung, e.left = e.killed+o.killed, e.hung+o.hung, e.left+o.left
 	e.restarted, e.deposed, e.wentBack = e.restarted+o.restarted, e.deposed+o.deposed, e.wentBack+o.wentBack
-	e.lost, e.refused = e.lost+o.lost, e.refused+o.refused
+	e.lost, e.refused, e.givenUp = e.lost+o.lost, e.refused+o.refused, e.givenUp+o.givenUp
 }
 
 // mostTurns is more than any course needs that does not stand still.
@@ -374,6 +376,19 @@ func (n *network) pull(id string, key transport.Key) ([]byte, error) {
 		return nil, err
 	}
 	return a.answer.(blob).data, nil
+}
+
+// stream and parallel implement members: one thing happens at a time.
+func (n *network) stream(id string, key transport.Key) (io.ReadCloser, error) {
+	data, err := n.pull(id, key)
+	return io.NopCloser(bytes.NewReader(data)), err
+}
+
+func (n *network) parallel() int { return 1 }
+
+// giveSource implements members.
+func (n *network) giveSource(key transport.Key, open func() (transport.Source, error)) error {
+	return n.blobs.PutSource(key, open)
 }
 
 // give and release implements members.

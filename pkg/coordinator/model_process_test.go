@@ -210,7 +210,9 @@ func (p *process) idle() bool {
 
 // begin executes a command in every group.
 func (p *process) begin(o *order) {
-	p.blobs.Release(func(k transport.Key) bool { return k.Kind == transport.KindBulk && k.Scan < o.cmd.Seq })
+	p.blobs.Release(func(k transport.Key) bool {
+		return k.Kind == transport.KindBulk && k.Scan < o.cmd.Seq && k.Scan != o.cmd.Keep
+	})
 	p.tasks = nil
 	if o.cmd.Op == replica.Open {
 		p.groups = nil
@@ -230,7 +232,12 @@ func (p *process) begin(o *order) {
 			t.answer.Group = g.group
 			var data []byte
 			if data, t.err = g.execute(o.cmd, &t.answer); t.err == nil && data != nil {
-				p.put(replica.BulkKey(o.mesh.generation, o.cmd.Seq, g.group), o.mesh, data)
+				bulk := replica.BulkKey(o.mesh.generation, o.cmd.Seq, g.group)
+				if t.answer.Files = o.cmd.Files && !p.net.course.earlier; t.answer.Files {
+					t.err = p.offerFiles(bulk, o.mesh, data)
+				} else {
+					p.put(bulk, o.mesh, data)
+				}
 			}
 			if t.err != nil {
 				o.mesh.over, p.poked = true, true

@@ -81,6 +81,9 @@ type course struct {
 	net    *network
 	saved  *checkpoint.Cut
 
+	earlier bool // the replicas are of a version that moves a cut as one blob
+	streams bool // the store takes cuts file by file
+
 	training bool // all replicas that are waited for have come
 }
 
@@ -95,6 +98,7 @@ type outcome struct {
 // run goes through one course of events.
 func run(tr trial, seed uint64, calm bool, f faults) (out outcome) {
 	c := &course{trial: tr, faults: f, rand: rand.New(rand.NewPCG(seed, 0x6b656c76696e)), calm: calm}
+	c.earlier, c.streams = c.rand.IntN(4) == 0, c.rand.IntN(3) > 0
 	defer func() {
 		c.net.end()
 		out.past = c.net.past
@@ -143,7 +147,11 @@ func (c *course) attempt() (digest string, again bool, err error) {
 		Steps: trialSteps, Every: []int{trialEvery}, Notice: func(string) {}, CutEvery: time.Duration(c.rand.IntN(4)) * replica.Heartbeat / 2,
 	}
 	for leads := true; leads; {
-		digest, leads, err = c.lead(newFleet(cfg, c.net.store, c.net, c.net.now))
+		var store Store = c.net.store
+		if c.streams {
+			store = streamingStore{c.net.store}
+		}
+		digest, leads, err = c.lead(newFleet(cfg, store, c.net, c.net.now))
 	}
 	if err != nil && len(c.net.alive()) == 0 { // as after a restart: people start replicas again
 		return "", true, nil
@@ -259,7 +267,8 @@ func TestModel(t *testing.T) {
 	wait.Wait()
 	t.Logf("%d courses: %+v", seeds, past)
 	least := int(seeds) / 100
-	if past.killed < least || past.hung < least || past.left < least || past.restarted < least || past.deposed < least || past.wentBack < least || past.lost < least || past.refused < least {
+	if past.killed < least || past.hung < least || past.left < least || past.restarted < least || past.deposed < least || past.wentBack < least || past.lost < least || past.refused < least ||
+		past.givenUp < least {
 		t.Errorf("of some events there were fewer than %d", least)
 	}
 }

@@ -138,7 +138,12 @@ func (g *trainee) execute(cmd replica.Command, a *replica.GroupAnswer) ([]byte, 
 			group = g.group
 		}
 		var err error
-		if brought, err = g.p.fetch(g.task, g.mesh, "", replica.BulkKey(g.mesh.generation, cmd.Seq, group)); err != nil {
+		if bulk := replica.BulkKey(g.mesh.generation, cmd.Seq, group); cmd.Files && !g.p.net.course.earlier {
+			brought, err = g.pullFiles(bulk)
+		} else {
+			brought, err = g.p.fetch(g.task, g.mesh, "", bulk)
+		}
+		if err != nil {
 			return nil, err
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"log/slog"
 	"slices"
 	"strings"
@@ -12,6 +13,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/pkg/averaging"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/cutfiles"
 	"github.com/kelvin-ebm/kelvin/pkg/replica"
 	"github.com/kelvin-ebm/kelvin/pkg/transport"
 )
@@ -56,8 +58,8 @@ type Config struct {
 	Replicas   int    // number of replicas that must be there before the start
 	Steps      int    // in all
 	Every      []int  // the replicas stop after every multiple of these steps, so that the caller can ask them
-	// CutEvery is the largest amount of work that a loss may cost: there are no more steps while the last acknowledged cut is older than
-	// this. 0: only the caller takes cuts.
+	// CutEvery is the largest amount of work that a loss should cost. Cuts that take longer than half of it lengthen it, since the training
+	// does not wait for them. 0: only the caller takes cuts.
 	CutEvery time.Duration
 
 	// Generations is the number of generations that earlier processes have opened, if there is no Store. New generations continue the
@@ -183,11 +185,14 @@ func (d *natsMembers) serve(offer replica.Offer) error {
 	if err != nil {
 		return err
 	}
+	// After a loss all replicas pull at once. Requests are small, so many may wait, while few chunks are in memory.
+	if _, err := d.conn.Serve(d.place.Subjects.BlobSubject(name), transport.ServeOptions{Handler: d.blobs.Handle, Concurrency: 64, Pending: 1 << 16}); err != nil {
+		return err
+	}
 	for subject, handler := range map[string]transport.Handler{
-		d.place.Subjects.Contributions():   d.blobs.Handle,
-		d.place.Subjects.BlobSubject(name): d.blobs.Handle,
-		d.place.Subjects.Heartbeats():      transport.Mux{transport.TypeHeartbeat: d.heartbeat}.Handle,
-		d.place.Subjects.Registrations():   transport.Mux{transport.TypeRegister: d.register, transport.TypeLeave: d.leave}.Handle,
+		d.place.Subjects.Contributions(): d.blobs.Handle,
+		d.place.Subjects.Heartbeats():    transport.Mux{transport.TypeHeartbeat: d.heartbeat}.Handle,
+		d.place.Subjects.Registrations(): transport.Mux{transport.TypeRegister: d.register, transport.TypeLeave: d.leave}.Handle,
 	} {
 		if _, err := d.conn.Serve(subject, transport.ServeOptions{Handler: handler}); err != nil {
 			return err
@@ -304,6 +309,24 @@ func (d *natsMembers) pull(id string, key transport.Key) ([]byte, error) {
 // give implements [members].
 func (d *natsMembers) give(key transport.Key, data []byte) error {
 	return d.blobs.Put(key, data)
+}
+
+// stream implements [members].
+func (d *natsMembers) stream(id string, key transport.Key) (io.ReadCloser, error) {
+	token, err := transport.ParseToken(id)
+	if err != nil {
+		return nil, err
+	}
+	content, _, err := d.conn.Stream(d.member(id), transport.Pull{Subject: d.place.Subjects.Exchange(token), Key: key, Max: transport.MaxBlob, Grace: d.grace})
+	return content, err
+}
+
+// parallel implements [members].
+func (d *natsMembers) parallel() int { return cutfiles.Parallel }
+
+// giveSource implements [members].
+func (d *natsMembers) giveSource(key transport.Key, open func() (transport.Source, error)) error {
+	return d.blobs.PutSource(key, open)
 }
 
 // release implements [members].

@@ -3,11 +3,13 @@ package coordinator
 import (
 	"errors"
 	"fmt"
+	"io"
 	"slices"
 	"strings"
 	"sync"
 
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/cutfiles"
 	"github.com/kelvin-ebm/kelvin/pkg/transport"
 )
 
@@ -26,6 +28,19 @@ type Store interface {
 	Open(holders []string, from int) (generation uint64, err error)
 	// Commit begins to store a cut.
 	Commit(generation uint64, cut checkpoint.Cut) Commitment
+}
+
+// fileStore is a [Store] that takes and returns cuts file by file, so that the [Fleet] never has a whole one in memory.
+type fileStore interface {
+	// pastFiles is Past with the index of the last cut instead of the cut; nil before the first.
+	pastFiles() (Past, *checkpoint.Index, error)
+	// commitFiles is Commit for the cut that gather returns. It may call gather, and read the files, in other goroutines. Their errors are
+	// returned by the Commitment, and the cut is then not stored.
+	commitFiles(generation uint64, gather func() (cutfiles.Source, error)) Commitment
+	// readFile opens a file of a stored cut.
+	readFile(checkpoint.File) (io.ReadCloser, error)
+	// openFiles verifies all files of a stored cut, and keeps them open until done is called.
+	openFiles(checkpoint.Index) (contents map[checkpoint.File]io.ReaderAt, done func(), err error)
 }
 
 // Commitment is a cut that is being written to a [Store].

@@ -123,7 +123,7 @@ func (t *Trainer) Restore(cut *checkpoint.Cut) error {
 		return fail(fmt.Errorf("its states are %v, the experiment's %v", space, sp.Space))
 	}
 	chains := cut.Files["chains"]
-	weights, err := t.theta.ReadFiles(cut)
+	weights, err := t.theta.ReadFilesFor(cut, t.group.Lead())
 	if err != nil {
 		return fail(err)
 	}

@@ -425,7 +425,7 @@ func (t *DataTrainer) Restore(cut *checkpoint.Cut) error {
 	if want.Step = got.Step; got != want {
 		return fail(fmt.Errorf("seed %d, batch %d, dimension %d, the experiment has %d, %d, %d", got.Seed, got.Batch, got.Dim, want.Seed, want.Batch, want.Dim))
 	}
-	st, err := t.theta.ReadFiles(cut)
+	st, err := t.theta.ReadFilesFor(cut, t.Lead())
 	if err != nil {
 		return fail(err)
 	}

@@ -40,7 +40,7 @@ var layers = [][]string{
 	{"internal/tape", "pkg/coordinator/backups", "pkg/coordinator/people"},
 	{"pkg/coordinator/blobs"},
 	{"pkg/replica"},
-	{"pkg/datafiles"},
+	{"pkg/datafiles", "pkg/internal/cutfiles"},
 	{"pkg/coordinator/api"},
 	{"pkg/coordinator/ledger"},
 	{"pkg/dashboard"},
@@ -90,7 +90,7 @@ var readers = map[string][]string{
 // cluster has the packages for training on several machines. You need not know them to change an energy, an evaluation or a metric: apart
 // from the commands, only the files of door import them.
 var (
-	cluster = []string{"pkg/coordinator", "pkg/replica", "pkg/transport", "pkg/certs", "pkg/kube", "pkg/datafiles"}
+	cluster = []string{"pkg/coordinator", "pkg/replica", "pkg/transport", "pkg/certs", "pkg/kube", "pkg/datafiles", "pkg/internal/cutfiles"}
 	door    = map[string][]string{
 		"pkg/training": {"replicated.go"},                                             // what a replica trains
 		"pkg/runs":     {"fleet.go", "replica_table.go", "adopt.go", "export_cut.go"}, // replicas in this process, and cuts that go to a cluster

@@ -33,14 +33,16 @@ func (d *Descent) Begin(theta []float32) State {
 	return st
 }
 
-// Load uploads a state. If lead is not set it ignores the EMA and the moments, since another process makes the optimizer steps.
+// Load uploads a state. If lead is not set, the EMA and the moments are ignored and may be missing, since another process makes the optimizer steps.
 func (d *Descent) Load(st State, lead bool) error {
 	averaged := 0
 	if d.Optimizer.EMA > 0 {
 		averaged = d.Size
 	}
-	err := cmp.Or(CheckLength("parameters", len(st.Theta), d.Size), CheckLength("averaged parameters", len(st.EMA), averaged),
-		CheckLength("optimizer vectors", len(st.Moments), d.Optimizer.Moments()))
+	err := CheckLength("parameters", len(st.Theta), d.Size)
+	if lead {
+		err = cmp.Or(err, CheckLength("averaged parameters", len(st.EMA), averaged), CheckLength("optimizer vectors", len(st.Moments), d.Optimizer.Moments()))
+	}
 	for i, m := range st.Moments {
 		err = cmp.Or(err, CheckLength("optimizer vector "+momentName(i), len(m), d.Size))
 	}
@@ -147,9 +149,14 @@ func (d *Descent) Files(st State) map[string][]checkpoint.Tensor {
 }
 
 // ReadFiles is the inverse of Files.
-func (d *Descent) ReadFiles(cut *checkpoint.Cut) (st State, err error) {
-	if st.Theta, err = d.flat(cut.Files["params"]); err != nil {
-		return State{}, err
+func (d *Descent) ReadFiles(cut *checkpoint.Cut) (State, error) {
+	return d.ReadFilesFor(cut, true)
+}
+
+// ReadFilesFor is ReadFiles for [Descent.Load]: if lead is not set, it reads only the parameters, and the cut need not have more.
+func (d *Descent) ReadFilesFor(cut *checkpoint.Cut, lead bool) (st State, err error) {
+	if st.Theta, err = d.flat(cut.Files["params"]); err != nil || !lead {
+		return st, err
 	}
 	if d.Optimizer.EMA > 0 {
 		if st.EMA, err = d.flat(cut.Files["ema"]); err != nil {

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/binary"
 	"fmt"
+	"io"
 	"maps"
 	"slices"
 
@@ -17,7 +18,7 @@ import (
 const AveragingFile = cuts.AveragingFile
 
 // EncodeCut writes a cut as one sequence of bytes: the step, the number of files, the meta data, and for each file its name and content.
-// Each part has its length before it.
+// Each part has its length before it. It is the form for processes of versions that do not move cuts file by file.
 func EncodeCut(cut checkpoint.Cut) ([]byte, error) {
 	var b bytes.Buffer
 	part := func(data []byte) {
@@ -82,9 +83,13 @@ func DecodeCut(data []byte) (*checkpoint.Cut, error) {
 
 // EncodeTensors writes tensors as safetensors.
 func EncodeTensors(tensors []checkpoint.Tensor) ([]byte, error) {
-	var b bytes.Buffer
-	err := checkpoint.EncodeSafetensors(&b, tensors, nil)
-	return b.Bytes(), err
+	content, err := checkpoint.SafetensorsReader(tensors)
+	if err != nil {
+		return nil, err
+	}
+	data := make([]byte, content.Size())
+	_, err = io.ReadFull(content, data)
+	return data, err
 }
 
 // DecodeTensors reads what EncodeTensors wrote.

@@ -40,11 +40,7 @@ func (w *worker) start(m *member, a *GroupAnswer, theta []float32) (err error) {
 	return err
 }
 
-func (w *worker) restore(m *member, a *GroupAnswer, data []byte) error {
-	cut, err := DecodeCut(data)
-	if err != nil {
-		return err
-	}
+func (w *worker) restore(m *member, a *GroupAnswer, cut *checkpoint.Cut) error {
 	if err := m.Restore(cut); err != nil {
 		return err
 	}
@@ -86,23 +82,6 @@ func (w *worker) run(m *member, a *GroupAnswer, to int) error {
 	}
 	a.Facts = m.facts()
 	return nil
-}
-
-// cut returns the group's cut if this member is the lead. Other members send their part to the lead and return nil.
-func (w *worker) cut(m *member) ([]byte, error) {
-	cut, err := m.Cut()
-	switch {
-	case errors.Is(err, engine.ErrNotLead):
-		return nil, nil
-	case err != nil:
-		return nil, err
-	}
-	if m.side != nil {
-		if residual := m.side.Residual(); residual != nil {
-			cut.Files[AveragingFile] = []checkpoint.Tensor{{Name: "residual", Shape: []int{len(residual)}, Data: residual}}
-		}
-	}
-	return EncodeCut(cut)
 }
 
 // contribute returns what the group's lead sends to an averaging round.

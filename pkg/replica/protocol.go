@@ -34,7 +34,7 @@ const (
 	Open Op = iota + 1
 	// Start draws the initial weights and chains; with Bulk, the weights [P] float32 come from there.
 	Start
-	// Restore returns to a cut. Bulk has the cut of each group, see EncodeCut.
+	// Restore returns to a cut. Bulk has the cut of each group: its files, or see EncodeCut.
 	Restore
 	// Run makes training steps up to step To.
 	Run
@@ -90,6 +90,10 @@ type Command struct {
 	To      int      // Run
 	Bulk    bool     // its blobs must be pulled from the coordinator under BulkKey
 	Refused []int    // Update
+	// Files is for Cut and Restore: the coordinator can move the cut file by file. Earlier versions neither set nor read it, and move one blob.
+	Files bool `cbor:",omitempty"`
+	// Keep is the number of an earlier command whose blobs the coordinator is still pulling. Those of all others are released.
+	Keep uint64 `cbor:",omitempty"`
 }
 
 // Answer is the answer of a replica when a command is done.
@@ -108,6 +112,7 @@ type GroupAnswer struct {
 	Reports []engine.Report // Run: one a step
 	Facts   *Facts          // Run, Start, Restore: the state of the group; nil without chains
 	Bulk    bool            // its blob must be pulled from the replica under BulkKey
+	Files   bool            `cbor:",omitempty"` // Cut: it is offered file by file instead
 }
 
 // Facts is the state of a group's chains.

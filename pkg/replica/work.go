@@ -228,7 +228,9 @@ func (w *worker) drop() {
 }
 
 func (w *worker) execute(mesh *Mesh, cmd Command) (Answer, error) {
-	w.blobs.Release(func(k transport.Key) bool { return k.Kind == transport.KindBulk && k.Scan < cmd.Seq })
+	w.blobs.Release(func(k transport.Key) bool {
+		return k.Kind == transport.KindBulk && k.Scan < cmd.Seq && k.Scan != cmd.Keep
+	})
 	if cmd.Op == Open {
 		return Answer{At: int(w.step.Swap(0)), Rows: w.exp.Rows}, w.open(mesh)
 	}
@@ -294,21 +296,9 @@ func (w *worker) action(mesh *Mesh, cmd Command) (func(m *member, a *GroupAnswer
 	if err != nil {
 		return nil, err
 	}
-	// bulk fetches the data of the command, which are the same for all groups except with Restore.
-	bulk := func(group int) ([]byte, error) {
-		data, err := w.conn.Pull(mesh.ctx, transport.Pull{Subject: w.place.Subjects.BlobSubject(from), Key: BulkKey(mesh.generation, cmd.Seq, group), Max: transport.MaxBlob, Grace: meshGrace})
-		switch {
-		case err == nil, errors.Is(err, transport.ErrTooLarge):
-		case mesh.ctx.Err() != nil:
-			err = context.Cause(mesh.ctx)
-		default: // not an error of the training: the leader then starts a new generation
-			err = fmt.Errorf("%w: %w", errAborted, err)
-		}
-		return data, err
-	}
 	var brought []byte
 	if cmd.Bulk && cmd.Op != Restore {
-		if brought, err = bulk(0); err != nil {
+		if brought, err = w.pullBulk(mesh, from, BulkKey(mesh.generation, cmd.Seq, 0)); err != nil {
 			return nil, err
 		}
 	}
@@ -322,13 +312,8 @@ func (w *worker) action(mesh *Mesh, cmd Command) (func(m *member, a *GroupAnswer
 		}
 		return func(m *member, a *GroupAnswer) ([]byte, error) { return nil, w.start(m, a, theta) }, nil
 	case Restore:
-		return func(m *member, a *GroupAnswer) ([]byte, error) {
-			data, err := bulk(m.group)
-			if err != nil {
-				return nil, err
-			}
-			return nil, w.restore(m, a, data)
-		}, nil
+		groups, err := w.pullCuts(mesh, cmd, from)
+		return func(m *member, a *GroupAnswer) ([]byte, error) { return nil, w.restore(m, a, groups[m.group]) }, err
 	case Run:
 		return func(m *member, a *GroupAnswer) ([]byte, error) { return nil, w.run(m, a, cmd.To) }, nil
 	case Reset:
@@ -339,7 +324,7 @@ func (w *worker) action(mesh *Mesh, cmd Command) (func(m *member, a *GroupAnswer
 			return nil, nil
 		}, nil
 	case Cut:
-		return func(m *member, _ *GroupAnswer) ([]byte, error) { return w.cut(m) }, nil
+		return func(m *member, a *GroupAnswer) ([]byte, error) { return w.cut(mesh, cmd, m, a) }, nil
 	case Contribute:
 		return func(m *member, _ *GroupAnswer) ([]byte, error) { return m.contribute() }, nil
 	case Update:
@@ -354,4 +339,26 @@ func (w *worker) action(mesh *Mesh, cmd Command) (func(m *member, a *GroupAnswer
 		return func(m *member, _ *GroupAnswer) ([]byte, error) { return w.surface(m) }, nil
 	}
 	return nil, fmt.Errorf("%w: %s", transport.ErrUnhandled, cmd.Op)
+}
+
+// pullBulk fetches a blob of a command from the coordinator.
+func (w *worker) pullBulk(mesh *Mesh, from transport.Token, key transport.Key) ([]byte, error) {
+	data, err := w.conn.Pull(mesh.ctx, w.bulk(from, key))
+	return data, bulkError(mesh, err)
+}
+
+// bulk returns the request for a blob of a command.
+func (w *worker) bulk(from transport.Token, key transport.Key) transport.Pull {
+	return transport.Pull{Subject: w.place.Subjects.BlobSubject(from), Key: key, Max: transport.MaxBlob, Grace: meshGrace}
+}
+
+// bulkError returns the error of a command whose blob could not be pulled; nil for nil.
+func bulkError(mesh *Mesh, err error) error {
+	switch {
+	case err == nil, errors.Is(err, transport.ErrTooLarge):
+		return err
+	case mesh.ctx.Err() != nil:
+		return context.Cause(mesh.ctx)
+	}
+	return fmt.Errorf("%w: %w", errAborted, err) // not an error of the training: the leader then starts a new generation
 }

@@ -233,7 +233,7 @@ type Cut struct {
 	Generation   uint64          `json:"generation"`
 	Index        uint64          `json:"index"` // of its log entry
 	At           time.Time       `json:"at"`
-	Bytes        uint64          `json:"bytes"`    // of its parts
+	Bytes        uint64          `json:"bytes"`    // of its parts, identical ones counted once
 	Manifest     string          `json:"manifest"` // digest of the blob manifest.json
 	Parts        []Part          `json:"parts"`
 	Conservation Conservation    `json:"conservation"`

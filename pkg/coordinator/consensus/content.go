@@ -2,17 +2,21 @@ package consensus
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"errors"
 	"fmt"
 	"io"
+	"maps"
+	"slices"
 	"time"
 
 	"github.com/hashicorp/raft"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/blobs"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
 	"golang.org/x/sync/errgroup"
+	"golang.org/x/sync/semaphore"
 )
 
 // Blobs returns the blob store of this node. Close also closes the store.
@@ -31,22 +35,77 @@ func (n *Node) PutBlob(ctx context.Context, data []byte) (ledger.Digest, error) 
 // least half as long as with PutBlob. This node keeps them until release is called; it may be called more than once.
 func (n *Node) PutBlobs(ctx context.Context, data ...[]byte) (release func(), err error) {
 	digests := make([]ledger.Digest, len(data))
-	pins := make([]func(), len(data))
 	for i, d := range data {
 		digests[i] = sha256.Sum256(d)
-		pins[i] = n.blobs.Pin(digests[i])
+	}
+	return n.putPinned(ctx, digests, uploads, func(ctx context.Context, i int) error {
+		return n.PutBlobFrom(ctx, digests[i], int64(len(data[i])), func() (io.ReadCloser, error) {
+			return io.NopCloser(bytes.NewReader(data[i])), nil
+		})
+	})
+}
+
+// PutStreams is PutBlobs for blobs that are neither in memory nor cheap to read twice; sizes has their bytes. Up to parallel of them are
+// written to the disk of this node at the same time, and copied from there to a quorum. open is only called for blobs that this node does
+// not have.
+func (n *Node) PutStreams(ctx context.Context, sizes map[ledger.Digest]int64, parallel int, open func(ledger.Digest) (io.ReadCloser, error)) (release func(), err error) {
+	// The largest first, so that they are not alone at the end.
+	digests := slices.SortedFunc(maps.Keys(sizes), func(a, b ledger.Digest) int { return cmp.Compare(sizes[b], sizes[a]) })
+	spreading := semaphore.NewWeighted(uploads)
+	return n.putPinned(ctx, digests, parallel, func(ctx context.Context, i int) error {
+		digest := digests[i]
+		if n.disk.full.Load() {
+			return fmt.Errorf("blob %s: %w", digest, ErrFull)
+		}
+		content := &unopened{open: func() (io.ReadCloser, error) { return open(digest) }}
+		err := n.blobs.Put(ctx, digest, sizes[digest], content)
+		content.close()
+		if err != nil || len(n.peers()) == 0 {
+			return n.known(err)
+		}
+		if err := spreading.Acquire(ctx, 1); err != nil {
+			return context.Cause(ctx)
+		}
+		defer spreading.Release(1)
+		return n.SpreadBlob(ctx, digest)
+	})
+}
+
+// unopened opens its content at the first read.
+type unopened struct {
+	open    func() (io.ReadCloser, error)
+	content io.ReadCloser
+}
+
+func (u *unopened) Read(p []byte) (int, error) {
+	if u.content == nil {
+		content, err := u.open()
+		if err != nil {
+			return 0, err
+		}
+		u.content = content
+	}
+	return u.content.Read(p)
+}
+
+func (u *unopened) close() {
+	if u.content != nil {
+		_ = u.content.Close() // it was only read
+	}
+}
+
+// putPinned stores blobs with put, and keeps them on this node until release is called.
+func (n *Node) putPinned(ctx context.Context, digests []ledger.Digest, parallel int, put func(ctx context.Context, i int) error) (release func(), err error) {
+	pins := make([]func(), len(digests))
+	for i, digest := range digests {
+		pins[i] = n.blobs.Pin(digest)
 	}
 	release = func() {
 		for _, unpin := range pins {
 			unpin()
 		}
 	}
-	u := upload{grace: n.blobs.Grace(), put: func(ctx context.Context, i int) error {
-		return n.PutBlobFrom(ctx, digests[i], int64(len(data[i])), func() (io.ReadCloser, error) {
-			return io.NopCloser(bytes.NewReader(data[i])), nil
-		})
-	}}
-	if err := u.run(ctx, len(data)); err != nil {
+	if err := (upload{put: put, grace: n.blobs.Grace(), parallel: parallel}).run(ctx, len(digests)); err != nil {
 		release()
 		return nil, err
 	}
@@ -194,9 +253,11 @@ func (n *Node) collectOnce() (removed int, err error) {
 type upload struct {
 	put   func(ctx context.Context, i int) error // stores one blob; if it exists, its grace period starts again
 	grace time.Duration                          // how long nodes keep blobs that no entry refers to
+
+	parallel int // how many are stored at the same time; 0: uploads
 }
 
-// uploads is how many blobs are stored at the same time.
+// uploads is how many blobs are sent to other nodes at the same time.
 const uploads = 2
 
 // run stores n blobs, and repeats this for those whose grace period is half over.
@@ -213,7 +274,7 @@ func (u upload) run(ctx context.Context, n int) error {
 			return nil
 		}
 		group, ctx := errgroup.WithContext(ctx)
-		group.SetLimit(uploads)
+		group.SetLimit(cmp.Or(u.parallel, uploads))
 		for _, i := range old {
 			group.Go(func() error {
 				if ctx.Err() != nil { // another upload has failed

@@ -114,11 +114,10 @@ func allCuts(e ledger.Experiment) []ledger.Cut {
 func cutOf(c ledger.Cut) api.Cut {
 	out := api.Cut{
 		Meta: api.Kind("Cut"), Step: c.Step, Generation: c.Generation, Index: c.Index, At: c.At, Manifest: c.Manifest.String(),
-		Parts: []api.Part{}, Conservation: api.Conservation(c.Conservation),
+		Parts: []api.Part{}, Conservation: api.Conservation(c.Conservation), Bytes: weigh(ledger.Experiment{Cuts: []ledger.Cut{c}}),
 	}
 	for _, p := range c.Parts {
 		out.Parts = append(out.Parts, api.Part{Name: p.Name, Digest: p.Digest.String(), Bytes: p.Bytes})
-		out.Bytes += p.Bytes
 	}
 	return out
 }

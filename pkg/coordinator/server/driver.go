@@ -446,9 +446,8 @@ func (d *driver) stopAsAsked(lead context.Context, fleet *coordinator.Fleet) err
 	from := -1
 	err := errAsked // if no replica can provide a cut
 	if fleet != nil && d.asked.Err() == nil {
-		var cut checkpoint.Cut
-		if cut, err = fleet.Cut(); err == nil {
-			from = cut.Step
+		if err = fleet.Save(); err == nil {
+			from = fleet.Step()
 		} else if !errors.Is(err, errAsked) && !errors.Is(err, engine.ErrNotStarted) {
 			return err
 		}

@@ -50,8 +50,7 @@ func (d *driver) train(fleet *coordinator.Fleet) (made string, err error) {
 		Frame: func() error { return frames.take(fleet) },
 		Cut: func() error { // during the training, the Fleet takes the cuts itself
 			frames.last(camera, fleet)
-			_, err := fleet.Cut()
-			return err
+			return fleet.Save()
 		},
 		Say: func(text string) {
 			d.log.Info(text)
@@ -93,7 +92,7 @@ func (d *driver) answer(fleet *coordinator.Fleet) error {
 	d.shrink(fleet)
 	select {
 	case durable := <-d.calls:
-		_, err := fleet.Cut()
+		err := fleet.Save()
 		close(durable)
 		return err
 	default:

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"maps"
 	"sync"
 	"time"
@@ -12,6 +13,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
+	"github.com/kelvin-ebm/kelvin/pkg/coordinator/blobs"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/consensus"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
 	"github.com/kelvin-ebm/kelvin/pkg/cuts"
@@ -298,9 +300,9 @@ func (d *drivers) Buffer(ctx context.Context, exp ledger.Experiment) (api.Buffer
 		Rungs: uint32(len(s.Rungs)), Dim: uint64(s.Dim), AgeMin: s.AgeMin, AgeMean: s.AgeMean, AgeMax: s.AgeMax, Bytes: s.Bytes, Fill: cuts.Fill(cut)}, nil
 }
 
-// books returns the last cut and the records of the chains in it, by group.
+// books returns the chains of the last cut and their records, by group.
 func (d *drivers) books(ctx context.Context, exp ledger.Experiment) (cut *checkpoint.Cut, out []*cuts.ChainRecord, err error) {
-	if cut, err = d.lastCut(ctx, exp); err != nil {
+	if cut, err = d.lastChains(ctx, exp); err != nil {
 		return nil, nil, err
 	}
 	out, err = cuts.ReadGroups(cut)
@@ -310,9 +312,26 @@ func (d *drivers) books(ctx context.Context, exp ledger.Experiment) (cut *checkp
 	return cut, out, err
 }
 
-func (d *drivers) lastCut(ctx context.Context, exp ledger.Experiment) (*checkpoint.Cut, error) {
+// lastChains reads only the chains of the last cut.
+func (d *drivers) lastChains(ctx context.Context, exp ledger.Experiment) (*checkpoint.Cut, error) {
 	if len(exp.Cuts) == 0 {
 		return nil, api.Errorf(api.NotFound, "experiment %s has no checkpoint yet", exp.Name)
 	}
-	return coordinator.ReadCut(exp.Cuts[len(exp.Cuts)-1], func(digest ledger.Digest) ([]byte, error) { return d.node.Blob(ctx, digest) })
+	manifest, err := d.node.Blob(ctx, exp.Cuts[len(exp.Cuts)-1].Manifest)
+	if err != nil {
+		return nil, err
+	}
+	index, err := checkpoint.ParseIndex(manifest)
+	if err != nil {
+		return nil, err
+	}
+	for {
+		cut, err := cuts.Only(index, cuts.ChainsFile).Load(func(file checkpoint.File) (io.ReadCloser, error) {
+			content, _, err := d.node.OpenBlob(ctx, file.SHA256)
+			return content, err
+		}, 1, nil)
+		if !errors.Is(err, blobs.ErrCorrupt) { // a damaged copy has been moved away, and is fetched again
+			return cut, err
+		}
+	}
 }
