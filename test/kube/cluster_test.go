@@ -42,7 +42,7 @@ func TestMain(m *testing.M) {
 // Each part continues with the cluster of the previous part.
 func TestKelvinOnKubernetes(t *testing.T) {
 	c := newCluster(t)
-	for _, part := range []struct {
+	parts := []struct {
 		name string
 		run  func(*testing.T, *cluster)
 	}{
@@ -52,12 +52,20 @@ func TestKelvinOnKubernetes(t *testing.T) {
 		{"NewCertificate", newCertificate},
 		{"Failures", failures},
 		{"Explanations", explanations},
+		{"GPUsAndQueues", gpusAndQueues},
 		{"Disturbances", disturbances},
 		{"Removal", removal},
 		{"Production", production},
-	} {
-		if !t.Run(part.name, func(t *testing.T) { part.run(t, c) }) {
+	}
+	ran := 0 // -run and -skip may leave parts out
+	for _, part := range parts {
+		if !t.Run(part.name, func(t *testing.T) { ran++; part.run(t, c) }) {
 			t.Fatalf("the parts after %s need it; logs of all programs and pods are in %s", part.name, c.dir)
+		}
+	}
+	if ran == len(parts) {
+		for _, command := range c.page.commands {
+			t.Errorf("%s: no part has run %s", guide, command)
 		}
 	}
 }
@@ -72,8 +80,9 @@ type cluster struct {
 	mapper     *restmapper.DeferredDiscoveryRESTMapper
 	warnings   warnings
 	life       context.Context // of everything that all parts share
-	servers    []string        // the URLs of the coordinators
-	speed      float64         // of the first experiment in the pods, in steps per second
+	page       *page
+	servers    []string // the URLs of the coordinators
+	speed      float64  // of the first experiment in the pods, in steps per second
 }
 
 func newCluster(t *testing.T) *cluster {
@@ -93,8 +102,9 @@ func newCluster(t *testing.T) *cluster {
 	if _, err := os.Stat(filepath.Join(plugins, "pjrt_c_api_cpu_plugin.so")); err != nil {
 		t.Skipf("%v: make xla installs it", err)
 	}
-	c := &cluster{dir: keptFolder(t), life: t.Context()}
+	c := &cluster{dir: keptFolder(t), life: t.Context(), page: readPage(t)}
 	images := c.build(t, plugins)
+	c.prepareWork(t)
 	ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute)
 	defer cancel()
 	plane, err := controlplane.Start(ctx, controlplane.Config{Binaries: binaries, Dir: c.path("plane")})
@@ -191,9 +201,6 @@ func (c *cluster) build(t *testing.T, plugins string) map[string]kubelet.Image {
 			Mounts:   mounts,
 		}
 	}
-	if err := os.MkdirAll(c.path("work"), 0o755); err != nil {
-		t.Fatal(err)
-	}
 	return map[string]kubelet.Image{
 		goImage:  image("go", "0", nil),
 		cpuImage: image("cpu", "1", map[string]string{"/usr/local/lib/go-xla": plugins}),
@@ -202,9 +209,16 @@ func (c *cluster) build(t *testing.T, plugins string) map[string]kubelet.Image {
 
 // command prepares a run of the program coordinator, as people have it on their own machine.
 func (c *cluster) command(ctx context.Context, args ...string) *exec.Cmd {
-	cmd := exec.CommandContext(ctx, c.path("cpu", "coordinator"), args...)
+	return c.program(ctx, c.path("cpu", "coordinator"), args...)
+}
+
+// program prepares a run of a program in the working folder, with coordinator, kubectl and the stand-ins on its path.
+func (c *cluster) program(ctx context.Context, name string, args ...string) *exec.Cmd {
+	cmd := exec.CommandContext(ctx, name, args...)
 	cmd.Dir = c.path("work")
-	cmd.Env = append(os.Environ(), "KUBECONFIG="+c.kubeconfig, "KELVIN_CONFIG="+c.path("work", "config.yaml"), "KELVIN_NO_INSTALL=1")
+	path := strings.Join([]string{c.path("cpu"), c.path("standins"), controlplane.Cache(), os.Getenv("PATH")}, ":")
+	cmd.Env = append(os.Environ(), "PATH="+path, "KUBECONFIG="+c.kubeconfig, "KUBECACHEDIR="+c.path("kubectl"),
+		"KELVIN_CONFIG="+c.path("work", "config.yaml"), "KELVIN_NO_INSTALL=1")
 	return cmd
 }
 

@@ -81,6 +81,7 @@ func disturbances(t *testing.T, c *cluster) {
 	}
 	c.coordinator(t, "wait", name, "--timeout", "5m")
 	c.untilComplete(t, name, "0-2")
+	c.coordinator(t, "export", name, "--out", "runs/"+name)
 	c.sameNumbers(t, name, alone)
 }
 

@@ -60,7 +60,6 @@ func (c *cluster) sameNumbers(t *testing.T, name string, s *serial) {
 	if err := <-s.done; err != nil {
 		t.Fatal(err)
 	}
-	c.coordinator(t, "export", name, "--out", "runs/"+name)
 	if got, want := read(t, c.path("work", "runs", name)), read(t, s.dir); got.Digest != want.Digest {
 		t.Errorf("%s: digest %s, want that of a run on this machine alone, %s", name, got.Digest, want.Digest)
 	}
@@ -89,22 +88,29 @@ func read(t *testing.T, dir string) run {
 // firstExperiment goes from nothing to the results of an experiment, with the commands of docs/kubernetes.md.
 func firstExperiment(t *testing.T, c *cluster) {
 	alone := c.train(t, "alone")
-	c.mustApply(t, objects(t, dev)...)
-	c.coordinator(t, "k8s", "certs")
-	c.untilReady(t)
-	c.reach(t)
-
-	c.coordinator(t, "token", "bootstrap", "--server", c.servers[0], "--ca", "certs/ca.pem", "--out", "admin.token")
-	c.coordinator(t, "ctx", "set", "kind", "--server", strings.Join(c.servers, ","), "--ca", "certs/ca.pem", "--token-file", "admin.token")
-	c.coordinator(t, "ctx", "use", "kind")
-	if members := strings.Fields(c.coordinator(t, "get", "members", "-o", "jsonpath={.items[*].name}")); len(members) != 3 {
-		t.Errorf("members %v, want three", members)
+	for _, command := range []string{"KELVIN_TAG=", "kind create", "kind load", "kubectl apply", "coordinator k8s certs", "kubectl rollout"} {
+		c.follow(t, command)
 	}
-	c.coordinator(t, "k8s", "token")
-	c.coordinator(t, "k8s", "submit", c.file(t, twoMoons), "--replicas", "4", "--standbys", "1", "--memory", "1Gi", "--cpu", "500m",
-		"--image", cpuImage, "--wait=completed", "--timeout", "8m")
-	c.untilComplete(t, "replicas", "0-4")
+	c.untilReady(t)
 
+	forward := c.start(t, "kubectl port-forward")
+	c.untilPrinted(t, forward, "Forwarding from 127.0.0.1:"+c.page.port)
+	for _, command := range []string{"coordinator token bootstrap", "coordinator ctx set", "coordinator ctx use"} {
+		c.follow(t, command)
+	}
+	if members := c.follow(t, "coordinator get members"); strings.Count(members, "voter") != 3 || strings.Count(members, "*") != 1 {
+		t.Errorf("want three members, one of which leads:\n%s", members)
+	}
+	c.follow(t, "coordinator k8s token")
+	submit := c.start(t, "coordinator k8s submit examples/")
+	whileItRuns(t, c)
+	submit.wait(t)
+	c.untilComplete(t, "replicas", "0-6")
+	c.follow(t, "coordinator export")
+
+	// The later parts end pods, and with them the forwarded port.
+	c.reach(t)
+	c.coordinator(t, "ctx", "set", "kind", "--server", strings.Join(c.servers, ","))
 	c.sameNumbers(t, "replicas", alone)
 	var score struct {
 		NLL float64 `json:"nll"`
@@ -120,6 +126,46 @@ func firstExperiment(t *testing.T, c *cluster) {
 		if err != nil || strings.Contains(string(log), "handshake error") {
 			t.Errorf("%v: %s has no log, or says that certificates were not taken", err, name)
 		}
+	}
+}
+
+// whileItRuns watches, enlarges, pauses and resumes the first experiment.
+func whileItRuns(t *testing.T, c *cluster) {
+	c.untilStep(t, "replicas", 1)
+	watch := c.start(t, "coordinator watch")
+	c.untilPrinted(t, watch, "replicas")
+	if status := c.follow(t, "coordinator k8s status"); !strings.Contains(status, "replicas-0") {
+		t.Errorf("the status names no pod:\n%s", status)
+	}
+	c.follow(t, "coordinator k8s scale")
+	c.follow(t, "coordinator pause")
+	c.untilPrinted(t, watch, "paused")
+	for index := range 7 { // six replicas and the standby
+		c.replica(t, "replicas", index)
+	}
+	c.follow(t, "coordinator resume")
+}
+
+// gpusAndQueues submits the Jobs for GPUs, which no node has here, and for Kueue, which does not run here.
+func gpusAndQueues(t *testing.T, c *cluster) {
+	c.coordinator(t, "init", "digits")
+	for _, queue := range []string{"", "kelvin"} {
+		c.follow(t, "coordinator k8s submit digits.yaml")
+		job := c.job(t, "digits")
+		replica := job.Spec.Template.Spec.Containers[0]
+		if gpus := replica.Resources.Limits["nvidia.com/gpu"]; gpus.Value() != 1 || !strings.HasSuffix(replica.Image, "-cuda13") {
+			t.Errorf("a replica has %d GPUs and the image %s, want one and that for CUDA 13", gpus.Value(), replica.Image)
+		}
+		suspended := job.Spec.Suspend != nil && *job.Spec.Suspend
+		if got := job.Labels["kueue.x-k8s.io/queue-name"]; got != queue || suspended != (queue != "") {
+			t.Errorf("the Job is in the queue %q, suspended: %t; want %q, and suspended only in a queue", got, suspended, queue)
+		}
+		if queue == "" {
+			c.says(t, "digits", "Insufficient nvidia.com/gpu")
+		}
+		c.coordinator(t, "cancel", "digits", "--wait")
+		c.coordinator(t, "delete", "digits")
+		c.deleteJob(t, "digits")
 	}
 }
 

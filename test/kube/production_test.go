@@ -3,6 +3,7 @@
 package kube_test
 
 import (
+	"bytes"
 	"crypto/ecdsa"
 	"crypto/elliptic"
 	"crypto/rand"
@@ -41,13 +42,19 @@ func production(t *testing.T, c *cluster) {
 	if slices.Sort(nodes); !slices.Equal(nodes, []string{"a", "b", "c"}) {
 		t.Errorf("coordinators run on %v, want each on a node of its own", nodes)
 	}
-	if err := os.WriteFile(c.path("work", "ca.pem"), authority, 0o644); err != nil {
+	c.follow(t, "kubectl get secret")
+	if got, err := os.ReadFile(c.path("work", "ca.pem")); err != nil || !bytes.Equal(got, authority) {
+		t.Fatalf("ca.pem: %v, want the authority:\n%s", err, got)
+	}
+	if err := os.Remove(c.path("work", "admin.token")); err != nil { // of the cluster that was removed
 		t.Fatal(err)
 	}
-	c.coordinator(t, "token", "bootstrap", "--server", c.servers[0], "--ca", "ca.pem", "--out", "prod.token")
-	c.coordinator(t, "ctx", "set", "prod", "--server", c.servers[1], "--ca", "ca.pem", "--token-file", "prod.token")
+	c.coordinator(t, "token", "bootstrap", "--server", c.servers[0], "--ca", "ca.pem", "--out", "admin.token")
+	c.coordinator(t, "ctx", "set", "prod", "--server", c.servers[1], "--ca", "ca.pem", "--token-file", "admin.token")
 	c.coordinator(t, "ctx", "use", "prod")
-	c.coordinator(t, "k8s", "token", "--ca", "ca.pem")
+	c.follow(t, "coordinator k8s token --ca")
+	c.follow(t, "kubectl create secret")
+	c.renewToken(t)
 	c.coordinator(t, "k8s", "submit", c.file(t, twoMoons), "--name", "short", "--replicas", "2", "--memory", "1Gi", "--cpu", "500m", "--image", cpuImage,
 		"--set", "train.steps=300", "--wait=completed", "--timeout", "2m")
 	c.untilComplete(t, "short", "0,1")

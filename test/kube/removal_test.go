@@ -39,12 +39,10 @@ func removal(t *testing.T, c *cluster) {
 	c.untilReady(t)
 	c.goesOn(t, lasting)
 
-	c.coordinator(t, "cancel", lasting, "--wait")
+	c.follow(t, "coordinator cancel")
 	c.untilComplete(t, lasting, "0-2") // by itself
-	c.coordinator(t, "backup", "backup.tar")
-	for _, o := range all {
-		c.remove(t, o)
-	}
+	c.follow(t, "coordinator backup")
+	c.follow(t, "kubectl delete -k")
 	c.until(t, "the namespace is gone, and the volumes with it", func() error {
 		if _, err := c.client.CoreV1().Namespaces().Get(t.Context(), namespace, meta.GetOptions{}); !apierrors.IsNotFound(err) {
 			return fmt.Errorf("namespace: %v", err)

@@ -48,6 +48,13 @@ func newToken(t *testing.T, c *cluster) {
 	if _, err := secrets.Create(ctx, admin, meta.CreateOptions{}); err != nil {
 		t.Fatal(err)
 	}
+	c.renewToken(t)
+}
+
+// renewToken runs the Job of the CronJob now, and waits for another token in the Secret of the replicas.
+func (c *cluster) renewToken(t *testing.T) {
+	t.Helper()
+	secrets, ctx := c.client.CoreV1().Secrets(namespace), t.Context()
 	before, err := secrets.Get(ctx, "kelvin-join", meta.GetOptions{})
 	if err != nil {
 		t.Fatal(err)

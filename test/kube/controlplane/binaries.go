@@ -12,12 +12,13 @@ import (
 // Version is the version of Kubernetes whose programs Build builds. go.mod has the same version, and that of etcd.
 const Version = "v1.37.2"
 
-// programs has the programs of a control plane: the names of their files, and the packages from which they are built.
+// programs has the programs of a control plane and its client: the names of their files, and the packages from which they are built.
 var programs = []struct{ name, pkg string }{
 	{"etcd", "go.etcd.io/etcd/server/v3"},
 	{"kube-apiserver", "k8s.io/kubernetes/cmd/kube-apiserver"},
 	{"kube-controller-manager", "k8s.io/kubernetes/cmd/kube-controller-manager"},
 	{"kube-scheduler", "k8s.io/kubernetes/cmd/kube-scheduler"},
+	{"kubectl", "k8s.io/kubernetes/cmd/kubectl"},
 }
 
 // Cache returns the folder for the programs: KELVIN_KUBE_CACHE, or one in the user's cache, with the version in its name.

@@ -76,6 +76,8 @@ func Start(ctx context.Context, c Config) (_ *ControlPlane, err error) {
 		"--etcd-servers="+etcd, "--bind-address=127.0.0.1", "--advertise-address=127.0.0.1", "--secure-port="+ports[2],
 		// Pods cannot send to an address on loopback.
 		"--endpoint-reconciler-type=none",
+		// The names of nodes are in no DNS.
+		"--kubelet-preferred-address-types=InternalIP",
 		"--service-cluster-ip-range="+cmp.Or(c.ServiceCIDR, defaultServices),
 		"--tls-cert-file="+file("api.pem"), "--tls-private-key-file="+file("api-key.pem"), "--client-ca-file="+file("ca.pem"),
 		"--authorization-mode=RBAC", "--service-account-issuer=https://kubernetes.default.svc",

@@ -66,6 +66,7 @@ type Kubelet struct {
 	launcher *launcher
 	proxy    *proxy
 	events   record.EventRecorder
+	port     int32 // at HostIP, for requests of the API server
 
 	sources    sources
 	podLister  corelisters.PodLister
@@ -158,6 +159,9 @@ func (k *Kubelet) open(ctx context.Context) error {
 		return err
 	}
 	if err := k.makeStorageClass(ctx); err != nil {
+		return err
+	}
+	if err := k.servePortForward(); err != nil {
 		return err
 	}
 	for _, n := range k.nodes {

@@ -91,10 +91,11 @@ func (n *node) reportReady(ctx context.Context, k *Kubelet) error {
 		return core.NodeCondition{Type: kind, Status: status, Reason: reason, LastHeartbeatTime: now, LastTransitionTime: now}
 	}
 	patch, err := json.Marshal(map[string]any{"status": core.NodeStatus{
-		Capacity:    n.size,
-		Allocatable: n.size,
-		Addresses:   []core.NodeAddress{{Type: core.NodeInternalIP, Address: k.HostIP()}, {Type: core.NodeHostName, Address: n.Name}},
-		NodeInfo:    core.NodeSystemInfo{OperatingSystem: runtime.GOOS, Architecture: runtime.GOARCH, KubeletVersion: "v1.37.2", ContainerRuntimeVersion: "processes://1"},
+		Capacity:        n.size,
+		Allocatable:     n.size,
+		Addresses:       []core.NodeAddress{{Type: core.NodeInternalIP, Address: k.HostIP()}, {Type: core.NodeHostName, Address: n.Name}},
+		DaemonEndpoints: core.NodeDaemonEndpoints{KubeletEndpoint: core.DaemonEndpoint{Port: k.port}},
+		NodeInfo:        core.NodeSystemInfo{OperatingSystem: runtime.GOOS, Architecture: runtime.GOARCH, KubeletVersion: "v1.37.2", ContainerRuntimeVersion: "processes://1"},
 		Conditions: []core.NodeCondition{
 			condition(core.NodeReady, core.ConditionTrue, "KubeletReady"),
 			condition(core.NodeMemoryPressure, core.ConditionFalse, "KubeletHasSufficientMemory"),
