@@ -94,14 +94,14 @@ func (c *cluster) says(t *testing.T, job string, words ...string) {
 
 // explanations brings about what keeps pods from running, and has it explained.
 func explanations(t *testing.T, c *cluster) {
-	submit := func(name string, more ...string) {
+	submit := func(name, memory string, more ...string) {
 		t.Helper()
-		c.coordinator(t, append([]string{"k8s", "submit", c.file(t, twoMoons), "--name", name, "--replicas", "2", "--memory", "1Gi", "--cpu", "500m"}, more...)...)
+		c.coordinator(t, append([]string{"k8s", "submit", c.file(t, twoMoons), "--name", name, "--replicas", "2", "--memory", memory, "--cpu", "500m"}, more...)...)
 	}
-	submit("gpu", "--gpu")
-	submit("image", "--image", "ghcr.io/kelvin-ebm/kelvin:9.9.9-cpu")
-	submit("secret", "--image", cpuImage, "--secret", "kelvin-other")
-	submit("large", "--image", cpuImage, "--memory", "100Gi")
+	submit("gpu", "1Gi", "--gpu")
+	submit("image", "1Gi", "--image", "ghcr.io/kelvin-ebm/kelvin:9.9.9-cpu")
+	submit("secret", "1Gi", "--image", cpuImage, "--secret", "kelvin-other")
+	submit("large", "100Gi", "--image", cpuImage)
 	c.says(t, "gpu", "2 of 2: no node takes it: 3 Insufficient nvidia.com/gpu", "fix: more nodes with GPUs", "coordinator k8s scale gpu --replicas N")
 	c.says(t, "image", "2 of 2: the image ghcr.io/kelvin-ebm/kelvin:9.9.9-cpu cannot be had", "fix: --image names another")
 	c.says(t, "secret", `2 of 2: the container cannot start: MountVolume.SetUp failed for volume "credentials" : secret "kelvin-other" not found`, "fix: coordinator k8s token -n kelvin --secret kelvin-other")
@@ -121,7 +121,7 @@ func explanations(t *testing.T, c *cluster) {
 		}
 		return err
 	})
-	submit("quota", "--image", cpuImage)
+	submit("quota", "1Gi", "--image", cpuImage)
 	c.says(t, "quota", "problem: pods cannot be made: exceeded quota: lab", "fix: a larger ResourceQuota in kelvin", "coordinator k8s scale quota --replicas N")
 	if err := quotas.Delete(t.Context(), "lab", meta.DeleteOptions{}); err != nil {
 		t.Fatal(err)
