@@ -143,7 +143,8 @@ func (c *call) bootstrap() (any, error) {
 		if err := c.take(c.address()); err != nil {
 			return nil, err
 		}
-		return nil, &api.Error{Code: api.Unauthorized, Message: "bootstrap needs the token that the first leader wrote to its disk, or a connection from a coordinator's own machine"}
+		return nil, &api.Error{Code: api.Unauthorized, Message: "bootstrap needs the token that the first leader wrote to its disk, or a connection to localhost on a coordinator's own machine",
+			Next: "give --token-file with admin-token of that data directory"}
 	}
 	if !fresh {
 		return nil, &api.Error{Code: api.Conflict, Message: "the first token was exchanged before", Next: "a token of scope admin makes others"}
