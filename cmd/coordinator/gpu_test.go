@@ -6,7 +6,6 @@ import (
 	"bytes"
 	"encoding/csv"
 	"encoding/json"
-	"fmt"
 	"math"
 	"os"
 	"os/exec"
@@ -17,6 +16,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kelvin-ebm/kelvin/internal/gputest"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -32,33 +32,11 @@ type gpuMachine struct {
 // withCards returns a machine on which JAX's plugin for CUDA is installed in the active Python environment.
 func withCards(t *testing.T, cards int) gpuMachine {
 	t.Helper()
-	plugins := backend.FindPlugins("")
-	cpu := slices.IndexFunc(plugins, func(p backend.Plugin) bool { return p.Kind == backend.CPU })
-	if cpu < 0 {
-		t.Fatal("no plugin for the CPU: `make xla`")
-	}
 	m := gpuMachine{t: t, dir: t.TempDir()}
-	site := "lib/python3.12/site-packages/"
-	plugin := site + "jax_plugins/xla_cuda13/xla_cuda_plugin.so"
-	m.write(plugin, "")
-	m.write(site+"jax_cuda13_pjrt-0.12.1.dist-info/METADATA", "")
-	m.write(site+"nvidia/cu13/lib/libcublas.so.13", "")
-	for card := range cards {
-		m.write(fmt.Sprint("dev/nvidia", card), "")
-	}
-	module, err := exec.Command("go", "list", "-m", "-f", "{{.Dir}}", "github.com/gomlx/go-xla").Output()
-	if err != nil {
-		t.Fatal(err)
-	}
-	header := filepath.Join(strings.TrimSpace(string(module)), "pkg", "pjrt")
-	if out, err := exec.Command("cc", "-I", header, "-shared", "-fPIC", "../../test/gpu/standin/standin.c", "-o", filepath.Join(m.dir, plugin), "-ldl").CombinedOutput(); err != nil {
-		t.Fatalf("%v\n%s", err, out)
-	}
 	m.env = slices.DeleteFunc(os.Environ(), func(v string) bool {
 		return strings.HasPrefix(v, "KELVIN_") || strings.HasPrefix(v, "CUDA_") || strings.HasPrefix(v, "NVIDIA_")
 	})
-	m.env = append(m.env, "VIRTUAL_ENV="+m.dir, "KELVIN_GPU_ROOT="+m.dir, "KELVIN_NO_INSTALL=1", "KELVIN_PROGRAMS="+filepath.Join(m.dir, "programs"),
-		"PJRT_PLUGIN_LIBRARY_PATH="+filepath.Dir(plugins[cpu].Path), "STANDIN_PLUGIN="+plugins[cpu].Path)
+	m.env = append(m.env, gputest.Machine(t, m.dir, cards)...)
 	return m
 }
 

@@ -52,7 +52,7 @@ var layers = [][]string{
 	{"pkg/losses", "pkg/samplers", "pkg/checkpoint", "pkg/mixtures", "pkg/internal/tablefit"},
 	{"pkg/interpolants", "pkg/integrators", "pkg/couplings", "internal/conditional"},
 	{"pkg/models", "pkg/datasets"},
-	{"pkg/imported"},
+	{"pkg/imported", "internal/gputest"},
 	{"pkg/internal/derivatives"},
 	{"pkg/backend", "pkg/taylor"},
 	{"pkg/tempering", "pkg/averaging", "pkg/buffer", "pkg/schedules"},

@@ -1,7 +1,11 @@
 package guides_test
 
 import (
+	"go/ast"
+	"go/parser"
+	"go/token"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -9,68 +13,41 @@ import (
 	"strings"
 	"sync"
 	"testing"
+
+	"github.com/kelvin-ebm/kelvin/test/internal/manual"
 )
 
 const docs = "../../docs"
 
-// notRun has the beginnings of commands that no test of a page can run, and says what tests them instead.
-var notRun = map[string]string{
-	"go install github.com/": "needs the network; TestGoInstall in test/install uses a local proxy",
-	"go get github.com/":     "the same",
-	"pip install git+":       "needs the network; make python-program tests the package",
-	"make wheels":            "builds for minutes; python/tests checks the script",
-	"make test":              "runs these tests",
-	"make build":             "the tests build the programs once, see build",
-	"export PATH=":           "checkout sets it",
-	"replica --coordinator http://127.0.0.1:8443,": "shows what scripts/cluster.sh has just started",
-
-	"coordinator serve --name a --data-dir /var/lib/kelvin": "needs three machines; TestClusterGuide has three processes",
-	"coordinator members remove c":                          "cmd/coordinator/testdata/script/members.txtar",
-	"coordinator serve --name d":                            "the same",
-	"coordinator serve --name b --data-dir b --join":        "the same",
-	"coordinator serve --name c --data-dir c --join":        "the same",
-	"coordinator serve …":                                   "flags to add to the others; pkg/coordinator/server tests sign-in, webhooks and backups",
-}
-
-// notFollowed has the pages whose commands no test of this package runs, and the reason. TestCommandsOfTheDocsAreThere parses them.
-var notFollowed = map[string]string{
-	"benchmarks.md": "measurements, which take hours and need data from elsewhere",
-	"kubernetes.md": "needs a control plane: make kube-test",
-	"gpu.md":        "needs a GPU: make gpu-check",
-}
-
-// runnable returns the commands of a page that are not in notRun.
-func runnable(page string) []command {
-	return slices.DeleteFunc(commands(page), func(c command) bool {
-		for prefix := range notRun {
-			if strings.HasPrefix(c.text, prefix) {
-				return true
-			}
+// runnable returns the commands that the test of a page must run; package manual says who runs the others.
+func runnable(page string) (found []command) {
+	for _, c := range manual.Commands(page) {
+		if !manual.Installs(c.Text) {
+			found = append(found, command{c.Line, c.Text, c.Want})
 		}
-		return false
-	})
+	}
+	return found
 }
 
 // followed records which snippets a test has run.
 type followed struct {
-	t      *testing.T
-	pages  map[string]string // their texts by name
-	python map[string]bool   // pages whose Python the test has fetched
-	done   []command
+	t     *testing.T
+	pages map[string]string // their texts by name
+	done  []command
 }
 
 var following sync.Map // of *followed by *testing.T
 
 // followedBy returns the record of a test. When the test passes, it must have run every snippet of the pages that it opened.
 func followedBy(t *testing.T) *followed {
-	f, known := following.LoadOrStore(t, &followed{t: t, pages: map[string]string{}, python: map[string]bool{}})
+	f, known := following.LoadOrStore(t, &followed{t: t, pages: map[string]string{}})
 	if !known {
 		t.Cleanup(func() {
 			if t.Failed() || t.Skipped() {
 				return
 			}
 			for _, gap := range f.(*followed).gaps() {
-				t.Errorf("%s: run it, or say in notRun why that is impossible", gap)
+				t.Errorf("%s: was not run", gap)
 			}
 		})
 	}
@@ -86,14 +63,24 @@ func (f *followed) open(page string) string {
 
 func (f *followed) did(c command) { f.done = append(f.done, c) }
 
-// gaps describes the snippets that were not run. A command counts if it was run with its line, possibly adapted, or within a longer text.
+// gaps describes the snippets that were not run. A snippet counts if it was run within a longer text, and a command also if it was run
+// with its line, possibly adapted.
 func (f *followed) gaps() (gaps []string) {
+	lines := map[int]int{} // how often each was run: several pages may have a command there
+	for _, d := range f.done {
+		lines[d.line]++
+	}
+	within := func(text string) bool {
+		return slices.ContainsFunc(f.done, func(d command) bool { return strings.Contains(d.text, text) })
+	}
 	for name, page := range f.pages {
-		if strings.Contains(page, "```python\n") && !f.python[name] {
-			gaps = append(gaps, name+": its Python")
+		for _, b := range block.FindAllStringSubmatch(page, -1) {
+			if first, _, _ := strings.Cut(b[2], "\n"); b[1] == "python" && !within(b[2]) {
+				gaps = append(gaps, name+": the Python that begins with "+first)
+			}
 		}
 		for _, c := range runnable(page) {
-			if !slices.ContainsFunc(f.done, func(d command) bool { return d.line == c.line || strings.Contains(d.text, c.text) }) {
+			if lines[c.line]--; lines[c.line] < 0 && !within(c.text) {
 				gaps = append(gaps, name+": "+c.text)
 			}
 		}
@@ -101,14 +88,7 @@ func (f *followed) gaps() (gaps []string) {
 	return gaps
 }
 
-func read(t *testing.T, path string) string {
-	t.Helper()
-	text, err := os.ReadFile(path)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return string(text)
-}
+var read = manual.Read
 
 // files returns the files of the repository with one of the endings, by their paths from this folder.
 func files(t *testing.T, endings ...string) (paths []string) {
@@ -129,43 +109,70 @@ func files(t *testing.T, endings ...string) (paths []string) {
 	return paths
 }
 
-// Every page of the manual with commands or Python is named by a test of this package, which then must run all of them, see followedBy.
-// Every piece of Go is part of a test or an example, or is a whole program, which TestReadme runs.
-func TestEverySnippetHasATest(t *testing.T) {
-	var guides, code strings.Builder
+// testsByText returns, for each string in the tests that follow pages, the files that have it.
+func testsByText(t *testing.T) map[string][]string {
+	t.Helper()
+	tests := map[string][]string{}
 	for _, path := range files(t, "_test.go") {
-		text := read(t, path)
-		code.WriteString(strings.ReplaceAll(text, "\t", ""))
-		if strings.HasPrefix(path, "../../test/guides/") && !strings.HasSuffix(path, "/coverage_test.go") {
-			guides.WriteString(text)
-		}
-	}
-	snippets := 0
-	for _, path := range files(t, ".md") {
-		name, inDocs := strings.CutPrefix(path, docs+"/")
-		if path == "../../README.md" {
-			name = "../README.md"
-		} else if !inDocs || strings.HasPrefix(name, "decisions/") || strings.HasPrefix(name, "reference/") || notFollowed[name] != "" {
+		name := strings.TrimPrefix(path, "../../")
+		if dir := filepath.Base(filepath.Dir(name)); dir != "guides" && dir != "kube" || !strings.HasPrefix(name, "test/") {
 			continue
 		}
-		page := read(t, path)
-		if (len(runnable(page)) > 0 || strings.Contains(page, "```python\n")) && !strings.Contains(guides.String(), `"`+name+`"`) {
-			t.Errorf("%s has commands or Python, and no test in test/guides names it", name)
+		file, err := parser.ParseFile(token.NewFileSet(), path, nil, parser.SkipObjectResolution)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for node := range ast.Preorder(file) {
+			if literal, ok := node.(*ast.BasicLit); ok {
+				text := strings.Trim(literal.Value, `"`)
+				tests[text] = slices.Compact(append(tests[text], name))
+			}
+		}
+	}
+	return tests
+}
+
+// Every guide with commands or Python is named by a test, which then must run all of them: see followedBy, and page in test/kube. Every
+// piece of Go is part of a test or an example, or is a whole program, which TestReadme runs. With -v it lists who runs each command.
+func TestEverySnippetHasATest(t *testing.T) {
+	var code strings.Builder
+	for _, path := range files(t, "_test.go") {
+		code.WriteString(strings.ReplaceAll(read(t, path), "\t", ""))
+	}
+	tests, guides, snippets := testsByText(t), manual.Guides(t), 0
+	for _, name := range slices.Sorted(maps.Keys(guides)) {
+		page := guides[name]
+		if (len(runnable(page)) > 0 || strings.Contains(page, "```python\n")) && tests[name] == nil {
+			t.Errorf("%s has commands or Python, and no test in test/guides or test/kube names it", name)
+		}
+		for _, c := range manual.Commands(page) {
+			by := strings.Join(tests[name], ", ")
+			switch {
+			case strings.Contains(manual.Bare(c.Text), "…"):
+				t.Errorf("%s:%d: %s: want a whole command, or prose", name, c.Line, c.Text)
+			case manual.Installs(c.Text) && manual.InCI(t, c.Text):
+				by = ".ci/run"
+			case strings.HasPrefix(c.Text, "make test"): // test/install would start itself
+				t.Errorf("%s:%d: %s: want it to be a line of .ci/run", name, c.Line, c.Text)
+			case manual.Installs(c.Text):
+				by = "test/install"
+			}
+			t.Logf("%s:%d: %.50s: %s", name, c.Line, manual.Bare(c.Text), by)
 		}
 		for _, b := range block.FindAllStringSubmatch(page, -1) {
 			snippets++
 			switch language, text := b[1], b[2]; {
 			case language == "go":
-				if whole := name == "../README.md" && strings.HasPrefix(text, "package main"); !whole && !strings.Contains(code.String(), strings.ReplaceAll(text, "\t", "")) {
+				if whole := name == manual.Readme && strings.HasPrefix(text, "package main"); !whole && !strings.Contains(code.String(), strings.ReplaceAll(text, "\t", "")) {
 					t.Errorf("%s: no test or example has this Go:\n%s", name, text)
 				}
-			case isShell(language) && !strings.HasPrefix(text, "$ "):
+			case manual.IsShell(language) && !strings.HasPrefix(text, "$ "):
 				for line := range strings.Lines(strings.ReplaceAll(text, "\\\n", "")) {
-					if strings.TrimSpace(line) != "" && !typed.MatchString(line) {
-						t.Errorf("%s: %q would not be run: add its program to typed, or mark output as text", name, line)
+					if strings.TrimSpace(line) != "" && !manual.Typed.MatchString(line) {
+						t.Errorf("%s: %q would not be run: add its program to manual.Typed, or mark output as text", name, line)
 					}
 				}
-			case !isShell(language) && !slices.Contains([]string{"python", "yaml", "json", "conf", "text"}, language):
+			case !manual.IsShell(language) && !slices.Contains([]string{"python", "yaml", "json", "conf", "text"}, language):
 				t.Errorf("%s: no test knows blocks of %s", name, language)
 			}
 		}
@@ -179,8 +186,12 @@ func TestSnippetsThatWereNotRunAreFound(t *testing.T) {
 	f := followed{pages: map[string]string{"p": "```\necho a\necho b\necho c\nmake test\n```\n```python\npass\n```\n"}}
 	f.did(command{line: 2, text: "echo adapted"})
 	f.did(command{text: "cd x && echo c"})
-	if got, want := f.gaps(), []string{"p: its Python", "p: echo b"}; !slices.Equal(got, want) {
+	if got, want := f.gaps(), []string{"p: the Python that begins with pass", "p: echo b"}; !slices.Equal(got, want) {
 		t.Errorf("gaps %q, want %q", got, want)
+	}
+	f = followed{pages: map[string]string{"p": "```\necho a\n```\n", "q": "```\necho b\n```\n"}}
+	if f.did(command{line: 2, text: "echo adapted"}); len(f.gaps()) != 1 {
+		t.Errorf("gaps %q, want one of the two commands in line 2", f.gaps())
 	}
 }
 

@@ -23,9 +23,8 @@ func long(t *testing.T, adds string) {
 	}
 }
 
-// ports has the ports in the guides, in the order in which scripts/cluster.sh replaces them by KELVIN_PORTS and the following ones; the
-// last belong to a cluster into which a backup is restored.
-var ports = []int{8443, 8444, 8445, 7000, 7001, 7002, 4222, 4223, 4224, 6222, 6223, 6224, 9443, 9222, 9000}
+// ports has the ports in the guides, in the order in which scripts/cluster.sh replaces them by KELVIN_PORTS and the following ones.
+var ports = []int{8443, 8444, 8445, 7000, 7001, 7002, 4222, 4223, 4224, 6222, 6223, 6224}
 
 // freePorts returns the first of as many consecutive free ports.
 func freePorts(t *testing.T) int {
@@ -48,7 +47,15 @@ search:
 // programs is the folder into which build puts the programs, once for all tests.
 var programs string
 
+// programsVariable passes that folder to the process that ownNetwork starts.
+const programsVariable = "KELVIN_GUIDES_PROGRAMS"
+
 func TestMain(m *testing.M) {
+	if programs = os.Getenv(programsVariable); programs != "" {
+		build = func() error { return nil }
+		m.Run()
+		return
+	}
 	var err error
 	if programs, err = os.MkdirTemp("", "kelvin-guides-"); err != nil {
 		panic(err)
@@ -109,7 +116,7 @@ func here(text string, first int) string {
 	})
 }
 
-// readPage returns the commands of a page below docs/, except for those of notRun. The test fails if it ends without running all snippets.
+// readPage returns the commands of a page below docs/, except for those that install. The test fails if it ends without running all snippets.
 func readPage(t *testing.T, name string) []command {
 	t.Helper()
 	return runnable(followedBy(t).open(name))
@@ -134,6 +141,9 @@ func TestClusterGuide(t *testing.T) {
 			s.do(command{text: "coordinator members lead b"})
 		}
 		c.text = here(c.text, first)
+		if strings.HasPrefix(c.text, "replica ") { // the script has started it
+			c.text = `ps -ww -o args= -p $(<runs/cluster/r0.pid) | grep -Fx 'bin/` + c.text + `'`
+		}
 		t.Logf("line %d: $ %s\n%s", c.line, c.text, s.do(c))
 	}
 }

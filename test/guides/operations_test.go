@@ -1,14 +1,20 @@
 package guides_test
 
 import (
+	"errors"
 	"fmt"
+	"net"
+	"net/http"
+	"net/http/httputil"
 	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
-	"time"
+
+	"github.com/kelvin-ebm/kelvin/pkg/coordinator/people/peopletest"
+	"github.com/kelvin-ebm/kelvin/test/internal/manual"
 )
 
 // small is an experiment of a few steps, to have something to back up.
@@ -22,68 +28,210 @@ evaluate: {samples: 16, scans: 2, measure: 2, figures: false}
 backend: go
 `
 
-// Runs the pages about coordinators on one machine: certificates, tokens, quotas, a backup that is restored into another cluster, and a
-// laptop's training that continues in a cluster.
+// procedures has the commands of pages, which a test picks by their beginnings.
+type procedures struct {
+	t    *testing.T
+	left []command
+}
+
+// take returns the next command with a beginning, without its comment.
+func (p *procedures) take(beginning string) command {
+	p.t.Helper()
+	i := slices.IndexFunc(p.left, func(c command) bool { return strings.HasPrefix(c.text, beginning) })
+	if i < 0 {
+		p.t.Fatalf("no further command begins with %q", beginning)
+	}
+	c := p.left[i]
+	p.left = slices.Delete(p.left, i, i+1)
+	c.text = manual.Bare(c.text)
+	return c
+}
+
+// operations is the network of the pages: the machines of coordinators, and one for everything that needs no cluster.
+type operations struct {
+	t                                          *testing.T
+	setup, access, scheduling, recovery, alert procedures
+	a, b, c, d, single                         *machine
+	three                                      command // that starts a, one of three coordinators
+}
+
+// The pages for operators, on machines with the host names, addresses, ports and folders of the pages.
 func TestOperationsGuide(t *testing.T) {
 	long(t, "docs/operations and docs/alerts.md as they stand")
-	first := freePorts(t)
-	dir, env := checkout(t, first)
-	for _, name := range []string{"small.yaml", "digits.yaml"} {
-		if err := os.WriteFile(filepath.Join(dir, name), []byte(small), 0o600); err != nil {
-			t.Fatal(err)
+	n := ownNetwork(t, "sso.example.org", "hooks.example.org")
+	if n == nil {
+		return
+	}
+	page := func(name string) procedures { return procedures{t, readPage(t, name)} }
+	o := &operations{t: t, setup: page("operations/setup.md"), access: page("operations/access.md"), scheduling: page("operations/scheduling.md"),
+		recovery: page("operations/recovery.md"), alert: page("alerts.md"),
+		a: n.machine("a"), b: n.machine("b"), c: n.machine("c"), d: n.machine("d"), single: n.machine("single")}
+	write(t, o.a.dir, "digits.yaml", strings.Replace(small, "name: small", "name: digits", 1))
+	write(t, o.single.dir, "small.yaml", small)
+	o.certificates()
+	o.moveARun()
+	o.flagsOfServe()
+	o.threeCoordinators()
+	o.failures()
+	o.restore()
+	o.grow()
+}
+
+// ownName matches the name of a coordinator in the command that starts it, but not in the lists of all coordinators.
+var ownName = regexp.MustCompile(`(--name |//|-advertise |--tls-\w+ )[a-d]\b`)
+
+// serve starts a coordinator with a command that the page has for one of the machines.
+func (m *machine) serve(c command) {
+	m.t.Helper()
+	c.text = ownName.ReplaceAllString(c.text, "${1}"+m.name)
+	m.start(c)
+}
+
+func (o *operations) certificates() {
+	o.a.do(o.setup.take("coordinator certs init"))
+	issue := o.setup.take("coordinator certs issue")
+	for _, m := range []*machine{o.a, o.b, o.c, o.d} {
+		c := issue
+		c.text = strings.NewReplacer(" a", " "+m.name, ",a", ","+m.name, o.a.address, m.address).Replace(c.text)
+		o.a.do(c)
+		o.a.now(fmt.Sprintf("cp certs/ca.pem certs/%[1]s.pem certs/%[1]s-key.pem %q", m.name, m.dir))
+	}
+}
+
+func (o *operations) moveARun() {
+	m := o.single
+	m.start(o.setup.take("coordinator train"))
+	m.until("[ $(wc -l <runs/two-moons/metrics.jsonl) -ge 3 ]")
+	m.stop()
+	m.start(o.setup.take("coordinator serve --name train"))
+	m.until("[ -s runs/two-moons/coordinator/admin-token ]")
+	m.do(o.setup.take("coordinator token bootstrap"))
+	m.do(o.setup.take("coordinator token create"))
+	m.start(o.setup.take("replica "))
+	m.now("coordinator wait two-moons --for running --server http://127.0.0.1:8443 --token-file admin.token")
+	m.stop()
+}
+
+// flagsOfServe starts a single coordinator with each group of flags, and checks what they are for.
+func (o *operations) flagsOfServe() {
+	t, m := o.t, o.single
+	provider, err := peopletest.New("kelvin")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer provider.Close()
+	provider.URL = "https://sso.example.org/realms/lab"
+	web := http.NewServeMux()
+	web.Handle("sso.example.org/realms/lab/", http.StripPrefix("/realms/lab", provider.Config.Handler))
+	web.HandleFunc("POST hooks.example.org/kelvin", func(_ http.ResponseWriter, r *http.Request) {
+		request, err := httputil.DumpRequest(r, true)
+		if err := errors.Join(err, os.WriteFile(filepath.Join(m.dir, "notice"), request, 0o600)); err != nil {
+			t.Error(err)
 		}
+	})
+	o.a.now("coordinator certs issue coordinator web --host sso.example.org,hooks.example.org")
+	listener, err := net.Listen("tcp", ":443")
+	if err != nil {
+		t.Fatal(err)
 	}
-	s := newShell(t, dir, env)
-	defer s.run("kill $(jobs -p); wait")
-	listen := func(api int) string { // flags for the second group of ports, or the first
-		return fmt.Sprintf(" --listen 127.0.0.1:%d --peer-listen 127.0.0.1:%d --nats-listen 127.0.0.1:%d --log text >>serve.log 2>&1 &", first+api, first+api+3, first+api+6)
+	server := &http.Server{Handler: web}
+	defer server.Close()
+	go server.ServeTLS(listener, filepath.Join(o.a.dir, "certs", "web.pem"), filepath.Join(o.a.dir, "certs", "web-key.pem"))
+	m.now(fmt.Sprintf("export SSL_CERT_FILE=%q KELVIN_SERVER=http://127.0.0.1:8443", filepath.Join(o.a.dir, "ca.pem")))
+	serve := func(c command) {
+		m.now("rm -rf kelvin-data admin.token")
+		m.start(c)
+		m.until("[ -s kelvin-data/admin-token ]")
+		m.now("coordinator token bootstrap --out admin.token && coordinator submit small.yaml --token-file admin.token")
 	}
-	now := func(text string) { s.do(command{text: text}) }
-	var afterStart []command
-	days := regexp.MustCompile(`kelvin-\d{4}-\d\d-\d\d`)
-	setup := readPage(t, "operations/setup.md")
-	laptop := slices.IndexFunc(setup, func(c command) bool { return strings.HasPrefix(c.text, "coordinator train") })
-	for _, c := range slices.Concat(setup[:laptop], readPage(t, "operations/access.md"), readPage(t, "operations/scheduling.md"),
-		readPage(t, "operations/recovery.md"), setup[laptop:], readPage(t, "alerts.md")) {
-		text, _, _ := strings.Cut(c.text, "  #")
-		text = days.ReplaceAllString(text, "kelvin-"+time.Now().Format(time.DateOnly))
-		text = strings.ReplaceAll(text, "https://a:8443,https://b:8443,https://c:8443", "https://a:8443")
-		text = strings.ReplaceAll(text, "https://a:8443", fmt.Sprintf("https://127.0.0.1:%d", first))
-		text = strings.ReplaceAll(here(text, first), "--host a,", "--host 127.0.0.1,a,")
-		switch {
-		case strings.HasPrefix(text, "coordinator token bootstrap --server https:"): // the coordinator that the page has on machine a
-			now("cp certs/ca.pem .")
-			now("coordinator serve --name a --data-dir a --tls-cert certs/a.pem --tls-key certs/a-key.pem --tls-ca ca.pem" + listen(0))
-			now("until [ -s a/admin-token ]; do sleep 0.2; done")
-			text += " --token-file a/admin-token --patience 60s"
-		case strings.HasPrefix(text, "coordinator ctx set"):
-			text += " && coordinator ctx use prod"
-		case strings.HasPrefix(text, "coordinator get members"): // before the first coordinator runs; TestClusterGuide has three
-			afterStart = append(afterStart, c)
-			continue
-		case strings.HasPrefix(text, "coordinator backup"):
-			for _, c := range afterStart {
-				s.do(c)
-			}
-			now("coordinator token create worker --scope join --out worker.token && coordinator submit small.yaml")
-			now(fmt.Sprintf("replica --coordinator https://127.0.0.1:%d --ca ca.pem --token-file worker.token --id r >>replica.log 2>&1 &", first))
-			now("worker=$!")
-			now("coordinator wait small")
-			now("kill $worker; wait $worker || true")
-		case strings.HasPrefix(text, "coordinator train"): // the run of a laptop, on a machine with nothing else
-			now("kill $(jobs -p); wait; rm -f *.token")
-			text = "timeout -s INT 30 " + text + " -q; grep -q digest runs/two-moons/run.json"
-		case strings.HasPrefix(text, "coordinator serve --name train"):
-			text += listen(0)
-		case strings.HasPrefix(text, "coordinator token create prometheus"), strings.HasPrefix(text, "coordinator debug bundle"): // of the cluster that is left
-			text += fmt.Sprintf(" --server http://127.0.0.1:%d --token-file admin.token", first)
-		case strings.HasPrefix(text, "echo '[{"):
-			text = "mkdir -p DATA-DIR/raft && " + text
-		case strings.HasPrefix(text, "replica --coordinator"):
-			text += " >>replica.log 2>&1 &"
-		}
-		text = strings.ReplaceAll(text, "NAME", "small")
-		t.Logf("line %d: $ %s\n%s", c.line, text, s.do(command{c.line, text, c.want}))
+
+	serve(o.recovery.take("coordinator serve --backup-dir"))
+	m.until("coordinator backup verify /mnt/backups")
+	m.stop()
+
+	write(t, m.dir, "kelvin.secret", "from the provider\n")
+	serve(o.access.take("coordinator serve --oidc"))
+	as := func(group string) string {
+		return "KELVIN_TOKEN=" + provider.IDToken(map[string]any{"email": "ada@example.org", "groups": []string{group}}) + " coordinator "
 	}
-	now(fmt.Sprintf("coordinator wait two-moons --for running --server http://127.0.0.1:%d --token-file admin.token", first))
+	m.now(as("guests") + "get experiments && ! " + as("guests") + "submit small.yaml --name hers")
+	m.now(as("lab") + "submit small.yaml --name hers && ! " + as("lab") + "token ls && " + as("kelvin-admins") + "token ls")
+	m.stop()
+
+	m.do(o.scheduling.take(`echo "whsec_`))
+	serve(o.scheduling.take("coordinator serve --webhook"))
+	m.now("coordinator cancel small --token-file admin.token")
+	m.until("grep experiment.cancelled notice && grep -i '^webhook-signature: v1,' notice")
+	m.stop()
+}
+
+// untilVoters waits until the coordinators with these names, and no others, vote and are healthy.
+func (o *operations) untilVoters(names string) {
+	o.t.Helper()
+	o.a.until(`[ "$(coordinator get members | awk '$4 == "voter" && / yes / {print $2}' | xargs)" = "` + names + `" ]`)
+}
+
+// train trains digits.yaml under a name, with a replica that knows only one coordinator.
+func (o *operations) train(name string, through *machine) {
+	o.t.Helper()
+	o.a.now(fmt.Sprintf("coordinator token create %s --scope join --out %q", name, filepath.Join(o.single.dir, name+".token")))
+	o.single.start(command{text: fmt.Sprintf("replica --coordinator https://%s:8443 --ca $SSL_CERT_FILE --token-file %s.token --id r", through.name, name)})
+	o.a.now(fmt.Sprintf("coordinator submit digits.yaml --name %[1]s && coordinator wait %[1]s --timeout 3m", name))
+	o.single.stop()
+}
+
+// threeCoordinators starts them, and runs the commands for every day.
+func (o *operations) threeCoordinators() {
+	o.three = o.setup.take("coordinator serve --name a")
+	for _, m := range []*machine{o.a, o.b, o.c} {
+		m.serve(o.three)
+	}
+	o.a.until("ls ../*/var-lib/kelvin/admin-token")
+	for _, c := range slices.Concat(o.access.left, o.scheduling.left, o.alert.left) {
+		o.t.Logf("$ %s\n%s", c.text, o.a.do(c))
+	}
+	o.untilVoters("a b c")
+	o.train("digits", o.b)
+	o.a.do(o.recovery.take("coordinator backup"))
+}
+
+// failures replaces a coordinator, and then loses two.
+func (o *operations) failures() {
+	o.c.erase()
+	o.a.do(o.recovery.take("coordinator members remove"))
+	o.d.start(o.recovery.take("coordinator serve --name d"))
+	o.untilVoters("a b d")
+	o.train("replaced", o.d)
+
+	o.b.erase()
+	o.d.erase()
+	o.a.stop()
+	o.a.do(o.recovery.take(`echo '[{"id"`))
+	o.a.serve(o.three)
+	o.untilVoters("a")
+	o.a.now("coordinator wait replaced && test -f /var/lib/kelvin/raft/peers.json.used")
+	o.a.erase()
+}
+
+func (o *operations) restore() {
+	o.a.start(o.recovery.take("coordinator serve --name x"))
+	o.a.until("[ -s x/admin-token ]")
+	o.a.now("mv kelvin-*.tar today.tar && mv today.tar kelvin-2026-11-25.tar")
+	for _, c := range o.recovery.left {
+		o.t.Logf("$ %s\n%s", c.text, o.a.do(c))
+	}
+	o.a.stop()
+}
+
+// grow lets b and c join a.
+func (o *operations) grow() {
+	o.a.start(command{text: regexp.MustCompile(`--(bootstrap-expect|peers) \S+`).ReplaceAllString(o.three.text, "")})
+	o.a.until("[ -s /var/lib/kelvin/admin-token ]")
+	o.a.now("rm admin.token && coordinator token bootstrap --server https://a:8443 --ca ca.pem --token-file /var/lib/kelvin/admin-token --out admin.token")
+	join := o.setup.take("coordinator serve --name b")
+	o.b.serve(join)
+	o.c.serve(join)
+	o.untilVoters("a b c")
+	o.a.do(o.setup.take("coordinator get members"))
+	o.train("grown", o.c)
 }

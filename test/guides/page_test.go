@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -18,49 +19,6 @@ type command struct {
 	line int // of the page
 	text string
 	want []string
-}
-
-// typed matches the beginning of commands. In a block without $, TestEverySnippetHasATest allows no other lines.
-var typed = regexp.MustCompile(`^(coordinator|replica|scripts/\S+|make|export|echo|head|go|pip|python3) `)
-
-// isShell reports whether blocks in a language have commands.
-func isShell(language string) bool {
-	return language == "" || language == "sh" || language == "console"
-}
-
-// commands finds the commands in the shell blocks of a Markdown page. If a block has lines that begin with $, its other lines
-// are output.
-func commands(page string) (found []command) {
-	inside, prompt := false, false
-	lines := strings.Split(page, "\n")
-	for i := 0; i < len(lines); i++ {
-		line := lines[i]
-		if strings.HasPrefix(line, "```") {
-			inside = !inside && isShell(line[3:])
-			prompt = inside && i+1 < len(lines) && strings.HasPrefix(lines[i+1], "$ ")
-			if !inside && line != "```" { // a block in some language
-				for i++; i < len(lines) && lines[i] != "```"; i++ {
-				}
-			}
-			continue
-		}
-		if !inside || strings.TrimSpace(line) == "" || !prompt && !typed.MatchString(line) {
-			continue
-		}
-		typed, isCommand := strings.CutPrefix(line, "$ ")
-		if prompt && !isCommand {
-			last := &found[len(found)-1]
-			last.want = append(last.want, line)
-			continue
-		}
-		at := i + 1
-		for strings.HasSuffix(typed, "\\") && i+1 < len(lines) {
-			i++
-			typed = strings.TrimSuffix(typed, "\\") + strings.TrimSpace(lines[i])
-		}
-		found = append(found, command{line: at, text: typed})
-	}
-	return found
 }
 
 var (
@@ -134,11 +92,13 @@ func missing(want []string, got string) string {
 // shell is a bash process that runs one command after another.
 type shell struct {
 	t     *testing.T
+	dir   string // in which it started
 	stdin *os.File
 	out   *bufio.Scanner
 }
 
-func newShell(t *testing.T, dir string, env []string) *shell {
+// newShell starts a shell; within has the program that runs it, with its arguments, if there is one.
+func newShell(t *testing.T, dir string, env []string, within ...string) *shell {
 	t.Helper()
 	in, stdin, err := os.Pipe()
 	if err != nil {
@@ -148,7 +108,8 @@ func newShell(t *testing.T, dir string, env []string) *shell {
 	if err != nil {
 		t.Fatal(err)
 	}
-	cmd := exec.Command("bash")
+	args := append(within, "bash")
+	cmd := exec.Command(args[0], args[1:]...)
 	cmd.Dir, cmd.Env, cmd.Stdin, cmd.Stdout, cmd.Stderr = dir, env, in, out, out
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
@@ -162,7 +123,7 @@ func newShell(t *testing.T, dir string, env []string) *shell {
 		}
 		stdout.Close()
 	})
-	return &shell{t, stdin, bufio.NewScanner(stdout)}
+	return &shell{t, dir, stdin, bufio.NewScanner(stdout)}
 }
 
 // run returns what a command printed, and its exit status.
@@ -186,10 +147,16 @@ func (s *shell) run(text string) (output, status string) {
 // asked matches commands that only read: the expected output may appear only after a while.
 var asked = regexp.MustCompile(`^coordinator (get|version|describe|logs|members$)`)
 
+// pythonScript matches commands that run a file into which a test has written the Python of a page.
+var pythonScript = regexp.MustCompile(`\bpython3 (page\.py|session\.py)$`)
+
 // do runs a command of a page, repeatedly if necessary, until it prints what the page shows.
 func (s *shell) do(c command) (output string) {
 	s.t.Helper()
 	followedBy(s.t).did(c)
+	if script := pythonScript.FindStringSubmatch(c.text); script != nil {
+		followedBy(s.t).did(command{text: read(s.t, filepath.Join(s.dir, script[1]))})
+	}
 	began := time.Now()
 	for {
 		output, status := s.run(c.text)
@@ -201,17 +168,6 @@ func (s *shell) do(c command) (output string) {
 			s.t.Fatalf("line %d: %s: ended with %s, and lacks %q:\n%s", c.line, c.text, status, lacks, output)
 		}
 		time.Sleep(500 * time.Millisecond) // between two attempts
-	}
-}
-
-func TestPagesAreRead(t *testing.T) {
-	page := "text\n```\n$ a b   # why\none 1\n\n$ c \\\n   d\n```\n```yaml\n$ no: command\n```\n```\necho f\nhead g\n```\n```\nerror: h\n```\n"
-	var got []string
-	for _, c := range commands(page) {
-		got = append(got, fmt.Sprintf("%d %s %q", c.line, c.text, c.want))
-	}
-	if want := `[3 a b   # why ["one 1"] 6 c d [] 13 echo f [] 14 head g []]`; fmt.Sprint(got) != want {
-		t.Errorf("got  %v\nwant %s", got, want)
 	}
 }
 

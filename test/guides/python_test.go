@@ -5,14 +5,14 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"sync"
 	"testing"
+
+	"github.com/kelvin-ebm/kelvin/test/internal/manual"
 )
 
-// block is a block of a page, with the language that it names.
-var block = regexp.MustCompile("(?ms)^```(\\w*)\n(.*?)^```$")
+var block = manual.Block
 
 // pythonFault says why the python3 on the path cannot run the guides; nil if it can.
 var pythonFault = sync.OnceValue(func() error {
@@ -31,9 +31,7 @@ func needPython(t *testing.T) {
 // blocks returns the blocks of a page, each as the whole match, its language and its text.
 func blocks(t *testing.T, page string) [][]string {
 	t.Helper()
-	f := followedBy(t)
-	f.python[page] = true
-	return block.FindAllStringSubmatch(f.open(page), -1)
+	return block.FindAllStringSubmatch(followedBy(t).open(page), -1)
 }
 
 // pythonOf returns the Python code of a page, block by block.

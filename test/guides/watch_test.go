@@ -3,8 +3,6 @@ package guides_test
 import (
 	"io"
 	"net/http"
-	"os"
-	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -18,11 +16,7 @@ func TestWatchGuide(t *testing.T) {
 	first := freePorts(t)
 	dir, env := checkout(t, first)
 	moons := strings.NewReplacer("name: small", "name: two-moons", "steps: 20", "steps: 1000000").Replace(small)
-	for _, name := range []string{"two-moons.yaml", "examples/two-moons.yaml"} { // a training that lasts long enough
-		if err := os.WriteFile(filepath.Join(dir, name), []byte(moons), 0o600); err != nil {
-			t.Fatal(err)
-		}
-	}
+	write(t, dir, "two-moons.yaml", moons)
 	s := newShell(t, dir, env)
 	defer s.run("kill $(jobs -p); wait")
 	now := func(text string) string { return s.do(command{text: here(text, first)}) }
@@ -32,6 +26,9 @@ func TestWatchGuide(t *testing.T) {
 	now("coordinator ctx set here --server http://127.0.0.1:8443 --token-file token && coordinator ctx use here && coordinator submit two-moons.yaml")
 	for _, c := range readPage(t, "howto/watch.md") {
 		text, _, _ := strings.Cut(c.text, "  #")
+		if strings.HasPrefix(text, "coordinator train") { // long enough to be looked at
+			text += " --set train.steps=1000000"
+		}
 		if strings.HasPrefix(text, "coordinator train") || strings.HasPrefix(text, "coordinator ui") { // they last until they are ended
 			text += " >page.log 2>&1 & until grep -q http:// page.log; do sleep 0.2; done; cat page.log"
 		}

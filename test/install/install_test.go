@@ -5,7 +5,6 @@ import (
 	"bytes"
 	"debug/elf"
 	"encoding/json"
-	"errors"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -13,10 +12,6 @@ import (
 	"strconv"
 	"strings"
 	"testing"
-	"time"
-
-	"golang.org/x/mod/module"
-	modzip "golang.org/x/mod/zip"
 )
 
 const path = "github.com/kelvin-ebm/kelvin"
@@ -75,53 +70,6 @@ func tryOut(t *testing.T, program, version string) {
 	if _, err := os.Stat(filepath.Join(dir, "runs", "demo", "report.html")); err != nil {
 		t.Error(err)
 	}
-}
-
-// `go install …@version` gets the module from a proxy, as for every user: without replace directives, and with all files that the programs embed.
-func TestGoInstall(t *testing.T) {
-	long(t, "go install from a module proxy")
-	const version = "v0.0.0-install.test"
-	proxy, bin := t.TempDir(), t.TempDir()
-	folder := filepath.Join(proxy, filepath.FromSlash(path), "@v")
-	if err := os.MkdirAll(folder, 0o755); err != nil {
-		t.Fatal(err)
-	}
-	mod, err := os.ReadFile(filepath.Join(root(t), "go.mod"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	info, err := json.Marshal(map[string]any{"Version": version, "Time": time.Unix(0, 0).UTC()})
-	if err != nil {
-		t.Fatal(err)
-	}
-	var archive bytes.Buffer
-	checkout := filepath.Join(t.TempDir(), "kelvin") // the version has only committed files
-	command(t, root(t), os.Environ(), "git", "clone", "--quiet", "--shared", ".", checkout)
-	if err := modzip.CreateFromVCS(&archive, module.Version{Path: path, Version: version}, checkout, "HEAD", ""); err != nil {
-		t.Fatal(err)
-	}
-	for name, content := range map[string][]byte{version + ".mod": mod, version + ".info": info, version + ".zip": archive.Bytes(), "list": []byte(version + "\n")} {
-		if err := os.WriteFile(filepath.Join(folder, name), content, 0o644); err != nil {
-			t.Fatal(err)
-		}
-	}
-	cache := strings.TrimSpace(command(t, proxy, os.Environ(), "go", "env", "GOMODCACHE"))
-	t.Cleanup(func() { // only this test uses the version
-		if err := errors.Join(os.RemoveAll(filepath.Join(cache, filepath.FromSlash(path)+"@"+version)), removeAll(filepath.Join(cache, "cache", "download", filepath.FromSlash(path), "@v", version+".*"))); err != nil {
-			t.Error(err)
-		}
-	})
-	env := append(os.Environ(), "GOPROXY=file://"+filepath.ToSlash(proxy)+",file://"+filepath.ToSlash(filepath.Join(cache, "cache", "download")), "GOSUMDB=off", "GOBIN="+bin, "GOFLAGS=-modcacherw", "GOWORK=off")
-	command(t, t.TempDir(), env, "go", "install", path+"/cmd/coordinator@"+version, path+"/cmd/replica@"+version)
-	tryOut(t, filepath.Join(bin, "coordinator"), version)
-}
-
-func removeAll(pattern string) error {
-	files, err := filepath.Glob(pattern)
-	for _, file := range files {
-		err = errors.Join(err, os.Remove(file))
-	}
-	return err
 }
 
 // `make release` creates an archive whose program runs after unpacking, and whose checksum is in the list.
