@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
@@ -41,7 +42,7 @@ func (w *watch) check(r *tempering.Round, newMode bool) {
 		r.LogZ.BridgeErr = math.Hypot(r.LogZ.BridgeErr, lacking)
 	}
 	var ys [][]float64
-	for _, p := range evenly(w.states(0), 16) {
+	for _, p := range subsample.Evenly(w.states(0), 1, 16) {
 		ys = append(ys, p.y)
 	}
 	if slices.ContainsFunc(w.unchecked(ys), w.noisy) {
@@ -82,7 +83,7 @@ func (w *watch) missed(r *tempering.Round) (_ *place, expected, found float64) {
 	if r.LogZ != nil {
 		all = r.LogZ.Bridge
 	}
-	states, z := evenly(w.states(0), mostFitted), make([]float64, w.dim())
+	states, z := subsample.Evenly(w.states(0), 1, mostFitted), make([]float64, w.dim())
 	for _, p := range w.places {
 		expected = math.Exp(p.logMass - all)
 		if expected < max(0.005, 20/float64(len(states))) {

@@ -7,6 +7,7 @@ import (
 	"gonum.org/v1/gonum/floats"
 
 	"github.com/kelvin-ebm/kelvin/internal/rng"
+	"github.com/kelvin-ebm/kelvin/internal/subsample"
 )
 
 // This file fits mixtures of Student's distributions to states, by EM (Peel and McLachlan, Statistics and Computing 10, 2000). Package
@@ -143,7 +144,7 @@ func (c *component) split(points []point, z *rng.Stream) *mixture {
 	if all < max(4*fewestFor(dim), 3*parameters) || c.proven && all < 20*fewestFor(dim) {
 		return nil
 	}
-	points = evenly(points, max(splitOn, 3*int(parameters)))
+	points = subsample.Evenly(points, 1, max(splitOn, 3*int(parameters)))
 	whole := newMixture([]*component{c}, []float64{1}).improved(points, 1)
 	_, best := whole.responsibilities(points)
 	best += 1.5*parameters + 0.01*float64(len(points))
@@ -220,6 +221,6 @@ func (m *mixture) grown(points []point, times int, z *rng.Stream) *mixture {
 
 // fitTo fits a mixture to points, starting from one component.
 func fitTo(points []point, first *component, splits int, z *rng.Stream) *mixture {
-	points = evenly(points, mostFitted)
+	points = subsample.Evenly(points, 1, mostFitted)
 	return newMixture([]*component{first}, []float64{1}).improved(points, 3).grown(points, splits, z)
 }

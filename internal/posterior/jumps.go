@@ -3,6 +3,8 @@ package posterior
 import (
 	"math"
 	"slices"
+
+	"github.com/kelvin-ebm/kelvin/internal/subsample"
 )
 
 // Nearly independent coordinates with heavy tails or several modes each have more combinations than a mixture has components. Jumps
@@ -22,7 +24,7 @@ type jumps struct {
 // newJumps takes the marginal distributions of the reference, and of the places if the reference does not have them.
 func (r *run) newJumps(q *mixture) *jumps {
 	parts, weights := slices.Clone(q.parts), slices.Clone(q.weights)
-	for _, p := range evenly(r.places, mostParts) {
+	for _, p := range subsample.Evenly(r.places, 1, mostParts) {
 		if r.crowded {
 			parts, weights = append(parts, p.shape), append(weights, 4/float64(min(len(r.places), mostParts)))
 		}

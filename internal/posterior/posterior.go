@@ -27,6 +27,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/rng"
+	"github.com/kelvin-ebm/kelvin/internal/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
@@ -478,7 +479,7 @@ func (r *run) measure(ctx context.Context, mayRetry bool) (w *watch, ended strin
 // result takes the draws evenly from the measured scans.
 func (w *watch) result(ended string) *Result {
 	out := &Result{Ladders: w.Ladders, Rounds: w.rounds, Ended: ended, Improper: w.noIntegral}
-	for _, row := range evenly(w.draws, (w.Samples+w.Ladders-1)/w.Ladders) {
+	for _, row := range subsample.Evenly(w.draws, 1, (w.Samples+w.Ladders-1)/w.Ladders) {
 		for _, d := range row {
 			x, logSlope := w.original(d.y)
 			out.X, out.Energy, out.Moves = append(out.X, x...), append(out.Energy, d.energy+logSlope), append(out.Moves, d.move)

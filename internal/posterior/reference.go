@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	"gonum.org/v1/gonum/floats"
+
+	"github.com/kelvin-ebm/kelvin/internal/subsample"
 )
 
 // This file builds the fitted reference: first from the places and the particles, then from the states of the ladder.
@@ -122,7 +124,7 @@ func (r *run) refit(m *mixture, states []point) *mixture {
 		return newMixture([]*component{r.spanning(states)}, []float64{1})
 	}
 	if r.hard {
-		states = evenly(states, 8*n)
+		states = subsample.Evenly(states, 1, 8*n)
 		logs := make([]float64, len(states))
 		for i, p := range states {
 			logs[i] = -p.energy - m.logDensity(p.y)
@@ -138,7 +140,7 @@ func (r *run) refit(m *mixture, states []point) *mixture {
 			states = append(states, all[i])
 		}
 	}
-	states = evenly(states, n)
+	states = subsample.Evenly(states, 1, n)
 	was := m.weights
 	m = m.improved(states, 3).grown(states, 3, r.z)
 	weights := slices.Clone(m.weights)
@@ -153,7 +155,7 @@ func (r *run) refit(m *mixture, states []point) *mixture {
 
 // spanning returns a normal distribution that is a little wider than states and all places, of which the states may lack some.
 func (r *run) spanning(states []point) *component {
-	states = slices.Clone(evenly(states, max(1024, 20*r.dim())))
+	states = slices.Clone(subsample.Evenly(states, 1, max(1024, 20*r.dim())))
 	for i := range len(states) / 2 {
 		p := r.places[i%len(r.places)]
 		states = append(states, point{y: p.shape.draw(r.z)})

@@ -9,6 +9,7 @@ import (
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/stat"
 
+	"github.com/kelvin-ebm/kelvin/internal/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -125,7 +126,7 @@ func (w *watch) states(from float64) (out []point) {
 func (w *watch) series(of func(draw) float64) [][]float64 {
 	out := make([][]float64, len(w.draws[0]))
 	var some []float64
-	for _, row := range evenly(w.draws, 16) {
+	for _, row := range subsample.Evenly(w.draws, 1, 16) {
 		for _, d := range row {
 			some = append(some, of(d))
 		}

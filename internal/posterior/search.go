@@ -8,6 +8,8 @@ import (
 	"slices"
 
 	"gonum.org/v1/gonum/floats"
+
+	"github.com/kelvin-ebm/kelvin/internal/subsample"
 )
 
 // This file searches for modes by descents, independently of the ladders. A reference that is fitted to the modes that chains have found
@@ -202,14 +204,14 @@ func (r *run) begin(known [][]float64) error {
 		for x := range slices.Chunk(r.Prior, r.dim()) {
 			ys = append(ys, r.unbounded(x))
 		}
-		draws := r.at(evenly(ys, mostFitted))
+		draws := r.at(subsample.Evenly(ys, 1, mostFitted))
 		valid := slices.DeleteFunc(slices.Clone(draws), func(p point) bool { return !finite(floats.Sum(p.y)) })
 		if len(valid) > 1 {
 			r.prior = fitTo(valid, around(valid, 8), 2, r.z)
 		}
 		draws = insideOnly(draws)
-		r.footholds = append(r.footholds, evenly(draws, 32)...)
-		r.settle(slices.Concat(evenly(draws, 128), highest(draws, 32, func(p point) float64 { return -p.energy })))
+		r.footholds = append(r.footholds, subsample.Evenly(draws, 1, 32)...)
+		r.settle(slices.Concat(subsample.Evenly(draws, 1, 128), highest(draws, 32, func(p point) float64 { return -p.energy })))
 	}
 	if r.err == nil && len(r.places) == 0 {
 		return fmt.Errorf("%w: give bounds (--lower, --upper) or a starting point (--starts)", ErrNoSupport)

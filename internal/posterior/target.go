@@ -199,15 +199,3 @@ func shifted(from []float64, j int, to float64) []float64 {
 func insideOnly(points []point) []point {
 	return slices.DeleteFunc(points, func(p point) bool { return !p.inside() })
 }
-
-// evenly returns at most n evenly spaced elements.
-func evenly[T any](all []T, n int) []T {
-	if len(all) <= n {
-		return all
-	}
-	out := make([]T, n)
-	for i := range out {
-		out[i] = all[i*len(all)/n]
-	}
-	return out
-}

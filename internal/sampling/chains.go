@@ -164,17 +164,3 @@ func MeanAndError(v []float64) (mean, stdErr float64) {
 	n := float64(len(v))
 	return mean, math.Sqrt(spread / (n - 1) / n)
 }
-
-// Evenly returns at most n evenly spaced rows, since toy sets may be sorted.
-func Evenly(rows []float64, dim, n int) []float64 {
-	of := len(rows) / dim
-	if of <= n {
-		return rows
-	}
-	out := make([]float64, 0, n*dim)
-	for i := range n {
-		at := i * of / n
-		out = append(out, rows[at*dim:(at+1)*dim]...)
-	}
-	return out
-}

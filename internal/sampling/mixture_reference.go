@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/mixtures"
@@ -91,7 +92,7 @@ func (o SampleOptions) untilCovered(ctx context.Context, b *backend.Backend, e m
 				states = append(states, x...)
 			}
 			if i == 0 { // as many states of the ladder as of a place
-				states = append(states, Evenly(backend.To64(t.passed), dim, placeChains*placeSteps/placeThin)...)
+				states = append(states, subsample.Evenly(backend.To64(t.passed), dim, placeChains*placeSteps/placeThin)...)
 			}
 		} else {
 			states = backend.To64(t.passed)

@@ -11,6 +11,7 @@ import (
 	"gonum.org/v1/gonum/mat"
 
 	"github.com/kelvin-ebm/kelvin/internal/rng"
+	"github.com/kelvin-ebm/kelvin/internal/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -242,7 +243,7 @@ func (s *survey) check(r *tempering.Round, x []float32) (missed bool) {
 	if r.LogZ != nil && r.LogZ.Bridge > all {
 		all = r.LogZ.Bridge
 	}
-	states := slices.Collect(slices.Chunk(Evenly(backend.To64(x), dim, statesWeighed), dim))
+	states := slices.Collect(slices.Chunk(subsample.Evenly(backend.To64(x), dim, statesWeighed), dim))
 	for _, m := range s.modes {
 		// Fewer than a tenth of at least 20 expected states is no chance.
 		if expected, found := math.Exp(m.logMass-all), m.share(states); expected >= max(weightyMode, 20/float64(len(states))) && 10*found < expected {

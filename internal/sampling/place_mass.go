@@ -8,6 +8,7 @@ import (
 
 	"gonum.org/v1/gonum/mat"
 
+	"github.com/kelvin-ebm/kelvin/internal/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -84,7 +85,7 @@ func (o SampleOptions) weigh(ctx context.Context, b *backend.Backend, e models.E
 
 // lowestFirst returns some of the states x [n·dim], those with the lowest energy first.
 func lowestFirst(ctx context.Context, at *engine.Evaluator, x []float64, dim int) ([][]float64, error) {
-	some := Evenly(x, dim, statesWeighed)
+	some := subsample.Evenly(x, dim, statesWeighed)
 	energy, _, err := at.At(ctx, some)
 	if err != nil {
 		return nil, err

@@ -8,6 +8,7 @@ import (
 	"math"
 
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/internal/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/cuts"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -132,7 +133,7 @@ func (p *Parts) judgeBuffer(ev *Evaluation, l engine.Learner) error {
 		return fmt.Errorf("replay buffer: %w", err)
 	}
 	states := buffer.Arrays()[0].Data.([]float32) // of the first group, whose model is evaluated
-	ev.buffer = backend.To32(sampling.Evenly(backend.To64(states), p.Data.Dim, p.Config.Evaluate.Samples))
+	ev.buffer = backend.To32(subsample.Evenly(backend.To64(states), p.Data.Dim, p.Config.Evaluate.Samples))
 	own := &Evaluation{samples: &Samples{X: ev.buffer}, classifier: ev.classifier}
 	err = errors.Join(p.discrepancy(own), p.classify(own))
 	ev.BufferMMD2, ev.BufferFrechet, ev.BufferClassTV = own.MMD2, own.Frechet, own.ClassTV

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"math"
 
-	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/internal/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -139,7 +139,7 @@ func (p *Parts) pairsFigure(data, model *diagnostics.Pairs, samples, step int) (
 		return nil, err
 	}
 	x, y := data.Correlations(model)
-	x, y = sampling.Evenly(x, 1, shownPairs), sampling.Evenly(y, 1, shownPairs)
+	x, y = subsample.Evenly(x, 1, shownPairs), subsample.Evenly(y, 1, shownPairs)
 	title, subtitle := p.title("samples against the training rows", step)
 	return plots.Agreement(title, fmt.Sprintf("%s, %d samples", subtitle, samples),
 		plots.Compared{Name: "frequencies", Note: fmt.Sprintf("differ by at most %.2g", agreement.OneMax), Data: data.One, Model: model.One},

@@ -11,7 +11,7 @@ import (
 	"sync"
 
 	"github.com/kelvin-ebm/kelvin/internal/atomicfile"
-	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/internal/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
@@ -267,7 +267,7 @@ func byLabel[L int | int32](row func(i int) []float64, labels []L, classes, n in
 }
 
 // firstPoints limits rows [n, dim] to the number that a figure shows.
-func firstPoints(rows []float64, dim int) []float64 { return sampling.Evenly(rows, dim, ShownPoints) }
+func firstPoints(rows []float64, dim int) []float64 { return subsample.Evenly(rows, dim, ShownPoints) }
 
 // FormingGIF draws the landscapes that were saved during the run as an animation; nil if there are none.
 func FormingGIF(dir, name string) ([]byte, error) {

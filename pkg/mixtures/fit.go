@@ -16,6 +16,7 @@ import (
 	"sync"
 
 	"github.com/kelvin-ebm/kelvin/internal/rng"
+	"github.com/kelvin-ebm/kelvin/internal/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/em"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/memo"
@@ -90,12 +91,12 @@ func fit(rows []float64, dim int, o Options) (*models.NormalMixture, About, erro
 		step := math.Ldexp(1, exponent-24)
 		units.Mean[j] = step * math.RoundToEven(units.Mean[j]/step)
 	}
-	whole := evenly(rows, dim, 10*o.Rows)
+	whole := subsample.Evenly(rows, dim, 10*o.Rows)
 	scaled := make([]float64, len(whole))
 	for i, v := range whole {
 		scaled[i] = (v - units.Mean[i%dim]) / units.Std[i%dim]
 	}
-	s := newSearch(evenly(scaled, dim, o.Rows), dim, o.Seed)
+	s := newSearch(subsample.Evenly(scaled, dim, o.Rows), dim, o.Seed)
 	s.slow = len(whole)*dim >= slowFit
 	s.say("%d rows of %d numbers, components: at most %d", len(whole)/dim, dim, s.most())
 	best := s.run()
@@ -135,20 +136,6 @@ func unitsOf(rows []float64, q models.Gaussian) []float64 {
 		if out[j] = math.Sqrt(out[j] / float64(len(rows)/dim)); !(out[j] > 1e-9*math.Abs(q.Mean[j])) || out[j] == 0 {
 			out[j] = q.Std[j]
 		}
-	}
-	return out
-}
-
-// evenly returns at most n evenly spaced rows.
-func evenly(rows []float64, dim, n int) []float64 {
-	all := len(rows) / dim
-	if all <= n {
-		return rows
-	}
-	out := make([]float64, 0, n*dim)
-	for i := range n {
-		at := i * all / n
-		out = append(out, rows[at*dim:(at+1)*dim]...)
 	}
 	return out
 }
