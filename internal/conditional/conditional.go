@@ -17,6 +17,7 @@ import (
 	"gonum.org/v1/gonum/mathext"
 
 	"github.com/kelvin-ebm/kelvin/internal/rng"
+	"github.com/kelvin-ebm/kelvin/internal/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
@@ -264,16 +265,14 @@ func (g *Given) Resampled(stream *rng.Stream, draws, n int) (states []float64, l
 
 // Resample returns n indices in random order, each as often as its log weight says, by systematic resampling.
 func Resample(stream *rng.Stream, logWeights []float64, n int) []int {
-	total, offset, out := floats.LogSumExp(logWeights), stream.Float64(), make([]int, n)
-	at, upTo := 0, math.Exp(logWeights[0]-total)
+	total, shares := floats.LogSumExp(logWeights), make([]float64, len(logWeights))
+	for i, w := range logWeights {
+		shares[i] = math.Exp(w - total)
+	}
+	out := subsample.Systematic(shares, n, stream.Float64())
 	for i := range out {
-		for (float64(i)+offset)/float64(n) >= upTo && at < len(logWeights)-1 {
-			at++
-			upTo += math.Exp(logWeights[at] - total)
-		}
 		other := int(stream.Float64() * float64(i+1))
-		out[i] = out[other]
-		out[other] = at
+		out[i], out[other] = out[other], out[i]
 	}
 	return out
 }

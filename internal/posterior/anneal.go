@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	"gonum.org/v1/gonum/floats"
+
+	"github.com/kelvin-ebm/kelvin/internal/subsample"
 )
 
 const (
@@ -71,7 +73,7 @@ func (r *run) anneal(wide *mixture) (stages []stage, states []point) {
 		var shares []float64
 		k.beta, shares = nextBeta(chains, k.beta)
 		next := make([]*chain, particles)
-		for i, from := range resampled(shares, particles, r.z) {
+		for i, from := range subsample.Systematic(shares, particles, r.z.Float64()) {
 			next[i] = &chain{point: chains[from].point, kernel: k}
 		}
 		chains, k.metric = next, metricOf(next)

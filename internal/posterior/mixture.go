@@ -332,17 +332,3 @@ func normalised(logs []float64) (shares []float64, logSum, effective float64) {
 	floats.Scale(1/floats.Sum(shares), shares)
 	return shares, logSum, 1 / floats.Dot(shares, shares)
 }
-
-// resampled returns n indices in proportion to shares, by systematic resampling.
-func resampled(shares []float64, n int, z *rng.Stream) []int {
-	out, u, last := make([]int, 0, n), z.Float64(), floats.MaxIdx(shares)
-	for i, p := range shares {
-		for u -= p * float64(n); u < 0 && len(out) < n; u++ {
-			out = append(out, i)
-		}
-	}
-	for len(out) < n {
-		out = append(out, last)
-	}
-	return out
-}

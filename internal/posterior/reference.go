@@ -107,7 +107,7 @@ func (r *run) weighed(parts []*component) (*mixture, []point) {
 		}
 	}
 	var states []point
-	for _, i := range resampled(shares, 8*r.Ladders, r.z) {
+	for _, i := range subsample.Systematic(shares, 8*r.Ladders, r.z.Float64()) {
 		states = append(states, draws[i])
 	}
 	return newMixture(kept, weights), states
@@ -136,7 +136,7 @@ func (r *run) refit(m *mixture, states []point) *mixture {
 		shares, _, _ := normalised(logs)
 		all := states
 		states = nil
-		for _, i := range resampled(shares, n, r.z) {
+		for _, i := range subsample.Systematic(shares, n, r.z.Float64()) {
 			states = append(states, all[i])
 		}
 	}
