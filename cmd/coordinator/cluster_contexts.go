@@ -104,6 +104,16 @@ func (f contextFile) find(name string) int {
 	return slices.IndexFunc(f.Contexts, func(c clusterAccess) bool { return c.Name == name })
 }
 
+// readContext reads the file of contexts, and returns it with the index of a context that must be in it.
+func readContext(name string) (contextFile, int, error) {
+	f, err := readContexts()
+	i := f.find(name)
+	if err == nil && i < 0 {
+		err = errNoContext(name)
+	}
+	return f, i, err
+}
+
 // errNoContext returns a *api.Error, which has the right code.
 func errNoContext(name string) error {
 	return &api.Error{Code: api.NotFound, Message: fmt.Sprintf("context %q: there is none", name), Next: "see `coordinator ctx list`"}
@@ -276,13 +286,9 @@ func newContextUseCommand() *cobra.Command {
 	return &cobra.Command{
 		Use: "use NAME", Short: "Make a context the current one", Args: exactlyOneName, ValidArgsFunction: completeContexts,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			f, err := readContexts()
+			f, i, err := readContext(args[0])
 			if err != nil {
 				return err
-			}
-			i := f.find(args[0])
-			if i < 0 {
-				return errNoContext(args[0])
 			}
 			f.Current = args[0]
 			if err := f.write(); err != nil {
@@ -375,13 +381,9 @@ func newContextDeleteCommand() *cobra.Command {
 	return &cobra.Command{
 		Use: "delete NAME", Short: "Forget a context", Args: exactlyOneName, ValidArgsFunction: completeContexts,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			f, err := readContexts()
+			f, i, err := readContext(args[0])
 			if err != nil {
 				return err
-			}
-			i := f.find(args[0])
-			if i < 0 {
-				return errNoContext(args[0])
 			}
 			f.Contexts = slices.Delete(f.Contexts, i, i+1)
 			if f.Current == args[0] {
