@@ -20,18 +20,14 @@ import (
 
 // energiesRequest has the settings of the command energies, and of a session's call energy.
 type energiesRequest struct {
-	points, dir, out                    string
-	readings                            []string
+	pointsRequest
+	out                                 string
 	scores, outliers, oddCells, classes bool
-	energy                              energyFlags
-	product                             productFlags
-	backend                             backendFlags
 	judge                               energyJudge
 }
 
 func newEnergiesCommand() *cobra.Command {
 	var r energiesRequest
-	var output string
 	cmd := &cobra.Command{
 		Use:   "energies POINTS --run DIR | --energy NAME | --model FILE",
 		Short: "Evaluate an energy at given points",
@@ -65,42 +61,22 @@ with several arrays, x is used, or the one given by --read array=….`,
 		Args: exactlyOneFile,
 	}
 	r.bind(cmd)
-	addOutputFlag(cmd, &output, "table", "table", "json")
-	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		r.points = args[0]
-		summary, err := r.evaluate(cmd)
-		if err != nil {
-			return err
-		}
-		if output == "json" {
-			return writeJSON(cmd.OutOrStdout(), summary)
-		}
-		return summary.print(cmd.OutOrStdout())
-	}
+	runOnPoints(cmd, &r.pointsRequest, r.evaluate)
 	return cmd
 }
 
 // bind gives every setting but the points its name and its default.
 func (r *energiesRequest) bind(cmd call) {
 	f := cmd.Flags()
-	f.StringVar(&r.dir, "run", "", "the folder of a run")
-	f.StringVar(&r.energy.name, "energy", "", "`name` of an analytic energy, see coordinator sample --help")
-	f.StringVar(&r.energy.model, "model", "", modelUse)
-	f.StringArrayVar(&r.energy.sets, "set", nil, "a parameter of the analytic energy, or what a file leaves open, `key=value`; may be given several times")
-	f.IntVar(&r.energy.dim, "dim", 0, "coordinates of a point, with --energy and --model (default: as in the points)")
-	f.StringArrayVar(&r.readings, "read", nil, "how POINTS are read, a `key=value` of the data section; may be given several times")
+	r.bindShared(cmd, "coordinates of a point, with --energy and --model (default: as in the points)", "how POINTS are read")
 	f.BoolVar(&r.scores, "gradients", false, "write the scores too")
 	f.BoolVar(&r.outliers, "outliers", false, "write outlier scores too, for the default model of tables; --top and --labels imply it there")
 	f.StringVar(&r.out, "out", "energies.npz", "npz `file`, or a table if it ends in .csv")
 	f.BoolVar(&r.oddCells, "odd-cells", false, "name the cell of each row that is least likely given the others, with the value that was expected")
 	f.BoolVar(&r.classes, "classes", false, "write p(class | x) too, for a run whose rows have labels")
-	r.product.add(cmd)
 	r.judge.add(cmd)
-	r.backend.add(cmd)
-	r.backend.addParams(cmd, "instead of the run's, with --run; those of the .mlir of JAX, with --model")
 }
 
-func (r *energiesRequest) setPoints(file string)        { r.points = file }
 func (r *energiesRequest) answer(cmd call) (any, error) { return r.evaluate(cmd) }
 
 // evaluate writes the energies of the points, and returns their summary.

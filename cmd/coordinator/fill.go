@@ -21,18 +21,14 @@ import (
 
 // fillRequest has the settings of the command fill, and of a session's call with that name.
 type fillRequest struct {
-	points, dir, out, mask, page string
-	readings                     []string
-	options                      ask.FillOptions
-	energy                       energyFlags
-	product                      productFlags
-	backend                      backendFlags
-	figure                       figureFile
+	pointsRequest
+	out, mask, page string
+	options         ask.FillOptions
+	figure          figureFile
 }
 
 func newFillCommand() *cobra.Command {
 	var r fillRequest
-	var output string
 	cmd := &cobra.Command{
 		Use:   "fill FILE --run DIR | --energy NAME | --model FILE",
 		Short: "Fill the empty cells of a table, or inpaint images",
@@ -54,30 +50,14 @@ in one batch, which takes seconds for each image. A row is named as not reliable
 		Args: exactlyOneFile,
 	}
 	r.bind(cmd)
-	addOutputFlag(cmd, &output, "table", "table", "json")
-	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		r.points = args[0]
-		summary, err := r.fill(cmd)
-		if err != nil {
-			return err
-		}
-		if output == "json" {
-			return writeJSON(cmd.OutOrStdout(), summary)
-		}
-		return summary.print(cmd.OutOrStdout())
-	}
+	runOnPoints(cmd, &r.pointsRequest, r.fill)
 	return cmd
 }
 
 // bind gives every setting but the file its name and its default.
 func (r *fillRequest) bind(cmd call) {
 	f := cmd.Flags()
-	f.StringVar(&r.dir, "run", "", "the folder of a run")
-	f.StringVar(&r.energy.name, "energy", "", "`name` of an analytic energy, see coordinator sample --help")
-	f.StringVar(&r.energy.model, "model", "", modelUse)
-	f.StringArrayVar(&r.energy.sets, "set", nil, "a parameter of the analytic energy, or what a file leaves open, `key=value`; may be given several times")
-	f.IntVar(&r.energy.dim, "dim", 0, "coordinates of a row, with --energy and --model (default: as in FILE)")
-	f.StringArrayVar(&r.readings, "read", nil, "how FILE is read, a `key=value` of the data section; may be given several times")
+	r.bindShared(cmd, "coordinates of a row, with --energy and --model (default: as in FILE)", "how FILE is read")
 	f.StringVar(&r.mask, "mask", "", "`file` of an array with one mask for all rows or one for each: numbers are filled where it is not 0")
 	f.StringVar(&r.out, "out", "", "`file` of the result: .csv, .parquet or .npz (default filled.csv for a table, else filled.npz)")
 	f.IntVar(&r.options.Draws, "draws", 0, "write this many completions of each row")
@@ -85,14 +65,10 @@ func (r *fillRequest) bind(cmd call) {
 	f.IntVar(&r.options.Scans, "scans", 0, "measured scans for rows that need ladders (default 600)")
 	f.Uint64Var(&r.options.Seed, "seed", sampling.Seed, "seed")
 	f.StringVar(&r.page, "page", "", "write an HTML `file` that shows the first rows with their filled parts marked")
-	r.product.add(cmd)
 	r.figure.what = "the first rows with their filled parts"
 	r.figure.add(cmd)
-	r.backend.add(cmd)
-	r.backend.addParams(cmd, "instead of the run's, with --run; those of the .mlir of JAX, with --model")
 }
 
-func (r *fillRequest) setPoints(file string)        { r.points = file }
 func (r *fillRequest) answer(cmd call) (any, error) { return r.fill(cmd) }
 
 func (r *fillRequest) check(cmd call) error {
