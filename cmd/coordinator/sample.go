@@ -61,7 +61,8 @@ Z is reliable, the entropy log Z + β⟨E⟩ are printed, in units of E and in n
 A ladder (--rungs, or any --tempering) adapts during the scans of --burn, in rounds that become longer, and is then fixed
 for the measured scans. These end when there are enough samples, or earlier by --scans, --restarts, --time or --rhat,
 whichever is reached first. If you set one of these, the number of samples only ends the scans if --samples is set too.
-With --model on the device and none of these, up to four times as many scans are made if the ladders then agree.
+Without these, the temperature ladders of --run, and those of --model on the device, make up to four times as many scans if
+they then agree; the samples stay the same.
 --rhat may never be reached, so set --time as well. You also get log Z from the bridge, with its forward and reverse
 estimates.
 
@@ -338,6 +339,10 @@ func sampleRun(cmd call, dir, out, temperingOut string, o evaluation.DrawOptions
 	rounds := &roundTable{w: cmd.ErrOrStderr(), feed: feed, show: show}
 	if cfg.Tempering.Rungs > 1 || along {
 		o.Scans, o.Stop, o.Each, o.Scan = stop.forSamples(cmd, o.Samples, o.Gap, cfg.Tempering.Chains), stop.until, rounds.add, rounds.scan
+		// Many ladders have the samples after a few scans, whose R̂ is above 1.01 even if they mix. suitNoise has lengthened noise ladders.
+		if stop.any(cmd) == "" && cfg.Tempering.Path != "noise" {
+			o.Beyond = sampling.Beyond * o.Scans
+		}
 	} else {
 		for _, name := range append(stopFlagNames, "tempering-out") {
 			if cmd.Flags().Changed(name) {

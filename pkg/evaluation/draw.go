@@ -44,6 +44,7 @@ type DrawOptions struct {
 	// For chains: the number of scans before the first sample, in which a ladder adapts, and between two samples of a chain.
 	Burn, Gap int
 	Scans     int                    // for a ladder: number of measured scans; 0: as many as the samples need
+	Beyond    int                    // largest number of them if the ladders nearly agree by then, see [TemperOptions]
 	Stop      Until                  // rules that end them earlier
 	Each      func(*tempering.Round) // called with every round of a ladder
 	Scan      func(made, most int)   // called after every scan of a ladder, see [TemperOptions]
@@ -185,7 +186,7 @@ func (p *Parts) exploreLadder(ctx context.Context, b *backend.Backend, w trained
 	if err != nil {
 		return nil, err
 	}
-	temper := TemperOptions{AdaptScans: o.Burn, Scans: o.Scans, Stop: o.Stop, Gap: o.Gap, Each: o.Each, Scan: o.Scan}
+	temper := TemperOptions{AdaptScans: o.Burn, Scans: o.Scans, Beyond: o.Beyond, Stop: o.Stop, Gap: o.Gap, Each: o.Each, Scan: o.Scan}
 	got, draws, err := sampling.DrawLadder(ctx, b, cfg, w.theta, o.Samples, sampling.CheckedFrom(temper, p.startingRows))
 	if err != nil {
 		return nil, err

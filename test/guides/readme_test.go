@@ -21,10 +21,13 @@ func TestReadme(t *testing.T) {
 	s := newShell(t, dir, append(env, "PYTHONPATH="+filepath.Join(root, "python"), "PYTHONDONTWRITEBYTECODE=1", "KELVIN_PROGRAM="+filepath.Join(dir, "bin", "coordinator")))
 	for _, c := range readPage(t, "../README.md") {
 		c.text = strings.Replace(c.text, "go run ./cmd/coordinator", "coordinator", 1) // which is built already
-		t.Logf("line %d: $ %s\n%s", c.line, c.text, s.do(c))
+		output := s.do(c)
+		if t.Logf("line %d: $ %s\n%s", c.line, c.text, output); strings.Contains(output, "verdict: ") && !strings.Contains(output, "verdict: mixes") {
+			t.Errorf("line %d: want the verdict that it mixes", c.line)
+		}
 	}
 	learntMoons(t, filepath.Join(dir, "runs", "two-moons"), 0.289+0.04) // the README has 0.303 to 0.315
-	s.do(command{text: "test -s runs/two-moons/report.html && test $(wc -l <new.csv) = 10001"})
+	s.do(command{text: "test -s runs/two-moons/report.html && test $(wc -l <new.csv) = 1001"})
 	for _, b := range blocks(t, "../README.md") {
 		switch b[1] {
 		case "python": // both coordinates have the mean 4/(3π) and the standard deviation 0.26; nothing warns
