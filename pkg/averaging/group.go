@@ -49,6 +49,14 @@ func (g *Group) Contribution(x []float32) Vector {
 	return v
 }
 
+// Measure returns what [Round.Add] would find out about a contribution of the group.
+func (g *Group) Measure(contribution Vector) Measure {
+	if g.cfg.whole() {
+		return measure(contribution, g.base)
+	}
+	return measure(contribution, nil)
+}
+
 // Apply reads what the leader published and returns the group's new parameters, or under outer: sync the mean gradient.
 // They must not be changed.
 func (g *Group) Apply(update Vector) ([]float32, error) {

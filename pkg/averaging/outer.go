@@ -91,7 +91,7 @@ func (o *Outer) Step(r *Round) (Vector, error) {
 	update, next, m := o.enc.empty(), make([]float32, o.n), make([]float32, min(tile, o.n))
 	for from := 0; from < o.n; from += tile { // do all steps of a tile while it is in the cache
 		m, after := m[:min(tile, o.n-from)], next[from:min(from+tile, o.n)]
-		mean.read(m, from)
+		copy(m, mean.read(m, from))
 		o.move(m, from)
 		o.enc.write(update, m, from)
 		apply(after, o.cfg, o.state.Theta, update, from)

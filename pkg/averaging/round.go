@@ -25,11 +25,25 @@ type Contribution struct {
 	Round      uint64
 	Group      int    // 0 to groups − 1
 	Vector     Vector // the result of [Group.Contribution]
-	Weight     int    // chains on the target rung that are not warming; read under outer: sync
+	// Measure replaces Vector if the groups have averaged their contributions themselves, see [Round.SetMean].
+	Measure *Measure
+	Weight  int // chains on the target rung that are not warming; read under outer: sync
 
 	Replica string // for messages: who sent it, after which optimizer step, with which loss
 	Step    int
 	Loss    float64
+}
+
+// Measure has what decides whether a contribution is refused, see [Group.Measure].
+type Measure struct {
+	Norm    float64 // of the group's change or its gradient; NaN if an element is not finite
+	Element int     // index of the first one that is not finite; −1 if all are finite
+	Value   float32 // of that element
+}
+
+// Refused reports whether a round with this [Round.Median] refuses the contribution.
+func (m Measure) Refused(median float64) bool {
+	return m.Element >= 0 || median > 0 && m.Norm > maxNormRatio*median
 }
 
 // Poisoned says that a contribution was refused: it has a number that is not finite, or it is far larger than those of earlier rounds.
@@ -88,6 +102,7 @@ type Round struct {
 	median             float64   // of the norms of earlier rounds; 0 = not known
 
 	arrived []*arrival // by group
+	given   []float32  // see SetMean
 }
 
 type arrival struct {
@@ -99,6 +114,12 @@ type arrival struct {
 
 // Number is the number of the round, from 0.
 func (r *Round) Number() uint64 { return r.number }
+
+// Median is the running median of the norms of earlier rounds, which limits those of this round; 0 if too few are known.
+func (r *Round) Median() float64 { return r.median }
+
+// SetMean gives the round the [Mean] of the contributions that are not refused, [n], if these have a Measure in place of a Vector.
+func (r *Round) SetMean(mean []float32) { r.given = mean }
 
 // Add takes a contribution and keeps its vector. The error is [ErrStale], [ErrConflict], a *[Poisoned], or says what is
 // malformed. A refused group counts as arrived: the round continues without it. The same contribution again gets the
@@ -112,7 +133,7 @@ func (r *Round) Add(c Contribution) error {
 		return fail("generation %d and round %d, want %d and %d: %w", c.Generation, c.Round, r.generation, r.number, ErrStale)
 	case c.Group < 0 || c.Group >= len(r.arrived):
 		return fail("want a group from 0 to %d", len(r.arrived)-1)
-	case c.Vector.format != r.format || c.Vector.n != r.n:
+	case c.Measure == nil && (c.Vector.format != r.format || c.Vector.n != r.n):
 		return fail("%d elements of %q, want %d of %s", c.Vector.n, c.Vector.format, r.n, r.format)
 	case c.Weight < 0:
 		return fail("weight %d, want 0 or more", c.Weight)
@@ -123,12 +144,15 @@ func (r *Round) Add(c Contribution) error {
 		}
 		return before.err()
 	}
-	norm, element, value := r.norm(c.Vector)
-	a := &arrival{vector: c.Vector, weight: c.Weight, norm: norm}
-	if element >= 0 || r.median > 0 && norm > maxNormRatio*r.median {
+	m := c.Measure
+	if m == nil {
+		m = new(measure(c.Vector, r.base))
+	}
+	a := &arrival{vector: c.Vector, weight: c.Weight, norm: m.Norm}
+	if m.Refused(r.median) {
 		a.fault = &Poisoned{
 			Round: r.number, Group: c.Group, Replica: c.Replica, Step: c.Step, Loss: c.Loss,
-			Element: element, Value: value, Norm: norm, Median: r.median,
+			Element: m.Element, Value: m.Value, Norm: m.Norm, Median: r.median,
 		}
 	}
 	r.arrived[c.Group] = a
@@ -142,24 +166,24 @@ func (a *arrival) err() error {
 	return a.fault
 }
 
-// norm returns ‖v − base‖; if an element is not finite, it returns NaN, with the element's index and value.
-func (r *Round) norm(v Vector) (norm float64, element int, value float32) {
+// measure returns the measure with the norm ‖v − origin‖; a nil origin is 0.
+func measure(v Vector, origin []float32) Measure {
 	buf, zeros := make([]float32, min(tile, v.n)), make([]float32, min(tile, v.n))
 	var squares float64
 	for from := 0; from < v.n; from += tile {
 		x := v.read(buf[:min(tile, v.n-from)], from)
 		base := zeros
-		if r.base != nil {
-			base = r.base[from:]
+		if origin != nil {
+			base = origin[from:]
 		}
 		part := squaredDistance(x, base)
 		if math.IsNaN(part) || math.IsInf(part, 0) { // the squares of all finite numbers fit into float64
 			i := slices.IndexFunc(x, notFinite)
-			return math.NaN(), from + i, x[i]
+			return Measure{math.NaN(), from + i, x[i]}
 		}
 		squares += part
 	}
-	return math.Sqrt(squares), -1, 0
+	return Measure{Norm: math.Sqrt(squares), Element: -1}
 }
 
 // Missing returns the groups that have not contributed, in order.
@@ -184,8 +208,8 @@ func (r *Round) Refused() []*Poisoned {
 	return faults
 }
 
-// mean returns the mean of the accepted contributions, as a tree to read from, and the median of their norms.
-func (r *Round) mean() (mean *tree, norm float64, err error) {
+// mean returns the mean of the accepted contributions, as a term to read from, and the median of their norms.
+func (r *Round) mean() (mean term, norm float64, err error) {
 	if missing := r.Missing(); len(missing) > 0 {
 		return nil, 0, fmt.Errorf("averaging: round %d: groups %v are missing, want all %d", r.number, missing, len(r.arrived))
 	}
@@ -196,6 +220,9 @@ func (r *Round) mean() (mean *tree, norm float64, err error) {
 		if a.fault != nil {
 			continue
 		}
+		if a.vector.n != r.n && len(r.given) != r.n {
+			return nil, 0, fmt.Errorf("averaging: round %d: group %d has sent only its measure, and the mean has %d elements, want %d", r.number, g, len(r.given), r.n)
+		}
 		terms[g], weights[g] = a.vector, 1
 		if r.weighted {
 			weights[g] = a.weight
@@ -204,6 +231,9 @@ func (r *Round) mean() (mean *tree, norm float64, err error) {
 	}
 	if len(norms) == 0 {
 		return nil, 0, &NoneLeft{r.number, r.Refused()}
+	}
+	if r.given != nil {
+		return plain(r.given), median(norms), nil
 	}
 	mean, err = newMean(terms, weights)
 	return mean, median(norms), err

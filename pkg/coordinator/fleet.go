@@ -251,42 +251,6 @@ func (f *Fleet) catchUp() error {
 	return nil
 }
 
-// average averages the parameters of the groups.
-func (f *Fleet) average() error {
-	answers, err := f.all(replica.Command{Op: replica.Contribute})
-	if err != nil {
-		return err
-	}
-	round := f.outer.Open(f.generation)
-	var refused []int
-	for _, a := range answers {
-		data, err := f.fetch(a.Group)
-		if err != nil {
-			return err
-		}
-		v, err := averaging.Parse(f.cfg.Averaging.Format, len(f.outer.Theta()), data)
-		if err != nil {
-			return fmt.Errorf("coordinator: contribution of group %d: %w", a.Group, err)
-		}
-		err = round.Add(averaging.Contribution{
-			Generation: f.generation, Round: round.Number(), Group: a.Group, Vector: v, Replica: f.leadOf(a.Group), Step: f.at,
-		})
-		var poisoned *averaging.Poisoned
-		switch {
-		case errors.As(err, &poisoned):
-			refused = append(refused, a.Group)
-			f.cfg.Notice(err.Error())
-		case err != nil:
-			return err
-		}
-	}
-	update, err := f.outer.Step(round)
-	if err != nil {
-		return err
-	}
-	return f.tell(replica.Command{Op: replica.Update, Refused: refused}, map[int][]byte{0: update.Bytes()})
-}
-
 // ResetPairs deletes the statistics of the pairs. If this fails, the next step returns the error.
 func (f *Fleet) ResetPairs() {
 	f.marks = append(f.marks, f.given)

@@ -54,6 +54,8 @@ type scenario struct {
 	Target    string // a distribution that does not change, see targets; "": a network learns
 
 	GradientOn string
+	Hidden     []int  // nil: one layer of 8
+	Dies       string // the process that has a dying mesh
 }
 
 func (s scenario) offer() replica.Offer {
@@ -73,7 +75,10 @@ func build(text []byte, _ string) (replica.Experiment, error) {
 	if s.Target != "" {
 		return buildTarget(s)
 	}
-	network, err := models.Config{Kind: "mlp", Hidden: []int{8}}.Build(2)
+	if s.Hidden == nil {
+		s.Hidden = []int{8}
+	}
+	network, err := models.Config{Kind: "mlp", Hidden: s.Hidden}.Build(2)
 	if err != nil {
 		return replica.Experiment{}, err
 	}
@@ -104,6 +109,9 @@ func build(text []byte, _ string) (replica.Experiment, error) {
 		Backend: backend.Config{Kind: s.Kind, Threads: 2}, Layout: s.Layout, Averaging: s.Averaging,
 		Member: func(b *backend.Backend, group int, local []uint32, mesh engine.Mesh) (replica.Member, error) {
 			cfg := cfg
+			if os.Getenv(asReplica) != "" && os.Args[len(os.Args)-1] == s.Dies {
+				mesh = dying{mesh.(routed)}
+			}
 			cfg.Group, cfg.Local, cfg.Mesh, cfg.Sync = group, local, mesh, s.Averaging.Outer == "sync" && s.Layout.Groups > 1
 			return engine.NewTrainer(b, cfg)
 		},

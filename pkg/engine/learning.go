@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/pkg/averaging"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/learn"
@@ -32,6 +33,9 @@ func newLearning(b *backend.Backend, c learn.Config, shared *Programs, p shardGr
 		l.programs = &Programs{}
 	}
 	l.theta = learn.New(programs.On(b, l.programs), c)
+	if r, ok := l.mesh.(routed); ok {
+		r.Expect(l.theta.Size)
+	}
 	return l, nil
 }
 
@@ -106,19 +110,13 @@ type teach func(shard int, run func([]programs.Input) ([]float32, error)) ([]flo
 // learn makes an optimizer step: the lead by itself, or from the gradients of all shards. These add up to the gradient, or their mean is
 // the gradient if each shard has its own loss. All shards get the scores and, if there are several, the parameters.
 func (l *learning) learn(rate float64, step int, all, mean bool, from teach) (theta, scores []float32, err error) {
-	lead := l.layout.Lead()
-	gradient := func(i int) ([]float32, error) {
-		return from(i, func(in []programs.Input) ([]float32, error) { return l.theta.Device.Read(l.theta.Gradient(in)) })
-	}
-	var found []float32 // at the lead, the gradient or the parameters, followed by the scores
+	all = all && len(l.places) > 1
+	var found []float32 // at the lead, the parameters followed by the scores
 	switch {
-	case all && len(l.places) > 1:
-		found, err = l.sum(gradient)
-	case !l.Lead():
-	case l.sync:
-		found, err = gradient(lead)
-	default:
-		scores, err = from(lead, func(in []programs.Input) ([]float32, error) {
+	case all || l.sync:
+		found, err = l.descend(rate, step, all, mean, from)
+	case l.Lead():
+		scores, err = from(l.layout.Lead(), func(in []programs.Input) ([]float32, error) {
 			return l.theta.Device.Read(l.theta.Learn(rate, step, in))
 		})
 		if err != nil || l.alone {
@@ -130,12 +128,7 @@ func (l *learning) learn(rate float64, step int, all, mean bool, from teach) (th
 	if err != nil {
 		return nil, nil, err
 	}
-	if found != nil && theta == nil { // a gradient
-		if found, err = l.descend(rate, step, mean, found); err != nil {
-			return nil, nil, err
-		}
-	}
-	if found, err = l.share(l.theta.Size, found); err != nil {
+	if found, err = l.share(l.plan(all, l.theta.Size), found); err != nil {
 		return nil, nil, err
 	}
 	theta, scores = found[:l.theta.Size], found[l.theta.Size:]
@@ -148,34 +141,42 @@ func (l *learning) learn(rate float64, step int, all, mean bool, from teach) (th
 // paced returns the learning rate of a step.
 func (l *learning) paced(step int) float64 { return l.rate.At(step) * l.pace.now.Factor }
 
-// agree returns the mean gradient of all groups, and the learning rate at their mean pace, so that they keep the same parameters.
-func (l *learning) agree(gradient []float32, rate float64, step int) ([]float32, float64, error) {
-	if l.pace.least == 0 {
-		mean, err := l.meanOverGroups(gradient)
-		return mean, rate, err
-	}
-	// As a difference from 1, so that the mean is exact if no group is slower.
-	mean, err := l.meanOverGroups(append(slices.Clone(gradient), float32(l.pace.now.Factor-1)))
+// descend computes the gradients of all local shards, or only that of the lead, and takes part in their reduction. At the lead it makes the
+// optimizer step, and returns the parameters followed by the scores; elsewhere nil.
+func (l *learning) descend(rate float64, step int, all, mean bool, from teach) ([]float32, error) {
+	// Groups that average their gradients also learn at their mean pace, so that they keep the same parameters. It is sent after the scores,
+	// as a difference from 1, so that the mean is exact if no group is slower.
+	paced := l.sync && l.pace.least != 0
+	parts := make([][]float32, len(l.places))
+	err := l.each(func(i int) (err error) {
+		lead := i == l.layout.Lead()
+		if !all && !lead {
+			return nil
+		}
+		parts[i], err = from(i, func(in []programs.Input) ([]float32, error) { return l.theta.Device.Read(l.theta.Gradient(in)) })
+		if paced {
+			parts[i] = append(parts[i], float32(l.pace.now.Factor-1)*float32(b2i(lead)))
+		}
+		return err
+	})
 	if err != nil {
-		return nil, 0, err
+		return nil, err
 	}
-	n := len(gradient)
-	l.pace.now.Factor = 1 + float64(mean[n])
-	return mean[:n], l.paced(step), nil
-}
-
-// descend makes the optimizer step of a gradient, which is followed by its scores, and replaces it by the parameters.
-func (l *learning) descend(rate float64, step int, mean bool, found []float32) (_ []float32, err error) {
-	if n := float32(len(l.places)); mean {
-		for i := range found {
-			found[i] /= n
-		}
+	gradient, tails, err := l.reduce(l.plan(all, l.theta.Size), parts, mean)
+	if err != nil || gradient == nil {
+		return nil, err
 	}
-	gradient, scores := found[:l.theta.Size], found[l.theta.Size:]
-	if l.sync {
-		if gradient, rate, err = l.agree(gradient, rate, step); err != nil {
-			return nil, err
+	scores := tails[l.group*b2i(l.sync)]
+	if paced {
+		last, slower := len(scores)-1, make([]float32, 1)
+		for i, tail := range tails {
+			tails[i] = tail[last:]
 		}
+		if err := averaging.Mean(slower, tails, nil); err != nil {
+			return nil, fmt.Errorf("engine: %w", err)
+		}
+		l.pace.now.Factor = 1 + float64(slower[0])
+		scores, rate = scores[:last], l.paced(step)
 	}
 	theta, norm, err := l.theta.Descend(rate, step, gradient)
 	if err != nil {

@@ -19,16 +19,15 @@ const (
 	// permutation, which must be the same in all processes of a group.
 	EnergiesBlob Kind = 1
 	RowsBlob     Kind = 2 // states [n] for another shard, in the order of its rows: float32 [dim] each, or a byte per site for discrete states
-	GradientBlob Kind = 3 // float32 [P]: a group's gradient
-	ThetaBlob    Kind = 4 // float32 [P + scores]: the parameters after a step
+	GradientBlob Kind = 3 // a slice of float32 [P + scores]: the sum of the gradients, from the slice's owner to the leads
+	ThetaBlob    Kind = 4 // float32 [P + scores]: the parameters after a step, or a slice of them
 	StatesBlob   Kind = 5 // all states of a shard, in the format of RowsBlob, followed by those of its replay buffer
 	// NegativesBlob has the states of a shard that are negatives of the step, in the format of RowsBlob, for a shard that learns from them.
 	NegativesBlob Kind = 6
 	// GatheredBlob is float32: V [K·B] of the group, acceptance [K] and the number of non-finite proposals, from the lead, which
 	// collects the energies for all.
 	GatheredBlob Kind = 7
-	// PartBlob is float32 [P + scores]: a sum of gradients of slices of a step, and of their scores, for the shard that adds it to
-	// its own.
+	// PartBlob is a slice of float32 [P + scores]: the sum of the gradients of some shards, and of their scores, for the slice's owner.
 	PartBlob Kind = 8
 	// AroundBlob has the states of a rung after a scan, in the format of RowsBlob, for a neighbouring rung that has a model of its own.
 	// If the rungs are noise levels, it has the rung's offers for its partner in the scan.
@@ -40,11 +39,13 @@ type Key struct {
 	Shard uint32 // the shard that posts it
 	Kind  Kind
 	Scan  uint64 // the scan in which it is made
-	To    uint32 // the receiving shard for RowsBlob, NegativesBlob, PartBlob and AroundBlob; else 0
+	To    uint32 // the receiving shard for RowsBlob, NegativesBlob and AroundBlob; the number of a slice; else 0
 }
 
 func (k Key) String() string {
-	return fmt.Sprintf("%s of shard %d, scan %d", [...]string{"nothing", "energies", "rows", "gradient", "parameters", "states", "negatives", "gathered energies", "part of a gradient", "states around"}[min(int(k.Kind), 9)], k.Shard, k.Scan)
+	// The last name is for the kinds that package replica adds.
+	names := [...]string{"nothing", "energies", "rows", "gradient", "parameters", "states", "negatives", "gathered energies", "part of a gradient", "states around", "part of a round"}
+	return fmt.Sprintf("%s of shard %d, scan %d", names[min(int(k.Kind), len(names)-1)], k.Shard, k.Scan)
 }
 
 // Mesh sends blobs between the shards of an experiment, wherever they are. A shard posts what others will need, and they pull it from the

@@ -1,60 +1,189 @@
 package engine
 
 import (
+	"context"
+	"fmt"
+	"math/rand/v2"
 	"slices"
 	"sync"
 	"testing"
+
+	"github.com/kelvin-ebm/kelvin/pkg/averaging"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/collective"
 )
 
-// Shard i has the number 3^i, so that a sum that leaves one out or takes one twice shows; and numbers whose float32 sum
-// depends on the order, which must not depend on who holds them.
-func TestSummationAddsEveryShardOnce(t *testing.T) {
-	for n := 1; n <= 9; n++ {
-		for lead := range n {
-			places := make([]Place, n)
-			for i := range places {
-				places[i].ID = uint32(10 + i)
-			}
-			vector := func(i int) []float32 {
-				power := float32(1)
-				for range i {
-					power *= 3
+// hostMesh is the mesh of one of several processes. It counts the bytes between them, and lets a process pull only what was sent to it.
+type hostMesh struct {
+	*LocalMesh
+	*traffic
+	self int
+}
+
+type traffic struct {
+	hosts          []int
+	mu             sync.Mutex
+	sent, received []int
+	to             map[Key][]int
+}
+
+func (m hostMesh) Hosts() []int { return m.hosts }
+func (m hostMesh) Expect(int)   {}
+
+func (m hostMesh) PostTo(key Key, data []byte, to []uint32) {
+	m.traffic.mu.Lock()
+	for _, shard := range to {
+		if host := m.hosts[shard]; host != m.self && !slices.Contains(m.to[key], host) {
+			m.to[key] = append(m.to[key], host)
+			m.sent[m.self] += len(data)
+			m.received[host] += len(data)
+		}
+	}
+	m.traffic.mu.Unlock()
+	m.LocalMesh.Post(key, data)
+}
+
+func (m hostMesh) Pull(ctx context.Context, key Key) ([]byte, error) {
+	data, err := m.LocalMesh.Pull(ctx, key)
+	m.traffic.mu.Lock()
+	defer m.traffic.mu.Unlock()
+	if to, addressed := m.to[key]; addressed && m.hosts[key.Shard] != m.self && !slices.Contains(to, m.self) {
+		return nil, fmt.Errorf("%v was sent to %v, not to %d", key, to, m.self)
+	}
+	return data, err
+}
+
+// exchange is an optimizer step whose new parameters are the reduced gradient.
+type exchange struct {
+	layout      Layout
+	hosts       []int
+	onAll, mean bool
+	size        int
+}
+
+const tailSize = 3
+
+// part is the gradient of a shard, with numbers whose float32 sum depends on the order.
+func (e exchange) part(shard int) []float32 {
+	v, r := make([]float32, e.size+tailSize), rand.New(rand.NewPCG(1, uint64(shard)))
+	for i := range v {
+		v[i] = float32(r.NormFloat64()) * float32(int(1)<<r.IntN(12))
+	}
+	return v
+}
+
+// want computes the result of each group in one loop, as docs/protocol.md defines it.
+func (e exchange) want() (out [][]float32) {
+	n, lead := e.layout.PerGroup(), e.layout.Lead()
+	var gradients [][]float32
+	for g := range e.layout.Groups {
+		var sums [][]float32
+		for place := range 1 + (n-1)*b2i(e.onAll) {
+			sums = append(sums, e.part(g*n+(lead+place)%n))
+		}
+		for width := 1; width < len(sums); width *= 2 {
+			for place := width; place < len(sums); place += 2 * width {
+				for i, v := range sums[place] {
+					sums[place-width][i] += v
 				}
-				return []float32{power, 1e7 / power, power / 7}
 			}
-			run := func(processes int) (sum []float32) {
-				mesh, sums, errs := &LocalMesh{}, make([][]float32, processes), make([]error, processes)
-				var wait sync.WaitGroup
-				for p := range processes {
-					parts := make([][]float32, n)
-					for i := p; i < n; i += processes {
-						parts[i] = vector(i)
-					}
-					shards := shardGroup{places: places, layout: Layout{Placement: "rung", Rungs: lead + 1}, mesh: mesh, call: 1}
-					wait.Go(func() { sums[p], errs[p] = shards.add(parts) })
-				}
-				wait.Wait()
-				for p, err := range errs {
-					if err != nil {
-						t.Fatal(err)
-					}
-					if (sums[p] != nil) != (lead%processes == p) {
-						t.Errorf("%d shards, lead %d: process %d of %d has sum %v", n, lead, p, processes, sums[p])
-					}
-				}
-				return sums[lead%processes]
-			}
-			alone, want := run(1), float32(0)
+		}
+		for i := range len(sums[0]) * b2i(e.mean) {
+			sums[0][i] /= float32(n)
+		}
+		out, gradients = append(out, sums[0]), append(gradients, sums[0][:e.size])
+	}
+	mean := make([]float32, e.size)
+	if err := averaging.Mean(mean, gradients, nil); err != nil {
+		panic(err)
+	}
+	for _, v := range out {
+		copy(v, mean)
+	}
+	return out
+}
+
+// run makes the step on all processes, compares what each gets with want, and returns the traffic.
+func (e exchange) run(t *testing.T, plain bool) *traffic {
+	t.Helper()
+	processes, n, want := slices.Max(e.hosts)+1, e.layout.PerGroup(), e.want()
+	blobs, counted := &LocalMesh{}, &traffic{hosts: e.hosts, sent: make([]int, processes), received: make([]int, processes), to: map[Key][]int{}}
+	var wait sync.WaitGroup
+	for self := range processes {
+		for g := range e.layout.Groups {
+			var local []uint32
+			parts := make([][]float32, n)
 			for i := range n {
-				want += vector(i)[0]
-			}
-			if alone[0] != want {
-				t.Errorf("%d shards, lead %d: %g, want %g", n, lead, alone[0], want)
-			}
-			for processes := 2; processes <= n; processes++ {
-				if got := run(processes); !slices.Equal(got, alone) {
-					t.Errorf("%d shards, lead %d, %d processes: %v, want %v as in one", n, lead, processes, got, alone)
+				if e.hosts[g*n+i] == self {
+					if local = append(local, uint32(g*n+i)); e.onAll || i == e.layout.Lead() {
+						parts[i] = e.part(g*n + i)
+					}
 				}
+			}
+			if local == nil {
+				continue
+			}
+			var mesh Mesh = hostMesh{blobs, counted, self}
+			if plain {
+				mesh = blobs
+			}
+			wait.Go(func() {
+				p := newShardGroup(e.layout, g, local, mesh, true)
+				plan := p.plan(e.onAll, e.size)
+				all, tails, err := p.reduce(plan, parts, e.mean)
+				if err == nil && all != nil {
+					all = slices.Concat(all, tails[g])
+				}
+				if err == nil {
+					all, err = p.share(plan, all)
+				}
+				if err != nil || !slices.Equal(all, want[g]) {
+					t.Errorf("%+v: process %d, group %d: other numbers than in one loop, error %v", e, self, g, err)
+				}
+			})
+		}
+	}
+	wait.Wait()
+	return counted
+}
+
+func TestReductionHasTheBitsOfTheFixedTreeWhereverTheShardsAre(t *testing.T) {
+	r := rand.New(rand.NewPCG(62, 0))
+	for i := range 300 {
+		e := exchange{layout: Layout{Placement: "ladder", Split: 1 + r.IntN(11), Groups: 1 + r.IntN(3)}, onAll: r.IntN(3) > 0, size: 1 + r.IntN(40_000)}
+		if i%2 == 0 {
+			e.layout.Placement, e.layout.Rungs, e.layout.Split = "rung", 2+r.IntN(5), 1+r.IntN(2)
+		}
+		if i%10 < 2 {
+			e.size += collective.Large / 4 * (1 + r.IntN(3))
+		}
+		if e.mean = e.onAll && r.IntN(2) == 0; !e.onAll && e.layout.Groups == 1 { // nothing would be reduced
+			e.layout.Groups = 2
+		}
+		e.hosts = Spread(e.layout.NumShards(), 1+r.IntN(e.layout.NumShards()))
+		if r.IntN(2) == 0 { // as after losses
+			r.Shuffle(len(e.hosts), func(i, j int) { e.hosts[i], e.hosts[j] = e.hosts[j], e.hosts[i] })
+		}
+		e.run(t, i%3 == 0)
+	}
+}
+
+func TestNoProcessCarriesMoreThanTwoAndAHalfCopies(t *testing.T) {
+	const size = 1 << 17
+	for _, n := range []int{2, 3, 4, 8, 64} {
+		layouts := map[string]exchange{
+			"rungs":                    {layout: Layout{Placement: "rung", Split: 1, Rungs: n, Groups: 1}},
+			"rungs, gradient on all":   {layout: Layout{Placement: "rung", Split: 1, Rungs: n, Groups: 1}, onAll: true},
+			"split ladders":            {layout: Layout{Placement: "ladder", Split: n, Groups: 1}, onAll: true},
+			"sync":                     {layout: Layout{Placement: "ladder", Split: 1, Groups: n}},
+			"sync of pairs":            {layout: Layout{Placement: "ladder", Split: 2, Groups: n / 2}, onAll: true},
+			"sync of two split groups": {layout: Layout{Placement: "ladder", Split: n / 2, Groups: 2}, onAll: true},
+			"sync of pairs of rungs":   {layout: Layout{Placement: "rung", Split: 1, Rungs: 2, Groups: n / 2}},
+		}
+		for name, e := range layouts {
+			e.size, e.hosts = size, Spread(e.layout.NumShards(), n)
+			got := e.run(t, false)
+			if most := float64(max(slices.Max(got.sent), slices.Max(got.received))) / (4 * size); most > 2.5 || most < 0.99 {
+				t.Errorf("%s on %d processes: the busiest carries %.3f copies, want 1 to 2.5", name, n, most)
 			}
 		}
 	}

@@ -33,6 +33,10 @@ type countingMesh struct {
 	got map[engine.Kind]int // bytes
 }
 
+func (m *countingMesh) Hosts() []int                                   { return m.holders }
+func (m *countingMesh) Expect(int)                                     {}
+func (m *countingMesh) PostTo(key engine.Key, data []byte, _ []uint32) { m.Post(key, data) }
+
 func (m *countingMesh) Pull(ctx context.Context, key engine.Key) ([]byte, error) {
 	data, err := m.Mesh.Pull(ctx, key)
 	m.mu.Lock()

@@ -127,8 +127,9 @@ func TestGroups(t *testing.T) {
 
 	e.Averaging = averaging.Config{Groups: 2, Every: 1, Outer: "sync", Format: "fp32"}
 	p = must(t, e, 0, 1, 2, 3)
-	if got := p.Traffic[0].Gradient; got != 2*4000 || p.Rounds != nil {
-		t.Errorf("gradients of %g bytes, rounds %v, want 8000 bytes and none", got, p.Rounds)
+	// The second lead sends its gradient with five scores to the first, and gets the mean with the scores of both groups.
+	if got := p.Traffic[0].Gradient; got != 4020+4040 || p.Rounds != nil {
+		t.Errorf("gradients of %g bytes, rounds %v, want 8060 bytes and none", got, p.Rounds)
 	}
 }
 

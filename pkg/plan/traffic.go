@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/collective"
 )
 
 // Traffic has the bytes that all replicas together send to each other in a training step, by kind. Nothing is sent within a replica. With R
@@ -19,9 +20,11 @@ import (
 //	           for every chain of a pair that is tried, accepted or not, and the two parts of its work are in the energies
 //	negatives  a step: 4·D for each chain that is a negative of the step and not where it is learnt from: with the lead or, where
 //	           all shards compute the gradient, with the shard that has its slice of the ladders
-//	theta      a step: 4·(P + 5) of the lead to each of the R − 1 others; the five are the scores of the step
-//	gradient   a step, where all shards compute it: 4·(P + 5) for each of the n − 1 edges of the tree over a group's shards that
-//	           joins two replicas; with averaging.outer sync 4·P of every group's lead to the lead of every other group
+//	theta      a step: 4·(P + 5) for each of the R − 1 replicas without the lead; the five are the scores of the step. From 256 KiB on the
+//	           lead sends one copy in slices, and the others pass on theirs
+//	gradient   a step, where all shards compute it or with averaging.outer sync: 4·(P + 5) from each replica with a gradient, in slices to their
+//	           owners, and from these once to each lead, less what stays in a replica. A replica sends one sum for each subtree of the
+//	           fixed tree over a group's shards that it holds
 //	headers    169 for each message pair, a chunk of at most 256 KiB; NATS adds its subjects
 //
 // Rows, and negatives where a shard holds one rung, are means: swaps are random. So is the place of a chain under exchange of
@@ -89,16 +92,22 @@ func (e Experiment) transfers(exchange string, holders []int, yield func(transfe
 		}
 	}
 	scans, state := float64(e.Scans), float64(e.state())
-	var leads []int
+	for _, step := range e.steps(holders) {
+		as := func(kind engine.Kind) collective.Transfer {
+			return func(from, to uint32, elements, slices int) {
+				send(transfer{kind, holders[from], holders[to], float64(slices), float64(4 * elements)})
+			}
+		}
+		step.Reduced(e.scores(), as(engine.PartBlob))
+		step.Broadcasted(e.scores(), as(engine.ThetaBlob))
+	}
 	for g := range e.Layout.Groups {
 		places := e.Layout.Shards(g)
 		lead := holders[places[e.Layout.Lead()].ID]
-		leads = append(leads, lead)
 		for _, to := range members(places, holders) {
 			if e.Layout.Chains > 0 {
 				send(transfer{engine.GatheredBlob, lead, to, scans, scans * float64(e.gathered())})
 			}
-			send(transfer{engine.ThetaBlob, lead, to, 1, float64(4 * (e.Params + e.scores()))})
 		}
 		for _, p := range places {
 			if e.Layout.Chains == 0 {
@@ -109,9 +118,6 @@ func (e Experiment) transfers(exchange string, holders []int, yield func(transfe
 				send(transfer{engine.NegativesBlob, holders[p.ID], holders[worker.ID], math.Min(1, n), n * state})
 			})
 		}
-		e.parts(places, func(from, to engine.Place) {
-			send(transfer{engine.PartBlob, holders[from.ID], holders[to.ID], 1, float64(4 * (e.Params + e.scores()))})
-		})
 		if e.Layout.Placement != "rung" || exchange != "state" {
 			continue
 		}
@@ -140,27 +146,18 @@ func (e Experiment) transfers(exchange string, holders []int, yield func(transfe
 			}
 		}
 	}
-	if e.synchronous() {
-		for g, from := range leads {
-			for h, to := range leads {
-				if g != h {
-					send(transfer{engine.GradientBlob, from, to, 1, float64(4 * e.Params)})
-				}
-			}
-		}
-	}
 }
 
-// parts calls yield with the edges of the tree in which the shards of a group sum their parts of a gradient.
-func (e Experiment) parts(places []engine.Place, yield func(from, to engine.Place)) {
-	if !e.OnAll {
-		return
+// steps returns the exchange of an optimizer step: that of each group, or the one of all groups if they average their gradients.
+func (e Experiment) steps(holders []int) (steps []collective.Step) {
+	shards := collective.Shards{Hosts: holders, PerGroup: e.Layout.PerGroup(), Lead: e.Layout.Lead()}
+	var groups []int
+	for g := range e.Layout.Groups {
+		if groups = append(groups, g); !e.synchronous() || g+1 == e.Layout.Groups {
+			steps, groups = append(steps, collective.NewStep(shards, groups, e.OnAll, e.Params)), nil
+		}
 	}
-	n := len(places)
-	for i := 1; i < n; i++ { // counted from the lead; the lowest set bit is the round
-		at := func(i int) engine.Place { return places[(e.Layout.Lead()+i)%n] }
-		yield(at(i), at(i&(i-1)))
-	}
+	return steps
 }
 
 // synchronous reports whether the leads average their gradients at every step.

@@ -15,8 +15,9 @@ import (
 // member is the trainer of a group, with its part of the averaging.
 type member struct {
 	Member
-	group int
-	side  *averaging.Group // nil if groups are not averaged
+	group  int
+	side   *averaging.Group // nil if groups are not averaged
+	params int              // number of the parameters that side averages
 }
 
 // start starts a group with the given weights, or with random ones from the seed.
@@ -36,6 +37,7 @@ func (w *worker) start(m *member, a *GroupAnswer, theta []float32) (err error) {
 	if theta, err = m.Weights(); err != nil {
 		return err
 	}
+	m.params = len(theta)
 	m.side, err = averaging.NewGroup(w.exp.Averaging, theta)
 	return err
 }
@@ -59,6 +61,7 @@ func (w *worker) restore(m *member, a *GroupAnswer, cut *checkpoint.Cut) error {
 			residual, _ = t.Data.([]float32)
 		}
 	}
+	m.params = len(theta)
 	if m.side, err = averaging.NewGroup(w.exp.Averaging, theta); err != nil {
 		return err
 	}
@@ -82,37 +85,6 @@ func (w *worker) run(m *member, a *GroupAnswer, to int) error {
 	}
 	a.Facts = m.facts()
 	return nil
-}
-
-// contribute returns what the group's lead sends to an averaging round.
-func (m *member) contribute() ([]byte, error) {
-	if !m.Lead() {
-		return nil, nil
-	}
-	theta, err := m.Weights()
-	if err != nil {
-		return nil, err
-	}
-	return m.side.Contribution(theta).Bytes(), nil
-}
-
-// update applies the parameters that resulted from an averaging round.
-func (m *member) update(cfg averaging.Config, data []byte, refused bool) error {
-	theta, err := m.Weights()
-	if err != nil {
-		return err
-	}
-	v, err := averaging.Parse(cfg.Format, len(theta), data)
-	if err != nil {
-		return err
-	}
-	if refused {
-		m.side.Forget()
-	}
-	if theta, err = m.side.Apply(v); err != nil {
-		return err
-	}
-	return m.SetTheta(theta)
 }
 
 // judge evaluates the model on the held-out rows, in the lead of group 0.

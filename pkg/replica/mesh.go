@@ -37,7 +37,8 @@ const (
 
 // Mesh exchanges the blobs of one generation between the shards of this replica and those of others. A blob between two local shards never
 // leaves the process. Blobs that others need for their next step are sent immediately. All other blobs, and those that are too large or get
-// lost, are sent on request. Replicas of one machine pass large blobs through [sharedMemory]. It implements [engine.Mesh] and is safe for concurrent use.
+// lost, are sent on request. Replicas of one machine pass large blobs through [sharedMemory], and slices of large vectors take
+// direct connections, see [Mesh.postTo]. It implements [engine.Mesh] and is safe for concurrent use.
 type Mesh struct {
 	conn       *transport.Conn
 	blobs      *transport.BlobServer
@@ -50,9 +51,16 @@ type Mesh struct {
 	ctx        context.Context // ends with the generation
 	abort      context.CancelCauseFunc
 	local      engine.LocalMesh
+	rounds     engine.LocalMesh // like local, for the blobs that are numbered by commands
+	here       []bool           // by group: it has shards on this replica
+	waiting    stopwatch
 	counts     *meshCounts
 	status     *Status
 	shared     *sharedMemory // with replicas in other processes of this machine; nil if there is none
+	large      bool          // the parameters are at least collective.Large; known when the trainers exist
+	connected  bool          // direct connections were tried
+	peers      atomic.Pointer[peers]
+	receiving  sync.WaitGroup // the goroutines of the receivers of peers; only increased under mu, before the generation ends
 
 	mu       sync.Mutex
 	arrivals map[transport.Key]*arrival
@@ -100,10 +108,11 @@ type meshCounts struct {
 	waited atomic.Int64 // ns
 }
 
-// numKinds is one more than the last engine.Kind.
-const numKinds = engine.AroundBlob + 1
+// numKinds is one more than the last kind of blob.
+const numKinds = updateBlob + 1
 
-// Traffic counts the blobs of one kind that a replica exchanged. Sent counts those that it offered to others.
+// Traffic counts the blobs of one kind that a replica exchanged. Sent counts those that it offered to others: a slice once
+// for each receiver, any other blob once.
 type Traffic struct {
 	Sent, Received           uint64
 	BytesSent, BytesReceived uint64
@@ -115,6 +124,12 @@ type Moved struct {
 	Kinds  map[engine.Kind]Traffic
 	Waited time.Duration
 	Stale  uint64
+}
+
+// sent counts copies of a blob.
+func (c *meshCounts) sent(kind engine.Kind, bytes, copies int) {
+	c.kinds[kind].sent.Add(uint64(copies))
+	c.kinds[kind].bytesSent.Add(uint64(copies * bytes))
 }
 
 func (c *meshCounts) read() Moved {
@@ -131,10 +146,10 @@ func (c *meshCounts) read() Moved {
 
 // wireKinds maps the kinds of blobs to their numbers in messages.
 var wireKinds = [numKinds]transport.Kind{
-	engine.EnergiesBlob: transport.KindEnergies, engine.RowsBlob: transport.KindRows, engine.GradientBlob: transport.KindGradient,
+	engine.EnergiesBlob: transport.KindEnergies, engine.RowsBlob: transport.KindRows, engine.GradientBlob: transport.KindSum,
 	engine.ThetaBlob: transport.KindTheta, engine.StatesBlob: transport.KindStates, engine.NegativesBlob: transport.KindNegatives,
 	engine.GatheredBlob: transport.KindGathered, engine.PartBlob: transport.KindGradient,
-	engine.AroundBlob: transport.KindStates,
+	engine.AroundBlob: transport.KindStates, contributionBlob: transport.KindContribution, updateBlob: transport.KindUpdate,
 }
 
 // newMesh makes the mesh of a generation.
@@ -142,6 +157,13 @@ func newMesh(conn *transport.Conn, blobs *transport.BlobServer, subjects transpo
 	m := &Mesh{conn: conn, blobs: blobs, subjects: subjects, self: self, generation: generation, holders: holders, layout: layout, overdue: overdue, counts: counts,
 		arrivals: map[transport.Key]*arrival{}}
 	m.ctx, m.abort = context.WithCancelCause(context.Background())
+	m.peers.Store(&peers{})
+	m.here = make([]bool, layout.Groups)
+	for shard, id := range holders {
+		if group := m.group(uint32(shard)); id == self && group < len(m.here) { // a wrong number of holders is refused later
+			m.here[group] = true
+		}
+	}
 	if !conn.Within() && slices.ContainsFunc(holders, func(id string) bool { return id != self }) && slices.Contains(holders, self) {
 		m.shared = openShared(conn.ServerID(), subjects.Group(generation, 0), self)
 	}
@@ -152,9 +174,7 @@ func newMesh(conn *transport.Conn, blobs *transport.BlobServer, subjects transpo
 func (m *Mesh) group(shard uint32) int { return int(shard) / m.layout.PerGroup() }
 
 // unasked reports whether a blob is sent without a request.
-func unasked(kind engine.Kind) bool {
-	return kind != engine.GradientBlob && kind != engine.StatesBlob
-}
+func unasked(kind engine.Kind) bool { return kind != engine.StatesBlob }
 
 // forAll reports whether a blob is for all replicas of the group. It is then sent once, to a common subject, instead of once to each replica.
 func forAll(kind engine.Kind) bool { return kind == engine.GatheredBlob || kind == engine.ThetaBlob }
@@ -191,37 +211,63 @@ func (m *Mesh) wanting(key engine.Key) (others []string) {
 	switch key.Kind {
 	case engine.EnergiesBlob: // for the lead
 		others = []string{group[m.layout.Lead()]}
-	case engine.RowsBlob, engine.NegativesBlob, engine.PartBlob, engine.AroundBlob:
+	case engine.RowsBlob, engine.NegativesBlob, engine.AroundBlob:
 		others = []string{m.holders[key.To]}
-	case engine.GradientBlob: // for the leads of all groups
-		others = m.holders
 	default: // parameters and collected energies are for all replicas; states are for the lead or for all
 		others = group
 	}
-	others = slices.Sorted(slices.Values(others))
-	return slices.DeleteFunc(slices.Compact(others), func(id string) bool { return id == m.self })
+	return m.others(others)
+}
+
+// others returns some replicas in order, without this one and without duplicates.
+func (m *Mesh) others(ids []string) []string {
+	return slices.DeleteFunc(slices.Compact(slices.Sorted(slices.Values(ids))), func(id string) bool { return id == m.self })
+}
+
+// exchange returns the subject at which a replica serves its blobs. Nobody serves that of an id that is no token, which is noticed at the
+// first request.
+func (m *Mesh) exchange(id string) string {
+	token, _ := transport.ParseToken(id)
+	return m.subjects.Exchange(token)
 }
 
 func (m *Mesh) wire(k engine.Key) transport.Key {
 	return transport.Key{Kind: wireKinds[k.Kind], Generation: m.generation, Scan: k.Scan, Shard: k.Shard, Peer: k.To}
 }
 
-// Post implements [engine.Mesh].
-func (m *Mesh) Post(key engine.Key, data []byte) {
+// store returns where the local blobs of a kind are.
+func (m *Mesh) store(kind engine.Kind) *engine.LocalMesh {
+	if kind >= contributionBlob {
+		return &m.rounds
+	}
+	return &m.local
+}
+
+// keep stores a blob for the local shards and for the requests of other replicas. It returns those that can get it from shared memory, and
+// whether it must be sent.
+func (m *Mesh) keep(key engine.Key, data []byte, others []string) (near []string, wanted bool) {
 	if m.ctx.Err() != nil {
-		return // no other replica needs it
+		return nil, false
 	}
-	m.local.Post(key, data)
-	others := m.wanting(key)
+	m.store(key.Kind).Post(key, data)
 	if len(others) == 0 {
-		return
+		return nil, false
 	}
-	var near []string
 	if unasked(key.Kind) {
 		near = m.shared.put(m.wire(key), data, others) // first, so that it is there when a request finds the blob
 	}
 	if err := m.blobs.Put(m.wire(key), data); err != nil {
 		m.abort(err)
+		return nil, false
+	}
+	return near, true
+}
+
+// Post implements [engine.Mesh].
+func (m *Mesh) Post(key engine.Key, data []byte) {
+	others := m.wanting(key)
+	near, wanted := m.keep(key, data, others)
+	if !wanted {
 		return
 	}
 	switch {
@@ -234,18 +280,14 @@ func (m *Mesh) Post(key engine.Key, data []byte) {
 	default:
 		m.bring(m.wire(key), data, others)
 	}
-	n := &m.counts.kinds[key.Kind]
-	n.sent.Add(1)
-	n.bytesSent.Add(uint64(len(data)))
+	m.counts.sent(key.Kind, len(data), 1)
 }
 
 // bring sends a blob to other replicas.
 func (m *Mesh) bring(key transport.Key, data []byte, others []string) {
-	var subjects []string
-	for _, id := range others {
-		if token, err := transport.ParseToken(id); err == nil { // others notice an error when they request the blob
-			subjects = append(subjects, m.subjects.Exchange(token))
-		}
+	subjects := make([]string, len(others))
+	for i, id := range others {
+		subjects[i] = m.exchange(id)
 	}
 	m.conn.Bring(key, data, subjects...)
 }
@@ -270,36 +312,48 @@ func (m *Mesh) arrival(key transport.Key) *arrival {
 	return a
 }
 
-// brought waits for a blob that another replica sends; nil means that it must be requested.
-func (m *Mesh) brought(ctx context.Context, key transport.Key) ([]byte, error) {
+// brought waits for a blob that another replica sends; nil means that it must be requested. A slice is never overdue while the direct
+// connection stands, which loses nothing.
+func (m *Mesh) brought(ctx context.Context, key transport.Key, holder string) ([]byte, error) {
 	m.mu.Lock()
 	a := m.arrival(key)
 	m.mu.Unlock()
-	defer func() {
-		m.mu.Lock()
-		defer m.mu.Unlock()
-		delete(m.arrivals, key)
-	}()
+	if key.Kind != transport.KindSum { // the leads of several local groups may want it
+		defer func() {
+			m.mu.Lock()
+			defer m.mu.Unlock()
+			delete(m.arrivals, key)
+		}()
+	}
+	sliced := key.Kind == transport.KindGradient || key.Kind == transport.KindSum || key.Kind == transport.KindTheta || ofRound(key)
 	late := time.NewTimer(m.overdue)
 	defer late.Stop()
-	select {
-	case <-a.there:
-		return a.data, nil
-	case <-late.C:
-		return nil, nil
-	case <-ctx.Done():
-		return nil, context.Cause(ctx)
+	for {
+		select {
+		case <-a.there:
+			return a.data, nil
+		case <-late.C:
+			if !sliced || !m.peers.Load().receivers[holder].Connected() {
+				return nil, nil
+			}
+			late.Reset(m.overdue)
+		case <-ctx.Done():
+			return nil, context.Cause(ctx)
+		}
 	}
 }
 
 // Pull implements [engine.Mesh]. It ends with the generation.
 func (m *Mesh) Pull(ctx context.Context, key engine.Key) ([]byte, error) {
+	defer m.waiting.run(&m.counts.waited)()
+	return m.wait(ctx, key)
+}
+
+// wait is Pull without counting the time.
+func (m *Mesh) wait(ctx context.Context, key engine.Key) ([]byte, error) {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	defer context.AfterFunc(m.ctx, func() { cancel(context.Cause(m.ctx)) })()
-	start := time.Now()
-	defer func() { m.counts.waited.Add(int64(time.Since(start))) }()
-
 	data, err := m.pull(ctx, key)
 	if err != nil && ctx.Err() != nil {
 		err = context.Cause(ctx)
@@ -313,7 +367,7 @@ func (m *Mesh) Pull(ctx context.Context, key engine.Key) ([]byte, error) {
 func (m *Mesh) pull(ctx context.Context, key engine.Key) ([]byte, error) {
 	holder := m.holders[key.Shard]
 	if holder == m.self {
-		return m.local.Pull(ctx, key)
+		return m.store(key.Kind).Pull(ctx, key)
 	}
 	token, err := transport.ParseToken(holder)
 	if err != nil {
@@ -322,7 +376,7 @@ func (m *Mesh) pull(ctx context.Context, key engine.Key) ([]byte, error) {
 	defer m.status.owes(key, holder)()
 	var data []byte
 	if unasked(key.Kind) {
-		if data, err = m.brought(ctx, m.wire(key)); err != nil {
+		if data, err = m.brought(ctx, m.wire(key), holder); err != nil {
 			return nil, err
 		}
 	}
@@ -360,17 +414,37 @@ func (m *Mesh) fetch(ctx context.Context, holder string, request transport.Pull)
 // Release implements [engine.Mesh].
 func (m *Mesh) Release(shard uint32, scan uint64) {
 	m.local.Release(shard, scan)
-	m.shared.release(shard, scan)
-	m.blobs.Release(func(k transport.Key) bool {
-		return k.Generation == m.generation && k.Kind != transport.KindBulk && k.Shard == shard && k.Scan < scan
-	})
-	// A shard that releases scans has received everything from them. Blobs that arrived after it had requested them are no longer needed.
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	maps.DeleteFunc(m.arrivals, func(k transport.Key, _ *arrival) bool { return m.group(k.Shard) == m.group(shard) && k.Scan < scan })
+	// A shard that releases scans has received everything from them, also from the groups that have no shard here to release it.
+	// Blobs that arrived after it had requested them are no longer needed.
+	before := func(k transport.Key) bool { return k.Kind != transport.KindBulk && !ofRound(k) && k.Scan < scan }
+	m.release(func(k transport.Key) bool { return k.Shard == shard && before(k) },
+		func(k transport.Key) bool {
+			return (m.group(k.Shard) == m.group(shard) || !m.here[m.group(k.Shard)]) && before(k)
+		})
 }
 
-// close ends all waits of the generation and drops its blobs.
+// releaseRounds drops the slices of the commands before number seq, which all replicas have answered.
+func (m *Mesh) releaseRounds(seq uint64) {
+	for shard, id := range m.holders {
+		if id == m.self {
+			m.rounds.Release(uint32(shard), seq)
+		}
+	}
+	before := func(k transport.Key) bool { return ofRound(k) && k.Scan < seq }
+	m.release(before, before)
+}
+
+// release drops the selected blobs among those that are kept for other replicas, and among those that have arrived.
+func (m *Mesh) release(sent, arrived func(transport.Key) bool) {
+	m.shared.release(sent)
+	m.peers.Load().sender.Release(sent)
+	m.blobs.Release(func(k transport.Key) bool { return k.Generation == m.generation && sent(k) })
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	maps.DeleteFunc(m.arrivals, func(k transport.Key, _ *arrival) bool { return arrived(k) })
+}
+
+// close ends all waits and connections of the generation and drops its blobs.
 func (m *Mesh) close() {
 	m.abort(errAborted)
 	m.shared.close()
@@ -381,5 +455,7 @@ func (m *Mesh) close() {
 	for _, s := range hears {
 		s.Close()
 	}
+	m.peers.Load().sender.Close()
+	m.receiving.Wait()
 	m.blobs.Release(func(k transport.Key) bool { return k.Generation == m.generation })
 }

@@ -77,9 +77,9 @@ func sidesAt(t testing.TB, to transport.Options, holders []string, perGroup int)
 func TestMeshCarriesEveryKind(t *testing.T) {
 	all := sides(t, []string{"a", "a", "b"}, 3)
 	a, b := all["a"], all["b"]
-	for kind := engine.EnergiesBlob; kind < numKinds; kind++ {
+	for kind := engine.EnergiesBlob; kind <= engine.AroundBlob; kind++ {
 		key := engine.Key{Shard: 0, Kind: kind, Scan: 4}
-		if slices.Contains([]engine.Kind{engine.RowsBlob, engine.NegativesBlob, engine.PartBlob, engine.AroundBlob}, kind) {
+		if slices.Contains([]engine.Kind{engine.RowsBlob, engine.NegativesBlob, engine.AroundBlob}, kind) {
 			key.To = 2
 		}
 		want := bytes.Repeat([]byte{byte(kind)}, 300_000+int(kind)) // several chunks
@@ -174,10 +174,10 @@ func TestMeshBringsSmallBlobs(t *testing.T) {
 	all := sides(t, []string{"a", "a", "b"}, 3)
 	a, b := all["a"], all["b"]
 	for kind, want := range map[engine.Kind]uint64{
-		engine.EnergiesBlob: 0, engine.RowsBlob: 0, engine.ThetaBlob: 0, engine.NegativesBlob: 0, engine.PartBlob: 0, engine.GatheredBlob: 0, engine.StatesBlob: 1, engine.GradientBlob: 1,
+		engine.EnergiesBlob: 0, engine.RowsBlob: 0, engine.ThetaBlob: 0, engine.NegativesBlob: 0, engine.PartBlob: 0, engine.GatheredBlob: 0, engine.StatesBlob: 1,
 	} {
 		key := engine.Key{Shard: 0, Kind: kind, Scan: 4}
-		if slices.Contains([]engine.Kind{engine.RowsBlob, engine.NegativesBlob, engine.PartBlob, engine.AroundBlob}, kind) {
+		if slices.Contains([]engine.Kind{engine.RowsBlob, engine.NegativesBlob, engine.AroundBlob}, kind) {
 			key.To = 2
 		}
 		before := b.conn.Counts().Requests
@@ -210,7 +210,7 @@ func TestMeshBringsSmallBlobs(t *testing.T) {
 
 // A blob in parts is complete when all have arrived, in any order and with any repetitions.
 func TestMeshPutsPartsTogether(t *testing.T) {
-	m := newMesh(new(transport.Conn), nil, transport.Subjects{}, "b", 1, []string{"a", "b"}, engine.Layout{}, &meshCounts{})
+	m := newMesh(new(transport.Conn), nil, transport.Subjects{}, "b", 1, []string{"a", "b"}, engine.Layout{Placement: "ladder", Split: 2, Groups: 1}, &meshCounts{})
 	key := transport.Key{Kind: transport.KindTheta, Generation: 1, Scan: 4}
 	a := m.arrival(key)
 	for _, at := range []int{4, 4, 0, 8} {

@@ -94,6 +94,9 @@ type Command struct {
 	Files bool `cbor:",omitempty"`
 	// Keep is the number of an earlier command whose blobs the coordinator is still pulling. Those of all others are released.
 	Keep uint64 `cbor:",omitempty"`
+	// Slices is the number of slices in which Contribute averages the contributions and Update has its bulk; 0 for whole vectors.
+	Slices int     `cbor:",omitempty"`
+	Median float64 `cbor:",omitempty"` // Contribute with Slices: see [averaging.Round.Median]
 }
 
 // Answer is the answer of a replica when a command is done.
@@ -113,6 +116,8 @@ type GroupAnswer struct {
 	Facts   *Facts          // Run, Start, Restore: the state of the group; nil without chains
 	Bulk    bool            // its blob must be pulled from the replica under BulkKey
 	Files   bool            `cbor:",omitempty"` // Cut: it is offered file by file instead
+	// Measure answers Contribute with Slices; the bulk then has the slices of the mean. Earlier versions send their contribution instead.
+	Measure *averaging.Measure `cbor:",omitempty"`
 }
 
 // Facts is the state of a group's chains.

@@ -22,6 +22,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"os"
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/pkg/averaging"
@@ -77,7 +78,11 @@ type Options struct {
 	// Patience is how long a registered replica waits for a coordinator that does not answer, while it keeps its shards. 0 is one lease,
 	// which is right if no other coordinator can take over.
 	Patience time.Duration
-	Status   *Status // shows what the replica does; may be nil
+	// DirectListen says where other replicas connect for slices of large gradients and parameters: an IP address or a subnet of this machine,
+	// :PORT, or both; or off, so that all goes through the message server. If it is empty, [DirectListenVariable] is read. The default is a
+	// free port at the address by which the replica reaches the message server.
+	DirectListen string
+	Status       *Status // shows what the replica does; may be nil
 
 	data *data // fetches files of data; may be nil
 
@@ -143,6 +148,10 @@ func run(ctx context.Context, o Options) (err error) {
 	id, err := transport.ParseToken(o.ID)
 	if err != nil {
 		return fmt.Errorf("%w: id: %w", ErrConfig, err)
+	}
+	listen, err := parseDirectListen(cmp.Or(o.DirectListen, os.Getenv(DirectListenVariable)))
+	if err != nil {
+		return fmt.Errorf("%w: --direct-listen or %s: %w", ErrConfig, DirectListenVariable, err)
 	}
 	if o.Log == nil {
 		o.Log = slog.New(slog.DiscardHandler)
@@ -215,7 +224,7 @@ func run(ctx context.Context, o Options) (err error) {
 
 	over, leave := context.WithCancel(context.Background())
 	defer leave()
-	w := &worker{self: o.ID, place: place, conn: conn, blobs: transport.NewBlobServer(), gate: new(transport.Gate), backend: b, exp: exp, log: o.Log, status: o.Status, leave: leave}
+	w := &worker{self: o.ID, place: place, conn: conn, blobs: transport.NewBlobServer(), gate: new(transport.Gate), backend: b, exp: exp, listen: listen, log: o.Log, status: o.Status, leave: leave}
 	defer func() {
 		if !errors.Is(err, errStuck) { // a hanging step would block close forever; only the end of the process helps
 			w.close()

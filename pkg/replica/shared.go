@@ -103,15 +103,15 @@ func (s *sharedMemory) get(key transport.Key) []byte {
 	return data
 }
 
-// release removes the blobs that a shard posted before a scan.
-func (s *sharedMemory) release(shard uint32, scan uint64) {
+// release removes the blobs of this replica for which drop returns true.
+func (s *sharedMemory) release(drop func(transport.Key) bool) {
 	if s == nil {
 		return
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.posted = slices.DeleteFunc(s.posted, func(k transport.Key) bool {
-		if k.Shard != shard || k.Scan >= scan {
+		if !drop(k) {
 			return false
 		}
 		_ = s.root.Remove(fileOf(k)) // at the latest with the folder

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
-	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -23,6 +22,7 @@ type worker struct {
 	gate    *transport.Gate // for the exchange between replicas; it has the worker's generation
 	backend *backend.Backend
 	exp     Experiment
+	listen  directListen
 	log     *slog.Logger
 	counts  meshCounts
 	step    atomic.Uint64 // for heartbeats
@@ -231,8 +231,14 @@ func (w *worker) execute(mesh *Mesh, cmd Command) (Answer, error) {
 	w.blobs.Release(func(k transport.Key) bool {
 		return k.Kind == transport.KindBulk && k.Scan < cmd.Seq && k.Scan != cmd.Keep
 	})
-	if cmd.Op == Open {
+	mesh.releaseRounds(cmd.Seq)
+	switch cmd.Op {
+	case Open:
 		return Answer{At: int(w.step.Swap(0)), Rows: w.exp.Rows}, w.open(mesh)
+	case Start, Restore: // all replicas have entered the generation
+		w.connect(mesh)
+	case Contribute:
+		return w.contribute(mesh, cmd)
 	}
 	do, err := w.action(mesh, cmd)
 	if err != nil {
@@ -281,7 +287,7 @@ func (w *worker) open(mesh *Mesh) error {
 		if len(local) == 0 {
 			continue
 		}
-		m, err := w.exp.Member(w.backend, group, local, mesh)
+		m, err := w.exp.Member(w.backend, group, local, &groupMesh{Mesh: mesh})
 		if err != nil {
 			return err
 		}
@@ -297,10 +303,14 @@ func (w *worker) action(mesh *Mesh, cmd Command) (func(m *member, a *GroupAnswer
 		return nil, err
 	}
 	var brought []byte
-	if cmd.Bulk && cmd.Op != Restore {
-		if brought, err = w.pullBulk(mesh, from, BulkKey(mesh.generation, cmd.Seq, 0)); err != nil {
-			return nil, err
-		}
+	switch {
+	case cmd.Slices > 0:
+		brought, err = w.updateInSlices(mesh, from, cmd)
+	case cmd.Bulk && cmd.Op != Restore:
+		brought, err = w.pullBulk(mesh, from, BulkKey(mesh.generation, cmd.Seq, 0))
+	}
+	if err != nil {
+		return nil, err
 	}
 	switch cmd.Op {
 	case Start:
@@ -325,11 +335,9 @@ func (w *worker) action(mesh *Mesh, cmd Command) (func(m *member, a *GroupAnswer
 		}, nil
 	case Cut:
 		return func(m *member, a *GroupAnswer) ([]byte, error) { return w.cut(mesh, cmd, m, a) }, nil
-	case Contribute:
-		return func(m *member, _ *GroupAnswer) ([]byte, error) { return m.contribute() }, nil
 	case Update:
 		return func(m *member, _ *GroupAnswer) ([]byte, error) {
-			return nil, m.update(w.exp.Averaging, brought, slices.Contains(cmd.Refused, m.group))
+			return nil, m.update(w.exp.Averaging, brought, cmd.Refused)
 		}, nil
 	case Theta, Params, Energies, Chains:
 		return func(m *member, _ *GroupAnswer) ([]byte, error) { return m.look(cmd.Op, brought) }, nil

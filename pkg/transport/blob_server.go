@@ -39,11 +39,16 @@ const (
 	KindStates    Kind = 7 // all states of a shard
 	KindBulk      Kind = 8 // data that a command sends or requests
 	KindGathered  Kind = 9 // energies of all chains of a group
+
+	// The following kinds are slices of vectors, which only replicas exchange.
+	KindSum          Kind = 10 // the sum of the gradients, for the leads
+	KindContribution Kind = 11 // a group's contribution to an averaging round
+	KindUpdate       Kind = 12 // the result of an averaging round
 )
 
 var kindNames = [...]string{
 	KindRows: "rows", KindNegatives: "negatives", KindTheta: "parameters", KindGradient: "gradient", KindEnergies: "energies",
-	KindStates: "states", KindBulk: "bulk", KindGathered: "gathered energies",
+	KindStates: "states", KindBulk: "bulk", KindGathered: "gathered energies", KindSum: "sum of gradients", KindContribution: "contribution", KindUpdate: "update",
 }
 
 // String is the name of the kind in docs/protocol.md.
@@ -61,7 +66,7 @@ type Key struct {
 	Kind        Kind
 	Generation  uint64
 	Scan        uint64 // for parameters: the step that computed them
-	Shard, Peer uint32 // source and target shard; the target is 0 if the blob is for all
+	Shard, Peer uint32 // source and target shard; the target is 0 if the blob is for all, and the number of a slice
 }
 
 // String returns the key in words.

@@ -95,6 +95,22 @@ type call struct {
 // Within reports whether the server is in this process.
 func (c *Conn) Within() bool { return c.server != nil }
 
+// InProcess reports whether a subject is served in this process, so that [Conn.Bring] passes it the memory of a blob.
+func (c *Conn) InProcess(subject string) bool { return c.server.within(subject) != nil }
+
+// Hosts returns the IP addresses of this end of the connection and of the server's; "" while there is no connection. If the server is in
+// this process, both are the address at which it listens, if any.
+func (c *Conn) Hosts() (own, server string) {
+	local, remote := c.nats.LocalAddr(), c.nats.ConnectedAddr()
+	if c.server != nil {
+		_, local, _ = strings.Cut(c.server.URL(), "://")
+		remote = local
+	}
+	own, _, _ = net.SplitHostPort(local) // "" at an error
+	server, _, _ = net.SplitHostPort(remote)
+	return own, server
+}
+
 // ServerID identifies the server of the connection; it is new at every start of a server, and "" while there is no connection.
 func (c *Conn) ServerID() string { return c.nats.ConnectedServerId() }
 

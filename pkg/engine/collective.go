@@ -1,0 +1,235 @@
+package engine
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/kelvin-ebm/kelvin/pkg/averaging"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/collective"
+)
+
+// routed is a [Mesh] that knows the processes of the shards, and sends a blob only where it is wanted. With any other mesh, every shard
+// counts as a process of its own: the bits are the same.
+type routed interface {
+	// Hosts returns the number of the process of each shard, from 0.
+	Hosts() []int
+	// Expect says how many parameters will be exchanged, before anything is posted.
+	Expect(params int)
+	// PostTo is Post for the processes of some shards.
+	PostTo(key Key, data []byte, to []uint32)
+}
+
+// meshNetwork carries one collective of a call over the mesh; kinds has the kind of blob for each hop. It implements [collective.Network].
+type meshNetwork struct {
+	*shardGroup
+	kinds [2]Kind
+}
+
+func (n meshNetwork) Holds(shard uint32) bool {
+	i := int(shard) - n.group*len(n.places)
+	return i >= 0 && i < len(n.places) && n.held[i]
+}
+
+func (n meshNetwork) key(k collective.Key) Key {
+	return Key{Shard: k.Shard, Kind: n.kinds[k.Hop], Scan: n.call, To: k.Slice}
+}
+
+func (n meshNetwork) Send(k collective.Key, data []byte, to []uint32) {
+	if r, ok := n.mesh.(routed); ok {
+		r.PostTo(n.key(k), data, to)
+	} else {
+		n.mesh.Post(n.key(k), data)
+	}
+}
+
+func (n meshNetwork) Receive(ctx context.Context, k collective.Key) ([]byte, error) {
+	return n.mesh.Pull(ctx, n.key(k))
+}
+
+// plan returns the exchange of an optimizer step with size parameters, which is the same in all steps.
+func (p *shardGroup) plan(onAll bool, size int) *collective.Step {
+	if p.exchanges != nil {
+		return p.exchanges
+	}
+	shards := collective.Shards{Hosts: make([]int, p.layout.NumShards()), PerGroup: len(p.places), Lead: p.layout.Lead()}
+	if r, ok := p.mesh.(routed); ok {
+		shards.Hosts = r.Hosts()
+	} else if p.sync || slices.Contains(p.held, false) {
+		for shard := range shards.Hosts {
+			shards.Hosts[shard] = shard
+		}
+	}
+	groups := []int{p.group}
+	if p.sync {
+		groups = make([]int, p.layout.Groups)
+		for i := range groups {
+			groups[i] = i
+		}
+	}
+	step := collective.NewStep(shards, groups, onAll, size)
+	p.exchanges = &step
+	return p.exchanges
+}
+
+// reduce adds up gradients. parts has a vector for each local shard that has computed one, and nil for the others: the gradient [P],
+// followed by a tail of the same length everywhere. reduce may change them. If mean is set, the sum of a group is divided by the number of its shards.
+//
+// It returns nil unless the lead is local. Else it returns the group's gradient or, with sync, the mean of the gradients of all groups; and
+// the sum of the tails of each group.
+//
+// Within a group the sums are float32 in the tree of [collective.Source.Adds], and the mean of the groups is [averaging.Mean]. Both depend
+// only on the layout, so the bits are the same wherever the shards are.
+func (p *shardGroup) reduce(plan *collective.Step, parts [][]float32, mean bool) (gradient []float32, tails [][]float32, err error) {
+	ctx, n, size := context.Background(), len(p.places), plan.Reduce.Size
+	net, sources := meshNetwork{p, [2]Kind{PartBlob, GradientBlob}}, make([]uint32, len(plan.Sources))
+	at := func(place int) []float32 { return parts[(plan.Lead+place)%n] }
+	divisor := float32(1 + (n-1)*b2i(mean))
+	for i, source := range plan.Sources {
+		if sources[i] = source.Shard; !net.Holds(source.Shard) {
+			continue
+		}
+		for to, from := range source.Adds(n) {
+			addTo(at(to), at(from))
+		}
+		own := at(source.Place)
+		if len(plan.Sources) == 1 {
+			divide(own, divisor)
+			return own[:size], [][]float32{own[size:]}, nil
+		}
+		plan.Reduce.Scatter(net, source.Shard, func(from, to int) []byte { return Bytes(sliceOf(own, from, to, size)) })
+	}
+	err = plan.Reduce.Combine(ctx, net, sources, func(slice int, terms [][]byte) error {
+		from, to := plan.Reduce.Range(slice)
+		sum, err := combine(plan, terms, to-from, divisor)
+		if err == nil {
+			plan.Reduce.Publish(net, slice, Bytes(sum), plan.Leads)
+		}
+		return err
+	})
+	if err != nil || !p.held[plan.Lead] {
+		return nil, nil, wrapped("sum of the gradients", err)
+	}
+	tail := len(at(0)) - size
+	all, err := gathered(plan.Reduce, net, size+tail*len(plan.Leads))
+	if err == nil && len(all) != size+tail*len(plan.Leads) {
+		err = fmt.Errorf("%d numbers, want %d", len(all), size+tail*len(plan.Leads))
+	}
+	if err != nil {
+		return nil, nil, wrapped("sum of the gradients", err)
+	}
+	return all[:size], slices.Collect(slices.Chunk(all[size:], tail)), nil
+}
+
+// combine returns a slice of n elements of the result of reduce, from that slice of each source. If the terms have tails, the sum of each
+// group's tails follows.
+func combine(plan *collective.Step, terms [][]byte, n int, divisor float32) ([]float32, error) {
+	var sums [][]float32 // of each group
+	type node struct {
+		place, width int
+		sum          []float32
+		own          bool // it may be changed
+	}
+	var open []node // subtrees whose right neighbours have not been added yet
+	for i, source := range plan.Sources {
+		term, err := Numbers[float32](terms[i])
+		if err != nil || len(term) < n || len(terms[i]) != len(terms[0]) {
+			return nil, fmt.Errorf("%d bytes from shard %d, want %d", len(terms[i]), source.Shard, max(4*n, len(terms[0])))
+		}
+		open = append(open, node{source.Place, source.Width, term, false})
+		last := i+1 == len(terms) || plan.Sources[i+1].Group != source.Group
+		for k := len(open) - 1; k > 0 && (last || open[k-1].width == open[k].width); k-- {
+			left := &open[k-1]
+			if !left.own {
+				left.sum, left.own = slices.Clone(left.sum), true
+			}
+			addTo(left.sum, open[k].sum)
+			left.width, open = 2*left.width, open[:k]
+		}
+		if last {
+			sum := open[0].sum
+			if !open[0].own && divisor != 1 {
+				sum = slices.Clone(sum)
+			}
+			divide(sum, divisor)
+			sums, open = append(sums, sum), open[:0]
+		}
+	}
+	if len(sums) == 1 {
+		return sums[0], nil
+	}
+	out := make([]float32, n, n+len(sums)*(len(sums[0])-n))
+	for i, sum := range sums {
+		out, sums[i] = append(out, sum[n:]...), sum[:n]
+	}
+	return out, averaging.Mean(out[:n], sums, nil)
+}
+
+// share sends the lead's parameters and scores to all shards of the group; all is nil except at the lead, which does not wait.
+func (p *shardGroup) share(plan *collective.Step, all []float32) (_ []float32, err error) {
+	size := plan.Reduce.Size
+	divided, others := plan.Broadcast(p.group)
+	net, lead, key := meshNetwork{p, [2]Kind{ThetaBlob, ThetaBlob}}, plan.At(p.group, 0), p.leadKey(ThetaBlob)
+	switch {
+	case divided.Count == 0 && all != nil:
+		p.mesh.Post(key, Bytes(all))
+	case divided.Count == 0:
+		all, err = pull[float32](p.mesh, key, anyLength)
+	default:
+		if all != nil {
+			divided.Scatter(net, lead, func(from, to int) []byte { return Bytes(sliceOf(all, from, to, size)) })
+		}
+		err = divided.Combine(context.Background(), net, []uint32{lead}, func(slice int, terms [][]byte) error {
+			divided.Publish(net, slice, terms[0], others)
+			return nil
+		})
+		if err == nil && all == nil {
+			all, err = gathered(divided, net, size+4*NumScores)
+		}
+		err = wrapped("parameters", err)
+	}
+	if err == nil && len(all) < size+2 {
+		err = fmt.Errorf("engine: %v: %d numbers, want more than the %d parameters", key, len(all), size)
+	}
+	return all, err
+}
+
+// gathered returns the result of a collective, of about room numbers.
+func gathered(divided collective.Slices, net meshNetwork, room int) ([]float32, error) {
+	data, err := divided.Gather(context.Background(), net, 4*room)
+	if err != nil {
+		return nil, err
+	}
+	return Numbers[float32](data)
+}
+
+// sliceOf returns a slice of a vector of size elements and a tail; the last slice has the tail too.
+func sliceOf(v []float32, from, to, size int) []float32 {
+	if to == size {
+		return v[from:]
+	}
+	return v[from:to]
+}
+
+func addTo(sum, term []float32) {
+	for i, v := range term[:len(sum)] {
+		sum[i] += v
+	}
+}
+
+func divide(v []float32, by float32) {
+	if by == 1 {
+		return
+	}
+	for i := range v {
+		v[i] /= by
+	}
+}
+
+// wrapped says what was being exchanged; it returns nil for nil.
+func wrapped(what string, err error) error {
+	if err == nil {
+		return nil
+	}
+	return fmt.Errorf("engine: %s: %w", what, err)
+}
