@@ -30,7 +30,7 @@ func (d *dataUpload) count() error {
 	if cfg.Train.Epochs == 0 && cfg.Train.Batch != experiment.AllRows && cfg.Tempering.Chains != experiment.AllRows {
 		return nil
 	}
-	data, _, err := datasets.Open(cfg.Data, cfg.Seed, cfg.Dir, datasets.View{Flat: true})
+	data, _, err := datasets.Open(cfg.Data, cfg.Seed, cfg.Dir, datasets.View{Flat: true, FitNone: true})
 	if err != nil {
 		return err
 	}

@@ -17,6 +17,7 @@ import (
 	"github.com/jedib0t/go-pretty/v6/table"
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/shards"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
@@ -83,6 +84,9 @@ that the notes recommend.`,
 			}
 		}
 		about := d.Describe()
+		if err := d.Verify(nil); err != nil {
+			return err
+		}
 		about.Dataset = cfg.Data.Dataset
 		suggested := datasets.Suggest(cfg.Data, cfg.Seed, cfg.Dir, d, about)
 		if !isExperiment(args[0]) && suggested.Path != "" {
@@ -113,13 +117,18 @@ func dataOf(cmd call, path string, sets []string) (*experiment.Config, error) {
 	if isExperiment(path) {
 		return loadExperiment(cmd, path, sets)
 	}
-	path = filepath.Clean(path) // photos/ is a folder too
+	path = shards.Each(path, filepath.Clean) // photos/ is a folder too
 	kind, err := datasets.KindOf(path)
 	if err != nil {
 		return nil, err
 	}
-	text := fmt.Sprintf("data: {dataset: %s, path: %s}\ntrain: {steps: 1}\n", kind, strconv.Quote(filepath.Base(path)))
-	cfg, err := experiment.Parse(filepath.Join(filepath.Dir(path), "data.yaml"), []byte(text), sets)
+	folder := shards.Folder(path)
+	name, err := filepath.Rel(folder, path)
+	if err != nil || shards.Listed(path) != nil {
+		folder, name = ".", path
+	}
+	text := fmt.Sprintf("data: {dataset: %s, path: %s}\ntrain: {steps: 1}\n", kind, strconv.Quote(name))
+	cfg, err := experiment.Parse(filepath.Join(folder, "data.yaml"), []byte(text), sets)
 	if err != nil {
 		return nil, usageError{err}
 	}
@@ -226,6 +235,12 @@ func listOf(v []int) string { return strings.ReplaceAll(fmt.Sprint(v), " ", ", "
 func missingData(c *experiment.Config) error {
 	path := c.DataPath()
 	if path == "" {
+		return nil
+	}
+	if shards.Scattered(path) {
+		if _, err := shards.Files(path, datasets.IsJunk); err != nil {
+			return fmt.Errorf("data.path: %w; a relative path starts at the folder of the experiment", err)
+		}
 		return nil
 	}
 	if _, err := os.Stat(path); errors.Is(err, fs.ErrNotExist) {

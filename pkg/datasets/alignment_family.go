@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/rng"
+	"github.com/kelvin-ebm/kelvin/internal/shards"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/hostmem"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/tables"
 )
@@ -232,7 +233,7 @@ func (t *table) weightRows(cfg Config, path string) (err error) {
 	if cfg.RowWeights == "" || t.weights != nil {
 		return nil
 	}
-	from := Locate(cfg.RowWeights, filepath.Dir(path))
+	from := Locate(cfg.RowWeights, shards.Folder(path))
 	if t.weights, err = readWeights(from); err != nil {
 		return err
 	}

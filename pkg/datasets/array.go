@@ -10,16 +10,19 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/internal/hostmem"
 )
 
-// array is an array of numbers in row-major order, whatever the order in its file. The numbers are either in data, or in stored, in the
-// type that the file has; then they are converted when they are read.
+// array is an array of numbers in row-major order, whatever the order in its file. The numbers are either in data, or they have the
+// type of the file and are converted when they are read: then they are in stored, in a mapped file, or in shards.
 type array struct {
-	dtype  dtype
-	shape  []int
-	inFile []int // the shape in the file, if its axes were turned
-	data   []float64
-	stored *hostmem.Block
-	size   int      // bytes of a stored number
-	decode float64s // converts stored numbers
+	dtype   dtype
+	shape   []int
+	inFile  []int // the shape in the file, if its axes were turned
+	data    []float64
+	stored  *hostmem.Block
+	inPlace *inPlace
+	shards  []*array // whose rows follow each other
+	starts  []int    // the index of each shard's first number
+	size    int      // bytes of a stored number
+	decode  float64s // converts stored numbers
 }
 
 // sizeOf is how many numbers an array of a shape has, or an error if the shape is too large.
@@ -46,27 +49,52 @@ func (a *array) len() int {
 // row is the number of numbers in an entry of the first axis; 0 in an empty array.
 func (a *array) row() int { return a.len() / max(1, a.shape[0]) }
 
-// bytes is the memory that one number takes.
-func (a *array) bytes() int {
-	if a.stored == nil {
-		return 8
+// typed reports whether the numbers have the type of the file.
+func (a *array) typed() bool { return a.stored != nil || a.inPlace != nil || a.shards != nil }
+
+// loaded is the memory that the numbers take in this process, in bytes.
+func (a *array) loaded() int64 {
+	bytes := 8 * int64(len(a.data))
+	if a.stored != nil {
+		bytes = int64(len(a.stored.Bytes))
 	}
-	return a.size
+	for _, shard := range a.shards {
+		bytes += shard.loaded()
+	}
+	return bytes
 }
 
 // read fills out with the numbers that start at index from.
 func (a *array) read(out []float64, from int) {
-	if a.stored == nil {
+	switch {
+	case a.stored != nil:
+		a.decode(out, a.stored.Bytes[from*a.size:(from+len(out))*a.size])
+		runtime.KeepAlive(a.stored)
+	case a.inPlace != nil:
+		a.readMapped(out, from)
+	case a.shards != nil:
+		a.eachShard(from, len(out), func(shard *array, from, begin, end int) { shard.read(out[begin:end], from) })
+	default:
 		copy(out, a.data[from:])
-		return
 	}
-	a.decode(out, a.stored.Bytes[from*a.size:(from+len(out))*a.size])
-	runtime.KeepAlive(a.stored)
+}
+
+// copyBytes is read without the conversion, for an array that is typed.
+func (a *array) copyBytes(out []byte, from int) {
+	switch {
+	case a.stored != nil:
+		copy(out, a.stored.Bytes[from*a.size:])
+		runtime.KeepAlive(a.stored)
+	case a.inPlace != nil:
+		a.copyMapped(out, from) // [Dataset.Verify] reports a failure
+	default:
+		a.eachShard(from, len(out)/a.size, func(shard *array, from, begin, end int) { shard.copyBytes(out[begin*a.size:end*a.size], from) })
+	}
 }
 
 // float64s returns all numbers.
 func (a *array) float64s() []float64 {
-	if a.stored == nil {
+	if !a.typed() {
 		return a.data
 	}
 	out := make([]float64, a.len())
@@ -109,7 +137,7 @@ func (a *array) fill(r io.Reader, l layout, most int64) error {
 		return truncated(max(most, 0), want, a.shape)
 	}
 	if err := fits(want); err != nil {
-		return fmt.Errorf("shape %v: %w", a.shape, err)
+		return fmt.Errorf("shape %v: %w; %s", a.shape, err, whatIsMapped)
 	}
 	a.stored = hostmem.New(int(want))
 	s := &stream{r: r, want: want, shape: a.shape}
@@ -131,10 +159,14 @@ func (a *array) fill(r io.Reader, l layout, most int64) error {
 		return err
 	}
 	if l.last {
-		a.inFile = a.shape
-		a.shape = []int{a.shape[0], a.shape[3], a.shape[1], a.shape[2]}
+		a.turn()
 	}
 	return s.end()
+}
+
+// turn moves the channels from the last axis of the shape to the first of a row.
+func (a *array) turn() {
+	a.inFile, a.shape = a.shape, []int{a.shape[0], a.shape[3], a.shape[1], a.shape[2]}
 }
 
 // memory is the limit for data; tests lower it.
@@ -282,6 +314,9 @@ func check(a *array, whole bool, largest float64, gaps bool) error {
 		part := buf[:min(len(buf), a.len()-from)]
 		a.read(part, from)
 		for i, v := range part {
+			if !whole && math.Abs(v) <= largest {
+				continue
+			}
 			if gaps && math.IsNaN(v) {
 				continue
 			}

@@ -84,21 +84,21 @@ func (d *Dataset) Augment(row []float64, batch, place int) {
 	}
 }
 
-// standardiseAugmented puts the moments of the augmented rows (n − 1) into a scaling. A pixel that is nearly constant in the file would
+// standardiseAugmented puts the moments of some augmented rows (n − 1) into a scaling. A pixel that is nearly constant in the file would
 // otherwise get huge values from its neighbours. The dataset is not scaled yet.
-func (d *Dataset) standardiseAugmented(a Affine) {
+func (d *Dataset) standardiseAugmented(a Affine, rows []int) {
 	row, squares := make([]float64, d.Dim), make([]float64, d.Dim)
-	for i := range d.N() {
+	for k, i := range rows {
 		d.source.read(row, i, 0)
 		d.Augment(row, -1, i)
 		for j, v := range row {
 			off := v - a.Shift[j]
-			a.Shift[j] += off / float64(i+1)
+			a.Shift[j] += off / float64(k+1)
 			squares[j] += float64(off * (v - a.Shift[j]))
 		}
 	}
 	for j, sum := range squares {
-		if sd := math.Sqrt(sum / float64(d.N()-1)); sd > 1e-12*math.Abs(a.Shift[j]) {
+		if sd := math.Sqrt(sum / float64(len(rows)-1)); sd > 1e-12*math.Abs(a.Shift[j]) {
 			a.Scale[j] = 1 / sd
 		}
 	}

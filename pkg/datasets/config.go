@@ -10,6 +10,9 @@ import (
 
 // Config is the `data` section of an experiment. Kinds has the keys of each dataset and their defaults. A key that is left out (nil, or the
 // empty text) takes its default; a key of another dataset is an error.
+//
+// Path, TestPath and the files of labels may name several files that are one data set: a folder, a pattern such as part-*.npy, or a list in
+// JSON such as ["a.npy", "b.npy"].
 type Config struct {
 	Dataset string  `yaml:"dataset"`        // one of the names of Kinds
 	Seed    *uint64 `yaml:"seed,omitempty"` // seed of this data alone; the experiment's by default

@@ -15,7 +15,7 @@
 //		}
 //	}
 //
-// Open is Load for data of any size: it keeps them in the type of their file, and converts rows when they are read.
+// Open is Load for data of any size: it keeps them in the type of their file, maps large files, and converts rows when they are read.
 //
 // All draws come from counters keyed by the seed; nothing here touches or keeps a generator. The toy sets are those of
 // the Python library TorchEBM 0.8.9, point by point when given its draws, with these differences: the generator is
@@ -33,7 +33,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/states"
 )
 
-// Dataset is a table of rows held in memory.
+// Dataset is a table of rows, in memory or in mapped files.
 type Dataset struct {
 	Name   string        // the dataset's kind, or the file's name
 	Dim    int           // numbers in a row
@@ -115,12 +115,13 @@ func (d *Dataset) Block(from, to int) []float64 {
 	return out
 }
 
-// Bytes is the memory that the rows take.
+// Bytes is the memory that the rows take in this process. The numbers in mapped files do not count, see [Dataset.Mapped].
 func (d *Dataset) Bytes() int {
 	if d.source == nil {
 		return 8 * len(d.Rows)
 	}
-	return d.N() * (d.Dim*d.source.numbers.bytes() + 8) // 8 bytes for the index of each row
+	all := d.source.numbers
+	return d.N() * (int(all.loaded()/int64(all.shape[0])) + 8) // 8 bytes for the index of each row
 }
 
 // NumberColumns returns the names of all columns of numbers of a table, in their order, if reading left out columns that identify rows; else nil.
@@ -228,7 +229,11 @@ func Load(cfg Config, seed uint64, baseDir string) (train, test *Dataset, err er
 		return nil, nil, fmt.Errorf("data: %s: as float64 %w; datasets.Open reads them as they are", train.Name, err)
 	}
 	for _, d := range sets {
+		was := *d
 		d.hold()
+		if err := was.Verify(nil); err != nil {
+			return nil, nil, fmt.Errorf("data: %w", err)
+		}
 	}
 	return train, test, nil
 }
@@ -236,7 +241,7 @@ func Load(cfg Config, seed uint64, baseDir string) (train, test *Dataset, err er
 // Open is Load for data of any size: numbers stay in the type of their file, and Rows is nil if there are more than 8 million of them. view
 // says how a model reads images.
 func Open(cfg Config, seed uint64, baseDir string, view View) (train, test *Dataset, err error) {
-	if train, test, err = open(cfg, seed, baseDir, view); err == nil && cfg.Path != "" {
+	if train, test, err = open(cfg, seed, baseDir, view); err == nil && cfg.Path != "" && (cfg.Standardise == nil || !*cfg.Standardise) {
 		train.noteSpread()
 	}
 	return train, test, err
@@ -261,7 +266,9 @@ func open(cfg Config, seed uint64, baseDir string, view View) (train, test *Data
 	if cfg.Dataset == "idx" {
 		path := Locate(cfg.Path, baseDir)
 		if info, err := os.Stat(path); err == nil && info.IsDir() {
-			return openIDXFolder(cfg, seed, path, view)
+			if first, _ := firstShard(path); first == "" { // a folder has no errors
+				return openIDXFolder(cfg, seed, path, view)
+			}
 		}
 	}
 	cfg = cfg.WithDefaults()

@@ -48,6 +48,9 @@ func (t *table) discretise(cfg Config, seed uint64, every bool) error {
 		return nil
 	}
 	n, sites := t.shape[0], t.row()
+	if err := fits(int64(n) * int64(sites)); err != nil {
+		return fmt.Errorf("states: %s are kept in memory, a byte each: %w", cfg.StateKind(), err)
+	}
 	out := hostmem.New(n * sites)
 	for i := range t.values {
 		if n := len(t.wordsOf(i)); n > states.MaxValues {

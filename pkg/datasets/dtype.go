@@ -59,6 +59,13 @@ func (d dtype) numbers() (size int, read float64s, err error) {
 		case "V2": // what NumPy writes for bfloat16, the upper half of a float32
 			size, read = each(2, func(b []byte) float64 { return float64(math.Float32frombits(uint32(order.Uint16(b)) << 16)) })
 		case "f4":
+			if d[0] != '>' { // the type of most other large arrays
+				return 4, func(out []float64, raw []byte) {
+					for i := range out {
+						out[i] = float64(math.Float32frombits(binary.LittleEndian.Uint32(raw[4*i : 4*i+4])))
+					}
+				}, nil
+			}
 			size, read = each(4, func(b []byte) float64 { return float64(math.Float32frombits(order.Uint32(b))) })
 		case "f8":
 			size, read = each(8, func(b []byte) float64 { return math.Float64frombits(order.Uint64(b)) })

@@ -3,15 +3,19 @@ package datasets
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"compress/gzip"
 	"fmt"
 	"io"
 	"math"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/filecells"
+	"github.com/kelvin-ebm/kelvin/internal/shards"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/mapped"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/tables"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
 )
@@ -31,11 +35,16 @@ type table struct {
 	unsure error        // why the order of the image's axes could not be decided
 	space  states.Space // discrete states, with one byte for each site; zero for real numbers
 
-	path    string     // the file
-	letters string     // letters of aligned sequences, in the order of their values
-	values  [][]string // for each column the words for its values, nil for a column of numbers; nil if no column has words
-	encoded []Category // columns of categories, which became several numbers each
-	weights []float64  // weight of each row; nil: all equal
+	labelled *labels // of an array, as its file has them; nil if there are none
+	source   string  // what messages call the array
+
+	path    string         // the file
+	name    string         // of a data set in several files; else ""
+	mapped  []*mapped.File // from which the numbers were taken
+	letters string         // letters of aligned sequences, in the order of their values
+	values  [][]string     // for each column the words for its values, nil for a column of numbers; nil if no column has words
+	encoded []Category     // columns of categories, which became several numbers each
+	weights []float64      // weight of each row; nil: all equal
 
 	relatives *kinship // of all rows, if they are split by clusters
 
@@ -47,13 +56,22 @@ type table struct {
 
 // readTable reads a file or folder of any kind. Its errors begin with the file and the place in it.
 func readTable(cfg Config, path string, view View) (*table, error) {
-	t, err := cfg.kind().open(cfg, path, view)
+	kind := cfg.kind()
+	view.folder = shards.Folder(path)
+	t, err := kind.readShards(cfg, path, view)
+	if t == nil && err == nil {
+		t, err = kind.open(cfg, path, view)
+	}
 	if err != nil {
 		if way := otherKind(cfg, path); way != "" {
 			return nil, fmt.Errorf("%w%s", err, way)
 		}
+		return nil, err
 	}
-	return t, err
+	if t.mapped = t.files(); t.source != "" {
+		t.noteLoaded(view)
+	}
+	return t, nil
 }
 
 // open reads a file of the format.
@@ -72,13 +90,13 @@ func (k Kind) open(cfg Config, path string, view View) (*table, error) {
 // hold stores the numbers in the table. Messages call them name.
 func (t *table) hold(data *array, cfg Config, path, name string, view View) error {
 	if err := check(data, cfg.Dequantise == "uniform", max(view.largest, cfg.largest()), cfg.Missing == "keep"); err != nil && !(view.scored && len(data.shape) > 0 && data.len() > 0) {
-		return fmt.Errorf("%s: %s: %w", path, name, err)
+		return cmp.Or(verify(data.files()), fmt.Errorf("%s: %s: %w", path, name, err))
 	}
 	t.array = *data
 	if view.scored {
 		t.spoilStrange(view.Gaps != "")
 	}
-	t.see(turning{view, cfg.Channels})
+	t.see(turning{View: view, channels: cfg.Channels})
 	return nil
 }
 
@@ -123,12 +141,12 @@ func readIDXTable(cfg Config, path string, view View) (*table, error) {
 	if err != nil || cfg.Labels == "" {
 		return t, err
 	}
-	l, err := readIDXLabels(cfg.Labels, path, t.shape[0])
-	if err != nil {
-		return nil, err
-	}
-	t.labels, t.classes, t.notes = l.of, l.names, append(t.notes, l.notes...)
-	return t, nil
+	return t, t.readLabelFiles(cfg.Labels, view.folder, []*table{t})
+}
+
+// label gives the rows their labels.
+func (t *table) label(l *labels) {
+	t.labelled, t.labels, t.classes, t.notes = l, l.of, l.names, append(t.notes, l.notes...)
 }
 
 // readArrays reads a file with an array of rows. decode returns that array, its labels if there are any, and its name for messages.
@@ -139,15 +157,15 @@ func readArrays(cfg Config, path string, view View, decode func(t *table, f *os.
 	}
 	defer f.Close()
 	t := &table{}
-	data, l, name, err := decode(t, f, size, turning{view, cfg.Channels})
+	data, l, name, err := decode(t, f, size, turning{view, cfg.Channels, mapLarge(f, size, view)})
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", path, err)
 	}
 	if err := t.hold(data, cfg, path, name, view); err != nil {
 		return nil, err
 	}
-	if l != nil {
-		t.labels, t.classes, t.notes = l.of, l.names, append(t.notes, l.notes...)
+	if t.source = name; l != nil {
+		t.label(l)
 	}
 	return t, nil
 }
@@ -244,8 +262,13 @@ func seekable(f *os.File, size int64) (io.ReaderAt, int64, error) {
 	return bytes.NewReader(content), int64(len(content)), nil
 }
 
-// Locate resolves a path of an experiment. A relative path starts at folder, and one that begins with ~/ at the user's home.
+// Locate resolves a path of an experiment. A relative path starts at folder, and one that begins with ~/ at the user's home. In a
+// list of paths, see [Config], each is resolved.
 func Locate(path, folder string) string {
+	return shards.Each(path, func(path string) string { return locate(path, folder) })
+}
+
+func locate(path, folder string) string {
 	if inHome(path) {
 		if home, err := os.UserHomeDir(); err == nil {
 			return filepath.Join(home, path[1:])
@@ -260,4 +283,9 @@ func Locate(path, folder string) string {
 func inHome(path string) bool { return path == "~" || strings.HasPrefix(path, "~/") }
 
 // IsAnchored reports whether a path is independent of the folder: it is absolute, or starts in the user's home.
-func IsAnchored(path string) bool { return filepath.IsAbs(path) || inHome(path) }
+func IsAnchored(path string) bool {
+	if paths := shards.Listed(path); paths != nil {
+		return !slices.ContainsFunc(paths, func(path string) bool { return !IsAnchored(path) })
+	}
+	return filepath.IsAbs(path) || inHome(path)
+}

@@ -47,7 +47,7 @@ func (f *archive) read(name string, turn turning) (*array, error) {
 		return nil, err
 	}
 	defer r.Close()
-	a, err := readArray(r, h.dtype, h.shape, layout{fortran: h.fortran, last: turn.decide(h.shape)}, most)
+	a, err := arrayOf(r, h, most, turn)
 	if err != nil {
 		return nil, fmt.Errorf("array %q: %w", arrayName(name), err)
 	}

@@ -13,12 +13,8 @@ import (
 
 // readCSV reads a table of text. Errors begin with file:line:column, the column in bytes.
 func readCSV(cfg Config, path string, view View) (*table, error) {
-	kind, err := KindOf(path)
-	if err != nil {
+	if err := mustBeText(path); err != nil {
 		return nil, err
-	}
-	if kind != "csv" && kind != "images" { // a folder is named below
-		return nil, fmt.Errorf("%s: not a table of text, use data.dataset: %s", path, kind)
 	}
 	return tableOf(cfg, path, view, func(o tables.Options) (*tables.Table, error) {
 		f, size, err := openFile("csv", path) // opened again for each set of keys that is tried
@@ -36,6 +32,15 @@ func readCSV(cfg Config, path string, view View) (*table, error) {
 		}
 		return t, err
 	})
+}
+
+// mustBeText returns an error if a file has another format than a table of text.
+func mustBeText(path string) error {
+	kind, err := KindOf(path)
+	if err == nil && kind != "csv" {
+		return fmt.Errorf("%s: not a table of text, use data.dataset: %s", path, kind)
+	}
+	return err
 }
 
 // verbatim returns the text of a file for [sheet.Sheet.Text].

@@ -3,6 +3,7 @@ package datasets
 import (
 	"archive/zip"
 	"bytes"
+	"cmp"
 	"errors"
 	"io"
 	"os"
@@ -74,8 +75,13 @@ func (f File) kind() (string, bool) {
 }
 
 // KindOf returns the kind of dataset that a file or a folder holds, one of the names in Kinds, by looking at the content. For other files,
-// the error names the format and how to convert it.
+// the error names the format and how to convert it. Of shards, it looks at the first.
 func KindOf(path string) (string, error) {
+	first, err := firstShard(path)
+	if err != nil {
+		return "", err
+	}
+	path = cmp.Or(first, path)
 	info, err := os.Stat(path)
 	if err != nil {
 		return "", plain(path, err)

@@ -82,6 +82,7 @@ type labels struct {
 	of    []int
 	names []string // nil if the file's labels are 0, 1, …
 	notes []string
+	words bool // the file has text
 }
 
 // readLabels reads one label for each of the given number of rows, which messages call data. Labels may be whole numbers of any type,
@@ -166,7 +167,7 @@ func labelNumbers(values []float64) *labels {
 
 // labelWords numbers words in alphabetical order.
 func labelWords(words []string) *labels {
-	l := &labels{names: slices.Compact(slices.Sorted(slices.Values(words))), of: make([]int, len(words))}
+	l := &labels{names: slices.Compact(slices.Sorted(slices.Values(words))), of: make([]int, len(words)), words: true}
 	for i, word := range words {
 		l.of[i], _ = slices.BinarySearch(l.names, word)
 	}

@@ -67,7 +67,7 @@ func readJSONLines(cfg Config, path string, view View) (*table, error) {
 			if err := records.open(f); err != nil {
 				return tables.Cells{}, fmt.Errorf("%s: %w", path, err)
 			}
-			return tables.Cells{Next: records.next, Numbers: func() []bool { return records.numbers }, Place: records.place, Records: true, Names: records.names}, nil
+			return records.table(), nil
 		})
 		if !errors.Is(err, errNewKey) {
 			return t, err
@@ -78,6 +78,8 @@ func readJSONLines(cfg Config, path string, view View) (*table, error) {
 
 // errNewKey is returned for a record with a key that is not among the columns.
 var errNewKey = errors.New("a new key")
+
+var errNoRecords = errors.New("no records")
 
 // jsonRecords returns records as rows of cells.
 type jsonRecords struct {
@@ -121,7 +123,7 @@ func (j *jsonRecords) learn(f *os.File, sample int) error {
 	}
 	switch {
 	case j.number == 0:
-		return errors.New("no records")
+		return errNoRecords
 	case objects > 0 && j.names == nil:
 		return errors.New("no record has a value")
 	case j.number == 1 && j.nested:
@@ -189,6 +191,11 @@ func isOneList(f *os.File) (bool, error) {
 			depth--
 		}
 	}
+}
+
+// table returns the records from the current one on.
+func (j *jsonRecords) table() tables.Cells {
+	return tables.Cells{Next: j.next, Numbers: func() []bool { return j.numbers }, Place: j.place, Records: true, Names: j.names}
 }
 
 // next returns the cells of the next record.

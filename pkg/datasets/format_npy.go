@@ -9,7 +9,6 @@ import (
 	"io"
 	"math"
 	"path"
-	"path/filepath"
 	"strconv"
 	"strings"
 )
@@ -23,6 +22,9 @@ type npyHeader struct {
 	shape   []int
 	fortran bool
 	length  int64 // bytes before the numbers
+
+	at    int64  // offset of the numbers in the file; 0 if they are not there as they are, for example compressed
+	entry extent // of a zip archive, with the numbers in it
 }
 
 // maxHeader is far above what an array of 32 axes needs.
@@ -128,7 +130,8 @@ func readNPY(r io.Reader, most int64, turn turning) (*array, error) {
 	if err != nil {
 		return nil, err
 	}
-	return readArray(r, h.dtype, h.shape, layout{fortran: h.fortran, last: turn.decide(h.shape)}, most-h.length)
+	h.at = h.length
+	return arrayOf(r, h, most-h.length, turn)
 }
 
 // deflateRatio is how many bytes deflate can compress to one, at most.
@@ -169,7 +172,20 @@ func openNPYEntry(e *zip.File) (r io.ReadCloser, h *npyHeader, most int64, err e
 	}
 	// The length in the archive's directory may be wrong.
 	most = int64(min(e.UncompressedSize64, (e.CompressedSize64+1)*deflateRatio, math.MaxInt64))
+	h.within(e, h.length)
 	return r, h, most - h.length, nil
+}
+
+// within records that the numbers begin at an offset in an entry of a zip archive, unless the entry is compressed.
+func (h *npyHeader) within(e *zip.File, offset int64) {
+	at, err := e.DataOffset()
+	if err != nil || e.Method != zip.Store || e.CompressedSize64 != e.UncompressedSize64 || e.CompressedSize64 > math.MaxInt64/2 {
+		return
+	}
+	h.at, h.entry = at+offset, extent{at: at, bytes: int64(e.CompressedSize64)}
+	if e.CRC32 != 0 { // torch.save can leave it out
+		h.entry.crc = &e.CRC32
+	}
 }
 
 // arrayName is the name of an array without the ending of its entry.
@@ -214,12 +230,11 @@ func readIDX(stream io.Reader, size int64, turn turning) (*array, error) {
 	if err != nil {
 		return nil, err
 	}
-	return readArray(r, d, shape, layout{last: turn.decide(shape)}, most)
+	return arrayOf(r, &npyHeader{dtype: d, shape: shape, at: 4 + 4*int64(len(shape))}, most, turn)
 }
 
-// readIDXLabels reads one label for each of the given number of rows. A relative name starts at the folder of the data.
-func readIDXLabels(name, dataPath string, rows int) (*labels, error) {
-	path := Locate(name, filepath.Dir(dataPath))
+// readIDXLabels reads one label for each of the given number of rows.
+func readIDXLabels(path string, rows int) (*labels, error) {
 	f, size, err := openFile("idx", path)
 	if err != nil {
 		return nil, err

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"slices"
 	"strings"
 
@@ -16,20 +17,50 @@ import (
 
 // readParquet reads the table of a Parquet file.
 func readParquet(cfg Config, path string, view View) (t *table, err error) {
-	f, size, err := openFile("parquet", path)
-	if err != nil {
-		return nil, err
-	}
-	defer f.Close()
-	r, size, err := seekable(f, size)
-	if err != nil {
-		return nil, fmt.Errorf("%s: %w", path, err)
-	}
 	defer func() { // the library panics on some corrupt files
 		if fault := recover(); fault != nil {
 			t, err = nil, fmt.Errorf("%s: %w", path, undecodable(fmt.Errorf("%v", fault)))
 		}
 	}()
+	file, err := openParquetFile(path)
+	if err != nil {
+		return nil, err
+	}
+	defer file.close()
+	cfg.Header = new(true)
+	t, err = decodeCells(cfg, path, view, file.cells)
+	switch notes := file.schema.notes; {
+	case err == nil:
+		t.notes = append(notes, t.notes...)
+	case len(notes) > 0:
+		err = fmt.Errorf("%w (%s)", err, strings.Join(notes, "; "))
+	}
+	return t, err
+}
+
+// parquetFile is an open Parquet file.
+type parquetFile struct {
+	f      *os.File
+	groups []parquet.RowGroup
+	schema *parquetSchema
+	rows   *parquetRows // nil before the first call of cells
+}
+
+// openParquetFile reads the metadata of a file. Errors begin with its path.
+func openParquetFile(path string) (opened *parquetFile, err error) {
+	f, size, err := openFile("parquet", path)
+	if err != nil {
+		return nil, err
+	}
+	defer func() {
+		if opened == nil {
+			f.Close()
+		}
+	}()
+	r, size, err := seekable(f, size)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", path, err)
+	}
 	file, err := openParquet(r, size)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", path, err)
@@ -38,25 +69,26 @@ func readParquet(cfg Config, path string, view View) (t *table, err error) {
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", path, undecodable(err))
 	}
-	var rows *parquetRows
-	defer func() { rows.close() }()
-	cfg.Header = new(true)
-	t, err = decodeCells(cfg, path, view, func() (tables.Cells, error) {
-		rows.close()
-		rows = &parquetRows{columns: slices.Clone(schema.columns), groups: file.RowGroups()}
-		cells, err := rows.begin()
-		if err != nil {
-			err = fmt.Errorf("%s: %w", path, err)
-		}
-		return cells, err
-	})
-	switch {
-	case err == nil:
-		t.notes = append(schema.notes, t.notes...)
-	case len(schema.notes) > 0:
-		err = fmt.Errorf("%w (%s)", err, strings.Join(schema.notes, "; "))
+	return &parquetFile{f: f, groups: file.RowGroups(), schema: schema}, nil
+}
+
+// cells starts reading at the first row.
+func (p *parquetFile) cells() (tables.Cells, error) {
+	p.rows.close()
+	p.rows = &parquetRows{columns: slices.Clone(p.schema.columns), groups: p.groups}
+	cells, err := p.rows.begin()
+	if err != nil {
+		err = fmt.Errorf("%s: %w", p.f.Name(), err)
 	}
-	return t, err
+	return cells, err
+}
+
+// close accepts nil.
+func (p *parquetFile) close() {
+	if p != nil {
+		p.rows.close()
+		p.f.Close()
+	}
 }
 
 const rewriteParquet = `write it again, as by pandas.read_parquet(file).to_parquet(other)`

@@ -79,7 +79,7 @@ func openSafetensors(r io.ReaderAt, size int64) (*archive, error) {
 			if !ok {
 				return nil, nil, 0, fmt.Errorf("numbers of type %.20q: use tensor.float()", t.DType)
 			}
-			return io.NopCloser(io.NewSectionReader(r, 8+int64(n)+from, to-from)), &npyHeader{dtype: d, shape: t.Shape}, to - from, nil
+			return io.NopCloser(io.NewSectionReader(r, 8+int64(n)+from, to-from)), &npyHeader{dtype: d, shape: t.Shape, at: 8 + int64(n) + from}, to - from, nil
 		}
 	}
 	if len(f.entries) == 0 {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math"
 	"path"
 	"slices"
 	"strconv"
@@ -175,6 +176,9 @@ func (t torchTensor) open(e *zip.File, big bool) (io.ReadCloser, *npyHeader, int
 		return fail(err)
 	}
 	if inOrder && !t.negated {
+		if (t.offset+n)*size <= int(min(e.UncompressedSize64, math.MaxInt)) {
+			h.within(e, int64(t.offset*size))
+		}
 		if _, err := io.CopyN(io.Discard, r, int64(t.offset*size)); err != nil {
 			r.Close()
 			return fail(fmt.Errorf("truncated: %w", err))

@@ -26,7 +26,7 @@ func (d *Dataset) gapsOf(i int) []bool {
 // findGaps sets t.gaps, and puts numbers in their places, so that code that knows no gaps gets valid rows: for a training the value of
 // another row (hot-deck imputation), otherwise 0.
 func (t *table) findGaps(cfg Config, seed uint64, view View) error {
-	if view.Gaps == "" && (cfg.Missing != "keep" || view.scored) || t.space.Discrete() || t.stored != nil && t.dtype.whole() {
+	if view.Gaps == "" && (cfg.Missing != "keep" || view.scored) || t.space.Discrete() || t.typed() && t.dtype.whole() {
 		return nil
 	}
 	n, width := t.shape[0], t.row()

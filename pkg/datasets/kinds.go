@@ -6,6 +6,7 @@ import (
 	"math"
 	"reflect"
 	"slices"
+	"strings"
 
 	"github.com/kelvin-ebm/kelvin/pkg/kinds"
 )
@@ -31,10 +32,11 @@ type Traits struct {
 	Aligned bool // rows are aligned sequences, whose columns are counted from 1
 	Table   bool // rows are records, see [Config.IsTable]
 
-	read         func(c Config, path string, view View) (*table, error)          // like Read, for built-in formats: numbers stay in the type of the file
-	draw         func(c Config, n int, src draws) (rows []float64, labels []int) // for distributions: draws n rows and their labels, nil for none
-	distribution func(c Config) *Distribution                                    // what is known of it
-	scale        func(rows []float64) Affine                                     // scaling that is part of the distribution, computed from the training rows
+	read         func(c Config, path string, view View) (*table, error)                 // like Read, for built-in formats: numbers stay in the type of the file
+	join         func(c Config, path string, files []string, view View) (*table, error) // like read, for the shards of path; nil if the format has none
+	draw         func(c Config, n int, src draws) (rows []float64, labels []int)        // for distributions: draws n rows and their labels, nil for none
+	distribution func(c Config) *Distribution                                           // what is known of it
+	scale        func(rows []float64) Affine                                            // scaling that is part of the distribution, computed from the training rows
 }
 
 // Param describes one key of a Kind.
@@ -163,7 +165,7 @@ func builtIn() []Kind {
 			Param{Key: "labels", Doc: "name of " + article(what) + " of whole numbers or words, one for each row, or with a column for each class; left out, the rows have no labels, unless the file names them", Want: "a name"}, isTable, missing, channels))
 	}
 	ring := number("radius", 1, 0, true, "radius R")
-	return []Kind{
+	all := []Kind{
 		{"two_moons", "half circles (cos θ, sin θ) and (1 − cos θ, ½ − sin θ), θ evenly spaced over [0, π], plus σz", toy(1, noise(0.05)), Traits{distribution: moonsDistribution, draw: func(c Config, n int, src draws) ([]float64, []int) { return twoMoons(n, *c.Noise, src) }}},
 		{"gaussian_mixture", "K equal Gaussians c + std·z with centres R(cos 2πk/K, sin 2πk/K)", toy(1,
 			count("components", 8, 1, 10_000, "number K of Gaussians"), number("std", 0.05, 0, false, "standard deviation of each Gaussian"), ring), ofCentres(ringCentres)},
@@ -200,26 +202,32 @@ func builtIn() []Kind {
 			Traits{distribution: func(c Config) *Distribution { return gaussiansDistribution(c.Means, shares(c), *c.Std) }, draw: func(c Config, n int, src draws) ([]float64, []int) {
 				return weighted(n, c.Means, shares(c), *c.Std, src)
 			}}},
-		{"npz", "an array of a NumPy .npz file, or the sparse matrix that SciPy saved, one row an entry of its first axis", archiveParams("array"), Traits{Holds: File.isNPZ, read: readNPZTable}},
-		{"safetensors", "a tensor of a safetensors file, one row an entry of its first axis", archiveParams("tensor"), Traits{Holds: File.isSafetensors, read: readSafetensorsTable}},
-		{"pt", "a tensor that torch.save wrote, alone or in a dictionary or a list, one row an entry of its first axis; nothing that the file asks for is run", archiveParams("tensor"), Traits{Holds: File.isTorch, read: readTorchTable}},
-		{"npy", "the array of a NumPy .npy file, one row an entry of its first axis", FileParams("the file", isTable, missing, channels), Traits{Holds: func(f File) bool { return f.Begins("\x93NUMPY") }, read: readNPYTable}},
+		{"npz", "an array of a NumPy .npz file, or the sparse matrix that SciPy saved, one row an entry of its first axis", archiveParams("array"), Traits{Holds: File.isNPZ, read: readNPZTable, join: joinArrays}},
+		{"safetensors", "a tensor of a safetensors file, one row an entry of its first axis", archiveParams("tensor"), Traits{Holds: File.isSafetensors, read: readSafetensorsTable, join: joinArrays}},
+		{"pt", "a tensor that torch.save wrote, alone or in a dictionary or a list, one row an entry of its first axis; nothing that the file asks for is run", archiveParams("tensor"), Traits{Holds: File.isTorch, read: readTorchTable, join: joinArrays}},
+		{"npy", "the array of a NumPy .npy file, one row an entry of its first axis", FileParams("the file", isTable, missing, channels), Traits{Holds: func(f File) bool { return f.Begins("\x93NUMPY") }, read: readNPYTable, join: joinArrays}},
 		{"idx", "an array of a file in MNIST's IDX format, plain or packed by gzip, one row for each entry of its first axis: [28, 28] for an image. " +
 			"Or a folder with MNIST's four files, of which t10k-images-idx3-ubyte has the test rows", FileParams("the file or the folder",
 			Param{Key: "labels", Doc: "IDX file of the labels; a relative path starts at the folder of path; left out, the rows have no labels", Want: "a file name", File: true},
-			Param{Key: "test_labels", Doc: "labels for the rows of test_path", Want: "a file name", File: true}, channels), Traits{Holds: func(f File) bool { return f.isIDX() || f.isIDXFolder() }, read: readIDXTable}},
+			Param{Key: "test_labels", Doc: "labels for the rows of test_path", Want: "a file name", File: true}, channels), Traits{Holds: func(f File) bool { return f.isIDX() || f.isIDXFolder() }, read: readIDXTable, join: joinArrays}},
 		{"images", "the images of a folder, PNG, JPEG, GIF, BMP, WebP or TIFF, all of one size, or of its sub-folders, one a class; grey [height, width], colour [3, height, width]. " +
 			"Numbers are those of the file: 0 to 255, or 0 to 65535 where images have 16 bits a channel",
 			FileParams("the folder", word("background", "black", "white", "the background of transparent pixels; left out, they are refused")), Traits{Holds: func(f File) bool { return f.Folder && !f.isIDXFolder() }, read: readImages}},
 		{"fasta", "aligned sequences of a family in FASTA, Stockholm, Clustal or PHYLIP format, plain or packed by gzip: categories, the gap first, or whatever letters the file has", fastaParams(), Traits{Holds: File.isAligned, States: "categorical", Aligned: true, read: readAlignment}},
 		{"csv", "the rows of a table in text, plain or packed by gzip: what separates its fields, its decimal mark, encoding and header are found if they are certain",
-			weightsWithin(tableParams(FileParams("the file"))), Traits{Table: true, read: readCSV}},
+			weightsWithin(tableParams(FileParams("the file"))), Traits{Table: true, read: readCSV, join: joinCSV}},
 		{"xlsx", "the rows of a sheet of an Excel workbook; titles, units and totals are found as in a table in text", weightsWithin(cellParams(sheetParam, "separator", "encoding")), Traits{Table: true, Holds: File.isWorkbook, read: readWorkbook}},
 		{"parquet", "the rows of a Parquet file, without the index of pandas; a list is a column for each of its values, a map for each of its keys", weightsWithin(cellParams(nil, "separator", "encoding", "decimal", "header", "skip")),
-			Traits{Table: true, Holds: File.isParquet, read: readParquet}},
+			Traits{Table: true, Holds: File.isParquet, read: readParquet, join: joinParquet}},
 		{"jsonl", "the records of JSON Lines, objects or lists, or of one JSON list of them; nested values are columns such as position.x",
-			weightsWithin(cellParams(nil, "separator", "encoding", "decimal", "skip")), Traits{Table: true, Holds: File.isJSON, read: readJSONLines}},
+			weightsWithin(cellParams(nil, "separator", "encoding", "decimal", "skip")), Traits{Table: true, Holds: File.isJSON, read: readJSONLines, join: joinJSONLines}},
 	}
+	for _, k := range all {
+		if k.join != nil { // path is the first key
+			k.Params[0].Doc = strings.Replace(k.Params[0].Doc, ";", ", or shards: a folder, a pattern such as part-* or a list;", 1)
+		}
+	}
+	return all
 }
 
 func article(what string) string {

@@ -7,9 +7,9 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"path/filepath"
 	"reflect"
 
+	"github.com/kelvin-ebm/kelvin/internal/shards"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/usertext"
 )
 
@@ -132,10 +132,10 @@ func (c *Config) Places(baseDir string) []string {
 	for _, f := range c.Files() {
 		place := Locate(*f.Value, folder)
 		if f.Key == "test_labels" {
-			place = Locate(*f.Value, filepath.Dir(Locate(c.TestPath, folder)))
+			place = Locate(*f.Value, shards.Folder(Locate(c.TestPath, folder)))
 		}
 		if f.Key == "path" {
-			folder = filepath.Dir(place)
+			folder = shards.Folder(place)
 		}
 		out = append(out, place)
 	}

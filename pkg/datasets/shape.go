@@ -3,6 +3,8 @@ package datasets
 import (
 	"fmt"
 	"slices"
+
+	"github.com/kelvin-ebm/kelvin/pkg/internal/mapped"
 )
 
 // Kelvin keeps an image as [channels, height, width], as PyTorch does. NumPy arrays of photographs are often [rows, height, width,
@@ -20,18 +22,29 @@ type View struct {
 	// cell is a gap even if the training took it for a category, and [Dataset.Sheet] has the cells of a table.
 	Gaps string
 
+	// FitNone leaves data of more than 8 million numbers unscaled under data.standardise. It is for callers that need only their size, or
+	// that have the scaling from an earlier reading, for [Dataset.Rescale].
+	FitNone bool
+	// FitAll fits data.standardise to all training rows even if they have more than 2²⁶ numbers, as earlier versions did. It is only for
+	// runs that began in this way. Otherwise a sample of such data is used.
+	FitAll bool
+
 	plain      bool       // return the numbers as the file has them, without noise
 	scored     bool       // the rows will be scored: keys that select rows for training are ignored
 	second     bool       // the file has test rows, and may lack columns that the training rows leave out
 	largest    float64    // largest number allowed if later scaling makes it usable; else 0
 	categories []Category // categories of the training rows, which apply here too; nil if this file decides
 	like       *About     // training rows of the model that will score these; nil if not known
+
+	folder string // where the relative paths of other files start
+	total  int64  // bytes of all shards, if the file is one of several
 }
 
 // turning decides which arrays have their channels moved from the last axis to the first.
 type turning struct {
 	View
-	channels string // the key data.channels
+	channels string       // the key data.channels
+	file     *mapped.File // the file that is being read, if its arrays are to be mapped; else nil
 }
 
 // decide reports whether the rows of an array with this shape have their channels last and must be converted.

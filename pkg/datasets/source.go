@@ -4,9 +4,11 @@ import (
 	"cmp"
 	"fmt"
 	"math"
-	"sync"
+	"sync/atomic"
 
 	"github.com/kelvin-ebm/kelvin/internal/rng"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/fitrows"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/mapped"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
 
 	"gonum.org/v1/gonum/stat"
@@ -15,15 +17,16 @@ import (
 // source holds rows of a file in the type that the file has.
 type source struct {
 	numbers *array
-	rows    []int        // indices of these rows in numbers, in the order of the file
-	noise   *uint64      // seed of the dequantisation; nil for none
-	noisy   []bool       // which columns are dequantised; nil for all
-	space   states.Space // of discrete states, one number for each site
+	files   []*mapped.File // that numbers reads
+	rows    []int          // indices of these rows in numbers, in the order of the file
+	noise   *uint64        // seed of the dequantisation; nil for none
+	noisy   []bool         // which columns are dequantised; nil for all
+	space   states.Space   // of discrete states, one number for each site
 
 	relatives *kinship // of all rows of the file, if they were split by clusters; else nil
 
-	hashOnce sync.Once
-	hash     []byte // see [Dataset.hashNumbers]
+	// The numbers never change, and a training asks for their checksum several times.
+	sampled, hash atomic.Pointer[[]byte] // see [Dataset.hashSampled] and [hashNumbers]; nil until they are needed
 }
 
 // read fills out with the numbers of row i from the given column on, with noise but unscaled.
@@ -96,8 +99,8 @@ func openData(cfg Config, seed uint64, path, validation string, view View) (trai
 		all = append(all, train.Validation)
 	}
 	scaling := Affine{}
-	if !t.space.Discrete() {
-		scaling = train.scaling(*cfg.Divide, *cmp.Or(cfg.Subtract, new(0.0)), *cfg.Standardise)
+	if !t.space.Discrete() && !(view.FitNone && *cfg.Standardise && t.len() > held) {
+		scaling = train.scaling(*cfg.Divide, *cmp.Or(cfg.Subtract, new(0.0)), *cfg.Standardise, view.FitAll)
 	}
 	for _, d := range all {
 		d.Affine = scaling
@@ -112,6 +115,13 @@ func openData(cfg Config, seed uint64, path, validation string, view View) (trai
 			d.hold()
 		}
 	}
+	for _, t := range []*table{t, other, judge} {
+		if t != nil {
+			if err := verify(t.mapped); err != nil {
+				return nil, nil, fmt.Errorf("data: %w", err)
+			}
+		}
+	}
 	return train, test, nil
 }
 
@@ -123,8 +133,9 @@ func (d *Dataset) hold() {
 	}
 }
 
-// scaling returns the scaling by divide and subtract or, with standardise, by the moments of the training rows (n − 1).
-func (d *Dataset) scaling(divide, subtract float64, standardise bool) Affine {
+// scaling returns the scaling by divide and subtract or, with standardise, by the moments of the training rows (n − 1). Of large
+// data it takes a sample, unless all is set.
+func (d *Dataset) scaling(divide, subtract float64, standardise, all bool) Affine {
 	if divide == 1 && subtract == 0 && !standardise {
 		return Affine{}
 	}
@@ -135,21 +146,22 @@ func (d *Dataset) scaling(divide, subtract float64, standardise bool) Affine {
 	if !standardise {
 		return a
 	}
+	rows := fitrows.Of(d.N(), d.Dim, all)
 	if d.augment != nil {
-		d.standardiseAugmented(a)
+		d.standardiseAugmented(a, rows)
 		return a
 	}
 	// Several columns at once, always whole and starting at an even index: the order of the additions must not change, so that runs stay
 	// equal bit for bit.
 	const most = 64 << 20 / 8
-	n := d.N()
+	n := len(rows)
 	stride := n + n%2
 	width := min(d.Dim, max(1, most/stride))
 	columns, part := make([]float64, width*stride), make([]float64, width)
 	for from := 0; from < d.Dim; from += width {
 		part = part[:min(width, d.Dim-from)]
-		for i := range n {
-			d.source.read(part, i, from)
+		for i, row := range rows {
+			d.source.read(part, row, from)
 			for k, v := range part {
 				columns[k*stride+i] = v
 			}

@@ -1,6 +1,7 @@
 package datasets
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -12,6 +13,7 @@ import (
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/rng"
+	"github.com/kelvin-ebm/kelvin/internal/shards"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
 )
 
@@ -75,8 +77,8 @@ func (t *table) part(cfg Config, rows []int, noise uint64) *Dataset {
 	if t.space.Discrete() {
 		dim = t.space.Dim()
 	}
-	d := &Dataset{Name: filepath.Base(t.path), Dim: dim, Space: t.space, Shape: t.shape[1:], ClassNames: t.classes, Columns: t.columns, ValueNames: t.values, Categories: t.encoded, Letters: t.letters, Notes: t.notes,
-		source: &source{numbers: &t.array, rows: rows, noise: seed, noisy: noisy, space: t.space, relatives: t.relatives}, advice: t.advice, numbers: t.numbers, image: t.image, last: t.last, unsure: t.unsure, Sheet: t.sheet, turned: t.inFile != nil}
+	d := &Dataset{Name: cmp.Or(t.name, filepath.Base(t.path)), Dim: dim, Space: t.space, Shape: t.shape[1:], ClassNames: t.classes, Columns: t.columns, ValueNames: t.values, Categories: t.encoded, Letters: t.letters, Notes: t.notes,
+		source: &source{numbers: &t.array, files: t.files(), rows: rows, noise: seed, noisy: noisy, space: t.space, relatives: t.relatives}, advice: t.advice, numbers: t.numbers, image: t.image, last: t.last, unsure: t.unsure, Sheet: t.sheet, turned: t.inFile != nil}
 	if len(d.Shape) == 0 || cfg.Flatten != nil && *cfg.Flatten {
 		d.Shape = []int{d.Dim}
 	}
@@ -159,7 +161,7 @@ func (t *table) openTest(cfg Config, seed uint64, view View) (*table, error) {
 		cfg.Columns = FileColumns(t.columns, t.encoded)
 		cfg.Categories = categoryNames(t.encoded)
 	}
-	path, note := packedOrNot(Locate(cfg.TestPath, filepath.Dir(t.path)))
+	path, note := packedOrNot(Locate(cfg.TestPath, shards.Folder(t.path)))
 	other, err := openTable(cfg, seed, path, view)
 	if err != nil {
 		return nil, err

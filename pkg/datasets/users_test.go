@@ -115,7 +115,8 @@ func TestMoreThanTheMemoryIsRefusedFromTheHeader(t *testing.T) {
 	defer func(f func() int64) { memory = f }(memory)
 	memory = func() int64 { return 1e9 }
 	path := filepath.Join(t.TempDir(), "x.npy")
-	if err := os.WriteFile(path, npyBytes(header("|u1", "False", "(2000000, 1000)"), []byte{}), 0o600); err != nil {
+	// Fortran's order cannot be mapped.
+	if err := os.WriteFile(path, npyBytes(header("|u1", "True", "(2000000, 1000)"), []byte{}), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	if err := os.Truncate(path, 2e9+128); err != nil { // a sparse file

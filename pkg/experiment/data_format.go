@@ -1,8 +1,10 @@
 package experiment
 
 import (
+	"cmp"
 	"path/filepath"
 
+	"github.com/kelvin-ebm/kelvin/internal/shards"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
 
@@ -13,15 +15,34 @@ func (r *reading) detectDataset(root *node, file string) {
 		return
 	}
 	path := data.value.get("path")
-	if path == nil || path.value.text == "" {
+	if path == nil {
 		return
 	}
-	kind, err := datasets.KindOf(datasets.Locate(path.value.text, filepath.Dir(file)))
+	text := cmp.Or(path.value.paths(), path.value.text)
+	if text == "" {
+		return
+	}
+	kind, err := datasets.KindOf(datasets.Locate(text, filepath.Dir(file)))
 	if err != nil {
 		r.fault(path.at, "data.dataset", "data.path: %v; without data.dataset, the format is detected from its content", err)
 		return
 	}
 	data.value.pairs = append(data.value.pairs, &entry{key: "dataset", at: path.at, value: &node{kind: plainNode, text: kind, at: path.at}})
+}
+
+// paths returns a list of paths as one path; "" for any other value.
+func (n *node) paths() string {
+	var paths []string
+	for _, item := range n.items {
+		if item.text == "" || item.kind != quotedNode && (item.kind != plainNode || scalar(item.text) != nil) {
+			return ""
+		}
+		paths = append(paths, item.text)
+	}
+	if paths == nil {
+		return ""
+	}
+	return shards.List(paths)
 }
 
 // dataDefaults returns the data section with its defaults. A folder may have its own test rows, so test_fraction stays open for the formats

@@ -21,6 +21,9 @@ var keyForm = regexp.MustCompile(`^([a-z0-9_]+(?:\[[0-9]+\])?(?:\.[a-z0-9_]+(?:\
 // asWritten has the keys whose text may be a number without quotes, since columns without names are called 1, 2 and so on.
 var asWritten = map[string]bool{"data.columns": true, "data.categories": true, "data.leave_out": true, "data.missing_values": true, "data.dequantise_columns": true, "data.labels": true}
 
+// severalPaths has the keys that take a path or a list of paths. A list becomes one text, see [shards.List].
+var severalPaths = map[string]bool{"data.path": true, "data.test_path": true}
+
 // inSeconds has the keys whose value is a duration.
 var inSeconds = map[string]bool{"train.cut_every": true}
 
@@ -233,6 +236,8 @@ func (d *decoder) value(n *node, v reflect.Value, path string, at Origin) {
 		v.Set(list)
 	case reflect.String:
 		switch {
+		case severalPaths[path] && n.paths() != "":
+			v.SetString(n.paths())
 		case n.kind == quotedNode:
 			v.SetString(word(path, n.text))
 		case n.kind != plainNode:

@@ -27,6 +27,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/shards"
 	"github.com/kelvin-ebm/kelvin/pkg/averaging"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/buffer"
@@ -316,7 +317,7 @@ func (c *Config) Rebase(dir string) error {
 		if *path == "" || datasets.IsAnchored(*path) || strings.HasPrefix(*path, stored) || storedData.MatchString(*path) {
 			continue
 		}
-		from, err := filepath.Abs(c.path(*path))
+		home, err := filepath.Abs(c.Dir)
 		if err != nil {
 			return fmt.Errorf("experiment: %s: %w", key, err)
 		}
@@ -324,10 +325,16 @@ func (c *Config) Rebase(dir string) error {
 		if err != nil {
 			return fmt.Errorf("experiment: folder %s: %w", dir, err)
 		}
-		if *path, err = filepath.Rel(to, from); err != nil {
-			*path = from // on another drive of Windows
-		}
-		*path = filepath.ToSlash(*path)
+		*path = shards.Each(*path, func(path string) string {
+			if datasets.IsAnchored(path) {
+				return path
+			}
+			from := filepath.Join(home, path)
+			if path, err = filepath.Rel(to, from); err != nil {
+				path = from // on another drive of Windows
+			}
+			return filepath.ToSlash(path)
+		})
 	}
 	c.Dir = dir
 	return nil

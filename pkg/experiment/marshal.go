@@ -11,6 +11,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/kelvin-ebm/kelvin/internal/shards"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/lazyregexp"
 )
@@ -159,6 +160,9 @@ func (o Origin) place() string {
 
 // valueOf returns the value of a key in YAML's one-line form.
 func valueOf(path string, v reflect.Value) (string, error) {
+	if severalPaths[path] && shards.Listed(v.String()) != nil {
+		v = reflect.ValueOf(shards.Listed(v.String()))
+	}
 	value, err := flow(v)
 	if err != nil || path != "data.missing_values" {
 		return value, err

@@ -35,7 +35,7 @@ func newSizeReader() sizeReader {
 			return size
 		}
 		last, size = new(c.Data), dataSize{}
-		d, _, err := datasets.Open(c.Data, c.Seed, c.Dir, datasets.View{Image: c.Model.Image})
+		d, _, err := datasets.Open(c.Data, c.Seed, c.Dir, datasets.View{Image: c.Model.Image, FitNone: true})
 		if err != nil {
 			return size
 		}

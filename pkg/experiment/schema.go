@@ -97,6 +97,11 @@ func Schema() ([]byte, error) {
 		}
 		text.Type, text.AnyOf = "", []*jsonschema.Schema{{Type: "string"}, {Type: "number"}}
 	}
+	for path := range severalPaths {
+		_, key, _ := cutSection(path)
+		text, _ := data.Properties.Get(key)
+		text.Type, text.AnyOf = "", []*jsonschema.Schema{{Type: "string"}, {Type: "array", Items: &jsonschema.Schema{Type: "string"}, MinItems: new(uint64(1))}}
+	}
 	booleans(root)
 	for section := root.Properties.Oldest(); section != nil; section = section.Next() {
 		if section.Key != "data" && section.Key != "train" { // these two have keys without a default

@@ -5,7 +5,10 @@
 package hostmem
 
 import (
+	"io/fs"
+	"math"
 	"os"
+	"path"
 	"runtime"
 	"runtime/debug"
 	"strconv"
@@ -37,7 +40,7 @@ func Release() {
 	trim()
 }
 
-// Total is the memory of the machine, or what its container may use; 0 if it is not known.
+// Total is the memory of the machine, or what the container or the job of this process may use; 0 if it is not known.
 func Total() int64 {
 	total := int64(0)
 	info, err := os.ReadFile("/proc/meminfo")
@@ -53,10 +56,26 @@ func Total() int64 {
 			total = kib << 10
 		}
 	}
-	if limit, err := os.ReadFile("/sys/fs/cgroup/memory.max"); err == nil { // of a container
-		if n, err := strconv.ParseInt(strings.TrimSpace(string(limit)), 10, 64); err == nil { // not "max"
-			total = min(total, n)
+	groups, _ := os.ReadFile("/proc/self/cgroup") // without it there is only the limit of a container
+	return min(total, limitOf(os.DirFS("/sys/fs/cgroup"), string(groups)))
+}
+
+// limitOf returns the lowest memory limit of the control groups of a process and of those above them, in bytes. groups has the lines of
+// /proc/self/cgroup, see cgroups(7): 0::PATH for version 2, and ID:memory:PATH for version 1.
+func limitOf(mounted fs.FS, groups string) int64 {
+	least := int64(math.MaxInt64)
+	for line := range strings.Lines("0::/\n" + groups) {
+		fields := strings.SplitN(strings.TrimSpace(line), ":", 3)
+		if len(fields) < 3 || fields[1] != "" && fields[1] != "memory" {
+			continue
+		}
+		file := map[string]string{"": "memory.max", "memory": "memory.limit_in_bytes"}[fields[1]]
+		for group, top := path.Join("/", fields[2]), false; !top; group, top = path.Dir(group), group == "/" {
+			limit, _ := fs.ReadFile(mounted, path.Join(".", fields[1], group, file))
+			if n, err := strconv.ParseInt(strings.TrimSpace(string(limit)), 10, 64); err == nil { // neither missing nor "max"
+				least = min(least, n)
+			}
 		}
 	}
-	return total
+	return least
 }

@@ -3,6 +3,7 @@ package hostmem
 import (
 	"runtime"
 	"testing"
+	"testing/fstest"
 )
 
 func TestLargeBlocksAreNoHeap(t *testing.T) {
@@ -32,5 +33,17 @@ func TestLargeBlocksAreNoHeap(t *testing.T) {
 func TestTotal(t *testing.T) {
 	if got := Total(); runtime.GOOS == "linux" && got < 64<<20 {
 		t.Errorf("%d bytes of memory, want some", got)
+	}
+}
+
+func TestTheLowestLimitOfTheControlGroupsCounts(t *testing.T) {
+	mounted := fstest.MapFS{}
+	for name, limit := range map[string]string{"memory.max": "900", "job/memory.max": "500", "job/step/memory.max": "max", "memory/old/memory.limit_in_bytes": "300"} {
+		mounted[name] = &fstest.MapFile{Data: []byte(limit + "\n")}
+	}
+	for groups, want := range map[string]int64{"": 900, "0::/job/step\n": 500, "5:cpu:/job\n4:memory:/old/task\n0::/\n": 300} {
+		if got := limitOf(mounted, groups); got != want {
+			t.Errorf("%q: %d bytes, want %d", groups, got, want)
+		}
 	}
 }

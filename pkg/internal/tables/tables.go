@@ -111,29 +111,53 @@ func Read(r io.Reader, path string, size int64, o Options) (*Table, error) {
 	return out, err
 }
 
-func (t *reader) read(r io.Reader, size int64) (*Table, error) {
-	decoded, err := usertext.NewReader(r, t.Encoding)
+// Head describes the beginning of a table of text.
+type Head struct {
+	Rows    bool // it has some; otherwise Lines is not known
+	Lines   int  // above the first row, including those of Options.Skip
+	Named   bool // these lines name the columns
+	Columns int
+}
+
+// ReadHead is [Read] up to the first row, for a text in UTF-8 whose lines end with \n.
+func ReadHead(r io.Reader, path string, o Options) (Head, error) {
+	t := newReader(path, o)
+	h, _, err := t.readHead(bufio.NewReader(r))
 	if err != nil {
-		return nil, fmt.Errorf("%s: %w", t.path, err)
+		return Head{}, err
 	}
-	text := bufio.NewReader(decoded)
+	return Head{Rows: len(h.sample) > 0, Lines: t.skipped + max(0, h.first-1), Named: h.named, Columns: len(h.names)}, nil
+}
+
+// readHead takes the sample, and finds the form of the table from it. whole says that the sample is the rest of the text.
+func (t *reader) readHead(text *bufio.Reader) (h *head, whole bool, err error) {
 	for ; t.skipped < t.Skip; t.skipped++ {
 		if err := skipLine(text); err != nil {
-			return nil, fmt.Errorf("%s: data.skip: %d, but the file has %d lines", t.path, t.Skip, t.skipped)
+			return nil, false, fmt.Errorf("%s: data.skip: %d, but the file has %d lines", t.path, t.Skip, t.skipped)
 		}
 	}
 	sample, whole, err := takeSample(text)
 	if err != nil {
-		return nil, fmt.Errorf("%s: %w", t.path, err)
+		return nil, false, fmt.Errorf("%s: %w", t.path, err)
 	}
 	if t.unclean = needsCleaning(sample); t.unclean {
 		sample = cleaned(sample)
 	}
 	records, err := t.findForm(sample, whole)
 	if err != nil {
-		return nil, err
+		return nil, false, err
 	}
-	h, err := t.findHead(records)
+	h, err = t.findHead(records)
+	return h, whole, err
+}
+
+func (t *reader) read(r io.Reader, size int64) (*Table, error) {
+	decoded, err := usertext.NewReader(r, t.Encoding)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", t.path, err)
+	}
+	text := bufio.NewReader(decoded)
+	h, whole, err := t.readHead(text)
 	if err != nil {
 		return nil, err
 	}
