@@ -39,11 +39,12 @@ func UserCache() (*Cache, error) {
 }
 
 // The names in the cache's folder begin with the hash of a file: HASH/ contains the file or folder, HASH.part is being fetched, HASH.new is
-// being unpacked, and HASH.lock is its lock.
+// being unpacked, HASH.lock is locked while it is checked or fetched, and HASH.use.lock is shared by the processes that use it.
 const (
 	partSuffix = ".part"
 	newSuffix  = ".new"
 	lockSuffix = ".lock"
+	useSuffix  = ".use" + lockSuffix
 )
 
 // Get returns the path of the file with a hash. An existing copy is checked first; missing or damaged parts are fetched. name is the file's
@@ -55,7 +56,7 @@ func (c *Cache) Get(ctx context.Context, from FileSource, hash, name string) (pa
 	if err := os.MkdirAll(c.Dir, 0o755); err != nil {
 		return "", nil, fmt.Errorf("folder for data: %w", err)
 	}
-	if path, release, err = c.get(ctx, from, hash, safeName(name)); err != nil {
+	if path, release, err = c.get(ctx, from, hash, name); err != nil {
 		return "", nil, fmt.Errorf("data %s: %w", name, err)
 	}
 	return path, release, nil
@@ -113,7 +114,7 @@ func (c *Cache) get(ctx context.Context, from FileSource, hash, name string) (st
 			continue
 		}
 		// Others may use it too. It may have been dropped in the meantime.
-		shared, err := disk.Lock(ctx, entry+lockSuffix, true)
+		shared, err := disk.Lock(ctx, entry+useSuffix, true)
 		if err != nil {
 			return "", nil, err
 		}
@@ -145,11 +146,11 @@ func (c *Cache) whole(ctx context.Context, entry, hash string) (string, error) {
 		return path, errDamaged
 	}
 	defer content.Close()
-	got, err := content.Measure(ctx, 0, nil)
+	got, err := content.sum(ctx)
 	switch {
 	case ctx.Err() != nil:
 		return path, context.Cause(ctx)
-	case err != nil, got.Hash != hash:
+	case err != nil, got != hash:
 		return path, errDamaged
 	}
 	return path, nil
@@ -227,12 +228,17 @@ func (c *Cache) drop(path string) bool {
 		return false
 	}
 	defer held.Unlock()
+	unused, err := disk.TryLock(entry+useSuffix, false)
+	if err != nil {
+		return false
+	}
+	defer unused.Unlock()
 	if err := os.RemoveAll(path); err != nil {
 		c.log().Warn("data cannot be dropped", "path", path, "error", err)
 		return false
 	}
 	c.log().Info("data dropped to make room", "path", path)
-	_ = os.Remove(entry + lockSuffix) // while the lock is held: processes that wait for it check again
+	_ = errors.Join(os.Remove(entry+useSuffix), os.Remove(entry+lockSuffix)) // while the locks are held: processes that wait for them check again
 	return true
 }
 

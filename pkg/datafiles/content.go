@@ -26,6 +26,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/shards"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/transfer"
 )
 
@@ -54,13 +55,17 @@ type Content struct {
 // member is a file of a folder.
 type member struct {
 	name  string
+	path  string // on this machine
 	bytes int64
 	at    int64 // position of its head in the stream
 }
 
 // Open opens a file or a folder. For a folder, skip reports which names are left out, such as files that operating systems create; nil:
-// none. Links are followed.
+// none. Links are followed. The files of a pattern or a list of shards become a folder whose names have the same order.
 func Open(path string, skip func(name string) bool) (*Content, error) {
+	if shards.Scattered(path) {
+		return openShards(path, skip)
+	}
 	info, err := os.Stat(path)
 	if err != nil {
 		return nil, plain(path, err)
@@ -84,6 +89,30 @@ func Open(path string, skip func(name string) bool) (*Content, error) {
 	if len(c.members) == 0 {
 		return nil, fmt.Errorf("%s: a folder without files", path)
 	}
+	c.arrange()
+	return c, nil
+}
+
+// openShards is Open for a pattern or a list.
+func openShards(path string, skip func(name string) bool) (*Content, error) {
+	files, err := shards.Files(path, skip)
+	if err != nil {
+		return nil, err
+	}
+	c := &Content{Path: path, Folder: true}
+	for i, file := range files {
+		info, err := os.Stat(file)
+		if err != nil {
+			return nil, plain(file, err)
+		}
+		c.members = append(c.members, member{name: shards.Numbered(i, file), path: file, bytes: info.Size()})
+	}
+	c.arrange()
+	return c, nil
+}
+
+// arrange gives the members their places in the stream.
+func (c *Content) arrange() {
 	slices.SortFunc(c.members, func(a, b member) int { return strings.Compare(a.name, b.name) })
 	c.Bytes = int64(len(folderMark))
 	for i := range c.members {
@@ -91,7 +120,6 @@ func Open(path string, skip func(name string) bool) (*Content, error) {
 		m.at = c.Bytes
 		c.Bytes += headBytes + int64(len(m.name)) + m.bytes
 	}
-	return c, nil
 }
 
 // plain returns an error that begins with the path and names it only once.
@@ -128,7 +156,7 @@ func (c *Content) list(below string, skip func(string) bool, depth int) error {
 		case !info.Mode().IsRegular() || len(name) > maxPath:
 			return fmt.Errorf("%s: no file, or a name of more than %d bytes", filepath.Join(dir, e.Name()), maxPath)
 		default:
-			c.members = append(c.members, member{name: name, bytes: info.Size()})
+			c.members = append(c.members, member{name: name, path: filepath.Join(dir, e.Name()), bytes: info.Size()})
 		}
 	}
 	return nil
@@ -172,7 +200,7 @@ func (c *Content) readOne(p []byte, at int64) (int, error) {
 		return copy(p, head[in:]), nil
 	}
 	in -= int64(len(head))
-	name := filepath.Join(c.Path, filepath.FromSlash(m.name))
+	name := m.path
 	f, err := os.Open(name)
 	if err != nil {
 		return 0, plain(name, err)

@@ -18,6 +18,7 @@ import (
 	"testing/iotest"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/shards"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/disk"
 )
@@ -371,6 +372,27 @@ func TestProcessesShareACache(t *testing.T) {
 	}
 	if _, err := disk.TryLock(filepath.Join(dir, f.Hash+lockSuffix), false); err != nil {
 		t.Errorf("a lock is left: %v", err)
+	}
+}
+
+// A replica keeps its data while it trains, and the next one on the machine must not wait for that.
+func TestDataInUseCanBeTakenAgain(t *testing.T) {
+	s, dir := newShelf(), t.TempDir()
+	for _, name := range []string{"a", "b"} {
+		write(t, filepath.Join(dir, name), []byte(name))
+	}
+	file := put(t, s, shards.List([]string{filepath.Join(dir, "b"), filepath.Join(dir, "a")}), 16)
+	cache := &Cache{Dir: t.TempDir()}
+	first, release := get(t, cache, s, file.Hash)
+	defer release()
+	second, release := get(t, cache, s, file.Hash)
+	release()
+	files, err := shards.Files(second, nil)
+	if want := []string{filepath.Join(first, "00000-b"), filepath.Join(first, "00001-a")}; err != nil || !slices.Equal(files, want) {
+		t.Errorf("files %v, %v, want %v in the order of the list", files, err, want)
+	}
+	if cache.drop(filepath.Dir(first)) {
+		t.Error("data in use were dropped")
 	}
 }
 

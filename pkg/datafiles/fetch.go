@@ -14,6 +14,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/kelvin-ebm/kelvin/internal/shards"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 )
 
@@ -35,6 +36,10 @@ func (c *Cache) fetch(ctx context.Context, from FileSource, entry, hash, name st
 	if !file.Whole {
 		return fmt.Errorf("the coordinators have %d of %d bytes", file.Stored, file.Bytes)
 	}
+	if file.Folder {
+		name = shards.Name(name)
+	}
+	name = safeName(name)
 	part := entry + partSuffix
 	need := int64(file.Bytes)
 	if info, err := os.Stat(part); err == nil {

@@ -65,6 +65,19 @@ func (c *Content) Measure(ctx context.Context, partBytes int64, each func(n int6
 	return out, nil
 }
 
+// sum is Measure for only the hash of the whole, in half the time.
+func (c *Content) sum(ctx context.Context) (string, error) {
+	whole, buffer := sha256.New(), make([]byte, 1<<20)
+	for at := int64(0); at < c.Bytes && ctx.Err() == nil; at += int64(len(buffer)) {
+		piece := buffer[:min(c.Bytes-at, int64(len(buffer)))]
+		if n, err := c.ReadAt(piece, at); n < len(piece) {
+			return "", shorter(c.Path, err)
+		}
+		whole.Write(piece)
+	}
+	return hex.EncodeToString(whole.Sum(nil)), context.Cause(ctx)
+}
+
 func shorter(path string, err error) error {
 	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
 		return fmt.Errorf("%s: became shorter while it was read", path)

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/shards"
 	"github.com/kelvin-ebm/kelvin/pkg/cuts"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
@@ -56,6 +57,7 @@ func (f folder) parts(cfg *experiment.Config, own evaluation.Own, facts *evaluat
 			cfg.Data.Columns = columns
 		}
 	}
+	own.FitAll = true
 	p, err = evaluation.BuildWith(cfg, own, given)
 	if cfg.Data.Path == "" || own.Data != nil {
 		return p, nil, err
@@ -127,6 +129,9 @@ func (f folder) keepsData(cfg *experiment.Config) bool {
 
 // within reports whether a path lies in a folder.
 func within(dir, path string) bool {
+	if paths := shards.Listed(path); paths != nil {
+		return !slices.ContainsFunc(paths, func(path string) bool { return !within(dir, path) })
+	}
 	dir, err := filepath.Abs(dir)
 	if err == nil {
 		path, err = filepath.Abs(path)
@@ -145,6 +150,9 @@ func (f folder) readKept(cfg, began *experiment.Config) {
 	}
 	files, kept := cfg.Data.Files(), began.DataFiles()
 	if len(files) != len(kept) {
+		return
+	}
+	if shards.Listed(kept[0].At) != nil { // copies are never a list
 		return
 	}
 	from, err := filepath.Abs(cfg.Dir)
@@ -171,6 +179,9 @@ func (f folder) keepData(cfg *experiment.Config, wanted func(path string) bool) 
 			continue
 		}
 		name := filepath.Base(file.At)
+		if shards.Scattered(file.At) {
+			name = shards.Name(file.At)
+		}
 		if taken[name] {
 			name = fmt.Sprintf("%d-%s", i, name)
 		}
@@ -186,8 +197,15 @@ func (f folder) keepData(cfg *experiment.Config, wanted func(path string) bool) 
 	return nil
 }
 
-// copyData copies a file or a whole folder, and follows links.
+// copyData copies a file or a whole folder, and follows links. The files of a pattern or a list become a folder.
 func copyData(from, to string) (err error) {
+	if shards.Scattered(from) {
+		files, err := shards.Files(from, datasets.IsJunk)
+		for i := 0; err == nil && i < len(files); i++ {
+			err = copyData(files[i], filepath.Join(to, shards.Numbered(i, files[i])))
+		}
+		return err
+	}
 	info, err := os.Stat(from)
 	if err != nil {
 		return err
