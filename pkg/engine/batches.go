@@ -2,11 +2,13 @@ package engine
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/rng"
 )
 
-// batches has the batch that a [Trainer] prepares while its device works. On the CPU there is none, since all cores compute the step.
+// batches has the batch that a [Trainer] prepares while its device works. On the CPU all cores compute the step, so there is one only
+// with [TrainerConfig.Ahead].
 type batches struct {
 	step  int        // for which rows are prepared
 	rows  []float32  // [batch·dim]
@@ -30,13 +32,14 @@ func (t *Trainer) nextBatch() error {
 		return nil
 	case g.sameBatch:
 		if !b.first { // whichever step comes first, so that a restored trainer has the same bits
-			t.batch(0, t.positives)
+			if err := t.batch(0, t.positives); err != nil {
+				return err
+			}
 		}
 		b.first = true
 		return nil
-	case !g.onGPU():
-		t.batch(t.step, t.positives)
-		return nil
+	case !g.onGPU() && !t.cfg.Ahead:
+		return t.batch(t.step, t.positives)
 	}
 	if b.ready == nil || b.step != t.step { // at the start, and after a restore
 		_ = b.wait() // it belongs to another step
@@ -65,18 +68,76 @@ func (t *Trainer) prepareBatch(step int) {
 				ready <- fmt.Errorf("engine: step %d: batch: %v", step+1, r)
 			}
 		}()
-		t.batch(step, rows)
+		ready <- t.batch(step, rows)
 	}()
 }
 
-// batch writes the positives of a step, with their noise.
-func (t *Trainer) batch(step int, into []float32) {
+// nextStarts puts the rows of a step in place as the starts of the chains, if these start from the data.
+func (t *Trainer) nextStarts(step int) error {
 	sp := &t.cfg.Spec
-	t.cfg.Positives(step*max(1, t.cfg.Layout.Groups)+t.cfg.Group, into)
-	if sigma := sp.Loss.DataNoise; sigma > 0 {
-		z := rng.New(sp.Seed, rng.DataNoise, uint64(step), sp.Shard)
-		for i := range into {
-			into[i] += float32(sigma * z.Normal())
+	if !sp.FromData {
+		return nil
+	}
+	return t.batchRows(step, 0, sp.Batch, t.starts[:sp.Batch*sp.dim()])
+}
+
+// batch writes the positives of a step that the shards of this process learn from.
+func (t *Trainer) batch(step int, into []float32) error {
+	g, rows := t.group, t.cfg.Spec.Batch
+	if !g.onAll || t.cfg.SomePositives == nil {
+		return t.batchRows(step, 0, rows, into)
+	}
+	from, to := heldRows(g.held, rows)
+	if from == 0 {
+		return t.batchRows(step, 0, max(1, to), into)
+	}
+	// The first row pads the inputs of every shard. It is made apart, since SomePositives may write more rows than it is asked for.
+	if err := t.batchRows(step, 0, 1, into); err != nil {
+		return err
+	}
+	first := slices.Clone(into[:t.cfg.Spec.dim()])
+	err := t.batchRows(step, from, to, into)
+	copy(into, first)
+	return err
+}
+
+// heldRows returns the range of a batch that covers the parts of the local shards, which are usually neighbours.
+func heldRows(held []bool, batch int) (from, to int) {
+	from = batch
+	for i := range held {
+		if begin, end := PartOf(batch, i, len(held)); held[i] {
+			from, to = min(from, begin), end
 		}
+	}
+	return min(from, to), to
+}
+
+// batchRows writes a range of the positives of a step, with their noise.
+func (t *Trainer) batchRows(step, from, to int, into []float32) error {
+	sp, n := &t.cfg.Spec, step*max(1, t.cfg.Layout.Groups)+t.cfg.Group
+	if t.cfg.SomePositives == nil {
+		t.cfg.Positives(n, into)
+	} else if err := t.cfg.SomePositives(n, from, to, into); err != nil {
+		return fmt.Errorf("step %d: %w", step+1, err)
+	}
+	addNoise(into, from*sp.dim(), to*sp.dim(), sp.Loss.DataNoise, rng.New(sp.Seed, rng.DataNoise, uint64(step), sp.Shard))
+	return nil
+}
+
+// addNoise adds sigma times the normal numbers from (included) to (excluded) of a new stream to those places of x.
+func addNoise(x []float32, from, to int, sigma float64, z *rng.Stream) {
+	if !(sigma > 0) {
+		return
+	}
+	skipNormals(z, from)
+	for i := from; i < to; i++ {
+		x[i] += float32(sigma * z.Normal())
+	}
+}
+
+// skipNormals moves a new stream past n normal numbers. They are made in pairs, from two uniform ones.
+func skipNormals(z *rng.Stream, n int) {
+	if z.Skip(n - n%2); n%2 == 1 {
+		z.Normal()
 	}
 }

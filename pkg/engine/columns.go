@@ -29,11 +29,10 @@ func (t *Trainer) warmUp() error {
 // parts returns the number of separate ranges of columns, each with the rows that start from it.
 func (t *Trainer) parts() int { return max(t.cfg.Layout.Split, 1) }
 
-// draw prepares the next scan: where the finished rows go, and which rows start.
-func (t *Trainer) draw(given *buffer.Plan, step int) (Draw, buffer.Plan) {
+// draw prepares the next scan: where the finished rows go, and which rows start. nextStarts comes first.
+func (t *Trainer) draw(given *buffer.Plan) (Draw, buffer.Plan) {
 	sp := t.cfg.Spec
 	if sp.FromData {
-		t.batch(step, t.starts[:sp.Batch*sp.dim()])
 		return Draw{Perm: t.perm, Starts: t.starts}, buffer.Plan{}
 	}
 	d := Draw{Perm: t.perm}

@@ -31,6 +31,8 @@ type DataConfig struct {
 	// Rows writes the batch of a step, [batch·dim], and the labels of its rows, which are nil unless Classes > 0. It must depend only on
 	// the step. Several goroutines call it at the same time.
 	Rows func(step int, x []float32, labels []int32)
+	// SomeRows replaces Rows if it is set, as [TrainerConfig.SomePositives] does.
+	SomeRows func(step, from, to int, x []float32, labels []int32) error
 	// Classes is the number of labels that the field is trained with; 0 trains it without.
 	Classes int
 	// LabelDropout is the share of rows that a step uses without their label.
@@ -156,18 +158,22 @@ func (t *DataTrainer) prepare(step int) (p prepared) {
 	if t.cfg.Classes > 0 {
 		p.labels = make([]int32, n)
 	}
-	t.cfg.Rows(step*max(1, t.cfg.Layout.Groups)+t.cfg.Group, p.x, p.labels)
-	if t.cfg.DataNoise > 0 {
-		z := rng.New(t.cfg.Seed, rng.DataNoise, uint64(step), uint32(t.cfg.Group))
-		for i := range p.x {
-			p.x[i] += float32(t.cfg.DataNoise * z.Normal())
-		}
+	from, to := 0, n
+	if t.cfg.Coupling == nil { // a coupling moves rows between the shards
+		from, to = heldRows(t.held, n)
 	}
+	if number := step*max(1, t.cfg.Layout.Groups) + t.cfg.Group; t.cfg.SomeRows == nil {
+		t.cfg.Rows(number, p.x, p.labels)
+	} else if err := t.cfg.SomeRows(number, from, to, p.x, p.labels); err != nil {
+		return prepared{err: fmt.Errorf("step %d: %w", step+1, err)}
+	}
+	addNoise(p.x, from*dim, to*dim, t.cfg.DataNoise, rng.New(t.cfg.Seed, rng.DataNoise, uint64(step), uint32(t.cfg.Group)))
 	p.rows = p.x
 	if t.needs.Source {
 		z := rng.New(t.cfg.Seed, rng.Source, uint64(step), uint32(t.cfg.Group))
 		p.source = make([]float32, n*dim)
-		for i := range p.source {
+		skipNormals(z, from*dim)
+		for i := from * dim; i < to*dim; i++ {
 			p.source[i] = float32(z.Normal())
 		}
 		if p.err = t.pair(&p); p.err != nil {
@@ -348,8 +354,8 @@ func (t *DataTrainer) Energies(x []float32) ([]float64, error) {
 	return t.theta.Energies(x, cmp.Or(t.cfg.Temperature, 1))
 }
 
-// Shards of a loss over data are equal parts of a step's batch. Every process draws and couples the whole batch, which depends only on the
-// step, and uses the rows of its shards. The loss is a mean over the rows, so that the mean of the shards' gradients is the gradient; it is
+// Shards of a loss over data are equal parts of a step's batch. A batch depends only on the step. Every process draws the rows of its
+// shards, or the whole batch if that is coupled. The loss is a mean over the rows, so that the mean of the shards' gradients is the gradient; it is
 // sent to the lead as in shardGroup.add, and θ comes back. Random numbers for the rows depend on the shard's number, so with another number
 // of shards they are different draws from the same distribution.
 

@@ -41,6 +41,11 @@ type TrainerConfig struct {
 	// Positives writes batch number n, [batch·dim]; several groups use the batches in turn. It must depend only on the number. On
 	// a GPU another goroutine calls it during the previous step, possibly at the same time as the trainer.
 	Positives func(n int, into []float32)
+	// SomePositives replaces Positives if it is set. It writes at least the rows from (included) to (excluded) of the batch, at their
+	// places in into, so that a process makes only the rows that its shards learn from. Its error ends the step.
+	SomePositives func(n, from, to int, into []float32) error
+	// Ahead prepares the next batch during a step on the CPU too, for rows that may have to come from a disk.
+	Ahead bool
 	// SameRows says that all batches have the same rows, in some order. A GPU then keeps the first one, unless noise is added to it.
 	SameRows bool
 	// PositiveWeights has the weights of the rows of every batch, [batch], with sum 1, if Spec.WeightedRows is set.
@@ -234,7 +239,10 @@ func (t *Trainer) TrainStep() (Report, error) {
 	}
 	matching := t.cfg.Spec.matching(t.step)
 	weights := t.weights // weights of the rows that end here, not of those that start
-	draw, next := t.draw(nil, t.step+1)
+	if err := t.nextStarts(t.step + 1); err != nil {
+		return Report{}, err
+	}
+	draw, next := t.draw(nil)
 	draw.Weights, draw.PositiveWeights = weights, t.cfg.PositiveWeights
 	r, err := t.group.Train(t.scan, t.step, t.paced(t.step), t.positives, draw)
 	if err != nil {
@@ -299,7 +307,10 @@ func (t *Trainer) scanOnce(given *buffer.Plan) (Result, error) {
 	if t.perm == nil {
 		return Result{}, ErrNotStarted
 	}
-	draw, plan := t.draw(given, t.step)
+	if err := t.nextStarts(t.step); err != nil {
+		return Result{}, err
+	}
+	draw, plan := t.draw(given)
 	r, err := t.group.Scan(t.scan, draw)
 	if err != nil {
 		return Result{}, err
