@@ -150,7 +150,13 @@ func New(ctx context.Context, cfg Config) (*Fleet, error) {
 	f := newFleet(cfg, store, d, time.Now)
 	f.onGPUs = d.onGPUs
 	f.over = func() error { return context.Cause(cfg.Lead) }
-	if err := d.serve(cfg.Experiment); err != nil {
+	if ledger, is := store.(*LedgerStore); is {
+		cfg.Experiment, err = ledger.withFacts(cfg.Experiment)
+	}
+	if err == nil {
+		err = d.serve(cfg.Experiment)
+	}
+	if err != nil {
 		d.close()
 		return nil, fmt.Errorf("coordinator: %w", err)
 	}
@@ -190,7 +196,7 @@ func (d *natsMembers) serve(offer replica.Offer) error {
 		return err
 	}
 	for subject, handler := range map[string]transport.Handler{
-		d.place.Subjects.Contributions(): d.blobs.Handle,
+		d.place.Subjects.Contributions(): withBoard(d.blobs.Handle),
 		d.place.Subjects.Heartbeats():    transport.Mux{transport.TypeHeartbeat: d.heartbeat}.Handle,
 		d.place.Subjects.Registrations(): transport.Mux{transport.TypeRegister: d.register, transport.TypeLeave: d.leave}.Handle,
 	} {

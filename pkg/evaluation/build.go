@@ -1,6 +1,7 @@
 package evaluation
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -63,6 +64,7 @@ type Parts struct {
 	chains  engine.TrainerConfig                 // for an energy: how it is sampled, and how it is trained if its loss uses chains
 	data    engine.DataConfig                    // for a loss without chains
 	ownRows bool                                 // Data come from the caller
+	fitAll  bool                                 // see [Own.FitAll]
 	sampled bool                                 // Data are samples, see Sampled
 
 	weightsOf *int // the step whose weights early stopping kept, for the titles of figures; nil for the learner's
@@ -82,16 +84,25 @@ type Own struct {
 	Loss       losses.Loss
 	Kernel     samplers.Kernel
 	Data, Test *datasets.Dataset
+	// FitAll fits the base and the scaling to all training rows even if they have more than 2²⁶ numbers, as earlier versions did. It is only
+	// for trainings that began in this way. Otherwise a sample of such data is used.
+	FitAll bool
+
+	read [2]*datasets.Dataset // the training and the test rows of the data section, if they have been read already
 }
 
-// rows returns the training and the test data.
-func (o Own) rows(cfg *experiment.Config, untyped bool) (data, test *datasets.Dataset, err error) {
+// rows returns the training and the test data. With scaled, the caller has their scaling.
+func (o Own) rows(cfg *experiment.Config, untyped, scaled bool) (data, test *datasets.Dataset, err error) {
+	if o.read[0] != nil && !untyped {
+		return o.read[0], o.read[1], nil
+	}
 	if o.Data == nil {
 		section := cfg.Data
 		if section.Missing == "keep" && (o.Network != nil || cfg.Model.Transform != "auto") { // no mixture could draw the gaps
 			section.Missing = ""
 		}
-		return datasets.Open(section, cfg.Seed, cfg.Dir, datasets.View{Image: cfg.Model.Image, Flat: o.Network != nil || !cfg.Model.TakesImages(), Untyped: untyped})
+		return datasets.Open(section, cfg.Seed, cfg.Dir, datasets.View{Image: cfg.Model.Image, Flat: o.Network != nil || !cfg.Model.TakesImages(), Untyped: untyped,
+			FitNone: scaled, FitAll: o.FitAll})
 	}
 	if test = o.Test; test == nil {
 		test = datasets.AboutOf(o.Data, nil).Empty(o.Data.Affine)
@@ -113,16 +124,21 @@ func BuildFrom(cfg *experiment.Config, o Own, facts *Facts, rows bool) (*Parts, 
 	return build(cfg, o, &facts.Constants, facts, rows)
 }
 
-func build(cfg *experiment.Config, o Own, given *Constants, facts *Facts, rows bool) (_ *Parts, err error) {
+func build(cfg *experiment.Config, o Own, given *Constants, facts *Facts, rows bool) (built *Parts, err error) {
 	defer func() { err = cfg.Misfit(err) }()
 	network, loss := o.Network, o.Loss
 	if err := cfg.CheckChosen(); err != nil {
 		return nil, err
 	}
-	p := &Parts{facts: facts, ownRows: o.Data != nil}
+	p := &Parts{facts: facts, ownRows: o.Data != nil, fitAll: o.FitAll}
 	if err := p.read(cfg, o, given, rows); err != nil {
 		return nil, err
 	}
+	defer func() { // other errors may be its consequence
+		if err = cmp.Or(p.verify(), err); err != nil {
+			built = nil
+		}
+	}()
 	data, n := p.Data, p.TrainingRows()
 	if loss != nil {
 		switch negatives := loss.Needs(cfg.Train.Batch, data.Dim).Negatives; {
@@ -136,13 +152,17 @@ func build(cfg *experiment.Config, o Own, given *Constants, facts *Facts, rows b
 	cfg.Complete(n)
 	cfg.CompleteTable(n, data.Dim)
 	p.Config, p.Steps = cfg, cfg.TotalSteps(n)
-	p.kept = sync.OnceValues(func() ([]checkpoint.Tensor, error) {
+	kept := sync.OnceValues(func() ([]checkpoint.Tensor, error) {
 		f, err := p.Facts()
 		if err != nil {
 			return nil, err
 		}
 		return f.tensors()
 	})
+	p.kept = func() ([]checkpoint.Tensor, error) { // every cut asks, so none is made from rows that have changed
+		tensors, err := kept()
+		return tensors, cmp.Or(p.verify(), err)
+	}
 	switch {
 	case data.N() == 0:
 	case data.Weights == nil:
@@ -324,10 +344,11 @@ func (p *Parts) buildChains(energy models.Energy, given *Constants) error {
 			Loss:     cfg.Loss, Sampler: cfg.Sampler, Optimizer: cfg.Optimizer, Seed: cfg.Seed,
 		},
 		Tempering: cfg.Tempering.Temperatures(), Buffer: cfg.Buffer, Data: p.Data.Rows, NumData: p.Data.N(), ReadData: p.Data.ReadRow,
-		Layout:     LayoutOf(cfg),
-		GradientOn: cfg.Tempering.GradientOn,
-		Facts:      p.kept,
-		Positives:  func(step int, into []float32) { p.rows(step, into, nil) },
+		Layout:        LayoutOf(cfg),
+		GradientOn:    cfg.Tempering.GradientOn,
+		Facts:         p.kept,
+		SomePositives: func(step, from, to int, into []float32) error { return p.rows(step, from, to, into, nil) },
+		Ahead:         p.Data.Mapped(),
 	}
 	if p.transform != nil {
 		p.chains.Data, p.chains.ReadData = nil, func(out []float64, i int) {
@@ -399,7 +420,7 @@ func (p *Parts) buildData(loss losses.Loss) (err error) {
 	}
 	p.data = engine.DataConfig{
 		Network: p.Network, Loss: loss, Optimizer: cfg.Optimizer, Batch: cfg.Train.Batch,
-		Rows: p.rows, Classes: p.Classes, LabelDropout: cfg.Loss.LabelDropout, DataNoise: cfg.Loss.DataNoise, Seed: cfg.Seed,
+		SomeRows: p.rows, Classes: p.Classes, LabelDropout: cfg.Loss.LabelDropout, DataNoise: cfg.Loss.DataNoise, Seed: cfg.Seed,
 		Layout: LayoutOf(cfg), Facts: p.kept,
 	}
 	if t, ok := loss.(losses.Tempered); ok && p.field() == nil {
@@ -415,15 +436,21 @@ func (p *Parts) buildData(loss losses.Loss) (err error) {
 	return nil
 }
 
-// rows writes the batch of a step, and the labels of its rows unless that is nil.
-func (p *Parts) rows(step int, x []float32, labels []int32) {
+// rows writes at least a range of the batch of a step, and the labels of these rows unless that is nil. It fails if their file has changed.
+func (p *Parts) rows(step, from, to int, x []float32, labels []int32) error {
 	values, data := make([]float64, p.Data.Dim), p.Config.Data
 	noise := rng.New(p.Config.Seed, rng.Dequantise, uint64(step), batchNoise)
-	for i, row := range p.batches.Indices(step) {
+	if p.transform != nil { // the rows take their noise from one stream, in turn
+		from = 0
+	}
+	rows := p.batches.Indices(step)[from:to]
+	p.Data.Prefetch(rows)
+	for k, row := range rows {
+		i := from + k
 		if p.transform != nil {
 			p.state(values, p.Data, row, noise)
-		} else if from := p.Data.Rows; from != nil && data.RandomFlip == "" && data.RandomShift == nil { // in memory, where a copy would take as long as the rest
-			values = from[row*p.Data.Dim:][:p.Data.Dim]
+		} else if held := p.Data.Rows; held != nil && data.RandomFlip == "" && data.RandomShift == nil { // in memory, where a copy would take as long as the rest
+			values = held[row*p.Data.Dim:][:p.Data.Dim]
 		} else {
 			p.Data.ReadRow(values, row)
 			p.Data.Augment(values, step, i)
@@ -435,6 +462,7 @@ func (p *Parts) rows(step int, x []float32, labels []int32) {
 			labels[i] = int32(p.Data.Labels[row])
 		}
 	}
+	return p.Data.Verify(rows)
 }
 
 // Open opens the backend and makes the learner, see [Parts.Learner]. Call its Start or Restore before the first step.

@@ -11,6 +11,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/fitrows"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -35,7 +36,11 @@ func (p *Parts) noiseLevels(given *Constants) (*models.NoiseLevels, error) {
 	if given != nil && len(given.Fitted) == 2 {
 		l.Low, l.High = given.Fitted[0], given.Fitted[1]
 	} else {
-		l.Low, l.High = boundsOf(p.Data, func(rows []float64) []float64 { return rows })
+		of := impression(p.Data)
+		if fitrows.Sampled(len(of), p.Data.Dim) { // few rows, but long ones
+			of = fitrows.Of(p.Data.N(), p.Data.Dim, p.fitAll)
+		}
+		l.Low, l.High = boundsAmong(p.Data, of, func(rows []float64) []float64 { return rows })
 	}
 	if !(l.High > l.Low) {
 		return nil, fmt.Errorf("data: every number of %s is %g, want data with a range for tempering.path: noise", p.Data.Name, l.Low)

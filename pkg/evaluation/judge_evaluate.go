@@ -170,6 +170,14 @@ func startedAt(b *backend.Backend, cfg engine.TrainerConfig, theta []float32) (*
 // Evaluate samples the model and compares it with the test rows. If ctx is cancelled after something was measured, it returns the error
 // together with the figures so far.
 func (p *Parts) Evaluate(ctx context.Context, b *backend.Backend, l engine.Learner) (*Evaluation, error) {
+	ev, err := p.evaluate(ctx, b, l)
+	if changed := p.verify(); changed != nil {
+		return nil, fmt.Errorf("evaluate: %w", changed)
+	}
+	return ev, err
+}
+
+func (p *Parts) evaluate(ctx context.Context, b *backend.Backend, l engine.Learner) (*Evaluation, error) {
 	p, shortened, err := p.withinBudget(ctx, l.Step())
 	if err != nil {
 		return nil, err

@@ -13,6 +13,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/fitrows"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/rowsum"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
@@ -94,8 +95,13 @@ func impression(d *datasets.Dataset) []int {
 
 // boundsOf returns the lowest and the highest value of f over the rows.
 func boundsOf(d *datasets.Dataset, f func(rows []float64) []float64) (lo, hi float64) {
+	return boundsAmong(d, impression(d), f)
+}
+
+// boundsAmong is boundsOf for the rows with the given indices.
+func boundsAmong(d *datasets.Dataset, of []int, f func(rows []float64) []float64) (lo, hi float64) {
 	lo, hi = math.Inf(1), math.Inf(-1)
-	_ = eachBlock(d, impression(d), atOnce/16, func(_ int, rows []float64) error {
+	_ = eachBlock(d, of, atOnce/16, func(_ int, rows []float64) error {
 		a, b := bounds(f(rows))
 		lo, hi = min(lo, a), max(hi, b)
 		return nil
@@ -111,14 +117,16 @@ func augmented(d *datasets.Dataset) func(out []float64, i int) {
 	}
 }
 
-// gaussian returns a Gaussian that is fitted to the training rows, with the width multiplied by scale. The first call reads the rows.
+// gaussian returns a Gaussian that is fitted to the training rows, with the width multiplied by scale. The first call reads the rows,
+// or a sample of large data.
 func (p *Parts) gaussian(scale float64) (models.Gaussian, error) {
 	if p.fitted == nil && p.facts != nil {
 		q := p.facts.under(p.Constants().Data)
 		p.fitted = &q
 	}
 	if p.fitted == nil {
-		q, err := models.FitGaussianTo(p.Data.N(), p.Data.Dim, augmented(p.Data), 1)
+		of, read := fitrows.Of(p.Data.N(), p.Data.Dim, p.fitAll), augmented(p.Data)
+		q, err := models.FitGaussianTo(len(of), p.Data.Dim, func(out []float64, k int) { read(out, of[k]) }, 1)
 		if err != nil {
 			return q, err
 		}
@@ -192,6 +200,11 @@ func (p *Parts) RowsSeen() string {
 	return datasets.Checksum(p.Data, p.Data.Validation, p.Test)
 }
 
+// verify returns an error if a mapped file of the data has changed since it was opened, see [datasets.Dataset.Verify].
+func (p *Parts) verify() error {
+	return cmp.Or(p.Data.Verify(nil), p.Test.Verify(nil))
+}
+
 // TrainedOn returns the result of RowsSeen for the rows that trained the model; "" if the run did not store it.
 func (p *Parts) TrainedOn() string {
 	if p.facts == nil {
@@ -237,10 +250,10 @@ func (p *Parts) read(cfg *experiment.Config, o Own, given *Constants, wanted boo
 			return nil
 		}
 	}
-	data, test, err := p.checkedRows(cfg, o, false)
+	data, test, err := p.checkedRows(cfg, o, false, given != nil)
 	if (err != nil || p.Changed != "") && p.facts != nil && o.Data == nil && slices.Contains([]string{"xlsx", "parquet", "jsonl"}, cfg.Data.Dataset) {
 		earlier := &Parts{facts: p.facts}
-		if d, t, failed := earlier.checkedRows(cfg, o, true); failed == nil && earlier.Changed == "" {
+		if d, t, failed := earlier.checkedRows(cfg, o, true, true); failed == nil && earlier.Changed == "" {
 			data, test, err, p.Changed = d, t, nil, ""
 			p.rowsNote = fmt.Sprintf("%s is read by the rules of text, as the earlier version that trained the run did; a new run would get other rows or columns, see `coordinator data show`", d.Name)
 		}
@@ -264,8 +277,8 @@ func (p *Parts) read(cfg *experiment.Config, o Own, given *Constants, wanted boo
 }
 
 // checkedRows reads the rows and compares them with the facts, if there are any. It sets Changed, or returns an error if their form differs.
-func (p *Parts) checkedRows(cfg *experiment.Config, o Own, untyped bool) (data, test *datasets.Dataset, err error) {
-	if data, test, err = o.rows(cfg, untyped); err != nil || p.facts == nil {
+func (p *Parts) checkedRows(cfg *experiment.Config, o Own, untyped, scaled bool) (data, test *datasets.Dataset, err error) {
+	if data, test, err = o.rows(cfg, untyped, scaled); err != nil || p.facts == nil {
 		return data, test, err
 	}
 	was := p.facts.Data

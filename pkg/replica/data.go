@@ -9,6 +9,8 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/datafiles"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/fitonce"
+	"github.com/kelvin-ebm/kelvin/pkg/transport"
 )
 
 // data fetches data files from the coordinators.
@@ -34,8 +36,8 @@ type bringing struct {
 	doing string
 }
 
-// begin sets the function with which an offer fetches files. The files are kept until the result is closed, and the coordinators are
-// informed until then.
+// begin sets the function with which an offer fetches files. The coordinators are informed until the result's end, and the files are
+// kept until its close: large ones are read throughout the training.
 func (d *data) begin(ctx context.Context, offer *Offer, status *Status) *bringing {
 	b := &bringing{status: status, stop: func() {}}
 	if d == nil {
@@ -85,11 +87,33 @@ func lasting(err error) bool {
 	return errors.Is(err, datafiles.ErrNoRoom) || has(err, api.NotFound, api.Invalid, api.Forbidden)
 }
 
-func (b *bringing) end() {
-	b.stop()
+func (b *bringing) end() { b.stop() }
+
+func (b *bringing) close() {
 	for _, release := range b.release {
 		release()
 	}
+}
+
+// buildInTurn builds the experiment of an offer. With [Offer.FitOnce], one replica fits the model to the data, and the others get its facts.
+func buildInTurn(ctx context.Context, conn *transport.Conn, place Meeting, offer Offer, build func(Offer) (Experiment, error)) (Experiment, error) {
+	if !offer.FitOnce {
+		return build(offer)
+	}
+	turn := fitonce.Begin(ctx, func(ctx context.Context, request []byte) ([]byte, error) {
+		answer, err := conn.Request(ctx, place.Subjects.Contributions(), transport.Message{Header: transport.Header{Type: transport.TypeCommand}, Payload: request})
+		return answer.Payload, err
+	})
+	if !turn.Mine() {
+		offer.Await = turn.Await
+	}
+	exp, err := build(offer)
+	var facts []byte
+	if turn.Mine() && err == nil && exp.Facts != nil {
+		facts, _ = exp.Facts() // without them the others fit for themselves, and the first cut reports the error
+	}
+	turn.End(facts)
+	return exp, err
 }
 
 // why returns the reason why an experiment cannot be built.

@@ -166,9 +166,16 @@ type Offer struct {
 	Dir        string // folder where its relative paths start
 	// Files has the contents of files that the experiment names, so that only the coordinator needs the files.
 	Files map[string][]byte `cbor:",omitempty"`
-	// Data fetches a data file from the coordinators by its SHA-256 in hex, and returns a path that is valid until the experiment is built.
+	// Data fetches a data file from the coordinators by its SHA-256 in hex, and returns a path that is valid while the replica works on it.
 	// name is for messages. Nil if files cannot be fetched.
 	Data func(hash, name string) (path string, err error) `cbor:"-"`
+
+	// Facts has what was fitted to the data, see [Experiment.Facts]; nil if nothing has been. With FitOnce, one replica then fits for all,
+	// to a sample of large data. With neither, as in offers of earlier versions, each fits to all rows.
+	Facts   []byte `cbor:",omitempty"`
+	FitOnce bool   `cbor:",omitempty"`
+	// Await waits for the facts of the replica that fits; its result is nil if this one has to after all. Await is nil for that replica.
+	Await func() []byte `cbor:"-"`
 }
 
 // OfferKey names the experiment among the coordinator's blobs.

@@ -51,6 +51,8 @@ type Experiment struct {
 	Surface func(engine.Learner) ([]byte, error)
 	// Rows is a text that identifies the data; "" if the experiment determines them.
 	Rows string
+	// Facts returns what was fitted to the data, for the [Offer] of other replicas. It is nil, or returns nil, if each fits for itself.
+	Facts func() ([]byte, error)
 	// Close frees what members share. It is called after all of them are closed; nil if they share nothing.
 	Close func()
 }
@@ -203,7 +205,8 @@ func run(ctx context.Context, o Options) (err error) {
 		build = func(offer Offer) (Experiment, error) { return o.Build(offer.Experiment, offer.Dir) }
 	}
 	brought := o.data.begin(ctx, &offer, o.Status)
-	exp, err := build(offer)
+	defer brought.close()
+	exp, err := buildInTurn(ctx, conn, place, offer, build)
 	brought.end()
 	if err != nil {
 		return failed(brought.why(), err)

@@ -21,7 +21,7 @@ func Offered(p *evaluation.Parts) replica.Experiment {
 		Judge: func(ctx context.Context, b *backend.Backend, l engine.Learner) (runlog.Judgement, error) {
 			return held.Judge(ctx, p, b, l)
 		},
-		Surface: p.Surface, Rows: p.RowsSeen(),
+		Surface: p.Surface, Rows: p.RowsSeen(), Facts: p.SharedFacts,
 		Backend: p.Config.Backend, Layout: p.Layout(), Averaging: p.Config.Averaging,
 		Close: func() {
 			held.Close()
@@ -35,7 +35,7 @@ func Offered(p *evaluation.Parts) replica.Experiment {
 
 // Replicated builds an experiment for a replica, from its resolved YAML; see [replica.Options].
 func Replicated(yaml []byte, dir string) (replica.Experiment, error) {
-	return ReplicatedOffer(replica.Offer{Experiment: yaml, Dir: dir})
+	return ReplicatedOffer(replica.Offer{Experiment: yaml, Dir: dir, FitOnce: true})
 }
 
 // ReplicatedOffer is Replicated for an experiment that comes with the files of its model.
@@ -53,7 +53,7 @@ func ReplicatedOffer(offer replica.Offer) (replica.Experiment, error) {
 	}); err != nil {
 		return replica.Experiment{}, err
 	}
-	p, err := evaluation.Build(cfg, nil, nil)
+	p, err := built(cfg, offer)
 	if err == nil {
 		err = errors.Join(p.CheckPatience(), p.CheckMemory(backend.Memory()))
 	}
@@ -61,4 +61,15 @@ func ReplicatedOffer(offer replica.Offer) (replica.Experiment, error) {
 		return replica.Experiment{}, err
 	}
 	return Offered(p), nil
+}
+
+// built makes the parts with what has been fitted to the data already, if anything has.
+func built(cfg *experiment.Config, offer replica.Offer) (*evaluation.Parts, error) {
+	switch {
+	case offer.Facts != nil:
+		return evaluation.BuildShared(cfg, func() []byte { return offer.Facts })
+	case offer.Await != nil:
+		return evaluation.BuildShared(cfg, offer.Await)
+	}
+	return evaluation.BuildWith(cfg, evaluation.Own{FitAll: !offer.FitOnce}, nil)
 }

@@ -1,0 +1,58 @@
+package evaluation
+
+import (
+	"bytes"
+
+	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+)
+
+// This file lets the processes of a training share what one of them has fitted to the data.
+
+// SharedFacts returns the facts of the model for [BuildShared], as the safetensors file that cuts have. It is nil unless the data come from
+// files: toy data are small, and rows of a program cannot be read elsewhere.
+func (p *Parts) SharedFacts() ([]byte, error) {
+	if p.Config.Data.Path == "" || p.ownRows {
+		return nil, nil
+	}
+	tensors, err := p.kept()
+	if err != nil {
+		return nil, err
+	}
+	var file bytes.Buffer
+	err = checkpoint.EncodeSafetensors(&file, tensors, nil)
+	return file.Bytes(), err
+}
+
+// BuildShared is [Build] with the facts that another process has fitted, so that nothing is fitted again. It reads and hashes the rows
+// first, and then calls await, which may wait for the result of [Parts.SharedFacts]. If that is nil, or was fitted to other rows, the model
+// is fitted here; [Parts.RowsSeen] then tells the difference.
+func BuildShared(cfg *experiment.Config, await func() []byte) (*Parts, error) {
+	if cfg.Data.Path == "" {
+		return Build(cfg, nil, nil)
+	}
+	data, test, err := Own{}.rows(cfg, false, true) // building reports the error
+	if err == nil {
+		datasets.Checksum(data, data.Validation, test) // the rows keep it
+	}
+	file := await()
+	if file == nil {
+		return Build(cfg, nil, nil)
+	}
+	tensors, _, err := checkpoint.DecodeSafetensors(bytes.NewReader(file), int64(len(file)))
+	if err != nil {
+		return nil, err
+	}
+	facts, err := DecodeFacts(tensors)
+	if err != nil {
+		return nil, err
+	}
+	if facts != nil {
+		p, err := BuildFrom(cfg, Own{read: [2]*datasets.Dataset{data, test}}, facts, true)
+		if err != nil || p.Missing == nil && p.Changed == "" {
+			return p, err
+		}
+	}
+	return Build(cfg, nil, nil)
+}
