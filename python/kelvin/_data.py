@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
+import glob
 import json
 import os
 from typing import Any
 
 import numpy as np
-
-from . import _program
 
 
 def array(x: Any) -> np.ndarray:
@@ -22,6 +21,28 @@ def is_path(data: Any) -> bool:
     return isinstance(data, (str, os.PathLike))
 
 
+def is_files(data: Any) -> bool:
+    """Reports whether the data are a path, which may be a folder or a pattern, or a list of paths."""
+    return is_path(data) or isinstance(data, (list, tuple)) and len(data) > 0 and all(is_path(item) for item in data)
+
+
+def _paths(data: Any) -> list[str]:
+    return [os.path.abspath(os.fspath(item)) for item in ([data] if is_path(data) else data)]
+
+
+# Data of more bytes stay where they are: the run does not keep a copy.
+MOST_KEPT = 10**9
+
+
+def is_large(data: Any) -> bool:
+    """Reports whether the data are files of more than MOST_KEPT bytes."""
+    if not is_files(data):
+        return False
+    found = [match for path in _paths(data) for match in ([path] if os.path.exists(path) else glob.glob(path))]
+    found += [os.path.join(folder, name) for path in found for folder, _, names in os.walk(path) for name in names]
+    return sum(os.path.getsize(path) for path in found if os.path.isfile(path)) > MOST_KEPT
+
+
 def is_frame(data: Any) -> bool:
     return (hasattr(data, "to_csv") or hasattr(data, "write_csv")) and getattr(data, "ndim", 2) == 2
 
@@ -31,11 +52,11 @@ def keys(data: Any, labels: Any, folder: str) -> dict[str, Any]:
 
     A frame is written as a table, so that its columns keep their names and words are treated as on the command line.
     """
-    if is_path(data):
+    if is_files(data):
         if labels is not None:
             raise TypeError("labels: a file has its own, named by read={'labels': ...}")
-        path = os.path.abspath(os.fspath(data))
-        return {"dataset": json.loads(_program.run("data", "show", path, "-o", "json"))["dataset"], "path": path}
+        paths = _paths(data)
+        return {"path": paths[0] if is_path(data) else json.dumps(paths)}  # the program detects the format
     if is_frame(data) and labels is None:
         path = os.path.join(folder, "data.csv")
         data.to_csv(path, index=False) if hasattr(data, "to_csv") else data.write_csv(path)

@@ -36,7 +36,8 @@ def train(
 ) -> Run:
     """Trains a model on the data and returns its Run.
 
-    data: rows [n, ...] of NumPy, PyTorch, JAX, pandas or polars, or the path of a file or a folder.
+    data: rows [n, ...] of NumPy, PyTorch, JAX, pandas or polars, or the path of a file or a folder, a pattern or a list of shards.
+        The run keeps a copy of the data, except of files with more than 1 GB.
     model: None for Kelvin's own network, a torch.nn.Module, or (f, params) of JAX with f(params, x) -> [n]; a dict has keys of the section
         `model`, such as {"hidden": [128, 128]}. With tempering={"path": "noise"}, your model takes (x, sigma), with sigma [n].
     steps: training steps, 3000 unless the section `train` says otherwise. On the path noise, the default for images, they follow from the data.
@@ -65,6 +66,7 @@ def train(
         _write(experiment, file)
         # A run keeps the settings with which it began; only the number of steps may change.
         going_on = ["--resume", *(["--set", f"train.steps={length['steps']}"] if "steps" in length else [])] if resume else []
+        keeping = [] if _data.is_large(data) else ["--keep-data"]
         warned: set[str] = set()
         with Progress(folder, show=progress) as shown:
 
@@ -73,7 +75,7 @@ def train(
                     warned.add(event.get("code", ""))
                 shown(event)
 
-            _program.run("train", file, "--out", folder, "--keep-data", *going_on, events=hear)
+            _program.run("train", file, "--out", folder, *keeping, *going_on, events=hear)
     run = Run(folder)
     _checks.training(run.evaluation, warned)
     return run
@@ -88,7 +90,7 @@ def _has_own_length(experiment: dict[str, Any], data: Any, file: str) -> bool:
     """Reports whether an experiment is on the path noise, which needs no train.steps. For data that may be images, the program decides."""
     if "path" in experiment.get("tempering", {}):
         return bool(experiment["tempering"]["path"] == "noise")
-    if not _data.is_path(data) and np.prod(np.shape(data)[1:]) < 64:
+    if not _data.is_files(data) and np.prod(np.shape(data)[1:]) < 64:
         return False
     _write(experiment, file)
     try:
@@ -109,7 +111,7 @@ def _plain(value: Any) -> Any:
 
 def _example(data: Any) -> np.ndarray:
     """Two rows, which the export of a model needs."""
-    if _data.is_path(data):
+    if _data.is_files(data):
         raise TypeError("a model of your own needs the data as an array: the shape of a state is not known from a path")
     return np.asarray(_data.array(data)[:2], "float32")
 

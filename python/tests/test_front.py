@@ -53,6 +53,21 @@ def test_labels_and_lists_and_single_numbers(program, tmp_path):
         kelvin.train([1.0, 2.0], out="r")
 
 
+def test_shards_are_passed_as_paths_and_large_ones_are_not_copied(program, tmp_path, monkeypatch):
+    run_folder(tmp_path / "r")
+    (tmp_path / "parts").mkdir()
+    files = [tmp_path / "parts" / name for name in ("b.npy", "a.npy")]
+    for file in files:
+        file.write_bytes(bytes(60))
+    kelvin.train(files, out="r", steps=1)
+    assert "--keep-data" in program.calls[-1]
+    assert json.loads(kelvin._data.keys(files, None, "")["path"]) == [str(file) for file in files]
+    monkeypatch.setattr(kelvin._data, "MOST_KEPT", 100)
+    for data in (files, "parts", "parts/*.npy"):
+        kelvin.train(data, out="r", steps=1)
+        assert "--keep-data" not in program.calls[-1]
+
+
 def test_a_frame_keeps_the_names_of_its_columns(program, tmp_path):
     pandas = pytest.importorskip("pandas")
     run_folder(tmp_path / "r")
