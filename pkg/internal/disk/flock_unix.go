@@ -18,6 +18,9 @@ func flock(f *os.File, shared bool) error {
 	if errors.Is(err, syscall.EWOULDBLOCK) {
 		return ErrHeld
 	}
+	if errors.Is(err, errors.ErrUnsupported) || errors.Is(err, syscall.ENOLCK) {
+		return fmt.Errorf("lock %s: %w (%w): use a folder on a local disk, or mount it with the option flock", f.Name(), ErrNoLocks, err)
+	}
 	if err != nil {
 		return fmt.Errorf("lock %s: %w", f.Name(), err)
 	}

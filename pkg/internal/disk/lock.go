@@ -12,6 +12,9 @@ import (
 // ErrHeld says that another process has the lock.
 var ErrHeld = errors.New("in use by another process")
 
+// ErrNoLocks says that a file system has no flock, as Lustre without that mount option, or NFS without its lock service.
+var ErrNoLocks = errors.New("the file system cannot lock files")
+
 // Crowded reports whether an error is that the process, or the machine, has too many files open. The disk is fine, nothing was written, and
 // the same call may succeed in a moment.
 func Crowded(err error) bool { return errors.Is(err, syscall.EMFILE) || errors.Is(err, syscall.ENFILE) }
