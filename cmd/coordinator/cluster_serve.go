@@ -111,7 +111,7 @@ Ctrl-C or SIGTERM hands over the leadership and ends the process. Exit code 75 m
 	flags.StringVar(&f.audit, "audit-log", "", "`file` that gets a line of JSON for each change that somebody makes or may not make; - is the standard output")
 	flags.StringVar(&f.cfg.Admin, "admin-listen", "", "`address` for profiles and metrics, without tokens; keep it to this machine")
 	flags.StringVar(&f.cfg.TokenFile, "admin-token-file", "", "`file` for the first token (default: admin-token in the data directory)")
-	flags.StringVar(&f.readyFile, "ready-file", "", "`file` to write once the coordinator is reached, with its addresses as JSON")
+	flags.StringVar(&f.readyFile, "ready-file", "", "`file` to write with the addresses as JSON, once the coordinator is reached and, if it is alone, has its first token")
 	flags.StringVar(&f.logFormat, "log", "auto", "text, json or auto, which is text at a terminal")
 	flags.StringVar(&f.logLevel, "log-level", "info", "debug, info, warn or error")
 	return cmd

@@ -18,6 +18,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/consensus"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/advertise"
 	"github.com/kelvin-ebm/kelvin/pkg/replica"
 	"github.com/kelvin-ebm/kelvin/pkg/training"
 	"github.com/kelvin-ebm/kelvin/pkg/transport"
@@ -58,7 +59,7 @@ type Config struct {
 	Log       *slog.Logger
 	Settings  map[string]string // flags of the program without secrets, for GET /v1/debug
 	RecentLog func() []string   // returns the last lines of the log, for GET /v1/debug; nil for none
-	Ready     func(Reached)     // called with the addresses when the coordinator can be reached; may be nil
+	Ready     func(Reached)     // called with the addresses when the coordinator can be reached and, if it is alone, has written TokenFile; may be nil
 }
 
 // NATS configures the message bus: a server in each coordinator, or other servers.
@@ -148,7 +149,7 @@ func (c *assembly) open(ctx context.Context) (err error) {
 		if cfg.TLS != nil {
 			scheme = "https"
 		}
-		cfg.Consensus.API = scheme + "://" + c.api.Addr().String()
+		cfg.Consensus.API = advertise.URL(scheme+"://"+c.api.Addr().String(), cfg.Listen, cfg.TLS)
 	}
 	if cfg.Consensus.Log == nil {
 		cfg.Consensus.Log = cfg.Log
@@ -192,7 +193,7 @@ func (c *assembly) openBus(ctx context.Context) (err error) {
 	case bus.URL != "":
 		c.cfg.Consensus.NATS = bus.URL
 	default:
-		c.cfg.Consensus.NATS = c.nats.URL()
+		c.cfg.Consensus.NATS = advertise.URL(c.nats.URL(), bus.Listen, bus.TLS)
 	}
 	return nil
 }
@@ -282,7 +283,11 @@ func (c *assembly) run(ctx context.Context) error {
 		c.serving.Go(func() { c.lookAtCertificates(leading) })
 	}
 	if c.cfg.Ready != nil {
-		c.cfg.Ready(c.reached())
+		c.serving.Go(func() {
+			if c.usable(leading) {
+				c.cfg.Ready(c.reached())
+			}
+		})
 	}
 	var err error
 	select {
@@ -302,6 +307,29 @@ func (c *assembly) run(ctx context.Context) error {
 	stop()
 	<-done
 	return err
+}
+
+// usable waits until a coordinator that is alone has its first token, so that clients can use it at once; false if ctx ends before. It does
+// not wait in a cluster, whose other members may only be started with this one's addresses.
+func (c *assembly) usable(ctx context.Context) bool {
+	if at := c.cfg.Consensus; at.Join != "" || at.Expect > 1 {
+		return true
+	}
+	for {
+		changed, known := c.node.Changed(), false
+		_, _, _ = c.node.View(ctx, consensus.Stale, func(st *ledger.State) { known = len(st.Tokens()) > 0 }) // never fails
+		if known {
+			return true
+		}
+		if members, err := c.node.Members(ctx); err == nil && len(members) > 1 {
+			return true
+		}
+		select {
+		case <-changed:
+		case <-ctx.Done():
+			return false
+		}
+	}
 }
 
 // lookAtCertificates logs problems with the certificates, now and once a day.
