@@ -1,0 +1,16 @@
+// Package launch brings together the tasks that a launcher such as srun, mpirun or torchrun has started with the same command.
+//
+// Task 0 is the [Leader]. It listens on a free port, and writes its addresses, a certificate and a token to a private file in a folder
+// that all tasks share. The other tasks read the file and connect with TLS, each as a [Member]:
+//
+//	place, err := launch.Find(os.Getenv)
+//	if place.Rank > 0 {
+//		member, err := launch.Join(ctx, dir, place, patience)
+//		return member.Work(ctx, work) // until the leader ends
+//	}
+//	leader, ctx, err := launch.Lead(ctx, launch.Options{Dir: dir, Place: place, Patience: patience})
+//	defer leader.Close()
+//	leader.Start(launch.Start{Port: port}) // ctx ends if a task fails, stays missing or gets a signal
+//
+// These connections only carry lines of JSON about the tasks themselves. The package knows nothing about trainings.
+package launch

@@ -1,0 +1,166 @@
+package launch
+
+import (
+	"context"
+	"crypto/tls"
+	"errors"
+	"fmt"
+	"io/fs"
+	"net"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// Member is a task that is connected to the leader.
+type Member struct {
+	// TLS and Token are for further connections to the leader.
+	TLS   *tls.Config
+	Token string
+
+	line  *line
+	host  string // by which it has reached the leader
+	first order  // the answer to its hello
+}
+
+// lookEvery is the time between two attempts to find the leader.
+const lookEvery = 250 * time.Millisecond
+
+// Join waits for the credentials of this launch in dir, and connects to the leader. It reads the file again for every attempt, since it may
+// still be that of an earlier launch. After patience the error is [ErrMissing].
+func Join(ctx context.Context, dir string, p Place, patience time.Duration) (*Member, error) {
+	path, late := fileOf(dir, p), time.After(patience)
+	for {
+		c, err := readCredentials(path)
+		if err == nil {
+			var m *Member
+			if m, err = c.join(ctx, p.Rank); err == nil {
+				return m, nil
+			}
+		}
+		if errors.Is(err, ErrTaken) {
+			return nil, fmt.Errorf("%s: in use by %w", dir, err)
+		}
+		select {
+		case <-time.After(lookEvery):
+		case <-ctx.Done():
+			return nil, ctx.Err()
+		case <-late:
+			if errors.Is(err, fs.ErrNotExist) {
+				return nil, fmt.Errorf("task 0 %w for %v: %s sees no %s: all nodes must share the folder", ErrMissing, patience, hostname(), path)
+			}
+			return nil, fmt.Errorf("task 0 %w for %v: %s cannot reach it: %w", ErrMissing, patience, hostname(), err)
+		}
+	}
+}
+
+func (c credentials) join(ctx context.Context, rank int) (_ *Member, err error) {
+	m := &Member{Token: c.Token}
+	if m.TLS, err = c.trust(); err != nil {
+		return nil, err
+	}
+	conn, host, err := c.dial(ctx)
+	if err != nil {
+		return nil, err
+	}
+	m.line, m.host = newLine(conn), host
+	defer context.AfterFunc(ctx, func() { conn.Close() })()
+	if err = m.line.send(hello{Token: c.Token, Rank: rank, Host: hostname()}); err == nil {
+		err = m.line.receive(&m.first)
+	}
+	if err == nil && m.first.Refused != "" {
+		err = fmt.Errorf("%w: %s", ErrTaken, m.first.Refused)
+	}
+	if err != nil {
+		conn.Close()
+		return nil, err
+	}
+	return m, nil
+}
+
+// Work is the work of a task.
+type Work struct {
+	// Do works until ctx ends or the work is done. address is host:port of the server in start, as this task reaches it.
+	Do func(ctx context.Context, address string, start Start) error
+	// Status says what the task does, and whether it takes part. It is called while Do runs.
+	Status func() (doing string, ready bool)
+	// Ended is for the leader's own process, and else nil. Closing it ends Do, and [Member.Work] returns exactly when Do has.
+	Ended <-chan struct{}
+}
+
+// Work does the work as soon as the leader says so, and reports on it. It returns when the leader ends, with the error of the work if it
+// failed before, or with [ErrMissing] if the connection breaks. It closes the connection. The process should end then: work that cannot be
+// interrupted, such as reading data, is not waited for.
+//
+// The end of ctx is only passed on to the leader, which needs all tasks to save their work.
+func (m *Member) Work(ctx context.Context, w Work) (failed error) {
+	defer m.line.Close()
+	working, stop := context.WithCancel(context.WithoutCancel(ctx))
+	defer stop()
+	orders, broken := make(chan order), make(chan error, 1)
+	go m.listen(working, orders, broken)
+	var done chan error // nil while Do is not running
+	tick, asked := time.NewTicker(beat), ctx.Done()
+	defer tick.Stop()
+	for {
+		var said report
+		select {
+		case o := <-orders:
+			if o.End {
+				return failed
+			}
+			if o.Start != nil {
+				done = make(chan error, 1)
+				go func(done chan<- error) {
+					done <- w.Do(working, net.JoinHostPort(m.host, strconv.Itoa(o.Start.Port)), *o.Start)
+				}(done)
+			}
+		case err := <-broken:
+			if failed != nil {
+				return failed
+			}
+			return fmt.Errorf("task 0 %w: the connection to %s has ended: %w", ErrMissing, m.host, err)
+		case failed = <-done:
+			if done = nil; failed != nil {
+				said.Failed = clip(failed.Error())
+			}
+			if w.Ended != nil {
+				_ = m.line.send(said) // as below
+				return failed
+			}
+		case <-w.Ended:
+			if stop(); done != nil {
+				<-done
+			}
+			return failed
+		case <-asked:
+			asked, said.Warned = nil, errors.Is(context.Cause(ctx), ErrWarned)
+			said.Signal = !said.Warned
+		case <-tick.C:
+		}
+		doing, ready := w.Status()
+		said.Doing, said.Ready = clip(doing), ready
+		_ = m.line.send(said) // listen notices a broken connection
+	}
+}
+
+// listen passes on the orders of the leader, until the last one.
+func (m *Member) listen(ctx context.Context, orders chan<- order, broken chan<- error) {
+	for o := m.first; ; {
+		select {
+		case orders <- o:
+		case <-ctx.Done():
+			return
+		}
+		if o.End {
+			return
+		}
+		o = order{}
+		if err := m.line.receive(&o); err != nil {
+			broken <- err
+			return
+		}
+	}
+}
+
+func clip(text string) string { return strings.ToValidUTF8(text[:min(len(text), longestText)], "") }

@@ -1,0 +1,7 @@
+//go:build !unix
+
+package launch
+
+import "os"
+
+var warnings []os.Signal
