@@ -19,6 +19,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kelvin-ebm/kelvin/internal/flagonce"
+	"github.com/kelvin-ebm/kelvin/internal/launch"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	_ "github.com/kelvin-ebm/kelvin/pkg/backend/hugepages"
 	"github.com/kelvin-ebm/kelvin/pkg/certs"
@@ -97,7 +98,7 @@ and 43 would another attempt fail again.`,
 	f := cmd.Flags()
 	f.StringVar(&o.coordinator, "coordinator", "", "`URLs` of coordinators (https, or http on this machine) or of a training's message server (nats, tls), separated by commas")
 	f.StringVar(&o.tokenFile, "token-file", "", "`file` with the token that they ask for (default: the variable "+api.TokenVariable+")")
-	f.StringVar(&o.id, "id", os.Getenv(indexVariable), "name of this replica (default: the variable "+indexVariable+")")
+	f.StringVar(&o.id, "id", os.Getenv(indexVariable), "name of this replica (default: the variable "+indexVariable+", or the rank under srun, mpirun or torchrun)")
 	f.StringVar(&o.experiment, "experiment", "", "`name` of the only experiment to work for; the replica ends with it")
 	f.BoolVar(&o.once, "once", false, "work for one experiment and end")
 	f.Var(experiment.Duration(&o.patience, 0), "patience", "how long to wait for coordinators that are silent (default 10m; of a single training one lease, 5s)")
@@ -107,7 +108,7 @@ and 43 would another attempt fail again.`,
 	f.StringVar(&o.natsUser, "nats-user", "", "`name` of the user there, instead of a JWT")
 	f.StringVar(&o.natsPassword, "nats-password-file", "", "`file` with that user's password")
 	f.StringVar(&o.health, "health", "", "`address` for /livez and /readyz, such as 127.0.0.1:8081")
-	f.IntVar(&o.device, "device", -1, "number of the GPU to use, among those of CUDA_VISIBLE_DEVICES if that is set; -1 leaves the choice to the driver")
+	f.IntVar(&o.device, "device", -1, "number of the GPU to use, among those of CUDA_VISIBLE_DEVICES if that is set; -1 chooses by the rank on the node under srun, mpirun or torchrun, and else leaves it to the driver")
 	f.Var(experiment.Duration(&o.grace, 25*time.Second), "grace", "how long to wait, when asked to end, until the shards are elsewhere")
 	f.StringVar(&o.cache, "data-cache", "", "`folder` for the data of experiments, which the coordinators bring; processes may share one (default: kelvin/data in the user's cache)")
 	f.Var(datafiles.Bytes(&o.cacheSize), "data-cache-size", "what that may take, such as 100GiB; the oldest data go first (default: what the disk has)")
@@ -129,19 +130,26 @@ func (o *options) work(cmd *cobra.Command) error {
 	if err != nil {
 		return fmt.Errorf("%w: %w", replica.ErrConfig, err)
 	}
+	place, err := launch.Find(os.Getenv)
+	if err != nil && o.id == "" {
+		return fmt.Errorf("%w: %w", replica.ErrConfig, err)
+	} else if err != nil { // the variables may be meant for another program
+		place = launch.Place{Local: -1}
+	}
+	o.id = cmp.Or(o.id, place.Name())
 	trust, pooled, err := o.check()
 	if err != nil {
 		return fmt.Errorf("%w: %w", replica.ErrConfig, err)
 	}
-	if o.device >= 0 {
-		// Set the device before the plugin is loaded, when the driver reads it.
-		device, err := backend.DeviceNamed(o.device)
-		if err != nil {
-			return fmt.Errorf("%w: --device: %w", replica.ErrConfig, err)
+	var client *api.Client
+	if pooled {
+		if client, err = api.New(api.Config{Endpoints: strings.Split(o.coordinator, ","), Token: token, TLS: trust, Insecure: o.insecure}); err != nil {
+			return fmt.Errorf("%w: --coordinator: %w", replica.ErrConfig, err)
 		}
-		if err := os.Setenv("CUDA_VISIBLE_DEVICES", device); err != nil {
-			return err
-		}
+		defer client.Close()
+	}
+	if err := o.takeDevice(place); err != nil {
+		return o.cannotStart(cmd.Context(), client, fmt.Errorf("--device: %w", err))
 	}
 	opts := replica.Options{
 		ID: o.id, BuildOffer: training.ReplicatedOffer, Version: replica.Version(), Grace: o.grace, Patience: o.patience,
@@ -153,7 +161,7 @@ func (o *options) work(cmd *cobra.Command) error {
 		opts.Status = new(replica.Status)
 		closeHealth, err := serveHealth(cmd.Context(), o.health, opts.Status)
 		if err != nil {
-			return fmt.Errorf("%w: --health: %w", replica.ErrConfig, err)
+			return o.cannotStart(cmd.Context(), client, fmt.Errorf("--health: %w", err))
 		}
 		defer closeHealth()
 	}
@@ -161,19 +169,40 @@ func (o *options) work(cmd *cobra.Command) error {
 		opts.URL, opts.Token = o.coordinator, token
 		return replica.Main(cmd.Context(), opts)
 	}
-	client, err := api.New(api.Config{Endpoints: strings.Split(o.coordinator, ","), Token: token, TLS: trust, Insecure: o.insecure})
-	if err != nil {
-		return fmt.Errorf("%w: --coordinator: %w", replica.ErrConfig, err)
-	}
-	defer client.Close()
 	cache := &datafiles.Cache{Dir: o.cache}
 	if o.cache == "" {
 		if cache, err = datafiles.UserCache(); err != nil {
-			return fmt.Errorf("%w: --data-cache: %w", replica.ErrConfig, err)
+			return o.cannotStart(cmd.Context(), client, fmt.Errorf("--data-cache: %w", err))
 		}
 	}
 	cache.Most, cache.Log = o.cacheSize, opts.Log
 	return replica.Pool(cmd.Context(), replica.PoolOptions{Options: opts, Coordinators: client, Experiment: o.experiment, Once: o.once, Cache: cache})
+}
+
+// takeDevice chooses the GPU. This must happen before the plugin is loaded, when the driver reads the variable.
+func (o *options) takeDevice(place launch.Place) error {
+	if o.device < 0 {
+		_, err := place.TakeGPU()
+		return err
+	}
+	device, err := backend.DeviceNamed(o.device)
+	if err != nil {
+		return err
+	}
+	return os.Setenv("CUDA_VISIBLE_DEVICES", device)
+}
+
+// cannotStart returns the error of a replica that ends before it asks for work. If it is meant for one experiment of the coordinators, it
+// tells them, since nobody may read its own output.
+func (o *options) cannotStart(ctx context.Context, client *api.Client, why error) error {
+	if o.experiment != "" {
+		ctx, cancel := context.WithTimeout(ctx, replica.Lease)
+		defer cancel()
+		text := why.Error()
+		text = strings.ToValidUTF8(text[:min(len(text), api.MaxReason)], "")
+		_ = client.Prepare(ctx, api.Preparing{ID: o.id, Experiment: o.experiment, Failed: text}) // the user needs why, not this error
+	}
+	return fmt.Errorf("%w: %w", replica.ErrConfig, why)
 }
 
 // check validates the command line. pooled reports whether to ask coordinators for work; trust has the authorities to trust, nil for those

@@ -135,3 +135,40 @@ func freeAddress(t *testing.T) string {
 	defer listener.Close()
 	return listener.Addr().String()
 }
+
+// A replica for one experiment tells the coordinators why it ends, whether it got its work or not. It takes its name from the launcher.
+func TestReplicaSaysWhyItCannotStart(t *testing.T) {
+	for name, value := range map[string]string{api.TokenVariable: "secret", indexVariable: "", "CUDA_VISIBLE_DEVICES": "4,6",
+		"SLURM_JOB_ID": "9", "SLURM_STEP_NUM_TASKS": "4", "SLURM_PROCID": "3", "SLURM_LOCALID": "1"} {
+		t.Setenv(name, value)
+	}
+	said := make(chan api.Preparing, 1)
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path == "/v1/pool/ask" {
+			w.Header().Set("Content-Type", "application/json")
+			_ = json.NewEncoder(w).Encode(api.Assignment{Meta: api.Kind("Assignment"), Experiment: "digits", UID: "1", ForeignNATS: true})
+			return
+		}
+		var in api.Preparing
+		if err := json.NewDecoder(r.Body).Decode(&in); err != nil || r.URL.Path != "/v1/pool/preparing" {
+			t.Errorf("%s: %v", r.URL, err)
+		}
+		said <- in
+		w.WriteHeader(http.StatusNoContent)
+	}))
+	defer server.Close()
+	for _, tc := range []struct{ device, why, visible string }{
+		{"7", `--device: device 7: CUDA_VISIBLE_DEVICES="4,6" has no such card`, "4,6"},
+		{"-1", "the message servers do not belong to the coordinators", "6"},
+	} {
+		if code := run([]string{"--coordinator", server.URL, "--experiment", "digits", "--device", tc.device}); code != 42 || len(said) == 0 {
+			t.Fatalf("exit code %d after %d reports, want 42 after one", code, len(said))
+		}
+		if in := <-said; in.ID != "9-3" || in.Experiment != "digits" || !strings.HasPrefix(in.Failed, tc.why) {
+			t.Errorf("%+v, want %s", in, tc.why)
+		}
+		if got := os.Getenv("CUDA_VISIBLE_DEVICES"); got != tc.visible {
+			t.Errorf("GPUs %s are visible, want %s", got, tc.visible)
+		}
+	}
+}

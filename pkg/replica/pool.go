@@ -62,6 +62,8 @@ const (
 // [ErrIncompatible] if it cannot work for it, and with [ErrEnded] if the experiment failed. If it works for any experiment, it skips those that it
 // cannot work for, and tries them again after a minute.
 //
+// If it ends with an error of an experiment, it tells the coordinators, which show it as an event.
+//
 // It also ends with ErrIncompatible if its program is older than that of the working replicas, which would always refuse it.
 func Pool(ctx context.Context, o PoolOptions) error {
 	if o.Log == nil {
@@ -87,6 +89,7 @@ func Pool(ctx context.Context, o PoolOptions) error {
 		}}
 	}
 	err := p.work(ctx)
+	p.sayWhy(ctx, err)
 	if p.backends != nil {
 		err = errors.Join(err, p.backends.close())
 	}
@@ -100,13 +103,18 @@ type pool struct {
 	PoolOptions
 	ask     api.Ask
 	refused map[string]time.Time // when each of ask.Refuses was refused
+	given   string               // name of the assigned experiment; "" while the replica asks for work
 }
 
 func (p *pool) work(ctx context.Context) error {
 	wait := firstPause
 	var cut time.Time // since when no message server can be reached; zero if one can
 	for {
+		p.given = ""
 		work, err := p.next(ctx)
+		if err == nil && !work.Done {
+			p.given = work.Experiment
+		}
 		switch {
 		case err != nil:
 			return err
@@ -166,17 +174,41 @@ func (p *pool) refuse(uid string, why error) {
 	p.refused[uid] = time.Now()
 	p.ask.Refuses = append(p.ask.Refuses, uid)
 	p.ask.Refuses = p.ask.Refuses[max(0, len(p.ask.Refuses)-mostRefused):]
-	text := strings.TrimPrefix(strings.TrimPrefix(why.Error(), "replica "+p.ID+": "), ErrConfig.Error()+": ") // the caller's message has both already
-	if len(text) > api.MaxReason {
-		text = strings.ToValidUTF8(text[:api.MaxReason], "")
-	}
-	reasons := map[string]string{uid: text}
+	reasons := map[string]string{uid: p.reason(why)}
 	for _, old := range p.ask.Refuses {
 		if text, there := p.ask.Reasons[old]; there && old != uid && len(reasons) < api.MostReasons {
 			reasons[old] = text
 		}
 	}
 	p.ask.Reasons = reasons
+}
+
+// reason returns an error as coordinators show it.
+func (p *pool) reason(why error) string {
+	text := strings.TrimPrefix(strings.TrimPrefix(why.Error(), "replica "+p.ID+": "), ErrConfig.Error()+": ") // their message has both already
+	return strings.ToValidUTF8(text[:min(len(text), api.MaxReason)], "")
+}
+
+// preparer takes reports of replicas that do not work yet. [*api.Client] implements it.
+type preparer interface {
+	Prepare(ctx context.Context, p api.Preparing) error
+}
+
+// sayWhy tells the coordinators the error with which the replica ends instead of working for its experiment. They know of incompatible
+// replicas themselves.
+func (p *pool) sayWhy(ctx context.Context, why error) {
+	to, can := p.Coordinators.(preparer)
+	if !can || why == nil || p.given == "" || errors.Is(why, ErrPreempted) || errors.Is(why, ErrIncompatible) {
+		return
+	}
+	if c, is := to.(*api.Client); is {
+		to = c.AsReplica()
+	}
+	ctx, cancel := context.WithTimeout(ctx, Lease)
+	defer cancel()
+	if err := to.Prepare(ctx, api.Preparing{ID: p.ask.ID, Incarnation: p.ask.Incarnation, Experiment: p.given, Failed: p.reason(why)}); err != nil {
+		p.Log.Warn("the coordinators do not know why this replica ends", "error", err) // as those of an earlier version
+	}
 }
 
 // reconsider allows experiments again that were refused a while ago, since the data may be there now. The reason is shown until the next try.

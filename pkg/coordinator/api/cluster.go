@@ -170,6 +170,10 @@ type Preparing struct {
 	ID          string `json:"id"`
 	Incarnation uint64 `json:"incarnation,string"`
 	What        string `json:"what"` // at most MaxReason bytes; "" while it works, to renew the credential
+	// Failed says, in place of What, why the replica ends without working for the experiment that is named in Experiment. It has at most
+	// MaxReason bytes, and becomes an event of that experiment.
+	Failed     string `json:"failed,omitempty"`
+	Experiment string `json:"experiment,omitempty"`
 }
 
 // PoolReplica is a replica that the scheduler knows.

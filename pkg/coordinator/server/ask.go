@@ -1,6 +1,7 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -74,6 +75,9 @@ func (c *call) preparing() (any, error) {
 	if p := c.process; p != nil && (p.id != in.ID || p.incarnation != in.Incarnation) {
 		return nil, api.Errorf(api.Forbidden, "the credential is of another process than replica %s", in.ID)
 	}
+	if in.Failed != "" {
+		return nil, c.failed(in)
+	}
 	if in.What == "" { // the replica works, perhaps for weeks
 		if c.process == nil {
 			return nil, nil
@@ -84,6 +88,28 @@ func (c *call) preparing() (any, error) {
 		return nil, w.Prepares(in)
 	}
 	return nil, nil
+}
+
+// failed records why a replica ends.
+func (c *call) failed(in api.Preparing) error {
+	if len(in.Failed) > api.MaxReason {
+		return api.Errorf(api.Invalid, "failed: %d bytes, want at most %d", len(in.Failed), api.MaxReason)
+	}
+	if err := cmp.Or(named("id", in.ID), named("experiment", in.Experiment), c.mayTouch(in.Experiment)); err != nil {
+		return err
+	}
+	var e ledger.Experiment
+	var found bool
+	if err := c.view(func(st *ledger.State) { e, found = st.Experiment(in.Experiment) }); err != nil {
+		return err
+	}
+	if !found {
+		return api.Errorf(api.NotFound, "experiment %s: not found", in.Experiment)
+	}
+	if w, hears := c.work.(failureRecorder); hears {
+		return w.fails(in, e.ID)
+	}
+	return nil
 }
 
 // busKnown waits until the ledger has the address of the message bus, which takes a moment after the very first start.

@@ -35,6 +35,7 @@ type pool struct {
 	over     chan struct{}        // closed at the end of the leadership; nil if this coordinator does not lead
 	members  map[string]*member   // by id
 	released map[string]time.Time // when users asked them to leave, until they ask for work again
+	failed   map[string]failure   // by id, until they ask for work again
 }
 
 // member is a replica that waits for work, works, or is between the two.
@@ -60,6 +61,7 @@ func (p *pool) begin() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.over, p.members, p.released = make(chan struct{}), map[string]*member{}, map[string]time.Time{}
+	p.failed = map[string]failure{}
 }
 
 // end closes the pool, and sends waiting replicas to the next leader.
@@ -67,7 +69,7 @@ func (p *pool) end() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	close(p.over)
-	p.over, p.members, p.released = nil, nil, nil
+	p.over, p.members, p.released, p.failed = nil, nil, nil, nil
 }
 
 func (p *pool) tell() {
@@ -128,6 +130,7 @@ func (p *pool) enter(a api.Ask) (answer chan api.Assignment, over chan struct{},
 		close(m.answer)
 	}
 	m.Ask, m.answer = a, make(chan api.Assignment, 1)
+	delete(p.failed, a.ID)
 	m.idle() // a replica that asks for work has none
 	p.tell()
 	return m.answer, p.over, nil

@@ -159,7 +159,7 @@ func (s *Server) table() []route {
 			also:  map[int]string{http.StatusNoContent: "There is nothing yet: ask again."},
 			about: "Asks for work for a replica, and waits 20 seconds for it."},
 		{method: "POST", path: "/v1/pool/preparing", scope: ledger.Join, where: onLeader, in: body[api.Preparing](), do: (*call).preparing,
-			about: "Says what a replica does that has work and cannot begin yet. An empty text means that it is at work, and renews its credential."},
+			about: "Says what a replica does that has work and cannot begin yet. An empty text means that it is at work, and renews its credential. With failed, the replica says why it ends, which becomes an event of the experiment."},
 		{method: "GET", path: "/v1/pool", scope: read, where: onLeader, out: body[api.List[api.PoolReplica]](), do: (*call).listPool,
 			about: "The replicas that the scheduler knows, by id."},
 

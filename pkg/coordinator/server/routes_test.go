@@ -167,6 +167,8 @@ func TestRoutes(t *testing.T) {
 		{"asking", "POST", "/v1/pool/ask", join, api.Ask{ID: "r1", Incarnation: 1 << 60}, nil, 200, `"kind":"Assignment"`},
 		{"preparing", "POST", "/v1/pool/preparing", join, api.Preparing{ID: "r1", What: "fetches data"}, nil, 204, ""},
 		{"preparing with a novel", "POST", "/v1/pool/preparing", join, api.Preparing{ID: "r1", What: strings.Repeat("x", api.MaxReason+1)}, nil, 422, "invalid"},
+		{"failing with a novel", "POST", "/v1/pool/preparing", join, api.Preparing{ID: "r1", Experiment: "none", Failed: strings.Repeat("x", api.MaxReason+1)}, nil, 422, "invalid"},
+		{"failing for no experiment", "POST", "/v1/pool/preparing", join, api.Preparing{ID: "r1", Experiment: "none", Failed: "no GPU"}, nil, 404, "not_found"},
 		{"pool", "GET", "/v1/pool", reader, nil, nil, 200, `"id":"r0"`},
 
 		{"settings and log by an operator", "GET", "/v1/debug", operator, nil, nil, 403, "forbidden"},

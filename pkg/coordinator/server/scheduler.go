@@ -177,6 +177,7 @@ func (l *leadership) look(ctx context.Context) (next time.Time, err error) {
 			return next, err
 		}
 	}
+	replicas = append(replicas, l.pool.failures()...) // from here on only their reasons count
 	for _, id := range p.short {
 		e := find(c.exps, id)
 		if err := l.phase(ctx, e, ledger.Queued, fmt.Sprintf("for replicas, %d are needed to begin", max(1, e.Min))+refusals(e, replicas)); err != nil {

@@ -1,0 +1,59 @@
+package server
+
+import (
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
+	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
+)
+
+const (
+	// failureLife is how long the pool remembers why a replica has ended. The event of the experiment stays.
+	failureLife = time.Hour
+	// mostFailures limits how many of them it remembers.
+	mostFailures = 1024
+)
+
+// failure is the reason why a replica has ended without working for an experiment.
+type failure struct {
+	uid, why string
+	at       time.Time
+}
+
+// failureRecorder is a [Work] that shows why replicas have ended.
+type failureRecorder interface {
+	fails(r api.Preparing, exp ledger.ID) error
+}
+
+var _ failureRecorder = work{}
+
+// fails records that a replica ends because it cannot work for an experiment.
+func (s *Scheduler) fails(r api.Preparing, exp ledger.ID) error {
+	p := s.pool
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.over == nil {
+		return errNotHere
+	}
+	if m := p.members[r.ID]; m != nil && m.Incarnation == r.Incarnation && m.answer == nil {
+		delete(p.members, r.ID) // so that another replica gets its place at once
+	}
+	if _, known := p.failed[r.ID]; known || len(p.failed) < mostFailures {
+		p.failed[r.ID] = failure{exp.String(), r.Failed, time.Now()}
+	}
+	p.tell()
+	return nil
+}
+
+// failures returns the replicas that have ended with a reason and have not come back, by id.
+func (p *pool) failures() (out []idleReplica) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	maps.DeleteFunc(p.failed, func(_ string, f failure) bool { return time.Since(f.at) > failureLife })
+	for _, id := range slices.Sorted(maps.Keys(p.failed)) {
+		out = append(out, idleReplica{id: id, reasons: map[string]string{p.failed[id].uid: p.failed[id].why}})
+	}
+	return out
+}

@@ -1,0 +1,34 @@
+package server
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
+	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
+)
+
+func TestReplicaThatEndsLeavesItsReason(t *testing.T) {
+	bubble(t, func(t *testing.T, s *stage) {
+		one := s.submit("one", 2, 2)
+		a, b := s.ask("a"), s.ask("b")
+		s.expect("a", now(t, a), "one")
+		s.expect("b", now(t, b), "one")
+		s.registers(one, "a")
+		const waits = "for replicas, at least 2"
+		s.do(one, ledger.ExpPhase{Phase: ledger.Waiting, Message: waits})
+		if err := s.fails(api.Preparing{ID: "b", Incarnation: 1, Failed: "no GPU"}, one); err != nil {
+			t.Fatal(err)
+		}
+		time.Sleep(time.Second)
+		s.expect("the message", s.exp("one").Message, waits+"; b cannot: no GPU")
+		s.expect("b, started again", now(t, s.asks(api.Ask{ID: "b", Incarnation: 2})), "one")
+		time.Sleep(time.Second)
+		s.expect("the message when b is back", s.exp("one").Message, waits)
+		if events := s.exp("one").Events; !slices.ContainsFunc(events, func(e ledger.Event) bool { return strings.HasSuffix(e.Text, ": no GPU") }) {
+			t.Errorf("events %+v, want the reason", events)
+		}
+	})
+}
