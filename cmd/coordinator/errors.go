@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/launch"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/consensus"
 	"github.com/kelvin-ebm/kelvin/pkg/runs"
@@ -23,7 +24,7 @@ const (
 	exitNotFound     = 3
 	exitConflict     = 4
 	exitUnauthorised = 5 // the token is missing, or does not allow the request
-	exitUnavailable  = 6 // no coordinator answers, or none leads
+	exitUnavailable  = 6 // no coordinator answers, none leads, or tasks stay missing
 	exitTimeout      = 7
 	exitPartial      = 8 // done only for some of the arguments
 	exitInterrupt    = 130
@@ -73,8 +74,10 @@ func exitCode(err error) int {
 		return exitInterrupt
 	case errors.Is(err, runs.ErrNoRun):
 		return exitNotFound
-	case errors.Is(err, runs.ErrRunExists), errors.Is(err, fs.ErrExist):
+	case errors.Is(err, runs.ErrRunExists), errors.Is(err, fs.ErrExist), errors.Is(err, launch.ErrTaken):
 		return exitConflict
+	case errors.Is(err, launch.ErrMissing):
+		return exitUnavailable
 	case errors.As(err, &partial):
 		return exitPartial
 	case errors.Is(err, context.DeadlineExceeded):

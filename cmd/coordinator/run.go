@@ -2,132 +2,232 @@ package main
 
 import (
 	"cmp"
+	"context"
+	"errors"
 	"fmt"
 	"io"
-	"slices"
+	"net/url"
+	"os"
+	"os/signal"
+	"strconv"
+	"syscall"
+	"time"
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/launch"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/replica"
+	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
+	"github.com/kelvin-ebm/kelvin/pkg/training"
 )
 
-// version returns the version of the module, or the commit that it was built from.
-func version() string { return replica.Version() }
-
-// backendFlags are the flags of every command that computes.
-type backendFlags struct {
-	kind      string
-	noInstall bool
-	params    string // for the commands that call addParams
-
-	withoutRows bool // only the model of a run is needed, not its data
+// task is one of the processes of `coordinator run`.
+type task struct {
+	opts     runs.Options
+	network  string
+	patience time.Duration
+	place    launch.Place
+	stderr   io.Writer
 }
 
-// addParams adds the flag that names a file of weights.
-func (f *backendFlags) addParams(cmd call, use string) {
-	cmd.Flags().StringVar(&f.params, "params", "", "safetensors `file` of weights by name, also one of TorchEBM's: "+use)
+func newRunCommand() *cobra.Command {
+	var t task
+	var b backendFlags
+	var detail detailFlags
+	cmd := &cobra.Command{
+		Use:   "run FILE",
+		Short: "Train an experiment on the tasks of srun, mpirun or torchrun",
+		Long: `Train an experiment on all tasks that srun, mpirun or torchrun starts with this command; without them, in this process.
+Each task is a replica with a GPU of its own. Task 0 also leads, and writes the same folder as ` + "`coordinator train`" + `, which
+all nodes must share. The command starts the run or resumes it, and leaves a complete run as it is.
+
+SIGUSR1, SIGUSR2, SIGTERM and Ctrl-C save the run and end all tasks. A Slurm job is requeued after the first two, and
+at its time limit. If a task cannot work or stays missing, the run is saved and all tasks end, with the reason.`,
+		Example: `  srun coordinator run two-moons.yaml --out runs/moons
+  mpirun -n 4 coordinator run two-moons.yaml
+  torchrun --nproc-per-node 4 --no-python coordinator run two-moons.yaml`,
+		Args: exactlyOneFile,
+	}
+	sets := addSetFlag(cmd)
+	cmd.Flags().StringVar(&t.opts.Out, "out", "", "the run's folder (default runs/<name>)")
+	cmd.Flags().BoolVar(&t.opts.KeepData, "keep-data", false, "copy the data into the run's folder, so that it is complete")
+	cmd.Flags().Var(experiment.Duration(&t.patience, 10*time.Minute), "patience", "how long a task may be missing, at the start or later")
+	cmd.Flags().StringVar(&t.network, "interface", "", "`name` of the network interface on which task 0 listens, such as ib0 (default: all; on one node loopback)")
+	detail.add(cmd)
+	b.add(cmd)
+	b.addParams(cmd, "the first weights of a new run")
+	cmd.RunE = func(cmd *cobra.Command, args []string) (err error) {
+		ctx, stop := launch.Warned(cmd.Context())
+		defer stop()
+		again := make(chan os.Signal, 1)
+		signal.Notify(again, syscall.SIGTERM) // Slurm and a launcher inside its job may both send it: the second must not kill
+		defer signal.Stop(again)
+		cfg, err := loadExperiment(cmd, args[0], *sets)
+		if err != nil {
+			return err
+		}
+		if err := b.override(cfg); err != nil {
+			return err
+		}
+		if t.patience <= 0 {
+			return usageErrorf("--patience: %v, want more than 0", t.patience)
+		}
+		t.stderr = cmd.ErrOrStderr()
+		o := &t.opts
+		if o.Show, err = detail.show(t.stderr); err != nil {
+			return err
+		}
+		o.Out, o.Params, o.StartOrResume = cmp.Or(o.Out, "runs/"+cfg.Name), b.params, true
+		o.Command, o.Version = append([]string{"coordinator", "run"}, commandArgs(cmd, args)...), version()
+		o.Backend, o.Progress = b.options(t.stderr), t.stderr
+		if err := t.findPlace(); err != nil {
+			return err
+		}
+		if t.place.Rank > 0 {
+			return t.follow(ctx)
+		}
+		summary, err := t.lead(ctx, cfg)
+		if err != nil {
+			return err
+		}
+		return printSummary(cmd.OutOrStdout(), summary)
+	}
+	return cmd
 }
 
-func (f *backendFlags) add(cmd call) {
-	cmd.Flags().StringVar(&f.kind, "backend", "", "auto, xla:cuda, xla:cpu or go, instead of the experiment's")
-	cmd.Flags().BoolVar(&f.noInstall, "no-install", false, "never download the XLA plugin (also KELVIN_NO_INSTALL=1)")
-}
+// say writes a line for the user. Errors are ignored: a launcher may close the output of a task that still has to save.
+func (t *task) say(format string, args ...any) { _ = printf(t.stderr, format+"\n", args...) }
 
-// override puts --backend into an experiment.
-func (f *backendFlags) override(cfg *experiment.Config) error {
-	if f.kind == "" {
+// findPlace finds out which task this is, and takes its GPU.
+func (t *task) findPlace() (err error) {
+	if t.place, err = launch.Find(os.Getenv); err != nil {
+		return usageError{err}
+	}
+	if t.place.Launcher == "" {
+		if n, _ := strconv.Atoi(os.Getenv("SLURM_NTASKS")); n > 1 {
+			t.say("the job has %d tasks, and only this process trains: put srun before the command", n)
+		}
 		return nil
 	}
-	cfg.Backend.Kind = f.kind
-	if err := cfg.Backend.Validate(); err != nil {
-		return usageErrorf("--backend: %w", err)
+	cards := len(backend.Cards())
+	card, err := t.place.TakeGPU()
+	if err != nil {
+		return err
+	}
+	if cards > 1 && t.place.Local >= cards {
+		t.say("task %d shares GPU %s: its node has more tasks than its %d GPUs", t.place.Rank, card, cards)
+	} else if !t.opts.Show.Quiet {
+		host, _ := os.Hostname()
+		if card != "" {
+			host += ", GPU " + card
+		}
+		t.say("task %d of %d (%s) on %s", t.place.Rank, t.place.Size, t.place.Launcher, host)
 	}
 	return nil
 }
 
-func (f *backendFlags) options(progress io.Writer) backend.Options {
-	return backend.Options{NoInstall: f.noInstall, Progress: progress}
-}
-
-// until returns the options of a command's backend. Compiling ends with the command.
-func (f *backendFlags) until(cmd call) backend.Options {
-	o := f.options(cmd.ErrOrStderr())
-	o.Interrupt = cmd.Context().Done()
-	return o
-}
-
-// open opens the backend for a command without an experiment.
-func (f *backendFlags) open(cmd call) (*backend.Backend, error) {
-	if k := keptFor(cmd); k != nil {
-		return k.device, nil
+// follow is the work of all tasks but the first. Task 0 reports how the run has ended, so they end with 0 unless they fail themselves.
+func (t *task) follow(ctx context.Context) error {
+	backend.LimitHeap()
+	member, err := launch.Join(ctx, t.opts.Out, t.place, t.patience)
+	if err != nil {
+		return err
 	}
-	cfg := backend.DefaultConfig()
-	cfg.Kind = cmp.Or(f.kind, cfg.Kind)
-	if err := cfg.Validate(); err != nil {
-		return nil, usageErrorf("--backend: %w", err)
-	}
-	return backend.Open(cmd.Context(), cfg, f.until(cmd))
+	return member.Work(ctx, t.work(member, replica.Options{BuildOffer: training.ReplicatedOffer, Backend: t.opts.Backend}))
 }
 
-// free closes the backend of a command, unless a session keeps it.
-func free(cmd call, b *backend.Backend) error {
-	if keptFor(cmd) != nil {
-		return nil
+// work returns the replica of this task.
+func (t *task) work(m *launch.Member, o replica.Options) launch.Work {
+	o.ID, o.Version, o.Patience, o.Status = strconv.Itoa(t.place.Rank), t.opts.Version, t.patience, new(replica.Status)
+	o.Token, o.Dial.TLS = m.Token, m.TLS
+	return launch.Work{
+		Do: func(ctx context.Context, address string, start launch.Start) error {
+			if o.Opened == nil && start.Backend == backend.CUDA { // if its card fails, it says why instead of using the CPU
+				if err := os.Setenv(backend.EnvAuto, start.Backend); err != nil {
+					return err
+				}
+			}
+			o.URL = "tls://" + address
+			return replica.Main(ctx, o)
+		},
+		Status: func() (string, bool) {
+			doing, _ := o.Status.Live()
+			return doing, o.Status.Ready()
+		},
 	}
-	return b.Close()
 }
 
-// addOutputFlag gives a command its -o flag, which is checked before the command runs.
-func addOutputFlag(cmd *cobra.Command, into *string, def string, allowed ...string) {
-	cmd.Flags().StringVarP(into, "output", "o", def, oneOf(allowed))
-	cmd.PreRunE = func(*cobra.Command, []string) error {
-		if !slices.Contains(allowed, *into) {
-			return usageErrorf("-o: %q, want %s", *into, oneOf(allowed))
+// lead is the work of task 0.
+func (t *task) lead(ctx context.Context, cfg *experiment.Config) (*runs.Summary, error) {
+	if t.place.Size > 1 {
+		leader, led, err := launch.Lead(ctx, launch.Options{Dir: t.opts.Out, Place: t.place, Interface: t.network, Patience: t.patience})
+		if err != nil {
+			return nil, err
 		}
-		return nil
-	}
-}
-
-func oneOf(names []string) string {
-	text := ""
-	for i, n := range names {
-		switch {
-		case i == 0:
-		case i == len(names)-1:
-			text += " or "
-		default:
-			text += ", "
-		}
-		text += n
-	}
-	return text
-}
-
-func positive(flags map[string]int) error {
-	names := make([]string, 0, len(flags))
-	for name := range flags {
-		names = append(names, name)
-	}
-	slices.Sort(names)
-	for _, name := range names {
-		if flags[name] < 1 {
-			return usageErrorf("--%s: %d, want at least 1", name, flags[name])
+		defer leader.Close() // last, since a launcher may kill all tasks when the first has ended
+		ctx = led
+		o := &t.opts
+		o.Replicas, o.Spawn, o.Listen, o.TLS, o.Token = t.place.Size, runs.SpawnNone, leader.Listen, leader.TLS, leader.Token
+		o.Beside = func(ctx context.Context, own replica.Options) {
+			if err := t.beside(ctx, leader, own); err != nil {
+				leader.Fail(err)
+			}
 		}
 	}
-	return nil
-}
-
-// needRun checks the --run flag.
-func needRun(dir string) error {
-	if dir == "" {
-		return usageErrorf("--run: missing, give the folder of a run, such as %s", "runs/two-moons")
+	before, _ := runlog.ReadRunInfo(t.opts.Out) // a new run has none, and Train reports a damaged one
+	summary, err := runs.Train(ctx, cfg, t.opts)
+	if why := context.Cause(ctx); why != nil && (errors.Is(err, runs.ErrInterrupted) || errors.Is(err, why)) {
+		return nil, t.endEarly(why, before.Steps)
 	}
-	return nil
+	return summary, err
 }
 
-func printf(w io.Writer, format string, args ...any) error {
-	_, err := fmt.Fprintf(w, format, args...)
-	return err
+// beside starts all replicas once the training listens, and is the one of task 0. That too connects by the node's address, at which the
+// other replicas can reach it.
+func (t *task) beside(ctx context.Context, leader *launch.Leader, own replica.Options) error {
+	leader.RemoveEarlier() // the training has locked the folder
+	at, err := url.Parse(own.URL)
+	if err != nil {
+		return err
+	}
+	port, err := strconv.Atoi(at.Port())
+	if err != nil {
+		return err
+	}
+	leader.Start(launch.Start{Port: port, Backend: own.Opened.Kind()})
+	member, err := leader.Join(ctx)
+	if err != nil {
+		return err
+	}
+	work := t.work(member, own)
+	work.Ended = ctx.Done()
+	return member.Work(context.Background(), work)
+}
+
+// endEarly returns the error of a run that was ended for a reason from outside, and requeues the job if its time is over. before is the
+// step at which this attempt began.
+func (t *task) endEarly(why error, before int) error {
+	state := "nothing was written"
+	now, err := runlog.ReadRunInfo(t.opts.Out)
+	if err == nil {
+		state = fmt.Sprintf("step %d of %d is saved in %s, and the same command continues", now.Steps, now.StepsWanted, t.opts.Out)
+	}
+	if errors.Is(why, launch.ErrMissing) || errors.Is(why, launch.ErrFailed) {
+		return fmt.Errorf("%w; %s", why, state)
+	}
+	ended := fmt.Errorf("%w: %s", runs.ErrInterrupted, state)
+	if !t.place.OutOfTime(errors.Is(why, launch.ErrWarned)) {
+		return ended
+	}
+	if now.Steps <= before {
+		return fmt.Errorf("%w; job %s is not requeued, since it saved no step and might never: give it more time", ended, t.place.Job)
+	}
+	t.say("step %d of %d is saved: requeueing job %s", now.Steps, now.StepsWanted, t.place.Job)
+	if err := t.place.Requeue(); err != nil {
+		return fmt.Errorf("%w; job %s is not requeued, submit it again: %w", ended, t.place.Job, err)
+	}
+	return fmt.Errorf("%w: job %s is requeued", runs.ErrInterrupted, t.place.Job)
 }

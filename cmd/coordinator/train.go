@@ -1,6 +1,7 @@
 package main
 
 import (
+	"crypto/tls"
 	"errors"
 	"fmt"
 	"io"
@@ -9,6 +10,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/launch"
+	"github.com/kelvin-ebm/kelvin/pkg/certs"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 	"github.com/kelvin-ebm/kelvin/pkg/runs"
@@ -20,6 +23,7 @@ func newTrainCommand() *cobra.Command {
 	var detail detailFlags
 	var tokenFile, ui string
 	var fromCut int
+	var certificate certs.Files
 	cmd := &cobra.Command{
 		Use:   "train FILE",
 		Short: "Train an experiment in this process",
@@ -39,7 +43,7 @@ optimizer.lr, train.steps and sampler.step_size with --set; run.json records the
 	}
 	sets := addSetFlag(cmd)
 	cmd.Flags().StringVar(&opts.Out, "out", "", "the run's folder (default runs/<name>)")
-	cmd.Flags().BoolVar(&opts.Resume, "resume", false, "continue from the last checkpoint in the run's folder")
+	cmd.Flags().BoolVar(&opts.Resume, "resume", false, "continue from the last checkpoint in the run's folder; if it has no run yet, start one")
 	cmd.Flags().BoolVar(&opts.KeepData, "keep-data", false, "copy the data into the run's folder, so that it is complete")
 	cmd.Flags().IntVar(&fromCut, "from-cut", 0, "with --resume: continue from the checkpoint of this `step`, and delete later ones")
 	detail.add(cmd)
@@ -48,12 +52,16 @@ optimizer.lr, train.steps and sampler.step_size with --set; run.json records the
 	cmd.Flags().StringVar(&opts.Spawn, "spawn", runs.SpawnAuto, "what a worker is: "+oneOf(runs.Spawns())+"; auto is process if there are several GPUs, else goroutine")
 	cmd.Flags().StringVar(&opts.Listen, "listen", "127.0.0.1:4222", "address for replicas that you start yourself, with --spawn none")
 	cmd.Flags().StringVar(&tokenFile, "token-file", "", "file with the token that they show, with --spawn none (default: the variable "+api.TokenVariable+")")
+	cmd.Flags().StringVar(&certificate.Cert, "tls-cert", "", "`file` with the certificate for --listen, PEM, so that replicas on other machines may connect; see coordinator certs")
+	cmd.Flags().StringVar(&certificate.Key, "tls-key", "", "`file` with its key")
 	cmd.Flags().StringVar(&ui, "ui", "", "show the run on a page in the browser as it goes; --ui=127.0.0.1:8080 names the `address`")
 	cmd.Flags().Lookup("ui").NoOptDefVal = anyPort
 	b.add(cmd)
 	b.addParams(cmd, "the first weights")
 	addEvents(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) (err error) {
+		ctx, stop := launch.Warned(cmd.Context())
+		defer stop()
 		cfg, err := loadExperiment(cmd, args[0], *sets)
 		if err != nil {
 			return err
@@ -88,6 +96,11 @@ optimizer.lr, train.steps and sampler.step_size with --set; run.json records the
 		} else if opts.Listen = ""; cmd.Flags().Changed("listen") || tokenFile != "" {
 			return usageErrorf("--listen, --token-file: are for replicas that others start, add --spawn none")
 		}
+		if certificate != (certs.Files{}) {
+			if opts.TLS, err = trainingTLS(certificate, opts.Spawn); err != nil {
+				return usageErrorf("--tls-cert, --tls-key: %w", err)
+			}
+		}
 		stderr := cmd.ErrOrStderr()
 		opts.Command = append([]string{"coordinator", "train"}, commandArgs(cmd, args)...)
 		opts.Version = version()
@@ -100,6 +113,12 @@ optimizer.lr, train.steps and sampler.step_size with --set; run.json records the
 			opts.Out = "runs/" + cfg.Name
 		}
 		l := heard(cmd)
+		if _, err := runs.LoadExperiment(opts.Out); opts.Resume && opts.FromCut == nil && errors.Is(err, runs.ErrNoRun) {
+			opts.Resume = false // so that one command line serves every attempt of a batch job
+			if err := printf(stderr, "--resume: %s has no run yet, so one is started\n", opts.Out); err != nil {
+				return err
+			}
+		}
 		opts.Events, l.run = l.feed, opts.Out
 		if ui != "" {
 			var p *page
@@ -111,7 +130,7 @@ optimizer.lr, train.steps and sampler.step_size with --set; run.json records the
 				return err
 			}
 		}
-		summary, err := runs.Train(cmd.Context(), cfg, opts)
+		summary, err := runs.Train(ctx, cfg, opts)
 		if err != nil {
 			return err
 		}
@@ -119,6 +138,18 @@ optimizer.lr, train.steps and sampler.step_size with --set; run.json records the
 		return printSummary(cmd.OutOrStdout(), summary)
 	}
 	return cmd
+}
+
+// trainingTLS loads the certificate that a training shows to its replicas.
+func trainingTLS(files certs.Files, spawn string) (*tls.Config, error) {
+	if spawn != runs.SpawnNone {
+		return nil, errors.New("are for replicas that others start, add --spawn none")
+	}
+	loaded, err := certs.Load(files, nil)
+	if err != nil {
+		return nil, err
+	}
+	return loaded.Server()
 }
 
 // commandArgs returns the arguments for the report and run.json, with the flags after the file.
@@ -130,7 +161,7 @@ func commandArgs(cmd *cobra.Command, args []string) []string {
 			out = append(out, "--set", s)
 		}
 	}
-	for _, name := range []string{"out", "backend", "params", "replicas", "spawn", "listen", "token-file"} {
+	for _, name := range []string{"out", "backend", "params", "replicas", "spawn", "listen", "token-file", "tls-cert", "tls-key"} {
 		if f := cmd.Flags().Lookup(name); f != nil && f.Changed {
 			out = append(out, "--"+name, f.Value.String())
 		}

@@ -48,7 +48,7 @@ func Adopt(ctx context.Context, dataDir string) (err error) {
 			err = fmt.Errorf("coordinator of the run: %w", err)
 		}
 	}()
-	held, err := f.lock()
+	held, err := f.lock(ctx)
 	if err != nil {
 		return err
 	}
@@ -73,8 +73,8 @@ func Adopt(ctx context.Context, dataDir string) (err error) {
 }
 
 // lock keeps other trainings and coordinators from using the run's folder.
-func (f folder) lock() (*disk.Held, error) {
-	held, err := disk.TryLock(f.path(cutsFolder, "lock"), false)
+func (f folder) lock(ctx context.Context) (*disk.Claim, error) {
+	held, err := disk.TryClaim(ctx, f.path(cutsFolder, "lock"))
 	if errors.Is(err, disk.ErrHeld) {
 		err = fmt.Errorf("run %s: %w: wait for its end, or use another --out", f.dir, err)
 	}
@@ -83,7 +83,7 @@ func (f folder) lock() (*disk.Held, error) {
 
 // discardLedger removes the coordinator's folder, unless a process uses it or trains the run.
 func (f folder) discardLedger() error {
-	held, err := f.lock()
+	held, err := f.lock(context.Background())
 	if err != nil {
 		return err
 	}

@@ -72,7 +72,7 @@ func TestAdoptLeavesAllElseAlone(t *testing.T) {
 			t.Errorf("%s was made", at)
 		}
 	}
-	held, err := folder{dir: dir}.lock()
+	held, err := folder{dir: dir}.lock(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}

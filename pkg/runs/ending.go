@@ -8,6 +8,8 @@ import (
 	"path/filepath"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/launch"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/disk"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
@@ -55,7 +57,7 @@ func (r *run) saved() error {
 
 // keepEnd records why a run ended early, and at which step.
 func (r *run) keepEnd(ctx context.Context, err error) error {
-	if err == nil || r.loop == nil || r.lastCut < 0 {
+	if err == nil || r.loop == nil || r.lastCut < 0 || errors.Is(err, disk.ErrHeld) { // then the folder is another process's
 		return nil
 	}
 	r.info.Ended, r.info.Why = endOf(ctx, err)
@@ -70,6 +72,9 @@ func endOf(ctx context.Context, err error) (ended, why string) {
 	}
 	if stop, is := errors.AsType[Stop](context.Cause(ctx)); is {
 		return runlog.Stopped, stop.Why
+	}
+	if why := context.Cause(ctx); errors.Is(why, launch.ErrMissing) || errors.Is(why, launch.ErrFailed) {
+		return runlog.Failed, why.Error()
 	}
 	return runlog.Interrupted, err.Error()
 }

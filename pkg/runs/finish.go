@@ -42,6 +42,9 @@ func (r *run) cut() error {
 	if _, err := CheckCut(&cut); err != nil {
 		return err
 	}
+	if err := r.held.Check(); err != nil {
+		return fmt.Errorf("run %s: %w", r.folder.dir, err)
+	}
 	digest, err := r.folder.cuts().Save(cut)
 	if err != nil {
 		return err

@@ -22,6 +22,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/advertise"
 	"github.com/kelvin-ebm/kelvin/pkg/replica"
 	"github.com/kelvin-ebm/kelvin/pkg/training"
 	"github.com/kelvin-ebm/kelvin/pkg/transport"
@@ -39,6 +40,10 @@ const (
 
 // Spawns lists the values of Options.Spawn.
 func Spawns() []string { return []string{SpawnAuto, SpawnGoroutine, SpawnProcess, SpawnNone} }
+
+// Beside is called in a goroutine of its own as soon as the replicas of [SpawnNone] can connect. It may start them, and may be one of them:
+// own has the URL and the token, and shares the training's device and data. It must return when that replica has ended, or when ctx ends.
+type Beside func(ctx context.Context, own replica.Options)
 
 // distributed reports whether a training needs a coordinator, as it does with several replicas or several groups.
 func distributed(cfg *experiment.Config, replicas int) bool {
@@ -98,6 +103,25 @@ func (f *fleet) abandon(ctx context.Context) {
 	})
 }
 
+// waitsUntil returns the function for coordinator.Config.Waits that waits for replicas until a lease after the end of ctx. They all lose
+// their leases, and come back, if a batch system suspends the job.
+func (f *fleet) waitsUntil(ctx context.Context) func(bool) {
+	var waiting atomic.Bool
+	giveUp := func() {
+		time.AfterFunc(replica.Lease, func() {
+			if waiting.Load() {
+				f.lost(backend.ErrAbandoned)
+			}
+		})
+	}
+	context.AfterFunc(ctx, giveUp)
+	return func(now bool) {
+		if waiting.Store(now); now && ctx.Err() != nil {
+			giveUp()
+		}
+	}
+}
+
 // restarts limits how often a replica process is started again, in case it fails every time.
 const restarts = 5
 
@@ -134,7 +158,7 @@ func openFleet(ctx context.Context, p *evaluation.Parts, b *backend.Backend, opt
 	case SpawnProcess:
 		server.Listen = "127.0.0.1:0"
 	case SpawnNone:
-		server.Listen = opts.Listen
+		server.Listen, server.TLS = opts.Listen, opts.TLS
 	}
 	f := &fleet{onGPUs: b.Kind() == backend.CUDA}
 	build := shared(p)
@@ -149,8 +173,13 @@ func openFleet(ctx context.Context, p *evaluation.Parts, b *backend.Backend, opt
 	replicas, own := max(1, opts.Replicas), max(1, opts.Replicas)
 	if opts.Spawn == SpawnNone {
 		own = 0
-		if opts.Progress != nil { // there is no progress bar yet
-			fmt.Fprintf(opts.Progress, "waiting for %d of `replica --coordinator %s`\n", replicas, f.server.URL())
+		url := f.server.URL()
+		if opts.Beside != nil {
+			f.wait.Go(func() {
+				opts.Beside(living, replica.Options{URL: url, Token: token, Opened: b, Version: opts.Version, Build: build})
+			})
+		} else if opts.Progress != nil { // there is no progress bar yet
+			fmt.Fprintf(opts.Progress, "waiting for %d of `replica --coordinator %s`\n", replicas, advertise.URL(url, opts.Listen, opts.TLS))
 		}
 	}
 	lead, lost := context.WithCancelCause(context.WithoutCancel(ctx))
@@ -160,6 +189,9 @@ func openFleet(ctx context.Context, p *evaluation.Parts, b *backend.Backend, opt
 	var waits func(bool)
 	if opts.Spawn == SpawnProcess {
 		waits = func(bool) {} // wait for replicas that are started again, until lead ends
+	}
+	if opts.Beside != nil {
+		waits = f.waitsUntil(asked)
 	}
 	for i := range own {
 		work := func() error {
@@ -189,7 +221,7 @@ func openFleet(ctx context.Context, p *evaluation.Parts, b *backend.Backend, opt
 		return nil, err
 	}
 	f.begun.Store(true)
-	if opts.Spawn == SpawnProcess {
+	if opts.Spawn == SpawnProcess || opts.Beside != nil {
 		f.abandon(asked)
 	}
 	return f, nil

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/atomicfile"
+	"github.com/kelvin-ebm/kelvin/internal/launch"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
@@ -54,7 +55,7 @@ func (f folder) cuts() checkpoint.Store {
 // overwritten. After an error, new folders are removed again.
 func createFolder(dir string) (_ folder, err error) {
 	f := folder{dir: dir}
-	entries, err := os.ReadDir(dir)
+	entries, err := f.entries()
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
 	case err != nil:
@@ -92,6 +93,12 @@ func openFolder(dir string) (folder, error) {
 	return f, nil
 }
 
+// entries lists the folder, without the files by which the tasks of a launcher find each other.
+func (f folder) entries() ([]os.DirEntry, error) {
+	entries, err := os.ReadDir(f.dir)
+	return slices.DeleteFunc(entries, func(e os.DirEntry) bool { return launch.IsFile(e.Name()) }), err
+}
+
 func (f folder) has(name string) bool {
 	_, err := os.Stat(f.path(name))
 	return err == nil
@@ -103,7 +110,7 @@ func (f folder) unstarted() bool {
 	if err != nil || len(steps) > 0 || !f.has(cutsFolder) || f.has(runlog.RunInfoFile) {
 		return false
 	}
-	entries, err := os.ReadDir(f.dir)
+	entries, err := f.entries()
 	return err == nil && (f.has(evaluation.ExperimentFile) ||
 		!slices.ContainsFunc(entries, func(e os.DirEntry) bool { return e.Name() != cutsFolder && e.Name() != coordinatorFolder }))
 }
@@ -138,7 +145,7 @@ func (f folder) removeUnstarted() error {
 		}
 		return nil
 	}
-	entries, err := os.ReadDir(f.dir)
+	entries, err := f.entries()
 	if err != nil {
 		return err
 	}

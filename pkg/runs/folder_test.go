@@ -23,7 +23,7 @@ func TestASecondTrainingLeavesTheFolderToTheFirst(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	first, err := f.lock()
+	first, err := f.lock(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}

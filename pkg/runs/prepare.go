@@ -29,6 +29,9 @@ func (opts Options) withDefaults(ctx context.Context, name string) Options {
 	if opts.Page == nil { // a page that is never shown
 		opts.Page = dashboard.NewLive()
 	}
+	if opts.StartOrResume {
+		opts.Resume = folder{dir: opts.Out}.has(evaluation.ExperimentFile)
+	}
 	if opts.FromCut == nil && (folder{dir: opts.Out}).unstarted() {
 		opts.Resume = false
 	}

@@ -19,6 +19,7 @@ package runs
 import (
 	"cmp"
 	"context"
+	"crypto/tls"
 	"errors"
 	"fmt"
 	"io"
@@ -31,6 +32,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/disk"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/hostmem"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -48,6 +50,10 @@ type Options struct {
 	Command []string
 	Version string
 	Backend backend.Options
+
+	// StartOrResume decides in place of Resume: a run in Out is continued, else one is started. A finished run stays as it is, unless
+	// settings change.
+	StartOrResume bool
 
 	Progress io.Writer // gets the progress bar or lines; nil shows nothing
 	Show     runlog.ProgressOptions
@@ -80,8 +86,10 @@ type Options struct {
 	// runs directly in this process, unless there are several groups.
 	Replicas int
 	Spawn    string // one of Spawns; "" is goroutine
-	// For SpawnNone: the address that replicas connect to, only from this machine, and the token that they need.
+	// For SpawnNone: the address that replicas connect to, without TLS only from this machine, and the token that they need.
 	Listen, Token string
+	TLS           *tls.Config // for Listen; may be nil
+	Beside        Beside      // for SpawnNone; may be nil
 
 	Events *runlog.Feed // gets phases, records and notes, for programs; may be nil
 
@@ -113,6 +121,7 @@ type run struct {
 	opts     Options
 	parts    *evaluation.Parts
 	folder   folder
+	held     *disk.Claim // of the folder
 	backend  *backend.Backend
 	trainer  engine.Learner
 	metrics  *runlog.Writer
@@ -180,14 +189,16 @@ func Train(ctx context.Context, cfg *experiment.Config, opts Options) (summary *
 			err = errors.Join(err, r.folder.removeUnstarted())
 		}
 	}()
-	held, err := r.folder.lock()
-	if err != nil {
+	if r.held, err = r.folder.lock(ctx); err != nil {
 		return nil, err
 	}
-	defer func() { err = errors.Join(err, held.Unlock()) }()
+	defer func() { err = errors.Join(err, r.held.Unlock()) }()
 	if opts.Resume {
 		if cut, err = r.folder.takeBack(ctx, cut, opts.FromCut == nil && len(r.changed) == 0); err != nil {
 			return nil, err
+		}
+		if summary := r.complete(cut); summary != nil {
+			return summary, nil
 		}
 	}
 	if choose {

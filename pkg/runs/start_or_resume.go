@@ -1,0 +1,23 @@
+package runs
+
+import (
+	"fmt"
+
+	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
+)
+
+// complete returns the summary of a run that has nothing left to do, since it has finished at this cut and no setting changes; else nil.
+// It is always nil without Options.StartOrResume.
+func (r *run) complete(cut *checkpoint.Cut) *Summary {
+	if !r.opts.StartOrResume || r.info.Finished.IsZero() || len(r.changed) > 0 || r.opts.FromCut != nil || cut.Step != r.info.Steps {
+		return nil
+	}
+	ev, err := readEvaluation(r.folder.dir)
+	if err != nil { // resuming makes it again
+		return nil
+	}
+	if r.opts.Progress != nil {
+		fmt.Fprintf(r.opts.Progress, "the run in %s is complete already\n", r.folder.dir)
+	}
+	return &Summary{Dir: r.folder.dir, Steps: r.info.Steps, Seconds: r.info.Seconds, Digest: r.info.Digest, Evaluation: ev}
+}
