@@ -11,7 +11,7 @@ STATICCHECK ?= honnef.co/go/tools/cmd/staticcheck@v0.8.2
 # Compilers and tests collect garbage less often: they take a tenth less processor time, and up to 3 GB of memory.
 vet staticcheck test test-xla race: export GOGC ?= 400
 
-.PHONY: all test test-xla test-guides test-long race check fmt vet staticcheck python python-program kernels fused apidiff build xla xla-cuda bench chaos gpu-compile gpu-check gpu-check-build images release wheels kube-test
+.PHONY: all test test-xla test-guides test-long race check fmt vet staticcheck python python-program kernels fused apidiff build xla xla-cuda bench chaos gpu-compile gpu-check gpu-check-build images release wheels kube-test slurm-test
 
 all: build
 
@@ -101,6 +101,11 @@ chaos:
 # which takes some minutes.
 kube-test: xla
 	cd test/kube && $(GO) run ./cmd/build && $(GO) test -count=1 -v -timeout 20m ./...
+
+# Follows docs/howto/slurm.md on a Slurm of its own, in namespaces. It needs Linux, root, and Debian's slurm-wlm and munge; mpirun and
+# torchrun are tested if they are there. Most of its two minutes it waits for time limits.
+slurm-test: xla build
+	PATH="$$PWD/bin:$$PATH" $(GO) test -vet=off -count=1 -v -parallel 3 -timeout 20m -exec $$PWD/test/slurm/cluster.sh ./test/slurm
 
 # docs/gpu.md has the table. pip installs XLA's compiler for CUDA into bin/. GPU_COMPILE=--help lists the options.
 gpu-compile: xla

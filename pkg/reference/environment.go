@@ -22,6 +22,7 @@ var variables = [][2]string{
 	{"KELVIN_CONFIG", "the file in which `coordinator ctx` keeps its contexts"},
 	{"KELVIN_NOTICE", "set by a coordinator for a `--hook`: the ID of the [notification](../operations/scheduling.md#notifications)"},
 	{"JOB_COMPLETION_INDEX", "the default of `replica --id`"},
+	{"RANK", "with `WORLD_SIZE`, and like the variables of Slurm and MPI: [which task](../howto/slurm.md#other-launchers) `coordinator run` or `replica` is"},
 	{"PJRT_PLUGIN_LIBRARY_PATH", "folders to search for XLA plugins, separated by colons"},
 	{"XLA_FLAGS", "flags of XLA; if it is set, Kelvin adds [none of its own](../decisions/005-xla-on-a-cpu.md#small-products-on-one-thread)"},
 	{"CUDA_VISIBLE_DEVICES", "the GPUs that may be used"},

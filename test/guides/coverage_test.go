@@ -115,7 +115,7 @@ func testsByText(t *testing.T) map[string][]string {
 	tests := map[string][]string{}
 	for _, path := range files(t, "_test.go") {
 		name := strings.TrimPrefix(path, "../../")
-		if dir := filepath.Base(filepath.Dir(name)); dir != "guides" && dir != "kube" || !strings.HasPrefix(name, "test/") {
+		if dir := filepath.Base(filepath.Dir(name)); dir != "guides" && dir != "kube" && dir != "slurm" || !strings.HasPrefix(name, "test/") {
 			continue
 		}
 		file, err := parser.ParseFile(token.NewFileSet(), path, nil, parser.SkipObjectResolution)
@@ -143,7 +143,7 @@ func TestEverySnippetHasATest(t *testing.T) {
 	for _, name := range slices.Sorted(maps.Keys(guides)) {
 		page := guides[name]
 		if (len(runnable(page)) > 0 || strings.Contains(page, "```python\n")) && tests[name] == nil {
-			t.Errorf("%s has commands or Python, and no test in test/guides or test/kube names it", name)
+			t.Errorf("%s has commands or Python, and no test in test/guides, test/kube or test/slurm names it", name)
 		}
 		for _, c := range manual.Commands(page) {
 			by := strings.Join(tests[name], ", ")

@@ -2,7 +2,7 @@
 //
 //   - .ci/run runs those for which [InCI] is true;
 //   - test/install runs the others for which [Installs] is true, on whatever page they are;
-//   - the test that opens a page, in test/guides or test/kube, runs all the rest, and fails if one is left over.
+//   - the test that opens a page, in test/guides, test/kube or test/slurm, runs all the rest, and fails if one is left over.
 package manual
 
 import (
@@ -64,7 +64,7 @@ type Command struct {
 }
 
 // Typed matches the beginning of commands. In a block without $, TestEverySnippetHasATest allows no other lines.
-var Typed = regexp.MustCompile(`^([A-Z_]+=\S+ )*(coordinator|replica|scripts/\S+|make|export|echo|head|go|pip|python3|kind|kubectl) `)
+var Typed = regexp.MustCompile(`^([A-Z_]+=\S+ )*(coordinator|replica|scripts/\S+|make|export|echo|head|go|pip|python3|kind|kubectl|sbatch|mpirun|torchrun) `)
 
 // IsShell reports whether blocks in a language have commands.
 func IsShell(language string) bool {
