@@ -267,6 +267,20 @@ func TestTaskThatCannotStartEndsTheJob(t *testing.T) {
 	}
 }
 
+func TestFileSystemWithoutFlock(t *testing.T) {
+	f := newFolder(t, 100)
+	if _, err := exec.LookPath("strace"); err != nil {
+		t.Skip(err)
+	}
+	f.write("job.sbatch", strings.Replace(f.script, "srun ", "srun strace -f --seccomp-bpf -o calls -A -e trace=flock -e inject=flock:error=ENOSYS ", 1))
+	f.submit("")
+	f.ends("COMPLETED")
+	if !strings.Contains(f.read("calls"), "(INJECTED)") {
+		t.Error("no flock has failed")
+	}
+	f.equalsTrain()
+}
+
 func TestOtherLaunchers(t *testing.T) {
 	for i, name := range []string{"mpirun", "torchrun"} {
 		t.Run(name, func(t *testing.T) {
