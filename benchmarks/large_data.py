@@ -113,7 +113,7 @@ def submit(coordinator: pathlib.Path, file: pathlib.Path, work: pathlib.Path, ca
         call("token", "create", "join", "--scope", "join", "--out", work / "join")
         call("submit", file, "--min-replicas", 2, *(["--dir", file.parent] if case == "submit" else []))
         flags = ["--coordinator", env["KELVIN_SERVER"], "--token-file", work / "join", "--data-cache", work / "cache"]
-        pids = {f"replica {i}": stack.enter_context(running(coordinator, "replica", "--id", i, *flags, stderr=log)).pid for i in range(2)}
+        pids = {f"replica {i}": stack.enter_context(running(coordinator.with_name("replica"), "--id", i, *flags, stderr=log)).pid for i in range(2)}
         report(case, lambda: pids, lambda: json.loads(call("get", "experiment", "large", "-o", "json")).get("step", 0) > 0)
 
 
@@ -153,12 +153,14 @@ def main() -> None:
     parser.add_argument("folder", type=pathlib.Path)
     parser.add_argument("cases", nargs="*", help="default: all")
     parser.add_argument("--dtype", choices=["uint8", "float32"], default="uint8")
-    parser.add_argument("--coordinator", help="the program; default: built from this repository")
+    parser.add_argument("--coordinator", help="the program, with replica beside it; default: built from this repository")
     args = parser.parse_args()
     if unknown := set(args.cases) - set(cases):
         parser.error(f"cases {sorted(unknown)}, want some of {list(cases)}")
     folder = args.folder.resolve()
     file, coordinator = write_data(folder, args.dtype), program.built(folder, args.coordinator)
+    if not args.coordinator:
+        subprocess.run(["go", "build", "-o", folder, "./cmd/replica"], check=True, cwd=pathlib.Path(__file__).resolve().parent.parent)
     for case in args.cases or cases:
         work = folder / "work"
         shutil.rmtree(work, ignore_errors=True)
