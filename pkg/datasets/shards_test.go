@@ -40,7 +40,7 @@ func storedNPZ(entries ...any) []byte {
 	var b bytes.Buffer
 	z := zip.NewWriter(&b)
 	for pair := range slices.Chunk(entries, 2) {
-		w, _ := z.CreateHeader(&zip.FileHeader{Name: pair[0].(string), Method: zip.Store})
+		w, _ := z.CreateHeader(&zip.FileHeader{Name: pair[0].(string) + ".npy", Method: zip.Store})
 		w.Write(pair[1].([]byte))
 	}
 	z.Close()
@@ -193,7 +193,7 @@ func TestShardsThatDisagreeAreRefusedByName(t *testing.T) {
 	type one struct{ X float64 }
 	type other struct{ Y float64 }
 	type text struct{ X string }
-	damaged := storedNPZ("x.npy", bytesNPY(0, 2))
+	damaged := storedNPZ("x", bytesNPY(0, 2))
 	damaged[200]++
 	nan := []float32{1, float32(math.NaN())}
 	for _, tc := range []struct {
@@ -206,9 +206,9 @@ func TestShardsThatDisagreeAreRefusedByName(t *testing.T) {
 		{"npy", "b: more than the 120 bytes", bytesNPY(0, 2), append(bytesNPY(0, 2), 0)},
 		{"npy", "b: not in NumPy's npy format; a pattern", bytesNPY(0, 2), []byte("Read me")},
 		{"npy", "b: array: row 1, column 0 is NaN", npyBytes(header("<f4", "False", "(1,)"), nan[:1]), npyBytes(header("<f4", "False", "(2,)"), nan)},
-		{"npz", `b: the data are array "z", in DIR/a they are array "x"`, storedNPZ("x.npy", bytesNPY(0, 2)), storedNPZ("z.npy", bytesNPY(0, 2))},
-		{"npz", "b: no labels, but DIR/a has numbers", storedNPZ("x.npy", bytesNPY(0, 1), "y.npy", npyBytes(header("|u1", "False", "(1,)"), []byte{0})), storedNPZ("x.npy", bytesNPY(0, 1))},
-		{"npz", `b: array "x": data: zip: checksum error`, storedNPZ("x.npy", bytesNPY(0, 2)), damaged},
+		{"npz", `b: the data are array "z", in DIR/a they are array "x"`, storedNPZ("x", bytesNPY(0, 2)), storedNPZ("z", bytesNPY(0, 2))},
+		{"npz", "b: no labels, but DIR/a has numbers", storedNPZ("x", bytesNPY(0, 1), "y", npyBytes(header("|u1", "False", "(1,)"), []byte{0})), storedNPZ("x", bytesNPY(0, 1))},
+		{"npz", `b: array "x": data: zip: checksum error`, storedNPZ("x", bytesNPY(0, 2)), damaged},
 		{"csv", `b:1: "y,x", but DIR/a has "x,y"`, []byte("x,y\n1.5,2\n"), []byte("y,x\n1,2\n")},
 		{"csv", "b:1: 2 columns, DIR/a has 3", []byte("1.5,2,3\n4,5,6\n"), []byte("1.5,2\n")},
 		{"csv", "b:3:1: 3 fields, want 2", []byte("x,y\n" + strings.Repeat("1.5,2.5\n", 9)), []byte("x,y\n1.5,2\n1,2,3\n")},
