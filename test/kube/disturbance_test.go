@@ -22,8 +22,9 @@ import (
 // disturbances does to a training all that clusters do to pods. It must come to the numbers of a run in which nothing happened.
 func disturbances(t *testing.T, c *cluster) {
 	const name = "disturbed"
-	// Twelve shards, and as many steps as take so long undisturbed: they must last until the end of this.
-	longer := []string{"--set", "tempering.split=2", "--set", fmt.Sprintf("train.steps=%.0f", 100*c.speed)}
+	// Twelve shards, and steps for four minutes. They must outlast the disturbances, which take about two: the others train on while
+	// Kubernetes waits before it replaces a pod.
+	longer := []string{"--set", "tempering.split=2", "--set", fmt.Sprintf("train.steps=%.0f", 240*c.speed)}
 	alone := c.train(t, "alone-"+name, longer...)
 	c.coordinator(t, append([]string{"k8s", "submit", c.file(t, twoMoons), "--name", name, "--replicas", "4", "--memory", "1Gi", "--cpu", "500m",
 		"--image", cpuImage}, longer...)...)
@@ -79,7 +80,7 @@ func disturbances(t *testing.T, c *cluster) {
 		})
 		c.goesOn(t, name)
 	}
-	c.coordinator(t, "wait", name, "--timeout", "5m")
+	c.coordinator(t, "wait", name, "--timeout", "10m")
 	c.untilComplete(t, name, "0-2")
 	c.coordinator(t, "export", name, "--out", "runs/"+name)
 	c.sameNumbers(t, name, alone)

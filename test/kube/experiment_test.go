@@ -156,13 +156,10 @@ func gpusAndQueues(t *testing.T, c *cluster) {
 		if gpus := replica.Resources.Limits["nvidia.com/gpu"]; gpus.Value() != 1 || !strings.HasSuffix(replica.Image, "-cuda13") {
 			t.Errorf("a replica has %d GPUs and the image %s, want one and that for CUDA 13", gpus.Value(), replica.Image)
 		}
-		suspended := job.Spec.Suspend != nil && *job.Spec.Suspend
-		if got := job.Labels["kueue.x-k8s.io/queue-name"]; got != queue || suspended != (queue != "") {
-			t.Errorf("the Job is in the queue %q, suspended: %t; want %q, and suspended only in a queue", got, suspended, queue)
+		if got := job.Labels["kueue.x-k8s.io/queue-name"]; got != queue { // for which Kueue would suspend it
+			t.Errorf("the Job is in the queue %q, want %q", got, queue)
 		}
-		if queue == "" {
-			c.says(t, "digits", "Insufficient nvidia.com/gpu")
-		}
+		c.says(t, "digits", "Insufficient nvidia.com/gpu")
 		c.coordinator(t, "cancel", "digits", "--wait")
 		c.coordinator(t, "delete", "digits")
 		c.deleteJob(t, "digits")
