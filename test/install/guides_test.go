@@ -19,9 +19,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/test/internal/manual"
 )
 
-// published is the version of the last commit on the test's module proxy.
-const published = "v0.0.0-install.test"
-
 // inProse matches commands in running text that get Kelvin from GitHub.
 var inProse = regexp.MustCompile("`([^`\n]* [^`\n]*" + regexp.QuoteMeta(path) + "[^`\n]*)`")
 
@@ -47,8 +44,10 @@ func TestCommandsThatInstall(t *testing.T) {
 	clone := filepath.Join(t.TempDir(), "kelvin")
 	command(t, root(t), os.Environ(), "git", "clone", "--quiet", "--shared", ".", clone)
 	described := strings.TrimSpace(command(t, clone, os.Environ(), "git", "describe", "--tags", "--always"))
+	// Each commit needs its own version: Go's build cache keeps the list of the files of a version for ever.
+	published := "v0.0.0-install.g" + strings.TrimSpace(command(t, clone, os.Environ(), "git", "rev-parse", "--short=12", "HEAD"))
 	// With -trimpath, builds in different folders share Go's cache.
-	common := append(os.Environ(), "GOPROXY="+publish(t, clone), "GOSUMDB=off", "GOFLAGS=-modcacherw -trimpath", "GOWORK=off", "KELVIN_NO_INSTALL=1",
+	common := append(os.Environ(), "GOPROXY="+publish(t, clone, published), "GOSUMDB=off", "GOFLAGS=-modcacherw -trimpath", "GOWORK=off", "KELVIN_NO_INSTALL=1",
 		"GIT_ALLOW_PROTOCOL=file", "GIT_CONFIG_COUNT=1", "GIT_CONFIG_KEY_0=url.file://"+filepath.ToSlash(clone)+".insteadOf", "GIT_CONFIG_VALUE_0=https://"+path)
 	for _, text := range installingCommands(t) {
 		t.Run(strings.ReplaceAll(text, "/", "_"), func(t *testing.T) {
@@ -108,8 +107,8 @@ func programOfReadme(t *testing.T) string {
 	return ""
 }
 
-// publish makes a module proxy with the last commit of a clone, and returns GOPROXY for it. Other modules come from Go's cache.
-func publish(t *testing.T, clone string) string {
+// publish makes a module proxy with the last commit of a clone as a version, and returns GOPROXY for it. Other modules come from Go's cache.
+func publish(t *testing.T, clone, published string) string {
 	t.Helper()
 	proxy := t.TempDir()
 	folder := filepath.Join(proxy, filepath.FromSlash(path), "@v")
