@@ -56,6 +56,7 @@ type scenario struct {
 	GradientOn string
 	Hidden     []int  // nil: one layer of 8
 	Dies       string // the process that has a dying mesh
+	Facts      bool   // cuts have fittedFacts
 }
 
 func (s scenario) offer() replica.Offer {
@@ -104,6 +105,9 @@ func build(text []byte, _ string) (replica.Experiment, error) {
 				into[i] = float32(rows[(step*len(into)+i)%len(rows)])
 			}
 		},
+	}
+	if s.Facts {
+		cfg.Facts = fittedFacts
 	}
 	return replica.Experiment{
 		Backend: backend.Config{Kind: s.Kind, Threads: 2}, Layout: s.Layout, Averaging: s.Averaging,
