@@ -5,6 +5,7 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"io/fs"
 	"math"
 	"os"
 	"path/filepath"
@@ -273,5 +274,33 @@ func TestMappedDataMayBeLargerThanTheMemory(t *testing.T) {
 	}
 	if _, _, err := Open(Config{Dataset: "npy", Path: "packed"}, 1, dir, View{}); err == nil || !strings.Contains(err.Error(), "2: together with the files before it") {
 		t.Errorf("got %v, want that compressed shards do not fit", err)
+	}
+}
+
+// Files of PyTorch itself have views, offsets into storages and other types: mapping them changes neither rows nor errors.
+func TestMappedTensorsAreTheLoadedOnes(t *testing.T) {
+	asLarge(t)
+	mapped := 0
+	err := filepath.WalkDir("testdata", func(path string, _ fs.DirEntry, err error) error {
+		if err != nil || filepath.Ext(path) != ".pt" {
+			return err
+		}
+		var got [2]string
+		for i, least := range []int64{math.MaxInt64, 0} {
+			leastMapped = least
+			d, err := Whole(Config{Dataset: "pt", Path: path}, 1, "")
+			if got[i] = fmt.Sprint(err); err == nil {
+				if got[i] = fmt.Sprint(d.Block(0, d.N()), d.Shape, d.Labels); d.Mapped() {
+					mapped++
+				}
+			}
+		}
+		if got[0] != got[1] {
+			t.Errorf("%s: %.200s, want %.200s", path, got[1], got[0])
+		}
+		return nil
+	})
+	if err != nil || mapped == 0 {
+		t.Errorf("%d files were mapped, %v", mapped, err)
 	}
 }
