@@ -184,13 +184,13 @@ func TestEverySnippetHasATest(t *testing.T) {
 
 func TestSnippetsThatWereNotRunAreFound(t *testing.T) {
 	f := followed{pages: map[string]string{"p": "```\necho a\necho b\necho c\nmake test\n```\n```python\npass\n```\n"}}
-	f.did(command{line: 2, text: "echo adapted"})
+	f.did(command{line: 2, text: "echo other"})
 	f.did(command{text: "cd x && echo c"})
 	if got, want := f.gaps(), []string{"p: the Python that begins with pass", "p: echo b"}; !slices.Equal(got, want) {
 		t.Errorf("gaps %q, want %q", got, want)
 	}
 	f = followed{pages: map[string]string{"p": "```\necho a\n```\n", "q": "```\necho b\n```\n"}}
-	if f.did(command{line: 2, text: "echo adapted"}); len(f.gaps()) != 1 {
+	if f.did(command{line: 2, text: "echo other"}); len(f.gaps()) != 1 {
 		t.Errorf("gaps %q, want one of the two commands in line 2", f.gaps())
 	}
 }
