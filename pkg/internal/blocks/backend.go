@@ -10,6 +10,7 @@ package blocks
 
 import (
 	"runtime"
+	"slices"
 	"sync"
 
 	"github.com/gomlx/gomlx/backends"
@@ -195,9 +196,16 @@ func (e *executable) Execute(arguments []backends.Buffer, donate []bool, _ backe
 		}
 	}
 	out, results := make([]backends.Buffer, len(e.outputs)), make([]any, len(e.outputs))
+	donate = slices.Clone(donate)
 	for i, o := range e.outputs {
 		var err error
-		if out[i], results[i], err = inner.NewSharedBuffer(0, o.shape); err != nil {
+		if o.over != nil && givenUp(arguments, donate, o.over.number) {
+			out[i], donate[o.over.number] = arguments[o.over.number], false
+			results[i], err = inner.BufferData(out[i])
+		} else {
+			out[i], results[i], err = inner.NewSharedBuffer(0, o.shape)
+		}
+		if err != nil {
 			return nil, err
 		}
 		if o.external {

@@ -136,7 +136,9 @@ func (b *Backend) compile(nodes, outputs []*node) (*program, error) {
 	p := &program{owner: b}
 	for _, s := range c.plan.steps() {
 		if s.family.rows > 0 {
-			c.stretch(s)
+			if !c.unturned(s) {
+				c.stretch(s)
+			}
 			continue
 		}
 		if s.foreign {
@@ -158,16 +160,20 @@ func (b *Backend) compile(nodes, outputs []*node) (*program, error) {
 	p.tasks = c.tasks
 	p.chooseExternal()
 	p.arrange()
+	p.chooseOverwritten()
 	return p, nil
 }
 
 // stretch adds a task that runs the operations of a stretch by blocks of rows.
 func (c *compiler) stretch(s stretch) {
 	e := &emitter{compiler: c, family: s.family, values: map[*node]value{}, uses: map[*node]int{}, inside: map[*node]bool{}, spread: map[*node]ref{},
-		curves: map[curveKey][2]value{}, fused: map[*node]bool{}, near: map[*node]bool{}}
+		curves: map[curveKey][2]value{}, angles: map[curveKey]bool{}, fused: map[*node]bool{}, near: map[*node]bool{}}
 	sums, widest, total := false, 1, 0.0
 	for _, n := range s.nodes {
 		e.inside[n] = true
+		if n.op == backends.OpTypeSin || n.op == backends.OpTypeCos {
+			e.angles[curveKey{n.in[0], kernelOf[n.op]}] = true
+		}
 	}
 	e.convolutions(s.nodes)
 	for _, n := range s.nodes {

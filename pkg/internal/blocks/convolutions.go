@@ -132,7 +132,7 @@ func (e *emitter) kernelSum(n *node) {
 	width := (columns + lanes.Lanes - 1) / lanes.Lanes
 	sums := e.adding(taps * channels * width * vector)
 	e.cleared = append(e.cleared, sums.place)
-	turned := e.turned(value{other.ref, []int{height * across, columns}, false}, height*across, width)
+	turned := e.turned(value{other.ref, []int{height * across, columns}, false}, height*across, width, width)
 	// Few rows of pixels at once, so that all taps and channels find them in a near cache.
 	step := max(1, (64<<10)/(across*e.vectors*lanes.Lanes*width*vector))
 	for first := 0; first < height; first += step {

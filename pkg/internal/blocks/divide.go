@@ -19,6 +19,8 @@ func (i *instr) cost() float64 {
 		return numbers * lanes.Panel * taps * float64(i.op.X*int64(i.op.VA)*int64(i.op.VB)) / 30
 	case lanes.ConvolveAcross:
 		return float64(i.op.M*i.op.Y*int64(i.op.VA)*int64(i.op.VB)) * lanes.Lanes * lanes.Lanes * lanes.Panel / 30
+	case lanes.Formula:
+		return numbers * float64(len(i.steps)) / 4
 	case lanes.Pairs:
 		return numbers * float64(i.op.X*i.op.Z) / 10
 	case lanes.Sum, lanes.Most, lanes.Least, lanes.Multiply:
@@ -63,7 +65,7 @@ func (i *instr) grain() grain {
 	case lanes.Across:
 		return grain{entries: (n + lanes.Panel - 1) / lanes.Panel, out: lanes.Panel * y * vector, a: lanes.Panel * feature}
 	case lanes.Turn:
-		return grain{entries: 1, out: feature * y, a: n * feature}
+		return grain{entries: 1, out: feature * up(n, y) * y, a: n * feature}
 	case lanes.Load:
 		return grain{entries: y, out: n * feature, a: 4 * x * n}
 	case lanes.Store:
@@ -74,6 +76,8 @@ func (i *instr) grain() grain {
 		return grain{entries: n, out: y * feature, a: x * y * feature}
 	case lanes.Total:
 		return grain{entries: n, out: vector, a: feature}
+	case lanes.Formula:
+		return grain{entries: n}
 	case lanes.Pairs:
 		return grain{entries: n, out: z * feature, a: int(i.op.FA)}
 	}
@@ -97,6 +101,8 @@ func (i instr) part(from, to int) instr {
 		i.op.N = min(n*lanes.Panel, i.op.N-int64(from)*lanes.Panel)
 	case lanes.Load, lanes.Store:
 		i.op.Y = n
+	case lanes.Formula:
+		i.op.N, i.steps = n, fromStrip(i.steps, from)
 	default:
 		i.op.N = n
 	}

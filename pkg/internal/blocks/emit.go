@@ -32,6 +32,7 @@ type emitter struct {
 	inside  map[*node]bool        // nodes that are computed in this stretch
 	spread  map[*node]ref         // uniform operands, with each number in a vector
 	curves  map[curveKey][2]value // activations and their slopes
+	angles  map[curveKey]bool     // sines and cosines of this stretch
 	cleared []*place              // sums over rows that start with zeros
 	fused   map[*node]bool        // operations that the one that reads them includes
 	near    map[*node]bool        // neighbourhoods that are not made, see convolutions
@@ -48,20 +49,28 @@ type curveKey struct {
 	kernel lanes.Kernel
 }
 
-// activated returns an activation or its slope. The first call for one of them computes both.
-func (e *emitter) activated(n *node) value {
-	key, which := curveKey{n.in[0], n.at.(lanes.Kernel)}, 0
-	if n.op == opSlope {
-		which = 1
-	}
+// activated returns an activation of a node and its slope. The first call computes both.
+func (e *emitter) activated(in *node, k lanes.Kernel) [2]value {
+	key := curveKey{in, k}
 	both, known := e.curves[key]
 	if !known {
-		x := e.own(e.operand(n.in[0]))
+		x := e.own(e.operand(in))
 		both = [2]value{{e.room(x.features()), x.dims, false}, {e.room(x.features()), x.dims, false}}
 		e.add(instr{kernel: key.kernel, out: both[0].ref, a: x.ref, c: both[1].ref, op: lanes.Op{N: int64(x.features()), M: int64(e.vectors)}})
 		e.curves[key] = both
 	}
-	return both[which]
+	return both
+}
+
+// sine returns a sine or a cosine. Normal random numbers need both of one angle, and one kernel then computes them.
+func (e *emitter) sine(n *node, dims []int) value {
+	if !e.angles[curveKey{n.in[0], lanes.Sin}] || !e.angles[curveKey{n.in[0], lanes.Cos}] {
+		return e.elementwise(n, dims)
+	}
+	if n.op == backends.OpTypeSin {
+		return e.activated(n.in[0], lanes.SinCos)[0]
+	}
+	return e.activated(n.in[0], lanes.SinCos)[1]
 }
 
 func (e *emitter) feature() int { return e.vectors * vector } // bytes
@@ -233,8 +242,12 @@ func (e *emitter) write(n *node) {
 		}
 		v := e.operand(n.in[0])
 		out = e.own(e.moved(v, places(n, dims, v.dims, row), dims, e.zeros(lanes.Lanes)))
-	case opActivation, opSlope:
-		out = e.activated(n)
+	case opActivation:
+		out = e.activated(n.in[0], n.at.(lanes.Kernel))[0]
+	case opSlope:
+		out = e.activated(n.in[0], n.at.(lanes.Kernel))[1]
+	case backends.OpTypeSin, backends.OpTypeCos:
+		out = e.sine(n, dims)
 	default:
 		out = e.elementwise(n, dims)
 	}

@@ -43,10 +43,17 @@ type instr struct {
 	kernel       lanes.Kernel
 	out, a, b, c ref
 	op           lanes.Op
-	begins       bool // a sum over rows: the first block of a seat does not add to anything
+	begins       bool   // a sum over rows: the first block of a seat does not add to anything
+	steps        []step // of a formula
 }
 
-func (i *instr) refs() [4]ref { return [4]ref{i.out, i.a, i.b, i.c} }
+func (i *instr) refs() []ref {
+	all := []ref{i.out, i.a, i.b, i.c}
+	for _, s := range i.steps {
+		all = append(all, s.out.ref, s.a.ref, s.b.ref, s.c.ref)
+	}
+	return all
+}
 
 const (
 	vector = 4 * lanes.Lanes // bytes
@@ -77,6 +84,22 @@ func memory(bytes int) unsafe.Pointer {
 	raw := make([]uint64, (bytes+slack)/8+8)
 	p := unsafe.Pointer(unsafe.SliceData(raw))
 	return unsafe.Add(p, -uintptr(p)%vector)
+}
+
+// hugePage is the size of a huge page on x86-64, and on ARM64 with pages of 4 KiB.
+const hugePage = 2 << 20
+
+// spacious is [memory] for arrays that every call goes through. If they are large, it asks for huge pages: they need fewer translations, which are
+// slow in a virtual machine, and spread evenly over the caches.
+func spacious(bytes int) unsafe.Pointer {
+	if bytes < hugePage {
+		return memory(bytes)
+	}
+	bytes = up(bytes+slack, hugePage) * hugePage
+	p := memory(bytes + hugePage)
+	p = unsafe.Add(p, -uintptr(p)%hugePage)
+	preferHugePages(unsafe.Slice((*byte)(p), bytes))
+	return p
 }
 
 // kept returns a fixed place with the numbers v.

@@ -44,7 +44,7 @@ func (e *emitter) product(n *node, dims []int, bias *node, factors ref) value {
 	panels := (outputs + lanes.Panel - 1) / lanes.Panel
 	out := e.room((times-1)*outputs + panels*lanes.Panel)
 	i := instr{kernel: lanes.Product, out: out, a: v.ref, b: e.packed(w, freeAxes(n, 1-side), p.summed[1-side]),
-		op: lanes.Op{N: int64(panels), M: int64(e.vectors), X: int64(inputs), Y: int64(times), Z: int64(outputs)}}
+		op: lanes.Op{N: int64(panels), M: int64(e.vectors), X: int64(inputs), Y: int64(times), Z: int64(outputs), FA: int32(up(e.family.rows, lanes.Lanes))}}
 	switch {
 	case factors.place != nil:
 		i.kernel, i.c = lanes.ProductTimes, factors
@@ -152,24 +152,29 @@ func (e *emitter) sum(n *node) {
 	rows, columns := left.dims[1], right.dims[1]
 	width := (columns + lanes.Lanes - 1) / lanes.Lanes
 	sums := e.adding((rows + lanes.Panel - 1) / lanes.Panel * lanes.Panel * width * vector)
-	turned := e.turned(right, times, width)
+	turned := e.turned(right, times, width, 1)
 	for t := range times {
 		e.add(instr{kernel: lanes.Across, out: sums, a: left.plus(t * rows * e.feature()), b: turned.plus(t * e.vectors * lanes.Lanes * width * vector), begins: t == 0,
 			op: lanes.Op{N: int64(rows), M: int64(e.vectors), X: int64(e.family.rows), Y: int64(width), Z: -1}})
 	}
-	order := walk([]int{rows, columns}, []int{width * lanes.Lanes, 1}, 0)
-	if swapped {
-		order = walk([]int{columns, rows}, []int{1, width * lanes.Lanes}, 0)
-	}
-	e.after = append(e.after, func() { e.rearranged(e.result(n), e.added(sums), order) })
+	e.after = append(e.after, func() {
+		switch total := e.added(sums); {
+		case swapped:
+			e.now(instr{kernel: lanes.Store, out: e.result(n), a: total, op: lanes.Op{N: int64(rows), M: int64(width), X: int64(columns), Y: 1}})
+		case columns%lanes.Lanes == 0 && total.each == 0:
+			e.where[n] = total
+		default:
+			e.rearranged(e.result(n), total, walk([]int{rows, columns}, []int{width * lanes.Lanes, 1}, 0))
+		}
+	})
 }
 
-// turned returns a value with the features of each row next to each other.
-func (e *emitter) turned(v value, times, width int) ref {
+// turned returns a value with the features of each row next to each other: of its width in vectors, so many together.
+func (e *emitter) turned(v value, times, width, together int) ref {
 	out, f := ref{&place{space: inSeat, bytes: times * e.vectors * lanes.Lanes * width * vector}, 0}, v.dims[1]
 	for t := range times {
 		e.add(instr{kernel: lanes.Turn, out: out.plus(t * e.vectors * lanes.Lanes * width * vector), a: v.plus(t * f * e.feature()),
-			op: lanes.Op{N: int64(f), M: int64(e.vectors), Y: int64(width * lanes.Lanes)}})
+			op: lanes.Op{N: int64(f), M: int64(e.vectors), Y: int64(together * lanes.Lanes)}})
 	}
 	return out
 }

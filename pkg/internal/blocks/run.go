@@ -37,7 +37,8 @@ type input struct {
 type port struct {
 	ref
 	shape    shapes.Shape
-	external bool // its own buffer is the place, so that it is not copied
+	external bool   // its own buffer is the place, so that it is not copied
+	over     *input // the argument whose buffer a result may take, if that is donated
 }
 
 // blocked is a stretch: its operations run on one block after another. A seat has memory for a block. If blocks add to sums, each seat has
@@ -113,7 +114,11 @@ func (p *program) arrange() {
 	p.bytes = arrange(all)
 	for _, t := range p.tasks {
 		if b := t.blocks; b != nil {
-			bytes := b.schedule(min(p.owner.cores, b.worthy()), b.arrange())
+			threads := min(p.owner.cores, b.worthy())
+			if pieces, _ := b.mostPieces(threads); pieces == 1 { // stages are made of single operations
+				b.ops = withFormulas(b.ops)
+			}
+			bytes := b.schedule(threads, b.arrange())
 			p.seats, p.seat, p.threads = max(p.seats, b.seats), max(p.seat, bytes), max(p.threads, p.owner.threadsOf(b))
 		}
 	}
@@ -166,9 +171,9 @@ func (p *program) frame() *frame {
 		p.idle = p.idle[:last]
 		return f
 	}
-	f := &frame{base: memory(p.bytes), joints: make([]joint, p.seats), externals: make([]unsafe.Pointer, p.externals)}
+	f := &frame{base: spacious(p.bytes + p.seats*(slack+p.seat)), joints: make([]joint, p.seats), externals: make([]unsafe.Pointer, p.externals)}
 	for s := range f.joints {
-		f.seats = append(f.seats, memory(p.seat))
+		f.seats = append(f.seats, unsafe.Add(f.base, p.bytes+slack+s*(slack+p.seat)))
 		f.joints[s].wake = make(chan struct{}, 1)
 	}
 	set := p.owner.kernels
@@ -179,6 +184,9 @@ func (p *program) frame() *frame {
 			op.Out, op.A, op.B, op.C = f.address(o.out, seat), f.address(o.a, seat), f.address(o.b, seat), f.address(o.c, seat)
 			if o.begins {
 				op.Z = int64(block)
+			}
+			if o.steps != nil {
+				op.C = f.placed(o.steps, seat)
 			}
 			out[i] = set.Op(o.kernel, op)
 			for _, at := range []operand{{&out[i].Out, o.out}, {&out[i].A, o.a}} {
@@ -274,12 +282,15 @@ func (b *blocked) run(set *lanes.Set, ops []lanes.Op, block, piece int) {
 // separately returns what each thread does if each works on other blocks.
 func (b *blocked) separately(f *frame, set *lanes.Set, ops [][]lanes.Op) func(thread int) bool {
 	var next atomic.Int64
+	some := max(1, b.blocks/(16*b.seats)) // neighbouring blocks at a time, since each prefetches for the next
 	return func(thread int) bool {
 		for {
 			i := int(next.Add(1)) - 1
 			switch {
-			case !b.sums && i < b.blocks:
-				b.run(set, ops[thread], i, 0)
+			case !b.sums && i*some < b.blocks:
+				for block := i * some; block < min((i+1)*some, b.blocks); block++ {
+					b.run(set, ops[thread], block, 0)
+				}
 			case b.sums && i < b.seats:
 				b.clear(f, i)
 				for block := b.from(i); block < b.from(i+1); block++ {

@@ -171,6 +171,17 @@ func (s *stager) cutsOf(i *instr, g grain) []int {
 	return cuts
 }
 
+// mostPieces returns into how many pieces the work on a block may be divided, and on how many blocks a thread then works.
+func (b *blocked) mostPieces(threads int) (pieces, each int) {
+	if b.seats >= threads && b.blocks > threads && b.blocks < 2*threads { // threads without another block help at the seats of others
+		return threads, b.blocks
+	}
+	return up(threads, b.seats), up(b.blocks, b.seats)
+}
+
+// up divides and rounds up.
+func up(x, y int) int { return (x + y - 1) / y }
+
 // schedule decides whether several threads work on each block together, and in which order the operations run. The arrays of a block take some bytes;
 // schedule returns how many they take then.
 func (b *blocked) schedule(threads, bytes int) int {
@@ -179,12 +190,8 @@ func (b *blocked) schedule(threads, bytes int) int {
 		alone.cost += b.ops[i].cost()
 		besides = max(besides, b.ops[i].besides())
 	}
-	up := func(x, y int) int { return (x + y - 1) / y }
 	longest := up(b.seats, threads) * up(b.blocks, b.seats) // blocks of the thread with most, if each works on other ones
-	pieces, each := up(threads, b.seats), up(b.blocks, b.seats)
-	if pieces == 1 && b.blocks > threads && b.blocks < 2*threads { // threads without another block help at the seats of others
-		pieces, each = threads, b.blocks
-	}
+	pieces, each := b.mostPieces(threads)
 	stages, least, need := []stage{{alone}}, 0.8*float64(longest)*alone.cost, bytes // a smaller gain is not worth the processor time of waiting
 	for pieces = min(pieces, mostPieces); pieces > 1; pieces /= 2 {
 		aside := make([]ref, pieces)

@@ -40,7 +40,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xdffa0518487df262; WORD $0x0000 // vbroadcastss .LCPI1_0(%rip), %zmm0
+	QUAD $0xfdba0518487df262; WORD $0x0000 // vbroadcastss .LCPI1_0(%rip), %zmm0
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB1_2:
 	LONG $0x487cf162; WORD $0x0c57; BYTE $0x32 // vxorps (%rdx,%rsi), %zmm0, %zmm1
@@ -64,7 +64,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xe01e0518487df262; WORD $0x0000 // vbroadcastss .LCPI2_0(%rip), %zmm0
+	QUAD $0xfde20518487df262; WORD $0x0000 // vbroadcastss .LCPI2_0(%rip), %zmm0
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB2_2:
 	LONG $0x487cf162; WORD $0x0c54; BYTE $0x32 // vandps (%rdx,%rsi), %zmm0, %zmm1
@@ -111,7 +111,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xde8e0518487df262; WORD $0x0000 // vbroadcastss .LCPI4_0(%rip), %zmm0
+	QUAD $0xfc4e0518487df262; WORD $0x0000 // vbroadcastss .LCPI4_0(%rip), %zmm0
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB4_2:
 	LONG $0x487cf162; WORD $0x0c51; BYTE $0x32 // vsqrtps (%rdx,%rsi), %zmm1
@@ -136,21 +136,21 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xdf1e0518487df262; WORD $0x0000 // vbroadcastss .LCPI5_0(%rip), %zmm0
-	QUAD $0xded40d18487df262; WORD $0x0000 // vbroadcastss .LCPI5_1(%rip), %zmm1
-	QUAD $0xde5a1518487df262; WORD $0x0000 // vbroadcastss .LCPI5_2(%rip), %zmm2
-	QUAD $0xdeec1d18487df262; WORD $0x0000 // vbroadcastss .LCPI5_3(%rip), %zmm3
-	QUAD $0xdf262518487df262; WORD $0x0000 // vbroadcastss .LCPI5_4(%rip), %zmm4
-	QUAD $0xde1c2d18487df262; WORD $0x0000 // vbroadcastss .LCPI5_5(%rip), %zmm5
-	QUAD $0xdeda3518487df262; WORD $0x0000 // vbroadcastss .LCPI5_6(%rip), %zmm6
-	QUAD $0xde743d18487df262; WORD $0x0000 // vbroadcastss .LCPI5_7(%rip), %zmm7
-	QUAD $0xde7e0518487d7262; WORD $0x0000 // vbroadcastss .LCPI5_8(%rip), %zmm8
-	QUAD $0xddfc0d18487d7262; WORD $0x0000 // vbroadcastss .LCPI5_9(%rip), %zmm9
-	QUAD $0xde661518487d7262; WORD $0x0000 // vbroadcastss .LCPI5_10(%rip), %zmm10
-	QUAD $0xde141d18487d7262; WORD $0x0000 // vbroadcastss .LCPI5_11(%rip), %zmm11
-	QUAD $0xde162558487d7262; WORD $0x0000 // vpbroadcastd .LCPI5_12(%rip), %zmm12
-	QUAD $0xdda82d18487d7262; WORD $0x0000 // vbroadcastss .LCPI5_13(%rip), %zmm13
-	QUAD $0xdd9e3558487d7262; WORD $0x0000 // vpbroadcastd .LCPI5_13(%rip), %zmm14
+	QUAD $0xfce20518487df262; WORD $0x0000 // vbroadcastss .LCPI5_0(%rip), %zmm0
+	QUAD $0xfc980d18487df262; WORD $0x0000 // vbroadcastss .LCPI5_1(%rip), %zmm1
+	QUAD $0xfc1a1518487df262; WORD $0x0000 // vbroadcastss .LCPI5_2(%rip), %zmm2
+	QUAD $0xfcb01d18487df262; WORD $0x0000 // vbroadcastss .LCPI5_3(%rip), %zmm3
+	QUAD $0xfcea2518487df262; WORD $0x0000 // vbroadcastss .LCPI5_4(%rip), %zmm4
+	QUAD $0xfbdc2d18487df262; WORD $0x0000 // vbroadcastss .LCPI5_5(%rip), %zmm5
+	QUAD $0xfc9e3518487df262; WORD $0x0000 // vbroadcastss .LCPI5_6(%rip), %zmm6
+	QUAD $0xfc343d18487df262; WORD $0x0000 // vbroadcastss .LCPI5_7(%rip), %zmm7
+	QUAD $0xfc420518487d7262; WORD $0x0000 // vbroadcastss .LCPI5_8(%rip), %zmm8
+	QUAD $0xfbbc0d18487d7262; WORD $0x0000 // vbroadcastss .LCPI5_9(%rip), %zmm9
+	QUAD $0xfc2a1518487d7262; WORD $0x0000 // vbroadcastss .LCPI5_10(%rip), %zmm10
+	QUAD $0xfbd41d18487d7262; WORD $0x0000 // vbroadcastss .LCPI5_11(%rip), %zmm11
+	QUAD $0xfbd62558487d7262; WORD $0x0000 // vpbroadcastd .LCPI5_12(%rip), %zmm12
+	QUAD $0xfb682d18487d7262; WORD $0x0000 // vbroadcastss .LCPI5_13(%rip), %zmm13
+	QUAD $0xfb5e3558487d7262; WORD $0x0000 // vpbroadcastd .LCPI5_13(%rip), %zmm14
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB5_2:
 	LONG $0x487c7162; WORD $0x3c5f; BYTE $0x32 // vmaxps (%rdx,%rsi), %zmm0, %zmm15
@@ -198,24 +198,24 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xdcda0518487df262; WORD $0x0000 // vbroadcastss .LCPI6_0(%rip), %zmm0
-	QUAD $0xdd840d18487df262; WORD $0x0000 // vbroadcastss .LCPI6_1(%rip), %zmm1
-	QUAD $0xdd761518487df262; WORD $0x0000 // vbroadcastss .LCPI6_2(%rip), %zmm2
-	QUAD $0xdcd01d18487df262; WORD $0x0000 // vbroadcastss .LCPI6_3(%rip), %zmm3
-	QUAD $0xdda62518487df262; WORD $0x0000 // vbroadcastss .LCPI6_4(%rip), %zmm4
-	QUAD $0xdc9c2d18487df262; WORD $0x0000 // vbroadcastss .LCPI6_5(%rip), %zmm5
-	QUAD $0xdcfe3518487df262; WORD $0x0000 // vbroadcastss .LCPI6_6(%rip), %zmm6
-	QUAD $0xdd503d18487df262; WORD $0x0000 // vbroadcastss .LCPI6_7(%rip), %zmm7
-	QUAD $0xdcfe0518487d7262; WORD $0x0000 // vbroadcastss .LCPI6_8(%rip), %zmm8
-	QUAD $0xdc7c0d18487d7262; WORD $0x0000 // vbroadcastss .LCPI6_9(%rip), %zmm9
-	QUAD $0xdce61518487d7262; WORD $0x0000 // vbroadcastss .LCPI6_10(%rip), %zmm10
-	QUAD $0xdc941d18487d7262; WORD $0x0000 // vbroadcastss .LCPI6_11(%rip), %zmm11
-	QUAD $0xdc322558487d7262; WORD $0x0000 // vpbroadcastd .LCPI6_12(%rip), %zmm12
-	QUAD $0xdd1c2d18487d7262; WORD $0x0000 // vbroadcastss .LCPI6_13(%rip), %zmm13
-	QUAD $0xdcd23518487d7262; WORD $0x0000 // vbroadcastss .LCPI6_14(%rip), %zmm14
-	QUAD $0xdc783d58487d7262; WORD $0x0000 // vpbroadcastd .LCPI6_15(%rip), %zmm15
-	QUAD $0xdc0a0518487de262; WORD $0x0000 // vbroadcastss .LCPI6_12(%rip), %zmm16
-	QUAD $0xdc340d18487de262; WORD $0x0000 // vbroadcastss .LCPI6_16(%rip), %zmm17
+	QUAD $0xfa9a0518487df262; WORD $0x0000 // vbroadcastss .LCPI6_0(%rip), %zmm0
+	QUAD $0xfb480d18487df262; WORD $0x0000 // vbroadcastss .LCPI6_1(%rip), %zmm1
+	QUAD $0xfb3a1518487df262; WORD $0x0000 // vbroadcastss .LCPI6_2(%rip), %zmm2
+	QUAD $0xfa901d18487df262; WORD $0x0000 // vbroadcastss .LCPI6_3(%rip), %zmm3
+	QUAD $0xfb6a2518487df262; WORD $0x0000 // vbroadcastss .LCPI6_4(%rip), %zmm4
+	QUAD $0xfa5c2d18487df262; WORD $0x0000 // vbroadcastss .LCPI6_5(%rip), %zmm5
+	QUAD $0xfabe3518487df262; WORD $0x0000 // vbroadcastss .LCPI6_6(%rip), %zmm6
+	QUAD $0xfb143d18487df262; WORD $0x0000 // vbroadcastss .LCPI6_7(%rip), %zmm7
+	QUAD $0xfac20518487d7262; WORD $0x0000 // vbroadcastss .LCPI6_8(%rip), %zmm8
+	QUAD $0xfa3c0d18487d7262; WORD $0x0000 // vbroadcastss .LCPI6_9(%rip), %zmm9
+	QUAD $0xfaaa1518487d7262; WORD $0x0000 // vbroadcastss .LCPI6_10(%rip), %zmm10
+	QUAD $0xfa541d18487d7262; WORD $0x0000 // vbroadcastss .LCPI6_11(%rip), %zmm11
+	QUAD $0xf9f22558487d7262; WORD $0x0000 // vpbroadcastd .LCPI6_12(%rip), %zmm12
+	QUAD $0xfae02d18487d7262; WORD $0x0000 // vbroadcastss .LCPI6_13(%rip), %zmm13
+	QUAD $0xfa963518487d7262; WORD $0x0000 // vbroadcastss .LCPI6_14(%rip), %zmm14
+	QUAD $0xfa383d58487d7262; WORD $0x0000 // vpbroadcastd .LCPI6_15(%rip), %zmm15
+	QUAD $0xf9ca0518487de262; WORD $0x0000 // vbroadcastss .LCPI6_12(%rip), %zmm16
+	QUAD $0xf9f40d18487de262; WORD $0x0000 // vbroadcastss .LCPI6_16(%rip), %zmm17
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
 	// .LBB6_2:
 	LONG $0x487ce162; WORD $0x1428; BYTE $0x32 // vmovaps (%rdx,%rsi), %zmm18
@@ -279,77 +279,114 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x30478b48 // movq 48(%rdi), %rax
 	LONG $0x47af0f48; BYTE $0x28 // imulq 40(%rdi), %rax
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x01c98e0f; WORD $0x0000 // jle .LBB7_4
+	LONG $0x029f8e0f; WORD $0x0000 // jle .LBB7_7
 	BYTE $0x55 // pushq %rbp
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
-	QUAD $0xdb900518487df262; WORD $0x0000 // vbroadcastss .LCPI7_0(%rip), %zmm0
-	QUAD $0xdaaa0d18487df262; WORD $0x0000 // vbroadcastss .LCPI7_1(%rip), %zmm1
-	QUAD $0xda641558487df262; WORD $0x0000 // vpbroadcastd .LCPI7_2(%rip), %zmm2
+	QUAD $0xf8600558487df262; WORD $0x0000 // vpbroadcastd .LCPI7_0(%rip), %zmm0
+	QUAD $0xf8d60d58487df262; WORD $0x0000 // vpbroadcastd .LCPI7_1(%rip), %zmm1
+	QUAD $0xf8c41558487df262; WORD $0x0000 // vpbroadcastd .LCPI7_2(%rip), %zmm2
 	WORD $0xf631 // xorl %esi, %esi
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	QUAD $0xda582518487df262; WORD $0x0000 // vbroadcastss .LCPI7_3(%rip), %zmm4
-	QUAD $0xda522d58487df262; WORD $0x0000 // vpbroadcastd .LCPI7_4(%rip), %zmm5
-	QUAD $0xda743558487df262; WORD $0x0000 // vpbroadcastd .LCPI7_5(%rip), %zmm6
-	QUAD $0xda7e3d18487df262; WORD $0x0000 // vbroadcastss .LCPI7_6(%rip), %zmm7
-	QUAD $0xdb380518487d7262; WORD $0x0000 // vbroadcastss .LCPI7_7(%rip), %zmm8
-	QUAD $0xda6e0d18487d7262; WORD $0x0000 // vbroadcastss .LCPI7_8(%rip), %zmm9
-	QUAD $0xda241518487d7262; WORD $0x0000 // vbroadcastss .LCPI7_9(%rip), %zmm10
-	QUAD $0xda6a1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI7_10(%rip), %zmm11
-	QUAD $0xda542518487d7262; WORD $0x0000 // vbroadcastss .LCPI7_11(%rip), %zmm12
-	QUAD $0xdab62d18487d7262; WORD $0x0000 // vbroadcastss .LCPI7_12(%rip), %zmm13
-	QUAD $0xda743518487d7262; WORD $0x0000 // vbroadcastss .LCPI7_13(%rip), %zmm14
-	QUAD $0xd9fe3d18487d7262; WORD $0x0000 // vbroadcastss .LCPI7_14(%rip), %zmm15
-	QUAD $0xdb180518487de262; WORD $0x0000 // vbroadcastss .LCPI7_15(%rip), %zmm16
-	QUAD $0xda420d18487de262; WORD $0x0000 // vbroadcastss .LCPI7_16(%rip), %zmm17
-	QUAD $0xda501518487de262; WORD $0x0000 // vbroadcastss .LCPI7_17(%rip), %zmm18
-	QUAD $0xdace1d18487de262; WORD $0x0000 // vbroadcastss .LCPI7_18(%rip), %zmm19
-	QUAD $0xda602518487de262; WORD $0x0000 // vbroadcastss .LCPI7_19(%rip), %zmm20
-	QUAD $0xd9d22d18487de262; WORD $0x0000 // vbroadcastss .LCPI7_20(%rip), %zmm21
-	QUAD $0xdae03518487de262; WORD $0x0000 // vbroadcastss .LCPI7_21(%rip), %zmm22
-	// .LBB7_2:
-	LONG $0x487ce162; WORD $0x3c28; BYTE $0x32 // vmovaps (%rdx,%rsi), %zmm23
-	LONG $0x4044f162; WORD $0xc8c2; BYTE $0x01 // vcmpltps %zmm0, %zmm23, %k1
-	LONG $0x4044b162; WORD $0xd4c2; BYTE $0x04 // vcmpneqps %zmm20, %zmm23, %k2
-	LONG $0x4044f162; WORD $0xdbc2; BYTE $0x04 // vcmpneqps %zmm3, %zmm23, %k3
-	LONG $0x4864b162; WORD $0xe7c2; BYTE $0x02 // vcmpleps %zmm23, %zmm3, %k4
-	LONG $0x4144e162; WORD $0xf959 // vmulps %zmm1, %zmm23, %zmm23 {%k1}
-	LONG $0x4045e162; WORD $0xfafe // vpaddd %zmm2, %zmm23, %zmm23
-	LONG $0x403db162; WORD $0xe772; BYTE $0x17 // vpsrad $23, %zmm23, %zmm24
-	LONG $0x487c0162; WORD $0xc05b // vcvtdq2ps %zmm24, %zmm24
-	LONG $0x413c6162; WORD $0xc458 // vaddps %zmm4, %zmm24, %zmm24 {%k1}
-	LONG $0x4045e162; WORD $0xfddb // vpandd %zmm5, %zmm23, %zmm23
-	LONG $0x4045e162; WORD $0xfefe // vpaddd %zmm6, %zmm23, %zmm23
-	LONG $0x4044e162; WORD $0xff58 // vaddps %zmm7, %zmm23, %zmm23
-	LONG $0x487c4162; WORD $0xc828 // vmovaps %zmm8, %zmm25
-	LONG $0x40454262; WORD $0xc9a8 // vfmadd213ps %zmm9, %zmm23, %zmm25
-	LONG $0x40454262; WORD $0xcaa8 // vfmadd213ps %zmm10, %zmm23, %zmm25
-	LONG $0x40454262; WORD $0xcba8 // vfmadd213ps %zmm11, %zmm23, %zmm25
-	LONG $0x40454262; WORD $0xcca8 // vfmadd213ps %zmm12, %zmm23, %zmm25
-	LONG $0x40454262; WORD $0xcda8 // vfmadd213ps %zmm13, %zmm23, %zmm25
-	LONG $0x40454262; WORD $0xcea8 // vfmadd213ps %zmm14, %zmm23, %zmm25
-	LONG $0x40454262; WORD $0xcfa8 // vfmadd213ps %zmm15, %zmm23, %zmm25
-	LONG $0x40452262; WORD $0xc8a8 // vfmadd213ps %zmm16, %zmm23, %zmm25
-	LONG $0x40442162; WORD $0xd759 // vmulps %zmm23, %zmm23, %zmm26
-	LONG $0x40440162; WORD $0xda59 // vmulps %zmm26, %zmm23, %zmm27
-	LONG $0x403c2162; WORD $0xe159 // vmulps %zmm17, %zmm24, %zmm28
-	LONG $0x402d2262; WORD $0xe2b8 // vfmadd231ps %zmm18, %zmm26, %zmm28
-	LONG $0x40350262; WORD $0xe3b8 // vfmadd231ps %zmm27, %zmm25, %zmm28
-	LONG $0x40448162; WORD $0xfc58 // vaddps %zmm28, %zmm23, %zmm23
-	LONG $0x403da262; WORD $0xfbb8 // vfmadd231ps %zmm19, %zmm24, %zmm23
-	LONG $0x425da262; WORD $0xff65 // vblendmps %zmm23, %zmm20, %zmm23 {%k2}
-	LONG $0x4355a262; WORD $0xff65 // vblendmps %zmm23, %zmm21, %zmm23 {%k3}
-	LONG $0x444da262; WORD $0xff65 // vblendmps %zmm23, %zmm22, %zmm23 {%k4}
-	LONG $0x487ce162; WORD $0x3c29; BYTE $0x31 // vmovaps %zmm23, (%rcx,%rsi)
+	QUAD $0xf8542518487df262; WORD $0x0000 // vbroadcastss .LCPI7_20(%rip), %zmm4
+	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
+	QUAD $0xf80a3558487df262; WORD $0x0000 // vpbroadcastd .LCPI7_3(%rip), %zmm6
+	QUAD $0xf80c3d18487df262; WORD $0x0000 // vbroadcastss .LCPI7_21(%rip), %zmm7
+	QUAD $0xf7fa0558487d7262; WORD $0x0000 // vpbroadcastd .LCPI7_4(%rip), %zmm8
+	QUAD $0xf8200d58487d7262; WORD $0x0000 // vpbroadcastd .LCPI7_5(%rip), %zmm9
+	QUAD $0xf82a1518487d7262; WORD $0x0000 // vbroadcastss .LCPI7_6(%rip), %zmm10
+	QUAD $0xf8e81d18487d7262; WORD $0x0000 // vbroadcastss .LCPI7_7(%rip), %zmm11
+	QUAD $0xf81a2518487d7262; WORD $0x0000 // vbroadcastss .LCPI7_8(%rip), %zmm12
+	QUAD $0xf7cc2d18487d7262; WORD $0x0000 // vbroadcastss .LCPI7_9(%rip), %zmm13
+	QUAD $0xf8163518487d7262; WORD $0x0000 // vbroadcastss .LCPI7_10(%rip), %zmm14
+	QUAD $0xf8003d18487d7262; WORD $0x0000 // vbroadcastss .LCPI7_11(%rip), %zmm15
+	QUAD $0xf8660518487de262; WORD $0x0000 // vbroadcastss .LCPI7_12(%rip), %zmm16
+	QUAD $0xf8200d18487de262; WORD $0x0000 // vbroadcastss .LCPI7_13(%rip), %zmm17
+	QUAD $0xf7aa1518487de262; WORD $0x0000 // vbroadcastss .LCPI7_14(%rip), %zmm18
+	QUAD $0xf8c81d18487de262; WORD $0x0000 // vbroadcastss .LCPI7_15(%rip), %zmm19
+	QUAD $0xf7ee2518487de262; WORD $0x0000 // vbroadcastss .LCPI7_16(%rip), %zmm20
+	QUAD $0xf7fc2d18487de262; WORD $0x0000 // vbroadcastss .LCPI7_17(%rip), %zmm21
+	QUAD $0xf87e3518487de262; WORD $0x0000 // vbroadcastss .LCPI7_18(%rip), %zmm22
+	QUAD $0xf8103d18487de262; WORD $0x0000 // vbroadcastss .LCPI7_22(%rip), %zmm23
+	QUAD $0xf77e0518487d6262; WORD $0x0000 // vbroadcastss .LCPI7_0(%rip), %zmm24
+	QUAD $0xf8900d18487d6262; WORD $0x0000 // vbroadcastss .LCPI7_23(%rip), %zmm25
+	LONG $0x0000a0e9; BYTE $0x00 // jmp .LBB7_2
+	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB7_4:
+	LONG $0x402df162; WORD $0xdefe // vpaddd %zmm6, %zmm26, %zmm3
+	LONG $0x402df162; WORD $0xe372; BYTE $0x17 // vpsrad $23, %zmm3, %zmm26
+	LONG $0x487c0162; WORD $0xda5b // vcvtdq2ps %zmm26, %zmm27
+	LONG $0x4865d162; WORD $0xd8db // vpandd %zmm8, %zmm3, %zmm3
+	LONG $0x4865d162; WORD $0xd9fe // vpaddd %zmm9, %zmm3, %zmm3
+	LONG $0x4864d162; WORD $0xda58 // vaddps %zmm10, %zmm3, %zmm3
+	LONG $0x487c4162; WORD $0xd328 // vmovaps %zmm11, %zmm26
+	LONG $0x48654262; WORD $0xd4a8 // vfmadd213ps %zmm12, %zmm3, %zmm26
+	LONG $0x48654262; WORD $0xd5a8 // vfmadd213ps %zmm13, %zmm3, %zmm26
+	LONG $0x48654262; WORD $0xd6a8 // vfmadd213ps %zmm14, %zmm3, %zmm26
+	LONG $0x48654262; WORD $0xd7a8 // vfmadd213ps %zmm15, %zmm3, %zmm26
+	LONG $0x48652262; WORD $0xd0a8 // vfmadd213ps %zmm16, %zmm3, %zmm26
+	LONG $0x48652262; WORD $0xd1a8 // vfmadd213ps %zmm17, %zmm3, %zmm26
+	LONG $0x48652262; WORD $0xd2a8 // vfmadd213ps %zmm18, %zmm3, %zmm26
+	LONG $0x48652262; WORD $0xd3a8 // vfmadd213ps %zmm19, %zmm3, %zmm26
+	LONG $0x48646162; WORD $0xe359 // vmulps %zmm3, %zmm3, %zmm28
+	LONG $0x48640162; WORD $0xec59 // vmulps %zmm28, %zmm3, %zmm29
+	LONG $0x40242162; WORD $0xf459 // vmulps %zmm20, %zmm27, %zmm30
+	LONG $0x401d2262; WORD $0xf5b8 // vfmadd231ps %zmm21, %zmm28, %zmm30
+	LONG $0x402d0262; WORD $0xf5b8 // vfmadd231ps %zmm29, %zmm26, %zmm30
+	LONG $0x48640162; WORD $0xd658 // vaddps %zmm30, %zmm3, %zmm26
+	LONG $0x40252262; WORD $0xd6b8 // vfmadd231ps %zmm22, %zmm27, %zmm26
+	// .LBB7_5:
+	LONG $0x487c6162; WORD $0x1429; BYTE $0x31 // vmovaps %zmm26, (%rcx,%rsi)
 	LONG $0x40c68348 // addq $64, %rsi
 	WORD $0xff48; BYTE $0xc8 // decq %rax
-	LONG $0xff26850f; WORD $0xffff // jne .LBB7_2
+	LONG $0x00f7840f; WORD $0x0000 // je .LBB7_6
+	// .LBB7_2:
+	LONG $0x48fd6162; WORD $0x146f; BYTE $0x32 // vmovdqa64 (%rdx,%rsi), %zmm26
+	LONG $0x402d6162; WORD $0xd8fe // vpaddd %zmm0, %zmm26, %zmm27
+	LONG $0x48750162; WORD $0xe2fa // vpsubd %zmm26, %zmm1, %zmm28
+	LONG $0x40250162; WORD $0xdceb // vpord %zmm28, %zmm27, %zmm27
+	LONG $0x4025f262; WORD $0xc227 // vptestmd %zmm2, %zmm27, %k0
+	LONG $0xc098f8c5 // kortestw %k0, %k0
+	LONG $0xff3e840f; WORD $0xffff // je .LBB7_4
+	QUAD $0xf78f0dc2502cf162; WORD $0x0000; BYTE $0x01 // vcmpltps .LCPI7_19(%rip){1to16}, %zmm26, %k1
+	LONG $0x487c0162; WORD $0xda28 // vmovaps %zmm26, %zmm27
+	LONG $0x412c6162; WORD $0xdc59 // vmulps %zmm4, %zmm26, %zmm27 {%k1}
+	LONG $0x40256162; WORD $0xdefe // vpaddd %zmm6, %zmm27, %zmm27
+	LONG $0x401d9162; WORD $0xe372; BYTE $0x17 // vpsrad $23, %zmm27, %zmm28
+	LONG $0x487c0162; WORD $0xe45b // vcvtdq2ps %zmm28, %zmm28
+	LONG $0x411c6162; WORD $0xe758 // vaddps %zmm7, %zmm28, %zmm28 {%k1}
+	LONG $0x40254162; WORD $0xd8db // vpandd %zmm8, %zmm27, %zmm27
+	LONG $0x40254162; WORD $0xd9fe // vpaddd %zmm9, %zmm27, %zmm27
+	LONG $0x40244162; WORD $0xda58 // vaddps %zmm10, %zmm27, %zmm27
+	LONG $0x487c4162; WORD $0xeb28 // vmovaps %zmm11, %zmm29
+	LONG $0x40254262; WORD $0xeca8 // vfmadd213ps %zmm12, %zmm27, %zmm29
+	LONG $0x40254262; WORD $0xeda8 // vfmadd213ps %zmm13, %zmm27, %zmm29
+	LONG $0x40254262; WORD $0xeea8 // vfmadd213ps %zmm14, %zmm27, %zmm29
+	LONG $0x40254262; WORD $0xefa8 // vfmadd213ps %zmm15, %zmm27, %zmm29
+	LONG $0x40252262; WORD $0xe8a8 // vfmadd213ps %zmm16, %zmm27, %zmm29
+	LONG $0x40252262; WORD $0xe9a8 // vfmadd213ps %zmm17, %zmm27, %zmm29
+	LONG $0x40252262; WORD $0xeaa8 // vfmadd213ps %zmm18, %zmm27, %zmm29
+	LONG $0x40252262; WORD $0xeba8 // vfmadd213ps %zmm19, %zmm27, %zmm29
+	LONG $0x40240162; WORD $0xf359 // vmulps %zmm27, %zmm27, %zmm30
+	LONG $0x40240162; WORD $0xfe59 // vmulps %zmm30, %zmm27, %zmm31
+	LONG $0x401cb162; WORD $0xdc59 // vmulps %zmm20, %zmm28, %zmm3
+	LONG $0x400db262; WORD $0xddb8 // vfmadd231ps %zmm21, %zmm30, %zmm3
+	LONG $0x40159262; WORD $0xdfb8 // vfmadd231ps %zmm31, %zmm29, %zmm3
+	LONG $0x4024f162; WORD $0xdb58 // vaddps %zmm3, %zmm27, %zmm3
+	LONG $0x401db262; WORD $0xdeb8 // vfmadd231ps %zmm22, %zmm28, %zmm3
+	LONG $0x402cb162; WORD $0xcfc2; BYTE $0x04 // vcmpneqps %zmm23, %zmm26, %k1
+	LONG $0x4145f262; WORD $0xdb65 // vblendmps %zmm3, %zmm23, %zmm3 {%k1}
+	LONG $0x402cf162; WORD $0xcdc2; BYTE $0x04 // vcmpneqps %zmm5, %zmm26, %k1
+	LONG $0x48549162; WORD $0xd2c2; BYTE $0x02 // vcmpleps %zmm26, %zmm5, %k2
+	LONG $0x413df262; WORD $0xdb65 // vblendmps %zmm3, %zmm24, %zmm3 {%k1}
+	LONG $0x42356262; WORD $0xd365 // vblendmps %zmm3, %zmm25, %zmm26 {%k2}
+	LONG $0xfffef5e9; BYTE $0xff // jmp .LBB7_5
+	// .LBB7_6:
 	BYTE $0x5d // popq %rbp
-	// .LBB7_4:
+	// .LBB7_7:
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
-	BYTE $0x90 // nothing, up to a multiple of 16
+	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 
 	// log1p_:
 	LONG $0x30478b48 // movq 48(%rdi), %rax
@@ -360,44 +397,44 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
-	QUAD $0xd8ac0518487df262; WORD $0x0000 // vbroadcastss .LCPI8_0(%rip), %zmm0
-	QUAD $0xd9a60d18487df262; WORD $0x0000 // vbroadcastss .LCPI8_1(%rip), %zmm1
-	QUAD $0xd8c01518487df262; WORD $0x0000 // vbroadcastss .LCPI8_2(%rip), %zmm2
-	QUAD $0xd87a1d58487df262; WORD $0x0000 // vpbroadcastd .LCPI8_3(%rip), %zmm3
+	QUAD $0xf58c0518487df262; WORD $0x0000 // vbroadcastss .LCPI8_0(%rip), %zmm0
+	QUAD $0xf68a0d18487df262; WORD $0x0000 // vbroadcastss .LCPI8_1(%rip), %zmm1
 	WORD $0xf631 // xorl %esi, %esi
-	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	QUAD $0xd86e2d18487df262; WORD $0x0000 // vbroadcastss .LCPI8_4(%rip), %zmm5
-	QUAD $0xd8683558487df262; WORD $0x0000 // vpbroadcastd .LCPI8_5(%rip), %zmm6
-	QUAD $0xd88a3d58487df262; WORD $0x0000 // vpbroadcastd .LCPI8_6(%rip), %zmm7
-	QUAD $0xd8940518487d7262; WORD $0x0000 // vbroadcastss .LCPI8_7(%rip), %zmm8
-	QUAD $0xd94e0d18487d7262; WORD $0x0000 // vbroadcastss .LCPI8_8(%rip), %zmm9
-	QUAD $0xd8841518487d7262; WORD $0x0000 // vbroadcastss .LCPI8_9(%rip), %zmm10
-	QUAD $0xd83a1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI8_10(%rip), %zmm11
-	QUAD $0xd8802518487d7262; WORD $0x0000 // vbroadcastss .LCPI8_11(%rip), %zmm12
-	QUAD $0xd86a2d18487d7262; WORD $0x0000 // vbroadcastss .LCPI8_12(%rip), %zmm13
-	QUAD $0xd8cc3518487d7262; WORD $0x0000 // vbroadcastss .LCPI8_13(%rip), %zmm14
-	QUAD $0xd88a3d18487d7262; WORD $0x0000 // vbroadcastss .LCPI8_14(%rip), %zmm15
-	QUAD $0xd8140518487de262; WORD $0x0000 // vbroadcastss .LCPI8_15(%rip), %zmm16
-	QUAD $0xd92e0d18487de262; WORD $0x0000 // vbroadcastss .LCPI8_16(%rip), %zmm17
-	QUAD $0xd8581518487de262; WORD $0x0000 // vbroadcastss .LCPI8_17(%rip), %zmm18
-	QUAD $0xd8661d18487de262; WORD $0x0000 // vbroadcastss .LCPI8_18(%rip), %zmm19
-	QUAD $0xd8e42518487de262; WORD $0x0000 // vbroadcastss .LCPI8_19(%rip), %zmm20
-	QUAD $0xd8762d18487de262; WORD $0x0000 // vbroadcastss .LCPI8_20(%rip), %zmm21
-	QUAD $0xd7e83518487de262; WORD $0x0000 // vbroadcastss .LCPI8_21(%rip), %zmm22
-	QUAD $0xd8f63d18487de262; WORD $0x0000 // vbroadcastss .LCPI8_22(%rip), %zmm23
+	QUAD $0xf59e1518487df262; WORD $0x0000 // vbroadcastss .LCPI8_2(%rip), %zmm2
+	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
+	QUAD $0xf5542558487df262; WORD $0x0000 // vpbroadcastd .LCPI8_3(%rip), %zmm4
+	QUAD $0xf5562d18487df262; WORD $0x0000 // vbroadcastss .LCPI8_4(%rip), %zmm5
+	QUAD $0xf5443558487df262; WORD $0x0000 // vpbroadcastd .LCPI8_5(%rip), %zmm6
+	QUAD $0xf56a3d58487df262; WORD $0x0000 // vpbroadcastd .LCPI8_6(%rip), %zmm7
+	QUAD $0xf5740518487d7262; WORD $0x0000 // vbroadcastss .LCPI8_7(%rip), %zmm8
+	QUAD $0xf6320d18487d7262; WORD $0x0000 // vbroadcastss .LCPI8_8(%rip), %zmm9
+	QUAD $0xf5641518487d7262; WORD $0x0000 // vbroadcastss .LCPI8_9(%rip), %zmm10
+	QUAD $0xf5161d18487d7262; WORD $0x0000 // vbroadcastss .LCPI8_10(%rip), %zmm11
+	QUAD $0xf5602518487d7262; WORD $0x0000 // vbroadcastss .LCPI8_11(%rip), %zmm12
+	QUAD $0xf54a2d18487d7262; WORD $0x0000 // vbroadcastss .LCPI8_12(%rip), %zmm13
+	QUAD $0xf5b03518487d7262; WORD $0x0000 // vbroadcastss .LCPI8_13(%rip), %zmm14
+	QUAD $0xf56a3d18487d7262; WORD $0x0000 // vbroadcastss .LCPI8_14(%rip), %zmm15
+	QUAD $0xf4f40518487de262; WORD $0x0000 // vbroadcastss .LCPI8_15(%rip), %zmm16
+	QUAD $0xf6120d18487de262; WORD $0x0000 // vbroadcastss .LCPI8_16(%rip), %zmm17
+	QUAD $0xf5381518487de262; WORD $0x0000 // vbroadcastss .LCPI8_17(%rip), %zmm18
+	QUAD $0xf5461d18487de262; WORD $0x0000 // vbroadcastss .LCPI8_18(%rip), %zmm19
+	QUAD $0xf5c82518487de262; WORD $0x0000 // vbroadcastss .LCPI8_19(%rip), %zmm20
+	QUAD $0xf55a2d18487de262; WORD $0x0000 // vbroadcastss .LCPI8_20(%rip), %zmm21
+	QUAD $0xf4c83518487de262; WORD $0x0000 // vbroadcastss .LCPI8_21(%rip), %zmm22
+	QUAD $0xf5da3d18487de262; WORD $0x0000 // vbroadcastss .LCPI8_22(%rip), %zmm23
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB8_2:
 	LONG $0x487c6162; WORD $0x0428; BYTE $0x32 // vmovaps (%rdx,%rsi), %zmm24
 	LONG $0x403c6162; WORD $0xc858 // vaddps %zmm0, %zmm24, %zmm25
 	LONG $0x4034f162; WORD $0xc9c2; BYTE $0x01 // vcmpltps %zmm1, %zmm25, %k1
 	LONG $0x4034b162; WORD $0xd5c2; BYTE $0x04 // vcmpneqps %zmm21, %zmm25, %k2
-	LONG $0x4034f162; WORD $0xdcc2; BYTE $0x04 // vcmpneqps %zmm4, %zmm25, %k3
-	LONG $0x485c9162; WORD $0xe1c2; BYTE $0x02 // vcmpleps %zmm25, %zmm4, %k4
+	LONG $0x4034f162; WORD $0xdbc2; BYTE $0x04 // vcmpneqps %zmm3, %zmm25, %k3
+	LONG $0x48649162; WORD $0xe1c2; BYTE $0x02 // vcmpleps %zmm25, %zmm3, %k4
 	LONG $0x40344162; WORD $0xd058 // vaddps %zmm8, %zmm25, %zmm26
 	LONG $0x403c0162; WORD $0xc25c // vsubps %zmm26, %zmm24, %zmm24
 	LONG $0x403c0162; WORD $0xc15e // vdivps %zmm25, %zmm24, %zmm24
 	LONG $0x41346162; WORD $0xca59 // vmulps %zmm2, %zmm25, %zmm25 {%k1}
-	LONG $0x40356162; WORD $0xcbfe // vpaddd %zmm3, %zmm25, %zmm25
+	LONG $0x40356162; WORD $0xccfe // vpaddd %zmm4, %zmm25, %zmm25
 	LONG $0x402d9162; WORD $0xe172; BYTE $0x17 // vpsrad $23, %zmm25, %zmm26
 	LONG $0x487c0162; WORD $0xd25b // vcvtdq2ps %zmm26, %zmm26
 	LONG $0x412c6162; WORD $0xd558 // vaddps %zmm5, %zmm26, %zmm26 {%k1}
@@ -423,7 +460,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x42550262; WORD $0xc965 // vblendmps %zmm25, %zmm21, %zmm25 {%k2}
 	LONG $0x434d0262; WORD $0xc965 // vblendmps %zmm25, %zmm22, %zmm25 {%k3}
 	LONG $0x44450262; WORD $0xc965 // vblendmps %zmm25, %zmm23, %zmm25 {%k4}
-	LONG $0x403cf162; WORD $0xccc2; BYTE $0x03 // vcmpunordps %zmm4, %zmm24, %k1
+	LONG $0x403cf162; WORD $0xcbc2; BYTE $0x03 // vcmpunordps %zmm3, %zmm24, %k1
 	LONG $0x403c0162; WORD $0xc158 // vaddps %zmm25, %zmm24, %zmm24
 	LONG $0x497c0162; WORD $0xc128 // vmovaps %zmm25, %zmm24 {%k1}
 	LONG $0x487c6162; WORD $0x0429; BYTE $0x31 // vmovaps %zmm24, (%rcx,%rsi)
@@ -446,24 +483,24 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xd806051948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_0(%rip), %zmm0
-	QUAD $0xd7cc0d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_1(%rip), %zmm1
-	QUAD $0xd7b2151948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_2(%rip), %zmm2
-	QUAD $0xd7d01d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_3(%rip), %zmm3
-	QUAD $0xd6962518487df262; WORD $0x0000 // vbroadcastss .LCPI9_4(%rip), %zmm4
-	QUAD $0xd6582d18487df262; WORD $0x0000 // vbroadcastss .LCPI9_5(%rip), %zmm5
-	QUAD $0xd7aa351948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_6(%rip), %zmm6
-	QUAD $0xd7983d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_7(%rip), %zmm7
-	QUAD $0xd7420518487d7262; WORD $0x0000 // vbroadcastss .LCPI9_8(%rip), %zmm8
-	QUAD $0xd6480d18487d7262; WORD $0x0000 // vbroadcastss .LCPI9_9(%rip), %zmm9
-	QUAD $0xd7021518487d7262; WORD $0x0000 // vbroadcastss .LCPI9_10(%rip), %zmm10
-	QUAD $0xd66c1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI9_11(%rip), %zmm11
-	QUAD $0xd72e2518487d7262; WORD $0x0000 // vbroadcastss .LCPI9_12(%rip), %zmm12
-	QUAD $0xd6f82d18487d7262; WORD $0x0000 // vbroadcastss .LCPI9_13(%rip), %zmm13
-	QUAD $0xd70a3518487d7262; WORD $0x0000 // vbroadcastss .LCPI9_14(%rip), %zmm14
-	QUAD $0xd6683d18487d7262; WORD $0x0000 // vbroadcastss .LCPI9_15(%rip), %zmm15
-	QUAD $0xd6960558487de262; WORD $0x0000 // vpbroadcastd .LCPI9_16(%rip), %zmm16
-	QUAD $0xd66c0d58487de262; WORD $0x0000 // vpbroadcastd .LCPI9_17(%rip), %zmm17
+	QUAD $0xf4e6051948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_0(%rip), %zmm0
+	QUAD $0xf4ac0d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_1(%rip), %zmm1
+	QUAD $0xf492151948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_2(%rip), %zmm2
+	QUAD $0xf4b01d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_3(%rip), %zmm3
+	QUAD $0xf3762518487df262; WORD $0x0000 // vbroadcastss .LCPI9_4(%rip), %zmm4
+	QUAD $0xf3382d18487df262; WORD $0x0000 // vbroadcastss .LCPI9_5(%rip), %zmm5
+	QUAD $0xf48a351948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_6(%rip), %zmm6
+	QUAD $0xf4783d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_7(%rip), %zmm7
+	QUAD $0xf4260518487d7262; WORD $0x0000 // vbroadcastss .LCPI9_8(%rip), %zmm8
+	QUAD $0xf3280d18487d7262; WORD $0x0000 // vbroadcastss .LCPI9_9(%rip), %zmm9
+	QUAD $0xf3e61518487d7262; WORD $0x0000 // vbroadcastss .LCPI9_10(%rip), %zmm10
+	QUAD $0xf34c1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI9_11(%rip), %zmm11
+	QUAD $0xf4122518487d7262; WORD $0x0000 // vbroadcastss .LCPI9_12(%rip), %zmm12
+	QUAD $0xf3dc2d18487d7262; WORD $0x0000 // vbroadcastss .LCPI9_13(%rip), %zmm13
+	QUAD $0xf3ee3518487d7262; WORD $0x0000 // vbroadcastss .LCPI9_14(%rip), %zmm14
+	QUAD $0xf3483d18487d7262; WORD $0x0000 // vbroadcastss .LCPI9_15(%rip), %zmm15
+	QUAD $0xf37a0558487de262; WORD $0x0000 // vpbroadcastd .LCPI9_16(%rip), %zmm16
+	QUAD $0xf34c0d58487de262; WORD $0x0000 // vpbroadcastd .LCPI9_17(%rip), %zmm17
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
 	// .LBB9_2:
 	QUAD $0x0132545a487ce162 // vcvtps2pd 32(%rdx,%rsi), %zmm18
@@ -532,25 +569,25 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xd5e6051948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_0(%rip), %zmm0
-	QUAD $0xd5ac0d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_1(%rip), %zmm1
-	QUAD $0xd592151948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_2(%rip), %zmm2
-	QUAD $0xd5b01d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_3(%rip), %zmm3
-	QUAD $0xd4762518487df262; WORD $0x0000 // vbroadcastss .LCPI10_4(%rip), %zmm4
-	QUAD $0xd4382d18487df262; WORD $0x0000 // vbroadcastss .LCPI10_5(%rip), %zmm5
-	QUAD $0xd58a351948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_6(%rip), %zmm6
-	QUAD $0xd5783d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_7(%rip), %zmm7
-	QUAD $0xd5220518487d7262; WORD $0x0000 // vbroadcastss .LCPI10_8(%rip), %zmm8
-	QUAD $0xd4280d18487d7262; WORD $0x0000 // vbroadcastss .LCPI10_9(%rip), %zmm9
-	QUAD $0xd4e21518487d7262; WORD $0x0000 // vbroadcastss .LCPI10_10(%rip), %zmm10
-	QUAD $0xd44c1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI10_11(%rip), %zmm11
-	QUAD $0xd50e2518487d7262; WORD $0x0000 // vbroadcastss .LCPI10_12(%rip), %zmm12
-	QUAD $0xd4d82d18487d7262; WORD $0x0000 // vbroadcastss .LCPI10_13(%rip), %zmm13
-	QUAD $0xd4ea3518487d7262; WORD $0x0000 // vbroadcastss .LCPI10_14(%rip), %zmm14
-	QUAD $0xd4483d18487d7262; WORD $0x0000 // vbroadcastss .LCPI10_15(%rip), %zmm15
-	QUAD $0xd4760558487de262; WORD $0x0000 // vpbroadcastd .LCPI10_16(%rip), %zmm16
-	QUAD $0xd4280d58487de262; WORD $0x0000 // vpbroadcastd .LCPI10_17(%rip), %zmm17
-	QUAD $0xd4421558487de262; WORD $0x0000 // vpbroadcastd .LCPI10_18(%rip), %zmm18
+	QUAD $0xf2c6051948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_0(%rip), %zmm0
+	QUAD $0xf28c0d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_1(%rip), %zmm1
+	QUAD $0xf272151948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_2(%rip), %zmm2
+	QUAD $0xf2901d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_3(%rip), %zmm3
+	QUAD $0xf1562518487df262; WORD $0x0000 // vbroadcastss .LCPI10_4(%rip), %zmm4
+	QUAD $0xf1182d18487df262; WORD $0x0000 // vbroadcastss .LCPI10_5(%rip), %zmm5
+	QUAD $0xf26a351948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_6(%rip), %zmm6
+	QUAD $0xf2583d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_7(%rip), %zmm7
+	QUAD $0xf2060518487d7262; WORD $0x0000 // vbroadcastss .LCPI10_8(%rip), %zmm8
+	QUAD $0xf1080d18487d7262; WORD $0x0000 // vbroadcastss .LCPI10_9(%rip), %zmm9
+	QUAD $0xf1c61518487d7262; WORD $0x0000 // vbroadcastss .LCPI10_10(%rip), %zmm10
+	QUAD $0xf12c1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI10_11(%rip), %zmm11
+	QUAD $0xf1f22518487d7262; WORD $0x0000 // vbroadcastss .LCPI10_12(%rip), %zmm12
+	QUAD $0xf1bc2d18487d7262; WORD $0x0000 // vbroadcastss .LCPI10_13(%rip), %zmm13
+	QUAD $0xf1ce3518487d7262; WORD $0x0000 // vbroadcastss .LCPI10_14(%rip), %zmm14
+	QUAD $0xf1283d18487d7262; WORD $0x0000 // vbroadcastss .LCPI10_15(%rip), %zmm15
+	QUAD $0xf15a0558487de262; WORD $0x0000 // vpbroadcastd .LCPI10_16(%rip), %zmm16
+	QUAD $0xf1080d58487de262; WORD $0x0000 // vpbroadcastd .LCPI10_17(%rip), %zmm17
+	QUAD $0xf1221558487de262; WORD $0x0000 // vpbroadcastd .LCPI10_18(%rip), %zmm18
 	WORD $0x9066 // nothing, up to a multiple of 16
 	// .LBB10_2:
 	QUAD $0x01325c5a487ce162 // vcvtps2pd 32(%rdx,%rsi), %zmm19
@@ -620,23 +657,23 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xd34a0518487df262; WORD $0x0000 // vbroadcastss .LCPI11_0(%rip), %zmm0
-	QUAD $0xd2480d18487df262; WORD $0x0000 // vbroadcastss .LCPI11_1(%rip), %zmm1
-	QUAD $0xd2661518487df262; WORD $0x0000 // vbroadcastss .LCPI11_2(%rip), %zmm2
-	QUAD $0xd2701d18487df262; WORD $0x0000 // vbroadcastss .LCPI11_3(%rip), %zmm3
-	QUAD $0xd3022518487df262; WORD $0x0000 // vbroadcastss .LCPI11_4(%rip), %zmm4
-	QUAD $0xd33c2d18487df262; WORD $0x0000 // vbroadcastss .LCPI11_5(%rip), %zmm5
-	QUAD $0xd2323518487df262; WORD $0x0000 // vbroadcastss .LCPI11_6(%rip), %zmm6
-	QUAD $0xd2f03d18487df262; WORD $0x0000 // vbroadcastss .LCPI11_7(%rip), %zmm7
-	QUAD $0xd28a0518487d7262; WORD $0x0000 // vbroadcastss .LCPI11_8(%rip), %zmm8
-	QUAD $0xd2940d18487d7262; WORD $0x0000 // vbroadcastss .LCPI11_9(%rip), %zmm9
-	QUAD $0xd2121518487d7262; WORD $0x0000 // vbroadcastss .LCPI11_10(%rip), %zmm10
-	QUAD $0xd27c1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI11_11(%rip), %zmm11
-	QUAD $0xd22a2518487d7262; WORD $0x0000 // vbroadcastss .LCPI11_12(%rip), %zmm12
-	QUAD $0xd1c82d58487d7262; WORD $0x0000 // vpbroadcastd .LCPI11_13(%rip), %zmm13
-	QUAD $0xd1f23518487d7262; WORD $0x0000 // vbroadcastss .LCPI11_14(%rip), %zmm14
-	QUAD $0xd21c3d18487d7262; WORD $0x0000 // vbroadcastss .LCPI11_15(%rip), %zmm15
-	QUAD $0xd2360558487de262; WORD $0x0000 // vpbroadcastd .LCPI11_16(%rip), %zmm16
+	QUAD $0xf02e0518487df262; WORD $0x0000 // vbroadcastss .LCPI11_0(%rip), %zmm0
+	QUAD $0xef280d18487df262; WORD $0x0000 // vbroadcastss .LCPI11_1(%rip), %zmm1
+	QUAD $0xef461518487df262; WORD $0x0000 // vbroadcastss .LCPI11_2(%rip), %zmm2
+	QUAD $0xef501d18487df262; WORD $0x0000 // vbroadcastss .LCPI11_3(%rip), %zmm3
+	QUAD $0xefe62518487df262; WORD $0x0000 // vbroadcastss .LCPI11_4(%rip), %zmm4
+	QUAD $0xf0202d18487df262; WORD $0x0000 // vbroadcastss .LCPI11_5(%rip), %zmm5
+	QUAD $0xef123518487df262; WORD $0x0000 // vbroadcastss .LCPI11_6(%rip), %zmm6
+	QUAD $0xefd43d18487df262; WORD $0x0000 // vbroadcastss .LCPI11_7(%rip), %zmm7
+	QUAD $0xef6a0518487d7262; WORD $0x0000 // vbroadcastss .LCPI11_8(%rip), %zmm8
+	QUAD $0xef780d18487d7262; WORD $0x0000 // vbroadcastss .LCPI11_9(%rip), %zmm9
+	QUAD $0xeef21518487d7262; WORD $0x0000 // vbroadcastss .LCPI11_10(%rip), %zmm10
+	QUAD $0xef601d18487d7262; WORD $0x0000 // vbroadcastss .LCPI11_11(%rip), %zmm11
+	QUAD $0xef0a2518487d7262; WORD $0x0000 // vbroadcastss .LCPI11_12(%rip), %zmm12
+	QUAD $0xeea82d58487d7262; WORD $0x0000 // vpbroadcastd .LCPI11_13(%rip), %zmm13
+	QUAD $0xeed23518487d7262; WORD $0x0000 // vbroadcastss .LCPI11_14(%rip), %zmm14
+	QUAD $0xeefc3d18487d7262; WORD $0x0000 // vbroadcastss .LCPI11_15(%rip), %zmm15
+	QUAD $0xef160558487de262; WORD $0x0000 // vpbroadcastd .LCPI11_16(%rip), %zmm16
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB11_2:
 	LONG $0x487ce162; WORD $0x0c28; BYTE $0x32 // vmovaps (%rdx,%rsi), %zmm17
@@ -684,36 +721,36 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xd11a3518487df262; WORD $0x0000 // vbroadcastss .LCPI12_6(%rip), %zmm6
-	QUAD $0xd0cc3d18487df262; WORD $0x0000 // vbroadcastss .LCPI12_7(%rip), %zmm7
-	QUAD $0xd17a0518487d7262; WORD $0x0000 // vbroadcastss .LCPI12_8(%rip), %zmm8
-	QUAD $0xd1300d18487d7262; WORD $0x0000 // vbroadcastss .LCPI12_9(%rip), %zmm9
-	QUAD $0xd1c21d18487df262; WORD $0x0000 // vbroadcastss .LCPI12_10(%rip), %zmm3
-	QUAD $0xd0c81d18487d7262; WORD $0x0000 // vbroadcastss .LCPI12_11(%rip), %zmm11
-	QUAD $0xd14a2518487d7262; WORD $0x0000 // vbroadcastss .LCPI12_12(%rip), %zmm12
-	QUAD $0xd1942d18487d7262; WORD $0x0000 // vbroadcastss .LCPI12_13(%rip), %zmm13
-	QUAD $0xd17a3518487d7262; WORD $0x0000 // vbroadcastss .LCPI12_14(%rip), %zmm14
-	QUAD $0xd1483d18487d7262; WORD $0x0000 // vbroadcastss .LCPI12_15(%rip), %zmm15
-	QUAD $0xd16a0518487de262; WORD $0x0000 // vbroadcastss .LCPI12_16(%rip), %zmm16
-	QUAD $0xd0cc0d18487de262; WORD $0x0000 // vbroadcastss .LCPI12_17(%rip), %zmm17
-	QUAD $0xd0421518487de262; WORD $0x0000 // vbroadcastss .LCPI12_18(%rip), %zmm18
-	QUAD $0xd0c41d18487de262; WORD $0x0000 // vbroadcastss .LCPI12_19(%rip), %zmm19
-	QUAD $0xd0ee2518487de262; WORD $0x0000 // vbroadcastss .LCPI12_20(%rip), %zmm20
-	QUAD $0xd0fc2d18487de262; WORD $0x0000 // vbroadcastss .LCPI12_21(%rip), %zmm21
-	QUAD $0xd05e3518487de262; WORD $0x0000 // vbroadcastss .LCPI12_22(%rip), %zmm22
-	QUAD $0xd0f03d18487de262; WORD $0x0000 // vbroadcastss .LCPI12_23(%rip), %zmm23
-	QUAD $0xd12a0518487d6262; WORD $0x0000 // vbroadcastss .LCPI12_24(%rip), %zmm24
-	QUAD $0xd0200d18487d6262; WORD $0x0000 // vbroadcastss .LCPI12_25(%rip), %zmm25
-	QUAD $0xd0de1518487d6262; WORD $0x0000 // vbroadcastss .LCPI12_26(%rip), %zmm26
-	QUAD $0xd0781d18487d6262; WORD $0x0000 // vbroadcastss .LCPI12_27(%rip), %zmm27
-	QUAD $0xd0822518487d6262; WORD $0x0000 // vbroadcastss .LCPI12_28(%rip), %zmm28
-	QUAD $0xd0002d18487d6262; WORD $0x0000 // vbroadcastss .LCPI12_29(%rip), %zmm29
-	QUAD $0xd06a3518487d6262; WORD $0x0000 // vbroadcastss .LCPI12_30(%rip), %zmm30
-	QUAD $0xd0183d18487d6262; WORD $0x0000 // vbroadcastss .LCPI12_31(%rip), %zmm31
+	QUAD $0xedfa3518487df262; WORD $0x0000 // vbroadcastss .LCPI12_6(%rip), %zmm6
+	QUAD $0xedac3d18487df262; WORD $0x0000 // vbroadcastss .LCPI12_7(%rip), %zmm7
+	QUAD $0xee5e0518487d7262; WORD $0x0000 // vbroadcastss .LCPI12_8(%rip), %zmm8
+	QUAD $0xee140d18487d7262; WORD $0x0000 // vbroadcastss .LCPI12_9(%rip), %zmm9
+	QUAD $0xeea61d18487df262; WORD $0x0000 // vbroadcastss .LCPI12_10(%rip), %zmm3
+	QUAD $0xeda81d18487d7262; WORD $0x0000 // vbroadcastss .LCPI12_11(%rip), %zmm11
+	QUAD $0xee2e2518487d7262; WORD $0x0000 // vbroadcastss .LCPI12_12(%rip), %zmm12
+	QUAD $0xee782d18487d7262; WORD $0x0000 // vbroadcastss .LCPI12_13(%rip), %zmm13
+	QUAD $0xee5e3518487d7262; WORD $0x0000 // vbroadcastss .LCPI12_14(%rip), %zmm14
+	QUAD $0xee2c3d18487d7262; WORD $0x0000 // vbroadcastss .LCPI12_15(%rip), %zmm15
+	QUAD $0xee4e0518487de262; WORD $0x0000 // vbroadcastss .LCPI12_16(%rip), %zmm16
+	QUAD $0xedac0d18487de262; WORD $0x0000 // vbroadcastss .LCPI12_17(%rip), %zmm17
+	QUAD $0xed221518487de262; WORD $0x0000 // vbroadcastss .LCPI12_18(%rip), %zmm18
+	QUAD $0xeda41d18487de262; WORD $0x0000 // vbroadcastss .LCPI12_19(%rip), %zmm19
+	QUAD $0xedd22518487de262; WORD $0x0000 // vbroadcastss .LCPI12_20(%rip), %zmm20
+	QUAD $0xede02d18487de262; WORD $0x0000 // vbroadcastss .LCPI12_21(%rip), %zmm21
+	QUAD $0xed3e3518487de262; WORD $0x0000 // vbroadcastss .LCPI12_22(%rip), %zmm22
+	QUAD $0xedd43d18487de262; WORD $0x0000 // vbroadcastss .LCPI12_23(%rip), %zmm23
+	QUAD $0xee0e0518487d6262; WORD $0x0000 // vbroadcastss .LCPI12_24(%rip), %zmm24
+	QUAD $0xed000d18487d6262; WORD $0x0000 // vbroadcastss .LCPI12_25(%rip), %zmm25
+	QUAD $0xedc21518487d6262; WORD $0x0000 // vbroadcastss .LCPI12_26(%rip), %zmm26
+	QUAD $0xed581d18487d6262; WORD $0x0000 // vbroadcastss .LCPI12_27(%rip), %zmm27
+	QUAD $0xed662518487d6262; WORD $0x0000 // vbroadcastss .LCPI12_28(%rip), %zmm28
+	QUAD $0xece02d18487d6262; WORD $0x0000 // vbroadcastss .LCPI12_29(%rip), %zmm29
+	QUAD $0xed4e3518487d6262; WORD $0x0000 // vbroadcastss .LCPI12_30(%rip), %zmm30
+	QUAD $0xecf83d18487d6262; WORD $0x0000 // vbroadcastss .LCPI12_31(%rip), %zmm31
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
 	// .LBB12_2:
 	LONG $0x487cf162; WORD $0x0428; BYTE $0x32 // vmovaps (%rdx,%rsi), %zmm0
-	QUAD $0xd0a31554587cf162; WORD $0x0000 // vandps .LCPI12_0(%rip){1to16}, %zmm0, %zmm2
+	QUAD $0xed871554587cf162; WORD $0x0000 // vandps .LCPI12_0(%rip){1to16}, %zmm0, %zmm2
 	LONG $0x4834f162; WORD $0xca5d // vminps %zmm2, %zmm9, %zmm1
 	LONG $0x487c7162; WORD $0xd328 // vmovaps %zmm3, %zmm10
 	LONG $0x48755262; WORD $0xd3a8 // vfmadd213ps %zmm11, %zmm1, %zmm10
@@ -741,11 +778,11 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x4874f162; WORD $0xe959 // vmulps %zmm1, %zmm1, %zmm5
 	LONG $0x485df262; WORD $0xe9a8 // vfmadd213ps %zmm1, %zmm4, %zmm5
 	LONG $0x487cf162; WORD $0xc859 // vmulps %zmm0, %zmm0, %zmm1
-	QUAD $0xcfa72518487df262; WORD $0x0000 // vbroadcastss .LCPI12_1(%rip), %zmm4
-	QUAD $0xcee925a85875f262; WORD $0x0000 // vfmadd213ps .LCPI12_2(%rip){1to16}, %zmm1, %zmm4
-	QUAD $0xcf5b25a85875f262; WORD $0x0000 // vfmadd213ps .LCPI12_3(%rip){1to16}, %zmm1, %zmm4
-	QUAD $0xcee925a85875f262; WORD $0x0000 // vfmadd213ps .LCPI12_4(%rip){1to16}, %zmm1, %zmm4
-	QUAD $0xcf4b25a85875f262; WORD $0x0000 // vfmadd213ps .LCPI12_5(%rip){1to16}, %zmm1, %zmm4
+	QUAD $0xec8b2518487df262; WORD $0x0000 // vbroadcastss .LCPI12_1(%rip), %zmm4
+	QUAD $0xebc925a85875f262; WORD $0x0000 // vfmadd213ps .LCPI12_2(%rip){1to16}, %zmm1, %zmm4
+	QUAD $0xec3b25a85875f262; WORD $0x0000 // vfmadd213ps .LCPI12_3(%rip){1to16}, %zmm1, %zmm4
+	QUAD $0xebc925a85875f262; WORD $0x0000 // vfmadd213ps .LCPI12_4(%rip){1to16}, %zmm1, %zmm4
+	QUAD $0xec2b25a85875f262; WORD $0x0000 // vfmadd213ps .LCPI12_5(%rip){1to16}, %zmm1, %zmm4
 	LONG $0x4875f262; WORD $0xe6a8 // vfmadd213ps %zmm6, %zmm1, %zmm4
 	LONG $0x4875f262; WORD $0xe7a8 // vfmadd213ps %zmm7, %zmm1, %zmm4
 	LONG $0x4875d262; WORD $0xe0a8 // vfmadd213ps %zmm8, %zmm1, %zmm4
@@ -777,23 +814,23 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xcef20518487df262; WORD $0x0000 // vbroadcastss .LCPI13_0(%rip), %zmm0
-	QUAD $0xcf240d18487df262; WORD $0x0000 // vbroadcastss .LCPI13_1(%rip), %zmm1
-	QUAD $0xceb21518487df262; WORD $0x0000 // vbroadcastss .LCPI13_2(%rip), %zmm2
-	QUAD $0xced01d18487df262; WORD $0x0000 // vbroadcastss .LCPI13_3(%rip), %zmm3
-	QUAD $0xce562518487df262; WORD $0x0000 // vbroadcastss .LCPI13_4(%rip), %zmm4
-	QUAD $0xcee82d18487df262; WORD $0x0000 // vbroadcastss .LCPI13_5(%rip), %zmm5
-	QUAD $0xcf223518487df262; WORD $0x0000 // vbroadcastss .LCPI13_6(%rip), %zmm6
-	QUAD $0xce183d18487df262; WORD $0x0000 // vbroadcastss .LCPI13_7(%rip), %zmm7
-	QUAD $0xced60518487d7262; WORD $0x0000 // vbroadcastss .LCPI13_8(%rip), %zmm8
-	QUAD $0xce700d18487d7262; WORD $0x0000 // vbroadcastss .LCPI13_9(%rip), %zmm9
-	QUAD $0xce7a1518487d7262; WORD $0x0000 // vbroadcastss .LCPI13_10(%rip), %zmm10
-	QUAD $0xcdf81d18487d7262; WORD $0x0000 // vbroadcastss .LCPI13_11(%rip), %zmm11
-	QUAD $0xce622518487d7262; WORD $0x0000 // vbroadcastss .LCPI13_12(%rip), %zmm12
-	QUAD $0xce102d18487d7262; WORD $0x0000 // vbroadcastss .LCPI13_13(%rip), %zmm13
-	QUAD $0xce123558487d7262; WORD $0x0000 // vpbroadcastd .LCPI13_14(%rip), %zmm14
-	QUAD $0xcda43d18487d7262; WORD $0x0000 // vbroadcastss .LCPI13_15(%rip), %zmm15
-	QUAD $0xcd9a0558487de262; WORD $0x0000 // vpbroadcastd .LCPI13_15(%rip), %zmm16
+	QUAD $0xebd60518487df262; WORD $0x0000 // vbroadcastss .LCPI13_0(%rip), %zmm0
+	QUAD $0xec080d18487df262; WORD $0x0000 // vbroadcastss .LCPI13_1(%rip), %zmm1
+	QUAD $0xeb921518487df262; WORD $0x0000 // vbroadcastss .LCPI13_2(%rip), %zmm2
+	QUAD $0xebb41d18487df262; WORD $0x0000 // vbroadcastss .LCPI13_3(%rip), %zmm3
+	QUAD $0xeb362518487df262; WORD $0x0000 // vbroadcastss .LCPI13_4(%rip), %zmm4
+	QUAD $0xebcc2d18487df262; WORD $0x0000 // vbroadcastss .LCPI13_5(%rip), %zmm5
+	QUAD $0xec063518487df262; WORD $0x0000 // vbroadcastss .LCPI13_6(%rip), %zmm6
+	QUAD $0xeaf83d18487df262; WORD $0x0000 // vbroadcastss .LCPI13_7(%rip), %zmm7
+	QUAD $0xebba0518487d7262; WORD $0x0000 // vbroadcastss .LCPI13_8(%rip), %zmm8
+	QUAD $0xeb500d18487d7262; WORD $0x0000 // vbroadcastss .LCPI13_9(%rip), %zmm9
+	QUAD $0xeb5e1518487d7262; WORD $0x0000 // vbroadcastss .LCPI13_10(%rip), %zmm10
+	QUAD $0xead81d18487d7262; WORD $0x0000 // vbroadcastss .LCPI13_11(%rip), %zmm11
+	QUAD $0xeb462518487d7262; WORD $0x0000 // vbroadcastss .LCPI13_12(%rip), %zmm12
+	QUAD $0xeaf02d18487d7262; WORD $0x0000 // vbroadcastss .LCPI13_13(%rip), %zmm13
+	QUAD $0xeaf23558487d7262; WORD $0x0000 // vpbroadcastd .LCPI13_14(%rip), %zmm14
+	QUAD $0xea843d18487d7262; WORD $0x0000 // vbroadcastss .LCPI13_15(%rip), %zmm15
+	QUAD $0xea7a0558487de262; WORD $0x0000 // vpbroadcastd .LCPI13_15(%rip), %zmm16
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB13_2:
 	LONG $0x487ce162; WORD $0x0c28; BYTE $0x32 // vmovaps (%rdx,%rsi), %zmm17
@@ -847,8 +884,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	QUAD $0xcd160d18487df262; WORD $0x0000 // vbroadcastss .LCPI14_0(%rip), %zmm1
-	QUAD $0xcc801518487df262; WORD $0x0000 // vbroadcastss .LCPI14_1(%rip), %zmm2
+	QUAD $0xe9f60d18487df262; WORD $0x0000 // vbroadcastss .LCPI14_0(%rip), %zmm1
+	QUAD $0xe9601518487df262; WORD $0x0000 // vbroadcastss .LCPI14_1(%rip), %zmm2
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
 	// .LBB14_2:
 	LONG $0x487cf162; WORD $0x1c28; BYTE $0x32 // vmovaps (%rdx,%rsi), %zmm3
@@ -994,7 +1031,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xcabe0518487df262; WORD $0x0000 // vbroadcastss .LCPI20_0(%rip), %zmm0
+	QUAD $0xe79e0518487df262; WORD $0x0000 // vbroadcastss .LCPI20_0(%rip), %zmm0
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB20_2:
 	LONG $0x487cf162; WORD $0x0c54; BYTE $0x32 // vandps (%rdx,%rsi), %zmm0, %zmm1
@@ -2250,31 +2287,357 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	BYTE $0xc3 // retq
 	WORD $0x9066 // nothing, up to a multiple of 16
 
+	// formula:
+	LONG $0x28478b48 // movq 40(%rdi), %rax
+	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
+	LONG $0x059a8e0f; WORD $0x0000 // jle .LBB38_5
+	BYTE $0x55 // pushq %rbp
+	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
+	WORD $0x5741 // pushq %r15
+	WORD $0x5641 // pushq %r14
+	WORD $0x5541 // pushq %r13
+	WORD $0x5441 // pushq %r12
+	BYTE $0x53 // pushq %rbx
+	BYTE $0x50 // pushq %rax
+	LONG $0x204f8b48 // movq 32(%rdi), %rcx
+	LONG $0x50578b48 // movq 80(%rdi), %rdx
+	LONG $0x68f26b48 // imulq $104, %rdx, %rsi
+	WORD $0x0148; BYTE $0xce // addq %rcx, %rsi
+	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
+	QUAD $0xd7880518487df262; WORD $0x0000 // vbroadcastss .LCPI38_0(%rip), %zmm0
+	WORD $0xff31 // xorl %edi, %edi
+	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
+	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
+	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
+	WORD $0x14eb // jmp .LBB38_2
+	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
+	// .LBB38_3:
+	WORD $0xff48; BYTE $0xc7 // incq %rdi
+	WORD $0x3948; BYTE $0xc7 // cmpq %rax, %rdi
+	LONG $0x053d840f; WORD $0x0000 // je .LBB38_4
+	// .LBB38_2:
+	WORD $0x8949; BYTE $0xc8 // movq %rcx, %r8
+	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
+	WORD $0x157f // jg .LBB38_6
+	WORD $0xeaeb // jmp .LBB38_3
+	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB38_42:
+	LONG $0x68c08349 // addq $104, %r8
+	WORD $0x3949; BYTE $0xf0 // cmpq %rsi, %r8
+	WORD $0xd773 // jae .LBB38_3
+	// .LBB38_6:
+	LONG $0x20488b4d // movq 32(%r8), %r9
+	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
+	WORD $0x3474 // je .LBB38_8
+	LONG $0x28508b4d // movq 40(%r8), %r10
+	LONG $0xd7af0f4c // imulq %rdi, %r10
+	LONG $0x111c8d4f // leaq (%r9,%r10), %r11
+	LONG $0x30586349 // movslq 48(%r8), %rbx
+	LONG $0x3470634d // movslq 52(%r8), %r14
+	LONG $0x487c9162; WORD $0x1428; BYTE $0x11 // vmovaps (%r9,%r10), %zmm2
+	LONG $0x1b0c8d4d // leaq (%r11,%rbx), %r9
+	LONG $0x487cb162; WORD $0x2428; BYTE $0x1b // vmovaps (%rbx,%r11), %zmm4
+	LONG $0x487c9162; WORD $0x1c28; BYTE $0x1e // vmovaps (%r14,%r11), %zmm3
+	LONG $0x487c9162; WORD $0x0c28; BYTE $0x0e // vmovaps (%r14,%r9), %zmm1
+	// .LBB38_8:
+	WORD $0x8b4d; BYTE $0x08 // movq (%r8), %r9
+	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
+	WORD $0x7175 // jne .LBB38_9
+	LONG $0x38488b4d // movq 56(%r8), %r9
+	LONG $0x40508b4d // movq 64(%r8), %r10
+	LONG $0xd7af0f4c // imulq %rdi, %r10
+	LONG $0x111c8d4f // leaq (%r9,%r10), %r11
+	LONG $0x48586349 // movslq 72(%r8), %rbx
+	LONG $0x486c9162; WORD $0x1459; BYTE $0x11 // vmulps (%r9,%r10), %zmm2, %zmm2
+	LONG $0x4c48634d // movslq 76(%r8), %r9
+	LONG $0x1b148d4d // leaq (%r11,%rbx), %r10
+	LONG $0x485cb162; WORD $0x2459; BYTE $0x1b // vmulps (%rbx,%r11), %zmm4, %zmm4
+	LONG $0x48649162; WORD $0x1c59; BYTE $0x19 // vmulps (%r9,%r11), %zmm3, %zmm3
+	LONG $0x48749162; WORD $0x0c59; BYTE $0x11 // vmulps (%r9,%r10), %zmm1, %zmm1
+	// .LBB38_40:
+	LONG $0x08488b4d // movq 8(%r8), %r9
+	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
+	LONG $0xff6d840f; WORD $0xffff // je .LBB38_42
+	LONG $0x10508b4d // movq 16(%r8), %r10
+	LONG $0xd7af0f4c // imulq %rdi, %r10
+	LONG $0x487c9162; WORD $0x1429; BYTE $0x11 // vmovaps %zmm2, (%r9,%r10)
+	QUAD $0x01116429487c9162 // vmovaps %zmm4, 64(%r9,%r10)
+	QUAD $0x02115c29487c9162 // vmovaps %zmm3, 128(%r9,%r10)
+	QUAD $0x03114c29487c9162 // vmovaps %zmm1, 192(%r9,%r10)
+	LONG $0xffff41e9; BYTE $0xff // jmp .LBB38_42
+	// .LBB38_9:
+	LONG $0x06f98349 // cmpq $6, %r9
+	LONG $0x00a18e0f; WORD $0x0000 // jle .LBB38_10
+	LONG $0x09f98349 // cmpq $9, %r9
+	LONG $0x013c8e0f; WORD $0x0000 // jle .LBB38_20
+	LONG $0x0bf98349 // cmpq $11, %r9
+	LONG $0x01c78f0f; WORD $0x0000 // jg .LBB38_28
+	LONG $0x0af98349 // cmpq $10, %r9
+	LONG $0x01ea840f; WORD $0x0000 // je .LBB38_34
+	LONG $0x0bf98349 // cmpq $11, %r9
+	WORD $0x9975 // jne .LBB38_40
+	LONG $0x40488b4d // movq 64(%r8), %r9
+	LONG $0xcfaf0f4c // imulq %rdi, %r9
+	LONG $0x38508b4d // movq 56(%r8), %r10
+	LONG $0x50588b4d // movq 80(%r8), %r11
+	LONG $0x0a1c8d4b // leaq (%r10,%r9), %rbx
+	LONG $0x4878634d // movslq 72(%r8), %r15
+	LONG $0x4c70634d // movslq 76(%r8), %r14
+	LONG $0xd075894c // movq %r14, -48(%rbp)
+	LONG $0x58608b4d // movq 88(%r8), %r12
+	LONG $0xe7af0f4c // imulq %rdi, %r12
+	LONG $0x232c8d4f // leaq (%r11,%r12), %r13
+	LONG $0x6070634d // movslq 96(%r8), %r14
+	LONG $0x487c9162; WORD $0x2c28; BYTE $0x0a // vmovaps (%r10,%r9), %zmm5
+	LONG $0x48559262; WORD $0x14ac; BYTE $0x23 // vfnmadd213ps (%r11,%r12), %zmm5, %zmm2
+	LONG $0x6448634d // movslq 100(%r8), %r9
+	LONG $0x487cd162; WORD $0x2c28; BYTE $0x1f // vmovaps (%r15,%rbx), %zmm5
+	LONG $0x48559262; WORD $0x24ac; BYTE $0x2e // vfnmadd213ps (%r14,%r13), %zmm5, %zmm4
+	LONG $0x3b148d4e // leaq (%rbx,%r15), %r10
+	LONG $0xd07d8b4c // movq -48(%rbp), %r15
+	LONG $0x487cd162; WORD $0x2c28; BYTE $0x1f // vmovaps (%r15,%rbx), %zmm5
+	LONG $0x48559262; WORD $0x1cac; BYTE $0x29 // vfnmadd213ps (%r9,%r13), %zmm5, %zmm3
+	LONG $0x2e1c8d4f // leaq (%r14,%r13), %r11
+	LONG $0x487c9162; WORD $0x2c28; BYTE $0x17 // vmovaps (%r15,%r10), %zmm5
+	LONG $0x48559262; WORD $0x0cac; BYTE $0x19 // vfnmadd213ps (%r9,%r11), %zmm5, %zmm1
+	LONG $0xffff1ce9; BYTE $0xff // jmp .LBB38_40
+	// .LBB38_10:
+	LONG $0x03f98349 // cmpq $3, %r9
+	LONG $0x00f58f0f; WORD $0x0000 // jg .LBB38_15
+	LONG $0x01f98349 // cmpq $1, %r9
+	LONG $0x02b7840f; WORD $0x0000 // je .LBB38_38
+	LONG $0x02f98349 // cmpq $2, %r9
+	LONG $0x0307840f; WORD $0x0000 // je .LBB38_37
+	LONG $0x03f98349 // cmpq $3, %r9
+	LONG $0xfef4850f; WORD $0xffff // jne .LBB38_40
+	LONG $0x40488b4d // movq 64(%r8), %r9
+	LONG $0xcfaf0f4c // imulq %rdi, %r9
+	LONG $0x38508b4d // movq 56(%r8), %r10
+	LONG $0x50588b4d // movq 80(%r8), %r11
+	LONG $0x0a1c8d4b // leaq (%r10,%r9), %rbx
+	LONG $0x4878634d // movslq 72(%r8), %r15
+	LONG $0x4c70634d // movslq 76(%r8), %r14
+	LONG $0xd075894c // movq %r14, -48(%rbp)
+	LONG $0x58608b4d // movq 88(%r8), %r12
+	LONG $0xe7af0f4c // imulq %rdi, %r12
+	LONG $0x232c8d4f // leaq (%r11,%r12), %r13
+	LONG $0x6070634d // movslq 96(%r8), %r14
+	LONG $0x487c9162; WORD $0x2c28; BYTE $0x0a // vmovaps (%r10,%r9), %zmm5
+	LONG $0x48559262; WORD $0x14b8; BYTE $0x23 // vfmadd231ps (%r11,%r12), %zmm5, %zmm2
+	LONG $0x6448634d // movslq 100(%r8), %r9
+	LONG $0x487cd162; WORD $0x2c28; BYTE $0x1f // vmovaps (%r15,%rbx), %zmm5
+	LONG $0x48559262; WORD $0x24b8; BYTE $0x2e // vfmadd231ps (%r14,%r13), %zmm5, %zmm4
+	LONG $0x3b148d4e // leaq (%rbx,%r15), %r10
+	LONG $0xd07d8b4c // movq -48(%rbp), %r15
+	LONG $0x487cd162; WORD $0x2c28; BYTE $0x1f // vmovaps (%r15,%rbx), %zmm5
+	LONG $0x48559262; WORD $0x1cb8; BYTE $0x29 // vfmadd231ps (%r9,%r13), %zmm5, %zmm3
+	LONG $0x2e1c8d4f // leaq (%r14,%r13), %r11
+	LONG $0x487c9162; WORD $0x2c28; BYTE $0x17 // vmovaps (%r15,%r10), %zmm5
+	LONG $0x48559262; WORD $0x0cb8; BYTE $0x19 // vfmadd231ps (%r9,%r11), %zmm5, %zmm1
+	LONG $0xfffe77e9; BYTE $0xff // jmp .LBB38_40
+	// .LBB38_20:
+	LONG $0x07f98349 // cmpq $7, %r9
+	LONG $0x018a840f; WORD $0x0000 // je .LBB38_36
+	LONG $0x08f98349 // cmpq $8, %r9
+	LONG $0x01bd840f; WORD $0x0000 // je .LBB38_35
+	LONG $0x09f98349 // cmpq $9, %r9
+	LONG $0xfe59850f; WORD $0xffff // jne .LBB38_40
+	LONG $0x38488b4d // movq 56(%r8), %r9
+	LONG $0x40508b4d // movq 64(%r8), %r10
+	LONG $0xd7af0f4c // imulq %rdi, %r10
+	LONG $0x486c9162; WORD $0x145e; BYTE $0x11 // vdivps (%r9,%r10), %zmm2, %zmm2
+	WORD $0x014d; BYTE $0xd1 // addq %r10, %r9
+	LONG $0x4850634d // movslq 72(%r8), %r10
+	LONG $0x4c58634d // movslq 76(%r8), %r11
+	LONG $0x111c8d4b // leaq (%r9,%r10), %rbx
+	LONG $0x485c9162; WORD $0x245e; BYTE $0x0a // vdivps (%r10,%r9), %zmm4, %zmm4
+	LONG $0x48649162; WORD $0x1c5e; BYTE $0x0b // vdivps (%r11,%r9), %zmm3, %zmm3
+	LONG $0x4874d162; WORD $0x0c5e; BYTE $0x1b // vdivps (%r11,%rbx), %zmm1, %zmm1
+	LONG $0xfffe1de9; BYTE $0xff // jmp .LBB38_40
+	// .LBB38_15:
+	LONG $0x04f98349 // cmpq $4, %r9
+	LONG $0x01ff840f; WORD $0x0000 // je .LBB38_32
+	LONG $0x05f98349 // cmpq $5, %r9
+	LONG $0x028f840f; WORD $0x0000 // je .LBB38_31
+	LONG $0x06f98349 // cmpq $6, %r9
+	LONG $0xfdff850f; WORD $0xffff // jne .LBB38_40
+	LONG $0x486cf162; WORD $0xd259 // vmulps %zmm2, %zmm2, %zmm2
+	LONG $0x485cf162; WORD $0xe459 // vmulps %zmm4, %zmm4, %zmm4
+	LONG $0x4864f162; WORD $0xdb59 // vmulps %zmm3, %zmm3, %zmm3
+	LONG $0x4874f162; WORD $0xc959 // vmulps %zmm1, %zmm1, %zmm1
+	LONG $0xfffde2e9; BYTE $0xff // jmp .LBB38_40
+	// .LBB38_28:
+	LONG $0x0cf98349 // cmpq $12, %r9
+	WORD $0x7c74 // je .LBB38_33
+	LONG $0x0df98349 // cmpq $13, %r9
+	LONG $0xfdd2850f; WORD $0xffff // jne .LBB38_40
+	LONG $0x487cf162; WORD $0xd251 // vsqrtps %zmm2, %zmm2
+	LONG $0x487cf162; WORD $0xe451 // vsqrtps %zmm4, %zmm4
+	LONG $0x487cf162; WORD $0xdb51 // vsqrtps %zmm3, %zmm3
+	LONG $0x487cf162; WORD $0xc951 // vsqrtps %zmm1, %zmm1
+	LONG $0xfffdb5e9; BYTE $0xff // jmp .LBB38_40
+	// .LBB38_34:
+	LONG $0x38488b4d // movq 56(%r8), %r9
+	LONG $0x40508b4d // movq 64(%r8), %r10
+	LONG $0xd7af0f4c // imulq %rdi, %r10
+	LONG $0x111c8d4f // leaq (%r9,%r10), %r11
+	LONG $0x48586349 // movslq 72(%r8), %rbx
+	LONG $0x4c70634d // movslq 76(%r8), %r14
+	LONG $0x487c9162; WORD $0x2c28; BYTE $0x11 // vmovaps (%r9,%r10), %zmm5
+	LONG $0x4854f162; WORD $0xd25e // vdivps %zmm2, %zmm5, %zmm2
+	LONG $0x1b0c8d4d // leaq (%r11,%rbx), %r9
+	LONG $0x487cb162; WORD $0x2c28; BYTE $0x1b // vmovaps (%rbx,%r11), %zmm5
+	LONG $0x4854f162; WORD $0xe45e // vdivps %zmm4, %zmm5, %zmm4
+	LONG $0x487c9162; WORD $0x2c28; BYTE $0x1e // vmovaps (%r14,%r11), %zmm5
+	LONG $0x4854f162; WORD $0xdb5e // vdivps %zmm3, %zmm5, %zmm3
+	LONG $0x487c9162; WORD $0x2c28; BYTE $0x0e // vmovaps (%r14,%r9), %zmm5
+	LONG $0x4854f162; WORD $0xc95e // vdivps %zmm1, %zmm5, %zmm1
+	LONG $0xfffd60e9; BYTE $0xff // jmp .LBB38_40
+	// .LBB38_33:
+	LONG $0x40488b4d // movq 64(%r8), %r9
+	LONG $0xcfaf0f4c // imulq %rdi, %r9
+	LONG $0x38508b4d // movq 56(%r8), %r10
+	LONG $0x50588b4d // movq 80(%r8), %r11
+	LONG $0x0a1c8d4b // leaq (%r10,%r9), %rbx
+	LONG $0x4878634d // movslq 72(%r8), %r15
+	LONG $0x4c70634d // movslq 76(%r8), %r14
+	LONG $0xd075894c // movq %r14, -48(%rbp)
+	LONG $0x58608b4d // movq 88(%r8), %r12
+	LONG $0xe7af0f4c // imulq %rdi, %r12
+	LONG $0x232c8d4f // leaq (%r11,%r12), %r13
+	LONG $0x6070634d // movslq 96(%r8), %r14
+	LONG $0x487c9162; WORD $0x2c28; BYTE $0x0a // vmovaps (%r10,%r9), %zmm5
+	LONG $0x48559262; WORD $0x14bc; BYTE $0x23 // vfnmadd231ps (%r11,%r12), %zmm5, %zmm2
+	LONG $0x6448634d // movslq 100(%r8), %r9
+	LONG $0x487cd162; WORD $0x2c28; BYTE $0x1f // vmovaps (%r15,%rbx), %zmm5
+	LONG $0x48559262; WORD $0x24bc; BYTE $0x2e // vfnmadd231ps (%r14,%r13), %zmm5, %zmm4
+	LONG $0x3b148d4e // leaq (%rbx,%r15), %r10
+	LONG $0xd07d8b4c // movq -48(%rbp), %r15
+	LONG $0x487cd162; WORD $0x2c28; BYTE $0x1f // vmovaps (%r15,%rbx), %zmm5
+	LONG $0x48559262; WORD $0x1cbc; BYTE $0x29 // vfnmadd231ps (%r9,%r13), %zmm5, %zmm3
+	LONG $0x2e1c8d4f // leaq (%r14,%r13), %r11
+	LONG $0x487c9162; WORD $0x2c28; BYTE $0x17 // vmovaps (%r15,%r10), %zmm5
+	LONG $0x48559262; WORD $0x0cbc; BYTE $0x19 // vfnmadd231ps (%r9,%r11), %zmm5, %zmm1
+	LONG $0xfffce3e9; BYTE $0xff // jmp .LBB38_40
+	// .LBB38_36:
+	LONG $0x38488b4d // movq 56(%r8), %r9
+	LONG $0x40508b4d // movq 64(%r8), %r10
+	LONG $0xd7af0f4c // imulq %rdi, %r10
+	LONG $0x111c8d4f // leaq (%r9,%r10), %r11
+	LONG $0x48586349 // movslq 72(%r8), %rbx
+	LONG $0x486c9162; WORD $0x145c; BYTE $0x11 // vsubps (%r9,%r10), %zmm2, %zmm2
+	LONG $0x4c48634d // movslq 76(%r8), %r9
+	LONG $0x1b148d4d // leaq (%r11,%rbx), %r10
+	LONG $0x485cb162; WORD $0x245c; BYTE $0x1b // vsubps (%rbx,%r11), %zmm4, %zmm4
+	LONG $0x48649162; WORD $0x1c5c; BYTE $0x19 // vsubps (%r9,%r11), %zmm3, %zmm3
+	LONG $0x48749162; WORD $0x0c5c; BYTE $0x11 // vsubps (%r9,%r10), %zmm1, %zmm1
+	LONG $0xfffca6e9; BYTE $0xff // jmp .LBB38_40
+	// .LBB38_35:
+	LONG $0x38488b4d // movq 56(%r8), %r9
+	LONG $0x40508b4d // movq 64(%r8), %r10
+	LONG $0xd7af0f4c // imulq %rdi, %r10
+	LONG $0x111c8d4f // leaq (%r9,%r10), %r11
+	LONG $0x48586349 // movslq 72(%r8), %rbx
+	LONG $0x4c70634d // movslq 76(%r8), %r14
+	LONG $0x487c9162; WORD $0x2c28; BYTE $0x11 // vmovaps (%r9,%r10), %zmm5
+	LONG $0x4854f162; WORD $0xd25c // vsubps %zmm2, %zmm5, %zmm2
+	LONG $0x1b0c8d4d // leaq (%r11,%rbx), %r9
+	LONG $0x487cb162; WORD $0x2c28; BYTE $0x1b // vmovaps (%rbx,%r11), %zmm5
+	LONG $0x4854f162; WORD $0xe45c // vsubps %zmm4, %zmm5, %zmm4
+	LONG $0x487c9162; WORD $0x2c28; BYTE $0x1e // vmovaps (%r14,%r11), %zmm5
+	LONG $0x4854f162; WORD $0xdb5c // vsubps %zmm3, %zmm5, %zmm3
+	LONG $0x487c9162; WORD $0x2c28; BYTE $0x0e // vmovaps (%r14,%r9), %zmm5
+	LONG $0x4854f162; WORD $0xc95c // vsubps %zmm1, %zmm5, %zmm1
+	LONG $0xfffc51e9; BYTE $0xff // jmp .LBB38_40
+	// .LBB38_38:
+	LONG $0x38488b4d // movq 56(%r8), %r9
+	LONG $0x40508b4d // movq 64(%r8), %r10
+	LONG $0xd7af0f4c // imulq %rdi, %r10
+	LONG $0x111c8d4f // leaq (%r9,%r10), %r11
+	LONG $0x48586349 // movslq 72(%r8), %rbx
+	LONG $0x486c9162; WORD $0x1458; BYTE $0x11 // vaddps (%r9,%r10), %zmm2, %zmm2
+	LONG $0x4c48634d // movslq 76(%r8), %r9
+	LONG $0x1b148d4d // leaq (%r11,%rbx), %r10
+	LONG $0x485cb162; WORD $0x2458; BYTE $0x1b // vaddps (%rbx,%r11), %zmm4, %zmm4
+	LONG $0x48649162; WORD $0x1c58; BYTE $0x19 // vaddps (%r9,%r11), %zmm3, %zmm3
+	LONG $0x48749162; WORD $0x0c58; BYTE $0x11 // vaddps (%r9,%r10), %zmm1, %zmm1
+	LONG $0xfffc14e9; BYTE $0xff // jmp .LBB38_40
+	// .LBB38_32:
+	LONG $0x486cf162; WORD $0xd057 // vxorps %zmm0, %zmm2, %zmm2
+	LONG $0x485cf162; WORD $0xe057 // vxorps %zmm0, %zmm4, %zmm4
+	LONG $0x4864f162; WORD $0xd857 // vxorps %zmm0, %zmm3, %zmm3
+	LONG $0x4874f162; WORD $0xc857 // vxorps %zmm0, %zmm1, %zmm1
+	LONG $0xfffbf7e9; BYTE $0xff // jmp .LBB38_40
+	// .LBB38_37:
+	LONG $0x40488b4d // movq 64(%r8), %r9
+	LONG $0xcfaf0f4c // imulq %rdi, %r9
+	LONG $0x38508b4d // movq 56(%r8), %r10
+	LONG $0x50588b4d // movq 80(%r8), %r11
+	LONG $0x0a1c8d4b // leaq (%r10,%r9), %rbx
+	LONG $0x4878634d // movslq 72(%r8), %r15
+	LONG $0x4c70634d // movslq 76(%r8), %r14
+	LONG $0xd075894c // movq %r14, -48(%rbp)
+	LONG $0x58608b4d // movq 88(%r8), %r12
+	LONG $0xe7af0f4c // imulq %rdi, %r12
+	LONG $0x232c8d4f // leaq (%r11,%r12), %r13
+	LONG $0x6070634d // movslq 96(%r8), %r14
+	LONG $0x487c9162; WORD $0x2c28; BYTE $0x0a // vmovaps (%r10,%r9), %zmm5
+	LONG $0x48559262; WORD $0x14a8; BYTE $0x23 // vfmadd213ps (%r11,%r12), %zmm5, %zmm2
+	LONG $0x6448634d // movslq 100(%r8), %r9
+	LONG $0x487cd162; WORD $0x2c28; BYTE $0x1f // vmovaps (%r15,%rbx), %zmm5
+	LONG $0x48559262; WORD $0x24a8; BYTE $0x2e // vfmadd213ps (%r14,%r13), %zmm5, %zmm4
+	LONG $0x3b148d4e // leaq (%rbx,%r15), %r10
+	LONG $0xd07d8b4c // movq -48(%rbp), %r15
+	LONG $0x487cd162; WORD $0x2c28; BYTE $0x1f // vmovaps (%r15,%rbx), %zmm5
+	LONG $0x48559262; WORD $0x1ca8; BYTE $0x29 // vfmadd213ps (%r9,%r13), %zmm5, %zmm3
+	LONG $0x2e1c8d4f // leaq (%r14,%r13), %r11
+	LONG $0x487c9162; WORD $0x2c28; BYTE $0x17 // vmovaps (%r15,%r10), %zmm5
+	LONG $0x48559262; WORD $0x0ca8; BYTE $0x19 // vfmadd213ps (%r9,%r11), %zmm5, %zmm1
+	LONG $0xfffb7ae9; BYTE $0xff // jmp .LBB38_40
+	// .LBB38_31:
+	LONG $0x486cf162; WORD $0xd258 // vaddps %zmm2, %zmm2, %zmm2
+	LONG $0x485cf162; WORD $0xe458 // vaddps %zmm4, %zmm4, %zmm4
+	LONG $0x4864f162; WORD $0xdb58 // vaddps %zmm3, %zmm3, %zmm3
+	LONG $0x4874f162; WORD $0xc958 // vaddps %zmm1, %zmm1, %zmm1
+	LONG $0xfffb5de9; BYTE $0xff // jmp .LBB38_40
+	// .LBB38_4:
+	LONG $0x08c48348 // addq $8, %rsp
+	BYTE $0x5b // popq %rbx
+	WORD $0x5c41 // popq %r12
+	WORD $0x5d41 // popq %r13
+	WORD $0x5e41 // popq %r14
+	WORD $0x5f41 // popq %r15
+	BYTE $0x5d // popq %rbp
+	// .LBB38_5:
+	WORD $0xf8c5; BYTE $0x77 // vzeroupper
+	BYTE $0xc3 // retq
+	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
+
 	// silu:
 	LONG $0x28478b48 // movq 40(%rdi), %rax
 	LONG $0x47af0f48; BYTE $0x30 // imulq 48(%rdi), %rax
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x02478e0f; WORD $0x0000 // jle .LBB38_4
+	LONG $0x02478e0f; WORD $0x0000 // jle .LBB39_4
 	BYTE $0x55 // pushq %rbp
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
 	LONG $0xff788d48 // leaq -1(%rax), %rdi
-	QUAD $0xbac00518487df262; WORD $0x0000 // vbroadcastss .LCPI38_0(%rip), %zmm0
+	QUAD $0xd1f40518487df262; WORD $0x0000 // vbroadcastss .LCPI39_0(%rip), %zmm0
 	LONG $0x487cf162; WORD $0x225d // vminps (%rdx), %zmm0, %zmm4
-	QUAD $0xba680d18487df262; WORD $0x0000 // vbroadcastss .LCPI38_1(%rip), %zmm1
-	QUAD $0xbb121518487df262; WORD $0x0000 // vbroadcastss .LCPI38_2(%rip), %zmm2
-	QUAD $0xbabc1d18487df262; WORD $0x0000 // vbroadcastss .LCPI38_3(%rip), %zmm3
+	QUAD $0xd1980d18487df262; WORD $0x0000 // vbroadcastss .LCPI39_1(%rip), %zmm1
+	QUAD $0xd2461518487df262; WORD $0x0000 // vbroadcastss .LCPI39_2(%rip), %zmm2
+	QUAD $0xd1f01d18487df262; WORD $0x0000 // vbroadcastss .LCPI39_3(%rip), %zmm3
 	LONG $0x4874f162; WORD $0xe45f // vmaxps %zmm4, %zmm1, %zmm4
 	LONG $0x487cf162; WORD $0xfb28 // vmovaps %zmm3, %zmm7
 	LONG $0x485df262; WORD $0xfaa8 // vfmadd213ps %zmm2, %zmm4, %zmm7
 	LONG $0x486c7162; WORD $0xc75c // vsubps %zmm7, %zmm2, %zmm8
 	LONG $0x48657262; WORD $0xc4b8 // vfmadd231ps %zmm4, %zmm3, %zmm8
 	LONG $0x483c5162; WORD $0xc859 // vmulps %zmm8, %zmm8, %zmm9
-	QUAD $0xba1e2518487df262; WORD $0x0000 // vbroadcastss .LCPI38_4(%rip), %zmm4
-	QUAD $0xbafc2d18487df262; WORD $0x0000 // vbroadcastss .LCPI38_5(%rip), %zmm5
-	QUAD $0xbad63518487df262; WORD $0x0000 // vbroadcastss .LCPI38_6(%rip), %zmm6
+	QUAD $0xd14e2518487df262; WORD $0x0000 // vbroadcastss .LCPI39_4(%rip), %zmm4
+	QUAD $0xd2302d18487df262; WORD $0x0000 // vbroadcastss .LCPI39_5(%rip), %zmm5
+	QUAD $0xd20a3518487df262; WORD $0x0000 // vbroadcastss .LCPI39_6(%rip), %zmm6
 	LONG $0x48347162; WORD $0xd458 // vaddps %zmm4, %zmm9, %zmm10
 	LONG $0x484d7262; WORD $0xcda8 // vfmadd213ps %zmm5, %zmm6, %zmm9
 	LONG $0x487c5162; WORD $0xda28 // vmovaps %zmm10, %zmm11
@@ -2316,9 +2679,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf748; BYTE $0xd8 // negq %rax
 	LONG $0x0003b841; WORD $0x0000 // movl $3, %r8d
 	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
-	QUAD $0xb8d01518487d7262; WORD $0x0000 // vbroadcastss .LCPI38_7(%rip), %zmm10
+	QUAD $0xd0001518487d7262; WORD $0x0000 // vbroadcastss .LCPI39_7(%rip), %zmm10
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB38_2:
+	// .LBB39_2:
 	LONG $0x487c3162; WORD $0x2c28; BYTE $0x0a // vmovaps (%rdx,%r9), %zmm13
 	LONG $0x4814f162; WORD $0xc9c2; BYTE $0x05 // vcmpnltps %zmm1, %zmm13, %k1
 	LONG $0xc97c5162; WORD $0xc928 // vmovaps %zmm9, %zmm9 {%k1} {z}
@@ -2354,9 +2717,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x40c18349 // addq $64, %r9
 	LONG $0x487c5162; WORD $0xce28 // vmovaps %zmm14, %zmm9
 	LONG $0x03fa8349 // cmpq $3, %r10
-	LONG $0xff38850f; WORD $0xffff // jne .LBB38_2
+	LONG $0xff38850f; WORD $0xffff // jne .LBB39_2
 	BYTE $0x5d // popq %rbp
-	// .LBB38_4:
+	// .LBB39_4:
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
@@ -2365,32 +2728,32 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x30478b48 // movq 48(%rdi), %rax
 	LONG $0x47af0f48; BYTE $0x28 // imulq 40(%rdi), %rax
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x01798e0f; WORD $0x0000 // jle .LBB39_4
+	LONG $0x01798e0f; WORD $0x0000 // jle .LBB40_4
 	BYTE $0x55 // pushq %rbp
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
 	WORD $0xff31 // xorl %edi, %edi
-	QUAD $0xb8c60518487df262; WORD $0x0000 // vbroadcastss .LCPI39_0(%rip), %zmm0
-	QUAD $0xb7c40d18487df262; WORD $0x0000 // vbroadcastss .LCPI39_1(%rip), %zmm1
-	QUAD $0xb7e21518487df262; WORD $0x0000 // vbroadcastss .LCPI39_2(%rip), %zmm2
-	QUAD $0xb7ec1d18487df262; WORD $0x0000 // vbroadcastss .LCPI39_3(%rip), %zmm3
-	QUAD $0xb87e2518487df262; WORD $0x0000 // vbroadcastss .LCPI39_4(%rip), %zmm4
-	QUAD $0xb8b82d18487df262; WORD $0x0000 // vbroadcastss .LCPI39_5(%rip), %zmm5
-	QUAD $0xb7ae3518487df262; WORD $0x0000 // vbroadcastss .LCPI39_6(%rip), %zmm6
-	QUAD $0xb86c3d18487df262; WORD $0x0000 // vbroadcastss .LCPI39_7(%rip), %zmm7
-	QUAD $0xb8060518487d7262; WORD $0x0000 // vbroadcastss .LCPI39_8(%rip), %zmm8
-	QUAD $0xb8100d18487d7262; WORD $0x0000 // vbroadcastss .LCPI39_9(%rip), %zmm9
-	QUAD $0xb78e1518487d7262; WORD $0x0000 // vbroadcastss .LCPI39_10(%rip), %zmm10
-	QUAD $0xb7f81d18487d7262; WORD $0x0000 // vbroadcastss .LCPI39_11(%rip), %zmm11
-	QUAD $0xb7a62518487d7262; WORD $0x0000 // vbroadcastss .LCPI39_12(%rip), %zmm12
-	QUAD $0xb7442d58487d7262; WORD $0x0000 // vpbroadcastd .LCPI39_13(%rip), %zmm13
-	QUAD $0xb76e3518487d7262; WORD $0x0000 // vbroadcastss .LCPI39_14(%rip), %zmm14
-	QUAD $0xb7983d18487d7262; WORD $0x0000 // vbroadcastss .LCPI39_15(%rip), %zmm15
-	QUAD $0xb7b20558487de262; WORD $0x0000 // vpbroadcastd .LCPI39_16(%rip), %zmm16
+	QUAD $0xcffa0518487df262; WORD $0x0000 // vbroadcastss .LCPI40_0(%rip), %zmm0
+	QUAD $0xcef40d18487df262; WORD $0x0000 // vbroadcastss .LCPI40_1(%rip), %zmm1
+	QUAD $0xcf121518487df262; WORD $0x0000 // vbroadcastss .LCPI40_2(%rip), %zmm2
+	QUAD $0xcf1c1d18487df262; WORD $0x0000 // vbroadcastss .LCPI40_3(%rip), %zmm3
+	QUAD $0xcfb22518487df262; WORD $0x0000 // vbroadcastss .LCPI40_4(%rip), %zmm4
+	QUAD $0xcfec2d18487df262; WORD $0x0000 // vbroadcastss .LCPI40_5(%rip), %zmm5
+	QUAD $0xcede3518487df262; WORD $0x0000 // vbroadcastss .LCPI40_6(%rip), %zmm6
+	QUAD $0xcfa03d18487df262; WORD $0x0000 // vbroadcastss .LCPI40_7(%rip), %zmm7
+	QUAD $0xcf360518487d7262; WORD $0x0000 // vbroadcastss .LCPI40_8(%rip), %zmm8
+	QUAD $0xcf440d18487d7262; WORD $0x0000 // vbroadcastss .LCPI40_9(%rip), %zmm9
+	QUAD $0xcebe1518487d7262; WORD $0x0000 // vbroadcastss .LCPI40_10(%rip), %zmm10
+	QUAD $0xcf2c1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI40_11(%rip), %zmm11
+	QUAD $0xced62518487d7262; WORD $0x0000 // vbroadcastss .LCPI40_12(%rip), %zmm12
+	QUAD $0xce742d58487d7262; WORD $0x0000 // vpbroadcastd .LCPI40_13(%rip), %zmm13
+	QUAD $0xce9e3518487d7262; WORD $0x0000 // vbroadcastss .LCPI40_14(%rip), %zmm14
+	QUAD $0xcec83d18487d7262; WORD $0x0000 // vbroadcastss .LCPI40_15(%rip), %zmm15
+	QUAD $0xcee20558487de262; WORD $0x0000 // vpbroadcastd .LCPI40_16(%rip), %zmm16
 	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB39_2:
+	// .LBB40_2:
 	LONG $0x487ce162; WORD $0x0c28; BYTE $0x3a // vmovaps (%rdx,%rdi), %zmm17
 	LONG $0x4074e162; WORD $0xd054 // vandps %zmm0, %zmm17, %zmm18
 	LONG $0x406ce162; WORD $0xd159 // vmulps %zmm1, %zmm18, %zmm18
@@ -2421,76 +2784,174 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487ce162; WORD $0x1429; BYTE $0x3e // vmovaps %zmm18, (%rsi,%rdi)
 	LONG $0x40c78348 // addq $64, %rdi
 	WORD $0xff48; BYTE $0xc8 // decq %rax
-	LONG $0xff46850f; WORD $0xffff // jne .LBB39_2
+	LONG $0xff46850f; WORD $0xffff // jne .LBB40_2
 	BYTE $0x5d // popq %rbp
-	// .LBB39_4:
+	// .LBB40_4:
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
 	BYTE $0x90 // nothing, up to a multiple of 16
 
-	// softplus:
+	// sin_cos:
 	LONG $0x30478b48 // movq 48(%rdi), %rax
 	LONG $0x47af0f48; BYTE $0x28 // imulq 40(%rdi), %rax
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x02fe8e0f; WORD $0x0000 // jle .LBB40_4
+	LONG $0x02468e0f; WORD $0x0000 // jle .LBB41_4
 	BYTE $0x55 // pushq %rbp
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
-	QUAD $0xb67c1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI40_5(%rip), %zmm11
-	QUAD $0xb7523d18487df262; WORD $0x0000 // vbroadcastss .LCPI40_7(%rip), %zmm7
-	QUAD $0xb6800518487d7262; WORD $0x0000 // vbroadcastss .LCPI40_8(%rip), %zmm8
-	QUAD $0xb68e3518487d7262; WORD $0x0000 // vbroadcastss .LCPI40_14(%rip), %zmm14
-	QUAD $0xb6103d18487d7262; WORD $0x0000 // vbroadcastss .LCPI40_15(%rip), %zmm15
+	WORD $0xff31 // xorl %edi, %edi
+	QUAD $0xcee2051948fdf262; WORD $0x0000 // vbroadcastsd .LCPI41_0(%rip), %zmm0
+	QUAD $0xcea80d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI41_1(%rip), %zmm1
+	QUAD $0xce8e151948fdf262; WORD $0x0000 // vbroadcastsd .LCPI41_2(%rip), %zmm2
+	QUAD $0xceac1d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI41_3(%rip), %zmm3
+	QUAD $0xcd722518487df262; WORD $0x0000 // vbroadcastss .LCPI41_4(%rip), %zmm4
+	QUAD $0xcd342d18487df262; WORD $0x0000 // vbroadcastss .LCPI41_5(%rip), %zmm5
+	QUAD $0xce86351948fdf262; WORD $0x0000 // vbroadcastsd .LCPI41_6(%rip), %zmm6
+	QUAD $0xce743d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI41_7(%rip), %zmm7
+	QUAD $0xce220518487d7262; WORD $0x0000 // vbroadcastss .LCPI41_8(%rip), %zmm8
+	QUAD $0xcd240d18487d7262; WORD $0x0000 // vbroadcastss .LCPI41_9(%rip), %zmm9
+	QUAD $0xcde21518487d7262; WORD $0x0000 // vbroadcastss .LCPI41_10(%rip), %zmm10
+	QUAD $0xcd481d18487d7262; WORD $0x0000 // vbroadcastss .LCPI41_11(%rip), %zmm11
+	QUAD $0xce0e2518487d7262; WORD $0x0000 // vbroadcastss .LCPI41_12(%rip), %zmm12
+	QUAD $0xcdd82d18487d7262; WORD $0x0000 // vbroadcastss .LCPI41_13(%rip), %zmm13
+	QUAD $0xcdea3518487d7262; WORD $0x0000 // vbroadcastss .LCPI41_14(%rip), %zmm14
+	QUAD $0xcd443d18487d7262; WORD $0x0000 // vbroadcastss .LCPI41_15(%rip), %zmm15
+	QUAD $0xcd760518487de262; WORD $0x0000 // vbroadcastss .LCPI41_16(%rip), %zmm16
+	LONG $0x0075a162; WORD $0xc9ef // vpxord %xmm17, %xmm17, %xmm17
+	LONG $0x406da362; WORD $0xd225; BYTE $0xff // vpternlogd $255, %zmm18, %zmm18, %zmm18
+	QUAD $0xcd3b1d58487de262; WORD $0x0000 // vpbroadcastd .LCPI41_17(%rip), %zmm19
+	QUAD $0xcd0d2558487de262; WORD $0x0000 // vpbroadcastd .LCPI41_18(%rip), %zmm20
+	BYTE $0x90 // nothing, up to a multiple of 16
+	// .LBB41_2:
+	QUAD $0x013a6c5a487ce162 // vcvtps2pd 32(%rdx,%rdi), %zmm21
+	LONG $0x487ce162; WORD $0x345a; BYTE $0x3a // vcvtps2pd (%rdx,%rdi), %zmm22
+	LONG $0x40cde162; WORD $0xf859 // vmulpd %zmm0, %zmm22, %zmm23
+	LONG $0x40d56162; WORD $0xc059 // vmulpd %zmm0, %zmm21, %zmm24
+	LONG $0x48fd0362; WORD $0xc009; BYTE $0x08 // vrndscalepd $8, %zmm24, %zmm24
+	LONG $0x48fda362; WORD $0xff09; BYTE $0x08 // vrndscalepd $8, %zmm23, %zmm23
+	LONG $0x40c5e262; WORD $0xf1b8 // vfmadd231pd %zmm1, %zmm23, %zmm22
+	LONG $0x40bde262; WORD $0xe9b8 // vfmadd231pd %zmm1, %zmm24, %zmm21
+	LONG $0x40bde262; WORD $0xeab8 // vfmadd231pd %zmm2, %zmm24, %zmm21
+	LONG $0x40c5e262; WORD $0xf2b8 // vfmadd231pd %zmm2, %zmm23, %zmm22
+	LONG $0x48fd2162; WORD $0xce5a // vcvtpd2ps %zmm22, %ymm25
+	LONG $0x48fd2162; WORD $0xd55a // vcvtpd2ps %zmm21, %ymm26
+	LONG $0x40cdf162; WORD $0xc3c2; BYTE $0x05 // vcmpnltpd %zmm3, %zmm22, %k0
+	LONG $0x40d5f162; WORD $0xcbc2; BYTE $0x05 // vcmpnltpd %zmm3, %zmm21, %k1
+	LONG $0xc84bf5c5 // kunpckbw %k0, %k1, %k1
+	LONG $0x487ce162; WORD $0xec28 // vmovaps %zmm4, %zmm21
+	LONG $0x41358362; WORD $0xea1a; BYTE $0x01 // vinsertf32x8 $1, %ymm26, %zmm25, %zmm21 {%k1}
+	LONG $0x4854a162; WORD $0xed5d // vminps %zmm21, %zmm5, %zmm21
+	LONG $0x4054a162; WORD $0xf559 // vmulps %zmm21, %zmm21, %zmm22
+	LONG $0x40c56162; WORD $0xce59 // vmulpd %zmm6, %zmm23, %zmm25
+	LONG $0x40bd6162; WORD $0xd659 // vmulpd %zmm6, %zmm24, %zmm26
+	LONG $0x48fd0362; WORD $0xd209; BYTE $0x09 // vrndscalepd $9, %zmm26, %zmm26
+	LONG $0x48fd0362; WORD $0xc909; BYTE $0x09 // vrndscalepd $9, %zmm25, %zmm25
+	LONG $0x40b56162; WORD $0xcf59 // vmulpd %zmm7, %zmm25, %zmm25
+	LONG $0x40ad6162; WORD $0xd759 // vmulpd %zmm7, %zmm26, %zmm26
+	LONG $0x40bd0162; WORD $0xc258 // vaddpd %zmm26, %zmm24, %zmm24
+	LONG $0x40c58162; WORD $0xf958 // vaddpd %zmm25, %zmm23, %zmm23
+	LONG $0x48fda162; WORD $0xff5a // vcvtpd2ps %zmm23, %ymm23
+	LONG $0x48fd0162; WORD $0xc05a // vcvtpd2ps %zmm24, %ymm24
+	LONG $0x40c58362; WORD $0xf81a; BYTE $0x01 // vinsertf64x4 $1, %ymm24, %zmm23, %zmm23
+	LONG $0x4044c162; WORD $0xf858 // vaddps %zmm8, %zmm23, %zmm23
+	LONG $0x487c4162; WORD $0xc128 // vmovaps %zmm9, %zmm24
+	LONG $0x404d4262; WORD $0xc2a8 // vfmadd213ps %zmm10, %zmm22, %zmm24
+	LONG $0x404d4262; WORD $0xc3a8 // vfmadd213ps %zmm11, %zmm22, %zmm24
+	LONG $0x404c0162; WORD $0xc059 // vmulps %zmm24, %zmm22, %zmm24
+	LONG $0x40552262; WORD $0xc5a8 // vfmadd213ps %zmm21, %zmm21, %zmm24
+	LONG $0x487cc162; WORD $0xec28 // vmovaps %zmm12, %zmm21
+	LONG $0x404dc262; WORD $0xeda8 // vfmadd213ps %zmm13, %zmm22, %zmm21
+	LONG $0x404dc262; WORD $0xeea8 // vfmadd213ps %zmm14, %zmm22, %zmm21
+	LONG $0x404c2162; WORD $0xce59 // vmulps %zmm22, %zmm22, %zmm25
+	LONG $0x4855c262; WORD $0xf798 // vfmadd132ps %zmm15, %zmm5, %zmm22
+	LONG $0x40558262; WORD $0xf1b8 // vfmadd231ps %zmm25, %zmm21, %zmm22
+	LONG $0x4044a162; WORD $0xe854 // vandps %zmm16, %zmm23, %zmm21
+	LONG $0x40752162; WORD $0xcdfa // vpsubd %zmm21, %zmm17, %zmm25
+	LONG $0x4055a162; WORD $0xeafe // vpaddd %zmm18, %zmm21, %zmm21
+	LONG $0x40550162; WORD $0xd0db // vpandd %zmm24, %zmm21, %zmm26
+	LONG $0x404d0362; WORD $0xd125; BYTE $0xf8 // vpternlogd $248, %zmm25, %zmm22, %zmm26
+	LONG $0x4045b162; WORD $0xf772; BYTE $0x1e // vpslld $30, %zmm23, %zmm23
+	LONG $0x40452362; WORD $0xd325; BYTE $0x78 // vpternlogd $120, %zmm19, %zmm23, %zmm26
+	LONG $0x403d0162; WORD $0xc1db // vpandd %zmm25, %zmm24, %zmm24
+	LONG $0x40552362; WORD $0xc625; BYTE $0xf8 // vpternlogd $248, %zmm22, %zmm21, %zmm24
+	LONG $0x4045a162; WORD $0xecfe // vpaddd %zmm20, %zmm23, %zmm21
+	LONG $0x403da362; WORD $0xeb25; BYTE $0x6c // vpternlogd $108, %zmm19, %zmm24, %zmm21
+	LONG $0x48fd6162; WORD $0x147f; BYTE $0x39 // vmovdqa64 %zmm26, (%rcx,%rdi)
+	LONG $0x48fde162; WORD $0x2c7f; BYTE $0x3e // vmovdqa64 %zmm21, (%rsi,%rdi)
+	LONG $0x40c78348 // addq $64, %rdi
+	WORD $0xff48; BYTE $0xc8 // decq %rax
+	LONG $0xfe99850f; WORD $0xffff // jne .LBB41_2
+	BYTE $0x5d // popq %rbp
+	// .LBB41_4:
+	WORD $0xf8c5; BYTE $0x77 // vzeroupper
+	BYTE $0xc3 // retq
+	LONG $0x00401f0f // nothing, up to a multiple of 16
+
+	// softplus:
+	LONG $0x30478b48 // movq 48(%rdi), %rax
+	LONG $0x47af0f48; BYTE $0x28 // imulq 40(%rdi), %rax
+	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
+	LONG $0x02fe8e0f; WORD $0x0000 // jle .LBB42_4
+	BYTE $0x55 // pushq %rbp
+	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
+	LONG $0x084f8b48 // movq 8(%rdi), %rcx
+	LONG $0x10578b48 // movq 16(%rdi), %rdx
+	LONG $0x20778b48 // movq 32(%rdi), %rsi
+	QUAD $0xcb4c1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI42_5(%rip), %zmm11
+	QUAD $0xcc263d18487df262; WORD $0x0000 // vbroadcastss .LCPI42_7(%rip), %zmm7
+	QUAD $0xcb500518487d7262; WORD $0x0000 // vbroadcastss .LCPI42_8(%rip), %zmm8
+	QUAD $0xcb5e3518487d7262; WORD $0x0000 // vbroadcastss .LCPI42_14(%rip), %zmm14
+	QUAD $0xcae03d18487d7262; WORD $0x0000 // vbroadcastss .LCPI42_15(%rip), %zmm15
 	WORD $0xff31 // xorl %edi, %edi
 	LONG $0x0074a162; WORD $0xc957 // vxorps %xmm17, %xmm17, %xmm17
-	QUAD $0xb6261d18487de262; WORD $0x0000 // vbroadcastss .LCPI40_18(%rip), %zmm19
-	QUAD $0xb5e02558487de262; WORD $0x0000 // vpbroadcastd .LCPI40_19(%rip), %zmm20
-	QUAD $0xb5da2d18487de262; WORD $0x0000 // vbroadcastss .LCPI40_20(%rip), %zmm21
-	QUAD $0xb5d43558487de262; WORD $0x0000 // vpbroadcastd .LCPI40_21(%rip), %zmm22
-	QUAD $0xb5f63d58487de262; WORD $0x0000 // vpbroadcastd .LCPI40_22(%rip), %zmm23
-	QUAD $0xb6000518487d6262; WORD $0x0000 // vbroadcastss .LCPI40_23(%rip), %zmm24
-	QUAD $0xb6ba0d18487d6262; WORD $0x0000 // vbroadcastss .LCPI40_24(%rip), %zmm25
-	QUAD $0xb5f01518487d6262; WORD $0x0000 // vbroadcastss .LCPI40_25(%rip), %zmm26
-	QUAD $0xb5a61d18487d6262; WORD $0x0000 // vbroadcastss .LCPI40_26(%rip), %zmm27
-	QUAD $0xb5ec2518487d6262; WORD $0x0000 // vbroadcastss .LCPI40_27(%rip), %zmm28
-	QUAD $0xb5d62d18487d6262; WORD $0x0000 // vbroadcastss .LCPI40_28(%rip), %zmm29
-	QUAD $0xb6383518487d6262; WORD $0x0000 // vbroadcastss .LCPI40_29(%rip), %zmm30
-	QUAD $0xb5f63d18487d6262; WORD $0x0000 // vbroadcastss .LCPI40_30(%rip), %zmm31
-	QUAD $0xb5800518487df262; WORD $0x0000 // vbroadcastss .LCPI40_31(%rip), %zmm0
-	QUAD $0xb69a0d18487df262; WORD $0x0000 // vbroadcastss .LCPI40_32(%rip), %zmm1
-	QUAD $0xb6001d18487df262; WORD $0x0000 // vbroadcastss .LCPI40_33(%rip), %zmm3
-	QUAD $0xb5721518487df262; WORD $0x0000 // vbroadcastss .LCPI40_34(%rip), %zmm2
-	QUAD $0xb6802518487df262; WORD $0x0000 // vbroadcastss .LCPI40_35(%rip), %zmm4
-	// .LBB40_2:
+	QUAD $0xcaf61d18487de262; WORD $0x0000 // vbroadcastss .LCPI42_18(%rip), %zmm19
+	QUAD $0xcab02558487de262; WORD $0x0000 // vpbroadcastd .LCPI42_19(%rip), %zmm20
+	QUAD $0xcab22d18487de262; WORD $0x0000 // vbroadcastss .LCPI42_20(%rip), %zmm21
+	QUAD $0xcaa03558487de262; WORD $0x0000 // vpbroadcastd .LCPI42_21(%rip), %zmm22
+	QUAD $0xcac63d58487de262; WORD $0x0000 // vpbroadcastd .LCPI42_22(%rip), %zmm23
+	QUAD $0xcad00518487d6262; WORD $0x0000 // vbroadcastss .LCPI42_23(%rip), %zmm24
+	QUAD $0xcb8e0d18487d6262; WORD $0x0000 // vbroadcastss .LCPI42_24(%rip), %zmm25
+	QUAD $0xcac01518487d6262; WORD $0x0000 // vbroadcastss .LCPI42_25(%rip), %zmm26
+	QUAD $0xca721d18487d6262; WORD $0x0000 // vbroadcastss .LCPI42_26(%rip), %zmm27
+	QUAD $0xcabc2518487d6262; WORD $0x0000 // vbroadcastss .LCPI42_27(%rip), %zmm28
+	QUAD $0xcaa62d18487d6262; WORD $0x0000 // vbroadcastss .LCPI42_28(%rip), %zmm29
+	QUAD $0xcb0c3518487d6262; WORD $0x0000 // vbroadcastss .LCPI42_29(%rip), %zmm30
+	QUAD $0xcac63d18487d6262; WORD $0x0000 // vbroadcastss .LCPI42_30(%rip), %zmm31
+	QUAD $0xca500518487df262; WORD $0x0000 // vbroadcastss .LCPI42_31(%rip), %zmm0
+	QUAD $0xcb6e0d18487df262; WORD $0x0000 // vbroadcastss .LCPI42_32(%rip), %zmm1
+	QUAD $0xcad41d18487df262; WORD $0x0000 // vbroadcastss .LCPI42_33(%rip), %zmm3
+	QUAD $0xca421518487df262; WORD $0x0000 // vbroadcastss .LCPI42_34(%rip), %zmm2
+	QUAD $0xcb542518487df262; WORD $0x0000 // vbroadcastss .LCPI42_35(%rip), %zmm4
+	// .LBB42_2:
 	LONG $0x487cf162; WORD $0x3428; BYTE $0x3a // vmovaps (%rdx,%rdi), %zmm6
-	QUAD $0xb6430d54584c7162; WORD $0x0000 // vandps .LCPI40_0(%rip){1to16}, %zmm6, %zmm9
-	QUAD $0xb5fc0dc25834f162; WORD $0x0000; BYTE $0x0a // vcmpngtps .LCPI40_1(%rip){1to16}, %zmm9, %k1
-	QUAD $0xb5ee1518487d7262; WORD $0x0000 // vbroadcastss .LCPI40_2(%rip), %zmm10
-	QUAD $0xb5b01556594c7162; WORD $0x0000 // vorps .LCPI40_3(%rip){1to16}, %zmm6, %zmm10 {%k1}
-	QUAD $0xb5f22d18487df262; WORD $0x0000 // vbroadcastss .LCPI40_4(%rip), %zmm5
+	QUAD $0xcb170d54584c7162; WORD $0x0000 // vandps .LCPI42_0(%rip){1to16}, %zmm6, %zmm9
+	QUAD $0xcad00dc25834f162; WORD $0x0000; BYTE $0x0a // vcmpngtps .LCPI42_1(%rip){1to16}, %zmm9, %k1
+	QUAD $0xcac21518487d7262; WORD $0x0000 // vbroadcastss .LCPI42_2(%rip), %zmm10
+	QUAD $0xca801556594c7162; WORD $0x0000 // vorps .LCPI42_3(%rip){1to16}, %zmm6, %zmm10 {%k1}
+	QUAD $0xcac62d18487df262; WORD $0x0000 // vbroadcastss .LCPI42_4(%rip), %zmm5
 	LONG $0x48545162; WORD $0xd25d // vminps %zmm10, %zmm5, %zmm10
 	LONG $0x487cd162; WORD $0xeb28 // vmovaps %zmm11, %zmm5
-	QUAD $0xb5e42dba582df262; WORD $0x0000 // vfmsub231ps .LCPI40_6(%rip){1to16}, %zmm10, %zmm5
+	QUAD $0xcab82dba582df262; WORD $0x0000 // vfmsub231ps .LCPI42_6(%rip){1to16}, %zmm10, %zmm5
 	LONG $0x48545162; WORD $0xe358 // vaddps %zmm11, %zmm5, %zmm12
 	LONG $0x481d7262; WORD $0xd7b8 // vfmadd231ps %zmm7, %zmm12, %zmm10
 	LONG $0x483d5262; WORD $0xd4bc // vfnmadd231ps %zmm12, %zmm8, %zmm10
-	QUAD $0xb5d42518487d7262; WORD $0x0000 // vbroadcastss .LCPI40_9(%rip), %zmm12
-	QUAD $0xb56e25a8582d7262; WORD $0x0000 // vfmadd213ps .LCPI40_10(%rip){1to16}, %zmm10, %zmm12
-	QUAD $0xb57825a8582d7262; WORD $0x0000 // vfmadd213ps .LCPI40_11(%rip){1to16}, %zmm10, %zmm12
-	QUAD $0xb4f625a8582d7262; WORD $0x0000 // vfmadd213ps .LCPI40_12(%rip){1to16}, %zmm10, %zmm12
-	QUAD $0xb56025a8582d7262; WORD $0x0000 // vfmadd213ps .LCPI40_13(%rip){1to16}, %zmm10, %zmm12
+	QUAD $0xcaa82518487d7262; WORD $0x0000 // vbroadcastss .LCPI42_9(%rip), %zmm12
+	QUAD $0xca3e25a8582d7262; WORD $0x0000 // vfmadd213ps .LCPI42_10(%rip){1to16}, %zmm10, %zmm12
+	QUAD $0xca4c25a8582d7262; WORD $0x0000 // vfmadd213ps .LCPI42_11(%rip){1to16}, %zmm10, %zmm12
+	QUAD $0xc9c625a8582d7262; WORD $0x0000 // vfmadd213ps .LCPI42_12(%rip){1to16}, %zmm10, %zmm12
+	QUAD $0xca3425a8582d7262; WORD $0x0000 // vfmadd213ps .LCPI42_13(%rip){1to16}, %zmm10, %zmm12
 	LONG $0x482d5262; WORD $0xe6aa // vfmsub213ps %zmm14, %zmm10, %zmm12
 	LONG $0x482c5162; WORD $0xea59 // vmulps %zmm10, %zmm10, %zmm13
 	LONG $0x481d5262; WORD $0xeaa8 // vfmadd213ps %zmm10, %zmm12, %zmm13
 	LONG $0x48145162; WORD $0xd758 // vaddps %zmm15, %zmm13, %zmm10
 	LONG $0x4855f162; WORD $0xf572; BYTE $0x17 // vpslld $23, %zmm5, %zmm5
 	LONG $0x4855d162; WORD $0xeafe // vpaddd %zmm10, %zmm5, %zmm5
-	QUAD $0xb52c0dc25834f162; WORD $0x0000; BYTE $0x0a // vcmpngtps .LCPI40_16(%rip){1to16}, %zmm9, %k1
+	QUAD $0xca000dc25834f162; WORD $0x0000; BYTE $0x0a // vcmpngtps .LCPI42_16(%rip){1to16}, %zmm9, %k1
 	LONG $0xc97c7162; WORD $0xd528 // vmovaps %zmm5, %zmm10 {%k1} {z}
 	LONG $0x482c5162; WORD $0xcf58 // vaddps %zmm15, %zmm10, %zmm9
-	QUAD $0xb57d0dc25834f162; WORD $0x0000; BYTE $0x01 // vcmpltps .LCPI40_17(%rip){1to16}, %zmm9, %k1
+	QUAD $0xca510dc25834f162; WORD $0x0000; BYTE $0x01 // vcmpltps .LCPI42_17(%rip){1to16}, %zmm9, %k1
 	LONG $0x487cd162; WORD $0xe928 // vmovaps %zmm9, %zmm5
 	LONG $0x4934b162; WORD $0xeb59 // vmulps %zmm19, %zmm9, %zmm5 {%k1}
 	LONG $0x4855b162; WORD $0xecfe // vpaddd %zmm20, %zmm5, %zmm5
@@ -2538,9 +2999,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487cf162; WORD $0x3429; BYTE $0x3e // vmovaps %zmm6, (%rsi,%rdi)
 	LONG $0x40c78348 // addq $64, %rdi
 	WORD $0xff48; BYTE $0xc8 // decq %rax
-	LONG $0xfe01850f; WORD $0xffff // jne .LBB40_2
+	LONG $0xfe01850f; WORD $0xffff // jne .LBB42_2
 	BYTE $0x5d // popq %rbp
-	// .LBB40_4:
+	// .LBB42_4:
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
@@ -2549,36 +3010,36 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x30478b48 // movq 48(%rdi), %rax
 	LONG $0x47af0f48; BYTE $0x28 // imulq 40(%rdi), %rax
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x01f78e0f; WORD $0x0000 // jle .LBB41_4
+	LONG $0x01f78e0f; WORD $0x0000 // jle .LBB43_4
 	BYTE $0x55 // pushq %rbp
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
 	WORD $0xff31 // xorl %edi, %edi
-	QUAD $0xb3de0518487df262; WORD $0x0000 // vbroadcastss .LCPI41_0(%rip), %zmm0
-	QUAD $0xb30c0d18487df262; WORD $0x0000 // vbroadcastss .LCPI41_1(%rip), %zmm1
-	QUAD $0xb3861518487df262; WORD $0x0000 // vbroadcastss .LCPI41_2(%rip), %zmm2
-	QUAD $0xb3f81d18487df262; WORD $0x0000 // vbroadcastss .LCPI41_3(%rip), %zmm3
-	QUAD $0xb2f62518487df262; WORD $0x0000 // vbroadcastss .LCPI41_4(%rip), %zmm4
-	QUAD $0xb3142d18487df262; WORD $0x0000 // vbroadcastss .LCPI41_5(%rip), %zmm5
-	QUAD $0xb31e3518487df262; WORD $0x0000 // vbroadcastss .LCPI41_6(%rip), %zmm6
-	QUAD $0xb3b03d18487df262; WORD $0x0000 // vbroadcastss .LCPI41_7(%rip), %zmm7
-	QUAD $0xb3ea0518487d7262; WORD $0x0000 // vbroadcastss .LCPI41_8(%rip), %zmm8
-	QUAD $0xb2e00d18487d7262; WORD $0x0000 // vbroadcastss .LCPI41_9(%rip), %zmm9
-	QUAD $0xb39e1518487d7262; WORD $0x0000 // vbroadcastss .LCPI41_10(%rip), %zmm10
-	QUAD $0xb3381d18487d7262; WORD $0x0000 // vbroadcastss .LCPI41_11(%rip), %zmm11
-	QUAD $0xb3422518487d7262; WORD $0x0000 // vbroadcastss .LCPI41_12(%rip), %zmm12
-	QUAD $0xb2c02d18487d7262; WORD $0x0000 // vbroadcastss .LCPI41_13(%rip), %zmm13
-	QUAD $0xb32a3518487d7262; WORD $0x0000 // vbroadcastss .LCPI41_14(%rip), %zmm14
-	QUAD $0xb2d83d18487d7262; WORD $0x0000 // vbroadcastss .LCPI41_15(%rip), %zmm15
-	QUAD $0xb2760558487de262; WORD $0x0000 // vpbroadcastd .LCPI41_1(%rip), %zmm16
-	QUAD $0xb2a00d18487de262; WORD $0x0000 // vbroadcastss .LCPI41_16(%rip), %zmm17
-	QUAD $0xb2ca1518487de262; WORD $0x0000 // vbroadcastss .LCPI41_17(%rip), %zmm18
-	QUAD $0xb2e41d58487de262; WORD $0x0000 // vpbroadcastd .LCPI41_18(%rip), %zmm19
-	QUAD $0xb2d62518487de262; WORD $0x0000 // vbroadcastss .LCPI41_19(%rip), %zmm20
+	QUAD $0xc8b20518487df262; WORD $0x0000 // vbroadcastss .LCPI43_0(%rip), %zmm0
+	QUAD $0xc7dc0d18487df262; WORD $0x0000 // vbroadcastss .LCPI43_1(%rip), %zmm1
+	QUAD $0xc8561518487df262; WORD $0x0000 // vbroadcastss .LCPI43_2(%rip), %zmm2
+	QUAD $0xc8cc1d18487df262; WORD $0x0000 // vbroadcastss .LCPI43_3(%rip), %zmm3
+	QUAD $0xc7c62518487df262; WORD $0x0000 // vbroadcastss .LCPI43_4(%rip), %zmm4
+	QUAD $0xc7e42d18487df262; WORD $0x0000 // vbroadcastss .LCPI43_5(%rip), %zmm5
+	QUAD $0xc7ee3518487df262; WORD $0x0000 // vbroadcastss .LCPI43_6(%rip), %zmm6
+	QUAD $0xc8843d18487df262; WORD $0x0000 // vbroadcastss .LCPI43_7(%rip), %zmm7
+	QUAD $0xc8be0518487d7262; WORD $0x0000 // vbroadcastss .LCPI43_8(%rip), %zmm8
+	QUAD $0xc7b00d18487d7262; WORD $0x0000 // vbroadcastss .LCPI43_9(%rip), %zmm9
+	QUAD $0xc8721518487d7262; WORD $0x0000 // vbroadcastss .LCPI43_10(%rip), %zmm10
+	QUAD $0xc8081d18487d7262; WORD $0x0000 // vbroadcastss .LCPI43_11(%rip), %zmm11
+	QUAD $0xc8162518487d7262; WORD $0x0000 // vbroadcastss .LCPI43_12(%rip), %zmm12
+	QUAD $0xc7902d18487d7262; WORD $0x0000 // vbroadcastss .LCPI43_13(%rip), %zmm13
+	QUAD $0xc7fe3518487d7262; WORD $0x0000 // vbroadcastss .LCPI43_14(%rip), %zmm14
+	QUAD $0xc7a83d18487d7262; WORD $0x0000 // vbroadcastss .LCPI43_15(%rip), %zmm15
+	QUAD $0xc7460558487de262; WORD $0x0000 // vpbroadcastd .LCPI43_1(%rip), %zmm16
+	QUAD $0xc7700d18487de262; WORD $0x0000 // vbroadcastss .LCPI43_16(%rip), %zmm17
+	QUAD $0xc79a1518487de262; WORD $0x0000 // vbroadcastss .LCPI43_17(%rip), %zmm18
+	QUAD $0xc7b41d58487de262; WORD $0x0000 // vpbroadcastd .LCPI43_18(%rip), %zmm19
+	QUAD $0xc7a62518487de262; WORD $0x0000 // vbroadcastss .LCPI43_19(%rip), %zmm20
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB41_2:
+	// .LBB43_2:
 	LONG $0x487ce162; WORD $0x2c28; BYTE $0x3a // vmovaps (%rdx,%rdi), %zmm21
 	LONG $0x4054a162; WORD $0xf559 // vmulps %zmm21, %zmm21, %zmm22
 	LONG $0x4054e162; WORD $0xf859 // vmulps %zmm0, %zmm21, %zmm23
@@ -2622,9 +3083,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487ce162; WORD $0x3429; BYTE $0x3e // vmovaps %zmm22, (%rsi,%rdi)
 	LONG $0x40c78348 // addq $64, %rdi
 	WORD $0xff48; BYTE $0xc8 // decq %rax
-	LONG $0xfef8850f; WORD $0xffff // jne .LBB41_2
+	LONG $0xfef8850f; WORD $0xffff // jne .LBB43_2
 	BYTE $0x5d // popq %rbp
-	// .LBB41_4:
+	// .LBB43_4:
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
@@ -2637,446 +3098,518 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x5541 // pushq %r13
 	WORD $0x5441 // pushq %r12
 	BYTE $0x53 // pushq %rbx
-	LONG $0xe8ec8148; WORD $0x0000; BYTE $0x00 // subq $232, %rsp
-	LONG $0x60578b48 // movq 96(%rdi), %rdx
+	LONG $0x08ec8148; WORD $0x0001; BYTE $0x00 // subq $264, %rsp
+	LONG $0x38476348 // movslq 56(%rdi), %rax
+	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
+	WORD $0x177e // jle .LBB44_1
+	LONG $0x304f8b48 // movq 48(%rdi), %rcx
+	LONG $0xf1af0f48 // imulq %rcx, %rsi
+	WORD $0x2948; BYTE $0xf0 // subq %rsi, %rax
+	WORD $0x3948; BYTE $0xc8 // cmpq %rcx, %rax
+	WORD $0x8948; BYTE $0xca // movq %rcx, %rdx
+	LONG $0xc14d0f48 // cmovgeq %rcx, %rax
+	WORD $0x07eb // jmp .LBB44_3
+	// .LBB44_1:
+	LONG $0x30478b48 // movq 48(%rdi), %rax
+	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
+	// .LBB44_3:
+	LONG $0xb8458948 // movq %rax, -72(%rbp)
 	LONG $0x28478b48 // movq 40(%rdi), %rax
-	LONG $0xff408d4c // leaq -1(%rax), %r8
+	LONG $0x60478b4c // movq 96(%rdi), %r8
+	LONG $0xff488d4c // leaq -1(%rax), %r9
 	QUAD $0xfffffffe450c8d48 // leaq -2(,%rax,2), %rcx
 	LONG $0x490c8d48 // leaq (%rcx,%rcx,2), %rcx
-	WORD $0x8948; BYTE $0xd6 // movq %rdx, %rsi
-	WORD $0x2948; BYTE $0xca // subq %rcx, %rdx
-	LONG $0x28958948; WORD $0xffff; BYTE $0xff // movq %rdx, -216(%rbp)
-	LONG $0x05fa8348 // cmpq $5, %rdx
-	LONG $0xc04d0f4c // cmovgeq %rax, %r8
-	LONG $0xb045894c // movq %r8, -80(%rbp)
-	LONG $0xc07d8948 // movq %rdi, -64(%rbp)
+	WORD $0x894c; BYTE $0xc6 // movq %r8, %rsi
+	WORD $0x2949; BYTE $0xc8 // subq %rcx, %r8
+	LONG $0x2085894c; WORD $0xffff; BYTE $0xff // movq %r8, -224(%rbp)
+	LONG $0x05f88349 // cmpq $5, %r8
+	LONG $0xc84d0f4c // cmovgeq %rax, %r9
+	LONG $0xa84d894c // movq %r9, -88(%rbp)
+	LONG $0xc87d8948 // movq %rdi, -56(%rbp)
 	LONG $0x58478b48 // movq 88(%rdi), %rax
-	LONG $0x08858948; WORD $0xffff; BYTE $0xff // movq %rax, -248(%rbp)
+	LONG $0x00858948; WORD $0xffff; BYTE $0xff // movq %rax, -256(%rbp)
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x2ebd8e0f; WORD $0x0000 // jle .LBB42_152
-	LONG $0xc04d8b48 // movq -64(%rbp), %rcx
+	LONG $0x34ee8e0f; WORD $0x0000 // jle .LBB44_185
+	LONG $0xc84d8b48 // movq -56(%rbp), %rcx
+	LONG $0x20518b4c // movq 32(%rcx), %r10
 	LONG $0x18418b4c // movq 24(%rcx), %r8
-	LONG $0x20498b4c // movq 32(%rcx), %r9
-	LONG $0x08518b4c // movq 8(%rcx), %r10
-	LONG $0x30518b48 // movq 48(%rcx), %rdx
-	LONG $0xb07d8b48 // movq -80(%rbp), %rdi
+	LONG $0x08598b48 // movq 8(%rcx), %rbx
+	LONG $0x10498b4c // movq 16(%rcx), %r9
+	LONG $0xa87d8b48 // movq -88(%rbp), %rdi
 	QUAD $0x00000000fd048d48 // leaq (,%rdi,8), %rax
 	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
-	LONG $0xa8458948 // movq %rax, -88(%rbp)
+	LONG $0x98458948 // movq %rax, -104(%rbp)
 	LONG $0x3f048d48 // leaq (%rdi,%rdi), %rax
 	LONG $0x403c8d48 // leaq (%rax,%rax,2), %rdi
+	LONG $0x60bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -160(%rbp)
 	LONG $0xf2af0f48 // imulq %rdx, %rsi
-	LONG $0xfaaf0f48 // imulq %rdx, %rdi
-	LONG $0xa07d8948 // movq %rdi, -96(%rbp)
 	LONG $0x403c8d48 // leaq (%rax,%rax,2), %rdi
 	WORD $0xff48; BYTE $0xc7 // incq %rdi
-	LONG $0xfaaf0f48 // imulq %rdx, %rdi
-	LONG $0x401c8d48 // leaq (%rax,%rax,2), %rbx
-	LONG $0x02c38348 // addq $2, %rbx
-	LONG $0xdaaf0f48 // imulq %rdx, %rbx
+	LONG $0x68bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -152(%rbp)
+	LONG $0x407c8d48; BYTE $0x02 // leaq 2(%rax,%rax,2), %rdi
+	LONG $0x50bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -176(%rbp)
 	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
 	LONG $0x03c08348 // addq $3, %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	LONG $0x80458948 // movq %rax, -128(%rbp)
-	LONG $0x50418b48 // movq 80(%rcx), %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x58858948; WORD $0xffff; BYTE $0xff // movq %rax, -168(%rbp)
+	LONG $0xc0b98d49; WORD $0x0000; BYTE $0x00 // leaq 192(%r9), %rdi
+	LONG $0x51af0f48; BYTE $0x50 // imulq 80(%rcx), %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x08958948; WORD $0xffff; BYTE $0xff // movq %rdx, -248(%rbp)
+	LONG $0x8845894c // movq %r8, -120(%rbp)
+	LONG $0x14408d49 // leaq 20(%r8), %rax
 	LONG $0x18858948; WORD $0xffff; BYTE $0xff // movq %rax, -232(%rbp)
-	WORD $0x8949; BYTE $0xd3 // movq %rdx, %r11
-	LONG $0x06e3c149 // shlq $6, %r11
+	WORD $0xd231 // xorl %edx, %edx
 	LONG $0x06e6c148 // shlq $6, %rsi
 	LONG $0x10b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -240(%rbp)
-	LONG $0x887d8948 // movq %rdi, -120(%rbp)
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x68bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -152(%rbp)
-	LONG $0x489d8948; WORD $0xffff; BYTE $0xff // movq %rbx, -184(%rbp)
-	LONG $0x06e3c148 // shlq $6, %rbx
-	LONG $0x589d8948; WORD $0xffff; BYTE $0xff // movq %rbx, -168(%rbp)
-	LONG $0x10418b48 // movq 16(%rcx), %rax
-	LONG $0xc0b08d48; WORD $0x0000; BYTE $0x00 // leaq 192(%rax), %rsi
-	LONG $0x9045894c // movq %r8, -112(%rbp)
-	LONG $0x14488d49 // leaq 20(%r8), %rcx
-	LONG $0x208d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -224(%rbp)
-	WORD $0xff31 // xorl %edi, %edi
-	QUAD $0x00000000b845c748 // movq $0, -72(%rbp)
-	WORD $0x47eb // jmp .LBB42_2
-	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB42_151:
-	LONG $0x00bd8b48; WORD $0xffff; BYTE $0xff // movq -256(%rbp), %rdi
-	WORD $0xff48; BYTE $0xc7 // incq %rdi
-	LONG $0x10858b48; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %rax
-	WORD $0x0149; BYTE $0xc2 // addq %rax, %r10
-	LONG $0xb8450148 // addq %rax, -72(%rbp)
-	LONG $0x18858b48; WORD $0xffff; BYTE $0xff // movq -232(%rbp), %rax
-	LONG $0x50b58b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rsi
-	WORD $0x0148; BYTE $0xc6 // addq %rax, %rsi
-	LONG $0x788d8b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rcx
-	WORD $0x0148; BYTE $0xc1 // addq %rax, %rcx
-	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
-	LONG $0x08bd3b48; WORD $0xffff; BYTE $0xff // cmpq -248(%rbp), %rdi
-	LONG $0x2da7840f; WORD $0x0000 // je .LBB42_152
-	// .LBB42_2:
-	LONG $0x00bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -256(%rbp)
-	LONG $0x78858948; WORD $0xffff; BYTE $0xff // movq %rax, -136(%rbp)
-	LONG $0x04fa8348 // cmpq $4, %rdx
-	LONG $0x50b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -176(%rbp)
-	LONG $0x0fae8d0f; WORD $0x0000 // jge .LBB42_13
-	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
-	// .LBB42_5:
-	WORD $0x894c; BYTE $0xf8 // movq %r15, %rax
+	QUAD $0x00000000a045c748 // movq $0, -96(%rbp)
+	WORD $0x44eb // jmp .LBB44_5
+	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_184:
+	LONG $0xf8958b48; WORD $0xfffe; BYTE $0xff // movq -264(%rbp), %rdx
+	WORD $0xff48; BYTE $0xc2 // incq %rdx
+	LONG $0x08858b48; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %rax
+	LONG $0x804d8b4c // movq -128(%rbp), %r9
+	WORD $0x0149; BYTE $0xc1 // addq %rax, %r9
+	LONG $0x108d8b48; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %rcx
+	WORD $0x0148; BYTE $0xcb // addq %rcx, %rbx
+	LONG $0xa04d0148 // addq %rcx, -96(%rbp)
+	LONG $0x48bd8b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rdi
+	WORD $0x0148; BYTE $0xc7 // addq %rax, %rdi
+	LONG $0x00953b48; WORD $0xffff; BYTE $0xff // cmpq -256(%rbp), %rdx
+	LONG $0x3409840f; WORD $0x0000 // je .LBB44_185
+	// .LBB44_5:
+	LONG $0xf8958948; WORD $0xfffe; BYTE $0xff // movq %rdx, -264(%rbp)
+	LONG $0x804d894c // movq %r9, -128(%rbp)
+	LONG $0xb87d8348; BYTE $0x04 // cmpq $4, -72(%rbp)
+	LONG $0x48bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -184(%rbp)
+	LONG $0x0f768d0f; WORD $0x0000 // jge .LBB44_16
+	WORD $0x3145; BYTE $0xed // xorl %r13d, %r13d
+	// .LBB44_8:
+	WORD $0x894c; BYTE $0xe8 // movq %r13, %rax
 	LONG $0x02c88348 // orq $2, %rax
-	WORD $0x3948; BYTE $0xd0 // cmpq %rdx, %rax
-	LONG $0x164b8e0f; WORD $0x0000 // jle .LBB42_6
-	// .LBB42_27:
-	WORD $0x3949; BYTE $0xd7 // cmpq %rdx, %r15
-	LONG $0x0dd28d0f; WORD $0x0000 // jge .LBB42_85
-	WORD $0x894c; BYTE $0xf8 // movq %r15, %rax
+	LONG $0xb8453b48 // cmpq -72(%rbp), %rax
+	LONG $0x15f28e0f; WORD $0x0000 // jle .LBB44_9
+	// .LBB44_30:
+	LONG $0xb8458b48 // movq -72(%rbp), %rax
+	WORD $0x3949; BYTE $0xc5 // cmpq %rax, %r13
+	LONG $0x20a88d0f; WORD $0x0000 // jge .LBB44_61
+	WORD $0x894c; BYTE $0xe8 // movq %r13, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x78850348; WORD $0xffff; BYTE $0xff // addq -136(%rbp), %rax
-	LONG $0xd0458948 // movq %rax, -48(%rbp)
-	WORD $0x1feb // jmp .LBB42_47
-	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB42_46:
-	WORD $0xff49; BYTE $0xc7 // incq %r15
-	LONG $0xd0458348; BYTE $0x40 // addq $64, -48(%rbp)
-	WORD $0x3949; BYTE $0xd7 // cmpq %rdx, %r15
-	LONG $0x0d9f840f; WORD $0x0000 // je .LBB42_85
-	// .LBB42_47:
-	LONG $0xb07d8348; BYTE $0x04 // cmpq $4, -80(%rbp)
-	LONG $0x987d894c // movq %r15, -104(%rbp)
-	LONG $0x02508d0f; WORD $0x0000 // jge .LBB42_55
+	LONG $0x80450348 // addq -128(%rbp), %rax
+	LONG $0xc0458948 // movq %rax, -64(%rbp)
+	WORD $0x19eb // jmp .LBB44_32
+	LONG $0x00401f0f // nothing, up to a multiple of 16
+	// .LBB44_59:
+	WORD $0xff49; BYTE $0xc5 // incq %r13
+	LONG $0xc0458348; BYTE $0x40 // addq $64, -64(%rbp)
+	LONG $0xb8458b48 // movq -72(%rbp), %rax
+	WORD $0x3949; BYTE $0xc5 // cmpq %rax, %r13
+	LONG $0x207b840f; WORD $0x0000 // je .LBB44_60
+	// .LBB44_32:
+	LONG $0xd06d894c // movq %r13, -48(%rbp)
+	LONG $0xa87d8348; BYTE $0x04 // cmpq $4, -88(%rbp)
+	LONG $0x03bc8d0f; WORD $0x0000 // jge .LBB44_67
 	WORD $0xc031 // xorl %eax, %eax
-	// .LBB42_49:
-	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
-	LONG $0x02c98348 // orq $2, %rcx
-	LONG $0xb04d3b48 // cmpq -80(%rbp), %rcx
-	LONG $0x098d8e0f; WORD $0x0000 // jle .LBB42_66
-	WORD $0x8948; BYTE $0xc3 // movq %rax, %rbx
-	// .LBB42_51:
-	LONG $0xb05d3b48 // cmpq -80(%rbp), %rbx
-	LONG $0x987d8b4c // movq -104(%rbp), %r15
-	WORD $0xc07d // jge .LBB42_46
-	LONG $0xc0458b48 // movq -64(%rbp), %rax
-	LONG $0x50408b48 // movq 80(%rax), %rax
-	QUAD $0x00000000c50c8d48 // leaq (,%rax,8), %rcx
-	LONG $0x49348d48 // leaq (%rcx,%rcx,2), %rsi
-	WORD $0x894c; BYTE $0xff // movq %r15, %rdi
+	// .LBB44_34:
+	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
+	LONG $0x02ca8348 // orq $2, %rdx
+	LONG $0xa8553b48 // cmpq -88(%rbp), %rdx
+	LONG $0x0b098e0f; WORD $0x0000 // jle .LBB44_78
+	WORD $0x8949; BYTE $0xc1 // movq %rax, %r9
+	LONG $0xd06d8b4c // movq -48(%rbp), %r13
+	// .LBB44_36:
+	LONG $0xa84d3b4c // cmpq -88(%rbp), %r9
+	WORD $0xbc7d // jge .LBB44_59
+	LONG $0xc84d8b48 // movq -56(%rbp), %rcx
+	LONG $0x30418b48 // movq 48(%rcx), %rax
+	LONG $0x50498b48 // movq 80(%rcx), %rcx
+	QUAD $0x00000000cd148d48 // leaq (,%rcx,8), %rdx
+	LONG $0x52348d48 // leaq (%rdx,%rdx,2), %rsi
+	WORD $0x894c; BYTE $0xef // movq %r13, %rdi
 	LONG $0x06e7c148 // shlq $6, %rdi
-	WORD $0x014c; BYTE $0xd7 // addq %r10, %rdi
-	LONG $0x0000c7e9; BYTE $0x00 // jmp .LBB42_53
+	LONG $0x80558b48 // movq -128(%rbp), %rdx
+	WORD $0x0148; BYTE $0xfa // addq %rdi, %rdx
+	LONG $0xb0558948 // movq %rdx, -80(%rbp)
+	WORD $0x8948; BYTE $0xca // movq %rcx, %rdx
+	LONG $0xfce28348 // andq $-4, %rdx
+	LONG $0x90558948 // movq %rdx, -112(%rbp)
+	WORD $0x0148; BYTE $0xdf // addq %rbx, %rdi
+	LONG $0x0000c9e9; BYTE $0x00 // jmp .LBB44_38
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_100:
+	LONG $0xa05d8b4c // movq -96(%rbp), %r11
+	LONG $0x4854d162; WORD $0x2c59; BYTE $0x13 // vmulps (%r11,%rdx), %zmm5, %zmm5
+	LONG $0x487cf162; WORD $0x2c29; BYTE $0x13 // vmovaps %zmm5, (%rbx,%rdx)
+	WORD $0x894c; BYTE $0xc2 // movq %r8, %rdx
+	LONG $0x01ca8348 // orq $1, %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x485cd162; WORD $0x2459; BYTE $0x13 // vmulps (%r11,%rdx), %zmm4, %zmm4
+	LONG $0x487cf162; WORD $0x2429; BYTE $0x13 // vmovaps %zmm4, (%rbx,%rdx)
+	LONG $0x02508d49 // leaq 2(%r8), %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x4864d162; WORD $0x1c59; BYTE $0x13 // vmulps (%r11,%rdx), %zmm3, %zmm3
+	LONG $0x487cf162; WORD $0x1c29; BYTE $0x13 // vmovaps %zmm3, (%rbx,%rdx)
+	LONG $0x03508d49 // leaq 3(%r8), %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x486cd162; WORD $0x1459; BYTE $0x13 // vmulps (%r11,%rdx), %zmm2, %zmm2
+	LONG $0x487cf162; WORD $0x1429; BYTE $0x13 // vmovaps %zmm2, (%rbx,%rdx)
+	LONG $0x04508d49 // leaq 4(%r8), %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x4874d162; WORD $0x0c59; BYTE $0x13 // vmulps (%r11,%rdx), %zmm1, %zmm1
+	LONG $0x487cf162; WORD $0x0c29; BYTE $0x13 // vmovaps %zmm1, (%rbx,%rdx)
+	LONG $0x05c08349 // addq $5, %r8
+	LONG $0xc0af0f4c // imulq %rax, %r8
+	WORD $0x014d; BYTE $0xe8 // addq %r13, %r8
+	WORD $0x894c; BYTE $0xc2 // movq %r8, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cd162; WORD $0x0459; BYTE $0x13 // vmulps (%r11,%rdx), %zmm0, %zmm0
+	// .LBB44_101:
+	LONG $0x06e0c149 // shlq $6, %r8
+	LONG $0x487cb162; WORD $0x0429; BYTE $0x03 // vmovaps %zmm0, (%rbx,%r8)
+	WORD $0xff49; BYTE $0xc1 // incq %r9
+	LONG $0xa84d3b4c // cmpq -88(%rbp), %r9
+	LONG $0xfeb6840f; WORD $0xffff // je .LBB44_59
+	// .LBB44_38:
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	WORD $0x4174 // je .LBB44_39
+	LONG $0x49148d4b // leaq (%r9,%r9,2), %rdx
+	LONG $0x487dd262; WORD $0x2c18; BYTE $0xd2 // vbroadcastss (%r10,%rdx,8), %zmm5
+	QUAD $0x01d26418487dd262 // vbroadcastss 4(%r10,%rdx,8), %zmm4
+	QUAD $0x02d25c18487dd262 // vbroadcastss 8(%r10,%rdx,8), %zmm3
+	QUAD $0x03d25418487dd262 // vbroadcastss 12(%r10,%rdx,8), %zmm2
+	QUAD $0x04d24c18487dd262 // vbroadcastss 16(%r10,%rdx,8), %zmm1
+	LONG $0x107ac1c4; WORD $0xd244; BYTE $0x14 // vmovss 20(%r10,%rdx,8), %xmm0
+	WORD $0x25eb // jmp .LBB44_90
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB42_83:
-	LONG $0xb8758b4c // movq -72(%rbp), %r14
-	LONG $0x48549162; WORD $0x2c59; BYTE $0x06 // vmulps (%r14,%r8), %zmm5, %zmm5
-	LONG $0x487c9162; WORD $0x2c29; BYTE $0x02 // vmovaps %zmm5, (%r10,%r8)
-	WORD $0x8949; BYTE $0xc8 // movq %rcx, %r8
-	LONG $0x01c88349 // orq $1, %r8
-	LONG $0xc2af0f4c // imulq %rdx, %r8
-	WORD $0x014d; BYTE $0xf8 // addq %r15, %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x485c9162; WORD $0x2459; BYTE $0x06 // vmulps (%r14,%r8), %zmm4, %zmm4
-	LONG $0x487c9162; WORD $0x2429; BYTE $0x02 // vmovaps %zmm4, (%r10,%r8)
-	LONG $0x02418d4c // leaq 2(%rcx), %r8
-	LONG $0xc2af0f4c // imulq %rdx, %r8
-	WORD $0x014d; BYTE $0xf8 // addq %r15, %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x48649162; WORD $0x1c59; BYTE $0x06 // vmulps (%r14,%r8), %zmm3, %zmm3
-	LONG $0x487c9162; WORD $0x1c29; BYTE $0x02 // vmovaps %zmm3, (%r10,%r8)
-	LONG $0x03418d4c // leaq 3(%rcx), %r8
-	LONG $0xc2af0f4c // imulq %rdx, %r8
-	WORD $0x014d; BYTE $0xf8 // addq %r15, %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x486c9162; WORD $0x1459; BYTE $0x06 // vmulps (%r14,%r8), %zmm2, %zmm2
-	LONG $0x487c9162; WORD $0x1429; BYTE $0x02 // vmovaps %zmm2, (%r10,%r8)
-	LONG $0x04418d4c // leaq 4(%rcx), %r8
-	LONG $0xc2af0f4c // imulq %rdx, %r8
-	WORD $0x014d; BYTE $0xf8 // addq %r15, %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x48749162; WORD $0x0c59; BYTE $0x06 // vmulps (%r14,%r8), %zmm1, %zmm1
-	LONG $0x487c9162; WORD $0x0c29; BYTE $0x02 // vmovaps %zmm1, (%r10,%r8)
-	LONG $0x05c18348 // addq $5, %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	WORD $0x014c; BYTE $0xf9 // addq %r15, %rcx
-	WORD $0x8949; BYTE $0xc8 // movq %rcx, %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x487c9162; WORD $0x0459; BYTE $0x06 // vmulps (%r14,%r8), %zmm0, %zmm0
-	// .LBB42_84:
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487cd162; WORD $0x0429; BYTE $0x0a // vmovaps %zmm0, (%r10,%rcx)
-	WORD $0xff48; BYTE $0xc3 // incq %rbx
-	LONG $0xb05d3b48 // cmpq -80(%rbp), %rbx
-	LONG $0xfed6840f; WORD $0xffff // je .LBB42_46
-	// .LBB42_53:
-	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	WORD $0x4174 // je .LBB42_54
-	LONG $0x5b0c8d48 // leaq (%rbx,%rbx,2), %rcx
-	LONG $0x487dd262; WORD $0x2c18; BYTE $0xc9 // vbroadcastss (%r9,%rcx,8), %zmm5
-	QUAD $0x01c96418487dd262 // vbroadcastss 4(%r9,%rcx,8), %zmm4
-	QUAD $0x02c95c18487dd262 // vbroadcastss 8(%r9,%rcx,8), %zmm3
-	QUAD $0x03c95418487dd262 // vbroadcastss 12(%r9,%rcx,8), %zmm2
-	QUAD $0x04c94c18487dd262 // vbroadcastss 16(%r9,%rcx,8), %zmm1
-	LONG $0x107ac1c4; WORD $0xc944; BYTE $0x14 // vmovss 20(%r9,%rcx,8), %xmm0
-	WORD $0x25eb // jmp .LBB42_78
-	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB42_54:
+	// .LBB44_39:
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
 	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	// .LBB42_78:
+	// .LBB44_90:
+	WORD $0x894d; BYTE $0xcf // movq %r9, %r15
+	LONG $0xfeaf0f4c // imulq %rsi, %r15
+	LONG $0x887d034c // addq -120(%rbp), %r15
 	LONG $0x487df262; WORD $0xc018 // vbroadcastss %xmm0, %zmm0
-	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	WORD $0x587e // jle .LBB42_79
-	WORD $0x8948; BYTE $0xd9 // movq %rbx, %rcx
-	LONG $0xceaf0f48 // imulq %rsi, %rcx
-	LONG $0x904d0348 // addq -112(%rbp), %rcx
-	LONG $0xd0458b4c // movq -48(%rbp), %r8
-	WORD $0x8949; BYTE $0xc6 // movq %rax, %r14
-	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB42_82:
-	LONG $0x487cd162; WORD $0x3028 // vmovaps (%r8), %zmm6
-	LONG $0x584df262; WORD $0x29b8 // vfmadd231ps (%rcx){1to16}, %zmm6, %zmm5
-	LONG $0x584df262; WORD $0x61b8; BYTE $0x01 // vfmadd231ps 4(%rcx){1to16}, %zmm6, %zmm4
-	LONG $0x584df262; WORD $0x59b8; BYTE $0x02 // vfmadd231ps 8(%rcx){1to16}, %zmm6, %zmm3
-	LONG $0x584df262; WORD $0x51b8; BYTE $0x03 // vfmadd231ps 12(%rcx){1to16}, %zmm6, %zmm2
-	LONG $0x584df262; WORD $0x49b8; BYTE $0x04 // vfmadd231ps 16(%rcx){1to16}, %zmm6, %zmm1
-	LONG $0x584df262; WORD $0x41b8; BYTE $0x05 // vfmadd231ps 20(%rcx){1to16}, %zmm6, %zmm0
-	LONG $0x18c18348 // addq $24, %rcx
-	WORD $0x014d; BYTE $0xd8 // addq %r11, %r8
-	WORD $0xff49; BYTE $0xce // decq %r14
-	WORD $0xc575 // jne .LBB42_82
-	// .LBB42_79:
-	LONG $0x1b0c8d48 // leaq (%rbx,%rbx), %rcx
-	LONG $0x490c8d48 // leaq (%rcx,%rcx,2), %rcx
-	WORD $0x8949; BYTE $0xc8 // movq %rcx, %r8
-	LONG $0xc2af0f4c // imulq %rdx, %r8
-	WORD $0x014d; BYTE $0xf8 // addq %r15, %r8
+	LONG $0x03f98348 // cmpq $3, %rcx
+	WORD $0x117f // jg .LBB44_97
+	LONG $0xb0658b4c // movq -80(%rbp), %r12
+	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
+	LONG $0x000124e9; BYTE $0x00 // jmp .LBB44_92
+	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_97:
+	LONG $0xc8558b48 // movq -56(%rbp), %rdx
+	LONG $0x30428b4c // movq 48(%rdx), %r8
+	WORD $0x894d; BYTE $0xc5 // movq %r8, %r13
+	LONG $0x08e5c149 // shlq $8, %r13
+	WORD $0x894c; BYTE $0xc2 // movq %r8, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x521c8d4c // leaq (%rdx,%rdx,2), %r11
+	LONG $0x07e0c149 // shlq $7, %r8
+	LONG $0x0004be41; WORD $0x0000 // movl $4, %r14d
+	LONG $0xc0658b4c // movq -64(%rbp), %r12
+	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
+	// .LBB44_98:
+	LONG $0x487cd162; WORD $0x3428; BYTE $0x24 // vmovaps (%r12), %zmm6
+	LONG $0x584dd262; WORD $0x2fb8 // vfmadd231ps (%r15){1to16}, %zmm6, %zmm5
+	LONG $0x584dd262; WORD $0x67b8; BYTE $0x01 // vfmadd231ps 4(%r15){1to16}, %zmm6, %zmm4
+	LONG $0x584dd262; WORD $0x5fb8; BYTE $0x02 // vfmadd231ps 8(%r15){1to16}, %zmm6, %zmm3
+	LONG $0x584dd262; WORD $0x57b8; BYTE $0x03 // vfmadd231ps 12(%r15){1to16}, %zmm6, %zmm2
+	LONG $0x584dd262; WORD $0x4fb8; BYTE $0x04 // vfmadd231ps 16(%r15){1to16}, %zmm6, %zmm1
+	LONG $0x584dd262; WORD $0x47b8; BYTE $0x05 // vfmadd231ps 20(%r15){1to16}, %zmm6, %zmm0
+	LONG $0x487cd162; WORD $0x3428; BYTE $0x14 // vmovaps (%r12,%rdx), %zmm6
+	LONG $0x584dd262; WORD $0x6fb8; BYTE $0x06 // vfmadd231ps 24(%r15){1to16}, %zmm6, %zmm5
+	LONG $0x584dd262; WORD $0x67b8; BYTE $0x07 // vfmadd231ps 28(%r15){1to16}, %zmm6, %zmm4
+	LONG $0x584dd262; WORD $0x5fb8; BYTE $0x08 // vfmadd231ps 32(%r15){1to16}, %zmm6, %zmm3
+	LONG $0x584dd262; WORD $0x57b8; BYTE $0x09 // vfmadd231ps 36(%r15){1to16}, %zmm6, %zmm2
+	LONG $0x584dd262; WORD $0x4fb8; BYTE $0x0a // vfmadd231ps 40(%r15){1to16}, %zmm6, %zmm1
+	LONG $0x584dd262; WORD $0x47b8; BYTE $0x0b // vfmadd231ps 44(%r15){1to16}, %zmm6, %zmm0
+	QUAD $0x000008008f180f41 // prefetcht0 2048(%r15)
+	LONG $0x487c9162; WORD $0x3428; BYTE $0x04 // vmovaps (%r12,%r8), %zmm6
+	LONG $0x584dd262; WORD $0x6fb8; BYTE $0x0c // vfmadd231ps 48(%r15){1to16}, %zmm6, %zmm5
+	LONG $0x584dd262; WORD $0x67b8; BYTE $0x0d // vfmadd231ps 52(%r15){1to16}, %zmm6, %zmm4
+	LONG $0x584dd262; WORD $0x5fb8; BYTE $0x0e // vfmadd231ps 56(%r15){1to16}, %zmm6, %zmm3
+	LONG $0x584dd262; WORD $0x57b8; BYTE $0x0f // vfmadd231ps 60(%r15){1to16}, %zmm6, %zmm2
+	LONG $0x584dd262; WORD $0x4fb8; BYTE $0x10 // vfmadd231ps 64(%r15){1to16}, %zmm6, %zmm1
+	QUAD $0x000008408f180f41 // prefetcht0 2112(%r15)
+	LONG $0x584dd262; WORD $0x47b8; BYTE $0x11 // vfmadd231ps 68(%r15){1to16}, %zmm6, %zmm0
+	LONG $0x487c9162; WORD $0x3428; BYTE $0x1c // vmovaps (%r12,%r11), %zmm6
+	LONG $0x584dd262; WORD $0x6fb8; BYTE $0x12 // vfmadd231ps 72(%r15){1to16}, %zmm6, %zmm5
+	LONG $0x584dd262; WORD $0x67b8; BYTE $0x13 // vfmadd231ps 76(%r15){1to16}, %zmm6, %zmm4
+	LONG $0x584dd262; WORD $0x5fb8; BYTE $0x14 // vfmadd231ps 80(%r15){1to16}, %zmm6, %zmm3
+	LONG $0x584dd262; WORD $0x57b8; BYTE $0x15 // vfmadd231ps 84(%r15){1to16}, %zmm6, %zmm2
+	LONG $0x584dd262; WORD $0x4fb8; BYTE $0x16 // vfmadd231ps 88(%r15){1to16}, %zmm6, %zmm1
+	LONG $0x584dd262; WORD $0x47b8; BYTE $0x17 // vfmadd231ps 92(%r15){1to16}, %zmm6, %zmm0
+	LONG $0x60c78349 // addq $96, %r15
+	LONG $0x04c68349 // addq $4, %r14
+	WORD $0x014d; BYTE $0xec // addq %r13, %r12
+	WORD $0x3949; BYTE $0xce // cmpq %rcx, %r14
+	LONG $0xff198e0f; WORD $0xffff // jle .LBB44_98
+	LONG $0x90458b4c // movq -112(%rbp), %r8
+	LONG $0xd06d8b4c // movq -48(%rbp), %r13
+	// .LBB44_92:
+	WORD $0x8948; BYTE $0xca // movq %rcx, %rdx
+	WORD $0x294c; BYTE $0xc2 // subq %r8, %rdx
+	WORD $0x557e // jle .LBB44_95
+	LONG $0xc8458b4c // movq -56(%rbp), %r8
+	LONG $0x30408b4d // movq 48(%r8), %r8
 	LONG $0x06e0c149 // shlq $6, %r8
-	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	LONG $0xfe66840f; WORD $0xffff // je .LBB42_83
-	LONG $0x487c9162; WORD $0x2c29; BYTE $0x02 // vmovaps %zmm5, (%r10,%r8)
-	WORD $0x8949; BYTE $0xc8 // movq %rcx, %r8
-	LONG $0x01c88349 // orq $1, %r8
-	LONG $0xc2af0f4c // imulq %rdx, %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x487cb162; WORD $0x2429; BYTE $0x07 // vmovaps %zmm4, (%rdi,%r8)
-	LONG $0x02418d4c // leaq 2(%rcx), %r8
-	LONG $0xc2af0f4c // imulq %rdx, %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x487cb162; WORD $0x1c29; BYTE $0x07 // vmovaps %zmm3, (%rdi,%r8)
-	LONG $0x03418d4c // leaq 3(%rcx), %r8
-	LONG $0xc2af0f4c // imulq %rdx, %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x487cb162; WORD $0x1429; BYTE $0x07 // vmovaps %zmm2, (%rdi,%r8)
-	LONG $0x04418d4c // leaq 4(%rcx), %r8
-	LONG $0xc2af0f4c // imulq %rdx, %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x487cb162; WORD $0x0c29; BYTE $0x07 // vmovaps %zmm1, (%rdi,%r8)
-	LONG $0x05c18348 // addq $5, %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	WORD $0x014c; BYTE $0xf9 // addq %r15, %rcx
-	LONG $0xfffea2e9; BYTE $0xff // jmp .LBB42_84
-	// .LBB42_55:
-	LONG $0xc0458b48 // movq -64(%rbp), %rax
-	LONG $0x50708b4c // movq 80(%rax), %r14
-	QUAD $0x00000000f5048d4a // leaq (,%r14,8), %rax
-	LONG $0x401c8d48 // leaq (%rax,%rax,2), %rbx
-	LONG $0x06e7c149 // shlq $6, %r15
-	WORD $0x014d; BYTE $0xd7 // addq %r10, %r15
-	LONG $0x000004b9; BYTE $0x00 // movl $4, %ecx
+	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_94:
+	LONG $0x487cd162; WORD $0x3428; BYTE $0x24 // vmovaps (%r12), %zmm6
+	LONG $0x584dd262; WORD $0x2fb8 // vfmadd231ps (%r15){1to16}, %zmm6, %zmm5
+	LONG $0x584dd262; WORD $0x67b8; BYTE $0x01 // vfmadd231ps 4(%r15){1to16}, %zmm6, %zmm4
+	LONG $0x584dd262; WORD $0x5fb8; BYTE $0x02 // vfmadd231ps 8(%r15){1to16}, %zmm6, %zmm3
+	LONG $0x584dd262; WORD $0x57b8; BYTE $0x03 // vfmadd231ps 12(%r15){1to16}, %zmm6, %zmm2
+	LONG $0x584dd262; WORD $0x4fb8; BYTE $0x04 // vfmadd231ps 16(%r15){1to16}, %zmm6, %zmm1
+	LONG $0x584dd262; WORD $0x47b8; BYTE $0x05 // vfmadd231ps 20(%r15){1to16}, %zmm6, %zmm0
+	LONG $0x18c78349 // addq $24, %r15
+	WORD $0x014d; BYTE $0xc4 // addq %r8, %r12
+	WORD $0xff48; BYTE $0xca // decq %rdx
+	WORD $0xc475 // jne .LBB44_94
+	// .LBB44_95:
+	LONG $0x09148d4b // leaq (%r9,%r9), %rdx
+	LONG $0x52048d4c // leaq (%rdx,%rdx,2), %r8
+	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
+	LONG $0xd0af0f49 // imulq %r8, %rdx
+	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	LONG $0xfd25840f; WORD $0xffff // je .LBB44_100
+	LONG $0x487cf162; WORD $0x2c29; BYTE $0x13 // vmovaps %zmm5, (%rbx,%rdx)
+	WORD $0x894c; BYTE $0xc2 // movq %r8, %rdx
+	LONG $0x01ca8348 // orq $1, %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cf162; WORD $0x2429; BYTE $0x17 // vmovaps %zmm4, (%rdi,%rdx)
+	LONG $0x02508d49 // leaq 2(%r8), %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cf162; WORD $0x1c29; BYTE $0x17 // vmovaps %zmm3, (%rdi,%rdx)
+	LONG $0x03508d49 // leaq 3(%r8), %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cf162; WORD $0x1429; BYTE $0x17 // vmovaps %zmm2, (%rdi,%rdx)
+	LONG $0x04508d49 // leaq 4(%r8), %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cf162; WORD $0x0c29; BYTE $0x17 // vmovaps %zmm1, (%rdi,%rdx)
+	LONG $0x05c08349 // addq $5, %r8
+	LONG $0xc0af0f4c // imulq %rax, %r8
+	WORD $0x014d; BYTE $0xe8 // addq %r13, %r8
+	LONG $0xfffd61e9; BYTE $0xff // jmp .LBB44_101
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_67:
+	LONG $0xc8458b48 // movq -56(%rbp), %rax
+	LONG $0x30488b4c // movq 48(%rax), %r9
+	LONG $0x50688b4c // movq 80(%rax), %r13
+	QUAD $0x00000000ed048d4a // leaq (,%r13,8), %rax
+	LONG $0x403c8d4c // leaq (%rax,%rax,2), %r15
+	LONG $0xd04d8b48 // movq -48(%rbp), %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	WORD $0x0148; BYTE $0xd9 // addq %rbx, %rcx
+	LONG $0x000004ba; BYTE $0x00 // movl $4, %edx
 	WORD $0xf631 // xorl %esi, %esi
-	LONG $0x0002e3e9; BYTE $0x00 // jmp .LBB42_56
-	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB42_64:
-	LONG $0xb87d8b48 // movq -72(%rbp), %rdi
-	LONG $0x4044e162; WORD $0x3c59; BYTE $0x0f // vmulps (%rdi,%rcx), %zmm23, %zmm23
-	LONG $0x487cc162; WORD $0x3c29; BYTE $0x0a // vmovaps %zmm23, (%r10,%rcx)
-	WORD $0x8948; BYTE $0xf1 // movq %rsi, %rcx
-	LONG $0x01c98348 // orq $1, %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	WORD $0x014c; BYTE $0xc1 // addq %r8, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x404ce162; WORD $0x3459; BYTE $0x0f // vmulps (%rdi,%rcx), %zmm22, %zmm22
-	LONG $0x487cc162; WORD $0x3429; BYTE $0x0a // vmovaps %zmm22, (%r10,%rcx)
-	WORD $0x8948; BYTE $0xf1 // movq %rsi, %rcx
-	LONG $0x02c98348 // orq $2, %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	WORD $0x014c; BYTE $0xc1 // addq %r8, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x4054e162; WORD $0x2c59; BYTE $0x0f // vmulps (%rdi,%rcx), %zmm21, %zmm21
-	LONG $0x487cc162; WORD $0x2c29; BYTE $0x0a // vmovaps %zmm21, (%r10,%rcx)
-	WORD $0x8948; BYTE $0xf1 // movq %rsi, %rcx
-	LONG $0x03c98348 // orq $3, %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	WORD $0x014c; BYTE $0xc1 // addq %r8, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x405ce162; WORD $0x2459; BYTE $0x0f // vmulps (%rdi,%rcx), %zmm20, %zmm20
-	LONG $0x487cc162; WORD $0x2429; BYTE $0x0a // vmovaps %zmm20, (%r10,%rcx)
-	WORD $0x8948; BYTE $0xf1 // movq %rsi, %rcx
-	LONG $0x04c98348 // orq $4, %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	WORD $0x014c; BYTE $0xc1 // addq %r8, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x4064e162; WORD $0x1c59; BYTE $0x0f // vmulps (%rdi,%rcx), %zmm19, %zmm19
-	LONG $0x487cc162; WORD $0x1c29; BYTE $0x0a // vmovaps %zmm19, (%r10,%rcx)
-	WORD $0x8948; BYTE $0xf1 // movq %rsi, %rcx
-	LONG $0x05c98348 // orq $5, %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	WORD $0x014c; BYTE $0xc1 // addq %r8, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x406ce162; WORD $0x1459; BYTE $0x0f // vmulps (%rdi,%rcx), %zmm18, %zmm18
-	LONG $0x487cc162; WORD $0x1429; BYTE $0x0a // vmovaps %zmm18, (%r10,%rcx)
-	WORD $0x8948; BYTE $0xf1 // movq %rsi, %rcx
-	LONG $0x06c98348 // orq $6, %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	WORD $0x014c; BYTE $0xc1 // addq %r8, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x4074e162; WORD $0x0c59; BYTE $0x0f // vmulps (%rdi,%rcx), %zmm17, %zmm17
-	LONG $0x487cc162; WORD $0x0c29; BYTE $0x0a // vmovaps %zmm17, (%r10,%rcx)
-	WORD $0x8948; BYTE $0xf1 // movq %rsi, %rcx
-	LONG $0x07c98348 // orq $7, %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	WORD $0x014c; BYTE $0xc1 // addq %r8, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x407ce162; WORD $0x0459; BYTE $0x0f // vmulps (%rdi,%rcx), %zmm16, %zmm16
-	LONG $0x487cc162; WORD $0x0429; BYTE $0x0a // vmovaps %zmm16, (%r10,%rcx)
-	LONG $0x084e8d48 // leaq 8(%rsi), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	WORD $0x014c; BYTE $0xc1 // addq %r8, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x48047162; WORD $0x3c59; BYTE $0x0f // vmulps (%rdi,%rcx), %zmm15, %zmm15
-	LONG $0x487c5162; WORD $0x3c29; BYTE $0x0a // vmovaps %zmm15, (%r10,%rcx)
-	LONG $0x094e8d48 // leaq 9(%rsi), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	WORD $0x014c; BYTE $0xc1 // addq %r8, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x480c7162; WORD $0x3459; BYTE $0x0f // vmulps (%rdi,%rcx), %zmm14, %zmm14
-	LONG $0x487c5162; WORD $0x3429; BYTE $0x0a // vmovaps %zmm14, (%r10,%rcx)
-	LONG $0x0a4e8d48 // leaq 10(%rsi), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	WORD $0x014c; BYTE $0xc1 // addq %r8, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x48147162; WORD $0x2c59; BYTE $0x0f // vmulps (%rdi,%rcx), %zmm13, %zmm13
-	LONG $0x487c5162; WORD $0x2c29; BYTE $0x0a // vmovaps %zmm13, (%r10,%rcx)
-	LONG $0x0b4e8d48 // leaq 11(%rsi), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	WORD $0x014c; BYTE $0xc1 // addq %r8, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x481c7162; WORD $0x2459; BYTE $0x0f // vmulps (%rdi,%rcx), %zmm12, %zmm12
-	LONG $0x487c5162; WORD $0x2429; BYTE $0x0a // vmovaps %zmm12, (%r10,%rcx)
-	LONG $0x0c4e8d48 // leaq 12(%rsi), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	WORD $0x014c; BYTE $0xc1 // addq %r8, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x48247162; WORD $0x1c59; BYTE $0x0f // vmulps (%rdi,%rcx), %zmm11, %zmm11
-	LONG $0x487c5162; WORD $0x1c29; BYTE $0x0a // vmovaps %zmm11, (%r10,%rcx)
-	LONG $0x0d4e8d48 // leaq 13(%rsi), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	WORD $0x014c; BYTE $0xc1 // addq %r8, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x482c7162; WORD $0x1459; BYTE $0x0f // vmulps (%rdi,%rcx), %zmm10, %zmm10
-	LONG $0x487c5162; WORD $0x1429; BYTE $0x0a // vmovaps %zmm10, (%r10,%rcx)
-	LONG $0x0e4e8d48 // leaq 14(%rsi), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	WORD $0x014c; BYTE $0xc1 // addq %r8, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x483c7162; WORD $0x0459; BYTE $0x0f // vmulps (%rdi,%rcx), %zmm8, %zmm8
-	LONG $0x487c5162; WORD $0x0429; BYTE $0x0a // vmovaps %zmm8, (%r10,%rcx)
-	LONG $0x0f4e8d48 // leaq 15(%rsi), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	WORD $0x014c; BYTE $0xc1 // addq %r8, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x48347162; WORD $0x0459; BYTE $0x0f // vmulps (%rdi,%rcx), %zmm9, %zmm8
-	LONG $0x487c5162; WORD $0x0429; BYTE $0x0a // vmovaps %zmm8, (%r10,%rcx)
-	LONG $0x104e8d48 // leaq 16(%rsi), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	WORD $0x014c; BYTE $0xc1 // addq %r8, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x484cf162; WORD $0x3459; BYTE $0x0f // vmulps (%rdi,%rcx), %zmm6, %zmm6
-	LONG $0x487cd162; WORD $0x3429; BYTE $0x0a // vmovaps %zmm6, (%r10,%rcx)
-	LONG $0x114e8d48 // leaq 17(%rsi), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	WORD $0x014c; BYTE $0xc1 // addq %r8, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x4844f162; WORD $0x3459; BYTE $0x0f // vmulps (%rdi,%rcx), %zmm7, %zmm6
-	LONG $0x487cd162; WORD $0x3429; BYTE $0x0a // vmovaps %zmm6, (%r10,%rcx)
-	LONG $0x124e8d48 // leaq 18(%rsi), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	WORD $0x014c; BYTE $0xc1 // addq %r8, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x485cf162; WORD $0x2459; BYTE $0x0f // vmulps (%rdi,%rcx), %zmm4, %zmm4
-	LONG $0x487cd162; WORD $0x2429; BYTE $0x0a // vmovaps %zmm4, (%r10,%rcx)
-	LONG $0x134e8d48 // leaq 19(%rsi), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	WORD $0x014c; BYTE $0xc1 // addq %r8, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x4854f162; WORD $0x2459; BYTE $0x0f // vmulps (%rdi,%rcx), %zmm5, %zmm4
-	LONG $0x487cd162; WORD $0x2429; BYTE $0x0a // vmovaps %zmm4, (%r10,%rcx)
-	LONG $0x144e8d48 // leaq 20(%rsi), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	WORD $0x014c; BYTE $0xc1 // addq %r8, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x4874f162; WORD $0x0c59; BYTE $0x0f // vmulps (%rdi,%rcx), %zmm1, %zmm1
-	LONG $0x487cd162; WORD $0x0c29; BYTE $0x0a // vmovaps %zmm1, (%r10,%rcx)
-	LONG $0x154e8d48 // leaq 21(%rsi), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	WORD $0x014c; BYTE $0xc1 // addq %r8, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x486cf162; WORD $0x0c59; BYTE $0x0f // vmulps (%rdi,%rcx), %zmm2, %zmm1
-	LONG $0x487cd162; WORD $0x0c29; BYTE $0x0a // vmovaps %zmm1, (%r10,%rcx)
-	LONG $0x164e8d48 // leaq 22(%rsi), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	WORD $0x014c; BYTE $0xc1 // addq %r8, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487cf162; WORD $0x0459; BYTE $0x0f // vmulps (%rdi,%rcx), %zmm0, %zmm0
-	LONG $0x487cd162; WORD $0x0429; BYTE $0x0a // vmovaps %zmm0, (%r10,%rcx)
+	LONG $0x0002dbe9; BYTE $0x00 // jmp .LBB44_68
+	BYTE $0x90 // nothing, up to a multiple of 16
+	// .LBB44_76:
+	LONG $0xa07d8b48 // movq -96(%rbp), %rdi
+	LONG $0x4044e162; WORD $0x3c59; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm23, %zmm23
+	LONG $0x487ce162; WORD $0x3c29; BYTE $0x13 // vmovaps %zmm23, (%rbx,%rdx)
+	WORD $0x8948; BYTE $0xf2 // movq %rsi, %rdx
+	LONG $0x01ca8348 // orq $1, %rdx
+	LONG $0xd1af0f49 // imulq %r9, %rdx
+	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x404ce162; WORD $0x3459; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm22, %zmm22
+	LONG $0x487ce162; WORD $0x3429; BYTE $0x13 // vmovaps %zmm22, (%rbx,%rdx)
+	WORD $0x8948; BYTE $0xf2 // movq %rsi, %rdx
+	LONG $0x02ca8348 // orq $2, %rdx
+	LONG $0xd1af0f49 // imulq %r9, %rdx
+	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x4054e162; WORD $0x2c59; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm21, %zmm21
+	LONG $0x487ce162; WORD $0x2c29; BYTE $0x13 // vmovaps %zmm21, (%rbx,%rdx)
+	WORD $0x8948; BYTE $0xf2 // movq %rsi, %rdx
+	LONG $0x03ca8348 // orq $3, %rdx
+	LONG $0xd1af0f49 // imulq %r9, %rdx
+	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x405ce162; WORD $0x2459; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm20, %zmm20
+	LONG $0x487ce162; WORD $0x2429; BYTE $0x13 // vmovaps %zmm20, (%rbx,%rdx)
+	WORD $0x8948; BYTE $0xf2 // movq %rsi, %rdx
+	LONG $0x04ca8348 // orq $4, %rdx
+	LONG $0xd1af0f49 // imulq %r9, %rdx
+	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x4064e162; WORD $0x1c59; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm19, %zmm19
+	LONG $0x487ce162; WORD $0x1c29; BYTE $0x13 // vmovaps %zmm19, (%rbx,%rdx)
+	WORD $0x8948; BYTE $0xf2 // movq %rsi, %rdx
+	LONG $0x05ca8348 // orq $5, %rdx
+	LONG $0xd1af0f49 // imulq %r9, %rdx
+	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x406ce162; WORD $0x1459; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm18, %zmm18
+	LONG $0x487ce162; WORD $0x1429; BYTE $0x13 // vmovaps %zmm18, (%rbx,%rdx)
+	WORD $0x8948; BYTE $0xf2 // movq %rsi, %rdx
+	LONG $0x06ca8348 // orq $6, %rdx
+	LONG $0xd1af0f49 // imulq %r9, %rdx
+	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x4074e162; WORD $0x0c59; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm17, %zmm17
+	LONG $0x487ce162; WORD $0x0c29; BYTE $0x13 // vmovaps %zmm17, (%rbx,%rdx)
+	WORD $0x8948; BYTE $0xf2 // movq %rsi, %rdx
+	LONG $0x07ca8348 // orq $7, %rdx
+	LONG $0xd1af0f49 // imulq %r9, %rdx
+	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x407ce162; WORD $0x0459; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm16, %zmm16
+	LONG $0x487ce162; WORD $0x0429; BYTE $0x13 // vmovaps %zmm16, (%rbx,%rdx)
+	LONG $0x08568d48 // leaq 8(%rsi), %rdx
+	LONG $0xd1af0f49 // imulq %r9, %rdx
+	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x48047162; WORD $0x3c59; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm15, %zmm15
+	LONG $0x487c7162; WORD $0x3c29; BYTE $0x13 // vmovaps %zmm15, (%rbx,%rdx)
+	LONG $0x09568d48 // leaq 9(%rsi), %rdx
+	LONG $0xd1af0f49 // imulq %r9, %rdx
+	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x480c7162; WORD $0x3459; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm14, %zmm14
+	LONG $0x487c7162; WORD $0x3429; BYTE $0x13 // vmovaps %zmm14, (%rbx,%rdx)
+	LONG $0x0a568d48 // leaq 10(%rsi), %rdx
+	LONG $0xd1af0f49 // imulq %r9, %rdx
+	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x48147162; WORD $0x2c59; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm13, %zmm13
+	LONG $0x487c7162; WORD $0x2c29; BYTE $0x13 // vmovaps %zmm13, (%rbx,%rdx)
+	LONG $0x0b568d48 // leaq 11(%rsi), %rdx
+	LONG $0xd1af0f49 // imulq %r9, %rdx
+	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x481c7162; WORD $0x2459; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm12, %zmm12
+	LONG $0x487c7162; WORD $0x2429; BYTE $0x13 // vmovaps %zmm12, (%rbx,%rdx)
+	LONG $0x0c568d48 // leaq 12(%rsi), %rdx
+	LONG $0xd1af0f49 // imulq %r9, %rdx
+	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x48247162; WORD $0x1c59; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm11, %zmm11
+	LONG $0x487c7162; WORD $0x1c29; BYTE $0x13 // vmovaps %zmm11, (%rbx,%rdx)
+	LONG $0x0d568d48 // leaq 13(%rsi), %rdx
+	LONG $0xd1af0f49 // imulq %r9, %rdx
+	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x482c7162; WORD $0x1459; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm10, %zmm10
+	LONG $0x487c7162; WORD $0x1429; BYTE $0x13 // vmovaps %zmm10, (%rbx,%rdx)
+	LONG $0x0e568d48 // leaq 14(%rsi), %rdx
+	LONG $0xd1af0f49 // imulq %r9, %rdx
+	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x483c7162; WORD $0x0459; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm8, %zmm8
+	LONG $0x487c7162; WORD $0x0429; BYTE $0x13 // vmovaps %zmm8, (%rbx,%rdx)
+	LONG $0x0f568d48 // leaq 15(%rsi), %rdx
+	LONG $0xd1af0f49 // imulq %r9, %rdx
+	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x48347162; WORD $0x0459; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm9, %zmm8
+	LONG $0x487c7162; WORD $0x0429; BYTE $0x13 // vmovaps %zmm8, (%rbx,%rdx)
+	LONG $0x10568d48 // leaq 16(%rsi), %rdx
+	LONG $0xd1af0f49 // imulq %r9, %rdx
+	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x484cf162; WORD $0x3459; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm6, %zmm6
+	LONG $0x487cf162; WORD $0x3429; BYTE $0x13 // vmovaps %zmm6, (%rbx,%rdx)
+	LONG $0x11568d48 // leaq 17(%rsi), %rdx
+	LONG $0xd1af0f49 // imulq %r9, %rdx
+	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x4844f162; WORD $0x3459; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm7, %zmm6
+	LONG $0x487cf162; WORD $0x3429; BYTE $0x13 // vmovaps %zmm6, (%rbx,%rdx)
+	LONG $0x12568d48 // leaq 18(%rsi), %rdx
+	LONG $0xd1af0f49 // imulq %r9, %rdx
+	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x485cf162; WORD $0x2459; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm4, %zmm4
+	LONG $0x487cf162; WORD $0x2429; BYTE $0x13 // vmovaps %zmm4, (%rbx,%rdx)
+	LONG $0x13568d48 // leaq 19(%rsi), %rdx
+	LONG $0xd1af0f49 // imulq %r9, %rdx
+	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x4854f162; WORD $0x2459; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm5, %zmm4
+	LONG $0x487cf162; WORD $0x2429; BYTE $0x13 // vmovaps %zmm4, (%rbx,%rdx)
+	LONG $0x14568d48 // leaq 20(%rsi), %rdx
+	LONG $0xd1af0f49 // imulq %r9, %rdx
+	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x4874f162; WORD $0x0c59; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm1, %zmm1
+	LONG $0x487cf162; WORD $0x0c29; BYTE $0x13 // vmovaps %zmm1, (%rbx,%rdx)
+	LONG $0x15568d48 // leaq 21(%rsi), %rdx
+	LONG $0xd1af0f49 // imulq %r9, %rdx
+	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x486cf162; WORD $0x0c59; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm2, %zmm1
+	LONG $0x487cf162; WORD $0x0c29; BYTE $0x13 // vmovaps %zmm1, (%rbx,%rdx)
+	LONG $0x16568d48 // leaq 22(%rsi), %rdx
+	LONG $0xd1af0f49 // imulq %r9, %rdx
+	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cf162; WORD $0x0459; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm0, %zmm0
+	LONG $0x487cf162; WORD $0x0429; BYTE $0x13 // vmovaps %zmm0, (%rbx,%rdx)
 	LONG $0x17c68348 // addq $23, %rsi
-	LONG $0xf2af0f48 // imulq %rdx, %rsi
+	LONG $0xf1af0f49 // imulq %r9, %rsi
 	WORD $0x014c; BYTE $0xc6 // addq %r8, %rsi
-	WORD $0x8948; BYTE $0xf1 // movq %rsi, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x4864f162; WORD $0x1c59; BYTE $0x0f // vmulps (%rdi,%rcx), %zmm3, %zmm3
-	// .LBB42_65:
+	WORD $0x8948; BYTE $0xf2 // movq %rsi, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x4864f162; WORD $0x1c59; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm3, %zmm3
+	// .LBB44_77:
 	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x487cd162; WORD $0x1c29; BYTE $0x32 // vmovaps %zmm3, (%r10,%rsi)
-	LONG $0x04488d48 // leaq 4(%rax), %rcx
+	LONG $0x487cf162; WORD $0x1c29; BYTE $0x33 // vmovaps %zmm3, (%rbx,%rsi)
+	LONG $0x04508d48 // leaq 4(%rax), %rdx
 	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
-	LONG $0xb04d3b48 // cmpq -80(%rbp), %rcx
-	LONG $0xfaa88f0f; WORD $0xffff // jg .LBB42_49
-	// .LBB42_56:
-	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
-	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	LONG $0x00ca840f; WORD $0x0000 // je .LBB42_57
-	LONG $0x760c8d48 // leaq (%rsi,%rsi,2), %rcx
-	LONG $0x487dc262; WORD $0x3c18; BYTE $0xc9 // vbroadcastss (%r9,%rcx,8), %zmm23
-	QUAD $0x01c97418487dc262 // vbroadcastss 4(%r9,%rcx,8), %zmm22
-	QUAD $0x02c96c18487dc262 // vbroadcastss 8(%r9,%rcx,8), %zmm21
-	QUAD $0x03c96418487dc262 // vbroadcastss 12(%r9,%rcx,8), %zmm20
-	QUAD $0x04c95c18487dc262 // vbroadcastss 16(%r9,%rcx,8), %zmm19
-	QUAD $0x05c95418487dc262 // vbroadcastss 20(%r9,%rcx,8), %zmm18
-	QUAD $0x06c94c18487dc262 // vbroadcastss 24(%r9,%rcx,8), %zmm17
-	QUAD $0x07c94418487dc262 // vbroadcastss 28(%r9,%rcx,8), %zmm16
-	QUAD $0x08c97c18487d5262 // vbroadcastss 32(%r9,%rcx,8), %zmm15
-	QUAD $0x09c97418487d5262 // vbroadcastss 36(%r9,%rcx,8), %zmm14
-	QUAD $0x0ac96c18487d5262 // vbroadcastss 40(%r9,%rcx,8), %zmm13
-	QUAD $0x0bc96418487d5262 // vbroadcastss 44(%r9,%rcx,8), %zmm12
-	QUAD $0x0cc95c18487d5262 // vbroadcastss 48(%r9,%rcx,8), %zmm11
-	QUAD $0x0dc95418487d5262 // vbroadcastss 52(%r9,%rcx,8), %zmm10
-	QUAD $0x0ec94418487d5262 // vbroadcastss 56(%r9,%rcx,8), %zmm8
-	QUAD $0x0fc94c18487d5262 // vbroadcastss 60(%r9,%rcx,8), %zmm9
-	QUAD $0x10c97418487dd262 // vbroadcastss 64(%r9,%rcx,8), %zmm6
-	QUAD $0x11c97c18487dd262 // vbroadcastss 68(%r9,%rcx,8), %zmm7
-	QUAD $0x12c96418487dd262 // vbroadcastss 72(%r9,%rcx,8), %zmm4
-	QUAD $0x13c96c18487dd262 // vbroadcastss 76(%r9,%rcx,8), %zmm5
-	QUAD $0x14c94c18487dd262 // vbroadcastss 80(%r9,%rcx,8), %zmm1
-	QUAD $0x15c95418487dd262 // vbroadcastss 84(%r9,%rcx,8), %zmm2
-	QUAD $0x16c94418487dd262 // vbroadcastss 88(%r9,%rcx,8), %zmm0
-	LONG $0x107ac1c4; WORD $0xc95c; BYTE $0x5c // vmovss 92(%r9,%rcx,8), %xmm3
-	LONG $0x00007be9; BYTE $0x00 // jmp .LBB42_59
+	LONG $0xa8553b48 // cmpq -88(%rbp), %rdx
+	LONG $0xf93c8f0f; WORD $0xffff // jg .LBB44_34
+	// .LBB44_68:
+	WORD $0x8948; BYTE $0xd0 // movq %rdx, %rax
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	LONG $0x00ca840f; WORD $0x0000 // je .LBB44_69
+	LONG $0x76148d48 // leaq (%rsi,%rsi,2), %rdx
+	LONG $0x487dc262; WORD $0x3c18; BYTE $0xd2 // vbroadcastss (%r10,%rdx,8), %zmm23
+	QUAD $0x01d27418487dc262 // vbroadcastss 4(%r10,%rdx,8), %zmm22
+	QUAD $0x02d26c18487dc262 // vbroadcastss 8(%r10,%rdx,8), %zmm21
+	QUAD $0x03d26418487dc262 // vbroadcastss 12(%r10,%rdx,8), %zmm20
+	QUAD $0x04d25c18487dc262 // vbroadcastss 16(%r10,%rdx,8), %zmm19
+	QUAD $0x05d25418487dc262 // vbroadcastss 20(%r10,%rdx,8), %zmm18
+	QUAD $0x06d24c18487dc262 // vbroadcastss 24(%r10,%rdx,8), %zmm17
+	QUAD $0x07d24418487dc262 // vbroadcastss 28(%r10,%rdx,8), %zmm16
+	QUAD $0x08d27c18487d5262 // vbroadcastss 32(%r10,%rdx,8), %zmm15
+	QUAD $0x09d27418487d5262 // vbroadcastss 36(%r10,%rdx,8), %zmm14
+	QUAD $0x0ad26c18487d5262 // vbroadcastss 40(%r10,%rdx,8), %zmm13
+	QUAD $0x0bd26418487d5262 // vbroadcastss 44(%r10,%rdx,8), %zmm12
+	QUAD $0x0cd25c18487d5262 // vbroadcastss 48(%r10,%rdx,8), %zmm11
+	QUAD $0x0dd25418487d5262 // vbroadcastss 52(%r10,%rdx,8), %zmm10
+	QUAD $0x0ed24418487d5262 // vbroadcastss 56(%r10,%rdx,8), %zmm8
+	QUAD $0x0fd24c18487d5262 // vbroadcastss 60(%r10,%rdx,8), %zmm9
+	QUAD $0x10d27418487dd262 // vbroadcastss 64(%r10,%rdx,8), %zmm6
+	QUAD $0x11d27c18487dd262 // vbroadcastss 68(%r10,%rdx,8), %zmm7
+	QUAD $0x12d26418487dd262 // vbroadcastss 72(%r10,%rdx,8), %zmm4
+	QUAD $0x13d26c18487dd262 // vbroadcastss 76(%r10,%rdx,8), %zmm5
+	QUAD $0x14d24c18487dd262 // vbroadcastss 80(%r10,%rdx,8), %zmm1
+	QUAD $0x15d25418487dd262 // vbroadcastss 84(%r10,%rdx,8), %zmm2
+	QUAD $0x16d24418487dd262 // vbroadcastss 88(%r10,%rdx,8), %zmm0
+	LONG $0x107ac1c4; WORD $0xd25c; BYTE $0x5c // vmovss 92(%r10,%rdx,8), %xmm3
+	LONG $0x00007be9; BYTE $0x00 // jmp .LBB44_71
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB42_57:
+	// .LBB44_69:
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
@@ -3101,279 +3634,285 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	// .LBB42_59:
+	// .LBB44_71:
 	LONG $0x487df262; WORD $0xdb18 // vbroadcastss %xmm3, %zmm3
-	WORD $0x854d; BYTE $0xf6 // testq %r14, %r14
-	LONG $0x00ed8e0f; WORD $0x0000 // jle .LBB42_60
-	WORD $0x8948; BYTE $0xf1 // movq %rsi, %rcx
-	LONG $0xcbaf0f48 // imulq %rbx, %rcx
-	LONG $0x904d0348 // addq -112(%rbp), %rcx
-	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
-	WORD $0x894d; BYTE $0xf0 // movq %r14, %r8
-	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB42_63:
-	LONG $0x487c6162; WORD $0x0728 // vmovaps (%rdi), %zmm24
-	LONG $0x503de262; WORD $0x39b8 // vfmadd231ps (%rcx){1to16}, %zmm24, %zmm23
-	LONG $0x503de262; WORD $0x71b8; BYTE $0x01 // vfmadd231ps 4(%rcx){1to16}, %zmm24, %zmm22
-	LONG $0x503de262; WORD $0x69b8; BYTE $0x02 // vfmadd231ps 8(%rcx){1to16}, %zmm24, %zmm21
-	LONG $0x503de262; WORD $0x61b8; BYTE $0x03 // vfmadd231ps 12(%rcx){1to16}, %zmm24, %zmm20
-	LONG $0x503de262; WORD $0x59b8; BYTE $0x04 // vfmadd231ps 16(%rcx){1to16}, %zmm24, %zmm19
-	LONG $0x503de262; WORD $0x51b8; BYTE $0x05 // vfmadd231ps 20(%rcx){1to16}, %zmm24, %zmm18
-	LONG $0x503de262; WORD $0x0cb8; BYTE $0x19 // vfmadd231ps (%rcx,%rbx){1to16}, %zmm24, %zmm17
-	QUAD $0x011944b8503de262 // vfmadd231ps 4(%rcx,%rbx){1to16}, %zmm24, %zmm16
-	QUAD $0x02197cb8503d7262 // vfmadd231ps 8(%rcx,%rbx){1to16}, %zmm24, %zmm15
-	QUAD $0x031974b8503d7262 // vfmadd231ps 12(%rcx,%rbx){1to16}, %zmm24, %zmm14
-	QUAD $0x04196cb8503d7262 // vfmadd231ps 16(%rcx,%rbx){1to16}, %zmm24, %zmm13
-	LONG $0x19248d4c // leaq (%rcx,%rbx), %r12
-	QUAD $0x051964b8503d7262 // vfmadd231ps 20(%rcx,%rbx){1to16}, %zmm24, %zmm12
-	LONG $0x1c2c8d4d // leaq (%r12,%rbx), %r13
-	LONG $0x503d3262; WORD $0x1cb8; BYTE $0x23 // vfmadd231ps (%rbx,%r12){1to16}, %zmm24, %zmm11
-	QUAD $0x012354b8503d3262 // vfmadd231ps 4(%rbx,%r12){1to16}, %zmm24, %zmm10
-	QUAD $0x022344b8503d3262 // vfmadd231ps 8(%rbx,%r12){1to16}, %zmm24, %zmm8
-	QUAD $0x03234cb8503d3262 // vfmadd231ps 12(%rbx,%r12){1to16}, %zmm24, %zmm9
-	QUAD $0x042374b8503db262 // vfmadd231ps 16(%rbx,%r12){1to16}, %zmm24, %zmm6
-	QUAD $0x05237cb8503db262 // vfmadd231ps 20(%rbx,%r12){1to16}, %zmm24, %zmm7
-	LONG $0x503db262; WORD $0x24b8; BYTE $0x2b // vfmadd231ps (%rbx,%r13){1to16}, %zmm24, %zmm4
-	QUAD $0x012b6cb8503db262 // vfmadd231ps 4(%rbx,%r13){1to16}, %zmm24, %zmm5
-	QUAD $0x022b4cb8503db262 // vfmadd231ps 8(%rbx,%r13){1to16}, %zmm24, %zmm1
-	QUAD $0x032b54b8503db262 // vfmadd231ps 12(%rbx,%r13){1to16}, %zmm24, %zmm2
-	QUAD $0x042b44b8503db262 // vfmadd231ps 16(%rbx,%r13){1to16}, %zmm24, %zmm0
-	QUAD $0x052b5cb8503db262 // vfmadd231ps 20(%rbx,%r13){1to16}, %zmm24, %zmm3
-	LONG $0x18c18348 // addq $24, %rcx
-	WORD $0x014c; BYTE $0xdf // addq %r11, %rdi
-	WORD $0xff49; BYTE $0xc8 // decq %r8
-	LONG $0xff2c850f; WORD $0xffff // jne .LBB42_63
-	// .LBB42_60:
+	WORD $0x854d; BYTE $0xed // testq %r13, %r13
+	LONG $0x00fd8e0f; WORD $0x0000 // jle .LBB44_72
+	WORD $0x8948; BYTE $0xf7 // movq %rsi, %rdi
+	LONG $0xffaf0f49 // imulq %r15, %rdi
+	LONG $0x887d0348 // addq -120(%rbp), %rdi
+	LONG $0xc8558b48 // movq -56(%rbp), %rdx
+	LONG $0x30428b4c // movq 48(%rdx), %r8
+	LONG $0x06e0c149 // shlq $6, %r8
+	LONG $0xc05d8b4c // movq -64(%rbp), %r11
+	WORD $0x894d; BYTE $0xee // movq %r13, %r14
+	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_75:
+	LONG $0x487c4162; WORD $0x0328 // vmovaps (%r11), %zmm24
+	LONG $0x503de262; WORD $0x3fb8 // vfmadd231ps (%rdi){1to16}, %zmm24, %zmm23
+	LONG $0x503de262; WORD $0x77b8; BYTE $0x01 // vfmadd231ps 4(%rdi){1to16}, %zmm24, %zmm22
+	LONG $0x503de262; WORD $0x6fb8; BYTE $0x02 // vfmadd231ps 8(%rdi){1to16}, %zmm24, %zmm21
+	LONG $0x503de262; WORD $0x67b8; BYTE $0x03 // vfmadd231ps 12(%rdi){1to16}, %zmm24, %zmm20
+	LONG $0x503de262; WORD $0x5fb8; BYTE $0x04 // vfmadd231ps 16(%rdi){1to16}, %zmm24, %zmm19
+	LONG $0x503de262; WORD $0x57b8; BYTE $0x05 // vfmadd231ps 20(%rdi){1to16}, %zmm24, %zmm18
+	LONG $0x503da262; WORD $0x0cb8; BYTE $0x3f // vfmadd231ps (%rdi,%r15){1to16}, %zmm24, %zmm17
+	QUAD $0x013f44b8503da262 // vfmadd231ps 4(%rdi,%r15){1to16}, %zmm24, %zmm16
+	QUAD $0x023f7cb8503d3262 // vfmadd231ps 8(%rdi,%r15){1to16}, %zmm24, %zmm15
+	QUAD $0x033f74b8503d3262 // vfmadd231ps 12(%rdi,%r15){1to16}, %zmm24, %zmm14
+	QUAD $0x043f6cb8503d3262 // vfmadd231ps 16(%rdi,%r15){1to16}, %zmm24, %zmm13
+	LONG $0x3f148d4a // leaq (%rdi,%r15), %rdx
+	QUAD $0x053f64b8503d3262 // vfmadd231ps 20(%rdi,%r15){1to16}, %zmm24, %zmm12
+	LONG $0x3a248d4e // leaq (%rdx,%r15), %r12
+	LONG $0x503d5262; WORD $0x1cb8; BYTE $0x17 // vfmadd231ps (%r15,%rdx){1to16}, %zmm24, %zmm11
+	QUAD $0x011754b8503d5262 // vfmadd231ps 4(%r15,%rdx){1to16}, %zmm24, %zmm10
+	QUAD $0x021744b8503d5262 // vfmadd231ps 8(%r15,%rdx){1to16}, %zmm24, %zmm8
+	QUAD $0x03174cb8503d5262 // vfmadd231ps 12(%r15,%rdx){1to16}, %zmm24, %zmm9
+	QUAD $0x041774b8503dd262 // vfmadd231ps 16(%r15,%rdx){1to16}, %zmm24, %zmm6
+	QUAD $0x05177cb8503dd262 // vfmadd231ps 20(%r15,%rdx){1to16}, %zmm24, %zmm7
+	LONG $0x503d9262; WORD $0x24b8; BYTE $0x27 // vfmadd231ps (%r15,%r12){1to16}, %zmm24, %zmm4
+	QUAD $0x01276cb8503d9262 // vfmadd231ps 4(%r15,%r12){1to16}, %zmm24, %zmm5
+	QUAD $0x02274cb8503d9262 // vfmadd231ps 8(%r15,%r12){1to16}, %zmm24, %zmm1
+	QUAD $0x032754b8503d9262 // vfmadd231ps 12(%r15,%r12){1to16}, %zmm24, %zmm2
+	QUAD $0x042744b8503d9262 // vfmadd231ps 16(%r15,%r12){1to16}, %zmm24, %zmm0
+	QUAD $0x05275cb8503d9262 // vfmadd231ps 20(%r15,%r12){1to16}, %zmm24, %zmm3
+	LONG $0x18c78348 // addq $24, %rdi
+	WORD $0x014d; BYTE $0xc3 // addq %r8, %r11
+	WORD $0xff49; BYTE $0xce // decq %r14
+	LONG $0xff2c850f; WORD $0xffff // jne .LBB44_75
+	// .LBB44_72:
 	WORD $0x0148; BYTE $0xf6 // addq %rsi, %rsi
 	LONG $0x76348d48 // leaq (%rsi,%rsi,2), %rsi
-	WORD $0x8948; BYTE $0xf1 // movq %rsi, %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x98458b4c // movq -104(%rbp), %r8
-	WORD $0x014c; BYTE $0xc1 // addq %r8, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	LONG $0xfaba840f; WORD $0xffff // je .LBB42_64
-	LONG $0x487cc162; WORD $0x3c29; BYTE $0x0a // vmovaps %zmm23, (%r10,%rcx)
-	WORD $0x8948; BYTE $0xf1 // movq %rsi, %rcx
-	LONG $0x01c98348 // orq $1, %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487cc162; WORD $0x3429; BYTE $0x0f // vmovaps %zmm22, (%r15,%rcx)
-	WORD $0x8948; BYTE $0xf1 // movq %rsi, %rcx
-	LONG $0x02c98348 // orq $2, %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487cc162; WORD $0x2c29; BYTE $0x0f // vmovaps %zmm21, (%r15,%rcx)
-	WORD $0x8948; BYTE $0xf1 // movq %rsi, %rcx
-	LONG $0x03c98348 // orq $3, %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487cc162; WORD $0x2429; BYTE $0x0f // vmovaps %zmm20, (%r15,%rcx)
-	WORD $0x8948; BYTE $0xf1 // movq %rsi, %rcx
-	LONG $0x04c98348 // orq $4, %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487cc162; WORD $0x1c29; BYTE $0x0f // vmovaps %zmm19, (%r15,%rcx)
-	WORD $0x8948; BYTE $0xf1 // movq %rsi, %rcx
-	LONG $0x05c98348 // orq $5, %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487cc162; WORD $0x1429; BYTE $0x0f // vmovaps %zmm18, (%r15,%rcx)
-	WORD $0x8948; BYTE $0xf1 // movq %rsi, %rcx
-	LONG $0x06c98348 // orq $6, %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487cc162; WORD $0x0c29; BYTE $0x0f // vmovaps %zmm17, (%r15,%rcx)
-	WORD $0x8948; BYTE $0xf1 // movq %rsi, %rcx
-	LONG $0x07c98348 // orq $7, %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487cc162; WORD $0x0429; BYTE $0x0f // vmovaps %zmm16, (%r15,%rcx)
-	LONG $0x084e8d48 // leaq 8(%rsi), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487c5162; WORD $0x3c29; BYTE $0x0f // vmovaps %zmm15, (%r15,%rcx)
-	LONG $0x094e8d48 // leaq 9(%rsi), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487c5162; WORD $0x3429; BYTE $0x0f // vmovaps %zmm14, (%r15,%rcx)
-	LONG $0x0a4e8d48 // leaq 10(%rsi), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487c5162; WORD $0x2c29; BYTE $0x0f // vmovaps %zmm13, (%r15,%rcx)
-	LONG $0x0b4e8d48 // leaq 11(%rsi), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487c5162; WORD $0x2429; BYTE $0x0f // vmovaps %zmm12, (%r15,%rcx)
-	LONG $0x0c4e8d48 // leaq 12(%rsi), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487c5162; WORD $0x1c29; BYTE $0x0f // vmovaps %zmm11, (%r15,%rcx)
-	LONG $0x0d4e8d48 // leaq 13(%rsi), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487c5162; WORD $0x1429; BYTE $0x0f // vmovaps %zmm10, (%r15,%rcx)
-	LONG $0x0e4e8d48 // leaq 14(%rsi), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487c5162; WORD $0x0429; BYTE $0x0f // vmovaps %zmm8, (%r15,%rcx)
-	LONG $0x0f4e8d48 // leaq 15(%rsi), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487c5162; WORD $0x0c29; BYTE $0x0f // vmovaps %zmm9, (%r15,%rcx)
-	LONG $0x104e8d48 // leaq 16(%rsi), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487cd162; WORD $0x3429; BYTE $0x0f // vmovaps %zmm6, (%r15,%rcx)
-	LONG $0x114e8d48 // leaq 17(%rsi), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487cd162; WORD $0x3c29; BYTE $0x0f // vmovaps %zmm7, (%r15,%rcx)
-	LONG $0x124e8d48 // leaq 18(%rsi), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487cd162; WORD $0x2429; BYTE $0x0f // vmovaps %zmm4, (%r15,%rcx)
-	LONG $0x134e8d48 // leaq 19(%rsi), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487cd162; WORD $0x2c29; BYTE $0x0f // vmovaps %zmm5, (%r15,%rcx)
-	LONG $0x144e8d48 // leaq 20(%rsi), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487cd162; WORD $0x0c29; BYTE $0x0f // vmovaps %zmm1, (%r15,%rcx)
-	LONG $0x154e8d48 // leaq 21(%rsi), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487cd162; WORD $0x1429; BYTE $0x0f // vmovaps %zmm2, (%r15,%rcx)
-	LONG $0x164e8d48 // leaq 22(%rsi), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487cd162; WORD $0x0429; BYTE $0x0f // vmovaps %zmm0, (%r15,%rcx)
+	WORD $0x894c; BYTE $0xca // movq %r9, %rdx
+	LONG $0xd6af0f48 // imulq %rsi, %rdx
+	LONG $0xd0458b4c // movq -48(%rbp), %r8
+	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	LONG $0xfaaa840f; WORD $0xffff // je .LBB44_76
+	LONG $0x487ce162; WORD $0x3c29; BYTE $0x13 // vmovaps %zmm23, (%rbx,%rdx)
+	WORD $0x8948; BYTE $0xf2 // movq %rsi, %rdx
+	LONG $0x01ca8348 // orq $1, %rdx
+	LONG $0xd1af0f49 // imulq %r9, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487ce162; WORD $0x3429; BYTE $0x11 // vmovaps %zmm22, (%rcx,%rdx)
+	WORD $0x8948; BYTE $0xf2 // movq %rsi, %rdx
+	LONG $0x02ca8348 // orq $2, %rdx
+	LONG $0xd1af0f49 // imulq %r9, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487ce162; WORD $0x2c29; BYTE $0x11 // vmovaps %zmm21, (%rcx,%rdx)
+	WORD $0x8948; BYTE $0xf2 // movq %rsi, %rdx
+	LONG $0x03ca8348 // orq $3, %rdx
+	LONG $0xd1af0f49 // imulq %r9, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487ce162; WORD $0x2429; BYTE $0x11 // vmovaps %zmm20, (%rcx,%rdx)
+	WORD $0x8948; BYTE $0xf2 // movq %rsi, %rdx
+	LONG $0x04ca8348 // orq $4, %rdx
+	LONG $0xd1af0f49 // imulq %r9, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487ce162; WORD $0x1c29; BYTE $0x11 // vmovaps %zmm19, (%rcx,%rdx)
+	WORD $0x8948; BYTE $0xf2 // movq %rsi, %rdx
+	LONG $0x05ca8348 // orq $5, %rdx
+	LONG $0xd1af0f49 // imulq %r9, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487ce162; WORD $0x1429; BYTE $0x11 // vmovaps %zmm18, (%rcx,%rdx)
+	WORD $0x8948; BYTE $0xf2 // movq %rsi, %rdx
+	LONG $0x06ca8348 // orq $6, %rdx
+	LONG $0xd1af0f49 // imulq %r9, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487ce162; WORD $0x0c29; BYTE $0x11 // vmovaps %zmm17, (%rcx,%rdx)
+	WORD $0x8948; BYTE $0xf2 // movq %rsi, %rdx
+	LONG $0x07ca8348 // orq $7, %rdx
+	LONG $0xd1af0f49 // imulq %r9, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487ce162; WORD $0x0429; BYTE $0x11 // vmovaps %zmm16, (%rcx,%rdx)
+	LONG $0x08568d48 // leaq 8(%rsi), %rdx
+	LONG $0xd1af0f49 // imulq %r9, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487c7162; WORD $0x3c29; BYTE $0x11 // vmovaps %zmm15, (%rcx,%rdx)
+	LONG $0x09568d48 // leaq 9(%rsi), %rdx
+	LONG $0xd1af0f49 // imulq %r9, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487c7162; WORD $0x3429; BYTE $0x11 // vmovaps %zmm14, (%rcx,%rdx)
+	LONG $0x0a568d48 // leaq 10(%rsi), %rdx
+	LONG $0xd1af0f49 // imulq %r9, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487c7162; WORD $0x2c29; BYTE $0x11 // vmovaps %zmm13, (%rcx,%rdx)
+	LONG $0x0b568d48 // leaq 11(%rsi), %rdx
+	LONG $0xd1af0f49 // imulq %r9, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487c7162; WORD $0x2429; BYTE $0x11 // vmovaps %zmm12, (%rcx,%rdx)
+	LONG $0x0c568d48 // leaq 12(%rsi), %rdx
+	LONG $0xd1af0f49 // imulq %r9, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487c7162; WORD $0x1c29; BYTE $0x11 // vmovaps %zmm11, (%rcx,%rdx)
+	LONG $0x0d568d48 // leaq 13(%rsi), %rdx
+	LONG $0xd1af0f49 // imulq %r9, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487c7162; WORD $0x1429; BYTE $0x11 // vmovaps %zmm10, (%rcx,%rdx)
+	LONG $0x0e568d48 // leaq 14(%rsi), %rdx
+	LONG $0xd1af0f49 // imulq %r9, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487c7162; WORD $0x0429; BYTE $0x11 // vmovaps %zmm8, (%rcx,%rdx)
+	LONG $0x0f568d48 // leaq 15(%rsi), %rdx
+	LONG $0xd1af0f49 // imulq %r9, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487c7162; WORD $0x0c29; BYTE $0x11 // vmovaps %zmm9, (%rcx,%rdx)
+	LONG $0x10568d48 // leaq 16(%rsi), %rdx
+	LONG $0xd1af0f49 // imulq %r9, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cf162; WORD $0x3429; BYTE $0x11 // vmovaps %zmm6, (%rcx,%rdx)
+	LONG $0x11568d48 // leaq 17(%rsi), %rdx
+	LONG $0xd1af0f49 // imulq %r9, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cf162; WORD $0x3c29; BYTE $0x11 // vmovaps %zmm7, (%rcx,%rdx)
+	LONG $0x12568d48 // leaq 18(%rsi), %rdx
+	LONG $0xd1af0f49 // imulq %r9, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cf162; WORD $0x2429; BYTE $0x11 // vmovaps %zmm4, (%rcx,%rdx)
+	LONG $0x13568d48 // leaq 19(%rsi), %rdx
+	LONG $0xd1af0f49 // imulq %r9, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cf162; WORD $0x2c29; BYTE $0x11 // vmovaps %zmm5, (%rcx,%rdx)
+	LONG $0x14568d48 // leaq 20(%rsi), %rdx
+	LONG $0xd1af0f49 // imulq %r9, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cf162; WORD $0x0c29; BYTE $0x11 // vmovaps %zmm1, (%rcx,%rdx)
+	LONG $0x15568d48 // leaq 21(%rsi), %rdx
+	LONG $0xd1af0f49 // imulq %r9, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cf162; WORD $0x1429; BYTE $0x11 // vmovaps %zmm2, (%rcx,%rdx)
+	LONG $0x16568d48 // leaq 22(%rsi), %rdx
+	LONG $0xd1af0f49 // imulq %r9, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cf162; WORD $0x0429; BYTE $0x11 // vmovaps %zmm0, (%rcx,%rdx)
 	LONG $0x17c68348 // addq $23, %rsi
-	LONG $0xf2af0f48 // imulq %rdx, %rsi
+	LONG $0xf1af0f49 // imulq %r9, %rsi
 	WORD $0x014c; BYTE $0xc6 // addq %r8, %rsi
-	LONG $0xfffbaae9; BYTE $0xff // jmp .LBB42_65
+	LONG $0xfffb9ae9; BYTE $0xff // jmp .LBB44_77
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB42_66:
-	LONG $0xc0758b48 // movq -64(%rbp), %rsi
-	LONG $0x506e8b4c // movq 80(%rsi), %r13
-	LONG $0x987d8b48 // movq -104(%rbp), %rdi
+	// .LBB44_78:
+	LONG $0xc8758b48 // movq -56(%rbp), %rsi
+	LONG $0x304e8b48 // movq 48(%rsi), %rcx
+	LONG $0x50768b48 // movq 80(%rsi), %rsi
+	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
 	LONG $0x06e7c148 // shlq $6, %rdi
-	WORD $0x014c; BYTE $0xd7 // addq %r10, %rdi
-	QUAD $0x00000000c5348d48 // leaq (,%rax,8), %rsi
-	LONG $0x76048d4c // leaq (%rsi,%rsi,2), %r8
-	LONG $0xc5af0f4d // imulq %r13, %r8
-	LONG $0x20a58b4c; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %r12
-	WORD $0x014d; BYTE $0xe0 // addq %r12, %r8
-	WORD $0x894c; BYTE $0xeb // movq %r13, %rbx
-	LONG $0x04e3c148 // shlq $4, %rbx
-	LONG $0x5b348d4c // leaq (%rbx,%rbx,2), %r14
-	LONG $0x763c8d4c // leaq (%rsi,%rsi,2), %r15
-	LONG $0x18c78349 // addq $24, %r15
-	LONG $0xfdaf0f4d // imulq %r13, %r15
-	WORD $0x014d; BYTE $0xe7 // addq %r12, %r15
-	LONG $0x000176e9; BYTE $0x00 // jmp .LBB42_67
-	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB42_75:
-	LONG $0xb8758b48 // movq -72(%rbp), %rsi
-	LONG $0x48247162; WORD $0x1c59; BYTE $0x0e // vmulps (%rsi,%rcx), %zmm11, %zmm11
-	LONG $0x487c5162; WORD $0x1c29; BYTE $0x0a // vmovaps %zmm11, (%r10,%rcx)
-	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
-	LONG $0x01c98348 // orq $1, %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x482c7162; WORD $0x1459; BYTE $0x0e // vmulps (%rsi,%rcx), %zmm10, %zmm10
-	LONG $0x487c5162; WORD $0x1429; BYTE $0x0a // vmovaps %zmm10, (%r10,%rcx)
-	LONG $0x02488d48 // leaq 2(%rax), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x48347162; WORD $0x0c59; BYTE $0x0e // vmulps (%rsi,%rcx), %zmm9, %zmm9
-	LONG $0x487c5162; WORD $0x0c29; BYTE $0x0a // vmovaps %zmm9, (%r10,%rcx)
-	LONG $0x03488d48 // leaq 3(%rax), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x483c7162; WORD $0x0459; BYTE $0x0e // vmulps (%rsi,%rcx), %zmm8, %zmm8
-	LONG $0x487c5162; WORD $0x0429; BYTE $0x0a // vmovaps %zmm8, (%r10,%rcx)
-	LONG $0x04488d48 // leaq 4(%rax), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x4844f162; WORD $0x3c59; BYTE $0x0e // vmulps (%rsi,%rcx), %zmm7, %zmm7
-	LONG $0x487cd162; WORD $0x3c29; BYTE $0x0a // vmovaps %zmm7, (%r10,%rcx)
-	LONG $0x05488d48 // leaq 5(%rax), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x484cf162; WORD $0x3459; BYTE $0x0e // vmulps (%rsi,%rcx), %zmm6, %zmm6
-	LONG $0x487cd162; WORD $0x3429; BYTE $0x0a // vmovaps %zmm6, (%r10,%rcx)
-	LONG $0x06488d48 // leaq 6(%rax), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x4854f162; WORD $0x2c59; BYTE $0x0e // vmulps (%rsi,%rcx), %zmm5, %zmm5
-	LONG $0x487cd162; WORD $0x2c29; BYTE $0x0a // vmovaps %zmm5, (%r10,%rcx)
-	LONG $0x07488d48 // leaq 7(%rax), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x485cf162; WORD $0x2459; BYTE $0x0e // vmulps (%rsi,%rcx), %zmm4, %zmm4
-	LONG $0x487cd162; WORD $0x2429; BYTE $0x0a // vmovaps %zmm4, (%r10,%rcx)
-	LONG $0x08488d48 // leaq 8(%rax), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x4864f162; WORD $0x1c59; BYTE $0x0e // vmulps (%rsi,%rcx), %zmm3, %zmm3
-	LONG $0x487cd162; WORD $0x1c29; BYTE $0x0a // vmovaps %zmm3, (%r10,%rcx)
-	LONG $0x09488d48 // leaq 9(%rax), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x486cf162; WORD $0x1459; BYTE $0x0e // vmulps (%rsi,%rcx), %zmm2, %zmm2
-	LONG $0x487cd162; WORD $0x1429; BYTE $0x0a // vmovaps %zmm2, (%r10,%rcx)
-	LONG $0x0a488d48 // leaq 10(%rax), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487cf162; WORD $0x0459; BYTE $0x0e // vmulps (%rsi,%rcx), %zmm0, %zmm0
-	LONG $0x487cd162; WORD $0x0429; BYTE $0x0a // vmovaps %zmm0, (%r10,%rcx)
+	WORD $0x0148; BYTE $0xdf // addq %rbx, %rdi
+	WORD $0x8949; BYTE $0xcb // movq %rcx, %r11
+	LONG $0x06e3c149 // shlq $6, %r11
+	QUAD $0x00000000c5048d4c // leaq (,%rax,8), %r8
+	LONG $0x40348d4f // leaq (%r8,%r8,2), %r14
+	LONG $0xf6af0f4c // imulq %rsi, %r14
+	LONG $0x18ad8b4c; WORD $0xffff; BYTE $0xff // movq -232(%rbp), %r13
+	WORD $0x014d; BYTE $0xee // addq %r13, %r14
+	WORD $0x8949; BYTE $0xf1 // movq %rsi, %r9
+	LONG $0x04e1c149 // shlq $4, %r9
+	LONG $0x493c8d4f // leaq (%r9,%r9,2), %r15
+	LONG $0x40248d4f // leaq (%r8,%r8,2), %r12
+	LONG $0x18c48349 // addq $24, %r12
+	LONG $0xe6af0f4c // imulq %rsi, %r12
+	WORD $0x014d; BYTE $0xec // addq %r13, %r12
+	LONG $0x00017be9; BYTE $0x00 // jmp .LBB44_79
+	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_87:
+	LONG $0xa0458b4c // movq -96(%rbp), %r8
+	LONG $0x48245162; WORD $0x1c59; BYTE $0x10 // vmulps (%r8,%rdx), %zmm11, %zmm11
+	LONG $0x487c7162; WORD $0x1c29; BYTE $0x13 // vmovaps %zmm11, (%rbx,%rdx)
+	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
+	LONG $0x01ca8348 // orq $1, %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x482c5162; WORD $0x1459; BYTE $0x10 // vmulps (%r8,%rdx), %zmm10, %zmm10
+	LONG $0x487c7162; WORD $0x1429; BYTE $0x13 // vmovaps %zmm10, (%rbx,%rdx)
+	LONG $0x02508d48 // leaq 2(%rax), %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x48345162; WORD $0x0c59; BYTE $0x10 // vmulps (%r8,%rdx), %zmm9, %zmm9
+	LONG $0x487c7162; WORD $0x0c29; BYTE $0x13 // vmovaps %zmm9, (%rbx,%rdx)
+	LONG $0x03508d48 // leaq 3(%rax), %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x483c5162; WORD $0x0459; BYTE $0x10 // vmulps (%r8,%rdx), %zmm8, %zmm8
+	LONG $0x487c7162; WORD $0x0429; BYTE $0x13 // vmovaps %zmm8, (%rbx,%rdx)
+	LONG $0x04508d48 // leaq 4(%rax), %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x4844d162; WORD $0x3c59; BYTE $0x10 // vmulps (%r8,%rdx), %zmm7, %zmm7
+	LONG $0x487cf162; WORD $0x3c29; BYTE $0x13 // vmovaps %zmm7, (%rbx,%rdx)
+	LONG $0x05508d48 // leaq 5(%rax), %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x484cd162; WORD $0x3459; BYTE $0x10 // vmulps (%r8,%rdx), %zmm6, %zmm6
+	LONG $0x487cf162; WORD $0x3429; BYTE $0x13 // vmovaps %zmm6, (%rbx,%rdx)
+	LONG $0x06508d48 // leaq 6(%rax), %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x4854d162; WORD $0x2c59; BYTE $0x10 // vmulps (%r8,%rdx), %zmm5, %zmm5
+	LONG $0x487cf162; WORD $0x2c29; BYTE $0x13 // vmovaps %zmm5, (%rbx,%rdx)
+	LONG $0x07508d48 // leaq 7(%rax), %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x485cd162; WORD $0x2459; BYTE $0x10 // vmulps (%r8,%rdx), %zmm4, %zmm4
+	LONG $0x487cf162; WORD $0x2429; BYTE $0x13 // vmovaps %zmm4, (%rbx,%rdx)
+	LONG $0x08508d48 // leaq 8(%rax), %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x4864d162; WORD $0x1c59; BYTE $0x10 // vmulps (%r8,%rdx), %zmm3, %zmm3
+	LONG $0x487cf162; WORD $0x1c29; BYTE $0x13 // vmovaps %zmm3, (%rbx,%rdx)
+	LONG $0x09508d48 // leaq 9(%rax), %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x486cd162; WORD $0x1459; BYTE $0x10 // vmulps (%r8,%rdx), %zmm2, %zmm2
+	LONG $0x487cf162; WORD $0x1429; BYTE $0x13 // vmovaps %zmm2, (%rbx,%rdx)
+	LONG $0x0a508d48 // leaq 10(%rax), %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cd162; WORD $0x0459; BYTE $0x10 // vmulps (%r8,%rdx), %zmm0, %zmm0
+	LONG $0x487cf162; WORD $0x0429; BYTE $0x13 // vmovaps %zmm0, (%rbx,%rdx)
 	LONG $0x0bc08348 // addq $11, %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	WORD $0x014c; BYTE $0xe0 // addq %r12, %rax
-	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x4874f162; WORD $0x0c59; BYTE $0x0e // vmulps (%rsi,%rcx), %zmm1, %zmm1
-	// .LBB42_76:
+	LONG $0xc1af0f48 // imulq %rcx, %rax
+	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
+	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x4874d162; WORD $0x0c59; BYTE $0x10 // vmulps (%r8,%rdx), %zmm1, %zmm1
+	// .LBB44_88:
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487cd162; WORD $0x0c29; BYTE $0x02 // vmovaps %zmm1, (%r10,%rax)
-	LONG $0x024b8d48 // leaq 2(%rbx), %rcx
-	WORD $0x014d; BYTE $0xf0 // addq %r14, %r8
-	WORD $0x014d; BYTE $0xf7 // addq %r14, %r15
-	WORD $0x8948; BYTE $0xd8 // movq %rbx, %rax
-	LONG $0xb04d3b48 // cmpq -80(%rbp), %rcx
-	LONG $0xf4b48f0f; WORD $0xffff // jg .LBB42_51
-	// .LBB42_67:
-	WORD $0x8948; BYTE $0xcb // movq %rcx, %rbx
-	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	WORD $0x6674 // je .LBB42_68
-	LONG $0x400c8d48 // leaq (%rax,%rax,2), %rcx
-	LONG $0x487d5262; WORD $0x1c18; BYTE $0xc9 // vbroadcastss (%r9,%rcx,8), %zmm11
-	QUAD $0x01c95418487d5262 // vbroadcastss 4(%r9,%rcx,8), %zmm10
-	QUAD $0x02c94c18487d5262 // vbroadcastss 8(%r9,%rcx,8), %zmm9
-	QUAD $0x03c94418487d5262 // vbroadcastss 12(%r9,%rcx,8), %zmm8
-	QUAD $0x04c97c18487dd262 // vbroadcastss 16(%r9,%rcx,8), %zmm7
-	QUAD $0x05c97418487dd262 // vbroadcastss 20(%r9,%rcx,8), %zmm6
-	QUAD $0x06c96c18487dd262 // vbroadcastss 24(%r9,%rcx,8), %zmm5
-	QUAD $0x07c96418487dd262 // vbroadcastss 28(%r9,%rcx,8), %zmm4
-	QUAD $0x08c95c18487dd262 // vbroadcastss 32(%r9,%rcx,8), %zmm3
-	QUAD $0x09c95418487dd262 // vbroadcastss 36(%r9,%rcx,8), %zmm2
-	QUAD $0x0ac94418487dd262 // vbroadcastss 40(%r9,%rcx,8), %zmm0
-	LONG $0x107ac1c4; WORD $0xc94c; BYTE $0x2c // vmovss 44(%r9,%rcx,8), %xmm1
-	WORD $0x36eb // jmp .LBB42_70
+	LONG $0x487cf162; WORD $0x0c29; BYTE $0x03 // vmovaps %zmm1, (%rbx,%rax)
+	LONG $0x02518d49 // leaq 2(%r9), %rdx
+	WORD $0x014d; BYTE $0xfe // addq %r15, %r14
+	WORD $0x014d; BYTE $0xfc // addq %r15, %r12
+	WORD $0x894c; BYTE $0xc8 // movq %r9, %rax
+	LONG $0xa8553b48 // cmpq -88(%rbp), %rdx
+	LONG $0xf32c8f0f; WORD $0xffff // jg .LBB44_36
+	// .LBB44_79:
+	WORD $0x8949; BYTE $0xd1 // movq %rdx, %r9
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	WORD $0x6674 // je .LBB44_80
+	LONG $0x40148d48 // leaq (%rax,%rax,2), %rdx
+	LONG $0x487d5262; WORD $0x1c18; BYTE $0xd2 // vbroadcastss (%r10,%rdx,8), %zmm11
+	QUAD $0x01d25418487d5262 // vbroadcastss 4(%r10,%rdx,8), %zmm10
+	QUAD $0x02d24c18487d5262 // vbroadcastss 8(%r10,%rdx,8), %zmm9
+	QUAD $0x03d24418487d5262 // vbroadcastss 12(%r10,%rdx,8), %zmm8
+	QUAD $0x04d27c18487dd262 // vbroadcastss 16(%r10,%rdx,8), %zmm7
+	QUAD $0x05d27418487dd262 // vbroadcastss 20(%r10,%rdx,8), %zmm6
+	QUAD $0x06d26c18487dd262 // vbroadcastss 24(%r10,%rdx,8), %zmm5
+	QUAD $0x07d26418487dd262 // vbroadcastss 28(%r10,%rdx,8), %zmm4
+	QUAD $0x08d25c18487dd262 // vbroadcastss 32(%r10,%rdx,8), %zmm3
+	QUAD $0x09d25418487dd262 // vbroadcastss 36(%r10,%rdx,8), %zmm2
+	QUAD $0x0ad24418487dd262 // vbroadcastss 40(%r10,%rdx,8), %zmm0
+	LONG $0x107ac1c4; WORD $0xd24c; BYTE $0x2c // vmovss 44(%r10,%rdx,8), %xmm1
+	WORD $0x36eb // jmp .LBB44_82
 	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB42_68:
+	// .LBB44_80:
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
@@ -3386,306 +3925,200 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
 	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	// .LBB42_70:
+	// .LBB44_82:
 	LONG $0x487df262; WORD $0xc918 // vbroadcastss %xmm1, %zmm1
-	WORD $0x854d; BYTE $0xed // testq %r13, %r13
-	LONG $0x007e8e0f; WORD $0x0000 // jle .LBB42_71
-	WORD $0xc931 // xorl %ecx, %ecx
-	LONG $0xd0658b4c // movq -48(%rbp), %r12
-	WORD $0x894c; BYTE $0xee // movq %r13, %rsi
+	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
+	LONG $0x007d8e0f; WORD $0x0000 // jle .LBB44_83
+	WORD $0xd231 // xorl %edx, %edx
+	LONG $0xc0458b4c // movq -64(%rbp), %r8
+	WORD $0x8949; BYTE $0xf5 // movq %rsi, %r13
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB42_74:
-	LONG $0x487c5162; WORD $0x2428; BYTE $0x24 // vmovaps (%r12), %zmm12
-	QUAD $0xfb085cb8581d5262 // vfmadd231ps -20(%r8,%rcx){1to16}, %zmm12, %zmm11
-	QUAD $0xfc0854b8581d5262 // vfmadd231ps -16(%r8,%rcx){1to16}, %zmm12, %zmm10
-	QUAD $0xfd084cb8581d5262 // vfmadd231ps -12(%r8,%rcx){1to16}, %zmm12, %zmm9
-	QUAD $0xfe0844b8581d5262 // vfmadd231ps -8(%r8,%rcx){1to16}, %zmm12, %zmm8
-	QUAD $0xff087cb8581dd262 // vfmadd231ps -4(%r8,%rcx){1to16}, %zmm12, %zmm7
-	LONG $0x581dd262; WORD $0x34b8; BYTE $0x08 // vfmadd231ps (%r8,%rcx){1to16}, %zmm12, %zmm6
-	QUAD $0xfb0f6cb8581dd262 // vfmadd231ps -20(%r15,%rcx){1to16}, %zmm12, %zmm5
-	QUAD $0xfc0f64b8581dd262 // vfmadd231ps -16(%r15,%rcx){1to16}, %zmm12, %zmm4
-	QUAD $0xfd0f5cb8581dd262 // vfmadd231ps -12(%r15,%rcx){1to16}, %zmm12, %zmm3
-	QUAD $0xfe0f54b8581dd262 // vfmadd231ps -8(%r15,%rcx){1to16}, %zmm12, %zmm2
-	QUAD $0xff0f44b8581dd262 // vfmadd231ps -4(%r15,%rcx){1to16}, %zmm12, %zmm0
-	LONG $0x581dd262; WORD $0x0cb8; BYTE $0x0f // vfmadd231ps (%r15,%rcx){1to16}, %zmm12, %zmm1
-	WORD $0x014d; BYTE $0xdc // addq %r11, %r12
-	LONG $0x18c18348 // addq $24, %rcx
-	WORD $0xff48; BYTE $0xce // decq %rsi
-	WORD $0x8f75 // jne .LBB42_74
-	// .LBB42_71:
+	// .LBB44_86:
+	LONG $0x487c5162; WORD $0x2028 // vmovaps (%r8), %zmm12
+	QUAD $0xfb165cb8581d5262 // vfmadd231ps -20(%r14,%rdx){1to16}, %zmm12, %zmm11
+	QUAD $0xfc1654b8581d5262 // vfmadd231ps -16(%r14,%rdx){1to16}, %zmm12, %zmm10
+	QUAD $0xfd164cb8581d5262 // vfmadd231ps -12(%r14,%rdx){1to16}, %zmm12, %zmm9
+	QUAD $0xfe1644b8581d5262 // vfmadd231ps -8(%r14,%rdx){1to16}, %zmm12, %zmm8
+	QUAD $0xff167cb8581dd262 // vfmadd231ps -4(%r14,%rdx){1to16}, %zmm12, %zmm7
+	LONG $0x581dd262; WORD $0x34b8; BYTE $0x16 // vfmadd231ps (%r14,%rdx){1to16}, %zmm12, %zmm6
+	QUAD $0xfb146cb8581dd262 // vfmadd231ps -20(%r12,%rdx){1to16}, %zmm12, %zmm5
+	QUAD $0xfc1464b8581dd262 // vfmadd231ps -16(%r12,%rdx){1to16}, %zmm12, %zmm4
+	QUAD $0xfd145cb8581dd262 // vfmadd231ps -12(%r12,%rdx){1to16}, %zmm12, %zmm3
+	QUAD $0xfe1454b8581dd262 // vfmadd231ps -8(%r12,%rdx){1to16}, %zmm12, %zmm2
+	QUAD $0xff1444b8581dd262 // vfmadd231ps -4(%r12,%rdx){1to16}, %zmm12, %zmm0
+	LONG $0x581dd262; WORD $0x0cb8; BYTE $0x14 // vfmadd231ps (%r12,%rdx){1to16}, %zmm12, %zmm1
+	WORD $0x014d; BYTE $0xd8 // addq %r11, %r8
+	LONG $0x18c28348 // addq $24, %rdx
+	WORD $0xff49; BYTE $0xcd // decq %r13
+	WORD $0x9075 // jne .LBB44_86
+	// .LBB44_83:
 	WORD $0x0148; BYTE $0xc0 // addq %rax, %rax
 	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
-	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x98658b4c // movq -104(%rbp), %r12
-	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
+	WORD $0x8948; BYTE $0xca // movq %rcx, %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	LONG $0xd06d8b4c // movq -48(%rbp), %r13
+	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	LONG $0xfd3e840f; WORD $0xffff // je .LBB44_87
+	LONG $0x487c7162; WORD $0x1c29; BYTE $0x13 // vmovaps %zmm11, (%rbx,%rdx)
+	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
+	LONG $0x01ca8348 // orq $1, %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487c7162; WORD $0x1429; BYTE $0x17 // vmovaps %zmm10, (%rdi,%rdx)
+	LONG $0x02508d48 // leaq 2(%rax), %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487c7162; WORD $0x0c29; BYTE $0x17 // vmovaps %zmm9, (%rdi,%rdx)
+	LONG $0x03508d48 // leaq 3(%rax), %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487c7162; WORD $0x0429; BYTE $0x17 // vmovaps %zmm8, (%rdi,%rdx)
+	LONG $0x04508d48 // leaq 4(%rax), %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cf162; WORD $0x3c29; BYTE $0x17 // vmovaps %zmm7, (%rdi,%rdx)
+	LONG $0x05508d48 // leaq 5(%rax), %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cf162; WORD $0x3429; BYTE $0x17 // vmovaps %zmm6, (%rdi,%rdx)
+	LONG $0x06508d48 // leaq 6(%rax), %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cf162; WORD $0x2c29; BYTE $0x17 // vmovaps %zmm5, (%rdi,%rdx)
+	LONG $0x07508d48 // leaq 7(%rax), %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cf162; WORD $0x2429; BYTE $0x17 // vmovaps %zmm4, (%rdi,%rdx)
+	LONG $0x08508d48 // leaq 8(%rax), %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cf162; WORD $0x1c29; BYTE $0x17 // vmovaps %zmm3, (%rdi,%rdx)
+	LONG $0x09508d48 // leaq 9(%rax), %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cf162; WORD $0x1429; BYTE $0x17 // vmovaps %zmm2, (%rdi,%rdx)
+	LONG $0x0a508d48 // leaq 10(%rax), %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cf162; WORD $0x0429; BYTE $0x17 // vmovaps %zmm0, (%rdi,%rdx)
+	LONG $0x0bc08348 // addq $11, %rax
+	LONG $0xc1af0f48 // imulq %rcx, %rax
+	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
+	LONG $0xfffdb6e9; BYTE $0xff // jmp .LBB44_88
+	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB44_16:
+	LONG $0x000004b8; BYTE $0x00 // movl $4, %eax
+	LONG $0x907d8948 // movq %rdi, -112(%rbp)
+	WORD $0x3145; BYTE $0xed // xorl %r13d, %r13d
+	WORD $0x1ceb // jmp .LBB44_17
+	WORD $0x9066 // nothing, up to a multiple of 16
+	// .LBB44_7:
+	LONG $0xd06d8b4c // movq -48(%rbp), %r13
+	LONG $0x04458d49 // leaq 4(%r13), %rax
+	QUAD $0x0000010090458148 // addq $256, -112(%rbp)
+	LONG $0xb8453b48 // cmpq -72(%rbp), %rax
+	LONG $0xf0638f0f; WORD $0xffff // jg .LBB44_8
+	// .LBB44_17:
+	LONG $0xd0458948 // movq %rax, -48(%rbp)
+	LONG $0xa87d8348; BYTE $0x00 // cmpq $0, -88(%rbp)
+	WORD $0xdb7e // jle .LBB44_7
+	WORD $0x894d; BYTE $0xe8 // movq %r13, %r8
+	LONG $0xc8458b48 // movq -56(%rbp), %rax
+	LONG $0x30508b48 // movq 48(%rax), %rdx
+	LONG $0x50588b4c // movq 80(%rax), %r11
+	QUAD $0x00000000dd048d4a // leaq (,%r11,8), %rax
+	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
+	LONG $0x78858948; WORD $0xffff; BYTE $0xff // movq %rax, -136(%rbp)
+	WORD $0x894d; BYTE $0xec // movq %r13, %r12
+	LONG $0x01cc8349 // orq $1, %r12
+	LONG $0x02cd8349 // orq $2, %r13
+	WORD $0x894c; BYTE $0xc0 // movq %r8, %rax
+	LONG $0x03c88348 // orq $3, %rax
+	LONG $0x30a5894c; WORD $0xffff; BYTE $0xff // movq %r12, -208(%rbp)
+	LONG $0x06e4c149 // shlq $6, %r12
+	WORD $0x0149; BYTE $0xdc // addq %rbx, %r12
+	LONG $0x38ad894c; WORD $0xffff; BYTE $0xff // movq %r13, -200(%rbp)
+	LONG $0x06e5c149 // shlq $6, %r13
+	WORD $0x0149; BYTE $0xdd // addq %rbx, %r13
+	LONG $0xb0458948 // movq %rax, -80(%rbp)
+	LONG $0x06e0c148 // shlq $6, %rax
+	WORD $0x0148; BYTE $0xd8 // addq %rbx, %rax
+	LONG $0x70858948; WORD $0xffff; BYTE $0xff // movq %rax, -144(%rbp)
+	WORD $0x894c; BYTE $0xc0 // movq %r8, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	WORD $0x0148; BYTE $0xd8 // addq %rbx, %rax
+	LONG $0x28858948; WORD $0xffff; BYTE $0xff // movq %rax, -216(%rbp)
+	LONG $0x000001b8; BYTE $0x00 // movl $1, %eax
+	WORD $0xff31 // xorl %edi, %edi
+	LONG $0xc05d894c // movq %r11, -64(%rbp)
+	LONG $0x000127e9; BYTE $0x00 // jmp .LBB44_19
+	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
+	// .LBB44_24:
+	LONG $0x487ce162; WORD $0x3c29; BYTE $0x3b // vmovaps %zmm23, (%rbx,%rdi)
 	LONG $0x06e1c148 // shlq $6, %rcx
-	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	LONG $0xfd3d840f; WORD $0xffff // je .LBB42_75
-	LONG $0x487c5162; WORD $0x1c29; BYTE $0x0a // vmovaps %zmm11, (%r10,%rcx)
+	LONG $0x487cc162; WORD $0x3429; BYTE $0x0c // vmovaps %zmm22, (%r12,%rcx)
+	QUAD $0x000d5c29487cc162 // vmovaps %zmm19, (%r13,%rcx)
+	LONG $0x70b58b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rsi
+	LONG $0x487ce162; WORD $0x2c29; BYTE $0x0e // vmovaps %zmm21, (%rsi,%rcx)
 	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
 	LONG $0x01c98348 // orq $1, %rcx
 	LONG $0xcaaf0f48 // imulq %rdx, %rcx
 	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487c7162; WORD $0x1429; BYTE $0x0f // vmovaps %zmm10, (%rdi,%rcx)
+	LONG $0x28bd8b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rdi
+	LONG $0x487ce162; WORD $0x1429; BYTE $0x0f // vmovaps %zmm18, (%rdi,%rcx)
+	LONG $0x487cc162; WORD $0x2429; BYTE $0x0c // vmovaps %zmm20, (%r12,%rcx)
+	QUAD $0x000d7c29487c5162 // vmovaps %zmm15, (%r13,%rcx)
+	LONG $0x487ce162; WORD $0x0c29; BYTE $0x0e // vmovaps %zmm17, (%rsi,%rcx)
 	LONG $0x02488d48 // leaq 2(%rax), %rcx
 	LONG $0xcaaf0f48 // imulq %rdx, %rcx
 	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487c7162; WORD $0x0c29; BYTE $0x0f // vmovaps %zmm9, (%rdi,%rcx)
+	LONG $0x487c7162; WORD $0x2c29; BYTE $0x0f // vmovaps %zmm13, (%rdi,%rcx)
+	LONG $0x487cc162; WORD $0x0429; BYTE $0x0c // vmovaps %zmm16, (%r12,%rcx)
+	QUAD $0x000d5429487c5162 // vmovaps %zmm10, (%r13,%rcx)
+	LONG $0x487c7162; WORD $0x3429; BYTE $0x0e // vmovaps %zmm14, (%rsi,%rcx)
 	LONG $0x03488d48 // leaq 3(%rax), %rcx
 	LONG $0xcaaf0f48 // imulq %rdx, %rcx
 	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487c7162; WORD $0x0429; BYTE $0x0f // vmovaps %zmm8, (%rdi,%rcx)
+	LONG $0x487c7162; WORD $0x0c29; BYTE $0x0f // vmovaps %zmm9, (%rdi,%rcx)
+	LONG $0x487c5162; WORD $0x2429; BYTE $0x0c // vmovaps %zmm12, (%r12,%rcx)
+	QUAD $0x000d7429487cd162 // vmovaps %zmm6, (%r13,%rcx)
+	LONG $0x487c7162; WORD $0x1c29; BYTE $0x0e // vmovaps %zmm11, (%rsi,%rcx)
 	LONG $0x04488d48 // leaq 4(%rax), %rcx
 	LONG $0xcaaf0f48 // imulq %rdx, %rcx
 	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487cf162; WORD $0x3c29; BYTE $0x0f // vmovaps %zmm7, (%rdi,%rcx)
-	LONG $0x05488d48 // leaq 5(%rax), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487cf162; WORD $0x3429; BYTE $0x0f // vmovaps %zmm6, (%rdi,%rcx)
-	LONG $0x06488d48 // leaq 6(%rax), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487cf162; WORD $0x2c29; BYTE $0x0f // vmovaps %zmm5, (%rdi,%rcx)
-	LONG $0x07488d48 // leaq 7(%rax), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
 	LONG $0x487cf162; WORD $0x2429; BYTE $0x0f // vmovaps %zmm4, (%rdi,%rcx)
-	LONG $0x08488d48 // leaq 8(%rax), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487cf162; WORD $0x1c29; BYTE $0x0f // vmovaps %zmm3, (%rdi,%rcx)
-	LONG $0x09488d48 // leaq 9(%rax), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487cf162; WORD $0x1429; BYTE $0x0f // vmovaps %zmm2, (%rdi,%rcx)
-	LONG $0x0a488d48 // leaq 10(%rax), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487cf162; WORD $0x0429; BYTE $0x0f // vmovaps %zmm0, (%rdi,%rcx)
-	LONG $0x0bc08348 // addq $11, %rax
+	LONG $0x487c5162; WORD $0x0429; BYTE $0x0c // vmovaps %zmm8, (%r12,%rcx)
+	QUAD $0x000d5429487cd162 // vmovaps %zmm2, (%r13,%rcx)
+	LONG $0x487cf162; WORD $0x3c29; BYTE $0x0e // vmovaps %zmm7, (%rsi,%rcx)
+	LONG $0x05c08348 // addq $5, %rax
 	LONG $0xc2af0f48 // imulq %rdx, %rax
-	WORD $0x014c; BYTE $0xe0 // addq %r12, %rax
-	LONG $0xfffdb5e9; BYTE $0xff // jmp .LBB42_76
-	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB42_85:
-	QUAD $0x04ffffff28bd8348 // cmpq $4, -216(%rbp)
-	LONG $0xf1a28f0f; WORD $0xffff // jg .LBB42_151
-	QUAD $0x02ffffff28bd8348 // cmpq $2, -216(%rbp)
-	LONG $0x13448e0f; WORD $0x0000 // jle .LBB42_87
-	LONG $0x04fa8348 // cmpq $4, %rdx
-	LONG $0x14508d0f; WORD $0x0000 // jge .LBB42_103
-	WORD $0xc031 // xorl %eax, %eax
-	// .LBB42_97:
-	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
-	LONG $0x02ce8348 // orq $2, %rsi
-	WORD $0x3948; BYTE $0xd6 // cmpq %rdx, %rsi
-	LONG $0x189e8e0f; WORD $0x0000 // jle .LBB42_112
-	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
-	// .LBB42_99:
-	WORD $0x3948; BYTE $0xd1 // cmpq %rdx, %rcx
-	LONG $0xf16c8d0f; WORD $0xffff // jge .LBB42_151
-	LONG $0xc0458b48 // movq -64(%rbp), %rax
-	LONG $0x50408b48 // movq 80(%rax), %rax
-	LONG $0xa8758b48 // movq -88(%rbp), %rsi
-	LONG $0xf0af0f48 // imulq %rax, %rsi
-	LONG $0x90750348 // addq -112(%rbp), %rsi
-	LONG $0x68bd8b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rdi
-	WORD $0x014c; BYTE $0xd7 // addq %r10, %rdi
-	LONG $0x58858b4c; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %r8
-	WORD $0x014d; BYTE $0xd0 // addq %r10, %r8
-	WORD $0x8948; BYTE $0xcb // movq %rcx, %rbx
-	LONG $0x06e3c148 // shlq $6, %rbx
-	LONG $0x789d0348; WORD $0xffff; BYTE $0xff // addq -136(%rbp), %rbx
-	WORD $0x7beb // jmp .LBB42_101
-	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB42_125:
-	LONG $0xb8658b4c // movq -72(%rbp), %r12
-	LONG $0x48649162; WORD $0x1c59; BYTE $0x34 // vmulps (%r12,%r14), %zmm3, %zmm3
-	LONG $0x487c9162; WORD $0x1c29; BYTE $0x32 // vmovaps %zmm3, (%r10,%r14)
-	LONG $0x88758b4c // movq -120(%rbp), %r14
-	WORD $0x0149; BYTE $0xce // addq %rcx, %r14
-	LONG $0x06e6c149 // shlq $6, %r14
-	LONG $0x486c9162; WORD $0x1459; BYTE $0x34 // vmulps (%r12,%r14), %zmm2, %zmm2
-	LONG $0x487c9162; WORD $0x1429; BYTE $0x32 // vmovaps %zmm2, (%r10,%r14)
-	LONG $0x48b58b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r14
-	WORD $0x0149; BYTE $0xce // addq %rcx, %r14
-	LONG $0x06e6c149 // shlq $6, %r14
-	LONG $0x48749162; WORD $0x0c59; BYTE $0x34 // vmulps (%r12,%r14), %zmm1, %zmm1
-	LONG $0x487c9162; WORD $0x0c29; BYTE $0x32 // vmovaps %zmm1, (%r10,%r14)
-	LONG $0x80758b4c // movq -128(%rbp), %r14
-	WORD $0x0149; BYTE $0xce // addq %rcx, %r14
-	WORD $0x894d; BYTE $0xf7 // movq %r14, %r15
-	LONG $0x06e7c149 // shlq $6, %r15
-	LONG $0x487c9162; WORD $0x0459; BYTE $0x3c // vmulps (%r12,%r15), %zmm0, %zmm0
-	// .LBB42_126:
-	WORD $0xff48; BYTE $0xc1 // incq %rcx
-	LONG $0x06e6c149 // shlq $6, %r14
-	LONG $0x487c9162; WORD $0x0429; BYTE $0x32 // vmovaps %zmm0, (%r10,%r14)
-	LONG $0x40c38348 // addq $64, %rbx
-	WORD $0x3948; BYTE $0xd1 // cmpq %rdx, %rcx
-	LONG $0xf0b9840f; WORD $0xffff // je .LBB42_151
-	// .LBB42_101:
-	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	WORD $0x2474 // je .LBB42_102
-	LONG $0xa8758b4c // movq -88(%rbp), %r14
-	LONG $0x487d9262; WORD $0x1c18; BYTE $0x31 // vbroadcastss (%r9,%r14), %zmm3
-	QUAD $0x01315418487d9262 // vbroadcastss 4(%r9,%r14), %zmm2
-	QUAD $0x02314c18487d9262 // vbroadcastss 8(%r9,%r14), %zmm1
-	LONG $0x107a81c4; WORD $0x3144; BYTE $0x0c // vmovss 12(%r9,%r14), %xmm0
-	WORD $0x10eb // jmp .LBB42_122
-	// .LBB42_102:
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	// .LBB42_122:
-	LONG $0x487df262; WORD $0xc018 // vbroadcastss %xmm0, %zmm0
-	WORD $0x8949; BYTE $0xde // movq %rbx, %r14
-	WORD $0x8949; BYTE $0xc7 // movq %rax, %r15
-	WORD $0x8949; BYTE $0xf4 // movq %rsi, %r12
-	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	WORD $0x3d7e // jle .LBB42_123
-	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB42_156:
-	LONG $0x487cd162; WORD $0x2628 // vmovaps (%r14), %zmm4
-	LONG $0x585dd262; WORD $0x1cb8; BYTE $0x24 // vfmadd231ps (%r12){1to16}, %zmm4, %zmm3
-	QUAD $0x012454b8585dd262 // vfmadd231ps 4(%r12){1to16}, %zmm4, %zmm2
-	QUAD $0x02244cb8585dd262 // vfmadd231ps 8(%r12){1to16}, %zmm4, %zmm1
-	QUAD $0x032444b8585dd262 // vfmadd231ps 12(%r12){1to16}, %zmm4, %zmm0
-	LONG $0x18c48349 // addq $24, %r12
-	WORD $0x014d; BYTE $0xde // addq %r11, %r14
-	WORD $0xff49; BYTE $0xcf // decq %r15
-	WORD $0xcf75 // jne .LBB42_156
-	// .LBB42_123:
-	LONG $0xa0758b4c // movq -96(%rbp), %r14
-	WORD $0x0149; BYTE $0xce // addq %rcx, %r14
-	LONG $0x06e6c149 // shlq $6, %r14
-	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	LONG $0xfeeb840f; WORD $0xffff // je .LBB42_125
-	LONG $0x487c9162; WORD $0x1c29; BYTE $0x32 // vmovaps %zmm3, (%r10,%r14)
-	WORD $0x8949; BYTE $0xce // movq %rcx, %r14
-	LONG $0x06e6c149 // shlq $6, %r14
-	LONG $0x487cb162; WORD $0x1429; BYTE $0x37 // vmovaps %zmm2, (%rdi,%r14)
-	LONG $0x487c9162; WORD $0x0c29; BYTE $0x30 // vmovaps %zmm1, (%r8,%r14)
-	LONG $0x80758b4c // movq -128(%rbp), %r14
-	WORD $0x0149; BYTE $0xce // addq %rcx, %r14
-	LONG $0xffff1fe9; BYTE $0xff // jmp .LBB42_126
-	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB42_13:
-	LONG $0x000004b8; BYTE $0x00 // movl $4, %eax
-	LONG $0x70b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -144(%rbp)
-	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
-	WORD $0x2beb // jmp .LBB42_14
-	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB42_4:
-	LONG $0x987d8b4c // movq -104(%rbp), %r15
-	LONG $0x04478d49 // leaq 4(%r15), %rax
-	QUAD $0x00ffffff70858148; WORD $0x0001; BYTE $0x00 // addq $256, -144(%rbp)
-	WORD $0x3948; BYTE $0xd0 // cmpq %rdx, %rax
-	LONG $0xf0198f0f; WORD $0xffff // jg .LBB42_5
-	// .LBB42_14:
-	LONG $0x98458948 // movq %rax, -104(%rbp)
-	LONG $0xb07d8348; BYTE $0x00 // cmpq $0, -80(%rbp)
-	WORD $0xd97e // jle .LBB42_4
-	WORD $0x894c; BYTE $0xfb // movq %r15, %rbx
-	LONG $0xc0458b48 // movq -64(%rbp), %rax
-	LONG $0x50408b48 // movq 80(%rax), %rax
-	LONG $0xd0458948 // movq %rax, -48(%rbp)
-	QUAD $0x00000000c5048d48 // leaq (,%rax,8), %rax
-	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
-	LONG $0x60858948; WORD $0xffff; BYTE $0xff // movq %rax, -160(%rbp)
-	WORD $0x894d; BYTE $0xfd // movq %r15, %r13
-	LONG $0x01cd8349 // orq $1, %r13
-	WORD $0x894d; BYTE $0xfe // movq %r15, %r14
-	LONG $0x02ce8349 // orq $2, %r14
-	WORD $0x894c; BYTE $0xf8 // movq %r15, %rax
-	LONG $0x03c88348 // orq $3, %rax
-	LONG $0xf0ad894c; WORD $0xfffe; BYTE $0xff // movq %r13, -272(%rbp)
-	LONG $0x06e5c149 // shlq $6, %r13
-	WORD $0x014d; BYTE $0xd5 // addq %r10, %r13
-	LONG $0x30ad894c; WORD $0xffff; BYTE $0xff // movq %r13, -208(%rbp)
-	LONG $0xf8b5894c; WORD $0xfffe; BYTE $0xff // movq %r14, -264(%rbp)
-	LONG $0x06e6c149 // shlq $6, %r14
-	WORD $0x014d; BYTE $0xd6 // addq %r10, %r14
-	LONG $0xc8458948 // movq %rax, -56(%rbp)
+	LONG $0xb04d8b48 // movq -80(%rbp), %rcx
+	WORD $0x0148; BYTE $0xc1 // addq %rax, %rcx
 	LONG $0x06e0c148 // shlq $6, %rax
-	WORD $0x014c; BYTE $0xd0 // addq %r10, %rax
-	LONG $0x38858948; WORD $0xffff; BYTE $0xff // movq %rax, -200(%rbp)
-	WORD $0x894c; BYTE $0xf8 // movq %r15, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	WORD $0x014c; BYTE $0xd0 // addq %r10, %rax
-	LONG $0x40858948; WORD $0xffff; BYTE $0xff // movq %rax, -192(%rbp)
-	LONG $0x000001b9; BYTE $0x00 // movl $1, %ecx
-	WORD $0xff31 // xorl %edi, %edi
-	LONG $0x000123e9; BYTE $0x00 // jmp .LBB42_16
-	// .LBB42_21:
-	WORD $0x894c; BYTE $0xe3 // movq %r12, %rbx
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x487cc162; WORD $0x3c29; BYTE $0x3a // vmovaps %zmm23, (%r10,%rdi)
+	LONG $0x487cf162; WORD $0x0c29; BYTE $0x07 // vmovaps %zmm1, (%rdi,%rax)
+	LONG $0x487cd162; WORD $0x1c29; BYTE $0x04 // vmovaps %zmm3, (%r12,%rax)
+	QUAD $0x00054429487cd162 // vmovaps %zmm0, (%r13,%rax)
+	// .LBB44_28:
 	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x30bd8b48; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %rdi
-	LONG $0x487ce162; WORD $0x3429; BYTE $0x0f // vmovaps %zmm22, (%rdi,%rcx)
-	LONG $0x487cc162; WORD $0x1c29; BYTE $0x0e // vmovaps %zmm19, (%r14,%rcx)
-	LONG $0x38858b4c; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %r8
-	LONG $0x487cc162; WORD $0x2c29; BYTE $0x08 // vmovaps %zmm21, (%r8,%rcx)
-	WORD $0x8948; BYTE $0xf1 // movq %rsi, %rcx
-	LONG $0x01c98348 // orq $1, %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x40bd8b4c; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %r15
-	LONG $0x487cc162; WORD $0x1429; BYTE $0x0f // vmovaps %zmm18, (%r15,%rcx)
-	LONG $0x487ce162; WORD $0x2429; BYTE $0x0f // vmovaps %zmm20, (%rdi,%rcx)
-	LONG $0x487c5162; WORD $0x3c29; BYTE $0x0e // vmovaps %zmm15, (%r14,%rcx)
-	LONG $0x487cc162; WORD $0x0c29; BYTE $0x08 // vmovaps %zmm17, (%r8,%rcx)
-	LONG $0x024e8d48 // leaq 2(%rsi), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487c5162; WORD $0x2c29; BYTE $0x0f // vmovaps %zmm13, (%r15,%rcx)
-	LONG $0x487ce162; WORD $0x0429; BYTE $0x0f // vmovaps %zmm16, (%rdi,%rcx)
-	LONG $0x487c5162; WORD $0x1429; BYTE $0x0e // vmovaps %zmm10, (%r14,%rcx)
-	LONG $0x487c5162; WORD $0x3429; BYTE $0x08 // vmovaps %zmm14, (%r8,%rcx)
-	LONG $0x034e8d48 // leaq 3(%rsi), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487c5162; WORD $0x0c29; BYTE $0x0f // vmovaps %zmm9, (%r15,%rcx)
-	LONG $0x487c7162; WORD $0x2429; BYTE $0x0f // vmovaps %zmm12, (%rdi,%rcx)
-	LONG $0x487cd162; WORD $0x3429; BYTE $0x0e // vmovaps %zmm6, (%r14,%rcx)
-	LONG $0x487c5162; WORD $0x1c29; BYTE $0x08 // vmovaps %zmm11, (%r8,%rcx)
-	LONG $0x044e8d48 // leaq 4(%rsi), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487cd162; WORD $0x2429; BYTE $0x0f // vmovaps %zmm4, (%r15,%rcx)
-	LONG $0x487c7162; WORD $0x0429; BYTE $0x0f // vmovaps %zmm8, (%rdi,%rcx)
-	LONG $0x487cd162; WORD $0x1429; BYTE $0x0e // vmovaps %zmm2, (%r14,%rcx)
-	LONG $0x487cd162; WORD $0x3c29; BYTE $0x08 // vmovaps %zmm7, (%r8,%rcx)
-	LONG $0x05c68348 // addq $5, %rsi
-	LONG $0xf2af0f48 // imulq %rdx, %rsi
-	LONG $0xc84d8b48 // movq -56(%rbp), %rcx
-	WORD $0x0148; BYTE $0xf1 // addq %rsi, %rcx
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x487cd162; WORD $0x0c29; BYTE $0x37 // vmovaps %zmm1, (%r15,%rsi)
-	LONG $0x487cf162; WORD $0x1c29; BYTE $0x37 // vmovaps %zmm3, (%rdi,%rsi)
-	LONG $0x487cd162; WORD $0x0429; BYTE $0x36 // vmovaps %zmm0, (%r14,%rsi)
-	// .LBB42_25:
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487cd162; WORD $0x2c29; BYTE $0x0a // vmovaps %zmm5, (%r10,%rcx)
-	LONG $0x01488d48 // leaq 1(%rax), %rcx
-	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
-	LONG $0xb0453b48 // cmpq -80(%rbp), %rax
-	LONG $0xfe2d840f; WORD $0xffff // je .LBB42_4
-	// .LBB42_16:
-	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
-	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	LONG $0x00b1840f; WORD $0x0000 // je .LBB42_17
-	LONG $0x7f0c8d48 // leaq (%rdi,%rdi,2), %rcx
-	LONG $0x487dc262; WORD $0x1c18; BYTE $0xc9 // vbroadcastss (%r9,%rcx,8), %zmm19
-	QUAD $0x01c97c18487d5262 // vbroadcastss 4(%r9,%rcx,8), %zmm15
-	QUAD $0x02c95418487d5262 // vbroadcastss 8(%r9,%rcx,8), %zmm10
-	QUAD $0x03c97418487dd262 // vbroadcastss 12(%r9,%rcx,8), %zmm6
-	QUAD $0x04c95418487dd262 // vbroadcastss 16(%r9,%rcx,8), %zmm2
-	QUAD $0x05c94418487dd262 // vbroadcastss 20(%r9,%rcx,8), %zmm0
+	LONG $0x487cf162; WORD $0x2c29; BYTE $0x0b // vmovaps %zmm5, (%rbx,%rcx)
+	LONG $0x01418d49 // leaq 1(%r9), %rax
+	WORD $0x894c; BYTE $0xcf // movq %r9, %rdi
+	LONG $0xa84d3b4c // cmpq -88(%rbp), %r9
+	LONG $0xc05d8b4c // movq -64(%rbp), %r11
+	LONG $0xfe31840f; WORD $0xffff // je .LBB44_7
+	// .LBB44_19:
+	WORD $0x8949; BYTE $0xc1 // movq %rax, %r9
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	LONG $0x00a5840f; WORD $0x0000 // je .LBB44_20
+	LONG $0x7f048d48 // leaq (%rdi,%rdi,2), %rax
+	LONG $0x487dc262; WORD $0x1c18; BYTE $0xc2 // vbroadcastss (%r10,%rax,8), %zmm19
+	QUAD $0x01c27c18487d5262 // vbroadcastss 4(%r10,%rax,8), %zmm15
+	QUAD $0x02c25418487d5262 // vbroadcastss 8(%r10,%rax,8), %zmm10
+	QUAD $0x03c27418487dd262 // vbroadcastss 12(%r10,%rax,8), %zmm6
+	QUAD $0x04c25418487dd262 // vbroadcastss 16(%r10,%rax,8), %zmm2
+	QUAD $0x05c24418487dd262 // vbroadcastss 20(%r10,%rax,8), %zmm0
 	LONG $0x487cf162; WORD $0xc828 // vmovaps %zmm0, %zmm1
 	LONG $0x487cf162; WORD $0xe228 // vmovaps %zmm2, %zmm4
 	LONG $0x487c7162; WORD $0xce28 // vmovaps %zmm6, %zmm9
@@ -3704,9 +4137,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487cf162; WORD $0xfa28 // vmovaps %zmm2, %zmm7
 	LONG $0x487cf162; WORD $0xd828 // vmovaps %zmm0, %zmm3
 	LONG $0xe828f8c5 // vmovaps %xmm0, %xmm5
-	LONG $0x000087e9; BYTE $0x00 // jmp .LBB42_19
-	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB42_17:
+	LONG $0x00007be9; BYTE $0x00 // jmp .LBB44_22
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_20:
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
@@ -3731,19 +4164,20 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
 	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	// .LBB42_19:
-	WORD $0x8949; BYTE $0xdc // movq %rbx, %r12
+	// .LBB44_22:
 	LONG $0x487df262; WORD $0xed18 // vbroadcastss %xmm5, %zmm5
-	LONG $0xd05d8b48 // movq -48(%rbp), %rbx
-	WORD $0x8548; BYTE $0xdb // testq %rbx, %rbx
-	LONG $0x01068e0f; WORD $0x0000 // jle .LBB42_20
-	WORD $0x8948; BYTE $0xfe // movq %rdi, %rsi
-	QUAD $0xffffff60b5af0f48 // imulq -160(%rbp), %rsi
-	LONG $0x90750348 // addq -112(%rbp), %rsi
-	LONG $0x708d8b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rcx
-	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB42_23:
-	LONG $0x487d6262; WORD $0x0618 // vbroadcastss (%rsi), %zmm24
+	WORD $0x854d; BYTE $0xdb // testq %r11, %r11
+	LONG $0x010d8e0f; WORD $0x0000 // jle .LBB44_23
+	WORD $0x8948; BYTE $0xf8 // movq %rdi, %rax
+	QUAD $0xffffff7885af0f48 // imulq -136(%rbp), %rax
+	LONG $0x88450348 // addq -120(%rbp), %rax
+	LONG $0xc84d8b48 // movq -56(%rbp), %rcx
+	LONG $0x30718b4c // movq 48(%rcx), %r14
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0x904d8b48 // movq -112(%rbp), %rcx
+	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB44_26:
+	LONG $0x487d6262; WORD $0x0018 // vbroadcastss (%rax), %zmm24
 	LONG $0x487c6162; WORD $0x4928; BYTE $0xfd // vmovaps -192(%rcx), %zmm25
 	LONG $0x487c6162; WORD $0x5128; BYTE $0xfe // vmovaps -128(%rcx), %zmm26
 	LONG $0x487c6162; WORD $0x5928; BYTE $0xff // vmovaps -64(%rcx), %zmm27
@@ -3751,293 +4185,280 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x403d8262; WORD $0xf9b8 // vfmadd231ps %zmm25, %zmm24, %zmm23
 	LONG $0x403d8262; WORD $0xf2b8 // vfmadd231ps %zmm26, %zmm24, %zmm22
 	LONG $0x403d8262; WORD $0xdbb8 // vfmadd231ps %zmm27, %zmm24, %zmm19
-	LONG $0x487d6262; WORD $0x6e18; BYTE $0x01 // vbroadcastss 4(%rsi), %zmm29
+	LONG $0x487d6262; WORD $0x6818; BYTE $0x01 // vbroadcastss 4(%rax), %zmm29
 	LONG $0x401d8262; WORD $0xe8b8 // vfmadd231ps %zmm24, %zmm28, %zmm21
 	LONG $0x40158262; WORD $0xd1b8 // vfmadd231ps %zmm25, %zmm29, %zmm18
 	LONG $0x40158262; WORD $0xe2b8 // vfmadd231ps %zmm26, %zmm29, %zmm20
 	LONG $0x40151262; WORD $0xfbb8 // vfmadd231ps %zmm27, %zmm29, %zmm15
 	LONG $0x401d8262; WORD $0xcdb8 // vfmadd231ps %zmm29, %zmm28, %zmm17
-	LONG $0x487d6262; WORD $0x4618; BYTE $0x02 // vbroadcastss 8(%rsi), %zmm24
+	LONG $0x487d6262; WORD $0x4018; BYTE $0x02 // vbroadcastss 8(%rax), %zmm24
 	LONG $0x403d1262; WORD $0xe9b8 // vfmadd231ps %zmm25, %zmm24, %zmm13
 	LONG $0x403d8262; WORD $0xc2b8 // vfmadd231ps %zmm26, %zmm24, %zmm16
 	LONG $0x403d1262; WORD $0xd3b8 // vfmadd231ps %zmm27, %zmm24, %zmm10
-	LONG $0x487d6262; WORD $0x6e18; BYTE $0x03 // vbroadcastss 12(%rsi), %zmm29
+	LONG $0x487d6262; WORD $0x6818; BYTE $0x03 // vbroadcastss 12(%rax), %zmm29
 	LONG $0x401d1262; WORD $0xf0b8 // vfmadd231ps %zmm24, %zmm28, %zmm14
 	LONG $0x40151262; WORD $0xc9b8 // vfmadd231ps %zmm25, %zmm29, %zmm9
 	LONG $0x40151262; WORD $0xe2b8 // vfmadd231ps %zmm26, %zmm29, %zmm12
 	LONG $0x40159262; WORD $0xf3b8 // vfmadd231ps %zmm27, %zmm29, %zmm6
 	LONG $0x401d1262; WORD $0xddb8 // vfmadd231ps %zmm29, %zmm28, %zmm11
-	LONG $0x487d6262; WORD $0x4618; BYTE $0x04 // vbroadcastss 16(%rsi), %zmm24
+	LONG $0x487d6262; WORD $0x4018; BYTE $0x04 // vbroadcastss 16(%rax), %zmm24
 	LONG $0x403d9262; WORD $0xe1b8 // vfmadd231ps %zmm25, %zmm24, %zmm4
 	LONG $0x403d1262; WORD $0xc2b8 // vfmadd231ps %zmm26, %zmm24, %zmm8
 	LONG $0x403d9262; WORD $0xd3b8 // vfmadd231ps %zmm27, %zmm24, %zmm2
-	LONG $0x487d6262; WORD $0x6e18; BYTE $0x05 // vbroadcastss 20(%rsi), %zmm29
+	LONG $0x487d6262; WORD $0x6818; BYTE $0x05 // vbroadcastss 20(%rax), %zmm29
 	LONG $0x401d9262; WORD $0xf8b8 // vfmadd231ps %zmm24, %zmm28, %zmm7
 	LONG $0x40159262; WORD $0xc9b8 // vfmadd231ps %zmm25, %zmm29, %zmm1
 	LONG $0x40159262; WORD $0xdab8 // vfmadd231ps %zmm26, %zmm29, %zmm3
 	LONG $0x40159262; WORD $0xc3b8 // vfmadd231ps %zmm27, %zmm29, %zmm0
 	LONG $0x40159262; WORD $0xecb8 // vfmadd231ps %zmm28, %zmm29, %zmm5
-	LONG $0x18c68348 // addq $24, %rsi
-	WORD $0x014c; BYTE $0xd9 // addq %r11, %rcx
-	WORD $0xff48; BYTE $0xcb // decq %rbx
-	LONG $0xff1c850f; WORD $0xffff // jne .LBB42_23
-	// .LBB42_20:
+	LONG $0x18c08348 // addq $24, %rax
+	WORD $0x014c; BYTE $0xf1 // addq %r14, %rcx
+	WORD $0xff49; BYTE $0xcb // decq %r11
+	LONG $0xff1c850f; WORD $0xffff // jne .LBB44_26
+	// .LBB44_23:
 	WORD $0x0148; BYTE $0xff // addq %rdi, %rdi
-	LONG $0x7f348d48 // leaq (%rdi,%rdi,2), %rsi
-	WORD $0x8948; BYTE $0xf1 // movq %rsi, %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x0c3c8d49 // leaq (%r12,%rcx), %rdi
-	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	LONG $0xfc71850f; WORD $0xffff // jne .LBB42_21
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0xb85d8b48 // movq -72(%rbp), %rbx
-	LONG $0x4044e162; WORD $0x3c59; BYTE $0x3b // vmulps (%rbx,%rdi), %zmm23, %zmm23
-	LONG $0x487cc162; WORD $0x3c29; BYTE $0x3a // vmovaps %zmm23, (%r10,%rdi)
-	LONG $0xf0bd8b4c; WORD $0xfffe; BYTE $0xff // movq -272(%rbp), %r15
-	LONG $0x0f3c8d49 // leaq (%r15,%rcx), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x404ce162; WORD $0x3459; BYTE $0x3b // vmulps (%rbx,%rdi), %zmm22, %zmm22
-	LONG $0x487cc162; WORD $0x3429; BYTE $0x3a // vmovaps %zmm22, (%r10,%rdi)
-	LONG $0xf8858b4c; WORD $0xfffe; BYTE $0xff // movq -264(%rbp), %r8
+	LONG $0x7f048d48 // leaq (%rdi,%rdi,2), %rax
+	WORD $0x8948; BYTE $0xd1 // movq %rdx, %rcx
+	LONG $0xc8af0f48 // imulq %rax, %rcx
 	LONG $0x083c8d49 // leaq (%r8,%rcx), %rdi
 	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x4064e162; WORD $0x1c59; BYTE $0x3b // vmulps (%rbx,%rdi), %zmm19, %zmm19
-	LONG $0x487cc162; WORD $0x1c29; BYTE $0x3a // vmovaps %zmm19, (%r10,%rdi)
-	LONG $0xc86d8b4c // movq -56(%rbp), %r13
-	WORD $0x014c; BYTE $0xe9 // addq %r13, %rcx
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	LONG $0xfc7d850f; WORD $0xffff // jne .LBB44_24
+	WORD $0x894d; BYTE $0xc3 // movq %r8, %r11
+	LONG $0xa0458b4c // movq -96(%rbp), %r8
+	LONG $0x4044c162; WORD $0x3c59; BYTE $0x38 // vmulps (%r8,%rdi), %zmm23, %zmm23
+	LONG $0x487ce162; WORD $0x3c29; BYTE $0x3b // vmovaps %zmm23, (%rbx,%rdi)
+	LONG $0x30b58b4c; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %r14
+	LONG $0x0e3c8d49 // leaq (%r14,%rcx), %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x404cc162; WORD $0x3459; BYTE $0x38 // vmulps (%r8,%rdi), %zmm22, %zmm22
+	LONG $0x487ce162; WORD $0x3429; BYTE $0x3b // vmovaps %zmm22, (%rbx,%rdi)
+	LONG $0x38bd8b4c; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %r15
+	LONG $0x0f3c8d49 // leaq (%r15,%rcx), %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x4064c162; WORD $0x1c59; BYTE $0x38 // vmulps (%r8,%rdi), %zmm19, %zmm19
+	LONG $0x487ce162; WORD $0x1c29; BYTE $0x3b // vmovaps %zmm19, (%rbx,%rdi)
+	LONG $0xb0758b48 // movq -80(%rbp), %rsi
+	WORD $0x0148; BYTE $0xf1 // addq %rsi, %rcx
 	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x4054e162; WORD $0x1c59; BYTE $0x0b // vmulps (%rbx,%rcx), %zmm21, %zmm19
-	LONG $0x487cc162; WORD $0x1c29; BYTE $0x0a // vmovaps %zmm19, (%r10,%rcx)
-	WORD $0x8948; BYTE $0xf1 // movq %rsi, %rcx
+	LONG $0x4054c162; WORD $0x1c59; BYTE $0x08 // vmulps (%r8,%rcx), %zmm21, %zmm19
+	LONG $0x487ce162; WORD $0x1c29; BYTE $0x0b // vmovaps %zmm19, (%rbx,%rcx)
+	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
 	LONG $0x01c98348 // orq $1, %rcx
 	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x0c3c8d49 // leaq (%r12,%rcx), %rdi
+	LONG $0x0b3c8d49 // leaq (%r11,%rcx), %rdi
 	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x406ce162; WORD $0x1459; BYTE $0x3b // vmulps (%rbx,%rdi), %zmm18, %zmm18
-	LONG $0x487cc162; WORD $0x1429; BYTE $0x3a // vmovaps %zmm18, (%r10,%rdi)
+	LONG $0x406cc162; WORD $0x1459; BYTE $0x38 // vmulps (%r8,%rdi), %zmm18, %zmm18
+	LONG $0x487ce162; WORD $0x1429; BYTE $0x3b // vmovaps %zmm18, (%rbx,%rdi)
+	LONG $0x0e3c8d49 // leaq (%r14,%rcx), %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x405cc162; WORD $0x1459; BYTE $0x38 // vmulps (%r8,%rdi), %zmm20, %zmm18
+	LONG $0x487ce162; WORD $0x1429; BYTE $0x3b // vmovaps %zmm18, (%rbx,%rdi)
 	LONG $0x0f3c8d49 // leaq (%r15,%rcx), %rdi
 	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x405ce162; WORD $0x1459; BYTE $0x3b // vmulps (%rbx,%rdi), %zmm20, %zmm18
-	LONG $0x487cc162; WORD $0x1429; BYTE $0x3a // vmovaps %zmm18, (%r10,%rdi)
-	LONG $0x083c8d49 // leaq (%r8,%rcx), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x48047162; WORD $0x3c59; BYTE $0x3b // vmulps (%rbx,%rdi), %zmm15, %zmm15
-	LONG $0x487c5162; WORD $0x3c29; BYTE $0x3a // vmovaps %zmm15, (%r10,%rdi)
-	WORD $0x014c; BYTE $0xe9 // addq %r13, %rcx
+	LONG $0x48045162; WORD $0x3c59; BYTE $0x38 // vmulps (%r8,%rdi), %zmm15, %zmm15
+	LONG $0x487c7162; WORD $0x3c29; BYTE $0x3b // vmovaps %zmm15, (%rbx,%rdi)
+	WORD $0x0148; BYTE $0xf1 // addq %rsi, %rcx
 	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x40747162; WORD $0x3c59; BYTE $0x0b // vmulps (%rbx,%rcx), %zmm17, %zmm15
-	LONG $0x487c5162; WORD $0x3c29; BYTE $0x0a // vmovaps %zmm15, (%r10,%rcx)
-	LONG $0x024e8d48 // leaq 2(%rsi), %rcx
+	LONG $0x40745162; WORD $0x3c59; BYTE $0x08 // vmulps (%r8,%rcx), %zmm17, %zmm15
+	LONG $0x487c7162; WORD $0x3c29; BYTE $0x0b // vmovaps %zmm15, (%rbx,%rcx)
+	LONG $0x02488d48 // leaq 2(%rax), %rcx
 	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x0c3c8d49 // leaq (%r12,%rcx), %rdi
+	LONG $0x0b3c8d49 // leaq (%r11,%rcx), %rdi
 	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x48147162; WORD $0x2c59; BYTE $0x3b // vmulps (%rbx,%rdi), %zmm13, %zmm13
-	LONG $0x487c5162; WORD $0x2c29; BYTE $0x3a // vmovaps %zmm13, (%r10,%rdi)
+	LONG $0x48145162; WORD $0x2c59; BYTE $0x38 // vmulps (%r8,%rdi), %zmm13, %zmm13
+	LONG $0x487c7162; WORD $0x2c29; BYTE $0x3b // vmovaps %zmm13, (%rbx,%rdi)
+	LONG $0x0e3c8d49 // leaq (%r14,%rcx), %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x407c5162; WORD $0x2c59; BYTE $0x38 // vmulps (%r8,%rdi), %zmm16, %zmm13
+	LONG $0x487c7162; WORD $0x2c29; BYTE $0x3b // vmovaps %zmm13, (%rbx,%rdi)
 	LONG $0x0f3c8d49 // leaq (%r15,%rcx), %rdi
 	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x407c7162; WORD $0x2c59; BYTE $0x3b // vmulps (%rbx,%rdi), %zmm16, %zmm13
-	LONG $0x487c5162; WORD $0x2c29; BYTE $0x3a // vmovaps %zmm13, (%r10,%rdi)
-	LONG $0x083c8d49 // leaq (%r8,%rcx), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x482c7162; WORD $0x1459; BYTE $0x3b // vmulps (%rbx,%rdi), %zmm10, %zmm10
-	LONG $0x487c5162; WORD $0x1429; BYTE $0x3a // vmovaps %zmm10, (%r10,%rdi)
-	WORD $0x014c; BYTE $0xe9 // addq %r13, %rcx
+	LONG $0x482c5162; WORD $0x1459; BYTE $0x38 // vmulps (%r8,%rdi), %zmm10, %zmm10
+	LONG $0x487c7162; WORD $0x1429; BYTE $0x3b // vmovaps %zmm10, (%rbx,%rdi)
+	WORD $0x0148; BYTE $0xf1 // addq %rsi, %rcx
 	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x480c7162; WORD $0x1459; BYTE $0x0b // vmulps (%rbx,%rcx), %zmm14, %zmm10
-	LONG $0x487c5162; WORD $0x1429; BYTE $0x0a // vmovaps %zmm10, (%r10,%rcx)
-	LONG $0x034e8d48 // leaq 3(%rsi), %rcx
+	LONG $0x480c5162; WORD $0x1459; BYTE $0x08 // vmulps (%r8,%rcx), %zmm14, %zmm10
+	LONG $0x487c7162; WORD $0x1429; BYTE $0x0b // vmovaps %zmm10, (%rbx,%rcx)
+	LONG $0x03488d48 // leaq 3(%rax), %rcx
 	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x0c3c8d49 // leaq (%r12,%rcx), %rdi
+	LONG $0x0b3c8d49 // leaq (%r11,%rcx), %rdi
 	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x48347162; WORD $0x0c59; BYTE $0x3b // vmulps (%rbx,%rdi), %zmm9, %zmm9
-	LONG $0x487c5162; WORD $0x0c29; BYTE $0x3a // vmovaps %zmm9, (%r10,%rdi)
+	LONG $0x48345162; WORD $0x0c59; BYTE $0x38 // vmulps (%r8,%rdi), %zmm9, %zmm9
+	LONG $0x487c7162; WORD $0x0c29; BYTE $0x3b // vmovaps %zmm9, (%rbx,%rdi)
+	LONG $0x0e3c8d49 // leaq (%r14,%rcx), %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x481c5162; WORD $0x0c59; BYTE $0x38 // vmulps (%r8,%rdi), %zmm12, %zmm9
+	LONG $0x487c7162; WORD $0x0c29; BYTE $0x3b // vmovaps %zmm9, (%rbx,%rdi)
 	LONG $0x0f3c8d49 // leaq (%r15,%rcx), %rdi
 	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x481c7162; WORD $0x0c59; BYTE $0x3b // vmulps (%rbx,%rdi), %zmm12, %zmm9
-	LONG $0x487c5162; WORD $0x0c29; BYTE $0x3a // vmovaps %zmm9, (%r10,%rdi)
-	LONG $0x083c8d49 // leaq (%r8,%rcx), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x484cf162; WORD $0x3459; BYTE $0x3b // vmulps (%rbx,%rdi), %zmm6, %zmm6
-	LONG $0x487cd162; WORD $0x3429; BYTE $0x3a // vmovaps %zmm6, (%r10,%rdi)
-	WORD $0x014c; BYTE $0xe9 // addq %r13, %rcx
+	LONG $0x484cd162; WORD $0x3459; BYTE $0x38 // vmulps (%r8,%rdi), %zmm6, %zmm6
+	LONG $0x487cf162; WORD $0x3429; BYTE $0x3b // vmovaps %zmm6, (%rbx,%rdi)
+	WORD $0x0148; BYTE $0xf1 // addq %rsi, %rcx
 	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x4824f162; WORD $0x3459; BYTE $0x0b // vmulps (%rbx,%rcx), %zmm11, %zmm6
-	LONG $0x487cd162; WORD $0x3429; BYTE $0x0a // vmovaps %zmm6, (%r10,%rcx)
-	LONG $0x044e8d48 // leaq 4(%rsi), %rcx
+	LONG $0x4824d162; WORD $0x3459; BYTE $0x08 // vmulps (%r8,%rcx), %zmm11, %zmm6
+	LONG $0x487cf162; WORD $0x3429; BYTE $0x0b // vmovaps %zmm6, (%rbx,%rcx)
+	LONG $0x04488d48 // leaq 4(%rax), %rcx
 	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x0c3c8d49 // leaq (%r12,%rcx), %rdi
+	LONG $0x0b3c8d49 // leaq (%r11,%rcx), %rdi
 	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x485cf162; WORD $0x2459; BYTE $0x3b // vmulps (%rbx,%rdi), %zmm4, %zmm4
-	LONG $0x487cd162; WORD $0x2429; BYTE $0x3a // vmovaps %zmm4, (%r10,%rdi)
+	LONG $0x485cd162; WORD $0x2459; BYTE $0x38 // vmulps (%r8,%rdi), %zmm4, %zmm4
+	LONG $0x487cf162; WORD $0x2429; BYTE $0x3b // vmovaps %zmm4, (%rbx,%rdi)
+	LONG $0x0e3c8d49 // leaq (%r14,%rcx), %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x483cd162; WORD $0x2459; BYTE $0x38 // vmulps (%r8,%rdi), %zmm8, %zmm4
+	LONG $0x487cf162; WORD $0x2429; BYTE $0x3b // vmovaps %zmm4, (%rbx,%rdi)
 	LONG $0x0f3c8d49 // leaq (%r15,%rcx), %rdi
 	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x483cf162; WORD $0x2459; BYTE $0x3b // vmulps (%rbx,%rdi), %zmm8, %zmm4
-	LONG $0x487cd162; WORD $0x2429; BYTE $0x3a // vmovaps %zmm4, (%r10,%rdi)
-	LONG $0x083c8d49 // leaq (%r8,%rcx), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x486cf162; WORD $0x1459; BYTE $0x3b // vmulps (%rbx,%rdi), %zmm2, %zmm2
-	LONG $0x487cd162; WORD $0x1429; BYTE $0x3a // vmovaps %zmm2, (%r10,%rdi)
-	WORD $0x014c; BYTE $0xe9 // addq %r13, %rcx
+	LONG $0x486cd162; WORD $0x1459; BYTE $0x38 // vmulps (%r8,%rdi), %zmm2, %zmm2
+	LONG $0x487cf162; WORD $0x1429; BYTE $0x3b // vmovaps %zmm2, (%rbx,%rdi)
+	WORD $0x0148; BYTE $0xf1 // addq %rsi, %rcx
 	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x4844f162; WORD $0x1459; BYTE $0x0b // vmulps (%rbx,%rcx), %zmm7, %zmm2
-	LONG $0x487cd162; WORD $0x1429; BYTE $0x0a // vmovaps %zmm2, (%r10,%rcx)
-	LONG $0x05c68348 // addq $5, %rsi
-	LONG $0xf2af0f48 // imulq %rdx, %rsi
-	LONG $0x340c8d49 // leaq (%r12,%rsi), %rcx
+	LONG $0x4844d162; WORD $0x1459; BYTE $0x08 // vmulps (%r8,%rcx), %zmm7, %zmm2
+	LONG $0x487cf162; WORD $0x1429; BYTE $0x0b // vmovaps %zmm2, (%rbx,%rcx)
+	LONG $0x05c08348 // addq $5, %rax
+	LONG $0xc2af0f48 // imulq %rdx, %rax
+	LONG $0x030c8d49 // leaq (%r11,%rax), %rcx
 	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x4874f162; WORD $0x0c59; BYTE $0x0b // vmulps (%rbx,%rcx), %zmm1, %zmm1
-	LONG $0x487cd162; WORD $0x0c29; BYTE $0x0a // vmovaps %zmm1, (%r10,%rcx)
-	LONG $0x370c8d49 // leaq (%r15,%rsi), %rcx
+	LONG $0x4874d162; WORD $0x0c59; BYTE $0x08 // vmulps (%r8,%rcx), %zmm1, %zmm1
+	LONG $0x487cf162; WORD $0x0c29; BYTE $0x0b // vmovaps %zmm1, (%rbx,%rcx)
+	LONG $0x060c8d49 // leaq (%r14,%rax), %rcx
 	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x4864f162; WORD $0x0c59; BYTE $0x0b // vmulps (%rbx,%rcx), %zmm3, %zmm1
-	LONG $0x487cd162; WORD $0x0c29; BYTE $0x0a // vmovaps %zmm1, (%r10,%rcx)
-	LONG $0x300c8d49 // leaq (%r8,%rsi), %rcx
+	LONG $0x4864d162; WORD $0x0c59; BYTE $0x08 // vmulps (%r8,%rcx), %zmm3, %zmm1
+	LONG $0x487cf162; WORD $0x0c29; BYTE $0x0b // vmovaps %zmm1, (%rbx,%rcx)
+	LONG $0x070c8d49 // leaq (%r15,%rax), %rcx
 	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487cf162; WORD $0x0459; BYTE $0x0b // vmulps (%rbx,%rcx), %zmm0, %zmm0
-	LONG $0x487cd162; WORD $0x0429; BYTE $0x0a // vmovaps %zmm0, (%r10,%rcx)
-	WORD $0x014c; BYTE $0xee // addq %r13, %rsi
-	WORD $0x8948; BYTE $0xf1 // movq %rsi, %rcx
+	LONG $0x487cd162; WORD $0x0459; BYTE $0x08 // vmulps (%r8,%rcx), %zmm0, %zmm0
+	LONG $0x487cf162; WORD $0x0429; BYTE $0x0b // vmovaps %zmm0, (%rbx,%rcx)
+	WORD $0x0148; BYTE $0xf0 // addq %rsi, %rax
+	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
 	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x4854f162; WORD $0x2c59; BYTE $0x0b // vmulps (%rbx,%rcx), %zmm5, %zmm5
-	WORD $0x894c; BYTE $0xe3 // movq %r12, %rbx
-	WORD $0x8948; BYTE $0xf1 // movq %rsi, %rcx
-	LONG $0xfffb2ae9; BYTE $0xff // jmp .LBB42_25
+	LONG $0x4854d162; WORD $0x2c59; BYTE $0x08 // vmulps (%r8,%rcx), %zmm5, %zmm5
+	WORD $0x894d; BYTE $0xd8 // movq %r11, %r8
+	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
+	LONG $0xfffb2fe9; BYTE $0xff // jmp .LBB44_28
+	// .LBB44_9:
+	WORD $0x894c; BYTE $0xee // movq %r13, %rsi
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0x80750348 // addq -128(%rbp), %rsi
+	WORD $0x15eb // jmp .LBB44_10
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB42_6:
-	WORD $0x894d; BYTE $0xfd // movq %r15, %r13
-	LONG $0x06e5c149 // shlq $6, %r13
-	LONG $0x78ad034c; WORD $0xffff; BYTE $0xff // addq -136(%rbp), %r13
-	LONG $0xd055894c // movq %r10, -48(%rbp)
-	WORD $0x21eb // jmp .LBB42_7
-	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB42_26:
-	LONG $0x987d8b4c // movq -104(%rbp), %r15
-	LONG $0x02478d49 // leaq 2(%r15), %rax
-	LONG $0x80ed8349 // subq $-128, %r13
-	WORD $0x3948; BYTE $0xd0 // cmpq %rdx, %rax
-	LONG $0xe9808f0f; WORD $0xffff // jg .LBB42_27
-	// .LBB42_7:
-	LONG $0x98458948 // movq %rax, -104(%rbp)
-	LONG $0xb07d8348; BYTE $0x02 // cmpq $2, -80(%rbp)
-	LONG $0xc87d894c // movq %r15, -56(%rbp)
-	LONG $0x03c88d0f; WORD $0x0000 // jge .LBB42_29
-	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
-	// .LBB42_9:
-	LONG $0xb0453b4c // cmpq -80(%rbp), %r8
-	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
-	WORD $0xcb7d // jge .LBB42_26
-	LONG $0xc0458b48 // movq -64(%rbp), %rax
-	LONG $0x50408b48 // movq 80(%rax), %rax
-	QUAD $0x00000000c50c8d48 // leaq (,%rax,8), %rcx
-	LONG $0x490c8d48 // leaq (%rcx,%rcx,2), %rcx
-	LONG $0x708d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -144(%rbp)
-	LONG $0x01778d4c // leaq 1(%rdi), %r14
-	WORD $0x894c; BYTE $0xf3 // movq %r14, %rbx
-	LONG $0x06e3c148 // shlq $6, %rbx
-	WORD $0x014c; BYTE $0xd3 // addq %r10, %rbx
-	WORD $0x8949; BYTE $0xff // movq %rdi, %r15
+	// .LBB44_29:
+	LONG $0x02458d49 // leaq 2(%r13), %rax
+	LONG $0x80ee8348 // subq $-128, %rsi
+	LONG $0xb8453b48 // cmpq -72(%rbp), %rax
+	LONG $0xe9ec8f0f; WORD $0xffff // jg .LBB44_30
+	// .LBB44_10:
+	LONG $0xd0458948 // movq %rax, -48(%rbp)
+	LONG $0xa87d8348; BYTE $0x02 // cmpq $2, -88(%rbp)
+	LONG $0xc06d894c // movq %r13, -64(%rbp)
+	LONG $0x03bb8d0f; WORD $0x0000 // jge .LBB44_40
+	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
+	// .LBB44_12:
+	LONG $0xa84d3b4c // cmpq -88(%rbp), %r9
+	LONG $0xd06d8b4c // movq -48(%rbp), %r13
+	WORD $0xce7d // jge .LBB44_29
+	LONG $0xc84d8b48 // movq -56(%rbp), %rcx
+	LONG $0x30418b48 // movq 48(%rcx), %rax
+	LONG $0x50498b48 // movq 80(%rcx), %rcx
+	QUAD $0x00000000cd148d48 // leaq (,%rcx,8), %rdx
+	LONG $0x52148d48 // leaq (%rdx,%rdx,2), %rdx
+	LONG $0xb0558948 // movq %rdx, -80(%rbp)
+	LONG $0xc0758b4c // movq -64(%rbp), %r14
+	LONG $0x017e8d49 // leaq 1(%r14), %rdi
+	WORD $0x8949; BYTE $0xfb // movq %rdi, %r11
+	LONG $0x06e3c149 // shlq $6, %r11
+	WORD $0x0149; BYTE $0xdb // addq %rbx, %r11
+	LONG $0x06e6c149 // shlq $6, %r14
+	WORD $0x0149; BYTE $0xde // addq %rbx, %r14
+	LONG $0x000154e9; BYTE $0x00 // jmp .LBB44_14
+	LONG $0x00401f0f // nothing, up to a multiple of 16
+	// .LBB44_57:
+	LONG $0xa06d8b4c // movq -96(%rbp), %r13
+	QUAD $0x00255459482c1162 // vmulps (%r13,%r12), %zmm10, %zmm10
+	LONG $0x487c3162; WORD $0x1429; BYTE $0x23 // vmovaps %zmm10, (%rbx,%r12)
+	WORD $0x0149; BYTE $0xff // addq %rdi, %r15
 	LONG $0x06e7c149 // shlq $6, %r15
-	WORD $0x014d; BYTE $0xd7 // addq %r10, %r15
-	LONG $0x000176e9; BYTE $0x00 // jmp .LBB42_11
-	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB42_44:
-	LONG $0xb87d8b48 // movq -72(%rbp), %rdi
-	LONG $0x482c3162; WORD $0x1459; BYTE $0x27 // vmulps (%rdi,%r12), %zmm10, %zmm10
-	LONG $0x487c1162; WORD $0x1429; BYTE $0x22 // vmovaps %zmm10, (%r10,%r12)
-	WORD $0x014c; BYTE $0xf6 // addq %r14, %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x48247162; WORD $0x1459; BYTE $0x37 // vmulps (%rdi,%rsi), %zmm11, %zmm10
-	LONG $0x487c5162; WORD $0x1429; BYTE $0x32 // vmovaps %zmm10, (%r10,%rsi)
-	WORD $0x8948; BYTE $0xce // movq %rcx, %rsi
-	LONG $0x01ce8348 // orq $1, %rsi
-	LONG $0xf2af0f48 // imulq %rdx, %rsi
-	LONG $0xc8558b4c // movq -56(%rbp), %r10
-	LONG $0x32248d4d // leaq (%r10,%rsi), %r12
+	QUAD $0x003d545948241162 // vmulps (%r13,%r15), %zmm11, %zmm10
+	LONG $0x487c3162; WORD $0x1429; BYTE $0x3b // vmovaps %zmm10, (%rbx,%r15)
+	WORD $0x894d; BYTE $0xc7 // movq %r8, %r15
+	LONG $0x01cf8349 // orq $1, %r15
+	LONG $0xf8af0f4c // imulq %rax, %r15
+	LONG $0x3a248d4e // leaq (%rdx,%r15), %r12
 	LONG $0x06e4c149 // shlq $6, %r12
-	LONG $0x483c3162; WORD $0x0459; BYTE $0x27 // vmulps (%rdi,%r12), %zmm8, %zmm8
-	LONG $0xd0558b4c // movq -48(%rbp), %r10
-	LONG $0x487c1162; WORD $0x0429; BYTE $0x22 // vmovaps %zmm8, (%r10,%r12)
-	WORD $0x014c; BYTE $0xf6 // addq %r14, %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x48347162; WORD $0x0459; BYTE $0x37 // vmulps (%rdi,%rsi), %zmm9, %zmm8
-	LONG $0xd0558b4c // movq -48(%rbp), %r10
-	LONG $0x487c5162; WORD $0x0429; BYTE $0x32 // vmovaps %zmm8, (%r10,%rsi)
-	LONG $0x02718d48 // leaq 2(%rcx), %rsi
-	LONG $0xf2af0f48 // imulq %rdx, %rsi
-	LONG $0xc8558b4c // movq -56(%rbp), %r10
-	LONG $0x32248d4d // leaq (%r10,%rsi), %r12
+	QUAD $0x00254459483c1162 // vmulps (%r13,%r12), %zmm8, %zmm8
+	LONG $0x487c3162; WORD $0x0429; BYTE $0x23 // vmovaps %zmm8, (%rbx,%r12)
+	WORD $0x0149; BYTE $0xff // addq %rdi, %r15
+	LONG $0x06e7c149 // shlq $6, %r15
+	QUAD $0x003d445948341162 // vmulps (%r13,%r15), %zmm9, %zmm8
+	LONG $0x487c3162; WORD $0x0429; BYTE $0x3b // vmovaps %zmm8, (%rbx,%r15)
+	LONG $0x02788d4d // leaq 2(%r8), %r15
+	LONG $0xf8af0f4c // imulq %rax, %r15
+	LONG $0x3a248d4e // leaq (%rdx,%r15), %r12
 	LONG $0x06e4c149 // shlq $6, %r12
-	LONG $0x484cb162; WORD $0x3459; BYTE $0x27 // vmulps (%rdi,%r12), %zmm6, %zmm6
-	LONG $0xd0558b4c // movq -48(%rbp), %r10
-	LONG $0x487c9162; WORD $0x3429; BYTE $0x22 // vmovaps %zmm6, (%r10,%r12)
-	WORD $0x014c; BYTE $0xf6 // addq %r14, %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x4844f162; WORD $0x3459; BYTE $0x37 // vmulps (%rdi,%rsi), %zmm7, %zmm6
-	LONG $0xd0558b4c // movq -48(%rbp), %r10
-	LONG $0x487cd162; WORD $0x3429; BYTE $0x32 // vmovaps %zmm6, (%r10,%rsi)
-	LONG $0x03718d48 // leaq 3(%rcx), %rsi
-	LONG $0xf2af0f48 // imulq %rdx, %rsi
-	LONG $0xc8558b4c // movq -56(%rbp), %r10
-	LONG $0x32248d4d // leaq (%r10,%rsi), %r12
+	QUAD $0x00257459484c9162 // vmulps (%r13,%r12), %zmm6, %zmm6
+	LONG $0x487cb162; WORD $0x3429; BYTE $0x23 // vmovaps %zmm6, (%rbx,%r12)
+	WORD $0x0149; BYTE $0xff // addq %rdi, %r15
+	LONG $0x06e7c149 // shlq $6, %r15
+	QUAD $0x003d745948449162 // vmulps (%r13,%r15), %zmm7, %zmm6
+	LONG $0x487cb162; WORD $0x3429; BYTE $0x3b // vmovaps %zmm6, (%rbx,%r15)
+	LONG $0x03788d4d // leaq 3(%r8), %r15
+	LONG $0xf8af0f4c // imulq %rax, %r15
+	LONG $0x3a248d4e // leaq (%rdx,%r15), %r12
 	LONG $0x06e4c149 // shlq $6, %r12
-	LONG $0x485cb162; WORD $0x2459; BYTE $0x27 // vmulps (%rdi,%r12), %zmm4, %zmm4
-	LONG $0xd0558b4c // movq -48(%rbp), %r10
-	LONG $0x487c9162; WORD $0x2429; BYTE $0x22 // vmovaps %zmm4, (%r10,%r12)
-	WORD $0x014c; BYTE $0xf6 // addq %r14, %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x4854f162; WORD $0x2459; BYTE $0x37 // vmulps (%rdi,%rsi), %zmm5, %zmm4
-	LONG $0xd0558b4c // movq -48(%rbp), %r10
-	LONG $0x487cd162; WORD $0x2429; BYTE $0x32 // vmovaps %zmm4, (%r10,%rsi)
-	LONG $0x04718d48 // leaq 4(%rcx), %rsi
-	LONG $0xf2af0f48 // imulq %rdx, %rsi
-	LONG $0xc8558b4c // movq -56(%rbp), %r10
-	LONG $0x32248d4d // leaq (%r10,%rsi), %r12
-	LONG $0xd0558b4c // movq -48(%rbp), %r10
+	QUAD $0x00256459485c9162 // vmulps (%r13,%r12), %zmm4, %zmm4
+	LONG $0x487cb162; WORD $0x2429; BYTE $0x23 // vmovaps %zmm4, (%rbx,%r12)
+	WORD $0x0149; BYTE $0xff // addq %rdi, %r15
+	LONG $0x06e7c149 // shlq $6, %r15
+	QUAD $0x003d645948549162 // vmulps (%r13,%r15), %zmm5, %zmm4
+	LONG $0x487cb162; WORD $0x2429; BYTE $0x3b // vmovaps %zmm4, (%rbx,%r15)
+	LONG $0x04788d4d // leaq 4(%r8), %r15
+	LONG $0xf8af0f4c // imulq %rax, %r15
+	LONG $0x3a248d4e // leaq (%rdx,%r15), %r12
 	LONG $0x06e4c149 // shlq $6, %r12
-	LONG $0x486cb162; WORD $0x1459; BYTE $0x27 // vmulps (%rdi,%r12), %zmm2, %zmm2
-	LONG $0x487c9162; WORD $0x1429; BYTE $0x22 // vmovaps %zmm2, (%r10,%r12)
-	WORD $0x014c; BYTE $0xf6 // addq %r14, %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x4864f162; WORD $0x1459; BYTE $0x37 // vmulps (%rdi,%rsi), %zmm3, %zmm2
-	LONG $0x487cd162; WORD $0x1429; BYTE $0x32 // vmovaps %zmm2, (%r10,%rsi)
-	LONG $0x05c18348 // addq $5, %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0xc8758b48 // movq -56(%rbp), %rsi
-	WORD $0x0148; BYTE $0xce // addq %rcx, %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x487cf162; WORD $0x0459; BYTE $0x37 // vmulps (%rdi,%rsi), %zmm0, %zmm0
-	LONG $0x487cd162; WORD $0x0429; BYTE $0x32 // vmovaps %zmm0, (%r10,%rsi)
-	WORD $0x014c; BYTE $0xf1 // addq %r14, %rcx
-	WORD $0x8948; BYTE $0xce // movq %rcx, %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x4874f162; WORD $0x0c59; BYTE $0x37 // vmulps (%rdi,%rsi), %zmm1, %zmm1
-	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
-	WORD $0x8948; BYTE $0xce // movq %rcx, %rsi
-	// .LBB42_45:
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x487cd162; WORD $0x0c29; BYTE $0x32 // vmovaps %zmm1, (%r10,%rsi)
-	WORD $0xff49; BYTE $0xc0 // incq %r8
-	LONG $0xb0453b4c // cmpq -80(%rbp), %r8
-	LONG $0xfe1d840f; WORD $0xffff // je .LBB42_26
-	// .LBB42_11:
-	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	WORD $0x5874 // je .LBB42_12
-	LONG $0x400c8d4b // leaq (%r8,%r8,2), %rcx
-	LONG $0x487d5262; WORD $0x1418; BYTE $0xc9 // vbroadcastss (%r9,%rcx,8), %zmm10
-	QUAD $0x01c94418487d5262 // vbroadcastss 4(%r9,%rcx,8), %zmm8
-	QUAD $0x02c97418487dd262 // vbroadcastss 8(%r9,%rcx,8), %zmm6
-	QUAD $0x03c96418487dd262 // vbroadcastss 12(%r9,%rcx,8), %zmm4
-	QUAD $0x04c95418487dd262 // vbroadcastss 16(%r9,%rcx,8), %zmm2
-	QUAD $0x05c94418487dd262 // vbroadcastss 20(%r9,%rcx,8), %zmm0
+	QUAD $0x00255459486c9162 // vmulps (%r13,%r12), %zmm2, %zmm2
+	LONG $0x487cb162; WORD $0x1429; BYTE $0x23 // vmovaps %zmm2, (%rbx,%r12)
+	WORD $0x0149; BYTE $0xff // addq %rdi, %r15
+	LONG $0x06e7c149 // shlq $6, %r15
+	QUAD $0x003d545948649162 // vmulps (%r13,%r15), %zmm3, %zmm2
+	LONG $0x487cb162; WORD $0x1429; BYTE $0x3b // vmovaps %zmm2, (%rbx,%r15)
+	LONG $0x05c08349 // addq $5, %r8
+	LONG $0xc0af0f4c // imulq %rax, %r8
+	LONG $0x023c8d4e // leaq (%rdx,%r8), %r15
+	LONG $0x06e7c149 // shlq $6, %r15
+	QUAD $0x003d4459487c9162 // vmulps (%r13,%r15), %zmm0, %zmm0
+	LONG $0x487cb162; WORD $0x0429; BYTE $0x3b // vmovaps %zmm0, (%rbx,%r15)
+	WORD $0x0149; BYTE $0xf8 // addq %rdi, %r8
+	WORD $0x894d; BYTE $0xc7 // movq %r8, %r15
+	LONG $0x06e7c149 // shlq $6, %r15
+	QUAD $0x003d4c5948749162 // vmulps (%r13,%r15), %zmm1, %zmm1
+	WORD $0x894d; BYTE $0xc7 // movq %r8, %r15
+	// .LBB44_58:
+	LONG $0x06e7c149 // shlq $6, %r15
+	LONG $0x487cb162; WORD $0x0c29; BYTE $0x3b // vmovaps %zmm1, (%rbx,%r15)
+	WORD $0xff49; BYTE $0xc1 // incq %r9
+	LONG $0xa84d3b4c // cmpq -88(%rbp), %r9
+	LONG $0xd06d8b4c // movq -48(%rbp), %r13
+	LONG $0xfe40840f; WORD $0xffff // je .LBB44_29
+	// .LBB44_14:
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	WORD $0x5b74 // je .LBB44_15
+	LONG $0x49048d4f // leaq (%r9,%r9,2), %r8
+	LONG $0x487d1262; WORD $0x1418; BYTE $0xc2 // vbroadcastss (%r10,%r8,8), %zmm10
+	QUAD $0x01c24418487d1262 // vbroadcastss 4(%r10,%r8,8), %zmm8
+	QUAD $0x02c27418487d9262 // vbroadcastss 8(%r10,%r8,8), %zmm6
+	QUAD $0x03c26418487d9262 // vbroadcastss 12(%r10,%r8,8), %zmm4
+	QUAD $0x04c25418487d9262 // vbroadcastss 16(%r10,%r8,8), %zmm2
+	QUAD $0x05c24418487d9262 // vbroadcastss 20(%r10,%r8,8), %zmm0
 	LONG $0x487c5162; WORD $0xda28 // vmovaps %zmm10, %zmm11
 	LONG $0x487c5162; WORD $0xc828 // vmovaps %zmm8, %zmm9
 	LONG $0x487cf162; WORD $0xfe28 // vmovaps %zmm6, %zmm7
 	LONG $0x487cf162; WORD $0xec28 // vmovaps %zmm4, %zmm5
 	LONG $0x487cf162; WORD $0xda28 // vmovaps %zmm2, %zmm3
 	LONG $0xc828f8c5 // vmovaps %xmm0, %xmm1
-	WORD $0x35eb // jmp .LBB42_39
-	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB42_12:
+	WORD $0x38eb // jmp .LBB44_52
+	LONG $0x00401f0f // nothing, up to a multiple of 16
+	// .LBB44_15:
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
@@ -4050,255 +4471,260 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	// .LBB42_39:
+	// .LBB44_52:
 	LONG $0x487df262; WORD $0xc918 // vbroadcastss %xmm1, %zmm1
-	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x00ae8e0f; WORD $0x0000 // jle .LBB42_40
-	WORD $0x894c; BYTE $0xc1 // movq %r8, %rcx
-	QUAD $0xffffff708daf0f48 // imulq -144(%rbp), %rcx
-	LONG $0x904d0348 // addq -112(%rbp), %rcx
-	WORD $0xf631 // xorl %esi, %esi
-	WORD $0x8949; BYTE $0xc4 // movq %rax, %r12
-	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB42_43:
-	LONG $0x487d7262; WORD $0x2118 // vbroadcastss (%rcx), %zmm12
-	QUAD $0x00356c28487c5162 // vmovaps (%r13,%rsi), %zmm13
-	QUAD $0x01357428487c5162 // vmovaps 64(%r13,%rsi), %zmm14
+	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
+	LONG $0x00bd8e0f; WORD $0x0000 // jle .LBB44_53
+	WORD $0x894d; BYTE $0xc8 // movq %r9, %r8
+	LONG $0x45af0f4c; BYTE $0xb0 // imulq -80(%rbp), %r8
+	LONG $0x8845034c // addq -120(%rbp), %r8
+	LONG $0xc87d8b4c // movq -56(%rbp), %r15
+	LONG $0x307f8b4d // movq 48(%r15), %r15
+	LONG $0x06e7c149 // shlq $6, %r15
+	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
+	WORD $0x8949; BYTE $0xcd // movq %rcx, %r13
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_56:
+	LONG $0x487d5262; WORD $0x2018 // vbroadcastss (%r8), %zmm12
+	LONG $0x487c3162; WORD $0x2c28; BYTE $0x26 // vmovaps (%rsi,%r12), %zmm13
+	QUAD $0x01267428487c3162 // vmovaps 64(%rsi,%r12), %zmm14
 	LONG $0x481d5262; WORD $0xd5b8 // vfmadd231ps %zmm13, %zmm12, %zmm10
 	LONG $0x480d5262; WORD $0xdcb8 // vfmadd231ps %zmm12, %zmm14, %zmm11
-	LONG $0x487d7262; WORD $0x6118; BYTE $0x01 // vbroadcastss 4(%rcx), %zmm12
+	LONG $0x487d5262; WORD $0x6018; BYTE $0x01 // vbroadcastss 4(%r8), %zmm12
 	LONG $0x481d5262; WORD $0xc5b8 // vfmadd231ps %zmm13, %zmm12, %zmm8
 	LONG $0x480d5262; WORD $0xccb8 // vfmadd231ps %zmm12, %zmm14, %zmm9
-	LONG $0x487d7262; WORD $0x6118; BYTE $0x02 // vbroadcastss 8(%rcx), %zmm12
+	LONG $0x487d5262; WORD $0x6018; BYTE $0x02 // vbroadcastss 8(%r8), %zmm12
 	LONG $0x481dd262; WORD $0xf5b8 // vfmadd231ps %zmm13, %zmm12, %zmm6
 	LONG $0x480dd262; WORD $0xfcb8 // vfmadd231ps %zmm12, %zmm14, %zmm7
-	LONG $0x487d7262; WORD $0x6118; BYTE $0x03 // vbroadcastss 12(%rcx), %zmm12
+	LONG $0x487d5262; WORD $0x6018; BYTE $0x03 // vbroadcastss 12(%r8), %zmm12
 	LONG $0x481dd262; WORD $0xe5b8 // vfmadd231ps %zmm13, %zmm12, %zmm4
 	LONG $0x480dd262; WORD $0xecb8 // vfmadd231ps %zmm12, %zmm14, %zmm5
-	LONG $0x487d7262; WORD $0x6118; BYTE $0x04 // vbroadcastss 16(%rcx), %zmm12
+	LONG $0x487d5262; WORD $0x6018; BYTE $0x04 // vbroadcastss 16(%r8), %zmm12
 	LONG $0x481dd262; WORD $0xd5b8 // vfmadd231ps %zmm13, %zmm12, %zmm2
 	LONG $0x480dd262; WORD $0xdcb8 // vfmadd231ps %zmm12, %zmm14, %zmm3
-	LONG $0x487d7262; WORD $0x6118; BYTE $0x05 // vbroadcastss 20(%rcx), %zmm12
+	LONG $0x487d5262; WORD $0x6018; BYTE $0x05 // vbroadcastss 20(%r8), %zmm12
 	LONG $0x481dd262; WORD $0xc5b8 // vfmadd231ps %zmm13, %zmm12, %zmm0
 	LONG $0x481dd262; WORD $0xceb8 // vfmadd231ps %zmm14, %zmm12, %zmm1
-	LONG $0x18c18348 // addq $24, %rcx
-	WORD $0x014c; BYTE $0xde // addq %r11, %rsi
-	WORD $0xff49; BYTE $0xcc // decq %r12
-	LONG $0xff6f850f; WORD $0xffff // jne .LBB42_43
-	// .LBB42_40:
-	LONG $0x000c8d4b // leaq (%r8,%r8), %rcx
-	LONG $0x490c8d48 // leaq (%rcx,%rcx,2), %rcx
-	WORD $0x8948; BYTE $0xce // movq %rcx, %rsi
-	LONG $0xf2af0f48 // imulq %rdx, %rsi
-	LONG $0x37248d4c // leaq (%rdi,%rsi), %r12
+	LONG $0x18c08349 // addq $24, %r8
+	WORD $0x014d; BYTE $0xfc // addq %r15, %r12
+	WORD $0xff49; BYTE $0xcd // decq %r13
+	LONG $0xff70850f; WORD $0xffff // jne .LBB44_56
+	// .LBB44_53:
+	LONG $0x09048d4f // leaq (%r9,%r9), %r8
+	LONG $0x40048d4f // leaq (%r8,%r8,2), %r8
+	WORD $0x8949; BYTE $0xc7 // movq %rax, %r15
+	LONG $0xf8af0f4d // imulq %r8, %r15
+	LONG $0xc0558b48 // movq -64(%rbp), %rdx
+	LONG $0x3a248d4e // leaq (%rdx,%r15), %r12
 	LONG $0x06e4c149 // shlq $6, %r12
-	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	LONG $0xfd1f840f; WORD $0xffff // je .LBB42_44
-	LONG $0x487c1162; WORD $0x1429; BYTE $0x22 // vmovaps %zmm10, (%r10,%r12)
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x487c7162; WORD $0x1c29; BYTE $0x33 // vmovaps %zmm11, (%rbx,%rsi)
-	WORD $0x8948; BYTE $0xce // movq %rcx, %rsi
-	LONG $0x01ce8348 // orq $1, %rsi
-	LONG $0xf2af0f48 // imulq %rdx, %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x487c5162; WORD $0x0429; BYTE $0x37 // vmovaps %zmm8, (%r15,%rsi)
-	LONG $0x487c7162; WORD $0x0c29; BYTE $0x33 // vmovaps %zmm9, (%rbx,%rsi)
-	LONG $0x02718d48 // leaq 2(%rcx), %rsi
-	LONG $0xf2af0f48 // imulq %rdx, %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x487cd162; WORD $0x3429; BYTE $0x37 // vmovaps %zmm6, (%r15,%rsi)
-	LONG $0x487cf162; WORD $0x3c29; BYTE $0x33 // vmovaps %zmm7, (%rbx,%rsi)
-	LONG $0x03718d48 // leaq 3(%rcx), %rsi
-	LONG $0xf2af0f48 // imulq %rdx, %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x487cd162; WORD $0x2429; BYTE $0x37 // vmovaps %zmm4, (%r15,%rsi)
-	LONG $0x487cf162; WORD $0x2c29; BYTE $0x33 // vmovaps %zmm5, (%rbx,%rsi)
-	LONG $0x04718d48 // leaq 4(%rcx), %rsi
-	LONG $0xf2af0f48 // imulq %rdx, %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x487cd162; WORD $0x1429; BYTE $0x37 // vmovaps %zmm2, (%r15,%rsi)
-	LONG $0x487cf162; WORD $0x1c29; BYTE $0x33 // vmovaps %zmm3, (%rbx,%rsi)
-	LONG $0x05c18348 // addq $5, %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x0e348d49 // leaq (%r14,%rcx), %rsi
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487cd162; WORD $0x0429; BYTE $0x0f // vmovaps %zmm0, (%r15,%rcx)
-	LONG $0xfffde1e9; BYTE $0xff // jmp .LBB42_45
-	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB42_29:
-	WORD $0x894c; BYTE $0xf9 // movq %r15, %rcx
-	LONG $0xc0458b48 // movq -64(%rbp), %rax
-	LONG $0x50708b48 // movq 80(%rax), %rsi
-	QUAD $0x00000000f5048d48 // leaq (,%rsi,8), %rax
-	LONG $0x403c8d4c // leaq (%rax,%rax,2), %r15
-	LONG $0x01798d48 // leaq 1(%rcx), %rdi
-	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
-	LONG $0x60bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -160(%rbp)
-	LONG $0x06e7c148 // shlq $6, %rdi
-	WORD $0x014c; BYTE $0xd7 // addq %r10, %rdi
-	LONG $0x38bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -200(%rbp)
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	LONG $0xfd2c840f; WORD $0xffff // je .LBB44_57
+	LONG $0x487c3162; WORD $0x1429; BYTE $0x23 // vmovaps %zmm10, (%rbx,%r12)
+	LONG $0x06e7c149 // shlq $6, %r15
+	LONG $0x487c1162; WORD $0x1c29; BYTE $0x3b // vmovaps %zmm11, (%r11,%r15)
+	WORD $0x894d; BYTE $0xc7 // movq %r8, %r15
+	LONG $0x01cf8349 // orq $1, %r15
+	LONG $0xf8af0f4c // imulq %rax, %r15
+	LONG $0x06e7c149 // shlq $6, %r15
+	LONG $0x487c1162; WORD $0x0429; BYTE $0x3e // vmovaps %zmm8, (%r14,%r15)
+	LONG $0x487c1162; WORD $0x0c29; BYTE $0x3b // vmovaps %zmm9, (%r11,%r15)
+	LONG $0x02788d4d // leaq 2(%r8), %r15
+	LONG $0xf8af0f4c // imulq %rax, %r15
+	LONG $0x06e7c149 // shlq $6, %r15
+	LONG $0x487c9162; WORD $0x3429; BYTE $0x3e // vmovaps %zmm6, (%r14,%r15)
+	LONG $0x487c9162; WORD $0x3c29; BYTE $0x3b // vmovaps %zmm7, (%r11,%r15)
+	LONG $0x03788d4d // leaq 3(%r8), %r15
+	LONG $0xf8af0f4c // imulq %rax, %r15
+	LONG $0x06e7c149 // shlq $6, %r15
+	LONG $0x487c9162; WORD $0x2429; BYTE $0x3e // vmovaps %zmm4, (%r14,%r15)
+	LONG $0x487c9162; WORD $0x2c29; BYTE $0x3b // vmovaps %zmm5, (%r11,%r15)
+	LONG $0x04788d4d // leaq 4(%r8), %r15
+	LONG $0xf8af0f4c // imulq %rax, %r15
+	LONG $0x06e7c149 // shlq $6, %r15
+	LONG $0x487c9162; WORD $0x1429; BYTE $0x3e // vmovaps %zmm2, (%r14,%r15)
+	LONG $0x487c9162; WORD $0x1c29; BYTE $0x3b // vmovaps %zmm3, (%r11,%r15)
+	LONG $0x05c08349 // addq $5, %r8
+	LONG $0xc0af0f4c // imulq %rax, %r8
+	LONG $0x073c8d4e // leaq (%rdi,%r8), %r15
+	LONG $0x06e0c149 // shlq $6, %r8
+	LONG $0x487c9162; WORD $0x0429; BYTE $0x06 // vmovaps %zmm0, (%r14,%r8)
+	LONG $0xfffdc7e9; BYTE $0xff // jmp .LBB44_58
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_40:
+	WORD $0x894c; BYTE $0xea // movq %r13, %rdx
+	LONG $0xc8458b48 // movq -56(%rbp), %rax
+	LONG $0x30488b48 // movq 48(%rax), %rcx
+	LONG $0x50408b4c // movq 80(%rax), %r8
+	QUAD $0x00000000c5048d4a // leaq (,%r8,8), %rax
+	LONG $0x402c8d4c // leaq (%rax,%rax,2), %r13
+	LONG $0x01728d4c // leaq 1(%rdx), %r14
+	LONG $0x78b5894c; WORD $0xffff; BYTE $0xff // movq %r14, -136(%rbp)
+	LONG $0x06e6c149 // shlq $6, %r14
+	WORD $0x0149; BYTE $0xde // addq %rbx, %r14
+	WORD $0x8948; BYTE $0xd0 // movq %rdx, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	WORD $0x014c; BYTE $0xd0 // addq %r10, %rax
-	LONG $0x40858948; WORD $0xffff; BYTE $0xff // movq %rax, -192(%rbp)
-	LONG $0x70b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -144(%rbp)
-	WORD $0x8948; BYTE $0xf1 // movq %rsi, %rcx
-	LONG $0x04e1c148 // shlq $4, %rcx
-	LONG $0x49048d48 // leaq (%rcx,%rcx,2), %rax
-	LONG $0x30858948; WORD $0xffff; BYTE $0xff // movq %rax, -208(%rbp)
-	LONG $0x000002b9; BYTE $0x00 // movl $2, %ecx
-	LONG $0x20b58b48; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %rsi
-	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
-	LONG $0x000290e9; BYTE $0x00 // jmp .LBB42_30
-	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB42_36:
-	LONG $0xb8658b4c // movq -72(%rbp), %r12
-	LONG $0x4054c162; WORD $0x2c59; BYTE $0x1c // vmulps (%r12,%rbx), %zmm21, %zmm21
-	LONG $0xd0558b4c // movq -48(%rbp), %r10
-	LONG $0x487cc162; WORD $0x2c29; BYTE $0x1a // vmovaps %zmm21, (%r10,%rbx)
-	LONG $0x60858b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rax
-	WORD $0x0148; BYTE $0xc1 // addq %rax, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x4044c162; WORD $0x2c59; BYTE $0x0c // vmulps (%r12,%rcx), %zmm23, %zmm21
-	LONG $0x487cc162; WORD $0x2c29; BYTE $0x0a // vmovaps %zmm21, (%r10,%rcx)
-	WORD $0x894c; BYTE $0xf1 // movq %r14, %rcx
-	LONG $0x01c98348 // orq $1, %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x0f1c8d48 // leaq (%rdi,%rcx), %rbx
-	LONG $0x06e3c148 // shlq $6, %rbx
-	LONG $0x4064c162; WORD $0x1c59; BYTE $0x1c // vmulps (%r12,%rbx), %zmm19, %zmm19
-	LONG $0x487cc162; WORD $0x1c29; BYTE $0x1a // vmovaps %zmm19, (%r10,%rbx)
-	WORD $0x0148; BYTE $0xc1 // addq %rax, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x404cc162; WORD $0x1c59; BYTE $0x0c // vmulps (%r12,%rcx), %zmm22, %zmm19
-	LONG $0x487cc162; WORD $0x1c29; BYTE $0x0a // vmovaps %zmm19, (%r10,%rcx)
-	WORD $0x894c; BYTE $0xf1 // movq %r14, %rcx
-	LONG $0x02c98348 // orq $2, %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x0f1c8d48 // leaq (%rdi,%rcx), %rbx
-	LONG $0x06e3c148 // shlq $6, %rbx
-	LONG $0x4074c162; WORD $0x0c59; BYTE $0x1c // vmulps (%r12,%rbx), %zmm17, %zmm17
-	LONG $0x487cc162; WORD $0x0c29; BYTE $0x1a // vmovaps %zmm17, (%r10,%rbx)
-	WORD $0x0148; BYTE $0xc1 // addq %rax, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x405cc162; WORD $0x0c59; BYTE $0x0c // vmulps (%r12,%rcx), %zmm20, %zmm17
-	LONG $0x487cc162; WORD $0x0c29; BYTE $0x0a // vmovaps %zmm17, (%r10,%rcx)
-	WORD $0x894c; BYTE $0xf1 // movq %r14, %rcx
-	LONG $0x03c98348 // orq $3, %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x0f1c8d48 // leaq (%rdi,%rcx), %rbx
-	LONG $0x06e3c148 // shlq $6, %rbx
-	LONG $0x48045162; WORD $0x3c59; BYTE $0x1c // vmulps (%r12,%rbx), %zmm15, %zmm15
-	LONG $0x487c5162; WORD $0x3c29; BYTE $0x1a // vmovaps %zmm15, (%r10,%rbx)
-	WORD $0x0148; BYTE $0xc1 // addq %rax, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x406c5162; WORD $0x3c59; BYTE $0x0c // vmulps (%r12,%rcx), %zmm18, %zmm15
-	LONG $0x487c5162; WORD $0x3c29; BYTE $0x0a // vmovaps %zmm15, (%r10,%rcx)
-	LONG $0x044e8d49 // leaq 4(%r14), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x0f1c8d48 // leaq (%rdi,%rcx), %rbx
-	LONG $0x06e3c148 // shlq $6, %rbx
-	LONG $0x48145162; WORD $0x2c59; BYTE $0x1c // vmulps (%r12,%rbx), %zmm13, %zmm13
-	LONG $0x487c5162; WORD $0x2c29; BYTE $0x1a // vmovaps %zmm13, (%r10,%rbx)
-	WORD $0x0148; BYTE $0xc1 // addq %rax, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x407c5162; WORD $0x2c59; BYTE $0x0c // vmulps (%r12,%rcx), %zmm16, %zmm13
-	LONG $0x487c5162; WORD $0x2c29; BYTE $0x0a // vmovaps %zmm13, (%r10,%rcx)
-	LONG $0x054e8d49 // leaq 5(%r14), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x0f1c8d48 // leaq (%rdi,%rcx), %rbx
-	LONG $0x06e3c148 // shlq $6, %rbx
-	LONG $0x48245162; WORD $0x1c59; BYTE $0x1c // vmulps (%r12,%rbx), %zmm11, %zmm11
-	LONG $0x487c5162; WORD $0x1c29; BYTE $0x1a // vmovaps %zmm11, (%r10,%rbx)
-	WORD $0x0148; BYTE $0xc1 // addq %rax, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x480c5162; WORD $0x1c59; BYTE $0x0c // vmulps (%r12,%rcx), %zmm14, %zmm11
-	LONG $0x487c5162; WORD $0x1c29; BYTE $0x0a // vmovaps %zmm11, (%r10,%rcx)
-	LONG $0x064e8d49 // leaq 6(%r14), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x0f1c8d48 // leaq (%rdi,%rcx), %rbx
-	LONG $0x06e3c148 // shlq $6, %rbx
-	LONG $0x48345162; WORD $0x0c59; BYTE $0x1c // vmulps (%r12,%rbx), %zmm9, %zmm9
-	LONG $0x487c5162; WORD $0x0c29; BYTE $0x1a // vmovaps %zmm9, (%r10,%rbx)
-	WORD $0x0148; BYTE $0xc1 // addq %rax, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x481c5162; WORD $0x0c59; BYTE $0x0c // vmulps (%r12,%rcx), %zmm12, %zmm9
-	LONG $0x487c5162; WORD $0x0c29; BYTE $0x0a // vmovaps %zmm9, (%r10,%rcx)
-	LONG $0x074e8d49 // leaq 7(%r14), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x0f1c8d48 // leaq (%rdi,%rcx), %rbx
-	LONG $0x06e3c148 // shlq $6, %rbx
-	LONG $0x4844d162; WORD $0x3c59; BYTE $0x1c // vmulps (%r12,%rbx), %zmm7, %zmm7
-	LONG $0x487cd162; WORD $0x3c29; BYTE $0x1a // vmovaps %zmm7, (%r10,%rbx)
-	WORD $0x0148; BYTE $0xc1 // addq %rax, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x482cd162; WORD $0x3c59; BYTE $0x0c // vmulps (%r12,%rcx), %zmm10, %zmm7
-	LONG $0x487cd162; WORD $0x3c29; BYTE $0x0a // vmovaps %zmm7, (%r10,%rcx)
-	LONG $0x084e8d49 // leaq 8(%r14), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x0f1c8d48 // leaq (%rdi,%rcx), %rbx
-	LONG $0x06e3c148 // shlq $6, %rbx
-	LONG $0x4854d162; WORD $0x2c59; BYTE $0x1c // vmulps (%r12,%rbx), %zmm5, %zmm5
-	LONG $0x487cd162; WORD $0x2c29; BYTE $0x1a // vmovaps %zmm5, (%r10,%rbx)
-	WORD $0x0148; BYTE $0xc1 // addq %rax, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x483cd162; WORD $0x2c59; BYTE $0x0c // vmulps (%r12,%rcx), %zmm8, %zmm5
-	LONG $0x487cd162; WORD $0x2c29; BYTE $0x0a // vmovaps %zmm5, (%r10,%rcx)
-	LONG $0x094e8d49 // leaq 9(%r14), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x0f1c8d48 // leaq (%rdi,%rcx), %rbx
-	LONG $0x06e3c148 // shlq $6, %rbx
-	LONG $0x486cd162; WORD $0x1459; BYTE $0x1c // vmulps (%r12,%rbx), %zmm2, %zmm2
-	LONG $0x487cd162; WORD $0x1429; BYTE $0x1a // vmovaps %zmm2, (%r10,%rbx)
-	WORD $0x0148; BYTE $0xc1 // addq %rax, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x484cd162; WORD $0x1459; BYTE $0x0c // vmulps (%r12,%rcx), %zmm6, %zmm2
-	LONG $0x487cd162; WORD $0x1429; BYTE $0x0a // vmovaps %zmm2, (%r10,%rcx)
-	LONG $0x0a4e8d49 // leaq 10(%r14), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x0f1c8d48 // leaq (%rdi,%rcx), %rbx
-	LONG $0x06e3c148 // shlq $6, %rbx
-	LONG $0x4874d162; WORD $0x0c59; BYTE $0x1c // vmulps (%r12,%rbx), %zmm1, %zmm1
-	LONG $0x487cd162; WORD $0x0c29; BYTE $0x1a // vmovaps %zmm1, (%r10,%rbx)
-	WORD $0x0148; BYTE $0xc1 // addq %rax, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x485cd162; WORD $0x0c59; BYTE $0x0c // vmulps (%r12,%rcx), %zmm4, %zmm1
-	LONG $0x487cd162; WORD $0x0c29; BYTE $0x0a // vmovaps %zmm1, (%r10,%rcx)
-	LONG $0x0bc68349 // addq $11, %r14
-	LONG $0xf2af0f4c // imulq %rdx, %r14
-	LONG $0x370c8d4a // leaq (%rdi,%r14), %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487cd162; WORD $0x0459; BYTE $0x0c // vmulps (%r12,%rcx), %zmm0, %zmm0
-	LONG $0x487cd162; WORD $0x0429; BYTE $0x0a // vmovaps %zmm0, (%r10,%rcx)
-	WORD $0x0149; BYTE $0xc6 // addq %rax, %r14
-	WORD $0x894c; BYTE $0xf1 // movq %r14, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x4864d162; WORD $0x1c59; BYTE $0x0c // vmulps (%r12,%rcx), %zmm3, %zmm3
-	WORD $0x894c; BYTE $0xf1 // movq %r14, %rcx
-	// .LBB42_37:
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487cd162; WORD $0x1c29; BYTE $0x0a // vmovaps %zmm3, (%r10,%rcx)
-	LONG $0x02488d49 // leaq 2(%r8), %rcx
-	LONG $0x30b50348; WORD $0xffff; BYTE $0xff // addq -208(%rbp), %rsi
-	WORD $0x894d; BYTE $0xc6 // movq %r8, %r14
-	LONG $0xb04d3b48 // cmpq -80(%rbp), %rcx
-	LONG $0xf93d8f0f; WORD $0xffff // jg .LBB42_9
-	// .LBB42_30:
-	WORD $0x8949; BYTE $0xc8 // movq %rcx, %r8
-	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	LONG $0x00b6840f; WORD $0x0000 // je .LBB42_31
-	LONG $0x760c8d4b // leaq (%r14,%r14,2), %rcx
-	LONG $0x487dc262; WORD $0x2c18; BYTE $0xc9 // vbroadcastss (%r9,%rcx,8), %zmm21
-	QUAD $0x01c95c18487dc262 // vbroadcastss 4(%r9,%rcx,8), %zmm19
-	QUAD $0x02c94c18487dc262 // vbroadcastss 8(%r9,%rcx,8), %zmm17
-	QUAD $0x03c97c18487d5262 // vbroadcastss 12(%r9,%rcx,8), %zmm15
-	QUAD $0x04c96c18487d5262 // vbroadcastss 16(%r9,%rcx,8), %zmm13
-	QUAD $0x05c95c18487d5262 // vbroadcastss 20(%r9,%rcx,8), %zmm11
-	QUAD $0x06c94c18487d5262 // vbroadcastss 24(%r9,%rcx,8), %zmm9
-	QUAD $0x07c97c18487dd262 // vbroadcastss 28(%r9,%rcx,8), %zmm7
-	QUAD $0x08c96c18487dd262 // vbroadcastss 32(%r9,%rcx,8), %zmm5
-	QUAD $0x09c95418487dd262 // vbroadcastss 36(%r9,%rcx,8), %zmm2
-	QUAD $0x0ac94c18487dd262 // vbroadcastss 40(%r9,%rcx,8), %zmm1
-	QUAD $0x0bc94418487dd262 // vbroadcastss 44(%r9,%rcx,8), %zmm0
+	WORD $0x0148; BYTE $0xd8 // addq %rbx, %rax
+	WORD $0x894c; BYTE $0xc2 // movq %r8, %rdx
+	LONG $0x04e2c148 // shlq $4, %rdx
+	LONG $0x52248d4c // leaq (%rdx,%rdx,2), %r12
+	LONG $0x000002ba; BYTE $0x00 // movl $2, %edx
+	LONG $0x18bd8b48; WORD $0xffff; BYTE $0xff // movq -232(%rbp), %rdi
+	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
+	LONG $0x9045894c // movq %r8, -112(%rbp)
+	LONG $0x70a5894c; WORD $0xffff; BYTE $0xff // movq %r12, -144(%rbp)
+	LONG $0x0002a4e9; BYTE $0x00 // jmp .LBB44_41
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_49:
+	LONG $0xa0458b4c // movq -96(%rbp), %r8
+	LONG $0x4054c162; WORD $0x2c59; BYTE $0x38 // vmulps (%r8,%rdi), %zmm21, %zmm21
+	LONG $0x487ce162; WORD $0x2c29; BYTE $0x3b // vmovaps %zmm21, (%rbx,%rdi)
+	LONG $0x78a58b4c; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %r12
+	WORD $0x014c; BYTE $0xe2 // addq %r12, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x4044c162; WORD $0x2c59; BYTE $0x10 // vmulps (%r8,%rdx), %zmm23, %zmm21
+	LONG $0x487ce162; WORD $0x2c29; BYTE $0x13 // vmovaps %zmm21, (%rbx,%rdx)
+	WORD $0x894c; BYTE $0xda // movq %r11, %rdx
+	LONG $0x01ca8348 // orq $1, %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x173c8d49 // leaq (%r15,%rdx), %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x4064c162; WORD $0x1c59; BYTE $0x38 // vmulps (%r8,%rdi), %zmm19, %zmm19
+	LONG $0x487ce162; WORD $0x1c29; BYTE $0x3b // vmovaps %zmm19, (%rbx,%rdi)
+	WORD $0x014c; BYTE $0xe2 // addq %r12, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x404cc162; WORD $0x1c59; BYTE $0x10 // vmulps (%r8,%rdx), %zmm22, %zmm19
+	LONG $0x487ce162; WORD $0x1c29; BYTE $0x13 // vmovaps %zmm19, (%rbx,%rdx)
+	WORD $0x894c; BYTE $0xda // movq %r11, %rdx
+	LONG $0x02ca8348 // orq $2, %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x173c8d49 // leaq (%r15,%rdx), %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x4074c162; WORD $0x0c59; BYTE $0x38 // vmulps (%r8,%rdi), %zmm17, %zmm17
+	LONG $0x487ce162; WORD $0x0c29; BYTE $0x3b // vmovaps %zmm17, (%rbx,%rdi)
+	WORD $0x014c; BYTE $0xe2 // addq %r12, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x405cc162; WORD $0x0c59; BYTE $0x10 // vmulps (%r8,%rdx), %zmm20, %zmm17
+	LONG $0x487ce162; WORD $0x0c29; BYTE $0x13 // vmovaps %zmm17, (%rbx,%rdx)
+	WORD $0x894c; BYTE $0xda // movq %r11, %rdx
+	LONG $0x03ca8348 // orq $3, %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x173c8d49 // leaq (%r15,%rdx), %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x48045162; WORD $0x3c59; BYTE $0x38 // vmulps (%r8,%rdi), %zmm15, %zmm15
+	LONG $0x487c7162; WORD $0x3c29; BYTE $0x3b // vmovaps %zmm15, (%rbx,%rdi)
+	WORD $0x014c; BYTE $0xe2 // addq %r12, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x406c5162; WORD $0x3c59; BYTE $0x10 // vmulps (%r8,%rdx), %zmm18, %zmm15
+	LONG $0x487c7162; WORD $0x3c29; BYTE $0x13 // vmovaps %zmm15, (%rbx,%rdx)
+	LONG $0x04538d49 // leaq 4(%r11), %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x173c8d49 // leaq (%r15,%rdx), %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x48145162; WORD $0x2c59; BYTE $0x38 // vmulps (%r8,%rdi), %zmm13, %zmm13
+	LONG $0x487c7162; WORD $0x2c29; BYTE $0x3b // vmovaps %zmm13, (%rbx,%rdi)
+	WORD $0x014c; BYTE $0xe2 // addq %r12, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x407c5162; WORD $0x2c59; BYTE $0x10 // vmulps (%r8,%rdx), %zmm16, %zmm13
+	LONG $0x487c7162; WORD $0x2c29; BYTE $0x13 // vmovaps %zmm13, (%rbx,%rdx)
+	LONG $0x05538d49 // leaq 5(%r11), %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x173c8d49 // leaq (%r15,%rdx), %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x48245162; WORD $0x1c59; BYTE $0x38 // vmulps (%r8,%rdi), %zmm11, %zmm11
+	LONG $0x487c7162; WORD $0x1c29; BYTE $0x3b // vmovaps %zmm11, (%rbx,%rdi)
+	WORD $0x014c; BYTE $0xe2 // addq %r12, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x480c5162; WORD $0x1c59; BYTE $0x10 // vmulps (%r8,%rdx), %zmm14, %zmm11
+	LONG $0x487c7162; WORD $0x1c29; BYTE $0x13 // vmovaps %zmm11, (%rbx,%rdx)
+	LONG $0x06538d49 // leaq 6(%r11), %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x173c8d49 // leaq (%r15,%rdx), %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x48345162; WORD $0x0c59; BYTE $0x38 // vmulps (%r8,%rdi), %zmm9, %zmm9
+	LONG $0x487c7162; WORD $0x0c29; BYTE $0x3b // vmovaps %zmm9, (%rbx,%rdi)
+	WORD $0x014c; BYTE $0xe2 // addq %r12, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x481c5162; WORD $0x0c59; BYTE $0x10 // vmulps (%r8,%rdx), %zmm12, %zmm9
+	LONG $0x487c7162; WORD $0x0c29; BYTE $0x13 // vmovaps %zmm9, (%rbx,%rdx)
+	LONG $0x07538d49 // leaq 7(%r11), %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x173c8d49 // leaq (%r15,%rdx), %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x4844d162; WORD $0x3c59; BYTE $0x38 // vmulps (%r8,%rdi), %zmm7, %zmm7
+	LONG $0x487cf162; WORD $0x3c29; BYTE $0x3b // vmovaps %zmm7, (%rbx,%rdi)
+	WORD $0x014c; BYTE $0xe2 // addq %r12, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x482cd162; WORD $0x3c59; BYTE $0x10 // vmulps (%r8,%rdx), %zmm10, %zmm7
+	LONG $0x487cf162; WORD $0x3c29; BYTE $0x13 // vmovaps %zmm7, (%rbx,%rdx)
+	LONG $0x08538d49 // leaq 8(%r11), %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x173c8d49 // leaq (%r15,%rdx), %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x4854d162; WORD $0x2c59; BYTE $0x38 // vmulps (%r8,%rdi), %zmm5, %zmm5
+	LONG $0x487cf162; WORD $0x2c29; BYTE $0x3b // vmovaps %zmm5, (%rbx,%rdi)
+	WORD $0x014c; BYTE $0xe2 // addq %r12, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x483cd162; WORD $0x2c59; BYTE $0x10 // vmulps (%r8,%rdx), %zmm8, %zmm5
+	LONG $0x487cf162; WORD $0x2c29; BYTE $0x13 // vmovaps %zmm5, (%rbx,%rdx)
+	LONG $0x09538d49 // leaq 9(%r11), %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x173c8d49 // leaq (%r15,%rdx), %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x486cd162; WORD $0x1459; BYTE $0x38 // vmulps (%r8,%rdi), %zmm2, %zmm2
+	LONG $0x487cf162; WORD $0x1429; BYTE $0x3b // vmovaps %zmm2, (%rbx,%rdi)
+	WORD $0x014c; BYTE $0xe2 // addq %r12, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x484cd162; WORD $0x1459; BYTE $0x10 // vmulps (%r8,%rdx), %zmm6, %zmm2
+	LONG $0x487cf162; WORD $0x1429; BYTE $0x13 // vmovaps %zmm2, (%rbx,%rdx)
+	LONG $0x0a538d49 // leaq 10(%r11), %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x173c8d49 // leaq (%r15,%rdx), %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x4874d162; WORD $0x0c59; BYTE $0x38 // vmulps (%r8,%rdi), %zmm1, %zmm1
+	LONG $0x487cf162; WORD $0x0c29; BYTE $0x3b // vmovaps %zmm1, (%rbx,%rdi)
+	WORD $0x014c; BYTE $0xe2 // addq %r12, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x485cd162; WORD $0x0c59; BYTE $0x10 // vmulps (%r8,%rdx), %zmm4, %zmm1
+	LONG $0x487cf162; WORD $0x0c29; BYTE $0x13 // vmovaps %zmm1, (%rbx,%rdx)
+	LONG $0x0bc38349 // addq $11, %r11
+	LONG $0xd9af0f4c // imulq %rcx, %r11
+	LONG $0x1f148d4b // leaq (%r15,%r11), %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cd162; WORD $0x0459; BYTE $0x10 // vmulps (%r8,%rdx), %zmm0, %zmm0
+	LONG $0x487cf162; WORD $0x0429; BYTE $0x13 // vmovaps %zmm0, (%rbx,%rdx)
+	WORD $0x014d; BYTE $0xe3 // addq %r12, %r11
+	LONG $0x70a58b4c; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %r12
+	WORD $0x894c; BYTE $0xda // movq %r11, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x4864d162; WORD $0x1c59; BYTE $0x10 // vmulps (%r8,%rdx), %zmm3, %zmm3
+	WORD $0x894c; BYTE $0xda // movq %r11, %rdx
+	// .LBB44_50:
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cf162; WORD $0x1c29; BYTE $0x13 // vmovaps %zmm3, (%rbx,%rdx)
+	LONG $0x02518d49 // leaq 2(%r9), %rdx
+	LONG $0xb07d8b48 // movq -80(%rbp), %rdi
+	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
+	WORD $0x894d; BYTE $0xcb // movq %r9, %r11
+	LONG $0xa8553b48 // cmpq -88(%rbp), %rdx
+	LONG $0x90458b4c // movq -112(%rbp), %r8
+	LONG $0xf9438f0f; WORD $0xffff // jg .LBB44_12
+	// .LBB44_41:
+	WORD $0x8949; BYTE $0xd1 // movq %rdx, %r9
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	LONG $0x00af840f; WORD $0x0000 // je .LBB44_42
+	LONG $0x5b148d4b // leaq (%r11,%r11,2), %rdx
+	LONG $0x487dc262; WORD $0x2c18; BYTE $0xd2 // vbroadcastss (%r10,%rdx,8), %zmm21
+	QUAD $0x01d25c18487dc262 // vbroadcastss 4(%r10,%rdx,8), %zmm19
+	QUAD $0x02d24c18487dc262 // vbroadcastss 8(%r10,%rdx,8), %zmm17
+	QUAD $0x03d27c18487d5262 // vbroadcastss 12(%r10,%rdx,8), %zmm15
+	QUAD $0x04d26c18487d5262 // vbroadcastss 16(%r10,%rdx,8), %zmm13
+	QUAD $0x05d25c18487d5262 // vbroadcastss 20(%r10,%rdx,8), %zmm11
+	QUAD $0x06d24c18487d5262 // vbroadcastss 24(%r10,%rdx,8), %zmm9
+	QUAD $0x07d27c18487dd262 // vbroadcastss 28(%r10,%rdx,8), %zmm7
+	QUAD $0x08d26c18487dd262 // vbroadcastss 32(%r10,%rdx,8), %zmm5
+	QUAD $0x09d25418487dd262 // vbroadcastss 36(%r10,%rdx,8), %zmm2
+	QUAD $0x0ad24c18487dd262 // vbroadcastss 40(%r10,%rdx,8), %zmm1
+	QUAD $0x0bd24418487dd262 // vbroadcastss 44(%r10,%rdx,8), %zmm0
 	LONG $0x487ca162; WORD $0xfd28 // vmovaps %zmm21, %zmm23
 	LONG $0x487ca162; WORD $0xf328 // vmovaps %zmm19, %zmm22
 	LONG $0x487ca162; WORD $0xe128 // vmovaps %zmm17, %zmm20
@@ -4311,9 +4737,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487cf162; WORD $0xf228 // vmovaps %zmm2, %zmm6
 	LONG $0x487cf162; WORD $0xe128 // vmovaps %zmm1, %zmm4
 	LONG $0xd828f8c5 // vmovaps %xmm0, %xmm3
-	LONG $0x000080e9; BYTE $0x00 // jmp .LBB42_33
-	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB42_31:
+	LONG $0x000079e9; BYTE $0x00 // jmp .LBB44_44
+	BYTE $0x90 // nothing, up to a multiple of 16
+	// .LBB44_42:
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
@@ -4338,330 +4764,687 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
 	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
 	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	// .LBB42_33:
+	// .LBB44_44:
 	LONG $0x487df262; WORD $0xdb18 // vbroadcastss %xmm3, %zmm3
-	WORD $0x894c; BYTE $0xe9 // movq %r13, %rcx
-	WORD $0x8948; BYTE $0xf3 // movq %rsi, %rbx
-	LONG $0x70bd8b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rdi
-	WORD $0x8949; BYTE $0xfc // movq %rdi, %r12
-	WORD $0x8548; BYTE $0xff // testq %rdi, %rdi
-	LONG $0x010e8e0f; WORD $0x0000 // jle .LBB42_34
-	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB42_153:
-	LONG $0x487d6262; WORD $0x4318; BYTE $0xfb // vbroadcastss -20(%rbx), %zmm24
-	LONG $0x487c6162; WORD $0x0928 // vmovaps (%rcx), %zmm25
-	LONG $0x487c6162; WORD $0x5128; BYTE $0x01 // vmovaps 64(%rcx), %zmm26
+	WORD $0x854d; BYTE $0xc0 // testq %r8, %r8
+	LONG $0xb07d8948 // movq %rdi, -80(%rbp)
+	LONG $0x011a8e0f; WORD $0x0000 // jle .LBB44_45
+	LONG $0xc8558b48 // movq -56(%rbp), %rdx
+	LONG $0x307a8b4c // movq 48(%rdx), %r15
+	LONG $0x06e7c149 // shlq $6, %r15
+	WORD $0x8948; BYTE $0xf2 // movq %rsi, %rdx
+	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB44_48:
+	LONG $0x487d6262; WORD $0x4718; BYTE $0xfb // vbroadcastss -20(%rdi), %zmm24
+	LONG $0x487c6162; WORD $0x0a28 // vmovaps (%rdx), %zmm25
+	LONG $0x487c6162; WORD $0x5228; BYTE $0x01 // vmovaps 64(%rdx), %zmm26
 	LONG $0x403d8262; WORD $0xe9b8 // vfmadd231ps %zmm25, %zmm24, %zmm21
 	LONG $0x402d8262; WORD $0xf8b8 // vfmadd231ps %zmm24, %zmm26, %zmm23
-	LONG $0x487d6262; WORD $0x4318; BYTE $0xfc // vbroadcastss -16(%rbx), %zmm24
+	LONG $0x487d6262; WORD $0x4718; BYTE $0xfc // vbroadcastss -16(%rdi), %zmm24
 	LONG $0x403d8262; WORD $0xd9b8 // vfmadd231ps %zmm25, %zmm24, %zmm19
 	LONG $0x402d8262; WORD $0xf0b8 // vfmadd231ps %zmm24, %zmm26, %zmm22
-	LONG $0x487d6262; WORD $0x4318; BYTE $0xfd // vbroadcastss -12(%rbx), %zmm24
+	LONG $0x487d6262; WORD $0x4718; BYTE $0xfd // vbroadcastss -12(%rdi), %zmm24
 	LONG $0x403d8262; WORD $0xc9b8 // vfmadd231ps %zmm25, %zmm24, %zmm17
 	LONG $0x402d8262; WORD $0xe0b8 // vfmadd231ps %zmm24, %zmm26, %zmm20
-	LONG $0x487d6262; WORD $0x4318; BYTE $0xfe // vbroadcastss -8(%rbx), %zmm24
+	LONG $0x487d6262; WORD $0x4718; BYTE $0xfe // vbroadcastss -8(%rdi), %zmm24
 	LONG $0x403d1262; WORD $0xf9b8 // vfmadd231ps %zmm25, %zmm24, %zmm15
 	LONG $0x402d8262; WORD $0xd0b8 // vfmadd231ps %zmm24, %zmm26, %zmm18
-	LONG $0x487d6262; WORD $0x4318; BYTE $0xff // vbroadcastss -4(%rbx), %zmm24
+	LONG $0x487d6262; WORD $0x4718; BYTE $0xff // vbroadcastss -4(%rdi), %zmm24
 	LONG $0x403d1262; WORD $0xe9b8 // vfmadd231ps %zmm25, %zmm24, %zmm13
 	LONG $0x402d8262; WORD $0xc0b8 // vfmadd231ps %zmm24, %zmm26, %zmm16
-	LONG $0x487d6262; WORD $0x0318 // vbroadcastss (%rbx), %zmm24
+	LONG $0x487d6262; WORD $0x0718 // vbroadcastss (%rdi), %zmm24
 	LONG $0x403d1262; WORD $0xd9b8 // vfmadd231ps %zmm25, %zmm24, %zmm11
 	LONG $0x402d1262; WORD $0xf0b8 // vfmadd231ps %zmm24, %zmm26, %zmm14
-	QUAD $0xfb3b4418487d2262 // vbroadcastss -20(%rbx,%r15), %zmm24
+	QUAD $0xfb2f4418487d2262 // vbroadcastss -20(%rdi,%r13), %zmm24
 	LONG $0x403d1262; WORD $0xc9b8 // vfmadd231ps %zmm25, %zmm24, %zmm9
 	LONG $0x402d1262; WORD $0xe0b8 // vfmadd231ps %zmm24, %zmm26, %zmm12
-	QUAD $0xfc3b4418487d2262 // vbroadcastss -16(%rbx,%r15), %zmm24
+	QUAD $0xfc2f4418487d2262 // vbroadcastss -16(%rdi,%r13), %zmm24
 	LONG $0x403d9262; WORD $0xf9b8 // vfmadd231ps %zmm25, %zmm24, %zmm7
 	LONG $0x402d1262; WORD $0xd0b8 // vfmadd231ps %zmm24, %zmm26, %zmm10
-	QUAD $0xfd3b4418487d2262 // vbroadcastss -12(%rbx,%r15), %zmm24
+	QUAD $0xfd2f4418487d2262 // vbroadcastss -12(%rdi,%r13), %zmm24
 	LONG $0x403d9262; WORD $0xe9b8 // vfmadd231ps %zmm25, %zmm24, %zmm5
 	LONG $0x402d1262; WORD $0xc0b8 // vfmadd231ps %zmm24, %zmm26, %zmm8
-	QUAD $0xfe3b4418487d2262 // vbroadcastss -8(%rbx,%r15), %zmm24
+	QUAD $0xfe2f4418487d2262 // vbroadcastss -8(%rdi,%r13), %zmm24
 	LONG $0x403d9262; WORD $0xd1b8 // vfmadd231ps %zmm25, %zmm24, %zmm2
 	LONG $0x402d9262; WORD $0xf0b8 // vfmadd231ps %zmm24, %zmm26, %zmm6
-	QUAD $0xff3b4418487d2262 // vbroadcastss -4(%rbx,%r15), %zmm24
+	QUAD $0xff2f4418487d2262 // vbroadcastss -4(%rdi,%r13), %zmm24
 	LONG $0x403d9262; WORD $0xc9b8 // vfmadd231ps %zmm25, %zmm24, %zmm1
 	LONG $0x402d9262; WORD $0xe0b8 // vfmadd231ps %zmm24, %zmm26, %zmm4
-	LONG $0x487d2262; WORD $0x0418; BYTE $0x3b // vbroadcastss (%rbx,%r15), %zmm24
+	LONG $0x487d2262; WORD $0x0418; BYTE $0x2f // vbroadcastss (%rdi,%r13), %zmm24
 	LONG $0x403d9262; WORD $0xc1b8 // vfmadd231ps %zmm25, %zmm24, %zmm0
 	LONG $0x403d9262; WORD $0xdab8 // vfmadd231ps %zmm26, %zmm24, %zmm3
-	LONG $0x18c38348 // addq $24, %rbx
-	WORD $0x014c; BYTE $0xd9 // addq %r11, %rcx
-	WORD $0xff49; BYTE $0xcc // decq %r12
-	LONG $0xfefb850f; WORD $0xffff // jne .LBB42_153
-	// .LBB42_34:
-	WORD $0x014d; BYTE $0xf6 // addq %r14, %r14
-	LONG $0x76348d4f // leaq (%r14,%r14,2), %r14
-	WORD $0x894c; BYTE $0xf1 // movq %r14, %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
-	LONG $0x0f1c8d48 // leaq (%rdi,%rcx), %rbx
-	LONG $0x06e3c148 // shlq $6, %rbx
-	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	LONG $0xfae8840f; WORD $0xffff // je .LBB42_36
-	LONG $0xd0558b4c // movq -48(%rbp), %r10
-	LONG $0x487cc162; WORD $0x2c29; BYTE $0x1a // vmovaps %zmm21, (%r10,%rbx)
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x38858b48; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %rax
-	LONG $0x487ce162; WORD $0x3c29; BYTE $0x08 // vmovaps %zmm23, (%rax,%rcx)
-	WORD $0x894c; BYTE $0xf1 // movq %r14, %rcx
-	LONG $0x01c98348 // orq $1, %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x40bd8b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rdi
-	LONG $0x487ce162; WORD $0x1c29; BYTE $0x0f // vmovaps %zmm19, (%rdi,%rcx)
-	LONG $0x487ce162; WORD $0x3429; BYTE $0x08 // vmovaps %zmm22, (%rax,%rcx)
-	WORD $0x894c; BYTE $0xf1 // movq %r14, %rcx
-	LONG $0x02c98348 // orq $2, %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487ce162; WORD $0x0c29; BYTE $0x0f // vmovaps %zmm17, (%rdi,%rcx)
-	LONG $0x487ce162; WORD $0x2429; BYTE $0x08 // vmovaps %zmm20, (%rax,%rcx)
-	WORD $0x894c; BYTE $0xf1 // movq %r14, %rcx
-	LONG $0x03c98348 // orq $3, %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487c7162; WORD $0x3c29; BYTE $0x0f // vmovaps %zmm15, (%rdi,%rcx)
-	LONG $0x487ce162; WORD $0x1429; BYTE $0x08 // vmovaps %zmm18, (%rax,%rcx)
-	LONG $0x044e8d49 // leaq 4(%r14), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487c7162; WORD $0x2c29; BYTE $0x0f // vmovaps %zmm13, (%rdi,%rcx)
-	LONG $0x487ce162; WORD $0x0429; BYTE $0x08 // vmovaps %zmm16, (%rax,%rcx)
-	LONG $0x054e8d49 // leaq 5(%r14), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487c7162; WORD $0x1c29; BYTE $0x0f // vmovaps %zmm11, (%rdi,%rcx)
-	LONG $0x487c7162; WORD $0x3429; BYTE $0x08 // vmovaps %zmm14, (%rax,%rcx)
-	LONG $0x064e8d49 // leaq 6(%r14), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487c7162; WORD $0x0c29; BYTE $0x0f // vmovaps %zmm9, (%rdi,%rcx)
-	LONG $0x487c7162; WORD $0x2429; BYTE $0x08 // vmovaps %zmm12, (%rax,%rcx)
-	LONG $0x074e8d49 // leaq 7(%r14), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487cf162; WORD $0x3c29; BYTE $0x0f // vmovaps %zmm7, (%rdi,%rcx)
-	LONG $0x487c7162; WORD $0x1429; BYTE $0x08 // vmovaps %zmm10, (%rax,%rcx)
-	LONG $0x084e8d49 // leaq 8(%r14), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487cf162; WORD $0x2c29; BYTE $0x0f // vmovaps %zmm5, (%rdi,%rcx)
-	LONG $0x487c7162; WORD $0x0429; BYTE $0x08 // vmovaps %zmm8, (%rax,%rcx)
-	LONG $0x094e8d49 // leaq 9(%r14), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487cf162; WORD $0x1429; BYTE $0x0f // vmovaps %zmm2, (%rdi,%rcx)
-	LONG $0x487cf162; WORD $0x3429; BYTE $0x08 // vmovaps %zmm6, (%rax,%rcx)
-	LONG $0x0a4e8d49 // leaq 10(%r14), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487cf162; WORD $0x0c29; BYTE $0x0f // vmovaps %zmm1, (%rdi,%rcx)
-	LONG $0x487cf162; WORD $0x2429; BYTE $0x08 // vmovaps %zmm4, (%rax,%rcx)
-	LONG $0x0bc68349 // addq $11, %r14
-	LONG $0xf2af0f4c // imulq %rdx, %r14
-	LONG $0x60858b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rax
-	LONG $0x300c8d4a // leaq (%rax,%r14), %rcx
-	LONG $0x06e6c149 // shlq $6, %r14
-	LONG $0x487cb162; WORD $0x0429; BYTE $0x37 // vmovaps %zmm0, (%rdi,%r14)
-	LONG $0xfffbffe9; BYTE $0xff // jmp .LBB42_37
-	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB42_87:
-	LONG $0x04fa8348 // cmpq $4, %rdx
-	LONG $0x08098d0f; WORD $0x0000 // jge .LBB42_127
-	WORD $0xc031 // xorl %eax, %eax
-	// .LBB42_89:
-	WORD $0x8949; BYTE $0xc7 // movq %rax, %r15
-	LONG $0x02cf8349 // orq $2, %r15
-	WORD $0x3949; BYTE $0xd7 // cmpq %rdx, %r15
-	LONG $0x0a828e0f; WORD $0x0000 // jle .LBB42_136
-	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
-	// .LBB42_91:
-	WORD $0x3948; BYTE $0xd1 // cmpq %rdx, %rcx
-	LONG $0xde288d0f; WORD $0xffff // jge .LBB42_151
-	LONG $0xc0458b48 // movq -64(%rbp), %rax
-	LONG $0x50408b48 // movq 80(%rax), %rax
-	LONG $0xa8758b48 // movq -88(%rbp), %rsi
-	LONG $0xf0af0f48 // imulq %rax, %rsi
-	LONG $0x90750348 // addq -112(%rbp), %rsi
-	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
+	LONG $0x18c78348 // addq $24, %rdi
+	WORD $0x014c; BYTE $0xfa // addq %r15, %rdx
+	WORD $0xff49; BYTE $0xc8 // decq %r8
+	LONG $0xfefb850f; WORD $0xffff // jne .LBB44_48
+	// .LBB44_45:
+	WORD $0x014d; BYTE $0xdb // addq %r11, %r11
+	LONG $0x5b1c8d4f // leaq (%r11,%r11,2), %r11
+	WORD $0x8948; BYTE $0xca // movq %rcx, %rdx
+	LONG $0xd3af0f49 // imulq %r11, %rdx
+	LONG $0xc07d8b4c // movq -64(%rbp), %r15
+	LONG $0x173c8d49 // leaq (%r15,%rdx), %rdi
 	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x78bd0348; WORD $0xffff; BYTE $0xff // addq -136(%rbp), %rdi
-	WORD $0x46eb // jmp .LBB42_93
-	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB42_149:
-	LONG $0xb8758b4c // movq -72(%rbp), %r14
-	LONG $0x48749162; WORD $0x0c59; BYTE $0x06 // vmulps (%r14,%r8), %zmm1, %zmm1
-	LONG $0x487c9162; WORD $0x0c29; BYTE $0x02 // vmovaps %zmm1, (%r10,%r8)
-	LONG $0x88458b4c // movq -120(%rbp), %r8
-	WORD $0x0149; BYTE $0xc8 // addq %rcx, %r8
-	WORD $0x894c; BYTE $0xc3 // movq %r8, %rbx
-	LONG $0x06e3c148 // shlq $6, %rbx
-	LONG $0x487cd162; WORD $0x0459; BYTE $0x1e // vmulps (%r14,%rbx), %zmm0, %zmm0
-	// .LBB42_150:
-	WORD $0xff48; BYTE $0xc1 // incq %rcx
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	LONG $0xfae8840f; WORD $0xffff // je .LBB44_49
+	LONG $0x487ce162; WORD $0x2c29; BYTE $0x3b // vmovaps %zmm21, (%rbx,%rdi)
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cc162; WORD $0x3c29; BYTE $0x16 // vmovaps %zmm23, (%r14,%rdx)
+	WORD $0x894c; BYTE $0xda // movq %r11, %rdx
+	LONG $0x01ca8348 // orq $1, %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487ce162; WORD $0x1c29; BYTE $0x10 // vmovaps %zmm19, (%rax,%rdx)
+	LONG $0x487cc162; WORD $0x3429; BYTE $0x16 // vmovaps %zmm22, (%r14,%rdx)
+	WORD $0x894c; BYTE $0xda // movq %r11, %rdx
+	LONG $0x02ca8348 // orq $2, %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487ce162; WORD $0x0c29; BYTE $0x10 // vmovaps %zmm17, (%rax,%rdx)
+	LONG $0x487cc162; WORD $0x2429; BYTE $0x16 // vmovaps %zmm20, (%r14,%rdx)
+	WORD $0x894c; BYTE $0xda // movq %r11, %rdx
+	LONG $0x03ca8348 // orq $3, %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487c7162; WORD $0x3c29; BYTE $0x10 // vmovaps %zmm15, (%rax,%rdx)
+	LONG $0x487cc162; WORD $0x1429; BYTE $0x16 // vmovaps %zmm18, (%r14,%rdx)
+	LONG $0x04538d49 // leaq 4(%r11), %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487c7162; WORD $0x2c29; BYTE $0x10 // vmovaps %zmm13, (%rax,%rdx)
+	LONG $0x487cc162; WORD $0x0429; BYTE $0x16 // vmovaps %zmm16, (%r14,%rdx)
+	LONG $0x05538d49 // leaq 5(%r11), %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487c7162; WORD $0x1c29; BYTE $0x10 // vmovaps %zmm11, (%rax,%rdx)
+	LONG $0x487c5162; WORD $0x3429; BYTE $0x16 // vmovaps %zmm14, (%r14,%rdx)
+	LONG $0x06538d49 // leaq 6(%r11), %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487c7162; WORD $0x0c29; BYTE $0x10 // vmovaps %zmm9, (%rax,%rdx)
+	LONG $0x487c5162; WORD $0x2429; BYTE $0x16 // vmovaps %zmm12, (%r14,%rdx)
+	LONG $0x07538d49 // leaq 7(%r11), %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cf162; WORD $0x3c29; BYTE $0x10 // vmovaps %zmm7, (%rax,%rdx)
+	LONG $0x487c5162; WORD $0x1429; BYTE $0x16 // vmovaps %zmm10, (%r14,%rdx)
+	LONG $0x08538d49 // leaq 8(%r11), %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cf162; WORD $0x2c29; BYTE $0x10 // vmovaps %zmm5, (%rax,%rdx)
+	LONG $0x487c5162; WORD $0x0429; BYTE $0x16 // vmovaps %zmm8, (%r14,%rdx)
+	LONG $0x09538d49 // leaq 9(%r11), %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cf162; WORD $0x1429; BYTE $0x10 // vmovaps %zmm2, (%rax,%rdx)
+	LONG $0x487cd162; WORD $0x3429; BYTE $0x16 // vmovaps %zmm6, (%r14,%rdx)
+	LONG $0x0a538d49 // leaq 10(%r11), %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cf162; WORD $0x0c29; BYTE $0x10 // vmovaps %zmm1, (%rax,%rdx)
+	LONG $0x487cd162; WORD $0x2429; BYTE $0x16 // vmovaps %zmm4, (%r14,%rdx)
+	LONG $0x0bc38349 // addq $11, %r11
+	LONG $0xd9af0f4c // imulq %rcx, %r11
+	LONG $0x78958b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rdx
+	WORD $0x014c; BYTE $0xda // addq %r11, %rdx
+	LONG $0x06e3c149 // shlq $6, %r11
+	LONG $0x487cb162; WORD $0x0429; BYTE $0x18 // vmovaps %zmm0, (%rax,%r11)
+	LONG $0xfffc15e9; BYTE $0xff // jmp .LBB44_50
+	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_60:
+	WORD $0x8949; BYTE $0xc5 // movq %rax, %r13
+	// .LBB44_61:
+	LONG $0xc84d8b4c // movq -56(%rbp), %r9
+	LONG $0xa87d8348; BYTE $0x00 // cmpq $0, -88(%rbp)
+	LONG $0x044e8e0f; WORD $0x0000 // jle .LBB44_103
+	WORD $0x894c; BYTE $0xe9 // movq %r13, %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x804d0348 // addq -128(%rbp), %rcx
+	LONG $0xf08d8948; WORD $0xfffe; BYTE $0xff // movq %rcx, -272(%rbp)
+	QUAD $0x00ffffff4085c748; WORD $0x0000; BYTE $0x00 // movq $0, -192(%rbp)
+	LONG $0xd06d894c // movq %r13, -48(%rbp)
+	WORD $0x26eb // jmp .LBB44_63
+	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_102:
+	LONG $0x40958b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rdx
+	WORD $0xff48; BYTE $0xc2 // incq %rdx
+	LONG $0x40958948; WORD $0xffff; BYTE $0xff // movq %rdx, -192(%rbp)
+	LONG $0xa8553b48 // cmpq -88(%rbp), %rdx
+	LONG $0x0405840f; WORD $0x0000 // je .LBB44_103
+	// .LBB44_63:
+	WORD $0x3949; BYTE $0xc5 // cmpq %rax, %r13
+	WORD $0xe07d // jge .LBB44_102
+	LONG $0x30418b49 // movq 48(%r9), %rax
+	LONG $0x50518b49 // movq 80(%r9), %rdx
+	LONG $0x40bd8b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rdi
+	QUAD $0x00000000fd0c8d48 // leaq (,%rdi,8), %rcx
+	LONG $0x49348d48 // leaq (%rcx,%rcx,2), %rsi
+	WORD $0x8948; BYTE $0xf1 // movq %rsi, %rcx
+	LONG $0xcaaf0f48 // imulq %rdx, %rcx
+	LONG $0x884d0348 // addq -120(%rbp), %rcx
+	LONG $0xc04d8948 // movq %rcx, -64(%rbp)
+	LONG $0x3f0c8d48 // leaq (%rdi,%rdi), %rcx
+	LONG $0x49248d4c // leaq (%rcx,%rcx,2), %r12
+	WORD $0x8948; BYTE $0xd7 // movq %rdx, %rdi
+	LONG $0xfce78348 // andq $-4, %rdi
+	LONG $0x38bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -200(%rbp)
+	LONG $0xe0af0f4c // imulq %rax, %r12
+	LONG $0x493c8d48 // leaq (%rcx,%rcx,2), %rdi
+	WORD $0xff48; BYTE $0xc7 // incq %rdi
+	LONG $0xf8af0f48 // imulq %rax, %rdi
+	LONG $0x49048d4c // leaq (%rcx,%rcx,2), %r8
+	LONG $0x02c08349 // addq $2, %r8
+	LONG $0xc0af0f4c // imulq %rax, %r8
+	LONG $0x491c8d4c // leaq (%rcx,%rcx,2), %r11
+	LONG $0x03c38349 // addq $3, %r11
+	LONG $0xd8af0f4c // imulq %rax, %r11
+	LONG $0x49348d4c // leaq (%rcx,%rcx,2), %r14
+	LONG $0x04c68349 // addq $4, %r14
+	LONG $0xf0af0f4c // imulq %rax, %r14
+	LONG $0x490c8d48 // leaq (%rcx,%rcx,2), %rcx
+	LONG $0x05c18348 // addq $5, %rcx
+	LONG $0xc8af0f48 // imulq %rax, %rcx
+	LONG $0xb04d8948 // movq %rcx, -80(%rbp)
+	LONG $0xd0bd8948; WORD $0xfffe; BYTE $0xff // movq %rdi, -304(%rbp)
+	LONG $0x06e7c148 // shlq $6, %rdi
+	WORD $0x0148; BYTE $0xdf // addq %rbx, %rdi
+	LONG $0x907d8948 // movq %rdi, -112(%rbp)
+	LONG $0xd885894c; WORD $0xfffe; BYTE $0xff // movq %r8, -296(%rbp)
 	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x487c9162; WORD $0x0429; BYTE $0x02 // vmovaps %zmm0, (%r10,%r8)
-	LONG $0x40c78348 // addq $64, %rdi
-	WORD $0x3948; BYTE $0xd1 // cmpq %rdx, %rcx
-	LONG $0xddbe840f; WORD $0xffff // je .LBB42_151
-	// .LBB42_93:
-	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	WORD $0x1974 // je .LBB42_94
-	LONG $0xa8458b4c // movq -88(%rbp), %r8
-	LONG $0x487d9262; WORD $0x0c18; BYTE $0x01 // vbroadcastss (%r9,%r8), %zmm1
-	LONG $0x107a81c4; WORD $0x0144; BYTE $0x04 // vmovss 4(%r9,%r8), %xmm0
-	WORD $0x0deb // jmp .LBB42_146
-	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB42_94:
+	WORD $0x0149; BYTE $0xd8 // addq %rbx, %r8
+	LONG $0x7885894c; WORD $0xffff; BYTE $0xff // movq %r8, -136(%rbp)
+	LONG $0xe09d894c; WORD $0xfffe; BYTE $0xff // movq %r11, -288(%rbp)
+	LONG $0x06e3c149 // shlq $6, %r11
+	WORD $0x0149; BYTE $0xdb // addq %rbx, %r11
+	LONG $0x709d894c; WORD $0xffff; BYTE $0xff // movq %r11, -144(%rbp)
+	LONG $0xe8b5894c; WORD $0xfffe; BYTE $0xff // movq %r14, -280(%rbp)
+	LONG $0x06e6c149 // shlq $6, %r14
+	WORD $0x0149; BYTE $0xde // addq %rbx, %r14
+	LONG $0x28b5894c; WORD $0xffff; BYTE $0xff // movq %r14, -216(%rbp)
+	LONG $0xf0bd8b4c; WORD $0xfffe; BYTE $0xff // movq -272(%rbp), %r15
+	WORD $0x894d; BYTE $0xeb // movq %r13, %r11
+	LONG $0x30a5894c; WORD $0xffff; BYTE $0xff // movq %r12, -208(%rbp)
+	WORD $0x6beb // jmp .LBB44_65
+	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_120:
+	LONG $0x487cf162; WORD $0x2c29; BYTE $0x03 // vmovaps %zmm5, (%rbx,%rax)
+	LONG $0x90458b48 // movq -112(%rbp), %rax
+	LONG $0x487cb162; WORD $0x2429; BYTE $0x30 // vmovaps %zmm4, (%rax,%r14)
+	LONG $0x78858b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rax
+	LONG $0x487cb162; WORD $0x1c29; BYTE $0x30 // vmovaps %zmm3, (%rax,%r14)
+	LONG $0x70858b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rax
+	LONG $0x487cb162; WORD $0x1429; BYTE $0x30 // vmovaps %zmm2, (%rax,%r14)
+	LONG $0x28858b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rax
+	LONG $0x487cb162; WORD $0x0429; BYTE $0x30 // vmovaps %zmm0, (%rax,%r14)
+	LONG $0xb0458b48 // movq -80(%rbp), %rax
+	WORD $0x014c; BYTE $0xd8 // addq %r11, %rax
+	// .LBB44_125:
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487cf162; WORD $0x0c29; BYTE $0x03 // vmovaps %zmm1, (%rbx,%rax)
+	WORD $0xff49; BYTE $0xc3 // incq %r11
+	LONG $0x40c78349 // addq $64, %r15
+	LONG $0xb8458b48 // movq -72(%rbp), %rax
+	WORD $0x3949; BYTE $0xc3 // cmpq %rax, %r11
+	LONG $0xfe8e840f; WORD $0xffff // je .LBB44_102
+	// .LBB44_65:
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	WORD $0x3974 // je .LBB44_66
+	LONG $0x487dd262; WORD $0x2c18; BYTE $0x32 // vbroadcastss (%r10,%rsi), %zmm5
+	QUAD $0x01326418487dd262 // vbroadcastss 4(%r10,%rsi), %zmm4
+	QUAD $0x02325c18487dd262 // vbroadcastss 8(%r10,%rsi), %zmm3
+	QUAD $0x03325418487dd262 // vbroadcastss 12(%r10,%rsi), %zmm2
+	QUAD $0x04324418487dd262 // vbroadcastss 16(%r10,%rsi), %zmm0
+	LONG $0x107ac1c4; WORD $0x324c; BYTE $0x14 // vmovss 20(%r10,%rsi), %xmm1
+	WORD $0x21eb // jmp .LBB44_114
+	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_66:
+	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
+	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
+	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
+	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
+	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
+	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
+	// .LBB44_114:
+	WORD $0x894d; BYTE $0xde // movq %r11, %r14
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0x487df262; WORD $0xc918 // vbroadcastss %xmm1, %zmm1
+	LONG $0x03fa8348 // cmpq $3, %rdx
+	WORD $0x157f // jg .LBB44_121
+	LONG $0x80458b48 // movq -128(%rbp), %rax
+	LONG $0x300c8d4a // leaq (%rax,%r14), %rcx
+	LONG $0xc0458b4c // movq -64(%rbp), %r8
+	WORD $0xff31 // xorl %edi, %edi
+	LONG $0x00012ee9; BYTE $0x00 // jmp .LBB44_116
+	WORD $0x9066 // nothing, up to a multiple of 16
+	// .LBB44_121:
+	LONG $0x30618b4d // movq 48(%r9), %r12
+	WORD $0x894d; BYTE $0xe5 // movq %r12, %r13
+	LONG $0x08e5c149 // shlq $8, %r13
+	WORD $0x894d; BYTE $0xe1 // movq %r12, %r9
+	LONG $0x06e1c149 // shlq $6, %r9
+	LONG $0x49048d4b // leaq (%r9,%r9,2), %rax
+	LONG $0x07e4c149 // shlq $7, %r12
+	LONG $0x000004bf; BYTE $0x00 // movl $4, %edi
+	WORD $0x894c; BYTE $0xf9 // movq %r15, %rcx
+	LONG $0xc0458b4c // movq -64(%rbp), %r8
+	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB44_122:
+	LONG $0x487cf162; WORD $0x3128 // vmovaps (%rcx), %zmm6
+	LONG $0x584dd262; WORD $0x28b8 // vfmadd231ps (%r8){1to16}, %zmm6, %zmm5
+	LONG $0x584dd262; WORD $0x60b8; BYTE $0x01 // vfmadd231ps 4(%r8){1to16}, %zmm6, %zmm4
+	LONG $0x584dd262; WORD $0x58b8; BYTE $0x02 // vfmadd231ps 8(%r8){1to16}, %zmm6, %zmm3
+	LONG $0x584dd262; WORD $0x50b8; BYTE $0x03 // vfmadd231ps 12(%r8){1to16}, %zmm6, %zmm2
+	LONG $0x584dd262; WORD $0x40b8; BYTE $0x04 // vfmadd231ps 16(%r8){1to16}, %zmm6, %zmm0
+	LONG $0x584dd262; WORD $0x48b8; BYTE $0x05 // vfmadd231ps 20(%r8){1to16}, %zmm6, %zmm1
+	LONG $0x487cb162; WORD $0x3428; BYTE $0x09 // vmovaps (%rcx,%r9), %zmm6
+	LONG $0x584dd262; WORD $0x68b8; BYTE $0x06 // vfmadd231ps 24(%r8){1to16}, %zmm6, %zmm5
+	LONG $0x584dd262; WORD $0x60b8; BYTE $0x07 // vfmadd231ps 28(%r8){1to16}, %zmm6, %zmm4
+	LONG $0x584dd262; WORD $0x58b8; BYTE $0x08 // vfmadd231ps 32(%r8){1to16}, %zmm6, %zmm3
+	LONG $0x584dd262; WORD $0x50b8; BYTE $0x09 // vfmadd231ps 36(%r8){1to16}, %zmm6, %zmm2
+	LONG $0x584dd262; WORD $0x40b8; BYTE $0x0a // vfmadd231ps 40(%r8){1to16}, %zmm6, %zmm0
+	LONG $0x584dd262; WORD $0x48b8; BYTE $0x0b // vfmadd231ps 44(%r8){1to16}, %zmm6, %zmm1
+	QUAD $0x0000080088180f41 // prefetcht0 2048(%r8)
+	LONG $0x487cb162; WORD $0x3428; BYTE $0x21 // vmovaps (%rcx,%r12), %zmm6
+	LONG $0x584dd262; WORD $0x68b8; BYTE $0x0c // vfmadd231ps 48(%r8){1to16}, %zmm6, %zmm5
+	LONG $0x584dd262; WORD $0x60b8; BYTE $0x0d // vfmadd231ps 52(%r8){1to16}, %zmm6, %zmm4
+	LONG $0x584dd262; WORD $0x58b8; BYTE $0x0e // vfmadd231ps 56(%r8){1to16}, %zmm6, %zmm3
+	LONG $0x584dd262; WORD $0x50b8; BYTE $0x0f // vfmadd231ps 60(%r8){1to16}, %zmm6, %zmm2
+	LONG $0x584dd262; WORD $0x40b8; BYTE $0x10 // vfmadd231ps 64(%r8){1to16}, %zmm6, %zmm0
+	QUAD $0x0000084088180f41 // prefetcht0 2112(%r8)
+	LONG $0x584dd262; WORD $0x48b8; BYTE $0x11 // vfmadd231ps 68(%r8){1to16}, %zmm6, %zmm1
+	LONG $0x487cf162; WORD $0x3428; BYTE $0x01 // vmovaps (%rcx,%rax), %zmm6
+	LONG $0x584dd262; WORD $0x68b8; BYTE $0x12 // vfmadd231ps 72(%r8){1to16}, %zmm6, %zmm5
+	LONG $0x584dd262; WORD $0x60b8; BYTE $0x13 // vfmadd231ps 76(%r8){1to16}, %zmm6, %zmm4
+	LONG $0x584dd262; WORD $0x58b8; BYTE $0x14 // vfmadd231ps 80(%r8){1to16}, %zmm6, %zmm3
+	LONG $0x584dd262; WORD $0x50b8; BYTE $0x15 // vfmadd231ps 84(%r8){1to16}, %zmm6, %zmm2
+	LONG $0x584dd262; WORD $0x40b8; BYTE $0x16 // vfmadd231ps 88(%r8){1to16}, %zmm6, %zmm0
+	LONG $0x584dd262; WORD $0x48b8; BYTE $0x17 // vfmadd231ps 92(%r8){1to16}, %zmm6, %zmm1
+	LONG $0x60c08349 // addq $96, %r8
+	LONG $0x04c78348 // addq $4, %rdi
+	WORD $0x014c; BYTE $0xe9 // addq %r13, %rcx
+	WORD $0x3948; BYTE $0xd7 // cmpq %rdx, %rdi
+	LONG $0xff1a8e0f; WORD $0xffff // jle .LBB44_122
+	LONG $0x38bd8b48; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %rdi
+	LONG $0xc84d8b4c // movq -56(%rbp), %r9
+	LONG $0xd06d8b4c // movq -48(%rbp), %r13
+	LONG $0x30a58b4c; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %r12
+	// .LBB44_116:
+	WORD $0x8948; BYTE $0xd0 // movq %rdx, %rax
+	WORD $0x2948; BYTE $0xf8 // subq %rdi, %rax
+	WORD $0x477e // jle .LBB44_119
+	LONG $0x30798b49 // movq 48(%r9), %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x00401f0f // nothing, up to a multiple of 16
+	// .LBB44_118:
+	LONG $0x487cf162; WORD $0x3128 // vmovaps (%rcx), %zmm6
+	LONG $0x584dd262; WORD $0x28b8 // vfmadd231ps (%r8){1to16}, %zmm6, %zmm5
+	LONG $0x584dd262; WORD $0x60b8; BYTE $0x01 // vfmadd231ps 4(%r8){1to16}, %zmm6, %zmm4
+	LONG $0x584dd262; WORD $0x58b8; BYTE $0x02 // vfmadd231ps 8(%r8){1to16}, %zmm6, %zmm3
+	LONG $0x584dd262; WORD $0x50b8; BYTE $0x03 // vfmadd231ps 12(%r8){1to16}, %zmm6, %zmm2
+	LONG $0x584dd262; WORD $0x40b8; BYTE $0x04 // vfmadd231ps 16(%r8){1to16}, %zmm6, %zmm0
+	LONG $0x584dd262; WORD $0x48b8; BYTE $0x05 // vfmadd231ps 20(%r8){1to16}, %zmm6, %zmm1
+	LONG $0x18c08349 // addq $24, %r8
+	WORD $0x0148; BYTE $0xf9 // addq %rdi, %rcx
+	WORD $0xff48; BYTE $0xc8 // decq %rax
+	WORD $0xc575 // jne .LBB44_118
+	// .LBB44_119:
+	LONG $0x1c048d4b // leaq (%r12,%r11), %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	LONG $0xfd94850f; WORD $0xffff // jne .LBB44_120
+	LONG $0xa07d8b48 // movq -96(%rbp), %rdi
+	LONG $0x4854f162; WORD $0x2c59; BYTE $0x07 // vmulps (%rdi,%rax), %zmm5, %zmm5
+	LONG $0x487cf162; WORD $0x2c29; BYTE $0x03 // vmovaps %zmm5, (%rbx,%rax)
+	LONG $0xd0858b48; WORD $0xfffe; BYTE $0xff // movq -304(%rbp), %rax
+	WORD $0x014c; BYTE $0xd8 // addq %r11, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x485cf162; WORD $0x2459; BYTE $0x07 // vmulps (%rdi,%rax), %zmm4, %zmm4
+	LONG $0x487cf162; WORD $0x2429; BYTE $0x03 // vmovaps %zmm4, (%rbx,%rax)
+	LONG $0xd8858b48; WORD $0xfffe; BYTE $0xff // movq -296(%rbp), %rax
+	WORD $0x014c; BYTE $0xd8 // addq %r11, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x4864f162; WORD $0x1c59; BYTE $0x07 // vmulps (%rdi,%rax), %zmm3, %zmm3
+	LONG $0x487cf162; WORD $0x1c29; BYTE $0x03 // vmovaps %zmm3, (%rbx,%rax)
+	LONG $0xe0858b48; WORD $0xfffe; BYTE $0xff // movq -288(%rbp), %rax
+	WORD $0x014c; BYTE $0xd8 // addq %r11, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x486cf162; WORD $0x1459; BYTE $0x07 // vmulps (%rdi,%rax), %zmm2, %zmm2
+	LONG $0x487cf162; WORD $0x1429; BYTE $0x03 // vmovaps %zmm2, (%rbx,%rax)
+	LONG $0xe8858b48; WORD $0xfffe; BYTE $0xff // movq -280(%rbp), %rax
+	WORD $0x014c; BYTE $0xd8 // addq %r11, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487cf162; WORD $0x0459; BYTE $0x07 // vmulps (%rdi,%rax), %zmm0, %zmm0
+	LONG $0x487cf162; WORD $0x0429; BYTE $0x03 // vmovaps %zmm0, (%rbx,%rax)
+	LONG $0xb0458b48 // movq -80(%rbp), %rax
+	WORD $0x014c; BYTE $0xd8 // addq %r11, %rax
+	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x4874f162; WORD $0x0c59; BYTE $0x0f // vmulps (%rdi,%rcx), %zmm1, %zmm1
+	LONG $0xfffd3be9; BYTE $0xff // jmp .LBB44_125
+	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
+	// .LBB44_103:
+	QUAD $0x04ffffff20bd8348 // cmpq $4, -224(%rbp)
+	LONG $0xda728f0f; WORD $0xffff // jg .LBB44_184
+	QUAD $0x02ffffff20bd8348 // cmpq $2, -224(%rbp)
+	LONG $0x01e48e0f; WORD $0x0000 // jle .LBB44_105
+	LONG $0xb87d8348; BYTE $0x04 // cmpq $4, -72(%rbp)
+	LONG $0x03098d0f; WORD $0x0000 // jge .LBB44_134
+	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
+	// .LBB44_128:
+	WORD $0x894d; BYTE $0xd8 // movq %r11, %r8
+	LONG $0x02c88349 // orq $2, %r8
+	LONG $0xb8453b4c // cmpq -72(%rbp), %r8
+	LONG $0x07708e0f; WORD $0x0000 // jle .LBB44_145
+	WORD $0x894c; BYTE $0xd9 // movq %r11, %rcx
+	// .LBB44_130:
+	LONG $0xb84d3b48 // cmpq -72(%rbp), %rcx
+	LONG $0xda388d0f; WORD $0xffff // jge .LBB44_184
+	LONG $0xc8558b48 // movq -56(%rbp), %rdx
+	LONG $0x30428b48 // movq 48(%rdx), %rax
+	LONG $0x50428b4c // movq 80(%rdx), %r8
+	LONG $0x984d8b4c // movq -104(%rbp), %r9
+	LONG $0xc8af0f4d // imulq %r8, %r9
+	LONG $0x884d034c // addq -120(%rbp), %r9
+	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
+	QUAD $0xffffff60bdaf0f48 // imulq -160(%rbp), %rdi
+	WORD $0x8949; BYTE $0xc6 // movq %rax, %r14
+	QUAD $0xffffff68b5af0f4c // imulq -152(%rbp), %r14
+	WORD $0x8949; BYTE $0xc7 // movq %rax, %r15
+	QUAD $0xffffff50bdaf0f4c // imulq -176(%rbp), %r15
+	WORD $0x8949; BYTE $0xc3 // movq %rax, %r11
+	QUAD $0xffffff589daf0f4c // imulq -168(%rbp), %r11
+	LONG $0xd075894c // movq %r14, -48(%rbp)
+	LONG $0x06e6c149 // shlq $6, %r14
+	WORD $0x0149; BYTE $0xde // addq %rbx, %r14
+	LONG $0xc07d894c // movq %r15, -64(%rbp)
+	LONG $0x06e7c149 // shlq $6, %r15
+	WORD $0x0149; BYTE $0xdf // addq %rbx, %r15
+	WORD $0x8949; BYTE $0xcc // movq %rcx, %r12
+	LONG $0x06e4c149 // shlq $6, %r12
+	LONG $0x8065034c // addq -128(%rbp), %r12
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x000080e9; BYTE $0x00 // jmp .LBB44_132
+	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB44_158:
+	LONG $0xa06d8b4c // movq -96(%rbp), %r13
+	QUAD $0x00155c594864d162 // vmulps (%r13,%rdx), %zmm3, %zmm3
+	LONG $0x487cf162; WORD $0x1c29; BYTE $0x13 // vmovaps %zmm3, (%rbx,%rdx)
+	LONG $0xd0558b48 // movq -48(%rbp), %rdx
+	WORD $0x0148; BYTE $0xca // addq %rcx, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	QUAD $0x00155459486cd162 // vmulps (%r13,%rdx), %zmm2, %zmm2
+	LONG $0x487cf162; WORD $0x1429; BYTE $0x13 // vmovaps %zmm2, (%rbx,%rdx)
+	LONG $0xc0558b48 // movq -64(%rbp), %rdx
+	WORD $0x0148; BYTE $0xca // addq %rcx, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	QUAD $0x00154c594874d162 // vmulps (%r13,%rdx), %zmm1, %zmm1
+	LONG $0x487cf162; WORD $0x0c29; BYTE $0x13 // vmovaps %zmm1, (%rbx,%rdx)
+	LONG $0x0b148d49 // leaq (%r11,%rcx), %rdx
+	WORD $0x8948; BYTE $0xd6 // movq %rdx, %rsi
+	LONG $0x06e6c148 // shlq $6, %rsi
+	QUAD $0x00354459487cd162 // vmulps (%r13,%rsi), %zmm0, %zmm0
+	// .LBB44_159:
+	WORD $0xff48; BYTE $0xc1 // incq %rcx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cf162; WORD $0x0429; BYTE $0x13 // vmovaps %zmm0, (%rbx,%rdx)
+	LONG $0x40c48349 // addq $64, %r12
+	LONG $0xb84d3b48 // cmpq -72(%rbp), %rcx
+	LONG $0xd94a840f; WORD $0xffff // je .LBB44_184
+	// .LBB44_132:
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	WORD $0x2574 // je .LBB44_133
+	LONG $0x98558b48 // movq -104(%rbp), %rdx
+	LONG $0x487dd262; WORD $0x1c18; BYTE $0x12 // vbroadcastss (%r10,%rdx), %zmm3
+	QUAD $0x01125418487dd262 // vbroadcastss 4(%r10,%rdx), %zmm2
+	QUAD $0x02124c18487dd262 // vbroadcastss 8(%r10,%rdx), %zmm1
+	LONG $0x107ac1c4; WORD $0x1244; BYTE $0x0c // vmovss 12(%r10,%rdx), %xmm0
+	WORD $0x11eb // jmp .LBB44_155
+	BYTE $0x90 // nothing, up to a multiple of 16
+	// .LBB44_133:
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	// .LBB42_146:
+	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
+	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
+	// .LBB44_155:
 	LONG $0x487df262; WORD $0xc018 // vbroadcastss %xmm0, %zmm0
-	WORD $0x8949; BYTE $0xf8 // movq %rdi, %r8
-	WORD $0x8948; BYTE $0xc3 // movq %rax, %rbx
-	WORD $0x8949; BYTE $0xf6 // movq %rsi, %r14
-	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	WORD $0x237e // jle .LBB42_147
-	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB42_159:
-	LONG $0x487cd162; WORD $0x1028 // vmovaps (%r8), %zmm2
-	LONG $0x586dd262; WORD $0x0eb8 // vfmadd231ps (%r14){1to16}, %zmm2, %zmm1
-	LONG $0x586dd262; WORD $0x46b8; BYTE $0x01 // vfmadd231ps 4(%r14){1to16}, %zmm2, %zmm0
-	LONG $0x18c68349 // addq $24, %r14
-	WORD $0x014d; BYTE $0xd8 // addq %r11, %r8
-	WORD $0xff48; BYTE $0xcb // decq %rbx
-	WORD $0xe175 // jne .LBB42_159
-	// .LBB42_147:
-	LONG $0xa0458b4c // movq -96(%rbp), %r8
-	WORD $0x0149; BYTE $0xc8 // addq %rcx, %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	LONG $0xff4d840f; WORD $0xffff // je .LBB42_149
-	LONG $0x487c9162; WORD $0x0c29; BYTE $0x02 // vmovaps %zmm1, (%r10,%r8)
-	LONG $0x88458b4c // movq -120(%rbp), %r8
-	WORD $0x0149; BYTE $0xc8 // addq %rcx, %r8
-	LONG $0xffff61e9; BYTE $0xff // jmp .LBB42_150
-	// .LBB42_103:
-	LONG $0xc0458b48 // movq -64(%rbp), %rax
-	LONG $0x50708b48 // movq 80(%rax), %rsi
-	LONG $0xa8458b48 // movq -88(%rbp), %rax
-	LONG $0xc6af0f48 // imulq %rsi, %rax
-	LONG $0x90450348 // addq -112(%rbp), %rax
-	LONG $0xd0458948 // movq %rax, -48(%rbp)
-	LONG $0xa07d8b48 // movq -96(%rbp), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	WORD $0x014c; BYTE $0xd7 // addq %r10, %rdi
-	LONG $0x68858b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rax
-	WORD $0x014c; BYTE $0xd0 // addq %r10, %rax
-	LONG $0xc8458948 // movq %rax, -56(%rbp)
-	LONG $0x58858b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rax
-	LONG $0x021c8d49 // leaq (%r10,%rax), %rbx
-	LONG $0x80758b4c // movq -128(%rbp), %r14
+	WORD $0x894d; BYTE $0xe5 // movq %r12, %r13
+	WORD $0x894c; BYTE $0xc2 // movq %r8, %rdx
+	WORD $0x894c; BYTE $0xce // movq %r9, %rsi
+	WORD $0x854d; BYTE $0xc0 // testq %r8, %r8
+	WORD $0x3a7e // jle .LBB44_156
+	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
+	// .LBB44_187:
+	LONG $0x487cd162; WORD $0x6528; BYTE $0x00 // vmovaps (%r13), %zmm4
+	LONG $0x585df262; WORD $0x1eb8 // vfmadd231ps (%rsi){1to16}, %zmm4, %zmm3
+	LONG $0x585df262; WORD $0x56b8; BYTE $0x01 // vfmadd231ps 4(%rsi){1to16}, %zmm4, %zmm2
+	LONG $0x585df262; WORD $0x4eb8; BYTE $0x02 // vfmadd231ps 8(%rsi){1to16}, %zmm4, %zmm1
+	LONG $0x585df262; WORD $0x46b8; BYTE $0x03 // vfmadd231ps 12(%rsi){1to16}, %zmm4, %zmm0
+	LONG $0x18c68348 // addq $24, %rsi
+	WORD $0x0149; BYTE $0xc5 // addq %rax, %r13
+	WORD $0xff48; BYTE $0xca // decq %rdx
+	WORD $0xd275 // jne .LBB44_187
+	// .LBB44_156:
+	LONG $0x0f148d48 // leaq (%rdi,%rcx), %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	LONG $0xfef1840f; WORD $0xffff // je .LBB44_158
+	LONG $0x487cf162; WORD $0x1c29; BYTE $0x13 // vmovaps %zmm3, (%rbx,%rdx)
+	WORD $0x8948; BYTE $0xca // movq %rcx, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cd162; WORD $0x1429; BYTE $0x16 // vmovaps %zmm2, (%r14,%rdx)
+	LONG $0x487cd162; WORD $0x0c29; BYTE $0x17 // vmovaps %zmm1, (%r15,%rdx)
+	LONG $0x0b148d49 // leaq (%r11,%rcx), %rdx
+	LONG $0xffff26e9; BYTE $0xff // jmp .LBB44_159
+	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
+	// .LBB44_105:
+	LONG $0xb87d8348; BYTE $0x04 // cmpq $4, -72(%rbp)
+	LONG $0x08728d0f; WORD $0x0000 // jge .LBB44_160
+	WORD $0xc031 // xorl %eax, %eax
+	// .LBB44_107:
+	WORD $0x8949; BYTE $0xc4 // movq %rax, %r12
+	LONG $0x02cc8349 // orq $2, %r12
+	LONG $0xb8653b4c // cmpq -72(%rbp), %r12
+	LONG $0x0af88e0f; WORD $0x0000 // jle .LBB44_169
+	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
+	// .LBB44_109:
+	LONG $0xb84d3b48 // cmpq -72(%rbp), %rcx
+	LONG $0xd8558d0f; WORD $0xffff // jge .LBB44_184
+	LONG $0xc8558b48 // movq -56(%rbp), %rdx
+	LONG $0x30428b48 // movq 48(%rdx), %rax
+	LONG $0x50528b48 // movq 80(%rdx), %rdx
+	LONG $0x98758b48 // movq -104(%rbp), %rsi
+	LONG $0xf2af0f48 // imulq %rdx, %rsi
+	LONG $0x88750348 // addq -120(%rbp), %rsi
+	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
+	QUAD $0xffffff60bdaf0f48 // imulq -160(%rbp), %rdi
+	WORD $0x8949; BYTE $0xc0 // movq %rax, %r8
+	QUAD $0xffffff6885af0f4c // imulq -152(%rbp), %r8
+	WORD $0x8949; BYTE $0xc9 // movq %rcx, %r9
+	LONG $0x06e1c149 // shlq $6, %r9
+	LONG $0x804d034c // addq -128(%rbp), %r9
+	LONG $0x06e0c148 // shlq $6, %rax
+	WORD $0x46eb // jmp .LBB44_111
+	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB44_182:
+	LONG $0xa07d8b4c // movq -96(%rbp), %r15
+	LONG $0x48749162; WORD $0x0c59; BYTE $0x1f // vmulps (%r15,%r11), %zmm1, %zmm1
+	LONG $0x487cb162; WORD $0x0c29; BYTE $0x1b // vmovaps %zmm1, (%rbx,%r11)
+	LONG $0x081c8d4d // leaq (%r8,%rcx), %r11
+	WORD $0x894d; BYTE $0xde // movq %r11, %r14
 	LONG $0x06e6c149 // shlq $6, %r14
-	WORD $0x014d; BYTE $0xd6 // addq %r10, %r14
-	LONG $0x000004b9; BYTE $0x00 // movl $4, %ecx
-	LONG $0x50bd8b4c; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %r15
-	WORD $0x3145; BYTE $0xed // xorl %r13d, %r13d
-	LONG $0x0001c4e9; BYTE $0x00 // jmp .LBB42_104
-	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB42_110:
-	LONG $0xb8658b4c // movq -72(%rbp), %r12
-	LONG $0x48045162; WORD $0x3c59; BYTE $0x0c // vmulps (%r12,%rcx), %zmm15, %zmm15
-	LONG $0x487c5162; WORD $0x3c29; BYTE $0x0a // vmovaps %zmm15, (%r10,%rcx)
-	LONG $0x280c8d4b // leaq (%r8,%r13), %rcx
+	LONG $0x487c9162; WORD $0x0459; BYTE $0x37 // vmulps (%r15,%r14), %zmm0, %zmm0
+	// .LBB44_183:
 	WORD $0xff48; BYTE $0xc1 // incq %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x480c5162; WORD $0x3459; BYTE $0x0c // vmulps (%r12,%rcx), %zmm14, %zmm14
-	LONG $0x487c5162; WORD $0x3429; BYTE $0x0a // vmovaps %zmm14, (%r10,%rcx)
-	LONG $0x280c8d4b // leaq (%r8,%r13), %rcx
-	LONG $0x02c18348 // addq $2, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x48245162; WORD $0x1c59; BYTE $0x0c // vmulps (%r12,%rcx), %zmm11, %zmm11
-	LONG $0x487c5162; WORD $0x1c29; BYTE $0x0a // vmovaps %zmm11, (%r10,%rcx)
-	LONG $0x280c8d4b // leaq (%r8,%r13), %rcx
-	LONG $0x03c18348 // addq $3, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x48145162; WORD $0x1c59; BYTE $0x0c // vmulps (%r12,%rcx), %zmm13, %zmm11
-	LONG $0x487c5162; WORD $0x1c29; BYTE $0x0a // vmovaps %zmm11, (%r10,%rcx)
-	LONG $0x88458b4c // movq -120(%rbp), %r8
-	LONG $0x280c8d4b // leaq (%r8,%r13), %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x482c5162; WORD $0x1459; BYTE $0x0c // vmulps (%r12,%rcx), %zmm10, %zmm10
-	LONG $0x487c5162; WORD $0x1429; BYTE $0x0a // vmovaps %zmm10, (%r10,%rcx)
-	LONG $0x280c8d4b // leaq (%r8,%r13), %rcx
-	WORD $0xff48; BYTE $0xc1 // incq %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x481c5162; WORD $0x1459; BYTE $0x0c // vmulps (%r12,%rcx), %zmm12, %zmm10
-	LONG $0x487c5162; WORD $0x1429; BYTE $0x0a // vmovaps %zmm10, (%r10,%rcx)
-	LONG $0x280c8d4b // leaq (%r8,%r13), %rcx
-	LONG $0x02c18348 // addq $2, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x4844d162; WORD $0x3c59; BYTE $0x0c // vmulps (%r12,%rcx), %zmm7, %zmm7
-	LONG $0x487cd162; WORD $0x3c29; BYTE $0x0a // vmovaps %zmm7, (%r10,%rcx)
-	LONG $0x280c8d4b // leaq (%r8,%r13), %rcx
-	LONG $0x03c18348 // addq $3, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x4834d162; WORD $0x3c59; BYTE $0x0c // vmulps (%r12,%rcx), %zmm9, %zmm7
-	LONG $0x487cd162; WORD $0x3c29; BYTE $0x0a // vmovaps %zmm7, (%r10,%rcx)
-	LONG $0x48858b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r8
-	LONG $0x280c8d4b // leaq (%r8,%r13), %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x4854d162; WORD $0x2c59; BYTE $0x0c // vmulps (%r12,%rcx), %zmm5, %zmm5
-	LONG $0x487cd162; WORD $0x2c29; BYTE $0x0a // vmovaps %zmm5, (%r10,%rcx)
-	LONG $0x280c8d4b // leaq (%r8,%r13), %rcx
-	WORD $0xff48; BYTE $0xc1 // incq %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x483cd162; WORD $0x2c59; BYTE $0x0c // vmulps (%r12,%rcx), %zmm8, %zmm5
-	LONG $0x487cd162; WORD $0x2c29; BYTE $0x0a // vmovaps %zmm5, (%r10,%rcx)
-	LONG $0x280c8d4b // leaq (%r8,%r13), %rcx
-	LONG $0x02c18348 // addq $2, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x486cd162; WORD $0x1459; BYTE $0x0c // vmulps (%r12,%rcx), %zmm2, %zmm2
-	LONG $0x487cd162; WORD $0x1429; BYTE $0x0a // vmovaps %zmm2, (%r10,%rcx)
-	LONG $0x280c8d4b // leaq (%r8,%r13), %rcx
-	LONG $0x03c18348 // addq $3, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x484cd162; WORD $0x1459; BYTE $0x0c // vmulps (%r12,%rcx), %zmm6, %zmm2
-	LONG $0x487cd162; WORD $0x1429; BYTE $0x0a // vmovaps %zmm2, (%r10,%rcx)
-	LONG $0x80458b4c // movq -128(%rbp), %r8
-	LONG $0x280c8d4b // leaq (%r8,%r13), %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x4874d162; WORD $0x0c59; BYTE $0x0c // vmulps (%r12,%rcx), %zmm1, %zmm1
-	LONG $0x487cd162; WORD $0x0c29; BYTE $0x0a // vmovaps %zmm1, (%r10,%rcx)
-	LONG $0x280c8d4b // leaq (%r8,%r13), %rcx
-	WORD $0xff48; BYTE $0xc1 // incq %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x485cd162; WORD $0x0c59; BYTE $0x0c // vmulps (%r12,%rcx), %zmm4, %zmm1
-	LONG $0x487cd162; WORD $0x0c29; BYTE $0x0a // vmovaps %zmm1, (%r10,%rcx)
-	LONG $0x280c8d4b // leaq (%r8,%r13), %rcx
-	LONG $0x02c18348 // addq $2, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487cd162; WORD $0x0459; BYTE $0x0c // vmulps (%r12,%rcx), %zmm0, %zmm0
-	LONG $0x487cd162; WORD $0x0429; BYTE $0x0a // vmovaps %zmm0, (%r10,%rcx)
-	LONG $0x280c8d4b // leaq (%r8,%r13), %rcx
-	LONG $0x03c18348 // addq $3, %rcx
-	WORD $0x8949; BYTE $0xc8 // movq %rcx, %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x48649162; WORD $0x1c59; BYTE $0x04 // vmulps (%r12,%r8), %zmm3, %zmm3
-	// .LBB42_111:
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487cd162; WORD $0x1c29; BYTE $0x0a // vmovaps %zmm3, (%r10,%rcx)
-	LONG $0x04488d48 // leaq 4(%rax), %rcx
-	LONG $0x00c78149; WORD $0x0001; BYTE $0x00 // addq $256, %r15
-	WORD $0x8949; BYTE $0xc5 // movq %rax, %r13
-	WORD $0x3948; BYTE $0xd1 // cmpq %rdx, %rcx
-	LONG $0xe9938f0f; WORD $0xffff // jg .LBB42_97
-	// .LBB42_104:
-	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
-	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	WORD $0x7374 // je .LBB42_105
-	LONG $0xa84d8b48 // movq -88(%rbp), %rcx
-	LONG $0x487d5262; WORD $0x1c18; BYTE $0x09 // vbroadcastss (%r9,%rcx), %zmm11
-	QUAD $0x01097c18487dd262 // vbroadcastss 4(%r9,%rcx), %zmm7
-	QUAD $0x02095418487dd262 // vbroadcastss 8(%r9,%rcx), %zmm2
-	QUAD $0x03094418487dd262 // vbroadcastss 12(%r9,%rcx), %zmm0
+	LONG $0x06e3c149 // shlq $6, %r11
+	LONG $0x487cb162; WORD $0x0429; BYTE $0x1b // vmovaps %zmm0, (%rbx,%r11)
+	LONG $0x40c18349 // addq $64, %r9
+	LONG $0xb84d3b48 // cmpq -72(%rbp), %rcx
+	LONG $0xd7d0840f; WORD $0xffff // je .LBB44_184
+	// .LBB44_111:
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	WORD $0x1b74 // je .LBB44_112
+	LONG $0x985d8b4c // movq -104(%rbp), %r11
+	LONG $0x487d9262; WORD $0x0c18; BYTE $0x1a // vbroadcastss (%r10,%r11), %zmm1
+	LONG $0x107a81c4; WORD $0x1a44; BYTE $0x04 // vmovss 4(%r10,%r11), %xmm0
+	WORD $0x0feb // jmp .LBB44_179
+	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_112:
+	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
+	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
+	// .LBB44_179:
+	LONG $0x487df262; WORD $0xc018 // vbroadcastss %xmm0, %zmm0
+	WORD $0x894d; BYTE $0xcb // movq %r9, %r11
+	WORD $0x8949; BYTE $0xd6 // movq %rdx, %r14
+	WORD $0x8949; BYTE $0xf7 // movq %rsi, %r15
+	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
+	WORD $0x237e // jle .LBB44_180
+	LONG $0x00401f0f // nothing, up to a multiple of 16
+	// .LBB44_190:
+	LONG $0x487cd162; WORD $0x1328 // vmovaps (%r11), %zmm2
+	LONG $0x586dd262; WORD $0x0fb8 // vfmadd231ps (%r15){1to16}, %zmm2, %zmm1
+	LONG $0x586dd262; WORD $0x47b8; BYTE $0x01 // vfmadd231ps 4(%r15){1to16}, %zmm2, %zmm0
+	LONG $0x18c78349 // addq $24, %r15
+	WORD $0x0149; BYTE $0xc3 // addq %rax, %r11
+	WORD $0xff49; BYTE $0xce // decq %r14
+	WORD $0xe175 // jne .LBB44_190
+	// .LBB44_180:
+	LONG $0x0f1c8d4c // leaq (%rdi,%rcx), %r11
+	LONG $0x06e3c149 // shlq $6, %r11
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	LONG $0xff50840f; WORD $0xffff // je .LBB44_182
+	LONG $0x487cb162; WORD $0x0c29; BYTE $0x1b // vmovaps %zmm1, (%rbx,%r11)
+	LONG $0x081c8d4d // leaq (%r8,%rcx), %r11
+	LONG $0xffff64e9; BYTE $0xff // jmp .LBB44_183
+	// .LBB44_134:
+	LONG $0xc8458b48 // movq -56(%rbp), %rax
+	LONG $0x30488b48 // movq 48(%rax), %rcx
+	LONG $0x50708b4c // movq 80(%rax), %r14
+	LONG $0x98458b48 // movq -104(%rbp), %rax
+	LONG $0xc6af0f49 // imulq %r14, %rax
+	LONG $0x88450348 // addq -120(%rbp), %rax
+	LONG $0xc0458948 // movq %rax, -64(%rbp)
+	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
+	QUAD $0xffffff60bdaf0f48 // imulq -160(%rbp), %rdi
+	WORD $0x8949; BYTE $0xcf // movq %rcx, %r15
+	QUAD $0xffffff68bdaf0f4c // imulq -152(%rbp), %r15
+	WORD $0x8949; BYTE $0xcc // movq %rcx, %r12
+	QUAD $0xffffff50a5af0f4c // imulq -176(%rbp), %r12
+	QUAD $0xffffff588daf0f48 // imulq -168(%rbp), %rcx
+	WORD $0x8948; BYTE $0xf8 // movq %rdi, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	WORD $0x0148; BYTE $0xd8 // addq %rbx, %rax
+	LONG $0xb0458948 // movq %rax, -80(%rbp)
+	LONG $0x907d894c // movq %r15, -112(%rbp)
+	LONG $0x06e7c149 // shlq $6, %r15
+	WORD $0x0149; BYTE $0xdf // addq %rbx, %r15
+	LONG $0x78a5894c; WORD $0xffff; BYTE $0xff // movq %r12, -136(%rbp)
+	LONG $0x06e4c149 // shlq $6, %r12
+	WORD $0x0149; BYTE $0xdc // addq %rbx, %r12
+	WORD $0x8949; BYTE $0xcd // movq %rcx, %r13
+	LONG $0x06e5c149 // shlq $6, %r13
+	WORD $0x0149; BYTE $0xdd // addq %rbx, %r13
+	LONG $0x000004ba; BYTE $0x00 // movl $4, %edx
+	LONG $0x488d8b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r9
+	WORD $0xc031 // xorl %eax, %eax
+	LONG $0xd075894c // movq %r14, -48(%rbp)
+	LONG $0x0001b8e9; BYTE $0x00 // jmp .LBB44_135
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_143:
+	LONG $0xa0758b48 // movq -96(%rbp), %rsi
+	LONG $0x48047162; WORD $0x3c59; BYTE $0x16 // vmulps (%rsi,%rdx), %zmm15, %zmm15
+	LONG $0x487c7162; WORD $0x3c29; BYTE $0x13 // vmovaps %zmm15, (%rbx,%rdx)
+	LONG $0x38148d48 // leaq (%rax,%rdi), %rdx
+	WORD $0xff48; BYTE $0xc2 // incq %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x480c7162; WORD $0x3459; BYTE $0x16 // vmulps (%rsi,%rdx), %zmm14, %zmm14
+	LONG $0x487c7162; WORD $0x3429; BYTE $0x13 // vmovaps %zmm14, (%rbx,%rdx)
+	LONG $0x38148d48 // leaq (%rax,%rdi), %rdx
+	LONG $0x02c28348 // addq $2, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x48247162; WORD $0x1c59; BYTE $0x16 // vmulps (%rsi,%rdx), %zmm11, %zmm11
+	LONG $0x487c7162; WORD $0x1c29; BYTE $0x13 // vmovaps %zmm11, (%rbx,%rdx)
+	LONG $0x38148d48 // leaq (%rax,%rdi), %rdx
+	LONG $0x03c28348 // addq $3, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x48147162; WORD $0x1c59; BYTE $0x16 // vmulps (%rsi,%rdx), %zmm13, %zmm11
+	LONG $0x487c7162; WORD $0x1c29; BYTE $0x13 // vmovaps %zmm11, (%rbx,%rdx)
+	LONG $0x90458b4c // movq -112(%rbp), %r8
+	LONG $0x00148d4a // leaq (%rax,%r8), %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x482c7162; WORD $0x1459; BYTE $0x16 // vmulps (%rsi,%rdx), %zmm10, %zmm10
+	LONG $0x487c7162; WORD $0x1429; BYTE $0x13 // vmovaps %zmm10, (%rbx,%rdx)
+	LONG $0x00148d4a // leaq (%rax,%r8), %rdx
+	WORD $0xff48; BYTE $0xc2 // incq %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x481c7162; WORD $0x1459; BYTE $0x16 // vmulps (%rsi,%rdx), %zmm12, %zmm10
+	LONG $0x487c7162; WORD $0x1429; BYTE $0x13 // vmovaps %zmm10, (%rbx,%rdx)
+	LONG $0x00148d4a // leaq (%rax,%r8), %rdx
+	LONG $0x02c28348 // addq $2, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x4844f162; WORD $0x3c59; BYTE $0x16 // vmulps (%rsi,%rdx), %zmm7, %zmm7
+	LONG $0x487cf162; WORD $0x3c29; BYTE $0x13 // vmovaps %zmm7, (%rbx,%rdx)
+	LONG $0x00148d4a // leaq (%rax,%r8), %rdx
+	LONG $0x03c28348 // addq $3, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x4834f162; WORD $0x3c59; BYTE $0x16 // vmulps (%rsi,%rdx), %zmm9, %zmm7
+	LONG $0x487cf162; WORD $0x3c29; BYTE $0x13 // vmovaps %zmm7, (%rbx,%rdx)
+	LONG $0x78858b4c; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %r8
+	LONG $0x00148d4a // leaq (%rax,%r8), %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x4854f162; WORD $0x2c59; BYTE $0x16 // vmulps (%rsi,%rdx), %zmm5, %zmm5
+	LONG $0x487cf162; WORD $0x2c29; BYTE $0x13 // vmovaps %zmm5, (%rbx,%rdx)
+	LONG $0x00148d4a // leaq (%rax,%r8), %rdx
+	WORD $0xff48; BYTE $0xc2 // incq %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x483cf162; WORD $0x2c59; BYTE $0x16 // vmulps (%rsi,%rdx), %zmm8, %zmm5
+	LONG $0x487cf162; WORD $0x2c29; BYTE $0x13 // vmovaps %zmm5, (%rbx,%rdx)
+	LONG $0x00148d4a // leaq (%rax,%r8), %rdx
+	LONG $0x02c28348 // addq $2, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x486cf162; WORD $0x1459; BYTE $0x16 // vmulps (%rsi,%rdx), %zmm2, %zmm2
+	LONG $0x487cf162; WORD $0x1429; BYTE $0x13 // vmovaps %zmm2, (%rbx,%rdx)
+	LONG $0x00148d4a // leaq (%rax,%r8), %rdx
+	LONG $0x03c28348 // addq $3, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x484cf162; WORD $0x1459; BYTE $0x16 // vmulps (%rsi,%rdx), %zmm6, %zmm2
+	LONG $0x487cf162; WORD $0x1429; BYTE $0x13 // vmovaps %zmm2, (%rbx,%rdx)
+	LONG $0x08148d48 // leaq (%rax,%rcx), %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x4874f162; WORD $0x0c59; BYTE $0x16 // vmulps (%rsi,%rdx), %zmm1, %zmm1
+	LONG $0x487cf162; WORD $0x0c29; BYTE $0x13 // vmovaps %zmm1, (%rbx,%rdx)
+	LONG $0x08148d48 // leaq (%rax,%rcx), %rdx
+	WORD $0xff48; BYTE $0xc2 // incq %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x485cf162; WORD $0x0c59; BYTE $0x16 // vmulps (%rsi,%rdx), %zmm4, %zmm1
+	LONG $0x487cf162; WORD $0x0c29; BYTE $0x13 // vmovaps %zmm1, (%rbx,%rdx)
+	LONG $0x08148d48 // leaq (%rax,%rcx), %rdx
+	LONG $0x02c28348 // addq $2, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cf162; WORD $0x0459; BYTE $0x16 // vmulps (%rsi,%rdx), %zmm0, %zmm0
+	LONG $0x487cf162; WORD $0x0429; BYTE $0x13 // vmovaps %zmm0, (%rbx,%rdx)
+	WORD $0x0148; BYTE $0xc8 // addq %rcx, %rax
+	LONG $0x03c08348 // addq $3, %rax
+	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x4864f162; WORD $0x1c59; BYTE $0x16 // vmulps (%rsi,%rdx), %zmm3, %zmm3
+	// .LBB44_144:
+	LONG $0xd0758b4c // movq -48(%rbp), %r14
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487cf162; WORD $0x1c29; BYTE $0x03 // vmovaps %zmm3, (%rbx,%rax)
+	LONG $0x04538d49 // leaq 4(%r11), %rdx
+	LONG $0x00c18149; WORD $0x0001; BYTE $0x00 // addq $256, %r9
+	WORD $0x894c; BYTE $0xd8 // movq %r11, %rax
+	LONG $0xb8553b48 // cmpq -72(%rbp), %rdx
+	LONG $0xfab58f0f; WORD $0xffff // jg .LBB44_128
+	// .LBB44_135:
+	WORD $0x8949; BYTE $0xd3 // movq %rdx, %r11
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	WORD $0x7374 // je .LBB44_136
+	LONG $0x98558b48 // movq -104(%rbp), %rdx
+	LONG $0x487d5262; WORD $0x1c18; BYTE $0x12 // vbroadcastss (%r10,%rdx), %zmm11
+	QUAD $0x01127c18487dd262 // vbroadcastss 4(%r10,%rdx), %zmm7
+	QUAD $0x02125418487dd262 // vbroadcastss 8(%r10,%rdx), %zmm2
+	QUAD $0x03124418487dd262 // vbroadcastss 12(%r10,%rdx), %zmm0
 	LONG $0x487cf162; WORD $0xc828 // vmovaps %zmm0, %zmm1
 	LONG $0x487cf162; WORD $0xea28 // vmovaps %zmm2, %zmm5
 	LONG $0x487c7162; WORD $0xd728 // vmovaps %zmm7, %zmm10
@@ -4674,9 +5457,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487cf162; WORD $0xf228 // vmovaps %zmm2, %zmm6
 	LONG $0x487cf162; WORD $0xe028 // vmovaps %zmm0, %zmm4
 	LONG $0xd828f8c5 // vmovaps %xmm0, %xmm3
-	WORD $0x50eb // jmp .LBB42_107
+	WORD $0x50eb // jmp .LBB44_138
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB42_105:
+	// .LBB44_136:
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
@@ -4693,160 +5476,173 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
 	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
 	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	// .LBB42_107:
+	// .LBB44_138:
 	LONG $0x487df262; WORD $0xdb18 // vbroadcastss %xmm3, %zmm3
-	WORD $0x894d; BYTE $0xfc // movq %r15, %r12
-	WORD $0x8948; BYTE $0xf1 // movq %rsi, %rcx
-	LONG $0xd0458b4c // movq -48(%rbp), %r8
-	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
-	LONG $0x00b98e0f; WORD $0x0000 // jle .LBB42_108
-	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB42_154:
-	LONG $0x487dc262; WORD $0x0018 // vbroadcastss (%r8), %zmm16
-	QUAD $0xfd244c28487cc162 // vmovaps -192(%r12), %zmm17
-	QUAD $0xfe245428487cc162 // vmovaps -128(%r12), %zmm18
-	QUAD $0xff245c28487cc162 // vmovaps -64(%r12), %zmm19
-	LONG $0x487cc162; WORD $0x2428; BYTE $0x24 // vmovaps (%r12), %zmm20
+	WORD $0x854d; BYTE $0xf6 // testq %r14, %r14
+	LONG $0x00bf8e0f; WORD $0x0000 // jle .LBB44_139
+	LONG $0xc8558b48 // movq -56(%rbp), %rdx
+	LONG $0x30428b4c // movq 48(%rdx), %r8
+	LONG $0x06e0c149 // shlq $6, %r8
+	WORD $0x894c; BYTE $0xce // movq %r9, %rsi
+	WORD $0x894c; BYTE $0xf2 // movq %r14, %rdx
+	LONG $0xc0758b4c // movq -64(%rbp), %r14
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_142:
+	LONG $0x487dc262; WORD $0x0618 // vbroadcastss (%r14), %zmm16
+	LONG $0x487ce162; WORD $0x4e28; BYTE $0xfd // vmovaps -192(%rsi), %zmm17
+	LONG $0x487ce162; WORD $0x5628; BYTE $0xfe // vmovaps -128(%rsi), %zmm18
+	LONG $0x487ce162; WORD $0x5e28; BYTE $0xff // vmovaps -64(%rsi), %zmm19
+	LONG $0x487ce162; WORD $0x2628 // vmovaps (%rsi), %zmm20
 	LONG $0x407d3262; WORD $0xf9b8 // vfmadd231ps %zmm17, %zmm16, %zmm15
 	LONG $0x407d3262; WORD $0xf2b8 // vfmadd231ps %zmm18, %zmm16, %zmm14
 	LONG $0x407d3262; WORD $0xdbb8 // vfmadd231ps %zmm19, %zmm16, %zmm11
-	LONG $0x487dc262; WORD $0x6818; BYTE $0x01 // vbroadcastss 4(%r8), %zmm21
+	LONG $0x487dc262; WORD $0x6e18; BYTE $0x01 // vbroadcastss 4(%r14), %zmm21
 	LONG $0x405d3262; WORD $0xe8b8 // vfmadd231ps %zmm16, %zmm20, %zmm13
 	LONG $0x40553262; WORD $0xd1b8 // vfmadd231ps %zmm17, %zmm21, %zmm10
 	LONG $0x40553262; WORD $0xe2b8 // vfmadd231ps %zmm18, %zmm21, %zmm12
 	LONG $0x4055b262; WORD $0xfbb8 // vfmadd231ps %zmm19, %zmm21, %zmm7
 	LONG $0x405d3262; WORD $0xcdb8 // vfmadd231ps %zmm21, %zmm20, %zmm9
-	LONG $0x487dc262; WORD $0x4018; BYTE $0x02 // vbroadcastss 8(%r8), %zmm16
+	LONG $0x487dc262; WORD $0x4618; BYTE $0x02 // vbroadcastss 8(%r14), %zmm16
 	LONG $0x407db262; WORD $0xe9b8 // vfmadd231ps %zmm17, %zmm16, %zmm5
 	LONG $0x407d3262; WORD $0xc2b8 // vfmadd231ps %zmm18, %zmm16, %zmm8
 	LONG $0x407db262; WORD $0xd3b8 // vfmadd231ps %zmm19, %zmm16, %zmm2
-	LONG $0x487dc262; WORD $0x6818; BYTE $0x03 // vbroadcastss 12(%r8), %zmm21
+	LONG $0x487dc262; WORD $0x6e18; BYTE $0x03 // vbroadcastss 12(%r14), %zmm21
 	LONG $0x405db262; WORD $0xf0b8 // vfmadd231ps %zmm16, %zmm20, %zmm6
 	LONG $0x4055b262; WORD $0xc9b8 // vfmadd231ps %zmm17, %zmm21, %zmm1
 	LONG $0x4055b262; WORD $0xe2b8 // vfmadd231ps %zmm18, %zmm21, %zmm4
 	LONG $0x4055b262; WORD $0xc3b8 // vfmadd231ps %zmm19, %zmm21, %zmm0
 	LONG $0x4055b262; WORD $0xdcb8 // vfmadd231ps %zmm20, %zmm21, %zmm3
-	LONG $0x18c08349 // addq $24, %r8
-	WORD $0x014d; BYTE $0xdc // addq %r11, %r12
-	WORD $0xff48; BYTE $0xc9 // decq %rcx
-	LONG $0xff56850f; WORD $0xffff // jne .LBB42_154
-	// .LBB42_108:
-	LONG $0xa0458b4c // movq -96(%rbp), %r8
-	LONG $0x280c8d4b // leaq (%r8,%r13), %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	LONG $0xfca1840f; WORD $0xffff // je .LBB42_110
-	LONG $0x487c5162; WORD $0x3c29; BYTE $0x0a // vmovaps %zmm15, (%r10,%rcx)
-	WORD $0x894c; BYTE $0xe9 // movq %r13, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	QUAD $0x010f7429487c7162 // vmovaps %zmm14, 64(%rdi,%rcx)
-	QUAD $0x020f5c29487c7162 // vmovaps %zmm11, 128(%rdi,%rcx)
-	WORD $0x894d; BYTE $0xe8 // movq %r13, %r8
-	LONG $0x03c88349 // orq $3, %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x487c3162; WORD $0x2c29; BYTE $0x07 // vmovaps %zmm13, (%rdi,%r8)
-	LONG $0xc8658b4c // movq -56(%rbp), %r12
-	LONG $0x487c5162; WORD $0x1429; BYTE $0x0c // vmovaps %zmm10, (%r12,%rcx)
-	QUAD $0x010c6429487c5162 // vmovaps %zmm12, 64(%r12,%rcx)
-	QUAD $0x020c7c29487cd162 // vmovaps %zmm7, 128(%r12,%rcx)
-	LONG $0x487c1162; WORD $0x0c29; BYTE $0x04 // vmovaps %zmm9, (%r12,%r8)
-	LONG $0x487cf162; WORD $0x2c29; BYTE $0x0b // vmovaps %zmm5, (%rbx,%rcx)
-	QUAD $0x010b4429487c7162 // vmovaps %zmm8, 64(%rbx,%rcx)
-	QUAD $0x020b5429487cf162 // vmovaps %zmm2, 128(%rbx,%rcx)
-	LONG $0x487cb162; WORD $0x3429; BYTE $0x03 // vmovaps %zmm6, (%rbx,%r8)
-	LONG $0x487cd162; WORD $0x0c29; BYTE $0x0e // vmovaps %zmm1, (%r14,%rcx)
-	QUAD $0x010e6429487cd162 // vmovaps %zmm4, 64(%r14,%rcx)
-	QUAD $0x020e4429487cd162 // vmovaps %zmm0, 128(%r14,%rcx)
-	LONG $0x804d8b48 // movq -128(%rbp), %rcx
-	WORD $0x014c; BYTE $0xe9 // addq %r13, %rcx
-	LONG $0x03c18348 // addq $3, %rcx
-	LONG $0xfffd9de9; BYTE $0xff // jmp .LBB42_111
-	// .LBB42_112:
-	LONG $0xc04d8b48 // movq -64(%rbp), %rcx
-	LONG $0x50598b48 // movq 80(%rcx), %rbx
-	LONG $0xa8758b4c // movq -88(%rbp), %r14
-	LONG $0xf3af0f4c // imulq %rbx, %r14
-	LONG $0x9075034c // addq -112(%rbp), %r14
-	LONG $0xa04d8b48 // movq -96(%rbp), %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	WORD $0x014c; BYTE $0xd1 // addq %r10, %rcx
+	LONG $0x18c68349 // addq $24, %r14
+	WORD $0x014c; BYTE $0xc6 // addq %r8, %rsi
+	WORD $0xff48; BYTE $0xca // decq %rdx
+	LONG $0xff5a850f; WORD $0xffff // jne .LBB44_142
+	// .LBB44_139:
+	LONG $0x38148d48 // leaq (%rax,%rdi), %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	LONG $0xfca9840f; WORD $0xffff // je .LBB44_143
+	LONG $0x487c7162; WORD $0x3c29; BYTE $0x13 // vmovaps %zmm15, (%rbx,%rdx)
+	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0xb0458b4c // movq -80(%rbp), %r8
+	QUAD $0x01107429487c5162 // vmovaps %zmm14, 64(%r8,%rdx)
+	QUAD $0x02105c29487c5162 // vmovaps %zmm11, 128(%r8,%rdx)
+	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
+	LONG $0x03ce8348 // orq $3, %rsi
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0x487c5162; WORD $0x2c29; BYTE $0x30 // vmovaps %zmm13, (%r8,%rsi)
+	LONG $0x487c5162; WORD $0x1429; BYTE $0x17 // vmovaps %zmm10, (%r15,%rdx)
+	QUAD $0x01176429487c5162 // vmovaps %zmm12, 64(%r15,%rdx)
+	QUAD $0x02177c29487cd162 // vmovaps %zmm7, 128(%r15,%rdx)
+	LONG $0x487c5162; WORD $0x0c29; BYTE $0x37 // vmovaps %zmm9, (%r15,%rsi)
+	LONG $0x487cd162; WORD $0x2c29; BYTE $0x14 // vmovaps %zmm5, (%r12,%rdx)
+	QUAD $0x01144429487c5162 // vmovaps %zmm8, 64(%r12,%rdx)
+	QUAD $0x02145429487cd162 // vmovaps %zmm2, 128(%r12,%rdx)
+	LONG $0x487cd162; WORD $0x3429; BYTE $0x34 // vmovaps %zmm6, (%r12,%rsi)
+	QUAD $0x00154c29487cd162 // vmovaps %zmm1, (%r13,%rdx)
+	QUAD $0x01156429487cd162 // vmovaps %zmm4, 64(%r13,%rdx)
+	QUAD $0x02154429487cd162 // vmovaps %zmm0, 128(%r13,%rdx)
+	WORD $0x0148; BYTE $0xc8 // addq %rcx, %rax
+	LONG $0x03c08348 // addq $3, %rax
+	LONG $0xfffda3e9; BYTE $0xff // jmp .LBB44_144
+	// .LBB44_145:
+	LONG $0xc84d8b48 // movq -56(%rbp), %rcx
+	LONG $0x30418b48 // movq 48(%rcx), %rax
+	LONG $0x50618b4c // movq 80(%rcx), %r12
+	LONG $0x984d8b48 // movq -104(%rbp), %rcx
+	LONG $0xccaf0f49 // imulq %r12, %rcx
+	LONG $0x884d0348 // addq -120(%rbp), %rcx
 	LONG $0xd04d8948 // movq %rcx, -48(%rbp)
-	LONG $0x688d8b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rcx
-	WORD $0x014c; BYTE $0xd1 // addq %r10, %rcx
-	LONG $0xc84d8948 // movq %rcx, -56(%rbp)
-	LONG $0x588d8b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rcx
-	WORD $0x014c; BYTE $0xd1 // addq %r10, %rcx
-	LONG $0x984d8948 // movq %rcx, -104(%rbp)
-	LONG $0x807d8b4c // movq -128(%rbp), %r15
-	LONG $0x06e7c149 // shlq $6, %r15
-	WORD $0x014d; BYTE $0xd7 // addq %r10, %r15
-	WORD $0x8949; BYTE $0xc5 // movq %rax, %r13
-	LONG $0x06e5c149 // shlq $6, %r13
-	LONG $0x0000e6e9; BYTE $0x00 // jmp .LBB42_113
-	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB42_119:
-	LONG $0xb8458b4c // movq -72(%rbp), %r8
-	LONG $0x484cd162; WORD $0x3459; BYTE $0x30 // vmulps (%r8,%rsi), %zmm6, %zmm6
-	LONG $0x487cd162; WORD $0x3429; BYTE $0x32 // vmovaps %zmm6, (%r10,%rsi)
-	LONG $0x38348d48 // leaq (%rax,%rdi), %rsi
-	WORD $0xff48; BYTE $0xc6 // incq %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x4844d162; WORD $0x3459; BYTE $0x30 // vmulps (%r8,%rsi), %zmm7, %zmm6
-	LONG $0x487cd162; WORD $0x3429; BYTE $0x32 // vmovaps %zmm6, (%r10,%rsi)
-	LONG $0x887d8b48 // movq -120(%rbp), %rdi
-	LONG $0x38348d48 // leaq (%rax,%rdi), %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x485cd162; WORD $0x2459; BYTE $0x30 // vmulps (%r8,%rsi), %zmm4, %zmm4
-	LONG $0x487cd162; WORD $0x2429; BYTE $0x32 // vmovaps %zmm4, (%r10,%rsi)
-	LONG $0x38348d48 // leaq (%rax,%rdi), %rsi
-	WORD $0xff48; BYTE $0xc6 // incq %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x4854d162; WORD $0x2459; BYTE $0x30 // vmulps (%r8,%rsi), %zmm5, %zmm4
-	LONG $0x487cd162; WORD $0x2429; BYTE $0x32 // vmovaps %zmm4, (%r10,%rsi)
-	LONG $0x48bd8b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rdi
-	LONG $0x38348d48 // leaq (%rax,%rdi), %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x4874d162; WORD $0x0c59; BYTE $0x30 // vmulps (%r8,%rsi), %zmm1, %zmm1
-	LONG $0x487cd162; WORD $0x0c29; BYTE $0x32 // vmovaps %zmm1, (%r10,%rsi)
-	LONG $0x38348d48 // leaq (%rax,%rdi), %rsi
-	WORD $0xff48; BYTE $0xc6 // incq %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x4864d162; WORD $0x0c59; BYTE $0x30 // vmulps (%r8,%rsi), %zmm3, %zmm1
-	LONG $0x487cd162; WORD $0x0c29; BYTE $0x32 // vmovaps %zmm1, (%r10,%rsi)
-	LONG $0x807d8b48 // movq -128(%rbp), %rdi
-	LONG $0x38348d48 // leaq (%rax,%rdi), %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x487cd162; WORD $0x0459; BYTE $0x30 // vmulps (%r8,%rsi), %zmm0, %zmm0
-	LONG $0x487cd162; WORD $0x0429; BYTE $0x32 // vmovaps %zmm0, (%r10,%rsi)
-	LONG $0x38348d48 // leaq (%rax,%rdi), %rsi
-	WORD $0xff48; BYTE $0xc6 // incq %rsi
-	WORD $0x8948; BYTE $0xf0 // movq %rsi, %rax
+	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
+	QUAD $0xffffff60bdaf0f48 // imulq -160(%rbp), %rdi
+	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
+	QUAD $0xffffff688daf0f48 // imulq -152(%rbp), %rcx
+	WORD $0x8949; BYTE $0xc6 // movq %rax, %r14
+	QUAD $0xffffff50b5af0f4c // imulq -176(%rbp), %r14
+	WORD $0x8949; BYTE $0xc7 // movq %rax, %r15
+	QUAD $0xffffff58bdaf0f4c // imulq -168(%rbp), %r15
+	WORD $0x8948; BYTE $0xfa // movq %rdi, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	WORD $0x0148; BYTE $0xda // addq %rbx, %rdx
+	LONG $0xc0558948 // movq %rdx, -64(%rbp)
+	LONG $0x788d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -136(%rbp)
+	LONG $0x06e1c148 // shlq $6, %rcx
+	WORD $0x0148; BYTE $0xd9 // addq %rbx, %rcx
+	LONG $0xb04d8948 // movq %rcx, -80(%rbp)
+	LONG $0x70b5894c; WORD $0xffff; BYTE $0xff // movq %r14, -144(%rbp)
+	LONG $0x06e6c149 // shlq $6, %r14
+	WORD $0x0149; BYTE $0xde // addq %rbx, %r14
+	WORD $0x894c; BYTE $0xf9 // movq %r15, %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	WORD $0x0148; BYTE $0xd9 // addq %rbx, %rcx
+	LONG $0x904d8948 // movq %rcx, -112(%rbp)
+	WORD $0x894d; BYTE $0xd9 // movq %r11, %r9
+	LONG $0x06e1c149 // shlq $6, %r9
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x486cd162; WORD $0x1459; BYTE $0x00 // vmulps (%r8,%rax), %zmm2, %zmm2
-	// .LBB42_120:
+	LONG $0x0000e3e9; BYTE $0x00 // jmp .LBB44_146
+	BYTE $0x90 // nothing, up to a multiple of 16
+	// .LBB44_152:
+	LONG $0xa0458b4c // movq -96(%rbp), %r8
+	LONG $0x484cd162; WORD $0x3459; BYTE $0x10 // vmulps (%r8,%rdx), %zmm6, %zmm6
+	LONG $0x487cf162; WORD $0x3429; BYTE $0x13 // vmovaps %zmm6, (%rbx,%rdx)
+	LONG $0x3b148d49 // leaq (%r11,%rdi), %rdx
+	WORD $0xff48; BYTE $0xc2 // incq %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x4844d162; WORD $0x3459; BYTE $0x10 // vmulps (%r8,%rdx), %zmm7, %zmm6
+	LONG $0x487cf162; WORD $0x3429; BYTE $0x13 // vmovaps %zmm6, (%rbx,%rdx)
+	LONG $0x78b58b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rsi
+	LONG $0x33148d49 // leaq (%r11,%rsi), %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x485cd162; WORD $0x2459; BYTE $0x10 // vmulps (%r8,%rdx), %zmm4, %zmm4
+	LONG $0x487cf162; WORD $0x2429; BYTE $0x13 // vmovaps %zmm4, (%rbx,%rdx)
+	LONG $0x33148d49 // leaq (%r11,%rsi), %rdx
+	WORD $0xff48; BYTE $0xc2 // incq %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x4854d162; WORD $0x2459; BYTE $0x10 // vmulps (%r8,%rdx), %zmm5, %zmm4
+	LONG $0x487cf162; WORD $0x2429; BYTE $0x13 // vmovaps %zmm4, (%rbx,%rdx)
+	LONG $0x70b58b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rsi
+	LONG $0x33148d49 // leaq (%r11,%rsi), %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x4874d162; WORD $0x0c59; BYTE $0x10 // vmulps (%r8,%rdx), %zmm1, %zmm1
+	LONG $0x487cf162; WORD $0x0c29; BYTE $0x13 // vmovaps %zmm1, (%rbx,%rdx)
+	LONG $0x33148d49 // leaq (%r11,%rsi), %rdx
+	WORD $0xff48; BYTE $0xc2 // incq %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x4864d162; WORD $0x0c59; BYTE $0x10 // vmulps (%r8,%rdx), %zmm3, %zmm1
+	LONG $0x487cf162; WORD $0x0c29; BYTE $0x13 // vmovaps %zmm1, (%rbx,%rdx)
+	LONG $0x3b148d4b // leaq (%r11,%r15), %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cd162; WORD $0x0459; BYTE $0x10 // vmulps (%r8,%rdx), %zmm0, %zmm0
+	LONG $0x487cf162; WORD $0x0429; BYTE $0x13 // vmovaps %zmm0, (%rbx,%rdx)
+	LONG $0x3b148d4b // leaq (%r11,%r15), %rdx
+	WORD $0xff48; BYTE $0xc2 // incq %rdx
+	WORD $0x8948; BYTE $0xd6 // movq %rdx, %rsi
 	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x487cd162; WORD $0x1429; BYTE $0x32 // vmovaps %zmm2, (%r10,%rsi)
-	LONG $0x02718d48 // leaq 2(%rcx), %rsi
-	LONG $0x80ed8349 // subq $-128, %r13
-	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
-	WORD $0x3948; BYTE $0xd6 // cmpq %rdx, %rsi
-	LONG $0xe6298f0f; WORD $0xffff // jg .LBB42_99
-	// .LBB42_113:
-	WORD $0x8948; BYTE $0xf1 // movq %rsi, %rcx
-	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	WORD $0x4674 // je .LBB42_114
-	LONG $0xa8758b48 // movq -88(%rbp), %rsi
-	LONG $0x487dd262; WORD $0x3418; BYTE $0x31 // vbroadcastss (%r9,%rsi), %zmm6
-	QUAD $0x01316418487dd262 // vbroadcastss 4(%r9,%rsi), %zmm4
-	QUAD $0x02314c18487dd262 // vbroadcastss 8(%r9,%rsi), %zmm1
-	QUAD $0x03314418487dd262 // vbroadcastss 12(%r9,%rsi), %zmm0
+	LONG $0x486cd162; WORD $0x1459; BYTE $0x30 // vmulps (%r8,%rsi), %zmm2, %zmm2
+	// .LBB44_153:
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cf162; WORD $0x1429; BYTE $0x13 // vmovaps %zmm2, (%rbx,%rdx)
+	LONG $0x02418d4c // leaq 2(%rcx), %r8
+	LONG $0x80e98349 // subq $-128, %r9
+	WORD $0x8949; BYTE $0xcb // movq %rcx, %r11
+	LONG $0xb8453b4c // cmpq -72(%rbp), %r8
+	LONG $0xf71c8f0f; WORD $0xffff // jg .LBB44_130
+	// .LBB44_146:
+	WORD $0x894c; BYTE $0xc1 // movq %r8, %rcx
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	WORD $0x4674 // je .LBB44_147
+	LONG $0x98558b48 // movq -104(%rbp), %rdx
+	LONG $0x487dd262; WORD $0x3418; BYTE $0x12 // vbroadcastss (%r10,%rdx), %zmm6
+	QUAD $0x01126418487dd262 // vbroadcastss 4(%r10,%rdx), %zmm4
+	QUAD $0x02124c18487dd262 // vbroadcastss 8(%r10,%rdx), %zmm1
+	QUAD $0x03124418487dd262 // vbroadcastss 12(%r10,%rdx), %zmm0
 	LONG $0x487cf162; WORD $0xfe28 // vmovaps %zmm6, %zmm7
 	LONG $0x487cf162; WORD $0xec28 // vmovaps %zmm4, %zmm5
 	LONG $0x487cf162; WORD $0xd928 // vmovaps %zmm1, %zmm3
 	LONG $0xd028f8c5 // vmovaps %xmm0, %xmm2
-	WORD $0x2beb // jmp .LBB42_116
+	WORD $0x2beb // jmp .LBB44_149
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB42_114:
+	// .LBB44_147:
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
@@ -4855,136 +5651,141 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	// .LBB42_116:
+	// .LBB44_149:
 	LONG $0x487df262; WORD $0xd218 // vbroadcastss %xmm2, %zmm2
-	WORD $0x894d; BYTE $0xec // movq %r13, %r12
-	WORD $0x8948; BYTE $0xde // movq %rbx, %rsi
-	WORD $0x894c; BYTE $0xf7 // movq %r14, %rdi
-	WORD $0x8548; BYTE $0xdb // testq %rbx, %rbx
-	LONG $0x78858b4c; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %r8
-	WORD $0x6b7e // jle .LBB42_117
-	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB42_155:
-	LONG $0x487d7262; WORD $0x0718 // vbroadcastss (%rdi), %zmm8
-	LONG $0x487c1162; WORD $0x0c28; BYTE $0x20 // vmovaps (%r8,%r12), %zmm9
-	QUAD $0x01205428487c1162 // vmovaps 64(%r8,%r12), %zmm10
+	WORD $0x894d; BYTE $0xc8 // movq %r9, %r8
+	WORD $0x894c; BYTE $0xe2 // movq %r12, %rdx
+	LONG $0xd0758b48 // movq -48(%rbp), %rsi
+	WORD $0x854d; BYTE $0xe4 // testq %r12, %r12
+	LONG $0x806d8b4c // movq -128(%rbp), %r13
+	WORD $0x6e7e // jle .LBB44_150
+	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_186:
+	LONG $0x487d7262; WORD $0x0618 // vbroadcastss (%rsi), %zmm8
+	QUAD $0x00054c28487c1162 // vmovaps (%r13,%r8), %zmm9
+	QUAD $0x01055428487c1162 // vmovaps 64(%r13,%r8), %zmm10
 	LONG $0x483dd262; WORD $0xf1b8 // vfmadd231ps %zmm9, %zmm8, %zmm6
 	LONG $0x482dd262; WORD $0xf8b8 // vfmadd231ps %zmm8, %zmm10, %zmm7
-	LONG $0x487d7262; WORD $0x4718; BYTE $0x01 // vbroadcastss 4(%rdi), %zmm8
+	LONG $0x487d7262; WORD $0x4618; BYTE $0x01 // vbroadcastss 4(%rsi), %zmm8
 	LONG $0x483dd262; WORD $0xe1b8 // vfmadd231ps %zmm9, %zmm8, %zmm4
 	LONG $0x482dd262; WORD $0xe8b8 // vfmadd231ps %zmm8, %zmm10, %zmm5
-	LONG $0x487d7262; WORD $0x4718; BYTE $0x02 // vbroadcastss 8(%rdi), %zmm8
+	LONG $0x487d7262; WORD $0x4618; BYTE $0x02 // vbroadcastss 8(%rsi), %zmm8
 	LONG $0x483dd262; WORD $0xc9b8 // vfmadd231ps %zmm9, %zmm8, %zmm1
 	LONG $0x482dd262; WORD $0xd8b8 // vfmadd231ps %zmm8, %zmm10, %zmm3
-	LONG $0x487d7262; WORD $0x4718; BYTE $0x03 // vbroadcastss 12(%rdi), %zmm8
+	LONG $0x487d7262; WORD $0x4618; BYTE $0x03 // vbroadcastss 12(%rsi), %zmm8
 	LONG $0x483dd262; WORD $0xc1b8 // vfmadd231ps %zmm9, %zmm8, %zmm0
 	LONG $0x483dd262; WORD $0xd2b8 // vfmadd231ps %zmm10, %zmm8, %zmm2
-	LONG $0x18c78348 // addq $24, %rdi
-	WORD $0x014d; BYTE $0xdc // addq %r11, %r12
-	WORD $0xff48; BYTE $0xce // decq %rsi
-	WORD $0x9a75 // jne .LBB42_155
-	// .LBB42_117:
-	LONG $0xa07d8b48 // movq -96(%rbp), %rdi
-	LONG $0x38348d48 // leaq (%rax,%rdi), %rsi
+	LONG $0x18c68348 // addq $24, %rsi
+	WORD $0x0149; BYTE $0xc0 // addq %rax, %r8
+	WORD $0xff48; BYTE $0xca // decq %rdx
+	WORD $0x9975 // jne .LBB44_186
+	// .LBB44_150:
+	LONG $0x3b148d49 // leaq (%r11,%rdi), %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	LONG $0xfe18840f; WORD $0xffff // je .LBB44_152
+	LONG $0x487cf162; WORD $0x3429; BYTE $0x13 // vmovaps %zmm6, (%rbx,%rdx)
+	LONG $0x01738d49 // leaq 1(%r11), %rsi
 	LONG $0x06e6c148 // shlq $6, %rsi
-	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	LONG $0xfe15840f; WORD $0xffff // je .LBB42_119
-	LONG $0x487cd162; WORD $0x3429; BYTE $0x32 // vmovaps %zmm6, (%r10,%rsi)
-	LONG $0x01788d48 // leaq 1(%rax), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0xd0758b48 // movq -48(%rbp), %rsi
-	LONG $0x487cf162; WORD $0x3c29; BYTE $0x3e // vmovaps %zmm7, (%rsi,%rdi)
-	LONG $0x80758b48 // movq -128(%rbp), %rsi
-	WORD $0x0148; BYTE $0xc6 // addq %rax, %rsi
-	WORD $0xff48; BYTE $0xc6 // incq %rsi
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0xc8458b4c // movq -56(%rbp), %r8
-	LONG $0x487cd162; WORD $0x2429; BYTE $0x00 // vmovaps %zmm4, (%r8,%rax)
-	LONG $0x487cd162; WORD $0x2c29; BYTE $0x38 // vmovaps %zmm5, (%r8,%rdi)
-	LONG $0x98458b4c // movq -104(%rbp), %r8
-	LONG $0x487cd162; WORD $0x0c29; BYTE $0x00 // vmovaps %zmm1, (%r8,%rax)
-	LONG $0x487cd162; WORD $0x1c29; BYTE $0x38 // vmovaps %zmm3, (%r8,%rdi)
-	LONG $0x487cd162; WORD $0x0429; BYTE $0x07 // vmovaps %zmm0, (%r15,%rax)
-	LONG $0xfffe80e9; BYTE $0xff // jmp .LBB42_120
-	// .LBB42_127:
-	LONG $0xc0458b48 // movq -64(%rbp), %rax
-	LONG $0x50488b48 // movq 80(%rax), %rcx
-	LONG $0xa8758b48 // movq -88(%rbp), %rsi
-	LONG $0xf1af0f48 // imulq %rcx, %rsi
-	LONG $0x90750348 // addq -112(%rbp), %rsi
-	LONG $0xa07d8b48 // movq -96(%rbp), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	WORD $0x014c; BYTE $0xd7 // addq %r10, %rdi
-	LONG $0x68858b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rax
-	LONG $0x02048d4d // leaq (%r10,%rax), %r8
-	LONG $0x0004bf41; WORD $0x0000 // movl $4, %r15d
-	LONG $0x509d8b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rbx
-	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
-	LONG $0x0000fae9; BYTE $0x00 // jmp .LBB42_128
-	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB42_134:
-	LONG $0xb86d8b4c // movq -72(%rbp), %r13
-	QUAD $0x003d7c5948449162 // vmulps (%r13,%r15), %zmm7, %zmm7
-	LONG $0x487c9162; WORD $0x3c29; BYTE $0x3a // vmovaps %zmm7, (%r10,%r15)
-	LONG $0x263c8d4f // leaq (%r14,%r12), %r15
-	WORD $0xff49; BYTE $0xc7 // incq %r15
-	LONG $0x06e7c149 // shlq $6, %r15
-	QUAD $0x003d7459484c9162 // vmulps (%r13,%r15), %zmm6, %zmm6
-	LONG $0x487c9162; WORD $0x3429; BYTE $0x3a // vmovaps %zmm6, (%r10,%r15)
-	LONG $0x263c8d4f // leaq (%r14,%r12), %r15
-	LONG $0x02c78349 // addq $2, %r15
-	LONG $0x06e7c149 // shlq $6, %r15
-	QUAD $0x003d6459485c9162 // vmulps (%r13,%r15), %zmm4, %zmm4
-	LONG $0x487c9162; WORD $0x2429; BYTE $0x3a // vmovaps %zmm4, (%r10,%r15)
-	LONG $0x263c8d4f // leaq (%r14,%r12), %r15
-	LONG $0x03c78349 // addq $3, %r15
-	LONG $0x06e7c149 // shlq $6, %r15
-	QUAD $0x003d645948549162 // vmulps (%r13,%r15), %zmm5, %zmm4
-	LONG $0x487c9162; WORD $0x2429; BYTE $0x3a // vmovaps %zmm4, (%r10,%r15)
-	LONG $0x88658b4c // movq -120(%rbp), %r12
-	LONG $0x263c8d4f // leaq (%r14,%r12), %r15
-	LONG $0x06e7c149 // shlq $6, %r15
-	QUAD $0x003d5459486c9162 // vmulps (%r13,%r15), %zmm2, %zmm2
-	LONG $0x487c9162; WORD $0x1429; BYTE $0x3a // vmovaps %zmm2, (%r10,%r15)
-	LONG $0x263c8d4f // leaq (%r14,%r12), %r15
-	WORD $0xff49; BYTE $0xc7 // incq %r15
-	LONG $0x06e7c149 // shlq $6, %r15
-	QUAD $0x003d545948649162 // vmulps (%r13,%r15), %zmm3, %zmm2
-	LONG $0x487c9162; WORD $0x1429; BYTE $0x3a // vmovaps %zmm2, (%r10,%r15)
-	LONG $0x263c8d4f // leaq (%r14,%r12), %r15
-	LONG $0x02c78349 // addq $2, %r15
-	LONG $0x06e7c149 // shlq $6, %r15
-	QUAD $0x003d4459487c9162 // vmulps (%r13,%r15), %zmm0, %zmm0
-	LONG $0x487c9162; WORD $0x0429; BYTE $0x3a // vmovaps %zmm0, (%r10,%r15)
-	LONG $0x263c8d4f // leaq (%r14,%r12), %r15
-	LONG $0x03c78349 // addq $3, %r15
-	WORD $0x894d; BYTE $0xfe // movq %r15, %r14
+	LONG $0xc0558b48 // movq -64(%rbp), %rdx
+	LONG $0x487cf162; WORD $0x3c29; BYTE $0x32 // vmovaps %zmm7, (%rdx,%rsi)
+	LONG $0x3b148d4b // leaq (%r11,%r15), %rdx
+	WORD $0xff48; BYTE $0xc2 // incq %rdx
+	LONG $0x06e3c149 // shlq $6, %r11
+	LONG $0xb0458b4c // movq -80(%rbp), %r8
+	LONG $0x487c9162; WORD $0x2429; BYTE $0x18 // vmovaps %zmm4, (%r8,%r11)
+	LONG $0x487cd162; WORD $0x2c29; BYTE $0x30 // vmovaps %zmm5, (%r8,%rsi)
+	LONG $0x487c9162; WORD $0x0c29; BYTE $0x1e // vmovaps %zmm1, (%r14,%r11)
+	LONG $0x487cd162; WORD $0x1c29; BYTE $0x36 // vmovaps %zmm3, (%r14,%rsi)
+	LONG $0x90758b48 // movq -112(%rbp), %rsi
+	LONG $0x487cb162; WORD $0x0429; BYTE $0x1e // vmovaps %zmm0, (%rsi,%r11)
+	LONG $0xfffe85e9; BYTE $0xff // jmp .LBB44_153
+	// .LBB44_160:
+	LONG $0xc8458b48 // movq -56(%rbp), %rax
+	LONG $0x30488b48 // movq 48(%rax), %rcx
+	LONG $0x50508b48 // movq 80(%rax), %rdx
+	LONG $0x98458b48 // movq -104(%rbp), %rax
+	LONG $0xc2af0f48 // imulq %rdx, %rax
+	LONG $0x88450348 // addq -120(%rbp), %rax
+	LONG $0xd0458948 // movq %rax, -48(%rbp)
+	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
+	QUAD $0xffffff60bdaf0f48 // imulq -160(%rbp), %rdi
+	WORD $0x8949; BYTE $0xc9 // movq %rcx, %r9
+	QUAD $0xffffff688daf0f4c // imulq -152(%rbp), %r9
+	WORD $0x8949; BYTE $0xfb // movq %rdi, %r11
+	LONG $0x06e3c149 // shlq $6, %r11
+	WORD $0x0149; BYTE $0xdb // addq %rbx, %r11
+	WORD $0x894d; BYTE $0xce // movq %r9, %r14
 	LONG $0x06e6c149 // shlq $6, %r14
-	QUAD $0x00354c5948749162 // vmulps (%r13,%r14), %zmm1, %zmm1
-	// .LBB42_135:
-	LONG $0x06e7c149 // shlq $6, %r15
-	LONG $0x487c9162; WORD $0x0c29; BYTE $0x3a // vmovaps %zmm1, (%r10,%r15)
-	LONG $0x04788d4c // leaq 4(%rax), %r15
-	LONG $0x00c38148; WORD $0x0001; BYTE $0x00 // addq $256, %rbx
-	WORD $0x8949; BYTE $0xc6 // movq %rax, %r14
-	WORD $0x3949; BYTE $0xd7 // cmpq %rdx, %r15
-	LONG $0xf6c08f0f; WORD $0xffff // jg .LBB42_89
-	// .LBB42_128:
-	WORD $0x894c; BYTE $0xf8 // movq %r15, %rax
-	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	WORD $0x3c74 // je .LBB42_129
-	LONG $0xa87d8b4c // movq -88(%rbp), %r15
-	LONG $0x487d9262; WORD $0x2418; BYTE $0x39 // vbroadcastss (%r9,%r15), %zmm4
-	QUAD $0x01394418487d9262 // vbroadcastss 4(%r9,%r15), %zmm0
+	WORD $0x0149; BYTE $0xde // addq %rbx, %r14
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x000004be; BYTE $0x00 // movl $4, %esi
+	LONG $0x48bd8b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r15
+	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
+	LONG $0x0000eee9; BYTE $0x00 // jmp .LBB44_161
+	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_167:
+	LONG $0xa06d8b4c // movq -96(%rbp), %r13
+	QUAD $0x00357c594844d162 // vmulps (%r13,%rsi), %zmm7, %zmm7
+	LONG $0x487cf162; WORD $0x3c29; BYTE $0x33 // vmovaps %zmm7, (%rbx,%rsi)
+	LONG $0x3c348d49 // leaq (%r12,%rdi), %rsi
+	WORD $0xff48; BYTE $0xc6 // incq %rsi
+	LONG $0x06e6c148 // shlq $6, %rsi
+	QUAD $0x00357459484cd162 // vmulps (%r13,%rsi), %zmm6, %zmm6
+	LONG $0x487cf162; WORD $0x3429; BYTE $0x33 // vmovaps %zmm6, (%rbx,%rsi)
+	LONG $0x3c348d49 // leaq (%r12,%rdi), %rsi
+	LONG $0x02c68348 // addq $2, %rsi
+	LONG $0x06e6c148 // shlq $6, %rsi
+	QUAD $0x00356459485cd162 // vmulps (%r13,%rsi), %zmm4, %zmm4
+	LONG $0x487cf162; WORD $0x2429; BYTE $0x33 // vmovaps %zmm4, (%rbx,%rsi)
+	LONG $0x3c348d49 // leaq (%r12,%rdi), %rsi
+	LONG $0x03c68348 // addq $3, %rsi
+	LONG $0x06e6c148 // shlq $6, %rsi
+	QUAD $0x003564594854d162 // vmulps (%r13,%rsi), %zmm5, %zmm4
+	LONG $0x487cf162; WORD $0x2429; BYTE $0x33 // vmovaps %zmm4, (%rbx,%rsi)
+	LONG $0x0c348d4b // leaq (%r12,%r9), %rsi
+	LONG $0x06e6c148 // shlq $6, %rsi
+	QUAD $0x00355459486cd162 // vmulps (%r13,%rsi), %zmm2, %zmm2
+	LONG $0x487cf162; WORD $0x1429; BYTE $0x33 // vmovaps %zmm2, (%rbx,%rsi)
+	LONG $0x0c348d4b // leaq (%r12,%r9), %rsi
+	WORD $0xff48; BYTE $0xc6 // incq %rsi
+	LONG $0x06e6c148 // shlq $6, %rsi
+	QUAD $0x003554594864d162 // vmulps (%r13,%rsi), %zmm3, %zmm2
+	LONG $0x487cf162; WORD $0x1429; BYTE $0x33 // vmovaps %zmm2, (%rbx,%rsi)
+	LONG $0x0c348d4b // leaq (%r12,%r9), %rsi
+	LONG $0x02c68348 // addq $2, %rsi
+	LONG $0x06e6c148 // shlq $6, %rsi
+	QUAD $0x00354459487cd162 // vmulps (%r13,%rsi), %zmm0, %zmm0
+	LONG $0x487cf162; WORD $0x0429; BYTE $0x33 // vmovaps %zmm0, (%rbx,%rsi)
+	LONG $0x0c348d4b // leaq (%r12,%r9), %rsi
+	LONG $0x03c68348 // addq $3, %rsi
+	WORD $0x8949; BYTE $0xf0 // movq %rsi, %r8
+	LONG $0x06e0c149 // shlq $6, %r8
+	QUAD $0x00054c5948749162 // vmulps (%r13,%r8), %zmm1, %zmm1
+	// .LBB44_168:
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0x487cf162; WORD $0x0c29; BYTE $0x33 // vmovaps %zmm1, (%rbx,%rsi)
+	LONG $0x04708d48 // leaq 4(%rax), %rsi
+	LONG $0x00c78149; WORD $0x0001; BYTE $0x00 // addq $256, %r15
+	WORD $0x8949; BYTE $0xc4 // movq %rax, %r12
+	LONG $0xb8753b48 // cmpq -72(%rbp), %rsi
+	LONG $0xf6448f0f; WORD $0xffff // jg .LBB44_107
+	// .LBB44_161:
+	WORD $0x8948; BYTE $0xf0 // movq %rsi, %rax
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	WORD $0x3f74 // je .LBB44_162
+	LONG $0x98758b48 // movq -104(%rbp), %rsi
+	LONG $0x487dd262; WORD $0x2418; BYTE $0x32 // vbroadcastss (%r10,%rsi), %zmm4
+	QUAD $0x01324418487dd262 // vbroadcastss 4(%r10,%rsi), %zmm0
 	LONG $0x487cf162; WORD $0xd028 // vmovaps %zmm0, %zmm2
 	LONG $0x487cf162; WORD $0xfc28 // vmovaps %zmm4, %zmm7
 	LONG $0x487cf162; WORD $0xf428 // vmovaps %zmm4, %zmm6
 	LONG $0x487cf162; WORD $0xec28 // vmovaps %zmm4, %zmm5
 	LONG $0x487cf162; WORD $0xd828 // vmovaps %zmm0, %zmm3
 	LONG $0xc828f8c5 // vmovaps %xmm0, %xmm1
-	WORD $0x25eb // jmp .LBB42_131
-	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB42_129:
+	WORD $0x28eb // jmp .LBB44_164
+	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
+	// .LBB44_162:
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
@@ -4993,153 +5794,158 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	// .LBB42_131:
+	// .LBB44_164:
 	LONG $0x487df262; WORD $0xc918 // vbroadcastss %xmm1, %zmm1
-	WORD $0x8949; BYTE $0xdf // movq %rbx, %r15
-	WORD $0x8949; BYTE $0xcc // movq %rcx, %r12
-	WORD $0x8949; BYTE $0xf5 // movq %rsi, %r13
-	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	WORD $0x717e // jle .LBB42_132
-	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB42_157:
-	LONG $0x487d5262; WORD $0x4518; BYTE $0x00 // vbroadcastss (%r13), %zmm8
-	LONG $0x487c5162; WORD $0x4f28; BYTE $0xfd // vmovaps -192(%r15), %zmm9
-	LONG $0x487c5162; WORD $0x5728; BYTE $0xfe // vmovaps -128(%r15), %zmm10
-	LONG $0x487c5162; WORD $0x5f28; BYTE $0xff // vmovaps -64(%r15), %zmm11
-	LONG $0x487c5162; WORD $0x2728 // vmovaps (%r15), %zmm12
+	WORD $0x894d; BYTE $0xf8 // movq %r15, %r8
+	WORD $0x8949; BYTE $0xd5 // movq %rdx, %r13
+	LONG $0xd0758b48 // movq -48(%rbp), %rsi
+	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
+	WORD $0x6f7e // jle .LBB44_165
+	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_188:
+	LONG $0x487d7262; WORD $0x0618 // vbroadcastss (%rsi), %zmm8
+	LONG $0x487c5162; WORD $0x4828; BYTE $0xfd // vmovaps -192(%r8), %zmm9
+	LONG $0x487c5162; WORD $0x5028; BYTE $0xfe // vmovaps -128(%r8), %zmm10
+	LONG $0x487c5162; WORD $0x5828; BYTE $0xff // vmovaps -64(%r8), %zmm11
+	LONG $0x487c5162; WORD $0x2028 // vmovaps (%r8), %zmm12
 	LONG $0x483dd262; WORD $0xf9b8 // vfmadd231ps %zmm9, %zmm8, %zmm7
 	LONG $0x483dd262; WORD $0xf2b8 // vfmadd231ps %zmm10, %zmm8, %zmm6
 	LONG $0x483dd262; WORD $0xe3b8 // vfmadd231ps %zmm11, %zmm8, %zmm4
-	LONG $0x487d5262; WORD $0x6d18; BYTE $0x01 // vbroadcastss 4(%r13), %zmm13
+	LONG $0x487d7262; WORD $0x6e18; BYTE $0x01 // vbroadcastss 4(%rsi), %zmm13
 	LONG $0x481dd262; WORD $0xe8b8 // vfmadd231ps %zmm8, %zmm12, %zmm5
 	LONG $0x4815d262; WORD $0xd1b8 // vfmadd231ps %zmm9, %zmm13, %zmm2
 	LONG $0x4815d262; WORD $0xdab8 // vfmadd231ps %zmm10, %zmm13, %zmm3
 	LONG $0x4815d262; WORD $0xc3b8 // vfmadd231ps %zmm11, %zmm13, %zmm0
 	LONG $0x4815d262; WORD $0xccb8 // vfmadd231ps %zmm12, %zmm13, %zmm1
-	LONG $0x18c58349 // addq $24, %r13
-	WORD $0x014d; BYTE $0xdf // addq %r11, %r15
-	WORD $0xff49; BYTE $0xcc // decq %r12
-	WORD $0x9b75 // jne .LBB42_157
-	// .LBB42_132:
-	LONG $0xa0658b4c // movq -96(%rbp), %r12
-	LONG $0x263c8d4f // leaq (%r14,%r12), %r15
-	LONG $0x06e7c149 // shlq $6, %r15
-	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	LONG $0xfe16840f; WORD $0xffff // je .LBB42_134
-	LONG $0x487c9162; WORD $0x3c29; BYTE $0x3a // vmovaps %zmm7, (%r10,%r15)
-	WORD $0x894d; BYTE $0xf4 // movq %r14, %r12
-	LONG $0x06e4c149 // shlq $6, %r12
-	QUAD $0x01277429487cb162 // vmovaps %zmm6, 64(%rdi,%r12)
-	QUAD $0x02276429487cb162 // vmovaps %zmm4, 128(%rdi,%r12)
-	LONG $0x887d8b4c // movq -120(%rbp), %r15
-	WORD $0x014d; BYTE $0xf7 // addq %r14, %r15
-	LONG $0x03c78349 // addq $3, %r15
-	LONG $0x03ce8349 // orq $3, %r14
-	LONG $0x06e6c149 // shlq $6, %r14
-	LONG $0x487cb162; WORD $0x2c29; BYTE $0x37 // vmovaps %zmm5, (%rdi,%r14)
-	LONG $0x487c9162; WORD $0x1429; BYTE $0x20 // vmovaps %zmm2, (%r8,%r12)
-	QUAD $0x01205c29487c9162 // vmovaps %zmm3, 64(%r8,%r12)
-	QUAD $0x02204429487c9162 // vmovaps %zmm0, 128(%r8,%r12)
-	LONG $0xfffe8ce9; BYTE $0xff // jmp .LBB42_135
-	// .LBB42_136:
-	LONG $0xc04d8b48 // movq -64(%rbp), %rcx
-	LONG $0x50718b48 // movq 80(%rcx), %rsi
-	LONG $0xa87d8b48 // movq -88(%rbp), %rdi
-	LONG $0xfeaf0f48 // imulq %rsi, %rdi
-	LONG $0x907d0348 // addq -112(%rbp), %rdi
-	LONG $0xa0458b4c // movq -96(%rbp), %r8
+	LONG $0x18c68348 // addq $24, %rsi
+	WORD $0x0149; BYTE $0xc8 // addq %rcx, %r8
+	WORD $0xff49; BYTE $0xcd // decq %r13
+	WORD $0x9c75 // jne .LBB44_188
+	// .LBB44_165:
+	LONG $0x3c348d49 // leaq (%r12,%rdi), %rsi
+	LONG $0x06e6c148 // shlq $6, %rsi
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	LONG $0xfe1b840f; WORD $0xffff // je .LBB44_167
+	LONG $0x487cf162; WORD $0x3c29; BYTE $0x33 // vmovaps %zmm7, (%rbx,%rsi)
+	WORD $0x894d; BYTE $0xe0 // movq %r12, %r8
 	LONG $0x06e0c149 // shlq $6, %r8
-	WORD $0x014d; BYTE $0xd0 // addq %r10, %r8
-	LONG $0x688d8b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rcx
-	WORD $0x014c; BYTE $0xd1 // addq %r10, %rcx
+	QUAD $0x01037429487c9162 // vmovaps %zmm6, 64(%r11,%r8)
+	QUAD $0x02036429487c9162 // vmovaps %zmm4, 128(%r11,%r8)
+	LONG $0x0c348d4b // leaq (%r12,%r9), %rsi
+	LONG $0x03c68348 // addq $3, %rsi
+	LONG $0x03cc8349 // orq $3, %r12
+	LONG $0x06e4c149 // shlq $6, %r12
+	LONG $0x487c9162; WORD $0x2c29; BYTE $0x23 // vmovaps %zmm5, (%r11,%r12)
+	LONG $0x487c9162; WORD $0x1429; BYTE $0x06 // vmovaps %zmm2, (%r14,%r8)
+	QUAD $0x01065c29487c9162 // vmovaps %zmm3, 64(%r14,%r8)
+	QUAD $0x02064429487c9162 // vmovaps %zmm0, 128(%r14,%r8)
+	LONG $0xfffe90e9; BYTE $0xff // jmp .LBB44_168
+	// .LBB44_169:
+	LONG $0xc84d8b48 // movq -56(%rbp), %rcx
+	LONG $0x30518b48 // movq 48(%rcx), %rdx
+	LONG $0x50718b48 // movq 80(%rcx), %rsi
+	LONG $0x985d8b4c // movq -104(%rbp), %r11
+	LONG $0xdeaf0f4c // imulq %rsi, %r11
+	LONG $0x885d034c // addq -120(%rbp), %r11
+	WORD $0x8949; BYTE $0xd0 // movq %rdx, %r8
+	QUAD $0xffffff6085af0f4c // imulq -160(%rbp), %r8
+	WORD $0x8949; BYTE $0xd1 // movq %rdx, %r9
+	QUAD $0xffffff688daf0f4c // imulq -152(%rbp), %r9
+	WORD $0x894c; BYTE $0xc1 // movq %r8, %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	WORD $0x0148; BYTE $0xd9 // addq %rbx, %rcx
 	LONG $0xd04d8948 // movq %rcx, -48(%rbp)
-	WORD $0x8949; BYTE $0xc6 // movq %rax, %r14
-	LONG $0x06e6c149 // shlq $6, %r14
-	LONG $0x000082e9; BYTE $0x00 // jmp .LBB42_137
-	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB42_143:
-	LONG $0xb85d8b48 // movq -72(%rbp), %rbx
-	LONG $0x4864b162; WORD $0x1c59; BYTE $0x3b // vmulps (%rbx,%r15), %zmm3, %zmm3
-	LONG $0x487c9162; WORD $0x1c29; BYTE $0x3a // vmovaps %zmm3, (%r10,%r15)
-	LONG $0x203c8d4e // leaq (%rax,%r12), %r15
-	WORD $0xff49; BYTE $0xc7 // incq %r15
+	WORD $0x894c; BYTE $0xc9 // movq %r9, %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	WORD $0x0148; BYTE $0xd9 // addq %rbx, %rcx
+	LONG $0xc04d8948 // movq %rcx, -64(%rbp)
+	WORD $0x8949; BYTE $0xc7 // movq %rax, %r15
 	LONG $0x06e7c149 // shlq $6, %r15
-	LONG $0x486cb162; WORD $0x1459; BYTE $0x3b // vmulps (%rbx,%r15), %zmm2, %zmm2
-	LONG $0x487c9162; WORD $0x1429; BYTE $0x3a // vmovaps %zmm2, (%r10,%r15)
-	LONG $0x88658b4c // movq -120(%rbp), %r12
-	LONG $0x203c8d4e // leaq (%rax,%r12), %r15
-	LONG $0x06e7c149 // shlq $6, %r15
-	LONG $0x487cb162; WORD $0x0459; BYTE $0x3b // vmulps (%rbx,%r15), %zmm0, %zmm0
-	LONG $0x487c9162; WORD $0x0429; BYTE $0x3a // vmovaps %zmm0, (%r10,%r15)
-	LONG $0x203c8d4e // leaq (%rax,%r12), %r15
-	WORD $0xff49; BYTE $0xc7 // incq %r15
-	WORD $0x894c; BYTE $0xf8 // movq %r15, %rax
+	LONG $0x06e2c148 // shlq $6, %rdx
+	WORD $0x79eb // jmp .LBB44_170
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_176:
+	LONG $0xa0758b4c // movq -96(%rbp), %r14
+	LONG $0x4864d162; WORD $0x1c59; BYTE $0x3e // vmulps (%r14,%rdi), %zmm3, %zmm3
+	LONG $0x487cf162; WORD $0x1c29; BYTE $0x3b // vmovaps %zmm3, (%rbx,%rdi)
+	LONG $0x003c8d4a // leaq (%rax,%r8), %rdi
+	WORD $0xff48; BYTE $0xc7 // incq %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x486cd162; WORD $0x1459; BYTE $0x3e // vmulps (%r14,%rdi), %zmm2, %zmm2
+	LONG $0x487cf162; WORD $0x1429; BYTE $0x3b // vmovaps %zmm2, (%rbx,%rdi)
+	LONG $0x083c8d4a // leaq (%rax,%r9), %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x487cd162; WORD $0x0459; BYTE $0x3e // vmulps (%r14,%rdi), %zmm0, %zmm0
+	LONG $0x487cf162; WORD $0x0429; BYTE $0x3b // vmovaps %zmm0, (%rbx,%rdi)
+	LONG $0x083c8d4a // leaq (%rax,%r9), %rdi
+	WORD $0xff48; BYTE $0xc7 // incq %rdi
+	WORD $0x8948; BYTE $0xf8 // movq %rdi, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x4874f162; WORD $0x0c59; BYTE $0x03 // vmulps (%rbx,%rax), %zmm1, %zmm1
-	// .LBB42_144:
-	LONG $0x06e7c149 // shlq $6, %r15
-	LONG $0x487c9162; WORD $0x0c29; BYTE $0x3a // vmovaps %zmm1, (%r10,%r15)
-	LONG $0x02798d4c // leaq 2(%rcx), %r15
-	LONG $0x80ee8349 // subq $-128, %r14
+	LONG $0x4874d162; WORD $0x0c59; BYTE $0x06 // vmulps (%r14,%rax), %zmm1, %zmm1
+	// .LBB44_177:
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x487cf162; WORD $0x0c29; BYTE $0x3b // vmovaps %zmm1, (%rbx,%rdi)
+	LONG $0x02618d4c // leaq 2(%rcx), %r12
+	LONG $0x80ef8349 // subq $-128, %r15
 	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
-	WORD $0x3949; BYTE $0xd7 // cmpq %rdx, %r15
-	LONG $0xf4c68f0f; WORD $0xffff // jg .LBB42_91
-	// .LBB42_137:
-	WORD $0x894c; BYTE $0xf9 // movq %r15, %rcx
-	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	WORD $0x1f74 // je .LBB42_138
-	LONG $0xa87d8b4c // movq -88(%rbp), %r15
-	LONG $0x487d9262; WORD $0x1c18; BYTE $0x39 // vbroadcastss (%r9,%r15), %zmm3
-	QUAD $0x01394418487d9262 // vbroadcastss 4(%r9,%r15), %zmm0
+	LONG $0xb8653b4c // cmpq -72(%rbp), %r12
+	LONG $0xf43b8f0f; WORD $0xffff // jg .LBB44_109
+	// .LBB44_170:
+	WORD $0x894c; BYTE $0xe1 // movq %r12, %rcx
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	WORD $0x2274 // je .LBB44_171
+	LONG $0x987d8b48 // movq -104(%rbp), %rdi
+	LONG $0x487dd262; WORD $0x1c18; BYTE $0x3a // vbroadcastss (%r10,%rdi), %zmm3
+	QUAD $0x013a4418487dd262 // vbroadcastss 4(%r10,%rdi), %zmm0
 	LONG $0x487cf162; WORD $0xd328 // vmovaps %zmm3, %zmm2
 	LONG $0xc828f8c5 // vmovaps %xmm0, %xmm1
-	WORD $0x10eb // jmp .LBB42_140
-	// .LBB42_138:
+	WORD $0x13eb // jmp .LBB44_173
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_171:
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	// .LBB42_140:
+	// .LBB44_173:
 	LONG $0x487df262; WORD $0xc918 // vbroadcastss %xmm1, %zmm1
-	WORD $0x894d; BYTE $0xf7 // movq %r14, %r15
-	WORD $0x8949; BYTE $0xf4 // movq %rsi, %r12
-	WORD $0x8949; BYTE $0xfd // movq %rdi, %r13
+	WORD $0x894d; BYTE $0xfc // movq %r15, %r12
+	WORD $0x8949; BYTE $0xf5 // movq %rsi, %r13
+	WORD $0x894c; BYTE $0xdf // movq %r11, %rdi
 	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
-	LONG $0x789d8b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rbx
-	WORD $0x467e // jle .LBB42_141
-	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB42_158:
-	LONG $0x487dd262; WORD $0x6518; BYTE $0x00 // vbroadcastss (%r13), %zmm4
-	LONG $0x487cb162; WORD $0x2c28; BYTE $0x3b // vmovaps (%rbx,%r15), %zmm5
-	QUAD $0x013b7428487cb162 // vmovaps 64(%rbx,%r15), %zmm6
+	LONG $0x80758b4c // movq -128(%rbp), %r14
+	WORD $0x487e // jle .LBB44_174
+	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
+	// .LBB44_189:
+	LONG $0x487df262; WORD $0x2718 // vbroadcastss (%rdi), %zmm4
+	LONG $0x487c9162; WORD $0x2c28; BYTE $0x26 // vmovaps (%r14,%r12), %zmm5
+	QUAD $0x01267428487c9162 // vmovaps 64(%r14,%r12), %zmm6
 	LONG $0x485df262; WORD $0xddb8 // vfmadd231ps %zmm5, %zmm4, %zmm3
 	LONG $0x484df262; WORD $0xd4b8 // vfmadd231ps %zmm4, %zmm6, %zmm2
-	LONG $0x487dd262; WORD $0x6518; BYTE $0x01 // vbroadcastss 4(%r13), %zmm4
+	LONG $0x487df262; WORD $0x6718; BYTE $0x01 // vbroadcastss 4(%rdi), %zmm4
 	LONG $0x485df262; WORD $0xc5b8 // vfmadd231ps %zmm5, %zmm4, %zmm0
 	LONG $0x485df262; WORD $0xceb8 // vfmadd231ps %zmm6, %zmm4, %zmm1
-	LONG $0x18c58349 // addq $24, %r13
-	WORD $0x014d; BYTE $0xdf // addq %r11, %r15
-	WORD $0xff49; BYTE $0xcc // decq %r12
-	WORD $0xbf75 // jne .LBB42_158
-	// .LBB42_141:
-	LONG $0xa0658b4c // movq -96(%rbp), %r12
-	LONG $0x203c8d4e // leaq (%rax,%r12), %r15
-	LONG $0x06e7c149 // shlq $6, %r15
-	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	LONG $0xfeda840f; WORD $0xffff // je .LBB42_143
-	LONG $0x487c9162; WORD $0x1c29; BYTE $0x3a // vmovaps %zmm3, (%r10,%r15)
-	LONG $0x01788d4c // leaq 1(%rax), %r15
-	LONG $0x06e7c149 // shlq $6, %r15
-	LONG $0x487c9162; WORD $0x1429; BYTE $0x38 // vmovaps %zmm2, (%r8,%r15)
-	LONG $0x887d8b4c // movq -120(%rbp), %r15
-	WORD $0x0149; BYTE $0xc7 // addq %rax, %r15
-	WORD $0xff49; BYTE $0xc7 // incq %r15
+	LONG $0x18c78348 // addq $24, %rdi
+	WORD $0x0149; BYTE $0xd4 // addq %rdx, %r12
+	WORD $0xff49; BYTE $0xcd // decq %r13
+	WORD $0xc075 // jne .LBB44_189
+	// .LBB44_174:
+	LONG $0x003c8d4a // leaq (%rax,%r8), %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	LONG $0xfedf840f; WORD $0xffff // je .LBB44_176
+	LONG $0x487cf162; WORD $0x1c29; BYTE $0x3b // vmovaps %zmm3, (%rbx,%rdi)
+	LONG $0x01788d48 // leaq 1(%rax), %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0xd0758b4c // movq -48(%rbp), %r14
+	LONG $0x487cd162; WORD $0x1429; BYTE $0x3e // vmovaps %zmm2, (%r14,%rdi)
+	LONG $0x083c8d4a // leaq (%rax,%r9), %rdi
+	WORD $0xff48; BYTE $0xc7 // incq %rdi
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0xd05d8b48 // movq -48(%rbp), %rbx
-	LONG $0x487cf162; WORD $0x0429; BYTE $0x03 // vmovaps %zmm0, (%rbx,%rax)
-	LONG $0xffff00e9; BYTE $0xff // jmp .LBB42_144
-	// .LBB42_152:
-	LONG $0xe8c48148; WORD $0x0000; BYTE $0x00 // addq $232, %rsp
+	LONG $0xc0758b4c // movq -64(%rbp), %r14
+	LONG $0x487cd162; WORD $0x0429; BYTE $0x06 // vmovaps %zmm0, (%r14,%rax)
+	LONG $0xffff00e9; BYTE $0xff // jmp .LBB44_177
+	// .LBB44_185:
+	LONG $0x08c48148; WORD $0x0001; BYTE $0x00 // addq $264, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
 	WORD $0x5d41 // popq %r13
@@ -5148,7 +5954,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	BYTE $0x5d // popq %rbp
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
-	BYTE $0x90 // nothing, up to a multiple of 16
+	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
 
 	// product_times:
 	BYTE $0x55 // pushq %rbp
@@ -5158,215 +5964,285 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x5541 // pushq %r13
 	WORD $0x5441 // pushq %r12
 	BYTE $0x53 // pushq %rbx
-	LONG $0x98ec8148; WORD $0x0000; BYTE $0x00 // subq $152, %rsp
-	LONG $0x60578b48 // movq 96(%rdi), %rdx
-	LONG $0x28478b48 // movq 40(%rdi), %rax
+	LONG $0xd0ec8148; WORD $0x0000; BYTE $0x00 // subq $208, %rsp
+	WORD $0x8949; BYTE $0xfd // movq %rdi, %r13
+	LONG $0x387f634c // movslq 56(%rdi), %r15
+	WORD $0x854d; BYTE $0xff // testq %r15, %r15
+	WORD $0x177e // jle .LBB45_1
+	LONG $0x30458b49 // movq 48(%r13), %rax
+	LONG $0xf0af0f48 // imulq %rax, %rsi
+	WORD $0x2949; BYTE $0xf7 // subq %rsi, %r15
+	WORD $0x3949; BYTE $0xc7 // cmpq %rax, %r15
+	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
+	LONG $0xf84d0f4c // cmovgeq %rax, %r15
+	WORD $0x07eb // jmp .LBB45_3
+	// .LBB45_1:
+	LONG $0x307d8b4d // movq 48(%r13), %r15
+	WORD $0x894c; BYTE $0xfa // movq %r15, %rdx
+	// .LBB45_3:
+	LONG $0x28458b49 // movq 40(%r13), %rax
+	LONG $0x607d8b49 // movq 96(%r13), %rdi
 	LONG $0xff408d4c // leaq -1(%rax), %r8
 	QUAD $0xfffffffe450c8d48 // leaq -2(,%rax,2), %rcx
 	LONG $0x490c8d48 // leaq (%rcx,%rcx,2), %rcx
-	WORD $0x8948; BYTE $0xd6 // movq %rdx, %rsi
-	WORD $0x2948; BYTE $0xca // subq %rcx, %rdx
-	LONG $0x70958948; WORD $0xffff; BYTE $0xff // movq %rdx, -144(%rbp)
-	LONG $0x05fa8348 // cmpq $5, %rdx
+	WORD $0x8948; BYTE $0xfe // movq %rdi, %rsi
+	WORD $0x2948; BYTE $0xcf // subq %rcx, %rdi
+	LONG $0x58bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -168(%rbp)
+	LONG $0x05ff8348 // cmpq $5, %rdi
 	LONG $0xc04d0f4c // cmovgeq %rax, %r8
-	LONG $0xc845894c // movq %r8, -56(%rbp)
-	LONG $0xd07d8948 // movq %rdi, -48(%rbp)
-	LONG $0x58478b48 // movq 88(%rdi), %rax
-	LONG $0x50858948; WORD $0xffff; BYTE $0xff // movq %rax, -176(%rbp)
+	LONG $0xc045894c // movq %r8, -64(%rbp)
+	LONG $0x58458b49 // movq 88(%r13), %rax
+	LONG $0x38858948; WORD $0xffff; BYTE $0xff // movq %rax, -200(%rbp)
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x22888e0f; WORD $0x0000 // jle .LBB43_106
-	LONG $0xd04d8b48 // movq -48(%rbp), %rcx
-	LONG $0x18418b4c // movq 24(%rcx), %r8
-	LONG $0x20498b4c // movq 32(%rcx), %r9
-	LONG $0x08518b4c // movq 8(%rcx), %r10
-	LONG $0x10618b4c // movq 16(%rcx), %r12
-	LONG $0x30518b48 // movq 48(%rcx), %rdx
-	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
-	QUAD $0x00000000fd048d48 // leaq (,%rdi,8), %rax
+	LONG $0x28548e0f; WORD $0x0000 // jle .LBB45_129
+	LONG $0x20558b4d // movq 32(%r13), %r10
+	LONG $0x187d8b49 // movq 24(%r13), %rdi
+	LONG $0x085d8b49 // movq 8(%r13), %rbx
+	LONG $0x10458b4d // movq 16(%r13), %r8
+	LONG $0xc04d8b48 // movq -64(%rbp), %rcx
+	QUAD $0x00000000cd048d48 // leaq (,%rcx,8), %rax
 	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
-	LONG $0xb0458948 // movq %rax, -80(%rbp)
-	LONG $0x3f048d48 // leaq (%rdi,%rdi), %rax
-	LONG $0x403c8d48 // leaq (%rax,%rax,2), %rdi
+	LONG $0x88458948 // movq %rax, -120(%rbp)
+	LONG $0x09048d48 // leaq (%rcx,%rcx), %rax
+	LONG $0x400c8d48 // leaq (%rax,%rax,2), %rcx
+	LONG $0x904d8948 // movq %rcx, -112(%rbp)
 	LONG $0xf2af0f48 // imulq %rdx, %rsi
-	LONG $0xfaaf0f48 // imulq %rdx, %rdi
-	LONG $0xa07d8948 // movq %rdi, -96(%rbp)
-	LONG $0x403c8d48 // leaq (%rax,%rax,2), %rdi
-	WORD $0xff48; BYTE $0xc7 // incq %rdi
-	LONG $0xfaaf0f48 // imulq %rdx, %rdi
-	LONG $0xa87d8948 // movq %rdi, -88(%rbp)
-	LONG $0x403c8d48 // leaq (%rax,%rax,2), %rdi
-	LONG $0x02c78348 // addq $2, %rdi
-	LONG $0xfaaf0f48 // imulq %rdx, %rdi
-	LONG $0x807d8948 // movq %rdi, -128(%rbp)
+	LONG $0x400c8d48 // leaq (%rax,%rax,2), %rcx
+	WORD $0xff48; BYTE $0xc1 // incq %rcx
+	LONG $0x984d8948 // movq %rcx, -104(%rbp)
+	LONG $0x404c8d48; BYTE $0x02 // leaq 2(%rax,%rax,2), %rcx
+	LONG $0x708d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -144(%rbp)
 	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
 	LONG $0x03c08348 // addq $3, %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	LONG $0x88458948 // movq %rax, -120(%rbp)
-	QUAD $0x000000c024bc8d49 // leaq 192(%r12), %rdi
-	LONG $0x50418b48 // movq 80(%rcx), %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x60858948; WORD $0xffff; BYTE $0xff // movq %rax, -160(%rbp)
-	WORD $0x8948; BYTE $0xd3 // movq %rdx, %rbx
-	LONG $0x06e3c148 // shlq $6, %rbx
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x58b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -168(%rbp)
-	LONG $0xc045894c // movq %r8, -64(%rbp)
-	LONG $0x14408d49 // leaq 20(%r8), %rax
-	LONG $0x68858948; WORD $0xffff; BYTE $0xff // movq %rax, -152(%rbp)
-	WORD $0xc931 // xorl %ecx, %ecx
-	WORD $0x39eb // jmp .LBB43_2
-	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB43_105:
-	LONG $0x488d8b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rcx
-	WORD $0xff48; BYTE $0xc1 // incq %rcx
-	LONG $0x58858b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rax
-	WORD $0x0149; BYTE $0xc2 // addq %rax, %r10
-	WORD $0x0149; BYTE $0xc1 // addq %rax, %r9
-	LONG $0x907d8b48 // movq -112(%rbp), %rdi
-	LONG $0x60858b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rax
-	WORD $0x0148; BYTE $0xc7 // addq %rax, %rdi
-	WORD $0x0149; BYTE $0xc4 // addq %rax, %r12
-	LONG $0x508d3b48; WORD $0xffff; BYTE $0xff // cmpq -176(%rbp), %rcx
-	LONG $0x21a0840f; WORD $0x0000 // je .LBB43_106
-	// .LBB43_2:
-	LONG $0x488d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -184(%rbp)
-	LONG $0x78a5894c; WORD $0xffff; BYTE $0xff // movq %r12, -136(%rbp)
-	LONG $0x04fa8348 // cmpq $4, %rdx
-	LONG $0x907d8948 // movq %rdi, -112(%rbp)
-	LONG $0x0bef8d0f; WORD $0x0000 // jge .LBB43_13
-	WORD $0xc931 // xorl %ecx, %ecx
-	// .LBB43_5:
-	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
-	LONG $0x02c88348 // orq $2, %rax
-	WORD $0x3948; BYTE $0xd0 // cmpq %rdx, %rax
-	LONG $0x10cd8e0f; WORD $0x0000 // jle .LBB43_6
-	// .LBB43_22:
-	WORD $0x3948; BYTE $0xd1 // cmpq %rdx, %rcx
-	LONG $0x78a58b4c; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %r12
-	LONG $0x0a6d8d0f; WORD $0x0000 // jge .LBB43_57
-	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	WORD $0x014c; BYTE $0xe0 // addq %r12, %rax
-	LONG $0xb8458948 // movq %rax, -72(%rbp)
-	WORD $0x1eeb // jmp .LBB43_34
-	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB43_33:
-	WORD $0xff48; BYTE $0xc1 // incq %rcx
-	LONG $0xb8458348; BYTE $0x40 // addq $64, -72(%rbp)
-	WORD $0x3948; BYTE $0xd1 // cmpq %rdx, %rcx
-	LONG $0x0a3f840f; WORD $0x0000 // je .LBB43_57
-	// .LBB43_34:
-	LONG $0xc87d8348; BYTE $0x04 // cmpq $4, -56(%rbp)
-	LONG $0x01a48d0f; WORD $0x0000 // jge .LBB43_42
+	LONG $0x78858948; WORD $0xffff; BYTE $0xff // movq %rax, -136(%rbp)
+	LONG $0xc0888d49; WORD $0x0000; BYTE $0x00 // leaq 192(%r8), %rcx
+	LONG $0x55af0f49; BYTE $0x50 // imulq 80(%r13), %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x40958948; WORD $0xffff; BYTE $0xff // movq %rdx, -192(%rbp)
+	LONG $0xb07d8948 // movq %rdi, -80(%rbp)
+	LONG $0x14478d48 // leaq 20(%rdi), %rax
+	LONG $0x50858948; WORD $0xffff; BYTE $0xff // movq %rax, -176(%rbp)
 	WORD $0xff31 // xorl %edi, %edi
-	// .LBB43_36:
-	WORD $0x8948; BYTE $0xfe // movq %rdi, %rsi
-	LONG $0x02ce8348 // orq $2, %rsi
-	LONG $0xc8753b48 // cmpq -56(%rbp), %rsi
-	LONG $0x07318e0f; WORD $0x0000 // jle .LBB43_48
-	WORD $0x8949; BYTE $0xf8 // movq %rdi, %r8
-	// .LBB43_38:
-	LONG $0xc8453b4c // cmpq -56(%rbp), %r8
-	LONG $0x78a58b4c; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %r12
-	WORD $0xc17d // jge .LBB43_33
-	LONG $0xd0458b48 // movq -48(%rbp), %rax
-	LONG $0x50708b48 // movq 80(%rax), %rsi
-	QUAD $0x00000000f5048d48 // leaq (,%rsi,8), %rax
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0x48b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -184(%rbp)
+	WORD $0x894c; BYTE $0xc2 // movq %r8, %rdx
+	LONG $0xb87d894c // movq %r15, -72(%rbp)
+	LONG $0xc86d894c // movq %r13, -56(%rbp)
+	WORD $0x3feb // jmp .LBB45_5
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_128:
+	LONG $0x30bd8b48; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %rdi
+	WORD $0xff48; BYTE $0xc7 // incq %rdi
+	LONG $0x40858b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rax
+	LONG $0xa8558b48 // movq -88(%rbp), %rdx
+	WORD $0x0148; BYTE $0xc2 // addq %rax, %rdx
+	LONG $0x488d8b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rcx
+	WORD $0x0148; BYTE $0xcb // addq %rcx, %rbx
+	WORD $0x0149; BYTE $0xca // addq %rcx, %r10
+	LONG $0x688d8b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rcx
+	WORD $0x0148; BYTE $0xc1 // addq %rax, %rcx
+	LONG $0x38bd3b48; WORD $0xffff; BYTE $0xff // cmpq -200(%rbp), %rdi
+	LONG $0x277b840f; WORD $0x0000 // je .LBB45_129
+	// .LBB45_5:
+	LONG $0x30bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -208(%rbp)
+	LONG $0xa8558948 // movq %rdx, -88(%rbp)
+	LONG $0x04ff8349 // cmpq $4, %r15
+	LONG $0x688d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -152(%rbp)
+	LONG $0x0bc88d0f; WORD $0x0000 // jge .LBB45_10
+	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
+	// .LBB45_8:
+	WORD $0x894c; BYTE $0xe0 // movq %r12, %rax
+	LONG $0x02c88348 // orq $2, %rax
+	WORD $0x394c; BYTE $0xf8 // cmpq %r15, %rax
+	LONG $0x10c58e0f; WORD $0x0000 // jle .LBB45_56
+	LONG $0xc86d8b4c // movq -56(%rbp), %r13
+	// .LBB45_19:
+	WORD $0x394d; BYTE $0xfc // cmpq %r15, %r12
+	LONG $0x18cb8d0f; WORD $0x0000 // jge .LBB45_35
+	WORD $0x894c; BYTE $0xe0 // movq %r12, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0xa8450348 // addq -88(%rbp), %rax
+	LONG $0xd0458948 // movq %rax, -48(%rbp)
+	WORD $0x1ceb // jmp .LBB45_21
+	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_33:
+	WORD $0xff49; BYTE $0xc4 // incq %r12
+	LONG $0xd0458348; BYTE $0x40 // addq $64, -48(%rbp)
+	LONG $0xb87d8b4c // movq -72(%rbp), %r15
+	WORD $0x394d; BYTE $0xfc // cmpq %r15, %r12
+	LONG $0x189b840f; WORD $0x0000 // je .LBB45_34
+	// .LBB45_21:
+	LONG $0xc07d8348; BYTE $0x04 // cmpq $4, -64(%rbp)
+	LONG $0x02f08d0f; WORD $0x0000 // jge .LBB45_72
+	WORD $0x3145; BYTE $0xed // xorl %r13d, %r13d
+	// .LBB45_23:
+	WORD $0x894c; BYTE $0xef // movq %r13, %rdi
+	LONG $0x02cf8348 // orq $2, %rdi
+	LONG $0xc07d3b48 // cmpq -64(%rbp), %rdi
+	LONG $0x082c8e0f; WORD $0x0000 // jle .LBB45_78
+	WORD $0x894d; BYTE $0xe9 // movq %r13, %r9
+	// .LBB45_25:
+	LONG $0xc04d3b4c // cmpq -64(%rbp), %r9
+	LONG $0xc86d8b4c // movq -56(%rbp), %r13
+	WORD $0xbf7d // jge .LBB45_33
+	LONG $0x304d8b49 // movq 48(%r13), %rcx
+	LONG $0x50558b49 // movq 80(%r13), %rdx
+	QUAD $0x00000000d5048d48 // leaq (,%rdx,8), %rax
+	LONG $0x40348d48 // leaq (%rax,%rax,2), %rsi
+	WORD $0x894c; BYTE $0xe0 // movq %r12, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0xa8450348 // addq -88(%rbp), %rax
+	LONG $0xa0458948 // movq %rax, -96(%rbp)
+	WORD $0x8948; BYTE $0xd0 // movq %rdx, %rax
+	LONG $0xfce08348 // andq $-4, %rax
+	LONG $0x80458948 // movq %rax, -128(%rbp)
+	LONG $0x0000dee9; BYTE $0x00 // jmp .LBB45_27
+	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
+	// .LBB45_32:
+	LONG $0x09048d4b // leaq (%r9,%r9), %rax
 	LONG $0x403c8d48 // leaq (%rax,%rax,2), %rdi
-	LONG $0x0000f2e9; BYTE $0x00 // jmp .LBB43_40
-	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB43_41:
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	// .LBB43_56:
-	LONG $0x00048d4b // leaq (%r8,%r8), %rax
-	LONG $0x401c8d4c // leaq (%rax,%rax,2), %r11
-	LONG $0xdaaf0f4c // imulq %rdx, %r11
-	WORD $0x0149; BYTE $0xcb // addq %rcx, %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x48549162; WORD $0x2c59; BYTE $0x19 // vmulps (%r9,%r11), %zmm5, %zmm5
-	LONG $0x487c9162; WORD $0x2c29; BYTE $0x1a // vmovaps %zmm5, (%r10,%r11)
-	LONG $0x401c8d4c // leaq (%rax,%rax,2), %r11
-	WORD $0xff49; BYTE $0xc3 // incq %r11
-	LONG $0xdaaf0f4c // imulq %rdx, %r11
-	WORD $0x0149; BYTE $0xcb // addq %rcx, %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x485c9162; WORD $0x2459; BYTE $0x19 // vmulps (%r9,%r11), %zmm4, %zmm4
-	LONG $0x487c9162; WORD $0x2429; BYTE $0x1a // vmovaps %zmm4, (%r10,%r11)
-	LONG $0x401c8d4c // leaq (%rax,%rax,2), %r11
-	LONG $0x02c38349 // addq $2, %r11
-	LONG $0xdaaf0f4c // imulq %rdx, %r11
-	WORD $0x0149; BYTE $0xcb // addq %rcx, %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x48649162; WORD $0x1c59; BYTE $0x19 // vmulps (%r9,%r11), %zmm3, %zmm3
-	LONG $0x487c9162; WORD $0x1c29; BYTE $0x1a // vmovaps %zmm3, (%r10,%r11)
-	LONG $0x401c8d4c // leaq (%rax,%rax,2), %r11
-	LONG $0x03c38349 // addq $3, %r11
-	LONG $0xdaaf0f4c // imulq %rdx, %r11
-	WORD $0x0149; BYTE $0xcb // addq %rcx, %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x486c9162; WORD $0x1459; BYTE $0x19 // vmulps (%r9,%r11), %zmm2, %zmm2
-	LONG $0x487c9162; WORD $0x1429; BYTE $0x1a // vmovaps %zmm2, (%r10,%r11)
-	LONG $0x401c8d4c // leaq (%rax,%rax,2), %r11
-	LONG $0x04c38349 // addq $4, %r11
-	LONG $0xdaaf0f4c // imulq %rdx, %r11
-	WORD $0x0149; BYTE $0xcb // addq %rcx, %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x48749162; WORD $0x0c59; BYTE $0x19 // vmulps (%r9,%r11), %zmm1, %zmm1
-	LONG $0x487c9162; WORD $0x0c29; BYTE $0x1a // vmovaps %zmm1, (%r10,%r11)
+	LONG $0xf9af0f48 // imulq %rcx, %rdi
+	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x4854d162; WORD $0x2c59; BYTE $0x3a // vmulps (%r10,%rdi), %zmm5, %zmm5
+	LONG $0x487cf162; WORD $0x2c29; BYTE $0x3b // vmovaps %zmm5, (%rbx,%rdi)
+	LONG $0x403c8d48 // leaq (%rax,%rax,2), %rdi
+	WORD $0xff48; BYTE $0xc7 // incq %rdi
+	LONG $0xf9af0f48 // imulq %rcx, %rdi
+	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x485cd162; WORD $0x2459; BYTE $0x3a // vmulps (%r10,%rdi), %zmm4, %zmm4
+	LONG $0x487cf162; WORD $0x2429; BYTE $0x3b // vmovaps %zmm4, (%rbx,%rdi)
+	LONG $0x403c8d48 // leaq (%rax,%rax,2), %rdi
+	LONG $0x02c78348 // addq $2, %rdi
+	LONG $0xf9af0f48 // imulq %rcx, %rdi
+	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x4864d162; WORD $0x1c59; BYTE $0x3a // vmulps (%r10,%rdi), %zmm3, %zmm3
+	LONG $0x487cf162; WORD $0x1c29; BYTE $0x3b // vmovaps %zmm3, (%rbx,%rdi)
+	LONG $0x403c8d48 // leaq (%rax,%rax,2), %rdi
+	LONG $0x03c78348 // addq $3, %rdi
+	LONG $0xf9af0f48 // imulq %rcx, %rdi
+	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x486cd162; WORD $0x1459; BYTE $0x3a // vmulps (%r10,%rdi), %zmm2, %zmm2
+	LONG $0x487cf162; WORD $0x1429; BYTE $0x3b // vmovaps %zmm2, (%rbx,%rdi)
+	LONG $0x403c8d48 // leaq (%rax,%rax,2), %rdi
+	LONG $0x04c78348 // addq $4, %rdi
+	LONG $0xf9af0f48 // imulq %rcx, %rdi
+	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x4874d162; WORD $0x0c59; BYTE $0x3a // vmulps (%r10,%rdi), %zmm1, %zmm1
+	LONG $0x487cf162; WORD $0x0c29; BYTE $0x3b // vmovaps %zmm1, (%rbx,%rdi)
 	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
 	LONG $0x05c08348 // addq $5, %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	WORD $0x0148; BYTE $0xc8 // addq %rcx, %rax
+	LONG $0xc1af0f48 // imulq %rcx, %rax
+	WORD $0x014c; BYTE $0xe0 // addq %r12, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487cd162; WORD $0x0459; BYTE $0x01 // vmulps (%r9,%rax), %zmm0, %zmm0
-	LONG $0x487cd162; WORD $0x0429; BYTE $0x02 // vmovaps %zmm0, (%r10,%rax)
-	WORD $0xff49; BYTE $0xc0 // incq %r8
-	LONG $0xc8453b4c // cmpq -56(%rbp), %r8
-	LONG $0xfeb6840f; WORD $0xffff // je .LBB43_33
-	// .LBB43_40:
-	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
-	LONG $0xff0d8e0f; WORD $0xffff // jle .LBB43_41
-	WORD $0x894c; BYTE $0xc0 // movq %r8, %rax
-	LONG $0xc7af0f48 // imulq %rdi, %rax
-	LONG $0xc0450348 // addq -64(%rbp), %rax
+	LONG $0x487cd162; WORD $0x0459; BYTE $0x02 // vmulps (%r10,%rax), %zmm0, %zmm0
+	LONG $0x487cf162; WORD $0x0429; BYTE $0x03 // vmovaps %zmm0, (%rbx,%rax)
+	WORD $0xff49; BYTE $0xc1 // incq %r9
+	LONG $0xc04d3b4c // cmpq -64(%rbp), %r9
+	LONG $0xfeae840f; WORD $0xffff // je .LBB45_33
+	// .LBB45_27:
+	WORD $0x894c; BYTE $0xcf // movq %r9, %rdi
+	LONG $0xfeaf0f48 // imulq %rsi, %rdi
+	LONG $0xb07d0348 // addq -80(%rbp), %rdi
+	LONG $0x04fa8348 // cmpq $4, %rdx
+	WORD $0x2d7d // jge .LBB45_84
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	LONG $0xb85d8b4c // movq -72(%rbp), %r11
-	WORD $0x8949; BYTE $0xf6 // movq %rsi, %r14
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
 	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB43_55:
-	LONG $0x487cd162; WORD $0x3328 // vmovaps (%r11), %zmm6
-	LONG $0x584df262; WORD $0x28b8 // vfmadd231ps (%rax){1to16}, %zmm6, %zmm5
-	LONG $0x584df262; WORD $0x60b8; BYTE $0x01 // vfmadd231ps 4(%rax){1to16}, %zmm6, %zmm4
-	LONG $0x584df262; WORD $0x58b8; BYTE $0x02 // vfmadd231ps 8(%rax){1to16}, %zmm6, %zmm3
-	LONG $0x584df262; WORD $0x50b8; BYTE $0x03 // vfmadd231ps 12(%rax){1to16}, %zmm6, %zmm2
-	LONG $0x584df262; WORD $0x48b8; BYTE $0x04 // vfmadd231ps 16(%rax){1to16}, %zmm6, %zmm1
-	LONG $0x584df262; WORD $0x40b8; BYTE $0x05 // vfmadd231ps 20(%rax){1to16}, %zmm6, %zmm0
-	LONG $0x18c08348 // addq $24, %rax
-	WORD $0x0149; BYTE $0xdb // addq %rbx, %r11
-	WORD $0xff49; BYTE $0xce // decq %r14
-	WORD $0xc575 // jne .LBB43_55
-	LONG $0xfffeb8e9; BYTE $0xff // jmp .LBB43_56
-	// .LBB43_42:
-	LONG $0xd0458b48 // movq -48(%rbp), %rax
-	LONG $0x50708b4c // movq 80(%rax), %r14
-	QUAD $0x00000000f5048d4a // leaq (,%r14,8), %rax
-	LONG $0x403c8d4c // leaq (%rax,%rax,2), %r15
+	LONG $0xa07d8b4c // movq -96(%rbp), %r15
+	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
+	LONG $0x000135e9; BYTE $0x00 // jmp .LBB45_29
+	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_84:
+	LONG $0x305d8b4d // movq 48(%r13), %r11
+	WORD $0x894d; BYTE $0xdd // movq %r11, %r13
+	LONG $0x08e5c149 // shlq $8, %r13
+	WORD $0x894d; BYTE $0xde // movq %r11, %r14
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0x76048d4f // leaq (%r14,%r14,2), %r8
+	LONG $0x07e3c149 // shlq $7, %r11
 	LONG $0x000004b8; BYTE $0x00 // movl $4, %eax
-	WORD $0x3145; BYTE $0xed // xorl %r13d, %r13d
-	LONG $0x0003fbe9; BYTE $0x00 // jmp .LBB43_43
-	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB43_44:
+	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
+	LONG $0xd07d8b4c // movq -48(%rbp), %r15
+	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
+	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
+	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
+	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
+	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
+	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_85:
+	LONG $0x487cd162; WORD $0x3728 // vmovaps (%r15), %zmm6
+	LONG $0x584df262; WORD $0x2fb8 // vfmadd231ps (%rdi){1to16}, %zmm6, %zmm5
+	LONG $0x584df262; WORD $0x67b8; BYTE $0x01 // vfmadd231ps 4(%rdi){1to16}, %zmm6, %zmm4
+	LONG $0x584df262; WORD $0x5fb8; BYTE $0x02 // vfmadd231ps 8(%rdi){1to16}, %zmm6, %zmm3
+	LONG $0x584df262; WORD $0x57b8; BYTE $0x03 // vfmadd231ps 12(%rdi){1to16}, %zmm6, %zmm2
+	LONG $0x584df262; WORD $0x4fb8; BYTE $0x04 // vfmadd231ps 16(%rdi){1to16}, %zmm6, %zmm1
+	LONG $0x584df262; WORD $0x47b8; BYTE $0x05 // vfmadd231ps 20(%rdi){1to16}, %zmm6, %zmm0
+	LONG $0x487c9162; WORD $0x3428; BYTE $0x37 // vmovaps (%r15,%r14), %zmm6
+	LONG $0x584df262; WORD $0x6fb8; BYTE $0x06 // vfmadd231ps 24(%rdi){1to16}, %zmm6, %zmm5
+	LONG $0x584df262; WORD $0x67b8; BYTE $0x07 // vfmadd231ps 28(%rdi){1to16}, %zmm6, %zmm4
+	LONG $0x584df262; WORD $0x5fb8; BYTE $0x08 // vfmadd231ps 32(%rdi){1to16}, %zmm6, %zmm3
+	LONG $0x584df262; WORD $0x57b8; BYTE $0x09 // vfmadd231ps 36(%rdi){1to16}, %zmm6, %zmm2
+	LONG $0x584df262; WORD $0x4fb8; BYTE $0x0a // vfmadd231ps 40(%rdi){1to16}, %zmm6, %zmm1
+	LONG $0x584df262; WORD $0x47b8; BYTE $0x0b // vfmadd231ps 44(%rdi){1to16}, %zmm6, %zmm0
+	LONG $0x008f180f; WORD $0x0008; BYTE $0x00 // prefetcht0 2048(%rdi)
+	LONG $0x487c9162; WORD $0x3428; BYTE $0x1f // vmovaps (%r15,%r11), %zmm6
+	LONG $0x584df262; WORD $0x6fb8; BYTE $0x0c // vfmadd231ps 48(%rdi){1to16}, %zmm6, %zmm5
+	LONG $0x584df262; WORD $0x67b8; BYTE $0x0d // vfmadd231ps 52(%rdi){1to16}, %zmm6, %zmm4
+	LONG $0x584df262; WORD $0x5fb8; BYTE $0x0e // vfmadd231ps 56(%rdi){1to16}, %zmm6, %zmm3
+	LONG $0x584df262; WORD $0x57b8; BYTE $0x0f // vfmadd231ps 60(%rdi){1to16}, %zmm6, %zmm2
+	LONG $0x584df262; WORD $0x4fb8; BYTE $0x10 // vfmadd231ps 64(%rdi){1to16}, %zmm6, %zmm1
+	LONG $0x408f180f; WORD $0x0008; BYTE $0x00 // prefetcht0 2112(%rdi)
+	LONG $0x584df262; WORD $0x47b8; BYTE $0x11 // vfmadd231ps 68(%rdi){1to16}, %zmm6, %zmm0
+	LONG $0x487c9162; WORD $0x3428; BYTE $0x07 // vmovaps (%r15,%r8), %zmm6
+	LONG $0x584df262; WORD $0x6fb8; BYTE $0x12 // vfmadd231ps 72(%rdi){1to16}, %zmm6, %zmm5
+	LONG $0x584df262; WORD $0x67b8; BYTE $0x13 // vfmadd231ps 76(%rdi){1to16}, %zmm6, %zmm4
+	LONG $0x584df262; WORD $0x5fb8; BYTE $0x14 // vfmadd231ps 80(%rdi){1to16}, %zmm6, %zmm3
+	LONG $0x584df262; WORD $0x57b8; BYTE $0x15 // vfmadd231ps 84(%rdi){1to16}, %zmm6, %zmm2
+	LONG $0x584df262; WORD $0x4fb8; BYTE $0x16 // vfmadd231ps 88(%rdi){1to16}, %zmm6, %zmm1
+	LONG $0x584df262; WORD $0x47b8; BYTE $0x17 // vfmadd231ps 92(%rdi){1to16}, %zmm6, %zmm0
+	LONG $0x60c78348 // addq $96, %rdi
+	LONG $0x04c08348 // addq $4, %rax
+	WORD $0x014d; BYTE $0xef // addq %r13, %r15
+	WORD $0x3948; BYTE $0xd0 // cmpq %rdx, %rax
+	LONG $0xff1c8e0f; WORD $0xffff // jle .LBB45_85
+	LONG $0x80458b4c // movq -128(%rbp), %r8
+	LONG $0xc86d8b4c // movq -56(%rbp), %r13
+	// .LBB45_29:
+	WORD $0x8948; BYTE $0xd0 // movq %rdx, %rax
+	WORD $0x294c; BYTE $0xc0 // subq %r8, %rax
+	LONG $0xfdb88e0f; WORD $0xffff // jle .LBB45_32
+	LONG $0x30458b4d // movq 48(%r13), %r8
+	LONG $0x06e0c149 // shlq $6, %r8
+	// .LBB45_31:
+	LONG $0x487cd162; WORD $0x3728 // vmovaps (%r15), %zmm6
+	LONG $0x584df262; WORD $0x2fb8 // vfmadd231ps (%rdi){1to16}, %zmm6, %zmm5
+	LONG $0x584df262; WORD $0x67b8; BYTE $0x01 // vfmadd231ps 4(%rdi){1to16}, %zmm6, %zmm4
+	LONG $0x584df262; WORD $0x5fb8; BYTE $0x02 // vfmadd231ps 8(%rdi){1to16}, %zmm6, %zmm3
+	LONG $0x584df262; WORD $0x57b8; BYTE $0x03 // vfmadd231ps 12(%rdi){1to16}, %zmm6, %zmm2
+	LONG $0x584df262; WORD $0x4fb8; BYTE $0x04 // vfmadd231ps 16(%rdi){1to16}, %zmm6, %zmm1
+	LONG $0x584df262; WORD $0x47b8; BYTE $0x05 // vfmadd231ps 20(%rdi){1to16}, %zmm6, %zmm0
+	LONG $0x18c78348 // addq $24, %rdi
+	WORD $0x014d; BYTE $0xc7 // addq %r8, %r15
+	WORD $0xff48; BYTE $0xc8 // decq %rax
+	WORD $0xc575 // jne .LBB45_31
+	LONG $0xfffd70e9; BYTE $0xff // jmp .LBB45_32
+	// .LBB45_72:
+	LONG $0x304d8b4d // movq 48(%r13), %r9
+	LONG $0x50458b49 // movq 80(%r13), %rax
+	QUAD $0x00000000c50c8d48 // leaq (,%rax,8), %rcx
+	LONG $0x493c8d4c // leaq (%rcx,%rcx,2), %r15
+	LONG $0x000004b9; BYTE $0x00 // movl $4, %ecx
+	WORD $0xd231 // xorl %edx, %edx
+	LONG $0x00039fe9; BYTE $0x00 // jmp .LBB45_73
+	// .LBB45_74:
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
@@ -5391,673 +6267,608 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x0054a162; WORD $0xed57 // vxorps %xmm21, %xmm21, %xmm21
 	LONG $0x004ca162; WORD $0xf657 // vxorps %xmm22, %xmm22, %xmm22
 	LONG $0x0044a162; WORD $0xff57 // vxorps %xmm23, %xmm23, %xmm23
-	// .LBB43_45:
+	// .LBB45_75:
+	WORD $0x0148; BYTE $0xd2 // addq %rdx, %rdx
+	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
+	LONG $0xc9af0f49 // imulq %r9, %rcx
+	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x4044c162; WORD $0x3c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm23, %zmm23
+	LONG $0x487ce162; WORD $0x3c29; BYTE $0x0b // vmovaps %zmm23, (%rbx,%rcx)
+	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
+	WORD $0xff48; BYTE $0xc1 // incq %rcx
+	LONG $0xc9af0f49 // imulq %r9, %rcx
+	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x404cc162; WORD $0x3459; BYTE $0x0a // vmulps (%r10,%rcx), %zmm22, %zmm22
+	LONG $0x487ce162; WORD $0x3429; BYTE $0x0b // vmovaps %zmm22, (%rbx,%rcx)
+	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
+	LONG $0x02c18348 // addq $2, %rcx
+	LONG $0xc9af0f49 // imulq %r9, %rcx
+	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x4054c162; WORD $0x2c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm21, %zmm21
+	LONG $0x487ce162; WORD $0x2c29; BYTE $0x0b // vmovaps %zmm21, (%rbx,%rcx)
+	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
+	LONG $0x03c18348 // addq $3, %rcx
+	LONG $0xc9af0f49 // imulq %r9, %rcx
+	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x405cc162; WORD $0x2459; BYTE $0x0a // vmulps (%r10,%rcx), %zmm20, %zmm20
+	LONG $0x487ce162; WORD $0x2429; BYTE $0x0b // vmovaps %zmm20, (%rbx,%rcx)
+	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
+	LONG $0x04c18348 // addq $4, %rcx
+	LONG $0xc9af0f49 // imulq %r9, %rcx
+	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x4064c162; WORD $0x1c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm19, %zmm19
+	LONG $0x487ce162; WORD $0x1c29; BYTE $0x0b // vmovaps %zmm19, (%rbx,%rcx)
+	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
+	LONG $0x05c18348 // addq $5, %rcx
+	LONG $0xc9af0f49 // imulq %r9, %rcx
+	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x406cc162; WORD $0x1459; BYTE $0x0a // vmulps (%r10,%rcx), %zmm18, %zmm18
+	LONG $0x487ce162; WORD $0x1429; BYTE $0x0b // vmovaps %zmm18, (%rbx,%rcx)
+	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
+	LONG $0x06c18348 // addq $6, %rcx
+	LONG $0xc9af0f49 // imulq %r9, %rcx
+	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x4074c162; WORD $0x0c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm17, %zmm17
+	LONG $0x487ce162; WORD $0x0c29; BYTE $0x0b // vmovaps %zmm17, (%rbx,%rcx)
+	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
+	LONG $0x07c18348 // addq $7, %rcx
+	LONG $0xc9af0f49 // imulq %r9, %rcx
+	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x407cc162; WORD $0x0459; BYTE $0x0a // vmulps (%r10,%rcx), %zmm16, %zmm16
+	LONG $0x487ce162; WORD $0x0429; BYTE $0x0b // vmovaps %zmm16, (%rbx,%rcx)
+	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
+	LONG $0x08c18348 // addq $8, %rcx
+	LONG $0xc9af0f49 // imulq %r9, %rcx
+	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x48045162; WORD $0x3c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm15, %zmm15
+	LONG $0x487c7162; WORD $0x3c29; BYTE $0x0b // vmovaps %zmm15, (%rbx,%rcx)
+	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
+	LONG $0x09c18348 // addq $9, %rcx
+	LONG $0xc9af0f49 // imulq %r9, %rcx
+	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x480c5162; WORD $0x3459; BYTE $0x0a // vmulps (%r10,%rcx), %zmm14, %zmm14
+	LONG $0x487c7162; WORD $0x3429; BYTE $0x0b // vmovaps %zmm14, (%rbx,%rcx)
+	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
+	LONG $0x0ac18348 // addq $10, %rcx
+	LONG $0xc9af0f49 // imulq %r9, %rcx
+	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x48145162; WORD $0x2c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm13, %zmm13
+	LONG $0x487c7162; WORD $0x2c29; BYTE $0x0b // vmovaps %zmm13, (%rbx,%rcx)
+	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
+	LONG $0x0bc18348 // addq $11, %rcx
+	LONG $0xc9af0f49 // imulq %r9, %rcx
+	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x481c5162; WORD $0x2459; BYTE $0x0a // vmulps (%r10,%rcx), %zmm12, %zmm12
+	LONG $0x487c7162; WORD $0x2429; BYTE $0x0b // vmovaps %zmm12, (%rbx,%rcx)
+	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
+	LONG $0x0cc18348 // addq $12, %rcx
+	LONG $0xc9af0f49 // imulq %r9, %rcx
+	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x48245162; WORD $0x1c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm11, %zmm11
+	LONG $0x487c7162; WORD $0x1c29; BYTE $0x0b // vmovaps %zmm11, (%rbx,%rcx)
+	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
+	LONG $0x0dc18348 // addq $13, %rcx
+	LONG $0xc9af0f49 // imulq %r9, %rcx
+	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x482c5162; WORD $0x1459; BYTE $0x0a // vmulps (%r10,%rcx), %zmm10, %zmm10
+	LONG $0x487c7162; WORD $0x1429; BYTE $0x0b // vmovaps %zmm10, (%rbx,%rcx)
+	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
+	LONG $0x0ec18348 // addq $14, %rcx
+	LONG $0xc9af0f49 // imulq %r9, %rcx
+	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x48345162; WORD $0x0c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm9, %zmm9
+	LONG $0x487c7162; WORD $0x0c29; BYTE $0x0b // vmovaps %zmm9, (%rbx,%rcx)
+	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
+	LONG $0x0fc18348 // addq $15, %rcx
+	LONG $0xc9af0f49 // imulq %r9, %rcx
+	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x483c5162; WORD $0x0459; BYTE $0x0a // vmulps (%r10,%rcx), %zmm8, %zmm8
+	LONG $0x487c7162; WORD $0x0429; BYTE $0x0b // vmovaps %zmm8, (%rbx,%rcx)
+	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
+	LONG $0x10c18348 // addq $16, %rcx
+	LONG $0xc9af0f49 // imulq %r9, %rcx
+	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x4844d162; WORD $0x3c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm7, %zmm7
+	LONG $0x487cf162; WORD $0x3c29; BYTE $0x0b // vmovaps %zmm7, (%rbx,%rcx)
+	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
+	LONG $0x11c18348 // addq $17, %rcx
+	LONG $0xc9af0f49 // imulq %r9, %rcx
+	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x484cd162; WORD $0x3459; BYTE $0x0a // vmulps (%r10,%rcx), %zmm6, %zmm6
+	LONG $0x487cf162; WORD $0x3429; BYTE $0x0b // vmovaps %zmm6, (%rbx,%rcx)
+	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
+	LONG $0x12c18348 // addq $18, %rcx
+	LONG $0xc9af0f49 // imulq %r9, %rcx
+	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x4854d162; WORD $0x2c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm5, %zmm5
+	LONG $0x487cf162; WORD $0x2c29; BYTE $0x0b // vmovaps %zmm5, (%rbx,%rcx)
+	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
+	LONG $0x13c18348 // addq $19, %rcx
+	LONG $0xc9af0f49 // imulq %r9, %rcx
+	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x485cd162; WORD $0x2459; BYTE $0x0a // vmulps (%r10,%rcx), %zmm4, %zmm4
+	LONG $0x487cf162; WORD $0x2429; BYTE $0x0b // vmovaps %zmm4, (%rbx,%rcx)
+	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
+	LONG $0x14c18348 // addq $20, %rcx
+	LONG $0xc9af0f49 // imulq %r9, %rcx
+	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x4864d162; WORD $0x1c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm3, %zmm3
+	LONG $0x487cf162; WORD $0x1c29; BYTE $0x0b // vmovaps %zmm3, (%rbx,%rcx)
+	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
+	LONG $0x15c18348 // addq $21, %rcx
+	LONG $0xc9af0f49 // imulq %r9, %rcx
+	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x486cd162; WORD $0x1459; BYTE $0x0a // vmulps (%r10,%rcx), %zmm2, %zmm2
+	LONG $0x487cf162; WORD $0x1429; BYTE $0x0b // vmovaps %zmm2, (%rbx,%rcx)
+	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
+	LONG $0x16c18348 // addq $22, %rcx
+	LONG $0xc9af0f49 // imulq %r9, %rcx
+	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x4874d162; WORD $0x0c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm1, %zmm1
+	LONG $0x487cf162; WORD $0x0c29; BYTE $0x0b // vmovaps %zmm1, (%rbx,%rcx)
+	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
+	LONG $0x17c18348 // addq $23, %rcx
+	LONG $0xc9af0f49 // imulq %r9, %rcx
+	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x487cd162; WORD $0x0459; BYTE $0x0a // vmulps (%r10,%rcx), %zmm0, %zmm0
+	LONG $0x487cf162; WORD $0x0429; BYTE $0x0b // vmovaps %zmm0, (%rbx,%rcx)
+	LONG $0x044d8d49 // leaq 4(%r13), %rcx
+	WORD $0x894c; BYTE $0xea // movq %r13, %rdx
+	LONG $0xc04d3b48 // cmpq -64(%rbp), %rcx
+	LONG $0xf9548f0f; WORD $0xffff // jg .LBB45_23
+	// .LBB45_73:
+	WORD $0x8949; BYTE $0xcd // movq %rcx, %r13
+	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
+	LONG $0xfc558e0f; WORD $0xffff // jle .LBB45_74
+	WORD $0x8948; BYTE $0xd1 // movq %rdx, %rcx
+	LONG $0xcfaf0f49 // imulq %r15, %rcx
+	LONG $0xb04d0348 // addq -80(%rbp), %rcx
+	LONG $0xc8758b48 // movq -56(%rbp), %rsi
+	LONG $0x30768b48 // movq 48(%rsi), %rsi
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
+	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
+	WORD $0x8949; BYTE $0xc3 // movq %rax, %r11
+	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
+	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
+	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
+	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
+	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
+	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
+	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
+	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
+	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
+	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
+	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
+	LONG $0x571841c4; BYTE $0xe4 // vxorps %xmm12, %xmm12, %xmm12
+	LONG $0x571041c4; BYTE $0xed // vxorps %xmm13, %xmm13, %xmm13
+	LONG $0x570841c4; BYTE $0xf6 // vxorps %xmm14, %xmm14, %xmm14
+	LONG $0x570041c4; BYTE $0xff // vxorps %xmm15, %xmm15, %xmm15
+	LONG $0x007ca162; WORD $0xc057 // vxorps %xmm16, %xmm16, %xmm16
+	LONG $0x0074a162; WORD $0xc957 // vxorps %xmm17, %xmm17, %xmm17
+	LONG $0x006ca162; WORD $0xd257 // vxorps %xmm18, %xmm18, %xmm18
+	LONG $0x0064a162; WORD $0xdb57 // vxorps %xmm19, %xmm19, %xmm19
+	LONG $0x005ca162; WORD $0xe457 // vxorps %xmm20, %xmm20, %xmm20
+	LONG $0x0054a162; WORD $0xed57 // vxorps %xmm21, %xmm21, %xmm21
+	LONG $0x004ca162; WORD $0xf657 // vxorps %xmm22, %xmm22, %xmm22
+	LONG $0x0044a162; WORD $0xff57 // vxorps %xmm23, %xmm23, %xmm23
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_77:
+	LONG $0x487c6162; WORD $0x0728 // vmovaps (%rdi), %zmm24
+	LONG $0x503de262; WORD $0x39b8 // vfmadd231ps (%rcx){1to16}, %zmm24, %zmm23
+	LONG $0x503de262; WORD $0x71b8; BYTE $0x01 // vfmadd231ps 4(%rcx){1to16}, %zmm24, %zmm22
+	LONG $0x503de262; WORD $0x69b8; BYTE $0x02 // vfmadd231ps 8(%rcx){1to16}, %zmm24, %zmm21
+	LONG $0x503de262; WORD $0x61b8; BYTE $0x03 // vfmadd231ps 12(%rcx){1to16}, %zmm24, %zmm20
+	LONG $0x503de262; WORD $0x59b8; BYTE $0x04 // vfmadd231ps 16(%rcx){1to16}, %zmm24, %zmm19
+	LONG $0x503de262; WORD $0x51b8; BYTE $0x05 // vfmadd231ps 20(%rcx){1to16}, %zmm24, %zmm18
+	LONG $0x503da262; WORD $0x0cb8; BYTE $0x39 // vfmadd231ps (%rcx,%r15){1to16}, %zmm24, %zmm17
+	QUAD $0x013944b8503da262 // vfmadd231ps 4(%rcx,%r15){1to16}, %zmm24, %zmm16
+	QUAD $0x02397cb8503d3262 // vfmadd231ps 8(%rcx,%r15){1to16}, %zmm24, %zmm15
+	QUAD $0x033974b8503d3262 // vfmadd231ps 12(%rcx,%r15){1to16}, %zmm24, %zmm14
+	QUAD $0x04396cb8503d3262 // vfmadd231ps 16(%rcx,%r15){1to16}, %zmm24, %zmm13
+	LONG $0x39048d4e // leaq (%rcx,%r15), %r8
+	QUAD $0x053964b8503d3262 // vfmadd231ps 20(%rcx,%r15){1to16}, %zmm24, %zmm12
+	LONG $0x38348d4f // leaq (%r8,%r15), %r14
+	LONG $0x503d1262; WORD $0x1cb8; BYTE $0x07 // vfmadd231ps (%r15,%r8){1to16}, %zmm24, %zmm11
+	QUAD $0x010754b8503d1262 // vfmadd231ps 4(%r15,%r8){1to16}, %zmm24, %zmm10
+	QUAD $0x02074cb8503d1262 // vfmadd231ps 8(%r15,%r8){1to16}, %zmm24, %zmm9
+	QUAD $0x030744b8503d1262 // vfmadd231ps 12(%r15,%r8){1to16}, %zmm24, %zmm8
+	QUAD $0x04077cb8503d9262 // vfmadd231ps 16(%r15,%r8){1to16}, %zmm24, %zmm7
+	QUAD $0x050774b8503d9262 // vfmadd231ps 20(%r15,%r8){1to16}, %zmm24, %zmm6
+	LONG $0x503d9262; WORD $0x2cb8; BYTE $0x37 // vfmadd231ps (%r15,%r14){1to16}, %zmm24, %zmm5
+	QUAD $0x013764b8503d9262 // vfmadd231ps 4(%r15,%r14){1to16}, %zmm24, %zmm4
+	QUAD $0x02375cb8503d9262 // vfmadd231ps 8(%r15,%r14){1to16}, %zmm24, %zmm3
+	QUAD $0x033754b8503d9262 // vfmadd231ps 12(%r15,%r14){1to16}, %zmm24, %zmm2
+	QUAD $0x04374cb8503d9262 // vfmadd231ps 16(%r15,%r14){1to16}, %zmm24, %zmm1
+	QUAD $0x053744b8503d9262 // vfmadd231ps 20(%r15,%r14){1to16}, %zmm24, %zmm0
+	LONG $0x18c18348 // addq $24, %rcx
+	WORD $0x0148; BYTE $0xf7 // addq %rsi, %rdi
+	WORD $0xff49; BYTE $0xcb // decq %r11
+	LONG $0xff2c850f; WORD $0xffff // jne .LBB45_77
+	LONG $0xfffb4fe9; BYTE $0xff // jmp .LBB45_75
+	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_78:
+	LONG $0xc8458b48 // movq -56(%rbp), %rax
+	LONG $0x30488b48 // movq 48(%rax), %rcx
+	LONG $0x50508b48 // movq 80(%rax), %rdx
+	QUAD $0x00000000ed048d4e // leaq (,%r13,8), %r8
+	LONG $0x40348d4b // leaq (%r8,%r8,2), %rsi
+	LONG $0xf2af0f48 // imulq %rdx, %rsi
+	LONG $0x508d8b4c; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %r9
+	WORD $0x014c; BYTE $0xce // addq %r9, %rsi
+	WORD $0x8948; BYTE $0xd0 // movq %rdx, %rax
+	LONG $0x04e0c148 // shlq $4, %rax
+	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
+	LONG $0x40348d4f // leaq (%r8,%r8,2), %r14
+	LONG $0x18c68349 // addq $24, %r14
+	LONG $0xf2af0f4c // imulq %rdx, %r14
+	WORD $0x014d; BYTE $0xce // addq %r9, %r14
+	LONG $0x000209e9; BYTE $0x00 // jmp .LBB45_79
+	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_80:
+	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
+	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
+	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
+	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
+	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
+	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
+	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
+	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
+	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
+	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
+	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
+	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
+	// .LBB45_81:
+	WORD $0x014d; BYTE $0xed // addq %r13, %r13
+	QUAD $0x000000006d3c8d4a // leaq (,%r13,2), %rdi
+	WORD $0x014c; BYTE $0xef // addq %r13, %rdi
+	LONG $0xf9af0f48 // imulq %rcx, %rdi
+	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x48245162; WORD $0x1c59; BYTE $0x3a // vmulps (%r10,%rdi), %zmm11, %zmm11
+	LONG $0x487c7162; WORD $0x1c29; BYTE $0x3b // vmovaps %zmm11, (%rbx,%rdi)
+	QUAD $0x000000016d3c8d4a // leaq 1(,%r13,2), %rdi
+	WORD $0x014c; BYTE $0xef // addq %r13, %rdi
+	LONG $0xf9af0f48 // imulq %rcx, %rdi
+	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x482c5162; WORD $0x1459; BYTE $0x3a // vmulps (%r10,%rdi), %zmm10, %zmm10
+	LONG $0x487c7162; WORD $0x1429; BYTE $0x3b // vmovaps %zmm10, (%rbx,%rdi)
+	QUAD $0x000000026d3c8d4a // leaq 2(,%r13,2), %rdi
+	WORD $0x014c; BYTE $0xef // addq %r13, %rdi
+	LONG $0xf9af0f48 // imulq %rcx, %rdi
+	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x48345162; WORD $0x0c59; BYTE $0x3a // vmulps (%r10,%rdi), %zmm9, %zmm9
+	LONG $0x487c7162; WORD $0x0c29; BYTE $0x3b // vmovaps %zmm9, (%rbx,%rdi)
+	QUAD $0x000000036d3c8d4a // leaq 3(,%r13,2), %rdi
+	WORD $0x014c; BYTE $0xef // addq %r13, %rdi
+	LONG $0xf9af0f48 // imulq %rcx, %rdi
+	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x483c5162; WORD $0x0459; BYTE $0x3a // vmulps (%r10,%rdi), %zmm8, %zmm8
+	LONG $0x487c7162; WORD $0x0429; BYTE $0x3b // vmovaps %zmm8, (%rbx,%rdi)
+	QUAD $0x000000046d3c8d4a // leaq 4(,%r13,2), %rdi
+	WORD $0x014c; BYTE $0xef // addq %r13, %rdi
+	LONG $0xf9af0f48 // imulq %rcx, %rdi
+	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x4844d162; WORD $0x3c59; BYTE $0x3a // vmulps (%r10,%rdi), %zmm7, %zmm7
+	LONG $0x487cf162; WORD $0x3c29; BYTE $0x3b // vmovaps %zmm7, (%rbx,%rdi)
+	QUAD $0x000000056d3c8d4a // leaq 5(,%r13,2), %rdi
+	WORD $0x014c; BYTE $0xef // addq %r13, %rdi
+	LONG $0xf9af0f48 // imulq %rcx, %rdi
+	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x484cd162; WORD $0x3459; BYTE $0x3a // vmulps (%r10,%rdi), %zmm6, %zmm6
+	LONG $0x487cf162; WORD $0x3429; BYTE $0x3b // vmovaps %zmm6, (%rbx,%rdi)
+	QUAD $0x000000066d3c8d4a // leaq 6(,%r13,2), %rdi
+	WORD $0x014c; BYTE $0xef // addq %r13, %rdi
+	LONG $0xf9af0f48 // imulq %rcx, %rdi
+	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x4854d162; WORD $0x2c59; BYTE $0x3a // vmulps (%r10,%rdi), %zmm5, %zmm5
+	LONG $0x487cf162; WORD $0x2c29; BYTE $0x3b // vmovaps %zmm5, (%rbx,%rdi)
+	QUAD $0x000000076d3c8d4a // leaq 7(,%r13,2), %rdi
+	WORD $0x014c; BYTE $0xef // addq %r13, %rdi
+	LONG $0xf9af0f48 // imulq %rcx, %rdi
+	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x485cd162; WORD $0x2459; BYTE $0x3a // vmulps (%r10,%rdi), %zmm4, %zmm4
+	LONG $0x487cf162; WORD $0x2429; BYTE $0x3b // vmovaps %zmm4, (%rbx,%rdi)
+	QUAD $0x000000086d3c8d4a // leaq 8(,%r13,2), %rdi
+	WORD $0x014c; BYTE $0xef // addq %r13, %rdi
+	LONG $0xf9af0f48 // imulq %rcx, %rdi
+	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x4864d162; WORD $0x1c59; BYTE $0x3a // vmulps (%r10,%rdi), %zmm3, %zmm3
+	LONG $0x487cf162; WORD $0x1c29; BYTE $0x3b // vmovaps %zmm3, (%rbx,%rdi)
+	QUAD $0x000000096d3c8d4a // leaq 9(,%r13,2), %rdi
+	WORD $0x014c; BYTE $0xef // addq %r13, %rdi
+	LONG $0xf9af0f48 // imulq %rcx, %rdi
+	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x486cd162; WORD $0x1459; BYTE $0x3a // vmulps (%r10,%rdi), %zmm2, %zmm2
+	LONG $0x487cf162; WORD $0x1429; BYTE $0x3b // vmovaps %zmm2, (%rbx,%rdi)
+	QUAD $0x0000000a6d3c8d4a // leaq 10(,%r13,2), %rdi
+	WORD $0x014c; BYTE $0xef // addq %r13, %rdi
+	LONG $0xf9af0f48 // imulq %rcx, %rdi
+	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x4874d162; WORD $0x0c59; BYTE $0x3a // vmulps (%r10,%rdi), %zmm1, %zmm1
+	LONG $0x487cf162; WORD $0x0c29; BYTE $0x3b // vmovaps %zmm1, (%rbx,%rdi)
+	QUAD $0x0000000b6d3c8d4a // leaq 11(,%r13,2), %rdi
+	WORD $0x014c; BYTE $0xef // addq %r13, %rdi
+	LONG $0xf9af0f48 // imulq %rcx, %rdi
+	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x487cd162; WORD $0x0459; BYTE $0x3a // vmulps (%r10,%rdi), %zmm0, %zmm0
+	LONG $0x487cf162; WORD $0x0429; BYTE $0x3b // vmovaps %zmm0, (%rbx,%rdi)
+	LONG $0x02798d49 // leaq 2(%r9), %rdi
+	WORD $0x0148; BYTE $0xc6 // addq %rax, %rsi
+	WORD $0x0149; BYTE $0xc6 // addq %rax, %r14
+	WORD $0x894d; BYTE $0xcd // movq %r9, %r13
+	LONG $0xc07d3b48 // cmpq -64(%rbp), %rdi
+	LONG $0xf5898f0f; WORD $0xffff // jg .LBB45_25
+	// .LBB45_79:
+	WORD $0x8949; BYTE $0xf9 // movq %rdi, %r9
+	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
+	LONG $0xfdf68e0f; WORD $0xffff // jle .LBB45_80
+	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
+	LONG $0x307f8b48 // movq 48(%rdi), %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
+	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
+	LONG $0xd05d8b4c // movq -48(%rbp), %r11
+	WORD $0x8949; BYTE $0xd7 // movq %rdx, %r15
+	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
+	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
+	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
+	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
+	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
+	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
+	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
+	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
+	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
+	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
+	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
+	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
+	// .LBB45_83:
+	LONG $0x487c5162; WORD $0x2328 // vmovaps (%r11), %zmm12
+	QUAD $0xfb065cb8581d3262 // vfmadd231ps -20(%rsi,%r8){1to16}, %zmm12, %zmm11
+	QUAD $0xfc0654b8581d3262 // vfmadd231ps -16(%rsi,%r8){1to16}, %zmm12, %zmm10
+	QUAD $0xfd064cb8581d3262 // vfmadd231ps -12(%rsi,%r8){1to16}, %zmm12, %zmm9
+	QUAD $0xfe0644b8581d3262 // vfmadd231ps -8(%rsi,%r8){1to16}, %zmm12, %zmm8
+	QUAD $0xff067cb8581db262 // vfmadd231ps -4(%rsi,%r8){1to16}, %zmm12, %zmm7
+	LONG $0x581db262; WORD $0x34b8; BYTE $0x06 // vfmadd231ps (%rsi,%r8){1to16}, %zmm12, %zmm6
+	QUAD $0xfb066cb8581d9262 // vfmadd231ps -20(%r14,%r8){1to16}, %zmm12, %zmm5
+	QUAD $0xfc0664b8581d9262 // vfmadd231ps -16(%r14,%r8){1to16}, %zmm12, %zmm4
+	QUAD $0xfd065cb8581d9262 // vfmadd231ps -12(%r14,%r8){1to16}, %zmm12, %zmm3
+	QUAD $0xfe0654b8581d9262 // vfmadd231ps -8(%r14,%r8){1to16}, %zmm12, %zmm2
+	QUAD $0xff064cb8581d9262 // vfmadd231ps -4(%r14,%r8){1to16}, %zmm12, %zmm1
+	LONG $0x581d9262; WORD $0x04b8; BYTE $0x06 // vfmadd231ps (%r14,%r8){1to16}, %zmm12, %zmm0
+	WORD $0x0149; BYTE $0xfb // addq %rdi, %r11
+	LONG $0x18c08349 // addq $24, %r8
+	WORD $0xff49; BYTE $0xcf // decq %r15
+	WORD $0x9075 // jne .LBB45_83
+	LONG $0xfffd5fe9; BYTE $0xff // jmp .LBB45_81
+	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_10:
+	LONG $0x000004b8; BYTE $0x00 // movl $4, %eax
+	LONG $0xa04d8948 // movq %rcx, -96(%rbp)
+	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
+	WORD $0x1ceb // jmp .LBB45_11
+	WORD $0x9066 // nothing, up to a multiple of 16
+	// .LBB45_7:
+	LONG $0x24448d49; BYTE $0x04 // leaq 4(%r12), %rax
+	QUAD $0x00000100a0458148 // addq $256, -96(%rbp)
+	LONG $0xb87d8b4c // movq -72(%rbp), %r15
+	WORD $0x394c; BYTE $0xf8 // cmpq %r15, %rax
+	LONG $0xf4118f0f; WORD $0xffff // jg .LBB45_8
+	// .LBB45_11:
+	WORD $0x894c; BYTE $0xe1 // movq %r12, %rcx
+	WORD $0x8949; BYTE $0xc4 // movq %rax, %r12
+	LONG $0xc07d8348; BYTE $0x00 // cmpq $0, -64(%rbp)
+	WORD $0xd97e // jle .LBB45_7
+	LONG $0xc8458b48 // movq -56(%rbp), %rax
+	LONG $0x30408b4c // movq 48(%rax), %r8
+	LONG $0x50488b4c // movq 80(%rax), %r9
+	QUAD $0x00000000cd048d4a // leaq (,%r9,8), %rax
+	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
+	LONG $0x80458948 // movq %rax, -128(%rbp)
+	WORD $0x8949; BYTE $0xce // movq %rcx, %r14
+	LONG $0x01ce8349 // orq $1, %r14
+	WORD $0x8949; BYTE $0xcf // movq %rcx, %r15
+	LONG $0x02cf8349 // orq $2, %r15
+	WORD $0x8948; BYTE $0xce // movq %rcx, %rsi
+	LONG $0x03ce8348 // orq $3, %rsi
+	LONG $0x000001b8; BYTE $0x00 // movl $1, %eax
+	WORD $0x3145; BYTE $0xed // xorl %r13d, %r13d
+	LONG $0xd04d894c // movq %r9, -48(%rbp)
+	LONG $0x0002fbe9; BYTE $0x00 // jmp .LBB45_13
+	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_14:
+	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
+	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
+	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
+	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
+	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
+	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
+	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
+	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
+	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
+	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
+	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
+	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
+	LONG $0x571841c4; BYTE $0xe4 // vxorps %xmm12, %xmm12, %xmm12
+	LONG $0x571041c4; BYTE $0xed // vxorps %xmm13, %xmm13, %xmm13
+	LONG $0x570841c4; BYTE $0xf6 // vxorps %xmm14, %xmm14, %xmm14
+	LONG $0x570041c4; BYTE $0xff // vxorps %xmm15, %xmm15, %xmm15
+	LONG $0x007ca162; WORD $0xc057 // vxorps %xmm16, %xmm16, %xmm16
+	LONG $0x0074a162; WORD $0xc957 // vxorps %xmm17, %xmm17, %xmm17
+	LONG $0x006ca162; WORD $0xd257 // vxorps %xmm18, %xmm18, %xmm18
+	LONG $0x0064a162; WORD $0xdb57 // vxorps %xmm19, %xmm19, %xmm19
+	LONG $0x005ca162; WORD $0xe457 // vxorps %xmm20, %xmm20, %xmm20
+	LONG $0x0054a162; WORD $0xed57 // vxorps %xmm21, %xmm21, %xmm21
+	LONG $0x004ca162; WORD $0xf657 // vxorps %xmm22, %xmm22, %xmm22
+	LONG $0x0044a162; WORD $0xff57 // vxorps %xmm23, %xmm23, %xmm23
+	// .LBB45_15:
 	WORD $0x014d; BYTE $0xed // addq %r13, %r13
 	QUAD $0x000000006d048d4a // leaq (,%r13,2), %rax
 	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	WORD $0x0148; BYTE $0xc8 // addq %rcx, %rax
+	LONG $0xc0af0f49 // imulq %r8, %rax
+	LONG $0x01148d48 // leaq (%rcx,%rax), %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x4044c162; WORD $0x3c59; BYTE $0x12 // vmulps (%r10,%rdx), %zmm23, %zmm23
+	LONG $0x487ce162; WORD $0x3c29; BYTE $0x13 // vmovaps %zmm23, (%rbx,%rdx)
+	LONG $0x06148d49 // leaq (%r14,%rax), %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x404cc162; WORD $0x3459; BYTE $0x12 // vmulps (%r10,%rdx), %zmm22, %zmm22
+	LONG $0x487ce162; WORD $0x3429; BYTE $0x13 // vmovaps %zmm22, (%rbx,%rdx)
+	LONG $0x07148d49 // leaq (%r15,%rax), %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x4054c162; WORD $0x2c59; BYTE $0x12 // vmulps (%r10,%rdx), %zmm21, %zmm21
+	LONG $0x487ce162; WORD $0x2c29; BYTE $0x13 // vmovaps %zmm21, (%rbx,%rdx)
+	WORD $0x0148; BYTE $0xf0 // addq %rsi, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x4044c162; WORD $0x3c59; BYTE $0x01 // vmulps (%r9,%rax), %zmm23, %zmm23
-	LONG $0x487cc162; WORD $0x3c29; BYTE $0x02 // vmovaps %zmm23, (%r10,%rax)
+	LONG $0x405cc162; WORD $0x2459; BYTE $0x02 // vmulps (%r10,%rax), %zmm20, %zmm20
+	LONG $0x487ce162; WORD $0x2429; BYTE $0x03 // vmovaps %zmm20, (%rbx,%rax)
 	QUAD $0x000000016d048d4a // leaq 1(,%r13,2), %rax
 	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	WORD $0x0148; BYTE $0xc8 // addq %rcx, %rax
+	LONG $0xc0af0f49 // imulq %r8, %rax
+	LONG $0x01148d48 // leaq (%rcx,%rax), %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x4064c162; WORD $0x1c59; BYTE $0x12 // vmulps (%r10,%rdx), %zmm19, %zmm19
+	LONG $0x487ce162; WORD $0x1c29; BYTE $0x13 // vmovaps %zmm19, (%rbx,%rdx)
+	LONG $0x06148d49 // leaq (%r14,%rax), %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x406cc162; WORD $0x1459; BYTE $0x12 // vmulps (%r10,%rdx), %zmm18, %zmm18
+	LONG $0x487ce162; WORD $0x1429; BYTE $0x13 // vmovaps %zmm18, (%rbx,%rdx)
+	LONG $0x07148d49 // leaq (%r15,%rax), %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x4074c162; WORD $0x0c59; BYTE $0x12 // vmulps (%r10,%rdx), %zmm17, %zmm17
+	LONG $0x487ce162; WORD $0x0c29; BYTE $0x13 // vmovaps %zmm17, (%rbx,%rdx)
+	WORD $0x0148; BYTE $0xf0 // addq %rsi, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x404cc162; WORD $0x3459; BYTE $0x01 // vmulps (%r9,%rax), %zmm22, %zmm22
-	LONG $0x487cc162; WORD $0x3429; BYTE $0x02 // vmovaps %zmm22, (%r10,%rax)
+	LONG $0x407cc162; WORD $0x0459; BYTE $0x02 // vmulps (%r10,%rax), %zmm16, %zmm16
+	LONG $0x487ce162; WORD $0x0429; BYTE $0x03 // vmovaps %zmm16, (%rbx,%rax)
 	QUAD $0x000000026d048d4a // leaq 2(,%r13,2), %rax
 	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	WORD $0x0148; BYTE $0xc8 // addq %rcx, %rax
+	LONG $0xc0af0f49 // imulq %r8, %rax
+	LONG $0x01148d48 // leaq (%rcx,%rax), %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x48045162; WORD $0x3c59; BYTE $0x12 // vmulps (%r10,%rdx), %zmm15, %zmm15
+	LONG $0x487c7162; WORD $0x3c29; BYTE $0x13 // vmovaps %zmm15, (%rbx,%rdx)
+	LONG $0x06148d49 // leaq (%r14,%rax), %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x480c5162; WORD $0x3459; BYTE $0x12 // vmulps (%r10,%rdx), %zmm14, %zmm14
+	LONG $0x487c7162; WORD $0x3429; BYTE $0x13 // vmovaps %zmm14, (%rbx,%rdx)
+	LONG $0x07148d49 // leaq (%r15,%rax), %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x48145162; WORD $0x2c59; BYTE $0x12 // vmulps (%r10,%rdx), %zmm13, %zmm13
+	LONG $0x487c7162; WORD $0x2c29; BYTE $0x13 // vmovaps %zmm13, (%rbx,%rdx)
+	WORD $0x0148; BYTE $0xf0 // addq %rsi, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x4054c162; WORD $0x2c59; BYTE $0x01 // vmulps (%r9,%rax), %zmm21, %zmm21
-	LONG $0x487cc162; WORD $0x2c29; BYTE $0x02 // vmovaps %zmm21, (%r10,%rax)
+	LONG $0x481c5162; WORD $0x2459; BYTE $0x02 // vmulps (%r10,%rax), %zmm12, %zmm12
+	LONG $0x487c7162; WORD $0x2429; BYTE $0x03 // vmovaps %zmm12, (%rbx,%rax)
 	QUAD $0x000000036d048d4a // leaq 3(,%r13,2), %rax
 	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	WORD $0x0148; BYTE $0xc8 // addq %rcx, %rax
+	LONG $0xc0af0f49 // imulq %r8, %rax
+	LONG $0x01148d48 // leaq (%rcx,%rax), %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x48245162; WORD $0x1c59; BYTE $0x12 // vmulps (%r10,%rdx), %zmm11, %zmm11
+	LONG $0x487c7162; WORD $0x1c29; BYTE $0x13 // vmovaps %zmm11, (%rbx,%rdx)
+	LONG $0x06148d49 // leaq (%r14,%rax), %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x482c5162; WORD $0x1459; BYTE $0x12 // vmulps (%r10,%rdx), %zmm10, %zmm10
+	LONG $0x487c7162; WORD $0x1429; BYTE $0x13 // vmovaps %zmm10, (%rbx,%rdx)
+	LONG $0x07148d49 // leaq (%r15,%rax), %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x48345162; WORD $0x0c59; BYTE $0x12 // vmulps (%r10,%rdx), %zmm9, %zmm9
+	LONG $0x487c7162; WORD $0x0c29; BYTE $0x13 // vmovaps %zmm9, (%rbx,%rdx)
+	WORD $0x0148; BYTE $0xf0 // addq %rsi, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x405cc162; WORD $0x2459; BYTE $0x01 // vmulps (%r9,%rax), %zmm20, %zmm20
-	LONG $0x487cc162; WORD $0x2429; BYTE $0x02 // vmovaps %zmm20, (%r10,%rax)
+	LONG $0x483c5162; WORD $0x0459; BYTE $0x02 // vmulps (%r10,%rax), %zmm8, %zmm8
+	LONG $0x487c7162; WORD $0x0429; BYTE $0x03 // vmovaps %zmm8, (%rbx,%rax)
 	QUAD $0x000000046d048d4a // leaq 4(,%r13,2), %rax
 	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	WORD $0x0148; BYTE $0xc8 // addq %rcx, %rax
+	LONG $0xc0af0f49 // imulq %r8, %rax
+	LONG $0x01148d48 // leaq (%rcx,%rax), %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x4844d162; WORD $0x3c59; BYTE $0x12 // vmulps (%r10,%rdx), %zmm7, %zmm7
+	LONG $0x487cf162; WORD $0x3c29; BYTE $0x13 // vmovaps %zmm7, (%rbx,%rdx)
+	LONG $0x06148d49 // leaq (%r14,%rax), %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x484cd162; WORD $0x3459; BYTE $0x12 // vmulps (%r10,%rdx), %zmm6, %zmm6
+	LONG $0x487cf162; WORD $0x3429; BYTE $0x13 // vmovaps %zmm6, (%rbx,%rdx)
+	LONG $0x07148d49 // leaq (%r15,%rax), %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x4854d162; WORD $0x2c59; BYTE $0x12 // vmulps (%r10,%rdx), %zmm5, %zmm5
+	LONG $0x487cf162; WORD $0x2c29; BYTE $0x13 // vmovaps %zmm5, (%rbx,%rdx)
+	WORD $0x0148; BYTE $0xf0 // addq %rsi, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x4064c162; WORD $0x1c59; BYTE $0x01 // vmulps (%r9,%rax), %zmm19, %zmm19
-	LONG $0x487cc162; WORD $0x1c29; BYTE $0x02 // vmovaps %zmm19, (%r10,%rax)
+	LONG $0x485cd162; WORD $0x2459; BYTE $0x02 // vmulps (%r10,%rax), %zmm4, %zmm4
+	LONG $0x487cf162; WORD $0x2429; BYTE $0x03 // vmovaps %zmm4, (%rbx,%rax)
 	QUAD $0x000000056d048d4a // leaq 5(,%r13,2), %rax
 	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	WORD $0x0148; BYTE $0xc8 // addq %rcx, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x406cc162; WORD $0x1459; BYTE $0x01 // vmulps (%r9,%rax), %zmm18, %zmm18
-	LONG $0x487cc162; WORD $0x1429; BYTE $0x02 // vmovaps %zmm18, (%r10,%rax)
-	QUAD $0x000000066d048d4a // leaq 6(,%r13,2), %rax
-	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	WORD $0x0148; BYTE $0xc8 // addq %rcx, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x4074c162; WORD $0x0c59; BYTE $0x01 // vmulps (%r9,%rax), %zmm17, %zmm17
-	LONG $0x487cc162; WORD $0x0c29; BYTE $0x02 // vmovaps %zmm17, (%r10,%rax)
-	QUAD $0x000000076d048d4a // leaq 7(,%r13,2), %rax
-	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	WORD $0x0148; BYTE $0xc8 // addq %rcx, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x407cc162; WORD $0x0459; BYTE $0x01 // vmulps (%r9,%rax), %zmm16, %zmm16
-	LONG $0x487cc162; WORD $0x0429; BYTE $0x02 // vmovaps %zmm16, (%r10,%rax)
-	QUAD $0x000000086d048d4a // leaq 8(,%r13,2), %rax
-	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	WORD $0x0148; BYTE $0xc8 // addq %rcx, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x48045162; WORD $0x3c59; BYTE $0x01 // vmulps (%r9,%rax), %zmm15, %zmm15
-	LONG $0x487c5162; WORD $0x3c29; BYTE $0x02 // vmovaps %zmm15, (%r10,%rax)
-	QUAD $0x000000096d048d4a // leaq 9(,%r13,2), %rax
-	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	WORD $0x0148; BYTE $0xc8 // addq %rcx, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x480c5162; WORD $0x3459; BYTE $0x01 // vmulps (%r9,%rax), %zmm14, %zmm14
-	LONG $0x487c5162; WORD $0x3429; BYTE $0x02 // vmovaps %zmm14, (%r10,%rax)
-	QUAD $0x0000000a6d048d4a // leaq 10(,%r13,2), %rax
-	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	WORD $0x0148; BYTE $0xc8 // addq %rcx, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x48145162; WORD $0x2c59; BYTE $0x01 // vmulps (%r9,%rax), %zmm13, %zmm13
-	LONG $0x487c5162; WORD $0x2c29; BYTE $0x02 // vmovaps %zmm13, (%r10,%rax)
-	QUAD $0x0000000b6d048d4a // leaq 11(,%r13,2), %rax
-	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	WORD $0x0148; BYTE $0xc8 // addq %rcx, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x481c5162; WORD $0x2459; BYTE $0x01 // vmulps (%r9,%rax), %zmm12, %zmm12
-	LONG $0x487c5162; WORD $0x2429; BYTE $0x02 // vmovaps %zmm12, (%r10,%rax)
-	QUAD $0x0000000c6d048d4a // leaq 12(,%r13,2), %rax
-	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	WORD $0x0148; BYTE $0xc8 // addq %rcx, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x48245162; WORD $0x1c59; BYTE $0x01 // vmulps (%r9,%rax), %zmm11, %zmm11
-	LONG $0x487c5162; WORD $0x1c29; BYTE $0x02 // vmovaps %zmm11, (%r10,%rax)
-	QUAD $0x0000000d6d048d4a // leaq 13(,%r13,2), %rax
-	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	WORD $0x0148; BYTE $0xc8 // addq %rcx, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x482c5162; WORD $0x1459; BYTE $0x01 // vmulps (%r9,%rax), %zmm10, %zmm10
-	LONG $0x487c5162; WORD $0x1429; BYTE $0x02 // vmovaps %zmm10, (%r10,%rax)
-	QUAD $0x0000000e6d048d4a // leaq 14(,%r13,2), %rax
-	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	WORD $0x0148; BYTE $0xc8 // addq %rcx, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x48345162; WORD $0x0c59; BYTE $0x01 // vmulps (%r9,%rax), %zmm9, %zmm9
-	LONG $0x487c5162; WORD $0x0c29; BYTE $0x02 // vmovaps %zmm9, (%r10,%rax)
-	QUAD $0x0000000f6d048d4a // leaq 15(,%r13,2), %rax
-	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	WORD $0x0148; BYTE $0xc8 // addq %rcx, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x483c5162; WORD $0x0459; BYTE $0x01 // vmulps (%r9,%rax), %zmm8, %zmm8
-	LONG $0x487c5162; WORD $0x0429; BYTE $0x02 // vmovaps %zmm8, (%r10,%rax)
-	QUAD $0x000000106d048d4a // leaq 16(,%r13,2), %rax
-	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	WORD $0x0148; BYTE $0xc8 // addq %rcx, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x4844d162; WORD $0x3c59; BYTE $0x01 // vmulps (%r9,%rax), %zmm7, %zmm7
-	LONG $0x487cd162; WORD $0x3c29; BYTE $0x02 // vmovaps %zmm7, (%r10,%rax)
-	QUAD $0x000000116d048d4a // leaq 17(,%r13,2), %rax
-	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	WORD $0x0148; BYTE $0xc8 // addq %rcx, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x484cd162; WORD $0x3459; BYTE $0x01 // vmulps (%r9,%rax), %zmm6, %zmm6
-	LONG $0x487cd162; WORD $0x3429; BYTE $0x02 // vmovaps %zmm6, (%r10,%rax)
-	QUAD $0x000000126d048d4a // leaq 18(,%r13,2), %rax
-	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	WORD $0x0148; BYTE $0xc8 // addq %rcx, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x4854d162; WORD $0x2c59; BYTE $0x01 // vmulps (%r9,%rax), %zmm5, %zmm5
-	LONG $0x487cd162; WORD $0x2c29; BYTE $0x02 // vmovaps %zmm5, (%r10,%rax)
-	QUAD $0x000000136d048d4a // leaq 19(,%r13,2), %rax
-	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	WORD $0x0148; BYTE $0xc8 // addq %rcx, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x485cd162; WORD $0x2459; BYTE $0x01 // vmulps (%r9,%rax), %zmm4, %zmm4
-	LONG $0x487cd162; WORD $0x2429; BYTE $0x02 // vmovaps %zmm4, (%r10,%rax)
-	QUAD $0x000000146d048d4a // leaq 20(,%r13,2), %rax
-	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	WORD $0x0148; BYTE $0xc8 // addq %rcx, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x4864d162; WORD $0x1c59; BYTE $0x01 // vmulps (%r9,%rax), %zmm3, %zmm3
-	LONG $0x487cd162; WORD $0x1c29; BYTE $0x02 // vmovaps %zmm3, (%r10,%rax)
-	QUAD $0x000000156d048d4a // leaq 21(,%r13,2), %rax
-	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	WORD $0x0148; BYTE $0xc8 // addq %rcx, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x486cd162; WORD $0x1459; BYTE $0x01 // vmulps (%r9,%rax), %zmm2, %zmm2
-	LONG $0x487cd162; WORD $0x1429; BYTE $0x02 // vmovaps %zmm2, (%r10,%rax)
-	QUAD $0x000000166d048d4a // leaq 22(,%r13,2), %rax
-	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	WORD $0x0148; BYTE $0xc8 // addq %rcx, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x4874d162; WORD $0x0c59; BYTE $0x01 // vmulps (%r9,%rax), %zmm1, %zmm1
-	LONG $0x487cd162; WORD $0x0c29; BYTE $0x02 // vmovaps %zmm1, (%r10,%rax)
-	QUAD $0x000000176d048d4a // leaq 23(,%r13,2), %rax
-	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	WORD $0x0148; BYTE $0xc8 // addq %rcx, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487cd162; WORD $0x0459; BYTE $0x01 // vmulps (%r9,%rax), %zmm0, %zmm0
-	LONG $0x487cd162; WORD $0x0429; BYTE $0x02 // vmovaps %zmm0, (%r10,%rax)
-	LONG $0x04478d48 // leaq 4(%rdi), %rax
-	WORD $0x8949; BYTE $0xfd // movq %rdi, %r13
-	LONG $0xc8453b48 // cmpq -56(%rbp), %rax
-	LONG $0xfa428f0f; WORD $0xffff // jg .LBB43_36
-	// .LBB43_43:
-	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
-	WORD $0x854d; BYTE $0xf6 // testq %r14, %r14
-	LONG $0xfc088e0f; WORD $0xffff // jle .LBB43_44
-	WORD $0x894c; BYTE $0xee // movq %r13, %rsi
-	LONG $0xf7af0f49 // imulq %r15, %rsi
-	LONG $0xc0750348 // addq -64(%rbp), %rsi
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	LONG $0xb8458b4c // movq -72(%rbp), %r8
-	WORD $0x894d; BYTE $0xf3 // movq %r14, %r11
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
-	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
-	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
-	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
-	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
-	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
-	LONG $0x571841c4; BYTE $0xe4 // vxorps %xmm12, %xmm12, %xmm12
-	LONG $0x571041c4; BYTE $0xed // vxorps %xmm13, %xmm13, %xmm13
-	LONG $0x570841c4; BYTE $0xf6 // vxorps %xmm14, %xmm14, %xmm14
-	LONG $0x570041c4; BYTE $0xff // vxorps %xmm15, %xmm15, %xmm15
-	LONG $0x007ca162; WORD $0xc057 // vxorps %xmm16, %xmm16, %xmm16
-	LONG $0x0074a162; WORD $0xc957 // vxorps %xmm17, %xmm17, %xmm17
-	LONG $0x006ca162; WORD $0xd257 // vxorps %xmm18, %xmm18, %xmm18
-	LONG $0x0064a162; WORD $0xdb57 // vxorps %xmm19, %xmm19, %xmm19
-	LONG $0x005ca162; WORD $0xe457 // vxorps %xmm20, %xmm20, %xmm20
-	LONG $0x0054a162; WORD $0xed57 // vxorps %xmm21, %xmm21, %xmm21
-	LONG $0x004ca162; WORD $0xf657 // vxorps %xmm22, %xmm22, %xmm22
-	LONG $0x0044a162; WORD $0xff57 // vxorps %xmm23, %xmm23, %xmm23
-	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB43_47:
-	LONG $0x487c4162; WORD $0x0028 // vmovaps (%r8), %zmm24
-	LONG $0x503de262; WORD $0x3eb8 // vfmadd231ps (%rsi){1to16}, %zmm24, %zmm23
-	LONG $0x503de262; WORD $0x76b8; BYTE $0x01 // vfmadd231ps 4(%rsi){1to16}, %zmm24, %zmm22
-	LONG $0x503de262; WORD $0x6eb8; BYTE $0x02 // vfmadd231ps 8(%rsi){1to16}, %zmm24, %zmm21
-	LONG $0x503de262; WORD $0x66b8; BYTE $0x03 // vfmadd231ps 12(%rsi){1to16}, %zmm24, %zmm20
-	LONG $0x503de262; WORD $0x5eb8; BYTE $0x04 // vfmadd231ps 16(%rsi){1to16}, %zmm24, %zmm19
-	LONG $0x503de262; WORD $0x56b8; BYTE $0x05 // vfmadd231ps 20(%rsi){1to16}, %zmm24, %zmm18
-	LONG $0x503da262; WORD $0x0cb8; BYTE $0x3e // vfmadd231ps (%rsi,%r15){1to16}, %zmm24, %zmm17
-	QUAD $0x013e44b8503da262 // vfmadd231ps 4(%rsi,%r15){1to16}, %zmm24, %zmm16
-	QUAD $0x023e7cb8503d3262 // vfmadd231ps 8(%rsi,%r15){1to16}, %zmm24, %zmm15
-	QUAD $0x033e74b8503d3262 // vfmadd231ps 12(%rsi,%r15){1to16}, %zmm24, %zmm14
-	QUAD $0x043e6cb8503d3262 // vfmadd231ps 16(%rsi,%r15){1to16}, %zmm24, %zmm13
-	LONG $0x3e048d4a // leaq (%rsi,%r15), %rax
-	QUAD $0x053e64b8503d3262 // vfmadd231ps 20(%rsi,%r15){1to16}, %zmm24, %zmm12
-	LONG $0x38248d4e // leaq (%rax,%r15), %r12
-	LONG $0x503d5262; WORD $0x1cb8; BYTE $0x07 // vfmadd231ps (%r15,%rax){1to16}, %zmm24, %zmm11
-	QUAD $0x010754b8503d5262 // vfmadd231ps 4(%r15,%rax){1to16}, %zmm24, %zmm10
-	QUAD $0x02074cb8503d5262 // vfmadd231ps 8(%r15,%rax){1to16}, %zmm24, %zmm9
-	QUAD $0x030744b8503d5262 // vfmadd231ps 12(%r15,%rax){1to16}, %zmm24, %zmm8
-	QUAD $0x04077cb8503dd262 // vfmadd231ps 16(%r15,%rax){1to16}, %zmm24, %zmm7
-	QUAD $0x050774b8503dd262 // vfmadd231ps 20(%r15,%rax){1to16}, %zmm24, %zmm6
-	LONG $0x503d9262; WORD $0x2cb8; BYTE $0x27 // vfmadd231ps (%r15,%r12){1to16}, %zmm24, %zmm5
-	QUAD $0x012764b8503d9262 // vfmadd231ps 4(%r15,%r12){1to16}, %zmm24, %zmm4
-	QUAD $0x02275cb8503d9262 // vfmadd231ps 8(%r15,%r12){1to16}, %zmm24, %zmm3
-	QUAD $0x032754b8503d9262 // vfmadd231ps 12(%r15,%r12){1to16}, %zmm24, %zmm2
-	QUAD $0x04274cb8503d9262 // vfmadd231ps 16(%r15,%r12){1to16}, %zmm24, %zmm1
-	QUAD $0x052744b8503d9262 // vfmadd231ps 20(%r15,%r12){1to16}, %zmm24, %zmm0
-	LONG $0x18c68348 // addq $24, %rsi
-	WORD $0x0149; BYTE $0xd8 // addq %rbx, %r8
-	WORD $0xff49; BYTE $0xcb // decq %r11
-	LONG $0xff2c850f; WORD $0xffff // jne .LBB43_47
-	LONG $0xfffb0fe9; BYTE $0xff // jmp .LBB43_45
-	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB43_48:
-	LONG $0xd0458b48 // movq -48(%rbp), %rax
-	LONG $0x50408b48 // movq 80(%rax), %rax
-	QUAD $0x00000000fd048d4c // leaq (,%rdi,8), %r8
-	LONG $0x401c8d4f // leaq (%r8,%r8,2), %r11
-	LONG $0xd8af0f4c // imulq %rax, %r11
-	LONG $0x68a58b4c; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %r12
-	WORD $0x014d; BYTE $0xe3 // addq %r12, %r11
-	WORD $0x8949; BYTE $0xc6 // movq %rax, %r14
-	LONG $0x04e6c149 // shlq $4, %r14
-	LONG $0x76348d4f // leaq (%r14,%r14,2), %r14
-	LONG $0x403c8d4f // leaq (%r8,%r8,2), %r15
-	LONG $0x18c78349 // addq $24, %r15
-	LONG $0xf8af0f4c // imulq %rax, %r15
-	WORD $0x014d; BYTE $0xe7 // addq %r12, %r15
-	LONG $0x0001e0e9; BYTE $0x00 // jmp .LBB43_49
-	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB43_50:
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
-	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
-	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
-	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
-	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
-	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
-	// .LBB43_51:
-	WORD $0x0148; BYTE $0xff // addq %rdi, %rdi
-	LONG $0x7f348d48 // leaq (%rdi,%rdi,2), %rsi
-	LONG $0xf2af0f48 // imulq %rdx, %rsi
-	WORD $0x0148; BYTE $0xce // addq %rcx, %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x48245162; WORD $0x1c59; BYTE $0x31 // vmulps (%r9,%rsi), %zmm11, %zmm11
-	LONG $0x487c5162; WORD $0x1c29; BYTE $0x32 // vmovaps %zmm11, (%r10,%rsi)
-	LONG $0x7f348d48 // leaq (%rdi,%rdi,2), %rsi
-	WORD $0xff48; BYTE $0xc6 // incq %rsi
-	LONG $0xf2af0f48 // imulq %rdx, %rsi
-	WORD $0x0148; BYTE $0xce // addq %rcx, %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x482c5162; WORD $0x1459; BYTE $0x31 // vmulps (%r9,%rsi), %zmm10, %zmm10
-	LONG $0x487c5162; WORD $0x1429; BYTE $0x32 // vmovaps %zmm10, (%r10,%rsi)
-	LONG $0x7f348d48 // leaq (%rdi,%rdi,2), %rsi
-	LONG $0x02c68348 // addq $2, %rsi
-	LONG $0xf2af0f48 // imulq %rdx, %rsi
-	WORD $0x0148; BYTE $0xce // addq %rcx, %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x48345162; WORD $0x0c59; BYTE $0x31 // vmulps (%r9,%rsi), %zmm9, %zmm9
-	LONG $0x487c5162; WORD $0x0c29; BYTE $0x32 // vmovaps %zmm9, (%r10,%rsi)
-	LONG $0x7f348d48 // leaq (%rdi,%rdi,2), %rsi
-	LONG $0x03c68348 // addq $3, %rsi
-	LONG $0xf2af0f48 // imulq %rdx, %rsi
-	WORD $0x0148; BYTE $0xce // addq %rcx, %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x483c5162; WORD $0x0459; BYTE $0x31 // vmulps (%r9,%rsi), %zmm8, %zmm8
-	LONG $0x487c5162; WORD $0x0429; BYTE $0x32 // vmovaps %zmm8, (%r10,%rsi)
-	LONG $0x7f348d48 // leaq (%rdi,%rdi,2), %rsi
-	LONG $0x04c68348 // addq $4, %rsi
-	LONG $0xf2af0f48 // imulq %rdx, %rsi
-	WORD $0x0148; BYTE $0xce // addq %rcx, %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x4844d162; WORD $0x3c59; BYTE $0x31 // vmulps (%r9,%rsi), %zmm7, %zmm7
-	LONG $0x487cd162; WORD $0x3c29; BYTE $0x32 // vmovaps %zmm7, (%r10,%rsi)
-	LONG $0x7f348d48 // leaq (%rdi,%rdi,2), %rsi
-	LONG $0x05c68348 // addq $5, %rsi
-	LONG $0xf2af0f48 // imulq %rdx, %rsi
-	WORD $0x0148; BYTE $0xce // addq %rcx, %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x484cd162; WORD $0x3459; BYTE $0x31 // vmulps (%r9,%rsi), %zmm6, %zmm6
-	LONG $0x487cd162; WORD $0x3429; BYTE $0x32 // vmovaps %zmm6, (%r10,%rsi)
-	LONG $0x7f348d48 // leaq (%rdi,%rdi,2), %rsi
-	LONG $0x06c68348 // addq $6, %rsi
-	LONG $0xf2af0f48 // imulq %rdx, %rsi
-	WORD $0x0148; BYTE $0xce // addq %rcx, %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x4854d162; WORD $0x2c59; BYTE $0x31 // vmulps (%r9,%rsi), %zmm5, %zmm5
-	LONG $0x487cd162; WORD $0x2c29; BYTE $0x32 // vmovaps %zmm5, (%r10,%rsi)
-	LONG $0x7f348d48 // leaq (%rdi,%rdi,2), %rsi
-	LONG $0x07c68348 // addq $7, %rsi
-	LONG $0xf2af0f48 // imulq %rdx, %rsi
-	WORD $0x0148; BYTE $0xce // addq %rcx, %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x485cd162; WORD $0x2459; BYTE $0x31 // vmulps (%r9,%rsi), %zmm4, %zmm4
-	LONG $0x487cd162; WORD $0x2429; BYTE $0x32 // vmovaps %zmm4, (%r10,%rsi)
-	LONG $0x7f348d48 // leaq (%rdi,%rdi,2), %rsi
-	LONG $0x08c68348 // addq $8, %rsi
-	LONG $0xf2af0f48 // imulq %rdx, %rsi
-	WORD $0x0148; BYTE $0xce // addq %rcx, %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x4864d162; WORD $0x1c59; BYTE $0x31 // vmulps (%r9,%rsi), %zmm3, %zmm3
-	LONG $0x487cd162; WORD $0x1c29; BYTE $0x32 // vmovaps %zmm3, (%r10,%rsi)
-	LONG $0x7f348d48 // leaq (%rdi,%rdi,2), %rsi
-	LONG $0x09c68348 // addq $9, %rsi
-	LONG $0xf2af0f48 // imulq %rdx, %rsi
-	WORD $0x0148; BYTE $0xce // addq %rcx, %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x486cd162; WORD $0x1459; BYTE $0x31 // vmulps (%r9,%rsi), %zmm2, %zmm2
-	LONG $0x487cd162; WORD $0x1429; BYTE $0x32 // vmovaps %zmm2, (%r10,%rsi)
-	LONG $0x7f348d48 // leaq (%rdi,%rdi,2), %rsi
-	LONG $0x0ac68348 // addq $10, %rsi
-	LONG $0xf2af0f48 // imulq %rdx, %rsi
-	WORD $0x0148; BYTE $0xce // addq %rcx, %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x4874d162; WORD $0x0c59; BYTE $0x31 // vmulps (%r9,%rsi), %zmm1, %zmm1
-	LONG $0x487cd162; WORD $0x0c29; BYTE $0x32 // vmovaps %zmm1, (%r10,%rsi)
-	LONG $0x7f348d48 // leaq (%rdi,%rdi,2), %rsi
-	LONG $0x0bc68348 // addq $11, %rsi
-	LONG $0xf2af0f48 // imulq %rdx, %rsi
-	WORD $0x0148; BYTE $0xce // addq %rcx, %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x487cd162; WORD $0x0459; BYTE $0x31 // vmulps (%r9,%rsi), %zmm0, %zmm0
-	LONG $0x487cd162; WORD $0x0429; BYTE $0x32 // vmovaps %zmm0, (%r10,%rsi)
-	LONG $0x02708d49 // leaq 2(%r8), %rsi
-	WORD $0x014d; BYTE $0xf3 // addq %r14, %r11
-	WORD $0x014d; BYTE $0xf7 // addq %r14, %r15
-	WORD $0x894c; BYTE $0xc7 // movq %r8, %rdi
-	LONG $0xc8753b48 // cmpq -56(%rbp), %rsi
-	LONG $0xf6b18f0f; WORD $0xffff // jg .LBB43_38
-	// .LBB43_49:
-	WORD $0x8949; BYTE $0xf0 // movq %rsi, %r8
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0xfe1f8e0f; WORD $0xffff // jle .LBB43_50
-	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
-	LONG $0xb86d8b4c // movq -72(%rbp), %r13
-	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
-	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
-	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
-	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
-	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
-	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
-	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB43_53:
-	LONG $0x487c5162; WORD $0x6528; BYTE $0x00 // vmovaps (%r13), %zmm12
-	QUAD $0xfb235cb8581d1262 // vfmadd231ps -20(%r11,%r12){1to16}, %zmm12, %zmm11
-	QUAD $0xfc2354b8581d1262 // vfmadd231ps -16(%r11,%r12){1to16}, %zmm12, %zmm10
-	QUAD $0xfd234cb8581d1262 // vfmadd231ps -12(%r11,%r12){1to16}, %zmm12, %zmm9
-	QUAD $0xfe2344b8581d1262 // vfmadd231ps -8(%r11,%r12){1to16}, %zmm12, %zmm8
-	QUAD $0xff237cb8581d9262 // vfmadd231ps -4(%r11,%r12){1to16}, %zmm12, %zmm7
-	LONG $0x581d9262; WORD $0x34b8; BYTE $0x23 // vfmadd231ps (%r11,%r12){1to16}, %zmm12, %zmm6
-	QUAD $0xfb276cb8581d9262 // vfmadd231ps -20(%r15,%r12){1to16}, %zmm12, %zmm5
-	QUAD $0xfc2764b8581d9262 // vfmadd231ps -16(%r15,%r12){1to16}, %zmm12, %zmm4
-	QUAD $0xfd275cb8581d9262 // vfmadd231ps -12(%r15,%r12){1to16}, %zmm12, %zmm3
-	QUAD $0xfe2754b8581d9262 // vfmadd231ps -8(%r15,%r12){1to16}, %zmm12, %zmm2
-	QUAD $0xff274cb8581d9262 // vfmadd231ps -4(%r15,%r12){1to16}, %zmm12, %zmm1
-	LONG $0x581d9262; WORD $0x04b8; BYTE $0x27 // vfmadd231ps (%r15,%r12){1to16}, %zmm12, %zmm0
-	WORD $0x0149; BYTE $0xdd // addq %rbx, %r13
-	LONG $0x18c48349 // addq $24, %r12
-	WORD $0xff48; BYTE $0xce // decq %rsi
-	WORD $0x8f75 // jne .LBB43_53
-	LONG $0xfffd9ae9; BYTE $0xff // jmp .LBB43_51
-	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB43_57:
-	QUAD $0x04ffffff70bd8348 // cmpq $4, -144(%rbp)
-	LONG $0xf5128f0f; WORD $0xffff // jg .LBB43_105
-	QUAD $0x02ffffff70bd8348 // cmpq $2, -144(%rbp)
-	LONG $0x0e148e0f; WORD $0x0000 // jle .LBB43_59
-	LONG $0x04fa8348 // cmpq $4, %rdx
-	LONG $0x0edb8d0f; WORD $0x0000 // jge .LBB43_75
-	WORD $0xc031 // xorl %eax, %eax
-	// .LBB43_69:
-	WORD $0x8949; BYTE $0xc3 // movq %rax, %r11
-	LONG $0x02cb8349 // orq $2, %r11
-	WORD $0x3949; BYTE $0xd3 // cmpq %rdx, %r11
-	LONG $0x12038e0f; WORD $0x0000 // jle .LBB43_81
-	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
-	// .LBB43_71:
-	WORD $0x3948; BYTE $0xd1 // cmpq %rdx, %rcx
-	LONG $0xf4dc8d0f; WORD $0xffff // jge .LBB43_105
-	LONG $0xd0458b48 // movq -48(%rbp), %rax
-	LONG $0x50408b48 // movq 80(%rax), %rax
-	LONG $0xb0758b48 // movq -80(%rbp), %rsi
-	LONG $0xf0af0f48 // imulq %rax, %rsi
-	LONG $0xc0750348 // addq -64(%rbp), %rsi
-	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
-	LONG $0x00008ae9; BYTE $0x00 // jmp .LBB43_73
-	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB43_74:
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	// .LBB43_89:
-	LONG $0xa0458b4c // movq -96(%rbp), %r8
-	WORD $0x0149; BYTE $0xc8 // addq %rcx, %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x48649162; WORD $0x1c59; BYTE $0x01 // vmulps (%r9,%r8), %zmm3, %zmm3
-	LONG $0x01598d4c // leaq 1(%rcx), %r11
-	LONG $0x487c9162; WORD $0x1c29; BYTE $0x02 // vmovaps %zmm3, (%r10,%r8)
-	LONG $0xa8458b4c // movq -88(%rbp), %r8
-	WORD $0x0149; BYTE $0xc8 // addq %rcx, %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x486c9162; WORD $0x1459; BYTE $0x01 // vmulps (%r9,%r8), %zmm2, %zmm2
-	LONG $0x487c9162; WORD $0x1429; BYTE $0x02 // vmovaps %zmm2, (%r10,%r8)
-	LONG $0x80458b4c // movq -128(%rbp), %r8
-	WORD $0x0149; BYTE $0xc8 // addq %rcx, %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x48749162; WORD $0x0c59; BYTE $0x01 // vmulps (%r9,%r8), %zmm1, %zmm1
-	LONG $0x487c9162; WORD $0x0c29; BYTE $0x02 // vmovaps %zmm1, (%r10,%r8)
-	LONG $0x884d0348 // addq -120(%rbp), %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487cd162; WORD $0x0459; BYTE $0x09 // vmulps (%r9,%rcx), %zmm0, %zmm0
-	LONG $0x487cd162; WORD $0x0429; BYTE $0x0a // vmovaps %zmm0, (%r10,%rcx)
-	LONG $0x40c78348 // addq $64, %rdi
-	WORD $0x894c; BYTE $0xd9 // movq %r11, %rcx
-	WORD $0x3949; BYTE $0xd3 // cmpq %rdx, %r11
-	LONG $0xf42f840f; WORD $0xffff // je .LBB43_105
-	// .LBB43_73:
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0xff728e0f; WORD $0xffff // jle .LBB43_74
-	WORD $0x8949; BYTE $0xf8 // movq %rdi, %r8
-	WORD $0x8949; BYTE $0xc3 // movq %rax, %r11
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	WORD $0x8949; BYTE $0xf6 // movq %rsi, %r14
-	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB43_88:
-	LONG $0x487cd162; WORD $0x2028 // vmovaps (%r8), %zmm4
-	LONG $0x585dd262; WORD $0x1eb8 // vfmadd231ps (%r14){1to16}, %zmm4, %zmm3
-	LONG $0x585dd262; WORD $0x56b8; BYTE $0x01 // vfmadd231ps 4(%r14){1to16}, %zmm4, %zmm2
-	LONG $0x585dd262; WORD $0x4eb8; BYTE $0x02 // vfmadd231ps 8(%r14){1to16}, %zmm4, %zmm1
-	LONG $0x585dd262; WORD $0x46b8; BYTE $0x03 // vfmadd231ps 12(%r14){1to16}, %zmm4, %zmm0
-	LONG $0x18c68349 // addq $24, %r14
-	WORD $0x0149; BYTE $0xd8 // addq %rbx, %r8
-	WORD $0xff49; BYTE $0xcb // decq %r11
-	WORD $0xd375 // jne .LBB43_88
-	LONG $0xffff2ae9; BYTE $0xff // jmp .LBB43_89
-	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB43_13:
-	LONG $0x000004b8; BYTE $0x00 // movl $4, %eax
-	LONG $0x987d8948 // movq %rdi, -104(%rbp)
-	WORD $0xc931 // xorl %ecx, %ecx
-	WORD $0x18eb // jmp .LBB43_14
-	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB43_4:
-	LONG $0x04418d48 // leaq 4(%rcx), %rax
-	QUAD $0x0000010098458148 // addq $256, -104(%rbp)
-	WORD $0x3948; BYTE $0xd0 // cmpq %rdx, %rax
-	LONG $0xf3ee8f0f; WORD $0xffff // jg .LBB43_5
-	// .LBB43_14:
-	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
-	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
-	LONG $0xc87d8348; BYTE $0x00 // cmpq $0, -56(%rbp)
-	WORD $0xde7e // jle .LBB43_4
-	LONG $0xd0458b48 // movq -48(%rbp), %rax
-	LONG $0x50408b4c // movq 80(%rax), %r8
-	QUAD $0x00000000c5048d4a // leaq (,%r8,8), %rax
-	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
-	LONG $0x40858948; WORD $0xffff; BYTE $0xff // movq %rax, -192(%rbp)
-	WORD $0x8949; BYTE $0xfe // movq %rdi, %r14
-	LONG $0x01ce8349 // orq $1, %r14
-	WORD $0x8949; BYTE $0xff // movq %rdi, %r15
-	LONG $0x02cf8349 // orq $2, %r15
-	WORD $0x8948; BYTE $0xfe // movq %rdi, %rsi
-	LONG $0x03ce8348 // orq $3, %rsi
-	LONG $0x000001b8; BYTE $0x00 // movl $1, %eax
-	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
-	LONG $0xb845894c // movq %r8, -72(%rbp)
-	LONG $0x0002eae9; BYTE $0x00 // jmp .LBB43_16
-	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB43_17:
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
-	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
-	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
-	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
-	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
-	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
-	LONG $0x571841c4; BYTE $0xe4 // vxorps %xmm12, %xmm12, %xmm12
-	LONG $0x571041c4; BYTE $0xed // vxorps %xmm13, %xmm13, %xmm13
-	LONG $0x570841c4; BYTE $0xf6 // vxorps %xmm14, %xmm14, %xmm14
-	LONG $0x570041c4; BYTE $0xff // vxorps %xmm15, %xmm15, %xmm15
-	LONG $0x007ca162; WORD $0xc057 // vxorps %xmm16, %xmm16, %xmm16
-	LONG $0x0074a162; WORD $0xc957 // vxorps %xmm17, %xmm17, %xmm17
-	LONG $0x006ca162; WORD $0xd257 // vxorps %xmm18, %xmm18, %xmm18
-	LONG $0x0064a162; WORD $0xdb57 // vxorps %xmm19, %xmm19, %xmm19
-	LONG $0x005ca162; WORD $0xe457 // vxorps %xmm20, %xmm20, %xmm20
-	LONG $0x0054a162; WORD $0xed57 // vxorps %xmm21, %xmm21, %xmm21
-	LONG $0x004ca162; WORD $0xf657 // vxorps %xmm22, %xmm22, %xmm22
-	LONG $0x0044a162; WORD $0xff57 // vxorps %xmm23, %xmm23, %xmm23
-	// .LBB43_18:
-	WORD $0x014d; BYTE $0xe4 // addq %r12, %r12
-	LONG $0x64048d4b // leaq (%r12,%r12,2), %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	LONG $0x07048d4c // leaq (%rdi,%rax), %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x40448162; WORD $0x3c59; BYTE $0x01 // vmulps (%r9,%r8), %zmm23, %zmm23
-	LONG $0x487c8162; WORD $0x3c29; BYTE $0x02 // vmovaps %zmm23, (%r10,%r8)
-	LONG $0x06048d4d // leaq (%r14,%rax), %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x404c8162; WORD $0x3459; BYTE $0x01 // vmulps (%r9,%r8), %zmm22, %zmm22
-	LONG $0x487c8162; WORD $0x3429; BYTE $0x02 // vmovaps %zmm22, (%r10,%r8)
-	LONG $0x07048d4d // leaq (%r15,%rax), %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x40548162; WORD $0x2c59; BYTE $0x01 // vmulps (%r9,%r8), %zmm21, %zmm21
-	LONG $0x487c8162; WORD $0x2c29; BYTE $0x02 // vmovaps %zmm21, (%r10,%r8)
+	LONG $0xc0af0f49 // imulq %r8, %rax
+	LONG $0x01148d48 // leaq (%rcx,%rax), %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x4864d162; WORD $0x1c59; BYTE $0x12 // vmulps (%r10,%rdx), %zmm3, %zmm3
+	LONG $0x487cf162; WORD $0x1c29; BYTE $0x13 // vmovaps %zmm3, (%rbx,%rdx)
+	LONG $0x06148d49 // leaq (%r14,%rax), %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x486cd162; WORD $0x1459; BYTE $0x12 // vmulps (%r10,%rdx), %zmm2, %zmm2
+	LONG $0x487cf162; WORD $0x1429; BYTE $0x13 // vmovaps %zmm2, (%rbx,%rdx)
+	LONG $0x07148d49 // leaq (%r15,%rax), %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x4874d162; WORD $0x0c59; BYTE $0x12 // vmulps (%r10,%rdx), %zmm1, %zmm1
+	LONG $0x487cf162; WORD $0x0c29; BYTE $0x13 // vmovaps %zmm1, (%rbx,%rdx)
 	WORD $0x0148; BYTE $0xf0 // addq %rsi, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x405cc162; WORD $0x2459; BYTE $0x01 // vmulps (%r9,%rax), %zmm20, %zmm20
-	LONG $0x487cc162; WORD $0x2429; BYTE $0x02 // vmovaps %zmm20, (%r10,%rax)
-	LONG $0x64048d4b // leaq (%r12,%r12,2), %rax
-	WORD $0xff48; BYTE $0xc0 // incq %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	LONG $0x07048d4c // leaq (%rdi,%rax), %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x40648162; WORD $0x1c59; BYTE $0x01 // vmulps (%r9,%r8), %zmm19, %zmm19
-	LONG $0x487c8162; WORD $0x1c29; BYTE $0x02 // vmovaps %zmm19, (%r10,%r8)
-	LONG $0x06048d4d // leaq (%r14,%rax), %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x406c8162; WORD $0x1459; BYTE $0x01 // vmulps (%r9,%r8), %zmm18, %zmm18
-	LONG $0x487c8162; WORD $0x1429; BYTE $0x02 // vmovaps %zmm18, (%r10,%r8)
-	LONG $0x07048d4d // leaq (%r15,%rax), %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x40748162; WORD $0x0c59; BYTE $0x01 // vmulps (%r9,%r8), %zmm17, %zmm17
-	LONG $0x487c8162; WORD $0x0c29; BYTE $0x02 // vmovaps %zmm17, (%r10,%r8)
-	WORD $0x0148; BYTE $0xf0 // addq %rsi, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x407cc162; WORD $0x0459; BYTE $0x01 // vmulps (%r9,%rax), %zmm16, %zmm16
-	LONG $0x487cc162; WORD $0x0429; BYTE $0x02 // vmovaps %zmm16, (%r10,%rax)
-	LONG $0x64048d4b // leaq (%r12,%r12,2), %rax
-	LONG $0x02c08348 // addq $2, %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	LONG $0x07048d4c // leaq (%rdi,%rax), %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x48041162; WORD $0x3c59; BYTE $0x01 // vmulps (%r9,%r8), %zmm15, %zmm15
-	LONG $0x487c1162; WORD $0x3c29; BYTE $0x02 // vmovaps %zmm15, (%r10,%r8)
-	LONG $0x06048d4d // leaq (%r14,%rax), %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x480c1162; WORD $0x3459; BYTE $0x01 // vmulps (%r9,%r8), %zmm14, %zmm14
-	LONG $0x487c1162; WORD $0x3429; BYTE $0x02 // vmovaps %zmm14, (%r10,%r8)
-	LONG $0x07048d4d // leaq (%r15,%rax), %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x48141162; WORD $0x2c59; BYTE $0x01 // vmulps (%r9,%r8), %zmm13, %zmm13
-	LONG $0x487c1162; WORD $0x2c29; BYTE $0x02 // vmovaps %zmm13, (%r10,%r8)
-	WORD $0x0148; BYTE $0xf0 // addq %rsi, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x481c5162; WORD $0x2459; BYTE $0x01 // vmulps (%r9,%rax), %zmm12, %zmm12
-	LONG $0x487c5162; WORD $0x2429; BYTE $0x02 // vmovaps %zmm12, (%r10,%rax)
-	LONG $0x64048d4b // leaq (%r12,%r12,2), %rax
-	LONG $0x03c08348 // addq $3, %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	LONG $0x07048d4c // leaq (%rdi,%rax), %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x48241162; WORD $0x1c59; BYTE $0x01 // vmulps (%r9,%r8), %zmm11, %zmm11
-	LONG $0x487c1162; WORD $0x1c29; BYTE $0x02 // vmovaps %zmm11, (%r10,%r8)
-	LONG $0x06048d4d // leaq (%r14,%rax), %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x482c1162; WORD $0x1459; BYTE $0x01 // vmulps (%r9,%r8), %zmm10, %zmm10
-	LONG $0x487c1162; WORD $0x1429; BYTE $0x02 // vmovaps %zmm10, (%r10,%r8)
-	LONG $0x07048d4d // leaq (%r15,%rax), %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x48341162; WORD $0x0c59; BYTE $0x01 // vmulps (%r9,%r8), %zmm9, %zmm9
-	LONG $0x487c1162; WORD $0x0c29; BYTE $0x02 // vmovaps %zmm9, (%r10,%r8)
-	WORD $0x0148; BYTE $0xf0 // addq %rsi, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x483c5162; WORD $0x0459; BYTE $0x01 // vmulps (%r9,%rax), %zmm8, %zmm8
-	LONG $0x487c5162; WORD $0x0429; BYTE $0x02 // vmovaps %zmm8, (%r10,%rax)
-	LONG $0x64048d4b // leaq (%r12,%r12,2), %rax
-	LONG $0x04c08348 // addq $4, %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	LONG $0x07048d4c // leaq (%rdi,%rax), %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x48449162; WORD $0x3c59; BYTE $0x01 // vmulps (%r9,%r8), %zmm7, %zmm7
-	LONG $0x487c9162; WORD $0x3c29; BYTE $0x02 // vmovaps %zmm7, (%r10,%r8)
-	LONG $0x06048d4d // leaq (%r14,%rax), %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x484c9162; WORD $0x3459; BYTE $0x01 // vmulps (%r9,%r8), %zmm6, %zmm6
-	LONG $0x487c9162; WORD $0x3429; BYTE $0x02 // vmovaps %zmm6, (%r10,%r8)
-	LONG $0x07048d4d // leaq (%r15,%rax), %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x48549162; WORD $0x2c59; BYTE $0x01 // vmulps (%r9,%r8), %zmm5, %zmm5
-	LONG $0x487c9162; WORD $0x2c29; BYTE $0x02 // vmovaps %zmm5, (%r10,%r8)
-	WORD $0x0148; BYTE $0xf0 // addq %rsi, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x485cd162; WORD $0x2459; BYTE $0x01 // vmulps (%r9,%rax), %zmm4, %zmm4
-	LONG $0x487cd162; WORD $0x2429; BYTE $0x02 // vmovaps %zmm4, (%r10,%rax)
-	LONG $0x64048d4b // leaq (%r12,%r12,2), %rax
-	LONG $0x05c08348 // addq $5, %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	LONG $0x07048d4c // leaq (%rdi,%rax), %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x48649162; WORD $0x1c59; BYTE $0x01 // vmulps (%r9,%r8), %zmm3, %zmm3
-	LONG $0x487c9162; WORD $0x1c29; BYTE $0x02 // vmovaps %zmm3, (%r10,%r8)
-	LONG $0x06048d4d // leaq (%r14,%rax), %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x486c9162; WORD $0x1459; BYTE $0x01 // vmulps (%r9,%r8), %zmm2, %zmm2
-	LONG $0x487c9162; WORD $0x1429; BYTE $0x02 // vmovaps %zmm2, (%r10,%r8)
-	LONG $0x07048d4d // leaq (%r15,%rax), %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x48749162; WORD $0x0c59; BYTE $0x01 // vmulps (%r9,%r8), %zmm1, %zmm1
-	LONG $0x487c9162; WORD $0x0c29; BYTE $0x02 // vmovaps %zmm1, (%r10,%r8)
-	WORD $0x0148; BYTE $0xf0 // addq %rsi, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487cd162; WORD $0x0459; BYTE $0x01 // vmulps (%r9,%rax), %zmm0, %zmm0
-	LONG $0x487cd162; WORD $0x0429; BYTE $0x02 // vmovaps %zmm0, (%r10,%rax)
+	LONG $0x487cd162; WORD $0x0459; BYTE $0x02 // vmulps (%r10,%rax), %zmm0, %zmm0
+	LONG $0x487cf162; WORD $0x0429; BYTE $0x03 // vmovaps %zmm0, (%rbx,%rax)
 	LONG $0x01438d49 // leaq 1(%r11), %rax
-	WORD $0x894d; BYTE $0xdc // movq %r11, %r12
-	LONG $0xc85d3b4c // cmpq -56(%rbp), %r11
-	LONG $0xb8458b4c // movq -72(%rbp), %r8
-	LONG $0xfcb3840f; WORD $0xffff // je .LBB43_4
-	// .LBB43_16:
+	WORD $0x894d; BYTE $0xdd // movq %r11, %r13
+	LONG $0xc05d3b4c // cmpq -64(%rbp), %r11
+	LONG $0xd04d8b4c // movq -48(%rbp), %r9
+	LONG $0xfc9c840f; WORD $0xffff // je .LBB45_7
+	// .LBB45_13:
 	WORD $0x8949; BYTE $0xc3 // movq %rax, %r11
-	WORD $0x854d; BYTE $0xc0 // testq %r8, %r8
-	LONG $0xfd178e0f; WORD $0xffff // jle .LBB43_17
-	WORD $0x894d; BYTE $0xe5 // movq %r12, %r13
-	QUAD $0xffffff40adaf0f4c // imulq -192(%rbp), %r13
-	LONG $0xc06d034c // addq -64(%rbp), %r13
+	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
+	LONG $0xfd008e0f; WORD $0xffff // jle .LBB45_14
+	WORD $0x894c; BYTE $0xef // movq %r13, %rdi
+	LONG $0x7daf0f48; BYTE $0x80 // imulq -128(%rbp), %rdi
+	LONG $0xb07d0348 // addq -80(%rbp), %rdi
+	LONG $0xc8458b48 // movq -56(%rbp), %rax
+	LONG $0x30408b48 // movq 48(%rax), %rax
+	LONG $0x06e0c148 // shlq $6, %rax
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	LONG $0x98458b48 // movq -104(%rbp), %rax
+	LONG $0xa0558b48 // movq -96(%rbp), %rdx
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
@@ -6082,74 +6893,77 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x004ca162; WORD $0xf657 // vxorps %xmm22, %xmm22, %xmm22
 	LONG $0x0044a162; WORD $0xff57 // vxorps %xmm23, %xmm23, %xmm23
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB43_20:
-	LONG $0x487d4262; WORD $0x4518; BYTE $0x00 // vbroadcastss (%r13), %zmm24
-	LONG $0x487c6162; WORD $0x4828; BYTE $0xfd // vmovaps -192(%rax), %zmm25
-	LONG $0x487c6162; WORD $0x5028; BYTE $0xfe // vmovaps -128(%rax), %zmm26
-	LONG $0x487c6162; WORD $0x5828; BYTE $0xff // vmovaps -64(%rax), %zmm27
-	LONG $0x487c6162; WORD $0x2028 // vmovaps (%rax), %zmm28
+	// .LBB45_17:
+	LONG $0x487d6262; WORD $0x0718 // vbroadcastss (%rdi), %zmm24
+	LONG $0x487c6162; WORD $0x4a28; BYTE $0xfd // vmovaps -192(%rdx), %zmm25
+	LONG $0x487c6162; WORD $0x5228; BYTE $0xfe // vmovaps -128(%rdx), %zmm26
+	LONG $0x487c6162; WORD $0x5a28; BYTE $0xff // vmovaps -64(%rdx), %zmm27
+	LONG $0x487c6162; WORD $0x2228 // vmovaps (%rdx), %zmm28
 	LONG $0x403d8262; WORD $0xf9b8 // vfmadd231ps %zmm25, %zmm24, %zmm23
 	LONG $0x403d8262; WORD $0xf2b8 // vfmadd231ps %zmm26, %zmm24, %zmm22
 	LONG $0x403d8262; WORD $0xebb8 // vfmadd231ps %zmm27, %zmm24, %zmm21
-	LONG $0x487d4262; WORD $0x6d18; BYTE $0x01 // vbroadcastss 4(%r13), %zmm29
+	LONG $0x487d6262; WORD $0x6f18; BYTE $0x01 // vbroadcastss 4(%rdi), %zmm29
 	LONG $0x401d8262; WORD $0xe0b8 // vfmadd231ps %zmm24, %zmm28, %zmm20
 	LONG $0x40158262; WORD $0xd9b8 // vfmadd231ps %zmm25, %zmm29, %zmm19
 	LONG $0x40158262; WORD $0xd2b8 // vfmadd231ps %zmm26, %zmm29, %zmm18
 	LONG $0x40158262; WORD $0xcbb8 // vfmadd231ps %zmm27, %zmm29, %zmm17
 	LONG $0x401d8262; WORD $0xc5b8 // vfmadd231ps %zmm29, %zmm28, %zmm16
-	LONG $0x487d4262; WORD $0x4518; BYTE $0x02 // vbroadcastss 8(%r13), %zmm24
+	LONG $0x487d6262; WORD $0x4718; BYTE $0x02 // vbroadcastss 8(%rdi), %zmm24
 	LONG $0x403d1262; WORD $0xf9b8 // vfmadd231ps %zmm25, %zmm24, %zmm15
 	LONG $0x403d1262; WORD $0xf2b8 // vfmadd231ps %zmm26, %zmm24, %zmm14
 	LONG $0x403d1262; WORD $0xebb8 // vfmadd231ps %zmm27, %zmm24, %zmm13
-	LONG $0x487d4262; WORD $0x6d18; BYTE $0x03 // vbroadcastss 12(%r13), %zmm29
+	LONG $0x487d6262; WORD $0x6f18; BYTE $0x03 // vbroadcastss 12(%rdi), %zmm29
 	LONG $0x401d1262; WORD $0xe0b8 // vfmadd231ps %zmm24, %zmm28, %zmm12
 	LONG $0x40151262; WORD $0xd9b8 // vfmadd231ps %zmm25, %zmm29, %zmm11
 	LONG $0x40151262; WORD $0xd2b8 // vfmadd231ps %zmm26, %zmm29, %zmm10
 	LONG $0x40151262; WORD $0xcbb8 // vfmadd231ps %zmm27, %zmm29, %zmm9
 	LONG $0x401d1262; WORD $0xc5b8 // vfmadd231ps %zmm29, %zmm28, %zmm8
-	LONG $0x487d4262; WORD $0x4518; BYTE $0x04 // vbroadcastss 16(%r13), %zmm24
+	LONG $0x487d6262; WORD $0x4718; BYTE $0x04 // vbroadcastss 16(%rdi), %zmm24
 	LONG $0x403d9262; WORD $0xf9b8 // vfmadd231ps %zmm25, %zmm24, %zmm7
 	LONG $0x403d9262; WORD $0xf2b8 // vfmadd231ps %zmm26, %zmm24, %zmm6
 	LONG $0x403d9262; WORD $0xebb8 // vfmadd231ps %zmm27, %zmm24, %zmm5
-	LONG $0x487d4262; WORD $0x6d18; BYTE $0x05 // vbroadcastss 20(%r13), %zmm29
+	LONG $0x487d6262; WORD $0x6f18; BYTE $0x05 // vbroadcastss 20(%rdi), %zmm29
 	LONG $0x401d9262; WORD $0xe0b8 // vfmadd231ps %zmm24, %zmm28, %zmm4
 	LONG $0x40159262; WORD $0xd9b8 // vfmadd231ps %zmm25, %zmm29, %zmm3
 	LONG $0x40159262; WORD $0xd2b8 // vfmadd231ps %zmm26, %zmm29, %zmm2
 	LONG $0x40159262; WORD $0xcbb8 // vfmadd231ps %zmm27, %zmm29, %zmm1
 	LONG $0x40159262; WORD $0xc4b8 // vfmadd231ps %zmm28, %zmm29, %zmm0
-	LONG $0x18c58349 // addq $24, %r13
-	WORD $0x0148; BYTE $0xd8 // addq %rbx, %rax
-	WORD $0xff49; BYTE $0xc8 // decq %r8
-	LONG $0xff1b850f; WORD $0xffff // jne .LBB43_20
-	LONG $0xfffc0ee9; BYTE $0xff // jmp .LBB43_18
-	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB43_6:
-	WORD $0x8948; BYTE $0xce // movq %rcx, %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x78b50348; WORD $0xffff; BYTE $0xff // addq -136(%rbp), %rsi
-	WORD $0x11eb // jmp .LBB43_7
-	// .LBB43_21:
-	LONG $0x02418d48 // leaq 2(%rcx), %rax
-	LONG $0x80ee8348 // subq $-128, %rsi
-	WORD $0x3948; BYTE $0xd0 // cmpq %rdx, %rax
-	LONG $0xef128f0f; WORD $0xffff // jg .LBB43_22
-	// .LBB43_7:
-	WORD $0x8949; BYTE $0xcd // movq %rcx, %r13
-	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
-	LONG $0xc87d8348; BYTE $0x02 // cmpq $2, -56(%rbp)
-	LONG $0x02ae8d0f; WORD $0x0000 // jge .LBB43_24
-	WORD $0xff31 // xorl %edi, %edi
-	// .LBB43_9:
-	LONG $0xc87d3b48 // cmpq -56(%rbp), %rdi
-	WORD $0xd67d // jge .LBB43_21
-	LONG $0xd0458b48 // movq -48(%rbp), %rax
-	LONG $0x50408b48 // movq 80(%rax), %rax
-	QUAD $0x00000000c5048d4c // leaq (,%rax,8), %r8
-	LONG $0x40048d4f // leaq (%r8,%r8,2), %r8
-	LONG $0x015d8d4d // leaq 1(%r13), %r11
-	LONG $0x000193e9; BYTE $0x00 // jmp .LBB43_11
-	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB43_12:
+	LONG $0x18c78348 // addq $24, %rdi
+	WORD $0x0148; BYTE $0xc2 // addq %rax, %rdx
+	WORD $0xff49; BYTE $0xc9 // decq %r9
+	LONG $0xff1c850f; WORD $0xffff // jne .LBB45_17
+	LONG $0xfffbefe9; BYTE $0xff // jmp .LBB45_15
+	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_56:
+	WORD $0x894d; BYTE $0xe3 // movq %r12, %r11
+	LONG $0x06e3c149 // shlq $6, %r11
+	LONG $0xa85d034c // addq -88(%rbp), %r11
+	LONG $0xc86d8b4c // movq -56(%rbp), %r13
+	WORD $0x25eb // jmp .LBB45_57
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_18:
+	LONG $0x24448d49; BYTE $0x02 // leaq 2(%r12), %rax
+	LONG $0x80eb8349 // subq $-128, %r11
+	LONG $0xb87d8b4c // movq -72(%rbp), %r15
+	WORD $0x394c; BYTE $0xf8 // cmpq %r15, %rax
+	LONG $0xef098f0f; WORD $0xffff // jg .LBB45_19
+	// .LBB45_57:
+	WORD $0x894d; BYTE $0xe0 // movq %r12, %r8
+	WORD $0x8949; BYTE $0xc4 // movq %rax, %r12
+	LONG $0xc07d8348; BYTE $0x02 // cmpq $2, -64(%rbp)
+	LONG $0x02b98d0f; WORD $0x0000 // jge .LBB45_63
+	WORD $0xf631 // xorl %esi, %esi
+	// .LBB45_59:
+	LONG $0xc0753b48 // cmpq -64(%rbp), %rsi
+	LONG $0xc86d8b4c // movq -56(%rbp), %r13
+	WORD $0xcd7d // jge .LBB45_18
+	LONG $0x30458b49 // movq 48(%r13), %rax
+	LONG $0x504d8b49 // movq 80(%r13), %rcx
+	QUAD $0x00000000cd148d48 // leaq (,%rcx,8), %rdx
+	LONG $0x523c8d48 // leaq (%rdx,%rdx,2), %rdi
+	LONG $0x01488d4d // leaq 1(%r8), %r9
+	LONG $0x00018ee9; BYTE $0x00 // jmp .LBB45_61
+	// .LBB45_62:
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
@@ -6162,85 +6976,88 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
 	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
 	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
-	// .LBB43_32:
-	LONG $0x3f348d4c // leaq (%rdi,%rdi), %r14
-	LONG $0x763c8d4f // leaq (%r14,%r14,2), %r15
-	LONG $0xfaaf0f4c // imulq %rdx, %r15
-	LONG $0x2f248d4f // leaq (%r15,%r13), %r12
-	LONG $0x06e4c149 // shlq $6, %r12
-	LONG $0x48241162; WORD $0x1c59; BYTE $0x21 // vmulps (%r9,%r12), %zmm11, %zmm11
-	LONG $0x487c1162; WORD $0x1c29; BYTE $0x22 // vmovaps %zmm11, (%r10,%r12)
-	WORD $0x014d; BYTE $0xdf // addq %r11, %r15
+	// .LBB45_71:
+	LONG $0x36148d48 // leaq (%rsi,%rsi), %rdx
+	LONG $0x52348d4c // leaq (%rdx,%rdx,2), %r14
+	LONG $0xf0af0f4c // imulq %rax, %r14
+	LONG $0x303c8d4f // leaq (%r8,%r14), %r15
 	LONG $0x06e7c149 // shlq $6, %r15
-	LONG $0x482c1162; WORD $0x1459; BYTE $0x39 // vmulps (%r9,%r15), %zmm10, %zmm10
-	LONG $0x487c1162; WORD $0x1429; BYTE $0x3a // vmovaps %zmm10, (%r10,%r15)
-	LONG $0x763c8d4f // leaq (%r14,%r14,2), %r15
-	WORD $0xff49; BYTE $0xc7 // incq %r15
-	LONG $0xfaaf0f4c // imulq %rdx, %r15
-	LONG $0x2f248d4f // leaq (%r15,%r13), %r12
-	LONG $0x06e4c149 // shlq $6, %r12
-	LONG $0x48341162; WORD $0x0c59; BYTE $0x21 // vmulps (%r9,%r12), %zmm9, %zmm9
-	LONG $0x487c1162; WORD $0x0c29; BYTE $0x22 // vmovaps %zmm9, (%r10,%r12)
-	WORD $0x014d; BYTE $0xdf // addq %r11, %r15
-	LONG $0x06e7c149 // shlq $6, %r15
-	LONG $0x483c1162; WORD $0x0459; BYTE $0x39 // vmulps (%r9,%r15), %zmm8, %zmm8
-	LONG $0x487c1162; WORD $0x0429; BYTE $0x3a // vmovaps %zmm8, (%r10,%r15)
-	LONG $0x763c8d4f // leaq (%r14,%r14,2), %r15
-	LONG $0x02c78349 // addq $2, %r15
-	LONG $0xfaaf0f4c // imulq %rdx, %r15
-	LONG $0x2f248d4f // leaq (%r15,%r13), %r12
-	LONG $0x06e4c149 // shlq $6, %r12
-	LONG $0x48449162; WORD $0x3c59; BYTE $0x21 // vmulps (%r9,%r12), %zmm7, %zmm7
-	LONG $0x487c9162; WORD $0x3c29; BYTE $0x22 // vmovaps %zmm7, (%r10,%r12)
-	WORD $0x014d; BYTE $0xdf // addq %r11, %r15
-	LONG $0x06e7c149 // shlq $6, %r15
-	LONG $0x484c9162; WORD $0x3459; BYTE $0x39 // vmulps (%r9,%r15), %zmm6, %zmm6
-	LONG $0x487c9162; WORD $0x3429; BYTE $0x3a // vmovaps %zmm6, (%r10,%r15)
-	LONG $0x763c8d4f // leaq (%r14,%r14,2), %r15
-	LONG $0x03c78349 // addq $3, %r15
-	LONG $0xfaaf0f4c // imulq %rdx, %r15
-	LONG $0x2f248d4f // leaq (%r15,%r13), %r12
-	LONG $0x06e4c149 // shlq $6, %r12
-	LONG $0x48549162; WORD $0x2c59; BYTE $0x21 // vmulps (%r9,%r12), %zmm5, %zmm5
-	LONG $0x487c9162; WORD $0x2c29; BYTE $0x22 // vmovaps %zmm5, (%r10,%r12)
-	WORD $0x014d; BYTE $0xdf // addq %r11, %r15
-	LONG $0x06e7c149 // shlq $6, %r15
-	LONG $0x485c9162; WORD $0x2459; BYTE $0x39 // vmulps (%r9,%r15), %zmm4, %zmm4
-	LONG $0x487c9162; WORD $0x2429; BYTE $0x3a // vmovaps %zmm4, (%r10,%r15)
-	LONG $0x763c8d4f // leaq (%r14,%r14,2), %r15
-	LONG $0x04c78349 // addq $4, %r15
-	LONG $0xfaaf0f4c // imulq %rdx, %r15
-	LONG $0x2f248d4f // leaq (%r15,%r13), %r12
-	LONG $0x06e4c149 // shlq $6, %r12
-	LONG $0x48649162; WORD $0x1c59; BYTE $0x21 // vmulps (%r9,%r12), %zmm3, %zmm3
-	LONG $0x487c9162; WORD $0x1c29; BYTE $0x22 // vmovaps %zmm3, (%r10,%r12)
-	WORD $0x014d; BYTE $0xdf // addq %r11, %r15
-	LONG $0x06e7c149 // shlq $6, %r15
-	LONG $0x486c9162; WORD $0x1459; BYTE $0x39 // vmulps (%r9,%r15), %zmm2, %zmm2
-	LONG $0x487c9162; WORD $0x1429; BYTE $0x3a // vmovaps %zmm2, (%r10,%r15)
-	LONG $0x76348d4f // leaq (%r14,%r14,2), %r14
-	LONG $0x05c68349 // addq $5, %r14
-	LONG $0xf2af0f4c // imulq %rdx, %r14
-	LONG $0x2e3c8d4f // leaq (%r14,%r13), %r15
-	LONG $0x06e7c149 // shlq $6, %r15
-	LONG $0x48749162; WORD $0x0c59; BYTE $0x39 // vmulps (%r9,%r15), %zmm1, %zmm1
-	LONG $0x487c9162; WORD $0x0c29; BYTE $0x3a // vmovaps %zmm1, (%r10,%r15)
-	WORD $0x014d; BYTE $0xde // addq %r11, %r14
+	LONG $0x48241162; WORD $0x1c59; BYTE $0x3a // vmulps (%r10,%r15), %zmm11, %zmm11
+	LONG $0x487c3162; WORD $0x1c29; BYTE $0x3b // vmovaps %zmm11, (%rbx,%r15)
+	WORD $0x014d; BYTE $0xce // addq %r9, %r14
 	LONG $0x06e6c149 // shlq $6, %r14
-	LONG $0x487c9162; WORD $0x0459; BYTE $0x31 // vmulps (%r9,%r14), %zmm0, %zmm0
-	LONG $0x487c9162; WORD $0x0429; BYTE $0x32 // vmovaps %zmm0, (%r10,%r14)
-	WORD $0xff48; BYTE $0xc7 // incq %rdi
-	LONG $0xc87d3b48 // cmpq -56(%rbp), %rdi
-	LONG $0xfe26840f; WORD $0xffff // je .LBB43_21
-	// .LBB43_11:
-	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0xfe6d8e0f; WORD $0xffff // jle .LBB43_12
-	WORD $0x8949; BYTE $0xfe // movq %rdi, %r14
-	LONG $0xf0af0f4d // imulq %r8, %r14
-	LONG $0xc075034c // addq -64(%rbp), %r14
+	LONG $0x482c1162; WORD $0x1459; BYTE $0x32 // vmulps (%r10,%r14), %zmm10, %zmm10
+	LONG $0x487c3162; WORD $0x1429; BYTE $0x33 // vmovaps %zmm10, (%rbx,%r14)
+	LONG $0x52348d4c // leaq (%rdx,%rdx,2), %r14
+	WORD $0xff49; BYTE $0xc6 // incq %r14
+	LONG $0xf0af0f4c // imulq %rax, %r14
+	LONG $0x303c8d4f // leaq (%r8,%r14), %r15
+	LONG $0x06e7c149 // shlq $6, %r15
+	LONG $0x48341162; WORD $0x0c59; BYTE $0x3a // vmulps (%r10,%r15), %zmm9, %zmm9
+	LONG $0x487c3162; WORD $0x0c29; BYTE $0x3b // vmovaps %zmm9, (%rbx,%r15)
+	WORD $0x014d; BYTE $0xce // addq %r9, %r14
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0x483c1162; WORD $0x0459; BYTE $0x32 // vmulps (%r10,%r14), %zmm8, %zmm8
+	LONG $0x487c3162; WORD $0x0429; BYTE $0x33 // vmovaps %zmm8, (%rbx,%r14)
+	LONG $0x52348d4c // leaq (%rdx,%rdx,2), %r14
+	LONG $0x02c68349 // addq $2, %r14
+	LONG $0xf0af0f4c // imulq %rax, %r14
+	LONG $0x303c8d4f // leaq (%r8,%r14), %r15
+	LONG $0x06e7c149 // shlq $6, %r15
+	LONG $0x48449162; WORD $0x3c59; BYTE $0x3a // vmulps (%r10,%r15), %zmm7, %zmm7
+	LONG $0x487cb162; WORD $0x3c29; BYTE $0x3b // vmovaps %zmm7, (%rbx,%r15)
+	WORD $0x014d; BYTE $0xce // addq %r9, %r14
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0x484c9162; WORD $0x3459; BYTE $0x32 // vmulps (%r10,%r14), %zmm6, %zmm6
+	LONG $0x487cb162; WORD $0x3429; BYTE $0x33 // vmovaps %zmm6, (%rbx,%r14)
+	LONG $0x52348d4c // leaq (%rdx,%rdx,2), %r14
+	LONG $0x03c68349 // addq $3, %r14
+	LONG $0xf0af0f4c // imulq %rax, %r14
+	LONG $0x303c8d4f // leaq (%r8,%r14), %r15
+	LONG $0x06e7c149 // shlq $6, %r15
+	LONG $0x48549162; WORD $0x2c59; BYTE $0x3a // vmulps (%r10,%r15), %zmm5, %zmm5
+	LONG $0x487cb162; WORD $0x2c29; BYTE $0x3b // vmovaps %zmm5, (%rbx,%r15)
+	WORD $0x014d; BYTE $0xce // addq %r9, %r14
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0x485c9162; WORD $0x2459; BYTE $0x32 // vmulps (%r10,%r14), %zmm4, %zmm4
+	LONG $0x487cb162; WORD $0x2429; BYTE $0x33 // vmovaps %zmm4, (%rbx,%r14)
+	LONG $0x52348d4c // leaq (%rdx,%rdx,2), %r14
+	LONG $0x04c68349 // addq $4, %r14
+	LONG $0xf0af0f4c // imulq %rax, %r14
+	LONG $0x303c8d4f // leaq (%r8,%r14), %r15
+	LONG $0x06e7c149 // shlq $6, %r15
+	LONG $0x48649162; WORD $0x1c59; BYTE $0x3a // vmulps (%r10,%r15), %zmm3, %zmm3
+	LONG $0x487cb162; WORD $0x1c29; BYTE $0x3b // vmovaps %zmm3, (%rbx,%r15)
+	WORD $0x014d; BYTE $0xce // addq %r9, %r14
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0x486c9162; WORD $0x1459; BYTE $0x32 // vmulps (%r10,%r14), %zmm2, %zmm2
+	LONG $0x487cb162; WORD $0x1429; BYTE $0x33 // vmovaps %zmm2, (%rbx,%r14)
+	LONG $0x52148d48 // leaq (%rdx,%rdx,2), %rdx
+	LONG $0x05c28348 // addq $5, %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	LONG $0x10348d4d // leaq (%r8,%rdx), %r14
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0x48749162; WORD $0x0c59; BYTE $0x32 // vmulps (%r10,%r14), %zmm1, %zmm1
+	LONG $0x487cb162; WORD $0x0c29; BYTE $0x33 // vmovaps %zmm1, (%rbx,%r14)
+	WORD $0x014c; BYTE $0xca // addq %r9, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cd162; WORD $0x0459; BYTE $0x12 // vmulps (%r10,%rdx), %zmm0, %zmm0
+	LONG $0x487cf162; WORD $0x0429; BYTE $0x13 // vmovaps %zmm0, (%rbx,%rdx)
+	WORD $0xff48; BYTE $0xc6 // incq %rsi
+	LONG $0xc0753b48 // cmpq -64(%rbp), %rsi
+	LONG $0xc86d8b4c // movq -56(%rbp), %r13
+	LONG $0xfe22840f; WORD $0xffff // je .LBB45_18
+	// .LBB45_61:
+	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
+	LONG $0xfe698e0f; WORD $0xffff // jle .LBB45_62
+	WORD $0x8948; BYTE $0xf2 // movq %rsi, %rdx
+	LONG $0xd7af0f48 // imulq %rdi, %rdx
+	LONG $0xb0550348 // addq -80(%rbp), %rdx
+	LONG $0x30758b4d // movq 48(%r13), %r14
+	LONG $0x06e6c149 // shlq $6, %r14
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
-	WORD $0x8949; BYTE $0xc4 // movq %rax, %r12
+	WORD $0x8949; BYTE $0xcd // movq %rcx, %r13
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
@@ -6252,50 +7069,51 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
 	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
 	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
-	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB43_31:
-	LONG $0x487d5262; WORD $0x2618 // vbroadcastss (%r14), %zmm12
-	LONG $0x487c3162; WORD $0x2c28; BYTE $0x3e // vmovaps (%rsi,%r15), %zmm13
-	QUAD $0x013e7428487c3162 // vmovaps 64(%rsi,%r15), %zmm14
+	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
+	// .LBB45_70:
+	LONG $0x487d7262; WORD $0x2218 // vbroadcastss (%rdx), %zmm12
+	LONG $0x487c1162; WORD $0x2c28; BYTE $0x3b // vmovaps (%r11,%r15), %zmm13
+	QUAD $0x013b7428487c1162 // vmovaps 64(%r11,%r15), %zmm14
 	LONG $0x481d5262; WORD $0xddb8 // vfmadd231ps %zmm13, %zmm12, %zmm11
 	LONG $0x480d5262; WORD $0xd4b8 // vfmadd231ps %zmm12, %zmm14, %zmm10
-	LONG $0x487d5262; WORD $0x6618; BYTE $0x01 // vbroadcastss 4(%r14), %zmm12
+	LONG $0x487d7262; WORD $0x6218; BYTE $0x01 // vbroadcastss 4(%rdx), %zmm12
 	LONG $0x481d5262; WORD $0xcdb8 // vfmadd231ps %zmm13, %zmm12, %zmm9
 	LONG $0x480d5262; WORD $0xc4b8 // vfmadd231ps %zmm12, %zmm14, %zmm8
-	LONG $0x487d5262; WORD $0x6618; BYTE $0x02 // vbroadcastss 8(%r14), %zmm12
+	LONG $0x487d7262; WORD $0x6218; BYTE $0x02 // vbroadcastss 8(%rdx), %zmm12
 	LONG $0x481dd262; WORD $0xfdb8 // vfmadd231ps %zmm13, %zmm12, %zmm7
 	LONG $0x480dd262; WORD $0xf4b8 // vfmadd231ps %zmm12, %zmm14, %zmm6
-	LONG $0x487d5262; WORD $0x6618; BYTE $0x03 // vbroadcastss 12(%r14), %zmm12
+	LONG $0x487d7262; WORD $0x6218; BYTE $0x03 // vbroadcastss 12(%rdx), %zmm12
 	LONG $0x481dd262; WORD $0xedb8 // vfmadd231ps %zmm13, %zmm12, %zmm5
 	LONG $0x480dd262; WORD $0xe4b8 // vfmadd231ps %zmm12, %zmm14, %zmm4
-	LONG $0x487d5262; WORD $0x6618; BYTE $0x04 // vbroadcastss 16(%r14), %zmm12
+	LONG $0x487d7262; WORD $0x6218; BYTE $0x04 // vbroadcastss 16(%rdx), %zmm12
 	LONG $0x481dd262; WORD $0xddb8 // vfmadd231ps %zmm13, %zmm12, %zmm3
 	LONG $0x480dd262; WORD $0xd4b8 // vfmadd231ps %zmm12, %zmm14, %zmm2
-	LONG $0x487d5262; WORD $0x6618; BYTE $0x05 // vbroadcastss 20(%r14), %zmm12
+	LONG $0x487d7262; WORD $0x6218; BYTE $0x05 // vbroadcastss 20(%rdx), %zmm12
 	LONG $0x481dd262; WORD $0xcdb8 // vfmadd231ps %zmm13, %zmm12, %zmm1
 	LONG $0x481dd262; WORD $0xc6b8 // vfmadd231ps %zmm14, %zmm12, %zmm0
-	LONG $0x18c68349 // addq $24, %r14
-	WORD $0x0149; BYTE $0xdf // addq %rbx, %r15
-	WORD $0xff49; BYTE $0xcc // decq %r12
-	LONG $0xff70850f; WORD $0xffff // jne .LBB43_31
-	LONG $0xfffdbfe9; BYTE $0xff // jmp .LBB43_32
+	LONG $0x18c28348 // addq $24, %rdx
+	WORD $0x014d; BYTE $0xf7 // addq %r14, %r15
+	WORD $0xff49; BYTE $0xcd // decq %r13
+	LONG $0xff70850f; WORD $0xffff // jne .LBB45_70
+	LONG $0xfffdafe9; BYTE $0xff // jmp .LBB45_71
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB43_24:
-	LONG $0xd0458b48 // movq -48(%rbp), %rax
-	LONG $0x50608b4c // movq 80(%rax), %r12
-	QUAD $0x00000000e5048d4a // leaq (,%r12,8), %rax
-	LONG $0x403c8d4c // leaq (%rax,%rax,2), %r15
-	WORD $0x894c; BYTE $0xe0 // movq %r12, %rax
+	// .LBB45_63:
+	LONG $0x307d8b4d // movq 48(%r13), %r15
+	LONG $0x504d8b49 // movq 80(%r13), %rcx
+	QUAD $0x00000000cd048d48 // leaq (,%rcx,8), %rax
+	LONG $0x402c8d4c // leaq (%rax,%rax,2), %r13
+	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
 	LONG $0x04e0c148 // shlq $4, %rax
 	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
-	LONG $0x98458948 // movq %rax, -104(%rbp)
+	LONG $0xa0458948 // movq %rax, -96(%rbp)
 	LONG $0x000002b8; BYTE $0x00 // movl $2, %eax
-	LONG $0x689d8b4c; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %r11
-	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
-	LONG $0xb865894c // movq %r12, -72(%rbp)
-	LONG $0x000328e9; BYTE $0x00 // jmp .LBB43_25
+	LONG $0x50b58b4c; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %r14
+	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
+	LONG $0xd04d8948 // movq %rcx, -48(%rbp)
+	LONG $0x00032ce9; BYTE $0x00 // jmp .LBB45_64
 	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB43_26:
+	// .LBB45_65:
+	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
@@ -6319,153 +7137,156 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x0054a162; WORD $0xed57 // vxorps %xmm21, %xmm21, %xmm21
 	LONG $0x004ca162; WORD $0xf657 // vxorps %xmm22, %xmm22, %xmm22
 	LONG $0x0044a162; WORD $0xff57 // vxorps %xmm23, %xmm23, %xmm23
-	// .LBB43_27:
-	WORD $0x014d; BYTE $0xf6 // addq %r14, %r14
-	LONG $0x76048d4b // leaq (%r14,%r14,2), %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	LONG $0x28048d4e // leaq (%rax,%r13), %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x40448162; WORD $0x3c59; BYTE $0x01 // vmulps (%r9,%r8), %zmm23, %zmm23
-	LONG $0x487c8162; WORD $0x3c29; BYTE $0x02 // vmovaps %zmm23, (%r10,%r8)
-	LONG $0x01658d4d // leaq 1(%r13), %r12
-	WORD $0x014c; BYTE $0xe0 // addq %r12, %rax
+	// .LBB45_66:
+	WORD $0x014d; BYTE $0xc9 // addq %r9, %r9
+	LONG $0x49048d4b // leaq (%r9,%r9,2), %rax
+	LONG $0xc7af0f49 // imulq %r15, %rax
+	LONG $0x000c8d49 // leaq (%r8,%rax), %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x4044c162; WORD $0x3c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm23, %zmm23
+	LONG $0x487ce162; WORD $0x3c29; BYTE $0x0b // vmovaps %zmm23, (%rbx,%rcx)
+	LONG $0x01508d49 // leaq 1(%r8), %rdx
+	WORD $0x0148; BYTE $0xd0 // addq %rdx, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x404cc162; WORD $0x3459; BYTE $0x01 // vmulps (%r9,%rax), %zmm22, %zmm22
-	LONG $0x487cc162; WORD $0x3429; BYTE $0x02 // vmovaps %zmm22, (%r10,%rax)
-	LONG $0x76048d4b // leaq (%r14,%r14,2), %rax
+	LONG $0x404cc162; WORD $0x3459; BYTE $0x02 // vmulps (%r10,%rax), %zmm22, %zmm22
+	LONG $0x487ce162; WORD $0x3429; BYTE $0x03 // vmovaps %zmm22, (%rbx,%rax)
+	LONG $0x49048d4b // leaq (%r9,%r9,2), %rax
 	WORD $0xff48; BYTE $0xc0 // incq %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	LONG $0x28048d4e // leaq (%rax,%r13), %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x40548162; WORD $0x2c59; BYTE $0x01 // vmulps (%r9,%r8), %zmm21, %zmm21
-	LONG $0x487c8162; WORD $0x2c29; BYTE $0x02 // vmovaps %zmm21, (%r10,%r8)
-	WORD $0x014c; BYTE $0xe0 // addq %r12, %rax
+	LONG $0xc7af0f49 // imulq %r15, %rax
+	LONG $0x000c8d49 // leaq (%r8,%rax), %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x4054c162; WORD $0x2c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm21, %zmm21
+	LONG $0x487ce162; WORD $0x2c29; BYTE $0x0b // vmovaps %zmm21, (%rbx,%rcx)
+	WORD $0x0148; BYTE $0xd0 // addq %rdx, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x405cc162; WORD $0x2459; BYTE $0x01 // vmulps (%r9,%rax), %zmm20, %zmm20
-	LONG $0x487cc162; WORD $0x2429; BYTE $0x02 // vmovaps %zmm20, (%r10,%rax)
-	LONG $0x76048d4b // leaq (%r14,%r14,2), %rax
+	LONG $0x405cc162; WORD $0x2459; BYTE $0x02 // vmulps (%r10,%rax), %zmm20, %zmm20
+	LONG $0x487ce162; WORD $0x2429; BYTE $0x03 // vmovaps %zmm20, (%rbx,%rax)
+	LONG $0x49048d4b // leaq (%r9,%r9,2), %rax
 	LONG $0x02c08348 // addq $2, %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	LONG $0x28048d4e // leaq (%rax,%r13), %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x40648162; WORD $0x1c59; BYTE $0x01 // vmulps (%r9,%r8), %zmm19, %zmm19
-	LONG $0x487c8162; WORD $0x1c29; BYTE $0x02 // vmovaps %zmm19, (%r10,%r8)
-	WORD $0x014c; BYTE $0xe0 // addq %r12, %rax
+	LONG $0xc7af0f49 // imulq %r15, %rax
+	LONG $0x000c8d49 // leaq (%r8,%rax), %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x4064c162; WORD $0x1c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm19, %zmm19
+	LONG $0x487ce162; WORD $0x1c29; BYTE $0x0b // vmovaps %zmm19, (%rbx,%rcx)
+	WORD $0x0148; BYTE $0xd0 // addq %rdx, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x406cc162; WORD $0x1459; BYTE $0x01 // vmulps (%r9,%rax), %zmm18, %zmm18
-	LONG $0x487cc162; WORD $0x1429; BYTE $0x02 // vmovaps %zmm18, (%r10,%rax)
-	LONG $0x76048d4b // leaq (%r14,%r14,2), %rax
+	LONG $0x406cc162; WORD $0x1459; BYTE $0x02 // vmulps (%r10,%rax), %zmm18, %zmm18
+	LONG $0x487ce162; WORD $0x1429; BYTE $0x03 // vmovaps %zmm18, (%rbx,%rax)
+	LONG $0x49048d4b // leaq (%r9,%r9,2), %rax
 	LONG $0x03c08348 // addq $3, %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	LONG $0x28048d4e // leaq (%rax,%r13), %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x40748162; WORD $0x0c59; BYTE $0x01 // vmulps (%r9,%r8), %zmm17, %zmm17
-	LONG $0x487c8162; WORD $0x0c29; BYTE $0x02 // vmovaps %zmm17, (%r10,%r8)
-	WORD $0x014c; BYTE $0xe0 // addq %r12, %rax
+	LONG $0xc7af0f49 // imulq %r15, %rax
+	LONG $0x000c8d49 // leaq (%r8,%rax), %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x4074c162; WORD $0x0c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm17, %zmm17
+	LONG $0x487ce162; WORD $0x0c29; BYTE $0x0b // vmovaps %zmm17, (%rbx,%rcx)
+	WORD $0x0148; BYTE $0xd0 // addq %rdx, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x407cc162; WORD $0x0459; BYTE $0x01 // vmulps (%r9,%rax), %zmm16, %zmm16
-	LONG $0x487cc162; WORD $0x0429; BYTE $0x02 // vmovaps %zmm16, (%r10,%rax)
-	LONG $0x76048d4b // leaq (%r14,%r14,2), %rax
+	LONG $0x407cc162; WORD $0x0459; BYTE $0x02 // vmulps (%r10,%rax), %zmm16, %zmm16
+	LONG $0x487ce162; WORD $0x0429; BYTE $0x03 // vmovaps %zmm16, (%rbx,%rax)
+	LONG $0x49048d4b // leaq (%r9,%r9,2), %rax
 	LONG $0x04c08348 // addq $4, %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	LONG $0x28048d4e // leaq (%rax,%r13), %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x48041162; WORD $0x3c59; BYTE $0x01 // vmulps (%r9,%r8), %zmm15, %zmm15
-	LONG $0x487c1162; WORD $0x3c29; BYTE $0x02 // vmovaps %zmm15, (%r10,%r8)
-	WORD $0x014c; BYTE $0xe0 // addq %r12, %rax
+	LONG $0xc7af0f49 // imulq %r15, %rax
+	LONG $0x000c8d49 // leaq (%r8,%rax), %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x48045162; WORD $0x3c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm15, %zmm15
+	LONG $0x487c7162; WORD $0x3c29; BYTE $0x0b // vmovaps %zmm15, (%rbx,%rcx)
+	WORD $0x0148; BYTE $0xd0 // addq %rdx, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x480c5162; WORD $0x3459; BYTE $0x01 // vmulps (%r9,%rax), %zmm14, %zmm14
-	LONG $0x487c5162; WORD $0x3429; BYTE $0x02 // vmovaps %zmm14, (%r10,%rax)
-	LONG $0x76048d4b // leaq (%r14,%r14,2), %rax
+	LONG $0x480c5162; WORD $0x3459; BYTE $0x02 // vmulps (%r10,%rax), %zmm14, %zmm14
+	LONG $0x487c7162; WORD $0x3429; BYTE $0x03 // vmovaps %zmm14, (%rbx,%rax)
+	LONG $0x49048d4b // leaq (%r9,%r9,2), %rax
 	LONG $0x05c08348 // addq $5, %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	LONG $0x28048d4e // leaq (%rax,%r13), %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x48141162; WORD $0x2c59; BYTE $0x01 // vmulps (%r9,%r8), %zmm13, %zmm13
-	LONG $0x487c1162; WORD $0x2c29; BYTE $0x02 // vmovaps %zmm13, (%r10,%r8)
-	WORD $0x014c; BYTE $0xe0 // addq %r12, %rax
+	LONG $0xc7af0f49 // imulq %r15, %rax
+	LONG $0x000c8d49 // leaq (%r8,%rax), %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x48145162; WORD $0x2c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm13, %zmm13
+	LONG $0x487c7162; WORD $0x2c29; BYTE $0x0b // vmovaps %zmm13, (%rbx,%rcx)
+	WORD $0x0148; BYTE $0xd0 // addq %rdx, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x481c5162; WORD $0x2459; BYTE $0x01 // vmulps (%r9,%rax), %zmm12, %zmm12
-	LONG $0x487c5162; WORD $0x2429; BYTE $0x02 // vmovaps %zmm12, (%r10,%rax)
-	LONG $0x76048d4b // leaq (%r14,%r14,2), %rax
+	LONG $0x481c5162; WORD $0x2459; BYTE $0x02 // vmulps (%r10,%rax), %zmm12, %zmm12
+	LONG $0x487c7162; WORD $0x2429; BYTE $0x03 // vmovaps %zmm12, (%rbx,%rax)
+	LONG $0x49048d4b // leaq (%r9,%r9,2), %rax
 	LONG $0x06c08348 // addq $6, %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	LONG $0x28048d4e // leaq (%rax,%r13), %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x48241162; WORD $0x1c59; BYTE $0x01 // vmulps (%r9,%r8), %zmm11, %zmm11
-	LONG $0x487c1162; WORD $0x1c29; BYTE $0x02 // vmovaps %zmm11, (%r10,%r8)
-	WORD $0x014c; BYTE $0xe0 // addq %r12, %rax
+	LONG $0xc7af0f49 // imulq %r15, %rax
+	LONG $0x000c8d49 // leaq (%r8,%rax), %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x48245162; WORD $0x1c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm11, %zmm11
+	LONG $0x487c7162; WORD $0x1c29; BYTE $0x0b // vmovaps %zmm11, (%rbx,%rcx)
+	WORD $0x0148; BYTE $0xd0 // addq %rdx, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x482c5162; WORD $0x1459; BYTE $0x01 // vmulps (%r9,%rax), %zmm10, %zmm10
-	LONG $0x487c5162; WORD $0x1429; BYTE $0x02 // vmovaps %zmm10, (%r10,%rax)
-	LONG $0x76048d4b // leaq (%r14,%r14,2), %rax
+	LONG $0x482c5162; WORD $0x1459; BYTE $0x02 // vmulps (%r10,%rax), %zmm10, %zmm10
+	LONG $0x487c7162; WORD $0x1429; BYTE $0x03 // vmovaps %zmm10, (%rbx,%rax)
+	LONG $0x49048d4b // leaq (%r9,%r9,2), %rax
 	LONG $0x07c08348 // addq $7, %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	LONG $0x28048d4e // leaq (%rax,%r13), %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x48341162; WORD $0x0c59; BYTE $0x01 // vmulps (%r9,%r8), %zmm9, %zmm9
-	LONG $0x487c1162; WORD $0x0c29; BYTE $0x02 // vmovaps %zmm9, (%r10,%r8)
-	WORD $0x014c; BYTE $0xe0 // addq %r12, %rax
+	LONG $0xc7af0f49 // imulq %r15, %rax
+	LONG $0x000c8d49 // leaq (%r8,%rax), %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x48345162; WORD $0x0c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm9, %zmm9
+	LONG $0x487c7162; WORD $0x0c29; BYTE $0x0b // vmovaps %zmm9, (%rbx,%rcx)
+	WORD $0x0148; BYTE $0xd0 // addq %rdx, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x483c5162; WORD $0x0459; BYTE $0x01 // vmulps (%r9,%rax), %zmm8, %zmm8
-	LONG $0x487c5162; WORD $0x0429; BYTE $0x02 // vmovaps %zmm8, (%r10,%rax)
-	LONG $0x76048d4b // leaq (%r14,%r14,2), %rax
+	LONG $0x483c5162; WORD $0x0459; BYTE $0x02 // vmulps (%r10,%rax), %zmm8, %zmm8
+	LONG $0x487c7162; WORD $0x0429; BYTE $0x03 // vmovaps %zmm8, (%rbx,%rax)
+	LONG $0x49048d4b // leaq (%r9,%r9,2), %rax
 	LONG $0x08c08348 // addq $8, %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	LONG $0x28048d4e // leaq (%rax,%r13), %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x48449162; WORD $0x3c59; BYTE $0x01 // vmulps (%r9,%r8), %zmm7, %zmm7
-	LONG $0x487c9162; WORD $0x3c29; BYTE $0x02 // vmovaps %zmm7, (%r10,%r8)
-	WORD $0x014c; BYTE $0xe0 // addq %r12, %rax
+	LONG $0xc7af0f49 // imulq %r15, %rax
+	LONG $0x000c8d49 // leaq (%r8,%rax), %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x4844d162; WORD $0x3c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm7, %zmm7
+	LONG $0x487cf162; WORD $0x3c29; BYTE $0x0b // vmovaps %zmm7, (%rbx,%rcx)
+	WORD $0x0148; BYTE $0xd0 // addq %rdx, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x484cd162; WORD $0x3459; BYTE $0x01 // vmulps (%r9,%rax), %zmm6, %zmm6
-	LONG $0x487cd162; WORD $0x3429; BYTE $0x02 // vmovaps %zmm6, (%r10,%rax)
-	LONG $0x76048d4b // leaq (%r14,%r14,2), %rax
+	LONG $0x484cd162; WORD $0x3459; BYTE $0x02 // vmulps (%r10,%rax), %zmm6, %zmm6
+	LONG $0x487cf162; WORD $0x3429; BYTE $0x03 // vmovaps %zmm6, (%rbx,%rax)
+	LONG $0x49048d4b // leaq (%r9,%r9,2), %rax
 	LONG $0x09c08348 // addq $9, %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	LONG $0x28048d4e // leaq (%rax,%r13), %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x48549162; WORD $0x2c59; BYTE $0x01 // vmulps (%r9,%r8), %zmm5, %zmm5
-	LONG $0x487c9162; WORD $0x2c29; BYTE $0x02 // vmovaps %zmm5, (%r10,%r8)
-	WORD $0x014c; BYTE $0xe0 // addq %r12, %rax
+	LONG $0xc7af0f49 // imulq %r15, %rax
+	LONG $0x000c8d49 // leaq (%r8,%rax), %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x4854d162; WORD $0x2c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm5, %zmm5
+	LONG $0x487cf162; WORD $0x2c29; BYTE $0x0b // vmovaps %zmm5, (%rbx,%rcx)
+	WORD $0x0148; BYTE $0xd0 // addq %rdx, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x485cd162; WORD $0x2459; BYTE $0x01 // vmulps (%r9,%rax), %zmm4, %zmm4
-	LONG $0x487cd162; WORD $0x2429; BYTE $0x02 // vmovaps %zmm4, (%r10,%rax)
-	LONG $0x76048d4b // leaq (%r14,%r14,2), %rax
+	LONG $0x485cd162; WORD $0x2459; BYTE $0x02 // vmulps (%r10,%rax), %zmm4, %zmm4
+	LONG $0x487cf162; WORD $0x2429; BYTE $0x03 // vmovaps %zmm4, (%rbx,%rax)
+	LONG $0x49048d4b // leaq (%r9,%r9,2), %rax
 	LONG $0x0ac08348 // addq $10, %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	LONG $0x28048d4e // leaq (%rax,%r13), %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x48649162; WORD $0x1c59; BYTE $0x01 // vmulps (%r9,%r8), %zmm3, %zmm3
-	LONG $0x487c9162; WORD $0x1c29; BYTE $0x02 // vmovaps %zmm3, (%r10,%r8)
-	WORD $0x014c; BYTE $0xe0 // addq %r12, %rax
+	LONG $0xc7af0f49 // imulq %r15, %rax
+	LONG $0x000c8d49 // leaq (%r8,%rax), %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x4864d162; WORD $0x1c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm3, %zmm3
+	LONG $0x487cf162; WORD $0x1c29; BYTE $0x0b // vmovaps %zmm3, (%rbx,%rcx)
+	WORD $0x0148; BYTE $0xd0 // addq %rdx, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x486cd162; WORD $0x1459; BYTE $0x01 // vmulps (%r9,%rax), %zmm2, %zmm2
-	LONG $0x487cd162; WORD $0x1429; BYTE $0x02 // vmovaps %zmm2, (%r10,%rax)
-	LONG $0x76048d4b // leaq (%r14,%r14,2), %rax
+	LONG $0x486cd162; WORD $0x1459; BYTE $0x02 // vmulps (%r10,%rax), %zmm2, %zmm2
+	LONG $0x487cf162; WORD $0x1429; BYTE $0x03 // vmovaps %zmm2, (%rbx,%rax)
+	LONG $0x49048d4b // leaq (%r9,%r9,2), %rax
 	LONG $0x0bc08348 // addq $11, %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	LONG $0x28048d4e // leaq (%rax,%r13), %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x48749162; WORD $0x0c59; BYTE $0x01 // vmulps (%r9,%r8), %zmm1, %zmm1
-	LONG $0x487c9162; WORD $0x0c29; BYTE $0x02 // vmovaps %zmm1, (%r10,%r8)
-	WORD $0x014c; BYTE $0xe0 // addq %r12, %rax
+	LONG $0xc7af0f49 // imulq %r15, %rax
+	LONG $0x000c8d49 // leaq (%r8,%rax), %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x4874d162; WORD $0x0c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm1, %zmm1
+	LONG $0x487cf162; WORD $0x0c29; BYTE $0x0b // vmovaps %zmm1, (%rbx,%rcx)
+	WORD $0x0148; BYTE $0xd0 // addq %rdx, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487cd162; WORD $0x0459; BYTE $0x01 // vmulps (%r9,%rax), %zmm0, %zmm0
-	LONG $0x487cd162; WORD $0x0429; BYTE $0x02 // vmovaps %zmm0, (%r10,%rax)
-	LONG $0x02478d48 // leaq 2(%rdi), %rax
-	LONG $0x985d034c // addq -104(%rbp), %r11
-	WORD $0x8949; BYTE $0xfe // movq %rdi, %r14
-	LONG $0xc8453b48 // cmpq -56(%rbp), %rax
-	LONG $0xb8658b4c // movq -72(%rbp), %r12
-	LONG $0xf9f18f0f; WORD $0xffff // jg .LBB43_9
-	// .LBB43_25:
-	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
+	LONG $0x487cd162; WORD $0x0459; BYTE $0x02 // vmulps (%r10,%rax), %zmm0, %zmm0
+	LONG $0x487cf162; WORD $0x0429; BYTE $0x03 // vmovaps %zmm0, (%rbx,%rax)
+	LONG $0x02468d48 // leaq 2(%rsi), %rax
+	LONG $0xa075034c // addq -96(%rbp), %r14
+	WORD $0x8949; BYTE $0xf1 // movq %rsi, %r9
+	LONG $0xc0453b48 // cmpq -64(%rbp), %rax
+	LONG $0xd04d8b48 // movq -48(%rbp), %rcx
+	LONG $0xf9e28f0f; WORD $0xffff // jg .LBB45_59
+	// .LBB45_64:
+	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
+	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
+	LONG $0xfccd8e0f; WORD $0xffff // jle .LBB45_65
+	LONG $0xc8458b48 // movq -56(%rbp), %rax
+	LONG $0x30788b48 // movq 48(%rax), %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	WORD $0x854d; BYTE $0xe4 // testq %r12, %r12
-	LONG $0xfccd8e0f; WORD $0xffff // jle .LBB43_26
-	WORD $0x8948; BYTE $0xf0 // movq %rsi, %rax
-	WORD $0x894d; BYTE $0xd8 // movq %r11, %r8
+	WORD $0x894c; BYTE $0xda // movq %r11, %rdx
+	WORD $0x894c; BYTE $0xf0 // movq %r14, %rax
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
@@ -6490,229 +7311,411 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x004ca162; WORD $0xf657 // vxorps %xmm22, %xmm22, %xmm22
 	LONG $0x0044a162; WORD $0xff57 // vxorps %xmm23, %xmm23, %xmm23
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB43_29:
-	LONG $0x487d4262; WORD $0x4018; BYTE $0xfb // vbroadcastss -20(%r8), %zmm24
-	LONG $0x487c6162; WORD $0x0828 // vmovaps (%rax), %zmm25
-	LONG $0x487c6162; WORD $0x5028; BYTE $0x01 // vmovaps 64(%rax), %zmm26
+	// .LBB45_68:
+	LONG $0x487d6262; WORD $0x4018; BYTE $0xfb // vbroadcastss -20(%rax), %zmm24
+	LONG $0x487c6162; WORD $0x0a28 // vmovaps (%rdx), %zmm25
+	LONG $0x487c6162; WORD $0x5228; BYTE $0x01 // vmovaps 64(%rdx), %zmm26
 	LONG $0x403d8262; WORD $0xf9b8 // vfmadd231ps %zmm25, %zmm24, %zmm23
 	LONG $0x402d8262; WORD $0xf0b8 // vfmadd231ps %zmm24, %zmm26, %zmm22
-	LONG $0x487d4262; WORD $0x4018; BYTE $0xfc // vbroadcastss -16(%r8), %zmm24
+	LONG $0x487d6262; WORD $0x4018; BYTE $0xfc // vbroadcastss -16(%rax), %zmm24
 	LONG $0x403d8262; WORD $0xe9b8 // vfmadd231ps %zmm25, %zmm24, %zmm21
 	LONG $0x402d8262; WORD $0xe0b8 // vfmadd231ps %zmm24, %zmm26, %zmm20
-	LONG $0x487d4262; WORD $0x4018; BYTE $0xfd // vbroadcastss -12(%r8), %zmm24
+	LONG $0x487d6262; WORD $0x4018; BYTE $0xfd // vbroadcastss -12(%rax), %zmm24
 	LONG $0x403d8262; WORD $0xd9b8 // vfmadd231ps %zmm25, %zmm24, %zmm19
 	LONG $0x402d8262; WORD $0xd0b8 // vfmadd231ps %zmm24, %zmm26, %zmm18
-	LONG $0x487d4262; WORD $0x4018; BYTE $0xfe // vbroadcastss -8(%r8), %zmm24
+	LONG $0x487d6262; WORD $0x4018; BYTE $0xfe // vbroadcastss -8(%rax), %zmm24
 	LONG $0x403d8262; WORD $0xc9b8 // vfmadd231ps %zmm25, %zmm24, %zmm17
 	LONG $0x402d8262; WORD $0xc0b8 // vfmadd231ps %zmm24, %zmm26, %zmm16
-	LONG $0x487d4262; WORD $0x4018; BYTE $0xff // vbroadcastss -4(%r8), %zmm24
+	LONG $0x487d6262; WORD $0x4018; BYTE $0xff // vbroadcastss -4(%rax), %zmm24
 	LONG $0x403d1262; WORD $0xf9b8 // vfmadd231ps %zmm25, %zmm24, %zmm15
 	LONG $0x402d1262; WORD $0xf0b8 // vfmadd231ps %zmm24, %zmm26, %zmm14
-	LONG $0x487d4262; WORD $0x0018 // vbroadcastss (%r8), %zmm24
+	LONG $0x487d6262; WORD $0x0018 // vbroadcastss (%rax), %zmm24
 	LONG $0x403d1262; WORD $0xe9b8 // vfmadd231ps %zmm25, %zmm24, %zmm13
 	LONG $0x402d1262; WORD $0xe0b8 // vfmadd231ps %zmm24, %zmm26, %zmm12
-	QUAD $0xfb384418487d0262 // vbroadcastss -20(%r8,%r15), %zmm24
+	QUAD $0xfb284418487d2262 // vbroadcastss -20(%rax,%r13), %zmm24
 	LONG $0x403d1262; WORD $0xd9b8 // vfmadd231ps %zmm25, %zmm24, %zmm11
 	LONG $0x402d1262; WORD $0xd0b8 // vfmadd231ps %zmm24, %zmm26, %zmm10
-	QUAD $0xfc384418487d0262 // vbroadcastss -16(%r8,%r15), %zmm24
+	QUAD $0xfc284418487d2262 // vbroadcastss -16(%rax,%r13), %zmm24
 	LONG $0x403d1262; WORD $0xc9b8 // vfmadd231ps %zmm25, %zmm24, %zmm9
 	LONG $0x402d1262; WORD $0xc0b8 // vfmadd231ps %zmm24, %zmm26, %zmm8
-	QUAD $0xfd384418487d0262 // vbroadcastss -12(%r8,%r15), %zmm24
+	QUAD $0xfd284418487d2262 // vbroadcastss -12(%rax,%r13), %zmm24
 	LONG $0x403d9262; WORD $0xf9b8 // vfmadd231ps %zmm25, %zmm24, %zmm7
 	LONG $0x402d9262; WORD $0xf0b8 // vfmadd231ps %zmm24, %zmm26, %zmm6
-	QUAD $0xfe384418487d0262 // vbroadcastss -8(%r8,%r15), %zmm24
+	QUAD $0xfe284418487d2262 // vbroadcastss -8(%rax,%r13), %zmm24
 	LONG $0x403d9262; WORD $0xe9b8 // vfmadd231ps %zmm25, %zmm24, %zmm5
 	LONG $0x402d9262; WORD $0xe0b8 // vfmadd231ps %zmm24, %zmm26, %zmm4
-	QUAD $0xff384418487d0262 // vbroadcastss -4(%r8,%r15), %zmm24
+	QUAD $0xff284418487d2262 // vbroadcastss -4(%rax,%r13), %zmm24
 	LONG $0x403d9262; WORD $0xd9b8 // vfmadd231ps %zmm25, %zmm24, %zmm3
 	LONG $0x402d9262; WORD $0xd0b8 // vfmadd231ps %zmm24, %zmm26, %zmm2
-	LONG $0x487d0262; WORD $0x0418; BYTE $0x38 // vbroadcastss (%r8,%r15), %zmm24
+	LONG $0x487d2262; WORD $0x0418; BYTE $0x28 // vbroadcastss (%rax,%r13), %zmm24
 	LONG $0x403d9262; WORD $0xc9b8 // vfmadd231ps %zmm25, %zmm24, %zmm1
 	LONG $0x403d9262; WORD $0xc2b8 // vfmadd231ps %zmm26, %zmm24, %zmm0
-	LONG $0x18c08349 // addq $24, %r8
-	WORD $0x0148; BYTE $0xd8 // addq %rbx, %rax
-	WORD $0xff49; BYTE $0xcc // decq %r12
-	LONG $0xfefb850f; WORD $0xffff // jne .LBB43_29
-	LONG $0xfffbbae9; BYTE $0xff // jmp .LBB43_27
+	LONG $0x18c08348 // addq $24, %rax
+	WORD $0x0148; BYTE $0xfa // addq %rdi, %rdx
+	WORD $0xff48; BYTE $0xc9 // decq %rcx
+	LONG $0xfefb850f; WORD $0xffff // jne .LBB45_68
+	LONG $0xfffbaee9; BYTE $0xff // jmp .LBB45_66
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB43_59:
-	LONG $0x04fa8348 // cmpq $4, %rdx
-	LONG $0x05c18d0f; WORD $0x0000 // jge .LBB43_90
-	WORD $0xc031 // xorl %eax, %eax
-	// .LBB43_61:
-	WORD $0x8949; BYTE $0xc3 // movq %rax, %r11
-	LONG $0x02cb8349 // orq $2, %r11
-	WORD $0x3949; BYTE $0xd3 // cmpq %rdx, %r11
-	LONG $0x078d8e0f; WORD $0x0000 // jle .LBB43_96
-	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
-	// .LBB43_63:
-	WORD $0x3948; BYTE $0xd1 // cmpq %rdx, %rcx
-	LONG $0xe6c88d0f; WORD $0xffff // jge .LBB43_105
-	LONG $0xd0458b48 // movq -48(%rbp), %rax
-	LONG $0x50408b48 // movq 80(%rax), %rax
-	LONG $0xb0758b48 // movq -80(%rbp), %rsi
-	LONG $0xf0af0f48 // imulq %rax, %rsi
-	LONG $0xc0750348 // addq -64(%rbp), %rsi
-	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
-	WORD $0x4feb // jmp .LBB43_65
-	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB43_66:
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	// .LBB43_104:
-	LONG $0x01418d4c // leaq 1(%rcx), %r8
-	LONG $0xa05d8b4c // movq -96(%rbp), %r11
-	WORD $0x0149; BYTE $0xcb // addq %rcx, %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x48749162; WORD $0x0c59; BYTE $0x19 // vmulps (%r9,%r11), %zmm1, %zmm1
-	LONG $0x487c9162; WORD $0x0c29; BYTE $0x1a // vmovaps %zmm1, (%r10,%r11)
-	LONG $0xa84d0348 // addq -88(%rbp), %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487cd162; WORD $0x0459; BYTE $0x09 // vmulps (%r9,%rcx), %zmm0, %zmm0
-	LONG $0x487cd162; WORD $0x0429; BYTE $0x0a // vmovaps %zmm0, (%r10,%rcx)
-	LONG $0x40c78348 // addq $64, %rdi
-	WORD $0x894c; BYTE $0xc1 // movq %r8, %rcx
-	WORD $0x3949; BYTE $0xd0 // cmpq %rdx, %r8
-	LONG $0xe659840f; WORD $0xffff // je .LBB43_105
-	// .LBB43_65:
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	WORD $0xb07e // jle .LBB43_66
-	WORD $0x8949; BYTE $0xf8 // movq %rdi, %r8
-	WORD $0x8949; BYTE $0xc3 // movq %rax, %r11
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	WORD $0x8949; BYTE $0xf6 // movq %rsi, %r14
+	// .LBB45_34:
+	WORD $0x894d; BYTE $0xfc // movq %r15, %r12
+	// .LBB45_35:
+	LONG $0xc07d8348; BYTE $0x00 // cmpq $0, -64(%rbp)
+	LONG $0x03828e0f; WORD $0x0000 // jle .LBB45_46
+	WORD $0x894c; BYTE $0xe0 // movq %r12, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0xa8450348 // addq -88(%rbp), %rax
+	LONG $0x28858948; WORD $0xffff; BYTE $0xff // movq %rax, -216(%rbp)
+	QUAD $0x00ffffff6085c748; WORD $0x0000; BYTE $0x00 // movq $0, -160(%rbp)
+	WORD $0x1eeb // jmp .LBB45_37
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB43_103:
-	LONG $0x487cd162; WORD $0x1028 // vmovaps (%r8), %zmm2
-	LONG $0x586dd262; WORD $0x0eb8 // vfmadd231ps (%r14){1to16}, %zmm2, %zmm1
-	LONG $0x586dd262; WORD $0x46b8; BYTE $0x01 // vfmadd231ps 4(%r14){1to16}, %zmm2, %zmm0
-	LONG $0x18c68349 // addq $24, %r14
-	WORD $0x0149; BYTE $0xd8 // addq %rbx, %r8
-	WORD $0xff49; BYTE $0xcb // decq %r11
-	WORD $0xe175 // jne .LBB43_103
-	WORD $0x83eb // jmp .LBB43_104
-	// .LBB43_75:
-	LONG $0xd0458b48 // movq -48(%rbp), %rax
-	LONG $0x50488b48 // movq 80(%rax), %rcx
-	LONG $0xb0758b48 // movq -80(%rbp), %rsi
-	LONG $0xf1af0f48 // imulq %rcx, %rsi
-	LONG $0xc0750348 // addq -64(%rbp), %rsi
-	LONG $0x0004bb41; WORD $0x0000 // movl $4, %r11d
-	LONG $0x907d8b48 // movq -112(%rbp), %rdi
-	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
-	LONG $0x0001ffe9; BYTE $0x00 // jmp .LBB43_76
+	// .LBB45_45:
+	LONG $0x608d8b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rcx
+	WORD $0xff48; BYTE $0xc1 // incq %rcx
+	LONG $0x608d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -160(%rbp)
+	LONG $0xc04d3b48 // cmpq -64(%rbp), %rcx
+	LONG $0x0345840f; WORD $0x0000 // je .LBB45_46
+	// .LBB45_37:
+	WORD $0x394d; BYTE $0xfc // cmpq %r15, %r12
+	WORD $0xe07d // jge .LBB45_45
+	LONG $0x30458b49 // movq 48(%r13), %rax
+	LONG $0x50758b49 // movq 80(%r13), %rsi
+	LONG $0x60bd8b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rdi
+	WORD $0x8948; BYTE $0xf9 // movq %rdi, %rcx
+	LONG $0xceaf0f48 // imulq %rsi, %rcx
+	LONG $0x490c8d48 // leaq (%rcx,%rcx,2), %rcx
+	LONG $0xb0558b48 // movq -80(%rbp), %rdx
+	LONG $0xca0c8d48 // leaq (%rdx,%rcx,8), %rcx
+	LONG $0xd04d8948 // movq %rcx, -48(%rbp)
+	LONG $0x3f0c8d48 // leaq (%rdi,%rdi), %rcx
+	LONG $0x49348d4c // leaq (%rcx,%rcx,2), %r14
+	WORD $0x8948; BYTE $0xf2 // movq %rsi, %rdx
+	LONG $0xfce28348 // andq $-4, %rdx
+	LONG $0x20958948; WORD $0xffff; BYTE $0xff // movq %rdx, -224(%rbp)
+	LONG $0xf0af0f4c // imulq %rax, %r14
+	LONG $0x49148d48 // leaq (%rcx,%rcx,2), %rdx
+	WORD $0xff48; BYTE $0xc2 // incq %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	LONG $0xa0558948 // movq %rdx, -96(%rbp)
+	LONG $0x49148d48 // leaq (%rcx,%rcx,2), %rdx
+	LONG $0x02c28348 // addq $2, %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	LONG $0x80558948 // movq %rdx, -128(%rbp)
+	LONG $0x49148d48 // leaq (%rcx,%rcx,2), %rdx
+	LONG $0x03c28348 // addq $3, %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	LONG $0x08958948; WORD $0xffff; BYTE $0xff // movq %rdx, -248(%rbp)
+	LONG $0x49148d48 // leaq (%rcx,%rcx,2), %rdx
+	LONG $0x04c28348 // addq $4, %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	LONG $0x10958948; WORD $0xffff; BYTE $0xff // movq %rdx, -240(%rbp)
+	LONG $0x490c8d48 // leaq (%rcx,%rcx,2), %rcx
+	LONG $0x05c18348 // addq $5, %rcx
+	LONG $0xc8af0f48 // imulq %rax, %rcx
+	LONG $0x188d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -232(%rbp)
+	LONG $0x28958b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rdx
+	WORD $0x894c; BYTE $0xe0 // movq %r12, %rax
+	LONG $0x0000bae9; BYTE $0x00 // jmp .LBB45_39
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB43_77:
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
-	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
-	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
-	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
-	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
-	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
-	LONG $0x571841c4; BYTE $0xe4 // vxorps %xmm12, %xmm12, %xmm12
-	LONG $0x571041c4; BYTE $0xed // vxorps %xmm13, %xmm13, %xmm13
-	LONG $0x570841c4; BYTE $0xf6 // vxorps %xmm14, %xmm14, %xmm14
-	LONG $0x570041c4; BYTE $0xff // vxorps %xmm15, %xmm15, %xmm15
-	// .LBB43_78:
-	LONG $0xa0758b4c // movq -96(%rbp), %r14
-	LONG $0x301c8d4f // leaq (%r8,%r14), %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x48041162; WORD $0x3c59; BYTE $0x19 // vmulps (%r9,%r11), %zmm15, %zmm15
-	LONG $0x487c1162; WORD $0x3c29; BYTE $0x1a // vmovaps %zmm15, (%r10,%r11)
-	LONG $0x301c8d4f // leaq (%r8,%r14), %r11
-	WORD $0xff49; BYTE $0xc3 // incq %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x480c1162; WORD $0x3459; BYTE $0x19 // vmulps (%r9,%r11), %zmm14, %zmm14
-	LONG $0x487c1162; WORD $0x3429; BYTE $0x1a // vmovaps %zmm14, (%r10,%r11)
-	LONG $0x301c8d4f // leaq (%r8,%r14), %r11
-	LONG $0x02c38349 // addq $2, %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x48141162; WORD $0x2c59; BYTE $0x19 // vmulps (%r9,%r11), %zmm13, %zmm13
-	LONG $0x487c1162; WORD $0x2c29; BYTE $0x1a // vmovaps %zmm13, (%r10,%r11)
-	LONG $0x301c8d4f // leaq (%r8,%r14), %r11
-	LONG $0x03c38349 // addq $3, %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x481c1162; WORD $0x2459; BYTE $0x19 // vmulps (%r9,%r11), %zmm12, %zmm12
-	LONG $0x487c1162; WORD $0x2429; BYTE $0x1a // vmovaps %zmm12, (%r10,%r11)
-	LONG $0xa8758b4c // movq -88(%rbp), %r14
-	LONG $0x301c8d4f // leaq (%r8,%r14), %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x48241162; WORD $0x1c59; BYTE $0x19 // vmulps (%r9,%r11), %zmm11, %zmm11
-	LONG $0x487c1162; WORD $0x1c29; BYTE $0x1a // vmovaps %zmm11, (%r10,%r11)
-	LONG $0x301c8d4f // leaq (%r8,%r14), %r11
-	WORD $0xff49; BYTE $0xc3 // incq %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x482c1162; WORD $0x1459; BYTE $0x19 // vmulps (%r9,%r11), %zmm10, %zmm10
-	LONG $0x487c1162; WORD $0x1429; BYTE $0x1a // vmovaps %zmm10, (%r10,%r11)
-	LONG $0x301c8d4f // leaq (%r8,%r14), %r11
-	LONG $0x02c38349 // addq $2, %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x48341162; WORD $0x0c59; BYTE $0x19 // vmulps (%r9,%r11), %zmm9, %zmm9
-	LONG $0x487c1162; WORD $0x0c29; BYTE $0x1a // vmovaps %zmm9, (%r10,%r11)
-	LONG $0x301c8d4f // leaq (%r8,%r14), %r11
-	LONG $0x03c38349 // addq $3, %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x483c1162; WORD $0x0459; BYTE $0x19 // vmulps (%r9,%r11), %zmm8, %zmm8
-	LONG $0x487c1162; WORD $0x0429; BYTE $0x1a // vmovaps %zmm8, (%r10,%r11)
-	LONG $0x80758b4c // movq -128(%rbp), %r14
-	LONG $0x301c8d4f // leaq (%r8,%r14), %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x48449162; WORD $0x3c59; BYTE $0x19 // vmulps (%r9,%r11), %zmm7, %zmm7
-	LONG $0x487c9162; WORD $0x3c29; BYTE $0x1a // vmovaps %zmm7, (%r10,%r11)
-	LONG $0x301c8d4f // leaq (%r8,%r14), %r11
-	WORD $0xff49; BYTE $0xc3 // incq %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x484c9162; WORD $0x3459; BYTE $0x19 // vmulps (%r9,%r11), %zmm6, %zmm6
-	LONG $0x487c9162; WORD $0x3429; BYTE $0x1a // vmovaps %zmm6, (%r10,%r11)
-	LONG $0x301c8d4f // leaq (%r8,%r14), %r11
-	LONG $0x02c38349 // addq $2, %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x48549162; WORD $0x2c59; BYTE $0x19 // vmulps (%r9,%r11), %zmm5, %zmm5
-	LONG $0x487c9162; WORD $0x2c29; BYTE $0x1a // vmovaps %zmm5, (%r10,%r11)
-	LONG $0x301c8d4f // leaq (%r8,%r14), %r11
-	LONG $0x03c38349 // addq $3, %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x485c9162; WORD $0x2459; BYTE $0x19 // vmulps (%r9,%r11), %zmm4, %zmm4
-	LONG $0x487c9162; WORD $0x2429; BYTE $0x1a // vmovaps %zmm4, (%r10,%r11)
-	LONG $0x88758b4c // movq -120(%rbp), %r14
-	LONG $0x301c8d4f // leaq (%r8,%r14), %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x48649162; WORD $0x1c59; BYTE $0x19 // vmulps (%r9,%r11), %zmm3, %zmm3
-	LONG $0x487c9162; WORD $0x1c29; BYTE $0x1a // vmovaps %zmm3, (%r10,%r11)
-	LONG $0x301c8d4f // leaq (%r8,%r14), %r11
-	WORD $0xff49; BYTE $0xc3 // incq %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x486c9162; WORD $0x1459; BYTE $0x19 // vmulps (%r9,%r11), %zmm2, %zmm2
-	LONG $0x487c9162; WORD $0x1429; BYTE $0x1a // vmovaps %zmm2, (%r10,%r11)
-	LONG $0x301c8d4f // leaq (%r8,%r14), %r11
-	LONG $0x02c38349 // addq $2, %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x48749162; WORD $0x0c59; BYTE $0x19 // vmulps (%r9,%r11), %zmm1, %zmm1
-	LONG $0x487c9162; WORD $0x0c29; BYTE $0x1a // vmovaps %zmm1, (%r10,%r11)
-	WORD $0x014d; BYTE $0xf0 // addq %r14, %r8
-	LONG $0x03c08349 // addq $3, %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x487c9162; WORD $0x0459; BYTE $0x01 // vmulps (%r9,%r8), %zmm0, %zmm0
-	LONG $0x487c9162; WORD $0x0429; BYTE $0x02 // vmovaps %zmm0, (%r10,%r8)
-	LONG $0x04588d4c // leaq 4(%rax), %r11
-	LONG $0x00c78148; WORD $0x0001; BYTE $0x00 // addq $256, %rdi
-	WORD $0x8949; BYTE $0xc0 // movq %rax, %r8
-	WORD $0x3949; BYTE $0xd3 // cmpq %rdx, %r11
-	LONG $0xef028f0f; WORD $0xffff // jg .LBB43_69
-	// .LBB43_76:
-	WORD $0x894c; BYTE $0xd8 // movq %r11, %rax
+	// .LBB45_44:
+	LONG $0x063c8d49 // leaq (%r14,%rax), %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x4854d162; WORD $0x2c59; BYTE $0x3a // vmulps (%r10,%rdi), %zmm5, %zmm5
+	LONG $0x487cf162; WORD $0x2c29; BYTE $0x3b // vmovaps %zmm5, (%rbx,%rdi)
+	LONG $0xa04d8b48 // movq -96(%rbp), %rcx
+	LONG $0x013c8d48 // leaq (%rcx,%rax), %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x485cd162; WORD $0x2459; BYTE $0x3a // vmulps (%r10,%rdi), %zmm4, %zmm4
+	LONG $0x487cf162; WORD $0x2429; BYTE $0x3b // vmovaps %zmm4, (%rbx,%rdi)
+	LONG $0x804d8b48 // movq -128(%rbp), %rcx
+	LONG $0x013c8d48 // leaq (%rcx,%rax), %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x4864d162; WORD $0x1c59; BYTE $0x3a // vmulps (%r10,%rdi), %zmm3, %zmm3
+	LONG $0x487cf162; WORD $0x1c29; BYTE $0x3b // vmovaps %zmm3, (%rbx,%rdi)
+	LONG $0x088d8b48; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %rcx
+	LONG $0x013c8d48 // leaq (%rcx,%rax), %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x486cd162; WORD $0x1459; BYTE $0x3a // vmulps (%r10,%rdi), %zmm2, %zmm2
+	LONG $0x487cf162; WORD $0x1429; BYTE $0x3b // vmovaps %zmm2, (%rbx,%rdi)
+	LONG $0x108d8b48; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %rcx
+	LONG $0x013c8d48 // leaq (%rcx,%rax), %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x4874d162; WORD $0x0c59; BYTE $0x3a // vmulps (%r10,%rdi), %zmm1, %zmm1
+	LONG $0x487cf162; WORD $0x0c29; BYTE $0x3b // vmovaps %zmm1, (%rbx,%rdi)
+	LONG $0x188d8b48; WORD $0xffff; BYTE $0xff // movq -232(%rbp), %rcx
+	LONG $0x013c8d48 // leaq (%rcx,%rax), %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x487cd162; WORD $0x0459; BYTE $0x3a // vmulps (%r10,%rdi), %zmm0, %zmm0
+	LONG $0x487cf162; WORD $0x0429; BYTE $0x3b // vmovaps %zmm0, (%rbx,%rdi)
+	WORD $0xff48; BYTE $0xc0 // incq %rax
+	LONG $0x40c28348 // addq $64, %rdx
+	WORD $0x394c; BYTE $0xf8 // cmpq %r15, %rax
+	LONG $0xfe7f840f; WORD $0xffff // je .LBB45_45
+	// .LBB45_39:
+	LONG $0x04fe8348 // cmpq $4, %rsi
+	WORD $0x397d // jge .LBB45_87
+	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0xa87d0348 // addq -88(%rbp), %rdi
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	LONG $0xfdfa8e0f; WORD $0xffff // jle .LBB43_77
-	WORD $0x8949; BYTE $0xfb // movq %rdi, %r11
+	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
+	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
+	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
+	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
+	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
+	LONG $0xd0458b4c // movq -48(%rbp), %r8
+	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
+	LONG $0x000152e9; BYTE $0x00 // jmp .LBB45_41
+	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB45_87:
+	WORD $0x894c; BYTE $0xf1 // movq %r14, %rcx
+	LONG $0x304d8b4d // movq 48(%r13), %r9
+	WORD $0x894d; BYTE $0xce // movq %r9, %r14
+	LONG $0x08e6c149 // shlq $8, %r14
+	WORD $0x894d; BYTE $0xcf // movq %r9, %r15
+	LONG $0x06e7c149 // shlq $6, %r15
+	LONG $0x7f1c8d4f // leaq (%r15,%r15,2), %r11
+	LONG $0x07e1c149 // shlq $7, %r9
+	LONG $0x0004bd41; WORD $0x0000 // movl $4, %r13d
+	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
+	WORD $0x8948; BYTE $0xd7 // movq %rdx, %rdi
+	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
+	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
+	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
+	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
+	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
+	LONG $0xd0458b4c // movq -48(%rbp), %r8
+	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB45_88:
+	LONG $0x487cf162; WORD $0x3728 // vmovaps (%rdi), %zmm6
+	LONG $0x584dd262; WORD $0x28b8 // vfmadd231ps (%r8){1to16}, %zmm6, %zmm5
+	LONG $0x584dd262; WORD $0x60b8; BYTE $0x01 // vfmadd231ps 4(%r8){1to16}, %zmm6, %zmm4
+	LONG $0x584dd262; WORD $0x58b8; BYTE $0x02 // vfmadd231ps 8(%r8){1to16}, %zmm6, %zmm3
+	LONG $0x584dd262; WORD $0x50b8; BYTE $0x03 // vfmadd231ps 12(%r8){1to16}, %zmm6, %zmm2
+	LONG $0x584dd262; WORD $0x48b8; BYTE $0x04 // vfmadd231ps 16(%r8){1to16}, %zmm6, %zmm1
+	LONG $0x584dd262; WORD $0x40b8; BYTE $0x05 // vfmadd231ps 20(%r8){1to16}, %zmm6, %zmm0
+	LONG $0x487cb162; WORD $0x3428; BYTE $0x3f // vmovaps (%rdi,%r15), %zmm6
+	LONG $0x584dd262; WORD $0x68b8; BYTE $0x06 // vfmadd231ps 24(%r8){1to16}, %zmm6, %zmm5
+	LONG $0x584dd262; WORD $0x60b8; BYTE $0x07 // vfmadd231ps 28(%r8){1to16}, %zmm6, %zmm4
+	LONG $0x584dd262; WORD $0x58b8; BYTE $0x08 // vfmadd231ps 32(%r8){1to16}, %zmm6, %zmm3
+	LONG $0x584dd262; WORD $0x50b8; BYTE $0x09 // vfmadd231ps 36(%r8){1to16}, %zmm6, %zmm2
+	LONG $0x584dd262; WORD $0x48b8; BYTE $0x0a // vfmadd231ps 40(%r8){1to16}, %zmm6, %zmm1
+	LONG $0x584dd262; WORD $0x40b8; BYTE $0x0b // vfmadd231ps 44(%r8){1to16}, %zmm6, %zmm0
+	QUAD $0x0000080088180f41 // prefetcht0 2048(%r8)
+	LONG $0x487cb162; WORD $0x3428; BYTE $0x0f // vmovaps (%rdi,%r9), %zmm6
+	LONG $0x584dd262; WORD $0x68b8; BYTE $0x0c // vfmadd231ps 48(%r8){1to16}, %zmm6, %zmm5
+	LONG $0x584dd262; WORD $0x60b8; BYTE $0x0d // vfmadd231ps 52(%r8){1to16}, %zmm6, %zmm4
+	LONG $0x584dd262; WORD $0x58b8; BYTE $0x0e // vfmadd231ps 56(%r8){1to16}, %zmm6, %zmm3
+	LONG $0x584dd262; WORD $0x50b8; BYTE $0x0f // vfmadd231ps 60(%r8){1to16}, %zmm6, %zmm2
+	LONG $0x584dd262; WORD $0x48b8; BYTE $0x10 // vfmadd231ps 64(%r8){1to16}, %zmm6, %zmm1
+	QUAD $0x0000084088180f41 // prefetcht0 2112(%r8)
+	LONG $0x584dd262; WORD $0x40b8; BYTE $0x11 // vfmadd231ps 68(%r8){1to16}, %zmm6, %zmm0
+	LONG $0x487cb162; WORD $0x3428; BYTE $0x1f // vmovaps (%rdi,%r11), %zmm6
+	LONG $0x584dd262; WORD $0x68b8; BYTE $0x12 // vfmadd231ps 72(%r8){1to16}, %zmm6, %zmm5
+	LONG $0x584dd262; WORD $0x60b8; BYTE $0x13 // vfmadd231ps 76(%r8){1to16}, %zmm6, %zmm4
+	LONG $0x584dd262; WORD $0x58b8; BYTE $0x14 // vfmadd231ps 80(%r8){1to16}, %zmm6, %zmm3
+	LONG $0x584dd262; WORD $0x50b8; BYTE $0x15 // vfmadd231ps 84(%r8){1to16}, %zmm6, %zmm2
+	LONG $0x584dd262; WORD $0x48b8; BYTE $0x16 // vfmadd231ps 88(%r8){1to16}, %zmm6, %zmm1
+	LONG $0x584dd262; WORD $0x40b8; BYTE $0x17 // vfmadd231ps 92(%r8){1to16}, %zmm6, %zmm0
+	LONG $0x60c08349 // addq $96, %r8
+	LONG $0x04c58349 // addq $4, %r13
+	WORD $0x014c; BYTE $0xf7 // addq %r14, %rdi
+	WORD $0x3949; BYTE $0xf5 // cmpq %rsi, %r13
+	LONG $0xff1a8e0f; WORD $0xffff // jle .LBB45_88
+	LONG $0x209d8b4c; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %r11
+	LONG $0xc86d8b4c // movq -56(%rbp), %r13
+	LONG $0xb87d8b4c // movq -72(%rbp), %r15
 	WORD $0x8949; BYTE $0xce // movq %rcx, %r14
+	// .LBB45_41:
+	WORD $0x8949; BYTE $0xf1 // movq %rsi, %r9
+	WORD $0x294d; BYTE $0xd9 // subq %r11, %r9
+	LONG $0xfdbc8e0f; WORD $0xffff // jle .LBB45_44
+	LONG $0x305d8b4d // movq 48(%r13), %r11
+	LONG $0x06e3c149 // shlq $6, %r11
+	LONG $0x00401f0f // nothing, up to a multiple of 16
+	// .LBB45_43:
+	LONG $0x487cf162; WORD $0x3728 // vmovaps (%rdi), %zmm6
+	LONG $0x584dd262; WORD $0x28b8 // vfmadd231ps (%r8){1to16}, %zmm6, %zmm5
+	LONG $0x584dd262; WORD $0x60b8; BYTE $0x01 // vfmadd231ps 4(%r8){1to16}, %zmm6, %zmm4
+	LONG $0x584dd262; WORD $0x58b8; BYTE $0x02 // vfmadd231ps 8(%r8){1to16}, %zmm6, %zmm3
+	LONG $0x584dd262; WORD $0x50b8; BYTE $0x03 // vfmadd231ps 12(%r8){1to16}, %zmm6, %zmm2
+	LONG $0x584dd262; WORD $0x48b8; BYTE $0x04 // vfmadd231ps 16(%r8){1to16}, %zmm6, %zmm1
+	LONG $0x584dd262; WORD $0x40b8; BYTE $0x05 // vfmadd231ps 20(%r8){1to16}, %zmm6, %zmm0
+	LONG $0x18c08349 // addq $24, %r8
+	WORD $0x014c; BYTE $0xdf // addq %r11, %rdi
+	WORD $0xff49; BYTE $0xc9 // decq %r9
+	WORD $0xc575 // jne .LBB45_43
+	LONG $0xfffd70e9; BYTE $0xff // jmp .LBB45_44
+	// .LBB45_46:
+	QUAD $0x04ffffff58bd8348 // cmpq $4, -168(%rbp)
+	LONG $0xe3228f0f; WORD $0xffff // jg .LBB45_128
+	QUAD $0x02ffffff58bd8348 // cmpq $2, -168(%rbp)
+	LONG $0x01648e0f; WORD $0x0000 // jle .LBB45_48
+	LONG $0x04ff8349 // cmpq $4, %r15
+	LONG $0x023b8d0f; WORD $0x0000 // jge .LBB45_98
+	WORD $0xc031 // xorl %eax, %eax
+	// .LBB45_92:
+	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
+	LONG $0x02cf8348 // orq $2, %rdi
+	WORD $0x394c; BYTE $0xff // cmpq %r15, %rdi
+	LONG $0x05878e0f; WORD $0x0000 // jle .LBB45_104
+	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
+	// .LBB45_94:
+	LONG $0xb87d8b4c // movq -72(%rbp), %r15
+	WORD $0x394c; BYTE $0xf9 // cmpq %r15, %rcx
+	LONG $0xc86d8b4c // movq -56(%rbp), %r13
+	LONG $0xe2e48d0f; WORD $0xffff // jge .LBB45_128
+	LONG $0x30458b49 // movq 48(%r13), %rax
+	LONG $0x50558b49 // movq 80(%r13), %rdx
+	LONG $0x88758b48 // movq -120(%rbp), %rsi
+	LONG $0xf2af0f48 // imulq %rdx, %rsi
+	LONG $0xb0750348 // addq -80(%rbp), %rsi
+	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
+	LONG $0x7daf0f48; BYTE $0x90 // imulq -112(%rbp), %rdi
+	WORD $0x8949; BYTE $0xc0 // movq %rax, %r8
+	LONG $0x45af0f4c; BYTE $0x98 // imulq -104(%rbp), %r8
+	WORD $0x8949; BYTE $0xc1 // movq %rax, %r9
+	QUAD $0xffffff708daf0f4c // imulq -144(%rbp), %r9
+	WORD $0x8949; BYTE $0xc3 // movq %rax, %r11
+	QUAD $0xffffff789daf0f4c // imulq -136(%rbp), %r11
+	WORD $0x8949; BYTE $0xce // movq %rcx, %r14
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0xa875034c // addq -88(%rbp), %r14
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x000081e9; BYTE $0x00 // jmp .LBB45_96
+	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB45_97:
+	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
+	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
+	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
+	// .LBB45_112:
+	LONG $0x0f3c8d4c // leaq (%rdi,%rcx), %r15
+	LONG $0x06e7c149 // shlq $6, %r15
+	LONG $0x48649162; WORD $0x1c59; BYTE $0x3a // vmulps (%r10,%r15), %zmm3, %zmm3
+	LONG $0x01618d4c // leaq 1(%rcx), %r12
+	LONG $0x487cb162; WORD $0x1c29; BYTE $0x3b // vmovaps %zmm3, (%rbx,%r15)
+	LONG $0x083c8d4d // leaq (%r8,%rcx), %r15
+	LONG $0x06e7c149 // shlq $6, %r15
+	LONG $0x486c9162; WORD $0x1459; BYTE $0x3a // vmulps (%r10,%r15), %zmm2, %zmm2
+	LONG $0x487cb162; WORD $0x1429; BYTE $0x3b // vmovaps %zmm2, (%rbx,%r15)
+	LONG $0x093c8d4d // leaq (%r9,%rcx), %r15
+	LONG $0x06e7c149 // shlq $6, %r15
+	LONG $0x48749162; WORD $0x0c59; BYTE $0x3a // vmulps (%r10,%r15), %zmm1, %zmm1
+	LONG $0x487cb162; WORD $0x0c29; BYTE $0x3b // vmovaps %zmm1, (%rbx,%r15)
+	WORD $0x014c; BYTE $0xd9 // addq %r11, %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x487cd162; WORD $0x0459; BYTE $0x0a // vmulps (%r10,%rcx), %zmm0, %zmm0
+	LONG $0x487cf162; WORD $0x0429; BYTE $0x0b // vmovaps %zmm0, (%rbx,%rcx)
+	LONG $0x40c68349 // addq $64, %r14
+	WORD $0x894c; BYTE $0xe1 // movq %r12, %rcx
+	LONG $0xb87d8b4c // movq -72(%rbp), %r15
+	WORD $0x394d; BYTE $0xfc // cmpq %r15, %r12
+	LONG $0xe215840f; WORD $0xffff // je .LBB45_128
+	// .LBB45_96:
+	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
+	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
+	LONG $0xff788e0f; WORD $0xffff // jle .LBB45_97
+	WORD $0x894d; BYTE $0xf7 // movq %r14, %r15
+	WORD $0x8949; BYTE $0xd4 // movq %rdx, %r12
+	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
+	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
+	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
+	WORD $0x8949; BYTE $0xf5 // movq %rsi, %r13
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_111:
+	LONG $0x487cd162; WORD $0x2728 // vmovaps (%r15), %zmm4
+	LONG $0x585dd262; WORD $0x5db8; BYTE $0x00 // vfmadd231ps (%r13){1to16}, %zmm4, %zmm3
+	LONG $0x585dd262; WORD $0x55b8; BYTE $0x01 // vfmadd231ps 4(%r13){1to16}, %zmm4, %zmm2
+	LONG $0x585dd262; WORD $0x4db8; BYTE $0x02 // vfmadd231ps 8(%r13){1to16}, %zmm4, %zmm1
+	LONG $0x585dd262; WORD $0x45b8; BYTE $0x03 // vfmadd231ps 12(%r13){1to16}, %zmm4, %zmm0
+	LONG $0x18c58349 // addq $24, %r13
+	WORD $0x0149; BYTE $0xc7 // addq %rax, %r15
+	WORD $0xff49; BYTE $0xcc // decq %r12
+	WORD $0xd275 // jne .LBB45_111
+	LONG $0xffff39e9; BYTE $0xff // jmp .LBB45_112
+	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_48:
+	LONG $0x04ff8349 // cmpq $4, %r15
+	LONG $0x06318d0f; WORD $0x0000 // jge .LBB45_113
+	WORD $0xc031 // xorl %eax, %eax
+	// .LBB45_50:
+	WORD $0x8949; BYTE $0xc6 // movq %rax, %r14
+	LONG $0x02ce8349 // orq $2, %r14
+	WORD $0x394d; BYTE $0xfe // cmpq %r15, %r14
+	LONG $0x080f8e0f; WORD $0x0000 // jle .LBB45_119
+	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
+	// .LBB45_52:
+	WORD $0x394c; BYTE $0xf9 // cmpq %r15, %rcx
+	LONG $0xe1888d0f; WORD $0xffff // jge .LBB45_128
+	LONG $0x30458b49 // movq 48(%r13), %rax
+	LONG $0x50558b49 // movq 80(%r13), %rdx
+	LONG $0x88758b48 // movq -120(%rbp), %rsi
+	LONG $0xf2af0f48 // imulq %rdx, %rsi
+	LONG $0xb0750348 // addq -80(%rbp), %rsi
+	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
+	LONG $0x7daf0f48; BYTE $0x90 // imulq -112(%rbp), %rdi
+	WORD $0x8949; BYTE $0xc0 // movq %rax, %r8
+	LONG $0x45af0f4c; BYTE $0x98 // imulq -104(%rbp), %r8
+	WORD $0x8949; BYTE $0xc9 // movq %rcx, %r9
+	LONG $0x06e1c149 // shlq $6, %r9
+	LONG $0xa84d034c // addq -88(%rbp), %r9
+	LONG $0x06e0c148 // shlq $6, %rax
+	WORD $0x4aeb // jmp .LBB45_54
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_55:
+	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
+	// .LBB45_127:
+	LONG $0x01598d4c // leaq 1(%rcx), %r11
+	LONG $0x0f348d4c // leaq (%rdi,%rcx), %r14
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0x48749162; WORD $0x0c59; BYTE $0x32 // vmulps (%r10,%r14), %zmm1, %zmm1
+	LONG $0x487cb162; WORD $0x0c29; BYTE $0x33 // vmovaps %zmm1, (%rbx,%r14)
+	WORD $0x014c; BYTE $0xc1 // addq %r8, %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x487cd162; WORD $0x0459; BYTE $0x0a // vmulps (%r10,%rcx), %zmm0, %zmm0
+	LONG $0x487cf162; WORD $0x0429; BYTE $0x0b // vmovaps %zmm0, (%rbx,%rcx)
+	LONG $0x40c18349 // addq $64, %r9
+	WORD $0x894c; BYTE $0xd9 // movq %r11, %rcx
+	LONG $0xb87d8b4c // movq -72(%rbp), %r15
+	WORD $0x394d; BYTE $0xfb // cmpq %r15, %r11
+	LONG $0xe109840f; WORD $0xffff // je .LBB45_128
+	// .LBB45_54:
+	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
+	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
+	WORD $0xb07e // jle .LBB45_55
+	WORD $0x894d; BYTE $0xcb // movq %r9, %r11
+	WORD $0x8949; BYTE $0xd6 // movq %rdx, %r14
+	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
+	WORD $0x8949; BYTE $0xf7 // movq %rsi, %r15
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_126:
+	LONG $0x487cd162; WORD $0x1328 // vmovaps (%r11), %zmm2
+	LONG $0x586dd262; WORD $0x0fb8 // vfmadd231ps (%r15){1to16}, %zmm2, %zmm1
+	LONG $0x586dd262; WORD $0x47b8; BYTE $0x01 // vfmadd231ps 4(%r15){1to16}, %zmm2, %zmm0
+	LONG $0x18c78349 // addq $24, %r15
+	WORD $0x0149; BYTE $0xc3 // addq %rax, %r11
+	WORD $0xff49; BYTE $0xce // decq %r14
+	WORD $0xe175 // jne .LBB45_126
+	WORD $0x83eb // jmp .LBB45_127
+	// .LBB45_98:
+	LONG $0x304d8b49 // movq 48(%r13), %rcx
+	LONG $0x50558b49 // movq 80(%r13), %rdx
+	LONG $0x88458b48 // movq -120(%rbp), %rax
+	LONG $0xc2af0f48 // imulq %rdx, %rax
+	LONG $0xb0450348 // addq -80(%rbp), %rax
+	LONG $0xd0458948 // movq %rax, -48(%rbp)
+	WORD $0x8949; BYTE $0xc8 // movq %rcx, %r8
+	LONG $0x45af0f4c; BYTE $0x90 // imulq -112(%rbp), %r8
+	WORD $0x8949; BYTE $0xc9 // movq %rcx, %r9
+	LONG $0x4daf0f4c; BYTE $0x98 // imulq -104(%rbp), %r9
+	WORD $0x8949; BYTE $0xcb // movq %rcx, %r11
+	QUAD $0xffffff709daf0f4c // imulq -144(%rbp), %r11
+	QUAD $0xffffff788daf0f48 // imulq -136(%rbp), %rcx
+	LONG $0x000004be; BYTE $0x00 // movl $4, %esi
+	LONG $0x68bd8b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rdi
+	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
+	LONG $0x0001f3e9; BYTE $0x00 // jmp .LBB45_99
+	// .LBB45_100:
+	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
@@ -6728,49 +7731,168 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x571041c4; BYTE $0xed // vxorps %xmm13, %xmm13, %xmm13
 	LONG $0x570841c4; BYTE $0xf6 // vxorps %xmm14, %xmm14, %xmm14
 	LONG $0x570041c4; BYTE $0xff // vxorps %xmm15, %xmm15, %xmm15
-	WORD $0x8949; BYTE $0xf7 // movq %rsi, %r15
-	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB43_80:
-	LONG $0x487dc262; WORD $0x0718 // vbroadcastss (%r15), %zmm16
-	LONG $0x487cc162; WORD $0x4b28; BYTE $0xfd // vmovaps -192(%r11), %zmm17
-	LONG $0x487cc162; WORD $0x5328; BYTE $0xfe // vmovaps -128(%r11), %zmm18
-	LONG $0x487cc162; WORD $0x5b28; BYTE $0xff // vmovaps -64(%r11), %zmm19
-	LONG $0x487cc162; WORD $0x2328 // vmovaps (%r11), %zmm20
+	// .LBB45_101:
+	LONG $0x06348d4b // leaq (%r14,%r8), %rsi
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0x48045162; WORD $0x3c59; BYTE $0x32 // vmulps (%r10,%rsi), %zmm15, %zmm15
+	LONG $0x487c7162; WORD $0x3c29; BYTE $0x33 // vmovaps %zmm15, (%rbx,%rsi)
+	LONG $0x06348d4b // leaq (%r14,%r8), %rsi
+	WORD $0xff48; BYTE $0xc6 // incq %rsi
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0x480c5162; WORD $0x3459; BYTE $0x32 // vmulps (%r10,%rsi), %zmm14, %zmm14
+	LONG $0x487c7162; WORD $0x3429; BYTE $0x33 // vmovaps %zmm14, (%rbx,%rsi)
+	LONG $0x06348d4b // leaq (%r14,%r8), %rsi
+	LONG $0x02c68348 // addq $2, %rsi
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0x48145162; WORD $0x2c59; BYTE $0x32 // vmulps (%r10,%rsi), %zmm13, %zmm13
+	LONG $0x487c7162; WORD $0x2c29; BYTE $0x33 // vmovaps %zmm13, (%rbx,%rsi)
+	LONG $0x06348d4b // leaq (%r14,%r8), %rsi
+	LONG $0x03c68348 // addq $3, %rsi
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0x481c5162; WORD $0x2459; BYTE $0x32 // vmulps (%r10,%rsi), %zmm12, %zmm12
+	LONG $0x487c7162; WORD $0x2429; BYTE $0x33 // vmovaps %zmm12, (%rbx,%rsi)
+	LONG $0x0e348d4b // leaq (%r14,%r9), %rsi
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0x48245162; WORD $0x1c59; BYTE $0x32 // vmulps (%r10,%rsi), %zmm11, %zmm11
+	LONG $0x487c7162; WORD $0x1c29; BYTE $0x33 // vmovaps %zmm11, (%rbx,%rsi)
+	LONG $0x0e348d4b // leaq (%r14,%r9), %rsi
+	WORD $0xff48; BYTE $0xc6 // incq %rsi
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0x482c5162; WORD $0x1459; BYTE $0x32 // vmulps (%r10,%rsi), %zmm10, %zmm10
+	LONG $0x487c7162; WORD $0x1429; BYTE $0x33 // vmovaps %zmm10, (%rbx,%rsi)
+	LONG $0x0e348d4b // leaq (%r14,%r9), %rsi
+	LONG $0x02c68348 // addq $2, %rsi
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0x48345162; WORD $0x0c59; BYTE $0x32 // vmulps (%r10,%rsi), %zmm9, %zmm9
+	LONG $0x487c7162; WORD $0x0c29; BYTE $0x33 // vmovaps %zmm9, (%rbx,%rsi)
+	LONG $0x0e348d4b // leaq (%r14,%r9), %rsi
+	LONG $0x03c68348 // addq $3, %rsi
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0x483c5162; WORD $0x0459; BYTE $0x32 // vmulps (%r10,%rsi), %zmm8, %zmm8
+	LONG $0x487c7162; WORD $0x0429; BYTE $0x33 // vmovaps %zmm8, (%rbx,%rsi)
+	LONG $0x1e348d4b // leaq (%r14,%r11), %rsi
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0x4844d162; WORD $0x3c59; BYTE $0x32 // vmulps (%r10,%rsi), %zmm7, %zmm7
+	LONG $0x487cf162; WORD $0x3c29; BYTE $0x33 // vmovaps %zmm7, (%rbx,%rsi)
+	LONG $0x1e348d4b // leaq (%r14,%r11), %rsi
+	WORD $0xff48; BYTE $0xc6 // incq %rsi
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0x484cd162; WORD $0x3459; BYTE $0x32 // vmulps (%r10,%rsi), %zmm6, %zmm6
+	LONG $0x487cf162; WORD $0x3429; BYTE $0x33 // vmovaps %zmm6, (%rbx,%rsi)
+	LONG $0x1e348d4b // leaq (%r14,%r11), %rsi
+	LONG $0x02c68348 // addq $2, %rsi
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0x4854d162; WORD $0x2c59; BYTE $0x32 // vmulps (%r10,%rsi), %zmm5, %zmm5
+	LONG $0x487cf162; WORD $0x2c29; BYTE $0x33 // vmovaps %zmm5, (%rbx,%rsi)
+	LONG $0x1e348d4b // leaq (%r14,%r11), %rsi
+	LONG $0x03c68348 // addq $3, %rsi
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0x485cd162; WORD $0x2459; BYTE $0x32 // vmulps (%r10,%rsi), %zmm4, %zmm4
+	LONG $0x487cf162; WORD $0x2429; BYTE $0x33 // vmovaps %zmm4, (%rbx,%rsi)
+	LONG $0x0e348d49 // leaq (%r14,%rcx), %rsi
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0x4864d162; WORD $0x1c59; BYTE $0x32 // vmulps (%r10,%rsi), %zmm3, %zmm3
+	LONG $0x487cf162; WORD $0x1c29; BYTE $0x33 // vmovaps %zmm3, (%rbx,%rsi)
+	LONG $0x0e348d49 // leaq (%r14,%rcx), %rsi
+	WORD $0xff48; BYTE $0xc6 // incq %rsi
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0x486cd162; WORD $0x1459; BYTE $0x32 // vmulps (%r10,%rsi), %zmm2, %zmm2
+	LONG $0x487cf162; WORD $0x1429; BYTE $0x33 // vmovaps %zmm2, (%rbx,%rsi)
+	LONG $0x0e348d49 // leaq (%r14,%rcx), %rsi
+	LONG $0x02c68348 // addq $2, %rsi
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0x4874d162; WORD $0x0c59; BYTE $0x32 // vmulps (%r10,%rsi), %zmm1, %zmm1
+	LONG $0x487cf162; WORD $0x0c29; BYTE $0x33 // vmovaps %zmm1, (%rbx,%rsi)
+	LONG $0x0e348d49 // leaq (%r14,%rcx), %rsi
+	LONG $0x03c68348 // addq $3, %rsi
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0x487cd162; WORD $0x0459; BYTE $0x32 // vmulps (%r10,%rsi), %zmm0, %zmm0
+	LONG $0x487cf162; WORD $0x0429; BYTE $0x33 // vmovaps %zmm0, (%rbx,%rsi)
+	LONG $0x04708d48 // leaq 4(%rax), %rsi
+	LONG $0x00c78148; WORD $0x0001; BYTE $0x00 // addq $256, %rdi
+	WORD $0x8949; BYTE $0xc6 // movq %rax, %r14
+	LONG $0xb87d8b4c // movq -72(%rbp), %r15
+	WORD $0x394c; BYTE $0xfe // cmpq %r15, %rsi
+	LONG $0xc86d8b4c // movq -56(%rbp), %r13
+	LONG $0xfb858f0f; WORD $0xffff // jg .LBB45_92
+	// .LBB45_99:
+	WORD $0x8948; BYTE $0xf0 // movq %rsi, %rax
+	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
+	LONG $0xfe018e0f; WORD $0xffff // jle .LBB45_100
+	LONG $0x307d8b4d // movq 48(%r13), %r15
+	LONG $0x06e7c149 // shlq $6, %r15
+	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
+	WORD $0x8949; BYTE $0xfc // movq %rdi, %r12
+	WORD $0x8949; BYTE $0xd5 // movq %rdx, %r13
+	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
+	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
+	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
+	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
+	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
+	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
+	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
+	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
+	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
+	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
+	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
+	LONG $0x571841c4; BYTE $0xe4 // vxorps %xmm12, %xmm12, %xmm12
+	LONG $0x571041c4; BYTE $0xed // vxorps %xmm13, %xmm13, %xmm13
+	LONG $0x570841c4; BYTE $0xf6 // vxorps %xmm14, %xmm14, %xmm14
+	LONG $0x570041c4; BYTE $0xff // vxorps %xmm15, %xmm15, %xmm15
+	LONG $0xd0758b48 // movq -48(%rbp), %rsi
+	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_103:
+	LONG $0x487de262; WORD $0x0618 // vbroadcastss (%rsi), %zmm16
+	QUAD $0xfd244c28487cc162 // vmovaps -192(%r12), %zmm17
+	QUAD $0xfe245428487cc162 // vmovaps -128(%r12), %zmm18
+	QUAD $0xff245c28487cc162 // vmovaps -64(%r12), %zmm19
+	LONG $0x487cc162; WORD $0x2428; BYTE $0x24 // vmovaps (%r12), %zmm20
 	LONG $0x407d3262; WORD $0xf9b8 // vfmadd231ps %zmm17, %zmm16, %zmm15
 	LONG $0x407d3262; WORD $0xf2b8 // vfmadd231ps %zmm18, %zmm16, %zmm14
 	LONG $0x407d3262; WORD $0xebb8 // vfmadd231ps %zmm19, %zmm16, %zmm13
-	LONG $0x487dc262; WORD $0x6f18; BYTE $0x01 // vbroadcastss 4(%r15), %zmm21
+	LONG $0x487de262; WORD $0x6e18; BYTE $0x01 // vbroadcastss 4(%rsi), %zmm21
 	LONG $0x405d3262; WORD $0xe0b8 // vfmadd231ps %zmm16, %zmm20, %zmm12
 	LONG $0x40553262; WORD $0xd9b8 // vfmadd231ps %zmm17, %zmm21, %zmm11
 	LONG $0x40553262; WORD $0xd2b8 // vfmadd231ps %zmm18, %zmm21, %zmm10
 	LONG $0x40553262; WORD $0xcbb8 // vfmadd231ps %zmm19, %zmm21, %zmm9
 	LONG $0x405d3262; WORD $0xc5b8 // vfmadd231ps %zmm21, %zmm20, %zmm8
-	LONG $0x487dc262; WORD $0x4718; BYTE $0x02 // vbroadcastss 8(%r15), %zmm16
+	LONG $0x487de262; WORD $0x4618; BYTE $0x02 // vbroadcastss 8(%rsi), %zmm16
 	LONG $0x407db262; WORD $0xf9b8 // vfmadd231ps %zmm17, %zmm16, %zmm7
 	LONG $0x407db262; WORD $0xf2b8 // vfmadd231ps %zmm18, %zmm16, %zmm6
 	LONG $0x407db262; WORD $0xebb8 // vfmadd231ps %zmm19, %zmm16, %zmm5
-	LONG $0x487dc262; WORD $0x6f18; BYTE $0x03 // vbroadcastss 12(%r15), %zmm21
+	LONG $0x487de262; WORD $0x6e18; BYTE $0x03 // vbroadcastss 12(%rsi), %zmm21
 	LONG $0x405db262; WORD $0xe0b8 // vfmadd231ps %zmm16, %zmm20, %zmm4
 	LONG $0x4055b262; WORD $0xd9b8 // vfmadd231ps %zmm17, %zmm21, %zmm3
 	LONG $0x4055b262; WORD $0xd2b8 // vfmadd231ps %zmm18, %zmm21, %zmm2
 	LONG $0x4055b262; WORD $0xcbb8 // vfmadd231ps %zmm19, %zmm21, %zmm1
 	LONG $0x4055b262; WORD $0xc4b8 // vfmadd231ps %zmm20, %zmm21, %zmm0
-	LONG $0x18c78349 // addq $24, %r15
-	WORD $0x0149; BYTE $0xdb // addq %rbx, %r11
-	WORD $0xff49; BYTE $0xce // decq %r14
-	LONG $0xff5a850f; WORD $0xffff // jne .LBB43_80
-	LONG $0xfffd39e9; BYTE $0xff // jmp .LBB43_78
-	// .LBB43_81:
-	LONG $0xd04d8b48 // movq -48(%rbp), %rcx
-	LONG $0x50718b48 // movq 80(%rcx), %rsi
-	LONG $0xb07d8b48 // movq -80(%rbp), %rdi
-	LONG $0xfeaf0f48 // imulq %rsi, %rdi
-	LONG $0xc07d0348 // addq -64(%rbp), %rdi
-	WORD $0x8949; BYTE $0xc0 // movq %rax, %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x000100e9; BYTE $0x00 // jmp .LBB43_82
-	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB43_83:
+	LONG $0x18c68348 // addq $24, %rsi
+	WORD $0x014d; BYTE $0xfc // addq %r15, %r12
+	WORD $0xff49; BYTE $0xcd // decq %r13
+	LONG $0xff56850f; WORD $0xffff // jne .LBB45_103
+	LONG $0xfffd39e9; BYTE $0xff // jmp .LBB45_101
+	// .LBB45_104:
+	LONG $0x30558b49 // movq 48(%r13), %rdx
+	LONG $0x506d8b4d // movq 80(%r13), %r13
+	LONG $0x884d8b48 // movq -120(%rbp), %rcx
+	LONG $0xcdaf0f49 // imulq %r13, %rcx
+	LONG $0xb04d0348 // addq -80(%rbp), %rcx
+	LONG $0xa04d8948 // movq %rcx, -96(%rbp)
+	WORD $0x8949; BYTE $0xd0 // movq %rdx, %r8
+	LONG $0x45af0f4c; BYTE $0x90 // imulq -112(%rbp), %r8
+	WORD $0x8949; BYTE $0xd1 // movq %rdx, %r9
+	LONG $0x4daf0f4c; BYTE $0x98 // imulq -104(%rbp), %r9
+	WORD $0x8949; BYTE $0xd3 // movq %rdx, %r11
+	QUAD $0xffffff709daf0f4c // imulq -144(%rbp), %r11
+	WORD $0x8949; BYTE $0xd6 // movq %rdx, %r14
+	QUAD $0xffffff78b5af0f4c // imulq -136(%rbp), %r14
+	WORD $0x8949; BYTE $0xc7 // movq %rax, %r15
+	LONG $0x06e7c149 // shlq $6, %r15
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0xd06d894c // movq %r13, -48(%rbp)
+	LONG $0x0000ffe9; BYTE $0x00 // jmp .LBB45_105
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_106:
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
@@ -6778,59 +7900,55 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
 	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
 	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
-	// .LBB43_84:
-	LONG $0xa0758b4c // movq -96(%rbp), %r14
-	LONG $0x301c8d4e // leaq (%rax,%r14), %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x48449162; WORD $0x3c59; BYTE $0x19 // vmulps (%r9,%r11), %zmm7, %zmm7
-	LONG $0x487c9162; WORD $0x3c29; BYTE $0x1a // vmovaps %zmm7, (%r10,%r11)
-	LONG $0x301c8d4e // leaq (%rax,%r14), %r11
-	WORD $0xff49; BYTE $0xc3 // incq %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x484c9162; WORD $0x3459; BYTE $0x19 // vmulps (%r9,%r11), %zmm6, %zmm6
-	LONG $0x487c9162; WORD $0x3429; BYTE $0x1a // vmovaps %zmm6, (%r10,%r11)
-	LONG $0xa8758b4c // movq -88(%rbp), %r14
-	LONG $0x301c8d4e // leaq (%rax,%r14), %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x48549162; WORD $0x2c59; BYTE $0x19 // vmulps (%r9,%r11), %zmm5, %zmm5
-	LONG $0x487c9162; WORD $0x2c29; BYTE $0x1a // vmovaps %zmm5, (%r10,%r11)
-	LONG $0x301c8d4e // leaq (%rax,%r14), %r11
-	WORD $0xff49; BYTE $0xc3 // incq %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x485c9162; WORD $0x2459; BYTE $0x19 // vmulps (%r9,%r11), %zmm4, %zmm4
-	LONG $0x487c9162; WORD $0x2429; BYTE $0x1a // vmovaps %zmm4, (%r10,%r11)
-	LONG $0x80758b4c // movq -128(%rbp), %r14
-	LONG $0x301c8d4e // leaq (%rax,%r14), %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x48649162; WORD $0x1c59; BYTE $0x19 // vmulps (%r9,%r11), %zmm3, %zmm3
-	LONG $0x487c9162; WORD $0x1c29; BYTE $0x1a // vmovaps %zmm3, (%r10,%r11)
-	LONG $0x301c8d4e // leaq (%rax,%r14), %r11
-	WORD $0xff49; BYTE $0xc3 // incq %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x486c9162; WORD $0x1459; BYTE $0x19 // vmulps (%r9,%r11), %zmm2, %zmm2
-	LONG $0x487c9162; WORD $0x1429; BYTE $0x1a // vmovaps %zmm2, (%r10,%r11)
-	LONG $0x88758b4c // movq -120(%rbp), %r14
-	LONG $0x301c8d4e // leaq (%rax,%r14), %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x48749162; WORD $0x0c59; BYTE $0x19 // vmulps (%r9,%r11), %zmm1, %zmm1
-	LONG $0x487c9162; WORD $0x0c29; BYTE $0x1a // vmovaps %zmm1, (%r10,%r11)
+	// .LBB45_107:
+	LONG $0x003c8d4a // leaq (%rax,%r8), %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x4844d162; WORD $0x3c59; BYTE $0x3a // vmulps (%r10,%rdi), %zmm7, %zmm7
+	LONG $0x487cf162; WORD $0x3c29; BYTE $0x3b // vmovaps %zmm7, (%rbx,%rdi)
+	LONG $0x003c8d4a // leaq (%rax,%r8), %rdi
+	WORD $0xff48; BYTE $0xc7 // incq %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x484cd162; WORD $0x3459; BYTE $0x3a // vmulps (%r10,%rdi), %zmm6, %zmm6
+	LONG $0x487cf162; WORD $0x3429; BYTE $0x3b // vmovaps %zmm6, (%rbx,%rdi)
+	LONG $0x083c8d4a // leaq (%rax,%r9), %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x4854d162; WORD $0x2c59; BYTE $0x3a // vmulps (%r10,%rdi), %zmm5, %zmm5
+	LONG $0x487cf162; WORD $0x2c29; BYTE $0x3b // vmovaps %zmm5, (%rbx,%rdi)
+	LONG $0x083c8d4a // leaq (%rax,%r9), %rdi
+	WORD $0xff48; BYTE $0xc7 // incq %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x485cd162; WORD $0x2459; BYTE $0x3a // vmulps (%r10,%rdi), %zmm4, %zmm4
+	LONG $0x487cf162; WORD $0x2429; BYTE $0x3b // vmovaps %zmm4, (%rbx,%rdi)
+	LONG $0x183c8d4a // leaq (%rax,%r11), %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x4864d162; WORD $0x1c59; BYTE $0x3a // vmulps (%r10,%rdi), %zmm3, %zmm3
+	LONG $0x487cf162; WORD $0x1c29; BYTE $0x3b // vmovaps %zmm3, (%rbx,%rdi)
+	LONG $0x183c8d4a // leaq (%rax,%r11), %rdi
+	WORD $0xff48; BYTE $0xc7 // incq %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x486cd162; WORD $0x1459; BYTE $0x3a // vmulps (%r10,%rdi), %zmm2, %zmm2
+	LONG $0x487cf162; WORD $0x1429; BYTE $0x3b // vmovaps %zmm2, (%rbx,%rdi)
+	LONG $0x303c8d4a // leaq (%rax,%r14), %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x4874d162; WORD $0x0c59; BYTE $0x3a // vmulps (%r10,%rdi), %zmm1, %zmm1
+	LONG $0x487cf162; WORD $0x0c29; BYTE $0x3b // vmovaps %zmm1, (%rbx,%rdi)
 	WORD $0x014c; BYTE $0xf0 // addq %r14, %rax
 	WORD $0xff48; BYTE $0xc0 // incq %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487cd162; WORD $0x0459; BYTE $0x01 // vmulps (%r9,%rax), %zmm0, %zmm0
-	LONG $0x487cd162; WORD $0x0429; BYTE $0x02 // vmovaps %zmm0, (%r10,%rax)
-	LONG $0x02598d4c // leaq 2(%rcx), %r11
-	LONG $0x80e88349 // subq $-128, %r8
+	LONG $0x487cd162; WORD $0x0459; BYTE $0x02 // vmulps (%r10,%rax), %zmm0, %zmm0
+	LONG $0x487cf162; WORD $0x0429; BYTE $0x03 // vmovaps %zmm0, (%rbx,%rax)
+	LONG $0x02798d48 // leaq 2(%rcx), %rdi
+	LONG $0x80ef8349 // subq $-128, %r15
 	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
-	WORD $0x3949; BYTE $0xd3 // cmpq %rdx, %r11
-	LONG $0xece08f0f; WORD $0xffff // jg .LBB43_71
-	// .LBB43_82:
-	WORD $0x894c; BYTE $0xd9 // movq %r11, %rcx
+	LONG $0xb87d3b48 // cmpq -72(%rbp), %rdi
+	LONG $0xd06d8b4c // movq -48(%rbp), %r13
+	LONG $0xf92b8f0f; WORD $0xffff // jg .LBB45_94
+	// .LBB45_105:
+	WORD $0x8948; BYTE $0xf9 // movq %rdi, %rcx
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
-	LONG $0xfef58e0f; WORD $0xffff // jle .LBB43_83
-	WORD $0x894d; BYTE $0xc3 // movq %r8, %r11
-	WORD $0x8949; BYTE $0xf6 // movq %rsi, %r14
+	WORD $0x854d; BYTE $0xed // testq %r13, %r13
+	LONG $0xff008e0f; WORD $0xffff // jle .LBB45_106
+	WORD $0x894d; BYTE $0xfc // movq %r15, %r12
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
@@ -6838,39 +7956,46 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
 	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
 	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
-	WORD $0x8949; BYTE $0xff // movq %rdi, %r15
-	// .LBB43_86:
-	LONG $0x487d5262; WORD $0x0718 // vbroadcastss (%r15), %zmm8
-	LONG $0x487c1162; WORD $0x0c28; BYTE $0x1c // vmovaps (%r12,%r11), %zmm9
-	QUAD $0x011c5428487c1162 // vmovaps 64(%r12,%r11), %zmm10
+	LONG $0xa07d8b48 // movq -96(%rbp), %rdi
+	LONG $0xa8758b48 // movq -88(%rbp), %rsi
+	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_109:
+	LONG $0x487d7262; WORD $0x0718 // vbroadcastss (%rdi), %zmm8
+	LONG $0x487c3162; WORD $0x0c28; BYTE $0x26 // vmovaps (%rsi,%r12), %zmm9
+	QUAD $0x01265428487c3162 // vmovaps 64(%rsi,%r12), %zmm10
 	LONG $0x483dd262; WORD $0xf9b8 // vfmadd231ps %zmm9, %zmm8, %zmm7
 	LONG $0x482dd262; WORD $0xf0b8 // vfmadd231ps %zmm8, %zmm10, %zmm6
-	LONG $0x487d5262; WORD $0x4718; BYTE $0x01 // vbroadcastss 4(%r15), %zmm8
+	LONG $0x487d7262; WORD $0x4718; BYTE $0x01 // vbroadcastss 4(%rdi), %zmm8
 	LONG $0x483dd262; WORD $0xe9b8 // vfmadd231ps %zmm9, %zmm8, %zmm5
 	LONG $0x482dd262; WORD $0xe0b8 // vfmadd231ps %zmm8, %zmm10, %zmm4
-	LONG $0x487d5262; WORD $0x4718; BYTE $0x02 // vbroadcastss 8(%r15), %zmm8
+	LONG $0x487d7262; WORD $0x4718; BYTE $0x02 // vbroadcastss 8(%rdi), %zmm8
 	LONG $0x483dd262; WORD $0xd9b8 // vfmadd231ps %zmm9, %zmm8, %zmm3
 	LONG $0x482dd262; WORD $0xd0b8 // vfmadd231ps %zmm8, %zmm10, %zmm2
-	LONG $0x487d5262; WORD $0x4718; BYTE $0x03 // vbroadcastss 12(%r15), %zmm8
+	LONG $0x487d7262; WORD $0x4718; BYTE $0x03 // vbroadcastss 12(%rdi), %zmm8
 	LONG $0x483dd262; WORD $0xc9b8 // vfmadd231ps %zmm9, %zmm8, %zmm1
 	LONG $0x483dd262; WORD $0xc2b8 // vfmadd231ps %zmm10, %zmm8, %zmm0
-	LONG $0x18c78349 // addq $24, %r15
-	WORD $0x0149; BYTE $0xdb // addq %rbx, %r11
-	WORD $0xff49; BYTE $0xce // decq %r14
-	WORD $0x9a75 // jne .LBB43_86
-	LONG $0xfffe81e9; BYTE $0xff // jmp .LBB43_84
-	// .LBB43_90:
-	LONG $0xd0458b48 // movq -48(%rbp), %rax
-	LONG $0x50488b48 // movq 80(%rax), %rcx
-	LONG $0xb0758b48 // movq -80(%rbp), %rsi
-	LONG $0xf1af0f48 // imulq %rcx, %rsi
-	LONG $0xc0750348 // addq -64(%rbp), %rsi
-	LONG $0x0004bb41; WORD $0x0000 // movl $4, %r11d
-	LONG $0x907d8b48 // movq -112(%rbp), %rdi
-	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
-	LONG $0x00010fe9; BYTE $0x00 // jmp .LBB43_91
-	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB43_92:
+	LONG $0x18c78348 // addq $24, %rdi
+	WORD $0x0149; BYTE $0xd4 // addq %rdx, %r12
+	WORD $0xff49; BYTE $0xcd // decq %r13
+	WORD $0x9a75 // jne .LBB45_109
+	LONG $0xfffe81e9; BYTE $0xff // jmp .LBB45_107
+	// .LBB45_113:
+	LONG $0x304d8b49 // movq 48(%r13), %rcx
+	LONG $0x50558b49 // movq 80(%r13), %rdx
+	LONG $0x88758b48 // movq -120(%rbp), %rsi
+	LONG $0xf2af0f48 // imulq %rdx, %rsi
+	LONG $0xb0750348 // addq -80(%rbp), %rsi
+	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
+	LONG $0x7daf0f48; BYTE $0x90 // imulq -112(%rbp), %rdi
+	WORD $0x8949; BYTE $0xc8 // movq %rcx, %r8
+	LONG $0x45af0f4c; BYTE $0x98 // imulq -104(%rbp), %r8
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x0004be41; WORD $0x0000 // movl $4, %r14d
+	LONG $0x688d8b4c; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %r9
+	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
+	LONG $0x000104e9; BYTE $0x00 // jmp .LBB45_114
+	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
+	// .LBB45_115:
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
@@ -6878,59 +8003,58 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
 	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
 	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
-	// .LBB43_93:
-	LONG $0xa0758b4c // movq -96(%rbp), %r14
-	LONG $0x301c8d4f // leaq (%r8,%r14), %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x48449162; WORD $0x3c59; BYTE $0x19 // vmulps (%r9,%r11), %zmm7, %zmm7
-	LONG $0x487c9162; WORD $0x3c29; BYTE $0x1a // vmovaps %zmm7, (%r10,%r11)
-	LONG $0x301c8d4f // leaq (%r8,%r14), %r11
-	WORD $0xff49; BYTE $0xc3 // incq %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x484c9162; WORD $0x3459; BYTE $0x19 // vmulps (%r9,%r11), %zmm6, %zmm6
-	LONG $0x487c9162; WORD $0x3429; BYTE $0x1a // vmovaps %zmm6, (%r10,%r11)
-	LONG $0x301c8d4f // leaq (%r8,%r14), %r11
-	LONG $0x02c38349 // addq $2, %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x48549162; WORD $0x2c59; BYTE $0x19 // vmulps (%r9,%r11), %zmm5, %zmm5
-	LONG $0x487c9162; WORD $0x2c29; BYTE $0x1a // vmovaps %zmm5, (%r10,%r11)
-	LONG $0x301c8d4f // leaq (%r8,%r14), %r11
+	// .LBB45_116:
+	LONG $0x3b348d4d // leaq (%r11,%rdi), %r14
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0x48449162; WORD $0x3c59; BYTE $0x32 // vmulps (%r10,%r14), %zmm7, %zmm7
+	LONG $0x487cb162; WORD $0x3c29; BYTE $0x33 // vmovaps %zmm7, (%rbx,%r14)
+	LONG $0x3b348d4d // leaq (%r11,%rdi), %r14
+	WORD $0xff49; BYTE $0xc6 // incq %r14
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0x484c9162; WORD $0x3459; BYTE $0x32 // vmulps (%r10,%r14), %zmm6, %zmm6
+	LONG $0x487cb162; WORD $0x3429; BYTE $0x33 // vmovaps %zmm6, (%rbx,%r14)
+	LONG $0x3b348d4d // leaq (%r11,%rdi), %r14
+	LONG $0x02c68349 // addq $2, %r14
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0x48549162; WORD $0x2c59; BYTE $0x32 // vmulps (%r10,%r14), %zmm5, %zmm5
+	LONG $0x487cb162; WORD $0x2c29; BYTE $0x33 // vmovaps %zmm5, (%rbx,%r14)
+	LONG $0x3b348d4d // leaq (%r11,%rdi), %r14
+	LONG $0x03c68349 // addq $3, %r14
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0x485c9162; WORD $0x2459; BYTE $0x32 // vmulps (%r10,%r14), %zmm4, %zmm4
+	LONG $0x487cb162; WORD $0x2429; BYTE $0x33 // vmovaps %zmm4, (%rbx,%r14)
+	LONG $0x03348d4f // leaq (%r11,%r8), %r14
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0x48649162; WORD $0x1c59; BYTE $0x32 // vmulps (%r10,%r14), %zmm3, %zmm3
+	LONG $0x487cb162; WORD $0x1c29; BYTE $0x33 // vmovaps %zmm3, (%rbx,%r14)
+	LONG $0x03348d4f // leaq (%r11,%r8), %r14
+	WORD $0xff49; BYTE $0xc6 // incq %r14
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0x486c9162; WORD $0x1459; BYTE $0x32 // vmulps (%r10,%r14), %zmm2, %zmm2
+	LONG $0x487cb162; WORD $0x1429; BYTE $0x33 // vmovaps %zmm2, (%rbx,%r14)
+	LONG $0x03348d4f // leaq (%r11,%r8), %r14
+	LONG $0x02c68349 // addq $2, %r14
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0x48749162; WORD $0x0c59; BYTE $0x32 // vmulps (%r10,%r14), %zmm1, %zmm1
+	LONG $0x487cb162; WORD $0x0c29; BYTE $0x33 // vmovaps %zmm1, (%rbx,%r14)
+	WORD $0x014d; BYTE $0xc3 // addq %r8, %r11
 	LONG $0x03c38349 // addq $3, %r11
 	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x485c9162; WORD $0x2459; BYTE $0x19 // vmulps (%r9,%r11), %zmm4, %zmm4
-	LONG $0x487c9162; WORD $0x2429; BYTE $0x1a // vmovaps %zmm4, (%r10,%r11)
-	LONG $0xa8758b4c // movq -88(%rbp), %r14
-	LONG $0x301c8d4f // leaq (%r8,%r14), %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x48649162; WORD $0x1c59; BYTE $0x19 // vmulps (%r9,%r11), %zmm3, %zmm3
-	LONG $0x487c9162; WORD $0x1c29; BYTE $0x1a // vmovaps %zmm3, (%r10,%r11)
-	LONG $0x301c8d4f // leaq (%r8,%r14), %r11
-	WORD $0xff49; BYTE $0xc3 // incq %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x486c9162; WORD $0x1459; BYTE $0x19 // vmulps (%r9,%r11), %zmm2, %zmm2
-	LONG $0x487c9162; WORD $0x1429; BYTE $0x1a // vmovaps %zmm2, (%r10,%r11)
-	LONG $0x301c8d4f // leaq (%r8,%r14), %r11
-	LONG $0x02c38349 // addq $2, %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x48749162; WORD $0x0c59; BYTE $0x19 // vmulps (%r9,%r11), %zmm1, %zmm1
-	LONG $0x487c9162; WORD $0x0c29; BYTE $0x1a // vmovaps %zmm1, (%r10,%r11)
-	WORD $0x014d; BYTE $0xf0 // addq %r14, %r8
-	LONG $0x03c08349 // addq $3, %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x487c9162; WORD $0x0459; BYTE $0x01 // vmulps (%r9,%r8), %zmm0, %zmm0
-	LONG $0x487c9162; WORD $0x0429; BYTE $0x02 // vmovaps %zmm0, (%r10,%r8)
-	LONG $0x04588d4c // leaq 4(%rax), %r11
-	LONG $0x00c78148; WORD $0x0001; BYTE $0x00 // addq $256, %rdi
-	WORD $0x8949; BYTE $0xc0 // movq %rax, %r8
-	WORD $0x3949; BYTE $0xd3 // cmpq %rdx, %r11
-	LONG $0xf90c8f0f; WORD $0xffff // jg .LBB43_61
-	// .LBB43_91:
-	WORD $0x894c; BYTE $0xd8 // movq %r11, %rax
+	LONG $0x487c9162; WORD $0x0459; BYTE $0x1a // vmulps (%r10,%r11), %zmm0, %zmm0
+	LONG $0x487cb162; WORD $0x0429; BYTE $0x1b // vmovaps %zmm0, (%rbx,%r11)
+	LONG $0x04708d4c // leaq 4(%rax), %r14
+	LONG $0x00c18149; WORD $0x0001; BYTE $0x00 // addq $256, %r9
+	WORD $0x8949; BYTE $0xc3 // movq %rax, %r11
+	LONG $0xb87d8b4c // movq -72(%rbp), %r15
+	WORD $0x394d; BYTE $0xfe // cmpq %r15, %r14
+	LONG $0xf8908f0f; WORD $0xffff // jg .LBB45_50
+	// .LBB45_114:
+	WORD $0x894c; BYTE $0xf0 // movq %r14, %rax
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	LONG $0xfef08e0f; WORD $0xffff // jle .LBB43_92
-	WORD $0x8949; BYTE $0xfb // movq %rdi, %r11
-	WORD $0x8949; BYTE $0xce // movq %rcx, %r14
+	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
+	LONG $0xfef48e0f; WORD $0xffff // jle .LBB45_115
+	WORD $0x894d; BYTE $0xce // movq %r9, %r14
+	WORD $0x8949; BYTE $0xd7 // movq %rdx, %r15
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
@@ -6938,96 +8062,102 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
 	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
 	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
-	WORD $0x8949; BYTE $0xf7 // movq %rsi, %r15
-	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB43_95:
-	LONG $0x487d5262; WORD $0x0718 // vbroadcastss (%r15), %zmm8
-	LONG $0x487c5162; WORD $0x4b28; BYTE $0xfd // vmovaps -192(%r11), %zmm9
-	LONG $0x487c5162; WORD $0x5328; BYTE $0xfe // vmovaps -128(%r11), %zmm10
-	LONG $0x487c5162; WORD $0x5b28; BYTE $0xff // vmovaps -64(%r11), %zmm11
-	LONG $0x487c5162; WORD $0x2328 // vmovaps (%r11), %zmm12
+	WORD $0x8949; BYTE $0xf4 // movq %rsi, %r12
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_118:
+	LONG $0x487d5262; WORD $0x0418; BYTE $0x24 // vbroadcastss (%r12), %zmm8
+	LONG $0x487c5162; WORD $0x4e28; BYTE $0xfd // vmovaps -192(%r14), %zmm9
+	LONG $0x487c5162; WORD $0x5628; BYTE $0xfe // vmovaps -128(%r14), %zmm10
+	LONG $0x487c5162; WORD $0x5e28; BYTE $0xff // vmovaps -64(%r14), %zmm11
+	LONG $0x487c5162; WORD $0x2628 // vmovaps (%r14), %zmm12
 	LONG $0x483dd262; WORD $0xf9b8 // vfmadd231ps %zmm9, %zmm8, %zmm7
 	LONG $0x483dd262; WORD $0xf2b8 // vfmadd231ps %zmm10, %zmm8, %zmm6
 	LONG $0x483dd262; WORD $0xebb8 // vfmadd231ps %zmm11, %zmm8, %zmm5
-	LONG $0x487d5262; WORD $0x6f18; BYTE $0x01 // vbroadcastss 4(%r15), %zmm13
+	QUAD $0x01246c18487d5262 // vbroadcastss 4(%r12), %zmm13
 	LONG $0x481dd262; WORD $0xe0b8 // vfmadd231ps %zmm8, %zmm12, %zmm4
 	LONG $0x4815d262; WORD $0xd9b8 // vfmadd231ps %zmm9, %zmm13, %zmm3
 	LONG $0x4815d262; WORD $0xd2b8 // vfmadd231ps %zmm10, %zmm13, %zmm2
 	LONG $0x4815d262; WORD $0xcbb8 // vfmadd231ps %zmm11, %zmm13, %zmm1
 	LONG $0x4815d262; WORD $0xc4b8 // vfmadd231ps %zmm12, %zmm13, %zmm0
-	LONG $0x18c78349 // addq $24, %r15
-	WORD $0x0149; BYTE $0xdb // addq %rbx, %r11
-	WORD $0xff49; BYTE $0xce // decq %r14
-	WORD $0x9c75 // jne .LBB43_95
-	LONG $0xfffe73e9; BYTE $0xff // jmp .LBB43_93
-	// .LBB43_96:
-	LONG $0xd04d8b48 // movq -48(%rbp), %rcx
-	LONG $0x50718b48 // movq 80(%rcx), %rsi
-	LONG $0xb07d8b48 // movq -80(%rbp), %rdi
-	LONG $0xfeaf0f48 // imulq %rsi, %rdi
-	LONG $0xc07d0348 // addq -64(%rbp), %rdi
-	WORD $0x8949; BYTE $0xc0 // movq %rax, %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x00008ce9; BYTE $0x00 // jmp .LBB43_97
-	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB43_98:
+	LONG $0x18c48349 // addq $24, %r12
+	WORD $0x0149; BYTE $0xce // addq %rcx, %r14
+	WORD $0xff49; BYTE $0xcf // decq %r15
+	WORD $0x9a75 // jne .LBB45_118
+	LONG $0xfffe71e9; BYTE $0xff // jmp .LBB45_116
+	// .LBB45_119:
+	LONG $0x30558b49 // movq 48(%r13), %rdx
+	LONG $0x50758b49 // movq 80(%r13), %rsi
+	LONG $0x884d8b48 // movq -120(%rbp), %rcx
+	LONG $0xceaf0f48 // imulq %rsi, %rcx
+	LONG $0xb04d0348 // addq -80(%rbp), %rcx
+	LONG $0xd04d8948 // movq %rcx, -48(%rbp)
+	WORD $0x8949; BYTE $0xd0 // movq %rdx, %r8
+	LONG $0x45af0f4c; BYTE $0x90 // imulq -112(%rbp), %r8
+	WORD $0x8949; BYTE $0xd1 // movq %rdx, %r9
+	LONG $0x4daf0f4c; BYTE $0x98 // imulq -104(%rbp), %r9
+	WORD $0x8949; BYTE $0xc3 // movq %rax, %r11
+	LONG $0x06e3c149 // shlq $6, %r11
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x00008ee9; BYTE $0x00 // jmp .LBB45_120
+	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_121:
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	// .LBB43_99:
-	LONG $0xa0758b4c // movq -96(%rbp), %r14
-	LONG $0x301c8d4e // leaq (%rax,%r14), %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x48649162; WORD $0x1c59; BYTE $0x19 // vmulps (%r9,%r11), %zmm3, %zmm3
-	LONG $0x487c9162; WORD $0x1c29; BYTE $0x1a // vmovaps %zmm3, (%r10,%r11)
-	LONG $0x301c8d4e // leaq (%rax,%r14), %r11
-	WORD $0xff49; BYTE $0xc3 // incq %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x486c9162; WORD $0x1459; BYTE $0x19 // vmulps (%r9,%r11), %zmm2, %zmm2
-	LONG $0x487c9162; WORD $0x1429; BYTE $0x1a // vmovaps %zmm2, (%r10,%r11)
-	LONG $0xa8758b4c // movq -88(%rbp), %r14
-	LONG $0x301c8d4e // leaq (%rax,%r14), %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x48749162; WORD $0x0c59; BYTE $0x19 // vmulps (%r9,%r11), %zmm1, %zmm1
-	LONG $0x487c9162; WORD $0x0c29; BYTE $0x1a // vmovaps %zmm1, (%r10,%r11)
-	WORD $0x014c; BYTE $0xf0 // addq %r14, %rax
+	// .LBB45_122:
+	LONG $0x00348d4e // leaq (%rax,%r8), %r14
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0x48649162; WORD $0x1c59; BYTE $0x32 // vmulps (%r10,%r14), %zmm3, %zmm3
+	LONG $0x487cb162; WORD $0x1c29; BYTE $0x33 // vmovaps %zmm3, (%rbx,%r14)
+	LONG $0x00348d4e // leaq (%rax,%r8), %r14
+	WORD $0xff49; BYTE $0xc6 // incq %r14
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0x486c9162; WORD $0x1459; BYTE $0x32 // vmulps (%r10,%r14), %zmm2, %zmm2
+	LONG $0x487cb162; WORD $0x1429; BYTE $0x33 // vmovaps %zmm2, (%rbx,%r14)
+	LONG $0x08348d4e // leaq (%rax,%r9), %r14
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0x48749162; WORD $0x0c59; BYTE $0x32 // vmulps (%r10,%r14), %zmm1, %zmm1
+	LONG $0x487cb162; WORD $0x0c29; BYTE $0x33 // vmovaps %zmm1, (%rbx,%r14)
+	WORD $0x014c; BYTE $0xc8 // addq %r9, %rax
 	WORD $0xff48; BYTE $0xc0 // incq %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487cd162; WORD $0x0459; BYTE $0x01 // vmulps (%r9,%rax), %zmm0, %zmm0
-	LONG $0x487cd162; WORD $0x0429; BYTE $0x02 // vmovaps %zmm0, (%r10,%rax)
-	LONG $0x02598d4c // leaq 2(%rcx), %r11
-	LONG $0x80e88349 // subq $-128, %r8
+	LONG $0x487cd162; WORD $0x0459; BYTE $0x02 // vmulps (%r10,%rax), %zmm0, %zmm0
+	LONG $0x487cf162; WORD $0x0429; BYTE $0x03 // vmovaps %zmm0, (%rbx,%rax)
+	LONG $0x02718d4c // leaq 2(%rcx), %r14
+	LONG $0x80eb8349 // subq $-128, %r11
 	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
-	WORD $0x3949; BYTE $0xd3 // cmpq %rdx, %r11
-	LONG $0xf7ca8f0f; WORD $0xffff // jg .LBB43_63
-	// .LBB43_97:
-	WORD $0x894c; BYTE $0xd9 // movq %r11, %rcx
+	LONG $0xb87d8b4c // movq -72(%rbp), %r15
+	WORD $0x394d; BYTE $0xfe // cmpq %r15, %r14
+	LONG $0xf72e8f0f; WORD $0xffff // jg .LBB45_52
+	// .LBB45_120:
+	WORD $0x894c; BYTE $0xf1 // movq %r14, %rcx
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
-	LONG $0xff6b8e0f; WORD $0xffff // jle .LBB43_98
-	WORD $0x894d; BYTE $0xc3 // movq %r8, %r11
-	WORD $0x8949; BYTE $0xf6 // movq %rsi, %r14
+	LONG $0xff6f8e0f; WORD $0xffff // jle .LBB45_121
+	WORD $0x894d; BYTE $0xde // movq %r11, %r14
+	WORD $0x8949; BYTE $0xf7 // movq %rsi, %r15
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	WORD $0x8949; BYTE $0xff // movq %rdi, %r15
-	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB43_101:
-	LONG $0x487dd262; WORD $0x2718 // vbroadcastss (%r15), %zmm4
-	LONG $0x487c9162; WORD $0x2c28; BYTE $0x1c // vmovaps (%r12,%r11), %zmm5
-	QUAD $0x011c7428487c9162 // vmovaps 64(%r12,%r11), %zmm6
+	LONG $0xd0658b4c // movq -48(%rbp), %r12
+	LONG $0xa87d8b48 // movq -88(%rbp), %rdi
+	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_124:
+	LONG $0x487dd262; WORD $0x2418; BYTE $0x24 // vbroadcastss (%r12), %zmm4
+	LONG $0x487cb162; WORD $0x2c28; BYTE $0x37 // vmovaps (%rdi,%r14), %zmm5
+	QUAD $0x01377428487cb162 // vmovaps 64(%rdi,%r14), %zmm6
 	LONG $0x485df262; WORD $0xddb8 // vfmadd231ps %zmm5, %zmm4, %zmm3
 	LONG $0x484df262; WORD $0xd4b8 // vfmadd231ps %zmm4, %zmm6, %zmm2
-	LONG $0x487dd262; WORD $0x6718; BYTE $0x01 // vbroadcastss 4(%r15), %zmm4
+	QUAD $0x01246418487dd262 // vbroadcastss 4(%r12), %zmm4
 	LONG $0x485df262; WORD $0xcdb8 // vfmadd231ps %zmm5, %zmm4, %zmm1
 	LONG $0x485df262; WORD $0xc6b8 // vfmadd231ps %zmm6, %zmm4, %zmm0
-	LONG $0x18c78349 // addq $24, %r15
-	WORD $0x0149; BYTE $0xdb // addq %rbx, %r11
-	WORD $0xff49; BYTE $0xce // decq %r14
-	WORD $0xc075 // jne .LBB43_101
-	LONG $0xffff17e9; BYTE $0xff // jmp .LBB43_99
-	// .LBB43_106:
-	LONG $0x98c48148; WORD $0x0000; BYTE $0x00 // addq $152, %rsp
+	LONG $0x18c48349 // addq $24, %r12
+	WORD $0x0149; BYTE $0xd6 // addq %rdx, %r14
+	WORD $0xff49; BYTE $0xcf // decq %r15
+	WORD $0xbe75 // jne .LBB45_124
+	LONG $0xffff15e9; BYTE $0xff // jmp .LBB45_122
+	// .LBB45_129:
+	LONG $0xd0c48148; WORD $0x0000; BYTE $0x00 // addq $208, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
 	WORD $0x5d41 // popq %r13
@@ -7036,7 +8166,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	BYTE $0x5d // popq %rbp
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
-	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
+	LONG $0x00401f0f // nothing, up to a multiple of 16
 
 	// pack:
 	BYTE $0x55 // pushq %rbp
@@ -7046,32 +8176,31 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x5541 // pushq %r13
 	WORD $0x5441 // pushq %r12
 	BYTE $0x53 // pushq %rbx
-	LONG $0x48ec8348 // subq $72, %rsp
+	LONG $0x58ec8348 // subq $88, %rsp
 	LONG $0x08578b48 // movq 8(%rdi), %rdx
 	LONG $0x10478b48 // movq 16(%rdi), %rax
-	LONG $0xb8458948 // movq %rax, -72(%rbp)
+	LONG $0xc0458948 // movq %rax, -64(%rbp)
 	LONG $0x60478b48 // movq 96(%rdi), %rax
 	LONG $0x01f88348 // cmpq $1, %rax
-	LONG $0xa07d8948 // movq %rdi, -96(%rbp)
-	LONG $0xc0458948 // movq %rax, -64(%rbp)
-	LONG $0xa8558948 // movq %rdx, -88(%rbp)
-	WORD $0x1c75 // jne .LBB44_4
+	LONG $0x907d8948 // movq %rdi, -112(%rbp)
+	LONG $0xa8458948 // movq %rax, -88(%rbp)
+	LONG $0xb0558948 // movq %rdx, -80(%rbp)
+	WORD $0x1c75 // jne .LBB46_4
 	LONG $0x504f8b48 // movq 80(%rdi), %rcx
 	LONG $0x08f98348 // cmpq $8, %rcx
-	WORD $0x127c // jl .LBB44_4
+	WORD $0x127c // jl .LBB46_4
 	LONG $0x28478b48 // movq 40(%rdi), %rax
-	LONG $0xd0458948 // movq %rax, -48(%rbp)
+	LONG $0xc8458948 // movq %rax, -56(%rbp)
 	LONG $0x08f88348 // cmpq $8, %rax
-	LONG $0x01f88d0f; WORD $0x0000 // jge .LBB44_6
-	// .LBB44_4:
+	LONG $0x02588d0f; WORD $0x0000 // jge .LBB46_6
+	// .LBB46_4:
 	WORD $0xc031 // xorl %eax, %eax
-	// .LBB44_10:
-	LONG $0xa07d8b48 // movq -96(%rbp), %rdi
-	LONG $0x284f8b48 // movq 40(%rdi), %rcx
-	LONG $0x58578b4c // movq 88(%rdi), %r10
+	// .LBB46_10:
+	LONG $0x90758b48 // movq -112(%rbp), %rsi
+	LONG $0x284e8b48 // movq 40(%rsi), %rcx
+	LONG $0x58568b4c // movq 88(%rsi), %r10
 	LONG $0x01fa8349 // cmpq $1, %r10
-	LONG $0xc05d8b4c // movq -64(%rbp), %r11
-	LONG $0x0123850f; WORD $0x0000 // jne .LBB44_20
+	LONG $0x018b850f; WORD $0x0000 // jne .LBB46_20
 	QUAD $0xaaaaaaaaaaabba48; WORD $0x2aaa // movabsq $3074457345618258603, %rdx
 	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
 	WORD $0xf748; BYTE $0xea // imulq %rdx
@@ -7080,128 +8209,148 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x0148; BYTE $0xd0 // addq %rdx, %rax
 	WORD $0x0148; BYTE $0xc0 // addq %rax, %rax
 	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
-	LONG $0x50778b48 // movq 80(%rdi), %rsi
-	LONG $0xc8758948 // movq %rsi, -56(%rbp)
+	LONG $0x50768b48 // movq 80(%rsi), %rsi
+	LONG $0xd0758948 // movq %rsi, -48(%rbp)
 	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
-	LONG $0x00d98e0f; WORD $0x0000 // jle .LBB44_19
-	LONG $0xc0558b48 // movq -64(%rbp), %rdx
+	LONG $0x01458e0f; WORD $0x0000 // jle .LBB46_19
+	LONG $0xa8558b48 // movq -88(%rbp), %rdx
 	WORD $0x8948; BYTE $0xd6 // movq %rdx, %rsi
 	LONG $0x05e6c148 // shlq $5, %rsi
-	LONG $0x90758948 // movq %rsi, -112(%rbp)
-	QUAD $0x00000000953c8d48 // leaq (,%rdx,4), %rdi
-	LONG $0xc8558b48 // movq -56(%rbp), %rdx
-	QUAD $0x00000000d5148d48 // leaq (,%rdx,8), %rdx
-	LONG $0x520c8d4c // leaq (%rdx,%rdx,2), %r9
-	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
-	LONG $0xa8558b48 // movq -88(%rbp), %rdx
-	LONG $0x98558948 // movq %rdx, -104(%rbp)
-	LONG $0xb8558b48 // movq -72(%rbp), %rdx
-	LONG $0xd0558948 // movq %rdx, -48(%rbp)
-	WORD $0x28eb // jmp .LBB44_14
-	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_13:
+	LONG $0x80758948 // movq %rsi, -128(%rbp)
+	QUAD $0x00000000950c8d4c // leaq (,%rdx,4), %r9
 	LONG $0xd0558b48 // movq -48(%rbp), %rdx
-	LONG $0x90550348 // addq -112(%rbp), %rdx
-	LONG $0xd0558948 // movq %rdx, -48(%rbp)
-	QUAD $0x000000c098458148 // addq $192, -104(%rbp)
+	QUAD $0x00000000d5148d48 // leaq (,%rdx,8), %rdx
+	LONG $0x52148d48 // leaq (%rdx,%rdx,2), %rdx
+	LONG $0x98558948 // movq %rdx, -104(%rbp)
+	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
 	LONG $0xb0558b48 // movq -80(%rbp), %rdx
-	WORD $0x8949; BYTE $0xd7 // movq %rdx, %r15
-	LONG $0xc8553b48 // cmpq -56(%rbp), %rdx
-	WORD $0x757d // jge .LBB44_19
-	// .LBB44_14:
+	LONG $0x88558948 // movq %rdx, -120(%rbp)
+	LONG $0xc0558b48 // movq -64(%rbp), %rdx
+	LONG $0xc8558948 // movq %rdx, -56(%rbp)
+	LONG $0xb8458948 // movq %rax, -72(%rbp)
+	WORD $0x2ceb // jmp .LBB46_14
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB46_13:
+	LONG $0xc8558b48 // movq -56(%rbp), %rdx
+	LONG $0x80550348 // addq -128(%rbp), %rdx
+	LONG $0xc8558948 // movq %rdx, -56(%rbp)
+	QUAD $0x000000c088458148 // addq $192, -120(%rbp)
+	LONG $0xa0458b48 // movq -96(%rbp), %rax
+	WORD $0x8949; BYTE $0xc7 // movq %rax, %r15
+	LONG $0xd0453b48 // cmpq -48(%rbp), %rax
+	LONG $0xb8458b48 // movq -72(%rbp), %rax
+	LONG $0x00d58d0f; WORD $0x0000 // jge .LBB46_19
+	// .LBB46_14:
 	LONG $0x08578d49 // leaq 8(%r15), %rdx
-	LONG $0xb0558948 // movq %rdx, -80(%rbp)
+	LONG $0xa0558948 // movq %rdx, -96(%rbp)
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	WORD $0xd27e // jle .LBB44_13
-	LONG $0xc8658b4c // movq -56(%rbp), %r12
-	LONG $0x08578d49 // leaq 8(%r15), %rdx
-	WORD $0x394c; BYTE $0xe2 // cmpq %r12, %rdx
-	LONG $0xe24c0f4c // cmovlq %rdx, %r12
-	LONG $0x985d8b4c // movq -104(%rbp), %r11
+	WORD $0xca7e // jle .LBB46_13
+	LONG $0x08478d49 // leaq 8(%r15), %rax
+	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
+	LONG $0x75af0f48; BYTE $0xa8 // imulq -88(%rbp), %rsi
+	LONG $0xc0558b48 // movq -64(%rbp), %rdx
+	LONG $0xb22c8d4c // leaq (%rdx,%rsi,4), %r13
+	LONG $0x7f348d4b // leaq (%r15,%r15,2), %rsi
 	LONG $0xd0458b4c // movq -48(%rbp), %r8
-	WORD $0xd231 // xorl %edx, %edx
-	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_16:
-	WORD $0x894d; BYTE $0xdd // movq %r11, %r13
-	WORD $0x894c; BYTE $0xc3 // movq %r8, %rbx
-	WORD $0x894d; BYTE $0xfe // movq %r15, %r14
-	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_17:
-	LONG $0x10738b48 // movq 16(%rbx), %rsi
-	LONG $0x10758949 // movq %rsi, 16(%r13)
-	LONG $0x0310f9c5 // vmovupd (%rbx), %xmm0
-	LONG $0x1179c1c4; WORD $0x0045 // vmovupd %xmm0, (%r13)
-	WORD $0xff49; BYTE $0xc6 // incq %r14
-	WORD $0x0148; BYTE $0xfb // addq %rdi, %rbx
-	LONG $0x18c58349 // addq $24, %r13
-	WORD $0x394d; BYTE $0xe6 // cmpq %r12, %r14
-	WORD $0xdf7c // jl .LBB44_17
-	LONG $0x06c28348 // addq $6, %rdx
-	LONG $0x18c08349 // addq $24, %r8
-	WORD $0x014d; BYTE $0xcb // addq %r9, %r11
-	WORD $0x3948; BYTE $0xc2 // cmpq %rax, %rdx
-	WORD $0xbf7c // jl .LBB44_16
-	LONG $0xffff6ae9; BYTE $0xff // jmp .LBB44_13
-	// .LBB44_19:
-	LONG $0xc8758b48 // movq -56(%rbp), %rsi
+	WORD $0x394c; BYTE $0xc0 // cmpq %r8, %rax
+	LONG $0xc04c0f4c // cmovlq %rax, %r8
+	LONG $0xb0558b48 // movq -80(%rbp), %rdx
+	LONG $0xf23c8d48 // leaq (%rdx,%rsi,8), %rdi
+	LONG $0x88758b48 // movq -120(%rbp), %rsi
+	LONG $0xc85d8b4c // movq -56(%rbp), %r11
+	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
+	LONG $0x00401f0f // nothing, up to a multiple of 16
+	// .LBB46_16:
+	WORD $0x894c; BYTE $0xe3 // movq %r12, %rbx
+	LONG $0x05e3c148 // shlq $5, %rbx
+	LONG $0x4c180f41; WORD $0x001d // prefetcht0 (%r13,%rbx)
+	LONG $0x4c180f41; WORD $0x401d // prefetcht0 64(%r13,%rbx)
+	QUAD $0x0000801d8c180f41; BYTE $0x00 // prefetcht0 128(%r13,%rbx)
+	WORD $0x894c; BYTE $0xe3 // movq %r12, %rbx
+	LONG $0x5daf0f48; BYTE $0xd0 // imulq -48(%rbp), %rbx
+	QUAD $0x000000c09f8c0d0f // prefetchw 192(%rdi,%rbx,4)
+	QUAD $0x000001009f8c0d0f // prefetchw 256(%rdi,%rbx,4)
+	QUAD $0x000001409f8c0d0f // prefetchw 320(%rdi,%rbx,4)
+	WORD $0x8948; BYTE $0xf3 // movq %rsi, %rbx
+	WORD $0x894d; BYTE $0xde // movq %r11, %r14
+	WORD $0x894c; BYTE $0xf8 // movq %r15, %rax
+	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB46_17:
+	LONG $0x10568b49 // movq 16(%r14), %rdx
+	LONG $0x10538948 // movq %rdx, 16(%rbx)
+	LONG $0x1079c1c4; BYTE $0x06 // vmovupd (%r14), %xmm0
+	LONG $0x0311f9c5 // vmovupd %xmm0, (%rbx)
+	WORD $0xff49; BYTE $0xc7 // incq %r15
+	WORD $0x014d; BYTE $0xce // addq %r9, %r14
+	LONG $0x18c38348 // addq $24, %rbx
+	WORD $0x394d; BYTE $0xc7 // cmpq %r8, %r15
+	WORD $0xe07c // jl .LBB46_17
+	LONG $0x06c48349 // addq $6, %r12
+	LONG $0x18c38349 // addq $24, %r11
+	LONG $0x98750348 // addq -104(%rbp), %rsi
+	LONG $0xb8653b4c // cmpq -72(%rbp), %r12
+	WORD $0x8949; BYTE $0xc7 // movq %rax, %r15
+	LONG $0xff778c0f; WORD $0xffff // jl .LBB46_16
+	LONG $0xffff02e9; BYTE $0xff // jmp .LBB46_13
+	// .LBB46_19:
+	LONG $0xd0758b48 // movq -48(%rbp), %rsi
 	LONG $0xf0af0f48 // imulq %rax, %rsi
-	LONG $0xa8558b48 // movq -88(%rbp), %rdx
+	LONG $0xb0558b48 // movq -80(%rbp), %rdx
 	LONG $0xb2148d48 // leaq (%rdx,%rsi,4), %rdx
-	LONG $0xc05d8b4c // movq -64(%rbp), %r11
-	LONG $0xa07d8b48 // movq -96(%rbp), %rdi
-	// .LBB44_20:
+	LONG $0x90758b48 // movq -112(%rbp), %rsi
+	// .LBB46_20:
 	WORD $0x3948; BYTE $0xc8 // cmpq %rcx, %rax
-	LONG $0x009e8d0f; WORD $0x0000 // jge .LBB44_30
-	LONG $0x507f8b48 // movq 80(%rdi), %rdi
+	LONG $0xa86d8b4c // movq -88(%rbp), %r13
+	LONG $0x00968d0f; WORD $0x0000 // jge .LBB46_30
+	LONG $0x507e8b48 // movq 80(%rsi), %rdi
 	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
 	LONG $0xf2af0f49 // imulq %r10, %rsi
-	LONG $0xb8458b4c // movq -72(%rbp), %r8
+	LONG $0xc0458b4c // movq -64(%rbp), %r8
 	LONG $0xb0048d4d // leaq (%r8,%rsi,4), %r8
 	QUAD $0x00000000d5348d4a // leaq (,%r10,8), %rsi
 	LONG $0x760c8d4c // leaq (%rsi,%rsi,2), %r9
-	WORD $0x894c; BYTE $0xde // movq %r11, %rsi
-	LONG $0x02e6c148 // shlq $2, %rsi
+	LONG $0x02e5c149 // shlq $2, %r13
 	LONG $0x02e2c149 // shlq $2, %r10
-	WORD $0x19eb // jmp .LBB44_23
-	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_22:
+	WORD $0x14eb // jmp .LBB46_23
+	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
+	// .LBB46_22:
 	LONG $0x06c08348 // addq $6, %rax
 	WORD $0x014d; BYTE $0xc8 // addq %r9, %r8
 	WORD $0x3948; BYTE $0xc8 // cmpq %rcx, %rax
-	WORD $0x597d // jge .LBB44_30
-	// .LBB44_23:
+	WORD $0x597d // jge .LBB46_30
+	// .LBB46_23:
 	WORD $0x8548; BYTE $0xff // testq %rdi, %rdi
-	WORD $0xef7e // jle .LBB44_22
+	WORD $0xef7e // jle .LBB46_22
 	LONG $0x05588d4c // leaq 5(%rax), %r11
 	WORD $0x894c; BYTE $0xc3 // movq %r8, %rbx
 	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
-	WORD $0x0eeb // jmp .LBB44_26
+	WORD $0x0eeb // jmp .LBB46_26
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_25:
+	// .LBB46_25:
 	WORD $0xff49; BYTE $0xc6 // incq %r14
-	WORD $0x0148; BYTE $0xf3 // addq %rsi, %rbx
+	WORD $0x014c; BYTE $0xeb // addq %r13, %rbx
 	WORD $0x3949; BYTE $0xfe // cmpq %rdi, %r14
-	WORD $0xd574 // je .LBB44_22
-	// .LBB44_26:
+	WORD $0xd574 // je .LBB46_22
+	// .LBB46_26:
 	WORD $0x8949; BYTE $0xdf // movq %rbx, %r15
 	WORD $0x8949; BYTE $0xc4 // movq %rax, %r12
-	WORD $0x22eb // jmp .LBB44_28
+	WORD $0x22eb // jmp .LBB46_28
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_27:
+	// .LBB46_27:
 	LONG $0x0211fac5 // vmovss %xmm0, (%rdx)
 	LONG $0x04c28348 // addq $4, %rdx
 	WORD $0x014d; BYTE $0xd7 // addq %r10, %r15
 	WORD $0x394d; BYTE $0xdc // cmpq %r11, %r12
 	LONG $0x24648d4d; BYTE $0x01 // leaq 1(%r12), %r12
-	WORD $0xcb7d // jge .LBB44_25
-	// .LBB44_28:
+	WORD $0xcb7d // jge .LBB46_25
+	// .LBB46_28:
 	LONG $0xc057f9c5 // vxorpd %xmm0, %xmm0, %xmm0
 	WORD $0x3949; BYTE $0xcc // cmpq %rcx, %r12
-	WORD $0xe27d // jge .LBB44_27
+	WORD $0xe27d // jge .LBB46_27
 	LONG $0x107ac1c4; BYTE $0x07 // vmovss (%r15), %xmm0
-	WORD $0xdbeb // jmp .LBB44_27
-	// .LBB44_30:
-	LONG $0x48c48348 // addq $72, %rsp
+	WORD $0xdbeb // jmp .LBB46_27
+	// .LBB46_30:
+	LONG $0x58c48348 // addq $88, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
 	WORD $0x5d41 // popq %r13
@@ -7210,45 +8359,61 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	BYTE $0x5d // popq %rbp
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
-	// .LBB44_6:
-	LONG $0xf8598d4c // leaq -8(%rcx), %r11
+	// .LBB46_6:
+	LONG $0xf8498d4c // leaq -8(%rcx), %r9
 	QUAD $0x00000000cd048d48 // leaq (,%rcx,8), %rax
 	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
-	LONG $0xb0458948 // movq %rax, -80(%rbp)
+	LONG $0xa0458948 // movq %rax, -96(%rbp)
 	LONG $0x58778b4c // movq 88(%rdi), %r14
 	QUAD $0x00000000b5048d4a // leaq (,%r14,4), %rax
 	LONG $0x403c8d4c // leaq (%rax,%rax,2), %r15
-	WORD $0x894d; BYTE $0xf4 // movq %r14, %r12
-	LONG $0x04e4c149 // shlq $4, %r12
-	LONG $0x802c8d4c // leaq (%rax,%rax,4), %r13
+	WORD $0x894d; BYTE $0xf5 // movq %r14, %r13
+	LONG $0x04e5c149 // shlq $4, %r13
+	LONG $0x801c8d48 // leaq (%rax,%rax,4), %rbx
 	QUAD $0x00000000f5048d4a // leaq (,%r14,8), %rax
-	LONG $0x400c8d4c // leaq (%rax,%rax,2), %r9
+	LONG $0x403c8d48 // leaq (%rax,%rax,2), %rdi
 	LONG $0xf6048d4b // leaq (%r14,%r14,8), %rax
-	LONG $0x40048d4c // leaq (%rax,%rax,2), %r8
-	WORD $0x014d; BYTE $0xf0 // addq %r14, %r8
-	WORD $0xff31 // xorl %edi, %edi
-	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB44_7:
-	WORD $0x894c; BYTE $0xf0 // movq %r14, %rax
-	WORD $0x8948; BYTE $0xfe // movq %rdi, %rsi
-	LONG $0xc7af0f48 // imulq %rdi, %rax
-	LONG $0xb87d8b48 // movq -72(%rbp), %rdi
-	LONG $0x87048d48 // leaq (%rdi,%rax,4), %rax
-	WORD $0xff31 // xorl %edi, %edi
+	LONG $0x40148d4c // leaq (%rax,%rax,2), %r10
+	WORD $0x014d; BYTE $0xf2 // addq %r14, %r10
+	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
+	LONG $0xb84d894c // movq %r9, -72(%rbp)
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB44_8:
-	LONG $0x08578d4c // leaq 8(%rdi), %r10
-	WORD $0x3949; BYTE $0xca // cmpq %rcx, %r10
-	LONG $0xfb4f0f49 // cmovgq %r11, %rdi
-	LONG $0xb81c8d48 // leaq (%rax,%rdi,4), %rbx
-	LONG $0x0410fdc5; BYTE $0xb8 // vmovupd (%rax,%rdi,4), %ymm0
-	LONG $0x107da1c4; WORD $0xb30c // vmovupd (%rbx,%r14,4), %ymm1
-	LONG $0x107da1c4; WORD $0xf314 // vmovupd (%rbx,%r14,8), %ymm2
-	LONG $0x107dc1c4; WORD $0x1f1c // vmovupd (%r15,%rbx), %ymm3
-	LONG $0x107dc1c4; WORD $0x1c24 // vmovupd (%r12,%rbx), %ymm4
-	LONG $0x107dc1c4; WORD $0x1d6c; BYTE $0x00 // vmovupd (%r13,%rbx), %ymm5
-	LONG $0x107dc1c4; WORD $0x1934 // vmovupd (%r9,%rbx), %ymm6
-	LONG $0x107dc1c4; WORD $0x183c // vmovupd (%r8,%rbx), %ymm7
+	// .LBB46_7:
+	LONG $0x08438d49 // leaq 8(%r11), %rax
+	LONG $0xc6af0f49 // imulq %r14, %rax
+	LONG $0xc0458b4c // movq -64(%rbp), %r8
+	LONG $0x80248d4d // leaq (%r8,%rax,4), %r12
+	WORD $0x894c; BYTE $0xf6 // movq %r14, %rsi
+	LONG $0x985d894c // movq %r11, -104(%rbp)
+	LONG $0xf3af0f49 // imulq %r11, %rsi
+	LONG $0xb0048d49 // leaq (%r8,%rsi,4), %rax
+	LONG $0xd0458948 // movq %rax, -48(%rbp)
+	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
+	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB46_8:
+	LONG $0x08588d4d // leaq 8(%r8), %r11
+	WORD $0x3949; BYTE $0xcb // cmpq %rcx, %r11
+	LONG $0xc14f0f4d // cmovgq %r9, %r8
+	QUAD $0x00000000c5348d4a // leaq (,%r8,8), %rsi
+	LONG $0x08048d49 // leaq (%r8,%rcx), %rax
+	LONG $0x760c8d4c // leaq (%rsi,%rsi,2), %r9
+	LONG $0x0c180f43; BYTE $0x0c // prefetcht0 (%r12,%r9)
+	LONG $0x4c180f43; WORD $0x400c // prefetcht0 64(%r12,%r9)
+	QUAD $0x0000800c8c180f43; BYTE $0x00 // prefetcht0 128(%r12,%r9)
+	LONG $0x40348d48 // leaq (%rax,%rax,2), %rsi
+	LONG $0xf20c0d0f // prefetchw (%rdx,%rsi,8)
+	LONG $0xf24c0d0f; BYTE $0x40 // prefetchw 64(%rdx,%rsi,8)
+	QUAD $0x00000080f28c0d0f // prefetchw 128(%rdx,%rsi,8)
+	LONG $0xd0458b48 // movq -48(%rbp), %rax
+	LONG $0x107da1c4; WORD $0x8004 // vmovupd (%rax,%r8,4), %ymm0
+	LONG $0x80348d4a // leaq (%rax,%r8,4), %rsi
+	LONG $0x107da1c4; WORD $0xb60c // vmovupd (%rsi,%r14,4), %ymm1
+	LONG $0x107da1c4; WORD $0xf614 // vmovupd (%rsi,%r14,8), %ymm2
+	LONG $0x107dc1c4; WORD $0x371c // vmovupd (%r15,%rsi), %ymm3
+	LONG $0x107dc1c4; WORD $0x3564; BYTE $0x00 // vmovupd (%r13,%rsi), %ymm4
+	LONG $0x2c10fdc5; BYTE $0x33 // vmovupd (%rbx,%rsi), %ymm5
+	LONG $0x3410fdc5; BYTE $0x37 // vmovupd (%rdi,%rsi), %ymm6
+	LONG $0x107dc1c4; WORD $0x323c // vmovupd (%r10,%rsi), %ymm7
 	LONG $0xc1147cc5 // vunpcklps %ymm1, %ymm0, %ymm8
 	LONG $0xc115fcc5 // vunpckhps %ymm1, %ymm0, %ymm0
 	LONG $0xcb14ecc5 // vunpcklps %ymm3, %ymm2, %ymm1
@@ -7273,27 +8438,32 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x063de3c4; WORD $0x31ed // vperm2f128 $49, %ymm5, %ymm8, %ymm5
 	LONG $0x187d63c4; WORD $0x01c4 // vinsertf128 $1, %xmm4, %ymm0, %ymm8
 	LONG $0x067de3c4; WORD $0x31c4 // vperm2f128 $49, %ymm4, %ymm0, %ymm0
-	LONG $0x7f3c8d48 // leaq (%rdi,%rdi,2), %rdi
-	LONG $0x3411fdc5; BYTE $0xfa // vmovupd %ymm6, (%rdx,%rdi,8)
-	LONG $0x7c11fdc5; WORD $0x18fa // vmovupd %ymm7, 24(%rdx,%rdi,8)
-	LONG $0x5c11fdc5; WORD $0x30fa // vmovupd %ymm3, 48(%rdx,%rdi,8)
-	LONG $0x44117dc5; WORD $0x48fa // vmovupd %ymm8, 72(%rdx,%rdi,8)
-	LONG $0x5411fdc5; WORD $0x60fa // vmovupd %ymm2, 96(%rdx,%rdi,8)
-	LONG $0x4c11fdc5; WORD $0x78fa // vmovupd %ymm1, 120(%rdx,%rdi,8)
-	QUAD $0x000090faac11fdc5; BYTE $0x00 // vmovupd %ymm5, 144(%rdx,%rdi,8)
-	QUAD $0x0000a8fa8411fdc5; BYTE $0x00 // vmovupd %ymm0, 168(%rdx,%rdi,8)
-	WORD $0x894c; BYTE $0xd7 // movq %r10, %rdi
-	LONG $0xff0f8c0f; WORD $0xffff // jl .LBB44_8
+	LONG $0x117da1c4; WORD $0x0a34 // vmovupd %ymm6, (%rdx,%r9)
+	LONG $0x117da1c4; WORD $0x0a7c; BYTE $0x18 // vmovupd %ymm7, 24(%rdx,%r9)
+	LONG $0x117da1c4; WORD $0x0a5c; BYTE $0x30 // vmovupd %ymm3, 48(%rdx,%r9)
+	LONG $0x117d21c4; WORD $0x0a44; BYTE $0x48 // vmovupd %ymm8, 72(%rdx,%r9)
+	LONG $0x117da1c4; WORD $0x0a54; BYTE $0x60 // vmovupd %ymm2, 96(%rdx,%r9)
+	LONG $0x117da1c4; WORD $0x0a4c; BYTE $0x78 // vmovupd %ymm1, 120(%rdx,%r9)
+	QUAD $0x00900aac117da1c4; WORD $0x0000 // vmovupd %ymm5, 144(%rdx,%r9)
+	QUAD $0x00a80a84117da1c4; WORD $0x0000 // vmovupd %ymm0, 168(%rdx,%r9)
+	LONG $0xb84d8b4c // movq -72(%rbp), %r9
+	WORD $0x894d; BYTE $0xd8 // movq %r11, %r8
+	WORD $0x3949; BYTE $0xcb // cmpq %rcx, %r11
+	LONG $0xfec88c0f; WORD $0xffff // jl .LBB46_8
+	LONG $0x98758b48 // movq -104(%rbp), %rsi
 	LONG $0x06468d48 // leaq 6(%rsi), %rax
-	LONG $0xb0550348 // addq -80(%rbp), %rdx
+	LONG $0xa0550348 // addq -96(%rbp), %rdx
 	LONG $0x0ec68348 // addq $14, %rsi
-	LONG $0xd0753b48 // cmpq -48(%rbp), %rsi
-	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
-	LONG $0xfed68e0f; WORD $0xffff // jle .LBB44_7
-	LONG $0xfffc92e9; BYTE $0xff // jmp .LBB44_10
-	BYTE $0x90 // nothing, up to a multiple of 16
+	LONG $0xc8753b48 // cmpq -56(%rbp), %rsi
+	WORD $0x8949; BYTE $0xc3 // movq %rax, %r11
+	LONG $0xfe7b8e0f; WORD $0xffff // jle .LBB46_7
+	LONG $0xfffbc7e9; BYTE $0xff // jmp .LBB46_10
+	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
 
 	// turn:
+	LONG $0x285f8b4c // movq 40(%rdi), %r11
+	WORD $0x854d; BYTE $0xdb // testq %r11, %r11
+	LONG $0x05508e0f; WORD $0x0000 // jle .LBB47_31
 	BYTE $0x55 // pushq %rbp
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	WORD $0x5741 // pushq %r15
@@ -7301,248 +8471,335 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x5541 // pushq %r13
 	WORD $0x5441 // pushq %r12
 	BYTE $0x53 // pushq %rbx
-	LONG $0x40ec8348 // subq $64, %rsp
-	LONG $0x08478b4c // movq 8(%rdi), %r8
-	LONG $0x104f8b4c // movq 16(%rdi), %r9
-	LONG $0x58478b48 // movq 88(%rdi), %rax
-	LONG $0x30778b48 // movq 48(%rdi), %rsi
-	WORD $0x8948; BYTE $0xf2 // movq %rsi, %rdx
+	LONG $0xe0ec8148; WORD $0x0000; BYTE $0x00 // subq $224, %rsp
+	LONG $0x307f8b4c // movq 48(%rdi), %r15
+	WORD $0x894c; BYTE $0xfa // movq %r15, %rdx
 	LONG $0x04e2c148 // shlq $4, %rdx
-	LONG $0x284f8b48 // movq 40(%rdi), %rcx
-	LONG $0xd04d8948 // movq %rcx, -48(%rbp)
-	LONG $0x08f98348 // cmpq $8, %rcx
-	LONG $0xc8758948 // movq %rsi, -56(%rbp)
-	LONG $0xb04d894c // movq %r9, -80(%rbp)
-	LONG $0xb845894c // movq %r8, -72(%rbp)
-	LONG $0x01668d0f; WORD $0x0000 // jge .LBB45_8
-	WORD $0xff31 // xorl %edi, %edi
-	// .LBB45_2:
-	LONG $0xd07d8b4c // movq -48(%rbp), %r15
-	WORD $0x394c; BYTE $0xff // cmpq %r15, %rdi
-	LONG $0xc8758b4c // movq -56(%rbp), %r14
-	LONG $0x01418d0f; WORD $0x0000 // jge .LBB45_24
-	WORD $0x8949; BYTE $0xfc // movq %rdi, %r12
+	LONG $0x084f8b4c // movq 8(%rdi), %r9
+	LONG $0x904d894c // movq %r9, -112(%rbp)
+	LONG $0x10578b4c // movq 16(%rdi), %r10
+	LONG $0x587f8b48 // movq 88(%rdi), %rdi
 	LONG $0x02fa8348 // cmpq $2, %rdx
-	LONG $0x000001b9; BYTE $0x00 // movl $1, %ecx
-	LONG $0xca4d0f48 // cmovgeq %rdx, %rcx
-	LONG $0xb8458b4c // movq -72(%rbp), %r8
-	LONG $0xb8348d49 // leaq (%r8,%rdi,4), %rsi
-	LONG $0x0f3c8d49 // leaq (%r15,%rcx), %rdi
-	LONG $0xb83c8d49 // leaq (%r8,%rdi,4), %rdi
-	LONG $0xfcc78348 // addq $-4, %rdi
-	WORD $0x894d; BYTE $0xe1 // movq %r12, %r9
-	LONG $0xceaf0f4d // imulq %r14, %r9
-	LONG $0x06e1c149 // shlq $6, %r9
-	LONG $0xb0558b4c // movq -80(%rbp), %r10
-	WORD $0x014d; BYTE $0xd1 // addq %r10, %r9
-	WORD $0x894d; BYTE $0xf8 // movq %r15, %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0xc0c08349 // addq $-64, %r8
-	LONG $0xc6af0f4d // imulq %r14, %r8
-	WORD $0x014d; BYTE $0xd0 // addq %r10, %r8
-	LONG $0x88048d4d // leaq (%r8,%rcx,4), %r8
+	LONG $0x0001bc41; WORD $0x0000 // movl $1, %r12d
+	LONG $0xe24d0f4c // cmovgeq %rdx, %r12
+	WORD $0x8948; BYTE $0xf9 // movq %rdi, %rcx
+	LONG $0x04e1c148 // shlq $4, %rcx
+	LONG $0xff048d48 // leaq (%rdi,%rdi,8), %rax
+	LONG $0x40048d4c // leaq (%rax,%rax,2), %r8
+	WORD $0x894c; BYTE $0xfb // movq %r15, %rbx
+	LONG $0x06e3c148 // shlq $6, %rbx
 	LONG $0x04fa8348 // cmpq $4, %rdx
-	LONG $0xc39d0f41 // setge %r11b
-	LONG $0x01f88348 // cmpq $1, %rax
-	LONG $0xc2940f41 // sete %r10b
-	WORD $0x2045; BYTE $0xda // andb %r11b, %r10b
-	WORD $0x394c; BYTE $0xc6 // cmpq %r8, %rsi
-	LONG $0xc0920f41 // setb %r8b
-	WORD $0x3949; BYTE $0xf9 // cmpq %rdi, %r9
-	LONG $0xc7920f40 // setb %dil
-	WORD $0x2044; BYTE $0xc7 // andb %r8b, %dil
-	WORD $0x894c; BYTE $0xf3 // movq %r14, %rbx
-	LONG $0x39ebc148 // shrq $57, %rbx
-	WORD $0xe383; BYTE $0x01 // andl $1, %ebx
-	WORD $0x0840; BYTE $0xfb // orb %dil, %bl
-	QUAD $0xfffffffffff0b849; WORD $0x5fff // movabsq $6917529027641081840, %r8
-	WORD $0x2149; BYTE $0xc8 // andq %rcx, %r8
-	WORD $0x894d; BYTE $0xf3 // movq %r14, %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x02e0c148 // shlq $2, %rax
-	WORD $0xf641; BYTE $0xd2 // notb %r10b
-	WORD $0x0841; BYTE $0xda // orb %bl, %r10b
-	WORD $0x1deb // jmp .LBB45_4
-	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB45_23:
-	WORD $0xff49; BYTE $0xc4 // incq %r12
-	LONG $0x04c68348 // addq $4, %rsi
-	WORD $0x014d; BYTE $0xd9 // addq %r11, %r9
-	WORD $0x394d; BYTE $0xfc // cmpq %r15, %r12
-	LONG $0x0087840f; WORD $0x0000 // je .LBB45_24
-	// .LBB45_4:
-	WORD $0x854d; BYTE $0xf6 // testq %r14, %r14
-	WORD $0xe87e // jle .LBB45_23
-	WORD $0xff31 // xorl %edi, %edi
-	LONG $0x01c2f641 // testb $1, %r10b
-	WORD $0x4f75 // jne .LBB45_21
-	LONG $0x10fa8348 // cmpq $16, %rdx
-	WORD $0x2a7d // jge .LBB45_7
-	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB45_19:
-	LONG $0x1079c1c4; WORD $0xb904 // vmovupd (%r9,%rdi,4), %xmm0
-	LONG $0x0411f9c5; BYTE $0xbe // vmovupd %xmm0, (%rsi,%rdi,4)
-	LONG $0x04c78348 // addq $4, %rdi
-	WORD $0x3949; BYTE $0xf8 // cmpq %rdi, %r8
-	WORD $0xec75 // jne .LBB45_19
-	WORD $0x21eb // jmp .LBB45_20
-	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB45_7:
-	LONG $0x48fdd162; WORD $0x0410; BYTE $0xb9 // vmovupd (%r9,%rdi,4), %zmm0
-	LONG $0x48fdf162; WORD $0x0411; BYTE $0xbe // vmovupd %zmm0, (%rsi,%rdi,4)
-	LONG $0x10c78348 // addq $16, %rdi
-	WORD $0x3949; BYTE $0xf8 // cmpq %rdi, %r8
-	WORD $0xe975 // jne .LBB45_7
-	// .LBB45_20:
-	WORD $0x894c; BYTE $0xc7 // movq %r8, %rdi
-	WORD $0x394c; BYTE $0xc1 // cmpq %r8, %rcx
-	WORD $0x9174 // je .LBB45_23
-	// .LBB45_21:
-	WORD $0x8948; BYTE $0xc3 // movq %rax, %rbx
-	LONG $0xdfaf0f48 // imulq %rdi, %rbx
-	WORD $0x0148; BYTE $0xf3 // addq %rsi, %rbx
-	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_22:
-	LONG $0x107ac1c4; WORD $0xb904 // vmovss (%r9,%rdi,4), %xmm0
-	LONG $0x0311fac5 // vmovss %xmm0, (%rbx)
-	WORD $0xff48; BYTE $0xc7 // incq %rdi
-	WORD $0x0148; BYTE $0xc3 // addq %rax, %rbx
+	WORD $0x9d0f; BYTE $0xc0 // setge %al
+	LONG $0x01ff8348 // cmpq $1, %rdi
+	LONG $0xc6940f40 // sete %sil
+	WORD $0x2040; BYTE $0xc6 // andb %al, %sil
+	QUAD $0xfffffffffff0b848; WORD $0x7fff // movabsq $9223372036854775792, %rax
+	WORD $0x214c; BYTE $0xe0 // andq %r12, %rax
+	LONG $0x98458948 // movq %rax, -104(%rbp)
+	WORD $0x014d; BYTE $0xc8 // addq %r9, %r8
+	WORD $0x0149; BYTE $0xf8 // addq %rdi, %r8
+	LONG $0x2085894c; WORD $0xffff; BYTE $0xff // movq %r8, -224(%rbp)
+	WORD $0x894c; BYTE $0xf8 // movq %r15, %rax
+	LONG $0xc7af0f48 // imulq %rdi, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x50858948; WORD $0xffff; BYTE $0xff // movq %rax, -176(%rbp)
+	WORD $0x8949; BYTE $0xfd // movq %rdi, %r13
+	LONG $0x05e5c149 // shlq $5, %r13
+	LONG $0x7f048d48 // leaq (%rdi,%rdi,2), %rax
+	LONG $0x81048d4d // leaq (%r9,%rax,4), %r8
+	LONG $0xc1348d4d // leaq (%r9,%rax,8), %r14
+	LONG $0xbf048d48 // leaq (%rdi,%rdi,4), %rax
+	LONG $0x81048d49 // leaq (%r9,%rax,4), %rax
+	WORD $0x014c; BYTE $0xc9 // addq %r9, %rcx
+	LONG $0x708d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -144(%rbp)
+	LONG $0xb87d894c // movq %r15, -72(%rbp)
+	LONG $0xc065894c // movq %r12, -64(%rbp)
+	LONG $0x09e7c149 // shlq $9, %r15
+	LONG $0x18bd894c; WORD $0xffff; BYTE $0xff // movq %r15, -232(%rbp)
+	WORD $0xf640; BYTE $0xd6 // notb %sil
+	LONG $0xd7758840 // movb %sil, -41(%rbp)
+	LONG $0xa1348d4b // leaq (%r9,%r12,4), %rsi
+	LONG $0xfcc68348 // addq $-4, %rsi
+	LONG $0x60b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -160(%rbp)
+	LONG $0xa2348d4b // leaq (%r10,%r12,4), %rsi
+	LONG $0x68b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -152(%rbp)
+	LONG $0xf9348d49 // leaq (%r9,%rdi,8), %rsi
+	LONG $0xf8b58948; WORD $0xfffe; BYTE $0xff // movq %rsi, -264(%rbp)
+	QUAD $0x00000000bd348d48 // leaq (,%rdi,4), %rsi
+	LONG $0xc8758948 // movq %rsi, -56(%rbp)
+	LONG $0xb9348d49 // leaq (%r9,%rdi,4), %rsi
+	LONG $0x00b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -256(%rbp)
+	WORD $0xf631 // xorl %esi, %esi
+	LONG $0x5895894c; WORD $0xffff; BYTE $0xff // movq %r10, -168(%rbp)
+	QUAD $0x00000000b045c748 // movq $0, -80(%rbp)
+	WORD $0x894d; BYTE $0xdf // movq %r11, %r15
+	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
+	LONG $0x409d894c; WORD $0xffff; BYTE $0xff // movq %r11, -192(%rbp)
+	LONG $0x48bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -184(%rbp)
+	WORD $0x5aeb // jmp .LBB47_2
+	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
+	// .LBB47_29:
+	LONG $0x48bd8b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rdi
+	LONG $0x38a58b4c; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %r12
+	WORD $0x0149; BYTE $0xfc // addq %rdi, %r12
+	LONG $0x30bd8b4c; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %r15
+	WORD $0x2949; BYTE $0xff // subq %rdi, %r15
+	LONG $0xb045ff48 // incq -80(%rbp)
+	LONG $0x508d8b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rcx
+	LONG $0x28b58b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rsi
+	WORD $0x0148; BYTE $0xce // addq %rcx, %rsi
+	LONG $0xa8558b4c // movq -88(%rbp), %r10
+	WORD $0x0149; BYTE $0xca // addq %rcx, %r10
+	LONG $0xa04d8b4c // movq -96(%rbp), %r9
+	WORD $0x0149; BYTE $0xc9 // addq %rcx, %r9
+	LONG $0x409d8b4c; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %r11
+	WORD $0x394d; BYTE $0xdc // cmpq %r11, %r12
+	LONG $0x03ae8d0f; WORD $0x0000 // jge .LBB47_30
+	// .LBB47_2:
+	WORD $0x394c; BYTE $0xff // cmpq %r15, %rdi
+	WORD $0x894c; BYTE $0xf9 // movq %r15, %rcx
+	LONG $0xcf4c0f48 // cmovlq %rdi, %rcx
+	LONG $0x884d8948 // movq %rcx, -120(%rbp)
+	WORD $0x894c; BYTE $0xd9 // movq %r11, %rcx
+	WORD $0x294c; BYTE $0xe1 // subq %r12, %rcx
 	WORD $0x3948; BYTE $0xf9 // cmpq %rdi, %rcx
-	WORD $0xeb75 // jne .LBB45_22
-	LONG $0xffff66e9; BYTE $0xff // jmp .LBB45_23
-	// .LBB45_24:
-	LONG $0x40c48348 // addq $64, %rsp
+	LONG $0xcf4d0f48 // cmovgeq %rdi, %rcx
+	LONG $0x804d8948 // movq %rcx, -128(%rbp)
+	LONG $0x08f98348 // cmpq $8, %rcx
+	LONG $0x28b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -216(%rbp)
+	LONG $0xa04d894c // movq %r9, -96(%rbp)
+	LONG $0xa855894c // movq %r10, -88(%rbp)
+	LONG $0x30bd894c; WORD $0xffff; BYTE $0xff // movq %r15, -208(%rbp)
+	LONG $0x38a5894c; WORD $0xffff; BYTE $0xff // movq %r12, -200(%rbp)
+	LONG $0x015c8d0f; WORD $0x0000 // jge .LBB47_10
+	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
+	// .LBB47_5:
+	LONG $0x805d3b4c // cmpq -128(%rbp), %r11
+	LONG $0xff5f8d0f; WORD $0xffff // jge .LBB47_29
+	WORD $0x8948; BYTE $0xd9 // movq %rbx, %rcx
+	LONG $0x4daf0f48; BYTE $0xb0 // imulq -80(%rbp), %rcx
+	LONG $0x90758b48 // movq -112(%rbp), %rsi
+	WORD $0x0148; BYTE $0xce // addq %rcx, %rsi
+	LONG $0x60bd8b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rdi
+	WORD $0x0148; BYTE $0xcf // addq %rcx, %rdi
+	LONG $0x588d8b4c; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %r9
+	WORD $0x0149; BYTE $0xc9 // addq %rcx, %r9
+	LONG $0x688d0348; WORD $0xffff; BYTE $0xff // addq -152(%rbp), %rcx
+	LONG $0x88558b4c // movq -120(%rbp), %r10
+	WORD $0x894d; BYTE $0xd7 // movq %r10, %r15
+	LONG $0x06e7c149 // shlq $6, %r15
+	LONG $0xc0c78349 // addq $-64, %r15
+	LONG $0x7daf0f4c; BYTE $0xb8 // imulq -72(%rbp), %r15
+	WORD $0x0149; BYTE $0xcf // addq %rcx, %r15
+	WORD $0x8548; BYTE $0xdb // testq %rbx, %rbx
+	LONG $0xc4980f41 // sets %r12b
+	LONG $0x9e348d4a // leaq (%rsi,%r11,4), %rsi
+	WORD $0x8948; BYTE $0xd9 // movq %rbx, %rcx
+	LONG $0xcbaf0f49 // imulq %r11, %rcx
+	WORD $0x0149; BYTE $0xc9 // addq %rcx, %r9
+	WORD $0x394c; BYTE $0xfe // cmpq %r15, %rsi
+	LONG $0x97348d4a // leaq (%rdi,%r10,4), %rsi
+	LONG $0xc7920f41 // setb %r15b
+	WORD $0x3949; BYTE $0xf1 // cmpq %rsi, %r9
+	WORD $0x894d; BYTE $0xda // movq %r11, %r10
+	LONG $0xc0758b48 // movq -64(%rbp), %rsi
+	LONG $0xc3920f41 // setb %r11b
+	WORD $0x2045; BYTE $0xfb // andb %r15b, %r11b
+	WORD $0x0845; BYTE $0xe3 // orb %r12b, %r11b
+	LONG $0xd75d0a44 // orb -41(%rbp), %r11b
+	LONG $0xa07d8b48 // movq -96(%rbp), %rdi
+	LONG $0x973c8d4e // leaq (%rdi,%r10,4), %r15
+	LONG $0xa84d0348 // addq -88(%rbp), %rcx
+	WORD $0x1ceb // jmp .LBB47_7
+	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
+	// .LBB47_28:
+	WORD $0xff49; BYTE $0xc2 // incq %r10
+	LONG $0x04c78349 // addq $4, %r15
+	WORD $0x0148; BYTE $0xd9 // addq %rbx, %rcx
+	LONG $0x88553b4c // cmpq -120(%rbp), %r10
+	LONG $0xfebc840f; WORD $0xffff // je .LBB47_29
+	// .LBB47_7:
+	LONG $0xb87d8348; BYTE $0x00 // cmpq $0, -72(%rbp)
+	WORD $0xe57e // jle .LBB47_28
+	LONG $0x01c3f641 // testb $1, %r11b
+	WORD $0x0f74 // je .LBB47_20
+	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
+	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
+	WORD $0x61eb // jmp .LBB47_26
+	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB47_20:
+	WORD $0xf631 // xorl %esi, %esi
+	LONG $0x10fa8348 // cmpq $16, %rdx
+	WORD $0x1e7d // jge .LBB47_21
+	LONG $0x98658b4c // movq -104(%rbp), %r12
+	LONG $0x00401f0f // nothing, up to a multiple of 16
+	// .LBB47_24:
+	LONG $0x0410f9c5; BYTE $0xb1 // vmovupd (%rcx,%rsi,4), %xmm0
+	LONG $0x1179c1c4; WORD $0xb704 // vmovupd %xmm0, (%r15,%rsi,4)
+	LONG $0x04c68348 // addq $4, %rsi
+	WORD $0x3949; BYTE $0xf4 // cmpq %rsi, %r12
+	WORD $0xec75 // jne .LBB47_24
+	WORD $0x21eb // jmp .LBB47_25
+	// .LBB47_21:
+	LONG $0x98658b4c // movq -104(%rbp), %r12
+	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB47_22:
+	LONG $0x48fdf162; WORD $0x0410; BYTE $0xb1 // vmovupd (%rcx,%rsi,4), %zmm0
+	LONG $0x48fdd162; WORD $0x0411; BYTE $0xb7 // vmovupd %zmm0, (%r15,%rsi,4)
+	LONG $0x10c68348 // addq $16, %rsi
+	WORD $0x3949; BYTE $0xf4 // cmpq %rsi, %r12
+	WORD $0xe975 // jne .LBB47_22
+	// .LBB47_25:
+	WORD $0x894d; BYTE $0xe1 // movq %r12, %r9
+	LONG $0xc0758b48 // movq -64(%rbp), %rsi
+	WORD $0x394c; BYTE $0xe6 // cmpq %r12, %rsi
+	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
+	LONG $0xff75840f; WORD $0xffff // je .LBB47_28
+	// .LBB47_26:
+	WORD $0x8949; BYTE $0xfc // movq %rdi, %r12
+	LONG $0xe1af0f4d // imulq %r9, %r12
+	WORD $0x014d; BYTE $0xfc // addq %r15, %r12
+	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB47_27:
+	LONG $0x107aa1c4; WORD $0x8904 // vmovss (%rcx,%r9,4), %xmm0
+	LONG $0x117ac1c4; WORD $0x2404 // vmovss %xmm0, (%r12)
+	WORD $0xff49; BYTE $0xc1 // incq %r9
+	WORD $0x0149; BYTE $0xfc // addq %rdi, %r12
+	WORD $0x394c; BYTE $0xce // cmpq %r9, %rsi
+	WORD $0xe975 // jne .LBB47_27
+	LONG $0xffff44e9; BYTE $0xff // jmp .LBB47_28
+	LONG $0x00401f0f // nothing, up to a multiple of 16
+	// .LBB47_10:
+	LONG $0x000008bf; BYTE $0x00 // movl $8, %edi
+	LONG $0x788d894c; WORD $0xffff; BYTE $0xff // movq %r9, -136(%rbp)
+	WORD $0x894c; BYTE $0xd1 // movq %r10, %rcx
+	WORD $0x8949; BYTE $0xf7 // movq %rsi, %r15
+	LONG $0x70958b4c; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %r10
+	WORD $0x34eb // jmp .LBB47_11
+	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB47_4:
+	LONG $0x089d8b4c; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %r11
+	LONG $0x087b8d49 // leaq 8(%r11), %rdi
+	LONG $0x10bd8b4c; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %r15
+	LONG $0x20c78349 // addq $32, %r15
+	LONG $0x188d0348; WORD $0xffff; BYTE $0xff // addq -232(%rbp), %rcx
+	QUAD $0x20ffffff78858348 // addq $32, -136(%rbp)
+	LONG $0x807d3b48 // cmpq -128(%rbp), %rdi
+	LONG $0xfe588f0f; WORD $0xffff // jg .LBB47_5
+	// .LBB47_11:
+	LONG $0x209d8b4c; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %r11
+	LONG $0x08bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -248(%rbp)
+	LONG $0xb87d8348; BYTE $0x00 // cmpq $0, -72(%rbp)
+	LONG $0x90758b48 // movq -112(%rbp), %rsi
+	LONG $0x10bd894c; WORD $0xffff; BYTE $0xff // movq %r15, -240(%rbp)
+	LONG $0x013d8e0f; WORD $0x0000 // jle .LBB47_12
+	LONG $0x184b8d4c // leaq 24(%rbx), %r9
+	WORD $0xff31 // xorl %edi, %edi
+	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB47_19:
+	WORD $0x8949; BYTE $0xf4 // movq %rsi, %r12
+	LONG $0xb9348d48 // leaq (%rcx,%rdi,4), %rsi
+	LONG $0x0410fdc5; BYTE $0x33 // vmovupd (%rbx,%rsi), %ymm0
+	WORD $0x0148; BYTE $0xde // addq %rbx, %rsi
+	LONG $0x0c10fdc5; BYTE $0x33 // vmovupd (%rbx,%rsi), %ymm1
+	WORD $0x0148; BYTE $0xde // addq %rbx, %rsi
+	LONG $0x1410fdc5; BYTE $0x33 // vmovupd (%rbx,%rsi), %ymm2
+	WORD $0x0148; BYTE $0xde // addq %rbx, %rsi
+	LONG $0x1c10fdc5; BYTE $0x33 // vmovupd (%rbx,%rsi), %ymm3
+	WORD $0x0148; BYTE $0xde // addq %rbx, %rsi
+	LONG $0x2410fdc5; BYTE $0x33 // vmovupd (%rbx,%rsi), %ymm4
+	WORD $0x0148; BYTE $0xde // addq %rbx, %rsi
+	LONG $0x2c10fdc5; BYTE $0x33 // vmovupd (%rbx,%rsi), %ymm5
+	WORD $0x0148; BYTE $0xde // addq %rbx, %rsi
+	LONG $0x3410fdc5; BYTE $0x33 // vmovupd (%rbx,%rsi), %ymm6
+	WORD $0x894c; BYTE $0xe6 // movq %r12, %rsi
+	QUAD $0xffff40c98c180f42; BYTE $0xff // prefetcht0 -192(%rcx,%r9,8)
+	LONG $0x4c180f42; WORD $0x80c9 // prefetcht0 -128(%rcx,%r9,8)
+	LONG $0x4c180f42; WORD $0xc0c9 // prefetcht0 -64(%rcx,%r9,8)
+	LONG $0x0c180f42; BYTE $0xc9 // prefetcht0 (%rcx,%r9,8)
+	LONG $0x3c10fdc5; BYTE $0xb9 // vmovupd (%rcx,%rdi,4), %ymm7
+	LONG $0xc01444c5 // vunpcklps %ymm0, %ymm7, %ymm8
+	LONG $0xc015c4c5 // vunpckhps %ymm0, %ymm7, %ymm0
+	LONG $0xfa14f4c5 // vunpcklps %ymm2, %ymm1, %ymm7
+	LONG $0xca15f4c5 // vunpckhps %ymm2, %ymm1, %ymm1
+	LONG $0xd414e4c5 // vunpcklps %ymm4, %ymm3, %ymm2
+	LONG $0xdc15e4c5 // vunpckhps %ymm4, %ymm3, %ymm3
+	LONG $0xe614d4c5 // vunpcklps %ymm6, %ymm5, %ymm4
+	LONG $0xee15d4c5 // vunpckhps %ymm6, %ymm5, %ymm5
+	LONG $0xf714bdc5 // vunpcklpd %ymm7, %ymm8, %ymm6
+	LONG $0xff15bdc5 // vunpckhpd %ymm7, %ymm8, %ymm7
+	LONG $0xc1147dc5 // vunpcklpd %ymm1, %ymm0, %ymm8
+	LONG $0xc115fdc5 // vunpckhpd %ymm1, %ymm0, %ymm0
+	LONG $0xcc14edc5 // vunpcklpd %ymm4, %ymm2, %ymm1
+	LONG $0xd415edc5 // vunpckhpd %ymm4, %ymm2, %ymm2
+	LONG $0xe514e5c5 // vunpcklpd %ymm5, %ymm3, %ymm4
+	LONG $0xdd15e5c5 // vunpckhpd %ymm5, %ymm3, %ymm3
+	LONG $0x184de3c4; WORD $0x01e9 // vinsertf128 $1, %xmm1, %ymm6, %ymm5
+	LONG $0x117d81c4; WORD $0x3c2c // vmovupd %ymm5, (%r12,%r15)
+	LONG $0x064de3c4; WORD $0x31c9 // vperm2f128 $49, %ymm1, %ymm6, %ymm1
+	LONG $0x117d81c4; WORD $0x3a0c // vmovupd %ymm1, (%r10,%r15)
+	LONG $0x1845e3c4; WORD $0x01ca // vinsertf128 $1, %xmm2, %ymm7, %ymm1
+	LONG $0x00a58b4c; WORD $0xffff; BYTE $0xff // movq -256(%rbp), %r12
+	LONG $0x117d81c4; WORD $0x3c0c // vmovupd %ymm1, (%r12,%r15)
+	LONG $0x0645e3c4; WORD $0x31ca // vperm2f128 $49, %ymm2, %ymm7, %ymm1
+	LONG $0x117da1c4; WORD $0x380c // vmovupd %ymm1, (%rax,%r15)
+	LONG $0x183de3c4; WORD $0x01cc // vinsertf128 $1, %xmm4, %ymm8, %ymm1
+	LONG $0xf8a58b4c; WORD $0xfffe; BYTE $0xff // movq -264(%rbp), %r12
+	LONG $0x117d81c4; WORD $0x3c0c // vmovupd %ymm1, (%r12,%r15)
+	LONG $0x063de3c4; WORD $0x31cc // vperm2f128 $49, %ymm4, %ymm8, %ymm1
+	LONG $0x117d81c4; WORD $0x3e0c // vmovupd %ymm1, (%r14,%r15)
+	LONG $0x187de3c4; WORD $0x01cb // vinsertf128 $1, %xmm3, %ymm0, %ymm1
+	LONG $0x117d81c4; WORD $0x380c // vmovupd %ymm1, (%r8,%r15)
+	LONG $0x067de3c4; WORD $0x31c3 // vperm2f128 $49, %ymm3, %ymm0, %ymm0
+	LONG $0x117d81c4; WORD $0x3b04 // vmovupd %ymm0, (%r11,%r15)
+	LONG $0x08c78348 // addq $8, %rdi
+	WORD $0x014d; BYTE $0xef // addq %r13, %r15
+	LONG $0x20c18349 // addq $32, %r9
+	WORD $0x3948; BYTE $0xd7 // cmpq %rdx, %rdi
+	LONG $0xfee08c0f; WORD $0xffff // jl .LBB47_19
+	WORD $0x3948; BYTE $0xd7 // cmpq %rdx, %rdi
+	LONG $0xfe778d0f; WORD $0xffff // jge .LBB47_4
+	WORD $0x10eb // jmp .LBB47_14
+	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB47_12:
+	WORD $0xff31 // xorl %edi, %edi
+	WORD $0x3948; BYTE $0xd7 // cmpq %rdx, %rdi
+	LONG $0xfe658d0f; WORD $0xffff // jge .LBB47_4
+	// .LBB47_14:
+	LONG $0xb9348d48 // leaq (%rcx,%rdi,4), %rsi
+	LONG $0xc87d8b4c // movq -56(%rbp), %r15
+	LONG $0xffaf0f4c // imulq %rdi, %r15
+	LONG $0x78bd034c; WORD $0xffff; BYTE $0xff // addq -136(%rbp), %r15
+	WORD $0x9066 // nothing, up to a multiple of 16
+	// .LBB47_15:
+	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
+	WORD $0x8949; BYTE $0xf1 // movq %rsi, %r9
+	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB47_16:
+	LONG $0x107ac1c4; BYTE $0x01 // vmovss (%r9), %xmm0
+	LONG $0x117a81c4; WORD $0xa704 // vmovss %xmm0, (%r15,%r12,4)
+	WORD $0x0149; BYTE $0xd9 // addq %rbx, %r9
+	WORD $0xff49; BYTE $0xc4 // incq %r12
+	LONG $0x08fc8349 // cmpq $8, %r12
+	WORD $0xe975 // jne .LBB47_16
+	WORD $0xff48; BYTE $0xc7 // incq %rdi
+	LONG $0x04c68348 // addq $4, %rsi
+	LONG $0xc87d034c // addq -56(%rbp), %r15
+	WORD $0x3948; BYTE $0xd7 // cmpq %rdx, %rdi
+	WORD $0xc975 // jne .LBB47_15
+	LONG $0xfffe14e9; BYTE $0xff // jmp .LBB47_4
+	// .LBB47_30:
+	LONG $0xe0c48148; WORD $0x0000; BYTE $0x00 // addq $224, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
 	WORD $0x5d41 // popq %r13
 	WORD $0x5e41 // popq %r14
 	WORD $0x5f41 // popq %r15
 	BYTE $0x5d // popq %rbp
+	// .LBB47_31:
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
-	// .LBB45_8:
-	WORD $0x8949; BYTE $0xc2 // movq %rax, %r10
-	LONG $0x04e2c149 // shlq $4, %r10
-	QUAD $0x00000000853c8d48 // leaq (,%rax,4), %rdi
-	LONG $0xbf1c8d4c // leaq (%rdi,%rdi,4), %r11
-	QUAD $0x00000000c50c8d48 // leaq (,%rax,8), %rcx
-	LONG $0x49348d4c // leaq (%rcx,%rcx,2), %r14
-	LONG $0x7f3c8d4c // leaq (%rdi,%rdi,2), %r15
-	LONG $0xc00c8d48 // leaq (%rax,%rax,8), %rcx
-	LONG $0x49248d4c // leaq (%rcx,%rcx,2), %r12
-	WORD $0x0149; BYTE $0xc4 // addq %rax, %r12
-	WORD $0x8949; BYTE $0xc5 // movq %rax, %r13
-	LONG $0x05e5c149 // shlq $5, %r13
-	WORD $0x8948; BYTE $0xf1 // movq %rsi, %rcx
-	LONG $0x09e1c148 // shlq $9, %rcx
-	LONG $0xa84d8948 // movq %rcx, -88(%rbp)
-	WORD $0x8948; BYTE $0xf1 // movq %rsi, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x000008be; BYTE $0x00 // movl $8, %esi
-	LONG $0xa05d894c // movq %r11, -96(%rbp)
-	WORD $0x24eb // jmp .LBB45_10
-	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB45_9:
-	LONG $0x987d8b48 // movq -104(%rbp), %rdi
-	LONG $0x08778d48 // leaq 8(%rdi), %rsi
-	LONG $0xc0458b4c // movq -64(%rbp), %r8
-	LONG $0x20c08349 // addq $32, %r8
-	LONG $0xa84d034c // addq -88(%rbp), %r9
-	LONG $0xd0753b48 // cmpq -48(%rbp), %rsi
-	LONG $0xa05d8b4c // movq -96(%rbp), %r11
-	LONG $0xfe268f0f; WORD $0xffff // jg .LBB45_2
-	// .LBB45_10:
-	LONG $0x98758948 // movq %rsi, -104(%rbp)
-	LONG $0xc87d8348; BYTE $0x00 // cmpq $0, -56(%rbp)
-	LONG $0xc045894c // movq %r8, -64(%rbp)
-	LONG $0x010b8e0f; WORD $0x0000 // jle .LBB45_11
-	WORD $0x894c; BYTE $0xc6 // movq %r8, %rsi
-	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
-	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_18:
-	LONG $0x813c8d4b // leaq (%r9,%r8,4), %rdi
-	LONG $0x107d81c4; WORD $0x8104 // vmovupd (%r9,%r8,4), %ymm0
-	LONG $0x0c10fdc5; BYTE $0x39 // vmovupd (%rcx,%rdi), %ymm1
-	WORD $0x0148; BYTE $0xcf // addq %rcx, %rdi
-	LONG $0x1410fdc5; BYTE $0x39 // vmovupd (%rcx,%rdi), %ymm2
-	WORD $0x0148; BYTE $0xcf // addq %rcx, %rdi
-	LONG $0x1c10fdc5; BYTE $0x39 // vmovupd (%rcx,%rdi), %ymm3
-	WORD $0x0148; BYTE $0xcf // addq %rcx, %rdi
-	LONG $0x2410fdc5; BYTE $0x39 // vmovupd (%rcx,%rdi), %ymm4
-	WORD $0x0148; BYTE $0xcf // addq %rcx, %rdi
-	LONG $0x2c10fdc5; BYTE $0x39 // vmovupd (%rcx,%rdi), %ymm5
-	WORD $0x0148; BYTE $0xcf // addq %rcx, %rdi
-	LONG $0x3410fdc5; BYTE $0x39 // vmovupd (%rcx,%rdi), %ymm6
-	WORD $0x0148; BYTE $0xcf // addq %rcx, %rdi
-	LONG $0x3c10fdc5; BYTE $0x39 // vmovupd (%rcx,%rdi), %ymm7
-	LONG $0xc1147cc5 // vunpcklps %ymm1, %ymm0, %ymm8
-	LONG $0xc115fcc5 // vunpckhps %ymm1, %ymm0, %ymm0
-	LONG $0xcb14ecc5 // vunpcklps %ymm3, %ymm2, %ymm1
-	LONG $0xd315ecc5 // vunpckhps %ymm3, %ymm2, %ymm2
-	LONG $0xdd14dcc5 // vunpcklps %ymm5, %ymm4, %ymm3
-	LONG $0xe515dcc5 // vunpckhps %ymm5, %ymm4, %ymm4
-	LONG $0xef14ccc5 // vunpcklps %ymm7, %ymm6, %ymm5
-	LONG $0xf715ccc5 // vunpckhps %ymm7, %ymm6, %ymm6
-	LONG $0xf914bdc5 // vunpcklpd %ymm1, %ymm8, %ymm7
-	LONG $0xc915bdc5 // vunpckhpd %ymm1, %ymm8, %ymm1
-	LONG $0xc2147dc5 // vunpcklpd %ymm2, %ymm0, %ymm8
-	LONG $0xc215fdc5 // vunpckhpd %ymm2, %ymm0, %ymm0
-	LONG $0xd514e5c5 // vunpcklpd %ymm5, %ymm3, %ymm2
-	LONG $0xdd15e5c5 // vunpckhpd %ymm5, %ymm3, %ymm3
-	LONG $0xee14ddc5 // vunpcklpd %ymm6, %ymm4, %ymm5
-	LONG $0xe615ddc5 // vunpckhpd %ymm6, %ymm4, %ymm4
-	LONG $0x1845e3c4; WORD $0x01f2 // vinsertf128 $1, %xmm2, %ymm7, %ymm6
-	LONG $0x3611fdc5 // vmovupd %ymm6, (%rsi)
-	LONG $0x0645e3c4; WORD $0x31d2 // vperm2f128 $49, %ymm2, %ymm7, %ymm2
-	LONG $0x117da1c4; WORD $0x1614 // vmovupd %ymm2, (%rsi,%r10)
-	LONG $0x1875e3c4; WORD $0x01d3 // vinsertf128 $1, %xmm3, %ymm1, %ymm2
-	LONG $0x1411fdc5; BYTE $0x86 // vmovupd %ymm2, (%rsi,%rax,4)
-	LONG $0x0675e3c4; WORD $0x31cb // vperm2f128 $49, %ymm3, %ymm1, %ymm1
-	LONG $0x117da1c4; WORD $0x1e0c // vmovupd %ymm1, (%rsi,%r11)
-	LONG $0x183de3c4; WORD $0x01cd // vinsertf128 $1, %xmm5, %ymm8, %ymm1
-	LONG $0x0c11fdc5; BYTE $0xc6 // vmovupd %ymm1, (%rsi,%rax,8)
-	LONG $0x063de3c4; WORD $0x31cd // vperm2f128 $49, %ymm5, %ymm8, %ymm1
-	LONG $0x117da1c4; WORD $0x360c // vmovupd %ymm1, (%rsi,%r14)
-	LONG $0x187de3c4; WORD $0x01cc // vinsertf128 $1, %xmm4, %ymm0, %ymm1
-	LONG $0x117da1c4; WORD $0x3e0c // vmovupd %ymm1, (%rsi,%r15)
-	LONG $0x067de3c4; WORD $0x31c4 // vperm2f128 $49, %ymm4, %ymm0, %ymm0
-	LONG $0x117da1c4; WORD $0x2604 // vmovupd %ymm0, (%rsi,%r12)
-	LONG $0x08c08349 // addq $8, %r8
-	WORD $0x014c; BYTE $0xee // addq %r13, %rsi
-	WORD $0x3949; BYTE $0xd0 // cmpq %rdx, %r8
-	LONG $0xff158c0f; WORD $0xffff // jl .LBB45_18
-	WORD $0x3949; BYTE $0xd0 // cmpq %rdx, %r8
-	LONG $0xfecc8d0f; WORD $0xffff // jge .LBB45_9
-	WORD $0x16eb // jmp .LBB45_13
-	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB45_11:
-	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
-	WORD $0x3949; BYTE $0xd0 // cmpq %rdx, %r8
-	LONG $0xfeb48d0f; WORD $0xffff // jge .LBB45_9
-	// .LBB45_13:
-	LONG $0x811c8d4b // leaq (%r9,%r8,4), %rbx
-	QUAD $0x00000000851c8d4c // leaq (,%rax,4), %r11
-	LONG $0xd8af0f4d // imulq %r8, %r11
-	LONG $0xc05d034c // addq -64(%rbp), %r11
-	// .LBB45_14:
-	WORD $0xff31 // xorl %edi, %edi
-	WORD $0x8948; BYTE $0xde // movq %rbx, %rsi
-	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_15:
-	LONG $0x0610fac5 // vmovss (%rsi), %xmm0
-	LONG $0x117ac1c4; WORD $0xbb04 // vmovss %xmm0, (%r11,%rdi,4)
-	WORD $0x0148; BYTE $0xce // addq %rcx, %rsi
-	WORD $0xff48; BYTE $0xc7 // incq %rdi
-	LONG $0x08ff8348 // cmpq $8, %rdi
-	WORD $0xea75 // jne .LBB45_15
-	WORD $0xff49; BYTE $0xc0 // incq %r8
-	LONG $0x04c38348 // addq $4, %rbx
-	QUAD $0x0000000085348d48 // leaq (,%rax,4), %rsi
-	WORD $0x0149; BYTE $0xf3 // addq %rsi, %r11
-	WORD $0x3949; BYTE $0xd0 // cmpq %rdx, %r8
-	WORD $0xc375 // jne .LBB45_14
-	LONG $0xfffe5ee9; BYTE $0xff // jmp .LBB45_9
-	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 
 	// load:
 	BYTE $0x55 // pushq %rbp
@@ -7552,408 +8809,450 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x5541 // pushq %r13
 	WORD $0x5441 // pushq %r12
 	BYTE $0x53 // pushq %rbx
-	LONG $0x60ec8148; WORD $0x0001; BYTE $0x00 // subq $352, %rsp
-	LONG $0x30478b4c // movq 48(%rdi), %r8
+	LONG $0x80ec8148; WORD $0x0001; BYTE $0x00 // subq $384, %rsp
+	LONG $0x304f8b4c // movq 48(%rdi), %r9
 	LONG $0x50478b48 // movq 80(%rdi), %rax
-	WORD $0x894d; BYTE $0xc1 // movq %r8, %r9
+	WORD $0x894d; BYTE $0xc8 // movq %r9, %r8
 	LONG $0x04e0c149 // shlq $4, %r8
 	WORD $0x894c; BYTE $0xc1 // movq %r8, %rcx
-	WORD $0x8948; BYTE $0xf2 // movq %rsi, %rdx
 	LONG $0xceaf0f48 // imulq %rsi, %rcx
-	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
+	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
 	WORD $0x2948; BYTE $0xc8 // subq %rcx, %rax
 	WORD $0x394c; BYTE $0xc0 // cmpq %r8, %rax
-	WORD $0x894d; BYTE $0xc7 // movq %r8, %r15
-	LONG $0xf84c0f4c // cmovlq %rax, %r15
+	WORD $0x894d; BYTE $0xc4 // movq %r8, %r12
+	LONG $0xe04c0f4c // cmovlq %rax, %r12
 	LONG $0x584f8b48 // movq 88(%rdi), %rcx
-	LONG $0xd08d8948; WORD $0xfffe; BYTE $0xff // movq %rcx, -304(%rbp)
+	LONG $0xb08d8948; WORD $0xfffe; BYTE $0xff // movq %rcx, -336(%rbp)
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	LONG $0x097c8e0f; WORD $0x0000 // jle .LBB46_72
+	LONG $0x0a408e0f; WORD $0x0000 // jle .LBB48_71
 	WORD $0x394c; BYTE $0xc0 // cmpq %r8, %rax
 	WORD $0x9d0f; BYTE $0xc0 // setge %al
-	LONG $0x085f8b48 // movq 8(%rdi), %rbx
-	LONG $0x309d8948; WORD $0xffff; BYTE $0xff // movq %rbx, -208(%rbp)
-	LONG $0x10678b4c // movq 16(%rdi), %r12
-	LONG $0xa865894c // movq %r12, -88(%rbp)
+	LONG $0x08578b4c // movq 8(%rdi), %r10
+	LONG $0x1895894c; WORD $0xffff; BYTE $0xff // movq %r10, -232(%rbp)
+	LONG $0x10778b4c // movq 16(%rdi), %r14
 	LONG $0x287f8b48 // movq 40(%rdi), %rdi
 	WORD $0x8548; BYTE $0xff // testq %rdi, %rdi
 	WORD $0x9e0f; BYTE $0xc1 // setle %cl
-	WORD $0x894d; BYTE $0xca // movq %r9, %r10
-	LONG $0x08e2c149 // shlq $8, %r10
-	LONG $0x3895894c; WORD $0xffff; BYTE $0xff // movq %r10, -200(%rbp)
-	LONG $0x89148d4f // leaq (%r9,%r9,4), %r10
-	LONG $0x06e2c149 // shlq $6, %r10
-	LONG $0x5095894c; WORD $0xffff; BYTE $0xff // movq %r10, -176(%rbp)
-	WORD $0x894d; BYTE $0xca // movq %r9, %r10
-	LONG $0x07e2c149 // shlq $7, %r10
-	LONG $0x5895894c; WORD $0xffff; BYTE $0xff // movq %r10, -168(%rbp)
-	LONG $0x49348d4f // leaq (%r9,%r9,2), %r14
-	LONG $0xb045894c // movq %r8, -80(%rbp)
-	WORD $0x894d; BYTE $0xf5 // movq %r14, %r13
-	LONG $0x07e5c149 // shlq $7, %r13
-	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0x9845894c // movq %r8, -104(%rbp)
+	WORD $0x894d; BYTE $0xc8 // movq %r9, %r8
+	LONG $0x08e0c149 // shlq $8, %r8
+	LONG $0x2085894c; WORD $0xffff; BYTE $0xff // movq %r8, -224(%rbp)
+	LONG $0x89048d4f // leaq (%r9,%r9,4), %r8
+	LONG $0x06e0c149 // shlq $6, %r8
+	LONG $0x3085894c; WORD $0xffff; BYTE $0xff // movq %r8, -208(%rbp)
+	WORD $0x894d; BYTE $0xc8 // movq %r9, %r8
+	LONG $0x07e0c149 // shlq $7, %r8
+	LONG $0x3885894c; WORD $0xffff; BYTE $0xff // movq %r8, -200(%rbp)
+	LONG $0x491c8d4f // leaq (%r9,%r9,2), %r11
+	WORD $0x894d; BYTE $0xd8 // movq %r11, %r8
+	LONG $0x07e0c149 // shlq $7, %r8
+	LONG $0x4885894c; WORD $0xffff; BYTE $0xff // movq %r8, -184(%rbp)
+	LONG $0x06e3c149 // shlq $6, %r11
+	LONG $0x409d894c; WORD $0xffff; BYTE $0xff // movq %r11, -192(%rbp)
 	WORD $0xc108 // orb %al, %cl
 	WORD $0x4d88; BYTE $0xd7 // movb %cl, -41(%rbp)
-	LONG $0xb0558b4c // movq -80(%rbp), %r10
-	WORD $0x294d; BYTE $0xfa // subq %r15, %r10
-	LONG $0xd895894c; WORD $0xfffe; BYTE $0xff // movq %r10, -296(%rbp)
 	WORD $0x894c; BYTE $0xc9 // movq %r9, %rcx
 	LONG $0x06e1c148 // shlq $6, %rcx
-	QUAD $0x00000000b5048d48 // leaq (,%rsi,4), %rax
-	WORD $0x8949; BYTE $0xcb // movq %rcx, %r11
-	WORD $0x2949; BYTE $0xc3 // subq %rax, %r11
+	QUAD $0x0000000095048d48 // leaq (,%rdx,4), %rax
+	WORD $0x8949; BYTE $0xc8 // movq %rcx, %r8
+	WORD $0x2949; BYTE $0xc0 // subq %rax, %r8
+	LONG $0x985d8b48 // movq -104(%rbp), %rbx
+	WORD $0x294c; BYTE $0xe3 // subq %r12, %rbx
+	LONG $0xb89d8948; WORD $0xfffe; BYTE $0xff // movq %rbx, -328(%rbp)
 	WORD $0x894c; BYTE $0xc8 // movq %r9, %rax
 	LONG $0xc7af0f48 // imulq %rdi, %rax
-	WORD $0x8949; BYTE $0xc0 // movq %rax, %r8
-	LONG $0xc2af0f4c // imulq %rdx, %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	WORD $0x014d; BYTE $0xe0 // addq %r12, %r8
-	WORD $0x8949; BYTE $0xdc // movq %rbx, %r12
-	WORD $0x294d; BYTE $0xc4 // subq %r8, %r12
-	LONG $0x20a5894c; WORD $0xffff; BYTE $0xff // movq %r12, -224(%rbp)
-	LONG $0xdfaf0f4c // imulq %rdi, %r11
-	LONG $0x189d894c; WORD $0xffff; BYTE $0xff // movq %r11, -232(%rbp)
-	WORD $0x8949; BYTE $0xcb // movq %rcx, %r11
-	WORD $0xf749; BYTE $0xdb // negq %r11
+	WORD $0x8949; BYTE $0xc3 // movq %rax, %r11
+	LONG $0xdeaf0f4c // imulq %rsi, %r11
+	LONG $0x06e3c149 // shlq $6, %r11
+	WORD $0x014d; BYTE $0xf3 // addq %r14, %r11
+	WORD $0x894d; BYTE $0xd7 // movq %r10, %r15
+	WORD $0x294d; BYTE $0xdf // subq %r11, %r15
+	LONG $0x00bd894c; WORD $0xffff; BYTE $0xff // movq %r15, -256(%rbp)
+	LONG $0xc7af0f4c // imulq %rdi, %r8
+	LONG $0xf885894c; WORD $0xfffe; BYTE $0xff // movq %r8, -264(%rbp)
+	WORD $0x8949; BYTE $0xc8 // movq %rcx, %r8
+	WORD $0xf749; BYTE $0xd8 // negq %r8
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x70858948; WORD $0xffff; BYTE $0xff // movq %rax, -144(%rbp)
-	LONG $0xf7af0f48 // imulq %rdi, %rsi
-	LONG $0x02e6c148 // shlq $2, %rsi
-	LONG $0x68b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -152(%rbp)
-	LONG $0xd1af0f49 // imulq %r9, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0xf8958948; WORD $0xfffe; BYTE $0xff // movq %rdx, -264(%rbp)
-	LONG $0xba048d4a // leaq (%rdx,%r15,4), %rax
-	LONG $0xc7af0f48 // imulq %rdi, %rax
-	LONG $0xff578d48 // leaq -1(%rdi), %rdx
-	WORD $0x894c; BYTE $0xce // movq %r9, %rsi
-	LONG $0xf2af0f48 // imulq %rdx, %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0xa8450348 // addq -88(%rbp), %rax
-	LONG $0x08858948; WORD $0xffff; BYTE $0xff // movq %rax, -248(%rbp)
-	WORD $0x0148; BYTE $0xde // addq %rbx, %rsi
-	LONG $0x10b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -240(%rbp)
-	LONG $0xc0f16949; WORD $0x0001; BYTE $0x00 // imulq $448, %r9, %rsi
+	LONG $0x68858948; WORD $0xffff; BYTE $0xff // movq %rax, -152(%rbp)
+	LONG $0xd7af0f48 // imulq %rdi, %rdx
+	LONG $0x02e2c148 // shlq $2, %rdx
+	LONG $0x58958948; WORD $0xffff; BYTE $0xff // movq %rdx, -168(%rbp)
+	WORD $0x894d; BYTE $0xcf // movq %r9, %r15
+	LONG $0xfeaf0f4c // imulq %rsi, %r15
+	LONG $0x06e7c149 // shlq $6, %r15
+	LONG $0xa7148d4b // leaq (%r15,%r12,4), %rdx
+	LONG $0xd7af0f48 // imulq %rdi, %rdx
+	LONG $0xff6f8d4c // leaq -1(%rdi), %r13
+	WORD $0x894c; BYTE $0xc8 // movq %r9, %rax
+	LONG $0xc5af0f49 // imulq %r13, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	WORD $0x014c; BYTE $0xf2 // addq %r14, %rdx
+	LONG $0xe8958948; WORD $0xfffe; BYTE $0xff // movq %rdx, -280(%rbp)
+	WORD $0x014c; BYTE $0xd0 // addq %r10, %rax
+	LONG $0xf0858948; WORD $0xfffe; BYTE $0xff // movq %rax, -272(%rbp)
+	LONG $0xc0c16949; WORD $0x0001; BYTE $0x00 // imulq $448, %r9, %rax
+	LONG $0x28858948; WORD $0xffff; BYTE $0xff // movq %rax, -216(%rbp)
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	LONG $0xd9490f4c // cmovnsq %rcx, %r11
-	WORD $0x894c; BYTE $0xd8 // movq %r11, %rax
-	WORD $0xf748; BYTE $0xe2 // mulq %rdx
+	LONG $0xc1490f4c // cmovnsq %rcx, %r8
+	WORD $0x894c; BYTE $0xc0 // movq %r8, %rax
+	WORD $0xf749; BYTE $0xe5 // mulq %r13
 	LONG $0xd645900f // seto -42(%rbp)
-	LONG $0xb0858948; WORD $0xfffe; BYTE $0xff // movq %rax, -336(%rbp)
+	LONG $0x80858948; WORD $0xfffe; BYTE $0xff // movq %rax, -384(%rbp)
 	WORD $0xf748; BYTE $0xd8 // negq %rax
-	LONG $0xb8858948; WORD $0xfffe; BYTE $0xff // movq %rax, -328(%rbp)
+	LONG $0x88858948; WORD $0xfffe; BYTE $0xff // movq %rax, -376(%rbp)
 	QUAD $0xfffffffffff0ba48; WORD $0x7fff // movabsq $9223372036854775792, %rdx
 	WORD $0x8948; BYTE $0xf8 // movq %rdi, %rax
 	WORD $0x2148; BYTE $0xd0 // andq %rdx, %rax
-	LONG $0x80458948 // movq %rax, -128(%rbp)
-	LONG $0xb0458b48 // movq -80(%rbp), %rax
+	LONG $0x70858948; WORD $0xffff; BYTE $0xff // movq %rax, -144(%rbp)
+	LONG $0x98458b48 // movq -104(%rbp), %rax
 	LONG $0x48fdf262; WORD $0xc07c // vpbroadcastq %rax, %zmm0
 	LONG $0x0cca8348 // orq $12, %rdx
 	WORD $0x2148; BYTE $0xfa // andq %rdi, %rdx
-	LONG $0xf0958948; WORD $0xfffe; BYTE $0xff // movq %rdx, -272(%rbp)
-	WORD $0x8944; BYTE $0xf8 // movl %r15d, %eax
+	LONG $0xd0958948; WORD $0xfffe; BYTE $0xff // movq %rdx, -304(%rbp)
+	WORD $0x8944; BYTE $0xe0 // movl %r12d, %eax
+	WORD $0xe083; BYTE $0x0f // andl $15, %eax
+	LONG $0xa0458948 // movq %rax, -96(%rbp)
+	WORD $0x8944; BYTE $0xe0 // movl %r12d, %eax
 	WORD $0xe083; BYTE $0x03 // andl $3, %eax
-	LONG $0x88458948 // movq %rax, -120(%rbp)
-	WORD $0x894c; BYTE $0xd0 // movq %r10, %rax
+	LONG $0x78858948; WORD $0xffff; BYTE $0xff // movq %rax, -136(%rbp)
+	WORD $0x8948; BYTE $0xd8 // movq %rbx, %rax
 	LONG $0xf0e08348 // andq $-16, %rax
-	WORD $0x8949; BYTE $0xcb // movq %rcx, %r11
-	LONG $0xfce28349 // andq $-4, %r10
-	WORD $0x0148; BYTE $0xde // addq %rbx, %rsi
-	LONG $0xa0b58948; WORD $0xfffe; BYTE $0xff // movq %rsi, -352(%rbp)
-	LONG $0x09e1c149 // shlq $9, %r9
-	WORD $0x0149; BYTE $0xde // addq %rbx, %r14
-	LONG $0x90b5894c; WORD $0xfffe; BYTE $0xff // movq %r14, -368(%rbp)
-	WORD $0x0149; BYTE $0xdd // addq %rbx, %r13
-	LONG $0x98ad894c; WORD $0xfffe; BYTE $0xff // movq %r13, -360(%rbp)
-	WORD $0x894c; BYTE $0xd1 // movq %r10, %rcx
-	LONG $0xe895894c; WORD $0xfffe; BYTE $0xff // movq %r10, -280(%rbp)
-	LONG $0xe0858948; WORD $0xfffe; BYTE $0xff // movq %rax, -288(%rbp)
-	LONG $0x589d0148; WORD $0xffff; BYTE $0xff // addq %rbx, -168(%rbp)
-	LONG $0x509d0148; WORD $0xffff; BYTE $0xff // addq %rbx, -176(%rbp)
-	LONG $0x389d0148; WORD $0xffff; BYTE $0xff // addq %rbx, -200(%rbp)
-	WORD $0x8948; BYTE $0xfa // movq %rdi, %rdx
-	LONG $0x05e2c148 // shlq $5, %rdx
-	LONG $0x80958948; WORD $0xfffe; BYTE $0xff // movq %rdx, -384(%rbp)
-	WORD $0x894c; BYTE $0xfa // movq %r15, %rdx
-	LONG $0xfce28348 // andq $-4, %rdx
-	LONG $0x28958948; WORD $0xffff; BYTE $0xff // movq %rdx, -216(%rbp)
-	QUAD $0x000058250d6ffdc5 // vmovdqa .LCPI46_3(%rip), %ymm1
-	QUAD $0x0056c415597de2c4; BYTE $0x00 // vpbroadcastq .LCPI46_4(%rip), %ymm2
-	QUAD $0x56f21d6f48fdf162; WORD $0x0000 // vmovdqa64 .LCPI46_0(%rip), %zmm3
-	QUAD $0x5728256f48fdf162; WORD $0x0000 // vmovdqa64 .LCPI46_1(%rip), %zmm4
-	QUAD $0x56b62d5948fdf262; WORD $0x0000 // vpbroadcastq .LCPI46_2(%rip), %zmm5
-	QUAD $0x00000000bd148d4c // leaq (,%rdi,4), %r10
-	WORD $0x014c; BYTE $0xf8 // addq %r15, %rax
+	WORD $0x8949; BYTE $0xc0 // movq %rax, %r8
 	LONG $0xc0858948; WORD $0xfffe; BYTE $0xff // movq %rax, -320(%rbp)
-	LONG $0x0f048d49 // leaq (%r15,%rcx), %rax
-	LONG $0x88858948; WORD $0xfffe; BYTE $0xff // movq %rax, -376(%rbp)
-	LONG $0x1b048d4a // leaq (%rbx,%r11), %rax
-	LONG $0xa8858948; WORD $0xfffe; BYTE $0xff // movq %rax, -344(%rbp)
-	LONG $0xbb048d4a // leaq (%rbx,%r15,4), %rax
-	LONG $0x60858948; WORD $0xffff; BYTE $0xff // movq %rax, -160(%rbp)
-	WORD $0x3145; BYTE $0xed // xorl %r13d, %r13d
-	LONG $0x0085894c; WORD $0xffff; BYTE $0xff // movq %r8, -256(%rbp)
-	WORD $0x894d; BYTE $0xc4 // movq %r8, %r12
-	WORD $0x8949; BYTE $0xd8 // movq %rbx, %r8
-	QUAD $0x00000000b845c748 // movq $0, -72(%rbp)
-	LONG $0x488d894c; WORD $0xffff; BYTE $0xff // movq %r9, -184(%rbp)
-	LONG $0x40bd894c; WORD $0xffff; BYTE $0xff // movq %r15, -192(%rbp)
-	LONG $0x789d894c; WORD $0xfffe; BYTE $0xff // movq %r11, -392(%rbp)
-	WORD $0x55eb // jmp .LBB46_3
-	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB46_2:
-	LONG $0xb8758b48 // movq -72(%rbp), %rsi
-	WORD $0xff48; BYTE $0xc6 // incq %rsi
-	LONG $0x708d8b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rcx
-	LONG $0xc8458b4c // movq -56(%rbp), %r8
-	WORD $0x0149; BYTE $0xc8 // addq %rcx, %r8
-	LONG $0xc8ad8b4c; WORD $0xfffe; BYTE $0xff // movq -312(%rbp), %r13
-	WORD $0x0149; BYTE $0xcd // addq %rcx, %r13
-	LONG $0x68858b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rax
-	LONG $0xc0658b4c // movq -64(%rbp), %r12
-	WORD $0x0149; BYTE $0xc4 // addq %rax, %r12
-	LONG $0xa8450148 // addq %rax, -88(%rbp)
-	LONG $0x608d0148; WORD $0xffff; BYTE $0xff // addq %rcx, -160(%rbp)
-	LONG $0xb8758948 // movq %rsi, -72(%rbp)
-	LONG $0xd0b53b48; WORD $0xfffe; BYTE $0xff // cmpq -304(%rbp), %rsi
-	LONG $0x06b4840f; WORD $0x0000 // je .LBB46_72
-	// .LBB46_3:
-	LONG $0x01ff8348 // cmpq $1, %rdi
-	LONG $0xc845894c // movq %r8, -56(%rbp)
-	LONG $0xc8ad894c; WORD $0xfffe; BYTE $0xff // movq %r13, -312(%rbp)
-	LONG $0xc065894c // movq %r12, -64(%rbp)
-	WORD $0x1275 // jne .LBB46_6
-	LONG $0x08ff8349 // cmpq $8, %r15
-	LONG $0x02588d0f; WORD $0x0000 // jge .LBB46_29
+	LONG $0xfce38348 // andq $-4, %rbx
+	LONG $0x2895014c; WORD $0xffff; BYTE $0xff // addq %r10, -216(%rbp)
+	LONG $0xf7af0f48 // imulq %rdi, %rsi
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0x40c68348 // addq $64, %rsi
+	LONG $0xf1af0f49 // imulq %r9, %rsi
+	LONG $0x09e1c149 // shlq $9, %r9
+	LONG $0x708d894c; WORD $0xfffe; BYTE $0xff // movq %r9, -400(%rbp)
+	LONG $0x4095014c; WORD $0xffff; BYTE $0xff // addq %r10, -192(%rbp)
+	LONG $0xc89d8948; WORD $0xfffe; BYTE $0xff // movq %rbx, -312(%rbp)
+	LONG $0x4895014c; WORD $0xffff; BYTE $0xff // addq %r10, -184(%rbp)
+	LONG $0x3895014c; WORD $0xffff; BYTE $0xff // addq %r10, -200(%rbp)
+	LONG $0x3095014c; WORD $0xffff; BYTE $0xff // addq %r10, -208(%rbp)
+	LONG $0x2095014c; WORD $0xffff; BYTE $0xff // addq %r10, -224(%rbp)
+	WORD $0x8948; BYTE $0xf8 // movq %rdi, %rax
+	LONG $0x05e0c148 // shlq $5, %rax
+	LONG $0x60858948; WORD $0xfffe; BYTE $0xff // movq %rax, -416(%rbp)
+	LONG $0xe0bd894c; WORD $0xfffe; BYTE $0xff // movq %r15, -288(%rbp)
+	LONG $0x20578d49 // leaq 32(%r15), %rdx
+	LONG $0xd7af0f48 // imulq %rdi, %rdx
+	LONG $0x323c8d4e // leaq (%rdx,%r14), %r15
+	LONG $0xc0c78149; WORD $0x0000; BYTE $0x00 // addq $192, %r15
+	LONG $0x60b5894c; WORD $0xffff; BYTE $0xff // movq %r14, -160(%rbp)
+	WORD $0x014c; BYTE $0xf6 // addq %r14, %rsi
+	WORD $0x894c; BYTE $0xe0 // movq %r12, %rax
+	LONG $0xf0e08348 // andq $-16, %rax
+	LONG $0x10858948; WORD $0xffff; BYTE $0xff // movq %rax, -240(%rbp)
+	WORD $0x894c; BYTE $0xe0 // movq %r12, %rax
+	LONG $0xfce08348 // andq $-4, %rax
+	LONG $0x08858948; WORD $0xffff; BYTE $0xff // movq %rax, -248(%rbp)
+	QUAD $0x00005e3f0d6ffdc5 // vmovdqa .LCPI48_3(%rip), %ymm1
+	QUAD $0x005c5e15597de2c4; BYTE $0x00 // vpbroadcastq .LCPI48_4(%rip), %ymm2
+	QUAD $0x5c8c1d6f48fdf162; WORD $0x0000 // vmovdqa64 .LCPI48_0(%rip), %zmm3
+	QUAD $0x5cc2256f48fdf162; WORD $0x0000 // vmovdqa64 .LCPI48_1(%rip), %zmm4
+	QUAD $0x5c502d5948fdf262; WORD $0x0000 // vpbroadcastq .LCPI48_2(%rip), %zmm5
+	QUAD $0x00000000bd0c8d4c // leaq (,%rdi,4), %r9
+	LONG $0x04048d4b // leaq (%r12,%r8), %rax
+	LONG $0x90858948; WORD $0xfffe; BYTE $0xff // movq %rax, -368(%rbp)
+	LONG $0x1c048d49 // leaq (%r12,%rbx), %rax
+	LONG $0x68858948; WORD $0xfffe; BYTE $0xff // movq %rax, -408(%rbp)
+	LONG $0x0a048d49 // leaq (%r10,%rcx), %rax
+	LONG $0x78858948; WORD $0xfffe; BYTE $0xff // movq %rax, -392(%rbp)
+	LONG $0xa2048d4b // leaq (%r10,%r12,4), %rax
+	LONG $0x50858948; WORD $0xffff; BYTE $0xff // movq %rax, -176(%rbp)
 	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
-	LONG $0x00027ce9; BYTE $0x00 // jmp .LBB46_31
-	// .LBB46_6:
-	LONG $0x08ff8349 // cmpq $8, %r15
-	LONG $0x02c68d0f; WORD $0x0000 // jge .LBB46_36
-	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
-	// .LBB46_8:
-	WORD $0x394d; BYTE $0xf9 // cmpq %r15, %r9
-	LONG $0xc8758b48 // movq -56(%rbp), %rsi
-	LONG $0x05768d0f; WORD $0x0000 // jge .LBB46_57
-	LONG $0x689d8b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rbx
-	LONG $0xb8458b4c // movq -72(%rbp), %r8
-	LONG $0xd8af0f49 // imulq %r8, %rbx
-	LONG $0x00858b48; WORD $0xffff; BYTE $0xff // movq -256(%rbp), %rax
-	WORD $0x0148; BYTE $0xd8 // addq %rbx, %rax
-	LONG $0x089d0348; WORD $0xffff; BYTE $0xff // addq -248(%rbp), %rbx
-	LONG $0xa05d8948 // movq %rbx, -96(%rbp)
-	LONG $0x708d8b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rcx
-	LONG $0xc8af0f49 // imulq %r8, %rcx
-	WORD $0x894d; BYTE $0xd0 // movq %r10, %r8
-	LONG $0xc1af0f4d // imulq %r9, %r8
-	WORD $0x0149; BYTE $0xc0 // addq %rax, %r8
-	LONG $0x9845894c // movq %r8, -104(%rbp)
-	LONG $0x30858b48; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %rax
-	WORD $0x0148; BYTE $0xc8 // addq %rcx, %rax
-	LONG $0x88148d4a // leaq (%rax,%r9,4), %rdx
-	LONG $0x108d0348; WORD $0xffff; BYTE $0xff // addq -240(%rbp), %rcx
-	LONG $0x89348d4e // leaq (%rcx,%r9,4), %r14
-	LONG $0xf8858b48; WORD $0xfffe; BYTE $0xff // movq -264(%rbp), %rax
-	LONG $0x882c8d4e // leaq (%rax,%r9,4), %r13
-	LONG $0xefaf0f4c // imulq %rdi, %r13
-	LONG $0xa86d034c // addq -88(%rbp), %r13
-	LONG $0x8e1c8d4a // leaq (%rsi,%r9,4), %rbx
-	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
-	LONG $0x78958948; WORD $0xffff; BYTE $0xff // movq %rdx, -136(%rbp)
-	WORD $0x2aeb // jmp .LBB46_11
+	LONG $0xc855894c // movq %r10, -56(%rbp)
+	LONG $0xd89d894c; WORD $0xfffe; BYTE $0xff // movq %r11, -296(%rbp)
+	LONG $0xb85d894c // movq %r11, -72(%rbp)
+	QUAD $0x00000000b045c748 // movq $0, -80(%rbp)
+	LONG $0x9065894c // movq %r12, -112(%rbp)
+	LONG $0x588d8948; WORD $0xfffe; BYTE $0xff // movq %rcx, -424(%rbp)
+	WORD $0x60eb // jmp .LBB48_2
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB46_10:
-	WORD $0xff49; BYTE $0xc1 // incq %r9
-	WORD $0xff49; BYTE $0xc4 // incq %r12
-	WORD $0x014d; BYTE $0xd5 // addq %r10, %r13
-	LONG $0x04c38348 // addq $4, %rbx
-	LONG $0x40bd8b4c; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %r15
-	WORD $0x394d; BYTE $0xf9 // cmpq %r15, %r9
-	LONG $0x04d3840f; WORD $0x0000 // je .LBB46_57
-	// .LBB46_11:
-	LONG $0xa23c8d4e // leaq (%rdx,%r12,4), %r15
-	LONG $0xa6348d4b // leaq (%r14,%r12,4), %rsi
-	WORD $0x3949; BYTE $0xf7 // cmpq %rsi, %r15
-	WORD $0x8948; BYTE $0xf1 // movq %rsi, %rcx
-	LONG $0xcf420f49 // cmovbq %r15, %rcx
-	LONG $0xf7470f49 // cmovaq %r15, %rsi
+	// .LBB48_70:
+	LONG $0xb0558b4c // movq -80(%rbp), %r10
+	WORD $0xff49; BYTE $0xc2 // incq %r10
+	LONG $0x68858b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rax
+	LONG $0xc8450148 // addq %rax, -56(%rbp)
+	LONG $0xa8b58b4c; WORD $0xfffe; BYTE $0xff // movq -344(%rbp), %r14
+	WORD $0x0149; BYTE $0xc6 // addq %rax, %r14
+	LONG $0x58958b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rdx
+	LONG $0xb8550148 // addq %rdx, -72(%rbp)
+	LONG $0xa0bd8b4c; WORD $0xfffe; BYTE $0xff // movq -352(%rbp), %r15
+	WORD $0x0149; BYTE $0xd7 // addq %rdx, %r15
+	LONG $0x60950148; WORD $0xffff; BYTE $0xff // addq %rdx, -160(%rbp)
+	WORD $0x0148; BYTE $0xd6 // addq %rdx, %rsi
+	LONG $0x50850148; WORD $0xffff; BYTE $0xff // addq %rax, -176(%rbp)
+	LONG $0xb055894c // movq %r10, -80(%rbp)
+	LONG $0xb0953b4c; WORD $0xfffe; BYTE $0xff // cmpq -336(%rbp), %r10
+	LONG $0x071b840f; WORD $0x0000 // je .LBB48_71
+	// .LBB48_2:
+	LONG $0x01ff8348 // cmpq $1, %rdi
+	LONG $0x98b58948; WORD $0xfffe; BYTE $0xff // movq %rsi, -360(%rbp)
+	LONG $0xa0bd894c; WORD $0xfffe; BYTE $0xff // movq %r15, -352(%rbp)
+	LONG $0xa8b5894c; WORD $0xfffe; BYTE $0xff // movq %r14, -344(%rbp)
+	WORD $0x2275 // jne .LBB48_3
+	LONG $0x10fc8349 // cmpq $16, %r12
+	LONG $0x02888d0f; WORD $0x0000 // jge .LBB48_23
+	WORD $0xdb31 // xorl %ebx, %ebx
+	LONG $0xc8458b4c // movq -56(%rbp), %r8
+	LONG $0xb8758b4c // movq -72(%rbp), %r14
+	LONG $0x0002b7e9; BYTE $0x00 // jmp .LBB48_7
+	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB48_3:
+	LONG $0x08fc8349 // cmpq $8, %r12
+	LONG $0x02f68d0f; WORD $0x0000 // jge .LBB48_31
+	WORD $0xdb31 // xorl %ebx, %ebx
+	// .LBB48_26:
+	WORD $0x394c; BYTE $0xe3 // cmpq %r12, %rbx
+	LONG $0xc8458b4c // movq -56(%rbp), %r8
+	LONG $0x05c78d0f; WORD $0x0000 // jge .LBB48_57
+	LONG $0x58b58b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rsi
+	LONG $0xb0558b4c // movq -80(%rbp), %r10
+	LONG $0xf2af0f49 // imulq %r10, %rsi
+	LONG $0xd8858b48; WORD $0xfffe; BYTE $0xff // movq -296(%rbp), %rax
+	LONG $0x30148d48 // leaq (%rax,%rsi), %rdx
+	LONG $0xe8b50348; WORD $0xfffe; BYTE $0xff // addq -280(%rbp), %rsi
+	LONG $0x80758948 // movq %rsi, -128(%rbp)
+	LONG $0x68b58b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rsi
+	LONG $0xf2af0f49 // imulq %r10, %rsi
+	WORD $0x894c; BYTE $0xc8 // movq %r9, %rax
+	LONG $0xc3af0f48 // imulq %rbx, %rax
+	WORD $0x0148; BYTE $0xd0 // addq %rdx, %rax
+	LONG $0x88458948 // movq %rax, -120(%rbp)
+	LONG $0x18858b48; WORD $0xffff; BYTE $0xff // movq -232(%rbp), %rax
+	LONG $0x30148d48 // leaq (%rax,%rsi), %rdx
+	LONG $0x9a348d4c // leaq (%rdx,%rbx,4), %r14
+	LONG $0xf0b50348; WORD $0xfffe; BYTE $0xff // addq -272(%rbp), %rsi
+	LONG $0x9e148d48 // leaq (%rsi,%rbx,4), %rdx
+	LONG $0xe0858b48; WORD $0xfffe; BYTE $0xff // movq -288(%rbp), %rax
+	LONG $0x981c8d4c // leaq (%rax,%rbx,4), %r11
+	LONG $0xdfaf0f4c // imulq %rdi, %r11
+	LONG $0x609d034c; WORD $0xffff; BYTE $0xff // addq -160(%rbp), %r11
+	LONG $0x983c8d4d // leaq (%r8,%rbx,4), %r15
+	WORD $0x8949; BYTE $0xd0 // movq %rdx, %r8
+	WORD $0x3145; BYTE $0xed // xorl %r13d, %r13d
+	LONG $0xa875894c // movq %r14, -88(%rbp)
+	LONG $0xc0558948 // movq %rdx, -64(%rbp)
+	WORD $0x1beb // jmp .LBB48_28
+	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB48_56:
+	WORD $0xff48; BYTE $0xc3 // incq %rbx
+	WORD $0xff49; BYTE $0xc5 // incq %r13
+	WORD $0x014d; BYTE $0xcb // addq %r9, %r11
+	LONG $0x04c78349 // addq $4, %r15
+	WORD $0x394c; BYTE $0xe3 // cmpq %r12, %rbx
+	LONG $0x052a840f; WORD $0x0000 // je .LBB48_57
+	// .LBB48_28:
+	LONG $0xae148d4f // leaq (%r14,%r13,4), %r10
+	LONG $0xa8348d4b // leaq (%r8,%r13,4), %rsi
+	WORD $0x3949; BYTE $0xf2 // cmpq %rsi, %r10
+	WORD $0x8948; BYTE $0xf2 // movq %rsi, %rdx
+	LONG $0xd2420f49 // cmovbq %r10, %rdx
+	LONG $0xf2470f49 // cmovaq %r10, %rsi
 	WORD $0x8548; BYTE $0xff // testq %rdi, %rdi
-	WORD $0xc87e // jle .LBB46_10
+	WORD $0xcf7e // jle .LBB48_56
 	LONG $0x04ff8348 // cmpq $4, %rdi
-	WORD $0x6272 // jb .LBB46_13
-	LONG $0xb0858b48; WORD $0xfffe; BYTE $0xff // movq -336(%rbp), %rax
-	LONG $0x07048d4d // leaq (%r15,%rax), %r8
-	LONG $0xb8858b48; WORD $0xfffe; BYTE $0xff // movq -328(%rbp), %rax
-	WORD $0x014c; BYTE $0xf8 // addq %r15, %rax
-	LONG $0x90458948 // movq %rax, -112(%rbp)
-	WORD $0xc031 // xorl %eax, %eax
-	WORD $0x394d; BYTE $0xf8 // cmpq %r15, %r8
-	WORD $0x920f; BYTE $0xc0 // setb %al
-	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
-	LONG $0x907d394c // cmpq %r15, -112(%rbp)
-	LONG $0xc0970f41 // seta %r8b
-	WORD $0x854d; BYTE $0xdb // testq %r11, %r11
-	LONG $0xc0480f41 // cmovsl %r8d, %eax
-	WORD $0x450a; BYTE $0xd6 // orb -42(%rbp), %al
-	WORD $0x2a75 // jne .LBB46_13
+	WORD $0x0973 // jae .LBB48_41
+	WORD $0xd231 // xorl %edx, %edx
+	LONG $0x000162e9; BYTE $0x00 // jmp .LBB48_54
+	WORD $0x9066 // nothing, up to a multiple of 16
+	// .LBB48_41:
+	WORD $0x8949; BYTE $0xd8 // movq %rbx, %r8
+	LONG $0x80858b48; WORD $0xfffe; BYTE $0xff // movq -384(%rbp), %rax
+	LONG $0x021c8d49 // leaq (%r10,%rax), %rbx
+	LONG $0x88858b48; WORD $0xfffe; BYTE $0xff // movq -376(%rbp), %rax
+	LONG $0x02348d4d // leaq (%r10,%rax), %r14
+	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
+	WORD $0x394c; BYTE $0xd3 // cmpq %r10, %rbx
+	LONG $0xc4920f41 // setb %r12b
+	WORD $0xdb31 // xorl %ebx, %ebx
+	WORD $0x394d; BYTE $0xd6 // cmpq %r10, %r14
+	WORD $0x970f; BYTE $0xc3 // seta %bl
+	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
+	LONG $0xe3480f44 // cmovsl %ebx, %r12d
+	LONG $0xd6650a44 // orb -42(%rbp), %r12b
+	WORD $0x1674 // je .LBB48_43
+	WORD $0xd231 // xorl %edx, %edx
+	LONG $0x90658b4c // movq -112(%rbp), %r12
+	WORD $0x894c; BYTE $0xc3 // movq %r8, %rbx
+	LONG $0xa8758b4c // movq -88(%rbp), %r14
+	LONG $0xc0458b4c // movq -64(%rbp), %r8
+	LONG $0x000112e9; BYTE $0x00 // jmp .LBB48_54
+	// .LBB48_43:
 	LONG $0x04c68348 // addq $4, %rsi
-	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	WORD $0x980f; BYTE $0xc0 // sets %al
-	LONG $0x98753948 // cmpq %rsi, -104(%rbp)
+	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
+	LONG $0xc2980f41 // sets %r10b
+	LONG $0x88753948 // cmpq %rsi, -120(%rbp)
 	LONG $0xc6920f40 // setb %sil
-	LONG $0xa04d3b48 // cmpq -96(%rbp), %rcx
-	WORD $0x920f; BYTE $0xc1 // setb %cl
-	WORD $0x2040; BYTE $0xf1 // andb %sil, %cl
-	WORD $0xc108 // orb %al, %cl
-	LONG $0xc84d8b48 // movq -56(%rbp), %rcx
-	WORD $0x3174 // je .LBB46_18
-	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB46_13:
-	WORD $0xf631 // xorl %esi, %esi
-	// .LBB46_27:
-	WORD $0x894c; BYTE $0xd9 // movq %r11, %rcx
-	LONG $0xceaf0f48 // imulq %rsi, %rcx
-	WORD $0x0148; BYTE $0xd9 // addq %rbx, %rcx
-	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB46_28:
-	LONG $0x107ac1c4; WORD $0xb574; BYTE $0x00 // vmovss (%r13,%rsi,4), %xmm6
-	LONG $0x3111fac5 // vmovss %xmm6, (%rcx)
-	WORD $0xff48; BYTE $0xc6 // incq %rsi
-	WORD $0x014c; BYTE $0xd9 // addq %r11, %rcx
-	WORD $0x3948; BYTE $0xf7 // cmpq %rsi, %rdi
-	WORD $0xea75 // jne .LBB46_28
-	LONG $0xffff35e9; BYTE $0xff // jmp .LBB46_10
-	// .LBB46_18:
-	LONG $0x890c8d4a // leaq (%rcx,%r9,4), %rcx
+	LONG $0x80553b48 // cmpq -128(%rbp), %rdx
+	WORD $0x920f; BYTE $0xc2 // setb %dl
+	WORD $0x2040; BYTE $0xf2 // andb %sil, %dl
+	WORD $0x0844; BYTE $0xd2 // orb %r10b, %dl
+	LONG $0x90658b4c // movq -112(%rbp), %r12
+	LONG $0xc8458b48 // movq -56(%rbp), %rax
+	WORD $0x894c; BYTE $0xc3 // movq %r8, %rbx
+	LONG $0xa8758b4c // movq -88(%rbp), %r14
+	WORD $0x0b74 // je .LBB48_45
+	WORD $0xd231 // xorl %edx, %edx
+	LONG $0xc0458b4c // movq -64(%rbp), %r8
+	LONG $0x0000d6e9; BYTE $0x00 // jmp .LBB48_54
+	// .LBB48_45:
+	LONG $0x98348d48 // leaq (%rax,%rbx,4), %rsi
 	LONG $0x10ff8348 // cmpq $16, %rdi
-	WORD $0x0573 // jae .LBB46_20
-	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
-	WORD $0x7ceb // jmp .LBB46_24
-	// .LBB46_20:
-	WORD $0xf631 // xorl %esi, %esi
+	LONG $0xc0458b4c // movq -64(%rbp), %r8
+	WORD $0x0873 // jae .LBB48_47
+	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
+	LONG $0x00007de9; BYTE $0x00 // jmp .LBB48_51
+	// .LBB48_47:
+	WORD $0xd231 // xorl %edx, %edx
 	LONG $0x48fdf162; WORD $0xf46f // vmovdqa64 %zmm4, %zmm6
 	LONG $0x48fdf162; WORD $0xfb6f // vmovdqa64 %zmm3, %zmm7
-	LONG $0x80458b48 // movq -128(%rbp), %rax
-	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB46_21:
+	LONG $0x70858b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rax
+	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB48_48:
 	LONG $0x48c57262; WORD $0xc040 // vpmullq %zmm0, %zmm7, %zmm8
 	LONG $0x48cd7262; WORD $0xc840 // vpmullq %zmm0, %zmm6, %zmm9
-	LONG $0x107c41c4; WORD $0xb554; BYTE $0x00 // vmovups (%r13,%rsi,4), %ymm10
-	LONG $0x107c41c4; WORD $0xb55c; BYTE $0x20 // vmovups 32(%r13,%rsi,4), %ymm11
+	LONG $0x107c41c4; WORD $0x9314 // vmovups (%r11,%rdx,4), %ymm10
+	LONG $0x107c41c4; WORD $0x935c; BYTE $0x20 // vmovups 32(%r11,%rdx,4), %ymm11
 	LONG $0xc846fdc5 // kxnorb %k0, %k0, %k1
-	LONG $0x497d3262; WORD $0x14a3; BYTE $0x89 // vscatterqps %ymm10, (%rcx,%zmm9,4) {%k1}
+	LONG $0x497d3262; WORD $0x14a3; BYTE $0x8e // vscatterqps %ymm10, (%rsi,%zmm9,4) {%k1}
 	LONG $0xc846fdc5 // kxnorb %k0, %k0, %k1
-	LONG $0x497d3262; WORD $0x1ca3; BYTE $0x81 // vscatterqps %ymm11, (%rcx,%zmm8,4) {%k1}
-	LONG $0x10c68348 // addq $16, %rsi
+	LONG $0x497d3262; WORD $0x1ca3; BYTE $0x86 // vscatterqps %ymm11, (%rsi,%zmm8,4) {%k1}
+	LONG $0x10c28348 // addq $16, %rdx
 	LONG $0x48cdf162; WORD $0xf5d4 // vpaddq %zmm5, %zmm6, %zmm6
 	LONG $0x48c5f162; WORD $0xfdd4 // vpaddq %zmm5, %zmm7, %zmm7
-	WORD $0x3948; BYTE $0xf0 // cmpq %rsi, %rax
-	WORD $0xbb75 // jne .LBB46_21
+	WORD $0x3948; BYTE $0xd0 // cmpq %rdx, %rax
+	WORD $0xbc75 // jne .LBB48_48
 	WORD $0x3948; BYTE $0xc7 // cmpq %rax, %rdi
-	LONG $0x78958b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rdx
-	LONG $0xfebb840f; WORD $0xffff // je .LBB46_10
-	LONG $0x80758b48 // movq -128(%rbp), %rsi
-	WORD $0x8949; BYTE $0xf7 // movq %rsi, %r15
+	LONG $0xfeb3840f; WORD $0xffff // je .LBB48_56
+	LONG $0x70958b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rdx
+	WORD $0x8949; BYTE $0xd2 // movq %rdx, %r10
 	LONG $0x0cc7f640 // testb $12, %dil
-	LONG $0xff4c840f; WORD $0xffff // je .LBB46_27
-	// .LBB46_24:
-	LONG $0x28fdd262; WORD $0xf77c // vpbroadcastq %r15, %ymm6
+	WORD $0x4374 // je .LBB48_54
+	// .LBB48_51:
+	LONG $0x28fdd262; WORD $0xf27c // vpbroadcastq %r10, %ymm6
 	LONG $0xf1ebcdc5 // vpor %ymm1, %ymm6, %ymm6
-	LONG $0xf0858b48; WORD $0xfffe; BYTE $0xff // movq -272(%rbp), %rax
-	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB46_25:
-	LONG $0x107881c4; WORD $0xbd7c; BYTE $0x00 // vmovups (%r13,%r15,4), %xmm7
+	LONG $0xd0858b48; WORD $0xfffe; BYTE $0xff // movq -304(%rbp), %rax
+	WORD $0x9066 // nothing, up to a multiple of 16
+	// .LBB48_52:
+	LONG $0x107881c4; WORD $0x933c // vmovups (%r11,%r10,4), %xmm7
 	LONG $0x28cd7262; WORD $0xc040 // vpmullq %ymm0, %ymm6, %ymm8
 	LONG $0xc846fcc5 // kxnorw %k0, %k0, %k1
-	LONG $0x297db262; WORD $0x3ca3; BYTE $0x81 // vscatterqps %xmm7, (%rcx,%ymm8,4) {%k1}
-	LONG $0x04c78349 // addq $4, %r15
+	LONG $0x297db262; WORD $0x3ca3; BYTE $0x86 // vscatterqps %xmm7, (%rsi,%ymm8,4) {%k1}
+	LONG $0x04c28349 // addq $4, %r10
 	LONG $0xf2d4cdc5 // vpaddq %ymm2, %ymm6, %ymm6
-	WORD $0x394c; BYTE $0xf8 // cmpq %r15, %rax
-	WORD $0xdb75 // jne .LBB46_25
-	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
+	WORD $0x394c; BYTE $0xd0 // cmpq %r10, %rax
+	WORD $0xdc75 // jne .LBB48_52
+	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
 	WORD $0x3948; BYTE $0xc7 // cmpq %rax, %rdi
-	LONG $0x78958b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rdx
-	LONG $0xfe58840f; WORD $0xffff // je .LBB46_10
-	LONG $0xfffef5e9; BYTE $0xff // jmp .LBB46_27
-	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB46_29:
-	WORD $0xc031 // xorl %eax, %eax
-	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB46_30:
-	LONG $0x107dc1c4; WORD $0x8434 // vmovupd (%r12,%rax,4), %ymm6
-	LONG $0x117dc1c4; WORD $0x8034 // vmovupd %ymm6, (%r8,%rax,4)
-	LONG $0x08708d4c // leaq 8(%rax), %r14
-	LONG $0x10c08348 // addq $16, %rax
-	WORD $0x394c; BYTE $0xf8 // cmpq %r15, %rax
-	WORD $0x894c; BYTE $0xf0 // movq %r14, %rax
-	WORD $0xe47e // jle .LBB46_30
-	// .LBB46_31:
-	WORD $0x894c; BYTE $0xfb // movq %r15, %rbx
-	WORD $0x294c; BYTE $0xf3 // subq %r14, %rbx
-	LONG $0x03088e0f; WORD $0x0000 // jle .LBB46_57
-	LONG $0x04fb8348 // cmpq $4, %rbx
-	LONG $0x0262820f; WORD $0x0000 // jb .LBB46_48
-	LONG $0x18858b48; WORD $0xffff; BYTE $0xff // movq -232(%rbp), %rax
-	LONG $0x45af0f48; BYTE $0xb8 // imulq -72(%rbp), %rax
-	LONG $0x20850348; WORD $0xffff; BYTE $0xff // addq -224(%rbp), %rax
-	LONG $0x01003d48; WORD $0x0000 // cmpq $256, %rax
-	LONG $0x023b820f; WORD $0x0000 // jb .LBB46_47
-	LONG $0x10fb8348 // cmpq $16, %rbx
-	LONG $0x023e830f; WORD $0x0000 // jae .LBB46_49
-	WORD $0xc931 // xorl %ecx, %ecx
-	LONG $0x000277e9; BYTE $0x00 // jmp .LBB46_53
-	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB46_36:
-	LONG $0x000008be; BYTE $0x00 // movl $8, %esi
-	WORD $0x894c; BYTE $0xc1 // movq %r8, %rcx
-	LONG $0x48858b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rax
-	WORD $0x3deb // jmp .LBB46_38
-	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB46_37:
-	LONG $0x08718d49 // leaq 8(%r9), %rsi
-	LONG $0xa06d8b4c // movq -96(%rbp), %r13
-	LONG $0x20c58349 // addq $32, %r13
-	LONG $0x80a5034c; WORD $0xfffe; BYTE $0xff // addq -384(%rbp), %r12
-	LONG $0x20c18348 // addq $32, %rcx
-	LONG $0x40bd8b4c; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %r15
-	WORD $0x394c; BYTE $0xfe // cmpq %r15, %rsi
-	LONG $0x48858b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rax
-	LONG $0xfcef8f0f; WORD $0xffff // jg .LBB46_8
-	// .LBB46_38:
-	LONG $0x984d8948 // movq %rcx, -104(%rbp)
-	LONG $0x90758948 // movq %rsi, -112(%rbp)
+	LONG $0xfe60840f; WORD $0xffff // je .LBB48_56
+	// .LBB48_54:
+	WORD $0x8948; BYTE $0xce // movq %rcx, %rsi
+	LONG $0xf2af0f48 // imulq %rdx, %rsi
+	WORD $0x014c; BYTE $0xfe // addq %r15, %rsi
+	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB48_55:
+	LONG $0x107ac1c4; WORD $0x9334 // vmovss (%r11,%rdx,4), %xmm6
+	LONG $0x3611fac5 // vmovss %xmm6, (%rsi)
+	WORD $0xff48; BYTE $0xc2 // incq %rdx
+	WORD $0x0148; BYTE $0xce // addq %rcx, %rsi
+	WORD $0x3948; BYTE $0xd7 // cmpq %rdx, %rdi
+	WORD $0xeb75 // jne .LBB48_55
+	LONG $0xfffe36e9; BYTE $0xff // jmp .LBB48_56
+	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB48_23:
+	WORD $0xd231 // xorl %edx, %edx
+	LONG $0xc8458b4c // movq -56(%rbp), %r8
+	LONG $0xb8758b4c // movq -72(%rbp), %r14
+	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB48_24:
+	LONG $0x960c180f // prefetcht0 (%rsi,%rdx,4)
+	LONG $0x107cc1c4; WORD $0x9634 // vmovups (%r14,%rdx,4), %ymm6
+	LONG $0x117cc1c4; WORD $0x9034 // vmovups %ymm6, (%r8,%rdx,4)
+	LONG $0x107dc1c4; WORD $0x9674; BYTE $0x20 // vmovupd 32(%r14,%rdx,4), %ymm6
+	LONG $0x117dc1c4; WORD $0x9074; BYTE $0x20 // vmovupd %ymm6, 32(%r8,%rdx,4)
+	LONG $0x105a8d48 // leaq 16(%rdx), %rbx
+	LONG $0x20c28348 // addq $32, %rdx
+	WORD $0x394c; BYTE $0xe2 // cmpq %r12, %rdx
+	WORD $0x8948; BYTE $0xda // movq %rbx, %rdx
+	WORD $0xd27e // jle .LBB48_24
+	// .LBB48_7:
+	WORD $0x894d; BYTE $0xe3 // movq %r12, %r11
+	WORD $0x2949; BYTE $0xdb // subq %rbx, %r11
+	LONG $0x03268e0f; WORD $0x0000 // jle .LBB48_57
+	LONG $0x04fb8349 // cmpq $4, %r11
+	LONG $0x027e820f; WORD $0x0000 // jb .LBB48_9
+	LONG $0xf8958b48; WORD $0xfffe; BYTE $0xff // movq -264(%rbp), %rdx
+	LONG $0x55af0f48; BYTE $0xb0 // imulq -80(%rbp), %rdx
+	LONG $0x00950348; WORD $0xffff; BYTE $0xff // addq -256(%rbp), %rdx
+	LONG $0x00fa8148; WORD $0x0001; BYTE $0x00 // cmpq $256, %rdx
+	LONG $0x0256820f; WORD $0x0000 // jb .LBB48_11
+	LONG $0x10fb8349 // cmpq $16, %r11
+	LONG $0x0259830f; WORD $0x0000 // jae .LBB48_18
+	WORD $0xd231 // xorl %edx, %edx
+	LONG $0x000293e9; BYTE $0x00 // jmp .LBB48_14
+	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB48_31:
+	LONG $0x000008ba; BYTE $0x00 // movl $8, %edx
+	LONG $0xc8558b4c // movq -56(%rbp), %r10
+	LONG $0xb86d8b4c // movq -72(%rbp), %r13
+	WORD $0x2feb // jmp .LBB48_32
+	BYTE $0x90 // nothing, up to a multiple of 16
+	// .LBB48_25:
+	LONG $0x08538d48 // leaq 8(%rbx), %rdx
+	LONG $0x88758b4c // movq -120(%rbp), %r14
+	LONG $0x20c68349 // addq $32, %r14
+	LONG $0x60858b48; WORD $0xfffe; BYTE $0xff // movq -416(%rbp), %rax
+	WORD $0x0149; BYTE $0xc5 // addq %rax, %r13
+	LONG $0x807d8b4c // movq -128(%rbp), %r15
+	WORD $0x0149; BYTE $0xc7 // addq %rax, %r15
+	LONG $0x20c28349 // addq $32, %r10
+	LONG $0x90658b4c // movq -112(%rbp), %r12
+	WORD $0x394c; BYTE $0xe2 // cmpq %r12, %rdx
+	LONG $0xfcce8f0f; WORD $0xffff // jg .LBB48_26
+	// .LBB48_32:
+	LONG $0xc055894c // movq %r10, -64(%rbp)
+	LONG $0xa8558948 // movq %rdx, -88(%rbp)
 	LONG $0x08ff8348 // cmpq $8, %rdi
-	LONG $0xa06d894c // movq %r13, -96(%rbp)
-	WORD $0x107d // jge .LBB46_40
+	LONG $0x807d894c // movq %r15, -128(%rbp)
+	LONG $0x8875894c // movq %r14, -120(%rbp)
+	WORD $0x0c7d // jge .LBB48_39
+	WORD $0xd231 // xorl %edx, %edx
+	LONG $0x000173e9; BYTE $0x00 // jmp .LBB48_34
+	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB48_39:
 	WORD $0xf631 // xorl %esi, %esi
-	LONG $0x000150e9; BYTE $0x00 // jmp .LBB46_42
-	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB46_40:
-	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
-	LONG $0x50958b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rdx
-	LONG $0x589d8b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rbx
-	LONG $0x908d8b48; WORD $0xfffe; BYTE $0xff // movq -368(%rbp), %rcx
-	LONG $0x989d8b4c; WORD $0xfffe; BYTE $0xff // movq -360(%rbp), %r11
-	LONG $0xa08d8b4c; WORD $0xfffe; BYTE $0xff // movq -352(%rbp), %r9
-	LONG $0xa8858b4c; WORD $0xfffe; BYTE $0xff // movq -344(%rbp), %r8
-	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB46_41:
-	WORD $0x8949; BYTE $0xc6 // movq %rax, %r14
-	LONG $0xbc048d4b // leaq (%r12,%r15,4), %rax
-	LONG $0x3410fdc5; BYTE $0xb8 // vmovupd (%rax,%rdi,4), %ymm6
-	LONG $0x12348d4b // leaq (%r10,%r10), %rsi
-	LONG $0x3c10fdc5; BYTE $0xf8 // vmovupd (%rax,%rdi,8), %ymm7
-	WORD $0x0148; BYTE $0xf0 // addq %rsi, %rax
-	LONG $0x04107dc5; BYTE $0xb8 // vmovupd (%rax,%rdi,4), %ymm8
-	WORD $0x0148; BYTE $0xc6 // addq %rax, %rsi
-	LONG $0x0c107dc5; BYTE $0xf8 // vmovupd (%rax,%rdi,8), %ymm9
-	LONG $0x107d01c4; WORD $0xbc14 // vmovupd (%r12,%r15,4), %ymm10
-	LONG $0x1c107dc5; BYTE $0xbe // vmovupd (%rsi,%rdi,4), %ymm11
-	LONG $0xbe048d48 // leaq (%rsi,%rdi,4), %rax
-	LONG $0x107d41c4; WORD $0x0224 // vmovupd (%r10,%rax), %ymm12
-	WORD $0x014c; BYTE $0xd0 // addq %r10, %rax
-	LONG $0x107d41c4; WORD $0x022c // vmovupd (%r10,%rax), %ymm13
-	WORD $0x894c; BYTE $0xf0 // movq %r14, %rax
+	LONG $0x30958b4c; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %r10
+	LONG $0x389d8b48; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %rbx
+	LONG $0x408d8b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rcx
+	LONG $0x48858b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r8
+	LONG $0x709d8b4c; WORD $0xfffe; BYTE $0xff // movq -400(%rbp), %r11
+	LONG $0x78858b48; WORD $0xfffe; BYTE $0xff // movq -392(%rbp), %rax
+	LONG $0x00401f0f // nothing, up to a multiple of 16
+	// .LBB48_40:
+	QUAD $0x00000000b5148d48 // leaq (,%rsi,4), %rdx
+	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
+	LONG $0x3410fdc5; BYTE $0xba // vmovupd (%rdx,%rdi,4), %ymm6
+	LONG $0x09248d4f // leaq (%r9,%r9), %r12
+	LONG $0x3c10fdc5; BYTE $0xfa // vmovupd (%rdx,%rdi,8), %ymm7
+	WORD $0x014c; BYTE $0xe2 // addq %r12, %rdx
+	LONG $0x04107dc5; BYTE $0xba // vmovupd (%rdx,%rdi,4), %ymm8
+	WORD $0x0149; BYTE $0xd4 // addq %rdx, %r12
+	LONG $0x0c107dc5; BYTE $0xfa // vmovupd (%rdx,%rdi,8), %ymm9
+	QUAD $0xffffff408f180f41 // prefetcht0 -192(%r15)
+	LONG $0x4f180f41; BYTE $0x80 // prefetcht0 -128(%r15)
+	LONG $0x4f180f41; BYTE $0xc0 // prefetcht0 -64(%r15)
+	LONG $0x0f180f41 // prefetcht0 (%r15)
+	LONG $0x107d41c4; WORD $0xb554; BYTE $0x00 // vmovupd (%r13,%rsi,4), %ymm10
+	LONG $0x107d41c4; WORD $0xbc1c // vmovupd (%r12,%rdi,4), %ymm11
+	LONG $0xbc148d49 // leaq (%r12,%rdi,4), %rdx
+	LONG $0x107d41c4; WORD $0x1124 // vmovupd (%r9,%rdx), %ymm12
+	WORD $0x014c; BYTE $0xca // addq %r9, %rdx
+	LONG $0x107d41c4; WORD $0x112c // vmovupd (%r9,%rdx), %ymm13
 	LONG $0xf6142cc5 // vunpcklps %ymm6, %ymm10, %ymm14
 	LONG $0xf615acc5 // vunpckhps %ymm6, %ymm10, %ymm6
 	LONG $0x144441c4; BYTE $0xd0 // vunpcklps %ymm8, %ymm7, %ymm10
@@ -7971,177 +9270,176 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x143541c4; BYTE $0xdc // vunpcklpd %ymm12, %ymm9, %ymm11
 	LONG $0x153541c4; BYTE $0xcc // vunpckhpd %ymm12, %ymm9, %ymm9
 	LONG $0x181563c4; WORD $0x01e7 // vinsertf128 $1, %xmm7, %ymm13, %ymm12
-	LONG $0x30b58b48; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %rsi
-	LONG $0x117d21c4; WORD $0x2e24 // vmovupd %ymm12, (%rsi,%r13)
+	LONG $0x18958b48; WORD $0xffff; BYTE $0xff // movq -232(%rbp), %rdx
+	LONG $0x117d21c4; WORD $0x3224 // vmovupd %ymm12, (%rdx,%r14)
 	LONG $0x0615e3c4; WORD $0x31ff // vperm2f128 $49, %ymm7, %ymm13, %ymm7
-	LONG $0x38b58b48; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %rsi
-	LONG $0x117da1c4; WORD $0x2e3c // vmovupd %ymm7, (%rsi,%r13)
+	LONG $0x20958b48; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %rdx
+	LONG $0x117da1c4; WORD $0x323c // vmovupd %ymm7, (%rdx,%r14)
 	LONG $0x182dc3c4; WORD $0x01f8 // vinsertf128 $1, %xmm8, %ymm10, %ymm7
-	LONG $0x117d81c4; WORD $0x283c // vmovupd %ymm7, (%r8,%r13)
+	LONG $0x117da1c4; WORD $0x303c // vmovupd %ymm7, (%rax,%r14)
 	LONG $0x062dc3c4; WORD $0x31f8 // vperm2f128 $49, %ymm8, %ymm10, %ymm7
-	LONG $0x117da1c4; WORD $0x2a3c // vmovupd %ymm7, (%rdx,%r13)
+	LONG $0x117d81c4; WORD $0x323c // vmovupd %ymm7, (%r10,%r14)
 	LONG $0x180dc3c4; WORD $0x01fb // vinsertf128 $1, %xmm11, %ymm14, %ymm7
-	LONG $0x117da1c4; WORD $0x2b3c // vmovupd %ymm7, (%rbx,%r13)
+	LONG $0x117da1c4; WORD $0x333c // vmovupd %ymm7, (%rbx,%r14)
 	LONG $0x060dc3c4; WORD $0x31fb // vperm2f128 $49, %ymm11, %ymm14, %ymm7
-	LONG $0x117d81c4; WORD $0x2b3c // vmovupd %ymm7, (%r11,%r13)
+	LONG $0x117d81c4; WORD $0x303c // vmovupd %ymm7, (%r8,%r14)
 	LONG $0x184dc3c4; WORD $0x01f9 // vinsertf128 $1, %xmm9, %ymm6, %ymm7
-	LONG $0x117da1c4; WORD $0x293c // vmovupd %ymm7, (%rcx,%r13)
+	LONG $0x117da1c4; WORD $0x313c // vmovupd %ymm7, (%rcx,%r14)
 	LONG $0x064dc3c4; WORD $0x31f1 // vperm2f128 $49, %ymm9, %ymm6, %ymm6
-	LONG $0x117d81c4; WORD $0x2934 // vmovupd %ymm6, (%r9,%r13)
-	LONG $0x08778d49 // leaq 8(%r15), %rsi
-	LONG $0x10c78349 // addq $16, %r15
-	WORD $0x014d; BYTE $0xf5 // addq %r14, %r13
-	WORD $0x3949; BYTE $0xff // cmpq %rdi, %r15
-	WORD $0x8949; BYTE $0xf7 // movq %rsi, %r15
-	LONG $0xfee98e0f; WORD $0xffff // jle .LBB46_41
-	// .LBB46_42:
-	WORD $0x3948; BYTE $0xfe // cmpq %rdi, %rsi
-	LONG $0x789d8b4c; WORD $0xfffe; BYTE $0xff // movq -392(%rbp), %r11
-	LONG $0x904d8b4c // movq -112(%rbp), %r9
-	LONG $0x984d8b48 // movq -104(%rbp), %rcx
-	LONG $0xfe518d0f; WORD $0xffff // jge .LBB46_37
-	LONG $0xb4048d49 // leaq (%r12,%rsi,4), %rax
-	WORD $0x894d; BYTE $0xdd // movq %r11, %r13
-	LONG $0xeeaf0f4c // imulq %rsi, %r13
-	WORD $0x0149; BYTE $0xcd // addq %rcx, %r13
-	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB46_44:
-	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
-	WORD $0x8949; BYTE $0xc7 // movq %rax, %r15
-	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB46_45:
-	LONG $0x107ac1c4; BYTE $0x37 // vmovss (%r15), %xmm6
-	LONG $0x117a81c4; WORD $0x8574; BYTE $0x00 // vmovss %xmm6, (%r13,%r8,4)
-	WORD $0x014d; BYTE $0xd7 // addq %r10, %r15
-	WORD $0xff49; BYTE $0xc0 // incq %r8
-	LONG $0x08f88349 // cmpq $8, %r8
-	WORD $0xe875 // jne .LBB46_45
-	WORD $0xff48; BYTE $0xc6 // incq %rsi
-	LONG $0x04c08348 // addq $4, %rax
-	WORD $0x014d; BYTE $0xdd // addq %r11, %r13
-	WORD $0x3948; BYTE $0xfe // cmpq %rdi, %rsi
-	WORD $0xc975 // jne .LBB46_44
-	LONG $0xfffe04e9; BYTE $0xff // jmp .LBB46_37
-	// .LBB46_47:
-	WORD $0x894c; BYTE $0xf3 // movq %r14, %rbx
-	LONG $0x00007ce9; BYTE $0x00 // jmp .LBB46_56
-	// .LBB46_48:
-	WORD $0x894c; BYTE $0xf3 // movq %r14, %rbx
-	WORD $0x77eb // jmp .LBB46_56
-	// .LBB46_49:
-	WORD $0x8948; BYTE $0xd9 // movq %rbx, %rcx
-	LONG $0xf0e18348 // andq $-16, %rcx
-	LONG $0xb0048d4b // leaq (%r8,%r14,4), %rax
-	LONG $0xc0558b48 // movq -64(%rbp), %rdx
-	LONG $0xb2348d4a // leaq (%rdx,%r14,4), %rsi
-	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
-	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB46_50:
-	LONG $0x48fdb162; WORD $0x3410; BYTE $0x86 // vmovupd (%rsi,%r8,4), %zmm6
-	LONG $0x48fdb162; WORD $0x3411; BYTE $0x80 // vmovupd %zmm6, (%rax,%r8,4)
-	LONG $0x10c08349 // addq $16, %r8
-	WORD $0x394c; BYTE $0xc1 // cmpq %r8, %rcx
-	WORD $0xe975 // jne .LBB46_50
-	WORD $0x3948; BYTE $0xcb // cmpq %rcx, %rbx
-	LONG $0xc8458b4c // movq -56(%rbp), %r8
-	WORD $0x6074 // je .LBB46_57
-	WORD $0xc3f6; BYTE $0x0c // testb $12, %bl
-	LONG $0x0149840f; WORD $0x0000 // je .LBB46_71
-	// .LBB46_53:
-	LONG $0xc0758b48 // movq -64(%rbp), %rsi
-	LONG $0x885d2b48 // subq -120(%rbp), %rbx
-	WORD $0x014c; BYTE $0xf3 // addq %r14, %rbx
-	WORD $0x014c; BYTE $0xf1 // addq %r14, %rcx
 	LONG $0x28958b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rdx
-	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB46_54:
-	LONG $0x3410f9c5; BYTE $0x8e // vmovupd (%rsi,%rcx,4), %xmm6
-	LONG $0x1179c1c4; WORD $0x8834 // vmovupd %xmm6, (%r8,%rcx,4)
-	LONG $0x04c18348 // addq $4, %rcx
-	WORD $0x3948; BYTE $0xca // cmpq %rcx, %rdx
-	WORD $0xec75 // jne .LBB46_54
-	LONG $0x887d8348; BYTE $0x00 // cmpq $0, -120(%rbp)
-	WORD $0x2574 // je .LBB46_57
-	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB46_56:
-	LONG $0xc04d8b48 // movq -64(%rbp), %rcx
-	LONG $0x3410fac5; BYTE $0x99 // vmovss (%rcx,%rbx,4), %xmm6
-	LONG $0x117ac1c4; WORD $0x9834 // vmovss %xmm6, (%r8,%rbx,4)
-	WORD $0xff48; BYTE $0xc3 // incq %rbx
-	WORD $0x3949; BYTE $0xdf // cmpq %rbx, %r15
-	WORD $0xe975 // jne .LBB46_56
-	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB46_57:
-	LONG $0x00d77d80 // cmpb $0, -41(%rbp)
-	LONG $0xd8958b48; WORD $0xfffe; BYTE $0xff // movq -296(%rbp), %rdx
-	LONG $0xb0458b4c // movq -80(%rbp), %r8
-	LONG $0xe08d8b4c; WORD $0xfffe; BYTE $0xff // movq -288(%rbp), %r9
-	LONG $0xe8ad8b4c; WORD $0xfffe; BYTE $0xff // movq -280(%rbp), %r13
-	LONG $0xf9dd850f; WORD $0xffff // jne .LBB46_2
-	LONG $0xc85d8b48 // movq -56(%rbp), %rbx
-	LONG $0x60b58b4c; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %r14
-	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
-	WORD $0x1feb // jmp .LBB46_60
-	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB46_59:
-	WORD $0xff49; BYTE $0xc4 // incq %r12
+	LONG $0x117da1c4; WORD $0x3234 // vmovupd %ymm6, (%rdx,%r14)
+	LONG $0x08568d48 // leaq 8(%rsi), %rdx
+	LONG $0x10c68348 // addq $16, %rsi
 	WORD $0x014d; BYTE $0xde // addq %r11, %r14
-	WORD $0x014c; BYTE $0xdb // addq %r11, %rbx
-	WORD $0x3949; BYTE $0xfc // cmpq %rdi, %r12
-	LONG $0xf9ae840f; WORD $0xffff // je .LBB46_2
-	// .LBB46_60:
-	WORD $0x894c; BYTE $0xe0 // movq %r12, %rax
-	LONG $0xc0af0f49 // imulq %r8, %rax
-	LONG $0xc84d8b48 // movq -56(%rbp), %rcx
-	LONG $0x81048d48 // leaq (%rcx,%rax,4), %rax
-	LONG $0x107aa1c4; WORD $0xb874; BYTE $0xfc // vmovss -4(%rax,%r15,4), %xmm6
-	WORD $0x894c; BYTE $0xf9 // movq %r15, %rcx
-	LONG $0x04fa8348 // cmpq $4, %rdx
-	WORD $0x6f72 // jb .LBB46_70
-	LONG $0x10fa8348 // cmpq $16, %rdx
-	WORD $0x0973 // jae .LBB46_63
-	WORD $0xf631 // xorl %esi, %esi
-	WORD $0x39eb // jmp .LBB46_67
+	LONG $0x00c78149; WORD $0x0001; BYTE $0x00 // addq $256, %r15
+	WORD $0x3948; BYTE $0xfe // cmpq %rdi, %rsi
+	WORD $0x8948; BYTE $0xd6 // movq %rdx, %rsi
+	LONG $0xfec28e0f; WORD $0xffff // jle .LBB48_40
+	// .LBB48_34:
+	WORD $0x3948; BYTE $0xfa // cmpq %rdi, %rdx
+	LONG $0x588d8b48; WORD $0xfffe; BYTE $0xff // movq -424(%rbp), %rcx
+	LONG $0xa85d8b48 // movq -88(%rbp), %rbx
+	LONG $0xc0558b4c // movq -64(%rbp), %r10
+	LONG $0xfe2a8d0f; WORD $0xffff // jge .LBB48_25
+	QUAD $0x0000000095248d4c // leaq (,%rdx,4), %r12
+	WORD $0x014d; BYTE $0xec // addq %r13, %r12
+	WORD $0x8949; BYTE $0xce // movq %rcx, %r14
+	LONG $0xf2af0f4c // imulq %rdx, %r14
+	WORD $0x014d; BYTE $0xd6 // addq %r10, %r14
 	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB46_63:
-	LONG $0x487df262; WORD $0xfe18 // vbroadcastss %xmm6, %zmm7
-	WORD $0xc031 // xorl %eax, %eax
-	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB46_64:
-	LONG $0x48fdd162; WORD $0x3c11; BYTE $0x86 // vmovupd %zmm7, (%r14,%rax,4)
-	LONG $0x10c08348 // addq $16, %rax
-	WORD $0x3949; BYTE $0xc1 // cmpq %rax, %r9
-	WORD $0xf075 // jne .LBB46_64
-	WORD $0x394c; BYTE $0xca // cmpq %r9, %rdx
-	WORD $0x9b74 // je .LBB46_59
-	WORD $0x894c; BYTE $0xce // movq %r9, %rsi
-	LONG $0xc08d8b48; WORD $0xfffe; BYTE $0xff // movq -320(%rbp), %rcx
-	WORD $0xc2f6; BYTE $0x0c // testb $12, %dl
-	WORD $0x2c74 // je .LBB46_70
-	// .LBB46_67:
-	LONG $0x1879e2c4; BYTE $0xfe // vbroadcastss %xmm6, %xmm7
-	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB46_68:
-	LONG $0x1179c1c4; WORD $0xb63c // vmovupd %xmm7, (%r14,%rsi,4)
-	LONG $0x04c68348 // addq $4, %rsi
-	WORD $0x3949; BYTE $0xf5 // cmpq %rsi, %r13
-	WORD $0xf175 // jne .LBB46_68
-	LONG $0x888d8b48; WORD $0xfffe; BYTE $0xff // movq -376(%rbp), %rcx
-	WORD $0x394c; BYTE $0xea // cmpq %r13, %rdx
-	LONG $0xff61840f; WORD $0xffff // je .LBB46_59
-	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB46_70:
-	LONG $0x3411fac5; BYTE $0x8b // vmovss %xmm6, (%rbx,%rcx,4)
-	WORD $0xff48; BYTE $0xc1 // incq %rcx
-	WORD $0x3949; BYTE $0xc8 // cmpq %rcx, %r8
-	WORD $0xf375 // jne .LBB46_70
-	LONG $0xffff4ee9; BYTE $0xff // jmp .LBB46_59
-	// .LBB46_71:
+	// .LBB48_36:
+	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
+	WORD $0x894c; BYTE $0xe6 // movq %r12, %rsi
+	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB48_37:
+	LONG $0x3610fac5 // vmovss (%rsi), %xmm6
+	LONG $0x117a81c4; WORD $0xbe34 // vmovss %xmm6, (%r14,%r15,4)
+	WORD $0x014c; BYTE $0xce // addq %r9, %rsi
+	WORD $0xff49; BYTE $0xc7 // incq %r15
+	LONG $0x08ff8349 // cmpq $8, %r15
+	WORD $0xea75 // jne .LBB48_37
+	WORD $0xff48; BYTE $0xc2 // incq %rdx
+	LONG $0x04c48349 // addq $4, %r12
 	WORD $0x0149; BYTE $0xce // addq %rcx, %r14
-	WORD $0x894c; BYTE $0xf3 // movq %r14, %rbx
-	LONG $0xfffee3e9; BYTE $0xff // jmp .LBB46_56
-	// .LBB46_72:
-	LONG $0x60c48148; WORD $0x0001; BYTE $0x00 // addq $352, %rsp
+	WORD $0x3948; BYTE $0xfa // cmpq %rdi, %rdx
+	WORD $0xcb75 // jne .LBB48_36
+	LONG $0xfffdd6e9; BYTE $0xff // jmp .LBB48_25
+	// .LBB48_11:
+	WORD $0x8949; BYTE $0xdb // movq %rbx, %r11
+	LONG $0x00007ee9; BYTE $0x00 // jmp .LBB48_17
+	// .LBB48_9:
+	WORD $0x8949; BYTE $0xdb // movq %rbx, %r11
+	WORD $0x79eb // jmp .LBB48_17
+	// .LBB48_18:
+	WORD $0x894c; BYTE $0xda // movq %r11, %rdx
+	LONG $0xa0552b48 // subq -96(%rbp), %rdx
+	WORD $0x8949; BYTE $0xda // movq %rbx, %r10
+	LONG $0x10858b48; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %rax
+	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
+	// .LBB48_19:
+	LONG $0x48fd9162; WORD $0x3410; BYTE $0x96 // vmovupd (%r14,%r10,4), %zmm6
+	LONG $0x48fd9162; WORD $0x3411; BYTE $0x90 // vmovupd %zmm6, (%r8,%r10,4)
+	LONG $0x10c28349 // addq $16, %r10
+	WORD $0x394c; BYTE $0xd0 // cmpq %r10, %rax
+	WORD $0xe975 // jne .LBB48_19
+	LONG $0xa07d8348; BYTE $0x00 // cmpq $0, -96(%rbp)
+	WORD $0x6274 // je .LBB48_57
+	LONG $0x04a07d83 // cmpl $4, -96(%rbp)
+	LONG $0x014b820f; WORD $0x0000 // jb .LBB48_22
+	// .LBB48_14:
+	LONG $0x789d2b4c; WORD $0xffff; BYTE $0xff // subq -136(%rbp), %r11
+	WORD $0x0149; BYTE $0xdb // addq %rbx, %r11
+	WORD $0x0148; BYTE $0xda // addq %rbx, %rdx
+	LONG $0x08858b48; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %rax
+	LONG $0x00401f0f // nothing, up to a multiple of 16
+	// .LBB48_15:
+	LONG $0x1079c1c4; WORD $0x9634 // vmovupd (%r14,%rdx,4), %xmm6
+	LONG $0x1179c1c4; WORD $0x9034 // vmovupd %xmm6, (%r8,%rdx,4)
+	LONG $0x04c28348 // addq $4, %rdx
+	WORD $0x3948; BYTE $0xd0 // cmpq %rdx, %rax
+	WORD $0xeb75 // jne .LBB48_15
+	QUAD $0x00ffffff78bd8348 // cmpq $0, -136(%rbp)
+	WORD $0x2174 // je .LBB48_57
+	BYTE $0x90 // nothing, up to a multiple of 16
+	// .LBB48_17:
+	LONG $0x107a81c4; WORD $0x9e34 // vmovss (%r14,%r11,4), %xmm6
+	LONG $0x117a81c4; WORD $0x9834 // vmovss %xmm6, (%r8,%r11,4)
+	WORD $0xff49; BYTE $0xc3 // incq %r11
+	WORD $0x394d; BYTE $0xdc // cmpq %r11, %r12
+	WORD $0xec75 // jne .LBB48_17
+	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
+	// .LBB48_57:
+	LONG $0x00d77d80 // cmpb $0, -41(%rbp)
+	LONG $0x98b58b48; WORD $0xfffe; BYTE $0xff // movq -360(%rbp), %rsi
+	LONG $0x98458b48 // movq -104(%rbp), %rax
+	LONG $0xb8858b4c; WORD $0xfffe; BYTE $0xff // movq -328(%rbp), %r8
+	LONG $0xc09d8b48; WORD $0xfffe; BYTE $0xff // movq -320(%rbp), %rbx
+	LONG $0xc8ad8b4c; WORD $0xfffe; BYTE $0xff // movq -312(%rbp), %r13
+	LONG $0xf966850f; WORD $0xffff // jne .LBB48_70
+	LONG $0xc85d8b4c // movq -56(%rbp), %r11
+	LONG $0x50b58b4c; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %r14
+	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
+	WORD $0x18eb // jmp .LBB48_59
+	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB48_69:
+	WORD $0xff49; BYTE $0xc7 // incq %r15
+	WORD $0x0149; BYTE $0xce // addq %rcx, %r14
+	WORD $0x0149; BYTE $0xcb // addq %rcx, %r11
+	WORD $0x3949; BYTE $0xff // cmpq %rdi, %r15
+	LONG $0xf93e840f; WORD $0xffff // je .LBB48_70
+	// .LBB48_59:
+	WORD $0x894c; BYTE $0xfa // movq %r15, %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	LONG $0xc8558b4c // movq -56(%rbp), %r10
+	LONG $0x92148d49 // leaq (%r10,%rdx,4), %rdx
+	LONG $0x107aa1c4; WORD $0xa274; BYTE $0xfc // vmovss -4(%rdx,%r12,4), %xmm6
+	WORD $0x894c; BYTE $0xe2 // movq %r12, %rdx
+	LONG $0x04f88349 // cmpq $4, %r8
+	WORD $0x6f72 // jb .LBB48_72
+	LONG $0x10f88349 // cmpq $16, %r8
+	WORD $0x0973 // jae .LBB48_62
+	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
+	WORD $0x39eb // jmp .LBB48_66
+	LONG $0x00401f0f // nothing, up to a multiple of 16
+	// .LBB48_62:
+	LONG $0x487df262; WORD $0xfe18 // vbroadcastss %xmm6, %zmm7
+	WORD $0xd231 // xorl %edx, %edx
+	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
+	// .LBB48_63:
+	LONG $0x48fdd162; WORD $0x3c11; BYTE $0x96 // vmovupd %zmm7, (%r14,%rdx,4)
+	LONG $0x10c28348 // addq $16, %rdx
+	WORD $0x3948; BYTE $0xd3 // cmpq %rdx, %rbx
+	WORD $0xf075 // jne .LBB48_63
+	WORD $0x3949; BYTE $0xd8 // cmpq %rbx, %r8
+	WORD $0x9b74 // je .LBB48_69
+	WORD $0x8949; BYTE $0xda // movq %rbx, %r10
+	LONG $0x90958b48; WORD $0xfffe; BYTE $0xff // movq -368(%rbp), %rdx
+	LONG $0x0cc0f641 // testb $12, %r8b
+	WORD $0x2b74 // je .LBB48_72
+	// .LBB48_66:
+	LONG $0x1879e2c4; BYTE $0xfe // vbroadcastss %xmm6, %xmm7
+	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB48_67:
+	LONG $0x117981c4; WORD $0x963c // vmovupd %xmm7, (%r14,%r10,4)
+	LONG $0x04c28349 // addq $4, %r10
+	WORD $0x394d; BYTE $0xd5 // cmpq %r10, %r13
+	WORD $0xf175 // jne .LBB48_67
+	LONG $0x68958b48; WORD $0xfffe; BYTE $0xff // movq -408(%rbp), %rdx
+	WORD $0x394d; BYTE $0xe8 // cmpq %r13, %r8
+	LONG $0xff61840f; WORD $0xffff // je .LBB48_69
+	BYTE $0x90 // nothing, up to a multiple of 16
+	// .LBB48_72:
+	LONG $0x117ac1c4; WORD $0x9334 // vmovss %xmm6, (%r11,%rdx,4)
+	WORD $0xff48; BYTE $0xc2 // incq %rdx
+	WORD $0x3948; BYTE $0xd0 // cmpq %rdx, %rax
+	WORD $0xf275 // jne .LBB48_72
+	LONG $0xffff4de9; BYTE $0xff // jmp .LBB48_69
+	// .LBB48_22:
+	WORD $0x0148; BYTE $0xd3 // addq %rdx, %rbx
+	WORD $0x8949; BYTE $0xdb // movq %rbx, %r11
+	LONG $0xfffee2e9; BYTE $0xff // jmp .LBB48_17
+	// .LBB48_71:
+	LONG $0x80c48148; WORD $0x0001; BYTE $0x00 // addq $384, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
 	WORD $0x5d41 // popq %r13
@@ -8150,7 +9448,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	BYTE $0x5d // popq %rbp
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
-	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
+	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
 
 	// store:
 	BYTE $0x55 // pushq %rbp
@@ -8160,359 +9458,585 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x5541 // pushq %r13
 	WORD $0x5441 // pushq %r12
 	BYTE $0x53 // pushq %rbx
-	LONG $0xc8ec8148; WORD $0x0000; BYTE $0x00 // subq $200, %rsp
-	LONG $0x30478b48 // movq 48(%rdi), %rax
-	LONG $0x506f8b4c // movq 80(%rdi), %r13
-	WORD $0x8949; BYTE $0xc1 // movq %rax, %r9
-	LONG $0x04e0c148 // shlq $4, %rax
-	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
-	LONG $0xceaf0f48 // imulq %rsi, %rcx
-	WORD $0x894c; BYTE $0xea // movq %r13, %rdx
-	WORD $0x2948; BYTE $0xca // subq %rcx, %rdx
-	WORD $0x3948; BYTE $0xc2 // cmpq %rax, %rdx
-	LONG $0xd04d0f48 // cmovgeq %rax, %rdx
+	LONG $0x48ec8148; WORD $0x0001; BYTE $0x00 // subq $328, %rsp
+	LONG $0x30578b4c // movq 48(%rdi), %r10
+	LONG $0x50478b4c // movq 80(%rdi), %r8
+	WORD $0x894c; BYTE $0xd1 // movq %r10, %rcx
+	LONG $0x04e1c148 // shlq $4, %rcx
+	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
+	LONG $0xc6af0f48 // imulq %rsi, %rax
+	WORD $0x894d; BYTE $0xc6 // movq %r8, %r14
+	WORD $0x2949; BYTE $0xc6 // subq %rax, %r14
+	WORD $0x3949; BYTE $0xce // cmpq %rcx, %r14
+	LONG $0xf14d0f4c // cmovgeq %rcx, %r14
 	LONG $0x58478b48 // movq 88(%rdi), %rax
-	LONG $0x58858948; WORD $0xffff; BYTE $0xff // movq %rax, -168(%rbp)
+	LONG $0x00858948; WORD $0xffff; BYTE $0xff // movq %rax, -256(%rbp)
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x058e8e0f; WORD $0x0000 // jle .LBB47_32
-	WORD $0x8949; BYTE $0xf3 // movq %rsi, %r11
-	LONG $0x087f8b4c // movq 8(%rdi), %r15
-	LONG $0x10578b4c // movq 16(%rdi), %r10
-	LONG $0x28778b4c // movq 40(%rdi), %r14
-	WORD $0x894c; BYTE $0xcf // movq %r9, %rdi
-	LONG $0x984d894c // movq %r9, -104(%rbp)
-	LONG $0xfeaf0f49 // imulq %r14, %rdi
-	WORD $0x8948; BYTE $0xfb // movq %rdi, %rbx
-	WORD $0x8948; BYTE $0xf0 // movq %rsi, %rax
-	LONG $0xdbaf0f49 // imulq %r11, %rbx
-	LONG $0x06e3c148 // shlq $6, %rbx
-	WORD $0x014c; BYTE $0xfb // addq %r15, %rbx
-	WORD $0x8948; BYTE $0xd9 // movq %rbx, %rcx
-	WORD $0x294c; BYTE $0xd1 // subq %r10, %rcx
-	LONG $0x708d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -144(%rbp)
-	QUAD $0x00000000ad0c8d4a // leaq (,%r13,4), %rcx
-	WORD $0x894d; BYTE $0xcc // movq %r9, %r12
-	LONG $0x06e4c149 // shlq $6, %r12
-	WORD $0x294c; BYTE $0xe1 // subq %r12, %rcx
-	LONG $0xceaf0f49 // imulq %r14, %rcx
-	LONG $0x788d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -136(%rbp)
-	WORD $0xd189 // movl %edx, %ecx
-	WORD $0xe183; BYTE $0x03 // andl $3, %ecx
-	LONG $0xa84d8948 // movq %rcx, -88(%rbp)
-	LONG $0xc1af0f49 // imulq %r9, %rax
+	LONG $0x09658e0f; WORD $0x0000 // jle .LBB49_58
+	WORD $0x8949; BYTE $0xf7 // movq %rsi, %r15
+	WORD $0x894c; BYTE $0xc2 // movq %r8, %rdx
+	LONG $0x084f8b4c // movq 8(%rdi), %r9
+	LONG $0x10778b48 // movq 16(%rdi), %rsi
+	LONG $0x285f8b48 // movq 40(%rdi), %rbx
+	WORD $0x894d; BYTE $0xd3 // movq %r10, %r11
+	LONG $0xdbaf0f4c // imulq %rbx, %r11
+	WORD $0x894c; BYTE $0xd8 // movq %r11, %rax
+	LONG $0xc7af0f49 // imulq %r15, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x1c488d48 // leaq 28(%rax), %rcx
-	LONG $0xceaf0f49 // imulq %r14, %rcx
-	WORD $0x014c; BYTE $0xf9 // addq %r15, %rcx
-	LONG $0x308d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -208(%rbp)
-	LONG $0xeeaf0f4d // imulq %r14, %r13
-	LONG $0x02e5c149 // shlq $2, %r13
-	WORD $0x894c; BYTE $0xf1 // movq %r14, %rcx
-	LONG $0x05e1c148 // shlq $5, %rcx
-	LONG $0x108d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -240(%rbp)
-	LONG $0x0c588d4c // leaq 12(%rax), %r11
-	LONG $0xdeaf0f4d // imulq %r14, %r11
-	WORD $0x014d; BYTE $0xfb // addq %r15, %r11
-	LONG $0x18488d48 // leaq 24(%rax), %rcx
-	LONG $0xceaf0f49 // imulq %r14, %rcx
-	WORD $0x014c; BYTE $0xf9 // addq %r15, %rcx
-	LONG $0x08488d4c // leaq 8(%rax), %r9
-	LONG $0xceaf0f4d // imulq %r14, %r9
-	WORD $0x014d; BYTE $0xf9 // addq %r15, %r9
-	LONG $0x14708d48 // leaq 20(%rax), %rsi
-	LONG $0xf6af0f49 // imulq %r14, %rsi
-	WORD $0x014c; BYTE $0xfe // addq %r15, %rsi
-	LONG $0x10408d4c // leaq 16(%rax), %r8
-	LONG $0xc6af0f4d // imulq %r14, %r8
-	WORD $0x014d; BYTE $0xf8 // addq %r15, %r8
-	LONG $0x4085894c; WORD $0xffff; BYTE $0xff // movq %r8, -192(%rbp)
-	LONG $0x38858948; WORD $0xffff; BYTE $0xff // movq %rax, -200(%rbp)
-	LONG $0x04c08348 // addq $4, %rax
-	LONG $0xc6af0f49 // imulq %r14, %rax
-	WORD $0x014c; BYTE $0xf8 // addq %r15, %rax
-	LONG $0x48858948; WORD $0xffff; BYTE $0xff // movq %rax, -184(%rbp)
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x60bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -160(%rbp)
-	LONG $0x9865c148; BYTE $0x09 // shlq $9, -104(%rbp)
-	WORD $0x8948; BYTE $0xd0 // movq %rdx, %rax
-	LONG $0xfce08348 // andq $-4, %rax
-	LONG $0x80458948 // movq %rax, -128(%rbp)
-	QUAD $0x00000000b5048d4a // leaq (,%r14,4), %rax
-	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
-	LONG $0x289d8948; WORD $0xffff; BYTE $0xff // movq %rbx, -216(%rbp)
-	LONG $0xd05d8948 // movq %rbx, -48(%rbp)
-	QUAD $0x00000000b045c748 // movq $0, -80(%rbp)
-	LONG $0xc075894c // movq %r14, -64(%rbp)
-	LONG $0x90458948 // movq %rax, -112(%rbp)
-	LONG $0x68ad894c; WORD $0xffff; BYTE $0xff // movq %r13, -152(%rbp)
-	LONG $0xa0558948 // movq %rdx, -96(%rbp)
-	WORD $0x36eb // jmp .LBB47_2
-	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB47_31:
-	LONG $0xb05d8b48 // movq -80(%rbp), %rbx
-	WORD $0xff48; BYTE $0xc3 // incq %rbx
-	LONG $0x50858b4c; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %r8
-	WORD $0x014d; BYTE $0xe8 // addq %r13, %r8
-	LONG $0xc8558b4c // movq -56(%rbp), %r10
-	LONG $0x6095034c; WORD $0xffff; BYTE $0xff // addq -160(%rbp), %r10
-	WORD $0x014d; BYTE $0xef // addq %r13, %r15
-	LONG $0xd06d014c // addq %r13, -48(%rbp)
-	LONG $0xb05d8948 // movq %rbx, -80(%rbp)
-	LONG $0x589d3b48; WORD $0xffff; BYTE $0xff // cmpq -168(%rbp), %rbx
-	LONG $0x0425840f; WORD $0x0000 // je .LBB47_32
-	// .LBB47_2:
-	LONG $0x01fe8349 // cmpq $1, %r14
-	LONG $0xc855894c // movq %r10, -56(%rbp)
-	LONG $0x5085894c; WORD $0xffff; BYTE $0xff // movq %r8, -176(%rbp)
-	WORD $0x1b75 // jne .LBB47_3
-	LONG $0x08fa8348 // cmpq $8, %rdx
-	LONG $0x00a18d0f; WORD $0x0000 // jge .LBB47_22
-	WORD $0xdb31 // xorl %ebx, %ebx
-	LONG $0x0000c6e9; BYTE $0x00 // jmp .LBB47_7
-	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB47_3:
-	LONG $0x08fe8349 // cmpq $8, %r14
-	LONG $0xb87d894c // movq %r15, -72(%rbp)
-	LONG $0x01028d0f; WORD $0x0000 // jge .LBB47_33
-	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
-	// .LBB47_25:
-	WORD $0x394d; BYTE $0xf2 // cmpq %r14, %r10
-	LONG $0x68ad8b4c; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %r13
-	LONG $0xb87d8b4c // movq -72(%rbp), %r15
-	LONG $0xff7b8d0f; WORD $0xffff // jge .LBB47_31
-	WORD $0x894c; BYTE $0xe7 // movq %r12, %rdi
-	LONG $0xfaaf0f49 // imulq %r10, %rdi
-	LONG $0xc87d0348 // addq -56(%rbp), %rdi
-	LONG $0xd0458b4c // movq -48(%rbp), %r8
-	LONG $0x901c8d4b // leaq (%r8,%r10,4), %rbx
-	WORD $0x1deb // jmp .LBB47_27
-	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB47_30:
-	WORD $0xff49; BYTE $0xc2 // incq %r10
-	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
-	LONG $0x04c38348 // addq $4, %rbx
-	LONG $0xc0758b4c // movq -64(%rbp), %r14
-	WORD $0x394d; BYTE $0xf2 // cmpq %r14, %r10
-	LONG $0xff49840f; WORD $0xffff // je .LBB47_31
-	// .LBB47_27:
-	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
-	WORD $0xe47e // jle .LBB47_30
-	WORD $0x8949; BYTE $0xde // movq %rbx, %r14
-	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
-	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB47_29:
-	LONG $0x107aa1c4; WORD $0x8704 // vmovss (%rdi,%r8,4), %xmm0
-	LONG $0x117ac1c4; BYTE $0x06 // vmovss %xmm0, (%r14)
-	WORD $0xff49; BYTE $0xc0 // incq %r8
-	WORD $0x0149; BYTE $0xc6 // addq %rax, %r14
-	WORD $0x394c; BYTE $0xc2 // cmpq %r8, %rdx
-	WORD $0xea75 // jne .LBB47_29
-	WORD $0xb8eb // jmp .LBB47_30
-	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB47_22:
-	WORD $0xff31 // xorl %edi, %edi
-	LONG $0xd0458b4c // movq -48(%rbp), %r8
-	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB47_23:
-	LONG $0x107dc1c4; WORD $0xba04 // vmovupd (%r10,%rdi,4), %ymm0
-	LONG $0x117dc1c4; WORD $0xb804 // vmovupd %ymm0, (%r8,%rdi,4)
-	LONG $0x085f8d48 // leaq 8(%rdi), %rbx
-	LONG $0x10c78348 // addq $16, %rdi
-	WORD $0x3948; BYTE $0xd7 // cmpq %rdx, %rdi
-	WORD $0x8948; BYTE $0xdf // movq %rbx, %rdi
-	WORD $0xe47e // jle .LBB47_23
-	// .LBB47_7:
-	WORD $0x8949; BYTE $0xd2 // movq %rdx, %r10
-	WORD $0x2949; BYTE $0xda // subq %rbx, %r10
-	LONG $0xfed88e0f; WORD $0xffff // jle .LBB47_31
-	LONG $0x04fa8349 // cmpq $4, %r10
-	LONG $0x0252820f; WORD $0x0000 // jb .LBB47_9
-	LONG $0x78bd8b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rdi
-	LONG $0x7daf0f48; BYTE $0xb0 // imulq -80(%rbp), %rdi
-	LONG $0x70bd0348; WORD $0xffff; BYTE $0xff // addq -144(%rbp), %rdi
-	LONG $0x00ff8148; WORD $0x0001; BYTE $0x00 // cmpq $256, %rdi
-	LONG $0x022a820f; WORD $0x0000 // jb .LBB47_11
-	LONG $0x10fa8349 // cmpq $16, %r10
-	LONG $0x0230830f; WORD $0x0000 // jae .LBB47_14
-	WORD $0xff31 // xorl %edi, %edi
-	LONG $0x00027be9; BYTE $0x00 // jmp .LBB47_18
-	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB47_33:
-	LONG $0x000008bf; BYTE $0x00 // movl $8, %edi
-	LONG $0x887d894c // movq %r15, -120(%rbp)
-	WORD $0x894c; BYTE $0xd3 // movq %r10, %rbx
-	WORD $0x894d; BYTE $0xc5 // movq %r8, %r13
-	WORD $0x34eb // jmp .LBB47_34
-	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB47_24:
-	LONG $0x087a8d49 // leaq 8(%r10), %rdi
-	LONG $0x20ad8b4c; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %r13
-	LONG $0x20c58349 // addq $32, %r13
-	LONG $0x985d0348 // addq -104(%rbp), %rbx
-	LONG $0x88458348; BYTE $0x20 // addq $32, -120(%rbp)
-	LONG $0xc0758b4c // movq -64(%rbp), %r14
-	WORD $0x394c; BYTE $0xf7 // cmpq %r14, %rdi
-	LONG $0xfebc8f0f; WORD $0xffff // jg .LBB47_25
-	// .LBB47_34:
-	LONG $0x18bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -232(%rbp)
-	LONG $0x08fa8348 // cmpq $8, %rdx
-	LONG $0x28b58b4c; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %r14
-	LONG $0x30958b4c; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %r10
-	LONG $0x20ad894c; WORD $0xffff; BYTE $0xff // movq %r13, -224(%rbp)
-	WORD $0x197d // jge .LBB47_41
-	WORD $0xff31 // xorl %edi, %edi
-	LONG $0xa0558b48 // movq -96(%rbp), %rdx
-	LONG $0x00012fe9; BYTE $0x00 // jmp .LBB47_36
-	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB47_41:
-	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
-	LONG $0x40858b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rax
-	LONG $0x48858b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r8
-	LONG $0xa0558b48 // movq -96(%rbp), %rdx
-	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB47_42:
-	LONG $0xbb3c8d4a // leaq (%rbx,%r15,4), %rdi
-	LONG $0x107da1c4; WORD $0xbb04 // vmovupd (%rbx,%r15,4), %ymm0
-	LONG $0x107dc1c4; WORD $0x3c0c // vmovupd (%r12,%rdi), %ymm1
-	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
-	LONG $0x107dc1c4; WORD $0x3c14 // vmovupd (%r12,%rdi), %ymm2
-	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
-	LONG $0x107dc1c4; WORD $0x3c1c // vmovupd (%r12,%rdi), %ymm3
-	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
-	LONG $0x107dc1c4; WORD $0x3c24 // vmovupd (%r12,%rdi), %ymm4
-	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
-	LONG $0x107dc1c4; WORD $0x3c2c // vmovupd (%r12,%rdi), %ymm5
-	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
-	LONG $0x107dc1c4; WORD $0x3c34 // vmovupd (%r12,%rdi), %ymm6
-	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
-	LONG $0x107dc1c4; WORD $0x3c3c // vmovupd (%r12,%rdi), %ymm7
-	LONG $0xc1147cc5 // vunpcklps %ymm1, %ymm0, %ymm8
-	LONG $0xc115fcc5 // vunpckhps %ymm1, %ymm0, %ymm0
-	LONG $0xcb14ecc5 // vunpcklps %ymm3, %ymm2, %ymm1
-	LONG $0xd315ecc5 // vunpckhps %ymm3, %ymm2, %ymm2
-	LONG $0xdd14dcc5 // vunpcklps %ymm5, %ymm4, %ymm3
-	LONG $0xe515dcc5 // vunpckhps %ymm5, %ymm4, %ymm4
-	LONG $0xef14ccc5 // vunpcklps %ymm7, %ymm6, %ymm5
-	LONG $0xf715ccc5 // vunpckhps %ymm7, %ymm6, %ymm6
-	LONG $0xf914bdc5 // vunpcklpd %ymm1, %ymm8, %ymm7
-	LONG $0xc915bdc5 // vunpckhpd %ymm1, %ymm8, %ymm1
-	LONG $0xc2147dc5 // vunpcklpd %ymm2, %ymm0, %ymm8
-	LONG $0xc215fdc5 // vunpckhpd %ymm2, %ymm0, %ymm0
-	LONG $0xd514e5c5 // vunpcklpd %ymm5, %ymm3, %ymm2
-	LONG $0xdd15e5c5 // vunpckhpd %ymm5, %ymm3, %ymm3
-	LONG $0xee14ddc5 // vunpcklpd %ymm6, %ymm4, %ymm5
-	LONG $0xe615ddc5 // vunpckhpd %ymm6, %ymm4, %ymm4
-	LONG $0x1845e3c4; WORD $0x01f2 // vinsertf128 $1, %xmm2, %ymm7, %ymm6
-	LONG $0x117d81c4; WORD $0x2e34 // vmovupd %ymm6, (%r14,%r13)
-	LONG $0x0645e3c4; WORD $0x31d2 // vperm2f128 $49, %ymm2, %ymm7, %ymm2
-	LONG $0x117da1c4; WORD $0x2814 // vmovupd %ymm2, (%rax,%r13)
-	LONG $0x1875e3c4; WORD $0x01d3 // vinsertf128 $1, %xmm3, %ymm1, %ymm2
-	LONG $0x117d81c4; WORD $0x2814 // vmovupd %ymm2, (%r8,%r13)
-	LONG $0x0675e3c4; WORD $0x31cb // vperm2f128 $49, %ymm3, %ymm1, %ymm1
-	LONG $0x117da1c4; WORD $0x2e0c // vmovupd %ymm1, (%rsi,%r13)
-	LONG $0x183de3c4; WORD $0x01cd // vinsertf128 $1, %xmm5, %ymm8, %ymm1
-	LONG $0x117d81c4; WORD $0x290c // vmovupd %ymm1, (%r9,%r13)
-	LONG $0x063de3c4; WORD $0x31cd // vperm2f128 $49, %ymm5, %ymm8, %ymm1
-	LONG $0x117da1c4; WORD $0x290c // vmovupd %ymm1, (%rcx,%r13)
-	LONG $0x187de3c4; WORD $0x01cc // vinsertf128 $1, %xmm4, %ymm0, %ymm1
-	LONG $0x117d81c4; WORD $0x2b0c // vmovupd %ymm1, (%r11,%r13)
-	LONG $0x067de3c4; WORD $0x31c4 // vperm2f128 $49, %ymm4, %ymm0, %ymm0
-	LONG $0x117d81c4; WORD $0x2a04 // vmovupd %ymm0, (%r10,%r13)
-	LONG $0x087f8d49 // leaq 8(%r15), %rdi
-	LONG $0x10c78349 // addq $16, %r15
-	LONG $0x10ad034c; WORD $0xffff; BYTE $0xff // addq -240(%rbp), %r13
-	WORD $0x3949; BYTE $0xd7 // cmpq %rdx, %r15
-	WORD $0x8949; BYTE $0xff // movq %rdi, %r15
-	LONG $0xfeff8e0f; WORD $0xffff // jle .LBB47_42
-	// .LBB47_36:
-	WORD $0x3948; BYTE $0xd7 // cmpq %rdx, %rdi
-	LONG $0x90458b48 // movq -112(%rbp), %rax
-	LONG $0x18958b4c; WORD $0xffff; BYTE $0xff // movq -232(%rbp), %r10
-	LONG $0xfe6b8d0f; WORD $0xffff // jge .LBB47_24
-	LONG $0xbb048d4c // leaq (%rbx,%rdi,4), %r8
-	LONG $0x38b58b4c; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %r14
-	LONG $0xbe2c8d4d // leaq (%r14,%rdi,4), %r13
-	LONG $0x6daf0f4c; BYTE $0xc0 // imulq -64(%rbp), %r13
-	LONG $0x886d034c // addq -120(%rbp), %r13
-	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB47_38:
-	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
-	WORD $0x894d; BYTE $0xc7 // movq %r8, %r15
-	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB47_39:
-	LONG $0x107ac1c4; BYTE $0x07 // vmovss (%r15), %xmm0
-	LONG $0x117a81c4; WORD $0xb544; BYTE $0x00 // vmovss %xmm0, (%r13,%r14,4)
-	WORD $0x014d; BYTE $0xe7 // addq %r12, %r15
-	WORD $0xff49; BYTE $0xc6 // incq %r14
-	LONG $0x08fe8349 // cmpq $8, %r14
-	WORD $0xe875 // jne .LBB47_39
-	WORD $0xff48; BYTE $0xc7 // incq %rdi
-	LONG $0x04c08349 // addq $4, %r8
-	WORD $0x0149; BYTE $0xc5 // addq %rax, %r13
-	WORD $0x3948; BYTE $0xd7 // cmpq %rdx, %rdi
-	WORD $0xc975 // jne .LBB47_38
-	LONG $0xfffe14e9; BYTE $0xff // jmp .LBB47_24
-	// .LBB47_11:
-	WORD $0x8949; BYTE $0xda // movq %rbx, %r10
-	LONG $0x0000ace9; BYTE $0x00 // jmp .LBB47_21
-	// .LBB47_9:
-	WORD $0x8949; BYTE $0xda // movq %rbx, %r10
-	LONG $0x0000a4e9; BYTE $0x00 // jmp .LBB47_21
-	// .LBB47_14:
-	LONG $0xb87d894c // movq %r15, -72(%rbp)
+	WORD $0x014c; BYTE $0xc8 // addq %r9, %rax
+	LONG $0x78858948; WORD $0xffff; BYTE $0xff // movq %rax, -136(%rbp)
+	WORD $0x2948; BYTE $0xf0 // subq %rsi, %rax
+	LONG $0x70b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -144(%rbp)
+	LONG $0x28858948; WORD $0xffff; BYTE $0xff // movq %rax, -216(%rbp)
+	WORD $0x894c; BYTE $0xc7 // movq %r8, %rdi
+	QUAD $0x0000000095048d48 // leaq (,%rdx,4), %rax
+	WORD $0x894d; BYTE $0xd5 // movq %r10, %r13
+	LONG $0x06e5c149 // shlq $6, %r13
+	WORD $0x294c; BYTE $0xe8 // subq %r13, %rax
+	LONG $0xc3af0f48 // imulq %rbx, %rax
+	LONG $0x30858948; WORD $0xffff; BYTE $0xff // movq %rax, -208(%rbp)
+	LONG $0xff538d48 // leaq -1(%rbx), %rdx
+	WORD $0x894c; BYTE $0xe8 // movq %r13, %rax
+	WORD $0xf748; BYTE $0xd8 // negq %rax
+	LONG $0x06e3c149 // shlq $6, %r11
+	LONG $0x609d894c; WORD $0xffff; BYTE $0xff // movq %r11, -160(%rbp)
+	LONG $0xfbaf0f48 // imulq %rbx, %rdi
+	LONG $0x02e7c148 // shlq $2, %rdi
+	LONG $0x50bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -176(%rbp)
 	WORD $0x894c; BYTE $0xd7 // movq %r10, %rdi
-	LONG $0xf0e78348 // andq $-16, %rdi
-	LONG $0xd0458b4c // movq -48(%rbp), %r8
-	LONG $0x98048d4d // leaq (%r8,%rbx,4), %r8
-	LONG $0xc8758b4c // movq -56(%rbp), %r14
-	LONG $0x9e348d4d // leaq (%r14,%rbx,4), %r14
-	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
-	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB47_15:
-	LONG $0x48fd9162; WORD $0x0410; BYTE $0xbe // vmovupd (%r14,%r15,4), %zmm0
-	LONG $0x48fd9162; WORD $0x0411; BYTE $0xb8 // vmovupd %zmm0, (%r8,%r15,4)
-	LONG $0x10c78349 // addq $16, %r15
-	WORD $0x394c; BYTE $0xff // cmpq %r15, %rdi
-	WORD $0xe975 // jne .LBB47_15
-	WORD $0x3949; BYTE $0xfa // cmpq %rdi, %r10
-	LONG $0xb87d8b4c // movq -72(%rbp), %r15
-	LONG $0xc0758b4c // movq -64(%rbp), %r14
-	LONG $0xfc28840f; WORD $0xffff // je .LBB47_31
-	LONG $0x0cc2f641 // testb $12, %r10b
-	WORD $0x7374 // je .LBB47_43
-	// .LBB47_18:
-	LONG $0xc8458b4c // movq -56(%rbp), %r8
-	LONG $0xa8552b4c // subq -88(%rbp), %r10
-	WORD $0x0149; BYTE $0xda // addq %rbx, %r10
-	WORD $0x0148; BYTE $0xdf // addq %rbx, %rdi
-	LONG $0x80458b48 // movq -128(%rbp), %rax
-	LONG $0xd05d8b48 // movq -48(%rbp), %rbx
-	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB47_19:
-	LONG $0x1079c1c4; WORD $0xb804 // vmovupd (%r8,%rdi,4), %xmm0
-	LONG $0x0411f9c5; BYTE $0xbb // vmovupd %xmm0, (%rbx,%rdi,4)
-	LONG $0x04c78348 // addq $4, %rdi
-	WORD $0x3948; BYTE $0xf8 // cmpq %rdi, %rax
-	WORD $0xec75 // jne .LBB47_19
-	LONG $0xa87d8348; BYTE $0x00 // cmpq $0, -88(%rbp)
-	LONG $0x90458b48 // movq -112(%rbp), %rax
-	LONG $0xfbdd840f; WORD $0xffff // je .LBB47_31
-	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB47_21:
-	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
-	LONG $0x107aa1c4; WORD $0x9704 // vmovss (%rdi,%r10,4), %xmm0
-	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
-	LONG $0x117aa1c4; WORD $0x9704 // vmovss %xmm0, (%rdi,%r10,4)
+	WORD $0x894d; BYTE $0xd3 // movq %r10, %r11
+	LONG $0xb855894c // movq %r10, -72(%rbp)
+	LONG $0xffaf0f49 // imulq %r15, %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x48fdf262; WORD $0xc17c // vpbroadcastq %rcx, %zmm0
+	LONG $0xb70c8d4a // leaq (%rdi,%r14,4), %rcx
+	LONG $0xcbaf0f48 // imulq %rbx, %rcx
+	LONG $0xdaaf0f4c // imulq %rdx, %r11
+	LONG $0x06e3c149 // shlq $6, %r11
+	WORD $0x014c; BYTE $0xc9 // addq %r9, %rcx
+	LONG $0x188d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -232(%rbp)
+	WORD $0x0149; BYTE $0xf3 // addq %rsi, %r11
+	LONG $0x209d894c; WORD $0xffff; BYTE $0xff // movq %r11, -224(%rbp)
+	WORD $0x854d; BYTE $0xed // testq %r13, %r13
+	LONG $0xc5490f49 // cmovnsq %r13, %rax
+	WORD $0xf748; BYTE $0xe2 // mulq %rdx
+	LONG $0xd745900f // seto -41(%rbp)
+	LONG $0xb0858948; WORD $0xfffe; BYTE $0xff // movq %rax, -336(%rbp)
+	WORD $0xf748; BYTE $0xd8 // negq %rax
+	LONG $0xb8858948; WORD $0xfffe; BYTE $0xff // movq %rax, -328(%rbp)
+	QUAD $0xfffffffffff0b848; WORD $0x7fff // movabsq $9223372036854775792, %rax
+	WORD $0x8948; BYTE $0xd9 // movq %rbx, %rcx
+	WORD $0x2148; BYTE $0xc1 // andq %rax, %rcx
+	LONG $0x688d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -152(%rbp)
+	LONG $0x0cc88348 // orq $12, %rax
+	WORD $0x2148; BYTE $0xd8 // andq %rbx, %rax
+	LONG $0x08858948; WORD $0xffff; BYTE $0xff // movq %rax, -248(%rbp)
+	WORD $0x8944; BYTE $0xf0 // movl %r14d, %eax
+	WORD $0xe083; BYTE $0x0f // andl $15, %eax
+	LONG $0x90458948 // movq %rax, -112(%rbp)
+	WORD $0x8944; BYTE $0xf0 // movl %r14d, %eax
+	WORD $0xe083; BYTE $0x03 // andl $3, %eax
+	LONG $0x80458948 // movq %rax, -128(%rbp)
+	LONG $0x1c778d48 // leaq 28(%rdi), %rsi
+	LONG $0xf3af0f48 // imulq %rbx, %rsi
+	WORD $0x014c; BYTE $0xce // addq %r9, %rsi
+	WORD $0x8948; BYTE $0xd8 // movq %rbx, %rax
+	LONG $0x05e0c148 // shlq $5, %rax
+	LONG $0xa8858948; WORD $0xfffe; BYTE $0xff // movq %rax, -344(%rbp)
+	LONG $0x0c578d48 // leaq 12(%rdi), %rdx
+	LONG $0xd3af0f48 // imulq %rbx, %rdx
+	WORD $0x014c; BYTE $0xca // addq %r9, %rdx
+	LONG $0x184f8d48 // leaq 24(%rdi), %rcx
+	LONG $0xcbaf0f48 // imulq %rbx, %rcx
+	WORD $0x014c; BYTE $0xc9 // addq %r9, %rcx
+	LONG $0x08678d4c // leaq 8(%rdi), %r12
+	LONG $0xe3af0f4c // imulq %rbx, %r12
+	WORD $0x014d; BYTE $0xcc // addq %r9, %r12
+	LONG $0x14478d4c // leaq 20(%rdi), %r8
+	LONG $0xc3af0f4c // imulq %rbx, %r8
+	WORD $0x014d; BYTE $0xc8 // addq %r9, %r8
+	LONG $0x10578d4c // leaq 16(%rdi), %r10
+	LONG $0xd3af0f4c // imulq %rbx, %r10
+	WORD $0x014d; BYTE $0xca // addq %r9, %r10
+	LONG $0x045f8d4c // leaq 4(%rdi), %r11
+	LONG $0xdbaf0f4c // imulq %rbx, %r11
+	WORD $0x014d; BYTE $0xcb // addq %r9, %r11
+	LONG $0xfbaf0f4c // imulq %rbx, %r15
+	LONG $0x06e7c149 // shlq $6, %r15
+	LONG $0x40c78349 // addq $64, %r15
+	LONG $0xb8458b48 // movq -72(%rbp), %rax
+	LONG $0xf8af0f4c // imulq %rax, %r15
+	LONG $0x09e0c148 // shlq $9, %rax
+	LONG $0x90858948; WORD $0xfffe; BYTE $0xff // movq %rax, -368(%rbp)
+	LONG $0x10bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -240(%rbp)
+	LONG $0x20478d48 // leaq 32(%rdi), %rax
+	WORD $0x894c; BYTE $0xe7 // movq %r12, %rdi
+	LONG $0xc3af0f48 // imulq %rbx, %rax
+	WORD $0x014c; BYTE $0xc8 // addq %r9, %rax
+	LONG $0x00c00548; WORD $0x0000 // addq $192, %rax
+	LONG $0x588d894c; WORD $0xffff; BYTE $0xff // movq %r9, -168(%rbp)
+	WORD $0x014d; BYTE $0xcf // addq %r9, %r15
+	LONG $0x48bd894c; WORD $0xffff; BYTE $0xff // movq %r15, -184(%rbp)
+	WORD $0x894d; BYTE $0xf1 // movq %r14, %r9
+	LONG $0xf0e18349 // andq $-16, %r9
+	LONG $0x408d894c; WORD $0xffff; BYTE $0xff // movq %r9, -192(%rbp)
+	WORD $0x894d; BYTE $0xf1 // movq %r14, %r9
+	LONG $0xfce18349 // andq $-4, %r9
+	LONG $0x388d894c; WORD $0xffff; BYTE $0xff // movq %r9, -200(%rbp)
+	QUAD $0x000053f40d6ffdc5 // vmovdqa .LCPI49_3(%rip), %ymm1
+	QUAD $0x00521315597de2c4; BYTE $0x00 // vpbroadcastq .LCPI49_4(%rip), %ymm2
+	QUAD $0x52c11d6f48fdf162; WORD $0x0000 // vmovdqa64 .LCPI49_0(%rip), %zmm3
+	QUAD $0x52f7256f48fdf162; WORD $0x0000 // vmovdqa64 .LCPI49_1(%rip), %zmm4
+	QUAD $0x52052d5948fdf262; WORD $0x0000 // vpbroadcastq .LCPI49_2(%rip), %zmm5
+	QUAD $0x000000009d248d4c // leaq (,%rbx,4), %r12
+	QUAD $0x00000000a045c748 // movq $0, -96(%rbp)
+	LONG $0x708d8b4c; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %r9
+	LONG $0xc04d894c // movq %r9, -64(%rbp)
+	WORD $0x8949; BYTE $0xd1 // movq %rdx, %r9
+	WORD $0x8949; BYTE $0xc7 // movq %rax, %r15
+	LONG $0x78858b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rax
+	LONG $0xc8458948 // movq %rax, -56(%rbp)
+	LONG $0x8875894c // movq %r14, -120(%rbp)
+	LONG $0xb85d8948 // movq %rbx, -72(%rbp)
+	LONG $0x000093e9; BYTE $0x00 // jmp .LBB49_3
+	LONG $0x00401f0f // nothing, up to a multiple of 16
+	// .LBB49_2:
+	LONG $0xa0558b48 // movq -96(%rbp), %rdx
+	WORD $0xff48; BYTE $0xc2 // incq %rdx
+	LONG $0x60b50348; WORD $0xffff; BYTE $0xff // addq -160(%rbp), %rsi
+	LONG $0xc0758948 // movq %rsi, -64(%rbp)
+	LONG $0x50858b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rax
+	LONG $0xc0b58b48; WORD $0xfffe; BYTE $0xff // movq -320(%rbp), %rsi
+	WORD $0x0148; BYTE $0xc6 // addq %rax, %rsi
+	LONG $0xc88d8b4c; WORD $0xfffe; BYTE $0xff // movq -312(%rbp), %r9
+	WORD $0x0149; BYTE $0xc1 // addq %rax, %r9
+	LONG $0xd08d8b48; WORD $0xfffe; BYTE $0xff // movq -304(%rbp), %rcx
+	WORD $0x0148; BYTE $0xc1 // addq %rax, %rcx
+	LONG $0xd8bd8b48; WORD $0xfffe; BYTE $0xff // movq -296(%rbp), %rdi
+	WORD $0x0148; BYTE $0xc7 // addq %rax, %rdi
+	LONG $0xe0858b4c; WORD $0xfffe; BYTE $0xff // movq -288(%rbp), %r8
+	WORD $0x0149; BYTE $0xc0 // addq %rax, %r8
+	LONG $0xe8958b4c; WORD $0xfffe; BYTE $0xff // movq -280(%rbp), %r10
+	WORD $0x0149; BYTE $0xc2 // addq %rax, %r10
+	WORD $0x0149; BYTE $0xc3 // addq %rax, %r11
+	LONG $0xc85d894c // movq %r11, -56(%rbp)
+	LONG $0xf09d8b4c; WORD $0xfffe; BYTE $0xff // movq -272(%rbp), %r11
+	WORD $0x0149; BYTE $0xc3 // addq %rax, %r11
+	LONG $0xf8bd8b4c; WORD $0xfffe; BYTE $0xff // movq -264(%rbp), %r15
+	WORD $0x0149; BYTE $0xc7 // addq %rax, %r15
+	LONG $0x58850148; WORD $0xffff; BYTE $0xff // addq %rax, -168(%rbp)
+	LONG $0x48850148; WORD $0xffff; BYTE $0xff // addq %rax, -184(%rbp)
+	LONG $0xa0558948 // movq %rdx, -96(%rbp)
+	LONG $0x00953b48; WORD $0xffff; BYTE $0xff // cmpq -256(%rbp), %rdx
+	LONG $0x0691840f; WORD $0x0000 // je .LBB49_58
+	// .LBB49_3:
+	LONG $0x01fb8348 // cmpq $1, %rbx
+	LONG $0xc0b58948; WORD $0xfffe; BYTE $0xff // movq %rsi, -320(%rbp)
+	LONG $0xc88d894c; WORD $0xfffe; BYTE $0xff // movq %r9, -312(%rbp)
+	LONG $0xd08d8948; WORD $0xfffe; BYTE $0xff // movq %rcx, -304(%rbp)
+	LONG $0xd8bd8948; WORD $0xfffe; BYTE $0xff // movq %rdi, -296(%rbp)
+	LONG $0xe085894c; WORD $0xfffe; BYTE $0xff // movq %r8, -288(%rbp)
+	LONG $0xe895894c; WORD $0xfffe; BYTE $0xff // movq %r10, -280(%rbp)
+	LONG $0xf09d894c; WORD $0xfffe; BYTE $0xff // movq %r11, -272(%rbp)
+	LONG $0xf8bd894c; WORD $0xfffe; BYTE $0xff // movq %r15, -264(%rbp)
+	WORD $0x2375 // jne .LBB49_6
+	LONG $0x10fe8349 // cmpq $16, %r14
+	LONG $0x02a98d0f; WORD $0x0000 // jge .LBB49_29
+	WORD $0xc931 // xorl %ecx, %ecx
+	LONG $0xc0758b48 // movq -64(%rbp), %rsi
+	LONG $0xc85d8b4c // movq -56(%rbp), %r11
+	LONG $0x0002e6e9; BYTE $0x00 // jmp .LBB49_31
+	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB49_6:
+	LONG $0x08fe8349 // cmpq $8, %r14
+	LONG $0x03268d0f; WORD $0x0000 // jge .LBB49_36
+	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
+	WORD $0x894c; BYTE $0xf2 // movq %r14, %rdx
+	// .LBB49_8:
+	WORD $0x3949; BYTE $0xd2 // cmpq %rdx, %r10
+	LONG $0xc0758b48 // movq -64(%rbp), %rsi
+	LONG $0xc85d8b4c // movq -56(%rbp), %r11
+	WORD $0x8949; BYTE $0xd6 // movq %rdx, %r14
+	LONG $0xfeec8d0f; WORD $0xffff // jge .LBB49_2
+	LONG $0x508d8b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rcx
+	LONG $0xa0558b48 // movq -96(%rbp), %rdx
+	LONG $0xcaaf0f48 // imulq %rdx, %rcx
+	LONG $0x78858b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rax
+	WORD $0x0148; BYTE $0xc8 // addq %rcx, %rax
+	LONG $0x188d0348; WORD $0xffff; BYTE $0xff // addq -232(%rbp), %rcx
+	LONG $0xa84d8948 // movq %rcx, -88(%rbp)
+	LONG $0x608d8b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rcx
+	LONG $0xcaaf0f48 // imulq %rdx, %rcx
+	WORD $0x894c; BYTE $0xe2 // movq %r12, %rdx
+	LONG $0xd2af0f49 // imulq %r10, %rdx
+	WORD $0x0148; BYTE $0xc2 // addq %rax, %rdx
+	LONG $0xb0558948 // movq %rdx, -80(%rbp)
+	LONG $0x70858b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rax
+	WORD $0x0148; BYTE $0xc8 // addq %rcx, %rax
+	LONG $0x90048d4a // leaq (%rax,%r10,4), %rax
+	LONG $0x98458948 // movq %rax, -104(%rbp)
+	LONG $0x208d0348; WORD $0xffff; BYTE $0xff // addq -224(%rbp), %rcx
+	LONG $0x913c8d4e // leaq (%rcx,%r10,4), %r15
+	LONG $0x108d8b48; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %rcx
+	LONG $0x910c8d4a // leaq (%rcx,%r10,4), %rcx
+	LONG $0xcbaf0f48 // imulq %rbx, %rcx
+	LONG $0x588d0348; WORD $0xffff; BYTE $0xff // addq -168(%rbp), %rcx
+	LONG $0x96148d4a // leaq (%rsi,%r10,4), %rdx
+	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
+	WORD $0x1ceb // jmp .LBB49_11
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB49_10:
+	WORD $0x8949; BYTE $0xc2 // movq %rax, %r10
 	WORD $0xff49; BYTE $0xc2 // incq %r10
-	WORD $0x394c; BYTE $0xd2 // cmpq %r10, %rdx
-	WORD $0xe475 // jne .LBB47_21
-	LONG $0xfffbafe9; BYTE $0xff // jmp .LBB47_31
-	// .LBB47_43:
-	WORD $0x0148; BYTE $0xfb // addq %rdi, %rbx
-	WORD $0x8949; BYTE $0xda // movq %rbx, %r10
-	WORD $0xd7eb // jmp .LBB47_21
-	// .LBB47_32:
-	LONG $0xc8c48148; WORD $0x0000; BYTE $0x00 // addq $200, %rsp
+	WORD $0xff49; BYTE $0xc0 // incq %r8
+	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
+	LONG $0x04c28348 // addq $4, %rdx
+	WORD $0x394d; BYTE $0xf2 // cmpq %r14, %r10
+	LONG $0xfe57840f; WORD $0xffff // je .LBB49_2
+	// .LBB49_11:
+	WORD $0x894c; BYTE $0xd0 // movq %r10, %rax
+	LONG $0x987d8b48 // movq -104(%rbp), %rdi
+	LONG $0x87148d4e // leaq (%rdi,%r8,4), %r10
+	LONG $0x870c8d4f // leaq (%r15,%r8,4), %r9
+	WORD $0x394d; BYTE $0xca // cmpq %r9, %r10
+	WORD $0x894c; BYTE $0xcf // movq %r9, %rdi
+	LONG $0xfa420f49 // cmovbq %r10, %rdi
+	LONG $0xca470f4d // cmovaq %r10, %r9
+	WORD $0x8548; BYTE $0xdb // testq %rbx, %rbx
+	WORD $0xc57e // jle .LBB49_10
+	LONG $0x04fb8348 // cmpq $4, %rbx
+	WORD $0x0f73 // jae .LBB49_14
+	// .LBB49_13:
+	WORD $0xff31 // xorl %edi, %edi
+	WORD $0x52eb // jmp .LBB49_27
+	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB49_14:
+	LONG $0xb09d8b4c; WORD $0xfffe; BYTE $0xff // movq -336(%rbp), %r11
+	WORD $0x014d; BYTE $0xd3 // addq %r10, %r11
+	LONG $0xb89d8b48; WORD $0xfffe; BYTE $0xff // movq -328(%rbp), %rbx
+	WORD $0x014c; BYTE $0xd3 // addq %r10, %rbx
+	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
+	WORD $0x394d; BYTE $0xd3 // cmpq %r10, %r11
+	LONG $0xc6920f41 // setb %r14b
+	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
+	WORD $0x394c; BYTE $0xd3 // cmpq %r10, %rbx
+	LONG $0xc3970f41 // seta %r11b
+	WORD $0x854d; BYTE $0xed // testq %r13, %r13
+	LONG $0xf3480f45 // cmovsl %r11d, %r14d
+	LONG $0xd7750a44 // orb -41(%rbp), %r14b
+	WORD $0x4574 // je .LBB49_16
+	WORD $0xff31 // xorl %edi, %edi
+	LONG $0x88758b4c // movq -120(%rbp), %r14
+	LONG $0xb85d8b48 // movq -72(%rbp), %rbx
+	LONG $0xc0758b48 // movq -64(%rbp), %rsi
+	LONG $0xc85d8b4c // movq -56(%rbp), %r11
+	// .LBB49_27:
+	WORD $0x894d; BYTE $0xe9 // movq %r13, %r9
+	LONG $0xcfaf0f4c // imulq %rdi, %r9
+	WORD $0x0149; BYTE $0xd1 // addq %rdx, %r9
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB49_28:
+	LONG $0x107ac1c4; BYTE $0x31 // vmovss (%r9), %xmm6
+	LONG $0x3411fac5; BYTE $0xb9 // vmovss %xmm6, (%rcx,%rdi,4)
+	WORD $0xff48; BYTE $0xc7 // incq %rdi
+	WORD $0x014d; BYTE $0xe9 // addq %r13, %r9
+	WORD $0x3948; BYTE $0xfb // cmpq %rdi, %rbx
+	WORD $0xeb75 // jne .LBB49_28
+	LONG $0xffff36e9; BYTE $0xff // jmp .LBB49_10
+	// .LBB49_16:
+	LONG $0x04c18349 // addq $4, %r9
+	WORD $0x854d; BYTE $0xe4 // testq %r12, %r12
+	LONG $0xc2980f41 // sets %r10b
+	LONG $0xb04d394c // cmpq %r9, -80(%rbp)
+	LONG $0xc1920f41 // setb %r9b
+	LONG $0xa87d3b48 // cmpq -88(%rbp), %rdi
+	LONG $0xc7920f40 // setb %dil
+	WORD $0x2044; BYTE $0xcf // andb %r9b, %dil
+	WORD $0x0844; BYTE $0xd7 // orb %r10b, %dil
+	LONG $0x88758b4c // movq -120(%rbp), %r14
+	LONG $0xb85d8b48 // movq -72(%rbp), %rbx
+	LONG $0xc0758b48 // movq -64(%rbp), %rsi
+	LONG $0xc85d8b4c // movq -56(%rbp), %r11
+	LONG $0xff40850f; WORD $0xffff // jne .LBB49_13
+	LONG $0x860c8d4c // leaq (%rsi,%rax,4), %r9
+	LONG $0x10fb8348 // cmpq $16, %rbx
+	WORD $0x0873 // jae .LBB49_20
+	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
+	LONG $0x000088e9; BYTE $0x00 // jmp .LBB49_24
+	// .LBB49_20:
+	WORD $0xff31 // xorl %edi, %edi
+	LONG $0x48fdf162; WORD $0xf46f // vmovdqa64 %zmm4, %zmm6
+	LONG $0x48fdf162; WORD $0xfb6f // vmovdqa64 %zmm3, %zmm7
+	LONG $0x68958b4c; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %r10
+	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
+	// .LBB49_21:
+	LONG $0x48cd7262; WORD $0xc040 // vpmullq %zmm0, %zmm6, %zmm8
+	LONG $0x48c57262; WORD $0xc840 // vpmullq %zmm0, %zmm7, %zmm9
+	LONG $0xc846fdc5 // kxnorb %k0, %k0, %k1
+	LONG $0x572941c4; BYTE $0xd2 // vxorpd %xmm10, %xmm10, %xmm10
+	LONG $0x497d1262; WORD $0x1493; BYTE $0x89 // vgatherqps (%r9,%zmm9,4), %ymm10 {%k1}
+	LONG $0xc846fdc5 // kxnorb %k0, %k0, %k1
+	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
+	LONG $0x497d1262; WORD $0x0c93; BYTE $0x81 // vgatherqps (%r9,%zmm8,4), %ymm9 {%k1}
+	LONG $0x48b55362; WORD $0xc21a; BYTE $0x01 // vinsertf64x4 $1, %ymm10, %zmm9, %zmm8
+	LONG $0x487c7162; WORD $0x0411; BYTE $0xb9 // vmovups %zmm8, (%rcx,%rdi,4)
+	LONG $0x10c78348 // addq $16, %rdi
+	LONG $0x48cdf162; WORD $0xf5d4 // vpaddq %zmm5, %zmm6, %zmm6
+	LONG $0x48c5f162; WORD $0xfdd4 // vpaddq %zmm5, %zmm7, %zmm7
+	WORD $0x3949; BYTE $0xfa // cmpq %rdi, %r10
+	WORD $0xb175 // jne .LBB49_21
+	WORD $0x394c; BYTE $0xd3 // cmpq %r10, %rbx
+	LONG $0xfe78840f; WORD $0xffff // je .LBB49_10
+	LONG $0x68bd8b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rdi
+	WORD $0x8949; BYTE $0xfa // movq %rdi, %r10
+	WORD $0xc3f6; BYTE $0x0c // testb $12, %bl
+	LONG $0xfefc840f; WORD $0xffff // je .LBB49_27
+	// .LBB49_24:
+	LONG $0x28fdd262; WORD $0xf27c // vpbroadcastq %r10, %ymm6
+	LONG $0xf1ebcdc5 // vpor %ymm1, %ymm6, %ymm6
+	LONG $0x08bd8b48; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %rdi
+	LONG $0x00401f0f // nothing, up to a multiple of 16
+	// .LBB49_25:
+	LONG $0x28cdf262; WORD $0xf840 // vpmullq %ymm0, %ymm6, %ymm7
+	LONG $0xc846fcc5 // kxnorw %k0, %k0, %k1
+	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
+	LONG $0x297d5262; WORD $0x0493; BYTE $0xb9 // vgatherqps (%r9,%ymm7,4), %xmm8 {%k1}
+	LONG $0x117821c4; WORD $0x9104 // vmovups %xmm8, (%rcx,%r10,4)
+	LONG $0x04c28349 // addq $4, %r10
+	LONG $0xf2d4cdc5 // vpaddq %ymm2, %ymm6, %ymm6
+	WORD $0x394c; BYTE $0xd7 // cmpq %r10, %rdi
+	WORD $0xd775 // jne .LBB49_25
+	WORD $0x3948; BYTE $0xfb // cmpq %rdi, %rbx
+	LONG $0xfe1e840f; WORD $0xffff // je .LBB49_10
+	LONG $0xfffeb0e9; BYTE $0xff // jmp .LBB49_27
+	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB49_29:
+	WORD $0xc031 // xorl %eax, %eax
+	LONG $0xc0758b48 // movq -64(%rbp), %rsi
+	LONG $0xc85d8b4c // movq -56(%rbp), %r11
+	LONG $0x48958b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rdx
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB49_30:
+	LONG $0x820c180f // prefetcht0 (%rdx,%rax,4)
+	LONG $0x3410fcc5; BYTE $0x86 // vmovups (%rsi,%rax,4), %ymm6
+	LONG $0x117cc1c4; WORD $0x8334 // vmovups %ymm6, (%r11,%rax,4)
+	LONG $0x7410fdc5; WORD $0x2086 // vmovupd 32(%rsi,%rax,4), %ymm6
+	LONG $0x117dc1c4; WORD $0x8374; BYTE $0x20 // vmovupd %ymm6, 32(%r11,%rax,4)
+	LONG $0x10488d48 // leaq 16(%rax), %rcx
+	LONG $0x20c08348 // addq $32, %rax
+	WORD $0x394c; BYTE $0xf0 // cmpq %r14, %rax
+	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
+	WORD $0xd47e // jle .LBB49_30
+	// .LBB49_31:
+	WORD $0x894c; BYTE $0xf0 // movq %r14, %rax
+	WORD $0x2948; BYTE $0xc8 // subq %rcx, %rax
+	LONG $0xfc288e0f; WORD $0xffff // jle .LBB49_2
+	LONG $0x04f88348 // cmpq $4, %rax
+	LONG $0x02a4820f; WORD $0x0000 // jb .LBB49_48
+	LONG $0x30958b48; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %rdx
+	LONG $0x55af0f48; BYTE $0xa0 // imulq -96(%rbp), %rdx
+	LONG $0x28950348; WORD $0xffff; BYTE $0xff // addq -216(%rbp), %rdx
+	LONG $0x00fa8148; WORD $0x0001; BYTE $0x00 // cmpq $256, %rdx
+	LONG $0x027c820f; WORD $0x0000 // jb .LBB49_47
+	LONG $0x10f88348 // cmpq $16, %rax
+	LONG $0x027f830f; WORD $0x0000 // jae .LBB49_49
+	WORD $0xd231 // xorl %edx, %edx
+	LONG $0x0002b5e9; BYTE $0x00 // jmp .LBB49_53
+	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB49_36:
+	LONG $0x000008b8; BYTE $0x00 // movl $8, %eax
+	LONG $0xa87d894c // movq %r15, -88(%rbp)
+	LONG $0xc0558b48 // movq -64(%rbp), %rdx
+	LONG $0xb0558948 // movq %rdx, -80(%rbp)
+	LONG $0x985d894c // movq %r11, -104(%rbp)
+	LONG $0xc87d8b4c // movq -56(%rbp), %r15
+	WORD $0x894d; BYTE $0xc6 // movq %r8, %r14
+	WORD $0x894d; BYTE $0xd0 // movq %r10, %r8
+	WORD $0x8949; BYTE $0xcb // movq %rcx, %r11
+	WORD $0x8948; BYTE $0xf9 // movq %rdi, %rcx
+	WORD $0x8948; BYTE $0xf7 // movq %rsi, %rdi
+	WORD $0x894c; BYTE $0xce // movq %r9, %rsi
+	WORD $0x8949; BYTE $0xf9 // movq %rdi, %r9
+	LONG $0xa87d8b48 // movq -88(%rbp), %rdi
+	WORD $0x5deb // jmp .LBB49_38
+	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
+	// .LBB49_37:
+	LONG $0x98958b4c; WORD $0xfffe; BYTE $0xff // movq -360(%rbp), %r10
+	LONG $0x08428d49 // leaq 8(%r10), %rax
+	LONG $0xa8bd8b48; WORD $0xfffe; BYTE $0xff // movq -344(%rbp), %rdi
+	WORD $0x0149; BYTE $0xf9 // addq %rdi, %r9
+	WORD $0x0148; BYTE $0xfe // addq %rdi, %rsi
+	WORD $0x0149; BYTE $0xfb // addq %rdi, %r11
+	WORD $0x0148; BYTE $0xf9 // addq %rdi, %rcx
+	WORD $0x0149; BYTE $0xf8 // addq %rdi, %r8
+	WORD $0x894d; BYTE $0xc6 // movq %r8, %r14
+	LONG $0xa0858b4c; WORD $0xfffe; BYTE $0xff // movq -352(%rbp), %r8
+	WORD $0x0149; BYTE $0xf8 // addq %rdi, %r8
+	WORD $0x0149; BYTE $0xff // addq %rdi, %r15
+	LONG $0x987d0148 // addq %rdi, -104(%rbp)
+	LONG $0xb0458348; BYTE $0x20 // addq $32, -80(%rbp)
+	LONG $0xa8558b48 // movq -88(%rbp), %rdx
+	WORD $0x0148; BYTE $0xfa // addq %rdi, %rdx
+	WORD $0x8948; BYTE $0xd7 // movq %rdx, %rdi
+	LONG $0x88558b48 // movq -120(%rbp), %rdx
+	WORD $0x3948; BYTE $0xd0 // cmpq %rdx, %rax
+	LONG $0xfc4f8f0f; WORD $0xffff // jg .LBB49_8
+	// .LBB49_38:
+	WORD $0x894c; BYTE $0xda // movq %r11, %rdx
+	WORD $0x894d; BYTE $0xf3 // movq %r14, %r11
+	LONG $0x98858948; WORD $0xfffe; BYTE $0xff // movq %rax, -360(%rbp)
+	LONG $0x08fb8348 // cmpq $8, %rbx
+	LONG $0xa87d8948 // movq %rdi, -88(%rbp)
+	WORD $0x187d // jge .LBB49_40
+	WORD $0xff31 // xorl %edi, %edi
+	LONG $0xb8758b4c // movq -72(%rbp), %r14
+	LONG $0x000144e9; BYTE $0x00 // jmp .LBB49_42
+	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB49_40:
+	WORD $0x8948; BYTE $0xf8 // movq %rdi, %rax
+	LONG $0xb0558b4c // movq -80(%rbp), %r10
+	WORD $0xdb31 // xorl %ebx, %ebx
+	LONG $0xb8758b4c // movq -72(%rbp), %r14
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB49_41:
+	LONG $0x40880d0f; WORD $0xffff; BYTE $0xff // prefetchw -192(%rax)
+	LONG $0x80480d0f // prefetchw -128(%rax)
+	LONG $0xc0480d0f // prefetchw -64(%rax)
+	WORD $0x0d0f; BYTE $0x08 // prefetchw (%rax)
+	LONG $0x107dc1c4; BYTE $0x32 // vmovupd (%r10), %ymm6
+	LONG $0x2a3c8d4b // leaq (%r10,%r13), %rdi
+	LONG $0x107d81c4; WORD $0x2a3c // vmovupd (%r10,%r13), %ymm7
+	LONG $0x107d41c4; WORD $0x3d44; BYTE $0x00 // vmovupd (%r13,%rdi), %ymm8
+	WORD $0x014c; BYTE $0xef // addq %r13, %rdi
+	LONG $0x107d41c4; WORD $0x3d4c; BYTE $0x00 // vmovupd (%r13,%rdi), %ymm9
+	WORD $0x014c; BYTE $0xef // addq %r13, %rdi
+	LONG $0x107d41c4; WORD $0x3d54; BYTE $0x00 // vmovupd (%r13,%rdi), %ymm10
+	WORD $0x014c; BYTE $0xef // addq %r13, %rdi
+	LONG $0x107d41c4; WORD $0x3d5c; BYTE $0x00 // vmovupd (%r13,%rdi), %ymm11
+	WORD $0x014c; BYTE $0xef // addq %r13, %rdi
+	LONG $0x107d41c4; WORD $0x3d64; BYTE $0x00 // vmovupd (%r13,%rdi), %ymm12
+	WORD $0x014c; BYTE $0xef // addq %r13, %rdi
+	LONG $0x107d41c4; WORD $0x3d6c; BYTE $0x00 // vmovupd (%r13,%rdi), %ymm13
+	LONG $0xf7144cc5 // vunpcklps %ymm7, %ymm6, %ymm14
+	LONG $0xf715ccc5 // vunpckhps %ymm7, %ymm6, %ymm6
+	LONG $0x143cc1c4; BYTE $0xf9 // vunpcklps %ymm9, %ymm8, %ymm7
+	LONG $0x153c41c4; BYTE $0xc1 // vunpckhps %ymm9, %ymm8, %ymm8
+	LONG $0x142c41c4; BYTE $0xcb // vunpcklps %ymm11, %ymm10, %ymm9
+	LONG $0x152c41c4; BYTE $0xd3 // vunpckhps %ymm11, %ymm10, %ymm10
+	LONG $0x141c41c4; BYTE $0xdd // vunpcklps %ymm13, %ymm12, %ymm11
+	LONG $0x151c41c4; BYTE $0xe5 // vunpckhps %ymm13, %ymm12, %ymm12
+	LONG $0xef140dc5 // vunpcklpd %ymm7, %ymm14, %ymm13
+	LONG $0xff158dc5 // vunpckhpd %ymm7, %ymm14, %ymm7
+	LONG $0x144d41c4; BYTE $0xf0 // vunpcklpd %ymm8, %ymm6, %ymm14
+	LONG $0x154dc1c4; BYTE $0xf0 // vunpckhpd %ymm8, %ymm6, %ymm6
+	LONG $0x143541c4; BYTE $0xc3 // vunpcklpd %ymm11, %ymm9, %ymm8
+	LONG $0x153541c4; BYTE $0xcb // vunpckhpd %ymm11, %ymm9, %ymm9
+	LONG $0x142d41c4; BYTE $0xdc // vunpcklpd %ymm12, %ymm10, %ymm11
+	LONG $0x152d41c4; BYTE $0xd4 // vunpckhpd %ymm12, %ymm10, %ymm10
+	LONG $0x181543c4; WORD $0x01e0 // vinsertf128 $1, %xmm8, %ymm13, %ymm12
+	LONG $0x117d41c4; WORD $0x9f24 // vmovupd %ymm12, (%r15,%rbx,4)
+	LONG $0x061543c4; WORD $0x31c0 // vperm2f128 $49, %ymm8, %ymm13, %ymm8
+	LONG $0x117d41c4; WORD $0x9804 // vmovupd %ymm8, (%r8,%rbx,4)
+	LONG $0x184543c4; WORD $0x01c1 // vinsertf128 $1, %xmm9, %ymm7, %ymm8
+	LONG $0x987d8b48 // movq -104(%rbp), %rdi
+	LONG $0x04117dc5; BYTE $0x9f // vmovupd %ymm8, (%rdi,%rbx,4)
+	LONG $0x0645c3c4; WORD $0x31f9 // vperm2f128 $49, %ymm9, %ymm7, %ymm7
+	LONG $0x117dc1c4; WORD $0x9b3c // vmovupd %ymm7, (%r11,%rbx,4)
+	LONG $0x180dc3c4; WORD $0x01fb // vinsertf128 $1, %xmm11, %ymm14, %ymm7
+	LONG $0x3c11fdc5; BYTE $0x99 // vmovupd %ymm7, (%rcx,%rbx,4)
+	LONG $0x060dc3c4; WORD $0x31fb // vperm2f128 $49, %ymm11, %ymm14, %ymm7
+	LONG $0x3c11fdc5; BYTE $0x9a // vmovupd %ymm7, (%rdx,%rbx,4)
+	LONG $0x184dc3c4; WORD $0x01fa // vinsertf128 $1, %xmm10, %ymm6, %ymm7
+	LONG $0x3c11fdc5; BYTE $0x9e // vmovupd %ymm7, (%rsi,%rbx,4)
+	LONG $0x064dc3c4; WORD $0x31f2 // vperm2f128 $49, %ymm10, %ymm6, %ymm6
+	LONG $0x117dc1c4; WORD $0x9934 // vmovupd %ymm6, (%r9,%rbx,4)
+	LONG $0x087b8d48 // leaq 8(%rbx), %rdi
+	LONG $0x10c38348 // addq $16, %rbx
+	LONG $0x9095034c; WORD $0xfffe; BYTE $0xff // addq -368(%rbp), %r10
+	LONG $0x01000548; WORD $0x0000 // addq $256, %rax
+	WORD $0x394c; BYTE $0xf3 // cmpq %r14, %rbx
+	WORD $0x8948; BYTE $0xfb // movq %rdi, %rbx
+	LONG $0xfed98e0f; WORD $0xffff // jle .LBB49_41
+	// .LBB49_42:
+	LONG $0xa085894c; WORD $0xfffe; BYTE $0xff // movq %r8, -352(%rbp)
+	WORD $0x394c; BYTE $0xf7 // cmpq %r14, %rdi
+	WORD $0x894c; BYTE $0xf3 // movq %r14, %rbx
+	WORD $0x894d; BYTE $0xd8 // movq %r11, %r8
+	WORD $0x8949; BYTE $0xd3 // movq %rdx, %r11
+	LONG $0xfe308d0f; WORD $0xffff // jge .LBB49_37
+	WORD $0x894c; BYTE $0xe8 // movq %r13, %rax
+	LONG $0xc7af0f48 // imulq %rdi, %rax
+	LONG $0xb0450348 // addq -80(%rbp), %rax
+	LONG $0xbf148d4d // leaq (%r15,%rdi,4), %r10
+	BYTE $0x90 // nothing, up to a multiple of 16
+	// .LBB49_44:
+	WORD $0x894c; BYTE $0xd3 // movq %r10, %rbx
+	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
+	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB49_45:
+	LONG $0x107aa1c4; WORD $0xb034 // vmovss (%rax,%r14,4), %xmm6
+	LONG $0x3311fac5 // vmovss %xmm6, (%rbx)
+	WORD $0xff49; BYTE $0xc6 // incq %r14
+	WORD $0x014c; BYTE $0xe3 // addq %r12, %rbx
+	LONG $0x08fe8349 // cmpq $8, %r14
+	WORD $0xea75 // jne .LBB49_45
+	WORD $0xff48; BYTE $0xc7 // incq %rdi
+	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
+	LONG $0x04c28349 // addq $4, %r10
+	LONG $0xb85d8b48 // movq -72(%rbp), %rbx
+	WORD $0x3948; BYTE $0xdf // cmpq %rbx, %rdi
+	WORD $0xc775 // jne .LBB49_44
+	LONG $0xfffde2e9; BYTE $0xff // jmp .LBB49_37
+	// .LBB49_47:
+	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
+	LONG $0x00007ae9; BYTE $0x00 // jmp .LBB49_56
+	// .LBB49_48:
+	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
+	WORD $0x75eb // jmp .LBB49_56
+	// .LBB49_49:
+	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
+	LONG $0x90552b48 // subq -112(%rbp), %rdx
+	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
+	LONG $0x40858b4c; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %r8
+	LONG $0x00401f0f // nothing, up to a multiple of 16
+	// .LBB49_50:
+	LONG $0x48fdf162; WORD $0x3410; BYTE $0xbe // vmovupd (%rsi,%rdi,4), %zmm6
+	LONG $0x48fdd162; WORD $0x3411; BYTE $0xbb // vmovupd %zmm6, (%r11,%rdi,4)
+	LONG $0x10c78348 // addq $16, %rdi
+	WORD $0x3949; BYTE $0xf8 // cmpq %rdi, %r8
+	WORD $0xe975 // jne .LBB49_50
+	LONG $0x907d8348; BYTE $0x00 // cmpq $0, -112(%rbp)
+	LONG $0xf93e840f; WORD $0xffff // je .LBB49_2
+	LONG $0x04907d83 // cmpl $4, -112(%rbp)
+	WORD $0x5072 // jb .LBB49_57
+	// .LBB49_53:
+	LONG $0x80452b48 // subq -128(%rbp), %rax
+	WORD $0x0148; BYTE $0xc8 // addq %rcx, %rax
+	WORD $0x0148; BYTE $0xca // addq %rcx, %rdx
+	LONG $0x388d8b48; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %rcx
+	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB49_54:
+	LONG $0x3410f9c5; BYTE $0x96 // vmovupd (%rsi,%rdx,4), %xmm6
+	LONG $0x1179c1c4; WORD $0x9334 // vmovupd %xmm6, (%r11,%rdx,4)
+	LONG $0x04c28348 // addq $4, %rdx
+	WORD $0x3948; BYTE $0xd1 // cmpq %rdx, %rcx
+	WORD $0xec75 // jne .LBB49_54
+	LONG $0x807d8348; BYTE $0x00 // cmpq $0, -128(%rbp)
+	LONG $0xf901840f; WORD $0xffff // je .LBB49_2
+	BYTE $0x90 // nothing, up to a multiple of 16
+	// .LBB49_56:
+	LONG $0x3410fac5; BYTE $0x86 // vmovss (%rsi,%rax,4), %xmm6
+	LONG $0x117ac1c4; WORD $0x8334 // vmovss %xmm6, (%r11,%rax,4)
+	WORD $0xff48; BYTE $0xc0 // incq %rax
+	WORD $0x3949; BYTE $0xc6 // cmpq %rax, %r14
+	WORD $0xed75 // jne .LBB49_56
+	LONG $0xfff8e8e9; BYTE $0xff // jmp .LBB49_2
+	// .LBB49_57:
+	WORD $0x0148; BYTE $0xd1 // addq %rdx, %rcx
+	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
+	WORD $0xe0eb // jmp .LBB49_56
+	// .LBB49_58:
+	LONG $0x48c48148; WORD $0x0001; BYTE $0x00 // addq $328, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
 	WORD $0x5d41 // popq %r13
@@ -8521,27 +10045,27 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	BYTE $0x5d // popq %rbp
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
-	WORD $0x9066 // nothing, up to a multiple of 16
+	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 
 	// spread:
 	LONG $0x28478b48 // movq 40(%rdi), %rax
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	WORD $0x317e // jle .LBB48_4
+	WORD $0x317e // jle .LBB50_4
 	BYTE $0x55 // pushq %rbp
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB48_2:
+	// .LBB50_2:
 	LONG $0x487df262; WORD $0x0418; BYTE $0xb2 // vbroadcastss (%rdx,%rsi,4), %zmm0
 	LONG $0x487cf162; WORD $0x0129 // vmovaps %zmm0, (%rcx)
 	WORD $0xff48; BYTE $0xc6 // incq %rsi
 	LONG $0x40c18348 // addq $64, %rcx
 	WORD $0x3948; BYTE $0xf0 // cmpq %rsi, %rax
-	WORD $0xe775 // jne .LBB48_2
+	WORD $0xe775 // jne .LBB50_2
 	BYTE $0x5d // popq %rbp
-	// .LBB48_4:
+	// .LBB50_4:
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
 	WORD $0x9066 // nothing, up to a multiple of 16
@@ -8549,7 +10073,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	// move:
 	LONG $0x28478b48 // movq 40(%rdi), %rax
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x00898e0f; WORD $0x0000 // jle .LBB49_5
+	LONG $0x00898e0f; WORD $0x0000 // jle .LBB51_5
 	BYTE $0x55 // pushq %rbp
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	WORD $0x5741 // pushq %r15
@@ -8563,19 +10087,19 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8949; BYTE $0xf9 // movq %rdi, %r9
 	LONG $0x06e1c149 // shlq $6, %r9
 	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
-	WORD $0x12eb // jmp .LBB49_2
+	WORD $0x12eb // jmp .LBB51_2
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB49_3:
+	// .LBB51_3:
 	WORD $0xff49; BYTE $0xc2 // incq %r10
 	WORD $0x3949; BYTE $0xc2 // cmpq %rax, %r10
-	WORD $0x4874 // je .LBB49_4
-	// .LBB49_2:
+	WORD $0x4874 // je .LBB51_4
+	// .LBB51_2:
 	WORD $0x8949; BYTE $0xcb // movq %rcx, %r11
 	WORD $0x8948; BYTE $0xfb // movq %rdi, %rbx
 	WORD $0x8548; BYTE $0xff // testq %rdi, %rdi
-	WORD $0xed7e // jle .LBB49_3
+	WORD $0xed7e // jle .LBB51_3
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB49_6:
+	// .LBB51_6:
 	LONG $0x96348b46 // movl (%rsi,%r10,4), %r14d
 	WORD $0x8945; BYTE $0xf7 // movl %r14d, %r15d
 	LONG $0xf1af0f4d // imulq %r9, %r14
@@ -8587,14 +10111,14 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x40c08349 // addq $64, %r8
 	LONG $0x40c38349 // addq $64, %r11
 	WORD $0xff48; BYTE $0xcb // decq %rbx
-	WORD $0xd275 // jne .LBB49_6
-	WORD $0xb0eb // jmp .LBB49_3
-	// .LBB49_4:
+	WORD $0xd275 // jne .LBB51_6
+	WORD $0xb0eb // jmp .LBB51_3
+	// .LBB51_4:
 	BYTE $0x5b // popq %rbx
 	WORD $0x5e41 // popq %r14
 	WORD $0x5f41 // popq %r15
 	BYTE $0x5d // popq %rbp
-	// .LBB49_5:
+	// .LBB51_5:
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
@@ -8602,7 +10126,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	// sum:
 	LONG $0x28478b48 // movq 40(%rdi), %rax
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x00ae8e0f; WORD $0x0000 // jle .LBB50_8
+	LONG $0x00ae8e0f; WORD $0x0000 // jle .LBB52_8
 	BYTE $0x55 // pushq %rbp
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	WORD $0x5741 // pushq %r15
@@ -8623,159 +10147,14 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x161c8d4e // leaq (%rsi,%r10), %r11
 	LONG $0x06e0c149 // shlq $6, %r8
 	WORD $0xdb31 // xorl %ebx, %ebx
-	WORD $0x11eb // jmp .LBB50_2
+	WORD $0x11eb // jmp .LBB52_2
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB50_6:
-	WORD $0xff48; BYTE $0xc3 // incq %rbx
-	WORD $0x014c; BYTE $0xc6 // addq %r8, %rsi
-	WORD $0x014d; BYTE $0xc3 // addq %r8, %r11
-	WORD $0x3948; BYTE $0xc3 // cmpq %rax, %rbx
-	WORD $0x5374 // je .LBB50_7
-	// .LBB50_2:
-	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	WORD $0xed7e // jle .LBB50_6
-	WORD $0x894d; BYTE $0xde // movq %r11, %r14
-	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
-	WORD $0x1beb // jmp .LBB50_4
-	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB50_5:
-	LONG $0x487cf162; WORD $0x0229 // vmovaps %zmm0, (%rdx)
-	LONG $0x40c28348 // addq $64, %rdx
-	WORD $0xff49; BYTE $0xc7 // incq %r15
-	LONG $0x40c68349 // addq $64, %r14
-	WORD $0x3949; BYTE $0xcf // cmpq %rcx, %r15
-	WORD $0xca74 // je .LBB50_6
-	// .LBB50_4:
-	WORD $0x894d; BYTE $0xfc // movq %r15, %r12
-	LONG $0x06e4c149 // shlq $6, %r12
-	LONG $0x487cb162; WORD $0x0428; BYTE $0x26 // vmovaps (%rsi,%r12), %zmm0
-	WORD $0x894d; BYTE $0xf4 // movq %r14, %r12
-	WORD $0x894d; BYTE $0xcd // movq %r9, %r13
-	LONG $0x02ff8348 // cmpq $2, %rdi
-	WORD $0xd07c // jl .LBB50_5
-	// .LBB50_9:
-	LONG $0x487cd162; WORD $0x0458; BYTE $0x24 // vaddps (%r12), %zmm0, %zmm0
-	WORD $0x014d; BYTE $0xd4 // addq %r10, %r12
-	WORD $0xff49; BYTE $0xcd // decq %r13
-	WORD $0xf175 // jne .LBB50_9
-	WORD $0xbfeb // jmp .LBB50_5
-	// .LBB50_7:
-	BYTE $0x5b // popq %rbx
-	WORD $0x5c41 // popq %r12
-	WORD $0x5d41 // popq %r13
-	WORD $0x5e41 // popq %r14
-	WORD $0x5f41 // popq %r15
-	BYTE $0x5d // popq %rbp
-	// .LBB50_8:
-	WORD $0xf8c5; BYTE $0x77 // vzeroupper
-	BYTE $0xc3 // retq
-	BYTE $0x90 // nothing, up to a multiple of 16
-
-	// multiply:
-	LONG $0x28478b48 // movq 40(%rdi), %rax
-	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x00ae8e0f; WORD $0x0000 // jle .LBB51_8
-	BYTE $0x55 // pushq %rbp
-	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
-	WORD $0x5741 // pushq %r15
-	WORD $0x5641 // pushq %r14
-	WORD $0x5541 // pushq %r13
-	WORD $0x5441 // pushq %r12
-	BYTE $0x53 // pushq %rbx
-	LONG $0x584f8b48 // movq 88(%rdi), %rcx
-	LONG $0x4faf0f48; BYTE $0x30 // imulq 48(%rdi), %rcx
-	LONG $0x08578b48 // movq 8(%rdi), %rdx
-	LONG $0x10778b48 // movq 16(%rdi), %rsi
-	LONG $0x507f8b48 // movq 80(%rdi), %rdi
-	WORD $0x8949; BYTE $0xf8 // movq %rdi, %r8
-	LONG $0xc1af0f4c // imulq %rcx, %r8
-	LONG $0xff4f8d4c // leaq -1(%rdi), %r9
-	WORD $0x8949; BYTE $0xca // movq %rcx, %r10
-	LONG $0x06e2c149 // shlq $6, %r10
-	LONG $0x161c8d4e // leaq (%rsi,%r10), %r11
-	LONG $0x06e0c149 // shlq $6, %r8
-	WORD $0xdb31 // xorl %ebx, %ebx
-	WORD $0x11eb // jmp .LBB51_2
-	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB51_6:
-	WORD $0xff48; BYTE $0xc3 // incq %rbx
-	WORD $0x014c; BYTE $0xc6 // addq %r8, %rsi
-	WORD $0x014d; BYTE $0xc3 // addq %r8, %r11
-	WORD $0x3948; BYTE $0xc3 // cmpq %rax, %rbx
-	WORD $0x5374 // je .LBB51_7
-	// .LBB51_2:
-	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	WORD $0xed7e // jle .LBB51_6
-	WORD $0x894d; BYTE $0xde // movq %r11, %r14
-	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
-	WORD $0x1beb // jmp .LBB51_4
-	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB51_5:
-	LONG $0x487cf162; WORD $0x0229 // vmovaps %zmm0, (%rdx)
-	LONG $0x40c28348 // addq $64, %rdx
-	WORD $0xff49; BYTE $0xc7 // incq %r15
-	LONG $0x40c68349 // addq $64, %r14
-	WORD $0x3949; BYTE $0xcf // cmpq %rcx, %r15
-	WORD $0xca74 // je .LBB51_6
-	// .LBB51_4:
-	WORD $0x894d; BYTE $0xfc // movq %r15, %r12
-	LONG $0x06e4c149 // shlq $6, %r12
-	LONG $0x487cb162; WORD $0x0428; BYTE $0x26 // vmovaps (%rsi,%r12), %zmm0
-	WORD $0x894d; BYTE $0xf4 // movq %r14, %r12
-	WORD $0x894d; BYTE $0xcd // movq %r9, %r13
-	LONG $0x02ff8348 // cmpq $2, %rdi
-	WORD $0xd07c // jl .LBB51_5
-	// .LBB51_9:
-	LONG $0x487cd162; WORD $0x0459; BYTE $0x24 // vmulps (%r12), %zmm0, %zmm0
-	WORD $0x014d; BYTE $0xd4 // addq %r10, %r12
-	WORD $0xff49; BYTE $0xcd // decq %r13
-	WORD $0xf175 // jne .LBB51_9
-	WORD $0xbfeb // jmp .LBB51_5
-	// .LBB51_7:
-	BYTE $0x5b // popq %rbx
-	WORD $0x5c41 // popq %r12
-	WORD $0x5d41 // popq %r13
-	WORD $0x5e41 // popq %r14
-	WORD $0x5f41 // popq %r15
-	BYTE $0x5d // popq %rbp
-	// .LBB51_8:
-	WORD $0xf8c5; BYTE $0x77 // vzeroupper
-	BYTE $0xc3 // retq
-	BYTE $0x90 // nothing, up to a multiple of 16
-
-	// most:
-	LONG $0x28478b48 // movq 40(%rdi), %rax
-	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x00d28e0f; WORD $0x0000 // jle .LBB52_8
-	BYTE $0x55 // pushq %rbp
-	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
-	WORD $0x5741 // pushq %r15
-	WORD $0x5641 // pushq %r14
-	WORD $0x5541 // pushq %r13
-	WORD $0x5441 // pushq %r12
-	BYTE $0x53 // pushq %rbx
-	LONG $0x584f8b48 // movq 88(%rdi), %rcx
-	LONG $0x4faf0f48; BYTE $0x30 // imulq 48(%rdi), %rcx
-	LONG $0x08578b48 // movq 8(%rdi), %rdx
-	LONG $0x10778b48 // movq 16(%rdi), %rsi
-	LONG $0x507f8b48 // movq 80(%rdi), %rdi
-	WORD $0x8949; BYTE $0xf8 // movq %rdi, %r8
-	LONG $0xc1af0f4c // imulq %rcx, %r8
-	LONG $0xff4f8d4c // leaq -1(%rdi), %r9
-	WORD $0x8949; BYTE $0xca // movq %rcx, %r10
-	LONG $0x06e2c149 // shlq $6, %r10
-	LONG $0x161c8d4e // leaq (%rsi,%r10), %r11
-	LONG $0x06e0c149 // shlq $6, %r8
-	WORD $0xdb31 // xorl %ebx, %ebx
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	WORD $0x1deb // jmp .LBB52_2
-	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB52_6:
 	WORD $0xff48; BYTE $0xc3 // incq %rbx
 	WORD $0x014c; BYTE $0xc6 // addq %r8, %rsi
 	WORD $0x014d; BYTE $0xc3 // addq %r8, %r11
 	WORD $0x3948; BYTE $0xc3 // cmpq %rax, %rbx
-	WORD $0x6774 // je .LBB52_7
+	WORD $0x5374 // je .LBB52_7
 	// .LBB52_2:
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
 	WORD $0xed7e // jle .LBB52_6
@@ -8784,7 +10163,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x1beb // jmp .LBB52_4
 	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB52_5:
-	LONG $0x487cf162; WORD $0x0a29 // vmovaps %zmm1, (%rdx)
+	LONG $0x487cf162; WORD $0x0229 // vmovaps %zmm0, (%rdx)
 	LONG $0x40c28348 // addq $64, %rdx
 	WORD $0xff49; BYTE $0xc7 // incq %r15
 	LONG $0x40c68349 // addq $64, %r14
@@ -8793,20 +10172,17 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	// .LBB52_4:
 	WORD $0x894d; BYTE $0xfc // movq %r15, %r12
 	LONG $0x06e4c149 // shlq $6, %r12
-	LONG $0x487cb162; WORD $0x0c28; BYTE $0x26 // vmovaps (%rsi,%r12), %zmm1
+	LONG $0x487cb162; WORD $0x0428; BYTE $0x26 // vmovaps (%rsi,%r12), %zmm0
 	WORD $0x894d; BYTE $0xf4 // movq %r14, %r12
 	WORD $0x894d; BYTE $0xcd // movq %r9, %r13
 	LONG $0x02ff8348 // cmpq $2, %rdi
 	WORD $0xd07c // jl .LBB52_5
 	// .LBB52_9:
-	LONG $0x487cd162; WORD $0x1428; BYTE $0x24 // vmovaps (%r12), %zmm2
-	LONG $0x4874f162; WORD $0xc8c2; BYTE $0x07 // vcmpordps %zmm0, %zmm1, %k1
-	LONG $0x496cf162; WORD $0xc9c2; BYTE $0x05 // vcmpnltps %zmm1, %zmm2, %k1 {%k1}
-	LONG $0x497cf162; WORD $0xca28 // vmovaps %zmm2, %zmm1 {%k1}
+	LONG $0x487cd162; WORD $0x0458; BYTE $0x24 // vaddps (%r12), %zmm0, %zmm0
 	WORD $0x014d; BYTE $0xd4 // addq %r10, %r12
 	WORD $0xff49; BYTE $0xcd // decq %r13
-	WORD $0xdd75 // jne .LBB52_9
-	WORD $0xabeb // jmp .LBB52_5
+	WORD $0xf175 // jne .LBB52_9
+	WORD $0xbfeb // jmp .LBB52_5
 	// .LBB52_7:
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
@@ -8817,12 +10193,84 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	// .LBB52_8:
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
-	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
+	BYTE $0x90 // nothing, up to a multiple of 16
 
-	// least:
+	// multiply:
 	LONG $0x28478b48 // movq 40(%rdi), %rax
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x00d28e0f; WORD $0x0000 // jle .LBB53_8
+	LONG $0x00ae8e0f; WORD $0x0000 // jle .LBB53_8
+	BYTE $0x55 // pushq %rbp
+	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
+	WORD $0x5741 // pushq %r15
+	WORD $0x5641 // pushq %r14
+	WORD $0x5541 // pushq %r13
+	WORD $0x5441 // pushq %r12
+	BYTE $0x53 // pushq %rbx
+	LONG $0x584f8b48 // movq 88(%rdi), %rcx
+	LONG $0x4faf0f48; BYTE $0x30 // imulq 48(%rdi), %rcx
+	LONG $0x08578b48 // movq 8(%rdi), %rdx
+	LONG $0x10778b48 // movq 16(%rdi), %rsi
+	LONG $0x507f8b48 // movq 80(%rdi), %rdi
+	WORD $0x8949; BYTE $0xf8 // movq %rdi, %r8
+	LONG $0xc1af0f4c // imulq %rcx, %r8
+	LONG $0xff4f8d4c // leaq -1(%rdi), %r9
+	WORD $0x8949; BYTE $0xca // movq %rcx, %r10
+	LONG $0x06e2c149 // shlq $6, %r10
+	LONG $0x161c8d4e // leaq (%rsi,%r10), %r11
+	LONG $0x06e0c149 // shlq $6, %r8
+	WORD $0xdb31 // xorl %ebx, %ebx
+	WORD $0x11eb // jmp .LBB53_2
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB53_6:
+	WORD $0xff48; BYTE $0xc3 // incq %rbx
+	WORD $0x014c; BYTE $0xc6 // addq %r8, %rsi
+	WORD $0x014d; BYTE $0xc3 // addq %r8, %r11
+	WORD $0x3948; BYTE $0xc3 // cmpq %rax, %rbx
+	WORD $0x5374 // je .LBB53_7
+	// .LBB53_2:
+	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
+	WORD $0xed7e // jle .LBB53_6
+	WORD $0x894d; BYTE $0xde // movq %r11, %r14
+	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
+	WORD $0x1beb // jmp .LBB53_4
+	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB53_5:
+	LONG $0x487cf162; WORD $0x0229 // vmovaps %zmm0, (%rdx)
+	LONG $0x40c28348 // addq $64, %rdx
+	WORD $0xff49; BYTE $0xc7 // incq %r15
+	LONG $0x40c68349 // addq $64, %r14
+	WORD $0x3949; BYTE $0xcf // cmpq %rcx, %r15
+	WORD $0xca74 // je .LBB53_6
+	// .LBB53_4:
+	WORD $0x894d; BYTE $0xfc // movq %r15, %r12
+	LONG $0x06e4c149 // shlq $6, %r12
+	LONG $0x487cb162; WORD $0x0428; BYTE $0x26 // vmovaps (%rsi,%r12), %zmm0
+	WORD $0x894d; BYTE $0xf4 // movq %r14, %r12
+	WORD $0x894d; BYTE $0xcd // movq %r9, %r13
+	LONG $0x02ff8348 // cmpq $2, %rdi
+	WORD $0xd07c // jl .LBB53_5
+	// .LBB53_9:
+	LONG $0x487cd162; WORD $0x0459; BYTE $0x24 // vmulps (%r12), %zmm0, %zmm0
+	WORD $0x014d; BYTE $0xd4 // addq %r10, %r12
+	WORD $0xff49; BYTE $0xcd // decq %r13
+	WORD $0xf175 // jne .LBB53_9
+	WORD $0xbfeb // jmp .LBB53_5
+	// .LBB53_7:
+	BYTE $0x5b // popq %rbx
+	WORD $0x5c41 // popq %r12
+	WORD $0x5d41 // popq %r13
+	WORD $0x5e41 // popq %r14
+	WORD $0x5f41 // popq %r15
+	BYTE $0x5d // popq %rbp
+	// .LBB53_8:
+	WORD $0xf8c5; BYTE $0x77 // vzeroupper
+	BYTE $0xc3 // retq
+	BYTE $0x90 // nothing, up to a multiple of 16
+
+	// most:
+	LONG $0x28478b48 // movq 40(%rdi), %rax
+	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
+	LONG $0x00d28e0f; WORD $0x0000 // jle .LBB54_8
 	BYTE $0x55 // pushq %rbp
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	WORD $0x5741 // pushq %r15
@@ -8844,53 +10292,129 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x06e0c149 // shlq $6, %r8
 	WORD $0xdb31 // xorl %ebx, %ebx
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	WORD $0x1deb // jmp .LBB53_2
+	WORD $0x1deb // jmp .LBB54_2
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB53_6:
+	// .LBB54_6:
 	WORD $0xff48; BYTE $0xc3 // incq %rbx
 	WORD $0x014c; BYTE $0xc6 // addq %r8, %rsi
 	WORD $0x014d; BYTE $0xc3 // addq %r8, %r11
 	WORD $0x3948; BYTE $0xc3 // cmpq %rax, %rbx
-	WORD $0x6774 // je .LBB53_7
-	// .LBB53_2:
+	WORD $0x6774 // je .LBB54_7
+	// .LBB54_2:
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	WORD $0xed7e // jle .LBB53_6
+	WORD $0xed7e // jle .LBB54_6
 	WORD $0x894d; BYTE $0xde // movq %r11, %r14
 	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
-	WORD $0x1beb // jmp .LBB53_4
+	WORD $0x1beb // jmp .LBB54_4
 	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB53_5:
+	// .LBB54_5:
 	LONG $0x487cf162; WORD $0x0a29 // vmovaps %zmm1, (%rdx)
 	LONG $0x40c28348 // addq $64, %rdx
 	WORD $0xff49; BYTE $0xc7 // incq %r15
 	LONG $0x40c68349 // addq $64, %r14
 	WORD $0x3949; BYTE $0xcf // cmpq %rcx, %r15
-	WORD $0xca74 // je .LBB53_6
-	// .LBB53_4:
+	WORD $0xca74 // je .LBB54_6
+	// .LBB54_4:
 	WORD $0x894d; BYTE $0xfc // movq %r15, %r12
 	LONG $0x06e4c149 // shlq $6, %r12
 	LONG $0x487cb162; WORD $0x0c28; BYTE $0x26 // vmovaps (%rsi,%r12), %zmm1
 	WORD $0x894d; BYTE $0xf4 // movq %r14, %r12
 	WORD $0x894d; BYTE $0xcd // movq %r9, %r13
 	LONG $0x02ff8348 // cmpq $2, %rdi
-	WORD $0xd07c // jl .LBB53_5
-	// .LBB53_9:
+	WORD $0xd07c // jl .LBB54_5
+	// .LBB54_9:
 	LONG $0x487cd162; WORD $0x1428; BYTE $0x24 // vmovaps (%r12), %zmm2
 	LONG $0x4874f162; WORD $0xc8c2; BYTE $0x07 // vcmpordps %zmm0, %zmm1, %k1
-	LONG $0x4974f162; WORD $0xcac2; BYTE $0x05 // vcmpnltps %zmm2, %zmm1, %k1 {%k1}
+	LONG $0x496cf162; WORD $0xc9c2; BYTE $0x05 // vcmpnltps %zmm1, %zmm2, %k1 {%k1}
 	LONG $0x497cf162; WORD $0xca28 // vmovaps %zmm2, %zmm1 {%k1}
 	WORD $0x014d; BYTE $0xd4 // addq %r10, %r12
 	WORD $0xff49; BYTE $0xcd // decq %r13
-	WORD $0xdd75 // jne .LBB53_9
-	WORD $0xabeb // jmp .LBB53_5
-	// .LBB53_7:
+	WORD $0xdd75 // jne .LBB54_9
+	WORD $0xabeb // jmp .LBB54_5
+	// .LBB54_7:
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
 	WORD $0x5d41 // popq %r13
 	WORD $0x5e41 // popq %r14
 	WORD $0x5f41 // popq %r15
 	BYTE $0x5d // popq %rbp
-	// .LBB53_8:
+	// .LBB54_8:
+	WORD $0xf8c5; BYTE $0x77 // vzeroupper
+	BYTE $0xc3 // retq
+	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
+
+	// least:
+	LONG $0x28478b48 // movq 40(%rdi), %rax
+	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
+	LONG $0x00d28e0f; WORD $0x0000 // jle .LBB55_8
+	BYTE $0x55 // pushq %rbp
+	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
+	WORD $0x5741 // pushq %r15
+	WORD $0x5641 // pushq %r14
+	WORD $0x5541 // pushq %r13
+	WORD $0x5441 // pushq %r12
+	BYTE $0x53 // pushq %rbx
+	LONG $0x584f8b48 // movq 88(%rdi), %rcx
+	LONG $0x4faf0f48; BYTE $0x30 // imulq 48(%rdi), %rcx
+	LONG $0x08578b48 // movq 8(%rdi), %rdx
+	LONG $0x10778b48 // movq 16(%rdi), %rsi
+	LONG $0x507f8b48 // movq 80(%rdi), %rdi
+	WORD $0x8949; BYTE $0xf8 // movq %rdi, %r8
+	LONG $0xc1af0f4c // imulq %rcx, %r8
+	LONG $0xff4f8d4c // leaq -1(%rdi), %r9
+	WORD $0x8949; BYTE $0xca // movq %rcx, %r10
+	LONG $0x06e2c149 // shlq $6, %r10
+	LONG $0x161c8d4e // leaq (%rsi,%r10), %r11
+	LONG $0x06e0c149 // shlq $6, %r8
+	WORD $0xdb31 // xorl %ebx, %ebx
+	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
+	WORD $0x1deb // jmp .LBB55_2
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB55_6:
+	WORD $0xff48; BYTE $0xc3 // incq %rbx
+	WORD $0x014c; BYTE $0xc6 // addq %r8, %rsi
+	WORD $0x014d; BYTE $0xc3 // addq %r8, %r11
+	WORD $0x3948; BYTE $0xc3 // cmpq %rax, %rbx
+	WORD $0x6774 // je .LBB55_7
+	// .LBB55_2:
+	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
+	WORD $0xed7e // jle .LBB55_6
+	WORD $0x894d; BYTE $0xde // movq %r11, %r14
+	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
+	WORD $0x1beb // jmp .LBB55_4
+	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB55_5:
+	LONG $0x487cf162; WORD $0x0a29 // vmovaps %zmm1, (%rdx)
+	LONG $0x40c28348 // addq $64, %rdx
+	WORD $0xff49; BYTE $0xc7 // incq %r15
+	LONG $0x40c68349 // addq $64, %r14
+	WORD $0x3949; BYTE $0xcf // cmpq %rcx, %r15
+	WORD $0xca74 // je .LBB55_6
+	// .LBB55_4:
+	WORD $0x894d; BYTE $0xfc // movq %r15, %r12
+	LONG $0x06e4c149 // shlq $6, %r12
+	LONG $0x487cb162; WORD $0x0c28; BYTE $0x26 // vmovaps (%rsi,%r12), %zmm1
+	WORD $0x894d; BYTE $0xf4 // movq %r14, %r12
+	WORD $0x894d; BYTE $0xcd // movq %r9, %r13
+	LONG $0x02ff8348 // cmpq $2, %rdi
+	WORD $0xd07c // jl .LBB55_5
+	// .LBB55_9:
+	LONG $0x487cd162; WORD $0x1428; BYTE $0x24 // vmovaps (%r12), %zmm2
+	LONG $0x4874f162; WORD $0xc8c2; BYTE $0x07 // vcmpordps %zmm0, %zmm1, %k1
+	LONG $0x4974f162; WORD $0xcac2; BYTE $0x05 // vcmpnltps %zmm2, %zmm1, %k1 {%k1}
+	LONG $0x497cf162; WORD $0xca28 // vmovaps %zmm2, %zmm1 {%k1}
+	WORD $0x014d; BYTE $0xd4 // addq %r10, %r12
+	WORD $0xff49; BYTE $0xcd // decq %r13
+	WORD $0xdd75 // jne .LBB55_9
+	WORD $0xabeb // jmp .LBB55_5
+	// .LBB55_7:
+	BYTE $0x5b // popq %rbx
+	WORD $0x5c41 // popq %r12
+	WORD $0x5d41 // popq %r13
+	WORD $0x5e41 // popq %r14
+	WORD $0x5f41 // popq %r15
+	BYTE $0x5d // popq %rbp
+	// .LBB55_8:
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
@@ -8911,7 +10435,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8948; BYTE $0xca // movq %rcx, %rdx
 	LONG $0xd14c0f49 // cmovlq %r9, %rdx
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x00bd8e0f; WORD $0x0000 // jle .LBB54_9
+	LONG $0x00bd8e0f; WORD $0x0000 // jle .LBB56_9
 	BYTE $0x55 // pushq %rbp
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	WORD $0x5741 // pushq %r15
@@ -8932,49 +10456,49 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x2041; BYTE $0xda // andb %bl, %r10b
 	LONG $0x06e1c148 // shlq $6, %rcx
 	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
-	QUAD $0x451b0d66487df162; WORD $0x0000 // vpcmpgtd .LCPI54_0(%rip), %zmm0, %k1
+	QUAD $0x46eb0d66487df162; WORD $0x0000 // vpcmpgtd .LCPI56_0(%rip), %zmm0, %k1
 	WORD $0x8948; BYTE $0xd3 // movq %rdx, %rbx
 	LONG $0x06e3c148 // shlq $6, %rbx
-	WORD $0x1beb // jmp .LBB54_2
+	WORD $0x1beb // jmp .LBB56_2
 	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB54_7:
+	// .LBB56_7:
 	WORD $0x894d; BYTE $0xde // movq %r11, %r14
 	LONG $0x06e6c149 // shlq $6, %r14
 	LONG $0x487c9162; WORD $0x0429; BYTE $0x30 // vmovaps %zmm0, (%r8,%r14)
 	WORD $0xff49; BYTE $0xc3 // incq %r11
 	WORD $0x0149; BYTE $0xc9 // addq %rcx, %r9
 	WORD $0x3949; BYTE $0xc3 // cmpq %rax, %r11
-	WORD $0x4a74 // je .LBB54_8
-	// .LBB54_2:
+	WORD $0x4a74 // je .LBB56_8
+	// .LBB56_2:
 	LONG $0xc0eff9c5 // vpxor %xmm0, %xmm0, %xmm0
 	WORD $0x3948; BYTE $0xfe // cmpq %rdi, %rsi
-	WORD $0x0e74 // je .LBB54_4
+	WORD $0x0e74 // je .LBB56_4
 	WORD $0x894d; BYTE $0xde // movq %r11, %r14
 	LONG $0x06e6c149 // shlq $6, %r14
 	LONG $0x48fd9162; WORD $0x046f; BYTE $0x30 // vmovdqa64 (%r8,%r14), %zmm0
-	// .LBB54_4:
+	// .LBB56_4:
 	WORD $0x894d; BYTE $0xce // movq %r9, %r14
 	WORD $0x8949; BYTE $0xd7 // movq %rdx, %r15
 	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
-	WORD $0x147e // jle .LBB54_5
+	WORD $0x147e // jle .LBB56_5
 	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB54_10:
+	// .LBB56_10:
 	LONG $0x487cd162; WORD $0x0658 // vaddps (%r14), %zmm0, %zmm0
 	LONG $0x40c68349 // addq $64, %r14
 	WORD $0xff49; BYTE $0xcf // decq %r15
-	WORD $0xf175 // jne .LBB54_10
-	// .LBB54_5:
+	WORD $0xf175 // jne .LBB56_10
+	// .LBB56_5:
 	WORD $0x8445; BYTE $0xd2 // testb %r10b, %r10b
-	WORD $0xac74 // je .LBB54_7
+	WORD $0xac74 // je .LBB56_7
 	LONG $0xc97dd162; WORD $0x0c6f; BYTE $0x19 // vmovdqa32 (%r9,%rbx), %zmm1 {%k1} {z}
 	LONG $0x487cf162; WORD $0xc158 // vaddps %zmm1, %zmm0, %zmm0
-	WORD $0x9deb // jmp .LBB54_7
-	// .LBB54_8:
+	WORD $0x9deb // jmp .LBB56_7
+	// .LBB56_8:
 	BYTE $0x5b // popq %rbx
 	WORD $0x5e41 // popq %r14
 	WORD $0x5f41 // popq %r15
 	BYTE $0x5d // popq %rbp
-	// .LBB54_9:
+	// .LBB56_9:
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
@@ -8982,13 +10506,13 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	// gather:
 	LONG $0x28478b48 // movq 40(%rdi), %rax
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x03d48e0f; WORD $0x0000 // jle .LBB55_17
+	LONG $0x03d48e0f; WORD $0x0000 // jle .LBB57_17
 	BYTE $0x55 // pushq %rbp
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x08f88348 // cmpq $8, %rax
-	WORD $0x2172 // jb .LBB55_2
+	WORD $0x2172 // jb .LBB57_2
 	LONG $0x81348d48 // leaq (%rcx,%rax,4), %rsi
 	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
 	LONG $0x06e7c148 // shlq $6, %rdi
@@ -8998,17 +10522,17 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x3948; BYTE $0xf2 // cmpq %rsi, %rdx
 	LONG $0xc6920f40 // setb %sil
 	WORD $0x8440; BYTE $0xf7 // testb %sil, %dil
-	WORD $0x0774 // je .LBB55_5
-	// .LBB55_2:
+	WORD $0x0774 // je .LBB57_5
+	// .LBB57_2:
 	WORD $0xf631 // xorl %esi, %esi
-	LONG $0x00033de9; BYTE $0x00 // jmp .LBB55_14
-	// .LBB55_5:
+	LONG $0x00033de9; BYTE $0x00 // jmp .LBB57_14
+	// .LBB57_5:
 	QUAD $0xfffffffffff0b849; WORD $0x7fff // movabsq $9223372036854775792, %r8
 	LONG $0x10f88348 // cmpq $16, %rax
-	LONG $0x017f830f; WORD $0x0000 // jae .LBB55_9
+	LONG $0x017f830f; WORD $0x0000 // jae .LBB57_9
 	WORD $0xf631 // xorl %esi, %esi
 	WORD $0x8948; BYTE $0xd7 // movq %rdx, %rdi
-	// .LBB55_7:
+	// .LBB57_7:
 	WORD $0x8949; BYTE $0xf1 // movq %rsi, %r9
 	LONG $0x08c08349 // addq $8, %r8
 	WORD $0x894c; BYTE $0xc6 // movq %r8, %rsi
@@ -9016,9 +10540,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8949; BYTE $0xf0 // movq %rsi, %r8
 	LONG $0x06e0c149 // shlq $6, %r8
 	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
-	QUAD $0x000044a10528fcc5 // vmovaps .LCPI55_1(%rip), %ymm0
+	QUAD $0x000046710528fcc5 // vmovaps .LCPI57_1(%rip), %ymm0
 	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB55_8:
+	// .LBB57_8:
 	LONG $0xc846fdc5 // kxnorb %k0, %k0, %k1
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0x297df262; WORD $0x0c92; BYTE $0x07 // vgatherdps (%rdi,%ymm0), %ymm1 {%k1}
@@ -9086,19 +10610,19 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x08c18349 // addq $8, %r9
 	LONG $0x00c78148; WORD $0x0002; BYTE $0x00 // addq $512, %rdi
 	WORD $0x394c; BYTE $0xce // cmpq %r9, %rsi
-	LONG $0xfeab850f; WORD $0xffff // jne .LBB55_8
-	LONG $0x000201e9; BYTE $0x00 // jmp .LBB55_15
-	// .LBB55_9:
+	LONG $0xfeab850f; WORD $0xffff // jne .LBB57_8
+	LONG $0x000201e9; BYTE $0x00 // jmp .LBB57_15
+	// .LBB57_9:
 	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
 	WORD $0x214c; BYTE $0xc6 // andq %r8, %rsi
 	WORD $0x8949; BYTE $0xf1 // movq %rsi, %r9
 	LONG $0x06e1c149 // shlq $6, %r9
 	LONG $0x0a3c8d4a // leaq (%rdx,%r9), %rdi
 	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
-	QUAD $0x42e80528487cf162; WORD $0x0000 // vmovaps .LCPI55_0(%rip), %zmm0
+	QUAD $0x44b80528487cf162; WORD $0x0000 // vmovaps .LCPI57_0(%rip), %zmm0
 	WORD $0x8949; BYTE $0xd3 // movq %rdx, %r11
 	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB55_10:
+	// .LBB57_10:
 	LONG $0xc846fcc5 // kxnorw %k0, %k0, %k1
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0x497dd262; WORD $0x0c92; BYTE $0x03 // vgatherdps (%r11,%zmm0), %zmm1 {%k1}
@@ -9166,13 +10690,13 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10c28349 // addq $16, %r10
 	LONG $0x00c38149; WORD $0x0004; BYTE $0x00 // addq $1024, %r11
 	WORD $0x394c; BYTE $0xd6 // cmpq %r10, %rsi
-	LONG $0xfe8c850f; WORD $0xffff // jne .LBB55_10
+	LONG $0xfe8c850f; WORD $0xffff // jne .LBB57_10
 	WORD $0x3948; BYTE $0xf0 // cmpq %rsi, %rax
-	WORD $0x6774 // je .LBB55_16
+	WORD $0x6774 // je .LBB57_16
 	WORD $0x08a8 // testb $8, %al
-	LONG $0xfcdf850f; WORD $0xffff // jne .LBB55_7
+	LONG $0xfcdf850f; WORD $0xffff // jne .LBB57_7
 	WORD $0x014c; BYTE $0xca // addq %r9, %rdx
-	// .LBB55_14:
+	// .LBB57_14:
 	LONG $0x4210fbc5; BYTE $0x20 // vmovsd 32(%rdx), %xmm0
 	LONG $0x0a10fbc5 // vmovsd (%rdx), %xmm1
 	LONG $0xc058f0c5 // vaddps %xmm0, %xmm1, %xmm0
@@ -9193,12 +10717,12 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x0411fac5; BYTE $0xb1 // vmovss %xmm0, (%rcx,%rsi,4)
 	WORD $0xff48; BYTE $0xc6 // incq %rsi
 	LONG $0x40c28348 // addq $64, %rdx
-	// .LBB55_15:
+	// .LBB57_15:
 	WORD $0x3948; BYTE $0xf0 // cmpq %rsi, %rax
-	WORD $0xa475 // jne .LBB55_14
-	// .LBB55_16:
+	WORD $0xa475 // jne .LBB57_14
+	// .LBB57_16:
 	BYTE $0x5d // popq %rbp
-	// .LBB55_17:
+	// .LBB57_17:
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
@@ -9211,260 +10735,301 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x5541 // pushq %r13
 	WORD $0x5441 // pushq %r12
 	BYTE $0x53 // pushq %rbx
-	LONG $0x88ec8148; WORD $0x0000; BYTE $0x00 // subq $136, %rsp
-	LONG $0x30478b48 // movq 48(%rdi), %rax
+	LONG $0x00ec8148; WORD $0x0001; BYTE $0x00 // subq $256, %rsp
+	LONG $0x30578b48 // movq 48(%rdi), %rdx
 	LONG $0x504f8b48 // movq 80(%rdi), %rcx
-	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
+	LONG $0x38958948; WORD $0xffff; BYTE $0xff // movq %rdx, -200(%rbp)
 	LONG $0x04e2c148 // shlq $4, %rdx
-	WORD $0x8949; BYTE $0xd0 // movq %rdx, %r8
-	LONG $0x88758948 // movq %rsi, -120(%rbp)
-	LONG $0xc6af0f4c // imulq %rsi, %r8
-	WORD $0x294c; BYTE $0xc1 // subq %r8, %rcx
-	LONG $0xa87d8948 // movq %rdi, -88(%rbp)
+	WORD $0x8948; BYTE $0xd0 // movq %rdx, %rax
+	LONG $0x40b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -192(%rbp)
+	LONG $0xc6af0f48 // imulq %rsi, %rax
+	WORD $0x2948; BYTE $0xc1 // subq %rax, %rcx
+	LONG $0x907d8948 // movq %rdi, -112(%rbp)
 	LONG $0x587f8b48 // movq 88(%rdi), %rdi
 	WORD $0x3948; BYTE $0xd1 // cmpq %rdx, %rcx
+	LONG $0xf0958948; WORD $0xfffe; BYTE $0xff // movq %rdx, -272(%rbp)
 	LONG $0xca4d0f48 // cmovgeq %rdx, %rcx
 	WORD $0x8548; BYTE $0xff // testq %rdi, %rdi
-	LONG $0x098a8e0f; WORD $0x0000 // jle .LBB56_30
-	LONG $0xa8558b48 // movq -88(%rbp), %rdx
-	LONG $0x28528b48 // movq 40(%rdx), %rdx
-	LONG $0x78958948; WORD $0xffff; BYTE $0xff // movq %rdx, -136(%rbp)
-	WORD $0x8949; BYTE $0xf9 // movq %rdi, %r9
-	LONG $0x07e1c149 // shlq $7, %r9
-	LONG $0xc0d76948; WORD $0x0001; BYTE $0x00 // imulq $448, %rdi, %rdx
-	LONG $0x90558948 // movq %rdx, -112(%rbp)
-	WORD $0x8948; BYTE $0xfb // movq %rdi, %rbx
-	LONG $0x09e3c148 // shlq $9, %rbx
-	WORD $0x8949; BYTE $0xfe // movq %rdi, %r14
-	LONG $0x06e6c149 // shlq $6, %r14
-	LONG $0xc0ef694c; WORD $0x0002; BYTE $0x00 // imulq $704, %rdi, %r13
+	LONG $0x0ab68e0f; WORD $0x0000 // jle .LBB58_30
+	LONG $0x90458b48 // movq -112(%rbp), %rax
+	LONG $0x28408b48 // movq 40(%rax), %rax
+	LONG $0x30858948; WORD $0xffff; BYTE $0xff // movq %rax, -208(%rbp)
+	WORD $0x8949; BYTE $0xfc // movq %rdi, %r12
+	LONG $0x07e4c149 // shlq $7, %r12
+	LONG $0x64048d4b // leaq (%r12,%r12,2), %rax
+	LONG $0x48858948; WORD $0xffff; BYTE $0xff // movq %rax, -184(%rbp)
+	LONG $0xc0c76948; WORD $0x0001; BYTE $0x00 // imulq $448, %rdi, %rax
+	LONG $0x50858948; WORD $0xffff; BYTE $0xff // movq %rax, -176(%rbp)
+	WORD $0x8948; BYTE $0xf8 // movq %rdi, %rax
+	LONG $0x09e0c148 // shlq $9, %rax
+	LONG $0x58858948; WORD $0xffff; BYTE $0xff // movq %rax, -168(%rbp)
 	WORD $0x8948; BYTE $0xfa // movq %rdi, %rdx
-	LONG $0x08e2c148 // shlq $8, %rdx
-	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
-	LONG $0x07e6c148 // shlq $7, %rsi
-	LONG $0x76348d48 // leaq (%rsi,%rsi,2), %rsi
-	LONG $0x58b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -168(%rbp)
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x000008be; BYTE $0x00 // movl $8, %esi
-	LONG $0x00c0b841; WORD $0x0000 // movl $192, %r8d
-	LONG $0x8045894c // movq %r8, -128(%rbp)
-	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
-	LONG $0xa07d8948 // movq %rdi, -96(%rbp)
-	WORD $0x33eb // jmp .LBB56_3
-	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB56_2:
-	LONG $0x60b58b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rsi
-	LONG $0x08c68348 // addq $8, %rsi
-	QUAD $0x0000020080458148 // addq $512, -128(%rbp)
-	LONG $0xa07d8b48 // movq -96(%rbp), %rdi
-	LONG $0x68858b4c; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %r8
-	WORD $0x3949; BYTE $0xf8 // cmpq %rdi, %r8
-	LONG $0x08ec8d0f; WORD $0x0000 // jge .LBB56_30
-	// .LBB56_3:
-	WORD $0x3948; BYTE $0xf7 // cmpq %rsi, %rdi
-	LONG $0x60b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -160(%rbp)
-	LONG $0xf74c0f48 // cmovlq %rdi, %rsi
-	LONG $0x50b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -176(%rbp)
-	LONG $0x9845894c // movq %r8, -104(%rbp)
-	LONG $0x08708d49 // leaq 8(%r8), %rsi
-	WORD $0x3948; BYTE $0xfe // cmpq %rdi, %rsi
-	LONG $0x68b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -152(%rbp)
-	LONG $0xfe4c0f48 // cmovlq %rsi, %rdi
-	LONG $0xb07d8948 // movq %rdi, -80(%rbp)
-	QUAD $0x00ffffff78bd8348 // cmpq $0, -136(%rbp)
-	WORD $0xa07e // jle .LBB56_2
-	LONG $0x98758b48 // movq -104(%rbp), %rsi
-	LONG $0x04ce8348 // orq $4, %rsi
-	LONG $0x70b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -144(%rbp)
-	QUAD $0x00000000c845c748 // movq $0, -56(%rbp)
-	QUAD $0x00000000d045c748 // movq $0, -48(%rbp)
-	WORD $0x37eb // jmp .LBB56_5
-	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB56_29:
-	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
+	LONG $0x06e2c148 // shlq $6, %rdx
+	WORD $0x8948; BYTE $0xf8 // movq %rdi, %rax
+	LONG $0x08e0c148 // shlq $8, %rax
+	LONG $0xc0458948 // movq %rax, -64(%rbp)
+	LONG $0x388d8b4c; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %r9
+	WORD $0x894c; BYTE $0xc8 // movq %r9, %rax
+	LONG $0x07e0c148 // shlq $7, %rax
+	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
+	LONG $0xf8858948; WORD $0xfffe; BYTE $0xff // movq %rax, -264(%rbp)
+	WORD $0x894c; BYTE $0xc8 // movq %r9, %rax
+	LONG $0x0de0c148 // shlq $13, %rax
+	LONG $0x18858948; WORD $0xffff; BYTE $0xff // movq %rax, -232(%rbp)
+	WORD $0x894c; BYTE $0xc8 // movq %r9, %rax
+	LONG $0x0ce0c148 // shlq $12, %rax
+	LONG $0xe0858948; WORD $0xfffe; BYTE $0xff // movq %rax, -288(%rbp)
+	WORD $0x894c; BYTE $0xce // movq %r9, %rsi
+	LONG $0x0ae6c148 // shlq $10, %rsi
+	WORD $0x894d; BYTE $0xc8 // movq %r9, %r8
+	LONG $0x0be0c149 // shlq $11, %r8
+	LONG $0x06e1c149 // shlq $6, %r9
+	LONG $0xd2048d48 // leaq (%rdx,%rdx,8), %rax
+	LONG $0x60858948; WORD $0xffff; BYTE $0xff // movq %rax, -160(%rbp)
+	LONG $0xa4048d4b // leaq (%r12,%r12,4), %rax
+	LONG $0x68858948; WORD $0xffff; BYTE $0xff // movq %rax, -152(%rbp)
+	LONG $0xc0c76948; WORD $0x0002; BYTE $0x00 // imulq $704, %rdi, %rax
+	LONG $0x70858948; WORD $0xffff; BYTE $0xff // movq %rax, -144(%rbp)
+	LONG $0x52048d48 // leaq (%rdx,%rdx,2), %rax
+	LONG $0xc8458948 // movq %rax, -56(%rbp)
+	LONG $0xb8558948 // movq %rdx, -72(%rbp)
+	LONG $0x92048d48 // leaq (%rdx,%rdx,4), %rax
+	LONG $0xd0458948 // movq %rax, -48(%rbp)
+	LONG $0x761c8d4c // leaq (%rsi,%rsi,2), %r11
+	LONG $0x0008ba41; WORD $0x0000 // movl $8, %r10d
+	WORD $0xc031 // xorl %eax, %eax
+	LONG $0x00b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -256(%rbp)
+	LONG $0xe885894c; WORD $0xfffe; BYTE $0xff // movq %r8, -280(%rbp)
+	WORD $0xd231 // xorl %edx, %edx
+	LONG $0x20a5894c; WORD $0xffff; BYTE $0xff // movq %r12, -224(%rbp)
+	LONG $0x887d8948 // movq %rdi, -120(%rbp)
+	WORD $0x34eb // jmp .LBB58_3
+	WORD $0x9066 // nothing, up to a multiple of 16
+	// .LBB58_2:
+	LONG $0x08958b4c; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %r10
+	LONG $0x08c28349 // addq $8, %r10
+	LONG $0x18858b48; WORD $0xffff; BYTE $0xff // movq -232(%rbp), %rax
+	WORD $0x0148; BYTE $0xc2 // addq %rax, %rdx
+	WORD $0x0149; BYTE $0xc3 // addq %rax, %r11
+	WORD $0x0149; BYTE $0xc0 // addq %rax, %r8
+	WORD $0x0148; BYTE $0xc6 // addq %rax, %rsi
+	LONG $0x887d8b48 // movq -120(%rbp), %rdi
+	LONG $0x10858b48; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %rax
+	WORD $0x3948; BYTE $0xf8 // cmpq %rdi, %rax
+	LONG $0x098b8d0f; WORD $0x0000 // jge .LBB58_30
+	// .LBB58_3:
+	WORD $0x394c; BYTE $0xd7 // cmpq %r10, %rdi
+	LONG $0x0895894c; WORD $0xffff; BYTE $0xff // movq %r10, -248(%rbp)
+	LONG $0xd74c0f4c // cmovlq %rdi, %r10
+	LONG $0xd895894c; WORD $0xfffe; BYTE $0xff // movq %r10, -296(%rbp)
+	LONG $0x80458948 // movq %rax, -128(%rbp)
+	LONG $0x08c08348 // addq $8, %rax
+	WORD $0x3948; BYTE $0xf8 // cmpq %rdi, %rax
+	LONG $0x10858948; WORD $0xffff; BYTE $0xff // movq %rax, -240(%rbp)
+	LONG $0xf84c0f48 // cmovlq %rax, %rdi
+	LONG $0x987d8948 // movq %rdi, -104(%rbp)
+	QUAD $0x00ffffff30bd8348 // cmpq $0, -208(%rbp)
+	WORD $0x957e // jle .LBB58_2
+	LONG $0x80458b48 // movq -128(%rbp), %rax
+	LONG $0x04c88348 // orq $4, %rax
+	LONG $0x28858948; WORD $0xffff; BYTE $0xff // movq %rax, -216(%rbp)
+	QUAD $0x00000000a845c748 // movq $0, -88(%rbp)
+	QUAD $0x00000000b045c748 // movq $0, -80(%rbp)
+	WORD $0x2ceb // jmp .LBB58_5
+	LONG $0x00401f0f // nothing, up to a multiple of 16
+	// .LBB58_29:
+	LONG $0xb07d8b48 // movq -80(%rbp), %rdi
 	LONG $0x06c78348 // addq $6, %rdi
-	LONG $0xc8758b48 // movq -56(%rbp), %rsi
-	LONG $0x58b50348; WORD $0xffff; BYTE $0xff // addq -168(%rbp), %rsi
-	LONG $0xc8758948 // movq %rsi, -56(%rbp)
-	LONG $0xd07d8948 // movq %rdi, -48(%rbp)
-	LONG $0x78bd3b48; WORD $0xffff; BYTE $0xff // cmpq -136(%rbp), %rdi
-	LONG $0xff488d0f; WORD $0xffff // jge .LBB56_2
-	// .LBB56_5:
-	LONG $0x985d8b4c // movq -104(%rbp), %r11
-	LONG $0x70b58b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rsi
-	LONG $0xb0753b48 // cmpq -80(%rbp), %rsi
-	LONG $0x01938e0f; WORD $0x0000 // jle .LBB56_6
-	// .LBB56_13:
-	LONG $0x02738d49 // leaq 2(%r11), %rsi
-	LONG $0xb0753b48 // cmpq -80(%rbp), %rsi
-	LONG $0x05c58e0f; WORD $0x0000 // jle .LBB56_14
-	// .LBB56_21:
-	LONG $0xb05d3b4c // cmpq -80(%rbp), %r11
-	WORD $0xaf7d // jge .LBB56_29
+	LONG $0xa8458b48 // movq -88(%rbp), %rax
+	LONG $0xf8850348; WORD $0xfffe; BYTE $0xff // addq -264(%rbp), %rax
+	LONG $0xa8458948 // movq %rax, -88(%rbp)
+	LONG $0xb07d8948 // movq %rdi, -80(%rbp)
+	LONG $0x30bd3b48; WORD $0xffff; BYTE $0xff // cmpq -208(%rbp), %rdi
+	LONG $0xff488d0f; WORD $0xffff // jge .LBB58_2
+	// .LBB58_5:
+	LONG $0x80558b4c // movq -128(%rbp), %r10
+	LONG $0x28858b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rax
+	LONG $0x98453b48 // cmpq -104(%rbp), %rax
+	LONG $0x01d38e0f; WORD $0x0000 // jle .LBB58_6
+	// .LBB58_13:
+	LONG $0x02428d49 // leaq 2(%r10), %rax
+	LONG $0x98453b48 // cmpq -104(%rbp), %rax
+	LONG $0x06158e0f; WORD $0x0000 // jle .LBB58_14
+	// .LBB58_21:
+	LONG $0x98553b4c // cmpq -104(%rbp), %r10
+	WORD $0xaf7d // jge .LBB58_29
+	LONG $0xb0458b48 // movq -80(%rbp), %rax
+	LONG $0x45af0f48; BYTE $0x88 // imulq -120(%rbp), %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x907d8b48 // movq -112(%rbp), %rdi
+	LONG $0x08470348 // addq 8(%rdi), %rax
+	LONG $0x185f8b48 // movq 24(%rdi), %rbx
+	LONG $0xa05d8948 // movq %rbx, -96(%rbp)
+	LONG $0x605f8b48 // movq 96(%rdi), %rbx
+	LONG $0x10778b4c // movq 16(%rdi), %r14
+	LONG $0xa875034c // addq -88(%rbp), %r14
+	WORD $0x5aeb // jmp .LBB58_23
+	LONG $0x00401f0f // nothing, up to a multiple of 16
+	// .LBB58_28:
+	WORD $0xff49; BYTE $0xc2 // incq %r10
+	LONG $0x487cd162; WORD $0x5529; BYTE $0x00 // vmovaps %zmm2, (%r13)
+	LONG $0xb87d8b48 // movq -72(%rbp), %rdi
+	QUAD $0x003d5c29487cd162 // vmovaps %zmm3, (%r13,%rdi)
+	LONG $0x20a58b4c; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %r12
+	QUAD $0x00254c29487c9162 // vmovaps %zmm1, (%r13,%r12)
+	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
+	QUAD $0x003d6429487cd162 // vmovaps %zmm4, (%r13,%rdi)
+	LONG $0xc07d8b48 // movq -64(%rbp), %rdi
+	QUAD $0x003d4429487cd162 // vmovaps %zmm0, (%r13,%rdi)
 	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
-	LONG $0x7daf0f48; BYTE $0xa0 // imulq -96(%rbp), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0xa8758b48 // movq -88(%rbp), %rsi
-	LONG $0x087e0348 // addq 8(%rsi), %rdi
-	LONG $0xb87d8948 // movq %rdi, -72(%rbp)
-	LONG $0x607e8b48 // movq 96(%rsi), %rdi
-	LONG $0xc07d8948 // movq %rdi, -64(%rbp)
-	LONG $0x10568b4c // movq 16(%rsi), %r10
-	LONG $0xc855034c // addq -56(%rbp), %r10
-	WORD $0x894d; BYTE $0xd8 // movq %r11, %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x1846034c // addq 24(%rsi), %r8
-	WORD $0x4feb // jmp .LBB56_23
-	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB56_28:
-	WORD $0xff49; BYTE $0xc3 // incq %r11
-	LONG $0x487cd162; WORD $0x1429; BYTE $0x24 // vmovaps %zmm2, (%r12)
-	LONG $0x487c9162; WORD $0x1c29; BYTE $0x34 // vmovaps %zmm3, (%r12,%r14)
-	LONG $0x487c9162; WORD $0x0c29; BYTE $0x0c // vmovaps %zmm1, (%r12,%r9)
-	LONG $0x76348d4b // leaq (%r14,%r14,2), %rsi
-	LONG $0x487cd162; WORD $0x2429; BYTE $0x34 // vmovaps %zmm4, (%r12,%rsi)
-	LONG $0x487cd162; WORD $0x0429; BYTE $0x14 // vmovaps %zmm0, (%r12,%rdx)
-	LONG $0xb6348d4b // leaq (%r14,%r14,4), %rsi
-	LONG $0x487cd162; WORD $0x2c29; BYTE $0x34 // vmovaps %zmm5, (%r12,%rsi)
-	LONG $0x40c08349 // addq $64, %r8
-	LONG $0x509d3b4c; WORD $0xffff; BYTE $0xff // cmpq -176(%rbp), %r11
-	LONG $0xff2a840f; WORD $0xffff // je .LBB56_29
-	// .LBB56_23:
-	WORD $0x894d; BYTE $0xdc // movq %r11, %r12
-	LONG $0x06e4c149 // shlq $6, %r12
-	LONG $0xb865034c // addq -72(%rbp), %r12
-	LONG $0x49348d4b // leaq (%r9,%r9,2), %rsi
-	LONG $0x0c0d0f42; BYTE $0x26 // prefetchw (%rsi,%r12)
-	LONG $0x90758b48 // movq -112(%rbp), %rsi
-	LONG $0x0c0d0f42; BYTE $0x26 // prefetchw (%rsi,%r12)
-	LONG $0x0c0d0f42; BYTE $0x23 // prefetchw (%rbx,%r12)
-	LONG $0xf6348d4b // leaq (%r14,%r14,8), %rsi
-	LONG $0x0c0d0f42; BYTE $0x26 // prefetchw (%rsi,%r12)
-	LONG $0x89348d4b // leaq (%r9,%r9,4), %rsi
-	LONG $0x0c0d0f42; BYTE $0x26 // prefetchw (%rsi,%r12)
-	LONG $0x4c0d0f43; WORD $0x0025 // prefetchw (%r13,%r12)
+	QUAD $0x003d6c29487cd162 // vmovaps %zmm5, (%r13,%rdi)
+	LONG $0xd8953b4c; WORD $0xfffe; BYTE $0xff // cmpq -296(%rbp), %r10
+	LONG $0xff2a840f; WORD $0xffff // je .LBB58_29
+	// .LBB58_23:
+	WORD $0x894d; BYTE $0xd5 // movq %r10, %r13
+	LONG $0x06e5c149 // shlq $6, %r13
+	WORD $0x0149; BYTE $0xc5 // addq %rax, %r13
+	LONG $0x48bd8b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rdi
+	LONG $0x0c0d0f42; BYTE $0x2f // prefetchw (%rdi,%r13)
+	LONG $0x50bd8b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rdi
+	LONG $0x0c0d0f42; BYTE $0x2f // prefetchw (%rdi,%r13)
+	LONG $0x58bd8b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rdi
+	LONG $0x0c0d0f42; BYTE $0x2f // prefetchw (%rdi,%r13)
+	LONG $0x60bd8b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rdi
+	LONG $0x0c0d0f42; BYTE $0x2f // prefetchw (%rdi,%r13)
+	LONG $0x68bd8b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rdi
+	LONG $0x0c0d0f42; BYTE $0x2f // prefetchw (%rdi,%r13)
+	LONG $0x70bd8b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rdi
+	LONG $0x0c0d0f42; BYTE $0x2f // prefetchw (%rdi,%r13)
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
 	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0xc0758b48 // movq -64(%rbp), %rsi
-	LONG $0x88753948 // cmpq %rsi, -120(%rbp)
-	WORD $0x3274 // je .LBB56_25
-	LONG $0x487cd162; WORD $0x1428; BYTE $0x24 // vmovaps (%r12), %zmm2
-	LONG $0x487c9162; WORD $0x1c28; BYTE $0x34 // vmovaps (%r12,%r14), %zmm3
-	LONG $0x487c9162; WORD $0x0c28; BYTE $0x0c // vmovaps (%r12,%r9), %zmm1
-	LONG $0x76348d4b // leaq (%r14,%r14,2), %rsi
-	LONG $0x487cd162; WORD $0x2428; BYTE $0x34 // vmovaps (%r12,%rsi), %zmm4
-	LONG $0x487cd162; WORD $0x0428; BYTE $0x14 // vmovaps (%r12,%rdx), %zmm0
-	LONG $0xb6348d4b // leaq (%r14,%r14,4), %rsi
-	LONG $0x487cd162; WORD $0x2c28; BYTE $0x34 // vmovaps (%r12,%rsi), %zmm5
-	// .LBB56_25:
+	LONG $0x409d3948; WORD $0xffff; BYTE $0xff // cmpq %rbx, -192(%rbp)
+	WORD $0x3f74 // je .LBB58_25
+	LONG $0x487cd162; WORD $0x5528; BYTE $0x00 // vmovaps (%r13), %zmm2
+	LONG $0xb87d8b48 // movq -72(%rbp), %rdi
+	QUAD $0x003d5c28487cd162 // vmovaps (%r13,%rdi), %zmm3
+	QUAD $0x00254c28487c9162 // vmovaps (%r13,%r12), %zmm1
+	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
+	QUAD $0x003d6428487cd162 // vmovaps (%r13,%rdi), %zmm4
+	LONG $0xc07d8b48 // movq -64(%rbp), %rdi
+	QUAD $0x003d4428487cd162 // vmovaps (%r13,%rdi), %zmm0
+	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
+	QUAD $0x003d6c28487cd162 // vmovaps (%r13,%rdi), %zmm5
+	// .LBB58_25:
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	LONG $0xff238e0f; WORD $0xffff // jle .LBB56_28
-	WORD $0x894d; BYTE $0xc7 // movq %r8, %r15
+	LONG $0xfeef8e0f; WORD $0xffff // jle .LBB58_28
+	WORD $0x894d; BYTE $0xd7 // movq %r10, %r15
+	QUAD $0xfffffef0bdaf0f4c // imulq -272(%rbp), %r15
+	LONG $0x06e7c149 // shlq $6, %r15
+	LONG $0xa07d034c // addq -96(%rbp), %r15
 	WORD $0xff31 // xorl %edi, %edi
-	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB56_27:
-	LONG $0xba348d49 // leaq (%r10,%rdi,4), %rsi
+	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB58_27:
+	LONG $0xbe248d4d // leaq (%r14,%rdi,4), %r12
 	LONG $0x487cd162; WORD $0x3728 // vmovaps (%r15), %zmm6
-	LONG $0x584dd262; WORD $0x14b8; BYTE $0xba // vfmadd231ps (%r10,%rdi,4){1to16}, %zmm6, %zmm2
-	LONG $0x584df262; WORD $0x1cb8; BYTE $0x30 // vfmadd231ps (%rax,%rsi){1to16}, %zmm6, %zmm3
-	WORD $0x0148; BYTE $0xc6 // addq %rax, %rsi
-	LONG $0x584df262; WORD $0x0cb8; BYTE $0x30 // vfmadd231ps (%rax,%rsi){1to16}, %zmm6, %zmm1
-	WORD $0x0148; BYTE $0xc6 // addq %rax, %rsi
-	LONG $0x584df262; WORD $0x24b8; BYTE $0x30 // vfmadd231ps (%rax,%rsi){1to16}, %zmm6, %zmm4
-	WORD $0x0148; BYTE $0xc6 // addq %rax, %rsi
-	LONG $0x584df262; WORD $0x04b8; BYTE $0x30 // vfmadd231ps (%rax,%rsi){1to16}, %zmm6, %zmm0
-	WORD $0x0148; BYTE $0xc6 // addq %rax, %rsi
-	LONG $0x584df262; WORD $0x2cb8; BYTE $0x30 // vfmadd231ps (%rax,%rsi){1to16}, %zmm6, %zmm5
+	LONG $0x584dd262; WORD $0x14b8; BYTE $0xbe // vfmadd231ps (%r14,%rdi,4){1to16}, %zmm6, %zmm2
+	LONG $0x584d9262; WORD $0x1cb8; BYTE $0x21 // vfmadd231ps (%r9,%r12){1to16}, %zmm6, %zmm3
+	WORD $0x014d; BYTE $0xcc // addq %r9, %r12
+	LONG $0x584d9262; WORD $0x0cb8; BYTE $0x21 // vfmadd231ps (%r9,%r12){1to16}, %zmm6, %zmm1
+	WORD $0x014d; BYTE $0xcc // addq %r9, %r12
+	LONG $0x584d9262; WORD $0x24b8; BYTE $0x21 // vfmadd231ps (%r9,%r12){1to16}, %zmm6, %zmm4
+	WORD $0x014d; BYTE $0xcc // addq %r9, %r12
+	LONG $0x584d9262; WORD $0x04b8; BYTE $0x21 // vfmadd231ps (%r9,%r12){1to16}, %zmm6, %zmm0
+	WORD $0x014d; BYTE $0xcc // addq %r9, %r12
+	LONG $0x584d9262; WORD $0x2cb8; BYTE $0x21 // vfmadd231ps (%r9,%r12){1to16}, %zmm6, %zmm5
 	WORD $0xff48; BYTE $0xc7 // incq %rdi
-	WORD $0x014d; BYTE $0xf7 // addq %r14, %r15
+	LONG $0x40c78349 // addq $64, %r15
 	WORD $0x3948; BYTE $0xf9 // cmpq %rdi, %rcx
-	WORD $0xb575 // jne .LBB56_27
-	LONG $0xfffec0e9; BYTE $0xff // jmp .LBB56_28
-	// .LBB56_6:
-	LONG $0xd0758b48 // movq -48(%rbp), %rsi
-	LONG $0x75af0f48; BYTE $0xa0 // imulq -96(%rbp), %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0xa87d8b48 // movq -88(%rbp), %rdi
-	LONG $0x08770348 // addq 8(%rdi), %rsi
-	LONG $0xb8758948 // movq %rsi, -72(%rbp)
-	LONG $0x60778b48 // movq 96(%rdi), %rsi
-	LONG $0xc0758948 // movq %rsi, -64(%rbp)
-	LONG $0x10778b48 // movq 16(%rdi), %rsi
-	LONG $0xc8750348 // addq -56(%rbp), %rsi
-	LONG $0x187f8b4c // movq 24(%rdi), %r15
-	LONG $0x807d034c // addq -128(%rbp), %r15
-	LONG $0x70858b4c; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %r8
-	LONG $0x985d8b4c // movq -104(%rbp), %r11
-	LONG $0x0000e2e9; BYTE $0x00 // jmp .LBB56_7
+	WORD $0xb475 // jne .LBB58_27
+	LONG $0xfffe7fe9; BYTE $0xff // jmp .LBB58_28
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB56_12:
-	LONG $0x487c7162; WORD $0x1f29 // vmovaps %zmm11, (%rdi)
-	LONG $0x487c7162; WORD $0x6729; BYTE $0x01 // vmovaps %zmm12, 64(%rdi)
-	LONG $0x487c7162; WORD $0x5729; BYTE $0x02 // vmovaps %zmm10, 128(%rdi)
-	LONG $0x487c7162; WORD $0x6f29; BYTE $0x03 // vmovaps %zmm13, 192(%rdi)
-	LONG $0x487c3162; WORD $0x0c29; BYTE $0x37 // vmovaps %zmm9, (%rdi,%r14)
-	QUAD $0x01377429487c3162 // vmovaps %zmm14, 64(%rdi,%r14)
-	QUAD $0x02374429487c3162 // vmovaps %zmm8, 128(%rdi,%r14)
-	QUAD $0x03377c29487c3162 // vmovaps %zmm15, 192(%rdi,%r14)
-	LONG $0x487cb162; WORD $0x3c29; BYTE $0x0f // vmovaps %zmm7, (%rdi,%r9)
-	QUAD $0x010f4429487ca162 // vmovaps %zmm16, 64(%rdi,%r9)
-	QUAD $0x020f7429487cb162 // vmovaps %zmm6, 128(%rdi,%r9)
-	QUAD $0x030f4c29487ca162 // vmovaps %zmm17, 192(%rdi,%r9)
-	LONG $0x76048d4f // leaq (%r14,%r14,2), %r8
-	LONG $0x487cb162; WORD $0x2c29; BYTE $0x07 // vmovaps %zmm5, (%rdi,%r8)
-	QUAD $0x01075429487ca162 // vmovaps %zmm18, 64(%rdi,%r8)
-	QUAD $0x02076429487cb162 // vmovaps %zmm4, 128(%rdi,%r8)
-	QUAD $0x03075c29487ca162 // vmovaps %zmm19, 192(%rdi,%r8)
-	LONG $0x487cf162; WORD $0x1c29; BYTE $0x17 // vmovaps %zmm3, (%rdi,%rdx)
-	QUAD $0x01176429487ce162 // vmovaps %zmm20, 64(%rdi,%rdx)
-	QUAD $0x02175429487cf162 // vmovaps %zmm2, 128(%rdi,%rdx)
-	QUAD $0x03176c29487ce162 // vmovaps %zmm21, 192(%rdi,%rdx)
-	LONG $0xb6048d4f // leaq (%r14,%r14,4), %r8
-	LONG $0x487cb162; WORD $0x0c29; BYTE $0x07 // vmovaps %zmm1, (%rdi,%r8)
-	QUAD $0x01077429487ca162 // vmovaps %zmm22, 64(%rdi,%r8)
-	QUAD $0x02074429487cb162 // vmovaps %zmm0, 128(%rdi,%r8)
-	QUAD $0x03077c29487ca162 // vmovaps %zmm23, 192(%rdi,%r8)
-	LONG $0x04438d4d // leaq 4(%r11), %r8
-	LONG $0x00c78149; WORD $0x0001; BYTE $0x00 // addq $256, %r15
-	LONG $0xb0453b4c // cmpq -80(%rbp), %r8
-	LONG $0xfd4a8f0f; WORD $0xffff // jg .LBB56_13
-	// .LBB56_7:
-	WORD $0x894c; BYTE $0xdf // movq %r11, %rdi
-	WORD $0x894d; BYTE $0xc3 // movq %r8, %r11
+	// .LBB58_6:
+	LONG $0xb07d8b48 // movq -80(%rbp), %rdi
+	LONG $0x7daf0f48; BYTE $0x88 // imulq -120(%rbp), %rdi
 	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0xb87d0348 // addq -72(%rbp), %rdi
-	LONG $0x49048d4f // leaq (%r9,%r9,2), %r8
-	LONG $0x0c0d0f41; BYTE $0x38 // prefetchw (%r8,%rdi)
-	LONG $0x4c0d0f41; WORD $0x4038 // prefetchw 64(%r8,%rdi)
-	QUAD $0x000080388c0d0f41; BYTE $0x00 // prefetchw 128(%r8,%rdi)
-	QUAD $0x0000c0388c0d0f41; BYTE $0x00 // prefetchw 192(%r8,%rdi)
-	LONG $0x90458b4c // movq -112(%rbp), %r8
-	LONG $0x0c0d0f41; BYTE $0x38 // prefetchw (%r8,%rdi)
-	LONG $0x4c0d0f41; WORD $0x4038 // prefetchw 64(%r8,%rdi)
-	QUAD $0x000080388c0d0f41; BYTE $0x00 // prefetchw 128(%r8,%rdi)
-	QUAD $0x0000c0388c0d0f41; BYTE $0x00 // prefetchw 192(%r8,%rdi)
-	LONG $0x3b0c0d0f // prefetchw (%rbx,%rdi)
-	LONG $0x3b4c0d0f; BYTE $0x40 // prefetchw 64(%rbx,%rdi)
-	QUAD $0x000000803b8c0d0f // prefetchw 128(%rbx,%rdi)
-	QUAD $0x000000c03b8c0d0f // prefetchw 192(%rbx,%rdi)
-	LONG $0xf6048d4f // leaq (%r14,%r14,8), %r8
-	LONG $0x0c0d0f41; BYTE $0x38 // prefetchw (%r8,%rdi)
-	LONG $0x4c0d0f41; WORD $0x4038 // prefetchw 64(%r8,%rdi)
-	QUAD $0x000080388c0d0f41; BYTE $0x00 // prefetchw 128(%r8,%rdi)
-	QUAD $0x0000c0388c0d0f41; BYTE $0x00 // prefetchw 192(%r8,%rdi)
-	LONG $0x89048d4f // leaq (%r9,%r9,4), %r8
-	LONG $0x0c0d0f41; BYTE $0x38 // prefetchw (%r8,%rdi)
-	LONG $0x4c0d0f41; WORD $0x4038 // prefetchw 64(%r8,%rdi)
-	QUAD $0x000080388c0d0f41; BYTE $0x00 // prefetchw 128(%r8,%rdi)
-	QUAD $0x0000c0388c0d0f41; BYTE $0x00 // prefetchw 192(%r8,%rdi)
-	LONG $0x4c0d0f41; WORD $0x003d // prefetchw (%r13,%rdi)
-	LONG $0x4c0d0f41; WORD $0x403d // prefetchw 64(%r13,%rdi)
-	QUAD $0x0000803d8c0d0f41; BYTE $0x00 // prefetchw 128(%r13,%rdi)
-	QUAD $0x0000c03d8c0d0f41; BYTE $0x00 // prefetchw 192(%r13,%rdi)
+	LONG $0x90458b48 // movq -112(%rbp), %rax
+	LONG $0x08780348 // addq 8(%rax), %rdi
+	LONG $0xa07d8948 // movq %rdi, -96(%rbp)
+	LONG $0x18688b4c // movq 24(%rax), %r13
+	LONG $0x60788b48 // movq 96(%rax), %rdi
+	LONG $0x78bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -136(%rbp)
+	LONG $0x10588b48 // movq 16(%rax), %rbx
+	LONG $0xa85d0348 // addq -88(%rbp), %rbx
+	LONG $0x28bd8b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rdi
+	LONG $0x80558b4c // movq -128(%rbp), %r10
+	LONG $0x0000dbe9; BYTE $0x00 // jmp .LBB58_7
+	// .LBB58_12:
+	LONG $0x487c7162; WORD $0x1829 // vmovaps %zmm11, (%rax)
+	LONG $0x487c7162; WORD $0x6029; BYTE $0x01 // vmovaps %zmm12, 64(%rax)
+	LONG $0x487c7162; WORD $0x5029; BYTE $0x02 // vmovaps %zmm10, 128(%rax)
+	LONG $0x487c7162; WORD $0x6829; BYTE $0x03 // vmovaps %zmm13, 192(%rax)
+	LONG $0xb87d8b48 // movq -72(%rbp), %rdi
+	LONG $0x487c7162; WORD $0x0c29; BYTE $0x38 // vmovaps %zmm9, (%rax,%rdi)
+	QUAD $0x01387429487c7162 // vmovaps %zmm14, 64(%rax,%rdi)
+	QUAD $0x02384429487c7162 // vmovaps %zmm8, 128(%rax,%rdi)
+	QUAD $0x03387c29487c7162 // vmovaps %zmm15, 192(%rax,%rdi)
+	LONG $0x487cb162; WORD $0x3c29; BYTE $0x20 // vmovaps %zmm7, (%rax,%r12)
+	QUAD $0x01204429487ca162 // vmovaps %zmm16, 64(%rax,%r12)
+	QUAD $0x02207429487cb162 // vmovaps %zmm6, 128(%rax,%r12)
+	QUAD $0x03204c29487ca162 // vmovaps %zmm17, 192(%rax,%r12)
+	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
+	LONG $0x487cf162; WORD $0x2c29; BYTE $0x38 // vmovaps %zmm5, (%rax,%rdi)
+	QUAD $0x01385429487ce162 // vmovaps %zmm18, 64(%rax,%rdi)
+	QUAD $0x02386429487cf162 // vmovaps %zmm4, 128(%rax,%rdi)
+	QUAD $0x03385c29487ce162 // vmovaps %zmm19, 192(%rax,%rdi)
+	LONG $0xc07d8b48 // movq -64(%rbp), %rdi
+	LONG $0x487cf162; WORD $0x1c29; BYTE $0x38 // vmovaps %zmm3, (%rax,%rdi)
+	QUAD $0x01386429487ce162 // vmovaps %zmm20, 64(%rax,%rdi)
+	QUAD $0x02385429487cf162 // vmovaps %zmm2, 128(%rax,%rdi)
+	QUAD $0x03386c29487ce162 // vmovaps %zmm21, 192(%rax,%rdi)
+	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
+	LONG $0x487cf162; WORD $0x0c29; BYTE $0x38 // vmovaps %zmm1, (%rax,%rdi)
+	QUAD $0x01387429487ce162 // vmovaps %zmm22, 64(%rax,%rdi)
+	QUAD $0x02384429487cf162 // vmovaps %zmm0, 128(%rax,%rdi)
+	QUAD $0x03387c29487ce162 // vmovaps %zmm23, 192(%rax,%rdi)
+	LONG $0x047a8d49 // leaq 4(%r10), %rdi
+	LONG $0xe0ad034c; WORD $0xfffe; BYTE $0xff // addq -288(%rbp), %r13
+	LONG $0x987d3b48 // cmpq -104(%rbp), %rdi
+	LONG $0xfd128f0f; WORD $0xffff // jg .LBB58_13
+	// .LBB58_7:
+	WORD $0x894c; BYTE $0xd0 // movq %r10, %rax
+	WORD $0x8949; BYTE $0xfa // movq %rdi, %r10
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0xa0450348 // addq -96(%rbp), %rax
+	LONG $0x48bd8b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rdi
+	LONG $0x070c0d0f // prefetchw (%rdi,%rax)
+	LONG $0x074c0d0f; BYTE $0x40 // prefetchw 64(%rdi,%rax)
+	QUAD $0x00000080078c0d0f // prefetchw 128(%rdi,%rax)
+	QUAD $0x000000c0078c0d0f // prefetchw 192(%rdi,%rax)
+	LONG $0x50bd8b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rdi
+	LONG $0x070c0d0f // prefetchw (%rdi,%rax)
+	LONG $0x074c0d0f; BYTE $0x40 // prefetchw 64(%rdi,%rax)
+	QUAD $0x00000080078c0d0f // prefetchw 128(%rdi,%rax)
+	QUAD $0x000000c0078c0d0f // prefetchw 192(%rdi,%rax)
+	LONG $0x58bd8b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rdi
+	LONG $0x070c0d0f // prefetchw (%rdi,%rax)
+	LONG $0x074c0d0f; BYTE $0x40 // prefetchw 64(%rdi,%rax)
+	QUAD $0x00000080078c0d0f // prefetchw 128(%rdi,%rax)
+	QUAD $0x000000c0078c0d0f // prefetchw 192(%rdi,%rax)
+	LONG $0x60bd8b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rdi
+	LONG $0x070c0d0f // prefetchw (%rdi,%rax)
+	LONG $0x074c0d0f; BYTE $0x40 // prefetchw 64(%rdi,%rax)
+	QUAD $0x00000080078c0d0f // prefetchw 128(%rdi,%rax)
+	QUAD $0x000000c0078c0d0f // prefetchw 192(%rdi,%rax)
+	LONG $0x68bd8b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rdi
+	LONG $0x070c0d0f // prefetchw (%rdi,%rax)
+	LONG $0x074c0d0f; BYTE $0x40 // prefetchw 64(%rdi,%rax)
+	QUAD $0x00000080078c0d0f // prefetchw 128(%rdi,%rax)
+	QUAD $0x000000c0078c0d0f // prefetchw 192(%rdi,%rax)
+	LONG $0x70bd8b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rdi
+	LONG $0x070c0d0f // prefetchw (%rdi,%rax)
+	LONG $0x074c0d0f; BYTE $0x40 // prefetchw 64(%rdi,%rax)
+	QUAD $0x00000080078c0d0f // prefetchw 128(%rdi,%rax)
+	QUAD $0x000000c0078c0d0f // prefetchw 192(%rdi,%rax)
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
@@ -9489,145 +11054,158 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x0054a162; WORD $0xed57 // vxorps %xmm21, %xmm21, %xmm21
 	LONG $0x004ca162; WORD $0xf657 // vxorps %xmm22, %xmm22, %xmm22
 	LONG $0x0044a162; WORD $0xff57 // vxorps %xmm23, %xmm23, %xmm23
-	LONG $0xc0458b4c // movq -64(%rbp), %r8
-	LONG $0x8845394c // cmpq %r8, -120(%rbp)
-	LONG $0x00be840f; WORD $0x0000 // je .LBB56_9
-	LONG $0x487c7162; WORD $0x1f28 // vmovaps (%rdi), %zmm11
-	LONG $0x487c7162; WORD $0x6728; BYTE $0x01 // vmovaps 64(%rdi), %zmm12
-	LONG $0x487c7162; WORD $0x5728; BYTE $0x02 // vmovaps 128(%rdi), %zmm10
-	LONG $0x487c7162; WORD $0x6f28; BYTE $0x03 // vmovaps 192(%rdi), %zmm13
-	LONG $0x487c3162; WORD $0x0c28; BYTE $0x37 // vmovaps (%rdi,%r14), %zmm9
-	QUAD $0x01377428487c3162 // vmovaps 64(%rdi,%r14), %zmm14
-	QUAD $0x02374428487c3162 // vmovaps 128(%rdi,%r14), %zmm8
-	QUAD $0x03377c28487c3162 // vmovaps 192(%rdi,%r14), %zmm15
-	LONG $0x487cb162; WORD $0x3c28; BYTE $0x0f // vmovaps (%rdi,%r9), %zmm7
-	QUAD $0x010f4428487ca162 // vmovaps 64(%rdi,%r9), %zmm16
-	QUAD $0x020f7428487cb162 // vmovaps 128(%rdi,%r9), %zmm6
-	QUAD $0x030f4c28487ca162 // vmovaps 192(%rdi,%r9), %zmm17
-	LONG $0x76048d4f // leaq (%r14,%r14,2), %r8
-	LONG $0x487cb162; WORD $0x2c28; BYTE $0x07 // vmovaps (%rdi,%r8), %zmm5
-	QUAD $0x01075428487ca162 // vmovaps 64(%rdi,%r8), %zmm18
-	QUAD $0x02076428487cb162 // vmovaps 128(%rdi,%r8), %zmm4
-	QUAD $0x03075c28487ca162 // vmovaps 192(%rdi,%r8), %zmm19
-	LONG $0x487cf162; WORD $0x1c28; BYTE $0x17 // vmovaps (%rdi,%rdx), %zmm3
-	QUAD $0x01176428487ce162 // vmovaps 64(%rdi,%rdx), %zmm20
-	QUAD $0x02175428487cf162 // vmovaps 128(%rdi,%rdx), %zmm2
-	QUAD $0x03176c28487ce162 // vmovaps 192(%rdi,%rdx), %zmm21
-	LONG $0xb6048d4f // leaq (%r14,%r14,4), %r8
-	LONG $0x487cb162; WORD $0x0c28; BYTE $0x07 // vmovaps (%rdi,%r8), %zmm1
-	QUAD $0x01077428487ca162 // vmovaps 64(%rdi,%r8), %zmm22
-	QUAD $0x02074428487cb162 // vmovaps 128(%rdi,%r8), %zmm0
-	QUAD $0x03077c28487ca162 // vmovaps 192(%rdi,%r8), %zmm23
-	// .LBB56_9:
+	LONG $0x78bd8b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rdi
+	LONG $0x40bd3948; WORD $0xffff; BYTE $0xff // cmpq %rdi, -192(%rbp)
+	LONG $0x00c6840f; WORD $0x0000 // je .LBB58_9
+	LONG $0x487c7162; WORD $0x1828 // vmovaps (%rax), %zmm11
+	LONG $0x487c7162; WORD $0x6028; BYTE $0x01 // vmovaps 64(%rax), %zmm12
+	LONG $0x487c7162; WORD $0x5028; BYTE $0x02 // vmovaps 128(%rax), %zmm10
+	LONG $0x487c7162; WORD $0x6828; BYTE $0x03 // vmovaps 192(%rax), %zmm13
+	LONG $0xb87d8b48 // movq -72(%rbp), %rdi
+	LONG $0x487c7162; WORD $0x0c28; BYTE $0x38 // vmovaps (%rax,%rdi), %zmm9
+	QUAD $0x01387428487c7162 // vmovaps 64(%rax,%rdi), %zmm14
+	QUAD $0x02384428487c7162 // vmovaps 128(%rax,%rdi), %zmm8
+	QUAD $0x03387c28487c7162 // vmovaps 192(%rax,%rdi), %zmm15
+	LONG $0x487cb162; WORD $0x3c28; BYTE $0x20 // vmovaps (%rax,%r12), %zmm7
+	QUAD $0x01204428487ca162 // vmovaps 64(%rax,%r12), %zmm16
+	QUAD $0x02207428487cb162 // vmovaps 128(%rax,%r12), %zmm6
+	QUAD $0x03204c28487ca162 // vmovaps 192(%rax,%r12), %zmm17
+	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
+	LONG $0x487cf162; WORD $0x2c28; BYTE $0x38 // vmovaps (%rax,%rdi), %zmm5
+	QUAD $0x01385428487ce162 // vmovaps 64(%rax,%rdi), %zmm18
+	QUAD $0x02386428487cf162 // vmovaps 128(%rax,%rdi), %zmm4
+	QUAD $0x03385c28487ce162 // vmovaps 192(%rax,%rdi), %zmm19
+	LONG $0xc07d8b48 // movq -64(%rbp), %rdi
+	LONG $0x487cf162; WORD $0x1c28; BYTE $0x38 // vmovaps (%rax,%rdi), %zmm3
+	QUAD $0x01386428487ce162 // vmovaps 64(%rax,%rdi), %zmm20
+	QUAD $0x02385428487cf162 // vmovaps 128(%rax,%rdi), %zmm2
+	QUAD $0x03386c28487ce162 // vmovaps 192(%rax,%rdi), %zmm21
+	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
+	LONG $0x487cf162; WORD $0x0c28; BYTE $0x38 // vmovaps (%rax,%rdi), %zmm1
+	QUAD $0x01387428487ce162 // vmovaps 64(%rax,%rdi), %zmm22
+	QUAD $0x02384428487cf162 // vmovaps 128(%rax,%rdi), %zmm0
+	QUAD $0x03387c28487ce162 // vmovaps 192(%rax,%rdi), %zmm23
+	// .LBB58_9:
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	LONG $0xfd178e0f; WORD $0xffff // jle .LBB56_12
-	WORD $0x894d; BYTE $0xfc // movq %r15, %r12
-	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
-	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB56_11:
-	LONG $0x96048d4e // leaq (%rsi,%r10,4), %r8
-	LONG $0x487d2262; WORD $0x0418; BYTE $0x96 // vbroadcastss (%rsi,%r10,4), %zmm24
-	QUAD $0xfd244c28487c4162 // vmovaps -192(%r12), %zmm25
-	QUAD $0xfe245428487c4162 // vmovaps -128(%r12), %zmm26
-	QUAD $0xff245c28487c4162 // vmovaps -64(%r12), %zmm27
-	LONG $0x487c4162; WORD $0x2428; BYTE $0x24 // vmovaps (%r12), %zmm28
+	LONG $0xfcfc8e0f; WORD $0xffff // jle .LBB58_12
+	WORD $0x894c; BYTE $0xef // movq %r13, %rdi
+	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
+	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB58_11:
+	LONG $0xb33c8d4e // leaq (%rbx,%r14,4), %r15
+	LONG $0x487d2262; WORD $0x0418; BYTE $0xb3 // vbroadcastss (%rbx,%r14,4), %zmm24
+	LONG $0x487c6162; WORD $0x0c28; BYTE $0x17 // vmovaps (%rdi,%rdx), %zmm25
 	LONG $0x403d1262; WORD $0xd9b8 // vfmadd231ps %zmm25, %zmm24, %zmm11
+	LONG $0x487c6162; WORD $0x1428; BYTE $0x37 // vmovaps (%rdi,%rsi), %zmm26
 	LONG $0x403d1262; WORD $0xe2b8 // vfmadd231ps %zmm26, %zmm24, %zmm12
+	LONG $0x487c2162; WORD $0x1c28; BYTE $0x07 // vmovaps (%rdi,%r8), %zmm27
 	LONG $0x403d1262; WORD $0xd3b8 // vfmadd231ps %zmm27, %zmm24, %zmm10
-	LONG $0x487d2262; WORD $0x2c18; BYTE $0x00 // vbroadcastss (%rax,%r8), %zmm29
+	LONG $0x487c2162; WORD $0x2428; BYTE $0x1f // vmovaps (%rdi,%r11), %zmm28
+	LONG $0x487d0262; WORD $0x2c18; BYTE $0x39 // vbroadcastss (%r9,%r15), %zmm29
 	LONG $0x401d1262; WORD $0xe8b8 // vfmadd231ps %zmm24, %zmm28, %zmm13
-	WORD $0x0149; BYTE $0xc0 // addq %rax, %r8
+	WORD $0x014d; BYTE $0xcf // addq %r9, %r15
 	LONG $0x40151262; WORD $0xc9b8 // vfmadd231ps %zmm25, %zmm29, %zmm9
 	LONG $0x40151262; WORD $0xf2b8 // vfmadd231ps %zmm26, %zmm29, %zmm14
 	LONG $0x40151262; WORD $0xc3b8 // vfmadd231ps %zmm27, %zmm29, %zmm8
 	LONG $0x401d1262; WORD $0xfdb8 // vfmadd231ps %zmm29, %zmm28, %zmm15
-	LONG $0x487d2262; WORD $0x0418; BYTE $0x00 // vbroadcastss (%rax,%r8), %zmm24
-	WORD $0x0149; BYTE $0xc0 // addq %rax, %r8
+	LONG $0x487d0262; WORD $0x0418; BYTE $0x39 // vbroadcastss (%r9,%r15), %zmm24
+	WORD $0x014d; BYTE $0xcf // addq %r9, %r15
 	LONG $0x403d9262; WORD $0xf9b8 // vfmadd231ps %zmm25, %zmm24, %zmm7
 	LONG $0x403d8262; WORD $0xc2b8 // vfmadd231ps %zmm26, %zmm24, %zmm16
 	LONG $0x403d9262; WORD $0xf3b8 // vfmadd231ps %zmm27, %zmm24, %zmm6
 	LONG $0x401d8262; WORD $0xc8b8 // vfmadd231ps %zmm24, %zmm28, %zmm17
-	LONG $0x487d2262; WORD $0x0418; BYTE $0x00 // vbroadcastss (%rax,%r8), %zmm24
-	WORD $0x0149; BYTE $0xc0 // addq %rax, %r8
+	LONG $0x487d0262; WORD $0x0418; BYTE $0x39 // vbroadcastss (%r9,%r15), %zmm24
+	WORD $0x014d; BYTE $0xcf // addq %r9, %r15
 	LONG $0x403d9262; WORD $0xe9b8 // vfmadd231ps %zmm25, %zmm24, %zmm5
 	LONG $0x403d8262; WORD $0xd2b8 // vfmadd231ps %zmm26, %zmm24, %zmm18
 	LONG $0x403d9262; WORD $0xe3b8 // vfmadd231ps %zmm27, %zmm24, %zmm4
 	LONG $0x401d8262; WORD $0xd8b8 // vfmadd231ps %zmm24, %zmm28, %zmm19
-	LONG $0x487d2262; WORD $0x0418; BYTE $0x00 // vbroadcastss (%rax,%r8), %zmm24
-	WORD $0x0149; BYTE $0xc0 // addq %rax, %r8
+	LONG $0x487d0262; WORD $0x0418; BYTE $0x39 // vbroadcastss (%r9,%r15), %zmm24
+	WORD $0x014d; BYTE $0xcf // addq %r9, %r15
 	LONG $0x403d9262; WORD $0xd9b8 // vfmadd231ps %zmm25, %zmm24, %zmm3
 	LONG $0x403d8262; WORD $0xe2b8 // vfmadd231ps %zmm26, %zmm24, %zmm20
 	LONG $0x403d9262; WORD $0xd3b8 // vfmadd231ps %zmm27, %zmm24, %zmm2
-	LONG $0x487d2262; WORD $0x2c18; BYTE $0x00 // vbroadcastss (%rax,%r8), %zmm29
+	LONG $0x487d0262; WORD $0x2c18; BYTE $0x39 // vbroadcastss (%r9,%r15), %zmm29
 	LONG $0x401d8262; WORD $0xe8b8 // vfmadd231ps %zmm24, %zmm28, %zmm21
 	LONG $0x40159262; WORD $0xc9b8 // vfmadd231ps %zmm25, %zmm29, %zmm1
 	LONG $0x40158262; WORD $0xf2b8 // vfmadd231ps %zmm26, %zmm29, %zmm22
 	LONG $0x40159262; WORD $0xc3b8 // vfmadd231ps %zmm27, %zmm29, %zmm0
 	LONG $0x40158262; WORD $0xfcb8 // vfmadd231ps %zmm28, %zmm29, %zmm23
-	WORD $0xff49; BYTE $0xc2 // incq %r10
-	WORD $0x014d; BYTE $0xf4 // addq %r14, %r12
-	WORD $0x394c; BYTE $0xd1 // cmpq %r10, %rcx
-	LONG $0xff08850f; WORD $0xffff // jne .LBB56_11
-	LONG $0xfffc13e9; BYTE $0xff // jmp .LBB56_12
-	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB56_14:
-	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
-	LONG $0x7daf0f48; BYTE $0xa0 // imulq -96(%rbp), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0xa8458b4c // movq -88(%rbp), %r8
-	LONG $0x08780349 // addq 8(%r8), %rdi
-	LONG $0xb87d8948 // movq %rdi, -72(%rbp)
-	LONG $0x18788b49 // movq 24(%r8), %rdi
-	LONG $0x60508b4d // movq 96(%r8), %r10
-	LONG $0xc055894c // movq %r10, -64(%rbp)
-	LONG $0x10788b4d // movq 16(%r8), %r15
-	LONG $0xc87d034c // addq -56(%rbp), %r15
-	WORD $0x894d; BYTE $0xd8 // movq %r11, %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	WORD $0x014c; BYTE $0xc7 // addq %r8, %rdi
+	WORD $0xff49; BYTE $0xc6 // incq %r14
 	LONG $0x40c78348 // addq $64, %rdi
-	WORD $0x77eb // jmp .LBB56_15
-	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB56_20:
-	LONG $0x487cd162; WORD $0x2c29; BYTE $0x24 // vmovaps %zmm5, (%r12)
-	QUAD $0x01247429487cd162 // vmovaps %zmm6, 64(%r12)
-	LONG $0x487c9162; WORD $0x2429; BYTE $0x34 // vmovaps %zmm4, (%r12,%r14)
-	QUAD $0x01347c29487c9162 // vmovaps %zmm7, 64(%r12,%r14)
-	LONG $0x487c9162; WORD $0x1c29; BYTE $0x0c // vmovaps %zmm3, (%r12,%r9)
-	QUAD $0x010c4429487c1162 // vmovaps %zmm8, 64(%r12,%r9)
-	LONG $0x76348d4b // leaq (%r14,%r14,2), %rsi
-	LONG $0x487cd162; WORD $0x1429; BYTE $0x34 // vmovaps %zmm2, (%r12,%rsi)
-	QUAD $0x01344c29487c5162 // vmovaps %zmm9, 64(%r12,%rsi)
-	LONG $0x487cd162; WORD $0x0c29; BYTE $0x14 // vmovaps %zmm1, (%r12,%rdx)
-	QUAD $0x01145429487c5162 // vmovaps %zmm10, 64(%r12,%rdx)
-	LONG $0xb6348d4b // leaq (%r14,%r14,4), %rsi
-	LONG $0x487cd162; WORD $0x0429; BYTE $0x34 // vmovaps %zmm0, (%r12,%rsi)
-	QUAD $0x01345c29487c5162 // vmovaps %zmm11, 64(%r12,%rsi)
-	LONG $0x02738d49 // leaq 2(%r11), %rsi
-	LONG $0x80ef8348 // subq $-128, %rdi
-	LONG $0xb0753b48 // cmpq -80(%rbp), %rsi
-	LONG $0xf9878f0f; WORD $0xffff // jg .LBB56_21
-	// .LBB56_15:
-	WORD $0x894d; BYTE $0xdc // movq %r11, %r12
-	WORD $0x8949; BYTE $0xf3 // movq %rsi, %r11
-	LONG $0x06e4c149 // shlq $6, %r12
-	LONG $0xb865034c // addq -72(%rbp), %r12
-	LONG $0x49348d4b // leaq (%r9,%r9,2), %rsi
-	LONG $0x0c0d0f42; BYTE $0x26 // prefetchw (%rsi,%r12)
-	LONG $0x4c0d0f42; WORD $0x4026 // prefetchw 64(%rsi,%r12)
-	LONG $0x90758b48 // movq -112(%rbp), %rsi
-	LONG $0x0c0d0f42; BYTE $0x26 // prefetchw (%rsi,%r12)
-	LONG $0x4c0d0f42; WORD $0x4026 // prefetchw 64(%rsi,%r12)
-	LONG $0x0c0d0f42; BYTE $0x23 // prefetchw (%rbx,%r12)
-	LONG $0x4c0d0f42; WORD $0x4023 // prefetchw 64(%rbx,%r12)
-	LONG $0xf6348d4b // leaq (%r14,%r14,8), %rsi
-	LONG $0x0c0d0f42; BYTE $0x26 // prefetchw (%rsi,%r12)
-	LONG $0x4c0d0f42; WORD $0x4026 // prefetchw 64(%rsi,%r12)
-	LONG $0x89348d4b // leaq (%r9,%r9,4), %rsi
-	LONG $0x0c0d0f42; BYTE $0x26 // prefetchw (%rsi,%r12)
-	LONG $0x4c0d0f42; WORD $0x4026 // prefetchw 64(%rsi,%r12)
-	LONG $0x4c0d0f43; WORD $0x0025 // prefetchw (%r13,%r12)
-	LONG $0x4c0d0f43; WORD $0x4025 // prefetchw 64(%r13,%r12)
+	WORD $0x394c; BYTE $0xf1 // cmpq %r14, %rcx
+	LONG $0xff0a850f; WORD $0xffff // jne .LBB58_11
+	LONG $0xfffbf5e9; BYTE $0xff // jmp .LBB58_12
+	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB58_14:
+	LONG $0xb07d8b48 // movq -80(%rbp), %rdi
+	LONG $0x7daf0f48; BYTE $0x88 // imulq -120(%rbp), %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x905d8b48 // movq -112(%rbp), %rbx
+	LONG $0x087b0348 // addq 8(%rbx), %rdi
+	LONG $0xa07d8948 // movq %rdi, -96(%rbp)
+	LONG $0x187b8b48 // movq 24(%rbx), %rdi
+	LONG $0x60738b4c // movq 96(%rbx), %r14
+	LONG $0x78b5894c; WORD $0xffff; BYTE $0xff // movq %r14, -136(%rbp)
+	LONG $0x106b8b4c // movq 16(%rbx), %r13
+	LONG $0xa86d034c // addq -88(%rbp), %r13
+	LONG $0x009d8b48; WORD $0xffff; BYTE $0xff // movq -256(%rbp), %rbx
+	LONG $0xdaaf0f49 // imulq %r10, %rbx
+	WORD $0x0148; BYTE $0xfb // addq %rdi, %rbx
+	WORD $0x894d; BYTE $0xd6 // movq %r10, %r14
+	LONG $0x0ae6c149 // shlq $10, %r14
+	LONG $0x00c68149; WORD $0x0004; BYTE $0x00 // addq $1024, %r14
+	QUAD $0xffffff38b5af0f4c // imulq -200(%rbp), %r14
+	WORD $0x0149; BYTE $0xfe // addq %rdi, %r14
+	LONG $0x00008ee9; BYTE $0x00 // jmp .LBB58_15
+	LONG $0x00401f0f // nothing, up to a multiple of 16
+	// .LBB58_20:
+	LONG $0x487cf162; WORD $0x2f29 // vmovaps %zmm5, (%rdi)
+	LONG $0x487cf162; WORD $0x7729; BYTE $0x01 // vmovaps %zmm6, 64(%rdi)
+	LONG $0xb8458b48 // movq -72(%rbp), %rax
+	LONG $0x487cf162; WORD $0x2429; BYTE $0x07 // vmovaps %zmm4, (%rdi,%rax)
+	QUAD $0x01077c29487cf162 // vmovaps %zmm7, 64(%rdi,%rax)
+	LONG $0x20a58b4c; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %r12
+	LONG $0x487cb162; WORD $0x1c29; BYTE $0x27 // vmovaps %zmm3, (%rdi,%r12)
+	QUAD $0x01274429487c3162 // vmovaps %zmm8, 64(%rdi,%r12)
+	LONG $0xc8458b48 // movq -56(%rbp), %rax
+	LONG $0x487cf162; WORD $0x1429; BYTE $0x07 // vmovaps %zmm2, (%rdi,%rax)
+	QUAD $0x01074c29487c7162 // vmovaps %zmm9, 64(%rdi,%rax)
+	LONG $0xc0458b48 // movq -64(%rbp), %rax
+	LONG $0x487cf162; WORD $0x0c29; BYTE $0x07 // vmovaps %zmm1, (%rdi,%rax)
+	QUAD $0x01075429487c7162 // vmovaps %zmm10, 64(%rdi,%rax)
+	LONG $0xd0458b48 // movq -48(%rbp), %rax
+	LONG $0x487cf162; WORD $0x0429; BYTE $0x07 // vmovaps %zmm0, (%rdi,%rax)
+	QUAD $0x01075c29487c7162 // vmovaps %zmm11, 64(%rdi,%rax)
+	LONG $0x02428d49 // leaq 2(%r10), %rax
+	LONG $0xe8bd8b48; WORD $0xfffe; BYTE $0xff // movq -280(%rbp), %rdi
+	WORD $0x0148; BYTE $0xfb // addq %rdi, %rbx
+	WORD $0x0149; BYTE $0xfe // addq %rdi, %r14
+	LONG $0x98453b48 // cmpq -104(%rbp), %rax
+	LONG $0xf9018f0f; WORD $0xffff // jg .LBB58_21
+	// .LBB58_15:
+	WORD $0x894c; BYTE $0xd7 // movq %r10, %rdi
+	WORD $0x8949; BYTE $0xc2 // movq %rax, %r10
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0xa07d0348 // addq -96(%rbp), %rdi
+	LONG $0x48858b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rax
+	LONG $0x380c0d0f // prefetchw (%rax,%rdi)
+	LONG $0x384c0d0f; BYTE $0x40 // prefetchw 64(%rax,%rdi)
+	LONG $0x50858b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rax
+	LONG $0x380c0d0f // prefetchw (%rax,%rdi)
+	LONG $0x384c0d0f; BYTE $0x40 // prefetchw 64(%rax,%rdi)
+	LONG $0x58858b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rax
+	LONG $0x380c0d0f // prefetchw (%rax,%rdi)
+	LONG $0x384c0d0f; BYTE $0x40 // prefetchw 64(%rax,%rdi)
+	LONG $0x60858b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rax
+	LONG $0x380c0d0f // prefetchw (%rax,%rdi)
+	LONG $0x384c0d0f; BYTE $0x40 // prefetchw 64(%rax,%rdi)
+	LONG $0x68858b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rax
+	LONG $0x380c0d0f // prefetchw (%rax,%rdi)
+	LONG $0x384c0d0f; BYTE $0x40 // prefetchw 64(%rax,%rdi)
+	LONG $0x70858b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rax
+	LONG $0x380c0d0f // prefetchw (%rax,%rdi)
+	LONG $0x384c0d0f; BYTE $0x40 // prefetchw 64(%rax,%rdi)
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
@@ -9640,62 +11218,65 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
 	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
 	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
-	LONG $0xc0758b48 // movq -64(%rbp), %rsi
-	LONG $0x88753948 // cmpq %rsi, -120(%rbp)
-	WORD $0x6274 // je .LBB56_17
-	LONG $0x487cd162; WORD $0x2c28; BYTE $0x24 // vmovaps (%r12), %zmm5
-	QUAD $0x01247428487cd162 // vmovaps 64(%r12), %zmm6
-	LONG $0x487c9162; WORD $0x2428; BYTE $0x34 // vmovaps (%r12,%r14), %zmm4
-	QUAD $0x01347c28487c9162 // vmovaps 64(%r12,%r14), %zmm7
-	LONG $0x487c9162; WORD $0x1c28; BYTE $0x0c // vmovaps (%r12,%r9), %zmm3
-	QUAD $0x010c4428487c1162 // vmovaps 64(%r12,%r9), %zmm8
-	LONG $0x76348d4b // leaq (%r14,%r14,2), %rsi
-	LONG $0x487cd162; WORD $0x1428; BYTE $0x34 // vmovaps (%r12,%rsi), %zmm2
-	QUAD $0x01344c28487c5162 // vmovaps 64(%r12,%rsi), %zmm9
-	LONG $0x487cd162; WORD $0x0c28; BYTE $0x14 // vmovaps (%r12,%rdx), %zmm1
-	QUAD $0x01145428487c5162 // vmovaps 64(%r12,%rdx), %zmm10
-	LONG $0xb6348d4b // leaq (%r14,%r14,4), %rsi
-	LONG $0x487cd162; WORD $0x0428; BYTE $0x34 // vmovaps (%r12,%rsi), %zmm0
-	QUAD $0x01345c28487c5162 // vmovaps 64(%r12,%rsi), %zmm11
-	// .LBB56_17:
+	LONG $0x78858b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rax
+	LONG $0x40853948; WORD $0xffff; BYTE $0xff // cmpq %rax, -192(%rbp)
+	WORD $0x6874 // je .LBB58_17
+	LONG $0x487cf162; WORD $0x2f28 // vmovaps (%rdi), %zmm5
+	LONG $0x487cf162; WORD $0x7728; BYTE $0x01 // vmovaps 64(%rdi), %zmm6
+	LONG $0xb8458b48 // movq -72(%rbp), %rax
+	LONG $0x487cf162; WORD $0x2428; BYTE $0x07 // vmovaps (%rdi,%rax), %zmm4
+	QUAD $0x01077c28487cf162 // vmovaps 64(%rdi,%rax), %zmm7
+	LONG $0x487cb162; WORD $0x1c28; BYTE $0x27 // vmovaps (%rdi,%r12), %zmm3
+	QUAD $0x01274428487c3162 // vmovaps 64(%rdi,%r12), %zmm8
+	LONG $0xc8458b48 // movq -56(%rbp), %rax
+	LONG $0x487cf162; WORD $0x1428; BYTE $0x07 // vmovaps (%rdi,%rax), %zmm2
+	QUAD $0x01074c28487c7162 // vmovaps 64(%rdi,%rax), %zmm9
+	LONG $0xc0458b48 // movq -64(%rbp), %rax
+	LONG $0x487cf162; WORD $0x0c28; BYTE $0x07 // vmovaps (%rdi,%rax), %zmm1
+	QUAD $0x01075428487c7162 // vmovaps 64(%rdi,%rax), %zmm10
+	LONG $0xd0458b48 // movq -48(%rbp), %rax
+	LONG $0x487cf162; WORD $0x0428; BYTE $0x07 // vmovaps (%rdi,%rax), %zmm0
+	QUAD $0x01075c28487c7162 // vmovaps 64(%rdi,%rax), %zmm11
+	// .LBB58_17:
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	LONG $0xfe828e0f; WORD $0xffff // jle .LBB56_20
-	WORD $0x8949; BYTE $0xfa // movq %rdi, %r10
-	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB56_19:
-	LONG $0x487d5262; WORD $0x2418; BYTE $0xb7 // vbroadcastss (%r15,%rsi,4), %zmm12
-	LONG $0xb7048d4d // leaq (%r15,%rsi,4), %r8
-	LONG $0x487c5162; WORD $0x6a28; BYTE $0xff // vmovaps -64(%r10), %zmm13
-	LONG $0x487c5162; WORD $0x3228 // vmovaps (%r10), %zmm14
+	LONG $0xfe538e0f; WORD $0xffff // jle .LBB58_20
+	WORD $0xc031 // xorl %eax, %eax
+	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
+	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB58_19:
+	QUAD $0x00bd6418487d1262 // vbroadcastss (%r13,%r15,4), %zmm12
+	QUAD $0x00000000bd248d4e // leaq (,%r15,4), %r12
+	WORD $0x014d; BYTE $0xec // addq %r13, %r12
+	LONG $0x487c7162; WORD $0x2c28; BYTE $0x03 // vmovaps (%rbx,%rax), %zmm13
 	LONG $0x481dd262; WORD $0xedb8 // vfmadd231ps %zmm13, %zmm12, %zmm5
+	LONG $0x487c5162; WORD $0x3428; BYTE $0x06 // vmovaps (%r14,%rax), %zmm14
 	LONG $0x480dd262; WORD $0xf4b8 // vfmadd231ps %zmm12, %zmm14, %zmm6
-	LONG $0x487d3262; WORD $0x2418; BYTE $0x00 // vbroadcastss (%rax,%r8), %zmm12
-	WORD $0x0149; BYTE $0xc0 // addq %rax, %r8
+	LONG $0x487d1262; WORD $0x2418; BYTE $0x21 // vbroadcastss (%r9,%r12), %zmm12
+	WORD $0x014d; BYTE $0xcc // addq %r9, %r12
 	LONG $0x481dd262; WORD $0xe5b8 // vfmadd231ps %zmm13, %zmm12, %zmm4
 	LONG $0x480dd262; WORD $0xfcb8 // vfmadd231ps %zmm12, %zmm14, %zmm7
-	LONG $0x487d3262; WORD $0x2418; BYTE $0x00 // vbroadcastss (%rax,%r8), %zmm12
-	WORD $0x0149; BYTE $0xc0 // addq %rax, %r8
+	LONG $0x487d1262; WORD $0x2418; BYTE $0x21 // vbroadcastss (%r9,%r12), %zmm12
+	WORD $0x014d; BYTE $0xcc // addq %r9, %r12
 	LONG $0x481dd262; WORD $0xddb8 // vfmadd231ps %zmm13, %zmm12, %zmm3
-	LONG $0x487d3262; WORD $0x3c18; BYTE $0x00 // vbroadcastss (%rax,%r8), %zmm15
+	LONG $0x487d1262; WORD $0x3c18; BYTE $0x21 // vbroadcastss (%r9,%r12), %zmm15
 	LONG $0x480d5262; WORD $0xc4b8 // vfmadd231ps %zmm12, %zmm14, %zmm8
-	WORD $0x0149; BYTE $0xc0 // addq %rax, %r8
+	WORD $0x014d; BYTE $0xcc // addq %r9, %r12
 	LONG $0x4805d262; WORD $0xd5b8 // vfmadd231ps %zmm13, %zmm15, %zmm2
 	LONG $0x480d5262; WORD $0xcfb8 // vfmadd231ps %zmm15, %zmm14, %zmm9
-	LONG $0x487d3262; WORD $0x2418; BYTE $0x00 // vbroadcastss (%rax,%r8), %zmm12
-	WORD $0x0149; BYTE $0xc0 // addq %rax, %r8
+	LONG $0x487d1262; WORD $0x2418; BYTE $0x21 // vbroadcastss (%r9,%r12), %zmm12
+	WORD $0x014d; BYTE $0xcc // addq %r9, %r12
 	LONG $0x481dd262; WORD $0xcdb8 // vfmadd231ps %zmm13, %zmm12, %zmm1
 	LONG $0x480d5262; WORD $0xd4b8 // vfmadd231ps %zmm12, %zmm14, %zmm10
-	LONG $0x487d3262; WORD $0x2418; BYTE $0x00 // vbroadcastss (%rax,%r8), %zmm12
+	LONG $0x487d1262; WORD $0x2418; BYTE $0x21 // vbroadcastss (%r9,%r12), %zmm12
 	LONG $0x481dd262; WORD $0xc5b8 // vfmadd231ps %zmm13, %zmm12, %zmm0
 	LONG $0x481d5262; WORD $0xdeb8 // vfmadd231ps %zmm14, %zmm12, %zmm11
-	WORD $0xff48; BYTE $0xc6 // incq %rsi
-	WORD $0x014d; BYTE $0xf2 // addq %r14, %r10
-	WORD $0x3948; BYTE $0xf1 // cmpq %rsi, %rcx
-	LONG $0xff62850f; WORD $0xffff // jne .LBB56_19
-	LONG $0xfffdcde9; BYTE $0xff // jmp .LBB56_20
-	// .LBB56_30:
-	LONG $0x88c48148; WORD $0x0000; BYTE $0x00 // addq $136, %rsp
+	WORD $0xff49; BYTE $0xc7 // incq %r15
+	LONG $0x40c08348 // addq $64, %rax
+	WORD $0x394c; BYTE $0xf9 // cmpq %r15, %rcx
+	LONG $0xff58850f; WORD $0xffff // jne .LBB58_19
+	LONG $0xfffd93e9; BYTE $0xff // jmp .LBB58_20
+	// .LBB58_30:
+	LONG $0x00c48148; WORD $0x0001; BYTE $0x00 // addq $256, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
 	WORD $0x5d41 // popq %r13
@@ -9704,7 +11285,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	BYTE $0x5d // popq %rbp
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
-	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
+	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
 
 	// pairs:
 	BYTE $0x55 // pushq %rbp
@@ -9718,32 +11299,32 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x28478b48 // movq 40(%rdi), %rax
 	LONG $0xc8458948 // movq %rax, -56(%rbp)
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x00d88e0f; WORD $0x0000 // jle .LBB57_11
+	LONG $0x00d88e0f; WORD $0x0000 // jle .LBB59_11
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x60578b48 // movq 96(%rdi), %rdx
 	QUAD $0x00000000d045c748 // movq $0, -48(%rbp)
-	WORD $0x21eb // jmp .LBB57_2
+	WORD $0x21eb // jmp .LBB59_2
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB57_10:
+	// .LBB59_10:
 	LONG $0xd0758b48 // movq -48(%rbp), %rsi
 	WORD $0xff48; BYTE $0xc6 // incq %rsi
 	LONG $0xd0758948 // movq %rsi, -48(%rbp)
 	LONG $0xc8753b48 // cmpq -56(%rbp), %rsi
-	LONG $0x00a5840f; WORD $0x0000 // je .LBB57_11
-	// .LBB57_2:
+	LONG $0x00a5840f; WORD $0x0000 // je .LBB59_11
+	// .LBB59_2:
 	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
-	WORD $0xe67e // jle .LBB57_10
+	WORD $0xe67e // jle .LBB59_10
 	LONG $0x30478b4c // movq 48(%rdi), %r8
 	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
-	WORD $0x15eb // jmp .LBB57_4
+	WORD $0x15eb // jmp .LBB59_4
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB57_9:
+	// .LBB59_9:
 	WORD $0xff49; BYTE $0xc1 // incq %r9
 	WORD $0x3949; BYTE $0xd1 // cmpq %rdx, %r9
-	WORD $0xc874 // je .LBB57_10
-	// .LBB57_4:
+	WORD $0xc874 // je .LBB59_10
+	// .LBB59_4:
 	WORD $0x854d; BYTE $0xc0 // testq %r8, %r8
-	WORD $0xf37e // jle .LBB57_9
+	WORD $0xf37e // jle .LBB59_9
 	LONG $0x3857634c // movslq 56(%rdi), %r10
 	LONG $0x55af0f4c; BYTE $0xd0 // imulq -48(%rbp), %r10
 	LONG $0x1057034c // addq 16(%rdi), %r10
@@ -9752,19 +11333,19 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x185f034c // addq 24(%rdi), %r11
 	LONG $0x50778b48 // movq 80(%rdi), %rsi
 	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
-	WORD $0x17eb // jmp .LBB57_6
+	WORD $0x17eb // jmp .LBB59_6
 	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB57_7:
+	// .LBB59_7:
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	// .LBB57_8:
+	// .LBB59_8:
 	LONG $0x487cf162; WORD $0x0129 // vmovaps %zmm0, (%rcx)
 	LONG $0x40c18348 // addq $64, %rcx
 	WORD $0xff49; BYTE $0xc6 // incq %r14
 	WORD $0x394d; BYTE $0xc6 // cmpq %r8, %r14
-	WORD $0xba74 // je .LBB57_9
-	// .LBB57_6:
+	WORD $0xba74 // je .LBB59_9
+	// .LBB59_6:
 	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
-	WORD $0xe57e // jle .LBB57_7
+	WORD $0xe57e // jle .LBB59_7
 	WORD $0x894d; BYTE $0xf7 // movq %r14, %r15
 	LONG $0x06e7c149 // shlq $6, %r15
 	LONG $0x3b248d4f // leaq (%r11,%r15), %r12
@@ -9774,15 +11355,15 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	WORD $0x8948; BYTE $0xf3 // movq %rsi, %rbx
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB57_13:
+	// .LBB59_13:
 	LONG $0x487cd162; WORD $0x0f28 // vmovaps (%r15), %zmm1
 	LONG $0x4875d262; WORD $0x04b8; BYTE $0x24 // vfmadd231ps (%r12), %zmm1, %zmm0
 	WORD $0x014d; BYTE $0xef // addq %r13, %r15
 	WORD $0x0149; BYTE $0xc4 // addq %rax, %r12
 	WORD $0xff48; BYTE $0xcb // decq %rbx
-	WORD $0xe875 // jne .LBB57_13
-	WORD $0xaaeb // jmp .LBB57_8
-	// .LBB57_11:
+	WORD $0xe875 // jne .LBB59_13
+	WORD $0xaaeb // jmp .LBB59_8
+	// .LBB59_11:
 	LONG $0x10c48348 // addq $16, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
@@ -9806,7 +11387,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x44476348 // movslq 68(%rdi), %rax
 	LONG $0xa8858948; WORD $0xfffe; BYTE $0xff // movq %rax, -344(%rbp)
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x13a78e0f; WORD $0x0000 // jle .LBB58_7
+	LONG $0x13a78e0f; WORD $0x0000 // jle .LBB60_7
 	LONG $0x28478b48 // movq 40(%rdi), %rax
 	LONG $0xf8858948; WORD $0xfffe; BYTE $0xff // movq %rax, -264(%rbp)
 	LONG $0x304f8b4c // movq 48(%rdi), %r9
@@ -9931,15 +11512,15 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xff408d49 // leaq -1(%r8), %rax
 	LONG $0xa0858948; WORD $0xfffe; BYTE $0xff // movq %rax, -352(%rbp)
 	LONG $0x488d894c; WORD $0xfffe; BYTE $0xff // movq %r9, -440(%rbp)
-	WORD $0x17eb // jmp .LBB58_2
-	// .LBB58_6:
+	WORD $0x17eb // jmp .LBB60_2
+	// .LBB60_6:
 	WORD $0xff49; BYTE $0xc0 // incq %r8
 	LONG $0xa085ff48; WORD $0xfffe; BYTE $0xff // incq -352(%rbp)
 	LONG $0xa8853b4c; WORD $0xfffe; BYTE $0xff // cmpq -344(%rbp), %r8
-	LONG $0x11088d0f; WORD $0x0000 // jge .LBB58_7
-	// .LBB58_2:
+	LONG $0x11088d0f; WORD $0x0000 // jge .LBB60_7
+	// .LBB60_2:
 	WORD $0xf685 // testl %esi, %esi
-	WORD $0xe57e // jle .LBB58_6
+	WORD $0xe57e // jle .LBB60_6
 	LONG $0x08478b48 // movq 8(%rdi), %rax
 	LONG $0x60858948; WORD $0xfffe; BYTE $0xff // movq %rax, -416(%rbp)
 	WORD $0x894c; BYTE $0xc0 // movq %r8, %rax
@@ -9956,14 +11537,14 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff48; BYTE $0xc8 // decq %rax
 	LONG $0x78858948; WORD $0xfffe; BYTE $0xff // movq %rax, -392(%rbp)
 	WORD $0xc031 // xorl %eax, %eax
-	WORD $0x22eb // jmp .LBB58_4
+	WORD $0x22eb // jmp .LBB60_4
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB58_5:
+	// .LBB60_5:
 	LONG $0x48b58b48; WORD $0xfffe; BYTE $0xff // movq -440(%rbp), %rsi
 	LONG $0x40858b48; WORD $0xfffe; BYTE $0xff // movq -448(%rbp), %rax
 	WORD $0x3948; BYTE $0xf0 // cmpq %rsi, %rax
-	LONG $0xff798d0f; WORD $0xffff // jge .LBB58_6
-	// .LBB58_4:
+	LONG $0xff798d0f; WORD $0xffff // jge .LBB60_6
+	// .LBB60_4:
 	WORD $0x8949; BYTE $0xc2 // movq %rax, %r10
 	LONG $0x01488d4c // leaq 1(%rax), %r9
 	LONG $0x04c08348 // addq $4, %rax
@@ -9981,7 +11562,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x985d8b48 // movq -104(%rbp), %rbx
 	QUAD $0xfffffe589d440f48 // cmoveq -424(%rbp), %rbx
 	QUAD $0x00fffffef8bd8348 // cmpq $0, -264(%rbp)
-	WORD $0x937e // jle .LBB58_5
+	WORD $0x937e // jle .LBB60_5
 	WORD $0x894c; BYTE $0xd6 // movq %r10, %rsi
 	LONG $0x68858b48; WORD $0xfffe; BYTE $0xff // movq -408(%rbp), %rax
 	WORD $0x0148; BYTE $0xf0 // addq %rsi, %rax
@@ -10041,17 +11622,17 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd2af0f4c // imulq %rdx, %r10
 	LONG $0xf895894c; WORD $0xfffd; BYTE $0xff // movq %r10, -520(%rbp)
 	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
-	WORD $0x2feb // jmp .LBB58_9
+	WORD $0x2feb // jmp .LBB60_9
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB58_75:
+	// .LBB60_75:
 	LONG $0xa04d8b4c // movq -96(%rbp), %r9
 	WORD $0xff49; BYTE $0xc1 // incq %r9
 	LONG $0xa8458b48 // movq -88(%rbp), %rax
 	LONG $0xf0850348; WORD $0xfffd; BYTE $0xff // addq -528(%rbp), %rax
 	LONG $0xa8458948 // movq %rax, -88(%rbp)
 	LONG $0xf88d3b4c; WORD $0xfffe; BYTE $0xff // cmpq -264(%rbp), %r9
-	LONG $0xfe4d840f; WORD $0xffff // je .LBB58_5
-	// .LBB58_9:
+	LONG $0xfe4d840f; WORD $0xffff // je .LBB60_5
+	// .LBB60_9:
 	LONG $0xa04d894c // movq %r9, -96(%rbp)
 	QUAD $0x05fffffef0bd8348 // cmpq $5, -272(%rbp)
 	LONG $0xc69d0f40 // setge %sil
@@ -10059,11 +11640,11 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x9c0f; BYTE $0xc0 // setl %al
 	WORD $0x0840; BYTE $0xf0 // orb %sil, %al
 	LONG $0x00cf7d80 // cmpb $0, -49(%rbp)
-	LONG $0x0176840f; WORD $0x0000 // je .LBB58_39
+	LONG $0x0176840f; WORD $0x0000 // je .LBB60_39
 	WORD $0xc084 // testb %al, %al
-	LONG $0x064e840f; WORD $0x0000 // je .LBB58_20
+	LONG $0x064e840f; WORD $0x0000 // je .LBB60_20
 	LONG $0xc07d8348; BYTE $0x00 // cmpq $0, -64(%rbp)
-	WORD $0xa77e // jle .LBB58_75
+	WORD $0xa77e // jle .LBB60_75
 	LONG $0x20478b48 // movq 32(%rdi), %rax
 	LONG $0xb8458948 // movq %rax, -72(%rbp)
 	LONG $0xa0758b48 // movq -96(%rbp), %rsi
@@ -10075,9 +11656,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xb0458948 // movq %rax, -80(%rbp)
 	LONG $0xf89d8b4c; WORD $0xfffd; BYTE $0xff // movq -520(%rbp), %r11
 	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
-	WORD $0x63eb // jmp .LBB58_13
+	WORD $0x63eb // jmp .LBB60_13
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB58_15:
+	// .LBB60_15:
 	WORD $0x894c; BYTE $0xf0 // movq %r14, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
 	LONG $0xa8558b4c // movq -88(%rbp), %r10
@@ -10095,8 +11676,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff49; BYTE $0xc6 // incq %r14
 	LONG $0x40c38349 // addq $64, %r11
 	LONG $0xc0753b4c // cmpq -64(%rbp), %r14
-	LONG $0xff10840f; WORD $0xffff // je .LBB58_75
-	// .LBB58_13:
+	LONG $0xff10840f; WORD $0xffff // je .LBB60_75
+	// .LBB60_13:
 	LONG $0xb8458b48 // movq -72(%rbp), %rax
 	LONG $0xd0758b48 // movq -48(%rbp), %rsi
 	LONG $0x487df262; WORD $0x2c18; BYTE $0x30 // vbroadcastss (%rax,%rsi), %zmm5
@@ -10107,18 +11688,18 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0x05304418487df262 // vbroadcastss 20(%rax,%rsi), %zmm0
 	WORD $0x894d; BYTE $0xdf // movq %r11, %r15
 	LONG $0x906d8b4c // movq -112(%rbp), %r13
-	WORD $0x10eb // jmp .LBB58_14
-	// .LBB58_19:
+	WORD $0x10eb // jmp .LBB60_14
+	// .LBB60_19:
 	WORD $0xff49; BYTE $0xc5 // incq %r13
 	WORD $0x0149; BYTE $0xcf // addq %rcx, %r15
 	LONG $0x03fd8349 // cmpq $3, %r13
-	LONG $0xff50840f; WORD $0xffff // je .LBB58_15
-	// .LBB58_14:
+	LONG $0xff50840f; WORD $0xffff // je .LBB60_15
+	// .LBB60_14:
 	LONG $0x28048d4b // leaq (%r8,%r13), %rax
 	WORD $0x394c; BYTE $0xc8 // cmpq %r9, %rax
-	LONG $0xff438f0f; WORD $0xffff // jg .LBB58_15
+	LONG $0xff438f0f; WORD $0xffff // jg .LBB60_15
 	WORD $0x394c; BYTE $0xe3 // cmpq %r12, %rbx
-	WORD $0xde7e // jle .LBB58_19
+	WORD $0xde7e // jle .LBB60_19
 	LONG $0xb0458b48 // movq -80(%rbp), %rax
 	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
 	LONG $0x45af0f48; BYTE $0x98 // imulq -104(%rbp), %rax
@@ -10130,7 +11711,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x014c; BYTE $0xf8 // addq %r15, %rax
 	LONG $0x88758b48 // movq -120(%rbp), %rsi
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB58_18:
+	// .LBB60_18:
 	LONG $0x487cf162; WORD $0x3028 // vmovaps (%rax), %zmm6
 	LONG $0x584dd262; WORD $0x2ab8 // vfmadd231ps (%r10){1to16}, %zmm6, %zmm5
 	LONG $0x584dd262; WORD $0x62b8; BYTE $0x01 // vfmadd231ps 4(%r10){1to16}, %zmm6, %zmm4
@@ -10141,13 +11722,13 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x18c28349 // addq $24, %r10
 	WORD $0x0148; BYTE $0xd0 // addq %rdx, %rax
 	WORD $0xff48; BYTE $0xce // decq %rsi
-	WORD $0xc575 // jne .LBB58_18
-	LONG $0xffff70e9; BYTE $0xff // jmp .LBB58_19
-	// .LBB58_39:
+	WORD $0xc575 // jne .LBB60_18
+	LONG $0xffff70e9; BYTE $0xff // jmp .LBB60_19
+	// .LBB60_39:
 	WORD $0xc084 // testb %al, %al
-	LONG $0x0628840f; WORD $0x0000 // je .LBB58_61
+	LONG $0x0628840f; WORD $0x0000 // je .LBB60_61
 	LONG $0xc07d8348; BYTE $0x00 // cmpq $0, -64(%rbp)
-	LONG $0xfe2d8e0f; WORD $0xffff // jle .LBB58_75
+	LONG $0xfe2d8e0f; WORD $0xffff // jle .LBB60_75
 	LONG $0x20478b48 // movq 32(%rdi), %rax
 	LONG $0x68858948; WORD $0xffff; BYTE $0xff // movq %rax, -152(%rbp)
 	LONG $0xa0758b48 // movq -96(%rbp), %rsi
@@ -10176,9 +11757,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x00bd8b4c; WORD $0xffff; BYTE $0xff // movq -256(%rbp), %r15
 	LONG $0x08ad8b4c; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %r13
 	QUAD $0x00000000d045c748 // movq $0, -48(%rbp)
-	WORD $0x39eb // jmp .LBB58_42
+	WORD $0x39eb // jmp .LBB60_42
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB58_56:
+	// .LBB60_56:
 	LONG $0xd0758b48 // movq -48(%rbp), %rsi
 	WORD $0xff48; BYTE $0xc6 // incq %rsi
 	LONG $0x40c58349 // addq $64, %r13
@@ -10188,8 +11769,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x40c28349 // addq $64, %r10
 	LONG $0xd0758948 // movq %rsi, -48(%rbp)
 	LONG $0xc0753b48 // cmpq -64(%rbp), %rsi
-	LONG $0xfd54840f; WORD $0xffff // je .LBB58_75
-	// .LBB58_42:
+	LONG $0xfd54840f; WORD $0xffff // je .LBB60_75
+	// .LBB60_42:
 	LONG $0x68858b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rax
 	LONG $0x70b58b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rsi
 	LONG $0x487d7262; WORD $0x3418; BYTE $0x30 // vbroadcastss (%rax,%rsi), %zmm14
@@ -10222,22 +11803,22 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487cc162; WORD $0xf628 // vmovaps %zmm14, %zmm22
 	LONG $0x487cc162; WORD $0xfe28 // vmovaps %zmm14, %zmm23
 	LONG $0x90458b48 // movq -112(%rbp), %rax
-	WORD $0x1feb // jmp .LBB58_43
+	WORD $0x1feb // jmp .LBB60_43
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB58_60:
+	// .LBB60_60:
 	WORD $0xff48; BYTE $0xc0 // incq %rax
 	WORD $0x0149; BYTE $0xcd // addq %rcx, %r13
 	WORD $0x0149; BYTE $0xcf // addq %rcx, %r15
 	WORD $0x0148; BYTE $0xce // addq %rcx, %rsi
 	WORD $0x0149; BYTE $0xca // addq %rcx, %r10
 	LONG $0x03f88348 // cmpq $3, %rax
-	LONG $0x0127840f; WORD $0x0000 // je .LBB58_44
-	// .LBB58_43:
+	LONG $0x0127840f; WORD $0x0000 // je .LBB60_44
+	// .LBB60_43:
 	LONG $0x000c8d4e // leaq (%rax,%r8), %r9
 	LONG $0xb04d3b4c // cmpq -80(%rbp), %r9
-	LONG $0x01198f0f; WORD $0x0000 // jg .LBB58_44
+	LONG $0x01198f0f; WORD $0x0000 // jg .LBB60_44
 	WORD $0x394c; BYTE $0xe3 // cmpq %r12, %rbx
-	WORD $0xd47e // jle .LBB58_60
+	WORD $0xd47e // jle .LBB60_60
 	LONG $0x104f8b4c // movq 16(%rdi), %r9
 	LONG $0xb85d8b4c // movq -72(%rbp), %r11
 	WORD $0x0149; BYTE $0xc3 // addq %rax, %r11
@@ -10248,7 +11829,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x1877034c // addq 24(%rdi), %r14
 	LONG $0x885d8b4c // movq -120(%rbp), %r11
 	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB58_59:
+	// .LBB60_59:
 	LONG $0x487d4262; WORD $0x0618 // vbroadcastss (%r14), %zmm24
 	LONG $0x487c4162; WORD $0x0c28; BYTE $0x31 // vmovaps (%r9,%rsi), %zmm25
 	LONG $0x403d8262; WORD $0xf9b8 // vfmadd231ps %zmm25, %zmm24, %zmm23
@@ -10286,16 +11867,16 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x18c68349 // addq $24, %r14
 	WORD $0x0149; BYTE $0xd1 // addq %rdx, %r9
 	WORD $0xff49; BYTE $0xcb // decq %r11
-	LONG $0xff1b850f; WORD $0xffff // jne .LBB58_59
-	LONG $0xfffec6e9; BYTE $0xff // jmp .LBB58_60
+	LONG $0xff1b850f; WORD $0xffff // jne .LBB60_59
+	LONG $0xfffec6e9; BYTE $0xff // jmp .LBB60_60
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB58_44:
+	// .LBB60_44:
 	LONG $0xd0458b48 // movq -48(%rbp), %rax
 	LONG $0x06e0c148 // shlq $6, %rax
 	LONG $0xa8450348 // addq -88(%rbp), %rax
 	LONG $0xb08d8b4c; WORD $0xfffe; BYTE $0xff // movq -336(%rbp), %r9
 	LONG $0x788d394c; WORD $0xffff; BYTE $0xff // cmpq %r9, -136(%rbp)
-	WORD $0x347d // jge .LBB58_46
+	WORD $0x347d // jge .LBB60_46
 	LONG $0x487ce162; WORD $0x3829 // vmovaps %zmm23, (%rax)
 	LONG $0x10b58b48; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %rsi
 	LONG $0x06e6c148 // shlq $6, %rsi
@@ -10304,25 +11885,25 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487ce162; WORD $0x2c29; BYTE $0x30 // vmovaps %zmm21, (%rax,%rsi)
 	LONG $0x20b58b48; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %rsi
 	LONG $0x487c7162; WORD $0x3429; BYTE $0x30 // vmovaps %zmm14, (%rax,%rsi)
-	// .LBB58_46:
+	// .LBB60_46:
 	LONG $0x804d394c // cmpq %r9, -128(%rbp)
 	LONG $0x48958b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r10
 	LONG $0x58bd8b4c; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %r15
 	LONG $0x60ad8b4c; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %r13
-	WORD $0x357c // jl .LBB58_47
+	WORD $0x357c // jl .LBB60_47
 	LONG $0xb88d394c; WORD $0xfffe; BYTE $0xff // cmpq %r9, -328(%rbp)
-	WORD $0x667c // jl .LBB58_49
-	// .LBB58_50:
+	WORD $0x667c // jl .LBB60_49
+	// .LBB60_50:
 	LONG $0xc08d394c; WORD $0xfffe; BYTE $0xff // cmpq %r9, -320(%rbp)
-	LONG $0x009e8c0f; WORD $0x0000 // jl .LBB58_51
-	// .LBB58_52:
+	LONG $0x009e8c0f; WORD $0x0000 // jl .LBB60_51
+	// .LBB60_52:
 	LONG $0xa88d394c; WORD $0xfffd; BYTE $0xff // cmpq %r9, -600(%rbp)
-	LONG $0x00d38c0f; WORD $0x0000 // jl .LBB58_53
-	// .LBB58_54:
+	LONG $0x00d38c0f; WORD $0x0000 // jl .LBB60_53
+	// .LBB60_54:
 	LONG $0xb08d394c; WORD $0xfffd; BYTE $0xff // cmpq %r9, -592(%rbp)
-	LONG $0xfd258d0f; WORD $0xffff // jge .LBB58_56
-	LONG $0x000106e9; BYTE $0x00 // jmp .LBB58_55
-	// .LBB58_47:
+	LONG $0xfd258d0f; WORD $0xffff // jge .LBB60_56
+	LONG $0x000106e9; BYTE $0x00 // jmp .LBB60_55
+	// .LBB60_47:
 	LONG $0x487ce162; WORD $0x2429; BYTE $0x10 // vmovaps %zmm20, (%rax,%rdx)
 	LONG $0x28b58b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rsi
 	LONG $0x487ce162; WORD $0x1c29; BYTE $0x30 // vmovaps %zmm19, (%rax,%rsi)
@@ -10331,8 +11912,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x38b58b48; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %rsi
 	LONG $0x487c7162; WORD $0x1429; BYTE $0x30 // vmovaps %zmm10, (%rax,%rsi)
 	LONG $0xb88d394c; WORD $0xfffe; BYTE $0xff // cmpq %r9, -328(%rbp)
-	WORD $0x9a7d // jge .LBB58_50
-	// .LBB58_49:
+	WORD $0x9a7d // jge .LBB60_50
+	// .LBB60_49:
 	LONG $0x40b58b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rsi
 	LONG $0x487ce162; WORD $0x0c29; BYTE $0x30 // vmovaps %zmm17, (%rax,%rsi)
 	LONG $0xc8b58b48; WORD $0xfffe; BYTE $0xff // movq -312(%rbp), %rsi
@@ -10342,8 +11923,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd8b58b48; WORD $0xfffe; BYTE $0xff // movq -296(%rbp), %rsi
 	LONG $0x487c7162; WORD $0x0c29; BYTE $0x30 // vmovaps %zmm9, (%rax,%rsi)
 	LONG $0xc08d394c; WORD $0xfffe; BYTE $0xff // cmpq %r9, -320(%rbp)
-	LONG $0xff628d0f; WORD $0xffff // jge .LBB58_52
-	// .LBB58_51:
+	LONG $0xff628d0f; WORD $0xffff // jge .LBB60_52
+	// .LBB60_51:
 	LONG $0x52348d48 // leaq (%rdx,%rdx,2), %rsi
 	LONG $0x487c7162; WORD $0x2c29; BYTE $0x30 // vmovaps %zmm13, (%rax,%rsi)
 	LONG $0xe0b58b48; WORD $0xfffe; BYTE $0xff // movq -288(%rbp), %rsi
@@ -10353,8 +11934,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x90b58b48; WORD $0xfffe; BYTE $0xff // movq -368(%rbp), %rsi
 	LONG $0x487cf162; WORD $0x2c29; BYTE $0x30 // vmovaps %zmm5, (%rax,%rsi)
 	LONG $0xa88d394c; WORD $0xfffd; BYTE $0xff // cmpq %r9, -600(%rbp)
-	LONG $0xff2d8d0f; WORD $0xffff // jge .LBB58_54
-	// .LBB58_53:
+	LONG $0xff2d8d0f; WORD $0xffff // jge .LBB60_54
+	// .LBB60_53:
 	LONG $0x88b58b48; WORD $0xfffe; BYTE $0xff // movq -376(%rbp), %rsi
 	LONG $0x487c7162; WORD $0x0429; BYTE $0x30 // vmovaps %zmm8, (%rax,%rsi)
 	LONG $0xb8b58b48; WORD $0xfffd; BYTE $0xff // movq -584(%rbp), %rsi
@@ -10364,8 +11945,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc8b58b48; WORD $0xfffd; BYTE $0xff // movq -568(%rbp), %rsi
 	LONG $0x487cf162; WORD $0x1429; BYTE $0x30 // vmovaps %zmm2, (%rax,%rsi)
 	LONG $0xb08d394c; WORD $0xfffd; BYTE $0xff // cmpq %r9, -592(%rbp)
-	LONG $0xfc1a8d0f; WORD $0xffff // jge .LBB58_56
-	// .LBB58_55:
+	LONG $0xfc1a8d0f; WORD $0xffff // jge .LBB60_56
+	// .LBB60_55:
 	LONG $0x92348d48 // leaq (%rdx,%rdx,4), %rsi
 	LONG $0x487cf162; WORD $0x2429; BYTE $0x30 // vmovaps %zmm4, (%rax,%rsi)
 	LONG $0xd0b58b48; WORD $0xfffd; BYTE $0xff // movq -560(%rbp), %rsi
@@ -10374,12 +11955,12 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487cf162; WORD $0x0c29; BYTE $0x30 // vmovaps %zmm1, (%rax,%rsi)
 	LONG $0xe0b58b48; WORD $0xfffd; BYTE $0xff // movq -544(%rbp), %rsi
 	LONG $0x487cf162; WORD $0x0429; BYTE $0x30 // vmovaps %zmm0, (%rax,%rsi)
-	LONG $0xfffbe0e9; BYTE $0xff // jmp .LBB58_56
-	// .LBB58_20:
+	LONG $0xfffbe0e9; BYTE $0xff // jmp .LBB60_56
+	// .LBB60_20:
 	QUAD $0x02fffffef0bd8348 // cmpq $2, -272(%rbp)
-	LONG $0x04fb8e0f; WORD $0x0000 // jle .LBB58_21
+	LONG $0x04fb8e0f; WORD $0x0000 // jle .LBB60_21
 	LONG $0xc07d8348; BYTE $0x00 // cmpq $0, -64(%rbp)
-	LONG $0xf9478e0f; WORD $0xffff // jle .LBB58_75
+	LONG $0xf9478e0f; WORD $0xffff // jle .LBB60_75
 	LONG $0x20478b48 // movq 32(%rdi), %rax
 	LONG $0xb8458948 // movq %rax, -72(%rbp)
 	LONG $0xa0758b48 // movq -96(%rbp), %rsi
@@ -10391,9 +11972,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xb0458948 // movq %rax, -80(%rbp)
 	LONG $0x389d8b4c; WORD $0xfffe; BYTE $0xff // movq -456(%rbp), %r11
 	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
-	WORD $0x4aeb // jmp .LBB58_32
+	WORD $0x4aeb // jmp .LBB60_32
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB58_34:
+	// .LBB60_34:
 	WORD $0x894c; BYTE $0xf0 // movq %r14, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
 	LONG $0xa8558b4c // movq -88(%rbp), %r10
@@ -10407,8 +11988,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff49; BYTE $0xc6 // incq %r14
 	LONG $0x40c38349 // addq $64, %r11
 	LONG $0xc0753b4c // cmpq -64(%rbp), %r14
-	LONG $0xf8c9840f; WORD $0xffff // je .LBB58_75
-	// .LBB58_32:
+	LONG $0xf8c9840f; WORD $0xffff // je .LBB60_75
+	// .LBB60_32:
 	LONG $0xb8458b48 // movq -72(%rbp), %rax
 	LONG $0xd0758b48 // movq -48(%rbp), %rsi
 	LONG $0x487df262; WORD $0x1c18; BYTE $0x30 // vbroadcastss (%rax,%rsi), %zmm3
@@ -10417,19 +11998,19 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0x03304418487df262 // vbroadcastss 12(%rax,%rsi), %zmm0
 	WORD $0x894d; BYTE $0xdf // movq %r11, %r15
 	LONG $0x906d8b4c // movq -112(%rbp), %r13
-	WORD $0x19eb // jmp .LBB58_33
+	WORD $0x19eb // jmp .LBB60_33
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB58_38:
+	// .LBB60_38:
 	WORD $0xff49; BYTE $0xc5 // incq %r13
 	WORD $0x0149; BYTE $0xcf // addq %rcx, %r15
 	LONG $0x03fd8349 // cmpq $3, %r13
-	LONG $0xff70840f; WORD $0xffff // je .LBB58_34
-	// .LBB58_33:
+	LONG $0xff70840f; WORD $0xffff // je .LBB60_34
+	// .LBB60_33:
 	LONG $0x28048d4b // leaq (%r8,%r13), %rax
 	WORD $0x394c; BYTE $0xc8 // cmpq %r9, %rax
-	LONG $0xff638f0f; WORD $0xffff // jg .LBB58_34
+	LONG $0xff638f0f; WORD $0xffff // jg .LBB60_34
 	WORD $0x394c; BYTE $0xe3 // cmpq %r12, %rbx
-	WORD $0xde7e // jle .LBB58_38
+	WORD $0xde7e // jle .LBB60_38
 	LONG $0xb0458b48 // movq -80(%rbp), %rax
 	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
 	LONG $0x45af0f48; BYTE $0x98 // imulq -104(%rbp), %rax
@@ -10441,7 +12022,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x014d; BYTE $0xfa // addq %r15, %r10
 	LONG $0x88758b48 // movq -120(%rbp), %rsi
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB58_37:
+	// .LBB60_37:
 	LONG $0x487cd162; WORD $0x2228 // vmovaps (%r10), %zmm4
 	LONG $0x585df262; WORD $0x18b8 // vfmadd231ps (%rax){1to16}, %zmm4, %zmm3
 	LONG $0x585df262; WORD $0x50b8; BYTE $0x01 // vfmadd231ps 4(%rax){1to16}, %zmm4, %zmm2
@@ -10450,14 +12031,14 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x18c08348 // addq $24, %rax
 	WORD $0x0149; BYTE $0xd2 // addq %rdx, %r10
 	WORD $0xff48; BYTE $0xce // decq %rsi
-	WORD $0xd375 // jne .LBB58_37
-	WORD $0x81eb // jmp .LBB58_38
+	WORD $0xd375 // jne .LBB60_37
+	WORD $0x81eb // jmp .LBB60_38
 	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB58_61:
+	// .LBB60_61:
 	QUAD $0x02fffffef0bd8348 // cmpq $2, -272(%rbp)
-	LONG $0x04a38e0f; WORD $0x0000 // jle .LBB58_62
+	LONG $0x04a38e0f; WORD $0x0000 // jle .LBB60_62
 	LONG $0xc07d8348; BYTE $0x00 // cmpq $0, -64(%rbp)
-	LONG $0xf7f78e0f; WORD $0xffff // jle .LBB58_75
+	LONG $0xf7f78e0f; WORD $0xffff // jle .LBB60_75
 	LONG $0x20478b48 // movq 32(%rdi), %rax
 	LONG $0x68858948; WORD $0xffff; BYTE $0xff // movq %rax, -152(%rbp)
 	LONG $0xa0758b48 // movq -96(%rbp), %rsi
@@ -10482,9 +12063,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x009d8b4c; WORD $0xffff; BYTE $0xff // movq -256(%rbp), %r11
 	LONG $0x08958b4c; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %r10
 	QUAD $0x00000000d045c748 // movq $0, -48(%rbp)
-	WORD $0x34eb // jmp .LBB58_78
+	WORD $0x34eb // jmp .LBB60_78
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB58_88:
+	// .LBB60_88:
 	LONG $0xd0758b48 // movq -48(%rbp), %rsi
 	WORD $0xff48; BYTE $0xc6 // incq %rsi
 	LONG $0x40c28349 // addq $64, %r10
@@ -10493,8 +12074,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x40c78349 // addq $64, %r15
 	LONG $0xd0758948 // movq %rsi, -48(%rbp)
 	LONG $0xc0753b48 // cmpq -64(%rbp), %rsi
-	LONG $0xf73b840f; WORD $0xffff // je .LBB58_75
-	// .LBB58_78:
+	LONG $0xf73b840f; WORD $0xffff // je .LBB60_75
+	// .LBB60_78:
 	LONG $0x68858b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rax
 	LONG $0x70b58b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rsi
 	LONG $0x487d7262; WORD $0x0c18; BYTE $0x30 // vbroadcastss (%rax,%rsi), %zmm9
@@ -10518,22 +12099,22 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487c5162; WORD $0xf128 // vmovaps %zmm9, %zmm14
 	LONG $0x487c5162; WORD $0xf928 // vmovaps %zmm9, %zmm15
 	LONG $0x90758b48 // movq -112(%rbp), %rsi
-	WORD $0x1deb // jmp .LBB58_79
+	WORD $0x1deb // jmp .LBB60_79
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB58_92:
+	// .LBB60_92:
 	WORD $0xff48; BYTE $0xc6 // incq %rsi
 	WORD $0x0149; BYTE $0xca // addq %rcx, %r10
 	WORD $0x0149; BYTE $0xcb // addq %rcx, %r11
 	WORD $0x0149; BYTE $0xcd // addq %rcx, %r13
 	WORD $0x0149; BYTE $0xcf // addq %rcx, %r15
 	LONG $0x03fe8348 // cmpq $3, %rsi
-	LONG $0x00e7840f; WORD $0x0000 // je .LBB58_80
-	// .LBB58_79:
+	LONG $0x00e7840f; WORD $0x0000 // je .LBB60_80
+	// .LBB60_79:
 	LONG $0x06048d4a // leaq (%rsi,%r8), %rax
 	LONG $0xb0453b48 // cmpq -80(%rbp), %rax
-	LONG $0x00d98f0f; WORD $0x0000 // jg .LBB58_80
+	LONG $0x00d98f0f; WORD $0x0000 // jg .LBB60_80
 	WORD $0x394c; BYTE $0xe3 // cmpq %r12, %rbx
-	WORD $0xd47e // jle .LBB58_92
+	WORD $0xd47e // jle .LBB60_92
 	LONG $0x10778b4c // movq 16(%rdi), %r14
 	LONG $0xb8458b48 // movq -72(%rbp), %rax
 	WORD $0x0148; BYTE $0xf0 // addq %rsi, %rax
@@ -10544,7 +12125,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x18470348 // addq 24(%rdi), %rax
 	LONG $0x884d8b4c // movq -120(%rbp), %r9
 	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB58_91:
+	// .LBB60_91:
 	LONG $0x487de262; WORD $0x0018 // vbroadcastss (%rax), %zmm16
 	LONG $0x487c8162; WORD $0x0c28; BYTE $0x2e // vmovaps (%r14,%r13), %zmm17
 	LONG $0x407d3262; WORD $0xf9b8 // vfmadd231ps %zmm17, %zmm16, %zmm15
@@ -10572,16 +12153,16 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x18c08348 // addq $24, %rax
 	WORD $0x0149; BYTE $0xd6 // addq %rdx, %r14
 	WORD $0xff49; BYTE $0xc9 // decq %r9
-	LONG $0xff59850f; WORD $0xffff // jne .LBB58_91
-	LONG $0xffff04e9; BYTE $0xff // jmp .LBB58_92
+	LONG $0xff59850f; WORD $0xffff // jne .LBB60_91
+	LONG $0xffff04e9; BYTE $0xff // jmp .LBB60_92
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB58_80:
+	// .LBB60_80:
 	LONG $0xd0458b48 // movq -48(%rbp), %rax
 	LONG $0x06e0c148 // shlq $6, %rax
 	LONG $0xa8450348 // addq -88(%rbp), %rax
 	LONG $0xb08d8b4c; WORD $0xfffe; BYTE $0xff // movq -336(%rbp), %r9
 	LONG $0x788d394c; WORD $0xffff; BYTE $0xff // cmpq %r9, -136(%rbp)
-	WORD $0x347d // jge .LBB58_82
+	WORD $0x347d // jge .LBB60_82
 	LONG $0x487c7162; WORD $0x3829 // vmovaps %zmm15, (%rax)
 	LONG $0x10b58b48; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %rsi
 	LONG $0x06e6c148 // shlq $6, %rsi
@@ -10590,21 +12171,21 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487c7162; WORD $0x2c29; BYTE $0x30 // vmovaps %zmm13, (%rax,%rsi)
 	LONG $0x20b58b48; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %rsi
 	LONG $0x487c7162; WORD $0x0c29; BYTE $0x30 // vmovaps %zmm9, (%rax,%rsi)
-	// .LBB58_82:
+	// .LBB60_82:
 	LONG $0x804d394c // cmpq %r9, -128(%rbp)
 	LONG $0x48bd8b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r15
 	LONG $0x50ad8b4c; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %r13
 	LONG $0x589d8b4c; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %r11
 	LONG $0x60958b4c; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %r10
-	WORD $0x1e7c // jl .LBB58_83
+	WORD $0x1e7c // jl .LBB60_83
 	LONG $0xb88d394c; WORD $0xfffe; BYTE $0xff // cmpq %r9, -328(%rbp)
-	WORD $0x4f7c // jl .LBB58_85
-	// .LBB58_86:
+	WORD $0x4f7c // jl .LBB60_85
+	// .LBB60_86:
 	LONG $0xc08d394c; WORD $0xfffe; BYTE $0xff // cmpq %r9, -320(%rbp)
-	LONG $0xfdb88d0f; WORD $0xffff // jge .LBB58_88
-	LONG $0x000082e9; BYTE $0x00 // jmp .LBB58_87
+	LONG $0xfdb88d0f; WORD $0xffff // jge .LBB60_88
+	LONG $0x000082e9; BYTE $0x00 // jmp .LBB60_87
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB58_83:
+	// .LBB60_83:
 	LONG $0x487c7162; WORD $0x2429; BYTE $0x10 // vmovaps %zmm12, (%rax,%rdx)
 	LONG $0x28b58b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rsi
 	LONG $0x487c7162; WORD $0x1c29; BYTE $0x30 // vmovaps %zmm11, (%rax,%rsi)
@@ -10613,8 +12194,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x38b58b48; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %rsi
 	LONG $0x487cf162; WORD $0x2c29; BYTE $0x30 // vmovaps %zmm5, (%rax,%rsi)
 	LONG $0xb88d394c; WORD $0xfffe; BYTE $0xff // cmpq %r9, -328(%rbp)
-	WORD $0xb17d // jge .LBB58_86
-	// .LBB58_85:
+	WORD $0xb17d // jge .LBB60_86
+	// .LBB60_85:
 	LONG $0x40b58b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rsi
 	LONG $0x487c7162; WORD $0x0429; BYTE $0x30 // vmovaps %zmm8, (%rax,%rsi)
 	LONG $0xc8b58b48; WORD $0xfffe; BYTE $0xff // movq -312(%rbp), %rsi
@@ -10624,8 +12205,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd8b58b48; WORD $0xfffe; BYTE $0xff // movq -296(%rbp), %rsi
 	LONG $0x487cf162; WORD $0x1429; BYTE $0x30 // vmovaps %zmm2, (%rax,%rsi)
 	LONG $0xc08d394c; WORD $0xfffe; BYTE $0xff // cmpq %r9, -320(%rbp)
-	LONG $0xfd318d0f; WORD $0xffff // jge .LBB58_88
-	// .LBB58_87:
+	LONG $0xfd318d0f; WORD $0xffff // jge .LBB60_88
+	// .LBB60_87:
 	LONG $0x52348d48 // leaq (%rdx,%rdx,2), %rsi
 	LONG $0x487cf162; WORD $0x2429; BYTE $0x30 // vmovaps %zmm4, (%rax,%rsi)
 	LONG $0xe0b58b48; WORD $0xfffe; BYTE $0xff // movq -288(%rbp), %rsi
@@ -10634,10 +12215,10 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487cf162; WORD $0x0c29; BYTE $0x30 // vmovaps %zmm1, (%rax,%rsi)
 	LONG $0x90b58b48; WORD $0xfffe; BYTE $0xff // movq -368(%rbp), %rsi
 	LONG $0x487cf162; WORD $0x0429; BYTE $0x30 // vmovaps %zmm0, (%rax,%rsi)
-	LONG $0xfffcf7e9; BYTE $0xff // jmp .LBB58_88
-	// .LBB58_21:
+	LONG $0xfffcf7e9; BYTE $0xff // jmp .LBB60_88
+	// .LBB60_21:
 	LONG $0xc07d8348; BYTE $0x00 // cmpq $0, -64(%rbp)
-	LONG $0xf44c8e0f; WORD $0xffff // jle .LBB58_75
+	LONG $0xf44c8e0f; WORD $0xffff // jle .LBB60_75
 	LONG $0x20478b48 // movq 32(%rdi), %rax
 	LONG $0xb8458948 // movq %rax, -72(%rbp)
 	LONG $0xa0758b48 // movq -96(%rbp), %rsi
@@ -10649,9 +12230,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xb0458948 // movq %rax, -80(%rbp)
 	LONG $0x309d8b4c; WORD $0xfffe; BYTE $0xff // movq -464(%rbp), %r11
 	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
-	WORD $0x36eb // jmp .LBB58_23
+	WORD $0x36eb // jmp .LBB60_23
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB58_29:
+	// .LBB60_29:
 	WORD $0x894c; BYTE $0xf0 // movq %r14, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
 	LONG $0xa8558b4c // movq -88(%rbp), %r10
@@ -10661,27 +12242,27 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff49; BYTE $0xc6 // incq %r14
 	LONG $0x40c38349 // addq $64, %r11
 	LONG $0xc0753b4c // cmpq -64(%rbp), %r14
-	LONG $0xf3e2840f; WORD $0xffff // je .LBB58_75
-	// .LBB58_23:
+	LONG $0xf3e2840f; WORD $0xffff // je .LBB60_75
+	// .LBB60_23:
 	LONG $0xb8458b48 // movq -72(%rbp), %rax
 	LONG $0xd0758b48 // movq -48(%rbp), %rsi
 	LONG $0x487df262; WORD $0x0c18; BYTE $0x30 // vbroadcastss (%rax,%rsi), %zmm1
 	QUAD $0x01304418487df262 // vbroadcastss 4(%rax,%rsi), %zmm0
 	WORD $0x894d; BYTE $0xdf // movq %r11, %r15
 	LONG $0x906d8b4c // movq -112(%rbp), %r13
-	WORD $0x0eeb // jmp .LBB58_24
+	WORD $0x0eeb // jmp .LBB60_24
 	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB58_28:
+	// .LBB60_28:
 	WORD $0xff49; BYTE $0xc5 // incq %r13
 	WORD $0x0149; BYTE $0xcf // addq %rcx, %r15
 	LONG $0x03fd8349 // cmpq $3, %r13
-	WORD $0xa474 // je .LBB58_29
-	// .LBB58_24:
+	WORD $0xa474 // je .LBB60_29
+	// .LBB60_24:
 	LONG $0x28048d4b // leaq (%r8,%r13), %rax
 	WORD $0x394c; BYTE $0xc8 // cmpq %r9, %rax
-	WORD $0x9b7f // jg .LBB58_29
+	WORD $0x9b7f // jg .LBB60_29
 	WORD $0x394c; BYTE $0xe3 // cmpq %r12, %rbx
-	WORD $0xe67e // jle .LBB58_28
+	WORD $0xe67e // jle .LBB60_28
 	LONG $0xb0458b48 // movq -80(%rbp), %rax
 	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
 	LONG $0x45af0f48; BYTE $0x98 // imulq -104(%rbp), %rax
@@ -10692,18 +12273,18 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10778b48 // movq 16(%rdi), %rsi
 	WORD $0x014c; BYTE $0xfe // addq %r15, %rsi
 	LONG $0x88558b4c // movq -120(%rbp), %r10
-	// .LBB58_27:
+	// .LBB60_27:
 	LONG $0x487cf162; WORD $0x1628 // vmovaps (%rsi), %zmm2
 	LONG $0x586df262; WORD $0x08b8 // vfmadd231ps (%rax){1to16}, %zmm2, %zmm1
 	LONG $0x586df262; WORD $0x40b8; BYTE $0x01 // vfmadd231ps 4(%rax){1to16}, %zmm2, %zmm0
 	LONG $0x18c08348 // addq $24, %rax
 	WORD $0x0148; BYTE $0xd6 // addq %rdx, %rsi
 	WORD $0xff49; BYTE $0xca // decq %r10
-	WORD $0xe175 // jne .LBB58_27
-	WORD $0x9feb // jmp .LBB58_28
-	// .LBB58_62:
+	WORD $0xe175 // jne .LBB60_27
+	WORD $0x9feb // jmp .LBB60_28
+	// .LBB60_62:
 	LONG $0xc07d8348; BYTE $0x00 // cmpq $0, -64(%rbp)
-	LONG $0xf3548e0f; WORD $0xffff // jle .LBB58_75
+	LONG $0xf3548e0f; WORD $0xffff // jle .LBB60_75
 	LONG $0x20478b48 // movq 32(%rdi), %rax
 	LONG $0x68858948; WORD $0xffff; BYTE $0xff // movq %rax, -152(%rbp)
 	LONG $0xa0758b48 // movq -96(%rbp), %rsi
@@ -10724,17 +12305,17 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x00bd8b4c; WORD $0xffff; BYTE $0xff // movq -256(%rbp), %r15
 	LONG $0x088d8b4c; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %r9
 	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
-	WORD $0x26eb // jmp .LBB58_64
+	WORD $0x26eb // jmp .LBB60_64
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB58_74:
+	// .LBB60_74:
 	WORD $0xff49; BYTE $0xc2 // incq %r10
 	LONG $0x40c18349 // addq $64, %r9
 	LONG $0x40c78349 // addq $64, %r15
 	LONG $0x40c38349 // addq $64, %r11
 	LONG $0x40c68349 // addq $64, %r14
 	LONG $0xc0553b4c // cmpq -64(%rbp), %r10
-	LONG $0xf2c3840f; WORD $0xffff // je .LBB58_75
-	// .LBB58_64:
+	LONG $0xf2c3840f; WORD $0xffff // je .LBB60_75
+	// .LBB60_64:
 	LONG $0x6095894c; WORD $0xffff; BYTE $0xff // movq %r10, -160(%rbp)
 	LONG $0x68858b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rax
 	LONG $0x70b58b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rsi
@@ -10752,22 +12333,22 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487cf162; WORD $0xf228 // vmovaps %zmm2, %zmm6
 	LONG $0x487cf162; WORD $0xfa28 // vmovaps %zmm2, %zmm7
 	LONG $0x906d8b4c // movq -112(%rbp), %r13
-	WORD $0x22eb // jmp .LBB58_65
+	WORD $0x22eb // jmp .LBB60_65
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB58_69:
+	// .LBB60_69:
 	WORD $0xff49; BYTE $0xc5 // incq %r13
 	WORD $0x0148; BYTE $0xc8 // addq %rcx, %rax
 	WORD $0x0149; BYTE $0xcf // addq %rcx, %r15
 	WORD $0x0149; BYTE $0xcb // addq %rcx, %r11
 	WORD $0x0149; BYTE $0xce // addq %rcx, %r14
 	LONG $0x03fd8349 // cmpq $3, %r13
-	LONG $0x00a7840f; WORD $0x0000 // je .LBB58_70
-	// .LBB58_65:
+	LONG $0x00a7840f; WORD $0x0000 // je .LBB60_70
+	// .LBB60_65:
 	LONG $0x28348d4b // leaq (%r8,%r13), %rsi
 	LONG $0xb0753b48 // cmpq -80(%rbp), %rsi
-	LONG $0x00998f0f; WORD $0x0000 // jg .LBB58_70
+	LONG $0x00998f0f; WORD $0x0000 // jg .LBB60_70
 	WORD $0x394c; BYTE $0xe3 // cmpq %r12, %rbx
-	WORD $0xd47e // jle .LBB58_69
+	WORD $0xd47e // jle .LBB60_69
 	LONG $0x10578b4c // movq 16(%rdi), %r10
 	LONG $0xb8758b48 // movq -72(%rbp), %rsi
 	WORD $0x014c; BYTE $0xee // addq %r13, %rsi
@@ -10778,7 +12359,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x18770348 // addq 24(%rdi), %rsi
 	LONG $0x884d8b4c // movq -120(%rbp), %r9
 	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB58_68:
+	// .LBB60_68:
 	LONG $0x487d7262; WORD $0x0618 // vbroadcastss (%rsi), %zmm8
 	LONG $0x487c1162; WORD $0x0c28; BYTE $0x1a // vmovaps (%r10,%r11), %zmm9
 	LONG $0x483dd262; WORD $0xf9b8 // vfmadd231ps %zmm9, %zmm8, %zmm7
@@ -10796,17 +12377,17 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x18c68348 // addq $24, %rsi
 	WORD $0x0149; BYTE $0xd2 // addq %rdx, %r10
 	WORD $0xff49; BYTE $0xc9 // decq %r9
-	WORD $0x9b75 // jne .LBB58_68
-	LONG $0xffff46e9; BYTE $0xff // jmp .LBB58_69
+	WORD $0x9b75 // jne .LBB60_68
+	LONG $0xffff46e9; BYTE $0xff // jmp .LBB60_69
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB58_70:
+	// .LBB60_70:
 	LONG $0x60958b4c; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %r10
 	WORD $0x894c; BYTE $0xd0 // movq %r10, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
 	LONG $0xa8450348 // addq -88(%rbp), %rax
 	LONG $0xb08d8b4c; WORD $0xfffe; BYTE $0xff // movq -336(%rbp), %r9
 	LONG $0x788d394c; WORD $0xffff; BYTE $0xff // cmpq %r9, -136(%rbp)
-	WORD $0x347d // jge .LBB58_72
+	WORD $0x347d // jge .LBB60_72
 	LONG $0x487cf162; WORD $0x3829 // vmovaps %zmm7, (%rax)
 	LONG $0x10b58b48; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %rsi
 	LONG $0x06e6c148 // shlq $6, %rsi
@@ -10815,13 +12396,13 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487cf162; WORD $0x2c29; BYTE $0x30 // vmovaps %zmm5, (%rax,%rsi)
 	LONG $0x20b58b48; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %rsi
 	LONG $0x487cf162; WORD $0x1429; BYTE $0x30 // vmovaps %zmm2, (%rax,%rsi)
-	// .LBB58_72:
+	// .LBB60_72:
 	LONG $0x804d394c // cmpq %r9, -128(%rbp)
 	LONG $0xd0758b4c // movq -48(%rbp), %r14
 	LONG $0x489d8b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r11
 	LONG $0x50bd8b4c; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %r15
 	LONG $0x588d8b4c; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %r9
-	LONG $0xfe378d0f; WORD $0xffff // jge .LBB58_74
+	LONG $0xfe378d0f; WORD $0xffff // jge .LBB60_74
 	LONG $0x487cf162; WORD $0x2429; BYTE $0x10 // vmovaps %zmm4, (%rax,%rdx)
 	LONG $0x28b58b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rsi
 	LONG $0x487cf162; WORD $0x1c29; BYTE $0x30 // vmovaps %zmm3, (%rax,%rsi)
@@ -10829,8 +12410,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487cf162; WORD $0x0c29; BYTE $0x30 // vmovaps %zmm1, (%rax,%rsi)
 	LONG $0x38b58b48; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %rsi
 	LONG $0x487cf162; WORD $0x0429; BYTE $0x30 // vmovaps %zmm0, (%rax,%rsi)
-	LONG $0xfffe01e9; BYTE $0xff // jmp .LBB58_74
-	// .LBB58_7:
+	LONG $0xfffe01e9; BYTE $0xff // jmp .LBB60_74
+	// .LBB60_7:
 	LONG $0x30c48148; WORD $0x0002; BYTE $0x00 // addq $560, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
@@ -10860,17 +12441,17 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x478b; BYTE $0x48 // movl 72(%rdi), %eax
 	WORD $0x6348; BYTE $0xf0 // movslq %eax, %rsi
 	WORD $0xf883; BYTE $0x08 // cmpl $8, %eax
-	WORD $0x1a7f // jg .LBB59_2
+	WORD $0x1a7f // jg .LBB61_2
 	LONG $0x56ce694c; WORD $0x5555; BYTE $0x55 // imulq $1431655766, %rsi, %r9
 	WORD $0x894d; BYTE $0xc8 // movq %r9, %r8
 	LONG $0x20e8c149 // shrq $32, %r8
 	LONG $0x3fe9c149 // shrq $63, %r9
 	WORD $0x0145; BYTE $0xc8 // addl %r9d, %r8d
 	WORD $0xff41; BYTE $0xc8 // decl %r8d
-	WORD $0x04eb // jmp .LBB59_3
-	// .LBB59_2:
+	WORD $0x04eb // jmp .LBB61_3
+	// .LBB61_2:
 	LONG $0xf6408d44 // leal -10(%rax), %r8d
-	// .LBB59_3:
+	// .LBB61_3:
 	WORD $0x3948; BYTE $0xca // cmpq %rcx, %rdx
 	LONG $0xca4c0f48 // cmovlq %rdx, %rcx
 	WORD $0x634d; BYTE $0xd8 // movslq %r8d, %r11
@@ -10894,15 +12475,15 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x08778b4c // movq 8(%rdi), %r14
 	WORD $0xf883; BYTE $0x09 // cmpl $9, %eax
 	LONG $0xa87d8948 // movq %rdi, -88(%rbp)
-	LONG $0x00888c0f; WORD $0x0000 // jl .LBB59_8
+	LONG $0x00888c0f; WORD $0x0000 // jl .LBB61_8
 	LONG $0xffc6c748; WORD $0xffff; BYTE $0xff // movq $-1, %rsi
 	LONG $0x587f8348; BYTE $0x01 // cmpq $1, 88(%rdi)
-	LONG $0x0095850f; WORD $0x0000 // jne .LBB59_9
+	LONG $0x0095850f; WORD $0x0000 // jne .LBB61_9
 	LONG $0xa87d8b48 // movq -88(%rbp), %rdi
 	LONG $0x28478b4c // movq 40(%rdi), %r8
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	WORD $0x854d; BYTE $0xc0 // testq %r8, %r8
-	LONG $0x0f7f8e0f; WORD $0x0000 // jle .LBB59_137
+	LONG $0x0f7f8e0f; WORD $0x0000 // jle .LBB61_137
 	LONG $0x487cd162; WORD $0x1628 // vmovaps (%r14), %zmm2
 	LONG $0x60478b48 // movq 96(%rdi), %rax
 	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
@@ -10911,7 +12492,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x07e0c148 // shlq $7, %rax
 	LONG $0x487cd162; WORD $0x0c28; BYTE $0x06 // vmovaps (%r14,%rax), %zmm1
 	LONG $0x01f88349 // cmpq $1, %r8
-	LONG $0x14df850f; WORD $0x0000 // jne .LBB59_177
+	LONG $0x14df850f; WORD $0x0000 // jne .LBB61_177
 	LONG $0x00b045c7; WORD $0x0000; BYTE $0x00 // movl $0, -80(%rbp)
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
 	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
@@ -10921,8 +12502,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
 	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
 	LONG $0x00cc45c7; WORD $0x0000; BYTE $0x00 // movl $0, -52(%rbp)
-	LONG $0x000f59e9; BYTE $0x00 // jmp .LBB59_138
-	// .LBB59_8:
+	LONG $0x000f59e9; BYTE $0x00 // jmp .LBB61_138
+	// .LBB61_8:
 	LONG $0x56f66948; WORD $0x5555; BYTE $0x55 // imulq $1431655766, %rsi, %rsi
 	WORD $0x8949; BYTE $0xf0 // movq %rsi, %r8
 	LONG $0x3fe8c149 // shrq $63, %r8
@@ -10932,13 +12513,13 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xd6f7 // notl %esi
 	WORD $0xc601 // addl %eax, %esi
 	WORD $0x6348; BYTE $0xf6 // movslq %esi, %rsi
-	// .LBB59_9:
+	// .LBB61_9:
 	WORD $0xf883; BYTE $0x09 // cmpl $9, %eax
 	LONG $0x000001b8; BYTE $0x00 // movl $1, %eax
 	LONG $0xc64c0f48 // cmovlq %rsi, %rax
 	LONG $0x08858948; WORD $0xffff; BYTE $0xff // movq %rax, -248(%rbp)
 	WORD $0x3948; BYTE $0xc6 // cmpq %rax, %rsi
-	LONG $0x13e28f0f; WORD $0x0000 // jg .LBB59_172
+	LONG $0x13e28f0f; WORD $0x0000 // jg .LBB61_172
 	LONG $0xa8458b48 // movq -88(%rbp), %rax
 	LONG $0x58408b4c // movq 88(%rax), %r8
 	LONG $0x60508b4c // movq 96(%rax), %r10
@@ -10977,16 +12558,16 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x06e2c149 // shlq $6, %r10
 	LONG $0x1095894c; WORD $0xffff; BYTE $0xff // movq %r10, -240(%rbp)
 	LONG $0x589d8948; WORD $0xffff; BYTE $0xff // movq %rbx, -168(%rbp)
-	WORD $0x2beb // jmp .LBB59_12
+	WORD $0x2beb // jmp .LBB61_12
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB59_11:
+	// .LBB61_11:
 	LONG $0x10b5034c; WORD $0xffff; BYTE $0xff // addq -240(%rbp), %r14
 	WORD $0xff48; BYTE $0xc2 // incq %rdx
 	LONG $0x00858b48; WORD $0xffff; BYTE $0xff // movq -256(%rbp), %rax
 	LONG $0x08853b48; WORD $0xffff; BYTE $0xff // cmpq -248(%rbp), %rax
 	LONG $0x01708d48 // leaq 1(%rax), %rsi
-	LONG $0x1310840f; WORD $0x0000 // je .LBB59_172
-	// .LBB59_12:
+	LONG $0x1310840f; WORD $0x0000 // je .LBB61_172
+	// .LBB61_12:
 	WORD $0x8949; BYTE $0xf3 // movq %rsi, %r11
 	LONG $0x3febc149 // shrq $63, %r11
 	LONG $0x1a048d4e // leaq (%rdx,%r11), %r8
@@ -11005,16 +12586,16 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x48b5894c; WORD $0xffff; BYTE $0xff // movq %r14, -184(%rbp)
 	LONG $0x6885894c; WORD $0xffff; BYTE $0xff // movq %r8, -152(%rbp)
 	LONG $0xb055894c // movq %r10, -80(%rbp)
-	LONG $0x038c8d0f; WORD $0x0000 // jge .LBB59_55
+	LONG $0x038c8d0f; WORD $0x0000 // jge .LBB61_55
 	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
-	// .LBB59_14:
+	// .LBB61_14:
 	WORD $0x894c; BYTE $0xc0 // movq %r8, %rax
 	LONG $0x02c88348 // orq $2, %rax
 	LONG $0xa0453b48 // cmpq -96(%rbp), %rax
-	LONG $0x09588e0f; WORD $0x0000 // jle .LBB59_96
-	// .LBB59_15:
+	LONG $0x09588e0f; WORD $0x0000 // jle .LBB61_96
+	// .LBB61_15:
 	LONG $0xa0453b4c // cmpq -96(%rbp), %r8
-	LONG $0xff5e8d0f; WORD $0xffff // jge .LBB59_11
+	LONG $0xff5e8d0f; WORD $0xffff // jge .LBB61_11
 	LONG $0x68858b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rax
 	LONG $0xc1af0f49 // imulq %r9, %rax
 	LONG $0x68858948; WORD $0xffff; BYTE $0xff // movq %rax, -152(%rbp)
@@ -11024,13 +12605,13 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x06e0c148 // shlq $6, %rax
 	LONG $0xb0450148 // addq %rax, -80(%rbp)
 	LONG $0x60b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -160(%rbp)
-	WORD $0x12eb // jmp .LBB59_18
-	// .LBB59_17:
+	WORD $0x12eb // jmp .LBB61_18
+	// .LBB61_17:
 	WORD $0xff49; BYTE $0xc0 // incq %r8
 	LONG $0xb0458348; BYTE $0x40 // addq $64, -80(%rbp)
 	LONG $0xa0453b4c // cmpq -96(%rbp), %r8
-	LONG $0xff1e840f; WORD $0xffff // je .LBB59_11
-	// .LBB59_18:
+	LONG $0xff1e840f; WORD $0xffff // je .LBB61_11
+	// .LBB61_18:
 	WORD $0x894c; BYTE $0xc2 // movq %r8, %rdx
 	LONG $0x06e2c148 // shlq $6, %rdx
 	WORD $0x014c; BYTE $0xf2 // addq %r14, %rdx
@@ -11038,32 +12619,32 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
 	LONG $0x9045894c // movq %r8, -112(%rbp)
 	LONG $0xb8558948 // movq %rdx, -72(%rbp)
-	LONG $0x007f8e0f; WORD $0x0000 // jle .LBB59_25
+	LONG $0x007f8e0f; WORD $0x0000 // jle .LBB61_25
 	LONG $0x487cf162; WORD $0x0a28 // vmovaps (%rdx), %zmm1
 	LONG $0x02fe8348 // cmpq $2, %rsi
 	LONG $0x68ad8b4c; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %r13
 	LONG $0xb0758b4c // movq -80(%rbp), %r14
-	LONG $0x00b4820f; WORD $0x0000 // jb .LBB59_26
+	LONG $0x00b4820f; WORD $0x0000 // jb .LBB61_26
 	LONG $0x487cb162; WORD $0x2428; BYTE $0x22 // vmovaps (%rdx,%r12), %zmm4
-	LONG $0x00ca860f; WORD $0x0000 // jbe .LBB59_27
+	LONG $0x00ca860f; WORD $0x0000 // jbe .LBB61_27
 	LONG $0x80458b48 // movq -128(%rbp), %rax
 	LONG $0x487cf162; WORD $0x1428; BYTE $0x02 // vmovaps (%rdx,%rax), %zmm2
 	LONG $0x04fe8348 // cmpq $4, %rsi
-	LONG $0x026b820f; WORD $0x0000 // jb .LBB59_51
+	LONG $0x026b820f; WORD $0x0000 // jb .LBB61_51
 	LONG $0x64048d4b // leaq (%r12,%r12,2), %rax
 	LONG $0x487cf162; WORD $0x2c28; BYTE $0x02 // vmovaps (%rdx,%rax), %zmm5
-	LONG $0x027b860f; WORD $0x0000 // jbe .LBB59_52
+	LONG $0x027b860f; WORD $0x0000 // jbe .LBB61_52
 	LONG $0x88458b48 // movq -120(%rbp), %rax
 	LONG $0x487cf162; WORD $0x1c28; BYTE $0x02 // vmovaps (%rdx,%rax), %zmm3
 	LONG $0x06fe8348 // cmpq $6, %rsi
-	LONG $0x0285820f; WORD $0x0000 // jb .LBB59_53
+	LONG $0x0285820f; WORD $0x0000 // jb .LBB61_53
 	LONG $0xa4048d4b // leaq (%r12,%r12,4), %rax
 	LONG $0x487cf162; WORD $0x0428; BYTE $0x02 // vmovaps (%rdx,%rax), %zmm0
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xcc // movl %eax, -52(%rbp)
-	LONG $0x000277e9; BYTE $0x00 // jmp .LBB59_54
+	LONG $0x000277e9; BYTE $0x00 // jmp .LBB61_54
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB59_25:
+	// .LBB61_25:
 	LONG $0x00cc45c7; WORD $0x0000; BYTE $0x00 // movl $0, -52(%rbp)
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
 	LONG $0x00d045c7; WORD $0x0000; BYTE $0x00 // movl $0, -48(%rbp)
@@ -11076,75 +12657,75 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x00c845c7; WORD $0x0000; BYTE $0x00 // movl $0, -56(%rbp)
 	LONG $0x68ad8b4c; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %r13
 	LONG $0xb0758b4c // movq -80(%rbp), %r14
-	WORD $0x5ceb // jmp .LBB59_31
+	WORD $0x5ceb // jmp .LBB61_31
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB59_26:
+	// .LBB61_26:
 	LONG $0x00cc45c7; WORD $0x0000; BYTE $0x00 // movl $0, -52(%rbp)
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
 	LONG $0x00d045c7; WORD $0x0000; BYTE $0x00 // movl $0, -48(%rbp)
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
 	LONG $0x00d445c7; WORD $0x0000; BYTE $0x00 // movl $0, -44(%rbp)
 	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	WORD $0x1beb // jmp .LBB59_28
-	// .LBB59_27:
+	WORD $0x1beb // jmp .LBB61_28
+	// .LBB61_27:
 	LONG $0x00cc45c7; WORD $0x0000; BYTE $0x00 // movl $0, -52(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xd4 // movl %eax, -44(%rbp)
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
 	LONG $0x00d045c7; WORD $0x0000; BYTE $0x00 // movl $0, -48(%rbp)
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	// .LBB59_28:
+	// .LBB61_28:
 	LONG $0x00c445c7; WORD $0x0000; BYTE $0x00 // movl $0, -60(%rbp)
-	// .LBB59_29:
+	// .LBB61_29:
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	// .LBB59_30:
+	// .LBB61_30:
 	LONG $0x00c845c7; WORD $0x0000; BYTE $0x00 // movl $0, -56(%rbp)
-	// .LBB59_31:
+	// .LBB61_31:
 	WORD $0x8948; BYTE $0xd8 // movq %rbx, %rax
 	LONG $0x985d3b48 // cmpq -104(%rbp), %rbx
 	LONG $0xa8558b48 // movq -88(%rbp), %rdx
-	LONG $0x00a58c0f; WORD $0x0000 // jl .LBB59_41
-	// .LBB59_32:
+	LONG $0x00a58c0f; WORD $0x0000 // jl .LBB61_41
+	// .LBB61_32:
 	LONG $0x60b58b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rsi
 	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
 	LONG $0xb8558b4c // movq -72(%rbp), %r10
-	WORD $0x067e // jle .LBB59_34
+	WORD $0x067e // jle .LBB61_34
 	LONG $0x487cd162; WORD $0x0a29 // vmovaps %zmm1, (%r10)
-	// .LBB59_34:
+	// .LBB61_34:
 	LONG $0x00d47d80 // cmpb $0, -44(%rbp)
 	LONG $0x48b58b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r14
 	LONG $0x589d8b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rbx
 	LONG $0x50958b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rdx
-	WORD $0x0774 // je .LBB59_36
+	WORD $0x0774 // je .LBB61_36
 	LONG $0x487c9162; WORD $0x2429; BYTE $0x22 // vmovaps %zmm4, (%r10,%r12)
-	// .LBB59_36:
+	// .LBB61_36:
 	LONG $0x00c47d80 // cmpb $0, -60(%rbp)
 	LONG $0x90458b4c // movq -112(%rbp), %r8
-	LONG $0x00f9840f; WORD $0x0000 // je .LBB59_37
+	LONG $0x00f9840f; WORD $0x0000 // je .LBB61_37
 	LONG $0x80458b48 // movq -128(%rbp), %rax
 	LONG $0x487cd162; WORD $0x1429; BYTE $0x02 // vmovaps %zmm2, (%r10,%rax)
 	LONG $0x00d07d80 // cmpb $0, -48(%rbp)
-	LONG $0x00ee850f; WORD $0x0000 // jne .LBB59_48
-	// .LBB59_38:
+	LONG $0x00ee850f; WORD $0x0000 // jne .LBB61_48
+	// .LBB61_38:
 	LONG $0x00c87d80 // cmpb $0, -56(%rbp)
-	LONG $0x00f9840f; WORD $0x0000 // je .LBB59_39
-	// .LBB59_49:
+	LONG $0x00f9840f; WORD $0x0000 // je .LBB61_39
+	// .LBB61_49:
 	LONG $0x88458b48 // movq -120(%rbp), %rax
 	LONG $0x487cd162; WORD $0x1c29; BYTE $0x02 // vmovaps %zmm3, (%r10,%rax)
 	LONG $0x00cc7d80 // cmpb $0, -52(%rbp)
-	LONG $0xfe25840f; WORD $0xffff // je .LBB59_17
-	LONG $0x0000e9e9; BYTE $0x00 // jmp .LBB59_50
-	// .LBB59_40:
+	LONG $0xfe25840f; WORD $0xffff // je .LBB61_17
+	LONG $0x0000e9e9; BYTE $0x00 // jmp .LBB61_50
+	// .LBB61_40:
 	WORD $0xff48; BYTE $0xc0 // incq %rax
 	LONG $0x40ad034c; WORD $0xffff; BYTE $0xff // addq -192(%rbp), %r13
 	LONG $0x38b5034c; WORD $0xffff; BYTE $0xff // addq -200(%rbp), %r14
 	LONG $0x98453b48 // cmpq -104(%rbp), %rax
 	LONG $0xa8558b48 // movq -88(%rbp), %rdx
 	LONG $0x309d8b4c; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %r11
-	LONG $0xff5b8d0f; WORD $0xffff // jge .LBB59_32
-	// .LBB59_41:
+	LONG $0xff5b8d0f; WORD $0xffff // jge .LBB61_32
+	// .LBB61_41:
 	WORD $0x3949; BYTE $0xfb // cmpq %rdi, %r11
-	WORD $0xd57d // jge .LBB59_40
+	WORD $0xd57d // jge .LBB61_40
 	LONG $0x60428b4c // movq 96(%rdx), %r8
 	WORD $0x894c; BYTE $0xc6 // movq %r8, %rsi
 	LONG $0xf5af0f49 // imulq %r13, %rsi
@@ -11153,21 +12734,21 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x187a8b4c // movq 24(%rdx), %r15
 	WORD $0x014d; BYTE $0xf7 // addq %r14, %r15
 	WORD $0x894d; BYTE $0xda // movq %r11, %r10
-	WORD $0x18eb // jmp .LBB59_44
+	WORD $0x18eb // jmp .LBB61_44
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB59_43:
+	// .LBB61_43:
 	WORD $0xff49; BYTE $0xc2 // incq %r10
 	WORD $0x014c; BYTE $0xc6 // addq %r8, %rsi
 	LONG $0x78bd034c; WORD $0xffff; BYTE $0xff // addq -136(%rbp), %r15
 	WORD $0x3949; BYTE $0xfa // cmpq %rdi, %r10
-	WORD $0x9e7d // jge .LBB59_40
-	// .LBB59_44:
+	WORD $0x9e7d // jge .LBB61_40
+	// .LBB61_44:
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	WORD $0xe97e // jle .LBB59_43
+	WORD $0xe97e // jle .LBB61_43
 	WORD $0x894c; BYTE $0xfa // movq %r15, %rdx
 	WORD $0xdb31 // xorl %ebx, %ebx
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB59_46:
+	// .LBB61_46:
 	LONG $0x9e1c8d4c // leaq (%rsi,%rbx,4), %r11
 	LONG $0x487cf162; WORD $0x3228 // vmovaps (%rdx), %zmm6
 	LONG $0x584df262; WORD $0x0cb8; BYTE $0x9e // vfmadd231ps (%rsi,%rbx,4){1to16}, %zmm6, %zmm1
@@ -11183,25 +12764,25 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff48; BYTE $0xc3 // incq %rbx
 	WORD $0x014c; BYTE $0xe2 // addq %r12, %rdx
 	WORD $0x3948; BYTE $0xd9 // cmpq %rbx, %rcx
-	WORD $0xb575 // jne .LBB59_46
-	WORD $0x93eb // jmp .LBB59_43
+	WORD $0xb575 // jne .LBB61_46
+	WORD $0x93eb // jmp .LBB61_43
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB59_37:
+	// .LBB61_37:
 	LONG $0x00d07d80 // cmpb $0, -48(%rbp)
-	LONG $0xff12840f; WORD $0xffff // je .LBB59_38
-	// .LBB59_48:
+	LONG $0xff12840f; WORD $0xffff // je .LBB61_38
+	// .LBB61_48:
 	LONG $0x64048d4b // leaq (%r12,%r12,2), %rax
 	LONG $0x487cd162; WORD $0x2c29; BYTE $0x02 // vmovaps %zmm5, (%r10,%rax)
 	LONG $0x00c87d80 // cmpb $0, -56(%rbp)
-	LONG $0xff07850f; WORD $0xffff // jne .LBB59_49
-	// .LBB59_39:
+	LONG $0xff07850f; WORD $0xffff // jne .LBB61_49
+	// .LBB61_39:
 	LONG $0x00cc7d80 // cmpb $0, -52(%rbp)
-	LONG $0xfd37840f; WORD $0xffff // je .LBB59_17
-	// .LBB59_50:
+	LONG $0xfd37840f; WORD $0xffff // je .LBB61_17
+	// .LBB61_50:
 	LONG $0xa4048d4b // leaq (%r12,%r12,4), %rax
 	LONG $0x487cd162; WORD $0x0429; BYTE $0x02 // vmovaps %zmm0, (%r10,%rax)
-	LONG $0xfffd27e9; BYTE $0xff // jmp .LBB59_17
-	// .LBB59_51:
+	LONG $0xfffd27e9; BYTE $0xff // jmp .LBB61_17
+	// .LBB61_51:
 	LONG $0x00cc45c7; WORD $0x0000; BYTE $0x00 // movl $0, -52(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xd4 // movl %eax, -44(%rbp)
@@ -11209,8 +12790,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x00d045c7; WORD $0x0000; BYTE $0x00 // movl $0, -48(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xc4 // movl %eax, -60(%rbp)
-	LONG $0xfffe4be9; BYTE $0xff // jmp .LBB59_29
-	// .LBB59_52:
+	LONG $0xfffe4be9; BYTE $0xff // jmp .LBB61_29
+	// .LBB61_52:
 	LONG $0x00cc45c7; WORD $0x0000; BYTE $0x00 // movl $0, -52(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xd0 // movl %eax, -48(%rbp)
@@ -11219,10 +12800,10 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4589; BYTE $0xd4 // movl %eax, -44(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xc4 // movl %eax, -60(%rbp)
-	LONG $0xfffe30e9; BYTE $0xff // jmp .LBB59_30
-	// .LBB59_53:
+	LONG $0xfffe30e9; BYTE $0xff // jmp .LBB61_30
+	// .LBB61_53:
 	LONG $0x00cc45c7; WORD $0x0000; BYTE $0x00 // movl $0, -52(%rbp)
-	// .LBB59_54:
+	// .LBB61_54:
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xd0 // movl %eax, -48(%rbp)
 	WORD $0x01b0 // movb $1, %al
@@ -11231,9 +12812,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4589; BYTE $0xc4 // movl %eax, -60(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xc8 // movl %eax, -56(%rbp)
-	LONG $0xfffe17e9; BYTE $0xff // jmp .LBB59_31
+	LONG $0xfffe17e9; BYTE $0xff // jmp .LBB61_31
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB59_55:
+	// .LBB61_55:
 	WORD $0x894c; BYTE $0xc8 // movq %r9, %rax
 	LONG $0xc0af0f49 // imulq %r8, %rax
 	LONG $0x20858948; WORD $0xffff; BYTE $0xff // movq %rax, -224(%rbp)
@@ -11243,52 +12824,52 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x000004b8; BYTE $0x00 // movl $4, %eax
 	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
 	LONG $0x2895894c; WORD $0xffff; BYTE $0xff // movq %r10, -216(%rbp)
-	WORD $0x17eb // jmp .LBB59_57
+	WORD $0x17eb // jmp .LBB61_57
 	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB59_56:
+	// .LBB61_56:
 	LONG $0x04408d49 // leaq 4(%r8), %rax
 	LONG $0x00c68148; WORD $0x0001; BYTE $0x00 // addq $256, %rsi
 	LONG $0xa0453b48 // cmpq -96(%rbp), %rax
-	LONG $0xfc328f0f; WORD $0xffff // jg .LBB59_14
-	// .LBB59_57:
+	LONG $0xfc328f0f; WORD $0xffff // jg .LBB61_14
+	// .LBB61_57:
 	LONG $0x06e0c149 // shlq $6, %r8
 	WORD $0x014d; BYTE $0xf0 // addq %r14, %r8
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
 	LONG $0x90458948 // movq %rax, -112(%rbp)
 	LONG $0xb845894c // movq %r8, -72(%rbp)
-	LONG $0x010f8e0f; WORD $0x0000 // jle .LBB59_64
+	LONG $0x010f8e0f; WORD $0x0000 // jle .LBB61_64
 	LONG $0x487cd162; WORD $0x1028 // vmovaps (%r8), %zmm2
 	LONG $0x487cd162; WORD $0x5828; BYTE $0x01 // vmovaps 64(%r8), %zmm3
 	LONG $0x487cd162; WORD $0x4828; BYTE $0x02 // vmovaps 128(%r8), %zmm1
 	LONG $0x487cd162; WORD $0x6028; BYTE $0x03 // vmovaps 192(%r8), %zmm4
 	LONG $0x02fa8349 // cmpq $2, %r10
-	LONG $0x013a820f; WORD $0x0000 // jb .LBB59_65
+	LONG $0x013a820f; WORD $0x0000 // jb .LBB61_65
 	LONG $0x487c1162; WORD $0x0428; BYTE $0x20 // vmovaps (%r8,%r12), %zmm8
 	QUAD $0x01207428487c1162 // vmovaps 64(%r8,%r12), %zmm14
 	QUAD $0x02207428487c9162 // vmovaps 128(%r8,%r12), %zmm6
 	QUAD $0x03207c28487c1162 // vmovaps 192(%r8,%r12), %zmm15
-	LONG $0x0484860f; WORD $0x0000 // jbe .LBB59_92
+	LONG $0x0484860f; WORD $0x0000 // jbe .LBB61_92
 	LONG $0x80458b48 // movq -128(%rbp), %rax
 	LONG $0x487c5162; WORD $0x2428; BYTE $0x00 // vmovaps (%r8,%rax), %zmm12
 	QUAD $0x01004428487cc162 // vmovaps 64(%r8,%rax), %zmm16
 	QUAD $0x02004c28487c5162 // vmovaps 128(%r8,%rax), %zmm9
 	QUAD $0x03004c28487cc162 // vmovaps 192(%r8,%rax), %zmm17
 	LONG $0x04fa8349 // cmpq $4, %r10
-	LONG $0x0489820f; WORD $0x0000 // jb .LBB59_93
+	LONG $0x0489820f; WORD $0x0000 // jb .LBB61_93
 	LONG $0x64048d4b // leaq (%r12,%r12,2), %rax
 	LONG $0x487c5162; WORD $0x2c28; BYTE $0x00 // vmovaps (%r8,%rax), %zmm13
 	QUAD $0x01005428487cc162 // vmovaps 64(%r8,%rax), %zmm18
 	QUAD $0x02005428487c5162 // vmovaps 128(%r8,%rax), %zmm10
 	QUAD $0x03005c28487cc162 // vmovaps 192(%r8,%rax), %zmm19
-	LONG $0x048d860f; WORD $0x0000 // jbe .LBB59_94
+	LONG $0x048d860f; WORD $0x0000 // jbe .LBB61_94
 	LONG $0x88458b48 // movq -120(%rbp), %rax
 	LONG $0x487c5162; WORD $0x1c28; BYTE $0x00 // vmovaps (%r8,%rax), %zmm11
 	QUAD $0x01006428487cc162 // vmovaps 64(%r8,%rax), %zmm20
 	QUAD $0x02007c28487cd162 // vmovaps 128(%r8,%rax), %zmm7
 	QUAD $0x03006c28487cc162 // vmovaps 192(%r8,%rax), %zmm21
 	LONG $0x06fa8349 // cmpq $6, %r10
-	LONG $0x0488820f; WORD $0x0000 // jb .LBB59_95
+	LONG $0x0488820f; WORD $0x0000 // jb .LBB61_95
 	LONG $0xa4048d4b // leaq (%r12,%r12,4), %rax
 	LONG $0x487cd162; WORD $0x2c28; BYTE $0x00 // vmovaps (%r8,%rax), %zmm5
 	QUAD $0x01007428487cc162 // vmovaps 64(%r8,%rax), %zmm22
@@ -11304,9 +12885,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4589; BYTE $0xc4 // movl %eax, -60(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xc8 // movl %eax, -56(%rbp)
-	LONG $0x0000d8e9; BYTE $0x00 // jmp .LBB59_71
+	LONG $0x0000d8e9; BYTE $0x00 // jmp .LBB61_71
 	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB59_64:
+	// .LBB61_64:
 	LONG $0x00cc45c7; WORD $0x0000; BYTE $0x00 // movl $0, -52(%rbp)
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
 	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
@@ -11321,9 +12902,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
 	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	WORD $0x3eeb // jmp .LBB59_66
+	WORD $0x3eeb // jmp .LBB61_66
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB59_65:
+	// .LBB61_65:
 	LONG $0x00cc45c7; WORD $0x0000; BYTE $0x00 // movl $0, -52(%rbp)
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
 	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
@@ -11334,89 +12915,89 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x571841c4; BYTE $0xe4 // vxorps %xmm12, %xmm12, %xmm12
 	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
 	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
-	// .LBB59_66:
+	// .LBB61_66:
 	LONG $0x570841c4; BYTE $0xf6 // vxorps %xmm14, %xmm14, %xmm14
 	LONG $0x570041c4; BYTE $0xff // vxorps %xmm15, %xmm15, %xmm15
 	LONG $0x00d045c7; WORD $0x0000; BYTE $0x00 // movl $0, -48(%rbp)
-	// .LBB59_67:
+	// .LBB61_67:
 	LONG $0x007ca162; WORD $0xc057 // vxorps %xmm16, %xmm16, %xmm16
 	LONG $0x0074a162; WORD $0xc957 // vxorps %xmm17, %xmm17, %xmm17
 	LONG $0x00d445c7; WORD $0x0000; BYTE $0x00 // movl $0, -44(%rbp)
-	// .LBB59_68:
+	// .LBB61_68:
 	LONG $0x006ca162; WORD $0xd257 // vxorps %xmm18, %xmm18, %xmm18
 	LONG $0x0064a162; WORD $0xdb57 // vxorps %xmm19, %xmm19, %xmm19
 	LONG $0x00c445c7; WORD $0x0000; BYTE $0x00 // movl $0, -60(%rbp)
-	// .LBB59_69:
+	// .LBB61_69:
 	LONG $0x005ca162; WORD $0xe457 // vxorps %xmm20, %xmm20, %xmm20
 	LONG $0x0054a162; WORD $0xed57 // vxorps %xmm21, %xmm21, %xmm21
 	LONG $0x00c845c7; WORD $0x0000; BYTE $0x00 // movl $0, -56(%rbp)
-	// .LBB59_70:
+	// .LBB61_70:
 	LONG $0x004ca162; WORD $0xf657 // vxorps %xmm22, %xmm22, %xmm22
 	LONG $0x0044a162; WORD $0xff57 // vxorps %xmm23, %xmm23, %xmm23
-	// .LBB59_71:
+	// .LBB61_71:
 	LONG $0x60b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -160(%rbp)
 	WORD $0x8949; BYTE $0xf7 // movq %rsi, %r15
 	LONG $0x20ad8b4c; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %r13
 	WORD $0x8948; BYTE $0xda // movq %rbx, %rdx
 	LONG $0x985d3b48 // cmpq -104(%rbp), %rbx
-	LONG $0x01138c0f; WORD $0x0000 // jl .LBB59_83
-	// .LBB59_72:
+	LONG $0x01138c0f; WORD $0x0000 // jl .LBB61_83
+	// .LBB61_72:
 	LONG $0x28958b4c; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %r10
 	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
 	LONG $0xb87d8b4c // movq -72(%rbp), %r15
-	WORD $0x1b7e // jle .LBB59_74
+	WORD $0x1b7e // jle .LBB61_74
 	LONG $0x487cd162; WORD $0x1729 // vmovaps %zmm2, (%r15)
 	LONG $0x487cd162; WORD $0x5f29; BYTE $0x01 // vmovaps %zmm3, 64(%r15)
 	LONG $0x487cd162; WORD $0x4f29; BYTE $0x02 // vmovaps %zmm1, 128(%r15)
 	LONG $0x487cd162; WORD $0x6729; BYTE $0x03 // vmovaps %zmm4, 192(%r15)
-	// .LBB59_74:
+	// .LBB61_74:
 	LONG $0x00cc7d80 // cmpb $0, -52(%rbp)
 	LONG $0x589d8b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rbx
 	LONG $0x50958b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rdx
 	LONG $0x60b58b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rsi
-	WORD $0x1f74 // je .LBB59_76
+	WORD $0x1f74 // je .LBB61_76
 	LONG $0x487c1162; WORD $0x0429; BYTE $0x27 // vmovaps %zmm8, (%r15,%r12)
 	QUAD $0x01277429487c1162 // vmovaps %zmm14, 64(%r15,%r12)
 	QUAD $0x02277429487c9162 // vmovaps %zmm6, 128(%r15,%r12)
 	QUAD $0x03277c29487c1162 // vmovaps %zmm15, 192(%r15,%r12)
-	// .LBB59_76:
+	// .LBB61_76:
 	LONG $0x00d07d80 // cmpb $0, -48(%rbp)
 	LONG $0x90458b4c // movq -112(%rbp), %r8
-	WORD $0x2374 // je .LBB59_78
+	WORD $0x2374 // je .LBB61_78
 	LONG $0x80458b48 // movq -128(%rbp), %rax
 	LONG $0x487c5162; WORD $0x2429; BYTE $0x07 // vmovaps %zmm12, (%r15,%rax)
 	QUAD $0x01074429487cc162 // vmovaps %zmm16, 64(%r15,%rax)
 	QUAD $0x02074c29487c5162 // vmovaps %zmm9, 128(%r15,%rax)
 	QUAD $0x03074c29487cc162 // vmovaps %zmm17, 192(%r15,%rax)
-	// .LBB59_78:
+	// .LBB61_78:
 	LONG $0x00d47d80 // cmpb $0, -44(%rbp)
 	LONG $0x48b58b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r14
-	LONG $0x01c8840f; WORD $0x0000 // je .LBB59_79
+	LONG $0x01c8840f; WORD $0x0000 // je .LBB61_79
 	LONG $0x64048d4b // leaq (%r12,%r12,2), %rax
 	LONG $0x487c5162; WORD $0x2c29; BYTE $0x07 // vmovaps %zmm13, (%r15,%rax)
 	QUAD $0x01075429487cc162 // vmovaps %zmm18, 64(%r15,%rax)
 	QUAD $0x02075429487c5162 // vmovaps %zmm10, 128(%r15,%rax)
 	QUAD $0x03075c29487cc162 // vmovaps %zmm19, 192(%r15,%rax)
 	LONG $0x00c47d80 // cmpb $0, -60(%rbp)
-	LONG $0x01a5850f; WORD $0x0000 // jne .LBB59_90
-	// .LBB59_80:
+	LONG $0x01a5850f; WORD $0x0000 // jne .LBB61_90
+	// .LBB61_80:
 	LONG $0x00c87d80 // cmpb $0, -56(%rbp)
-	LONG $0xfcf1840f; WORD $0xffff // je .LBB59_56
-	LONG $0x0001c3e9; BYTE $0x00 // jmp .LBB59_91
+	LONG $0xfcf1840f; WORD $0xffff // je .LBB61_56
+	LONG $0x0001c3e9; BYTE $0x00 // jmp .LBB61_91
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB59_81:
+	// .LBB61_81:
 	WORD $0x894d; BYTE $0xfe // movq %r15, %r14
-	// .LBB59_82:
+	// .LBB61_82:
 	WORD $0xff48; BYTE $0xc2 // incq %rdx
 	LONG $0x40ad034c; WORD $0xffff; BYTE $0xff // addq -192(%rbp), %r13
 	WORD $0x894d; BYTE $0xf7 // movq %r14, %r15
 	LONG $0x38bd034c; WORD $0xffff; BYTE $0xff // addq -200(%rbp), %r15
 	LONG $0x98553b48 // cmpq -104(%rbp), %rdx
 	LONG $0x309d8b4c; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %r11
-	LONG $0xfeed8d0f; WORD $0xffff // jge .LBB59_72
-	// .LBB59_83:
+	LONG $0xfeed8d0f; WORD $0xffff // jge .LBB61_72
+	// .LBB61_83:
 	WORD $0x3949; BYTE $0xfb // cmpq %rdi, %r11
-	WORD $0xd37d // jge .LBB59_81
+	WORD $0xd37d // jge .LBB61_81
 	LONG $0xa8758b48 // movq -88(%rbp), %rsi
 	LONG $0x60468b48 // movq 96(%rsi), %rax
 	WORD $0x8949; BYTE $0xc0 // movq %rax, %r8
@@ -11427,21 +13008,21 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x894d; BYTE $0xfe // movq %r15, %r14
 	WORD $0x014d; BYTE $0xfa // addq %r15, %r10
 	WORD $0x894c; BYTE $0xde // movq %r11, %rsi
-	WORD $0x1feb // jmp .LBB59_86
+	WORD $0x1feb // jmp .LBB61_86
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB59_85:
+	// .LBB61_85:
 	WORD $0xff48; BYTE $0xc6 // incq %rsi
 	WORD $0x0149; BYTE $0xc0 // addq %rax, %r8
 	LONG $0x7895034c; WORD $0xffff; BYTE $0xff // addq -136(%rbp), %r10
 	WORD $0x3948; BYTE $0xfe // cmpq %rdi, %rsi
-	WORD $0x917d // jge .LBB59_82
-	// .LBB59_86:
+	WORD $0x917d // jge .LBB61_82
+	// .LBB61_86:
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	WORD $0xe97e // jle .LBB59_85
+	WORD $0xe97e // jle .LBB61_85
 	WORD $0x894d; BYTE $0xd3 // movq %r10, %r11
 	WORD $0xdb31 // xorl %ebx, %ebx
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB59_88:
+	// .LBB61_88:
 	LONG $0x983c8d4d // leaq (%r8,%rbx,4), %r15
 	LONG $0x487d4262; WORD $0x0418; BYTE $0x98 // vbroadcastss (%r8,%rbx,4), %zmm24
 	LONG $0x487c4162; WORD $0x4b28; BYTE $0xfd // vmovaps -192(%r11), %zmm25
@@ -11484,28 +13065,28 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff48; BYTE $0xc3 // incq %rbx
 	WORD $0x014d; BYTE $0xe3 // addq %r12, %r11
 	WORD $0x3948; BYTE $0xd9 // cmpq %rbx, %rcx
-	LONG $0xff0c850f; WORD $0xffff // jne .LBB59_88
-	LONG $0xfffee7e9; BYTE $0xff // jmp .LBB59_85
+	LONG $0xff0c850f; WORD $0xffff // jne .LBB61_88
+	LONG $0xfffee7e9; BYTE $0xff // jmp .LBB61_85
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB59_79:
+	// .LBB61_79:
 	LONG $0x00c47d80 // cmpb $0, -60(%rbp)
-	LONG $0xfe5b840f; WORD $0xffff // je .LBB59_80
-	// .LBB59_90:
+	LONG $0xfe5b840f; WORD $0xffff // je .LBB61_80
+	// .LBB61_90:
 	LONG $0x88458b48 // movq -120(%rbp), %rax
 	LONG $0x487c5162; WORD $0x1c29; BYTE $0x07 // vmovaps %zmm11, (%r15,%rax)
 	QUAD $0x01076429487cc162 // vmovaps %zmm20, 64(%r15,%rax)
 	QUAD $0x02077c29487cd162 // vmovaps %zmm7, 128(%r15,%rax)
 	QUAD $0x03076c29487cc162 // vmovaps %zmm21, 192(%r15,%rax)
 	LONG $0x00c87d80 // cmpb $0, -56(%rbp)
-	LONG $0xfb29840f; WORD $0xffff // je .LBB59_56
-	// .LBB59_91:
+	LONG $0xfb29840f; WORD $0xffff // je .LBB61_56
+	// .LBB61_91:
 	LONG $0xa4048d4b // leaq (%r12,%r12,4), %rax
 	LONG $0x487cd162; WORD $0x2c29; BYTE $0x07 // vmovaps %zmm5, (%r15,%rax)
 	QUAD $0x01077429487cc162 // vmovaps %zmm22, 64(%r15,%rax)
 	QUAD $0x02074429487cd162 // vmovaps %zmm0, 128(%r15,%rax)
 	QUAD $0x03077c29487cc162 // vmovaps %zmm23, 192(%r15,%rax)
-	LONG $0xfffb01e9; BYTE $0xff // jmp .LBB59_56
-	// .LBB59_92:
+	LONG $0xfffb01e9; BYTE $0xff // jmp .LBB61_56
+	// .LBB61_92:
 	LONG $0x00d045c7; WORD $0x0000; BYTE $0x00 // movl $0, -48(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xcc // movl %eax, -52(%rbp)
@@ -11516,8 +13097,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x571041c4; BYTE $0xed // vxorps %xmm13, %xmm13, %xmm13
 	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
 	LONG $0x571841c4; BYTE $0xe4 // vxorps %xmm12, %xmm12, %xmm12
-	LONG $0xfffca1e9; BYTE $0xff // jmp .LBB59_67
-	// .LBB59_93:
+	LONG $0xfffca1e9; BYTE $0xff // jmp .LBB61_67
+	// .LBB61_93:
 	LONG $0x00d445c7; WORD $0x0000; BYTE $0x00 // movl $0, -44(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xcc // movl %eax, -52(%rbp)
@@ -11528,8 +13109,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x571041c4; BYTE $0xed // vxorps %xmm13, %xmm13, %xmm13
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xd0 // movl %eax, -48(%rbp)
-	LONG $0xfffc87e9; BYTE $0xff // jmp .LBB59_68
-	// .LBB59_94:
+	LONG $0xfffc87e9; BYTE $0xff // jmp .LBB61_68
+	// .LBB61_94:
 	LONG $0x00c445c7; WORD $0x0000; BYTE $0x00 // movl $0, -60(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xcc // movl %eax, -52(%rbp)
@@ -11540,8 +13121,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4589; BYTE $0xd0 // movl %eax, -48(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xd4 // movl %eax, -44(%rbp)
-	LONG $0xfffc72e9; BYTE $0xff // jmp .LBB59_69
-	// .LBB59_95:
+	LONG $0xfffc72e9; BYTE $0xff // jmp .LBB61_69
+	// .LBB61_95:
 	LONG $0x00c845c7; WORD $0x0000; BYTE $0x00 // movl $0, -56(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xcc // movl %eax, -52(%rbp)
@@ -11552,9 +13133,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4589; BYTE $0xd4 // movl %eax, -44(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xc4 // movl %eax, -60(%rbp)
-	LONG $0xfffc61e9; BYTE $0xff // jmp .LBB59_70
+	LONG $0xfffc61e9; BYTE $0xff // jmp .LBB61_70
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB59_96:
+	// .LBB61_96:
 	WORD $0x894c; BYTE $0xca // movq %r9, %rdx
 	QUAD $0xffffff6895af0f48 // imulq -152(%rbp), %rdx
 	LONG $0x20958948; WORD $0xffff; BYTE $0xff // movq %rdx, -224(%rbp)
@@ -11566,42 +13147,42 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x0148; BYTE $0xd6 // addq %rdx, %rsi
 	LONG $0x40c68348 // addq $64, %rsi
 	LONG $0x2895894c; WORD $0xffff; BYTE $0xff // movq %r10, -216(%rbp)
-	WORD $0x1deb // jmp .LBB59_98
+	WORD $0x1deb // jmp .LBB61_98
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB59_97:
+	// .LBB61_97:
 	LONG $0x02408d49 // leaq 2(%r8), %rax
 	LONG $0x80ee8348 // subq $-128, %rsi
 	LONG $0xa0453b48 // cmpq -96(%rbp), %rax
-	LONG $0xf6568f0f; WORD $0xffff // jg .LBB59_15
-	// .LBB59_98:
+	LONG $0xf6568f0f; WORD $0xffff // jg .LBB61_15
+	// .LBB61_98:
 	LONG $0x06e0c149 // shlq $6, %r8
 	WORD $0x014d; BYTE $0xf0 // addq %r14, %r8
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
 	LONG $0x90458948 // movq %rax, -112(%rbp)
 	LONG $0xb845894c // movq %r8, -72(%rbp)
-	LONG $0x00b28e0f; WORD $0x0000 // jle .LBB59_105
+	LONG $0x00b28e0f; WORD $0x0000 // jle .LBB61_105
 	LONG $0x487cd162; WORD $0x0828 // vmovaps (%r8), %zmm1
 	LONG $0x487cd162; WORD $0x5028; BYTE $0x01 // vmovaps 64(%r8), %zmm2
 	LONG $0x02fa8349 // cmpq $2, %r10
-	LONG $0x00cb820f; WORD $0x0000 // jb .LBB59_106
+	LONG $0x00cb820f; WORD $0x0000 // jb .LBB61_106
 	LONG $0x487c9162; WORD $0x1c28; BYTE $0x20 // vmovaps (%r8,%r12), %zmm3
 	QUAD $0x01207c28487c9162 // vmovaps 64(%r8,%r12), %zmm7
-	LONG $0x032f860f; WORD $0x0000 // jbe .LBB59_133
+	LONG $0x032f860f; WORD $0x0000 // jbe .LBB61_133
 	LONG $0x80458b48 // movq -128(%rbp), %rax
 	LONG $0x487cd162; WORD $0x2428; BYTE $0x00 // vmovaps (%r8,%rax), %zmm4
 	QUAD $0x01004428487c5162 // vmovaps 64(%r8,%rax), %zmm8
 	LONG $0x04fa8349 // cmpq $4, %r10
-	LONG $0x032f820f; WORD $0x0000 // jb .LBB59_134
+	LONG $0x032f820f; WORD $0x0000 // jb .LBB61_134
 	LONG $0x64048d4b // leaq (%r12,%r12,2), %rax
 	LONG $0x487cd162; WORD $0x3428; BYTE $0x00 // vmovaps (%r8,%rax), %zmm6
 	QUAD $0x01004c28487c5162 // vmovaps 64(%r8,%rax), %zmm9
-	LONG $0x0334860f; WORD $0x0000 // jbe .LBB59_135
+	LONG $0x0334860f; WORD $0x0000 // jbe .LBB61_135
 	LONG $0x88458b48 // movq -120(%rbp), %rax
 	LONG $0x487cd162; WORD $0x2c28; BYTE $0x00 // vmovaps (%r8,%rax), %zmm5
 	QUAD $0x01005428487c5162 // vmovaps 64(%r8,%rax), %zmm10
 	LONG $0x06fa8349 // cmpq $6, %r10
-	LONG $0x0336820f; WORD $0x0000 // jb .LBB59_136
+	LONG $0x0336820f; WORD $0x0000 // jb .LBB61_136
 	LONG $0xa4048d4b // leaq (%r12,%r12,4), %rax
 	LONG $0x487cd162; WORD $0x0428; BYTE $0x00 // vmovaps (%r8,%rax), %zmm0
 	QUAD $0x01005c28487c5162 // vmovaps 64(%r8,%rax), %zmm11
@@ -11615,9 +13196,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4589; BYTE $0xc4 // movl %eax, -60(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xc8 // movl %eax, -56(%rbp)
-	LONG $0x00007de9; BYTE $0x00 // jmp .LBB59_112
+	LONG $0x00007de9; BYTE $0x00 // jmp .LBB61_112
 	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB59_105:
+	// .LBB61_105:
 	LONG $0x00cc45c7; WORD $0x0000; BYTE $0x00 // movl $0, -52(%rbp)
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
 	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
@@ -11625,84 +13206,84 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	WORD $0x26eb // jmp .LBB59_107
+	WORD $0x26eb // jmp .LBB61_107
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB59_106:
+	// .LBB61_106:
 	LONG $0x00cc45c7; WORD $0x0000; BYTE $0x00 // movl $0, -52(%rbp)
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
 	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
 	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	// .LBB59_107:
+	// .LBB61_107:
 	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
 	LONG $0x00d045c7; WORD $0x0000; BYTE $0x00 // movl $0, -48(%rbp)
-	// .LBB59_108:
+	// .LBB61_108:
 	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
 	LONG $0x00d445c7; WORD $0x0000; BYTE $0x00 // movl $0, -44(%rbp)
-	// .LBB59_109:
+	// .LBB61_109:
 	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
 	LONG $0x00c445c7; WORD $0x0000; BYTE $0x00 // movl $0, -60(%rbp)
-	// .LBB59_110:
+	// .LBB61_110:
 	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
 	LONG $0x00c845c7; WORD $0x0000; BYTE $0x00 // movl $0, -56(%rbp)
-	// .LBB59_111:
+	// .LBB61_111:
 	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
-	// .LBB59_112:
+	// .LBB61_112:
 	LONG $0x60b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -160(%rbp)
 	WORD $0x8949; BYTE $0xf7 // movq %rsi, %r15
 	LONG $0x20b58b48; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %rsi
 	WORD $0x8949; BYTE $0xd8 // movq %rbx, %r8
 	LONG $0x985d3b48 // cmpq -104(%rbp), %rbx
-	LONG $0x00cf8c0f; WORD $0x0000 // jl .LBB59_123
-	// .LBB59_113:
+	LONG $0x00cf8c0f; WORD $0x0000 // jl .LBB61_123
+	// .LBB61_113:
 	LONG $0x28958b4c; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %r10
 	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
 	LONG $0xb87d8b4c // movq -72(%rbp), %r15
-	WORD $0x0d7e // jle .LBB59_115
+	WORD $0x0d7e // jle .LBB61_115
 	LONG $0x487cd162; WORD $0x0f29 // vmovaps %zmm1, (%r15)
 	LONG $0x487cd162; WORD $0x5729; BYTE $0x01 // vmovaps %zmm2, 64(%r15)
-	// .LBB59_115:
+	// .LBB61_115:
 	LONG $0x00cc7d80 // cmpb $0, -52(%rbp)
 	LONG $0x589d8b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rbx
 	LONG $0x50958b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rdx
 	LONG $0x90458b4c // movq -112(%rbp), %r8
 	LONG $0x60b58b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rsi
-	WORD $0x0f74 // je .LBB59_117
+	WORD $0x0f74 // je .LBB61_117
 	LONG $0x487c9162; WORD $0x1c29; BYTE $0x27 // vmovaps %zmm3, (%r15,%r12)
 	QUAD $0x01277c29487c9162 // vmovaps %zmm7, 64(%r15,%r12)
-	// .LBB59_117:
+	// .LBB61_117:
 	LONG $0x00d07d80 // cmpb $0, -48(%rbp)
 	LONG $0x48b58b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r14
-	LONG $0x016b840f; WORD $0x0000 // je .LBB59_118
+	LONG $0x016b840f; WORD $0x0000 // je .LBB61_118
 	LONG $0x80458b48 // movq -128(%rbp), %rax
 	LONG $0x487cd162; WORD $0x2429; BYTE $0x07 // vmovaps %zmm4, (%r15,%rax)
 	QUAD $0x01074429487c5162 // vmovaps %zmm8, 64(%r15,%rax)
 	LONG $0x00d47d80 // cmpb $0, -44(%rbp)
-	LONG $0x0158850f; WORD $0x0000 // jne .LBB59_130
-	// .LBB59_119:
+	LONG $0x0158850f; WORD $0x0000 // jne .LBB61_130
+	// .LBB61_119:
 	LONG $0x00c47d80 // cmpb $0, -60(%rbp)
-	LONG $0x016b840f; WORD $0x0000 // je .LBB59_120
-	// .LBB59_131:
+	LONG $0x016b840f; WORD $0x0000 // je .LBB61_120
+	// .LBB61_131:
 	LONG $0x88458b48 // movq -120(%rbp), %rax
 	LONG $0x487cd162; WORD $0x2c29; BYTE $0x07 // vmovaps %zmm5, (%r15,%rax)
 	QUAD $0x01075429487c5162 // vmovaps %zmm10, 64(%r15,%rax)
 	LONG $0x00c87d80 // cmpb $0, -56(%rbp)
-	LONG $0xfde7840f; WORD $0xffff // je .LBB59_97
-	LONG $0x000153e9; BYTE $0x00 // jmp .LBB59_132
+	LONG $0xfde7840f; WORD $0xffff // je .LBB61_97
+	LONG $0x000153e9; BYTE $0x00 // jmp .LBB61_132
 	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB59_121:
+	// .LBB61_121:
 	WORD $0x894d; BYTE $0xfe // movq %r15, %r14
-	// .LBB59_122:
+	// .LBB61_122:
 	WORD $0xff49; BYTE $0xc0 // incq %r8
 	LONG $0x40b50348; WORD $0xffff; BYTE $0xff // addq -192(%rbp), %rsi
 	WORD $0x894d; BYTE $0xf7 // movq %r14, %r15
 	LONG $0x38bd034c; WORD $0xffff; BYTE $0xff // addq -200(%rbp), %r15
 	LONG $0x98453b4c // cmpq -104(%rbp), %r8
 	LONG $0x309d8b4c; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %r11
-	LONG $0xff318d0f; WORD $0xffff // jge .LBB59_113
-	// .LBB59_123:
+	LONG $0xff318d0f; WORD $0xffff // jge .LBB61_113
+	// .LBB61_123:
 	WORD $0x3949; BYTE $0xfb // cmpq %rdi, %r11
-	WORD $0xd37d // jge .LBB59_121
+	WORD $0xd37d // jge .LBB61_121
 	LONG $0xa8458b48 // movq -88(%rbp), %rax
 	LONG $0x60688b4c // movq 96(%rax), %r13
 	WORD $0x894d; BYTE $0xea // movq %r13, %r10
@@ -11712,20 +13293,20 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x18508b48 // movq 24(%rax), %rdx
 	WORD $0x894d; BYTE $0xfe // movq %r15, %r14
 	WORD $0x014c; BYTE $0xfa // addq %r15, %rdx
-	WORD $0x12eb // jmp .LBB59_126
-	// .LBB59_125:
+	WORD $0x12eb // jmp .LBB61_126
+	// .LBB61_125:
 	WORD $0xff49; BYTE $0xc3 // incq %r11
 	WORD $0x014d; BYTE $0xea // addq %r13, %r10
 	LONG $0x78950348; WORD $0xffff; BYTE $0xff // addq -136(%rbp), %rdx
 	WORD $0x3949; BYTE $0xfb // cmpq %rdi, %r11
-	WORD $0xa17d // jge .LBB59_122
-	// .LBB59_126:
+	WORD $0xa17d // jge .LBB61_122
+	// .LBB61_126:
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	WORD $0xe97e // jle .LBB59_125
+	WORD $0xe97e // jle .LBB61_125
 	WORD $0x8948; BYTE $0xd3 // movq %rdx, %rbx
 	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB59_128:
+	// .LBB61_128:
 	LONG $0x487d1262; WORD $0x2418; BYTE $0xba // vbroadcastss (%r10,%r15,4), %zmm12
 	LONG $0xba048d4b // leaq (%r10,%r15,4), %rax
 	LONG $0x487c7162; WORD $0x6b28; BYTE $0xff // vmovaps -64(%rbx), %zmm13
@@ -11754,35 +13335,35 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff49; BYTE $0xc7 // incq %r15
 	WORD $0x014c; BYTE $0xe3 // addq %r12, %rbx
 	WORD $0x394c; BYTE $0xf9 // cmpq %r15, %rcx
-	LONG $0xff62850f; WORD $0xffff // jne .LBB59_128
-	LONG $0xffff3de9; BYTE $0xff // jmp .LBB59_125
+	LONG $0xff62850f; WORD $0xffff // jne .LBB61_128
+	LONG $0xffff3de9; BYTE $0xff // jmp .LBB61_125
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB59_118:
+	// .LBB61_118:
 	LONG $0x00d47d80 // cmpb $0, -44(%rbp)
-	LONG $0xfea8840f; WORD $0xffff // je .LBB59_119
-	// .LBB59_130:
+	LONG $0xfea8840f; WORD $0xffff // je .LBB61_119
+	// .LBB61_130:
 	LONG $0x64048d4b // leaq (%r12,%r12,2), %rax
 	LONG $0x487cd162; WORD $0x3429; BYTE $0x07 // vmovaps %zmm6, (%r15,%rax)
 	QUAD $0x01074c29487c5162 // vmovaps %zmm9, 64(%r15,%rax)
 	LONG $0x00c47d80 // cmpb $0, -60(%rbp)
-	LONG $0xfe95850f; WORD $0xffff // jne .LBB59_131
-	// .LBB59_120:
+	LONG $0xfe95850f; WORD $0xffff // jne .LBB61_131
+	// .LBB61_120:
 	LONG $0x00c87d80 // cmpb $0, -56(%rbp)
-	LONG $0xfc8f840f; WORD $0xffff // je .LBB59_97
-	// .LBB59_132:
+	LONG $0xfc8f840f; WORD $0xffff // je .LBB61_97
+	// .LBB61_132:
 	LONG $0xa4048d4b // leaq (%r12,%r12,4), %rax
 	LONG $0x487cd162; WORD $0x0429; BYTE $0x07 // vmovaps %zmm0, (%r15,%rax)
 	QUAD $0x01075c29487c5162 // vmovaps %zmm11, 64(%r15,%rax)
-	LONG $0xfffc77e9; BYTE $0xff // jmp .LBB59_97
-	// .LBB59_133:
+	LONG $0xfffc77e9; BYTE $0xff // jmp .LBB61_97
+	// .LBB61_133:
 	LONG $0x00d045c7; WORD $0x0000; BYTE $0x00 // movl $0, -48(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xcc // movl %eax, -52(%rbp)
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
 	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
 	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	LONG $0xfffd8ce9; BYTE $0xff // jmp .LBB59_108
-	// .LBB59_134:
+	LONG $0xfffd8ce9; BYTE $0xff // jmp .LBB61_108
+	// .LBB61_134:
 	LONG $0x00d445c7; WORD $0x0000; BYTE $0x00 // movl $0, -44(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xcc // movl %eax, -52(%rbp)
@@ -11790,8 +13371,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xd0 // movl %eax, -48(%rbp)
-	LONG $0xfffd7ae9; BYTE $0xff // jmp .LBB59_109
-	// .LBB59_135:
+	LONG $0xfffd7ae9; BYTE $0xff // jmp .LBB61_109
+	// .LBB61_135:
 	LONG $0x00c445c7; WORD $0x0000; BYTE $0x00 // movl $0, -60(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xcc // movl %eax, -52(%rbp)
@@ -11800,8 +13381,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4589; BYTE $0xd0 // movl %eax, -48(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xd4 // movl %eax, -44(%rbp)
-	LONG $0xfffd67e9; BYTE $0xff // jmp .LBB59_110
-	// .LBB59_136:
+	LONG $0xfffd67e9; BYTE $0xff // jmp .LBB61_110
+	// .LBB61_136:
 	LONG $0x00c845c7; WORD $0x0000; BYTE $0x00 // movl $0, -56(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xcc // movl %eax, -52(%rbp)
@@ -11811,8 +13392,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4589; BYTE $0xd4 // movl %eax, -44(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xc4 // movl %eax, -60(%rbp)
-	LONG $0xfffd53e9; BYTE $0xff // jmp .LBB59_111
-	// .LBB59_137:
+	LONG $0xfffd53e9; BYTE $0xff // jmp .LBB61_111
+	// .LBB61_137:
 	LONG $0x00b045c7; WORD $0x0000; BYTE $0x00 // movl $0, -80(%rbp)
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
 	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
@@ -11825,26 +13406,26 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	// .LBB59_138:
+	// .LBB61_138:
 	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
 	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
-	// .LBB59_139:
+	// .LBB61_139:
 	LONG $0x00d045c7; WORD $0x0000; BYTE $0x00 // movl $0, -48(%rbp)
 	LONG $0x571841c4; BYTE $0xe4 // vxorps %xmm12, %xmm12, %xmm12
-	// .LBB59_140:
+	// .LBB61_140:
 	LONG $0x571041c4; BYTE $0xed // vxorps %xmm13, %xmm13, %xmm13
 	LONG $0x570841c4; BYTE $0xf6 // vxorps %xmm14, %xmm14, %xmm14
-	// .LBB59_141:
+	// .LBB61_141:
 	LONG $0x00d445c7; WORD $0x0000; BYTE $0x00 // movl $0, -44(%rbp)
 	LONG $0x570041c4; BYTE $0xff // vxorps %xmm15, %xmm15, %xmm15
-	// .LBB59_142:
+	// .LBB61_142:
 	LONG $0x007ca162; WORD $0xc057 // vxorps %xmm16, %xmm16, %xmm16
 	LONG $0x0074a162; WORD $0xc957 // vxorps %xmm17, %xmm17, %xmm17
-	// .LBB59_143:
+	// .LBB61_143:
 	LONG $0x5085894c; WORD $0xffff; BYTE $0xff // movq %r8, -176(%rbp)
 	LONG $0x48b5894c; WORD $0xffff; BYTE $0xff // movq %r14, -184(%rbp)
 	LONG $0x985d3b48 // cmpq -104(%rbp), %rbx
-	LONG $0x03988d0f; WORD $0x0000 // jge .LBB59_164
+	LONG $0x03988d0f; WORD $0x0000 // jge .LBB61_164
 	LONG $0x70858b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rax
 	LONG $0xff488d4c // leaq -1(%rax), %r9
 	WORD $0x8949; BYTE $0xde // movq %rbx, %r14
@@ -11875,9 +13456,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x00c68149; WORD $0xfffc; BYTE $0xff // addq $-1024, %r14
 	LONG $0xf6af0f4c // imulq %rsi, %r14
 	LONG $0x308d894c; WORD $0xffff; BYTE $0xff // movq %r9, -208(%rbp)
-	WORD $0x3beb // jmp .LBB59_146
+	WORD $0x3beb // jmp .LBB61_146
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB59_145:
+	// .LBB61_145:
 	LONG $0x589d8b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rbx
 	WORD $0xff48; BYTE $0xc3 // incq %rbx
 	LONG $0x90458b48 // movq -112(%rbp), %rax
@@ -11887,12 +13468,12 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x0149; BYTE $0xc4 // addq %rax, %r12
 	WORD $0x0149; BYTE $0xc6 // addq %rax, %r14
 	LONG $0x985d3b48 // cmpq -104(%rbp), %rbx
-	LONG $0x02da8d0f; WORD $0x0000 // jge .LBB59_164
-	// .LBB59_146:
+	LONG $0x02da8d0f; WORD $0x0000 // jge .LBB61_164
+	// .LBB61_146:
 	LONG $0x589d8948; WORD $0xffff; BYTE $0xff // movq %rbx, -168(%rbp)
 	LONG $0xff70bd83; WORD $0xffff; BYTE $0x00 // cmpl $0, -144(%rbp)
 	LONG $0x40bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -192(%rbp)
-	WORD $0xbd7e // jle .LBB59_145
+	WORD $0xbd7e // jle .LBB61_145
 	LONG $0xa8558b48 // movq -88(%rbp), %rdx
 	LONG $0x18428b48 // movq 24(%rdx), %rax
 	LONG $0x605a8b48 // movq 96(%rdx), %rbx
@@ -11905,9 +13486,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x20148d4e // leaq (%rax,%r12), %r10
 	LONG $0x30148d4a // leaq (%rax,%r14), %rdx
 	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
-	WORD $0x3beb // jmp .LBB59_149
+	WORD $0x3beb // jmp .LBB61_149
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB59_148:
+	// .LBB61_148:
 	WORD $0xff49; BYTE $0xc3 // incq %r11
 	LONG $0x38bd8b48; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %rdi
 	WORD $0x0148; BYTE $0xfe // addq %rdi, %rsi
@@ -11917,21 +13498,21 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x0148; BYTE $0xf8 // addq %rdi, %rax
 	LONG $0x709d3b4c; WORD $0xffff; BYTE $0xff // cmpq -144(%rbp), %r11
 	LONG $0x308d8b4c; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %r9
-	LONG $0xff4f840f; WORD $0xffff // je .LBB59_145
-	// .LBB59_149:
+	LONG $0xff4f840f; WORD $0xffff // je .LBB61_145
+	// .LBB61_149:
 	WORD $0x854d; BYTE $0xdb // testq %r11, %r11
 	LONG $0xc7950f40 // setne %dil
 	WORD $0x394d; BYTE $0xcb // cmpq %r9, %r11
 	LONG $0xc09c0f41 // setl %r8b
 	WORD $0x2041; BYTE $0xf8 // andb %dil, %r8b
 	LONG $0x01f88041 // cmpb $1, %r8b
-	LONG $0x00f4850f; WORD $0x0000 // jne .LBB59_153
+	LONG $0x00f4850f; WORD $0x0000 // jne .LBB61_153
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	WORD $0xaf7e // jle .LBB59_148
+	WORD $0xaf7e // jle .LBB61_148
 	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
 	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB59_152:
+	// .LBB61_152:
 	LONG $0x830c8d4e // leaq (%rbx,%r8,4), %r9
 	LONG $0x487da262; WORD $0x1418; BYTE $0x83 // vbroadcastss (%rbx,%r8,4), %zmm18
 	LONG $0x487ca162; WORD $0x1c28; BYTE $0x3f // vmovaps (%rdi,%r15), %zmm19
@@ -11967,17 +13548,17 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff49; BYTE $0xc0 // incq %r8
 	LONG $0x40c78348 // addq $64, %rdi
 	WORD $0x394c; BYTE $0xc1 // cmpq %r8, %rcx
-	LONG $0xff30850f; WORD $0xffff // jne .LBB59_152
-	LONG $0xfffecbe9; BYTE $0xff // jmp .LBB59_148
+	LONG $0xff30850f; WORD $0xffff // jne .LBB61_152
+	LONG $0xfffecbe9; BYTE $0xff // jmp .LBB61_148
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB59_153:
+	// .LBB61_153:
 	WORD $0x394d; BYTE $0xcb // cmpq %r9, %r11
-	WORD $0x6b7d // jge .LBB59_157
+	WORD $0x6b7d // jge .LBB61_157
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	WORD $0x667e // jle .LBB59_157
+	WORD $0x667e // jle .LBB61_157
 	WORD $0x8948; BYTE $0xf7 // movq %rsi, %rdi
 	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
-	// .LBB59_156:
+	// .LBB61_156:
 	LONG $0x830c8d4e // leaq (%rbx,%r8,4), %r9
 	LONG $0x487ce162; WORD $0x1728 // vmovaps (%rdi), %zmm18
 	LONG $0x506db262; WORD $0x14b8; BYTE $0x83 // vfmadd231ps (%rbx,%r8,4){1to16}, %zmm18, %zmm2
@@ -11993,17 +13574,17 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff49; BYTE $0xc0 // incq %r8
 	LONG $0x40c78348 // addq $64, %rdi
 	WORD $0x394c; BYTE $0xc1 // cmpq %r8, %rcx
-	WORD $0xaf75 // jne .LBB59_156
-	WORD $0x16eb // jmp .LBB59_158
+	WORD $0xaf75 // jne .LBB61_156
+	WORD $0x16eb // jmp .LBB61_158
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB59_157:
+	// .LBB61_157:
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	LONG $0xfe478e0f; WORD $0xffff // jle .LBB59_148
-	// .LBB59_158:
+	LONG $0xfe478e0f; WORD $0xffff // jle .LBB61_148
+	// .LBB61_158:
 	WORD $0x894c; BYTE $0xd7 // movq %r10, %rdi
 	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
 	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB59_159:
+	// .LBB61_159:
 	LONG $0x830c8d4e // leaq (%rbx,%r8,4), %r9
 	LONG $0x487ce162; WORD $0x1728 // vmovaps (%rdi), %zmm18
 	LONG $0x506db262; WORD $0x1cb8; BYTE $0x83 // vfmadd231ps (%rbx,%r8,4){1to16}, %zmm18, %zmm3
@@ -12019,15 +13600,15 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff49; BYTE $0xc0 // incq %r8
 	LONG $0x40c78348 // addq $64, %rdi
 	WORD $0x394c; BYTE $0xc1 // cmpq %r8, %rcx
-	WORD $0xaf75 // jne .LBB59_159
+	WORD $0xaf75 // jne .LBB61_159
 	WORD $0x854d; BYTE $0xdb // testq %r11, %r11
-	LONG $0xfde6840f; WORD $0xffff // je .LBB59_148
+	LONG $0xfde6840f; WORD $0xffff // je .LBB61_148
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	LONG $0xfddd8e0f; WORD $0xffff // jle .LBB59_148
+	LONG $0xfddd8e0f; WORD $0xffff // jle .LBB61_148
 	WORD $0x8948; BYTE $0xd7 // movq %rdx, %rdi
 	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB59_163:
+	// .LBB61_163:
 	LONG $0x830c8d4e // leaq (%rbx,%r8,4), %r9
 	LONG $0x487ce162; WORD $0x1728 // vmovaps (%rdi), %zmm18
 	LONG $0x506db262; WORD $0x0cb8; BYTE $0x83 // vfmadd231ps (%rbx,%r8,4){1to16}, %zmm18, %zmm1
@@ -12043,13 +13624,13 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff49; BYTE $0xc0 // incq %r8
 	LONG $0x40c78348 // addq $64, %rdi
 	WORD $0x394c; BYTE $0xc1 // cmpq %r8, %rcx
-	WORD $0xaf75 // jne .LBB59_163
-	LONG $0xfffd7ae9; BYTE $0xff // jmp .LBB59_148
-	// .LBB59_164:
+	WORD $0xaf75 // jne .LBB61_163
+	LONG $0xfffd7ae9; BYTE $0xff // jmp .LBB61_148
+	// .LBB61_164:
 	QUAD $0x00ffffff50bd8348 // cmpq $0, -176(%rbp)
 	LONG $0x48958b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rdx
 	LONG $0xa8758b48 // movq -88(%rbp), %rsi
-	WORD $0x237e // jle .LBB59_166
+	WORD $0x237e // jle .LBB61_166
 	LONG $0x487cf162; WORD $0x1229 // vmovaps %zmm2, (%rdx)
 	LONG $0x60468b48 // movq 96(%rsi), %rax
 	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
@@ -12057,9 +13638,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487cf162; WORD $0x1c29; BYTE $0x0a // vmovaps %zmm3, (%rdx,%rcx)
 	LONG $0x07e0c148 // shlq $7, %rax
 	LONG $0x487cf162; WORD $0x0c29; BYTE $0x02 // vmovaps %zmm1, (%rdx,%rax)
-	// .LBB59_166:
+	// .LBB61_166:
 	LONG $0x00cc7d80 // cmpb $0, -52(%rbp)
-	LONG $0x00af840f; WORD $0x0000 // je .LBB59_167
+	LONG $0x00af840f; WORD $0x0000 // je .LBB61_167
 	LONG $0x487c7162; WORD $0x5229; BYTE $0x01 // vmovaps %zmm10, 64(%rdx)
 	LONG $0x60468b48 // movq 96(%rsi), %rax
 	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
@@ -12068,11 +13649,11 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x07e0c148 // shlq $7, %rax
 	QUAD $0x01025c29487c7162 // vmovaps %zmm11, 64(%rdx,%rax)
 	LONG $0x00d07d80 // cmpb $0, -48(%rbp)
-	LONG $0x0089850f; WORD $0x0000 // jne .LBB59_174
-	// .LBB59_168:
+	LONG $0x0089850f; WORD $0x0000 // jne .LBB61_174
+	// .LBB61_168:
 	LONG $0x00b87d80 // cmpb $0, -72(%rbp)
-	LONG $0x00af840f; WORD $0x0000 // je .LBB59_169
-	// .LBB59_175:
+	LONG $0x00af840f; WORD $0x0000 // je .LBB61_169
+	// .LBB61_175:
 	LONG $0x487c7162; WORD $0x6a29; BYTE $0x03 // vmovaps %zmm13, 192(%rdx)
 	LONG $0x60468b48 // movq 96(%rsi), %rax
 	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
@@ -12081,11 +13662,11 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x07e0c148 // shlq $7, %rax
 	QUAD $0x03027429487c7162 // vmovaps %zmm14, 192(%rdx,%rax)
 	LONG $0x00d47d80 // cmpb $0, -44(%rbp)
-	LONG $0x0089850f; WORD $0x0000 // jne .LBB59_176
-	// .LBB59_170:
+	LONG $0x0089850f; WORD $0x0000 // jne .LBB61_176
+	// .LBB61_170:
 	LONG $0x00b07d80 // cmpb $0, -80(%rbp)
-	WORD $0x2a74 // je .LBB59_172
-	// .LBB59_171:
+	WORD $0x2a74 // je .LBB61_172
+	// .LBB61_171:
 	LONG $0x487ce162; WORD $0x4229; BYTE $0x05 // vmovaps %zmm16, 320(%rdx)
 	LONG $0xa8458b48 // movq -88(%rbp), %rax
 	LONG $0x60408b48 // movq 96(%rax), %rax
@@ -12094,7 +13675,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0x050a4429487cf162 // vmovaps %zmm0, 320(%rdx,%rcx)
 	LONG $0x07e0c148 // shlq $7, %rax
 	QUAD $0x05024c29487ce162 // vmovaps %zmm17, 320(%rdx,%rax)
-	// .LBB59_172:
+	// .LBB61_172:
 	LONG $0xd8c48148; WORD $0x0000; BYTE $0x00 // addq $216, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
@@ -12104,10 +13685,10 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	BYTE $0x5d // popq %rbp
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
-	// .LBB59_167:
+	// .LBB61_167:
 	LONG $0x00d07d80 // cmpb $0, -48(%rbp)
-	LONG $0xff77840f; WORD $0xffff // je .LBB59_168
-	// .LBB59_174:
+	LONG $0xff77840f; WORD $0xffff // je .LBB61_168
+	// .LBB61_174:
 	LONG $0x487c7162; WORD $0x4a29; BYTE $0x02 // vmovaps %zmm9, 128(%rdx)
 	LONG $0x60468b48 // movq 96(%rsi), %rax
 	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
@@ -12116,11 +13697,11 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x07e0c148 // shlq $7, %rax
 	QUAD $0x02027429487cf162 // vmovaps %zmm6, 128(%rdx,%rax)
 	LONG $0x00b87d80 // cmpb $0, -72(%rbp)
-	LONG $0xff51850f; WORD $0xffff // jne .LBB59_175
-	// .LBB59_169:
+	LONG $0xff51850f; WORD $0xffff // jne .LBB61_175
+	// .LBB61_169:
 	LONG $0x00d47d80 // cmpb $0, -44(%rbp)
-	LONG $0xff77840f; WORD $0xffff // je .LBB59_170
-	// .LBB59_176:
+	LONG $0xff77840f; WORD $0xffff // je .LBB61_170
+	// .LBB61_176:
 	LONG $0x487c7162; WORD $0x4229; BYTE $0x04 // vmovaps %zmm8, 256(%rdx)
 	LONG $0x60468b48 // movq 96(%rsi), %rax
 	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
@@ -12129,9 +13710,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x07e0c148 // shlq $7, %rax
 	QUAD $0x04026c29487cf162 // vmovaps %zmm5, 256(%rdx,%rax)
 	LONG $0x00b07d80 // cmpb $0, -80(%rbp)
-	LONG $0xff4d850f; WORD $0xffff // jne .LBB59_171
-	LONG $0xffff72e9; BYTE $0xff // jmp .LBB59_172
-	// .LBB59_177:
+	LONG $0xff4d850f; WORD $0xffff // jne .LBB61_171
+	LONG $0xffff72e9; BYTE $0xff // jmp .LBB61_172
+	// .LBB61_177:
 	LONG $0x487c5162; WORD $0x5628; BYTE $0x01 // vmovaps 64(%r14), %zmm10
 	LONG $0x60478b48 // movq 96(%rdi), %rax
 	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
@@ -12140,7 +13721,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x07e0c148 // shlq $7, %rax
 	QUAD $0x01065c28487c5162 // vmovaps 64(%r14,%rax), %zmm11
 	LONG $0x03f88349 // cmpq $3, %r8
-	WORD $0x5672 // jb .LBB59_180
+	WORD $0x5672 // jb .LBB61_180
 	LONG $0x487c5162; WORD $0x4e28; BYTE $0x02 // vmovaps 128(%r14), %zmm9
 	LONG $0x60478b48 // movq 96(%rdi), %rax
 	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
@@ -12149,7 +13730,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x07e0c148 // shlq $7, %rax
 	QUAD $0x02067428487cd162 // vmovaps 128(%r14,%rax), %zmm6
 	LONG $0x03f88349 // cmpq $3, %r8
-	WORD $0x5875 // jne .LBB59_181
+	WORD $0x5875 // jne .LBB61_181
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xcc // movl %eax, -52(%rbp)
 	LONG $0x00b045c7; WORD $0x0000; BYTE $0x00 // movl $0, -80(%rbp)
@@ -12159,8 +13740,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x00b845c7; WORD $0x0000; BYTE $0x00 // movl $0, -72(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xd0 // movl %eax, -48(%rbp)
-	LONG $0xfffa42e9; BYTE $0xff // jmp .LBB59_140
-	// .LBB59_180:
+	LONG $0xfffa42e9; BYTE $0xff // jmp .LBB61_140
+	// .LBB61_180:
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xcc // movl %eax, -52(%rbp)
 	LONG $0x00b045c7; WORD $0x0000; BYTE $0x00 // movl $0, -80(%rbp)
@@ -12170,8 +13751,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x00b845c7; WORD $0x0000; BYTE $0x00 // movl $0, -72(%rbp)
 	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
 	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
-	LONG $0xfffa08e9; BYTE $0xff // jmp .LBB59_139
-	// .LBB59_181:
+	LONG $0xfffa08e9; BYTE $0xff // jmp .LBB61_139
+	// .LBB61_181:
 	LONG $0x487c5162; WORD $0x6e28; BYTE $0x03 // vmovaps 192(%r14), %zmm13
 	LONG $0x60478b48 // movq 96(%rdi), %rax
 	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
@@ -12180,7 +13761,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x07e0c148 // shlq $7, %rax
 	QUAD $0x03067428487c5162 // vmovaps 192(%r14,%rax), %zmm14
 	LONG $0x05f88349 // cmpq $5, %r8
-	WORD $0x4c72 // jb .LBB59_184
+	WORD $0x4c72 // jb .LBB61_184
 	LONG $0x487c5162; WORD $0x4628; BYTE $0x04 // vmovaps 256(%r14), %zmm8
 	LONG $0x60478b48 // movq 96(%rdi), %rax
 	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
@@ -12189,7 +13770,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x07e0c148 // shlq $7, %rax
 	QUAD $0x04066c28487cd162 // vmovaps 256(%r14,%rax), %zmm5
 	LONG $0x05f88349 // cmpq $5, %r8
-	WORD $0x4475 // jne .LBB59_185
+	WORD $0x4475 // jne .LBB61_185
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xb8 // movl %eax, -72(%rbp)
 	LONG $0x00b045c7; WORD $0x0000; BYTE $0x00 // movl $0, -80(%rbp)
@@ -12199,8 +13780,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4589; BYTE $0xd0 // movl %eax, -48(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xd4 // movl %eax, -44(%rbp)
-	LONG $0xfff9b2e9; BYTE $0xff // jmp .LBB59_142
-	// .LBB59_184:
+	LONG $0xfff9b2e9; BYTE $0xff // jmp .LBB61_142
+	// .LBB61_184:
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xb8 // movl %eax, -72(%rbp)
 	LONG $0x00b045c7; WORD $0x0000; BYTE $0x00 // movl $0, -80(%rbp)
@@ -12210,8 +13791,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4589; BYTE $0xcc // movl %eax, -52(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xd0 // movl %eax, -48(%rbp)
-	LONG $0xfff982e9; BYTE $0xff // jmp .LBB59_141
-	// .LBB59_185:
+	LONG $0xfff982e9; BYTE $0xff // jmp .LBB61_141
+	// .LBB61_185:
 	LONG $0x487cc162; WORD $0x4628; BYTE $0x05 // vmovaps 320(%r14), %zmm16
 	LONG $0x60478b48 // movq 96(%rdi), %rax
 	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
@@ -12229,7 +13810,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4589; BYTE $0xd0 // movl %eax, -48(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xd4 // movl %eax, -44(%rbp)
-	LONG $0xfff956e9; BYTE $0xff // jmp .LBB59_143
+	LONG $0xfff956e9; BYTE $0xff // jmp .LBB61_143
 
 	// sweep:
 	BYTE $0x55 // pushq %rbp
@@ -12245,7 +13826,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd0458948 // movq %rax, -48(%rbp)
 	LONG $0xa04d8948 // movq %rcx, -96(%rbp)
 	WORD $0x3948; BYTE $0xc8 // cmpq %rcx, %rax
-	LONG $0x07b58d0f; WORD $0x0000 // jge .LBB60_23
+	LONG $0x07b58d0f; WORD $0x0000 // jge .LBB62_23
 	LONG $0x08578b48 // movq 8(%rdi), %rdx
 	LONG $0x10778b48 // movq 16(%rdi), %rsi
 	LONG $0x184f8b48 // movq 24(%rdi), %rcx
@@ -12258,33 +13839,33 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x604f8b48 // movq 96(%rdi), %rcx
 	LONG $0xc84d8948 // movq %rcx, -56(%rbp)
 	LONG $0xc0a28d4d; WORD $0x0000; BYTE $0x00 // leaq 192(%r10), %r12
-	QUAD $0x08fe055948fdf262; WORD $0x0000 // vpbroadcastq .LCPI60_0(%rip), %zmm0
-	QUAD $0x091c0d5948fdf262; WORD $0x0000 // vpbroadcastq .LCPI60_1(%rip), %zmm1
+	QUAD $0x090e055948fdf262; WORD $0x0000 // vpbroadcastq .LCPI62_0(%rip), %zmm0
+	QUAD $0x092c0d5948fdf262; WORD $0x0000 // vpbroadcastq .LCPI62_1(%rip), %zmm1
 	LONG $0xfcb18d4d; WORD $0xb291; BYTE $0x04 // leaq 78811644(%r9), %r14
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	QUAD $0x085b1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI60_18(%rip), %zmm11
-	QUAD $0x08692d18487d7262; WORD $0x0000 // vbroadcastss .LCPI60_6(%rip), %zmm13
-	QUAD $0x07cb0518487d7262; WORD $0x0000 // vbroadcastss .LCPI60_7(%rip), %zmm8
-	QUAD $0x085d3518487d7262; WORD $0x0000 // vbroadcastss .LCPI60_8(%rip), %zmm14
-	QUAD $0x08973d18487d7262; WORD $0x0000 // vbroadcastss .LCPI60_9(%rip), %zmm15
-	QUAD $0x078d0518487de262; WORD $0x0000 // vbroadcastss .LCPI60_10(%rip), %zmm16
-	QUAD $0x07ef0d18487de262; WORD $0x0000 // vbroadcastss .LCPI60_12(%rip), %zmm17
-	QUAD $0x07f92518487d7262; WORD $0x0000 // vbroadcastss .LCPI60_13(%rip), %zmm12
-	QUAD $0x074b1518487de262; WORD $0x0000 // vbroadcastss .LCPI60_17(%rip), %zmm18
+	QUAD $0x086f1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI62_18(%rip), %zmm11
+	QUAD $0x087d2d18487d7262; WORD $0x0000 // vbroadcastss .LCPI62_6(%rip), %zmm13
+	QUAD $0x07db0518487d7262; WORD $0x0000 // vbroadcastss .LCPI62_7(%rip), %zmm8
+	QUAD $0x08713518487d7262; WORD $0x0000 // vbroadcastss .LCPI62_8(%rip), %zmm14
+	QUAD $0x08ab3d18487d7262; WORD $0x0000 // vbroadcastss .LCPI62_9(%rip), %zmm15
+	QUAD $0x079d0518487de262; WORD $0x0000 // vbroadcastss .LCPI62_10(%rip), %zmm16
+	QUAD $0x07ff0d18487de262; WORD $0x0000 // vbroadcastss .LCPI62_12(%rip), %zmm17
+	QUAD $0x080d2518487d7262; WORD $0x0000 // vbroadcastss .LCPI62_13(%rip), %zmm12
+	QUAD $0x075b1518487de262; WORD $0x0000 // vbroadcastss .LCPI62_17(%rip), %zmm18
 	LONG $0x404da362; WORD $0xf625; BYTE $0xff // vpternlogd $255, %zmm22, %zmm22, %zmm22
 	LONG $0xd06d8b4c // movq -48(%rbp), %r13
 	LONG $0xb07d894c // movq %r15, -80(%rbp)
-	LONG $0x0000cfe9; BYTE $0x00 // jmp .LBB60_2
+	LONG $0x0000cfe9; BYTE $0x00 // jmp .LBB62_2
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB60_12:
+	// .LBB62_12:
 	LONG $0xc87d8348; BYTE $0x00 // cmpq $0, -56(%rbp)
 	LONG $0x8d57b941; WORD $0xcd9e // movl $3449720151, %r9d
-	LONG $0x0557840f; WORD $0x0000 // je .LBB60_14
-	// .LBB60_13:
+	LONG $0x0557840f; WORD $0x0000 // je .LBB62_14
+	// .LBB62_13:
 	LONG $0x06e0c148 // shlq $6, %rax
 	LONG $0x487cf162; WORD $0x1428; BYTE $0x02 // vmovaps (%rdx,%rax), %zmm2
 	LONG $0x4854f162; WORD $0xc2c2; BYTE $0x01 // vcmpltps %zmm2, %zmm5, %k0
-	QUAD $0x08071554586cf162; WORD $0x0000 // vandps .LCPI60_5(%rip){1to16}, %zmm2, %zmm2
+	QUAD $0x081b1554586cf162; WORD $0x0000 // vandps .LCPI62_5(%rip){1to16}, %zmm2, %zmm2
 	LONG $0x4814f162; WORD $0xd25d // vminps %zmm2, %zmm13, %zmm2
 	LONG $0x487cd162; WORD $0xd828 // vmovaps %zmm8, %zmm3
 	LONG $0x486dd262; WORD $0xdeba // vfmsub231ps %zmm14, %zmm2, %zmm3
@@ -12308,22 +13889,22 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc947fcc5 // kxorw %k1, %k0, %k1
 	LONG $0xc97cb162; WORD $0xd228 // vmovaps %zmm18, %zmm2 {%k1} {z}
 	LONG $0x487cf162; WORD $0x1429; BYTE $0x02 // vmovaps %zmm2, (%rdx,%rax)
-	// .LBB60_22:
+	// .LBB62_22:
 	WORD $0xff49; BYTE $0xc5 // incq %r13
 	LONG $0xc0458b48 // movq -64(%rbp), %rax
 	WORD $0xff48; BYTE $0xc0 // incq %rax
 	LONG $0xa06d3b4c // cmpq -96(%rbp), %r13
-	LONG $0x0623840f; WORD $0x0000 // je .LBB60_23
-	// .LBB60_2:
+	LONG $0x0623840f; WORD $0x0000 // je .LBB62_23
+	// .LBB62_2:
 	LONG $0xb86d894c // movq %r13, -72(%rbp)
 	LONG $0xc0458948 // movq %rax, -64(%rbp)
 	LONG $0x03e08348 // andq $3, %rax
 	LONG $0x98458948 // movq %rax, -104(%rbp)
-	WORD $0x0e74 // je .LBB60_4
+	WORD $0x0e74 // je .LBB62_4
 	LONG $0xb8458b48 // movq -72(%rbp), %rax
 	LONG $0xd0453b48 // cmpq -48(%rbp), %rax
-	LONG $0x02fe850f; WORD $0x0000 // jne .LBB60_6
-	// .LBB60_4:
+	LONG $0x02fe850f; WORD $0x0000 // jne .LBB62_6
+	// .LBB62_4:
 	LONG $0xc0458b48 // movq -64(%rbp), %rax
 	LONG $0x02e8c148 // shrq $2, %rax
 	WORD $0xc089 // movl %eax, %eax
@@ -12334,7 +13915,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x01b1 // movb $1, %cl
 	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB60_5:
+	// .LBB62_5:
 	LONG $0xc0ba8b45; WORD $0x0001; BYTE $0x00 // movl 448(%r10), %r15d
 	LONG $0xc89a8b41; WORD $0x0001; BYTE $0x00 // movl 456(%r10), %ebx
 	LONG $0xcc9a8b45; WORD $0x0001; BYTE $0x00 // movl 460(%r10), %r11d
@@ -12457,31 +14038,31 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xc931 // xorl %ecx, %ecx
 	LONG $0x01c1f641 // testb $1, %r9b
 	LONG $0x8d57b941; WORD $0xcd9e // movl $3449720151, %r9d
-	LONG $0xfd26850f; WORD $0xffff // jne .LBB60_5
-	// .LBB60_6:
+	LONG $0xfd26850f; WORD $0xffff // jne .LBB62_5
+	// .LBB62_6:
 	LONG $0x98458b48 // movq -104(%rbp), %rax
 	WORD $0xe0c1; BYTE $0x06 // shll $6, %eax
 	QUAD $0x01041472486dd162 // vpsrld $1, (%r12,%rax), %zmm2
 	LONG $0x487c6162; WORD $0xc25b // vcvtdq2ps %zmm2, %zmm24
-	QUAD $0x03371518487df262; WORD $0x0000 // vbroadcastss .LCPI60_3(%rip), %zmm2
-	QUAD $0x03f10598586d6262; WORD $0x0000 // vfmadd132ps .LCPI60_2(%rip){1to16}, %zmm2, %zmm24
+	QUAD $0x03471518487df262; WORD $0x0000 // vbroadcastss .LCPI62_3(%rip), %zmm2
+	QUAD $0x04050598586d6262; WORD $0x0000 // vfmadd132ps .LCPI62_2(%rip){1to16}, %zmm2, %zmm24
 	LONG $0xa84d8b48 // movq -88(%rbp), %rcx
 	LONG $0xb86d8b4c // movq -72(%rbp), %r13
 	LONG $0xa904634a // movslq (%rcx,%r13,4), %rax
 	LONG $0xa94c634a; BYTE $0x04 // movslq 4(%rcx,%r13,4), %rcx
 	WORD $0xc839 // cmpl %ecx, %eax
-	LONG $0x01048d0f; WORD $0x0000 // jge .LBB60_24
+	LONG $0x01048d0f; WORD $0x0000 // jge .LBB62_24
 	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
-	QUAD $0x03670d18487d6262; WORD $0x0000 // vbroadcastss .LCPI60_4(%rip), %zmm25
+	QUAD $0x03770d18487d6262; WORD $0x0000 // vbroadcastss .LCPI62_4(%rip), %zmm25
 	LONG $0xb07d8b4c // movq -80(%rbp), %r15
-	QUAD $0x03d90d18487d7262; WORD $0x0000 // vbroadcastss .LCPI60_11(%rip), %zmm9
-	QUAD $0x030f1518487d7262; WORD $0x0000 // vbroadcastss .LCPI60_14(%rip), %zmm10
-	QUAD $0x03791d18487de262; WORD $0x0000 // vbroadcastss .LCPI60_15(%rip), %zmm19
-	QUAD $0x03272518487de262; WORD $0x0000 // vbroadcastss .LCPI60_16(%rip), %zmm20
-	QUAD $0x032d2d58487de262; WORD $0x0000 // vpbroadcastd .LCPI60_19(%rip), %zmm21
-	WORD $0x53eb // jmp .LBB60_8
+	QUAD $0x03ed0d18487d7262; WORD $0x0000 // vbroadcastss .LCPI62_11(%rip), %zmm9
+	QUAD $0x031f1518487d7262; WORD $0x0000 // vbroadcastss .LCPI62_14(%rip), %zmm10
+	QUAD $0x038d1d18487de262; WORD $0x0000 // vbroadcastss .LCPI62_15(%rip), %zmm19
+	QUAD $0x03372518487de262; WORD $0x0000 // vbroadcastss .LCPI62_16(%rip), %zmm20
+	QUAD $0x033d2d58487de262; WORD $0x0000 // vpbroadcastd .LCPI62_19(%rip), %zmm21
+	WORD $0x53eb // jmp .LBB62_8
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB60_11:
+	// .LBB62_11:
 	QUAD $0x02c65c18487db262 // vbroadcastss 8(%rsi,%r8,8), %zmm3
 	LONG $0x4864d162; WORD $0x5a59; BYTE $0x01 // vmulps 64(%r10), %zmm3, %zmm3
 	LONG $0x486dd262; WORD $0x1ab8 // vfmadd231ps (%r10), %zmm2, %zmm3
@@ -12493,38 +14074,38 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x497c6162; WORD $0xcb28 // vmovaps %zmm3, %zmm25 {%k1}
 	WORD $0x894c; BYTE $0xc7 // movq %r8, %rdi
 	WORD $0x3949; BYTE $0xc8 // cmpq %rcx, %r8
-	LONG $0xfb3c840f; WORD $0xffff // je .LBB60_12
-	// .LBB60_8:
+	LONG $0xfb3c840f; WORD $0xffff // je .LBB62_12
+	// .LBB62_8:
 	LONG $0xbf04634d // movslq (%r15,%rdi,4), %r8
 	LONG $0xbf5c6349; BYTE $0x04 // movslq 4(%r15,%rdi,4), %rbx
 	QUAD $0x00000000dd0c8d4c // leaq (,%rbx,8), %r9
 	LONG $0x487db262; WORD $0x1418; BYTE $0xc6 // vbroadcastss (%rsi,%r8,8), %zmm2
 	QUAD $0x00000010c51c8d4e // leaq 16(,%r8,8), %r11
 	WORD $0x394d; BYTE $0xcb // cmpq %r9, %r11
-	WORD $0x977d // jge .LBB60_11
+	WORD $0x977d // jge .LBB62_11
 	LONG $0xc61c8d4e // leaq (%rsi,%r8,8), %r11
 	LONG $0xde1c8d48 // leaq (%rsi,%rbx,8), %rbx
 	LONG $0x10c38349 // addq $16, %r11
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB60_10:
+	// .LBB62_10:
 	LONG $0x487dd262; WORD $0x1b18 // vbroadcastss (%r11), %zmm3
 	LONG $0x044b634d // movslq 4(%r11), %r9
 	LONG $0x06e1c149 // shlq $6, %r9
 	LONG $0x4865b262; WORD $0x14b8; BYTE $0x0a // vfmadd231ps (%rdx,%r9), %zmm3, %zmm2
 	LONG $0x08c38349 // addq $8, %r11
 	WORD $0x3949; BYTE $0xdb // cmpq %rbx, %r11
-	WORD $0xe272 // jb .LBB60_10
-	LONG $0xffff5de9; BYTE $0xff // jmp .LBB60_11
+	WORD $0xe272 // jb .LBB62_10
+	LONG $0xffff5de9; BYTE $0xff // jmp .LBB62_11
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB60_24:
+	// .LBB62_24:
 	LONG $0xc87d8348; BYTE $0x00 // cmpq $0, -56(%rbp)
-	QUAD $0x02e10d18487d7262; WORD $0x0000 // vbroadcastss .LCPI60_11(%rip), %zmm9
-	QUAD $0x02171518487d7262; WORD $0x0000 // vbroadcastss .LCPI60_14(%rip), %zmm10
-	QUAD $0x02811d18487de262; WORD $0x0000 // vbroadcastss .LCPI60_15(%rip), %zmm19
-	QUAD $0x022f2518487de262; WORD $0x0000 // vbroadcastss .LCPI60_16(%rip), %zmm20
-	LONG $0xfaae850f; WORD $0xffff // jne .LBB60_13
-	LONG $0xfffb50e9; BYTE $0xff // jmp .LBB60_22
-	// .LBB60_14:
+	QUAD $0x02f50d18487d7262; WORD $0x0000 // vbroadcastss .LCPI62_11(%rip), %zmm9
+	QUAD $0x02271518487d7262; WORD $0x0000 // vbroadcastss .LCPI62_14(%rip), %zmm10
+	QUAD $0x02951d18487de262; WORD $0x0000 // vbroadcastss .LCPI62_15(%rip), %zmm19
+	QUAD $0x023f2518487de262; WORD $0x0000 // vbroadcastss .LCPI62_16(%rip), %zmm20
+	LONG $0xfaae850f; WORD $0xffff // jne .LBB62_13
+	LONG $0xfffb50e9; BYTE $0xff // jmp .LBB62_22
+	// .LBB62_14:
 	WORD $0x2948; BYTE $0xc1 // subq %rax, %rcx
 	LONG $0x06e0c148 // shlq $6, %rax
 	WORD $0x0148; BYTE $0xd0 // addq %rdx, %rax
@@ -12532,7 +14113,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
 	WORD $0x8949; BYTE $0xc0 // movq %rax, %r8
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB60_15:
+	// .LBB62_15:
 	LONG $0x487cd162; WORD $0x1828 // vmovaps (%r8), %zmm3
 	LONG $0x48649162; WORD $0xd95c // vsubps %zmm25, %zmm3, %zmm3
 	LONG $0x4824f162; WORD $0xdb5f // vmaxps %zmm3, %zmm11, %zmm3
@@ -12557,17 +14138,17 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x486cf162; WORD $0xd358 // vaddps %zmm3, %zmm2, %zmm2
 	LONG $0x40c08349 // addq $64, %r8
 	WORD $0xff48; BYTE $0xcf // decq %rdi
-	LONG $0xff6e850f; WORD $0xffff // jne .LBB60_15
+	LONG $0xff6e850f; WORD $0xffff // jne .LBB62_15
 	LONG $0x403cf162; WORD $0xda59 // vmulps %zmm2, %zmm24, %zmm3
 	LONG $0xe4efd9c5 // vpxor %xmm4, %xmm4, %xmm4
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
 	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
 	WORD $0x8949; BYTE $0xc0 // movq %rax, %r8
 	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
-	QUAD $0x01001518487d7262; WORD $0x0000 // vbroadcastss .LCPI60_17(%rip), %zmm10
-	QUAD $0x015e1d58487de262; WORD $0x0000 // vpbroadcastd .LCPI60_19(%rip), %zmm19
+	QUAD $0x01101518487d7262; WORD $0x0000 // vbroadcastss .LCPI62_17(%rip), %zmm10
+	QUAD $0x016e1d58487de262; WORD $0x0000 // vpbroadcastd .LCPI62_19(%rip), %zmm19
 	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB60_17:
+	// .LBB62_17:
 	LONG $0x487cd162; WORD $0x3828 // vmovaps (%r8), %zmm7
 	LONG $0x4844b162; WORD $0xcac2; BYTE $0x00 // vcmpeqps %zmm18, %zmm7, %k1
 	LONG $0xc96c3162; WORD $0xce57 // vxorps %zmm22, %zmm2, %zmm9 {%k1} {z}
@@ -12583,27 +14164,27 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x48fdd162; WORD $0x387f // vmovdqa64 %zmm7, (%r8)
 	LONG $0x40c08349 // addq $64, %r8
 	WORD $0xff48; BYTE $0xcf // decq %rdi
-	WORD $0xa675 // jne .LBB60_17
+	WORD $0xa675 // jne .LBB62_17
 	LONG $0x48edf362; WORD $0xd225; BYTE $0x0f // vpternlogq $15, %zmm2, %zmm2, %zmm2
 	LONG $0x484cd162; WORD $0xda55 // vandnps %zmm10, %zmm6, %zmm3
-	WORD $0x23eb // jmp .LBB60_19
+	WORD $0x23eb // jmp .LBB62_19
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB60_21:
+	// .LBB62_21:
 	LONG $0x497db162; WORD $0xf66f // vmovdqa32 %zmm22, %zmm6 {%k1}
 	LONG $0x4865f362; WORD $0xf425; BYTE $0xca // vpternlogd $202, %zmm4, %zmm3, %zmm6
 	LONG $0x48fdf162; WORD $0x307f // vmovdqa64 %zmm6, (%rax)
 	WORD $0x8948; BYTE $0xf8 // movq %rdi, %rax
-	LONG $0xf9ec840f; WORD $0xffff // je .LBB60_22
-	// .LBB60_19:
+	LONG $0xf9ec840f; WORD $0xffff // je .LBB62_22
+	// .LBB62_19:
 	LONG $0x487cf162; WORD $0x2028 // vmovaps (%rax), %zmm4
 	LONG $0x485cb162; WORD $0xcdc2; BYTE $0x00 // vcmpeqps %zmm21, %zmm4, %k1
 	LONG $0x40788d48 // leaq 64(%rax), %rdi
 	LONG $0x48fdf162; WORD $0xf26f // vmovdqa64 %zmm2, %zmm6
 	LONG $0x01e98348 // subq $1, %rcx
-	WORD $0xc774 // je .LBB60_21
+	WORD $0xc774 // je .LBB62_21
 	LONG $0xf6efc9c5 // vpxor %xmm6, %xmm6, %xmm6
-	WORD $0xc1eb // jmp .LBB60_21
-	// .LBB60_23:
+	WORD $0xc1eb // jmp .LBB62_21
+	// .LBB62_23:
 	LONG $0x48c48348 // addq $72, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
@@ -12618,9 +14199,11 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0xcccccccccccccccc
 	QUAD $0xcccccccccccccccc
 	QUAD $0xcccccccccccccccc
+	QUAD $0xcccccccccccccccc
+	QUAD $0xcccccccccccccccc
 	QUAD $0x0dcccccccccccccc
-	QUAD $0xffc1c00000c0cafb
-	QUAD $0xa43df326b6007fff
+	QUAD $0xb6007fffffc0cafb
+	QUAD $0xa4c1c000003df326
 	QUAD $0xf73f80000038e3b9
 	QUAD $0x00c0000000be7fff
 	QUAD $0x003baaee632f8000
@@ -12639,28 +14222,28 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0xf3ba5ccf5bbf0000
 	QUAD $0x133f9075dabcdc10
 	QUAD $0x003e095d4e3d3727
-	QUAD $0x003ab6a1c6800000
-	QUAD $0x007f800000408000
-	QUAD $0xee3e2aaaab422000
-	QUAD $0x01be2ab1703c0887
-	QUAD $0x00b70fea2e000000
-	QUAD $0x3b42d0000042b200
-	QUAD $0x00c2ae0000bfb8aa
-	QUAD $0xcc3f4c422a42ae00
-	QUAD $0xd430000000b90b9c
-	QUAD $0xbf42b000003e0375
-	QUAD $0x003fb8aa3b3c0883
-	QUAD $0x7b3dd85b8442a000
-	QUAD $0x00bab6061739514e
-	QUAD $0x003d8da1d5c2d000
-	QUAD $0x007fffffff3f3172
-	QUAD $0xa54b400000008000
-	QUAD $0x22bcbcf34d3d2aaa
-	QUAD $0x67418aac043f22ab
-	QUAD $0x003b4f7ed337ccf5
-	QUAD $0x003eaaaaa3bf3172
-	QUAD $0xfc36747aa37fc000
-	QUAD $0x07cccccccc43b46f
+	QUAD $0xff3ab6a1c6800000
+	QUAD $0x00408000007f7fff
+	QUAD $0xab422000007f8000
+	QUAD $0x703c0887ee3e2aaa
+	QUAD $0x2e00000001be2ab1
+	QUAD $0x0042b20000b70fea
+	QUAD $0x00bfb8aa3b42d000
+	QUAD $0x2a42ae0000c2ae00
+	QUAD $0x00b90b9ccc3f4c42
+	QUAD $0x003e0375d4300000
+	QUAD $0x3b3c0883bf42b000
+	QUAD $0x8442a000003fb8aa
+	QUAD $0x1739514e7b3dd85b
+	QUAD $0xd5c2d00000bab606
+	QUAD $0xff3f3172003d8da1
+	QUAD $0x00008000007fffff
+	QUAD $0x4d3d2aaaa54b4000
+	QUAD $0x043f22ab22bcbcf3
+	QUAD $0xd337ccf567418aac
+	QUAD $0xa3bf3172003b4f7e
+	QUAD $0xa37fc000003eaaaa
+	QUAD $0x0743b46ffc36747a
 	QUAD $0x53bc91a62633145c
 	QUAD $0x1800000000d2511f
 	QUAD $0x00bff921fb54442d
@@ -12675,6 +14258,22 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0xcccccccccccccccc
 	QUAD $0xcccccccccccccccc
 	QUAD $0x08cccccccccccccc
+	QUAD $0x0900000000000000
+	QUAD $0x0a00000000000000
+	QUAD $0x0b00000000000000
+	QUAD $0x0c00000000000000
+	QUAD $0x0d00000000000000
+	QUAD $0x0e00000000000000
+	QUAD $0x0f00000000000000
+	QUAD $0x0000000000000000
+	QUAD $0x0100000000000000
+	QUAD $0x0200000000000000
+	QUAD $0x0300000000000000
+	QUAD $0x0400000000000000
+	QUAD $0x0500000000000000
+	QUAD $0x0600000000000000
+	QUAD $0x0700000000000000
+	QUAD $0x0800000000000000
 	QUAD $0x0900000000000000
 	QUAD $0x0a00000000000000
 	QUAD $0x0b00000000000000

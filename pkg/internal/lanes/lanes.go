@@ -80,17 +80,21 @@ const (
 	// Activations of A [N][M], with their derivatives at C.
 	Silu
 	TanhSlope
+	SinCos
 	Softplus
 	Gelu
 
+	// Formula runs the X steps at C, a []Step, on each of N strips.
+	Formula
+
 	// Product is Out [Y][Z features] = C + W·A for A [Y][X features], with the weights B in N panels. There is room for N·Panel features after each
-	// of the Y, and C has as many numbers.
+	// of the Y, and C has as many numbers. If FA is not 0, it is the number of vectors with rows in all blocks; those after them may be left as they are.
 	Product
 	// ProductTimes is Out [Y][Z features] = C·(W·A), with factors C [Y][Z features]; else it is like Product.
 	ProductTimes
 	// Pack makes the panels of N outputs and X inputs of a matrix A with the strides Y from output to output and Z from input to input, in numbers.
 	Pack
-	// Turn is Out [M·16 rows][Y] of A [N][M], N ≤ Y.
+	// Turn is Out [M·16 rows][Y] of A [N][M]. If Y < N, Out has such an array for every Y features.
 	Turn
 	// Load takes the rows of a block from A [Y][X rows][N], into [Y·N][M]; places after the last row repeat it. Store does the opposite.
 	Load
@@ -108,7 +112,7 @@ const (
 	// Gather is the sum of each 16.
 	Total
 	Gather
-	// Across adds to Out [N][Y vectors] the products of A [N][M] and B [rows][Y vectors], summed over the rows of a block out of X in all. The
+	// Across adds to Out [N][Y vectors] the products of A [N][M] and B [Y][rows][16], summed over the rows of a block out of X in all. The
 	// sums begin with block Z, as Total's. Features are computed six at a time: there is room for those after the last.
 	Across
 	// Pairs is Out [N][Z] = Σ A·B over X, with the strides FA and VA of A along N and X, and FB and VB of B along Z and X.
@@ -132,7 +136,7 @@ const (
 // names has the names in source/kernels.c.
 var names = [kernels]string{"copy", "neg", "abs", "sqrt", "rsqrt", "exp", "expm1", "log", "log1p", "sin", "cos", "tanh", "erf", "logistic", "sign", "floor", "ceil",
 	"round", "finite", "not", "number", "truth", "add", "sub", "mul", "div", "max", "min", "equal", "unequal", "greater", "greater_equal", "and", "or", "xor", "where",
-	"muladd", "mulsub", "silu", "tanh_slope", "softplus", "gelu", "product", "product_times", "pack", "turn", "load", "store", "spread", "move", "sum", "multiply", "most", "least",
+	"muladd", "mulsub", "silu", "tanh_slope", "sin_cos", "softplus", "gelu", "formula", "product", "product_times", "pack", "turn", "load", "store", "spread", "move", "sum", "multiply", "most", "least",
 	"total", "gather", "across", "pairs", "convolve", "convolve_across", "sweep"}
 
 // String returns the kernel's name.

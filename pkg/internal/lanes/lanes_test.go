@@ -74,6 +74,37 @@ func TestKernelsOfOneOperandGiveTheBitsOfPlainGo(t *testing.T) {
 	}
 }
 
+// A vector without any special number has a shorter logarithm, and one such number in any lane must prevent that.
+func TestLogarithmsBesideASpecialNumber(t *testing.T) {
+	r := rand.New(rand.NewPCG(17, 18))
+	a, y := aligned(r, len(special)*Lanes*Lanes), aligned(r, len(special)*Lanes*Lanes)
+	for i, x := range a {
+		a[i] = absolute(x)
+	}
+	for v := range len(special) * Lanes {
+		a[v*Lanes+v%Lanes] = special[v/Lanes]
+	}
+	compare(t, Log, Op{Out: pointer(y), A: pointer(a), N: int64(len(a) / Lanes), M: 1}, 0, y)
+}
+
+func TestFormulasGiveTheBitsOfPlainGo(t *testing.T) {
+	r := rand.New(rand.NewPCG(19, 20))
+	const strips, n = 3, 3 * Strip * Lanes
+	a, b, c, y, z := aligned(r, n), aligned(r, n), aligned(r, n), aligned(r, n), aligned(r, n)
+	copy(a, special)
+	copy(b[3:], special)
+	whole := func(v []float32) Operand { return Operand{pointer(v), 256, 64, 128} }
+	for does := range arithmetic {
+		for _, strides := range []Operand{{nil, 256, 64, 128}, {}, {nil, 0, 64, 0}, {nil, 128, 0, 64}} {
+			first, second := strides, strides
+			first.At, second.At = pointer(b), pointer(c)
+			steps := []Step{{Does: Arithmetic(does), Out: whole(y), A: whole(a), B: first, C: second}, {Does: Plus, B: whole(c)},
+				{Does: Arithmetic(does), Out: whole(z), B: whole(y), C: first}}
+			compare(t, Formula, Op{C: pointer(steps), N: strips, X: int64(len(steps))}, 0, y, z)
+		}
+	}
+}
+
 func TestKernelsOfSeveralOperandsGiveTheBitsOfPlainGo(t *testing.T) {
 	r := rand.New(rand.NewPCG(3, 4))
 	const n, m = 7, 3
@@ -114,6 +145,15 @@ func TestProductsGiveTheBitsOfPlainGo(t *testing.T) {
 			}
 			o.C = pointer(aligned(r, len(out)))
 			compare(t, ProductTimes, o, 0, out[:tc.times*tc.outputs*tc.vectors*Lanes])
+			for used := 1; used < tc.vectors; used++ { // of the last of three blocks
+				o.FA = int32(2*tc.vectors + used)
+				var features [][]float32
+				for f := range tc.times * tc.outputs {
+					features = append(features, out[f*tc.vectors*Lanes:][:used*Lanes])
+				}
+				clear(out)
+				compare(t, ProductTimes, o, 2, features...)
+			}
 		}
 	}
 }
@@ -158,7 +198,9 @@ func TestKernelsThatMoveRowsGiveTheBitsOfPlainGo(t *testing.T) {
 
 			width := (tc.features + Lanes - 1) / Lanes
 			turned, products := aligned(r, rows*width*Lanes), aligned(r, (tc.features+Panel)*width*Lanes)
-			compare(t, Turn, Op{Out: pointer(turned), A: pointer(inside), N: o.N, M: o.M, Y: int64(width * Lanes)}, 0, turned)
+			for _, together := range []int{width, 1} {
+				compare(t, Turn, Op{Out: pointer(turned), A: pointer(inside), N: o.N, M: o.M, Y: int64(together * Lanes)}, 0, turned)
+			}
 			room := append(aligned(r, size+Panel*rows)[:0], inside[:size]...)
 			for _, first := range []int64{-1, int64(block)} {
 				across := Op{Out: pointer(products), A: pointer(room), B: pointer(turned), N: o.N, M: o.M, X: o.X, Y: int64(width), Z: first}

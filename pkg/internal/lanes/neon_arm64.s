@@ -651,263 +651,425 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xa942a408 // ldp x8, x9, [x0, #40]
 	WORD $0x9b087d28 // mul x8, x9, x8
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x54001f0b // b.lt .LBB7_4
-	WORD $0xd10483ff // sub sp, sp, #288
-	WORD $0x6d0d3bef // stp d15, d14, [sp, #208]
-	WORD $0x6d0e33ed // stp d13, d12, [sp, #224]
-	WORD $0x6d0f2beb // stp d11, d10, [sp, #240]
-	WORD $0x6d1023e9 // stp d9, d8, [sp, #256]
-	WORD $0xf9008bfd // str x29, [sp, #272]
-	WORD $0x529f61aa // mov w10, #64269
+	WORD $0x540032eb // b.lt .LBB7_7
+	WORD $0xd104c3ff // sub sp, sp, #304
+	WORD $0x6d0e3bef // stp d15, d14, [sp, #224]
+	WORD $0x6d0f33ed // stp d13, d12, [sp, #240]
+	WORD $0x6d102beb // stp d11, d10, [sp, #256]
+	WORD $0x6d1123e9 // stp d9, d8, [sp, #272]
+	WORD $0xf90093fd // str x29, [sp, #288]
 	WORD $0x52a97009 // mov w9, #1266679808
-	WORD $0x529ffeeb // mov w11, #65527
+	WORD $0x529f61aa // mov w10, #64269
+	WORD $0x6f044401 // mvni v1.4s, #128, lsl #16
 	WORD $0x72b8194a // movk w10, #49354, lsl #16
-	WORD $0x4e040d21 // dup v1.4s, w9
-	WORD $0x52809e69 // mov w9, #1267
-	WORD $0x4e040d40 // dup v0.4s, w10
-	WORD $0x72a7e6a9 // movk w9, #16181, lsl #16
-	WORD $0x52943dca // mov w10, #41454
-	WORD $0x72b7bfaa // movk w10, #48637, lsl #16
-	WORD $0x72b7cfeb // movk w11, #48767, lsl #16
-	WORD $0xad0587e0 // stp q0, q1, [sp, #176]
-	WORD $0x4e040d21 // dup v1.4s, w9
-	WORD $0x52943aa9 // mov w9, #41429
-	WORD $0x72a7b1a9 // movk w9, #15757, lsl #16
 	WORD $0x4e040d20 // dup v0.4s, w9
-	WORD $0x528e49a9 // mov w9, #29261
-	WORD $0x72b7be29 // movk w9, #48625, lsl #16
-	WORD $0xad0487e0 // stp q0, q1, [sp, #144]
+	WORD $0x52943aa9 // mov w9, #41429
+	WORD $0x4e040d4d // dup v13.4s, w10
+	WORD $0x528e49aa // mov w10, #29261
+	WORD $0x72a7b1a9 // movk w9, #15757, lsl #16
+	WORD $0x72b7be2a // movk w10, #48625, lsl #16
+	WORD $0x6ea0f82e // fneg v14.4s, v1.4s
 	WORD $0x4e040d21 // dup v1.4s, w9
+	WORD $0x3d8013e0 // str q0, [sp, #64]
+	WORD $0x4e040d40 // dup v0.4s, w10
 	WORD $0x5284d6c9 // mov w9, #9910
 	WORD $0x72a7be69 // movk w9, #15859, lsl #16
-	WORD $0x4e040d20 // dup v0.4s, w9
-	WORD $0x52933069 // mov w9, #39299
-	WORD $0x72a7c229 // movk w9, #15889, lsl #16
-	WORD $0xad0387e0 // stp q0, q1, [sp, #112]
-	WORD $0x4e040d41 // dup v1.4s, w10
+	WORD $0x5293306a // mov w10, #39299
+	WORD $0x52809e6b // mov w11, #1267
+	WORD $0x72a7c22a // movk w10, #15889, lsl #16
+	WORD $0x72a7e6ab // movk w11, #16181, lsl #16
+	WORD $0x6f03d7ec // mvni v12.4s, #127, msl #16
+	WORD $0xad0607e0 // stp q0, q1, [sp, #192]
+	WORD $0x4e040d21 // dup v1.4s, w9
+	WORD $0x52943dc9 // mov w9, #41454
+	WORD $0x72b7bfa9 // movk w9, #48637, lsl #16
+	WORD $0x4e040d42 // dup v2.4s, w10
+	WORD $0x4e040d6f // dup v15.4s, w11
 	WORD $0x4e040d20 // dup v0.4s, w9
 	WORD $0x52962e09 // mov w9, #45424
 	WORD $0x529a542a // mov w10, #53921
 	WORD $0x72b7c549 // movk w9, #48682, lsl #16
+	WORD $0x529ffeeb // mov w11, #65527
 	WORD $0x72a7c98a // movk w10, #15948, lsl #16
-	WORD $0xad0287e0 // stp q0, q1, [sp, #80]
-	WORD $0x6f01d7e0 // mvni v0.4s, #63, msl #16
-	WORD $0x4e040d23 // dup v3.4s, w9
-	WORD $0x4e040d42 // dup v2.4s, w10
-	WORD $0x6f03d7e1 // mvni v1.4s, #127, msl #16
+	WORD $0x72b7cfeb // movk w11, #48767, lsl #16
+	WORD $0x4f03d7e7 // movi v7.4s, #127, msl #16
+	WORD $0x4f07f617 // fmov v23.4s, #-1.00000000
+	WORD $0xad0137ee // stp q14, q13, [sp, #32]
+	WORD $0xad0507e0 // stp q0, q1, [sp, #160]
+	WORD $0x4e040d20 // dup v0.4s, w9
+	WORD $0x6f01d7e1 // mvni v1.4s, #63, msl #16
 	WORD $0x52955469 // mov w9, #43683
-	WORD $0x5297d1ca // mov w10, #48782
 	WORD $0x72a7d549 // movk w9, #16042, lsl #16
-	WORD $0x6ea0f800 // fneg v0.4s, v0.4s
-	WORD $0x72a6b7ea // movk w10, #13759, lsl #16
-	WORD $0x4e040d3b // dup v27.4s, w9
-	WORD $0xad018fe2 // stp q2, q3, [sp, #48]
-	WORD $0x4e040d62 // dup v2.4s, w11
+	WORD $0xad040be0 // stp q0, q2, [sp, #128]
+	WORD $0x4e040d42 // dup v2.4s, w10
+	WORD $0x4e040d60 // dup v0.4s, w11
+	WORD $0x5297d1ca // mov w10, #48782
 	WORD $0x528e400b // mov w11, #29184
+	WORD $0x4e040d3c // dup v28.4s, w9
+	WORD $0x72a6b7ea // movk w10, #13759, lsl #16
 	WORD $0x72a7e62b // movk w11, #16177, lsl #16
-	WORD $0x6ea0f839 // fneg v25.4s, v1.4s
-	WORD $0x4e040d7d // dup v29.4s, w11
-	WORD $0xad008be0 // stp q0, q2, [sp, #16]
-	WORD $0x4e040d40 // dup v0.4s, w10
+	WORD $0xad030be0 // stp q0, q2, [sp, #96]
+	WORD $0x6ea0f982 // fneg v2.4s, v12.4s
+	WORD $0x6ea0f820 // fneg v0.4s, v1.4s
+	WORD $0x4e040d5d // dup v29.4s, w10
+	WORD $0x4e040d7e // dup v30.4s, w11
 	WORD $0xa940a40a // ldp x10, x9, [x0, #8]
-	WORD $0x3d8003e0 // str q0, [sp]
+	WORD $0xad000be0 // stp q0, q2, [sp]
+	WORD $0x14000080 // b .LBB7_4
 	// .LBB7_2:
-	WORD $0x4f044402 // movi v2.4s, #128, lsl #16
-	WORD $0xad40253e // ldp q30, q9, [x9]
-	WORD $0xad417d28 // ldp q8, q31, [x9, #32]
-	WORD $0x4f01f71a // fmov v26.4s, #24.00000000
-	WORD $0x3dc033e3 // ldr q3, [sp, #192]
-	WORD $0xad441fe5 // ldp q5, q7, [sp, #128]
-	WORD $0x3dc01ff2 // ldr q18, [sp, #112]
+	WORD $0x4ead87e4 // add v4.4s, v31.4s, v13.4s
+	WORD $0x4ead8541 // add v1.4s, v10.4s, v13.4s
+	WORD $0x3dc02ff4 // ldr q20, [sp, #176]
+	WORD $0x4ead8522 // add v2.4s, v9.4s, v13.4s
+	WORD $0x4ead8503 // add v3.4s, v8.4s, v13.4s
+	WORD $0x3dc01bf8 // ldr q24, [sp, #96]
+	WORD $0x4eb41e93 // mov v19.16b, v20.16b
+	WORD $0x4eb41e92 // mov v18.16b, v20.16b
+	WORD $0x4e271c90 // and v16.16b, v4.16b, v7.16b
+	WORD $0x4e271c20 // and v0.16b, v1.16b, v7.16b
+	WORD $0x4f290484 // sshr v4.4s, v4.4s, #23
+	WORD $0x4e271c45 // and v5.16b, v2.16b, v7.16b
+	WORD $0x4e271c66 // and v6.16b, v3.16b, v7.16b
+	WORD $0x4f290463 // sshr v3.4s, v3.4s, #23
+	WORD $0x4f29043b // sshr v27.4s, v1.4s, #23
+	WORD $0x4eaf8610 // add v16.4s, v16.4s, v15.4s
+	WORD $0x4eaf8400 // add v0.4s, v0.4s, v15.4s
+	WORD $0x4e21d881 // scvtf v1.4s, v4.4s
+	WORD $0x4eaf84c6 // add v6.4s, v6.4s, v15.4s
+	WORD $0x4eaf84a5 // add v5.4s, v5.4s, v15.4s
+	WORD $0x4eb81f04 // mov v4.16b, v24.16b
+	WORD $0x4e37d60a // fadd v10.4s, v16.4s, v23.4s
+	WORD $0xad4647f0 // ldp q16, q17, [sp, #192]
+	WORD $0x4e37d41f // fadd v31.4s, v0.4s, v23.4s
+	WORD $0x4e37d4a8 // fadd v8.4s, v5.4s, v23.4s
+	WORD $0x4e37d4c9 // fadd v9.4s, v6.4s, v23.4s
+	WORD $0x4eb01e00 // mov v0.16b, v16.16b
+	WORD $0x4eb01e05 // mov v5.16b, v16.16b
+	WORD $0x4eb01e06 // mov v6.16b, v16.16b
+	WORD $0x4e2ace30 // fmla v16.4s, v17.4s, v10.4s
+	WORD $0x4e3fce20 // fmla v0.4s, v17.4s, v31.4s
+	WORD $0x4e29ce25 // fmla v5.4s, v17.4s, v9.4s
+	WORD $0x4e28ce26 // fmla v6.4s, v17.4s, v8.4s
+	WORD $0x4eb41e91 // mov v17.16b, v20.16b
+	WORD $0x4e20cff1 // fmla v17.4s, v31.4s, v0.4s
+	WORD $0x4eb41e80 // mov v0.16b, v20.16b
+	WORD $0x3dc02bf4 // ldr q20, [sp, #160]
+	WORD $0x4e25cd33 // fmla v19.4s, v9.4s, v5.4s
+	WORD $0x4e26cd12 // fmla v18.4s, v8.4s, v6.4s
+	WORD $0x4eb41e85 // mov v5.16b, v20.16b
+	WORD $0x4eb41e86 // mov v6.16b, v20.16b
+	WORD $0x4e30cd40 // fmla v0.4s, v10.4s, v16.4s
+	WORD $0x4eb41e90 // mov v16.16b, v20.16b
+	WORD $0x4e31cfe5 // fmla v5.4s, v31.4s, v17.4s
+	WORD $0x4eb41e91 // mov v17.16b, v20.16b
+	WORD $0x3dc027f4 // ldr q20, [sp, #144]
+	WORD $0x4e33cd26 // fmla v6.4s, v9.4s, v19.4s
+	WORD $0x4e32cd10 // fmla v16.4s, v8.4s, v18.4s
+	WORD $0x4eb41e93 // mov v19.16b, v20.16b
+	WORD $0x4eb41e92 // mov v18.16b, v20.16b
+	WORD $0x4e20cd51 // fmla v17.4s, v10.4s, v0.4s
+	WORD $0x4eb41e80 // mov v0.16b, v20.16b
+	WORD $0x4e26cd33 // fmla v19.4s, v9.4s, v6.4s
+	WORD $0x4e30cd12 // fmla v18.4s, v8.4s, v16.4s
+	WORD $0x4e25cfe0 // fmla v0.4s, v31.4s, v5.4s
+	WORD $0x4eb41e85 // mov v5.16b, v20.16b
+	WORD $0xad43d3fa // ldp q26, q20, [sp, #112]
+	WORD $0x4e31cd45 // fmla v5.4s, v10.4s, v17.4s
+	WORD $0x4eb41e90 // mov v16.16b, v20.16b
+	WORD $0x4eb41e86 // mov v6.16b, v20.16b
+	WORD $0x4eb41e91 // mov v17.16b, v20.16b
+	WORD $0x4e20cff4 // fmla v20.4s, v31.4s, v0.4s
+	WORD $0x4eba1f55 // mov v21.16b, v26.16b
+	WORD $0x4eba1f59 // mov v25.16b, v26.16b
+	WORD $0x4eba1f56 // mov v22.16b, v26.16b
+	WORD $0x4eba1f40 // mov v0.16b, v26.16b
+	WORD $0x4f29045a // sshr v26.4s, v2.4s, #23
+	WORD $0x4e33cd30 // fmla v16.4s, v9.4s, v19.4s
+	WORD $0x4e32cd11 // fmla v17.4s, v8.4s, v18.4s
+	WORD $0x4e21d862 // scvtf v2.4s, v3.4s
+	WORD $0x4e25cd46 // fmla v6.4s, v10.4s, v5.4s
+	WORD $0x4eb81f05 // mov v5.16b, v24.16b
+	WORD $0x4e21db63 // scvtf v3.4s, v27.4s
+	WORD $0x4e34cff5 // fmla v21.4s, v31.4s, v20.4s
+	WORD $0x4e21db54 // scvtf v20.4s, v26.4s
+	WORD $0x4eb81f12 // mov v18.16b, v24.16b
+	WORD $0x4eb81f13 // mov v19.16b, v24.16b
+	WORD $0x6e2add5a // fmul v26.4s, v10.4s, v10.4s
+	WORD $0x6e3fdffb // fmul v27.4s, v31.4s, v31.4s
+	WORD $0x4e30cd39 // fmla v25.4s, v9.4s, v16.4s
+	WORD $0x4e31cd16 // fmla v22.4s, v8.4s, v17.4s
+	WORD $0x4ebc1f91 // mov v17.16b, v28.16b
+	WORD $0x4e26cd40 // fmla v0.4s, v10.4s, v6.4s
+	WORD $0x4ebc1f86 // mov v6.16b, v28.16b
+	WORD $0x4f0567f8 // movi v24.4s, #191, lsl #24
+	WORD $0x4e35cfe4 // fmla v4.4s, v31.4s, v21.4s
+	WORD $0x6e3ddc35 // fmul v21.4s, v1.4s, v29.4s
+	WORD $0x6e3dde8b // fmul v11.4s, v20.4s, v29.4s
+	WORD $0x4ebc1f90 // mov v16.16b, v28.16b
+	WORD $0x4e39cd25 // fmla v5.4s, v9.4s, v25.4s
+	WORD $0x4e36cd13 // fmla v19.4s, v8.4s, v22.4s
+	WORD $0x6e3ddc56 // fmul v22.4s, v2.4s, v29.4s
+	WORD $0x6e29dd39 // fmul v25.4s, v9.4s, v9.4s
+	WORD $0x4e20cd52 // fmla v18.4s, v10.4s, v0.4s
+	WORD $0x6e3ddc60 // fmul v0.4s, v3.4s, v29.4s
+	WORD $0x4e24cfe6 // fmla v6.4s, v31.4s, v4.4s
+	WORD $0x6e28dd04 // fmul v4.4s, v8.4s, v8.4s
+	WORD $0x4e3acf15 // fmla v21.4s, v24.4s, v26.4s
+	WORD $0x4e25cd31 // fmla v17.4s, v9.4s, v5.4s
+	WORD $0x4ebc1f85 // mov v5.16b, v28.16b
+	WORD $0x4e33cd10 // fmla v16.4s, v8.4s, v19.4s
+	WORD $0x4e39cf16 // fmla v22.4s, v24.4s, v25.4s
+	WORD $0x6e3add53 // fmul v19.4s, v10.4s, v26.4s
+	WORD $0x4e3bcf00 // fmla v0.4s, v24.4s, v27.4s
+	WORD $0x4e24cf0b // fmla v11.4s, v24.4s, v4.4s
+	WORD $0x6e24dd04 // fmul v4.4s, v8.4s, v4.4s
+	WORD $0x4e32cd45 // fmla v5.4s, v10.4s, v18.4s
+	WORD $0x6e39dd32 // fmul v18.4s, v9.4s, v25.4s
+	WORD $0x6e3bdff9 // fmul v25.4s, v31.4s, v27.4s
+	WORD $0x4e24ce0b // fmla v11.4s, v16.4s, v4.4s
+	WORD $0x4e33ccb5 // fmla v21.4s, v5.4s, v19.4s
+	WORD $0x4e32ce36 // fmla v22.4s, v17.4s, v18.4s
+	WORD $0x4e39ccc0 // fmla v0.4s, v6.4s, v25.4s
+	WORD $0x4e2bd519 // fadd v25.4s, v8.4s, v11.4s
+	WORD $0x4e36d53b // fadd v27.4s, v9.4s, v22.4s
+	WORD $0x4e35d550 // fadd v16.4s, v10.4s, v21.4s
+	WORD $0x4e20d7e4 // fadd v4.4s, v31.4s, v0.4s
+	WORD $0x4e34cfd9 // fmla v25.4s, v30.4s, v20.4s
+	WORD $0x4e21cfd0 // fmla v16.4s, v30.4s, v1.4s
+	WORD $0x4e22cfdb // fmla v27.4s, v30.4s, v2.4s
+	WORD $0x4e23cfc4 // fmla v4.4s, v30.4s, v3.4s
+	// .LBB7_3:
+	WORD $0xad00415b // stp q27, q16, [x10]
 	WORD $0xf1000508 // subs x8, x8, #1
 	WORD $0x91010129 // add x9, x9, #64
-	WORD $0x6ea9e44f // fcmgt v15.4s, v2.4s, v9.4s
-	WORD $0x6ebee44e // fcmgt v14.4s, v2.4s, v30.4s
-	WORD $0x6e23dfc4 // fmul v4.4s, v30.4s, v3.4s
-	WORD $0x6ea8e440 // fcmgt v0.4s, v2.4s, v8.4s
-	WORD $0x6e23dd06 // fmul v6.4s, v8.4s, v3.4s
-	WORD $0x6ebfe441 // fcmgt v1.4s, v2.4s, v31.4s
-	WORD $0x6e23dff4 // fmul v20.4s, v31.4s, v3.4s
-	WORD $0x6e23dd38 // fmul v24.4s, v9.4s, v3.4s
-	WORD $0x4ea51cb0 // mov v16.16b, v5.16b
-	WORD $0xad450be3 // ldp q3, q2, [sp, #160]
-	WORD $0x4eb21e51 // mov v17.16b, v18.16b
-	WORD $0x4eaf1dea // mov v10.16b, v15.16b
-	WORD $0x6eee1fc4 // bif v4.16b, v30.16b, v14.16b
-	WORD $0x4e3a1dce // and v14.16b, v14.16b, v26.16b
-	WORD $0x6ee01d06 // bif v6.16b, v8.16b, v0.16b
-	WORD $0x4e3a1c00 // and v0.16b, v0.16b, v26.16b
-	WORD $0x4e3a1def // and v15.16b, v15.16b, v26.16b
-	WORD $0x6ee11ff4 // bif v20.16b, v31.16b, v1.16b
-	WORD $0x6e691f0a // bsl v10.16b, v24.16b, v9.16b
-	WORD $0x4ea28484 // add v4.4s, v4.4s, v2.4s
-	WORD $0x4ea284d8 // add v24.4s, v6.4s, v2.4s
-	WORD $0x4ea28694 // add v20.4s, v20.4s, v2.4s
-	WORD $0x4ea28546 // add v6.4s, v10.4s, v2.4s
-	WORD $0x4f03d7e2 // movi v2.4s, #127, msl #16
-	WORD $0x4e221c8a // and v10.16b, v4.16b, v2.16b
-	WORD $0x4e221f0b // and v11.16b, v24.16b, v2.16b
-	WORD $0x4e221e8c // and v12.16b, v20.16b, v2.16b
-	WORD $0x4e221ccd // and v13.16b, v6.16b, v2.16b
-	WORD $0x4f290718 // sshr v24.4s, v24.4s, #23
-	WORD $0x4f290694 // sshr v20.4s, v20.4s, #23
-	WORD $0x4f290484 // sshr v4.4s, v4.4s, #23
-	WORD $0x4f2904c6 // sshr v6.4s, v6.4s, #23
-	WORD $0x4ea3854a // add v10.4s, v10.4s, v3.4s
-	WORD $0x4ea3856b // add v11.4s, v11.4s, v3.4s
-	WORD $0x4ea38582 // add v2.4s, v12.4s, v3.4s
-	WORD $0x4ea385ad // add v13.4s, v13.4s, v3.4s
-	WORD $0x4f07f603 // fmov v3.4s, #-1.00000000
-	WORD $0x4e21db18 // scvtf v24.4s, v24.4s
-	WORD $0x4e21da94 // scvtf v20.4s, v20.4s
-	WORD $0x4e21d884 // scvtf v4.4s, v4.4s
-	WORD $0x4e21d8d7 // scvtf v23.4s, v6.4s
-	WORD $0x4e23d54a // fadd v10.4s, v10.4s, v3.4s
-	WORD $0x4e23d56c // fadd v12.4s, v11.4s, v3.4s
-	WORD $0x4e23d44b // fadd v11.4s, v2.4s, v3.4s
-	WORD $0x4ea51ca2 // mov v2.16b, v5.16b
-	WORD $0x4e23d5ad // fadd v13.4s, v13.4s, v3.4s
-	WORD $0x4ea51ca3 // mov v3.16b, v5.16b
-	WORD $0x4eaed486 // fsub v6.4s, v4.4s, v14.4s
-	WORD $0x4eafd6e4 // fsub v4.4s, v23.4s, v15.4s
-	WORD $0x4e2acce2 // fmla v2.4s, v7.4s, v10.4s
-	WORD $0x4e2cccf0 // fmla v16.4s, v7.4s, v12.4s
-	WORD $0x4e2bcce3 // fmla v3.4s, v7.4s, v11.4s
-	WORD $0x4e2dcce5 // fmla v5.4s, v7.4s, v13.4s
-	WORD $0x4eb21e47 // mov v7.16b, v18.16b
-	WORD $0x4e22cd51 // fmla v17.4s, v10.4s, v2.4s
-	WORD $0x4eb21e42 // mov v2.16b, v18.16b
-	WORD $0x4e30cd87 // fmla v7.4s, v12.4s, v16.4s
-	WORD $0x4eb21e50 // mov v16.16b, v18.16b
-	WORD $0xad42cbf3 // ldp q19, q18, [sp, #80]
-	WORD $0x4e23cd62 // fmla v2.4s, v11.4s, v3.4s
-	WORD $0x4eb21e43 // mov v3.16b, v18.16b
-	WORD $0x4e25cdb0 // fmla v16.4s, v13.4s, v5.4s
-	WORD $0x4eb21e45 // mov v5.16b, v18.16b
-	WORD $0x4e31cd43 // fmla v3.4s, v10.4s, v17.4s
-	WORD $0x4eb21e51 // mov v17.16b, v18.16b
-	WORD $0x4e27cd85 // fmla v5.4s, v12.4s, v7.4s
-	WORD $0x4eb21e47 // mov v7.16b, v18.16b
-	WORD $0xad41cbf6 // ldp q22, q18, [sp, #48]
-	WORD $0x4e22cd71 // fmla v17.4s, v11.4s, v2.4s
-	WORD $0x4eb31e62 // mov v2.16b, v19.16b
-	WORD $0x4e30cda7 // fmla v7.4s, v13.4s, v16.4s
-	WORD $0x4eb31e70 // mov v16.16b, v19.16b
-	WORD $0x4eb21e55 // mov v21.16b, v18.16b
-	WORD $0x4e23cd42 // fmla v2.4s, v10.4s, v3.4s
-	WORD $0x4eb31e63 // mov v3.16b, v19.16b
-	WORD $0x4e25cd90 // fmla v16.4s, v12.4s, v5.4s
-	WORD $0x4e31cd73 // fmla v19.4s, v11.4s, v17.4s
-	WORD $0x4eb21e51 // mov v17.16b, v18.16b
-	WORD $0x4eb21e45 // mov v5.16b, v18.16b
-	WORD $0x4e27cda3 // fmla v3.4s, v13.4s, v7.4s
-	WORD $0x4eb61ec7 // mov v7.16b, v22.16b
-	WORD $0x4e22cd51 // fmla v17.4s, v10.4s, v2.4s
-	WORD $0x4eb61ec2 // mov v2.16b, v22.16b
-	WORD $0x4e30cd85 // fmla v5.4s, v12.4s, v16.4s
-	WORD $0x4e33cd75 // fmla v21.4s, v11.4s, v19.4s
-	WORD $0x4eb61ed3 // mov v19.16b, v22.16b
-	WORD $0x4eb61ed0 // mov v16.16b, v22.16b
-	WORD $0x4e3a1c36 // and v22.16b, v1.16b, v26.16b
-	WORD $0x4ea0d701 // fsub v1.4s, v24.4s, v0.4s
-	WORD $0x4e23cdb2 // fmla v18.4s, v13.4s, v3.4s
-	WORD $0x3dc00be3 // ldr q3, [sp, #32]
-	WORD $0x4f0567fa // movi v26.4s, #191, lsl #24
-	WORD $0x4e31cd42 // fmla v2.4s, v10.4s, v17.4s
-	WORD $0x4e25cd93 // fmla v19.4s, v12.4s, v5.4s
-	WORD $0x4ea31c65 // mov v5.16b, v3.16b
-	WORD $0x4e35cd70 // fmla v16.4s, v11.4s, v21.4s
-	WORD $0x4ea31c71 // mov v17.16b, v3.16b
-	WORD $0x4eb6d680 // fsub v0.4s, v20.4s, v22.4s
-	WORD $0x4ea31c7c // mov v28.16b, v3.16b
-	WORD $0x4e32cda7 // fmla v7.4s, v13.4s, v18.4s
-	WORD $0x4ea31c78 // mov v24.16b, v3.16b
-	WORD $0x4ebb1f74 // mov v20.16b, v27.16b
-	WORD $0x4e22cd45 // fmla v5.4s, v10.4s, v2.4s
-	WORD $0x3dc003e3 // ldr q3, [sp]
-	WORD $0x6e2cdd82 // fmul v2.4s, v12.4s, v12.4s
-	WORD $0x4e30cd71 // fmla v17.4s, v11.4s, v16.4s
-	WORD $0x4e33cd9c // fmla v28.4s, v12.4s, v19.4s
-	WORD $0x6e2bdd72 // fmul v18.4s, v11.4s, v11.4s
-	WORD $0x6e23dc33 // fmul v19.4s, v1.4s, v3.4s
-	WORD $0x6e23dc17 // fmul v23.4s, v0.4s, v3.4s
-	WORD $0x6e2add56 // fmul v22.4s, v10.4s, v10.4s
-	WORD $0x4e27cdb8 // fmla v24.4s, v13.4s, v7.4s
-	WORD $0x6e23dcc7 // fmul v7.4s, v6.4s, v3.4s
-	WORD $0x6e2dddb0 // fmul v16.4s, v13.4s, v13.4s
-	WORD $0x4e25cd54 // fmla v20.4s, v10.4s, v5.4s
-	WORD $0x6e23dc85 // fmul v5.4s, v4.4s, v3.4s
-	WORD $0x4ebb1f63 // mov v3.16b, v27.16b
-	WORD $0x4ebb1f75 // mov v21.16b, v27.16b
-	WORD $0x4e22cf53 // fmla v19.4s, v26.4s, v2.4s
-	WORD $0x6e22dd82 // fmul v2.4s, v12.4s, v2.4s
-	WORD $0x4e32cf57 // fmla v23.4s, v26.4s, v18.4s
-	WORD $0x4e31cd63 // fmla v3.4s, v11.4s, v17.4s
-	WORD $0x4ebb1f71 // mov v17.16b, v27.16b
-	WORD $0x6e32dd72 // fmul v18.4s, v11.4s, v18.4s
-	WORD $0x4e3ccd95 // fmla v21.4s, v12.4s, v28.4s
-	WORD $0x4e36cf47 // fmla v7.4s, v26.4s, v22.4s
-	WORD $0x6e36dd56 // fmul v22.4s, v10.4s, v22.4s
-	WORD $0x4e30cf45 // fmla v5.4s, v26.4s, v16.4s
-	WORD $0x6e30ddb0 // fmul v16.4s, v13.4s, v16.4s
-	WORD $0x4e38cdb1 // fmla v17.4s, v13.4s, v24.4s
-	WORD $0x4e32cc77 // fmla v23.4s, v3.4s, v18.4s
-	WORD $0x4e22ceb3 // fmla v19.4s, v21.4s, v2.4s
-	WORD $0x4e36ce87 // fmla v7.4s, v20.4s, v22.4s
-	WORD $0x4e30ce25 // fmla v5.4s, v17.4s, v16.4s
-	WORD $0x6f03d7f0 // mvni v16.4s, #127, msl #16
-	WORD $0x4e37d563 // fadd v3.4s, v11.4s, v23.4s
-	WORD $0x4e33d582 // fadd v2.4s, v12.4s, v19.4s
-	WORD $0x4e27d547 // fadd v7.4s, v10.4s, v7.4s
-	WORD $0x4e25d5a5 // fadd v5.4s, v13.4s, v5.4s
-	WORD $0x4e20cfa3 // fmla v3.4s, v29.4s, v0.4s
-	WORD $0x4e39e7e0 // fcmeq v0.4s, v31.4s, v25.4s
-	WORD $0x4e21cfa2 // fmla v2.4s, v29.4s, v1.4s
-	WORD $0x4e39e501 // fcmeq v1.4s, v8.4s, v25.4s
-	WORD $0x4e26cfa7 // fmla v7.4s, v29.4s, v6.4s
-	WORD $0x4e39e7c6 // fcmeq v6.4s, v30.4s, v25.4s
-	WORD $0x4e24cfa5 // fmla v5.4s, v29.4s, v4.4s
-	WORD $0x4e39e524 // fcmeq v4.4s, v9.4s, v25.4s
-	WORD $0x6e631f20 // bsl v0.16b, v25.16b, v3.16b
-	WORD $0x4ea0dbe3 // fcmeq v3.4s, v31.4s, #0.0
-	WORD $0x6e621f21 // bsl v1.16b, v25.16b, v2.16b
-	WORD $0x4ea0d902 // fcmeq v2.4s, v8.4s, #0.0
-	WORD $0x6e671f26 // bsl v6.16b, v25.16b, v7.16b
-	WORD $0x4ea0dbc7 // fcmeq v7.4s, v30.4s, #0.0
-	WORD $0x6e651f24 // bsl v4.16b, v25.16b, v5.16b
-	WORD $0x4ea0d925 // fcmeq v5.4s, v9.4s, #0.0
-	WORD $0x6ea31e00 // bit v0.16b, v16.16b, v3.16b
-	WORD $0x6ea0cbe3 // fcmge v3.4s, v31.4s, #0.0
-	WORD $0x6ea21e01 // bit v1.16b, v16.16b, v2.16b
-	WORD $0x6ea0c902 // fcmge v2.4s, v8.4s, #0.0
-	WORD $0x6ea71e06 // bit v6.16b, v16.16b, v7.16b
-	WORD $0x6ea0cbc7 // fcmge v7.4s, v30.4s, #0.0
-	WORD $0x6ea51e04 // bit v4.16b, v16.16b, v5.16b
-	WORD $0x6ea0c925 // fcmge v5.4s, v9.4s, #0.0
-	WORD $0x3dc007f0 // ldr q16, [sp, #16]
-	WORD $0x6ee21e01 // bif v1.16b, v16.16b, v2.16b
-	WORD $0x6ee31e00 // bif v0.16b, v16.16b, v3.16b
-	WORD $0x4ea71ce2 // mov v2.16b, v7.16b
-	WORD $0x4ea51ca3 // mov v3.16b, v5.16b
-	WORD $0x6e701cc2 // bsl v2.16b, v6.16b, v16.16b
-	WORD $0xad010141 // stp q1, q0, [x10, #32]
-	WORD $0x6e701c83 // bsl v3.16b, v4.16b, v16.16b
-	WORD $0xac820d42 // stp q2, q3, [x10], #64
-	WORD $0x54ffe961 // b.ne .LBB7_2
-	WORD $0x6d5023e9 // ldp d9, d8, [sp, #256]
-	WORD $0xf9408bfd // ldr x29, [sp, #272]
-	WORD $0x6d4f2beb // ldp d11, d10, [sp, #240]
-	WORD $0x6d4e33ed // ldp d13, d12, [sp, #224]
-	WORD $0x6d4d3bef // ldp d15, d14, [sp, #208]
-	WORD $0x910483ff // add sp, sp, #288
+	WORD $0xad011159 // stp q25, q4, [x10, #32]
+	WORD $0x9101014a // add x10, x10, #64
+	WORD $0x54001a40 // b.eq .LBB7_6
 	// .LBB7_4:
+	WORD $0xad40a53f // ldp q31, q9, [x9, #16]
+	WORD $0x3dc00d2a // ldr q10, [x9, #48]
+	WORD $0x3dc00128 // ldr q8, [x9]
+	WORD $0x4eac8542 // add v2.4s, v10.4s, v12.4s
+	WORD $0x6eaa85db // sub v27.4s, v14.4s, v10.4s
+	WORD $0x4eac87e1 // add v1.4s, v31.4s, v12.4s
+	WORD $0x4eac8503 // add v3.4s, v8.4s, v12.4s
+	WORD $0x4eac8524 // add v4.4s, v9.4s, v12.4s
+	WORD $0x6ea985d0 // sub v16.4s, v14.4s, v9.4s
+	WORD $0x6ebf85d9 // sub v25.4s, v14.4s, v31.4s
+	WORD $0x6ea885cb // sub v11.4s, v14.4s, v8.4s
+	WORD $0x4ebb1c42 // orr v2.16b, v2.16b, v27.16b
+	WORD $0x4eb01c84 // orr v4.16b, v4.16b, v16.16b
+	WORD $0x4eab1c63 // orr v3.16b, v3.16b, v11.16b
+	WORD $0x4eb91c21 // orr v1.16b, v1.16b, v25.16b
+	WORD $0x4ea21c21 // orr v1.16b, v1.16b, v2.16b
+	WORD $0x4ea41c62 // orr v2.16b, v3.16b, v4.16b
+	WORD $0x4ea11c41 // orr v1.16b, v2.16b, v1.16b
+	WORD $0x6e014022 // ext v2.16b, v1.16b, v1.16b, #8
+	WORD $0x0ea21c21 // orr v1.8b, v1.8b, v2.8b
+	WORD $0x9e66002b // fmov x11, d1
+	WORD $0xd360fd6c // lsr x12, x11, #32
+	WORD $0x2a0c016b // orr w11, w11, w12
+	WORD $0x36ffed4b // tbz w11, #31, .LBB7_2
+	WORD $0x4f044400 // movi v0.4s, #128, lsl #16
+	WORD $0x3dc013e5 // ldr q5, [sp, #64]
+	WORD $0x6e25dfe3 // fmul v3.4s, v31.4s, v5.4s
+	WORD $0x6e25dd50 // fmul v16.4s, v10.4s, v5.4s
+	WORD $0x6e25dd39 // fmul v25.4s, v9.4s, v5.4s
+	WORD $0x6e25dd1b // fmul v27.4s, v8.4s, v5.4s
+	WORD $0xad461be5 // ldp q5, q6, [sp, #192]
+	WORD $0x6ebfe402 // fcmgt v2.4s, v0.4s, v31.4s
+	WORD $0x6eaae404 // fcmgt v4.4s, v0.4s, v10.4s
+	WORD $0x6ea9e401 // fcmgt v1.4s, v0.4s, v9.4s
+	WORD $0x6ea8e400 // fcmgt v0.4s, v0.4s, v8.4s
+	WORD $0x4ea51cb2 // mov v18.16b, v5.16b
+	WORD $0x4ea51cba // mov v26.16b, v5.16b
+	WORD $0x4ea11c2b // mov v11.16b, v1.16b
+	WORD $0x6ee21fe3 // bif v3.16b, v31.16b, v2.16b
+	WORD $0x6ee41d50 // bif v16.16b, v10.16b, v4.16b
+	WORD $0x4ea01c0c // mov v12.16b, v0.16b
+	WORD $0x3d8017e0 // str q0, [sp, #80]
+	WORD $0x6e691f2b // bsl v11.16b, v25.16b, v9.16b
+	WORD $0x6e681f6c // bsl v12.16b, v27.16b, v8.16b
+	WORD $0x4ead8479 // add v25.4s, v3.4s, v13.4s
+	WORD $0x4ead8610 // add v16.4s, v16.4s, v13.4s
+	WORD $0x4ead857b // add v27.4s, v11.4s, v13.4s
+	WORD $0x4e271f2b // and v11.16b, v25.16b, v7.16b
+	WORD $0x4f290739 // sshr v25.4s, v25.4s, #23
+	WORD $0x4ead8583 // add v3.4s, v12.4s, v13.4s
+	WORD $0x4e271e0c // and v12.16b, v16.16b, v7.16b
+	WORD $0x4f290614 // sshr v20.4s, v16.4s, #23
+	WORD $0x4e271f6d // and v13.16b, v27.16b, v7.16b
+	WORD $0x4eaf856b // add v11.4s, v11.4s, v15.4s
+	WORD $0x4e21db39 // scvtf v25.4s, v25.4s
+	WORD $0x4e271c6e // and v14.16b, v3.16b, v7.16b
+	WORD $0x4eaf858c // add v12.4s, v12.4s, v15.4s
+	WORD $0x3dc02fe7 // ldr q7, [sp, #176]
+	WORD $0x4e21da94 // scvtf v20.4s, v20.4s
+	WORD $0x4f290463 // sshr v3.4s, v3.4s, #23
+	WORD $0x4eaf85a0 // add v0.4s, v13.4s, v15.4s
+	WORD $0x4e37d56b // fadd v11.4s, v11.4s, v23.4s
+	WORD $0x4ea71cf3 // mov v19.16b, v7.16b
+	WORD $0x4eaf85ce // add v14.4s, v14.4s, v15.4s
+	WORD $0x4e37d58d // fadd v13.4s, v12.4s, v23.4s
+	WORD $0x4e21d871 // scvtf v17.4s, v3.4s
+	WORD $0x4e37d40c // fadd v12.4s, v0.4s, v23.4s
+	WORD $0x4ea51ca0 // mov v0.16b, v5.16b
+	WORD $0x4e37d5ce // fadd v14.4s, v14.4s, v23.4s
+	WORD $0x4eaf1df7 // mov v23.16b, v15.16b
+	WORD $0x4e2dccd2 // fmla v18.4s, v6.4s, v13.4s
+	WORD $0x4e2bccc0 // fmla v0.4s, v6.4s, v11.4s
+	WORD $0x4e2cccda // fmla v26.4s, v6.4s, v12.4s
+	WORD $0x4e2eccc5 // fmla v5.4s, v6.4s, v14.4s
+	WORD $0x4ea71ce6 // mov v6.16b, v7.16b
+	WORD $0x4e20cd73 // fmla v19.4s, v11.4s, v0.4s
+	WORD $0x4ea71ce0 // mov v0.16b, v7.16b
+	WORD $0x4e32cda6 // fmla v6.4s, v13.4s, v18.4s
+	WORD $0x4ea71cf2 // mov v18.16b, v7.16b
+	WORD $0xad449ff5 // ldp q21, q7, [sp, #144]
+	WORD $0x4e3acd80 // fmla v0.4s, v12.4s, v26.4s
+	WORD $0x4e25cdd2 // fmla v18.4s, v14.4s, v5.4s
+	WORD $0x4ea71cfa // mov v26.16b, v7.16b
+	WORD $0x4ea71ce5 // mov v5.16b, v7.16b
+	WORD $0x4e33cd7a // fmla v26.4s, v11.4s, v19.4s
+	WORD $0x4ea71cf3 // mov v19.16b, v7.16b
+	WORD $0x4e26cda5 // fmla v5.4s, v13.4s, v6.4s
+	WORD $0x4ea71ce6 // mov v6.16b, v7.16b
+	WORD $0x3dc023e7 // ldr q7, [sp, #128]
+	WORD $0x4e20cd93 // fmla v19.4s, v12.4s, v0.4s
+	WORD $0x4eb51ea0 // mov v0.16b, v21.16b
+	WORD $0x4ea71cf6 // mov v22.16b, v7.16b
+	WORD $0x4e32cdc6 // fmla v6.4s, v14.4s, v18.4s
+	WORD $0x4eb51eb2 // mov v18.16b, v21.16b
+	WORD $0x4ea71cef // mov v15.16b, v7.16b
+	WORD $0x4e3acd60 // fmla v0.4s, v11.4s, v26.4s
+	WORD $0x4eb51eba // mov v26.16b, v21.16b
+	WORD $0x4e25cdb2 // fmla v18.4s, v13.4s, v5.4s
+	WORD $0x4e33cd95 // fmla v21.4s, v12.4s, v19.4s
+	WORD $0x4ea71ce5 // mov v5.16b, v7.16b
+	WORD $0x4ea71cf3 // mov v19.16b, v7.16b
+	WORD $0xad431ff8 // ldp q24, q7, [sp, #96]
+	WORD $0x4e26cdda // fmla v26.4s, v14.4s, v6.4s
+	WORD $0x4e20cd6f // fmla v15.4s, v11.4s, v0.4s
+	WORD $0x4ea71ce6 // mov v6.16b, v7.16b
+	WORD $0x4ea71ce0 // mov v0.16b, v7.16b
+	WORD $0x4e32cda5 // fmla v5.4s, v13.4s, v18.4s
+	WORD $0x4ea71cf2 // mov v18.16b, v7.16b
+	WORD $0x4e35cd96 // fmla v22.4s, v12.4s, v21.4s
+	WORD $0x4ea71cf5 // mov v21.16b, v7.16b
+	WORD $0x4f01f707 // fmov v7.4s, #24.00000000
+	WORD $0x4e3acdd3 // fmla v19.4s, v14.4s, v26.4s
+	WORD $0x4f29077a // sshr v26.4s, v27.4s, #23
+	WORD $0x4e2fcd66 // fmla v6.4s, v11.4s, v15.4s
+	WORD $0x4eb81f1b // mov v27.16b, v24.16b
+	WORD $0x4eb81f10 // mov v16.16b, v24.16b
+	WORD $0x4e25cdb5 // fmla v21.4s, v13.4s, v5.4s
+	WORD $0x4ebc1f85 // mov v5.16b, v28.16b
+	WORD $0x4e21db5a // scvtf v26.4s, v26.4s
+	WORD $0x4e36cd92 // fmla v18.4s, v12.4s, v22.4s
+	WORD $0x4eb81f16 // mov v22.16b, v24.16b
+	WORD $0x4e271c42 // and v2.16b, v2.16b, v7.16b
+	WORD $0x4e271c84 // and v4.16b, v4.16b, v7.16b
+	WORD $0x4e271c2f // and v15.16b, v1.16b, v7.16b
+	WORD $0x4e33cdc0 // fmla v0.4s, v14.4s, v19.4s
+	WORD $0x6e2cdd93 // fmul v19.4s, v12.4s, v12.4s
+	WORD $0x4e35cdb0 // fmla v16.4s, v13.4s, v21.4s
+	WORD $0x6e2eddd5 // fmul v21.4s, v14.4s, v14.4s
+	WORD $0x4ea2d721 // fsub v1.4s, v25.4s, v2.4s
+	WORD $0x3dc017e2 // ldr q2, [sp, #80]
+	WORD $0x4ea4d684 // fsub v4.4s, v20.4s, v4.4s
+	WORD $0x4eafd743 // fsub v3.4s, v26.4s, v15.4s
+	WORD $0x4eb81f19 // mov v25.16b, v24.16b
+	WORD $0x4e32cd9b // fmla v27.4s, v12.4s, v18.4s
+	WORD $0x4e271c42 // and v2.16b, v2.16b, v7.16b
+	WORD $0x4e20cdd6 // fmla v22.4s, v14.4s, v0.4s
+	WORD $0x4f0567f8 // movi v24.4s, #191, lsl #24
+	WORD $0x4ebc1f94 // mov v20.16b, v28.16b
+	WORD $0x4f03d7e7 // movi v7.4s, #127, msl #16
+	WORD $0x4eb71eef // mov v15.16b, v23.16b
+	WORD $0x4e26cd79 // fmla v25.4s, v11.4s, v6.4s
+	WORD $0x6e2ddda6 // fmul v6.4s, v13.4s, v13.4s
+	WORD $0x6e3ddc32 // fmul v18.4s, v1.4s, v29.4s
+	WORD $0x4ea2d622 // fsub v2.4s, v17.4s, v2.4s
+	WORD $0x6e2bdd71 // fmul v17.4s, v11.4s, v11.4s
+	WORD $0x6e3ddc9a // fmul v26.4s, v4.4s, v29.4s
+	WORD $0x6e3ddc60 // fmul v0.4s, v3.4s, v29.4s
+	WORD $0x4e3bcd85 // fmla v5.4s, v12.4s, v27.4s
+	WORD $0x4ebc1f9b // mov v27.16b, v28.16b
+	WORD $0x4f07f617 // fmov v23.4s, #-1.00000000
+	WORD $0x4e39cd74 // fmla v20.4s, v11.4s, v25.4s
+	WORD $0x4e31cf12 // fmla v18.4s, v24.4s, v17.4s
+	WORD $0x6e31dd71 // fmul v17.4s, v11.4s, v17.4s
+	WORD $0x4e26cf1a // fmla v26.4s, v24.4s, v6.4s
+	WORD $0x6e26dda6 // fmul v6.4s, v13.4s, v6.4s
+	WORD $0x4e30cdbb // fmla v27.4s, v13.4s, v16.4s
+	WORD $0x4e33cf00 // fmla v0.4s, v24.4s, v19.4s
+	WORD $0x6e33dd93 // fmul v19.4s, v12.4s, v19.4s
+	WORD $0x6e3ddc59 // fmul v25.4s, v2.4s, v29.4s
+	WORD $0x4ebc1f90 // mov v16.16b, v28.16b
+	WORD $0x4e31ce92 // fmla v18.4s, v20.4s, v17.4s
+	WORD $0x3dc007f1 // ldr q17, [sp, #16]
+	WORD $0x4e26cf7a // fmla v26.4s, v27.4s, v6.4s
+	WORD $0x4e36cdd0 // fmla v16.4s, v14.4s, v22.4s
+	WORD $0x4e33cca0 // fmla v0.4s, v5.4s, v19.4s
+	WORD $0x4e35cf19 // fmla v25.4s, v24.4s, v21.4s
+	WORD $0x6e35ddd5 // fmul v21.4s, v14.4s, v21.4s
+	WORD $0x4e32d565 // fadd v5.4s, v11.4s, v18.4s
+	WORD $0x3dc003f2 // ldr q18, [sp]
+	WORD $0x4e3ad5a6 // fadd v6.4s, v13.4s, v26.4s
+	WORD $0x4e20d580 // fadd v0.4s, v12.4s, v0.4s
+	WORD $0x4e35ce19 // fmla v25.4s, v16.4s, v21.4s
+	WORD $0x6f03d7ec // mvni v12.4s, #127, msl #16
+	WORD $0x4e21cfc5 // fmla v5.4s, v30.4s, v1.4s
+	WORD $0x4e31e541 // fcmeq v1.4s, v10.4s, v17.4s
+	WORD $0x4e24cfc6 // fmla v6.4s, v30.4s, v4.4s
+	WORD $0x4e31e7e4 // fcmeq v4.4s, v31.4s, v17.4s
+	WORD $0x4e23cfc0 // fmla v0.4s, v30.4s, v3.4s
+	WORD $0x4e31e523 // fcmeq v3.4s, v9.4s, v17.4s
+	WORD $0x4e39d5d0 // fadd v16.4s, v14.4s, v25.4s
+	WORD $0xad4137ee // ldp q14, q13, [sp, #32]
+	WORD $0x6e661e21 // bsl v1.16b, v17.16b, v6.16b
+	WORD $0x4ea0dbe6 // fcmeq v6.4s, v31.4s, #0.0
+	WORD $0x6e651e24 // bsl v4.16b, v17.16b, v5.16b
+	WORD $0x6ea31e20 // bit v0.16b, v17.16b, v3.16b
+	WORD $0x4ea0d943 // fcmeq v3.4s, v10.4s, #0.0
+	WORD $0x4e22cfd0 // fmla v16.4s, v30.4s, v2.4s
+	WORD $0x4e31e502 // fcmeq v2.4s, v8.4s, v17.4s
+	WORD $0x4ea0d925 // fcmeq v5.4s, v9.4s, #0.0
+	WORD $0x6ea31d81 // bit v1.16b, v12.16b, v3.16b
+	WORD $0x4ea61cc3 // mov v3.16b, v6.16b
+	WORD $0x6ea0c926 // fcmge v6.4s, v9.4s, #0.0
+	WORD $0x6e701e22 // bsl v2.16b, v17.16b, v16.16b
+	WORD $0x4ea0d910 // fcmeq v16.4s, v8.4s, #0.0
+	WORD $0x6ea51d80 // bit v0.16b, v12.16b, v5.16b
+	WORD $0x6ea0c945 // fcmge v5.4s, v10.4s, #0.0
+	WORD $0x6ea0c911 // fcmge v17.4s, v8.4s, #0.0
+	WORD $0x6e641d83 // bsl v3.16b, v12.16b, v4.16b
+	WORD $0x6ea0cbe4 // fcmge v4.4s, v31.4s, #0.0
+	WORD $0x4ea61cd9 // mov v25.16b, v6.16b
+	WORD $0x6eb01d82 // bit v2.16b, v12.16b, v16.16b
+	WORD $0x4eb11e3b // mov v27.16b, v17.16b
+	WORD $0x4ea41c90 // mov v16.16b, v4.16b
+	WORD $0x4ea51ca4 // mov v4.16b, v5.16b
+	WORD $0x6e721c19 // bsl v25.16b, v0.16b, v18.16b
+	WORD $0x6e721c5b // bsl v27.16b, v2.16b, v18.16b
+	WORD $0x6e721c70 // bsl v16.16b, v3.16b, v18.16b
+	WORD $0x6e721c24 // bsl v4.16b, v1.16b, v18.16b
+	WORD $0x17ffff2a // b .LBB7_3
+	// .LBB7_6:
+	WORD $0x6d5123e9 // ldp d9, d8, [sp, #272]
+	WORD $0xf94093fd // ldr x29, [sp, #288]
+	WORD $0x6d502beb // ldp d11, d10, [sp, #256]
+	WORD $0x6d4f33ed // ldp d13, d12, [sp, #240]
+	WORD $0x6d4e3bef // ldp d15, d14, [sp, #224]
+	WORD $0x9104c3ff // add sp, sp, #304
+	// .LBB7_7:
 	WORD $0xd65f03c0 // ret
 
 	// log1p_:
 	WORD $0xa942a408 // ldp x8, x9, [x0, #40]
 	WORD $0x9b087d28 // mul x8, x9, x8
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x540023cb // b.lt .LBB8_4
+	WORD $0x540023ab // b.lt .LBB8_4
 	WORD $0xd10583ff // sub sp, sp, #352
 	WORD $0x6d113bef // stp d15, d14, [sp, #272]
 	WORD $0x6d1233ed // stp d13, d12, [sp, #288]
@@ -970,8 +1132,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x3d8003e0 // str q0, [sp]
 	// .LBB8_2:
 	WORD $0x4f03f600 // fmov v0.4s, #1.00000000
-	WORD $0xad411921 // ldp q1, q6, [x9, #32]
-	WORD $0xad4693f1 // ldp q17, q4, [sp, #208]
+	WORD $0xad411121 // ldp q1, q4, [x9, #32]
+	WORD $0xad4697f1 // ldp q17, q5, [sp, #208]
 	WORD $0x4f07f613 // fmov v19.4s, #-1.00000000
 	WORD $0xad45cbfb // ldp q27, q18, [sp, #176]
 	WORD $0x4f07f61a // fmov v26.4s, #-1.00000000
@@ -979,7 +1141,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xad44aff8 // ldp q24, q11, [sp, #144]
 	WORD $0x4e20d429 // fadd v9.4s, v1.4s, v0.4s
 	WORD $0xad400535 // ldp q21, q1, [x9]
-	WORD $0x4e20d4ca // fadd v10.4s, v6.4s, v0.4s
+	WORD $0x4e20d48a // fadd v10.4s, v4.4s, v0.4s
 	WORD $0x3dc023fd // ldr q29, [sp, #128]
 	WORD $0xf1000508 // subs x8, x8, #1
 	WORD $0x4eab1d74 // mov v20.16b, v11.16b
@@ -989,62 +1151,62 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e20d43f // fadd v31.4s, v1.4s, v0.4s
 	WORD $0x4f044400 // movi v0.4s, #128, lsl #16
 	WORD $0x3d8043e1 // str q1, [sp, #256]
-	WORD $0x6e24dd21 // fmul v1.4s, v9.4s, v4.4s
+	WORD $0x6e25dd21 // fmul v1.4s, v9.4s, v5.4s
 	WORD $0x91010129 // add x9, x9, #64
-	WORD $0x6e24dd43 // fmul v3.4s, v10.4s, v4.4s
+	WORD $0x6e25dd43 // fmul v3.4s, v10.4s, v5.4s
 	WORD $0x4e3ad556 // fadd v22.4s, v10.4s, v26.4s
-	WORD $0x6eaae407 // fcmgt v7.4s, v0.4s, v10.4s
+	WORD $0x6eaae406 // fcmgt v6.4s, v0.4s, v10.4s
 	WORD $0x6ea9e40f // fcmgt v15.4s, v0.4s, v9.4s
 	WORD $0x6ea8e40d // fcmgt v13.4s, v0.4s, v8.4s
-	WORD $0x6e24dd02 // fmul v2.4s, v8.4s, v4.4s
+	WORD $0x6e25dd02 // fmul v2.4s, v8.4s, v5.4s
 	WORD $0x6ebfe400 // fcmgt v0.4s, v0.4s, v31.4s
-	WORD $0x6e24dfe4 // fmul v4.4s, v31.4s, v4.4s
-	WORD $0x4eb6d4d6 // fsub v22.4s, v6.4s, v22.4s
-	WORD $0x4e3ad506 // fadd v6.4s, v8.4s, v26.4s
-	WORD $0x4ea71ce5 // mov v5.16b, v7.16b
+	WORD $0x6e25dfe5 // fmul v5.4s, v31.4s, v5.4s
+	WORD $0x4eb6d496 // fsub v22.4s, v4.4s, v22.4s
+	WORD $0x4e3ad504 // fadd v4.4s, v8.4s, v26.4s
+	WORD $0x4ea61cd0 // mov v16.16b, v6.16b
 	WORD $0x6eef1d21 // bif v1.16b, v9.16b, v15.16b
 	WORD $0x6eed1d02 // bif v2.16b, v8.16b, v13.16b
-	WORD $0x6ee01fe4 // bif v4.16b, v31.16b, v0.16b
-	WORD $0x4ea6d6a6 // fsub v6.4s, v21.4s, v6.4s
+	WORD $0x6ee01fe5 // bif v5.16b, v31.16b, v0.16b
+	WORD $0x4ea4d6a4 // fsub v4.4s, v21.4s, v4.4s
 	WORD $0x3dc01bf5 // ldr q21, [sp, #96]
-	WORD $0x6e6a1c65 // bsl v5.16b, v3.16b, v10.16b
-	WORD $0x4eb18423 // add v3.4s, v1.4s, v17.4s
+	WORD $0x6e6a1c70 // bsl v16.16b, v3.16b, v10.16b
+	WORD $0x4eb18427 // add v7.4s, v1.4s, v17.4s
 	WORD $0x4eb51ebc // mov v28.16b, v21.16b
-	WORD $0x4eb18442 // add v2.4s, v2.4s, v17.4s
-	WORD $0x4eb18499 // add v25.4s, v4.4s, v17.4s
-	WORD $0x6e28fcc6 // fdiv v6.4s, v6.4s, v8.4s
-	WORD $0x4eb184b0 // add v16.4s, v5.4s, v17.4s
+	WORD $0x4eb18443 // add v3.4s, v2.4s, v17.4s
+	WORD $0x4eb184b9 // add v25.4s, v5.4s, v17.4s
+	WORD $0x6e28fc84 // fdiv v4.4s, v4.4s, v8.4s
+	WORD $0x4eb18610 // add v16.4s, v16.4s, v17.4s
 	WORD $0x4f03d7f1 // movi v17.4s, #127, msl #16
-	WORD $0x4e311c41 // and v1.16b, v2.16b, v17.16b
-	WORD $0x4e311c64 // and v4.16b, v3.16b, v17.16b
+	WORD $0x4e311c61 // and v1.16b, v3.16b, v17.16b
+	WORD $0x4e311ce2 // and v2.16b, v7.16b, v17.16b
 	WORD $0x4e311e05 // and v5.16b, v16.16b, v17.16b
 	WORD $0x4e311f31 // and v17.16b, v25.16b, v17.16b
 	WORD $0x4f290610 // sshr v16.4s, v16.4s, #23
+	WORD $0x4f2904e7 // sshr v7.4s, v7.4s, #23
 	WORD $0x4f290463 // sshr v3.4s, v3.4s, #23
-	WORD $0x4f290442 // sshr v2.4s, v2.4s, #23
 	WORD $0x4f290739 // sshr v25.4s, v25.4s, #23
 	WORD $0x4eb28421 // add v1.4s, v1.4s, v18.4s
-	WORD $0x4eb28484 // add v4.4s, v4.4s, v18.4s
+	WORD $0x4eb28442 // add v2.4s, v2.4s, v18.4s
 	WORD $0x4eb284a5 // add v5.4s, v5.4s, v18.4s
 	WORD $0x4eb28632 // add v18.4s, v17.4s, v18.4s
 	WORD $0x4eab1d71 // mov v17.16b, v11.16b
 	WORD $0x4e21da10 // scvtf v16.4s, v16.4s
+	WORD $0x4e21d8e7 // scvtf v7.4s, v7.4s
 	WORD $0x4e21d863 // scvtf v3.4s, v3.4s
-	WORD $0x4e21d842 // scvtf v2.4s, v2.4s
 	WORD $0x4e21db39 // scvtf v25.4s, v25.4s
 	WORD $0x4e33d42e // fadd v14.4s, v1.4s, v19.4s
-	WORD $0x4e33d484 // fadd v4.4s, v4.4s, v19.4s
+	WORD $0x4e33d442 // fadd v2.4s, v2.4s, v19.4s
 	WORD $0x4e33d4a1 // fadd v1.4s, v5.4s, v19.4s
 	WORD $0x4e33d645 // fadd v5.4s, v18.4s, v19.4s
 	WORD $0x4eab1d73 // mov v19.16b, v11.16b
 	WORD $0x4eb81f12 // mov v18.16b, v24.16b
 	WORD $0x4e2ecf74 // fmla v20.4s, v27.4s, v14.4s
-	WORD $0x4e24cf71 // fmla v17.4s, v27.4s, v4.4s
+	WORD $0x4e22cf71 // fmla v17.4s, v27.4s, v2.4s
 	WORD $0x4e21cf73 // fmla v19.4s, v27.4s, v1.4s
 	WORD $0x4e25cf6b // fmla v11.4s, v27.4s, v5.4s
 	WORD $0x4ebd1fbb // mov v27.16b, v29.16b
 	WORD $0x4e34cdcc // fmla v12.4s, v14.4s, v20.4s
-	WORD $0x4e31cc98 // fmla v24.4s, v4.4s, v17.4s
+	WORD $0x4e31cc58 // fmla v24.4s, v2.4s, v17.4s
 	WORD $0x4ebd1fb4 // mov v20.16b, v29.16b
 	WORD $0x4e33cc37 // fmla v23.4s, v1.4s, v19.4s
 	WORD $0x4ebd1fb1 // mov v17.16b, v29.16b
@@ -1052,7 +1214,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x3dc01ffd // ldr q29, [sp, #112]
 	WORD $0x4e2bccb2 // fmla v18.4s, v5.4s, v11.4s
 	WORD $0x4e2ccdd4 // fmla v20.4s, v14.4s, v12.4s
-	WORD $0x4e38cc9b // fmla v27.4s, v4.4s, v24.4s
+	WORD $0x4e38cc5b // fmla v27.4s, v2.4s, v24.4s
 	WORD $0x4ebd1fb8 // mov v24.16b, v29.16b
 	WORD $0x4ebd1fab // mov v11.16b, v29.16b
 	WORD $0x4ebd1fac // mov v12.16b, v29.16b
@@ -1063,10 +1225,10 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb51eb2 // mov v18.16b, v21.16b
 	WORD $0x4e34cdd8 // fmla v24.4s, v14.4s, v20.4s
 	WORD $0x4eb51eb4 // mov v20.16b, v21.16b
-	WORD $0x4e3bcc97 // fmla v23.4s, v4.4s, v27.4s
+	WORD $0x4e3bcc57 // fmla v23.4s, v2.4s, v27.4s
 	WORD $0x4eb51ebb // mov v27.16b, v21.16b
 	WORD $0x3dc017f5 // ldr q21, [sp, #80]
-	WORD $0x4e3d1ce7 // and v7.16b, v7.16b, v29.16b
+	WORD $0x4e3d1cc6 // and v6.16b, v6.16b, v29.16b
 	WORD $0x4e31cc2c // fmla v12.4s, v1.4s, v17.4s
 	WORD $0x4e33ccab // fmla v11.4s, v5.4s, v19.4s
 	WORD $0x4eb51eb1 // mov v17.16b, v21.16b
@@ -1075,19 +1237,19 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e38cdd4 // fmla v20.4s, v14.4s, v24.4s
 	WORD $0x4e3d1dad // and v13.16b, v13.16b, v29.16b
 	WORD $0x4e3d1c1d // and v29.16b, v0.16b, v29.16b
-	WORD $0x4ea7d607 // fsub v7.4s, v16.4s, v7.4s
+	WORD $0x4ea6d606 // fsub v6.4s, v16.4s, v6.4s
 	WORD $0x4eb51eb0 // mov v16.16b, v21.16b
-	WORD $0x4e37cc9c // fmla v28.4s, v4.4s, v23.4s
+	WORD $0x4e37cc5c // fmla v28.4s, v2.4s, v23.4s
 	WORD $0x4eb51eb7 // mov v23.16b, v21.16b
 	WORD $0x3dc013f5 // ldr q21, [sp, #64]
 	WORD $0x4e2ccc32 // fmla v18.4s, v1.4s, v12.4s
 	WORD $0x4e2bccbb // fmla v27.4s, v5.4s, v11.4s
-	WORD $0x4eafd463 // fsub v3.4s, v3.4s, v15.4s
+	WORD $0x4eafd4e7 // fsub v7.4s, v7.4s, v15.4s
 	WORD $0x6e2afec0 // fdiv v0.4s, v22.4s, v10.4s
 	WORD $0x4e34cdd0 // fmla v16.4s, v14.4s, v20.4s
 	WORD $0x4eb51eab // mov v11.16b, v21.16b
-	WORD $0x4eadd442 // fsub v2.4s, v2.4s, v13.4s
-	WORD $0x4e3ccc97 // fmla v23.4s, v4.4s, v28.4s
+	WORD $0x4eadd463 // fsub v3.4s, v3.4s, v13.4s
+	WORD $0x4e3ccc57 // fmla v23.4s, v2.4s, v28.4s
 	WORD $0xad40b3fc // ldp q28, q12, [sp, #16]
 	WORD $0x4e32cc33 // fmla v19.4s, v1.4s, v18.4s
 	WORD $0x4ebdd736 // fsub v22.4s, v25.4s, v29.4s
@@ -1097,15 +1259,15 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb51eb4 // mov v20.16b, v21.16b
 	WORD $0x4e30cdcb // fmla v11.4s, v14.4s, v16.4s
 	WORD $0x4eac1d95 // mov v21.16b, v12.16b
-	WORD $0x6e24dc90 // fmul v16.4s, v4.4s, v4.4s
-	WORD $0x4e37cc98 // fmla v24.4s, v4.4s, v23.4s
+	WORD $0x6e22dc50 // fmul v16.4s, v2.4s, v2.4s
+	WORD $0x4e37cc58 // fmla v24.4s, v2.4s, v23.4s
 	WORD $0x6e21dc37 // fmul v23.4s, v1.4s, v1.4s
-	WORD $0x6e3cdc79 // fmul v25.4s, v3.4s, v28.4s
-	WORD $0x6e3cdcfd // fmul v29.4s, v7.4s, v28.4s
+	WORD $0x6e3cdcf9 // fmul v25.4s, v7.4s, v28.4s
+	WORD $0x6e3cdcdd // fmul v29.4s, v6.4s, v28.4s
 	WORD $0x4e33cc3a // fmla v26.4s, v1.4s, v19.4s
 	WORD $0x4eac1d8f // mov v15.16b, v12.16b
 	WORD $0x4e31ccb4 // fmla v20.4s, v5.4s, v17.4s
-	WORD $0x6e3cdc51 // fmul v17.4s, v2.4s, v28.4s
+	WORD $0x6e3cdc71 // fmul v17.4s, v3.4s, v28.4s
 	WORD $0x4eac1d92 // mov v18.16b, v12.16b
 	WORD $0x4e2bcdd5 // fmla v21.4s, v14.4s, v11.4s
 	WORD $0x6e3cdecb // fmul v11.4s, v22.4s, v28.4s
@@ -1113,11 +1275,11 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6e2edddb // fmul v27.4s, v14.4s, v14.4s
 	WORD $0x6e25dcb3 // fmul v19.4s, v5.4s, v5.4s
 	WORD $0x4f07f60d // fmov v13.4s, #-1.00000000
-	WORD $0x4e38cc92 // fmla v18.4s, v4.4s, v24.4s
+	WORD $0x4e38cc52 // fmla v18.4s, v2.4s, v24.4s
 	WORD $0x4e3acc2f // fmla v15.4s, v1.4s, v26.4s
 	WORD $0x4e34ccac // fmla v12.4s, v5.4s, v20.4s
 	WORD $0x4e30cf99 // fmla v25.4s, v28.4s, v16.4s
-	WORD $0x6e30dc90 // fmul v16.4s, v4.4s, v16.4s
+	WORD $0x6e30dc50 // fmul v16.4s, v2.4s, v16.4s
 	WORD $0x4e37cf9d // fmla v29.4s, v28.4s, v23.4s
 	WORD $0x6e37dc37 // fmul v23.4s, v1.4s, v23.4s
 	WORD $0x4e3bcf91 // fmla v17.4s, v28.4s, v27.4s
@@ -1133,61 +1295,60 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e33cd8b // fmla v11.4s, v12.4s, v19.4s
 	WORD $0x3dc003f3 // ldr q19, [sp]
 	WORD $0x4eb8d610 // fsub v16.4s, v16.4s, v24.4s
-	WORD $0x4e39d484 // fadd v4.4s, v4.4s, v25.4s
+	WORD $0x4e39d442 // fadd v2.4s, v2.4s, v25.4s
 	WORD $0x4e3dd421 // fadd v1.4s, v1.4s, v29.4s
 	WORD $0x4e31d5d1 // fadd v17.4s, v14.4s, v17.4s
 	WORD $0x4eb2d692 // fsub v18.4s, v20.4s, v18.4s
 	WORD $0x4e2bd4a5 // fadd v5.4s, v5.4s, v11.4s
 	WORD $0x6f03d7f4 // mvni v20.4s, #127, msl #16
 	WORD $0x6e29fe10 // fdiv v16.4s, v16.4s, v9.4s
-	WORD $0x4e23ce64 // fmla v4.4s, v19.4s, v3.4s
-	WORD $0x4e3ee523 // fcmeq v3.4s, v9.4s, v30.4s
-	WORD $0x4e27ce61 // fmla v1.4s, v19.4s, v7.4s
-	WORD $0x4e3ee547 // fcmeq v7.4s, v10.4s, v30.4s
-	WORD $0x4e22ce71 // fmla v17.4s, v19.4s, v2.4s
+	WORD $0x4e27ce62 // fmla v2.4s, v19.4s, v7.4s
+	WORD $0x4e3ee527 // fcmeq v7.4s, v9.4s, v30.4s
+	WORD $0x4e26ce61 // fmla v1.4s, v19.4s, v6.4s
+	WORD $0x4e3ee546 // fcmeq v6.4s, v10.4s, v30.4s
+	WORD $0x4e23ce71 // fmla v17.4s, v19.4s, v3.4s
+	WORD $0x4e3ee503 // fcmeq v3.4s, v8.4s, v30.4s
 	WORD $0x4e36ce65 // fmla v5.4s, v19.4s, v22.4s
 	WORD $0x4e3ee7f3 // fcmeq v19.4s, v31.4s, v30.4s
-	WORD $0x4e3ee502 // fcmeq v2.4s, v8.4s, v30.4s
-	WORD $0x6e641fc3 // bsl v3.16b, v30.16b, v4.16b
-	WORD $0x4ea0d924 // fcmeq v4.4s, v9.4s, #0.0
-	WORD $0x6ea71fc1 // bit v1.16b, v30.16b, v7.16b
-	WORD $0x4ea0d947 // fcmeq v7.4s, v10.4s, #0.0
+	WORD $0x6ea71fc2 // bit v2.16b, v30.16b, v7.16b
+	WORD $0x4ea0d927 // fcmeq v7.4s, v9.4s, #0.0
+	WORD $0x6ea61fc1 // bit v1.16b, v30.16b, v6.16b
+	WORD $0x4ea0d946 // fcmeq v6.4s, v10.4s, #0.0
+	WORD $0x6e711fc3 // bsl v3.16b, v30.16b, v17.16b
+	WORD $0x4ea0d911 // fcmeq v17.4s, v8.4s, #0.0
 	WORD $0x6eb31fc5 // bit v5.16b, v30.16b, v19.16b
 	WORD $0x4ea0dbf3 // fcmeq v19.4s, v31.4s, #0.0
-	WORD $0x6e711fc2 // bsl v2.16b, v30.16b, v17.16b
-	WORD $0x4ea0d911 // fcmeq v17.4s, v8.4s, #0.0
-	WORD $0x6ea41e83 // bit v3.16b, v20.16b, v4.16b
-	WORD $0x6ea0c924 // fcmge v4.4s, v9.4s, #0.0
+	WORD $0x6ea71e82 // bit v2.16b, v20.16b, v7.16b
+	WORD $0x6ea0c927 // fcmge v7.4s, v9.4s, #0.0
 	WORD $0x6e3ffe52 // fdiv v18.4s, v18.4s, v31.4s
-	WORD $0x6ea71e81 // bit v1.16b, v20.16b, v7.16b
-	WORD $0x6ea0c947 // fcmge v7.4s, v10.4s, #0.0
-	WORD $0x6eb31e85 // bit v5.16b, v20.16b, v19.16b
-	WORD $0x6ea0cbf3 // fcmge v19.4s, v31.4s, #0.0
-	WORD $0x6eb11e82 // bit v2.16b, v20.16b, v17.16b
-	WORD $0x3dc00ff4 // ldr q20, [sp, #48]
+	WORD $0x6ea61e81 // bit v1.16b, v20.16b, v6.16b
+	WORD $0x6ea0c946 // fcmge v6.4s, v10.4s, #0.0
+	WORD $0x6eb11e83 // bit v3.16b, v20.16b, v17.16b
 	WORD $0x6ea0c911 // fcmge v17.4s, v8.4s, #0.0
-	WORD $0x6ee41e83 // bif v3.16b, v20.16b, v4.16b
-	WORD $0x6ee71e81 // bif v1.16b, v20.16b, v7.16b
-	WORD $0x4eb31e64 // mov v4.16b, v19.16b
-	WORD $0x6ef11e82 // bif v2.16b, v20.16b, v17.16b
-	WORD $0x4e26e4d1 // fcmeq v17.4s, v6.4s, v6.4s
-	WORD $0x6e741ca4 // bsl v4.16b, v5.16b, v20.16b
-	WORD $0x4e30e605 // fcmeq v5.4s, v16.4s, v16.4s
-	WORD $0x4e23d607 // fadd v7.4s, v16.4s, v3.4s
+	WORD $0x6eb31e85 // bit v5.16b, v20.16b, v19.16b
+	WORD $0x3dc00ff4 // ldr q20, [sp, #48]
+	WORD $0x6ea0cbf3 // fcmge v19.4s, v31.4s, #0.0
+	WORD $0x6ee71e82 // bif v2.16b, v20.16b, v7.16b
+	WORD $0x6ee61e81 // bif v1.16b, v20.16b, v6.16b
+	WORD $0x4e30e606 // fcmeq v6.4s, v16.4s, v16.4s
+	WORD $0x6ef11e83 // bif v3.16b, v20.16b, v17.16b
+	WORD $0x4e24e491 // fcmeq v17.4s, v4.4s, v4.4s
+	WORD $0x6ef31e85 // bif v5.16b, v20.16b, v19.16b
+	WORD $0x4e22d607 // fadd v7.4s, v16.4s, v2.4s
 	WORD $0x4e20e410 // fcmeq v16.4s, v0.4s, v0.4s
 	WORD $0x4e21d400 // fadd v0.4s, v0.4s, v1.4s
-	WORD $0x4e22d4c6 // fadd v6.4s, v6.4s, v2.4s
-	WORD $0x6ea51ce3 // bit v3.16b, v7.16b, v5.16b
-	WORD $0x4e32e653 // fcmeq v19.4s, v18.4s, v18.4s
+	WORD $0x4e23d484 // fadd v4.4s, v4.4s, v3.4s
 	WORD $0x6ef01c20 // bif v0.16b, v1.16b, v16.16b
 	WORD $0x4eb11e21 // mov v1.16b, v17.16b
-	WORD $0x4e24d652 // fadd v18.4s, v18.4s, v4.4s
-	WORD $0x6e621cc1 // bsl v1.16b, v6.16b, v2.16b
-	WORD $0x4eb31e62 // mov v2.16b, v19.16b
-	WORD $0xad010143 // stp q3, q0, [x10, #32]
-	WORD $0x6e641e42 // bsl v2.16b, v18.16b, v4.16b
-	WORD $0xac820941 // stp q1, q2, [x10], #64
-	WORD $0x54ffe4c1 // b.ne .LBB8_2
+	WORD $0x6ea61ce2 // bit v2.16b, v7.16b, v6.16b
+	WORD $0x4e32e653 // fcmeq v19.4s, v18.4s, v18.4s
+	WORD $0x4e25d652 // fadd v18.4s, v18.4s, v5.4s
+	WORD $0x6e631c81 // bsl v1.16b, v4.16b, v3.16b
+	WORD $0xad010142 // stp q2, q0, [x10, #32]
+	WORD $0x4eb31e63 // mov v3.16b, v19.16b
+	WORD $0x6e651e43 // bsl v3.16b, v18.16b, v5.16b
+	WORD $0xac820d41 // stp q1, q3, [x10], #64
+	WORD $0x54ffe4e1 // b.ne .LBB8_2
 	WORD $0x6d5423e9 // ldp d9, d8, [sp, #320]
 	WORD $0xf940abfd // ldr x29, [sp, #336]
 	WORD $0x6d532beb // ldp d11, d10, [sp, #304]
@@ -3918,12 +4079,592 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	// .LBB37_9:
 	WORD $0xd65f03c0 // ret
 
+	// formula:
+	WORD $0xf9401408 // ldr x8, [x0, #40]
+	WORD $0xf100051f // cmp x8, #1
+	WORD $0x5400452b // b.lt .LBB38_43
+	WORD $0xfc1d0fec // str d12, [sp, #-48]!
+	WORD $0x6d012beb // stp d11, d10, [sp, #16]
+	WORD $0x6d0223e9 // stp d9, d8, [sp, #32]
+	WORD $0xf940280a // ldr x10, [x0, #80]
+	WORD $0x52800d0b // mov w11, #104
+	WORD $0xf9401009 // ldr x9, [x0, #32]
+	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
+	WORD $0x6f00e403 // movi v3.2d, #0000000000000000
+	WORD $0x6f00e407 // movi v7.2d, #0000000000000000
+	WORD $0x9b0b254b // madd x11, x10, x11, x9
+	WORD $0x6f00e410 // movi v16.2d, #0000000000000000
+	WORD $0x6f00e404 // movi v4.2d, #0000000000000000
+	WORD $0x6f00e411 // movi v17.2d, #0000000000000000
+	WORD $0x6f00e412 // movi v18.2d, #0000000000000000
+	WORD $0x6f00e401 // movi v1.2d, #0000000000000000
+	WORD $0x6f00e405 // movi v5.2d, #0000000000000000
+	WORD $0x6f00e413 // movi v19.2d, #0000000000000000
+	WORD $0xaa1f03ec // mov x12, xzr
+	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
+	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
+	WORD $0x6f00e414 // movi v20.2d, #0000000000000000
+	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
+	WORD $0x6f00e416 // movi v22.2d, #0000000000000000
+	WORD $0x6f00e417 // movi v23.2d, #0000000000000000
+	WORD $0x14000004 // b .LBB38_3
+	// .LBB38_2:
+	WORD $0x9100058c // add x12, x12, #1
+	WORD $0xeb08019f // cmp x12, x8
+	WORD $0x54004140 // b.eq .LBB38_42
+	// .LBB38_3:
+	WORD $0xf100055f // cmp x10, #1
+	WORD $0xaa0903ed // mov x13, x9
+	WORD $0x540000aa // b.ge .LBB38_5
+	WORD $0x17fffffa // b .LBB38_2
+	// .LBB38_4:
+	WORD $0x9101a1ad // add x13, x13, #104
+	WORD $0xeb0b01bf // cmp x13, x11
+	WORD $0x54fffee2 // b.hs .LBB38_2
+	// .LBB38_5:
+	WORD $0xf94011ae // ldr x14, [x13, #32]
+	WORD $0xb40001ee // cbz x14, .LBB38_7
+	WORD $0xf94015af // ldr x15, [x13, #40]
+	WORD $0x9b0c39ee // madd x14, x15, x12, x14
+	WORD $0x694641af // ldpsw x15, x16, [x13, #48]
+	WORD $0x8b0f01cf // add x15, x14, x15
+	WORD $0xad415dd6 // ldp q22, q23, [x14, #32]
+	WORD $0xad4055d4 // ldp q20, q21, [x14]
+	WORD $0x8b1001ce // add x14, x14, x16
+	WORD $0xad4119e2 // ldp q2, q6, [x15, #32]
+	WORD $0xad404de5 // ldp q5, q19, [x15]
+	WORD $0x8b1001ef // add x15, x15, x16
+	WORD $0xad4105d2 // ldp q18, q1, [x14, #32]
+	WORD $0xad4045c4 // ldp q4, q17, [x14]
+	WORD $0xad4141e7 // ldp q7, q16, [x15, #32]
+	WORD $0xad400de0 // ldp q0, q3, [x15]
+	// .LBB38_7:
+	WORD $0xf94001ae // ldr x14, [x13]
+	WORD $0xb500058e // cbnz x14, .LBB38_11
+	WORD $0xa943b9af // ldp x15, x14, [x13, #56]
+	WORD $0x9b0c3dce // madd x14, x14, x12, x15
+	WORD $0x694941af // ldpsw x15, x16, [x13, #72]
+	WORD $0x8b0f01cf // add x15, x14, x15
+	WORD $0xad416dda // ldp q26, q27, [x14, #32]
+	WORD $0xad4175fc // ldp q28, q29, [x15, #32]
+	WORD $0xad4065d8 // ldp q24, q25, [x14]
+	WORD $0x8b1001ce // add x14, x14, x16
+	WORD $0x6e3bdef7 // fmul v23.4s, v23.4s, v27.4s
+	WORD $0x6e3aded6 // fmul v22.4s, v22.4s, v26.4s
+	WORD $0xad406dfa // ldp q26, q27, [x15]
+	WORD $0x6e3ddcc6 // fmul v6.4s, v6.4s, v29.4s
+	WORD $0x6e3cdc42 // fmul v2.4s, v2.4s, v28.4s
+	WORD $0xad4175dc // ldp q28, q29, [x14, #32]
+	WORD $0x6e39deb5 // fmul v21.4s, v21.4s, v25.4s
+	WORD $0x6e38de94 // fmul v20.4s, v20.4s, v24.4s
+	WORD $0xad4065d8 // ldp q24, q25, [x14]
+	WORD $0x8b1001ee // add x14, x15, x16
+	WORD $0x6e3bde73 // fmul v19.4s, v19.4s, v27.4s
+	WORD $0x6e3adca5 // fmul v5.4s, v5.4s, v26.4s
+	WORD $0x6e3ddc21 // fmul v1.4s, v1.4s, v29.4s
+	WORD $0xad416dda // ldp q26, q27, [x14, #32]
+	WORD $0x6e3cde52 // fmul v18.4s, v18.4s, v28.4s
+	WORD $0xad4075dc // ldp q28, q29, [x14]
+	WORD $0x6e39de31 // fmul v17.4s, v17.4s, v25.4s
+	WORD $0x6e38dc84 // fmul v4.4s, v4.4s, v24.4s
+	WORD $0x6e3bde10 // fmul v16.4s, v16.4s, v27.4s
+	WORD $0x6e3adce7 // fmul v7.4s, v7.4s, v26.4s
+	WORD $0x6e3ddc63 // fmul v3.4s, v3.4s, v29.4s
+	WORD $0x6e3cdc00 // fmul v0.4s, v0.4s, v28.4s
+	// .LBB38_9:
+	WORD $0xf94005ae // ldr x14, [x13, #8]
+	WORD $0xb4fff98e // cbz x14, .LBB38_4
+	WORD $0xf94009af // ldr x15, [x13, #16]
+	WORD $0x9b0c39ee // madd x14, x15, x12, x14
+	WORD $0xad0055d4 // stp q20, q21, [x14]
+	WORD $0xad015dd6 // stp q22, q23, [x14, #32]
+	WORD $0xad024dc5 // stp q5, q19, [x14, #64]
+	WORD $0xad0319c2 // stp q2, q6, [x14, #96]
+	WORD $0xad0445c4 // stp q4, q17, [x14, #128]
+	WORD $0xad0505d2 // stp q18, q1, [x14, #160]
+	WORD $0xad060dc0 // stp q0, q3, [x14, #192]
+	WORD $0xad0741c7 // stp q7, q16, [x14, #224]
+	WORD $0x17ffffc1 // b .LBB38_4
+	// .LBB38_11:
+	WORD $0xf10019df // cmp x14, #6
+	WORD $0x540006cd // b.le .LBB38_17
+	WORD $0xf10025df // cmp x14, #9
+	WORD $0x54000d2d // b.le .LBB38_22
+	WORD $0xf1002ddf // cmp x14, #11
+	WORD $0x5400146c // b.gt .LBB38_30
+	WORD $0xf10029df // cmp x14, #10
+	WORD $0x540016c0 // b.eq .LBB38_33
+	WORD $0xf1002ddf // cmp x14, #11
+	WORD $0x54fffd41 // b.ne .LBB38_9
+	WORD $0xa943b9af // ldp x15, x14, [x13, #56]
+	WORD $0x9b0c3dc0 // madd x0, x14, x12, x15
+	WORD $0xa94539af // ldp x15, x14, [x13, #80]
+	WORD $0x9b0c3dc1 // madd x1, x14, x12, x15
+	WORD $0x694945ae // ldpsw x14, x17, [x13, #72]
+	WORD $0x694c41af // ldpsw x15, x16, [x13, #96]
+	WORD $0xad41201f // ldp q31, q8, [x0, #32]
+	WORD $0x8b0e000e // add x14, x0, x14
+	WORD $0xad40781d // ldp q29, q30, [x0]
+	WORD $0xad416c3a // ldp q26, q27, [x1, #32]
+	WORD $0x8b0f002f // add x15, x1, x15
+	WORD $0xad406438 // ldp q24, q25, [x1]
+	WORD $0x8b110000 // add x0, x0, x17
+	WORD $0xad4029c9 // ldp q9, q10, [x14]
+	WORD $0x8b100021 // add x1, x1, x16
+	WORD $0x4eb6cffa // fmls v26.4s, v31.4s, v22.4s
+	WORD $0xad4071f6 // ldp q22, q28, [x15]
+	WORD $0x4eb5cfd9 // fmls v25.4s, v30.4s, v21.4s
+	WORD $0x4eb4cfb8 // fmls v24.4s, v29.4s, v20.4s
+	WORD $0x8b1101d1 // add x17, x14, x17
+	WORD $0xad415035 // ldp q21, q20, [x1, #32]
+	WORD $0x8b1001f0 // add x16, x15, x16
+	WORD $0x4eb3cd5c // fmls v28.4s, v10.4s, v19.4s
+	WORD $0xad414c0b // ldp q11, q19, [x0, #32]
+	WORD $0x4eb7cd1b // fmls v27.4s, v8.4s, v23.4s
+	WORD $0xad417e3e // ldp q30, q31, [x17, #32]
+	WORD $0xad412a08 // ldp q8, q10, [x16, #32]
+	WORD $0x4ea5cd36 // fmls v22.4s, v9.4s, v5.4s
+	WORD $0x4eb2cd75 // fmls v21.4s, v11.4s, v18.4s
+	WORD $0xad405c12 // ldp q18, q23, [x0]
+	WORD $0xad40742b // ldp q11, q29, [x1]
+	WORD $0x4ea1ce74 // fmls v20.4s, v19.4s, v1.4s
+	WORD $0x4eb0cfea // fmls v10.4s, v31.4s, v16.4s
+	WORD $0x4ea7cfc8 // fmls v8.4s, v30.4s, v7.4s
+	WORD $0xad4131fe // ldp q30, q12, [x15, #32]
+	WORD $0x4eb1cefd // fmls v29.4s, v23.4s, v17.4s
+	WORD $0xad404231 // ldp q17, q16, [x17]
+	WORD $0xad407e17 // ldp q23, q31, [x16]
+	WORD $0x4ea4ce4b // fmls v11.4s, v18.4s, v4.4s
+	WORD $0x4ea0ce37 // fmls v23.4s, v17.4s, v0.4s
+	WORD $0x4ea3ce1f // fmls v31.4s, v16.4s, v3.4s
+	WORD $0xad410dc0 // ldp q0, q3, [x14, #32]
+	WORD $0x4ea6cc6c // fmls v12.4s, v3.4s, v6.4s
+	WORD $0x4ea2cc1e // fmls v30.4s, v0.4s, v2.4s
+	WORD $0x1400016d // b .LBB38_40
+	// .LBB38_17:
+	WORD $0xf1000ddf // cmp x14, #3
+	WORD $0x54000b2c // b.gt .LBB38_26
+	WORD $0xf10005df // cmp x14, #1
+	WORD $0x540021a0 // b.eq .LBB38_37
+	WORD $0xf10009df // cmp x14, #2
+	WORD $0x54002760 // b.eq .LBB38_39
+	WORD $0xf1000ddf // cmp x14, #3
+	WORD $0x54fff6a1 // b.ne .LBB38_9
+	WORD $0xa943b9af // ldp x15, x14, [x13, #56]
+	WORD $0x9b0c3dd0 // madd x16, x14, x12, x15
+	WORD $0xa94539af // ldp x15, x14, [x13, #80]
+	WORD $0x9b0c3dd1 // madd x17, x14, x12, x15
+	WORD $0x69493da0 // ldpsw x0, x15, [x13, #72]
+	WORD $0x694c39a1 // ldpsw x1, x14, [x13, #96]
+	WORD $0xad406618 // ldp q24, q25, [x16]
+	WORD $0xad416e1a // ldp q26, q27, [x16, #32]
+	WORD $0x8b000200 // add x0, x16, x0
+	WORD $0xad41763c // ldp q28, q29, [x17, #32]
+	WORD $0x8b010221 // add x1, x17, x1
+	WORD $0xad407e3e // ldp q30, q31, [x17]
+	WORD $0x8b0f0210 // add x16, x16, x15
+	WORD $0x8b0e0231 // add x17, x17, x14
+	WORD $0x8b0f000f // add x15, x0, x15
+	WORD $0x8b0e002e // add x14, x1, x14
+	WORD $0x4e3bcfb7 // fmla v23.4s, v29.4s, v27.4s
+	WORD $0xad41741b // ldp q27, q29, [x0, #32]
+	WORD $0x4e3acf96 // fmla v22.4s, v28.4s, v26.4s
+	WORD $0xad41703a // ldp q26, q28, [x1, #32]
+	WORD $0x4e39cff5 // fmla v21.4s, v31.4s, v25.4s
+	WORD $0x4e38cfd4 // fmla v20.4s, v30.4s, v24.4s
+	WORD $0xad406418 // ldp q24, q25, [x0]
+	WORD $0xad407c3e // ldp q30, q31, [x1]
+	WORD $0x4e3dcf86 // fmla v6.4s, v28.4s, v29.4s
+	WORD $0x4e3bcf42 // fmla v2.4s, v26.4s, v27.4s
+	WORD $0xad416e3a // ldp q26, q27, [x17, #32]
+	WORD $0xad40761c // ldp q28, q29, [x16]
+	WORD $0x4e39cff3 // fmla v19.4s, v31.4s, v25.4s
+	WORD $0x4e38cfc5 // fmla v5.4s, v30.4s, v24.4s
+	WORD $0xad416618 // ldp q24, q25, [x16, #32]
+	WORD $0xad407e3e // ldp q30, q31, [x17]
+	WORD $0x4e39cf61 // fmla v1.4s, v27.4s, v25.4s
+	WORD $0x4e38cf52 // fmla v18.4s, v26.4s, v24.4s
+	WORD $0x4e3dcff1 // fmla v17.4s, v31.4s, v29.4s
+	WORD $0x4e3ccfc4 // fmla v4.4s, v30.4s, v28.4s
+	WORD $0xad4165f8 // ldp q24, q25, [x15, #32]
+	WORD $0xad416dda // ldp q26, q27, [x14, #32]
+	WORD $0xad4075fc // ldp q28, q29, [x15]
+	WORD $0xad407dde // ldp q30, q31, [x14]
+	WORD $0x4e39cf70 // fmla v16.4s, v27.4s, v25.4s
+	WORD $0x4e38cf47 // fmla v7.4s, v26.4s, v24.4s
+	WORD $0x4e3dcfe3 // fmla v3.4s, v31.4s, v29.4s
+	WORD $0x4e3ccfc0 // fmla v0.4s, v30.4s, v28.4s
+	WORD $0x17ffff88 // b .LBB38_9
+	// .LBB38_22:
+	WORD $0xf1001ddf // cmp x14, #7
+	WORD $0x54001380 // b.eq .LBB38_35
+	WORD $0xf10021df // cmp x14, #8
+	WORD $0x54001720 // b.eq .LBB38_36
+	WORD $0xf10025df // cmp x14, #9
+	WORD $0x54fff041 // b.ne .LBB38_9
+	WORD $0xa943b9af // ldp x15, x14, [x13, #56]
+	WORD $0x9b0c3dce // madd x14, x14, x12, x15
+	WORD $0x694941af // ldpsw x15, x16, [x13, #72]
+	WORD $0xad4165d8 // ldp q24, q25, [x14, #32]
+	WORD $0x8b0f01cf // add x15, x14, x15
+	WORD $0x6e39fef7 // fdiv v23.4s, v23.4s, v25.4s
+	WORD $0x6e38fed6 // fdiv v22.4s, v22.4s, v24.4s
+	WORD $0xad4065d8 // ldp q24, q25, [x14]
+	WORD $0x8b1001ce // add x14, x14, x16
+	WORD $0x6e39feb5 // fdiv v21.4s, v21.4s, v25.4s
+	WORD $0x6e38fe94 // fdiv v20.4s, v20.4s, v24.4s
+	WORD $0xad4165f8 // ldp q24, q25, [x15, #32]
+	WORD $0x6e39fcc6 // fdiv v6.4s, v6.4s, v25.4s
+	WORD $0x6e38fc42 // fdiv v2.4s, v2.4s, v24.4s
+	WORD $0xad4065f8 // ldp q24, q25, [x15]
+	WORD $0x6e39fe73 // fdiv v19.4s, v19.4s, v25.4s
+	WORD $0x6e38fca5 // fdiv v5.4s, v5.4s, v24.4s
+	WORD $0xad4165d8 // ldp q24, q25, [x14, #32]
+	WORD $0x6e39fc21 // fdiv v1.4s, v1.4s, v25.4s
+	WORD $0x6e38fe52 // fdiv v18.4s, v18.4s, v24.4s
+	WORD $0xad4065d8 // ldp q24, q25, [x14]
+	WORD $0x8b1001ee // add x14, x15, x16
+	WORD $0x6e39fe31 // fdiv v17.4s, v17.4s, v25.4s
+	WORD $0x6e38fc84 // fdiv v4.4s, v4.4s, v24.4s
+	WORD $0xad4165d8 // ldp q24, q25, [x14, #32]
+	WORD $0x6e39fe10 // fdiv v16.4s, v16.4s, v25.4s
+	WORD $0x6e38fce7 // fdiv v7.4s, v7.4s, v24.4s
+	WORD $0xad4065d8 // ldp q24, q25, [x14]
+	WORD $0x6e39fc63 // fdiv v3.4s, v3.4s, v25.4s
+	WORD $0x6e38fc00 // fdiv v0.4s, v0.4s, v24.4s
+	WORD $0x17ffff63 // b .LBB38_9
+	// .LBB38_26:
+	WORD $0xf10011df // cmp x14, #4
+	WORD $0x54001a80 // b.eq .LBB38_38
+	WORD $0xf10015df // cmp x14, #5
+	WORD $0x54002400 // b.eq .LBB38_41
+	WORD $0xf10019df // cmp x14, #6
+	WORD $0x54ffeba1 // b.ne .LBB38_9
+	WORD $0x6e34de94 // fmul v20.4s, v20.4s, v20.4s
+	WORD $0x6e35deb5 // fmul v21.4s, v21.4s, v21.4s
+	WORD $0x6e36ded6 // fmul v22.4s, v22.4s, v22.4s
+	WORD $0x6e37def7 // fmul v23.4s, v23.4s, v23.4s
+	WORD $0x6e25dca5 // fmul v5.4s, v5.4s, v5.4s
+	WORD $0x6e33de73 // fmul v19.4s, v19.4s, v19.4s
+	WORD $0x6e22dc42 // fmul v2.4s, v2.4s, v2.4s
+	WORD $0x6e26dcc6 // fmul v6.4s, v6.4s, v6.4s
+	WORD $0x6e24dc84 // fmul v4.4s, v4.4s, v4.4s
+	WORD $0x6e31de31 // fmul v17.4s, v17.4s, v17.4s
+	WORD $0x6e32de52 // fmul v18.4s, v18.4s, v18.4s
+	WORD $0x6e21dc21 // fmul v1.4s, v1.4s, v1.4s
+	WORD $0x6e20dc00 // fmul v0.4s, v0.4s, v0.4s
+	WORD $0x6e23dc63 // fmul v3.4s, v3.4s, v3.4s
+	WORD $0x6e27dce7 // fmul v7.4s, v7.4s, v7.4s
+	WORD $0x6e30de10 // fmul v16.4s, v16.4s, v16.4s
+	WORD $0x17ffff4c // b .LBB38_9
+	// .LBB38_30:
+	WORD $0xf10031df // cmp x14, #12
+	WORD $0x54000660 // b.eq .LBB38_34
+	WORD $0xf10035df // cmp x14, #13
+	WORD $0x54ffe901 // b.ne .LBB38_9
+	WORD $0x6ea1fa94 // fsqrt v20.4s, v20.4s
+	WORD $0x6ea1fab5 // fsqrt v21.4s, v21.4s
+	WORD $0x6ea1fad6 // fsqrt v22.4s, v22.4s
+	WORD $0x6ea1faf7 // fsqrt v23.4s, v23.4s
+	WORD $0x6ea1f8a5 // fsqrt v5.4s, v5.4s
+	WORD $0x6ea1fa73 // fsqrt v19.4s, v19.4s
+	WORD $0x6ea1f842 // fsqrt v2.4s, v2.4s
+	WORD $0x6ea1f8c6 // fsqrt v6.4s, v6.4s
+	WORD $0x6ea1f884 // fsqrt v4.4s, v4.4s
+	WORD $0x6ea1fa31 // fsqrt v17.4s, v17.4s
+	WORD $0x6ea1fa52 // fsqrt v18.4s, v18.4s
+	WORD $0x6ea1f821 // fsqrt v1.4s, v1.4s
+	WORD $0x6ea1f800 // fsqrt v0.4s, v0.4s
+	WORD $0x6ea1f863 // fsqrt v3.4s, v3.4s
+	WORD $0x6ea1f8e7 // fsqrt v7.4s, v7.4s
+	WORD $0x6ea1fa10 // fsqrt v16.4s, v16.4s
+	WORD $0x17ffff37 // b .LBB38_9
+	// .LBB38_33:
+	WORD $0xa943b9af // ldp x15, x14, [x13, #56]
+	WORD $0x9b0c3dce // madd x14, x14, x12, x15
+	WORD $0x694941af // ldpsw x15, x16, [x13, #72]
+	WORD $0xad4165d8 // ldp q24, q25, [x14, #32]
+	WORD $0x8b0f01cf // add x15, x14, x15
+	WORD $0x6e37ff37 // fdiv v23.4s, v25.4s, v23.4s
+	WORD $0x6e36ff16 // fdiv v22.4s, v24.4s, v22.4s
+	WORD $0xad4065d8 // ldp q24, q25, [x14]
+	WORD $0x8b1001ce // add x14, x14, x16
+	WORD $0x6e35ff35 // fdiv v21.4s, v25.4s, v21.4s
+	WORD $0x6e34ff14 // fdiv v20.4s, v24.4s, v20.4s
+	WORD $0xad4165f8 // ldp q24, q25, [x15, #32]
+	WORD $0x6e26ff26 // fdiv v6.4s, v25.4s, v6.4s
+	WORD $0x6e22ff02 // fdiv v2.4s, v24.4s, v2.4s
+	WORD $0xad4065f8 // ldp q24, q25, [x15]
+	WORD $0x6e33ff33 // fdiv v19.4s, v25.4s, v19.4s
+	WORD $0x6e25ff05 // fdiv v5.4s, v24.4s, v5.4s
+	WORD $0xad4165d8 // ldp q24, q25, [x14, #32]
+	WORD $0x6e21ff21 // fdiv v1.4s, v25.4s, v1.4s
+	WORD $0x6e32ff12 // fdiv v18.4s, v24.4s, v18.4s
+	WORD $0xad4065d8 // ldp q24, q25, [x14]
+	WORD $0x8b1001ee // add x14, x15, x16
+	WORD $0x6e31ff31 // fdiv v17.4s, v25.4s, v17.4s
+	WORD $0x6e24ff04 // fdiv v4.4s, v24.4s, v4.4s
+	WORD $0xad4165d8 // ldp q24, q25, [x14, #32]
+	WORD $0x6e30ff30 // fdiv v16.4s, v25.4s, v16.4s
+	WORD $0x6e27ff07 // fdiv v7.4s, v24.4s, v7.4s
+	WORD $0xad4065d8 // ldp q24, q25, [x14]
+	WORD $0x6e23ff23 // fdiv v3.4s, v25.4s, v3.4s
+	WORD $0x6e20ff00 // fdiv v0.4s, v24.4s, v0.4s
+	WORD $0x17ffff18 // b .LBB38_9
+	// .LBB38_34:
+	WORD $0xa943b9af // ldp x15, x14, [x13, #56]
+	WORD $0x9b0c3dd0 // madd x16, x14, x12, x15
+	WORD $0xa94539af // ldp x15, x14, [x13, #80]
+	WORD $0x9b0c3dd1 // madd x17, x14, x12, x15
+	WORD $0x69493da0 // ldpsw x0, x15, [x13, #72]
+	WORD $0x694c39a1 // ldpsw x1, x14, [x13, #96]
+	WORD $0xad406618 // ldp q24, q25, [x16]
+	WORD $0xad416e1a // ldp q26, q27, [x16, #32]
+	WORD $0x8b000200 // add x0, x16, x0
+	WORD $0xad41763c // ldp q28, q29, [x17, #32]
+	WORD $0x8b010221 // add x1, x17, x1
+	WORD $0xad407e3e // ldp q30, q31, [x17]
+	WORD $0x8b0f0210 // add x16, x16, x15
+	WORD $0x8b0e0231 // add x17, x17, x14
+	WORD $0x8b0f000f // add x15, x0, x15
+	WORD $0x8b0e002e // add x14, x1, x14
+	WORD $0x4ebbcfb7 // fmls v23.4s, v29.4s, v27.4s
+	WORD $0xad41741b // ldp q27, q29, [x0, #32]
+	WORD $0x4ebacf96 // fmls v22.4s, v28.4s, v26.4s
+	WORD $0xad41703a // ldp q26, q28, [x1, #32]
+	WORD $0x4eb9cff5 // fmls v21.4s, v31.4s, v25.4s
+	WORD $0x4eb8cfd4 // fmls v20.4s, v30.4s, v24.4s
+	WORD $0xad406418 // ldp q24, q25, [x0]
+	WORD $0xad407c3e // ldp q30, q31, [x1]
+	WORD $0x4ebdcf86 // fmls v6.4s, v28.4s, v29.4s
+	WORD $0x4ebbcf42 // fmls v2.4s, v26.4s, v27.4s
+	WORD $0xad416e3a // ldp q26, q27, [x17, #32]
+	WORD $0xad40761c // ldp q28, q29, [x16]
+	WORD $0x4eb9cff3 // fmls v19.4s, v31.4s, v25.4s
+	WORD $0x4eb8cfc5 // fmls v5.4s, v30.4s, v24.4s
+	WORD $0xad416618 // ldp q24, q25, [x16, #32]
+	WORD $0xad407e3e // ldp q30, q31, [x17]
+	WORD $0x4eb9cf61 // fmls v1.4s, v27.4s, v25.4s
+	WORD $0x4eb8cf52 // fmls v18.4s, v26.4s, v24.4s
+	WORD $0x4ebdcff1 // fmls v17.4s, v31.4s, v29.4s
+	WORD $0x4ebccfc4 // fmls v4.4s, v30.4s, v28.4s
+	WORD $0xad4165f8 // ldp q24, q25, [x15, #32]
+	WORD $0xad416dda // ldp q26, q27, [x14, #32]
+	WORD $0xad4075fc // ldp q28, q29, [x15]
+	WORD $0xad407dde // ldp q30, q31, [x14]
+	WORD $0x4eb9cf70 // fmls v16.4s, v27.4s, v25.4s
+	WORD $0x4eb8cf47 // fmls v7.4s, v26.4s, v24.4s
+	WORD $0x4ebdcfe3 // fmls v3.4s, v31.4s, v29.4s
+	WORD $0x4ebccfc0 // fmls v0.4s, v30.4s, v28.4s
+	WORD $0x17fffeeb // b .LBB38_9
+	// .LBB38_35:
+	WORD $0xa943b9af // ldp x15, x14, [x13, #56]
+	WORD $0x9b0c3dce // madd x14, x14, x12, x15
+	WORD $0x694941af // ldpsw x15, x16, [x13, #72]
+	WORD $0x8b0f01cf // add x15, x14, x15
+	WORD $0xad416dda // ldp q26, q27, [x14, #32]
+	WORD $0xad4175fc // ldp q28, q29, [x15, #32]
+	WORD $0xad4065d8 // ldp q24, q25, [x14]
+	WORD $0x8b1001ce // add x14, x14, x16
+	WORD $0x4ebbd6f7 // fsub v23.4s, v23.4s, v27.4s
+	WORD $0x4ebad6d6 // fsub v22.4s, v22.4s, v26.4s
+	WORD $0xad406dfa // ldp q26, q27, [x15]
+	WORD $0x4ebdd4c6 // fsub v6.4s, v6.4s, v29.4s
+	WORD $0x4ebcd442 // fsub v2.4s, v2.4s, v28.4s
+	WORD $0xad4175dc // ldp q28, q29, [x14, #32]
+	WORD $0x4eb9d6b5 // fsub v21.4s, v21.4s, v25.4s
+	WORD $0x4eb8d694 // fsub v20.4s, v20.4s, v24.4s
+	WORD $0xad4065d8 // ldp q24, q25, [x14]
+	WORD $0x8b1001ee // add x14, x15, x16
+	WORD $0x4ebbd673 // fsub v19.4s, v19.4s, v27.4s
+	WORD $0x4ebad4a5 // fsub v5.4s, v5.4s, v26.4s
+	WORD $0x4ebdd421 // fsub v1.4s, v1.4s, v29.4s
+	WORD $0xad416dda // ldp q26, q27, [x14, #32]
+	WORD $0x4ebcd652 // fsub v18.4s, v18.4s, v28.4s
+	WORD $0xad4075dc // ldp q28, q29, [x14]
+	WORD $0x4eb9d631 // fsub v17.4s, v17.4s, v25.4s
+	WORD $0x4eb8d484 // fsub v4.4s, v4.4s, v24.4s
+	WORD $0x4ebbd610 // fsub v16.4s, v16.4s, v27.4s
+	WORD $0x4ebad4e7 // fsub v7.4s, v7.4s, v26.4s
+	WORD $0x4ebdd463 // fsub v3.4s, v3.4s, v29.4s
+	WORD $0x4ebcd400 // fsub v0.4s, v0.4s, v28.4s
+	WORD $0x17fffecc // b .LBB38_9
+	// .LBB38_36:
+	WORD $0xa943b9af // ldp x15, x14, [x13, #56]
+	WORD $0x9b0c3dce // madd x14, x14, x12, x15
+	WORD $0x694941af // ldpsw x15, x16, [x13, #72]
+	WORD $0x8b0f01cf // add x15, x14, x15
+	WORD $0xad416dda // ldp q26, q27, [x14, #32]
+	WORD $0xad4175fc // ldp q28, q29, [x15, #32]
+	WORD $0xad4065d8 // ldp q24, q25, [x14]
+	WORD $0x8b1001ce // add x14, x14, x16
+	WORD $0x4eb7d777 // fsub v23.4s, v27.4s, v23.4s
+	WORD $0x4eb6d756 // fsub v22.4s, v26.4s, v22.4s
+	WORD $0xad406dfa // ldp q26, q27, [x15]
+	WORD $0x4ea6d7a6 // fsub v6.4s, v29.4s, v6.4s
+	WORD $0x4ea2d782 // fsub v2.4s, v28.4s, v2.4s
+	WORD $0xad4175dc // ldp q28, q29, [x14, #32]
+	WORD $0x4eb5d735 // fsub v21.4s, v25.4s, v21.4s
+	WORD $0x4eb4d714 // fsub v20.4s, v24.4s, v20.4s
+	WORD $0xad4065d8 // ldp q24, q25, [x14]
+	WORD $0x8b1001ee // add x14, x15, x16
+	WORD $0x4eb3d773 // fsub v19.4s, v27.4s, v19.4s
+	WORD $0x4ea5d745 // fsub v5.4s, v26.4s, v5.4s
+	WORD $0x4ea1d7a1 // fsub v1.4s, v29.4s, v1.4s
+	WORD $0xad416dda // ldp q26, q27, [x14, #32]
+	WORD $0x4eb2d792 // fsub v18.4s, v28.4s, v18.4s
+	WORD $0xad4075dc // ldp q28, q29, [x14]
+	WORD $0x4eb1d731 // fsub v17.4s, v25.4s, v17.4s
+	WORD $0x4ea4d704 // fsub v4.4s, v24.4s, v4.4s
+	WORD $0x4eb0d770 // fsub v16.4s, v27.4s, v16.4s
+	WORD $0x4ea7d747 // fsub v7.4s, v26.4s, v7.4s
+	WORD $0x4ea3d7a3 // fsub v3.4s, v29.4s, v3.4s
+	WORD $0x4ea0d780 // fsub v0.4s, v28.4s, v0.4s
+	WORD $0x17fffead // b .LBB38_9
+	// .LBB38_37:
+	WORD $0xa943b9af // ldp x15, x14, [x13, #56]
+	WORD $0x9b0c3dce // madd x14, x14, x12, x15
+	WORD $0x694941af // ldpsw x15, x16, [x13, #72]
+	WORD $0x8b0f01cf // add x15, x14, x15
+	WORD $0xad416dda // ldp q26, q27, [x14, #32]
+	WORD $0xad4175fc // ldp q28, q29, [x15, #32]
+	WORD $0xad4065d8 // ldp q24, q25, [x14]
+	WORD $0x8b1001ce // add x14, x14, x16
+	WORD $0x4e3bd6f7 // fadd v23.4s, v23.4s, v27.4s
+	WORD $0x4e3ad6d6 // fadd v22.4s, v22.4s, v26.4s
+	WORD $0xad406dfa // ldp q26, q27, [x15]
+	WORD $0x4e3dd4c6 // fadd v6.4s, v6.4s, v29.4s
+	WORD $0x4e3cd442 // fadd v2.4s, v2.4s, v28.4s
+	WORD $0xad4175dc // ldp q28, q29, [x14, #32]
+	WORD $0x4e39d6b5 // fadd v21.4s, v21.4s, v25.4s
+	WORD $0x4e38d694 // fadd v20.4s, v20.4s, v24.4s
+	WORD $0xad4065d8 // ldp q24, q25, [x14]
+	WORD $0x8b1001ee // add x14, x15, x16
+	WORD $0x4e3bd673 // fadd v19.4s, v19.4s, v27.4s
+	WORD $0x4e3ad4a5 // fadd v5.4s, v5.4s, v26.4s
+	WORD $0x4e3dd421 // fadd v1.4s, v1.4s, v29.4s
+	WORD $0xad416dda // ldp q26, q27, [x14, #32]
+	WORD $0x4e3cd652 // fadd v18.4s, v18.4s, v28.4s
+	WORD $0xad4075dc // ldp q28, q29, [x14]
+	WORD $0x4e39d631 // fadd v17.4s, v17.4s, v25.4s
+	WORD $0x4e38d484 // fadd v4.4s, v4.4s, v24.4s
+	WORD $0x4e3bd610 // fadd v16.4s, v16.4s, v27.4s
+	WORD $0x4e3ad4e7 // fadd v7.4s, v7.4s, v26.4s
+	WORD $0x4e3dd463 // fadd v3.4s, v3.4s, v29.4s
+	WORD $0x4e3cd400 // fadd v0.4s, v0.4s, v28.4s
+	WORD $0x17fffe8e // b .LBB38_9
+	// .LBB38_38:
+	WORD $0x6ea0fa94 // fneg v20.4s, v20.4s
+	WORD $0x6ea0fab5 // fneg v21.4s, v21.4s
+	WORD $0x6ea0fad6 // fneg v22.4s, v22.4s
+	WORD $0x6ea0faf7 // fneg v23.4s, v23.4s
+	WORD $0x6ea0f8a5 // fneg v5.4s, v5.4s
+	WORD $0x6ea0fa73 // fneg v19.4s, v19.4s
+	WORD $0x6ea0f842 // fneg v2.4s, v2.4s
+	WORD $0x6ea0f8c6 // fneg v6.4s, v6.4s
+	WORD $0x6ea0f884 // fneg v4.4s, v4.4s
+	WORD $0x6ea0fa31 // fneg v17.4s, v17.4s
+	WORD $0x6ea0fa52 // fneg v18.4s, v18.4s
+	WORD $0x6ea0f821 // fneg v1.4s, v1.4s
+	WORD $0x6ea0f800 // fneg v0.4s, v0.4s
+	WORD $0x6ea0f863 // fneg v3.4s, v3.4s
+	WORD $0x6ea0f8e7 // fneg v7.4s, v7.4s
+	WORD $0x6ea0fa10 // fneg v16.4s, v16.4s
+	WORD $0x17fffe7d // b .LBB38_9
+	// .LBB38_39:
+	WORD $0xa943b9af // ldp x15, x14, [x13, #56]
+	WORD $0x9b0c3dc0 // madd x0, x14, x12, x15
+	WORD $0xa94539af // ldp x15, x14, [x13, #80]
+	WORD $0x9b0c3dc1 // madd x1, x14, x12, x15
+	WORD $0x694945ae // ldpsw x14, x17, [x13, #72]
+	WORD $0x694c41af // ldpsw x15, x16, [x13, #96]
+	WORD $0xad41201f // ldp q31, q8, [x0, #32]
+	WORD $0x8b0e000e // add x14, x0, x14
+	WORD $0xad40781d // ldp q29, q30, [x0]
+	WORD $0xad416c3a // ldp q26, q27, [x1, #32]
+	WORD $0x8b0f002f // add x15, x1, x15
+	WORD $0xad406438 // ldp q24, q25, [x1]
+	WORD $0x8b110000 // add x0, x0, x17
+	WORD $0xad4029c9 // ldp q9, q10, [x14]
+	WORD $0x8b100021 // add x1, x1, x16
+	WORD $0x4e36cffa // fmla v26.4s, v31.4s, v22.4s
+	WORD $0xad4071f6 // ldp q22, q28, [x15]
+	WORD $0x4e35cfd9 // fmla v25.4s, v30.4s, v21.4s
+	WORD $0x4e34cfb8 // fmla v24.4s, v29.4s, v20.4s
+	WORD $0x8b1101d1 // add x17, x14, x17
+	WORD $0xad415035 // ldp q21, q20, [x1, #32]
+	WORD $0x8b1001f0 // add x16, x15, x16
+	WORD $0x4e33cd5c // fmla v28.4s, v10.4s, v19.4s
+	WORD $0xad414c0b // ldp q11, q19, [x0, #32]
+	WORD $0x4e37cd1b // fmla v27.4s, v8.4s, v23.4s
+	WORD $0xad417e3e // ldp q30, q31, [x17, #32]
+	WORD $0xad412a08 // ldp q8, q10, [x16, #32]
+	WORD $0x4e25cd36 // fmla v22.4s, v9.4s, v5.4s
+	WORD $0x4e32cd75 // fmla v21.4s, v11.4s, v18.4s
+	WORD $0xad405c12 // ldp q18, q23, [x0]
+	WORD $0xad40742b // ldp q11, q29, [x1]
+	WORD $0x4e21ce74 // fmla v20.4s, v19.4s, v1.4s
+	WORD $0x4e30cfea // fmla v10.4s, v31.4s, v16.4s
+	WORD $0x4e27cfc8 // fmla v8.4s, v30.4s, v7.4s
+	WORD $0xad4131fe // ldp q30, q12, [x15, #32]
+	WORD $0x4e31cefd // fmla v29.4s, v23.4s, v17.4s
+	WORD $0xad404231 // ldp q17, q16, [x17]
+	WORD $0xad407e17 // ldp q23, q31, [x16]
+	WORD $0x4e24ce4b // fmla v11.4s, v18.4s, v4.4s
+	WORD $0x4e20ce37 // fmla v23.4s, v17.4s, v0.4s
+	WORD $0x4e23ce1f // fmla v31.4s, v16.4s, v3.4s
+	WORD $0xad410dc0 // ldp q0, q3, [x14, #32]
+	WORD $0x4e26cc6c // fmla v12.4s, v3.4s, v6.4s
+	WORD $0x4e22cc1e // fmla v30.4s, v0.4s, v2.4s
+	// .LBB38_40:
+	WORD $0x4eb71ee0 // mov v0.16b, v23.16b
+	WORD $0x4ebf1fe3 // mov v3.16b, v31.16b
+	WORD $0x4ea81d07 // mov v7.16b, v8.16b
+	WORD $0x4eaa1d50 // mov v16.16b, v10.16b
+	WORD $0x4eab1d64 // mov v4.16b, v11.16b
+	WORD $0x4ebd1fb1 // mov v17.16b, v29.16b
+	WORD $0x4eb51eb2 // mov v18.16b, v21.16b
+	WORD $0x4eb41e81 // mov v1.16b, v20.16b
+	WORD $0x4eb61ec5 // mov v5.16b, v22.16b
+	WORD $0x4ebc1f93 // mov v19.16b, v28.16b
+	WORD $0x4ebe1fc2 // mov v2.16b, v30.16b
+	WORD $0x4eac1d86 // mov v6.16b, v12.16b
+	WORD $0x4eb81f14 // mov v20.16b, v24.16b
+	WORD $0x4eb91f35 // mov v21.16b, v25.16b
+	WORD $0x4eba1f56 // mov v22.16b, v26.16b
+	WORD $0x4ebb1f77 // mov v23.16b, v27.16b
+	WORD $0x17fffe40 // b .LBB38_9
+	// .LBB38_41:
+	WORD $0x4e34d694 // fadd v20.4s, v20.4s, v20.4s
+	WORD $0x4e35d6b5 // fadd v21.4s, v21.4s, v21.4s
+	WORD $0x4e36d6d6 // fadd v22.4s, v22.4s, v22.4s
+	WORD $0x4e37d6f7 // fadd v23.4s, v23.4s, v23.4s
+	WORD $0x4e25d4a5 // fadd v5.4s, v5.4s, v5.4s
+	WORD $0x4e33d673 // fadd v19.4s, v19.4s, v19.4s
+	WORD $0x4e22d442 // fadd v2.4s, v2.4s, v2.4s
+	WORD $0x4e26d4c6 // fadd v6.4s, v6.4s, v6.4s
+	WORD $0x4e24d484 // fadd v4.4s, v4.4s, v4.4s
+	WORD $0x4e31d631 // fadd v17.4s, v17.4s, v17.4s
+	WORD $0x4e32d652 // fadd v18.4s, v18.4s, v18.4s
+	WORD $0x4e21d421 // fadd v1.4s, v1.4s, v1.4s
+	WORD $0x4e20d400 // fadd v0.4s, v0.4s, v0.4s
+	WORD $0x4e23d463 // fadd v3.4s, v3.4s, v3.4s
+	WORD $0x4e27d4e7 // fadd v7.4s, v7.4s, v7.4s
+	WORD $0x4e30d610 // fadd v16.4s, v16.4s, v16.4s
+	WORD $0x17fffe2f // b .LBB38_9
+	// .LBB38_42:
+	WORD $0x6d4223e9 // ldp d9, d8, [sp, #32]
+	WORD $0x6d412beb // ldp d11, d10, [sp, #16]
+	WORD $0xfc4307ec // ldr d12, [sp], #48
+	// .LBB38_43:
+	WORD $0xd65f03c0 // ret
+
 	// silu:
 	WORD $0xa942a408 // ldp x8, x9, [x0, #40]
 	WORD $0x9b097d08 // mul x8, x8, x9
 	WORD $0xd37ff908 // lsl x8, x8, #1
 	WORD $0xf1000509 // subs x9, x8, #1
-	WORD $0x5400184b // b.lt .LBB38_4
+	WORD $0x5400184b // b.lt .LBB39_4
 	WORD $0x6dbe2beb // stp d11, d10, [sp, #-32]!
 	WORD $0x6d0123e9 // stp d9, d8, [sp, #16]
 	WORD $0x52a8440b // mov w11, #1109393408
@@ -4049,7 +4790,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e39d699 // fadd v25.4s, v20.4s, v25.4s
 	WORD $0x4f03f615 // fmov v21.4s, #1.00000000
 	WORD $0x4e3bcc76 // fmla v22.4s, v3.4s, v27.4s
-	// .LBB38_2:
+	// .LBB39_2:
 	WORD $0x91000daf // add x15, x13, #3
 	WORD $0xd37be9ae // lsl x14, x13, #5
 	WORD $0x4ea41c88 // mov v8.16b, v4.16b
@@ -4115,17 +4856,17 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e2acc77 // fmla v23.4s, v3.4s, v10.4s
 	WORD $0x4e2bcc76 // fmla v22.4s, v3.4s, v11.4s
 	WORD $0xad007ddb // stp q27, q31, [x14]
-	WORD $0x54fff7e1 // b.ne .LBB38_2
+	WORD $0x54fff7e1 // b.ne .LBB39_2
 	WORD $0x6d4123e9 // ldp d9, d8, [sp, #16]
 	WORD $0x6cc22beb // ldp d11, d10, [sp], #32
-	// .LBB38_4:
+	// .LBB39_4:
 	WORD $0xd65f03c0 // ret
 
 	// tanh_slope:
 	WORD $0xa942a408 // ldp x8, x9, [x0, #40]
 	WORD $0x9b087d28 // mul x8, x9, x8
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x5400178b // b.lt .LBB39_4
+	WORD $0x5400178b // b.lt .LBB40_4
 	WORD $0x6dbc3bef // stp d15, d14, [sp, #-64]!
 	WORD $0x6d0133ed // stp d13, d12, [sp, #16]
 	WORD $0x6d022beb // stp d11, d10, [sp, #32]
@@ -4164,7 +4905,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e040d77 // dup v23.4s, w11
 	WORD $0xf940100b // ldr x11, [x0, #32]
 	WORD $0xa940a40a // ldp x10, x9, [x0, #8]
-	// .LBB39_2:
+	// .LBB40_2:
 	WORD $0xad406538 // ldp q24, q25, [x9]
 	WORD $0x4f066411 // movi v17.4s, #192, lsl #24
 	WORD $0x4ea31c6a // mov v10.16b, v3.16b
@@ -4309,19 +5050,337 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb9cf3c // fmls v28.4s, v25.4s, v25.4s
 	WORD $0xad01697d // stp q29, q26, [x11, #32]
 	WORD $0xac827178 // stp q24, q28, [x11], #64
-	WORD $0x54ffee01 // b.ne .LBB39_2
+	WORD $0x54ffee01 // b.ne .LBB40_2
 	WORD $0x6d4323e9 // ldp d9, d8, [sp, #48]
 	WORD $0x6d422beb // ldp d11, d10, [sp, #32]
 	WORD $0x6d4133ed // ldp d13, d12, [sp, #16]
 	WORD $0x6cc43bef // ldp d15, d14, [sp], #64
-	// .LBB39_4:
+	// .LBB40_4:
+	WORD $0xd65f03c0 // ret
+
+	// sin_cos:
+	WORD $0xa942a408 // ldp x8, x9, [x0, #40]
+	WORD $0x9b087d28 // mul x8, x9, x8
+	WORD $0xf100051f // cmp x8, #1
+	WORD $0x540026cb // b.lt .LBB41_4
+	WORD $0xd10343ff // sub sp, sp, #208
+	WORD $0x6d093bef // stp d15, d14, [sp, #144]
+	WORD $0x6d0a33ed // stp d13, d12, [sp, #160]
+	WORD $0x6d0b2beb // stp d11, d10, [sp, #176]
+	WORD $0x6d0c23e9 // stp d9, d8, [sp, #192]
+	WORD $0xd2991069 // mov x9, #51331
+	WORD $0xd285a30a // mov x10, #11544
+	WORD $0xd28b80eb // mov x11, #23559
+	WORD $0xf2adb929 // movk x9, #28105, lsl #16
+	WORD $0xf2aa888a // movk x10, #21572, lsl #16
+	WORD $0xf2a6628b // movk x11, #13076, lsl #16
+	WORD $0xf2cbe609 // movk x9, #24368, lsl #32
+	WORD $0xf2c43f6a // movk x10, #8699, lsl #32
+	WORD $0xf2d4c4cb // movk x11, #42534, lsl #32
+	WORD $0xf2e7fc89 // movk x9, #16356, lsl #48
+	WORD $0xf2f7ff2a // movk x10, #49145, lsl #48
+	WORD $0xf2f7922b // movk x11, #48273, lsl #48
+	WORD $0x4e080d21 // dup v1.2d, x9
+	WORD $0xd2a20009 // mov x9, #268435456
+	WORD $0x4e080d44 // dup v4.2d, x10
+	WORD $0xf2f7fe09 // movk x9, #49136, lsl #48
+	WORD $0x529077ea // mov w10, #33727
+	WORD $0x4e080d62 // dup v2.2d, x11
+	WORD $0x4e080d23 // dup v3.2d, x9
+	WORD $0x52a96809 // mov w9, #1262485504
+	WORD $0x72a7810a // movk w10, #15368, lsl #16
+	WORD $0x4e040d20 // dup v0.4s, w9
+	WORD $0x52956b09 // mov w9, #43864
+	WORD $0x5295546b // mov w11, #43683
+	WORD $0x72b72989 // movk w9, #47436, lsl #16
+	WORD $0x72b7c54b // movk w11, #48682, lsl #16
+	WORD $0xad0387e0 // stp q0, q1, [sp, #112]
+	WORD $0x4e040d20 // dup v0.4s, w9
+	WORD $0x529eace9 // mov w9, #62823
+	WORD $0x72a6f989 // movk w9, #14284, lsl #16
+	WORD $0x4e040d61 // dup v1.4s, w11
+	WORD $0x529554ab // mov w11, #43685
+	WORD $0x72a7a54b // movk w11, #15658, lsl #16
+	WORD $0x3d801be0 // str q0, [sp, #96]
+	WORD $0x4e040d40 // dup v0.4s, w10
+	WORD $0x5280c2ea // mov w10, #1559
+	WORD $0x72b756ca // movk w10, #47798, lsl #16
+	WORD $0xad0203e4 // stp q4, q0, [sp, #64]
+	WORD $0x4e040d20 // dup v0.4s, w9
+	WORD $0xad0107e0 // stp q0, q1, [sp, #32]
+	WORD $0x4e040d41 // dup v1.4s, w10
+	WORD $0x4e040d60 // dup v0.4s, w11
+	WORD $0xa940a40a // ldp x10, x9, [x0, #8]
+	WORD $0xf940100b // ldr x11, [x0, #32]
+	WORD $0xad0007e0 // stp q0, q1, [sp]
+	// .LBB41_2:
+	WORD $0xad409924 // ldp q4, q6, [x9, #16]
+	WORD $0x6f02f618 // fmov v24.2d, #0.25000000
+	WORD $0x3dc00127 // ldr q7, [x9]
+	WORD $0x3dc023e0 // ldr q0, [sp, #128]
+	WORD $0x4f07f617 // fmov v23.4s, #-1.00000000
+	WORD $0x4f03f619 // fmov v25.4s, #1.00000000
+	WORD $0xf1000508 // subs x8, x8, #1
+	WORD $0x0e617894 // fcvtl v20.2d, v4.2s
+	WORD $0x4e61788d // fcvtl2 v13.2d, v4.4s
+	WORD $0x4e6178cc // fcvtl2 v12.2d, v6.4s
+	WORD $0x0e6178d5 // fcvtl v21.2d, v6.2s
+	WORD $0x3dc00d24 // ldr q4, [x9, #48]
+	WORD $0x4e6178ea // fcvtl2 v10.2d, v7.4s
+	WORD $0x0e6178ee // fcvtl v14.2d, v7.2s
+	WORD $0x91010129 // add x9, x9, #64
+	WORD $0x0e61788f // fcvtl v15.2d, v4.2s
+	WORD $0x4e61788b // fcvtl2 v11.2d, v4.4s
+	WORD $0x6e60de86 // fmul v6.2d, v20.2d, v0.2d
+	WORD $0x6e60dda4 // fmul v4.2d, v13.2d, v0.2d
+	WORD $0x6e60dd93 // fmul v19.2d, v12.2d, v0.2d
+	WORD $0x6e60dea7 // fmul v7.2d, v21.2d, v0.2d
+	WORD $0x6e60dd5c // fmul v28.2d, v10.2d, v0.2d
+	WORD $0x6e60ddd6 // fmul v22.2d, v14.2d, v0.2d
+	WORD $0x6e60ddfe // fmul v30.2d, v15.2d, v0.2d
+	WORD $0x4e6188c9 // frintn v9.2d, v6.2d
+	WORD $0x4e61889b // frintn v27.2d, v4.2d
+	WORD $0x4e618a7a // frintn v26.2d, v19.2d
+	WORD $0x4e6188fd // frintn v29.2d, v7.2d
+	WORD $0x6e60dd66 // fmul v6.2d, v11.2d, v0.2d
+	WORD $0x3dc013e0 // ldr q0, [sp, #64]
+	WORD $0x4e618b9c // frintn v28.2d, v28.2d
+	WORD $0x4e618ac8 // frintn v8.2d, v22.2d
+	WORD $0x4e618bdf // frintn v31.2d, v30.2d
+	WORD $0x4e69cc14 // fmla v20.2d, v0.2d, v9.2d
+	WORD $0x4e7bcc0d // fmla v13.2d, v0.2d, v27.2d
+	WORD $0x6e78dd32 // fmul v18.2d, v9.2d, v24.2d
+	WORD $0x4e7dcc15 // fmla v21.2d, v0.2d, v29.2d
+	WORD $0x4e7acc0c // fmla v12.2d, v0.2d, v26.2d
+	WORD $0x4e6188de // frintn v30.2d, v6.2d
+	WORD $0x4e68cc0e // fmla v14.2d, v0.2d, v8.2d
+	WORD $0x4e7ccc0a // fmla v10.2d, v0.2d, v28.2d
+	WORD $0x4e7fcc0f // fmla v15.2d, v0.2d, v31.2d
+	WORD $0x4e69cc54 // fmla v20.2d, v2.2d, v9.2d
+	WORD $0x4e7bcc4d // fmla v13.2d, v2.2d, v27.2d
+	WORD $0x4e619a52 // frintm v18.2d, v18.2d
+	WORD $0x4e7acc4c // fmla v12.2d, v2.2d, v26.2d
+	WORD $0x4e7dcc55 // fmla v21.2d, v2.2d, v29.2d
+	WORD $0x4e7ecc0b // fmla v11.2d, v0.2d, v30.2d
+	WORD $0x4e68cc4e // fmla v14.2d, v2.2d, v8.2d
+	WORD $0x6f04f600 // fmov v0.2d, #-4.00000000
+	WORD $0x4e7fcc4f // fmla v15.2d, v2.2d, v31.2d
+	WORD $0x4e7ccc4a // fmla v10.2d, v2.2d, v28.2d
+	WORD $0x0e616a84 // fcvtn v4.2s, v20.2d
+	WORD $0x6eede467 // fcmgt v7.2d, v3.2d, v13.2d
+	WORD $0x6ef4e473 // fcmgt v19.2d, v3.2d, v20.2d
+	WORD $0x6eece470 // fcmgt v16.2d, v3.2d, v12.2d
+	WORD $0x6ef5e471 // fcmgt v17.2d, v3.2d, v21.2d
+	WORD $0x0e616ab4 // fcvtn v20.2s, v21.2d
+	WORD $0x4e7ecc4b // fmla v11.2d, v2.2d, v30.2d
+	WORD $0x0e6169d5 // fcvtn v21.2s, v14.2d
+	WORD $0x6e60de52 // fmul v18.2d, v18.2d, v0.2d
+	WORD $0x0e6169f6 // fcvtn v22.2s, v15.2d
+	WORD $0x6eefe46f // fcmgt v15.2d, v3.2d, v15.2d
+	WORD $0x6eeae466 // fcmgt v6.2d, v3.2d, v10.2d
+	WORD $0x4e6169a4 // fcvtn2 v4.4s, v13.2d
+	WORD $0x4e871a67 // uzp1 v7.4s, v19.4s, v7.4s
+	WORD $0x6eeee473 // fcmgt v19.2d, v3.2d, v14.2d
+	WORD $0x4e901a30 // uzp1 v16.4s, v17.4s, v16.4s
+	WORD $0x4e616994 // fcvtn2 v20.4s, v12.2d
+	WORD $0x6e78dd11 // fmul v17.2d, v8.2d, v24.2d
+	WORD $0x6eebe465 // fcmgt v5.2d, v3.2d, v11.2d
+	WORD $0x4e616955 // fcvtn2 v21.4s, v10.2d
+	WORD $0x6e78df8a // fmul v10.2d, v28.2d, v24.2d
+	WORD $0x4e616976 // fcvtn2 v22.4s, v11.2d
+	WORD $0x6e78dfeb // fmul v11.2d, v31.2d, v24.2d
+	WORD $0x4e72d532 // fadd v18.2d, v9.2d, v18.2d
+	WORD $0x6ea71ee4 // bit v4.16b, v23.16b, v7.16b
+	WORD $0x4e861a66 // uzp1 v6.4s, v19.4s, v6.4s
+	WORD $0x6e78df4e // fmul v14.2d, v26.2d, v24.2d
+	WORD $0x4eb01e07 // mov v7.16b, v16.16b
+	WORD $0x4e619a31 // frintm v17.2d, v17.2d
+	WORD $0x6e78dfd0 // fmul v16.2d, v30.2d, v24.2d
+	WORD $0x4e8519e5 // uzp1 v5.4s, v15.4s, v5.4s
+	WORD $0x6e78df73 // fmul v19.2d, v27.2d, v24.2d
+	WORD $0x3dc017ec // ldr q12, [sp, #80]
+	WORD $0x4e61996b // frintm v11.2d, v11.2d
+	WORD $0x6e741ee7 // bsl v7.16b, v23.16b, v20.16b
+	WORD $0x6e78dfb4 // fmul v20.2d, v29.2d, v24.2d
+	WORD $0x6e751ee6 // bsl v6.16b, v23.16b, v21.16b
+	WORD $0x6e60de31 // fmul v17.2d, v17.2d, v0.2d
+	WORD $0x4e619a10 // frintm v16.2d, v16.2d
+	WORD $0x4eac1d98 // mov v24.16b, v12.16b
+	WORD $0x6e761ee5 // bsl v5.16b, v23.16b, v22.16b
+	WORD $0x6eb9e496 // fcmgt v22.4s, v4.4s, v25.4s
+	WORD $0x4e619957 // frintm v23.2d, v10.2d
+	WORD $0x6e60dd6b // fmul v11.2d, v11.2d, v0.2d
+	WORD $0x4e619a73 // frintm v19.2d, v19.2d
+	WORD $0x4eac1d8d // mov v13.16b, v12.16b
+	WORD $0x6eb9e4ef // fcmgt v15.4s, v7.4s, v25.4s
+	WORD $0x4e619a94 // frintm v20.2d, v20.2d
+	WORD $0x4eac1d81 // mov v1.16b, v12.16b
+	WORD $0x4e71d511 // fadd v17.2d, v8.2d, v17.2d
+	WORD $0x6e60de10 // fmul v16.2d, v16.2d, v0.2d
+	WORD $0x4eac1d95 // mov v21.16b, v12.16b
+	WORD $0x4eb61ec9 // mov v9.16b, v22.16b
+	WORD $0x4e6199d6 // frintm v22.2d, v14.2d
+	WORD $0x6e60def7 // fmul v23.2d, v23.2d, v0.2d
+	WORD $0x4e6bd7eb // fadd v11.2d, v31.2d, v11.2d
+	WORD $0x6e60de6e // fmul v14.2d, v19.2d, v0.2d
+	WORD $0x3dc00fec // ldr q12, [sp, #48]
+	WORD $0x4eaf1dea // mov v10.16b, v15.16b
+	WORD $0x6e60de94 // fmul v20.2d, v20.2d, v0.2d
+	WORD $0x0e616a4f // fcvtn v15.2s, v18.2d
+	WORD $0x6e641f29 // bsl v9.16b, v25.16b, v4.16b
+	WORD $0x6eb9e4c4 // fcmgt v4.4s, v6.4s, v25.4s
+	WORD $0x4e70d7d0 // fadd v16.2d, v30.2d, v16.2d
+	WORD $0x4e77d797 // fadd v23.2d, v28.2d, v23.2d
+	WORD $0x4eac1d93 // mov v19.16b, v12.16b
+	WORD $0x4eac1d9e // mov v30.16b, v12.16b
+	WORD $0x6e671f2a // bsl v10.16b, v25.16b, v7.16b
+	WORD $0x6eb9e4a7 // fcmgt v7.4s, v5.4s, v25.4s
+	WORD $0x4f03f61c // fmov v28.4s, #1.00000000
+	WORD $0x4ea41c9f // mov v31.16b, v4.16b
+	WORD $0x6e29dd24 // fmul v4.4s, v9.4s, v9.4s
+	WORD $0x4ea71ce8 // mov v8.16b, v7.16b
+	WORD $0x0e616967 // fcvtn v7.2s, v11.2d
+	WORD $0x4eac1d8b // mov v11.16b, v12.16b
+	WORD $0x6e661f3f // bsl v31.16b, v25.16b, v6.16b
+	WORD $0x4e74d7a6 // fadd v6.2d, v29.2d, v20.2d
+	WORD $0x6e2add5d // fmul v29.4s, v10.4s, v10.4s
+	WORD $0x6e651f28 // bsl v8.16b, v25.16b, v5.16b
+	WORD $0x6e60dec5 // fmul v5.2d, v22.2d, v0.2d
+	WORD $0x4e6ed779 // fadd v25.2d, v27.2d, v14.2d
+	WORD $0x3dc01be0 // ldr q0, [sp, #96]
+	WORD $0x0e616a2e // fcvtn v14.2s, v17.2d
+	WORD $0x4e616a07 // fcvtn2 v7.4s, v16.2d
+	WORD $0x6e3fdff4 // fmul v20.4s, v31.4s, v31.4s
+	WORD $0x0e6168c6 // fcvtn v6.2s, v6.2d
+	WORD $0x4eac1d96 // mov v22.16b, v12.16b
+	WORD $0x4e3dcc18 // fmla v24.4s, v0.4s, v29.4s
+	WORD $0x4e24cc15 // fmla v21.4s, v0.4s, v4.4s
+	WORD $0x4f03f60c // fmov v12.4s, #1.00000000
+	WORD $0x4e65d745 // fadd v5.2d, v26.2d, v5.2d
+	WORD $0x6e28dd1b // fmul v27.4s, v8.4s, v8.4s
+	WORD $0x3dc007fa // ldr q26, [sp, #16]
+	WORD $0x4e616aee // fcvtn2 v14.4s, v23.2d
+	WORD $0x4e616b2f // fcvtn2 v15.4s, v25.2d
+	WORD $0x4eba1f50 // mov v16.16b, v26.16b
+	WORD $0x4e34cc0d // fmla v13.4s, v0.4s, v20.4s
+	WORD $0x4eba1f52 // mov v18.16b, v26.16b
+	WORD $0x4eba1f51 // mov v17.16b, v26.16b
+	WORD $0x4e38cfb3 // fmla v19.4s, v29.4s, v24.4s
+	WORD $0x4e35cc8b // fmla v11.4s, v4.4s, v21.4s
+	WORD $0x4e6168a6 // fcvtn2 v6.4s, v5.2d
+	WORD $0x4eba1f45 // mov v5.16b, v26.16b
+	WORD $0x4e3bcc01 // fmla v1.4s, v0.4s, v27.4s
+	WORD $0x3dc00be0 // ldr q0, [sp, #32]
+	WORD $0x3dc003fa // ldr q26, [sp]
+	WORD $0x4f03f615 // fmov v21.4s, #1.00000000
+	WORD $0x4e2dce9e // fmla v30.4s, v20.4s, v13.4s
+	WORD $0x4e3bcc12 // fmla v18.4s, v0.4s, v27.4s
+	WORD $0x4e34cc05 // fmla v5.4s, v0.4s, v20.4s
+	WORD $0x4eba1f57 // mov v23.16b, v26.16b
+	WORD $0x4e3dcc10 // fmla v16.4s, v0.4s, v29.4s
+	WORD $0x4eba1f58 // mov v24.16b, v26.16b
+	WORD $0x4eba1f4d // mov v13.16b, v26.16b
+	WORD $0x4e24cc11 // fmla v17.4s, v0.4s, v4.4s
+	WORD $0x3dc01fe0 // ldr q0, [sp, #112]
+	WORD $0x4e21cf76 // fmla v22.4s, v27.4s, v1.4s
+	WORD $0x4eba1f59 // mov v25.16b, v26.16b
+	WORD $0x4f000421 // movi v1.4s, #1
+	WORD $0x4f03f61a // fmov v26.4s, #1.00000000
+	WORD $0x4e32cf77 // fmla v23.4s, v27.4s, v18.4s
+	WORD $0x6e33dfb2 // fmul v18.4s, v29.4s, v19.4s
+	WORD $0x4e20d4e7 // fadd v7.4s, v7.4s, v0.4s
+	WORD $0x4e25ce98 // fmla v24.4s, v20.4s, v5.4s
+	WORD $0x4e30cfad // fmla v13.4s, v29.4s, v16.4s
+	WORD $0x4e20d4c5 // fadd v5.4s, v6.4s, v0.4s
+	WORD $0x4e20d5e6 // fadd v6.4s, v15.4s, v0.4s
+	WORD $0x4e20d5d0 // fadd v16.4s, v14.4s, v0.4s
+	WORD $0x4f0567e0 // movi v0.4s, #191, lsl #24
+	WORD $0x6e2bdc93 // fmul v19.4s, v4.4s, v11.4s
+	WORD $0x4e31cc99 // fmla v25.4s, v4.4s, v17.4s
+	WORD $0x4e32cd4a // fmla v10.4s, v10.4s, v18.4s
+	WORD $0x6e36df72 // fmul v18.4s, v27.4s, v22.4s
+	WORD $0x6e3bdf76 // fmul v22.4s, v27.4s, v27.4s
+	WORD $0x4e211cf1 // and v17.16b, v7.16b, v1.16b
+	WORD $0x4f3e54e7 // shl v7.4s, v7.4s, #30
+	WORD $0x4e3bcc1c // fmla v28.4s, v0.4s, v27.4s
+	WORD $0x4e24cc15 // fmla v21.4s, v0.4s, v4.4s
+	WORD $0x6e24dc84 // fmul v4.4s, v4.4s, v4.4s
+	WORD $0x4e33cd29 // fmla v9.4s, v9.4s, v19.4s
+	WORD $0x4e211cd3 // and v19.16b, v6.16b, v1.16b
+	WORD $0x4e34cc1a // fmla v26.4s, v0.4s, v20.4s
+	WORD $0x4e32cd08 // fmla v8.4s, v8.4s, v18.4s
+	WORD $0x4e211e12 // and v18.16b, v16.16b, v1.16b
+	WORD $0x6e3ede9b // fmul v27.4s, v20.4s, v30.4s
+	WORD $0x6e34de94 // fmul v20.4s, v20.4s, v20.4s
+	WORD $0x4e3dcc0c // fmla v12.4s, v0.4s, v29.4s
+	WORD $0x6e3ddfbd // fmul v29.4s, v29.4s, v29.4s
+	WORD $0x4e37cedc // fmla v28.4s, v22.4s, v23.4s
+	WORD $0x4e211cb6 // and v22.16b, v5.16b, v1.16b
+	WORD $0x6ea0ba31 // neg v17.4s, v17.4s
+	WORD $0x4e39cc95 // fmla v21.4s, v4.4s, v25.4s
+	WORD $0x6ea0ba44 // neg v4.4s, v18.4s
+	WORD $0x6ea0ba73 // neg v19.4s, v19.4s
+	WORD $0x4f3e5610 // shl v16.4s, v16.4s, #30
+	WORD $0x4e3bcfff // fmla v31.4s, v31.4s, v27.4s
+	WORD $0x4f026400 // movi v0.4s, #64, lsl #24
+	WORD $0x6ea0bad2 // neg v18.4s, v22.4s
+	WORD $0x4e38ce9a // fmla v26.4s, v20.4s, v24.4s
+	WORD $0x4e2dcfac // fmla v12.4s, v29.4s, v13.4s
+	WORD $0x4eb11e34 // mov v20.16b, v17.16b
+	WORD $0x4ea41c96 // mov v22.16b, v4.16b
+	WORD $0x4eb31e78 // mov v24.16b, v19.16b
+	WORD $0x4f3e54a5 // shl v5.4s, v5.4s, #30
+	WORD $0x4f3e54c6 // shl v6.4s, v6.4s, #30
+	WORD $0x4eb01e17 // mov v23.16b, v16.16b
+	WORD $0x4eb21e59 // mov v25.16b, v18.16b
+	WORD $0x4ea71cfb // mov v27.16b, v7.16b
+	WORD $0x4ea084e7 // add v7.4s, v7.4s, v0.4s
+	WORD $0x6e681f94 // bsl v20.16b, v28.16b, v8.16b
+	WORD $0x6e7f1f56 // bsl v22.16b, v26.16b, v31.16b
+	WORD $0x6e691eb8 // bsl v24.16b, v21.16b, v9.16b
+	WORD $0x6f027417 // bic v23.4s, #64, lsl #24
+	WORD $0x4ea084dd // add v29.4s, v6.4s, v0.4s
+	WORD $0x6f027406 // bic v6.4s, #64, lsl #24
+	WORD $0x6e6a1d99 // bsl v25.16b, v12.16b, v10.16b
+	WORD $0x4ea084be // add v30.4s, v5.4s, v0.4s
+	WORD $0x6f02741b // bic v27.4s, #64, lsl #24
+	WORD $0x4ea08610 // add v16.4s, v16.4s, v0.4s
+	WORD $0x6f027405 // bic v5.4s, #64, lsl #24
+	WORD $0x6e6c1d52 // bsl v18.16b, v10.16b, v12.16b
+	WORD $0x6e7c1d11 // bsl v17.16b, v8.16b, v28.16b
+	WORD $0x6e7a1fe4 // bsl v4.16b, v31.16b, v26.16b
+	WORD $0x6e751d33 // bsl v19.16b, v9.16b, v21.16b
+	WORD $0x6e371ed6 // eor v22.16b, v22.16b, v23.16b
+	WORD $0x6e261f06 // eor v6.16b, v24.16b, v6.16b
+	WORD $0x6f02741e // bic v30.4s, #64, lsl #24
+	WORD $0x6e3b1e94 // eor v20.16b, v20.16b, v27.16b
+	WORD $0x6f027407 // bic v7.4s, #64, lsl #24
+	WORD $0x6e251f25 // eor v5.16b, v25.16b, v5.16b
+	WORD $0x6f027410 // bic v16.4s, #64, lsl #24
+	WORD $0x6f02741d // bic v29.4s, #64, lsl #24
+	WORD $0xad001956 // stp q22, q6, [x10]
+	WORD $0x6e3e1e46 // eor v6.16b, v18.16b, v30.16b
+	WORD $0x6e271e27 // eor v7.16b, v17.16b, v7.16b
+	WORD $0xad015145 // stp q5, q20, [x10, #32]
+	WORD $0x9101014a // add x10, x10, #64
+	WORD $0x6e301c84 // eor v4.16b, v4.16b, v16.16b
+	WORD $0x6e3d1e65 // eor v5.16b, v19.16b, v29.16b
+	WORD $0xad011d66 // stp q6, q7, [x11, #32]
+	WORD $0xac821564 // stp q4, q5, [x11], #64
+	WORD $0x54ffe061 // b.ne .LBB41_2
+	WORD $0x6d4c23e9 // ldp d9, d8, [sp, #192]
+	WORD $0x6d4b2beb // ldp d11, d10, [sp, #176]
+	WORD $0x6d4a33ed // ldp d13, d12, [sp, #160]
+	WORD $0x6d493bef // ldp d15, d14, [sp, #144]
+	WORD $0x910343ff // add sp, sp, #208
+	// .LBB41_4:
 	WORD $0xd65f03c0 // ret
 
 	// softplus:
 	WORD $0xa942a408 // ldp x8, x9, [x0, #40]
 	WORD $0x9b087d28 // mul x8, x9, x8
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x54003e0b // b.lt .LBB40_4
+	WORD $0x54003e2b // b.lt .LBB42_4
 	WORD $0x6dbb3bef // stp d15, d14, [sp, #-80]!
 	WORD $0x6d0133ed // stp d13, d12, [sp, #16]
 	WORD $0x6d022beb // stp d11, d10, [sp, #32]
@@ -4330,69 +5389,69 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xd10903ff // sub sp, sp, #576
 	WORD $0x52a855c9 // mov w9, #1118699520
 	WORD $0x52b855ca // mov w10, #-1028784128
-	WORD $0x52a8560b // mov w11, #1118830592
+	WORD $0x5295476c // mov w12, #43579
 	WORD $0x4e040d21 // dup v1.4s, w9
 	WORD $0x4e040d40 // dup v0.4s, w10
-	WORD $0x52954769 // mov w9, #43579
-	WORD $0x72a7f709 // movk w9, #16312, lsl #16
-	WORD $0x52a9680a // mov w10, #1262485504
-	WORD $0x5295546c // mov w12, #43683
+	WORD $0x52a8560b // mov w11, #1118830592
+	WORD $0x72a7f70c // movk w12, #16312, lsl #16
+	WORD $0x52a96809 // mov w9, #1262485504
+	WORD $0x52b9680a // mov w10, #-884998144
 	WORD $0x5297d1cd // mov w13, #48782
 	WORD $0x528e400e // mov w14, #29184
-	WORD $0x72a7d54c // movk w12, #16042, lsl #16
 	WORD $0xad0c07e0 // stp q0, q1, [sp, #384]
 	WORD $0x4e040d61 // dup v1.4s, w11
-	WORD $0x4e040d20 // dup v0.4s, w9
-	WORD $0x52b96809 // mov w9, #-884998144
-	WORD $0xf940100b // ldr x11, [x0, #32]
+	WORD $0x4e040d80 // dup v0.4s, w12
+	WORD $0x528e400b // mov w11, #29184
+	WORD $0x5295546c // mov w12, #43683
 	WORD $0x72a6b7ed // movk w13, #13759, lsl #16
+	WORD $0x72b7e62b // movk w11, #48945, lsl #16
+	WORD $0x72a7d54c // movk w12, #16042, lsl #16
 	WORD $0x72a7e62e // movk w14, #16177, lsl #16
 	WORD $0xad0b07e0 // stp q0, q1, [sp, #352]
-	WORD $0x4e040d41 // dup v1.4s, w10
-	WORD $0x4e040d20 // dup v0.4s, w9
-	WORD $0x528e4009 // mov w9, #29184
-	WORD $0x5297d1ca // mov w10, #48782
-	WORD $0x72b7e629 // movk w9, #48945, lsl #16
-	WORD $0x72b6b7ea // movk w10, #46527, lsl #16
+	WORD $0x4e040d21 // dup v1.4s, w9
+	WORD $0x4e040d40 // dup v0.4s, w10
+	WORD $0x5297d1c9 // mov w9, #48782
+	WORD $0x5289cf6a // mov w10, #20091
+	WORD $0x72b6b7e9 // movk w9, #46527, lsl #16
+	WORD $0x72a72a2a // movk w10, #14673, lsl #16
 	WORD $0xad0a07e0 // stp q0, q1, [sp, #320]
+	WORD $0x4e040d61 // dup v1.4s, w11
+	WORD $0x4e040d20 // dup v0.4s, w9
+	WORD $0x529438cb // mov w11, #41414
+	WORD $0x5290fdc9 // mov w9, #34798
+	WORD $0x72a756cb // movk w11, #15030, lsl #16
+	WORD $0x72a78109 // movk w9, #15368, lsl #16
+	WORD $0xad0907e0 // stp q0, q1, [sp, #288]
+	WORD $0x4e040d41 // dup v1.4s, w10
+	WORD $0x4e040d60 // dup v0.4s, w11
+	WORD $0x52954f0a // mov w10, #43640
+	WORD $0x5295556b // mov w11, #43691
+	WORD $0x72a7a54a // movk w10, #15658, lsl #16
+	WORD $0x72a7c54b // movk w11, #15914, lsl #16
+	WORD $0xad0807e0 // stp q0, q1, [sp, #256]
 	WORD $0x4e040d21 // dup v1.4s, w9
 	WORD $0x4e040d40 // dup v0.4s, w10
-	WORD $0x5289cf69 // mov w9, #20091
-	WORD $0x5290fdca // mov w10, #34798
-	WORD $0x72a72a29 // movk w9, #14673, lsl #16
-	WORD $0x72a7810a // movk w10, #15368, lsl #16
-	WORD $0xad0907e0 // stp q0, q1, [sp, #288]
-	WORD $0x4e040d21 // dup v1.4s, w9
-	WORD $0x529438c9 // mov w9, #41414
-	WORD $0x72a756c9 // movk w9, #15030, lsl #16
+	WORD $0x52a84409 // mov w9, #1109393408
+	WORD $0x52a9700a // mov w10, #1266679808
+	WORD $0xad0707e0 // stp q0, q1, [sp, #224]
+	WORD $0x4e040d61 // dup v1.4s, w11
 	WORD $0x4e040d20 // dup v0.4s, w9
-	WORD $0x52954f09 // mov w9, #43640
-	WORD $0x72a7a549 // movk w9, #15658, lsl #16
-	WORD $0xad0807e0 // stp q0, q1, [sp, #256]
+	WORD $0x529f61a9 // mov w9, #64269
+	WORD $0xf940100b // ldr x11, [x0, #32]
+	WORD $0x72b81949 // movk w9, #49354, lsl #16
+	WORD $0xad0607e0 // stp q0, q1, [sp, #192]
 	WORD $0x4e040d41 // dup v1.4s, w10
 	WORD $0x4e040d20 // dup v0.4s, w9
-	WORD $0x52955569 // mov w9, #43691
-	WORD $0x52a8440a // mov w10, #1109393408
-	WORD $0x72a7c549 // movk w9, #15914, lsl #16
-	WORD $0xad0707e0 // stp q0, q1, [sp, #224]
-	WORD $0x4e040d21 // dup v1.4s, w9
-	WORD $0x4e040d40 // dup v0.4s, w10
-	WORD $0x529f61aa // mov w10, #64269
-	WORD $0x52a97009 // mov w9, #1266679808
-	WORD $0x72b8194a // movk w10, #49354, lsl #16
-	WORD $0xad0607e0 // stp q0, q1, [sp, #192]
-	WORD $0x4e040d21 // dup v1.4s, w9
-	WORD $0x4e040d40 // dup v0.4s, w10
-	WORD $0x52809e69 // mov w9, #1267
-	WORD $0x528e49aa // mov w10, #29261
-	WORD $0x72a7e6a9 // movk w9, #16181, lsl #16
-	WORD $0x72b7be2a // movk w10, #48625, lsl #16
-	WORD $0xad0507e0 // stp q0, q1, [sp, #160]
-	WORD $0x4e040d21 // dup v1.4s, w9
+	WORD $0x52809e6a // mov w10, #1267
 	WORD $0x52943aa9 // mov w9, #41429
+	WORD $0x72a7e6aa // movk w10, #16181, lsl #16
 	WORD $0x72a7b1a9 // movk w9, #15757, lsl #16
+	WORD $0xad0507e0 // stp q0, q1, [sp, #160]
+	WORD $0x4e040d41 // dup v1.4s, w10
 	WORD $0x4e040d20 // dup v0.4s, w9
+	WORD $0x528e49aa // mov w10, #29261
 	WORD $0x5284d6c9 // mov w9, #9910
+	WORD $0x72b7be2a // movk w10, #48625, lsl #16
 	WORD $0x72a7be69 // movk w9, #15859, lsl #16
 	WORD $0xad0407e0 // stp q0, q1, [sp, #128]
 	WORD $0x4e040d41 // dup v1.4s, w10
@@ -4419,7 +5478,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e040d40 // dup v0.4s, w10
 	WORD $0xa940a40a // ldp x10, x9, [x0, #8]
 	WORD $0xad0007e0 // stp q0, q1, [sp]
-	// .LBB40_2:
+	// .LBB42_2:
 	WORD $0xad410125 // ldp q5, q0, [x9, #32]
 	WORD $0x4f0167e8 // movi v8.4s, #63, lsl #24
 	WORD $0x3dc067e2 // ldr q2, [sp, #400]
@@ -4479,13 +5538,13 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e22d618 // fadd v24.4s, v16.4s, v2.4s
 	WORD $0x4f375652 // shl v18.4s, v18.4s, #23
 	WORD $0x4f375610 // shl v16.4s, v16.4s, #23
-	WORD $0x4e22d4d9 // fadd v25.4s, v6.4s, v2.4s
+	WORD $0x4e22d4da // fadd v26.4s, v6.4s, v2.4s
 	WORD $0x3dc04fe2 // ldr q2, [sp, #304]
 	WORD $0x4f3754c6 // shl v6.4s, v6.4s, #23
 	WORD $0x4e35cc53 // fmla v19.4s, v2.4s, v21.4s
 	WORD $0x4e36cc51 // fmla v17.4s, v2.4s, v22.4s
 	WORD $0x4e38cc47 // fmla v7.4s, v2.4s, v24.4s
-	WORD $0x4e39cc45 // fmla v5.4s, v2.4s, v25.4s
+	WORD $0x4e3acc45 // fmla v5.4s, v2.4s, v26.4s
 	WORD $0x3dc04be2 // ldr q2, [sp, #288]
 	WORD $0x4e35cc53 // fmla v19.4s, v2.4s, v21.4s
 	WORD $0x4eb71ef5 // mov v21.16b, v23.16b
@@ -4493,16 +5552,16 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e38cc47 // fmla v7.4s, v2.4s, v24.4s
 	WORD $0x4eb71ef6 // mov v22.16b, v23.16b
 	WORD $0x4eb71ef8 // mov v24.16b, v23.16b
-	WORD $0x4e39cc45 // fmla v5.4s, v2.4s, v25.4s
+	WORD $0x4e3acc45 // fmla v5.4s, v2.4s, v26.4s
 	WORD $0x3dc047e2 // ldr q2, [sp, #272]
-	WORD $0x4eb71ef9 // mov v25.16b, v23.16b
+	WORD $0x4eb71efa // mov v26.16b, v23.16b
 	WORD $0x3dc03ff7 // ldr q23, [sp, #240]
 	WORD $0x4e33cc55 // fmla v21.4s, v2.4s, v19.4s
 	WORD $0x4e31cc56 // fmla v22.4s, v2.4s, v17.4s
 	WORD $0x4eb71efc // mov v28.16b, v23.16b
 	WORD $0x4e27cc58 // fmla v24.4s, v2.4s, v7.4s
 	WORD $0x4eb71efd // mov v29.16b, v23.16b
-	WORD $0x4e25cc59 // fmla v25.4s, v2.4s, v5.4s
+	WORD $0x4e25cc5a // fmla v26.4s, v2.4s, v5.4s
 	WORD $0xad468bff // ldp q31, q2, [sp, #208]
 	WORD $0x4e35ce7c // fmla v28.4s, v19.4s, v21.4s
 	WORD $0x4eb71ef5 // mov v21.16b, v23.16b
@@ -4513,14 +5572,14 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb71ef6 // mov v22.16b, v23.16b
 	WORD $0x4e3cce7e // fmla v30.4s, v19.4s, v28.4s
 	WORD $0x4ebf1ffc // mov v28.16b, v31.16b
-	WORD $0x4e39ccb6 // fmla v22.4s, v5.4s, v25.4s
-	WORD $0x4ea21c59 // mov v25.16b, v2.16b
+	WORD $0x4e3accb6 // fmla v22.4s, v5.4s, v26.4s
+	WORD $0x4ea21c5a // mov v26.16b, v2.16b
 	WORD $0x4e35ce38 // fmla v24.4s, v17.4s, v21.4s
 	WORD $0x4ea21c55 // mov v21.16b, v2.16b
 	WORD $0x3dc033e2 // ldr q2, [sp, #192]
 	WORD $0x4e3ece7c // fmla v28.4s, v19.4s, v30.4s
 	WORD $0x4ebf1ffe // mov v30.16b, v31.16b
-	WORD $0x4e3dccf9 // fmla v25.4s, v7.4s, v29.4s
+	WORD $0x4e3dccfa // fmla v26.4s, v7.4s, v29.4s
 	WORD $0x4f0167fd // movi v29.4s, #63, lsl #24
 	WORD $0x6ea2e484 // fcmgt v4.4s, v4.4s, v2.4s
 	WORD $0x4e36ccb5 // fmla v21.4s, v5.4s, v22.4s
@@ -4528,8 +5587,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6ea2e421 // fcmgt v1.4s, v1.4s, v2.4s
 	WORD $0x4e38ce3e // fmla v30.4s, v17.4s, v24.4s
 	WORD $0x4f0167f8 // movi v24.4s, #63, lsl #24
-	WORD $0x4e39ccff // fmla v31.4s, v7.4s, v25.4s
-	WORD $0x6e33de79 // fmul v25.4s, v19.4s, v19.4s
+	WORD $0x4e3accff // fmla v31.4s, v7.4s, v26.4s
+	WORD $0x6e33de7a // fmul v26.4s, v19.4s, v19.4s
 	WORD $0x4e3cce7d // fmla v29.4s, v19.4s, v28.4s
 	WORD $0x4e35ccb6 // fmla v22.4s, v5.4s, v21.4s
 	WORD $0x6e31de35 // fmul v21.4s, v17.4s, v17.4s
@@ -4537,7 +5596,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e3ece28 // fmla v8.4s, v17.4s, v30.4s
 	WORD $0x6e25dcbe // fmul v30.4s, v5.4s, v5.4s
 	WORD $0x4e3fccf8 // fmla v24.4s, v7.4s, v31.4s
-	WORD $0x4e39cfb3 // fmla v19.4s, v29.4s, v25.4s
+	WORD $0x4e3acfb3 // fmla v19.4s, v29.4s, v26.4s
 	WORD $0x4e36cca9 // fmla v9.4s, v5.4s, v22.4s
 	WORD $0x4e35cd11 // fmla v17.4s, v8.4s, v21.4s
 	WORD $0x4f03f615 // fmov v21.4s, #1.00000000
@@ -4552,83 +5611,84 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb18651 // add v17.4s, v18.4s, v17.4s
 	WORD $0x6ea2e412 // fcmgt v18.4s, v0.4s, v2.4s
 	WORD $0x4ea78607 // add v7.4s, v16.4s, v7.4s
-	WORD $0x4ea584c5 // add v5.4s, v6.4s, v5.4s
 	WORD $0x4e641e62 // bic v2.16b, v19.16b, v4.16b
+	WORD $0x4ea584c4 // add v4.4s, v6.4s, v5.4s
 	WORD $0x4e741e20 // bic v0.16b, v17.16b, v20.16b
 	WORD $0x4e611ce3 // bic v3.16b, v7.16b, v1.16b
 	WORD $0x3dc02fe1 // ldr q1, [sp, #176]
-	WORD $0x4e721ca4 // bic v4.16b, v5.16b, v18.16b
-	WORD $0x4e35d446 // fadd v6.4s, v2.4s, v21.4s
-	WORD $0x4e35d405 // fadd v5.4s, v0.4s, v21.4s
+	WORD $0x4e721c84 // bic v4.16b, v4.16b, v18.16b
+	WORD $0x4e35d447 // fadd v7.4s, v2.4s, v21.4s
+	WORD $0x4e35d406 // fadd v6.4s, v0.4s, v21.4s
 	WORD $0x4e35d470 // fadd v16.4s, v3.4s, v21.4s
 	WORD $0xad0d0be3 // stp q3, q2, [sp, #416]
 	WORD $0xad0e93e0 // stp q0, q4, [sp, #464]
-	WORD $0x4e35d487 // fadd v7.4s, v4.4s, v21.4s
+	WORD $0x4e35d485 // fadd v5.4s, v4.4s, v21.4s
 	WORD $0x4f044400 // movi v0.4s, #128, lsl #16
-	WORD $0x6e21dcd1 // fmul v17.4s, v6.4s, v1.4s
+	WORD $0x6e21dcf1 // fmul v17.4s, v7.4s, v1.4s
 	WORD $0x4f03f604 // fmov v4.4s, #1.00000000
-	WORD $0x6e21dcb2 // fmul v18.4s, v5.4s, v1.4s
-	WORD $0x6e21de15 // fmul v21.4s, v16.4s, v1.4s
-	WORD $0x6ea6e41e // fcmgt v30.4s, v0.4s, v6.4s
-	WORD $0x6ea5e413 // fcmgt v19.4s, v0.4s, v5.4s
-	WORD $0x6eb0e419 // fcmgt v25.4s, v0.4s, v16.4s
-	WORD $0x6ea7e414 // fcmgt v20.4s, v0.4s, v7.4s
-	WORD $0x6e21dcf6 // fmul v22.4s, v7.4s, v1.4s
+	WORD $0x6e21dcd2 // fmul v18.4s, v6.4s, v1.4s
+	WORD $0x6e21de14 // fmul v20.4s, v16.4s, v1.4s
+	WORD $0x6ea7e41e // fcmgt v30.4s, v0.4s, v7.4s
+	WORD $0x6ea6e413 // fcmgt v19.4s, v0.4s, v6.4s
+	WORD $0x6eb0e41a // fcmgt v26.4s, v0.4s, v16.4s
+	WORD $0x6ea5e418 // fcmgt v24.4s, v0.4s, v5.4s
+	WORD $0x6e21dcb5 // fmul v21.4s, v5.4s, v1.4s
 	WORD $0x3dc02be0 // ldr q0, [sp, #160]
 	WORD $0x4f03d7e1 // movi v1.4s, #127, msl #16
-	WORD $0x6efe1cd1 // bif v17.16b, v6.16b, v30.16b
-	WORD $0x6ef31cb2 // bif v18.16b, v5.16b, v19.16b
-	WORD $0x6ef91e15 // bif v21.16b, v16.16b, v25.16b
-	WORD $0x6ef41cf6 // bif v22.16b, v7.16b, v20.16b
+	WORD $0x6efe1cf1 // bif v17.16b, v7.16b, v30.16b
+	WORD $0x6ef31cd2 // bif v18.16b, v6.16b, v19.16b
+	WORD $0x6efa1e14 // bif v20.16b, v16.16b, v26.16b
+	WORD $0x6ef81cb5 // bif v21.16b, v5.16b, v24.16b
 	WORD $0x4ea0862d // add v13.4s, v17.4s, v0.4s
 	WORD $0x4ea0865f // add v31.4s, v18.4s, v0.4s
-	WORD $0x4ea086a8 // add v8.4s, v21.4s, v0.4s
-	WORD $0x4ea086c9 // add v9.4s, v22.4s, v0.4s
+	WORD $0x4ea08688 // add v8.4s, v20.4s, v0.4s
+	WORD $0x4ea086a9 // add v9.4s, v21.4s, v0.4s
 	WORD $0x6e30fc80 // fdiv v0.4s, v4.4s, v16.4s
 	WORD $0x4f07f611 // fmov v17.4s, #-1.00000000
 	WORD $0x4e211db2 // and v18.16b, v13.16b, v1.16b
-	WORD $0x4e211ff5 // and v21.16b, v31.16b, v1.16b
-	WORD $0x4e211d16 // and v22.16b, v8.16b, v1.16b
-	WORD $0x4e211d3c // and v28.16b, v9.16b, v1.16b
-	WORD $0x3dc01be1 // ldr q1, [sp, #96]
+	WORD $0x4e211ff4 // and v20.16b, v31.16b, v1.16b
+	WORD $0x4e211d15 // and v21.16b, v8.16b, v1.16b
+	WORD $0x4e211d36 // and v22.16b, v9.16b, v1.16b
 	WORD $0x4f290529 // sshr v9.4s, v9.4s, #23
-	WORD $0x4e31d4da // fadd v26.4s, v6.4s, v17.4s
 	WORD $0x4f290508 // sshr v8.4s, v8.4s, #23
+	WORD $0x4e31d4f9 // fadd v25.4s, v7.4s, v17.4s
 	WORD $0x4f2907ff // sshr v31.4s, v31.4s, #23
-	WORD $0x4ea11c2e // mov v14.16b, v1.16b
 	WORD $0x4e21d929 // scvtf v9.4s, v9.4s
 	WORD $0x4e21d908 // scvtf v8.4s, v8.4s
 	WORD $0x4e21dbff // scvtf v31.4s, v31.4s
-	WORD $0x4ebad45a // fsub v26.4s, v2.4s, v26.4s
-	WORD $0x6e26fc84 // fdiv v4.4s, v4.4s, v6.4s
+	WORD $0x4eb9d459 // fsub v25.4s, v2.4s, v25.4s
+	WORD $0x6e27fc84 // fdiv v4.4s, v4.4s, v7.4s
 	WORD $0x3d807fe0 // str q0, [sp, #496]
 	WORD $0x3dc027e0 // ldr q0, [sp, #144]
 	WORD $0x4ea08652 // add v18.4s, v18.4s, v0.4s
+	WORD $0x4ea0869c // add v28.4s, v20.4s, v0.4s
 	WORD $0x4ea086b5 // add v21.4s, v21.4s, v0.4s
-	WORD $0x4ea086dd // add v29.4s, v22.4s, v0.4s
-	WORD $0x4e31d658 // fadd v24.4s, v18.4s, v17.4s
-	WORD $0x4ea08792 // add v18.4s, v28.4s, v0.4s
-	WORD $0x4e31d6b6 // fadd v22.4s, v21.4s, v17.4s
-	WORD $0xad4383f5 // ldp q21, q0, [sp, #112]
-	WORD $0x4e31d7bd // fadd v29.4s, v29.4s, v17.4s
+	WORD $0x4e31d654 // fadd v20.4s, v18.4s, v17.4s
+	WORD $0x4ea086d2 // add v18.4s, v22.4s, v0.4s
+	WORD $0x4e31d796 // fadd v22.4s, v28.4s, v17.4s
+	WORD $0xad4383e1 // ldp q1, q0, [sp, #112]
+	WORD $0x4e31d6bd // fadd v29.4s, v21.4s, v17.4s
 	WORD $0x4e31d65c // fadd v28.4s, v18.4s, v17.4s
 	WORD $0x4f03f612 // fmov v18.4s, #1.00000000
-	WORD $0x4eb51eab // mov v11.16b, v21.16b
-	WORD $0x4eb51eaf // mov v15.16b, v21.16b
-	WORD $0x4eb51eaa // mov v10.16b, v21.16b
-	WORD $0x4e3dcc15 // fmla v21.4s, v0.4s, v29.4s
+	WORD $0x4ea11c2b // mov v11.16b, v1.16b
+	WORD $0x4ea11c2f // mov v15.16b, v1.16b
+	WORD $0x4ea11c2a // mov v10.16b, v1.16b
+	WORD $0x4ea11c35 // mov v21.16b, v1.16b
+	WORD $0x3dc01be1 // ldr q1, [sp, #96]
 	WORD $0x3d8073e4 // str q4, [sp, #448]
-	WORD $0x4e31d4a4 // fadd v4.4s, v5.4s, v17.4s
-	WORD $0x4e38cc0b // fmla v11.4s, v0.4s, v24.4s
+	WORD $0x4e31d4c4 // fadd v4.4s, v6.4s, v17.4s
+	WORD $0x4e34cc0b // fmla v11.4s, v0.4s, v20.4s
+	WORD $0x4ea11c2e // mov v14.16b, v1.16b
 	WORD $0x4e36cc0f // fmla v15.4s, v0.4s, v22.4s
+	WORD $0x4e3dcc15 // fmla v21.4s, v0.4s, v29.4s
 	WORD $0x4e3ccc0a // fmla v10.4s, v0.4s, v28.4s
 	WORD $0x3dc017e0 // ldr q0, [sp, #80]
 	WORD $0x4ea01c1b // mov v27.16b, v0.16b
-	WORD $0x4e2bcf0e // fmla v14.4s, v24.4s, v11.4s
+	WORD $0x4e2bce8e // fmla v14.4s, v20.4s, v11.4s
 	WORD $0x4ea11c2b // mov v11.16b, v1.16b
 	WORD $0x4e2fcecb // fmla v11.4s, v22.4s, v15.4s
 	WORD $0x4ea11c2f // mov v15.16b, v1.16b
-	WORD $0x4e2ecf1b // fmla v27.4s, v24.4s, v14.4s
+	WORD $0x4e2ece9b // fmla v27.4s, v20.4s, v14.4s
 	WORD $0x4ea01c0e // mov v14.16b, v0.16b
 	WORD $0x4e35cfaf // fmla v15.4s, v29.4s, v21.4s
 	WORD $0x4ea11c35 // mov v21.16b, v1.16b
@@ -4639,15 +5699,15 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ea01c0b // mov v11.16b, v0.16b
 	WORD $0xad4183ec // ldp q12, q0, [sp, #48]
 	WORD $0x4e35cf8e // fmla v14.4s, v28.4s, v21.4s
-	WORD $0x6e26ff55 // fdiv v21.4s, v26.4s, v6.4s
-	WORD $0x4f2905ba // sshr v26.4s, v13.4s, #23
+	WORD $0x6e27ff35 // fdiv v21.4s, v25.4s, v7.4s
+	WORD $0x4f2905b9 // sshr v25.4s, v13.4s, #23
 	WORD $0x4e31d60d // fadd v13.4s, v16.4s, v17.4s
 	WORD $0x4e2fcfab // fmla v11.4s, v29.4s, v15.4s
 	WORD $0x4ea01c0f // mov v15.16b, v0.16b
-	WORD $0x4e21db5a // scvtf v26.4s, v26.4s
+	WORD $0x4e21db39 // scvtf v25.4s, v25.4s
 	WORD $0x4eadd46d // fsub v13.4s, v3.4s, v13.4s
 	WORD $0x6e36dec3 // fmul v3.4s, v22.4s, v22.4s
-	WORD $0x4e3bcf0f // fmla v15.4s, v24.4s, v27.4s
+	WORD $0x4e3bce8f // fmla v15.4s, v20.4s, v27.4s
 	WORD $0x4ea01c1b // mov v27.16b, v0.16b
 	WORD $0x4e2acedb // fmla v27.4s, v22.4s, v10.4s
 	WORD $0x4ea01c0a // mov v10.16b, v0.16b
@@ -4657,23 +5717,23 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e2ecf8b // fmla v11.4s, v28.4s, v14.4s
 	WORD $0x4eac1d8e // mov v14.16b, v12.16b
 	WORD $0x4e201fde // and v30.16b, v30.16b, v0.16b
-	WORD $0x4e201e94 // and v20.16b, v20.16b, v0.16b
-	WORD $0x4e201f39 // and v25.16b, v25.16b, v0.16b
+	WORD $0x4e201f18 // and v24.16b, v24.16b, v0.16b
+	WORD $0x4e201f5a // and v26.16b, v26.16b, v0.16b
 	WORD $0x4e201e73 // and v19.16b, v19.16b, v0.16b
-	WORD $0x4e2fcf0e // fmla v14.4s, v24.4s, v15.4s
+	WORD $0x4e2fce8e // fmla v14.4s, v20.4s, v15.4s
 	WORD $0x4eac1d8f // mov v15.16b, v12.16b
-	WORD $0x4eb4d534 // fsub v20.4s, v9.4s, v20.4s
-	WORD $0x4eb9d519 // fsub v25.4s, v8.4s, v25.4s
+	WORD $0x4eb8d538 // fsub v24.4s, v9.4s, v24.4s
+	WORD $0x4ebad51a // fsub v26.4s, v8.4s, v26.4s
 	WORD $0x4eb3d7ff // fsub v31.4s, v31.4s, v19.4s
-	WORD $0x6e27fe53 // fdiv v19.4s, v18.4s, v7.4s
+	WORD $0x6e25fe53 // fdiv v19.4s, v18.4s, v5.4s
 	WORD $0x4e3bcecf // fmla v15.4s, v22.4s, v27.4s
 	WORD $0x4eac1d9b // mov v27.16b, v12.16b
 	WORD $0x4e2bcf8c // fmla v12.4s, v28.4s, v11.4s
 	WORD $0x4ea11c2b // mov v11.16b, v1.16b
 	WORD $0x4e2acfbb // fmla v27.4s, v29.4s, v10.4s
-	WORD $0x4ebed74a // fsub v10.4s, v26.4s, v30.4s
-	WORD $0x4ea11c3a // mov v26.16b, v1.16b
-	WORD $0x4e2ecf1a // fmla v26.4s, v24.4s, v14.4s
+	WORD $0x4ebed72a // fsub v10.4s, v25.4s, v30.4s
+	WORD $0x4ea11c39 // mov v25.16b, v1.16b
+	WORD $0x4e2ece99 // fmla v25.4s, v20.4s, v14.4s
 	WORD $0x4ea11c2e // mov v14.16b, v1.16b
 	WORD $0x4e3bcfab // fmla v11.4s, v29.4s, v27.4s
 	WORD $0x4ea11c3b // mov v27.16b, v1.16b
@@ -4686,146 +5746,146 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e040d8d // dup v13.4s, w12
 	WORD $0x4ea11c28 // mov v8.16b, v1.16b
 	WORD $0x6e3ddfaf // fmul v15.4s, v29.4s, v29.4s
-	WORD $0x4e3acf0c // fmla v12.4s, v24.4s, v26.4s
-	WORD $0x4ea11c3a // mov v26.16b, v1.16b
+	WORD $0x4e39ce8c // fmla v12.4s, v20.4s, v25.4s
+	WORD $0x4ea11c39 // mov v25.16b, v1.16b
 	WORD $0x4e2ecec9 // fmla v9.4s, v22.4s, v14.4s
 	WORD $0x4e3bcf88 // fmla v8.4s, v28.4s, v27.4s
 	WORD $0x4ead1dbb // mov v27.16b, v13.16b
 	WORD $0x4ead1dae // mov v14.16b, v13.16b
 	WORD $0x4ead1da2 // mov v2.16b, v13.16b
 	WORD $0x6e3cdf81 // fmul v1.4s, v28.4s, v28.4s
-	WORD $0x4e2bcfba // fmla v26.4s, v29.4s, v11.4s
+	WORD $0x4e2bcfb9 // fmla v25.4s, v29.4s, v11.4s
 	WORD $0x4e040dab // dup v11.4s, w13
-	WORD $0x4e2ccf1b // fmla v27.4s, v24.4s, v12.4s
-	WORD $0x6e38df0c // fmul v12.4s, v24.4s, v24.4s
+	WORD $0x4e2cce9b // fmla v27.4s, v20.4s, v12.4s
+	WORD $0x6e34de8c // fmul v12.4s, v20.4s, v20.4s
 	WORD $0x4e29cec2 // fmla v2.4s, v22.4s, v9.4s
 	WORD $0x4f0567e9 // movi v9.4s, #191, lsl #24
 	WORD $0x4e28cf8d // fmla v13.4s, v28.4s, v8.4s
-	WORD $0x6e2bdf37 // fmul v23.4s, v25.4s, v11.4s
-	WORD $0x6e2bde80 // fmul v0.4s, v20.4s, v11.4s
+	WORD $0x6e2bdf57 // fmul v23.4s, v26.4s, v11.4s
+	WORD $0x6e2bdf00 // fmul v0.4s, v24.4s, v11.4s
 	WORD $0x6e2fdfa8 // fmul v8.4s, v29.4s, v15.4s
-	WORD $0x4e3acfae // fmla v14.4s, v29.4s, v26.4s
-	WORD $0x6e2bdd5a // fmul v26.4s, v10.4s, v11.4s
+	WORD $0x4e39cfae // fmla v14.4s, v29.4s, v25.4s
+	WORD $0x6e2bdd59 // fmul v25.4s, v10.4s, v11.4s
 	WORD $0x6e2bdfeb // fmul v11.4s, v31.4s, v11.4s
 	WORD $0x4e2fcd37 // fmla v23.4s, v9.4s, v15.4s
 	WORD $0x4e21cd20 // fmla v0.4s, v9.4s, v1.4s
 	WORD $0x6e21df81 // fmul v1.4s, v28.4s, v1.4s
-	WORD $0x4e2ccd3a // fmla v26.4s, v9.4s, v12.4s
-	WORD $0x6e2cdf0c // fmul v12.4s, v24.4s, v12.4s
+	WORD $0x4e2ccd39 // fmla v25.4s, v9.4s, v12.4s
+	WORD $0x6e2cde8c // fmul v12.4s, v20.4s, v12.4s
 	WORD $0x3dc077ef // ldr q15, [sp, #464]
 	WORD $0x4e23cd2b // fmla v11.4s, v9.4s, v3.4s
 	WORD $0x6e23dec3 // fmul v3.4s, v22.4s, v3.4s
 	WORD $0x4ea4d5e4 // fsub v4.4s, v15.4s, v4.4s
 	WORD $0x4e21cda0 // fmla v0.4s, v13.4s, v1.4s
 	WORD $0x4e28cdd7 // fmla v23.4s, v14.4s, v8.4s
-	WORD $0x4e2ccf7a // fmla v26.4s, v27.4s, v12.4s
+	WORD $0x4e2ccf79 // fmla v25.4s, v27.4s, v12.4s
 	WORD $0x6f03d7fb // mvni v27.4s, #127, msl #16
 	WORD $0x4e23cc4b // fmla v11.4s, v2.4s, v3.4s
-	WORD $0x6e25fc81 // fdiv v1.4s, v4.4s, v5.4s
+	WORD $0x6e26fc81 // fdiv v1.4s, v4.4s, v6.4s
 	WORD $0x4e040dc4 // dup v4.4s, w14
 	WORD $0x6ea0fb62 // fneg v2.4s, v27.4s
 	WORD $0x4e37d7b7 // fadd v23.4s, v29.4s, v23.4s
 	WORD $0x4e20d780 // fadd v0.4s, v28.4s, v0.4s
-	WORD $0x4e3ad703 // fadd v3.4s, v24.4s, v26.4s
-	WORD $0x4e31d4f8 // fadd v24.4s, v7.4s, v17.4s
+	WORD $0x4e39d683 // fadd v3.4s, v20.4s, v25.4s
+	WORD $0x4e31d4b4 // fadd v20.4s, v5.4s, v17.4s
 	WORD $0x3dc07bfd // ldr q29, [sp, #480]
 	WORD $0x4e2bd6d6 // fadd v22.4s, v22.4s, v11.4s
 	WORD $0x3dc00bf1 // ldr q17, [sp, #32]
-	WORD $0x4e22e4da // fcmeq v26.4s, v6.4s, v2.4s
-	WORD $0x4e34cc80 // fmla v0.4s, v4.4s, v20.4s
-	WORD $0x4e39cc97 // fmla v23.4s, v4.4s, v25.4s
+	WORD $0x4e22e4f9 // fcmeq v25.4s, v7.4s, v2.4s
+	WORD $0x4e38cc80 // fmla v0.4s, v4.4s, v24.4s
+	WORD $0x4e3acc97 // fmla v23.4s, v4.4s, v26.4s
 	WORD $0x4e2acc83 // fmla v3.4s, v4.4s, v10.4s
-	WORD $0x4e22e614 // fcmeq v20.4s, v16.4s, v2.4s
-	WORD $0x4eb8d7b8 // fsub v24.4s, v29.4s, v24.4s
+	WORD $0x4e22e618 // fcmeq v24.4s, v16.4s, v2.4s
+	WORD $0x4eb4d7b4 // fsub v20.4s, v29.4s, v20.4s
 	WORD $0x4e3fcc96 // fmla v22.4s, v4.4s, v31.4s
-	WORD $0x4e22e4e4 // fcmeq v4.4s, v7.4s, v2.4s
-	WORD $0x4e22e4b9 // fcmeq v25.4s, v5.4s, v2.4s
-	WORD $0x6eba1c43 // bit v3.16b, v2.16b, v26.16b
-	WORD $0x4ea0d8da // fcmeq v26.4s, v6.4s, #0.0
-	WORD $0x6e771c54 // bsl v20.16b, v2.16b, v23.16b
-	WORD $0x4ea0da17 // fcmeq v23.4s, v16.4s, #0.0
-	WORD $0x6e27ff18 // fdiv v24.4s, v24.4s, v7.4s
-	WORD $0x6eb91c56 // bit v22.16b, v2.16b, v25.16b
+	WORD $0x4e22e4a4 // fcmeq v4.4s, v5.4s, v2.4s
+	WORD $0x4e22e4da // fcmeq v26.4s, v6.4s, v2.4s
+	WORD $0x6eb91c43 // bit v3.16b, v2.16b, v25.16b
+	WORD $0x4ea0d8f9 // fcmeq v25.4s, v7.4s, #0.0
+	WORD $0x6eb81c57 // bit v23.16b, v2.16b, v24.16b
+	WORD $0x4ea0da18 // fcmeq v24.4s, v16.4s, #0.0
+	WORD $0x6e25fe94 // fdiv v20.4s, v20.4s, v5.4s
+	WORD $0x6eba1c56 // bit v22.16b, v2.16b, v26.16b
 	WORD $0x6ea41c40 // bit v0.16b, v2.16b, v4.16b
-	WORD $0x4ea0d8a2 // fcmeq v2.4s, v5.4s, #0.0
-	WORD $0x4ea0d8e4 // fcmeq v4.4s, v7.4s, #0.0
+	WORD $0x4ea0d8c2 // fcmeq v2.4s, v6.4s, #0.0
+	WORD $0x4ea0d8a4 // fcmeq v4.4s, v5.4s, #0.0
 	WORD $0x6ea0ca10 // fcmge v16.4s, v16.4s, #0.0
-	WORD $0x6ea0c8c6 // fcmge v6.4s, v6.4s, #0.0
 	WORD $0x6ea0c8e7 // fcmge v7.4s, v7.4s, #0.0
-	WORD $0x6eba1f63 // bit v3.16b, v27.16b, v26.16b
+	WORD $0x6ea0c8a5 // fcmge v5.4s, v5.4s, #0.0
+	WORD $0x6eb91f63 // bit v3.16b, v27.16b, v25.16b
 	WORD $0x4e21e439 // fcmeq v25.4s, v1.4s, v1.4s
-	WORD $0x6eb71f74 // bit v20.16b, v27.16b, v23.16b
-	WORD $0x6ea0c8b7 // fcmge v23.4s, v5.4s, #0.0
+	WORD $0x6eb81f77 // bit v23.16b, v27.16b, v24.16b
+	WORD $0x6ea0c8d8 // fcmge v24.4s, v6.4s, #0.0
 	WORD $0x6e761f62 // bsl v2.16b, v27.16b, v22.16b
 	WORD $0x6ea41f60 // bit v0.16b, v27.16b, v4.16b
+	WORD $0x4e3ee7d6 // fcmeq v22.4s, v30.4s, v30.4s
 	WORD $0x4eb01e04 // mov v4.16b, v16.16b
 	WORD $0xad516ffa // ldp q26, q27, [sp, #544]
-	WORD $0x6ee61e23 // bif v3.16b, v17.16b, v6.16b
-	WORD $0x4e35e6a6 // fcmeq v6.4s, v21.4s, v21.4s
-	WORD $0x6e711e84 // bsl v4.16b, v20.16b, v17.16b
-	WORD $0x6ef71e22 // bif v2.16b, v17.16b, v23.16b
-	WORD $0x6ee71e20 // bif v0.16b, v17.16b, v7.16b
+	WORD $0x6ee71e23 // bif v3.16b, v17.16b, v7.16b
+	WORD $0x4e35e6a7 // fcmeq v7.4s, v21.4s, v21.4s
+	WORD $0x6e711ee4 // bsl v4.16b, v23.16b, v17.16b
+	WORD $0x6ef81e22 // bif v2.16b, v17.16b, v24.16b
+	WORD $0x6ee51e20 // bif v0.16b, v17.16b, v5.16b
 	WORD $0xad5047fc // ldp q28, q17, [sp, #512]
-	WORD $0x6e25fe45 // fdiv v5.4s, v18.4s, v5.4s
-	WORD $0x4e23d6a7 // fadd v7.4s, v21.4s, v3.4s
-	WORD $0x4e3ee7d5 // fcmeq v21.4s, v30.4s, v30.4s
-	WORD $0x6ea0db57 // fcmle v23.4s, v26.4s, #0.0
+	WORD $0x6e26fe46 // fdiv v6.4s, v18.4s, v6.4s
+	WORD $0x4e23d6a5 // fadd v5.4s, v21.4s, v3.4s
+	WORD $0x6ea0db58 // fcmle v24.4s, v26.4s, #0.0
 	WORD $0x3dc06bf2 // ldr q18, [sp, #416]
-	WORD $0x4e24d7d6 // fadd v22.4s, v30.4s, v4.4s
-	WORD $0x6ea0db94 // fcmle v20.4s, v28.4s, #0.0
+	WORD $0x4e24d7d7 // fadd v23.4s, v30.4s, v4.4s
+	WORD $0x6ea0db95 // fcmle v21.4s, v28.4s, #0.0
 	WORD $0x4e22d421 // fadd v1.4s, v1.4s, v2.4s
 	WORD $0x6ea0da30 // fcmle v16.4s, v17.4s, #0.0
-	WORD $0x6ea61ce3 // bit v3.16b, v7.16b, v6.16b
-	WORD $0x4e38e706 // fcmeq v6.4s, v24.4s, v24.4s
-	WORD $0x4e20d707 // fadd v7.4s, v24.4s, v0.4s
-	WORD $0x6ea0db78 // fcmle v24.4s, v27.4s, #0.0
-	WORD $0x6eb51ec4 // bit v4.16b, v22.16b, v21.16b
+	WORD $0x6ea71ca3 // bit v3.16b, v5.16b, v7.16b
+	WORD $0x4e34e685 // fcmeq v5.4s, v20.4s, v20.4s
+	WORD $0x4e20d687 // fadd v7.4s, v20.4s, v0.4s
+	WORD $0x6ea0db74 // fcmle v20.4s, v27.4s, #0.0
+	WORD $0x6eb61ee4 // bit v4.16b, v23.16b, v22.16b
 	WORD $0x6ef91c41 // bif v1.16b, v2.16b, v25.16b
-	WORD $0x4e741f82 // bic v2.16b, v28.16b, v20.16b
+	WORD $0x4e751f82 // bic v2.16b, v28.16b, v21.16b
 	WORD $0x4e701e30 // bic v16.16b, v17.16b, v16.16b
+	WORD $0x6ea51ce0 // bit v0.16b, v7.16b, v5.16b
+	WORD $0x4e781f45 // bic v5.16b, v26.16b, v24.16b
+	WORD $0x4e741f67 // bic v7.16b, v27.16b, v20.16b
 	WORD $0x6e33dfb4 // fmul v20.4s, v29.4s, v19.4s
-	WORD $0x6ea61ce0 // bit v0.16b, v7.16b, v6.16b
-	WORD $0x4e771f46 // bic v6.16b, v26.16b, v23.16b
-	WORD $0x4e781f67 // bic v7.16b, v27.16b, v24.16b
 	WORD $0x4e24d442 // fadd v2.4s, v2.4s, v4.4s
 	WORD $0x4ea0ca24 // fcmgt v4.4s, v17.4s, #0.0
 	WORD $0x4e23d603 // fadd v3.4s, v16.4s, v3.4s
 	WORD $0xad4de3f1 // ldp q17, q24, [sp, #432]
-	WORD $0x4e21d4c1 // fadd v1.4s, v6.4s, v1.4s
-	WORD $0x4ea0cb86 // fcmgt v6.4s, v28.4s, #0.0
+	WORD $0x4e21d4a1 // fadd v1.4s, v5.4s, v1.4s
+	WORD $0x4ea0cb85 // fcmgt v5.4s, v28.4s, #0.0
 	WORD $0x4e20d4e0 // fadd v0.4s, v7.4s, v0.4s
 	WORD $0x4ea0cb47 // fcmgt v7.4s, v26.4s, #0.0
 	WORD $0x4ea0cb70 // fcmgt v16.4s, v27.4s, #0.0
-	WORD $0x6e25ddf7 // fmul v23.4s, v15.4s, v5.4s
+	WORD $0x6e26ddf7 // fmul v23.4s, v15.4s, v6.4s
 	WORD $0x6e38de35 // fmul v21.4s, v17.4s, v24.4s
 	WORD $0x3dc07ff1 // ldr q17, [sp, #496]
 	WORD $0x6e31de56 // fmul v22.4s, v18.4s, v17.4s
 	WORD $0xad010d40 // stp q0, q3, [x10, #32]
 	WORD $0x4ea41c83 // mov v3.16b, v4.16b
 	WORD $0xac820542 // stp q2, q1, [x10], #64
-	WORD $0x4ea61cc2 // mov v2.16b, v6.16b
+	WORD $0x4ea51ca2 // mov v2.16b, v5.16b
 	WORD $0x4ea71ce1 // mov v1.16b, v7.16b
 	WORD $0x6e741e70 // bsl v16.16b, v19.16b, v20.16b
 	WORD $0x6e751f03 // bsl v3.16b, v24.16b, v21.16b
 	WORD $0x6e761e22 // bsl v2.16b, v17.16b, v22.16b
-	WORD $0x6e771ca1 // bsl v1.16b, v5.16b, v23.16b
+	WORD $0x6e771cc1 // bsl v1.16b, v6.16b, v23.16b
 	WORD $0xad010d70 // stp q16, q3, [x11, #32]
 	WORD $0xac820562 // stp q2, q1, [x11], #64
-	WORD $0x54ffcf21 // b.ne .LBB40_2
+	WORD $0x54ffcf01 // b.ne .LBB42_2
 	WORD $0x910903ff // add sp, sp, #576
 	WORD $0x6d4323e9 // ldp d9, d8, [sp, #48]
 	WORD $0xf94023fd // ldr x29, [sp, #64]
 	WORD $0x6d422beb // ldp d11, d10, [sp, #32]
 	WORD $0x6d4133ed // ldp d13, d12, [sp, #16]
 	WORD $0x6cc53bef // ldp d15, d14, [sp], #80
-	// .LBB40_4:
+	// .LBB42_4:
 	WORD $0xd65f03c0 // ret
 
 	// gelu:
 	WORD $0xa942a408 // ldp x8, x9, [x0, #40]
 	WORD $0x9b087d28 // mul x8, x9, x8
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x5400220b // b.lt .LBB41_4
+	WORD $0x5400220b // b.lt .LBB43_4
 	WORD $0xd10583ff // sub sp, sp, #352
 	WORD $0x6d113bef // stp d15, d14, [sp, #272]
 	WORD $0x6d1233ed // stp d13, d12, [sp, #288]
@@ -4879,7 +5939,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xa940a40a // ldp x10, x9, [x0, #8]
 	WORD $0xf940100b // ldr x11, [x0, #32]
 	WORD $0xad0007e0 // stp q0, q1, [sp]
-	// .LBB41_2:
+	// .LBB43_2:
 	WORD $0xad417d3e // ldp q30, q31, [x9, #32]
 	WORD $0x4f03f600 // fmov v0.4s, #1.00000000
 	WORD $0x3dc02fe7 // ldr q7, [sp, #176]
@@ -5091,396 +6151,531 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xac820540 // stp q0, q1, [x10], #64
 	WORD $0xad011d73 // stp q19, q7, [x11, #32]
 	WORD $0xac824964 // stp q4, q18, [x11], #64
-	WORD $0x54ffe5a1 // b.ne .LBB41_2
+	WORD $0x54ffe5a1 // b.ne .LBB43_2
 	WORD $0x6d5423e9 // ldp d9, d8, [sp, #320]
 	WORD $0xf940abfd // ldr x29, [sp, #336]
 	WORD $0x6d532beb // ldp d11, d10, [sp, #304]
 	WORD $0x6d5233ed // ldp d13, d12, [sp, #288]
 	WORD $0x6d513bef // ldp d15, d14, [sp, #272]
 	WORD $0x910583ff // add sp, sp, #352
-	// .LBB41_4:
+	// .LBB43_4:
 	WORD $0xd65f03c0 // ret
 
 	// product:
-	WORD $0xd102c3ff // sub sp, sp, #176
-	WORD $0x6d0233ed // stp d13, d12, [sp, #32]
-	WORD $0x6d032beb // stp d11, d10, [sp, #48]
-	WORD $0x6d0423e9 // stp d9, d8, [sp, #64]
-	WORD $0xf9002bfd // str x29, [sp, #80]
-	WORD $0xa9066ffe // stp x30, x27, [sp, #96]
-	WORD $0xa90767fa // stp x26, x25, [sp, #112]
-	WORD $0xa9085ff8 // stp x24, x23, [sp, #128]
-	WORD $0xa90957f6 // stp x22, x21, [sp, #144]
-	WORD $0xa90a4ff4 // stp x20, x19, [sp, #160]
-	WORD $0xf9402c08 // ldr x8, [x0, #88]
+	WORD $0xb9403808 // ldr w8, [x0, #56]
+	WORD $0x7100011f // cmp w8, #0
+	WORD $0x540000cd // b.le .LBB44_2
+	WORD $0xf9401809 // ldr x9, [x0, #48]
+	WORD $0x9b01a128 // msub x8, x9, x1, x8
+	WORD $0xeb09011f // cmp x8, x9
+	WORD $0x9a89b108 // csel x8, x8, x9, lt
+	WORD $0x14000003 // b .LBB44_3
+	// .LBB44_2:
+	WORD $0xf9401809 // ldr x9, [x0, #48]
+	WORD $0xaa0903e8 // mov x8, x9
+	// .LBB44_3:
+	WORD $0xd10443ff // sub sp, sp, #272
+	WORD $0xfd0043ee // str d14, [sp, #128]
+	WORD $0x6d08b3ed // stp d13, d12, [sp, #136]
+	WORD $0x6d09abeb // stp d11, d10, [sp, #152]
+	WORD $0x6d0aa3e9 // stp d9, d8, [sp, #168]
+	WORD $0xf9005ffd // str x29, [sp, #184]
+	WORD $0xa90c6ffe // stp x30, x27, [sp, #192]
+	WORD $0xa90d67fa // stp x26, x25, [sp, #208]
+	WORD $0xa90e5ff8 // stp x24, x23, [sp, #224]
+	WORD $0xa90f57f6 // stp x22, x21, [sp, #240]
+	WORD $0xa9104ff4 // stp x20, x19, [sp, #256]
+	WORD $0xf940140b // ldr x11, [x0, #40]
+	WORD $0x928000ad // mov x13, #-6
+	WORD $0xa945a80e // ldp x14, x10, [x0, #88]
+	WORD $0xd100056c // sub x12, x11, #1
+	WORD $0x9b0d298d // madd x13, x12, x13, x10
+	WORD $0xf10011bf // cmp x13, #4
+	WORD $0xa90537ee // stp x14, x13, [sp, #80]
+	WORD $0x9a8cc16b // csel x11, x11, x12, gt
+	WORD $0xf10005df // cmp x14, #1
+	WORD $0xf9003feb // str x11, [sp, #120]
+	WORD $0x540064ab // b.lt .LBB44_61
+	WORD $0xf940280b // ldr x11, [x0, #80]
+	WORD $0x9b0a7d2a // mul x10, x9, x10
+	WORD $0xf9403fed // ldr x13, [sp, #120]
+	WORD $0xa9409811 // ldp x17, x6, [x0, #8]
+	WORD $0x52800030 // mov w16, #1
+	WORD $0x9b0b7d29 // mul x9, x9, x11
+	WORD $0x8b0d05ad // add x13, x13, x13, lsl #1
+	WORD $0xaa1f03ec // mov x12, xzr
+	WORD $0xa941bc0b // ldp x11, x15, [x0, #24]
+	WORD $0xaa1f03ee // mov x14, xzr
+	WORD $0xd37df1b7 // lsl x23, x13, #3
+	WORD $0xb37ff9b0 // bfi x16, x13, #1, #63
+	WORD $0x910100d9 // add x25, x6, #64
+	WORD $0x8b1701f8 // add x24, x15, x23
+	WORD $0xf9003beb // str x11, [sp, #112]
+	WORD $0xd37ff9ab // lsl x11, x13, #1
+	WORD $0xd37ae529 // lsl x9, x9, #6
+	WORD $0xf90027f7 // str x23, [sp, #72]
+	WORD $0xa903e3e9 // stp x9, x24, [sp, #56]
+	WORD $0xd37ae549 // lsl x9, x10, #6
+	WORD $0xa902a7eb // stp x11, x9, [sp, #40]
+	WORD $0x91000969 // add x9, x11, #2
+	WORD $0xa901c3e9 // stp x9, x16, [sp, #24]
+	WORD $0x91000d69 // add x9, x11, #3
+	WORD $0xf9000be9 // str x9, [sp, #16]
+	WORD $0x1400000c // b .LBB44_6
+	// .LBB44_5:
+	WORD $0xf94037ee // ldr x14, [sp, #104]
+	WORD $0xf9402be9 // ldr x9, [sp, #80]
+	WORD $0xf9401fea // ldr x10, [sp, #56]
+	WORD $0x910005ce // add x14, x14, #1
+	WORD $0x8b0a00c6 // add x6, x6, x10
+	WORD $0x8b0a0339 // add x25, x25, x10
+	WORD $0xeb0901df // cmp x14, x9
+	WORD $0xf9401be9 // ldr x9, [sp, #48]
+	WORD $0x8b090231 // add x17, x17, x9
+	WORD $0x8b09018c // add x12, x12, x9
+	WORD $0x54006000 // b.eq .LBB44_61
+	// .LBB44_6:
+	WORD $0xf9403fe9 // ldr x9, [sp, #120]
+	WORD $0xa9063bf9 // stp x25, x14, [sp, #96]
+	WORD $0xf100053f // cmp x9, #1
+	WORD $0x54002e0b // b.lt .LBB44_25
+	WORD $0xaa1f03f5 // mov x21, xzr
+	WORD $0x14000005 // b .LBB44_9
+	// .LBB44_8:
+	WORD $0xf9403fe9 // ldr x9, [sp, #120]
+	WORD $0x910006b5 // add x21, x21, #1
+	WORD $0xeb0902bf // cmp x21, x9
+	WORD $0x54002d40 // b.eq .LBB44_25
+	// .LBB44_9:
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0xf9000fe8 // str x8, [sp, #24]
-	WORD $0x5400506b // b.lt .LBB42_55
-	WORD $0xa942ac08 // ldp x8, x11, [x0, #40]
-	WORD $0x928000ac // mov x12, #-6
-	WORD $0xf940300e // ldr x14, [x0, #96]
-	WORD $0xf9402807 // ldr x7, [x0, #80]
-	WORD $0x52800021 // mov w1, #1
-	WORD $0xa941900f // ldp x15, x4, [x0, #24]
-	WORD $0xaa1f03e9 // mov x9, xzr
-	WORD $0xd100050d // sub x13, x8, #1
-	WORD $0x8b0704e6 // add x6, x7, x7, lsl #1
-	WORD $0xd37ae573 // lsl x19, x11, #6
-	WORD $0x9b0c39ac // madd x12, x13, x12, x14
-	WORD $0xaa1f03ea // mov x10, xzr
-	WORD $0x52800317 // mov w23, #24
-	WORD $0xd37df0c6 // lsl x6, x6, #3
-	WORD $0xf100119f // cmp x12, #4
-	WORD $0xf9002fec // str x12, [sp, #88]
-	WORD $0x9a8dc10d // csel x13, x8, x13, gt
-	WORD $0x9b0e7d68 // mul x8, x11, x14
-	WORD $0x8b0d05ac // add x12, x13, x13, lsl #1
-	WORD $0x9b0b7cee // mul x14, x7, x11
-	WORD $0xd37ff983 // lsl x3, x12, #1
-	WORD $0xd37df195 // lsl x21, x12, #3
-	WORD $0xb37ff981 // bfi x1, x12, #1, #63
-	WORD $0x9100086c // add x12, x3, #2
-	WORD $0x9b073eb0 // madd x16, x21, x7, x15
-	WORD $0xd37ae508 // lsl x8, x8, #6
-	WORD $0x8b150095 // add x21, x4, x21
-	WORD $0x9b0b7d9e // mul x30, x12, x11
-	WORD $0x91000c6c // add x12, x3, #3
+	WORD $0x54ffff6b // b.lt .LBB44_8
+	WORD $0x8b1506a9 // add x9, x21, x21, lsl #1
+	WORD $0xf9402817 // ldr x23, [x0, #80]
+	WORD $0xf9403bee // ldr x14, [sp, #112]
+	WORD $0xf940180b // ldr x11, [x0, #48]
+	WORD $0xaa1f03f6 // mov x22, xzr
+	WORD $0xaa0603e5 // mov x5, x6
+	WORD $0xd37df12a // lsl x10, x9, #3
+	WORD $0xd37ff92d // lsl x13, x9, #1
+	WORD $0x9b173953 // madd x19, x10, x23, x14
+	WORD $0x5280002e // mov w14, #1
+	WORD $0x8b0a01ea // add x10, x15, x10
+	WORD $0xb37ff92e // bfi x14, x9, #1, #63
+	WORD $0x910009a9 // add x9, x13, #2
+	WORD $0x9b097d7b // mul x27, x11, x9
+	WORD $0x91000da9 // add x9, x13, #3
+	WORD $0x9b097d7d // mul x29, x11, x9
+	WORD $0x910011a9 // add x9, x13, #4
+	WORD $0x9b097d7e // mul x30, x11, x9
+	WORD $0x910015a9 // add x9, x13, #5
+	WORD $0x8b1b1a23 // add x3, x17, x27, lsl #6
+	WORD $0x9b0d7d79 // mul x25, x11, x13
+	WORD $0x8b1d1a24 // add x4, x17, x29, lsl #6
+	WORD $0x9b0e7d7a // mul x26, x11, x14
+	WORD $0x9b097d67 // mul x7, x11, x9
+	WORD $0x8b1e1a29 // add x9, x17, x30, lsl #6
+	WORD $0x1400004b // b .LBB44_13
+	// .LBB44_11:
+	WORD $0xd37ae56b // lsl x11, x11, #6
+	WORD $0x8b16034e // add x14, x26, x22
+	WORD $0x8b160370 // add x16, x27, x22
 	WORD $0xd37ae5ce // lsl x14, x14, #6
-	WORD $0x9b0b7c71 // mul x17, x3, x11
-	WORD $0xa9003be8 // stp x8, x14, [sp]
-	WORD $0x9b0b7c21 // mul x1, x1, x11
-	WORD $0x9b0b7d83 // mul x3, x12, x11
-	WORD $0xa940b005 // ldp x5, x12, [x0, #8]
-	WORD $0x91010196 // add x22, x12, #64
-	WORD $0xf9000be3 // str x3, [sp, #16]
-	WORD $0x1400000b // b .LBB42_3
-	// .LBB42_2:
-	WORD $0xf9400fe8 // ldr x8, [sp, #24]
-	WORD $0x9100054a // add x10, x10, #1
-	WORD $0xf94003ee // ldr x14, [sp]
-	WORD $0xeb08015f // cmp x10, x8
-	WORD $0xf94007e8 // ldr x8, [sp, #8]
-	WORD $0x8b0e00a5 // add x5, x5, x14
-	WORD $0x8b0e0129 // add x9, x9, x14
-	WORD $0x8b08018c // add x12, x12, x8
-	WORD $0x8b0802d6 // add x22, x22, x8
-	WORD $0x54004a60 // b.eq .LBB42_55
-	// .LBB42_3:
-	WORD $0xaa1e03e3 // mov x3, x30
-	WORD $0xf100057f // cmp x11, #1
-	WORD $0x54001beb // b.lt .LBB42_19
-	WORD $0xaa1f03f8 // mov x24, xzr
-	WORD $0xaa0c03e0 // mov x0, x12
-	WORD $0x52800028 // mov w8, #1
-	WORD $0x14000005 // b .LBB42_6
-	// .LBB42_5:
-	WORD $0xeb0b031f // cmp x24, x11
-	WORD $0x91000708 // add x8, x24, #1
-	WORD $0x91010000 // add x0, x0, #64
-	WORD $0x54001ae0 // b.eq .LBB42_19
-	// .LBB42_6:
-	WORD $0xf10005bf // cmp x13, #1
-	WORD $0xaa1803fa // mov x26, x24
-	WORD $0xaa0803f8 // mov x24, x8
-	WORD $0x54ffff2b // b.lt .LBB42_5
-	WORD $0x8b1a18bb // add x27, x5, x26, lsl #6
-	WORD $0xaa1f03fe // mov x30, xzr
-	WORD $0x52800028 // mov w8, #1
-	WORD $0x14000020 // b .LBB42_10
-	// .LBB42_8:
-	WORD $0x9b0b7e94 // mul x20, x20, x11
-	WORD $0x8b0e18ae // add x14, x5, x14, lsl #6
-	WORD $0x91000919 // add x25, x8, #2
-	WORD $0xad0075da // stp q26, q29, [x14]
-	WORD $0x9b0b7f39 // mul x25, x25, x11
-	WORD $0xad017dde // stp q30, q31, [x14, #32]
-	WORD $0x91000d0e // add x14, x8, #3
-	WORD $0x9b0b7dce // mul x14, x14, x11
-	WORD $0x8b141b74 // add x20, x27, x20, lsl #6
-	WORD $0xad006698 // stp q24, q25, [x20]
-	WORD $0x8b191b79 // add x25, x27, x25, lsl #6
-	WORD $0xad01729b // stp q27, q28, [x20, #32]
-	WORD $0x91001114 // add x20, x8, #4
-	WORD $0x91001508 // add x8, x8, #5
-	WORD $0x9b0b7e94 // mul x20, x20, x11
-	WORD $0x8b0e1b6e // add x14, x27, x14, lsl #6
-	WORD $0xad005733 // stp q19, q21, [x25]
-	WORD $0xad015f36 // stp q22, q23, [x25, #32]
-	WORD $0xad0051d2 // stp q18, q20, [x14]
-	WORD $0x9b0b6908 // madd x8, x8, x11, x26
-	WORD $0xad0145d0 // stp q16, q17, [x14, #32]
-	WORD $0x8b141b74 // add x20, x27, x20, lsl #6
-	WORD $0xad000680 // stp q0, q1, [x20]
-	WORD $0xad010a83 // stp q3, q2, [x20, #32]
-	// .LBB42_9:
-	WORD $0x8b0818ae // add x14, x5, x8, lsl #6
-	WORD $0xeb0d03bf // cmp x29, x13
-	WORD $0x910007a8 // add x8, x29, #1
-	WORD $0xaa1d03fe // mov x30, x29
-	WORD $0xad001dc4 // stp q4, q7, [x14]
-	WORD $0xad0115c6 // stp q6, q5, [x14, #32]
-	WORD $0x54fffac0 // b.eq .LBB42_5
-	// .LBB42_10:
-	WORD $0xaa0803fd // mov x29, x8
-	WORD $0xb4000384 // cbz x4, .LBB42_12
-	WORD $0x9b1713c8 // madd x8, x30, x23, x4
-	WORD $0xaa0803ee // mov x14, x8
-	WORD $0x91004119 // add x25, x8, #16
-	WORD $0x4ddfc9da // ld1r { v26.4s }, [x14], #4
-	WORD $0x4d40cb20 // ld1r { v0.4s }, [x25]
-	WORD $0x91002119 // add x25, x8, #8
-	WORD $0x4d40c9d8 // ld1r { v24.4s }, [x14]
-	WORD $0xbd401504 // ldr s4, [x8, #20]
-	WORD $0x4d40cb33 // ld1r { v19.4s }, [x25]
-	WORD $0x91003119 // add x25, x8, #12
-	WORD $0x4d40cb32 // ld1r { v18.4s }, [x25]
+	WORD $0xd37ae610 // lsl x16, x16, #6
+	WORD $0x8b0b018d // add x13, x12, x11
+	WORD $0x8b0b022b // add x11, x17, x11
+	WORD $0xad4121a9 // ldp q9, q8, [x13, #32]
+	WORD $0x6e28dfff // fmul v31.4s, v31.4s, v8.4s
+	WORD $0xad4021aa // ldp q10, q8, [x13]
+	WORD $0x8b0e018d // add x13, x12, x14
+	WORD $0x6e29dfbd // fmul v29.4s, v29.4s, v9.4s
+	WORD $0x8b0e022e // add x14, x17, x14
+	WORD $0x6e28dfde // fmul v30.4s, v30.4s, v8.4s
+	WORD $0xad4121a9 // ldp q9, q8, [x13, #32]
+	WORD $0x6e2adf39 // fmul v25.4s, v25.4s, v10.4s
+	WORD $0xad017d7d // stp q29, q31, [x11, #32]
+	WORD $0x6e29df9c // fmul v28.4s, v28.4s, v9.4s
+	WORD $0xad4025bf // ldp q31, q9, [x13]
+	WORD $0x8b10018d // add x13, x12, x16
+	WORD $0x6e28df7b // fmul v27.4s, v27.4s, v8.4s
+	WORD $0xad007979 // stp q25, q30, [x11]
+	WORD $0xad4175b9 // ldp q25, q29, [x13, #32]
+	WORD $0x6e3fdf18 // fmul v24.4s, v24.4s, v31.4s
+	WORD $0x6e29df5a // fmul v26.4s, v26.4s, v9.4s
+	WORD $0x8b1603ab // add x11, x29, x22
+	WORD $0xd37ae56b // lsl x11, x11, #6
+	WORD $0x6e39ded6 // fmul v22.4s, v22.4s, v25.4s
+	WORD $0x6e3ddef7 // fmul v23.4s, v23.4s, v29.4s
+	WORD $0xad016ddc // stp q28, q27, [x14, #32]
+	WORD $0xad0069d8 // stp q24, q26, [x14]
+	WORD $0xad4061b9 // ldp q25, q24, [x13]
+	WORD $0x8b0b018d // add x13, x12, x11
+	WORD $0x8b10022e // add x14, x17, x16
+	WORD $0xad015dd6 // stp q22, q23, [x14, #32]
+	WORD $0xad4159b7 // ldp q23, q22, [x13, #32]
+	WORD $0x6e39de31 // fmul v17.4s, v17.4s, v25.4s
+	WORD $0x6e38de73 // fmul v19.4s, v19.4s, v24.4s
+	WORD $0xad4065b8 // ldp q24, q25, [x13]
+	WORD $0x8b1603cd // add x13, x30, x22
+	WORD $0x6e36de94 // fmul v20.4s, v20.4s, v22.4s
+	WORD $0xd37ae5ad // lsl x13, x13, #6
+	WORD $0x6e39deb5 // fmul v21.4s, v21.4s, v25.4s
+	WORD $0x6e38de10 // fmul v16.4s, v16.4s, v24.4s
+	WORD $0xad004dd1 // stp q17, q19, [x14]
+	WORD $0x6e37de51 // fmul v17.4s, v18.4s, v23.4s
+	WORD $0x8b0b022e // add x14, x17, x11
+	WORD $0x8b0d0190 // add x16, x12, x13
+	WORD $0x8b1600eb // add x11, x7, x22
+	WORD $0x8b0d022d // add x13, x17, x13
+	WORD $0xad0055d0 // stp q16, q21, [x14]
+	WORD $0xad404212 // ldp q18, q16, [x16]
+	WORD $0xad0151d1 // stp q17, q20, [x14, #32]
+	WORD $0x8b0b198e // add x14, x12, x11, lsl #6
+	WORD $0xad414613 // ldp q19, q17, [x16, #32]
+	WORD $0x6e32dc00 // fmul v0.4s, v0.4s, v18.4s
+	WORD $0x6e30dc21 // fmul v1.4s, v1.4s, v16.4s
+	WORD $0xad4149d0 // ldp q16, q18, [x14, #32]
+	WORD $0xad4055d4 // ldp q20, q21, [x14]
+	WORD $0x6e33dc42 // fmul v2.4s, v2.4s, v19.4s
+	WORD $0x6e31dc63 // fmul v3.4s, v3.4s, v17.4s
+	WORD $0x6e32dcc6 // fmul v6.4s, v6.4s, v18.4s
+	WORD $0x6e30dca5 // fmul v5.4s, v5.4s, v16.4s
+	WORD $0xad0005a0 // stp q0, q1, [x13]
+	WORD $0x6e35dce7 // fmul v7.4s, v7.4s, v21.4s
+	WORD $0x6e34dc84 // fmul v4.4s, v4.4s, v20.4s
+	// .LBB44_12:
+	WORD $0xad010da2 // stp q2, q3, [x13, #32]
+	WORD $0x8b0b1a2b // add x11, x17, x11, lsl #6
+	WORD $0x910006d6 // add x22, x22, #1
+	WORD $0x910100a5 // add x5, x5, #64
+	WORD $0xeb0802df // cmp x22, x8
+	WORD $0xad001d64 // stp q4, q7, [x11]
+	WORD $0xad011965 // stp q5, q6, [x11, #32]
+	WORD $0x54fff2e0 // b.eq .LBB44_8
+	// .LBB44_13:
+	WORD $0xb400036f // cbz x15, .LBB44_15
+	WORD $0xaa0a03eb // mov x11, x10
+	WORD $0x9100414d // add x13, x10, #16
+	WORD $0x4ddfc979 // ld1r { v25.4s }, [x11], #4
+	WORD $0x4d40c9a0 // ld1r { v0.4s }, [x13]
+	WORD $0x9100214d // add x13, x10, #8
+	WORD $0x4d40c978 // ld1r { v24.4s }, [x11]
+	WORD $0xbd401544 // ldr s4, [x10, #20]
+	WORD $0x4d40c9b1 // ld1r { v17.4s }, [x13]
+	WORD $0x9100314d // add x13, x10, #12
+	WORD $0x4d40c9b0 // ld1r { v16.4s }, [x13]
 	WORD $0x4ea01c01 // mov v1.16b, v0.16b
-	WORD $0x4ea01c03 // mov v3.16b, v0.16b
 	WORD $0x4ea01c02 // mov v2.16b, v0.16b
-	WORD $0x4eba1f5d // mov v29.16b, v26.16b
-	WORD $0x4eba1f5e // mov v30.16b, v26.16b
-	WORD $0x4eb31e75 // mov v21.16b, v19.16b
-	WORD $0x4eb31e76 // mov v22.16b, v19.16b
-	WORD $0x4eb31e77 // mov v23.16b, v19.16b
-	WORD $0x4eba1f5f // mov v31.16b, v26.16b
-	WORD $0x4eb81f19 // mov v25.16b, v24.16b
-	WORD $0x4eb81f1b // mov v27.16b, v24.16b
+	WORD $0x4ea01c03 // mov v3.16b, v0.16b
+	WORD $0x4eb91f3e // mov v30.16b, v25.16b
+	WORD $0x4eb91f3d // mov v29.16b, v25.16b
+	WORD $0x4eb11e33 // mov v19.16b, v17.16b
+	WORD $0x4eb11e36 // mov v22.16b, v17.16b
+	WORD $0x4eb11e37 // mov v23.16b, v17.16b
+	WORD $0x4eb91f3f // mov v31.16b, v25.16b
+	WORD $0x4eb81f1a // mov v26.16b, v24.16b
 	WORD $0x4eb81f1c // mov v28.16b, v24.16b
-	WORD $0x4eb21e54 // mov v20.16b, v18.16b
-	WORD $0x4eb21e50 // mov v16.16b, v18.16b
-	WORD $0x4eb21e51 // mov v17.16b, v18.16b
-	WORD $0x14000016 // b .LBB42_13
-	// .LBB42_12:
+	WORD $0x4eb81f1b // mov v27.16b, v24.16b
+	WORD $0x4eb01e15 // mov v21.16b, v16.16b
+	WORD $0x4eb01e12 // mov v18.16b, v16.16b
+	WORD $0x4eb01e14 // mov v20.16b, v16.16b
+	WORD $0x14000016 // b .LBB44_16
+	// .LBB44_15:
 	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
 	WORD $0x2f00e404 // movi d4, #0000000000000000
 	WORD $0x6f00e401 // movi v1.2d, #0000000000000000
-	WORD $0x6f00e403 // movi v3.2d, #0000000000000000
 	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
+	WORD $0x6f00e403 // movi v3.2d, #0000000000000000
+	WORD $0x6f00e411 // movi v17.2d, #0000000000000000
 	WORD $0x6f00e413 // movi v19.2d, #0000000000000000
-	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
 	WORD $0x6f00e416 // movi v22.2d, #0000000000000000
 	WORD $0x6f00e417 // movi v23.2d, #0000000000000000
-	WORD $0x6f00e41a // movi v26.2d, #0000000000000000
-	WORD $0x6f00e41d // movi v29.2d, #0000000000000000
+	WORD $0x6f00e419 // movi v25.2d, #0000000000000000
 	WORD $0x6f00e41e // movi v30.2d, #0000000000000000
+	WORD $0x6f00e41d // movi v29.2d, #0000000000000000
 	WORD $0x6f00e41f // movi v31.2d, #0000000000000000
 	WORD $0x6f00e418 // movi v24.2d, #0000000000000000
-	WORD $0x6f00e419 // movi v25.2d, #0000000000000000
-	WORD $0x6f00e41b // movi v27.2d, #0000000000000000
+	WORD $0x6f00e41a // movi v26.2d, #0000000000000000
 	WORD $0x6f00e41c // movi v28.2d, #0000000000000000
+	WORD $0x6f00e41b // movi v27.2d, #0000000000000000
+	WORD $0x6f00e410 // movi v16.2d, #0000000000000000
+	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
 	WORD $0x6f00e412 // movi v18.2d, #0000000000000000
 	WORD $0x6f00e414 // movi v20.2d, #0000000000000000
-	WORD $0x6f00e410 // movi v16.2d, #0000000000000000
-	WORD $0x6f00e411 // movi v17.2d, #0000000000000000
-	// .LBB42_13:
+	// .LBB44_16:
 	WORD $0x4e040484 // dup v4.4s, v4.s[0]
-	WORD $0xf10000ff // cmp x7, #0
-	WORD $0x5400056d // b.le .LBB42_16
-	WORD $0x9b063fd4 // madd x20, x30, x6, x15
+	WORD $0xf1000eff // cmp x23, #3
+	WORD $0x5400014c // b.gt .LBB44_18
 	WORD $0x4ea41c87 // mov v7.16b, v4.16b
-	WORD $0x4ea41c86 // mov v6.16b, v4.16b
 	WORD $0x4ea41c85 // mov v5.16b, v4.16b
-	WORD $0xaa0003f9 // mov x25, x0
-	WORD $0xaa0703ee // mov x14, x7
-	// .LBB42_15:
-	WORD $0xaa1403e8 // mov x8, x20
-	WORD $0xad412329 // ldp q9, q8, [x25, #32]
-	WORD $0xad402f2a // ldp q10, q11, [x25]
-	WORD $0xf10005ce // subs x14, x14, #1
-	WORD $0x4ddfc90c // ld1r { v12.4s }, [x8], #4
-	WORD $0xbd40010d // ldr s13, [x8]
-	WORD $0x8b130339 // add x25, x25, x19
-	WORD $0x4f8d111c // fmla v28.4s, v8.4s, v13.s[0]
-	WORD $0x4f8d113b // fmla v27.4s, v9.4s, v13.s[0]
-	WORD $0x4e2ccd7d // fmla v29.4s, v11.4s, v12.4s
-	WORD $0x4e2ccd5a // fmla v26.4s, v10.4s, v12.4s
-	WORD $0x4e2ccd3e // fmla v30.4s, v9.4s, v12.4s
-	WORD $0x4e2ccd1f // fmla v31.4s, v8.4s, v12.4s
-	WORD $0x4f8d1179 // fmla v25.4s, v11.4s, v13.s[0]
-	WORD $0x4f8d1158 // fmla v24.4s, v10.4s, v13.s[0]
-	WORD $0x2d41368c // ldp s12, s13, [x20, #8]
-	WORD $0x4f8c1136 // fmla v22.4s, v9.4s, v12.s[0]
-	WORD $0x4f8c1175 // fmla v21.4s, v11.4s, v12.s[0]
-	WORD $0x4f8c1153 // fmla v19.4s, v10.4s, v12.s[0]
-	WORD $0x4f8c1117 // fmla v23.4s, v8.4s, v12.s[0]
-	WORD $0x4f8d1130 // fmla v16.4s, v9.4s, v13.s[0]
+	WORD $0x8b1618c1 // add x1, x6, x22, lsl #6
+	WORD $0x4ea41c86 // mov v6.16b, v4.16b
+	WORD $0xaa1f03eb // mov x11, xzr
+	WORD $0xaa1303e2 // mov x2, x19
+	WORD $0xeb0b02eb // subs x11, x23, x11
+	WORD $0x5400120c // b.gt .LBB44_21
+	WORD $0x140000b4 // b .LBB44_23
+	// .LBB44_18:
+	WORD $0xf9401814 // ldr x20, [x0, #48]
+	WORD $0x4ea41c87 // mov v7.16b, v4.16b
+	WORD $0x4ea41c85 // mov v5.16b, v4.16b
+	WORD $0x4ea41c86 // mov v6.16b, v4.16b
+	WORD $0xaa0503e1 // mov x1, x5
+	WORD $0xaa1303e2 // mov x2, x19
+	WORD $0x8b14068b // add x11, x20, x20, lsl #1
+	WORD $0xd378de8d // lsl x13, x20, #8
+	WORD $0xd379e28e // lsl x14, x20, #7
+	WORD $0xd37ae570 // lsl x16, x11, #6
+	WORD $0x5280008b // mov w11, #4
+	// .LBB44_19:
+	WORD $0xaa0203f8 // mov x24, x2
+	WORD $0xf9840040 // prfm pldl1keep, [x2, #2048]
+	WORD $0xf9842040 // prfm pldl1keep, [x2, #2112]
+	WORD $0x4ddfcb0b // ld1r { v11.4s }, [x24], #4
+	WORD $0xbd40030c // ldr s12, [x24]
+	WORD $0xad40242d // ldp q13, q9, [x1]
+	WORD $0x8b141838 // add x24, x1, x20, lsl #6
+	WORD $0xad41202a // ldp q10, q8, [x1, #32]
+	WORD $0x9100116b // add x11, x11, #4
+	WORD $0xeb17017f // cmp x11, x23
+	WORD $0x4f8c11b8 // fmla v24.4s, v13.4s, v12.s[0]
+	WORD $0x4e2bcdb9 // fmla v25.4s, v13.4s, v11.4s
+	WORD $0x4e2bcd3e // fmla v30.4s, v9.4s, v11.4s
+	WORD $0x4e2bcd5d // fmla v29.4s, v10.4s, v11.4s
+	WORD $0x4e2bcd1f // fmla v31.4s, v8.4s, v11.4s
+	WORD $0x4f8c113a // fmla v26.4s, v9.4s, v12.s[0]
+	WORD $0x4f8c115c // fmla v28.4s, v10.4s, v12.s[0]
+	WORD $0x4f8c111b // fmla v27.4s, v8.4s, v12.s[0]
+	WORD $0x2d41304b // ldp s11, s12, [x2, #8]
+	WORD $0x4f8b11b1 // fmla v17.4s, v13.4s, v11.s[0]
+	WORD $0x4f8b1133 // fmla v19.4s, v9.4s, v11.s[0]
+	WORD $0x4f8b1156 // fmla v22.4s, v10.4s, v11.s[0]
+	WORD $0x4f8b1117 // fmla v23.4s, v8.4s, v11.s[0]
+	WORD $0x4f8c11b0 // fmla v16.4s, v13.4s, v12.s[0]
+	WORD $0x4f8c1135 // fmla v21.4s, v9.4s, v12.s[0]
+	WORD $0x4f8c1152 // fmla v18.4s, v10.4s, v12.s[0]
+	WORD $0x4f8c1114 // fmla v20.4s, v8.4s, v12.s[0]
+	WORD $0x2d42304b // ldp s11, s12, [x2, #16]
+	WORD $0x4f8b11a0 // fmla v0.4s, v13.4s, v11.s[0]
+	WORD $0x4f8b1121 // fmla v1.4s, v9.4s, v11.s[0]
+	WORD $0x4f8b1142 // fmla v2.4s, v10.4s, v11.s[0]
+	WORD $0x4f8b1103 // fmla v3.4s, v8.4s, v11.s[0]
+	WORD $0x4f8c11a4 // fmla v4.4s, v13.4s, v12.s[0]
+	WORD $0x4f8c1127 // fmla v7.4s, v9.4s, v12.s[0]
+	WORD $0x4f8c1145 // fmla v5.4s, v10.4s, v12.s[0]
+	WORD $0xad412f0a // ldp q10, q11, [x24, #32]
+	WORD $0x4f8c1106 // fmla v6.4s, v8.4s, v12.s[0]
+	WORD $0xad402708 // ldp q8, q9, [x24]
+	WORD $0x2d43304d // ldp s13, s12, [x2, #24]
+	WORD $0x8b0e0038 // add x24, x1, x14
+	WORD $0x4f8d117f // fmla v31.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d115d // fmla v29.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d113e // fmla v30.4s, v9.4s, v13.s[0]
+	WORD $0x4f8d1119 // fmla v25.4s, v8.4s, v13.s[0]
+	WORD $0x4f8c117b // fmla v27.4s, v11.4s, v12.s[0]
+	WORD $0x4f8c115c // fmla v28.4s, v10.4s, v12.s[0]
+	WORD $0x4f8c113a // fmla v26.4s, v9.4s, v12.s[0]
+	WORD $0x4f8c1118 // fmla v24.4s, v8.4s, v12.s[0]
+	WORD $0x2d44304d // ldp s13, s12, [x2, #32]
+	WORD $0x4f8d1177 // fmla v23.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d1156 // fmla v22.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d1133 // fmla v19.4s, v9.4s, v13.s[0]
+	WORD $0x4f8d1111 // fmla v17.4s, v8.4s, v13.s[0]
+	WORD $0x2d45384d // ldp s13, s14, [x2, #40]
+	WORD $0x4f8c1174 // fmla v20.4s, v11.4s, v12.s[0]
+	WORD $0x4f8c1152 // fmla v18.4s, v10.4s, v12.s[0]
+	WORD $0x4f8c1135 // fmla v21.4s, v9.4s, v12.s[0]
+	WORD $0x4f8c1110 // fmla v16.4s, v8.4s, v12.s[0]
+	WORD $0x4f8d1163 // fmla v3.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d1142 // fmla v2.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d1121 // fmla v1.4s, v9.4s, v13.s[0]
+	WORD $0x4f8d1100 // fmla v0.4s, v8.4s, v13.s[0]
+	WORD $0x4f8e1166 // fmla v6.4s, v11.4s, v14.s[0]
+	WORD $0x4f8e1145 // fmla v5.4s, v10.4s, v14.s[0]
+	WORD $0xad402b0c // ldp q12, q10, [x24]
+	WORD $0x4f8e1127 // fmla v7.4s, v9.4s, v14.s[0]
+	WORD $0xad41270b // ldp q11, q9, [x24, #32]
+	WORD $0x4f8e1104 // fmla v4.4s, v8.4s, v14.s[0]
+	WORD $0x2d46204d // ldp s13, s8, [x2, #48]
+	WORD $0x8b100038 // add x24, x1, x16
+	WORD $0x8b0d0021 // add x1, x1, x13
+	WORD $0x4f8d1199 // fmla v25.4s, v12.4s, v13.s[0]
+	WORD $0x4f8d115e // fmla v30.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d117d // fmla v29.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d113f // fmla v31.4s, v9.4s, v13.s[0]
+	WORD $0x4f881198 // fmla v24.4s, v12.4s, v8.s[0]
+	WORD $0x4f88115a // fmla v26.4s, v10.4s, v8.s[0]
+	WORD $0x4f88117c // fmla v28.4s, v11.4s, v8.s[0]
+	WORD $0x4f88113b // fmla v27.4s, v9.4s, v8.s[0]
+	WORD $0x2d47204d // ldp s13, s8, [x2, #56]
+	WORD $0x4f8d1191 // fmla v17.4s, v12.4s, v13.s[0]
+	WORD $0x4f8d1153 // fmla v19.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d1176 // fmla v22.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d1137 // fmla v23.4s, v9.4s, v13.s[0]
+	WORD $0x4f881190 // fmla v16.4s, v12.4s, v8.s[0]
+	WORD $0x4f881155 // fmla v21.4s, v10.4s, v8.s[0]
+	WORD $0x4f881172 // fmla v18.4s, v11.4s, v8.s[0]
+	WORD $0x4f881134 // fmla v20.4s, v9.4s, v8.s[0]
+	WORD $0x2d48204d // ldp s13, s8, [x2, #64]
+	WORD $0x4f8d1180 // fmla v0.4s, v12.4s, v13.s[0]
+	WORD $0x4f8d1141 // fmla v1.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d1162 // fmla v2.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d1123 // fmla v3.4s, v9.4s, v13.s[0]
+	WORD $0x4f881184 // fmla v4.4s, v12.4s, v8.s[0]
+	WORD $0x4f881147 // fmla v7.4s, v10.4s, v8.s[0]
+	WORD $0x4f881165 // fmla v5.4s, v11.4s, v8.s[0]
+	WORD $0x2d49344c // ldp s12, s13, [x2, #72]
+	WORD $0xad412f0a // ldp q10, q11, [x24, #32]
+	WORD $0x4f881126 // fmla v6.4s, v9.4s, v8.s[0]
+	WORD $0xad402708 // ldp q8, q9, [x24]
+	WORD $0x4f8c117f // fmla v31.4s, v11.4s, v12.s[0]
+	WORD $0x4f8c115d // fmla v29.4s, v10.4s, v12.s[0]
+	WORD $0x4f8c113e // fmla v30.4s, v9.4s, v12.s[0]
+	WORD $0x4f8c1119 // fmla v25.4s, v8.4s, v12.s[0]
+	WORD $0x4f8d117b // fmla v27.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d115c // fmla v28.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d113a // fmla v26.4s, v9.4s, v13.s[0]
+	WORD $0x4f8d1118 // fmla v24.4s, v8.4s, v13.s[0]
+	WORD $0x2d4a344c // ldp s12, s13, [x2, #80]
+	WORD $0x4f8c1177 // fmla v23.4s, v11.4s, v12.s[0]
+	WORD $0x4f8c1156 // fmla v22.4s, v10.4s, v12.s[0]
+	WORD $0x4f8c1133 // fmla v19.4s, v9.4s, v12.s[0]
+	WORD $0x4f8c1111 // fmla v17.4s, v8.4s, v12.s[0]
 	WORD $0x4f8d1174 // fmla v20.4s, v11.4s, v13.s[0]
 	WORD $0x4f8d1152 // fmla v18.4s, v10.4s, v13.s[0]
-	WORD $0x4f8d1111 // fmla v17.4s, v8.4s, v13.s[0]
-	WORD $0x2d42368c // ldp s12, s13, [x20, #16]
-	WORD $0x91006294 // add x20, x20, #24
-	WORD $0x4f8c1123 // fmla v3.4s, v9.4s, v12.s[0]
-	WORD $0x4f8c1161 // fmla v1.4s, v11.4s, v12.s[0]
-	WORD $0x4f8c1140 // fmla v0.4s, v10.4s, v12.s[0]
-	WORD $0x4f8c1102 // fmla v2.4s, v8.4s, v12.s[0]
-	WORD $0x4f8d1126 // fmla v6.4s, v9.4s, v13.s[0]
-	WORD $0x4f8d1167 // fmla v7.4s, v11.4s, v13.s[0]
-	WORD $0x4f8d1144 // fmla v4.4s, v10.4s, v13.s[0]
-	WORD $0x4f8d1105 // fmla v5.4s, v8.4s, v13.s[0]
-	WORD $0x54fffbc1 // b.ne .LBB42_15
-	WORD $0x14000004 // b .LBB42_17
-	// .LBB42_16:
-	WORD $0x4ea41c87 // mov v7.16b, v4.16b
-	WORD $0x4ea41c86 // mov v6.16b, v4.16b
-	WORD $0x4ea41c85 // mov v5.16b, v4.16b
-	// .LBB42_17:
-	WORD $0x8b1e07c8 // add x8, x30, x30, lsl #1
-	WORD $0xd37ff908 // lsl x8, x8, #1
-	WORD $0x9b0b690e // madd x14, x8, x11, x26
-	WORD $0xb2400114 // orr x20, x8, #0x1
-	WORD $0xb5ffef64 // cbnz x4, .LBB42_8
-	WORD $0x9b0b6a94 // madd x20, x20, x11, x26
-	WORD $0xd37ae5ce // lsl x14, x14, #6
-	WORD $0x91000919 // add x25, x8, #2
-	WORD $0x91000d02 // add x2, x8, #3
-	WORD $0x8b0e013e // add x30, x9, x14
-	WORD $0x9b0b6b39 // madd x25, x25, x11, x26
-	WORD $0xad4123c9 // ldp q9, q8, [x30, #32]
-	WORD $0xad402bcb // ldp q11, q10, [x30]
-	WORD $0x9b0b6842 // madd x2, x2, x11, x26
-	WORD $0xd37ae694 // lsl x20, x20, #6
-	WORD $0x8b0e00be // add x30, x5, x14
-	WORD $0x6e28dfff // fmul v31.4s, v31.4s, v8.4s
-	WORD $0x6e29dfde // fmul v30.4s, v30.4s, v9.4s
-	WORD $0x8b14012e // add x14, x9, x20
-	WORD $0x6e2bdf5a // fmul v26.4s, v26.4s, v11.4s
-	WORD $0x6e2adfbd // fmul v29.4s, v29.4s, v10.4s
-	WORD $0xad4125c8 // ldp q8, q9, [x14, #32]
-	WORD $0xd37ae739 // lsl x25, x25, #6
-	WORD $0xad402dca // ldp q10, q11, [x14]
-	WORD $0xd37ae44e // lsl x14, x2, #6
-	WORD $0x8b1400a2 // add x2, x5, x20
-	WORD $0x8b190134 // add x20, x9, x25
-	WORD $0xad017fde // stp q30, q31, [x30, #32]
-	WORD $0x6e28df7b // fmul v27.4s, v27.4s, v8.4s
-	WORD $0x6e29df9c // fmul v28.4s, v28.4s, v9.4s
-	WORD $0xad0077da // stp q26, q29, [x30]
-	WORD $0x6e2adf18 // fmul v24.4s, v24.4s, v10.4s
-	WORD $0x6e2bdf39 // fmul v25.4s, v25.4s, v11.4s
-	WORD $0x8b1900b9 // add x25, x5, x25
-	WORD $0xad41769a // ldp q26, q29, [x20, #32]
-	WORD $0xad407e9e // ldp q30, q31, [x20]
-	WORD $0x8b0e0134 // add x20, x9, x14
-	WORD $0xad01705b // stp q27, q28, [x2, #32]
-	WORD $0x8b0e00ae // add x14, x5, x14
-	WORD $0xad006458 // stp q24, q25, [x2]
-	WORD $0x91001102 // add x2, x8, #4
-	WORD $0x6e3aded6 // fmul v22.4s, v22.4s, v26.4s
-	WORD $0x6e3fdeb5 // fmul v21.4s, v21.4s, v31.4s
-	WORD $0x6e3ddef7 // fmul v23.4s, v23.4s, v29.4s
-	WORD $0x6e3ede73 // fmul v19.4s, v19.4s, v30.4s
-	WORD $0x9b0b6842 // madd x2, x2, x11, x26
-	WORD $0xad406299 // ldp q25, q24, [x20]
-	WORD $0x91001508 // add x8, x8, #5
-	WORD $0x9b0b6908 // madd x8, x8, x11, x26
-	WORD $0xad005733 // stp q19, q21, [x25]
-	WORD $0x6e38de94 // fmul v20.4s, v20.4s, v24.4s
-	WORD $0x6e39de52 // fmul v18.4s, v18.4s, v25.4s
-	WORD $0xad015f36 // stp q22, q23, [x25, #32]
-	WORD $0xad415a93 // ldp q19, q22, [x20, #32]
-	WORD $0xd37ae442 // lsl x2, x2, #6
-	WORD $0x6e36de31 // fmul v17.4s, v17.4s, v22.4s
-	WORD $0x6e33de10 // fmul v16.4s, v16.4s, v19.4s
-	WORD $0x8b020134 // add x20, x9, x2
-	WORD $0xad0051d2 // stp q18, q20, [x14]
-	WORD $0xad414a93 // ldp q19, q18, [x20, #32]
-	WORD $0xad405295 // ldp q21, q20, [x20]
-	WORD $0x8b081934 // add x20, x9, x8, lsl #6
-	WORD $0xad0145d0 // stp q16, q17, [x14, #32]
-	WORD $0x6e33dc63 // fmul v3.4s, v3.4s, v19.4s
-	WORD $0x6e32dc42 // fmul v2.4s, v2.4s, v18.4s
-	WORD $0xad414690 // ldp q16, q17, [x20, #32]
-	WORD $0x6e34dc21 // fmul v1.4s, v1.4s, v20.4s
-	WORD $0xad404e92 // ldp q18, q19, [x20]
-	WORD $0x6e35dc00 // fmul v0.4s, v0.4s, v21.4s
-	WORD $0x8b0200ae // add x14, x5, x2
-	WORD $0x6e31dca5 // fmul v5.4s, v5.4s, v17.4s
-	WORD $0x6e30dcc6 // fmul v6.4s, v6.4s, v16.4s
-	WORD $0xad0109c3 // stp q3, q2, [x14, #32]
-	WORD $0x6e33dce7 // fmul v7.4s, v7.4s, v19.4s
-	WORD $0x6e32dc84 // fmul v4.4s, v4.4s, v18.4s
-	WORD $0xad0005c0 // stp q0, q1, [x14]
-	WORD $0x17ffff4b // b .LBB42_9
-	// .LBB42_19:
-	WORD $0xf9402fe8 // ldr x8, [sp, #88]
-	WORD $0xaa0303fe // mov x30, x3
-	WORD $0xf9400be3 // ldr x3, [sp, #16]
-	WORD $0xf100111f // cmp x8, #4
-	WORD $0x54ffe22c // b.gt .LBB42_2
-	WORD $0xf9402fe8 // ldr x8, [sp, #88]
-	WORD $0xf100091f // cmp x8, #2
-	WORD $0x540011ad // b.le .LBB42_32
-	WORD $0xf100057f // cmp x11, #1
-	WORD $0x54ffe18b // b.lt .LBB42_2
-	WORD $0x8b0118b8 // add x24, x5, x1, lsl #6
-	WORD $0x8b1e18b9 // add x25, x5, x30, lsl #6
-	WORD $0xaa1f03fd // mov x29, xzr
-	WORD $0xaa0c03fa // mov x26, x12
-	WORD $0x52800028 // mov w8, #1
-	WORD $0x14000035 // b .LBB42_25
-	// .LBB42_23:
-	WORD $0xd37ae508 // lsl x8, x8, #6
-	WORD $0x8b1d0020 // add x0, x1, x29
-	WORD $0x8b1d03c2 // add x2, x30, x29
-	WORD $0xd37ae400 // lsl x0, x0, #6
-	WORD $0x8b08012e // add x14, x9, x8
-	WORD $0x8b0800a8 // add x8, x5, x8
-	WORD $0xad4161d9 // ldp q25, q24, [x14, #32]
-	WORD $0x6e38def7 // fmul v23.4s, v23.4s, v24.4s
-	WORD $0xad4061da // ldp q26, q24, [x14]
-	WORD $0x8b00012e // add x14, x9, x0
-	WORD $0x6e39deb5 // fmul v21.4s, v21.4s, v25.4s
-	WORD $0x8b0000a0 // add x0, x5, x0
-	WORD $0x6e38ded6 // fmul v22.4s, v22.4s, v24.4s
-	WORD $0xad4161d9 // ldp q25, q24, [x14, #32]
-	WORD $0x6e3ade73 // fmul v19.4s, v19.4s, v26.4s
-	WORD $0xad015d15 // stp q21, q23, [x8, #32]
-	WORD $0xad405dd5 // ldp q21, q23, [x14]
-	WORD $0x6e39de52 // fmul v18.4s, v18.4s, v25.4s
-	WORD $0x6e38de94 // fmul v20.4s, v20.4s, v24.4s
-	WORD $0xd37ae44e // lsl x14, x2, #6
-	WORD $0x6e35de10 // fmul v16.4s, v16.4s, v21.4s
-	WORD $0x8b0e0122 // add x2, x9, x14
-	WORD $0x6e37de31 // fmul v17.4s, v17.4s, v23.4s
-	WORD $0xad005913 // stp q19, q22, [x8]
-	WORD $0x8b1d0068 // add x8, x3, x29
-	WORD $0x8b0e00ae // add x14, x5, x14
-	WORD $0xad015012 // stp q18, q20, [x0, #32]
-	WORD $0xad404c52 // ldp q18, q19, [x2]
-	WORD $0xad415454 // ldp q20, q21, [x2, #32]
-	WORD $0x8b081922 // add x2, x9, x8, lsl #6
-	WORD $0xad004410 // stp q16, q17, [x0]
-	WORD $0x6e33dc84 // fmul v4.4s, v4.4s, v19.4s
-	WORD $0xad414450 // ldp q16, q17, [x2, #32]
-	WORD $0x6e32dc00 // fmul v0.4s, v0.4s, v18.4s
-	WORD $0xad404c52 // ldp q18, q19, [x2]
-	WORD $0x6e34dcc6 // fmul v6.4s, v6.4s, v20.4s
-	WORD $0x6e35dce7 // fmul v7.4s, v7.4s, v21.4s
-	WORD $0x6e31dc21 // fmul v1.4s, v1.4s, v17.4s
-	WORD $0x6e30dc42 // fmul v2.4s, v2.4s, v16.4s
-	WORD $0x6e33dca5 // fmul v5.4s, v5.4s, v19.4s
-	WORD $0x6e32dc63 // fmul v3.4s, v3.4s, v18.4s
-	WORD $0x3d8001c0 // str q0, [x14]
-	WORD $0xad011dc6 // stp q6, q7, [x14, #32]
-	// .LBB42_24:
-	WORD $0x3d8005c4 // str q4, [x14, #16]
-	WORD $0x8b0818ae // add x14, x5, x8, lsl #6
-	WORD $0x91000768 // add x8, x27, #1
-	WORD $0xeb0b037f // cmp x27, x11
-	WORD $0x9101035a // add x26, x26, #64
-	WORD $0xaa1b03fd // mov x29, x27
-	WORD $0xad0015c3 // stp q3, q5, [x14]
-	WORD $0xad0105c2 // stp q2, q1, [x14, #32]
-	WORD $0x54ffda40 // b.eq .LBB42_2
-	// .LBB42_25:
-	WORD $0xaa0803fb // mov x27, x8
-	WORD $0xb4000224 // cbz x4, .LBB42_27
-	WORD $0xaa1503e8 // mov x8, x21
-	WORD $0x910022ae // add x14, x21, #8
-	WORD $0x4ddfc913 // ld1r { v19.4s }, [x8], #4
-	WORD $0x4d40c9c0 // ld1r { v0.4s }, [x14]
-	WORD $0x4d40c910 // ld1r { v16.4s }, [x8]
-	WORD $0xbd400ea1 // ldr s1, [x21, #12]
+	WORD $0x4f8d1135 // fmla v21.4s, v9.4s, v13.s[0]
+	WORD $0x4f8d1110 // fmla v16.4s, v8.4s, v13.s[0]
+	WORD $0x2d4b344c // ldp s12, s13, [x2, #88]
+	WORD $0x91018042 // add x2, x2, #96
+	WORD $0x4f8c1163 // fmla v3.4s, v11.4s, v12.s[0]
+	WORD $0x4f8c1142 // fmla v2.4s, v10.4s, v12.s[0]
+	WORD $0x4f8c1121 // fmla v1.4s, v9.4s, v12.s[0]
+	WORD $0x4f8c1100 // fmla v0.4s, v8.4s, v12.s[0]
+	WORD $0x4f8d1166 // fmla v6.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d1145 // fmla v5.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d1127 // fmla v7.4s, v9.4s, v13.s[0]
+	WORD $0x4f8d1104 // fmla v4.4s, v8.4s, v13.s[0]
+	WORD $0x54fff02d // b.le .LBB44_19
+	WORD $0x927ef6eb // and x11, x23, #0xfffffffffffffffc
+	WORD $0xeb0b02eb // subs x11, x23, x11
+	WORD $0x540004cd // b.le .LBB44_23
+	// .LBB44_21:
+	WORD $0xf940180d // ldr x13, [x0, #48]
+	WORD $0xd37ae5ad // lsl x13, x13, #6
+	// .LBB44_22:
+	WORD $0xaa0203ee // mov x14, x2
+	WORD $0xf100056b // subs x11, x11, #1
+	WORD $0x4ddfc9cc // ld1r { v12.4s }, [x14], #4
+	WORD $0xbd4001cd // ldr s13, [x14]
+	WORD $0xad402829 // ldp q9, q10, [x1]
+	WORD $0xad41202b // ldp q11, q8, [x1, #32]
+	WORD $0x8b0d0021 // add x1, x1, x13
+	WORD $0x4e2ccd5e // fmla v30.4s, v10.4s, v12.4s
+	WORD $0x4e2ccd39 // fmla v25.4s, v9.4s, v12.4s
+	WORD $0x4e2ccd7d // fmla v29.4s, v11.4s, v12.4s
+	WORD $0x4e2ccd1f // fmla v31.4s, v8.4s, v12.4s
+	WORD $0x4f8d111b // fmla v27.4s, v8.4s, v13.s[0]
+	WORD $0x4f8d117c // fmla v28.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d115a // fmla v26.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d1138 // fmla v24.4s, v9.4s, v13.s[0]
+	WORD $0x2d41344c // ldp s12, s13, [x2, #8]
+	WORD $0x4f8c1176 // fmla v22.4s, v11.4s, v12.s[0]
+	WORD $0x4f8c1153 // fmla v19.4s, v10.4s, v12.s[0]
+	WORD $0x4f8c1131 // fmla v17.4s, v9.4s, v12.s[0]
+	WORD $0x4f8c1117 // fmla v23.4s, v8.4s, v12.s[0]
+	WORD $0x4f8d1172 // fmla v18.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d1155 // fmla v21.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d1130 // fmla v16.4s, v9.4s, v13.s[0]
+	WORD $0x4f8d1114 // fmla v20.4s, v8.4s, v13.s[0]
+	WORD $0x2d42344c // ldp s12, s13, [x2, #16]
+	WORD $0x91006042 // add x2, x2, #24
+	WORD $0x4f8c1162 // fmla v2.4s, v11.4s, v12.s[0]
+	WORD $0x4f8c1141 // fmla v1.4s, v10.4s, v12.s[0]
+	WORD $0x4f8c1120 // fmla v0.4s, v9.4s, v12.s[0]
+	WORD $0x4f8c1103 // fmla v3.4s, v8.4s, v12.s[0]
+	WORD $0x4f8d1165 // fmla v5.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d1147 // fmla v7.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d1124 // fmla v4.4s, v9.4s, v13.s[0]
+	WORD $0x4f8d1106 // fmla v6.4s, v8.4s, v13.s[0]
+	WORD $0x54fffbc1 // b.ne .LBB44_22
+	// .LBB44_23:
+	WORD $0x8b16032b // add x11, x25, x22
+	WORD $0xb4ffd8cf // cbz x15, .LBB44_11
+	WORD $0x8b0b1a2b // add x11, x17, x11, lsl #6
+	WORD $0xd37ae6cd // lsl x13, x22, #6
+	WORD $0xad007979 // stp q25, q30, [x11]
+	WORD $0xad017d7d // stp q29, q31, [x11, #32]
+	WORD $0x8b1a1a2b // add x11, x17, x26, lsl #6
+	WORD $0x8b0d016b // add x11, x11, x13
+	WORD $0xad006978 // stp q24, q26, [x11]
+	WORD $0xad016d7c // stp q28, q27, [x11, #32]
+	WORD $0x8b0d006b // add x11, x3, x13
+	WORD $0xad004d71 // stp q17, q19, [x11]
+	WORD $0xad015d76 // stp q22, q23, [x11, #32]
+	WORD $0x8b0d008b // add x11, x4, x13
+	WORD $0x8b0d012d // add x13, x9, x13
+	WORD $0xad005570 // stp q16, q21, [x11]
+	WORD $0xad015172 // stp q18, q20, [x11, #32]
+	WORD $0x8b1600eb // add x11, x7, x22
+	WORD $0xad0005a0 // stp q0, q1, [x13]
+	WORD $0x17fffef6 // b .LBB44_12
+	// .LBB44_25:
+	WORD $0xa945e7e9 // ldp x9, x25, [sp, #88]
+	WORD $0xa9445ff8 // ldp x24, x23, [sp, #64]
+	WORD $0xf100113f // cmp x9, #4
+	WORD $0x54ffcfec // b.gt .LBB44_5
+	WORD $0xf9402fe9 // ldr x9, [sp, #88]
+	WORD $0xf100093f // cmp x9, #2
+	WORD $0x5400130d // b.le .LBB44_38
+	WORD $0xf100051f // cmp x8, #1
+	WORD $0x54ffcf4b // b.lt .LBB44_5
+	WORD $0xa9422fed // ldp x13, x11, [sp, #32]
+	WORD $0xaa1f03e7 // mov x7, xzr
+	WORD $0xa9413bf0 // ldp x16, x14, [sp, #16]
+	WORD $0xaa0603e4 // mov x4, x6
+	WORD $0xf9401803 // ldr x3, [x0, #48]
+	WORD $0xf9402809 // ldr x9, [x0, #80]
+	WORD $0x52800033 // mov w19, #1
+	WORD $0xf9403bea // ldr x10, [sp, #112]
+	WORD $0x9b0d7c6d // mul x13, x3, x13
+	WORD $0x9b0e7c6e // mul x14, x3, x14
+	WORD $0x9b092aea // madd x10, x23, x9, x10
+	WORD $0x8b0d1a21 // add x1, x17, x13, lsl #6
+	WORD $0x9b0b7c6b // mul x11, x3, x11
+	WORD $0x8b0e1a22 // add x2, x17, x14, lsl #6
+	WORD $0x9b107c70 // mul x16, x3, x16
+	WORD $0xd37ae463 // lsl x3, x3, #6
+	WORD $0x14000015 // b .LBB44_31
+	// .LBB44_29:
+	WORD $0x8b131a33 // add x19, x17, x19, lsl #6
+	WORD $0xd37ae4f4 // lsl x20, x7, #6
+	WORD $0x8b070207 // add x7, x16, x7
+	WORD $0xad005a73 // stp q19, q22, [x19]
+	WORD $0xad015e75 // stp q21, q23, [x19, #32]
+	WORD $0x8b140033 // add x19, x1, x20
+	WORD $0xad004670 // stp q16, q17, [x19]
+	WORD $0xad015272 // stp q18, q20, [x19, #32]
+	WORD $0x8b140053 // add x19, x2, x20
+	WORD $0xad011e66 // stp q6, q7, [x19, #32]
+	WORD $0x3d800260 // str q0, [x19]
+	// .LBB44_30:
+	WORD $0x8b071a34 // add x20, x17, x7, lsl #6
+	WORD $0x3d800664 // str q4, [x19, #16]
+	WORD $0x910004b3 // add x19, x5, #1
+	WORD $0xeb0800bf // cmp x5, x8
+	WORD $0x91010084 // add x4, x4, #64
+	WORD $0xaa0503e7 // mov x7, x5
+	WORD $0xad001683 // stp q3, q5, [x20]
+	WORD $0xad010682 // stp q2, q1, [x20, #32]
+	WORD $0x54ffcaa0 // b.eq .LBB44_5
+	// .LBB44_31:
+	WORD $0xaa1303e5 // mov x5, x19
+	WORD $0xb400022f // cbz x15, .LBB44_33
+	WORD $0x8b1701f3 // add x19, x15, x23
+	WORD $0x91002314 // add x20, x24, #8
+	WORD $0x4ddfca73 // ld1r { v19.4s }, [x19], #4
+	WORD $0x4d40ca80 // ld1r { v0.4s }, [x20]
+	WORD $0x4d40ca70 // ld1r { v16.4s }, [x19]
+	WORD $0xbd400f01 // ldr s1, [x24, #12]
 	WORD $0x4ea01c04 // mov v4.16b, v0.16b
 	WORD $0x4ea01c06 // mov v6.16b, v0.16b
 	WORD $0x4ea01c07 // mov v7.16b, v0.16b
@@ -5490,8 +6685,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb01e11 // mov v17.16b, v16.16b
 	WORD $0x4eb01e12 // mov v18.16b, v16.16b
 	WORD $0x4eb01e14 // mov v20.16b, v16.16b
-	WORD $0x1400000e // b .LBB42_28
-	// .LBB42_27:
+	WORD $0x1400000e // b .LBB44_34
+	// .LBB44_33:
 	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
 	WORD $0x2f00e401 // movi d1, #0000000000000000
 	WORD $0x6f00e404 // movi v4.2d, #0000000000000000
@@ -5505,24 +6700,24 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6f00e411 // movi v17.2d, #0000000000000000
 	WORD $0x6f00e412 // movi v18.2d, #0000000000000000
 	WORD $0x6f00e414 // movi v20.2d, #0000000000000000
-	// .LBB42_28:
+	// .LBB44_34:
 	WORD $0x4e040423 // dup v3.4s, v1.s[0]
-	WORD $0xf10000ff // cmp x7, #0
-	WORD $0xaa1a03e8 // mov x8, x26
-	WORD $0xaa0703ee // mov x14, x7
-	WORD $0xaa1003e0 // mov x0, x16
+	WORD $0xf100013f // cmp x9, #0
+	WORD $0xaa0403f3 // mov x19, x4
+	WORD $0xaa0903f4 // mov x20, x9
+	WORD $0xaa0a03f5 // mov x21, x10
 	WORD $0x4ea31c65 // mov v5.16b, v3.16b
 	WORD $0x4ea31c62 // mov v2.16b, v3.16b
 	WORD $0x4ea31c61 // mov v1.16b, v3.16b
-	WORD $0x5400036d // b.le .LBB42_30
-	// .LBB42_29:
-	WORD $0xaa0003e2 // mov x2, x0
-	WORD $0xad416119 // ldp q25, q24, [x8, #32]
-	WORD $0xad406d1a // ldp q26, q27, [x8]
-	WORD $0xf10005ce // subs x14, x14, #1
-	WORD $0x4ddfc85c // ld1r { v28.4s }, [x2], #4
-	WORD $0xbd40005d // ldr s29, [x2]
-	WORD $0x8b130108 // add x8, x8, x19
+	WORD $0x5400036d // b.le .LBB44_36
+	// .LBB44_35:
+	WORD $0xaa1503f6 // mov x22, x21
+	WORD $0xad416279 // ldp q25, q24, [x19, #32]
+	WORD $0xad406e7a // ldp q26, q27, [x19]
+	WORD $0xf1000694 // subs x20, x20, #1
+	WORD $0x4ddfcadc // ld1r { v28.4s }, [x22], #4
+	WORD $0xbd4002dd // ldr s29, [x22]
+	WORD $0x8b030273 // add x19, x19, x3
 	WORD $0x4f9d1314 // fmla v20.4s, v24.4s, v29.s[0]
 	WORD $0x4f9d1332 // fmla v18.4s, v25.4s, v29.s[0]
 	WORD $0x4e3ccf76 // fmla v22.4s, v27.4s, v28.4s
@@ -5531,8 +6726,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e3ccf17 // fmla v23.4s, v24.4s, v28.4s
 	WORD $0x4f9d1371 // fmla v17.4s, v27.4s, v29.s[0]
 	WORD $0x4f9d1350 // fmla v16.4s, v26.4s, v29.s[0]
-	WORD $0x2d41741c // ldp s28, s29, [x0, #8]
-	WORD $0x91006000 // add x0, x0, #24
+	WORD $0x2d4176bc // ldp s28, s29, [x21, #8]
+	WORD $0x910062b5 // add x21, x21, #24
 	WORD $0x4f9c1326 // fmla v6.4s, v25.4s, v28.s[0]
 	WORD $0x4f9c1364 // fmla v4.4s, v27.4s, v28.s[0]
 	WORD $0x4f9c1340 // fmla v0.4s, v26.4s, v28.s[0]
@@ -5541,82 +6736,137 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4f9d1365 // fmla v5.4s, v27.4s, v29.s[0]
 	WORD $0x4f9d1343 // fmla v3.4s, v26.4s, v29.s[0]
 	WORD $0x4f9d1301 // fmla v1.4s, v24.4s, v29.s[0]
-	WORD $0x54fffce1 // b.ne .LBB42_29
-	// .LBB42_30:
-	WORD $0x8b1d0228 // add x8, x17, x29
-	WORD $0xb4fff124 // cbz x4, .LBB42_23
-	WORD $0x8b0818a8 // add x8, x5, x8, lsl #6
-	WORD $0xd37ae7ae // lsl x14, x29, #6
-	WORD $0xad005913 // stp q19, q22, [x8]
-	WORD $0xad015d15 // stp q21, q23, [x8, #32]
-	WORD $0x8b0e0308 // add x8, x24, x14
-	WORD $0x8b0e032e // add x14, x25, x14
-	WORD $0xad004510 // stp q16, q17, [x8]
-	WORD $0xad015112 // stp q18, q20, [x8, #32]
-	WORD $0x8b1d0068 // add x8, x3, x29
-	WORD $0xad011dc6 // stp q6, q7, [x14, #32]
-	WORD $0x3d8001c0 // str q0, [x14]
-	WORD $0x17ffffa8 // b .LBB42_24
-	// .LBB42_32:
-	WORD $0xf100097f // cmp x11, #2
-	WORD $0x54000a4a // b.ge .LBB42_45
-	WORD $0xaa1f03f8 // mov x24, xzr
-	// .LBB42_34:
-	WORD $0xeb0b031f // cmp x24, x11
-	WORD $0x54ffcfaa // b.ge .LBB42_2
-	WORD $0xd37ae719 // lsl x25, x24, #6
-	WORD $0xb240030e // orr x14, x24, #0x1
-	WORD $0x1400000d // b .LBB42_38
-	// .LBB42_36:
-	WORD $0x8b0e18a0 // add x0, x5, x14, lsl #6
-	WORD $0x8b18002e // add x14, x1, x24
-	WORD $0xad001404 // stp q4, q5, [x0]
-	WORD $0xad011c06 // stp q6, q7, [x0, #32]
-	// .LBB42_37:
-	WORD $0x8b0e18a0 // add x0, x5, x14, lsl #6
-	WORD $0x9100050e // add x14, x8, #1
-	WORD $0xeb0b011f // cmp x8, x11
-	WORD $0x91010339 // add x25, x25, #64
-	WORD $0xaa0803f8 // mov x24, x8
-	WORD $0xad000c02 // stp q2, q3, [x0]
-	WORD $0xad010001 // stp q1, q0, [x0, #32]
-	WORD $0x54ffcdc0 // b.eq .LBB42_2
-	// .LBB42_38:
-	WORD $0xaa0e03e8 // mov x8, x14
-	WORD $0xb4000104 // cbz x4, .LBB42_40
-	WORD $0xaa1503ee // mov x14, x21
-	WORD $0x4ddfc9c4 // ld1r { v4.4s }, [x14], #4
-	WORD $0xbd4001c0 // ldr s0, [x14]
+	WORD $0x54fffce1 // b.ne .LBB44_35
+	// .LBB44_36:
+	WORD $0x8b070173 // add x19, x11, x7
+	WORD $0xb5fff52f // cbnz x15, .LBB44_29
+	WORD $0xd37ae673 // lsl x19, x19, #6
+	WORD $0x8b0701b5 // add x21, x13, x7
+	WORD $0x8b0701d6 // add x22, x14, x7
+	WORD $0xd37ae6b5 // lsl x21, x21, #6
+	WORD $0x8b070207 // add x7, x16, x7
+	WORD $0x8b130194 // add x20, x12, x19
+	WORD $0x8b130233 // add x19, x17, x19
+	WORD $0xad416299 // ldp q25, q24, [x20, #32]
+	WORD $0x6e38def7 // fmul v23.4s, v23.4s, v24.4s
+	WORD $0xad40629a // ldp q26, q24, [x20]
+	WORD $0x8b150194 // add x20, x12, x21
+	WORD $0x6e39deb5 // fmul v21.4s, v21.4s, v25.4s
+	WORD $0x8b150235 // add x21, x17, x21
+	WORD $0x6e38ded6 // fmul v22.4s, v22.4s, v24.4s
+	WORD $0xad416299 // ldp q25, q24, [x20, #32]
+	WORD $0x6e3ade73 // fmul v19.4s, v19.4s, v26.4s
+	WORD $0xad015e75 // stp q21, q23, [x19, #32]
+	WORD $0xad405e95 // ldp q21, q23, [x20]
+	WORD $0x6e39de52 // fmul v18.4s, v18.4s, v25.4s
+	WORD $0x6e38de94 // fmul v20.4s, v20.4s, v24.4s
+	WORD $0xd37ae6d4 // lsl x20, x22, #6
+	WORD $0xad005a73 // stp q19, q22, [x19]
+	WORD $0x6e35de10 // fmul v16.4s, v16.4s, v21.4s
+	WORD $0x8b140193 // add x19, x12, x20
+	WORD $0x6e37de31 // fmul v17.4s, v17.4s, v23.4s
+	WORD $0xad0152b2 // stp q18, q20, [x21, #32]
+	WORD $0xad404e72 // ldp q18, q19, [x19]
+	WORD $0xad415674 // ldp q20, q21, [x19, #32]
+	WORD $0x8b071993 // add x19, x12, x7, lsl #6
+	WORD $0xad0046b0 // stp q16, q17, [x21]
+	WORD $0x6e33dc84 // fmul v4.4s, v4.4s, v19.4s
+	WORD $0x6e32dc00 // fmul v0.4s, v0.4s, v18.4s
+	WORD $0xad414670 // ldp q16, q17, [x19, #32]
+	WORD $0x6e34dcc6 // fmul v6.4s, v6.4s, v20.4s
+	WORD $0xad404e72 // ldp q18, q19, [x19]
+	WORD $0x6e35dce7 // fmul v7.4s, v7.4s, v21.4s
+	WORD $0x8b140233 // add x19, x17, x20
+	WORD $0x6e31dc21 // fmul v1.4s, v1.4s, v17.4s
+	WORD $0x6e30dc42 // fmul v2.4s, v2.4s, v16.4s
+	WORD $0x3d800260 // str q0, [x19]
+	WORD $0x6e33dca5 // fmul v5.4s, v5.4s, v19.4s
+	WORD $0x6e32dc63 // fmul v3.4s, v3.4s, v18.4s
+	WORD $0xad011e66 // stp q6, q7, [x19, #32]
+	WORD $0x17ffff88 // b .LBB44_30
+	// .LBB44_38:
+	WORD $0xf100091f // cmp x8, #2
+	WORD $0x54000b4a // b.ge .LBB44_51
+	WORD $0xaa1f03e9 // mov x9, xzr
+	// .LBB44_40:
+	WORD $0xeb08013f // cmp x9, x8
+	WORD $0x54ffbc0a // b.ge .LBB44_5
+	WORD $0xa94237ee // ldp x14, x13, [sp, #32]
+	WORD $0xd37ae530 // lsl x16, x9, #6
+	WORD $0xf940280a // ldr x10, [x0, #80]
+	WORD $0xf9401801 // ldr x1, [x0, #48]
+	WORD $0xb2400123 // orr x3, x9, #0x1
+	WORD $0xf9403beb // ldr x11, [sp, #112]
+	WORD $0x9b0a2eeb // madd x11, x23, x10, x11
+	WORD $0x9b0d7c2d // mul x13, x1, x13
+	WORD $0x9b0e7c2e // mul x14, x1, x14
+	WORD $0xd37ae421 // lsl x1, x1, #6
+	WORD $0x1400001c // b .LBB44_44
+	// .LBB44_42:
+	WORD $0xd37ae463 // lsl x3, x3, #6
+	WORD $0x8b0901c9 // add x9, x14, x9
+	WORD $0x8b091985 // add x5, x12, x9, lsl #6
+	WORD $0x8b030184 // add x4, x12, x3
+	WORD $0x8b030223 // add x3, x17, x3
+	WORD $0xad414092 // ldp q18, q16, [x4, #32]
+	WORD $0xad404c91 // ldp q17, q19, [x4]
+	WORD $0x6e30dce7 // fmul v7.4s, v7.4s, v16.4s
+	WORD $0x6e32dcc6 // fmul v6.4s, v6.4s, v18.4s
+	WORD $0x6e31dc84 // fmul v4.4s, v4.4s, v17.4s
+	WORD $0xad4144b0 // ldp q16, q17, [x5, #32]
+	WORD $0x6e33dca5 // fmul v5.4s, v5.4s, v19.4s
+	WORD $0xad404cb2 // ldp q18, q19, [x5]
+	WORD $0x6e31dc00 // fmul v0.4s, v0.4s, v17.4s
+	WORD $0x6e30dc21 // fmul v1.4s, v1.4s, v16.4s
+	WORD $0xad011c66 // stp q6, q7, [x3, #32]
+	WORD $0x6e33dc63 // fmul v3.4s, v3.4s, v19.4s
+	WORD $0x6e32dc42 // fmul v2.4s, v2.4s, v18.4s
+	WORD $0xad001464 // stp q4, q5, [x3]
+	// .LBB44_43:
+	WORD $0x8b091a24 // add x4, x17, x9, lsl #6
+	WORD $0x91000443 // add x3, x2, #1
+	WORD $0xeb08005f // cmp x2, x8
+	WORD $0x91010210 // add x16, x16, #64
+	WORD $0xaa0203e9 // mov x9, x2
+	WORD $0xad000c82 // stp q2, q3, [x4]
+	WORD $0xad010081 // stp q1, q0, [x4, #32]
+	WORD $0x54ffb740 // b.eq .LBB44_5
+	// .LBB44_44:
+	WORD $0xaa0303e2 // mov x2, x3
+	WORD $0xb400010f // cbz x15, .LBB44_46
+	WORD $0x8b1701e3 // add x3, x15, x23
+	WORD $0x4ddfc864 // ld1r { v4.4s }, [x3], #4
+	WORD $0xbd400060 // ldr s0, [x3]
 	WORD $0x4ea41c85 // mov v5.16b, v4.16b
 	WORD $0x4ea41c86 // mov v6.16b, v4.16b
 	WORD $0x4ea41c87 // mov v7.16b, v4.16b
-	WORD $0x14000006 // b .LBB42_41
-	// .LBB42_40:
+	WORD $0x14000006 // b .LBB44_47
+	// .LBB44_46:
 	WORD $0x6f00e404 // movi v4.2d, #0000000000000000
 	WORD $0x2f00e400 // movi d0, #0000000000000000
 	WORD $0x6f00e405 // movi v5.2d, #0000000000000000
 	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
 	WORD $0x6f00e407 // movi v7.2d, #0000000000000000
-	// .LBB42_41:
+	// .LBB44_47:
 	WORD $0x4e040402 // dup v2.4s, v0.s[0]
-	WORD $0xf10000ff // cmp x7, #0
-	WORD $0xaa1903ee // mov x14, x25
-	WORD $0xaa0703e0 // mov x0, x7
-	WORD $0xaa1003fa // mov x26, x16
+	WORD $0xf100015f // cmp x10, #0
+	WORD $0xaa1003e3 // mov x3, x16
+	WORD $0xaa0a03e4 // mov x4, x10
+	WORD $0xaa0b03e5 // mov x5, x11
 	WORD $0x4ea21c43 // mov v3.16b, v2.16b
 	WORD $0x4ea21c41 // mov v1.16b, v2.16b
 	WORD $0x4ea21c40 // mov v0.16b, v2.16b
-	WORD $0x5400026d // b.le .LBB42_43
-	// .LBB42_42:
-	WORD $0x8b0e0182 // add x2, x12, x14
-	WORD $0xf1000400 // subs x0, x0, #1
-	WORD $0x8b1301ce // add x14, x14, x19
-	WORD $0xad404450 // ldp q16, q17, [x2]
-	WORD $0xad414853 // ldp q19, q18, [x2, #32]
-	WORD $0x91006342 // add x2, x26, #24
-	WORD $0x4ddfcb54 // ld1r { v20.4s }, [x26], #4
-	WORD $0xbd400355 // ldr s21, [x26]
-	WORD $0xaa0203fa // mov x26, x2
+	WORD $0x5400026d // b.le .LBB44_49
+	// .LBB44_48:
+	WORD $0x8b0300c7 // add x7, x6, x3
+	WORD $0xf1000484 // subs x4, x4, #1
+	WORD $0x8b010063 // add x3, x3, x1
+	WORD $0xad4044f0 // ldp q16, q17, [x7]
+	WORD $0xad4148f3 // ldp q19, q18, [x7, #32]
+	WORD $0x910060a7 // add x7, x5, #24
+	WORD $0x4ddfc8b4 // ld1r { v20.4s }, [x5], #4
+	WORD $0xbd4000b5 // ldr s21, [x5]
+	WORD $0xaa0703e5 // mov x5, x7
 	WORD $0x4f951261 // fmla v1.4s, v19.4s, v21.s[0]
 	WORD $0x4f951240 // fmla v0.4s, v18.4s, v21.s[0]
 	WORD $0x4e34ce66 // fmla v6.4s, v19.4s, v20.4s
@@ -5625,64 +6875,91 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e34ce47 // fmla v7.4s, v18.4s, v20.4s
 	WORD $0x4f951223 // fmla v3.4s, v17.4s, v21.s[0]
 	WORD $0x4f951202 // fmla v2.4s, v16.4s, v21.s[0]
-	WORD $0x54fffde1 // b.ne .LBB42_42
-	// .LBB42_43:
-	WORD $0x8b18022e // add x14, x17, x24
-	WORD $0xb5fff944 // cbnz x4, .LBB42_36
-	WORD $0xd37ae5c0 // lsl x0, x14, #6
-	WORD $0x8b18002e // add x14, x1, x24
-	WORD $0x8b0e1934 // add x20, x9, x14, lsl #6
-	WORD $0x8b000122 // add x2, x9, x0
-	WORD $0x8b0000a0 // add x0, x5, x0
-	WORD $0xad414052 // ldp q18, q16, [x2, #32]
-	WORD $0xad404c51 // ldp q17, q19, [x2]
-	WORD $0x6e30dce7 // fmul v7.4s, v7.4s, v16.4s
+	WORD $0x54fffde1 // b.ne .LBB44_48
+	// .LBB44_49:
+	WORD $0x8b0901a3 // add x3, x13, x9
+	WORD $0xb4fff76f // cbz x15, .LBB44_42
+	WORD $0x8b031a23 // add x3, x17, x3, lsl #6
+	WORD $0x8b0901c9 // add x9, x14, x9
+	WORD $0xad001464 // stp q4, q5, [x3]
+	WORD $0xad011c66 // stp q6, q7, [x3, #32]
+	WORD $0x17ffffc9 // b .LBB44_43
+	// .LBB44_51:
+	WORD $0xa9422bed // ldp x13, x10, [sp, #32]
+	WORD $0xaa1f03e4 // mov x4, xzr
+	WORD $0xf9401809 // ldr x9, [x0, #48]
+	WORD $0xf940280b // ldr x11, [x0, #80]
+	WORD $0xaa1903e3 // mov x3, x25
+	WORD $0xf9403bee // ldr x14, [sp, #112]
+	WORD $0x52800045 // mov w5, #2
+	WORD $0x9b0a7d2a // mul x10, x9, x10
+	WORD $0xd37ae522 // lsl x2, x9, #6
+	WORD $0x9b0d7d2d // mul x13, x9, x13
+	WORD $0x9b0b3aee // madd x14, x23, x11, x14
+	WORD $0x8b0a1a30 // add x16, x17, x10, lsl #6
+	WORD $0x8b0d1a21 // add x1, x17, x13, lsl #6
+	WORD $0x14000036 // b .LBB44_54
+	// .LBB44_52:
+	WORD $0xd37ae4a5 // lsl x5, x5, #6
+	WORD $0xb2400093 // orr x19, x4, #0x1
+	WORD $0x8b0d0084 // add x4, x4, x13
+	WORD $0x8b0a0274 // add x20, x19, x10
+	WORD $0x8b050187 // add x7, x12, x5
+	WORD $0xd37ae694 // lsl x20, x20, #6
+	WORD $0x8b050225 // add x5, x17, x5
+	WORD $0xad4160f9 // ldp q25, q24, [x7, #32]
+	WORD $0x6e38def7 // fmul v23.4s, v23.4s, v24.4s
+	WORD $0xad4060fa // ldp q26, q24, [x7]
+	WORD $0x8b140187 // add x7, x12, x20
+	WORD $0x6e39deb5 // fmul v21.4s, v21.4s, v25.4s
+	WORD $0x8b140234 // add x20, x17, x20
+	WORD $0x6e38ded6 // fmul v22.4s, v22.4s, v24.4s
+	WORD $0xad4160f9 // ldp q25, q24, [x7, #32]
+	WORD $0x6e3ade73 // fmul v19.4s, v19.4s, v26.4s
+	WORD $0xad4068fb // ldp q27, q26, [x7]
+	WORD $0xd37ae487 // lsl x7, x4, #6
+	WORD $0xad015cb5 // stp q21, q23, [x5, #32]
+	WORD $0x8b0d0264 // add x4, x19, x13
+	WORD $0x6e38de94 // fmul v20.4s, v20.4s, v24.4s
+	WORD $0x6e39de52 // fmul v18.4s, v18.4s, v25.4s
+	WORD $0x6e3ade31 // fmul v17.4s, v17.4s, v26.4s
+	WORD $0x6e3bde10 // fmul v16.4s, v16.4s, v27.4s
+	WORD $0xad0058b3 // stp q19, q22, [x5]
+	WORD $0x8b070185 // add x5, x12, x7
+	WORD $0xad015292 // stp q18, q20, [x20, #32]
+	WORD $0xad4050b3 // ldp q19, q20, [x5]
+	WORD $0xad4154b2 // ldp q18, q21, [x5, #32]
+	WORD $0x8b041985 // add x5, x12, x4, lsl #6
+	WORD $0xad004690 // stp q16, q17, [x20]
+	WORD $0xad4144b0 // ldp q16, q17, [x5, #32]
+	WORD $0x6e33dc00 // fmul v0.4s, v0.4s, v19.4s
 	WORD $0x6e32dcc6 // fmul v6.4s, v6.4s, v18.4s
-	WORD $0x6e31dc84 // fmul v4.4s, v4.4s, v17.4s
-	WORD $0xad414690 // ldp q16, q17, [x20, #32]
-	WORD $0x6e33dca5 // fmul v5.4s, v5.4s, v19.4s
-	WORD $0xad404e92 // ldp q18, q19, [x20]
-	WORD $0x6e31dc00 // fmul v0.4s, v0.4s, v17.4s
-	WORD $0x6e30dc21 // fmul v1.4s, v1.4s, v16.4s
-	WORD $0xad011c06 // stp q6, q7, [x0, #32]
-	WORD $0x6e33dc63 // fmul v3.4s, v3.4s, v19.4s
+	WORD $0xad404cb2 // ldp q18, q19, [x5]
+	WORD $0x6e34dca5 // fmul v5.4s, v5.4s, v20.4s
+	WORD $0x6e35dce7 // fmul v7.4s, v7.4s, v21.4s
+	WORD $0x8b070225 // add x5, x17, x7
+	WORD $0x6e31dc21 // fmul v1.4s, v1.4s, v17.4s
+	WORD $0x6e30dc63 // fmul v3.4s, v3.4s, v16.4s
+	WORD $0x6e33dc84 // fmul v4.4s, v4.4s, v19.4s
 	WORD $0x6e32dc42 // fmul v2.4s, v2.4s, v18.4s
-	WORD $0xad001404 // stp q4, q5, [x0]
-	WORD $0x17ffffba // b .LBB42_37
-	// .LBB42_45:
-	WORD $0x8b1118b9 // add x25, x5, x17, lsl #6
-	WORD $0x8b0118ba // add x26, x5, x1, lsl #6
-	WORD $0xaa1f03fd // mov x29, xzr
-	WORD $0xaa1603fb // mov x27, x22
-	WORD $0x52800048 // mov w8, #2
-	WORD $0x14000014 // b .LBB42_48
-	// .LBB42_46:
-	WORD $0xb24003ae // orr x14, x29, #0x1
-	WORD $0x8b0818a8 // add x8, x5, x8, lsl #6
-	WORD $0x8b1d1b42 // add x2, x26, x29, lsl #6
-	WORD $0x8b0e1b20 // add x0, x25, x14, lsl #6
-	WORD $0xad005913 // stp q19, q22, [x8]
-	WORD $0xad015d15 // stp q21, q23, [x8, #32]
-	WORD $0x8b0101c8 // add x8, x14, x1
-	WORD $0xad004410 // stp q16, q17, [x0]
-	WORD $0xad015012 // stp q18, q20, [x0, #32]
-	WORD $0xad001440 // stp q0, q5, [x2]
-	WORD $0xad011c46 // stp q6, q7, [x2, #32]
-	// .LBB42_47:
-	WORD $0x8b0818ae // add x14, x5, x8, lsl #6
-	WORD $0x91000b08 // add x8, x24, #2
-	WORD $0x9102037b // add x27, x27, #128
-	WORD $0xeb0b011f // cmp x8, x11
-	WORD $0xaa1803fd // mov x29, x24
-	WORD $0xad0011c2 // stp q2, q4, [x14]
-	WORD $0xad0105c3 // stp q3, q1, [x14, #32]
-	WORD $0x54fff30c // b.gt .LBB42_34
-	// .LBB42_48:
-	WORD $0xaa0803f8 // mov x24, x8
-	WORD $0xb4000204 // cbz x4, .LBB42_50
-	WORD $0xaa1503e8 // mov x8, x21
-	WORD $0x4ddfc913 // ld1r { v19.4s }, [x8], #4
-	WORD $0xbd400101 // ldr s1, [x8]
+	WORD $0x3d8000a0 // str q0, [x5]
+	WORD $0xad011ca6 // stp q6, q7, [x5, #32]
+	// .LBB44_53:
+	WORD $0x3d8004a5 // str q5, [x5, #16]
+	WORD $0x8b041a27 // add x7, x17, x4, lsl #6
+	WORD $0x91000925 // add x5, x9, #2
+	WORD $0xeb0800bf // cmp x5, x8
+	WORD $0x91020063 // add x3, x3, #128
+	WORD $0xaa0903e4 // mov x4, x9
+	WORD $0xad0010e2 // stp q2, q4, [x7]
+	WORD $0xad0104e3 // stp q3, q1, [x7, #32]
+	WORD $0x54ffeccc // b.gt .LBB44_40
+	// .LBB44_54:
+	WORD $0xaa0503e9 // mov x9, x5
+	WORD $0xb400020f // cbz x15, .LBB44_56
+	WORD $0x8b1701e5 // add x5, x15, x23
+	WORD $0x4ddfc8b3 // ld1r { v19.4s }, [x5], #4
+	WORD $0xbd4000a1 // ldr s1, [x5]
 	WORD $0x4e040420 // dup v0.4s, v1.s[0]
 	WORD $0x4eb31e76 // mov v22.16b, v19.16b
 	WORD $0x4eb31e75 // mov v21.16b, v19.16b
@@ -5694,8 +6971,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ea01c06 // mov v6.16b, v0.16b
 	WORD $0x4ea01c07 // mov v7.16b, v0.16b
 	WORD $0x4eb31e74 // mov v20.16b, v19.16b
-	WORD $0x1400000e // b .LBB42_51
-	// .LBB42_50:
+	WORD $0x1400000e // b .LBB44_57
+	// .LBB44_56:
 	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
 	WORD $0x2f00e401 // movi d1, #0000000000000000
 	WORD $0x6f00e405 // movi v5.2d, #0000000000000000
@@ -5709,30 +6986,30 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6f00e411 // movi v17.2d, #0000000000000000
 	WORD $0x6f00e412 // movi v18.2d, #0000000000000000
 	WORD $0x6f00e414 // movi v20.2d, #0000000000000000
-	// .LBB42_51:
+	// .LBB44_57:
 	WORD $0x4e040422 // dup v2.4s, v1.s[0]
-	WORD $0xf10000ff // cmp x7, #0
-	WORD $0xaa1b03e8 // mov x8, x27
-	WORD $0xaa0703ee // mov x14, x7
-	WORD $0xaa1003e0 // mov x0, x16
+	WORD $0xf100017f // cmp x11, #0
+	WORD $0xaa0303e5 // mov x5, x3
+	WORD $0xaa0b03e7 // mov x7, x11
+	WORD $0xaa0e03f3 // mov x19, x14
 	WORD $0x4ea21c44 // mov v4.16b, v2.16b
 	WORD $0x4ea21c43 // mov v3.16b, v2.16b
 	WORD $0x4ea21c41 // mov v1.16b, v2.16b
-	WORD $0x5400038d // b.le .LBB42_53
-	// .LBB42_52:
-	WORD $0xaa0003e2 // mov x2, x0
-	WORD $0xf10005ce // subs x14, x14, #1
-	WORD $0x91006000 // add x0, x0, #24
-	WORD $0x4ddfc858 // ld1r { v24.4s }, [x2], #4
-	WORD $0xbd400049 // ldr s9, [x2]
-	WORD $0xad7e6919 // ldp q25, q26, [x8, #-64]
-	WORD $0xad7f6d1c // ldp q28, q27, [x8, #-32]
-	WORD $0xad40791d // ldp q29, q30, [x8]
-	WORD $0xad417d08 // ldp q8, q31, [x8, #32]
+	WORD $0x5400038d // b.le .LBB44_59
+	// .LBB44_58:
+	WORD $0xaa1303f4 // mov x20, x19
+	WORD $0xf10004e7 // subs x7, x7, #1
+	WORD $0x91006273 // add x19, x19, #24
+	WORD $0x4ddfca98 // ld1r { v24.4s }, [x20], #4
+	WORD $0xbd400289 // ldr s9, [x20]
+	WORD $0xad7e68b9 // ldp q25, q26, [x5, #-64]
+	WORD $0xad7f6cbc // ldp q28, q27, [x5, #-32]
+	WORD $0xad4078bd // ldp q29, q30, [x5]
+	WORD $0xad417ca8 // ldp q8, q31, [x5, #32]
 	WORD $0x4e38cf56 // fmla v22.4s, v26.4s, v24.4s
 	WORD $0x4e38cf33 // fmla v19.4s, v25.4s, v24.4s
 	WORD $0x4e38cf95 // fmla v21.4s, v28.4s, v24.4s
-	WORD $0x8b130108 // add x8, x8, x19
+	WORD $0x8b0200a5 // add x5, x5, x2
 	WORD $0x4e38cf77 // fmla v23.4s, v27.4s, v24.4s
 	WORD $0x4e38cfd1 // fmla v17.4s, v30.4s, v24.4s
 	WORD $0x4e38cfb0 // fmla v16.4s, v29.4s, v24.4s
@@ -5746,386 +7023,535 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4f891103 // fmla v3.4s, v8.4s, v9.s[0]
 	WORD $0x4f8913c4 // fmla v4.4s, v30.4s, v9.s[0]
 	WORD $0x4f8913a2 // fmla v2.4s, v29.4s, v9.s[0]
-	WORD $0x54fffcc1 // b.ne .LBB42_52
-	// .LBB42_53:
-	WORD $0x8b1103a8 // add x8, x29, x17
-	WORD $0xb5fff544 // cbnz x4, .LBB42_46
-	WORD $0xd37ae508 // lsl x8, x8, #6
-	WORD $0xb24003a0 // orr x0, x29, #0x1
-	WORD $0x8b110002 // add x2, x0, x17
-	WORD $0x8b08012e // add x14, x9, x8
-	WORD $0xd37ae442 // lsl x2, x2, #6
-	WORD $0x8b0800a8 // add x8, x5, x8
-	WORD $0xad4161d9 // ldp q25, q24, [x14, #32]
-	WORD $0x6e38def7 // fmul v23.4s, v23.4s, v24.4s
-	WORD $0xad4061da // ldp q26, q24, [x14]
-	WORD $0x8b02012e // add x14, x9, x2
-	WORD $0x6e39deb5 // fmul v21.4s, v21.4s, v25.4s
-	WORD $0x8b0200a2 // add x2, x5, x2
-	WORD $0x6e38ded6 // fmul v22.4s, v22.4s, v24.4s
-	WORD $0xad4161d9 // ldp q25, q24, [x14, #32]
-	WORD $0x6e3ade73 // fmul v19.4s, v19.4s, v26.4s
-	WORD $0xad4069db // ldp q27, q26, [x14]
-	WORD $0x8b0103ae // add x14, x29, x1
-	WORD $0xad015d15 // stp q21, q23, [x8, #32]
-	WORD $0x6e38de94 // fmul v20.4s, v20.4s, v24.4s
-	WORD $0x6e39de52 // fmul v18.4s, v18.4s, v25.4s
-	WORD $0xd37ae5ce // lsl x14, x14, #6
-	WORD $0x6e3ade31 // fmul v17.4s, v17.4s, v26.4s
-	WORD $0x6e3bde10 // fmul v16.4s, v16.4s, v27.4s
-	WORD $0x8b0e0134 // add x20, x9, x14
-	WORD $0xad005913 // stp q19, q22, [x8]
-	WORD $0x8b010008 // add x8, x0, x1
-	WORD $0x8b081920 // add x0, x9, x8, lsl #6
-	WORD $0x8b0e00ae // add x14, x5, x14
-	WORD $0xad015052 // stp q18, q20, [x2, #32]
-	WORD $0xad405293 // ldp q19, q20, [x20]
-	WORD $0xad415692 // ldp q18, q21, [x20, #32]
-	WORD $0xad004450 // stp q16, q17, [x2]
-	WORD $0xad414410 // ldp q16, q17, [x0, #32]
-	WORD $0x6e33dc00 // fmul v0.4s, v0.4s, v19.4s
-	WORD $0x6e34dca5 // fmul v5.4s, v5.4s, v20.4s
-	WORD $0x6e32dcc6 // fmul v6.4s, v6.4s, v18.4s
-	WORD $0xad404c12 // ldp q18, q19, [x0]
-	WORD $0x6e35dce7 // fmul v7.4s, v7.4s, v21.4s
-	WORD $0x6e31dc21 // fmul v1.4s, v1.4s, v17.4s
-	WORD $0x6e30dc63 // fmul v3.4s, v3.4s, v16.4s
-	WORD $0x6e33dc84 // fmul v4.4s, v4.4s, v19.4s
-	WORD $0x6e32dc42 // fmul v2.4s, v2.4s, v18.4s
-	WORD $0xad0015c0 // stp q0, q5, [x14]
-	WORD $0xad011dc6 // stp q6, q7, [x14, #32]
-	WORD $0x17ffff88 // b .LBB42_47
-	// .LBB42_55:
-	WORD $0xa94a4ff4 // ldp x20, x19, [sp, #160]
-	WORD $0xf9402bfd // ldr x29, [sp, #80]
-	WORD $0xa94957f6 // ldp x22, x21, [sp, #144]
-	WORD $0xa9485ff8 // ldp x24, x23, [sp, #128]
-	WORD $0xa94767fa // ldp x26, x25, [sp, #112]
-	WORD $0xa9466ffe // ldp x30, x27, [sp, #96]
-	WORD $0x6d4423e9 // ldp d9, d8, [sp, #64]
-	WORD $0x6d432beb // ldp d11, d10, [sp, #48]
-	WORD $0x6d4233ed // ldp d13, d12, [sp, #32]
-	WORD $0x9102c3ff // add sp, sp, #176
+	WORD $0x54fffcc1 // b.ne .LBB44_58
+	// .LBB44_59:
+	WORD $0x8b0a0085 // add x5, x4, x10
+	WORD $0xb4fff10f // cbz x15, .LBB44_52
+	WORD $0x8b051a25 // add x5, x17, x5, lsl #6
+	WORD $0xb2400087 // orr x7, x4, #0x1
+	WORD $0x8b071a13 // add x19, x16, x7, lsl #6
+	WORD $0xad0058b3 // stp q19, q22, [x5]
+	WORD $0xad015cb5 // stp q21, q23, [x5, #32]
+	WORD $0x8b041825 // add x5, x1, x4, lsl #6
+	WORD $0x8b0d00e4 // add x4, x7, x13
+	WORD $0xad004670 // stp q16, q17, [x19]
+	WORD $0xad015272 // stp q18, q20, [x19, #32]
+	WORD $0xad011ca6 // stp q6, q7, [x5, #32]
+	WORD $0x3d8000a0 // str q0, [x5]
+	WORD $0x17ffffa8 // b .LBB44_53
+	// .LBB44_61:
+	WORD $0xa9504ff4 // ldp x20, x19, [sp, #256]
+	WORD $0xf9405ffd // ldr x29, [sp, #184]
+	WORD $0xa94f57f6 // ldp x22, x21, [sp, #240]
+	WORD $0xfd4043ee // ldr d14, [sp, #128]
+	WORD $0xa94e5ff8 // ldp x24, x23, [sp, #224]
+	WORD $0xa94d67fa // ldp x26, x25, [sp, #208]
+	WORD $0xa94c6ffe // ldp x30, x27, [sp, #192]
+	WORD $0x6d4aa3e9 // ldp d9, d8, [sp, #168]
+	WORD $0x6d49abeb // ldp d11, d10, [sp, #152]
+	WORD $0x6d48b3ed // ldp d13, d12, [sp, #136]
+	WORD $0x910443ff // add sp, sp, #272
 	WORD $0xd65f03c0 // ret
 
 	// product_times:
-	WORD $0xf9402c08 // ldr x8, [x0, #88]
-	WORD $0xf100051f // cmp x8, #1
-	WORD $0x540042cb // b.lt .LBB43_35
-	WORD $0x6db733ed // stp d13, d12, [sp, #-144]!
-	WORD $0x6d012beb // stp d11, d10, [sp, #16]
-	WORD $0x6d0223e9 // stp d9, d8, [sp, #32]
-	WORD $0xf9001bfd // str x29, [sp, #48]
-	WORD $0xa9046ffe // stp x30, x27, [sp, #64]
-	WORD $0xa90567fa // stp x26, x25, [sp, #80]
-	WORD $0xa9065ff8 // stp x24, x23, [sp, #96]
-	WORD $0xa90757f6 // stp x22, x21, [sp, #112]
-	WORD $0xa9084ff4 // stp x20, x19, [sp, #128]
-	WORD $0xa942a80d // ldp x13, x10, [x0, #40]
-	WORD $0x928000ab // mov x11, #-6
-	WORD $0xf940300f // ldr x15, [x0, #96]
-	WORD $0xf940280c // ldr x12, [x0, #80]
+	WORD $0xb9403808 // ldr w8, [x0, #56]
+	WORD $0x7100011f // cmp w8, #0
+	WORD $0x540000cd // b.le .LBB45_2
+	WORD $0xf9401809 // ldr x9, [x0, #48]
+	WORD $0x9b01a128 // msub x8, x9, x1, x8
+	WORD $0xeb09011f // cmp x8, x9
+	WORD $0x9a89b108 // csel x8, x8, x9, lt
+	WORD $0x14000003 // b .LBB45_3
+	// .LBB45_2:
+	WORD $0xf9401809 // ldr x9, [x0, #48]
+	WORD $0xaa0903e8 // mov x8, x9
+	// .LBB45_3:
+	WORD $0xd10383ff // sub sp, sp, #224
+	WORD $0xfd002bee // str d14, [sp, #80]
+	WORD $0x6d05b3ed // stp d13, d12, [sp, #88]
+	WORD $0x6d06abeb // stp d11, d10, [sp, #104]
+	WORD $0x6d07a3e9 // stp d9, d8, [sp, #120]
+	WORD $0xf90047fd // str x29, [sp, #136]
+	WORD $0xa9096ffe // stp x30, x27, [sp, #144]
+	WORD $0xa90a67fa // stp x26, x25, [sp, #160]
+	WORD $0xa90b5ff8 // stp x24, x23, [sp, #176]
+	WORD $0xa90c57f6 // stp x22, x21, [sp, #192]
+	WORD $0xa90d4ff4 // stp x20, x19, [sp, #208]
+	WORD $0xf940140b // ldr x11, [x0, #40]
+	WORD $0x928000ad // mov x13, #-6
+	WORD $0xa945a80e // ldp x14, x10, [x0, #88]
+	WORD $0xd100056c // sub x12, x11, #1
+	WORD $0x9b0d298d // madd x13, x12, x13, x10
+	WORD $0xf10011bf // cmp x13, #4
+	WORD $0xa90437ee // stp x14, x13, [sp, #64]
+	WORD $0x9a8cc16b // csel x11, x11, x12, gt
+	WORD $0xf10005df // cmp x14, #1
+	WORD $0x5400564b // b.lt .LBB45_40
+	WORD $0xf940280d // ldr x13, [x0, #80]
+	WORD $0x9b0a7d2a // mul x10, x9, x10
+	WORD $0x8b0b056f // add x15, x11, x11, lsl #1
+	WORD $0xa9409811 // ldp x17, x6, [x0, #8]
 	WORD $0x52800021 // mov w1, #1
-	WORD $0xaa1f03e9 // mov x9, xzr
-	WORD $0xd10005ae // sub x14, x13, #1
-	WORD $0x9b0f7d53 // mul x19, x10, x15
-	WORD $0xd37ae547 // lsl x7, x10, #6
-	WORD $0x9b0b3dcb // madd x11, x14, x11, x15
-	WORD $0x8b0c058f // add x15, x12, x12, lsl #1
-	WORD $0x9b0a7d86 // mul x6, x12, x10
-	WORD $0xd37ae673 // lsl x19, x19, #6
-	WORD $0xf100117f // cmp x11, #4
-	WORD $0x9a8ec1ad // csel x13, x13, x14, gt
-	WORD $0xd37df1ee // lsl x14, x15, #3
-	WORD $0x8b0d05b1 // add x17, x13, x13, lsl #1
-	WORD $0xa941900f // ldp x15, x4, [x0, #24]
-	WORD $0x9b0d3dd0 // madd x16, x14, x13, x15
-	WORD $0xa9408005 // ldp x5, x0, [x0, #8]
-	WORD $0xd37ffa23 // lsl x3, x17, #1
-	WORD $0xb37ffa21 // bfi x1, x17, #1, #63
-	WORD $0xd37ae4c6 // lsl x6, x6, #6
-	WORD $0x9b0a7c71 // mul x17, x3, x10
-	WORD $0x91000862 // add x2, x3, #2
-	WORD $0x91000c63 // add x3, x3, #3
-	WORD $0x91010014 // add x20, x0, #64
-	WORD $0x9b0a7c21 // mul x1, x1, x10
-	WORD $0x9b0a7c42 // mul x2, x2, x10
-	WORD $0x9b0a7c63 // mul x3, x3, x10
-	WORD $0x14000008 // b .LBB43_3
-	// .LBB43_2:
-	WORD $0x91000529 // add x9, x9, #1
-	WORD $0x8b1300a5 // add x5, x5, x19
-	WORD $0x8b130084 // add x4, x4, x19
-	WORD $0xeb08013f // cmp x9, x8
-	WORD $0x8b060000 // add x0, x0, x6
-	WORD $0x8b060294 // add x20, x20, x6
-	WORD $0x54003bc0 // b.eq .LBB43_34
-	// .LBB43_3:
-	WORD $0xf100055f // cmp x10, #1
-	WORD $0x5400174b // b.lt .LBB43_13
+	WORD $0x9b0d7d29 // mul x9, x9, x13
+	WORD $0xa941b40e // ldp x14, x13, [x0, #24]
+	WORD $0xd37ff9f0 // lsl x16, x15, #1
+	WORD $0xd37df1e2 // lsl x2, x15, #3
+	WORD $0xb37ff9e1 // bfi x1, x15, #1, #63
+	WORD $0xaa1f03ec // mov x12, xzr
+	WORD $0x910100c7 // add x7, x6, #64
+	WORD $0x52800313 // mov w19, #24
+	WORD $0x91000a0f // add x15, x16, #2
+	WORD $0xa90187e2 // stp x2, x1, [sp, #24]
+	WORD $0xd37ae529 // lsl x9, x9, #6
+	WORD $0xf9001fe9 // str x9, [sp, #56]
+	WORD $0xd37ae549 // lsl x9, x10, #6
+	WORD $0xa902a7f0 // stp x16, x9, [sp, #40]
+	WORD $0x91000e09 // add x9, x16, #3
+	WORD $0xa900bfe9 // stp x9, x15, [sp, #8]
+	WORD $0x1400000a // b .LBB45_6
+	// .LBB45_5:
+	WORD $0xa943a7ea // ldp x10, x9, [sp, #56]
+	WORD $0x9100058c // add x12, x12, #1
+	WORD $0xeb09019f // cmp x12, x9
+	WORD $0xf9401be9 // ldr x9, [sp, #48]
+	WORD $0x8b0a00c6 // add x6, x6, x10
+	WORD $0x8b0a00e7 // add x7, x7, x10
+	WORD $0x8b090231 // add x17, x17, x9
+	WORD $0x8b0901ad // add x13, x13, x9
+	WORD $0x54005260 // b.eq .LBB45_40
+	// .LBB45_6:
+	WORD $0xf100057f // cmp x11, #1
+	WORD $0x54002a4b // b.lt .LBB45_19
+	WORD $0xaa1f03f4 // mov x20, xzr
+	WORD $0x14000004 // b .LBB45_9
+	// .LBB45_8:
+	WORD $0x91000694 // add x20, x20, #1
+	WORD $0xeb0b029f // cmp x20, x11
+	WORD $0x540029a0 // b.eq .LBB45_19
+	// .LBB45_9:
+	WORD $0xf100051f // cmp x8, #1
+	WORD $0x54ffff8b // b.lt .LBB45_8
+	WORD $0x8b140689 // add x9, x20, x20, lsl #1
+	WORD $0xf9402816 // ldr x22, [x0, #80]
+	WORD $0xf940180a // ldr x10, [x0, #48]
+	WORD $0x52800021 // mov w1, #1
 	WORD $0xaa1f03f5 // mov x21, xzr
-	WORD $0xaa0003f6 // mov x22, x0
-	WORD $0x52800038 // mov w24, #1
-	WORD $0x14000005 // b .LBB43_6
-	// .LBB43_5:
-	WORD $0xeb0a02bf // cmp x21, x10
-	WORD $0x910006b8 // add x24, x21, #1
-	WORD $0x910102d6 // add x22, x22, #64
-	WORD $0x54001640 // b.eq .LBB43_13
-	// .LBB43_6:
-	WORD $0xf10005bf // cmp x13, #1
-	WORD $0xaa1503f7 // mov x23, x21
-	WORD $0xaa1803f5 // mov x21, x24
-	WORD $0x54ffff2b // b.lt .LBB43_5
-	WORD $0xaa1f03f9 // mov x25, xzr
-	WORD $0x5280003a // mov w26, #1
-	WORD $0x14000069 // b .LBB43_10
-	// .LBB43_8:
-	WORD $0x6f00e404 // movi v4.2d, #0000000000000000
-	WORD $0x6f00e405 // movi v5.2d, #0000000000000000
-	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
-	WORD $0x6f00e407 // movi v7.2d, #0000000000000000
-	WORD $0x6f00e410 // movi v16.2d, #0000000000000000
-	WORD $0x6f00e411 // movi v17.2d, #0000000000000000
-	WORD $0x6f00e412 // movi v18.2d, #0000000000000000
-	WORD $0x6f00e413 // movi v19.2d, #0000000000000000
-	WORD $0x6f00e414 // movi v20.2d, #0000000000000000
-	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
-	WORD $0x6f00e416 // movi v22.2d, #0000000000000000
-	WORD $0x6f00e417 // movi v23.2d, #0000000000000000
-	WORD $0x6f00e418 // movi v24.2d, #0000000000000000
-	WORD $0x6f00e419 // movi v25.2d, #0000000000000000
-	WORD $0x6f00e41a // movi v26.2d, #0000000000000000
-	WORD $0x6f00e41b // movi v27.2d, #0000000000000000
-	WORD $0x6f00e41c // movi v28.2d, #0000000000000000
-	WORD $0x6f00e41d // movi v29.2d, #0000000000000000
-	WORD $0x6f00e41e // movi v30.2d, #0000000000000000
-	WORD $0x6f00e41f // movi v31.2d, #0000000000000000
-	// .LBB43_9:
-	WORD $0x8b19073a // add x26, x25, x25, lsl #1
-	WORD $0x5280003d // mov w29, #1
-	WORD $0xeb0d031f // cmp x24, x13
-	WORD $0xd37ffb59 // lsl x25, x26, #1
-	WORD $0xb37ffb5d // bfi x29, x26, #1, #63
-	WORD $0x9b0a5f3b // madd x27, x25, x10, x23
-	WORD $0x9b0a5fbd // madd x29, x29, x10, x23
-	WORD $0xd37ae77b // lsl x27, x27, #6
-	WORD $0x8b1b009a // add x26, x4, x27
-	WORD $0xad41234b // ldp q11, q8, [x26, #32]
-	WORD $0xad402b49 // ldp q9, q10, [x26]
-	WORD $0x8b1b00ba // add x26, x5, x27
-	WORD $0xd37ae7bb // lsl x27, x29, #6
+	WORD $0xaa0603e3 // mov x3, x6
+	WORD $0xd37ff930 // lsl x16, x9, #1
+	WORD $0x9b167e8f // mul x15, x20, x22
+	WORD $0xb37ff921 // bfi x1, x9, #1, #63
+	WORD $0x91000a09 // add x9, x16, #2
+	WORD $0x9b107d57 // mul x23, x10, x16
+	WORD $0x9b097d5a // mul x26, x10, x9
+	WORD $0x91000e09 // add x9, x16, #3
+	WORD $0x9b097d5b // mul x27, x10, x9
+	WORD $0x91001209 // add x9, x16, #4
+	WORD $0x9b097d5d // mul x29, x10, x9
+	WORD $0x91001609 // add x9, x16, #5
+	WORD $0x9b017d58 // mul x24, x10, x1
+	WORD $0x9b1339e5 // madd x5, x15, x19, x14
+	WORD $0x9b097d5e // mul x30, x10, x9
+	WORD $0x1400004d // b .LBB45_12
+	// .LBB45_11:
+	WORD $0x8b1502e9 // add x9, x23, x21
+	WORD $0x91010063 // add x3, x3, #64
+	WORD $0xd37ae529 // lsl x9, x9, #6
+	WORD $0x8b0901aa // add x10, x13, x9
+	WORD $0x8b090229 // add x9, x17, x9
+	WORD $0xad402548 // ldp q8, q9, [x10]
+	WORD $0x6e28dfde // fmul v30.4s, v30.4s, v8.4s
+	WORD $0xad41214a // ldp q10, q8, [x10, #32]
+	WORD $0x6e29dfbd // fmul v29.4s, v29.4s, v9.4s
+	WORD $0x8b15030a // add x10, x24, x21
+	WORD $0xd37ae54a // lsl x10, x10, #6
 	WORD $0x6e28dfff // fmul v31.4s, v31.4s, v8.4s
-	WORD $0x6e2bdfde // fmul v30.4s, v30.4s, v11.4s
-	WORD $0x6e29df9c // fmul v28.4s, v28.4s, v9.4s
-	WORD $0x6e2adfbd // fmul v29.4s, v29.4s, v10.4s
-	WORD $0x8b1b009d // add x29, x4, x27
-	WORD $0x8b1b00bb // add x27, x5, x27
-	WORD $0xad017f5e // stp q30, q31, [x26, #32]
-	WORD $0xad00775c // stp q28, q29, [x26]
-	WORD $0x91000b3a // add x26, x25, #2
-	WORD $0xad4173bf // ldp q31, q28, [x29, #32]
-	WORD $0x9b0a5f5a // madd x26, x26, x10, x23
-	WORD $0xad407bbd // ldp q29, q30, [x29]
+	WORD $0x6e2adf9c // fmul v28.4s, v28.4s, v10.4s
+	WORD $0xad00753e // stp q30, q29, [x9]
+	WORD $0xad017d3c // stp q28, q31, [x9, #32]
+	WORD $0x8b0a01a9 // add x9, x13, x10
+	WORD $0xad40753c // ldp q28, q29, [x9]
+	WORD $0x6e3cdf5a // fmul v26.4s, v26.4s, v28.4s
+	WORD $0xad41713e // ldp q30, q28, [x9, #32]
+	WORD $0x6e3ddf39 // fmul v25.4s, v25.4s, v29.4s
+	WORD $0x8b0a0229 // add x9, x17, x10
+	WORD $0x8b15034a // add x10, x26, x21
+	WORD $0xd37ae54a // lsl x10, x10, #6
 	WORD $0x6e3cdf7b // fmul v27.4s, v27.4s, v28.4s
-	WORD $0x6e3fdf5a // fmul v26.4s, v26.4s, v31.4s
-	WORD $0x6e3ddf18 // fmul v24.4s, v24.4s, v29.4s
-	WORD $0x6e3edf39 // fmul v25.4s, v25.4s, v30.4s
-	WORD $0xd37ae75a // lsl x26, x26, #6
-	WORD $0xad016f7a // stp q26, q27, [x27, #32]
-	WORD $0x8b1a009d // add x29, x4, x26
-	WORD $0x8b1a00ba // add x26, x5, x26
-	WORD $0xad006778 // stp q24, q25, [x27]
-	WORD $0x91000f3b // add x27, x25, #3
-	WORD $0xad4163bb // ldp q27, q24, [x29, #32]
-	WORD $0x9b0a5f7b // madd x27, x27, x10, x23
-	WORD $0xad406bb9 // ldp q25, q26, [x29]
-	WORD $0x6e38def7 // fmul v23.4s, v23.4s, v24.4s
-	WORD $0x6e3bded6 // fmul v22.4s, v22.4s, v27.4s
-	WORD $0x6e39de94 // fmul v20.4s, v20.4s, v25.4s
-	WORD $0x6e3adeb5 // fmul v21.4s, v21.4s, v26.4s
-	WORD $0xd37ae77b // lsl x27, x27, #6
-	WORD $0xad015f56 // stp q22, q23, [x26, #32]
-	WORD $0x8b1b009d // add x29, x4, x27
-	WORD $0x8b1b00bb // add x27, x5, x27
-	WORD $0xad005754 // stp q20, q21, [x26]
-	WORD $0x9100133a // add x26, x25, #4
-	WORD $0x91001739 // add x25, x25, #5
-	WORD $0xad4153b7 // ldp q23, q20, [x29, #32]
-	WORD $0x9b0a5f5a // madd x26, x26, x10, x23
-	WORD $0xad405bb5 // ldp q21, q22, [x29]
-	WORD $0x9b0a5f39 // madd x25, x25, x10, x23
-	WORD $0x6e34de73 // fmul v19.4s, v19.4s, v20.4s
-	WORD $0x6e37de52 // fmul v18.4s, v18.4s, v23.4s
-	WORD $0x6e35de10 // fmul v16.4s, v16.4s, v21.4s
-	WORD $0x6e36de31 // fmul v17.4s, v17.4s, v22.4s
-	WORD $0xd37ae75a // lsl x26, x26, #6
-	WORD $0xad014f72 // stp q18, q19, [x27, #32]
-	WORD $0x8b1a009d // add x29, x4, x26
-	WORD $0xd37ae739 // lsl x25, x25, #6
-	WORD $0xad004770 // stp q16, q17, [x27]
-	WORD $0x8b1a00ba // add x26, x5, x26
-	WORD $0xad4143b3 // ldp q19, q16, [x29, #32]
-	WORD $0x8b19009b // add x27, x4, x25
-	WORD $0xad404bb1 // ldp q17, q18, [x29]
-	WORD $0x8b1900b9 // add x25, x5, x25
-	WORD $0x6e30dce7 // fmul v7.4s, v7.4s, v16.4s
-	WORD $0x6e33dcc6 // fmul v6.4s, v6.4s, v19.4s
-	WORD $0x6e31dc84 // fmul v4.4s, v4.4s, v17.4s
-	WORD $0x6e32dca5 // fmul v5.4s, v5.4s, v18.4s
-	WORD $0xad011f46 // stp q6, q7, [x26, #32]
-	WORD $0xad001744 // stp q4, q5, [x26]
-	WORD $0x9100071a // add x26, x24, #1
-	WORD $0xad411764 // ldp q4, q5, [x27, #32]
-	WORD $0x6e24dc63 // fmul v3.4s, v3.4s, v4.4s
-	WORD $0xad401b64 // ldp q4, q6, [x27]
-	WORD $0x6e25dc42 // fmul v2.4s, v2.4s, v5.4s
-	WORD $0x6e24dc00 // fmul v0.4s, v0.4s, v4.4s
-	WORD $0x6e26dc21 // fmul v1.4s, v1.4s, v6.4s
-	WORD $0xad010b23 // stp q3, q2, [x25, #32]
-	WORD $0xad000720 // stp q0, q1, [x25]
-	WORD $0xaa1803f9 // mov x25, x24
-	WORD $0x54fff1c0 // b.eq .LBB43_5
-	// .LBB43_10:
-	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
-	WORD $0x6f00e401 // movi v1.2d, #0000000000000000
-	WORD $0xf100059f // cmp x12, #1
-	WORD $0x6f00e403 // movi v3.2d, #0000000000000000
-	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
-	WORD $0xaa1a03f8 // mov x24, x26
-	WORD $0x54fff24b // b.lt .LBB43_8
-	WORD $0x9b0e3f3a // madd x26, x25, x14, x15
-	WORD $0x6f00e404 // movi v4.2d, #0000000000000000
-	WORD $0x6f00e405 // movi v5.2d, #0000000000000000
-	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
-	WORD $0x6f00e407 // movi v7.2d, #0000000000000000
-	WORD $0x6f00e410 // movi v16.2d, #0000000000000000
-	WORD $0x6f00e411 // movi v17.2d, #0000000000000000
-	WORD $0xaa1603fb // mov x27, x22
-	WORD $0xaa0c03fd // mov x29, x12
-	WORD $0x6f00e412 // movi v18.2d, #0000000000000000
-	WORD $0x6f00e413 // movi v19.2d, #0000000000000000
-	WORD $0x6f00e414 // movi v20.2d, #0000000000000000
-	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
-	WORD $0x6f00e416 // movi v22.2d, #0000000000000000
-	WORD $0x6f00e417 // movi v23.2d, #0000000000000000
-	WORD $0x6f00e418 // movi v24.2d, #0000000000000000
-	WORD $0x6f00e419 // movi v25.2d, #0000000000000000
-	WORD $0x6f00e41a // movi v26.2d, #0000000000000000
-	WORD $0x6f00e41b // movi v27.2d, #0000000000000000
-	WORD $0x6f00e41c // movi v28.2d, #0000000000000000
-	WORD $0x6f00e41d // movi v29.2d, #0000000000000000
-	WORD $0x6f00e41e // movi v30.2d, #0000000000000000
-	WORD $0x6f00e41f // movi v31.2d, #0000000000000000
-	// .LBB43_12:
-	WORD $0xaa1a03fe // mov x30, x26
-	WORD $0xad412369 // ldp q9, q8, [x27, #32]
-	WORD $0xad402f6a // ldp q10, q11, [x27]
-	WORD $0xf10007bd // subs x29, x29, #1
-	WORD $0x4ddfcbcc // ld1r { v12.4s }, [x30], #4
-	WORD $0xbd4003cd // ldr s13, [x30]
-	WORD $0x8b07037b // add x27, x27, x7
-	WORD $0x4f8d111b // fmla v27.4s, v8.4s, v13.s[0]
-	WORD $0x4f8d113a // fmla v26.4s, v9.4s, v13.s[0]
-	WORD $0x4e2ccd7d // fmla v29.4s, v11.4s, v12.4s
-	WORD $0x4e2ccd5c // fmla v28.4s, v10.4s, v12.4s
-	WORD $0x4e2ccd3e // fmla v30.4s, v9.4s, v12.4s
-	WORD $0x4e2ccd1f // fmla v31.4s, v8.4s, v12.4s
-	WORD $0x4f8d1179 // fmla v25.4s, v11.4s, v13.s[0]
-	WORD $0x4f8d1158 // fmla v24.4s, v10.4s, v13.s[0]
-	WORD $0x2d41374c // ldp s12, s13, [x26, #8]
-	WORD $0x4f8c1136 // fmla v22.4s, v9.4s, v12.s[0]
-	WORD $0x4f8c1175 // fmla v21.4s, v11.4s, v12.s[0]
-	WORD $0x4f8c1154 // fmla v20.4s, v10.4s, v12.s[0]
-	WORD $0x4f8c1117 // fmla v23.4s, v8.4s, v12.s[0]
-	WORD $0x4f8d1132 // fmla v18.4s, v9.4s, v13.s[0]
-	WORD $0x4f8d1171 // fmla v17.4s, v11.4s, v13.s[0]
-	WORD $0x4f8d1150 // fmla v16.4s, v10.4s, v13.s[0]
-	WORD $0x4f8d1113 // fmla v19.4s, v8.4s, v13.s[0]
-	WORD $0x2d42374c // ldp s12, s13, [x26, #16]
-	WORD $0x9100635a // add x26, x26, #24
-	WORD $0x4f8c1126 // fmla v6.4s, v9.4s, v12.s[0]
-	WORD $0x4f8c1165 // fmla v5.4s, v11.4s, v12.s[0]
-	WORD $0x4f8c1144 // fmla v4.4s, v10.4s, v12.s[0]
-	WORD $0x4f8c1107 // fmla v7.4s, v8.4s, v12.s[0]
-	WORD $0x4f8d1123 // fmla v3.4s, v9.4s, v13.s[0]
-	WORD $0x4f8d1161 // fmla v1.4s, v11.4s, v13.s[0]
-	WORD $0x4f8d1140 // fmla v0.4s, v10.4s, v13.s[0]
-	WORD $0x4f8d1102 // fmla v2.4s, v8.4s, v13.s[0]
-	WORD $0x54fffbc1 // b.ne .LBB43_12
-	WORD $0x17ffff6b // b .LBB43_9
-	// .LBB43_13:
-	WORD $0xf100117f // cmp x11, #4
-	WORD $0x54ffe7ac // b.gt .LBB43_2
-	WORD $0xf100097f // cmp x11, #2
-	WORD $0x54000dad // b.le .LBB43_21
-	WORD $0xf100055f // cmp x10, #1
-	WORD $0x54ffe72b // b.lt .LBB43_2
-	WORD $0xaa1f03f7 // mov x23, xzr
-	WORD $0xaa0003f5 // mov x21, x0
-	WORD $0x52800038 // mov w24, #1
-	WORD $0x14000036 // b .LBB43_18
-	// .LBB43_17:
-	WORD $0x8b170238 // add x24, x17, x23
-	WORD $0xeb0a02df // cmp x22, x10
-	WORD $0x910102b5 // add x21, x21, #64
-	WORD $0xd37ae718 // lsl x24, x24, #6
-	WORD $0x8b180099 // add x25, x4, x24
-	WORD $0x8b1800b8 // add x24, x5, x24
-	WORD $0xad406738 // ldp q24, q25, [x25]
+	WORD $0x6e3edf18 // fmul v24.4s, v24.4s, v30.4s
+	WORD $0xad00653a // stp q26, q25, [x9]
+	WORD $0xad016d38 // stp q24, q27, [x9, #32]
+	WORD $0x8b0a01a9 // add x9, x13, x10
+	WORD $0xad406538 // ldp q24, q25, [x9]
 	WORD $0x6e38ded6 // fmul v22.4s, v22.4s, v24.4s
-	WORD $0xad41633a // ldp q26, q24, [x25, #32]
+	WORD $0xad41613a // ldp q26, q24, [x9, #32]
 	WORD $0x6e39deb5 // fmul v21.4s, v21.4s, v25.4s
-	WORD $0x8b170039 // add x25, x1, x23
-	WORD $0xd37ae739 // lsl x25, x25, #6
+	WORD $0x8b0a0229 // add x9, x17, x10
+	WORD $0x8b15036a // add x10, x27, x21
+	WORD $0xd37ae54a // lsl x10, x10, #6
 	WORD $0x6e38def7 // fmul v23.4s, v23.4s, v24.4s
 	WORD $0x6e3ade94 // fmul v20.4s, v20.4s, v26.4s
-	WORD $0xad005716 // stp q22, q21, [x24]
-	WORD $0xad015f14 // stp q20, q23, [x24, #32]
-	WORD $0x8b190098 // add x24, x4, x25
-	WORD $0xad405714 // ldp q20, q21, [x24]
+	WORD $0xad005536 // stp q22, q21, [x9]
+	WORD $0xad015d34 // stp q20, q23, [x9, #32]
+	WORD $0x8b0a01a9 // add x9, x13, x10
+	WORD $0xad405534 // ldp q20, q21, [x9]
 	WORD $0x6e34de52 // fmul v18.4s, v18.4s, v20.4s
-	WORD $0xad415316 // ldp q22, q20, [x24, #32]
+	WORD $0xad415136 // ldp q22, q20, [x9, #32]
 	WORD $0x6e35de31 // fmul v17.4s, v17.4s, v21.4s
-	WORD $0x8b1900b8 // add x24, x5, x25
-	WORD $0x8b170059 // add x25, x2, x23
-	WORD $0xd37ae739 // lsl x25, x25, #6
-	WORD $0x8b170077 // add x23, x3, x23
+	WORD $0x8b0a0229 // add x9, x17, x10
+	WORD $0x8b1503aa // add x10, x29, x21
+	WORD $0xd37ae54a // lsl x10, x10, #6
 	WORD $0x6e34de73 // fmul v19.4s, v19.4s, v20.4s
 	WORD $0x6e36de10 // fmul v16.4s, v16.4s, v22.4s
-	WORD $0xd37ae6f7 // lsl x23, x23, #6
-	WORD $0xad004712 // stp q18, q17, [x24]
-	WORD $0xad014f10 // stp q16, q19, [x24, #32]
-	WORD $0x8b190098 // add x24, x4, x25
-	WORD $0xad414313 // ldp q19, q16, [x24, #32]
-	WORD $0xad404b11 // ldp q17, q18, [x24]
-	WORD $0x8b1900b8 // add x24, x5, x25
-	WORD $0x8b170099 // add x25, x4, x23
-	WORD $0x8b1700b7 // add x23, x5, x23
+	WORD $0xad004532 // stp q18, q17, [x9]
+	WORD $0xad014d30 // stp q16, q19, [x9, #32]
+	WORD $0x8b0a01a9 // add x9, x13, x10
+	WORD $0xad404530 // ldp q16, q17, [x9]
+	WORD $0x6e30dcc6 // fmul v6.4s, v6.4s, v16.4s
+	WORD $0xad414132 // ldp q18, q16, [x9, #32]
+	WORD $0x6e31dc84 // fmul v4.4s, v4.4s, v17.4s
+	WORD $0x8b0a0229 // add x9, x17, x10
+	WORD $0x8b1503ca // add x10, x30, x21
+	WORD $0xd37ae54a // lsl x10, x10, #6
+	WORD $0x910006b5 // add x21, x21, #1
+	WORD $0x6e30dce7 // fmul v7.4s, v7.4s, v16.4s
+	WORD $0x6e32dca5 // fmul v5.4s, v5.4s, v18.4s
+	WORD $0xeb0802bf // cmp x21, x8
+	WORD $0xad001126 // stp q6, q4, [x9]
+	WORD $0xad011d25 // stp q5, q7, [x9, #32]
+	WORD $0x8b0a01a9 // add x9, x13, x10
+	WORD $0xad411524 // ldp q4, q5, [x9, #32]
+	WORD $0x6e24dc63 // fmul v3.4s, v3.4s, v4.4s
+	WORD $0xad401924 // ldp q4, q6, [x9]
+	WORD $0x6e25dc42 // fmul v2.4s, v2.4s, v5.4s
+	WORD $0x8b0a0229 // add x9, x17, x10
+	WORD $0x6e24dc00 // fmul v0.4s, v0.4s, v4.4s
+	WORD $0x6e26dc21 // fmul v1.4s, v1.4s, v6.4s
+	WORD $0xad010923 // stp q3, q2, [x9, #32]
+	WORD $0xad000520 // stp q0, q1, [x9]
+	WORD $0x54fff360 // b.eq .LBB45_8
+	// .LBB45_12:
+	WORD $0xf10012df // cmp x22, #4
+	WORD $0x540003ea // b.ge .LBB45_14
+	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
+	WORD $0x6f00e401 // movi v1.2d, #0000000000000000
+	WORD $0x8b1518c1 // add x1, x6, x21, lsl #6
+	WORD $0x6f00e403 // movi v3.2d, #0000000000000000
+	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
+	WORD $0xaa1f03e9 // mov x9, xzr
+	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
+	WORD $0x6f00e404 // movi v4.2d, #0000000000000000
+	WORD $0xaa0503e2 // mov x2, x5
+	WORD $0x6f00e405 // movi v5.2d, #0000000000000000
+	WORD $0x6f00e407 // movi v7.2d, #0000000000000000
+	WORD $0x6f00e412 // movi v18.2d, #0000000000000000
+	WORD $0x6f00e411 // movi v17.2d, #0000000000000000
+	WORD $0x6f00e410 // movi v16.2d, #0000000000000000
+	WORD $0x6f00e413 // movi v19.2d, #0000000000000000
+	WORD $0x6f00e416 // movi v22.2d, #0000000000000000
+	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
+	WORD $0x6f00e414 // movi v20.2d, #0000000000000000
+	WORD $0x6f00e417 // movi v23.2d, #0000000000000000
+	WORD $0x6f00e41a // movi v26.2d, #0000000000000000
+	WORD $0x6f00e419 // movi v25.2d, #0000000000000000
+	WORD $0x6f00e418 // movi v24.2d, #0000000000000000
+	WORD $0x6f00e41b // movi v27.2d, #0000000000000000
+	WORD $0x6f00e41e // movi v30.2d, #0000000000000000
+	WORD $0x6f00e41d // movi v29.2d, #0000000000000000
+	WORD $0x6f00e41c // movi v28.2d, #0000000000000000
+	WORD $0x6f00e41f // movi v31.2d, #0000000000000000
+	WORD $0xeb0902c9 // subs x9, x22, x9
+	WORD $0x54fff2cd // b.le .LBB45_11
+	WORD $0x140000a4 // b .LBB45_17
+	// .LBB45_14:
+	WORD $0xf940180f // ldr x15, [x0, #48]
+	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
+	WORD $0x6f00e401 // movi v1.2d, #0000000000000000
+	WORD $0x6f00e403 // movi v3.2d, #0000000000000000
+	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
+	WORD $0xaa0303e1 // mov x1, x3
+	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
+	WORD $0x6f00e404 // movi v4.2d, #0000000000000000
+	WORD $0x8b0f05e9 // add x9, x15, x15, lsl #1
+	WORD $0x6f00e405 // movi v5.2d, #0000000000000000
+	WORD $0x6f00e407 // movi v7.2d, #0000000000000000
+	WORD $0xd378ddf0 // lsl x16, x15, #8
+	WORD $0x6f00e412 // movi v18.2d, #0000000000000000
+	WORD $0x6f00e411 // movi v17.2d, #0000000000000000
+	WORD $0xd37ae529 // lsl x9, x9, #6
+	WORD $0x6f00e410 // movi v16.2d, #0000000000000000
+	WORD $0x6f00e413 // movi v19.2d, #0000000000000000
+	WORD $0xd379e1ea // lsl x10, x15, #7
+	WORD $0x6f00e416 // movi v22.2d, #0000000000000000
+	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
+	WORD $0x52800084 // mov w4, #4
+	WORD $0x6f00e414 // movi v20.2d, #0000000000000000
+	WORD $0x6f00e417 // movi v23.2d, #0000000000000000
+	WORD $0xaa0503e2 // mov x2, x5
+	WORD $0x6f00e41a // movi v26.2d, #0000000000000000
+	WORD $0x6f00e419 // movi v25.2d, #0000000000000000
+	WORD $0x6f00e418 // movi v24.2d, #0000000000000000
+	WORD $0x6f00e41b // movi v27.2d, #0000000000000000
+	WORD $0x6f00e41e // movi v30.2d, #0000000000000000
+	WORD $0x6f00e41d // movi v29.2d, #0000000000000000
+	WORD $0x6f00e41c // movi v28.2d, #0000000000000000
+	WORD $0x6f00e41f // movi v31.2d, #0000000000000000
+	// .LBB45_15:
+	WORD $0xaa0203f9 // mov x25, x2
+	WORD $0xf9840040 // prfm pldl1keep, [x2, #2048]
+	WORD $0xf9842040 // prfm pldl1keep, [x2, #2112]
+	WORD $0x4ddfcb2b // ld1r { v11.4s }, [x25], #4
+	WORD $0xbd40032c // ldr s12, [x25]
+	WORD $0xad40242d // ldp q13, q9, [x1]
+	WORD $0x8b0f1839 // add x25, x1, x15, lsl #6
+	WORD $0xad41202a // ldp q10, q8, [x1, #32]
+	WORD $0x91001084 // add x4, x4, #4
+	WORD $0xeb16009f // cmp x4, x22
+	WORD $0x4f8c11ba // fmla v26.4s, v13.4s, v12.s[0]
+	WORD $0x4e2bcdbe // fmla v30.4s, v13.4s, v11.4s
+	WORD $0x4e2bcd3d // fmla v29.4s, v9.4s, v11.4s
+	WORD $0x4e2bcd5c // fmla v28.4s, v10.4s, v11.4s
+	WORD $0x4e2bcd1f // fmla v31.4s, v8.4s, v11.4s
+	WORD $0x4f8c1139 // fmla v25.4s, v9.4s, v12.s[0]
+	WORD $0x4f8c1158 // fmla v24.4s, v10.4s, v12.s[0]
+	WORD $0x4f8c111b // fmla v27.4s, v8.4s, v12.s[0]
+	WORD $0x2d41304b // ldp s11, s12, [x2, #8]
+	WORD $0x4f8b11b6 // fmla v22.4s, v13.4s, v11.s[0]
+	WORD $0x4f8b1135 // fmla v21.4s, v9.4s, v11.s[0]
+	WORD $0x4f8b1154 // fmla v20.4s, v10.4s, v11.s[0]
+	WORD $0x4f8b1117 // fmla v23.4s, v8.4s, v11.s[0]
+	WORD $0x4f8c11b2 // fmla v18.4s, v13.4s, v12.s[0]
+	WORD $0x4f8c1131 // fmla v17.4s, v9.4s, v12.s[0]
+	WORD $0x4f8c1150 // fmla v16.4s, v10.4s, v12.s[0]
+	WORD $0x4f8c1113 // fmla v19.4s, v8.4s, v12.s[0]
+	WORD $0x2d42304b // ldp s11, s12, [x2, #16]
+	WORD $0x4f8b11a6 // fmla v6.4s, v13.4s, v11.s[0]
+	WORD $0x4f8b1124 // fmla v4.4s, v9.4s, v11.s[0]
+	WORD $0x4f8b1145 // fmla v5.4s, v10.4s, v11.s[0]
+	WORD $0x4f8b1107 // fmla v7.4s, v8.4s, v11.s[0]
+	WORD $0x4f8c11a0 // fmla v0.4s, v13.4s, v12.s[0]
+	WORD $0x4f8c1121 // fmla v1.4s, v9.4s, v12.s[0]
+	WORD $0x4f8c1143 // fmla v3.4s, v10.4s, v12.s[0]
+	WORD $0xad412f2a // ldp q10, q11, [x25, #32]
+	WORD $0x4f8c1102 // fmla v2.4s, v8.4s, v12.s[0]
+	WORD $0xad402728 // ldp q8, q9, [x25]
+	WORD $0x2d43304d // ldp s13, s12, [x2, #24]
+	WORD $0x8b0a0039 // add x25, x1, x10
+	WORD $0x4f8d117f // fmla v31.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d115c // fmla v28.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d113d // fmla v29.4s, v9.4s, v13.s[0]
+	WORD $0x4f8d111e // fmla v30.4s, v8.4s, v13.s[0]
+	WORD $0x4f8c117b // fmla v27.4s, v11.4s, v12.s[0]
+	WORD $0x4f8c1158 // fmla v24.4s, v10.4s, v12.s[0]
+	WORD $0x4f8c1139 // fmla v25.4s, v9.4s, v12.s[0]
+	WORD $0x4f8c111a // fmla v26.4s, v8.4s, v12.s[0]
+	WORD $0x2d44304d // ldp s13, s12, [x2, #32]
+	WORD $0x4f8d1177 // fmla v23.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d1154 // fmla v20.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d1135 // fmla v21.4s, v9.4s, v13.s[0]
+	WORD $0x4f8d1116 // fmla v22.4s, v8.4s, v13.s[0]
+	WORD $0x2d45384d // ldp s13, s14, [x2, #40]
+	WORD $0x4f8c1173 // fmla v19.4s, v11.4s, v12.s[0]
+	WORD $0x4f8c1150 // fmla v16.4s, v10.4s, v12.s[0]
+	WORD $0x4f8c1131 // fmla v17.4s, v9.4s, v12.s[0]
+	WORD $0x4f8c1112 // fmla v18.4s, v8.4s, v12.s[0]
+	WORD $0x4f8d1167 // fmla v7.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d1145 // fmla v5.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d1124 // fmla v4.4s, v9.4s, v13.s[0]
+	WORD $0x4f8d1106 // fmla v6.4s, v8.4s, v13.s[0]
+	WORD $0x4f8e1162 // fmla v2.4s, v11.4s, v14.s[0]
+	WORD $0x4f8e1143 // fmla v3.4s, v10.4s, v14.s[0]
+	WORD $0xad402b2c // ldp q12, q10, [x25]
+	WORD $0x4f8e1121 // fmla v1.4s, v9.4s, v14.s[0]
+	WORD $0xad41272b // ldp q11, q9, [x25, #32]
+	WORD $0x4f8e1100 // fmla v0.4s, v8.4s, v14.s[0]
+	WORD $0x2d46204d // ldp s13, s8, [x2, #48]
+	WORD $0x8b090039 // add x25, x1, x9
+	WORD $0x8b100021 // add x1, x1, x16
+	WORD $0x4f8d119e // fmla v30.4s, v12.4s, v13.s[0]
+	WORD $0x4f8d115d // fmla v29.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d117c // fmla v28.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d113f // fmla v31.4s, v9.4s, v13.s[0]
+	WORD $0x4f88119a // fmla v26.4s, v12.4s, v8.s[0]
+	WORD $0x4f881159 // fmla v25.4s, v10.4s, v8.s[0]
+	WORD $0x4f881178 // fmla v24.4s, v11.4s, v8.s[0]
+	WORD $0x4f88113b // fmla v27.4s, v9.4s, v8.s[0]
+	WORD $0x2d47204d // ldp s13, s8, [x2, #56]
+	WORD $0x4f8d1196 // fmla v22.4s, v12.4s, v13.s[0]
+	WORD $0x4f8d1155 // fmla v21.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d1174 // fmla v20.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d1137 // fmla v23.4s, v9.4s, v13.s[0]
+	WORD $0x4f881192 // fmla v18.4s, v12.4s, v8.s[0]
+	WORD $0x4f881151 // fmla v17.4s, v10.4s, v8.s[0]
+	WORD $0x4f881170 // fmla v16.4s, v11.4s, v8.s[0]
+	WORD $0x4f881133 // fmla v19.4s, v9.4s, v8.s[0]
+	WORD $0x2d48204d // ldp s13, s8, [x2, #64]
+	WORD $0x4f8d1186 // fmla v6.4s, v12.4s, v13.s[0]
+	WORD $0x4f8d1144 // fmla v4.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d1165 // fmla v5.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d1127 // fmla v7.4s, v9.4s, v13.s[0]
+	WORD $0x4f881180 // fmla v0.4s, v12.4s, v8.s[0]
+	WORD $0x4f881141 // fmla v1.4s, v10.4s, v8.s[0]
+	WORD $0x4f881163 // fmla v3.4s, v11.4s, v8.s[0]
+	WORD $0x2d49344c // ldp s12, s13, [x2, #72]
+	WORD $0xad412f2a // ldp q10, q11, [x25, #32]
+	WORD $0x4f881122 // fmla v2.4s, v9.4s, v8.s[0]
+	WORD $0xad402728 // ldp q8, q9, [x25]
+	WORD $0x4f8c117f // fmla v31.4s, v11.4s, v12.s[0]
+	WORD $0x4f8c115c // fmla v28.4s, v10.4s, v12.s[0]
+	WORD $0x4f8c113d // fmla v29.4s, v9.4s, v12.s[0]
+	WORD $0x4f8c111e // fmla v30.4s, v8.4s, v12.s[0]
+	WORD $0x4f8d117b // fmla v27.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d1158 // fmla v24.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d1139 // fmla v25.4s, v9.4s, v13.s[0]
+	WORD $0x4f8d111a // fmla v26.4s, v8.4s, v13.s[0]
+	WORD $0x2d4a344c // ldp s12, s13, [x2, #80]
+	WORD $0x4f8c1177 // fmla v23.4s, v11.4s, v12.s[0]
+	WORD $0x4f8c1154 // fmla v20.4s, v10.4s, v12.s[0]
+	WORD $0x4f8c1135 // fmla v21.4s, v9.4s, v12.s[0]
+	WORD $0x4f8c1116 // fmla v22.4s, v8.4s, v12.s[0]
+	WORD $0x4f8d1173 // fmla v19.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d1150 // fmla v16.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d1131 // fmla v17.4s, v9.4s, v13.s[0]
+	WORD $0x4f8d1112 // fmla v18.4s, v8.4s, v13.s[0]
+	WORD $0x2d4b344c // ldp s12, s13, [x2, #88]
+	WORD $0x91018042 // add x2, x2, #96
+	WORD $0x4f8c1167 // fmla v7.4s, v11.4s, v12.s[0]
+	WORD $0x4f8c1145 // fmla v5.4s, v10.4s, v12.s[0]
+	WORD $0x4f8c1124 // fmla v4.4s, v9.4s, v12.s[0]
+	WORD $0x4f8c1106 // fmla v6.4s, v8.4s, v12.s[0]
+	WORD $0x4f8d1162 // fmla v2.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d1143 // fmla v3.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d1121 // fmla v1.4s, v9.4s, v13.s[0]
+	WORD $0x4f8d1100 // fmla v0.4s, v8.4s, v13.s[0]
+	WORD $0x54fff02d // b.le .LBB45_15
+	WORD $0x927ef6c9 // and x9, x22, #0xfffffffffffffffc
+	WORD $0xeb0902c9 // subs x9, x22, x9
+	WORD $0x54ffde4d // b.le .LBB45_11
+	// .LBB45_17:
+	WORD $0xf940180a // ldr x10, [x0, #48]
+	WORD $0xd37ae54a // lsl x10, x10, #6
+	// .LBB45_18:
+	WORD $0xaa0203ef // mov x15, x2
+	WORD $0xf1000529 // subs x9, x9, #1
+	WORD $0x4ddfc9ec // ld1r { v12.4s }, [x15], #4
+	WORD $0xbd4001ed // ldr s13, [x15]
+	WORD $0xad402829 // ldp q9, q10, [x1]
+	WORD $0xad41202b // ldp q11, q8, [x1, #32]
+	WORD $0x8b0a0021 // add x1, x1, x10
+	WORD $0x4e2ccd5d // fmla v29.4s, v10.4s, v12.4s
+	WORD $0x4e2ccd3e // fmla v30.4s, v9.4s, v12.4s
+	WORD $0x4e2ccd7c // fmla v28.4s, v11.4s, v12.4s
+	WORD $0x4e2ccd1f // fmla v31.4s, v8.4s, v12.4s
+	WORD $0x4f8d111b // fmla v27.4s, v8.4s, v13.s[0]
+	WORD $0x4f8d1178 // fmla v24.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d1159 // fmla v25.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d113a // fmla v26.4s, v9.4s, v13.s[0]
+	WORD $0x2d41344c // ldp s12, s13, [x2, #8]
+	WORD $0x4f8c1174 // fmla v20.4s, v11.4s, v12.s[0]
+	WORD $0x4f8c1155 // fmla v21.4s, v10.4s, v12.s[0]
+	WORD $0x4f8c1136 // fmla v22.4s, v9.4s, v12.s[0]
+	WORD $0x4f8c1117 // fmla v23.4s, v8.4s, v12.s[0]
+	WORD $0x4f8d1170 // fmla v16.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d1151 // fmla v17.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d1132 // fmla v18.4s, v9.4s, v13.s[0]
+	WORD $0x4f8d1113 // fmla v19.4s, v8.4s, v13.s[0]
+	WORD $0x2d42344c // ldp s12, s13, [x2, #16]
+	WORD $0x91006042 // add x2, x2, #24
+	WORD $0x4f8c1165 // fmla v5.4s, v11.4s, v12.s[0]
+	WORD $0x4f8c1144 // fmla v4.4s, v10.4s, v12.s[0]
+	WORD $0x4f8c1126 // fmla v6.4s, v9.4s, v12.s[0]
+	WORD $0x4f8c1107 // fmla v7.4s, v8.4s, v12.s[0]
+	WORD $0x4f8d1163 // fmla v3.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d1141 // fmla v1.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d1120 // fmla v0.4s, v9.4s, v13.s[0]
+	WORD $0x4f8d1102 // fmla v2.4s, v8.4s, v13.s[0]
+	WORD $0x54fffbc1 // b.ne .LBB45_18
+	WORD $0x17fffecc // b .LBB45_11
+	// .LBB45_19:
+	WORD $0xf94027e9 // ldr x9, [sp, #72]
+	WORD $0xf100113f // cmp x9, #4
+	WORD $0x54ffd44c // b.gt .LBB45_5
+	WORD $0xf94027e9 // ldr x9, [sp, #72]
+	WORD $0xf100093f // cmp x9, #2
+	WORD $0x54000f0d // b.le .LBB45_27
+	WORD $0xf100051f // cmp x8, #1
+	WORD $0x54ffd3ab // b.lt .LBB45_5
+	WORD $0xa941c3ea // ldp x10, x16, [sp, #24]
+	WORD $0xaa1f03f5 // mov x21, xzr
+	WORD $0xa94087e2 // ldp x2, x1, [sp, #8]
+	WORD $0xaa0603e4 // mov x4, x6
+	WORD $0xf9402809 // ldr x9, [x0, #80]
+	WORD $0xf9401803 // ldr x3, [x0, #48]
+	WORD $0x52800036 // mov w22, #1
+	WORD $0xf94017ef // ldr x15, [sp, #40]
+	WORD $0x9b09394a // madd x10, x10, x9, x14
+	WORD $0x9b0f7c6f // mul x15, x3, x15
+	WORD $0x9b107c70 // mul x16, x3, x16
+	WORD $0x9b017c61 // mul x1, x3, x1
+	WORD $0x9b027c62 // mul x2, x3, x2
+	WORD $0xd37ae463 // lsl x3, x3, #6
+	WORD $0x14000036 // b .LBB45_24
+	// .LBB45_23:
+	WORD $0x8b1501e5 // add x5, x15, x21
+	WORD $0xeb08029f // cmp x20, x8
+	WORD $0x91010084 // add x4, x4, #64
+	WORD $0xd37ae4a5 // lsl x5, x5, #6
+	WORD $0x8b0501b6 // add x22, x13, x5
+	WORD $0x8b050225 // add x5, x17, x5
+	WORD $0xad4066d8 // ldp q24, q25, [x22]
+	WORD $0x6e38ded6 // fmul v22.4s, v22.4s, v24.4s
+	WORD $0xad4162da // ldp q26, q24, [x22, #32]
+	WORD $0x6e39deb5 // fmul v21.4s, v21.4s, v25.4s
+	WORD $0x8b150216 // add x22, x16, x21
+	WORD $0xd37ae6d6 // lsl x22, x22, #6
+	WORD $0x6e38def7 // fmul v23.4s, v23.4s, v24.4s
+	WORD $0x6e3ade94 // fmul v20.4s, v20.4s, v26.4s
+	WORD $0xad0054b6 // stp q22, q21, [x5]
+	WORD $0xad015cb4 // stp q20, q23, [x5, #32]
+	WORD $0x8b1601a5 // add x5, x13, x22
+	WORD $0xad4054b4 // ldp q20, q21, [x5]
+	WORD $0x6e34de52 // fmul v18.4s, v18.4s, v20.4s
+	WORD $0xad4150b6 // ldp q22, q20, [x5, #32]
+	WORD $0x6e35de31 // fmul v17.4s, v17.4s, v21.4s
+	WORD $0x8b160225 // add x5, x17, x22
+	WORD $0x8b150036 // add x22, x1, x21
+	WORD $0xd37ae6d6 // lsl x22, x22, #6
+	WORD $0x8b150055 // add x21, x2, x21
+	WORD $0x6e34de73 // fmul v19.4s, v19.4s, v20.4s
+	WORD $0x6e36de10 // fmul v16.4s, v16.4s, v22.4s
+	WORD $0xd37ae6b5 // lsl x21, x21, #6
+	WORD $0xad0044b2 // stp q18, q17, [x5]
+	WORD $0xad014cb0 // stp q16, q19, [x5, #32]
+	WORD $0x8b1601a5 // add x5, x13, x22
+	WORD $0xad4140b3 // ldp q19, q16, [x5, #32]
+	WORD $0xad4048b1 // ldp q17, q18, [x5]
+	WORD $0x8b160225 // add x5, x17, x22
+	WORD $0x8b1501b6 // add x22, x13, x21
 	WORD $0x6e30dce7 // fmul v7.4s, v7.4s, v16.4s
 	WORD $0x6e33dcc6 // fmul v6.4s, v6.4s, v19.4s
 	WORD $0x6e31dc84 // fmul v4.4s, v4.4s, v17.4s
 	WORD $0x6e32dca5 // fmul v5.4s, v5.4s, v18.4s
-	WORD $0xad011f06 // stp q6, q7, [x24, #32]
-	WORD $0xad001704 // stp q4, q5, [x24]
-	WORD $0x910006d8 // add x24, x22, #1
-	WORD $0xad411724 // ldp q4, q5, [x25, #32]
+	WORD $0xad011ca6 // stp q6, q7, [x5, #32]
+	WORD $0xad0014a4 // stp q4, q5, [x5]
+	WORD $0x8b150225 // add x5, x17, x21
+	WORD $0xaa1403f5 // mov x21, x20
+	WORD $0xad4116c4 // ldp q4, q5, [x22, #32]
 	WORD $0x6e24dc63 // fmul v3.4s, v3.4s, v4.4s
-	WORD $0xad401b24 // ldp q4, q6, [x25]
+	WORD $0xad401ac4 // ldp q4, q6, [x22]
 	WORD $0x6e25dc42 // fmul v2.4s, v2.4s, v5.4s
+	WORD $0x91000696 // add x22, x20, #1
 	WORD $0x6e24dc00 // fmul v0.4s, v0.4s, v4.4s
 	WORD $0x6e26dc21 // fmul v1.4s, v1.4s, v6.4s
-	WORD $0xad010ae3 // stp q3, q2, [x23, #32]
-	WORD $0xad0006e0 // stp q0, q1, [x23]
-	WORD $0xaa1603f7 // mov x23, x22
-	WORD $0x54ffe000 // b.eq .LBB43_2
-	// .LBB43_18:
+	WORD $0xad0108a3 // stp q3, q2, [x5, #32]
+	WORD $0xad0004a0 // stp q0, q1, [x5]
+	WORD $0x54ffcb20 // b.eq .LBB45_5
+	// .LBB45_24:
 	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
 	WORD $0x6f00e401 // movi v1.2d, #0000000000000000
-	WORD $0xf100059f // cmp x12, #1
+	WORD $0xf100053f // cmp x9, #1
 	WORD $0x6f00e403 // movi v3.2d, #0000000000000000
 	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
-	WORD $0xaa1803f6 // mov x22, x24
+	WORD $0xaa1603f4 // mov x20, x22
 	WORD $0x6f00e404 // movi v4.2d, #0000000000000000
 	WORD $0x6f00e405 // movi v5.2d, #0000000000000000
 	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
@@ -6138,18 +7564,18 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
 	WORD $0x6f00e414 // movi v20.2d, #0000000000000000
 	WORD $0x6f00e417 // movi v23.2d, #0000000000000000
-	WORD $0x54fff72b // b.lt .LBB43_17
-	WORD $0xaa1503f8 // mov x24, x21
-	WORD $0xaa0c03f9 // mov x25, x12
-	WORD $0xaa1003fa // mov x26, x16
-	// .LBB43_20:
-	WORD $0xaa1a03fb // mov x27, x26
-	WORD $0xad416319 // ldp q25, q24, [x24, #32]
-	WORD $0xad406f1a // ldp q26, q27, [x24]
-	WORD $0xf1000739 // subs x25, x25, #1
-	WORD $0x4ddfcb7c // ld1r { v28.4s }, [x27], #4
-	WORD $0xbd40037d // ldr s29, [x27]
-	WORD $0x8b070318 // add x24, x24, x7
+	WORD $0x54fff72b // b.lt .LBB45_23
+	WORD $0xaa0403f6 // mov x22, x4
+	WORD $0xaa0903f7 // mov x23, x9
+	WORD $0xaa0a03f8 // mov x24, x10
+	// .LBB45_26:
+	WORD $0xaa1803e5 // mov x5, x24
+	WORD $0xad4162d9 // ldp q25, q24, [x22, #32]
+	WORD $0xad406eda // ldp q26, q27, [x22]
+	WORD $0xf10006f7 // subs x23, x23, #1
+	WORD $0x4ddfc8bc // ld1r { v28.4s }, [x5], #4
+	WORD $0xbd4000bd // ldr s29, [x5]
+	WORD $0x8b0302d6 // add x22, x22, x3
 	WORD $0x4f9d1313 // fmla v19.4s, v24.4s, v29.s[0]
 	WORD $0x4f9d1330 // fmla v16.4s, v25.4s, v29.s[0]
 	WORD $0x4e3ccf75 // fmla v21.4s, v27.4s, v28.4s
@@ -6158,8 +7584,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e3ccf17 // fmla v23.4s, v24.4s, v28.4s
 	WORD $0x4f9d1371 // fmla v17.4s, v27.4s, v29.s[0]
 	WORD $0x4f9d1352 // fmla v18.4s, v26.4s, v29.s[0]
-	WORD $0x2d41775c // ldp s28, s29, [x26, #8]
-	WORD $0x9100635a // add x26, x26, #24
+	WORD $0x2d41771c // ldp s28, s29, [x24, #8]
+	WORD $0x91006318 // add x24, x24, #24
 	WORD $0x4f9c1326 // fmla v6.4s, v25.4s, v28.s[0]
 	WORD $0x4f9c1365 // fmla v5.4s, v27.4s, v28.s[0]
 	WORD $0x4f9c1344 // fmla v4.4s, v26.4s, v28.s[0]
@@ -6168,73 +7594,81 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4f9d1361 // fmla v1.4s, v27.4s, v29.s[0]
 	WORD $0x4f9d1340 // fmla v0.4s, v26.4s, v29.s[0]
 	WORD $0x4f9d1302 // fmla v2.4s, v24.4s, v29.s[0]
-	WORD $0x54fffce1 // b.ne .LBB43_20
-	WORD $0x17ffff9b // b .LBB43_17
-	// .LBB43_21:
-	WORD $0xf100095f // cmp x10, #2
-	WORD $0x540008aa // b.ge .LBB43_29
-	WORD $0xaa1f03f5 // mov x21, xzr
-	// .LBB43_23:
-	WORD $0xeb0a02bf // cmp x21, x10
-	WORD $0x54ffd94a // b.ge .LBB43_2
-	WORD $0xd37ae6b6 // lsl x22, x21, #6
-	WORD $0xb24002b8 // orr x24, x21, #0x1
-	WORD $0x1400001e // b .LBB43_26
-	// .LBB43_25:
-	WORD $0x8b150238 // add x24, x17, x21
-	WORD $0x8b150035 // add x21, x1, x21
-	WORD $0xeb0a02ff // cmp x23, x10
-	WORD $0xd37ae718 // lsl x24, x24, #6
-	WORD $0xd37ae6b5 // lsl x21, x21, #6
-	WORD $0x910102d6 // add x22, x22, #64
-	WORD $0x8b180099 // add x25, x4, x24
-	WORD $0x8b1800b8 // add x24, x5, x24
-	WORD $0xad414333 // ldp q19, q16, [x25, #32]
-	WORD $0xad404b31 // ldp q17, q18, [x25]
-	WORD $0x8b150099 // add x25, x4, x21
-	WORD $0x8b1500b5 // add x21, x5, x21
+	WORD $0x54fffce1 // b.ne .LBB45_26
+	WORD $0x17ffff9b // b .LBB45_23
+	// .LBB45_27:
+	WORD $0xf100091f // cmp x8, #2
+	WORD $0x540009aa // b.ge .LBB45_35
+	WORD $0xaa1f03ef // mov x15, xzr
+	// .LBB45_29:
+	WORD $0xeb0801ff // cmp x15, x8
+	WORD $0x54ffc46a // b.ge .LBB45_5
+	WORD $0xa94187ea // ldp x10, x1, [sp, #24]
+	WORD $0xd37ae5e2 // lsl x2, x15, #6
+	WORD $0xf9402809 // ldr x9, [x0, #80]
+	WORD $0xf9401803 // ldr x3, [x0, #48]
+	WORD $0xb24001f4 // orr x20, x15, #0x1
+	WORD $0xf94017f0 // ldr x16, [sp, #40]
+	WORD $0x9b09394a // madd x10, x10, x9, x14
+	WORD $0x9b107c70 // mul x16, x3, x16
+	WORD $0x9b017c61 // mul x1, x3, x1
+	WORD $0xd37ae463 // lsl x3, x3, #6
+	WORD $0x1400001e // b .LBB45_32
+	// .LBB45_31:
+	WORD $0x8b0f0205 // add x5, x16, x15
+	WORD $0x8b0f002f // add x15, x1, x15
+	WORD $0xeb08009f // cmp x4, x8
+	WORD $0xd37ae4a5 // lsl x5, x5, #6
+	WORD $0xd37ae5ef // lsl x15, x15, #6
+	WORD $0x91010042 // add x2, x2, #64
+	WORD $0x8b0501b4 // add x20, x13, x5
+	WORD $0x8b050225 // add x5, x17, x5
+	WORD $0xad414293 // ldp q19, q16, [x20, #32]
+	WORD $0xad404a91 // ldp q17, q18, [x20]
+	WORD $0x8b0f01b4 // add x20, x13, x15
+	WORD $0x8b0f022f // add x15, x17, x15
 	WORD $0x6e30dce7 // fmul v7.4s, v7.4s, v16.4s
 	WORD $0x6e33dcc6 // fmul v6.4s, v6.4s, v19.4s
 	WORD $0x6e31dc84 // fmul v4.4s, v4.4s, v17.4s
 	WORD $0x6e32dca5 // fmul v5.4s, v5.4s, v18.4s
-	WORD $0xad011f06 // stp q6, q7, [x24, #32]
-	WORD $0xad001704 // stp q4, q5, [x24]
-	WORD $0x910006f8 // add x24, x23, #1
-	WORD $0xad411724 // ldp q4, q5, [x25, #32]
+	WORD $0xad011ca6 // stp q6, q7, [x5, #32]
+	WORD $0xad0014a4 // stp q4, q5, [x5]
+	WORD $0xad411684 // ldp q4, q5, [x20, #32]
 	WORD $0x6e24dc63 // fmul v3.4s, v3.4s, v4.4s
-	WORD $0xad401b24 // ldp q4, q6, [x25]
+	WORD $0xad401a84 // ldp q4, q6, [x20]
 	WORD $0x6e25dc42 // fmul v2.4s, v2.4s, v5.4s
+	WORD $0x91000494 // add x20, x4, #1
 	WORD $0x6e24dc00 // fmul v0.4s, v0.4s, v4.4s
 	WORD $0x6e26dc21 // fmul v1.4s, v1.4s, v6.4s
-	WORD $0xad010aa3 // stp q3, q2, [x21, #32]
-	WORD $0xad0006a0 // stp q0, q1, [x21]
-	WORD $0xaa1703f5 // mov x21, x23
-	WORD $0x54ffd540 // b.eq .LBB43_2
-	// .LBB43_26:
+	WORD $0xad0109e3 // stp q3, q2, [x15, #32]
+	WORD $0xad0005e0 // stp q0, q1, [x15]
+	WORD $0xaa0403ef // mov x15, x4
+	WORD $0x54ffbf60 // b.eq .LBB45_5
+	// .LBB45_32:
 	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
 	WORD $0x6f00e401 // movi v1.2d, #0000000000000000
-	WORD $0xf100059f // cmp x12, #1
+	WORD $0xf100053f // cmp x9, #1
 	WORD $0x6f00e403 // movi v3.2d, #0000000000000000
 	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
-	WORD $0xaa1803f7 // mov x23, x24
+	WORD $0xaa1403e4 // mov x4, x20
 	WORD $0x6f00e404 // movi v4.2d, #0000000000000000
 	WORD $0x6f00e405 // movi v5.2d, #0000000000000000
 	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
 	WORD $0x6f00e407 // movi v7.2d, #0000000000000000
-	WORD $0x54fffb2b // b.lt .LBB43_25
-	WORD $0xaa1603f8 // mov x24, x22
-	WORD $0xaa0c03f9 // mov x25, x12
-	WORD $0xaa1003fa // mov x26, x16
-	// .LBB43_28:
-	WORD $0x8b18001b // add x27, x0, x24
-	WORD $0xf1000739 // subs x25, x25, #1
-	WORD $0x8b070318 // add x24, x24, x7
-	WORD $0xad404770 // ldp q16, q17, [x27]
-	WORD $0xad414b73 // ldp q19, q18, [x27, #32]
-	WORD $0x9100635b // add x27, x26, #24
-	WORD $0x4ddfcb54 // ld1r { v20.4s }, [x26], #4
-	WORD $0xbd400355 // ldr s21, [x26]
-	WORD $0xaa1b03fa // mov x26, x27
+	WORD $0x54fffb2b // b.lt .LBB45_31
+	WORD $0xaa0203f4 // mov x20, x2
+	WORD $0xaa0903f5 // mov x21, x9
+	WORD $0xaa0a03f6 // mov x22, x10
+	// .LBB45_34:
+	WORD $0x8b1400c5 // add x5, x6, x20
+	WORD $0xf10006b5 // subs x21, x21, #1
+	WORD $0x8b030294 // add x20, x20, x3
+	WORD $0xad4044b0 // ldp q16, q17, [x5]
+	WORD $0xad4148b3 // ldp q19, q18, [x5, #32]
+	WORD $0x910062c5 // add x5, x22, #24
+	WORD $0x4ddfcad4 // ld1r { v20.4s }, [x22], #4
+	WORD $0xbd4002d5 // ldr s21, [x22]
+	WORD $0xaa0503f6 // mov x22, x5
 	WORD $0x4f951263 // fmla v3.4s, v19.4s, v21.s[0]
 	WORD $0x4f951242 // fmla v2.4s, v18.4s, v21.s[0]
 	WORD $0x4e34ce66 // fmla v6.4s, v19.4s, v20.4s
@@ -6243,75 +7677,83 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e34ce47 // fmla v7.4s, v18.4s, v20.4s
 	WORD $0x4f951221 // fmla v1.4s, v17.4s, v21.s[0]
 	WORD $0x4f951200 // fmla v0.4s, v16.4s, v21.s[0]
-	WORD $0x54fffde1 // b.ne .LBB43_28
-	WORD $0x17ffffc3 // b .LBB43_25
-	// .LBB43_29:
-	WORD $0xaa1f03f7 // mov x23, xzr
-	WORD $0xaa1403f6 // mov x22, x20
-	WORD $0x52800058 // mov w24, #2
-	WORD $0x14000037 // b .LBB43_31
-	// .LBB43_30:
-	WORD $0x8b1102f8 // add x24, x23, x17
-	WORD $0x910202d6 // add x22, x22, #128
-	WORD $0xd37ae718 // lsl x24, x24, #6
-	WORD $0x8b180099 // add x25, x4, x24
-	WORD $0x8b1800b8 // add x24, x5, x24
-	WORD $0xad406738 // ldp q24, q25, [x25]
+	WORD $0x54fffde1 // b.ne .LBB45_34
+	WORD $0x17ffffc3 // b .LBB45_31
+	// .LBB45_35:
+	WORD $0xa94187ea // ldp x10, x1, [sp, #24]
+	WORD $0xaa1f03e4 // mov x4, xzr
+	WORD $0xf9402809 // ldr x9, [x0, #80]
+	WORD $0xf940180f // ldr x15, [x0, #48]
+	WORD $0xaa0703e3 // mov x3, x7
+	WORD $0xf94017f0 // ldr x16, [sp, #40]
+	WORD $0x52800054 // mov w20, #2
+	WORD $0x9b09394a // madd x10, x10, x9, x14
+	WORD $0xd37ae5e2 // lsl x2, x15, #6
+	WORD $0x9b107df0 // mul x16, x15, x16
+	WORD $0x9b017de1 // mul x1, x15, x1
+	WORD $0x14000037 // b .LBB45_37
+	// .LBB45_36:
+	WORD $0x8b100085 // add x5, x4, x16
+	WORD $0x91020063 // add x3, x3, #128
+	WORD $0xd37ae4a5 // lsl x5, x5, #6
+	WORD $0x8b0501b4 // add x20, x13, x5
+	WORD $0x8b050225 // add x5, x17, x5
+	WORD $0xad406698 // ldp q24, q25, [x20]
 	WORD $0x6e38ded6 // fmul v22.4s, v22.4s, v24.4s
-	WORD $0xad41633a // ldp q26, q24, [x25, #32]
+	WORD $0xad41629a // ldp q26, q24, [x20, #32]
 	WORD $0x6e39deb5 // fmul v21.4s, v21.4s, v25.4s
-	WORD $0xb24002f9 // orr x25, x23, #0x1
-	WORD $0x8b0102f7 // add x23, x23, x1
-	WORD $0x8b11033a // add x26, x25, x17
-	WORD $0xd37ae6f7 // lsl x23, x23, #6
+	WORD $0xb2400094 // orr x20, x4, #0x1
+	WORD $0x8b010084 // add x4, x4, x1
+	WORD $0x8b100295 // add x21, x20, x16
+	WORD $0xd37ae484 // lsl x4, x4, #6
 	WORD $0x6e38def7 // fmul v23.4s, v23.4s, v24.4s
 	WORD $0x6e3ade94 // fmul v20.4s, v20.4s, v26.4s
-	WORD $0xd37ae75a // lsl x26, x26, #6
-	WORD $0xad005716 // stp q22, q21, [x24]
-	WORD $0xad015f14 // stp q20, q23, [x24, #32]
-	WORD $0x8b1a0098 // add x24, x4, x26
-	WORD $0xad415317 // ldp q23, q20, [x24, #32]
-	WORD $0xad405b15 // ldp q21, q22, [x24]
-	WORD $0x8b1a00b8 // add x24, x5, x26
-	WORD $0x8b17009a // add x26, x4, x23
-	WORD $0x8b1700b7 // add x23, x5, x23
+	WORD $0xd37ae6b5 // lsl x21, x21, #6
+	WORD $0xad0054b6 // stp q22, q21, [x5]
+	WORD $0xad015cb4 // stp q20, q23, [x5, #32]
+	WORD $0x8b1501a5 // add x5, x13, x21
+	WORD $0xad4150b7 // ldp q23, q20, [x5, #32]
+	WORD $0xad4058b5 // ldp q21, q22, [x5]
+	WORD $0x8b150225 // add x5, x17, x21
+	WORD $0x8b0401b5 // add x21, x13, x4
+	WORD $0x8b040224 // add x4, x17, x4
 	WORD $0x6e34de73 // fmul v19.4s, v19.4s, v20.4s
 	WORD $0x6e37de52 // fmul v18.4s, v18.4s, v23.4s
 	WORD $0x6e35de10 // fmul v16.4s, v16.4s, v21.4s
 	WORD $0x6e36de31 // fmul v17.4s, v17.4s, v22.4s
-	WORD $0xad014f12 // stp q18, q19, [x24, #32]
-	WORD $0xad004710 // stp q16, q17, [x24]
-	WORD $0x8b010338 // add x24, x25, x1
-	WORD $0xad414353 // ldp q19, q16, [x26, #32]
-	WORD $0xd37ae718 // lsl x24, x24, #6
-	WORD $0xad404b51 // ldp q17, q18, [x26]
-	WORD $0x8b180099 // add x25, x4, x24
+	WORD $0xad014cb2 // stp q18, q19, [x5, #32]
+	WORD $0xad0044b0 // stp q16, q17, [x5]
+	WORD $0x8b010285 // add x5, x20, x1
+	WORD $0xad4142b3 // ldp q19, q16, [x21, #32]
+	WORD $0xd37ae4a5 // lsl x5, x5, #6
+	WORD $0xad404ab1 // ldp q17, q18, [x21]
+	WORD $0x8b0501b4 // add x20, x13, x5
 	WORD $0x6e30dce7 // fmul v7.4s, v7.4s, v16.4s
 	WORD $0x6e33dcc6 // fmul v6.4s, v6.4s, v19.4s
 	WORD $0x6e31dc84 // fmul v4.4s, v4.4s, v17.4s
 	WORD $0x6e32dca5 // fmul v5.4s, v5.4s, v18.4s
-	WORD $0xad011ee6 // stp q6, q7, [x23, #32]
-	WORD $0xad0016e4 // stp q4, q5, [x23]
-	WORD $0x8b1800b7 // add x23, x5, x24
-	WORD $0x91000ab8 // add x24, x21, #2
-	WORD $0xad411724 // ldp q4, q5, [x25, #32]
-	WORD $0xeb0a031f // cmp x24, x10
+	WORD $0xad011c86 // stp q6, q7, [x4, #32]
+	WORD $0xad001484 // stp q4, q5, [x4]
+	WORD $0x8b050224 // add x4, x17, x5
+	WORD $0xad411684 // ldp q4, q5, [x20, #32]
 	WORD $0x6e24dc63 // fmul v3.4s, v3.4s, v4.4s
-	WORD $0xad401b24 // ldp q4, q6, [x25]
+	WORD $0xad401a84 // ldp q4, q6, [x20]
 	WORD $0x6e25dc42 // fmul v2.4s, v2.4s, v5.4s
+	WORD $0x910009f4 // add x20, x15, #2
+	WORD $0xeb08029f // cmp x20, x8
 	WORD $0x6e24dc00 // fmul v0.4s, v0.4s, v4.4s
 	WORD $0x6e26dc21 // fmul v1.4s, v1.4s, v6.4s
-	WORD $0xad010ae3 // stp q3, q2, [x23, #32]
-	WORD $0xad0006e0 // stp q0, q1, [x23]
-	WORD $0xaa1503f7 // mov x23, x21
-	WORD $0x54fff08c // b.gt .LBB43_23
-	// .LBB43_31:
+	WORD $0xad010883 // stp q3, q2, [x4, #32]
+	WORD $0xad000480 // stp q0, q1, [x4]
+	WORD $0xaa0f03e4 // mov x4, x15
+	WORD $0x54ffee8c // b.gt .LBB45_29
+	// .LBB45_37:
 	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
 	WORD $0x6f00e401 // movi v1.2d, #0000000000000000
-	WORD $0xf100059f // cmp x12, #1
+	WORD $0xf100053f // cmp x9, #1
 	WORD $0x6f00e403 // movi v3.2d, #0000000000000000
 	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
-	WORD $0xaa1803f5 // mov x21, x24
+	WORD $0xaa1403ef // mov x15, x20
 	WORD $0x6f00e404 // movi v4.2d, #0000000000000000
 	WORD $0x6f00e405 // movi v5.2d, #0000000000000000
 	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
@@ -6324,24 +7766,24 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
 	WORD $0x6f00e414 // movi v20.2d, #0000000000000000
 	WORD $0x6f00e417 // movi v23.2d, #0000000000000000
-	WORD $0x54fff70b // b.lt .LBB43_30
-	WORD $0xaa1603f8 // mov x24, x22
-	WORD $0xaa0c03f9 // mov x25, x12
-	WORD $0xaa1003fa // mov x26, x16
-	// .LBB43_33:
-	WORD $0xaa1a03fb // mov x27, x26
-	WORD $0xf1000739 // subs x25, x25, #1
-	WORD $0x9100635a // add x26, x26, #24
-	WORD $0x4ddfcb78 // ld1r { v24.4s }, [x27], #4
-	WORD $0xbd400369 // ldr s9, [x27]
-	WORD $0xad7e6b19 // ldp q25, q26, [x24, #-64]
-	WORD $0xad7f6f1c // ldp q28, q27, [x24, #-32]
-	WORD $0xad407b1d // ldp q29, q30, [x24]
-	WORD $0xad417f08 // ldp q8, q31, [x24, #32]
+	WORD $0x54fff70b // b.lt .LBB45_36
+	WORD $0xaa0303f4 // mov x20, x3
+	WORD $0xaa0903f5 // mov x21, x9
+	WORD $0xaa0a03f6 // mov x22, x10
+	// .LBB45_39:
+	WORD $0xaa1603e5 // mov x5, x22
+	WORD $0xf10006b5 // subs x21, x21, #1
+	WORD $0x910062d6 // add x22, x22, #24
+	WORD $0x4ddfc8b8 // ld1r { v24.4s }, [x5], #4
+	WORD $0xbd4000a9 // ldr s9, [x5]
+	WORD $0xad7e6a99 // ldp q25, q26, [x20, #-64]
+	WORD $0xad7f6e9c // ldp q28, q27, [x20, #-32]
+	WORD $0xad407a9d // ldp q29, q30, [x20]
+	WORD $0xad417e88 // ldp q8, q31, [x20, #32]
 	WORD $0x4e38cf55 // fmla v21.4s, v26.4s, v24.4s
 	WORD $0x4e38cf36 // fmla v22.4s, v25.4s, v24.4s
 	WORD $0x4e38cf94 // fmla v20.4s, v28.4s, v24.4s
-	WORD $0x8b070318 // add x24, x24, x7
+	WORD $0x8b020294 // add x20, x20, x2
 	WORD $0x4e38cf77 // fmla v23.4s, v27.4s, v24.4s
 	WORD $0x4e38cfd1 // fmla v17.4s, v30.4s, v24.4s
 	WORD $0x4e38cfb0 // fmla v16.4s, v29.4s, v24.4s
@@ -6355,44 +7797,46 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4f891103 // fmla v3.4s, v8.4s, v9.s[0]
 	WORD $0x4f8913c1 // fmla v1.4s, v30.4s, v9.s[0]
 	WORD $0x4f8913a0 // fmla v0.4s, v29.4s, v9.s[0]
-	WORD $0x54fffcc1 // b.ne .LBB43_33
-	WORD $0x17ffff99 // b .LBB43_30
-	// .LBB43_34:
-	WORD $0xa9484ff4 // ldp x20, x19, [sp, #128]
-	WORD $0xf9401bfd // ldr x29, [sp, #48]
-	WORD $0xa94757f6 // ldp x22, x21, [sp, #112]
-	WORD $0xa9465ff8 // ldp x24, x23, [sp, #96]
-	WORD $0xa94567fa // ldp x26, x25, [sp, #80]
-	WORD $0xa9446ffe // ldp x30, x27, [sp, #64]
-	WORD $0x6d4223e9 // ldp d9, d8, [sp, #32]
-	WORD $0x6d412beb // ldp d11, d10, [sp, #16]
-	WORD $0x6cc933ed // ldp d13, d12, [sp], #144
-	// .LBB43_35:
+	WORD $0x54fffcc1 // b.ne .LBB45_39
+	WORD $0x17ffff99 // b .LBB45_36
+	// .LBB45_40:
+	WORD $0xa94d4ff4 // ldp x20, x19, [sp, #208]
+	WORD $0xf94047fd // ldr x29, [sp, #136]
+	WORD $0xa94c57f6 // ldp x22, x21, [sp, #192]
+	WORD $0xfd402bee // ldr d14, [sp, #80]
+	WORD $0xa94b5ff8 // ldp x24, x23, [sp, #176]
+	WORD $0xa94a67fa // ldp x26, x25, [sp, #160]
+	WORD $0xa9496ffe // ldp x30, x27, [sp, #144]
+	WORD $0x6d47a3e9 // ldp d9, d8, [sp, #120]
+	WORD $0x6d46abeb // ldp d11, d10, [sp, #104]
+	WORD $0x6d45b3ed // ldp d13, d12, [sp, #88]
+	WORD $0x910383ff // add sp, sp, #224
 	WORD $0xd65f03c0 // ret
 
 	// pack:
-	WORD $0xf81c0ff9 // str x25, [sp, #-64]!
-	WORD $0xa9015ff8 // stp x24, x23, [sp, #16]
-	WORD $0xa90257f6 // stp x22, x21, [sp, #32]
-	WORD $0xa9034ff4 // stp x20, x19, [sp, #48]
+	WORD $0xa9bb6ffd // stp x29, x27, [sp, #-80]!
+	WORD $0xa90167fa // stp x26, x25, [sp, #16]
+	WORD $0xa9025ff8 // stp x24, x23, [sp, #32]
+	WORD $0xa90357f6 // stp x22, x21, [sp, #48]
+	WORD $0xa9044ff4 // stp x20, x19, [sp, #64]
 	WORD $0xf9403008 // ldr x8, [x0, #96]
 	WORD $0xa940a40a // ldp x10, x9, [x0, #8]
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x540000e1 // b.ne .LBB44_3
+	WORD $0x540000e1 // b.ne .LBB46_3
 	WORD $0xf940280d // ldr x13, [x0, #80]
 	WORD $0xf10021ae // subs x14, x13, #8
-	WORD $0x5400008b // b.lt .LBB44_3
+	WORD $0x5400008b // b.lt .LBB46_3
 	WORD $0xf940140f // ldr x15, [x0, #40]
 	WORD $0xf10021ff // cmp x15, #8
-	WORD $0x54000c4a // b.ge .LBB44_25
-	// .LBB44_3:
+	WORD $0x54000e0a // b.ge .LBB46_25
+	// .LBB46_3:
 	WORD $0xaa1f03ec // mov x12, xzr
 	WORD $0xaa0a03eb // mov x11, x10
-	// .LBB44_4:
+	// .LBB46_4:
 	WORD $0xf9402c0e // ldr x14, [x0, #88]
 	WORD $0xf940140d // ldr x13, [x0, #40]
 	WORD $0xf10005df // cmp x14, #1
-	WORD $0x54000641 // b.ne .LBB44_14
+	WORD $0x540007e1 // b.ne .LBB46_14
 	WORD $0xb201f3eb // mov x11, #-6148914691236517206
 	WORD $0xd241056b // eor x11, x11, #0x8000000000000001
 	WORD $0x9b4b7dab // smulh x11, x13, x11
@@ -6401,55 +7845,68 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf940280b // ldr x11, [x0, #80]
 	WORD $0xd37ff98c // lsl x12, x12, #1
 	WORD $0xf100057f // cmp x11, #1
-	WORD $0x540004eb // b.lt .LBB44_13
+	WORD $0x5400068b // b.lt .LBB46_13
 	WORD $0x8b0b0571 // add x17, x11, x11, lsl #1
 	WORD $0xd37be90f // lsl x15, x8, #5
 	WORD $0xd37ef510 // lsl x16, x8, #2
-	WORD $0xaa1f03e3 // mov x3, xzr
-	WORD $0xaa0a03e1 // mov x1, x10
-	WORD $0xaa0903e2 // mov x2, x9
+	WORD $0xaa1f03e2 // mov x2, xzr
+	WORD $0x52800301 // mov w1, #24
+	WORD $0xaa0a03e3 // mov x3, x10
 	WORD $0xd37df231 // lsl x17, x17, #3
-	WORD $0x14000006 // b .LBB44_8
-	// .LBB44_7:
-	WORD $0xeb0b009f // cmp x4, x11
-	WORD $0x8b0f0042 // add x2, x2, x15
-	WORD $0x91030021 // add x1, x1, #192
-	WORD $0xaa0403e3 // mov x3, x4
-	WORD $0x5400034a // b.ge .LBB44_13
-	// .LBB44_8:
+	WORD $0xaa0903e4 // mov x4, x9
+	WORD $0x14000006 // b .LBB46_8
+	// .LBB46_7:
+	WORD $0xeb0b00bf // cmp x5, x11
+	WORD $0x8b0f0084 // add x4, x4, x15
+	WORD $0x91030063 // add x3, x3, #192
+	WORD $0xaa0503e2 // mov x2, x5
+	WORD $0x540004ca // b.ge .LBB46_13
+	// .LBB46_8:
 	WORD $0xf100059f // cmp x12, #1
-	WORD $0x91002064 // add x4, x3, #8
-	WORD $0x54ffff2b // b.lt .LBB44_7
-	WORD $0xeb0b009f // cmp x4, x11
-	WORD $0xaa1f03e5 // mov x5, xzr
-	WORD $0xaa0103e7 // mov x7, x1
-	WORD $0x9a8bb086 // csel x6, x4, x11, lt
-	WORD $0xaa0203f3 // mov x19, x2
-	// .LBB44_10:
-	WORD $0xaa0703f4 // mov x20, x7
-	WORD $0xaa1303f5 // mov x21, x19
-	WORD $0xaa0303f6 // mov x22, x3
-	// .LBB44_11:
-	WORD $0xf9400ab7 // ldr x23, [x21, #16]
-	WORD $0x3dc002a0 // ldr q0, [x21]
-	WORD $0x910006d6 // add x22, x22, #1
-	WORD $0xeb0602df // cmp x22, x6
-	WORD $0x8b1002b5 // add x21, x21, x16
-	WORD $0xf9000a97 // str x23, [x20, #16]
-	WORD $0x3c818680 // str q0, [x20], #24
-	WORD $0x54ffff2b // b.lt .LBB44_11
-	WORD $0x910018a5 // add x5, x5, #6
-	WORD $0x91006273 // add x19, x19, #24
-	WORD $0x8b1100e7 // add x7, x7, x17
-	WORD $0xeb0c00bf // cmp x5, x12
-	WORD $0x54fffe2b // b.lt .LBB44_10
-	WORD $0x17ffffe3 // b .LBB44_7
-	// .LBB44_13:
+	WORD $0x91002045 // add x5, x2, #8
+	WORD $0x54ffff2b // b.lt .LBB46_7
+	WORD $0x9b087cb3 // mul x19, x5, x8
+	WORD $0xeb0b00bf // cmp x5, x11
+	WORD $0xaa1f03e6 // mov x6, xzr
+	WORD $0x9a8bb0b4 // csel x20, x5, x11, lt
+	WORD $0xaa0303f5 // mov x21, x3
+	WORD $0xaa0403f6 // mov x22, x4
+	WORD $0x9b012847 // madd x7, x2, x1, x10
+	WORD $0x8b130933 // add x19, x9, x19, lsl #2
+	// .LBB46_10:
+	WORD $0x9b0b7cd7 // mul x23, x6, x11
+	WORD $0x8b061678 // add x24, x19, x6, lsl #5
+	WORD $0xaa0203f9 // mov x25, x2
+	WORD $0xf9800300 // prfm pldl1keep, [x24]
+	WORD $0xf9802300 // prfm pldl1keep, [x24, #64]
+	WORD $0xf9804300 // prfm pldl1keep, [x24, #128]
+	WORD $0xaa1603f8 // mov x24, x22
+	WORD $0x8b1708f7 // add x23, x7, x23, lsl #2
+	WORD $0xf98062f0 // prfm pstl1keep, [x23, #192]
+	WORD $0xf98082f0 // prfm pstl1keep, [x23, #256]
+	WORD $0xf980a2f0 // prfm pstl1keep, [x23, #320]
+	WORD $0xaa1503f7 // mov x23, x21
+	// .LBB46_11:
+	WORD $0xf9400b1a // ldr x26, [x24, #16]
+	WORD $0x3dc00300 // ldr q0, [x24]
+	WORD $0x91000739 // add x25, x25, #1
+	WORD $0xeb14033f // cmp x25, x20
+	WORD $0x8b100318 // add x24, x24, x16
+	WORD $0xf9000afa // str x26, [x23, #16]
+	WORD $0x3c8186e0 // str q0, [x23], #24
+	WORD $0x54ffff2b // b.lt .LBB46_11
+	WORD $0x910018c6 // add x6, x6, #6
+	WORD $0x910062d6 // add x22, x22, #24
+	WORD $0x8b1102b5 // add x21, x21, x17
+	WORD $0xeb0c00df // cmp x6, x12
+	WORD $0x54fffd0b // b.lt .LBB46_10
+	WORD $0x17ffffd7 // b .LBB46_7
+	// .LBB46_13:
 	WORD $0x9b0c7d6b // mul x11, x11, x12
 	WORD $0x8b0b094b // add x11, x10, x11, lsl #2
-	// .LBB44_14:
+	// .LBB46_14:
 	WORD $0xeb0d019f // cmp x12, x13
-	WORD $0x5400048a // b.ge .LBB44_24
+	WORD $0x5400048a // b.ge .LBB46_24
 	WORD $0x9b0e7d8f // mul x15, x12, x14
 	WORD $0x8b0e05d0 // add x16, x14, x14, lsl #1
 	WORD $0xf940280a // ldr x10, [x0, #80]
@@ -6457,47 +7914,48 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xd37ef5ce // lsl x14, x14, #2
 	WORD $0x8b0f0929 // add x9, x9, x15, lsl #2
 	WORD $0xd37df20f // lsl x15, x16, #3
-	WORD $0x14000005 // b .LBB44_17
-	// .LBB44_16:
+	WORD $0x14000005 // b .LBB46_17
+	// .LBB46_16:
 	WORD $0x9100198c // add x12, x12, #6
 	WORD $0x8b0f0129 // add x9, x9, x15
 	WORD $0xeb0d019f // cmp x12, x13
-	WORD $0x5400030a // b.ge .LBB44_24
-	// .LBB44_17:
+	WORD $0x5400030a // b.ge .LBB46_24
+	// .LBB46_17:
 	WORD $0xf100055f // cmp x10, #1
-	WORD $0x54ffff6b // b.lt .LBB44_16
+	WORD $0x54ffff6b // b.lt .LBB46_16
 	WORD $0xaa1f03f0 // mov x16, xzr
 	WORD $0x91001591 // add x17, x12, #5
 	WORD $0xaa0903e0 // mov x0, x9
-	WORD $0x14000005 // b .LBB44_20
-	// .LBB44_19:
+	WORD $0x14000005 // b .LBB46_20
+	// .LBB46_19:
 	WORD $0x91000610 // add x16, x16, #1
 	WORD $0x8b080000 // add x0, x0, x8
 	WORD $0xeb0a021f // cmp x16, x10
-	WORD $0x54fffe60 // b.eq .LBB44_16
-	// .LBB44_20:
+	WORD $0x54fffe60 // b.eq .LBB46_16
+	// .LBB46_20:
 	WORD $0xaa0003e1 // mov x1, x0
 	WORD $0xaa0c03e2 // mov x2, x12
-	WORD $0x14000006 // b .LBB44_22
-	// .LBB44_21:
+	WORD $0x14000006 // b .LBB46_22
+	// .LBB46_21:
 	WORD $0xeb11005f // cmp x2, x17
 	WORD $0x91000442 // add x2, x2, #1
 	WORD $0x8b0e0021 // add x1, x1, x14
 	WORD $0xbc004560 // str s0, [x11], #4
-	WORD $0x54fffeaa // b.ge .LBB44_19
-	// .LBB44_22:
+	WORD $0x54fffeaa // b.ge .LBB46_19
+	// .LBB46_22:
 	WORD $0x2f00e400 // movi d0, #0000000000000000
 	WORD $0xeb0d005f // cmp x2, x13
-	WORD $0x54ffff2a // b.ge .LBB44_21
+	WORD $0x54ffff2a // b.ge .LBB46_21
 	WORD $0xbd400020 // ldr s0, [x1]
-	WORD $0x17fffff7 // b .LBB44_21
-	// .LBB44_24:
-	WORD $0xa9434ff4 // ldp x20, x19, [sp, #48]
-	WORD $0xa94257f6 // ldp x22, x21, [sp, #32]
-	WORD $0xa9415ff8 // ldp x24, x23, [sp, #16]
-	WORD $0xf84407f9 // ldr x25, [sp], #64
+	WORD $0x17fffff7 // b .LBB46_21
+	// .LBB46_24:
+	WORD $0xa9444ff4 // ldp x20, x19, [sp, #64]
+	WORD $0xa94357f6 // ldp x22, x21, [sp, #48]
+	WORD $0xa9425ff8 // ldp x24, x23, [sp, #32]
+	WORD $0xa94167fa // ldp x26, x25, [sp, #16]
+	WORD $0xa8c56ffd // ldp x29, x27, [sp], #80
 	WORD $0xd65f03c0 // ret
-	// .LBB44_25:
+	// .LBB46_25:
 	WORD $0xf9402c10 // ldr x16, [x0, #88]
 	WORD $0x8b0d05ab // add x11, x13, x13, lsl #1
 	WORD $0xaa1f03f1 // mov x17, xzr
@@ -6514,918 +7972,1067 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xcb070267 // sub x7, x19, x7
 	WORD $0x52800313 // mov w19, #24
 	WORD $0xaa0a03eb // mov x11, x10
-	// .LBB44_26:
-	WORD $0x9b117e0c // mul x12, x16, x17
-	WORD $0xaa1f03f4 // mov x20, xzr
+	// .LBB46_26:
+	WORD $0x9100222c // add x12, x17, #8
+	WORD $0x9b117e14 // mul x20, x16, x17
+	WORD $0xaa1f03f5 // mov x21, xzr
+	WORD $0x9b0c7e0c // mul x12, x16, x12
+	WORD $0x8b140934 // add x20, x9, x20, lsl #2
 	WORD $0x8b0c092c // add x12, x9, x12, lsl #2
-	// .LBB44_27:
-	WORD $0xaa1403f5 // mov x21, x20
-	WORD $0x91002294 // add x20, x20, #8
-	WORD $0xeb0d029f // cmp x20, x13
-	WORD $0x9a95c1d5 // csel x21, x14, x21, gt
-	WORD $0x8b150996 // add x22, x12, x21, lsl #2
-	WORD $0x9b132eb5 // madd x21, x21, x19, x11
-	WORD $0x8b0202d8 // add x24, x22, x2
-	WORD $0x8b0402d9 // add x25, x22, x4
-	WORD $0x8b100ad7 // add x23, x22, x16, lsl #2
-	WORD $0xad400707 // ldp q7, q1, [x24]
-	WORD $0x8b0502d8 // add x24, x22, x5
-	WORD $0xad400b34 // ldp q20, q2, [x25]
-	WORD $0x8b0602d9 // add x25, x22, x6
-	WORD $0xad401715 // ldp q21, q5, [x24]
-	WORD $0x8b0702d8 // add x24, x22, x7
-	WORD $0xad401b36 // ldp q22, q6, [x25]
-	WORD $0xad404317 // ldp q23, q16, [x24]
-	WORD $0xad4002c3 // ldp q3, q0, [x22]
-	WORD $0x8b0302d6 // add x22, x22, x3
-	WORD $0x4e953a98 // zip1 v24.4s, v20.4s, v21.4s
-	WORD $0xad4012d3 // ldp q19, q4, [x22]
-	WORD $0x4e973ad9 // zip1 v25.4s, v22.4s, v23.4s
-	WORD $0xad4046f2 // ldp q18, q17, [x23]
-	WORD $0x4e957a94 // zip2 v20.4s, v20.4s, v21.4s
-	WORD $0x4e977ad5 // zip2 v21.4s, v22.4s, v23.4s
-	WORD $0x4e9338fa // zip1 v26.4s, v7.4s, v19.4s
-	WORD $0x4e9378e7 // zip2 v7.4s, v7.4s, v19.4s
-	WORD $0x4e853853 // zip1 v19.4s, v2.4s, v5.4s
-	WORD $0x4e92387b // zip1 v27.4s, v3.4s, v18.4s
-	WORD $0x4e927863 // zip2 v3.4s, v3.4s, v18.4s
-	WORD $0x4e857842 // zip2 v2.4s, v2.4s, v5.4s
-	WORD $0x4ed97b12 // zip2 v18.2d, v24.2d, v25.2d
-	WORD $0x6e180738 // mov v24.d[1], v25.d[0]
-	WORD $0x4e9038d9 // zip1 v25.4s, v6.4s, v16.4s
-	WORD $0x4ed57a97 // zip2 v23.2d, v20.2d, v21.2d
-	WORD $0x6e1806b4 // mov v20.d[1], v21.d[0]
-	WORD $0x4e913815 // zip1 v21.4s, v0.4s, v17.4s
-	WORD $0x4e917800 // zip2 v0.4s, v0.4s, v17.4s
-	WORD $0x4e9078c5 // zip2 v5.4s, v6.4s, v16.4s
-	WORD $0x4eb31e66 // mov v6.16b, v19.16b
-	WORD $0x4eda7b76 // zip2 v22.2d, v27.2d, v26.2d
-	WORD $0x6e18075b // mov v27.d[1], v26.d[0]
-	WORD $0x3c8282b2 // stur q18, [x21, #40]
-	WORD $0x4ec77872 // zip2 v18.2d, v3.2d, v7.2d
-	WORD $0x6e1804e3 // mov v3.d[1], v7.d[0]
-	WORD $0x4e843827 // zip1 v7.4s, v1.4s, v4.4s
-	WORD $0x4eb51eb0 // mov v16.16b, v21.16b
-	WORD $0x4e847821 // zip2 v1.4s, v1.4s, v4.4s
+	// .LBB46_27:
+	WORD $0xaa1503f6 // mov x22, x21
+	WORD $0x910022b5 // add x21, x21, #8
+	WORD $0xeb0d02bf // cmp x21, x13
+	WORD $0x9a96c1d6 // csel x22, x14, x22, gt
+	WORD $0x8b0d02d8 // add x24, x22, x13
+	WORD $0x8b1606d7 // add x23, x22, x22, lsl #1
+	WORD $0x8b160a99 // add x25, x20, x22, lsl #2
+	WORD $0x9b132f18 // madd x24, x24, x19, x11
+	WORD $0xd37df2f6 // lsl x22, x23, #3
+	WORD $0x8b100b37 // add x23, x25, x16, lsl #2
+	WORD $0x8b02033a // add x26, x25, x2
+	WORD $0x8b03033d // add x29, x25, x3
+	WORD $0x8b16019b // add x27, x12, x22
+	WORD $0x8b160176 // add x22, x11, x22
+	WORD $0xf9800360 // prfm pldl1keep, [x27]
+	WORD $0xf9802360 // prfm pldl1keep, [x27, #64]
+	WORD $0xf9804360 // prfm pldl1keep, [x27, #128]
+	WORD $0x8b04033b // add x27, x25, x4
+	WORD $0xf9800310 // prfm pstl1keep, [x24]
+	WORD $0xf9802310 // prfm pstl1keep, [x24, #64]
+	WORD $0xf9804310 // prfm pstl1keep, [x24, #128]
+	WORD $0x8b050338 // add x24, x25, x5
+	WORD $0xad401373 // ldp q19, q4, [x27]
+	WORD $0xad401b14 // ldp q20, q6, [x24]
+	WORD $0xad4002f0 // ldp q16, q0, [x23]
+	WORD $0x8b060337 // add x23, x25, x6
+	WORD $0xad400731 // ldp q17, q1, [x25]
+	WORD $0x8b070339 // add x25, x25, x7
+	WORD $0xad400fb2 // ldp q18, q3, [x29]
+	WORD $0x4e943a78 // zip1 v24.4s, v19.4s, v20.4s
+	WORD $0xad4016f5 // ldp q21, q5, [x23]
+	WORD $0x4e947a73 // zip2 v19.4s, v19.4s, v20.4s
+	WORD $0xad401f36 // ldp q22, q7, [x25]
+	WORD $0x4e903a39 // zip1 v25.4s, v17.4s, v16.4s
+	WORD $0xad400b57 // ldp q23, q2, [x26]
+	WORD $0x4e907a30 // zip2 v16.4s, v17.4s, v16.4s
+	WORD $0x4e963abb // zip1 v27.4s, v21.4s, v22.4s
+	WORD $0x4e967ab4 // zip2 v20.4s, v21.4s, v22.4s
+	WORD $0x4e923afa // zip1 v26.4s, v23.4s, v18.4s
+	WORD $0x4e927af1 // zip2 v17.4s, v23.4s, v18.4s
+	WORD $0x4eb81f12 // mov v18.16b, v24.16b
+	WORD $0x4e803837 // zip1 v23.4s, v1.4s, v0.4s
+	WORD $0x4e807820 // zip2 v0.4s, v1.4s, v0.4s
+	WORD $0x4e867881 // zip2 v1.4s, v4.4s, v6.4s
+	WORD $0x6e180772 // mov v18.d[1], v27.d[0]
+	WORD $0x4edb7b16 // zip2 v22.2d, v24.2d, v27.2d
+	WORD $0x4ed47a78 // zip2 v24.2d, v19.2d, v20.2d
+	WORD $0x4eda7b35 // zip2 v21.2d, v25.2d, v26.2d
+	WORD $0x6e180759 // mov v25.d[1], v26.d[0]
+	WORD $0x4e86389a // zip1 v26.4s, v4.4s, v6.4s
+	WORD $0x6e180693 // mov v19.d[1], v20.d[0]
+	WORD $0x4eb71ee6 // mov v6.16b, v23.16b
+	WORD $0x4e8738b4 // zip1 v20.4s, v5.4s, v7.4s
+	WORD $0x4e8778a4 // zip2 v4.4s, v5.4s, v7.4s
+	WORD $0x3c8282d6 // stur q22, [x22, #40]
+	WORD $0xad004ad9 // stp q25, q18, [x22]
+	WORD $0x4ed17a12 // zip2 v18.2d, v16.2d, v17.2d
+	WORD $0x6e180630 // mov v16.d[1], v17.d[0]
+	WORD $0x4e833851 // zip1 v17.4s, v2.4s, v3.4s
+	WORD $0x4e837842 // zip2 v2.4s, v2.4s, v3.4s
+	WORD $0x4eba1f45 // mov v5.16b, v26.16b
+	WORD $0x4ed47b43 // zip2 v3.2d, v26.2d, v20.2d
+	WORD $0x3c8182d5 // stur q21, [x22, #24]
+	WORD $0x3c8582d8 // stur q24, [x22, #88]
+	WORD $0xad01ced0 // stp q16, q19, [x22, #48]
+	WORD $0x4ea11c30 // mov v16.16b, v1.16b
+	WORD $0x6e180685 // mov v5.d[1], v20.d[0]
+	WORD $0x6e180626 // mov v6.d[1], v17.d[0]
+	WORD $0x4ed17ae7 // zip2 v7.2d, v23.2d, v17.2d
 	WORD $0x4ea01c11 // mov v17.16b, v0.16b
-	WORD $0x6e180726 // mov v6.d[1], v25.d[0]
-	WORD $0x3c8582b7 // stur q23, [x21, #88]
-	WORD $0xad0062bb // stp q27, q24, [x21]
-	WORD $0xad01d2a3 // stp q3, q20, [x21, #48]
-	WORD $0x4ed97a63 // zip2 v3.2d, v19.2d, v25.2d
-	WORD $0x6e1804f0 // mov v16.d[1], v7.d[0]
-	WORD $0x4ec77aa4 // zip2 v4.2d, v21.2d, v7.2d
-	WORD $0x4ea21c47 // mov v7.16b, v2.16b
-	WORD $0x6e180431 // mov v17.d[1], v1.d[0]
-	WORD $0x4ec57842 // zip2 v2.2d, v2.2d, v5.2d
-	WORD $0x4ec17800 // zip2 v0.2d, v0.2d, v1.2d
-	WORD $0x3c8182b6 // stur q22, [x21, #24]
-	WORD $0x6e1804a7 // mov v7.d[1], v5.d[0]
-	WORD $0x3c8482b2 // stur q18, [x21, #72]
-	WORD $0xad031ab0 // stp q16, q6, [x21, #96]
-	WORD $0x3c8882a3 // stur q3, [x21, #136]
-	WORD $0x3c8782a4 // stur q4, [x21, #120]
-	WORD $0xad049eb1 // stp q17, q7, [x21, #144]
-	WORD $0x3c8b82a2 // stur q2, [x21, #184]
-	WORD $0x3c8a82a0 // stur q0, [x21, #168]
-	WORD $0x54fff76b // b.lt .LBB44_27
+	WORD $0x4ec47821 // zip2 v1.2d, v1.2d, v4.2d
+	WORD $0x4ec27800 // zip2 v0.2d, v0.2d, v2.2d
+	WORD $0x3c8482d2 // stur q18, [x22, #72]
+	WORD $0x6e180490 // mov v16.d[1], v4.d[0]
+	WORD $0x3c8882c3 // stur q3, [x22, #136]
+	WORD $0x6e180451 // mov v17.d[1], v2.d[0]
+	WORD $0xad0316c6 // stp q6, q5, [x22, #96]
+	WORD $0x3c8782c7 // stur q7, [x22, #120]
+	WORD $0x3c8b82c1 // stur q1, [x22, #184]
+	WORD $0xad04c2d1 // stp q17, q16, [x22, #144]
+	WORD $0x3c8a82c0 // stur q0, [x22, #168]
+	WORD $0x54fff5eb // b.lt .LBB46_27
 	WORD $0x91003a34 // add x20, x17, #14
 	WORD $0x91001a2c // add x12, x17, #6
 	WORD $0x8b01016b // add x11, x11, x1
 	WORD $0xeb0f029f // cmp x20, x15
 	WORD $0xaa0c03f1 // mov x17, x12
-	WORD $0x54fff64d // b.le .LBB44_26
-	WORD $0x17ffff42 // b .LBB44_4
+	WORD $0x54fff46d // b.le .LBB46_26
+	WORD $0x17ffff25 // b .LBB46_4
 
 	// turn:
-	WORD $0xf81c0ff9 // str x25, [sp, #-64]!
-	WORD $0xa9015ff8 // stp x24, x23, [sp, #16]
-	WORD $0xa90257f6 // stp x22, x21, [sp, #32]
-	WORD $0xa9034ff4 // stp x20, x19, [sp, #48]
-	WORD $0xa942a009 // ldp x9, x8, [x0, #40]
-	WORD $0xf9402c0d // ldr x13, [x0, #88]
-	WORD $0xa940b80f // ldp x15, x14, [x0, #8]
-	WORD $0xd37ef5ab // lsl x11, x13, #2
-	WORD $0xd37ced10 // lsl x16, x8, #4
-	WORD $0xd37ae50a // lsl x10, x8, #6
-	WORD $0xf100213f // cmp x9, #8
-	WORD $0x5400078a // b.ge .LBB45_14
-	WORD $0xaa1f03ec // mov x12, xzr
-	// .LBB45_2:
-	WORD $0xeb09019f // cmp x12, x9
-	WORD $0x5400068a // b.ge .LBB45_13
-	WORD $0xd37ae531 // lsl x17, x9, #6
-	WORD $0x9b087d81 // mul x1, x12, x8
-	WORD $0xf100061f // cmp x16, #1
-	WORD $0xd1010231 // sub x17, x17, #64
-	WORD $0x9b113900 // madd x0, x8, x17, x14
-	WORD $0x9a9fc611 // csinc x17, x16, xzr, gt
-	WORD $0xf1001e1f // cmp x16, #7
-	WORD $0x8b110122 // add x2, x9, x17
-	WORD $0xfa41c9a0 // ccmp x13, #1, #0, gt
-	WORD $0xd379e50d // ubfx x13, x8, #57, #1
-	WORD $0x8b0209e2 // add x2, x15, x2, lsl #2
-	WORD $0x8b0c09ef // add x15, x15, x12, lsl #2
-	WORD $0x8b0119ce // add x14, x14, x1, lsl #6
-	WORD $0x1a9f17e1 // cset w1, eq
-	WORD $0xd1001050 // sub x16, x2, #4
-	WORD $0x8b110800 // add x0, x0, x17, lsl #2
-	WORD $0xeb0001ff // cmp x15, x0
-	WORD $0xfa5031c2 // ccmp x14, x16, #2, lo
-	WORD $0x1a9f25b0 // csinc w16, w13, wzr, hs
-	WORD $0x927cea2d // and x13, x17, #0x7ffffffffffffff0
-	WORD $0x9242f9ad // and x13, x13, #0xdfffffffffffffff
-	WORD $0x2a210210 // orn w16, w16, w1
-	WORD $0x14000006 // b .LBB45_5
-	// .LBB45_4:
-	WORD $0x9100058c // add x12, x12, #1
-	WORD $0x910011ef // add x15, x15, #4
-	WORD $0x8b0a01ce // add x14, x14, x10
-	WORD $0xeb09019f // cmp x12, x9
-	WORD $0x54000300 // b.eq .LBB45_13
-	// .LBB45_5:
-	WORD $0xf100051f // cmp x8, #1
-	WORD $0x54ffff4b // b.lt .LBB45_4
-	WORD $0x36000070 // tbz w16, #0, .LBB45_8
-	WORD $0xaa1f03e0 // mov x0, xzr
-	WORD $0x1400000b // b .LBB45_11
-	// .LBB45_8:
-	WORD $0xaa0e03e0 // mov x0, x14
-	WORD $0xaa0f03e1 // mov x1, x15
-	WORD $0xaa0d03e2 // mov x2, x13
-	// .LBB45_9:
-	WORD $0x3cc10400 // ldr q0, [x0], #16
-	WORD $0xf1001042 // subs x2, x2, #4
-	WORD $0x3c810420 // str q0, [x1], #16
-	WORD $0x54ffffa1 // b.ne .LBB45_9
-	WORD $0xeb0d023f // cmp x17, x13
-	WORD $0xaa0d03e0 // mov x0, x13
-	WORD $0x54fffda0 // b.eq .LBB45_4
-	// .LBB45_11:
-	WORD $0x9b007d61 // mul x1, x11, x0
-	// .LBB45_12:
-	WORD $0xbc6079c0 // ldr s0, [x14, x0, lsl #2]
-	WORD $0x91000400 // add x0, x0, #1
-	WORD $0xeb00023f // cmp x17, x0
-	WORD $0xbc2169e0 // str s0, [x15, x1]
-	WORD $0x8b0b0021 // add x1, x1, x11
-	WORD $0x54ffff61 // b.ne .LBB45_12
-	WORD $0x17ffffe5 // b .LBB45_4
-	// .LBB45_13:
-	WORD $0xa9434ff4 // ldp x20, x19, [sp, #48]
-	WORD $0xa94257f6 // ldp x22, x21, [sp, #32]
-	WORD $0xa9415ff8 // ldp x24, x23, [sp, #16]
-	WORD $0xf84407f9 // ldr x25, [sp], #64
-	WORD $0xd65f03c0 // ret
-	// .LBB45_14:
-	WORD $0x8b0d05ac // add x12, x13, x13, lsl #1
-	WORD $0xd37be9a0 // lsl x0, x13, #5
-	WORD $0x8b0d0162 // add x2, x11, x13
+	WORD $0xf940140c // ldr x12, [x0, #40]
+	WORD $0xf100059f // cmp x12, #1
+	WORD $0x5400204b // b.lt .LBB47_27
+	WORD $0xd10343ff // sub sp, sp, #208
+	WORD $0xf9003bfd // str x29, [sp, #112]
+	WORD $0xa9086ffe // stp x30, x27, [sp, #128]
+	WORD $0xa90967fa // stp x26, x25, [sp, #144]
+	WORD $0xa90a5ff8 // stp x24, x23, [sp, #160]
+	WORD $0xa90b57f6 // stp x22, x21, [sp, #176]
+	WORD $0xa90c4ff4 // stp x20, x19, [sp, #192]
+	WORD $0xf9402c04 // ldr x4, [x0, #88]
+	WORD $0xf940180d // ldr x13, [x0, #48]
+	WORD $0x52800388 // mov w8, #28
+	WORD $0xa9409c0e // ldp x14, x7, [x0, #8]
+	WORD $0x5280018a // mov w10, #12
+	WORD $0x9b083890 // madd x16, x4, x8, x14
 	WORD $0xd37cedb1 // lsl x17, x13, #4
-	WORD $0xd37df1a1 // lsl x1, x13, #3
-	WORD $0xd37ef442 // lsl x2, x2, #2
-	WORD $0xd37df183 // lsl x3, x12, #3
-	WORD $0xd37ef584 // lsl x4, x12, #2
-	WORD $0xcb0b0005 // sub x5, x0, x11
-	WORD $0xd377d906 // lsl x6, x8, #9
-	WORD $0x52800114 // mov w20, #8
-	WORD $0xaa0e03e7 // mov x7, x14
-	WORD $0xaa0f03f3 // mov x19, x15
-	WORD $0x14000006 // b .LBB45_16
-	// .LBB45_15:
-	WORD $0x91002194 // add x20, x12, #8
-	WORD $0x91008273 // add x19, x19, #32
-	WORD $0x8b0600e7 // add x7, x7, x6
-	WORD $0xeb09029f // cmp x20, x9
-	WORD $0x54fff68c // b.gt .LBB45_2
-	// .LBB45_16:
-	WORD $0xf100051f // cmp x8, #1
-	WORD $0xaa1403ec // mov x12, x20
-	WORD $0xaa1f03f4 // mov x20, xzr
-	WORD $0x5400092b // b.lt .LBB45_19
-	WORD $0xaa0703f5 // mov x21, x7
-	WORD $0xaa1303f6 // mov x22, x19
-	// .LBB45_18:
-	WORD $0x8b0a02b7 // add x23, x21, x10
-	WORD $0x91002294 // add x20, x20, #8
-	WORD $0x8b0a02f8 // add x24, x23, x10
-	WORD $0xad405ae7 // ldp q7, q22, [x23]
-	WORD $0x8b0a0317 // add x23, x24, x10
-	WORD $0xad400305 // ldp q5, q0, [x24]
-	WORD $0x8b0a02f8 // add x24, x23, x10
-	WORD $0xad404af0 // ldp q16, q18, [x23]
-	WORD $0x8b0a0319 // add x25, x24, x10
-	WORD $0xad400711 // ldp q17, q1, [x24]
-	WORD $0x8b0a0338 // add x24, x25, x10
-	WORD $0xad400b33 // ldp q19, q2, [x25]
-	WORD $0x8b0a0319 // add x25, x24, x10
-	WORD $0xad401314 // ldp q20, q4, [x24]
-	WORD $0xacc15ea3 // ldp q3, q23, [x21], #32
-	WORD $0xad401b35 // ldp q21, q6, [x25]
-	WORD $0x4e9038b9 // zip1 v25.4s, v5.4s, v16.4s
-	WORD $0x4e933a3a // zip1 v26.4s, v17.4s, v19.4s
+	WORD $0x52800289 // mov w9, #20
+	WORD $0x5280030b // mov w11, #24
+	WORD $0xd377d9a6 // lsl x6, x13, #9
+	WORD $0xd37ef496 // lsl x22, x4, #2
+	WORD $0x9b047da8 // mul x8, x13, x4
+	WORD $0xf100063f // cmp x17, #1
+	WORD $0xd37ae5a1 // lsl x1, x13, #6
+	WORD $0x9a9fc634 // csinc x20, x17, xzr, gt
+	WORD $0xf1001e3f // cmp x17, #7
+	WORD $0xd37be897 // lsl x23, x4, #5
+	WORD $0x9b0a3880 // madd x0, x4, x10, x14
+	WORD $0xd37ef68a // lsl x10, x20, #2
+	WORD $0xfa41c880 // ccmp x4, #1, #0, gt
+	WORD $0x8b040dd8 // add x24, x14, x4, lsl #3
+	WORD $0x8b0411d9 // add x25, x14, x4, lsl #4
+	WORD $0xaa1f03e2 // mov x2, xzr
+	WORD $0x9b0b3883 // madd x3, x4, x11, x14
+	WORD $0xaa1f03e5 // mov x5, xzr
+	WORD $0xaa1f03ef // mov x15, xzr
+	WORD $0xd37ae508 // lsl x8, x8, #6
+	WORD $0x927cea9b // and x27, x20, #0x7ffffffffffffff0
+	WORD $0x1a9f17eb // cset w11, eq
+	WORD $0x9b093893 // madd x19, x4, x9, x14
+	WORD $0x8b0a00e9 // add x9, x7, x10
+	WORD $0x8b1601da // add x26, x14, x22
+	WORD $0xa901a3e7 // stp x7, x8, [sp, #24]
+	WORD $0x8b0a01c8 // add x8, x14, x10
+	WORD $0xaa0e03fd // mov x29, x14
+	WORD $0xd1001108 // sub x8, x8, #4
+	WORD $0xaa0c03ea // mov x10, x12
+	WORD $0xb90017eb // str w11, [sp, #20]
+	WORD $0xa90027e8 // stp x8, x9, [sp]
+	WORD $0x8b0700c8 // add x8, x6, x7
+	WORD $0x91020109 // add x9, x8, #128
+	WORD $0xa903b3e4 // stp x4, x12, [sp, #56]
+	WORD $0xa902d3fb // stp x27, x20, [sp, #40]
+	WORD $0x1400000f // b .LBB47_3
+	// .LBB47_2:
+	WORD $0xa945bfe9 // ldp x9, x15, [sp, #88]
+	WORD $0x910004a5 // add x5, x5, #1
+	WORD $0xa943b3e4 // ldp x4, x12, [sp, #56]
+	WORD $0xf9402bea // ldr x10, [sp, #80]
+	WORD $0xf9403fe2 // ldr x2, [sp, #120]
+	WORD $0xf94013e8 // ldr x8, [sp, #32]
+	WORD $0x8b0f008f // add x15, x4, x15
+	WORD $0xcb04014a // sub x10, x10, x4
+	WORD $0x8b080042 // add x2, x2, x8
+	WORD $0xeb0c01ff // cmp x15, x12
+	WORD $0x8b0800e7 // add x7, x7, x8
+	WORD $0x8b080129 // add x9, x9, x8
+	WORD $0x8b0803bd // add x29, x29, x8
+	WORD $0x5400174a // b.ge .LBB47_26
+	// .LBB47_3:
+	WORD $0xeb0a009f // cmp x4, x10
+	WORD $0xcb0f0188 // sub x8, x12, x15
+	WORD $0xa90617ef // stp x15, x5, [sp, #96]
+	WORD $0x9a8ab08b // csel x11, x4, x10, lt
+	WORD $0xeb04011f // cmp x8, x4
+	WORD $0xf9003fe2 // str x2, [sp, #120]
+	WORD $0x9a84b10f // csel x15, x8, x4, lt
+	WORD $0xa904abeb // stp x11, x10, [sp, #72]
+	WORD $0xf10021ff // cmp x15, #8
+	WORD $0xf9002fe9 // str x9, [sp, #88]
+	WORD $0x540007aa // b.ge .LBB47_16
+	WORD $0xaa1f03f5 // mov x21, xzr
+	// .LBB47_5:
+	WORD $0xa942d3fb // ldp x27, x20, [sp, #40]
+	WORD $0xeb0f02bf // cmp x21, x15
+	WORD $0xf94037e5 // ldr x5, [sp, #104]
+	WORD $0xf94027e2 // ldr x2, [sp, #72]
+	WORD $0x54fffc4a // b.ge .LBB47_2
+	WORD $0x9b057c28 // mul x8, x1, x5
+	WORD $0xa9402bef // ldp x15, x10, [sp]
+	WORD $0xd37ae449 // lsl x9, x2, #6
+	WORD $0xd1010129 // sub x9, x9, #64
+	WORD $0x8b08014a // add x10, x10, x8
+	WORD $0x8b0801cc // add x12, x14, x8
+	WORD $0x9b0929aa // madd x10, x13, x9, x10
+	WORD $0xf9400fe9 // ldr x9, [sp, #24]
+	WORD $0x8b080129 // add x9, x9, x8
+	WORD $0x9b15242b // madd x11, x1, x21, x9
+	WORD $0x8b0801e8 // add x8, x15, x8
+	WORD $0xd37ef6a9 // lsl x9, x21, #2
+	WORD $0x8b020908 // add x8, x8, x2, lsl #2
+	WORD $0x8b09018c // add x12, x12, x9
+	WORD $0xeb0a019f // cmp x12, x10
+	WORD $0x9b157c2a // mul x10, x1, x21
+	WORD $0xfa483162 // ccmp x11, x8, #2, lo
+	WORD $0xb94017eb // ldr w11, [sp, #20]
+	WORD $0xfa402828 // ccmp x1, #0, #8, hs
+	WORD $0x1a9f57e8 // cset w8, mi
+	WORD $0x2a2b010b // orn w11, w8, w11
+	WORD $0x14000006 // b .LBB47_8
+	// .LBB47_7:
+	WORD $0x910006b5 // add x21, x21, #1
+	WORD $0x91001129 // add x9, x9, #4
+	WORD $0x8b01014a // add x10, x10, x1
+	WORD $0xeb0202bf // cmp x21, x2
+	WORD $0x54fff8e0 // b.eq .LBB47_2
+	// .LBB47_8:
+	WORD $0xf10005bf // cmp x13, #1
+	WORD $0x54ffff4b // b.lt .LBB47_7
+	WORD $0x3600006b // tbz w11, #0, .LBB47_11
+	WORD $0xaa1f03e8 // mov x8, xzr
+	WORD $0x1400000d // b .LBB47_14
+	// .LBB47_11:
+	WORD $0xaa0a03ec // mov x12, x10
+	WORD $0xaa0903ef // mov x15, x9
+	WORD $0x927cea84 // and x4, x20, #0x7ffffffffffffff0
+	// .LBB47_12:
+	WORD $0x3cec68e0 // ldr q0, [x7, x12]
+	WORD $0xf1001084 // subs x4, x4, #4
+	WORD $0x9100418c // add x12, x12, #16
+	WORD $0x3caf6ba0 // str q0, [x29, x15]
+	WORD $0x910041ef // add x15, x15, #16
+	WORD $0x54ffff61 // b.ne .LBB47_12
+	WORD $0xeb1b029f // cmp x20, x27
+	WORD $0x927cea88 // and x8, x20, #0x7ffffffffffffff0
+	WORD $0x54fffd60 // b.eq .LBB47_7
+	// .LBB47_14:
+	WORD $0x9b0876cc // madd x12, x22, x8, x29
+	WORD $0x8b0808ef // add x15, x7, x8, lsl #2
+	WORD $0xcb080284 // sub x4, x20, x8
+	// .LBB47_15:
+	WORD $0xbc6a69e0 // ldr s0, [x15, x10]
+	WORD $0xf1000484 // subs x4, x4, #1
+	WORD $0x910011ef // add x15, x15, #4
+	WORD $0xbc296980 // str s0, [x12, x9]
+	WORD $0x8b16018c // add x12, x12, x22
+	WORD $0x54ffff61 // b.ne .LBB47_15
+	WORD $0x17ffffe1 // b .LBB47_7
+	// .LBB47_16:
+	WORD $0xaa1d03e5 // mov x5, x29
+	WORD $0xaa0903e4 // mov x4, x9
+	WORD $0xaa0703fe // mov x30, x7
+	WORD $0xaa0203eb // mov x11, x2
+	WORD $0x52800109 // mov w9, #8
+	WORD $0x14000008 // b .LBB47_18
+	// .LBB47_17:
+	WORD $0x910022a9 // add x9, x21, #8
+	WORD $0x9100816b // add x11, x11, #32
+	WORD $0x8b0603de // add x30, x30, x6
+	WORD $0xeb0f013f // cmp x9, x15
+	WORD $0x8b060084 // add x4, x4, x6
+	WORD $0x910080a5 // add x5, x5, #32
+	WORD $0x54fff72c // b.gt .LBB47_5
+	// .LBB47_18:
+	WORD $0xf10005bf // cmp x13, #1
+	WORD $0xaa0903f5 // mov x21, x9
+	WORD $0xaa1f03ea // mov x10, xzr
+	WORD $0x54000a0b // b.lt .LBB47_21
+	WORD $0xaa0403fb // mov x27, x4
+	WORD $0xaa1e03ec // mov x12, x30
+	WORD $0xaa0b03e9 // mov x9, x11
+	// .LBB47_20:
+	WORD $0x8b010188 // add x8, x12, x1
+	WORD $0xf8980360 // prfum pldl1keep, [x27, #-128]
+	WORD $0xf89c0360 // prfum pldl1keep, [x27, #-64]
+	WORD $0x8b010114 // add x20, x8, x1
+	WORD $0xf9800360 // prfm pldl1keep, [x27]
+	WORD $0xf9802360 // prfm pldl1keep, [x27, #64]
+	WORD $0x8b010282 // add x2, x20, x1
+	WORD $0xad401d04 // ldp q4, q7, [x8]
+	WORD $0x8b010048 // add x8, x2, x1
+	WORD $0xad400295 // ldp q21, q0, [x20]
+	WORD $0x8b010114 // add x20, x8, x1
+	WORD $0xad400512 // ldp q18, q1, [x8]
+	WORD $0x8b010288 // add x8, x20, x1
+	WORD $0xad400a93 // ldp q19, q2, [x20]
+	WORD $0x8b010114 // add x20, x8, x1
+	WORD $0xad405056 // ldp q22, q20, [x2]
+	WORD $0xacc15d83 // ldp q3, q23, [x12], #32
+	WORD $0xad401510 // ldp q16, q5, [x8]
+	WORD $0x4e933a5a // zip1 v26.4s, v18.4s, v19.4s
+	WORD $0xad401a91 // ldp q17, q6, [x20]
+	WORD $0x4e963ab9 // zip1 v25.4s, v21.4s, v22.4s
+	WORD $0x4e843878 // zip1 v24.4s, v3.4s, v4.4s
+	WORD $0x4e847864 // zip2 v4.4s, v3.4s, v4.4s
 	WORD $0x4e82383c // zip1 v28.4s, v1.4s, v2.4s
-	WORD $0x4e92381f // zip1 v31.4s, v0.4s, v18.4s
-	WORD $0x4e873878 // zip1 v24.4s, v3.4s, v7.4s
-	WORD $0x4e963afe // zip1 v30.4s, v23.4s, v22.4s
-	WORD $0x4e877867 // zip2 v7.4s, v3.4s, v7.4s
-	WORD $0x4e953a9b // zip1 v27.4s, v20.4s, v21.4s
-	WORD $0x4e86389d // zip1 v29.4s, v4.4s, v6.4s
-	WORD $0x4e9078a5 // zip2 v5.4s, v5.4s, v16.4s
-	WORD $0x4e937a30 // zip2 v16.4s, v17.4s, v19.4s
-	WORD $0x4e967ae3 // zip2 v3.4s, v23.4s, v22.4s
+	WORD $0x4e873afe // zip1 v30.4s, v23.4s, v7.4s
+	WORD $0x4e877ae3 // zip2 v3.4s, v23.4s, v7.4s
+	WORD $0x4e943817 // zip1 v23.4s, v0.4s, v20.4s
+	WORD $0x4e913a1b // zip1 v27.4s, v16.4s, v17.4s
+	WORD $0x4e8638bd // zip1 v29.4s, v5.4s, v6.4s
+	WORD $0x4e937a52 // zip2 v18.4s, v18.4s, v19.4s
 	WORD $0x4e827821 // zip2 v1.4s, v1.4s, v2.4s
-	WORD $0x4e957a91 // zip2 v17.4s, v20.4s, v21.4s
-	WORD $0x4e927800 // zip2 v0.4s, v0.4s, v18.4s
-	WORD $0x4e867882 // zip2 v2.4s, v4.4s, v6.4s
-	WORD $0x4ed97b16 // zip2 v22.2d, v24.2d, v25.2d
+	WORD $0x4e967aa7 // zip2 v7.4s, v21.4s, v22.4s
+	WORD $0x4e917a10 // zip2 v16.4s, v16.4s, v17.4s
+	WORD $0x4ed97b15 // zip2 v21.2d, v24.2d, v25.2d
 	WORD $0x6e180738 // mov v24.d[1], v25.d[0]
-	WORD $0x4ea71ce4 // mov v4.16b, v7.16b
-	WORD $0x4edb7b57 // zip2 v23.2d, v26.2d, v27.2d
+	WORD $0x4e947800 // zip2 v0.4s, v0.4s, v20.4s
+	WORD $0x4e8678a2 // zip2 v2.4s, v5.4s, v6.4s
+	WORD $0x4ea41c85 // mov v5.16b, v4.16b
+	WORD $0x4ea31c73 // mov v19.16b, v3.16b
+	WORD $0x4edb7b56 // zip2 v22.2d, v26.2d, v27.2d
 	WORD $0x6e18077a // mov v26.d[1], v27.d[0]
 	WORD $0x4edd7b99 // zip2 v25.2d, v28.2d, v29.2d
 	WORD $0x6e1807bc // mov v28.d[1], v29.d[0]
-	WORD $0x4edf7bdb // zip2 v27.2d, v30.2d, v31.2d
-	WORD $0x6e1807fe // mov v30.d[1], v31.d[0]
-	WORD $0x4eb01e06 // mov v6.16b, v16.16b
-	WORD $0x4ea11c32 // mov v18.16b, v1.16b
-	WORD $0x4ea31c73 // mov v19.16b, v3.16b
-	WORD $0x8b1102d7 // add x23, x22, x17
-	WORD $0x6e1804a4 // mov v4.d[1], v5.d[0]
-	WORD $0x4ed17a10 // zip2 v16.2d, v16.2d, v17.2d
-	WORD $0xad006ad8 // stp q24, q26, [x22]
-	WORD $0x4ec578e5 // zip2 v5.2d, v7.2d, v5.2d
-	WORD $0x4ec27821 // zip2 v1.2d, v1.2d, v2.2d
-	WORD $0x6e180626 // mov v6.d[1], v17.d[0]
-	WORD $0xad0072fe // stp q30, q28, [x23]
-	WORD $0x8b0b02d7 // add x23, x22, x11
-	WORD $0x6e180452 // mov v18.d[1], v2.d[0]
+	WORD $0x4ed77bdb // zip2 v27.2d, v30.2d, v23.2d
+	WORD $0x6e1806fe // mov v30.d[1], v23.d[0]
+	WORD $0x4eb21e46 // mov v6.16b, v18.16b
+	WORD $0x4ea11c31 // mov v17.16b, v1.16b
+	WORD $0x8b0901c8 // add x8, x14, x9
+	WORD $0x6e1804e5 // mov v5.d[1], v7.d[0]
 	WORD $0x6e180413 // mov v19.d[1], v0.d[0]
-	WORD $0xad005ef6 // stp q22, q23, [x23]
-	WORD $0x8b0202d7 // add x23, x22, x2
+	WORD $0x4ec77884 // zip2 v4.2d, v4.2d, v7.2d
+	WORD $0xad006918 // stp q24, q26, [x8]
+	WORD $0x8b090328 // add x8, x25, x9
+	WORD $0x4ec27821 // zip2 v1.2d, v1.2d, v2.2d
+	WORD $0x6e180606 // mov v6.d[1], v16.d[0]
+	WORD $0xad00711e // stp q30, q28, [x8]
+	WORD $0x8b090348 // add x8, x26, x9
+	WORD $0x6e180451 // mov v17.d[1], v2.d[0]
+	WORD $0xad005915 // stp q21, q22, [x8]
+	WORD $0x8b090268 // add x8, x19, x9
+	WORD $0x4ed07a50 // zip2 v16.2d, v18.2d, v16.2d
+	WORD $0xad00651b // stp q27, q25, [x8]
+	WORD $0x8b090308 // add x8, x24, x9
 	WORD $0x4ec07860 // zip2 v0.2d, v3.2d, v0.2d
-	WORD $0xeb10029f // cmp x20, x16
-	WORD $0xad0066fb // stp q27, q25, [x23]
-	WORD $0x8b0102d7 // add x23, x22, x1
-	WORD $0xad001ae4 // stp q4, q6, [x23]
-	WORD $0x8b0302d7 // add x23, x22, x3
-	WORD $0xad004af3 // stp q19, q18, [x23]
-	WORD $0x8b0402d7 // add x23, x22, x4
-	WORD $0xad0042e5 // stp q5, q16, [x23]
-	WORD $0x8b0502d7 // add x23, x22, x5
-	WORD $0x8b0002d6 // add x22, x22, x0
-	WORD $0xad0006e0 // stp q0, q1, [x23]
-	WORD $0x54fff76b // b.lt .LBB45_18
-	// .LBB45_19:
-	WORD $0xeb10029f // cmp x20, x16
-	WORD $0x54fff5ca // b.ge .LBB45_15
-	WORD $0x9b144d75 // madd x21, x11, x20, x19
-	WORD $0xd37ef696 // lsl x22, x20, #2
-	// .LBB45_21:
-	WORD $0xaa1f03f7 // mov x23, xzr
-	WORD $0xaa1603f8 // mov x24, x22
-	// .LBB45_22:
-	WORD $0xbc7868e0 // ldr s0, [x7, x24]
-	WORD $0x8b0a0318 // add x24, x24, x10
-	WORD $0xbc376aa0 // str s0, [x21, x23]
-	WORD $0x910012f7 // add x23, x23, #4
-	WORD $0xf10082ff // cmp x23, #32
-	WORD $0x54ffff61 // b.ne .LBB45_22
-	WORD $0x91000694 // add x20, x20, #1
-	WORD $0x910012d6 // add x22, x22, #4
-	WORD $0x8b0b02b5 // add x21, x21, x11
-	WORD $0xeb10029f // cmp x20, x16
-	WORD $0x54fffe81 // b.ne .LBB45_21
-	WORD $0x17ffff9e // b .LBB45_15
+	WORD $0x9100214a // add x10, x10, #8
+	WORD $0x9104037b // add x27, x27, #256
+	WORD $0xad001905 // stp q5, q6, [x8]
+	WORD $0x8b090068 // add x8, x3, x9
+	WORD $0xeb11015f // cmp x10, x17
+	WORD $0xad004513 // stp q19, q17, [x8]
+	WORD $0x8b090008 // add x8, x0, x9
+	WORD $0xad004104 // stp q4, q16, [x8]
+	WORD $0x8b090208 // add x8, x16, x9
+	WORD $0x8b170129 // add x9, x9, x23
+	WORD $0xad000500 // stp q0, q1, [x8]
+	WORD $0x54fff6ab // b.lt .LBB47_20
+	// .LBB47_21:
+	WORD $0xeb11015f // cmp x10, x17
+	WORD $0x54fff4aa // b.ge .LBB47_17
+	WORD $0x9b0a16c9 // madd x9, x22, x10, x5
+	WORD $0xd37ef548 // lsl x8, x10, #2
+	// .LBB47_23:
+	WORD $0xaa1f03fb // mov x27, xzr
+	WORD $0xaa0803ec // mov x12, x8
+	// .LBB47_24:
+	WORD $0xbc6c6bc0 // ldr s0, [x30, x12]
+	WORD $0x8b01018c // add x12, x12, x1
+	WORD $0xbc3b6920 // str s0, [x9, x27]
+	WORD $0x9100137b // add x27, x27, #4
+	WORD $0xf100837f // cmp x27, #32
+	WORD $0x54ffff61 // b.ne .LBB47_24
+	WORD $0x9100054a // add x10, x10, #1
+	WORD $0x91001108 // add x8, x8, #4
+	WORD $0x8b160129 // add x9, x9, x22
+	WORD $0xeb11015f // cmp x10, x17
+	WORD $0x54fffe81 // b.ne .LBB47_23
+	WORD $0x17ffff95 // b .LBB47_17
+	// .LBB47_26:
+	WORD $0xa94c4ff4 // ldp x20, x19, [sp, #192]
+	WORD $0xf9403bfd // ldr x29, [sp, #112]
+	WORD $0xa94b57f6 // ldp x22, x21, [sp, #176]
+	WORD $0xa94a5ff8 // ldp x24, x23, [sp, #160]
+	WORD $0xa94967fa // ldp x26, x25, [sp, #144]
+	WORD $0xa9486ffe // ldp x30, x27, [sp, #128]
+	WORD $0x910343ff // add sp, sp, #208
+	// .LBB47_27:
+	WORD $0xd65f03c0 // ret
 
 	// load:
-	WORD $0xd102c3ff // sub sp, sp, #176
-	WORD $0xf9002bfd // str x29, [sp, #80]
-	WORD $0xa9066ffe // stp x30, x27, [sp, #96]
-	WORD $0xa90767fa // stp x26, x25, [sp, #112]
-	WORD $0xa9085ff8 // stp x24, x23, [sp, #128]
-	WORD $0xa90957f6 // stp x22, x21, [sp, #144]
-	WORD $0xa90a4ff4 // stp x20, x19, [sp, #160]
-	WORD $0xf940180b // ldr x11, [x0, #48]
-	WORD $0xa9455c09 // ldp x9, x23, [x0, #80]
-	WORD $0xd37ced68 // lsl x8, x11, #4
-	WORD $0x9b01a50f // msub x15, x8, x1, x9
-	WORD $0xeb0801ff // cmp x15, x8
-	WORD $0x9a88b1ea // csel x10, x15, x8, lt
-	WORD $0xf10006ff // cmp x23, #1
-	WORD $0x5400212b // b.lt .LBB46_41
+	WORD $0xd10303ff // sub sp, sp, #192
+	WORD $0xf90033fd // str x29, [sp, #96]
+	WORD $0xa9076ffe // stp x30, x27, [sp, #112]
+	WORD $0xa90867fa // stp x26, x25, [sp, #128]
+	WORD $0xa9095ff8 // stp x24, x23, [sp, #144]
+	WORD $0xa90a57f6 // stp x22, x21, [sp, #160]
+	WORD $0xa90b4ff4 // stp x20, x19, [sp, #176]
+	WORD $0xf9401809 // ldr x9, [x0, #48]
+	WORD $0xa945500b // ldp x11, x20, [x0, #80]
+	WORD $0xd37ced33 // lsl x19, x9, #4
+	WORD $0x9b01ae6c // msub x12, x19, x1, x11
+	WORD $0xeb13019f // cmp x12, x19
+	WORD $0x9a93b18a // csel x10, x12, x19, lt
+	WORD $0xf100069f // cmp x20, #1
+	WORD $0x5400242b // b.lt .LBB48_41
 	WORD $0xf940140d // ldr x13, [x0, #40]
-	WORD $0xd37ae56e // lsl x14, x11, #6
-	WORD $0xeb0801ff // cmp x15, x8
-	WORD $0xa940c404 // ldp x4, x17, [x0, #8]
-	WORD $0x5280300f // mov w15, #384
-	WORD $0x9b0d7d6c // mul x12, x11, x13
-	WORD $0xcb0909c0 // sub x0, x14, x9, lsl #2
+	WORD $0xd37ae52e // lsl x14, x9, #6
+	WORD $0x9b017d24 // mul x4, x9, x1
+	WORD $0xa940c406 // ldp x6, x17, [x0, #8]
+	WORD $0x52800407 // mov w7, #32
+	WORD $0x9b0d7d2f // mul x15, x9, x13
+	WORD $0xcb0b09c0 // sub x0, x14, x11, lsl #2
+	WORD $0xeb13019f // cmp x12, x19
 	WORD $0xfa41b9a8 // ccmp x13, #1, #8, lt
 	WORD $0x52803810 // mov w16, #448
-	WORD $0x52802806 // mov w6, #320
-	WORD $0xcb0a0103 // sub x3, x8, x10
-	WORD $0x9b007da7 // mul x7, x13, x0
+	WORD $0x52803002 // mov w2, #384
+	WORD $0x9b017da5 // mul x5, x13, x1
+	WORD $0xd377d936 // lsl x22, x9, #9
+	WORD $0x8b091cd7 // add x23, x6, x9, lsl #7
+	WORD $0xaa0418ec // orr x12, x7, x4, lsl #6
+	WORD $0x8b0920d8 // add x24, x6, x9, lsl #8
+	WORD $0xd37be9ba // lsl x26, x13, #5
+	WORD $0x9b007da8 // mul x8, x13, x0
 	WORD $0x52801800 // mov w0, #192
-	WORD $0xd377d974 // lsl x20, x11, #9
-	WORD $0x8b0b1c95 // add x21, x4, x11, lsl #7
-	WORD $0x8b0b2096 // add x22, x4, x11, lsl #8
-	WORD $0xd37ef5b9 // lsl x25, x13, #2
-	WORD $0x9b0d7d25 // mul x5, x9, x13
-	WORD $0xcb0b13fb // neg x27, x11, lsl #4
-	WORD $0xaa1f03f3 // mov x19, xzr
-	WORD $0x927ef47d // and x29, x3, #0xfffffffffffffffc
-	WORD $0x8b0e009e // add x30, x4, x14
-	WORD $0xf90027ff // str xzr, [sp, #72]
-	WORD $0x9b017d81 // mul x1, x12, x1
-	WORD $0xf9000ff7 // str x23, [sp, #24]
-	WORD $0x9b0f1162 // madd x2, x11, x15, x4
-	WORD $0x1a9fa7ef // cset w15, lt
-	WORD $0xb90037ef // str w15, [sp, #52]
-	WORD $0x9b101170 // madd x16, x11, x16, x4
-	WORD $0x8b011a29 // add x9, x17, x1, lsl #6
-	WORD $0x9b001160 // madd x0, x11, x0, x4
-	WORD $0xcb09008f // sub x15, x4, x9
-	WORD $0xa9009fef // stp x15, x7, [sp, #8]
-	WORD $0x9b061167 // madd x7, x11, x6, x4
-	WORD $0xd37ae58f // lsl x15, x12, #6
-	WORD $0xd37ef4ac // lsl x12, x5, #2
-	WORD $0x8b0a0886 // add x6, x4, x10, lsl #2
-	WORD $0xa9023fec // stp x12, x15, [sp, #32]
-	WORD $0xd37be9ac // lsl x12, x13, #5
-	WORD $0xaa0403ef // mov x15, x4
-	WORD $0xf9002fec // str x12, [sp, #88]
-	WORD $0x1400000c // b .LBB46_3
-	// .LBB46_2:
-	WORD $0xf94027eb // ldr x11, [sp, #72]
-	WORD $0xf94017ec // ldr x12, [sp, #40]
-	WORD $0x9100056b // add x11, x11, #1
-	WORD $0x8b0c01ef // add x15, x15, x12
-	WORD $0x8b0c0273 // add x19, x19, x12
-	WORD $0xf90027eb // str x11, [sp, #72]
-	WORD $0xeb17017f // cmp x11, x23
-	WORD $0xf94013eb // ldr x11, [sp, #32]
-	WORD $0x8b0c00c6 // add x6, x6, x12
-	WORD $0x8b0b0129 // add x9, x9, x11
-	WORD $0x54001a80 // b.eq .LBB46_41
-	// .LBB46_3:
+	WORD $0xd37ef5bb // lsl x27, x13, #2
+	WORD $0xaa1f03fd // mov x29, xzr
+	WORD $0xaa1f03f5 // mov x21, xzr
+	WORD $0x8b0e00c7 // add x7, x6, x14
+	WORD $0x9b017de3 // mul x3, x15, x1
+	WORD $0x52802801 // mov w1, #320
+	WORD $0xd37ae5ef // lsl x15, x15, #6
+	WORD $0xa9014ff4 // stp x20, x19, [sp, #16]
+	WORD $0x9b0d7d6b // mul x11, x11, x13
+	WORD $0xf90007e8 // str x8, [sp, #8]
+	WORD $0x1a9fa7e8 // cset w8, lt
+	WORD $0xb90047e8 // str w8, [sp, #68]
+	WORD $0x9b0c45ac // madd x12, x13, x12, x17
+	WORD $0x8b031a39 // add x25, x17, x3, lsl #6
+	WORD $0xd37ae4a3 // lsl x3, x5, #6
+	WORD $0xcb0a0265 // sub x5, x19, x10
+	WORD $0x9b101930 // madd x16, x9, x16, x6
+	WORD $0xcb1900c8 // sub x8, x6, x25
+	WORD $0x91010063 // add x3, x3, #64
+	WORD $0xd37ef56b // lsl x11, x11, #2
+	WORD $0x9b001920 // madd x0, x9, x0, x6
+	WORD $0xf90003e8 // str x8, [sp]
+	WORD $0xa9033feb // stp x11, x15, [sp, #48]
+	WORD $0x8b0a08cb // add x11, x6, x10, lsl #2
+	WORD $0x9102018c // add x12, x12, #128
+	WORD $0x9b021922 // madd x2, x9, x2, x6
+	WORD $0xaa0603ef // mov x15, x6
+	WORD $0xf9002feb // str x11, [sp, #88]
+	WORD $0x9b011921 // madd x1, x9, x1, x6
+	WORD $0x9b034528 // madd x8, x9, x3, x17
+	WORD $0xcb0913e9 // neg x9, x9, lsl #4
+	WORD $0xf90037e9 // str x9, [sp, #104]
+	WORD $0x1400000e // b .LBB48_3
+	// .LBB48_2:
+	WORD $0xa94327eb // ldp x11, x9, [sp, #48]
+	WORD $0x910006b5 // add x21, x21, #1
+	WORD $0xa944a3ec // ldp x12, x8, [sp, #72]
+	WORD $0xeb1402bf // cmp x21, x20
+	WORD $0x8b0b0339 // add x25, x25, x11
+	WORD $0x8b0901ef // add x15, x15, x9
+	WORD $0x8b0903bd // add x29, x29, x9
+	WORD $0x8b0b018c // add x12, x12, x11
+	WORD $0x8b0b0108 // add x8, x8, x11
+	WORD $0xf9402feb // ldr x11, [sp, #88]
+	WORD $0x8b09016b // add x11, x11, x9
+	WORD $0xf9002feb // str x11, [sp, #88]
+	WORD $0x54001c00 // b.eq .LBB48_41
+	// .LBB48_3:
 	WORD $0xf10005bf // cmp x13, #1
-	WORD $0xa903cfe6 // stp x6, x19, [sp, #56]
-	WORD $0x540000a1 // b.ne .LBB46_6
+	WORD $0xa904a3ec // stp x12, x8, [sp, #72]
+	WORD $0x540000a1 // b.ne .LBB48_6
+	WORD $0xf100415f // cmp x10, #16
+	WORD $0x540003ea // b.ge .LBB48_13
+	WORD $0xaa1f03e9 // mov x9, xzr
+	WORD $0x1400002b // b .LBB48_15
+	// .LBB48_6:
 	WORD $0xf100215f // cmp x10, #8
-	WORD $0x540003aa // b.ge .LBB46_13
-	WORD $0xaa1f03eb // mov x11, xzr
-	WORD $0x14000026 // b .LBB46_15
-	// .LBB46_6:
-	WORD $0xf100215f // cmp x10, #8
-	WORD $0x54000bea // b.ge .LBB46_31
-	WORD $0xaa1f03f1 // mov x17, xzr
-	// .LBB46_8:
-	WORD $0xf9400ff7 // ldr x23, [sp, #24]
-	WORD $0xeb0a023f // cmp x17, x10
-	WORD $0x5400072a // b.ge .LBB46_22
-	WORD $0x9b117f2b // mul x11, x25, x17
-	WORD $0xd37ef621 // lsl x1, x17, #2
-	WORD $0x14000006 // b .LBB46_11
-	// .LBB46_10:
-	WORD $0x91000631 // add x17, x17, #1
-	WORD $0x8b19016b // add x11, x11, x25
-	WORD $0x91001021 // add x1, x1, #4
-	WORD $0xeb0a023f // cmp x17, x10
-	WORD $0x54000620 // b.eq .LBB46_22
-	// .LBB46_11:
+	WORD $0xa90277f5 // stp x21, x29, [sp, #32]
+	WORD $0x54000c6a // b.ge .LBB48_31
+	WORD $0xaa1f03e9 // mov x9, xzr
+	// .LBB48_8:
+	WORD $0xa9414ff4 // ldp x20, x19, [sp, #16]
+	WORD $0xeb0a013f // cmp x9, x10
+	WORD $0xa94277f5 // ldp x21, x29, [sp, #32]
+	WORD $0x5400076a // b.ge .LBB48_22
+	WORD $0x9b097f6b // mul x11, x27, x9
+	WORD $0xd37ef52c // lsl x12, x9, #2
+	WORD $0x14000006 // b .LBB48_11
+	// .LBB48_10:
+	WORD $0x91000529 // add x9, x9, #1
+	WORD $0x8b1b016b // add x11, x11, x27
+	WORD $0x9100118c // add x12, x12, #4
+	WORD $0xeb0a013f // cmp x9, x10
+	WORD $0x54000660 // b.eq .LBB48_22
+	// .LBB48_11:
 	WORD $0xf10005bf // cmp x13, #1
-	WORD $0xaa0d03e5 // mov x5, x13
-	WORD $0xaa0103e6 // mov x6, x1
-	WORD $0xaa0b03f3 // mov x19, x11
-	WORD $0x54fffeeb // b.lt .LBB46_10
-	// .LBB46_12:
-	WORD $0xbc736920 // ldr s0, [x9, x19]
-	WORD $0xf10004a5 // subs x5, x5, #1
-	WORD $0x91001273 // add x19, x19, #4
-	WORD $0xbc2669e0 // str s0, [x15, x6]
-	WORD $0x8b0e00c6 // add x6, x6, x14
-	WORD $0x54ffff61 // b.ne .LBB46_12
-	WORD $0x17fffff0 // b .LBB46_10
-	// .LBB46_13:
-	WORD $0xaa1f03f1 // mov x17, xzr
+	WORD $0xaa0d03f1 // mov x17, x13
+	WORD $0xaa0c03e3 // mov x3, x12
+	WORD $0xaa0b03e4 // mov x4, x11
+	WORD $0x54fffeeb // b.lt .LBB48_10
+	// .LBB48_12:
+	WORD $0xbc646b20 // ldr s0, [x25, x4]
+	WORD $0xf1000631 // subs x17, x17, #1
+	WORD $0x91001084 // add x4, x4, #4
+	WORD $0xbc2369e0 // str s0, [x15, x3]
+	WORD $0x8b0e0063 // add x3, x3, x14
+	WORD $0x54ffff61 // b.ne .LBB48_12
+	WORD $0x17fffff0 // b .LBB48_10
+	// .LBB48_13:
 	WORD $0xaa1f03eb // mov x11, xzr
-	// .LBB46_14:
-	WORD $0x8b11012c // add x12, x9, x17
-	WORD $0x91004161 // add x1, x11, #16
-	WORD $0x9100216b // add x11, x11, #8
+	WORD $0xaa1f03e9 // mov x9, xzr
+	// .LBB48_14:
+	WORD $0x8b0b032c // add x12, x25, x11
+	WORD $0xf8ab6900 // prfm pldl1keep, [x8, x11]
+	WORD $0x8b0b01f1 // add x17, x15, x11
 	WORD $0xad400181 // ldp q1, q0, [x12]
-	WORD $0x8b1101ec // add x12, x15, x17
-	WORD $0xeb0a003f // cmp x1, x10
-	WORD $0x91008231 // add x17, x17, #32
-	WORD $0xad000181 // stp q1, q0, [x12]
-	WORD $0x54ffff0d // b.le .LBB46_14
-	// .LBB46_15:
-	WORD $0xeb0b014c // subs x12, x10, x11
-	WORD $0x5400030d // b.le .LBB46_22
-	WORD $0xf100119f // cmp x12, #4
-	WORD $0x54000223 // b.lo .LBB46_21
-	WORD $0xa94087e5 // ldp x5, x1, [sp, #8]
-	WORD $0xf94027f1 // ldr x17, [sp, #72]
-	WORD $0x9b111431 // madd x17, x1, x17, x5
-	WORD $0xf100823f // cmp x17, #32
-	WORD $0x54000183 // b.lo .LBB46_21
-	WORD $0x92400551 // and x17, x10, #0x3
-	WORD $0xd37ef561 // lsl x1, x11, #2
-	WORD $0xcb110191 // sub x17, x12, x17
-	WORD $0x8b11016b // add x11, x11, x17
-	// .LBB46_19:
-	WORD $0x3ce16920 // ldr q0, [x9, x1]
-	WORD $0xf1001231 // subs x17, x17, #4
-	WORD $0x3ca169e0 // str q0, [x15, x1]
-	WORD $0x91004021 // add x1, x1, #16
-	WORD $0x54ffff81 // b.ne .LBB46_19
-	WORD $0x9240054c // and x12, x10, #0x3
-	WORD $0xb40000cc // cbz x12, .LBB46_22
-	// .LBB46_21:
-	WORD $0xbc6b7920 // ldr s0, [x9, x11, lsl #2]
-	WORD $0xbc2b79e0 // str s0, [x15, x11, lsl #2]
-	WORD $0x9100056b // add x11, x11, #1
-	WORD $0xeb0b015f // cmp x10, x11
-	WORD $0x54ffff81 // b.ne .LBB46_21
-	// .LBB46_22:
-	WORD $0xa943cfe6 // ldp x6, x19, [sp, #56]
-	WORD $0xb94037eb // ldr w11, [sp, #52]
-	WORD $0x3707f5cb // tbnz w11, #0, .LBB46_2
-	WORD $0xaa1f03eb // mov x11, xzr
-	WORD $0xaa0f03f1 // mov x17, x15
-	WORD $0xaa0603e1 // mov x1, x6
-	WORD $0x14000006 // b .LBB46_25
-	// .LBB46_24:
-	WORD $0x9100056b // add x11, x11, #1
-	WORD $0x8b0e0021 // add x1, x1, x14
-	WORD $0x8b0e0231 // add x17, x17, x14
-	WORD $0xeb0d017f // cmp x11, x13
-	WORD $0x54fff4a0 // b.eq .LBB46_2
-	// .LBB46_25:
-	WORD $0x9b087d6c // mul x12, x11, x8
-	WORD $0xf100107f // cmp x3, #4
-	WORD $0x8b0c09ec // add x12, x15, x12, lsl #2
-	WORD $0x8b0a098c // add x12, x12, x10, lsl #2
-	WORD $0xbc5fc180 // ldur s0, [x12, #-4]
-	WORD $0xaa0a03ec // mov x12, x10
-	WORD $0x54000143 // b.lo .LBB46_29
-	WORD $0x4e040401 // dup v1.4s, v0.s[0]
-	WORD $0x927ef46c // and x12, x3, #0xfffffffffffffffc
-	WORD $0xaa0103e5 // mov x5, x1
-	// .LBB46_27:
-	WORD $0xf100118c // subs x12, x12, #4
-	WORD $0x3c8104a1 // str q1, [x5], #16
-	WORD $0x54ffffc1 // b.ne .LBB46_27
-	WORD $0xeb1d007f // cmp x3, x29
-	WORD $0x8b1d014c // add x12, x10, x29
-	WORD $0x54fffd80 // b.eq .LBB46_24
-	// .LBB46_29:
-	WORD $0x8b0c0a25 // add x5, x17, x12, lsl #2
-	WORD $0x8b0c036c // add x12, x27, x12
-	// .LBB46_30:
-	WORD $0xb100058c // adds x12, x12, #1
-	WORD $0xbc0044a0 // str s0, [x5], #4
-	WORD $0x54ffffc3 // b.lo .LBB46_30
-	WORD $0x17ffffe6 // b .LBB46_24
-	// .LBB46_31:
-	WORD $0xaa0f03e6 // mov x6, x15
-	WORD $0xaa0903e1 // mov x1, x9
-	WORD $0xaa1303e5 // mov x5, x19
-	WORD $0x5280010b // mov w11, #8
-	WORD $0x14000008 // b .LBB46_33
-	// .LBB46_32:
+	WORD $0x9101016b // add x11, x11, #64
+	WORD $0xad000221 // stp q1, q0, [x17]
+	WORD $0xad410181 // ldp q1, q0, [x12, #32]
+	WORD $0x9100812c // add x12, x9, #32
+	WORD $0xeb0a019f // cmp x12, x10
+	WORD $0x91004129 // add x9, x9, #16
+	WORD $0xad010221 // stp q1, q0, [x17, #32]
+	WORD $0x54fffead // b.le .LBB48_14
+	// .LBB48_15:
+	WORD $0xeb09014b // subs x11, x10, x9
+	WORD $0x540002ed // b.le .LBB48_22
+	WORD $0xf100117f // cmp x11, #4
+	WORD $0x54000203 // b.lo .LBB48_21
+	WORD $0xa94023ec // ldp x12, x8, [sp]
+	WORD $0x9b15310c // madd x12, x8, x21, x12
+	WORD $0xf100819f // cmp x12, #32
+	WORD $0x54000183 // b.lo .LBB48_21
+	WORD $0x92400548 // and x8, x10, #0x3
+	WORD $0xd37ef52c // lsl x12, x9, #2
+	WORD $0xcb08016b // sub x11, x11, x8
+	WORD $0x8b0b0129 // add x9, x9, x11
+	// .LBB48_19:
+	WORD $0x3cec6b20 // ldr q0, [x25, x12]
+	WORD $0xf100116b // subs x11, x11, #4
+	WORD $0x3cac69e0 // str q0, [x15, x12]
+	WORD $0x9100418c // add x12, x12, #16
+	WORD $0x54ffff81 // b.ne .LBB48_19
+	WORD $0x92400548 // and x8, x10, #0x3
+	WORD $0xb40000c8 // cbz x8, .LBB48_22
+	// .LBB48_21:
+	WORD $0xbc697b20 // ldr s0, [x25, x9, lsl #2]
+	WORD $0xbc2979e0 // str s0, [x15, x9, lsl #2]
+	WORD $0x91000529 // add x9, x9, #1
+	WORD $0xeb09015f // cmp x10, x9
+	WORD $0x54ffff81 // b.ne .LBB48_21
+	// .LBB48_22:
+	WORD $0xb94047e8 // ldr w8, [sp, #68]
+	WORD $0x927ef4a4 // and x4, x5, #0xfffffffffffffffc
+	WORD $0x3707f508 // tbnz w8, #0, .LBB48_2
 	WORD $0xf9402fec // ldr x12, [sp, #88]
-	WORD $0x9100222b // add x11, x17, #8
-	WORD $0x910080a5 // add x5, x5, #32
+	WORD $0xaa1f03e9 // mov x9, xzr
+	WORD $0xaa0f03eb // mov x11, x15
+	WORD $0x14000006 // b .LBB48_25
+	// .LBB48_24:
+	WORD $0x91000529 // add x9, x9, #1
+	WORD $0x8b0e018c // add x12, x12, x14
+	WORD $0x8b0e016b // add x11, x11, x14
+	WORD $0xeb0d013f // cmp x9, x13
+	WORD $0x54fff3e0 // b.eq .LBB48_2
+	// .LBB48_25:
+	WORD $0x9b137d28 // mul x8, x9, x19
+	WORD $0xf10010bf // cmp x5, #4
+	WORD $0xaa0a03e3 // mov x3, x10
+	WORD $0x8b0809e8 // add x8, x15, x8, lsl #2
+	WORD $0x8b0a0908 // add x8, x8, x10, lsl #2
+	WORD $0xbc5fc100 // ldur s0, [x8, #-4]
+	WORD $0x54000143 // b.lo .LBB48_29
+	WORD $0x4e040401 // dup v1.4s, v0.s[0]
+	WORD $0x927ef4b1 // and x17, x5, #0xfffffffffffffffc
+	WORD $0xaa0c03e3 // mov x3, x12
+	// .LBB48_27:
+	WORD $0xf1001231 // subs x17, x17, #4
+	WORD $0x3c810461 // str q1, [x3], #16
+	WORD $0x54ffffc1 // b.ne .LBB48_27
+	WORD $0xeb0400bf // cmp x5, x4
+	WORD $0x8b040143 // add x3, x10, x4
+	WORD $0x54fffd80 // b.eq .LBB48_24
+	// .LBB48_29:
+	WORD $0xf94037e8 // ldr x8, [sp, #104]
+	WORD $0x8b030971 // add x17, x11, x3, lsl #2
+	WORD $0x8b030103 // add x3, x8, x3
+	// .LBB48_30:
+	WORD $0xb1000463 // adds x3, x3, #1
+	WORD $0xbc004620 // str s0, [x17], #4
+	WORD $0x54ffffc3 // b.lo .LBB48_30
+	WORD $0x17ffffe5 // b .LBB48_24
+	// .LBB48_31:
+	WORD $0xaa0f03e4 // mov x4, x15
+	WORD $0xaa0c03f5 // mov x21, x12
+	WORD $0xaa1903e3 // mov x3, x25
+	WORD $0xaa1d03f3 // mov x19, x29
+	WORD $0x5280010b // mov w11, #8
+	WORD $0x14000008 // b .LBB48_33
+	// .LBB48_32:
+	WORD $0x9100212b // add x11, x9, #8
+	WORD $0x91008273 // add x19, x19, #32
+	WORD $0x8b1a0063 // add x3, x3, x26
 	WORD $0xeb0a017f // cmp x11, x10
-	WORD $0x910080c6 // add x6, x6, #32
-	WORD $0x8b0c0021 // add x1, x1, x12
-	WORD $0x54fff30c // b.gt .LBB46_8
-	// .LBB46_33:
+	WORD $0x8b1a02b5 // add x21, x21, x26
+	WORD $0x91008084 // add x4, x4, #32
+	WORD $0x54fff26c // b.gt .LBB48_8
+	// .LBB48_33:
 	WORD $0xf10021bf // cmp x13, #8
-	WORD $0xaa0b03f1 // mov x17, x11
-	WORD $0xaa1f03f7 // mov x23, xzr
-	WORD $0x5400096b // b.lt .LBB46_36
-	WORD $0xaa0103f3 // mov x19, x1
-	WORD $0xaa0503eb // mov x11, x5
-	// .LBB46_35:
-	WORD $0x8b19026c // add x12, x19, x25
-	WORD $0x8b19019a // add x26, x12, x25
-	WORD $0xad401d95 // ldp q21, q7, [x12]
-	WORD $0x8b190358 // add x24, x26, x25
-	WORD $0xad400356 // ldp q22, q0, [x26]
-	WORD $0x8b19030c // add x12, x24, x25
-	WORD $0xad404f17 // ldp q23, q19, [x24]
-	WORD $0x8b19019a // add x26, x12, x25
-	WORD $0xad400592 // ldp q18, q1, [x12]
-	WORD $0x8b19034c // add x12, x26, x25
-	WORD $0xad400b54 // ldp q20, q2, [x26]
-	WORD $0x8b19019a // add x26, x12, x25
-	WORD $0xad401590 // ldp q16, q5, [x12]
-	WORD $0xacc10e64 // ldp q4, q3, [x19], #32
-	WORD $0xad401b51 // ldp q17, q6, [x26]
+	WORD $0xaa0b03e9 // mov x9, x11
+	WORD $0xaa1f03ec // mov x12, xzr
+	WORD $0x54000a2b // b.lt .LBB48_36
+	WORD $0xaa1503f1 // mov x17, x21
+	WORD $0xaa0303fd // mov x29, x3
+	WORD $0xaa1303eb // mov x11, x19
+	// .LBB48_35:
+	WORD $0x8b1b03be // add x30, x29, x27
+	WORD $0xf8980220 // prfum pldl1keep, [x17, #-128]
+	WORD $0xf89c0220 // prfum pldl1keep, [x17, #-64]
+	WORD $0x8b1b03d4 // add x20, x30, x27
+	WORD $0xf9800220 // prfm pldl1keep, [x17]
+	WORD $0xf9802220 // prfm pldl1keep, [x17, #64]
+	WORD $0x8b1b0288 // add x8, x20, x27
+	WORD $0xad401fd5 // ldp q21, q7, [x30]
+	WORD $0x8b1b011e // add x30, x8, x27
+	WORD $0xad400296 // ldp q22, q0, [x20]
+	WORD $0x8b1b03d4 // add x20, x30, x27
+	WORD $0xad4007d2 // ldp q18, q1, [x30]
+	WORD $0x8b1b029e // add x30, x20, x27
+	WORD $0xad400a93 // ldp q19, q2, [x20]
+	WORD $0x8b1b03d4 // add x20, x30, x27
+	WORD $0xad405117 // ldp q23, q20, [x8]
+	WORD $0xacc10fa4 // ldp q4, q3, [x29], #32
+	WORD $0xad4017d0 // ldp q16, q5, [x30]
+	WORD $0x4e933a5a // zip1 v26.4s, v18.4s, v19.4s
+	WORD $0xad401a91 // ldp q17, q6, [x20]
 	WORD $0x4e973ad9 // zip1 v25.4s, v22.4s, v23.4s
-	WORD $0x4e943a5a // zip1 v26.4s, v18.4s, v20.4s
-	WORD $0x4e947a52 // zip2 v18.4s, v18.4s, v20.4s
-	WORD $0x4e93381e // zip1 v30.4s, v0.4s, v19.4s
 	WORD $0x4e953898 // zip1 v24.4s, v4.4s, v21.4s
 	WORD $0x4e957884 // zip2 v4.4s, v4.4s, v21.4s
 	WORD $0x4e823835 // zip1 v21.4s, v1.4s, v2.4s
+	WORD $0x4e87387d // zip1 v29.4s, v3.4s, v7.4s
+	WORD $0x4e94381e // zip1 v30.4s, v0.4s, v20.4s
+	WORD $0x4e937a52 // zip2 v18.4s, v18.4s, v19.4s
 	WORD $0x4e913a1b // zip1 v27.4s, v16.4s, v17.4s
 	WORD $0x4e8638bc // zip1 v28.4s, v5.4s, v6.4s
-	WORD $0x4e87387d // zip1 v29.4s, v3.4s, v7.4s
 	WORD $0x4e877863 // zip2 v3.4s, v3.4s, v7.4s
 	WORD $0x4e827821 // zip2 v1.4s, v1.4s, v2.4s
 	WORD $0x4e977ac7 // zip2 v7.4s, v22.4s, v23.4s
 	WORD $0x4e917a10 // zip2 v16.4s, v16.4s, v17.4s
-	WORD $0x4e937800 // zip2 v0.4s, v0.4s, v19.4s
-	WORD $0x4e8678a2 // zip2 v2.4s, v5.4s, v6.4s
 	WORD $0x4ed97b16 // zip2 v22.2d, v24.2d, v25.2d
 	WORD $0x6e180738 // mov v24.d[1], v25.d[0]
+	WORD $0x4e947800 // zip2 v0.4s, v0.4s, v20.4s
+	WORD $0x4e8678a2 // zip2 v2.4s, v5.4s, v6.4s
 	WORD $0x4ea41c85 // mov v5.16b, v4.16b
+	WORD $0x4eb21e46 // mov v6.16b, v18.16b
 	WORD $0x4edb7b57 // zip2 v23.2d, v26.2d, v27.2d
 	WORD $0x6e18077a // mov v26.d[1], v27.d[0]
-	WORD $0x4eb21e46 // mov v6.16b, v18.16b
 	WORD $0x4edc7ab9 // zip2 v25.2d, v21.2d, v28.2d
 	WORD $0x6e180795 // mov v21.d[1], v28.d[0]
 	WORD $0x4ede7bbb // zip2 v27.2d, v29.2d, v30.2d
 	WORD $0x6e1807dd // mov v29.d[1], v30.d[0]
 	WORD $0x4ea11c31 // mov v17.16b, v1.16b
 	WORD $0x4ea31c73 // mov v19.16b, v3.16b
-	WORD $0x8b0b008c // add x12, x4, x11
+	WORD $0x8b0b00c8 // add x8, x6, x11
 	WORD $0x6e1804e5 // mov v5.d[1], v7.d[0]
 	WORD $0x6e180606 // mov v6.d[1], v16.d[0]
-	WORD $0xad006998 // stp q24, q26, [x12]
-	WORD $0x8b0b02d8 // add x24, x22, x11
-	WORD $0x8b0b03cc // add x12, x30, x11
+	WORD $0x4ed07a50 // zip2 v16.2d, v18.2d, v16.2d
+	WORD $0xad006918 // stp q24, q26, [x8]
+	WORD $0x8b0b0308 // add x8, x24, x11
+	WORD $0x4ec77884 // zip2 v4.2d, v4.2d, v7.2d
+	WORD $0xad00551d // stp q29, q21, [x8]
+	WORD $0x8b0b00e8 // add x8, x7, x11
 	WORD $0x6e180451 // mov v17.d[1], v2.d[0]
 	WORD $0x6e180413 // mov v19.d[1], v0.d[0]
-	WORD $0x4ed07a50 // zip2 v16.2d, v18.2d, v16.2d
-	WORD $0xad00571d // stp q29, q21, [x24]
-	WORD $0x4ec77884 // zip2 v4.2d, v4.2d, v7.2d
+	WORD $0xad005d16 // stp q22, q23, [x8]
+	WORD $0x8b0b0028 // add x8, x1, x11
+	WORD $0xad00651b // stp q27, q25, [x8]
+	WORD $0x8b0b02e8 // add x8, x23, x11
 	WORD $0x4ec27821 // zip2 v1.2d, v1.2d, v2.2d
-	WORD $0xad005d96 // stp q22, q23, [x12]
-	WORD $0x8b0b00ec // add x12, x7, x11
 	WORD $0x4ec07860 // zip2 v0.2d, v3.2d, v0.2d
-	WORD $0xad00659b // stp q27, q25, [x12]
-	WORD $0x8b0b02ac // add x12, x21, x11
-	WORD $0x910042f8 // add x24, x23, #16
-	WORD $0xad001985 // stp q5, q6, [x12]
-	WORD $0x8b0b004c // add x12, x2, x11
-	WORD $0xeb0d031f // cmp x24, x13
-	WORD $0xad004593 // stp q19, q17, [x12]
-	WORD $0x8b0b000c // add x12, x0, x11
-	WORD $0x910022f7 // add x23, x23, #8
-	WORD $0xad004184 // stp q4, q16, [x12]
-	WORD $0x8b0b020c // add x12, x16, x11
-	WORD $0x8b14016b // add x11, x11, x20
-	WORD $0xad000580 // stp q0, q1, [x12]
-	WORD $0x54fff72d // b.le .LBB46_35
-	// .LBB46_36:
-	WORD $0xeb0d02ff // cmp x23, x13
-	WORD $0x54fff54a // b.ge .LBB46_32
-	WORD $0x9b1719cb // madd x11, x14, x23, x6
-	WORD $0xd37ef6fa // lsl x26, x23, #2
-	// .LBB46_38:
-	WORD $0xaa1f03ec // mov x12, xzr
-	WORD $0xaa1a03f3 // mov x19, x26
-	// .LBB46_39:
-	WORD $0xbc736820 // ldr s0, [x1, x19]
-	WORD $0x8b190273 // add x19, x19, x25
-	WORD $0xbc2c6960 // str s0, [x11, x12]
-	WORD $0x9100118c // add x12, x12, #4
-	WORD $0xf100819f // cmp x12, #32
-	WORD $0x54ffff61 // b.ne .LBB46_39
-	WORD $0x910006f7 // add x23, x23, #1
-	WORD $0x9100135a // add x26, x26, #4
+	WORD $0xad001905 // stp q5, q6, [x8]
+	WORD $0x8b0b0048 // add x8, x2, x11
+	WORD $0x91004194 // add x20, x12, #16
+	WORD $0x9100218c // add x12, x12, #8
+	WORD $0x91040231 // add x17, x17, #256
+	WORD $0xad004513 // stp q19, q17, [x8]
+	WORD $0x8b0b0008 // add x8, x0, x11
+	WORD $0xeb0d029f // cmp x20, x13
+	WORD $0xad004104 // stp q4, q16, [x8]
+	WORD $0x8b0b0208 // add x8, x16, x11
+	WORD $0x8b16016b // add x11, x11, x22
+	WORD $0xad000500 // stp q0, q1, [x8]
+	WORD $0x54fff68d // b.le .LBB48_35
+	// .LBB48_36:
+	WORD $0xeb0d019f // cmp x12, x13
+	WORD $0x54fff48a // b.ge .LBB48_32
+	WORD $0x9b0c11cb // madd x11, x14, x12, x4
+	WORD $0xd37ef59e // lsl x30, x12, #2
+	// .LBB48_38:
+	WORD $0xaa1f03fd // mov x29, xzr
+	WORD $0xaa1e03f1 // mov x17, x30
+	// .LBB48_39:
+	WORD $0xbc716860 // ldr s0, [x3, x17]
+	WORD $0x8b1b0231 // add x17, x17, x27
+	WORD $0xbc3d6960 // str s0, [x11, x29]
+	WORD $0x910013bd // add x29, x29, #4
+	WORD $0xf10083bf // cmp x29, #32
+	WORD $0x54ffff61 // b.ne .LBB48_39
+	WORD $0x9100058c // add x12, x12, #1
+	WORD $0x910013de // add x30, x30, #4
 	WORD $0x8b0e016b // add x11, x11, x14
-	WORD $0xeb0d02ff // cmp x23, x13
-	WORD $0x54fffe81 // b.ne .LBB46_38
-	WORD $0x17ffff9a // b .LBB46_32
-	// .LBB46_41:
-	WORD $0xa94a4ff4 // ldp x20, x19, [sp, #160]
-	WORD $0xf9402bfd // ldr x29, [sp, #80]
-	WORD $0xa94957f6 // ldp x22, x21, [sp, #144]
-	WORD $0xa9485ff8 // ldp x24, x23, [sp, #128]
-	WORD $0xa94767fa // ldp x26, x25, [sp, #112]
-	WORD $0xa9466ffe // ldp x30, x27, [sp, #96]
-	WORD $0x9102c3ff // add sp, sp, #176
+	WORD $0xeb0d019f // cmp x12, x13
+	WORD $0x54fffe81 // b.ne .LBB48_38
+	WORD $0x17ffff94 // b .LBB48_32
+	// .LBB48_41:
+	WORD $0xa94b4ff4 // ldp x20, x19, [sp, #176]
+	WORD $0xf94033fd // ldr x29, [sp, #96]
+	WORD $0xa94a57f6 // ldp x22, x21, [sp, #160]
+	WORD $0xa9495ff8 // ldp x24, x23, [sp, #144]
+	WORD $0xa94867fa // ldp x26, x25, [sp, #128]
+	WORD $0xa9476ffe // ldp x30, x27, [sp, #112]
+	WORD $0x910303ff // add sp, sp, #192
 	WORD $0xd65f03c0 // ret
 
 	// store:
-	WORD $0xd10243ff // sub sp, sp, #144
-	WORD $0xf9001bfd // str x29, [sp, #48]
-	WORD $0xa9046ffe // stp x30, x27, [sp, #64]
-	WORD $0xa90567fa // stp x26, x25, [sp, #80]
-	WORD $0xa9065ff8 // stp x24, x23, [sp, #96]
-	WORD $0xa90757f6 // stp x22, x21, [sp, #112]
-	WORD $0xa9084ff4 // stp x20, x19, [sp, #128]
-	WORD $0xf940180a // ldr x10, [x0, #48]
-	WORD $0xa9457811 // ldp x17, x30, [x0, #80]
-	WORD $0xd37ced48 // lsl x8, x10, #4
-	WORD $0x9b01c509 // msub x9, x8, x1, x17
-	WORD $0xeb08013f // cmp x9, x8
-	WORD $0x9a88b129 // csel x9, x9, x8, lt
-	WORD $0xf10007df // cmp x30, #1
-	WORD $0x54001d6b // b.lt .LBB47_32
+	WORD $0xf9401808 // ldr x8, [x0, #48]
+	WORD $0xa945100e // ldp x14, x4, [x0, #80]
+	WORD $0xd37ced09 // lsl x9, x8, #4
+	WORD $0x9b01b92a // msub x10, x9, x1, x14
+	WORD $0xeb09015f // cmp x10, x9
+	WORD $0x9a89b149 // csel x9, x10, x9, lt
+	WORD $0xf100049f // cmp x4, #1
+	WORD $0x540022cb // b.lt .LBB49_33
+	WORD $0xd10343ff // sub sp, sp, #208
+	WORD $0xf9003bfd // str x29, [sp, #112]
+	WORD $0xa9086ffe // stp x30, x27, [sp, #128]
+	WORD $0xa90967fa // stp x26, x25, [sp, #144]
+	WORD $0xa90a5ff8 // stp x24, x23, [sp, #160]
+	WORD $0xa90b57f6 // stp x22, x21, [sp, #176]
+	WORD $0xa90c4ff4 // stp x20, x19, [sp, #192]
+	WORD $0x9b017d10 // mul x16, x8, x1
+	WORD $0x52800391 // mov w17, #28
 	WORD $0xf940140c // ldr x12, [x0, #40]
-	WORD $0xd37ef62f // lsl x15, x17, #2
-	WORD $0xd37ae54d // lsl x13, x10, #6
-	WORD $0x9b017d47 // mul x7, x10, x1
-	WORD $0x52800390 // mov w16, #28
-	WORD $0x52800302 // mov w2, #24
+	WORD $0x52800183 // mov w3, #12
+	WORD $0xd37ef5cf // lsl x15, x14, #2
+	WORD $0xd37ae50d // lsl x13, x8, #6
+	WORD $0x9b0c7d0a // mul x10, x8, x12
+	WORD $0xd37be994 // lsl x20, x12, #5
+	WORD $0xd377d916 // lsl x22, x8, #9
 	WORD $0xcb0d01ef // sub x15, x15, x13
-	WORD $0x52800103 // mov w3, #8
-	WORD $0x52800284 // mov w4, #20
-	WORD $0x9b0c7d4e // mul x14, x10, x12
-	WORD $0x52800205 // mov w5, #16
-	WORD $0x52800094 // mov w20, #4
-	WORD $0xd377d956 // lsl x22, x10, #9
 	WORD $0xd37ef597 // lsl x23, x12, #2
-	WORD $0xaa1f03e8 // mov x8, xzr
+	WORD $0xaa1f03f8 // mov x24, xzr
 	WORD $0x9b0f7d8f // mul x15, x12, x15
 	WORD $0xaa1f03eb // mov x11, xzr
-	WORD $0xf9000ffe // str x30, [sp, #24]
-	WORD $0xb37ae4f0 // bfi x16, x7, #6, #58
-	WORD $0xb37ae4e2 // bfi x2, x7, #6, #58
-	WORD $0xb37ae4e3 // bfi x3, x7, #6, #58
-	WORD $0x9b0c7e33 // mul x19, x17, x12
-	WORD $0xb37ae4e4 // bfi x4, x7, #6, #58
-	WORD $0xb37ae4e5 // bfi x5, x7, #6, #58
-	WORD $0xb37ae4f4 // bfi x20, x7, #6, #58
-	WORD $0x9b017dc6 // mul x6, x14, x1
-	WORD $0x52800181 // mov w1, #12
-	WORD $0xd37ae5ce // lsl x14, x14, #6
-	WORD $0xb37ae4e1 // bfi x1, x7, #6, #58
-	WORD $0xf9000bef // str x15, [sp, #16]
-	WORD $0xf940040f // ldr x15, [x0, #8]
-	WORD $0x9b103d90 // madd x16, x12, x16, x15
-	WORD $0xd37ae4e7 // lsl x7, x7, #6
+	WORD $0xaa101a22 // orr x2, x17, x16, lsl #6
+	WORD $0xf9400411 // ldr x17, [x0, #8]
+	WORD $0xb37ae603 // bfi x3, x16, #6, #58
+	WORD $0x9b0c7dce // mul x14, x14, x12
 	WORD $0xf9400800 // ldr x0, [x0, #16]
-	WORD $0x9b013d91 // madd x17, x12, x1, x15
-	WORD $0xf9001fe7 // str x7, [sp, #56]
-	WORD $0xd37ef667 // lsl x7, x19, #2
-	WORD $0x8b0619e6 // add x6, x15, x6, lsl #6
-	WORD $0x9b023d81 // madd x1, x12, x2, x15
-	WORD $0xa9021fee // stp x14, x7, [sp, #32]
-	WORD $0xcb0000ca // sub x10, x6, x0
-	WORD $0xaa0603fa // mov x26, x6
-	WORD $0x9b033d82 // madd x2, x12, x3, x15
-	WORD $0xf90007ea // str x10, [sp, #8]
-	WORD $0x9b043d83 // madd x3, x12, x4, x15
-	WORD $0x9b053d84 // madd x4, x12, x5, x15
-	WORD $0x9b143d85 // madd x5, x12, x20, x15
-	WORD $0xd37be994 // lsl x20, x12, #5
-	WORD $0x14000009 // b .LBB47_3
-	// .LBB47_2:
-	WORD $0xa9422bee // ldp x14, x10, [sp, #32]
+	WORD $0x9b024582 // madd x2, x12, x2, x17
+	WORD $0xf9000bef // str x15, [sp, #16]
+	WORD $0x9b034585 // madd x5, x12, x3, x17
+	WORD $0x52800103 // mov w3, #8
+	WORD $0xb37ae603 // bfi x3, x16, #6, #58
+	WORD $0x9b017d4f // mul x15, x10, x1
+	WORD $0xf9003fe2 // str x2, [sp, #120]
+	WORD $0x52800302 // mov w2, #24
+	WORD $0xb37ae602 // bfi x2, x16, #6, #58
+	WORD $0x9b034583 // madd x3, x12, x3, x17
+	WORD $0x9b024582 // madd x2, x12, x2, x17
+	WORD $0x8b0f1a3a // add x26, x17, x15, lsl #6
+	WORD $0x9b017d81 // mul x1, x12, x1
+	WORD $0xcb00034f // sub x15, x26, x0
+	WORD $0xf90007ef // str x15, [sp, #8]
+	WORD $0xa90617e2 // stp x2, x5, [sp, #96]
+	WORD $0x52800282 // mov w2, #20
+	WORD $0xb37ae602 // bfi x2, x16, #6, #58
+	WORD $0x9b024582 // madd x2, x12, x2, x17
+	WORD $0xa9050fe2 // stp x2, x3, [sp, #80]
+	WORD $0x52800202 // mov w2, #16
+	WORD $0x52800083 // mov w3, #4
+	WORD $0xb37ae602 // bfi x2, x16, #6, #58
+	WORD $0xb37ae603 // bfi x3, x16, #6, #58
+	WORD $0x9b024585 // madd x5, x12, x2, x17
+	WORD $0x52800402 // mov w2, #32
+	WORD $0xb37ae602 // bfi x2, x16, #6, #58
+	WORD $0x9b034590 // madd x16, x12, x3, x17
+	WORD $0xa90417f0 // stp x16, x5, [sp, #64]
+	WORD $0xd37ae430 // lsl x16, x1, #6
+	WORD $0x9b024581 // madd x1, x12, x2, x17
+	WORD $0xd37ae542 // lsl x2, x10, #6
+	WORD $0x91010210 // add x16, x16, #64
+	WORD $0x9b104506 // madd x6, x8, x16, x17
+	WORD $0xd37ef5d1 // lsl x17, x14, #2
+	WORD $0xf9000fe2 // str x2, [sp, #24]
+	WORD $0x91020028 // add x8, x1, #128
+	WORD $0xa90213f1 // stp x17, x4, [sp, #32]
+	WORD $0xa9036be8 // stp x8, x26, [sp, #48]
+	WORD $0x14000008 // b .LBB49_3
+	// .LBB49_2:
 	WORD $0x9100056b // add x11, x11, #1
-	WORD $0xeb1e017f // cmp x11, x30
-	WORD $0x8b0a0108 // add x8, x8, x10
-	WORD $0x8b0e0000 // add x0, x0, x14
-	WORD $0x8b0a01ef // add x15, x15, x10
-	WORD $0x8b0a035a // add x26, x26, x10
-	WORD $0x54001640 // b.eq .LBB47_32
-	// .LBB47_3:
+	WORD $0x8b110318 // add x24, x24, x17
+	WORD $0x8b020000 // add x0, x0, x2
+	WORD $0xeb04017f // cmp x11, x4
+	WORD $0x8b11035a // add x26, x26, x17
+	WORD $0x8b1100c6 // add x6, x6, x17
+	WORD $0x540018c0 // b.eq .LBB49_32
+	// .LBB49_3:
 	WORD $0xf100059f // cmp x12, #1
-	WORD $0x540000a1 // b.ne .LBB47_6
+	WORD $0x540000a1 // b.ne .LBB49_6
+	WORD $0xf100413f // cmp x9, #16
+	WORD $0x540003ca // b.ge .LBB49_13
+	WORD $0xaa1f03e8 // mov x8, xzr
+	WORD $0x1400002a // b .LBB49_15
+	// .LBB49_6:
 	WORD $0xf100213f // cmp x9, #8
-	WORD $0x540003aa // b.ge .LBB47_13
-	WORD $0xaa1f03ea // mov x10, xzr
-	WORD $0x14000026 // b .LBB47_15
-	// .LBB47_6:
-	WORD $0xf100219f // cmp x12, #8
-	WORD $0x540007aa // b.ge .LBB47_22
+	WORD $0x5400082a // b.ge .LBB49_22
 	WORD $0xaa1f03fb // mov x27, xzr
-	// .LBB47_8:
-	WORD $0xf9400ffe // ldr x30, [sp, #24]
-	WORD $0xeb0c037f // cmp x27, x12
-	WORD $0x54fffdaa // b.ge .LBB47_2
-	WORD $0x9b1b7daa // mul x10, x13, x27
-	WORD $0x8b1b0b4e // add x14, x26, x27, lsl #2
-	WORD $0x14000006 // b .LBB47_11
-	// .LBB47_10:
+	// .LBB49_8:
+	WORD $0xa94213f1 // ldp x17, x4, [sp, #32]
+	WORD $0xeb09037f // cmp x27, x9
+	WORD $0xf9400fe2 // ldr x2, [sp, #24]
+	WORD $0x54fffdaa // b.ge .LBB49_2
+	WORD $0x9b1b7ee8 // mul x8, x23, x27
+	WORD $0xd37ef76a // lsl x10, x27, #2
+	WORD $0x14000006 // b .LBB49_11
+	// .LBB49_10:
 	WORD $0x9100077b // add x27, x27, #1
-	WORD $0x8b0d014a // add x10, x10, x13
-	WORD $0x910011ce // add x14, x14, #4
-	WORD $0xeb0c037f // cmp x27, x12
-	WORD $0x54fffca0 // b.eq .LBB47_2
-	// .LBB47_11:
-	WORD $0xf100053f // cmp x9, #1
-	WORD $0xaa0903f8 // mov x24, x9
-	WORD $0xaa0e03f9 // mov x25, x14
-	WORD $0xaa0a03fd // mov x29, x10
-	WORD $0x54fffeeb // b.lt .LBB47_10
-	// .LBB47_12:
-	WORD $0xbc7d6800 // ldr s0, [x0, x29]
-	WORD $0xf1000718 // subs x24, x24, #1
-	WORD $0x910013bd // add x29, x29, #4
-	WORD $0xbd000320 // str s0, [x25]
-	WORD $0x8b170339 // add x25, x25, x23
-	WORD $0x54ffff61 // b.ne .LBB47_12
-	WORD $0x17fffff0 // b .LBB47_10
-	// .LBB47_13:
-	WORD $0xaa1f03ee // mov x14, xzr
+	WORD $0x9100114a // add x10, x10, #4
+	WORD $0x8b170108 // add x8, x8, x23
+	WORD $0xeb09037f // cmp x27, x9
+	WORD $0x54fffca0 // b.eq .LBB49_2
+	// .LBB49_11:
+	WORD $0xf100059f // cmp x12, #1
+	WORD $0xaa0c03ee // mov x14, x12
+	WORD $0xaa0803ef // mov x15, x8
+	WORD $0xaa0a03f0 // mov x16, x10
+	WORD $0x54fffeeb // b.lt .LBB49_10
+	// .LBB49_12:
+	WORD $0xbc706800 // ldr s0, [x0, x16]
+	WORD $0xf10005ce // subs x14, x14, #1
+	WORD $0x8b0d0210 // add x16, x16, x13
+	WORD $0xbc2f6b40 // str s0, [x26, x15]
+	WORD $0x910011ef // add x15, x15, #4
+	WORD $0x54ffff61 // b.ne .LBB49_12
+	WORD $0x17fffff0 // b .LBB49_10
+	// .LBB49_13:
 	WORD $0xaa1f03ea // mov x10, xzr
-	// .LBB47_14:
-	WORD $0x8b0e0013 // add x19, x0, x14
-	WORD $0x91004155 // add x21, x10, #16
-	WORD $0x9100214a // add x10, x10, #8
-	WORD $0xad400261 // ldp q1, q0, [x19]
-	WORD $0x8b0e0353 // add x19, x26, x14
-	WORD $0xeb0902bf // cmp x21, x9
-	WORD $0x910081ce // add x14, x14, #32
-	WORD $0xad000261 // stp q1, q0, [x19]
-	WORD $0x54ffff0d // b.le .LBB47_14
-	// .LBB47_15:
-	WORD $0xeb0a012e // subs x14, x9, x10
-	WORD $0x54fff98d // b.le .LBB47_2
-	WORD $0xf10011df // cmp x14, #4
-	WORD $0x54000203 // b.lo .LBB47_21
-	WORD $0xa9409ff3 // ldp x19, x7, [sp, #8]
-	WORD $0x9b0b4cf3 // madd x19, x7, x11, x19
-	WORD $0xf100827f // cmp x19, #32
-	WORD $0x54000183 // b.lo .LBB47_21
-	WORD $0x92400527 // and x7, x9, #0x3
-	WORD $0xd37ef558 // lsl x24, x10, #2
-	WORD $0xcb0701ce // sub x14, x14, x7
-	WORD $0x8b0e014a // add x10, x10, x14
-	// .LBB47_19:
-	WORD $0x3cf86800 // ldr q0, [x0, x24]
-	WORD $0xf10011ce // subs x14, x14, #4
-	WORD $0x3cb86b40 // str q0, [x26, x24]
-	WORD $0x91004318 // add x24, x24, #16
-	WORD $0x54ffff81 // b.ne .LBB47_19
+	WORD $0xaa1f03e8 // mov x8, xzr
+	// .LBB49_14:
+	WORD $0x8b0a000e // add x14, x0, x10
+	WORD $0xf8aa68c0 // prfm pldl1keep, [x6, x10]
+	WORD $0x8b0a034f // add x15, x26, x10
+	WORD $0xad4001c1 // ldp q1, q0, [x14]
+	WORD $0x9101014a // add x10, x10, #64
+	WORD $0xad0001e1 // stp q1, q0, [x15]
+	WORD $0xad4101c1 // ldp q1, q0, [x14, #32]
+	WORD $0x9100810e // add x14, x8, #32
+	WORD $0xeb0901df // cmp x14, x9
+	WORD $0x91004108 // add x8, x8, #16
+	WORD $0xad0101e1 // stp q1, q0, [x15, #32]
+	WORD $0x54fffead // b.le .LBB49_14
+	// .LBB49_15:
+	WORD $0xeb08012a // subs x10, x9, x8
+	WORD $0x54fff92d // b.le .LBB49_2
+	WORD $0xf100115f // cmp x10, #4
+	WORD $0x54000203 // b.lo .LBB49_21
+	WORD $0xa940bbef // ldp x15, x14, [sp, #8]
+	WORD $0x9b0b3dce // madd x14, x14, x11, x15
+	WORD $0xf10081df // cmp x14, #32
+	WORD $0x54000183 // b.lo .LBB49_21
 	WORD $0x9240052e // and x14, x9, #0x3
-	WORD $0xb4fff76e // cbz x14, .LBB47_2
-	// .LBB47_21:
-	WORD $0xbc6a7800 // ldr s0, [x0, x10, lsl #2]
-	WORD $0xbc2a7b40 // str s0, [x26, x10, lsl #2]
-	WORD $0x9100054a // add x10, x10, #1
-	WORD $0xeb0a013f // cmp x9, x10
-	WORD $0x54ffff81 // b.ne .LBB47_21
-	WORD $0x17ffffb5 // b .LBB47_2
-	// .LBB47_22:
-	WORD $0xaa0f03fd // mov x29, x15
-	WORD $0xaa0003fe // mov x30, x0
-	WORD $0xaa0803f9 // mov x25, x8
-	WORD $0x5280010a // mov w10, #8
-	WORD $0x14000007 // b .LBB47_24
-	// .LBB47_23:
-	WORD $0x9100236a // add x10, x27, #8
-	WORD $0x91008339 // add x25, x25, #32
-	WORD $0x8b1603de // add x30, x30, x22
-	WORD $0xeb0c015f // cmp x10, x12
-	WORD $0x910083bd // add x29, x29, #32
-	WORD $0x54fff76c // b.gt .LBB47_8
-	// .LBB47_24:
-	WORD $0xf100213f // cmp x9, #8
-	WORD $0xaa0a03fb // mov x27, x10
+	WORD $0xcb0e014a // sub x10, x10, x14
+	WORD $0xd37ef50e // lsl x14, x8, #2
+	WORD $0x8b0a0108 // add x8, x8, x10
+	// .LBB49_19:
+	WORD $0x3cee6800 // ldr q0, [x0, x14]
+	WORD $0xf100114a // subs x10, x10, #4
+	WORD $0x3cae6b40 // str q0, [x26, x14]
+	WORD $0x910041ce // add x14, x14, #16
+	WORD $0x54ffff81 // b.ne .LBB49_19
+	WORD $0x9240052a // and x10, x9, #0x3
+	WORD $0xb4fff70a // cbz x10, .LBB49_2
+	// .LBB49_21:
+	WORD $0xbc687800 // ldr s0, [x0, x8, lsl #2]
+	WORD $0xbc287b40 // str s0, [x26, x8, lsl #2]
+	WORD $0x91000508 // add x8, x8, #1
+	WORD $0xeb08013f // cmp x9, x8
+	WORD $0x54ffff81 // b.ne .LBB49_21
+	WORD $0x17ffffb2 // b .LBB49_2
+	// .LBB49_22:
+	WORD $0xaa1a03fd // mov x29, x26
+	WORD $0xaa0003e8 // mov x8, x0
+	WORD $0xaa1803ea // mov x10, x24
+	WORD $0x5280010e // mov w14, #8
+	WORD $0x14000007 // b .LBB49_24
+	// .LBB49_23:
+	WORD $0x9100236e // add x14, x27, #8
+	WORD $0x8b14014a // add x10, x10, x20
+	WORD $0x91008108 // add x8, x8, #32
+	WORD $0xeb0901df // cmp x14, x9
+	WORD $0x8b1403bd // add x29, x29, x20
+	WORD $0x54fff6ec // b.gt .LBB49_8
+	// .LBB49_24:
+	WORD $0xf100219f // cmp x12, #8
+	WORD $0xaa0e03fb // mov x27, x14
 	WORD $0xaa1f03ee // mov x14, xzr
-	WORD $0x5400096b // b.lt .LBB47_27
-	WORD $0xaa1e03f8 // mov x24, x30
-	WORD $0xaa1903ea // mov x10, x25
-	// .LBB47_26:
-	WORD $0x8b0d0313 // add x19, x24, x13
+	WORD $0x54000bab // b.lt .LBB49_27
+	WORD $0xa94317f9 // ldp x25, x5, [sp, #48]
+	WORD $0xaa0803fe // mov x30, x8
+	WORD $0xa94407e4 // ldp x4, x1, [sp, #64]
+	WORD $0xf9403fef // ldr x15, [sp, #120]
+	WORD $0xa9450be3 // ldp x3, x2, [sp, #80]
+	WORD $0xa94643f1 // ldp x17, x16, [sp, #96]
+	// .LBB49_26:
+	WORD $0x8b0a0335 // add x21, x25, x10
+	WORD $0x8b0d03d3 // add x19, x30, x13
+	WORD $0x91040339 // add x25, x25, #256
+	WORD $0xf89802b0 // prfum pstl1keep, [x21, #-128]
+	WORD $0xf89c02b0 // prfum pstl1keep, [x21, #-64]
+	WORD $0xf98002b0 // prfm pstl1keep, [x21]
+	WORD $0xf98022b0 // prfm pstl1keep, [x21, #64]
 	WORD $0x8b0d0275 // add x21, x19, x13
-	WORD $0xad401e75 // ldp q21, q7, [x19]
-	WORD $0x8b0d02a7 // add x7, x21, x13
-	WORD $0xad4002b6 // ldp q22, q0, [x21]
-	WORD $0x8b0d00f3 // add x19, x7, x13
-	WORD $0xad404cf7 // ldp q23, q19, [x7]
-	WORD $0x8b0d0275 // add x21, x19, x13
-	WORD $0xad400672 // ldp q18, q1, [x19]
+	WORD $0xad401e64 // ldp q4, q7, [x19]
 	WORD $0x8b0d02b3 // add x19, x21, x13
-	WORD $0xad400ab4 // ldp q20, q2, [x21]
+	WORD $0xad4002b5 // ldp q21, q0, [x21]
 	WORD $0x8b0d0275 // add x21, x19, x13
-	WORD $0xad401670 // ldp q16, q5, [x19]
-	WORD $0xacc10f04 // ldp q4, q3, [x24], #32
-	WORD $0xad401ab1 // ldp q17, q6, [x21]
-	WORD $0x4e973ad9 // zip1 v25.4s, v22.4s, v23.4s
-	WORD $0x4e943a5a // zip1 v26.4s, v18.4s, v20.4s
-	WORD $0x4e947a52 // zip2 v18.4s, v18.4s, v20.4s
-	WORD $0x4e93381e // zip1 v30.4s, v0.4s, v19.4s
-	WORD $0x4e953898 // zip1 v24.4s, v4.4s, v21.4s
-	WORD $0x4e957884 // zip2 v4.4s, v4.4s, v21.4s
-	WORD $0x4e823835 // zip1 v21.4s, v1.4s, v2.4s
+	WORD $0x8b0d02a7 // add x7, x21, x13
+	WORD $0xad4006b2 // ldp q18, q1, [x21]
+	WORD $0x8b0d00f5 // add x21, x7, x13
+	WORD $0xad4008f3 // ldp q19, q2, [x7]
+	WORD $0x8b0d02a7 // add x7, x21, x13
+	WORD $0xad405fc3 // ldp q3, q23, [x30]
+	WORD $0xad405276 // ldp q22, q20, [x19]
+	WORD $0x8b1603de // add x30, x30, x22
+	WORD $0xad4016b0 // ldp q16, q5, [x21]
+	WORD $0x4e933a5a // zip1 v26.4s, v18.4s, v19.4s
+	WORD $0xad4018f1 // ldp q17, q6, [x7]
+	WORD $0x4e843878 // zip1 v24.4s, v3.4s, v4.4s
+	WORD $0x4e963ab9 // zip1 v25.4s, v21.4s, v22.4s
+	WORD $0x4e847864 // zip2 v4.4s, v3.4s, v4.4s
+	WORD $0x4e82383c // zip1 v28.4s, v1.4s, v2.4s
+	WORD $0x4e873afe // zip1 v30.4s, v23.4s, v7.4s
+	WORD $0x4e877ae3 // zip2 v3.4s, v23.4s, v7.4s
+	WORD $0x4e943817 // zip1 v23.4s, v0.4s, v20.4s
 	WORD $0x4e913a1b // zip1 v27.4s, v16.4s, v17.4s
-	WORD $0x4e8638bc // zip1 v28.4s, v5.4s, v6.4s
-	WORD $0x4e87387d // zip1 v29.4s, v3.4s, v7.4s
-	WORD $0x4e877863 // zip2 v3.4s, v3.4s, v7.4s
+	WORD $0x4e8638bd // zip1 v29.4s, v5.4s, v6.4s
+	WORD $0x4e937a52 // zip2 v18.4s, v18.4s, v19.4s
 	WORD $0x4e827821 // zip2 v1.4s, v1.4s, v2.4s
-	WORD $0x4e977ac7 // zip2 v7.4s, v22.4s, v23.4s
+	WORD $0x4e967aa7 // zip2 v7.4s, v21.4s, v22.4s
 	WORD $0x4e917a10 // zip2 v16.4s, v16.4s, v17.4s
-	WORD $0x4e937800 // zip2 v0.4s, v0.4s, v19.4s
-	WORD $0x4e8678a2 // zip2 v2.4s, v5.4s, v6.4s
-	WORD $0x4ed97b16 // zip2 v22.2d, v24.2d, v25.2d
+	WORD $0x4ed97b15 // zip2 v21.2d, v24.2d, v25.2d
 	WORD $0x6e180738 // mov v24.d[1], v25.d[0]
+	WORD $0x4e947800 // zip2 v0.4s, v0.4s, v20.4s
+	WORD $0x4e8678a2 // zip2 v2.4s, v5.4s, v6.4s
 	WORD $0x4ea41c85 // mov v5.16b, v4.16b
-	WORD $0x4edb7b57 // zip2 v23.2d, v26.2d, v27.2d
-	WORD $0x6e18077a // mov v26.d[1], v27.d[0]
-	WORD $0x4eb21e46 // mov v6.16b, v18.16b
-	WORD $0x4edc7ab9 // zip2 v25.2d, v21.2d, v28.2d
-	WORD $0x6e180795 // mov v21.d[1], v28.d[0]
-	WORD $0x4ede7bbb // zip2 v27.2d, v29.2d, v30.2d
-	WORD $0x6e1807dd // mov v29.d[1], v30.d[0]
-	WORD $0x4ea11c31 // mov v17.16b, v1.16b
 	WORD $0x4ea31c73 // mov v19.16b, v3.16b
-	WORD $0x8b0a00c7 // add x7, x6, x10
-	WORD $0x6e1804e5 // mov v5.d[1], v7.d[0]
-	WORD $0x6e180606 // mov v6.d[1], v16.d[0]
-	WORD $0xad0068f8 // stp q24, q26, [x7]
-	WORD $0x8b0a0093 // add x19, x4, x10
+	WORD $0x4edb7b56 // zip2 v22.2d, v26.2d, v27.2d
+	WORD $0x6e18077a // mov v26.d[1], v27.d[0]
+	WORD $0x4edd7b99 // zip2 v25.2d, v28.2d, v29.2d
+	WORD $0x6e1807bc // mov v28.d[1], v29.d[0]
+	WORD $0x4ed77bdb // zip2 v27.2d, v30.2d, v23.2d
+	WORD $0x6e1806fe // mov v30.d[1], v23.d[0]
+	WORD $0x4eb21e46 // mov v6.16b, v18.16b
+	WORD $0x4ea11c31 // mov v17.16b, v1.16b
 	WORD $0x8b0a00a7 // add x7, x5, x10
-	WORD $0x6e180451 // mov v17.d[1], v2.d[0]
+	WORD $0x6e1804e5 // mov v5.d[1], v7.d[0]
 	WORD $0x6e180413 // mov v19.d[1], v0.d[0]
-	WORD $0x4ed07a50 // zip2 v16.2d, v18.2d, v16.2d
-	WORD $0xad00567d // stp q29, q21, [x19]
 	WORD $0x4ec77884 // zip2 v4.2d, v4.2d, v7.2d
+	WORD $0xad0068f8 // stp q24, q26, [x7]
+	WORD $0x8b0a0027 // add x7, x1, x10
 	WORD $0x4ec27821 // zip2 v1.2d, v1.2d, v2.2d
-	WORD $0xad005cf6 // stp q22, q23, [x7]
+	WORD $0x6e180606 // mov v6.d[1], v16.d[0]
+	WORD $0xad0070fe // stp q30, q28, [x7]
+	WORD $0x8b0a0087 // add x7, x4, x10
+	WORD $0x6e180451 // mov v17.d[1], v2.d[0]
+	WORD $0xad0058f5 // stp q21, q22, [x7]
 	WORD $0x8b0a0067 // add x7, x3, x10
-	WORD $0x4ec07860 // zip2 v0.2d, v3.2d, v0.2d
+	WORD $0x4ed07a50 // zip2 v16.2d, v18.2d, v16.2d
 	WORD $0xad0064fb // stp q27, q25, [x7]
 	WORD $0x8b0a0047 // add x7, x2, x10
-	WORD $0x910041d3 // add x19, x14, #16
+	WORD $0x4ec07860 // zip2 v0.2d, v3.2d, v0.2d
+	WORD $0x91008042 // add x2, x2, #32
+	WORD $0x91008063 // add x3, x3, #32
 	WORD $0xad0018e5 // stp q5, q6, [x7]
-	WORD $0x8b0a0027 // add x7, x1, x10
-	WORD $0xeb09027f // cmp x19, x9
-	WORD $0xad0044f3 // stp q19, q17, [x7]
 	WORD $0x8b0a0227 // add x7, x17, x10
-	WORD $0x910021ce // add x14, x14, #8
-	WORD $0xad0040e4 // stp q4, q16, [x7]
+	WORD $0x91008231 // add x17, x17, #32
+	WORD $0xad0044f3 // stp q19, q17, [x7]
 	WORD $0x8b0a0207 // add x7, x16, x10
-	WORD $0x8b14014a // add x10, x10, x20
+	WORD $0x91008210 // add x16, x16, #32
+	WORD $0xad0040e4 // stp q4, q16, [x7]
+	WORD $0x8b0a01e7 // add x7, x15, x10
+	WORD $0x910081ef // add x15, x15, #32
 	WORD $0xad0004e0 // stp q0, q1, [x7]
-	WORD $0x54fff72d // b.le .LBB47_26
-	// .LBB47_27:
-	WORD $0xeb0901df // cmp x14, x9
-	WORD $0x54fff56a // b.ge .LBB47_23
-	WORD $0xd37ef5d3 // lsl x19, x14, #2
-	WORD $0xf9401fea // ldr x10, [sp, #56]
-	WORD $0x8b13014a // add x10, x10, x19
-	WORD $0x9b0a7598 // madd x24, x12, x10, x29
-	// .LBB47_29:
-	WORD $0xaa1f03f5 // mov x21, xzr
-	WORD $0xaa1303ea // mov x10, x19
-	// .LBB47_30:
-	WORD $0xbc6a6bc0 // ldr s0, [x30, x10]
-	WORD $0x8b0d014a // add x10, x10, x13
-	WORD $0xbc356b00 // str s0, [x24, x21]
-	WORD $0x910012b5 // add x21, x21, #4
-	WORD $0xf10082bf // cmp x21, #32
-	WORD $0x54ffff61 // b.ne .LBB47_30
+	WORD $0x910041c7 // add x7, x14, #16
+	WORD $0x910021ce // add x14, x14, #8
+	WORD $0x91008021 // add x1, x1, #32
+	WORD $0x910080a5 // add x5, x5, #32
+	WORD $0xeb0c00ff // cmp x7, x12
+	WORD $0x91008084 // add x4, x4, #32
+	WORD $0x54fff56d // b.le .LBB49_26
+	// .LBB49_27:
+	WORD $0xeb0c01df // cmp x14, x12
+	WORD $0x54fff32a // b.ge .LBB49_23
+	WORD $0x9b0e21af // madd x15, x13, x14, x8
+	WORD $0x8b0e0bb0 // add x16, x29, x14, lsl #2
+	// .LBB49_29:
+	WORD $0xaa1f03f1 // mov x17, xzr
+	WORD $0xaa1003e1 // mov x1, x16
+	// .LBB49_30:
+	WORD $0xbc7169e0 // ldr s0, [x15, x17]
+	WORD $0x91001231 // add x17, x17, #4
+	WORD $0xf100823f // cmp x17, #32
+	WORD $0xbd000020 // str s0, [x1]
+	WORD $0x8b170021 // add x1, x1, x23
+	WORD $0x54ffff61 // b.ne .LBB49_30
 	WORD $0x910005ce // add x14, x14, #1
-	WORD $0x91001273 // add x19, x19, #4
-	WORD $0x8b170318 // add x24, x24, x23
-	WORD $0xeb0901df // cmp x14, x9
-	WORD $0x54fffe81 // b.ne .LBB47_29
-	WORD $0x17ffff99 // b .LBB47_23
-	// .LBB47_32:
-	WORD $0xa9484ff4 // ldp x20, x19, [sp, #128]
-	WORD $0xf9401bfd // ldr x29, [sp, #48]
-	WORD $0xa94757f6 // ldp x22, x21, [sp, #112]
-	WORD $0xa9465ff8 // ldp x24, x23, [sp, #96]
-	WORD $0xa94567fa // ldp x26, x25, [sp, #80]
-	WORD $0xa9446ffe // ldp x30, x27, [sp, #64]
-	WORD $0x910243ff // add sp, sp, #144
+	WORD $0x8b0d01ef // add x15, x15, x13
+	WORD $0x91001210 // add x16, x16, #4
+	WORD $0xeb0c01df // cmp x14, x12
+	WORD $0x54fffe81 // b.ne .LBB49_29
+	WORD $0x17ffff89 // b .LBB49_23
+	// .LBB49_32:
+	WORD $0xa94c4ff4 // ldp x20, x19, [sp, #192]
+	WORD $0xf9403bfd // ldr x29, [sp, #112]
+	WORD $0xa94b57f6 // ldp x22, x21, [sp, #176]
+	WORD $0xa94a5ff8 // ldp x24, x23, [sp, #160]
+	WORD $0xa94967fa // ldp x26, x25, [sp, #144]
+	WORD $0xa9486ffe // ldp x30, x27, [sp, #128]
+	WORD $0x910343ff // add sp, sp, #208
+	// .LBB49_33:
 	WORD $0xd65f03c0 // ret
 
 	// spread:
 	WORD $0xf9401408 // ldr x8, [x0, #40]
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x540000eb // b.lt .LBB48_3
+	WORD $0x540000eb // b.lt .LBB50_3
 	WORD $0xa940a40a // ldp x10, x9, [x0, #8]
-	// .LBB48_2:
+	// .LBB50_2:
 	WORD $0x4ddfc920 // ld1r { v0.4s }, [x9], #4
 	WORD $0xf1000508 // subs x8, x8, #1
 	WORD $0xad010140 // stp q0, q0, [x10, #32]
 	WORD $0xac820140 // stp q0, q0, [x10], #64
-	WORD $0x54ffff81 // b.ne .LBB48_2
-	// .LBB48_3:
+	WORD $0x54ffff81 // b.ne .LBB50_2
+	// .LBB50_3:
 	WORD $0xd65f03c0 // ret
 
 	// move:
 	WORD $0xf9401408 // ldr x8, [x0, #40]
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x5400034b // b.lt .LBB49_5
+	WORD $0x5400034b // b.lt .LBB51_5
 	WORD $0xf9401809 // ldr x9, [x0, #48]
 	WORD $0xa941ac0a // ldp x10, x11, [x0, #24]
 	WORD $0xa940b00f // ldp x15, x12, [x0, #8]
 	WORD $0xaa1f03ee // mov x14, xzr
 	WORD $0xd37ae52d // lsl x13, x9, #6
-	WORD $0x14000004 // b .LBB49_3
-	// .LBB49_2:
+	WORD $0x14000004 // b .LBB51_3
+	// .LBB51_2:
 	WORD $0x910005ce // add x14, x14, #1
 	WORD $0xeb0801df // cmp x14, x8
-	WORD $0x54000220 // b.eq .LBB49_5
-	// .LBB49_3:
+	WORD $0x54000220 // b.eq .LBB51_5
+	// .LBB51_3:
 	WORD $0xf100053f // cmp x9, #1
 	WORD $0xaa0c03f0 // mov x16, x12
 	WORD $0xaa0903f1 // mov x17, x9
-	WORD $0x54ffff4b // b.lt .LBB49_2
-	// .LBB49_4:
+	WORD $0x54ffff4b // b.lt .LBB51_2
+	// .LBB51_4:
 	WORD $0xb86e7960 // ldr w0, [x11, x14, lsl #2]
 	WORD $0x9b0041a1 // madd x1, x13, x0, x16
 	WORD $0x7100001f // cmp w0, #0
@@ -7436,137 +9043,15 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xad400803 // ldp q3, q2, [x0]
 	WORD $0xad0105e0 // stp q0, q1, [x15, #32]
 	WORD $0xac8209e3 // stp q3, q2, [x15], #64
-	WORD $0x54fffec1 // b.ne .LBB49_4
-	WORD $0x17ffffee // b .LBB49_2
-	// .LBB49_5:
+	WORD $0x54fffec1 // b.ne .LBB51_4
+	WORD $0x17ffffee // b .LBB51_2
+	// .LBB51_5:
 	WORD $0xd65f03c0 // ret
 
 	// sum:
 	WORD $0xf9401408 // ldr x8, [x0, #40]
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x5400062b // b.lt .LBB50_9
-	WORD $0xa945300a // ldp x10, x12, [x0, #80]
-	WORD $0xaa1f03e9 // mov x9, xzr
-	WORD $0xf940180b // ldr x11, [x0, #48]
-	WORD $0xa940b811 // ldp x17, x14, [x0, #8]
-	WORD $0x9b0c7d6b // mul x11, x11, x12
-	WORD $0x9b0a7d6f // mul x15, x11, x10
-	WORD $0xd37ae56d // lsl x13, x11, #6
-	WORD $0x9b0b7d4c // mul x12, x10, x11
-	WORD $0x8b0d01d0 // add x16, x14, x13
-	WORD $0xd37ae5ef // lsl x15, x15, #6
-	WORD $0x14000008 // b .LBB50_4
-	// .LBB50_2:
-	WORD $0xaa1103e2 // mov x2, x17
-	// .LBB50_3:
-	WORD $0x91000529 // add x9, x9, #1
-	WORD $0x8b0c19ce // add x14, x14, x12, lsl #6
-	WORD $0x8b0f0210 // add x16, x16, x15
-	WORD $0xeb08013f // cmp x9, x8
-	WORD $0xaa0203f1 // mov x17, x2
-	WORD $0x540003e0 // b.eq .LBB50_9
-	// .LBB50_4:
-	WORD $0xf100057f // cmp x11, #1
-	WORD $0x54ffff0b // b.lt .LBB50_2
-	WORD $0xaa1f03e0 // mov x0, xzr
-	WORD $0xaa1003e1 // mov x1, x16
-	WORD $0x14000009 // b .LBB50_7
-	// .LBB50_6:
-	WORD $0x91000400 // add x0, x0, #1
-	WORD $0x91010222 // add x2, x17, #64
-	WORD $0xad000a23 // stp q3, q2, [x17]
-	WORD $0xad010221 // stp q1, q0, [x17, #32]
-	WORD $0xeb0b001f // cmp x0, x11
-	WORD $0x91010021 // add x1, x1, #64
-	WORD $0xaa0203f1 // mov x17, x2
-	WORD $0x54fffdc0 // b.eq .LBB50_3
-	// .LBB50_7:
-	WORD $0x8b0019c2 // add x2, x14, x0, lsl #6
-	WORD $0xf100095f // cmp x10, #2
-	WORD $0xd1000543 // sub x3, x10, #1
-	WORD $0xad410041 // ldp q1, q0, [x2, #32]
-	WORD $0xad400843 // ldp q3, q2, [x2]
-	WORD $0xaa0103e2 // mov x2, x1
-	WORD $0x54fffe4b // b.lt .LBB50_6
-	// .LBB50_8:
-	WORD $0xad401045 // ldp q5, q4, [x2]
-	WORD $0xf1000463 // subs x3, x3, #1
-	WORD $0xad411847 // ldp q7, q6, [x2, #32]
-	WORD $0x8b0d0042 // add x2, x2, x13
-	WORD $0x4e24d442 // fadd v2.4s, v2.4s, v4.4s
-	WORD $0x4e25d463 // fadd v3.4s, v3.4s, v5.4s
-	WORD $0x4e27d421 // fadd v1.4s, v1.4s, v7.4s
-	WORD $0x4e26d400 // fadd v0.4s, v0.4s, v6.4s
-	WORD $0x54ffff01 // b.ne .LBB50_8
-	WORD $0x17ffffe8 // b .LBB50_6
-	// .LBB50_9:
-	WORD $0xd65f03c0 // ret
-
-	// multiply:
-	WORD $0xf9401408 // ldr x8, [x0, #40]
-	WORD $0xf100051f // cmp x8, #1
-	WORD $0x5400062b // b.lt .LBB51_9
-	WORD $0xa945300a // ldp x10, x12, [x0, #80]
-	WORD $0xaa1f03e9 // mov x9, xzr
-	WORD $0xf940180b // ldr x11, [x0, #48]
-	WORD $0xa940b811 // ldp x17, x14, [x0, #8]
-	WORD $0x9b0c7d6b // mul x11, x11, x12
-	WORD $0x9b0a7d6f // mul x15, x11, x10
-	WORD $0xd37ae56d // lsl x13, x11, #6
-	WORD $0x9b0b7d4c // mul x12, x10, x11
-	WORD $0x8b0d01d0 // add x16, x14, x13
-	WORD $0xd37ae5ef // lsl x15, x15, #6
-	WORD $0x14000008 // b .LBB51_4
-	// .LBB51_2:
-	WORD $0xaa1103e2 // mov x2, x17
-	// .LBB51_3:
-	WORD $0x91000529 // add x9, x9, #1
-	WORD $0x8b0c19ce // add x14, x14, x12, lsl #6
-	WORD $0x8b0f0210 // add x16, x16, x15
-	WORD $0xeb08013f // cmp x9, x8
-	WORD $0xaa0203f1 // mov x17, x2
-	WORD $0x540003e0 // b.eq .LBB51_9
-	// .LBB51_4:
-	WORD $0xf100057f // cmp x11, #1
-	WORD $0x54ffff0b // b.lt .LBB51_2
-	WORD $0xaa1f03e0 // mov x0, xzr
-	WORD $0xaa1003e1 // mov x1, x16
-	WORD $0x14000009 // b .LBB51_7
-	// .LBB51_6:
-	WORD $0x91000400 // add x0, x0, #1
-	WORD $0x91010222 // add x2, x17, #64
-	WORD $0xad000a23 // stp q3, q2, [x17]
-	WORD $0xad010221 // stp q1, q0, [x17, #32]
-	WORD $0xeb0b001f // cmp x0, x11
-	WORD $0x91010021 // add x1, x1, #64
-	WORD $0xaa0203f1 // mov x17, x2
-	WORD $0x54fffdc0 // b.eq .LBB51_3
-	// .LBB51_7:
-	WORD $0x8b0019c2 // add x2, x14, x0, lsl #6
-	WORD $0xf100095f // cmp x10, #2
-	WORD $0xd1000543 // sub x3, x10, #1
-	WORD $0xad410041 // ldp q1, q0, [x2, #32]
-	WORD $0xad400843 // ldp q3, q2, [x2]
-	WORD $0xaa0103e2 // mov x2, x1
-	WORD $0x54fffe4b // b.lt .LBB51_6
-	// .LBB51_8:
-	WORD $0xad401045 // ldp q5, q4, [x2]
-	WORD $0xf1000463 // subs x3, x3, #1
-	WORD $0xad411847 // ldp q7, q6, [x2, #32]
-	WORD $0x8b0d0042 // add x2, x2, x13
-	WORD $0x6e24dc42 // fmul v2.4s, v2.4s, v4.4s
-	WORD $0x6e25dc63 // fmul v3.4s, v3.4s, v5.4s
-	WORD $0x6e27dc21 // fmul v1.4s, v1.4s, v7.4s
-	WORD $0x6e26dc00 // fmul v0.4s, v0.4s, v6.4s
-	WORD $0x54ffff01 // b.ne .LBB51_8
-	WORD $0x17ffffe8 // b .LBB51_6
-	// .LBB51_9:
-	WORD $0xd65f03c0 // ret
-
-	// most:
-	WORD $0xf9401408 // ldr x8, [x0, #40]
-	WORD $0xf100051f // cmp x8, #1
-	WORD $0x540007ab // b.lt .LBB52_9
+	WORD $0x5400062b // b.lt .LBB52_9
 	WORD $0xa945300a // ldp x10, x12, [x0, #80]
 	WORD $0xaa1f03e9 // mov x9, xzr
 	WORD $0xf940180b // ldr x11, [x0, #48]
@@ -7586,7 +9071,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8b0f0210 // add x16, x16, x15
 	WORD $0xeb08013f // cmp x9, x8
 	WORD $0xaa0203f1 // mov x17, x2
-	WORD $0x54000560 // b.eq .LBB52_9
+	WORD $0x540003e0 // b.eq .LBB52_9
 	// .LBB52_4:
 	WORD $0xf100057f // cmp x11, #1
 	WORD $0x54ffff0b // b.lt .LBB52_2
@@ -7611,35 +9096,23 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xaa0103e2 // mov x2, x1
 	WORD $0x54fffe4b // b.lt .LBB52_6
 	// .LBB52_8:
-	WORD $0xad401444 // ldp q4, q5, [x2]
-	WORD $0x4e22e450 // fcmeq v16.4s, v2.4s, v2.4s
-	WORD $0xad411847 // ldp q7, q6, [x2, #32]
-	WORD $0x4e23e471 // fcmeq v17.4s, v3.4s, v3.4s
-	WORD $0x4e21e432 // fcmeq v18.4s, v1.4s, v1.4s
-	WORD $0x4e20e413 // fcmeq v19.4s, v0.4s, v0.4s
+	WORD $0xad401045 // ldp q5, q4, [x2]
 	WORD $0xf1000463 // subs x3, x3, #1
-	WORD $0x6ea5e454 // fcmgt v20.4s, v2.4s, v5.4s
-	WORD $0x6ea4e475 // fcmgt v21.4s, v3.4s, v4.4s
+	WORD $0xad411847 // ldp q7, q6, [x2, #32]
 	WORD $0x8b0d0042 // add x2, x2, x13
-	WORD $0x6ea7e436 // fcmgt v22.4s, v1.4s, v7.4s
-	WORD $0x6ea6e417 // fcmgt v23.4s, v0.4s, v6.4s
-	WORD $0x4e741e10 // bic v16.16b, v16.16b, v20.16b
-	WORD $0x4e751e31 // bic v17.16b, v17.16b, v21.16b
-	WORD $0x4e771e73 // bic v19.16b, v19.16b, v23.16b
-	WORD $0x4e761e52 // bic v18.16b, v18.16b, v22.16b
-	WORD $0x6eb01ca2 // bit v2.16b, v5.16b, v16.16b
-	WORD $0x6eb11c83 // bit v3.16b, v4.16b, v17.16b
-	WORD $0x6eb21ce1 // bit v1.16b, v7.16b, v18.16b
-	WORD $0x6eb31cc0 // bit v0.16b, v6.16b, v19.16b
-	WORD $0x54fffd81 // b.ne .LBB52_8
-	WORD $0x17ffffdc // b .LBB52_6
+	WORD $0x4e24d442 // fadd v2.4s, v2.4s, v4.4s
+	WORD $0x4e25d463 // fadd v3.4s, v3.4s, v5.4s
+	WORD $0x4e27d421 // fadd v1.4s, v1.4s, v7.4s
+	WORD $0x4e26d400 // fadd v0.4s, v0.4s, v6.4s
+	WORD $0x54ffff01 // b.ne .LBB52_8
+	WORD $0x17ffffe8 // b .LBB52_6
 	// .LBB52_9:
 	WORD $0xd65f03c0 // ret
 
-	// least:
+	// multiply:
 	WORD $0xf9401408 // ldr x8, [x0, #40]
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x540007ab // b.lt .LBB53_9
+	WORD $0x5400062b // b.lt .LBB53_9
 	WORD $0xa945300a // ldp x10, x12, [x0, #80]
 	WORD $0xaa1f03e9 // mov x9, xzr
 	WORD $0xf940180b // ldr x11, [x0, #48]
@@ -7659,7 +9132,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8b0f0210 // add x16, x16, x15
 	WORD $0xeb08013f // cmp x9, x8
 	WORD $0xaa0203f1 // mov x17, x2
-	WORD $0x54000560 // b.eq .LBB53_9
+	WORD $0x540003e0 // b.eq .LBB53_9
 	// .LBB53_4:
 	WORD $0xf100057f // cmp x11, #1
 	WORD $0x54ffff0b // b.lt .LBB53_2
@@ -7684,6 +9157,140 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xaa0103e2 // mov x2, x1
 	WORD $0x54fffe4b // b.lt .LBB53_6
 	// .LBB53_8:
+	WORD $0xad401045 // ldp q5, q4, [x2]
+	WORD $0xf1000463 // subs x3, x3, #1
+	WORD $0xad411847 // ldp q7, q6, [x2, #32]
+	WORD $0x8b0d0042 // add x2, x2, x13
+	WORD $0x6e24dc42 // fmul v2.4s, v2.4s, v4.4s
+	WORD $0x6e25dc63 // fmul v3.4s, v3.4s, v5.4s
+	WORD $0x6e27dc21 // fmul v1.4s, v1.4s, v7.4s
+	WORD $0x6e26dc00 // fmul v0.4s, v0.4s, v6.4s
+	WORD $0x54ffff01 // b.ne .LBB53_8
+	WORD $0x17ffffe8 // b .LBB53_6
+	// .LBB53_9:
+	WORD $0xd65f03c0 // ret
+
+	// most:
+	WORD $0xf9401408 // ldr x8, [x0, #40]
+	WORD $0xf100051f // cmp x8, #1
+	WORD $0x540007ab // b.lt .LBB54_9
+	WORD $0xa945300a // ldp x10, x12, [x0, #80]
+	WORD $0xaa1f03e9 // mov x9, xzr
+	WORD $0xf940180b // ldr x11, [x0, #48]
+	WORD $0xa940b811 // ldp x17, x14, [x0, #8]
+	WORD $0x9b0c7d6b // mul x11, x11, x12
+	WORD $0x9b0a7d6f // mul x15, x11, x10
+	WORD $0xd37ae56d // lsl x13, x11, #6
+	WORD $0x9b0b7d4c // mul x12, x10, x11
+	WORD $0x8b0d01d0 // add x16, x14, x13
+	WORD $0xd37ae5ef // lsl x15, x15, #6
+	WORD $0x14000008 // b .LBB54_4
+	// .LBB54_2:
+	WORD $0xaa1103e2 // mov x2, x17
+	// .LBB54_3:
+	WORD $0x91000529 // add x9, x9, #1
+	WORD $0x8b0c19ce // add x14, x14, x12, lsl #6
+	WORD $0x8b0f0210 // add x16, x16, x15
+	WORD $0xeb08013f // cmp x9, x8
+	WORD $0xaa0203f1 // mov x17, x2
+	WORD $0x54000560 // b.eq .LBB54_9
+	// .LBB54_4:
+	WORD $0xf100057f // cmp x11, #1
+	WORD $0x54ffff0b // b.lt .LBB54_2
+	WORD $0xaa1f03e0 // mov x0, xzr
+	WORD $0xaa1003e1 // mov x1, x16
+	WORD $0x14000009 // b .LBB54_7
+	// .LBB54_6:
+	WORD $0x91000400 // add x0, x0, #1
+	WORD $0x91010222 // add x2, x17, #64
+	WORD $0xad000a23 // stp q3, q2, [x17]
+	WORD $0xad010221 // stp q1, q0, [x17, #32]
+	WORD $0xeb0b001f // cmp x0, x11
+	WORD $0x91010021 // add x1, x1, #64
+	WORD $0xaa0203f1 // mov x17, x2
+	WORD $0x54fffdc0 // b.eq .LBB54_3
+	// .LBB54_7:
+	WORD $0x8b0019c2 // add x2, x14, x0, lsl #6
+	WORD $0xf100095f // cmp x10, #2
+	WORD $0xd1000543 // sub x3, x10, #1
+	WORD $0xad410041 // ldp q1, q0, [x2, #32]
+	WORD $0xad400843 // ldp q3, q2, [x2]
+	WORD $0xaa0103e2 // mov x2, x1
+	WORD $0x54fffe4b // b.lt .LBB54_6
+	// .LBB54_8:
+	WORD $0xad401444 // ldp q4, q5, [x2]
+	WORD $0x4e22e450 // fcmeq v16.4s, v2.4s, v2.4s
+	WORD $0xad411847 // ldp q7, q6, [x2, #32]
+	WORD $0x4e23e471 // fcmeq v17.4s, v3.4s, v3.4s
+	WORD $0x4e21e432 // fcmeq v18.4s, v1.4s, v1.4s
+	WORD $0x4e20e413 // fcmeq v19.4s, v0.4s, v0.4s
+	WORD $0xf1000463 // subs x3, x3, #1
+	WORD $0x6ea5e454 // fcmgt v20.4s, v2.4s, v5.4s
+	WORD $0x6ea4e475 // fcmgt v21.4s, v3.4s, v4.4s
+	WORD $0x8b0d0042 // add x2, x2, x13
+	WORD $0x6ea7e436 // fcmgt v22.4s, v1.4s, v7.4s
+	WORD $0x6ea6e417 // fcmgt v23.4s, v0.4s, v6.4s
+	WORD $0x4e741e10 // bic v16.16b, v16.16b, v20.16b
+	WORD $0x4e751e31 // bic v17.16b, v17.16b, v21.16b
+	WORD $0x4e771e73 // bic v19.16b, v19.16b, v23.16b
+	WORD $0x4e761e52 // bic v18.16b, v18.16b, v22.16b
+	WORD $0x6eb01ca2 // bit v2.16b, v5.16b, v16.16b
+	WORD $0x6eb11c83 // bit v3.16b, v4.16b, v17.16b
+	WORD $0x6eb21ce1 // bit v1.16b, v7.16b, v18.16b
+	WORD $0x6eb31cc0 // bit v0.16b, v6.16b, v19.16b
+	WORD $0x54fffd81 // b.ne .LBB54_8
+	WORD $0x17ffffdc // b .LBB54_6
+	// .LBB54_9:
+	WORD $0xd65f03c0 // ret
+
+	// least:
+	WORD $0xf9401408 // ldr x8, [x0, #40]
+	WORD $0xf100051f // cmp x8, #1
+	WORD $0x540007ab // b.lt .LBB55_9
+	WORD $0xa945300a // ldp x10, x12, [x0, #80]
+	WORD $0xaa1f03e9 // mov x9, xzr
+	WORD $0xf940180b // ldr x11, [x0, #48]
+	WORD $0xa940b811 // ldp x17, x14, [x0, #8]
+	WORD $0x9b0c7d6b // mul x11, x11, x12
+	WORD $0x9b0a7d6f // mul x15, x11, x10
+	WORD $0xd37ae56d // lsl x13, x11, #6
+	WORD $0x9b0b7d4c // mul x12, x10, x11
+	WORD $0x8b0d01d0 // add x16, x14, x13
+	WORD $0xd37ae5ef // lsl x15, x15, #6
+	WORD $0x14000008 // b .LBB55_4
+	// .LBB55_2:
+	WORD $0xaa1103e2 // mov x2, x17
+	// .LBB55_3:
+	WORD $0x91000529 // add x9, x9, #1
+	WORD $0x8b0c19ce // add x14, x14, x12, lsl #6
+	WORD $0x8b0f0210 // add x16, x16, x15
+	WORD $0xeb08013f // cmp x9, x8
+	WORD $0xaa0203f1 // mov x17, x2
+	WORD $0x54000560 // b.eq .LBB55_9
+	// .LBB55_4:
+	WORD $0xf100057f // cmp x11, #1
+	WORD $0x54ffff0b // b.lt .LBB55_2
+	WORD $0xaa1f03e0 // mov x0, xzr
+	WORD $0xaa1003e1 // mov x1, x16
+	WORD $0x14000009 // b .LBB55_7
+	// .LBB55_6:
+	WORD $0x91000400 // add x0, x0, #1
+	WORD $0x91010222 // add x2, x17, #64
+	WORD $0xad000a23 // stp q3, q2, [x17]
+	WORD $0xad010221 // stp q1, q0, [x17, #32]
+	WORD $0xeb0b001f // cmp x0, x11
+	WORD $0x91010021 // add x1, x1, #64
+	WORD $0xaa0203f1 // mov x17, x2
+	WORD $0x54fffdc0 // b.eq .LBB55_3
+	// .LBB55_7:
+	WORD $0x8b0019c2 // add x2, x14, x0, lsl #6
+	WORD $0xf100095f // cmp x10, #2
+	WORD $0xd1000543 // sub x3, x10, #1
+	WORD $0xad410041 // ldp q1, q0, [x2, #32]
+	WORD $0xad400843 // ldp q3, q2, [x2]
+	WORD $0xaa0103e2 // mov x2, x1
+	WORD $0x54fffe4b // b.lt .LBB55_6
+	// .LBB55_8:
 	WORD $0xad401444 // ldp q4, q5, [x2]
 	WORD $0x4e22e450 // fcmeq v16.4s, v2.4s, v2.4s
 	WORD $0xad411847 // ldp q7, q6, [x2, #32]
@@ -7704,9 +9311,9 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6eb11c83 // bit v3.16b, v4.16b, v17.16b
 	WORD $0x6eb21ce1 // bit v1.16b, v7.16b, v18.16b
 	WORD $0x6eb31cc0 // bit v0.16b, v6.16b, v19.16b
-	WORD $0x54fffd81 // b.ne .LBB53_8
-	WORD $0x17ffffdc // b .LBB53_6
-	// .LBB53_9:
+	WORD $0x54fffd81 // b.ne .LBB55_8
+	WORD $0x17ffffdc // b .LBB55_6
+	// .LBB55_9:
 	WORD $0xd65f03c0 // ret
 
 	// total:
@@ -7721,18 +9328,18 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xeb0e017f // cmp x11, x14
 	WORD $0x9a8eb169 // csel x9, x11, x14, lt
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x540008ab // b.lt .LBB54_10
+	WORD $0x540008ab // b.lt .LBB56_10
 	WORD $0xd37ced30 // lsl x16, x9, #4
 	WORD $0xeb0e017f // cmp x11, x14
-	WORD $0x1001094c // adr x12, .LCPI54_0
-	WORD $0x10010a2d // adr x13, .LCPI54_1
+	WORD $0x100109ac // adr x12, .LCPI56_0
+	WORD $0x10010a8d // adr x13, .LCPI56_1
 	WORD $0x3dc00180 // ldr q0, [x12]
-	WORD $0x1001096c // adr x12, .LCPI54_3
+	WORD $0x100109cc // adr x12, .LCPI56_3
 	WORD $0x4b1001eb // sub w11, w15, w16
 	WORD $0x3dc001a1 // ldr q1, [x13]
 	WORD $0x3dc00184 // ldr q4, [x12]
 	WORD $0x4e040d63 // dup v3.4s, w11
-	WORD $0x100109cb // adr x11, .LCPI54_2
+	WORD $0x10010a2b // adr x11, .LCPI56_2
 	WORD $0xf940300d // ldr x13, [x0, #96]
 	WORD $0x3dc00162 // ldr q2, [x11]
 	WORD $0xa940b00b // ldp x11, x12, [x0, #8]
@@ -7744,33 +9351,33 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ea23462 // cmgt v2.4s, v3.4s, v2.4s
 	WORD $0x4ea43463 // cmgt v3.4s, v3.4s, v4.4s
 	WORD $0x1a9fd7ef // cset w15, gt
-	WORD $0x14000007 // b .LBB54_3
-	// .LBB54_2:
+	WORD $0x14000007 // b .LBB56_3
+	// .LBB56_2:
 	WORD $0x9100054a // add x10, x10, #1
 	WORD $0x8b0e018c // add x12, x12, x14
 	WORD $0xad001e06 // stp q6, q7, [x16]
 	WORD $0xeb08015f // cmp x10, x8
 	WORD $0xad011205 // stp q5, q4, [x16, #32]
-	WORD $0x54000500 // b.eq .LBB54_10
-	// .LBB54_3:
+	WORD $0x54000500 // b.eq .LBB56_10
+	// .LBB56_3:
 	WORD $0x8b0a1970 // add x16, x11, x10, lsl #6
 	WORD $0xeb0d003f // cmp x1, x13
-	WORD $0x54000101 // b.ne .LBB54_5
+	WORD $0x54000101 // b.ne .LBB56_5
 	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
 	WORD $0x6f00e407 // movi v7.2d, #0000000000000000
 	WORD $0x6f00e405 // movi v5.2d, #0000000000000000
 	WORD $0x6f00e404 // movi v4.2d, #0000000000000000
 	WORD $0xf100053f // cmp x9, #1
-	WORD $0x540000ca // b.ge .LBB54_6
-	WORD $0x14000010 // b .LBB54_8
-	// .LBB54_5:
+	WORD $0x540000ca // b.ge .LBB56_6
+	WORD $0x14000010 // b .LBB56_8
+	// .LBB56_5:
 	WORD $0xad411205 // ldp q5, q4, [x16, #32]
 	WORD $0xad401e06 // ldp q6, q7, [x16]
 	WORD $0xf100053f // cmp x9, #1
-	WORD $0x5400018b // b.lt .LBB54_8
-	// .LBB54_6:
+	WORD $0x5400018b // b.lt .LBB56_8
+	// .LBB56_6:
 	WORD $0xaa1f03f1 // mov x17, xzr
-	// .LBB54_7:
+	// .LBB56_7:
 	WORD $0x8b111980 // add x0, x12, x17, lsl #6
 	WORD $0x91000631 // add x17, x17, #1
 	WORD $0xeb11013f // cmp x9, x17
@@ -7780,9 +9387,9 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e31d484 // fadd v4.4s, v4.4s, v17.4s
 	WORD $0x4e33d4e7 // fadd v7.4s, v7.4s, v19.4s
 	WORD $0x4e32d4c6 // fadd v6.4s, v6.4s, v18.4s
-	WORD $0x54fffee1 // b.ne .LBB54_7
-	// .LBB54_8:
-	WORD $0x3607fc2f // tbz w15, #0, .LBB54_2
+	WORD $0x54fffee1 // b.ne .LBB56_7
+	// .LBB56_8:
+	WORD $0x3607fc2f // tbz w15, #0, .LBB56_2
 	WORD $0x8b091991 // add x17, x12, x9, lsl #6
 	WORD $0xad40c231 // ldp q17, q16, [x17, #16]
 	WORD $0x3dc00232 // ldr q18, [x17]
@@ -7795,16 +9402,16 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e30d4a5 // fadd v5.4s, v5.4s, v16.4s
 	WORD $0x4e31d4e7 // fadd v7.4s, v7.4s, v17.4s
 	WORD $0x4e33d484 // fadd v4.4s, v4.4s, v19.4s
-	WORD $0x17ffffd4 // b .LBB54_2
-	// .LBB54_10:
+	WORD $0x17ffffd4 // b .LBB56_2
+	// .LBB56_10:
 	WORD $0xd65f03c0 // ret
 
 	// gather:
 	WORD $0xf9401408 // ldr x8, [x0, #40]
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x5400024b // b.lt .LBB55_3
+	WORD $0x5400024b // b.lt .LBB57_3
 	WORD $0xa940a809 // ldp x9, x10, [x0, #8]
-	// .LBB55_2:
+	// .LBB57_2:
 	WORD $0x6d400540 // ldp d0, d1, [x10]
 	WORD $0xf1000508 // subs x8, x8, #1
 	WORD $0x6d420d42 // ldp d2, d3, [x10, #32]
@@ -7820,257 +9427,251 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x0e21d400 // fadd v0.2s, v0.2s, v1.2s
 	WORD $0x7e30d800 // faddp s0, v0.2s
 	WORD $0xbc004520 // str s0, [x9], #4
-	WORD $0x54fffe21 // b.ne .LBB55_2
-	// .LBB55_3:
+	WORD $0x54fffe21 // b.ne .LBB57_2
+	// .LBB57_3:
 	WORD $0xd65f03c0 // ret
 
 	// across:
-	WORD $0xd10343ff // sub sp, sp, #208
-	WORD $0x6d0433ed // stp d13, d12, [sp, #64]
-	WORD $0x6d052beb // stp d11, d10, [sp, #80]
-	WORD $0x6d0623e9 // stp d9, d8, [sp, #96]
-	WORD $0xf9003bfd // str x29, [sp, #112]
-	WORD $0xa9086ffe // stp x30, x27, [sp, #128]
-	WORD $0xa90967fa // stp x26, x25, [sp, #144]
-	WORD $0xa90a5ff8 // stp x24, x23, [sp, #160]
-	WORD $0xa90b57f6 // stp x22, x21, [sp, #176]
-	WORD $0xa90c4ff4 // stp x20, x19, [sp, #192]
-	WORD $0xf9401808 // ldr x8, [x0, #48]
-	WORD $0xa945240a // ldp x10, x9, [x0, #80]
-	WORD $0xf90007e0 // str x0, [sp, #8]
-	WORD $0xd37ced0b // lsl x11, x8, #4
-	WORD $0x9b01a96a // msub x10, x11, x1, x10
-	WORD $0xf90013eb // str x11, [sp, #32]
-	WORD $0xeb0b015f // cmp x10, x11
-	WORD $0x9a8bb158 // csel x24, x10, x11, lt
+	WORD $0xd102c3ff // sub sp, sp, #176
+	WORD $0x6d0233ed // stp d13, d12, [sp, #32]
+	WORD $0x6d032beb // stp d11, d10, [sp, #48]
+	WORD $0x6d0423e9 // stp d9, d8, [sp, #64]
+	WORD $0xf9002bfd // str x29, [sp, #80]
+	WORD $0xa9066ffe // stp x30, x27, [sp, #96]
+	WORD $0xa90767fa // stp x26, x25, [sp, #112]
+	WORD $0xa9085ff8 // stp x24, x23, [sp, #128]
+	WORD $0xa90957f6 // stp x22, x21, [sp, #144]
+	WORD $0xa90a4ff4 // stp x20, x19, [sp, #160]
+	WORD $0xf940180a // ldr x10, [x0, #48]
+	WORD $0xa945240b // ldp x11, x9, [x0, #80]
+	WORD $0xf90003e0 // str x0, [sp]
+	WORD $0xd37ced48 // lsl x8, x10, #4
+	WORD $0x9b01ad0b // msub x11, x8, x1, x11
+	WORD $0xeb08017f // cmp x11, x8
+	WORD $0x9a88b16c // csel x12, x11, x8, lt
 	WORD $0xf100053f // cmp x9, #1
-	WORD $0x540015cb // b.lt .LBB56_13
-	WORD $0xf94007eb // ldr x11, [sp, #8]
-	WORD $0x8b09052a // add x10, x9, x9, lsl #1
-	WORD $0x8b09092d // add x13, x9, x9, lsl #2
-	WORD $0xd377d930 // lsl x16, x9, #9
-	WORD $0xd37ae531 // lsl x17, x9, #6
-	WORD $0x5280580c // mov w12, #704
-	WORD $0xf940156b // ldr x11, [x11, #40]
-	WORD $0xf9000fff // str xzr, [sp, #24]
-	WORD $0xaa1f03e0 // mov x0, xzr
-	WORD $0x9b0c7d2e // mul x14, x9, x12
-	WORD $0xd379e14f // lsl x15, x10, #7
-	WORD $0xd379e1a3 // lsl x3, x13, #7
-	WORD $0xf9003feb // str x11, [sp, #120]
-	WORD $0x8b090d2b // add x11, x9, x9, lsl #3
-	WORD $0xd379e124 // lsl x4, x9, #7
-	WORD $0xd37ae545 // lsl x5, x10, #6
-	WORD $0xd378dd26 // lsl x6, x9, #8
-	WORD $0xd37ae5a7 // lsl x7, x13, #6
-	WORD $0xd37ae562 // lsl x2, x11, #6
-	WORD $0xd37ae513 // lsl x19, x8, #6
-	WORD $0xcb110214 // sub x20, x16, x17
-	WORD $0x14000006 // b .LBB56_3
-	// .LBB56_2:
-	WORD $0xa94123e0 // ldp x0, x8, [sp, #16]
+	WORD $0x5400152b // b.lt .LBB58_13
+	WORD $0xf94003ee // ldr x14, [sp]
+	WORD $0x8b090520 // add x0, x9, x9, lsl #1
+	WORD $0xd377d92b // lsl x11, x9, #9
+	WORD $0x8b090d30 // add x16, x9, x9, lsl #3
+	WORD $0x8b090925 // add x5, x9, x9, lsl #2
+	WORD $0x5280580d // mov w13, #704
+	WORD $0xf94015ce // ldr x14, [x14, #40]
+	WORD $0x9b0d7d2d // mul x13, x9, x13
+	WORD $0xcb09196f // sub x15, x11, x9, lsl #6
+	WORD $0xd37ae610 // lsl x16, x16, #6
+	WORD $0xd379e0b1 // lsl x17, x5, #7
+	WORD $0xd379e122 // lsl x2, x9, #7
+	WORD $0xf9002fee // str x14, [sp, #88]
+	WORD $0xd379e00e // lsl x14, x0, #7
+	WORD $0xd37ae403 // lsl x3, x0, #6
+	WORD $0xd378dd24 // lsl x4, x9, #8
+	WORD $0xd37ae4a5 // lsl x5, x5, #6
+	WORD $0xd37ae546 // lsl x6, x10, #6
+	WORD $0xaa1f03e7 // mov x7, xzr
+	WORD $0x14000004 // b .LBB58_3
+	// .LBB58_2:
+	WORD $0xf94007e7 // ldr x7, [sp, #8]
+	WORD $0xeb0900ff // cmp x7, x9
+	WORD $0x5400124a // b.ge .LBB58_13
+	// .LBB58_3:
+	WORD $0x910020ea // add x10, x7, #8
+	WORD $0x910020e0 // add x0, x7, #8
+	WORD $0xf90007ea // str x10, [sp, #8]
+	WORD $0xf9402fea // ldr x10, [sp, #88]
 	WORD $0xeb09001f // cmp x0, x9
-	WORD $0x91080108 // add x8, x8, #512
-	WORD $0xf9000fe8 // str x8, [sp, #24]
-	WORD $0x5400126a // b.ge .LBB56_13
-	// .LBB56_3:
-	WORD $0x91002008 // add x8, x0, #8
-	WORD $0x9100200a // add x10, x0, #8
-	WORD $0xf9000be8 // str x8, [sp, #16]
-	WORD $0xf9403fe8 // ldr x8, [sp, #120]
-	WORD $0xeb09015f // cmp x10, x9
-	WORD $0x9a89b156 // csel x22, x10, x9, lt
-	WORD $0xf100051f // cmp x8, #1
-	WORD $0x54fffe8b // b.lt .LBB56_2
-	WORD $0xf94007ea // ldr x10, [sp, #8]
-	WORD $0xaa1f03f7 // mov x23, xzr
-	WORD $0xf940054b // ldr x11, [x10, #8]
-	WORD $0xf940315a // ldr x26, [x10, #96]
-	WORD $0xf9001feb // str x11, [sp, #56]
-	WORD $0xa941214b // ldp x11, x8, [x10, #16]
-	WORD $0xf9400fea // ldr x10, [sp, #24]
-	WORD $0x8b0a0108 // add x8, x8, x10
-	WORD $0xa902afe8 // stp x8, x11, [sp, #40]
-	WORD $0x14000005 // b .LBB56_6
-	// .LBB56_5:
-	WORD $0xf9403fe8 // ldr x8, [sp, #120]
-	WORD $0x91001af7 // add x23, x23, #6
-	WORD $0xeb0802ff // cmp x23, x8
-	WORD $0x54fffcca // b.ge .LBB56_2
-	// .LBB56_6:
-	WORD $0xa94257ea // ldp x10, x21, [sp, #32]
-	WORD $0x9b097ee8 // mul x8, x23, x9
-	WORD $0xf9401feb // ldr x11, [sp, #56]
-	WORD $0xaa0003ed // mov x13, x0
-	WORD $0x9b0a7eea // mul x10, x23, x10
-	WORD $0x8b08197d // add x29, x11, x8, lsl #6
-	WORD $0xf9401be8 // ldr x8, [sp, #48]
-	WORD $0x8b0a0919 // add x25, x8, x10, lsl #2
-	WORD $0xb240000a // orr x10, x0, #0x1
-	WORD $0x14000015 // b .LBB56_8
-	// .LBB56_7:
-	WORD $0xad005978 // stp q24, q22, [x11]
-	WORD $0xeb1601bf // cmp x13, x22
-	WORD $0x910005aa // add x10, x13, #1
-	WORD $0xad014171 // stp q17, q16, [x11, #32]
-	WORD $0x910102b5 // add x21, x21, #64
-	WORD $0xad00791f // stp q31, q30, [x8]
-	WORD $0xad01751c // stp q28, q29, [x8, #32]
-	WORD $0x8b040168 // add x8, x11, x4
-	WORD $0xad001907 // stp q7, q6, [x8]
-	WORD $0xad011504 // stp q4, q5, [x8, #32]
-	WORD $0x8b050168 // add x8, x11, x5
-	WORD $0xad005517 // stp q23, q21, [x8]
-	WORD $0xad015113 // stp q19, q20, [x8, #32]
-	WORD $0x8b060168 // add x8, x11, x6
-	WORD $0xad000d01 // stp q1, q3, [x8]
-	WORD $0xad010900 // stp q0, q2, [x8, #32]
-	WORD $0x8b070168 // add x8, x11, x7
-	WORD $0xad004919 // stp q25, q18, [x8]
-	WORD $0xad01691b // stp q27, q26, [x8, #32]
-	WORD $0x54fffbea // b.ge .LBB56_5
-	// .LBB56_8:
-	WORD $0x8b0d1bab // add x11, x29, x13, lsl #6
-	WORD $0xeb1a003f // cmp x1, x26
-	WORD $0xaa0a03ed // mov x13, x10
-	WORD $0x8b091968 // add x8, x11, x9, lsl #6
-	WORD $0xf8af6970 // prfm pstl1keep, [x11, x15]
-	WORD $0xf8b46970 // prfm pstl1keep, [x11, x20]
-	WORD $0xf8b06970 // prfm pstl1keep, [x11, x16]
-	WORD $0xf8a26970 // prfm pstl1keep, [x11, x2]
-	WORD $0xf8a36970 // prfm pstl1keep, [x11, x3]
-	WORD $0xf8ae6970 // prfm pstl1keep, [x11, x14]
-	WORD $0x54000341 // b.ne .LBB56_10
-	WORD $0x6f00e401 // movi v1.2d, #0000000000000000
-	WORD $0x6f00e403 // movi v3.2d, #0000000000000000
+	WORD $0x9a89b014 // csel x20, x0, x9, lt
+	WORD $0xf100055f // cmp x10, #1
+	WORD $0x54fffecb // b.lt .LBB58_2
+	WORD $0xf94003ea // ldr x10, [sp]
+	WORD $0xaa1f03f9 // mov x25, xzr
+	WORD $0xf9400540 // ldr x0, [x10, #8]
+	WORD $0xf9403158 // ldr x24, [x10, #96]
+	WORD $0xf9000fe0 // str x0, [sp, #24]
+	WORD $0xa9415540 // ldp x0, x21, [x10, #16]
+	WORD $0xf9000be0 // str x0, [sp, #16]
+	WORD $0x14000005 // b .LBB58_6
+	// .LBB58_5:
+	WORD $0xf9402fea // ldr x10, [sp, #88]
+	WORD $0x91001b39 // add x25, x25, #6
+	WORD $0xeb0a033f // cmp x25, x10
+	WORD $0x54fffd4a // b.ge .LBB58_2
+	// .LBB58_6:
+	WORD $0x9b097f2a // mul x10, x25, x9
+	WORD $0xf9400ff3 // ldr x19, [sp, #24]
+	WORD $0x9b087f20 // mul x0, x25, x8
+	WORD $0x8b0a1a7a // add x26, x19, x10, lsl #6
+	WORD $0xf9400bea // ldr x10, [sp, #16]
+	WORD $0x8b000956 // add x22, x10, x0, lsl #2
+	WORD $0xb24000e0 // orr x0, x7, #0x1
+	WORD $0xaa0703ea // mov x10, x7
+	WORD $0x14000015 // b .LBB58_8
+	// .LBB58_7:
+	WORD $0x8b0203ca // add x10, x30, x2
+	WORD $0xad007e7e // stp q30, q31, [x19]
+	WORD $0xeb1403bf // cmp x29, x20
+	WORD $0xad01727d // stp q29, q28, [x19, #32]
+	WORD $0x8b0503d3 // add x19, x30, x5
+	WORD $0x910007a0 // add x0, x29, #1
+	WORD $0xad000d45 // stp q5, q3, [x10]
+	WORD $0xad011950 // stp q16, q6, [x10, #32]
+	WORD $0x8b0303ca // add x10, x30, x3
+	WORD $0xad004d56 // stp q22, q19, [x10]
+	WORD $0xad015d58 // stp q24, q23, [x10, #32]
+	WORD $0x8b0403ca // add x10, x30, x4
+	WORD $0xad001140 // stp q0, q4, [x10]
+	WORD $0xad010941 // stp q1, q2, [x10, #32]
+	WORD $0xaa1d03ea // mov x10, x29
+	WORD $0xad004bd4 // stp q20, q18, [x30]
+	WORD $0xad011fd1 // stp q17, q7, [x30, #32]
+	WORD $0xad006e7a // stp q26, q27, [x19]
+	WORD $0xad016675 // stp q21, q25, [x19, #32]
+	WORD $0x54fffc0a // b.ge .LBB58_5
+	// .LBB58_8:
+	WORD $0x8b0a1b5e // add x30, x26, x10, lsl #6
+	WORD $0xeb18003f // cmp x1, x24
+	WORD $0xaa0003fd // mov x29, x0
+	WORD $0x8b091bd3 // add x19, x30, x9, lsl #6
+	WORD $0xf8ae6bd0 // prfm pstl1keep, [x30, x14]
+	WORD $0xf8af6bd0 // prfm pstl1keep, [x30, x15]
+	WORD $0xf8ab6bd0 // prfm pstl1keep, [x30, x11]
+	WORD $0xf8b06bd0 // prfm pstl1keep, [x30, x16]
+	WORD $0xf8b16bd0 // prfm pstl1keep, [x30, x17]
+	WORD $0xf8ad6bd0 // prfm pstl1keep, [x30, x13]
+	WORD $0x54000381 // b.ne .LBB58_10
 	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
-	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
-	WORD $0x6f00e407 // movi v7.2d, #0000000000000000
-	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
 	WORD $0x6f00e404 // movi v4.2d, #0000000000000000
+	WORD $0x6f00e401 // movi v1.2d, #0000000000000000
+	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
 	WORD $0x6f00e405 // movi v5.2d, #0000000000000000
-	WORD $0x6f00e418 // movi v24.2d, #0000000000000000
-	WORD $0x6f00e416 // movi v22.2d, #0000000000000000
-	WORD $0x6f00e411 // movi v17.2d, #0000000000000000
+	WORD $0x6f00e403 // movi v3.2d, #0000000000000000
 	WORD $0x6f00e410 // movi v16.2d, #0000000000000000
-	WORD $0x6f00e41f // movi v31.2d, #0000000000000000
-	WORD $0x6f00e41e // movi v30.2d, #0000000000000000
-	WORD $0x6f00e41c // movi v28.2d, #0000000000000000
-	WORD $0x6f00e41d // movi v29.2d, #0000000000000000
-	WORD $0x6f00e417 // movi v23.2d, #0000000000000000
-	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
-	WORD $0x6f00e413 // movi v19.2d, #0000000000000000
+	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
 	WORD $0x6f00e414 // movi v20.2d, #0000000000000000
-	WORD $0x6f00e419 // movi v25.2d, #0000000000000000
 	WORD $0x6f00e412 // movi v18.2d, #0000000000000000
-	WORD $0x6f00e41b // movi v27.2d, #0000000000000000
+	WORD $0x6f00e411 // movi v17.2d, #0000000000000000
+	WORD $0x6f00e407 // movi v7.2d, #0000000000000000
+	WORD $0x6f00e41e // movi v30.2d, #0000000000000000
+	WORD $0x6f00e41f // movi v31.2d, #0000000000000000
+	WORD $0x6f00e41d // movi v29.2d, #0000000000000000
+	WORD $0x6f00e41c // movi v28.2d, #0000000000000000
+	WORD $0x6f00e416 // movi v22.2d, #0000000000000000
+	WORD $0x6f00e413 // movi v19.2d, #0000000000000000
+	WORD $0x6f00e418 // movi v24.2d, #0000000000000000
+	WORD $0x6f00e417 // movi v23.2d, #0000000000000000
 	WORD $0x6f00e41a // movi v26.2d, #0000000000000000
-	WORD $0x14000011 // b .LBB56_11
-	// .LBB56_10:
-	WORD $0x8b04016a // add x10, x11, x4
-	WORD $0xad414171 // ldp q17, q16, [x11, #32]
-	WORD $0xad411544 // ldp q4, q5, [x10, #32]
-	WORD $0xad401947 // ldp q7, q6, [x10]
-	WORD $0x8b05016a // add x10, x11, x5
-	WORD $0xad415153 // ldp q19, q20, [x10, #32]
-	WORD $0xad405557 // ldp q23, q21, [x10]
-	WORD $0x8b06016a // add x10, x11, x6
-	WORD $0xad410940 // ldp q0, q2, [x10, #32]
-	WORD $0xad400d41 // ldp q1, q3, [x10]
-	WORD $0x8b07016a // add x10, x11, x7
-	WORD $0xad405978 // ldp q24, q22, [x11]
-	WORD $0xad41751c // ldp q28, q29, [x8, #32]
-	WORD $0xad40791f // ldp q31, q30, [x8]
-	WORD $0xad41695b // ldp q27, q26, [x10, #32]
-	WORD $0xad404959 // ldp q25, q18, [x10]
-	// .LBB56_11:
-	WORD $0xf100031f // cmp x24, #0
-	WORD $0xaa1503fb // mov x27, x21
-	WORD $0xaa1803ea // mov x10, x24
-	WORD $0xaa1903fe // mov x30, x25
-	WORD $0x54fff68d // b.le .LBB56_7
-	// .LBB56_12:
-	WORD $0xad412b68 // ldp q8, q10, [x27, #32]
-	WORD $0x8b1303cc // add x12, x30, x19
-	WORD $0xad402f69 // ldp q9, q11, [x27]
+	WORD $0x6f00e41b // movi v27.2d, #0000000000000000
+	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
+	WORD $0x6f00e419 // movi v25.2d, #0000000000000000
+	WORD $0xf100019f // cmp x12, #0
+	WORD $0x5400028c // b.gt .LBB58_11
+	WORD $0x17ffffc7 // b .LBB58_7
+	// .LBB58_10:
+	WORD $0x8b0203c0 // add x0, x30, x2
+	WORD $0xad411fd1 // ldp q17, q7, [x30, #32]
+	WORD $0xad411810 // ldp q16, q6, [x0, #32]
+	WORD $0xad400c05 // ldp q5, q3, [x0]
+	WORD $0x8b0303c0 // add x0, x30, x3
+	WORD $0xad415c18 // ldp q24, q23, [x0, #32]
+	WORD $0xad404c16 // ldp q22, q19, [x0]
+	WORD $0x8b0403c0 // add x0, x30, x4
+	WORD $0xad410801 // ldp q1, q2, [x0, #32]
+	WORD $0xad401000 // ldp q0, q4, [x0]
+	WORD $0x8b0503c0 // add x0, x30, x5
+	WORD $0xad404bd4 // ldp q20, q18, [x30]
+	WORD $0xad41727d // ldp q29, q28, [x19, #32]
+	WORD $0xad407e7e // ldp q30, q31, [x19]
+	WORD $0xad416415 // ldp q21, q25, [x0, #32]
+	WORD $0xad406c1a // ldp q26, q27, [x0]
+	WORD $0xf100019f // cmp x12, #0
+	WORD $0x54fff6ad // b.le .LBB58_7
+	// .LBB58_11:
+	WORD $0x9b087d4a // mul x10, x10, x8
+	WORD $0xaa1603fb // mov x27, x22
+	WORD $0x8b0a1aa0 // add x0, x21, x10, lsl #6
+	WORD $0xaa0c03ea // mov x10, x12
+	// .LBB58_12:
+	WORD $0xad412808 // ldp q8, q10, [x0, #32]
+	WORD $0x8b060377 // add x23, x27, x6
+	WORD $0xacc22c09 // ldp q9, q11, [x0], #64
+	WORD $0x4ddfcb6c // ld1r { v12.4s }, [x27], #4
 	WORD $0xf100054a // subs x10, x10, #1
-	WORD $0x4ddfcbcc // ld1r { v12.4s }, [x30], #4
-	WORD $0x8b11037b // add x27, x27, x17
-	WORD $0x4dd3c98d // ld1r { v13.4s }, [x12], x19
-	WORD $0x4e2ccd76 // fmla v22.4s, v11.4s, v12.4s
-	WORD $0x4e2ccd38 // fmla v24.4s, v9.4s, v12.4s
+	WORD $0x4dc6caed // ld1r { v13.4s }, [x23], x6
+	WORD $0x4e2ccd72 // fmla v18.4s, v11.4s, v12.4s
+	WORD $0x4e2ccd34 // fmla v20.4s, v9.4s, v12.4s
 	WORD $0x4e2ccd11 // fmla v17.4s, v8.4s, v12.4s
-	WORD $0x4e2ccd50 // fmla v16.4s, v10.4s, v12.4s
-	WORD $0x4dd3c98c // ld1r { v12.4s }, [x12], x19
-	WORD $0x4e2dcd1c // fmla v28.4s, v8.4s, v13.4s
-	WORD $0x4e2dcd7e // fmla v30.4s, v11.4s, v13.4s
-	WORD $0x4e2dcd3f // fmla v31.4s, v9.4s, v13.4s
-	WORD $0x4e2dcd5d // fmla v29.4s, v10.4s, v13.4s
-	WORD $0x4dd3c98d // ld1r { v13.4s }, [x12], x19
-	WORD $0x4e2ccd45 // fmla v5.4s, v10.4s, v12.4s
-	WORD $0x4e2ccd04 // fmla v4.4s, v8.4s, v12.4s
-	WORD $0x4e2ccd66 // fmla v6.4s, v11.4s, v12.4s
-	WORD $0x4e2ccd27 // fmla v7.4s, v9.4s, v12.4s
-	WORD $0x4dd3c98c // ld1r { v12.4s }, [x12], x19
-	WORD $0x4e2dcd54 // fmla v20.4s, v10.4s, v13.4s
-	WORD $0x4e2dcd13 // fmla v19.4s, v8.4s, v13.4s
-	WORD $0x4e2dcd75 // fmla v21.4s, v11.4s, v13.4s
-	WORD $0x4e2dcd37 // fmla v23.4s, v9.4s, v13.4s
-	WORD $0xbd40018d // ldr s13, [x12]
-	WORD $0x4e2ccd42 // fmla v2.4s, v10.4s, v12.4s
-	WORD $0x4e2ccd00 // fmla v0.4s, v8.4s, v12.4s
+	WORD $0x4e2ccd47 // fmla v7.4s, v10.4s, v12.4s
+	WORD $0x4dc6caec // ld1r { v12.4s }, [x23], x6
+	WORD $0x4e2dcd1d // fmla v29.4s, v8.4s, v13.4s
+	WORD $0x4e2dcd7f // fmla v31.4s, v11.4s, v13.4s
+	WORD $0x4e2dcd3e // fmla v30.4s, v9.4s, v13.4s
+	WORD $0x4e2dcd5c // fmla v28.4s, v10.4s, v13.4s
+	WORD $0x4dc6caed // ld1r { v13.4s }, [x23], x6
+	WORD $0x4e2ccd46 // fmla v6.4s, v10.4s, v12.4s
+	WORD $0x4e2ccd10 // fmla v16.4s, v8.4s, v12.4s
 	WORD $0x4e2ccd63 // fmla v3.4s, v11.4s, v12.4s
-	WORD $0x4e2ccd21 // fmla v1.4s, v9.4s, v12.4s
-	WORD $0x4f8d115a // fmla v26.4s, v10.4s, v13.s[0]
-	WORD $0x4f8d111b // fmla v27.4s, v8.4s, v13.s[0]
-	WORD $0x4f8d1172 // fmla v18.4s, v11.4s, v13.s[0]
-	WORD $0x4f8d1139 // fmla v25.4s, v9.4s, v13.s[0]
-	WORD $0x54fffba1 // b.ne .LBB56_12
-	WORD $0x17ffff8f // b .LBB56_7
-	// .LBB56_13:
-	WORD $0xa94c4ff4 // ldp x20, x19, [sp, #192]
-	WORD $0xf9403bfd // ldr x29, [sp, #112]
-	WORD $0xa94b57f6 // ldp x22, x21, [sp, #176]
-	WORD $0xa94a5ff8 // ldp x24, x23, [sp, #160]
-	WORD $0xa94967fa // ldp x26, x25, [sp, #144]
-	WORD $0xa9486ffe // ldp x30, x27, [sp, #128]
-	WORD $0x6d4623e9 // ldp d9, d8, [sp, #96]
-	WORD $0x6d452beb // ldp d11, d10, [sp, #80]
-	WORD $0x6d4433ed // ldp d13, d12, [sp, #64]
-	WORD $0x910343ff // add sp, sp, #208
+	WORD $0x4e2ccd25 // fmla v5.4s, v9.4s, v12.4s
+	WORD $0x4dc6caec // ld1r { v12.4s }, [x23], x6
+	WORD $0x4e2dcd57 // fmla v23.4s, v10.4s, v13.4s
+	WORD $0x4e2dcd18 // fmla v24.4s, v8.4s, v13.4s
+	WORD $0x4e2dcd73 // fmla v19.4s, v11.4s, v13.4s
+	WORD $0x4e2dcd36 // fmla v22.4s, v9.4s, v13.4s
+	WORD $0xbd4002ed // ldr s13, [x23]
+	WORD $0x4e2ccd42 // fmla v2.4s, v10.4s, v12.4s
+	WORD $0x4e2ccd01 // fmla v1.4s, v8.4s, v12.4s
+	WORD $0x4e2ccd64 // fmla v4.4s, v11.4s, v12.4s
+	WORD $0x4e2ccd20 // fmla v0.4s, v9.4s, v12.4s
+	WORD $0x4f8d1159 // fmla v25.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d1115 // fmla v21.4s, v8.4s, v13.s[0]
+	WORD $0x4f8d117b // fmla v27.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d113a // fmla v26.4s, v9.4s, v13.s[0]
+	WORD $0x54fffbc1 // b.ne .LBB58_12
+	WORD $0x17ffff8d // b .LBB58_7
+	// .LBB58_13:
+	WORD $0xa94a4ff4 // ldp x20, x19, [sp, #160]
+	WORD $0xf9402bfd // ldr x29, [sp, #80]
+	WORD $0xa94957f6 // ldp x22, x21, [sp, #144]
+	WORD $0xa9485ff8 // ldp x24, x23, [sp, #128]
+	WORD $0xa94767fa // ldp x26, x25, [sp, #112]
+	WORD $0xa9466ffe // ldp x30, x27, [sp, #96]
+	WORD $0x6d4423e9 // ldp d9, d8, [sp, #64]
+	WORD $0x6d432beb // ldp d11, d10, [sp, #48]
+	WORD $0x6d4233ed // ldp d13, d12, [sp, #32]
+	WORD $0x9102c3ff // add sp, sp, #176
 	WORD $0xd65f03c0 // ret
 
 	// pairs:
 	WORD $0xf9401408 // ldr x8, [x0, #40]
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x540007cb // b.lt .LBB57_14
+	WORD $0x540007cb // b.lt .LBB59_14
 	WORD $0xf940040b // ldr x11, [x0, #8]
 	WORD $0xf9403009 // ldr x9, [x0, #96]
 	WORD $0xaa1f03ea // mov x10, xzr
-	WORD $0x14000006 // b .LBB57_4
-	// .LBB57_2:
+	WORD $0x14000006 // b .LBB59_4
+	// .LBB59_2:
 	WORD $0xaa0b03e1 // mov x1, x11
-	// .LBB57_3:
+	// .LBB59_3:
 	WORD $0x9100054a // add x10, x10, #1
 	WORD $0xaa0103eb // mov x11, x1
 	WORD $0xeb08015f // cmp x10, x8
-	WORD $0x540006a0 // b.eq .LBB57_14
-	// .LBB57_4:
+	WORD $0x540006a0 // b.eq .LBB59_14
+	// .LBB59_4:
 	WORD $0xf100053f // cmp x9, #1
-	WORD $0x54ffff4b // b.lt .LBB57_2
+	WORD $0x54ffff4b // b.lt .LBB59_2
 	WORD $0xf940180c // ldr x12, [x0, #48]
 	WORD $0xaa1f03ed // mov x13, xzr
-	WORD $0x14000006 // b .LBB57_8
-	// .LBB57_6:
+	WORD $0x14000006 // b .LBB59_8
+	// .LBB59_6:
 	WORD $0xaa0b03e1 // mov x1, x11
-	// .LBB57_7:
+	// .LBB59_7:
 	WORD $0x910005ad // add x13, x13, #1
 	WORD $0xaa0103eb // mov x11, x1
 	WORD $0xeb0901bf // cmp x13, x9
-	WORD $0x54fffe60 // b.eq .LBB57_3
-	// .LBB57_8:
+	WORD $0x54fffe60 // b.eq .LBB59_3
+	// .LBB59_8:
 	WORD $0xf100059f // cmp x12, #1
-	WORD $0x54ffff4b // b.lt .LBB57_6
+	WORD $0x54ffff4b // b.lt .LBB59_6
 	WORD $0xb980380e // ldrsw x14, [x0, #56]
 	WORD $0xb9804011 // ldrsw x17, [x0, #64]
 	WORD $0xa941400f // ldp x15, x16, [x0, #16]
@@ -8078,29 +9679,29 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x9b1141af // madd x15, x13, x17, x16
 	WORD $0xf9402810 // ldr x16, [x0, #80]
 	WORD $0xaa1f03f1 // mov x17, xzr
-	WORD $0x14000008 // b .LBB57_11
-	// .LBB57_10:
+	WORD $0x14000008 // b .LBB59_11
+	// .LBB59_10:
 	WORD $0x91000631 // add x17, x17, #1
 	WORD $0x91010161 // add x1, x11, #64
 	WORD $0xad000d60 // stp q0, q3, [x11]
 	WORD $0xeb0c023f // cmp x17, x12
 	WORD $0xad010961 // stp q1, q2, [x11, #32]
 	WORD $0xaa0103eb // mov x11, x1
-	WORD $0x54fffd80 // b.eq .LBB57_7
-	// .LBB57_11:
+	WORD $0x54fffd80 // b.eq .LBB59_7
+	// .LBB59_11:
 	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
 	WORD $0x6f00e403 // movi v3.2d, #0000000000000000
 	WORD $0xf100061f // cmp x16, #1
 	WORD $0x6f00e401 // movi v1.2d, #0000000000000000
 	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
-	WORD $0x54fffe8b // b.lt .LBB57_10
+	WORD $0x54fffe8b // b.lt .LBB59_10
 	WORD $0xd37ae624 // lsl x4, x17, #6
 	WORD $0xb9803c01 // ldrsw x1, [x0, #60]
 	WORD $0xb9804402 // ldrsw x2, [x0, #68]
 	WORD $0xaa1003e5 // mov x5, x16
 	WORD $0x8b0401e3 // add x3, x15, x4
 	WORD $0x8b0401c4 // add x4, x14, x4
-	// .LBB57_13:
+	// .LBB59_13:
 	WORD $0xad401484 // ldp q4, q5, [x4]
 	WORD $0xf10004a5 // subs x5, x5, #1
 	WORD $0xad401c66 // ldp q6, q7, [x3]
@@ -8112,15 +9713,15 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e24ccc0 // fmla v0.4s, v6.4s, v4.4s
 	WORD $0x4e31ce61 // fmla v1.4s, v19.4s, v17.4s
 	WORD $0x4e30ce42 // fmla v2.4s, v18.4s, v16.4s
-	WORD $0x54fffea1 // b.ne .LBB57_13
-	WORD $0x17ffffe1 // b .LBB57_10
-	// .LBB57_14:
+	WORD $0x54fffea1 // b.ne .LBB59_13
+	WORD $0x17ffffe1 // b .LBB59_10
+	// .LBB59_14:
 	WORD $0xd65f03c0 // ret
 
 	// convolve:
 	WORD $0xb9804408 // ldrsw x8, [x0, #68]
 	WORD $0x7100051f // cmp w8, #1
-	WORD $0x5400302b // b.lt .LBB58_40
+	WORD $0x5400302b // b.lt .LBB60_40
 	WORD $0xd103c3ff // sub sp, sp, #240
 	WORD $0x6d0633ed // stp d13, d12, [sp, #96]
 	WORD $0x6d072beb // stp d11, d10, [sp, #112]
@@ -8161,18 +9762,18 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xd37ae574 // lsl x20, x11, #6
 	WORD $0xd37ae5a7 // lsl x7, x13, #6
 	WORD $0xa900bbe8 // stp x8, x14, [sp, #8]
-	WORD $0x14000007 // b .LBB58_3
-	// .LBB58_2:
+	WORD $0x14000007 // b .LBB60_3
+	// .LBB60_2:
 	WORD $0xa94023eb // ldp x11, x8, [sp]
 	WORD $0x9100058c // add x12, x12, #1
 	WORD $0xeb0b019f // cmp x12, x11
 	WORD $0x91000508 // add x8, x8, #1
 	WORD $0xf90007e8 // str x8, [sp, #8]
-	WORD $0x5400290a // b.ge .LBB58_39
-	// .LBB58_3:
+	WORD $0x5400290a // b.ge .LBB60_39
+	// .LBB60_3:
 	WORD $0xf94023e8 // ldr x8, [sp, #64]
 	WORD $0x7100051f // cmp w8, #1
-	WORD $0x54ffff0b // b.lt .LBB58_2
+	WORD $0x54ffff0b // b.lt .LBB60_2
 	WORD $0xf94007e8 // ldr x8, [sp, #8]
 	WORD $0xf100019f // cmp x12, #0
 	WORD $0xf94023eb // ldr x11, [sp, #64]
@@ -8186,8 +9787,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf9002be8 // str x8, [sp, #80]
 	WORD $0xf9400408 // ldr x8, [x0, #8]
 	WORD $0xa901afe8 // stp x8, x11, [sp, #24]
-	WORD $0x14000009 // b .LBB58_6
-	// .LBB58_5:
+	WORD $0x14000009 // b .LBB60_6
+	// .LBB60_5:
 	WORD $0xa9443be8 // ldp x8, x14, [sp, #64]
 	WORD $0xf9401ff0 // ldr x16, [sp, #56]
 	WORD $0x910005ce // add x14, x14, #1
@@ -8195,8 +9796,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf9402be8 // ldr x8, [sp, #80]
 	WORD $0x8b100108 // add x8, x8, x16
 	WORD $0xf9002be8 // str x8, [sp, #80]
-	WORD $0x54fffc40 // b.eq .LBB58_2
-	// .LBB58_6:
+	WORD $0x54fffc40 // b.eq .LBB60_2
+	// .LBB60_6:
 	WORD $0xa942a3eb // ldp x11, x8, [sp, #40]
 	WORD $0xf10001df // cmp x14, #0
 	WORD $0x9a9f021e // csel x30, x16, xzr, eq
@@ -8204,7 +9805,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xeb0b01df // cmp x14, x11
 	WORD $0x9a910116 // csel x22, x8, x17, eq
 	WORD $0xf100055f // cmp x10, #1
-	WORD $0x54fffe2b // b.lt .LBB58_5
+	WORD $0x54fffe2b // b.lt .LBB60_5
 	WORD $0xf94027e8 // ldr x8, [sp, #72]
 	WORD $0xf94013eb // ldr x11, [sp, #32]
 	WORD $0xaa1f03f0 // mov x16, xzr
@@ -8217,31 +9818,31 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf9002feb // str x11, [sp, #88]
 	WORD $0xf9400feb // ldr x11, [sp, #24]
 	WORD $0x8b081975 // add x21, x11, x8, lsl #6
-	WORD $0x14000006 // b .LBB58_9
-	// .LBB58_8:
+	WORD $0x14000006 // b .LBB60_9
+	// .LBB60_8:
 	WORD $0xf9404fe8 // ldr x8, [sp, #152]
 	WORD $0x91000610 // add x16, x16, #1
 	WORD $0xeb0a021f // cmp x16, x10
 	WORD $0x8b0802b5 // add x21, x21, x8
-	WORD $0x54fffbe0 // b.eq .LBB58_5
-	// .LBB58_9:
+	WORD $0x54fffbe0 // b.eq .LBB60_5
+	// .LBB60_9:
 	WORD $0xd1000548 // sub x8, x10, #1
 	WORD $0xeb08021f // cmp x16, x8
-	WORD $0x54000bcb // b.lt .LBB58_21
+	WORD $0x54000bcb // b.lt .LBB60_21
 	WORD $0xf10015ff // cmp x15, #5
-	WORD $0x54000b8a // b.ge .LBB58_21
+	WORD $0x54000b8a // b.ge .LBB60_21
 	WORD $0xf10009ff // cmp x15, #2
-	WORD $0x540019ad // b.le .LBB58_30
+	WORD $0x540019ad // b.le .LBB60_30
 	WORD $0xf100053f // cmp x9, #1
-	WORD $0x54fffe6b // b.lt .LBB58_8
+	WORD $0x54fffe6b // b.lt .LBB60_8
 	WORD $0xf9401008 // ldr x8, [x0, #32]
 	WORD $0x9b17220d // madd x13, x16, x23, x8
 	WORD $0xb980380e // ldrsw x14, [x0, #56]
 	WORD $0x8b100601 // add x1, x16, x16, lsl #1
 	WORD $0xf9402ff9 // ldr x25, [sp, #88]
 	WORD $0xaa1f03eb // mov x11, xzr
-	WORD $0x14000011 // b .LBB58_15
-	// .LBB58_14:
+	WORD $0x14000011 // b .LBB60_15
+	// .LBB60_14:
 	WORD $0x8b0b1aa8 // add x8, x21, x11, lsl #6
 	WORD $0x9100056b // add x11, x11, #1
 	WORD $0x91010339 // add x25, x25, #64
@@ -8257,8 +9858,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xad014045 // stp q5, q16, [x2, #32]
 	WORD $0xad000101 // stp q1, q0, [x8]
 	WORD $0xad011103 // stp q3, q4, [x8, #32]
-	WORD $0x54fffb80 // b.eq .LBB58_8
-	// .LBB58_15:
+	WORD $0x54fffb80 // b.eq .LBB60_8
+	// .LBB60_15:
 	WORD $0xaa0d03e8 // mov x8, x13
 	WORD $0x910031a2 // add x2, x13, #12
 	WORD $0xaa1903fb // mov x27, x25
@@ -8280,25 +9881,25 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb11e37 // mov v23.16b, v17.16b
 	WORD $0x4eb11e35 // mov v21.16b, v17.16b
 	WORD $0x4eb11e36 // mov v22.16b, v17.16b
-	WORD $0x14000005 // b .LBB58_17
-	// .LBB58_16:
+	WORD $0x14000005 // b .LBB60_17
+	// .LBB60_16:
 	WORD $0x910007bd // add x29, x29, #1
 	WORD $0x8b14037b // add x27, x27, x20
 	WORD $0xf1000fbf // cmp x29, #3
-	WORD $0x54fffae0 // b.eq .LBB58_14
-	// .LBB58_17:
+	WORD $0x54fffae0 // b.eq .LBB60_14
+	// .LBB60_17:
 	WORD $0x8b0c03a8 // add x8, x29, x12
 	WORD $0xeb0e011f // cmp x8, x14
-	WORD $0x54fffa8c // b.gt .LBB58_14
+	WORD $0x54fffa8c // b.gt .LBB60_14
 	WORD $0xeb1e02df // cmp x22, x30
-	WORD $0x54ffff0d // b.le .LBB58_16
+	WORD $0x54ffff0d // b.le .LBB60_16
 	WORD $0x8b0103a8 // add x8, x29, x1
 	WORD $0xa9410c02 // ldp x2, x3, [x0, #16]
 	WORD $0x9b087a28 // madd x8, x17, x8, x30
 	WORD $0xcb1e02d8 // sub x24, x22, x30
 	WORD $0x8b1b0042 // add x2, x2, x27
 	WORD $0x9b170d08 // madd x8, x8, x23, x3
-	// .LBB58_20:
+	// .LBB60_20:
 	WORD $0xaa0803e3 // mov x3, x8
 	WORD $0xad416059 // ldp q25, q24, [x2, #32]
 	WORD $0xad406c5a // ldp q26, q27, [x2]
@@ -8324,19 +9925,19 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4f9d1360 // fmla v0.4s, v27.4s, v29.s[0]
 	WORD $0x4f9d1341 // fmla v1.4s, v26.4s, v29.s[0]
 	WORD $0x4f9d1304 // fmla v4.4s, v24.4s, v29.s[0]
-	WORD $0x54fffce1 // b.ne .LBB58_20
-	WORD $0x17ffffd7 // b .LBB58_16
-	// .LBB58_21:
+	WORD $0x54fffce1 // b.ne .LBB60_20
+	WORD $0x17ffffd7 // b .LBB60_16
+	// .LBB60_21:
 	WORD $0xf100053f // cmp x9, #1
-	WORD $0x54fff34b // b.lt .LBB58_8
+	WORD $0x54fff34b // b.lt .LBB60_8
 	WORD $0xf9401008 // ldr x8, [x0, #32]
 	WORD $0x9b172219 // madd x25, x16, x23, x8
 	WORD $0xb980381b // ldrsw x27, [x0, #56]
 	WORD $0x8b10060d // add x13, x16, x16, lsl #1
 	WORD $0xf9402feb // ldr x11, [sp, #88]
 	WORD $0xaa1f03e1 // mov x1, xzr
-	WORD $0x14000017 // b .LBB58_24
-	// .LBB58_23:
+	WORD $0x14000017 // b .LBB60_24
+	// .LBB60_23:
 	WORD $0x8b011aa8 // add x8, x21, x1, lsl #6
 	WORD $0x91000421 // add x1, x1, #1
 	WORD $0x9101016b // add x11, x11, #64
@@ -8358,8 +9959,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xad0141c6 // stp q6, q16, [x14, #32]
 	WORD $0xad000500 // stp q0, q1, [x8]
 	WORD $0xad011103 // stp q3, q4, [x8, #32]
-	WORD $0x54ffefa0 // b.eq .LBB58_8
-	// .LBB58_24:
+	WORD $0x54ffefa0 // b.eq .LBB60_8
+	// .LBB60_24:
 	WORD $0xaa1903e8 // mov x8, x25
 	WORD $0x9100532e // add x14, x25, #20
 	WORD $0xaa1a03fd // mov x29, x26
@@ -8391,18 +9992,18 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb51ebd // mov v29.16b, v21.16b
 	WORD $0x4eb51ebe // mov v30.16b, v21.16b
 	WORD $0xaa0b03ee // mov x14, x11
-	WORD $0x14000005 // b .LBB58_26
-	// .LBB58_25:
+	WORD $0x14000005 // b .LBB60_26
+	// .LBB60_25:
 	WORD $0x910007bd // add x29, x29, #1
 	WORD $0x8b1401ce // add x14, x14, x20
 	WORD $0xf1000fbf // cmp x29, #3
-	WORD $0x54fff8e0 // b.eq .LBB58_23
-	// .LBB58_26:
+	WORD $0x54fff8e0 // b.eq .LBB60_23
+	// .LBB60_26:
 	WORD $0x8b0c03a8 // add x8, x29, x12
 	WORD $0xeb1b011f // cmp x8, x27
-	WORD $0x54fff88c // b.gt .LBB58_23
+	WORD $0x54fff88c // b.gt .LBB60_23
 	WORD $0xeb1e02df // cmp x22, x30
-	WORD $0x54ffff0d // b.le .LBB58_25
+	WORD $0x54ffff0d // b.le .LBB60_25
 	WORD $0x8b0d03a8 // add x8, x29, x13
 	WORD $0xf9400c02 // ldr x2, [x0, #24]
 	WORD $0x9b087a28 // madd x8, x17, x8, x30
@@ -8410,7 +10011,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf9400808 // ldr x8, [x0, #16]
 	WORD $0x8b0e0102 // add x2, x8, x14
 	WORD $0xcb1e02c8 // sub x8, x22, x30
-	// .LBB58_29:
+	// .LBB60_29:
 	WORD $0xaa0303f8 // mov x24, x3
 	WORD $0xad412049 // ldp q9, q8, [x2, #32]
 	WORD $0xad402c4a // ldp q10, q11, [x2]
@@ -8445,19 +10046,19 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4f8d1161 // fmla v1.4s, v11.4s, v13.s[0]
 	WORD $0x4f8d1140 // fmla v0.4s, v10.4s, v13.s[0]
 	WORD $0x4f8d1104 // fmla v4.4s, v8.4s, v13.s[0]
-	WORD $0x54fffbc1 // b.ne .LBB58_29
-	WORD $0x17ffffcd // b .LBB58_25
-	// .LBB58_30:
+	WORD $0x54fffbc1 // b.ne .LBB60_29
+	WORD $0x17ffffcd // b .LBB60_25
+	// .LBB60_30:
 	WORD $0xf100053f // cmp x9, #1
-	WORD $0x54ffe4eb // b.lt .LBB58_8
+	WORD $0x54ffe4eb // b.lt .LBB60_8
 	WORD $0xf9401008 // ldr x8, [x0, #32]
 	WORD $0x9b17220d // madd x13, x16, x23, x8
 	WORD $0xb980380e // ldrsw x14, [x0, #56]
 	WORD $0x8b100601 // add x1, x16, x16, lsl #1
 	WORD $0xf9402ff9 // ldr x25, [sp, #88]
 	WORD $0xaa1f03eb // mov x11, xzr
-	WORD $0x1400000b // b .LBB58_33
-	// .LBB58_32:
+	WORD $0x1400000b // b .LBB60_33
+	// .LBB60_32:
 	WORD $0x8b0b1aa8 // add x8, x21, x11, lsl #6
 	WORD $0x9100056b // add x11, x11, #1
 	WORD $0x91010339 // add x25, x25, #64
@@ -8467,8 +10068,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xad011905 // stp q5, q6, [x8, #32]
 	WORD $0xad000041 // stp q1, q0, [x2]
 	WORD $0xad011043 // stp q3, q4, [x2, #32]
-	WORD $0x54ffe2c0 // b.eq .LBB58_8
-	// .LBB58_33:
+	WORD $0x54ffe2c0 // b.eq .LBB60_8
+	// .LBB60_33:
 	WORD $0xaa0d03e8 // mov x8, x13
 	WORD $0xaa1a03e2 // mov x2, x26
 	WORD $0x4ddfc902 // ld1r { v2.4s }, [x8], #4
@@ -8480,18 +10081,18 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ea21c47 // mov v7.16b, v2.16b
 	WORD $0x4ea21c45 // mov v5.16b, v2.16b
 	WORD $0x4ea21c46 // mov v6.16b, v2.16b
-	WORD $0x14000005 // b .LBB58_35
-	// .LBB58_34:
+	WORD $0x14000005 // b .LBB60_35
+	// .LBB60_34:
 	WORD $0x91000442 // add x2, x2, #1
 	WORD $0x8b140108 // add x8, x8, x20
 	WORD $0xf1000c5f // cmp x2, #3
-	WORD $0x54fffce0 // b.eq .LBB58_32
-	// .LBB58_35:
+	WORD $0x54fffce0 // b.eq .LBB60_32
+	// .LBB60_35:
 	WORD $0x8b0c0043 // add x3, x2, x12
 	WORD $0xeb0e007f // cmp x3, x14
-	WORD $0x54fffc8c // b.gt .LBB58_32
+	WORD $0x54fffc8c // b.gt .LBB60_32
 	WORD $0xeb1e02df // cmp x22, x30
-	WORD $0x54ffff0d // b.le .LBB58_34
+	WORD $0x54ffff0d // b.le .LBB60_34
 	WORD $0x8b010043 // add x3, x2, x1
 	WORD $0xf9400c18 // ldr x24, [x0, #24]
 	WORD $0xcb1e02db // sub x27, x22, x30
@@ -8499,7 +10100,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x9b17607d // madd x29, x3, x23, x24
 	WORD $0xf9400803 // ldr x3, [x0, #16]
 	WORD $0x8b080078 // add x24, x3, x8
-	// .LBB58_38:
+	// .LBB60_38:
 	WORD $0xad414311 // ldp q17, q16, [x24, #32]
 	WORD $0x910063a3 // add x3, x29, #24
 	WORD $0xad404f12 // ldp q18, q19, [x24]
@@ -8516,9 +10117,9 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e34ce06 // fmla v6.4s, v16.4s, v20.4s
 	WORD $0x4f951260 // fmla v0.4s, v19.4s, v21.s[0]
 	WORD $0x4f951241 // fmla v1.4s, v18.4s, v21.s[0]
-	WORD $0x54fffe01 // b.ne .LBB58_38
-	WORD $0x17ffffdf // b .LBB58_34
-	// .LBB58_39:
+	WORD $0x54fffe01 // b.ne .LBB60_38
+	WORD $0x17ffffdf // b .LBB60_34
+	// .LBB60_39:
 	WORD $0xa94e4ff4 // ldp x20, x19, [sp, #224]
 	WORD $0xf9404bfd // ldr x29, [sp, #144]
 	WORD $0xa94d57f6 // ldp x22, x21, [sp, #208]
@@ -8529,7 +10130,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6d472beb // ldp d11, d10, [sp, #112]
 	WORD $0x6d4633ed // ldp d13, d12, [sp, #96]
 	WORD $0x9103c3ff // add sp, sp, #240
-	// .LBB58_40:
+	// .LBB60_40:
 	WORD $0xd65f03c0 // ret
 
 	// convolve_across:
@@ -8604,21 +10205,21 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xd378dcee // lsl x14, x7, #8
 	WORD $0xd37ae4e7 // lsl x7, x7, #6
 	WORD $0xa9023beb // stp x11, x14, [sp, #32]
-	WORD $0x14000008 // b .LBB59_2
-	// .LBB59_1:
+	WORD $0x14000008 // b .LBB61_2
+	// .LBB61_1:
 	WORD $0xa9412be8 // ldp x8, x10, [sp, #16]
 	WORD $0xeb0802bf // cmp x21, x8
 	WORD $0xf94027e8 // ldr x8, [sp, #72]
 	WORD $0x910006b5 // add x21, x21, #1
 	WORD $0x8b0a1908 // add x8, x8, x10, lsl #6
 	WORD $0xf90027e8 // str x8, [sp, #72]
-	WORD $0x54002000 // b.eq .LBB59_42
-	// .LBB59_2:
+	WORD $0x54002000 // b.eq .LBB61_42
+	// .LBB61_2:
 	WORD $0xf9402be8 // ldr x8, [sp, #80]
 	WORD $0xf10002bf // cmp x21, #0
 	WORD $0x1a9fd7ea // cset w10, gt
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x54fffeab // b.lt .LBB59_1
+	WORD $0x54fffeab // b.lt .LBB61_1
 	WORD $0xd37ffea8 // lsr x8, x21, #63
 	WORD $0xf94007eb // ldr x11, [sp, #8]
 	WORD $0xf9401419 // ldr x25, [x0, #40]
@@ -8627,55 +10228,55 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x5280002a // mov w10, #1
 	WORD $0x8b08016b // add x11, x11, x8
 	WORD $0x9b0b7ca4 // mul x4, x5, x11
-	WORD $0x14000006 // b .LBB59_5
-	// .LBB59_4:
+	WORD $0x14000006 // b .LBB61_5
+	// .LBB61_4:
 	WORD $0xf9402bea // ldr x10, [sp, #80]
 	WORD $0x91010084 // add x4, x4, #64
 	WORD $0xeb0a031f // cmp x24, x10
 	WORD $0x9100070a // add x10, x24, #1
-	WORD $0x54fffce0 // b.eq .LBB59_1
-	// .LBB59_5:
+	WORD $0x54fffce0 // b.eq .LBB61_1
+	// .LBB61_5:
 	WORD $0xf94027eb // ldr x11, [sp, #72]
 	WORD $0xf100073f // cmp x25, #1
 	WORD $0x8b18197b // add x27, x11, x24, lsl #6
 	WORD $0xaa0a03f8 // mov x24, x10
-	WORD $0x5400048b // b.lt .LBB59_12
+	WORD $0x5400048b // b.lt .LBB61_12
 	WORD $0xad410361 // ldp q1, q0, [x27, #32]
 	WORD $0xf1000b3f // cmp x25, #2
 	WORD $0xad400f64 // ldp q4, q3, [x27]
-	WORD $0x54000603 // b.lo .LBB59_13
+	WORD $0x54000603 // b.lo .LBB61_13
 	WORD $0xf9402bea // ldr x10, [sp, #80]
 	WORD $0xf1000f3f // cmp x25, #3
 	WORD $0x8b0a1b6a // add x10, x27, x10, lsl #6
 	WORD $0xad414147 // ldp q7, q16, [x10, #32]
 	WORD $0xad404d46 // ldp q6, q19, [x10]
-	WORD $0x54001563 // b.lo .LBB59_36
+	WORD $0x54001563 // b.lo .LBB61_36
 	WORD $0xf9401fea // ldr x10, [sp, #56]
 	WORD $0xf100133f // cmp x25, #4
 	WORD $0x8b0a036a // add x10, x27, x10
 	WORD $0xad415152 // ldp q18, q20, [x10, #32]
 	WORD $0xad404545 // ldp q5, q17, [x10]
-	WORD $0x54001643 // b.lo .LBB59_37
+	WORD $0x54001643 // b.lo .LBB61_37
 	WORD $0xf9401bea // ldr x10, [sp, #48]
 	WORD $0xf100173f // cmp x25, #5
 	WORD $0x8b0a036a // add x10, x27, x10
 	WORD $0xad416d5a // ldp q26, q27, [x10, #32]
 	WORD $0xad406558 // ldp q24, q25, [x10]
-	WORD $0x54001723 // b.lo .LBB59_38
+	WORD $0x54001723 // b.lo .LBB61_38
 	WORD $0xf94017ea // ldr x10, [sp, #40]
 	WORD $0xf1001b3f // cmp x25, #6
 	WORD $0x8b0a036a // add x10, x27, x10
 	WORD $0xad415d56 // ldp q22, q23, [x10, #32]
 	WORD $0xad405542 // ldp q2, q21, [x10]
-	WORD $0x54001823 // b.lo .LBB59_40
+	WORD $0x54001823 // b.lo .LBB61_40
 	WORD $0xf94013ea // ldr x10, [sp, #32]
 	WORD $0x8b0a036a // add x10, x27, x10
 	WORD $0xad417d5e // ldp q30, q31, [x10, #32]
 	WORD $0xad40755c // ldp q28, q29, [x10]
 	WORD $0x5280002a // mov w10, #1
 	WORD $0xb9009fea // str w10, [sp, #156]
-	WORD $0x140000c0 // b .LBB59_41
-	// .LBB59_12:
+	WORD $0x140000c0 // b .LBB61_41
+	// .LBB61_12:
 	WORD $0xf9004fff // str xzr, [sp, #152]
 	WORD $0x2a1f03f4 // mov w20, wzr
 	WORD $0x2a1f03eb // mov w11, wzr
@@ -8691,8 +10292,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6f00e403 // movi v3.2d, #0000000000000000
 	WORD $0x6f00e401 // movi v1.2d, #0000000000000000
 	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
-	WORD $0x1400000c // b .LBB59_14
-	// .LBB59_13:
+	WORD $0x1400000c // b .LBB61_14
+	// .LBB61_13:
 	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
 	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
 	WORD $0x2a1f03f4 // mov w20, wzr
@@ -8704,13 +10305,13 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf9004fff // str xzr, [sp, #152]
 	WORD $0x6f00e412 // movi v18.2d, #0000000000000000
 	WORD $0x6f00e414 // movi v20.2d, #0000000000000000
-	// .LBB59_14:
+	// .LBB61_14:
 	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
 	WORD $0x6f00e413 // movi v19.2d, #0000000000000000
 	WORD $0xb9005fff // str wzr, [sp, #92]
 	WORD $0x6f00e407 // movi v7.2d, #0000000000000000
 	WORD $0x6f00e410 // movi v16.2d, #0000000000000000
-	// .LBB59_15:
+	// .LBB61_15:
 	WORD $0x6f00e418 // movi v24.2d, #0000000000000000
 	WORD $0x6f00e419 // movi v25.2d, #0000000000000000
 	WORD $0x6f00e41a // movi v26.2d, #0000000000000000
@@ -8719,65 +10320,65 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6f00e41d // movi v29.2d, #0000000000000000
 	WORD $0x6f00e41e // movi v30.2d, #0000000000000000
 	WORD $0x6f00e41f // movi v31.2d, #0000000000000000
-	// .LBB59_16:
+	// .LBB61_16:
 	WORD $0xf94023ef // ldr x15, [sp, #64]
 	WORD $0xaa0403f7 // mov x23, x4
 	WORD $0xeb1001ff // cmp x15, x16
-	WORD $0x5400034b // b.lt .LBB59_25
-	// .LBB59_17:
+	WORD $0x5400034b // b.lt .LBB61_25
+	// .LBB61_17:
 	WORD $0xf100033f // cmp x25, #0
-	WORD $0x5400006d // b.le .LBB59_19
+	WORD $0x5400006d // b.le .LBB61_19
 	WORD $0xad000f64 // stp q4, q3, [x27]
 	WORD $0xad010361 // stp q1, q0, [x27, #32]
-	// .LBB59_19:
-	WORD $0x340009b4 // cbz w20, .LBB59_31
+	// .LBB61_19:
+	WORD $0x340009b4 // cbz w20, .LBB61_31
 	WORD $0xf9402bea // ldr x10, [sp, #80]
 	WORD $0x8b0a1b6a // add x10, x27, x10, lsl #6
 	WORD $0xad004d46 // stp q6, q19, [x10]
 	WORD $0xad014147 // stp q7, q16, [x10, #32]
-	WORD $0x3500092b // cbnz w11, .LBB59_32
-	// .LBB59_21:
+	WORD $0x3500092b // cbnz w11, .LBB61_32
+	// .LBB61_21:
 	WORD $0xb9409bea // ldr w10, [sp, #152]
-	WORD $0x340009aa // cbz w10, .LBB59_33
-	// .LBB59_22:
+	WORD $0x340009aa // cbz w10, .LBB61_33
+	// .LBB61_22:
 	WORD $0xf9401bea // ldr x10, [sp, #48]
 	WORD $0x8b0a036a // add x10, x27, x10
 	WORD $0xad006558 // stp q24, q25, [x10]
 	WORD $0xad016d5a // stp q26, q27, [x10, #32]
 	WORD $0xb9405fea // ldr w10, [sp, #92]
-	WORD $0x3500092a // cbnz w10, .LBB59_34
-	// .LBB59_23:
+	WORD $0x3500092a // cbnz w10, .LBB61_34
+	// .LBB61_23:
 	WORD $0xb9409fea // ldr w10, [sp, #156]
-	WORD $0x34fff28a // cbz w10, .LBB59_4
-	WORD $0x1400004c // b .LBB59_35
-	// .LBB59_24:
+	WORD $0x34fff28a // cbz w10, .LBB61_4
+	WORD $0x1400004c // b .LBB61_35
+	// .LBB61_24:
 	WORD $0x910005ef // add x15, x15, #1
 	WORD $0x8b0602f7 // add x23, x23, x6
 	WORD $0xeb1001ff // cmp x15, x16
-	WORD $0x54fffd0a // b.ge .LBB59_17
-	// .LBB59_25:
+	WORD $0x54fffd0a // b.ge .LBB61_17
+	// .LBB61_25:
 	WORD $0xeb1a011f // cmp x8, x26
-	WORD $0x54ffff6a // b.ge .LBB59_24
+	WORD $0x54ffff6a // b.ge .LBB61_24
 	WORD $0x8b0d01ea // add x10, x15, x13
 	WORD $0xaa0803f6 // mov x22, x8
 	WORD $0x9b095542 // madd x2, x10, x9, x21
 	WORD $0xa9412801 // ldp x1, x10, [x0, #16]
 	WORD $0x8b17015d // add x29, x10, x23
-	WORD $0x14000005 // b .LBB59_28
-	// .LBB59_27:
+	WORD $0x14000005 // b .LBB61_28
+	// .LBB61_27:
 	WORD $0x910006d6 // add x22, x22, #1
 	WORD $0x8b0503bd // add x29, x29, x5
 	WORD $0xeb1a02df // cmp x22, x26
-	WORD $0x54fffe2a // b.ge .LBB59_24
-	// .LBB59_28:
+	WORD $0x54fffe2a // b.ge .LBB61_24
+	// .LBB61_28:
 	WORD $0xf10007df // cmp x30, #1
-	WORD $0x54ffff6b // b.lt .LBB59_27
+	WORD $0x54ffff6b // b.lt .LBB61_27
 	WORD $0x8b16004a // add x10, x2, x22
 	WORD $0xaa1e03ee // mov x14, x30
 	WORD $0x9b0c7d4a // mul x10, x10, x12
 	WORD $0x8b0a0823 // add x3, x1, x10, lsl #2
 	WORD $0xaa1d03ea // mov x10, x29
-	// .LBB59_30:
+	// .LBB61_30:
 	WORD $0xad412948 // ldp q8, q10, [x10, #32]
 	WORD $0x8b130071 // add x17, x3, x19
 	WORD $0xad402d49 // ldp q9, q11, [x10]
@@ -8813,34 +10414,34 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4f8d111e // fmla v30.4s, v8.4s, v13.s[0]
 	WORD $0x4f8d117d // fmla v29.4s, v11.4s, v13.s[0]
 	WORD $0x4f8d113c // fmla v28.4s, v9.4s, v13.s[0]
-	WORD $0x54fffba1 // b.ne .LBB59_30
-	WORD $0x17ffffd1 // b .LBB59_27
-	// .LBB59_31:
-	WORD $0x34fff72b // cbz w11, .LBB59_21
-	// .LBB59_32:
+	WORD $0x54fffba1 // b.ne .LBB61_30
+	WORD $0x17ffffd1 // b .LBB61_27
+	// .LBB61_31:
+	WORD $0x34fff72b // cbz w11, .LBB61_21
+	// .LBB61_32:
 	WORD $0xf9401fea // ldr x10, [sp, #56]
 	WORD $0x8b0a036a // add x10, x27, x10
 	WORD $0xad004545 // stp q5, q17, [x10]
 	WORD $0xad015152 // stp q18, q20, [x10, #32]
 	WORD $0xb9409bea // ldr w10, [sp, #152]
-	WORD $0x35fff6aa // cbnz w10, .LBB59_22
-	// .LBB59_33:
+	WORD $0x35fff6aa // cbnz w10, .LBB61_22
+	// .LBB61_33:
 	WORD $0xb9405fea // ldr w10, [sp, #92]
-	WORD $0x34fff72a // cbz w10, .LBB59_23
-	// .LBB59_34:
+	WORD $0x34fff72a // cbz w10, .LBB61_23
+	// .LBB61_34:
 	WORD $0xf94017ea // ldr x10, [sp, #40]
 	WORD $0x8b0a036a // add x10, x27, x10
 	WORD $0xad005542 // stp q2, q21, [x10]
 	WORD $0xad015d56 // stp q22, q23, [x10, #32]
 	WORD $0xb9409fea // ldr w10, [sp, #156]
-	WORD $0x34ffe90a // cbz w10, .LBB59_4
-	// .LBB59_35:
+	WORD $0x34ffe90a // cbz w10, .LBB61_4
+	// .LBB61_35:
 	WORD $0xf94013ea // ldr x10, [sp, #32]
 	WORD $0x8b0a036a // add x10, x27, x10
 	WORD $0xad00755c // stp q28, q29, [x10]
 	WORD $0xad017d5e // stp q30, q31, [x10, #32]
-	WORD $0x17ffff43 // b .LBB59_4
-	// .LBB59_36:
+	WORD $0x17ffff43 // b .LBB61_4
+	// .LBB61_36:
 	WORD $0xf9004fff // str xzr, [sp, #152]
 	WORD $0x2a1f03eb // mov w11, wzr
 	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
@@ -8853,8 +10454,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6f00e412 // movi v18.2d, #0000000000000000
 	WORD $0x6f00e414 // movi v20.2d, #0000000000000000
 	WORD $0x52800034 // mov w20, #1
-	WORD $0x17ffff83 // b .LBB59_15
-	// .LBB59_37:
+	WORD $0x17ffff83 // b .LBB61_15
+	// .LBB61_37:
 	WORD $0xf9004fff // str xzr, [sp, #152]
 	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
 	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
@@ -8867,8 +10468,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6f00e41b // movi v27.2d, #0000000000000000
 	WORD $0x6f00e41c // movi v28.2d, #0000000000000000
 	WORD $0x6f00e41d // movi v29.2d, #0000000000000000
-	WORD $0x1400000a // b .LBB59_39
-	// .LBB59_38:
+	WORD $0x1400000a // b .LBB61_39
+	// .LBB61_38:
 	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
 	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
 	WORD $0x5280002a // mov w10, #1
@@ -8878,26 +10479,26 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6f00e41c // movi v28.2d, #0000000000000000
 	WORD $0x6f00e41d // movi v29.2d, #0000000000000000
 	WORD $0x29137fea // stp w10, wzr, [sp, #152]
-	// .LBB59_39:
+	// .LBB61_39:
 	WORD $0x6f00e41e // movi v30.2d, #0000000000000000
 	WORD $0x6f00e41f // movi v31.2d, #0000000000000000
 	WORD $0x52800034 // mov w20, #1
 	WORD $0x5280002b // mov w11, #1
-	WORD $0x17ffff70 // b .LBB59_16
-	// .LBB59_40:
+	WORD $0x17ffff70 // b .LBB61_16
+	// .LBB61_40:
 	WORD $0xb9009fff // str wzr, [sp, #156]
 	WORD $0x6f00e41c // movi v28.2d, #0000000000000000
 	WORD $0x6f00e41d // movi v29.2d, #0000000000000000
 	WORD $0x6f00e41e // movi v30.2d, #0000000000000000
 	WORD $0x6f00e41f // movi v31.2d, #0000000000000000
 	WORD $0x5280002a // mov w10, #1
-	// .LBB59_41:
+	// .LBB61_41:
 	WORD $0x52800034 // mov w20, #1
 	WORD $0x5280002b // mov w11, #1
 	WORD $0xb9009bea // str w10, [sp, #152]
 	WORD $0xb9005fea // str w10, [sp, #92]
-	WORD $0x17ffff65 // b .LBB59_16
-	// .LBB59_42:
+	WORD $0x17ffff65 // b .LBB61_16
+	// .LBB61_42:
 	WORD $0xa94e4ff4 // ldp x20, x19, [sp, #224]
 	WORD $0xf9404bfd // ldr x29, [sp, #144]
 	WORD $0xa94d57f6 // ldp x22, x21, [sp, #208]
@@ -8926,7 +10527,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xeb09011f // cmp x8, x9
 	WORD $0xf90023e8 // str x8, [sp, #64]
 	WORD $0xf9002fe9 // str x9, [sp, #88]
-	WORD $0x54007cea // b.ge .LBB60_23
+	WORD $0x54007cea // b.ge .LBB62_23
 	WORD $0xa941240c // ldp x12, x9, [x0, #16]
 	WORD $0x5283ea6d // mov w13, #8019
 	WORD $0xa9452808 // ldp x8, x10, [x0, #80]
@@ -8971,14 +10572,14 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x72a78dd4 // movk w20, #15470, lsl #16
 	WORD $0x72aed9f5 // movk w21, #30415, lsl #16
 	WORD $0xf90027e9 // str x9, [sp, #72]
-	WORD $0x1400008a // b .LBB60_5
-	// .LBB60_2:
+	WORD $0x1400008a // b .LBB62_5
+	// .LBB62_2:
 	WORD $0x4eb91f2d // mov v13.16b, v25.16b
 	WORD $0xf94027e9 // ldr x9, [sp, #72]
 	WORD $0x52800021 // mov w1, #1
 	WORD $0x52b855c2 // mov w2, #-1028784128
-	WORD $0xb4005629 // cbz x9, .LBB60_17
-	// .LBB60_3:
+	WORD $0xb4005629 // cbz x9, .LBB62_17
+	// .LBB62_3:
 	WORD $0x8b0a1969 // add x9, x11, x10, lsl #6
 	WORD $0x4ebb1f6c // mov v12.16b, v27.16b
 	WORD $0xad40793f // ldp q31, q30, [x9]
@@ -9106,30 +10707,30 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e231ca5 // and v5.16b, v5.16b, v3.16b
 	WORD $0xad011d26 // stp q6, q7, [x9, #32]
 	WORD $0xad001522 // stp q2, q5, [x9]
-	// .LBB60_4:
+	// .LBB62_4:
 	WORD $0xf9402fe9 // ldr x9, [sp, #88]
 	WORD $0xf9408fea // ldr x10, [sp, #280]
 	WORD $0xeb0900ff // cmp x7, x9
 	WORD $0x9100054a // add x10, x10, #1
-	WORD $0x54006620 // b.eq .LBB60_23
-	// .LBB60_5:
+	WORD $0x54006620 // b.eq .LBB62_23
+	// .LBB62_5:
 	WORD $0xf2400549 // ands x9, x10, #0x3
 	WORD $0xf90063e7 // str x7, [sp, #192]
 	WORD $0xf9008fea // str x10, [sp, #280]
 	WORD $0xf9005be9 // str x9, [sp, #176]
-	WORD $0x540000a0 // b.eq .LBB60_7
+	WORD $0x540000a0 // b.eq .LBB62_7
 	WORD $0xf94023e9 // ldr x9, [sp, #64]
 	WORD $0xf94063ea // ldr x10, [sp, #192]
 	WORD $0xeb09015f // cmp x10, x9
-	WORD $0x54003341 // b.ne .LBB60_9
-	// .LBB60_7:
+	WORD $0x54003341 // b.ne .LBB62_9
+	// .LBB62_7:
 	WORD $0xf9408fe9 // ldr x9, [sp, #280]
 	WORD $0xaa1f03e0 // mov x0, xzr
 	WORD $0x52800030 // mov w16, #1
 	WORD $0xd3428529 // ubfx x9, x9, #2, #32
 	WORD $0x9baf7d2a // umull x10, w9, w15
 	WORD $0xd360fd49 // lsr x9, x10, #32
-	// .LBB60_8:
+	// .LBB62_8:
 	WORD $0xd37be800 // lsl x0, x0, #5
 	WORD $0xb941c9c1 // ldr w1, [x14, #456]
 	WORD $0xb941c1c5 // ldr w5, [x14, #448]
@@ -9532,8 +11133,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xad061c05 // stp q5, q7, [x0, #192]
 	WORD $0xad044402 // stp q2, q17, [x0, #128]
 	WORD $0x52800020 // mov w0, #1
-	WORD $0x3707cdc1 // tbnz w1, #0, .LBB60_8
-	// .LBB60_9:
+	WORD $0x3707cdc1 // tbnz w1, #0, .LBB62_8
+	// .LBB62_9:
 	WORD $0xf9405be9 // ldr x9, [sp, #176]
 	WORD $0x52a85610 // mov w16, #1118830592
 	WORD $0xf94063e7 // ldr x7, [sp, #192]
@@ -9593,19 +11194,19 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e27cc70 // fmla v16.4s, v3.4s, v7.4s
 	WORD $0x72a7c549 // movk w9, #15914, lsl #16
 	WORD $0x4e040d23 // dup v3.4s, w9
-	WORD $0x5400098a // b.ge .LBB60_16
+	WORD $0x5400098a // b.ge .LBB62_16
 	WORD $0x6f04e51c // movi v28.2d, #0xff000000ff000000
 	WORD $0x6f04e51d // movi v29.2d, #0xff000000ff000000
 	WORD $0xaa0a03e9 // mov x9, x10
 	WORD $0x6f04e51e // movi v30.2d, #0xff000000ff000000
 	WORD $0x6f04e51f // movi v31.2d, #0xff000000ff000000
 	WORD $0x4ead1db9 // mov v25.16b, v13.16b
-	WORD $0x14000027 // b .LBB60_13
-	// .LBB60_11:
+	WORD $0x14000027 // b .LBB62_13
+	// .LBB62_11:
 	WORD $0x4ea21c48 // mov v8.16b, v2.16b
 	WORD $0x4ea21c47 // mov v7.16b, v2.16b
 	WORD $0x4ea21c51 // mov v17.16b, v2.16b
-	// .LBB60_12:
+	// .LBB62_12:
 	WORD $0xad42a9c9 // ldp q9, q10, [x14, #80]
 	WORD $0x8b091969 // add x9, x11, x9, lsl #6
 	WORD $0xad41b1cf // ldp q15, q12, [x14, #48]
@@ -9640,8 +11241,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6ea71d3c // bit v28.16b, v9.16b, v7.16b
 	WORD $0x6eb11d9d // bit v29.16b, v12.16b, v17.16b
 	WORD $0x6ea81cdf // bit v31.16b, v6.16b, v8.16b
-	WORD $0x54ffada0 // b.eq .LBB60_2
-	// .LBB60_13:
+	WORD $0x54ffada0 // b.eq .LBB62_2
+	// .LBB62_13:
 	WORD $0xb8a97881 // ldrsw x1, [x4, x9, lsl #2]
 	WORD $0x91000520 // add x0, x9, #1
 	WORD $0xd37df025 // lsl x5, x1, #3
@@ -9652,13 +11253,13 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4d40c842 // ld1r { v2.4s }, [x2]
 	WORD $0xbd400846 // ldr s6, [x2, #8]
 	WORD $0xeb0100bf // cmp x5, x1
-	WORD $0x54fffa0a // b.ge .LBB60_11
+	WORD $0x54fffa0a // b.ge .LBB62_11
 	WORD $0x4ea21c48 // mov v8.16b, v2.16b
 	WORD $0x4ea21c47 // mov v7.16b, v2.16b
 	WORD $0x8b010181 // add x1, x12, x1
 	WORD $0x4ea21c51 // mov v17.16b, v2.16b
 	WORD $0x91004042 // add x2, x2, #16
-	// .LBB60_15:
+	// .LBB62_15:
 	WORD $0x91002045 // add x5, x2, #8
 	WORD $0x4ddfc849 // ld1r { v9.4s }, [x2], #4
 	WORD $0xb9800042 // ldrsw x2, [x2]
@@ -9671,13 +11272,13 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e29cd47 // fmla v7.4s, v10.4s, v9.4s
 	WORD $0x4e29cda8 // fmla v8.4s, v13.4s, v9.4s
 	WORD $0x4e29cd82 // fmla v2.4s, v12.4s, v9.4s
-	WORD $0x54fffe83 // b.lo .LBB60_15
-	WORD $0x17ffffc0 // b .LBB60_12
-	// .LBB60_16:
+	WORD $0x54fffe83 // b.lo .LBB62_15
+	WORD $0x17ffffc0 // b .LBB62_12
+	// .LBB62_16:
 	WORD $0xf94027e9 // ldr x9, [sp, #72]
-	WORD $0xb5ffaa49 // cbnz x9, .LBB60_3
-	WORD $0x17fffdd0 // b .LBB60_4
-	// .LBB60_17:
+	WORD $0xb5ffaa49 // cbnz x9, .LBB62_3
+	WORD $0x17fffdd0 // b .LBB62_4
+	// .LBB62_17:
 	WORD $0xad00c3f8 // stp q24, q16, [sp, #16]
 	WORD $0x6f00e418 // movi v24.2d, #0000000000000000
 	WORD $0x6f00e409 // movi v9.2d, #0000000000000000
@@ -9692,7 +11293,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xad03d7e5 // stp q5, q21, [sp, #112]
 	WORD $0xad04efe3 // stp q3, q27, [sp, #144]
 	WORD $0xad05cbfa // stp q26, q18, [sp, #176]
-	// .LBB60_18:
+	// .LBB62_18:
 	WORD $0xad401c06 // ldp q6, q7, [x0]
 	WORD $0x4e040c4c // dup v12.4s, w2
 	WORD $0xad410811 // ldp q17, q2, [x0, #32]
@@ -9820,7 +11421,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xad001002 // stp q2, q4, [x0]
 	WORD $0xad010c05 // stp q5, q3, [x0, #32]
 	WORD $0x91010000 // add x0, x0, #64
-	WORD $0x54fff021 // b.ne .LBB60_18
+	WORD $0x54fff021 // b.ne .LBB62_18
 	WORD $0x3dc00fe2 // ldr q2, [sp, #48]
 	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
 	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
@@ -9845,7 +11446,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6e2adc50 // fmul v16.4s, v2.4s, v10.4s
 	WORD $0x3dc01be2 // ldr q2, [sp, #96]
 	WORD $0x6e2bdc54 // fmul v20.4s, v2.4s, v11.4s
-	// .LBB60_20:
+	// .LBB62_20:
 	WORD $0xad411003 // ldp q3, q4, [x0, #32]
 	WORD $0xf1000610 // subs x16, x16, #1
 	WORD $0xad40201f // ldp q31, q8, [x0]
@@ -9902,7 +11503,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ead1d43 // orr v3.16b, v10.16b, v13.16b
 	WORD $0xad010805 // stp q5, q2, [x0, #32]
 	WORD $0xac820c1d // stp q29, q3, [x0], #64
-	WORD $0x54fff901 // b.ne .LBB60_20
+	WORD $0x54fff901 // b.ne .LBB62_20
 	WORD $0x4f02641e // movi v30.4s, #64, lsl #24
 	WORD $0x6e205ac2 // mvn v2.16b, v22.16b
 	WORD $0x6e205ae5 // mvn v5.16b, v23.16b
@@ -9912,7 +11513,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e711df1 // bic v17.16b, v15.16b, v17.16b
 	WORD $0x4e721df2 // bic v18.16b, v15.16b, v18.16b
 	WORD $0x4e731df3 // bic v19.16b, v15.16b, v19.16b
-	// .LBB60_22:
+	// .LBB62_22:
 	WORD $0x9e670143 // fmov d3, x10
 	WORD $0x9e670024 // fmov d4, x1
 	WORD $0xf100054a // subs x10, x10, #1
@@ -9939,9 +11540,9 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6e761cd5 // bsl v21.16b, v6.16b, v22.16b
 	WORD $0xad015124 // stp q4, q20, [x9, #32]
 	WORD $0xac820d35 // stp q21, q3, [x9], #64
-	WORD $0x54fffcc1 // b.ne .LBB60_22
-	WORD $0x17fffccc // b .LBB60_4
-	// .LBB60_23:
+	WORD $0x54fffcc1 // b.ne .LBB62_22
+	WORD $0x17fffccc // b .LBB62_4
+	// .LBB62_23:
 	WORD $0xa9564ff4 // ldp x20, x19, [sp, #352]
 	WORD $0xf9408bfd // ldr x29, [sp, #272]
 	WORD $0xa95557f6 // ldp x22, x21, [sp, #336]
@@ -9959,11 +11560,16 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x00000000; WORD $0x00000000
 	WORD $0x00000000; WORD $0x00000000
 	WORD $0x00000000; WORD $0x00000000
-	WORD $0x00000008; WORD $0x00000009
-	WORD $0x0000000a; WORD $0x0000000b
-	WORD $0x0000000c; WORD $0x0000000d
-	WORD $0x0000000e; WORD $0x0000000f
-	WORD $0x00000004; WORD $0x00000005
-	WORD $0x00000006; WORD $0x00000007
-	WORD $0x00000000; WORD $0x00000001
-	WORD $0x00000002; WORD $0x00000003
+	WORD $0x00000000; WORD $0x00000000
+	WORD $0x00000000; WORD $0x00000000
+	WORD $0x00000000; WORD $0x00000000
+	WORD $0x00000000; WORD $0x00000000
+	WORD $0x00000000; WORD $0x00000008
+	WORD $0x00000009; WORD $0x0000000a
+	WORD $0x0000000b; WORD $0x0000000c
+	WORD $0x0000000d; WORD $0x0000000e
+	WORD $0x0000000f; WORD $0x00000004
+	WORD $0x00000005; WORD $0x00000006
+	WORD $0x00000007; WORD $0x00000000
+	WORD $0x00000001; WORD $0x00000002
+	WORD $0x00000003

@@ -205,7 +205,7 @@ var several = map[Kernel]func(a, b, c float32) float32{
 	MulAdd: fma, MulSub: func(a, b, c float32) float32 { return fma(-a, b, c) },
 }
 
-var activations = map[Kernel]func(x float32) (y, slope float32){Silu: silu, TanhSlope: tanhSlope, Softplus: softplus, Gelu: gelu}
+var activations = map[Kernel]func(x float32) (y, slope float32){Silu: silu, TanhSlope: tanhSlope, SinCos: turn, Softplus: softplus, Gelu: gelu}
 
 var reductions = map[Kernel]func(y, x float32) float32{
 	Sum: func(y, x float32) float32 { return y + x }, Multiply: func(y, x float32) float32 { return y * x }, Most: larger, Least: smaller,
@@ -257,13 +257,15 @@ func (o *Op) plain(k Kernel, block int64) {
 	switch k {
 	case Product, ProductTimes:
 		o.product(k, rows)
+	case Formula:
+		o.formula()
 	case Pack:
 		o.pack()
 	case Turn:
-		a, y := numbers(o.A, o.N*rows), numbers(o.Out, rows*o.Y)
+		a, y := numbers(o.A, o.N*rows), numbers(o.Out, (o.N+o.Y-1)/o.Y*rows*o.Y)
 		for f := range o.N {
 			for r := range rows {
-				y[r*o.Y+f] = a[f*rows+r]
+				y[(f/o.Y*rows+r)*o.Y+f%o.Y] = a[f*rows+r]
 			}
 		}
 	case Load, Store:
@@ -405,7 +407,7 @@ func (o *Op) across(rows, block int64) {
 	for i := range o.N {
 		for j := range width {
 			for r := range min(rows, o.X-block*rows) {
-				y[i*width+j] = fma(a[i*rows+r], b[r*width+j], y[i*width+j])
+				y[i*width+j] = fma(a[i*rows+r], b[(j/Lanes*rows+r)*Lanes+j%Lanes], y[i*width+j])
 			}
 		}
 	}

@@ -32,6 +32,8 @@ typedef struct {
 #endif
 INLINE V ALL(float s) { return (V){s, s, s, s, s, s, s, s, s, s, s, s, s, s, s, s}; }
 #define fma(a, b, c) __builtin_elementwise_fma(a, b, c)
+// Asks for some lines of the cache from a place on. The processor's own prefetching begins too late for short rows.
+#define AHEAD(place, lines, write) EACH (int line = 0; line < lines; line++) __builtin_prefetch((const float *)(place) + line * LANES, write)
 
 INLINE V pick(I where, V a, V b) { return (V)((where & (I)a) | (~where & (I)b)); }
 INLINE V absolute(V x) { return (V)((I)x & 0x7fffffff); }
@@ -80,11 +82,10 @@ INLINE V tanhv(V x) {
 	V q = fraction(at_least(absolute(x) * ALL(-2), -30), &n), s = power(n), t = fma(s, q, s - ALL(1)); // exp(−2|x|) − 1
 	return signed_as(absolute(t) / (ALL(2) + t), x);
 }
-INLINE V logv(V x) {
-	I tiny = x < ALL(0x1p-126f);
-	V scaled = pick(tiny, x * ALL(0x1p24f), x);
-	I b = (I)scaled - 0x3f3504f3; // the fraction lies in [√½, √2)
-	V e = __builtin_convertvector(b >> 23, V) - pick(tiny, ALL(24), ALL(0)), f = (V)((b & 0x7fffff) + 0x3f3504f3) - ALL(1);
+// log(x/2ⁿ) of a normal positive number.
+INLINE V log_normal(V x, V n) {
+	I b = (I)x - 0x3f3504f3; // the fraction lies in [√½, √2)
+	V e = __builtin_convertvector(b >> 23, V) - n, f = (V)((b & 0x7fffff) + 0x3f3504f3) - ALL(1);
 	V p = fma(ALL(0x1.1b43aap-4f), f, ALL(-0x1.e2e49ap-4f));
 	p = fma(p, f, ALL(0x1.e64d6cp-4f));
 	p = fma(p, f, ALL(-0x1.fb43dcp-4f));
@@ -94,7 +95,11 @@ INLINE V logv(V x) {
 	p = fma(p, f, ALL(-0x1.ffffeep-3f));
 	p = fma(p, f, ALL(0x1.555546p-2f));
 	V z = f * f;
-	V y = fma(e, ALL(0x1.62e400p-1f), f + fma(z * f, p, fma(z, ALL(-0.5f), e * ALL(0x1.7f7d1cp-20f))));
+	return fma(e, ALL(0x1.62e400p-1f), f + fma(z * f, p, fma(z, ALL(-0.5f), e * ALL(0x1.7f7d1cp-20f))));
+}
+INLINE V logv(V x) {
+	I tiny = x < ALL(0x1p-126f);
+	V y = log_normal(pick(tiny, x * ALL(0x1p24f), x), pick(tiny, ALL(24), ALL(0)));
 	const V infinite = (V)((I){0} + 0x7f800000);
 	y = pick(x == infinite, x, y);
 	y = pick(x == ALL(0), -infinite, y);
@@ -155,7 +160,7 @@ UNARY(sqrt_, root(x))
 UNARY(rsqrt, ALL(1) / root(x))
 UNARY(exp_, expv(x))
 UNARY(expm1_, expm1v(x))
-UNARY(log_, logv(x))
+UNARY(log_, __builtin_reduce_or(((I)x - 0x00800000) | (0x7f7fffff - (I)x)) < 0 ? logv(x) : log_normal(x, ALL(0)))
 UNARY(log1p_, log1pv(x))
 UNARY(sin_, sinv(x))
 UNARY(cos_, cosv(x))
@@ -204,6 +209,44 @@ SEVERAL(where, pick((I)a, b, c))
 SEVERAL(muladd, fma(a, b, c))   // a·b + c
 SEVERAL(mulsub, fma(-a, b, c))  // c − a·b
 
+// lanes.Operand, lanes.Step and lanes.Arithmetic in Go.
+typedef struct { char *at; int64_t strip; int32_t second, third; } Operand;
+typedef struct { int64_t does; Operand out, a, b, c; } Step;
+enum { TIMES, PLUS, TIMES_PLUS, PLUS_PRODUCT, NEGATED, DOUBLED, SQUARED, MINUS, TAKEN_FROM, OVER, UNDER, TIMES_FROM, MINUS_PRODUCT, ROOT };
+enum { STRIP = 4 }; // vectors: half of the registers of AVX2 and NEON
+
+// The x steps at c for each of n strips. A result stays in the registers for the next step.
+#define AT(operand, u) (*(V *)(s->operand.at + i * s->operand.strip + (u & 1) * (int64_t)s->operand.second + (u >> 1) * (int64_t)s->operand.third))
+#define STEP(does, value) case does: EACH (int u = 0; u < STRIP; u++) { V x = last[u]; last[u] = value; } break;
+void formula(const Op *restrict o) {
+	const Step *restrict first = o->c, *end = first + o->x;
+	V last[STRIP] = {0};
+	for (int64_t i = 0; i < o->n; i++)
+		for (const Step *s = first; s < end; s++) {
+			if (s->a.at) EACH (int u = 0; u < STRIP; u++) last[u] = AT(a, u);
+			switch (__builtin_expect(s->does, TIMES)) {
+				STEP(TIMES, x * AT(b, u))
+				STEP(PLUS, x + AT(b, u))
+				STEP(TIMES_PLUS, fma(x, AT(b, u), AT(c, u)))
+				STEP(PLUS_PRODUCT, fma(AT(b, u), AT(c, u), x))
+				STEP(NEGATED, -x)
+				STEP(DOUBLED, x + x)
+				STEP(SQUARED, x * x)
+				STEP(MINUS, x - AT(b, u))
+				STEP(TAKEN_FROM, AT(b, u) - x)
+				STEP(OVER, x / AT(b, u))
+				STEP(UNDER, AT(b, u) / x)
+				STEP(TIMES_FROM, fma(-x, AT(b, u), AT(c, u)))
+				STEP(MINUS_PRODUCT, fma(-AT(b, u), AT(c, u), x))
+				STEP(ROOT, root(x))
+			}
+			if (s->out.at) {
+				V *out = (V *)(s->out.at + i * s->out.strip);
+				EACH (int u = 0; u < STRIP; u++) out[u] = last[u];
+			}
+		}
+}
+
 // An activation of a, and at c its slope.
 #define ACTIVATION(name, body) \
 	void name(const Op *restrict o) { \
@@ -250,6 +293,7 @@ void silu(const Op *restrict o) {
 	}
 }
 ACTIVATION(tanh_slope, y = tanhv(x); slope = fma(-y, y, one))
+ACTIVATION(sin_cos, turnv(x, &y, &slope))
 ACTIVATION(softplus, V t = pick(absolute(x) > ALL(40), ALL(0), exp_normal(-absolute(x))); V s = one / (one + t); y = larger(x, ALL(0)) + log1pv(t); slope = pick(x > ALL(0), s, t * s))
 ACTIVATION(gelu, V z = x * x; V u = tanhv(ALL(0x1.988454p-1f) * x * fma(ALL(0x1.6e4e26p-5f), z, one)); y = half * x * (one + u);
 	slope = fma(half * x * ALL(0x1.988454p-1f) * fma(ALL(0x1.12ba9cp-3f), z, one), fma(-u, u, one), half * (one + u)))
@@ -257,23 +301,32 @@ ACTIVATION(gelu, V z = x * x; V u = tanhv(ALL(0x1.988454p-1f) * x * fma(ALL(0x1.
 // out [y][z features] = W·a, a [y][x features]: weights b in n panels [x][PANEL], as pack makes them. The sums begin with a bias or, if there is none,
 // are multiplied by factors [y][z features]. A tile is some outputs, from panel p on, of some vectors, from v on: as many sums as there are registers,
 // since each waits for its last term. AVX-512 reads a number into all lanes half as fast as it multiplies, so that several vectors should share it.
+#define TERM(outputs, vectors) { \
+		EACH (int i = 0; i < (outputs) * (vectors); i++) \
+			sum[i] = fma(ALL(w[i / (vectors) / PANEL * o->x * PANEL + i / (vectors) % PANEL]), in[i % (vectors)], sum[i]); \
+		w += PANEL, in += o->m; \
+	}
 #define TILE(outputs, vectors) { \
 		V sum[(outputs) * (vectors)]; \
 		const float *w = weights + p * o->x * PANEL; \
 		const V *in = a + v; \
 		EACH (int i = 0; i < (outputs) * (vectors); i++) sum[i] = ALL(bias ? bias[p * PANEL + i / (vectors)] : 0); \
-		TERMS (int64_t k = 0; k < o->x; k++, w += PANEL, in += o->m) \
-			EACH (int i = 0; i < (outputs) * (vectors); i++) \
-				sum[i] = fma(ALL(w[i / (vectors) / PANEL * o->x * PANEL + i / (vectors) % PANEL]), in[i % (vectors)], sum[i]); \
+		int64_t k = 0; \
+		if ((outputs) * (vectors) == PANEL) \
+			for (; k + 4 <= o->x; k += 4) { \
+				AHEAD(w + 512, 2, 0); \
+				EACH (int u = 0; u < 4; u++) TERM(outputs, vectors) \
+			} \
+		for (; k < o->x; k++) TERM(outputs, vectors) \
 		EACH (int i = 0; i < (outputs) * (vectors); i++) { \
 			int64_t to = (p * PANEL + i / (vectors)) * o->m + v + i % (vectors); \
 			y[to] = bias ? sum[i] : sum[i] * factors[to]; \
 		} \
 	}
-#define TILES(outputs, vectors) for (; v + vectors <= o->m; v += vectors) TILE(outputs, vectors)
+#define TILES(outputs, vectors) for (; v + vectors <= used; v += vectors) TILE(outputs, vectors)
 // All whole panels, for some vectors at once and several panels at a time.
 #define PANELS(panels, vectors) \
-	for (; v + vectors <= o->m; v += vectors) { \
+	for (; v + vectors <= used; v += vectors) { \
 		int64_t p = 0; \
 		for (; p + panels <= whole; p += panels) TILE(panels * PANEL, vectors) \
 		if (panels > 2) for (; p + 2 <= whole; p += 2) TILE(2 * PANEL, vectors) \
@@ -284,7 +337,8 @@ ACTIVATION(gelu, V z = x * x; V u = tanhv(ALL(0x1.988454p-1f) * x * fma(ALL(0x1.
 #else
 #define WIDE(...)
 #endif
-INLINE void products(const Op *restrict o, const float *bias, const V *factors) {
+INLINE void products(const Op *restrict o, int64_t block, const float *bias, const V *factors) {
+	int64_t used = o->fa > 0 && o->fa - block * o->m < o->m ? o->fa - block * o->m : o->m; // vectors with rows
 	const V *a = o->a;
 	const float *weights = o->b;
 	V *y = o->out;
@@ -292,7 +346,8 @@ INLINE void products(const Op *restrict o, const float *bias, const V *factors) 
 	for (int64_t t = 0; t < o->y; t++, a += o->x * o->m, y += o->z * o->m, factors += o->z * o->m) {
 		int64_t v = 0, p = whole;
 		WIDE(PANELS(1, 4) PANELS(2, 2) PANELS(4, 1))
-		PANELS(1, 1)
+		for (int64_t from = v, p = 0; p < whole; p++) // weights come from far away, and are used for all vectors at once
+			for (int64_t v = from; v < used; v++) TILE(PANEL, 1)
 		if (p == o->n) continue;
 		v = 0;
 		if (last > 2) {
@@ -305,8 +360,8 @@ INLINE void products(const Op *restrict o, const float *bias, const V *factors) 
 		}
 	}
 }
-void product(const Op *restrict o) { products(o, o->c, 0); }
-void product_times(const Op *restrict o) { products(o, 0, o->c); }
+void product(const Op *restrict o, int64_t block) { products(o, block, o->c, 0); }
+void product_times(const Op *restrict o, int64_t block) { products(o, block, 0, o->c); }
 
 INLINE void turn8(float *to, int64_t by, const float *from, int64_t step) {
 	W r[8], s[8];
@@ -338,14 +393,19 @@ void pack(const Op *restrict o) {
 			for (int64_t next = 0; next < o->x; next += 8) { // eight outputs are turned, of which the last two are written over, also in the next panel
 				int64_t k = next + 8 <= o->x ? next : o->x - 8;
 				W eight[8];
+				AHEAD(w + (p + 8) * o->y + k * PANEL, 3, 0);
+				AHEAD(to + (o->x + k) * PANEL, 3, 1);
 				turn8((float *)eight, 8, w + p * o->y + k, o->y);
 				EACH (int i = 0; i < 8; i++) *(W *)(to + (k + i) * PANEL) = eight[i];
 			}
 	if (o->y == 1) {
 		p = o->n / PANEL * PANEL;
 		for (int64_t from = 0; from < o->x; from += 8) // few rows at a time: those of a wide matrix compete for the same sets of the cache
-			for (int64_t q = 0; q < p; q += PANEL)
+			for (int64_t q = 0; q < p; q += PANEL) {
+				AHEAD(w + (from + 8) * o->z + q * 8, 3, 0);
+				AHEAD((float *)o->out + q * o->x + (from + 8) * PANEL, 3, 1);
 				for (int64_t k = from; k < from + 8 && k < o->x; k++) *(Outputs *)((float *)o->out + q * o->x + k * PANEL) = *(const Outputs *)(w + q + k * o->z);
+			}
 		to = (float *)o->out + p * o->x;
 	}
 	for (; p < o->n; p += PANEL)
@@ -358,19 +418,44 @@ INLINE void turned(float *to, int64_t by, const float *from, int64_t step, int64
 	int64_t r = 0;
 	for (; r + 8 <= rows; r += 8) {
 		int64_t c = 0;
-		for (; c + 8 <= columns; c += 8) turn8(to + c * by + r, by, from + r * step + c, step);
+		for (; c + 8 <= columns; c += 8) {
+			AHEAD(from + (r + 8) * step + c * 8, 4, 0);
+			turn8(to + c * by + r, by, from + r * step + c, step);
+		}
 		for (; c < columns; c++)
 			for (int64_t i = r; i < r + 8; i++) to[c * by + i] = from[i * step + c];
 	}
 	for (; r < rows; r++)
 		for (int64_t c = 0; c < columns; c++) to[c * by + r] = from[r * step + c];
 }
-// out [m·16][y] = a [n][m·16] turned, y ≥ n.
-void turn(const Op *restrict o) { turned(o->out, o->y, o->a, o->m * LANES, o->n, o->m * LANES); }
+// The same in the order of the result, for one that is not in the caches.
+INLINE void turned_out(float *to, int64_t by, const float *from, int64_t step, int64_t rows, int64_t columns) {
+	int64_t c = 0;
+	for (; c + 8 <= columns; c += 8) {
+		int64_t r = 0;
+		for (; r + 8 <= rows; r += 8) {
+			AHEAD(to + (c + 8) * by + r * 8, 4, 1);
+			turn8(to + c * by + r, by, from + r * step + c, step);
+		}
+		for (; r < rows; r++)
+			for (int64_t i = c; i < c + 8; i++) to[i * by + r] = from[r * step + i];
+	}
+	for (; c < columns; c++)
+		for (int64_t r = 0; r < rows; r++) to[c * by + r] = from[r * step + c];
+}
+// out [m·16][y] = a [n][m·16] turned. If y < n, out has such an array for every y features.
+void turn(const Op *restrict o) {
+	int64_t rows = o->m * LANES;
+	for (int64_t f = 0; f < o->n; f += o->y) turned((float *)o->out + f * rows, o->y, (const float *)o->a + f * rows, rows, o->n - f < o->y ? o->n - f : o->y, rows);
+}
 
-INLINE void copied(float *to, const float *from, int64_t n) {
+// next is what the following block will copy from or to.
+INLINE void copied(float *to, const float *from, int64_t n, const float *next) {
 	int64_t i = 0;
-	for (; i + 8 <= n; i += 8) *(W *)(to + i) = *(const W *)(from + i);
+	for (; i + LANES <= n; i += LANES) {
+		AHEAD(next + i, 1, 0);
+		EACH (int k = 0; k < LANES; k += 8) *(W *)(to + i + k) = *(const W *)(from + i + k);
+	}
 	for (; i < n; i++) to[i] = from[i];
 }
 
@@ -380,7 +465,7 @@ void load(const Op *restrict o, int64_t block) {
 	float *y = o->out;
 	for (int64_t p = 0; p < o->y; p++, y += o->n * rows) {
 		const float *a = (const float *)o->a + (p * o->x + first) * o->n;
-		if (o->n == 1) copied(y, a, here);
+		if (o->n == 1) copied(y, a, here, a + rows);
 		else turned(y, rows, a, o->n, here, o->n);
 		if (here < rows)
 			for (int64_t f = 0; f < o->n; f++)
@@ -392,8 +477,8 @@ void store(const Op *restrict o, int64_t block) {
 	const float *a = o->a;
 	for (int64_t p = 0; p < o->y; p++, a += o->n * rows) {
 		float *y = (float *)o->out + (p * o->x + first) * o->n;
-		if (o->n == 1) copied(y, a, here);
-		else turned(y, o->n, a, rows, o->n, here);
+		if (o->n == 1) copied(y, a, here, y + rows);
+		else turned_out(y, o->n, a, rows, o->n, here);
 	}
 }
 
@@ -455,17 +540,17 @@ void gather(const Op *restrict o) {
 	}
 }
 
-// out [n][y·16] += Σ over the rows of a block, in order, of a[i][row]·b[row][j]: a [n][m], b [m·16][y·16] as turn makes it. x is the number of all rows;
+// out [n][y·16] += Σ over the rows of a block, in order, of a[i][row]·b[row][j]: a [n][m], b [y][m·16][16] as turn makes it. x is the number of all rows;
 // the sums begin with block z. Rows of out and features of a are computed six at a time: there is room after the last.
 #define ACROSS(vectors) \
 	for (; j + vectors <= to; j += vectors) { \
 		V *y = (V *)o->out + i * width + j, s[PANEL * vectors]; \
-		const V *b = (const V *)o->b + j; \
+		const V *b = (const V *)o->b + j * rows; \
 		const float *a = (const float *)o->a + i * rows; \
 		EACH (int k = 0; k < PANEL * vectors; k++) __builtin_prefetch(y + (PANEL + k / vectors) * width + k % vectors, 1); \
 		EACH (int k = 0; k < PANEL * vectors; k++) s[k] = block == o->z ? ALL(0) : y[k / vectors * width + k % vectors]; \
-		TERMS (int64_t r = 0; r < left; r++, b += width, a++) \
-			EACH (int k = 0; k < PANEL * vectors; k++) s[k] = fma(ALL(a[k / vectors * rows]), b[k % vectors], s[k]); \
+		TERMS (int64_t r = 0; r < left; r++, b++, a++) \
+			EACH (int k = 0; k < PANEL * vectors; k++) s[k] = fma(ALL(a[k / vectors * rows]), b[k % vectors * rows], s[k]); \
 		EACH (int k = 0; k < PANEL * vectors; k++) y[k / vectors * width + k % vectors] = s[k]; \
 	}
 void across(const Op *restrict o, int64_t block) {

@@ -1,0 +1,77 @@
+package blocks
+
+import (
+	"slices"
+
+	"github.com/gomlx/gomlx/backends"
+)
+
+// leastWide is the number of features from which turning a row into the lanes and back takes longer than a Go function for each row.
+const leastWide = 32
+
+// unturned adds the operations of a stretch one by one on whole arrays, and reports whether it did. It does so if they only add wide arrays or
+// choose between their rows, since turning the rows would take most of the time. There is no product that a sum could include, so the bits are the same.
+func (c *compiler) unturned(s stretch) bool {
+	rows, wide := s.family.rows, false
+	conditions := map[*node]int{} // how often each chooses between rows
+	for _, n := range s.nodes {
+		if choosesRows(n) {
+			conditions[n.in[0]]++
+		}
+	}
+	for _, n := range s.nodes {
+		switch {
+		case c.plan.sums[n.id]:
+			return false
+		case n.shape.Size() == rows && (comparisons[n.op] || n.op == backends.OpTypeWhere || n.op == backends.OpTypeReshape || n.op == backends.OpTypeBroadcastInDim):
+		case conditions[n] > 0 && conditions[n] == c.read[n]:
+		case n.shape.Size() >= leastWide*rows && (choosesRows(n) && slices.Contains(s.nodes, n.in[0]) || n.op == backends.OpTypeAdd && alike(n, n.in...)):
+			wide = true
+		default:
+			return false
+		}
+	}
+	if !wide {
+		return false
+	}
+	for _, n := range s.nodes {
+		switch {
+		case conditions[n] == c.read[n]: // is not needed for each number
+		case choosesRows(n) && slices.Contains(s.nodes, n.in[0]):
+			c.rowsChosen(n)
+		default:
+			c.single(n)
+		}
+	}
+	return true
+}
+
+// alike reports whether operands have the shape of a node.
+func alike(n *node, in ...*node) bool {
+	return !slices.ContainsFunc(in, func(x *node) bool { return !x.shape.Equal(n.shape) })
+}
+
+// choosesRows reports whether a node is a Where with one condition for each entry of its first axis.
+func choosesRows(n *node) bool {
+	if n.op != backends.OpTypeWhere || n.in[0].op != backends.OpTypeBroadcastInDim || !n.in[0].shape.EqualDimensions(n.shape) || !alike(n, n.in[1:]...) {
+		return false
+	}
+	of, axes := n.in[0].in[0].shape, n.in[0].at.([]int)
+	return of.Rank() > 0 && axes[0] == 0 && of.Dimensions[0] == n.shape.Dimensions[0] && of.Size() == of.Dimensions[0] && of.Size() < n.shape.Size()
+}
+
+func (c *compiler) rowsChosen(n *node) {
+	rows := n.shape.Dimensions[0]
+	condition, yes, no, out, row := c.whole(n.in[0].in[0]), c.whole(n.in[1]), c.whole(n.in[2]), c.result(n), bytesOf(n.shape)/rows
+	c.then(func(f *frame) error {
+		to, ifTrue, ifFalse := f.bytes(out), f.bytes(yes), f.bytes(no)
+		for i, mask := range view[int32](f, condition)[:rows] {
+			from := ifFalse
+			if mask != 0 {
+				from = ifTrue
+			}
+			copy(to[i*row:][:row], from[i*row:])
+		}
+		return nil
+	}, condition, yes, no, out)
+}
