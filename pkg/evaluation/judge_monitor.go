@@ -40,7 +40,7 @@ func (m *Monitor) Judge(ctx context.Context, p *Parts, b *backend.Backend, l eng
 		}
 	}
 	if due.Gap {
-		m.generalisation(p.modelled(), l, &out)
+		m.generalisation(p.modelled(), p.Data.N(), l, &out)
 	}
 	return out, err
 }
@@ -151,8 +151,8 @@ func (m *Monitor) likelihood(ctx context.Context, p *Parts, b *backend.Backend, 
 const quicklyEnumerated = 1 << 16
 
 // generalisation records how much less likely test rows are than training rows, and warns of overfitting. It evaluates the energies of 2000
-// rows, and does not change the results of the training.
-func (m *Monitor) generalisation(p *Parts, l engine.Learner, out *runlog.Judgement) {
+// rows, and does not change the results of the training. p may have a selection of the training rows; rows is the number of all.
+func (m *Monitor) generalisation(p *Parts, rows int, l engine.Learner, out *runlog.Judgement) {
 	if p.Test.N() < 2 || p.NoLaw || p.field() != nil {
 		return
 	}
@@ -170,5 +170,5 @@ func (m *Monitor) generalisation(p *Parts, l engine.Learner, out *runlog.Judgeme
 	}
 	m.warned = true
 	out.Notes = append(out.Notes, fmt.Sprintf("overfitting: held-out rows are %.2f ± %.2f nats less likely than training rows; use more rows than %d, fewer steps, or %s",
-		g.gap, g.stdErr, p.Data.N(), regularising(p.Config)))
+		g.gap, g.stdErr, rows, regularising(p.Config)))
 }
