@@ -1,6 +1,7 @@
 """The training steps of `tempering.path: noise` in JAX, with the defaults for MNIST at 14 × 14: the same network, loss, optimizer, scans and
-number of gradients as Kelvin's, in one compiled function. Prints the median processor seconds of a step of each phase as one line of JSON."""
-import json
+number of gradients as Kelvin's, in one compiled function. For each line of input, `matching STEPS` or `contrast STEPS`, it prints the median
+processor seconds of a step of that phase."""
+import sys
 import time
 from functools import partial
 from typing import Any
@@ -111,7 +112,7 @@ def step(state: Any, data: Array, contrast: bool) -> Any:
     return w, first, second, average, x, key, t + 1
 
 
-def seconds(contrast: bool, steps: int = 100) -> float:
+def seconds(contrast: bool, steps: int) -> float:
     rng = np.random.default_rng(1)
     data = rng.uniform(size=(BATCH, DIM)).astype("f4")
     x = (0.5 + SIGMAS[:, None] * rng.normal(size=(len(SIGMAS), DIM))).astype("f4")
@@ -126,4 +127,6 @@ def seconds(contrast: bool, steps: int = 100) -> float:
 
 
 if __name__ == "__main__":
-    print(json.dumps({"matching": seconds(False), "contrast": seconds(True), "jax": jax.__version__}))
+    for line in sys.stdin:
+        phase, steps = line.split()
+        print(seconds({"matching": False, "contrast": True}[phase], int(steps)), flush=True)

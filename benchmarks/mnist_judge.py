@@ -8,14 +8,33 @@ import torch
 from torch import Tensor, nn
 
 
-def read(folder: pathlib.Path, part: str) -> tuple[Tensor, Tensor]:
-    """Images [n, 196] in [0, 1] and labels [n] of the part train or t10k."""
+def stored(folder: pathlib.Path, part: str) -> tuple[np.ndarray, np.ndarray]:
+    """Images [n, 28, 28] and labels [n] of the part train or t10k, as bytes."""
 
     def content(kind: str, header: int) -> np.ndarray:
         file = min(folder.glob(f"{part}-{kind}?idx*"))
         return np.frombuffer(gzip.decompress(file.read_bytes()) if file.suffix == ".gz" else file.read_bytes(), np.uint8, offset=header)
 
-    return pooled(content("images", 16).reshape(-1, 784)), torch.tensor(content("labels", 8)).long()
+    return content("images", 16).reshape(-1, 28, 28), content("labels", 8)
+
+
+def read(folder: pathlib.Path, part: str) -> tuple[Tensor, Tensor]:
+    """Images [n, 196] in [0, 1] and labels [n] of the part train or t10k."""
+    images, labels = stored(folder, part)
+    return pooled(images), torch.tensor(labels).long()
+
+
+def write_subset(folder: pathlib.Path, shares: dict[int, float], to: pathlib.Path) -> None:
+    """Writes four files with as many images as give some digits their shares."""
+    to.mkdir(parents=True, exist_ok=True)
+    for part in "train", "t10k":
+        images, labels = stored(folder, part)
+        rows = min((labels == digit).sum() / share for digit, share in shares.items())
+        rng = np.random.default_rng(0)  # not the first ones: the halves of the test images are by different writers
+        kept = np.sort(np.concatenate([rng.permutation(np.flatnonzero(labels == digit))[:round(rows * share)] for digit, share in shares.items()]))
+        for kind, array in ("images", images[kept]), ("labels", labels[kept]):
+            header = np.array([0x800 + array.ndim, *array.shape], ">u4")
+            (to / f"{part}-{kind}-idx{array.ndim}-ubyte").write_bytes(header.tobytes() + array.tobytes())
 
 
 def pooled(pixels: np.ndarray) -> Tensor:
@@ -42,7 +61,12 @@ class Judge:
             optimiser.step()
             schedule.step()
         self.net.requires_grad_(False)
-        self.test, self.shares = self.net[:-1](read(folder, "t10k")[0]).double(), y.bincount() / len(y)
+        self.compare_with(folder)
+
+    def compare_with(self, folder: pathlib.Path) -> None:
+        """Takes the test images and the shares of the training labels in a folder as the truth."""
+        labels = read(folder, "train")[1]
+        self.test, self.shares = self.net[:-1](read(folder, "t10k")[0]).double(), labels.bincount(minlength=10) / len(labels)
 
     def classes(self, pixels: np.ndarray) -> np.ndarray:
         """The digits that images with pixels from 0 to 255 are taken for, [n]."""

@@ -24,15 +24,26 @@ def flags(settings: list[str]) -> list[str]:
     return [word for setting in settings for word in ("--set", setting)]
 
 
-def samples(program: pathlib.Path, args: argparse.Namespace, out: pathlib.Path) -> None:
-    from mnist_judge import Judge
+def share(text: str) -> tuple[int, float]:
+    digit, part = text.split("=")
+    if not (0 <= int(digit) <= 9 and float(part) > 0):
+        raise ValueError(text)
+    return int(digit), float(part)
 
-    judge = Judge(args.mnist)
+
+def samples(program: pathlib.Path, args: argparse.Namespace, out: pathlib.Path) -> None:
+    from mnist_judge import Judge, write_subset
+
+    judge, data = Judge(args.mnist), args.mnist
+    if args.shares:
+        data = out / "subset"
+        write_subset(args.mnist, dict(args.shares), data)
+        judge.compare_with(data)
     print("| training | seed | FD | TV | test NLL | log Z | barrier | verdict |\n|---|---|---|---|---|---|---|---|")
     for name, seed in [("swaps", s) for s in args.seeds] + [("control", s) for s in args.control_seeds]:
         run = out / f"{name}-{seed}"
         if not (run / "evaluation.json").exists():
-            settings = [f"data.path={args.mnist.resolve()}", f"seed={seed}", *args.set, *(CONTROL if name == "control" else [])]
+            settings = [f"data.path={data.resolve()}", f"seed={seed}", *args.set, *(CONTROL if name == "control" else [])]
             subprocess.run([program, "train", EXAMPLE, "--out", run, "--backend", "go", "-q", *flags(settings)], check=True, stdout=sys.stderr)
         figures = json.loads((run / "evaluation.json").read_text())
         ladder = json.loads((run / "tempering.json").read_text())["rounds"][-1]
@@ -44,19 +55,22 @@ def samples(program: pathlib.Path, args: argparse.Namespace, out: pathlib.Path) 
 
 def step(program: pathlib.Path, args: argparse.Namespace) -> None:
     cores = sorted(os.sched_getaffinity(0))
-    print("| cores | phase | Kelvin, ms | JAX, ms | ratio |\n|---|---|---|---|---|")
-    for n in sorted({1, min(2, len(cores))}):
+    print("| cores | phase | Kelvin, ms | JAX, ms | ratio | its range |\n|---|---|---|---|---|---|")
+    for n in sorted({min(n, len(cores)) for n in args.cores}):
         os.sched_setaffinity(0, cores[:n])
-        times: dict[str, list[tuple[float, float]]] = {"matching": [], "contrast": []}
-        for _ in range(args.rounds):
-            theirs = json.loads(subprocess.check_output([sys.executable, HERE / "jax_noise_step.py"]))
-            for phase, first in ("matching", 7000), ("contrast", 0):
+        with subprocess.Popen([sys.executable, HERE / "jax_noise_step.py"], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as peer:
+            assert peer.stdin and peer.stdout
+            for phase, first, steps in ("matching", 7000, 50), ("contrast", 0, 20):
                 settings = [f"data.path={args.mnist.resolve()}", f"backend.threads={n}", f"loss.contrast_from={first}"]
-                ours = json.loads(subprocess.check_output([program, "bench", "train", EXAMPLE, "--backend", "go", "--repeat", "100", "-o", "json", *flags(settings)], stderr=subprocess.DEVNULL))
-                times[phase].append((ours["experiments"][0]["cpu_median_ms"], 1000 * theirs[phase]))
-        for phase, pairs in times.items():
-            kelvin, jax = (statistics.median(column) for column in zip(*pairs, strict=True))
-            print(f"| {n} | {phase} | {kelvin:.1f} | {jax:.1f} | {statistics.median(a / b for a, b in pairs):.2f} |", flush=True)
+                command = [program, "bench", "train", EXAMPLE, "--backend", "go", "--repeat", str(steps), "-o", "json", *flags(settings)]
+                pairs = []
+                for _ in range(args.rounds):
+                    print(phase, steps, file=peer.stdin, flush=True)
+                    theirs = 1000 * float(peer.stdout.readline())
+                    pairs.append((json.loads(subprocess.check_output(command, stderr=subprocess.DEVNULL))["experiments"][0]["cpu_median_ms"], theirs))
+                kelvin, jax = (statistics.median(column) for column in zip(*pairs, strict=True))
+                ratios = [a / b for a, b in pairs]
+                print(f"| {n} | {phase} | {kelvin:.1f} | {jax:.1f} | {statistics.median(ratios):.2f} | {min(ratios):.2f} to {max(ratios):.2f} |", flush=True)
 
 
 def main() -> None:
@@ -65,9 +79,11 @@ def main() -> None:
     parser.add_argument("mnist", type=pathlib.Path, help="the folder with MNIST's four files")
     parser.add_argument("--seeds", type=int, nargs="*", default=[1, 2, 3])
     parser.add_argument("--control-seeds", type=int, nargs="*", default=[1])
+    parser.add_argument("--shares", type=share, nargs="+", metavar="DIGIT=SHARE", help="train and judge on these digits alone, such as 3=0.7 8=0.3")
     parser.add_argument("--set", action="append", default=[], help="a key of the experiment, such as data.resize=[28,28]")
     parser.add_argument("--out", type=pathlib.Path, help="a folder that keeps the runs; finished ones are not trained again")
     parser.add_argument("--rounds", type=int, default=5)
+    parser.add_argument("--cores", type=int, nargs="+", default=[1, 2])
     parser.add_argument("--coordinator", help="the program; by default it is built")
     args = parser.parse_args()
     with tempfile.TemporaryDirectory() as folder:
