@@ -214,7 +214,7 @@ func (c *compiler) stretch(s stretch) {
 			e.add(instr{kernel: lanes.Store, out: c.result(n), a: v.ref, op: e.transfer(n, dims, row)})
 		}
 	}
-	task.ops, task.cleared = e.block, e.cleared
+	task.ops, task.cleared, task.folded = e.block, e.cleared, e.folded
 	c.tasks = append(c.tasks, taskOf(task))
 	for _, f := range e.after {
 		f()
@@ -257,22 +257,6 @@ func vectorsOf(rows, widest int, work float64) int {
 		n = (n + 1) / 2
 	}
 	return n
-}
-
-// adding returns an array for each seat, to which its blocks add.
-func (e *emitter) adding(bytes int) ref {
-	bytes = (bytes + vector - 1) / vector * vector
-	return ref{&place{bytes: bytes * e.seats, each: bytes}, 0}
-}
-
-// added returns the sum of the seats' arrays, added in order.
-func (e *emitter) added(sums ref) ref {
-	if e.seats == 1 {
-		return sums
-	}
-	total := e.temporary(sums.each)
-	e.now(instr{kernel: lanes.Sum, out: total, a: sums, op: lanes.Op{N: 1, M: 1, X: int64(e.seats), Y: int64(sums.each / vector)}})
-	return total
 }
 
 // view returns the memory from a point to the end of its place.

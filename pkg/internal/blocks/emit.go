@@ -34,6 +34,7 @@ type emitter struct {
 	curves  map[curveKey][2]value // activations and their slopes
 	angles  map[curveKey]bool     // sines and cosines of this stretch
 	cleared []*place              // sums over rows that start with zeros
+	folded  []*place              // sums over rows with arrays for two seats only
 	fused   map[*node]bool        // operations that the one that reads them includes
 	near    map[*node]bool        // neighbourhoods that are not made, see convolutions
 }

@@ -90,7 +90,7 @@ func (j *joint) sleep(step int) {
 func (b *blocked) together(f *frame, set *lanes.Set, ops [][]lanes.Op) func(thread int) bool {
 	stages := len(b.idle)
 	for seat := range b.seats {
-		b.clear(f, seat)
+		b.begin(f, ops[seat], seat)
 		j := &f.joints[seat]
 		j.steps, j.pieces, j.idle = (b.from(seat+1)-b.from(seat))*stages, b.pieces, b.idle
 		j.patience = b.patience

@@ -161,7 +161,7 @@ func (e *emitter) sum(n *node) {
 		switch total := e.added(sums); {
 		case swapped:
 			e.now(instr{kernel: lanes.Store, out: e.result(n), a: total, op: lanes.Op{N: int64(rows), M: int64(width), X: int64(columns), Y: 1}})
-		case columns%lanes.Lanes == 0 && total.each == 0:
+		case columns%lanes.Lanes == 0:
 			e.where[n] = total
 		default:
 			e.rearranged(e.result(n), total, walk([]int{rows, columns}, []int{width * lanes.Lanes, 1}, 0))

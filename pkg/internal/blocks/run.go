@@ -41,8 +41,8 @@ type port struct {
 	over     *input // the argument whose buffer a result may take, if that is donated
 }
 
-// blocked is a stretch: its operations run on one block after another. A seat has memory for a block. If blocks add to sums, each seat has
-// a fixed share of the blocks, so that the sums do not depend on the number of threads.
+// blocked is a stretch: its operations run on one block after another. If blocks add to sums, each seat has a fixed share of the blocks and
+// its own sums, so that they do not depend on the number of threads. A thread uses the same memory for the blocks of all its seats.
 //
 // If there are fewer blocks than threads, or a few more, several threads work on a block together: its operations are divided into stages.
 type blocked struct {
@@ -56,6 +56,8 @@ type blocked struct {
 	seats    int
 	sums     bool
 	cleared  []*place // places that are set to zero before the first block, since several operations of a block add to them
+	folded   []*place // sums to which each seat is added when it is finished, see [emitter.adding]
+	summing  []int    // the operations that add to sums
 	work     float64  // nanoseconds
 }
 
@@ -67,7 +69,7 @@ type frame struct {
 	base   unsafe.Pointer
 	seats  []unsafe.Pointer
 	joints []joint        // of the seats, in stretches where several threads work together
-	ops    [][][]lanes.Op // for each task and each seat
+	ops    [][][]lanes.Op // for each task and each memory for a block
 
 	externals []unsafe.Pointer
 	operands  []operand
@@ -119,7 +121,7 @@ func (p *program) arrange() {
 				b.ops = withFormulas(b.ops)
 			}
 			bytes := b.schedule(threads, b.arrange())
-			p.seats, p.seat, p.threads = max(p.seats, b.seats), max(p.seat, bytes), max(p.threads, p.owner.threadsOf(b))
+			p.seats, p.seat, p.threads = max(p.seats, p.owner.memoriesOf(b)), max(p.seat, bytes), max(p.threads, p.owner.threadsOf(b))
 		}
 	}
 }
@@ -158,7 +160,7 @@ func (f *frame) address(r ref, seat int) unsafe.Pointer {
 		}
 		return nil
 	}
-	return unsafe.Add(f.base, r.at+r.off+seat*r.each)
+	return unsafe.Add(f.base, r.at+r.off)
 }
 
 func (f *frame) bytes(r ref) []byte { return view[byte](f, r) }
@@ -177,14 +179,11 @@ func (p *program) frame() *frame {
 		f.joints[s].wake = make(chan struct{}, 1)
 	}
 	set := p.owner.kernels
-	placed := func(ops []instr, seat, block int) []lanes.Op {
+	placed := func(ops []instr, seat int) []lanes.Op {
 		out := make([]lanes.Op, len(ops))
 		for i, o := range ops {
 			op := o.op
 			op.Out, op.A, op.B, op.C = f.address(o.out, seat), f.address(o.a, seat), f.address(o.b, seat), f.address(o.c, seat)
-			if o.begins {
-				op.Z = int64(block)
-			}
 			if o.steps != nil {
 				op.C = f.placed(o.steps, seat)
 			}
@@ -200,10 +199,10 @@ func (p *program) frame() *frame {
 	for _, t := range p.tasks {
 		var all [][]lanes.Op
 		if t.blocks == nil {
-			all = append(all, placed(t.ops, 0, 0))
+			all = append(all, placed(t.ops, 0))
 		} else {
-			for s := range t.blocks.seats {
-				all = append(all, placed(t.blocks.ops, s, t.blocks.from(s)))
+			for s := range p.owner.memoriesOf(t.blocks) {
+				all = append(all, placed(t.blocks.ops, s))
 			}
 		}
 		f.ops = append(f.ops, all)
@@ -245,6 +244,14 @@ func (b *Backend) threadsOf(s *blocked) int {
 	return min(b.threads, s.worthy(), s.blocks, s.seats)
 }
 
+// memoriesOf returns how many blocks of a stretch are in memory at the same time.
+func (b *Backend) memoriesOf(s *blocked) int {
+	if s.pieces > 1 {
+		return s.seats
+	}
+	return b.threadsOf(s)
+}
+
 // blocks runs a stretch on all threads, or on fewer if there is too little work for all.
 func (p *program) blocks(f *frame, b *blocked, ops [][]lanes.Op, c *workerPool) {
 	each := b.separately
@@ -256,13 +263,6 @@ func (p *program) blocks(f *frame, b *blocked, ops [][]lanes.Op, c *workerPool) 
 		c.share(threads, work) // Execute has gathered the helpers
 	} else {
 		work(0)
-	}
-}
-
-// clear sets the sums of a seat to zero.
-func (b *blocked) clear(f *frame, seat int) {
-	for _, s := range b.cleared {
-		clear(unsafe.Slice((*byte)(f.address(ref{s, 0}, seat)), s.each))
 	}
 }
 
@@ -292,10 +292,11 @@ func (b *blocked) separately(f *frame, set *lanes.Set, ops [][]lanes.Op) func(th
 					b.run(set, ops[thread], block, 0)
 				}
 			case b.sums && i < b.seats:
-				b.clear(f, i)
+				b.begin(f, ops[thread], i)
 				for block := b.from(i); block < b.from(i+1); block++ {
-					b.run(set, ops[i], block, 0)
+					b.run(set, ops[thread], block, 0)
 				}
+				b.fold(f, set, i)
 			default:
 				return true
 			}

@@ -4,7 +4,7 @@ import (
 	"encoding/binary"
 	"fmt"
 	"math"
-	"math/rand/v2"
+	"math/bits"
 	"slices"
 
 	"github.com/gomlx/gomlx/backends"
@@ -165,17 +165,32 @@ func (c *compiler) random(n *node) {
 	state, out, bytes := c.whole(n.in[0]), c.result(n), bytesOf(n.shape)
 	c.then(func(f *frame) error {
 		seed, to := view[uint64](f, state), f.bytes(out)[:bytes]
-		r := rand.NewPCG(seed[0], seed[1])
+		hi, lo := seed[0], seed[1]
 		for ; len(to) >= 8; to = to[8:] {
-			binary.LittleEndian.PutUint64(to, r.Uint64())
+			hi, lo = nextPCG(hi, lo)
+			binary.LittleEndian.PutUint64(to, dxsm(hi, lo))
 		}
 		if len(to) > 0 {
 			var last [8]byte
-			binary.LittleEndian.PutUint64(last[:], r.Uint64())
+			binary.LittleEndian.PutUint64(last[:], dxsm(nextPCG(hi, lo)))
 			copy(to, last[:])
 		}
 		return nil
 	}, state, out)
+}
+
+// nextPCG and dxsm are the two halves of PCG.Uint64 of math/rand/v2, with the state in registers instead of memory.
+func nextPCG(hi, lo uint64) (uint64, uint64) {
+	const mulHi, mulLo, incHi, incLo = 2549297995355413924, 4865540595714422341, 6364136223846793005, 1442695040888963407
+	high, low := bits.Mul64(lo, mulLo)
+	low, carry := bits.Add64(low, incLo, 0)
+	high, _ = bits.Add64(high, hi*mulLo+lo*mulHi+incHi, carry)
+	return high, low
+}
+
+func dxsm(hi, lo uint64) uint64 {
+	hi = (hi ^ hi>>32) * 0xda942042e4dd58b5
+	return (hi ^ hi>>48) * (lo | 1)
 }
 
 // stateAfter returns the state of the generator of [compiler.random] after it has drawn the bits.
@@ -184,15 +199,11 @@ func (c *compiler) stateAfter(n *node) {
 	c.then(func(f *frame) error {
 		seed, to := view[uint64](f, in), view[uint64](f, out)[:n.shape.Size()]
 		copy(to, seed)
-		r := rand.NewPCG(seed[0], seed[1])
+		hi, lo := seed[0], seed[1]
 		for range draws {
-			r.Uint64()
+			hi, lo = nextPCG(hi, lo)
 		}
-		raw, err := r.MarshalBinary() // "pcg:" and two numbers, which GoMLX reads in this order of bytes
-		if err != nil {
-			return err
-		}
-		to[0], to[1] = binary.LittleEndian.Uint64(raw[4:]), binary.LittleEndian.Uint64(raw[12:])
+		to[0], to[1] = bits.ReverseBytes64(hi), bits.ReverseBytes64(lo) // GoMLX reads the marshalled state in the other order of bytes
 		return nil
 	}, in, out)
 }

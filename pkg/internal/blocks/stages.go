@@ -215,6 +215,7 @@ func (b *blocked) schedule(threads, bytes int) int {
 // lay puts the operations in the order of their stages, and divides long ones.
 func (b *blocked) lay(stages []stage) {
 	b.ops, b.runs, b.pieces, b.idle, b.patience = nil, nil, len(stages[0]), make([]uint64, len(stages)), nil
+	b.summing = nil
 	const most = 50000 // nanoseconds without interruption
 	for s, stage := range stages {
 		b.patience = append(b.patience, max(patience, time.Duration(stage.cost())))
@@ -228,6 +229,9 @@ func (b *blocked) lay(stages []stage) {
 				for _, i := range whole.short(most) {
 					if cost += i.cost(); cost > most && cost > i.cost() {
 						ends, cost = append(ends, len(b.ops)), i.cost()
+					}
+					if i.out.place != nil && i.out.each > 0 {
+						b.summing = append(b.summing, len(b.ops))
 					}
 					b.ops = append(b.ops, i)
 				}
