@@ -332,6 +332,8 @@ func TestNetwork(t *testing.T) {
 			{pod("client"), pod("coordinator"), 4222, false},
 			{pod("replica"), pod("coordinator"), 7000, false},
 			{pod("replica"), pod("coordinator"), 6222, false},
+			{pod("replica"), pod("replica"), 7100, true},
+			{pod("client"), pod("replica"), 7100, false},
 			{pod("replica"), pod("replica"), 8081, false},
 			{pod("coordinator"), pod("replica"), 8081, false},
 			{stranger, pod("coordinator"), 8443, false},

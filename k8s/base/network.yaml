@@ -70,7 +70,17 @@ metadata:
 spec:
   podSelector: {matchLabels: {app.kubernetes.io/name: kelvin, app.kubernetes.io/component: replica}}
   policyTypes: [Ingress, Egress]
+  # Replicas send each other gradients and parameters. They accept only those of their own experiment.
+  ingress:
+    - from:
+        - podSelector: {matchLabels: {app.kubernetes.io/name: kelvin, app.kubernetes.io/component: replica}}
+      ports:
+        - {protocol: TCP, port: 7100}
   egress:
+    - to:
+        - podSelector: {matchLabels: {app.kubernetes.io/name: kelvin, app.kubernetes.io/component: replica}}
+      ports:
+        - {protocol: TCP, port: 7100}
     - to:
         - podSelector: {matchLabels: {app.kubernetes.io/name: kelvin, app.kubernetes.io/component: coordinator}}
       ports:

@@ -351,6 +351,8 @@ spec:
           value: /tmp
         - name: KELVIN_NO_INSTALL
           value: "1"
+        - name: KELVIN_DIRECT_LISTEN
+          value: :7100
         image: ghcr.io/kelvin-ebm/kelvin:0.1.0-cpu
         livenessProbe:
           failureThreshold: 3
@@ -364,6 +366,9 @@ spec:
         ports:
         - containerPort: 8081
           name: health
+          protocol: TCP
+        - containerPort: 7100
+          name: direct
           protocol: TCP
         readinessProbe:
           failureThreshold: 1
@@ -592,6 +597,14 @@ metadata:
 spec:
   egress:
   - ports:
+    - port: 7100
+      protocol: TCP
+    to:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/component: replica
+          app.kubernetes.io/name: kelvin
+  - ports:
     - port: 8443
       protocol: TCP
     - port: 4222
@@ -601,6 +614,15 @@ spec:
         matchLabels:
           app.kubernetes.io/component: coordinator
           app.kubernetes.io/name: kelvin
+  ingress:
+  - from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/component: replica
+          app.kubernetes.io/name: kelvin
+    ports:
+    - port: 7100
+      protocol: TCP
   podSelector:
     matchLabels:
       app.kubernetes.io/component: replica

@@ -57,6 +57,8 @@ spec:
           value: /tmp
         - name: KELVIN_NO_INSTALL
           value: "1"
+        - name: KELVIN_DIRECT_LISTEN
+          value: :7100
         image: ghcr.io/kelvin-ebm/kelvin:0.1.0-cpu
         livenessProbe:
           failureThreshold: 3
@@ -70,6 +72,9 @@ spec:
         ports:
         - containerPort: 8081
           name: health
+          protocol: TCP
+        - containerPort: 7100
+          name: direct
           protocol: TCP
         readinessProbe:
           failureThreshold: 1

@@ -768,6 +768,14 @@ metadata:
 spec:
   egress:
   - ports:
+    - port: 7100
+      protocol: TCP
+    to:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/component: replica
+          app.kubernetes.io/name: kelvin
+  - ports:
     - port: 8443
       protocol: TCP
     - port: 4222
@@ -777,6 +785,15 @@ spec:
         matchLabels:
           app.kubernetes.io/component: coordinator
           app.kubernetes.io/name: kelvin
+  ingress:
+  - from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/component: replica
+          app.kubernetes.io/name: kelvin
+    ports:
+    - port: 7100
+      protocol: TCP
   podSelector:
     matchLabels:
       app.kubernetes.io/component: replica

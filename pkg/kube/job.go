@@ -78,6 +78,7 @@ const (
 	temporary   = "/tmp"
 	credentials = "/run/kelvin"
 	healthPort  = 8081
+	directPort  = 7100 // for the connections between replicas, which k8s/base/network.yaml allows
 	nobody      = 65532
 )
 
@@ -244,8 +245,12 @@ func (r Replicas) pod() core.PodSpec {
 		Env: []core.EnvVar{
 			{Name: "HOME", Value: temporary}, // caches of compilers
 			{Name: "KELVIN_NO_INSTALL", Value: "1"},
+			{Name: "KELVIN_DIRECT_LISTEN", Value: fmt.Sprintf(":%d", directPort)}, // not the flag, which earlier images would refuse
 		},
-		Ports:     []core.ContainerPort{{Name: "health", ContainerPort: healthPort, Protocol: core.ProtocolTCP}},
+		Ports: []core.ContainerPort{
+			{Name: "health", ContainerPort: healthPort, Protocol: core.ProtocolTCP},
+			{Name: "direct", ContainerPort: directPort, Protocol: core.ProtocolTCP},
+		},
 		Resources: core.ResourceRequirements{Requests: size, Limits: size.DeepCopy()},
 		// Allow time for compiling before the first step. After that, /livez reports whether the replica makes progress.
 		StartupProbe:   probe("/livez", 5, 120),

@@ -58,6 +58,8 @@ spec:
           value: /tmp
         - name: KELVIN_NO_INSTALL
           value: "1"
+        - name: KELVIN_DIRECT_LISTEN
+          value: :7100
         - name: KELVIN_BACKEND
           value: xla:cuda
         image: ghcr.io/kelvin-ebm/kelvin:0.1.0-cuda13
@@ -73,6 +75,9 @@ spec:
         ports:
         - containerPort: 8081
           name: health
+          protocol: TCP
+        - containerPort: 7100
+          name: direct
           protocol: TCP
         readinessProbe:
           failureThreshold: 1
