@@ -18,7 +18,7 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-func listen(t *testing.T) *Sender {
+func listen(t testing.TB) *Sender {
 	t.Helper()
 	s, err := Listen("127.0.0.1:0", "127.0.0.1", []string{"a", "b"})
 	if err != nil {
