@@ -6,6 +6,7 @@ import (
 	"math"
 	"path/filepath"
 	"strconv"
+	"time"
 
 	"github.com/jedib0t/go-pretty/v6/table"
 	"github.com/jedib0t/go-pretty/v6/text"
@@ -14,6 +15,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datafiles"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
+	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/plan"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
@@ -31,13 +33,15 @@ type planned struct {
 	Barrier        float64   `json:"barrier,omitempty"`
 	SuggestedRungs int       `json:"suggested_rungs,omitempty"`
 
-	Time *plan.Time `json:"time,omitempty"`
+	Time       *plan.Time       `json:"time,omitempty"`
+	Efficiency *plan.Efficiency `json:"efficiency,omitempty"`
 }
 
 func newPlanCommand() *cobra.Command {
 	var replicas int
 	var stepsPerSecond float64
-	var memory, run, output string
+	var memory, run, link, output string
+	var stepTime time.Duration
 	var timed bool
 	var b backendFlags
 	cmd := &cobra.Command{
@@ -51,9 +55,13 @@ layers, and the numbers of rows (and of negatives, if each shard has one rung) a
 third of the swaps is assumed to be accepted.
 
 --time makes a few steps on this machine, and predicts the time of a step on the replicas from them, without the time on the
-wire. On the path noise this is the default if the training fits into half of this machine's memory.`,
+wire. On the path noise this is the default if the training fits into half of this machine's memory.
+
+--link-speed estimates the share of time in which the replicas compute, if each has a link of that speed, and names a better
+layout if it finds one. The time of computing is --step-time, or else that of --time.`,
 		Example: `  coordinator plan two-moons.yaml --set tempering.placement=rung --replicas 3
-  coordinator plan digits.yaml --set tempering.split=4 --device-memory 80GiB --steps-per-second 20 --run runs/digits -o json`,
+  coordinator plan digits.yaml --set tempering.split=4 --device-memory 80GiB --steps-per-second 20 --run runs/digits -o json
+  coordinator plan digits.yaml --set tempering.split=16 --link-speed 25Gbit --step-time 100ms`,
 		Args: exactlyOneFile,
 	}
 	sets := addSetFlag(cmd)
@@ -63,6 +71,8 @@ wire. On the path noise this is the default if the training fits into half of th
 	f.StringVar(&memory, "device-memory", "", "memory of one device, such as 80GiB or 16GB: say whether it is enough")
 	f.StringVar(&run, "run", "", "the folder of a run whose "+evaluation.TemperingFile+" gives the acceptance of swaps and the rungs that the barrier asks for")
 	f.BoolVar(&timed, "time", false, "time a few steps on this machine, and predict the time of a step on the replicas")
+	f.StringVar(&link, "link-speed", "", "`speed` of each replica's link, such as 25Gbit: estimate the efficiency")
+	f.Var(experiment.Duration(&stepTime, 0), "step-time", "for --link-speed: how long each replica computes in a step, such as 100ms (default: timed on this machine)")
 	b.add(cmd)
 	addOutputFlag(cmd, &output, "table", "table", "json")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
@@ -71,6 +81,12 @@ wire. On the path noise this is the default if the training fits into half of th
 			return usageErrorf("--replicas: %d, want 0 or more", replicas)
 		case !(stepsPerSecond >= 0) || math.IsInf(stepsPerSecond, 1):
 			return usageErrorf("--steps-per-second: %g, want a positive number", stepsPerSecond)
+		case stepTime < 0 || f.Changed("step-time") && stepTime == 0:
+			return usageErrorf("--step-time: %v, want more than 0", stepTime)
+		case stepTime > 0 && link == "":
+			return usageErrorf("--step-time: %v without --link-speed, want both or neither", stepTime)
+		case link != "" && stepTime == 0 && f.Changed("time") && !timed:
+			return usageErrorf("--link-speed with --time=false, want --step-time")
 		}
 		out := planned{StepsPerSecond: stepsPerSecond}
 		var err error
@@ -80,6 +96,12 @@ wire. On the path noise this is the default if the training fits into half of th
 				return usageErrorf("--device-memory: %w", err)
 			}
 			out.DeviceMemory = int(n)
+		}
+		var speed float64
+		if link != "" {
+			if speed, err = parseLinkSpeed(link); err != nil {
+				return usageErrorf("--link-speed: %w", err)
+			}
 		}
 		cfg, err := loadExperiment(cmd, args[0], *sets)
 		if err != nil {
@@ -102,12 +124,18 @@ wire. On the path noise this is the default if the training fits into half of th
 			return err
 		}
 		if !f.Changed("time") {
-			timed = cfg.Tempering.Path == tempering.PathNoise && out.fitsHere()
+			timed = stepTime == 0 && (link != "" || cfg.Tempering.Path == tempering.PathNoise) && out.fitsHere()
+		}
+		if link != "" && stepTime == 0 && !timed {
+			return usageErrorf("--link-speed: the training is too large to be timed on this machine, want --step-time")
 		}
 		if timed {
 			if out.Time, err = parts.PredictTime(cmd.Context(), b.options(cmd.ErrOrStderr()), out.Plan); err != nil {
 				return err
 			}
+		}
+		if link != "" {
+			out.estimate(speed, stepTime)
 		}
 		out.Name = cfg.Name
 		out.judge()
@@ -207,6 +235,7 @@ func (p *planned) render(w io.Writer) error {
 	}
 	fmt.Fprintf(w, "a checkpoint: %s%s to the coordinator\n", toLeads, size(float64(p.Cut.ToCoordinator)))
 	p.timeLines(w)
+	p.linkLines(w)
 	if p.Measured != "" {
 		fmt.Fprintf(w, "rungs: %d; %s asks for %d, its barrier Λ being %.2f\n", p.Rungs, p.Measured, p.SuggestedRungs, p.Barrier)
 	}

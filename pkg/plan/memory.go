@@ -35,7 +35,7 @@ type Memory struct {
 	Total      int `json:"total"`
 }
 
-// replica computes what one replica stores and exchanges.
+// replica computes what one replica stores.
 func (e Experiment) replica(id int, holders []int) Replica {
 	out := Replica{ID: id}
 	m := &out.Memory
@@ -92,14 +92,6 @@ func (e Experiment) replica(id int, holders []int) Replica {
 	}
 	m.Workspace = max(exploring, learning)
 	m.Total = m.Parameters + m.Optimizer + m.Average + m.Chains + m.Pool + m.Inputs + m.Workspace
-	e.transfers(e.Exchange, holders, func(t transfer) {
-		if t.from == id {
-			out.Sent += t.bytes + t.headers()
-		}
-		if t.to == id {
-			out.Received += t.bytes + t.headers()
-		}
-	})
 	slices.Sort(out.Shards)
 	return out
 }

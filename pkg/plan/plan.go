@@ -122,7 +122,10 @@ type Plan struct {
 	Every  int     `json:"averaging_every,omitempty"`
 	Cut    Cut     `json:"cut"`
 	// Data is the memory for the data on every replica's machine, not on its device.
-	Data int `json:"data"`
+	Data  int   `json:"data"`
+	Links Links `json:"links"`
+
+	experiment Experiment
 }
 
 // Shard describes a shard and the replica that holds it.
@@ -145,8 +148,9 @@ type Replica struct {
 	Received float64  `json:"received"`
 }
 
-// Round are the bytes of an averaging round: contributions of the groups' leads to the coordinator, one vector [P] each, and
-// from there to every replica that holds a shard.
+// Round are the bytes that the coordinator exchanges in an averaging round: a contribution [P] from the lead of each group, and the update
+// to every replica that holds a shard. If that would be more than two copies of large parameters, it gets only their mean in float32 and
+// sends the update once; the replicas do the rest, see [Links].
 type Round struct {
 	Format string `json:"format"`
 	Up     int    `json:"up"`
@@ -179,7 +183,8 @@ func New(e Experiment, holders []int) (*Plan, error) {
 		}
 	}
 	l := e.Layout
-	p := &Plan{Params: e.Params, Dim: e.Dim, Placement: l.Placement, Split: l.Split, Rungs: l.Rungs, Groups: l.Groups, Cut: e.cut(holders)}
+	p := &Plan{Params: e.Params, Dim: e.Dim, Placement: l.Placement, Split: l.Split, Rungs: l.Rungs, Groups: l.Groups, Cut: e.cut(holders),
+		Links: e.links(holders), experiment: e}
 	p.Traffic = []Traffic{e.traffic(e.Exchange, holders)}
 	for _, other := range engine.Exchanges() {
 		if other != e.Exchange && !e.Past && !e.Noise {
@@ -189,6 +194,10 @@ func New(e Experiment, holders []int) (*Plan, error) {
 	for r := range replicas {
 		p.Replicas = append(p.Replicas, e.replica(r, holders))
 	}
+	e.transfers(e.Exchange, holders, func(t transfer) {
+		p.Replicas[t.from].Sent += t.bytes + t.headers()
+		p.Replicas[t.to].Received += t.bytes + t.headers()
+	})
 	for g := range e.Layout.Groups {
 		for i, place := range e.Layout.Shards(g) {
 			p.Shards = append(p.Shards, Shard{
@@ -200,8 +209,8 @@ func New(e Experiment, holders []int) (*Plan, error) {
 		p.Every = e.Averaging.Every
 		others := slices.DeleteFunc(slices.Clone(averaging.Formats), func(f string) bool { return f == e.Averaging.Format })
 		for _, format := range append([]string{e.Averaging.Format}, others...) {
-			n := averaging.Size(format, e.Params)
-			p.Rounds = append(p.Rounds, Round{Format: format, Up: e.Layout.Groups * n, Down: replicas * n})
+			round, _ := e.roundIn(format, replicas)
+			p.Rounds = append(p.Rounds, round)
 		}
 	}
 	return p, nil

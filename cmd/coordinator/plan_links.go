@@ -1,0 +1,52 @@
+package main
+
+import (
+	"fmt"
+	"io"
+	"math"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// parseLinkSpeed reads a speed such as 25Gbit, and returns it in bits a second.
+func parseLinkSpeed(text string) (float64, error) {
+	lower := strings.TrimSuffix(strings.ToLower(text), "/s")
+	for unit, factor := range map[string]float64{"mbit": 1e6, "gbit": 1e9, "tbit": 1e12, "mbps": 1e6, "gbps": 1e9} {
+		if number, found := strings.CutSuffix(lower, unit); found {
+			if v, err := strconv.ParseFloat(strings.TrimSpace(number), 64); err == nil && v > 0 && !math.IsInf(v*factor, 0) {
+				return v * factor, nil
+			}
+		}
+	}
+	return 0, fmt.Errorf("%q, want bits a second with a unit, such as 25Gbit or 800Mbit", text)
+}
+
+// estimate computes the efficiency on links with a speed in bits a second. computing is the time of a step on each replica; 0 takes the
+// predicted one.
+func (p *planned) estimate(speed float64, computing time.Duration) {
+	mean, busiest := computing.Seconds(), computing.Seconds()
+	if computing == 0 {
+		mean, busiest = p.Time.Shared/float64(len(p.Replicas)), p.Time.Step
+	}
+	p.Efficiency = new(p.Plan.Efficiency(speed, mean, busiest))
+}
+
+// linkLines prints the busiest link and the efficiency.
+func (p *planned) linkLines(w io.Writer) {
+	if l := p.Links; l.Bytes > 0 {
+		fmt.Fprintf(w, "busiest link: %s, ~%s a step, %.2g times the parameters\n", l.Busiest, size(l.Bytes), l.Bytes/float64(4*p.Params))
+	}
+	e := p.Efficiency
+	if e == nil {
+		return
+	}
+	fmt.Fprintf(w, "at %g Gbit/s: a step computes for %.2g s and waits for the network for ~%.2g s; efficiency ~%.0f %%\n", e.Speed/1e9, e.Computing, e.Waiting, 100*e.Share)
+	if e.Better == nil {
+		return
+	}
+	fmt.Fprintf(w, "better layout, ~%.0f %%: --set %s\n", 100*e.BetterShare, strings.Join(e.Better, " --set "))
+	if strings.HasPrefix(e.Better[len(e.Better)-1], "averaging.every=") {
+		fmt.Fprintln(w, "  its groups learn apart between two rounds, which changes the result")
+	}
+}

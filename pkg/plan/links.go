@@ -1,0 +1,146 @@
+package plan
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/kelvin-ebm/kelvin/pkg/averaging"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/collective"
+)
+
+// Links has the load of the network in a training step, with the step's share of an averaging round. Every replica has a link of its own
+// with the same speed in both directions, and so has the coordinator with the message server.
+type Links struct {
+	// Busiest names the link with the most bytes in one direction, and Bytes counts them.
+	Busiest string  `json:"busiest"`
+	Bytes   float64 `json:"bytes"`
+	// Serial is the number of bytes for whose transfer over one link a step waits: the sum over its phases, which follow each other, of
+	// the bytes on the busiest link of the phase. A phase in which each owner passes on k slices counts 1 + 1/k times.
+	Serial float64 `json:"serial"`
+}
+
+// framing is the share that Ethernet, IP, TCP and TLS add to the bytes, with packets of 1,500 bytes and their acknowledgements.
+const framing = 0.07
+
+// Wait returns the seconds that a step waits for links with a speed in bits a second. Latency, checkpoints and the processor time of
+// sending are left out.
+func (l Links) Wait(speed float64) float64 { return l.Serial * (1 + framing) * 8 / speed }
+
+// load has the bytes that each replica sends and receives in a phase; the last entries are the coordinator's.
+type load struct {
+	sent, received []float64
+	stages         int // slices of each owner; 0 if nothing is passed on
+}
+
+func newLoad(replicas int) *load {
+	return &load{sent: make([]float64, replicas+1), received: make([]float64, replicas+1)}
+}
+
+func (l *load) coordinator() int { return len(l.sent) - 1 }
+
+func (l *load) add(from, to int, bytes float64) {
+	l.sent[from] += bytes
+	l.received[to] += bytes
+}
+
+// relay adds bytes that pass through the message server.
+func (l *load) relay(from, to int, bytes float64) {
+	l.add(from, l.coordinator(), bytes)
+	l.add(l.coordinator(), to, bytes)
+}
+
+// links computes the load of the network.
+func (e Experiment) links(holders []int) Links {
+	replicas := slices.Max(holders) + 1
+	relayed, reduced, broadcast := newLoad(replicas), newLoad(replicas), newLoad(replicas)
+	large, published := 4*e.Params >= collective.Large, map[[2]int]bool{}
+	e.transfers(e.Exchange, holders, func(t transfer) {
+		switch bytes := t.bytes + t.headers(); {
+		case large && t.kind == engine.PartBlob:
+			reduced.add(t.from, t.to, bytes)
+			reduced.stages = max(reduced.stages, int(t.blobs))
+		case large && t.kind == engine.ThetaBlob:
+			broadcast.add(t.from, t.to, bytes)
+			broadcast.stages = max(broadcast.stages, int(t.blobs))
+		case t.kind == engine.GatheredBlob || t.kind == engine.ThetaBlob: // published once for a whole group
+			if blob := [2]int{int(t.kind), t.from}; !published[blob] {
+				published[blob] = true
+				relayed.add(t.from, relayed.coordinator(), bytes)
+			}
+			relayed.add(relayed.coordinator(), t.to, bytes)
+		default:
+			relayed.relay(t.from, t.to, bytes)
+		}
+	})
+	if e.synchronous() && e.Layout.PerGroup() == 1 { // all links carry both hops, which then overlap
+		reduced.stages = 0
+	}
+	var out Links
+	total := newLoad(replicas)
+	for _, l := range append(e.round(holders), relayed, reduced, broadcast) {
+		most := max(slices.Max(l.sent), slices.Max(l.received))
+		if l.stages > 0 && replicas > 2 {
+			most *= 1 + 1/float64(l.stages)
+		}
+		out.Serial += most
+		for i := range l.sent {
+			total.sent[i] += l.sent[i]
+			total.received[i] += l.received[i]
+		}
+	}
+	for i := range total.sent {
+		name := fmt.Sprintf("replica %d", i)
+		if i == total.coordinator() {
+			name = "the coordinator"
+		}
+		if total.sent[i] > out.Bytes {
+			out.Busiest, out.Bytes = "from "+name, total.sent[i]
+		}
+		if total.received[i] > out.Bytes {
+			out.Busiest, out.Bytes = "to "+name, total.received[i]
+		}
+	}
+	return out
+}
+
+// round returns the phases of an averaging round, divided by the steps between two; nil without rounds.
+func (e Experiment) round(holders []int) []*load {
+	if !e.Averaging.Travels() || e.synchronous() {
+		return nil
+	}
+	replicas, every := slices.Max(holders)+1, float64(e.Averaging.Every)
+	r, sliced := e.roundIn(e.Averaging.Format, replicas)
+	size := float64(averaging.Size(e.Averaging.Format, e.Params)) / every
+	scattered, up, down, gathered := newLoad(replicas), newLoad(replicas), newLoad(replicas), newLoad(replicas)
+	for g := range e.Layout.Groups {
+		lead := holders[g*e.Layout.PerGroup()+e.Layout.Lead()]
+		if !sliced {
+			up.add(lead, up.coordinator(), size)
+			continue
+		}
+		for owner := range replicas {
+			if owner != lead {
+				scattered.add(lead, owner, size/float64(replicas))
+			}
+		}
+	}
+	for i := range replicas {
+		down.add(down.coordinator(), i, float64(r.Down)/every/float64(replicas))
+		if sliced {
+			up.add(i, up.coordinator(), float64(r.Up)/every/float64(replicas))
+			gathered.sent[i] = size * float64(replicas-1) / float64(replicas)
+			gathered.received[i] = gathered.sent[i]
+		}
+	}
+	return []*load{scattered, up, down, gathered}
+}
+
+// roundIn returns what the coordinator exchanges in a round with a format, and whether the replicas average in slices.
+func (e Experiment) roundIn(format string, replicas int) (_ Round, sliced bool) {
+	n := averaging.Size(format, e.Params)
+	if collective.RoundSlices(e.Params, n, e.Layout.Groups, replicas) > 0 {
+		return Round{Format: format, Up: 4 * e.Params, Down: n}, true
+	}
+	return Round{Format: format, Up: e.Layout.Groups * n, Down: replicas * n}, false
+}
