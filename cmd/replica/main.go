@@ -58,7 +58,7 @@ type options struct {
 	ca, credentials            string
 	natsUser, natsPassword     string // natsPassword is a file
 	insecure                   bool
-	health                     string
+	health, direct             string
 	device                     int
 	grace, patience            time.Duration
 	noInstall                  bool
@@ -108,6 +108,8 @@ and 43 would another attempt fail again.`,
 	f.StringVar(&o.natsUser, "nats-user", "", "`name` of the user there, instead of a JWT")
 	f.StringVar(&o.natsPassword, "nats-password-file", "", "`file` with that user's password")
 	f.StringVar(&o.health, "health", "", "`address` for /livez and /readyz, such as 127.0.0.1:8081")
+	f.StringVar(&o.direct, "direct-listen", "", "`address` at which other replicas connect for large gradients and parameters: an IP address or subnet of this machine, :PORT, or both; "+
+		"off sends all through the message server (default: the variable "+replica.DirectListenVariable+", or a free port at the address that reaches the message server)")
 	f.IntVar(&o.device, "device", -1, "number of the GPU to use, among those of CUDA_VISIBLE_DEVICES if that is set; -1 chooses by the rank on the node under srun, mpirun or torchrun, and else leaves it to the driver")
 	f.Var(experiment.Duration(&o.grace, 25*time.Second), "grace", "how long to wait, when asked to end, until the shards are elsewhere")
 	f.StringVar(&o.cache, "data-cache", "", "`folder` for the data of experiments, which the coordinators bring; processes may share one (default: kelvin/data in the user's cache)")
@@ -152,7 +154,7 @@ func (o *options) work(cmd *cobra.Command) error {
 		return o.cannotStart(cmd.Context(), client, fmt.Errorf("--device: %w", err))
 	}
 	opts := replica.Options{
-		ID: o.id, BuildOffer: training.ReplicatedOffer, Version: replica.Version(), Grace: o.grace, Patience: o.patience,
+		ID: o.id, BuildOffer: training.ReplicatedOffer, Version: replica.Version(), Grace: o.grace, Patience: o.patience, DirectListen: o.direct,
 		Dial:    transport.Options{TLS: trust, Credentials: o.credentials, User: o.natsUser, SecretFile: o.natsPassword},
 		Backend: backend.Options{NoInstall: o.noInstall, Progress: cmd.ErrOrStderr()},
 		Log:     slog.New(runlog.NewHandler(cmd.ErrOrStderr(), logs)),

@@ -40,7 +40,7 @@ var layers = [][]string{
 	{"internal/tape", "pkg/coordinator/backups", "pkg/coordinator/people"},
 	{"pkg/coordinator/blobs", "internal/launch"},
 	{"pkg/replica"},
-	{"pkg/datafiles", "pkg/internal/cutfiles"},
+	{"pkg/datafiles", "pkg/internal/cutfiles", "pkg/replica/internal/direct"},
 	{"pkg/coordinator/api"},
 	{"pkg/coordinator/ledger"},
 	{"pkg/dashboard"},
@@ -59,7 +59,7 @@ var layers = [][]string{
 	{"pkg/diagnostics", "pkg/internal/tables", "pkg/certs", "pkg/internal/blocks"},
 	{"pkg/internal/lanes", "pkg/internal/em", "pkg/internal/fitrows", "internal/columns"},
 	{"internal/atomicfile", "internal/rng", "pkg/internal/usertext", "pkg/internal/duration", "pkg/internal/browser", "pkg/internal/hostmem", "pkg/coordinator/hooks", "pkg/coordinator/people/peopletest", "pkg/internal/disk", "pkg/internal/transfer", "pkg/backend/hugepages", "pkg/backend/kept", "pkg/internal/nodes", "pkg/states", "pkg/kinds", "pkg/internal/lanes/gen"},
-	{"pkg/internal/mapped", "pkg/internal/fitonce", "internal/shards", "pkg/internal/lazyregexp", "pkg/internal/rowsum", "pkg/internal/notice", "pkg/internal/memo", "pkg/internal/arrays", "internal/flagonce", "pkg/internal/advertise", "internal/subsample", "internal/filecells"},
+	{"pkg/internal/collective", "pkg/internal/mapped", "pkg/internal/fitonce", "internal/shards", "pkg/internal/lazyregexp", "pkg/internal/rowsum", "pkg/internal/notice", "pkg/internal/memo", "pkg/internal/arrays", "internal/flagonce", "pkg/internal/advertise", "internal/subsample", "internal/filecells"},
 }
 
 // only says which packages alone may import a third-party module (or one of its packages).
