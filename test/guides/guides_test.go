@@ -141,8 +141,8 @@ func TestClusterGuide(t *testing.T) {
 			s.do(command{text: "coordinator members lead b"})
 		}
 		c.text = here(c.text, first)
-		if strings.HasPrefix(c.text, "replica ") { // the script has started it
-			c.text = `ps -ww -o args= -p $(<runs/cluster/r0.pid) | grep -Fx 'bin/` + c.text + `'`
+		if strings.HasPrefix(c.text, "replica ") { // the script has started it; ps may not show its arguments at once
+			c.text = `timeout 60 bash -c 'until ps -ww -o args= -p $(<runs/cluster/r0.pid) | grep -Fx "bin/` + c.text + `"; do sleep 0.1; done'`
 		}
 		t.Logf("line %d: $ %s\n%s", c.line, c.text, s.do(c))
 	}
