@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
@@ -69,8 +70,10 @@ func readManifest(path string) (api.Cut, error) {
 	sum := sha256.Sum256(text)
 	cut.Manifest = hex.EncodeToString(sum[:])
 	for _, f := range m.Files {
+		if !slices.ContainsFunc(cut.Parts, func(p api.Part) bool { return p.Digest == f.SHA256 }) {
+			cut.Bytes += f.Bytes
+		}
 		cut.Parts = append(cut.Parts, api.Part{Name: f.Name, Digest: f.SHA256, Bytes: f.Bytes})
-		cut.Bytes += f.Bytes
 	}
 	return cut, nil
 }

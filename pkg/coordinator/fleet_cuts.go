@@ -61,10 +61,10 @@ type takenCut struct {
 	unasked bool          // the training would have gone on without it
 }
 
-// secure takes a cut when one is due. It is written while the training continues, which only waits for a cut that seems to be stuck, and
+// secure takes a cut when one is due. It is written while the training continues, which only waits for a cut that is unusually late, and
 // for one after which shards move. If writing fails, a later call returns the error.
 func (f *Fleet) secure() error {
-	if f.taken != nil && (f.taken.Done() || f.cadence.stuck(f.now())) {
+	if f.taken != nil && (f.taken.Done() || f.cadence.late(f.now(), f.pace*time.Duration(f.most()))) {
 		if err := f.settled(); err != nil {
 			return err
 		}
@@ -107,8 +107,11 @@ func (f *Fleet) settled() error {
 	if timed, ok := t.Commitment.(interface{ endedAt() time.Time }); ok { // a long step may have been running then
 		durable = timed.endedAt()
 	}
-	f.tellCost(t, durable.Sub(f.cadence.begun))
 	f.cadence.acknowledge(durable)
+	f.tellCost(t)
+	if t.cut.Step == 0 && replica.Rounds(f.cfg.Averaging) { // the groups are still identical, and were stored once
+		f.cadence.expect(f.cfg.Layout.Groups)
+	}
 	if f.last.Step == f.at { // there was no step since then
 		f.cadence.restart(now)
 	}
@@ -117,20 +120,20 @@ func (f *Fleet) settled() error {
 
 // tellCost warns of a cut that has stopped the training for more than 1 % of the interval, or has lengthened the interval. It warns again
 // when one of these times has doubled.
-func (f *Fleet) tellCost(t *takenCut, took time.Duration) {
-	every := f.cfg.CutEvery
-	interval := max(took, f.cadence.stops.Least())
+func (f *Fleet) tellCost(t *takenCut) {
+	every, took := f.cfg.CutEvery, f.cadence.last
+	interval := max(f.cadence.usual, f.cadence.stops.Least())
 	stops := t.unasked && t.stopped > max(every/100, 2*f.toldStop)
 	longer := interval > max(every, 2*f.toldInterval)
 	if every == 0 || !stops && !longer {
 		return
 	}
 	text := fmt.Sprintf("the checkpoint of step %d stopped the training for %v and was durable after %v", t.cut.Step, t.stopped.Round(time.Millisecond), took.Round(time.Millisecond))
-	if interval > every {
+	if longer {
 		f.toldInterval = interval
 		text += fmt.Sprintf(": checkpoints are now %v apart, not train.cut_every, %v, and a loss repeats more steps", interval.Round(time.Millisecond), every)
 	} else {
-		text += fmt.Sprintf(": more than 1 %% of train.cut_every, %v; a longer interval costs less", every)
+		text += fmt.Sprintf(": the stop is more than 1 %% of train.cut_every, %v; a longer interval costs less", every)
 	}
 	if stops {
 		f.toldStop = t.stopped
@@ -148,7 +151,7 @@ func (f *Fleet) takeCut() error {
 		return nil
 	}
 	start := f.now()
-	f.cadence.restart(start)
+	f.cadence.begin(start)
 	outer, err := f.outerPart()
 	if err != nil {
 		return err

@@ -2,6 +2,7 @@ package coordinator
 
 import (
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -102,7 +103,7 @@ func (u *underway) Wait() error {
 	return nil
 }
 
-// A loss costs at most an interval while cuts are quick. Slow ones lengthen the interval, and only a stuck one stops the training.
+// A loss costs at most an interval while cuts are quick. Slow ones lengthen the interval, and only a late one stops the training.
 func TestSlowCutsLengthenTheInterval(t *testing.T) {
 	const s, ms = time.Second, time.Millisecond
 	const every, pace, taking = 10 * s, 20 * ms, 50 * ms
@@ -123,7 +124,7 @@ func TestSlowCutsLengthenTheInterval(t *testing.T) {
 		{"copies of most of the interval", s, pace, 600 * ms, 30 * ms, 12*s + stretch, 0.94, [2]int{6, 8}, "checkpoints are now 12s apart"},
 		{"steps longer than the interval", s, 3 * s, 5 * ms, 30 * ms, 3*s + 30*ms, 0.99, [2]int{2999, 3001}, ""},
 		{"no interval", 0, pace, taking, 30 * ms, 3000 * pace, 1, [2]int{1, 1}, ""},
-		{"commits that never end", s, pace, 5 * ms, 0, 11*s + stretch, 0.99, [2]int{2, 2}, ""},
+		{"commits that never end", every, pace, taking, 0, every, 0.99, [2]int{2, 2}, ""},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			said := ""
@@ -159,6 +160,36 @@ func TestSlowCutsLengthenTheInterval(t *testing.T) {
 				t.Errorf("%d cuts, want %d to %d", m.cuts, tc.cuts[0], tc.cuts[1])
 			}
 		})
+	}
+}
+
+// A disk that becomes slow stops the training twice, and the log has the whole wait. Then the interval is longer.
+func TestCutsThatBecomeSlow(t *testing.T) {
+	m := &treadmill{memoryStore: newMemoryStore(0), pace: 100 * time.Millisecond, commit: time.Millisecond, clock: time.Unix(0, 0)}
+	if _, err := m.Register(transport.Register{Replica: "0"}); err != nil {
+		t.Fatal(err)
+	}
+	var said []string
+	f := newFleet(Config{Layout: engine.Layout{Placement: "ladder", Split: 1, Rungs: 2, Chains: 1, Groups: 1}, Averaging: averaging.Config{}.WithDefaults(),
+		Steps: 3000, CutEvery: 10 * time.Second, Notice: func(text string) { said = append(said, text) }}, m, m, m.now)
+	if err := f.Start(); err != nil {
+		t.Fatal(err)
+	}
+	m.commit, m.waited = 30*time.Second, 0
+	var waits []time.Duration
+	for f.Step() < 3000 {
+		if _, err := f.TrainStep(); err != nil {
+			t.Fatal(err)
+		}
+		if m.waited > 0 {
+			waits, m.waited = append(waits, m.waited), 0
+		}
+	}
+	if len(waits) != 2 || len(said) != 2 {
+		t.Fatalf("waits of %v, notices %q, want two of each", waits, said)
+	}
+	if want := fmt.Sprintf("stopped the training for %v ", waits[0]); !strings.Contains(said[0], want) || !strings.Contains(said[1], "now 30s apart") {
+		t.Errorf("notices %q, want %q, and then the new interval", said, want)
 	}
 }
 
