@@ -3,6 +3,7 @@
 memory [LAYOUT:REPLICAS …]  The peak resident memory of coordinators and replicas with 10 million parameters: after six checkpoints, and
                             again after the loss of a replica, an export, a backup and its restoration.
                             LAYOUT is rungs, ladders, sync or mean.
+train [LAYOUT:REPLICAS …]   The same for `coordinator train` with replica processes, which saves checkpoints in the folder of its run.
 slow                        In how many of 99 seconds a step is made while checkpoints of 15 MB are written at 1 MB/s.
 """
 import argparse
@@ -15,7 +16,7 @@ import subprocess
 import tempfile
 import time
 import urllib.request
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 
 # So few rows and chains that a step is little more than an update of the parameters.
 EXPERIMENT = """
@@ -37,6 +38,10 @@ LAYOUTS: dict[str, Callable[[int], list[str]]] = {
 }
 
 
+def sets(settings: Iterable[str]) -> list[str]:
+    return [word for setting in settings for word in ("--set", setting)]
+
+
 def free_address() -> str:
     with socket.create_server(("127.0.0.1", 0)) as s:
         return f"127.0.0.1:{s.getsockname()[1]}"
@@ -52,7 +57,7 @@ class Cluster:
 
     def start(self, name: str, program: str, *args: str) -> None:
         with open(self.folder / f"{name}.log", "w") as log:
-            self.processes[name] = subprocess.Popen([self.programs / program, *args, "--log", "text"], cwd=self.folder, stdout=log, stderr=log)
+            self.processes[name] = subprocess.Popen([self.programs / program, *args], cwd=self.folder, stdout=log, stderr=log)
 
     def serve(self, coordinators: int, *flags: str) -> None:
         """Starts the coordinators; the first one leads."""
@@ -60,7 +65,7 @@ class Cluster:
         for i in range(coordinators):
             listen, admin, peer, route = (free_address() for _ in range(4))
             self.start(f"c{i}", "coordinator", "serve", "--name", f"c{i}", "--data-dir", f"c{i}", "--listen", listen, "--admin-listen", admin, "--peer-listen", peer,
-                       "--nats-listen", free_address(), "--nats-cluster-listen", route, "--ready-file", f"ready{i}", *first, *flags)
+                       "--nats-listen", free_address(), "--nats-cluster-listen", route, "--ready-file", f"ready{i}", "--log", "text", *first, *flags)
             self.until((self.folder / f"ready{i}").exists)
             if i == 0:
                 self.url, self.admin, first = f"http://{listen}", f"http://{admin}", ["--join", peer, "--nats-routes", route]
@@ -79,7 +84,7 @@ class Cluster:
         for i in range(replicas):
             self.start(f"r{i}", "replica", "--coordinator", self.url, "--token-file", "join", "--id", f"r{i}", "--data-cache", "cache")
         (self.folder / "wide.yaml").write_text(EXPERIMENT)
-        self.run("submit", "wide.yaml", "--min-replicas", str(replicas), *(word for s in settings for word in ("--set", s)))
+        self.run("submit", "wide.yaml", "--min-replicas", str(replicas), *sets(settings))
 
     def metric(self, name: str) -> float:
         with urllib.request.urlopen(f"{self.admin}/metrics") as answer:
@@ -135,6 +140,25 @@ def memory(c: Cluster, case: str, coordinators: int) -> None:
     print("|", " | ".join(str(cell).strip("[]") for cell in [*row, c.peaks("c")]), "|", flush=True)
 
 
+def train(c: Cluster, case: str) -> None:
+    layout, replicas = case.split(":")
+    address = free_address()
+    (c.folder / "wide.yaml").write_text(EXPERIMENT)
+    (c.folder / "token").write_text("a-token-for-this-benchmark")
+    c.start("c0", "coordinator", "train", "wide.yaml", "--out", "run", "--spawn", "none", "--replicas", replicas, "--listen", address, "--token-file", "token",
+            *sets(LAYOUTS[layout](int(replicas))))
+    for i in range(int(replicas)):
+        c.start(f"r{i}", "replica", "--coordinator", f"nats://{address}", "--token-file", "token", "--id", f"r{i}")
+    seen: set[pathlib.Path] = set()
+
+    def six() -> bool:
+        seen.update(c.folder.glob("run/cuts/0*"))
+        return len(seen) >= 6
+
+    c.until(six)
+    print(f"{layout}, {replicas}: coordinator {c.peaks('c')[0]} MB", flush=True)
+
+
 def slow(c: Cluster) -> None:
     c.serve(1, "--blob-write-rate", "1")
     c.train(1, "model.hidden=[1116,1116]", "train.cut_every=10")
@@ -151,7 +175,7 @@ def slow(c: Cluster) -> None:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("what", choices=["memory", "slow"])
+    parser.add_argument("what", choices=["memory", "train", "slow"])
     parser.add_argument("cases", nargs="*", default=["rungs:4", "ladders:4", "sync:4", "mean:4"])
     parser.add_argument("--coordinators", type=int, default=1)
     parser.add_argument("--programs", type=pathlib.Path, help="a folder with coordinator and replica; default: those of this repository")
@@ -164,10 +188,14 @@ def main() -> None:
             with cluster(programs) as c:
                 slow(c)
             return
-        print("| layout, replicas | checkpoint, MB | coordinators | replicas | coordinators after a loss, export, backup and restore |\n|---|---|---|---|---|")
+        if args.what == "memory":
+            print("| layout, replicas | checkpoint, MB | coordinators | replicas | coordinators after a loss, export, backup and restore |\n|---|---|---|---|---|")
         for case in args.cases:
             with cluster(programs) as c:
-                memory(c, case, args.coordinators)
+                if args.what == "memory":
+                    memory(c, case, args.coordinators)
+                else:
+                    train(c, case)
 
 
 if __name__ == "__main__":

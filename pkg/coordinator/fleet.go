@@ -111,7 +111,7 @@ func (f *Fleet) StartAt(theta []float32) error {
 
 // Resume continues from the last cut in the store, or from the start if there is none.
 func (f *Fleet) Resume() error {
-	past, index, err := f.past()
+	past, kept, err := f.past()
 	if err != nil {
 		return err
 	}
@@ -120,8 +120,8 @@ func (f *Fleet) Resume() error {
 	}
 	f.generation, f.holders = past.Generation, past.Holders
 	switch {
-	case index != nil:
-		return f.continueFrom(&keptCut{Index: *index})
+	case kept != nil:
+		return f.continueFrom(kept)
 	case past.Cut != nil:
 		return f.Restore(past.Cut)
 	}

@@ -173,6 +173,7 @@ func (f *Fleet) takeCut() error {
 		return source, err
 	}
 	if f.files != nil {
+		t.cut.files = f.files
 		t.Commitment = f.files.commitFiles(f.generation, gather)
 	} else {
 		source, err := gather()

@@ -6,11 +6,14 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"path/filepath"
+	"strings"
 	"sync"
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/pkg/averaging"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/consensus"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
@@ -155,5 +158,48 @@ func TestADamagedFileIsNotRestored(t *testing.T) {
 	}
 	if err := f.Resume(); err != nil || f.Step() != 0 {
 		t.Errorf("continues from step %d, %v, want the cut of step 0", f.Step(), err)
+	}
+}
+
+// Without a Store, the Fleet goes back to the folder in which the caller has saved the last cut.
+func TestALossIsRepairedFromTheCallersFolder(t *testing.T) {
+	b, s := testutil.Backend(t, backend.Go), byRung(backend.Go)
+	want := alone(t, b, s)
+	for _, damaged := range []bool{false, true} {
+		c := newCrew(t, b)
+		living, over := context.WithCancel(context.Background())
+		t.Cleanup(over)
+		for i := range 2 {
+			c.add(living, fmt.Sprint(i))
+		}
+		f, store := fleet(t, s, c.server, 2, 3, 5), checkpoint.Store{Dir: t.TempDir()}
+		if err := f.Start(); err != nil {
+			t.Fatal(err)
+		}
+		train(t, f, 3)
+		cut, err := f.Cut()
+		if err == nil {
+			_, err = store.Save(cut)
+		}
+		dir := filepath.Join(store.Dir, "00000003")
+		if err == nil && damaged {
+			err = os.Truncate(filepath.Join(dir, "params.safetensors"), 100)
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		f.Stored(3, dir)
+		train(t, f, 5)
+		f.Evict("0")
+		if damaged {
+			if _, err := f.TrainStep(); err == nil || !strings.Contains(err.Error(), "params.safetensors: damaged") {
+				t.Errorf("%v, want the damaged file", err)
+			}
+			continue
+		}
+		train(t, f, steps)
+		if got := digest(t, f); got != want || f.Redone() < 2 {
+			t.Errorf("digest %.12s after %d repeated steps, want %.12s and at least 2", got, f.Redone(), want)
+		}
 	}
 }

@@ -16,16 +16,21 @@ import (
 // keptCut is a durable cut.
 type keptCut struct {
 	checkpoint.Index
-	whole *checkpoint.Cut // nil if it is only in the Fleet's [fileStore]
+	whole *checkpoint.Cut // nil if it is not in memory
+	files fileReader      // reads it then
 }
 
-// past returns the last state in the store, with either its cut or the index of its cut, if there is one.
-func (f *Fleet) past() (Past, *checkpoint.Index, error) {
-	if f.files != nil {
-		return f.files.pastFiles()
+// past returns the last state in the store, and its cut if that is not read into memory.
+func (f *Fleet) past() (Past, *keptCut, error) {
+	if f.files == nil {
+		past, err := f.store.Past()
+		return past, nil, err
 	}
-	past, err := f.store.Past()
-	return past, nil, err
+	past, index, err := f.files.pastFiles()
+	if index == nil {
+		return past, nil, err
+	}
+	return past, &keptCut{Index: *index, files: f.files}, err
 }
 
 // Restore implements [engine.Learner].
@@ -34,7 +39,7 @@ func (f *Fleet) Restore(cut *checkpoint.Cut) error {
 	if err != nil {
 		return fmt.Errorf("coordinator: restore: %w", err)
 	}
-	return f.continueFrom(&keptCut{local.Index, cut})
+	return f.continueFrom(&keptCut{Index: local.Index, whole: cut})
 }
 
 // continueFrom opens a generation from a cut.
@@ -63,13 +68,13 @@ func (f *Fleet) load(kept *keptCut, keep func(tensor string) bool, files ...stri
 	if len(files) > 0 {
 		index = cuts.Only(index, files...)
 	}
-	return index.Load(f.files.readFile, f.members.parallel(), keep)
+	return index.Load(kept.files.readFile, f.members.parallel(), keep)
 }
 
 // lastFiles makes the files of the last cut ready to be sent, until done is called.
 func (f *Fleet) lastFiles() (contents map[checkpoint.File]io.ReaderAt, done func(), err error) {
 	if f.last.whole == nil {
-		return f.files.openFiles(f.last.Index)
+		return f.last.files.openFiles(f.last.Index)
 	}
 	local, err := cutfiles.Indexed(*f.last.whole, f.last.Index)
 	return local.Contents, func() {}, err

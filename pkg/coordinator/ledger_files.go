@@ -76,7 +76,7 @@ func (j *LedgerStore) commit(generation uint64, source cutfiles.Source, attachme
 		}
 	}
 	for name, file := range source.Files {
-		cmd.Parts = append(cmd.Parts, ledger.Part{Name: name + ".safetensors", Digest: file.SHA256, Bytes: uint64(file.Bytes)})
+		cmd.Parts = append(cmd.Parts, ledger.Part{Name: name + fileEnding, Digest: file.SHA256, Bytes: uint64(file.Bytes)})
 	}
 	slices.SortFunc(cmd.Parts, func(a, b ledger.Part) int { return strings.Compare(a.Name, b.Name) })
 	release, err := j.putFiles(source, data)
@@ -126,13 +126,13 @@ func (j *LedgerStore) putFiles(source cutfiles.Source, data map[ledger.Digest][]
 	})
 }
 
-// readFile implements [fileStore].
+// readFile implements [fileReader].
 func (j *LedgerStore) readFile(file checkpoint.File) (io.ReadCloser, error) {
 	content, _, err := j.node.OpenBlob(j.lead, file.SHA256)
 	return content, err
 }
 
-// openFiles implements [fileStore]. Damaged and missing copies are fetched from other nodes.
+// openFiles implements [fileReader]. Damaged and missing copies are fetched from other nodes.
 func (j *LedgerStore) openFiles(index checkpoint.Index) (contents map[checkpoint.File]io.ReaderAt, done func(), err error) {
 	var mu sync.Mutex
 	opened := map[checkpoint.File]io.ReaderAt{}
@@ -152,7 +152,7 @@ func (j *LedgerStore) openFiles(index checkpoint.Index) (contents map[checkpoint
 		opening.Go(func() error {
 			content, err := j.verified(ctx, file.SHA256)
 			if err != nil {
-				return fmt.Errorf("checkpoint: step %d: %s.safetensors: %w", index.Step, name, err)
+				return fmt.Errorf("checkpoint: step %d: %s: %w", index.Step, name+fileEnding, err)
 			}
 			mu.Lock()
 			defer mu.Unlock()

@@ -37,6 +37,11 @@ type fileStore interface {
 	// commitFiles is Commit for the cut that gather returns. It may call gather, and read the files, in other goroutines. Their errors are
 	// returned by the Commitment, and the cut is then not stored.
 	commitFiles(generation uint64, gather func() (cutfiles.Source, error)) Commitment
+	fileReader
+}
+
+// fileReader reads the files of stored cuts.
+type fileReader interface {
 	// readFile opens a file of a stored cut.
 	readFile(checkpoint.File) (io.ReadCloser, error)
 	// openFiles verifies all files of a stored cut, and keeps them open until done is called.

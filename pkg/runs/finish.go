@@ -55,6 +55,7 @@ func (r *run) cut() error {
 	r.lastCut = cut.Step
 	if f, ok := r.trainer.(*fleet); ok {
 		r.info.Generations, r.info.StepsRedone = f.Generations(), r.redone+f.Redone()
+		f.Stored(cut.Step, r.folder.path(cutsFolder, fmt.Sprintf("%08d", cut.Step)))
 	}
 	if err := r.folder.forgetBest(); err != nil {
 		return err
