@@ -113,7 +113,7 @@ func (i instr) part(from, to int) instr {
 // short divides an operation into parts that take at most some nanoseconds, if possible.
 func (i instr) short(most float64) (all []instr) {
 	cost, entries := i.cost(), i.grain().entries
-	if cost <= most {
+	if cost <= most || entries == 1 { // the N of an operation without parts does not count entries, so part must not set it
 		return []instr{i}
 	}
 	step := max(1, int(most/cost*float64(entries)))
