@@ -9,13 +9,13 @@ import (
 )
 
 // Long operations are divided so that they can be interrupted, which must leave alone those that have no parts. They get that long with
-// wide layers, or with so few rows that a layer's features take the place of the rows.
+// many rows in a block, or with so few rows that a layer's features take the place of the rows.
 func TestWideNetworksAreThoseOfGoMLX(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
 	for _, tc := range []struct {
 		rows   int
 		widths []int
-	}{{1, []int{2, 256, 260, 1}}, {8, []int{2, 256, 256, 1}}, {16, []int{784, 512, 8, 1}}} {
+	}{{1, []int{2, 256, 260, 1}}, {8, []int{2, 256, 256, 1}}, {4096, []int{2, 128, 128, 1}}} {
 		in, graph := network(r, tc.rows, tc.widths...), steps(functionsOfModels["silu"], 1)
 		want := evaluate(inner(t), in, graph)
 		for _, set := range lanes.All() {
