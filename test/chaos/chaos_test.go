@@ -32,7 +32,7 @@ type size struct {
 
 var (
 	short = size{3, 4, Commonest, 10, 7 * time.Second, []string{ladder, groups}, 500, false, false}
-	long  = size{3, 8, Everything, 60, 30 * time.Second, []string{ladder, groups, columns}, 6000, true, true}
+	long  = size{3, 8, Everything, 60, 30 * time.Second, []string{ladder, groups, wide, columns}, 6000, true, true}
 )
 
 // The experiments: chains whose states move between replicas; groups whose parameters are averaged with momentum and sent with errors that
@@ -79,6 +79,23 @@ buffer: {size: 12, reinit: 0.1}
 optimizer: {kind: adam, lr: 0.01, ema: 0.9}
 averaging: {groups: 3, every: 10}
 train: {steps: STEPS, batch: 16, cut_every: 1, log_every: 100}
+evaluate: {samples: 64, scans: 4, measure: 0, projections: 8, figures: false}
+backend: {kind: go, threads: 1}
+`
+
+// wide has enough parameters for slices and direct connections, and so few rows that most of a step is their reduction and broadcast. It has
+// its own number of steps, since they are slow.
+const wide = `
+name: wide
+seed: 14
+data: {dataset: two_moons, samples: 300, noise: 0.1, test_samples: 0}
+model: {kind: mlp, hidden: [256, 256]}
+loss: {kind: parallel_tempering_cd}
+sampler: {kind: mala, steps: 1, step_size: 0.01}
+tempering: {rungs: 2, chains: 64, split: 4}
+optimizer: {kind: adam, lr: 0.001}
+averaging: {groups: 2, every: 5}
+train: {steps: 1200, batch: 64, cut_every: 1, log_every: 100}
 evaluate: {samples: 64, scans: 4, measure: 0, projections: 8, figures: false}
 backend: {kind: go, threads: 1}
 `
@@ -163,11 +180,29 @@ func TestClocksJump(t *testing.T) {
 	struck(t, faults...)
 }
 
-// struck trains while faults happen, one after another.
+// Replicas are killed, frozen and lost while the others wait for their slices.
+func TestFaultsInTheMiddleOfReductions(t *testing.T) {
+	if os.Getenv("KELVIN_TEST_LONG") != "1" && os.Getenv("KELVIN_CHAOS") != "long" {
+		t.Skip("trains a larger model for two minutes, want KELVIN_TEST_LONG=1")
+	}
+	var faults []Fault
+	for _, kind := range []Kind{KillReplica, KillReplicas, FreezeReplica, LoseReplica, KillLeaderReplica, KillReplica} {
+		faults = append(faults, Fault{Kind: kind, Gap: 20, Hold: 7 * time.Second})
+	}
+	struckIn(t, wide, 4, faults)
+}
+
+// struck trains a small model while faults happen, one after another.
 func struck(t *testing.T, faults ...Fault) {
 	t.Helper()
+	struckIn(t, strings.Replace(ladder, "STEPS", "300", 1), 2, faults)
+}
+
+// struckIn is struck for an experiment on some replicas.
+func struckIn(t *testing.T, text string, replicas int, faults []Fault) {
+	t.Helper()
 	if testing.Short() {
-		t.Skip("starts five processes and trains for a few seconds")
+		t.Skip("starts five processes or more and trains for a few seconds")
 	}
 	t.Parallel() // they mostly wait
 	clocks := slices.ContainsFunc(faults, func(f Fault) bool { return f.Jump != 0 })
@@ -178,8 +213,8 @@ func struck(t *testing.T, faults ...Fault) {
 			t.Fatal(err)
 		}
 	}
-	experiment := undisturbed(t, dir, strings.Replace(ladder, "STEPS", "300", 1))
-	cluster, err := Start(t.Context(), ClusterConfig{Dir: t.TempDir(), Programs: dir, Coordinators: 3, Replicas: 2, Certificates: true, Clocks: clocks})
+	experiment := undisturbed(t, dir, text)
+	cluster, err := Start(t.Context(), ClusterConfig{Dir: t.TempDir(), Programs: dir, Coordinators: 3, Replicas: replicas, Certificates: true, Clocks: clocks})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -38,19 +38,27 @@ func TestRollingUpgrade(t *testing.T) {
 	}
 }
 
-// earlier is the revision whose clusters must be able to continue with this version, see CHANGELOG.md.
-const earlier = "29f4110"
-
 // The coordinators of an earlier revision are replaced one after another, with the leader last, while its replicas train. The training ends
 // with the digest of an undisturbed one of that revision. Then the replicas are replaced too, and the next training has the digest of this
 // version.
 func TestCoordinatorsAreReplacedUnderATraining(t *testing.T) {
 	if os.Getenv("KELVIN_TEST_LONG") != "1" {
-		t.Skip("builds the programs of " + earlier + " and trains with them, want KELVIN_TEST_LONG=1")
+		t.Skip("builds the programs of earlier revisions and trains with them, want KELVIN_TEST_LONG=1")
 	}
-	before, after := programsOf(t, earlier), programs(t)
-	old := undisturbed(t, before, strings.Replace(ladder, "STEPS", "4000", 1))
-	next := undisturbed(t, after, strings.Replace(ladder, "STEPS", "300", 1))
+	// These are the revisions whose clusters must be able to continue with this version, see CHANGELOG.md. The replicas of the second one
+	// get the commands for rounds in slices and for checkpoints in files, which they do not know.
+	t.Run("29f4110", func(t *testing.T) {
+		replacedUnder(t, "29f4110", strings.Replace(ladder, "STEPS", "4000", 1), strings.Replace(ladder, "STEPS", "300", 1))
+	})
+	t.Run("40f897bd", func(t *testing.T) {
+		replacedUnder(t, "40f897bd", strings.Replace(wide, "steps: 1200", "steps: 2000", 1), strings.Replace(wide, "steps: 1200", "steps: 100", 1))
+	})
+}
+
+// replacedUnder replaces the programs of a revision under one experiment, and then trains another.
+func replacedUnder(t *testing.T, revision, first, second string) {
+	before, after := programsOf(t, revision), programs(t)
+	old, next := undisturbed(t, before, first), undisturbed(t, after, second)
 	cluster, err := Start(t.Context(), ClusterConfig{Dir: t.TempDir(), Programs: before, Coordinators: 3, Replicas: 4})
 	if err != nil {
 		t.Fatal(err)

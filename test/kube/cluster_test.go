@@ -53,6 +53,7 @@ func TestKelvinOnKubernetes(t *testing.T) {
 		{"Failures", failures},
 		{"Explanations", explanations},
 		{"GPUsAndQueues", gpusAndQueues},
+		{"Reductions", reductions},
 		{"Disturbances", disturbances},
 		{"Removal", removal},
 		{"Production", production},
