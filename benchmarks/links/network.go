@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -71,7 +72,8 @@ func newNetwork(ctx context.Context, hosts int, l links) (_ *network, err error)
 			}
 			do("ip link set %s netns %s name eth0 txqueuelen 100000", name, space)
 		} else {
-			do("ip -n %s link add name port%d type veth peer name eth0 netns %s", bridge, host, space)
+			// Jumbo frames: with smaller ones, two cores cannot pass the packets of all links.
+			do("ip -n %s link add name port%d mtu 9000 type veth peer name eth0 mtu 9000 netns %s", bridge, host, space)
 			do("ip -n %s link set port%d master bridge up", bridge, host)
 			// All namespaces share one table of neighbours, which ARP would overflow; entries that are set by hand do not count.
 			do("ip -n %s link set eth0 address %s", space, mac(host))
@@ -198,7 +200,7 @@ func (n *network) count() (counts [][2]float64, err error) {
 
 // close ends the processes and removes the namespaces.
 func (n *network) close() {
-	for _, p := range n.processes {
+	for _, p := range slices.Backward(n.processes) { // the coordinator last, so that nobody complains
 		_ = p.Process.Kill() // it may have ended
 	}
 	for _, p := range n.processes {
