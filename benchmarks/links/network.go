@@ -20,8 +20,10 @@ import (
 // mostHosts is the number of addresses in the subnet.
 const mostHosts = 254
 
-// address is that of a host, in the range for benchmarks of RFC 2544.
-func address(host int) string { return fmt.Sprintf("198.18.0.%d", host+1) }
+// subnet is in the range for benchmarks of RFC 2544.
+const subnet = "198.18.0.0"
+
+func address(host int) string { return strings.TrimSuffix(subnet, "0") + strconv.Itoa(host+1) }
 
 // links describes the link of every host.
 type links struct {
@@ -85,6 +87,10 @@ func newNetwork(ctx context.Context, hosts int, l links) (_ *network, err error)
 			err = neighbours(ctx, space, hosts)
 		}
 		if l.megabits > 0 {
+			// TCP is the same on every machine, and takes turns between its connections by packets: bursts of 64 kB would be as long as
+			// the slices of a model that is scaled down.
+			do("ip -n %s route replace %s/24 dev eth0 congctl cubic", space, subnet)
+			do("ip -n %s link set eth0 gso_max_segs 1", space)
 			const limit = "tc -n %s qdisc add dev %s root tbf rate %gmbit burst 16kb latency 200ms"
 			do(limit, space, "eth0", l.megabits)
 			do(limit, bridge, fmt.Sprint("port", host), l.megabits)
