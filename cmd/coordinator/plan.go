@@ -51,8 +51,8 @@ func newPlanCommand() *cobra.Command {
 device, and the bytes that replicas send each other in a training step, for both kinds of exchange.
 
 All numbers are exact, except for those after ~: the workspace of a device is estimated from the sizes of the network's
-layers, and the numbers of rows (and of negatives, if each shard has one rung) are means over random swaps. Without --run, a
-third of the swaps is assumed to be accepted.
+layers, the peak memory of processes from measurements on CPUs, and the numbers of rows (and of negatives, if each shard has
+one rung) are means over random swaps. Without --run, a third of the swaps is assumed to be accepted.
 
 --time makes a few steps on this machine, and predicts the time of a step on the replicas from them, without the time on the
 wire. On the path noise this is the default if the training fits into half of this machine's memory.
@@ -219,7 +219,11 @@ func (p *planned) render(w io.Writer) error {
 	if p.Standbys > 0 {
 		fmt.Fprintf(w, "%d more %s no shard: standby\n", p.Standbys, map[bool]string{true: "replica holds", false: "replicas hold"}[p.Standbys == 1])
 	}
-	fmt.Fprintf(w, "data: %s in the memory of every replica's machine\n", size(float64(p.Data)))
+	if p.Data > 0 {
+		fmt.Fprintf(w, "data: %s in the memory of every replica's process\n", size(float64(p.Data)))
+	} else {
+		fmt.Fprintln(w, "data: mapped from their files, and shared by the processes of a machine")
+	}
 	p.shardTable(w)
 	p.memoryTable(w)
 	p.wireTable(w)
@@ -233,7 +237,12 @@ func (p *planned) render(w io.Writer) error {
 	if p.Cut.ToLeads > 0 {
 		toLeads = size(float64(p.Cut.ToLeads)) + " to the leads, "
 	}
-	fmt.Fprintf(w, "a checkpoint: %s%s to the coordinator\n", toLeads, size(float64(p.Cut.ToCoordinator)))
+	stored := ""
+	if p.Cut.Stored > p.Cut.ToCoordinator {
+		stored = ", " + size(float64(p.Cut.Stored)) + " stored"
+	}
+	fmt.Fprintf(w, "a checkpoint: %s%s to the coordinator%s\n", toLeads, size(float64(p.Cut.ToCoordinator)), stored)
+	fmt.Fprintf(w, "the coordinator's process: ~%s with serve, ~%s with train or run\n", size(float64(p.Coordinator.Serve)), size(float64(p.Coordinator.Train)))
 	p.timeLines(w)
 	p.linkLines(w)
 	if p.Measured != "" {
@@ -280,16 +289,16 @@ func span(r [2]int) string {
 }
 
 func (p *planned) memoryTable(w io.Writer) {
-	t := newTable(w, "replica", "parameters", "optimizer", "average", "chains", "pool", "inputs", "workspace", "device", "sent a step", "received")
+	t := newTable(w, "replica", "parameters", "optimizer", "average", "chains", "pool", "inputs", "workspace", "device", "process", "sent a step", "received")
 	for _, r := range p.Replicas {
 		m := r.Memory
 		row := table.Row{r.ID}
 		for _, n := range []int{m.Parameters, m.Optimizer, m.Average, m.Chains, m.Pool, m.Inputs} {
 			row = append(row, size(float64(n)))
 		}
-		t.AppendRow(append(row, "~"+size(float64(m.Workspace)), "~"+size(float64(m.Total)), size(r.Sent), size(r.Received)))
+		t.AppendRow(append(row, "~"+size(float64(m.Workspace)), "~"+size(float64(m.Total)), "~"+size(float64(r.Process)), size(r.Sent), size(r.Received)))
 	}
-	rightAligned(t, 11)
+	rightAligned(t, 12)
 	t.Render()
 }
 

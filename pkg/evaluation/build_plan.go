@@ -32,6 +32,7 @@ func (p *Parts) Plan(ctx context.Context, replicas int, measured *tempering.Roun
 		return nil, err
 	}
 	onGPUs := cfg.Backend.Kind == backend.CUDA || cfg.Backend.Kind == backend.Auto && backend.HasGPU()
+	e.OnGo, e.OnGPU, e.Data = cfg.Backend.Kind == backend.Go, onGPUs, p.Data.Bytes()+p.Test.Bytes()
 	if onGPUs && cfg.Backend.Convolutions == backend.Patches {
 		if e.Patches, err = models.Patches(b, p.Network); err != nil {
 			return nil, err
@@ -59,7 +60,6 @@ func (p *Parts) Plan(ctx context.Context, replicas int, measured *tempering.Roun
 		return nil, err
 	}
 	out.Standbys = max(0, replicas-len(out.Replicas))
-	out.Data = p.Data.Bytes() + p.Test.Bytes()
 	return out, nil
 }
 

@@ -33,16 +33,12 @@ func (p *Plan) Efficiency(speed, mean, busiest float64) Efficiency {
 	out.Share = mean / (busiest + out.Waiting)
 	for _, other := range p.experiment.alternatives(len(p.Replicas)) {
 		best := max(out.Share, out.BetterShare)
-		if other.Averaging.Travels() && !other.synchronous() && best >= goodEnough {
+		if other.rounds() && best >= goodEnough {
 			break
 		}
-		computing := mean // all other layouts give every replica the same work
-		if other.Layout == p.experiment.Layout {
-			computing = busiest
-		}
-		holders := p.holders()
-		if other.Layout != p.experiment.Layout {
-			holders = engine.Spread(other.Layout.NumShards(), len(p.Replicas))
+		computing, holders := busiest, p.holders()
+		if other.Layout != p.experiment.Layout || other.OnAll != p.experiment.OnAll { // every replica then has the same work
+			computing, holders = mean, engine.Spread(other.Layout.NumShards(), len(p.Replicas))
 		}
 		if share := mean / (computing + other.links(holders).Wait(speed)); share >= best+leastGain {
 			out.Better, out.BetterShare = other.keys, share
@@ -106,11 +102,12 @@ func (e Experiment) alternatives(replicas int) (out []alternative) {
 	}
 	for _, every := range []int{10, 50, 250} {
 		a, ok := divided(replicas)
-		if rounds := e.Averaging.Travels() && !e.synchronous(); rounds && every <= e.Averaging.Every {
+		switch {
+		case e.rounds() && every <= e.Averaging.Every:
 			continue
-		} else if rounds {
+		case e.rounds():
 			a.Averaging.Outer, a.Averaging.Format = e.Averaging.Outer, e.Averaging.Format
-		} else if e.Averaging.Outer == "sync" {
+		case e.Averaging.Outer == "sync":
 			a.keys = append(a.keys, "averaging.outer=mean")
 		}
 		if a.Averaging.Every = every; ok {

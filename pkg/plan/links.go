@@ -106,7 +106,7 @@ func (e Experiment) links(holders []int) Links {
 
 // round returns the phases of an averaging round, divided by the steps between two; nil without rounds.
 func (e Experiment) round(holders []int) []*load {
-	if !e.Averaging.Travels() || e.synchronous() {
+	if !e.rounds() {
 		return nil
 	}
 	replicas, every := slices.Max(holders)+1, float64(e.Averaging.Every)

@@ -58,3 +58,13 @@ func TestEfficiencyNamesABetterLayout(t *testing.T) {
 		t.Errorf("on slow links: %+v, want %v", e, want)
 	}
 }
+
+// A checkpoint has the parameters of each group, or of one if they are all the same, and those that a round has published.
+func TestCheckpointsOfGroups(t *testing.T) {
+	for want, a := range map[int]averaging.Config{1: {Outer: "sync"}, 4 + 1: {}, 4*2 + 3: {Outer: "nesterov", Format: "int8"}} {
+		p := large(t, ladders(1, 4), a)
+		if got := p.Cut.Stored / m; got != want || p.Coordinator.Train < p.Cut.Stored {
+			t.Errorf("%+v: %d copies of the parameters and a coordinator of %+v, want %d", a, got, p.Coordinator, want)
+		}
+	}
+}

@@ -92,6 +92,7 @@ func (e Experiment) replica(id int, holders []int) Replica {
 	}
 	m.Workspace = max(exploring, learning)
 	m.Total = m.Parameters + m.Optimizer + m.Average + m.Chains + m.Pool + m.Inputs + m.Workspace
+	out.Process = e.process(out)
 	slices.Sort(out.Shards)
 	return out
 }

@@ -64,6 +64,9 @@ type Experiment struct {
 	Patches int
 
 	Averaging averaging.Config
+
+	OnGo, OnGPU bool // the backend is go, or XLA on a GPU; else XLA on a CPU
+	Data        int  // see [Plan]
 }
 
 // third is the assumed swap acceptance if none was measured.
@@ -121,9 +124,10 @@ type Plan struct {
 	Rounds []Round `json:"averaging_rounds,omitempty"`
 	Every  int     `json:"averaging_every,omitempty"`
 	Cut    Cut     `json:"cut"`
-	// Data is the memory for the data on every replica's machine, not on its device.
-	Data  int   `json:"data"`
-	Links Links `json:"links"`
+	// Data is the memory for the data in every replica's process, not on its device. Mapped files are left out: they are in the page cache.
+	Data        int         `json:"data"`
+	Links       Links       `json:"links"`
+	Coordinator Coordinator `json:"coordinator"`
 
 	experiment Experiment
 }
@@ -144,6 +148,7 @@ type Replica struct {
 	ID       int      `json:"id"`
 	Shards   []uint32 `json:"shards"`
 	Memory   Memory   `json:"memory"`
+	Process  int      `json:"process"` // estimated peak memory of its process, bytes; on a CPU it includes the device
 	Sent     float64  `json:"sent"`
 	Received float64  `json:"received"`
 }
@@ -158,10 +163,12 @@ type Round struct {
 }
 
 // Cut are the bytes of a cut: the states of other shards that go to the leads of their groups, and from there everything to the
-// coordinator: 4·(states + P·(1 + moments + average)) and a few more numbers.
+// coordinator: 4·(states + P·(1 + moments + average)) and a few more numbers. Groups that average their gradients have the same
+// vectors, which are sent once. Stored adds what the coordinator keeps for averaging rounds.
 type Cut struct {
 	ToLeads       int `json:"to_leads"`
 	ToCoordinator int `json:"to_coordinator"`
+	Stored        int `json:"stored"`
 }
 
 // New makes the plan of an experiment in which replica holders[i] holds shard i. Replicas are numbered from 0 without gaps, so each holds
@@ -184,7 +191,8 @@ func New(e Experiment, holders []int) (*Plan, error) {
 	}
 	l := e.Layout
 	p := &Plan{Params: e.Params, Dim: e.Dim, Placement: l.Placement, Split: l.Split, Rungs: l.Rungs, Groups: l.Groups, Cut: e.cut(holders),
-		Links: e.links(holders), experiment: e}
+		Links: e.links(holders), Data: e.Data, experiment: e}
+	p.Coordinator = e.coordinator(p.Cut.Stored)
 	p.Traffic = []Traffic{e.traffic(e.Exchange, holders)}
 	for _, other := range engine.Exchanges() {
 		if other != e.Exchange && !e.Past && !e.Noise {
@@ -205,7 +213,7 @@ func New(e Experiment, holders []int) (*Plan, error) {
 			})
 		}
 	}
-	if e.Averaging.Travels() && !e.synchronous() {
+	if e.rounds() {
 		p.Every = e.Averaging.Every
 		others := slices.DeleteFunc(slices.Clone(averaging.Formats), func(f string) bool { return f == e.Averaging.Format })
 		for _, format := range append([]string{e.Averaging.Format}, others...) {
@@ -231,10 +239,22 @@ func (e Experiment) cut(holders []int) Cut {
 	if e.Past {
 		vectors += e.Layout.Rungs - 2
 	}
+	outer := 0 // vectors of the coordinator: the parameters, Nesterov's momentum, and the residual of int8, which the groups have too
+	if e.rounds() {
+		outer = 1
+		if e.Averaging.Outer == "nesterov" {
+			outer++
+		}
+		if e.Averaging.Format == "int8" {
+			outer, vectors = outer+1, vectors+1
+		}
+	}
 	for g := range e.Layout.Groups {
 		places := e.Layout.Shards(g)
 		lead := holders[places[e.Layout.Lead()].ID]
-		c.ToCoordinator += 4 * e.Params * vectors
+		if g == 0 || !e.synchronous() {
+			c.ToCoordinator += 4 * e.Params * vectors
+		}
 		for _, p := range places {
 			n := (p.Rows() + e.slots(p)) * e.state()
 			c.ToCoordinator += n
@@ -243,6 +263,7 @@ func (e Experiment) cut(holders []int) Cut {
 			}
 		}
 	}
+	c.Stored = c.ToCoordinator + 4*e.Params*outer
 	return c
 }
 

@@ -83,7 +83,7 @@ func TestRungsOnReplicasOfTheirOwn(t *testing.T) {
 			t.Errorf("replica %d: %+v, want %+v", r, got, want)
 		}
 	}
-	if want := (plan.Cut{ToLeads: 2 * 32, ToCoordinator: 4*10*4 + 3*32}); p.Cut != want {
+	if want := (plan.Cut{ToLeads: 2 * 32, ToCoordinator: 4*10*4 + 3*32, Stored: 4*10*4 + 3*32}); p.Cut != want {
 		t.Errorf("cut %+v, want %+v", p.Cut, want)
 	}
 	if p.Rounds != nil {

@@ -163,6 +163,9 @@ func (e Experiment) steps(holders []int) (steps []collective.Step) {
 // synchronous reports whether the leads average their gradients at every step.
 func (e Experiment) synchronous() bool { return e.Averaging.Outer == "sync" && e.Layout.Groups > 1 }
 
+// rounds reports whether the coordinator averages the parameters of the groups.
+func (e Experiment) rounds() bool { return e.Averaging.Travels() && !e.synchronous() }
+
 // members returns the replicas that hold one of the places, without duplicates.
 func members(places []engine.Place, holders []int) []int {
 	var out []int

@@ -1,0 +1,56 @@
+package plan
+
+import "slices"
+
+// Coordinator has the estimated peak memory of a coordinator's process in bytes: of `coordinator serve`, which streams checkpoints to its
+// disk, and of `train` and `run` beside replica processes, which collect them in memory.
+type Coordinator struct {
+	Serve int `json:"serve"`
+	Train int `json:"train"`
+}
+
+// The estimates of processes are fitted to the peak resident memory with MLPs of up to 10 million parameters on CPUs, see "Memory of
+// processes" in benchmarks/README.md. Nothing was measured on a GPU. They count in copies of the parameters, including the garbage that Go
+// leaves until the heap has doubled.
+const megabyte = 1_000_000
+
+// footprint is the memory of a replica's process with one backend.
+type footprint struct {
+	base, learningBase int // bytes of the program and its compiler; more for a replica that computes gradients
+	device             int // times the bytes of [Memory]
+	// copies of the parameters: for programs, checkpoints and the parameters that arrive; for the program of the gradient; for its reduction
+	always, learning, reducing int
+}
+
+var (
+	onGo  = footprint{base: 50 * megabyte, device: 2, always: 12, learning: 14, reducing: 8}
+	onXLA = footprint{base: 280 * megabyte, learningBase: 90 * megabyte, device: 1, always: 11, learning: 4, reducing: 6}
+)
+
+// process estimates the peak memory of a replica's process.
+func (e Experiment) process(r Replica) int {
+	f := onXLA
+	switch {
+	case e.OnGo:
+		f = onGo
+	case e.OnGPU:
+		f.device = 0
+	}
+	bytes, copies, perGroup := f.base+f.device*r.Memory.Total+e.Data, f.always, e.Layout.PerGroup()
+	if e.OnAll || slices.ContainsFunc(r.Shards, func(id uint32) bool { return int(id)%perGroup == e.Layout.Lead() }) {
+		bytes, copies = bytes+f.learningBase, copies+f.learning
+	}
+	if e.OnAll && perGroup > 1 || e.synchronous() {
+		copies += f.reducing
+	}
+	return bytes + copies*4*e.Params
+}
+
+// coordinator estimates the peak memory of a coordinator with checkpoints of some bytes.
+func (e Experiment) coordinator(checkpoint int) Coordinator {
+	base := 125 * megabyte
+	if e.rounds() {
+		base += 11 * 4 * e.Params
+	}
+	return Coordinator{Serve: base, Train: base + 2*checkpoint}
+}
