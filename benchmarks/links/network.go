@@ -72,7 +72,7 @@ func newNetwork(ctx context.Context, hosts int, l links) (_ *network, err error)
 			if err == nil {
 				err = n.tunnel(name)
 			}
-			do("ip link set %s netns %s name eth0 txqueuelen 100000", name, space)
+			do("ip link set %s netns %s name eth0 txqueuelen 32000", name, space)
 		} else {
 			// Jumbo frames: with smaller ones, two cores cannot pass the packets of all links.
 			do("ip -n %s link add name port%d mtu 9000 type veth peer name eth0 mtu 9000 netns %s", bridge, host, space)

@@ -168,7 +168,7 @@ func TestReductionHasTheBitsOfTheFixedTreeWhereverTheShardsAre(t *testing.T) {
 }
 
 func TestNoProcessCarriesMoreThanTwoAndAHalfCopies(t *testing.T) {
-	const size = 1 << 17
+	const size = 3 << 16
 	for _, n := range []int{2, 3, 4, 8, 64} {
 		layouts := map[string]exchange{
 			"rungs":                    {layout: Layout{Placement: "rung", Split: 1, Rungs: n, Groups: 1}},
@@ -182,8 +182,8 @@ func TestNoProcessCarriesMoreThanTwoAndAHalfCopies(t *testing.T) {
 		for name, e := range layouts {
 			e.size, e.hosts = size, Spread(e.layout.NumShards(), n)
 			got := e.run(t, false)
-			if most := float64(max(slices.Max(got.sent), slices.Max(got.received))) / (4 * size); most > 2.5 || most < 0.99 {
-				t.Errorf("%s on %d processes: the busiest carries %.3f copies, want 1 to 2.5", name, n, most)
+			if most := float64(max(slices.Max(got.sent), slices.Max(got.received))) / (4 * size); most > 2.4 || most < 0.99 {
+				t.Errorf("%s on %d processes: the busiest carries %.3f copies, want 1 to 2.4, which leaves room for headers", name, n, most)
 			}
 		}
 	}

@@ -33,7 +33,7 @@ const (
 type Slices struct {
 	Size   int      // elements
 	Count  int      // of the slices
-	Owners []uint32 // slice i belongs to Owners[i mod len(Owners)]
+	Owners []uint32 // slice i belongs to Owners[i mod len(Owners)]; an owner that is named twice has twice as many
 }
 
 // Divide divides a vector of size elements of 4 bytes among owners, or among the first ones if it is too short for all.
