@@ -91,6 +91,9 @@ func (m member) run(ctx context.Context) error {
 		if _, err := fleet.TrainStep(); err != nil {
 			return err
 		}
+		if fleet.Lost() > 0 {
+			return fmt.Errorf("%d replicas were lost, so the step is not that of all: want faster links", fleet.Lost())
+		}
 		fmt.Println(time.Since(start).Seconds())
 	}
 	return nil
