@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"compress/gzip"
 	"errors"
+	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -123,6 +124,10 @@ func documentedFiles(t *testing.T) string {
 	}
 	write("train-images-idx3-ubyte.gz", packed(images), nil)
 	write("train-labels-idx1-ubyte.gz", packed(labels), nil)
+	header := fmt.Sprintf("%-117s\n", "{'descr': '|u1', 'fortran_order': False, 'shape': (40, 3), }")
+	for i, name := range []string{"shards/train-1.npy", "shards/train-2.npy", "shards/test-1.npy", "2025/a.npy", "2026/b.npy"} {
+		write(name, append([]byte("\x93NUMPY\x01\x00\x76\x00"+header), images[16+120*i:][:120]...), nil)
+	}
 	write("family.fasta", []byte(family), nil)
 	return dir
 }

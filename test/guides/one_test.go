@@ -10,11 +10,11 @@ import (
 // Guides whose commands need one machine and the reader's own files, which are small here.
 func TestGuidesOnOneMachine(t *testing.T) {
 	long(t, "docs/howto/data.md, sweep.md and replicas.md as they stand")
+	const shorter = " --set train.steps=30 --set evaluate.samples=100 --set evaluate.scans=20" // for the example of sweep.md
 	first := freePorts(t)
 	dir, env := checkout(t, first)
 	files := map[string]string{
 		"x.yaml":           small,
-		"two-moons.yaml":   strings.Replace(small, "name: small", "name: two-moons", 1),
 		"family.yaml":      strings.NewReplacer("name: small", "name: family", "{dataset: two_moons, samples: 100, test_samples: 0}", "{dataset: fasta, path: family.fasta, test_fraction: 0}", "{kind: mlp, hidden: [8]}", "{kind: pairwise}", "{kind: mala, steps: 2, step_size: 0.01}", "{steps: 2}").Replace(small),
 		"family.fasta":     ">a\nGATTACA\n>b\nGATTATA\n>c\nGCTTACA\n>d\nGATTGCA\n",
 		"mutants.fasta":    ">one\nGATTACC\n>two\nCATTACA\n",
@@ -32,16 +32,16 @@ func TestGuidesOnOneMachine(t *testing.T) {
 			text, _, _ := strings.Cut(here(c.text, first), "  #")
 			text = strings.TrimSpace(text)
 			switch {
-			case strings.HasPrefix(text, "coordinator init two-moons"): // the next commands get a smaller experiment
-				text = "mkdir init && (cd init && " + text + ")"
 			case text == "coordinator ui": // until the reader ends it
 				text = "(timeout 10 coordinator ui || true) | grep http://127.0.0.1"
 			case strings.HasPrefix(text, "coordinator compare runs/two-moons runs/short"): // two runs that the reader has
-				s.do(command{text: "coordinator train two-moons.yaml -q && coordinator train two-moons.yaml -q --set train.steps=10 --out runs/short"})
+				s.do(command{text: "coordinator train two-moons.yaml -q" + shorter + " && coordinator train two-moons.yaml -q" + shorter + " --set seed=2 --out runs/short"})
 			case strings.HasPrefix(text, "coordinator energies mutants.fasta"): // so is this
 				s.do(command{text: "coordinator train family.yaml -q"})
-			case strings.Contains(text, "--budget 10m"):
-				text = strings.Replace(text, "10m", "20s", 1)
+			case strings.HasPrefix(text, "coordinator sweep two-moons.yaml"):
+				text = strings.NewReplacer("10m", "20s", " --set train.steps=900", "").Replace(text) + shorter
+			case strings.Contains(text, "best.yaml"):
+				text = strings.Replace(text, "train.steps=2000", "train.steps=60", 1)
 			case strings.HasPrefix(text, "coordinator train x.yaml"):
 				text += " --out runs/x && rm -r runs/x"
 				if strings.Contains(text, "--spawn none") { // waits for the two that the next lines start
