@@ -194,6 +194,48 @@ func TestNodeThatLostItsDiskStartsWithoutAVote(t *testing.T) {
 	c.has("x", "y")
 }
 
+// The promotion is committed by the leader and the new voter, which alone has it after the leader's end.
+func TestANodeVotesForAMemberWhosePromotionItMissed(t *testing.T) {
+	t.Parallel()
+	c := newCluster(t, "a", "b")
+	for name, cfg := range c.cfg {
+		cfg.Heartbeat = time.Second // the leader keeps its lease that long without the other voter
+		c.cfg[name] = cfg
+	}
+	c.startAll()
+	c.experiment("x")
+	cfg := c.configure("c")
+	cfg.Join, cfg.Nonvoter = c.cfg["a"].Peer.Listen, true
+	c.cfg["c"] = cfg
+	c.start("c")
+	c.has("x")
+	eventually(t, "three members on every node", func() bool {
+		for _, n := range c.nodes {
+			if servers, _ := n.servers(); len(servers) != 3 {
+				return false
+			}
+		}
+		return true
+	})
+	var leader, behind string
+	err := c.ask(func(n *Node) error {
+		leader, behind = n.cfg.Name, map[string]string{"a": "b", "b": "a"}[n.cfg.Name]
+		c.net.isolate(behind, true)
+		err := n.Promote(within(t), "c")
+		if err != nil {
+			c.net.isolate(behind, false)
+		}
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	c.kill(leader)
+	c.net.isolate(behind, false)
+	c.experiment("y")
+	c.has("x", "y")
+}
+
 func TestOneGrowsToThreeWhileItWorks(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t)

@@ -225,12 +225,13 @@ func (n *Node) openPeers() error {
 			return err
 		}
 		n.address = n.peer.advertise
-		n.transport = raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
+		network := raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
 			Stream: n.peer.raft, MaxPool: 3, Timeout: max(10*n.cfg.Heartbeat, time.Second), Logger: n.raftLog(), MsgpackUseNewTimeFormat: true,
 			// No pipelines: in raft v1.8.0, the writer of a pipeline continues after its reader has ended because of a newer term. The
 			// writer then waits forever, and so does the shutdown of raft. This happened once in 200 histories of the linearizability test.
 			MaxRPCsInFlight: 1,
 		})
+		n.transport = votingTransport{network, make(chan raft.RPC)}
 	}
 	n.replicator = blobs.NewReplicator(blobs.ReplicatorConfig{Store: n.blobs, Peers: n.peers, Log: n.log})
 	return nil
@@ -274,6 +275,9 @@ func (n *Node) start() error {
 	}
 	if n.raft, err = raft.NewRaft(cfg, n.fsm, store, n.journal, n.snapshots, n.transport); err != nil {
 		return err
+	}
+	if t, ok := n.transport.(votingTransport); ok {
+		n.wg.Go(func() { n.passRequests(t) })
 	}
 	n.wg.Go(n.lead)
 	n.wg.Go(n.care)
