@@ -13,6 +13,8 @@ import (
 // Stored tells a Fleet without a Store that the caller has saved the cut of a step in a folder, with [checkpoint.Store.Save]. The Fleet
 // then frees its own copy, and reads the folder after a loss, so the folder must stay until the next cut. Stored does nothing unless this
 // is the Fleet's last cut.
+//
+// Deprecated: use [Config.SpoolDir] and [Fleet.SaveIn], with which no cut is in memory.
 func (f *Fleet) Stored(step int, dir string) {
 	if f.last == nil || f.last.Step != step {
 		return

@@ -317,14 +317,17 @@ func (f *Fleet) Close() {
 	if f.over() == nil {
 		f.Dismiss()
 	}
-	f.members.close()
+	f.Leave()
 }
 
 // Dismiss ends the replicas.
 func (f *Fleet) Dismiss() { f.members.dismiss(f.generation) }
 
 // Leave only closes the connection: another coordinator continues with the replicas.
-func (f *Fleet) Leave() { f.members.close() }
+func (f *Fleet) Leave() {
+	f.members.close()
+	f.closeSpool()
+}
 
 // bulkKey returns the key of the data that the last command requested.
 func (f *Fleet) bulkKey(group int) transport.Key { return replica.BulkKey(f.generation, f.seq, group) }

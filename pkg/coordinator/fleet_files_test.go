@@ -162,6 +162,70 @@ func TestADamagedFileIsNotRestored(t *testing.T) {
 }
 
 // Without a Store, the Fleet goes back to the folder in which the caller has saved the last cut.
+func TestASpoolSavesAndRestoresCuts(t *testing.T) {
+	b, s := testutil.Backend(t, backend.Go), byRung(backend.Go)
+	want, dir := alone(t, b, s), t.TempDir()
+	store, left := checkpoint.Store{Dir: t.TempDir(), Keep: 1}, filepath.Join(dir, ".tmp-spool-of-a-killed-process")
+	if err := os.Mkdir(left, 0o755); err != nil {
+		t.Fatal(err)
+	}
+	open := func() *coordinator.Fleet {
+		c := newCrew(t, b)
+		for i := range 2 {
+			c.add(t.Context(), fmt.Sprint(i))
+		}
+		f, err := coordinator.New(t.Context(), coordinator.Config{
+			Server: c.server, Token: token, SpoolDir: dir, Experiment: s.offer(), Layout: s.Layout, Averaging: s.Averaging, Replicas: 2, Steps: steps, Every: []int{3, 5},
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+		t.Cleanup(f.Close)
+		return f
+	}
+	chainsOnly := func(cut *checkpoint.Cut) error {
+		if len(cut.Files) != 1 || cut.Files["chains"] == nil {
+			return fmt.Errorf("%d files in memory, want the chains alone", len(cut.Files))
+		}
+		return nil
+	}
+	f := open()
+	if err := f.Start(); err != nil {
+		t.Fatal(err)
+	}
+	train(t, f, 3)
+	refusal := errors.New("refused")
+	if _, err := f.SaveIn(store, func(*checkpoint.Cut) error { return refusal }); !errors.Is(err, refusal) {
+		t.Errorf("%v, want the refusal", err)
+	}
+	if _, err := store.Latest(); !errors.Is(err, checkpoint.ErrNoCut) {
+		t.Errorf("%v after a refusal, want no cut", err)
+	}
+	saved, err := f.SaveIn(store, chainsOnly)
+	if err != nil {
+		t.Fatal(err)
+	}
+	f.Close()
+	if entries, err := os.ReadDir(dir); err != nil || len(entries) > 0 {
+		t.Errorf("%v, %v: want no spool after the end", entries, err)
+	}
+
+	cut, err := store.Latest()
+	if err != nil || cut.Digest != saved {
+		t.Fatalf("%v, want the cut %.12s", err, saved)
+	}
+	f = open()
+	if err := f.Restore(cut); err != nil {
+		t.Fatal(err)
+	}
+	train(t, f, 5)
+	f.Evict("0")
+	train(t, f, steps)
+	if got, err := f.SaveIn(store, chainsOnly); err != nil || got != want || f.Redone() < 2 {
+		t.Errorf("%v, digest %.12s after %d repeated steps, want %.12s and at least 2", err, got, f.Redone(), want)
+	}
+}
+
 func TestALossIsRepairedFromTheCallersFolder(t *testing.T) {
 	b, s := testutil.Backend(t, backend.Go), byRung(backend.Go)
 	want := alone(t, b, s)
@@ -188,6 +252,7 @@ func TestALossIsRepairedFromTheCallersFolder(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+		//lint:ignore SA1019 it must keep working
 		f.Stored(3, dir)
 		train(t, f, 5)
 		f.Evict("0")

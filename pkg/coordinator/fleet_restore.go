@@ -39,7 +39,14 @@ func (f *Fleet) Restore(cut *checkpoint.Cut) error {
 	if err != nil {
 		return fmt.Errorf("coordinator: restore: %w", err)
 	}
-	return f.continueFrom(&keptCut{Index: local.Index, whole: cut})
+	kept := &keptCut{Index: local.Index, whole: cut}
+	if s, spools := f.store.(*spool); spools {
+		if err := s.write(local.Source()); err != nil {
+			return err
+		}
+		kept = &keptCut{Index: local.Index, files: s}
+	}
+	return f.continueFrom(kept)
 }
 
 // continueFrom opens a generation from a cut.

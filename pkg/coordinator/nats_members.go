@@ -27,6 +27,9 @@ type Config struct {
 
 	// Store stores leases, generations and cuts. If it is nil, leases and generations are only in memory, and the caller stores the cuts.
 	Store Store
+	// SpoolDir is an existing folder in which a Fleet without a Store keeps its last cut, instead of in memory, until it is closed. Only one
+	// Fleet may use it at a time. See [Fleet.SaveIn].
+	SpoolDir string
 	// Book is the earlier name of Store, used if Store is nil.
 	//
 	// Deprecated: use Store.
@@ -116,6 +119,7 @@ func New(ctx context.Context, cfg Config) (*Fleet, error) {
 	if store == nil {
 		store = cfg.Book
 	}
+	spools := store == nil && cfg.SpoolDir != ""
 	if store == nil {
 		store = newMemoryStore(cfg.Generations)
 	}
@@ -147,6 +151,12 @@ func New(ctx context.Context, cfg Config) (*Fleet, error) {
 		}
 	}
 	d.recall(leases)
+	if spools {
+		if store, err = openSpool(store, cfg.SpoolDir); err != nil {
+			d.close()
+			return nil, err
+		}
+	}
 	f := newFleet(cfg, store, d, time.Now)
 	f.onGPUs = d.onGPUs
 	f.over = func() error { return context.Cause(cfg.Lead) }
@@ -157,7 +167,7 @@ func New(ctx context.Context, cfg Config) (*Fleet, error) {
 		err = d.serve(cfg.Experiment)
 	}
 	if err != nil {
-		d.close()
+		f.Leave()
 		return nil, fmt.Errorf("coordinator: %w", err)
 	}
 	if len(leases) == 0 { // otherwise the existing replicas continue

@@ -136,10 +136,10 @@ func (m *memoryStore) Open(holders []string, _ int) (uint64, error) {
 }
 
 // Commit implements [Store].
-func (m *memoryStore) Commit(uint64, checkpoint.Cut) Commitment { return alreadySaved{} }
+func (m *memoryStore) Commit(uint64, checkpoint.Cut) Commitment { return finished{} }
 
-// alreadySaved is the Commitment for a cut that the caller stores.
-type alreadySaved struct{}
+// finished is a Commitment that has ended already, with an error or without.
+type finished struct{ err error }
 
-func (alreadySaved) Wait() error { return nil }
-func (alreadySaved) Done() bool  { return true }
+func (c finished) Wait() error { return c.err }
+func (finished) Done() bool    { return true }

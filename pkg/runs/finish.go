@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/atomicfile"
+	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -35,34 +36,47 @@ func (r *run) cut() error {
 	if r.lastCut == r.trainer.Step() {
 		return nil
 	}
-	cut, err := r.trainer.Cut()
-	if err != nil {
-		return err
-	}
-	if _, err := CheckCut(&cut); err != nil {
-		return err
-	}
-	if err := r.held.Check(); err != nil {
-		return fmt.Errorf("run %s: %w", r.folder.dir, err)
-	}
-	digest, err := r.folder.cuts().Save(cut)
+	digest, err := r.save()
 	if err != nil {
 		return err
 	}
 	if err := r.metrics.Sync(); err != nil {
 		return err
 	}
-	r.lastCut = cut.Step
+	r.lastCut = r.trainer.Step()
 	if f, ok := r.trainer.(*fleet); ok {
 		r.info.Generations, r.info.StepsRedone = f.Generations(), r.redone+f.Redone()
-		f.Stored(cut.Step, r.folder.path(cutsFolder, fmt.Sprintf("%08d", cut.Step)))
 	}
 	if err := r.folder.forgetBest(); err != nil {
 		return err
 	}
-	r.info.Digest, r.info.Steps, r.info.Seconds = digest, cut.Step, r.loop.Seconds()
-	r.showCut(cut.Step)
+	r.info.Digest, r.info.Steps, r.info.Seconds = digest, r.lastCut, r.loop.Seconds()
+	r.showCut(r.lastCut)
 	return runlog.WriteRunInfo(r.folder.dir, r.info)
+}
+
+// save writes the cut of the current step and returns its digest. That of replicas is never in this process's memory.
+func (r *run) save() (digest string, err error) {
+	check := func(cut *checkpoint.Cut) error {
+		if _, err := CheckCut(cut); err != nil {
+			return err
+		}
+		if err := r.held.Check(); err != nil {
+			return fmt.Errorf("run %s: %w", r.folder.dir, err)
+		}
+		return nil
+	}
+	if f, ok := r.trainer.(*fleet); ok {
+		return f.SaveIn(r.folder.cuts(), check)
+	}
+	cut, err := r.trainer.Cut()
+	if err == nil {
+		err = check(&cut)
+	}
+	if err != nil {
+		return "", err
+	}
+	return r.folder.cuts().Save(cut)
 }
 
 // finish evaluates the trained model and writes the results into the run's folder.

@@ -213,7 +213,7 @@ func openFleet(ctx context.Context, p *evaluation.Parts, b *backend.Backend, opt
 		})
 	}
 	f.Fleet, err = coordinator.New(ctx, coordinator.Config{
-		Server: f.server, Token: token, Experiment: replica.Offer{Experiment: yaml, Dir: dir, Files: p.Config.Files, Facts: facts}, Layout: p.Layout(), Averaging: p.Config.Averaging,
+		Server: f.server, Token: token, SpoolDir: opts.Out, Experiment: replica.Offer{Experiment: yaml, Dir: dir, Files: p.Config.Files, Facts: facts}, Layout: p.Layout(), Averaging: p.Config.Averaging,
 		Platform: replica.Platform(opts.Version, b.Fingerprint().String()), Replicas: replicas, Steps: p.Steps, Every: evaluation.Looks(p.Config, p.Steps), Generations: generations, Notice: notice, Lead: lead, Waits: waits,
 	})
 	if err != nil {
