@@ -3,7 +3,6 @@ package coordinator
 import (
 	"errors"
 	"fmt"
-	"slices"
 
 	"golang.org/x/sync/errgroup"
 
@@ -19,12 +18,7 @@ const slicePulls = 16
 // average averages the parameters of the groups. If the contributions are many and large, the replicas add them up and pass on the update,
 // so that the coordinator receives and sends one copy of the parameters. Replicas of earlier versions ignore that wish.
 func (f *Fleet) average() error {
-	var owners []string // in the order in which they first hold a shard
-	for _, id := range f.holders {
-		if !slices.Contains(owners, id) {
-			owners = append(owners, id)
-		}
-	}
+	_, owners := collective.Number(f.holders)
 	params, format := len(f.outer.Theta()), f.cfg.Averaging.Format
 	count := collective.RoundSlices(params, averaging.Size(format, params), f.cfg.Layout.Groups, len(owners))
 	round := f.outer.Open(f.generation)
@@ -55,7 +49,7 @@ func (f *Fleet) average() error {
 		}
 	}
 	if count > 0 {
-		mean, err := f.pullMean(collective.Slices{Size: params, Count: count}, owners)
+		mean, err := f.pullMean(collective.Slices{Size: params, Count: count, Owners: owners})
 		if err != nil {
 			return err
 		}
@@ -74,13 +68,13 @@ func (f *Fleet) average() error {
 }
 
 // pullMean pulls the mean of a round's contributions from the owners of its slices.
-func (f *Fleet) pullMean(divided collective.Slices, owners []string) ([]float32, error) {
+func (f *Fleet) pullMean(divided collective.Slices) ([]float32, error) {
 	mean := make([]float32, divided.Size)
 	var pulls errgroup.Group
 	pulls.SetLimit(slicePulls)
 	for i := range divided.Count {
 		pulls.Go(func() error {
-			owner := owners[i%len(owners)]
+			owner := f.holders[divided.Owner(i)]
 			data, err := f.pulled(owner, f.bulkKey(i))
 			if err != nil {
 				return err

@@ -2,7 +2,6 @@ package plan
 
 import (
 	"math"
-	"slices"
 
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/collective"
@@ -104,9 +103,9 @@ func (e Experiment) transfers(exchange string, holders []int, yield func(transfe
 	for g := range e.Layout.Groups {
 		places := e.Layout.Shards(g)
 		lead := holders[places[e.Layout.Lead()].ID]
-		for _, to := range members(places, holders) {
+		for _, member := range e.shards(holders).Members(g) {
 			if e.Layout.Chains > 0 {
-				send(transfer{engine.GatheredBlob, lead, to, scans, scans * float64(e.gathered())})
+				send(transfer{engine.GatheredBlob, lead, holders[member], scans, scans * float64(e.gathered())})
 			}
 		}
 		for _, p := range places {
@@ -148,13 +147,16 @@ func (e Experiment) transfers(exchange string, holders []int, yield func(transfe
 	}
 }
 
+func (e Experiment) shards(holders []int) collective.Shards {
+	return collective.Shards{Hosts: holders, PerGroup: e.Layout.PerGroup(), Lead: e.Layout.Lead()}
+}
+
 // steps returns the exchange of an optimizer step: that of each group, or the one of all groups if they average their gradients.
 func (e Experiment) steps(holders []int) (steps []collective.Step) {
-	shards := collective.Shards{Hosts: holders, PerGroup: e.Layout.PerGroup(), Lead: e.Layout.Lead()}
 	var groups []int
 	for g := range e.Layout.Groups {
 		if groups = append(groups, g); !e.synchronous() || g+1 == e.Layout.Groups {
-			steps, groups = append(steps, collective.NewStep(shards, groups, e.OnAll, e.Params)), nil
+			steps, groups = append(steps, collective.NewStep(e.shards(holders), groups, e.OnAll, e.Params)), nil
 		}
 	}
 	return steps
@@ -165,17 +167,6 @@ func (e Experiment) synchronous() bool { return e.Averaging.Outer == "sync" && e
 
 // rounds reports whether the coordinator averages the parameters of the groups.
 func (e Experiment) rounds() bool { return e.Averaging.Travels() && !e.synchronous() }
-
-// members returns the replicas that hold one of the places, without duplicates.
-func members(places []engine.Place, holders []int) []int {
-	var out []int
-	for _, p := range places {
-		if r := holders[p.ID]; !slices.Contains(out, r) {
-			out = append(out, r)
-		}
-	}
-	return out
-}
 
 // energies is the size of the blob with the energies of a place for the lead after a scan.
 func (e Experiment) energies(exchange string, p engine.Place) int {

@@ -364,24 +364,19 @@ func (m *Mesh) wait(ctx context.Context, key engine.Key) ([]byte, error) {
 	return data, nil
 }
 
-func (m *Mesh) pull(ctx context.Context, key engine.Key) ([]byte, error) {
+func (m *Mesh) pull(ctx context.Context, key engine.Key) (data []byte, err error) {
 	holder := m.holders[key.Shard]
 	if holder == m.self {
 		return m.store(key.Kind).Pull(ctx, key)
 	}
-	token, err := transport.ParseToken(holder)
-	if err != nil {
-		return nil, err
-	}
 	defer m.status.owes(key, holder)()
-	var data []byte
 	if unasked(key.Kind) {
 		if data, err = m.brought(ctx, m.wire(key), holder); err != nil {
 			return nil, err
 		}
 	}
 	if len(data) == 0 {
-		data, err = m.fetch(ctx, holder, transport.Pull{Subject: m.subjects.Exchange(token), Key: m.wire(key), Max: transport.MaxBlob, Grace: meshGrace})
+		data, err = m.fetch(ctx, holder, transport.Pull{Subject: m.exchange(holder), Key: m.wire(key), Max: transport.MaxBlob, Grace: meshGrace})
 	}
 	if err != nil {
 		return nil, &LostError{holder, err}

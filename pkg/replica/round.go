@@ -49,13 +49,8 @@ func (n roundNetwork) Receive(ctx context.Context, k collective.Key) ([]byte, er
 
 // roundSlices divides a vector of size elements among all replicas.
 func (m *Mesh) roundSlices(size, count int) collective.Slices {
-	s := collective.Slices{Size: size, Count: count}
-	for shard, host := range hostsOf(m.holders) {
-		if host == len(s.Owners) {
-			s.Owners = append(s.Owners, uint32(shard))
-		}
-	}
-	return s
+	_, owners := collective.Number(m.holders)
+	return collective.Slices{Size: size, Count: count, Owners: owners}
 }
 
 // contribute executes Contribute.

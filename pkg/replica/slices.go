@@ -19,7 +19,10 @@ type groupMesh struct {
 }
 
 // Hosts returns the number of the replica of each shard.
-func (g *groupMesh) Hosts() []int { return hostsOf(g.holders) }
+func (g *groupMesh) Hosts() []int {
+	hosts, _ := collective.Number(g.holders)
+	return hosts
+}
 
 // Expect says how many parameters the trainer has.
 func (g *groupMesh) Expect(params int) { g.large = 4*params >= collective.Large }
@@ -31,18 +34,6 @@ func (g *groupMesh) PostTo(key engine.Key, data []byte, to []uint32) { g.postTo(
 func (g *groupMesh) Pull(ctx context.Context, key engine.Key) ([]byte, error) {
 	defer g.waiting.run(&g.counts.waited)()
 	return g.wait(ctx, key)
-}
-
-// hostsOf numbers the replicas in the order in which they first hold a shard, and returns the number for each shard.
-func hostsOf(holders []string) []int {
-	hosts, numbers := make([]int, len(holders)), map[string]int{}
-	for shard, id := range holders {
-		if _, known := numbers[id]; !known {
-			numbers[id] = len(numbers)
-		}
-		hosts[shard] = numbers[id]
-	}
-	return hosts
 }
 
 // postTo sends a slice to the replicas of some shards. A slice of a large vector takes the direct connection. Without one it is only

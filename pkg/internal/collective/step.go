@@ -9,6 +9,19 @@ type Shards struct {
 	Lead     int // index in its group of the shard that makes the optimizer steps
 }
 
+// Number numbers processes in the order in which they first hold a shard. holders names the process of each shard. It returns the number of
+// each shard's process, for [Shards.Hosts], and the first shard of each process: in a round, slice i belongs to firsts[i mod len(firsts)].
+func Number(holders []string) (hosts []int, firsts []uint32) {
+	hosts, numbers := make([]int, len(holders)), map[string]int{}
+	for shard, id := range holders {
+		if _, known := numbers[id]; !known {
+			numbers[id], firsts = len(firsts), append(firsts, uint32(shard))
+		}
+		hosts[shard] = numbers[id]
+	}
+	return hosts, firsts
+}
+
 // Groups returns the number of groups.
 func (s Shards) Groups() int { return len(s.Hosts) / s.PerGroup }
 
