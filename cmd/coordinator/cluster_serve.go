@@ -18,6 +18,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/kelvin-ebm/kelvin/internal/garbage"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/certs"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
@@ -120,6 +121,7 @@ Ctrl-C or SIGTERM hands over the leadership and ends the process. Exit code 75 m
 func (f *serveFlags) serve(cmd *cobra.Command) error {
 	cfg := &f.cfg
 	flags := cmd.Flags()
+	garbage.Limit()
 	if err := runs.Adopt(cmd.Context(), cfg.Consensus.DataDir); err != nil {
 		return fmt.Errorf("--data-dir: %w", err)
 	}

@@ -242,7 +242,7 @@ func (p *planned) render(w io.Writer) error {
 		stored = ", " + size(float64(p.Cut.Stored)) + " stored"
 	}
 	fmt.Fprintf(w, "a checkpoint: %s%s to the coordinator%s\n", toLeads, size(float64(p.Cut.ToCoordinator)), stored)
-	fmt.Fprintf(w, "the coordinator's process: ~%s with serve, ~%s with train or run\n", size(float64(p.Coordinator.Serve)), size(float64(p.Coordinator.Train)))
+	fmt.Fprintf(w, "the coordinator's process: ~%s with serve, ~%s with train\n", size(float64(p.Coordinator.Serve)), size(float64(p.Coordinator.Train)))
 	p.timeLines(w)
 	p.linkLines(w)
 	if p.Measured != "" {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/garbage"
 	"github.com/kelvin-ebm/kelvin/internal/launch"
 	"github.com/kelvin-ebm/kelvin/pkg/certs"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
@@ -88,6 +89,9 @@ optimizer.lr, train.steps and sampler.step_size with --set; run.json records the
 			return usageErrorf("--check-serial: %d, want 0 or more rounds", opts.CheckSerial)
 		case opts.CheckSerial > 0 && opts.Resume:
 			return usageErrorf("--check-serial: checks the first steps of a new run, leave out --resume")
+		}
+		if opts.Spawn == runs.SpawnNone || opts.Spawn != runs.SpawnGoroutine && opts.Replicas > 1 { // it may only coordinate
+			garbage.Limit()
 		}
 		if opts.Spawn == runs.SpawnNone {
 			if opts.Token, err = api.ExperimentToken(tokenFile); err != nil {

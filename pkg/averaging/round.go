@@ -119,6 +119,7 @@ func (r *Round) Number() uint64 { return r.number }
 func (r *Round) Median() float64 { return r.median }
 
 // SetMean gives the round the [Mean] of the contributions that are not refused, [n], if these have a Measure in place of a Vector.
+// [Outer.Step] overwrites it with the new parameters, and keeps it.
 func (r *Round) SetMean(mean []float32) { r.given = mean }
 
 // Add takes a contribution and keeps its vector. The error is [ErrStale], [ErrConflict], a *[Poisoned], or says what is

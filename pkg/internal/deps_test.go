@@ -58,7 +58,7 @@ var layers = [][]string{
 	{"pkg/tempering", "pkg/averaging", "pkg/buffer", "pkg/schedules"},
 	{"pkg/diagnostics", "pkg/internal/tables", "pkg/certs", "pkg/internal/blocks"},
 	{"pkg/internal/lanes", "pkg/internal/em", "pkg/internal/fitrows", "internal/columns"},
-	{"internal/atomicfile", "internal/rng", "pkg/internal/usertext", "pkg/internal/duration", "pkg/internal/browser", "pkg/internal/hostmem", "pkg/coordinator/hooks", "pkg/coordinator/people/peopletest", "pkg/internal/disk", "pkg/internal/transfer", "pkg/backend/hugepages", "pkg/backend/kept", "pkg/internal/nodes", "pkg/states", "pkg/kinds", "pkg/internal/lanes/gen"},
+	{"internal/atomicfile", "internal/garbage", "internal/rng", "pkg/internal/usertext", "pkg/internal/duration", "pkg/internal/browser", "pkg/internal/hostmem", "pkg/coordinator/hooks", "pkg/coordinator/people/peopletest", "pkg/internal/disk", "pkg/internal/transfer", "pkg/backend/hugepages", "pkg/backend/kept", "pkg/internal/nodes", "pkg/states", "pkg/kinds", "pkg/internal/lanes/gen"},
 	{"pkg/internal/collective", "pkg/internal/mapped", "pkg/internal/fitonce", "internal/shards", "pkg/internal/lazyregexp", "pkg/internal/rowsum", "pkg/internal/notice", "pkg/internal/memo", "pkg/internal/arrays", "internal/flagonce", "pkg/internal/advertise", "internal/subsample", "internal/filecells"},
 }
 

@@ -34,7 +34,7 @@ func TestLinks(t *testing.T) {
 		"ladders: a reduction and a broadcast":   {large(t, ladders(16, 1), averaging.Config{}), 2, 2 * 9.0 / 8},
 		"sync: an all-reduce":                    {large(t, ladders(1, 16), averaging.Config{Outer: "sync"}), 2 * 15.0 / 16, 2 * 15.0 / 16},
 		"mean: the same, with the coordinator's": {large(t, ladders(1, 16), averaging.Config{Every: 10}), (2*15.0/16 + 1.0/16) / 10, (2*15.0/16 + 2) / 10},
-		"two groups send whole vectors":          {large(t, ladders(1, 2), averaging.Config{Every: 10}), 2.0 / 10, 4.0 / 10},
+		"two groups send whole vectors in bf16":  {large(t, ladders(1, 2), averaging.Config{Every: 10, Format: "bf16"}), 1.0 / 10, 2.0 / 10},
 	} {
 		if l := tc.plan.Links; math.Abs(l.Bytes/m/tc.bytes-1) > 0.01 || math.Abs(l.Serial/m/tc.serial-1) > 0.01 {
 			t.Errorf("%s: %.3f copies %s, %.3f in series, want %.3f and %.3f", name, l.Bytes/m, l.Busiest, l.Serial/m, tc.bytes, tc.serial)
@@ -63,7 +63,7 @@ func TestEfficiencyNamesABetterLayout(t *testing.T) {
 func TestCheckpointsOfGroups(t *testing.T) {
 	for want, a := range map[int]averaging.Config{1: {Outer: "sync"}, 4 + 1: {}, 4*2 + 3: {Outer: "nesterov", Format: "int8"}} {
 		p := large(t, ladders(1, 4), a)
-		if got := p.Cut.Stored / m; got != want || p.Coordinator.Train < p.Cut.Stored {
+		if got := p.Cut.Stored / m; got != want || p.Coordinator.Train < p.Coordinator.Serve {
 			t.Errorf("%+v: %d copies of the parameters and a coordinator of %+v, want %d", a, got, p.Coordinator, want)
 		}
 	}

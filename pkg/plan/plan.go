@@ -154,7 +154,7 @@ type Replica struct {
 }
 
 // Round are the bytes that the coordinator exchanges in an averaging round: a contribution [P] from the lead of each group, and the update
-// to every replica that holds a shard. If that would be more than two copies of large parameters, it gets only their mean in float32 and
+// to every replica that holds a shard. If that would be more than one copy of large parameters, it gets only their mean in float32 and
 // sends the update once; the replicas do the rest, see [Links].
 type Round struct {
 	Format string `json:"format"`
@@ -192,7 +192,7 @@ func New(e Experiment, holders []int) (*Plan, error) {
 	l := e.Layout
 	p := &Plan{Params: e.Params, Dim: e.Dim, Placement: l.Placement, Split: l.Split, Rungs: l.Rungs, Groups: l.Groups, Cut: e.cut(holders),
 		Links: e.links(holders), Data: e.Data, experiment: e}
-	p.Coordinator = e.coordinator(p.Cut.Stored)
+	p.Coordinator = e.coordinator()
 	p.Traffic = []Traffic{e.traffic(e.Exchange, holders)}
 	for _, other := range engine.Exchanges() {
 		if other != e.Exchange && !e.Past && !e.Noise {

@@ -2,8 +2,8 @@ package plan
 
 import "slices"
 
-// Coordinator has the estimated peak memory of a coordinator's process in bytes: of `coordinator serve`, which streams checkpoints to its
-// disk, and of `train` and `run` beside replica processes, which collect them in memory.
+// Coordinator has the estimated peak memory of a coordinator's process in bytes while it trains: of `coordinator serve`, and of `train` beside
+// replica processes, which also builds the model. Both stream checkpoints to their disk.
 type Coordinator struct {
 	Serve int `json:"serve"`
 	Train int `json:"train"`
@@ -46,11 +46,11 @@ func (e Experiment) process(r Replica) int {
 	return bytes + copies*4*e.Params
 }
 
-// coordinator estimates the peak memory of a coordinator with checkpoints of some bytes.
-func (e Experiment) coordinator(checkpoint int) Coordinator {
-	base := 125 * megabyte
+// coordinator estimates the peak memory of a coordinator.
+func (e Experiment) coordinator() Coordinator {
+	serve := 125 * megabyte
 	if e.rounds() {
-		base += 11 * 4 * e.Params
+		serve += 6 * 4 * e.Params
 	}
-	return Coordinator{Serve: base, Train: base + 2*checkpoint}
+	return Coordinator{Serve: serve, Train: max(serve, 150*megabyte+3*4*e.Params)}
 }

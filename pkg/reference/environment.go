@@ -27,6 +27,7 @@ var variables = [][2]string{
 	{"PJRT_PLUGIN_LIBRARY_PATH", "folders to search for XLA plugins, separated by colons"},
 	{"XLA_FLAGS", "flags of XLA; if it is set, Kelvin adds [none of its own](../decisions/005-xla-on-a-cpu.md#small-products-on-one-thread)"},
 	{"CUDA_VISIBLE_DEVICES", "the GPUs that may be used"},
+	{"GOGC", "replaces the rule by which a coordinator with large parameters collects garbage earlier than Go would"},
 	{"GOMEMLIMIT", "replaces the limit on Go's memory that Kelvin derives from the machine or container"},
 	{"NO_COLOR", "any value: no colours in a terminal"},
 }

@@ -212,9 +212,9 @@ func (s Shards) Transfers(divided Slices, sources, roots []uint32, tails [2]int,
 
 // RoundSlices returns the number of slices in which some replicas average the contributions of some groups to an averaging round, and pass
 // on its update. A contribution has size elements in the given number of bytes. The result is 0 if the coordinator should exchange whole
-// vectors instead, because that is at most two copies of the parameters, or little.
+// vectors instead, because that is at most one copy of the parameters, or little.
 func RoundSlices(size, bytes, groups, replicas int) int {
-	if 4*size < Large || int64(max(groups, replicas))*int64(bytes) <= 2*4*int64(size) {
+	if 4*size < Large || int64(max(groups, replicas))*int64(bytes) <= 4*int64(size) {
 		return 0
 	}
 	return Divide(size, make([]uint32, replicas)).Count
