@@ -134,6 +134,28 @@ func (s *Stream) Uint64() uint64 {
 // Float64 returns a uniform number in [0, 1).
 func (s *Stream) Float64() float64 { return float64(s.Uint64()>>11) * 0x1p-53 }
 
+// Floats fills dst with the next results of Float64, in half their time.
+func (s *Stream) Floats(dst []float64) {
+	for ; len(dst) > 0 && s.left > 0; dst = dst[1:] {
+		dst[0] = s.Float64()
+	}
+	first, key := Words(s.seed, s.a)
+	unit := func(hi, lo uint32) float64 { return float64(int64(hi)<<21|int64(lo>>11)) * 0x1p-53 }
+	for ; len(dst) >= 4; dst = dst[4:] { // two blocks at once, since each round of one waits for a multiplication
+		a0, a1, a2, a3, b0, b1, b2, b3 := first, s.b, s.block, uint32(s.purpose), first, s.b, s.block+1, uint32(s.purpose)
+		for round, k0, k1 := 0, key[0], key[1]; round < 10; round, k0, k1 = round+1, k0+weylA, k1+weylB {
+			p, q, r, t := mulA*uint64(a0), mulB*uint64(a2), mulA*uint64(b0), mulB*uint64(b2)
+			a0, a1, a2, a3 = uint32(q>>32)^a1^k0, uint32(q), uint32(p>>32)^a3^k1, uint32(p)
+			b0, b1, b2, b3 = uint32(t>>32)^b1^k0, uint32(t), uint32(r>>32)^b3^k1, uint32(r)
+		}
+		dst[0], dst[1], dst[2], dst[3] = unit(a0, a1), unit(a2, a3), unit(b0, b1), unit(b2, b3)
+		s.block += 2
+	}
+	for i := range dst {
+		dst[i] = s.Float64()
+	}
+}
+
 // Normal returns a standard normal number (Box–Muller; both numbers of a pair are used).
 func (s *Stream) Normal() float64 {
 	if s.has {

@@ -128,3 +128,16 @@ func BenchmarkUniforms(b *testing.B) {
 		}
 	})
 }
+
+func TestFloatsAreThoseOfFloat64(t *testing.T) {
+	one, many := New(7<<40+3, Dequantise, 5<<33+1, 2), New(7<<40+3, Dequantise, 5<<33+1, 2)
+	for n := range 12 { // so that it begins at both places of a block
+		got := make([]float64, n)
+		many.Floats(got)
+		for i, v := range got {
+			if want := one.Float64(); v != want {
+				t.Fatalf("number %d of %d: %v, want %v", i, n, v, want)
+			}
+		}
+	}
+}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"math"
+	"slices"
 	"sync/atomic"
 
 	"github.com/kelvin-ebm/kelvin/internal/rng"
@@ -43,10 +44,15 @@ func (s *source) read(out []float64, i, column int) {
 	// The noise depends on the row's number in the file, so that it is the same for any test fraction.
 	z := rng.New(*s.noise, rng.Dequantise, uint64(row), 0)
 	z.Skip(column)
-	for j := range out {
-		if u := z.Float64(); s.noisy == nil || s.noisy[column+j] {
-			out[j] += u
+	var noise [256]float64
+	for part := range slices.Chunk(out, len(noise)) {
+		z.Floats(noise[:len(part)])
+		for j := range part {
+			if s.noisy == nil || s.noisy[column+j] {
+				part[j] += noise[j]
+			}
 		}
+		column += len(part)
 	}
 }
 
