@@ -39,7 +39,7 @@ func UserCache() (*Cache, error) {
 }
 
 // The names in the cache's folder begin with the hash of a file: HASH/ contains the file or folder, HASH.part is being fetched, HASH.new is
-// being unpacked, HASH.lock is locked while it is checked or fetched, and HASH.use.lock is shared by the processes that use it.
+// about to become HASH/, HASH.lock is locked while it is checked or fetched, and HASH.use.lock is shared by the processes that use it.
 const (
 	partSuffix = ".part"
 	newSuffix  = ".new"
@@ -79,7 +79,6 @@ func safeName(path string) string {
 
 func (c *Cache) get(ctx context.Context, from FileSource, hash, name string) (string, func(), error) {
 	entry := filepath.Join(c.Dir, hash)
-	fetched := false
 	for {
 		held, err := disk.Lock(ctx, entry+lockSuffix, false)
 		if err != nil {
@@ -90,28 +89,16 @@ func (c *Cache) get(ctx context.Context, from FileSource, hash, name string) (st
 		case err == nil:
 			now := time.Now()
 			err = os.Chtimes(entry, now, now) // so it is dropped last
-		case errors.Is(err, fs.ErrNotExist), errors.Is(err, errDamaged):
-			if fetched { // and is the same as that of the coordinators
-				err = fmt.Errorf("its parts do not make the file %s", hash)
-				break
+		case errors.Is(err, errDamaged):
+			c.log().Warn("data are damaged, and are fetched again", "file", path)
+			if err = c.salvage(path, entry); err == nil {
+				path, err = c.fetch(ctx, from, entry, hash, name)
 			}
-			if errors.Is(err, errDamaged) {
-				c.log().Warn("data are damaged, and are fetched again", "file", path)
-				err = c.salvage(path, entry)
-			} else {
-				err = nil
-			}
-			if err == nil {
-				err = c.fetch(ctx, from, entry, hash, name)
-			}
-			fetched = err == nil
-			path = ""
+		case errors.Is(err, fs.ErrNotExist):
+			path, err = c.fetch(ctx, from, entry, hash, name)
 		}
 		if err = errors.Join(err, held.Unlock()); err != nil {
 			return "", nil, err
-		}
-		if path == "" {
-			continue
 		}
 		// Others may use it too. It may have been dropped in the meantime.
 		shared, err := disk.Lock(ctx, entry+useSuffix, true)

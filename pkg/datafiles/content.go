@@ -225,11 +225,13 @@ func (c *Content) Close() error {
 	return c.file.Close()
 }
 
-// unpack writes the files of a folder's stream into a new folder.
+// unpack writes the files of a folder's stream into a folder, over those that it has.
 func unpack(r io.Reader, dir string) error {
 	mark := make([]byte, len(folderMark))
-	if _, err := io.ReadFull(r, mark); err != nil || string(mark) != folderMark {
-		return errors.New("not a packed folder")
+	if _, err := io.ReadFull(r, mark); err != nil {
+		return err
+	} else if string(mark) != folderMark {
+		return fmt.Errorf("%w: not a packed folder", errDamaged)
 	}
 	before := ""
 	for {
@@ -240,8 +242,8 @@ func unpack(r io.Reader, dir string) error {
 			return err
 		}
 		length, bytes := binary.LittleEndian.Uint32(head[:]), binary.LittleEndian.Uint64(head[4:])
-		if length == 0 || length > maxPath || bytes > 1<<62 {
-			return fmt.Errorf("a file of %d bytes whose name has %d, want at most %d", bytes, length, maxPath)
+		if length == 0 || length > maxPath || bytes > mostBytes {
+			return fmt.Errorf("%w: a file of %d bytes whose name has %d, want at most %d", errDamaged, bytes, length, maxPath)
 		}
 		text := make([]byte, length)
 		if _, err := io.ReadFull(r, text); err != nil {
@@ -249,7 +251,7 @@ func unpack(r io.Reader, dir string) error {
 		}
 		name := string(text)
 		if !filepath.IsLocal(filepath.FromSlash(name)) || path.Clean(name) != name || name <= before {
-			return fmt.Errorf("a file %.100q after %.100q, want names below the folder, in order", name, before)
+			return fmt.Errorf("%w: a file %.100q after %.100q, want names below the folder, in order", errDamaged, name, before)
 		}
 		before = name
 		if err := writeMember(r, filepath.Join(dir, filepath.FromSlash(name)), int64(bytes)); err != nil {
@@ -258,22 +260,29 @@ func unpack(r io.Reader, dir string) error {
 	}
 }
 
+// writeMember writes the next bytes of r to a file. The file gets its full size first: the stream of an incomplete folder then begins as
+// that of the complete one, so that the next attempt recognises its parts.
 func writeMember(r io.Reader, name string, bytes int64) (err error) {
 	if err := os.MkdirAll(filepath.Dir(name), 0o755); err != nil {
 		return err
 	}
-	f, err := os.OpenFile(name, os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o644)
+	f, err := os.OpenFile(name, os.O_CREATE|os.O_WRONLY, 0o644)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, f.Close()) }()
-	if _, err := io.CopyN(f, r, bytes); err != nil {
-		if errors.Is(err, io.EOF) {
-			err = io.ErrUnexpectedEOF
-		}
+	if err := f.Truncate(bytes); err != nil {
 		return err
 	}
-	return nil
+	if s, ok := r.(*stream); ok {
+		err = s.copyN(f, bytes)
+	} else {
+		_, err = io.CopyN(f, r, bytes)
+	}
+	if errors.Is(err, io.EOF) {
+		return io.ErrUnexpectedEOF
+	}
+	return err
 }
 
 // NewTransfer begins to show the progress of a transfer of the given number of bytes; if out is nil, it shows nothing.

@@ -281,6 +281,73 @@ func TestFolderComesAsItIs(t *testing.T) {
 	}
 }
 
+// unreliable is a shelf whose line breaks after some bytes, and whose unverified blobs have a flipped bit.
+type unreliable struct {
+	*shelf
+	lasts int64  // number of bytes
+	flips string // digest of the blob that is damaged
+}
+
+func (u unreliable) UnverifiedBlob(ctx context.Context, digest string, w io.Writer) (int64, error) {
+	var blob bytes.Buffer
+	if _, err := u.Blob(ctx, digest, &blob); err != nil {
+		return 0, err
+	}
+	for _, f := range u.files {
+		if int64(slices.Index(f.Parts, digest))*int64(f.PartBytes) >= u.lasts {
+			return 0, errors.New("the line broke")
+		}
+	}
+	if digest == u.flips {
+		blob.Bytes()[blob.Len()/2] ^= 1
+	}
+	return io.Copy(w, &blob)
+}
+
+// Whatever part is damaged or the last to arrive, also one with the name of a file, the next attempt ends with the folder as it was sent.
+func TestBrokenDownloadsOfAFolderAreRepaired(t *testing.T) {
+	dir, s := t.TempDir(), newShelf()
+	for i := range 4 {
+		write(t, filepath.Join(dir, fmt.Sprint("shard-", i)), random(uint64(30+i), 90))
+	}
+	f := put(t, s, dir, 16)
+	for i, digest := range f.Parts {
+		for _, from := range []unreliable{{s, int64(16 * i), ""}, {s, int64(f.Bytes), digest}} {
+			c := &Cache{Dir: t.TempDir()}
+			path, release, err := c.Get(t.Context(), from, f.Hash, "shards")
+			if broke := from.flips == ""; broke && err == nil {
+				t.Fatalf("part %d: no error from a broken line", i)
+			}
+			before := s.out
+			if err != nil {
+				path, release = get(t, c, s, f.Hash)
+			}
+			release()
+			if got := put(t, newShelf(), path, 16); got.Hash != f.Hash {
+				t.Errorf("part %d, %+v: the folder has other content", i, from)
+			}
+			// A name of 7 bytes and its head may have been cut off, with the part in which they begin.
+			if again, most := s.out-before, int64(f.Bytes)-from.lasts+3*16; from.flips == "" && again > most {
+				t.Errorf("broken at part %d: %d bytes were fetched again, want at most %d", i, again, most)
+			}
+		}
+	}
+}
+
+func TestPartsThatMakeAnotherFileAreRefused(t *testing.T) {
+	path, s := filepath.Join(t.TempDir(), "a"), newShelf()
+	write(t, path, random(40, 3000))
+	f := put(t, s, path, 1000)
+	s.files[f.Hash].Parts[1] = f.Parts[0]
+	c := &Cache{Dir: t.TempDir()}
+	if _, _, err := c.Get(t.Context(), s, f.Hash, "a"); err == nil || !strings.Contains(err.Error(), "its parts do not make the file") {
+		t.Errorf("%v, want a refusal", err)
+	}
+	if _, err := os.Stat(filepath.Join(c.Dir, f.Hash)); !errors.Is(err, os.ErrNotExist) {
+		t.Errorf("%v, want no entry", err)
+	}
+}
+
 // streamOf reads the whole stream in odd pieces.
 func streamOf(t *testing.T, c *Content) []byte {
 	out := make([]byte, c.Bytes)

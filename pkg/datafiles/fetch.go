@@ -2,17 +2,12 @@ package datafiles
 
 import (
 	"context"
-	"crypto/sha256"
-	"encoding/hex"
 	"errors"
 	"fmt"
 	"io"
 	"os"
 	"path/filepath"
-	"sync/atomic"
 	"time"
-
-	"golang.org/x/sync/errgroup"
 
 	"github.com/kelvin-ebm/kelvin/internal/shards"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
@@ -24,123 +19,90 @@ type FileSource interface {
 	Blob(ctx context.Context, digest string, w io.Writer) (int64, error)
 }
 
-// downloads is the number of parts that are fetched at the same time.
-const downloads = 3
+// unverifiedSource is a [FileSource] that can leave out the hash of each part, since that of the whole file covers it.
+type unverifiedSource interface {
+	UnverifiedBlob(ctx context.Context, digest string, w io.Writer) (int64, error)
+}
 
-// fetch fetches a file into an entry. It uses undamaged parts of an earlier attempt.
-func (c *Cache) fetch(ctx context.Context, from FileSource, entry, hash, name string) error {
+var _ unverifiedSource = (*api.Client)(nil)
+
+// fetch fetches a file or a folder into an entry, verifies it, and returns its path. It uses undamaged parts of an earlier attempt.
+func (c *Cache) fetch(ctx context.Context, from FileSource, entry, hash, name string) (string, error) {
 	file, err := from.DataFile(ctx, hash)
 	if err != nil {
-		return err
+		return "", err
 	}
 	if !file.Whole {
-		return fmt.Errorf("the coordinators have %d of %d bytes", file.Stored, file.Bytes)
+		return "", fmt.Errorf("the coordinators have %d of %d bytes", file.Stored, file.Bytes)
 	}
 	if file.Folder {
 		name = shards.Name(name)
 	}
-	name = safeName(name)
-	part := entry + partSuffix
-	need := int64(file.Bytes)
-	if info, err := os.Stat(part); err == nil {
-		need -= min(need, info.Size())
+	file.Hash, name = hash, safeName(name)
+	part, fresh := entry+partSuffix, entry+newSuffix
+	if err := c.room(max(0, int64(file.Bytes)-sizeOf(part)), entry); err != nil {
+		return "", err
 	}
-	if file.Folder {
-		need += int64(file.Bytes) // the parts and the unpacked file
+	if err = c.fill(ctx, from, part, name, file); errors.Is(err, errDamaged) {
+		err = c.fill(ctx, from, part, name, file) // now every part is verified
 	}
-	if err := c.room(need, entry); err != nil {
-		return err
+	if err == nil {
+		err = os.RemoveAll(fresh)
 	}
-	if err := c.fetchParts(ctx, from, part, name, file); err != nil {
-		return err
+	if err == nil {
+		err = os.Mkdir(fresh, 0o755)
 	}
-	fresh := entry + newSuffix
-	if err := os.RemoveAll(fresh); err != nil {
-		return err
-	}
-	if err := os.Mkdir(fresh, 0o755); err != nil {
-		return err
-	}
-	if file.Folder {
-		err = unpackFile(part, filepath.Join(fresh, name))
-	} else {
+	if err == nil {
 		err = os.Rename(part, filepath.Join(fresh, name))
 	}
 	if err != nil {
-		return err
+		return "", err
 	}
-	return os.Rename(fresh, entry)
+	return filepath.Join(entry, name), os.Rename(fresh, entry)
 }
 
-func unpackFile(from, dir string) error {
-	f, err := os.Open(from)
-	if err != nil {
-		return err
-	}
-	err = errors.Join(unpack(f, dir), f.Close())
-	if err == nil {
-		err = os.Remove(from)
-	}
-	return err
-}
-
-// fetchParts fills the file at path.
-func (c *Cache) fetchParts(ctx context.Context, from FileSource, path, name string, file api.DataFile) (err error) {
-	f, err := os.OpenFile(path, os.O_CREATE|os.O_RDWR, 0o644)
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, f.Close()) }()
-	info, err := f.Stat()
-	if err != nil {
-		return err
-	}
-	old := min(info.Size(), int64(file.Bytes))
-	if err := f.Truncate(old); err != nil { // anything after the end was never part of the file
-		return err
-	}
-	var done, fetched atomic.Int64
-	tell := func() {
+// fill writes the file or the folder at path in one pass, over what an earlier attempt has left there.
+func (c *Cache) fill(ctx context.Context, from FileSource, path, name string, file api.DataFile) error {
+	s := &stream{file: file, blob: from.Blob, told: func(done uint64) {
 		if c.Told != nil {
-			c.Told(name, uint64(done.Load()), file.Bytes)
+			c.Told(name, done, file.Bytes)
 		}
+	}}
+	old, err := Open(path, nil)
+	if err == nil {
+		defer old.Close()
+	}
+	if err == nil && old.Folder == file.Folder {
+		s.old = old
+	} else if err := os.RemoveAll(path); err != nil { // earlier versions left the stream of a folder in a file
+		return err
+	} else if u, ok := from.(unverifiedSource); ok {
+		s.blob = u.UnverifiedBlob
 	}
 	begun := time.Now()
-	tell()
-	group, ctx := errgroup.WithContext(ctx)
-	group.SetLimit(downloads)
-	for i, digest := range file.Parts {
-		at := int64(i) * int64(file.PartBytes)
-		size := min(int64(file.PartBytes), int64(file.Bytes)-at)
-		group.Go(func() error {
-			if ctx.Err() != nil { // another part failed
-				return context.Cause(ctx)
-			}
-			if at+size > old || !holds(f, at, size, digest) {
-				n, err := from.Blob(ctx, digest, io.NewOffsetWriter(f, at))
-				if err == nil && n != size {
-					err = fmt.Errorf("part %d has %d bytes, want %d", i, n, size)
-				}
-				if err != nil {
-					return err
-				}
-				fetched.Add(n)
-			}
-			done.Add(size)
-			tell()
-			return nil
-		})
+	s.told(0)
+	s.open(ctx)
+	defer s.Close()
+	if file.Folder {
+		err = unpack(s, path)
+	} else if err = writeMember(s, path, int64(file.Bytes)); err == nil {
+		_, err = io.Copy(io.Discard, s) // its end compares the hash
 	}
-	if err := group.Wait(); err != nil {
+	if err == nil && s.old != nil && file.Folder {
+		err = onlyStream(path, file)
+	}
+	if err != nil {
 		return err
 	}
-	c.log().Info("data fetched", "file", name, "hash", file.Hash, "bytes", fetched.Load(), "of", file.Bytes, "seconds", time.Since(begun).Seconds())
+	c.log().Info("data fetched", "file", name, "hash", file.Hash, "bytes", s.fetched.Load(), "of", file.Bytes, "seconds", time.Since(begun).Seconds())
 	return nil
 }
 
-// holds reports whether a part of a file matches its digest.
-func holds(f io.ReaderAt, at, size int64, digest string) bool {
-	h := sha256.New()
-	n, err := io.Copy(h, io.NewSectionReader(f, at, size))
-	return err == nil && n == size && hex.EncodeToString(h.Sum(nil)) == digest
+// onlyStream removes a folder that has other files beside those of its stream, from a damaged attempt. The error is errDamaged then.
+func onlyStream(dir string, file api.DataFile) error {
+	content, err := Open(dir, nil)
+	if err != nil || uint64(content.Bytes) == file.Bytes {
+		return err
+	}
+	return errors.Join(fmt.Errorf("%w: %s has other files", errDamaged, dir), os.RemoveAll(dir))
 }

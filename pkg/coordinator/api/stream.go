@@ -16,6 +16,7 @@ import (
 	"net/url"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 )
 
@@ -231,11 +232,19 @@ func renewed(digests []string, put func(digest string) error) error {
 // Blob writes a blob to w. After a lost connection it continues at the same position. At the end it checks the digest, so it may return an
 // error after it has written all bytes.
 func (c *Client) Blob(ctx context.Context, digest string, w io.Writer) (int64, error) {
-	want, err := hex.DecodeString(digest)
-	if err != nil || len(want) != sha256.Size {
+	h := sha256.New()
+	n, err := c.UnverifiedBlob(ctx, digest, io.MultiWriter(w, h))
+	if got := h.Sum(nil); err == nil && !strings.EqualFold(hex.EncodeToString(got), digest) {
+		err = fmt.Errorf("api: blob %.12s: the %d bytes have the digest %x", digest, n, got)
+	}
+	return n, err
+}
+
+// UnverifiedBlob is Blob without the comparison of the content with its digest, for a caller that verifies a hash over several blobs.
+func (c *Client) UnverifiedBlob(ctx context.Context, digest string, w io.Writer) (int64, error) {
+	if sum, err := hex.DecodeString(digest); err != nil || len(sum) != sha256.Size {
 		return 0, Errorf(Invalid, "blob %q, want a SHA-256 in hex", digest)
 	}
-	h := sha256.New()
 	var at int64
 	fail := func(format string, args ...any) (int64, error) {
 		return at, fmt.Errorf("api: blob %.12s: "+format, append([]any{digest}, args...)...)
@@ -253,7 +262,7 @@ func (c *Client) Blob(ctx context.Context, digest string, w io.Writer) (int64, e
 			res.Body.Close()
 			return fail("asked for the rest from byte %d, got %s", at, res.Status)
 		}
-		sink := &sink{w: io.MultiWriter(w, h)}
+		sink := &sink{w: w}
 		n, err := io.Copy(sink, res.Body)
 		res.Body.Close()
 		if at += n; n > 0 {
@@ -261,9 +270,6 @@ func (c *Client) Blob(ctx context.Context, digest string, w io.Writer) (int64, e
 		}
 		switch {
 		case err == nil:
-			if got := h.Sum(nil); !bytes.Equal(got, want) {
-				return fail("the %d bytes have the digest %x", at, got)
-			}
 			return at, nil
 		case sink.err != nil:
 			return fail("%w", sink.err)
