@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -12,6 +13,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/datafiles"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 )
 
@@ -52,11 +54,25 @@ func (d *dataUpload) upload(ctx context.Context, c *api.Client) (string, error) 
 		if err := printf(d.out, "note: the coordinators are of an earlier version and keep no data: the replicas must have %s\n", cfg.DataPath()); err != nil {
 			return "", err
 		}
-	} else if err := cfg.StoreData(func(f experiment.DataFile) (string, error) { return d.one(ctx, c, f) }); err != nil {
+	} else if err := d.store(ctx, c, cfg); err != nil {
 		return "", err
 	}
-	text, err := experiment.Marshal(cfg)
+	text, err := experiment.MarshalStored(cfg)
 	return string(text), err
+}
+
+// store uploads the data and gives them their names on the cluster in cfg. For large arrays it also notes the checksum of the rows, which
+// saves every replica a pass over them at every start.
+func (d *dataUpload) store(ctx context.Context, c *api.Client, cfg *experiment.Config) error {
+	var data, test *datasets.Dataset
+	if cfg.Data.Dataset == "npy" { // other formats could fill this machine's memory
+		data, test, _ = evaluation.ReadRows(cfg) // the replicas report faults of the data
+	}
+	if err := cfg.StoreData(func(f experiment.DataFile) (string, error) { return d.one(ctx, c, f) }); err != nil || data == nil || !data.Mapped() {
+		return err
+	}
+	cfg.SetKnownRows(datasets.Checksum(data, data.Validation, test))
+	return cmp.Or(data.Verify(nil), test.Verify(nil))
 }
 
 // size returns the total size of all files in bytes.

@@ -32,9 +32,9 @@ func BuildShared(cfg *experiment.Config, await func() []byte) (*Parts, error) {
 	if cfg.Data.Path == "" {
 		return Build(cfg, nil, nil)
 	}
-	data, test, err := Own{}.rows(cfg, false, true) // building reports the error
+	data, test, err := ReadRows(cfg) // building reports the error
 	if err == nil {
-		datasets.Checksum(data, data.Validation, test) // the rows keep it
+		checksum(cfg, data, test) // the rows keep it
 	}
 	file := await()
 	if file == nil {

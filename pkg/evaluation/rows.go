@@ -197,7 +197,23 @@ func (p *Parts) RowsSeen() string {
 	if p.Config.Data.Path == "" && !p.ownRows {
 		return ""
 	}
-	return datasets.Checksum(p.Data, p.Data.Validation, p.Test)
+	if p.ownRows {
+		return datasets.Checksum(p.Data, p.Data.Validation, p.Test)
+	}
+	return checksum(p.Config, p.Data, p.Test)
+}
+
+// checksum identifies the rows of an experiment's data section. It only reads them if the experiment does not know the result.
+func checksum(cfg *experiment.Config, data, test *datasets.Dataset) string {
+	if known := cfg.KnownRows(); known != "" {
+		return known
+	}
+	return datasets.Checksum(data, data.Validation, test)
+}
+
+// ReadRows returns the training and the test rows of an experiment's data section as a training reads them, but without their scaling.
+func ReadRows(cfg *experiment.Config) (data, test *datasets.Dataset, err error) {
+	return Own{}.rows(cfg, false, true)
 }
 
 // verify returns an error if a mapped file of the data has changed since it was opened, see [datasets.Dataset.Verify].
@@ -285,7 +301,7 @@ func (p *Parts) checkedRows(cfg *experiment.Config, o Own, untyped, scaled bool)
 	if err := was.Fits(data); err != nil || was.Checksum == "" {
 		return data, test, err
 	}
-	switch now := datasets.Checksum(data, data.Validation, test); {
+	switch now := checksum(cfg, data, test); {
 	case !rowsum.Agree(now, was.Checksum):
 		p.Changed = now
 	case o.Data == nil && !slices.Equal(data.ClassNames, was.ClassNames): // the checksum covers only the numbers of the classes

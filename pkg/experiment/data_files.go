@@ -56,12 +56,17 @@ func (c *Config) StoreData(store func(DataFile) (hash string, err error)) error 
 
 // PlaceData is the inverse of StoreData: it replaces the names of stored files by the local paths that place returns.
 func (c *Config) PlaceData(place func(DataFile) (path string, err error)) error {
-	return c.renameData(func(f DataFile) (string, error) {
+	rows := c.KnownRows()
+	err := c.renameData(func(f DataFile) (string, error) {
 		if f.Hash == "" {
 			return f.Path, nil
 		}
 		return place(f)
 	})
+	if rows != "" {
+		c.known.settings = c.rowSettings()
+	}
+	return err
 }
 
 // renameData changes all names or none.

@@ -65,6 +65,7 @@ type Config struct {
 	origins map[string]Origin // keys that the file or a flag set
 	filled  map[string]bool   // keys that Resolve set
 	notes   []string
+	known   knownRows
 
 	perceptron func() bool // whether the model's file has only linear layers and activations; nil if no file was read
 	sizeOf     sizeReader  // for defaults that follow the data; nil if files must not be read
@@ -198,6 +199,7 @@ func parseWith(name string, raw []byte, sets []string, sizeOf sizeReader) (*Conf
 	if len(faults) > 0 {
 		return nil, fail(faults)
 	}
+	c.readKnownRows(raw)
 	return c, nil
 }
 
@@ -259,6 +261,7 @@ func (d *decoder) origin(path string, file Origin) Origin {
 func (c *Config) Equal(other *Config) bool {
 	a, b := *c, *other
 	for _, x := range []*Config{&a, &b} {
+		x.known = knownRows{}
 		x.Dir, x.Files, x.origins, x.filled, x.notes, x.perceptron, x.sizeOf = "", nil, nil, nil, nil, nil, nil
 	}
 	return reflect.DeepEqual(a, b)

@@ -72,7 +72,7 @@ func ReadOutline(yaml []byte, dir string) (*Outline, error) {
 	}
 	l := &Outline{Config: cfg, Layout: evaluation.LayoutOf(cfg), Averaging: cfg.Averaging, Steps: steps, Chains: cfg.Loss.Chains(),
 		Looks: evaluation.Looks(cfg, steps), CutEvery: cfg.Train.CutInterval()}
-	if l.YAML, err = experiment.Marshal(cfg); err != nil {
+	if l.YAML, err = experiment.MarshalStored(cfg); err != nil {
 		return nil, fmt.Errorf("experiment: %w", err)
 	}
 	if l.Rest, err = WithoutLadder(cfg); err != nil {
