@@ -179,13 +179,17 @@ func (c *Config) fillPhases(steps int) {
 	} else {
 		rate.Start *= rate.Gamma
 	}
+	// At the second rate the weights of the modes change faster than chains can move between them, and end up biased. The third corrects them.
+	if slow := from + (steps-from)*3/10; slow > from {
+		rate.Milestones = append(rate.Milestones, slow)
+	}
 	if c.filled["optimizer.lr"] && reflect.DeepEqual(c.Optimizer.LR, c.usualTrapezoid()) { // before the number of steps was known
 		c.Optimizer.LR = rate
 	}
 	fill(c, "optimizer.lr", &c.Optimizer.LR, rate)
-	// The average covers the last fifth of the contrastive phase.
+	// The average covers about the last quarter of the contrastive phase.
 	contrast := pick(steps > from, steps-from, steps/4)
-	fill(c, "optimizer.ema", &c.Optimizer.EMA, 1-1/float64(max(2, contrast/5)))
+	fill(c, "optimizer.ema", &c.Optimizer.EMA, 1-1/float64(max(2, contrast/4)))
 	// 16 ladders need 4,000 to 6,000 scans for an R̂ below 1.01. For MNIST that is a quarter of the training's work.
 	fill(c, "evaluate.scans", &c.Evaluate.Scans, max(10, steps/12))
 	fill(c, "evaluate.measure", &c.Evaluate.Measure, max(10, steps/2, min(4000, 2*steps)))

@@ -62,7 +62,7 @@ func TestNoiseDefaultsFollowTheData(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if c.Model.Kind != want.model || c.Tempering.Rungs != want.rungs || *c.Loss.ContrastFrom != 700 || !reflect.DeepEqual(c.Optimizer.LR.Milestones, []int{700}) {
+		if c.Model.Kind != want.model || c.Tempering.Rungs != want.rungs || *c.Loss.ContrastFrom != 700 || !reflect.DeepEqual(c.Optimizer.LR.Milestones, []int{700, 850}) {
 			t.Errorf("side %d: %s on %d rungs, chains from step %d, rates %+v", side, c.Model.Kind, c.Tempering.Rungs, *c.Loss.ContrastFrom, c.Optimizer.LR)
 		}
 		// Coordinators and replicas read the text without the data.
