@@ -46,13 +46,25 @@ func (p *program) chooseOverwritten() {
 		}
 	}
 	taken := make([]bool, len(p.inputs))
+	var results []*port
 	for i, out := range p.outputs {
-		if !out.external {
-			continue
+		if out.external {
+			results = append(results, &p.outputs[i])
 		}
+	}
+	written := func(out *port) (step int) {
+		for _, a := range all[out.place] {
+			if a.op != nil {
+				step = max(step, a.op.step)
+			}
+		}
+		return step
+	}
+	slices.SortStableFunc(results, func(a, b *port) int { return written(a) - written(b) }) // an early result has the fewest choices
+	for _, out := range results {
 		for j, in := range p.inputs {
 			if in.external && !taken[j] && in.shape.Equal(out.shape) && readBefore(all[in.place], all[out.place]) {
-				p.outputs[i].over, taken[j] = &p.inputs[j], true
+				out.over, taken[j] = &p.inputs[j], true
 				break
 			}
 		}
@@ -64,7 +76,7 @@ func (p *program) chooseOverwritten() {
 func readBefore(argument, result []access) bool {
 	for _, write := range result {
 		for _, read := range argument {
-			if read.task >= write.task && !(read.task == write.task && read.index < write.index && sameRows(read.op, write.op)) {
+			if read.task >= write.task && !(read.task == write.task && read.index < write.index && sameRows(read.op, write.op) && read.op.step <= write.op.step) {
 				return false
 			}
 		}

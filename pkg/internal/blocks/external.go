@@ -58,6 +58,15 @@ type operand struct {
 	ref
 }
 
+// relink notes for [frame.link] those of some operands that are external.
+func (f *frame) relink(operands ...operand) {
+	for _, o := range operands {
+		if o.place != nil && o.space == external {
+			f.operands = append(f.operands, o)
+		}
+	}
+}
+
 // bind sets the memory of an external place for the next run.
 func (f *frame) bind(r ref, flat any) {
 	f.externals[r.number] = unsafe.Pointer(unsafe.SliceData(bytesIn(flat)))

@@ -196,12 +196,13 @@ func fromStrip(steps []step, first int) []step {
 
 // placed returns the address of steps for a seat.
 func (f *frame) placed(steps []step, seat int) unsafe.Pointer {
-	operand := func(t term) lanes.Operand {
+	at := func(t term) lanes.Operand {
 		return lanes.Operand{At: f.address(t.ref, seat), Strip: int64(t.strip), Second: int32(t.second), Third: int32(t.third)}
 	}
 	all := make([]lanes.Step, len(steps))
 	for i, s := range steps {
-		all[i] = lanes.Step{Does: s.does, Out: operand(s.out), A: operand(s.a), B: operand(s.b), C: operand(s.c)}
+		all[i] = lanes.Step{Does: s.does, Out: at(s.out), A: at(s.a), B: at(s.b), C: at(s.c)}
+		f.relink(operand{&all[i].Out.At, s.out.ref}, operand{&all[i].A.At, s.a.ref}, operand{&all[i].B.At, s.b.ref}, operand{&all[i].C.At, s.c.ref})
 	}
 	return unsafe.Pointer(&all[0])
 }

@@ -45,6 +45,7 @@ type instr struct {
 	op           lanes.Op
 	begins       bool   // a sum over rows: the first block of a seat does not add to anything
 	steps        []step // of a formula
+	step         int    // of a load or a store that has a direct form, see [directOf]
 }
 
 func (i *instr) refs() []ref {

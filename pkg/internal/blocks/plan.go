@@ -149,8 +149,15 @@ func (p *plan) joined(in, n *node) bool {
 
 // counts reports whether a node sums one number of each row, such as its accepted proposals. That is cheap to store, and to sum afterwards: if a stretch has no
 // sums, any thread can take any block, and so a faster one takes more.
+//
+// The exception is the norm of a long vector, whose squares would take longer to store than to sum.
 func (p *plan) counts(n *node) bool {
-	return p.sums[n.id] && n.op == backends.OpTypeReduceSum && n.in[0].shape.Size() == p.families[p.family[n.id]].rows
+	if !p.sums[n.id] || n.op != backends.OpTypeReduceSum || n.in[0].shape.Size() != p.families[p.family[n.id]].rows {
+		return false
+	}
+	x := n.in[0]
+	norm := x.op == backends.OpTypeMul && x.in[0] == x.in[1] && x.shape.Size() >= 1<<16 && p.family[x.in[0].id] != p.family[n.id]
+	return !norm
 }
 
 // order assigns levels to the operations: an operand from another stretch, or one that is computed as a whole array, has a lower level. So

@@ -2,6 +2,7 @@ package blocks
 
 import (
 	"reflect"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -47,6 +48,7 @@ type port struct {
 // If there are fewer blocks than threads, or a few more, several threads work on a block together: its operations are divided into stages.
 type blocked struct {
 	ops    []instr
+	direct *direct // nil if there is none; in a frame it follows the operations
 	pieces int     // of each stage, for as many threads; 1 if no threads work together
 	runs   [][]int // for each piece of each stage, the ends of the operations that run at once: they cannot be interrupted
 	// For each stage, see joint.
@@ -121,6 +123,9 @@ func (p *program) arrange() {
 				b.ops = withFormulas(b.ops)
 			}
 			bytes := b.schedule(threads, b.arrange())
+			if b.pieces == 1 {
+				b.direct = directOf(b.ops)
+			}
 			p.seats, p.seat, p.threads = max(p.seats, p.owner.memoriesOf(b)), max(p.seat, bytes), max(p.threads, p.owner.threadsOf(b))
 		}
 	}
@@ -188,11 +193,7 @@ func (p *program) frame() *frame {
 				op.C = f.placed(o.steps, seat)
 			}
 			out[i] = set.Op(o.kernel, op)
-			for _, at := range []operand{{&out[i].Out, o.out}, {&out[i].A, o.a}} {
-				if at.place != nil && at.space == external {
-					f.operands = append(f.operands, at)
-				}
-			}
+			f.relink(operand{&out[i].Out, o.out}, operand{&out[i].A, o.a})
 		}
 		return out
 	}
@@ -201,8 +202,12 @@ func (p *program) frame() *frame {
 		if t.blocks == nil {
 			all = append(all, placed(t.ops, 0))
 		} else {
+			ops := t.blocks.ops
+			if t.blocks.direct != nil {
+				ops = append(slices.Clip(ops), t.blocks.direct.instr)
+			}
 			for s := range p.owner.memoriesOf(t.blocks) {
-				all = append(all, placed(t.blocks.ops, s))
+				all = append(all, placed(ops, s))
 			}
 		}
 		f.ops = append(f.ops, all)
@@ -268,6 +273,10 @@ func (p *program) blocks(f *frame, b *blocked, ops [][]lanes.Op, c *workerPool) 
 
 // run runs one of the pieces of all stages for a block.
 func (b *blocked) run(set *lanes.Set, ops []lanes.Op, block, piece int) {
+	if b.direct != nil && block < b.direct.blocks {
+		set.Run(ops[len(b.ops):], block)
+		return
+	}
 	from := 0
 	if piece > 0 {
 		before := b.runs[piece-1]

@@ -2941,10 +2941,11 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10ec8348 // subq $16, %rsp
 	LONG $0x204f8b48 // movq 32(%rdi), %rcx
 	LONG $0x50578b48 // movq 80(%rdi), %rdx
-	LONG $0x68f26b48 // imulq $104, %rdx, %rsi
-	WORD $0x0148; BYTE $0xce // addq %rcx, %rsi
+	LONG $0x68c26b4c // imulq $104, %rdx, %r8
+	WORD $0x0149; BYTE $0xc8 // addq %rcx, %r8
+	LONG $0x77af0f48; BYTE $0x58 // imulq 88(%rdi), %rsi
+	WORD $0x0148; BYTE $0xf0 // addq %rsi, %rax
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	WORD $0xff31 // xorl %edi, %edi
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
@@ -2952,51 +2953,51 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
 	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	WORD $0x1beb // jmp .LBB38_2
-	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	WORD $0x15eb // jmp .LBB38_2
+	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB38_3:
-	WORD $0xff48; BYTE $0xc7 // incq %rdi
-	WORD $0x3948; BYTE $0xc7 // cmpq %rax, %rdi
-	LONG $0x0732840f; WORD $0x0000 // je .LBB38_4
+	WORD $0xff48; BYTE $0xc6 // incq %rsi
+	WORD $0x3948; BYTE $0xc6 // cmpq %rax, %rsi
+	LONG $0x07328d0f; WORD $0x0000 // jge .LBB38_4
 	// .LBB38_2:
-	WORD $0x8949; BYTE $0xc8 // movq %rcx, %r8
+	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
 	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
 	WORD $0x157f // jg .LBB38_6
 	WORD $0xeaeb // jmp .LBB38_3
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB38_42:
-	LONG $0x68c08349 // addq $104, %r8
-	WORD $0x3949; BYTE $0xf0 // cmpq %rsi, %r8
+	LONG $0x68c78348 // addq $104, %rdi
+	WORD $0x394c; BYTE $0xc7 // cmpq %r8, %rdi
 	WORD $0xd773 // jae .LBB38_3
 	// .LBB38_6:
-	LONG $0x20488b4d // movq 32(%r8), %r9
+	LONG $0x204f8b4c // movq 32(%rdi), %r9
 	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
 	WORD $0x4c74 // je .LBB38_8
-	LONG $0x28508b4d // movq 40(%r8), %r10
-	LONG $0xd7af0f4c // imulq %rdi, %r10
+	LONG $0x28578b4c // movq 40(%rdi), %r10
+	LONG $0xd6af0f4c // imulq %rsi, %r10
 	LONG $0x111c8d4f // leaq (%r9,%r10), %r11
-	LONG $0x30586349 // movslq 48(%r8), %rbx
-	LONG $0x3470634d // movslq 52(%r8), %r14
-	LONG $0x287c81c4; WORD $0x110c // vmovaps (%r9,%r10), %ymm1
-	LONG $0x287c81c4; WORD $0x1144; BYTE $0x20 // vmovaps 32(%r9,%r10), %ymm0
+	LONG $0x305f6348 // movslq 48(%rdi), %rbx
+	LONG $0x3477634c // movslq 52(%rdi), %r14
+	LONG $0x107c81c4; WORD $0x110c // vmovups (%r9,%r10), %ymm1
+	LONG $0x107c81c4; WORD $0x1144; BYTE $0x20 // vmovups 32(%r9,%r10), %ymm0
 	LONG $0x1b0c8d4d // leaq (%r11,%rbx), %r9
-	LONG $0x287ca1c4; WORD $0x1b24 // vmovaps (%rbx,%r11), %ymm4
-	LONG $0x287ca1c4; WORD $0x1b7c; BYTE $0x20 // vmovaps 32(%rbx,%r11), %ymm7
-	LONG $0x287c81c4; WORD $0x1e1c // vmovaps (%r14,%r11), %ymm3
-	LONG $0x287c81c4; WORD $0x1e74; BYTE $0x20 // vmovaps 32(%r14,%r11), %ymm6
-	LONG $0x287c81c4; WORD $0x0e14 // vmovaps (%r14,%r9), %ymm2
-	LONG $0x287c81c4; WORD $0x0e6c; BYTE $0x20 // vmovaps 32(%r14,%r9), %ymm5
+	LONG $0x107ca1c4; WORD $0x1b24 // vmovups (%rbx,%r11), %ymm4
+	LONG $0x107ca1c4; WORD $0x1b7c; BYTE $0x20 // vmovups 32(%rbx,%r11), %ymm7
+	LONG $0x107c81c4; WORD $0x1e1c // vmovups (%r14,%r11), %ymm3
+	LONG $0x107c81c4; WORD $0x1e74; BYTE $0x20 // vmovups 32(%r14,%r11), %ymm6
+	LONG $0x107c81c4; WORD $0x0e14 // vmovups (%r14,%r9), %ymm2
+	LONG $0x107c81c4; WORD $0x0e6c; BYTE $0x20 // vmovups 32(%r14,%r9), %ymm5
 	// .LBB38_8:
-	WORD $0x8b4d; BYTE $0x08 // movq (%r8), %r9
+	WORD $0x8b4c; BYTE $0x0f // movq (%rdi), %r9
 	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
 	LONG $0x00ad850f; WORD $0x0000 // jne .LBB38_9
-	LONG $0x38488b4d // movq 56(%r8), %r9
-	LONG $0x40508b4d // movq 64(%r8), %r10
-	LONG $0xd7af0f4c // imulq %rdi, %r10
+	LONG $0x384f8b4c // movq 56(%rdi), %r9
+	LONG $0x40578b4c // movq 64(%rdi), %r10
+	LONG $0xd6af0f4c // imulq %rsi, %r10
 	LONG $0x111c8d4f // leaq (%r9,%r10), %r11
-	LONG $0x48586349 // movslq 72(%r8), %rbx
+	LONG $0x485f6348 // movslq 72(%rdi), %rbx
 	LONG $0x597c81c4; WORD $0x1144; BYTE $0x20 // vmulps 32(%r9,%r10), %ymm0, %ymm0
-	LONG $0x4c70634d // movslq 76(%r8), %r14
+	LONG $0x4c77634c // movslq 76(%rdi), %r14
 	LONG $0x597481c4; WORD $0x110c // vmulps (%r9,%r10), %ymm1, %ymm1
 	LONG $0x1b0c8d4d // leaq (%r11,%rbx), %r9
 	LONG $0x5944a1c4; WORD $0x1b7c; BYTE $0x20 // vmulps 32(%rbx,%r11), %ymm7, %ymm7
@@ -3006,19 +3007,19 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x595481c4; WORD $0x0e6c; BYTE $0x20 // vmulps 32(%r14,%r9), %ymm5, %ymm5
 	LONG $0x596c81c4; WORD $0x0e14 // vmulps (%r14,%r9), %ymm2, %ymm2
 	// .LBB38_40:
-	LONG $0x08488b4d // movq 8(%r8), %r9
+	LONG $0x084f8b4c // movq 8(%rdi), %r9
 	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
 	LONG $0xff39840f; WORD $0xffff // je .LBB38_42
-	LONG $0x10508b4d // movq 16(%r8), %r10
-	LONG $0xd7af0f4c // imulq %rdi, %r10
-	LONG $0x297c81c4; WORD $0x1144; BYTE $0x20 // vmovaps %ymm0, 32(%r9,%r10)
-	LONG $0x297c81c4; WORD $0x110c // vmovaps %ymm1, (%r9,%r10)
-	LONG $0x297c81c4; WORD $0x117c; BYTE $0x60 // vmovaps %ymm7, 96(%r9,%r10)
-	LONG $0x297c81c4; WORD $0x1164; BYTE $0x40 // vmovaps %ymm4, 64(%r9,%r10)
-	QUAD $0x00a011b4297c81c4; WORD $0x0000 // vmovaps %ymm6, 160(%r9,%r10)
-	QUAD $0x0080119c297c81c4; WORD $0x0000 // vmovaps %ymm3, 128(%r9,%r10)
-	QUAD $0x00e011ac297c81c4; WORD $0x0000 // vmovaps %ymm5, 224(%r9,%r10)
-	QUAD $0x00c01194297c81c4; WORD $0x0000 // vmovaps %ymm2, 192(%r9,%r10)
+	LONG $0x10578b4c // movq 16(%rdi), %r10
+	LONG $0xd6af0f4c // imulq %rsi, %r10
+	LONG $0x117c81c4; WORD $0x1144; BYTE $0x20 // vmovups %ymm0, 32(%r9,%r10)
+	LONG $0x117c81c4; WORD $0x110c // vmovups %ymm1, (%r9,%r10)
+	LONG $0x117c81c4; WORD $0x117c; BYTE $0x60 // vmovups %ymm7, 96(%r9,%r10)
+	LONG $0x117c81c4; WORD $0x1164; BYTE $0x40 // vmovups %ymm4, 64(%r9,%r10)
+	QUAD $0x00a011b4117c81c4; WORD $0x0000 // vmovups %ymm6, 160(%r9,%r10)
+	QUAD $0x0080119c117c81c4; WORD $0x0000 // vmovups %ymm3, 128(%r9,%r10)
+	QUAD $0x00e011ac117c81c4; WORD $0x0000 // vmovups %ymm5, 224(%r9,%r10)
+	QUAD $0x00c01194117c81c4; WORD $0x0000 // vmovups %ymm2, 192(%r9,%r10)
 	LONG $0xfffee9e9; BYTE $0xff // jmp .LBB38_42
 	// .LBB38_9:
 	LONG $0x06f98349 // cmpq $6, %r9
@@ -3031,38 +3032,38 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x028c840f; WORD $0x0000 // je .LBB38_34
 	LONG $0x0bf98349 // cmpq $11, %r9
 	LONG $0xff71850f; WORD $0xffff // jne .LBB38_40
-	LONG $0x40488b4d // movq 64(%r8), %r9
-	LONG $0xcfaf0f4c // imulq %rdi, %r9
-	LONG $0x38508b4d // movq 56(%r8), %r10
-	LONG $0x50588b4d // movq 80(%r8), %r11
+	LONG $0x404f8b4c // movq 64(%rdi), %r9
+	LONG $0xceaf0f4c // imulq %rsi, %r9
+	LONG $0x38578b4c // movq 56(%rdi), %r10
+	LONG $0x505f8b4c // movq 80(%rdi), %r11
 	LONG $0x0a1c8d4b // leaq (%r10,%r9), %rbx
-	LONG $0x4870634d // movslq 72(%r8), %r14
+	LONG $0x4877634c // movslq 72(%rdi), %r14
 	LONG $0xd075894c // movq %r14, -48(%rbp)
-	LONG $0x4c70634d // movslq 76(%r8), %r14
+	LONG $0x4c77634c // movslq 76(%rdi), %r14
 	LONG $0xc875894c // movq %r14, -56(%rbp)
-	LONG $0x58608b4d // movq 88(%r8), %r12
-	LONG $0xe7af0f4c // imulq %rdi, %r12
+	LONG $0x58678b4c // movq 88(%rdi), %r12
+	LONG $0xe6af0f4c // imulq %rsi, %r12
 	LONG $0x232c8d4f // leaq (%r11,%r12), %r13
-	LONG $0x6070634d // movslq 96(%r8), %r14
-	LONG $0x6478634d // movslq 100(%r8), %r15
-	LONG $0x287c01c4; WORD $0x0a04 // vmovaps (%r10,%r9), %ymm8
-	LONG $0x287c01c4; WORD $0x0a4c; BYTE $0x20 // vmovaps 32(%r10,%r9), %ymm9
+	LONG $0x6077634c // movslq 96(%rdi), %r14
+	LONG $0x647f634c // movslq 100(%rdi), %r15
+	LONG $0x107c01c4; WORD $0x0a04 // vmovups (%r10,%r9), %ymm8
+	LONG $0x107c01c4; WORD $0x0a4c; BYTE $0x20 // vmovups 32(%r10,%r9), %ymm9
 	LONG $0xac3582c4; WORD $0x2344; BYTE $0x20 // vfnmadd213ps 32(%r11,%r12), %ymm9, %ymm0
 	LONG $0xac3d82c4; WORD $0x230c // vfnmadd213ps (%r11,%r12), %ymm8, %ymm1
 	LONG $0xd0558b4c // movq -48(%rbp), %r10
 	LONG $0x130c8d4e // leaq (%rbx,%r10), %r9
-	LONG $0x287c41c4; WORD $0x1a04 // vmovaps (%r10,%rbx), %ymm8
-	LONG $0x287c41c4; WORD $0x1a4c; BYTE $0x20 // vmovaps 32(%r10,%rbx), %ymm9
+	LONG $0x107c41c4; WORD $0x1a04 // vmovups (%r10,%rbx), %ymm8
+	LONG $0x107c41c4; WORD $0x1a4c; BYTE $0x20 // vmovups 32(%r10,%rbx), %ymm9
 	LONG $0x35548d4f; BYTE $0x00 // leaq (%r13,%r14), %r10
 	LONG $0xac3582c4; WORD $0x2e7c; BYTE $0x20 // vfnmadd213ps 32(%r14,%r13), %ymm9, %ymm7
 	LONG $0xac3d82c4; WORD $0x2e24 // vfnmadd213ps (%r14,%r13), %ymm8, %ymm4
 	LONG $0xc85d8b4c // movq -56(%rbp), %r11
-	LONG $0x287c41c4; WORD $0x1b04 // vmovaps (%r11,%rbx), %ymm8
-	LONG $0x287c41c4; WORD $0x1b4c; BYTE $0x20 // vmovaps 32(%r11,%rbx), %ymm9
+	LONG $0x107c41c4; WORD $0x1b04 // vmovups (%r11,%rbx), %ymm8
+	LONG $0x107c41c4; WORD $0x1b4c; BYTE $0x20 // vmovups 32(%r11,%rbx), %ymm9
 	LONG $0xac3582c4; WORD $0x2f74; BYTE $0x20 // vfnmadd213ps 32(%r15,%r13), %ymm9, %ymm6
 	LONG $0xac3d82c4; WORD $0x2f1c // vfnmadd213ps (%r15,%r13), %ymm8, %ymm3
-	LONG $0x287c01c4; WORD $0x0b04 // vmovaps (%r11,%r9), %ymm8
-	LONG $0x287c01c4; WORD $0x0b4c; BYTE $0x20 // vmovaps 32(%r11,%r9), %ymm9
+	LONG $0x107c01c4; WORD $0x0b04 // vmovups (%r11,%r9), %ymm8
+	LONG $0x107c01c4; WORD $0x0b4c; BYTE $0x20 // vmovups 32(%r11,%r9), %ymm9
 	LONG $0xac3582c4; WORD $0x176c; BYTE $0x20 // vfnmadd213ps 32(%r15,%r10), %ymm9, %ymm5
 	LONG $0xac3d82c4; WORD $0x1714 // vfnmadd213ps (%r15,%r10), %ymm8, %ymm2
 	LONG $0xfffebbe9; BYTE $0xff // jmp .LBB38_40
@@ -3075,38 +3076,38 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x0426840f; WORD $0x0000 // je .LBB38_37
 	LONG $0x03f98349 // cmpq $3, %r9
 	LONG $0xfe93850f; WORD $0xffff // jne .LBB38_40
-	LONG $0x40488b4d // movq 64(%r8), %r9
-	LONG $0xcfaf0f4c // imulq %rdi, %r9
-	LONG $0x38508b4d // movq 56(%r8), %r10
-	LONG $0x50588b4d // movq 80(%r8), %r11
+	LONG $0x404f8b4c // movq 64(%rdi), %r9
+	LONG $0xceaf0f4c // imulq %rsi, %r9
+	LONG $0x38578b4c // movq 56(%rdi), %r10
+	LONG $0x505f8b4c // movq 80(%rdi), %r11
 	LONG $0x0a1c8d4b // leaq (%r10,%r9), %rbx
-	LONG $0x4870634d // movslq 72(%r8), %r14
+	LONG $0x4877634c // movslq 72(%rdi), %r14
 	LONG $0xd075894c // movq %r14, -48(%rbp)
-	LONG $0x4c70634d // movslq 76(%r8), %r14
+	LONG $0x4c77634c // movslq 76(%rdi), %r14
 	LONG $0xc875894c // movq %r14, -56(%rbp)
-	LONG $0x58608b4d // movq 88(%r8), %r12
-	LONG $0xe7af0f4c // imulq %rdi, %r12
+	LONG $0x58678b4c // movq 88(%rdi), %r12
+	LONG $0xe6af0f4c // imulq %rsi, %r12
 	LONG $0x232c8d4f // leaq (%r11,%r12), %r13
-	LONG $0x6070634d // movslq 96(%r8), %r14
-	LONG $0x6478634d // movslq 100(%r8), %r15
-	LONG $0x287c01c4; WORD $0x0a04 // vmovaps (%r10,%r9), %ymm8
-	LONG $0x287c01c4; WORD $0x0a4c; BYTE $0x20 // vmovaps 32(%r10,%r9), %ymm9
+	LONG $0x6077634c // movslq 96(%rdi), %r14
+	LONG $0x647f634c // movslq 100(%rdi), %r15
+	LONG $0x107c01c4; WORD $0x0a04 // vmovups (%r10,%r9), %ymm8
+	LONG $0x107c01c4; WORD $0x0a4c; BYTE $0x20 // vmovups 32(%r10,%r9), %ymm9
 	LONG $0xb83582c4; WORD $0x2344; BYTE $0x20 // vfmadd231ps 32(%r11,%r12), %ymm9, %ymm0
 	LONG $0xb83d82c4; WORD $0x230c // vfmadd231ps (%r11,%r12), %ymm8, %ymm1
 	LONG $0xd0558b4c // movq -48(%rbp), %r10
 	LONG $0x130c8d4e // leaq (%rbx,%r10), %r9
-	LONG $0x287c41c4; WORD $0x1a04 // vmovaps (%r10,%rbx), %ymm8
-	LONG $0x287c41c4; WORD $0x1a4c; BYTE $0x20 // vmovaps 32(%r10,%rbx), %ymm9
+	LONG $0x107c41c4; WORD $0x1a04 // vmovups (%r10,%rbx), %ymm8
+	LONG $0x107c41c4; WORD $0x1a4c; BYTE $0x20 // vmovups 32(%r10,%rbx), %ymm9
 	LONG $0x35548d4f; BYTE $0x00 // leaq (%r13,%r14), %r10
 	LONG $0xb83582c4; WORD $0x2e7c; BYTE $0x20 // vfmadd231ps 32(%r14,%r13), %ymm9, %ymm7
 	LONG $0xb83d82c4; WORD $0x2e24 // vfmadd231ps (%r14,%r13), %ymm8, %ymm4
 	LONG $0xc85d8b4c // movq -56(%rbp), %r11
-	LONG $0x287c41c4; WORD $0x1b04 // vmovaps (%r11,%rbx), %ymm8
-	LONG $0x287c41c4; WORD $0x1b4c; BYTE $0x20 // vmovaps 32(%r11,%rbx), %ymm9
+	LONG $0x107c41c4; WORD $0x1b04 // vmovups (%r11,%rbx), %ymm8
+	LONG $0x107c41c4; WORD $0x1b4c; BYTE $0x20 // vmovups 32(%r11,%rbx), %ymm9
 	LONG $0xb83582c4; WORD $0x2f74; BYTE $0x20 // vfmadd231ps 32(%r15,%r13), %ymm9, %ymm6
 	LONG $0xb83d82c4; WORD $0x2f1c // vfmadd231ps (%r15,%r13), %ymm8, %ymm3
-	LONG $0x287c01c4; WORD $0x0b04 // vmovaps (%r11,%r9), %ymm8
-	LONG $0x287c01c4; WORD $0x0b4c; BYTE $0x20 // vmovaps 32(%r11,%r9), %ymm9
+	LONG $0x107c01c4; WORD $0x0b04 // vmovups (%r11,%r9), %ymm8
+	LONG $0x107c01c4; WORD $0x0b4c; BYTE $0x20 // vmovups 32(%r11,%r9), %ymm9
 	LONG $0xb83582c4; WORD $0x176c; BYTE $0x20 // vfmadd231ps 32(%r15,%r10), %ymm9, %ymm5
 	LONG $0xb83d82c4; WORD $0x1714 // vfmadd231ps (%r15,%r10), %ymm8, %ymm2
 	LONG $0xfffddde9; BYTE $0xff // jmp .LBB38_40
@@ -3117,14 +3118,14 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x025a840f; WORD $0x0000 // je .LBB38_35
 	LONG $0x09f98349 // cmpq $9, %r9
 	LONG $0xfdbf850f; WORD $0xffff // jne .LBB38_40
-	LONG $0x38488b4d // movq 56(%r8), %r9
-	LONG $0x40508b4d // movq 64(%r8), %r10
-	LONG $0xd7af0f4c // imulq %rdi, %r10
+	LONG $0x384f8b4c // movq 56(%rdi), %r9
+	LONG $0x40578b4c // movq 64(%rdi), %r10
+	LONG $0xd6af0f4c // imulq %rsi, %r10
 	LONG $0x5e7c81c4; WORD $0x1144; BYTE $0x20 // vdivps 32(%r9,%r10), %ymm0, %ymm0
 	LONG $0x5e7481c4; WORD $0x110c // vdivps (%r9,%r10), %ymm1, %ymm1
 	WORD $0x014d; BYTE $0xd1 // addq %r10, %r9
-	LONG $0x4850634d // movslq 72(%r8), %r10
-	LONG $0x4c58634d // movslq 76(%r8), %r11
+	LONG $0x4857634c // movslq 72(%rdi), %r10
+	LONG $0x4c5f634c // movslq 76(%rdi), %r11
 	LONG $0x111c8d4b // leaq (%r9,%r10), %rbx
 	LONG $0x5e4481c4; WORD $0x0a7c; BYTE $0x20 // vdivps 32(%r10,%r9), %ymm7, %ymm7
 	LONG $0x5e5c81c4; WORD $0x0a24 // vdivps (%r10,%r9), %ymm4, %ymm4
@@ -3164,74 +3165,74 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xed51fcc5 // vsqrtps %ymm5, %ymm5
 	LONG $0xfffcefe9; BYTE $0xff // jmp .LBB38_40
 	// .LBB38_34:
-	LONG $0x38488b4d // movq 56(%r8), %r9
-	LONG $0x40508b4d // movq 64(%r8), %r10
-	LONG $0xd7af0f4c // imulq %rdi, %r10
+	LONG $0x384f8b4c // movq 56(%rdi), %r9
+	LONG $0x40578b4c // movq 64(%rdi), %r10
+	LONG $0xd6af0f4c // imulq %rsi, %r10
 	LONG $0x111c8d4f // leaq (%r9,%r10), %r11
-	LONG $0x48586349 // movslq 72(%r8), %rbx
-	LONG $0x4c70634d // movslq 76(%r8), %r14
-	LONG $0x287c01c4; WORD $0x1104 // vmovaps (%r9,%r10), %ymm8
-	LONG $0x287c01c4; WORD $0x114c; BYTE $0x20 // vmovaps 32(%r9,%r10), %ymm9
+	LONG $0x485f6348 // movslq 72(%rdi), %rbx
+	LONG $0x4c77634c // movslq 76(%rdi), %r14
+	LONG $0x107c01c4; WORD $0x1104 // vmovups (%r9,%r10), %ymm8
+	LONG $0x107c01c4; WORD $0x114c; BYTE $0x20 // vmovups 32(%r9,%r10), %ymm9
 	LONG $0xc05eb4c5 // vdivps %ymm0, %ymm9, %ymm0
 	LONG $0xc95ebcc5 // vdivps %ymm1, %ymm8, %ymm1
 	LONG $0x1b0c8d4d // leaq (%r11,%rbx), %r9
-	LONG $0x287c21c4; WORD $0x1b44; BYTE $0x20 // vmovaps 32(%rbx,%r11), %ymm8
+	LONG $0x107c21c4; WORD $0x1b44; BYTE $0x20 // vmovups 32(%rbx,%r11), %ymm8
 	LONG $0xff5ebcc5 // vdivps %ymm7, %ymm8, %ymm7
-	LONG $0x287c21c4; WORD $0x1b04 // vmovaps (%rbx,%r11), %ymm8
+	LONG $0x107c21c4; WORD $0x1b04 // vmovups (%rbx,%r11), %ymm8
 	LONG $0xe45ebcc5 // vdivps %ymm4, %ymm8, %ymm4
-	LONG $0x287c01c4; WORD $0x1e44; BYTE $0x20 // vmovaps 32(%r14,%r11), %ymm8
+	LONG $0x107c01c4; WORD $0x1e44; BYTE $0x20 // vmovups 32(%r14,%r11), %ymm8
 	LONG $0xf65ebcc5 // vdivps %ymm6, %ymm8, %ymm6
-	LONG $0x287c01c4; WORD $0x1e04 // vmovaps (%r14,%r11), %ymm8
+	LONG $0x107c01c4; WORD $0x1e04 // vmovups (%r14,%r11), %ymm8
 	LONG $0xdb5ebcc5 // vdivps %ymm3, %ymm8, %ymm3
-	LONG $0x287c01c4; WORD $0x0e44; BYTE $0x20 // vmovaps 32(%r14,%r9), %ymm8
+	LONG $0x107c01c4; WORD $0x0e44; BYTE $0x20 // vmovups 32(%r14,%r9), %ymm8
 	LONG $0xed5ebcc5 // vdivps %ymm5, %ymm8, %ymm5
-	LONG $0x287c01c4; WORD $0x0e04 // vmovaps (%r14,%r9), %ymm8
+	LONG $0x107c01c4; WORD $0x0e04 // vmovups (%r14,%r9), %ymm8
 	LONG $0xd25ebcc5 // vdivps %ymm2, %ymm8, %ymm2
 	LONG $0xfffc7ae9; BYTE $0xff // jmp .LBB38_40
 	// .LBB38_33:
-	LONG $0x40488b4d // movq 64(%r8), %r9
-	LONG $0xcfaf0f4c // imulq %rdi, %r9
-	LONG $0x38508b4d // movq 56(%r8), %r10
-	LONG $0x50588b4d // movq 80(%r8), %r11
+	LONG $0x404f8b4c // movq 64(%rdi), %r9
+	LONG $0xceaf0f4c // imulq %rsi, %r9
+	LONG $0x38578b4c // movq 56(%rdi), %r10
+	LONG $0x505f8b4c // movq 80(%rdi), %r11
 	LONG $0x0a1c8d4b // leaq (%r10,%r9), %rbx
-	LONG $0x4870634d // movslq 72(%r8), %r14
+	LONG $0x4877634c // movslq 72(%rdi), %r14
 	LONG $0xd075894c // movq %r14, -48(%rbp)
-	LONG $0x4c70634d // movslq 76(%r8), %r14
+	LONG $0x4c77634c // movslq 76(%rdi), %r14
 	LONG $0xc875894c // movq %r14, -56(%rbp)
-	LONG $0x58608b4d // movq 88(%r8), %r12
-	LONG $0xe7af0f4c // imulq %rdi, %r12
+	LONG $0x58678b4c // movq 88(%rdi), %r12
+	LONG $0xe6af0f4c // imulq %rsi, %r12
 	LONG $0x232c8d4f // leaq (%r11,%r12), %r13
-	LONG $0x6070634d // movslq 96(%r8), %r14
-	LONG $0x6478634d // movslq 100(%r8), %r15
-	LONG $0x287c01c4; WORD $0x0a04 // vmovaps (%r10,%r9), %ymm8
-	LONG $0x287c01c4; WORD $0x0a4c; BYTE $0x20 // vmovaps 32(%r10,%r9), %ymm9
+	LONG $0x6077634c // movslq 96(%rdi), %r14
+	LONG $0x647f634c // movslq 100(%rdi), %r15
+	LONG $0x107c01c4; WORD $0x0a04 // vmovups (%r10,%r9), %ymm8
+	LONG $0x107c01c4; WORD $0x0a4c; BYTE $0x20 // vmovups 32(%r10,%r9), %ymm9
 	LONG $0xbc3582c4; WORD $0x2344; BYTE $0x20 // vfnmadd231ps 32(%r11,%r12), %ymm9, %ymm0
 	LONG $0xbc3d82c4; WORD $0x230c // vfnmadd231ps (%r11,%r12), %ymm8, %ymm1
 	LONG $0xd0558b4c // movq -48(%rbp), %r10
 	LONG $0x130c8d4e // leaq (%rbx,%r10), %r9
-	LONG $0x287c41c4; WORD $0x1a04 // vmovaps (%r10,%rbx), %ymm8
-	LONG $0x287c41c4; WORD $0x1a4c; BYTE $0x20 // vmovaps 32(%r10,%rbx), %ymm9
+	LONG $0x107c41c4; WORD $0x1a04 // vmovups (%r10,%rbx), %ymm8
+	LONG $0x107c41c4; WORD $0x1a4c; BYTE $0x20 // vmovups 32(%r10,%rbx), %ymm9
 	LONG $0x35548d4f; BYTE $0x00 // leaq (%r13,%r14), %r10
 	LONG $0xbc3582c4; WORD $0x2e7c; BYTE $0x20 // vfnmadd231ps 32(%r14,%r13), %ymm9, %ymm7
 	LONG $0xbc3d82c4; WORD $0x2e24 // vfnmadd231ps (%r14,%r13), %ymm8, %ymm4
 	LONG $0xc85d8b4c // movq -56(%rbp), %r11
-	LONG $0x287c41c4; WORD $0x1b04 // vmovaps (%r11,%rbx), %ymm8
-	LONG $0x287c41c4; WORD $0x1b4c; BYTE $0x20 // vmovaps 32(%r11,%rbx), %ymm9
+	LONG $0x107c41c4; WORD $0x1b04 // vmovups (%r11,%rbx), %ymm8
+	LONG $0x107c41c4; WORD $0x1b4c; BYTE $0x20 // vmovups 32(%r11,%rbx), %ymm9
 	LONG $0xbc3582c4; WORD $0x2f74; BYTE $0x20 // vfnmadd231ps 32(%r15,%r13), %ymm9, %ymm6
 	LONG $0xbc3d82c4; WORD $0x2f1c // vfnmadd231ps (%r15,%r13), %ymm8, %ymm3
-	LONG $0x287c01c4; WORD $0x0b04 // vmovaps (%r11,%r9), %ymm8
-	LONG $0x287c01c4; WORD $0x0b4c; BYTE $0x20 // vmovaps 32(%r11,%r9), %ymm9
+	LONG $0x107c01c4; WORD $0x0b04 // vmovups (%r11,%r9), %ymm8
+	LONG $0x107c01c4; WORD $0x0b4c; BYTE $0x20 // vmovups 32(%r11,%r9), %ymm9
 	LONG $0xbc3582c4; WORD $0x176c; BYTE $0x20 // vfnmadd231ps 32(%r15,%r10), %ymm9, %ymm5
 	LONG $0xbc3d82c4; WORD $0x1714 // vfnmadd231ps (%r15,%r10), %ymm8, %ymm2
 	LONG $0xfffbc4e9; BYTE $0xff // jmp .LBB38_40
 	// .LBB38_36:
-	LONG $0x38488b4d // movq 56(%r8), %r9
-	LONG $0x40508b4d // movq 64(%r8), %r10
-	LONG $0xd7af0f4c // imulq %rdi, %r10
+	LONG $0x384f8b4c // movq 56(%rdi), %r9
+	LONG $0x40578b4c // movq 64(%rdi), %r10
+	LONG $0xd6af0f4c // imulq %rsi, %r10
 	LONG $0x111c8d4f // leaq (%r9,%r10), %r11
-	LONG $0x48586349 // movslq 72(%r8), %rbx
+	LONG $0x485f6348 // movslq 72(%rdi), %rbx
 	LONG $0x5c7c81c4; WORD $0x1144; BYTE $0x20 // vsubps 32(%r9,%r10), %ymm0, %ymm0
-	LONG $0x4c70634d // movslq 76(%r8), %r14
+	LONG $0x4c77634c // movslq 76(%rdi), %r14
 	LONG $0x5c7481c4; WORD $0x110c // vsubps (%r9,%r10), %ymm1, %ymm1
 	LONG $0x1b0c8d4d // leaq (%r11,%rbx), %r9
 	LONG $0x5c44a1c4; WORD $0x1b7c; BYTE $0x20 // vsubps 32(%rbx,%r11), %ymm7, %ymm7
@@ -3242,38 +3243,38 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x5c6c81c4; WORD $0x0e14 // vsubps (%r14,%r9), %ymm2, %ymm2
 	LONG $0xfffb6fe9; BYTE $0xff // jmp .LBB38_40
 	// .LBB38_35:
-	LONG $0x38488b4d // movq 56(%r8), %r9
-	LONG $0x40508b4d // movq 64(%r8), %r10
-	LONG $0xd7af0f4c // imulq %rdi, %r10
+	LONG $0x384f8b4c // movq 56(%rdi), %r9
+	LONG $0x40578b4c // movq 64(%rdi), %r10
+	LONG $0xd6af0f4c // imulq %rsi, %r10
 	LONG $0x111c8d4f // leaq (%r9,%r10), %r11
-	LONG $0x48586349 // movslq 72(%r8), %rbx
-	LONG $0x4c70634d // movslq 76(%r8), %r14
-	LONG $0x287c01c4; WORD $0x1104 // vmovaps (%r9,%r10), %ymm8
-	LONG $0x287c01c4; WORD $0x114c; BYTE $0x20 // vmovaps 32(%r9,%r10), %ymm9
+	LONG $0x485f6348 // movslq 72(%rdi), %rbx
+	LONG $0x4c77634c // movslq 76(%rdi), %r14
+	LONG $0x107c01c4; WORD $0x1104 // vmovups (%r9,%r10), %ymm8
+	LONG $0x107c01c4; WORD $0x114c; BYTE $0x20 // vmovups 32(%r9,%r10), %ymm9
 	LONG $0xc05cb4c5 // vsubps %ymm0, %ymm9, %ymm0
 	LONG $0xc95cbcc5 // vsubps %ymm1, %ymm8, %ymm1
 	LONG $0x1b0c8d4d // leaq (%r11,%rbx), %r9
-	LONG $0x287c21c4; WORD $0x1b04 // vmovaps (%rbx,%r11), %ymm8
-	LONG $0x287c21c4; WORD $0x1b4c; BYTE $0x20 // vmovaps 32(%rbx,%r11), %ymm9
+	LONG $0x107c21c4; WORD $0x1b04 // vmovups (%rbx,%r11), %ymm8
+	LONG $0x107c21c4; WORD $0x1b4c; BYTE $0x20 // vmovups 32(%rbx,%r11), %ymm9
 	LONG $0xff5cb4c5 // vsubps %ymm7, %ymm9, %ymm7
 	LONG $0xe45cbcc5 // vsubps %ymm4, %ymm8, %ymm4
-	LONG $0x287c01c4; WORD $0x1e04 // vmovaps (%r14,%r11), %ymm8
-	LONG $0x287c01c4; WORD $0x1e4c; BYTE $0x20 // vmovaps 32(%r14,%r11), %ymm9
+	LONG $0x107c01c4; WORD $0x1e04 // vmovups (%r14,%r11), %ymm8
+	LONG $0x107c01c4; WORD $0x1e4c; BYTE $0x20 // vmovups 32(%r14,%r11), %ymm9
 	LONG $0xf65cb4c5 // vsubps %ymm6, %ymm9, %ymm6
 	LONG $0xdb5cbcc5 // vsubps %ymm3, %ymm8, %ymm3
-	LONG $0x287c01c4; WORD $0x0e04 // vmovaps (%r14,%r9), %ymm8
-	LONG $0x287c01c4; WORD $0x0e4c; BYTE $0x20 // vmovaps 32(%r14,%r9), %ymm9
+	LONG $0x107c01c4; WORD $0x0e04 // vmovups (%r14,%r9), %ymm8
+	LONG $0x107c01c4; WORD $0x0e4c; BYTE $0x20 // vmovups 32(%r14,%r9), %ymm9
 	LONG $0xed5cb4c5 // vsubps %ymm5, %ymm9, %ymm5
 	LONG $0xd25cbcc5 // vsubps %ymm2, %ymm8, %ymm2
 	LONG $0xfffafae9; BYTE $0xff // jmp .LBB38_40
 	// .LBB38_38:
-	LONG $0x38488b4d // movq 56(%r8), %r9
-	LONG $0x40508b4d // movq 64(%r8), %r10
-	LONG $0xd7af0f4c // imulq %rdi, %r10
+	LONG $0x384f8b4c // movq 56(%rdi), %r9
+	LONG $0x40578b4c // movq 64(%rdi), %r10
+	LONG $0xd6af0f4c // imulq %rsi, %r10
 	LONG $0x111c8d4f // leaq (%r9,%r10), %r11
-	LONG $0x48586349 // movslq 72(%r8), %rbx
+	LONG $0x485f6348 // movslq 72(%rdi), %rbx
 	LONG $0x587c81c4; WORD $0x1144; BYTE $0x20 // vaddps 32(%r9,%r10), %ymm0, %ymm0
-	LONG $0x4c70634d // movslq 76(%r8), %r14
+	LONG $0x4c77634c // movslq 76(%rdi), %r14
 	LONG $0x587481c4; WORD $0x110c // vaddps (%r9,%r10), %ymm1, %ymm1
 	LONG $0x1b0c8d4d // leaq (%r11,%rbx), %r9
 	LONG $0x5844a1c4; WORD $0x1b7c; BYTE $0x20 // vaddps 32(%rbx,%r11), %ymm7, %ymm7
@@ -3295,38 +3296,38 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xed57bcc5 // vxorps %ymm5, %ymm8, %ymm5
 	LONG $0xfffa77e9; BYTE $0xff // jmp .LBB38_40
 	// .LBB38_37:
-	LONG $0x40488b4d // movq 64(%r8), %r9
-	LONG $0xcfaf0f4c // imulq %rdi, %r9
-	LONG $0x38508b4d // movq 56(%r8), %r10
-	LONG $0x50588b4d // movq 80(%r8), %r11
+	LONG $0x404f8b4c // movq 64(%rdi), %r9
+	LONG $0xceaf0f4c // imulq %rsi, %r9
+	LONG $0x38578b4c // movq 56(%rdi), %r10
+	LONG $0x505f8b4c // movq 80(%rdi), %r11
 	LONG $0x0a1c8d4b // leaq (%r10,%r9), %rbx
-	LONG $0x4870634d // movslq 72(%r8), %r14
+	LONG $0x4877634c // movslq 72(%rdi), %r14
 	LONG $0xd075894c // movq %r14, -48(%rbp)
-	LONG $0x4c70634d // movslq 76(%r8), %r14
+	LONG $0x4c77634c // movslq 76(%rdi), %r14
 	LONG $0xc875894c // movq %r14, -56(%rbp)
-	LONG $0x58608b4d // movq 88(%r8), %r12
-	LONG $0xe7af0f4c // imulq %rdi, %r12
+	LONG $0x58678b4c // movq 88(%rdi), %r12
+	LONG $0xe6af0f4c // imulq %rsi, %r12
 	LONG $0x232c8d4f // leaq (%r11,%r12), %r13
-	LONG $0x6070634d // movslq 96(%r8), %r14
-	LONG $0x6478634d // movslq 100(%r8), %r15
-	LONG $0x287c01c4; WORD $0x0a04 // vmovaps (%r10,%r9), %ymm8
-	LONG $0x287c01c4; WORD $0x0a4c; BYTE $0x20 // vmovaps 32(%r10,%r9), %ymm9
+	LONG $0x6077634c // movslq 96(%rdi), %r14
+	LONG $0x647f634c // movslq 100(%rdi), %r15
+	LONG $0x107c01c4; WORD $0x0a04 // vmovups (%r10,%r9), %ymm8
+	LONG $0x107c01c4; WORD $0x0a4c; BYTE $0x20 // vmovups 32(%r10,%r9), %ymm9
 	LONG $0xa83582c4; WORD $0x2344; BYTE $0x20 // vfmadd213ps 32(%r11,%r12), %ymm9, %ymm0
 	LONG $0xa83d82c4; WORD $0x230c // vfmadd213ps (%r11,%r12), %ymm8, %ymm1
 	LONG $0xd0558b4c // movq -48(%rbp), %r10
 	LONG $0x130c8d4e // leaq (%rbx,%r10), %r9
-	LONG $0x287c41c4; WORD $0x1a04 // vmovaps (%r10,%rbx), %ymm8
-	LONG $0x287c41c4; WORD $0x1a4c; BYTE $0x20 // vmovaps 32(%r10,%rbx), %ymm9
+	LONG $0x107c41c4; WORD $0x1a04 // vmovups (%r10,%rbx), %ymm8
+	LONG $0x107c41c4; WORD $0x1a4c; BYTE $0x20 // vmovups 32(%r10,%rbx), %ymm9
 	LONG $0x35548d4f; BYTE $0x00 // leaq (%r13,%r14), %r10
 	LONG $0xa83582c4; WORD $0x2e7c; BYTE $0x20 // vfmadd213ps 32(%r14,%r13), %ymm9, %ymm7
 	LONG $0xa83d82c4; WORD $0x2e24 // vfmadd213ps (%r14,%r13), %ymm8, %ymm4
 	LONG $0xc85d8b4c // movq -56(%rbp), %r11
-	LONG $0x287c41c4; WORD $0x1b04 // vmovaps (%r11,%rbx), %ymm8
-	LONG $0x287c41c4; WORD $0x1b4c; BYTE $0x20 // vmovaps 32(%r11,%rbx), %ymm9
+	LONG $0x107c41c4; WORD $0x1b04 // vmovups (%r11,%rbx), %ymm8
+	LONG $0x107c41c4; WORD $0x1b4c; BYTE $0x20 // vmovups 32(%r11,%rbx), %ymm9
 	LONG $0xa83582c4; WORD $0x2f74; BYTE $0x20 // vfmadd213ps 32(%r15,%r13), %ymm9, %ymm6
 	LONG $0xa83d82c4; WORD $0x2f1c // vfmadd213ps (%r15,%r13), %ymm8, %ymm3
-	LONG $0x287c01c4; WORD $0x0b04 // vmovaps (%r11,%r9), %ymm8
-	LONG $0x287c01c4; WORD $0x0b4c; BYTE $0x20 // vmovaps 32(%r11,%r9), %ymm9
+	LONG $0x107c01c4; WORD $0x0b04 // vmovups (%r11,%r9), %ymm8
+	LONG $0x107c01c4; WORD $0x0b4c; BYTE $0x20 // vmovups 32(%r11,%r9), %ymm9
 	LONG $0xa83582c4; WORD $0x176c; BYTE $0x20 // vfmadd213ps 32(%r15,%r10), %ymm9, %ymm5
 	LONG $0xa83d82c4; WORD $0x1714 // vfmadd213ps (%r15,%r10), %ymm8, %ymm2
 	LONG $0xfff9c1e9; BYTE $0xff // jmp .LBB38_40

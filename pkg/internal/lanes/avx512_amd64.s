@@ -2301,69 +2301,70 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	BYTE $0x50 // pushq %rax
 	LONG $0x204f8b48 // movq 32(%rdi), %rcx
 	LONG $0x50578b48 // movq 80(%rdi), %rdx
-	LONG $0x68f26b48 // imulq $104, %rdx, %rsi
-	WORD $0x0148; BYTE $0xce // addq %rcx, %rsi
+	LONG $0x68c26b4c // imulq $104, %rdx, %r8
+	LONG $0x77af0f48; BYTE $0x58 // imulq 88(%rdi), %rsi
+	WORD $0x0149; BYTE $0xc8 // addq %rcx, %r8
+	WORD $0x0148; BYTE $0xf0 // addq %rsi, %rax
+	QUAD $0xd7840518487df262; WORD $0x0000 // vbroadcastss .LCPI38_0(%rip), %zmm0
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	QUAD $0xd7880518487df262; WORD $0x0000 // vbroadcastss .LCPI38_0(%rip), %zmm0
-	WORD $0xff31 // xorl %edi, %edi
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
 	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	WORD $0x14eb // jmp .LBB38_2
-	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
+	WORD $0x0eeb // jmp .LBB38_2
+	WORD $0x9066 // nothing, up to a multiple of 16
 	// .LBB38_3:
-	WORD $0xff48; BYTE $0xc7 // incq %rdi
-	WORD $0x3948; BYTE $0xc7 // cmpq %rax, %rdi
-	LONG $0x053d840f; WORD $0x0000 // je .LBB38_4
+	WORD $0xff48; BYTE $0xc6 // incq %rsi
+	WORD $0x3948; BYTE $0xc6 // cmpq %rax, %rsi
+	LONG $0x053d8d0f; WORD $0x0000 // jge .LBB38_4
 	// .LBB38_2:
-	WORD $0x8949; BYTE $0xc8 // movq %rcx, %r8
+	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
 	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
 	WORD $0x157f // jg .LBB38_6
 	WORD $0xeaeb // jmp .LBB38_3
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB38_42:
-	LONG $0x68c08349 // addq $104, %r8
-	WORD $0x3949; BYTE $0xf0 // cmpq %rsi, %r8
+	LONG $0x68c78348 // addq $104, %rdi
+	WORD $0x394c; BYTE $0xc7 // cmpq %r8, %rdi
 	WORD $0xd773 // jae .LBB38_3
 	// .LBB38_6:
-	LONG $0x20488b4d // movq 32(%r8), %r9
+	LONG $0x204f8b4c // movq 32(%rdi), %r9
 	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
 	WORD $0x3474 // je .LBB38_8
-	LONG $0x28508b4d // movq 40(%r8), %r10
-	LONG $0xd7af0f4c // imulq %rdi, %r10
+	LONG $0x28578b4c // movq 40(%rdi), %r10
+	LONG $0xd6af0f4c // imulq %rsi, %r10
 	LONG $0x111c8d4f // leaq (%r9,%r10), %r11
-	LONG $0x30586349 // movslq 48(%r8), %rbx
-	LONG $0x3470634d // movslq 52(%r8), %r14
-	LONG $0x487c9162; WORD $0x1428; BYTE $0x11 // vmovaps (%r9,%r10), %zmm2
+	LONG $0x305f6348 // movslq 48(%rdi), %rbx
+	LONG $0x3477634c // movslq 52(%rdi), %r14
+	LONG $0x487c9162; WORD $0x1410; BYTE $0x11 // vmovups (%r9,%r10), %zmm2
 	LONG $0x1b0c8d4d // leaq (%r11,%rbx), %r9
-	LONG $0x487cb162; WORD $0x2428; BYTE $0x1b // vmovaps (%rbx,%r11), %zmm4
-	LONG $0x487c9162; WORD $0x1c28; BYTE $0x1e // vmovaps (%r14,%r11), %zmm3
-	LONG $0x487c9162; WORD $0x0c28; BYTE $0x0e // vmovaps (%r14,%r9), %zmm1
+	LONG $0x487cb162; WORD $0x2410; BYTE $0x1b // vmovups (%rbx,%r11), %zmm4
+	LONG $0x487c9162; WORD $0x1c10; BYTE $0x1e // vmovups (%r14,%r11), %zmm3
+	LONG $0x487c9162; WORD $0x0c10; BYTE $0x0e // vmovups (%r14,%r9), %zmm1
 	// .LBB38_8:
-	WORD $0x8b4d; BYTE $0x08 // movq (%r8), %r9
+	WORD $0x8b4c; BYTE $0x0f // movq (%rdi), %r9
 	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
 	WORD $0x7175 // jne .LBB38_9
-	LONG $0x38488b4d // movq 56(%r8), %r9
-	LONG $0x40508b4d // movq 64(%r8), %r10
-	LONG $0xd7af0f4c // imulq %rdi, %r10
+	LONG $0x384f8b4c // movq 56(%rdi), %r9
+	LONG $0x40578b4c // movq 64(%rdi), %r10
+	LONG $0xd6af0f4c // imulq %rsi, %r10
 	LONG $0x111c8d4f // leaq (%r9,%r10), %r11
-	LONG $0x48586349 // movslq 72(%r8), %rbx
+	LONG $0x485f6348 // movslq 72(%rdi), %rbx
 	LONG $0x486c9162; WORD $0x1459; BYTE $0x11 // vmulps (%r9,%r10), %zmm2, %zmm2
-	LONG $0x4c48634d // movslq 76(%r8), %r9
+	LONG $0x4c4f634c // movslq 76(%rdi), %r9
 	LONG $0x1b148d4d // leaq (%r11,%rbx), %r10
 	LONG $0x485cb162; WORD $0x2459; BYTE $0x1b // vmulps (%rbx,%r11), %zmm4, %zmm4
 	LONG $0x48649162; WORD $0x1c59; BYTE $0x19 // vmulps (%r9,%r11), %zmm3, %zmm3
 	LONG $0x48749162; WORD $0x0c59; BYTE $0x11 // vmulps (%r9,%r10), %zmm1, %zmm1
 	// .LBB38_40:
-	LONG $0x08488b4d // movq 8(%r8), %r9
+	LONG $0x084f8b4c // movq 8(%rdi), %r9
 	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
 	LONG $0xff6d840f; WORD $0xffff // je .LBB38_42
-	LONG $0x10508b4d // movq 16(%r8), %r10
-	LONG $0xd7af0f4c // imulq %rdi, %r10
-	LONG $0x487c9162; WORD $0x1429; BYTE $0x11 // vmovaps %zmm2, (%r9,%r10)
-	QUAD $0x01116429487c9162 // vmovaps %zmm4, 64(%r9,%r10)
-	QUAD $0x02115c29487c9162 // vmovaps %zmm3, 128(%r9,%r10)
-	QUAD $0x03114c29487c9162 // vmovaps %zmm1, 192(%r9,%r10)
+	LONG $0x10578b4c // movq 16(%rdi), %r10
+	LONG $0xd6af0f4c // imulq %rsi, %r10
+	LONG $0x487c9162; WORD $0x1411; BYTE $0x11 // vmovups %zmm2, (%r9,%r10)
+	QUAD $0x01116411487c9162 // vmovups %zmm4, 64(%r9,%r10)
+	QUAD $0x02115c11487c9162 // vmovups %zmm3, 128(%r9,%r10)
+	QUAD $0x03114c11487c9162 // vmovups %zmm1, 192(%r9,%r10)
 	LONG $0xffff41e9; BYTE $0xff // jmp .LBB38_42
 	// .LBB38_9:
 	LONG $0x06f98349 // cmpq $6, %r9
@@ -2376,29 +2377,29 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x01ea840f; WORD $0x0000 // je .LBB38_34
 	LONG $0x0bf98349 // cmpq $11, %r9
 	WORD $0x9975 // jne .LBB38_40
-	LONG $0x40488b4d // movq 64(%r8), %r9
-	LONG $0xcfaf0f4c // imulq %rdi, %r9
-	LONG $0x38508b4d // movq 56(%r8), %r10
-	LONG $0x50588b4d // movq 80(%r8), %r11
+	LONG $0x404f8b4c // movq 64(%rdi), %r9
+	LONG $0xceaf0f4c // imulq %rsi, %r9
+	LONG $0x38578b4c // movq 56(%rdi), %r10
+	LONG $0x505f8b4c // movq 80(%rdi), %r11
 	LONG $0x0a1c8d4b // leaq (%r10,%r9), %rbx
-	LONG $0x4878634d // movslq 72(%r8), %r15
-	LONG $0x4c70634d // movslq 76(%r8), %r14
+	LONG $0x487f634c // movslq 72(%rdi), %r15
+	LONG $0x4c77634c // movslq 76(%rdi), %r14
 	LONG $0xd075894c // movq %r14, -48(%rbp)
-	LONG $0x58608b4d // movq 88(%r8), %r12
-	LONG $0xe7af0f4c // imulq %rdi, %r12
+	LONG $0x58678b4c // movq 88(%rdi), %r12
+	LONG $0xe6af0f4c // imulq %rsi, %r12
 	LONG $0x232c8d4f // leaq (%r11,%r12), %r13
-	LONG $0x6070634d // movslq 96(%r8), %r14
-	LONG $0x487c9162; WORD $0x2c28; BYTE $0x0a // vmovaps (%r10,%r9), %zmm5
+	LONG $0x6077634c // movslq 96(%rdi), %r14
+	LONG $0x487c9162; WORD $0x2c10; BYTE $0x0a // vmovups (%r10,%r9), %zmm5
 	LONG $0x48559262; WORD $0x14ac; BYTE $0x23 // vfnmadd213ps (%r11,%r12), %zmm5, %zmm2
-	LONG $0x6448634d // movslq 100(%r8), %r9
-	LONG $0x487cd162; WORD $0x2c28; BYTE $0x1f // vmovaps (%r15,%rbx), %zmm5
+	LONG $0x644f634c // movslq 100(%rdi), %r9
+	LONG $0x487cd162; WORD $0x2c10; BYTE $0x1f // vmovups (%r15,%rbx), %zmm5
 	LONG $0x48559262; WORD $0x24ac; BYTE $0x2e // vfnmadd213ps (%r14,%r13), %zmm5, %zmm4
 	LONG $0x3b148d4e // leaq (%rbx,%r15), %r10
 	LONG $0xd07d8b4c // movq -48(%rbp), %r15
-	LONG $0x487cd162; WORD $0x2c28; BYTE $0x1f // vmovaps (%r15,%rbx), %zmm5
+	LONG $0x487cd162; WORD $0x2c10; BYTE $0x1f // vmovups (%r15,%rbx), %zmm5
 	LONG $0x48559262; WORD $0x1cac; BYTE $0x29 // vfnmadd213ps (%r9,%r13), %zmm5, %zmm3
 	LONG $0x2e1c8d4f // leaq (%r14,%r13), %r11
-	LONG $0x487c9162; WORD $0x2c28; BYTE $0x17 // vmovaps (%r15,%r10), %zmm5
+	LONG $0x487c9162; WORD $0x2c10; BYTE $0x17 // vmovups (%r15,%r10), %zmm5
 	LONG $0x48559262; WORD $0x0cac; BYTE $0x19 // vfnmadd213ps (%r9,%r11), %zmm5, %zmm1
 	LONG $0xffff1ce9; BYTE $0xff // jmp .LBB38_40
 	// .LBB38_10:
@@ -2410,29 +2411,29 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x0307840f; WORD $0x0000 // je .LBB38_37
 	LONG $0x03f98349 // cmpq $3, %r9
 	LONG $0xfef4850f; WORD $0xffff // jne .LBB38_40
-	LONG $0x40488b4d // movq 64(%r8), %r9
-	LONG $0xcfaf0f4c // imulq %rdi, %r9
-	LONG $0x38508b4d // movq 56(%r8), %r10
-	LONG $0x50588b4d // movq 80(%r8), %r11
+	LONG $0x404f8b4c // movq 64(%rdi), %r9
+	LONG $0xceaf0f4c // imulq %rsi, %r9
+	LONG $0x38578b4c // movq 56(%rdi), %r10
+	LONG $0x505f8b4c // movq 80(%rdi), %r11
 	LONG $0x0a1c8d4b // leaq (%r10,%r9), %rbx
-	LONG $0x4878634d // movslq 72(%r8), %r15
-	LONG $0x4c70634d // movslq 76(%r8), %r14
+	LONG $0x487f634c // movslq 72(%rdi), %r15
+	LONG $0x4c77634c // movslq 76(%rdi), %r14
 	LONG $0xd075894c // movq %r14, -48(%rbp)
-	LONG $0x58608b4d // movq 88(%r8), %r12
-	LONG $0xe7af0f4c // imulq %rdi, %r12
+	LONG $0x58678b4c // movq 88(%rdi), %r12
+	LONG $0xe6af0f4c // imulq %rsi, %r12
 	LONG $0x232c8d4f // leaq (%r11,%r12), %r13
-	LONG $0x6070634d // movslq 96(%r8), %r14
-	LONG $0x487c9162; WORD $0x2c28; BYTE $0x0a // vmovaps (%r10,%r9), %zmm5
+	LONG $0x6077634c // movslq 96(%rdi), %r14
+	LONG $0x487c9162; WORD $0x2c10; BYTE $0x0a // vmovups (%r10,%r9), %zmm5
 	LONG $0x48559262; WORD $0x14b8; BYTE $0x23 // vfmadd231ps (%r11,%r12), %zmm5, %zmm2
-	LONG $0x6448634d // movslq 100(%r8), %r9
-	LONG $0x487cd162; WORD $0x2c28; BYTE $0x1f // vmovaps (%r15,%rbx), %zmm5
+	LONG $0x644f634c // movslq 100(%rdi), %r9
+	LONG $0x487cd162; WORD $0x2c10; BYTE $0x1f // vmovups (%r15,%rbx), %zmm5
 	LONG $0x48559262; WORD $0x24b8; BYTE $0x2e // vfmadd231ps (%r14,%r13), %zmm5, %zmm4
 	LONG $0x3b148d4e // leaq (%rbx,%r15), %r10
 	LONG $0xd07d8b4c // movq -48(%rbp), %r15
-	LONG $0x487cd162; WORD $0x2c28; BYTE $0x1f // vmovaps (%r15,%rbx), %zmm5
+	LONG $0x487cd162; WORD $0x2c10; BYTE $0x1f // vmovups (%r15,%rbx), %zmm5
 	LONG $0x48559262; WORD $0x1cb8; BYTE $0x29 // vfmadd231ps (%r9,%r13), %zmm5, %zmm3
 	LONG $0x2e1c8d4f // leaq (%r14,%r13), %r11
-	LONG $0x487c9162; WORD $0x2c28; BYTE $0x17 // vmovaps (%r15,%r10), %zmm5
+	LONG $0x487c9162; WORD $0x2c10; BYTE $0x17 // vmovups (%r15,%r10), %zmm5
 	LONG $0x48559262; WORD $0x0cb8; BYTE $0x19 // vfmadd231ps (%r9,%r11), %zmm5, %zmm1
 	LONG $0xfffe77e9; BYTE $0xff // jmp .LBB38_40
 	// .LBB38_20:
@@ -2442,13 +2443,13 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x01bd840f; WORD $0x0000 // je .LBB38_35
 	LONG $0x09f98349 // cmpq $9, %r9
 	LONG $0xfe59850f; WORD $0xffff // jne .LBB38_40
-	LONG $0x38488b4d // movq 56(%r8), %r9
-	LONG $0x40508b4d // movq 64(%r8), %r10
-	LONG $0xd7af0f4c // imulq %rdi, %r10
+	LONG $0x384f8b4c // movq 56(%rdi), %r9
+	LONG $0x40578b4c // movq 64(%rdi), %r10
+	LONG $0xd6af0f4c // imulq %rsi, %r10
 	LONG $0x486c9162; WORD $0x145e; BYTE $0x11 // vdivps (%r9,%r10), %zmm2, %zmm2
 	WORD $0x014d; BYTE $0xd1 // addq %r10, %r9
-	LONG $0x4850634d // movslq 72(%r8), %r10
-	LONG $0x4c58634d // movslq 76(%r8), %r11
+	LONG $0x4857634c // movslq 72(%rdi), %r10
+	LONG $0x4c5f634c // movslq 76(%rdi), %r11
 	LONG $0x111c8d4b // leaq (%r9,%r10), %rbx
 	LONG $0x485c9162; WORD $0x245e; BYTE $0x0a // vdivps (%r10,%r9), %zmm4, %zmm4
 	LONG $0x48649162; WORD $0x1c5e; BYTE $0x0b // vdivps (%r11,%r9), %zmm3, %zmm3
@@ -2477,86 +2478,86 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487cf162; WORD $0xc951 // vsqrtps %zmm1, %zmm1
 	LONG $0xfffdb5e9; BYTE $0xff // jmp .LBB38_40
 	// .LBB38_34:
-	LONG $0x38488b4d // movq 56(%r8), %r9
-	LONG $0x40508b4d // movq 64(%r8), %r10
-	LONG $0xd7af0f4c // imulq %rdi, %r10
+	LONG $0x384f8b4c // movq 56(%rdi), %r9
+	LONG $0x40578b4c // movq 64(%rdi), %r10
+	LONG $0xd6af0f4c // imulq %rsi, %r10
 	LONG $0x111c8d4f // leaq (%r9,%r10), %r11
-	LONG $0x48586349 // movslq 72(%r8), %rbx
-	LONG $0x4c70634d // movslq 76(%r8), %r14
-	LONG $0x487c9162; WORD $0x2c28; BYTE $0x11 // vmovaps (%r9,%r10), %zmm5
+	LONG $0x485f6348 // movslq 72(%rdi), %rbx
+	LONG $0x4c77634c // movslq 76(%rdi), %r14
+	LONG $0x487c9162; WORD $0x2c10; BYTE $0x11 // vmovups (%r9,%r10), %zmm5
 	LONG $0x4854f162; WORD $0xd25e // vdivps %zmm2, %zmm5, %zmm2
 	LONG $0x1b0c8d4d // leaq (%r11,%rbx), %r9
-	LONG $0x487cb162; WORD $0x2c28; BYTE $0x1b // vmovaps (%rbx,%r11), %zmm5
+	LONG $0x487cb162; WORD $0x2c10; BYTE $0x1b // vmovups (%rbx,%r11), %zmm5
 	LONG $0x4854f162; WORD $0xe45e // vdivps %zmm4, %zmm5, %zmm4
-	LONG $0x487c9162; WORD $0x2c28; BYTE $0x1e // vmovaps (%r14,%r11), %zmm5
+	LONG $0x487c9162; WORD $0x2c10; BYTE $0x1e // vmovups (%r14,%r11), %zmm5
 	LONG $0x4854f162; WORD $0xdb5e // vdivps %zmm3, %zmm5, %zmm3
-	LONG $0x487c9162; WORD $0x2c28; BYTE $0x0e // vmovaps (%r14,%r9), %zmm5
+	LONG $0x487c9162; WORD $0x2c10; BYTE $0x0e // vmovups (%r14,%r9), %zmm5
 	LONG $0x4854f162; WORD $0xc95e // vdivps %zmm1, %zmm5, %zmm1
 	LONG $0xfffd60e9; BYTE $0xff // jmp .LBB38_40
 	// .LBB38_33:
-	LONG $0x40488b4d // movq 64(%r8), %r9
-	LONG $0xcfaf0f4c // imulq %rdi, %r9
-	LONG $0x38508b4d // movq 56(%r8), %r10
-	LONG $0x50588b4d // movq 80(%r8), %r11
+	LONG $0x404f8b4c // movq 64(%rdi), %r9
+	LONG $0xceaf0f4c // imulq %rsi, %r9
+	LONG $0x38578b4c // movq 56(%rdi), %r10
+	LONG $0x505f8b4c // movq 80(%rdi), %r11
 	LONG $0x0a1c8d4b // leaq (%r10,%r9), %rbx
-	LONG $0x4878634d // movslq 72(%r8), %r15
-	LONG $0x4c70634d // movslq 76(%r8), %r14
+	LONG $0x487f634c // movslq 72(%rdi), %r15
+	LONG $0x4c77634c // movslq 76(%rdi), %r14
 	LONG $0xd075894c // movq %r14, -48(%rbp)
-	LONG $0x58608b4d // movq 88(%r8), %r12
-	LONG $0xe7af0f4c // imulq %rdi, %r12
+	LONG $0x58678b4c // movq 88(%rdi), %r12
+	LONG $0xe6af0f4c // imulq %rsi, %r12
 	LONG $0x232c8d4f // leaq (%r11,%r12), %r13
-	LONG $0x6070634d // movslq 96(%r8), %r14
-	LONG $0x487c9162; WORD $0x2c28; BYTE $0x0a // vmovaps (%r10,%r9), %zmm5
+	LONG $0x6077634c // movslq 96(%rdi), %r14
+	LONG $0x487c9162; WORD $0x2c10; BYTE $0x0a // vmovups (%r10,%r9), %zmm5
 	LONG $0x48559262; WORD $0x14bc; BYTE $0x23 // vfnmadd231ps (%r11,%r12), %zmm5, %zmm2
-	LONG $0x6448634d // movslq 100(%r8), %r9
-	LONG $0x487cd162; WORD $0x2c28; BYTE $0x1f // vmovaps (%r15,%rbx), %zmm5
+	LONG $0x644f634c // movslq 100(%rdi), %r9
+	LONG $0x487cd162; WORD $0x2c10; BYTE $0x1f // vmovups (%r15,%rbx), %zmm5
 	LONG $0x48559262; WORD $0x24bc; BYTE $0x2e // vfnmadd231ps (%r14,%r13), %zmm5, %zmm4
 	LONG $0x3b148d4e // leaq (%rbx,%r15), %r10
 	LONG $0xd07d8b4c // movq -48(%rbp), %r15
-	LONG $0x487cd162; WORD $0x2c28; BYTE $0x1f // vmovaps (%r15,%rbx), %zmm5
+	LONG $0x487cd162; WORD $0x2c10; BYTE $0x1f // vmovups (%r15,%rbx), %zmm5
 	LONG $0x48559262; WORD $0x1cbc; BYTE $0x29 // vfnmadd231ps (%r9,%r13), %zmm5, %zmm3
 	LONG $0x2e1c8d4f // leaq (%r14,%r13), %r11
-	LONG $0x487c9162; WORD $0x2c28; BYTE $0x17 // vmovaps (%r15,%r10), %zmm5
+	LONG $0x487c9162; WORD $0x2c10; BYTE $0x17 // vmovups (%r15,%r10), %zmm5
 	LONG $0x48559262; WORD $0x0cbc; BYTE $0x19 // vfnmadd231ps (%r9,%r11), %zmm5, %zmm1
 	LONG $0xfffce3e9; BYTE $0xff // jmp .LBB38_40
 	// .LBB38_36:
-	LONG $0x38488b4d // movq 56(%r8), %r9
-	LONG $0x40508b4d // movq 64(%r8), %r10
-	LONG $0xd7af0f4c // imulq %rdi, %r10
+	LONG $0x384f8b4c // movq 56(%rdi), %r9
+	LONG $0x40578b4c // movq 64(%rdi), %r10
+	LONG $0xd6af0f4c // imulq %rsi, %r10
 	LONG $0x111c8d4f // leaq (%r9,%r10), %r11
-	LONG $0x48586349 // movslq 72(%r8), %rbx
+	LONG $0x485f6348 // movslq 72(%rdi), %rbx
 	LONG $0x486c9162; WORD $0x145c; BYTE $0x11 // vsubps (%r9,%r10), %zmm2, %zmm2
-	LONG $0x4c48634d // movslq 76(%r8), %r9
+	LONG $0x4c4f634c // movslq 76(%rdi), %r9
 	LONG $0x1b148d4d // leaq (%r11,%rbx), %r10
 	LONG $0x485cb162; WORD $0x245c; BYTE $0x1b // vsubps (%rbx,%r11), %zmm4, %zmm4
 	LONG $0x48649162; WORD $0x1c5c; BYTE $0x19 // vsubps (%r9,%r11), %zmm3, %zmm3
 	LONG $0x48749162; WORD $0x0c5c; BYTE $0x11 // vsubps (%r9,%r10), %zmm1, %zmm1
 	LONG $0xfffca6e9; BYTE $0xff // jmp .LBB38_40
 	// .LBB38_35:
-	LONG $0x38488b4d // movq 56(%r8), %r9
-	LONG $0x40508b4d // movq 64(%r8), %r10
-	LONG $0xd7af0f4c // imulq %rdi, %r10
+	LONG $0x384f8b4c // movq 56(%rdi), %r9
+	LONG $0x40578b4c // movq 64(%rdi), %r10
+	LONG $0xd6af0f4c // imulq %rsi, %r10
 	LONG $0x111c8d4f // leaq (%r9,%r10), %r11
-	LONG $0x48586349 // movslq 72(%r8), %rbx
-	LONG $0x4c70634d // movslq 76(%r8), %r14
-	LONG $0x487c9162; WORD $0x2c28; BYTE $0x11 // vmovaps (%r9,%r10), %zmm5
+	LONG $0x485f6348 // movslq 72(%rdi), %rbx
+	LONG $0x4c77634c // movslq 76(%rdi), %r14
+	LONG $0x487c9162; WORD $0x2c10; BYTE $0x11 // vmovups (%r9,%r10), %zmm5
 	LONG $0x4854f162; WORD $0xd25c // vsubps %zmm2, %zmm5, %zmm2
 	LONG $0x1b0c8d4d // leaq (%r11,%rbx), %r9
-	LONG $0x487cb162; WORD $0x2c28; BYTE $0x1b // vmovaps (%rbx,%r11), %zmm5
+	LONG $0x487cb162; WORD $0x2c10; BYTE $0x1b // vmovups (%rbx,%r11), %zmm5
 	LONG $0x4854f162; WORD $0xe45c // vsubps %zmm4, %zmm5, %zmm4
-	LONG $0x487c9162; WORD $0x2c28; BYTE $0x1e // vmovaps (%r14,%r11), %zmm5
+	LONG $0x487c9162; WORD $0x2c10; BYTE $0x1e // vmovups (%r14,%r11), %zmm5
 	LONG $0x4854f162; WORD $0xdb5c // vsubps %zmm3, %zmm5, %zmm3
-	LONG $0x487c9162; WORD $0x2c28; BYTE $0x0e // vmovaps (%r14,%r9), %zmm5
+	LONG $0x487c9162; WORD $0x2c10; BYTE $0x0e // vmovups (%r14,%r9), %zmm5
 	LONG $0x4854f162; WORD $0xc95c // vsubps %zmm1, %zmm5, %zmm1
 	LONG $0xfffc51e9; BYTE $0xff // jmp .LBB38_40
 	// .LBB38_38:
-	LONG $0x38488b4d // movq 56(%r8), %r9
-	LONG $0x40508b4d // movq 64(%r8), %r10
-	LONG $0xd7af0f4c // imulq %rdi, %r10
+	LONG $0x384f8b4c // movq 56(%rdi), %r9
+	LONG $0x40578b4c // movq 64(%rdi), %r10
+	LONG $0xd6af0f4c // imulq %rsi, %r10
 	LONG $0x111c8d4f // leaq (%r9,%r10), %r11
-	LONG $0x48586349 // movslq 72(%r8), %rbx
+	LONG $0x485f6348 // movslq 72(%rdi), %rbx
 	LONG $0x486c9162; WORD $0x1458; BYTE $0x11 // vaddps (%r9,%r10), %zmm2, %zmm2
-	LONG $0x4c48634d // movslq 76(%r8), %r9
+	LONG $0x4c4f634c // movslq 76(%rdi), %r9
 	LONG $0x1b148d4d // leaq (%r11,%rbx), %r10
 	LONG $0x485cb162; WORD $0x2458; BYTE $0x1b // vaddps (%rbx,%r11), %zmm4, %zmm4
 	LONG $0x48649162; WORD $0x1c58; BYTE $0x19 // vaddps (%r9,%r11), %zmm3, %zmm3
@@ -2569,29 +2570,29 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x4874f162; WORD $0xc857 // vxorps %zmm0, %zmm1, %zmm1
 	LONG $0xfffbf7e9; BYTE $0xff // jmp .LBB38_40
 	// .LBB38_37:
-	LONG $0x40488b4d // movq 64(%r8), %r9
-	LONG $0xcfaf0f4c // imulq %rdi, %r9
-	LONG $0x38508b4d // movq 56(%r8), %r10
-	LONG $0x50588b4d // movq 80(%r8), %r11
+	LONG $0x404f8b4c // movq 64(%rdi), %r9
+	LONG $0xceaf0f4c // imulq %rsi, %r9
+	LONG $0x38578b4c // movq 56(%rdi), %r10
+	LONG $0x505f8b4c // movq 80(%rdi), %r11
 	LONG $0x0a1c8d4b // leaq (%r10,%r9), %rbx
-	LONG $0x4878634d // movslq 72(%r8), %r15
-	LONG $0x4c70634d // movslq 76(%r8), %r14
+	LONG $0x487f634c // movslq 72(%rdi), %r15
+	LONG $0x4c77634c // movslq 76(%rdi), %r14
 	LONG $0xd075894c // movq %r14, -48(%rbp)
-	LONG $0x58608b4d // movq 88(%r8), %r12
-	LONG $0xe7af0f4c // imulq %rdi, %r12
+	LONG $0x58678b4c // movq 88(%rdi), %r12
+	LONG $0xe6af0f4c // imulq %rsi, %r12
 	LONG $0x232c8d4f // leaq (%r11,%r12), %r13
-	LONG $0x6070634d // movslq 96(%r8), %r14
-	LONG $0x487c9162; WORD $0x2c28; BYTE $0x0a // vmovaps (%r10,%r9), %zmm5
+	LONG $0x6077634c // movslq 96(%rdi), %r14
+	LONG $0x487c9162; WORD $0x2c10; BYTE $0x0a // vmovups (%r10,%r9), %zmm5
 	LONG $0x48559262; WORD $0x14a8; BYTE $0x23 // vfmadd213ps (%r11,%r12), %zmm5, %zmm2
-	LONG $0x6448634d // movslq 100(%r8), %r9
-	LONG $0x487cd162; WORD $0x2c28; BYTE $0x1f // vmovaps (%r15,%rbx), %zmm5
+	LONG $0x644f634c // movslq 100(%rdi), %r9
+	LONG $0x487cd162; WORD $0x2c10; BYTE $0x1f // vmovups (%r15,%rbx), %zmm5
 	LONG $0x48559262; WORD $0x24a8; BYTE $0x2e // vfmadd213ps (%r14,%r13), %zmm5, %zmm4
 	LONG $0x3b148d4e // leaq (%rbx,%r15), %r10
 	LONG $0xd07d8b4c // movq -48(%rbp), %r15
-	LONG $0x487cd162; WORD $0x2c28; BYTE $0x1f // vmovaps (%r15,%rbx), %zmm5
+	LONG $0x487cd162; WORD $0x2c10; BYTE $0x1f // vmovups (%r15,%rbx), %zmm5
 	LONG $0x48559262; WORD $0x1ca8; BYTE $0x29 // vfmadd213ps (%r9,%r13), %zmm5, %zmm3
 	LONG $0x2e1c8d4f // leaq (%r14,%r13), %r11
-	LONG $0x487c9162; WORD $0x2c28; BYTE $0x17 // vmovaps (%r15,%r10), %zmm5
+	LONG $0x487c9162; WORD $0x2c10; BYTE $0x17 // vmovups (%r15,%r10), %zmm5
 	LONG $0x48559262; WORD $0x0ca8; BYTE $0x19 // vfmadd213ps (%r9,%r11), %zmm5, %zmm1
 	LONG $0xfffb7ae9; BYTE $0xff // jmp .LBB38_40
 	// .LBB38_31:

@@ -63,9 +63,10 @@ func (o Operand) read(strip int64) (all [Strip * Lanes]float32) {
 	return all
 }
 
-func (o *Op) formula() {
+func (o *Op) formula(block int64) {
 	var last [Strip * Lanes]float32
-	for strip := range o.N {
+	for i := range o.N {
+		strip := block*o.Y + i
 		for _, s := range unsafe.Slice((*Step)(o.C), o.X) {
 			if s.A.At != nil {
 				last = s.A.read(strip)

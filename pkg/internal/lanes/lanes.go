@@ -84,7 +84,7 @@ const (
 	Softplus
 	Gelu
 
-	// Formula runs the X steps at C, a []Step, on each of N strips.
+	// Formula runs the X steps at C, a []Step, on each of N strips, from the block's number times Y on. Its arrays need no alignment.
 	Formula
 
 	// Product is Out [Y][Z features] = C + W·A for A [Y][X features], with the weights B in N panels. There is room for N·Panel features after each

@@ -101,6 +101,8 @@ func TestFormulasGiveTheBitsOfPlainGo(t *testing.T) {
 			steps := []Step{{Does: Arithmetic(does), Out: whole(y), A: whole(a), B: first, C: second}, {Does: Plus, B: whole(c)},
 				{Does: Arithmetic(does), Out: whole(z), B: whole(y), C: first}}
 			compare(t, Formula, Op{C: pointer(steps), N: strips, X: int64(len(steps))}, 0, y, z)
+			steps[0].A.At, steps[2].Out.At = pointer(a[3:]), pointer(z[1:])
+			compare(t, Formula, Op{C: pointer(steps), N: 1, X: int64(len(steps)), Y: 1}, 1, y, z)
 		}
 	}
 }

@@ -4080,52 +4080,53 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xd65f03c0 // ret
 
 	// formula:
-	WORD $0xf9401408 // ldr x8, [x0, #40]
-	WORD $0xf100051f // cmp x8, #1
-	WORD $0x5400452b // b.lt .LBB38_43
+	WORD $0xf940140c // ldr x12, [x0, #40]
+	WORD $0xf100059f // cmp x12, #1
+	WORD $0x5400454b // b.lt .LBB38_43
 	WORD $0xfc1d0fec // str d12, [sp, #-48]!
 	WORD $0x6d012beb // stp d11, d10, [sp, #16]
 	WORD $0x6d0223e9 // stp d9, d8, [sp, #32]
-	WORD $0xf940280a // ldr x10, [x0, #80]
-	WORD $0x52800d0b // mov w11, #104
+	WORD $0xa9452c08 // ldp x8, x11, [x0, #80]
+	WORD $0x52800d0a // mov w10, #104
 	WORD $0xf9401009 // ldr x9, [x0, #32]
-	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
+	WORD $0x6f00e401 // movi v1.2d, #0000000000000000
 	WORD $0x6f00e403 // movi v3.2d, #0000000000000000
 	WORD $0x6f00e407 // movi v7.2d, #0000000000000000
-	WORD $0x9b0b254b // madd x11, x10, x11, x9
 	WORD $0x6f00e410 // movi v16.2d, #0000000000000000
 	WORD $0x6f00e404 // movi v4.2d, #0000000000000000
+	WORD $0x9b017d6b // mul x11, x11, x1
 	WORD $0x6f00e411 // movi v17.2d, #0000000000000000
 	WORD $0x6f00e412 // movi v18.2d, #0000000000000000
-	WORD $0x6f00e401 // movi v1.2d, #0000000000000000
+	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
 	WORD $0x6f00e405 // movi v5.2d, #0000000000000000
 	WORD $0x6f00e413 // movi v19.2d, #0000000000000000
-	WORD $0xaa1f03ec // mov x12, xzr
+	WORD $0x9b0a250a // madd x10, x8, x10, x9
 	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
 	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
 	WORD $0x6f00e414 // movi v20.2d, #0000000000000000
 	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
 	WORD $0x6f00e416 // movi v22.2d, #0000000000000000
 	WORD $0x6f00e417 // movi v23.2d, #0000000000000000
+	WORD $0x8b0c016c // add x12, x11, x12
 	WORD $0x14000004 // b .LBB38_3
 	// .LBB38_2:
-	WORD $0x9100058c // add x12, x12, #1
-	WORD $0xeb08019f // cmp x12, x8
-	WORD $0x54004140 // b.eq .LBB38_42
+	WORD $0x9100056b // add x11, x11, #1
+	WORD $0xeb0c017f // cmp x11, x12
+	WORD $0x5400414a // b.ge .LBB38_42
 	// .LBB38_3:
-	WORD $0xf100055f // cmp x10, #1
+	WORD $0xf100051f // cmp x8, #1
 	WORD $0xaa0903ed // mov x13, x9
 	WORD $0x540000aa // b.ge .LBB38_5
 	WORD $0x17fffffa // b .LBB38_2
 	// .LBB38_4:
 	WORD $0x9101a1ad // add x13, x13, #104
-	WORD $0xeb0b01bf // cmp x13, x11
+	WORD $0xeb0a01bf // cmp x13, x10
 	WORD $0x54fffee2 // b.hs .LBB38_2
 	// .LBB38_5:
 	WORD $0xf94011ae // ldr x14, [x13, #32]
 	WORD $0xb40001ee // cbz x14, .LBB38_7
 	WORD $0xf94015af // ldr x15, [x13, #40]
-	WORD $0x9b0c39ee // madd x14, x15, x12, x14
+	WORD $0x9b0b39ee // madd x14, x15, x11, x14
 	WORD $0x694641af // ldpsw x15, x16, [x13, #48]
 	WORD $0x8b0f01cf // add x15, x14, x15
 	WORD $0xad415dd6 // ldp q22, q23, [x14, #32]
@@ -4134,15 +4135,15 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xad4119e2 // ldp q2, q6, [x15, #32]
 	WORD $0xad404de5 // ldp q5, q19, [x15]
 	WORD $0x8b1001ef // add x15, x15, x16
-	WORD $0xad4105d2 // ldp q18, q1, [x14, #32]
+	WORD $0xad4101d2 // ldp q18, q0, [x14, #32]
 	WORD $0xad4045c4 // ldp q4, q17, [x14]
 	WORD $0xad4141e7 // ldp q7, q16, [x15, #32]
-	WORD $0xad400de0 // ldp q0, q3, [x15]
+	WORD $0xad400de1 // ldp q1, q3, [x15]
 	// .LBB38_7:
 	WORD $0xf94001ae // ldr x14, [x13]
 	WORD $0xb500058e // cbnz x14, .LBB38_11
 	WORD $0xa943b9af // ldp x15, x14, [x13, #56]
-	WORD $0x9b0c3dce // madd x14, x14, x12, x15
+	WORD $0x9b0b3dce // madd x14, x14, x11, x15
 	WORD $0x694941af // ldpsw x15, x16, [x13, #72]
 	WORD $0x8b0f01cf // add x15, x14, x15
 	WORD $0xad416dda // ldp q26, q27, [x14, #32]
@@ -4161,7 +4162,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8b1001ee // add x14, x15, x16
 	WORD $0x6e3bde73 // fmul v19.4s, v19.4s, v27.4s
 	WORD $0x6e3adca5 // fmul v5.4s, v5.4s, v26.4s
-	WORD $0x6e3ddc21 // fmul v1.4s, v1.4s, v29.4s
+	WORD $0x6e3ddc00 // fmul v0.4s, v0.4s, v29.4s
 	WORD $0xad416dda // ldp q26, q27, [x14, #32]
 	WORD $0x6e3cde52 // fmul v18.4s, v18.4s, v28.4s
 	WORD $0xad4075dc // ldp q28, q29, [x14]
@@ -4170,19 +4171,19 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6e3bde10 // fmul v16.4s, v16.4s, v27.4s
 	WORD $0x6e3adce7 // fmul v7.4s, v7.4s, v26.4s
 	WORD $0x6e3ddc63 // fmul v3.4s, v3.4s, v29.4s
-	WORD $0x6e3cdc00 // fmul v0.4s, v0.4s, v28.4s
+	WORD $0x6e3cdc21 // fmul v1.4s, v1.4s, v28.4s
 	// .LBB38_9:
 	WORD $0xf94005ae // ldr x14, [x13, #8]
 	WORD $0xb4fff98e // cbz x14, .LBB38_4
 	WORD $0xf94009af // ldr x15, [x13, #16]
-	WORD $0x9b0c39ee // madd x14, x15, x12, x14
+	WORD $0x9b0b39ee // madd x14, x15, x11, x14
 	WORD $0xad0055d4 // stp q20, q21, [x14]
 	WORD $0xad015dd6 // stp q22, q23, [x14, #32]
 	WORD $0xad024dc5 // stp q5, q19, [x14, #64]
 	WORD $0xad0319c2 // stp q2, q6, [x14, #96]
 	WORD $0xad0445c4 // stp q4, q17, [x14, #128]
-	WORD $0xad0505d2 // stp q18, q1, [x14, #160]
-	WORD $0xad060dc0 // stp q0, q3, [x14, #192]
+	WORD $0xad0501d2 // stp q18, q0, [x14, #160]
+	WORD $0xad060dc1 // stp q1, q3, [x14, #192]
 	WORD $0xad0741c7 // stp q7, q16, [x14, #224]
 	WORD $0x17ffffc1 // b .LBB38_4
 	// .LBB38_11:
@@ -4197,9 +4198,9 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf1002ddf // cmp x14, #11
 	WORD $0x54fffd41 // b.ne .LBB38_9
 	WORD $0xa943b9af // ldp x15, x14, [x13, #56]
-	WORD $0x9b0c3dc0 // madd x0, x14, x12, x15
+	WORD $0x9b0b3dc0 // madd x0, x14, x11, x15
 	WORD $0xa94539af // ldp x15, x14, [x13, #80]
-	WORD $0x9b0c3dc1 // madd x1, x14, x12, x15
+	WORD $0x9b0b3dc1 // madd x1, x14, x11, x15
 	WORD $0x694945ae // ldpsw x14, x17, [x13, #72]
 	WORD $0x694c41af // ldpsw x15, x16, [x13, #96]
 	WORD $0xad41201f // ldp q31, q8, [x0, #32]
@@ -4227,7 +4228,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb2cd75 // fmls v21.4s, v11.4s, v18.4s
 	WORD $0xad405c12 // ldp q18, q23, [x0]
 	WORD $0xad40742b // ldp q11, q29, [x1]
-	WORD $0x4ea1ce74 // fmls v20.4s, v19.4s, v1.4s
+	WORD $0x4ea0ce74 // fmls v20.4s, v19.4s, v0.4s
 	WORD $0x4eb0cfea // fmls v10.4s, v31.4s, v16.4s
 	WORD $0x4ea7cfc8 // fmls v8.4s, v30.4s, v7.4s
 	WORD $0xad4131fe // ldp q30, q12, [x15, #32]
@@ -4235,11 +4236,11 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xad404231 // ldp q17, q16, [x17]
 	WORD $0xad407e17 // ldp q23, q31, [x16]
 	WORD $0x4ea4ce4b // fmls v11.4s, v18.4s, v4.4s
-	WORD $0x4ea0ce37 // fmls v23.4s, v17.4s, v0.4s
+	WORD $0x4ea1ce37 // fmls v23.4s, v17.4s, v1.4s
 	WORD $0x4ea3ce1f // fmls v31.4s, v16.4s, v3.4s
-	WORD $0xad410dc0 // ldp q0, q3, [x14, #32]
+	WORD $0xad410dc1 // ldp q1, q3, [x14, #32]
 	WORD $0x4ea6cc6c // fmls v12.4s, v3.4s, v6.4s
-	WORD $0x4ea2cc1e // fmls v30.4s, v0.4s, v2.4s
+	WORD $0x4ea2cc3e // fmls v30.4s, v1.4s, v2.4s
 	WORD $0x1400016d // b .LBB38_40
 	// .LBB38_17:
 	WORD $0xf1000ddf // cmp x14, #3
@@ -4251,9 +4252,9 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf1000ddf // cmp x14, #3
 	WORD $0x54fff6a1 // b.ne .LBB38_9
 	WORD $0xa943b9af // ldp x15, x14, [x13, #56]
-	WORD $0x9b0c3dd0 // madd x16, x14, x12, x15
+	WORD $0x9b0b3dd0 // madd x16, x14, x11, x15
 	WORD $0xa94539af // ldp x15, x14, [x13, #80]
-	WORD $0x9b0c3dd1 // madd x17, x14, x12, x15
+	WORD $0x9b0b3dd1 // madd x17, x14, x11, x15
 	WORD $0x69493da0 // ldpsw x0, x15, [x13, #72]
 	WORD $0x694c39a1 // ldpsw x1, x14, [x13, #96]
 	WORD $0xad406618 // ldp q24, q25, [x16]
@@ -4282,7 +4283,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e38cfc5 // fmla v5.4s, v30.4s, v24.4s
 	WORD $0xad416618 // ldp q24, q25, [x16, #32]
 	WORD $0xad407e3e // ldp q30, q31, [x17]
-	WORD $0x4e39cf61 // fmla v1.4s, v27.4s, v25.4s
+	WORD $0x4e39cf60 // fmla v0.4s, v27.4s, v25.4s
 	WORD $0x4e38cf52 // fmla v18.4s, v26.4s, v24.4s
 	WORD $0x4e3dcff1 // fmla v17.4s, v31.4s, v29.4s
 	WORD $0x4e3ccfc4 // fmla v4.4s, v30.4s, v28.4s
@@ -4293,7 +4294,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e39cf70 // fmla v16.4s, v27.4s, v25.4s
 	WORD $0x4e38cf47 // fmla v7.4s, v26.4s, v24.4s
 	WORD $0x4e3dcfe3 // fmla v3.4s, v31.4s, v29.4s
-	WORD $0x4e3ccfc0 // fmla v0.4s, v30.4s, v28.4s
+	WORD $0x4e3ccfc1 // fmla v1.4s, v30.4s, v28.4s
 	WORD $0x17ffff88 // b .LBB38_9
 	// .LBB38_22:
 	WORD $0xf1001ddf // cmp x14, #7
@@ -4303,7 +4304,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf10025df // cmp x14, #9
 	WORD $0x54fff041 // b.ne .LBB38_9
 	WORD $0xa943b9af // ldp x15, x14, [x13, #56]
-	WORD $0x9b0c3dce // madd x14, x14, x12, x15
+	WORD $0x9b0b3dce // madd x14, x14, x11, x15
 	WORD $0x694941af // ldpsw x15, x16, [x13, #72]
 	WORD $0xad4165d8 // ldp q24, q25, [x14, #32]
 	WORD $0x8b0f01cf // add x15, x14, x15
@@ -4320,7 +4321,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6e39fe73 // fdiv v19.4s, v19.4s, v25.4s
 	WORD $0x6e38fca5 // fdiv v5.4s, v5.4s, v24.4s
 	WORD $0xad4165d8 // ldp q24, q25, [x14, #32]
-	WORD $0x6e39fc21 // fdiv v1.4s, v1.4s, v25.4s
+	WORD $0x6e39fc00 // fdiv v0.4s, v0.4s, v25.4s
 	WORD $0x6e38fe52 // fdiv v18.4s, v18.4s, v24.4s
 	WORD $0xad4065d8 // ldp q24, q25, [x14]
 	WORD $0x8b1001ee // add x14, x15, x16
@@ -4331,7 +4332,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6e38fce7 // fdiv v7.4s, v7.4s, v24.4s
 	WORD $0xad4065d8 // ldp q24, q25, [x14]
 	WORD $0x6e39fc63 // fdiv v3.4s, v3.4s, v25.4s
-	WORD $0x6e38fc00 // fdiv v0.4s, v0.4s, v24.4s
+	WORD $0x6e38fc21 // fdiv v1.4s, v1.4s, v24.4s
 	WORD $0x17ffff63 // b .LBB38_9
 	// .LBB38_26:
 	WORD $0xf10011df // cmp x14, #4
@@ -4351,8 +4352,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6e24dc84 // fmul v4.4s, v4.4s, v4.4s
 	WORD $0x6e31de31 // fmul v17.4s, v17.4s, v17.4s
 	WORD $0x6e32de52 // fmul v18.4s, v18.4s, v18.4s
-	WORD $0x6e21dc21 // fmul v1.4s, v1.4s, v1.4s
 	WORD $0x6e20dc00 // fmul v0.4s, v0.4s, v0.4s
+	WORD $0x6e21dc21 // fmul v1.4s, v1.4s, v1.4s
 	WORD $0x6e23dc63 // fmul v3.4s, v3.4s, v3.4s
 	WORD $0x6e27dce7 // fmul v7.4s, v7.4s, v7.4s
 	WORD $0x6e30de10 // fmul v16.4s, v16.4s, v16.4s
@@ -4373,15 +4374,15 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6ea1f884 // fsqrt v4.4s, v4.4s
 	WORD $0x6ea1fa31 // fsqrt v17.4s, v17.4s
 	WORD $0x6ea1fa52 // fsqrt v18.4s, v18.4s
-	WORD $0x6ea1f821 // fsqrt v1.4s, v1.4s
 	WORD $0x6ea1f800 // fsqrt v0.4s, v0.4s
+	WORD $0x6ea1f821 // fsqrt v1.4s, v1.4s
 	WORD $0x6ea1f863 // fsqrt v3.4s, v3.4s
 	WORD $0x6ea1f8e7 // fsqrt v7.4s, v7.4s
 	WORD $0x6ea1fa10 // fsqrt v16.4s, v16.4s
 	WORD $0x17ffff37 // b .LBB38_9
 	// .LBB38_33:
 	WORD $0xa943b9af // ldp x15, x14, [x13, #56]
-	WORD $0x9b0c3dce // madd x14, x14, x12, x15
+	WORD $0x9b0b3dce // madd x14, x14, x11, x15
 	WORD $0x694941af // ldpsw x15, x16, [x13, #72]
 	WORD $0xad4165d8 // ldp q24, q25, [x14, #32]
 	WORD $0x8b0f01cf // add x15, x14, x15
@@ -4398,7 +4399,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6e33ff33 // fdiv v19.4s, v25.4s, v19.4s
 	WORD $0x6e25ff05 // fdiv v5.4s, v24.4s, v5.4s
 	WORD $0xad4165d8 // ldp q24, q25, [x14, #32]
-	WORD $0x6e21ff21 // fdiv v1.4s, v25.4s, v1.4s
+	WORD $0x6e20ff20 // fdiv v0.4s, v25.4s, v0.4s
 	WORD $0x6e32ff12 // fdiv v18.4s, v24.4s, v18.4s
 	WORD $0xad4065d8 // ldp q24, q25, [x14]
 	WORD $0x8b1001ee // add x14, x15, x16
@@ -4409,13 +4410,13 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6e27ff07 // fdiv v7.4s, v24.4s, v7.4s
 	WORD $0xad4065d8 // ldp q24, q25, [x14]
 	WORD $0x6e23ff23 // fdiv v3.4s, v25.4s, v3.4s
-	WORD $0x6e20ff00 // fdiv v0.4s, v24.4s, v0.4s
+	WORD $0x6e21ff01 // fdiv v1.4s, v24.4s, v1.4s
 	WORD $0x17ffff18 // b .LBB38_9
 	// .LBB38_34:
 	WORD $0xa943b9af // ldp x15, x14, [x13, #56]
-	WORD $0x9b0c3dd0 // madd x16, x14, x12, x15
+	WORD $0x9b0b3dd0 // madd x16, x14, x11, x15
 	WORD $0xa94539af // ldp x15, x14, [x13, #80]
-	WORD $0x9b0c3dd1 // madd x17, x14, x12, x15
+	WORD $0x9b0b3dd1 // madd x17, x14, x11, x15
 	WORD $0x69493da0 // ldpsw x0, x15, [x13, #72]
 	WORD $0x694c39a1 // ldpsw x1, x14, [x13, #96]
 	WORD $0xad406618 // ldp q24, q25, [x16]
@@ -4444,7 +4445,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb8cfc5 // fmls v5.4s, v30.4s, v24.4s
 	WORD $0xad416618 // ldp q24, q25, [x16, #32]
 	WORD $0xad407e3e // ldp q30, q31, [x17]
-	WORD $0x4eb9cf61 // fmls v1.4s, v27.4s, v25.4s
+	WORD $0x4eb9cf60 // fmls v0.4s, v27.4s, v25.4s
 	WORD $0x4eb8cf52 // fmls v18.4s, v26.4s, v24.4s
 	WORD $0x4ebdcff1 // fmls v17.4s, v31.4s, v29.4s
 	WORD $0x4ebccfc4 // fmls v4.4s, v30.4s, v28.4s
@@ -4455,11 +4456,11 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb9cf70 // fmls v16.4s, v27.4s, v25.4s
 	WORD $0x4eb8cf47 // fmls v7.4s, v26.4s, v24.4s
 	WORD $0x4ebdcfe3 // fmls v3.4s, v31.4s, v29.4s
-	WORD $0x4ebccfc0 // fmls v0.4s, v30.4s, v28.4s
+	WORD $0x4ebccfc1 // fmls v1.4s, v30.4s, v28.4s
 	WORD $0x17fffeeb // b .LBB38_9
 	// .LBB38_35:
 	WORD $0xa943b9af // ldp x15, x14, [x13, #56]
-	WORD $0x9b0c3dce // madd x14, x14, x12, x15
+	WORD $0x9b0b3dce // madd x14, x14, x11, x15
 	WORD $0x694941af // ldpsw x15, x16, [x13, #72]
 	WORD $0x8b0f01cf // add x15, x14, x15
 	WORD $0xad416dda // ldp q26, q27, [x14, #32]
@@ -4478,7 +4479,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8b1001ee // add x14, x15, x16
 	WORD $0x4ebbd673 // fsub v19.4s, v19.4s, v27.4s
 	WORD $0x4ebad4a5 // fsub v5.4s, v5.4s, v26.4s
-	WORD $0x4ebdd421 // fsub v1.4s, v1.4s, v29.4s
+	WORD $0x4ebdd400 // fsub v0.4s, v0.4s, v29.4s
 	WORD $0xad416dda // ldp q26, q27, [x14, #32]
 	WORD $0x4ebcd652 // fsub v18.4s, v18.4s, v28.4s
 	WORD $0xad4075dc // ldp q28, q29, [x14]
@@ -4487,11 +4488,11 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ebbd610 // fsub v16.4s, v16.4s, v27.4s
 	WORD $0x4ebad4e7 // fsub v7.4s, v7.4s, v26.4s
 	WORD $0x4ebdd463 // fsub v3.4s, v3.4s, v29.4s
-	WORD $0x4ebcd400 // fsub v0.4s, v0.4s, v28.4s
+	WORD $0x4ebcd421 // fsub v1.4s, v1.4s, v28.4s
 	WORD $0x17fffecc // b .LBB38_9
 	// .LBB38_36:
 	WORD $0xa943b9af // ldp x15, x14, [x13, #56]
-	WORD $0x9b0c3dce // madd x14, x14, x12, x15
+	WORD $0x9b0b3dce // madd x14, x14, x11, x15
 	WORD $0x694941af // ldpsw x15, x16, [x13, #72]
 	WORD $0x8b0f01cf // add x15, x14, x15
 	WORD $0xad416dda // ldp q26, q27, [x14, #32]
@@ -4510,7 +4511,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8b1001ee // add x14, x15, x16
 	WORD $0x4eb3d773 // fsub v19.4s, v27.4s, v19.4s
 	WORD $0x4ea5d745 // fsub v5.4s, v26.4s, v5.4s
-	WORD $0x4ea1d7a1 // fsub v1.4s, v29.4s, v1.4s
+	WORD $0x4ea0d7a0 // fsub v0.4s, v29.4s, v0.4s
 	WORD $0xad416dda // ldp q26, q27, [x14, #32]
 	WORD $0x4eb2d792 // fsub v18.4s, v28.4s, v18.4s
 	WORD $0xad4075dc // ldp q28, q29, [x14]
@@ -4519,11 +4520,11 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb0d770 // fsub v16.4s, v27.4s, v16.4s
 	WORD $0x4ea7d747 // fsub v7.4s, v26.4s, v7.4s
 	WORD $0x4ea3d7a3 // fsub v3.4s, v29.4s, v3.4s
-	WORD $0x4ea0d780 // fsub v0.4s, v28.4s, v0.4s
+	WORD $0x4ea1d781 // fsub v1.4s, v28.4s, v1.4s
 	WORD $0x17fffead // b .LBB38_9
 	// .LBB38_37:
 	WORD $0xa943b9af // ldp x15, x14, [x13, #56]
-	WORD $0x9b0c3dce // madd x14, x14, x12, x15
+	WORD $0x9b0b3dce // madd x14, x14, x11, x15
 	WORD $0x694941af // ldpsw x15, x16, [x13, #72]
 	WORD $0x8b0f01cf // add x15, x14, x15
 	WORD $0xad416dda // ldp q26, q27, [x14, #32]
@@ -4542,7 +4543,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8b1001ee // add x14, x15, x16
 	WORD $0x4e3bd673 // fadd v19.4s, v19.4s, v27.4s
 	WORD $0x4e3ad4a5 // fadd v5.4s, v5.4s, v26.4s
-	WORD $0x4e3dd421 // fadd v1.4s, v1.4s, v29.4s
+	WORD $0x4e3dd400 // fadd v0.4s, v0.4s, v29.4s
 	WORD $0xad416dda // ldp q26, q27, [x14, #32]
 	WORD $0x4e3cd652 // fadd v18.4s, v18.4s, v28.4s
 	WORD $0xad4075dc // ldp q28, q29, [x14]
@@ -4551,7 +4552,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e3bd610 // fadd v16.4s, v16.4s, v27.4s
 	WORD $0x4e3ad4e7 // fadd v7.4s, v7.4s, v26.4s
 	WORD $0x4e3dd463 // fadd v3.4s, v3.4s, v29.4s
-	WORD $0x4e3cd400 // fadd v0.4s, v0.4s, v28.4s
+	WORD $0x4e3cd421 // fadd v1.4s, v1.4s, v28.4s
 	WORD $0x17fffe8e // b .LBB38_9
 	// .LBB38_38:
 	WORD $0x6ea0fa94 // fneg v20.4s, v20.4s
@@ -4565,17 +4566,17 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6ea0f884 // fneg v4.4s, v4.4s
 	WORD $0x6ea0fa31 // fneg v17.4s, v17.4s
 	WORD $0x6ea0fa52 // fneg v18.4s, v18.4s
-	WORD $0x6ea0f821 // fneg v1.4s, v1.4s
 	WORD $0x6ea0f800 // fneg v0.4s, v0.4s
+	WORD $0x6ea0f821 // fneg v1.4s, v1.4s
 	WORD $0x6ea0f863 // fneg v3.4s, v3.4s
 	WORD $0x6ea0f8e7 // fneg v7.4s, v7.4s
 	WORD $0x6ea0fa10 // fneg v16.4s, v16.4s
 	WORD $0x17fffe7d // b .LBB38_9
 	// .LBB38_39:
 	WORD $0xa943b9af // ldp x15, x14, [x13, #56]
-	WORD $0x9b0c3dc0 // madd x0, x14, x12, x15
+	WORD $0x9b0b3dc0 // madd x0, x14, x11, x15
 	WORD $0xa94539af // ldp x15, x14, [x13, #80]
-	WORD $0x9b0c3dc1 // madd x1, x14, x12, x15
+	WORD $0x9b0b3dc1 // madd x1, x14, x11, x15
 	WORD $0x694945ae // ldpsw x14, x17, [x13, #72]
 	WORD $0x694c41af // ldpsw x15, x16, [x13, #96]
 	WORD $0xad41201f // ldp q31, q8, [x0, #32]
@@ -4603,7 +4604,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e32cd75 // fmla v21.4s, v11.4s, v18.4s
 	WORD $0xad405c12 // ldp q18, q23, [x0]
 	WORD $0xad40742b // ldp q11, q29, [x1]
-	WORD $0x4e21ce74 // fmla v20.4s, v19.4s, v1.4s
+	WORD $0x4e20ce74 // fmla v20.4s, v19.4s, v0.4s
 	WORD $0x4e30cfea // fmla v10.4s, v31.4s, v16.4s
 	WORD $0x4e27cfc8 // fmla v8.4s, v30.4s, v7.4s
 	WORD $0xad4131fe // ldp q30, q12, [x15, #32]
@@ -4611,20 +4612,20 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xad404231 // ldp q17, q16, [x17]
 	WORD $0xad407e17 // ldp q23, q31, [x16]
 	WORD $0x4e24ce4b // fmla v11.4s, v18.4s, v4.4s
-	WORD $0x4e20ce37 // fmla v23.4s, v17.4s, v0.4s
+	WORD $0x4e21ce37 // fmla v23.4s, v17.4s, v1.4s
 	WORD $0x4e23ce1f // fmla v31.4s, v16.4s, v3.4s
-	WORD $0xad410dc0 // ldp q0, q3, [x14, #32]
+	WORD $0xad410dc1 // ldp q1, q3, [x14, #32]
 	WORD $0x4e26cc6c // fmla v12.4s, v3.4s, v6.4s
-	WORD $0x4e22cc1e // fmla v30.4s, v0.4s, v2.4s
+	WORD $0x4e22cc3e // fmla v30.4s, v1.4s, v2.4s
 	// .LBB38_40:
-	WORD $0x4eb71ee0 // mov v0.16b, v23.16b
+	WORD $0x4eb71ee1 // mov v1.16b, v23.16b
 	WORD $0x4ebf1fe3 // mov v3.16b, v31.16b
 	WORD $0x4ea81d07 // mov v7.16b, v8.16b
 	WORD $0x4eaa1d50 // mov v16.16b, v10.16b
 	WORD $0x4eab1d64 // mov v4.16b, v11.16b
 	WORD $0x4ebd1fb1 // mov v17.16b, v29.16b
 	WORD $0x4eb51eb2 // mov v18.16b, v21.16b
-	WORD $0x4eb41e81 // mov v1.16b, v20.16b
+	WORD $0x4eb41e80 // mov v0.16b, v20.16b
 	WORD $0x4eb61ec5 // mov v5.16b, v22.16b
 	WORD $0x4ebc1f93 // mov v19.16b, v28.16b
 	WORD $0x4ebe1fc2 // mov v2.16b, v30.16b
@@ -4646,8 +4647,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e24d484 // fadd v4.4s, v4.4s, v4.4s
 	WORD $0x4e31d631 // fadd v17.4s, v17.4s, v17.4s
 	WORD $0x4e32d652 // fadd v18.4s, v18.4s, v18.4s
-	WORD $0x4e21d421 // fadd v1.4s, v1.4s, v1.4s
 	WORD $0x4e20d400 // fadd v0.4s, v0.4s, v0.4s
+	WORD $0x4e21d421 // fadd v1.4s, v1.4s, v1.4s
 	WORD $0x4e23d463 // fadd v3.4s, v3.4s, v3.4s
 	WORD $0x4e27d4e7 // fadd v7.4s, v7.4s, v7.4s
 	WORD $0x4e30d610 // fadd v16.4s, v16.4s, v16.4s
@@ -9331,15 +9332,15 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x540008ab // b.lt .LBB56_10
 	WORD $0xd37ced30 // lsl x16, x9, #4
 	WORD $0xeb0e017f // cmp x11, x14
-	WORD $0x100109ac // adr x12, .LCPI56_0
-	WORD $0x10010a8d // adr x13, .LCPI56_1
+	WORD $0x1001098c // adr x12, .LCPI56_0
+	WORD $0x10010a6d // adr x13, .LCPI56_1
 	WORD $0x3dc00180 // ldr q0, [x12]
-	WORD $0x100109cc // adr x12, .LCPI56_3
+	WORD $0x100109ac // adr x12, .LCPI56_3
 	WORD $0x4b1001eb // sub w11, w15, w16
 	WORD $0x3dc001a1 // ldr q1, [x13]
 	WORD $0x3dc00184 // ldr q4, [x12]
 	WORD $0x4e040d63 // dup v3.4s, w11
-	WORD $0x10010a2b // adr x11, .LCPI56_2
+	WORD $0x10010a0b // adr x11, .LCPI56_2
 	WORD $0xf940300d // ldr x13, [x0, #96]
 	WORD $0x3dc00162 // ldr q2, [x11]
 	WORD $0xa940b00b // ldp x11, x12, [x0, #8]
@@ -11564,12 +11565,11 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x00000000; WORD $0x00000000
 	WORD $0x00000000; WORD $0x00000000
 	WORD $0x00000000; WORD $0x00000000
-	WORD $0x00000000; WORD $0x00000008
-	WORD $0x00000009; WORD $0x0000000a
-	WORD $0x0000000b; WORD $0x0000000c
-	WORD $0x0000000d; WORD $0x0000000e
-	WORD $0x0000000f; WORD $0x00000004
-	WORD $0x00000005; WORD $0x00000006
-	WORD $0x00000007; WORD $0x00000000
-	WORD $0x00000001; WORD $0x00000002
-	WORD $0x00000003
+	WORD $0x00000008; WORD $0x00000009
+	WORD $0x0000000a; WORD $0x0000000b
+	WORD $0x0000000c; WORD $0x0000000d
+	WORD $0x0000000e; WORD $0x0000000f
+	WORD $0x00000004; WORD $0x00000005
+	WORD $0x00000006; WORD $0x00000007
+	WORD $0x00000000; WORD $0x00000001
+	WORD $0x00000002; WORD $0x00000003

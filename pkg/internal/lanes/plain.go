@@ -258,7 +258,7 @@ func (o *Op) plain(k Kernel, block int64) {
 	case Product, ProductTimes:
 		o.product(k, rows)
 	case Formula:
-		o.formula()
+		o.formula(block)
 	case Pack:
 		o.pack()
 	case Turn:

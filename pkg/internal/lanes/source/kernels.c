@@ -215,13 +215,14 @@ typedef struct { int64_t does; Operand out, a, b, c; } Step;
 enum { TIMES, PLUS, TIMES_PLUS, PLUS_PRODUCT, NEGATED, DOUBLED, SQUARED, MINUS, TAKEN_FROM, OVER, UNDER, TIMES_FROM, MINUS_PRODUCT, ROOT };
 enum { STRIP = 4 }; // vectors: half of the registers of AVX2 and NEON
 
-// The x steps at c for each of n strips. A result stays in the registers for the next step.
-#define AT(operand, u) (*(V *)(s->operand.at + i * s->operand.strip + (u & 1) * (int64_t)s->operand.second + (u >> 1) * (int64_t)s->operand.third))
+// The x steps at c for each of n strips, from strip block·y on. A result stays in the registers for the next step.
+typedef float Unaligned __attribute__((vector_size(64), aligned(4)));
+#define AT(operand, u) (*(Unaligned *)(s->operand.at + i * s->operand.strip + (u & 1) * (int64_t)s->operand.second + (u >> 1) * (int64_t)s->operand.third))
 #define STEP(does, value) case does: EACH (int u = 0; u < STRIP; u++) { V x = last[u]; last[u] = value; } break;
-void formula(const Op *restrict o) {
+void formula(const Op *restrict o, int64_t block) {
 	const Step *restrict first = o->c, *end = first + o->x;
 	V last[STRIP] = {0};
-	for (int64_t i = 0; i < o->n; i++)
+	for (int64_t i = block * o->y, last_strip = i + o->n - 1; i <= last_strip; i++)
 		for (const Step *s = first; s < end; s++) {
 			if (s->a.at) EACH (int u = 0; u < STRIP; u++) last[u] = AT(a, u);
 			switch (__builtin_expect(s->does, TIMES)) {
@@ -241,7 +242,7 @@ void formula(const Op *restrict o) {
 				STEP(ROOT, root(x))
 			}
 			if (s->out.at) {
-				V *out = (V *)(s->out.at + i * s->out.strip);
+				Unaligned *out = (Unaligned *)(s->out.at + i * s->out.strip);
 				EACH (int u = 0; u < STRIP; u++) out[u] = last[u];
 			}
 		}
