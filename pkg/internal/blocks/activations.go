@@ -11,12 +11,13 @@ import (
 )
 
 // Operations that only this package has: an activation function φ(x) and its derivative φ′(x), which one kernel computes, the 3×3
-// neighbours of each pixel, see [neighbourhoods], and a matrix whose axes are only its own, see [simplifier.apart].
+// neighbours of each pixel, see [neighbourhoods], a matrix whose axes are only its own, see [simplifier.apart], and random numbers, see [uniform].
 const (
 	opActivation backends.OpType = 10000 + iota
 	opSlope
 	opNeighbours
 	opApart
+	opUniform
 )
 
 // activation is an activation function with one kernel for its values and its slopes. GoMLX builds the function from several operations,

@@ -117,6 +117,10 @@ func (s *simplifier) rewrite(n *node) *node {
 				return chosen
 			}
 		}
+	case backends.OpTypeMin, backends.OpTypeMax:
+		if u := uniform(n); u != nil {
+			return s.add(u)
+		}
 	case backends.OpTypeMul:
 		for i, other := range []*node{n.in[1], n.in[0]} {
 			if n.in[i].shape.Equal(n.shape) && one(other) {

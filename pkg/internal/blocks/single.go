@@ -1,15 +1,12 @@
 package blocks
 
 import (
-	"encoding/binary"
 	"fmt"
 	"math"
-	"math/bits"
 	"slices"
 
 	"github.com/gomlx/gomlx/backends"
 	"github.com/gomlx/gomlx/pkg/core/dtypes"
-	"github.com/gomlx/gomlx/pkg/core/shapes"
 
 	"github.com/kelvin-ebm/kelvin/pkg/internal/lanes"
 )
@@ -41,6 +38,9 @@ func (c *compiler) single(n *node) {
 		} else {
 			c.random(n)
 		}
+		return
+	case opUniform:
+		c.uniforms(n)
 		return
 	case backends.OpTypeDotGeneral:
 		c.fewProducts(n)
@@ -160,54 +160,6 @@ func (c *compiler) reduced(n *node) {
 	}, from, out)
 }
 
-// random draws bits from the generator of GoMLX's Go backend: PCG-DXSM from the first two numbers of the state, least byte first.
-func (c *compiler) random(n *node) {
-	state, out, bytes := c.whole(n.in[0]), c.result(n), bytesOf(n.shape)
-	c.then(func(f *frame) error {
-		seed, to := view[uint64](f, state), f.bytes(out)[:bytes]
-		hi, lo := seed[0], seed[1]
-		for ; len(to) >= 8; to = to[8:] {
-			hi, lo = nextPCG(hi, lo)
-			binary.LittleEndian.PutUint64(to, dxsm(hi, lo))
-		}
-		if len(to) > 0 {
-			var last [8]byte
-			binary.LittleEndian.PutUint64(last[:], dxsm(nextPCG(hi, lo)))
-			copy(to, last[:])
-		}
-		return nil
-	}, state, out)
-}
-
-// nextPCG and dxsm are the two halves of PCG.Uint64 of math/rand/v2, with the state in registers instead of memory.
-func nextPCG(hi, lo uint64) (uint64, uint64) {
-	const mulHi, mulLo, incHi, incLo = 2549297995355413924, 4865540595714422341, 6364136223846793005, 1442695040888963407
-	high, low := bits.Mul64(lo, mulLo)
-	low, carry := bits.Add64(low, incLo, 0)
-	high, _ = bits.Add64(high, hi*mulLo+lo*mulHi+incHi, carry)
-	return high, low
-}
-
-func dxsm(hi, lo uint64) uint64 {
-	hi = (hi ^ hi>>32) * 0xda942042e4dd58b5
-	return (hi ^ hi>>48) * (lo | 1)
-}
-
-// stateAfter returns the state of the generator of [compiler.random] after it has drawn the bits.
-func (c *compiler) stateAfter(n *node) {
-	in, out, draws := c.whole(n.in[0]), c.result(n), (bytesOf(n.at.(shapes.Shape))+7)/8
-	c.then(func(f *frame) error {
-		seed, to := view[uint64](f, in), view[uint64](f, out)[:n.shape.Size()]
-		copy(to, seed)
-		hi, lo := seed[0], seed[1]
-		for range draws {
-			hi, lo = nextPCG(hi, lo)
-		}
-		to[0], to[1] = bits.ReverseBytes64(hi), bits.ReverseBytes64(lo) // GoMLX reads the marshalled state in the other order of bytes
-		return nil
-	}, in, out)
-}
-
 // takesRows reports whether a Gather selects whole rows of an array by their numbers.
 func takesRows(n *node) bool {
 	at, x, indices := n.at.(gatherAt), n.in[0].shape, n.in[1].shape
@@ -307,7 +259,7 @@ func hasCode(n *node) bool {
 		return false
 	}
 	switch n.op {
-	case backends.OpTypeReshape, backends.OpTypeConcatenate, backends.OpTypeRNGBitGenerator, opNeighbours, opApart:
+	case backends.OpTypeReshape, backends.OpTypeConcatenate, backends.OpTypeRNGBitGenerator, opNeighbours, opApart, opUniform:
 		return true
 	case backends.OpTypeDotGeneral:
 		return areFew(n)

@@ -23,7 +23,7 @@ func (c *compiler) unturned(s stretch) bool {
 		switch {
 		case c.plan.sums[n.id]:
 			return false
-		case n.shape.Size() == rows && (comparisons[n.op] || n.op == backends.OpTypeWhere || n.op == backends.OpTypeReshape || n.op == backends.OpTypeBroadcastInDim):
+		case n.shape.Size() == rows && (comparisons[n.op] || n.op == backends.OpTypeAdd && alike(n, n.in...) || n.op == backends.OpTypeWhere || n.op == backends.OpTypeReshape || n.op == backends.OpTypeBroadcastInDim):
 		case conditions[n] > 0 && conditions[n] == c.read[n]:
 		case n.shape.Size() >= leastWide*rows && (choosesRows(n) && slices.Contains(s.nodes, n.in[0]) || n.op == backends.OpTypeAdd && alike(n, n.in...)):
 			wide = true
