@@ -2,7 +2,7 @@
 
     python benchmarks/large_data.py FOLDER [train] [replicas] [submit] [upload] [limit]
 
-FOLDER gets 100 shards of random images, 1.5 GB, which later calls use again; the case upload needs 5 GB more. The model costs nothing, so
+FOLDER gets 100 shards of random images, 1.5 GB, which later calls use again; the case upload needs 3 GB more. The model costs nothing, so
 that only the data count. Private memory is the largest RssAnon that was seen. The case limit needs the right to make a control group of
 version 1 below its own, or else systemd-run.
 """
@@ -12,7 +12,6 @@ import json
 import os
 import pathlib
 import shutil
-import socket
 import subprocess
 import sys
 import time
@@ -20,6 +19,7 @@ from collections.abc import Callable, Iterator
 
 import numpy as np
 import program
+from local_cluster import cluster
 
 SHARDS, SHARD_BYTES, IMAGE = 100, 15_360_000, (3, 32, 32)
 EXPERIMENT = """name: large
@@ -92,29 +92,13 @@ def train(coordinator: pathlib.Path, file: pathlib.Path, work: pathlib.Path, cas
                lambda: events.exists() and '"metrics"' in events.read_text())
 
 
-def free_address() -> str:
-    with socket.create_server(("127.0.0.1", 0)) as s:
-        return f"127.0.0.1:{s.getsockname()[1]}"
-
-
 def submit(coordinator: pathlib.Path, file: pathlib.Path, work: pathlib.Path, case: str) -> None:
-    address = free_address()
-    env = dict(os.environ, KELVIN_SERVER=f"http://{address}")
-
-    def call(*words: object) -> str:
-        return subprocess.run([coordinator, *map(str, words)], env=env, check=True, stdout=subprocess.PIPE, text=True).stdout
-
-    with contextlib.ExitStack() as stack:
-        log = stack.enter_context(open(work / "log", "w"))
-        stack.enter_context(running(coordinator, "serve", "--name", "a", "--data-dir", work / "a", "--listen", address, "--nats-listen", free_address(),
-                                    "--peer-listen", "", "--admin-listen", free_address(), stderr=log))
-        call("token", "bootstrap", "--out", work / "token")
-        env["KELVIN_TOKEN"] = (work / "token").read_text().strip()
-        call("token", "create", "join", "--scope", "join", "--out", work / "join")
-        call("submit", file, "--min-replicas", 2, *(["--dir", file.parent] if case == "submit" else []))
-        flags = ["--coordinator", env["KELVIN_SERVER"], "--token-file", work / "join", "--data-cache", work / "cache"]
-        pids = {f"replica {i}": stack.enter_context(running(coordinator.with_name("replica"), "--id", i, *flags, stderr=log)).pid for i in range(2)}
-        report(case, lambda: pids, lambda: json.loads(call("get", "experiment", "large", "-o", "json")).get("step", 0) > 0)
+    with cluster(coordinator.parent, work) as c:
+        c.serve(1)
+        c.run("submit", str(file), "--min-replicas", "2", *(["--dir", str(file.parent)] if case == "submit" else []))
+        c.join(2)
+        report(case, lambda: {f"replica {i}": c.processes[f"r{i}"].pid for i in range(2)},
+               lambda: json.loads(c.run("get", "experiment", "large", "-o", "json")).get("step", 0) > 0)
 
 
 def limit(coordinator: pathlib.Path, file: pathlib.Path, work: pathlib.Path, case: str) -> None:
@@ -153,7 +137,7 @@ def main() -> None:
     parser.add_argument("folder", type=pathlib.Path)
     parser.add_argument("cases", nargs="*", help="default: all")
     parser.add_argument("--dtype", choices=["uint8", "float32"], default="uint8")
-    parser.add_argument("--coordinator", help="the program, with replica beside it; default: built from this repository")
+    parser.add_argument("--coordinator", help="the program coordinator, with replica beside it; default: built from this repository")
     args = parser.parse_args()
     if unknown := set(args.cases) - set(cases):
         parser.error(f"cases {sorted(unknown)}, want some of {list(cases)}")

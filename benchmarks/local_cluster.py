@@ -1,0 +1,89 @@
+"""The cluster that benchmarks start on one Linux machine."""
+import contextlib
+import os
+import pathlib
+import socket
+import subprocess
+import tempfile
+import time
+import urllib.request
+from collections.abc import Callable, Iterator
+
+
+def free_address() -> str:
+    with socket.create_server(("127.0.0.1", 0)) as s:
+        return f"127.0.0.1:{s.getsockname()[1]}"
+
+
+class Cluster:
+    """Coordinators and replicas on loopback."""
+
+    def __init__(self, programs: pathlib.Path, folder: pathlib.Path) -> None:
+        self.programs, self.folder = programs, folder
+        self.processes: dict[str, subprocess.Popen[bytes]] = {}
+        self.url, self.admin = "", ""
+
+    def start(self, name: str, program: str, *args: str) -> None:
+        with open(self.folder / f"{name}.log", "w") as log:
+            self.processes[name] = subprocess.Popen([self.programs / program, *args], cwd=self.folder, stdout=log, stderr=log)
+
+    def serve(self, coordinators: int, *flags: str) -> None:
+        """Starts the coordinators; the first one leads."""
+        first: list[str] = []
+        for i in range(coordinators):
+            listen, admin, peer, route = (free_address() for _ in range(4))
+            self.start(f"c{i}", "coordinator", "serve", "--name", f"c{i}", "--data-dir", f"c{i}", "--listen", listen, "--admin-listen", admin, "--peer-listen", peer,
+                       "--nats-listen", free_address(), "--nats-cluster-listen", route, "--ready-file", f"ready{i}", "--log", "text", *first, *flags)
+            self.until((self.folder / f"ready{i}").exists)
+            if i == 0:
+                self.url, self.admin, first = f"http://{listen}", f"http://{admin}", ["--join", peer, "--nats-routes", route]
+                self.run("token", "bootstrap", "--out", "token")
+                self.run("token", "create", "join", "--scope", "join", "--out", "join")
+
+    def run(self, *args: str) -> str:
+        token = self.folder / "token"
+        env = dict(os.environ, KELVIN_SERVER=self.url, KELVIN_TOKEN=token.read_text().strip() if token.exists() else "")
+        done = subprocess.run([self.programs / "coordinator", *args], cwd=self.folder, env=env, check=False, capture_output=True, text=True)
+        if done.returncode != 0:
+            raise SystemExit(done.stderr)
+        return done.stdout
+
+    def join(self, replicas: int) -> None:
+        """Starts replicas r0, r1, … that share a cache for data."""
+        for i in range(replicas):
+            self.start(f"r{i}", "replica", "--coordinator", self.url, "--token-file", "join", "--id", f"r{i}", "--data-cache", "cache")
+
+    def metric(self, name: str) -> float:
+        with urllib.request.urlopen(f"{self.admin}/metrics") as answer:
+            lines = answer.read().decode().splitlines()
+        return sum(float(line.split()[-1]) for line in lines if line.split("{")[0] == name)
+
+    def until(self, done: Callable[[], bool]) -> None:
+        deadline = time.monotonic() + 900
+        while not done():
+            ended = [name for name, p in self.processes.items() if p.poll() is not None]
+            if ended or time.monotonic() > deadline:
+                raise SystemExit((self.folder / f"{(ended or ['c0'])[0]}.log").read_text()[-3000:])
+            time.sleep(0.5)
+
+    def peaks(self, prefix: str) -> list[int]:
+        """The peak resident memory in MB of the processes whose names begin with prefix."""
+        statuses = [pathlib.Path(f"/proc/{p.pid}/status").read_text() for name, p in self.processes.items() if name.startswith(prefix)]
+        return [round(int(status.split("VmHWM:")[1].split()[0]) * 1024 / 1e6) for status in statuses]
+
+    def kill(self, name: str) -> None:
+        process = self.processes.pop(name)
+        process.kill()
+        process.wait()
+
+
+@contextlib.contextmanager
+def cluster(programs: pathlib.Path, within: pathlib.Path | None = None) -> Iterator[Cluster]:
+    """A cluster without processes, in a temporary folder. Those that it starts are killed at the end."""
+    with tempfile.TemporaryDirectory(dir=within) as folder:
+        c = Cluster(programs, pathlib.Path(folder))
+        try:
+            yield c
+        finally:
+            for name in list(c.processes):
+                c.kill(name)
