@@ -47,7 +47,7 @@ func main() {
 func run(ctx context.Context) error {
 	var t training
 	var l links
-	layouts := flag.String("layouts", "rungs,ladders,sync,mean", "of rungs, ladders, sync, sync-pairs (groups of two shards) and mean (a round at every step)")
+	layouts := flag.String("layouts", "rungs,ladders,sync,mean", "of rungs, ladders, sync, mean (a round at every step), sync-pairs and mean-pairs (groups of two shards)")
 	sizes := flag.String("replicas", "2,4,8", "numbers of replicas")
 	flag.Float64Var(&t.Megabytes, "megabytes", 2, "size of the parameters, M")
 	flag.DurationVar(&t.Computing, "computing", 0, "time in every step that stands for computing")

@@ -56,8 +56,10 @@ func (t training) layout() (engine.Layout, averaging.Config, error) {
 		l.Split, l.Groups, a.Outer = 2, t.Replicas/2, "sync"
 	case "mean":
 		l.Groups, a.Every = t.Replicas, 1
+	case "mean-pairs":
+		l.Split, l.Groups, a.Every = 2, t.Replicas/2, 1
 	default:
-		return l, a, fmt.Errorf("layout %q, want rungs, ladders, sync, sync-pairs or mean", t.Layout)
+		return l, a, fmt.Errorf("layout %q, want rungs, ladders, sync, mean, sync-pairs or mean-pairs", t.Layout)
 	}
 	l.Chains, a.Groups = rows*l.Split, l.Groups
 	return l, a.WithDefaults(), nil
