@@ -68,27 +68,31 @@ func (c *Cache) fill(ctx context.Context, from FileSource, path, name string, fi
 			c.Told(name, done, file.Bytes)
 		}
 	}}
-	old, err := Open(path, nil)
-	if err == nil {
-		defer old.Close()
+	if info, missing := os.Stat(path); missing == nil && info.IsDir() == file.Folder { // earlier versions left the stream of a folder in a file
+		if old, err := Open(path, nil); err == nil {
+			defer old.Close()
+			s.old = old
+		}
 	}
-	if err == nil && old.Folder == file.Folder {
-		s.old = old
-	} else if err := os.RemoveAll(path); err != nil { // earlier versions left the stream of a folder in a file
-		return err
-	} else if u, ok := from.(unverifiedSource); ok {
-		s.blob = u.UnverifiedBlob
+	if s.old == nil {
+		if err := os.RemoveAll(path); err != nil {
+			return err
+		}
+		if u, ok := from.(unverifiedSource); ok {
+			s.blob = u.UnverifiedBlob
+		}
 	}
 	begun := time.Now()
 	s.told(0)
 	s.open(ctx)
 	defer s.Close()
+	var err error
 	if file.Folder {
 		err = unpack(s, path)
 	} else if err = writeMember(s, path, int64(file.Bytes)); err == nil {
 		_, err = io.Copy(io.Discard, s) // its end compares the hash
 	}
-	if err == nil && s.old != nil && file.Folder {
+	if err == nil && file.Folder {
 		err = onlyStream(path, file)
 	}
 	if err != nil {
@@ -98,11 +102,12 @@ func (c *Cache) fill(ctx context.Context, from FileSource, path, name string, fi
 	return nil
 }
 
-// onlyStream removes a folder that has other files beside those of its stream, from a damaged attempt. The error is errDamaged then.
+// onlyStream removes a folder that does not have exactly the files of its stream: a damaged attempt may have left others, and some file
+// systems take two names for one. The error is errDamaged then.
 func onlyStream(dir string, file api.DataFile) error {
 	content, err := Open(dir, nil)
 	if err != nil || uint64(content.Bytes) == file.Bytes {
 		return err
 	}
-	return errors.Join(fmt.Errorf("%w: %s has other files", errDamaged, dir), os.RemoveAll(dir))
+	return errors.Join(fmt.Errorf("%w: %s has other files than were sent: if names differ only in their case, rename them", errDamaged, dir), os.RemoveAll(dir))
 }
