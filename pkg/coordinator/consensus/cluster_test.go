@@ -4,9 +4,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -232,6 +235,39 @@ func TestANodeVotesForAMemberWhosePromotionItMissed(t *testing.T) {
 	}
 	c.kill(leader)
 	c.net.isolate(behind, false)
+	c.experiment("y")
+	c.has("x", "y")
+}
+
+// Both followers get a last heartbeat in the moment in which they become candidates. Raft calls the filter of an observer right there.
+func TestCandidatesVoteAfterALateHeartbeat(t *testing.T) {
+	t.Parallel()
+	c := newCluster(t, "a", "b", "c")
+	for name, cfg := range c.cfg {
+		cfg.Heartbeat = time.Second // so that the first leader stays on a busy machine
+		c.cfg[name] = cfg
+	}
+	c.startAll()
+	c.experiment("x")
+	c.same()
+	leader := c.leader()
+	followers := slices.DeleteFunc(slices.Collect(maps.Values(c.nodes)), func(n *Node) bool { return n == leader })
+	heartbeat := raft.AppendEntriesRequest{Term: leader.raft.CurrentTerm(),
+		RPCHeader: raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax, ID: []byte(leader.cfg.Name), Addr: []byte(leader.address)}}
+	var late [2]atomic.Int32
+	for i, n := range followers {
+		n.raft.RegisterObserver(raft.NewObserver(nil, false, func(o *raft.Observation) bool {
+			// A follower forgets its leader twice before it changes its state.
+			if forgot, is := o.Data.(raft.LeaderObservation); is && forgot.LeaderID == "" && late[i].Add(1) <= 2 {
+				err := followers[1-i].transport.AppendEntries(raft.ServerID(n.cfg.Name), raft.ServerAddress(n.address), &heartbeat, &raft.AppendEntriesResponse{})
+				if err != nil {
+					t.Errorf("heartbeat for %s: %v", n.cfg.Name, err)
+				}
+			}
+			return false
+		}))
+	}
+	c.kill(leader.cfg.Name)
 	c.experiment("y")
 	c.has("x", "y")
 }

@@ -6,12 +6,14 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// votingTransport lets a node vote for a member whose promotion it has missed.
+// votingTransport works around two refusals of votes by raft v1.8.0, each of which can leave a cluster without a leader although a majority
+// runs:
 //
-// A promotion can be committed by the leader and the new voter alone. If the leader is then lost, only the new voter's log can win an election.
-// But raft v1.8.0 refuses every candidate that has no vote in the node's own configuration, so the cluster would stay without a leader. In
-// Raft, servers answer requests without consulting their configuration (Ongaro 2014, section 4.1): a node only stands for election if its log
-// makes it a voter, and the comparison of the logs refuses one that has missed its demotion.
+//   - It refuses a candidate that has no vote in the node's own configuration. But a promotion can be committed by the leader and the new voter
+//     alone, whose log is then the only one that can win. In Raft, servers answer requests without consulting their configuration (Ongaro
+//     2014, section 4.1): the comparison of the logs refuses a node that has missed its demotion.
+//   - It refuses all candidates while it knows a leader. A heartbeat, which bypasses its main loop, can set that leader just as the node becomes
+//     a candidate itself, and pre-votes that fail never clear it.
 type votingTransport struct {
 	*raft.NetworkTransport
 	requests chan raft.RPC
@@ -20,8 +22,8 @@ type votingTransport struct {
 // Consumer implements [raft.Transport].
 func (t votingTransport) Consumer() <-chan raft.RPC { return t.requests }
 
-// passRequests hands the requests of other nodes to raft. A candidate that is a member without a vote gets the ID of a voter. Raft reads
-// that ID only for the check of its configuration: the vote itself is recorded by address.
+// passRequests hands the requests of other nodes to raft. In requests for votes it changes fields that raft reads only for these two refusals:
+// terms and logs are compared as they are, and a vote is recorded for the true address.
 func (n *Node) passRequests(t votingTransport) {
 	for {
 		var rpc raft.RPC
@@ -33,8 +35,12 @@ func (n *Node) passRequests(t votingTransport) {
 		switch request := rpc.Command.(type) {
 		case *raft.RequestPreVoteRequest:
 			request.ID = n.asVoter(request.ID)
+			if leader := n.staleLeader(); leader != "" {
+				request.Addr = []byte(leader)
+			}
 		case *raft.RequestVoteRequest:
 			request.ID = n.asVoter(request.ID)
+			request.LeadershipTransfer = request.LeadershipTransfer || n.staleLeader() != ""
 		}
 		select {
 		case t.requests <- rpc:
@@ -52,4 +58,13 @@ func (n *Node) asVoter(id []byte) []byte {
 		return id
 	}
 	return []byte(servers[voter].ID)
+}
+
+// staleLeader returns the address of the leader that raft remembers although this node is a candidate; else "".
+func (n *Node) staleLeader() raft.ServerAddress {
+	leader, _ := n.raft.LeaderWithID()
+	if n.raft.State() != raft.Candidate {
+		return ""
+	}
+	return leader
 }
