@@ -180,7 +180,7 @@ func (c *Config) fillPhases(steps int) {
 		rate.Start *= rate.Gamma
 	}
 	// At the second rate the weights of the modes change faster than chains can move between them, and end up biased. The third corrects them.
-	if slow := from + (steps-from)*3/10; slow > from {
+	if slow := max(from+(steps-from)*3/10, steps-2000); slow > from {
 		rate.Milestones = append(rate.Milestones, slow)
 	}
 	if c.filled["optimizer.lr"] && reflect.DeepEqual(c.Optimizer.LR, c.usualTrapezoid()) { // before the number of steps was known
