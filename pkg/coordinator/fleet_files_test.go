@@ -252,7 +252,6 @@ func TestALossIsRepairedFromTheCallersFolder(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		//lint:ignore SA1019 it must keep working
 		f.Stored(3, dir)
 		train(t, f, 5)
 		f.Evict("0")
