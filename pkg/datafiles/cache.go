@@ -47,7 +47,7 @@ const (
 	useSuffix  = ".use" + lockSuffix
 )
 
-// Get returns the path of the file with a hash. An existing copy is checked first; missing or damaged parts are fetched. name is the file's
+// Get returns the absolute path of the file with a hash. An existing copy is checked first; missing or damaged parts are fetched. name is the file's
 // name in messages. The file stays until release is called; after that it may be dropped to make room for others.
 func (c *Cache) Get(ctx context.Context, from FileSource, hash, name string) (path string, release func(), err error) {
 	if sum, err := hex.DecodeString(hash); err != nil || len(sum) != 32 || hash != strings.ToLower(hash) {
@@ -78,7 +78,10 @@ func safeName(path string) string {
 }
 
 func (c *Cache) get(ctx context.Context, from FileSource, hash, name string) (string, func(), error) {
-	entry := filepath.Join(c.Dir, hash)
+	entry, err := filepath.Abs(filepath.Join(c.Dir, hash)) // an experiment reads relative paths from its own folder
+	if err != nil {
+		return "", nil, err
+	}
 	for {
 		held, err := disk.Lock(ctx, entry+lockSuffix, false)
 		if err != nil {
@@ -174,7 +177,7 @@ func (c *Cache) room(need int64, keep string) error {
 		}
 		o := old{path, sizeOf(path), info.ModTime()}
 		taken += o.size
-		if !strings.HasPrefix(path, keep) {
+		if !strings.HasPrefix(e.Name(), filepath.Base(keep)) {
 			all = append(all, o)
 		}
 	}

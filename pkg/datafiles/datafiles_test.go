@@ -334,6 +334,17 @@ func TestBrokenDownloadsOfAFolderAreRepaired(t *testing.T) {
 	}
 }
 
+func TestACacheInARelativeFolderGivesAbsolutePaths(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "a", random(41, 100))
+	s := newShelf()
+	path, release := get(t, &Cache{Dir: "cache"}, s, put(t, s, "a", 1000).Hash)
+	defer release()
+	if _, err := os.Stat(path); err != nil || !filepath.IsAbs(path) {
+		t.Errorf("%s (%v), want an absolute path", path, err)
+	}
+}
+
 func TestPartsThatMakeAnotherFileAreRefused(t *testing.T) {
 	path, s := filepath.Join(t.TempDir(), "a"), newShelf()
 	write(t, path, random(40, 3000))
