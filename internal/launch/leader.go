@@ -48,7 +48,7 @@ type Leader struct {
 }
 
 const (
-	// lateTasks is how long a leader that has ended waits for tasks that have not come yet, which would otherwise wait for it in vain.
+	// lateTasks is how long a leader that has ended waits for tasks that have not connected yet, which would otherwise keep waiting for it.
 	lateTasks = time.Minute
 	// farewell is how long tasks may take to close their connections.
 	farewell = 2 * time.Second

@@ -35,7 +35,7 @@ func TestLargeSumsHaveTheSameBitsOnAnyThreads(t *testing.T) {
 			t.Errorf("%s: no large sum with more than two seats", name)
 		}
 		if got := evaluate(few(t, lanes.Best(), 2), tc.in, tc.build); !slices.EqualFunc(got, want, slices.Equal) {
-			t.Errorf("%s: two threads have other bits than one", name)
+			t.Errorf("%s: the results of two threads differ from those of one", name)
 		}
 	}
 }
