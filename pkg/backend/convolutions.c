@@ -17,6 +17,7 @@ typedef struct {
   int64_t n, m;
   int32_t fa, va, fb, vb, fc, vc;
   int64_t x, y, z;
+  void *d, *e;
 } operation;
 
 static lanes_kernels kernels;

@@ -27,9 +27,10 @@ type Backend struct {
 	cores            int // threads that can work together, each of them waiting for the others
 	kernels          *lanes.Set
 
-	mu    sync.Mutex
-	pools []*workerPool // idle ones
-	fall  map[backends.OpType]int
+	mu     sync.Mutex
+	pools  []*workerPool // idle ones
+	arenas []*arena      // idle ones, the smallest first
+	fall   map[backends.OpType]int
 	// Nanoseconds of all work, of products, of products of two arrays of each row, and of moving numbers next to each other: see Slow.
 	work, products, pairs, moved float64
 }
@@ -146,6 +147,7 @@ func (b *builder) Compile(outputs []op, shardings []*backends.ShardingSpec) (bac
 		return nil, err
 	}
 	e := &executable{program: p, names: b.names}
+	runtime.AddCleanup(e, (*program).finalize, p) // or the arenas would keep a program that is only dropped
 	for _, n := range b.parameters {
 		e.shapes = append(e.shapes, n.shape)
 	}
@@ -159,11 +161,7 @@ type executable struct {
 }
 
 // Finalize implements [backends.Executable].
-func (e *executable) Finalize() {
-	e.mu.Lock()
-	defer e.mu.Unlock()
-	e.idle = nil
-}
+func (e *executable) Finalize() { e.finalize() }
 
 // Inputs implements [backends.Executable].
 func (e *executable) Inputs() ([]string, []shapes.Shape) { return e.names, e.shapes }
@@ -181,8 +179,9 @@ func (e *executable) Execute(arguments []backends.Buffer, donate []bool, _ backe
 	inner := e.owner.Backend
 	c := e.owner.idlePool()
 	c.begin(e.threads)
-	f := e.frame()
-	defer e.put(f)
+	a := e.owner.idleArena(e.size())
+	f := a.frameOf(e.program)
+	defer e.owner.release(a)
 	defer e.owner.dismiss(c)
 	for _, in := range e.inputs {
 		flat, err := inner.BufferData(arguments[in.number])

@@ -167,7 +167,7 @@ func (b *Backend) compile(nodes, outputs []*node) (*program, error) {
 // stretch adds a task that runs the operations of a stretch by blocks of rows.
 func (c *compiler) stretch(s stretch) {
 	e := &emitter{compiler: c, family: s.family, values: map[*node]value{}, uses: map[*node]int{}, inside: map[*node]bool{}, spread: map[*node]ref{},
-		curves: map[curveKey][2]value{}, angles: map[curveKey]bool{}, fused: map[*node]bool{}, near: map[*node]bool{}}
+		curves: map[curveKey][2]value{}, angles: map[curveKey]bool{}, turns: map[turnKey]ref{}, fused: map[*node]bool{}, near: map[*node]bool{}}
 	sums, widest, total := false, 1, 0.0
 	for _, n := range s.nodes {
 		e.inside[n] = true
@@ -214,7 +214,8 @@ func (c *compiler) stretch(s stretch) {
 			e.add(instr{kernel: lanes.Store, out: c.result(n), a: v.ref, op: e.transfer(n, dims, row)})
 		}
 	}
-	task.ops, task.cleared, task.folded = e.block, e.cleared, e.folded
+	task.ops, task.cleared = withEpilogues(e.block), e.cleared
+	task.folds(e.folded, c.owner.threads == 1)
 	c.tasks = append(c.tasks, taskOf(task))
 	for _, f := range e.after {
 		f()

@@ -11,7 +11,7 @@ import (
 func (i *instr) cost() float64 {
 	numbers := float64(i.op.N * max(1, i.op.M) * lanes.Lanes)
 	switch i.kernel {
-	case lanes.Product, lanes.ProductTimes:
+	case lanes.Product:
 		return numbers * lanes.Panel * float64(i.op.X*i.op.Y) / 30
 	case lanes.Across:
 		return numbers * lanes.Lanes * float64(i.op.Y) / 30
@@ -21,6 +21,8 @@ func (i *instr) cost() float64 {
 		return float64(i.op.M*i.op.Y*int64(i.op.VA)*int64(i.op.VB)) * lanes.Lanes * lanes.Lanes * lanes.Panel / 30
 	case lanes.Formula:
 		return numbers * float64(len(i.steps)) / 4
+	case lanes.Pack:
+		return float64(i.op.N*i.op.X) / 2
 	case lanes.Pairs:
 		return numbers * float64(i.op.X*i.op.Z) / 10
 	case lanes.Sum, lanes.Most, lanes.Least, lanes.Multiply:
@@ -31,10 +33,10 @@ func (i *instr) cost() float64 {
 
 // grain is how an operation can be divided: into entries that are computed separately.
 type grain struct {
-	entries      int
-	out, a, b, c int // bytes from entry to entry of each operand; 0 if all entries use all of it
-	first        int // entry at which the operation begins, where its operands begin with entry 0
-	beyond       int // bytes that may be written after the last entry, see lanes.Product
+	entries            int
+	out, a, b, c, d, e int // bytes from entry to entry of each operand; 0 if all entries use all of it
+	first              int // entry at which the operation begins, where its operands begin with entry 0
+	beyond             int // bytes that may be written after the last entry, see lanes.Product
 }
 
 func (i *instr) grain() grain {
@@ -49,14 +51,12 @@ func (i *instr) grain() grain {
 		return grain{entries: n, out: feature, a: int(i.op.FA), b: int(i.op.FB), c: int(i.op.FC)}
 	}
 	switch i.kernel {
-	case lanes.Product, lanes.ProductTimes:
+	case lanes.Product:
 		g := grain{entries: n, out: lanes.Panel * feature, b: lanes.Panel * x * 4, c: lanes.Panel * 4}
 		if y > 1 {
 			g = grain{entries: y, out: z * feature, a: x * feature, beyond: (n*lanes.Panel - z) * feature}
 		}
-		if i.kernel == lanes.ProductTimes {
-			g.c = g.out
-		}
+		g.d, g.e = g.out/feature*int(i.op.FB), g.out/feature*int(i.op.FC)
 		return g
 	case lanes.Convolve:
 		return grain{entries: int(i.op.VB), out: int(i.op.VA) * z * feature, first: int(i.op.FB), beyond: (n*lanes.Panel - z) * feature}
@@ -91,7 +91,7 @@ func (i instr) part(from, to int) instr {
 	case lanes.Convolve:
 		i.op.FB, i.op.VB = i.op.FB+int32(from), int32(n)
 		return i
-	case lanes.Product, lanes.ProductTimes:
+	case lanes.Product:
 		if i.op.Y > 1 {
 			i.op.Y = n
 		} else {
@@ -107,6 +107,7 @@ func (i instr) part(from, to int) instr {
 		i.op.N = n
 	}
 	i.out, i.a, i.b, i.c = i.out.plus(from*g.out), i.a.plus(from*g.a), i.b.plus(from*g.b), i.c.plus(from*g.c)
+	i.d, i.e = i.d.plus(from*g.d), i.e.plus(from*g.e)
 	return i
 }
 
@@ -189,6 +190,11 @@ func (i *instr) spans() (reads, writes []span) {
 	}
 	use(i.out, g.out, g.beyond, &writes)
 	use(i.b, g.b, 0, &reads)
+	if i.kernel == lanes.Uniforms {
+		use(i.d, 0, 0, &writes)
+	}
+	use(i.d, g.d, 0, &reads)
+	use(i.e, g.e, 0, &reads)
 	if i.activates() {
 		use(i.c, g.c, 0, &writes)
 	} else {

@@ -32,9 +32,10 @@ type emitter struct {
 	inside  map[*node]bool        // nodes that are computed in this stretch
 	spread  map[*node]ref         // uniform operands, with each number in a vector
 	curves  map[curveKey][2]value // activations and their slopes
+	turns   map[turnKey]ref       // values that are turned already
 	angles  map[curveKey]bool     // sines and cosines of this stretch
 	cleared []*place              // sums over rows that start with zeros
-	folded  []*place              // sums over rows with arrays for two seats only
+	folded  []*place              // large sums over rows, see [emitter.adding]
 	fused   map[*node]bool        // operations that the one that reads them includes
 	near    map[*node]bool        // neighbourhoods that are not made, see convolutions
 }
@@ -215,7 +216,7 @@ func (e *emitter) write(n *node) {
 		out = e.own(e.operand(n.in[0]))
 		out.dims = dims
 	case backends.OpTypeDotGeneral:
-		out = e.product(n, dims, nil, ref{})
+		out = e.product(n, dims, nil)
 	case backends.OpTypeConcatenate:
 		out = e.joined(n, dims)
 	case backends.OpTypeReduceSum, backends.OpTypeReduceProduct, backends.OpTypeReduceMax, backends.OpTypeReduceMin:
@@ -286,8 +287,8 @@ func (e *emitter) elementwise(n *node, dims []int) value {
 	return e.several(k, dims, in...)
 }
 
-// together merges two operations into one if only the second one reads the first: the sums of a product start with the bias, or are multiplied
-// by the slopes of an activation, and a product of numbers is added with a single rounding.
+// together merges two operations into one if only the second one reads the first: the sums of a product start with the bias, and a
+// product of numbers is added with a single rounding.
 func (e *emitter) together(n *node, dims []int) (value, bool) {
 	for i, in := range n.in {
 		other := n.in[1-i]
@@ -295,10 +296,8 @@ func (e *emitter) together(n *node, dims []int) (value, bool) {
 			continue
 		}
 		switch {
-		case n.op == backends.OpTypeMul:
-			return e.product(in, dims, nil, e.own(e.operand(other)).ref), true
 		case in.op == backends.OpTypeDotGeneral:
-			return e.product(in, dims, other, ref{}), true
+			return e.product(in, dims, other), true
 		case n.op == backends.OpTypeAdd:
 			return e.several(lanes.MulAdd, dims, e.operand(in.in[0]), e.operand(in.in[1]), e.operand(other)), true
 		default: // other − in
@@ -329,28 +328,6 @@ func (e *emitter) fuse(nodes []*node) {
 			}
 		}
 	}
-	for _, n := range nodes {
-		if n.op != backends.OpTypeMul || e.fused[n] {
-			continue
-		}
-		i := slices.IndexFunc(n.in, func(in *node) bool { return e.inside[in] && e.read[in] == 1 && e.weighted(in) })
-		if i < 0 || !n.in[1-i].shape.EqualDimensions(n.shape) {
-			continue
-		}
-		if _, row := e.rowDims(n.in[1-i]); row >= 0 {
-			e.fused[n.in[i]] = true
-		}
-	}
-}
-
-// weighted reports whether a node is a product with weights whose outputs lie in the order of its array.
-func (e *emitter) weighted(n *node) bool {
-	if n.op != backends.OpTypeDotGeneral || e.plan.sums[n.id] || e.near[n.in[0]] || e.fused[n] {
-		return false
-	}
-	_, x := e.rowDims(n.in[0])
-	_, y := e.rowDims(n.in[1])
-	return x >= 0 && y < 0
 }
 
 // biased reports whether a node is a bias for a product with weights: it has one number for each of the last outputs.

@@ -21,6 +21,8 @@ func (p *program) chooseExternal() {
 			switch o.kernel {
 			case lanes.Load, lanes.Pack, lanes.Spread:
 				o.a = ref{}
+			case lanes.Product:
+				o.b = ref{}
 			case lanes.Store:
 				o.out = ref{}
 			}

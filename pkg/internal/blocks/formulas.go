@@ -153,7 +153,7 @@ func shrink(ops []instr) {
 	}
 	for i := range ops {
 		o := &ops[i]
-		for _, r := range []*ref{&o.a, &o.b, &o.c} {
+		for _, r := range []*ref{&o.a, &o.b, &o.c, &o.d, &o.e} {
 			move(r)
 		}
 		var free []*place

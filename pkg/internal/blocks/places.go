@@ -40,16 +40,17 @@ func (r ref) plus(bytes int) ref { return ref{r.place, r.off + bytes} }
 
 // instr is an operation of package lanes whose operands do not have addresses yet.
 type instr struct {
-	kernel       lanes.Kernel
-	out, a, b, c ref
-	op           lanes.Op
-	begins       bool   // a sum over rows: the first block of a seat does not add to anything
-	steps        []step // of a formula
-	step         int    // of a load or a store that has a direct form, see [directOf]
+	kernel             lanes.Kernel
+	out, a, b, c, d, e ref
+	op                 lanes.Op
+	begins             bool   // a sum over rows: the first block of a seat does not add to anything
+	ends               bool   // an Across whose last block of a seat adds to the sums of the first seat, see [emitter.adding]
+	steps              []step // of a formula
+	step               int    // of a load or a store that has a direct form, see [directOf]
 }
 
 func (i *instr) refs() []ref {
-	all := []ref{i.out, i.a, i.b, i.c}
+	all := []ref{i.out, i.a, i.b, i.c, i.d, i.e}
 	for _, s := range i.steps {
 		all = append(all, s.out.ref, s.a.ref, s.b.ref, s.c.ref)
 	}

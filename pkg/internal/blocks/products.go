@@ -19,8 +19,16 @@ func freeAxes(n *node, side int) (free []int) {
 	return free
 }
 
-// product multiplies a value by weights, or two values of each row. A product with weights can have a bias or factors for the result.
-func (e *emitter) product(n *node, dims []int, bias *node, factors ref) value {
+// unpacked reports whether a product reads weights [outputs, inputs] where they are. Small ones take no time to pack. Longer rows compete for
+// the same sets of the cache, and are faster in panels.
+func (e *emitter) unpacked(w *node, summed []int) bool {
+	const least, mostInputs = 1 << 14, 256
+	dims := w.shape.Dimensions
+	return e.owner.kernels.Unpacked && len(dims) == 2 && slices.Equal(summed, []int{1}) && dims[0]%2 == 0 && dims[1] <= mostInputs && w.shape.Size() >= least
+}
+
+// product multiplies a value by weights, or two values of each row. A product with weights can have a bias.
+func (e *emitter) product(n *node, dims []int, bias *node) value {
 	if e.near[n.in[0]] {
 		return e.convolved(n, dims, bias)
 	}
@@ -43,14 +51,16 @@ func (e *emitter) product(n *node, dims []int, bias *node, factors ref) value {
 	outputs := w.shape.Size() / inputs
 	panels := (outputs + lanes.Panel - 1) / lanes.Panel
 	out := e.room((times-1)*outputs + panels*lanes.Panel)
-	i := instr{kernel: lanes.Product, out: out, a: v.ref, b: e.packed(w, freeAxes(n, 1-side), p.summed[1-side]),
+	i := instr{kernel: lanes.Product, out: out, a: v.ref,
 		op: lanes.Op{N: int64(panels), M: int64(e.vectors), X: int64(inputs), Y: int64(times), Z: int64(outputs), FA: int32(up(e.family.rows, lanes.Lanes))}}
-	switch {
-	case factors.place != nil:
-		i.kernel, i.c = lanes.ProductTimes, factors
-	case bias != nil:
+	if e.unpacked(w, p.summed[1-side]) {
+		i.b, i.op.VA = e.whole(w), 1
+	} else {
+		i.b = e.packed(w, freeAxes(n, 1-side), p.summed[1-side])
+	}
+	if bias != nil {
 		i.c = e.padded(bias, panels*lanes.Panel)
-	default:
+	} else {
 		i.c = e.zeros(panels * lanes.Panel)
 	}
 	e.add(i)
@@ -155,7 +165,7 @@ func (e *emitter) sum(n *node) {
 	turned := e.turned(right, times, width, 1)
 	for t := range times {
 		e.add(instr{kernel: lanes.Across, out: sums, a: left.plus(t * rows * e.feature()), b: turned.plus(t * e.vectors * lanes.Lanes * width * vector), begins: t == 0,
-			op: lanes.Op{N: int64(rows), M: int64(e.vectors), X: int64(e.family.rows), Y: int64(width), Z: -1}})
+			ends: t == times-1 && e.foldsInTurn(sums.place), op: lanes.Op{N: int64(rows), M: int64(e.vectors), X: int64(e.family.rows), Y: int64(width), Z: -1}})
 	}
 	e.after = append(e.after, func() {
 		switch total := e.added(sums); {
@@ -169,9 +179,19 @@ func (e *emitter) sum(n *node) {
 	})
 }
 
+type turnKey struct {
+	ref
+	times, features, together int
+}
+
 // turned returns a value with the features of each row next to each other: of its width in vectors, so many together.
 func (e *emitter) turned(v value, times, width, together int) ref {
+	key := turnKey{v.ref, times, v.dims[1], together}
+	if out, known := e.turns[key]; known {
+		return out
+	}
 	out, f := ref{&place{space: inSeat, bytes: times * e.vectors * lanes.Lanes * width * vector}, 0}, v.dims[1]
+	e.turns[key] = out
 	for t := range times {
 		e.add(instr{kernel: lanes.Turn, out: out.plus(t * e.vectors * lanes.Lanes * width * vector), a: v.plus(t * f * e.feature()),
 			op: lanes.Op{N: int64(f), M: int64(e.vectors), Y: int64(together * lanes.Lanes)}})

@@ -3,7 +3,6 @@ package blocks
 import (
 	"reflect"
 	"slices"
-	"sync"
 	"sync/atomic"
 	"time"
 	"unsafe"
@@ -13,7 +12,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/internal/lanes"
 )
 
-// program is a compiled graph. Several goroutines may run it at the same time; each has its own frame.
+// program is a compiled graph. Several goroutines may run it at the same time; each has its own [arena].
 type program struct {
 	owner   *Backend
 	tasks   []task
@@ -23,10 +22,9 @@ type program struct {
 	seats   int
 	seat    int // bytes of one seat
 	threads int // the most that share a stretch
-	mu      sync.Mutex
-	idle    []*frame
 
-	externals int // places
+	externals int  // places
+	finalized bool // under the owner's lock
 }
 
 type input struct {
@@ -58,7 +56,8 @@ type blocked struct {
 	seats    int
 	sums     bool
 	cleared  []*place // places that are set to zero before the first block, since several operations of a block add to them
-	folded   []*place // sums to which each seat is added when it is finished, see [emitter.adding]
+	inTurn   []*place // sums to which each seat is added when it is finished, see [emitter.adding]
+	atEnd    []ref    // parts of sums to which all seats are added after the last block
 	summing  []int    // the operations that add to sums
 	work     float64  // nanoseconds
 }
@@ -116,7 +115,10 @@ func (p *program) arrange() {
 		use(out.ref, len(p.tasks))
 	}
 	p.bytes = arrange(all)
-	for _, t := range p.tasks {
+	for i, t := range p.tasks {
+		if b := sideBySide(t.ops, p.owner.cores); b != nil {
+			p.tasks[i], p.seats, p.threads = taskOf(b), max(p.seats, 1), max(p.threads, p.owner.threadsOf(b))
+		}
 		if b := t.blocks; b != nil {
 			threads := min(p.owner.cores, b.worthy())
 			if pieces, _ := b.mostPieces(threads); pieces == 1 { // stages are made of single operations
@@ -170,15 +172,11 @@ func (f *frame) address(r ref, seat int) unsafe.Pointer {
 
 func (f *frame) bytes(r ref) []byte { return view[byte](f, r) }
 
-func (p *program) frame() *frame {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	if last := len(p.idle) - 1; last >= 0 {
-		f := p.idle[last]
-		p.idle = p.idle[:last]
-		return f
-	}
-	f := &frame{base: spacious(p.bytes + p.seats*(slack+p.seat)), joints: make([]joint, p.seats), externals: make([]unsafe.Pointer, p.externals)}
+// size returns the bytes of a frame with its seats.
+func (p *program) size() int { return p.bytes + p.seats*(slack+p.seat) }
+
+func (p *program) frame(base unsafe.Pointer) *frame {
+	f := &frame{base: base, joints: make([]joint, p.seats), externals: make([]unsafe.Pointer, p.externals)}
 	for s := range f.joints {
 		f.seats = append(f.seats, unsafe.Add(f.base, p.bytes+slack+s*(slack+p.seat)))
 		f.joints[s].wake = make(chan struct{}, 1)
@@ -189,11 +187,12 @@ func (p *program) frame() *frame {
 		for i, o := range ops {
 			op := o.op
 			op.Out, op.A, op.B, op.C = f.address(o.out, seat), f.address(o.a, seat), f.address(o.b, seat), f.address(o.c, seat)
+			op.D, op.E = f.address(o.d, seat), f.address(o.e, seat)
 			if o.steps != nil {
 				op.C = f.placed(o.steps, seat)
 			}
 			out[i] = set.Op(o.kernel, op)
-			f.relink(operand{&out[i].Out, o.out}, operand{&out[i].A, o.a})
+			f.relink(operand{&out[i].Out, o.out}, operand{&out[i].A, o.a}, operand{&out[i].B, o.b})
 		}
 		return out
 	}
@@ -213,12 +212,6 @@ func (p *program) frame() *frame {
 		f.ops = append(f.ops, all)
 	}
 	return f
-}
-
-func (p *program) put(f *frame) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	p.idle = append(p.idle, f)
 }
 
 // run runs all tasks in a frame.
@@ -263,11 +256,16 @@ func (p *program) blocks(f *frame, b *blocked, ops [][]lanes.Op, c *workerPool) 
 	if b.pieces > 1 {
 		each = b.together
 	}
-	work := each(f, p.owner.kernels, ops)
-	if threads := p.owner.threadsOf(b); threads > 1 {
-		c.share(threads, work) // Execute has gathered the helpers
-	} else {
-		work(0)
+	onAll := func(work func(thread int) bool) {
+		if threads := p.owner.threadsOf(b); threads > 1 {
+			c.share(threads, work) // Execute has gathered the helpers
+		} else {
+			work(0)
+		}
+	}
+	onAll(each(f, p.owner.kernels, ops))
+	if b.atEnd != nil {
+		onAll(b.folding(f, p.owner.kernels))
 	}
 }
 

@@ -27,7 +27,10 @@ func TestLargeSumsHaveTheSameBitsOnAnyThreads(t *testing.T) {
 		want := evaluate(watched{few(t, lanes.Best(), 1), func(p *program) {
 			for _, task := range p.tasks {
 				if task.blocks != nil && task.blocks.seats > 2 {
-					folded += len(task.blocks.folded)
+					folded += len(task.blocks.inTurn)
+					if slices.ContainsFunc(task.blocks.ops, func(i instr) bool { return i.ends }) {
+						folded++
+					}
 				}
 			}
 		}}, tc.in, tc.build)

@@ -152,7 +152,7 @@ func (s *stager) cutsOf(i *instr, g grain) []int {
 	for _, o := range []struct {
 		ref
 		each int
-	}{{i.a, g.a}, {i.b, g.b}, {i.c, g.c}} {
+	}{{i.a, g.a}, {i.b, g.b}, {i.c, g.c}, {i.d, g.d}, {i.e, g.e}} {
 		known := s.cuts[o.place]
 		if known == nil || o.each == 0 || o.off != 0 {
 			continue
@@ -210,6 +210,22 @@ func (b *blocked) schedule(threads, bytes int) int {
 	}
 	b.lay(stages)
 	return need
+}
+
+// sideBySide returns operations on whole arrays as a stretch of one block that several threads share; nil if one thread is about as fast.
+func sideBySide(ops []instr, cores int) *blocked {
+	const least = 50000 // nanoseconds
+	b := &blocked{ops: ops, blocks: 1, seats: 1}
+	for i := range ops {
+		b.work += ops[i].cost()
+	}
+	if b.work < least || cores == 1 {
+		return nil
+	}
+	if b.schedule(min(cores, b.worthy()), 0); b.pieces == 1 {
+		return nil
+	}
+	return b
 }
 
 // lay puts the operations in the order of their stages, and divides long ones.

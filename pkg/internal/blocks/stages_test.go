@@ -7,7 +7,9 @@ import (
 	"testing"
 
 	"github.com/gomlx/gomlx/backends"
+	"github.com/gomlx/gomlx/pkg/core/dtypes"
 	. "github.com/gomlx/gomlx/pkg/core/graph"
+	"github.com/gomlx/gomlx/pkg/core/shapes"
 
 	"github.com/kelvin-ebm/kelvin/pkg/internal/lanes"
 )
@@ -153,4 +155,31 @@ func mix(b *blocked, r *rand.Rand) {
 		}
 	}
 	b.lay([]stage{{{ops: ops}}})
+}
+
+func TestThreadsShareOperationsOnWholeArrays(t *testing.T) {
+	r := rand.New(rand.NewPCG(5, 6))
+	in := []array{random(r, 1, 20, 300), random(r, 0.1, 300, 300), random(r, 0.1, 300, 300), random(r, 1, 400, 400), random(r, 1, 400, 400)}
+	build := func(in []*Node) []*Node {
+		out := []*Node{Dot(Tanh(Dot(in[0], in[1])), in[2]), Add(Add(in[3], in[4]), in[3])}
+		for key := range uint64(3) {
+			_, u := RandomUniform(Const(in[0].Graph(), []uint64{key, 1, 0}), shapes.Make(dtypes.Float32, 50000))
+			out = append(out, u)
+		}
+		return out
+	}
+	want := evaluate(few(t, lanes.Best(), 1), in, build)
+	for _, threads := range []int{2, 3, 8} {
+		shared := map[lanes.Kernel]bool{}
+		got := evaluate(watched{few(t, lanes.Best(), threads), func(p *program) {
+			for _, task := range p.tasks {
+				for i := 0; task.blocks != nil && i < len(task.blocks.ops); i++ {
+					shared[task.blocks.ops[i].kernel] = true
+				}
+			}
+		}}, in, build)
+		if !shared[lanes.Pack] || !shared[lanes.Uniforms] || !slices.EqualFunc(got, want, slices.Equal) {
+			t.Errorf("%d threads share %v; the bits of one thread: %t", threads, shared, slices.EqualFunc(got, want, slices.Equal))
+		}
+	}
 }

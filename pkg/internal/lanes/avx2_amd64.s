@@ -42,7 +42,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00b62b05187de2c4; BYTE $0x00 // vbroadcastss .LCPI1_0(%rip), %ymm0
+	QUAD $0x00c0af05187de2c4; BYTE $0x00 // vbroadcastss .LCPI1_0(%rip), %ymm0
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB1_2:
 	LONG $0x4c57fcc5; WORD $0x2032 // vxorps 32(%rdx,%rsi), %ymm0, %ymm1
@@ -68,7 +68,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00b64305187de2c4; BYTE $0x00 // vbroadcastss .LCPI2_0(%rip), %ymm0
+	QUAD $0x00c0cb05187de2c4; BYTE $0x00 // vbroadcastss .LCPI2_0(%rip), %ymm0
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB2_2:
 	LONG $0x4c54fcc5; WORD $0x2032 // vandps 32(%rdx,%rsi), %ymm0, %ymm1
@@ -119,7 +119,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00b48b05187de2c4; BYTE $0x00 // vbroadcastss .LCPI4_0(%rip), %ymm0
+	QUAD $0x00bf0b05187de2c4; BYTE $0x00 // vbroadcastss .LCPI4_0(%rip), %ymm0
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB4_2:
 	LONG $0x0c51fcc5; BYTE $0x32 // vsqrtps (%rdx,%rsi), %ymm1
@@ -147,37 +147,37 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00b46b1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_3(%rip), %ymm3
-	QUAD $0x00b5123d187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_7(%rip), %ymm7
-	QUAD $0x00b4c105187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_8(%rip), %ymm8
-	QUAD $0x00b4380d187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_9(%rip), %ymm9
-	QUAD $0x00b4ab15187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_10(%rip), %ymm10
-	QUAD $0x00b4561d187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_11(%rip), %ymm11
-	QUAD $0x00b45925587d62c4; BYTE $0x00 // vpbroadcastd .LCPI5_12(%rip), %ymm12
-	QUAD $0x00b3e82d187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_13(%rip), %ymm13
-	QUAD $0x00b3df35587d62c4; BYTE $0x00 // vpbroadcastd .LCPI5_13(%rip), %ymm14
+	QUAD $0x00beef1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_3(%rip), %ymm3
+	QUAD $0x00bf963d187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_7(%rip), %ymm7
+	QUAD $0x00bf4505187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_8(%rip), %ymm8
+	QUAD $0x00beb80d187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_9(%rip), %ymm9
+	QUAD $0x00bf2f15187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_10(%rip), %ymm10
+	QUAD $0x00beda1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_11(%rip), %ymm11
+	QUAD $0x00bedd25587d62c4; BYTE $0x00 // vpbroadcastd .LCPI5_12(%rip), %ymm12
+	QUAD $0x00be682d187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_13(%rip), %ymm13
+	QUAD $0x00be5f35587d62c4; BYTE $0x00 // vpbroadcastd .LCPI5_13(%rip), %ymm14
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB5_2:
-	QUAD $0x00b4c305187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_0(%rip), %ymm0
+	QUAD $0x00bf4b05187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_0(%rip), %ymm0
 	LONG $0x4c5ffcc5; WORD $0x2032 // vmaxps 32(%rdx,%rsi), %ymm0, %ymm1
 	LONG $0x045ffcc5; BYTE $0x32 // vmaxps (%rdx,%rsi), %ymm0, %ymm0
-	QUAD $0x00b46f15187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_1(%rip), %ymm2
+	QUAD $0x00bef315187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_1(%rip), %ymm2
 	LONG $0xc05decc5 // vminps %ymm0, %ymm2, %ymm0
 	LONG $0xc95decc5 // vminps %ymm1, %ymm2, %ymm1
-	QUAD $0x00b48a15187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_2(%rip), %ymm2
+	QUAD $0x00bf0e15187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_2(%rip), %ymm2
 	LONG $0xfa287cc5 // vmovaps %ymm2, %ymm15
 	LONG $0xaa7562c4; BYTE $0xfb // vfmsub213ps %ymm3, %ymm1, %ymm15
 	LONG $0xaa7de2c4; BYTE $0xd3 // vfmsub213ps %ymm3, %ymm0, %ymm2
 	LONG $0xe358ecc5 // vaddps %ymm3, %ymm2, %ymm4
 	LONG $0xeb5884c5 // vaddps %ymm3, %ymm15, %ymm5
-	QUAD $0x00b4af35187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_4(%rip), %ymm6
+	QUAD $0x00bf3735187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_4(%rip), %ymm6
 	LONG $0xb855e2c4; BYTE $0xce // vfmadd231ps %ymm6, %ymm5, %ymm1
 	LONG $0xb85de2c4; BYTE $0xc6 // vfmadd231ps %ymm6, %ymm4, %ymm0
-	QUAD $0x00b39435187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_5(%rip), %ymm6
+	QUAD $0x00be1435187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_5(%rip), %ymm6
 	LONG $0xb84de2c4; BYTE $0xc4 // vfmadd231ps %ymm4, %ymm6, %ymm0
 	LONG $0xb84de2c4; BYTE $0xcd // vfmadd231ps %ymm5, %ymm6, %ymm1
 	LONG $0xe728fcc5 // vmovaps %ymm7, %ymm4
-	QUAD $0x00b3ed35187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_6(%rip), %ymm6
+	QUAD $0x00be7135187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_6(%rip), %ymm6
 	LONG $0xa875e2c4; BYTE $0xe6 // vfmadd213ps %ymm6, %ymm1, %ymm4
 	LONG $0xef28fcc5 // vmovaps %ymm7, %ymm5
 	LONG $0xa87de2c4; BYTE $0xee // vfmadd213ps %ymm6, %ymm0, %ymm5
@@ -236,50 +236,50 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00b25c05187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_12(%rip), %ymm0
+	QUAD $0x00bcdc05187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_12(%rip), %ymm0
 	LONG $0x0429fcc5; BYTE $0x24 // vmovaps %ymm0, (%rsp)
-	QUAD $0x00b2b605187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_15(%rip), %ymm0
+	QUAD $0x00bd3a05187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_15(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x2024 // vmovaps %ymm0, 32(%rsp)
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
 	// .LBB6_2:
 	LONG $0x24287cc5; BYTE $0x32 // vmovaps (%rdx,%rsi), %ymm12
 	LONG $0x4c287cc5; WORD $0x2032 // vmovaps 32(%rdx,%rsi), %ymm9
-	QUAD $0x00b25c15187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_0(%rip), %ymm2
+	QUAD $0x00bcdc15187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_0(%rip), %ymm2
 	LONG $0x5f6cc1c4; BYTE $0xcc // vmaxps %ymm12, %ymm2, %ymm1
 	LONG $0x5f6cc1c4; BYTE $0xd1 // vmaxps %ymm9, %ymm2, %ymm2
 	LONG $0x4c297cc5; WORD $0x6024 // vmovaps %ymm9, 96(%rsp)
-	QUAD $0x00b2ff1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_1(%rip), %ymm11
+	QUAD $0x00bd831d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_1(%rip), %ymm11
 	LONG $0xf25da4c5 // vminps %ymm2, %ymm11, %ymm6
 	LONG $0xe15da4c5 // vminps %ymm1, %ymm11, %ymm4
-	QUAD $0x00b2ea15187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_2(%rip), %ymm10
+	QUAD $0x00bd6e15187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_2(%rip), %ymm10
 	LONG $0x287c41c4; BYTE $0xea // vmovaps %ymm10, %ymm13
-	QUAD $0x00b23805187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_3(%rip), %ymm0
+	QUAD $0x00bcbc05187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_3(%rip), %ymm0
 	LONG $0xaa5d62c4; BYTE $0xe8 // vfmsub213ps %ymm0, %ymm4, %ymm13
 	LONG $0xd2297cc5 // vmovaps %ymm10, %ymm2
 	LONG $0xaa4de2c4; BYTE $0xd0 // vfmsub213ps %ymm0, %ymm6, %ymm2
 	LONG $0xc858ecc5 // vaddps %ymm0, %ymm2, %ymm1
 	LONG $0xe85894c5 // vaddps %ymm0, %ymm13, %ymm5
-	QUAD $0x00b3013d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_4(%rip), %ymm15
+	QUAD $0x00bd893d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_4(%rip), %ymm15
 	LONG $0xb855c2c4; BYTE $0xe7 // vfmadd231ps %ymm15, %ymm5, %ymm4
 	LONG $0xb875c2c4; BYTE $0xf7 // vfmadd231ps %ymm15, %ymm1, %ymm6
-	QUAD $0x00b1e61d187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_5(%rip), %ymm3
+	QUAD $0x00bc661d187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_5(%rip), %ymm3
 	LONG $0xb865e2c4; BYTE $0xf1 // vfmadd231ps %ymm1, %ymm3, %ymm6
 	LONG $0xb865e2c4; BYTE $0xe5 // vfmadd231ps %ymm5, %ymm3, %ymm4
-	QUAD $0x00b2a305187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_7(%rip), %ymm8
+	QUAD $0x00bd2705187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_7(%rip), %ymm8
 	LONG $0xc7297cc5 // vmovaps %ymm8, %ymm7
-	QUAD $0x00b2361d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_6(%rip), %ymm11
+	QUAD $0x00bcba1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_6(%rip), %ymm11
 	LONG $0xa85dc2c4; BYTE $0xfb // vfmadd213ps %ymm11, %ymm4, %ymm7
 	LONG $0xa84d42c4; BYTE $0xc3 // vfmadd213ps %ymm11, %ymm6, %ymm8
-	QUAD $0x00b23b1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_8(%rip), %ymm11
+	QUAD $0x00bcbf1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_8(%rip), %ymm11
 	LONG $0xa84d42c4; BYTE $0xc3 // vfmadd213ps %ymm11, %ymm6, %ymm8
 	LONG $0xa85dc2c4; BYTE $0xfb // vfmadd213ps %ymm11, %ymm4, %ymm7
-	QUAD $0x00b1a81d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_9(%rip), %ymm11
+	QUAD $0x00bc281d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_9(%rip), %ymm11
 	LONG $0xa85dc2c4; BYTE $0xfb // vfmadd213ps %ymm11, %ymm4, %ymm7
 	LONG $0xa84d42c4; BYTE $0xc3 // vfmadd213ps %ymm11, %ymm6, %ymm8
-	QUAD $0x00b2111d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_10(%rip), %ymm11
+	QUAD $0x00bc951d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_10(%rip), %ymm11
 	LONG $0xa84d42c4; BYTE $0xc3 // vfmadd213ps %ymm11, %ymm6, %ymm8
 	LONG $0xa85dc2c4; BYTE $0xfb // vfmadd213ps %ymm11, %ymm4, %ymm7
-	QUAD $0x00b1b235187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_11(%rip), %ymm14
+	QUAD $0x00bc3635187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_11(%rip), %ymm14
 	LONG $0xa85dc2c4; BYTE $0xfe // vfmadd213ps %ymm14, %ymm4, %ymm7
 	LONG $0xa84d42c4; BYTE $0xc6 // vfmadd213ps %ymm14, %ymm6, %ymm8
 	LONG $0xec59dcc5 // vmulps %ymm4, %ymm4, %ymm5
@@ -287,10 +287,10 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xa83de2c4; BYTE $0xce // vfmadd213ps %ymm6, %ymm8, %ymm1
 	LONG $0x4c29fcc5; WORD $0x4024 // vmovaps %ymm1, 64(%rsp)
 	LONG $0xa845e2c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm7, %ymm5
-	QUAD $0x00b22735187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_13(%rip), %ymm6
+	QUAD $0x00bcaf35187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_13(%rip), %ymm6
 	LONG $0x5f4cc1c4; BYTE $0xe4 // vmaxps %ymm12, %ymm6, %ymm4
 	LONG $0x5f4cc1c4; BYTE $0xf1 // vmaxps %ymm9, %ymm6, %ymm6
-	QUAD $0x00b1d405187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_14(%rip), %ymm8
+	QUAD $0x00bc5805187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_14(%rip), %ymm8
 	LONG $0xfe5dbcc5 // vminps %ymm6, %ymm8, %ymm7
 	LONG $0xcc5d3cc5 // vminps %ymm4, %ymm8, %ymm9
 	LONG $0xd6297cc5 // vmovaps %ymm10, %ymm6
@@ -303,15 +303,15 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xb83dc2c4; BYTE $0xff // vfmadd231ps %ymm15, %ymm8, %ymm7
 	LONG $0xb865c2c4; BYTE $0xf8 // vfmadd231ps %ymm8, %ymm3, %ymm7
 	LONG $0xb86542c4; BYTE $0xca // vfmadd231ps %ymm10, %ymm3, %ymm9
-	QUAD $0x00b1cd1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_7(%rip), %ymm3
+	QUAD $0x00bc511d187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_7(%rip), %ymm3
 	LONG $0xd3287cc5 // vmovaps %ymm3, %ymm10
-	QUAD $0x00b1601d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_6(%rip), %ymm11
+	QUAD $0x00bbe41d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_6(%rip), %ymm11
 	LONG $0xa84542c4; BYTE $0xd3 // vfmadd213ps %ymm11, %ymm7, %ymm10
-	QUAD $0x00b16a3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_8(%rip), %ymm15
+	QUAD $0x00bbee3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_8(%rip), %ymm15
 	LONG $0xa84542c4; BYTE $0xd7 // vfmadd213ps %ymm15, %ymm7, %ymm10
-	QUAD $0x00b0dc0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_9(%rip), %ymm1
+	QUAD $0x00bb5c0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_9(%rip), %ymm1
 	LONG $0xa84562c4; BYTE $0xd1 // vfmadd213ps %ymm1, %ymm7, %ymm10
-	QUAD $0x00b14a05187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_10(%rip), %ymm0
+	QUAD $0x00bbce05187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_10(%rip), %ymm0
 	LONG $0xa84562c4; BYTE $0xd0 // vfmadd213ps %ymm0, %ymm7, %ymm10
 	LONG $0xa84542c4; BYTE $0xd6 // vfmadd213ps %ymm14, %ymm7, %ymm10
 	LONG $0xc75944c5 // vmulps %ymm7, %ymm7, %ymm8
@@ -327,13 +327,13 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x7245c1c4; WORD $0x17f5 // vpslld $23, %ymm13, %ymm7
 	LONG $0x346f7dc5; BYTE $0x24 // vmovdqa (%rsp), %ymm14
 	LONG $0xfffe8dc5 // vpaddd %ymm7, %ymm14, %ymm7
-	QUAD $0x00b0842d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_16(%rip), %ymm13
+	QUAD $0x00bb042d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_16(%rip), %ymm13
 	LONG $0xcf5814c5 // vaddps %ymm7, %ymm13, %ymm9
 	LONG $0xb84562c4; BYTE $0xcd // vfmadd231ps %ymm5, %ymm7, %ymm9
 	LONG $0x5c6ffdc5; WORD $0x2024 // vmovdqa 32(%rsp), %ymm3
 	LONG $0xebfecdc5 // vpaddd %ymm3, %ymm6, %ymm5
 	LONG $0xe572d5c5; BYTE $0x01 // vpsrad $1, %ymm5, %ymm5
-	QUAD $0x00b02f1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_12(%rip), %ymm11
+	QUAD $0x00baaf1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_12(%rip), %ymm11
 	LONG $0x582cc1c4; BYTE $0xfb // vaddps %ymm11, %ymm10, %ymm7
 	LONG $0xf572adc5; BYTE $0x17 // vpslld $23, %ymm5, %ymm10
 	LONG $0xfe2d41c4; BYTE $0xd6 // vpaddd %ymm14, %ymm10, %ymm10
@@ -342,7 +342,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf572d5c5; BYTE $0x17 // vpslld $23, %ymm5, %ymm5
 	LONG $0xedfe8dc5 // vpaddd %ymm5, %ymm14, %ymm5
 	LONG $0xed59c4c5 // vmulps %ymm5, %ymm7, %ymm5
-	QUAD $0x00b0ee3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_1(%rip), %ymm7
+	QUAD $0x00bb723d187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_1(%rip), %ymm7
 	LONG $0xc244c1c4; WORD $0x05c4 // vcmpnltps %ymm12, %ymm7, %ymm0
 	LONG $0x4a55c3c4; WORD $0x00c1 // vblendvps %ymm0, %ymm9, %ymm5, %ymm0
 	LONG $0xf272edc5; BYTE $0x17 // vpslld $23, %ymm2, %ymm2
@@ -384,19 +384,19 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc0ec8148; WORD $0x0000; BYTE $0x00 // subq $192, %rsp
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
-	QUAD $0x00af6205187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_0(%rip), %ymm0
+	QUAD $0x00b9e205187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_0(%rip), %ymm0
 	QUAD $0x000080248429fcc5; BYTE $0x00 // vmovaps %ymm0, 128(%rsp)
-	QUAD $0x00afd405187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_1(%rip), %ymm0
+	QUAD $0x00ba5805187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_1(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x6024 // vmovaps %ymm0, 96(%rsp)
-	QUAD $0x00af7915187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_20(%rip), %ymm2
+	QUAD $0x00b9fd15187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_20(%rip), %ymm2
 	LONG $0x5429fcc5; WORD $0x2024 // vmovaps %ymm2, 32(%rsp)
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00af0c05187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_2(%rip), %ymm0
+	QUAD $0x00b98c05187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_2(%rip), %ymm0
 	LONG $0x0429fcc5; BYTE $0x24 // vmovaps %ymm0, (%rsp)
-	QUAD $0x00af0235587de2c4; BYTE $0x00 // vpbroadcastd .LCPI7_3(%rip), %ymm6
-	QUAD $0x00af2505587d62c4; BYTE $0x00 // vpbroadcastd .LCPI7_4(%rip), %ymm8
-	QUAD $0x00af300d187d62c4; BYTE $0x00 // vbroadcastss .LCPI7_5(%rip), %ymm9
-	QUAD $0x00af2b15187d62c4; BYTE $0x00 // vbroadcastss .LCPI7_6(%rip), %ymm10
+	QUAD $0x00b98235587de2c4; BYTE $0x00 // vpbroadcastd .LCPI7_3(%rip), %ymm6
+	QUAD $0x00b9a505587d62c4; BYTE $0x00 // vpbroadcastd .LCPI7_4(%rip), %ymm8
+	QUAD $0x00b9b00d187d62c4; BYTE $0x00 // vbroadcastss .LCPI7_5(%rip), %ymm9
+	QUAD $0x00b9ab15187d62c4; BYTE $0x00 // vbroadcastss .LCPI7_6(%rip), %ymm10
 	LONG $0x000156e9; BYTE $0x00 // jmp .LBB7_2
 	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB7_4:
@@ -413,35 +413,35 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd2febdc5 // vpaddd %ymm2, %ymm8, %ymm2
 	LONG $0xea5834c5 // vaddps %ymm2, %ymm9, %ymm13
 	LONG $0xf35834c5 // vaddps %ymm3, %ymm9, %ymm14
-	QUAD $0x00afa01d187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_7(%rip), %ymm3
+	QUAD $0x00ba281d187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_7(%rip), %ymm3
 	LONG $0xd328fcc5 // vmovaps %ymm3, %ymm2
 	LONG $0xa80dc2c4; BYTE $0xd2 // vfmadd213ps %ymm10, %ymm14, %ymm2
 	LONG $0xa815c2c4; BYTE $0xda // vfmadd213ps %ymm10, %ymm13, %ymm3
-	QUAD $0x00ae8125187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_8(%rip), %ymm4
+	QUAD $0x00b90125187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_8(%rip), %ymm4
 	LONG $0xa815e2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm13, %ymm3
 	LONG $0xa80de2c4; BYTE $0xd4 // vfmadd213ps %ymm4, %ymm14, %ymm2
-	QUAD $0x00aebe25187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_9(%rip), %ymm4
+	QUAD $0x00b94225187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_9(%rip), %ymm4
 	LONG $0xa80de2c4; BYTE $0xd4 // vfmadd213ps %ymm4, %ymm14, %ymm2
 	LONG $0xa815e2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm13, %ymm3
-	QUAD $0x00ae9f25187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_10(%rip), %ymm4
+	QUAD $0x00b91f25187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_10(%rip), %ymm4
 	LONG $0xa815e2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm13, %ymm3
 	LONG $0xa80de2c4; BYTE $0xd4 // vfmadd213ps %ymm4, %ymm14, %ymm2
-	QUAD $0x00af0025187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_11(%rip), %ymm4
+	QUAD $0x00b98425187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_11(%rip), %ymm4
 	LONG $0xa80de2c4; BYTE $0xd4 // vfmadd213ps %ymm4, %ymm14, %ymm2
 	LONG $0xa815e2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm13, %ymm3
-	QUAD $0x00aeb125187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_12(%rip), %ymm4
+	QUAD $0x00b93525187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_12(%rip), %ymm4
 	LONG $0xa815e2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm13, %ymm3
 	LONG $0xa80de2c4; BYTE $0xd4 // vfmadd213ps %ymm4, %ymm14, %ymm2
-	QUAD $0x00ae2e25187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_13(%rip), %ymm4
+	QUAD $0x00b8ae25187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_13(%rip), %ymm4
 	LONG $0xa80de2c4; BYTE $0xd4 // vfmadd213ps %ymm4, %ymm14, %ymm2
 	LONG $0xa815e2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm13, %ymm3
-	QUAD $0x00af4725187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_14(%rip), %ymm4
+	QUAD $0x00b9cf25187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_14(%rip), %ymm4
 	LONG $0xa815e2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm13, %ymm3
 	LONG $0xa80de2c4; BYTE $0xd4 // vfmadd213ps %ymm4, %ymm14, %ymm2
 	LONG $0x5914c1c4; BYTE $0xe5 // vmulps %ymm13, %ymm13, %ymm4
-	QUAD $0x00ae5f3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI7_15(%rip), %ymm15
+	QUAD $0x00b8e33d187d62c4; BYTE $0x00 // vbroadcastss .LCPI7_15(%rip), %ymm15
 	LONG $0x5924c1c4; BYTE $0xef // vmulps %ymm15, %ymm11, %ymm5
-	QUAD $0x00ae6905187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_16(%rip), %ymm0
+	QUAD $0x00b8ed05187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_16(%rip), %ymm0
 	LONG $0xb87de2c4; BYTE $0xec // vfmadd231ps %ymm4, %ymm0, %ymm5
 	LONG $0xe45994c5 // vmulps %ymm4, %ymm13, %ymm4
 	LONG $0xb865e2c4; BYTE $0xec // vfmadd231ps %ymm4, %ymm3, %ymm5
@@ -452,7 +452,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xb86de2c4; BYTE $0xe3 // vfmadd231ps %ymm3, %ymm2, %ymm4
 	LONG $0xdd5894c5 // vaddps %ymm5, %ymm13, %ymm3
 	LONG $0xd4588cc5 // vaddps %ymm4, %ymm14, %ymm2
-	QUAD $0x00aebe05187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_17(%rip), %ymm0
+	QUAD $0x00b94605187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_17(%rip), %ymm0
 	LONG $0xb87dc2c4; BYTE $0xd4 // vfmadd231ps %ymm12, %ymm0, %ymm2
 	LONG $0xb87dc2c4; BYTE $0xdb // vfmadd231ps %ymm11, %ymm0, %ymm3
 	// .LBB7_5:
@@ -475,10 +475,10 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd3ebedc5 // vpor %ymm3, %ymm2, %ymm2
 	LONG $0x0e7de2c4; BYTE $0xd2 // vtestps %ymm2, %ymm2
 	LONG $0xfe75840f; WORD $0xffff // je .LBB7_4
-	QUAD $0x00ae581d187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_18(%rip), %ymm3
+	QUAD $0x00b8e01d187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_18(%rip), %ymm3
 	LONG $0xd3c294c5; BYTE $0x01 // vcmpltps %ymm3, %ymm13, %ymm2
 	LONG $0xdbc29cc5; BYTE $0x01 // vcmpltps %ymm3, %ymm12, %ymm3
-	QUAD $0x00ad6125187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_19(%rip), %ymm4
+	QUAD $0x00b7e125187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_19(%rip), %ymm4
 	LONG $0xec5994c5 // vmulps %ymm4, %ymm13, %ymm5
 	LONG $0xdc591cc5 // vmulps %ymm4, %ymm12, %ymm11
 	LONG $0x4a1d43c4; WORD $0x30db // vblendvps %ymm3, %ymm11, %ymm12, %ymm11
@@ -502,29 +502,29 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd2febdc5 // vpaddd %ymm2, %ymm8, %ymm2
 	LONG $0xfa5834c5 // vaddps %ymm2, %ymm9, %ymm15
 	LONG $0xd358b4c5 // vaddps %ymm3, %ymm9, %ymm2
-	QUAD $0x00adc62d187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_7(%rip), %ymm5
+	QUAD $0x00b84e2d187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_7(%rip), %ymm5
 	LONG $0xdd28fcc5 // vmovaps %ymm5, %ymm3
 	LONG $0xa86dc2c4; BYTE $0xda // vfmadd213ps %ymm10, %ymm2, %ymm3
 	LONG $0xa805c2c4; BYTE $0xea // vfmadd213ps %ymm10, %ymm15, %ymm5
-	QUAD $0x00aca725187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_8(%rip), %ymm4
+	QUAD $0x00b72725187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_8(%rip), %ymm4
 	LONG $0xa805e2c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm15, %ymm5
 	LONG $0xa86de2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm2, %ymm3
-	QUAD $0x00ace425187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_9(%rip), %ymm4
+	QUAD $0x00b76825187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_9(%rip), %ymm4
 	LONG $0xa86de2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm2, %ymm3
 	LONG $0xa805e2c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm15, %ymm5
-	QUAD $0x00acc525187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_10(%rip), %ymm4
+	QUAD $0x00b74525187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_10(%rip), %ymm4
 	LONG $0xa805e2c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm15, %ymm5
 	LONG $0xa86de2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm2, %ymm3
-	QUAD $0x00ad2625187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_11(%rip), %ymm4
+	QUAD $0x00b7aa25187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_11(%rip), %ymm4
 	LONG $0xa86de2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm2, %ymm3
 	LONG $0xa805e2c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm15, %ymm5
-	QUAD $0x00acd725187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_12(%rip), %ymm4
+	QUAD $0x00b75b25187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_12(%rip), %ymm4
 	LONG $0xa805e2c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm15, %ymm5
 	LONG $0xa86de2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm2, %ymm3
-	QUAD $0x00ac5425187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_13(%rip), %ymm4
+	QUAD $0x00b6d425187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_13(%rip), %ymm4
 	LONG $0xa86de2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm2, %ymm3
 	LONG $0xa805e2c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm15, %ymm5
-	QUAD $0x00ad6d25187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_14(%rip), %ymm4
+	QUAD $0x00b7f525187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_14(%rip), %ymm4
 	LONG $0xa805e2c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm15, %ymm5
 	LONG $0xa86de2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm2, %ymm3
 	LONG $0x5904c1c4; BYTE $0xe7 // vmulps %ymm15, %ymm15, %ymm4
@@ -532,9 +532,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xde6f7dc5 // vmovdqa %ymm6, %ymm11
 	LONG $0x287c41c4; BYTE $0xc2 // vmovaps %ymm10, %ymm8
 	LONG $0x287c41c4; BYTE $0xd1 // vmovaps %ymm9, %ymm10
-	QUAD $0x00ac7205187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_15(%rip), %ymm0
+	QUAD $0x00b6f605187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_15(%rip), %ymm0
 	LONG $0xc85944c5 // vmulps %ymm0, %ymm7, %ymm9
-	QUAD $0x00ac7d35187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_16(%rip), %ymm6
+	QUAD $0x00b70135187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_16(%rip), %ymm6
 	LONG $0xb84d62c4; BYTE $0xcc // vfmadd231ps %ymm4, %ymm6, %ymm9
 	LONG $0xe45984c5 // vmulps %ymm4, %ymm15, %ymm4
 	LONG $0xb85562c4; BYTE $0xcc // vfmadd231ps %ymm4, %ymm5, %ymm9
@@ -550,9 +550,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xde7f7dc5 // vmovdqa %ymm11, %ymm6
 	LONG $0x6f7d41c4; BYTE $0xc6 // vmovdqa %ymm14, %ymm8
 	LONG $0xd558ecc5 // vaddps %ymm5, %ymm2, %ymm2
-	QUAD $0x00acba05187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_17(%rip), %ymm0
+	QUAD $0x00b74205187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_17(%rip), %ymm0
 	LONG $0xb87de2c4; BYTE $0xdf // vfmadd231ps %ymm7, %ymm0, %ymm3
-	QUAD $0x00ac482d187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_21(%rip), %ymm5
+	QUAD $0x00b6cc2d187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_21(%rip), %ymm5
 	LONG $0xe5c29cc5; BYTE $0x04 // vcmpneqps %ymm5, %ymm12, %ymm4
 	LONG $0x4a55e3c4; WORD $0x40db // vblendvps %ymm4, %ymm3, %ymm5, %ymm3
 	LONG $0xb87de2c4; BYTE $0xd1 // vfmadd231ps %ymm1, %ymm0, %ymm2
@@ -560,12 +560,12 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x4a55e3c4; WORD $0x40d2 // vblendvps %ymm4, %ymm2, %ymm5, %ymm2
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
 	LONG $0xe5c294c5; BYTE $0x04 // vcmpneqps %ymm5, %ymm13, %ymm4
-	QUAD $0x00ab8f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_0(%rip), %ymm0
+	QUAD $0x00b60f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_0(%rip), %ymm0
 	LONG $0x4a7de3c4; WORD $0x40e2 // vblendvps %ymm4, %ymm2, %ymm0, %ymm4
 	LONG $0xd5c29cc5; BYTE $0x04 // vcmpneqps %ymm5, %ymm12, %ymm2
 	LONG $0x4a7de3c4; WORD $0x20d3 // vblendvps %ymm2, %ymm3, %ymm0, %ymm2
 	LONG $0xc254c1c4; WORD $0x02dc // vcmpleps %ymm12, %ymm5, %ymm3
-	QUAD $0x00ac8f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_22(%rip), %ymm0
+	QUAD $0x00b71705187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_22(%rip), %ymm0
 	LONG $0x4a7de3c4; WORD $0x30d2 // vblendvps %ymm3, %ymm2, %ymm0, %ymm2
 	LONG $0xc254c1c4; WORD $0x02dd // vcmpleps %ymm13, %ymm5, %ymm3
 	LONG $0x4a7de3c4; WORD $0x30dc // vblendvps %ymm3, %ymm4, %ymm0, %ymm3
@@ -589,28 +589,28 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xa0ec8148; WORD $0x0000; BYTE $0x00 // subq $160, %rsp
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
-	QUAD $0x00ab4a05187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_3(%rip), %ymm0
+	QUAD $0x00b5ce05187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_3(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x6024 // vmovaps %ymm0, 96(%rsp)
 	WORD $0xf631 // xorl %esi, %esi
 	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	QUAD $0x00aad905187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_4(%rip), %ymm0
+	QUAD $0x00b55905187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_4(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x4024 // vmovaps %ymm0, 64(%rsp)
-	QUAD $0x00aace05187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_5(%rip), %ymm0
+	QUAD $0x00b54e05187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_5(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x2024 // vmovaps %ymm0, 32(%rsp)
-	QUAD $0x00aaeb05187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_6(%rip), %ymm0
+	QUAD $0x00b56b05187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_6(%rip), %ymm0
 	LONG $0x0429fcc5; BYTE $0x24 // vmovaps %ymm0, (%rsp)
-	QUAD $0x00aaf13d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_7(%rip), %ymm7
+	QUAD $0x00b5713d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_7(%rip), %ymm7
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB8_2:
 	LONG $0x34287cc5; BYTE $0x32 // vmovaps (%rdx,%rsi), %ymm14
 	LONG $0x4428fcc5; WORD $0x2032 // vmovaps 32(%rdx,%rsi), %ymm0
-	QUAD $0x00aa9c15187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_0(%rip), %ymm2
+	QUAD $0x00b51c15187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_0(%rip), %ymm2
 	LONG $0xca58fcc5 // vaddps %ymm2, %ymm0, %ymm1
 	LONG $0xfa580cc5 // vaddps %ymm2, %ymm14, %ymm15
-	QUAD $0x00ab971d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_1(%rip), %ymm3
+	QUAD $0x00b61f1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_1(%rip), %ymm3
 	LONG $0xd3c284c5; BYTE $0x01 // vcmpltps %ymm3, %ymm15, %ymm2
 	LONG $0xdbc2f4c5; BYTE $0x01 // vcmpltps %ymm3, %ymm1, %ymm3
-	QUAD $0x00aaa02d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_2(%rip), %ymm5
+	QUAD $0x00b5202d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_2(%rip), %ymm5
 	LONG $0xcd5974c5 // vmulps %ymm5, %ymm1, %ymm9
 	LONG $0x4a7543c4; WORD $0x30c9 // vblendvps %ymm3, %ymm9, %ymm1, %ymm9
 	LONG $0xdd5904c5 // vmulps %ymm5, %ymm15, %ymm11
@@ -635,37 +635,37 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xddfee5c5 // vpaddd %ymm5, %ymm3, %ymm3
 	LONG $0xe75864c5 // vaddps %ymm7, %ymm3, %ymm12
 	LONG $0xcf5834c5 // vaddps %ymm7, %ymm9, %ymm9
-	QUAD $0x00aafe35187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_9(%rip), %ymm6
+	QUAD $0x00b58635187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_9(%rip), %ymm6
 	LONG $0xee287cc5 // vmovaps %ymm6, %ymm13
-	QUAD $0x00aa292d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_8(%rip), %ymm5
+	QUAD $0x00b4a92d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_8(%rip), %ymm5
 	LONG $0xa83562c4; BYTE $0xed // vfmadd213ps %ymm5, %ymm9, %ymm13
 	LONG $0xde28fcc5 // vmovaps %ymm6, %ymm3
 	LONG $0xa81de2c4; BYTE $0xdd // vfmadd213ps %ymm5, %ymm12, %ymm3
-	QUAD $0x00a9d22d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_10(%rip), %ymm5
+	QUAD $0x00b4522d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_10(%rip), %ymm5
 	LONG $0xa81de2c4; BYTE $0xdd // vfmadd213ps %ymm5, %ymm12, %ymm3
 	LONG $0xa83562c4; BYTE $0xed // vfmadd213ps %ymm5, %ymm9, %ymm13
-	QUAD $0x00aa0f2d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_11(%rip), %ymm5
+	QUAD $0x00b4932d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_11(%rip), %ymm5
 	LONG $0xa83562c4; BYTE $0xed // vfmadd213ps %ymm5, %ymm9, %ymm13
 	LONG $0xa81de2c4; BYTE $0xdd // vfmadd213ps %ymm5, %ymm12, %ymm3
-	QUAD $0x00a9f02d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_12(%rip), %ymm5
+	QUAD $0x00b4702d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_12(%rip), %ymm5
 	LONG $0xa81de2c4; BYTE $0xdd // vfmadd213ps %ymm5, %ymm12, %ymm3
 	LONG $0xa83562c4; BYTE $0xed // vfmadd213ps %ymm5, %ymm9, %ymm13
-	QUAD $0x00aa512d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_13(%rip), %ymm5
+	QUAD $0x00b4d52d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_13(%rip), %ymm5
 	LONG $0xa83562c4; BYTE $0xed // vfmadd213ps %ymm5, %ymm9, %ymm13
 	LONG $0xa81de2c4; BYTE $0xdd // vfmadd213ps %ymm5, %ymm12, %ymm3
-	QUAD $0x00aa022d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_14(%rip), %ymm5
+	QUAD $0x00b4862d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_14(%rip), %ymm5
 	LONG $0xa81de2c4; BYTE $0xdd // vfmadd213ps %ymm5, %ymm12, %ymm3
 	LONG $0xa83562c4; BYTE $0xed // vfmadd213ps %ymm5, %ymm9, %ymm13
-	QUAD $0x00a97f2d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_15(%rip), %ymm5
+	QUAD $0x00b3ff2d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_15(%rip), %ymm5
 	LONG $0xa83562c4; BYTE $0xed // vfmadd213ps %ymm5, %ymm9, %ymm13
 	LONG $0xa81de2c4; BYTE $0xdd // vfmadd213ps %ymm5, %ymm12, %ymm3
-	QUAD $0x00aa982d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_16(%rip), %ymm5
+	QUAD $0x00b5202d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_16(%rip), %ymm5
 	LONG $0xa81de2c4; BYTE $0xdd // vfmadd213ps %ymm5, %ymm12, %ymm3
 	LONG $0xa83562c4; BYTE $0xed // vfmadd213ps %ymm5, %ymm9, %ymm13
 	LONG $0x591cc1c4; BYTE $0xec // vmulps %ymm12, %ymm12, %ymm5
-	QUAD $0x00a9b005187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_17(%rip), %ymm8
+	QUAD $0x00b43405187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_17(%rip), %ymm8
 	LONG $0x5924c1c4; BYTE $0xf0 // vmulps %ymm8, %ymm11, %ymm6
-	QUAD $0x00a9ba15187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_18(%rip), %ymm10
+	QUAD $0x00b43e15187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_18(%rip), %ymm10
 	LONG $0xb82de2c4; BYTE $0xf5 // vfmadd231ps %ymm5, %ymm10, %ymm6
 	LONG $0xed599cc5 // vmulps %ymm5, %ymm12, %ymm5
 	LONG $0xb865e2c4; BYTE $0xf5 // vfmadd231ps %ymm5, %ymm3, %ymm6
@@ -675,16 +675,16 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xed59b4c5 // vmulps %ymm5, %ymm9, %ymm5
 	LONG $0xb815e2c4; BYTE $0xdd // vfmadd231ps %ymm5, %ymm13, %ymm3
 	LONG $0xee589cc5 // vaddps %ymm6, %ymm12, %ymm5
-	QUAD $0x00aa1405187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_19(%rip), %ymm8
+	QUAD $0x00b49c05187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_19(%rip), %ymm8
 	LONG $0xb83dc2c4; BYTE $0xeb // vfmadd231ps %ymm11, %ymm8, %ymm5
-	QUAD $0x00a9a215187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_20(%rip), %ymm10
+	QUAD $0x00b42615187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_20(%rip), %ymm10
 	LONG $0xf1c2acc5; BYTE $0x04 // vcmpneqps %ymm1, %ymm10, %ymm6
 	LONG $0x4a2de3c4; WORD $0x60ed // vblendvps %ymm6, %ymm5, %ymm10, %ymm5
 	LONG $0xf4c2f4c5; BYTE $0x04 // vcmpneqps %ymm4, %ymm1, %ymm6
-	QUAD $0x00a8fd1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_21(%rip), %ymm11
+	QUAD $0x00b37d1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_21(%rip), %ymm11
 	LONG $0x4a25e3c4; WORD $0x60ed // vblendvps %ymm6, %ymm5, %ymm11, %ymm5
 	LONG $0xf1c2dcc5; BYTE $0x02 // vcmpleps %ymm1, %ymm4, %ymm6
-	QUAD $0x00aa0925187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_22(%rip), %ymm12
+	QUAD $0x00b49125187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_22(%rip), %ymm12
 	LONG $0x4a1de3c4; WORD $0x60ed // vblendvps %ymm6, %ymm5, %ymm12, %ymm5
 	LONG $0xf758f4c5 // vaddps %ymm7, %ymm1, %ymm6
 	LONG $0xc65cfcc5 // vsubps %ymm6, %ymm0, %ymm0
@@ -730,9 +730,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00a8c005187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_16(%rip), %ymm0
+	QUAD $0x00b34405187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_16(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x2024 // vmovaps %ymm0, 32(%rsp)
-	QUAD $0x00a88d05587de2c4; BYTE $0x00 // vpbroadcastd .LCPI9_17(%rip), %ymm0
+	QUAD $0x00b31105587de2c4; BYTE $0x00 // vpbroadcastd .LCPI9_17(%rip), %ymm0
 	LONG $0x047ffdc5; BYTE $0x24 // vmovdqa %ymm0, (%rsp)
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
 	// .LBB9_2:
@@ -740,7 +740,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x0c5afcc5; BYTE $0x32 // vcvtps2pd (%rdx,%rsi), %ymm1
 	LONG $0x545afcc5; WORD $0x3032 // vcvtps2pd 48(%rdx,%rsi), %ymm2
 	LONG $0x6c5a7cc5; WORD $0x2032 // vcvtps2pd 32(%rdx,%rsi), %ymm13
-	QUAD $0x00a9481d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_0(%rip), %ymm3
+	QUAD $0x00b3d81d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_0(%rip), %ymm3
 	LONG $0xd35915c5 // vmulpd %ymm3, %ymm13, %ymm10
 	LONG $0xe3596dc5 // vmulpd %ymm3, %ymm2, %ymm12
 	LONG $0xdb5975c5 // vmulpd %ymm3, %ymm1, %ymm11
@@ -749,12 +749,12 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x097d43c4; WORD $0x08db // vroundpd $8, %ymm11, %ymm11
 	LONG $0x097d43c4; WORD $0x08e4 // vroundpd $8, %ymm12, %ymm12
 	LONG $0x097d43c4; WORD $0x08d2 // vroundpd $8, %ymm10, %ymm10
-	QUAD $0x00a8ef1d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_1(%rip), %ymm3
+	QUAD $0x00b37f1d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_1(%rip), %ymm3
 	LONG $0xb8ad62c4; BYTE $0xeb // vfmadd231pd %ymm3, %ymm10, %ymm13
 	LONG $0xb89de2c4; BYTE $0xd3 // vfmadd231pd %ymm3, %ymm12, %ymm2
 	LONG $0xb8a5e2c4; BYTE $0xcb // vfmadd231pd %ymm3, %ymm11, %ymm1
 	LONG $0xb8b5e2c4; BYTE $0xc3 // vfmadd231pd %ymm3, %ymm9, %ymm0
-	QUAD $0x00a8c21d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_2(%rip), %ymm3
+	QUAD $0x00b3521d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_2(%rip), %ymm3
 	LONG $0xb8b5e2c4; BYTE $0xc3 // vfmadd231pd %ymm3, %ymm9, %ymm0
 	LONG $0xb8a5e2c4; BYTE $0xcb // vfmadd231pd %ymm3, %ymm11, %ymm1
 	LONG $0xb89de2c4; BYTE $0xd3 // vfmadd231pd %ymm3, %ymm12, %ymm2
@@ -765,7 +765,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x180d43c4; WORD $0x01f7 // vinsertf128 $1, %xmm15, %ymm14, %ymm14
 	LONG $0xf85a7dc5 // vcvtpd2ps %ymm0, %xmm15
 	LONG $0x1865c3c4; WORD $0x01df // vinsertf128 $1, %xmm15, %ymm3, %ymm3
-	QUAD $0x00a8b02d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_3(%rip), %ymm5
+	QUAD $0x00b3402d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_3(%rip), %ymm5
 	LONG $0xd5c2edc5; BYTE $0x05 // vcmpnltpd %ymm5, %ymm2, %ymm2
 	LONG $0xedc215c5; BYTE $0x05 // vcmpnltpd %ymm5, %ymm13, %ymm13
 	LONG $0xd26b95c5 // vpackssdw %ymm2, %ymm13, %ymm2
@@ -774,33 +774,33 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xcdc2f5c5; BYTE $0x05 // vcmpnltpd %ymm5, %ymm1, %ymm1
 	LONG $0xc06bf5c5 // vpackssdw %ymm0, %ymm1, %ymm0
 	LONG $0x00fde3c4; WORD $0xd8c0 // vpermq $216, %ymm0, %ymm0
-	QUAD $0x00a74b2d187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_4(%rip), %ymm5
+	QUAD $0x00b1cb2d187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_4(%rip), %ymm5
 	LONG $0x4a55e3c4; WORD $0x00cb // vblendvps %ymm0, %ymm3, %ymm5, %ymm1
 	LONG $0x4a55c3c4; WORD $0x20c6 // vblendvps %ymm2, %ymm14, %ymm5, %ymm0
-	QUAD $0x00a70235187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_5(%rip), %ymm6
+	QUAD $0x00b18235187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_5(%rip), %ymm6
 	LONG $0xc05dccc5 // vminps %ymm0, %ymm6, %ymm0
 	LONG $0xc95dccc5 // vminps %ymm1, %ymm6, %ymm1
 	LONG $0x4c29fcc5; WORD $0x4024 // vmovaps %ymm1, 64(%rsp)
 	LONG $0xf15974c5 // vmulps %ymm1, %ymm1, %ymm14
 	LONG $0xf8597cc5 // vmulps %ymm0, %ymm0, %ymm15
-	QUAD $0x00a6fb1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_10(%rip), %ymm3
+	QUAD $0x00b17b1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_10(%rip), %ymm3
 	LONG $0xcb28fcc5 // vmovaps %ymm3, %ymm1
-	QUAD $0x00a7ba15187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_9(%rip), %ymm2
+	QUAD $0x00b23e15187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_9(%rip), %ymm2
 	LONG $0xa805e2c4; BYTE $0xca // vfmadd213ps %ymm2, %ymm15, %ymm1
 	LONG $0xa80de2c4; BYTE $0xda // vfmadd213ps %ymm2, %ymm14, %ymm3
-	QUAD $0x00a71715187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_11(%rip), %ymm2
+	QUAD $0x00b19b15187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_11(%rip), %ymm2
 	LONG $0xa80de2c4; BYTE $0xda // vfmadd213ps %ymm2, %ymm14, %ymm3
 	LONG $0xa805e2c4; BYTE $0xca // vfmadd213ps %ymm2, %ymm15, %ymm1
 	LONG $0xd15984c5 // vmulps %ymm1, %ymm15, %ymm2
 	LONG $0xcb598cc5 // vmulps %ymm3, %ymm14, %ymm1
-	QUAD $0x00a7cc05187d62c4; BYTE $0x00 // vbroadcastss .LCPI9_13(%rip), %ymm8
+	QUAD $0x00b25405187d62c4; BYTE $0x00 // vbroadcastss .LCPI9_13(%rip), %ymm8
 	LONG $0xc3297cc5 // vmovaps %ymm8, %ymm3
-	QUAD $0x00a7933d187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_12(%rip), %ymm7
+	QUAD $0x00b2173d187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_12(%rip), %ymm7
 	LONG $0xa805e2c4; BYTE $0xdf // vfmadd213ps %ymm7, %ymm15, %ymm3
-	QUAD $0x00a7a125187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_14(%rip), %ymm4
+	QUAD $0x00b22925187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_14(%rip), %ymm4
 	LONG $0xa805e2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm15, %ymm3
 	LONG $0x5904c1c4; BYTE $0xef // vmulps %ymm15, %ymm15, %ymm5
-	QUAD $0x00a6f22d187d62c4; BYTE $0x00 // vbroadcastss .LCPI9_15(%rip), %ymm13
+	QUAD $0x00b1762d187d62c4; BYTE $0x00 // vbroadcastss .LCPI9_15(%rip), %ymm13
 	LONG $0xa81562c4; BYTE $0xfe // vfmadd213ps %ymm6, %ymm13, %ymm15
 	LONG $0xb86562c4; BYTE $0xfd // vfmadd231ps %ymm5, %ymm3, %ymm15
 	LONG $0xa80d62c4; BYTE $0xc7 // vfmadd213ps %ymm7, %ymm14, %ymm8
@@ -808,10 +808,10 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x590cc1c4; BYTE $0xee // vmulps %ymm14, %ymm14, %ymm5
 	LONG $0xa81562c4; BYTE $0xf6 // vfmadd213ps %ymm6, %ymm13, %ymm14
 	LONG $0xb83d62c4; BYTE $0xf5 // vfmadd231ps %ymm5, %ymm8, %ymm14
-	QUAD $0x00a7ae35197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_6(%rip), %ymm6
+	QUAD $0x00b23e35197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_6(%rip), %ymm6
 	LONG $0xde599dc5 // vmulpd %ymm6, %ymm12, %ymm3
 	LONG $0x097de3c4; WORD $0x09db // vroundpd $9, %ymm3, %ymm3
-	QUAD $0x00a7933d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_7(%rip), %ymm7
+	QUAD $0x00b2233d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_7(%rip), %ymm7
 	LONG $0xdf59e5c5 // vmulpd %ymm7, %ymm3, %ymm3
 	LONG $0xdb589dc5 // vaddpd %ymm3, %ymm12, %ymm3
 	LONG $0xee59adc5 // vmulpd %ymm6, %ymm10, %ymm5
@@ -821,7 +821,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xed5afdc5 // vcvtpd2ps %ymm5, %xmm5
 	LONG $0xdb5afdc5 // vcvtpd2ps %ymm3, %xmm3
 	LONG $0x1855e3c4; WORD $0x01db // vinsertf128 $1, %xmm3, %ymm5, %ymm3
-	QUAD $0x00a71a15187d62c4; BYTE $0x00 // vbroadcastss .LCPI9_8(%rip), %ymm10
+	QUAD $0x00b1a215187d62c4; BYTE $0x00 // vbroadcastss .LCPI9_8(%rip), %ymm10
 	LONG $0xdb58acc5 // vaddps %ymm3, %ymm10, %ymm3
 	LONG $0xa87de2c4; BYTE $0xd0 // vfmadd213ps %ymm0, %ymm0, %ymm2
 	LONG $0x6428fcc5; WORD $0x2024 // vmovaps 32(%rsp), %ymm4
@@ -876,19 +876,19 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00a5d005187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_16(%rip), %ymm0
+	QUAD $0x00b05405187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_16(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x4024 // vmovaps %ymm0, 64(%rsp)
-	QUAD $0x00a57905187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_17(%rip), %ymm0
+	QUAD $0x00affd05187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_17(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x2024 // vmovaps %ymm0, 32(%rsp)
-	QUAD $0x00a58e05587de2c4; BYTE $0x00 // vpbroadcastd .LCPI10_18(%rip), %ymm0
+	QUAD $0x00b01205587de2c4; BYTE $0x00 // vpbroadcastd .LCPI10_18(%rip), %ymm0
 	LONG $0x047ffdc5; BYTE $0x24 // vmovdqa %ymm0, (%rsp)
-	QUAD $0x00a4f00d187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_5(%rip), %ymm9
+	QUAD $0x00af700d187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_5(%rip), %ymm9
 	// .LBB10_2:
 	LONG $0x745a7cc5; WORD $0x1032 // vcvtps2pd 16(%rdx,%rsi), %ymm14
 	LONG $0x3c5a7cc5; BYTE $0x32 // vcvtps2pd (%rdx,%rsi), %ymm15
 	LONG $0x445afcc5; WORD $0x3032 // vcvtps2pd 48(%rdx,%rsi), %ymm0
 	LONG $0x4c5afcc5; WORD $0x2032 // vcvtps2pd 32(%rdx,%rsi), %ymm1
-	QUAD $0x00a6481d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_0(%rip), %ymm3
+	QUAD $0x00b0d81d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_0(%rip), %ymm3
 	LONG $0xd359f5c5 // vmulpd %ymm3, %ymm1, %ymm2
 	LONG $0xd3597dc5 // vmulpd %ymm3, %ymm0, %ymm10
 	LONG $0xdb5905c5 // vmulpd %ymm3, %ymm15, %ymm11
@@ -897,40 +897,40 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x097d43c4; WORD $0x08db // vroundpd $8, %ymm11, %ymm11
 	LONG $0x097d43c4; WORD $0x08ea // vroundpd $8, %ymm10, %ymm13
 	LONG $0x097d63c4; WORD $0x08d2 // vroundpd $8, %ymm2, %ymm10
-	QUAD $0x00a5ef15197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_1(%rip), %ymm2
+	QUAD $0x00b07f15197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_1(%rip), %ymm2
 	LONG $0xb8ade2c4; BYTE $0xca // vfmadd231pd %ymm2, %ymm10, %ymm1
 	LONG $0xb895e2c4; BYTE $0xc2 // vfmadd231pd %ymm2, %ymm13, %ymm0
 	LONG $0xb8a562c4; BYTE $0xfa // vfmadd231pd %ymm2, %ymm11, %ymm15
 	LONG $0xb89d62c4; BYTE $0xf2 // vfmadd231pd %ymm2, %ymm12, %ymm14
-	QUAD $0x00a5c235197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_2(%rip), %ymm6
+	QUAD $0x00b05235197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_2(%rip), %ymm6
 	LONG $0xb8a562c4; BYTE $0xfe // vfmadd231pd %ymm6, %ymm11, %ymm15
 	LONG $0xb8ade2c4; BYTE $0xce // vfmadd231pd %ymm6, %ymm10, %ymm1
 	LONG $0xd15afdc5 // vcvtpd2ps %ymm1, %xmm2
 	LONG $0xb895e2c4; BYTE $0xc6 // vfmadd231pd %ymm6, %ymm13, %ymm0
 	LONG $0xd85afdc5 // vcvtpd2ps %ymm0, %xmm3
 	LONG $0x186de3c4; WORD $0x01d3 // vinsertf128 $1, %xmm3, %ymm2, %ymm2
-	QUAD $0x00a5c43d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_3(%rip), %ymm7
+	QUAD $0x00b0543d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_3(%rip), %ymm7
 	LONG $0xc7c2fdc5; BYTE $0x05 // vcmpnltpd %ymm7, %ymm0, %ymm0
 	LONG $0xcfc2f5c5; BYTE $0x05 // vcmpnltpd %ymm7, %ymm1, %ymm1
 	LONG $0xc06bf5c5 // vpackssdw %ymm0, %ymm1, %ymm0
 	LONG $0x00fde3c4; WORD $0xd8c0 // vpermq $216, %ymm0, %ymm0
-	QUAD $0x00a47305187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_4(%rip), %ymm8
+	QUAD $0x00aef305187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_4(%rip), %ymm8
 	LONG $0x4a3de3c4; WORD $0x00c2 // vblendvps %ymm0, %ymm2, %ymm8, %ymm0
 	LONG $0xc85db4c5 // vminps %ymm0, %ymm9, %ymm1
 	LONG $0xc159f4c5 // vmulps %ymm1, %ymm1, %ymm0
-	QUAD $0x00a44015187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_10(%rip), %ymm2
-	QUAD $0x00a50305187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_9(%rip), %ymm8
+	QUAD $0x00aec015187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_10(%rip), %ymm2
+	QUAD $0x00af8705187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_9(%rip), %ymm8
 	LONG $0xa87dc2c4; BYTE $0xd0 // vfmadd213ps %ymm8, %ymm0, %ymm2
-	QUAD $0x00a46525187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_11(%rip), %ymm4
+	QUAD $0x00aee925187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_11(%rip), %ymm4
 	LONG $0xa87de2c4; BYTE $0xd4 // vfmadd213ps %ymm4, %ymm0, %ymm2
 	LONG $0xd259fcc5 // vmulps %ymm2, %ymm0, %ymm2
-	QUAD $0x00a5231d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_13(%rip), %ymm3
-	QUAD $0x00a4ee05187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_12(%rip), %ymm8
+	QUAD $0x00afab1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_13(%rip), %ymm3
+	QUAD $0x00af7205187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_12(%rip), %ymm8
 	LONG $0xa87dc2c4; BYTE $0xd8 // vfmadd213ps %ymm8, %ymm0, %ymm3
-	QUAD $0x00a4fc05187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_14(%rip), %ymm8
+	QUAD $0x00af8405187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_14(%rip), %ymm8
 	LONG $0xa87dc2c4; BYTE $0xd8 // vfmadd213ps %ymm8, %ymm0, %ymm3
 	LONG $0xe859fcc5 // vmulps %ymm0, %ymm0, %ymm5
-	QUAD $0x00a44e25187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_15(%rip), %ymm4
+	QUAD $0x00aed225187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_15(%rip), %ymm4
 	LONG $0xa85dc2c4; BYTE $0xc1 // vfmadd213ps %ymm9, %ymm4, %ymm0
 	LONG $0xb865e2c4; BYTE $0xc5 // vfmadd231ps %ymm5, %ymm3, %ymm0
 	LONG $0x5a7dc1c4; BYTE $0xdf // vcvtpd2ps %ymm15, %xmm3
@@ -941,13 +941,13 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf7c205c5; BYTE $0x05 // vcmpnltpd %ymm7, %ymm15, %ymm14
 	LONG $0xed6b8dc5 // vpackssdw %ymm5, %ymm14, %ymm5
 	LONG $0x00fde3c4; WORD $0xd8ed // vpermq $216, %ymm5, %ymm5
-	QUAD $0x00a3ce35187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_4(%rip), %ymm6
+	QUAD $0x00ae4e35187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_4(%rip), %ymm6
 	LONG $0x4a4de3c4; WORD $0x50db // vblendvps %ymm5, %ymm3, %ymm6, %ymm3
 	LONG $0xf35d34c5 // vminps %ymm3, %ymm9, %ymm14
-	QUAD $0x00a4e735197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_6(%rip), %ymm6
+	QUAD $0x00af7735197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_6(%rip), %ymm6
 	LONG $0xde5995c5 // vmulpd %ymm6, %ymm13, %ymm3
 	LONG $0x097de3c4; WORD $0x09db // vroundpd $9, %ymm3, %ymm3
-	QUAD $0x00a4cc3d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_7(%rip), %ymm7
+	QUAD $0x00af5c3d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_7(%rip), %ymm7
 	LONG $0xdf59e5c5 // vmulpd %ymm7, %ymm3, %ymm3
 	LONG $0xdb5895c5 // vaddpd %ymm3, %ymm13, %ymm3
 	LONG $0xee59adc5 // vmulpd %ymm6, %ymm10, %ymm5
@@ -968,12 +968,12 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xed5afdc5 // vcvtpd2ps %ymm5, %xmm5
 	LONG $0xdb5afdc5 // vcvtpd2ps %ymm3, %xmm3
 	LONG $0x1855e3c4; WORD $0x01db // vinsertf128 $1, %xmm3, %ymm5, %ymm3
-	QUAD $0x00a41e35187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_8(%rip), %ymm6
+	QUAD $0x00aea635187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_8(%rip), %ymm6
 	LONG $0xde58e4c5 // vaddps %ymm6, %ymm3, %ymm3
-	QUAD $0x00a3192d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_10(%rip), %ymm5
-	QUAD $0x00a3dc3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_9(%rip), %ymm7
+	QUAD $0x00ad992d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_10(%rip), %ymm5
+	QUAD $0x00ae603d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_9(%rip), %ymm7
 	LONG $0xa82de2c4; BYTE $0xef // vfmadd213ps %ymm7, %ymm10, %ymm5
-	QUAD $0x00a33e3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_11(%rip), %ymm7
+	QUAD $0x00adc23d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_11(%rip), %ymm7
 	LONG $0xa82de2c4; BYTE $0xef // vfmadd213ps %ymm7, %ymm10, %ymm5
 	LONG $0xed59acc5 // vmulps %ymm5, %ymm10, %ymm5
 	LONG $0xa875e2c4; BYTE $0xd1 // vfmadd213ps %ymm1, %ymm1, %ymm2
@@ -981,8 +981,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xcf54e4c5 // vandps %ymm7, %ymm3, %ymm1
 	LONG $0xcf76f5c5 // vpcmpeqd %ymm7, %ymm1, %ymm1
 	LONG $0x4a7de3c4; WORD $0x10c2 // vblendvps %ymm1, %ymm2, %ymm0, %ymm0
-	QUAD $0x00a3e30d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_13(%rip), %ymm1
-	QUAD $0x00a3ae15187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_12(%rip), %ymm2
+	QUAD $0x00ae6b0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_13(%rip), %ymm1
+	QUAD $0x00ae3215187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_12(%rip), %ymm2
 	LONG $0xa82de2c4; BYTE $0xca // vfmadd213ps %ymm2, %ymm10, %ymm1
 	LONG $0xa82dc2c4; BYTE $0xc8 // vfmadd213ps %ymm8, %ymm10, %ymm1
 	LONG $0x592cc1c4; BYTE $0xd2 // vmulps %ymm10, %ymm10, %ymm2
@@ -1028,45 +1028,45 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00a30705187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_0(%rip), %ymm0
-	QUAD $0x00a1f60d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_13(%rip), %ymm1
+	QUAD $0x00ad8f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_0(%rip), %ymm0
+	QUAD $0x00ac760d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_13(%rip), %ymm1
 	LONG $0x0c29fcc5; BYTE $0x24 // vmovaps %ymm1, (%rsp)
-	QUAD $0x00a2780d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_16(%rip), %ymm1
-	QUAD $0x00a28b35187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_9(%rip), %ymm14
-	QUAD $0x00a2023d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_10(%rip), %ymm15
-	QUAD $0x00a2292d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_12(%rip), %ymm13
+	QUAD $0x00acfc0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_16(%rip), %ymm1
+	QUAD $0x00ad0f35187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_9(%rip), %ymm14
+	QUAD $0x00ac823d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_10(%rip), %ymm15
+	QUAD $0x00acad2d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_12(%rip), %ymm13
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB11_2:
 	LONG $0x1c28fcc5; BYTE $0x32 // vmovaps (%rdx,%rsi), %ymm3
 	LONG $0x5428fcc5; WORD $0x2032 // vmovaps 32(%rdx,%rsi), %ymm2
 	LONG $0xe854ecc5 // vandps %ymm0, %ymm2, %ymm5
 	LONG $0xf054e4c5 // vandps %ymm0, %ymm3, %ymm6
-	QUAD $0x00a1ac3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_1(%rip), %ymm7
+	QUAD $0x00ac2c3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_1(%rip), %ymm7
 	LONG $0xf759ccc5 // vmulps %ymm7, %ymm6, %ymm6
 	LONG $0xef59d4c5 // vmulps %ymm7, %ymm5, %ymm5
-	QUAD $0x00a1c33d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_2(%rip), %ymm7
+	QUAD $0x00ac433d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_2(%rip), %ymm7
 	LONG $0xcd5f44c5 // vmaxps %ymm5, %ymm7, %ymm9
 	LONG $0xfe5fc4c5 // vmaxps %ymm6, %ymm7, %ymm7
-	QUAD $0x00a26a2d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_3(%rip), %ymm5
+	QUAD $0x00acee2d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_3(%rip), %ymm5
 	LONG $0xf528fcc5 // vmovaps %ymm5, %ymm6
-	QUAD $0x00a1b925187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_4(%rip), %ymm4
+	QUAD $0x00ac3d25187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_4(%rip), %ymm4
 	LONG $0xaa45e2c4; BYTE $0xf4 // vfmsub213ps %ymm4, %ymm7, %ymm6
 	LONG $0xaa35e2c4; BYTE $0xec // vfmsub213ps %ymm4, %ymm9, %ymm5
 	LONG $0xc45854c5 // vaddps %ymm4, %ymm5, %ymm8
 	LONG $0xd4584cc5 // vaddps %ymm4, %ymm6, %ymm10
-	QUAD $0x00a2861d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_5(%rip), %ymm11
+	QUAD $0x00ad0e1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_5(%rip), %ymm11
 	LONG $0xb82dc2c4; BYTE $0xfb // vfmadd231ps %ymm11, %ymm10, %ymm7
 	LONG $0xb83d42c4; BYTE $0xcb // vfmadd231ps %ymm11, %ymm8, %ymm9
-	QUAD $0x00a16b1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_6(%rip), %ymm11
+	QUAD $0x00abeb1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_6(%rip), %ymm11
 	LONG $0xb82542c4; BYTE $0xc8 // vfmadd231ps %ymm8, %ymm11, %ymm9
 	LONG $0xb825c2c4; BYTE $0xfa // vfmadd231ps %ymm10, %ymm11, %ymm7
-	QUAD $0x00a22825187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_8(%rip), %ymm12
+	QUAD $0x00acac25187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_8(%rip), %ymm12
 	LONG $0x287c41c4; BYTE $0xc4 // vmovaps %ymm12, %ymm8
-	QUAD $0x00a1ba1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_7(%rip), %ymm11
+	QUAD $0x00ac3e1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_7(%rip), %ymm11
 	LONG $0xa83542c4; BYTE $0xc3 // vfmadd213ps %ymm11, %ymm9, %ymm8
 	LONG $0xa83542c4; BYTE $0xc6 // vfmadd213ps %ymm14, %ymm9, %ymm8
 	LONG $0xa83542c4; BYTE $0xc7 // vfmadd213ps %ymm15, %ymm9, %ymm8
-	QUAD $0x00a1b625187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_11(%rip), %ymm4
+	QUAD $0x00ac3a25187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_11(%rip), %ymm4
 	LONG $0xa83562c4; BYTE $0xc4 // vfmadd213ps %ymm4, %ymm9, %ymm8
 	LONG $0xa83542c4; BYTE $0xc5 // vfmadd213ps %ymm13, %ymm9, %ymm8
 	LONG $0x593441c4; BYTE $0xd1 // vmulps %ymm9, %ymm9, %ymm10
@@ -1081,7 +1081,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf672cdc5; BYTE $0x17 // vpslld $23, %ymm6, %ymm6
 	LONG $0x246ffdc5; BYTE $0x24 // vmovdqa (%rsp), %ymm4
 	LONG $0xf4fecdc5 // vpaddd %ymm4, %ymm6, %ymm6
-	QUAD $0x00a0f505187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_14(%rip), %ymm8
+	QUAD $0x00ab7505187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_14(%rip), %ymm8
 	LONG $0xfe58bcc5 // vaddps %ymm6, %ymm8, %ymm7
 	LONG $0xb84dc2c4; BYTE $0xf9 // vfmadd231ps %ymm9, %ymm6, %ymm7
 	LONG $0xf572d5c5; BYTE $0x17 // vpslld $23, %ymm5, %ymm5
@@ -1089,7 +1089,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf558bcc5 // vaddps %ymm5, %ymm8, %ymm6
 	LONG $0xb855c2c4; BYTE $0xf2 // vfmadd231ps %ymm10, %ymm5, %ymm6
 	LONG $0xe854ccc5 // vandps %ymm0, %ymm6, %ymm5
-	QUAD $0x00a10525187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_15(%rip), %ymm4
+	QUAD $0x00ab8925187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_15(%rip), %ymm4
 	LONG $0xf458ccc5 // vaddps %ymm4, %ymm6, %ymm6
 	LONG $0xee5ed4c5 // vdivps %ymm6, %ymm5, %ymm5
 	LONG $0xf054c4c5 // vandps %ymm0, %ymm7, %ymm6
@@ -1123,11 +1123,11 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00a12405187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_0(%rip), %ymm0
+	QUAD $0x00abac05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_0(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x2024 // vmovaps %ymm0, 32(%rsp)
-	QUAD $0x00a09d05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_19(%rip), %ymm0
+	QUAD $0x00ab2105187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_19(%rip), %ymm0
 	LONG $0x0429fcc5; BYTE $0x24 // vmovaps %ymm0, (%rsp)
-	QUAD $0x00a0ab3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_28(%rip), %ymm15
+	QUAD $0x00ab2f3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_28(%rip), %ymm15
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB12_2:
 	LONG $0x2c28fcc5; BYTE $0x32 // vmovaps (%rdx,%rsi), %ymm5
@@ -1137,108 +1137,108 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc054d4c5 // vandps %ymm0, %ymm5, %ymm0
 	LONG $0x4429fcc5; WORD $0x4024 // vmovaps %ymm0, 64(%rsp)
 	LONG $0xd6594cc5 // vmulps %ymm6, %ymm6, %ymm10
-	QUAD $0x00a07c0d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_2(%rip), %ymm9
-	QUAD $0x009fb72d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_1(%rip), %ymm13
+	QUAD $0x00ab000d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_2(%rip), %ymm9
+	QUAD $0x00aa372d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_1(%rip), %ymm13
 	LONG $0xa82d42c4; BYTE $0xcd // vfmadd213ps %ymm13, %ymm10, %ymm9
-	QUAD $0x00a0290d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_3(%rip), %ymm1
+	QUAD $0x00aaad0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_3(%rip), %ymm1
 	LONG $0xa82d62c4; BYTE $0xc9 // vfmadd213ps %ymm1, %ymm10, %ymm9
-	QUAD $0x009faf05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_4(%rip), %ymm0
+	QUAD $0x00aa2f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_4(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xc8 // vfmadd213ps %ymm0, %ymm10, %ymm9
-	QUAD $0x00a01105187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_5(%rip), %ymm0
+	QUAD $0x00aa9505187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_5(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xc8 // vfmadd213ps %ymm0, %ymm10, %ymm9
-	QUAD $0x009fe705187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_6(%rip), %ymm8
+	QUAD $0x00aa6b05187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_6(%rip), %ymm8
 	LONG $0xa82d42c4; BYTE $0xc8 // vfmadd213ps %ymm8, %ymm10, %ymm9
-	QUAD $0x009f9105187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_7(%rip), %ymm0
+	QUAD $0x00aa1105187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_7(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xc8 // vfmadd213ps %ymm0, %ymm10, %ymm9
-	QUAD $0x00a04305187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_8(%rip), %ymm0
+	QUAD $0x00aac705187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_8(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xc8 // vfmadd213ps %ymm0, %ymm10, %ymm9
-	QUAD $0x009ff505187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_9(%rip), %ymm0
+	QUAD $0x00aa7905187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_9(%rip), %ymm0
 	LONG $0xd75d7cc5 // vminps %ymm7, %ymm0, %ymm10
-	QUAD $0x00a08425187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_11(%rip), %ymm12
-	QUAD $0x009f830d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_10(%rip), %ymm1
+	QUAD $0x00ab0c25187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_11(%rip), %ymm12
+	QUAD $0x00aa030d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_10(%rip), %ymm1
 	LONG $0xa82d62c4; BYTE $0xe1 // vfmadd213ps %ymm1, %ymm10, %ymm12
-	QUAD $0x00a00905187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_12(%rip), %ymm0
+	QUAD $0x00aa8d05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_12(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm10, %ymm12
-	QUAD $0x00a04f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_13(%rip), %ymm0
+	QUAD $0x00aad705187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_13(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm10, %ymm12
-	QUAD $0x00a03105187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_14(%rip), %ymm0
+	QUAD $0x00aab905187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_14(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm10, %ymm12
-	QUAD $0x009ffb05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_15(%rip), %ymm0
+	QUAD $0x00aa7f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_15(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm10, %ymm12
-	QUAD $0x00a01905187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_16(%rip), %ymm0
+	QUAD $0x00aaa105187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_16(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm10, %ymm12
-	QUAD $0x009f7305187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_17(%rip), %ymm0
+	QUAD $0x00a9f705187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_17(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm10, %ymm12
 	LONG $0x1c28fcc5; BYTE $0x24 // vmovaps (%rsp), %ymm3
 	LONG $0xd3572cc5 // vxorps %ymm3, %ymm10, %ymm10
 	LONG $0x591c41c4; BYTE $0xd2 // vmulps %ymm10, %ymm12, %ymm10
-	QUAD $0x009f9b0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_20(%rip), %ymm1
+	QUAD $0x00aa1f0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_20(%rip), %ymm1
 	LONG $0x5f7441c4; BYTE $0xd2 // vmaxps %ymm10, %ymm1, %ymm10
-	QUAD $0x009fa50d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_21(%rip), %ymm1
+	QUAD $0x00aa290d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_21(%rip), %ymm1
 	LONG $0x5d7441c4; BYTE $0xe2 // vminps %ymm10, %ymm1, %ymm12
-	QUAD $0x009f9f15187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_22(%rip), %ymm10
-	QUAD $0x009ef215187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_23(%rip), %ymm2
+	QUAD $0x00aa2315187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_22(%rip), %ymm10
+	QUAD $0x00a97615187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_23(%rip), %ymm2
 	LONG $0xaa1d62c4; BYTE $0xd2 // vfmsub213ps %ymm2, %ymm12, %ymm10
 	LONG $0xda582cc5 // vaddps %ymm2, %ymm10, %ymm11
-	QUAD $0x009fc805187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_24(%rip), %ymm8
+	QUAD $0x00aa5005187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_24(%rip), %ymm8
 	LONG $0xb82542c4; BYTE $0xe0 // vfmadd231ps %ymm8, %ymm11, %ymm12
-	QUAD $0x009eb20d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_25(%rip), %ymm1
+	QUAD $0x00a9320d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_25(%rip), %ymm1
 	LONG $0xb87542c4; BYTE $0xe3 // vfmadd231ps %ymm11, %ymm1, %ymm12
-	QUAD $0x009f741d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_27(%rip), %ymm11
-	QUAD $0x009f0b25187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_26(%rip), %ymm4
+	QUAD $0x00a9f81d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_27(%rip), %ymm11
+	QUAD $0x00a98f25187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_26(%rip), %ymm4
 	LONG $0xa81d62c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm12, %ymm11
 	LONG $0xa81d42c4; BYTE $0xdf // vfmadd213ps %ymm15, %ymm12, %ymm11
-	QUAD $0x009e902d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_29(%rip), %ymm13
+	QUAD $0x00a9102d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_29(%rip), %ymm13
 	LONG $0xa81d42c4; BYTE $0xdd // vfmadd213ps %ymm13, %ymm12, %ymm11
-	QUAD $0x009efe05187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_30(%rip), %ymm8
+	QUAD $0x00a98205187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_30(%rip), %ymm8
 	LONG $0xa81d42c4; BYTE $0xd8 // vfmadd213ps %ymm8, %ymm12, %ymm11
-	QUAD $0x009ea425187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_31(%rip), %ymm4
+	QUAD $0x00a92825187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_31(%rip), %ymm4
 	LONG $0xa81d62c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm12, %ymm11
 	LONG $0x591c41c4; BYTE $0xf4 // vmulps %ymm12, %ymm12, %ymm14
 	LONG $0xa82542c4; BYTE $0xf4 // vfmadd213ps %ymm12, %ymm11, %ymm14
 	LONG $0x4c28fcc5; WORD $0x4024 // vmovaps 64(%rsp), %ymm1
-	QUAD $0x009ec61d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_9(%rip), %ymm11
+	QUAD $0x00a94a1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_9(%rip), %ymm11
 	LONG $0xd95d24c5 // vminps %ymm1, %ymm11, %ymm11
-	QUAD $0x009f5525187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_11(%rip), %ymm12
-	QUAD $0x009e5405187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_10(%rip), %ymm0
+	QUAD $0x00a9dd25187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_11(%rip), %ymm12
+	QUAD $0x00a8d405187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_10(%rip), %ymm0
 	LONG $0xa82562c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm11, %ymm12
-	QUAD $0x009eda05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_12(%rip), %ymm0
+	QUAD $0x00a95e05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_12(%rip), %ymm0
 	LONG $0xa82562c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm11, %ymm12
-	QUAD $0x009f2005187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_13(%rip), %ymm0
+	QUAD $0x00a9a805187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_13(%rip), %ymm0
 	LONG $0xa82562c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm11, %ymm12
-	QUAD $0x009f0205187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_14(%rip), %ymm0
+	QUAD $0x00a98a05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_14(%rip), %ymm0
 	LONG $0xa82562c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm11, %ymm12
-	QUAD $0x009ecc05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_15(%rip), %ymm0
+	QUAD $0x00a95005187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_15(%rip), %ymm0
 	LONG $0xa82562c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm11, %ymm12
-	QUAD $0x009eea05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_16(%rip), %ymm0
+	QUAD $0x00a97205187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_16(%rip), %ymm0
 	LONG $0xa82562c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm11, %ymm12
-	QUAD $0x009e4405187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_17(%rip), %ymm0
+	QUAD $0x00a8c805187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_17(%rip), %ymm0
 	LONG $0xa82562c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm11, %ymm12
 	LONG $0xdb5724c5 // vxorps %ymm3, %ymm11, %ymm11
 	LONG $0x591c41c4; BYTE $0xdb // vmulps %ymm11, %ymm12, %ymm11
-	QUAD $0x009da905187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_18(%rip), %ymm0
+	QUAD $0x00a82905187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_18(%rip), %ymm0
 	LONG $0xe0580cc5 // vaddps %ymm0, %ymm14, %ymm12
 	LONG $0x722dc1c4; WORD $0x17f2 // vpslld $23, %ymm10, %ymm10
 	LONG $0xfe2d41c4; BYTE $0xd4 // vpaddd %ymm12, %ymm10, %ymm10
 	LONG $0x984d62c4; BYTE $0xce // vfmadd132ps %ymm6, %ymm6, %ymm9
 	LONG $0xf8c2c4c5; BYTE $0x05 // vcmpnltps %ymm0, %ymm7, %ymm7
-	QUAD $0x009e4f25187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_20(%rip), %ymm12
+	QUAD $0x00a8d325187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_20(%rip), %ymm12
 	LONG $0x5f1c41c4; BYTE $0xdb // vmaxps %ymm11, %ymm12, %ymm11
-	QUAD $0x009e5925187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_21(%rip), %ymm12
+	QUAD $0x00a8dd25187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_21(%rip), %ymm12
 	LONG $0x5d1c41c4; BYTE $0xdb // vminps %ymm11, %ymm12, %ymm11
 	LONG $0x5c7c41c4; BYTE $0xd2 // vsubps %ymm10, %ymm0, %ymm10
 	LONG $0xf354ccc5 // vandps %ymm3, %ymm6, %ymm6
 	LONG $0xf656acc5 // vorps %ymm6, %ymm10, %ymm6
-	QUAD $0x009e4615187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_22(%rip), %ymm10
+	QUAD $0x00a8ca15187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_22(%rip), %ymm10
 	LONG $0xaa2562c4; BYTE $0xd2 // vfmsub213ps %ymm2, %ymm11, %ymm10
 	LONG $0x4a35e3c4; WORD $0x70f6 // vblendvps %ymm7, %ymm6, %ymm9, %ymm6
 	LONG $0xfa58acc5 // vaddps %ymm2, %ymm10, %ymm7
-	QUAD $0x009e7215187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_24(%rip), %ymm2
+	QUAD $0x00a8fa15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_24(%rip), %ymm2
 	LONG $0xb84562c4; BYTE $0xda // vfmadd231ps %ymm2, %ymm7, %ymm11
-	QUAD $0x009d5c15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_25(%rip), %ymm2
+	QUAD $0x00a7dc15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_25(%rip), %ymm2
 	LONG $0xb86d62c4; BYTE $0xdf // vfmadd231ps %ymm7, %ymm2, %ymm11
-	QUAD $0x009e1e3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_27(%rip), %ymm7
-	QUAD $0x009db515187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_26(%rip), %ymm2
+	QUAD $0x00a8a23d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_27(%rip), %ymm7
+	QUAD $0x00a83915187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_26(%rip), %ymm2
 	LONG $0xa825e2c4; BYTE $0xfa // vfmadd213ps %ymm2, %ymm11, %ymm7
 	LONG $0xa825c2c4; BYTE $0xff // vfmadd213ps %ymm15, %ymm11, %ymm7
 	LONG $0xa825c2c4; BYTE $0xfd // vfmadd213ps %ymm13, %ymm11, %ymm7
@@ -1247,20 +1247,20 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x592441c4; BYTE $0xcb // vmulps %ymm11, %ymm11, %ymm9
 	LONG $0xa84542c4; BYTE $0xcb // vfmadd213ps %ymm11, %ymm7, %ymm9
 	LONG $0xfd59d4c5 // vmulps %ymm5, %ymm5, %ymm7
-	QUAD $0x009da91d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_2(%rip), %ymm11
-	QUAD $0x009ce415187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_1(%rip), %ymm2
+	QUAD $0x00a82d1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_2(%rip), %ymm11
+	QUAD $0x00a76415187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_1(%rip), %ymm2
 	LONG $0xa84562c4; BYTE $0xda // vfmadd213ps %ymm2, %ymm7, %ymm11
-	QUAD $0x009d5615187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_3(%rip), %ymm2
+	QUAD $0x00a7da15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_3(%rip), %ymm2
 	LONG $0xa84562c4; BYTE $0xda // vfmadd213ps %ymm2, %ymm7, %ymm11
-	QUAD $0x009cdc15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_4(%rip), %ymm2
+	QUAD $0x00a75c15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_4(%rip), %ymm2
 	LONG $0xa84562c4; BYTE $0xda // vfmadd213ps %ymm2, %ymm7, %ymm11
-	QUAD $0x009d3e15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_5(%rip), %ymm2
+	QUAD $0x00a7c215187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_5(%rip), %ymm2
 	LONG $0xa84562c4; BYTE $0xda // vfmadd213ps %ymm2, %ymm7, %ymm11
-	QUAD $0x009d1415187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_6(%rip), %ymm2
+	QUAD $0x00a79815187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_6(%rip), %ymm2
 	LONG $0xa84562c4; BYTE $0xda // vfmadd213ps %ymm2, %ymm7, %ymm11
-	QUAD $0x009cbe15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_7(%rip), %ymm2
+	QUAD $0x00a73e15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_7(%rip), %ymm2
 	LONG $0xa84562c4; BYTE $0xda // vfmadd213ps %ymm2, %ymm7, %ymm11
-	QUAD $0x009d7015187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_8(%rip), %ymm2
+	QUAD $0x00a7f415187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_8(%rip), %ymm2
 	LONG $0xa84562c4; BYTE $0xda // vfmadd213ps %ymm2, %ymm7, %ymm11
 	LONG $0xf858b4c5 // vaddps %ymm0, %ymm9, %ymm7
 	LONG $0x7235c1c4; WORD $0x17f2 // vpslld $23, %ymm10, %ymm9
@@ -1293,48 +1293,48 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x009ca705187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_0(%rip), %ymm0
-	QUAD $0x009c522d187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_5(%rip), %ymm5
-	QUAD $0x009cf90d187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_9(%rip), %ymm9
-	QUAD $0x009c281d187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_11(%rip), %ymm11
-	QUAD $0x009c9b25187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_12(%rip), %ymm12
-	QUAD $0x009c462d187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_13(%rip), %ymm13
-	QUAD $0x009c4935587d62c4; BYTE $0x00 // vpbroadcastd .LCPI13_14(%rip), %ymm14
-	QUAD $0x009bd83d187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_15(%rip), %ymm15
-	QUAD $0x009bcf0d587de2c4; BYTE $0x00 // vpbroadcastd .LCPI13_15(%rip), %ymm1
+	QUAD $0x00a72b05187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_0(%rip), %ymm0
+	QUAD $0x00a6d62d187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_5(%rip), %ymm5
+	QUAD $0x00a77d0d187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_9(%rip), %ymm9
+	QUAD $0x00a6a81d187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_11(%rip), %ymm11
+	QUAD $0x00a71f25187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_12(%rip), %ymm12
+	QUAD $0x00a6ca2d187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_13(%rip), %ymm13
+	QUAD $0x00a6cd35587d62c4; BYTE $0x00 // vpbroadcastd .LCPI13_14(%rip), %ymm14
+	QUAD $0x00a6583d187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_15(%rip), %ymm15
+	QUAD $0x00a64f0d587de2c4; BYTE $0x00 // vpbroadcastd .LCPI13_15(%rip), %ymm1
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB13_2:
 	LONG $0x1428fcc5; BYTE $0x32 // vmovaps (%rdx,%rsi), %ymm2
 	LONG $0x5c28fcc5; WORD $0x2032 // vmovaps 32(%rdx,%rsi), %ymm3
 	LONG $0xe057ecc5 // vxorps %ymm0, %ymm2, %ymm4
 	LONG $0xf057e4c5 // vxorps %ymm0, %ymm3, %ymm6
-	QUAD $0x009c643d187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_1(%rip), %ymm7
+	QUAD $0x00a6e83d187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_1(%rip), %ymm7
 	LONG $0xd2c2c4c5; BYTE $0x05 // vcmpnltps %ymm2, %ymm7, %ymm2
 	LONG $0xdbc2c4c5; BYTE $0x05 // vcmpnltps %ymm3, %ymm7, %ymm3
-	QUAD $0x009c8d3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_2(%rip), %ymm7
+	QUAD $0x00a7153d187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_2(%rip), %ymm7
 	LONG $0x4a45e3c4; WORD $0x30de // vblendvps %ymm3, %ymm6, %ymm7, %ymm3
 	LONG $0x4a45e3c4; WORD $0x20d4 // vblendvps %ymm2, %ymm4, %ymm7, %ymm2
-	QUAD $0x009c3825187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_3(%rip), %ymm4
+	QUAD $0x00a6bc25187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_3(%rip), %ymm4
 	LONG $0xf25ddcc5 // vminps %ymm2, %ymm4, %ymm6
 	LONG $0xdb5ddcc5 // vminps %ymm3, %ymm4, %ymm3
-	QUAD $0x009c5315187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_4(%rip), %ymm2
+	QUAD $0x00a6d715187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_4(%rip), %ymm2
 	LONG $0xe228fcc5 // vmovaps %ymm2, %ymm4
 	LONG $0xaa65e2c4; BYTE $0xe5 // vfmsub213ps %ymm5, %ymm3, %ymm4
 	LONG $0xaa4de2c4; BYTE $0xd5 // vfmsub213ps %ymm5, %ymm6, %ymm2
 	LONG $0xfd58ecc5 // vaddps %ymm5, %ymm2, %ymm7
 	LONG $0xc5585cc5 // vaddps %ymm5, %ymm4, %ymm8
-	QUAD $0x009c7815187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_6(%rip), %ymm10
+	QUAD $0x00a70015187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_6(%rip), %ymm10
 	LONG $0xb83dc2c4; BYTE $0xda // vfmadd231ps %ymm10, %ymm8, %ymm3
 	LONG $0xb845c2c4; BYTE $0xf2 // vfmadd231ps %ymm10, %ymm7, %ymm6
-	QUAD $0x009b5d15187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_7(%rip), %ymm10
+	QUAD $0x00a5dd15187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_7(%rip), %ymm10
 	LONG $0xb82de2c4; BYTE $0xf7 // vfmadd231ps %ymm7, %ymm10, %ymm6
 	LONG $0xb82dc2c4; BYTE $0xd8 // vfmadd231ps %ymm8, %ymm10, %ymm3
 	LONG $0xcf297cc5 // vmovaps %ymm9, %ymm7
-	QUAD $0x009bb615187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_8(%rip), %ymm10
+	QUAD $0x00a63a15187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_8(%rip), %ymm10
 	LONG $0xa865c2c4; BYTE $0xfa // vfmadd213ps %ymm10, %ymm3, %ymm7
 	LONG $0x287c41c4; BYTE $0xc1 // vmovaps %ymm9, %ymm8
 	LONG $0xa84d42c4; BYTE $0xc2 // vfmadd213ps %ymm10, %ymm6, %ymm8
-	QUAD $0x009bb615187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_10(%rip), %ymm10
+	QUAD $0x00a63a15187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_10(%rip), %ymm10
 	LONG $0xa84d42c4; BYTE $0xc2 // vfmadd213ps %ymm10, %ymm6, %ymm8
 	LONG $0xa865c2c4; BYTE $0xfa // vfmadd213ps %ymm10, %ymm3, %ymm7
 	LONG $0xa865c2c4; BYTE $0xfb // vfmadd213ps %ymm11, %ymm3, %ymm7
@@ -1393,8 +1393,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	QUAD $0x009aa70d187de2c4; BYTE $0x00 // vbroadcastss .LCPI14_0(%rip), %ymm1
-	QUAD $0x009a0e15187de2c4; BYTE $0x00 // vbroadcastss .LCPI14_1(%rip), %ymm2
+	QUAD $0x00a52b0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI14_0(%rip), %ymm1
+	QUAD $0x00a48e15187de2c4; BYTE $0x00 // vbroadcastss .LCPI14_1(%rip), %ymm2
 	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB14_2:
 	LONG $0x1c28fcc5; BYTE $0x32 // vmovaps (%rdx,%rsi), %ymm3
@@ -1557,7 +1557,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x0097eb05187de2c4; BYTE $0x00 // vbroadcastss .LCPI20_0(%rip), %ymm0
+	QUAD $0x00a26b05187de2c4; BYTE $0x00 // vbroadcastss .LCPI20_0(%rip), %ymm0
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB20_2:
 	LONG $0x4c54fcc5; WORD $0x2032 // vandps 32(%rdx,%rsi), %ymm0, %ymm1
@@ -3285,7 +3285,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x586c81c4; WORD $0x0e14 // vaddps (%r14,%r9), %ymm2, %ymm2
 	LONG $0xfffaa5e9; BYTE $0xff // jmp .LBB38_40
 	// .LBB38_32:
-	QUAD $0x007f7205187d62c4; BYTE $0x00 // vbroadcastss .LCPI38_0(%rip), %ymm8
+	QUAD $0x0089f605187d62c4; BYTE $0x00 // vbroadcastss .LCPI38_0(%rip), %ymm8
 	LONG $0xc957bcc5 // vxorps %ymm1, %ymm8, %ymm1
 	LONG $0xc057bcc5 // vxorps %ymm0, %ymm8, %ymm0
 	LONG $0xe457bcc5 // vxorps %ymm4, %ymm8, %ymm4
@@ -3365,20 +3365,20 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
 	LONG $0x007c8d4b; BYTE $0xff // leaq -1(%r8,%r8), %rdi
-	QUAD $0x007e4005187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_0(%rip), %ymm0
+	QUAD $0x0088c405187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_0(%rip), %ymm0
 	LONG $0x225dfcc5 // vminps (%rdx), %ymm0, %ymm4
-	QUAD $0x007de70d187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_1(%rip), %ymm1
-	QUAD $0x007e9615187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_2(%rip), %ymm2
-	QUAD $0x007e411d187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_3(%rip), %ymm3
+	QUAD $0x00886b0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_1(%rip), %ymm1
+	QUAD $0x00891e15187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_2(%rip), %ymm2
+	QUAD $0x0088c51d187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_3(%rip), %ymm3
 	LONG $0xe45ff4c5 // vmaxps %ymm4, %ymm1, %ymm4
 	LONG $0xfb28fcc5 // vmovaps %ymm3, %ymm7
 	LONG $0xa85de2c4; BYTE $0xfa // vfmadd213ps %ymm2, %ymm4, %ymm7
 	LONG $0xc75c6cc5 // vsubps %ymm7, %ymm2, %ymm8
 	LONG $0xb86562c4; BYTE $0xc4 // vfmadd231ps %ymm4, %ymm3, %ymm8
 	LONG $0x593c41c4; BYTE $0xc8 // vmulps %ymm8, %ymm8, %ymm9
-	QUAD $0x007da925187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_4(%rip), %ymm4
-	QUAD $0x007e8c2d187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_5(%rip), %ymm5
-	QUAD $0x007e6735187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_6(%rip), %ymm6
+	QUAD $0x00882d25187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_4(%rip), %ymm4
+	QUAD $0x0089142d187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_5(%rip), %ymm5
+	QUAD $0x0088ef35187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_6(%rip), %ymm6
 	LONG $0xd45834c5 // vaddps %ymm4, %ymm9, %ymm10
 	LONG $0xa84d62c4; BYTE $0xcd // vfmadd213ps %ymm5, %ymm6, %ymm9
 	LONG $0x287c41c4; BYTE $0xda // vmovaps %ymm10, %ymm11
@@ -3416,7 +3416,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf748; BYTE $0xd8 // negq %rax
 	LONG $0x0003b841; WORD $0x0000 // movl $3, %r8d
 	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
-	QUAD $0x007c910d187d62c4; BYTE $0x00 // vbroadcastss .LCPI39_7(%rip), %ymm9
+	QUAD $0x0087110d187d62c4; BYTE $0x00 // vbroadcastss .LCPI39_7(%rip), %ymm9
 	BYTE $0x90 // nothing, up to a multiple of 16
 	// .LBB39_2:
 	LONG $0x287c21c4; WORD $0x0a2c // vmovaps (%rdx,%r9), %ymm13
@@ -3473,44 +3473,44 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
 	WORD $0xff31 // xorl %edi, %edi
-	QUAD $0x007cb305187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_0(%rip), %ymm0
-	QUAD $0x007ba20d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_13(%rip), %ymm1
+	QUAD $0x00873b05187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_0(%rip), %ymm0
+	QUAD $0x0086220d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_13(%rip), %ymm1
 	LONG $0x0c29fcc5; BYTE $0x24 // vmovaps %ymm1, (%rsp)
-	QUAD $0x007c240d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_16(%rip), %ymm1
-	QUAD $0x007c373d187d62c4; BYTE $0x00 // vbroadcastss .LCPI40_9(%rip), %ymm15
-	QUAD $0x007c2a35187d62c4; BYTE $0x00 // vbroadcastss .LCPI40_11(%rip), %ymm14
-	QUAD $0x007bd52d187d62c4; BYTE $0x00 // vbroadcastss .LCPI40_12(%rip), %ymm13
+	QUAD $0x0086a80d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_16(%rip), %ymm1
+	QUAD $0x0086bb3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI40_9(%rip), %ymm15
+	QUAD $0x0086ae35187d62c4; BYTE $0x00 // vbroadcastss .LCPI40_11(%rip), %ymm14
+	QUAD $0x0086592d187d62c4; BYTE $0x00 // vbroadcastss .LCPI40_12(%rip), %ymm13
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB40_2:
 	LONG $0x1428fcc5; BYTE $0x3a // vmovaps (%rdx,%rdi), %ymm2
 	LONG $0x5c28fcc5; WORD $0x203a // vmovaps 32(%rdx,%rdi), %ymm3
 	LONG $0xe854ecc5 // vandps %ymm0, %ymm2, %ymm5
 	LONG $0xf054e4c5 // vandps %ymm0, %ymm3, %ymm6
-	QUAD $0x007b5c3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_1(%rip), %ymm7
+	QUAD $0x0085dc3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_1(%rip), %ymm7
 	LONG $0xf759ccc5 // vmulps %ymm7, %ymm6, %ymm6
 	LONG $0xef59d4c5 // vmulps %ymm7, %ymm5, %ymm5
-	QUAD $0x007b733d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_2(%rip), %ymm7
+	QUAD $0x0085f33d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_2(%rip), %ymm7
 	LONG $0xcd5f44c5 // vmaxps %ymm5, %ymm7, %ymm9
 	LONG $0xfe5fc4c5 // vmaxps %ymm6, %ymm7, %ymm7
-	QUAD $0x007c1a2d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_3(%rip), %ymm5
+	QUAD $0x00869e2d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_3(%rip), %ymm5
 	LONG $0xf528fcc5 // vmovaps %ymm5, %ymm6
-	QUAD $0x007b6925187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_4(%rip), %ymm4
+	QUAD $0x0085ed25187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_4(%rip), %ymm4
 	LONG $0xaa45e2c4; BYTE $0xf4 // vfmsub213ps %ymm4, %ymm7, %ymm6
 	LONG $0xaa35e2c4; BYTE $0xec // vfmsub213ps %ymm4, %ymm9, %ymm5
 	LONG $0xc45854c5 // vaddps %ymm4, %ymm5, %ymm8
 	LONG $0xd4584cc5 // vaddps %ymm4, %ymm6, %ymm10
-	QUAD $0x007c361d187d62c4; BYTE $0x00 // vbroadcastss .LCPI40_5(%rip), %ymm11
+	QUAD $0x0086be1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI40_5(%rip), %ymm11
 	LONG $0xb82dc2c4; BYTE $0xfb // vfmadd231ps %ymm11, %ymm10, %ymm7
 	LONG $0xb83d42c4; BYTE $0xcb // vfmadd231ps %ymm11, %ymm8, %ymm9
-	QUAD $0x007b1b1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI40_6(%rip), %ymm11
+	QUAD $0x00859b1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI40_6(%rip), %ymm11
 	LONG $0xb82542c4; BYTE $0xc8 // vfmadd231ps %ymm8, %ymm11, %ymm9
 	LONG $0xb825c2c4; BYTE $0xfa // vfmadd231ps %ymm10, %ymm11, %ymm7
-	QUAD $0x007bd825187d62c4; BYTE $0x00 // vbroadcastss .LCPI40_8(%rip), %ymm12
+	QUAD $0x00865c25187d62c4; BYTE $0x00 // vbroadcastss .LCPI40_8(%rip), %ymm12
 	LONG $0x287c41c4; BYTE $0xc4 // vmovaps %ymm12, %ymm8
-	QUAD $0x007b6a1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI40_7(%rip), %ymm11
+	QUAD $0x0085ee1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI40_7(%rip), %ymm11
 	LONG $0xa83542c4; BYTE $0xc3 // vfmadd213ps %ymm11, %ymm9, %ymm8
 	LONG $0xa83542c4; BYTE $0xc7 // vfmadd213ps %ymm15, %ymm9, %ymm8
-	QUAD $0x007aef25187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_10(%rip), %ymm4
+	QUAD $0x00856f25187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_10(%rip), %ymm4
 	LONG $0xa83562c4; BYTE $0xc4 // vfmadd213ps %ymm4, %ymm9, %ymm8
 	LONG $0xa83542c4; BYTE $0xc6 // vfmadd213ps %ymm14, %ymm9, %ymm8
 	LONG $0xa83542c4; BYTE $0xc5 // vfmadd213ps %ymm13, %ymm9, %ymm8
@@ -3526,7 +3526,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf672cdc5; BYTE $0x17 // vpslld $23, %ymm6, %ymm6
 	LONG $0x246ffdc5; BYTE $0x24 // vmovdqa (%rsp), %ymm4
 	LONG $0xf4fecdc5 // vpaddd %ymm4, %ymm6, %ymm6
-	QUAD $0x007aa505187d62c4; BYTE $0x00 // vbroadcastss .LCPI40_14(%rip), %ymm8
+	QUAD $0x00852505187d62c4; BYTE $0x00 // vbroadcastss .LCPI40_14(%rip), %ymm8
 	LONG $0xfe58bcc5 // vaddps %ymm6, %ymm8, %ymm7
 	LONG $0xb84dc2c4; BYTE $0xf9 // vfmadd231ps %ymm9, %ymm6, %ymm7
 	LONG $0xf572d5c5; BYTE $0x17 // vpslld $23, %ymm5, %ymm5
@@ -3534,7 +3534,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf558bcc5 // vaddps %ymm5, %ymm8, %ymm6
 	LONG $0xb855c2c4; BYTE $0xf2 // vfmadd231ps %ymm10, %ymm5, %ymm6
 	LONG $0xe854ccc5 // vandps %ymm0, %ymm6, %ymm5
-	QUAD $0x007ab525187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_15(%rip), %ymm4
+	QUAD $0x00853925187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_15(%rip), %ymm4
 	LONG $0xf458ccc5 // vaddps %ymm4, %ymm6, %ymm6
 	LONG $0xee5ed4c5 // vdivps %ymm6, %ymm5, %ymm5
 	LONG $0xf054c4c5 // vandps %ymm0, %ymm7, %ymm6
@@ -3572,17 +3572,17 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
 	WORD $0xff31 // xorl %edi, %edi
-	QUAD $0x007a6f05587de2c4; BYTE $0x00 // vpbroadcastd .LCPI41_16(%rip), %ymm0
+	QUAD $0x0084f305587de2c4; BYTE $0x00 // vpbroadcastd .LCPI41_16(%rip), %ymm0
 	LONG $0x047ffdc5; BYTE $0x24 // vmovdqa %ymm0, (%rsp)
-	QUAD $0x007a3d1d587d62c4; BYTE $0x00 // vpbroadcastd .LCPI41_17(%rip), %ymm11
-	QUAD $0x007a1015587d62c4; BYTE $0x00 // vpbroadcastd .LCPI41_18(%rip), %ymm10
+	QUAD $0x0084c11d587d62c4; BYTE $0x00 // vpbroadcastd .LCPI41_17(%rip), %ymm11
+	QUAD $0x00849415587d62c4; BYTE $0x00 // vpbroadcastd .LCPI41_18(%rip), %ymm10
 	LONG $0x00401f0f // nothing, up to a multiple of 16
 	// .LBB41_2:
 	LONG $0x445afcc5; WORD $0x103a // vcvtps2pd 16(%rdx,%rdi), %ymm0
 	LONG $0x245a7cc5; BYTE $0x3a // vcvtps2pd (%rdx,%rdi), %ymm12
 	LONG $0x4c5afcc5; WORD $0x303a // vcvtps2pd 48(%rdx,%rdi), %ymm1
 	LONG $0x745a7cc5; WORD $0x203a // vcvtps2pd 32(%rdx,%rdi), %ymm14
-	QUAD $0x007af815197de2c4; BYTE $0x00 // vbroadcastsd .LCPI41_0(%rip), %ymm2
+	QUAD $0x00858815197de2c4; BYTE $0x00 // vbroadcastsd .LCPI41_0(%rip), %ymm2
 	LONG $0xca590dc5 // vmulpd %ymm2, %ymm14, %ymm9
 	LONG $0xc25975c5 // vmulpd %ymm2, %ymm1, %ymm8
 	LONG $0xfa591dc5 // vmulpd %ymm2, %ymm12, %ymm15
@@ -3591,12 +3591,12 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x097d43c4; WORD $0x08ff // vroundpd $8, %ymm15, %ymm15
 	LONG $0x097d43c4; WORD $0x08c0 // vroundpd $8, %ymm8, %ymm8
 	LONG $0x097d43c4; WORD $0x08c9 // vroundpd $8, %ymm9, %ymm9
-	QUAD $0x007a9f15197de2c4; BYTE $0x00 // vbroadcastsd .LCPI41_1(%rip), %ymm2
+	QUAD $0x00852f15197de2c4; BYTE $0x00 // vbroadcastsd .LCPI41_1(%rip), %ymm2
 	LONG $0xb8b562c4; BYTE $0xf2 // vfmadd231pd %ymm2, %ymm9, %ymm14
 	LONG $0xb8bde2c4; BYTE $0xca // vfmadd231pd %ymm2, %ymm8, %ymm1
 	LONG $0xb88562c4; BYTE $0xe2 // vfmadd231pd %ymm2, %ymm15, %ymm12
 	LONG $0xb895e2c4; BYTE $0xc2 // vfmadd231pd %ymm2, %ymm13, %ymm0
-	QUAD $0x007a7215197de2c4; BYTE $0x00 // vbroadcastsd .LCPI41_2(%rip), %ymm2
+	QUAD $0x00850215197de2c4; BYTE $0x00 // vbroadcastsd .LCPI41_2(%rip), %ymm2
 	LONG $0xb895e2c4; BYTE $0xc2 // vfmadd231pd %ymm2, %ymm13, %ymm0
 	LONG $0xb88562c4; BYTE $0xe2 // vfmadd231pd %ymm2, %ymm15, %ymm12
 	LONG $0xb8bde2c4; BYTE $0xca // vfmadd231pd %ymm2, %ymm8, %ymm1
@@ -3607,7 +3607,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf05afdc5 // vcvtpd2ps %ymm0, %xmm6
 	LONG $0x186de3c4; WORD $0x01d3 // vinsertf128 $1, %xmm3, %ymm2, %ymm2
 	LONG $0x1855e3c4; WORD $0x01de // vinsertf128 $1, %xmm6, %ymm5, %ymm3
-	QUAD $0x007a5f35197de2c4; BYTE $0x00 // vbroadcastsd .LCPI41_3(%rip), %ymm6
+	QUAD $0x0084ef35197de2c4; BYTE $0x00 // vbroadcastsd .LCPI41_3(%rip), %ymm6
 	LONG $0xcec2f5c5; BYTE $0x05 // vcmpnltpd %ymm6, %ymm1, %ymm1
 	LONG $0xeec28dc5; BYTE $0x05 // vcmpnltpd %ymm6, %ymm14, %ymm5
 	LONG $0xc96bd5c5 // vpackssdw %ymm1, %ymm5, %ymm1
@@ -3616,15 +3616,15 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xeec29dc5; BYTE $0x05 // vcmpnltpd %ymm6, %ymm12, %ymm5
 	LONG $0xc06bd5c5 // vpackssdw %ymm0, %ymm5, %ymm0
 	LONG $0x00fde3c4; WORD $0xd8c0 // vpermq $216, %ymm0, %ymm0
-	QUAD $0x0078fa2d187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_4(%rip), %ymm5
+	QUAD $0x00837a2d187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_4(%rip), %ymm5
 	LONG $0x4a55e3c4; WORD $0x00db // vblendvps %ymm0, %ymm3, %ymm5, %ymm3
 	LONG $0x4a55e3c4; WORD $0x10c2 // vblendvps %ymm1, %ymm2, %ymm5, %ymm0
-	QUAD $0x0078b13d187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_5(%rip), %ymm7
+	QUAD $0x0083313d187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_5(%rip), %ymm7
 	LONG $0xc05dc4c5 // vminps %ymm0, %ymm7, %ymm0
 	LONG $0xcb5dc4c5 // vminps %ymm3, %ymm7, %ymm1
 	LONG $0xe15974c5 // vmulps %ymm1, %ymm1, %ymm12
 	LONG $0xf0597cc5 // vmulps %ymm0, %ymm0, %ymm14
-	QUAD $0x0079f835197de2c4; BYTE $0x00 // vbroadcastsd .LCPI41_6(%rip), %ymm6
+	QUAD $0x00848835197de2c4; BYTE $0x00 // vbroadcastsd .LCPI41_6(%rip), %ymm6
 	LONG $0xd659b5c5 // vmulpd %ymm6, %ymm9, %ymm2
 	LONG $0xde59bdc5 // vmulpd %ymm6, %ymm8, %ymm3
 	LONG $0xee5985c5 // vmulpd %ymm6, %ymm15, %ymm5
@@ -3633,7 +3633,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x097de3c4; WORD $0x09ed // vroundpd $9, %ymm5, %ymm5
 	LONG $0x097de3c4; WORD $0x09db // vroundpd $9, %ymm3, %ymm3
 	LONG $0x097de3c4; WORD $0x09d2 // vroundpd $9, %ymm2, %ymm2
-	QUAD $0x0079bf25197de2c4; BYTE $0x00 // vbroadcastsd .LCPI41_7(%rip), %ymm4
+	QUAD $0x00844f25197de2c4; BYTE $0x00 // vbroadcastsd .LCPI41_7(%rip), %ymm4
 	LONG $0xd459edc5 // vmulpd %ymm4, %ymm2, %ymm2
 	LONG $0xdc59e5c5 // vmulpd %ymm4, %ymm3, %ymm3
 	LONG $0xec59d5c5 // vmulpd %ymm4, %ymm5, %ymm5
@@ -3648,34 +3648,34 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x186de3c4; WORD $0x01d3 // vinsertf128 $1, %xmm3, %ymm2, %ymm2
 	LONG $0xde5afdc5 // vcvtpd2ps %ymm6, %xmm3
 	LONG $0x1855e3c4; WORD $0x01db // vinsertf128 $1, %xmm3, %ymm5, %ymm3
-	QUAD $0x00793225187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_8(%rip), %ymm4
+	QUAD $0x0083ba25187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_8(%rip), %ymm4
 	LONG $0xc45864c5 // vaddps %ymm4, %ymm3, %ymm8
 	LONG $0xcc586cc5 // vaddps %ymm4, %ymm2, %ymm9
-	QUAD $0x0078292d187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_10(%rip), %ymm5
+	QUAD $0x0082a92d187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_10(%rip), %ymm5
 	LONG $0xd528fcc5 // vmovaps %ymm5, %ymm2
-	QUAD $0x0078e825187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_9(%rip), %ymm4
+	QUAD $0x00836c25187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_9(%rip), %ymm4
 	LONG $0xa80de2c4; BYTE $0xd4 // vfmadd213ps %ymm4, %ymm14, %ymm2
 	LONG $0xdd28fcc5 // vmovaps %ymm5, %ymm3
 	LONG $0xa81de2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm12, %ymm3
-	QUAD $0x00784125187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_11(%rip), %ymm4
+	QUAD $0x0082c525187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_11(%rip), %ymm4
 	LONG $0xa81de2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm12, %ymm3
 	LONG $0xa80de2c4; BYTE $0xd4 // vfmadd213ps %ymm4, %ymm14, %ymm2
 	LONG $0xfa590cc5 // vmulps %ymm2, %ymm14, %ymm15
 	LONG $0xeb591cc5 // vmulps %ymm3, %ymm12, %ymm13
 	LONG $0xa87562c4; BYTE $0xe9 // vfmadd213ps %ymm1, %ymm1, %ymm13
 	LONG $0xa87d62c4; BYTE $0xf8 // vfmadd213ps %ymm0, %ymm0, %ymm15
-	QUAD $0x0078ec1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_13(%rip), %ymm3
+	QUAD $0x0083741d187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_13(%rip), %ymm3
 	LONG $0xc328fcc5 // vmovaps %ymm3, %ymm0
-	QUAD $0x0078b315187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_12(%rip), %ymm2
+	QUAD $0x00833715187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_12(%rip), %ymm2
 	LONG $0xa81de2c4; BYTE $0xc2 // vfmadd213ps %ymm2, %ymm12, %ymm0
 	LONG $0xcb28fcc5 // vmovaps %ymm3, %ymm1
 	LONG $0xa80de2c4; BYTE $0xca // vfmadd213ps %ymm2, %ymm14, %ymm1
-	QUAD $0x0078b815187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_14(%rip), %ymm2
+	QUAD $0x00834015187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_14(%rip), %ymm2
 	LONG $0xa80de2c4; BYTE $0xca // vfmadd213ps %ymm2, %ymm14, %ymm1
 	LONG $0xa81de2c4; BYTE $0xc2 // vfmadd213ps %ymm2, %ymm12, %ymm0
 	LONG $0x590cc1c4; BYTE $0xd6 // vmulps %ymm14, %ymm14, %ymm2
 	LONG $0x591cc1c4; BYTE $0xdc // vmulps %ymm12, %ymm12, %ymm3
-	QUAD $0x0077ff25187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_15(%rip), %ymm4
+	QUAD $0x00828325187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_15(%rip), %ymm4
 	LONG $0xa85d62c4; BYTE $0xf7 // vfmadd213ps %ymm7, %ymm4, %ymm14
 	LONG $0xb87562c4; BYTE $0xf2 // vfmadd231ps %ymm2, %ymm1, %ymm14
 	LONG $0xa85d62c4; BYTE $0xe7 // vfmadd213ps %ymm7, %ymm4, %ymm12
@@ -3739,88 +3739,88 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
-	QUAD $0x00770a05187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_1(%rip), %ymm0
+	QUAD $0x00818e05187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_1(%rip), %ymm0
 	QUAD $0x000080248429fcc5; BYTE $0x00 // vmovaps %ymm0, 128(%rsp)
 	WORD $0xff31 // xorl %edi, %edi
-	QUAD $0x0076b205187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_19(%rip), %ymm0
+	QUAD $0x00813605187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_19(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x6024 // vmovaps %ymm0, 96(%rsp)
-	QUAD $0x00764705187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_20(%rip), %ymm0
+	QUAD $0x0080c705187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_20(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x4024 // vmovaps %ymm0, 64(%rsp)
-	QUAD $0x00763c05187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_21(%rip), %ymm0
+	QUAD $0x0080bc05187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_21(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x2024 // vmovaps %ymm0, 32(%rsp)
-	QUAD $0x00765905187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_22(%rip), %ymm0
+	QUAD $0x0080d905187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_22(%rip), %ymm0
 	LONG $0x0429fcc5; BYTE $0x24 // vmovaps %ymm0, (%rsp)
 	LONG $0x00401f0f // nothing, up to a multiple of 16
 	// .LBB42_2:
 	LONG $0x2428fcc5; BYTE $0x3a // vmovaps (%rdx,%rdi), %ymm4
 	LONG $0x6c287cc5; WORD $0x203a // vmovaps 32(%rdx,%rdi), %ymm13
-	QUAD $0x00772405187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_0(%rip), %ymm0
+	QUAD $0x0081ac05187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_0(%rip), %ymm0
 	LONG $0xc85494c5 // vandps %ymm0, %ymm13, %ymm1
 	LONG $0xc054dcc5 // vandps %ymm0, %ymm4, %ymm0
 	QUAD $0x000080249c28fcc5; BYTE $0x00 // vmovaps 128(%rsp), %ymm3
 	LONG $0xeb56dcc5 // vorps %ymm3, %ymm4, %ymm5
 	LONG $0xf35694c5 // vorps %ymm3, %ymm13, %ymm6
-	QUAD $0x0076c61d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_2(%rip), %ymm3
+	QUAD $0x00814a1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_2(%rip), %ymm3
 	LONG $0xf8c2e4c5; BYTE $0x05 // vcmpnltps %ymm0, %ymm3, %ymm7
 	LONG $0xc1c264c5; BYTE $0x05 // vcmpnltps %ymm1, %ymm3, %ymm8
-	QUAD $0x0076af1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_3(%rip), %ymm3
+	QUAD $0x0081331d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_3(%rip), %ymm3
 	LONG $0x4a65e3c4; WORD $0x80f6 // vblendvps %ymm8, %ymm6, %ymm3, %ymm6
 	LONG $0x4a65e3c4; WORD $0x70ed // vblendvps %ymm7, %ymm5, %ymm3, %ymm5
-	QUAD $0x0076b21d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_4(%rip), %ymm3
+	QUAD $0x0081361d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_4(%rip), %ymm3
 	LONG $0xc55d64c5 // vminps %ymm5, %ymm3, %ymm8
 	LONG $0xfe5de4c5 // vminps %ymm6, %ymm3, %ymm7
-	QUAD $0x0076a935187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_5(%rip), %ymm6
+	QUAD $0x00812d35187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_5(%rip), %ymm6
 	LONG $0xee28fcc5 // vmovaps %ymm6, %ymm5
-	QUAD $0x0075f81d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_6(%rip), %ymm3
+	QUAD $0x00807c1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_6(%rip), %ymm3
 	LONG $0xaa45e2c4; BYTE $0xeb // vfmsub213ps %ymm3, %ymm7, %ymm5
 	LONG $0xaa3de2c4; BYTE $0xf3 // vfmsub213ps %ymm3, %ymm8, %ymm6
 	LONG $0xcb584cc5 // vaddps %ymm3, %ymm6, %ymm9
 	LONG $0xd35854c5 // vaddps %ymm3, %ymm5, %ymm10
-	QUAD $0x0076c53d187d62c4; BYTE $0x00 // vbroadcastss .LCPI42_7(%rip), %ymm15
+	QUAD $0x00814d3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI42_7(%rip), %ymm15
 	LONG $0xb82dc2c4; BYTE $0xff // vfmadd231ps %ymm15, %ymm10, %ymm7
 	LONG $0xb83542c4; BYTE $0xc7 // vfmadd231ps %ymm15, %ymm9, %ymm8
-	QUAD $0x0075e63d187d62c4; BYTE $0x00 // vbroadcastss .LCPI42_8(%rip), %ymm15
+	QUAD $0x00806a3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI42_8(%rip), %ymm15
 	LONG $0xbc0542c4; BYTE $0xc1 // vfnmadd231ps %ymm9, %ymm15, %ymm8
 	LONG $0xbc05c2c4; BYTE $0xfa // vfnmadd231ps %ymm10, %ymm15, %ymm7
-	QUAD $0x00766715187d62c4; BYTE $0x00 // vbroadcastss .LCPI42_10(%rip), %ymm10
+	QUAD $0x0080eb15187d62c4; BYTE $0x00 // vbroadcastss .LCPI42_10(%rip), %ymm10
 	LONG $0x287c41c4; BYTE $0xca // vmovaps %ymm10, %ymm9
-	QUAD $0x0075f91d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_9(%rip), %ymm3
+	QUAD $0x00807d1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_9(%rip), %ymm3
 	LONG $0xa84562c4; BYTE $0xcb // vfmadd213ps %ymm3, %ymm7, %ymm9
 	LONG $0xa83d62c4; BYTE $0xd3 // vfmadd213ps %ymm3, %ymm8, %ymm10
-	QUAD $0x0075fe1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_11(%rip), %ymm3
+	QUAD $0x0080821d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_11(%rip), %ymm3
 	LONG $0xa83d62c4; BYTE $0xd3 // vfmadd213ps %ymm3, %ymm8, %ymm10
 	LONG $0xa84562c4; BYTE $0xcb // vfmadd213ps %ymm3, %ymm7, %ymm9
-	QUAD $0x00756b1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_12(%rip), %ymm3
+	QUAD $0x007feb1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_12(%rip), %ymm3
 	LONG $0xa84562c4; BYTE $0xcb // vfmadd213ps %ymm3, %ymm7, %ymm9
 	LONG $0xa83d62c4; BYTE $0xd3 // vfmadd213ps %ymm3, %ymm8, %ymm10
-	QUAD $0x0075d41d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_13(%rip), %ymm3
+	QUAD $0x0080581d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_13(%rip), %ymm3
 	LONG $0xa83d62c4; BYTE $0xd3 // vfmadd213ps %ymm3, %ymm8, %ymm10
 	LONG $0xa84562c4; BYTE $0xcb // vfmadd213ps %ymm3, %ymm7, %ymm9
-	QUAD $0x00759115187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_14(%rip), %ymm2
+	QUAD $0x00801515187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_14(%rip), %ymm2
 	LONG $0xaa4562c4; BYTE $0xca // vfmsub213ps %ymm2, %ymm7, %ymm9
 	LONG $0xaa3d62c4; BYTE $0xd2 // vfmsub213ps %ymm2, %ymm8, %ymm10
 	LONG $0xdf5944c5 // vmulps %ymm7, %ymm7, %ymm11
 	LONG $0x593c41c4; BYTE $0xf0 // vmulps %ymm8, %ymm8, %ymm14
 	LONG $0xa82d42c4; BYTE $0xf0 // vfmadd213ps %ymm8, %ymm10, %ymm14
 	LONG $0xa83562c4; BYTE $0xdf // vfmadd213ps %ymm7, %ymm9, %ymm11
-	QUAD $0x0074f315187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_15(%rip), %ymm2
+	QUAD $0x007f7315187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_15(%rip), %ymm2
 	LONG $0xfa58a4c5 // vaddps %ymm2, %ymm11, %ymm7
 	LONG $0xc2580cc5 // vaddps %ymm2, %ymm14, %ymm8
 	LONG $0xf572d5c5; BYTE $0x17 // vpslld $23, %ymm5, %ymm5
 	LONG $0xeffed5c5 // vpaddd %ymm7, %ymm5, %ymm5
 	LONG $0xf672cdc5; BYTE $0x17 // vpslld $23, %ymm6, %ymm6
 	LONG $0xf6febdc5 // vpaddd %ymm6, %ymm8, %ymm6
-	QUAD $0x0075741d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_16(%rip), %ymm3
+	QUAD $0x007ff81d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_16(%rip), %ymm3
 	LONG $0xc0c2e4c5; BYTE $0x05 // vcmpnltps %ymm0, %ymm3, %ymm0
 	LONG $0xfe547cc5 // vandps %ymm6, %ymm0, %ymm15
 	LONG $0xc9c2e4c5; BYTE $0x05 // vcmpnltps %ymm1, %ymm3, %ymm1
 	LONG $0xf554f4c5 // vandps %ymm5, %ymm1, %ymm6
 	LONG $0xca5884c5 // vaddps %ymm2, %ymm15, %ymm1
 	LONG $0xfa58ccc5 // vaddps %ymm2, %ymm6, %ymm7
-	QUAD $0x0075b91d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_17(%rip), %ymm3
+	QUAD $0x0080411d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_17(%rip), %ymm3
 	LONG $0xebc2c4c5; BYTE $0x01 // vcmpltps %ymm3, %ymm7, %ymm5
 	LONG $0xc3c274c5; BYTE $0x01 // vcmpltps %ymm3, %ymm1, %ymm8
-	QUAD $0x0074c21d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_18(%rip), %ymm3
+	QUAD $0x007f421d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_18(%rip), %ymm3
 	LONG $0xcb5944c5 // vmulps %ymm3, %ymm7, %ymm9
 	LONG $0xd35974c5 // vmulps %ymm3, %ymm1, %ymm10
 	LONG $0x4a7543c4; WORD $0x80d2 // vblendvps %ymm8, %ymm10, %ymm1, %ymm10
@@ -3843,39 +3843,39 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x1c6ffdc5; BYTE $0x24 // vmovdqa (%rsp), %ymm3
 	LONG $0xcbfe35c5 // vpaddd %ymm3, %ymm9, %ymm9
 	LONG $0xebfed5c5 // vpaddd %ymm3, %ymm5, %ymm5
-	QUAD $0x00745b15187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_23(%rip), %ymm2
+	QUAD $0x007edb15187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_23(%rip), %ymm2
 	LONG $0xea58d4c5 // vaddps %ymm2, %ymm5, %ymm5
 	LONG $0xca5834c5 // vaddps %ymm2, %ymm9, %ymm9
-	QUAD $0x00751615187d62c4; BYTE $0x00 // vbroadcastss .LCPI42_25(%rip), %ymm10
+	QUAD $0x007f9e15187d62c4; BYTE $0x00 // vbroadcastss .LCPI42_25(%rip), %ymm10
 	LONG $0x287c41c4; BYTE $0xda // vmovaps %ymm10, %ymm11
-	QUAD $0x0074401d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_24(%rip), %ymm3
+	QUAD $0x007ec01d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_24(%rip), %ymm3
 	LONG $0xa83562c4; BYTE $0xdb // vfmadd213ps %ymm3, %ymm9, %ymm11
 	LONG $0xa85562c4; BYTE $0xd3 // vfmadd213ps %ymm3, %ymm5, %ymm10
-	QUAD $0x0073ed1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_26(%rip), %ymm3
+	QUAD $0x007e6d1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_26(%rip), %ymm3
 	LONG $0xa85562c4; BYTE $0xd3 // vfmadd213ps %ymm3, %ymm5, %ymm10
 	LONG $0xa83562c4; BYTE $0xdb // vfmadd213ps %ymm3, %ymm9, %ymm11
-	QUAD $0x00742a1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_27(%rip), %ymm3
+	QUAD $0x007eae1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_27(%rip), %ymm3
 	LONG $0xa83562c4; BYTE $0xdb // vfmadd213ps %ymm3, %ymm9, %ymm11
 	LONG $0xa85562c4; BYTE $0xd3 // vfmadd213ps %ymm3, %ymm5, %ymm10
-	QUAD $0x00740b1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_28(%rip), %ymm3
+	QUAD $0x007e8b1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_28(%rip), %ymm3
 	LONG $0xa85562c4; BYTE $0xd3 // vfmadd213ps %ymm3, %ymm5, %ymm10
 	LONG $0xa83562c4; BYTE $0xdb // vfmadd213ps %ymm3, %ymm9, %ymm11
-	QUAD $0x00746c1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_29(%rip), %ymm3
+	QUAD $0x007ef01d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_29(%rip), %ymm3
 	LONG $0xa83562c4; BYTE $0xdb // vfmadd213ps %ymm3, %ymm9, %ymm11
 	LONG $0xa85562c4; BYTE $0xd3 // vfmadd213ps %ymm3, %ymm5, %ymm10
-	QUAD $0x00741d1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_30(%rip), %ymm3
+	QUAD $0x007ea11d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_30(%rip), %ymm3
 	LONG $0xa85562c4; BYTE $0xd3 // vfmadd213ps %ymm3, %ymm5, %ymm10
 	LONG $0xa83562c4; BYTE $0xdb // vfmadd213ps %ymm3, %ymm9, %ymm11
-	QUAD $0x00739a1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_31(%rip), %ymm3
+	QUAD $0x007e1a1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_31(%rip), %ymm3
 	LONG $0xa83562c4; BYTE $0xdb // vfmadd213ps %ymm3, %ymm9, %ymm11
 	LONG $0xa85562c4; BYTE $0xd3 // vfmadd213ps %ymm3, %ymm5, %ymm10
-	QUAD $0x0074b31d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_32(%rip), %ymm3
+	QUAD $0x007f3b1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_32(%rip), %ymm3
 	LONG $0xa85562c4; BYTE $0xd3 // vfmadd213ps %ymm3, %ymm5, %ymm10
 	LONG $0xa83562c4; BYTE $0xdb // vfmadd213ps %ymm3, %ymm9, %ymm11
 	LONG $0xe55954c5 // vmulps %ymm5, %ymm5, %ymm12
-	QUAD $0x0073cc05187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_8(%rip), %ymm0
+	QUAD $0x007e5005187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_8(%rip), %ymm0
 	LONG $0xd859bcc5 // vmulps %ymm0, %ymm8, %ymm3
-	QUAD $0x0073d715187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_14(%rip), %ymm2
+	QUAD $0x007e5b15187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_14(%rip), %ymm2
 	LONG $0xb86dc2c4; BYTE $0xdc // vfmadd231ps %ymm12, %ymm2, %ymm3
 	LONG $0xe5591cc5 // vmulps %ymm5, %ymm12, %ymm12
 	LONG $0xb82dc2c4; BYTE $0xdc // vfmadd231ps %ymm12, %ymm10, %ymm3
@@ -3886,10 +3886,10 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xb82542c4; BYTE $0xe2 // vfmadd231ps %ymm10, %ymm11, %ymm12
 	LONG $0xdb58d4c5 // vaddps %ymm3, %ymm5, %ymm3
 	LONG $0x5834c1c4; BYTE $0xec // vaddps %ymm12, %ymm9, %ymm5
-	QUAD $0x0074530d187d62c4; BYTE $0x00 // vbroadcastss .LCPI42_7(%rip), %ymm9
+	QUAD $0x007edb0d187d62c4; BYTE $0x00 // vbroadcastss .LCPI42_7(%rip), %ymm9
 	LONG $0xbc35c2c4; BYTE $0xee // vfnmadd231ps %ymm14, %ymm9, %ymm5
 	LONG $0xbc35c2c4; BYTE $0xd8 // vfnmadd231ps %ymm8, %ymm9, %ymm3
-	QUAD $0x0073b415187d62c4; BYTE $0x00 // vbroadcastss .LCPI42_33(%rip), %ymm10
+	QUAD $0x007e3815187d62c4; BYTE $0x00 // vbroadcastss .LCPI42_33(%rip), %ymm10
 	LONG $0xc7c22cc5; BYTE $0x04 // vcmpneqps %ymm7, %ymm10, %ymm8
 	LONG $0xc9c22cc5; BYTE $0x04 // vcmpneqps %ymm1, %ymm10, %ymm9
 	LONG $0x4a2de3c4; WORD $0x90db // vblendvps %ymm9, %ymm3, %ymm10, %ymm3
@@ -3897,15 +3897,15 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
 	LONG $0xc1c22cc5; BYTE $0x04 // vcmpneqps %ymm1, %ymm10, %ymm8
 	LONG $0xcfc22cc5; BYTE $0x04 // vcmpneqps %ymm7, %ymm10, %ymm9
-	QUAD $0x0072fa1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI42_34(%rip), %ymm11
+	QUAD $0x007d7a1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI42_34(%rip), %ymm11
 	LONG $0x4a25e3c4; WORD $0x90ed // vblendvps %ymm9, %ymm5, %ymm11, %ymm5
 	LONG $0x4a25e3c4; WORD $0x80db // vblendvps %ymm8, %ymm3, %ymm11, %ymm3
 	LONG $0xc7c22cc5; BYTE $0x02 // vcmpleps %ymm7, %ymm10, %ymm8
 	LONG $0xc9c22cc5; BYTE $0x02 // vcmpleps %ymm1, %ymm10, %ymm9
-	QUAD $0x0073fb1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI42_35(%rip), %ymm11
+	QUAD $0x007e831d187d62c4; BYTE $0x00 // vbroadcastss .LCPI42_35(%rip), %ymm11
 	LONG $0x4a25e3c4; WORD $0x90db // vblendvps %ymm9, %ymm3, %ymm11, %ymm3
 	LONG $0x4a25e3c4; WORD $0x80ed // vblendvps %ymm8, %ymm5, %ymm11, %ymm5
-	QUAD $0x0072e605187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_23(%rip), %ymm0
+	QUAD $0x007d6605187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_23(%rip), %ymm0
 	LONG $0xc05874c5 // vaddps %ymm0, %ymm1, %ymm8
 	LONG $0x5c0441c4; BYTE $0xc0 // vsubps %ymm8, %ymm15, %ymm8
 	LONG $0xc15e3cc5 // vdivps %ymm1, %ymm8, %ymm8
@@ -3918,7 +3918,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc23c41c4; WORD $0x03ca // vcmpunordps %ymm10, %ymm8, %ymm9
 	LONG $0xc5583cc5 // vaddps %ymm5, %ymm8, %ymm8
 	LONG $0x4a3de3c4; WORD $0x90ed // vblendvps %ymm9, %ymm5, %ymm8, %ymm5
-	QUAD $0x00726f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_15(%rip), %ymm0
+	QUAD $0x007cef05187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_15(%rip), %ymm0
 	LONG $0xff5efcc5 // vdivps %ymm7, %ymm0, %ymm7
 	LONG $0xc22c41c4; WORD $0x05c5 // vcmpnltps %ymm13, %ymm10, %ymm8
 	LONG $0xf759ccc5 // vmulps %ymm7, %ymm6, %ymm6
@@ -3960,24 +3960,24 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
 	WORD $0xff31 // xorl %edi, %edi
-	QUAD $0x0072d005187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_3(%rip), %ymm0
+	QUAD $0x007d5805187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_3(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x4024 // vmovaps %ymm0, 64(%rsp)
-	QUAD $0x0071b905187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_1(%rip), %ymm0
+	QUAD $0x007c3905187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_1(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x2024 // vmovaps %ymm0, 32(%rsp)
-	QUAD $0x00723a05187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_18(%rip), %ymm0
+	QUAD $0x007cbe05187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_18(%rip), %ymm0
 	LONG $0x0429fcc5; BYTE $0x24 // vmovaps %ymm0, (%rsp)
-	QUAD $0x00719c35187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_1(%rip), %ymm14
-	QUAD $0x0071bf1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_13(%rip), %ymm11
+	QUAD $0x007c1c35187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_1(%rip), %ymm14
+	QUAD $0x007c3f1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_13(%rip), %ymm11
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB43_2:
 	LONG $0x24287cc5; BYTE $0x3a // vmovaps (%rdx,%rdi), %ymm12
 	LONG $0x6c287cc5; WORD $0x203a // vmovaps 32(%rdx,%rdi), %ymm13
 	LONG $0x591c41c4; BYTE $0xd4 // vmulps %ymm12, %ymm12, %ymm10
 	LONG $0x591441c4; BYTE $0xcd // vmulps %ymm13, %ymm13, %ymm9
-	QUAD $0x00724235187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_0(%rip), %ymm6
+	QUAD $0x007cc635187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_0(%rip), %ymm6
 	LONG $0xc65994c5 // vmulps %ymm6, %ymm13, %ymm0
 	LONG $0xe6599cc5 // vmulps %ymm6, %ymm12, %ymm4
-	QUAD $0x0071e915187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_2(%rip), %ymm2
+	QUAD $0x007c6d15187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_2(%rip), %ymm2
 	LONG $0xea28fcc5 // vmovaps %ymm2, %ymm5
 	LONG $0xa835c2c4; BYTE $0xee // vfmadd213ps %ymm14, %ymm9, %ymm5
 	LONG $0xcd59fcc5 // vmulps %ymm5, %ymm0, %ymm1
@@ -3989,39 +3989,39 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x5c28fcc5; WORD $0x4024 // vmovaps 64(%rsp), %ymm3
 	LONG $0xc354f4c5 // vandps %ymm3, %ymm1, %ymm0
 	LONG $0xe354ecc5 // vandps %ymm3, %ymm2, %ymm4
-	QUAD $0x00712915187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_4(%rip), %ymm2
+	QUAD $0x007ba915187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_4(%rip), %ymm2
 	LONG $0xe259dcc5 // vmulps %ymm2, %ymm4, %ymm4
 	LONG $0xc259fcc5 // vmulps %ymm2, %ymm0, %ymm0
-	QUAD $0x00714015187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_5(%rip), %ymm2
+	QUAD $0x007bc015187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_5(%rip), %ymm2
 	LONG $0xc05fecc5 // vmaxps %ymm0, %ymm2, %ymm0
 	LONG $0xc45f6cc5 // vmaxps %ymm4, %ymm2, %ymm8
-	QUAD $0x0071e725187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_6(%rip), %ymm4
+	QUAD $0x007c6b25187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_6(%rip), %ymm4
 	LONG $0xec28fcc5 // vmovaps %ymm4, %ymm5
-	QUAD $0x00713615187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_7(%rip), %ymm2
+	QUAD $0x007bba15187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_7(%rip), %ymm2
 	LONG $0xaa3de2c4; BYTE $0xea // vfmsub213ps %ymm2, %ymm8, %ymm5
 	LONG $0xaa7de2c4; BYTE $0xe2 // vfmsub213ps %ymm2, %ymm0, %ymm4
 	LONG $0xfa58dcc5 // vaddps %ymm2, %ymm4, %ymm7
 	LONG $0xd258d4c5 // vaddps %ymm2, %ymm5, %ymm2
-	QUAD $0x0072033d187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_8(%rip), %ymm15
+	QUAD $0x007c8b3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_8(%rip), %ymm15
 	LONG $0xb86d42c4; BYTE $0xc7 // vfmadd231ps %ymm15, %ymm2, %ymm8
 	LONG $0xb845c2c4; BYTE $0xc7 // vfmadd231ps %ymm15, %ymm7, %ymm0
-	QUAD $0x0070e83d187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_9(%rip), %ymm15
+	QUAD $0x007b683d187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_9(%rip), %ymm15
 	LONG $0xb805e2c4; BYTE $0xc7 // vfmadd231ps %ymm7, %ymm15, %ymm0
 	LONG $0xb80562c4; BYTE $0xc2 // vfmadd231ps %ymm2, %ymm15, %ymm8
-	QUAD $0x0071a515187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_11(%rip), %ymm2
-	QUAD $0x00713c3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_10(%rip), %ymm7
+	QUAD $0x007c2915187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_11(%rip), %ymm2
+	QUAD $0x007bc03d187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_10(%rip), %ymm7
 	LONG $0xa87de2c4; BYTE $0xd7 // vfmadd213ps %ymm7, %ymm0, %ymm2
-	QUAD $0x0071463d187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_12(%rip), %ymm15
+	QUAD $0x007bca3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_12(%rip), %ymm15
 	LONG $0xa87dc2c4; BYTE $0xd7 // vfmadd213ps %ymm15, %ymm0, %ymm2
 	LONG $0xa87dc2c4; BYTE $0xd3 // vfmadd213ps %ymm11, %ymm0, %ymm2
-	QUAD $0x00712f35187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_14(%rip), %ymm6
+	QUAD $0x007bb335187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_14(%rip), %ymm6
 	LONG $0xa87de2c4; BYTE $0xd6 // vfmadd213ps %ymm6, %ymm0, %ymm2
-	QUAD $0x0070d50d187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_15(%rip), %ymm1
+	QUAD $0x007b590d187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_15(%rip), %ymm1
 	LONG $0xa87de2c4; BYTE $0xd1 // vfmadd213ps %ymm1, %ymm0, %ymm2
 	LONG $0xf859fcc5 // vmulps %ymm0, %ymm0, %ymm7
 	LONG $0xa86de2c4; BYTE $0xf8 // vfmadd213ps %ymm0, %ymm2, %ymm7
-	QUAD $0x00715605187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_11(%rip), %ymm0
-	QUAD $0x0070ed15187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_10(%rip), %ymm2
+	QUAD $0x007bda05187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_11(%rip), %ymm0
+	QUAD $0x007b7115187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_10(%rip), %ymm2
 	LONG $0xa83de2c4; BYTE $0xc2 // vfmadd213ps %ymm2, %ymm8, %ymm0
 	LONG $0xa83dc2c4; BYTE $0xc7 // vfmadd213ps %ymm15, %ymm8, %ymm0
 	LONG $0xa83dc2c4; BYTE $0xc3 // vfmadd213ps %ymm11, %ymm8, %ymm0
@@ -4032,7 +4032,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf572fdc5; BYTE $0x17 // vpslld $23, %ymm5, %ymm0
 	LONG $0x746ffdc5; WORD $0x2024 // vmovdqa 32(%rsp), %ymm6
 	LONG $0xc6fefdc5 // vpaddd %ymm6, %ymm0, %ymm0
-	QUAD $0x00705205187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_16(%rip), %ymm8
+	QUAD $0x007ad205187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_16(%rip), %ymm8
 	LONG $0xe858bcc5 // vaddps %ymm0, %ymm8, %ymm5
 	LONG $0xb87de2c4; BYTE $0xea // vfmadd231ps %ymm2, %ymm0, %ymm5
 	LONG $0xf472fdc5; BYTE $0x17 // vpslld $23, %ymm4, %ymm0
@@ -4040,7 +4040,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd058bcc5 // vaddps %ymm0, %ymm8, %ymm2
 	LONG $0xb87de2c4; BYTE $0xd7 // vfmadd231ps %ymm7, %ymm0, %ymm2
 	LONG $0xc354ecc5 // vandps %ymm3, %ymm2, %ymm0
-	QUAD $0x00706225187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_17(%rip), %ymm4
+	QUAD $0x007ae625187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_17(%rip), %ymm4
 	LONG $0xd458ecc5 // vaddps %ymm4, %ymm2, %ymm2
 	LONG $0xc25efcc5 // vdivps %ymm2, %ymm0, %ymm0
 	LONG $0xd354d4c5 // vandps %ymm3, %ymm5, %ymm2
@@ -4054,9 +4054,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xe1599cc5 // vmulps %ymm1, %ymm12, %ymm4
 	LONG $0xe95994c5 // vmulps %ymm1, %ymm13, %ymm5
 	LONG $0xfa588cc5 // vaddps %ymm2, %ymm14, %ymm7
-	QUAD $0x00708135187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_0(%rip), %ymm6
+	QUAD $0x007b0535187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_0(%rip), %ymm6
 	LONG $0xc6595cc5 // vmulps %ymm6, %ymm4, %ymm8
-	QUAD $0x0070301d187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_19(%rip), %ymm3
+	QUAD $0x007ab41d187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_19(%rip), %ymm3
 	LONG $0xa86542c4; BYTE $0xd6 // vfmadd213ps %ymm14, %ymm3, %ymm10
 	LONG $0x593c41c4; BYTE $0xc2 // vmulps %ymm10, %ymm8, %ymm8
 	LONG $0xac6dc2c4; BYTE $0xd6 // vfnmadd213ps %ymm14, %ymm2, %ymm2
@@ -4093,1406 +4093,1637 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x5541 // pushq %r13
 	WORD $0x5441 // pushq %r12
 	BYTE $0x53 // pushq %rbx
-	LONG $0xf8ec8148; WORD $0x0000; BYTE $0x00 // subq $248, %rsp
-	LONG $0x385f6348 // movslq 56(%rdi), %rbx
-	WORD $0x8548; BYTE $0xdb // testq %rbx, %rbx
-	WORD $0x177e // jle .LBB44_1
-	LONG $0x30478b48 // movq 48(%rdi), %rax
-	LONG $0xf0af0f48 // imulq %rax, %rsi
-	WORD $0x2948; BYTE $0xf3 // subq %rsi, %rbx
-	WORD $0x3948; BYTE $0xc3 // cmpq %rax, %rbx
-	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
-	LONG $0xd84d0f48 // cmovgeq %rax, %rbx
-	WORD $0x07eb // jmp .LBB44_3
-	// .LBB44_1:
-	LONG $0x305f8b48 // movq 48(%rdi), %rbx
-	WORD $0x8948; BYTE $0xda // movq %rbx, %rdx
-	// .LBB44_3:
-	LONG $0x28478b48 // movq 40(%rdi), %rax
-	LONG $0x60478b4c // movq 96(%rdi), %r8
-	LONG $0xff488d4c // leaq -1(%rax), %r9
-	QUAD $0xfffffffe450c8d48 // leaq -2(,%rax,2), %rcx
-	LONG $0x490c8d48 // leaq (%rcx,%rcx,2), %rcx
-	WORD $0x894c; BYTE $0xc6 // movq %r8, %rsi
-	WORD $0x2949; BYTE $0xc8 // subq %rcx, %r8
-	LONG $0x5885894c; WORD $0xffff; BYTE $0xff // movq %r8, -168(%rbp)
-	LONG $0x05f88349 // cmpq $5, %r8
-	LONG $0xc84d0f4c // cmovgeq %rax, %r9
-	LONG $0x804d894c // movq %r9, -128(%rbp)
-	LONG $0x58478b48 // movq 88(%rdi), %rax
-	LONG $0x30858948; WORD $0xffff; BYTE $0xff // movq %rax, -208(%rbp)
-	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x0d348e0f; WORD $0x0000 // jle .LBB44_59
-	LONG $0x20678b4c // movq 32(%rdi), %r12
-	LONG $0x18478b48 // movq 24(%rdi), %rax
-	LONG $0xa0458948 // movq %rax, -96(%rbp)
-	LONG $0x08578b4c // movq 8(%rdi), %r10
-	LONG $0x10478b4c // movq 16(%rdi), %r8
-	LONG $0x804d8b48 // movq -128(%rbp), %rcx
-	QUAD $0x00000000cd048d48 // leaq (,%rcx,8), %rax
-	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
-	LONG $0xc0458948 // movq %rax, -64(%rbp)
-	LONG $0x09048d48 // leaq (%rcx,%rcx), %rax
-	LONG $0x400c8d48 // leaq (%rax,%rax,2), %rcx
-	LONG $0x884d8948 // movq %rcx, -120(%rbp)
-	LONG $0xf2af0f48 // imulq %rdx, %rsi
-	LONG $0x400c8d48 // leaq (%rax,%rax,2), %rcx
-	WORD $0xff48; BYTE $0xc1 // incq %rcx
-	LONG $0x904d8948 // movq %rcx, -112(%rbp)
-	LONG $0x404c8d48; BYTE $0x02 // leaq 2(%rax,%rax,2), %rcx
-	LONG $0x488d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -184(%rbp)
-	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
-	LONG $0x03c08348 // addq $3, %rax
-	LONG $0x50858948; WORD $0xffff; BYTE $0xff // movq %rax, -176(%rbp)
-	LONG $0x57af0f48; BYTE $0x50 // imulq 80(%rdi), %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x38958948; WORD $0xffff; BYTE $0xff // movq %rdx, -200(%rbp)
-	LONG $0xa845894c // movq %r8, -88(%rbp)
-	LONG $0x40408d49 // leaq 64(%r8), %rax
-	LONG $0x60858948; WORD $0xffff; BYTE $0xff // movq %rax, -160(%rbp)
-	WORD $0xd231 // xorl %edx, %edx
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x40b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -192(%rbp)
-	QUAD $0x00000000b045c748 // movq $0, -80(%rbp)
-	LONG $0xb87d8948 // movq %rdi, -72(%rbp)
-	LONG $0xe09d8948; WORD $0xfffe; BYTE $0xff // movq %rbx, -288(%rbp)
-	LONG $0x70a5894c; WORD $0xffff; BYTE $0xff // movq %r12, -144(%rbp)
-	WORD $0x49eb // jmp .LBB44_5
-	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB44_58:
-	LONG $0x28958b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rdx
-	WORD $0xff48; BYTE $0xc2 // incq %rdx
-	LONG $0x38858b48; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %rax
-	LONG $0xa8450148 // addq %rax, -88(%rbp)
-	LONG $0x408d8b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rcx
-	LONG $0xd0558b4c // movq -48(%rbp), %r10
-	WORD $0x0149; BYTE $0xca // addq %rcx, %r10
-	LONG $0xb04d0148 // addq %rcx, -80(%rbp)
-	LONG $0x60850148; WORD $0xffff; BYTE $0xff // addq %rax, -160(%rbp)
-	LONG $0x30953b48; WORD $0xffff; BYTE $0xff // cmpq -208(%rbp), %rdx
-	LONG $0xb87d8b48 // movq -72(%rbp), %rdi
-	LONG $0x0c45840f; WORD $0x0000 // je .LBB44_59
-	// .LBB44_5:
-	LONG $0x28958948; WORD $0xffff; BYTE $0xff // movq %rdx, -216(%rbp)
-	LONG $0x807d8348; BYTE $0x00 // cmpq $0, -128(%rbp)
-	LONG $0xd055894c // movq %r10, -48(%rbp)
-	LONG $0x061b8e0f; WORD $0x0000 // jle .LBB44_12
-	QUAD $0x00ffffff7885c748; WORD $0x0000; BYTE $0x00 // movq $0, -136(%rbp)
-	WORD $0x29eb // jmp .LBB44_7
-	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB44_11:
-	LONG $0x788d8b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rcx
-	WORD $0xff48; BYTE $0xc1 // incq %rcx
-	LONG $0x788d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -136(%rbp)
-	LONG $0x804d3b48 // cmpq -128(%rbp), %rcx
-	LONG $0x05e5840f; WORD $0x0000 // je .LBB44_12
-	// .LBB44_7:
-	WORD $0x8548; BYTE $0xdb // testq %rbx, %rbx
-	WORD $0xe07e // jle .LBB44_11
-	LONG $0x30478b48 // movq 48(%rdi), %rax
-	LONG $0x50578b48 // movq 80(%rdi), %rdx
-	LONG $0x78b58b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rsi
-	QUAD $0x00000000f50c8d48 // leaq (,%rsi,8), %rcx
-	LONG $0x490c8d48 // leaq (%rcx,%rcx,2), %rcx
-	WORD $0x8949; BYTE $0xc8 // movq %rcx, %r8
-	LONG $0xc2af0f4c // imulq %rdx, %r8
-	LONG $0xa045034c // addq -96(%rbp), %r8
-	LONG $0xc845894c // movq %r8, -56(%rbp)
-	WORD $0x0148; BYTE $0xf6 // addq %rsi, %rsi
-	LONG $0x76048d4c // leaq (%rsi,%rsi,2), %r8
-	LONG $0xc0af0f4c // imulq %rax, %r8
-	LONG $0x6885894c; WORD $0xffff; BYTE $0xff // movq %r8, -152(%rbp)
-	LONG $0x76048d4c // leaq (%rsi,%rsi,2), %r8
-	WORD $0xff49; BYTE $0xc0 // incq %r8
-	LONG $0xc0af0f4c // imulq %rax, %r8
-	LONG $0x760c8d4c // leaq (%rsi,%rsi,2), %r9
-	LONG $0x02c18349 // addq $2, %r9
-	LONG $0xc8af0f4c // imulq %rax, %r9
-	LONG $0x761c8d4c // leaq (%rsi,%rsi,2), %r11
-	LONG $0x03c38349 // addq $3, %r11
-	LONG $0xd8af0f4c // imulq %rax, %r11
-	LONG $0x761c8d48 // leaq (%rsi,%rsi,2), %rbx
-	LONG $0x04c38348 // addq $4, %rbx
-	LONG $0xd8af0f48 // imulq %rax, %rbx
-	LONG $0x76348d48 // leaq (%rsi,%rsi,2), %rsi
-	LONG $0x05c68348 // addq $5, %rsi
-	LONG $0xf0af0f48 // imulq %rax, %rsi
-	LONG $0x98758948 // movq %rsi, -104(%rbp)
-	LONG $0x0885894c; WORD $0xffff; BYTE $0xff // movq %r8, -248(%rbp)
-	LONG $0x06e0c149 // shlq $6, %r8
-	WORD $0x014d; BYTE $0xd0 // addq %r10, %r8
-	LONG $0xe885894c; WORD $0xfffe; BYTE $0xff // movq %r8, -280(%rbp)
-	LONG $0x108d894c; WORD $0xffff; BYTE $0xff // movq %r9, -240(%rbp)
-	LONG $0x06e1c149 // shlq $6, %r9
-	WORD $0x014d; BYTE $0xd1 // addq %r10, %r9
-	LONG $0xf08d894c; WORD $0xfffe; BYTE $0xff // movq %r9, -272(%rbp)
-	LONG $0x189d894c; WORD $0xffff; BYTE $0xff // movq %r11, -232(%rbp)
-	LONG $0x06e3c149 // shlq $6, %r11
-	WORD $0x014d; BYTE $0xd3 // addq %r10, %r11
-	LONG $0xf89d894c; WORD $0xfffe; BYTE $0xff // movq %r11, -264(%rbp)
-	LONG $0x209d8948; WORD $0xffff; BYTE $0xff // movq %rbx, -224(%rbp)
-	LONG $0x06e3c148 // shlq $6, %rbx
-	WORD $0x014c; BYTE $0xd3 // addq %r10, %rbx
-	LONG $0x009d8948; WORD $0xffff; BYTE $0xff // movq %rbx, -256(%rbp)
-	LONG $0xa8458b4c // movq -88(%rbp), %r8
-	WORD $0x3145; BYTE $0xed // xorl %r13d, %r13d
-	LONG $0x000106e9; BYTE $0x00 // jmp .LBB44_9
-	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_31:
-	LONG $0xb04d8b4c // movq -80(%rbp), %r9
-	LONG $0x593c41c4; WORD $0x0104 // vmulps (%r9,%rax), %ymm8, %ymm8
-	LONG $0x592441c4; WORD $0x015c; BYTE $0x20 // vmulps 32(%r9,%rax), %ymm11, %ymm11
-	LONG $0x297c41c4; WORD $0x025c; BYTE $0x20 // vmovaps %ymm11, 32(%r10,%rax)
-	LONG $0x297c41c4; WORD $0x0204 // vmovaps %ymm8, (%r10,%rax)
-	LONG $0x08858b48; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %rax
-	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x592c41c4; WORD $0x0144; BYTE $0x20 // vmulps 32(%r9,%rax), %ymm10, %ymm8
-	LONG $0x594cc1c4; WORD $0x0134 // vmulps (%r9,%rax), %ymm6, %ymm6
-	LONG $0x297cc1c4; WORD $0x0234 // vmovaps %ymm6, (%r10,%rax)
-	LONG $0x297c41c4; WORD $0x0244; BYTE $0x20 // vmovaps %ymm8, 32(%r10,%rax)
-	LONG $0x10858b48; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %rax
-	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x595cc1c4; WORD $0x0124 // vmulps (%r9,%rax), %ymm4, %ymm4
-	LONG $0x5954c1c4; WORD $0x016c; BYTE $0x20 // vmulps 32(%r9,%rax), %ymm5, %ymm5
-	LONG $0x297cc1c4; WORD $0x026c; BYTE $0x20 // vmovaps %ymm5, 32(%r10,%rax)
-	LONG $0x297cc1c4; WORD $0x0224 // vmovaps %ymm4, (%r10,%rax)
-	LONG $0x18858b48; WORD $0xffff; BYTE $0xff // movq -232(%rbp), %rax
-	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x5944c1c4; WORD $0x0164; BYTE $0x20 // vmulps 32(%r9,%rax), %ymm7, %ymm4
-	LONG $0x596cc1c4; WORD $0x0114 // vmulps (%r9,%rax), %ymm2, %ymm2
-	LONG $0x297cc1c4; WORD $0x0214 // vmovaps %ymm2, (%r10,%rax)
-	LONG $0x297cc1c4; WORD $0x0264; BYTE $0x20 // vmovaps %ymm4, 32(%r10,%rax)
-	LONG $0x20858b48; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %rax
-	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x597cc1c4; WORD $0x0104 // vmulps (%r9,%rax), %ymm0, %ymm0
-	LONG $0x5974c1c4; WORD $0x014c; BYTE $0x20 // vmulps 32(%r9,%rax), %ymm1, %ymm1
-	LONG $0x297cc1c4; WORD $0x024c; BYTE $0x20 // vmovaps %ymm1, 32(%r10,%rax)
-	LONG $0x297cc1c4; WORD $0x0204 // vmovaps %ymm0, (%r10,%rax)
-	LONG $0x98458b48 // movq -104(%rbp), %rax
-	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
-	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x593441c4; WORD $0x314c; BYTE $0x20 // vmulps 32(%r9,%rsi), %ymm9, %ymm9
-	LONG $0x5964c1c4; WORD $0x311c // vmulps (%r9,%rsi), %ymm3, %ymm3
-	// .LBB44_32:
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x297c41c4; WORD $0x024c; BYTE $0x20 // vmovaps %ymm9, 32(%r10,%rax)
-	LONG $0x297cc1c4; WORD $0x021c // vmovaps %ymm3, (%r10,%rax)
-	WORD $0xff49; BYTE $0xc5 // incq %r13
-	LONG $0x40c08349 // addq $64, %r8
-	LONG $0xe09d8b48; WORD $0xfffe; BYTE $0xff // movq -288(%rbp), %rbx
-	WORD $0x3949; BYTE $0xdd // cmpq %rbx, %r13
-	LONG $0xfdff840f; WORD $0xffff // je .LBB44_11
-	// .LBB44_9:
-	WORD $0x854d; BYTE $0xe4 // testq %r12, %r12
-	WORD $0x4a74 // je .LBB44_10
-	LONG $0x187d42c4; WORD $0x0c04 // vbroadcastss (%r12,%rcx), %ymm8
-	LONG $0x187dc2c4; WORD $0x0c74; BYTE $0x04 // vbroadcastss 4(%r12,%rcx), %ymm6
-	LONG $0x187dc2c4; WORD $0x0c64; BYTE $0x08 // vbroadcastss 8(%r12,%rcx), %ymm4
-	LONG $0x187dc2c4; WORD $0x0c54; BYTE $0x0c // vbroadcastss 12(%r12,%rcx), %ymm2
-	LONG $0x187dc2c4; WORD $0x0c44; BYTE $0x10 // vbroadcastss 16(%r12,%rcx), %ymm0
-	LONG $0x107ac1c4; WORD $0x0c5c; BYTE $0x14 // vmovss 20(%r12,%rcx), %xmm3
-	LONG $0xc828fcc5 // vmovaps %ymm0, %ymm1
-	LONG $0xec28fcc5 // vmovaps %ymm4, %ymm5
-	LONG $0x287c41c4; BYTE $0xd8 // vmovaps %ymm8, %ymm11
-	LONG $0xd6287cc5 // vmovaps %ymm6, %ymm10
-	LONG $0xfa28fcc5 // vmovaps %ymm2, %ymm7
-	WORD $0x39eb // jmp .LBB44_21
-	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB44_10:
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
-	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
-	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
-	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
-	// .LBB44_21:
-	WORD $0x894c; BYTE $0xeb // movq %r13, %rbx
-	LONG $0x06e3c148 // shlq $6, %rbx
-	LONG $0x187de2c4; BYTE $0xdb // vbroadcastss %xmm3, %ymm3
-	LONG $0x03fa8348 // cmpq $3, %rdx
-	WORD $0x1f7f // jg .LBB44_25
-	LONG $0xa8458b48 // movq -88(%rbp), %rax
-	WORD $0x0148; BYTE $0xd8 // addq %rbx, %rax
-	LONG $0xcb287cc5 // vmovaps %ymm3, %ymm9
-	LONG $0xc8658b4c // movq -56(%rbp), %r12
-	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
-	LONG $0x00022ce9; BYTE $0x00 // jmp .LBB44_23
-	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB44_25:
-	LONG $0x305f8b4c // movq 48(%rdi), %r11
-	WORD $0x894c; BYTE $0xde // movq %r11, %rsi
-	LONG $0x08e6c148 // shlq $8, %rsi
-	WORD $0x894d; BYTE $0xdf // movq %r11, %r15
-	LONG $0x06e7c149 // shlq $6, %r15
-	LONG $0x7f348d4f // leaq (%r15,%r15,2), %r14
-	LONG $0x07e3c149 // shlq $7, %r11
-	WORD $0x894c; BYTE $0xc0 // movq %r8, %rax
-	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
-	LONG $0xcb287cc5 // vmovaps %ymm3, %ymm9
-	LONG $0xc8658b4c // movq -56(%rbp), %r12
-	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB44_26:
-	QUAD $0x000800248c180f41; BYTE $0x00 // prefetcht0 2048(%r12)
-	QUAD $0x000840248c180f41; BYTE $0x00 // prefetcht0 2112(%r12)
-	LONG $0x187d42c4; WORD $0x2424 // vbroadcastss (%r12), %ymm12
-	LONG $0x28287cc5 // vmovaps (%rax), %ymm13
-	LONG $0x70287cc5; BYTE $0x20 // vmovaps 32(%rax), %ymm14
-	LONG $0xb81d42c4; BYTE $0xc5 // vfmadd231ps %ymm13, %ymm12, %ymm8
-	LONG $0xb80d42c4; BYTE $0xdc // vfmadd231ps %ymm12, %ymm14, %ymm11
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x04 // vbroadcastss 4(%r12), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xf5 // vfmadd231ps %ymm13, %ymm12, %ymm6
-	LONG $0xb80d42c4; BYTE $0xd4 // vfmadd231ps %ymm12, %ymm14, %ymm10
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x08 // vbroadcastss 8(%r12), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xe5 // vfmadd231ps %ymm13, %ymm12, %ymm4
-	LONG $0xb80dc2c4; BYTE $0xec // vfmadd231ps %ymm12, %ymm14, %ymm5
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x0c // vbroadcastss 12(%r12), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xd5 // vfmadd231ps %ymm13, %ymm12, %ymm2
-	LONG $0xb80dc2c4; BYTE $0xfc // vfmadd231ps %ymm12, %ymm14, %ymm7
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x10 // vbroadcastss 16(%r12), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xc5 // vfmadd231ps %ymm13, %ymm12, %ymm0
-	LONG $0xb80dc2c4; BYTE $0xcc // vfmadd231ps %ymm12, %ymm14, %ymm1
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x14 // vbroadcastss 20(%r12), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xdd // vfmadd231ps %ymm13, %ymm12, %ymm3
-	LONG $0xb81d42c4; BYTE $0xce // vfmadd231ps %ymm14, %ymm12, %ymm9
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x18 // vbroadcastss 24(%r12), %ymm12
-	LONG $0x287c21c4; WORD $0x382c // vmovaps (%rax,%r15), %ymm13
-	LONG $0x287c21c4; WORD $0x3874; BYTE $0x20 // vmovaps 32(%rax,%r15), %ymm14
-	LONG $0xb81d42c4; BYTE $0xde // vfmadd231ps %ymm14, %ymm12, %ymm11
-	LONG $0xb81542c4; BYTE $0xc4 // vfmadd231ps %ymm12, %ymm13, %ymm8
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x1c // vbroadcastss 28(%r12), %ymm12
-	LONG $0xb81d42c4; BYTE $0xd6 // vfmadd231ps %ymm14, %ymm12, %ymm10
-	LONG $0xb815c2c4; BYTE $0xf4 // vfmadd231ps %ymm12, %ymm13, %ymm6
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x20 // vbroadcastss 32(%r12), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xee // vfmadd231ps %ymm14, %ymm12, %ymm5
-	LONG $0xb815c2c4; BYTE $0xe4 // vfmadd231ps %ymm12, %ymm13, %ymm4
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x24 // vbroadcastss 36(%r12), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xfe // vfmadd231ps %ymm14, %ymm12, %ymm7
-	LONG $0xb815c2c4; BYTE $0xd4 // vfmadd231ps %ymm12, %ymm13, %ymm2
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x28 // vbroadcastss 40(%r12), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xce // vfmadd231ps %ymm14, %ymm12, %ymm1
-	LONG $0xb815c2c4; BYTE $0xc4 // vfmadd231ps %ymm12, %ymm13, %ymm0
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x2c // vbroadcastss 44(%r12), %ymm12
-	LONG $0xb81d42c4; BYTE $0xce // vfmadd231ps %ymm14, %ymm12, %ymm9
-	LONG $0xb81dc2c4; BYTE $0xdd // vfmadd231ps %ymm13, %ymm12, %ymm3
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x30 // vbroadcastss 48(%r12), %ymm12
-	LONG $0x287c21c4; WORD $0x182c // vmovaps (%rax,%r11), %ymm13
-	LONG $0x287c21c4; WORD $0x1874; BYTE $0x20 // vmovaps 32(%rax,%r11), %ymm14
-	LONG $0xb81d42c4; BYTE $0xc5 // vfmadd231ps %ymm13, %ymm12, %ymm8
-	LONG $0xb80d42c4; BYTE $0xdc // vfmadd231ps %ymm12, %ymm14, %ymm11
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x34 // vbroadcastss 52(%r12), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xf5 // vfmadd231ps %ymm13, %ymm12, %ymm6
-	LONG $0xb80d42c4; BYTE $0xd4 // vfmadd231ps %ymm12, %ymm14, %ymm10
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x38 // vbroadcastss 56(%r12), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xe5 // vfmadd231ps %ymm13, %ymm12, %ymm4
-	LONG $0xb80dc2c4; BYTE $0xec // vfmadd231ps %ymm12, %ymm14, %ymm5
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x3c // vbroadcastss 60(%r12), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xd5 // vfmadd231ps %ymm13, %ymm12, %ymm2
-	LONG $0xb80dc2c4; BYTE $0xfc // vfmadd231ps %ymm12, %ymm14, %ymm7
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x40 // vbroadcastss 64(%r12), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xc5 // vfmadd231ps %ymm13, %ymm12, %ymm0
-	LONG $0xb80dc2c4; BYTE $0xcc // vfmadd231ps %ymm12, %ymm14, %ymm1
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x44 // vbroadcastss 68(%r12), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xdd // vfmadd231ps %ymm13, %ymm12, %ymm3
-	LONG $0xb81d42c4; BYTE $0xce // vfmadd231ps %ymm14, %ymm12, %ymm9
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x48 // vbroadcastss 72(%r12), %ymm12
-	LONG $0x287c21c4; WORD $0x302c // vmovaps (%rax,%r14), %ymm13
-	LONG $0x287c21c4; WORD $0x3074; BYTE $0x20 // vmovaps 32(%rax,%r14), %ymm14
-	LONG $0xb81d42c4; BYTE $0xde // vfmadd231ps %ymm14, %ymm12, %ymm11
-	LONG $0xb81542c4; BYTE $0xc4 // vfmadd231ps %ymm12, %ymm13, %ymm8
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x4c // vbroadcastss 76(%r12), %ymm12
-	LONG $0xb81d42c4; BYTE $0xd6 // vfmadd231ps %ymm14, %ymm12, %ymm10
-	LONG $0xb815c2c4; BYTE $0xf4 // vfmadd231ps %ymm12, %ymm13, %ymm6
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x50 // vbroadcastss 80(%r12), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xee // vfmadd231ps %ymm14, %ymm12, %ymm5
-	LONG $0xb815c2c4; BYTE $0xe4 // vfmadd231ps %ymm12, %ymm13, %ymm4
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x54 // vbroadcastss 84(%r12), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xfe // vfmadd231ps %ymm14, %ymm12, %ymm7
-	LONG $0xb815c2c4; BYTE $0xd4 // vfmadd231ps %ymm12, %ymm13, %ymm2
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x58 // vbroadcastss 88(%r12), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xce // vfmadd231ps %ymm14, %ymm12, %ymm1
-	LONG $0xb815c2c4; BYTE $0xc4 // vfmadd231ps %ymm12, %ymm13, %ymm0
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x5c // vbroadcastss 92(%r12), %ymm12
-	LONG $0xb81d42c4; BYTE $0xce // vfmadd231ps %ymm14, %ymm12, %ymm9
-	LONG $0xb81dc2c4; BYTE $0xdd // vfmadd231ps %ymm13, %ymm12, %ymm3
-	LONG $0x60c48349 // addq $96, %r12
-	LONG $0x04518d4d // leaq 4(%r9), %r10
-	LONG $0x08c18349 // addq $8, %r9
-	WORD $0x0148; BYTE $0xf0 // addq %rsi, %rax
-	WORD $0x3949; BYTE $0xd1 // cmpq %rdx, %r9
-	WORD $0x894d; BYTE $0xd1 // movq %r10, %r9
-	LONG $0xfe0c8e0f; WORD $0xffff // jle .LBB44_26
-	// .LBB44_23:
-	WORD $0x8948; BYTE $0xd6 // movq %rdx, %rsi
-	WORD $0x294c; BYTE $0xd6 // subq %r10, %rsi
-	LONG $0x00908e0f; WORD $0x0000 // jle .LBB44_24
-	LONG $0xb87d8b48 // movq -72(%rbp), %rdi
-	LONG $0x304f8b4c // movq 48(%rdi), %r9
-	LONG $0x06e1c149 // shlq $6, %r9
-	LONG $0xd0558b4c // movq -48(%rbp), %r10
-	// .LBB44_28:
-	LONG $0x187d42c4; WORD $0x2424 // vbroadcastss (%r12), %ymm12
-	LONG $0x28287cc5 // vmovaps (%rax), %ymm13
-	LONG $0x70287cc5; BYTE $0x20 // vmovaps 32(%rax), %ymm14
-	LONG $0xb81d42c4; BYTE $0xde // vfmadd231ps %ymm14, %ymm12, %ymm11
-	LONG $0xb81542c4; BYTE $0xc4 // vfmadd231ps %ymm12, %ymm13, %ymm8
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x04 // vbroadcastss 4(%r12), %ymm12
-	LONG $0xb81d42c4; BYTE $0xd6 // vfmadd231ps %ymm14, %ymm12, %ymm10
-	LONG $0xb815c2c4; BYTE $0xf4 // vfmadd231ps %ymm12, %ymm13, %ymm6
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x08 // vbroadcastss 8(%r12), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xee // vfmadd231ps %ymm14, %ymm12, %ymm5
-	LONG $0xb815c2c4; BYTE $0xe4 // vfmadd231ps %ymm12, %ymm13, %ymm4
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x0c // vbroadcastss 12(%r12), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xfe // vfmadd231ps %ymm14, %ymm12, %ymm7
-	LONG $0xb815c2c4; BYTE $0xd4 // vfmadd231ps %ymm12, %ymm13, %ymm2
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x10 // vbroadcastss 16(%r12), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xce // vfmadd231ps %ymm14, %ymm12, %ymm1
-	LONG $0xb815c2c4; BYTE $0xc4 // vfmadd231ps %ymm12, %ymm13, %ymm0
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x14 // vbroadcastss 20(%r12), %ymm12
-	LONG $0xb81d42c4; BYTE $0xce // vfmadd231ps %ymm14, %ymm12, %ymm9
-	LONG $0xb81dc2c4; BYTE $0xdd // vfmadd231ps %ymm13, %ymm12, %ymm3
-	LONG $0x18c48349 // addq $24, %r12
-	WORD $0x014c; BYTE $0xc8 // addq %r9, %rax
-	WORD $0xff48; BYTE $0xce // decq %rsi
-	WORD $0x8675 // jne .LBB44_28
-	WORD $0x0ceb // jmp .LBB44_29
-	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB44_24:
-	LONG $0xb87d8b48 // movq -72(%rbp), %rdi
-	LONG $0xd0558b4c // movq -48(%rbp), %r10
-	// .LBB44_29:
-	LONG $0x68858b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rax
-	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
-	LONG $0x70a58b4c; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %r12
-	LONG $0x06e0c148 // shlq $6, %rax
-	WORD $0x854d; BYTE $0xe4 // testq %r12, %r12
-	LONG $0xfb6a840f; WORD $0xffff // je .LBB44_31
-	LONG $0x297c41c4; WORD $0x0204 // vmovaps %ymm8, (%r10,%rax)
-	LONG $0x297c41c4; WORD $0x025c; BYTE $0x20 // vmovaps %ymm11, 32(%r10,%rax)
-	LONG $0xe8858b48; WORD $0xfffe; BYTE $0xff // movq -280(%rbp), %rax
-	LONG $0x3429fcc5; BYTE $0x18 // vmovaps %ymm6, (%rax,%rbx)
-	LONG $0x54297cc5; WORD $0x2018 // vmovaps %ymm10, 32(%rax,%rbx)
-	LONG $0xf0858b48; WORD $0xfffe; BYTE $0xff // movq -272(%rbp), %rax
-	LONG $0x2429fcc5; BYTE $0x18 // vmovaps %ymm4, (%rax,%rbx)
-	LONG $0x6c29fcc5; WORD $0x2018 // vmovaps %ymm5, 32(%rax,%rbx)
-	LONG $0xf8858b48; WORD $0xfffe; BYTE $0xff // movq -264(%rbp), %rax
-	LONG $0x1429fcc5; BYTE $0x18 // vmovaps %ymm2, (%rax,%rbx)
-	LONG $0x7c29fcc5; WORD $0x2018 // vmovaps %ymm7, 32(%rax,%rbx)
-	LONG $0x00858b48; WORD $0xffff; BYTE $0xff // movq -256(%rbp), %rax
-	LONG $0x0429fcc5; BYTE $0x18 // vmovaps %ymm0, (%rax,%rbx)
-	LONG $0x4c29fcc5; WORD $0x2018 // vmovaps %ymm1, 32(%rax,%rbx)
-	LONG $0x98458b48 // movq -104(%rbp), %rax
-	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
-	LONG $0xfffbe2e9; BYTE $0xff // jmp .LBB44_32
-	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_12:
-	QUAD $0x04ffffff58bd8348 // cmpq $4, -168(%rbp)
-	LONG $0xf9828f0f; WORD $0xffff // jg .LBB44_58
-	QUAD $0x02ffffff58bd8348 // cmpq $2, -168(%rbp)
-	LONG $0x02548e0f; WORD $0x0000 // jle .LBB44_14
-	WORD $0x8548; BYTE $0xdb // testq %rbx, %rbx
-	LONG $0xf96b8e0f; WORD $0xffff // jle .LBB44_58
-	LONG $0xb84d8b48 // movq -72(%rbp), %rcx
-	LONG $0x30418b48 // movq 48(%rcx), %rax
-	LONG $0x50418b4c // movq 80(%rcx), %r8
-	LONG $0xc0558b48 // movq -64(%rbp), %rdx
-	LONG $0xd0af0f49 // imulq %r8, %rdx
-	LONG $0xa0550348 // addq -96(%rbp), %rdx
-	WORD $0x8949; BYTE $0xc3 // movq %rax, %r11
-	LONG $0x5daf0f4c; BYTE $0x88 // imulq -120(%rbp), %r11
-	WORD $0x8949; BYTE $0xc6 // movq %rax, %r14
-	LONG $0x75af0f4c; BYTE $0x90 // imulq -112(%rbp), %r14
-	WORD $0x8949; BYTE $0xc7 // movq %rax, %r15
-	QUAD $0xffffff48bdaf0f4c // imulq -184(%rbp), %r15
-	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
-	QUAD $0xffffff508daf0f48 // imulq -176(%rbp), %rcx
-	LONG $0xc84d8948 // movq %rcx, -56(%rbp)
-	LONG $0x68b5894c; WORD $0xffff; BYTE $0xff // movq %r14, -152(%rbp)
-	LONG $0x06e6c149 // shlq $6, %r14
-	LONG $0xd04d8b48 // movq -48(%rbp), %rcx
-	WORD $0x0149; BYTE $0xce // addq %rcx, %r14
-	LONG $0x987d894c // movq %r15, -104(%rbp)
-	LONG $0x06e7c149 // shlq $6, %r15
-	WORD $0x0149; BYTE $0xcf // addq %rcx, %r15
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x000001b9; BYTE $0x00 // movl $1, %ecx
-	LONG $0xa87d8b48 // movq -88(%rbp), %rdi
-	WORD $0x3145; BYTE $0xed // xorl %r13d, %r13d
-	WORD $0x65eb // jmp .LBB44_35
-	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB44_40:
-	LONG $0xd0558b4c // movq -48(%rbp), %r10
-	LONG $0x297cc1c4; WORD $0x0a2c // vmovaps %ymm5, (%r10,%rcx)
-	LONG $0x297cc1c4; WORD $0x0a7c; BYTE $0x20 // vmovaps %ymm7, 32(%r10,%rcx)
-	LONG $0xc84d8b48 // movq -56(%rbp), %rcx
-	WORD $0x014c; BYTE $0xe9 // addq %r13, %rcx
-	LONG $0x06e5c149 // shlq $6, %r13
-	LONG $0x297c81c4; WORD $0x2e24 // vmovaps %ymm4, (%r14,%r13)
-	LONG $0x297c81c4; WORD $0x2e74; BYTE $0x20 // vmovaps %ymm6, 32(%r14,%r13)
-	LONG $0x297c81c4; WORD $0x2f04 // vmovaps %ymm0, (%r15,%r13)
-	LONG $0x297c81c4; WORD $0x2f54; BYTE $0x20 // vmovaps %ymm2, 32(%r15,%r13)
-	// .LBB44_42:
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x297cc1c4; WORD $0x0a5c; BYTE $0x20 // vmovaps %ymm3, 32(%r10,%rcx)
-	LONG $0x297cc1c4; WORD $0x0a0c // vmovaps %ymm1, (%r10,%rcx)
-	LONG $0x01498d49 // leaq 1(%r9), %rcx
-	LONG $0x40c78348 // addq $64, %rdi
-	WORD $0x894d; BYTE $0xcd // movq %r9, %r13
-	WORD $0x3949; BYTE $0xd9 // cmpq %rbx, %r9
-	LONG $0xf895840f; WORD $0xffff // je .LBB44_58
-	// .LBB44_35:
-	WORD $0x8949; BYTE $0xc9 // movq %rcx, %r9
-	WORD $0x854d; BYTE $0xe4 // testq %r12, %r12
-	WORD $0x2d74 // je .LBB44_36
-	LONG $0xc04d8b48 // movq -64(%rbp), %rcx
-	LONG $0x187dc2c4; WORD $0x0c2c // vbroadcastss (%r12,%rcx), %ymm5
-	LONG $0x187dc2c4; WORD $0x0c64; BYTE $0x04 // vbroadcastss 4(%r12,%rcx), %ymm4
-	LONG $0x187dc2c4; WORD $0x0c44; BYTE $0x08 // vbroadcastss 8(%r12,%rcx), %ymm0
-	LONG $0x107ac1c4; WORD $0x0c4c; BYTE $0x0c // vmovss 12(%r12,%rcx), %xmm1
-	LONG $0xd028fcc5 // vmovaps %ymm0, %ymm2
-	LONG $0xfd28fcc5 // vmovaps %ymm5, %ymm7
-	LONG $0xf428fcc5 // vmovaps %ymm4, %ymm6
-	WORD $0x1ceb // jmp .LBB44_38
-	// .LBB44_36:
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
-	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
-	// .LBB44_38:
-	LONG $0x187de2c4; BYTE $0xc9 // vbroadcastss %xmm1, %ymm1
-	LONG $0xd928fcc5 // vmovaps %ymm1, %ymm3
-	WORD $0x8949; BYTE $0xfc // movq %rdi, %r12
-	WORD $0x894c; BYTE $0xc1 // movq %r8, %rcx
-	WORD $0x8949; BYTE $0xd2 // movq %rdx, %r10
-	WORD $0x854d; BYTE $0xc0 // testq %r8, %r8
-	WORD $0x657e // jle .LBB44_39
-	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_60:
-	LONG $0x287c41c4; WORD $0x2404 // vmovaps (%r12), %ymm8
-	LONG $0x287c41c4; WORD $0x244c; BYTE $0x20 // vmovaps 32(%r12), %ymm9
-	LONG $0x187d42c4; BYTE $0x12 // vbroadcastss (%r10), %ymm10
-	LONG $0xb82dc2c4; BYTE $0xf9 // vfmadd231ps %ymm9, %ymm10, %ymm7
-	LONG $0xb83dc2c4; BYTE $0xea // vfmadd231ps %ymm10, %ymm8, %ymm5
-	LONG $0x187d42c4; WORD $0x0452 // vbroadcastss 4(%r10), %ymm10
-	LONG $0xb82dc2c4; BYTE $0xf1 // vfmadd231ps %ymm9, %ymm10, %ymm6
-	LONG $0xb83dc2c4; BYTE $0xe2 // vfmadd231ps %ymm10, %ymm8, %ymm4
-	LONG $0x187d42c4; WORD $0x0852 // vbroadcastss 8(%r10), %ymm10
-	LONG $0xb82dc2c4; BYTE $0xd1 // vfmadd231ps %ymm9, %ymm10, %ymm2
-	LONG $0xb83dc2c4; BYTE $0xc2 // vfmadd231ps %ymm10, %ymm8, %ymm0
-	LONG $0x187d42c4; WORD $0x0c52 // vbroadcastss 12(%r10), %ymm10
-	LONG $0xb82dc2c4; BYTE $0xd9 // vfmadd231ps %ymm9, %ymm10, %ymm3
-	LONG $0xb82dc2c4; BYTE $0xc8 // vfmadd231ps %ymm8, %ymm10, %ymm1
-	LONG $0x18c28349 // addq $24, %r10
-	WORD $0x0149; BYTE $0xc4 // addq %rax, %r12
-	WORD $0xff48; BYTE $0xc9 // decq %rcx
-	WORD $0xa875 // jne .LBB44_60
-	// .LBB44_39:
-	LONG $0x2b0c8d4b // leaq (%r11,%r13), %rcx
-	LONG $0x70a58b4c; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %r12
-	LONG $0x06e1c148 // shlq $6, %rcx
-	WORD $0x854d; BYTE $0xe4 // testq %r12, %r12
-	LONG $0xfec0850f; WORD $0xffff // jne .LBB44_40
-	LONG $0xb0758b48 // movq -80(%rbp), %rsi
-	LONG $0x2c59d4c5; BYTE $0x0e // vmulps (%rsi,%rcx), %ymm5, %ymm5
-	LONG $0x7c59c4c5; WORD $0x200e // vmulps 32(%rsi,%rcx), %ymm7, %ymm7
-	LONG $0xd0558b4c // movq -48(%rbp), %r10
-	LONG $0x297cc1c4; WORD $0x0a7c; BYTE $0x20 // vmovaps %ymm7, 32(%r10,%rcx)
-	LONG $0x297cc1c4; WORD $0x0a2c // vmovaps %ymm5, (%r10,%rcx)
-	LONG $0x688d8b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rcx
-	WORD $0x014c; BYTE $0xe9 // addq %r13, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x6c59ccc5; WORD $0x200e // vmulps 32(%rsi,%rcx), %ymm6, %ymm5
-	LONG $0x2459dcc5; BYTE $0x0e // vmulps (%rsi,%rcx), %ymm4, %ymm4
-	LONG $0x297cc1c4; WORD $0x0a24 // vmovaps %ymm4, (%r10,%rcx)
-	LONG $0x297cc1c4; WORD $0x0a6c; BYTE $0x20 // vmovaps %ymm5, 32(%r10,%rcx)
-	LONG $0x984d8b48 // movq -104(%rbp), %rcx
-	WORD $0x014c; BYTE $0xe9 // addq %r13, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x0459fcc5; BYTE $0x0e // vmulps (%rsi,%rcx), %ymm0, %ymm0
-	LONG $0x5459ecc5; WORD $0x200e // vmulps 32(%rsi,%rcx), %ymm2, %ymm2
-	LONG $0x297cc1c4; WORD $0x0a54; BYTE $0x20 // vmovaps %ymm2, 32(%r10,%rcx)
-	LONG $0x297cc1c4; WORD $0x0a04 // vmovaps %ymm0, (%r10,%rcx)
-	LONG $0xc86d034c // addq -56(%rbp), %r13
-	WORD $0x894c; BYTE $0xe9 // movq %r13, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x5c59e4c5; WORD $0x200e // vmulps 32(%rsi,%rcx), %ymm3, %ymm3
-	LONG $0x0c59f4c5; BYTE $0x0e // vmulps (%rsi,%rcx), %ymm1, %ymm1
-	WORD $0x894c; BYTE $0xe9 // movq %r13, %rcx
-	LONG $0xfffe6fe9; BYTE $0xff // jmp .LBB44_42
-	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_14:
-	LONG $0x02fb8348 // cmpq $2, %rbx
-	LONG $0x01698d0f; WORD $0x0000 // jge .LBB44_43
-	WORD $0xc031 // xorl %eax, %eax
-	// .LBB44_16:
-	WORD $0x3948; BYTE $0xd8 // cmpq %rbx, %rax
-	LONG $0xf70b8d0f; WORD $0xffff // jge .LBB44_58
-	WORD $0x8949; BYTE $0xc2 // movq %rax, %r10
-	LONG $0x01ca8349 // orq $1, %r10
-	LONG $0xb8558b48 // movq -72(%rbp), %rdx
-	LONG $0x304a8b48 // movq 48(%rdx), %rcx
-	LONG $0x50528b48 // movq 80(%rdx), %rdx
-	LONG $0xc0758b48 // movq -64(%rbp), %rsi
-	LONG $0xf2af0f48 // imulq %rdx, %rsi
-	LONG $0xa0750348 // addq -96(%rbp), %rsi
-	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
-	LONG $0x7daf0f48; BYTE $0x88 // imulq -120(%rbp), %rdi
-	WORD $0x8949; BYTE $0xc8 // movq %rcx, %r8
-	LONG $0x45af0f4c; BYTE $0x90 // imulq -112(%rbp), %r8
-	WORD $0x8949; BYTE $0xc1 // movq %rax, %r9
-	LONG $0x06e1c149 // shlq $6, %r9
-	LONG $0xa84d034c // addq -88(%rbp), %r9
-	LONG $0x06e1c148 // shlq $6, %rcx
-	WORD $0x6ceb // jmp .LBB44_18
-	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_56:
-	LONG $0xb07d8b4c // movq -80(%rbp), %r15
-	LONG $0x596c81c4; WORD $0x1714 // vmulps (%r15,%r10), %ymm2, %ymm2
-	LONG $0x596481c4; WORD $0x175c; BYTE $0x20 // vmulps 32(%r15,%r10), %ymm3, %ymm3
-	LONG $0xd0758b4c // movq -48(%rbp), %r14
-	LONG $0x297c81c4; WORD $0x165c; BYTE $0x20 // vmovaps %ymm3, 32(%r14,%r10)
-	LONG $0x297c81c4; WORD $0x1614 // vmovaps %ymm2, (%r14,%r10)
-	WORD $0x014c; BYTE $0xc0 // addq %r8, %rax
-	WORD $0x8949; BYTE $0xc2 // movq %rax, %r10
-	LONG $0x06e2c149 // shlq $6, %r10
-	LONG $0x597481c4; WORD $0x174c; BYTE $0x20 // vmulps 32(%r15,%r10), %ymm1, %ymm1
-	LONG $0x597c81c4; WORD $0x1704 // vmulps (%r15,%r10), %ymm0, %ymm0
-	WORD $0x894d; BYTE $0xf2 // movq %r14, %r10
-	// .LBB44_57:
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x297cc1c4; WORD $0x024c; BYTE $0x20 // vmovaps %ymm1, 32(%r10,%rax)
-	LONG $0x297cc1c4; WORD $0x0204 // vmovaps %ymm0, (%r10,%rax)
-	LONG $0x01538d4d // leaq 1(%r11), %r10
-	LONG $0x40c18349 // addq $64, %r9
-	WORD $0x894c; BYTE $0xd8 // movq %r11, %rax
-	WORD $0x3949; BYTE $0xdb // cmpq %rbx, %r11
-	LONG $0xf65f840f; WORD $0xffff // je .LBB44_58
-	// .LBB44_18:
-	WORD $0x894d; BYTE $0xd3 // movq %r10, %r11
-	WORD $0x854d; BYTE $0xe4 // testq %r12, %r12
-	WORD $0x1774 // je .LBB44_19
-	LONG $0xc0558b4c // movq -64(%rbp), %r10
-	LONG $0x187d82c4; WORD $0x1414 // vbroadcastss (%r12,%r10), %ymm2
-	LONG $0x107a81c4; WORD $0x1444; BYTE $0x04 // vmovss 4(%r12,%r10), %xmm0
-	LONG $0xda28fcc5 // vmovaps %ymm2, %ymm3
-	WORD $0x0ceb // jmp .LBB44_53
-	// .LBB44_19:
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	// .LBB44_53:
-	LONG $0x187de2c4; BYTE $0xc0 // vbroadcastss %xmm0, %ymm0
-	LONG $0xc828fcc5 // vmovaps %ymm0, %ymm1
-	WORD $0x894d; BYTE $0xca // movq %r9, %r10
-	WORD $0x8949; BYTE $0xd6 // movq %rdx, %r14
-	WORD $0x8949; BYTE $0xf7 // movq %rsi, %r15
-	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
-	WORD $0x437e // jle .LBB44_54
-	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_62:
-	LONG $0x287cc1c4; BYTE $0x22 // vmovaps (%r10), %ymm4
-	LONG $0x287cc1c4; WORD $0x206a // vmovaps 32(%r10), %ymm5
-	LONG $0x187dc2c4; BYTE $0x37 // vbroadcastss (%r15), %ymm6
-	LONG $0xb84de2c4; BYTE $0xdd // vfmadd231ps %ymm5, %ymm6, %ymm3
-	LONG $0xb85de2c4; BYTE $0xd6 // vfmadd231ps %ymm6, %ymm4, %ymm2
-	LONG $0x187dc2c4; WORD $0x0477 // vbroadcastss 4(%r15), %ymm6
-	LONG $0xb84de2c4; BYTE $0xcd // vfmadd231ps %ymm5, %ymm6, %ymm1
-	LONG $0xb84de2c4; BYTE $0xc4 // vfmadd231ps %ymm4, %ymm6, %ymm0
-	LONG $0x18c78349 // addq $24, %r15
-	WORD $0x0149; BYTE $0xca // addq %rcx, %r10
-	WORD $0xff49; BYTE $0xce // decq %r14
-	WORD $0xca75 // jne .LBB44_62
-	// .LBB44_54:
-	LONG $0x07148d4c // leaq (%rdi,%rax), %r10
-	LONG $0x06e2c149 // shlq $6, %r10
-	WORD $0x854d; BYTE $0xe4 // testq %r12, %r12
-	LONG $0xff09840f; WORD $0xffff // je .LBB44_56
-	LONG $0xd0758b4c // movq -48(%rbp), %r14
-	LONG $0x297c81c4; WORD $0x165c; BYTE $0x20 // vmovaps %ymm3, 32(%r14,%r10)
-	LONG $0x297c81c4; WORD $0x1614 // vmovaps %ymm2, (%r14,%r10)
-	WORD $0x894d; BYTE $0xf2 // movq %r14, %r10
-	WORD $0x014c; BYTE $0xc0 // addq %r8, %rax
-	LONG $0xffff29e9; BYTE $0xff // jmp .LBB44_57
-	// .LBB44_43:
-	LONG $0xb8458b48 // movq -72(%rbp), %rax
-	LONG $0x30488b48 // movq 48(%rax), %rcx
-	LONG $0x50508b48 // movq 80(%rax), %rdx
-	LONG $0xc0458b48 // movq -64(%rbp), %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	LONG $0xa0450348 // addq -96(%rbp), %rax
-	LONG $0xc8458948 // movq %rax, -56(%rbp)
-	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
-	LONG $0x7daf0f48; BYTE $0x88 // imulq -120(%rbp), %rdi
-	WORD $0x8949; BYTE $0xc8 // movq %rcx, %r8
-	LONG $0x45af0f4c; BYTE $0x90 // imulq -112(%rbp), %r8
-	WORD $0x8949; BYTE $0xfb // movq %rdi, %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0xd0558b4c // movq -48(%rbp), %r10
-	WORD $0x014d; BYTE $0xd3 // addq %r10, %r11
-	WORD $0x894d; BYTE $0xc6 // movq %r8, %r14
-	LONG $0x06e6c149 // shlq $6, %r14
-	WORD $0x014d; BYTE $0xd6 // addq %r10, %r14
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x000002be; BYTE $0x00 // movl $2, %esi
-	LONG $0x60bd8b4c; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %r15
-	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
-	LONG $0x0000aae9; BYTE $0x00 // jmp .LBB44_44
-	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB44_50:
-	LONG $0xb06d8b4c // movq -80(%rbp), %r13
-	LONG $0x594cc1c4; WORD $0x3574; BYTE $0x00 // vmulps (%r13,%rsi), %ymm6, %ymm6
-	LONG $0x5944c1c4; WORD $0x357c; BYTE $0x20 // vmulps 32(%r13,%rsi), %ymm7, %ymm7
-	LONG $0x297cc1c4; WORD $0x327c; BYTE $0x20 // vmovaps %ymm7, 32(%r10,%rsi)
-	LONG $0x297cc1c4; WORD $0x3234 // vmovaps %ymm6, (%r10,%rsi)
-	LONG $0x39348d49 // leaq (%r9,%rdi), %rsi
-	WORD $0xff48; BYTE $0xc6 // incq %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x5954c1c4; WORD $0x356c; BYTE $0x20 // vmulps 32(%r13,%rsi), %ymm5, %ymm5
-	LONG $0x595cc1c4; WORD $0x3564; BYTE $0x00 // vmulps (%r13,%rsi), %ymm4, %ymm4
-	LONG $0x297cc1c4; WORD $0x3224 // vmovaps %ymm4, (%r10,%rsi)
-	LONG $0x297cc1c4; WORD $0x326c; BYTE $0x20 // vmovaps %ymm5, 32(%r10,%rsi)
-	LONG $0x01348d4b // leaq (%r9,%r8), %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x597cc1c4; WORD $0x3544; BYTE $0x00 // vmulps (%r13,%rsi), %ymm0, %ymm0
-	LONG $0x596cc1c4; WORD $0x3554; BYTE $0x20 // vmulps 32(%r13,%rsi), %ymm2, %ymm2
-	LONG $0x297cc1c4; WORD $0x3254; BYTE $0x20 // vmovaps %ymm2, 32(%r10,%rsi)
-	LONG $0x297cc1c4; WORD $0x3204 // vmovaps %ymm0, (%r10,%rsi)
-	LONG $0x01348d4b // leaq (%r9,%r8), %rsi
-	WORD $0xff48; BYTE $0xc6 // incq %rsi
-	WORD $0x8949; BYTE $0xf1 // movq %rsi, %r9
-	LONG $0x06e1c149 // shlq $6, %r9
-	LONG $0x596481c4; WORD $0x0d5c; BYTE $0x20 // vmulps 32(%r13,%r9), %ymm3, %ymm3
-	LONG $0x597481c4; WORD $0x0d4c; BYTE $0x00 // vmulps (%r13,%r9), %ymm1, %ymm1
-	// .LBB44_51:
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x297cc1c4; WORD $0x325c; BYTE $0x20 // vmovaps %ymm3, 32(%r10,%rsi)
-	LONG $0x297cc1c4; WORD $0x320c // vmovaps %ymm1, (%r10,%rsi)
-	LONG $0x02708d48 // leaq 2(%rax), %rsi
-	LONG $0x80ef8349 // subq $-128, %r15
-	WORD $0x8949; BYTE $0xc1 // movq %rax, %r9
-	WORD $0x3948; BYTE $0xde // cmpq %rbx, %rsi
-	LONG $0xfd938f0f; WORD $0xffff // jg .LBB44_16
-	// .LBB44_44:
-	WORD $0x8948; BYTE $0xf0 // movq %rsi, %rax
-	WORD $0x854d; BYTE $0xe4 // testq %r12, %r12
-	WORD $0x2f74 // je .LBB44_45
-	LONG $0xc0758b48 // movq -64(%rbp), %rsi
-	LONG $0x187dc2c4; WORD $0x3434 // vbroadcastss (%r12,%rsi), %ymm6
-	LONG $0x187dc2c4; WORD $0x3444; BYTE $0x04 // vbroadcastss 4(%r12,%rsi), %ymm0
-	LONG $0xd028fcc5 // vmovaps %ymm0, %ymm2
-	LONG $0xfe28fcc5 // vmovaps %ymm6, %ymm7
-	LONG $0xe628fcc5 // vmovaps %ymm6, %ymm4
-	LONG $0xee28fcc5 // vmovaps %ymm6, %ymm5
-	LONG $0xc828f8c5 // vmovaps %xmm0, %xmm1
-	WORD $0x24eb // jmp .LBB44_47
-	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB44_45:
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
-	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
-	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	// .LBB44_47:
-	LONG $0x187de2c4; BYTE $0xc9 // vbroadcastss %xmm1, %ymm1
-	LONG $0xd928fcc5 // vmovaps %ymm1, %ymm3
-	WORD $0x894d; BYTE $0xfc // movq %r15, %r12
-	WORD $0x8949; BYTE $0xd5 // movq %rdx, %r13
-	LONG $0xc8758b48 // movq -56(%rbp), %rsi
-	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
-	WORD $0x667e // jle .LBB44_48
-	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB44_61:
-	LONG $0x187d62c4; BYTE $0x06 // vbroadcastss (%rsi), %ymm8
-	LONG $0x287c41c4; WORD $0x244c; BYTE $0xc0 // vmovaps -64(%r12), %ymm9
-	LONG $0x287c41c4; WORD $0x2454; BYTE $0xe0 // vmovaps -32(%r12), %ymm10
-	LONG $0x287c41c4; WORD $0x241c // vmovaps (%r12), %ymm11
-	LONG $0x287c41c4; WORD $0x2464; BYTE $0x20 // vmovaps 32(%r12), %ymm12
-	LONG $0xb83dc2c4; BYTE $0xfa // vfmadd231ps %ymm10, %ymm8, %ymm7
-	LONG $0xb83dc2c4; BYTE $0xf1 // vfmadd231ps %ymm9, %ymm8, %ymm6
-	LONG $0xb83dc2c4; BYTE $0xec // vfmadd231ps %ymm12, %ymm8, %ymm5
-	LONG $0x187d62c4; WORD $0x046e // vbroadcastss 4(%rsi), %ymm13
-	LONG $0xb825c2c4; BYTE $0xe0 // vfmadd231ps %ymm8, %ymm11, %ymm4
-	LONG $0xb815c2c4; BYTE $0xd2 // vfmadd231ps %ymm10, %ymm13, %ymm2
-	LONG $0xb815c2c4; BYTE $0xc1 // vfmadd231ps %ymm9, %ymm13, %ymm0
-	LONG $0xb815c2c4; BYTE $0xdc // vfmadd231ps %ymm12, %ymm13, %ymm3
-	LONG $0xb815c2c4; BYTE $0xcb // vfmadd231ps %ymm11, %ymm13, %ymm1
-	LONG $0x18c68348 // addq $24, %rsi
-	WORD $0x0149; BYTE $0xcc // addq %rcx, %r12
-	WORD $0xff49; BYTE $0xcd // decq %r13
-	WORD $0xa675 // jne .LBB44_61
-	// .LBB44_48:
-	LONG $0x39348d49 // leaq (%r9,%rdi), %rsi
-	LONG $0x70a58b4c; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %r12
-	LONG $0x06e6c148 // shlq $6, %rsi
-	WORD $0x854d; BYTE $0xe4 // testq %r12, %r12
-	LONG $0xfe6e840f; WORD $0xffff // je .LBB44_50
-	LONG $0x297cc1c4; WORD $0x3234 // vmovaps %ymm6, (%r10,%rsi)
-	LONG $0x297cc1c4; WORD $0x327c; BYTE $0x20 // vmovaps %ymm7, 32(%r10,%rsi)
-	WORD $0x894c; BYTE $0xce // movq %r9, %rsi
-	LONG $0x01ce8348 // orq $1, %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x297cc1c4; WORD $0x3324 // vmovaps %ymm4, (%r11,%rsi)
-	LONG $0x297cc1c4; WORD $0x336c; BYTE $0x20 // vmovaps %ymm5, 32(%r11,%rsi)
-	LONG $0x01348d4b // leaq (%r9,%r8), %rsi
-	WORD $0xff48; BYTE $0xc6 // incq %rsi
-	LONG $0x06e1c149 // shlq $6, %r9
-	LONG $0x297c81c4; WORD $0x0e04 // vmovaps %ymm0, (%r14,%r9)
-	LONG $0x297c81c4; WORD $0x0e54; BYTE $0x20 // vmovaps %ymm2, 32(%r14,%r9)
-	LONG $0xfffeb0e9; BYTE $0xff // jmp .LBB44_51
-	// .LBB44_59:
-	LONG $0xf8c48148; WORD $0x0000; BYTE $0x00 // addq $248, %rsp
-	BYTE $0x5b // popq %rbx
-	WORD $0x5c41 // popq %r12
-	WORD $0x5d41 // popq %r13
-	WORD $0x5e41 // popq %r14
-	WORD $0x5f41 // popq %r15
-	BYTE $0x5d // popq %rbp
-	WORD $0xf8c5; BYTE $0x77 // vzeroupper
-	BYTE $0xc3 // retq
-	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-
-	// product_times:
-	BYTE $0x55 // pushq %rbp
-	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
-	WORD $0x5741 // pushq %r15
-	WORD $0x5641 // pushq %r14
-	WORD $0x5541 // pushq %r13
-	WORD $0x5441 // pushq %r12
-	BYTE $0x53 // pushq %rbx
-	LONG $0xb8ec8148; WORD $0x0000; BYTE $0x00 // subq $184, %rsp
-	LONG $0x386f634c // movslq 56(%rdi), %r13
-	WORD $0x854d; BYTE $0xed // testq %r13, %r13
-	WORD $0x177e // jle .LBB45_1
-	LONG $0x30478b48 // movq 48(%rdi), %rax
-	LONG $0xf0af0f48 // imulq %rax, %rsi
-	WORD $0x2949; BYTE $0xf5 // subq %rsi, %r13
-	WORD $0x3949; BYTE $0xc5 // cmpq %rax, %r13
-	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
-	LONG $0xe84d0f4c // cmovgeq %rax, %r13
-	WORD $0x07eb // jmp .LBB45_3
-	// .LBB45_1:
-	LONG $0x306f8b4c // movq 48(%rdi), %r13
-	WORD $0x894c; BYTE $0xea // movq %r13, %rdx
-	// .LBB45_3:
-	LONG $0x28478b48 // movq 40(%rdi), %rax
-	LONG $0x60478b4c // movq 96(%rdi), %r8
-	LONG $0xff488d4c // leaq -1(%rax), %r9
-	QUAD $0xfffffffe450c8d48 // leaq -2(,%rax,2), %rcx
-	LONG $0x490c8d48 // leaq (%rcx,%rcx,2), %rcx
-	WORD $0x894c; BYTE $0xc6 // movq %r8, %rsi
-	WORD $0x2949; BYTE $0xc8 // subq %rcx, %r8
-	LONG $0x8045894c // movq %r8, -128(%rbp)
-	LONG $0x05f88349 // cmpq $5, %r8
-	LONG $0xc84d0f4c // cmovgeq %rax, %r9
-	LONG $0x984d894c // movq %r9, -104(%rbp)
-	LONG $0x58478b48 // movq 88(%rdi), %rax
-	LONG $0x50858948; WORD $0xffff; BYTE $0xff // movq %rax, -176(%rbp)
-	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x0a908e0f; WORD $0x0000 // jle .LBB45_44
-	LONG $0x20578b4c // movq 32(%rdi), %r10
-	LONG $0x18478b48 // movq 24(%rdi), %rax
-	LONG $0xc0458948 // movq %rax, -64(%rbp)
-	LONG $0x085f8b48 // movq 8(%rdi), %rbx
-	LONG $0x10478b4c // movq 16(%rdi), %r8
-	LONG $0x984d8b48 // movq -104(%rbp), %rcx
-	QUAD $0x00000000cd048d48 // leaq (,%rcx,8), %rax
-	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
-	LONG $0xa0458948 // movq %rax, -96(%rbp)
-	LONG $0x09048d48 // leaq (%rcx,%rcx), %rax
-	LONG $0x400c8d48 // leaq (%rax,%rax,2), %rcx
-	LONG $0xa84d8948 // movq %rcx, -88(%rbp)
-	LONG $0xf2af0f48 // imulq %rdx, %rsi
-	LONG $0x400c8d48 // leaq (%rax,%rax,2), %rcx
-	WORD $0xff48; BYTE $0xc1 // incq %rcx
-	LONG $0xb04d8948 // movq %rcx, -80(%rbp)
-	LONG $0x404c8d48; BYTE $0x02 // leaq 2(%rax,%rax,2), %rcx
-	LONG $0x688d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -152(%rbp)
-	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
-	LONG $0x03c08348 // addq $3, %rax
-	LONG $0x70858948; WORD $0xffff; BYTE $0xff // movq %rax, -144(%rbp)
-	LONG $0x57af0f48; BYTE $0x50 // imulq 80(%rdi), %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x58958948; WORD $0xffff; BYTE $0xff // movq %rdx, -168(%rbp)
-	LONG $0xc845894c // movq %r8, -56(%rbp)
-	LONG $0x40408d49 // leaq 64(%r8), %rax
-	LONG $0x88458948 // movq %rax, -120(%rbp)
-	WORD $0xd231 // xorl %edx, %edx
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x60b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -160(%rbp)
+	LONG $0x38ec8148; WORD $0x0001; BYTE $0x00 // subq $312, %rsp
+	LONG $0x003c7f83 // cmpl $0, 60(%rdi)
+	LONG $0x385f8b44 // movl 56(%rdi), %r11d
 	LONG $0xd07d8948 // movq %rdi, -48(%rbp)
-	LONG $0x78ad894c; WORD $0xffff; BYTE $0xff // movq %r13, -136(%rbp)
-	WORD $0x46eb // jmp .LBB45_5
-	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_43:
-	LONG $0x48958b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rdx
+	WORD $0x1c74 // je .LBB44_54
+	WORD $0x8545; BYTE $0xdb // testl %r11d, %r11d
+	WORD $0x3a7e // jle .LBB44_2
+	LONG $0x30478b48 // movq 48(%rdi), %rax
+	LONG $0xf0af0f48 // imulq %rax, %rsi
+	WORD $0x2949; BYTE $0xf3 // subq %rsi, %r11
+	WORD $0x3949; BYTE $0xc3 // cmpq %rax, %r11
+	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
+	LONG $0xd84d0f4c // cmovgeq %rax, %r11
+	WORD $0x2aeb // jmp .LBB44_4
+	// .LBB44_54:
+	WORD $0x8545; BYTE $0xdb // testl %r11d, %r11d
+	LONG $0x0f8d8e0f; WORD $0x0000 // jle .LBB44_55
+	LONG $0x30478b48 // movq 48(%rdi), %rax
+	LONG $0xf0af0f48 // imulq %rax, %rsi
+	WORD $0x2949; BYTE $0xf3 // subq %rsi, %r11
+	WORD $0x3949; BYTE $0xc3 // cmpq %rax, %r11
+	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
+	LONG $0xd84d0f4c // cmovgeq %rax, %r11
+	LONG $0x000f7ae9; BYTE $0x00 // jmp .LBB44_57
+	// .LBB44_2:
+	LONG $0x305f8b4c // movq 48(%rdi), %r11
+	WORD $0x894c; BYTE $0xda // movq %r11, %rdx
+	// .LBB44_4:
+	LONG $0x60778b48 // movq 96(%rdi), %rsi
+	LONG $0x28478b48 // movq 40(%rdi), %rax
+	LONG $0xff408d4c // leaq -1(%rax), %r8
+	QUAD $0xfffffffe450c8d48 // leaq -2(,%rax,2), %rcx
+	LONG $0x490c8d48 // leaq (%rcx,%rcx,2), %rcx
+	LONG $0x60b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -160(%rbp)
+	WORD $0x2948; BYTE $0xce // subq %rcx, %rsi
+	LONG $0x38b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -200(%rbp)
+	LONG $0x05fe8348 // cmpq $5, %rsi
+	LONG $0xc04d0f4c // cmovgeq %rax, %r8
+	LONG $0x2885894c; WORD $0xffff; BYTE $0xff // movq %r8, -216(%rbp)
+	LONG $0x58478b48 // movq 88(%rdi), %rax
+	LONG $0xe0858948; WORD $0xfffe; BYTE $0xff // movq %rax, -288(%rbp)
+	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
+	LONG $0x1d848e0f; WORD $0x0000 // jle .LBB44_106
+	LONG $0x18778b48 // movq 24(%rdi), %rsi
+	LONG $0x20478b48 // movq 32(%rdi), %rax
+	LONG $0x88458948 // movq %rax, -120(%rbp)
+	LONG $0x08478b48 // movq 8(%rdi), %rax
+	LONG $0xb0458948 // movq %rax, -80(%rbp)
+	LONG $0x10478b4c // movq 16(%rdi), %r8
+	LONG $0x288d8b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rcx
+	QUAD $0x00000000cd048d48 // leaq (,%rcx,8), %rax
+	LONG $0x400c8d4c // leaq (%rax,%rax,2), %r9
+	LONG $0x804d894c // movq %r9, -128(%rbp)
+	WORD $0x0148; BYTE $0xc9 // addq %rcx, %rcx
+	LONG $0x490c8d4c // leaq (%rcx,%rcx,2), %r9
+	LONG $0xe88d894c; WORD $0xfffe; BYTE $0xff // movq %r9, -280(%rbp)
+	WORD $0x8949; BYTE $0xd1 // movq %rdx, %r9
+	QUAD $0xffffff608daf0f4c // imulq -160(%rbp), %r9
+	LONG $0x49148d4c // leaq (%rcx,%rcx,2), %r10
+	WORD $0xff49; BYTE $0xc2 // incq %r10
+	LONG $0xf095894c; WORD $0xfffe; BYTE $0xff // movq %r10, -272(%rbp)
+	LONG $0x49548d4c; BYTE $0x02 // leaq 2(%rcx,%rcx,2), %r10
+	LONG $0xb095894c; WORD $0xfffe; BYTE $0xff // movq %r10, -336(%rbp)
+	LONG $0x490c8d48 // leaq (%rcx,%rcx,2), %rcx
+	LONG $0x03c18348 // addq $3, %rcx
+	LONG $0xb88d8948; WORD $0xfffe; BYTE $0xff // movq %rcx, -328(%rbp)
+	LONG $0x57af0f48; BYTE $0x50 // imulq 80(%rdi), %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0xa0958948; WORD $0xfffe; BYTE $0xff // movq %rdx, -352(%rbp)
+	LONG $0x400c8d48 // leaq (%rax,%rax,2), %rcx
+	LONG $0x04c18348 // addq $4, %rcx
+	LONG $0xf88d8948; WORD $0xfffe; BYTE $0xff // movq %rcx, -264(%rbp)
+	LONG $0x404c8d48; BYTE $0x0c // leaq 12(%rax,%rax,2), %rcx
+	LONG $0xc08d8948; WORD $0xfffe; BYTE $0xff // movq %rcx, -320(%rbp)
+	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
+	LONG $0x08c08348 // addq $8, %rax
+	LONG $0xc8858948; WORD $0xfffe; BYTE $0xff // movq %rax, -312(%rbp)
+	LONG $0x06e1c149 // shlq $6, %r9
+	LONG $0xa88d894c; WORD $0xfffe; BYTE $0xff // movq %r9, -344(%rbp)
+	LONG $0x30b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -208(%rbp)
+	LONG $0x40468d48 // leaq 64(%rsi), %rax
+	LONG $0xd8858948; WORD $0xfffe; BYTE $0xff // movq %rax, -296(%rbp)
+	LONG $0x9845894c // movq %r8, -104(%rbp)
+	LONG $0x40408d49 // leaq 64(%r8), %rax
+	LONG $0x40858948; WORD $0xffff; BYTE $0xff // movq %rax, -192(%rbp)
+	QUAD $0x00ffffff7085c748; WORD $0x0000; BYTE $0x00 // movq $0, -144(%rbp)
+	LONG $0xb85d894c // movq %r11, -72(%rbp)
+	WORD $0x47eb // jmp .LBB44_6
+	LONG $0x00401f0f // nothing, up to a multiple of 16
+	// .LBB44_53:
+	LONG $0x70958b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rdx
 	WORD $0xff48; BYTE $0xc2 // incq %rdx
-	LONG $0x58858b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rax
-	LONG $0xc8450148 // addq %rax, -56(%rbp)
-	LONG $0x608d8b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rcx
-	WORD $0x0148; BYTE $0xcb // addq %rcx, %rbx
-	WORD $0x0149; BYTE $0xca // addq %rcx, %r10
-	LONG $0x88450148 // addq %rax, -120(%rbp)
-	LONG $0x50953b48; WORD $0xffff; BYTE $0xff // cmpq -176(%rbp), %rdx
+	LONG $0xa0858b48; WORD $0xfffe; BYTE $0xff // movq -352(%rbp), %rax
+	LONG $0x98450148 // addq %rax, -104(%rbp)
+	LONG $0xa88d8b48; WORD $0xfffe; BYTE $0xff // movq -344(%rbp), %rcx
+	LONG $0xb04d0148 // addq %rcx, -80(%rbp)
+	LONG $0x40850148; WORD $0xffff; BYTE $0xff // addq %rax, -192(%rbp)
+	LONG $0x70958948; WORD $0xffff; BYTE $0xff // movq %rdx, -144(%rbp)
+	LONG $0xe0953b48; WORD $0xfffe; BYTE $0xff // cmpq -288(%rbp), %rdx
 	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
-	LONG $0x09b6840f; WORD $0x0000 // je .LBB45_44
-	// .LBB45_5:
-	LONG $0x48958948; WORD $0xffff; BYTE $0xff // movq %rdx, -184(%rbp)
-	LONG $0x987d8348; BYTE $0x00 // cmpq $0, -104(%rbp)
-	LONG $0x05078e0f; WORD $0x0000 // jle .LBB45_14
-	QUAD $0x000000009045c748 // movq $0, -112(%rbp)
-	WORD $0x22eb // jmp .LBB45_7
-	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_13:
-	LONG $0x904d8b48 // movq -112(%rbp), %rcx
+	LONG $0xb85d8b4c // movq -72(%rbp), %r11
+	LONG $0x1c55840f; WORD $0x0000 // je .LBB44_106
+	// .LBB44_6:
+	QUAD $0x00ffffff28bd8348 // cmpq $0, -216(%rbp)
+	LONG $0x066f8e0f; WORD $0x0000 // jle .LBB44_15
+	LONG $0x70858b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rax
+	QUAD $0xffffff6085af0f48 // imulq -160(%rbp), %rax
+	LONG $0x58858948; WORD $0xffff; BYTE $0xff // movq %rax, -168(%rbp)
+	LONG $0x000018b8; BYTE $0x00 // movl $24, %eax
+	LONG $0x78858948; WORD $0xffff; BYTE $0xff // movq %rax, -136(%rbp)
+	QUAD $0x00ffffff6885c748; WORD $0x0000; BYTE $0x00 // movq $0, -152(%rbp)
+	WORD $0x26eb // jmp .LBB44_8
+	// .LBB44_14:
+	LONG $0x688d8b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rcx
 	WORD $0xff48; BYTE $0xc1 // incq %rcx
-	LONG $0x904d8948 // movq %rcx, -112(%rbp)
-	LONG $0x984d3b48 // cmpq -104(%rbp), %rcx
-	LONG $0x04db840f; WORD $0x0000 // je .LBB45_14
-	// .LBB45_7:
-	WORD $0x854d; BYTE $0xed // testq %r13, %r13
-	WORD $0xe67e // jle .LBB45_13
+	QUAD $0x18ffffff78858348 // addq $24, -136(%rbp)
+	LONG $0x688d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -152(%rbp)
+	LONG $0x288d3b48; WORD $0xffff; BYTE $0xff // cmpq -216(%rbp), %rcx
+	LONG $0x061a840f; WORD $0x0000 // je .LBB44_15
+	// .LBB44_8:
+	WORD $0x854d; BYTE $0xdb // testq %r11, %r11
+	WORD $0xd57e // jle .LBB44_14
 	LONG $0x30478b48 // movq 48(%rdi), %rax
 	LONG $0x504f8b4c // movq 80(%rdi), %r9
-	LONG $0x90758b48 // movq -112(%rbp), %rsi
-	WORD $0x8948; BYTE $0xf1 // movq %rsi, %rcx
-	LONG $0xc9af0f49 // imulq %r9, %rcx
+	LONG $0x68958b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rdx
+	QUAD $0x00000000d50c8d48 // leaq (,%rdx,8), %rcx
 	LONG $0x490c8d48 // leaq (%rcx,%rcx,2), %rcx
-	LONG $0xc0558b48 // movq -64(%rbp), %rdx
-	LONG $0xca0c8d48 // leaq (%rdx,%rcx,8), %rcx
-	LONG $0xb84d8948 // movq %rcx, -72(%rbp)
-	LONG $0x360c8d48 // leaq (%rsi,%rsi), %rcx
-	LONG $0x49148d48 // leaq (%rcx,%rcx,2), %rdx
-	LONG $0xd0af0f48 // imulq %rax, %rdx
-	LONG $0x20958948; WORD $0xffff; BYTE $0xff // movq %rdx, -224(%rbp)
-	LONG $0x49148d48 // leaq (%rcx,%rcx,2), %rdx
-	WORD $0xff48; BYTE $0xc2 // incq %rdx
-	LONG $0xd0af0f48 // imulq %rax, %rdx
-	LONG $0x28958948; WORD $0xffff; BYTE $0xff // movq %rdx, -216(%rbp)
-	LONG $0x49148d48 // leaq (%rcx,%rcx,2), %rdx
-	LONG $0x02c28348 // addq $2, %rdx
-	LONG $0xd0af0f48 // imulq %rax, %rdx
-	LONG $0x30958948; WORD $0xffff; BYTE $0xff // movq %rdx, -208(%rbp)
-	LONG $0x49148d48 // leaq (%rcx,%rcx,2), %rdx
-	LONG $0x03c28348 // addq $3, %rdx
-	LONG $0xd0af0f48 // imulq %rax, %rdx
-	LONG $0x38958948; WORD $0xffff; BYTE $0xff // movq %rdx, -200(%rbp)
-	LONG $0x49148d48 // leaq (%rcx,%rcx,2), %rdx
-	LONG $0x04c28348 // addq $4, %rdx
-	LONG $0xd0af0f48 // imulq %rax, %rdx
-	LONG $0x40958948; WORD $0xffff; BYTE $0xff // movq %rdx, -192(%rbp)
+	LONG $0xc04d8948 // movq %rcx, -64(%rbp)
+	LONG $0xc9af0f49 // imulq %r9, %rcx
+	LONG $0x308d0348; WORD $0xffff; BYTE $0xff // addq -208(%rbp), %rcx
+	LONG $0xc84d8948 // movq %rcx, -56(%rbp)
+	LONG $0x68778b4c // movq 104(%rdi), %r14
+	LONG $0x120c8d48 // leaq (%rdx,%rdx), %rcx
 	LONG $0x49348d48 // leaq (%rcx,%rcx,2), %rsi
-	LONG $0x05c68348 // addq $5, %rsi
-	LONG $0xf0af0f48 // imulq %rax, %rsi
-	LONG $0xc8458b48 // movq -56(%rbp), %rax
-	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
-	LONG $0x0000ffe9; BYTE $0x00 // jmp .LBB45_9
-	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_12:
-	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
-	// .LBB45_26:
-	LONG $0x208d8b48; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %rcx
-	WORD $0x014c; BYTE $0xf9 // addq %r15, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x592c41c4; WORD $0x0a14 // vmulps (%r10,%rcx), %ymm10, %ymm10
-	LONG $0x592441c4; WORD $0x0a5c; BYTE $0x20 // vmulps 32(%r10,%rcx), %ymm11, %ymm11
-	LONG $0x5c297cc5; WORD $0x200b // vmovaps %ymm11, 32(%rbx,%rcx)
-	LONG $0x14297cc5; BYTE $0x0b // vmovaps %ymm10, (%rbx,%rcx)
-	LONG $0x288d8b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rcx
-	WORD $0x014c; BYTE $0xf9 // addq %r15, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x593441c4; WORD $0x0a4c; BYTE $0x20 // vmulps 32(%r10,%rcx), %ymm9, %ymm9
-	LONG $0x593c41c4; WORD $0x0a04 // vmulps (%r10,%rcx), %ymm8, %ymm8
-	LONG $0x04297cc5; BYTE $0x0b // vmovaps %ymm8, (%rbx,%rcx)
-	LONG $0x4c297cc5; WORD $0x200b // vmovaps %ymm9, 32(%rbx,%rcx)
-	LONG $0x308d8b48; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %rcx
-	WORD $0x014c; BYTE $0xf9 // addq %r15, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x594cc1c4; WORD $0x0a34 // vmulps (%r10,%rcx), %ymm6, %ymm6
-	LONG $0x5944c1c4; WORD $0x0a7c; BYTE $0x20 // vmulps 32(%r10,%rcx), %ymm7, %ymm7
-	LONG $0x7c29fcc5; WORD $0x200b // vmovaps %ymm7, 32(%rbx,%rcx)
-	LONG $0x3429fcc5; BYTE $0x0b // vmovaps %ymm6, (%rbx,%rcx)
-	LONG $0x388d8b48; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %rcx
-	WORD $0x014c; BYTE $0xf9 // addq %r15, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x5954c1c4; WORD $0x0a6c; BYTE $0x20 // vmulps 32(%r10,%rcx), %ymm5, %ymm5
-	LONG $0x595cc1c4; WORD $0x0a24 // vmulps (%r10,%rcx), %ymm4, %ymm4
-	LONG $0x2429fcc5; BYTE $0x0b // vmovaps %ymm4, (%rbx,%rcx)
-	LONG $0x6c29fcc5; WORD $0x200b // vmovaps %ymm5, 32(%rbx,%rcx)
-	LONG $0x408d8b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rcx
-	WORD $0x014c; BYTE $0xf9 // addq %r15, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x596cc1c4; WORD $0x0a14 // vmulps (%r10,%rcx), %ymm2, %ymm2
-	LONG $0x5964c1c4; WORD $0x0a5c; BYTE $0x20 // vmulps 32(%r10,%rcx), %ymm3, %ymm3
-	LONG $0x5c29fcc5; WORD $0x200b // vmovaps %ymm3, 32(%rbx,%rcx)
-	LONG $0x1429fcc5; BYTE $0x0b // vmovaps %ymm2, (%rbx,%rcx)
-	LONG $0x3e0c8d4a // leaq (%rsi,%r15), %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x5974c1c4; WORD $0x0a4c; BYTE $0x20 // vmulps 32(%r10,%rcx), %ymm1, %ymm1
-	LONG $0x597cc1c4; WORD $0x0a04 // vmulps (%r10,%rcx), %ymm0, %ymm0
-	LONG $0x0429fcc5; BYTE $0x0b // vmovaps %ymm0, (%rbx,%rcx)
-	LONG $0x4c29fcc5; WORD $0x200b // vmovaps %ymm1, 32(%rbx,%rcx)
-	WORD $0xff49; BYTE $0xc7 // incq %r15
-	LONG $0x40c08348 // addq $64, %rax
-	WORD $0x394d; BYTE $0xef // cmpq %r13, %r15
-	LONG $0xfe4e840f; WORD $0xffff // je .LBB45_13
-	// .LBB45_9:
-	LONG $0x04f98349 // cmpq $4, %r9
-	WORD $0x587d // jge .LBB45_22
-	WORD $0x894d; BYTE $0xfe // movq %r15, %r14
-	LONG $0x06e6c149 // shlq $6, %r14
-	LONG $0xc875034c // addq -56(%rbp), %r14
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
-	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
-	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
-	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
-	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
-	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
-	LONG $0xb8458b4c // movq -72(%rbp), %r8
-	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
-	LONG $0x000249e9; BYTE $0x00 // jmp .LBB45_11
-	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_22:
-	LONG $0x307f8b48 // movq 48(%rdi), %rdi
-	WORD $0x8948; BYTE $0xfa // movq %rdi, %rdx
-	LONG $0x08e2c148 // shlq $8, %rdx
-	WORD $0x8948; BYTE $0xf9 // movq %rdi, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x49248d4c // leaq (%rcx,%rcx,2), %r12
-	LONG $0x07e7c148 // shlq $7, %rdi
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	WORD $0x8949; BYTE $0xc6 // movq %rax, %r14
-	WORD $0x3145; BYTE $0xed // xorl %r13d, %r13d
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
-	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
-	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
-	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
-	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
-	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
-	LONG $0xb8458b4c // movq -72(%rbp), %r8
-	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB45_23:
-	QUAD $0x0000080088180f41 // prefetcht0 2048(%r8)
-	QUAD $0x0000084088180f41 // prefetcht0 2112(%r8)
-	LONG $0x187d42c4; BYTE $0x20 // vbroadcastss (%r8), %ymm12
-	LONG $0x287c41c4; BYTE $0x2e // vmovaps (%r14), %ymm13
-	LONG $0x287c41c4; WORD $0x2076 // vmovaps 32(%r14), %ymm14
-	LONG $0xb81d42c4; BYTE $0xd5 // vfmadd231ps %ymm13, %ymm12, %ymm10
-	LONG $0xb80d42c4; BYTE $0xdc // vfmadd231ps %ymm12, %ymm14, %ymm11
-	LONG $0x187d42c4; WORD $0x0460 // vbroadcastss 4(%r8), %ymm12
-	LONG $0xb81d42c4; BYTE $0xc5 // vfmadd231ps %ymm13, %ymm12, %ymm8
-	LONG $0xb80d42c4; BYTE $0xcc // vfmadd231ps %ymm12, %ymm14, %ymm9
-	LONG $0x187d42c4; WORD $0x0860 // vbroadcastss 8(%r8), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xf5 // vfmadd231ps %ymm13, %ymm12, %ymm6
-	LONG $0xb80dc2c4; BYTE $0xfc // vfmadd231ps %ymm12, %ymm14, %ymm7
-	LONG $0x187d42c4; WORD $0x0c60 // vbroadcastss 12(%r8), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xe5 // vfmadd231ps %ymm13, %ymm12, %ymm4
-	LONG $0xb80dc2c4; BYTE $0xec // vfmadd231ps %ymm12, %ymm14, %ymm5
-	LONG $0x187d42c4; WORD $0x1060 // vbroadcastss 16(%r8), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xd5 // vfmadd231ps %ymm13, %ymm12, %ymm2
-	LONG $0xb80dc2c4; BYTE $0xdc // vfmadd231ps %ymm12, %ymm14, %ymm3
-	LONG $0x187d42c4; WORD $0x1460 // vbroadcastss 20(%r8), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xc5 // vfmadd231ps %ymm13, %ymm12, %ymm0
-	LONG $0xb81dc2c4; BYTE $0xce // vfmadd231ps %ymm14, %ymm12, %ymm1
-	LONG $0x187d42c4; WORD $0x1860 // vbroadcastss 24(%r8), %ymm12
-	LONG $0x287c41c4; WORD $0x0e2c // vmovaps (%r14,%rcx), %ymm13
-	LONG $0x287c41c4; WORD $0x0e74; BYTE $0x20 // vmovaps 32(%r14,%rcx), %ymm14
-	LONG $0xb81d42c4; BYTE $0xde // vfmadd231ps %ymm14, %ymm12, %ymm11
-	LONG $0xb81542c4; BYTE $0xd4 // vfmadd231ps %ymm12, %ymm13, %ymm10
-	LONG $0x187d42c4; WORD $0x1c60 // vbroadcastss 28(%r8), %ymm12
-	LONG $0xb81d42c4; BYTE $0xce // vfmadd231ps %ymm14, %ymm12, %ymm9
-	LONG $0xb81542c4; BYTE $0xc4 // vfmadd231ps %ymm12, %ymm13, %ymm8
-	LONG $0x187d42c4; WORD $0x2060 // vbroadcastss 32(%r8), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xfe // vfmadd231ps %ymm14, %ymm12, %ymm7
-	LONG $0xb815c2c4; BYTE $0xf4 // vfmadd231ps %ymm12, %ymm13, %ymm6
-	LONG $0x187d42c4; WORD $0x2460 // vbroadcastss 36(%r8), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xee // vfmadd231ps %ymm14, %ymm12, %ymm5
-	LONG $0xb815c2c4; BYTE $0xe4 // vfmadd231ps %ymm12, %ymm13, %ymm4
-	LONG $0x187d42c4; WORD $0x2860 // vbroadcastss 40(%r8), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xde // vfmadd231ps %ymm14, %ymm12, %ymm3
-	LONG $0xb815c2c4; BYTE $0xd4 // vfmadd231ps %ymm12, %ymm13, %ymm2
-	LONG $0x187d42c4; WORD $0x2c60 // vbroadcastss 44(%r8), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xce // vfmadd231ps %ymm14, %ymm12, %ymm1
-	LONG $0xb81dc2c4; BYTE $0xc5 // vfmadd231ps %ymm13, %ymm12, %ymm0
-	LONG $0x187d42c4; WORD $0x3060 // vbroadcastss 48(%r8), %ymm12
-	LONG $0x287c41c4; WORD $0x3e2c // vmovaps (%r14,%rdi), %ymm13
-	LONG $0x287c41c4; WORD $0x3e74; BYTE $0x20 // vmovaps 32(%r14,%rdi), %ymm14
-	LONG $0xb81d42c4; BYTE $0xd5 // vfmadd231ps %ymm13, %ymm12, %ymm10
-	LONG $0xb80d42c4; BYTE $0xdc // vfmadd231ps %ymm12, %ymm14, %ymm11
-	LONG $0x187d42c4; WORD $0x3460 // vbroadcastss 52(%r8), %ymm12
-	LONG $0xb81d42c4; BYTE $0xc5 // vfmadd231ps %ymm13, %ymm12, %ymm8
-	LONG $0xb80d42c4; BYTE $0xcc // vfmadd231ps %ymm12, %ymm14, %ymm9
-	LONG $0x187d42c4; WORD $0x3860 // vbroadcastss 56(%r8), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xf5 // vfmadd231ps %ymm13, %ymm12, %ymm6
-	LONG $0xb80dc2c4; BYTE $0xfc // vfmadd231ps %ymm12, %ymm14, %ymm7
-	LONG $0x187d42c4; WORD $0x3c60 // vbroadcastss 60(%r8), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xe5 // vfmadd231ps %ymm13, %ymm12, %ymm4
-	LONG $0xb80dc2c4; BYTE $0xec // vfmadd231ps %ymm12, %ymm14, %ymm5
-	LONG $0x187d42c4; WORD $0x4060 // vbroadcastss 64(%r8), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xd5 // vfmadd231ps %ymm13, %ymm12, %ymm2
-	LONG $0xb80dc2c4; BYTE $0xdc // vfmadd231ps %ymm12, %ymm14, %ymm3
-	LONG $0x187d42c4; WORD $0x4460 // vbroadcastss 68(%r8), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xc5 // vfmadd231ps %ymm13, %ymm12, %ymm0
-	LONG $0xb81dc2c4; BYTE $0xce // vfmadd231ps %ymm14, %ymm12, %ymm1
-	LONG $0x187d42c4; WORD $0x4860 // vbroadcastss 72(%r8), %ymm12
-	LONG $0x287c01c4; WORD $0x262c // vmovaps (%r14,%r12), %ymm13
-	LONG $0x287c01c4; WORD $0x2674; BYTE $0x20 // vmovaps 32(%r14,%r12), %ymm14
-	LONG $0xb81d42c4; BYTE $0xde // vfmadd231ps %ymm14, %ymm12, %ymm11
-	LONG $0xb81542c4; BYTE $0xd4 // vfmadd231ps %ymm12, %ymm13, %ymm10
-	LONG $0x187d42c4; WORD $0x4c60 // vbroadcastss 76(%r8), %ymm12
-	LONG $0xb81d42c4; BYTE $0xce // vfmadd231ps %ymm14, %ymm12, %ymm9
-	LONG $0xb81542c4; BYTE $0xc4 // vfmadd231ps %ymm12, %ymm13, %ymm8
-	LONG $0x187d42c4; WORD $0x5060 // vbroadcastss 80(%r8), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xfe // vfmadd231ps %ymm14, %ymm12, %ymm7
-	LONG $0xb815c2c4; BYTE $0xf4 // vfmadd231ps %ymm12, %ymm13, %ymm6
-	LONG $0x187d42c4; WORD $0x5460 // vbroadcastss 84(%r8), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xee // vfmadd231ps %ymm14, %ymm12, %ymm5
-	LONG $0xb815c2c4; BYTE $0xe4 // vfmadd231ps %ymm12, %ymm13, %ymm4
-	LONG $0x187d42c4; WORD $0x5860 // vbroadcastss 88(%r8), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xde // vfmadd231ps %ymm14, %ymm12, %ymm3
-	LONG $0xb815c2c4; BYTE $0xd4 // vfmadd231ps %ymm12, %ymm13, %ymm2
-	LONG $0x187d42c4; WORD $0x5c60 // vbroadcastss 92(%r8), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xce // vfmadd231ps %ymm14, %ymm12, %ymm1
-	LONG $0xb81dc2c4; BYTE $0xc5 // vfmadd231ps %ymm13, %ymm12, %ymm0
-	LONG $0x60c08349 // addq $96, %r8
-	LONG $0x045d8d4d // leaq 4(%r13), %r11
-	LONG $0x08c58349 // addq $8, %r13
-	WORD $0x0149; BYTE $0xd6 // addq %rdx, %r14
-	WORD $0x394d; BYTE $0xcd // cmpq %r9, %r13
-	WORD $0x894d; BYTE $0xdd // movq %r11, %r13
-	LONG $0xfe248e0f; WORD $0xffff // jle .LBB45_23
-	// .LBB45_11:
-	WORD $0x894c; BYTE $0xc9 // movq %r9, %rcx
-	WORD $0x294c; BYTE $0xd9 // subq %r11, %rcx
-	LONG $0x78ad8b4c; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %r13
-	LONG $0xfc618e0f; WORD $0xffff // jle .LBB45_12
-	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
-	LONG $0x30578b48 // movq 48(%rdi), %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_25:
-	LONG $0x187d42c4; BYTE $0x20 // vbroadcastss (%r8), %ymm12
-	LONG $0x287c41c4; BYTE $0x2e // vmovaps (%r14), %ymm13
-	LONG $0x287c41c4; WORD $0x2076 // vmovaps 32(%r14), %ymm14
-	LONG $0xb81d42c4; BYTE $0xde // vfmadd231ps %ymm14, %ymm12, %ymm11
-	LONG $0xb81542c4; BYTE $0xd4 // vfmadd231ps %ymm12, %ymm13, %ymm10
-	LONG $0x187d42c4; WORD $0x0460 // vbroadcastss 4(%r8), %ymm12
-	LONG $0xb81d42c4; BYTE $0xce // vfmadd231ps %ymm14, %ymm12, %ymm9
-	LONG $0xb81542c4; BYTE $0xc4 // vfmadd231ps %ymm12, %ymm13, %ymm8
-	LONG $0x187d42c4; WORD $0x0860 // vbroadcastss 8(%r8), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xfe // vfmadd231ps %ymm14, %ymm12, %ymm7
-	LONG $0xb815c2c4; BYTE $0xf4 // vfmadd231ps %ymm12, %ymm13, %ymm6
-	LONG $0x187d42c4; WORD $0x0c60 // vbroadcastss 12(%r8), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xee // vfmadd231ps %ymm14, %ymm12, %ymm5
-	LONG $0xb815c2c4; BYTE $0xe4 // vfmadd231ps %ymm12, %ymm13, %ymm4
-	LONG $0x187d42c4; WORD $0x1060 // vbroadcastss 16(%r8), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xde // vfmadd231ps %ymm14, %ymm12, %ymm3
-	LONG $0xb815c2c4; BYTE $0xd4 // vfmadd231ps %ymm12, %ymm13, %ymm2
-	LONG $0x187d42c4; WORD $0x1460 // vbroadcastss 20(%r8), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xce // vfmadd231ps %ymm14, %ymm12, %ymm1
-	LONG $0xb81dc2c4; BYTE $0xc5 // vfmadd231ps %ymm13, %ymm12, %ymm0
-	LONG $0x18c08349 // addq $24, %r8
-	WORD $0x0149; BYTE $0xd6 // addq %rdx, %r14
-	WORD $0xff48; BYTE $0xc9 // decq %rcx
-	WORD $0x8a75 // jne .LBB45_25
-	LONG $0xfffbd9e9; BYTE $0xff // jmp .LBB45_26
-	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_14:
-	LONG $0x807d8348; BYTE $0x04 // cmpq $4, -128(%rbp)
-	LONG $0xfaa58f0f; WORD $0xffff // jg .LBB45_43
-	LONG $0x807d8348; BYTE $0x02 // cmpq $2, -128(%rbp)
-	LONG $0x01ba8e0f; WORD $0x0000 // jle .LBB45_16
-	WORD $0x854d; BYTE $0xed // testq %r13, %r13
-	LONG $0xfa918e0f; WORD $0xffff // jle .LBB45_43
-	LONG $0xd04d8b48 // movq -48(%rbp), %rcx
-	LONG $0x30418b48 // movq 48(%rcx), %rax
-	LONG $0x50498b48 // movq 80(%rcx), %rcx
-	LONG $0xa0558b48 // movq -96(%rbp), %rdx
-	LONG $0xd1af0f48 // imulq %rcx, %rdx
-	LONG $0xc0550348 // addq -64(%rbp), %rdx
-	LONG $0xb8558948 // movq %rdx, -72(%rbp)
-	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
-	LONG $0x75af0f48; BYTE $0xa8 // imulq -88(%rbp), %rsi
-	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
-	LONG $0x7daf0f48; BYTE $0xb0 // imulq -80(%rbp), %rdi
-	WORD $0x8949; BYTE $0xc0 // movq %rax, %r8
-	QUAD $0xffffff6885af0f4c // imulq -152(%rbp), %r8
-	WORD $0x8949; BYTE $0xc1 // movq %rax, %r9
-	QUAD $0xffffff708daf0f4c // imulq -144(%rbp), %r9
+	QUAD $0x000000008d148d4a // leaq (,%r9,4), %rdx
+	LONG $0x49048d4c // leaq (%rcx,%rcx,2), %r8
+	WORD $0xff49; BYTE $0xc0 // incq %r8
+	LONG $0xc0af0f4c // imulq %rax, %r8
+	LONG $0x49148d4c // leaq (%rcx,%rcx,2), %r10
+	LONG $0x02c28349 // addq $2, %r10
+	LONG $0xd0af0f4c // imulq %rax, %r10
+	LONG $0x491c8d4c // leaq (%rcx,%rcx,2), %r11
+	LONG $0x03c38349 // addq $3, %r11
+	LONG $0xd8af0f4c // imulq %rax, %r11
+	LONG $0x491c8d48 // leaq (%rcx,%rcx,2), %rbx
+	LONG $0x04c38348 // addq $4, %rbx
+	LONG $0xd8af0f48 // imulq %rax, %rbx
+	LONG $0x490c8d48 // leaq (%rcx,%rcx,2), %rcx
+	LONG $0x05c18348 // addq $5, %rcx
+	LONG $0xc8af0f48 // imulq %rax, %rcx
+	LONG $0xc6af0f48 // imulq %rsi, %rax
+	LONG $0x58b50348; WORD $0xffff; BYTE $0xff // addq -168(%rbp), %rsi
+	LONG $0x20b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -224(%rbp)
+	WORD $0x894c; BYTE $0xce // movq %r9, %rsi
+	QUAD $0xffffff78b5af0f48 // imulq -136(%rbp), %rsi
+	LONG $0xd8b50348; WORD $0xfffe; BYTE $0xff // addq -296(%rbp), %rsi
+	LONG $0xd0b58948; WORD $0xfffe; BYTE $0xff // movq %rsi, -304(%rbp)
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x000001ba; BYTE $0x00 // movl $1, %edx
-	LONG $0xc85d8b4c // movq -56(%rbp), %r11
-	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
-	LONG $0x0000c2e9; BYTE $0x00 // jmp .LBB45_29
-	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB45_30:
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
-	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
-	// .LBB45_31:
-	LONG $0x3e148d4a // leaq (%rsi,%r15), %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x594cc1c4; WORD $0x1234 // vmulps (%r10,%rdx), %ymm6, %ymm6
-	LONG $0x5944c1c4; WORD $0x127c; BYTE $0x20 // vmulps 32(%r10,%rdx), %ymm7, %ymm7
-	LONG $0x7c29fcc5; WORD $0x2013 // vmovaps %ymm7, 32(%rbx,%rdx)
-	LONG $0x3429fcc5; BYTE $0x13 // vmovaps %ymm6, (%rbx,%rdx)
-	LONG $0x3f148d4a // leaq (%rdi,%r15), %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x5954c1c4; WORD $0x126c; BYTE $0x20 // vmulps 32(%r10,%rdx), %ymm5, %ymm5
-	LONG $0x595cc1c4; WORD $0x1224 // vmulps (%r10,%rdx), %ymm4, %ymm4
-	LONG $0x2429fcc5; BYTE $0x13 // vmovaps %ymm4, (%rbx,%rdx)
-	LONG $0x6c29fcc5; WORD $0x2013 // vmovaps %ymm5, 32(%rbx,%rdx)
-	LONG $0x38148d4b // leaq (%r8,%r15), %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x596cc1c4; WORD $0x1214 // vmulps (%r10,%rdx), %ymm2, %ymm2
-	LONG $0x5964c1c4; WORD $0x125c; BYTE $0x20 // vmulps 32(%r10,%rdx), %ymm3, %ymm3
-	LONG $0x5c29fcc5; WORD $0x2013 // vmovaps %ymm3, 32(%rbx,%rdx)
-	LONG $0x1429fcc5; BYTE $0x13 // vmovaps %ymm2, (%rbx,%rdx)
-	WORD $0x014d; BYTE $0xcf // addq %r9, %r15
-	LONG $0x06e7c149 // shlq $6, %r15
-	LONG $0x597481c4; WORD $0x3a4c; BYTE $0x20 // vmulps 32(%r10,%r15), %ymm1, %ymm1
-	LONG $0x597c81c4; WORD $0x3a04 // vmulps (%r10,%r15), %ymm0, %ymm0
-	LONG $0x297ca1c4; WORD $0x3b04 // vmovaps %ymm0, (%rbx,%r15)
-	LONG $0x297ca1c4; WORD $0x3b4c; BYTE $0x20 // vmovaps %ymm1, 32(%rbx,%r15)
-	LONG $0x01568d49 // leaq 1(%r14), %rdx
-	LONG $0x40c38349 // addq $64, %r11
-	WORD $0x894d; BYTE $0xf7 // movq %r14, %r15
-	LONG $0x78ad8b4c; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %r13
-	WORD $0x394d; BYTE $0xee // cmpq %r13, %r14
-	LONG $0xf978840f; WORD $0xffff // je .LBB45_43
-	// .LBB45_29:
-	WORD $0x8949; BYTE $0xd6 // movq %rdx, %r14
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	LONG $0xff388e0f; WORD $0xffff // jle .LBB45_30
-	WORD $0x894d; BYTE $0xdc // movq %r11, %r12
-	WORD $0x8949; BYTE $0xcd // movq %rcx, %r13
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
-	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
-	LONG $0xb8558b48 // movq -72(%rbp), %rdx
-	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB45_33:
-	LONG $0x287c41c4; WORD $0x2404 // vmovaps (%r12), %ymm8
-	LONG $0x287c41c4; WORD $0x244c; BYTE $0x20 // vmovaps 32(%r12), %ymm9
-	LONG $0x187d62c4; BYTE $0x12 // vbroadcastss (%rdx), %ymm10
-	LONG $0xb82dc2c4; BYTE $0xf9 // vfmadd231ps %ymm9, %ymm10, %ymm7
-	LONG $0xb83dc2c4; BYTE $0xf2 // vfmadd231ps %ymm10, %ymm8, %ymm6
-	LONG $0x187d62c4; WORD $0x0452 // vbroadcastss 4(%rdx), %ymm10
-	LONG $0xb82dc2c4; BYTE $0xe9 // vfmadd231ps %ymm9, %ymm10, %ymm5
-	LONG $0xb83dc2c4; BYTE $0xe2 // vfmadd231ps %ymm10, %ymm8, %ymm4
-	LONG $0x187d62c4; WORD $0x0852 // vbroadcastss 8(%rdx), %ymm10
-	LONG $0xb82dc2c4; BYTE $0xd9 // vfmadd231ps %ymm9, %ymm10, %ymm3
-	LONG $0xb83dc2c4; BYTE $0xd2 // vfmadd231ps %ymm10, %ymm8, %ymm2
-	LONG $0x187d62c4; WORD $0x0c52 // vbroadcastss 12(%rdx), %ymm10
-	LONG $0xb82dc2c4; BYTE $0xc9 // vfmadd231ps %ymm9, %ymm10, %ymm1
-	LONG $0xb82dc2c4; BYTE $0xc0 // vfmadd231ps %ymm8, %ymm10, %ymm0
-	LONG $0x18c28348 // addq $24, %rdx
-	WORD $0x0149; BYTE $0xc4 // addq %rax, %r12
-	WORD $0xff49; BYTE $0xcd // decq %r13
-	WORD $0xa875 // jne .LBB45_33
-	LONG $0xfffecfe9; BYTE $0xff // jmp .LBB45_31
-	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_16:
-	LONG $0x02fd8349 // cmpq $2, %r13
-	LONG $0x01238d0f; WORD $0x0000 // jge .LBB45_34
-	WORD $0xc031 // xorl %eax, %eax
-	// .LBB45_18:
-	WORD $0x394c; BYTE $0xe8 // cmpq %r13, %rax
-	LONG $0xf8cb8d0f; WORD $0xffff // jge .LBB45_43
-	WORD $0x8949; BYTE $0xc6 // movq %rax, %r14
-	LONG $0x01ce8349 // orq $1, %r14
-	LONG $0xd0558b48 // movq -48(%rbp), %rdx
-	LONG $0x304a8b48 // movq 48(%rdx), %rcx
-	LONG $0x50528b48 // movq 80(%rdx), %rdx
-	LONG $0xa0758b48 // movq -96(%rbp), %rsi
-	LONG $0xf2af0f48 // imulq %rdx, %rsi
-	LONG $0xc0750348 // addq -64(%rbp), %rsi
-	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
-	LONG $0x7daf0f48; BYTE $0xa8 // imulq -88(%rbp), %rdi
-	WORD $0x8949; BYTE $0xc8 // movq %rcx, %r8
-	LONG $0x45af0f4c; BYTE $0xb0 // imulq -80(%rbp), %r8
-	WORD $0x8949; BYTE $0xc1 // movq %rax, %r9
-	LONG $0x06e1c149 // shlq $6, %r9
-	LONG $0xc84d034c // addq -56(%rbp), %r9
+	LONG $0x18858948; WORD $0xffff; BYTE $0xff // movq %rax, -232(%rbp)
+	LONG $0x06e0c149 // shlq $6, %r8
+	LONG $0x4885894c; WORD $0xffff; BYTE $0xff // movq %r8, -184(%rbp)
+	LONG $0x06e2c149 // shlq $6, %r10
+	LONG $0x0095894c; WORD $0xffff; BYTE $0xff // movq %r10, -256(%rbp)
+	LONG $0x06e3c149 // shlq $6, %r11
+	LONG $0x089d894c; WORD $0xffff; BYTE $0xff // movq %r11, -248(%rbp)
+	LONG $0x06e3c148 // shlq $6, %rbx
+	LONG $0x109d8948; WORD $0xffff; BYTE $0xff // movq %rbx, -240(%rbp)
 	LONG $0x06e1c148 // shlq $6, %rcx
-	WORD $0x6ceb // jmp .LBB45_20
+	LONG $0x508d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -176(%rbp)
+	LONG $0x986d8b4c // movq -104(%rbp), %r13
+	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
+	LONG $0x9075894c // movq %r14, -112(%rbp)
+	LONG $0x00017ce9; BYTE $0x00 // jmp .LBB44_10
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_21:
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	// .LBB45_42:
-	LONG $0x07348d4c // leaq (%rdi,%rax), %r14
-	LONG $0x06e6c149 // shlq $6, %r14
-	LONG $0x596c81c4; WORD $0x3214 // vmulps (%r10,%r14), %ymm2, %ymm2
-	LONG $0x596481c4; WORD $0x325c; BYTE $0x20 // vmulps 32(%r10,%r14), %ymm3, %ymm3
-	LONG $0x297ca1c4; WORD $0x335c; BYTE $0x20 // vmovaps %ymm3, 32(%rbx,%r14)
-	LONG $0x297ca1c4; WORD $0x3314 // vmovaps %ymm2, (%rbx,%r14)
-	WORD $0x014c; BYTE $0xc0 // addq %r8, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x5974c1c4; WORD $0x024c; BYTE $0x20 // vmulps 32(%r10,%rax), %ymm1, %ymm1
-	LONG $0x597cc1c4; WORD $0x0204 // vmulps (%r10,%rax), %ymm0, %ymm0
-	LONG $0x0429fcc5; BYTE $0x03 // vmovaps %ymm0, (%rbx,%rax)
-	LONG $0x4c29fcc5; WORD $0x2003 // vmovaps %ymm1, 32(%rbx,%rax)
-	LONG $0x01738d4d // leaq 1(%r11), %r14
-	LONG $0x40c18349 // addq $64, %r9
-	WORD $0x894c; BYTE $0xd8 // movq %r11, %rax
-	WORD $0x394d; BYTE $0xeb // cmpq %r13, %r11
-	LONG $0xf81f840f; WORD $0xffff // je .LBB45_43
-	// .LBB45_20:
-	WORD $0x894d; BYTE $0xf3 // movq %r14, %r11
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
-	WORD $0x937e // jle .LBB45_21
-	WORD $0x894d; BYTE $0xce // movq %r9, %r14
-	WORD $0x8949; BYTE $0xd7 // movq %rdx, %r15
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	WORD $0x8949; BYTE $0xf4 // movq %rsi, %r12
+	// .LBB44_29:
+	LONG $0x40476348 // movslq 64(%rdi), %rax
+	LONG $0x209d8b48; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %rbx
+	WORD $0x8949; BYTE $0xda // movq %rbx, %r10
+	LONG $0xd0af0f4c // imulq %rax, %r10
+	WORD $0x014d; BYTE $0xf2 // addq %r14, %r10
+	LONG $0x445f634c // movslq 68(%rdi), %r11
+	LONG $0xa0658b4c // movq -96(%rbp), %r12
+	LONG $0xdcaf0f4d // imulq %r12, %r11
+	LONG $0x484f6348 // movslq 72(%rdi), %rcx
+	LONG $0xd9af0f48 // imulq %rcx, %rbx
+	LONG $0x705f0348 // addq 112(%rdi), %rbx
+	LONG $0x1a048d4f // leaq (%r10,%r11), %r8
+	LONG $0x4c77634c // movslq 76(%rdi), %r14
+	LONG $0xf4af0f4d // imulq %r12, %r14
+	LONG $0x333c8d4e // leaq (%rbx,%r14), %r15
+	LONG $0x287c01c4; WORD $0x1324 // vmovaps (%r11,%r10), %ymm12
+	LONG $0x287c01c4; WORD $0x136c; BYTE $0x20 // vmovaps 32(%r11,%r10), %ymm13
+	LONG $0xa81542c4; WORD $0x1e5c; BYTE $0x20 // vfmadd213ps 32(%r14,%rbx), %ymm13, %ymm11
+	LONG $0xa81dc2c4; WORD $0x1e24 // vfmadd213ps (%r14,%rbx), %ymm12, %ymm4
+	LONG $0x287c21c4; WORD $0x0024 // vmovaps (%rax,%r8), %ymm12
+	LONG $0x287c21c4; WORD $0x006c; BYTE $0x20 // vmovaps 32(%rax,%r8), %ymm13
+	LONG $0xa81522c4; WORD $0x3954; BYTE $0x20 // vfmadd213ps 32(%rcx,%r15), %ymm13, %ymm10
+	LONG $0xa81da2c4; WORD $0x391c // vfmadd213ps (%rcx,%r15), %ymm12, %ymm3
+	LONG $0x287c41c4; WORD $0x4024 // vmovaps (%r8,%rax,2), %ymm12
+	LONG $0x287c41c4; WORD $0x406c; BYTE $0x20 // vmovaps 32(%r8,%rax,2), %ymm13
+	LONG $0xa81542c4; WORD $0x4f4c; BYTE $0x20 // vfmadd213ps 32(%r15,%rcx,2), %ymm13, %ymm9
+	LONG $0xa81dc2c4; WORD $0x4f14 // vfmadd213ps (%r15,%rcx,2), %ymm12, %ymm2
+	LONG $0x40148d4c // leaq (%rax,%rax,2), %r10
+	LONG $0x287c01c4; WORD $0x1024 // vmovaps (%r8,%r10), %ymm12
+	LONG $0x287c01c4; WORD $0x106c; BYTE $0x20 // vmovaps 32(%r8,%r10), %ymm13
+	LONG $0x49148d4c // leaq (%rcx,%rcx,2), %r10
+	LONG $0xa81502c4; WORD $0x1744; BYTE $0x20 // vfmadd213ps 32(%r15,%r10), %ymm13, %ymm8
+	LONG $0xa81d82c4; WORD $0x170c // vfmadd213ps (%r15,%r10), %ymm12, %ymm1
+	LONG $0x287c41c4; WORD $0x8024 // vmovaps (%r8,%rax,4), %ymm12
+	LONG $0x287c41c4; WORD $0x806c; BYTE $0x20 // vmovaps 32(%r8,%rax,4), %ymm13
+	LONG $0xa815c2c4; WORD $0x8f7c; BYTE $0x20 // vfmadd213ps 32(%r15,%rcx,4), %ymm13, %ymm7
+	LONG $0xa81dc2c4; WORD $0x8f04 // vfmadd213ps (%r15,%rcx,4), %ymm12, %ymm0
+	LONG $0x80048d48 // leaq (%rax,%rax,4), %rax
+	LONG $0x287c41c4; WORD $0x0024 // vmovaps (%r8,%rax), %ymm12
+	LONG $0x287c41c4; WORD $0x006c; BYTE $0x20 // vmovaps 32(%r8,%rax), %ymm13
+	LONG $0x89048d48 // leaq (%rcx,%rcx,4), %rax
+	LONG $0xa815c2c4; WORD $0x0774; BYTE $0x20 // vfmadd213ps 32(%r15,%rax), %ymm13, %ymm6
+	LONG $0xa81dc2c4; WORD $0x072c // vfmadd213ps (%r15,%rax), %ymm12, %ymm5
+	LONG $0xa86d8b4c // movq -88(%rbp), %r13
+	// .LBB44_30:
+	LONG $0xb0750348 // addq -80(%rbp), %rsi
+	LONG $0x18858b48; WORD $0xffff; BYTE $0xff // movq -232(%rbp), %rax
+	LONG $0x2429fcc5; BYTE $0x30 // vmovaps %ymm4, (%rax,%rsi)
+	LONG $0x5c297cc5; WORD $0x2030 // vmovaps %ymm11, 32(%rax,%rsi)
+	LONG $0x48858b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rax
+	LONG $0x1c29fcc5; BYTE $0x30 // vmovaps %ymm3, (%rax,%rsi)
+	LONG $0x54297cc5; WORD $0x2030 // vmovaps %ymm10, 32(%rax,%rsi)
+	LONG $0x00858b48; WORD $0xffff; BYTE $0xff // movq -256(%rbp), %rax
+	LONG $0x1429fcc5; BYTE $0x30 // vmovaps %ymm2, (%rax,%rsi)
+	LONG $0x4c297cc5; WORD $0x2030 // vmovaps %ymm9, 32(%rax,%rsi)
+	LONG $0x08858b48; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %rax
+	LONG $0x0c29fcc5; BYTE $0x30 // vmovaps %ymm1, (%rax,%rsi)
+	LONG $0x44297cc5; WORD $0x2030 // vmovaps %ymm8, 32(%rax,%rsi)
+	LONG $0x10858b48; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %rax
+	LONG $0x0429fcc5; BYTE $0x30 // vmovaps %ymm0, (%rax,%rsi)
+	LONG $0x7c29fcc5; WORD $0x2030 // vmovaps %ymm7, 32(%rax,%rsi)
+	LONG $0x50858b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rax
+	LONG $0x2c29fcc5; BYTE $0x30 // vmovaps %ymm5, (%rax,%rsi)
+	LONG $0x7429fcc5; WORD $0x2030 // vmovaps %ymm6, 32(%rax,%rsi)
+	WORD $0xff49; BYTE $0xc4 // incq %r12
+	LONG $0x40c58349 // addq $64, %r13
+	LONG $0xb85d8b4c // movq -72(%rbp), %r11
+	WORD $0x394d; BYTE $0xdc // cmpq %r11, %r12
+	LONG $0xfd5f840f; WORD $0xffff // je .LBB44_14
+	// .LBB44_10:
+	LONG $0xa065894c // movq %r12, -96(%rbp)
+	WORD $0x894c; BYTE $0xe6 // movq %r12, %rsi
+	LONG $0x88458b48 // movq -120(%rbp), %rax
+	LONG $0xc04d8b48 // movq -64(%rbp), %rcx
+	LONG $0x187de2c4; WORD $0x0824 // vbroadcastss (%rax,%rcx), %ymm4
+	LONG $0x187de2c4; WORD $0x085c; BYTE $0x04 // vbroadcastss 4(%rax,%rcx), %ymm3
+	LONG $0x187de2c4; WORD $0x0854; BYTE $0x08 // vbroadcastss 8(%rax,%rcx), %ymm2
+	LONG $0x187de2c4; WORD $0x084c; BYTE $0x0c // vbroadcastss 12(%rax,%rcx), %ymm1
+	LONG $0x187de2c4; WORD $0x0844; BYTE $0x10 // vbroadcastss 16(%rax,%rcx), %ymm0
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0x187de2c4; WORD $0x086c; BYTE $0x14 // vbroadcastss 20(%rax,%rcx), %ymm5
+	LONG $0x04f98349 // cmpq $4, %r9
+	LONG $0xa86d894c // movq %r13, -88(%rbp)
+	WORD $0x397d // jge .LBB44_23
+	LONG $0x98458b48 // movq -104(%rbp), %rax
+	LONG $0x302c8d4c // leaq (%rax,%rsi), %r13
+	LONG $0xf528fcc5 // vmovaps %ymm5, %ymm6
+	LONG $0xf828fcc5 // vmovaps %ymm0, %ymm7
+	LONG $0xc1287cc5 // vmovaps %ymm1, %ymm8
+	LONG $0xca287cc5 // vmovaps %ymm2, %ymm9
+	LONG $0xd3287cc5 // vmovaps %ymm3, %ymm10
+	LONG $0xdc287cc5 // vmovaps %ymm4, %ymm11
+	WORD $0xff31 // xorl %edi, %edi
+	LONG $0xc87d8b4c // movq -56(%rbp), %r15
+	LONG $0x000247e9; BYTE $0x00 // jmp .LBB44_12
 	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB45_41:
-	LONG $0x287cc1c4; BYTE $0x26 // vmovaps (%r14), %ymm4
-	LONG $0x287cc1c4; WORD $0x206e // vmovaps 32(%r14), %ymm5
-	LONG $0x187dc2c4; WORD $0x2434 // vbroadcastss (%r12), %ymm6
+	// .LBB44_23:
+	LONG $0x30778b4c // movq 48(%rdi), %r14
+	WORD $0x894d; BYTE $0xf0 // movq %r14, %r8
+	LONG $0x08e0c149 // shlq $8, %r8
+	WORD $0x894c; BYTE $0xf0 // movq %r14, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x400c8d48 // leaq (%rax,%rax,2), %rcx
+	LONG $0x07e6c149 // shlq $7, %r14
+	LONG $0xd09d8b48; WORD $0xfffe; BYTE $0xff // movq -304(%rbp), %rbx
+	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
+	LONG $0xf528fcc5 // vmovaps %ymm5, %ymm6
+	LONG $0xf828fcc5 // vmovaps %ymm0, %ymm7
+	LONG $0xc1287cc5 // vmovaps %ymm1, %ymm8
+	LONG $0xca287cc5 // vmovaps %ymm2, %ymm9
+	LONG $0xd3287cc5 // vmovaps %ymm3, %ymm10
+	LONG $0xdc287cc5 // vmovaps %ymm4, %ymm11
+	LONG $0xc87d8b4c // movq -56(%rbp), %r15
+	// .LBB44_24:
+	LONG $0xc04b180f // prefetcht0 -64(%rbx)
+	LONG $0x187d42c4; BYTE $0x37 // vbroadcastss (%r15), %ymm14
+	LONG $0x287c41c4; WORD $0x006d // vmovaps (%r13), %ymm13
+	LONG $0x287c41c4; WORD $0x2065 // vmovaps 32(%r13), %ymm12
+	LONG $0xb80dc2c4; BYTE $0xe5 // vfmadd231ps %ymm13, %ymm14, %ymm4
+	LONG $0xb81d42c4; BYTE $0xde // vfmadd231ps %ymm14, %ymm12, %ymm11
+	LONG $0x187d02c4; WORD $0x8f34 // vbroadcastss (%r15,%r9,4), %ymm14
+	LONG $0x17248d4d // leaq (%r15,%rdx), %r12
+	LONG $0xb80dc2c4; BYTE $0xdd // vfmadd231ps %ymm13, %ymm14, %ymm3
+	LONG $0xb81d42c4; BYTE $0xd6 // vfmadd231ps %ymm14, %ymm12, %ymm10
+	WORD $0x0149; BYTE $0xd4 // addq %rdx, %r12
+	LONG $0x187d02c4; WORD $0xcf34 // vbroadcastss (%r15,%r9,8), %ymm14
+	LONG $0xb80dc2c4; BYTE $0xd5 // vfmadd231ps %ymm13, %ymm14, %ymm2
+	LONG $0xb81d42c4; BYTE $0xce // vfmadd231ps %ymm14, %ymm12, %ymm9
+	LONG $0x143c8d49 // leaq (%r12,%rdx), %rdi
+	LONG $0x187d02c4; WORD $0x8c34 // vbroadcastss (%r12,%r9,4), %ymm14
+	LONG $0xb80dc2c4; BYTE $0xcd // vfmadd231ps %ymm13, %ymm14, %ymm1
+	LONG $0xb81d42c4; BYTE $0xc6 // vfmadd231ps %ymm14, %ymm12, %ymm8
+	LONG $0x17148d4c // leaq (%rdi,%rdx), %r10
+	LONG $0x187d02c4; WORD $0xcc34 // vbroadcastss (%r12,%r9,8), %ymm14
+	LONG $0xb80dc2c4; BYTE $0xc5 // vfmadd231ps %ymm13, %ymm14, %ymm0
+	LONG $0xb81dc2c4; BYTE $0xfe // vfmadd231ps %ymm14, %ymm12, %ymm7
+	LONG $0x187d02c4; WORD $0x8a34 // vbroadcastss (%r10,%r9,4), %ymm14
+	LONG $0xb80dc2c4; BYTE $0xed // vfmadd231ps %ymm13, %ymm14, %ymm5
+	LONG $0xb80dc2c4; BYTE $0xf4 // vfmadd231ps %ymm12, %ymm14, %ymm6
+	LONG $0x187d42c4; WORD $0x0467 // vbroadcastss 4(%r15), %ymm12
+	LONG $0x287c41c4; WORD $0x056c; BYTE $0x00 // vmovaps (%r13,%rax), %ymm13
+	LONG $0x287c41c4; WORD $0x0574; BYTE $0x20 // vmovaps 32(%r13,%rax), %ymm14
+	LONG $0xb81d42c4; BYTE $0xde // vfmadd231ps %ymm14, %ymm12, %ymm11
+	LONG $0xb815c2c4; BYTE $0xe4 // vfmadd231ps %ymm12, %ymm13, %ymm4
+	LONG $0x187d02c4; WORD $0x8f64; BYTE $0x04 // vbroadcastss 4(%r15,%r9,4), %ymm12
+	LONG $0xb81d42c4; BYTE $0xd6 // vfmadd231ps %ymm14, %ymm12, %ymm10
+	LONG $0xb815c2c4; BYTE $0xdc // vfmadd231ps %ymm12, %ymm13, %ymm3
+	LONG $0x187d02c4; WORD $0xcf64; BYTE $0x04 // vbroadcastss 4(%r15,%r9,8), %ymm12
+	LONG $0xb81d42c4; BYTE $0xce // vfmadd231ps %ymm14, %ymm12, %ymm9
+	LONG $0xb815c2c4; BYTE $0xd4 // vfmadd231ps %ymm12, %ymm13, %ymm2
+	LONG $0x187d02c4; WORD $0x8c64; BYTE $0x04 // vbroadcastss 4(%r12,%r9,4), %ymm12
+	LONG $0xb81d42c4; BYTE $0xc6 // vfmadd231ps %ymm14, %ymm12, %ymm8
+	LONG $0xb815c2c4; BYTE $0xcc // vfmadd231ps %ymm12, %ymm13, %ymm1
+	LONG $0x187d02c4; WORD $0xcc64; BYTE $0x04 // vbroadcastss 4(%r12,%r9,8), %ymm12
+	LONG $0xb81dc2c4; BYTE $0xfe // vfmadd231ps %ymm14, %ymm12, %ymm7
+	LONG $0xb815c2c4; BYTE $0xc4 // vfmadd231ps %ymm12, %ymm13, %ymm0
+	LONG $0x187d22c4; WORD $0xcf64; BYTE $0x04 // vbroadcastss 4(%rdi,%r9,8), %ymm12
+	LONG $0xb81dc2c4; BYTE $0xf6 // vfmadd231ps %ymm14, %ymm12, %ymm6
+	LONG $0xb81dc2c4; BYTE $0xed // vfmadd231ps %ymm13, %ymm12, %ymm5
+	LONG $0x187d42c4; WORD $0x0867 // vbroadcastss 8(%r15), %ymm12
+	LONG $0x287c01c4; WORD $0x356c; BYTE $0x00 // vmovaps (%r13,%r14), %ymm13
+	LONG $0x287c01c4; WORD $0x3574; BYTE $0x20 // vmovaps 32(%r13,%r14), %ymm14
+	LONG $0xb81dc2c4; BYTE $0xe5 // vfmadd231ps %ymm13, %ymm12, %ymm4
+	LONG $0xb80d42c4; BYTE $0xdc // vfmadd231ps %ymm12, %ymm14, %ymm11
+	LONG $0x187d02c4; WORD $0x8f64; BYTE $0x08 // vbroadcastss 8(%r15,%r9,4), %ymm12
+	LONG $0xb81dc2c4; BYTE $0xdd // vfmadd231ps %ymm13, %ymm12, %ymm3
+	LONG $0xb80d42c4; BYTE $0xd4 // vfmadd231ps %ymm12, %ymm14, %ymm10
+	LONG $0x187d02c4; WORD $0xcf64; BYTE $0x08 // vbroadcastss 8(%r15,%r9,8), %ymm12
+	LONG $0xb81dc2c4; BYTE $0xd5 // vfmadd231ps %ymm13, %ymm12, %ymm2
+	LONG $0xb80d42c4; BYTE $0xcc // vfmadd231ps %ymm12, %ymm14, %ymm9
+	LONG $0x187d02c4; WORD $0x8c64; BYTE $0x08 // vbroadcastss 8(%r12,%r9,4), %ymm12
+	LONG $0xb81dc2c4; BYTE $0xcd // vfmadd231ps %ymm13, %ymm12, %ymm1
+	LONG $0xb80d42c4; BYTE $0xc4 // vfmadd231ps %ymm12, %ymm14, %ymm8
+	LONG $0x187d02c4; WORD $0xcc64; BYTE $0x08 // vbroadcastss 8(%r12,%r9,8), %ymm12
+	LONG $0xb81dc2c4; BYTE $0xc5 // vfmadd231ps %ymm13, %ymm12, %ymm0
+	LONG $0xb80dc2c4; BYTE $0xfc // vfmadd231ps %ymm12, %ymm14, %ymm7
+	LONG $0x187d22c4; WORD $0xcf64; BYTE $0x08 // vbroadcastss 8(%rdi,%r9,8), %ymm12
+	WORD $0x180f; BYTE $0x0b // prefetcht0 (%rbx)
+	LONG $0xb81dc2c4; BYTE $0xed // vfmadd231ps %ymm13, %ymm12, %ymm5
+	LONG $0x187d42c4; WORD $0x0c6f // vbroadcastss 12(%r15), %ymm13
+	LONG $0xb81dc2c4; BYTE $0xf6 // vfmadd231ps %ymm14, %ymm12, %ymm6
+	LONG $0x287c41c4; WORD $0x0d64; BYTE $0x00 // vmovaps (%r13,%rcx), %ymm12
+	LONG $0x287c41c4; WORD $0x0d74; BYTE $0x20 // vmovaps 32(%r13,%rcx), %ymm14
+	LONG $0xb81542c4; BYTE $0xde // vfmadd231ps %ymm14, %ymm13, %ymm11
+	LONG $0xb81dc2c4; BYTE $0xe5 // vfmadd231ps %ymm13, %ymm12, %ymm4
+	LONG $0x187d02c4; WORD $0x8f6c; BYTE $0x0c // vbroadcastss 12(%r15,%r9,4), %ymm13
+	LONG $0xb81542c4; BYTE $0xd6 // vfmadd231ps %ymm14, %ymm13, %ymm10
+	LONG $0xb81dc2c4; BYTE $0xdd // vfmadd231ps %ymm13, %ymm12, %ymm3
+	LONG $0x187d02c4; WORD $0xcf6c; BYTE $0x0c // vbroadcastss 12(%r15,%r9,8), %ymm13
+	LONG $0xb81542c4; BYTE $0xce // vfmadd231ps %ymm14, %ymm13, %ymm9
+	LONG $0xb81dc2c4; BYTE $0xd5 // vfmadd231ps %ymm13, %ymm12, %ymm2
+	LONG $0x187d02c4; WORD $0x8c6c; BYTE $0x0c // vbroadcastss 12(%r12,%r9,4), %ymm13
+	LONG $0xb81542c4; BYTE $0xc6 // vfmadd231ps %ymm14, %ymm13, %ymm8
+	LONG $0xb81dc2c4; BYTE $0xcd // vfmadd231ps %ymm13, %ymm12, %ymm1
+	LONG $0x187d02c4; WORD $0xcc6c; BYTE $0x0c // vbroadcastss 12(%r12,%r9,8), %ymm13
+	LONG $0xb815c2c4; BYTE $0xfe // vfmadd231ps %ymm14, %ymm13, %ymm7
+	LONG $0xb81dc2c4; BYTE $0xc5 // vfmadd231ps %ymm13, %ymm12, %ymm0
+	LONG $0x187d22c4; WORD $0xcf6c; BYTE $0x0c // vbroadcastss 12(%rdi,%r9,8), %ymm13
+	LONG $0xb815c2c4; BYTE $0xf6 // vfmadd231ps %ymm14, %ymm13, %ymm6
+	LONG $0xb815c2c4; BYTE $0xec // vfmadd231ps %ymm12, %ymm13, %ymm5
+	LONG $0x10c78349 // addq $16, %r15
+	LONG $0x047b8d49 // leaq 4(%r11), %rdi
+	LONG $0x08c38349 // addq $8, %r11
+	LONG $0x60c38348 // addq $96, %rbx
+	WORD $0x014d; BYTE $0xc5 // addq %r8, %r13
+	WORD $0x394d; BYTE $0xcb // cmpq %r9, %r11
+	WORD $0x8949; BYTE $0xfb // movq %rdi, %r11
+	LONG $0xfe078e0f; WORD $0xffff // jle .LBB44_24
+	// .LBB44_12:
+	WORD $0x894c; BYTE $0xc8 // movq %r9, %rax
+	WORD $0x2948; BYTE $0xf8 // subq %rdi, %rax
+	LONG $0x00bb8e0f; WORD $0x0000 // jle .LBB44_13
+	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
+	LONG $0x304f8b48 // movq 48(%rdi), %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
+	LONG $0x90758b4c // movq -112(%rbp), %r14
+	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
+	// .LBB44_26:
+	LONG $0x187d02c4; WORD $0x9734 // vbroadcastss (%r15,%r10,4), %ymm14
+	LONG $0x97048d4f // leaq (%r15,%r10,4), %r8
+	LONG $0x287c41c4; WORD $0x0065 // vmovaps (%r13), %ymm12
+	LONG $0x287c41c4; WORD $0x206d // vmovaps 32(%r13), %ymm13
+	LONG $0xb80d42c4; BYTE $0xdd // vfmadd231ps %ymm13, %ymm14, %ymm11
+	LONG $0xb81dc2c4; BYTE $0xe6 // vfmadd231ps %ymm14, %ymm12, %ymm4
+	LONG $0x187d22c4; WORD $0x0234 // vbroadcastss (%rdx,%r8), %ymm14
+	WORD $0x0149; BYTE $0xd0 // addq %rdx, %r8
+	LONG $0xb80d42c4; BYTE $0xd5 // vfmadd231ps %ymm13, %ymm14, %ymm10
+	LONG $0xb81dc2c4; BYTE $0xde // vfmadd231ps %ymm14, %ymm12, %ymm3
+	LONG $0x187d22c4; WORD $0x0234 // vbroadcastss (%rdx,%r8), %ymm14
+	WORD $0x0149; BYTE $0xd0 // addq %rdx, %r8
+	LONG $0xb80d42c4; BYTE $0xcd // vfmadd231ps %ymm13, %ymm14, %ymm9
+	LONG $0x187d22c4; WORD $0x023c // vbroadcastss (%rdx,%r8), %ymm15
+	LONG $0xb81dc2c4; BYTE $0xd6 // vfmadd231ps %ymm14, %ymm12, %ymm2
+	WORD $0x0149; BYTE $0xd0 // addq %rdx, %r8
+	LONG $0xb80542c4; BYTE $0xc5 // vfmadd231ps %ymm13, %ymm15, %ymm8
+	LONG $0xb81dc2c4; BYTE $0xcf // vfmadd231ps %ymm15, %ymm12, %ymm1
+	LONG $0x187d22c4; WORD $0x0234 // vbroadcastss (%rdx,%r8), %ymm14
+	WORD $0x0149; BYTE $0xd0 // addq %rdx, %r8
+	LONG $0xb80dc2c4; BYTE $0xfd // vfmadd231ps %ymm13, %ymm14, %ymm7
+	LONG $0xb81dc2c4; BYTE $0xc6 // vfmadd231ps %ymm14, %ymm12, %ymm0
+	LONG $0x187d22c4; WORD $0x0234 // vbroadcastss (%rdx,%r8), %ymm14
+	LONG $0xb80dc2c4; BYTE $0xf5 // vfmadd231ps %ymm13, %ymm14, %ymm6
+	LONG $0xb80dc2c4; BYTE $0xec // vfmadd231ps %ymm12, %ymm14, %ymm5
+	WORD $0xff49; BYTE $0xc2 // incq %r10
+	WORD $0x0149; BYTE $0xcd // addq %rcx, %r13
+	WORD $0x394c; BYTE $0xd0 // cmpq %r10, %rax
+	LONG $0xff75850f; WORD $0xffff // jne .LBB44_26
+	WORD $0x854d; BYTE $0xf6 // testq %r14, %r14
+	LONG $0xfb1c850f; WORD $0xffff // jne .LBB44_29
+	WORD $0x1beb // jmp .LBB44_28
+	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB44_13:
+	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
+	LONG $0x90758b4c // movq -112(%rbp), %r14
+	WORD $0x854d; BYTE $0xf6 // testq %r14, %r14
+	LONG $0xfaff850f; WORD $0xffff // jne .LBB44_29
+	// .LBB44_28:
+	LONG $0xa86d8b4c // movq -88(%rbp), %r13
+	LONG $0xa0658b4c // movq -96(%rbp), %r12
+	LONG $0xfffbdfe9; BYTE $0xff // jmp .LBB44_30
+	WORD $0x9066 // nothing, up to a multiple of 16
+	// .LBB44_15:
+	QUAD $0x04ffffff38bd8348 // cmpq $4, -200(%rbp)
+	LONG $0xf9328f0f; WORD $0xffff // jg .LBB44_53
+	QUAD $0x02ffffff38bd8348 // cmpq $2, -200(%rbp)
+	LONG $0x02f48e0f; WORD $0x0000 // jle .LBB44_17
+	LONG $0xb87d8348; BYTE $0x00 // cmpq $0, -72(%rbp)
+	LONG $0xf9198e0f; WORD $0xffff // jle .LBB44_53
+	LONG $0xd0458b48 // movq -48(%rbp), %rax
+	LONG $0x30788b48 // movq 48(%rax), %rdi
+	LONG $0x50488b48 // movq 80(%rax), %rcx
+	LONG $0x80558b48 // movq -128(%rbp), %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x30b58b48; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %rsi
+	WORD $0x0148; BYTE $0xf2 // addq %rsi, %rdx
+	LONG $0x68488b4c // movq 104(%rax), %r9
+	LONG $0x70858b4c; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %r8
+	QUAD $0xffffff6085af0f4c // imulq -160(%rbp), %r8
+	LONG $0xe8858b48; WORD $0xfffe; BYTE $0xff // movq -280(%rbp), %rax
+	WORD $0x0149; BYTE $0xc0 // addq %rax, %r8
+	LONG $0x1085894c; WORD $0xffff; BYTE $0xff // movq %r8, -240(%rbp)
+	WORD $0x8949; BYTE $0xfa // movq %rdi, %r10
+	LONG $0xd0af0f4c // imulq %rax, %r10
+	WORD $0x8948; BYTE $0xf8 // movq %rdi, %rax
+	QUAD $0xfffffef085af0f48 // imulq -272(%rbp), %rax
+	WORD $0x8949; BYTE $0xfb // movq %rdi, %r11
+	QUAD $0xfffffeb09daf0f4c // imulq -336(%rbp), %r11
+	WORD $0x8948; BYTE $0xfb // movq %rdi, %rbx
+	QUAD $0xfffffeb89daf0f48 // imulq -328(%rbp), %rbx
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0xc0b58b4c; WORD $0xfffe; BYTE $0xff // movq -320(%rbp), %r14
+	LONG $0xf1af0f4c // imulq %rcx, %r14
+	WORD $0x0149; BYTE $0xf6 // addq %rsi, %r14
+	LONG $0xc8bd8b4c; WORD $0xfffe; BYTE $0xff // movq -312(%rbp), %r15
+	LONG $0xf9af0f4c // imulq %rcx, %r15
+	WORD $0x0149; BYTE $0xf7 // addq %rsi, %r15
+	LONG $0xf8a58b4c; WORD $0xfffe; BYTE $0xff // movq -264(%rbp), %r12
+	LONG $0xe1af0f4c // imulq %rcx, %r12
+	WORD $0x0149; BYTE $0xf4 // addq %rsi, %r12
+	LONG $0x0001b841; WORD $0x0000 // movl $1, %r8d
+	LONG $0x06e2c149 // shlq $6, %r10
+	LONG $0xc055894c // movq %r10, -64(%rbp)
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0xc8458948 // movq %rax, -56(%rbp)
+	LONG $0x06e3c149 // shlq $6, %r11
+	LONG $0x905d894c // movq %r11, -112(%rbp)
+	LONG $0x06e3c148 // shlq $6, %rbx
+	LONG $0x489d8948; WORD $0xffff; BYTE $0xff // movq %rbx, -184(%rbp)
+	LONG $0x98558b4c // movq -104(%rbp), %r10
+	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
+	LONG $0x00bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -256(%rbp)
+	LONG $0x088d894c; WORD $0xffff; BYTE $0xff // movq %r9, -248(%rbp)
+	WORD $0x65eb // jmp .LBB44_33
+	BYTE $0x90 // nothing, up to a multiple of 16
+	// .LBB44_39:
+	LONG $0x06e3c149 // shlq $6, %r11
+	LONG $0xb05d034c // addq -80(%rbp), %r11
+	LONG $0xc0458b48 // movq -64(%rbp), %rax
+	LONG $0x297ca1c4; WORD $0x1814 // vmovaps %ymm2, (%rax,%r11)
+	LONG $0x297ca1c4; WORD $0x187c; BYTE $0x20 // vmovaps %ymm7, 32(%rax,%r11)
+	LONG $0xc8458b48 // movq -56(%rbp), %rax
+	LONG $0x297ca1c4; WORD $0x180c // vmovaps %ymm1, (%rax,%r11)
+	LONG $0x297ca1c4; WORD $0x1874; BYTE $0x20 // vmovaps %ymm6, 32(%rax,%r11)
+	LONG $0x90458b48 // movq -112(%rbp), %rax
+	LONG $0x297ca1c4; WORD $0x1804 // vmovaps %ymm0, (%rax,%r11)
+	LONG $0x297ca1c4; WORD $0x186c; BYTE $0x20 // vmovaps %ymm5, 32(%rax,%r11)
+	LONG $0x48858b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rax
+	LONG $0x297ca1c4; WORD $0x181c // vmovaps %ymm3, (%rax,%r11)
+	LONG $0x297ca1c4; WORD $0x1864; BYTE $0x20 // vmovaps %ymm4, 32(%rax,%r11)
+	LONG $0x01438d4c // leaq 1(%rbx), %r8
+	LONG $0x40c28349 // addq $64, %r10
+	WORD $0x8949; BYTE $0xdb // movq %rbx, %r11
+	LONG $0xb85d3b48 // cmpq -72(%rbp), %rbx
+	LONG $0xf7dc840f; WORD $0xffff // je .LBB44_53
+	// .LBB44_33:
+	LONG $0x88458b48 // movq -120(%rbp), %rax
+	LONG $0x80758b48 // movq -128(%rbp), %rsi
+	LONG $0x187de2c4; WORD $0x3014 // vbroadcastss (%rax,%rsi), %ymm2
+	LONG $0x187de2c4; WORD $0x304c; BYTE $0x04 // vbroadcastss 4(%rax,%rsi), %ymm1
+	LONG $0x187de2c4; WORD $0x3044; BYTE $0x08 // vbroadcastss 8(%rax,%rsi), %ymm0
+	WORD $0x894c; BYTE $0xc3 // movq %r8, %rbx
+	LONG $0x187de2c4; WORD $0x305c; BYTE $0x0c // vbroadcastss 12(%rax,%rsi), %ymm3
+	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
+	LONG $0x008d8e0f; WORD $0x0000 // jle .LBB44_34
+	WORD $0x894d; BYTE $0xd5 // movq %r10, %r13
+	LONG $0xe328fcc5 // vmovaps %ymm3, %ymm4
+	LONG $0xe828fcc5 // vmovaps %ymm0, %ymm5
+	LONG $0xf128fcc5 // vmovaps %ymm1, %ymm6
+	LONG $0xfa28fcc5 // vmovaps %ymm2, %ymm7
+	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
+	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_36:
+	LONG $0x287c41c4; WORD $0x0045 // vmovaps (%r13), %ymm8
+	LONG $0x287c41c4; WORD $0x204d // vmovaps 32(%r13), %ymm9
+	LONG $0x187d22c4; WORD $0x8214 // vbroadcastss (%rdx,%r8,4), %ymm10
+	LONG $0xb82dc2c4; BYTE $0xf9 // vfmadd231ps %ymm9, %ymm10, %ymm7
+	LONG $0xb83dc2c4; BYTE $0xd2 // vfmadd231ps %ymm10, %ymm8, %ymm2
+	LONG $0x187d02c4; WORD $0x8414 // vbroadcastss (%r12,%r8,4), %ymm10
+	LONG $0xb82dc2c4; BYTE $0xf1 // vfmadd231ps %ymm9, %ymm10, %ymm6
+	LONG $0xb83dc2c4; BYTE $0xca // vfmadd231ps %ymm10, %ymm8, %ymm1
+	LONG $0x187d02c4; WORD $0x8714 // vbroadcastss (%r15,%r8,4), %ymm10
+	LONG $0xb82dc2c4; BYTE $0xe9 // vfmadd231ps %ymm9, %ymm10, %ymm5
+	LONG $0xb83dc2c4; BYTE $0xc2 // vfmadd231ps %ymm10, %ymm8, %ymm0
+	LONG $0x187d02c4; WORD $0x8614 // vbroadcastss (%r14,%r8,4), %ymm10
+	LONG $0xb82dc2c4; BYTE $0xe1 // vfmadd231ps %ymm9, %ymm10, %ymm4
+	LONG $0xb82dc2c4; BYTE $0xd8 // vfmadd231ps %ymm8, %ymm10, %ymm3
+	WORD $0xff49; BYTE $0xc0 // incq %r8
+	WORD $0x0149; BYTE $0xfd // addq %rdi, %r13
+	WORD $0x394c; BYTE $0xc1 // cmpq %r8, %rcx
+	WORD $0xa975 // jne .LBB44_36
+	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
+	WORD $0x2d75 // jne .LBB44_38
+	LONG $0xfffeefe9; BYTE $0xff // jmp .LBB44_39
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_34:
+	LONG $0xe328fcc5 // vmovaps %ymm3, %ymm4
+	LONG $0xe828fcc5 // vmovaps %ymm0, %ymm5
+	LONG $0xf128fcc5 // vmovaps %ymm1, %ymm6
+	LONG $0xfa28fcc5 // vmovaps %ymm2, %ymm7
+	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
+	LONG $0xfec7840f; WORD $0xffff // je .LBB44_39
+	// .LBB44_38:
+	LONG $0xd0458b48 // movq -48(%rbp), %rax
+	LONG $0x4040634c // movslq 64(%rax), %r8
+	LONG $0x10b58b48; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %rsi
+	LONG $0xa855894c // movq %r10, -88(%rbp)
+	WORD $0x8949; BYTE $0xf2 // movq %rsi, %r10
+	LONG $0xd0af0f4d // imulq %r8, %r10
+	WORD $0x014d; BYTE $0xca // addq %r9, %r10
+	LONG $0xa05d8948 // movq %rbx, -96(%rbp)
+	LONG $0x44586348 // movslq 68(%rax), %rbx
+	LONG $0xdbaf0f49 // imulq %r11, %rbx
+	LONG $0x1a2c8d4d // leaq (%r10,%rbx), %r13
+	LONG $0x4848634c // movslq 72(%rax), %r9
+	WORD $0x8948; BYTE $0xf7 // movq %rsi, %rdi
+	LONG $0xf9af0f49 // imulq %r9, %rdi
+	LONG $0x70780348 // addq 112(%rax), %rdi
+	LONG $0x4c706348 // movslq 76(%rax), %rsi
+	LONG $0xf3af0f49 // imulq %r11, %rsi
+	LONG $0x37048d48 // leaq (%rdi,%rsi), %rax
+	LONG $0x287c21c4; WORD $0x1304 // vmovaps (%rbx,%r10), %ymm8
+	LONG $0x287c21c4; WORD $0x134c; BYTE $0x20 // vmovaps 32(%rbx,%r10), %ymm9
+	LONG $0xa05d8b48 // movq -96(%rbp), %rbx
+	LONG $0xa8558b4c // movq -88(%rbp), %r10
+	LONG $0xa835e2c4; WORD $0x3e7c; BYTE $0x20 // vfmadd213ps 32(%rsi,%rdi), %ymm9, %ymm7
+	LONG $0xa83de2c4; WORD $0x3e14 // vfmadd213ps (%rsi,%rdi), %ymm8, %ymm2
+	LONG $0x00bd8b48; WORD $0xffff; BYTE $0xff // movq -256(%rbp), %rdi
+	LONG $0x287c01c4; WORD $0x2804 // vmovaps (%r8,%r13), %ymm8
+	LONG $0x287c01c4; WORD $0x284c; BYTE $0x20 // vmovaps 32(%r8,%r13), %ymm9
+	LONG $0xa835c2c4; WORD $0x0174; BYTE $0x20 // vfmadd213ps 32(%r9,%rax), %ymm9, %ymm6
+	LONG $0xa83dc2c4; WORD $0x010c // vfmadd213ps (%r9,%rax), %ymm8, %ymm1
+	LONG $0x287c01c4; WORD $0x4544; BYTE $0x00 // vmovaps (%r13,%r8,2), %ymm8
+	LONG $0x287c01c4; WORD $0x454c; BYTE $0x20 // vmovaps 32(%r13,%r8,2), %ymm9
+	LONG $0xa835a2c4; WORD $0x486c; BYTE $0x20 // vfmadd213ps 32(%rax,%r9,2), %ymm9, %ymm5
+	LONG $0xa83da2c4; WORD $0x4804 // vfmadd213ps (%rax,%r9,2), %ymm8, %ymm0
+	LONG $0x40348d4b // leaq (%r8,%r8,2), %rsi
+	LONG $0x287c41c4; WORD $0x3544; BYTE $0x00 // vmovaps (%r13,%rsi), %ymm8
+	LONG $0x287c41c4; WORD $0x354c; BYTE $0x20 // vmovaps 32(%r13,%rsi), %ymm9
+	LONG $0x49348d4b // leaq (%r9,%r9,2), %rsi
+	LONG $0x088d8b4c; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %r9
+	LONG $0xa835e2c4; WORD $0x3064; BYTE $0x20 // vfmadd213ps 32(%rax,%rsi), %ymm9, %ymm4
+	LONG $0xa83de2c4; WORD $0x301c // vfmadd213ps (%rax,%rsi), %ymm8, %ymm3
+	LONG $0xfffdf2e9; BYTE $0xff // jmp .LBB44_39
+	WORD $0x9066 // nothing, up to a multiple of 16
+	// .LBB44_17:
+	LONG $0xb87d8b48 // movq -72(%rbp), %rdi
+	LONG $0x02ff8348 // cmpq $2, %rdi
+	LONG $0x01e38d0f; WORD $0x0000 // jge .LBB44_40
+	WORD $0xc031 // xorl %eax, %eax
+	// .LBB44_19:
+	WORD $0x3948; BYTE $0xf8 // cmpq %rdi, %rax
+	LONG $0xf6178d0f; WORD $0xffff // jge .LBB44_53
+	WORD $0x8949; BYTE $0xc7 // movq %rax, %r15
+	LONG $0x01cf8349 // orq $1, %r15
+	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
+	LONG $0x304f8b48 // movq 48(%rdi), %rcx
+	LONG $0x50578b48 // movq 80(%rdi), %rdx
+	LONG $0x80758b48 // movq -128(%rbp), %rsi
+	LONG $0xf2af0f48 // imulq %rdx, %rsi
+	LONG $0x30858b4c; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %r8
+	WORD $0x014c; BYTE $0xc6 // addq %r8, %rsi
+	LONG $0x684f8b4c // movq 104(%rdi), %r9
+	LONG $0x70958b4c; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %r10
+	QUAD $0xffffff6095af0f4c // imulq -160(%rbp), %r10
+	LONG $0xe8bd8b48; WORD $0xfffe; BYTE $0xff // movq -280(%rbp), %rdi
+	WORD $0x0149; BYTE $0xfa // addq %rdi, %r10
+	LONG $0x9055894c // movq %r10, -112(%rbp)
+	WORD $0x8949; BYTE $0xca // movq %rcx, %r10
+	LONG $0xd7af0f4c // imulq %rdi, %r10
+	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
+	QUAD $0xfffffef0bdaf0f48 // imulq -272(%rbp), %rdi
+	WORD $0x8949; BYTE $0xc3 // movq %rax, %r11
+	LONG $0x06e3c149 // shlq $6, %r11
+	LONG $0x985d034c // addq -104(%rbp), %r11
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0xf89d8b48; WORD $0xfffe; BYTE $0xff // movq -264(%rbp), %rbx
+	LONG $0xdaaf0f48 // imulq %rdx, %rbx
+	WORD $0x014c; BYTE $0xc3 // addq %r8, %rbx
+	LONG $0x06e2c149 // shlq $6, %r10
+	LONG $0xa055894c // movq %r10, -96(%rbp)
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0xc07d8948 // movq %rdi, -64(%rbp)
+	LONG $0xc84d894c // movq %r9, -56(%rbp)
+	WORD $0x47eb // jmp .LBB44_21
+	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
+	// .LBB44_52:
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0xb0450348 // addq -80(%rbp), %rax
+	LONG $0xa07d8b48 // movq -96(%rbp), %rdi
+	LONG $0x0429fcc5; BYTE $0x07 // vmovaps %ymm0, (%rdi,%rax)
+	LONG $0x5c29fcc5; WORD $0x2007 // vmovaps %ymm3, 32(%rdi,%rax)
+	LONG $0xc07d8b48 // movq -64(%rbp), %rdi
+	LONG $0x0c29fcc5; BYTE $0x07 // vmovaps %ymm1, (%rdi,%rax)
+	LONG $0x5429fcc5; WORD $0x2007 // vmovaps %ymm2, 32(%rdi,%rax)
+	LONG $0x017a8d4d // leaq 1(%r10), %r15
+	LONG $0x40c38349 // addq $64, %r11
+	WORD $0x894c; BYTE $0xd0 // movq %r10, %rax
+	LONG $0xb8553b4c // cmpq -72(%rbp), %r10
+	LONG $0xf545840f; WORD $0xffff // je .LBB44_53
+	// .LBB44_21:
+	LONG $0x887d8b48 // movq -120(%rbp), %rdi
+	LONG $0x80458b4c // movq -128(%rbp), %r8
+	LONG $0x187da2c4; WORD $0x0704 // vbroadcastss (%rdi,%r8), %ymm0
+	WORD $0x894d; BYTE $0xfa // movq %r15, %r10
+	LONG $0x187da2c4; WORD $0x074c; BYTE $0x04 // vbroadcastss 4(%rdi,%r8), %ymm1
+	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
+	WORD $0x587e // jle .LBB44_22
+	WORD $0x894d; BYTE $0xdf // movq %r11, %r15
+	LONG $0xd128fcc5 // vmovaps %ymm1, %ymm2
+	LONG $0xd828fcc5 // vmovaps %ymm0, %ymm3
+	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
+	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB44_49:
+	LONG $0x287cc1c4; BYTE $0x27 // vmovaps (%r15), %ymm4
+	LONG $0x287cc1c4; WORD $0x206f // vmovaps 32(%r15), %ymm5
+	LONG $0x187da2c4; WORD $0xa634 // vbroadcastss (%rsi,%r12,4), %ymm6
 	LONG $0xb84de2c4; BYTE $0xdd // vfmadd231ps %ymm5, %ymm6, %ymm3
-	LONG $0xb85de2c4; BYTE $0xd6 // vfmadd231ps %ymm6, %ymm4, %ymm2
-	LONG $0x187dc2c4; WORD $0x2474; BYTE $0x04 // vbroadcastss 4(%r12), %ymm6
-	LONG $0xb84de2c4; BYTE $0xcd // vfmadd231ps %ymm5, %ymm6, %ymm1
-	LONG $0xb84de2c4; BYTE $0xc4 // vfmadd231ps %ymm4, %ymm6, %ymm0
-	LONG $0x18c48349 // addq $24, %r12
-	WORD $0x0149; BYTE $0xce // addq %rcx, %r14
-	WORD $0xff49; BYTE $0xcf // decq %r15
-	WORD $0xc875 // jne .LBB45_41
-	LONG $0xffff3fe9; BYTE $0xff // jmp .LBB45_42
-	// .LBB45_34:
+	LONG $0xb85de2c4; BYTE $0xc6 // vfmadd231ps %ymm6, %ymm4, %ymm0
+	LONG $0x187da2c4; WORD $0xa334 // vbroadcastss (%rbx,%r12,4), %ymm6
+	LONG $0xb84de2c4; BYTE $0xd5 // vfmadd231ps %ymm5, %ymm6, %ymm2
+	LONG $0xb84de2c4; BYTE $0xcc // vfmadd231ps %ymm4, %ymm6, %ymm1
+	WORD $0xff49; BYTE $0xc4 // incq %r12
+	WORD $0x0149; BYTE $0xcf // addq %rcx, %r15
+	WORD $0x394c; BYTE $0xe2 // cmpq %r12, %rdx
+	WORD $0xca75 // jne .LBB44_49
+	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
+	WORD $0x1675 // jne .LBB44_51
+	LONG $0xffff50e9; BYTE $0xff // jmp .LBB44_52
+	// .LBB44_22:
+	LONG $0xd128fcc5 // vmovaps %ymm1, %ymm2
+	LONG $0xd828fcc5 // vmovaps %ymm0, %ymm3
+	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
+	LONG $0xff3f840f; WORD $0xffff // je .LBB44_52
+	// .LBB44_51:
+	LONG $0xa855894c // movq %r10, -88(%rbp)
+	LONG $0xd0558b4c // movq -48(%rbp), %r10
+	LONG $0x407a634d // movslq 64(%r10), %r15
+	LONG $0x907d8b48 // movq -112(%rbp), %rdi
+	WORD $0x8949; BYTE $0xfc // movq %rdi, %r12
+	LONG $0xe7af0f4d // imulq %r15, %r12
+	WORD $0x014d; BYTE $0xcc // addq %r9, %r12
+	LONG $0x446a634d // movslq 68(%r10), %r13
+	LONG $0xe8af0f4c // imulq %rax, %r13
+	LONG $0x4842634d // movslq 72(%r10), %r8
+	LONG $0xf8af0f49 // imulq %r8, %rdi
+	LONG $0x707a0349 // addq 112(%r10), %rdi
+	LONG $0x2c0c8d4f // leaq (%r12,%r13), %r9
+	LONG $0x4c52634d // movslq 76(%r10), %r10
+	LONG $0xd0af0f4c // imulq %rax, %r10
+	LONG $0x17348d4e // leaq (%rdi,%r10), %r14
+	LONG $0x287c81c4; WORD $0x2564; BYTE $0x00 // vmovaps (%r13,%r12), %ymm4
+	LONG $0x287c81c4; WORD $0x256c; BYTE $0x20 // vmovaps 32(%r13,%r12), %ymm5
+	LONG $0xa855c2c4; WORD $0x3a5c; BYTE $0x20 // vfmadd213ps 32(%r10,%rdi), %ymm5, %ymm3
+	LONG $0xa85dc2c4; WORD $0x3a04 // vfmadd213ps (%r10,%rdi), %ymm4, %ymm0
+	LONG $0xa8558b4c // movq -88(%rbp), %r10
+	LONG $0x287c81c4; WORD $0x0f24 // vmovaps (%r15,%r9), %ymm4
+	LONG $0x287c81c4; WORD $0x0f6c; BYTE $0x20 // vmovaps 32(%r15,%r9), %ymm5
+	LONG $0xc84d8b4c // movq -56(%rbp), %r9
+	LONG $0xa85582c4; WORD $0x3054; BYTE $0x20 // vfmadd213ps 32(%r8,%r14), %ymm5, %ymm2
+	LONG $0xa85d82c4; WORD $0x300c // vfmadd213ps (%r8,%r14), %ymm4, %ymm1
+	LONG $0xfffebfe9; BYTE $0xff // jmp .LBB44_52
+	// .LBB44_40:
 	LONG $0xd0458b48 // movq -48(%rbp), %rax
 	LONG $0x30488b48 // movq 48(%rax), %rcx
 	LONG $0x50508b48 // movq 80(%rax), %rdx
-	LONG $0xa0758b48 // movq -96(%rbp), %rsi
+	LONG $0x80758b48 // movq -128(%rbp), %rsi
 	LONG $0xf2af0f48 // imulq %rdx, %rsi
-	LONG $0xc0750348 // addq -64(%rbp), %rsi
-	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
-	LONG $0x7daf0f48; BYTE $0xa8 // imulq -88(%rbp), %rdi
-	WORD $0x8949; BYTE $0xc8 // movq %rcx, %r8
-	LONG $0x45af0f4c; BYTE $0xb0 // imulq -80(%rbp), %r8
+	LONG $0x30bd8b48; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %rdi
+	WORD $0x0148; BYTE $0xfe // addq %rdi, %rsi
+	LONG $0x68508b4c // movq 104(%rax), %r10
+	LONG $0x70858b4c; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %r8
+	QUAD $0xffffff6085af0f4c // imulq -160(%rbp), %r8
+	LONG $0xe8858b48; WORD $0xfffe; BYTE $0xff // movq -280(%rbp), %rax
+	WORD $0x0149; BYTE $0xc0 // addq %rax, %r8
+	LONG $0x9045894c // movq %r8, -112(%rbp)
+	WORD $0x8949; BYTE $0xc9 // movq %rcx, %r9
+	LONG $0xc8af0f4c // imulq %rax, %r9
+	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
+	QUAD $0xfffffef085af0f48 // imulq -272(%rbp), %rax
 	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x0002be41; WORD $0x0000 // movl $2, %r14d
-	LONG $0x884d8b4c // movq -120(%rbp), %r9
-	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
-	LONG $0x0000c2e9; BYTE $0x00 // jmp .LBB45_35
-	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_36:
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
-	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
-	// .LBB45_37:
-	LONG $0x3b348d4d // leaq (%r11,%rdi), %r14
-	LONG $0x06e6c149 // shlq $6, %r14
-	LONG $0x594c81c4; WORD $0x3234 // vmulps (%r10,%r14), %ymm6, %ymm6
-	LONG $0x594481c4; WORD $0x327c; BYTE $0x20 // vmulps 32(%r10,%r14), %ymm7, %ymm7
-	LONG $0x297ca1c4; WORD $0x337c; BYTE $0x20 // vmovaps %ymm7, 32(%rbx,%r14)
-	LONG $0x297ca1c4; WORD $0x3334 // vmovaps %ymm6, (%rbx,%r14)
-	LONG $0x3b348d4d // leaq (%r11,%rdi), %r14
-	WORD $0xff49; BYTE $0xc6 // incq %r14
-	LONG $0x06e6c149 // shlq $6, %r14
-	LONG $0x595481c4; WORD $0x326c; BYTE $0x20 // vmulps 32(%r10,%r14), %ymm5, %ymm5
-	LONG $0x595c81c4; WORD $0x3224 // vmulps (%r10,%r14), %ymm4, %ymm4
-	LONG $0x297ca1c4; WORD $0x3324 // vmovaps %ymm4, (%rbx,%r14)
-	LONG $0x297ca1c4; WORD $0x336c; BYTE $0x20 // vmovaps %ymm5, 32(%rbx,%r14)
-	LONG $0x03348d4f // leaq (%r11,%r8), %r14
-	LONG $0x06e6c149 // shlq $6, %r14
-	LONG $0x596c81c4; WORD $0x3214 // vmulps (%r10,%r14), %ymm2, %ymm2
-	LONG $0x596481c4; WORD $0x325c; BYTE $0x20 // vmulps 32(%r10,%r14), %ymm3, %ymm3
-	LONG $0x297ca1c4; WORD $0x335c; BYTE $0x20 // vmovaps %ymm3, 32(%rbx,%r14)
-	LONG $0x297ca1c4; WORD $0x3314 // vmovaps %ymm2, (%rbx,%r14)
-	WORD $0x014d; BYTE $0xc3 // addq %r8, %r11
-	WORD $0xff49; BYTE $0xc3 // incq %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x597481c4; WORD $0x1a4c; BYTE $0x20 // vmulps 32(%r10,%r11), %ymm1, %ymm1
-	LONG $0x597c81c4; WORD $0x1a04 // vmulps (%r10,%r11), %ymm0, %ymm0
-	LONG $0x297ca1c4; WORD $0x1b04 // vmovaps %ymm0, (%rbx,%r11)
-	LONG $0x297ca1c4; WORD $0x1b4c; BYTE $0x20 // vmovaps %ymm1, 32(%rbx,%r11)
-	LONG $0x02708d4c // leaq 2(%rax), %r14
-	LONG $0x80e98349 // subq $-128, %r9
-	WORD $0x8949; BYTE $0xc3 // movq %rax, %r11
-	WORD $0x394d; BYTE $0xee // cmpq %r13, %r14
-	LONG $0xfddf8f0f; WORD $0xffff // jg .LBB45_18
-	// .LBB45_35:
-	WORD $0x894c; BYTE $0xf0 // movq %r14, %rax
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
+	LONG $0xf89d8b48; WORD $0xfffe; BYTE $0xff // movq -264(%rbp), %rbx
+	LONG $0xdaaf0f48 // imulq %rdx, %rbx
+	WORD $0x0148; BYTE $0xfb // addq %rdi, %rbx
+	LONG $0x0002b841; WORD $0x0000 // movl $2, %r8d
+	LONG $0x06e1c149 // shlq $6, %r9
+	LONG $0xa04d894c // movq %r9, -96(%rbp)
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0xc0458948 // movq %rax, -64(%rbp)
+	LONG $0x40b58b4c; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %r14
+	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
+	LONG $0xc855894c // movq %r10, -56(%rbp)
+	WORD $0x64eb // jmp .LBB44_41
+	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB44_47:
+	LONG $0x06e7c149 // shlq $6, %r15
+	LONG $0xb07d034c // addq -80(%rbp), %r15
+	LONG $0xa07d8b48 // movq -96(%rbp), %rdi
+	LONG $0x297ca1c4; WORD $0x3f34 // vmovaps %ymm6, (%rdi,%r15)
+	LONG $0x297ca1c4; WORD $0x3f7c; BYTE $0x20 // vmovaps %ymm7, 32(%rdi,%r15)
+	LONG $0x297ca1c4; WORD $0x3f4c; BYTE $0x40 // vmovaps %ymm1, 64(%rdi,%r15)
+	LONG $0x297ca1c4; WORD $0x3f6c; BYTE $0x60 // vmovaps %ymm5, 96(%rdi,%r15)
+	LONG $0xc07d8b48 // movq -64(%rbp), %rdi
+	LONG $0x297ca1c4; WORD $0x3f1c // vmovaps %ymm3, (%rdi,%r15)
+	LONG $0x297ca1c4; WORD $0x3f64; BYTE $0x20 // vmovaps %ymm4, 32(%rdi,%r15)
+	LONG $0x297ca1c4; WORD $0x3f44; BYTE $0x40 // vmovaps %ymm0, 64(%rdi,%r15)
+	LONG $0x297ca1c4; WORD $0x3f54; BYTE $0x60 // vmovaps %ymm2, 96(%rdi,%r15)
+	LONG $0x02408d4c // leaq 2(%rax), %r8
+	LONG $0x80ee8349 // subq $-128, %r14
+	WORD $0x8949; BYTE $0xc7 // movq %rax, %r15
+	LONG $0xb87d8b48 // movq -72(%rbp), %rdi
+	WORD $0x3949; BYTE $0xf8 // cmpq %rdi, %r8
+	LONG $0xfd328f0f; WORD $0xffff // jg .LBB44_19
+	// .LBB44_41:
+	LONG $0x887d8b48 // movq -120(%rbp), %rdi
+	LONG $0x804d8b4c // movq -128(%rbp), %r9
+	LONG $0x187da2c4; WORD $0x0f0c // vbroadcastss (%rdi,%r9), %ymm1
+	WORD $0x894c; BYTE $0xc0 // movq %r8, %rax
+	LONG $0x187da2c4; WORD $0x0f44; BYTE $0x04 // vbroadcastss 4(%rdi,%r9), %ymm0
 	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
-	LONG $0xff338e0f; WORD $0xffff // jle .LBB45_36
-	WORD $0x894d; BYTE $0xce // movq %r9, %r14
-	WORD $0x8949; BYTE $0xd7 // movq %rdx, %r15
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
-	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
-	WORD $0x8949; BYTE $0xf4 // movq %rsi, %r12
-	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB45_39:
-	LONG $0x187d42c4; WORD $0x2404 // vbroadcastss (%r12), %ymm8
-	LONG $0x287c41c4; WORD $0xc04e // vmovaps -64(%r14), %ymm9
-	LONG $0x287c41c4; WORD $0xe056 // vmovaps -32(%r14), %ymm10
-	LONG $0x287c41c4; BYTE $0x1e // vmovaps (%r14), %ymm11
-	LONG $0x287c41c4; WORD $0x2066 // vmovaps 32(%r14), %ymm12
+	LONG $0x00818e0f; WORD $0x0000 // jle .LBB44_42
+	WORD $0x894d; BYTE $0xf3 // movq %r14, %r11
+	LONG $0xd028fcc5 // vmovaps %ymm0, %ymm2
+	LONG $0xd828fcc5 // vmovaps %ymm0, %ymm3
+	LONG $0xe028fcc5 // vmovaps %ymm0, %ymm4
+	LONG $0xe928fcc5 // vmovaps %ymm1, %ymm5
+	LONG $0xf128fcc5 // vmovaps %ymm1, %ymm6
+	LONG $0xf928fcc5 // vmovaps %ymm1, %ymm7
+	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_44:
+	LONG $0x187d22c4; WORD $0xa604 // vbroadcastss (%rsi,%r12,4), %ymm8
+	LONG $0x287c41c4; WORD $0xc04b // vmovaps -64(%r11), %ymm9
+	LONG $0x287c41c4; WORD $0xe053 // vmovaps -32(%r11), %ymm10
+	LONG $0x287c41c4; BYTE $0x1b // vmovaps (%r11), %ymm11
+	LONG $0x287c41c4; WORD $0x2063 // vmovaps 32(%r11), %ymm12
 	LONG $0xb83dc2c4; BYTE $0xfa // vfmadd231ps %ymm10, %ymm8, %ymm7
 	LONG $0xb83dc2c4; BYTE $0xf1 // vfmadd231ps %ymm9, %ymm8, %ymm6
 	LONG $0xb83dc2c4; BYTE $0xec // vfmadd231ps %ymm12, %ymm8, %ymm5
-	LONG $0x187d42c4; WORD $0x246c; BYTE $0x04 // vbroadcastss 4(%r12), %ymm13
-	LONG $0xb825c2c4; BYTE $0xe0 // vfmadd231ps %ymm8, %ymm11, %ymm4
-	LONG $0xb815c2c4; BYTE $0xda // vfmadd231ps %ymm10, %ymm13, %ymm3
-	LONG $0xb815c2c4; BYTE $0xd1 // vfmadd231ps %ymm9, %ymm13, %ymm2
-	LONG $0xb815c2c4; BYTE $0xcc // vfmadd231ps %ymm12, %ymm13, %ymm1
+	LONG $0x187d22c4; WORD $0xa32c // vbroadcastss (%rbx,%r12,4), %ymm13
+	LONG $0xb825c2c4; BYTE $0xc8 // vfmadd231ps %ymm8, %ymm11, %ymm1
+	LONG $0xb815c2c4; BYTE $0xe2 // vfmadd231ps %ymm10, %ymm13, %ymm4
+	LONG $0xb815c2c4; BYTE $0xd9 // vfmadd231ps %ymm9, %ymm13, %ymm3
+	LONG $0xb815c2c4; BYTE $0xd4 // vfmadd231ps %ymm12, %ymm13, %ymm2
 	LONG $0xb815c2c4; BYTE $0xc3 // vfmadd231ps %ymm11, %ymm13, %ymm0
+	WORD $0xff49; BYTE $0xc4 // incq %r12
+	WORD $0x0149; BYTE $0xcb // addq %rcx, %r11
+	WORD $0x394c; BYTE $0xe2 // cmpq %r12, %rdx
+	WORD $0xaa75 // jne .LBB44_44
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	WORD $0x2675 // jne .LBB44_46
+	LONG $0xffff00e9; BYTE $0xff // jmp .LBB44_47
+	// .LBB44_42:
+	LONG $0xd028fcc5 // vmovaps %ymm0, %ymm2
+	LONG $0xd828fcc5 // vmovaps %ymm0, %ymm3
+	LONG $0xe028fcc5 // vmovaps %ymm0, %ymm4
+	LONG $0xe928fcc5 // vmovaps %ymm1, %ymm5
+	LONG $0xf128fcc5 // vmovaps %ymm1, %ymm6
+	LONG $0xf928fcc5 // vmovaps %ymm1, %ymm7
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	LONG $0xfedf840f; WORD $0xffff // je .LBB44_47
+	// .LBB44_46:
+	LONG $0xd0458b4c // movq -48(%rbp), %r8
+	LONG $0x4060634d // movslq 64(%r8), %r12
+	LONG $0xa875894c // movq %r14, -88(%rbp)
+	LONG $0x90758b4c // movq -112(%rbp), %r14
+	WORD $0x894c; BYTE $0xf7 // movq %r14, %rdi
+	LONG $0xfcaf0f49 // imulq %r12, %rdi
+	WORD $0x014c; BYTE $0xd7 // addq %r10, %rdi
+	LONG $0x4458634d // movslq 68(%r8), %r11
+	WORD $0x894d; BYTE $0xf9 // movq %r15, %r9
+	LONG $0x4868634d // movslq 72(%r8), %r13
+	WORD $0x894d; BYTE $0xf2 // movq %r14, %r10
+	LONG $0xd5af0f4d // imulq %r13, %r10
+	LONG $0x7050034d // addq 112(%r8), %r10
+	LONG $0xcbaf0f4d // imulq %r11, %r9
+	LONG $0x4c40634d // movslq 76(%r8), %r8
+	WORD $0x894d; BYTE $0xfe // movq %r15, %r14
+	LONG $0xf0af0f4d // imulq %r8, %r14
+	LONG $0x287c41c4; WORD $0x3904 // vmovaps (%r9,%rdi), %ymm8
+	LONG $0x287c41c4; WORD $0x394c; BYTE $0x20 // vmovaps 32(%r9,%rdi), %ymm9
+	LONG $0xa83582c4; WORD $0x167c; BYTE $0x20 // vfmadd213ps 32(%r14,%r10), %ymm9, %ymm7
+	WORD $0x014c; BYTE $0xcf // addq %r9, %rdi
+	LONG $0xa83d82c4; WORD $0x1634 // vfmadd213ps (%r14,%r10), %ymm8, %ymm6
+	LONG $0x320c8d4f // leaq (%r10,%r14), %r9
+	LONG $0xa8758b4c // movq -88(%rbp), %r14
+	LONG $0xc8558b4c // movq -56(%rbp), %r10
+	LONG $0x287c41c4; WORD $0x3b04 // vmovaps (%r11,%rdi), %ymm8
+	LONG $0x287c41c4; WORD $0x3b4c; BYTE $0x20 // vmovaps 32(%r11,%rdi), %ymm9
+	LONG $0xa83582c4; WORD $0x086c; BYTE $0x20 // vfmadd213ps 32(%r8,%r9), %ymm9, %ymm5
+	LONG $0xa83d82c4; WORD $0x080c // vfmadd213ps (%r8,%r9), %ymm8, %ymm1
+	LONG $0x287c41c4; WORD $0x3c04 // vmovaps (%r12,%rdi), %ymm8
+	LONG $0x287c41c4; WORD $0x3c4c; BYTE $0x20 // vmovaps 32(%r12,%rdi), %ymm9
+	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
+	LONG $0xa83582c4; WORD $0x0d64; BYTE $0x20 // vfmadd213ps 32(%r13,%r9), %ymm9, %ymm4
+	LONG $0x287c41c4; WORD $0x3b0c // vmovaps (%r11,%rdi), %ymm9
+	LONG $0x287c41c4; WORD $0x3b54; BYTE $0x20 // vmovaps 32(%r11,%rdi), %ymm10
+	LONG $0xa83d82c4; WORD $0x0d5c; BYTE $0x00 // vfmadd213ps (%r13,%r9), %ymm8, %ymm3
+	LONG $0x293c8d4b // leaq (%r9,%r13), %rdi
+	LONG $0xa82dc2c4; WORD $0x3854; BYTE $0x20 // vfmadd213ps 32(%r8,%rdi), %ymm10, %ymm2
+	LONG $0xa835c2c4; WORD $0x3804 // vfmadd213ps (%r8,%rdi), %ymm9, %ymm0
+	LONG $0xfffe1ce9; BYTE $0xff // jmp .LBB44_47
+	// .LBB44_55:
+	LONG $0x305f8b4c // movq 48(%rdi), %r11
+	WORD $0x894c; BYTE $0xda // movq %r11, %rdx
+	// .LBB44_57:
+	LONG $0x60778b48 // movq 96(%rdi), %rsi
+	LONG $0x28478b48 // movq 40(%rdi), %rax
+	LONG $0xff408d4c // leaq -1(%rax), %r8
+	QUAD $0xfffffffe450c8d48 // leaq -2(,%rax,2), %rcx
+	LONG $0x490c8d48 // leaq (%rcx,%rcx,2), %rcx
+	LONG $0x58b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -168(%rbp)
+	WORD $0x2948; BYTE $0xce // subq %rcx, %rsi
+	LONG $0x28b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -216(%rbp)
+	LONG $0x05fe8348 // cmpq $5, %rsi
+	LONG $0xc04d0f4c // cmovgeq %rax, %r8
+	LONG $0x2085894c; WORD $0xffff; BYTE $0xff // movq %r8, -224(%rbp)
+	LONG $0x58478b48 // movq 88(%rdi), %rax
+	LONG $0x30858948; WORD $0xffff; BYTE $0xff // movq %rax, -208(%rbp)
+	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
+	LONG $0x0e118e0f; WORD $0x0000 // jle .LBB44_106
+	LONG $0x18478b48 // movq 24(%rdi), %rax
+	LONG $0x68858948; WORD $0xffff; BYTE $0xff // movq %rax, -152(%rbp)
+	LONG $0x20478b48 // movq 32(%rdi), %rax
+	LONG $0xa0458948 // movq %rax, -96(%rbp)
+	LONG $0x08478b48 // movq 8(%rdi), %rax
+	LONG $0xa8458948 // movq %rax, -88(%rbp)
+	LONG $0x10778b48 // movq 16(%rdi), %rsi
+	LONG $0x208d8b48; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %rcx
+	QUAD $0x00000000cd048d48 // leaq (,%rcx,8), %rax
+	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
+	LONG $0x98458948 // movq %rax, -104(%rbp)
+	LONG $0x09048d48 // leaq (%rcx,%rcx), %rax
+	LONG $0x400c8d48 // leaq (%rax,%rax,2), %rcx
+	LONG $0x388d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -200(%rbp)
+	WORD $0x8948; BYTE $0xd1 // movq %rdx, %rcx
+	QUAD $0xffffff588daf0f48 // imulq -168(%rbp), %rcx
+	LONG $0x40048d4c // leaq (%rax,%rax,2), %r8
+	WORD $0xff49; BYTE $0xc0 // incq %r8
+	LONG $0x4085894c; WORD $0xffff; BYTE $0xff // movq %r8, -192(%rbp)
+	LONG $0x40448d4c; BYTE $0x02 // leaq 2(%rax,%rax,2), %r8
+	LONG $0x6085894c; WORD $0xffff; BYTE $0xff // movq %r8, -160(%rbp)
+	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
+	LONG $0x03c08348 // addq $3, %rax
+	LONG $0xe0858948; WORD $0xfffe; BYTE $0xff // movq %rax, -288(%rbp)
+	LONG $0x57af0f48; BYTE $0x50 // imulq 80(%rdi), %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0xd8958948; WORD $0xfffe; BYTE $0xff // movq %rdx, -296(%rbp)
+	LONG $0x50b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -176(%rbp)
+	LONG $0x40468d48 // leaq 64(%rsi), %rax
+	LONG $0x80458948 // movq %rax, -128(%rbp)
+	QUAD $0x00ffffff7885c748; WORD $0x0000; BYTE $0x00 // movq $0, -136(%rbp)
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x708d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -144(%rbp)
+	WORD $0x48eb // jmp .LBB44_59
+	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_105:
+	LONG $0x78958b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rdx
+	WORD $0xff48; BYTE $0xc2 // incq %rdx
+	LONG $0xd8858b48; WORD $0xfffe; BYTE $0xff // movq -296(%rbp), %rax
+	LONG $0x50850148; WORD $0xffff; BYTE $0xff // addq %rax, -176(%rbp)
+	LONG $0x708d8b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rcx
+	LONG $0xa84d0148 // addq %rcx, -88(%rbp)
+	LONG $0x80450148 // addq %rax, -128(%rbp)
+	LONG $0x78958948; WORD $0xffff; BYTE $0xff // movq %rdx, -136(%rbp)
+	LONG $0x30953b48; WORD $0xffff; BYTE $0xff // cmpq -208(%rbp), %rdx
+	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
+	LONG $0x0d19840f; WORD $0x0000 // je .LBB44_106
+	// .LBB44_59:
+	QUAD $0x00ffffff20bd8348 // cmpq $0, -224(%rbp)
+	LONG $0x05e38e0f; WORD $0x0000 // jle .LBB44_71
+	LONG $0x78858b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rax
+	QUAD $0xffffff5885af0f48 // imulq -168(%rbp), %rax
+	LONG $0xd0858948; WORD $0xfffe; BYTE $0xff // movq %rax, -304(%rbp)
+	QUAD $0x00ffffff1885c748; WORD $0x0000; BYTE $0x00 // movq $0, -232(%rbp)
+	WORD $0x1eeb // jmp .LBB44_61
+	// .LBB44_70:
+	LONG $0x188d8b48; WORD $0xffff; BYTE $0xff // movq -232(%rbp), %rcx
+	WORD $0xff48; BYTE $0xc1 // incq %rcx
+	LONG $0x188d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -232(%rbp)
+	LONG $0x208d3b48; WORD $0xffff; BYTE $0xff // cmpq -224(%rbp), %rcx
+	LONG $0x05a2840f; WORD $0x0000 // je .LBB44_71
+	// .LBB44_61:
+	WORD $0x854d; BYTE $0xdb // testq %r11, %r11
+	WORD $0xdd7e // jle .LBB44_70
+	LONG $0x304f8b48 // movq 48(%rdi), %rcx
+	LONG $0x50478b48 // movq 80(%rdi), %rax
+	LONG $0x18b58b48; WORD $0xffff; BYTE $0xff // movq -232(%rbp), %rsi
+	QUAD $0x00000000f5148d48 // leaq (,%rsi,8), %rdx
+	LONG $0x52148d48 // leaq (%rdx,%rdx,2), %rdx
+	LONG $0xb8558948 // movq %rdx, -72(%rbp)
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	LONG $0x68950348; WORD $0xffff; BYTE $0xff // addq -152(%rbp), %rdx
+	LONG $0xb0558948 // movq %rdx, -80(%rbp)
+	LONG $0x68478b4c // movq 104(%rdi), %r8
+	LONG $0x36148d48 // leaq (%rsi,%rsi), %rdx
+	LONG $0x52348d48 // leaq (%rdx,%rdx,2), %rsi
+	LONG $0x520c8d4c // leaq (%rdx,%rdx,2), %r9
+	WORD $0xff49; BYTE $0xc1 // incq %r9
+	LONG $0xc9af0f4c // imulq %rcx, %r9
+	LONG $0x52148d4c // leaq (%rdx,%rdx,2), %r10
+	LONG $0x02c28349 // addq $2, %r10
+	LONG $0xd1af0f4c // imulq %rcx, %r10
+	LONG $0x521c8d48 // leaq (%rdx,%rdx,2), %rbx
+	LONG $0x03c38348 // addq $3, %rbx
+	LONG $0xd9af0f48 // imulq %rcx, %rbx
+	LONG $0x52348d4c // leaq (%rdx,%rdx,2), %r14
+	LONG $0x04c68349 // addq $4, %r14
+	LONG $0xf1af0f4c // imulq %rcx, %r14
+	LONG $0x52148d48 // leaq (%rdx,%rdx,2), %rdx
+	LONG $0x05c28348 // addq $5, %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0xceaf0f48 // imulq %rsi, %rcx
+	LONG $0xd0b50348; WORD $0xfffe; BYTE $0xff // addq -304(%rbp), %rsi
+	LONG $0x10b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -240(%rbp)
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x088d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -248(%rbp)
+	LONG $0x06e1c149 // shlq $6, %r9
+	LONG $0xc04d894c // movq %r9, -64(%rbp)
+	LONG $0x06e2c149 // shlq $6, %r10
+	LONG $0xc855894c // movq %r10, -56(%rbp)
+	LONG $0x06e3c148 // shlq $6, %rbx
+	LONG $0x905d8948 // movq %rbx, -112(%rbp)
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0x48b5894c; WORD $0xffff; BYTE $0xff // movq %r14, -184(%rbp)
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x00958948; WORD $0xffff; BYTE $0xff // movq %rdx, -256(%rbp)
+	LONG $0x50958b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rdx
+	WORD $0xc931 // xorl %ecx, %ecx
+	LONG $0x8845894c // movq %r8, -120(%rbp)
+	LONG $0x000172e9; BYTE $0x00 // jmp .LBB44_63
+	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_81:
+	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
+	LONG $0x40776348 // movslq 64(%rdi), %rsi
+	LONG $0x10a58b4c; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %r12
+	WORD $0x894d; BYTE $0xe6 // movq %r12, %r14
+	LONG $0xf6af0f4c // imulq %rsi, %r14
+	WORD $0x014d; BYTE $0xc6 // addq %r8, %r14
+	LONG $0x447f634c // movslq 68(%rdi), %r15
+	LONG $0xf9af0f4c // imulq %rcx, %r15
+	WORD $0x894d; BYTE $0xd8 // movq %r11, %r8
+	LONG $0x485f634c // movslq 72(%rdi), %r11
+	LONG $0xe3af0f4d // imulq %r11, %r12
+	LONG $0x7067034c // addq 112(%rdi), %r12
+	LONG $0x3e148d4f // leaq (%r14,%r15), %r10
+	LONG $0x4c6f634c // movslq 76(%rdi), %r13
+	LONG $0xe9af0f4c // imulq %rcx, %r13
+	LONG $0x2c0c8d4f // leaq (%r12,%r13), %r9
+	LONG $0x287c01c4; WORD $0x3724 // vmovaps (%r15,%r14), %ymm12
+	LONG $0x287c01c4; WORD $0x376c; BYTE $0x20 // vmovaps 32(%r15,%r14), %ymm13
+	LONG $0xa81502c4; WORD $0x255c; BYTE $0x20 // vfmadd213ps 32(%r13,%r12), %ymm13, %ymm11
+	LONG $0xa81d82c4; WORD $0x2564; BYTE $0x00 // vfmadd213ps (%r13,%r12), %ymm12, %ymm4
+	LONG $0x287c21c4; WORD $0x1624 // vmovaps (%rsi,%r10), %ymm12
+	LONG $0x287c21c4; WORD $0x166c; BYTE $0x20 // vmovaps 32(%rsi,%r10), %ymm13
+	LONG $0xa81502c4; WORD $0x0b54; BYTE $0x20 // vfmadd213ps 32(%r11,%r9), %ymm13, %ymm10
+	LONG $0xa81d82c4; WORD $0x0b1c // vfmadd213ps (%r11,%r9), %ymm12, %ymm3
+	LONG $0x287c41c4; WORD $0x7224 // vmovaps (%r10,%rsi,2), %ymm12
+	LONG $0x287c41c4; WORD $0x726c; BYTE $0x20 // vmovaps 32(%r10,%rsi,2), %ymm13
+	LONG $0xa81502c4; WORD $0x594c; BYTE $0x20 // vfmadd213ps 32(%r9,%r11,2), %ymm13, %ymm9
+	LONG $0xa81d82c4; WORD $0x5914 // vfmadd213ps (%r9,%r11,2), %ymm12, %ymm2
+	LONG $0x76348d4c // leaq (%rsi,%rsi,2), %r14
+	LONG $0x287c01c4; WORD $0x3224 // vmovaps (%r10,%r14), %ymm12
+	LONG $0x287c01c4; WORD $0x326c; BYTE $0x20 // vmovaps 32(%r10,%r14), %ymm13
+	LONG $0x5b348d4f // leaq (%r11,%r11,2), %r14
+	LONG $0xa81502c4; WORD $0x3144; BYTE $0x20 // vfmadd213ps 32(%r9,%r14), %ymm13, %ymm8
+	LONG $0xa81d82c4; WORD $0x310c // vfmadd213ps (%r9,%r14), %ymm12, %ymm1
+	LONG $0x287c41c4; WORD $0xb224 // vmovaps (%r10,%rsi,4), %ymm12
+	LONG $0x287c41c4; WORD $0xb26c; BYTE $0x20 // vmovaps 32(%r10,%rsi,4), %ymm13
+	LONG $0xa81582c4; WORD $0x997c; BYTE $0x20 // vfmadd213ps 32(%r9,%r11,4), %ymm13, %ymm7
+	LONG $0xa81d82c4; WORD $0x9904 // vfmadd213ps (%r9,%r11,4), %ymm12, %ymm0
+	LONG $0xb6348d48 // leaq (%rsi,%rsi,4), %rsi
+	LONG $0x287c41c4; WORD $0x3224 // vmovaps (%r10,%rsi), %ymm12
+	LONG $0x287c41c4; WORD $0x326c; BYTE $0x20 // vmovaps 32(%r10,%rsi), %ymm13
+	LONG $0x9b348d4b // leaq (%r11,%r11,4), %rsi
+	WORD $0x894d; BYTE $0xc3 // movq %r8, %r11
+	LONG $0xa815c2c4; WORD $0x3174; BYTE $0x20 // vfmadd213ps 32(%r9,%rsi), %ymm13, %ymm6
+	LONG $0xa81dc2c4; WORD $0x312c // vfmadd213ps (%r9,%rsi), %ymm12, %ymm5
+	// .LBB44_82:
+	LONG $0xa85d0348 // addq -88(%rbp), %rbx
+	LONG $0x08b58b48; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %rsi
+	LONG $0x2429fcc5; BYTE $0x1e // vmovaps %ymm4, (%rsi,%rbx)
+	LONG $0x5c297cc5; WORD $0x201e // vmovaps %ymm11, 32(%rsi,%rbx)
+	LONG $0xc0758b48 // movq -64(%rbp), %rsi
+	LONG $0x1c29fcc5; BYTE $0x1e // vmovaps %ymm3, (%rsi,%rbx)
+	LONG $0x54297cc5; WORD $0x201e // vmovaps %ymm10, 32(%rsi,%rbx)
+	LONG $0xc8758b48 // movq -56(%rbp), %rsi
+	LONG $0x1429fcc5; BYTE $0x1e // vmovaps %ymm2, (%rsi,%rbx)
+	LONG $0x4c297cc5; WORD $0x201e // vmovaps %ymm9, 32(%rsi,%rbx)
+	LONG $0x90758b48 // movq -112(%rbp), %rsi
+	LONG $0x0c29fcc5; BYTE $0x1e // vmovaps %ymm1, (%rsi,%rbx)
+	LONG $0x44297cc5; WORD $0x201e // vmovaps %ymm8, 32(%rsi,%rbx)
+	LONG $0x48b58b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rsi
+	LONG $0x0429fcc5; BYTE $0x1e // vmovaps %ymm0, (%rsi,%rbx)
+	LONG $0x7c29fcc5; WORD $0x201e // vmovaps %ymm7, 32(%rsi,%rbx)
+	LONG $0x00b58b48; WORD $0xffff; BYTE $0xff // movq -256(%rbp), %rsi
+	LONG $0x2c29fcc5; BYTE $0x1e // vmovaps %ymm5, (%rsi,%rbx)
+	LONG $0x7429fcc5; WORD $0x201e // vmovaps %ymm6, 32(%rsi,%rbx)
+	WORD $0xff48; BYTE $0xc1 // incq %rcx
+	LONG $0x40c28348 // addq $64, %rdx
+	WORD $0x394c; BYTE $0xd9 // cmpq %r11, %rcx
+	LONG $0xfd99840f; WORD $0xffff // je .LBB44_70
+	// .LBB44_63:
+	WORD $0x8948; BYTE $0xcb // movq %rcx, %rbx
+	LONG $0xa0758b48 // movq -96(%rbp), %rsi
+	LONG $0xb8458b4c // movq -72(%rbp), %r8
+	LONG $0x187da2c4; WORD $0x0624 // vbroadcastss (%rsi,%r8), %ymm4
+	LONG $0x187da2c4; WORD $0x065c; BYTE $0x04 // vbroadcastss 4(%rsi,%r8), %ymm3
+	LONG $0x187da2c4; WORD $0x0654; BYTE $0x08 // vbroadcastss 8(%rsi,%r8), %ymm2
+	LONG $0x187da2c4; WORD $0x064c; BYTE $0x0c // vbroadcastss 12(%rsi,%r8), %ymm1
+	LONG $0x187da2c4; WORD $0x0644; BYTE $0x10 // vbroadcastss 16(%rsi,%r8), %ymm0
+	LONG $0x06e3c148 // shlq $6, %rbx
+	LONG $0x187da2c4; WORD $0x066c; BYTE $0x14 // vbroadcastss 20(%rsi,%r8), %ymm5
+	LONG $0x04f88348 // cmpq $4, %rax
+	WORD $0x3b7d // jge .LBB44_79
+	LONG $0x50b58b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rsi
+	LONG $0x1e3c8d48 // leaq (%rsi,%rbx), %rdi
+	LONG $0xf528fcc5 // vmovaps %ymm5, %ymm6
+	LONG $0xf828fcc5 // vmovaps %ymm0, %ymm7
+	LONG $0xc1287cc5 // vmovaps %ymm1, %ymm8
+	LONG $0xca287cc5 // vmovaps %ymm2, %ymm9
+	LONG $0xd3287cc5 // vmovaps %ymm3, %ymm10
+	LONG $0xdc287cc5 // vmovaps %ymm4, %ymm11
+	WORD $0x3145; BYTE $0xed // xorl %r13d, %r13d
+	LONG $0xb0658b4c // movq -80(%rbp), %r12
+	LONG $0x000240e9; BYTE $0x00 // jmp .LBB44_65
+	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
+	// .LBB44_79:
+	LONG $0x30578b4c // movq 48(%rdi), %r10
+	WORD $0x894c; BYTE $0xd6 // movq %r10, %rsi
+	LONG $0x08e6c148 // shlq $8, %rsi
+	WORD $0x894d; BYTE $0xd1 // movq %r10, %r9
+	LONG $0x06e1c149 // shlq $6, %r9
+	LONG $0x493c8d4f // leaq (%r9,%r9,2), %r15
+	LONG $0x07e2c149 // shlq $7, %r10
+	WORD $0x8948; BYTE $0xd7 // movq %rdx, %rdi
+	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
+	LONG $0xf528fcc5 // vmovaps %ymm5, %ymm6
+	LONG $0xf828fcc5 // vmovaps %ymm0, %ymm7
+	LONG $0xc1287cc5 // vmovaps %ymm1, %ymm8
+	LONG $0xca287cc5 // vmovaps %ymm2, %ymm9
+	LONG $0xd3287cc5 // vmovaps %ymm3, %ymm10
+	LONG $0xdc287cc5 // vmovaps %ymm4, %ymm11
+	LONG $0xb0658b4c // movq -80(%rbp), %r12
+	LONG $0x00401f0f // nothing, up to a multiple of 16
+	// .LBB44_80:
+	QUAD $0x000800248c180f41; BYTE $0x00 // prefetcht0 2048(%r12)
+	QUAD $0x000840248c180f41; BYTE $0x00 // prefetcht0 2112(%r12)
+	LONG $0x187d42c4; WORD $0x2424 // vbroadcastss (%r12), %ymm12
+	LONG $0x2f287cc5 // vmovaps (%rdi), %ymm13
+	LONG $0x77287cc5; BYTE $0x20 // vmovaps 32(%rdi), %ymm14
+	LONG $0xb81dc2c4; BYTE $0xe5 // vfmadd231ps %ymm13, %ymm12, %ymm4
+	LONG $0xb80d42c4; BYTE $0xdc // vfmadd231ps %ymm12, %ymm14, %ymm11
+	LONG $0x187d42c4; WORD $0x2464; BYTE $0x04 // vbroadcastss 4(%r12), %ymm12
+	LONG $0xb81dc2c4; BYTE $0xdd // vfmadd231ps %ymm13, %ymm12, %ymm3
+	LONG $0xb80d42c4; BYTE $0xd4 // vfmadd231ps %ymm12, %ymm14, %ymm10
+	LONG $0x187d42c4; WORD $0x2464; BYTE $0x08 // vbroadcastss 8(%r12), %ymm12
+	LONG $0xb81dc2c4; BYTE $0xd5 // vfmadd231ps %ymm13, %ymm12, %ymm2
+	LONG $0xb80d42c4; BYTE $0xcc // vfmadd231ps %ymm12, %ymm14, %ymm9
+	LONG $0x187d42c4; WORD $0x2464; BYTE $0x0c // vbroadcastss 12(%r12), %ymm12
+	LONG $0xb81dc2c4; BYTE $0xcd // vfmadd231ps %ymm13, %ymm12, %ymm1
+	LONG $0xb80d42c4; BYTE $0xc4 // vfmadd231ps %ymm12, %ymm14, %ymm8
+	LONG $0x187d42c4; WORD $0x2464; BYTE $0x10 // vbroadcastss 16(%r12), %ymm12
+	LONG $0xb81dc2c4; BYTE $0xc5 // vfmadd231ps %ymm13, %ymm12, %ymm0
+	LONG $0xb80dc2c4; BYTE $0xfc // vfmadd231ps %ymm12, %ymm14, %ymm7
+	LONG $0x187d42c4; WORD $0x2464; BYTE $0x14 // vbroadcastss 20(%r12), %ymm12
+	LONG $0xb81dc2c4; BYTE $0xed // vfmadd231ps %ymm13, %ymm12, %ymm5
+	LONG $0xb81dc2c4; BYTE $0xf6 // vfmadd231ps %ymm14, %ymm12, %ymm6
+	LONG $0x187d42c4; WORD $0x2464; BYTE $0x18 // vbroadcastss 24(%r12), %ymm12
+	LONG $0x287c21c4; WORD $0x0f2c // vmovaps (%rdi,%r9), %ymm13
+	LONG $0x287c21c4; WORD $0x0f74; BYTE $0x20 // vmovaps 32(%rdi,%r9), %ymm14
+	LONG $0xb81d42c4; BYTE $0xde // vfmadd231ps %ymm14, %ymm12, %ymm11
+	LONG $0xb815c2c4; BYTE $0xe4 // vfmadd231ps %ymm12, %ymm13, %ymm4
+	LONG $0x187d42c4; WORD $0x2464; BYTE $0x1c // vbroadcastss 28(%r12), %ymm12
+	LONG $0xb81d42c4; BYTE $0xd6 // vfmadd231ps %ymm14, %ymm12, %ymm10
+	LONG $0xb815c2c4; BYTE $0xdc // vfmadd231ps %ymm12, %ymm13, %ymm3
+	LONG $0x187d42c4; WORD $0x2464; BYTE $0x20 // vbroadcastss 32(%r12), %ymm12
+	LONG $0xb81d42c4; BYTE $0xce // vfmadd231ps %ymm14, %ymm12, %ymm9
+	LONG $0xb815c2c4; BYTE $0xd4 // vfmadd231ps %ymm12, %ymm13, %ymm2
+	LONG $0x187d42c4; WORD $0x2464; BYTE $0x24 // vbroadcastss 36(%r12), %ymm12
+	LONG $0xb81d42c4; BYTE $0xc6 // vfmadd231ps %ymm14, %ymm12, %ymm8
+	LONG $0xb815c2c4; BYTE $0xcc // vfmadd231ps %ymm12, %ymm13, %ymm1
+	LONG $0x187d42c4; WORD $0x2464; BYTE $0x28 // vbroadcastss 40(%r12), %ymm12
+	LONG $0xb81dc2c4; BYTE $0xfe // vfmadd231ps %ymm14, %ymm12, %ymm7
+	LONG $0xb815c2c4; BYTE $0xc4 // vfmadd231ps %ymm12, %ymm13, %ymm0
+	LONG $0x187d42c4; WORD $0x2464; BYTE $0x2c // vbroadcastss 44(%r12), %ymm12
+	LONG $0xb81dc2c4; BYTE $0xf6 // vfmadd231ps %ymm14, %ymm12, %ymm6
+	LONG $0xb81dc2c4; BYTE $0xed // vfmadd231ps %ymm13, %ymm12, %ymm5
+	LONG $0x187d42c4; WORD $0x2464; BYTE $0x30 // vbroadcastss 48(%r12), %ymm12
+	LONG $0x287c21c4; WORD $0x172c // vmovaps (%rdi,%r10), %ymm13
+	LONG $0x287c21c4; WORD $0x1774; BYTE $0x20 // vmovaps 32(%rdi,%r10), %ymm14
+	LONG $0xb81dc2c4; BYTE $0xe5 // vfmadd231ps %ymm13, %ymm12, %ymm4
+	LONG $0xb80d42c4; BYTE $0xdc // vfmadd231ps %ymm12, %ymm14, %ymm11
+	LONG $0x187d42c4; WORD $0x2464; BYTE $0x34 // vbroadcastss 52(%r12), %ymm12
+	LONG $0xb81dc2c4; BYTE $0xdd // vfmadd231ps %ymm13, %ymm12, %ymm3
+	LONG $0xb80d42c4; BYTE $0xd4 // vfmadd231ps %ymm12, %ymm14, %ymm10
+	LONG $0x187d42c4; WORD $0x2464; BYTE $0x38 // vbroadcastss 56(%r12), %ymm12
+	LONG $0xb81dc2c4; BYTE $0xd5 // vfmadd231ps %ymm13, %ymm12, %ymm2
+	LONG $0xb80d42c4; BYTE $0xcc // vfmadd231ps %ymm12, %ymm14, %ymm9
+	LONG $0x187d42c4; WORD $0x2464; BYTE $0x3c // vbroadcastss 60(%r12), %ymm12
+	LONG $0xb81dc2c4; BYTE $0xcd // vfmadd231ps %ymm13, %ymm12, %ymm1
+	LONG $0xb80d42c4; BYTE $0xc4 // vfmadd231ps %ymm12, %ymm14, %ymm8
+	LONG $0x187d42c4; WORD $0x2464; BYTE $0x40 // vbroadcastss 64(%r12), %ymm12
+	LONG $0xb81dc2c4; BYTE $0xc5 // vfmadd231ps %ymm13, %ymm12, %ymm0
+	LONG $0xb80dc2c4; BYTE $0xfc // vfmadd231ps %ymm12, %ymm14, %ymm7
+	LONG $0x187d42c4; WORD $0x2464; BYTE $0x44 // vbroadcastss 68(%r12), %ymm12
+	LONG $0xb81dc2c4; BYTE $0xed // vfmadd231ps %ymm13, %ymm12, %ymm5
+	LONG $0xb81dc2c4; BYTE $0xf6 // vfmadd231ps %ymm14, %ymm12, %ymm6
+	LONG $0x187d42c4; WORD $0x2464; BYTE $0x48 // vbroadcastss 72(%r12), %ymm12
+	LONG $0x287c21c4; WORD $0x3f2c // vmovaps (%rdi,%r15), %ymm13
+	LONG $0x287c21c4; WORD $0x3f74; BYTE $0x20 // vmovaps 32(%rdi,%r15), %ymm14
+	LONG $0xb81d42c4; BYTE $0xde // vfmadd231ps %ymm14, %ymm12, %ymm11
+	LONG $0xb815c2c4; BYTE $0xe4 // vfmadd231ps %ymm12, %ymm13, %ymm4
+	LONG $0x187d42c4; WORD $0x2464; BYTE $0x4c // vbroadcastss 76(%r12), %ymm12
+	LONG $0xb81d42c4; BYTE $0xd6 // vfmadd231ps %ymm14, %ymm12, %ymm10
+	LONG $0xb815c2c4; BYTE $0xdc // vfmadd231ps %ymm12, %ymm13, %ymm3
+	LONG $0x187d42c4; WORD $0x2464; BYTE $0x50 // vbroadcastss 80(%r12), %ymm12
+	LONG $0xb81d42c4; BYTE $0xce // vfmadd231ps %ymm14, %ymm12, %ymm9
+	LONG $0xb815c2c4; BYTE $0xd4 // vfmadd231ps %ymm12, %ymm13, %ymm2
+	LONG $0x187d42c4; WORD $0x2464; BYTE $0x54 // vbroadcastss 84(%r12), %ymm12
+	LONG $0xb81d42c4; BYTE $0xc6 // vfmadd231ps %ymm14, %ymm12, %ymm8
+	LONG $0xb815c2c4; BYTE $0xcc // vfmadd231ps %ymm12, %ymm13, %ymm1
+	LONG $0x187d42c4; WORD $0x2464; BYTE $0x58 // vbroadcastss 88(%r12), %ymm12
+	LONG $0xb81dc2c4; BYTE $0xfe // vfmadd231ps %ymm14, %ymm12, %ymm7
+	LONG $0xb815c2c4; BYTE $0xc4 // vfmadd231ps %ymm12, %ymm13, %ymm0
+	LONG $0x187d42c4; WORD $0x2464; BYTE $0x5c // vbroadcastss 92(%r12), %ymm12
+	LONG $0xb81dc2c4; BYTE $0xf6 // vfmadd231ps %ymm14, %ymm12, %ymm6
+	LONG $0xb81dc2c4; BYTE $0xed // vfmadd231ps %ymm13, %ymm12, %ymm5
+	LONG $0x60c48349 // addq $96, %r12
+	LONG $0x046e8d4d // leaq 4(%r14), %r13
+	LONG $0x08c68349 // addq $8, %r14
+	WORD $0x0148; BYTE $0xf7 // addq %rsi, %rdi
+	WORD $0x3949; BYTE $0xc6 // cmpq %rax, %r14
+	WORD $0x894d; BYTE $0xee // movq %r13, %r14
+	LONG $0xfe0c8e0f; WORD $0xffff // jle .LBB44_80
+	// .LBB44_65:
+	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
+	WORD $0x294c; BYTE $0xee // subq %r13, %rsi
+	LONG $0x88458b4c // movq -120(%rbp), %r8
+	LONG $0x00868e0f; WORD $0x0000 // jle .LBB44_68
+	LONG $0xd04d8b4c // movq -48(%rbp), %r9
+	LONG $0x30498b4d // movq 48(%r9), %r9
+	LONG $0x06e1c149 // shlq $6, %r9
+	// .LBB44_67:
+	LONG $0x187d42c4; WORD $0x2424 // vbroadcastss (%r12), %ymm12
+	LONG $0x2f287cc5 // vmovaps (%rdi), %ymm13
+	LONG $0x77287cc5; BYTE $0x20 // vmovaps 32(%rdi), %ymm14
+	LONG $0xb81d42c4; BYTE $0xde // vfmadd231ps %ymm14, %ymm12, %ymm11
+	LONG $0xb815c2c4; BYTE $0xe4 // vfmadd231ps %ymm12, %ymm13, %ymm4
+	LONG $0x187d42c4; WORD $0x2464; BYTE $0x04 // vbroadcastss 4(%r12), %ymm12
+	LONG $0xb81d42c4; BYTE $0xd6 // vfmadd231ps %ymm14, %ymm12, %ymm10
+	LONG $0xb815c2c4; BYTE $0xdc // vfmadd231ps %ymm12, %ymm13, %ymm3
+	LONG $0x187d42c4; WORD $0x2464; BYTE $0x08 // vbroadcastss 8(%r12), %ymm12
+	LONG $0xb81d42c4; BYTE $0xce // vfmadd231ps %ymm14, %ymm12, %ymm9
+	LONG $0xb815c2c4; BYTE $0xd4 // vfmadd231ps %ymm12, %ymm13, %ymm2
+	LONG $0x187d42c4; WORD $0x2464; BYTE $0x0c // vbroadcastss 12(%r12), %ymm12
+	LONG $0xb81d42c4; BYTE $0xc6 // vfmadd231ps %ymm14, %ymm12, %ymm8
+	LONG $0xb815c2c4; BYTE $0xcc // vfmadd231ps %ymm12, %ymm13, %ymm1
+	LONG $0x187d42c4; WORD $0x2464; BYTE $0x10 // vbroadcastss 16(%r12), %ymm12
+	LONG $0xb81dc2c4; BYTE $0xfe // vfmadd231ps %ymm14, %ymm12, %ymm7
+	LONG $0xb815c2c4; BYTE $0xc4 // vfmadd231ps %ymm12, %ymm13, %ymm0
+	LONG $0x187d42c4; WORD $0x2464; BYTE $0x14 // vbroadcastss 20(%r12), %ymm12
+	LONG $0xb81dc2c4; BYTE $0xf6 // vfmadd231ps %ymm14, %ymm12, %ymm6
+	LONG $0xb81dc2c4; BYTE $0xed // vfmadd231ps %ymm13, %ymm12, %ymm5
 	LONG $0x18c48349 // addq $24, %r12
-	WORD $0x0149; BYTE $0xce // addq %rcx, %r14
-	WORD $0xff49; BYTE $0xcf // decq %r15
-	WORD $0xa875 // jne .LBB45_39
-	LONG $0xfffebfe9; BYTE $0xff // jmp .LBB45_37
-	// .LBB45_44:
-	LONG $0xb8c48148; WORD $0x0000; BYTE $0x00 // addq $184, %rsp
+	WORD $0x014c; BYTE $0xcf // addq %r9, %rdi
+	WORD $0xff48; BYTE $0xce // decq %rsi
+	WORD $0x8675 // jne .LBB44_67
+	// .LBB44_68:
+	WORD $0x854d; BYTE $0xc0 // testq %r8, %r8
+	LONG $0xfb4d850f; WORD $0xffff // jne .LBB44_81
+	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
+	LONG $0xfffc34e9; BYTE $0xff // jmp .LBB44_82
+	LONG $0x00401f0f // nothing, up to a multiple of 16
+	// .LBB44_71:
+	QUAD $0x04ffffff28bd8348 // cmpq $4, -216(%rbp)
+	LONG $0xf9c28f0f; WORD $0xffff // jg .LBB44_105
+	QUAD $0x02ffffff28bd8348 // cmpq $2, -216(%rbp)
+	LONG $0x02b48e0f; WORD $0x0000 // jle .LBB44_73
+	WORD $0x854d; BYTE $0xdb // testq %r11, %r11
+	LONG $0xf9ab8e0f; WORD $0xffff // jle .LBB44_105
+	LONG $0xd04d8b48 // movq -48(%rbp), %rcx
+	LONG $0x30418b48 // movq 48(%rcx), %rax
+	LONG $0x50598b48 // movq 80(%rcx), %rbx
+	LONG $0x98558b48 // movq -104(%rbp), %rdx
+	LONG $0xd3af0f48 // imulq %rbx, %rdx
+	LONG $0x68950348; WORD $0xffff; BYTE $0xff // addq -152(%rbp), %rdx
+	LONG $0x90558948 // movq %rdx, -112(%rbp)
+	LONG $0x68518b4c // movq 104(%rcx), %r10
+	LONG $0x78958b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rdx
+	QUAD $0xffffff5895af0f48 // imulq -168(%rbp), %rdx
+	LONG $0x388d8b48; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %rcx
+	WORD $0x0148; BYTE $0xca // addq %rcx, %rdx
+	LONG $0x48958948; WORD $0xffff; BYTE $0xff // movq %rdx, -184(%rbp)
+	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
+	QUAD $0xffffff40b5af0f48 // imulq -192(%rbp), %rsi
+	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
+	QUAD $0xffffff60bdaf0f48 // imulq -160(%rbp), %rdi
+	WORD $0x8949; BYTE $0xc1 // movq %rax, %r9
+	QUAD $0xfffffee08daf0f4c // imulq -288(%rbp), %r9
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x000001b9; BYTE $0x00 // movl $1, %ecx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0xb0558948 // movq %rdx, -80(%rbp)
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0x88758948 // movq %rsi, -120(%rbp)
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0xc07d8948 // movq %rdi, -64(%rbp)
+	LONG $0x06e1c149 // shlq $6, %r9
+	LONG $0xc84d894c // movq %r9, -56(%rbp)
+	LONG $0x50b58b4c; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %r14
+	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
+	WORD $0x6beb // jmp .LBB44_85
+	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_91:
+	LONG $0x06e7c149 // shlq $6, %r15
+	LONG $0xa87d034c // addq -88(%rbp), %r15
+	LONG $0xb04d8b48 // movq -80(%rbp), %rcx
+	LONG $0x297ca1c4; WORD $0x3914 // vmovaps %ymm2, (%rcx,%r15)
+	LONG $0x297ca1c4; WORD $0x397c; BYTE $0x20 // vmovaps %ymm7, 32(%rcx,%r15)
+	LONG $0x884d8b48 // movq -120(%rbp), %rcx
+	LONG $0x297ca1c4; WORD $0x390c // vmovaps %ymm1, (%rcx,%r15)
+	LONG $0x297ca1c4; WORD $0x3974; BYTE $0x20 // vmovaps %ymm6, 32(%rcx,%r15)
+	LONG $0xc04d8b48 // movq -64(%rbp), %rcx
+	LONG $0x297ca1c4; WORD $0x3904 // vmovaps %ymm0, (%rcx,%r15)
+	LONG $0x297ca1c4; WORD $0x396c; BYTE $0x20 // vmovaps %ymm5, 32(%rcx,%r15)
+	LONG $0xc84d8b48 // movq -56(%rbp), %rcx
+	LONG $0x297ca1c4; WORD $0x391c // vmovaps %ymm3, (%rcx,%r15)
+	LONG $0x297ca1c4; WORD $0x3964; BYTE $0x20 // vmovaps %ymm4, 32(%rcx,%r15)
+	LONG $0x01498d49 // leaq 1(%r9), %rcx
+	LONG $0x40c68349 // addq $64, %r14
+	WORD $0x894d; BYTE $0xcf // movq %r9, %r15
+	WORD $0x394d; BYTE $0xd9 // cmpq %r11, %r9
+	LONG $0xf8a0840f; WORD $0xffff // je .LBB44_105
+	// .LBB44_85:
+	LONG $0xa0558b48 // movq -96(%rbp), %rdx
+	LONG $0x98758b48 // movq -104(%rbp), %rsi
+	LONG $0x187de2c4; WORD $0x3214 // vbroadcastss (%rdx,%rsi), %ymm2
+	LONG $0x187de2c4; WORD $0x324c; BYTE $0x04 // vbroadcastss 4(%rdx,%rsi), %ymm1
+	LONG $0x187de2c4; WORD $0x3244; BYTE $0x08 // vbroadcastss 8(%rdx,%rsi), %ymm0
+	WORD $0x8949; BYTE $0xc9 // movq %rcx, %r9
+	LONG $0x187de2c4; WORD $0x325c; BYTE $0x0c // vbroadcastss 12(%rdx,%rsi), %ymm3
+	WORD $0x8548; BYTE $0xdb // testq %rbx, %rbx
+	LONG $0x00918e0f; WORD $0x0000 // jle .LBB44_86
+	WORD $0x894d; BYTE $0xf5 // movq %r14, %r13
+	WORD $0x8948; BYTE $0xd9 // movq %rbx, %rcx
+	LONG $0xe328fcc5 // vmovaps %ymm3, %ymm4
+	LONG $0xe828fcc5 // vmovaps %ymm0, %ymm5
+	LONG $0xf128fcc5 // vmovaps %ymm1, %ymm6
+	LONG $0xfa28fcc5 // vmovaps %ymm2, %ymm7
+	LONG $0x907d8b48 // movq -112(%rbp), %rdi
+	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_88:
+	LONG $0x287c41c4; WORD $0x0045 // vmovaps (%r13), %ymm8
+	LONG $0x287c41c4; WORD $0x204d // vmovaps 32(%r13), %ymm9
+	LONG $0x187d62c4; BYTE $0x17 // vbroadcastss (%rdi), %ymm10
+	LONG $0xb82dc2c4; BYTE $0xf9 // vfmadd231ps %ymm9, %ymm10, %ymm7
+	LONG $0xb83dc2c4; BYTE $0xd2 // vfmadd231ps %ymm10, %ymm8, %ymm2
+	LONG $0x187d62c4; WORD $0x0457 // vbroadcastss 4(%rdi), %ymm10
+	LONG $0xb82dc2c4; BYTE $0xf1 // vfmadd231ps %ymm9, %ymm10, %ymm6
+	LONG $0xb83dc2c4; BYTE $0xca // vfmadd231ps %ymm10, %ymm8, %ymm1
+	LONG $0x187d62c4; WORD $0x0857 // vbroadcastss 8(%rdi), %ymm10
+	LONG $0xb82dc2c4; BYTE $0xe9 // vfmadd231ps %ymm9, %ymm10, %ymm5
+	LONG $0xb83dc2c4; BYTE $0xc2 // vfmadd231ps %ymm10, %ymm8, %ymm0
+	LONG $0x187d62c4; WORD $0x0c57 // vbroadcastss 12(%rdi), %ymm10
+	LONG $0xb82dc2c4; BYTE $0xe1 // vfmadd231ps %ymm9, %ymm10, %ymm4
+	LONG $0xb82dc2c4; BYTE $0xd8 // vfmadd231ps %ymm8, %ymm10, %ymm3
+	LONG $0x18c78348 // addq $24, %rdi
+	WORD $0x0149; BYTE $0xc5 // addq %rax, %r13
+	WORD $0xff48; BYTE $0xc9 // decq %rcx
+	WORD $0xa975 // jne .LBB44_88
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	WORD $0x2d75 // jne .LBB44_90
+	LONG $0xfffeefe9; BYTE $0xff // jmp .LBB44_91
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_86:
+	LONG $0xe328fcc5 // vmovaps %ymm3, %ymm4
+	LONG $0xe828fcc5 // vmovaps %ymm0, %ymm5
+	LONG $0xf128fcc5 // vmovaps %ymm1, %ymm6
+	LONG $0xfa28fcc5 // vmovaps %ymm2, %ymm7
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	LONG $0xfec7840f; WORD $0xffff // je .LBB44_91
+	// .LBB44_90:
+	LONG $0xb84d894c // movq %r9, -72(%rbp)
+	LONG $0xd04d8b4c // movq -48(%rbp), %r9
+	LONG $0x40496349 // movslq 64(%r9), %rcx
+	LONG $0x48a58b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r12
+	WORD $0x894c; BYTE $0xe6 // movq %r12, %rsi
+	LONG $0xf1af0f48 // imulq %rcx, %rsi
+	WORD $0x014c; BYTE $0xd6 // addq %r10, %rsi
+	LONG $0x44516349 // movslq 68(%r9), %rdx
+	LONG $0xd7af0f49 // imulq %r15, %rdx
+	LONG $0x163c8d48 // leaq (%rsi,%rdx), %rdi
+	LONG $0x4869634d // movslq 72(%r9), %r13
+	WORD $0x894d; BYTE $0xe0 // movq %r12, %r8
+	LONG $0xc5af0f4d // imulq %r13, %r8
+	LONG $0x7041034d // addq 112(%r9), %r8
+	LONG $0x4c49634d // movslq 76(%r9), %r9
+	LONG $0xcfaf0f4d // imulq %r15, %r9
+	WORD $0x894d; BYTE $0xd4 // movq %r10, %r12
+	LONG $0x08148d4f // leaq (%r8,%r9), %r10
+	LONG $0x04287cc5; BYTE $0x32 // vmovaps (%rdx,%rsi), %ymm8
+	LONG $0x4c287cc5; WORD $0x2032 // vmovaps 32(%rdx,%rsi), %ymm9
+	LONG $0xa83582c4; WORD $0x017c; BYTE $0x20 // vfmadd213ps 32(%r9,%r8), %ymm9, %ymm7
+	LONG $0xa83d82c4; WORD $0x0114 // vfmadd213ps (%r9,%r8), %ymm8, %ymm2
+	LONG $0xb84d8b4c // movq -72(%rbp), %r9
+	LONG $0x04287cc5; BYTE $0x39 // vmovaps (%rcx,%rdi), %ymm8
+	LONG $0x4c287cc5; WORD $0x2039 // vmovaps 32(%rcx,%rdi), %ymm9
+	LONG $0xa83582c4; WORD $0x1574; BYTE $0x20 // vfmadd213ps 32(%r13,%r10), %ymm9, %ymm6
+	LONG $0xa83d82c4; WORD $0x154c; BYTE $0x00 // vfmadd213ps (%r13,%r10), %ymm8, %ymm1
+	LONG $0x04287cc5; BYTE $0x4f // vmovaps (%rdi,%rcx,2), %ymm8
+	LONG $0x4c287cc5; WORD $0x204f // vmovaps 32(%rdi,%rcx,2), %ymm9
+	LONG $0xa83582c4; WORD $0x6a6c; BYTE $0x20 // vfmadd213ps 32(%r10,%r13,2), %ymm9, %ymm5
+	LONG $0xa83d82c4; WORD $0x6a04 // vfmadd213ps (%r10,%r13,2), %ymm8, %ymm0
+	LONG $0x490c8d48 // leaq (%rcx,%rcx,2), %rcx
+	LONG $0x04287cc5; BYTE $0x0f // vmovaps (%rdi,%rcx), %ymm8
+	LONG $0x4c287cc5; WORD $0x200f // vmovaps 32(%rdi,%rcx), %ymm9
+	LONG $0x6d4c8d4b; BYTE $0x00 // leaq (%r13,%r13,2), %rcx
+	LONG $0xa835c2c4; WORD $0x0a64; BYTE $0x20 // vfmadd213ps 32(%r10,%rcx), %ymm9, %ymm4
+	LONG $0xa83dc2c4; WORD $0x0a1c // vfmadd213ps (%r10,%rcx), %ymm8, %ymm3
+	WORD $0x894d; BYTE $0xe2 // movq %r12, %r10
+	LONG $0xfffe0ae9; BYTE $0xff // jmp .LBB44_91
+	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB44_73:
+	LONG $0x02fb8349 // cmpq $2, %r11
+	LONG $0x01e68d0f; WORD $0x0000 // jge .LBB44_92
+	WORD $0xdb31 // xorl %ebx, %ebx
+	// .LBB44_75:
+	WORD $0x394c; BYTE $0xdb // cmpq %r11, %rbx
+	LONG $0xf6eb8d0f; WORD $0xffff // jge .LBB44_105
+	WORD $0x8949; BYTE $0xdf // movq %rbx, %r15
+	LONG $0x01cf8349 // orq $1, %r15
+	LONG $0xd0458b48 // movq -48(%rbp), %rax
+	LONG $0x30488b48 // movq 48(%rax), %rcx
+	LONG $0x50508b4c // movq 80(%rax), %r10
+	LONG $0x98558b48 // movq -104(%rbp), %rdx
+	LONG $0xd2af0f49 // imulq %r10, %rdx
+	LONG $0x68950348; WORD $0xffff; BYTE $0xff // addq -152(%rbp), %rdx
+	LONG $0xc0558948 // movq %rdx, -64(%rbp)
+	LONG $0x68708b4c // movq 104(%rax), %r14
+	LONG $0x78958b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rdx
+	QUAD $0xffffff5895af0f48 // imulq -168(%rbp), %rdx
+	LONG $0x38858b48; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %rax
+	WORD $0x0148; BYTE $0xc2 // addq %rax, %rdx
+	LONG $0xc8558948 // movq %rdx, -56(%rbp)
+	WORD $0x8948; BYTE $0xca // movq %rcx, %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	WORD $0x8948; BYTE $0xce // movq %rcx, %rsi
+	QUAD $0xffffff40b5af0f48 // imulq -192(%rbp), %rsi
+	WORD $0x8948; BYTE $0xd8 // movq %rbx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x50850348; WORD $0xffff; BYTE $0xff // addq -176(%rbp), %rax
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0xb0558948 // movq %rdx, -80(%rbp)
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0x88758948 // movq %rsi, -120(%rbp)
+	WORD $0x48eb // jmp .LBB44_77
+	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB44_104:
+	LONG $0x06e3c148 // shlq $6, %rbx
+	LONG $0xa85d0348 // addq -88(%rbp), %rbx
+	LONG $0xb0558b48 // movq -80(%rbp), %rdx
+	LONG $0x0429fcc5; BYTE $0x1a // vmovaps %ymm0, (%rdx,%rbx)
+	LONG $0x5c29fcc5; WORD $0x201a // vmovaps %ymm3, 32(%rdx,%rbx)
+	LONG $0x88558b48 // movq -120(%rbp), %rdx
+	LONG $0x0c29fcc5; BYTE $0x1a // vmovaps %ymm1, (%rdx,%rbx)
+	LONG $0x5429fcc5; WORD $0x201a // vmovaps %ymm2, 32(%rdx,%rbx)
+	LONG $0x01798d4d // leaq 1(%r9), %r15
+	LONG $0x40c08348 // addq $64, %rax
+	WORD $0x894c; BYTE $0xcb // movq %r9, %rbx
+	WORD $0x394d; BYTE $0xd9 // cmpq %r11, %r9
+	LONG $0xf626840f; WORD $0xffff // je .LBB44_105
+	// .LBB44_77:
+	LONG $0xa0558b48 // movq -96(%rbp), %rdx
+	LONG $0x98758b48 // movq -104(%rbp), %rsi
+	LONG $0x187de2c4; WORD $0x3204 // vbroadcastss (%rdx,%rsi), %ymm0
+	WORD $0x894d; BYTE $0xf9 // movq %r15, %r9
+	LONG $0x187de2c4; WORD $0x324c; BYTE $0x04 // vbroadcastss 4(%rdx,%rsi), %ymm1
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	WORD $0x697e // jle .LBB44_78
+	WORD $0x8949; BYTE $0xc7 // movq %rax, %r15
+	WORD $0x894d; BYTE $0xd4 // movq %r10, %r12
+	LONG $0xd128fcc5 // vmovaps %ymm1, %ymm2
+	LONG $0xd828fcc5 // vmovaps %ymm0, %ymm3
+	LONG $0xc06d8b4c // movq -64(%rbp), %r13
+	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_101:
+	LONG $0x287cc1c4; BYTE $0x27 // vmovaps (%r15), %ymm4
+	LONG $0x287cc1c4; WORD $0x206f // vmovaps 32(%r15), %ymm5
+	LONG $0x187dc2c4; WORD $0x0075 // vbroadcastss (%r13), %ymm6
+	LONG $0xb84de2c4; BYTE $0xdd // vfmadd231ps %ymm5, %ymm6, %ymm3
+	LONG $0xb85de2c4; BYTE $0xc6 // vfmadd231ps %ymm6, %ymm4, %ymm0
+	LONG $0x187dc2c4; WORD $0x0475 // vbroadcastss 4(%r13), %ymm6
+	LONG $0xb84de2c4; BYTE $0xd5 // vfmadd231ps %ymm5, %ymm6, %ymm2
+	LONG $0xb84de2c4; BYTE $0xcc // vfmadd231ps %ymm4, %ymm6, %ymm1
+	LONG $0x18c58349 // addq $24, %r13
+	WORD $0x0149; BYTE $0xcf // addq %rcx, %r15
+	WORD $0xff49; BYTE $0xcc // decq %r12
+	WORD $0xc975 // jne .LBB44_101
+	WORD $0x854d; BYTE $0xf6 // testq %r14, %r14
+	WORD $0x2575 // jne .LBB44_103
+	LONG $0xffff4fe9; BYTE $0xff // jmp .LBB44_104
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_78:
+	LONG $0xd128fcc5 // vmovaps %ymm1, %ymm2
+	LONG $0xd828fcc5 // vmovaps %ymm0, %ymm3
+	WORD $0x854d; BYTE $0xf6 // testq %r14, %r14
+	LONG $0xff2f840f; WORD $0xffff // je .LBB44_104
+	// .LBB44_103:
+	LONG $0xd0558b48 // movq -48(%rbp), %rdx
+	LONG $0x407a634c // movslq 64(%rdx), %r15
+	LONG $0xb84d894c // movq %r9, -72(%rbp)
+	LONG $0xc84d8b4c // movq -56(%rbp), %r9
+	WORD $0x894d; BYTE $0xcc // movq %r9, %r12
+	LONG $0xe7af0f4d // imulq %r15, %r12
+	WORD $0x014d; BYTE $0xf4 // addq %r14, %r12
+	LONG $0x446a634c // movslq 68(%rdx), %r13
+	LONG $0xebaf0f4c // imulq %rbx, %r13
+	LONG $0x48726348 // movslq 72(%rdx), %rsi
+	WORD $0x894d; BYTE $0xc8 // movq %r9, %r8
+	LONG $0xc6af0f4c // imulq %rsi, %r8
+	LONG $0x7042034c // addq 112(%rdx), %r8
+	LONG $0x2c3c8d4b // leaq (%r12,%r13), %rdi
+	LONG $0x4c526348 // movslq 76(%rdx), %rdx
+	LONG $0xd3af0f48 // imulq %rbx, %rdx
+	LONG $0x100c8d4d // leaq (%r8,%rdx), %r9
+	LONG $0x287c81c4; WORD $0x2564; BYTE $0x00 // vmovaps (%r13,%r12), %ymm4
+	LONG $0x287c81c4; WORD $0x256c; BYTE $0x20 // vmovaps 32(%r13,%r12), %ymm5
+	LONG $0xa855a2c4; WORD $0x025c; BYTE $0x20 // vfmadd213ps 32(%rdx,%r8), %ymm5, %ymm3
+	LONG $0xa85da2c4; WORD $0x0204 // vfmadd213ps (%rdx,%r8), %ymm4, %ymm0
+	LONG $0x287cc1c4; WORD $0x3f24 // vmovaps (%r15,%rdi), %ymm4
+	LONG $0x287cc1c4; WORD $0x3f6c; BYTE $0x20 // vmovaps 32(%r15,%rdi), %ymm5
+	LONG $0xa855a2c4; WORD $0x0e54; BYTE $0x20 // vfmadd213ps 32(%rsi,%r9), %ymm5, %ymm2
+	LONG $0xa85da2c4; WORD $0x0e0c // vfmadd213ps (%rsi,%r9), %ymm4, %ymm1
+	LONG $0xb84d8b4c // movq -72(%rbp), %r9
+	LONG $0xfffeb0e9; BYTE $0xff // jmp .LBB44_104
+	// .LBB44_92:
+	LONG $0xd0458b48 // movq -48(%rbp), %rax
+	LONG $0x30488b48 // movq 48(%rax), %rcx
+	LONG $0x50408b4c // movq 80(%rax), %r8
+	LONG $0x98558b48 // movq -104(%rbp), %rdx
+	LONG $0xd0af0f49 // imulq %r8, %rdx
+	LONG $0x68950348; WORD $0xffff; BYTE $0xff // addq -152(%rbp), %rdx
+	LONG $0x88558948 // movq %rdx, -120(%rbp)
+	LONG $0x68488b4c // movq 104(%rax), %r9
+	LONG $0x78958b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rdx
+	QUAD $0xffffff5895af0f48 // imulq -168(%rbp), %rdx
+	LONG $0x38858b48; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %rax
+	WORD $0x0148; BYTE $0xc2 // addq %rax, %rdx
+	LONG $0xc8558948 // movq %rdx, -56(%rbp)
+	WORD $0x8948; BYTE $0xca // movq %rcx, %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
+	QUAD $0xffffff4085af0f48 // imulq -192(%rbp), %rax
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x000002be; BYTE $0x00 // movl $2, %esi
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0xb8558948 // movq %rdx, -72(%rbp)
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0xb0458948 // movq %rax, -80(%rbp)
+	LONG $0x80558b4c // movq -128(%rbp), %r10
+	WORD $0xc031 // xorl %eax, %eax
+	LONG $0xc045894c // movq %r8, -64(%rbp)
+	WORD $0x5beb // jmp .LBB44_93
+	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_99:
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0xa8450348 // addq -88(%rbp), %rax
+	LONG $0xb8558b48 // movq -72(%rbp), %rdx
+	LONG $0x3429fcc5; BYTE $0x02 // vmovaps %ymm6, (%rdx,%rax)
+	LONG $0x7c29fcc5; WORD $0x2002 // vmovaps %ymm7, 32(%rdx,%rax)
+	LONG $0x4c29fcc5; WORD $0x4002 // vmovaps %ymm1, 64(%rdx,%rax)
+	LONG $0x6c29fcc5; WORD $0x6002 // vmovaps %ymm5, 96(%rdx,%rax)
+	LONG $0xb0558b48 // movq -80(%rbp), %rdx
+	LONG $0x1c29fcc5; BYTE $0x02 // vmovaps %ymm3, (%rdx,%rax)
+	LONG $0x6429fcc5; WORD $0x2002 // vmovaps %ymm4, 32(%rdx,%rax)
+	LONG $0x4429fcc5; WORD $0x4002 // vmovaps %ymm0, 64(%rdx,%rax)
+	LONG $0x5429fcc5; WORD $0x6002 // vmovaps %ymm2, 96(%rdx,%rax)
+	LONG $0x02738d48 // leaq 2(%rbx), %rsi
+	LONG $0x80ea8349 // subq $-128, %r10
+	WORD $0x8948; BYTE $0xd8 // movq %rbx, %rax
+	WORD $0x394c; BYTE $0xde // cmpq %r11, %rsi
+	LONG $0xfd4a8f0f; WORD $0xffff // jg .LBB44_75
+	// .LBB44_93:
+	LONG $0xa0558b48 // movq -96(%rbp), %rdx
+	LONG $0x987d8b48 // movq -104(%rbp), %rdi
+	LONG $0x187de2c4; WORD $0x3a0c // vbroadcastss (%rdx,%rdi), %ymm1
+	WORD $0x8948; BYTE $0xf3 // movq %rsi, %rbx
+	LONG $0x187de2c4; WORD $0x3a44; BYTE $0x04 // vbroadcastss 4(%rdx,%rdi), %ymm0
+	WORD $0x854d; BYTE $0xc0 // testq %r8, %r8
+	LONG $0x009d8e0f; WORD $0x0000 // jle .LBB44_94
+	WORD $0x894d; BYTE $0xd7 // movq %r10, %r15
+	WORD $0x894d; BYTE $0xc4 // movq %r8, %r12
+	LONG $0xd028fcc5 // vmovaps %ymm0, %ymm2
+	LONG $0xd828fcc5 // vmovaps %ymm0, %ymm3
+	LONG $0xe028fcc5 // vmovaps %ymm0, %ymm4
+	LONG $0xe928fcc5 // vmovaps %ymm1, %ymm5
+	LONG $0xf128fcc5 // vmovaps %ymm1, %ymm6
+	LONG $0xf928fcc5 // vmovaps %ymm1, %ymm7
+	LONG $0x886d8b4c // movq -120(%rbp), %r13
+	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_96:
+	LONG $0x187d42c4; WORD $0x0045 // vbroadcastss (%r13), %ymm8
+	LONG $0x287c41c4; WORD $0xc04f // vmovaps -64(%r15), %ymm9
+	LONG $0x287c41c4; WORD $0xe057 // vmovaps -32(%r15), %ymm10
+	LONG $0x287c41c4; BYTE $0x1f // vmovaps (%r15), %ymm11
+	LONG $0x287c41c4; WORD $0x2067 // vmovaps 32(%r15), %ymm12
+	LONG $0xb83dc2c4; BYTE $0xfa // vfmadd231ps %ymm10, %ymm8, %ymm7
+	LONG $0xb83dc2c4; BYTE $0xf1 // vfmadd231ps %ymm9, %ymm8, %ymm6
+	LONG $0xb83dc2c4; BYTE $0xec // vfmadd231ps %ymm12, %ymm8, %ymm5
+	LONG $0x187d42c4; WORD $0x046d // vbroadcastss 4(%r13), %ymm13
+	LONG $0xb825c2c4; BYTE $0xc8 // vfmadd231ps %ymm8, %ymm11, %ymm1
+	LONG $0xb815c2c4; BYTE $0xe2 // vfmadd231ps %ymm10, %ymm13, %ymm4
+	LONG $0xb815c2c4; BYTE $0xd9 // vfmadd231ps %ymm9, %ymm13, %ymm3
+	LONG $0xb815c2c4; BYTE $0xd4 // vfmadd231ps %ymm12, %ymm13, %ymm2
+	LONG $0xb815c2c4; BYTE $0xc3 // vfmadd231ps %ymm11, %ymm13, %ymm0
+	LONG $0x18c58349 // addq $24, %r13
+	WORD $0x0149; BYTE $0xcf // addq %rcx, %r15
+	WORD $0xff49; BYTE $0xcc // decq %r12
+	WORD $0xa975 // jne .LBB44_96
+	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
+	WORD $0x3575 // jne .LBB44_98
+	LONG $0xfffeffe9; BYTE $0xff // jmp .LBB44_99
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_94:
+	LONG $0xd028fcc5 // vmovaps %ymm0, %ymm2
+	LONG $0xd828fcc5 // vmovaps %ymm0, %ymm3
+	LONG $0xe028fcc5 // vmovaps %ymm0, %ymm4
+	LONG $0xe928fcc5 // vmovaps %ymm1, %ymm5
+	LONG $0xf128fcc5 // vmovaps %ymm1, %ymm6
+	LONG $0xf928fcc5 // vmovaps %ymm1, %ymm7
+	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
+	LONG $0xfecf840f; WORD $0xffff // je .LBB44_99
+	// .LBB44_98:
+	LONG $0xd0758b48 // movq -48(%rbp), %rsi
+	LONG $0x4066634c // movslq 64(%rsi), %r12
+	LONG $0xc8558b48 // movq -56(%rbp), %rdx
+	WORD $0x8949; BYTE $0xd0 // movq %rdx, %r8
+	LONG $0xc4af0f4d // imulq %r12, %r8
+	WORD $0x014d; BYTE $0xc8 // addq %r9, %r8
+	LONG $0x447e634c // movslq 68(%rsi), %r15
+	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
+	LONG $0x486e634c // movslq 72(%rsi), %r13
+	LONG $0xd5af0f49 // imulq %r13, %rdx
+	LONG $0x70560348 // addq 112(%rsi), %rdx
+	LONG $0xffaf0f49 // imulq %r15, %rdi
+	LONG $0x4c766348 // movslq 76(%rsi), %rsi
+	WORD $0x8949; BYTE $0xc6 // movq %rax, %r14
+	LONG $0xf6af0f4c // imulq %rsi, %r14
+	LONG $0x287c21c4; WORD $0x0704 // vmovaps (%rdi,%r8), %ymm8
+	LONG $0x287c21c4; WORD $0x074c; BYTE $0x20 // vmovaps 32(%rdi,%r8), %ymm9
+	LONG $0xa835c2c4; WORD $0x167c; BYTE $0x20 // vfmadd213ps 32(%r14,%rdx), %ymm9, %ymm7
+	WORD $0x014c; BYTE $0xc7 // addq %r8, %rdi
+	LONG $0xc0458b4c // movq -64(%rbp), %r8
+	LONG $0xa83dc2c4; WORD $0x1634 // vfmadd213ps (%r14,%rdx), %ymm8, %ymm6
+	LONG $0x32148d4a // leaq (%rdx,%r14), %rdx
+	LONG $0x287c41c4; WORD $0x3f04 // vmovaps (%r15,%rdi), %ymm8
+	LONG $0x287c41c4; WORD $0x3f4c; BYTE $0x20 // vmovaps 32(%r15,%rdi), %ymm9
+	LONG $0xa835e2c4; WORD $0x166c; BYTE $0x20 // vfmadd213ps 32(%rsi,%rdx), %ymm9, %ymm5
+	LONG $0xa83de2c4; WORD $0x160c // vfmadd213ps (%rsi,%rdx), %ymm8, %ymm1
+	LONG $0x287c41c4; WORD $0x3c04 // vmovaps (%r12,%rdi), %ymm8
+	LONG $0x287c41c4; WORD $0x3c4c; BYTE $0x20 // vmovaps 32(%r12,%rdi), %ymm9
+	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
+	LONG $0xa835c2c4; WORD $0x1564; BYTE $0x20 // vfmadd213ps 32(%r13,%rdx), %ymm9, %ymm4
+	LONG $0x287c41c4; WORD $0x3f0c // vmovaps (%r15,%rdi), %ymm9
+	LONG $0x287c41c4; WORD $0x3f54; BYTE $0x20 // vmovaps 32(%r15,%rdi), %ymm10
+	LONG $0xa83dc2c4; WORD $0x155c; BYTE $0x00 // vfmadd213ps (%r13,%rdx), %ymm8, %ymm3
+	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
+	LONG $0xa82de2c4; WORD $0x1654; BYTE $0x20 // vfmadd213ps 32(%rsi,%rdx), %ymm10, %ymm2
+	LONG $0xa835e2c4; WORD $0x1604 // vfmadd213ps (%rsi,%rdx), %ymm9, %ymm0
+	LONG $0xfffe18e9; BYTE $0xff // jmp .LBB44_99
+	// .LBB44_106:
+	LONG $0x38c48148; WORD $0x0001; BYTE $0x00 // addq $312, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
 	WORD $0x5d41 // popq %r13
@@ -5501,7 +5732,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	BYTE $0x5d // popq %rbp
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
-	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
 
 	// pack:
 	BYTE $0x55 // pushq %rbp
@@ -5511,31 +5742,31 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x5541 // pushq %r13
 	WORD $0x5441 // pushq %r12
 	BYTE $0x53 // pushq %rbx
-	LONG $0x58ec8348 // subq $88, %rsp
+	LONG $0xb8ec8148; WORD $0x0000; BYTE $0x00 // subq $184, %rsp
 	LONG $0x08578b48 // movq 8(%rdi), %rdx
 	LONG $0x10478b48 // movq 16(%rdi), %rax
-	LONG $0xc0458948 // movq %rax, -64(%rbp)
+	LONG $0xd0458948 // movq %rax, -48(%rbp)
 	LONG $0x60478b48 // movq 96(%rdi), %rax
 	LONG $0x01f88348 // cmpq $1, %rax
-	LONG $0x907d8948 // movq %rdi, -112(%rbp)
-	LONG $0xa8458948 // movq %rax, -88(%rbp)
-	LONG $0xb0558948 // movq %rdx, -80(%rbp)
-	WORD $0x1c75 // jne .LBB46_4
+	LONG $0xa07d8948 // movq %rdi, -96(%rbp)
+	LONG $0x98558948 // movq %rdx, -104(%rbp)
+	LONG $0xb8458948 // movq %rax, -72(%rbp)
+	WORD $0x1c75 // jne .LBB45_4
 	LONG $0x504f8b48 // movq 80(%rdi), %rcx
 	LONG $0x08f98348 // cmpq $8, %rcx
-	WORD $0x127c // jl .LBB46_4
+	WORD $0x127c // jl .LBB45_4
 	LONG $0x28478b48 // movq 40(%rdi), %rax
-	LONG $0xc8458948 // movq %rax, -56(%rbp)
+	LONG $0xa8458948 // movq %rax, -88(%rbp)
 	LONG $0x08f88348 // cmpq $8, %rax
-	LONG $0x02588d0f; WORD $0x0000 // jge .LBB46_6
-	// .LBB46_4:
+	LONG $0x04178d0f; WORD $0x0000 // jge .LBB45_6
+	// .LBB45_4:
 	WORD $0xc031 // xorl %eax, %eax
-	// .LBB46_10:
-	LONG $0x90758b48 // movq -112(%rbp), %rsi
+	// .LBB45_10:
+	LONG $0xa0758b48 // movq -96(%rbp), %rsi
 	LONG $0x284e8b48 // movq 40(%rsi), %rcx
 	LONG $0x58568b4c // movq 88(%rsi), %r10
 	LONG $0x01fa8349 // cmpq $1, %r10
-	LONG $0x018b850f; WORD $0x0000 // jne .LBB46_20
+	LONG $0x0347850f; WORD $0x0000 // jne .LBB45_23
 	QUAD $0xaaaaaaaaaaabba48; WORD $0x2aaa // movabsq $3074457345618258603, %rdx
 	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
 	WORD $0xf748; BYTE $0xea // imulq %rdx
@@ -5544,148 +5775,229 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x0148; BYTE $0xd0 // addq %rdx, %rax
 	WORD $0x0148; BYTE $0xc0 // addq %rax, %rax
 	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
-	LONG $0x50768b48 // movq 80(%rsi), %rsi
-	LONG $0xd0758948 // movq %rsi, -48(%rbp)
-	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
-	LONG $0x01458e0f; WORD $0x0000 // jle .LBB46_19
-	LONG $0xa8558b48 // movq -88(%rbp), %rdx
-	WORD $0x8948; BYTE $0xd6 // movq %rdx, %rsi
-	LONG $0x05e6c148 // shlq $5, %rsi
-	LONG $0x80758948 // movq %rsi, -128(%rbp)
-	QUAD $0x00000000950c8d4c // leaq (,%rdx,4), %r9
-	LONG $0xd0558b48 // movq -48(%rbp), %rdx
-	QUAD $0x00000000d5148d48 // leaq (,%rdx,8), %rdx
-	LONG $0x52148d48 // leaq (%rdx,%rdx,2), %rdx
-	LONG $0x98558948 // movq %rdx, -104(%rbp)
-	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
-	LONG $0xb0558b48 // movq -80(%rbp), %rdx
-	LONG $0x88558948 // movq %rdx, -120(%rbp)
-	LONG $0xc0558b48 // movq -64(%rbp), %rdx
-	LONG $0xc8558948 // movq %rdx, -56(%rbp)
-	LONG $0xb8458948 // movq %rax, -72(%rbp)
-	WORD $0x2ceb // jmp .LBB46_14
-	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB46_13:
-	LONG $0xc8558b48 // movq -56(%rbp), %rdx
-	LONG $0x80550348 // addq -128(%rbp), %rdx
-	LONG $0xc8558948 // movq %rdx, -56(%rbp)
-	QUAD $0x000000c088458148 // addq $192, -120(%rbp)
-	LONG $0xa0458b48 // movq -96(%rbp), %rax
-	WORD $0x8949; BYTE $0xc7 // movq %rax, %r15
-	LONG $0xd0453b48 // cmpq -48(%rbp), %rax
-	LONG $0xb8458b48 // movq -72(%rbp), %rax
-	LONG $0x00d58d0f; WORD $0x0000 // jge .LBB46_19
-	// .LBB46_14:
-	LONG $0x08578d49 // leaq 8(%r15), %rdx
-	LONG $0xa0558948 // movq %rdx, -96(%rbp)
-	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	WORD $0xca7e // jle .LBB46_13
-	LONG $0x08478d49 // leaq 8(%r15), %rax
-	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
-	LONG $0x75af0f48; BYTE $0xa8 // imulq -88(%rbp), %rsi
-	LONG $0xc0558b48 // movq -64(%rbp), %rdx
-	LONG $0xb22c8d4c // leaq (%rdx,%rsi,4), %r13
-	LONG $0x7f348d4b // leaq (%r15,%r15,2), %rsi
-	LONG $0xd0458b4c // movq -48(%rbp), %r8
-	WORD $0x394c; BYTE $0xc0 // cmpq %r8, %rax
-	LONG $0xc04c0f4c // cmovlq %rax, %r8
-	LONG $0xb0558b48 // movq -80(%rbp), %rdx
-	LONG $0xf23c8d48 // leaq (%rdx,%rsi,8), %rdi
-	LONG $0x88758b48 // movq -120(%rbp), %rsi
-	LONG $0xc85d8b4c // movq -56(%rbp), %r11
+	LONG $0x50568b48 // movq 80(%rsi), %rdx
+	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
+	LONG $0x987d8b4c // movq -104(%rbp), %r15
+	LONG $0x03098e0f; WORD $0x0000 // jle .LBB45_22
+	LONG $0xb8758b48 // movq -72(%rbp), %rsi
+	QUAD $0x00000000b51c8d48 // leaq (,%rsi,4), %rbx
+	QUAD $0x00000000d5348d48 // leaq (,%rdx,8), %rsi
+	LONG $0x76348d48 // leaq (%rsi,%rsi,2), %rsi
+	LONG $0xa8758948 // movq %rsi, -88(%rbp)
+	LONG $0x000008be; BYTE $0x00 // movl $8, %esi
 	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
-	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB46_16:
-	WORD $0x894c; BYTE $0xe3 // movq %r12, %rbx
-	LONG $0x05e3c148 // shlq $5, %rbx
-	LONG $0x4c180f41; WORD $0x001d // prefetcht0 (%r13,%rbx)
-	LONG $0x4c180f41; WORD $0x401d // prefetcht0 64(%r13,%rbx)
-	QUAD $0x0000801d8c180f41; BYTE $0x00 // prefetcht0 128(%r13,%rbx)
-	WORD $0x894c; BYTE $0xe3 // movq %r12, %rbx
-	LONG $0x5daf0f48; BYTE $0xd0 // imulq -48(%rbp), %rbx
-	QUAD $0x000000c09f8c180f // prefetcht0 192(%rdi,%rbx,4)
-	QUAD $0x000001009f8c180f // prefetcht0 256(%rdi,%rbx,4)
-	QUAD $0x000001409f8c180f // prefetcht0 320(%rdi,%rbx,4)
-	WORD $0x8948; BYTE $0xf3 // movq %rsi, %rbx
-	WORD $0x894d; BYTE $0xde // movq %r11, %r14
-	WORD $0x894c; BYTE $0xf8 // movq %r15, %rax
-	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB46_17:
-	LONG $0x10568b49 // movq 16(%r14), %rdx
-	LONG $0x10538948 // movq %rdx, 16(%rbx)
-	LONG $0x1078c1c4; BYTE $0x06 // vmovups (%r14), %xmm0
-	LONG $0x0311f8c5 // vmovups %xmm0, (%rbx)
-	WORD $0xff49; BYTE $0xc7 // incq %r15
-	WORD $0x014d; BYTE $0xce // addq %r9, %r14
-	LONG $0x18c38348 // addq $24, %rbx
-	WORD $0x394d; BYTE $0xc7 // cmpq %r8, %r15
-	WORD $0xe07c // jl .LBB46_17
-	LONG $0x06c48349 // addq $6, %r12
-	LONG $0x18c38349 // addq $24, %r11
-	LONG $0x98750348 // addq -104(%rbp), %rsi
-	LONG $0xb8653b4c // cmpq -72(%rbp), %r12
-	WORD $0x8949; BYTE $0xc7 // movq %rax, %r15
-	LONG $0xff778c0f; WORD $0xffff // jl .LBB46_16
-	LONG $0xffff02e9; BYTE $0xff // jmp .LBB46_13
-	// .LBB46_19:
-	LONG $0xd0758b48 // movq -48(%rbp), %rsi
-	LONG $0xf0af0f48 // imulq %rax, %rsi
-	LONG $0xb0558b48 // movq -80(%rbp), %rdx
-	LONG $0xb2148d48 // leaq (%rdx,%rsi,4), %rdx
+	LONG $0xc8458948 // movq %rax, -56(%rbp)
+	WORD $0x26eb // jmp .LBB45_14
+	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB45_13:
 	LONG $0x90758b48 // movq -112(%rbp), %rsi
-	// .LBB46_20:
-	WORD $0x3948; BYTE $0xc8 // cmpq %rcx, %rax
-	LONG $0xa86d8b4c // movq -88(%rbp), %r13
-	LONG $0x00968d0f; WORD $0x0000 // jge .LBB46_30
-	LONG $0x507e8b48 // movq 80(%rsi), %rdi
-	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
-	LONG $0xf2af0f49 // imulq %r10, %rsi
-	LONG $0xc0458b4c // movq -64(%rbp), %r8
-	LONG $0xb0048d4d // leaq (%r8,%rsi,4), %r8
-	QUAD $0x00000000d5348d4a // leaq (,%r10,8), %rsi
-	LONG $0x760c8d4c // leaq (%rsi,%rsi,2), %r9
-	LONG $0x02e5c149 // shlq $2, %r13
-	LONG $0x02e2c149 // shlq $2, %r10
-	WORD $0x14eb // jmp .LBB46_23
-	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB46_22:
-	LONG $0x06c08348 // addq $6, %rax
-	WORD $0x014d; BYTE $0xc8 // addq %r9, %r8
-	WORD $0x3948; BYTE $0xc8 // cmpq %rcx, %rax
-	WORD $0x597d // jge .LBB46_30
-	// .LBB46_23:
-	WORD $0x8548; BYTE $0xff // testq %rdi, %rdi
-	WORD $0xef7e // jle .LBB46_22
-	LONG $0x05588d4c // leaq 5(%rax), %r11
-	WORD $0x894c; BYTE $0xc3 // movq %r8, %rbx
-	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
-	WORD $0x0eeb // jmp .LBB46_26
-	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB46_25:
-	WORD $0xff49; BYTE $0xc6 // incq %r14
-	WORD $0x014c; BYTE $0xeb // addq %r13, %rbx
-	WORD $0x3949; BYTE $0xfe // cmpq %rdi, %r14
-	WORD $0xd574 // je .LBB46_22
-	// .LBB46_26:
-	WORD $0x8949; BYTE $0xdf // movq %rbx, %r15
+	LONG $0x08c68348 // addq $8, %rsi
+	LONG $0xc0458b48 // movq -64(%rbp), %rax
 	WORD $0x8949; BYTE $0xc4 // movq %rax, %r12
-	WORD $0x22eb // jmp .LBB46_28
+	WORD $0x3948; BYTE $0xd0 // cmpq %rdx, %rax
+	LONG $0xc8458b48 // movq -56(%rbp), %rax
+	LONG $0x02b98d0f; WORD $0x0000 // jge .LBB45_22
+	// .LBB45_14:
+	WORD $0x3948; BYTE $0xf2 // cmpq %rsi, %rdx
+	LONG $0x90758948 // movq %rsi, -112(%rbp)
+	LONG $0xf24c0f48 // cmovlq %rdx, %rsi
+	LONG $0xb0758948 // movq %rsi, -80(%rbp)
+	LONG $0x24748d49; BYTE $0x08 // leaq 8(%r12), %rsi
+	LONG $0xc0758948 // movq %rsi, -64(%rbp)
+	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
+	WORD $0xc77e // jle .LBB45_13
+	LONG $0x24748d49; BYTE $0x08 // leaq 8(%r12), %rsi
+	LONG $0xb84d8b4c // movq -72(%rbp), %r9
+	LONG $0xf1af0f49 // imulq %r9, %rsi
+	LONG $0xd06d8b4c // movq -48(%rbp), %r13
+	QUAD $0x00000000b5048d4c // leaq (,%rsi,4), %r8
+	WORD $0x014d; BYTE $0xe8 // addq %r13, %r8
+	QUAD $0x00000000e5348d4a // leaq (,%r12,8), %rsi
+	LONG $0x763c8d48 // leaq (%rsi,%rsi,2), %rdi
+	WORD $0x894c; BYTE $0xe0 // movq %r12, %rax
+	LONG $0xc1af0f49 // imulq %r9, %rax
+	LONG $0x20858948; WORD $0xffff; BYTE $0xff // movq %rax, -224(%rbp)
+	WORD $0x894c; BYTE $0xe0 // movq %r12, %rax
+	LONG $0x01c88348 // orq $1, %rax
+	LONG $0xc1af0f49 // imulq %r9, %rax
+	LONG $0x28858948; WORD $0xffff; BYTE $0xff // movq %rax, -216(%rbp)
+	QUAD $0x00000008e5348d4a // leaq 8(,%r12,8), %rsi
+	LONG $0x76048d48 // leaq (%rsi,%rsi,2), %rax
+	LONG $0x30858948; WORD $0xffff; BYTE $0xff // movq %rax, -208(%rbp)
+	WORD $0x894c; BYTE $0xe0 // movq %r12, %rax
+	LONG $0x02c88348 // orq $2, %rax
+	LONG $0xc1af0f49 // imulq %r9, %rax
+	LONG $0x38858948; WORD $0xffff; BYTE $0xff // movq %rax, -200(%rbp)
+	QUAD $0x00000010e5348d4a // leaq 16(,%r12,8), %rsi
+	LONG $0x76048d48 // leaq (%rsi,%rsi,2), %rax
+	LONG $0x40858948; WORD $0xffff; BYTE $0xff // movq %rax, -192(%rbp)
+	WORD $0x894c; BYTE $0xe0 // movq %r12, %rax
+	LONG $0x03c88348 // orq $3, %rax
+	LONG $0xc1af0f49 // imulq %r9, %rax
+	LONG $0x48858948; WORD $0xffff; BYTE $0xff // movq %rax, -184(%rbp)
+	QUAD $0x00000018e5348d4a // leaq 24(,%r12,8), %rsi
+	LONG $0x76048d48 // leaq (%rsi,%rsi,2), %rax
+	LONG $0x50858948; WORD $0xffff; BYTE $0xff // movq %rax, -176(%rbp)
+	WORD $0x894c; BYTE $0xe0 // movq %r12, %rax
+	LONG $0x04c88348 // orq $4, %rax
+	LONG $0xc1af0f49 // imulq %r9, %rax
+	LONG $0x58858948; WORD $0xffff; BYTE $0xff // movq %rax, -168(%rbp)
+	QUAD $0x00000020e5348d4a // leaq 32(,%r12,8), %rsi
+	LONG $0x76048d48 // leaq (%rsi,%rsi,2), %rax
+	LONG $0x60858948; WORD $0xffff; BYTE $0xff // movq %rax, -160(%rbp)
+	WORD $0x894c; BYTE $0xe0 // movq %r12, %rax
+	LONG $0x05c88348 // orq $5, %rax
+	LONG $0xc1af0f49 // imulq %r9, %rax
+	LONG $0x68858948; WORD $0xffff; BYTE $0xff // movq %rax, -152(%rbp)
+	QUAD $0x00000028e5348d4a // leaq 40(,%r12,8), %rsi
+	LONG $0x76048d48 // leaq (%rsi,%rsi,2), %rax
+	LONG $0x70858948; WORD $0xffff; BYTE $0xff // movq %rax, -144(%rbp)
+	WORD $0x894c; BYTE $0xe0 // movq %r12, %rax
+	LONG $0x06c88348 // orq $6, %rax
+	LONG $0xc1af0f49 // imulq %r9, %rax
+	LONG $0x78858948; WORD $0xffff; BYTE $0xff // movq %rax, -136(%rbp)
+	QUAD $0x00000030e5348d4a // leaq 48(,%r12,8), %rsi
+	LONG $0x76048d48 // leaq (%rsi,%rsi,2), %rax
+	LONG $0x80458948 // movq %rax, -128(%rbp)
+	WORD $0x894c; BYTE $0xe0 // movq %r12, %rax
+	LONG $0x07c88348 // orq $7, %rax
+	LONG $0x88458948 // movq %rax, -120(%rbp)
+	WORD $0x894c; BYTE $0xfe // movq %r15, %rsi
+	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
+	WORD $0x20eb // jmp .LBB45_17
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_16:
+	LONG $0x06c18349 // addq $6, %r9
+	LONG $0x18c58349 // addq $24, %r13
+	LONG $0xa8750348 // addq -88(%rbp), %rsi
+	LONG $0xc84d3b4c // cmpq -56(%rbp), %r9
+	LONG $0x987d8b4c // movq -104(%rbp), %r15
+	WORD $0x8949; BYTE $0xc4 // movq %rax, %r12
+	LONG $0xfe838d0f; WORD $0xffff // jge .LBB45_13
+	// .LBB45_17:
+	WORD $0x894d; BYTE $0xcb // movq %r9, %r11
+	LONG $0x05e3c149 // shlq $5, %r11
+	WORD $0x894d; BYTE $0xce // movq %r9, %r14
+	LONG $0xf2af0f4c // imulq %rdx, %r14
+	LONG $0xb7348d4f // leaq (%r15,%r14,4), %r14
+	LONG $0x0c180f43; BYTE $0x18 // prefetcht0 (%r8,%r11)
+	LONG $0x4c180f43; WORD $0x4018 // prefetcht0 64(%r8,%r11)
+	QUAD $0x000080188c180f43; BYTE $0x00 // prefetcht0 128(%r8,%r11)
+	QUAD $0x0000c0378c180f42; BYTE $0x00 // prefetcht0 192(%rdi,%r14)
+	QUAD $0x000100378c180f42; BYTE $0x00 // prefetcht0 256(%rdi,%r14)
+	QUAD $0x000140378c180f42; BYTE $0x00 // prefetcht0 320(%rdi,%r14)
+	WORD $0x894c; BYTE $0xe0 // movq %r12, %rax
+	LONG $0xc0553948 // cmpq %rdx, -64(%rbp)
+	LONG $0x00bb8f0f; WORD $0x0000 // jg .LBB45_19
+	LONG $0x3e1c8d4d // leaq (%r14,%rdi), %r11
+	LONG $0xd07d8b4c // movq -48(%rbp), %r15
+	LONG $0x8f248d4f // leaq (%r15,%r9,4), %r12
+	LONG $0x20bd8b4c; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %r15
+	LONG $0x107c81c4; WORD $0xbc04 // vmovups (%r12,%r15,4), %ymm0
+	LONG $0x117cc1c4; BYTE $0x03 // vmovups %ymm0, (%r11)
+	LONG $0x289d8b4c; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %r11
+	LONG $0x107c81c4; WORD $0x9c04 // vmovups (%r12,%r11,4), %ymm0
+	LONG $0x309d8b4c; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %r11
+	LONG $0x117c81c4; WORD $0x1e04 // vmovups %ymm0, (%r14,%r11)
+	LONG $0x389d8b4c; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %r11
+	LONG $0x107c81c4; WORD $0x9c04 // vmovups (%r12,%r11,4), %ymm0
+	LONG $0x409d8b4c; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %r11
+	LONG $0x117c81c4; WORD $0x1e04 // vmovups %ymm0, (%r14,%r11)
+	LONG $0x489d8b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r11
+	LONG $0x107c81c4; WORD $0x9c04 // vmovups (%r12,%r11,4), %ymm0
+	LONG $0x509d8b4c; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %r11
+	LONG $0x117c81c4; WORD $0x1e04 // vmovups %ymm0, (%r14,%r11)
+	LONG $0x589d8b4c; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %r11
+	LONG $0x107c81c4; WORD $0x9c04 // vmovups (%r12,%r11,4), %ymm0
+	LONG $0x609d8b4c; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %r11
+	LONG $0x117c81c4; WORD $0x1e04 // vmovups %ymm0, (%r14,%r11)
+	LONG $0x689d8b4c; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %r11
+	LONG $0x107c81c4; WORD $0x9c04 // vmovups (%r12,%r11,4), %ymm0
+	LONG $0x709d8b4c; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %r11
+	LONG $0x117c81c4; WORD $0x1e04 // vmovups %ymm0, (%r14,%r11)
+	LONG $0x789d8b4c; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %r11
+	LONG $0x107c81c4; WORD $0x9c04 // vmovups (%r12,%r11,4), %ymm0
+	LONG $0x805d8b4c // movq -128(%rbp), %r11
+	LONG $0x117c81c4; WORD $0x1e04 // vmovups %ymm0, (%r14,%r11)
+	LONG $0x88658b4c // movq -120(%rbp), %r12
+	// .LBB45_19:
+	WORD $0x394c; BYTE $0xe2 // cmpq %r12, %rdx
+	LONG $0xfed18e0f; WORD $0xffff // jle .LBB45_16
+	LONG $0xb0758b4c // movq -80(%rbp), %r14
+	WORD $0x294d; BYTE $0xe6 // subq %r12, %r14
+	WORD $0x8949; BYTE $0xdb // movq %rbx, %r11
+	LONG $0xdcaf0f4d // imulq %r12, %r11
+	WORD $0x014d; BYTE $0xeb // addq %r13, %r11
+	LONG $0x64248d4f // leaq (%r12,%r12,2), %r12
+	LONG $0xe6248d4e // leaq (%rsi,%r12,8), %r12
+	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
+	// .LBB45_21:
+	LONG $0x107b8b4d // movq 16(%r11), %r15
+	LONG $0x247c894d; BYTE $0x10 // movq %r15, 16(%r12)
+	LONG $0x1078c1c4; BYTE $0x03 // vmovups (%r11), %xmm0
+	LONG $0x1178c1c4; WORD $0x2404 // vmovups %xmm0, (%r12)
+	WORD $0x0149; BYTE $0xdb // addq %rbx, %r11
+	LONG $0x18c48349 // addq $24, %r12
+	WORD $0xff49; BYTE $0xce // decq %r14
+	WORD $0xe075 // jne .LBB45_21
+	LONG $0xfffe8be9; BYTE $0xff // jmp .LBB45_16
+	// .LBB45_22:
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	LONG $0x97148d49 // leaq (%r15,%rdx,4), %rdx
+	LONG $0xa0758b48 // movq -96(%rbp), %rsi
+	// .LBB45_23:
+	WORD $0x3948; BYTE $0xc8 // cmpq %rcx, %rax
+	LONG $0xb8658b4c // movq -72(%rbp), %r12
+	LONG $0x00968d0f; WORD $0x0000 // jge .LBB45_33
+	LONG $0x50768b48 // movq 80(%rsi), %rsi
+	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
+	LONG $0xfaaf0f49 // imulq %r10, %rdi
+	LONG $0xd0458b4c // movq -48(%rbp), %r8
+	LONG $0xb83c8d49 // leaq (%r8,%rdi,4), %rdi
+	QUAD $0x00000000d5048d4e // leaq (,%r10,8), %r8
+	LONG $0x40048d4f // leaq (%r8,%r8,2), %r8
+	LONG $0x02e4c149 // shlq $2, %r12
+	LONG $0x02e2c149 // shlq $2, %r10
+	WORD $0x15eb // jmp .LBB45_26
+	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_25:
+	LONG $0x06c08348 // addq $6, %rax
+	WORD $0x014c; BYTE $0xc7 // addq %r8, %rdi
+	WORD $0x3948; BYTE $0xc8 // cmpq %rcx, %rax
+	WORD $0x587d // jge .LBB45_33
+	// .LBB45_26:
+	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
+	WORD $0xef7e // jle .LBB45_25
+	LONG $0x05488d4c // leaq 5(%rax), %r9
+	WORD $0x8949; BYTE $0xfb // movq %rdi, %r11
+	WORD $0xdb31 // xorl %ebx, %ebx
+	WORD $0x0feb // jmp .LBB45_29
+	LONG $0x00401f0f // nothing, up to a multiple of 16
+	// .LBB45_28:
+	WORD $0xff48; BYTE $0xc3 // incq %rbx
+	WORD $0x014d; BYTE $0xe3 // addq %r12, %r11
+	WORD $0x3948; BYTE $0xf3 // cmpq %rsi, %rbx
+	WORD $0xd574 // je .LBB45_25
+	// .LBB45_29:
+	WORD $0x894d; BYTE $0xde // movq %r11, %r14
+	WORD $0x8949; BYTE $0xc7 // movq %rax, %r15
+	WORD $0x21eb // jmp .LBB45_31
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB46_27:
+	// .LBB45_30:
 	LONG $0x0211fac5 // vmovss %xmm0, (%rdx)
 	LONG $0x04c28348 // addq $4, %rdx
-	WORD $0x014d; BYTE $0xd7 // addq %r10, %r15
-	WORD $0x394d; BYTE $0xdc // cmpq %r11, %r12
-	LONG $0x24648d4d; BYTE $0x01 // leaq 1(%r12), %r12
-	WORD $0xcb7d // jge .LBB46_25
-	// .LBB46_28:
+	WORD $0x014d; BYTE $0xd6 // addq %r10, %r14
+	WORD $0x394d; BYTE $0xcf // cmpq %r9, %r15
+	LONG $0x017f8d4d // leaq 1(%r15), %r15
+	WORD $0xcc7d // jge .LBB45_28
+	// .LBB45_31:
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	WORD $0x3949; BYTE $0xcc // cmpq %rcx, %r12
-	WORD $0xe27d // jge .LBB46_27
-	LONG $0x107ac1c4; BYTE $0x07 // vmovss (%r15), %xmm0
-	WORD $0xdbeb // jmp .LBB46_27
-	// .LBB46_30:
-	LONG $0x58c48348 // addq $88, %rsp
+	WORD $0x3949; BYTE $0xcf // cmpq %rcx, %r15
+	WORD $0xe37d // jge .LBB45_30
+	LONG $0x107ac1c4; BYTE $0x06 // vmovss (%r14), %xmm0
+	WORD $0xdceb // jmp .LBB45_30
+	// .LBB45_33:
+	LONG $0xb8c48148; WORD $0x0000; BYTE $0x00 // addq $184, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
 	WORD $0x5d41 // popq %r13
@@ -5694,61 +6006,74 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	BYTE $0x5d // popq %rbp
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
-	// .LBB46_6:
-	LONG $0xf8498d4c // leaq -8(%rcx), %r9
+	// .LBB45_6:
+	LONG $0xf8418d4c // leaq -8(%rcx), %r8
 	QUAD $0x00000000cd048d48 // leaq (,%rcx,8), %rax
 	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
-	LONG $0xa0458948 // movq %rax, -96(%rbp)
-	LONG $0x58778b4c // movq 88(%rdi), %r14
-	QUAD $0x00000000b5048d4a // leaq (,%r14,4), %rax
-	LONG $0x403c8d4c // leaq (%rax,%rax,2), %r15
-	WORD $0x894d; BYTE $0xf5 // movq %r14, %r13
-	LONG $0x04e5c149 // shlq $4, %r13
-	LONG $0x801c8d48 // leaq (%rax,%rax,4), %rbx
-	QUAD $0x00000000f5048d4a // leaq (,%r14,8), %rax
-	LONG $0x403c8d48 // leaq (%rax,%rax,2), %rdi
-	LONG $0xf6048d4b // leaq (%r14,%r14,8), %rax
+	LONG $0xb0458948 // movq %rax, -80(%rbp)
+	LONG $0x584f8b4c // movq 88(%rdi), %r9
+	QUAD $0x000000008d048d4a // leaq (,%r9,4), %rax
 	LONG $0x40148d4c // leaq (%rax,%rax,2), %r10
-	WORD $0x014d; BYTE $0xf2 // addq %r14, %r10
-	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
-	LONG $0xb84d894c // movq %r9, -72(%rbp)
-	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB46_7:
-	LONG $0x08438d49 // leaq 8(%r11), %rax
-	LONG $0xc6af0f49 // imulq %r14, %rax
-	LONG $0xc0458b4c // movq -64(%rbp), %r8
-	LONG $0x80248d4d // leaq (%r8,%rax,4), %r12
-	WORD $0x894c; BYTE $0xf6 // movq %r14, %rsi
-	LONG $0x985d894c // movq %r11, -104(%rbp)
-	LONG $0xf3af0f49 // imulq %r11, %rsi
-	LONG $0xb0048d49 // leaq (%r8,%rsi,4), %rax
-	LONG $0xd0458948 // movq %rax, -48(%rbp)
-	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
+	WORD $0x894d; BYTE $0xcb // movq %r9, %r11
+	LONG $0x04e3c149 // shlq $4, %r11
+	LONG $0x801c8d48 // leaq (%rax,%rax,4), %rbx
+	QUAD $0x00000000cd048d4a // leaq (,%r9,8), %rax
+	LONG $0x40348d4c // leaq (%rax,%rax,2), %r14
+	LONG $0xc9048d4b // leaq (%r9,%r9,8), %rax
+	LONG $0x403c8d4c // leaq (%rax,%rax,2), %r15
+	WORD $0x014d; BYTE $0xcf // addq %r9, %r15
+	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
+	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB45_7:
+	LONG $0x24448d49; BYTE $0x08 // leaq 8(%r12), %rax
+	LONG $0xc1af0f49 // imulq %r9, %rax
+	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
+	LONG $0x87048d48 // leaq (%rdi,%rax,4), %rax
+	WORD $0x894c; BYTE $0xce // movq %r9, %rsi
+	LONG $0xc865894c // movq %r12, -56(%rbp)
+	LONG $0xf4af0f49 // imulq %r12, %rsi
+	LONG $0xb7348d48 // leaq (%rdi,%rsi,4), %rsi
+	LONG $0xc0758948 // movq %rsi, -64(%rbp)
+	WORD $0xf631 // xorl %esi, %esi
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB46_8:
-	LONG $0x08588d4d // leaq 8(%r8), %r11
-	WORD $0x3949; BYTE $0xcb // cmpq %rcx, %r11
-	LONG $0xc14f0f4d // cmovgq %r9, %r8
-	QUAD $0x00000000c5348d4a // leaq (,%r8,8), %rsi
-	LONG $0x08048d49 // leaq (%r8,%rcx), %rax
-	LONG $0x760c8d4c // leaq (%rsi,%rsi,2), %r9
-	LONG $0x0c180f43; BYTE $0x0c // prefetcht0 (%r12,%r9)
-	LONG $0x4c180f43; WORD $0x400c // prefetcht0 64(%r12,%r9)
-	QUAD $0x0000800c8c180f43; BYTE $0x00 // prefetcht0 128(%r12,%r9)
-	LONG $0x40348d48 // leaq (%rax,%rax,2), %rsi
-	LONG $0xf20c180f // prefetcht0 (%rdx,%rsi,8)
-	LONG $0xf24c180f; BYTE $0x40 // prefetcht0 64(%rdx,%rsi,8)
-	QUAD $0x00000080f28c180f // prefetcht0 128(%rdx,%rsi,8)
-	LONG $0xd0458b48 // movq -48(%rbp), %rax
-	LONG $0x107ca1c4; WORD $0x8004 // vmovups (%rax,%r8,4), %ymm0
-	LONG $0x80348d4a // leaq (%rax,%r8,4), %rsi
-	LONG $0x107ca1c4; WORD $0xb60c // vmovups (%rsi,%r14,4), %ymm1
-	LONG $0x107ca1c4; WORD $0xf614 // vmovups (%rsi,%r14,8), %ymm2
-	LONG $0x107cc1c4; WORD $0x371c // vmovups (%r15,%rsi), %ymm3
-	LONG $0x107cc1c4; WORD $0x3564; BYTE $0x00 // vmovups (%r13,%rsi), %ymm4
+	// .LBB45_8:
+	LONG $0x08668d4c // leaq 8(%rsi), %r12
+	WORD $0x3949; BYTE $0xcc // cmpq %rcx, %r12
+	LONG $0xf04f0f49 // cmovgq %r8, %rsi
+	QUAD $0x00000000f53c8d48 // leaq (,%rsi,8), %rdi
+	WORD $0x894d; BYTE $0xcd // movq %r9, %r13
+	WORD $0x894d; BYTE $0xf9 // movq %r15, %r9
+	WORD $0x894d; BYTE $0xf7 // movq %r14, %r15
+	WORD $0x8949; BYTE $0xde // movq %rbx, %r14
+	WORD $0x894c; BYTE $0xdb // movq %r11, %rbx
+	WORD $0x894d; BYTE $0xd3 // movq %r10, %r11
+	WORD $0x894d; BYTE $0xc2 // movq %r8, %r10
+	LONG $0x0e048d4c // leaq (%rsi,%rcx), %r8
+	LONG $0x7f3c8d48 // leaq (%rdi,%rdi,2), %rdi
+	LONG $0x380c180f // prefetcht0 (%rax,%rdi)
+	LONG $0x384c180f; BYTE $0x40 // prefetcht0 64(%rax,%rdi)
+	QUAD $0x00000080388c180f // prefetcht0 128(%rax,%rdi)
+	LONG $0x40048d4f // leaq (%r8,%r8,2), %r8
+	LONG $0x0c180f42; BYTE $0xc2 // prefetcht0 (%rdx,%r8,8)
+	LONG $0x4c180f42; WORD $0x40c2 // prefetcht0 64(%rdx,%r8,8)
+	QUAD $0x000080c28c180f42; BYTE $0x00 // prefetcht0 128(%rdx,%r8,8)
+	WORD $0x894d; BYTE $0xd0 // movq %r10, %r8
+	WORD $0x894d; BYTE $0xda // movq %r11, %r10
+	WORD $0x8949; BYTE $0xdb // movq %rbx, %r11
+	WORD $0x894c; BYTE $0xf3 // movq %r14, %rbx
+	WORD $0x894d; BYTE $0xfe // movq %r15, %r14
+	WORD $0x894d; BYTE $0xcf // movq %r9, %r15
+	WORD $0x894d; BYTE $0xe9 // movq %r13, %r9
+	LONG $0xc06d8b4c // movq -64(%rbp), %r13
+	LONG $0x107cc1c4; WORD $0xb544; BYTE $0x00 // vmovups (%r13,%rsi,4), %ymm0
+	LONG $0xb5748d49; BYTE $0x00 // leaq (%r13,%rsi,4), %rsi
+	LONG $0x107ca1c4; WORD $0x8e0c // vmovups (%rsi,%r9,4), %ymm1
+	LONG $0x107ca1c4; WORD $0xce14 // vmovups (%rsi,%r9,8), %ymm2
+	LONG $0x107cc1c4; WORD $0x321c // vmovups (%r10,%rsi), %ymm3
+	LONG $0x107cc1c4; WORD $0x3324 // vmovups (%r11,%rsi), %ymm4
 	LONG $0x2c10fcc5; BYTE $0x33 // vmovups (%rbx,%rsi), %ymm5
-	LONG $0x3410fcc5; BYTE $0x37 // vmovups (%rdi,%rsi), %ymm6
-	LONG $0x107cc1c4; WORD $0x323c // vmovups (%r10,%rsi), %ymm7
+	LONG $0x107cc1c4; WORD $0x3634 // vmovups (%r14,%rsi), %ymm6
+	LONG $0x107cc1c4; WORD $0x373c // vmovups (%r15,%rsi), %ymm7
 	LONG $0xc1147cc5 // vunpcklps %ymm1, %ymm0, %ymm8
 	LONG $0xc115fcc5 // vunpckhps %ymm1, %ymm0, %ymm0
 	LONG $0xcb14ecc5 // vunpcklps %ymm3, %ymm2, %ymm1
@@ -5773,32 +6098,31 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x063de3c4; WORD $0x31ed // vperm2f128 $49, %ymm5, %ymm8, %ymm5
 	LONG $0x187d63c4; WORD $0x01c4 // vinsertf128 $1, %xmm4, %ymm0, %ymm8
 	LONG $0x067de3c4; WORD $0x31c4 // vperm2f128 $49, %ymm4, %ymm0, %ymm0
-	LONG $0x117ca1c4; WORD $0x0a34 // vmovups %ymm6, (%rdx,%r9)
-	LONG $0x117ca1c4; WORD $0x0a7c; BYTE $0x18 // vmovups %ymm7, 24(%rdx,%r9)
-	LONG $0x117ca1c4; WORD $0x0a5c; BYTE $0x30 // vmovups %ymm3, 48(%rdx,%r9)
-	LONG $0x117c21c4; WORD $0x0a44; BYTE $0x48 // vmovups %ymm8, 72(%rdx,%r9)
-	LONG $0x117ca1c4; WORD $0x0a54; BYTE $0x60 // vmovups %ymm2, 96(%rdx,%r9)
-	LONG $0x117ca1c4; WORD $0x0a4c; BYTE $0x78 // vmovups %ymm1, 120(%rdx,%r9)
-	QUAD $0x00900aac117ca1c4; WORD $0x0000 // vmovups %ymm5, 144(%rdx,%r9)
-	QUAD $0x00a80a84117ca1c4; WORD $0x0000 // vmovups %ymm0, 168(%rdx,%r9)
-	LONG $0xb84d8b4c // movq -72(%rbp), %r9
-	WORD $0x894d; BYTE $0xd8 // movq %r11, %r8
-	WORD $0x3949; BYTE $0xcb // cmpq %rcx, %r11
-	LONG $0xfec88c0f; WORD $0xffff // jl .LBB46_8
-	LONG $0x98758b48 // movq -104(%rbp), %rsi
+	LONG $0x3411fcc5; BYTE $0x3a // vmovups %ymm6, (%rdx,%rdi)
+	LONG $0x7c11fcc5; WORD $0x183a // vmovups %ymm7, 24(%rdx,%rdi)
+	LONG $0x5c11fcc5; WORD $0x303a // vmovups %ymm3, 48(%rdx,%rdi)
+	LONG $0x44117cc5; WORD $0x483a // vmovups %ymm8, 72(%rdx,%rdi)
+	LONG $0x5411fcc5; WORD $0x603a // vmovups %ymm2, 96(%rdx,%rdi)
+	LONG $0x4c11fcc5; WORD $0x783a // vmovups %ymm1, 120(%rdx,%rdi)
+	QUAD $0x0000903aac11fcc5; BYTE $0x00 // vmovups %ymm5, 144(%rdx,%rdi)
+	QUAD $0x0000a83a8411fcc5; BYTE $0x00 // vmovups %ymm0, 168(%rdx,%rdi)
+	WORD $0x894c; BYTE $0xe6 // movq %r12, %rsi
+	WORD $0x3949; BYTE $0xcc // cmpq %rcx, %r12
+	LONG $0xfea88c0f; WORD $0xffff // jl .LBB45_8
+	LONG $0xc8758b48 // movq -56(%rbp), %rsi
 	LONG $0x06468d48 // leaq 6(%rsi), %rax
-	LONG $0xa0550348 // addq -96(%rbp), %rdx
+	LONG $0xb0550348 // addq -80(%rbp), %rdx
 	LONG $0x0ec68348 // addq $14, %rsi
-	LONG $0xc8753b48 // cmpq -56(%rbp), %rsi
-	WORD $0x8949; BYTE $0xc3 // movq %rax, %r11
-	LONG $0xfe7b8e0f; WORD $0xffff // jle .LBB46_7
-	LONG $0xfffbc7e9; BYTE $0xff // jmp .LBB46_10
+	LONG $0xa8753b48 // cmpq -88(%rbp), %rsi
+	WORD $0x8949; BYTE $0xc4 // movq %rax, %r12
+	LONG $0xfe5b8e0f; WORD $0xffff // jle .LBB45_7
+	LONG $0xfff9eae9; BYTE $0xff // jmp .LBB45_10
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
 
 	// turn:
 	LONG $0x285f8b4c // movq 40(%rdi), %r11
 	WORD $0x854d; BYTE $0xdb // testq %r11, %r11
-	LONG $0x05308e0f; WORD $0x0000 // jle .LBB47_28
+	LONG $0x05308e0f; WORD $0x0000 // jle .LBB46_28
 	BYTE $0x55 // pushq %rbp
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	WORD $0x5741 // pushq %r15
@@ -5871,9 +6195,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
 	LONG $0x409d894c; WORD $0xffff; BYTE $0xff // movq %r11, -192(%rbp)
 	LONG $0x48bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -184(%rbp)
-	WORD $0x57eb // jmp .LBB47_2
+	WORD $0x57eb // jmp .LBB46_2
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB47_26:
+	// .LBB46_26:
 	LONG $0x48bd8b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rdi
 	LONG $0x38a58b4c; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %r12
 	WORD $0x0149; BYTE $0xfc // addq %rdi, %r12
@@ -5889,8 +6213,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x0149; BYTE $0xc9 // addq %rcx, %r9
 	LONG $0x409d8b4c; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %r11
 	WORD $0x394d; BYTE $0xdc // cmpq %r11, %r12
-	LONG $0x038e8d0f; WORD $0x0000 // jge .LBB47_27
-	// .LBB47_2:
+	LONG $0x038e8d0f; WORD $0x0000 // jge .LBB46_27
+	// .LBB46_2:
 	WORD $0x394c; BYTE $0xff // cmpq %r15, %rdi
 	WORD $0x894c; BYTE $0xf9 // movq %r15, %rcx
 	LONG $0xcf4c0f48 // cmovlq %rdi, %rcx
@@ -5906,11 +6230,11 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xa855894c // movq %r10, -88(%rbp)
 	LONG $0x30bd894c; WORD $0xffff; BYTE $0xff // movq %r15, -208(%rbp)
 	LONG $0x38a5894c; WORD $0xffff; BYTE $0xff // movq %r12, -200(%rbp)
-	LONG $0x013c8d0f; WORD $0x0000 // jge .LBB47_10
+	LONG $0x013c8d0f; WORD $0x0000 // jge .LBB46_10
 	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
-	// .LBB47_5:
+	// .LBB46_5:
 	LONG $0x805d3b4c // cmpq -128(%rbp), %r11
-	LONG $0xff5f8d0f; WORD $0xffff // jge .LBB47_26
+	LONG $0xff5f8d0f; WORD $0xffff // jge .LBB46_26
 	WORD $0x8948; BYTE $0xd9 // movq %rbx, %rcx
 	LONG $0x4daf0f48; BYTE $0xb0 // imulq -80(%rbp), %rcx
 	LONG $0x90758b48 // movq -112(%rbp), %rsi
@@ -5948,61 +6272,61 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xa07d8b48 // movq -96(%rbp), %rdi
 	LONG $0x970c8d4e // leaq (%rdi,%r10,4), %r9
 	LONG $0xa84d0348 // addq -88(%rbp), %rcx
-	WORD $0x21eb // jmp .LBB47_7
+	WORD $0x21eb // jmp .LBB46_7
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB47_25:
+	// .LBB46_25:
 	WORD $0xff49; BYTE $0xc2 // incq %r10
 	LONG $0x04c18349 // addq $4, %r9
 	WORD $0x0148; BYTE $0xd9 // addq %rbx, %rcx
 	LONG $0x88553b4c // cmpq -120(%rbp), %r10
-	LONG $0xfeac840f; WORD $0xffff // je .LBB47_26
-	// .LBB47_7:
+	LONG $0xfeac840f; WORD $0xffff // je .LBB46_26
+	// .LBB46_7:
 	LONG $0xb87d8348; BYTE $0x00 // cmpq $0, -72(%rbp)
-	WORD $0xe57e // jle .LBB47_25
+	WORD $0xe57e // jle .LBB46_25
 	LONG $0x01c3f641 // testb $1, %r11b
-	WORD $0x0f74 // je .LBB47_20
+	WORD $0x0f74 // je .LBB46_20
 	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
 	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
-	WORD $0x3aeb // jmp .LBB47_23
+	WORD $0x3aeb // jmp .LBB46_23
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB47_20:
+	// .LBB46_20:
 	WORD $0xf631 // xorl %esi, %esi
 	LONG $0x20a58b4c; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %r12
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB47_21:
+	// .LBB46_21:
 	LONG $0x0410fcc5; BYTE $0xb1 // vmovups (%rcx,%rsi,4), %ymm0
 	LONG $0x117cc1c4; WORD $0xb104 // vmovups %ymm0, (%r9,%rsi,4)
 	LONG $0x08c68348 // addq $8, %rsi
 	WORD $0x3949; BYTE $0xf4 // cmpq %rsi, %r12
-	WORD $0xec75 // jne .LBB47_21
+	WORD $0xec75 // jne .LBB46_21
 	WORD $0x894d; BYTE $0xe7 // movq %r12, %r15
 	LONG $0x98758b48 // movq -104(%rbp), %rsi
 	WORD $0x394c; BYTE $0xe6 // cmpq %r12, %rsi
 	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
-	WORD $0x9c74 // je .LBB47_25
-	// .LBB47_23:
+	WORD $0x9c74 // je .LBB46_25
+	// .LBB46_23:
 	WORD $0x8949; BYTE $0xfc // movq %rdi, %r12
 	LONG $0xe7af0f4d // imulq %r15, %r12
 	WORD $0x014d; BYTE $0xcc // addq %r9, %r12
 	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB47_24:
+	// .LBB46_24:
 	LONG $0x107aa1c4; WORD $0xb904 // vmovss (%rcx,%r15,4), %xmm0
 	LONG $0x117ac1c4; WORD $0x2404 // vmovss %xmm0, (%r12)
 	WORD $0xff49; BYTE $0xc7 // incq %r15
 	WORD $0x0149; BYTE $0xfc // addq %rdi, %r12
 	WORD $0x394c; BYTE $0xfe // cmpq %r15, %rsi
-	WORD $0xe975 // jne .LBB47_24
-	LONG $0xffff74e9; BYTE $0xff // jmp .LBB47_25
+	WORD $0xe975 // jne .LBB46_24
+	LONG $0xffff74e9; BYTE $0xff // jmp .LBB46_25
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB47_10:
+	// .LBB46_10:
 	LONG $0x000008bf; BYTE $0x00 // movl $8, %edi
 	LONG $0x788d894c; WORD $0xffff; BYTE $0xff // movq %r9, -136(%rbp)
 	WORD $0x894c; BYTE $0xd1 // movq %r10, %rcx
 	WORD $0x8949; BYTE $0xf1 // movq %rsi, %r9
 	LONG $0x70958b4c; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %r10
-	WORD $0x31eb // jmp .LBB47_11
+	WORD $0x31eb // jmp .LBB46_11
 	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB47_4:
+	// .LBB46_4:
 	LONG $0xc05d8b4c // movq -64(%rbp), %r11
 	LONG $0x087b8d49 // leaq 8(%r11), %rdi
 	LONG $0x088d8b4c; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %r9
@@ -6010,18 +6334,18 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x108d0348; WORD $0xffff; BYTE $0xff // addq -240(%rbp), %rcx
 	QUAD $0x20ffffff78858348 // addq $32, -136(%rbp)
 	LONG $0x807d3b48 // cmpq -128(%rbp), %rdi
-	LONG $0xfe7b8f0f; WORD $0xffff // jg .LBB47_5
-	// .LBB47_11:
+	LONG $0xfe7b8f0f; WORD $0xffff // jg .LBB46_5
+	// .LBB46_11:
 	LONG $0x189d8b4c; WORD $0xffff; BYTE $0xff // movq -232(%rbp), %r11
 	LONG $0xc07d8948 // movq %rdi, -64(%rbp)
 	LONG $0xb87d8348; BYTE $0x00 // cmpq $0, -72(%rbp)
 	LONG $0x90758b48 // movq -112(%rbp), %rsi
 	LONG $0x088d894c; WORD $0xffff; BYTE $0xff // movq %r9, -248(%rbp)
-	LONG $0x01438e0f; WORD $0x0000 // jle .LBB47_12
+	LONG $0x01438e0f; WORD $0x0000 // jle .LBB46_12
 	LONG $0x187b8d4c // leaq 24(%rbx), %r15
 	WORD $0xff31 // xorl %edi, %edi
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB47_19:
+	// .LBB46_19:
 	WORD $0x8949; BYTE $0xf4 // movq %rsi, %r12
 	LONG $0xb9348d48 // leaq (%rcx,%rdi,4), %rsi
 	LONG $0x0410fcc5; BYTE $0x33 // vmovups (%rbx,%rsi), %ymm0
@@ -6081,39 +6405,39 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x014d; BYTE $0xe9 // addq %r13, %r9
 	LONG $0x20c78349 // addq $32, %r15
 	WORD $0x3948; BYTE $0xd7 // cmpq %rdx, %rdi
-	LONG $0xfee08c0f; WORD $0xffff // jl .LBB47_19
+	LONG $0xfee08c0f; WORD $0xffff // jl .LBB46_19
 	WORD $0x3948; BYTE $0xd7 // cmpq %rdx, %rdi
-	LONG $0xfe778d0f; WORD $0xffff // jge .LBB47_4
-	WORD $0x10eb // jmp .LBB47_14
+	LONG $0xfe778d0f; WORD $0xffff // jge .LBB46_4
+	WORD $0x10eb // jmp .LBB46_14
 	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB47_12:
+	// .LBB46_12:
 	WORD $0xff31 // xorl %edi, %edi
 	WORD $0x3948; BYTE $0xd7 // cmpq %rdx, %rdi
-	LONG $0xfe658d0f; WORD $0xffff // jge .LBB47_4
-	// .LBB47_14:
+	LONG $0xfe658d0f; WORD $0xffff // jge .LBB46_4
+	// .LBB46_14:
 	LONG $0xb9348d48 // leaq (%rcx,%rdi,4), %rsi
 	LONG $0xc87d8b4c // movq -56(%rbp), %r15
 	LONG $0xffaf0f4c // imulq %rdi, %r15
 	LONG $0x78bd034c; WORD $0xffff; BYTE $0xff // addq -136(%rbp), %r15
 	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB47_15:
+	// .LBB46_15:
 	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
 	WORD $0x8949; BYTE $0xf1 // movq %rsi, %r9
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB47_16:
+	// .LBB46_16:
 	LONG $0x107ac1c4; BYTE $0x01 // vmovss (%r9), %xmm0
 	LONG $0x117a81c4; WORD $0xa704 // vmovss %xmm0, (%r15,%r12,4)
 	WORD $0x0149; BYTE $0xd9 // addq %rbx, %r9
 	WORD $0xff49; BYTE $0xc4 // incq %r12
 	LONG $0x08fc8349 // cmpq $8, %r12
-	WORD $0xe975 // jne .LBB47_16
+	WORD $0xe975 // jne .LBB46_16
 	WORD $0xff48; BYTE $0xc7 // incq %rdi
 	LONG $0x04c68348 // addq $4, %rsi
 	LONG $0xc87d034c // addq -56(%rbp), %r15
 	WORD $0x3948; BYTE $0xd7 // cmpq %rdx, %rdi
-	WORD $0xc975 // jne .LBB47_15
-	LONG $0xfffe14e9; BYTE $0xff // jmp .LBB47_4
-	// .LBB47_27:
+	WORD $0xc975 // jne .LBB46_15
+	LONG $0xfffe14e9; BYTE $0xff // jmp .LBB46_4
+	// .LBB46_27:
 	LONG $0xe0c48148; WORD $0x0000; BYTE $0x00 // addq $224, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
@@ -6121,7 +6445,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x5e41 // popq %r14
 	WORD $0x5f41 // popq %r15
 	BYTE $0x5d // popq %rbp
-	// .LBB47_28:
+	// .LBB46_28:
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
@@ -6149,7 +6473,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x584f8b48 // movq 88(%rdi), %rcx
 	LONG $0x488d8948; WORD $0xfffe; BYTE $0xff // movq %rcx, -440(%rbp)
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	LONG $0x0b028e0f; WORD $0x0000 // jle .LBB48_53
+	LONG $0x0b028e0f; WORD $0x0000 // jle .LBB47_53
 	WORD $0x394c; BYTE $0xc8 // cmpq %r9, %rax
 	WORD $0x9d0f; BYTE $0xc0 // setge %al
 	LONG $0x08678b4c // movq 8(%rdi), %r12
@@ -6302,9 +6626,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf0bd894c; WORD $0xfffe; BYTE $0xff // movq %r15, -272(%rbp)
 	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
 	LONG $0xa88d8948; WORD $0xfffe; BYTE $0xff // movq %rcx, -344(%rbp)
-	LONG $0x0000a0e9; BYTE $0x00 // jmp .LBB48_3
+	LONG $0x0000a0e9; BYTE $0x00 // jmp .LBB47_3
 	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB48_2:
+	// .LBB47_2:
 	LONG $0x905d8b4c // movq -112(%rbp), %r11
 	WORD $0xff49; BYTE $0xc3 // incq %r11
 	LONG $0x188d8b48; WORD $0xffff; BYTE $0xff // movq -232(%rbp), %rcx
@@ -6333,8 +6657,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x905d894c // movq %r11, -112(%rbp)
 	LONG $0x489d3b4c; WORD $0xfffe; BYTE $0xff // cmpq -440(%rbp), %r11
 	LONG $0xa8858b48; WORD $0xfffe; BYTE $0xff // movq -344(%rbp), %rax
-	LONG $0x07ae840f; WORD $0x0000 // je .LBB48_53
-	// .LBB48_3:
+	LONG $0x07ae840f; WORD $0x0000 // je .LBB47_53
+	// .LBB47_3:
 	LONG $0x01ff8348 // cmpq $1, %rdi
 	LONG $0x8045894c // movq %r8, -128(%rbp)
 	LONG $0x288d894c; WORD $0xfffe; BYTE $0xff // movq %r9, -472(%rbp)
@@ -6342,25 +6666,25 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x9875894c // movq %r14, -104(%rbp)
 	LONG $0x189d8948; WORD $0xfffe; BYTE $0xff // movq %rbx, -488(%rbp)
 	LONG $0x20958948; WORD $0xfffe; BYTE $0xff // movq %rdx, -480(%rbp)
-	WORD $0x1475 // jne .LBB48_6
+	WORD $0x1475 // jne .LBB47_6
 	LONG $0x10ff8349 // cmpq $16, %r15
-	LONG $0x03aa8d0f; WORD $0x0000 // jge .LBB48_23
+	LONG $0x03aa8d0f; WORD $0x0000 // jge .LBB47_23
 	WORD $0xc931 // xorl %ecx, %ecx
-	LONG $0x0003e1e9; BYTE $0x00 // jmp .LBB48_25
+	LONG $0x0003e1e9; BYTE $0x00 // jmp .LBB47_25
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB48_6:
+	// .LBB47_6:
 	LONG $0x00b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -256(%rbp)
 	LONG $0x08ff8349 // cmpq $8, %r15
-	LONG $0x044f8d0f; WORD $0x0000 // jge .LBB48_31
+	LONG $0x044f8d0f; WORD $0x0000 // jge .LBB47_31
 	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
 	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
-	// .LBB48_8:
+	// .LBB47_8:
 	WORD $0x8948; BYTE $0xd3 // movq %rdx, %rbx
 	WORD $0x394d; BYTE $0xfb // cmpq %r15, %r11
 	LONG $0xc8558b4c // movq -56(%rbp), %r10
 	LONG $0x00b58b48; WORD $0xffff; BYTE $0xff // movq -256(%rbp), %rsi
 	LONG $0x80558b48 // movq -128(%rbp), %rdx
-	LONG $0x06928d0f; WORD $0x0000 // jge .LBB48_45
+	LONG $0x06928d0f; WORD $0x0000 // jge .LBB47_45
 	LONG $0x10858b4c; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %r8
 	LONG $0x904d8b48 // movq -112(%rbp), %rcx
 	LONG $0xc1af0f4c // imulq %rcx, %r8
@@ -6405,9 +6729,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x6885894c; WORD $0xfffe; BYTE $0xff // movq %r8, -408(%rbp)
 	LONG $0x708d894c; WORD $0xffff; BYTE $0xff // movq %r9, -144(%rbp)
 	LONG $0x789d8948; WORD $0xffff; BYTE $0xff // movq %rbx, -136(%rbp)
-	WORD $0x68eb // jmp .LBB48_11
+	WORD $0x68eb // jmp .LBB47_11
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB48_10:
+	// .LBB47_10:
 	WORD $0xff49; BYTE $0xc3 // incq %r11
 	LONG $0x68858b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rax
 	WORD $0xff48; BYTE $0xc0 // incq %rax
@@ -6423,8 +6747,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x014d; BYTE $0xe5 // addq %r12, %r13
 	LONG $0x88458348; BYTE $0x04 // addq $4, -120(%rbp)
 	WORD $0x394d; BYTE $0xfb // cmpq %r15, %r11
-	LONG $0x0533840f; WORD $0x0000 // je .LBB48_45
-	// .LBB48_11:
+	LONG $0x0533840f; WORD $0x0000 // je .LBB47_45
+	// .LBB47_11:
 	LONG $0x81148d49 // leaq (%r9,%rax,4), %rdx
 	LONG $0x68858948; WORD $0xffff; BYTE $0xff // movq %rax, -152(%rbp)
 	LONG $0x830c8d48 // leaq (%rbx,%rax,4), %rcx
@@ -6433,14 +6757,14 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc2420f48 // cmovbq %rdx, %rax
 	LONG $0xca470f48 // cmovaq %rdx, %rcx
 	WORD $0x8548; BYTE $0xff // testq %rdi, %rdi
-	LONG $0xff798e0f; WORD $0xffff // jle .LBB48_10
+	LONG $0xff798e0f; WORD $0xffff // jle .LBB47_10
 	LONG $0xc06d894c // movq %r13, -64(%rbp)
 	LONG $0x28ff8348 // cmpq $40, %rdi
-	WORD $0x0f73 // jae .LBB48_14
+	WORD $0x0f73 // jae .LBB47_14
 	WORD $0xc031 // xorl %eax, %eax
-	LONG $0x000079e9; BYTE $0x00 // jmp .LBB48_17
+	LONG $0x000079e9; BYTE $0x00 // jmp .LBB47_17
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB48_14:
+	// .LBB47_14:
 	WORD $0x894c; BYTE $0xd3 // movq %r10, %rbx
 	LONG $0x08858b4c; WORD $0xfffe; BYTE $0xff // movq -504(%rbp), %r8
 	LONG $0x02148d4e // leaq (%rdx,%r8), %r10
@@ -6455,7 +6779,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8548; BYTE $0xdb // testq %rbx, %rbx
 	LONG $0xca480f45 // cmovsl %r10d, %r9d
 	LONG $0xd64d0a44 // orb -42(%rbp), %r9b
-	WORD $0x2475 // jne .LBB48_16
+	WORD $0x2475 // jne .LBB47_16
 	LONG $0x04c18348 // addq $4, %rcx
 	WORD $0x854d; BYTE $0xe4 // testq %r12, %r12
 	WORD $0x980f; BYTE $0xc2 // sets %dl
@@ -6465,27 +6789,27 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x920f; BYTE $0xc0 // setb %al
 	WORD $0xc820 // andb %cl, %al
 	WORD $0xd008 // orb %dl, %al
-	WORD $0x3e74 // je .LBB48_20
-	// .LBB48_16:
+	WORD $0x3e74 // je .LBB47_20
+	// .LBB47_16:
 	WORD $0xc031 // xorl %eax, %eax
 	LONG $0xc8558b4c // movq -56(%rbp), %r10
 	LONG $0x708d8b4c; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %r9
 	LONG $0x789d8b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rbx
-	// .LBB48_17:
+	// .LBB47_17:
 	LONG $0xc06d8b4c // movq -64(%rbp), %r13
-	// .LBB48_18:
+	// .LBB47_18:
 	WORD $0x894c; BYTE $0xd1 // movq %r10, %rcx
 	LONG $0xc8af0f48 // imulq %rax, %rcx
 	LONG $0x884d0348 // addq -120(%rbp), %rcx
-	// .LBB48_19:
+	// .LBB47_19:
 	LONG $0x107ac1c4; WORD $0x8544; BYTE $0x00 // vmovss (%r13,%rax,4), %xmm0
 	LONG $0x0111fac5 // vmovss %xmm0, (%rcx)
 	WORD $0xff48; BYTE $0xc0 // incq %rax
 	WORD $0x014c; BYTE $0xd1 // addq %r10, %rcx
 	WORD $0x3948; BYTE $0xc7 // cmpq %rax, %rdi
-	WORD $0xea75 // jne .LBB48_19
-	LONG $0xfffec5e9; BYTE $0xff // jmp .LBB48_10
-	// .LBB48_20:
+	WORD $0xea75 // jne .LBB47_19
+	LONG $0xfffec5e9; BYTE $0xff // jmp .LBB47_10
+	// .LBB47_20:
 	LONG $0x609d894c; WORD $0xffff; BYTE $0xff // movq %r11, -160(%rbp)
 	LONG $0x40b5894c; WORD $0xfffe; BYTE $0xff // movq %r14, -448(%rbp)
 	WORD $0x894d; BYTE $0xf2 // movq %r14, %r10
@@ -6501,7 +6825,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xa09d8b4c; WORD $0xfffe; BYTE $0xff // movq -352(%rbp), %r11
 	LONG $0x68858b4c; WORD $0xfffe; BYTE $0xff // movq -408(%rbp), %r8
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB48_21:
+	// .LBB47_21:
 	LONG $0x107ac1c4; WORD $0xf042 // vmovss -16(%r10), %xmm0
 	LONG $0x107ac1c4; WORD $0xf44a // vmovss -12(%r10), %xmm1
 	LONG $0x107ac1c4; WORD $0xf852 // vmovss -8(%r10), %xmm2
@@ -6528,7 +6852,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x014c; BYTE $0xd8 // addq %r11, %rax
 	LONG $0x20c28349 // addq $32, %r10
 	LONG $0xf8c68348 // addq $-8, %rsi
-	LONG $0xff7a850f; WORD $0xffff // jne .LBB48_21
+	LONG $0xff7a850f; WORD $0xffff // jne .LBB47_21
 	LONG $0x288d8b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rcx
 	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
 	WORD $0x3948; BYTE $0xcf // cmpq %rcx, %rdi
@@ -6540,12 +6864,12 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x708d8b4c; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %r9
 	LONG $0x789d8b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rbx
 	LONG $0xc06d8b4c // movq -64(%rbp), %r13
-	LONG $0xfd95840f; WORD $0xffff // je .LBB48_10
-	LONG $0xfffea5e9; BYTE $0xff // jmp .LBB48_18
-	// .LBB48_23:
+	LONG $0xfd95840f; WORD $0xffff // je .LBB47_10
+	LONG $0xfffea5e9; BYTE $0xff // jmp .LBB47_18
+	// .LBB47_23:
 	WORD $0xc031 // xorl %eax, %eax
 	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB48_24:
+	// .LBB47_24:
 	LONG $0x860c180f // prefetcht0 (%rsi,%rax,4)
 	LONG $0x107cc1c4; WORD $0x8104 // vmovups (%r9,%rax,4), %ymm0
 	LONG $0x117cc1c4; WORD $0x8004 // vmovups %ymm0, (%r8,%rax,4)
@@ -6555,39 +6879,39 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x20c08348 // addq $32, %rax
 	WORD $0x394c; BYTE $0xf8 // cmpq %r15, %rax
 	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
-	WORD $0xd27e // jle .LBB48_24
-	// .LBB48_25:
+	WORD $0xd27e // jle .LBB47_24
+	// .LBB47_25:
 	WORD $0x894c; BYTE $0xf8 // movq %r15, %rax
 	WORD $0x2948; BYTE $0xc8 // subq %rcx, %rax
-	LONG $0x02da8e0f; WORD $0x0000 // jle .LBB48_45
+	LONG $0x02da8e0f; WORD $0x0000 // jle .LBB47_45
 	LONG $0x08f88348 // cmpq $8, %rax
-	LONG $0x02ad820f; WORD $0x0000 // jb .LBB48_43
+	LONG $0x02ad820f; WORD $0x0000 // jb .LBB47_43
 	LONG $0x88958b48; WORD $0xfffe; BYTE $0xff // movq -376(%rbp), %rdx
 	LONG $0x55af0f48; BYTE $0x90 // imulq -112(%rbp), %rdx
 	LONG $0x90950348; WORD $0xfffe; BYTE $0xff // addq -368(%rbp), %rdx
 	LONG $0x80fa8148; WORD $0x0000; BYTE $0x00 // cmpq $128, %rdx
-	LONG $0x0288820f; WORD $0x0000 // jb .LBB48_42
+	LONG $0x0288820f; WORD $0x0000 // jb .LBB47_42
 	LONG $0x50852b48; WORD $0xffff; BYTE $0xff // subq -176(%rbp), %rax
 	WORD $0x0148; BYTE $0xc8 // addq %rcx, %rax
 	LONG $0x98958b48; WORD $0xfffe; BYTE $0xff // movq -360(%rbp), %rdx
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB48_29:
+	// .LBB47_29:
 	LONG $0x107cc1c4; WORD $0x8904 // vmovups (%r9,%rcx,4), %ymm0
 	LONG $0x117cc1c4; WORD $0x8804 // vmovups %ymm0, (%r8,%rcx,4)
 	LONG $0x08c18348 // addq $8, %rcx
 	WORD $0x3948; BYTE $0xca // cmpq %rcx, %rdx
-	WORD $0xeb75 // jne .LBB48_29
+	WORD $0xeb75 // jne .LBB47_29
 	QUAD $0x00ffffff50bd8348 // cmpq $0, -176(%rbp)
-	LONG $0x025d850f; WORD $0x0000 // jne .LBB48_44
-	LONG $0x00026ce9; BYTE $0x00 // jmp .LBB48_45
+	LONG $0x025d850f; WORD $0x0000 // jne .LBB47_44
+	LONG $0x00026ce9; BYTE $0x00 // jmp .LBB47_45
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB48_31:
+	// .LBB47_31:
 	LONG $0x000008b9; BYTE $0x00 // movl $8, %ecx
 	WORD $0x894c; BYTE $0xc6 // movq %r8, %rsi
 	WORD $0x8949; BYTE $0xd6 // movq %rdx, %r14
 	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
-	WORD $0x34eb // jmp .LBB48_33
-	// .LBB48_32:
+	WORD $0x34eb // jmp .LBB47_33
+	// .LBB47_32:
 	LONG $0x609d8b4c; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %r11
 	LONG $0x084b8d49 // leaq 8(%r11), %rcx
 	LONG $0x20c68349 // addq $32, %r14
@@ -6598,18 +6922,18 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x20c68348 // addq $32, %rsi
 	WORD $0x394c; BYTE $0xf9 // cmpq %r15, %rcx
 	LONG $0xa8958b48; WORD $0xfffe; BYTE $0xff // movq -344(%rbp), %rdx
-	LONG $0xfb738f0f; WORD $0xffff // jg .LBB48_8
-	// .LBB48_33:
+	LONG $0xfb738f0f; WORD $0xffff // jg .LBB47_8
+	// .LBB47_33:
 	LONG $0x68b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -152(%rbp)
 	LONG $0x608d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -160(%rbp)
 	LONG $0x08ff8348 // cmpq $8, %rdi
 	LONG $0x885d8948 // movq %rbx, -120(%rbp)
 	LONG $0xc075894c // movq %r14, -64(%rbp)
-	WORD $0x107d // jge .LBB48_35
+	WORD $0x107d // jge .LBB47_35
 	WORD $0x3145; BYTE $0xed // xorl %r13d, %r13d
-	LONG $0x000165e9; BYTE $0x00 // jmp .LBB48_37
+	LONG $0x000165e9; BYTE $0x00 // jmp .LBB47_37
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB48_35:
+	// .LBB47_35:
 	WORD $0x8949; BYTE $0xdb // movq %rbx, %r11
 	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
 	LONG $0xe09d8b48; WORD $0xfffd; BYTE $0xff // movq -544(%rbp), %rbx
@@ -6618,7 +6942,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf8858b48; WORD $0xfffd; BYTE $0xff // movq -520(%rbp), %rax
 	LONG $0x00b58b48; WORD $0xfffe; BYTE $0xff // movq -512(%rbp), %rsi
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB48_36:
+	// .LBB47_36:
 	LONG $0xb90c8d4b // leaq (%r9,%r15,4), %rcx
 	LONG $0x0410fcc5; BYTE $0xb9 // vmovups (%rcx,%rdi,4), %ymm0
 	WORD $0x8949; BYTE $0xd5 // movq %rdx, %r13
@@ -6679,66 +7003,66 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x00c38149; WORD $0x0001; BYTE $0x00 // addq $256, %r11
 	WORD $0x3949; BYTE $0xff // cmpq %rdi, %r15
 	WORD $0x894d; BYTE $0xef // movq %r13, %r15
-	LONG $0xfed38e0f; WORD $0xffff // jle .LBB48_36
-	// .LBB48_37:
+	LONG $0xfed38e0f; WORD $0xffff // jle .LBB47_36
+	// .LBB47_37:
 	WORD $0x3949; BYTE $0xfd // cmpq %rdi, %r13
 	LONG $0xf0bd8b4c; WORD $0xfffe; BYTE $0xff // movq -272(%rbp), %r15
 	LONG $0x68b58b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rsi
 	LONG $0xc0758b4c // movq -64(%rbp), %r14
-	LONG $0xfe288d0f; WORD $0xffff // jge .LBB48_32
+	LONG $0xfe288d0f; WORD $0xffff // jge .LBB47_32
 	LONG $0xa90c8d4b // leaq (%r9,%r13,4), %rcx
 	LONG $0xc8558b48 // movq -56(%rbp), %rdx
 	LONG $0xd5af0f49 // imulq %r13, %rdx
 	WORD $0x0148; BYTE $0xf2 // addq %rsi, %rdx
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB48_39:
+	// .LBB47_39:
 	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
 	WORD $0x8949; BYTE $0xcb // movq %rcx, %r11
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB48_40:
+	// .LBB47_40:
 	LONG $0x107ac1c4; BYTE $0x03 // vmovss (%r11), %xmm0
 	LONG $0x117aa1c4; WORD $0x8204 // vmovss %xmm0, (%rdx,%r8,4)
 	WORD $0x014d; BYTE $0xe3 // addq %r12, %r11
 	WORD $0xff49; BYTE $0xc0 // incq %r8
 	LONG $0x08f88349 // cmpq $8, %r8
-	WORD $0xe975 // jne .LBB48_40
+	WORD $0xe975 // jne .LBB47_40
 	WORD $0xff49; BYTE $0xc5 // incq %r13
 	LONG $0x04c18348 // addq $4, %rcx
 	LONG $0xc8550348 // addq -56(%rbp), %rdx
 	WORD $0x3949; BYTE $0xfd // cmpq %rdi, %r13
-	WORD $0xc975 // jne .LBB48_39
-	LONG $0xfffdd4e9; BYTE $0xff // jmp .LBB48_32
-	// .LBB48_42:
+	WORD $0xc975 // jne .LBB47_39
+	LONG $0xfffdd4e9; BYTE $0xff // jmp .LBB47_32
+	// .LBB47_42:
 	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
-	WORD $0x0feb // jmp .LBB48_44
-	// .LBB48_43:
+	WORD $0x0feb // jmp .LBB47_44
+	// .LBB47_43:
 	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB48_44:
+	// .LBB47_44:
 	LONG $0x107ac1c4; WORD $0x8104 // vmovss (%r9,%rax,4), %xmm0
 	LONG $0x117ac1c4; WORD $0x8004 // vmovss %xmm0, (%r8,%rax,4)
 	WORD $0xff48; BYTE $0xc0 // incq %rax
 	WORD $0x3949; BYTE $0xc7 // cmpq %rax, %r15
-	WORD $0xec75 // jne .LBB48_44
-	// .LBB48_45:
+	WORD $0xec75 // jne .LBB47_44
+	// .LBB47_45:
 	LONG $0x00d77d80 // cmpb $0, -41(%rbp)
 	LONG $0x508d8b4c; WORD $0xfffe; BYTE $0xff // movq -432(%rbp), %r9
 	LONG $0x589d8b4c; WORD $0xfffe; BYTE $0xff // movq -424(%rbp), %r11
 	LONG $0x409d8b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rbx
 	LONG $0x60b58b4c; WORD $0xfffe; BYTE $0xff // movq -416(%rbp), %r14
-	LONG $0xf846850f; WORD $0xffff // jne .LBB48_2
+	LONG $0xf846850f; WORD $0xffff // jne .LBB47_2
 	LONG $0x80458b48 // movq -128(%rbp), %rax
 	LONG $0x088d8b48; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %rcx
 	WORD $0xd231 // xorl %edx, %edx
-	WORD $0x19eb // jmp .LBB48_48
+	WORD $0x19eb // jmp .LBB47_48
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB48_47:
+	// .LBB47_47:
 	WORD $0xff48; BYTE $0xc2 // incq %rdx
 	WORD $0x014c; BYTE $0xd1 // addq %r10, %rcx
 	WORD $0x014c; BYTE $0xd0 // addq %r10, %rax
 	WORD $0x3948; BYTE $0xfa // cmpq %rdi, %rdx
-	LONG $0xf81e840f; WORD $0xffff // je .LBB48_2
-	// .LBB48_48:
+	LONG $0xf81e840f; WORD $0xffff // je .LBB47_2
+	// .LBB47_48:
 	WORD $0x8949; BYTE $0xd0 // movq %rdx, %r8
 	LONG $0xc1af0f4d // imulq %r9, %r8
 	LONG $0x806d8b4c // movq -128(%rbp), %r13
@@ -6747,25 +7071,25 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x107a81c4; WORD $0xb844; BYTE $0xfc // vmovss -4(%r8,%r15,4), %xmm0
 	WORD $0x894d; BYTE $0xf8 // movq %r15, %r8
 	LONG $0x08fb8349 // cmpq $8, %r11
-	WORD $0x2872 // jb .LBB48_52
+	WORD $0x2872 // jb .LBB47_52
 	LONG $0x187de2c4; BYTE $0xc8 // vbroadcastss %xmm0, %ymm1
 	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
-	// .LBB48_50:
+	// .LBB47_50:
 	LONG $0x117ca1c4; WORD $0x810c // vmovups %ymm1, (%rcx,%r8,4)
 	LONG $0x08c08349 // addq $8, %r8
 	WORD $0x394c; BYTE $0xc3 // cmpq %r8, %rbx
-	WORD $0xf175 // jne .LBB48_50
+	WORD $0xf175 // jne .LBB47_50
 	WORD $0x894d; BYTE $0xf0 // movq %r14, %r8
 	WORD $0x3949; BYTE $0xdb // cmpq %rbx, %r11
-	WORD $0xa974 // je .LBB48_47
+	WORD $0xa974 // je .LBB47_47
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB48_52:
+	// .LBB47_52:
 	LONG $0x117aa1c4; WORD $0x8004 // vmovss %xmm0, (%rax,%r8,4)
 	WORD $0xff49; BYTE $0xc0 // incq %r8
 	WORD $0x394d; BYTE $0xc1 // cmpq %r8, %r9
-	WORD $0xf275 // jne .LBB48_52
-	WORD $0x90eb // jmp .LBB48_47
-	// .LBB48_53:
+	WORD $0xf275 // jne .LBB47_52
+	WORD $0x90eb // jmp .LBB47_47
+	// .LBB47_53:
 	LONG $0x08c48148; WORD $0x0002; BYTE $0x00 // addq $520, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
@@ -6799,7 +7123,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x58478b48 // movq 88(%rdi), %rax
 	LONG $0x70858948; WORD $0xfffe; BYTE $0xff // movq %rax, -400(%rbp)
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x09dd8e0f; WORD $0x0000 // jle .LBB49_44
+	LONG $0x09dd8e0f; WORD $0x0000 // jle .LBB48_44
 	WORD $0x894d; BYTE $0xc8 // movq %r9, %r8
 	LONG $0x084f8b4c // movq 8(%rdi), %r9
 	LONG $0x10578b4c // movq 16(%rdi), %r10
@@ -6933,9 +7257,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x70bd894c; WORD $0xffff; BYTE $0xff // movq %r15, -144(%rbp)
 	WORD $0x4588; BYTE $0xd7 // movb %al, -41(%rbp)
 	LONG $0xb885894c; WORD $0xfffe; BYTE $0xff // movq %r8, -328(%rbp)
-	LONG $0x0000bce9; BYTE $0x00 // jmp .LBB49_2
+	LONG $0x0000bce9; BYTE $0x00 // jmp .LBB48_2
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB49_43:
+	// .LBB48_43:
 	WORD $0x8948; BYTE $0xf9 // movq %rdi, %rcx
 	LONG $0x987d8b48 // movq -104(%rbp), %rdi
 	WORD $0xff48; BYTE $0xc7 // incq %rdi
@@ -6967,32 +7291,32 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x0148; BYTE $0xc6 // addq %rax, %rsi
 	LONG $0x987d8948 // movq %rdi, -104(%rbp)
 	LONG $0x70bd3b48; WORD $0xfffe; BYTE $0xff // cmpq -400(%rbp), %rdi
-	LONG $0x06c5840f; WORD $0x0000 // je .LBB49_44
-	// .LBB49_2:
+	LONG $0x06c5840f; WORD $0x0000 // je .LBB48_44
+	// .LBB48_2:
 	LONG $0x01fb8348 // cmpq $1, %rbx
 	LONG $0x40b58948; WORD $0xfffe; BYTE $0xff // movq %rsi, -448(%rbp)
 	LONG $0x48958948; WORD $0xfffe; BYTE $0xff // movq %rdx, -440(%rbp)
 	LONG $0x509d894c; WORD $0xfffe; BYTE $0xff // movq %r11, -432(%rbp)
-	WORD $0x2275 // jne .LBB49_3
+	WORD $0x2275 // jne .LBB48_3
 	LONG $0x10fd8349 // cmpq $16, %r13
 	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
-	LONG $0x03548d0f; WORD $0x0000 // jge .LBB49_16
+	LONG $0x03548d0f; WORD $0x0000 // jge .LBB48_16
 	WORD $0xc931 // xorl %ecx, %ecx
 	LONG $0xc05d8b4c // movq -64(%rbp), %r11
-	LONG $0x000385e9; BYTE $0x00 // jmp .LBB49_7
+	LONG $0x000385e9; BYTE $0x00 // jmp .LBB48_7
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB49_3:
+	// .LBB48_3:
 	LONG $0x08fd8349 // cmpq $8, %r13
-	LONG $0x03f68d0f; WORD $0x0000 // jge .LBB49_24
+	LONG $0x03f68d0f; WORD $0x0000 // jge .LBB48_24
 	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
-	// .LBB49_19:
+	// .LBB48_19:
 	WORD $0x394d; BYTE $0xe9 // cmpq %r13, %r9
 	LONG $0xb85d8b48 // movq -72(%rbp), %rbx
 	LONG $0x70bd8b4c; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %r15
 	LONG $0x55b60f44; BYTE $0xd7 // movzbl -41(%rbp), %r10d
 	LONG $0xc05d8b4c // movq -64(%rbp), %r11
 	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
-	LONG $0xfee28d0f; WORD $0xffff // jge .LBB49_43
+	LONG $0xfee28d0f; WORD $0xffff // jge .LBB48_43
 	LONG $0xf0958b48; WORD $0xfffe; BYTE $0xff // movq -272(%rbp), %rdx
 	LONG $0x984d8b48 // movq -104(%rbp), %rcx
 	LONG $0xd1af0f48 // imulq %rcx, %rdx
@@ -7034,9 +7358,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x38858b48; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %rax
 	LONG $0xe0858948; WORD $0xfffe; BYTE $0xff // movq %rax, -288(%rbp)
 	WORD $0xc931 // xorl %ecx, %ecx
-	WORD $0x5beb // jmp .LBB49_21
+	WORD $0x5beb // jmp .LBB48_21
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB49_42:
+	// .LBB48_42:
 	WORD $0xff49; BYTE $0xc1 // incq %r9
 	LONG $0x804d8b48 // movq -128(%rbp), %rcx
 	WORD $0xff48; BYTE $0xc1 // incq %rcx
@@ -7051,8 +7375,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x014c; BYTE $0xf2 // addq %r14, %rdx
 	LONG $0xa0458348; BYTE $0x04 // addq $4, -96(%rbp)
 	WORD $0x394d; BYTE $0xe9 // cmpq %r13, %r9
-	LONG $0xfd9e840f; WORD $0xffff // je .LBB49_43
-	// .LBB49_21:
+	LONG $0xfd9e840f; WORD $0xffff // je .LBB48_43
+	// .LBB48_21:
 	LONG $0x20858b48; WORD $0xfffe; BYTE $0xff // movq -480(%rbp), %rax
 	LONG $0x88348d48 // leaq (%rax,%rcx,4), %rsi
 	LONG $0x28858b48; WORD $0xfffe; BYTE $0xff // movq -472(%rbp), %rax
@@ -7063,13 +7387,13 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc6420f48 // cmovbq %rsi, %rax
 	LONG $0xce470f48 // cmovaq %rsi, %rcx
 	WORD $0x8548; BYTE $0xdb // testq %rbx, %rbx
-	WORD $0x817e // jle .LBB49_42
+	WORD $0x817e // jle .LBB48_42
 	LONG $0x20fb8348 // cmpq $32, %rbx
-	WORD $0x0b73 // jae .LBB49_34
+	WORD $0x0b73 // jae .LBB48_34
 	WORD $0xc031 // xorl %eax, %eax
-	WORD $0x68eb // jmp .LBB49_40
+	WORD $0x68eb // jmp .LBB48_40
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB49_34:
+	// .LBB48_34:
 	LONG $0xa84d894c // movq %r9, -88(%rbp)
 	LONG $0x3e3c8d4a // leaq (%rsi,%r15), %rdi
 	LONG $0x38858b4c; WORD $0xfffe; BYTE $0xff // movq -456(%rbp), %r8
@@ -7083,7 +7407,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x854d; BYTE $0xe4 // testq %r12, %r12
 	LONG $0xcf480f44 // cmovsl %edi, %r9d
 	WORD $0x0845; BYTE $0xd1 // orb %r10b, %r9b
-	WORD $0x2675 // jne .LBB49_35
+	WORD $0x2675 // jne .LBB48_35
 	LONG $0x04c18348 // addq $4, %rcx
 	WORD $0x854d; BYTE $0xf6 // testq %r14, %r14
 	LONG $0xc6980f40 // sets %sil
@@ -7093,25 +7417,25 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x920f; BYTE $0xc0 // setb %al
 	WORD $0xc820 // andb %cl, %al
 	WORD $0x0840; BYTE $0xf0 // orb %sil, %al
-	WORD $0x3274 // je .LBB49_37
-	// .LBB49_35:
+	WORD $0x3274 // je .LBB48_37
+	// .LBB48_35:
 	WORD $0xc031 // xorl %eax, %eax
 	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
 	LONG $0xa84d8b4c // movq -88(%rbp), %r9
-	// .LBB49_40:
+	// .LBB48_40:
 	WORD $0x894c; BYTE $0xe1 // movq %r12, %rcx
 	LONG $0xc8af0f48 // imulq %rax, %rcx
 	LONG $0xa04d0348 // addq -96(%rbp), %rcx
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB49_41:
+	// .LBB48_41:
 	LONG $0x0110fac5 // vmovss (%rcx), %xmm0
 	LONG $0x0411fac5; BYTE $0x82 // vmovss %xmm0, (%rdx,%rax,4)
 	WORD $0xff48; BYTE $0xc0 // incq %rax
 	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
 	WORD $0x3948; BYTE $0xc3 // cmpq %rax, %rbx
-	WORD $0xec75 // jne .LBB49_41
-	LONG $0xfffee7e9; BYTE $0xff // jmp .LBB49_42
-	// .LBB49_37:
+	WORD $0xec75 // jne .LBB48_41
+	LONG $0xfffee7e9; BYTE $0xff // jmp .LBB48_42
+	// .LBB48_37:
 	LONG $0x30bd8b48; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %rdi
 	LONG $0x68958948; WORD $0xfffe; BYTE $0xff // movq %rdx, -408(%rbp)
 	WORD $0x8949; BYTE $0xd5 // movq %rdx, %r13
@@ -7126,7 +7450,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xb8858b4c; WORD $0xfffe; BYTE $0xff // movq -328(%rbp), %r8
 	LONG $0x78958b48; WORD $0xfffe; BYTE $0xff // movq -392(%rbp), %rdx
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB49_38:
+	// .LBB48_38:
 	LONG $0x107ac1c4; WORD $0x1304 // vmovss (%r11,%rdx), %xmm0
 	LONG $0x2179c3c4; WORD $0x1204; BYTE $0x10 // vinsertps $16, (%r10,%rdx), %xmm0, %xmm0
 	LONG $0x2179e3c4; WORD $0x1604; BYTE $0x20 // vinsertps $32, (%rsi,%rdx), %xmm0, %xmm0
@@ -7147,7 +7471,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x014d; BYTE $0xc3 // addq %r8, %r11
 	LONG $0x20c58349 // addq $32, %r13
 	LONG $0xf8c78348 // addq $-8, %rdi
-	WORD $0x9c75 // jne .LBB49_38
+	WORD $0x9c75 // jne .LBB48_38
 	LONG $0x308d8b48; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %rcx
 	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
 	LONG $0xb85d8b48 // movq -72(%rbp), %rbx
@@ -7159,14 +7483,14 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
 	LONG $0xa84d8b4c // movq -88(%rbp), %r9
 	LONG $0x68958b48; WORD $0xfffe; BYTE $0xff // movq -408(%rbp), %rdx
-	LONG $0xfdef840f; WORD $0xffff // je .LBB49_42
-	LONG $0xfffedbe9; BYTE $0xff // jmp .LBB49_40
+	LONG $0xfdef840f; WORD $0xffff // je .LBB48_42
+	LONG $0xfffedbe9; BYTE $0xff // jmp .LBB48_40
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB49_16:
+	// .LBB48_16:
 	WORD $0xc031 // xorl %eax, %eax
 	LONG $0xc05d8b4c // movq -64(%rbp), %r11
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB49_17:
+	// .LBB48_17:
 	LONG $0x860c180f // prefetcht0 (%rsi,%rax,4)
 	LONG $0x107cc1c4; WORD $0x8304 // vmovups (%r11,%rax,4), %ymm0
 	LONG $0x0411fcc5; BYTE $0x87 // vmovups %ymm0, (%rdi,%rax,4)
@@ -7176,33 +7500,33 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x20c08348 // addq $32, %rax
 	WORD $0x394c; BYTE $0xe8 // cmpq %r13, %rax
 	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
-	WORD $0xd47e // jle .LBB49_17
-	// .LBB49_7:
+	WORD $0xd47e // jle .LBB48_17
+	// .LBB48_7:
 	WORD $0x894c; BYTE $0xe8 // movq %r13, %rax
 	WORD $0x2948; BYTE $0xc8 // subq %rcx, %rax
-	LONG $0xfb888e0f; WORD $0xffff // jle .LBB49_43
+	LONG $0xfb888e0f; WORD $0xffff // jle .LBB48_43
 	LONG $0x08f88348 // cmpq $8, %rax
-	LONG $0x02cf820f; WORD $0x0000 // jb .LBB49_9
+	LONG $0x02cf820f; WORD $0x0000 // jb .LBB48_9
 	LONG $0xa8958b48; WORD $0xfffe; BYTE $0xff // movq -344(%rbp), %rdx
 	LONG $0x55af0f48; BYTE $0x98 // imulq -104(%rbp), %rdx
 	LONG $0xa0950348; WORD $0xfffe; BYTE $0xff // addq -352(%rbp), %rdx
 	LONG $0x80fa8148; WORD $0x0000; BYTE $0x00 // cmpq $128, %rdx
-	LONG $0x02aa820f; WORD $0x0000 // jb .LBB49_11
+	LONG $0x02aa820f; WORD $0x0000 // jb .LBB48_11
 	LONG $0x78852b48; WORD $0xffff; BYTE $0xff // subq -136(%rbp), %rax
 	WORD $0x0148; BYTE $0xc8 // addq %rcx, %rax
 	LONG $0xb0958b48; WORD $0xfffe; BYTE $0xff // movq -336(%rbp), %rdx
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB49_13:
+	// .LBB48_13:
 	LONG $0x107cc1c4; WORD $0x8b04 // vmovups (%r11,%rcx,4), %ymm0
 	LONG $0x0411fcc5; BYTE $0x8f // vmovups %ymm0, (%rdi,%rcx,4)
 	LONG $0x08c18348 // addq $8, %rcx
 	WORD $0x3948; BYTE $0xca // cmpq %rcx, %rdx
-	WORD $0xec75 // jne .LBB49_13
+	WORD $0xec75 // jne .LBB48_13
 	QUAD $0x00ffffff78bd8348 // cmpq $0, -136(%rbp)
-	LONG $0x027e850f; WORD $0x0000 // jne .LBB49_15
-	LONG $0xfffb19e9; BYTE $0xff // jmp .LBB49_43
+	LONG $0x027e850f; WORD $0x0000 // jne .LBB48_15
+	LONG $0xfffb19e9; BYTE $0xff // jmp .LBB48_43
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB49_24:
+	// .LBB48_24:
 	LONG $0x000008b8; BYTE $0x00 // movl $8, %eax
 	LONG $0x288d8b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rcx
 	LONG $0xc0458b4c // movq -64(%rbp), %r8
@@ -7217,9 +7541,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x008d8b4c; WORD $0xffff; BYTE $0xff // movq -256(%rbp), %r9
 	LONG $0xa04d894c // movq %r9, -96(%rbp)
 	LONG $0xb0558948 // movq %rdx, -80(%rbp)
-	WORD $0x4deb // jmp .LBB49_25
+	WORD $0x4deb // jmp .LBB48_25
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB49_18:
+	// .LBB48_18:
 	LONG $0x08418d49 // leaq 8(%r9), %rax
 	LONG $0x308d8b48; WORD $0xfffe; BYTE $0xff // movq -464(%rbp), %rcx
 	LONG $0xb04d0148 // addq %rcx, -80(%rbp)
@@ -7237,26 +7561,26 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8948; BYTE $0xd1 // movq %rdx, %rcx
 	LONG $0xe8ad8b4c; WORD $0xfffe; BYTE $0xff // movq -280(%rbp), %r13
 	WORD $0x394c; BYTE $0xe8 // cmpq %r13, %rax
-	LONG $0xfb768f0f; WORD $0xffff // jg .LBB49_19
-	// .LBB49_25:
+	LONG $0xfb768f0f; WORD $0xffff // jg .LBB48_19
+	// .LBB48_25:
 	LONG $0x807d8948 // movq %rdi, -128(%rbp)
 	LONG $0xa8458948 // movq %rax, -88(%rbp)
 	LONG $0xb87d8348; BYTE $0x08 // cmpq $8, -72(%rbp)
 	LONG $0x884d8948 // movq %rcx, -120(%rbp)
 	LONG $0x9045894c // movq %r8, -112(%rbp)
-	WORD $0x127d // jge .LBB49_32
+	WORD $0x127d // jge .LBB48_32
 	WORD $0xff31 // xorl %edi, %edi
 	LONG $0xb8458b4c // movq -72(%rbp), %r8
-	LONG $0x000143e9; BYTE $0x00 // jmp .LBB49_27
+	LONG $0x000143e9; BYTE $0x00 // jmp .LBB48_27
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB49_32:
+	// .LBB48_32:
 	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
 	WORD $0x894c; BYTE $0xc1 // movq %r8, %rcx
 	WORD $0x3145; BYTE $0xed // xorl %r13d, %r13d
 	LONG $0xb8458b4c // movq -72(%rbp), %r8
 	LONG $0xb04d8b4c // movq -80(%rbp), %r9
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB49_33:
+	// .LBB48_33:
 	LONG $0x4088180f; WORD $0xffff; BYTE $0xff // prefetcht0 -192(%rax)
 	LONG $0x8048180f // prefetcht0 -128(%rax)
 	LONG $0xc048180f // prefetcht0 -64(%rax)
@@ -7315,48 +7639,48 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x01000548; WORD $0x0000 // addq $256, %rax
 	WORD $0x394d; BYTE $0xc5 // cmpq %r8, %r13
 	WORD $0x8949; BYTE $0xfd // movq %rdi, %r13
-	LONG $0xfee48e0f; WORD $0xffff // jle .LBB49_33
-	// .LBB49_27:
+	LONG $0xfee48e0f; WORD $0xffff // jle .LBB48_33
+	// .LBB48_27:
 	WORD $0x394c; BYTE $0xc7 // cmpq %r8, %rdi
 	LONG $0xa84d8b4c // movq -88(%rbp), %r9
 	LONG $0x90458b4c // movq -112(%rbp), %r8
-	LONG $0xfe438d0f; WORD $0xffff // jge .LBB49_18
+	LONG $0xfe438d0f; WORD $0xffff // jge .LBB48_18
 	WORD $0x894c; BYTE $0xe0 // movq %r12, %rax
 	LONG $0xc7af0f48 // imulq %rdi, %rax
 	WORD $0x014c; BYTE $0xc0 // addq %r8, %rax
 	LONG $0xbe0c8d48 // leaq (%rsi,%rdi,4), %rcx
 	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB49_29:
+	// .LBB48_29:
 	WORD $0x8949; BYTE $0xcd // movq %rcx, %r13
 	WORD $0xd231 // xorl %edx, %edx
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB49_30:
+	// .LBB48_30:
 	LONG $0x0410fac5; BYTE $0x90 // vmovss (%rax,%rdx,4), %xmm0
 	LONG $0x117ac1c4; WORD $0x0045 // vmovss %xmm0, (%r13)
 	WORD $0xff48; BYTE $0xc2 // incq %rdx
 	WORD $0x014d; BYTE $0xf5 // addq %r14, %r13
 	LONG $0x08fa8348 // cmpq $8, %rdx
-	WORD $0xe975 // jne .LBB49_30
+	WORD $0xe975 // jne .LBB48_30
 	WORD $0xff48; BYTE $0xc7 // incq %rdi
 	WORD $0x014c; BYTE $0xe0 // addq %r12, %rax
 	LONG $0x04c18348 // addq $4, %rcx
 	LONG $0xb87d3b48 // cmpq -72(%rbp), %rdi
-	WORD $0xc975 // jne .LBB49_29
-	LONG $0xfffdf4e9; BYTE $0xff // jmp .LBB49_18
-	// .LBB49_11:
+	WORD $0xc975 // jne .LBB48_29
+	LONG $0xfffdf4e9; BYTE $0xff // jmp .LBB48_18
+	// .LBB48_11:
 	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
-	WORD $0x0feb // jmp .LBB49_15
-	// .LBB49_9:
+	WORD $0x0feb // jmp .LBB48_15
+	// .LBB48_9:
 	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB49_15:
+	// .LBB48_15:
 	LONG $0x107ac1c4; WORD $0x8304 // vmovss (%r11,%rax,4), %xmm0
 	LONG $0x0411fac5; BYTE $0x87 // vmovss %xmm0, (%rdi,%rax,4)
 	WORD $0xff48; BYTE $0xc0 // incq %rax
 	WORD $0x3949; BYTE $0xc5 // cmpq %rax, %r13
-	WORD $0xed75 // jne .LBB49_15
-	LONG $0xfff888e9; BYTE $0xff // jmp .LBB49_43
-	// .LBB49_44:
+	WORD $0xed75 // jne .LBB48_15
+	LONG $0xfff888e9; BYTE $0xff // jmp .LBB48_43
+	// .LBB48_44:
 	LONG $0xb8c48148; WORD $0x0001; BYTE $0x00 // addq $440, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
@@ -7371,30 +7695,30 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	// spread:
 	LONG $0x28478b48 // movq 40(%rdi), %rax
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	WORD $0x337e // jle .LBB50_4
+	WORD $0x337e // jle .LBB49_4
 	BYTE $0x55 // pushq %rbp
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB50_2:
+	// .LBB49_2:
 	LONG $0x187de2c4; WORD $0xb204 // vbroadcastss (%rdx,%rsi,4), %ymm0
 	LONG $0x4129fcc5; BYTE $0x20 // vmovaps %ymm0, 32(%rcx)
 	LONG $0x0129fcc5 // vmovaps %ymm0, (%rcx)
 	WORD $0xff48; BYTE $0xc6 // incq %rsi
 	LONG $0x40c18348 // addq $64, %rcx
 	WORD $0x3948; BYTE $0xf0 // cmpq %rsi, %rax
-	WORD $0xe575 // jne .LBB50_2
+	WORD $0xe575 // jne .LBB49_2
 	BYTE $0x5d // popq %rbp
-	// .LBB50_4:
+	// .LBB49_4:
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
 
 	// move:
 	LONG $0x28478b48 // movq 40(%rdi), %rax
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x00938e0f; WORD $0x0000 // jle .LBB51_5
+	LONG $0x00938e0f; WORD $0x0000 // jle .LBB50_5
 	BYTE $0x55 // pushq %rbp
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	WORD $0x5741 // pushq %r15
@@ -7408,19 +7732,19 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8949; BYTE $0xf8 // movq %rdi, %r8
 	LONG $0x06e0c149 // shlq $6, %r8
 	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
-	WORD $0x12eb // jmp .LBB51_2
+	WORD $0x12eb // jmp .LBB50_2
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB51_3:
+	// .LBB50_3:
 	WORD $0xff49; BYTE $0xc1 // incq %r9
 	WORD $0x3949; BYTE $0xc1 // cmpq %rax, %r9
-	WORD $0x5274 // je .LBB51_4
-	// .LBB51_2:
+	WORD $0x5274 // je .LBB50_4
+	// .LBB50_2:
 	WORD $0x8949; BYTE $0xcb // movq %rcx, %r11
 	WORD $0x8948; BYTE $0xfb // movq %rdi, %rbx
 	WORD $0x8548; BYTE $0xff // testq %rdi, %rdi
-	WORD $0xed7e // jle .LBB51_3
+	WORD $0xed7e // jle .LBB50_3
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB51_6:
+	// .LBB50_6:
 	LONG $0x8e348b46 // movl (%rsi,%r9,4), %r14d
 	WORD $0x8945; BYTE $0xf7 // movl %r14d, %r15d
 	LONG $0xf0af0f4d // imulq %r8, %r14
@@ -7434,19 +7758,99 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x40c28349 // addq $64, %r10
 	LONG $0x40c38349 // addq $64, %r11
 	WORD $0xff48; BYTE $0xcb // decq %rbx
-	WORD $0xc875 // jne .LBB51_6
-	WORD $0xa6eb // jmp .LBB51_3
-	// .LBB51_4:
+	WORD $0xc875 // jne .LBB50_6
+	WORD $0xa6eb // jmp .LBB50_3
+	// .LBB50_4:
 	BYTE $0x5b // popq %rbx
 	WORD $0x5e41 // popq %r14
 	WORD $0x5f41 // popq %r15
 	BYTE $0x5d // popq %rbp
-	// .LBB51_5:
+	// .LBB50_5:
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
 
 	// sum:
+	LONG $0x28478b48 // movq 40(%rdi), %rax
+	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
+	LONG $0x00d48e0f; WORD $0x0000 // jle .LBB51_6
+	BYTE $0x55 // pushq %rbp
+	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
+	WORD $0x5741 // pushq %r15
+	WORD $0x5641 // pushq %r14
+	WORD $0x5541 // pushq %r13
+	WORD $0x5441 // pushq %r12
+	BYTE $0x53 // pushq %rbx
+	LONG $0x584f8b48 // movq 88(%rdi), %rcx
+	LONG $0x4faf0f48; BYTE $0x30 // imulq 48(%rdi), %rcx
+	LONG $0x085f8b48 // movq 8(%rdi), %rbx
+	LONG $0x10578b48 // movq 16(%rdi), %rdx
+	LONG $0x50778b48 // movq 80(%rdi), %rsi
+	WORD $0x8948; BYTE $0xf7 // movq %rsi, %rdi
+	LONG $0xf9af0f48 // imulq %rcx, %rdi
+	LONG $0xff468d4c // leaq -1(%rsi), %r8
+	WORD $0x8949; BYTE $0xc9 // movq %rcx, %r9
+	LONG $0x06e1c149 // shlq $6, %r9
+	LONG $0x0a148d4e // leaq (%rdx,%r9), %r10
+	LONG $0x06e7c148 // shlq $6, %rdi
+	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
+	WORD $0x16eb // jmp .LBB51_2
+	WORD $0x9066 // nothing, up to a multiple of 16
+	// .LBB51_3:
+	WORD $0x8949; BYTE $0xdc // movq %rbx, %r12
+	// .LBB51_4:
+	WORD $0xff49; BYTE $0xc3 // incq %r11
+	WORD $0x0148; BYTE $0xfa // addq %rdi, %rdx
+	WORD $0x0149; BYTE $0xfa // addq %rdi, %r10
+	WORD $0x894c; BYTE $0xe3 // movq %r12, %rbx
+	WORD $0x3949; BYTE $0xc3 // cmpq %rax, %r11
+	WORD $0x7374 // je .LBB51_5
+	// .LBB51_2:
+	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
+	WORD $0xe77e // jle .LBB51_3
+	WORD $0x894d; BYTE $0xd6 // movq %r10, %r14
+	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
+	WORD $0x2beb // jmp .LBB51_8
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB51_9:
+	LONG $0x40638d4c // leaq 64(%rbx), %r12
+	LONG $0x0329fcc5 // vmovaps %ymm0, (%rbx)
+	LONG $0x4b29fcc5; BYTE $0x20 // vmovaps %ymm1, 32(%rbx)
+	WORD $0xff49; BYTE $0xc7 // incq %r15
+	LONG $0x40c68349 // addq $64, %r14
+	WORD $0x894c; BYTE $0xe3 // movq %r12, %rbx
+	WORD $0x3949; BYTE $0xcf // cmpq %rcx, %r15
+	WORD $0xb774 // je .LBB51_4
+	// .LBB51_8:
+	WORD $0x894d; BYTE $0xfc // movq %r15, %r12
+	LONG $0x06e4c149 // shlq $6, %r12
+	LONG $0x287ca1c4; WORD $0x2204 // vmovaps (%rdx,%r12), %ymm0
+	LONG $0x287ca1c4; WORD $0x224c; BYTE $0x20 // vmovaps 32(%rdx,%r12), %ymm1
+	WORD $0x894d; BYTE $0xf4 // movq %r14, %r12
+	WORD $0x894d; BYTE $0xc5 // movq %r8, %r13
+	LONG $0x02fe8348 // cmpq $2, %rsi
+	WORD $0xc47c // jl .LBB51_9
+	LONG $0x00401f0f // nothing, up to a multiple of 16
+	// .LBB51_10:
+	LONG $0x587cc1c4; WORD $0x2404 // vaddps (%r12), %ymm0, %ymm0
+	LONG $0x5874c1c4; WORD $0x244c; BYTE $0x20 // vaddps 32(%r12), %ymm1, %ymm1
+	WORD $0x014d; BYTE $0xcc // addq %r9, %r12
+	WORD $0xff49; BYTE $0xcd // decq %r13
+	WORD $0xeb75 // jne .LBB51_10
+	WORD $0xa9eb // jmp .LBB51_9
+	// .LBB51_5:
+	BYTE $0x5b // popq %rbx
+	WORD $0x5c41 // popq %r12
+	WORD $0x5d41 // popq %r13
+	WORD $0x5e41 // popq %r14
+	WORD $0x5f41 // popq %r15
+	BYTE $0x5d // popq %rbp
+	// .LBB51_6:
+	WORD $0xf8c5; BYTE $0x77 // vzeroupper
+	BYTE $0xc3 // retq
+	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+
+	// multiply:
 	LONG $0x28478b48 // movq 40(%rdi), %rax
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
 	LONG $0x00d48e0f; WORD $0x0000 // jle .LBB52_6
@@ -7508,8 +7912,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xc47c // jl .LBB52_9
 	LONG $0x00401f0f // nothing, up to a multiple of 16
 	// .LBB52_10:
-	LONG $0x587cc1c4; WORD $0x2404 // vaddps (%r12), %ymm0, %ymm0
-	LONG $0x5874c1c4; WORD $0x244c; BYTE $0x20 // vaddps 32(%r12), %ymm1, %ymm1
+	LONG $0x597cc1c4; WORD $0x2404 // vmulps (%r12), %ymm0, %ymm0
+	LONG $0x5974c1c4; WORD $0x244c; BYTE $0x20 // vmulps 32(%r12), %ymm1, %ymm1
 	WORD $0x014d; BYTE $0xcc // addq %r9, %r12
 	WORD $0xff49; BYTE $0xcd // decq %r13
 	WORD $0xeb75 // jne .LBB52_10
@@ -7526,10 +7930,10 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	BYTE $0xc3 // retq
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 
-	// multiply:
+	// most:
 	LONG $0x28478b48 // movq 40(%rdi), %rax
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x00d48e0f; WORD $0x0000 // jle .LBB53_6
+	LONG $0x010c8e0f; WORD $0x0000 // jle .LBB53_6
 	BYTE $0x55 // pushq %rbp
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	WORD $0x5741 // pushq %r15
@@ -7550,8 +7954,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x0a148d4e // leaq (%rdx,%r9), %r10
 	LONG $0x06e7c148 // shlq $6, %rdi
 	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
-	WORD $0x16eb // jmp .LBB53_2
-	WORD $0x9066 // nothing, up to a multiple of 16
+	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
+	WORD $0x26eb // jmp .LBB53_2
+	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB53_3:
 	WORD $0x8949; BYTE $0xdc // movq %rbx, %r12
 	// .LBB53_4:
@@ -7560,18 +7965,18 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x0149; BYTE $0xfa // addq %rdi, %r10
 	WORD $0x894c; BYTE $0xe3 // movq %r12, %rbx
 	WORD $0x3949; BYTE $0xc3 // cmpq %rax, %r11
-	WORD $0x7374 // je .LBB53_5
+	LONG $0x0097840f; WORD $0x0000 // je .LBB53_5
 	// .LBB53_2:
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	WORD $0xe77e // jle .LBB53_3
+	WORD $0xe37e // jle .LBB53_3
 	WORD $0x894d; BYTE $0xd6 // movq %r10, %r14
 	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
-	WORD $0x2beb // jmp .LBB53_8
-	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	WORD $0x27eb // jmp .LBB53_8
+	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB53_9:
 	LONG $0x40638d4c // leaq 64(%rbx), %r12
-	LONG $0x0329fcc5 // vmovaps %ymm0, (%rbx)
-	LONG $0x4b29fcc5; BYTE $0x20 // vmovaps %ymm1, 32(%rbx)
+	LONG $0x0b29fcc5 // vmovaps %ymm1, (%rbx)
+	LONG $0x5329fcc5; BYTE $0x20 // vmovaps %ymm2, 32(%rbx)
 	WORD $0xff49; BYTE $0xc7 // incq %r15
 	LONG $0x40c68349 // addq $64, %r14
 	WORD $0x894c; BYTE $0xe3 // movq %r12, %rbx
@@ -7580,20 +7985,28 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	// .LBB53_8:
 	WORD $0x894d; BYTE $0xfc // movq %r15, %r12
 	LONG $0x06e4c149 // shlq $6, %r12
-	LONG $0x287ca1c4; WORD $0x2204 // vmovaps (%rdx,%r12), %ymm0
-	LONG $0x287ca1c4; WORD $0x224c; BYTE $0x20 // vmovaps 32(%rdx,%r12), %ymm1
+	LONG $0x287ca1c4; WORD $0x220c // vmovaps (%rdx,%r12), %ymm1
+	LONG $0x287ca1c4; WORD $0x2254; BYTE $0x20 // vmovaps 32(%rdx,%r12), %ymm2
 	WORD $0x894d; BYTE $0xf4 // movq %r14, %r12
 	WORD $0x894d; BYTE $0xc5 // movq %r8, %r13
 	LONG $0x02fe8348 // cmpq $2, %rsi
 	WORD $0xc47c // jl .LBB53_9
 	LONG $0x00401f0f // nothing, up to a multiple of 16
 	// .LBB53_10:
-	LONG $0x597cc1c4; WORD $0x2404 // vmulps (%r12), %ymm0, %ymm0
-	LONG $0x5974c1c4; WORD $0x244c; BYTE $0x20 // vmulps 32(%r12), %ymm1, %ymm1
+	LONG $0x287cc1c4; WORD $0x241c // vmovaps (%r12), %ymm3
+	LONG $0x287cc1c4; WORD $0x2464; BYTE $0x20 // vmovaps 32(%r12), %ymm4
+	LONG $0xeac2dcc5; BYTE $0x05 // vcmpnltps %ymm2, %ymm4, %ymm5
+	LONG $0xf1c2e4c5; BYTE $0x05 // vcmpnltps %ymm1, %ymm3, %ymm6
+	LONG $0xf8c2ecc5; BYTE $0x07 // vcmpordps %ymm0, %ymm2, %ymm7
+	LONG $0xed54c4c5 // vandps %ymm5, %ymm7, %ymm5
+	LONG $0xf8c2f4c5; BYTE $0x07 // vcmpordps %ymm0, %ymm1, %ymm7
+	LONG $0xf654c4c5 // vandps %ymm6, %ymm7, %ymm6
+	LONG $0x4a6de3c4; WORD $0x50d4 // vblendvps %ymm5, %ymm4, %ymm2, %ymm2
+	LONG $0x4a75e3c4; WORD $0x60cb // vblendvps %ymm6, %ymm3, %ymm1, %ymm1
 	WORD $0x014d; BYTE $0xcc // addq %r9, %r12
 	WORD $0xff49; BYTE $0xcd // decq %r13
-	WORD $0xeb75 // jne .LBB53_10
-	WORD $0xa9eb // jmp .LBB53_9
+	WORD $0xc375 // jne .LBB53_10
+	WORD $0x81eb // jmp .LBB53_9
 	// .LBB53_5:
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
@@ -7604,9 +8017,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	// .LBB53_6:
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
-	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
 
-	// most:
+	// least:
 	LONG $0x28478b48 // movq 40(%rdi), %rax
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
 	LONG $0x010c8e0f; WORD $0x0000 // jle .LBB54_6
@@ -7671,8 +8084,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	// .LBB54_10:
 	LONG $0x287cc1c4; WORD $0x241c // vmovaps (%r12), %ymm3
 	LONG $0x287cc1c4; WORD $0x2464; BYTE $0x20 // vmovaps 32(%r12), %ymm4
-	LONG $0xeac2dcc5; BYTE $0x05 // vcmpnltps %ymm2, %ymm4, %ymm5
-	LONG $0xf1c2e4c5; BYTE $0x05 // vcmpnltps %ymm1, %ymm3, %ymm6
+	LONG $0xecc2ecc5; BYTE $0x05 // vcmpnltps %ymm4, %ymm2, %ymm5
+	LONG $0xf3c2f4c5; BYTE $0x05 // vcmpnltps %ymm3, %ymm1, %ymm6
 	LONG $0xf8c2ecc5; BYTE $0x07 // vcmpordps %ymm0, %ymm2, %ymm7
 	LONG $0xed54c4c5 // vandps %ymm5, %ymm7, %ymm5
 	LONG $0xf8c2f4c5; BYTE $0x07 // vcmpordps %ymm0, %ymm1, %ymm7
@@ -7695,95 +8108,6 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	BYTE $0xc3 // retq
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
 
-	// least:
-	LONG $0x28478b48 // movq 40(%rdi), %rax
-	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x010c8e0f; WORD $0x0000 // jle .LBB55_6
-	BYTE $0x55 // pushq %rbp
-	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
-	WORD $0x5741 // pushq %r15
-	WORD $0x5641 // pushq %r14
-	WORD $0x5541 // pushq %r13
-	WORD $0x5441 // pushq %r12
-	BYTE $0x53 // pushq %rbx
-	LONG $0x584f8b48 // movq 88(%rdi), %rcx
-	LONG $0x4faf0f48; BYTE $0x30 // imulq 48(%rdi), %rcx
-	LONG $0x085f8b48 // movq 8(%rdi), %rbx
-	LONG $0x10578b48 // movq 16(%rdi), %rdx
-	LONG $0x50778b48 // movq 80(%rdi), %rsi
-	WORD $0x8948; BYTE $0xf7 // movq %rsi, %rdi
-	LONG $0xf9af0f48 // imulq %rcx, %rdi
-	LONG $0xff468d4c // leaq -1(%rsi), %r8
-	WORD $0x8949; BYTE $0xc9 // movq %rcx, %r9
-	LONG $0x06e1c149 // shlq $6, %r9
-	LONG $0x0a148d4e // leaq (%rdx,%r9), %r10
-	LONG $0x06e7c148 // shlq $6, %rdi
-	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	WORD $0x26eb // jmp .LBB55_2
-	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB55_3:
-	WORD $0x8949; BYTE $0xdc // movq %rbx, %r12
-	// .LBB55_4:
-	WORD $0xff49; BYTE $0xc3 // incq %r11
-	WORD $0x0148; BYTE $0xfa // addq %rdi, %rdx
-	WORD $0x0149; BYTE $0xfa // addq %rdi, %r10
-	WORD $0x894c; BYTE $0xe3 // movq %r12, %rbx
-	WORD $0x3949; BYTE $0xc3 // cmpq %rax, %r11
-	LONG $0x0097840f; WORD $0x0000 // je .LBB55_5
-	// .LBB55_2:
-	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	WORD $0xe37e // jle .LBB55_3
-	WORD $0x894d; BYTE $0xd6 // movq %r10, %r14
-	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
-	WORD $0x27eb // jmp .LBB55_8
-	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB55_9:
-	LONG $0x40638d4c // leaq 64(%rbx), %r12
-	LONG $0x0b29fcc5 // vmovaps %ymm1, (%rbx)
-	LONG $0x5329fcc5; BYTE $0x20 // vmovaps %ymm2, 32(%rbx)
-	WORD $0xff49; BYTE $0xc7 // incq %r15
-	LONG $0x40c68349 // addq $64, %r14
-	WORD $0x894c; BYTE $0xe3 // movq %r12, %rbx
-	WORD $0x3949; BYTE $0xcf // cmpq %rcx, %r15
-	WORD $0xb774 // je .LBB55_4
-	// .LBB55_8:
-	WORD $0x894d; BYTE $0xfc // movq %r15, %r12
-	LONG $0x06e4c149 // shlq $6, %r12
-	LONG $0x287ca1c4; WORD $0x220c // vmovaps (%rdx,%r12), %ymm1
-	LONG $0x287ca1c4; WORD $0x2254; BYTE $0x20 // vmovaps 32(%rdx,%r12), %ymm2
-	WORD $0x894d; BYTE $0xf4 // movq %r14, %r12
-	WORD $0x894d; BYTE $0xc5 // movq %r8, %r13
-	LONG $0x02fe8348 // cmpq $2, %rsi
-	WORD $0xc47c // jl .LBB55_9
-	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB55_10:
-	LONG $0x287cc1c4; WORD $0x241c // vmovaps (%r12), %ymm3
-	LONG $0x287cc1c4; WORD $0x2464; BYTE $0x20 // vmovaps 32(%r12), %ymm4
-	LONG $0xecc2ecc5; BYTE $0x05 // vcmpnltps %ymm4, %ymm2, %ymm5
-	LONG $0xf3c2f4c5; BYTE $0x05 // vcmpnltps %ymm3, %ymm1, %ymm6
-	LONG $0xf8c2ecc5; BYTE $0x07 // vcmpordps %ymm0, %ymm2, %ymm7
-	LONG $0xed54c4c5 // vandps %ymm5, %ymm7, %ymm5
-	LONG $0xf8c2f4c5; BYTE $0x07 // vcmpordps %ymm0, %ymm1, %ymm7
-	LONG $0xf654c4c5 // vandps %ymm6, %ymm7, %ymm6
-	LONG $0x4a6de3c4; WORD $0x50d4 // vblendvps %ymm5, %ymm4, %ymm2, %ymm2
-	LONG $0x4a75e3c4; WORD $0x60cb // vblendvps %ymm6, %ymm3, %ymm1, %ymm1
-	WORD $0x014d; BYTE $0xcc // addq %r9, %r12
-	WORD $0xff49; BYTE $0xcd // decq %r13
-	WORD $0xc375 // jne .LBB55_10
-	WORD $0x81eb // jmp .LBB55_9
-	// .LBB55_5:
-	BYTE $0x5b // popq %rbx
-	WORD $0x5c41 // popq %r12
-	WORD $0x5d41 // popq %r13
-	WORD $0x5e41 // popq %r14
-	WORD $0x5f41 // popq %r15
-	BYTE $0x5d // popq %rbp
-	// .LBB55_6:
-	WORD $0xf8c5; BYTE $0x77 // vzeroupper
-	BYTE $0xc3 // retq
-	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-
 	// total:
 	LONG $0x28478b48 // movq 40(%rdi), %rax
 	LONG $0x50578b4c // movq 80(%rdi), %r10
@@ -7800,7 +8124,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8948; BYTE $0xca // movq %rcx, %rdx
 	LONG $0xd14c0f49 // cmovlq %r9, %rdx
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x00ea8e0f; WORD $0x0000 // jle .LBB56_9
+	LONG $0x00ea8e0f; WORD $0x0000 // jle .LBB55_9
 	BYTE $0x55 // pushq %rbp
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	WORD $0x5741 // pushq %r15
@@ -7822,13 +8146,13 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x2041; BYTE $0xda // andb %bl, %r10b
 	LONG $0x06e1c148 // shlq $6, %rcx
 	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
-	QUAD $0x0000329a0566f5c5 // vpcmpgtd .LCPI56_0(%rip), %ymm1, %ymm0
-	QUAD $0x000032b20d66f5c5 // vpcmpgtd .LCPI56_1(%rip), %ymm1, %ymm1
+	QUAD $0x000035ea0566f5c5 // vpcmpgtd .LCPI55_0(%rip), %ymm1, %ymm0
+	QUAD $0x000036020d66f5c5 // vpcmpgtd .LCPI55_1(%rip), %ymm1, %ymm1
 	WORD $0x8948; BYTE $0xd3 // movq %rdx, %rbx
 	LONG $0x06e3c148 // shlq $6, %rbx
-	WORD $0x28eb // jmp .LBB56_2
+	WORD $0x28eb // jmp .LBB55_2
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB56_7:
+	// .LBB55_7:
 	WORD $0x894d; BYTE $0xde // movq %r11, %r14
 	LONG $0x06e6c149 // shlq $6, %r14
 	LONG $0x297c81c4; WORD $0x305c; BYTE $0x20 // vmovaps %ymm3, 32(%r8,%r14)
@@ -7836,42 +8160,42 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff49; BYTE $0xc3 // incq %r11
 	WORD $0x0149; BYTE $0xc9 // addq %rcx, %r9
 	WORD $0x3949; BYTE $0xc3 // cmpq %rax, %r11
-	WORD $0x6174 // je .LBB56_8
-	// .LBB56_2:
+	WORD $0x6174 // je .LBB55_8
+	// .LBB55_2:
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
 	WORD $0x3948; BYTE $0xfe // cmpq %rdi, %rsi
-	WORD $0x1474 // je .LBB56_4
+	WORD $0x1474 // je .LBB55_4
 	WORD $0x894d; BYTE $0xde // movq %r11, %r14
 	LONG $0x06e6c149 // shlq $6, %r14
 	LONG $0x287c81c4; WORD $0x3014 // vmovaps (%r8,%r14), %ymm2
 	LONG $0x287c81c4; WORD $0x305c; BYTE $0x20 // vmovaps 32(%r8,%r14), %ymm3
-	// .LBB56_4:
+	// .LBB55_4:
 	WORD $0x894d; BYTE $0xce // movq %r9, %r14
 	WORD $0x8949; BYTE $0xd7 // movq %rdx, %r15
 	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
-	WORD $0x197e // jle .LBB56_5
+	WORD $0x197e // jle .LBB55_5
 	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB56_10:
+	// .LBB55_10:
 	LONG $0x586cc1c4; BYTE $0x16 // vaddps (%r14), %ymm2, %ymm2
 	LONG $0x5864c1c4; WORD $0x205e // vaddps 32(%r14), %ymm3, %ymm3
 	LONG $0x40c68349 // addq $64, %r14
 	WORD $0xff49; BYTE $0xcf // decq %r15
-	WORD $0xec75 // jne .LBB56_10
-	// .LBB56_5:
+	WORD $0xec75 // jne .LBB55_10
+	// .LBB55_5:
 	WORD $0x8445; BYTE $0xd2 // testb %r10b, %r10b
-	WORD $0x9774 // je .LBB56_7
+	WORD $0x9774 // je .LBB55_7
 	LONG $0xdb75c1c4; WORD $0x1924 // vpand (%r9,%rbx), %ymm1, %ymm4
 	LONG $0xdb7dc1c4; WORD $0x196c; BYTE $0x20 // vpand 32(%r9,%rbx), %ymm0, %ymm5
 	LONG $0xdd58e4c5 // vaddps %ymm5, %ymm3, %ymm3
 	LONG $0xd458ecc5 // vaddps %ymm4, %ymm2, %ymm2
-	WORD $0x80eb // jmp .LBB56_7
-	// .LBB56_8:
+	WORD $0x80eb // jmp .LBB55_7
+	// .LBB55_8:
 	BYTE $0x5b // popq %rbx
 	WORD $0x5e41 // popq %r14
 	WORD $0x5f41 // popq %r15
 	BYTE $0x5d // popq %rbp
-	// .LBB56_9:
+	// .LBB55_9:
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
@@ -7879,13 +8203,13 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	// gather:
 	LONG $0x28478b48 // movq 40(%rdi), %rax
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x05d48e0f; WORD $0x0000 // jle .LBB57_9
+	LONG $0x05d48e0f; WORD $0x0000 // jle .LBB56_9
 	BYTE $0x55 // pushq %rbp
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x107f8b48 // movq 16(%rdi), %rdi
 	LONG $0x08f88348 // cmpq $8, %rax
-	WORD $0x2072 // jb .LBB57_2
+	WORD $0x2072 // jb .LBB56_2
 	LONG $0x81148d48 // leaq (%rcx,%rax,4), %rdx
 	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
 	LONG $0x06e6c148 // shlq $6, %rsi
@@ -7895,12 +8219,12 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x3948; BYTE $0xd7 // cmpq %rdx, %rdi
 	WORD $0x920f; BYTE $0xc2 // setb %dl
 	WORD $0x8440; BYTE $0xd6 // testb %dl, %sil
-	WORD $0x0a74 // je .LBB57_5
-	// .LBB57_2:
+	WORD $0x0a74 // je .LBB56_5
+	// .LBB56_2:
 	WORD $0xd231 // xorl %edx, %edx
 	WORD $0x8948; BYTE $0xfe // movq %rdi, %rsi
-	LONG $0x00053be9; BYTE $0x00 // jmp .LBB57_3
-	// .LBB57_5:
+	LONG $0x00053be9; BYTE $0x00 // jmp .LBB56_3
+	// .LBB56_5:
 	QUAD $0xfffffffffff8ba48; WORD $0x7fff // movabsq $9223372036854775800, %rdx
 	WORD $0x2148; BYTE $0xc2 // andq %rax, %rdx
 	WORD $0x8948; BYTE $0xd6 // movq %rdx, %rsi
@@ -7909,7 +8233,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xfcc78148; WORD $0x0001; BYTE $0x00 // addq $508, %rdi
 	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB57_6:
+	// .LBB56_6:
 	QUAD $0xffffff048710fac5 // vmovss -252(%rdi), %xmm0
 	QUAD $0xffff44872179e3c4; WORD $0x10ff // vinsertps $16, -188(%rdi), %xmm0, %xmm0
 	LONG $0x2179e3c4; WORD $0x8447; BYTE $0x20 // vinsertps $32, -124(%rdi), %xmm0, %xmm0
@@ -8073,9 +8397,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x08c08349 // addq $8, %r8
 	LONG $0x00c78148; WORD $0x0002; BYTE $0x00 // addq $512, %rdi
 	WORD $0x394c; BYTE $0xc2 // cmpq %r8, %rdx
-	LONG $0xfaee850f; WORD $0xffff // jne .LBB57_6
-	WORD $0x57eb // jmp .LBB57_7
-	// .LBB57_3:
+	LONG $0xfaee850f; WORD $0xffff // jne .LBB56_6
+	WORD $0x57eb // jmp .LBB56_7
+	// .LBB56_3:
 	LONG $0x4610fbc5; BYTE $0x20 // vmovsd 32(%rsi), %xmm0
 	LONG $0x0e10fbc5 // vmovsd (%rsi), %xmm1
 	LONG $0xc058f0c5 // vaddps %xmm0, %xmm1, %xmm0
@@ -8096,11 +8420,11 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x0411fac5; BYTE $0x91 // vmovss %xmm0, (%rcx,%rdx,4)
 	WORD $0xff48; BYTE $0xc2 // incq %rdx
 	LONG $0x40c68348 // addq $64, %rsi
-	// .LBB57_7:
+	// .LBB56_7:
 	WORD $0x3948; BYTE $0xd0 // cmpq %rdx, %rax
-	WORD $0xa475 // jne .LBB57_3
+	WORD $0xa475 // jne .LBB56_3
 	BYTE $0x5d // popq %rbp
-	// .LBB57_9:
+	// .LBB56_9:
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
@@ -8113,303 +8437,391 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x5541 // pushq %r13
 	WORD $0x5441 // pushq %r12
 	BYTE $0x53 // pushq %rbx
-	LONG $0xa8ec8148; WORD $0x0000; BYTE $0x00 // subq $168, %rsp
+	LONG $0xf8ec8148; WORD $0x0000; BYTE $0x00 // subq $248, %rsp
+	WORD $0x8949; BYTE $0xf3 // movq %rsi, %r11
 	LONG $0x30478b48 // movq 48(%rdi), %rax
-	LONG $0x505f8b4c // movq 80(%rdi), %r11
+	LONG $0x50578b4c // movq 80(%rdi), %r10
 	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
 	LONG $0x04e2c148 // shlq $4, %rdx
 	WORD $0x8948; BYTE $0xd1 // movq %rdx, %rcx
-	LONG $0x48b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -184(%rbp)
 	LONG $0xceaf0f48 // imulq %rsi, %rcx
-	WORD $0x2949; BYTE $0xcb // subq %rcx, %r11
-	LONG $0xd07d8948 // movq %rdi, -48(%rbp)
-	LONG $0x58778b48 // movq 88(%rdi), %rsi
-	WORD $0x3949; BYTE $0xd3 // cmpq %rdx, %r11
-	LONG $0xb8558948 // movq %rdx, -72(%rbp)
-	LONG $0xda4d0f4c // cmovgeq %rdx, %r11
-	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
-	LONG $0x05608e0f; WORD $0x0000 // jle .LBB58_16
-	LONG $0xd04d8b48 // movq -48(%rbp), %rcx
-	LONG $0x28498b48 // movq 40(%rcx), %rcx
-	LONG $0xc84d8948 // movq %rcx, -56(%rbp)
-	WORD $0x8949; BYTE $0xf2 // movq %rsi, %r10
-	LONG $0x07e2c149 // shlq $7, %r10
-	LONG $0xc0ce6948; WORD $0x0001; BYTE $0x00 // imulq $448, %rsi, %rcx
-	LONG $0x588d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -168(%rbp)
-	WORD $0x8948; BYTE $0xf1 // movq %rsi, %rcx
-	LONG $0x09e1c148 // shlq $9, %rcx
-	LONG $0x608d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -160(%rbp)
-	WORD $0x8949; BYTE $0xf7 // movq %rsi, %r15
-	LONG $0x06e7c149 // shlq $6, %r15
-	LONG $0xc0ce6948; WORD $0x0002; BYTE $0x00 // imulq $704, %rsi, %rcx
+	WORD $0x2949; BYTE $0xca // subq %rcx, %r10
+	LONG $0x58478b4c // movq 88(%rdi), %r8
+	LONG $0x684f8b48 // movq 104(%rdi), %rcx
 	LONG $0x688d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -152(%rbp)
-	WORD $0x8949; BYTE $0xf0 // movq %rsi, %r8
-	LONG $0x08e0c149 // shlq $8, %r8
-	WORD $0x8944; BYTE $0xd9 // movl %r11d, %ecx
+	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
+	LONG $0xc87d8948 // movq %rdi, -56(%rbp)
+	WORD $0x0c74 // je .LBB57_1
+	LONG $0x384f6348 // movslq 56(%rdi), %rcx
+	WORD $0x3949; BYTE $0xcb // cmpq %rcx, %r11
+	WORD $0x940f; BYTE $0xc3 // sete %bl
+	WORD $0x02eb // jmp .LBB57_3
+	// .LBB57_1:
+	WORD $0xdb31 // xorl %ebx, %ebx
+	// .LBB57_3:
+	WORD $0x3949; BYTE $0xd2 // cmpq %rdx, %r10
+	LONG $0xa8558948 // movq %rdx, -88(%rbp)
+	LONG $0xd24d0f4c // cmovgeq %rdx, %r10
+	WORD $0x854d; BYTE $0xc0 // testq %r8, %r8
+	LONG $0x06e88e0f; WORD $0x0000 // jle .LBB57_26
+	LONG $0xc84d8b48 // movq -56(%rbp), %rcx
+	LONG $0x28498b48 // movq 40(%rcx), %rcx
+	LONG $0xc04d8948 // movq %rcx, -64(%rbp)
+	WORD $0x894c; BYTE $0xc1 // movq %r8, %rcx
+	LONG $0x07e1c148 // shlq $7, %rcx
+	LONG $0x49148d48 // leaq (%rcx,%rcx,2), %rdx
+	LONG $0x00958948; WORD $0xffff; BYTE $0xff // movq %rdx, -256(%rbp)
+	LONG $0xc0d06949; WORD $0x0001; BYTE $0x00 // imulq $448, %r8, %rdx
+	LONG $0x08958948; WORD $0xffff; BYTE $0xff // movq %rdx, -248(%rbp)
+	WORD $0x894c; BYTE $0xc2 // movq %r8, %rdx
+	LONG $0x09e2c148 // shlq $9, %rdx
+	LONG $0x10958948; WORD $0xffff; BYTE $0xff // movq %rdx, -240(%rbp)
+	WORD $0x894d; BYTE $0xc5 // movq %r8, %r13
+	LONG $0x06e5c149 // shlq $6, %r13
+	LONG $0x804d8948 // movq %rcx, -128(%rbp)
+	LONG $0x890c8d48 // leaq (%rcx,%rcx,4), %rcx
+	LONG $0x188d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -232(%rbp)
+	WORD $0x894c; BYTE $0xc1 // movq %r8, %rcx
+	LONG $0x08e1c148 // shlq $8, %rcx
+	LONG $0x884d8948 // movq %rcx, -120(%rbp)
+	LONG $0x40348d4b // leaq (%r8,%r8,2), %rsi
+	LONG $0x800c8d4f // leaq (%r8,%r8,4), %r9
+	WORD $0x8944; BYTE $0xd1 // movl %r10d, %ecx
 	WORD $0xe183; BYTE $0x03 // andl $3, %ecx
 	QUAD $0xfffffffffffcba48; WORD $0x7fff // movabsq $9223372036854775804, %rdx
-	WORD $0x214c; BYTE $0xda // andq %r11, %rdx
-	LONG $0x80558948 // movq %rdx, -128(%rbp)
-	LONG $0x06e0c148 // shlq $6, %rax
-	WORD $0xd231 // xorl %edx, %edx
-	LONG $0x509d894c; WORD $0xffff; BYTE $0xff // movq %r11, -176(%rbp)
-	LONG $0xa8758948 // movq %rsi, -88(%rbp)
-	WORD $0x18eb // jmp .LBB58_3
-	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB58_2:
-	LONG $0xb0558b48 // movq -80(%rbp), %rdx
-	WORD $0x3948; BYTE $0xf2 // cmpq %rsi, %rdx
-	LONG $0x04d38d0f; WORD $0x0000 // jge .LBB58_16
-	// .LBB58_3:
-	LONG $0xc0558948 // movq %rdx, -64(%rbp)
-	LONG $0x08c28348 // addq $8, %rdx
-	WORD $0x3948; BYTE $0xf2 // cmpq %rsi, %rdx
-	WORD $0x8948; BYTE $0xf7 // movq %rsi, %rdi
-	LONG $0xb0558948 // movq %rdx, -80(%rbp)
-	LONG $0xfa4c0f48 // cmovlq %rdx, %rdi
-	LONG $0x38bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -200(%rbp)
-	LONG $0xc87d8348; BYTE $0x00 // cmpq $0, -56(%rbp)
-	WORD $0xcf7e // jle .LBB58_2
-	LONG $0xc0558b48 // movq -64(%rbp), %rdx
-	LONG $0x01ca8348 // orq $1, %rdx
-	LONG $0x90558948 // movq %rdx, -112(%rbp)
-	LONG $0xd0558b48 // movq -48(%rbp), %rdx
-	LONG $0x087a8b48 // movq 8(%rdx), %rdi
-	LONG $0x987d8948 // movq %rdi, -104(%rbp)
-	LONG $0x107a8b48 // movq 16(%rdx), %rdi
-	LONG $0xa07d8948 // movq %rdi, -96(%rbp)
-	LONG $0x187a8b48 // movq 24(%rdx), %rdi
-	LONG $0x78bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -136(%rbp)
-	LONG $0x60528b48 // movq 96(%rdx), %rdx
+	WORD $0x214c; BYTE $0xd2 // andq %r10, %rdx
 	LONG $0x40958948; WORD $0xffff; BYTE $0xff // movq %rdx, -192(%rbp)
-	WORD $0xd231 // xorl %edx, %edx
-	WORD $0x1beb // jmp .LBB58_5
-	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB58_15:
-	LONG $0x88558b48 // movq -120(%rbp), %rdx
-	LONG $0x06c28348 // addq $6, %rdx
-	LONG $0xc8553b48 // cmpq -56(%rbp), %rdx
-	LONG $0xa8758b48 // movq -88(%rbp), %rsi
-	LONG $0xff7a8d0f; WORD $0xffff // jge .LBB58_2
-	// .LBB58_5:
-	WORD $0x8948; BYTE $0xd7 // movq %rdx, %rdi
-	LONG $0xfeaf0f48 // imulq %rsi, %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x987d0348 // addq -104(%rbp), %rdi
-	LONG $0x30bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -208(%rbp)
-	LONG $0x88558948 // movq %rdx, -120(%rbp)
-	LONG $0x55af0f48; BYTE $0xb8 // imulq -72(%rbp), %rdx
-	LONG $0xa0758b48 // movq -96(%rbp), %rsi
-	LONG $0x96148d48 // leaq (%rsi,%rdx,4), %rdx
-	LONG $0x70958948; WORD $0xffff; BYTE $0xff // movq %rdx, -144(%rbp)
-	LONG $0x90558b48 // movq -112(%rbp), %rdx
-	LONG $0xc0758b48 // movq -64(%rbp), %rsi
-	WORD $0x6eeb // jmp .LBB58_6
-	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB58_14:
-	LONG $0x297cc1c4; BYTE $0x21 // vmovaps %ymm4, (%r9)
-	LONG $0x297cc1c4; WORD $0x2069 // vmovaps %ymm5, 32(%r9)
-	LONG $0x297c81c4; WORD $0x3934 // vmovaps %ymm6, (%r9,%r15)
-	LONG $0x297c81c4; WORD $0x397c; BYTE $0x20 // vmovaps %ymm7, 32(%r9,%r15)
-	LONG $0x297c81c4; WORD $0x1114 // vmovaps %ymm2, (%r9,%r10)
-	LONG $0x297c81c4; WORD $0x115c; BYTE $0x20 // vmovaps %ymm3, 32(%r9,%r10)
-	LONG $0x7f148d4b // leaq (%r15,%r15,2), %rdx
-	LONG $0x297c41c4; WORD $0x1104 // vmovaps %ymm8, (%r9,%rdx)
-	LONG $0x297c41c4; WORD $0x114c; BYTE $0x20 // vmovaps %ymm9, 32(%r9,%rdx)
-	LONG $0x297c81c4; WORD $0x0104 // vmovaps %ymm0, (%r9,%r8)
-	LONG $0x297c81c4; WORD $0x014c; BYTE $0x20 // vmovaps %ymm1, 32(%r9,%r8)
-	LONG $0xbf148d4b // leaq (%r15,%r15,4), %rdx
-	LONG $0x297c41c4; WORD $0x1114 // vmovaps %ymm10, (%r9,%rdx)
-	LONG $0x297c41c4; WORD $0x115c; BYTE $0x20 // vmovaps %ymm11, 32(%r9,%rdx)
-	LONG $0x01568d48 // leaq 1(%rsi), %rdx
-	LONG $0x38b53b48; WORD $0xffff; BYTE $0xff // cmpq -200(%rbp), %rsi
-	LONG $0x509d8b4c; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %r11
-	LONG $0xff448d0f; WORD $0xffff // jge .LBB58_15
-	// .LBB58_6:
-	WORD $0x8949; BYTE $0xf6 // movq %rsi, %r14
-	WORD $0x8948; BYTE $0xd6 // movq %rdx, %rsi
-	WORD $0x894d; BYTE $0xf1 // movq %r14, %r9
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x06e6c148 // shlq $6, %rsi
 	LONG $0x06e1c149 // shlq $6, %r9
-	LONG $0x308d034c; WORD $0xffff; BYTE $0xff // addq -208(%rbp), %r9
-	LONG $0x52148d4b // leaq (%r10,%r10,2), %rdx
-	LONG $0x0c180f42; BYTE $0x0a // prefetcht0 (%rdx,%r9)
+	LONG $0xc0d06949; WORD $0x0002; BYTE $0x00 // imulq $704, %r8, %rdx
+	LONG $0x20958948; WORD $0xffff; BYTE $0xff // movq %rdx, -224(%rbp)
+	LONG $0x00348d4f // leaq (%r8,%r8), %r14
+	QUAD $0x0000000085148d4a // leaq (,%r8,4), %rdx
+	LONG $0xa0558948 // movq %rdx, -96(%rbp)
+	WORD $0xd231 // xorl %edx, %edx
+	LONG $0x3095894c; WORD $0xffff; BYTE $0xff // movq %r10, -208(%rbp)
+	LONG $0x7085894c; WORD $0xffff; BYTE $0xff // movq %r8, -144(%rbp)
+	WORD $0x5d89; BYTE $0xd4 // movl %ebx, -44(%rbp)
+	LONG $0x389d894c; WORD $0xffff; BYTE $0xff // movq %r11, -200(%rbp)
+	LONG $0x904d894c // movq %r9, -112(%rbp)
+	LONG $0x9875894c // movq %r14, -104(%rbp)
+	WORD $0x1beb // jmp .LBB57_6
+	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB57_5:
+	LONG $0x78958b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rdx
+	WORD $0x394c; BYTE $0xc2 // cmpq %r8, %rdx
+	LONG $0x06028d0f; WORD $0x0000 // jge .LBB57_26
+	// .LBB57_6:
+	LONG $0xb8558948 // movq %rdx, -72(%rbp)
+	LONG $0x08c28348 // addq $8, %rdx
+	WORD $0x394c; BYTE $0xc2 // cmpq %r8, %rdx
+	WORD $0x894c; BYTE $0xc7 // movq %r8, %rdi
+	LONG $0x78958948; WORD $0xffff; BYTE $0xff // movq %rdx, -136(%rbp)
+	LONG $0xfa4c0f48 // cmovlq %rdx, %rdi
+	LONG $0xf0bd8948; WORD $0xfffe; BYTE $0xff // movq %rdi, -272(%rbp)
+	LONG $0xc07d8348; BYTE $0x00 // cmpq $0, -64(%rbp)
+	WORD $0xc97e // jle .LBB57_5
+	LONG $0xb8558b48 // movq -72(%rbp), %rdx
+	LONG $0x01ca8348 // orq $1, %rdx
+	LONG $0x50958948; WORD $0xffff; BYTE $0xff // movq %rdx, -176(%rbp)
+	LONG $0xc8558b48 // movq -56(%rbp), %rdx
+	LONG $0x087a8b48 // movq 8(%rdx), %rdi
+	LONG $0x58bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -168(%rbp)
+	LONG $0x107a8b48 // movq 16(%rdx), %rdi
+	LONG $0x60bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -160(%rbp)
+	LONG $0x187a8b48 // movq 24(%rdx), %rdi
+	LONG $0x28bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -216(%rbp)
+	LONG $0x60528b48 // movq 96(%rdx), %rdx
+	LONG $0xf8958948; WORD $0xfffe; BYTE $0xff // movq %rdx, -264(%rbp)
+	WORD $0xff31 // xorl %edi, %edi
+	WORD $0x22eb // jmp .LBB57_8
+	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB57_25:
+	LONG $0x48bd8b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rdi
+	LONG $0x06c78348 // addq $6, %rdi
+	LONG $0xc07d3b48 // cmpq -64(%rbp), %rdi
+	LONG $0x70858b4c; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %r8
+	LONG $0xff648d0f; WORD $0xffff // jge .LBB57_5
+	// .LBB57_8:
+	WORD $0x8949; BYTE $0xff // movq %rdi, %r15
+	LONG $0xf8af0f4d // imulq %r8, %r15
+	LONG $0x06e7c149 // shlq $6, %r15
 	LONG $0x58958b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rdx
-	LONG $0x0c180f42; BYTE $0x0a // prefetcht0 (%rdx,%r9)
-	LONG $0x60958b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rdx
-	LONG $0x0c180f42; BYTE $0x0a // prefetcht0 (%rdx,%r9)
-	LONG $0xff148d4b // leaq (%r15,%r15,8), %rdx
-	LONG $0x0c180f42; BYTE $0x0a // prefetcht0 (%rdx,%r9)
-	LONG $0x92148d4b // leaq (%r10,%r10,4), %rdx
-	LONG $0x0c180f42; BYTE $0x0a // prefetcht0 (%rdx,%r9)
-	LONG $0x68958b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rdx
-	LONG $0x0c180f42; BYTE $0x0a // prefetcht0 (%rdx,%r9)
+	WORD $0x014c; BYTE $0xfa // addq %r15, %rdx
+	LONG $0xe8958948; WORD $0xfffe; BYTE $0xff // movq %rdx, -280(%rbp)
+	LONG $0x68bd034c; WORD $0xffff; BYTE $0xff // addq -152(%rbp), %r15
+	LONG $0xe0bd894c; WORD $0xfffe; BYTE $0xff // movq %r15, -288(%rbp)
+	LONG $0x48bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -184(%rbp)
+	WORD $0x8948; BYTE $0xfa // movq %rdi, %rdx
+	LONG $0x55af0f48; BYTE $0xa8 // imulq -88(%rbp), %rdx
+	LONG $0x60bd8b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rdi
+	LONG $0x97148d48 // leaq (%rdi,%rdx,4), %rdx
+	LONG $0xb0558948 // movq %rdx, -80(%rbp)
+	LONG $0x50958b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rdx
+	LONG $0xb87d8b48 // movq -72(%rbp), %rdi
+	LONG $0x0000d9e9; BYTE $0x00 // jmp .LBB57_9
+	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
+	// .LBB57_23:
+	LONG $0x585cc1c4; BYTE $0x27 // vaddps (%r15), %ymm4, %ymm4
+	LONG $0x5854c1c4; WORD $0x206f // vaddps 32(%r15), %ymm5, %ymm5
+	LONG $0x582401c4; WORD $0x2f5c; BYTE $0x20 // vaddps 32(%r15,%r13), %ymm11, %ymm11
+	LONG $0x583c01c4; WORD $0x2f04 // vaddps (%r15,%r13), %ymm8, %ymm8
+	LONG $0x98758b4c // movq -104(%rbp), %r14
+	WORD $0x894c; BYTE $0xf7 // movq %r14, %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x5864c1c4; WORD $0x3f5c; BYTE $0x20 // vaddps 32(%r15,%rdi), %ymm3, %ymm3
+	LONG $0x586cc1c4; WORD $0x3f14 // vaddps (%r15,%rdi), %ymm2, %ymm2
+	LONG $0x582c41c4; WORD $0x3754; BYTE $0x20 // vaddps 32(%r15,%rsi), %ymm10, %ymm10
+	LONG $0x5844c1c4; WORD $0x373c // vaddps (%r15,%rsi), %ymm7, %ymm7
+	LONG $0xa0458b4c // movq -96(%rbp), %r8
+	WORD $0x894c; BYTE $0xc7 // movq %r8, %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x5874c1c4; WORD $0x3f4c; BYTE $0x20 // vaddps 32(%r15,%rdi), %ymm1, %ymm1
+	LONG $0x587cc1c4; WORD $0x3f04 // vaddps (%r15,%rdi), %ymm0, %ymm0
+	LONG $0x904d8b4c // movq -112(%rbp), %r9
+	LONG $0x583401c4; WORD $0x0f4c; BYTE $0x20 // vaddps 32(%r15,%r9), %ymm9, %ymm9
+	LONG $0x584c81c4; WORD $0x0f34 // vaddps (%r15,%r9), %ymm6, %ymm6
+	// .LBB57_24:
+	LONG $0x2229fcc5 // vmovaps %ymm4, (%rdx)
+	LONG $0x6a29fcc5; BYTE $0x20 // vmovaps %ymm5, 32(%rdx)
+	LONG $0x297c21c4; WORD $0x2a04 // vmovaps %ymm8, (%rdx,%r13)
+	LONG $0x297c21c4; WORD $0x2a5c; BYTE $0x20 // vmovaps %ymm11, 32(%rdx,%r13)
+	WORD $0x894c; BYTE $0xf7 // movq %r14, %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x1429fcc5; BYTE $0x3a // vmovaps %ymm2, (%rdx,%rdi)
+	LONG $0x5c29fcc5; WORD $0x203a // vmovaps %ymm3, 32(%rdx,%rdi)
+	LONG $0x3c29fcc5; BYTE $0x32 // vmovaps %ymm7, (%rdx,%rsi)
+	LONG $0x54297cc5; WORD $0x2032 // vmovaps %ymm10, 32(%rdx,%rsi)
+	WORD $0x894c; BYTE $0xc7 // movq %r8, %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x0429fcc5; BYTE $0x3a // vmovaps %ymm0, (%rdx,%rdi)
+	LONG $0x4c29fcc5; WORD $0x203a // vmovaps %ymm1, 32(%rdx,%rdi)
+	LONG $0x297ca1c4; WORD $0x0a34 // vmovaps %ymm6, (%rdx,%r9)
+	LONG $0x297c21c4; WORD $0x0a4c; BYTE $0x20 // vmovaps %ymm9, 32(%rdx,%r9)
+	LONG $0x24548d49; BYTE $0x01 // leaq 1(%r12), %rdx
+	WORD $0x894c; BYTE $0xe7 // movq %r12, %rdi
+	LONG $0xf0a53b4c; WORD $0xfffe; BYTE $0xff // cmpq -272(%rbp), %r12
+	LONG $0xfeb38d0f; WORD $0xffff // jge .LBB57_25
+	// .LBB57_9:
+	WORD $0x8949; BYTE $0xd4 // movq %rdx, %r12
+	WORD $0x8949; BYTE $0xff // movq %rdi, %r15
+	LONG $0x06e7c149 // shlq $6, %r15
+	LONG $0xe8958b48; WORD $0xfffe; BYTE $0xff // movq -280(%rbp), %rdx
+	LONG $0x3a048d4e // leaq (%rdx,%r15), %r8
+	LONG $0x00958b48; WORD $0xffff; BYTE $0xff // movq -256(%rbp), %rdx
+	LONG $0x0c180f42; BYTE $0x02 // prefetcht0 (%rdx,%r8)
+	LONG $0x08958b48; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %rdx
+	LONG $0x0c180f42; BYTE $0x02 // prefetcht0 (%rdx,%r8)
+	LONG $0x10958b48; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %rdx
+	LONG $0x0c180f42; BYTE $0x02 // prefetcht0 (%rdx,%r8)
+	LONG $0xed548d4b; BYTE $0x00 // leaq (%r13,%r13,8), %rdx
+	LONG $0x0c180f42; BYTE $0x02 // prefetcht0 (%rdx,%r8)
+	LONG $0x18958b48; WORD $0xffff; BYTE $0xff // movq -232(%rbp), %rdx
+	LONG $0x0c180f42; BYTE $0x02 // prefetcht0 (%rdx,%r8)
+	LONG $0x20958b48; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %rdx
+	LONG $0x0c180f42; BYTE $0x02 // prefetcht0 (%rdx,%r8)
+	LONG $0xe0bd034c; WORD $0xfffe; BYTE $0xff // addq -288(%rbp), %r15
+	WORD $0xdb84 // testb %bl, %bl
+	WORD $0x894c; BYTE $0xc2 // movq %r8, %rdx
+	LONG $0xd7450f49 // cmovneq %r15, %rdx
+	WORD $0x3b74 // je .LBB57_11
+	LONG $0x0f180f41 // prefetcht0 (%r15)
+	LONG $0x0c180f43; BYTE $0x2f // prefetcht0 (%r15,%r13)
+	LONG $0x804d8b4c // movq -128(%rbp), %r9
+	LONG $0x0c180f43; BYTE $0x0f // prefetcht0 (%r15,%r9)
+	QUAD $0x000000006d0c8d4e // leaq (,%r13,2), %r9
+	WORD $0x014d; BYTE $0xe9 // addq %r13, %r9
+	LONG $0x0c180f43; BYTE $0x0f // prefetcht0 (%r15,%r9)
+	LONG $0x884d8b4c // movq -120(%rbp), %r9
+	LONG $0x0c180f43; BYTE $0x0f // prefetcht0 (%r15,%r9)
+	QUAD $0x00000000ad0c8d4e // leaq (,%r13,4), %r9
+	WORD $0x014d; BYTE $0xe9 // addq %r13, %r9
+	LONG $0x0c180f43; BYTE $0x0f // prefetcht0 (%r15,%r9)
+	// .LBB57_11:
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
 	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
-	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
 	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
-	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
-	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
 	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
-	LONG $0x40958b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rdx
-	LONG $0x48953948; WORD $0xffff; BYTE $0xff // cmpq %rdx, -184(%rbp)
-	WORD $0x5474 // je .LBB58_8
-	LONG $0x287cc1c4; BYTE $0x21 // vmovaps (%r9), %ymm4
-	LONG $0x287cc1c4; WORD $0x2069 // vmovaps 32(%r9), %ymm5
-	LONG $0x287c81c4; WORD $0x3934 // vmovaps (%r9,%r15), %ymm6
-	LONG $0x287c81c4; WORD $0x397c; BYTE $0x20 // vmovaps 32(%r9,%r15), %ymm7
-	LONG $0x287c81c4; WORD $0x1114 // vmovaps (%r9,%r10), %ymm2
-	LONG $0x287c81c4; WORD $0x115c; BYTE $0x20 // vmovaps 32(%r9,%r10), %ymm3
-	LONG $0x7f148d4b // leaq (%r15,%r15,2), %rdx
-	LONG $0x287c41c4; WORD $0x1104 // vmovaps (%r9,%rdx), %ymm8
-	LONG $0x287c41c4; WORD $0x114c; BYTE $0x20 // vmovaps 32(%r9,%rdx), %ymm9
-	LONG $0x287c81c4; WORD $0x0104 // vmovaps (%r9,%r8), %ymm0
-	LONG $0x287c81c4; WORD $0x014c; BYTE $0x20 // vmovaps 32(%r9,%r8), %ymm1
-	LONG $0xbf148d4b // leaq (%r15,%r15,4), %rdx
-	LONG $0x287c41c4; WORD $0x1114 // vmovaps (%r9,%rdx), %ymm10
-	LONG $0x287c41c4; WORD $0x115c; BYTE $0x20 // vmovaps 32(%r9,%rdx), %ymm11
-	// .LBB58_8:
-	WORD $0x854d; BYTE $0xdb // testq %r11, %r11
-	LONG $0xfea08e0f; WORD $0xffff // jle .LBB58_14
-	LONG $0x75af0f4c; BYTE $0xb8 // imulq -72(%rbp), %r14
-	LONG $0x06e6c149 // shlq $6, %r14
-	LONG $0x78b5034c; WORD $0xffff; BYTE $0xff // addq -136(%rbp), %r14
-	LONG $0x70958b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rdx
-	LONG $0x80658b4c // movq -128(%rbp), %r12
-	LONG $0x04fb8349 // cmpq $4, %r11
-	LONG $0x0203820f; WORD $0x0000 // jb .LBB58_12
-	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB58_10:
-	LONG $0x187d62c4; BYTE $0x3a // vbroadcastss (%rdx), %ymm15
-	LONG $0x287c41c4; BYTE $0x36 // vmovaps (%r14), %ymm14
-	LONG $0x287c41c4; WORD $0x206e // vmovaps 32(%r14), %ymm13
-	LONG $0x287c41c4; WORD $0x4066 // vmovaps 64(%r14), %ymm12
+	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
+	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
+	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
+	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
+	LONG $0xf89d3b4c; WORD $0xfffe; BYTE $0xff // cmpq -264(%rbp), %r11
+	WORD $0x6474 // je .LBB57_13
+	LONG $0x287cc1c4; BYTE $0x20 // vmovaps (%r8), %ymm4
+	LONG $0x287cc1c4; WORD $0x2068 // vmovaps 32(%r8), %ymm5
+	LONG $0x287c01c4; WORD $0x2804 // vmovaps (%r8,%r13), %ymm8
+	LONG $0x287c01c4; WORD $0x285c; BYTE $0x20 // vmovaps 32(%r8,%r13), %ymm11
+	LONG $0x804d8b4c // movq -128(%rbp), %r9
+	LONG $0x287c81c4; WORD $0x0814 // vmovaps (%r8,%r9), %ymm2
+	LONG $0x287c81c4; WORD $0x085c; BYTE $0x20 // vmovaps 32(%r8,%r9), %ymm3
+	LONG $0x6d4c8d4f; BYTE $0x00 // leaq (%r13,%r13,2), %r9
+	LONG $0x287c81c4; WORD $0x083c // vmovaps (%r8,%r9), %ymm7
+	LONG $0x287c01c4; WORD $0x0854; BYTE $0x20 // vmovaps 32(%r8,%r9), %ymm10
+	LONG $0x884d8b4c // movq -120(%rbp), %r9
+	LONG $0x287c81c4; WORD $0x0804 // vmovaps (%r8,%r9), %ymm0
+	LONG $0x287c81c4; WORD $0x084c; BYTE $0x20 // vmovaps 32(%r8,%r9), %ymm1
+	QUAD $0x00000000ad0c8d4e // leaq (,%r13,4), %r9
+	WORD $0x014d; BYTE $0xe9 // addq %r13, %r9
+	LONG $0x287c81c4; WORD $0x0834 // vmovaps (%r8,%r9), %ymm6
+	LONG $0x287c01c4; WORD $0x084c; BYTE $0x20 // vmovaps 32(%r8,%r9), %ymm9
+	// .LBB57_13:
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	LONG $0x02da8e0f; WORD $0x0000 // jle .LBB57_21
+	LONG $0xa8458b4c // movq -88(%rbp), %r8
+	LONG $0xf8af0f49 // imulq %r8, %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x28bd0348; WORD $0xffff; BYTE $0xff // addq -216(%rbp), %rdi
+	LONG $0x04fa8349 // cmpq $4, %r10
+	WORD $0x1873 // jae .LBB57_16
+	LONG $0xb0758b4c // movq -80(%rbp), %r14
+	LONG $0x00021fe9; BYTE $0x00 // jmp .LBB57_19
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB57_16:
+	LONG $0x409d8b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rbx
+	LONG $0xb0758b4c // movq -80(%rbp), %r14
+	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB57_17:
+	LONG $0x187d42c4; BYTE $0x3e // vbroadcastss (%r14), %ymm15
+	LONG $0x37287cc5 // vmovaps (%rdi), %ymm14
+	LONG $0x6f287cc5; BYTE $0x20 // vmovaps 32(%rdi), %ymm13
+	LONG $0x67287cc5; BYTE $0x40 // vmovaps 64(%rdi), %ymm12
 	LONG $0xb805c2c4; BYTE $0xe6 // vfmadd231ps %ymm14, %ymm15, %ymm4
 	LONG $0xb815c2c4; BYTE $0xef // vfmadd231ps %ymm15, %ymm13, %ymm5
-	LONG $0x021c8d48 // leaq (%rdx,%rax), %rbx
-	LONG $0x187d62c4; WORD $0x023c // vbroadcastss (%rdx,%rax), %ymm15
-	LONG $0xb805c2c4; BYTE $0xf6 // vfmadd231ps %ymm14, %ymm15, %ymm6
-	LONG $0xb815c2c4; BYTE $0xff // vfmadd231ps %ymm15, %ymm13, %ymm7
-	LONG $0x033c8d48 // leaq (%rbx,%rax), %rdi
-	LONG $0x187d62c4; WORD $0x183c // vbroadcastss (%rax,%rbx), %ymm15
+	LONG $0x06048d4d // leaq (%r14,%rax), %r8
+	LONG $0x187d42c4; WORD $0x063c // vbroadcastss (%r14,%rax), %ymm15
+	LONG $0xb80542c4; BYTE $0xc6 // vfmadd231ps %ymm14, %ymm15, %ymm8
+	LONG $0xb81542c4; BYTE $0xdf // vfmadd231ps %ymm15, %ymm13, %ymm11
+	LONG $0x000c8d4d // leaq (%r8,%rax), %r9
+	LONG $0x187d22c4; WORD $0x003c // vbroadcastss (%rax,%r8), %ymm15
 	LONG $0xb805c2c4; BYTE $0xd6 // vfmadd231ps %ymm14, %ymm15, %ymm2
 	LONG $0xb815c2c4; BYTE $0xdf // vfmadd231ps %ymm15, %ymm13, %ymm3
-	LONG $0x187d62c4; WORD $0x383c // vbroadcastss (%rax,%rdi), %ymm15
-	LONG $0x072c8d4c // leaq (%rdi,%rax), %r13
-	LONG $0xb80542c4; BYTE $0xc6 // vfmadd231ps %ymm14, %ymm15, %ymm8
-	LONG $0xb81542c4; BYTE $0xcf // vfmadd231ps %ymm15, %ymm13, %ymm9
-	LONG $0x055c8d4d; BYTE $0x00 // leaq (%r13,%rax), %r11
-	LONG $0x187d22c4; WORD $0x283c // vbroadcastss (%rax,%r13), %ymm15
+	LONG $0x187d22c4; WORD $0x083c // vbroadcastss (%rax,%r9), %ymm15
+	LONG $0x01148d4d // leaq (%r9,%rax), %r10
+	LONG $0xb805c2c4; BYTE $0xfe // vfmadd231ps %ymm14, %ymm15, %ymm7
+	LONG $0xb81542c4; BYTE $0xd7 // vfmadd231ps %ymm15, %ymm13, %ymm10
+	LONG $0x021c8d4d // leaq (%r10,%rax), %r11
+	LONG $0x187d22c4; WORD $0x103c // vbroadcastss (%rax,%r10), %ymm15
 	LONG $0xb805c2c4; BYTE $0xc6 // vfmadd231ps %ymm14, %ymm15, %ymm0
 	LONG $0xb815c2c4; BYTE $0xcf // vfmadd231ps %ymm15, %ymm13, %ymm1
 	LONG $0x187d22c4; WORD $0x183c // vbroadcastss (%rax,%r11), %ymm15
-	LONG $0xb80542c4; BYTE $0xd6 // vfmadd231ps %ymm14, %ymm15, %ymm10
-	LONG $0x287c41c4; WORD $0x6076 // vmovaps 96(%r14), %ymm14
-	LONG $0xb80542c4; BYTE $0xdd // vfmadd231ps %ymm13, %ymm15, %ymm11
-	LONG $0x187d62c4; WORD $0x046a // vbroadcastss 4(%rdx), %ymm13
+	LONG $0xb805c2c4; BYTE $0xf6 // vfmadd231ps %ymm14, %ymm15, %ymm6
+	LONG $0x77287cc5; BYTE $0x60 // vmovaps 96(%rdi), %ymm14
+	LONG $0xb80542c4; BYTE $0xcd // vfmadd231ps %ymm13, %ymm15, %ymm9
+	LONG $0x187d42c4; WORD $0x046e // vbroadcastss 4(%r14), %ymm13
 	LONG $0xb815c2c4; BYTE $0xee // vfmadd231ps %ymm14, %ymm13, %ymm5
 	LONG $0xb81dc2c4; BYTE $0xe5 // vfmadd231ps %ymm13, %ymm12, %ymm4
-	LONG $0x187d62c4; WORD $0x026c; BYTE $0x04 // vbroadcastss 4(%rdx,%rax), %ymm13
-	LONG $0xb815c2c4; BYTE $0xfe // vfmadd231ps %ymm14, %ymm13, %ymm7
-	LONG $0xb81dc2c4; BYTE $0xf5 // vfmadd231ps %ymm13, %ymm12, %ymm6
-	LONG $0x187d62c4; WORD $0x186c; BYTE $0x04 // vbroadcastss 4(%rax,%rbx), %ymm13
+	LONG $0x187d42c4; WORD $0x066c; BYTE $0x04 // vbroadcastss 4(%r14,%rax), %ymm13
+	LONG $0xb81542c4; BYTE $0xde // vfmadd231ps %ymm14, %ymm13, %ymm11
+	LONG $0xb81d42c4; BYTE $0xc5 // vfmadd231ps %ymm13, %ymm12, %ymm8
+	LONG $0x187d22c4; WORD $0x006c; BYTE $0x04 // vbroadcastss 4(%rax,%r8), %ymm13
 	LONG $0xb815c2c4; BYTE $0xde // vfmadd231ps %ymm14, %ymm13, %ymm3
 	LONG $0xb81dc2c4; BYTE $0xd5 // vfmadd231ps %ymm13, %ymm12, %ymm2
-	LONG $0x187d62c4; WORD $0x386c; BYTE $0x04 // vbroadcastss 4(%rax,%rdi), %ymm13
-	LONG $0xb81542c4; BYTE $0xce // vfmadd231ps %ymm14, %ymm13, %ymm9
-	LONG $0xb81d42c4; BYTE $0xc5 // vfmadd231ps %ymm13, %ymm12, %ymm8
-	LONG $0x187d22c4; WORD $0x286c; BYTE $0x04 // vbroadcastss 4(%rax,%r13), %ymm13
+	LONG $0x187d22c4; WORD $0x086c; BYTE $0x04 // vbroadcastss 4(%rax,%r9), %ymm13
+	LONG $0xb81542c4; BYTE $0xd6 // vfmadd231ps %ymm14, %ymm13, %ymm10
+	LONG $0xb81dc2c4; BYTE $0xfd // vfmadd231ps %ymm13, %ymm12, %ymm7
+	LONG $0x187d22c4; WORD $0x106c; BYTE $0x04 // vbroadcastss 4(%rax,%r10), %ymm13
 	LONG $0xb815c2c4; BYTE $0xce // vfmadd231ps %ymm14, %ymm13, %ymm1
 	LONG $0xb81dc2c4; BYTE $0xc5 // vfmadd231ps %ymm13, %ymm12, %ymm0
 	LONG $0x187d22c4; WORD $0x186c; BYTE $0x04 // vbroadcastss 4(%rax,%r11), %ymm13
-	LONG $0xb81542c4; BYTE $0xde // vfmadd231ps %ymm14, %ymm13, %ymm11
-	LONG $0xb81542c4; BYTE $0xd4 // vfmadd231ps %ymm12, %ymm13, %ymm10
-	QUAD $0x0000a0a6287c41c4; BYTE $0x00 // vmovaps 160(%r14), %ymm12
-	LONG $0x187d62c4; WORD $0x086a // vbroadcastss 8(%rdx), %ymm13
-	QUAD $0x000080b6287c41c4; BYTE $0x00 // vmovaps 128(%r14), %ymm14
+	LONG $0xb81542c4; BYTE $0xce // vfmadd231ps %ymm14, %ymm13, %ymm9
+	LONG $0xb815c2c4; BYTE $0xf4 // vfmadd231ps %ymm12, %ymm13, %ymm6
+	QUAD $0x000000a0a7287cc5 // vmovaps 160(%rdi), %ymm12
+	LONG $0x187d42c4; WORD $0x086e // vbroadcastss 8(%r14), %ymm13
+	QUAD $0x00000080b7287cc5 // vmovaps 128(%rdi), %ymm14
 	LONG $0xb815c2c4; BYTE $0xe6 // vfmadd231ps %ymm14, %ymm13, %ymm4
-	LONG $0x187d62c4; WORD $0x027c; BYTE $0x08 // vbroadcastss 8(%rdx,%rax), %ymm15
+	LONG $0x187d42c4; WORD $0x067c; BYTE $0x08 // vbroadcastss 8(%r14,%rax), %ymm15
 	LONG $0xb81dc2c4; BYTE $0xed // vfmadd231ps %ymm13, %ymm12, %ymm5
-	LONG $0xb805c2c4; BYTE $0xf6 // vfmadd231ps %ymm14, %ymm15, %ymm6
-	LONG $0x187d62c4; WORD $0x186c; BYTE $0x08 // vbroadcastss 8(%rax,%rbx), %ymm13
-	LONG $0xb81dc2c4; BYTE $0xff // vfmadd231ps %ymm15, %ymm12, %ymm7
-	LONG $0xb815c2c4; BYTE $0xd6 // vfmadd231ps %ymm14, %ymm13, %ymm2
-	LONG $0x187d62c4; WORD $0x387c; BYTE $0x08 // vbroadcastss 8(%rax,%rdi), %ymm15
-	LONG $0xb81dc2c4; BYTE $0xdd // vfmadd231ps %ymm13, %ymm12, %ymm3
 	LONG $0xb80542c4; BYTE $0xc6 // vfmadd231ps %ymm14, %ymm15, %ymm8
-	LONG $0x187d22c4; WORD $0x286c; BYTE $0x08 // vbroadcastss 8(%rax,%r13), %ymm13
-	LONG $0xb81d42c4; BYTE $0xcf // vfmadd231ps %ymm15, %ymm12, %ymm9
+	LONG $0x187d22c4; WORD $0x006c; BYTE $0x08 // vbroadcastss 8(%rax,%r8), %ymm13
+	LONG $0xb81d42c4; BYTE $0xdf // vfmadd231ps %ymm15, %ymm12, %ymm11
+	LONG $0xb815c2c4; BYTE $0xd6 // vfmadd231ps %ymm14, %ymm13, %ymm2
+	LONG $0x187d22c4; WORD $0x087c; BYTE $0x08 // vbroadcastss 8(%rax,%r9), %ymm15
+	LONG $0xb81dc2c4; BYTE $0xdd // vfmadd231ps %ymm13, %ymm12, %ymm3
+	LONG $0xb805c2c4; BYTE $0xfe // vfmadd231ps %ymm14, %ymm15, %ymm7
+	LONG $0x187d22c4; WORD $0x106c; BYTE $0x08 // vbroadcastss 8(%rax,%r10), %ymm13
+	LONG $0xb81d42c4; BYTE $0xd7 // vfmadd231ps %ymm15, %ymm12, %ymm10
 	LONG $0xb815c2c4; BYTE $0xc6 // vfmadd231ps %ymm14, %ymm13, %ymm0
 	LONG $0x187d22c4; WORD $0x187c; BYTE $0x08 // vbroadcastss 8(%rax,%r11), %ymm15
 	LONG $0xb81dc2c4; BYTE $0xcd // vfmadd231ps %ymm13, %ymm12, %ymm1
-	LONG $0xb80542c4; BYTE $0xd6 // vfmadd231ps %ymm14, %ymm15, %ymm10
-	LONG $0xb80542c4; BYTE $0xdc // vfmadd231ps %ymm12, %ymm15, %ymm11
-	QUAD $0x0000c0a6287c41c4; BYTE $0x00 // vmovaps 192(%r14), %ymm12
-	QUAD $0x0000e0ae287c41c4; BYTE $0x00 // vmovaps 224(%r14), %ymm13
-	LONG $0x187d62c4; WORD $0x0c72 // vbroadcastss 12(%rdx), %ymm14
+	LONG $0xb805c2c4; BYTE $0xf6 // vfmadd231ps %ymm14, %ymm15, %ymm6
+	LONG $0xb80542c4; BYTE $0xcc // vfmadd231ps %ymm12, %ymm15, %ymm9
+	QUAD $0x000000c0a7287cc5 // vmovaps 192(%rdi), %ymm12
+	QUAD $0x000000e0af287cc5 // vmovaps 224(%rdi), %ymm13
+	LONG $0x187d42c4; WORD $0x0c76 // vbroadcastss 12(%r14), %ymm14
 	LONG $0xb80dc2c4; BYTE $0xed // vfmadd231ps %ymm13, %ymm14, %ymm5
 	LONG $0xb81dc2c4; BYTE $0xe6 // vfmadd231ps %ymm14, %ymm12, %ymm4
-	LONG $0x187d62c4; WORD $0x0274; BYTE $0x0c // vbroadcastss 12(%rdx,%rax), %ymm14
-	LONG $0xb80dc2c4; BYTE $0xfd // vfmadd231ps %ymm13, %ymm14, %ymm7
-	LONG $0xb81dc2c4; BYTE $0xf6 // vfmadd231ps %ymm14, %ymm12, %ymm6
-	LONG $0x187d62c4; WORD $0x1874; BYTE $0x0c // vbroadcastss 12(%rax,%rbx), %ymm14
+	LONG $0x187d42c4; WORD $0x0674; BYTE $0x0c // vbroadcastss 12(%r14,%rax), %ymm14
+	LONG $0xb80d42c4; BYTE $0xdd // vfmadd231ps %ymm13, %ymm14, %ymm11
+	LONG $0xb81d42c4; BYTE $0xc6 // vfmadd231ps %ymm14, %ymm12, %ymm8
+	LONG $0x187d22c4; WORD $0x0074; BYTE $0x0c // vbroadcastss 12(%rax,%r8), %ymm14
 	LONG $0xb80dc2c4; BYTE $0xdd // vfmadd231ps %ymm13, %ymm14, %ymm3
 	LONG $0xb81dc2c4; BYTE $0xd6 // vfmadd231ps %ymm14, %ymm12, %ymm2
-	LONG $0x187d62c4; WORD $0x3874; BYTE $0x0c // vbroadcastss 12(%rax,%rdi), %ymm14
-	LONG $0xb80d42c4; BYTE $0xcd // vfmadd231ps %ymm13, %ymm14, %ymm9
-	LONG $0xb81d42c4; BYTE $0xc6 // vfmadd231ps %ymm14, %ymm12, %ymm8
-	LONG $0x187d22c4; WORD $0x2874; BYTE $0x0c // vbroadcastss 12(%rax,%r13), %ymm14
+	LONG $0x187d22c4; WORD $0x0874; BYTE $0x0c // vbroadcastss 12(%rax,%r9), %ymm14
+	LONG $0xb80d42c4; BYTE $0xd5 // vfmadd231ps %ymm13, %ymm14, %ymm10
+	LONG $0xb81dc2c4; BYTE $0xfe // vfmadd231ps %ymm14, %ymm12, %ymm7
+	LONG $0x187d22c4; WORD $0x1074; BYTE $0x0c // vbroadcastss 12(%rax,%r10), %ymm14
 	LONG $0xb80dc2c4; BYTE $0xcd // vfmadd231ps %ymm13, %ymm14, %ymm1
 	LONG $0xb81dc2c4; BYTE $0xc6 // vfmadd231ps %ymm14, %ymm12, %ymm0
 	LONG $0x187d22c4; WORD $0x1874; BYTE $0x0c // vbroadcastss 12(%rax,%r11), %ymm14
-	LONG $0xb80d42c4; BYTE $0xdd // vfmadd231ps %ymm13, %ymm14, %ymm11
-	LONG $0xb80d42c4; BYTE $0xd4 // vfmadd231ps %ymm12, %ymm14, %ymm10
-	LONG $0x00c68149; WORD $0x0001; BYTE $0x00 // addq $256, %r14
-	LONG $0x10c28348 // addq $16, %rdx
-	LONG $0xfcc48349 // addq $-4, %r12
-	LONG $0xfe11850f; WORD $0xffff // jne .LBB58_10
+	LONG $0xb80d42c4; BYTE $0xcd // vfmadd231ps %ymm13, %ymm14, %ymm9
+	LONG $0xb80dc2c4; BYTE $0xf4 // vfmadd231ps %ymm12, %ymm14, %ymm6
+	LONG $0x00c78148; WORD $0x0001; BYTE $0x00 // addq $256, %rdi
+	LONG $0x10c68349 // addq $16, %r14
+	LONG $0xfcc38348 // addq $-4, %rbx
+	LONG $0xfe1a850f; WORD $0xffff // jne .LBB57_17
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	LONG $0xfc78840f; WORD $0xffff // je .LBB58_14
-	// .LBB58_12:
-	WORD $0xff31 // xorl %edi, %edi
-	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB58_13:
-	LONG $0xba1c8d4c // leaq (%rdx,%rdi,4), %r11
-	LONG $0x287c41c4; BYTE $0x26 // vmovaps (%r14), %ymm12
-	LONG $0x287c41c4; WORD $0x206e // vmovaps 32(%r14), %ymm13
-	LONG $0x187d62c4; WORD $0xba34 // vbroadcastss (%rdx,%rdi,4), %ymm14
+	LONG $0x389d8b4c; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %r11
+	LONG $0x30958b4c; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %r10
+	WORD $0x5d8b; BYTE $0xd4 // movl -44(%rbp), %ebx
+	LONG $0x0099840f; WORD $0x0000 // je .LBB57_21
+	// .LBB57_19:
+	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
+	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB57_20:
+	LONG $0x860c8d4f // leaq (%r14,%r8,4), %r9
+	LONG $0x27287cc5 // vmovaps (%rdi), %ymm12
+	LONG $0x6f287cc5; BYTE $0x20 // vmovaps 32(%rdi), %ymm13
+	LONG $0x187d02c4; WORD $0x8634 // vbroadcastss (%r14,%r8,4), %ymm14
 	LONG $0xb80dc2c4; BYTE $0xed // vfmadd231ps %ymm13, %ymm14, %ymm5
 	LONG $0xb81dc2c4; BYTE $0xe6 // vfmadd231ps %ymm14, %ymm12, %ymm4
-	LONG $0x187d22c4; WORD $0x1834 // vbroadcastss (%rax,%r11), %ymm14
-	WORD $0x0149; BYTE $0xc3 // addq %rax, %r11
-	LONG $0xb80dc2c4; BYTE $0xfd // vfmadd231ps %ymm13, %ymm14, %ymm7
-	LONG $0xb81dc2c4; BYTE $0xf6 // vfmadd231ps %ymm14, %ymm12, %ymm6
-	LONG $0x187d22c4; WORD $0x1834 // vbroadcastss (%rax,%r11), %ymm14
-	WORD $0x0149; BYTE $0xc3 // addq %rax, %r11
+	LONG $0x187d22c4; WORD $0x0834 // vbroadcastss (%rax,%r9), %ymm14
+	WORD $0x0149; BYTE $0xc1 // addq %rax, %r9
+	LONG $0xb80d42c4; BYTE $0xdd // vfmadd231ps %ymm13, %ymm14, %ymm11
+	LONG $0xb81d42c4; BYTE $0xc6 // vfmadd231ps %ymm14, %ymm12, %ymm8
+	LONG $0x187d22c4; WORD $0x0834 // vbroadcastss (%rax,%r9), %ymm14
+	WORD $0x0149; BYTE $0xc1 // addq %rax, %r9
 	LONG $0xb80dc2c4; BYTE $0xdd // vfmadd231ps %ymm13, %ymm14, %ymm3
-	LONG $0x187d22c4; WORD $0x183c // vbroadcastss (%rax,%r11), %ymm15
+	LONG $0x187d22c4; WORD $0x083c // vbroadcastss (%rax,%r9), %ymm15
 	LONG $0xb81dc2c4; BYTE $0xd6 // vfmadd231ps %ymm14, %ymm12, %ymm2
-	WORD $0x0149; BYTE $0xc3 // addq %rax, %r11
-	LONG $0xb80542c4; BYTE $0xcd // vfmadd231ps %ymm13, %ymm15, %ymm9
-	LONG $0xb81d42c4; BYTE $0xc7 // vfmadd231ps %ymm15, %ymm12, %ymm8
-	LONG $0x187d22c4; WORD $0x1834 // vbroadcastss (%rax,%r11), %ymm14
-	WORD $0x0149; BYTE $0xc3 // addq %rax, %r11
+	WORD $0x0149; BYTE $0xc1 // addq %rax, %r9
+	LONG $0xb80542c4; BYTE $0xd5 // vfmadd231ps %ymm13, %ymm15, %ymm10
+	LONG $0xb81dc2c4; BYTE $0xff // vfmadd231ps %ymm15, %ymm12, %ymm7
+	LONG $0x187d22c4; WORD $0x0834 // vbroadcastss (%rax,%r9), %ymm14
+	WORD $0x0149; BYTE $0xc1 // addq %rax, %r9
 	LONG $0xb80dc2c4; BYTE $0xcd // vfmadd231ps %ymm13, %ymm14, %ymm1
 	LONG $0xb81dc2c4; BYTE $0xc6 // vfmadd231ps %ymm14, %ymm12, %ymm0
-	LONG $0x187d22c4; WORD $0x1834 // vbroadcastss (%rax,%r11), %ymm14
-	LONG $0xb80d42c4; BYTE $0xdd // vfmadd231ps %ymm13, %ymm14, %ymm11
-	LONG $0xb80d42c4; BYTE $0xd4 // vfmadd231ps %ymm12, %ymm14, %ymm10
-	LONG $0x40c68349 // addq $64, %r14
-	WORD $0xff48; BYTE $0xc7 // incq %rdi
-	WORD $0x3948; BYTE $0xf9 // cmpq %rdi, %rcx
-	LONG $0xff75850f; WORD $0xffff // jne .LBB58_13
-	LONG $0xfffbe0e9; BYTE $0xff // jmp .LBB58_14
-	// .LBB58_16:
-	LONG $0xa8c48148; WORD $0x0000; BYTE $0x00 // addq $168, %rsp
+	LONG $0x187d22c4; WORD $0x0834 // vbroadcastss (%rax,%r9), %ymm14
+	LONG $0xb80d42c4; BYTE $0xcd // vfmadd231ps %ymm13, %ymm14, %ymm9
+	LONG $0xb80dc2c4; BYTE $0xf4 // vfmadd231ps %ymm12, %ymm14, %ymm6
+	LONG $0x40c78348 // addq $64, %rdi
+	WORD $0xff49; BYTE $0xc0 // incq %r8
+	WORD $0x394c; BYTE $0xc1 // cmpq %r8, %rcx
+	LONG $0xff77850f; WORD $0xffff // jne .LBB57_20
+	// .LBB57_21:
+	WORD $0xdb84 // testb %bl, %bl
+	LONG $0xfaff850f; WORD $0xffff // jne .LBB57_23
+	LONG $0x904d8b4c // movq -112(%rbp), %r9
+	LONG $0x98758b4c // movq -104(%rbp), %r14
+	LONG $0xa0458b4c // movq -96(%rbp), %r8
+	LONG $0xfffb54e9; BYTE $0xff // jmp .LBB57_24
+	// .LBB57_26:
+	LONG $0xf8c48148; WORD $0x0000; BYTE $0x00 // addq $248, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
 	WORD $0x5d41 // popq %r13
@@ -8418,7 +8830,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	BYTE $0x5d // popq %rbp
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
-	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
 
 	// pairs:
 	BYTE $0x55 // pushq %rbp
@@ -8432,38 +8844,38 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x28478b48 // movq 40(%rdi), %rax
 	LONG $0xc8458948 // movq %rax, -56(%rbp)
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x01038e0f; WORD $0x0000 // jle .LBB59_5
+	LONG $0x01038e0f; WORD $0x0000 // jle .LBB58_5
 	LONG $0x08778b48 // movq 8(%rdi), %rsi
 	LONG $0x604f8b48 // movq 96(%rdi), %rcx
 	QUAD $0x00000000d045c748 // movq $0, -48(%rbp)
-	WORD $0x27eb // jmp .LBB59_2
+	WORD $0x27eb // jmp .LBB58_2
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB59_3:
+	// .LBB58_3:
 	WORD $0x8948; BYTE $0xf0 // movq %rsi, %rax
-	// .LBB59_4:
+	// .LBB58_4:
 	LONG $0xd0558b48 // movq -48(%rbp), %rdx
 	WORD $0xff48; BYTE $0xc2 // incq %rdx
 	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
 	LONG $0xd0558948 // movq %rdx, -48(%rbp)
 	LONG $0xc8553b48 // cmpq -56(%rbp), %rdx
-	LONG $0x00ca840f; WORD $0x0000 // je .LBB59_5
-	// .LBB59_2:
+	LONG $0x00ca840f; WORD $0x0000 // je .LBB58_5
+	// .LBB58_2:
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	WORD $0xe07e // jle .LBB59_3
+	WORD $0xe07e // jle .LBB58_3
 	LONG $0x30478b4c // movq 48(%rdi), %r8
 	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
-	WORD $0x15eb // jmp .LBB59_7
+	WORD $0x15eb // jmp .LBB58_7
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB59_8:
+	// .LBB58_8:
 	WORD $0x8948; BYTE $0xf0 // movq %rsi, %rax
-	// .LBB59_9:
+	// .LBB58_9:
 	WORD $0xff49; BYTE $0xc1 // incq %r9
 	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
 	WORD $0x3949; BYTE $0xc9 // cmpq %rcx, %r9
-	WORD $0xc574 // je .LBB59_4
-	// .LBB59_7:
+	WORD $0xc574 // je .LBB58_4
+	// .LBB58_7:
 	WORD $0x854d; BYTE $0xc0 // testq %r8, %r8
-	WORD $0xed7e // jle .LBB59_8
+	WORD $0xed7e // jle .LBB58_8
 	LONG $0x3857634c // movslq 56(%rdi), %r10
 	LONG $0x55af0f4c; BYTE $0xd0 // imulq -48(%rbp), %r10
 	LONG $0x1057034c // addq 16(%rdi), %r10
@@ -8472,22 +8884,22 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x185f034c // addq 24(%rdi), %r11
 	LONG $0x50578b48 // movq 80(%rdi), %rdx
 	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
-	WORD $0x2beb // jmp .LBB59_11
+	WORD $0x2beb // jmp .LBB58_11
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB59_12:
+	// .LBB58_12:
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	// .LBB59_13:
+	// .LBB58_13:
 	LONG $0x40468d48 // leaq 64(%rsi), %rax
 	LONG $0x0629fcc5 // vmovaps %ymm0, (%rsi)
 	LONG $0x4e29fcc5; BYTE $0x20 // vmovaps %ymm1, 32(%rsi)
 	WORD $0xff49; BYTE $0xc6 // incq %r14
 	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
 	WORD $0x394d; BYTE $0xc6 // cmpq %r8, %r14
-	WORD $0xa374 // je .LBB59_9
-	// .LBB59_11:
+	WORD $0xa374 // je .LBB58_9
+	// .LBB58_11:
 	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
-	WORD $0xdb7e // jle .LBB59_12
+	WORD $0xdb7e // jle .LBB58_12
 	WORD $0x894d; BYTE $0xf7 // movq %r14, %r15
 	LONG $0x06e7c149 // shlq $6, %r15
 	LONG $0x3b248d4f // leaq (%r11,%r15), %r12
@@ -8498,7 +8910,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8948; BYTE $0xd3 // movq %rdx, %rbx
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB59_15:
+	// .LBB58_15:
 	LONG $0x287cc1c4; BYTE $0x17 // vmovaps (%r15), %ymm2
 	LONG $0x287cc1c4; WORD $0x205f // vmovaps 32(%r15), %ymm3
 	LONG $0xb865c2c4; WORD $0x244c; BYTE $0x20 // vfmadd231ps 32(%r12), %ymm3, %ymm1
@@ -8506,9 +8918,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x014d; BYTE $0xef // addq %r13, %r15
 	WORD $0x0149; BYTE $0xc4 // addq %rax, %r12
 	WORD $0xff48; BYTE $0xcb // decq %rbx
-	WORD $0xdd75 // jne .LBB59_15
-	WORD $0x93eb // jmp .LBB59_13
-	// .LBB59_5:
+	WORD $0xdd75 // jne .LBB58_15
+	WORD $0x93eb // jmp .LBB58_13
+	// .LBB58_5:
 	LONG $0x10c48348 // addq $16, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
@@ -8533,7 +8945,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x44476348 // movslq 68(%rdi), %rax
 	LONG $0x40858948; WORD $0xffff; BYTE $0xff // movq %rax, -192(%rbp)
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x0db58e0f; WORD $0x0000 // jle .LBB60_7
+	LONG $0x0db58e0f; WORD $0x0000 // jle .LBB59_7
 	LONG $0xc0458b48 // movq -64(%rbp), %rax
 	LONG $0x3c486348 // movslq 60(%rax), %rcx
 	LONG $0x50508b48 // movq 80(%rax), %rdx
@@ -8584,16 +8996,16 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc0858948; WORD $0xfffe; BYTE $0xff // movq %rax, -320(%rbp)
 	LONG $0xa895894c; WORD $0xfffe; BYTE $0xff // movq %r10, -344(%rbp)
 	LONG $0x78958948; WORD $0xffff; BYTE $0xff // movq %rdx, -136(%rbp)
-	WORD $0x22eb // jmp .LBB60_2
+	WORD $0x22eb // jmp .LBB59_2
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB60_6:
+	// .LBB59_6:
 	WORD $0xff49; BYTE $0xc1 // incq %r9
 	LONG $0x3885ff48; WORD $0xffff; BYTE $0xff // incq -200(%rbp)
 	LONG $0x408d3b4c; WORD $0xffff; BYTE $0xff // cmpq -192(%rbp), %r9
-	LONG $0x0c9a8d0f; WORD $0x0000 // jge .LBB60_7
-	// .LBB60_2:
+	LONG $0x0c9a8d0f; WORD $0x0000 // jge .LBB59_7
+	// .LBB59_2:
 	LONG $0x00b87d83 // cmpl $0, -72(%rbp)
-	WORD $0xe37e // jle .LBB60_6
+	WORD $0xe37e // jle .LBB59_6
 	LONG $0xc0458b48 // movq -64(%rbp), %rax
 	LONG $0x08408b48 // movq 8(%rax), %rax
 	LONG $0xf0858948; WORD $0xfffe; BYTE $0xff // movq %rax, -272(%rbp)
@@ -8615,15 +9027,15 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc6af0f48 // imulq %rsi, %rax
 	LONG $0x00858948; WORD $0xffff; BYTE $0xff // movq %rax, -256(%rbp)
 	WORD $0xc931 // xorl %ecx, %ecx
-	WORD $0x22eb // jmp .LBB60_4
-	// .LBB60_5:
+	WORD $0x22eb // jmp .LBB59_4
+	// .LBB59_5:
 	LONG $0x288d8b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rcx
 	WORD $0xff48; BYTE $0xc1 // incq %rcx
 	LONG $0x78958b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rdx
 	LONG $0x30950148; WORD $0xffff; BYTE $0xff // addq %rdx, -208(%rbp)
 	LONG $0xb84d3b48 // cmpq -72(%rbp), %rcx
-	LONG $0xff5e840f; WORD $0xffff // je .LBB60_6
-	// .LBB60_4:
+	LONG $0xff5e840f; WORD $0xffff // je .LBB59_6
+	// .LBB59_4:
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
 	LONG $0x000000b8; BYTE $0x00 // movl $0, %eax
 	LONG $0xc2440f48 // cmoveq %rdx, %rax
@@ -8632,7 +9044,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x806d8b4c // movq -128(%rbp), %r13
 	QUAD $0xfffffee8ad440f4c // cmoveq -280(%rbp), %r13
 	QUAD $0x00ffffff20bd8348 // cmpq $0, -224(%rbp)
-	WORD $0xae7e // jle .LBB60_5
+	WORD $0xae7e // jle .LBB59_5
 	LONG $0xf88d8b48; WORD $0xfffe; BYTE $0xff // movq -264(%rbp), %rcx
 	LONG $0x28958b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rdx
 	WORD $0x0148; BYTE $0xd1 // addq %rdx, %rcx
@@ -8669,9 +9081,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xffaf0f49 // imulq %r15, %rdi
 	LONG $0xc8bd8948; WORD $0xfffe; BYTE $0xff // movq %rdi, -312(%rbp)
 	WORD $0xd231 // xorl %edx, %edx
-	WORD $0x47eb // jmp .LBB60_9
+	WORD $0x47eb // jmp .LBB59_9
 	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB60_56:
+	// .LBB59_56:
 	LONG $0x88558b48 // movq -120(%rbp), %rdx
 	WORD $0xff48; BYTE $0xc2 // incq %rdx
 	LONG $0x984d8b48 // movq -104(%rbp), %rcx
@@ -8682,8 +9094,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xa04d8948 // movq %rcx, -96(%rbp)
 	LONG $0x20953b48; WORD $0xffff; BYTE $0xff // cmpq -224(%rbp), %rdx
 	LONG $0xa8958b4c; WORD $0xfffe; BYTE $0xff // movq -344(%rbp), %r10
-	LONG $0xfeb7840f; WORD $0xffff // je .LBB60_5
-	// .LBB60_9:
+	LONG $0xfeb7840f; WORD $0xffff // je .LBB59_5
+	// .LBB59_9:
 	LONG $0x88558948 // movq %rdx, -120(%rbp)
 	LONG $0x05fa8349 // cmpq $5, %r10
 	WORD $0x9d0f; BYTE $0xc1 // setge %cl
@@ -8691,9 +9103,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x9c0f; BYTE $0xc2 // setl %dl
 	WORD $0xca08 // orb %cl, %dl
 	WORD $0xfa80; BYTE $0x01 // cmpb $1, %dl
-	LONG $0x0487850f; WORD $0x0000 // jne .LBB60_25
+	LONG $0x0487850f; WORD $0x0000 // jne .LBB59_25
 	LONG $0xc87d8348; BYTE $0x00 // cmpq $0, -56(%rbp)
-	WORD $0xa07e // jle .LBB60_56
+	WORD $0xa07e // jle .LBB59_56
 	LONG $0xc0558b48 // movq -64(%rbp), %rdx
 	LONG $0x204a8b48 // movq 32(%rdx), %rcx
 	LONG $0xb04d8948 // movq %rcx, -80(%rbp)
@@ -8706,9 +9118,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x904d8948 // movq %rcx, -112(%rbp)
 	LONG $0xc8858b4c; WORD $0xfffe; BYTE $0xff // movq -312(%rbp), %r8
 	QUAD $0x00000000d045c748 // movq $0, -48(%rbp)
-	LONG $0x000093e9; BYTE $0x00 // jmp .LBB60_12
+	LONG $0x000093e9; BYTE $0x00 // jmp .LBB59_12
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB60_14:
+	// .LBB59_14:
 	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
 	WORD $0x8948; BYTE $0xf9 // movq %rdi, %rcx
 	LONG $0x06e1c148 // shlq $6, %rcx
@@ -8735,8 +9147,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x40c08349 // addq $64, %r8
 	LONG $0xd07d8948 // movq %rdi, -48(%rbp)
 	LONG $0xc87d3b48 // cmpq -56(%rbp), %rdi
-	LONG $0xfeca840f; WORD $0xffff // je .LBB60_56
-	// .LBB60_12:
+	LONG $0xfeca840f; WORD $0xffff // je .LBB59_56
+	// .LBB59_12:
 	LONG $0xb04d8b48 // movq -80(%rbp), %rcx
 	LONG $0x68958b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rdx
 	LONG $0x187de2c4; WORD $0x112c // vbroadcastss (%rcx,%rdx), %ymm5
@@ -8754,31 +9166,31 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd4287cc5 // vmovaps %ymm4, %ymm10
 	LONG $0xdd287cc5 // vmovaps %ymm5, %ymm11
 	LONG $0x60b58b4c; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %r14
-	WORD $0x28eb // jmp .LBB60_13
+	WORD $0x28eb // jmp .LBB59_13
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB60_24:
+	// .LBB59_24:
 	WORD $0xff49; BYTE $0xc6 // incq %r14
 	LONG $0x4885034c; WORD $0xffff; BYTE $0xff // addq -184(%rbp), %r8
 	LONG $0x708d0348; WORD $0xffff; BYTE $0xff // addq -144(%rbp), %rcx
 	LONG $0x03fe8349 // cmpq $3, %r14
-	LONG $0xfef5840f; WORD $0xffff // je .LBB60_14
-	// .LBB60_13:
+	LONG $0xfef5840f; WORD $0xffff // je .LBB59_14
+	// .LBB59_13:
 	LONG $0x0e348d4b // leaq (%r14,%r9), %rsi
 	WORD $0x394c; BYTE $0xe6 // cmpq %r12, %rsi
-	LONG $0xfee88f0f; WORD $0xffff // jg .LBB60_14
+	LONG $0xfee88f0f; WORD $0xffff // jg .LBB59_14
 	WORD $0x3949; BYTE $0xc5 // cmpq %rax, %r13
-	WORD $0xd37e // jle .LBB60_24
+	WORD $0xd37e // jle .LBB59_24
 	LONG $0xc0558b48 // movq -64(%rbp), %rdx
 	LONG $0x10528b4c // movq 16(%rdx), %r10
 	LONG $0x18528b48 // movq 24(%rdx), %rdx
 	LONG $0xff1085f6; WORD $0xffff; BYTE $0x03 // testb $3, -240(%rbp)
-	LONG $0x00ac840f; WORD $0x0000 // je .LBB60_17
+	LONG $0x00ac840f; WORD $0x0000 // je .LBB59_17
 	WORD $0x014d; BYTE $0xc2 // addq %r8, %r10
 	WORD $0x0148; BYTE $0xca // addq %rcx, %rdx
 	WORD $0xdb31 // xorl %ebx, %ebx
 	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB60_19:
+	// .LBB59_19:
 	LONG $0x287c41c4; BYTE $0x22 // vmovaps (%r10), %ymm12
 	LONG $0x287c41c4; WORD $0x206a // vmovaps 32(%r10), %ymm13
 	LONG $0x187d62c4; WORD $0x1a34 // vbroadcastss (%rdx,%rbx), %ymm14
@@ -8803,12 +9215,12 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x014d; BYTE $0xfa // addq %r15, %r10
 	LONG $0x18c38348 // addq $24, %rbx
 	WORD $0x3949; BYTE $0xdb // cmpq %rbx, %r11
-	WORD $0x8175 // jne .LBB60_19
+	WORD $0x8175 // jne .LBB59_19
 	WORD $0x0148; BYTE $0xda // addq %rbx, %rdx
 	QUAD $0x03ffffff50bd8348 // cmpq $3, -176(%rbp)
-	LONG $0xff10820f; WORD $0xffff // jb .LBB60_24
-	WORD $0x59eb // jmp .LBB60_22
-	// .LBB60_17:
+	LONG $0xff10820f; WORD $0xffff // jb .LBB59_24
+	WORD $0x59eb // jmp .LBB59_22
+	// .LBB59_17:
 	WORD $0xff48; BYTE $0xce // decq %rsi
 	LONG $0x75af0f48; BYTE $0xb8 // imulq -72(%rbp), %rsi
 	LONG $0x58b50348; WORD $0xffff; BYTE $0xff // addq -168(%rbp), %rsi
@@ -8828,12 +9240,12 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf2148d48 // leaq (%rdx,%rsi,8), %rdx
 	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
 	QUAD $0x03ffffff50bd8348 // cmpq $3, -176(%rbp)
-	LONG $0xfeb5820f; WORD $0xffff // jb .LBB60_24
-	// .LBB60_22:
+	LONG $0xfeb5820f; WORD $0xffff // jb .LBB59_24
+	// .LBB59_22:
 	WORD $0x894c; BYTE $0xeb // movq %r13, %rbx
 	WORD $0x2948; BYTE $0xf3 // subq %rsi, %rbx
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB60_23:
+	// .LBB59_23:
 	LONG $0x287c41c4; BYTE $0x22 // vmovaps (%r10), %ymm12
 	LONG $0x287c41c4; WORD $0x206a // vmovaps 32(%r10), %ymm13
 	LONG $0x187d62c4; BYTE $0x32 // vbroadcastss (%rdx), %ymm14
@@ -8920,14 +9332,14 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x3f148d4f // leaq (%r15,%r15), %r10
 	WORD $0x0149; BYTE $0xf2 // addq %rsi, %r10
 	LONG $0xfcc38348 // addq $-4, %rbx
-	LONG $0xfe32850f; WORD $0xffff // jne .LBB60_23
-	LONG $0xfffccde9; BYTE $0xff // jmp .LBB60_24
+	LONG $0xfe32850f; WORD $0xffff // jne .LBB59_23
+	LONG $0xfffccde9; BYTE $0xff // jmp .LBB59_24
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB60_25:
+	// .LBB59_25:
 	LONG $0x02fa8349 // cmpq $2, %r10
-	LONG $0x03a68e0f; WORD $0x0000 // jle .LBB60_26
+	LONG $0x03a68e0f; WORD $0x0000 // jle .LBB59_26
 	LONG $0xc87d8348; BYTE $0x00 // cmpq $0, -56(%rbp)
-	LONG $0xfb0b8e0f; WORD $0xffff // jle .LBB60_56
+	LONG $0xfb0b8e0f; WORD $0xffff // jle .LBB59_56
 	LONG $0xc0558b48 // movq -64(%rbp), %rdx
 	LONG $0x204a8b48 // movq 32(%rdx), %rcx
 	LONG $0xb04d8948 // movq %rcx, -80(%rbp)
@@ -8940,9 +9352,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x904d8948 // movq %rcx, -112(%rbp)
 	LONG $0xd8b58b4c; WORD $0xfffe; BYTE $0xff // movq -296(%rbp), %r14
 	QUAD $0x00000000d045c748 // movq $0, -48(%rbp)
-	WORD $0x70eb // jmp .LBB60_35
+	WORD $0x70eb // jmp .LBB59_35
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB60_37:
+	// .LBB59_37:
 	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
 	WORD $0x8948; BYTE $0xf9 // movq %rdi, %rcx
 	LONG $0x06e1c148 // shlq $6, %rcx
@@ -8963,8 +9375,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x40c68349 // addq $64, %r14
 	LONG $0xd07d8948 // movq %rdi, -48(%rbp)
 	LONG $0xc87d3b48 // cmpq -56(%rbp), %rdi
-	LONG $0xfa5b840f; WORD $0xffff // je .LBB60_56
-	// .LBB60_35:
+	LONG $0xfa5b840f; WORD $0xffff // je .LBB59_56
+	// .LBB59_35:
 	LONG $0xb04d8b48 // movq -80(%rbp), %rcx
 	LONG $0x68958b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rdx
 	LONG $0x187de2c4; WORD $0x111c // vbroadcastss (%rcx,%rdx), %ymm3
@@ -8978,31 +9390,31 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf228fcc5 // vmovaps %ymm2, %ymm6
 	LONG $0xfb28fcc5 // vmovaps %ymm3, %ymm7
 	LONG $0x60958b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rdx
-	WORD $0x1feb // jmp .LBB60_36
+	WORD $0x1feb // jmp .LBB59_36
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB60_47:
+	// .LBB59_47:
 	WORD $0xff48; BYTE $0xc2 // incq %rdx
 	LONG $0x48b5034c; WORD $0xffff; BYTE $0xff // addq -184(%rbp), %r14
 	LONG $0x7095034c; WORD $0xffff; BYTE $0xff // addq -144(%rbp), %r10
 	LONG $0x03fa8348 // cmpq $3, %rdx
-	LONG $0xff35840f; WORD $0xffff // je .LBB60_37
-	// .LBB60_36:
+	LONG $0xff35840f; WORD $0xffff // je .LBB59_37
+	// .LBB59_36:
 	LONG $0x0a348d4a // leaq (%rdx,%r9), %rsi
 	WORD $0x394c; BYTE $0xc6 // cmpq %r8, %rsi
-	LONG $0xff288f0f; WORD $0xffff // jg .LBB60_37
+	LONG $0xff288f0f; WORD $0xffff // jg .LBB59_37
 	WORD $0x3949; BYTE $0xc5 // cmpq %rax, %r13
-	WORD $0xd37e // jle .LBB60_47
+	WORD $0xd37e // jle .LBB59_47
 	LONG $0xc04d8b48 // movq -64(%rbp), %rcx
 	LONG $0x10618b4c // movq 16(%rcx), %r12
 	LONG $0x18498b48 // movq 24(%rcx), %rcx
 	LONG $0xff1085f6; WORD $0xffff; BYTE $0x03 // testb $3, -240(%rbp)
-	LONG $0x008c840f; WORD $0x0000 // je .LBB60_40
+	LONG $0x008c840f; WORD $0x0000 // je .LBB59_40
 	WORD $0x014d; BYTE $0xf4 // addq %r14, %r12
 	WORD $0x014c; BYTE $0xd1 // addq %r10, %rcx
 	WORD $0xf631 // xorl %esi, %esi
 	WORD $0x8948; BYTE $0xc3 // movq %rax, %rbx
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB60_42:
+	// .LBB59_42:
 	LONG $0x287c41c4; WORD $0x2404 // vmovaps (%r12), %ymm8
 	LONG $0x287c41c4; WORD $0x244c; BYTE $0x20 // vmovaps 32(%r12), %ymm9
 	LONG $0x187d62c4; WORD $0x3114 // vbroadcastss (%rcx,%rsi), %ymm10
@@ -9021,12 +9433,12 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x014d; BYTE $0xfc // addq %r15, %r12
 	LONG $0x18c68348 // addq $24, %rsi
 	WORD $0x3949; BYTE $0xf3 // cmpq %rsi, %r11
-	WORD $0xa175 // jne .LBB60_42
+	WORD $0xa175 // jne .LBB59_42
 	WORD $0x0148; BYTE $0xf1 // addq %rsi, %rcx
 	QUAD $0x03ffffff50bd8348 // cmpq $3, -176(%rbp)
-	LONG $0xff30820f; WORD $0xffff // jb .LBB60_47
-	WORD $0x59eb // jmp .LBB60_45
-	// .LBB60_40:
+	LONG $0xff30820f; WORD $0xffff // jb .LBB59_47
+	WORD $0x59eb // jmp .LBB59_45
+	// .LBB59_40:
 	WORD $0xff48; BYTE $0xce // decq %rsi
 	LONG $0x75af0f48; BYTE $0xb8 // imulq -72(%rbp), %rsi
 	LONG $0x58b50348; WORD $0xffff; BYTE $0xff // addq -168(%rbp), %rsi
@@ -9046,12 +9458,12 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf10c8d48 // leaq (%rcx,%rsi,8), %rcx
 	WORD $0x8948; BYTE $0xc3 // movq %rax, %rbx
 	QUAD $0x03ffffff50bd8348 // cmpq $3, -176(%rbp)
-	LONG $0xfed5820f; WORD $0xffff // jb .LBB60_47
-	// .LBB60_45:
+	LONG $0xfed5820f; WORD $0xffff // jb .LBB59_47
+	// .LBB59_45:
 	WORD $0x894c; BYTE $0xee // movq %r13, %rsi
 	WORD $0x2948; BYTE $0xde // subq %rbx, %rsi
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB60_46:
+	// .LBB59_46:
 	LONG $0x287c41c4; WORD $0x2404 // vmovaps (%r12), %ymm8
 	LONG $0x287c41c4; WORD $0x244c; BYTE $0x20 // vmovaps 32(%r12), %ymm9
 	LONG $0x187d62c4; BYTE $0x11 // vbroadcastss (%rcx), %ymm10
@@ -9114,12 +9526,12 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x3f248d4f // leaq (%r15,%r15), %r12
 	WORD $0x0149; BYTE $0xfc // addq %rdi, %r12
 	LONG $0xfcc68348 // addq $-4, %rsi
-	LONG $0xfeb0850f; WORD $0xffff // jne .LBB60_46
-	LONG $0xfffd6be9; BYTE $0xff // jmp .LBB60_47
+	LONG $0xfeb0850f; WORD $0xffff // jne .LBB59_46
+	LONG $0xfffd6be9; BYTE $0xff // jmp .LBB59_47
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB60_26:
+	// .LBB59_26:
 	LONG $0xc87d8348; BYTE $0x00 // cmpq $0, -56(%rbp)
-	LONG $0xf7658e0f; WORD $0xffff // jle .LBB60_56
+	LONG $0xf7658e0f; WORD $0xffff // jle .LBB59_56
 	LONG $0xc0558b48 // movq -64(%rbp), %rdx
 	LONG $0x204a8b48 // movq 32(%rdx), %rcx
 	LONG $0xa84d8948 // movq %rcx, -88(%rbp)
@@ -9132,9 +9544,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd04d8948 // movq %rcx, -48(%rbp)
 	LONG $0xd0b58b4c; WORD $0xfffe; BYTE $0xff // movq -304(%rbp), %r14
 	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
-	WORD $0x49eb // jmp .LBB60_28
+	WORD $0x49eb // jmp .LBB59_28
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB60_55:
+	// .LBB59_55:
 	WORD $0x894c; BYTE $0xe1 // movq %r12, %rcx
 	LONG $0x06e1c148 // shlq $6, %rcx
 	LONG $0x98758b48 // movq -104(%rbp), %rsi
@@ -9147,8 +9559,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x90758b4c // movq -112(%rbp), %r14
 	LONG $0x40c68349 // addq $64, %r14
 	LONG $0xc8653b4c // cmpq -56(%rbp), %r12
-	LONG $0xf6e4840f; WORD $0xffff // je .LBB60_56
-	// .LBB60_28:
+	LONG $0xf6e4840f; WORD $0xffff // je .LBB59_56
+	// .LBB59_28:
 	LONG $0xa84d8b48 // movq -88(%rbp), %rcx
 	LONG $0xb0558b48 // movq -80(%rbp), %rdx
 	LONG $0x187de2c4; WORD $0x110c // vbroadcastss (%rcx,%rdx), %ymm1
@@ -9158,31 +9570,31 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd028fcc5 // vmovaps %ymm0, %ymm2
 	LONG $0xd928fcc5 // vmovaps %ymm1, %ymm3
 	LONG $0x60958b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rdx
-	WORD $0x21eb // jmp .LBB60_29
+	WORD $0x21eb // jmp .LBB59_29
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB60_54:
+	// .LBB59_54:
 	WORD $0xff48; BYTE $0xc2 // incq %rdx
 	LONG $0x48b5034c; WORD $0xffff; BYTE $0xff // addq -184(%rbp), %r14
 	LONG $0x7095034c; WORD $0xffff; BYTE $0xff // addq -144(%rbp), %r10
 	LONG $0x03fa8348 // cmpq $3, %rdx
-	LONG $0xff75840f; WORD $0xffff // je .LBB60_55
-	// .LBB60_29:
+	LONG $0xff75840f; WORD $0xffff // je .LBB59_55
+	// .LBB59_29:
 	LONG $0x0a348d4a // leaq (%rdx,%r9), %rsi
 	WORD $0x394c; BYTE $0xc6 // cmpq %r8, %rsi
-	LONG $0xff688f0f; WORD $0xffff // jg .LBB60_55
+	LONG $0xff688f0f; WORD $0xffff // jg .LBB59_55
 	WORD $0x3949; BYTE $0xc5 // cmpq %rax, %r13
-	WORD $0xd37e // jle .LBB60_54
+	WORD $0xd37e // jle .LBB59_54
 	LONG $0xc04d8b48 // movq -64(%rbp), %rcx
 	LONG $0x10598b48 // movq 16(%rcx), %rbx
 	LONG $0x18498b48 // movq 24(%rcx), %rcx
 	QUAD $0x00fffffe98bd8348 // cmpq $0, -360(%rbp)
-	WORD $0x5974 // je .LBB60_32
+	WORD $0x5974 // je .LBB59_32
 	WORD $0x014c; BYTE $0xf3 // addq %r14, %rbx
 	WORD $0x014c; BYTE $0xd1 // addq %r10, %rcx
 	WORD $0xf631 // xorl %esi, %esi
 	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
 	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB60_49:
+	// .LBB59_49:
 	LONG $0x2328fcc5 // vmovaps (%rbx), %ymm4
 	LONG $0x6b28fcc5; BYTE $0x20 // vmovaps 32(%rbx), %ymm5
 	LONG $0x187de2c4; WORD $0x3134 // vbroadcastss (%rcx,%rsi), %ymm6
@@ -9195,12 +9607,12 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x014c; BYTE $0xfb // addq %r15, %rbx
 	LONG $0x18c68348 // addq $24, %rsi
 	WORD $0x3949; BYTE $0xf3 // cmpq %rsi, %r11
-	WORD $0xc775 // jne .LBB60_49
+	WORD $0xc775 // jne .LBB59_49
 	WORD $0x0148; BYTE $0xf1 // addq %rsi, %rcx
 	QUAD $0x03ffffff50bd8348 // cmpq $3, -176(%rbp)
-	LONG $0xff66820f; WORD $0xffff // jb .LBB60_54
-	WORD $0x58eb // jmp .LBB60_52
-	// .LBB60_32:
+	LONG $0xff66820f; WORD $0xffff // jb .LBB59_54
+	WORD $0x58eb // jmp .LBB59_52
+	// .LBB59_32:
 	WORD $0xff48; BYTE $0xce // decq %rsi
 	LONG $0x75af0f48; BYTE $0xb8 // imulq -72(%rbp), %rsi
 	LONG $0x58b50348; WORD $0xffff; BYTE $0xff // addq -168(%rbp), %rsi
@@ -9220,12 +9632,12 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf10c8d48 // leaq (%rcx,%rsi,8), %rcx
 	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
 	QUAD $0x03ffffff50bd8348 // cmpq $3, -176(%rbp)
-	LONG $0xff0c820f; WORD $0xffff // jb .LBB60_54
-	// .LBB60_52:
+	LONG $0xff0c820f; WORD $0xffff // jb .LBB59_54
+	// .LBB59_52:
 	WORD $0x894c; BYTE $0xee // movq %r13, %rsi
 	WORD $0x2948; BYTE $0xfe // subq %rdi, %rsi
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB60_53:
+	// .LBB59_53:
 	LONG $0x2328fcc5 // vmovaps (%rbx), %ymm4
 	LONG $0x6b28fcc5; BYTE $0x20 // vmovaps 32(%rbx), %ymm5
 	LONG $0x187de2c4; BYTE $0x31 // vbroadcastss (%rcx), %ymm6
@@ -9264,9 +9676,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x3f1c8d4b // leaq (%r15,%r15), %rbx
 	WORD $0x0148; BYTE $0xfb // addq %rdi, %rbx
 	LONG $0xfcc68348 // addq $-4, %rsi
-	LONG $0xff34850f; WORD $0xffff // jne .LBB60_53
-	LONG $0xfffe2fe9; BYTE $0xff // jmp .LBB60_54
-	// .LBB60_7:
+	LONG $0xff34850f; WORD $0xffff // jne .LBB59_53
+	LONG $0xfffe2fe9; BYTE $0xff // jmp .LBB59_54
+	// .LBB59_7:
 	LONG $0x40c48148; WORD $0x0001; BYTE $0x00 // addq $320, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
@@ -9296,7 +9708,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xb87d8948 // movq %rdi, -72(%rbp)
 	WORD $0x4f8b; BYTE $0x48 // movl 72(%rdi), %ecx
 	WORD $0xf983; BYTE $0x08 // cmpl $8, %ecx
-	WORD $0x1b7f // jg .LBB61_2
+	WORD $0x1b7f // jg .LBB60_2
 	WORD $0x6348; BYTE $0xd1 // movslq %ecx, %rdx
 	LONG $0x56d26948; WORD $0x5555; BYTE $0x55 // imulq $1431655766, %rdx, %rdx
 	WORD $0x8948; BYTE $0xd6 // movq %rdx, %rsi
@@ -9304,10 +9716,10 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x3feac148 // shrq $63, %rdx
 	WORD $0xf201 // addl %esi, %edx
 	WORD $0xcaff // decl %edx
-	WORD $0x03eb // jmp .LBB61_3
-	// .LBB61_2:
+	WORD $0x03eb // jmp .LBB60_3
+	// .LBB60_2:
 	WORD $0x518d; BYTE $0xf6 // leal -10(%rcx), %edx
-	// .LBB61_3:
+	// .LBB60_3:
 	LONG $0xb87d8b48 // movq -72(%rbp), %rdi
 	LONG $0x3c776348 // movslq 60(%rdi), %rsi
 	LONG $0xb0758948 // movq %rsi, -80(%rbp)
@@ -9332,7 +9744,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xde4e0f4c // cmovleq %rsi, %r11
 	LONG $0x709d894c; WORD $0xffff; BYTE $0xff // movq %r11, -144(%rbp)
 	WORD $0xf983; BYTE $0x08 // cmpl $8, %ecx
-	WORD $0x277f // jg .LBB61_5
+	WORD $0x277f // jg .LBB60_5
 	WORD $0x6348; BYTE $0xd1 // movslq %ecx, %rdx
 	LONG $0x56d26948; WORD $0x5555; BYTE $0x55 // imulq $1431655766, %rdx, %rdx
 	WORD $0x8948; BYTE $0xd6 // movq %rdx, %rsi
@@ -9344,12 +9756,12 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xca01 // addl %ecx, %edx
 	WORD $0x6348; BYTE $0xf2 // movslq %edx, %rsi
 	LONG $0x98758948 // movq %rsi, -104(%rbp)
-	WORD $0x10eb // jmp .LBB61_6
-	// .LBB61_5:
+	WORD $0x10eb // jmp .LBB60_6
+	// .LBB60_5:
 	LONG $0xffc6c748; WORD $0xffff; BYTE $0xff // movq $-1, %rsi
 	LONG $0x000001b9; BYTE $0x00 // movl $1, %ecx
 	LONG $0x984d8948 // movq %rcx, -104(%rbp)
-	// .LBB61_6:
+	// .LBB60_6:
 	LONG $0xb84d8b48 // movq -72(%rbp), %rcx
 	LONG $0x08518b48 // movq 8(%rcx), %rdx
 	LONG $0x78958948; WORD $0xffff; BYTE $0xff // movq %rdx, -136(%rbp)
@@ -9391,22 +9803,22 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x588d894c; WORD $0xffff; BYTE $0xff // movq %r9, -168(%rbp)
 	LONG $0x6095894c; WORD $0xffff; BYTE $0xff // movq %r10, -160(%rbp)
 	LONG $0x68b5894c; WORD $0xffff; BYTE $0xff // movq %r14, -152(%rbp)
-	WORD $0x2aeb // jmp .LBB61_8
+	WORD $0x2aeb // jmp .LBB60_8
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB61_7:
+	// .LBB60_7:
 	LONG $0x388d8b48; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %rcx
 	LONG $0x788d0148; WORD $0xffff; BYTE $0xff // addq %rcx, -136(%rbp)
 	LONG $0xa84d8b48 // movq -88(%rbp), %rcx
 	LONG $0x984d3b48 // cmpq -104(%rbp), %rcx
 	LONG $0x01718d48 // leaq 1(%rcx), %rsi
-	LONG $0x07558d0f; WORD $0x0000 // jge .LBB61_56
-	// .LBB61_8:
+	LONG $0x07558d0f; WORD $0x0000 // jge .LBB60_56
+	// .LBB60_8:
 	WORD $0xc931 // xorl %ecx, %ecx
 	LONG $0xa8758948 // movq %rsi, -88(%rbp)
 	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
 	LONG $0xc69f0f40 // setg %sil
 	LONG $0x807d8348; BYTE $0x00 // cmpq $0, -128(%rbp)
-	WORD $0xcc7e // jle .LBB61_7
+	WORD $0xcc7e // jle .LBB60_7
 	LONG $0xa8458b4c // movq -88(%rbp), %r8
 	LONG $0x3fe8c149 // shrq $63, %r8
 	LONG $0x40bd8b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rdi
@@ -9422,14 +9834,14 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf885894c; WORD $0xfffe; BYTE $0xff // movq %r8, -264(%rbp)
 	LONG $0x30b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -208(%rbp)
 	LONG $0x50bd894c; WORD $0xffff; BYTE $0xff // movq %r15, -176(%rbp)
-	WORD $0x18eb // jmp .LBB61_11
+	WORD $0x18eb // jmp .LBB60_11
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB61_10:
+	// .LBB60_10:
 	LONG $0x014b8d48 // leaq 1(%rbx), %rcx
 	LONG $0x40c78348 // addq $64, %rdi
 	LONG $0x805d3b48 // cmpq -128(%rbp), %rbx
-	LONG $0xff6e840f; WORD $0xffff // je .LBB61_7
-	// .LBB61_11:
+	LONG $0xff6e840f; WORD $0xffff // je .LBB60_7
+	// .LBB60_11:
 	WORD $0x8949; BYTE $0xdc // movq %rbx, %r12
 	WORD $0x8948; BYTE $0xcb // movq %rcx, %rbx
 	LONG $0x06e4c149 // shlq $6, %r12
@@ -9439,28 +9851,28 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
 	LONG $0x209d8948; WORD $0xffff; BYTE $0xff // movq %rbx, -224(%rbp)
 	LONG $0x28a5894c; WORD $0xffff; BYTE $0xff // movq %r12, -216(%rbp)
-	LONG $0x00ac8e0f; WORD $0x0000 // jle .LBB61_18
+	LONG $0x00ac8e0f; WORD $0x0000 // jle .LBB60_18
 	LONG $0x287cc1c4; WORD $0x240c // vmovaps (%r12), %ymm1
 	LONG $0x287cc1c4; WORD $0x2454; BYTE $0x20 // vmovaps 32(%r12), %ymm2
 	LONG $0x02fe8348 // cmpq $2, %rsi
-	LONG $0x00c5820f; WORD $0x0000 // jb .LBB61_19
+	LONG $0x00c5820f; WORD $0x0000 // jb .LBB60_19
 	LONG $0x287c81c4; WORD $0x1c24 // vmovaps (%r12,%r11), %ymm4
 	LONG $0x287c81c4; WORD $0x1c74; BYTE $0x20 // vmovaps 32(%r12,%r11), %ymm6
-	LONG $0x05f2860f; WORD $0x0000 // jbe .LBB61_52
+	LONG $0x05f2860f; WORD $0x0000 // jbe .LBB60_52
 	LONG $0x904d8b48 // movq -112(%rbp), %rcx
 	LONG $0x287cc1c4; WORD $0x0c1c // vmovaps (%r12,%rcx), %ymm3
 	LONG $0x287cc1c4; WORD $0x0c6c; BYTE $0x20 // vmovaps 32(%r12,%rcx), %ymm5
 	LONG $0x04fe8348 // cmpq $4, %rsi
-	LONG $0x05ff820f; WORD $0x0000 // jb .LBB61_53
+	LONG $0x05ff820f; WORD $0x0000 // jb .LBB60_53
 	LONG $0x5b0c8d4b // leaq (%r11,%r11,2), %rcx
 	LONG $0x287c41c4; WORD $0x0c04 // vmovaps (%r12,%rcx), %ymm8
 	LONG $0x287c41c4; WORD $0x0c4c; BYTE $0x20 // vmovaps 32(%r12,%rcx), %ymm9
-	LONG $0x060d860f; WORD $0x0000 // jbe .LBB61_54
+	LONG $0x060d860f; WORD $0x0000 // jbe .LBB60_54
 	LONG $0xa04d8b48 // movq -96(%rbp), %rcx
 	LONG $0x287cc1c4; WORD $0x0c04 // vmovaps (%r12,%rcx), %ymm0
 	LONG $0x287cc1c4; WORD $0x0c7c; BYTE $0x20 // vmovaps 32(%r12,%rcx), %ymm7
 	LONG $0x06fe8348 // cmpq $6, %rsi
-	LONG $0x0615820f; WORD $0x0000 // jb .LBB61_55
+	LONG $0x0615820f; WORD $0x0000 // jb .LBB60_55
 	LONG $0x9b0c8d4b // leaq (%r11,%r11,4), %rcx
 	LONG $0x287c41c4; WORD $0x0c14 // vmovaps (%r12,%rcx), %ymm10
 	LONG $0x287c41c4; WORD $0x0c5c; BYTE $0x20 // vmovaps 32(%r12,%rcx), %ymm11
@@ -9474,9 +9886,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4d89; BYTE $0xd0 // movl %ecx, -48(%rbp)
 	WORD $0x01b1 // movb $1, %cl
 	WORD $0x4d89; BYTE $0xd4 // movl %ecx, -44(%rbp)
-	LONG $0x000085e9; BYTE $0x00 // jmp .LBB61_25
+	LONG $0x000085e9; BYTE $0x00 // jmp .LBB60_25
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB61_18:
+	// .LBB60_18:
 	LONG $0x00c445c7; WORD $0x0000; BYTE $0x00 // movl $0, -60(%rbp)
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
@@ -9486,9 +9898,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x00cc45c7; WORD $0x0000; BYTE $0x00 // movl $0, -52(%rbp)
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	WORD $0x26eb // jmp .LBB61_20
+	WORD $0x26eb // jmp .LBB60_20
 	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB61_19:
+	// .LBB60_19:
 	LONG $0x00c445c7; WORD $0x0000; BYTE $0x00 // movl $0, -60(%rbp)
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
@@ -9496,68 +9908,68 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
 	LONG $0x00cc45c7; WORD $0x0000; BYTE $0x00 // movl $0, -52(%rbp)
-	// .LBB61_20:
+	// .LBB60_20:
 	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
 	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
-	// .LBB61_21:
+	// .LBB60_21:
 	LONG $0x00d045c7; WORD $0x0000; BYTE $0x00 // movl $0, -48(%rbp)
-	// .LBB61_22:
+	// .LBB60_22:
 	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
 	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
-	// .LBB61_23:
+	// .LBB60_23:
 	LONG $0x00d445c7; WORD $0x0000; BYTE $0x00 // movl $0, -44(%rbp)
 	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
-	// .LBB61_24:
+	// .LBB60_24:
 	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
-	// .LBB61_25:
+	// .LBB60_25:
 	LONG $0x18bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -232(%rbp)
 	LONG $0x884d8b48 // movq -120(%rbp), %rcx
 	WORD $0x8949; BYTE $0xcc // movq %rcx, %r12
 	LONG $0x708d3b48; WORD $0xffff; BYTE $0xff // cmpq -144(%rbp), %rcx
-	LONG $0x00b28c0f; WORD $0x0000 // jl .LBB61_34
-	// .LBB61_26:
+	LONG $0x00b28c0f; WORD $0x0000 // jl .LBB60_34
+	// .LBB60_26:
 	LONG $0x30b58b48; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %rsi
 	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
 	LONG $0x28a58b4c; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %r12
-	WORD $0x0d7e // jle .LBB61_28
+	WORD $0x0d7e // jle .LBB60_28
 	LONG $0x297cc1c4; WORD $0x240c // vmovaps %ymm1, (%r12)
 	LONG $0x297cc1c4; WORD $0x2454; BYTE $0x20 // vmovaps %ymm2, 32(%r12)
-	// .LBB61_28:
+	// .LBB60_28:
 	LONG $0x00cc7d80 // cmpb $0, -52(%rbp)
 	LONG $0x18bd8b48; WORD $0xffff; BYTE $0xff // movq -232(%rbp), %rdi
 	LONG $0x209d8b48; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %rbx
-	LONG $0x043e840f; WORD $0x0000 // je .LBB61_29
+	LONG $0x043e840f; WORD $0x0000 // je .LBB60_29
 	LONG $0x297c81c4; WORD $0x1c74; BYTE $0x20 // vmovaps %ymm6, 32(%r12,%r11)
 	LONG $0x297c81c4; WORD $0x1c24 // vmovaps %ymm4, (%r12,%r11)
 	LONG $0x00d07d80 // cmpb $0, -48(%rbp)
-	LONG $0x0431850f; WORD $0x0000 // jne .LBB61_48
-	// .LBB61_30:
+	LONG $0x0431850f; WORD $0x0000 // jne .LBB60_48
+	// .LBB60_30:
 	LONG $0x00c87d80 // cmpb $0, -56(%rbp)
-	LONG $0x0442840f; WORD $0x0000 // je .LBB61_31
-	// .LBB61_49:
+	LONG $0x0442840f; WORD $0x0000 // je .LBB60_31
+	// .LBB60_49:
 	LONG $0x5b0c8d4b // leaq (%r11,%r11,2), %rcx
 	LONG $0x297c41c4; WORD $0x0c04 // vmovaps %ymm8, (%r12,%rcx)
 	LONG $0x297c41c4; WORD $0x0c4c; BYTE $0x20 // vmovaps %ymm9, 32(%r12,%rcx)
 	LONG $0x00d47d80 // cmpb $0, -44(%rbp)
-	LONG $0x0431850f; WORD $0x0000 // jne .LBB61_50
-	// .LBB61_32:
+	LONG $0x0431850f; WORD $0x0000 // jne .LBB60_50
+	// .LBB60_32:
 	LONG $0x00c47d80 // cmpb $0, -60(%rbp)
-	LONG $0xfdf8840f; WORD $0xffff // je .LBB61_10
-	LONG $0x00043de9; BYTE $0x00 // jmp .LBB61_51
+	LONG $0xfdf8840f; WORD $0xffff // je .LBB60_10
+	LONG $0x00043de9; BYTE $0x00 // jmp .LBB60_51
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB61_33:
+	// .LBB60_33:
 	LONG $0xf0a58b4c; WORD $0xfffe; BYTE $0xff // movq -272(%rbp), %r12
 	WORD $0xff49; BYTE $0xc4 // incq %r12
 	LONG $0xe8bd8b48; WORD $0xfffe; BYTE $0xff // movq -280(%rbp), %rdi
 	LONG $0x00bd0348; WORD $0xffff; BYTE $0xff // addq -256(%rbp), %rdi
 	LONG $0x70a53b4c; WORD $0xffff; BYTE $0xff // cmpq -144(%rbp), %r12
 	LONG $0xf8858b4c; WORD $0xfffe; BYTE $0xff // movq -264(%rbp), %r8
-	LONG $0xff4e8d0f; WORD $0xffff // jge .LBB61_26
-	// .LBB61_34:
+	LONG $0xff4e8d0f; WORD $0xffff // jge .LBB60_26
+	// .LBB60_34:
 	WORD $0x394d; BYTE $0xf8 // cmpq %r15, %r8
 	LONG $0xe8bd8948; WORD $0xfffe; BYTE $0xff // movq %rdi, -280(%rbp)
 	LONG $0xf0a5894c; WORD $0xfffe; BYTE $0xff // movq %r12, -272(%rbp)
-	WORD $0xc17d // jge .LBB61_33
+	WORD $0xc17d // jge .LBB60_33
 	LONG $0xb84d8b48 // movq -72(%rbp), %rcx
 	LONG $0x10718b48 // movq 16(%rcx), %rsi
 	LONG $0xc0b58948; WORD $0xfffe; BYTE $0xff // movq %rsi, -320(%rbp)
@@ -9576,39 +9988,39 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x0148; BYTE $0xfb // addq %rdi, %rbx
 	WORD $0x894c; BYTE $0xc1 // movq %r8, %rcx
 	LONG $0x48a5894c; WORD $0xffff; BYTE $0xff // movq %r12, -184(%rbp)
-	WORD $0x39eb // jmp .LBB61_38
-	// .LBB61_36:
+	WORD $0x39eb // jmp .LBB60_38
+	// .LBB60_36:
 	LONG $0x588d8b4c; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %r9
 	LONG $0x60958b4c; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %r10
 	LONG $0x68b58b4c; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %r14
 	LONG $0x50bd8b4c; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %r15
 	LONG $0x48a58b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r12
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB61_37:
+	// .LBB60_37:
 	WORD $0xff48; BYTE $0xc1 // incq %rcx
 	WORD $0x014c; BYTE $0xf3 // addq %r14, %rbx
 	WORD $0x394c; BYTE $0xf9 // cmpq %r15, %rcx
-	LONG $0xff318d0f; WORD $0xffff // jge .LBB61_33
-	// .LBB61_38:
+	LONG $0xff318d0f; WORD $0xffff // jge .LBB60_33
+	// .LBB60_38:
 	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	WORD $0xec7e // jle .LBB61_37
+	WORD $0xec7e // jle .LBB60_37
 	LONG $0x0c348d49 // leaq (%r12,%rcx), %rsi
 	LONG $0xf1af0f49 // imulq %r9, %rsi
 	LONG $0xc0bd8b48; WORD $0xfffe; BYTE $0xff // movq -320(%rbp), %rdi
 	LONG $0xb72c8d4c // leaq (%rdi,%rsi,4), %r13
 	LONG $0x04fa8349 // cmpq $4, %r10
-	WORD $0x2373 // jae .LBB61_41
+	WORD $0x2373 // jae .LBB60_41
 	LONG $0xc8b58b48; WORD $0xfffe; BYTE $0xff // movq -312(%rbp), %rsi
 	LONG $0x313c8d48 // leaq (%rcx,%rsi), %rdi
 	QUAD $0xfffffed8bdaf0f48 // imulq -296(%rbp), %rdi
 	LONG $0x06e7c148 // shlq $6, %rdi
 	LONG $0xd0bd0348; WORD $0xfffe; BYTE $0xff // addq -304(%rbp), %rdi
-	LONG $0x000231e9; BYTE $0x00 // jmp .LBB61_45
-	// .LBB61_41:
+	LONG $0x000231e9; BYTE $0x00 // jmp .LBB60_45
+	// .LBB60_41:
 	LONG $0xe0a58b4c; WORD $0xfffe; BYTE $0xff // movq -288(%rbp), %r12
 	WORD $0x8948; BYTE $0xde // movq %rbx, %rsi
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB61_42:
+	// .LBB60_42:
 	WORD $0x8948; BYTE $0xf7 // movq %rsi, %rdi
 	LONG $0x2e287cc5 // vmovaps (%rsi), %ymm13
 	LONG $0x66287cc5; BYTE $0x20 // vmovaps 32(%rsi), %ymm12
@@ -9700,19 +10112,19 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x1b348d4b // leaq (%r11,%r11), %rsi
 	WORD $0x014c; BYTE $0xfe // addq %r15, %rsi
 	LONG $0xfcc48349 // addq $-4, %r12
-	LONG $0xfe0f850f; WORD $0xffff // jne .LBB61_42
+	LONG $0xfe0f850f; WORD $0xffff // jne .LBB60_42
 	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
-	LONG $0xfd7c840f; WORD $0xffff // je .LBB61_36
+	LONG $0xfd7c840f; WORD $0xffff // je .LBB60_36
 	LONG $0xa07d0348 // addq -96(%rbp), %rdi
 	LONG $0x588d8b4c; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %r9
 	LONG $0x60958b4c; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %r10
 	LONG $0x68b58b4c; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %r14
 	LONG $0x50bd8b4c; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %r15
 	LONG $0x48a58b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r12
-	// .LBB61_45:
+	// .LBB60_45:
 	WORD $0xf631 // xorl %esi, %esi
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB61_46:
+	// .LBB60_46:
 	QUAD $0x00000000b5048d4c // leaq (,%rsi,4), %r8
 	WORD $0x014d; BYTE $0xe8 // addq %r13, %r8
 	LONG $0x27287cc5 // vmovaps (%rdi), %ymm12
@@ -9742,33 +10154,33 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff48; BYTE $0xc6 // incq %rsi
 	WORD $0x014c; BYTE $0xdf // addq %r11, %rdi
 	WORD $0x3948; BYTE $0xf2 // cmpq %rsi, %rdx
-	LONG $0xff70850f; WORD $0xffff // jne .LBB61_46
-	LONG $0xfffcdbe9; BYTE $0xff // jmp .LBB61_37
+	LONG $0xff70850f; WORD $0xffff // jne .LBB60_46
+	LONG $0xfffcdbe9; BYTE $0xff // jmp .LBB60_37
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB61_29:
+	// .LBB60_29:
 	LONG $0x00d07d80 // cmpb $0, -48(%rbp)
-	LONG $0xfbcf840f; WORD $0xffff // je .LBB61_30
-	// .LBB61_48:
+	LONG $0xfbcf840f; WORD $0xffff // je .LBB60_30
+	// .LBB60_48:
 	LONG $0x904d8b48 // movq -112(%rbp), %rcx
 	LONG $0x297cc1c4; WORD $0x0c1c // vmovaps %ymm3, (%r12,%rcx)
 	LONG $0x297cc1c4; WORD $0x0c6c; BYTE $0x20 // vmovaps %ymm5, 32(%r12,%rcx)
 	LONG $0x00c87d80 // cmpb $0, -56(%rbp)
-	LONG $0xfbbe850f; WORD $0xffff // jne .LBB61_49
-	// .LBB61_31:
+	LONG $0xfbbe850f; WORD $0xffff // jne .LBB60_49
+	// .LBB60_31:
 	LONG $0x00d47d80 // cmpb $0, -44(%rbp)
-	LONG $0xfbcf840f; WORD $0xffff // je .LBB61_32
-	// .LBB61_50:
+	LONG $0xfbcf840f; WORD $0xffff // je .LBB60_32
+	// .LBB60_50:
 	LONG $0xa04d8b48 // movq -96(%rbp), %rcx
 	LONG $0x297cc1c4; WORD $0x0c04 // vmovaps %ymm0, (%r12,%rcx)
 	LONG $0x297cc1c4; WORD $0x0c7c; BYTE $0x20 // vmovaps %ymm7, 32(%r12,%rcx)
 	LONG $0x00c47d80 // cmpb $0, -60(%rbp)
-	LONG $0xf9b6840f; WORD $0xffff // je .LBB61_10
-	// .LBB61_51:
+	LONG $0xf9b6840f; WORD $0xffff // je .LBB60_10
+	// .LBB60_51:
 	LONG $0x9b0c8d4b // leaq (%r11,%r11,4), %rcx
 	LONG $0x297c41c4; WORD $0x0c14 // vmovaps %ymm10, (%r12,%rcx)
 	LONG $0x297c41c4; WORD $0x0c5c; BYTE $0x20 // vmovaps %ymm11, 32(%r12,%rcx)
-	LONG $0xfff9a0e9; BYTE $0xff // jmp .LBB61_10
-	// .LBB61_52:
+	LONG $0xfff9a0e9; BYTE $0xff // jmp .LBB60_10
+	// .LBB60_52:
 	LONG $0x00c445c7; WORD $0x0000; BYTE $0x00 // movl $0, -60(%rbp)
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	WORD $0x01b1 // movb $1, %cl
@@ -9777,8 +10189,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x00c845c7; WORD $0x0000; BYTE $0x00 // movl $0, -56(%rbp)
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0xfffac5e9; BYTE $0xff // jmp .LBB61_21
-	// .LBB61_53:
+	LONG $0xfffac5e9; BYTE $0xff // jmp .LBB60_21
+	// .LBB60_53:
 	LONG $0x00c445c7; WORD $0x0000; BYTE $0x00 // movl $0, -60(%rbp)
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	WORD $0x01b1 // movb $1, %cl
@@ -9787,8 +10199,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x00c845c7; WORD $0x0000; BYTE $0x00 // movl $0, -56(%rbp)
 	WORD $0x01b1 // movb $1, %cl
 	WORD $0x4d89; BYTE $0xd0 // movl %ecx, -48(%rbp)
-	LONG $0xfffaa7e9; BYTE $0xff // jmp .LBB61_22
-	// .LBB61_54:
+	LONG $0xfffaa7e9; BYTE $0xff // jmp .LBB60_22
+	// .LBB60_54:
 	LONG $0x00c445c7; WORD $0x0000; BYTE $0x00 // movl $0, -60(%rbp)
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	WORD $0x01b1 // movb $1, %cl
@@ -9798,8 +10210,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4d89; BYTE $0xcc // movl %ecx, -52(%rbp)
 	WORD $0x01b1 // movb $1, %cl
 	WORD $0x4d89; BYTE $0xd0 // movl %ecx, -48(%rbp)
-	LONG $0xfffa8ee9; BYTE $0xff // jmp .LBB61_23
-	// .LBB61_55:
+	LONG $0xfffa8ee9; BYTE $0xff // jmp .LBB60_23
+	// .LBB60_55:
 	LONG $0x00c445c7; WORD $0x0000; BYTE $0x00 // movl $0, -60(%rbp)
 	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
 	WORD $0x01b1 // movb $1, %cl
@@ -9810,8 +10222,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4d89; BYTE $0xd0 // movl %ecx, -48(%rbp)
 	WORD $0x01b1 // movb $1, %cl
 	WORD $0x4d89; BYTE $0xd4 // movl %ecx, -44(%rbp)
-	LONG $0xfffa75e9; BYTE $0xff // jmp .LBB61_24
-	// .LBB61_56:
+	LONG $0xfffa75e9; BYTE $0xff // jmp .LBB60_24
+	// .LBB60_56:
 	LONG $0x18c48148; WORD $0x0001; BYTE $0x00 // addq $280, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
@@ -9822,6 +10234,125 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
+
+	// uniforms:
+	BYTE $0x55 // pushq %rbp
+	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
+	WORD $0x5741 // pushq %r15
+	WORD $0x5641 // pushq %r14
+	WORD $0x5541 // pushq %r13
+	WORD $0x5441 // pushq %r12
+	BYTE $0x53 // pushq %rbx
+	LONG $0x10ec8348 // subq $16, %rsp
+	LONG $0x084f8b48 // movq 8(%rdi), %rcx
+	LONG $0x10478b48 // movq 16(%rdi), %rax
+	LONG $0x68478b4c // movq 104(%rdi), %r8
+	WORD $0x8b4c; BYTE $0x08 // movq (%rax), %r9
+	LONG $0x08508b48 // movq 8(%rax), %rdx
+	LONG $0x28778b48 // movq 40(%rdi), %rsi
+	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
+	LONG $0x00eb8e0f; WORD $0x0000 // jle .LBB61_4
+	LONG $0xd045894c // movq %r8, -48(%rbp)
+	LONG $0xc87d8948 // movq %rdi, -56(%rbp)
+	QUAD $0x00000000f53c8d48 // leaq (,%rsi,8), %rdi
+	QUAD $0xf42d4c957f2dbb49; WORD $0x5851 // movabsq $6364136223846793005, %r11
+	QUAD $0x7b7ef767814fbb48; WORD $0x1405 // movabsq $1442695040888963407, %rbx
+	QUAD $0xed051fc65da4be49; WORD $0x2360 // movabsq $2549297995355413924, %r14
+	QUAD $0xdf649fccf645bf49; WORD $0x4385 // movabsq $4865540595714422341, %r15
+	QUAD $0x2042e4dd58b5bc49; WORD $0xda94 // movabsq $-2696494805208442699, %r12
+	WORD $0x3145; BYTE $0xed // xorl %r13d, %r13d
+	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB61_2:
+	LONG $0xf6ab42c4; BYTE $0xc7 // mulxq %r15, %r10, %r8
+	LONG $0xd6af0f49 // imulq %r14, %rdx
+	LONG $0xcfaf0f4d // imulq %r15, %r9
+	WORD $0x0149; BYTE $0xd1 // addq %rdx, %r9
+	WORD $0x014d; BYTE $0xc1 // addq %r8, %r9
+	WORD $0x0149; BYTE $0xda // addq %rbx, %r10
+	WORD $0x114d; BYTE $0xd9 // adcq %r11, %r9
+	WORD $0x894c; BYTE $0xca // movq %r9, %rdx
+	LONG $0x20eac148 // shrq $32, %rdx
+	WORD $0x314c; BYTE $0xca // xorq %r9, %rdx
+	LONG $0xd4af0f49 // imulq %r12, %rdx
+	WORD $0x8949; BYTE $0xd0 // movq %rdx, %r8
+	LONG $0x30e8c149 // shrq $48, %r8
+	WORD $0x3149; BYTE $0xd0 // xorq %rdx, %r8
+	WORD $0x894c; BYTE $0xd0 // movq %r10, %rax
+	WORD $0x894c; BYTE $0xd2 // movq %r10, %rdx
+	LONG $0x01ca8348 // orq $1, %rdx
+	LONG $0xd0af0f49 // imulq %r8, %rdx
+	LONG $0xe914894a // movq %rdx, (%rcx,%r13,8)
+	WORD $0x894c; BYTE $0xd2 // movq %r10, %rdx
+	LONG $0xf6eb42c4; BYTE $0xc7 // mulxq %r15, %rdx, %r8
+	LONG $0xc6af0f49 // imulq %r14, %rax
+	WORD $0x0149; BYTE $0xc0 // addq %rax, %r8
+	LONG $0xcfaf0f4d // imulq %r15, %r9
+	WORD $0x014d; BYTE $0xc1 // addq %r8, %r9
+	WORD $0x0148; BYTE $0xda // addq %rbx, %rdx
+	WORD $0x114d; BYTE $0xd9 // adcq %r11, %r9
+	WORD $0x894c; BYTE $0xc8 // movq %r9, %rax
+	LONG $0x20e8c148 // shrq $32, %rax
+	WORD $0x314c; BYTE $0xc8 // xorq %r9, %rax
+	LONG $0xc4af0f49 // imulq %r12, %rax
+	WORD $0x8949; BYTE $0xc0 // movq %rax, %r8
+	LONG $0x30e8c149 // shrq $48, %r8
+	WORD $0x3149; BYTE $0xc0 // xorq %rax, %r8
+	WORD $0x8948; BYTE $0xd0 // movq %rdx, %rax
+	LONG $0x01c88348 // orq $1, %rax
+	LONG $0xc0af0f49 // imulq %r8, %rax
+	LONG $0xe944894a; BYTE $0x08 // movq %rax, 8(%rcx,%r13,8)
+	LONG $0x02c58349 // addq $2, %r13
+	WORD $0x3949; BYTE $0xfd // cmpq %rdi, %r13
+	LONG $0xff6c8c0f; WORD $0xffff // jl .LBB61_2
+	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
+	LONG $0xd0458b4c // movq -48(%rbp), %r8
+	// .LBB61_4:
+	WORD $0x894d; BYTE $0x08 // movq %r9, (%r8)
+	LONG $0x08508949 // movq %rdx, 8(%r8)
+	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
+	LONG $0x009d8e0f; WORD $0x0000 // jle .LBB61_7
+	LONG $0x587de2c4; WORD $0x5047 // vpbroadcastd 80(%rdi), %ymm0
+	LONG $0x587de2c4; WORD $0x584f // vpbroadcastd 88(%rdi), %ymm1
+	QUAD $0x000dd715587de2c4; BYTE $0x00 // vpbroadcastd .LCPI61_0(%rip), %ymm2
+	QUAD $0x000cca1d587de2c4; BYTE $0x00 // vpbroadcastd .LCPI61_1(%rip), %ymm3
+	QUAD $0x000d7d25187de2c4; BYTE $0x00 // vbroadcastss .LCPI61_2(%rip), %ymm4
+	QUAD $0x000c802d187de2c4; BYTE $0x00 // vbroadcastss .LCPI61_3(%rip), %ymm5
+	LONG $0x00401f0f // nothing, up to a multiple of 16
+	// .LBB61_6:
+	LONG $0x316ffdc5 // vmovdqa (%rcx), %ymm6
+	LONG $0x796ffdc5; BYTE $0x20 // vmovdqa 32(%rcx), %ymm7
+	LONG $0x0e4d63c4; WORD $0xaac2 // vpblendw $170, %ymm2, %ymm6, %ymm8
+	LONG $0xd672cdc5; BYTE $0x10 // vpsrld $16, %ymm6, %ymm6
+	LONG $0x0e4de3c4; WORD $0xaaf3 // vpblendw $170, %ymm3, %ymm6, %ymm6
+	LONG $0xf45cccc5 // vsubps %ymm4, %ymm6, %ymm6
+	LONG $0xf658bcc5 // vaddps %ymm6, %ymm8, %ymm6
+	LONG $0x0e4563c4; WORD $0xaac2 // vpblendw $170, %ymm2, %ymm7, %ymm8
+	LONG $0xd772c5c5; BYTE $0x10 // vpsrld $16, %ymm7, %ymm7
+	LONG $0x0e45e3c4; WORD $0xaafb // vpblendw $170, %ymm3, %ymm7, %ymm7
+	LONG $0xfc5cc4c5 // vsubps %ymm4, %ymm7, %ymm7
+	LONG $0xff58bcc5 // vaddps %ymm7, %ymm8, %ymm7
+	LONG $0xfd59c4c5 // vmulps %ymm5, %ymm7, %ymm7
+	LONG $0xf559ccc5 // vmulps %ymm5, %ymm6, %ymm6
+	LONG $0x394de2c4; BYTE $0xf1 // vpminsd %ymm1, %ymm6, %ymm6
+	LONG $0x3945e2c4; BYTE $0xf9 // vpminsd %ymm1, %ymm7, %ymm7
+	LONG $0x3d45e2c4; BYTE $0xf8 // vpmaxsd %ymm0, %ymm7, %ymm7
+	LONG $0x3d4de2c4; BYTE $0xf0 // vpmaxsd %ymm0, %ymm6, %ymm6
+	LONG $0x317ffdc5 // vmovdqa %ymm6, (%rcx)
+	LONG $0x797ffdc5; BYTE $0x20 // vmovdqa %ymm7, 32(%rcx)
+	LONG $0x40c18348 // addq $64, %rcx
+	WORD $0xff48; BYTE $0xce // decq %rsi
+	WORD $0x9775 // jne .LBB61_6
+	// .LBB61_7:
+	LONG $0x10c48348 // addq $16, %rsp
+	BYTE $0x5b // popq %rbx
+	WORD $0x5c41 // popq %r12
+	WORD $0x5d41 // popq %r13
+	WORD $0x5e41 // popq %r14
+	WORD $0x5f41 // popq %r15
+	BYTE $0x5d // popq %rbp
+	WORD $0xf8c5; BYTE $0x77 // vzeroupper
+	BYTE $0xc3 // retq
+	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
 
 	// sweep:
 	BYTE $0x55 // pushq %rbp
@@ -9851,8 +10382,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x607f8b48 // movq 96(%rdi), %rdi
 	LONG $0x247c8948; BYTE $0x28 // movq %rdi, 40(%rsp)
 	LONG $0xc0ba8d4d; WORD $0x0000; BYTE $0x00 // leaq 192(%r10), %r15
-	QUAD $0x000cf51d597d62c4; BYTE $0x00 // vpbroadcastq .LCPI62_0(%rip), %ymm11
-	QUAD $0x000d1425597d62c4; BYTE $0x00 // vpbroadcastq .LCPI62_1(%rip), %ymm12
+	QUAD $0x000cd51d597d62c4; BYTE $0x00 // vpbroadcastq .LCPI62_0(%rip), %ymm11
+	QUAD $0x000cf425597d62c4; BYTE $0x00 // vpbroadcastq .LCPI62_1(%rip), %ymm12
 	LONG $0xfcb08d48; WORD $0xb291; BYTE $0x04 // leaq 78811644(%rax), %rsi
 	LONG $0x246c8b4c; BYTE $0x20 // movq 32(%rsp), %r13
 	LONG $0x2474894c; BYTE $0x58 // movq %r14, 88(%rsp)
@@ -9869,12 +10400,12 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x2428fcc5; BYTE $0x02 // vmovaps (%rdx,%rax), %ymm4
 	QUAD $0x00008024bc29fcc5; BYTE $0x00 // vmovaps %ymm7, 128(%rsp)
 	LONG $0x7c28fcc5; WORD $0x2002 // vmovaps 32(%rdx,%rax), %ymm7
-	QUAD $0x000c4b0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_5(%rip), %ymm1
+	QUAD $0x000c230d187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_5(%rip), %ymm1
 	LONG $0xd154c4c5 // vandps %ymm1, %ymm7, %ymm2
 	LONG $0xc954dcc5 // vandps %ymm1, %ymm4, %ymm1
 	LONG $0xc95d14c5 // vminps %ymm1, %ymm13, %ymm9
 	LONG $0xc25d14c5 // vminps %ymm2, %ymm13, %ymm8
-	QUAD $0x000c1215187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_7(%rip), %ymm2
+	QUAD $0x000be615187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_7(%rip), %ymm2
 	LONG $0xda28fcc5 // vmovaps %ymm2, %ymm3
 	LONG $0xaa3dc2c4; BYTE $0xdf // vfmsub213ps %ymm15, %ymm8, %ymm3
 	LONG $0xaa35c2c4; BYTE $0xd7 // vfmsub213ps %ymm15, %ymm9, %ymm2
@@ -9882,22 +10413,22 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf35884c5 // vaddps %ymm3, %ymm15, %ymm6
 	LONG $0xb84d42c4; BYTE $0xc6 // vfmadd231ps %ymm14, %ymm6, %ymm8
 	LONG $0xb87542c4; BYTE $0xce // vfmadd231ps %ymm14, %ymm1, %ymm9
-	QUAD $0x000b2505187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_10(%rip), %ymm0
+	QUAD $0x000af505187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_10(%rip), %ymm0
 	LONG $0xb87d62c4; BYTE $0xc9 // vfmadd231ps %ymm1, %ymm0, %ymm9
 	LONG $0xb87d62c4; BYTE $0xc6 // vfmadd231ps %ymm6, %ymm0, %ymm8
 	LONG $0x6f7d41c4; BYTE $0xe3 // vmovdqa %ymm11, %ymm12
 	LONG $0xdd287cc5 // vmovaps %ymm5, %ymm11
-	QUAD $0x000bd92d187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_12(%rip), %ymm5
+	QUAD $0x000bad2d187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_12(%rip), %ymm5
 	LONG $0xcd28fcc5 // vmovaps %ymm5, %ymm1
-	QUAD $0x000b6c05187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_11(%rip), %ymm0
+	QUAD $0x000b4005187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_11(%rip), %ymm0
 	LONG $0xa835e2c4; BYTE $0xc8 // vfmadd213ps %ymm0, %ymm9, %ymm1
-	QUAD $0x000b7615187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_13(%rip), %ymm10
+	QUAD $0x000b4a15187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_13(%rip), %ymm10
 	LONG $0xa835c2c4; BYTE $0xca // vfmadd213ps %ymm10, %ymm9, %ymm1
-	QUAD $0x000ae82d187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_14(%rip), %ymm13
+	QUAD $0x000ab82d187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_14(%rip), %ymm13
 	LONG $0xa835c2c4; BYTE $0xcd // vfmadd213ps %ymm13, %ymm9, %ymm1
-	QUAD $0x000b5635187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_15(%rip), %ymm14
+	QUAD $0x000b2a35187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_15(%rip), %ymm14
 	LONG $0xa835c2c4; BYTE $0xce // vfmadd213ps %ymm14, %ymm9, %ymm1
-	QUAD $0x000afc3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_16(%rip), %ymm15
+	QUAD $0x000ad03d187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_16(%rip), %ymm15
 	LONG $0xa835c2c4; BYTE $0xcf // vfmadd213ps %ymm15, %ymm9, %ymm1
 	LONG $0x5934c1c4; BYTE $0xf1 // vmulps %ymm9, %ymm9, %ymm6
 	LONG $0xa875c2c4; BYTE $0xf1 // vfmadd213ps %ymm9, %ymm1, %ymm6
@@ -9909,7 +10440,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xa83dc2c4; BYTE $0xcf // vfmadd213ps %ymm15, %ymm8, %ymm1
 	LONG $0x593c41c4; BYTE $0xc8 // vmulps %ymm8, %ymm8, %ymm9
 	LONG $0xa87542c4; BYTE $0xc8 // vfmadd213ps %ymm8, %ymm1, %ymm9
-	QUAD $0x000a612d187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_17(%rip), %ymm5
+	QUAD $0x000a312d187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_17(%rip), %ymm5
 	LONG $0xcd58b4c5 // vaddps %ymm5, %ymm9, %ymm1
 	LONG $0xf372e5c5; BYTE $0x17 // vpslld $23, %ymm3, %ymm3
 	LONG $0xc9fee5c5 // vpaddd %ymm1, %ymm3, %ymm1
@@ -10203,8 +10734,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd072fdc5; BYTE $0x01 // vpsrld $1, %ymm0, %ymm0
 	LONG $0xf85bfcc5 // vcvtdq2ps %ymm0, %ymm7
 	LONG $0xe95bfcc5 // vcvtdq2ps %ymm1, %ymm5
-	QUAD $0x0004e60d187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_2(%rip), %ymm1
-	QUAD $0x0005a915187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_3(%rip), %ymm2
+	QUAD $0x0004b60d187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_2(%rip), %ymm1
+	QUAD $0x00057d15187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_3(%rip), %ymm2
 	LONG $0xa86de2c4; BYTE $0xe9 // vfmadd213ps %ymm1, %ymm2, %ymm5
 	LONG $0xa86de2c4; BYTE $0xf9 // vfmadd213ps %ymm1, %ymm2, %ymm7
 	LONG $0x244c8b48; BYTE $0x60 // movq 96(%rsp), %rcx
@@ -10214,13 +10745,13 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xc839 // cmpl %ecx, %eax
 	LONG $0x012c8d0f; WORD $0x0000 // jge .LBB62_10
 	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
-	QUAD $0x00051015187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_4(%rip), %ymm10
+	QUAD $0x0004e415187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_4(%rip), %ymm10
 	LONG $0x287c41c4; BYTE $0xca // vmovaps %ymm10, %ymm9
 	LONG $0x24748b4c; BYTE $0x58 // movq 88(%rsp), %r14
 	LONG $0x1c6f7dc5; BYTE $0x24 // vmovdqa (%rsp), %ymm11
-	QUAD $0x0005682d187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_6(%rip), %ymm13
-	QUAD $0x0004c33d187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_8(%rip), %ymm15
-	QUAD $0x0005a235187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_9(%rip), %ymm14
+	QUAD $0x00053c2d187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_6(%rip), %ymm13
+	QUAD $0x0004973d187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_8(%rip), %ymm15
+	QUAD $0x00057a35187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_9(%rip), %ymm14
 	LONG $0x24648b4c; BYTE $0x50 // movq 80(%rsp), %r12
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	WORD $0x76eb // jmp .LBB62_8
@@ -10276,9 +10807,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x247c8348; WORD $0x0028 // cmpq $0, 40(%rsp)
 	LONG $0x1c6f7dc5; BYTE $0x24 // vmovdqa (%rsp), %ymm11
 	QUAD $0x0000a024a46f7dc5; BYTE $0x00 // vmovdqa 160(%rsp), %ymm12
-	QUAD $0x0004432d187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_6(%rip), %ymm13
-	QUAD $0x00039e3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_8(%rip), %ymm15
-	QUAD $0x00047d35187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_9(%rip), %ymm14
+	QUAD $0x0004172d187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_6(%rip), %ymm13
+	QUAD $0x0003723d187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_8(%rip), %ymm15
+	QUAD $0x00045535187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_9(%rip), %ymm14
 	LONG $0xf7e7850f; WORD $0xffff // jne .LBB62_15
 	LONG $0xfff955e9; BYTE $0xff // jmp .LBB62_24
 	// .LBB62_16:
@@ -10298,38 +10829,38 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x287cc1c4; WORD $0x2050 // vmovaps 32(%r8), %ymm2
 	LONG $0x5c6cc1c4; BYTE $0xd2 // vsubps %ymm10, %ymm2, %ymm2
 	LONG $0x5c74c1c4; BYTE $0xc9 // vsubps %ymm9, %ymm1, %ymm1
-	QUAD $0x0003ba1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_18(%rip), %ymm3
+	QUAD $0x00038e1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_18(%rip), %ymm3
 	LONG $0xc95fe4c5 // vmaxps %ymm1, %ymm3, %ymm1
 	LONG $0xd25fe4c5 // vmaxps %ymm2, %ymm3, %ymm2
 	LONG $0xda5d14c5 // vminps %ymm2, %ymm13, %ymm11
 	LONG $0xc15d14c5 // vminps %ymm1, %ymm13, %ymm8
-	QUAD $0x0003c115187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_7(%rip), %ymm2
+	QUAD $0x00039515187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_7(%rip), %ymm2
 	LONG $0xda28fcc5 // vmovaps %ymm2, %ymm3
 	LONG $0xaa3dc2c4; BYTE $0xde // vfmsub213ps %ymm14, %ymm8, %ymm3
 	LONG $0xaa25c2c4; BYTE $0xd6 // vfmsub213ps %ymm14, %ymm11, %ymm2
 	LONG $0xca588cc5 // vaddps %ymm2, %ymm14, %ymm1
 	LONG $0xf3588cc5 // vaddps %ymm3, %ymm14, %ymm6
-	QUAD $0x0003e605187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_9(%rip), %ymm0
+	QUAD $0x0003be05187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_9(%rip), %ymm0
 	LONG $0xb84d62c4; BYTE $0xc0 // vfmadd231ps %ymm0, %ymm6, %ymm8
 	LONG $0xb87562c4; BYTE $0xd8 // vfmadd231ps %ymm0, %ymm1, %ymm11
-	QUAD $0x0002cb05187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_10(%rip), %ymm0
+	QUAD $0x00029b05187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_10(%rip), %ymm0
 	LONG $0xb87d62c4; BYTE $0xd9 // vfmadd231ps %ymm1, %ymm0, %ymm11
 	LONG $0xb87d62c4; BYTE $0xc6 // vfmadd231ps %ymm6, %ymm0, %ymm8
-	QUAD $0x0003880d187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_12(%rip), %ymm1
-	QUAD $0x00031f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_11(%rip), %ymm0
+	QUAD $0x00035c0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_12(%rip), %ymm1
+	QUAD $0x0002f305187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_11(%rip), %ymm0
 	LONG $0xa825e2c4; BYTE $0xc8 // vfmadd213ps %ymm0, %ymm11, %ymm1
-	QUAD $0x0003293d187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_13(%rip), %ymm15
+	QUAD $0x0002fd3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_13(%rip), %ymm15
 	LONG $0xa825c2c4; BYTE $0xcf // vfmadd213ps %ymm15, %ymm11, %ymm1
-	QUAD $0x00029b25187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_14(%rip), %ymm12
+	QUAD $0x00026b25187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_14(%rip), %ymm12
 	LONG $0xa825c2c4; BYTE $0xcc // vfmadd213ps %ymm12, %ymm11, %ymm1
-	QUAD $0x0003092d187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_15(%rip), %ymm5
+	QUAD $0x0002dd2d187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_15(%rip), %ymm5
 	LONG $0xa825e2c4; BYTE $0xcd // vfmadd213ps %ymm5, %ymm11, %ymm1
-	QUAD $0x0002af05187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_16(%rip), %ymm0
+	QUAD $0x00028305187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_16(%rip), %ymm0
 	LONG $0xa825e2c4; BYTE $0xc8 // vfmadd213ps %ymm0, %ymm11, %ymm1
 	LONG $0x5924c1c4; BYTE $0xf3 // vmulps %ymm11, %ymm11, %ymm6
 	LONG $0xa875c2c4; BYTE $0xf3 // vfmadd213ps %ymm11, %ymm1, %ymm6
-	QUAD $0x00032f0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_12(%rip), %ymm1
-	QUAD $0x0002c61d187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_11(%rip), %ymm11
+	QUAD $0x0003030d187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_12(%rip), %ymm1
+	QUAD $0x00029a1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_11(%rip), %ymm11
 	LONG $0xa83dc2c4; BYTE $0xcb // vfmadd213ps %ymm11, %ymm8, %ymm1
 	LONG $0xa83dc2c4; BYTE $0xcf // vfmadd213ps %ymm15, %ymm8, %ymm1
 	LONG $0xa83dc2c4; BYTE $0xcc // vfmadd213ps %ymm12, %ymm8, %ymm1
@@ -10337,7 +10868,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xa83de2c4; BYTE $0xc8 // vfmadd213ps %ymm0, %ymm8, %ymm1
 	LONG $0x593c41c4; BYTE $0xd8 // vmulps %ymm8, %ymm8, %ymm11
 	LONG $0xa87542c4; BYTE $0xd8 // vfmadd213ps %ymm8, %ymm1, %ymm11
-	QUAD $0x00020605187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_17(%rip), %ymm8
+	QUAD $0x0001d605187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_17(%rip), %ymm8
 	LONG $0x5824c1c4; BYTE $0xc8 // vaddps %ymm8, %ymm11, %ymm1
 	LONG $0xf372e5c5; BYTE $0x17 // vpslld $23, %ymm3, %ymm3
 	LONG $0xc9fee5c5 // vpaddd %ymm1, %ymm3, %ymm1
@@ -10361,7 +10892,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
 	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
 	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
-	QUAD $0x00018e35187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_17(%rip), %ymm14
+	QUAD $0x00015e35187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_17(%rip), %ymm14
 	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB62_19:
 	LONG $0x287cc1c4; BYTE $0x08 // vmovaps (%r8), %ymm1
@@ -10384,10 +10915,10 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd155ecc5 // vandnps %ymm1, %ymm2, %ymm2
 	LONG $0xdb5624c5 // vorps %ymm3, %ymm11, %ymm11
 	LONG $0xd2562cc5 // vorps %ymm2, %ymm10, %ymm10
-	QUAD $0x0001880d187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_19(%rip), %ymm1
+	QUAD $0x00015c0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_19(%rip), %ymm1
 	LONG $0xf1549cc5 // vandps %ymm1, %ymm12, %ymm6
 	LONG $0xe15414c5 // vandps %ymm1, %ymm13, %ymm12
-	QUAD $0x00010b0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_17(%rip), %ymm1
+	QUAD $0x0000db0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_17(%rip), %ymm1
 	LONG $0xd154ecc5 // vandps %ymm1, %ymm2, %ymm2
 	LONG $0xd656ecc5 // vorps %ymm6, %ymm2, %ymm2
 	LONG $0xd954e4c5 // vandps %ymm1, %ymm3, %ymm3
@@ -10404,7 +10935,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x54eb // jmp .LBB62_21
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB62_23:
-	QUAD $0x0001230d187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_19(%rip), %ymm9
+	QUAD $0x0000f70d187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_19(%rip), %ymm9
 	LONG $0xc3c234c5; BYTE $0x00 // vcmpeqps %ymm3, %ymm9, %ymm8
 	LONG $0xf656bcc5 // vorps %ymm6, %ymm8, %ymm6
 	LONG $0xc1c234c5; BYTE $0x00 // vcmpeqps %ymm1, %ymm9, %ymm8
@@ -10443,12 +10974,6 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	BYTE $0xc3 // retq
 
 	// Constants.
-	QUAD $0xcccccccccccccccc
-	QUAD $0xcccccccccccccccc
-	QUAD $0xcccccccccccccccc
-	QUAD $0xcccccccccccccccc
-	QUAD $0xcccccccccccccccc
-	QUAD $0xcccccccccccccccc
 	QUAD $0x007fffffc0cafb0d
 	QUAD $0x38e3b9a43df326b6
 	QUAD $0xbe7ffff73f800000
@@ -10459,30 +10984,31 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0x3d2aaa784b800000
 	QUAD $0xbf800000c1f00000
 	QUAD $0x3e119983bdf1724d
-	QUAD $0xcb400000b7f78937
-	QUAD $0x41c00000bdfda1ee
-	QUAD $0xbe2aaaa342fa23b0
-	QUAD $0x3f000000c2200000
-	QUAD $0x3de7175035bfbe8e
-	QUAD $0x40000000b4c00000
-	QUAD $0x3e4cd2a1ff000000
-	QUAD $0xba5ccf5bbf000000
-	QUAD $0x3f9075dabcdc10f3
-	QUAD $0x3e095d4e3d372713
-	QUAD $0x3ab6a1c680000000
-	QUAD $0x408000007f7fffff
-	QUAD $0x422000007f800000
-	QUAD $0x3c0887ee3e2aaaab
-	QUAD $0x00000001be2ab170
-	QUAD $0x42b20000b70fea2e
-	QUAD $0xbfb8aa3b42d00000
-	QUAD $0x42ae0000c2ae0000
-	QUAD $0xb90b9ccc3f4c422a
-	QUAD $0x3e0375d430000000
-	QUAD $0x3c0883bf42b00000
-	QUAD $0x42a000003fb8aa3b
-	QUAD $0x39514e7b3dd85b84
-	QUAD $0xc2d00000bab60617
+	QUAD $0x53000000b7f78937
+	QUAD $0xbdfda1eecb400000
+	QUAD $0x42fa23b041c00000
+	QUAD $0xc2200000be2aaaa3
+	QUAD $0x35bfbe8e3f000000
+	QUAD $0xb4c000003de71750
+	QUAD $0xff00000040000000
+	QUAD $0xbf0000003e4cd2a1
+	QUAD $0xbcdc10f3ba5ccf5b
+	QUAD $0x3d3727133f9075da
+	QUAD $0x800000003e095d4e
+	QUAD $0x7f7fffff3ab6a1c6
+	QUAD $0x7f80000040800000
+	QUAD $0x3e2aaaab42200000
+	QUAD $0xbe2ab1703c0887ee
+	QUAD $0xb70fea2e00000001
+	QUAD $0x42d0000042b20000
+	QUAD $0xc2ae0000bfb8aa3b
+	QUAD $0x3f4c422a42ae0000
+	QUAD $0x30000000b90b9ccc
+	QUAD $0x42b000003e0375d4
+	QUAD $0x3fb8aa3b3c0883bf
+	QUAD $0x3dd85b8442a00000
+	QUAD $0xbab6061739514e7b
+	QUAD $0xc2d0000053000080
 	QUAD $0x3f3172003d8da1d5
 	QUAD $0x008000007fffffff
 	QUAD $0x3d2aaaa54b400000
@@ -10491,6 +11017,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0xbf3172003b4f7ed3
 	QUAD $0x7fc000003eaaaaa3
 	QUAD $0x43b46ffc36747aa3
+	QUAD $0xcccccccc4b000000
 	QUAD $0xbc91a62633145c07
 	QUAD $0x00000000d2511f53
 	QUAD $0xbff921fb54442d18
@@ -10499,8 +11026,6 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0xbff0000010000000
 	QUAD $0x00000000cd9e8d57
 	QUAD $0x3fe45f306dc9c883
-	QUAD $0xcccccccccccccccc
-	QUAD $0xcccccccccccccccc
 	QUAD $0x0000000900000008
 	QUAD $0x0000000b0000000a
 	QUAD $0x0000000d0000000c

@@ -40,7 +40,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xfdba0518487df262; WORD $0x0000 // vbroadcastss .LCPI1_0(%rip), %zmm0
+	QUAD $0xe7fa0518487df262; WORD $0x0000 // vbroadcastss .LCPI1_0(%rip), %zmm0
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB1_2:
 	LONG $0x487cf162; WORD $0x0c57; BYTE $0x32 // vxorps (%rdx,%rsi), %zmm0, %zmm1
@@ -64,7 +64,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xfde20518487df262; WORD $0x0000 // vbroadcastss .LCPI2_0(%rip), %zmm0
+	QUAD $0xe8220518487df262; WORD $0x0000 // vbroadcastss .LCPI2_0(%rip), %zmm0
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB2_2:
 	LONG $0x487cf162; WORD $0x0c54; BYTE $0x32 // vandps (%rdx,%rsi), %zmm0, %zmm1
@@ -111,7 +111,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xfc4e0518487df262; WORD $0x0000 // vbroadcastss .LCPI4_0(%rip), %zmm0
+	QUAD $0xe68e0518487df262; WORD $0x0000 // vbroadcastss .LCPI4_0(%rip), %zmm0
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB4_2:
 	LONG $0x487cf162; WORD $0x0c51; BYTE $0x32 // vsqrtps (%rdx,%rsi), %zmm1
@@ -136,21 +136,21 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xfce20518487df262; WORD $0x0000 // vbroadcastss .LCPI5_0(%rip), %zmm0
-	QUAD $0xfc980d18487df262; WORD $0x0000 // vbroadcastss .LCPI5_1(%rip), %zmm1
-	QUAD $0xfc1a1518487df262; WORD $0x0000 // vbroadcastss .LCPI5_2(%rip), %zmm2
-	QUAD $0xfcb01d18487df262; WORD $0x0000 // vbroadcastss .LCPI5_3(%rip), %zmm3
-	QUAD $0xfcea2518487df262; WORD $0x0000 // vbroadcastss .LCPI5_4(%rip), %zmm4
-	QUAD $0xfbdc2d18487df262; WORD $0x0000 // vbroadcastss .LCPI5_5(%rip), %zmm5
-	QUAD $0xfc9e3518487df262; WORD $0x0000 // vbroadcastss .LCPI5_6(%rip), %zmm6
-	QUAD $0xfc343d18487df262; WORD $0x0000 // vbroadcastss .LCPI5_7(%rip), %zmm7
-	QUAD $0xfc420518487d7262; WORD $0x0000 // vbroadcastss .LCPI5_8(%rip), %zmm8
-	QUAD $0xfbbc0d18487d7262; WORD $0x0000 // vbroadcastss .LCPI5_9(%rip), %zmm9
-	QUAD $0xfc2a1518487d7262; WORD $0x0000 // vbroadcastss .LCPI5_10(%rip), %zmm10
-	QUAD $0xfbd41d18487d7262; WORD $0x0000 // vbroadcastss .LCPI5_11(%rip), %zmm11
-	QUAD $0xfbd62558487d7262; WORD $0x0000 // vpbroadcastd .LCPI5_12(%rip), %zmm12
-	QUAD $0xfb682d18487d7262; WORD $0x0000 // vbroadcastss .LCPI5_13(%rip), %zmm13
-	QUAD $0xfb5e3558487d7262; WORD $0x0000 // vpbroadcastd .LCPI5_13(%rip), %zmm14
+	QUAD $0xe7220518487df262; WORD $0x0000 // vbroadcastss .LCPI5_0(%rip), %zmm0
+	QUAD $0xe6d80d18487df262; WORD $0x0000 // vbroadcastss .LCPI5_1(%rip), %zmm1
+	QUAD $0xe65a1518487df262; WORD $0x0000 // vbroadcastss .LCPI5_2(%rip), %zmm2
+	QUAD $0xe6f01d18487df262; WORD $0x0000 // vbroadcastss .LCPI5_3(%rip), %zmm3
+	QUAD $0xe72a2518487df262; WORD $0x0000 // vbroadcastss .LCPI5_4(%rip), %zmm4
+	QUAD $0xe61c2d18487df262; WORD $0x0000 // vbroadcastss .LCPI5_5(%rip), %zmm5
+	QUAD $0xe6de3518487df262; WORD $0x0000 // vbroadcastss .LCPI5_6(%rip), %zmm6
+	QUAD $0xe6743d18487df262; WORD $0x0000 // vbroadcastss .LCPI5_7(%rip), %zmm7
+	QUAD $0xe6820518487d7262; WORD $0x0000 // vbroadcastss .LCPI5_8(%rip), %zmm8
+	QUAD $0xe5fc0d18487d7262; WORD $0x0000 // vbroadcastss .LCPI5_9(%rip), %zmm9
+	QUAD $0xe66a1518487d7262; WORD $0x0000 // vbroadcastss .LCPI5_10(%rip), %zmm10
+	QUAD $0xe6141d18487d7262; WORD $0x0000 // vbroadcastss .LCPI5_11(%rip), %zmm11
+	QUAD $0xe6162558487d7262; WORD $0x0000 // vpbroadcastd .LCPI5_12(%rip), %zmm12
+	QUAD $0xe5a82d18487d7262; WORD $0x0000 // vbroadcastss .LCPI5_13(%rip), %zmm13
+	QUAD $0xe59e3558487d7262; WORD $0x0000 // vpbroadcastd .LCPI5_13(%rip), %zmm14
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB5_2:
 	LONG $0x487c7162; WORD $0x3c5f; BYTE $0x32 // vmaxps (%rdx,%rsi), %zmm0, %zmm15
@@ -198,24 +198,24 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xfa9a0518487df262; WORD $0x0000 // vbroadcastss .LCPI6_0(%rip), %zmm0
-	QUAD $0xfb480d18487df262; WORD $0x0000 // vbroadcastss .LCPI6_1(%rip), %zmm1
-	QUAD $0xfb3a1518487df262; WORD $0x0000 // vbroadcastss .LCPI6_2(%rip), %zmm2
-	QUAD $0xfa901d18487df262; WORD $0x0000 // vbroadcastss .LCPI6_3(%rip), %zmm3
-	QUAD $0xfb6a2518487df262; WORD $0x0000 // vbroadcastss .LCPI6_4(%rip), %zmm4
-	QUAD $0xfa5c2d18487df262; WORD $0x0000 // vbroadcastss .LCPI6_5(%rip), %zmm5
-	QUAD $0xfabe3518487df262; WORD $0x0000 // vbroadcastss .LCPI6_6(%rip), %zmm6
-	QUAD $0xfb143d18487df262; WORD $0x0000 // vbroadcastss .LCPI6_7(%rip), %zmm7
-	QUAD $0xfac20518487d7262; WORD $0x0000 // vbroadcastss .LCPI6_8(%rip), %zmm8
-	QUAD $0xfa3c0d18487d7262; WORD $0x0000 // vbroadcastss .LCPI6_9(%rip), %zmm9
-	QUAD $0xfaaa1518487d7262; WORD $0x0000 // vbroadcastss .LCPI6_10(%rip), %zmm10
-	QUAD $0xfa541d18487d7262; WORD $0x0000 // vbroadcastss .LCPI6_11(%rip), %zmm11
-	QUAD $0xf9f22558487d7262; WORD $0x0000 // vpbroadcastd .LCPI6_12(%rip), %zmm12
-	QUAD $0xfae02d18487d7262; WORD $0x0000 // vbroadcastss .LCPI6_13(%rip), %zmm13
-	QUAD $0xfa963518487d7262; WORD $0x0000 // vbroadcastss .LCPI6_14(%rip), %zmm14
-	QUAD $0xfa383d58487d7262; WORD $0x0000 // vpbroadcastd .LCPI6_15(%rip), %zmm15
-	QUAD $0xf9ca0518487de262; WORD $0x0000 // vbroadcastss .LCPI6_12(%rip), %zmm16
-	QUAD $0xf9f40d18487de262; WORD $0x0000 // vbroadcastss .LCPI6_16(%rip), %zmm17
+	QUAD $0xe4da0518487df262; WORD $0x0000 // vbroadcastss .LCPI6_0(%rip), %zmm0
+	QUAD $0xe5880d18487df262; WORD $0x0000 // vbroadcastss .LCPI6_1(%rip), %zmm1
+	QUAD $0xe57a1518487df262; WORD $0x0000 // vbroadcastss .LCPI6_2(%rip), %zmm2
+	QUAD $0xe4d01d18487df262; WORD $0x0000 // vbroadcastss .LCPI6_3(%rip), %zmm3
+	QUAD $0xe5aa2518487df262; WORD $0x0000 // vbroadcastss .LCPI6_4(%rip), %zmm4
+	QUAD $0xe49c2d18487df262; WORD $0x0000 // vbroadcastss .LCPI6_5(%rip), %zmm5
+	QUAD $0xe4fe3518487df262; WORD $0x0000 // vbroadcastss .LCPI6_6(%rip), %zmm6
+	QUAD $0xe5543d18487df262; WORD $0x0000 // vbroadcastss .LCPI6_7(%rip), %zmm7
+	QUAD $0xe5020518487d7262; WORD $0x0000 // vbroadcastss .LCPI6_8(%rip), %zmm8
+	QUAD $0xe47c0d18487d7262; WORD $0x0000 // vbroadcastss .LCPI6_9(%rip), %zmm9
+	QUAD $0xe4ea1518487d7262; WORD $0x0000 // vbroadcastss .LCPI6_10(%rip), %zmm10
+	QUAD $0xe4941d18487d7262; WORD $0x0000 // vbroadcastss .LCPI6_11(%rip), %zmm11
+	QUAD $0xe4322558487d7262; WORD $0x0000 // vpbroadcastd .LCPI6_12(%rip), %zmm12
+	QUAD $0xe5202d18487d7262; WORD $0x0000 // vbroadcastss .LCPI6_13(%rip), %zmm13
+	QUAD $0xe4d63518487d7262; WORD $0x0000 // vbroadcastss .LCPI6_14(%rip), %zmm14
+	QUAD $0xe4783d58487d7262; WORD $0x0000 // vpbroadcastd .LCPI6_15(%rip), %zmm15
+	QUAD $0xe40a0518487de262; WORD $0x0000 // vbroadcastss .LCPI6_12(%rip), %zmm16
+	QUAD $0xe4340d18487de262; WORD $0x0000 // vbroadcastss .LCPI6_16(%rip), %zmm17
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
 	// .LBB6_2:
 	LONG $0x487ce162; WORD $0x1428; BYTE $0x32 // vmovaps (%rdx,%rsi), %zmm18
@@ -284,32 +284,32 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
-	QUAD $0xf8600558487df262; WORD $0x0000 // vpbroadcastd .LCPI7_0(%rip), %zmm0
-	QUAD $0xf8d60d58487df262; WORD $0x0000 // vpbroadcastd .LCPI7_1(%rip), %zmm1
-	QUAD $0xf8c41558487df262; WORD $0x0000 // vpbroadcastd .LCPI7_2(%rip), %zmm2
+	QUAD $0xe2a00558487df262; WORD $0x0000 // vpbroadcastd .LCPI7_0(%rip), %zmm0
+	QUAD $0xe3160d58487df262; WORD $0x0000 // vpbroadcastd .LCPI7_1(%rip), %zmm1
+	QUAD $0xe3041558487df262; WORD $0x0000 // vpbroadcastd .LCPI7_2(%rip), %zmm2
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xf8542518487df262; WORD $0x0000 // vbroadcastss .LCPI7_20(%rip), %zmm4
+	QUAD $0xe2942518487df262; WORD $0x0000 // vbroadcastss .LCPI7_20(%rip), %zmm4
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	QUAD $0xf80a3558487df262; WORD $0x0000 // vpbroadcastd .LCPI7_3(%rip), %zmm6
-	QUAD $0xf80c3d18487df262; WORD $0x0000 // vbroadcastss .LCPI7_21(%rip), %zmm7
-	QUAD $0xf7fa0558487d7262; WORD $0x0000 // vpbroadcastd .LCPI7_4(%rip), %zmm8
-	QUAD $0xf8200d58487d7262; WORD $0x0000 // vpbroadcastd .LCPI7_5(%rip), %zmm9
-	QUAD $0xf82a1518487d7262; WORD $0x0000 // vbroadcastss .LCPI7_6(%rip), %zmm10
-	QUAD $0xf8e81d18487d7262; WORD $0x0000 // vbroadcastss .LCPI7_7(%rip), %zmm11
-	QUAD $0xf81a2518487d7262; WORD $0x0000 // vbroadcastss .LCPI7_8(%rip), %zmm12
-	QUAD $0xf7cc2d18487d7262; WORD $0x0000 // vbroadcastss .LCPI7_9(%rip), %zmm13
-	QUAD $0xf8163518487d7262; WORD $0x0000 // vbroadcastss .LCPI7_10(%rip), %zmm14
-	QUAD $0xf8003d18487d7262; WORD $0x0000 // vbroadcastss .LCPI7_11(%rip), %zmm15
-	QUAD $0xf8660518487de262; WORD $0x0000 // vbroadcastss .LCPI7_12(%rip), %zmm16
-	QUAD $0xf8200d18487de262; WORD $0x0000 // vbroadcastss .LCPI7_13(%rip), %zmm17
-	QUAD $0xf7aa1518487de262; WORD $0x0000 // vbroadcastss .LCPI7_14(%rip), %zmm18
-	QUAD $0xf8c81d18487de262; WORD $0x0000 // vbroadcastss .LCPI7_15(%rip), %zmm19
-	QUAD $0xf7ee2518487de262; WORD $0x0000 // vbroadcastss .LCPI7_16(%rip), %zmm20
-	QUAD $0xf7fc2d18487de262; WORD $0x0000 // vbroadcastss .LCPI7_17(%rip), %zmm21
-	QUAD $0xf87e3518487de262; WORD $0x0000 // vbroadcastss .LCPI7_18(%rip), %zmm22
-	QUAD $0xf8103d18487de262; WORD $0x0000 // vbroadcastss .LCPI7_22(%rip), %zmm23
-	QUAD $0xf77e0518487d6262; WORD $0x0000 // vbroadcastss .LCPI7_0(%rip), %zmm24
-	QUAD $0xf8900d18487d6262; WORD $0x0000 // vbroadcastss .LCPI7_23(%rip), %zmm25
+	QUAD $0xe24a3558487df262; WORD $0x0000 // vpbroadcastd .LCPI7_3(%rip), %zmm6
+	QUAD $0xe24c3d18487df262; WORD $0x0000 // vbroadcastss .LCPI7_21(%rip), %zmm7
+	QUAD $0xe23a0558487d7262; WORD $0x0000 // vpbroadcastd .LCPI7_4(%rip), %zmm8
+	QUAD $0xe2600d58487d7262; WORD $0x0000 // vpbroadcastd .LCPI7_5(%rip), %zmm9
+	QUAD $0xe26a1518487d7262; WORD $0x0000 // vbroadcastss .LCPI7_6(%rip), %zmm10
+	QUAD $0xe3281d18487d7262; WORD $0x0000 // vbroadcastss .LCPI7_7(%rip), %zmm11
+	QUAD $0xe25a2518487d7262; WORD $0x0000 // vbroadcastss .LCPI7_8(%rip), %zmm12
+	QUAD $0xe20c2d18487d7262; WORD $0x0000 // vbroadcastss .LCPI7_9(%rip), %zmm13
+	QUAD $0xe2563518487d7262; WORD $0x0000 // vbroadcastss .LCPI7_10(%rip), %zmm14
+	QUAD $0xe2403d18487d7262; WORD $0x0000 // vbroadcastss .LCPI7_11(%rip), %zmm15
+	QUAD $0xe2a60518487de262; WORD $0x0000 // vbroadcastss .LCPI7_12(%rip), %zmm16
+	QUAD $0xe2600d18487de262; WORD $0x0000 // vbroadcastss .LCPI7_13(%rip), %zmm17
+	QUAD $0xe1ea1518487de262; WORD $0x0000 // vbroadcastss .LCPI7_14(%rip), %zmm18
+	QUAD $0xe3081d18487de262; WORD $0x0000 // vbroadcastss .LCPI7_15(%rip), %zmm19
+	QUAD $0xe22e2518487de262; WORD $0x0000 // vbroadcastss .LCPI7_16(%rip), %zmm20
+	QUAD $0xe23c2d18487de262; WORD $0x0000 // vbroadcastss .LCPI7_17(%rip), %zmm21
+	QUAD $0xe2be3518487de262; WORD $0x0000 // vbroadcastss .LCPI7_18(%rip), %zmm22
+	QUAD $0xe2503d18487de262; WORD $0x0000 // vbroadcastss .LCPI7_22(%rip), %zmm23
+	QUAD $0xe1be0518487d6262; WORD $0x0000 // vbroadcastss .LCPI7_0(%rip), %zmm24
+	QUAD $0xe2d00d18487d6262; WORD $0x0000 // vbroadcastss .LCPI7_23(%rip), %zmm25
 	LONG $0x0000a0e9; BYTE $0x00 // jmp .LBB7_2
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB7_4:
@@ -348,7 +348,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x4025f262; WORD $0xc227 // vptestmd %zmm2, %zmm27, %k0
 	LONG $0xc098f8c5 // kortestw %k0, %k0
 	LONG $0xff3e840f; WORD $0xffff // je .LBB7_4
-	QUAD $0xf78f0dc2502cf162; WORD $0x0000; BYTE $0x01 // vcmpltps .LCPI7_19(%rip){1to16}, %zmm26, %k1
+	QUAD $0xe1cf0dc2502cf162; WORD $0x0000; BYTE $0x01 // vcmpltps .LCPI7_19(%rip){1to16}, %zmm26, %k1
 	LONG $0x487c0162; WORD $0xda28 // vmovaps %zmm26, %zmm27
 	LONG $0x412c6162; WORD $0xdc59 // vmulps %zmm4, %zmm26, %zmm27 {%k1}
 	LONG $0x40256162; WORD $0xdefe // vpaddd %zmm6, %zmm27, %zmm27
@@ -397,31 +397,31 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
-	QUAD $0xf58c0518487df262; WORD $0x0000 // vbroadcastss .LCPI8_0(%rip), %zmm0
-	QUAD $0xf68a0d18487df262; WORD $0x0000 // vbroadcastss .LCPI8_1(%rip), %zmm1
+	QUAD $0xdfcc0518487df262; WORD $0x0000 // vbroadcastss .LCPI8_0(%rip), %zmm0
+	QUAD $0xe0ca0d18487df262; WORD $0x0000 // vbroadcastss .LCPI8_1(%rip), %zmm1
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xf59e1518487df262; WORD $0x0000 // vbroadcastss .LCPI8_2(%rip), %zmm2
+	QUAD $0xdfde1518487df262; WORD $0x0000 // vbroadcastss .LCPI8_2(%rip), %zmm2
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	QUAD $0xf5542558487df262; WORD $0x0000 // vpbroadcastd .LCPI8_3(%rip), %zmm4
-	QUAD $0xf5562d18487df262; WORD $0x0000 // vbroadcastss .LCPI8_4(%rip), %zmm5
-	QUAD $0xf5443558487df262; WORD $0x0000 // vpbroadcastd .LCPI8_5(%rip), %zmm6
-	QUAD $0xf56a3d58487df262; WORD $0x0000 // vpbroadcastd .LCPI8_6(%rip), %zmm7
-	QUAD $0xf5740518487d7262; WORD $0x0000 // vbroadcastss .LCPI8_7(%rip), %zmm8
-	QUAD $0xf6320d18487d7262; WORD $0x0000 // vbroadcastss .LCPI8_8(%rip), %zmm9
-	QUAD $0xf5641518487d7262; WORD $0x0000 // vbroadcastss .LCPI8_9(%rip), %zmm10
-	QUAD $0xf5161d18487d7262; WORD $0x0000 // vbroadcastss .LCPI8_10(%rip), %zmm11
-	QUAD $0xf5602518487d7262; WORD $0x0000 // vbroadcastss .LCPI8_11(%rip), %zmm12
-	QUAD $0xf54a2d18487d7262; WORD $0x0000 // vbroadcastss .LCPI8_12(%rip), %zmm13
-	QUAD $0xf5b03518487d7262; WORD $0x0000 // vbroadcastss .LCPI8_13(%rip), %zmm14
-	QUAD $0xf56a3d18487d7262; WORD $0x0000 // vbroadcastss .LCPI8_14(%rip), %zmm15
-	QUAD $0xf4f40518487de262; WORD $0x0000 // vbroadcastss .LCPI8_15(%rip), %zmm16
-	QUAD $0xf6120d18487de262; WORD $0x0000 // vbroadcastss .LCPI8_16(%rip), %zmm17
-	QUAD $0xf5381518487de262; WORD $0x0000 // vbroadcastss .LCPI8_17(%rip), %zmm18
-	QUAD $0xf5461d18487de262; WORD $0x0000 // vbroadcastss .LCPI8_18(%rip), %zmm19
-	QUAD $0xf5c82518487de262; WORD $0x0000 // vbroadcastss .LCPI8_19(%rip), %zmm20
-	QUAD $0xf55a2d18487de262; WORD $0x0000 // vbroadcastss .LCPI8_20(%rip), %zmm21
-	QUAD $0xf4c83518487de262; WORD $0x0000 // vbroadcastss .LCPI8_21(%rip), %zmm22
-	QUAD $0xf5da3d18487de262; WORD $0x0000 // vbroadcastss .LCPI8_22(%rip), %zmm23
+	QUAD $0xdf942558487df262; WORD $0x0000 // vpbroadcastd .LCPI8_3(%rip), %zmm4
+	QUAD $0xdf962d18487df262; WORD $0x0000 // vbroadcastss .LCPI8_4(%rip), %zmm5
+	QUAD $0xdf843558487df262; WORD $0x0000 // vpbroadcastd .LCPI8_5(%rip), %zmm6
+	QUAD $0xdfaa3d58487df262; WORD $0x0000 // vpbroadcastd .LCPI8_6(%rip), %zmm7
+	QUAD $0xdfb40518487d7262; WORD $0x0000 // vbroadcastss .LCPI8_7(%rip), %zmm8
+	QUAD $0xe0720d18487d7262; WORD $0x0000 // vbroadcastss .LCPI8_8(%rip), %zmm9
+	QUAD $0xdfa41518487d7262; WORD $0x0000 // vbroadcastss .LCPI8_9(%rip), %zmm10
+	QUAD $0xdf561d18487d7262; WORD $0x0000 // vbroadcastss .LCPI8_10(%rip), %zmm11
+	QUAD $0xdfa02518487d7262; WORD $0x0000 // vbroadcastss .LCPI8_11(%rip), %zmm12
+	QUAD $0xdf8a2d18487d7262; WORD $0x0000 // vbroadcastss .LCPI8_12(%rip), %zmm13
+	QUAD $0xdff03518487d7262; WORD $0x0000 // vbroadcastss .LCPI8_13(%rip), %zmm14
+	QUAD $0xdfaa3d18487d7262; WORD $0x0000 // vbroadcastss .LCPI8_14(%rip), %zmm15
+	QUAD $0xdf340518487de262; WORD $0x0000 // vbroadcastss .LCPI8_15(%rip), %zmm16
+	QUAD $0xe0520d18487de262; WORD $0x0000 // vbroadcastss .LCPI8_16(%rip), %zmm17
+	QUAD $0xdf781518487de262; WORD $0x0000 // vbroadcastss .LCPI8_17(%rip), %zmm18
+	QUAD $0xdf861d18487de262; WORD $0x0000 // vbroadcastss .LCPI8_18(%rip), %zmm19
+	QUAD $0xe0082518487de262; WORD $0x0000 // vbroadcastss .LCPI8_19(%rip), %zmm20
+	QUAD $0xdf9a2d18487de262; WORD $0x0000 // vbroadcastss .LCPI8_20(%rip), %zmm21
+	QUAD $0xdf083518487de262; WORD $0x0000 // vbroadcastss .LCPI8_21(%rip), %zmm22
+	QUAD $0xe01a3d18487de262; WORD $0x0000 // vbroadcastss .LCPI8_22(%rip), %zmm23
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB8_2:
 	LONG $0x487c6162; WORD $0x0428; BYTE $0x32 // vmovaps (%rdx,%rsi), %zmm24
@@ -483,24 +483,24 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xf4e6051948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_0(%rip), %zmm0
-	QUAD $0xf4ac0d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_1(%rip), %zmm1
-	QUAD $0xf492151948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_2(%rip), %zmm2
-	QUAD $0xf4b01d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_3(%rip), %zmm3
-	QUAD $0xf3762518487df262; WORD $0x0000 // vbroadcastss .LCPI9_4(%rip), %zmm4
-	QUAD $0xf3382d18487df262; WORD $0x0000 // vbroadcastss .LCPI9_5(%rip), %zmm5
-	QUAD $0xf48a351948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_6(%rip), %zmm6
-	QUAD $0xf4783d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_7(%rip), %zmm7
-	QUAD $0xf4260518487d7262; WORD $0x0000 // vbroadcastss .LCPI9_8(%rip), %zmm8
-	QUAD $0xf3280d18487d7262; WORD $0x0000 // vbroadcastss .LCPI9_9(%rip), %zmm9
-	QUAD $0xf3e61518487d7262; WORD $0x0000 // vbroadcastss .LCPI9_10(%rip), %zmm10
-	QUAD $0xf34c1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI9_11(%rip), %zmm11
-	QUAD $0xf4122518487d7262; WORD $0x0000 // vbroadcastss .LCPI9_12(%rip), %zmm12
-	QUAD $0xf3dc2d18487d7262; WORD $0x0000 // vbroadcastss .LCPI9_13(%rip), %zmm13
-	QUAD $0xf3ee3518487d7262; WORD $0x0000 // vbroadcastss .LCPI9_14(%rip), %zmm14
-	QUAD $0xf3483d18487d7262; WORD $0x0000 // vbroadcastss .LCPI9_15(%rip), %zmm15
-	QUAD $0xf37a0558487de262; WORD $0x0000 // vpbroadcastd .LCPI9_16(%rip), %zmm16
-	QUAD $0xf34c0d58487de262; WORD $0x0000 // vpbroadcastd .LCPI9_17(%rip), %zmm17
+	QUAD $0xdf36051948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_0(%rip), %zmm0
+	QUAD $0xdeec0d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_1(%rip), %zmm1
+	QUAD $0xded2151948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_2(%rip), %zmm2
+	QUAD $0xdf001d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_3(%rip), %zmm3
+	QUAD $0xddb62518487df262; WORD $0x0000 // vbroadcastss .LCPI9_4(%rip), %zmm4
+	QUAD $0xdd782d18487df262; WORD $0x0000 // vbroadcastss .LCPI9_5(%rip), %zmm5
+	QUAD $0xdeda351948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_6(%rip), %zmm6
+	QUAD $0xdeb83d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_7(%rip), %zmm7
+	QUAD $0xde660518487d7262; WORD $0x0000 // vbroadcastss .LCPI9_8(%rip), %zmm8
+	QUAD $0xdd680d18487d7262; WORD $0x0000 // vbroadcastss .LCPI9_9(%rip), %zmm9
+	QUAD $0xde261518487d7262; WORD $0x0000 // vbroadcastss .LCPI9_10(%rip), %zmm10
+	QUAD $0xdd8c1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI9_11(%rip), %zmm11
+	QUAD $0xde522518487d7262; WORD $0x0000 // vbroadcastss .LCPI9_12(%rip), %zmm12
+	QUAD $0xde1c2d18487d7262; WORD $0x0000 // vbroadcastss .LCPI9_13(%rip), %zmm13
+	QUAD $0xde2e3518487d7262; WORD $0x0000 // vbroadcastss .LCPI9_14(%rip), %zmm14
+	QUAD $0xdd883d18487d7262; WORD $0x0000 // vbroadcastss .LCPI9_15(%rip), %zmm15
+	QUAD $0xddba0558487de262; WORD $0x0000 // vpbroadcastd .LCPI9_16(%rip), %zmm16
+	QUAD $0xdd8c0d58487de262; WORD $0x0000 // vpbroadcastd .LCPI9_17(%rip), %zmm17
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
 	// .LBB9_2:
 	QUAD $0x0132545a487ce162 // vcvtps2pd 32(%rdx,%rsi), %zmm18
@@ -569,25 +569,25 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xf2c6051948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_0(%rip), %zmm0
-	QUAD $0xf28c0d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_1(%rip), %zmm1
-	QUAD $0xf272151948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_2(%rip), %zmm2
-	QUAD $0xf2901d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_3(%rip), %zmm3
-	QUAD $0xf1562518487df262; WORD $0x0000 // vbroadcastss .LCPI10_4(%rip), %zmm4
-	QUAD $0xf1182d18487df262; WORD $0x0000 // vbroadcastss .LCPI10_5(%rip), %zmm5
-	QUAD $0xf26a351948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_6(%rip), %zmm6
-	QUAD $0xf2583d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_7(%rip), %zmm7
-	QUAD $0xf2060518487d7262; WORD $0x0000 // vbroadcastss .LCPI10_8(%rip), %zmm8
-	QUAD $0xf1080d18487d7262; WORD $0x0000 // vbroadcastss .LCPI10_9(%rip), %zmm9
-	QUAD $0xf1c61518487d7262; WORD $0x0000 // vbroadcastss .LCPI10_10(%rip), %zmm10
-	QUAD $0xf12c1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI10_11(%rip), %zmm11
-	QUAD $0xf1f22518487d7262; WORD $0x0000 // vbroadcastss .LCPI10_12(%rip), %zmm12
-	QUAD $0xf1bc2d18487d7262; WORD $0x0000 // vbroadcastss .LCPI10_13(%rip), %zmm13
-	QUAD $0xf1ce3518487d7262; WORD $0x0000 // vbroadcastss .LCPI10_14(%rip), %zmm14
-	QUAD $0xf1283d18487d7262; WORD $0x0000 // vbroadcastss .LCPI10_15(%rip), %zmm15
-	QUAD $0xf15a0558487de262; WORD $0x0000 // vpbroadcastd .LCPI10_16(%rip), %zmm16
-	QUAD $0xf1080d58487de262; WORD $0x0000 // vpbroadcastd .LCPI10_17(%rip), %zmm17
-	QUAD $0xf1221558487de262; WORD $0x0000 // vpbroadcastd .LCPI10_18(%rip), %zmm18
+	QUAD $0xdd16051948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_0(%rip), %zmm0
+	QUAD $0xdccc0d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_1(%rip), %zmm1
+	QUAD $0xdcb2151948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_2(%rip), %zmm2
+	QUAD $0xdce01d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_3(%rip), %zmm3
+	QUAD $0xdb962518487df262; WORD $0x0000 // vbroadcastss .LCPI10_4(%rip), %zmm4
+	QUAD $0xdb582d18487df262; WORD $0x0000 // vbroadcastss .LCPI10_5(%rip), %zmm5
+	QUAD $0xdcba351948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_6(%rip), %zmm6
+	QUAD $0xdc983d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_7(%rip), %zmm7
+	QUAD $0xdc460518487d7262; WORD $0x0000 // vbroadcastss .LCPI10_8(%rip), %zmm8
+	QUAD $0xdb480d18487d7262; WORD $0x0000 // vbroadcastss .LCPI10_9(%rip), %zmm9
+	QUAD $0xdc061518487d7262; WORD $0x0000 // vbroadcastss .LCPI10_10(%rip), %zmm10
+	QUAD $0xdb6c1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI10_11(%rip), %zmm11
+	QUAD $0xdc322518487d7262; WORD $0x0000 // vbroadcastss .LCPI10_12(%rip), %zmm12
+	QUAD $0xdbfc2d18487d7262; WORD $0x0000 // vbroadcastss .LCPI10_13(%rip), %zmm13
+	QUAD $0xdc0e3518487d7262; WORD $0x0000 // vbroadcastss .LCPI10_14(%rip), %zmm14
+	QUAD $0xdb683d18487d7262; WORD $0x0000 // vbroadcastss .LCPI10_15(%rip), %zmm15
+	QUAD $0xdb9a0558487de262; WORD $0x0000 // vpbroadcastd .LCPI10_16(%rip), %zmm16
+	QUAD $0xdb480d58487de262; WORD $0x0000 // vpbroadcastd .LCPI10_17(%rip), %zmm17
+	QUAD $0xdb621558487de262; WORD $0x0000 // vpbroadcastd .LCPI10_18(%rip), %zmm18
 	WORD $0x9066 // nothing, up to a multiple of 16
 	// .LBB10_2:
 	QUAD $0x01325c5a487ce162 // vcvtps2pd 32(%rdx,%rsi), %zmm19
@@ -657,23 +657,23 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xf02e0518487df262; WORD $0x0000 // vbroadcastss .LCPI11_0(%rip), %zmm0
-	QUAD $0xef280d18487df262; WORD $0x0000 // vbroadcastss .LCPI11_1(%rip), %zmm1
-	QUAD $0xef461518487df262; WORD $0x0000 // vbroadcastss .LCPI11_2(%rip), %zmm2
-	QUAD $0xef501d18487df262; WORD $0x0000 // vbroadcastss .LCPI11_3(%rip), %zmm3
-	QUAD $0xefe62518487df262; WORD $0x0000 // vbroadcastss .LCPI11_4(%rip), %zmm4
-	QUAD $0xf0202d18487df262; WORD $0x0000 // vbroadcastss .LCPI11_5(%rip), %zmm5
-	QUAD $0xef123518487df262; WORD $0x0000 // vbroadcastss .LCPI11_6(%rip), %zmm6
-	QUAD $0xefd43d18487df262; WORD $0x0000 // vbroadcastss .LCPI11_7(%rip), %zmm7
-	QUAD $0xef6a0518487d7262; WORD $0x0000 // vbroadcastss .LCPI11_8(%rip), %zmm8
-	QUAD $0xef780d18487d7262; WORD $0x0000 // vbroadcastss .LCPI11_9(%rip), %zmm9
-	QUAD $0xeef21518487d7262; WORD $0x0000 // vbroadcastss .LCPI11_10(%rip), %zmm10
-	QUAD $0xef601d18487d7262; WORD $0x0000 // vbroadcastss .LCPI11_11(%rip), %zmm11
-	QUAD $0xef0a2518487d7262; WORD $0x0000 // vbroadcastss .LCPI11_12(%rip), %zmm12
-	QUAD $0xeea82d58487d7262; WORD $0x0000 // vpbroadcastd .LCPI11_13(%rip), %zmm13
-	QUAD $0xeed23518487d7262; WORD $0x0000 // vbroadcastss .LCPI11_14(%rip), %zmm14
-	QUAD $0xeefc3d18487d7262; WORD $0x0000 // vbroadcastss .LCPI11_15(%rip), %zmm15
-	QUAD $0xef160558487de262; WORD $0x0000 // vpbroadcastd .LCPI11_16(%rip), %zmm16
+	QUAD $0xda6e0518487df262; WORD $0x0000 // vbroadcastss .LCPI11_0(%rip), %zmm0
+	QUAD $0xd9680d18487df262; WORD $0x0000 // vbroadcastss .LCPI11_1(%rip), %zmm1
+	QUAD $0xd9861518487df262; WORD $0x0000 // vbroadcastss .LCPI11_2(%rip), %zmm2
+	QUAD $0xd9901d18487df262; WORD $0x0000 // vbroadcastss .LCPI11_3(%rip), %zmm3
+	QUAD $0xda262518487df262; WORD $0x0000 // vbroadcastss .LCPI11_4(%rip), %zmm4
+	QUAD $0xda602d18487df262; WORD $0x0000 // vbroadcastss .LCPI11_5(%rip), %zmm5
+	QUAD $0xd9523518487df262; WORD $0x0000 // vbroadcastss .LCPI11_6(%rip), %zmm6
+	QUAD $0xda143d18487df262; WORD $0x0000 // vbroadcastss .LCPI11_7(%rip), %zmm7
+	QUAD $0xd9aa0518487d7262; WORD $0x0000 // vbroadcastss .LCPI11_8(%rip), %zmm8
+	QUAD $0xd9b80d18487d7262; WORD $0x0000 // vbroadcastss .LCPI11_9(%rip), %zmm9
+	QUAD $0xd9321518487d7262; WORD $0x0000 // vbroadcastss .LCPI11_10(%rip), %zmm10
+	QUAD $0xd9a01d18487d7262; WORD $0x0000 // vbroadcastss .LCPI11_11(%rip), %zmm11
+	QUAD $0xd94a2518487d7262; WORD $0x0000 // vbroadcastss .LCPI11_12(%rip), %zmm12
+	QUAD $0xd8e82d58487d7262; WORD $0x0000 // vpbroadcastd .LCPI11_13(%rip), %zmm13
+	QUAD $0xd9123518487d7262; WORD $0x0000 // vbroadcastss .LCPI11_14(%rip), %zmm14
+	QUAD $0xd93c3d18487d7262; WORD $0x0000 // vbroadcastss .LCPI11_15(%rip), %zmm15
+	QUAD $0xd9560558487de262; WORD $0x0000 // vpbroadcastd .LCPI11_16(%rip), %zmm16
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB11_2:
 	LONG $0x487ce162; WORD $0x0c28; BYTE $0x32 // vmovaps (%rdx,%rsi), %zmm17
@@ -721,36 +721,36 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xedfa3518487df262; WORD $0x0000 // vbroadcastss .LCPI12_6(%rip), %zmm6
-	QUAD $0xedac3d18487df262; WORD $0x0000 // vbroadcastss .LCPI12_7(%rip), %zmm7
-	QUAD $0xee5e0518487d7262; WORD $0x0000 // vbroadcastss .LCPI12_8(%rip), %zmm8
-	QUAD $0xee140d18487d7262; WORD $0x0000 // vbroadcastss .LCPI12_9(%rip), %zmm9
-	QUAD $0xeea61d18487df262; WORD $0x0000 // vbroadcastss .LCPI12_10(%rip), %zmm3
-	QUAD $0xeda81d18487d7262; WORD $0x0000 // vbroadcastss .LCPI12_11(%rip), %zmm11
-	QUAD $0xee2e2518487d7262; WORD $0x0000 // vbroadcastss .LCPI12_12(%rip), %zmm12
-	QUAD $0xee782d18487d7262; WORD $0x0000 // vbroadcastss .LCPI12_13(%rip), %zmm13
-	QUAD $0xee5e3518487d7262; WORD $0x0000 // vbroadcastss .LCPI12_14(%rip), %zmm14
-	QUAD $0xee2c3d18487d7262; WORD $0x0000 // vbroadcastss .LCPI12_15(%rip), %zmm15
-	QUAD $0xee4e0518487de262; WORD $0x0000 // vbroadcastss .LCPI12_16(%rip), %zmm16
-	QUAD $0xedac0d18487de262; WORD $0x0000 // vbroadcastss .LCPI12_17(%rip), %zmm17
-	QUAD $0xed221518487de262; WORD $0x0000 // vbroadcastss .LCPI12_18(%rip), %zmm18
-	QUAD $0xeda41d18487de262; WORD $0x0000 // vbroadcastss .LCPI12_19(%rip), %zmm19
-	QUAD $0xedd22518487de262; WORD $0x0000 // vbroadcastss .LCPI12_20(%rip), %zmm20
-	QUAD $0xede02d18487de262; WORD $0x0000 // vbroadcastss .LCPI12_21(%rip), %zmm21
-	QUAD $0xed3e3518487de262; WORD $0x0000 // vbroadcastss .LCPI12_22(%rip), %zmm22
-	QUAD $0xedd43d18487de262; WORD $0x0000 // vbroadcastss .LCPI12_23(%rip), %zmm23
-	QUAD $0xee0e0518487d6262; WORD $0x0000 // vbroadcastss .LCPI12_24(%rip), %zmm24
-	QUAD $0xed000d18487d6262; WORD $0x0000 // vbroadcastss .LCPI12_25(%rip), %zmm25
-	QUAD $0xedc21518487d6262; WORD $0x0000 // vbroadcastss .LCPI12_26(%rip), %zmm26
-	QUAD $0xed581d18487d6262; WORD $0x0000 // vbroadcastss .LCPI12_27(%rip), %zmm27
-	QUAD $0xed662518487d6262; WORD $0x0000 // vbroadcastss .LCPI12_28(%rip), %zmm28
-	QUAD $0xece02d18487d6262; WORD $0x0000 // vbroadcastss .LCPI12_29(%rip), %zmm29
-	QUAD $0xed4e3518487d6262; WORD $0x0000 // vbroadcastss .LCPI12_30(%rip), %zmm30
-	QUAD $0xecf83d18487d6262; WORD $0x0000 // vbroadcastss .LCPI12_31(%rip), %zmm31
+	QUAD $0xd83a3518487df262; WORD $0x0000 // vbroadcastss .LCPI12_6(%rip), %zmm6
+	QUAD $0xd7ec3d18487df262; WORD $0x0000 // vbroadcastss .LCPI12_7(%rip), %zmm7
+	QUAD $0xd89e0518487d7262; WORD $0x0000 // vbroadcastss .LCPI12_8(%rip), %zmm8
+	QUAD $0xd8540d18487d7262; WORD $0x0000 // vbroadcastss .LCPI12_9(%rip), %zmm9
+	QUAD $0xd8e61d18487df262; WORD $0x0000 // vbroadcastss .LCPI12_10(%rip), %zmm3
+	QUAD $0xd7e81d18487d7262; WORD $0x0000 // vbroadcastss .LCPI12_11(%rip), %zmm11
+	QUAD $0xd86e2518487d7262; WORD $0x0000 // vbroadcastss .LCPI12_12(%rip), %zmm12
+	QUAD $0xd8b82d18487d7262; WORD $0x0000 // vbroadcastss .LCPI12_13(%rip), %zmm13
+	QUAD $0xd89e3518487d7262; WORD $0x0000 // vbroadcastss .LCPI12_14(%rip), %zmm14
+	QUAD $0xd86c3d18487d7262; WORD $0x0000 // vbroadcastss .LCPI12_15(%rip), %zmm15
+	QUAD $0xd88e0518487de262; WORD $0x0000 // vbroadcastss .LCPI12_16(%rip), %zmm16
+	QUAD $0xd7ec0d18487de262; WORD $0x0000 // vbroadcastss .LCPI12_17(%rip), %zmm17
+	QUAD $0xd7621518487de262; WORD $0x0000 // vbroadcastss .LCPI12_18(%rip), %zmm18
+	QUAD $0xd7e41d18487de262; WORD $0x0000 // vbroadcastss .LCPI12_19(%rip), %zmm19
+	QUAD $0xd8122518487de262; WORD $0x0000 // vbroadcastss .LCPI12_20(%rip), %zmm20
+	QUAD $0xd8202d18487de262; WORD $0x0000 // vbroadcastss .LCPI12_21(%rip), %zmm21
+	QUAD $0xd77e3518487de262; WORD $0x0000 // vbroadcastss .LCPI12_22(%rip), %zmm22
+	QUAD $0xd8143d18487de262; WORD $0x0000 // vbroadcastss .LCPI12_23(%rip), %zmm23
+	QUAD $0xd84e0518487d6262; WORD $0x0000 // vbroadcastss .LCPI12_24(%rip), %zmm24
+	QUAD $0xd7400d18487d6262; WORD $0x0000 // vbroadcastss .LCPI12_25(%rip), %zmm25
+	QUAD $0xd8021518487d6262; WORD $0x0000 // vbroadcastss .LCPI12_26(%rip), %zmm26
+	QUAD $0xd7981d18487d6262; WORD $0x0000 // vbroadcastss .LCPI12_27(%rip), %zmm27
+	QUAD $0xd7a62518487d6262; WORD $0x0000 // vbroadcastss .LCPI12_28(%rip), %zmm28
+	QUAD $0xd7202d18487d6262; WORD $0x0000 // vbroadcastss .LCPI12_29(%rip), %zmm29
+	QUAD $0xd78e3518487d6262; WORD $0x0000 // vbroadcastss .LCPI12_30(%rip), %zmm30
+	QUAD $0xd7383d18487d6262; WORD $0x0000 // vbroadcastss .LCPI12_31(%rip), %zmm31
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
 	// .LBB12_2:
 	LONG $0x487cf162; WORD $0x0428; BYTE $0x32 // vmovaps (%rdx,%rsi), %zmm0
-	QUAD $0xed871554587cf162; WORD $0x0000 // vandps .LCPI12_0(%rip){1to16}, %zmm0, %zmm2
+	QUAD $0xd7c71554587cf162; WORD $0x0000 // vandps .LCPI12_0(%rip){1to16}, %zmm0, %zmm2
 	LONG $0x4834f162; WORD $0xca5d // vminps %zmm2, %zmm9, %zmm1
 	LONG $0x487c7162; WORD $0xd328 // vmovaps %zmm3, %zmm10
 	LONG $0x48755262; WORD $0xd3a8 // vfmadd213ps %zmm11, %zmm1, %zmm10
@@ -778,11 +778,11 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x4874f162; WORD $0xe959 // vmulps %zmm1, %zmm1, %zmm5
 	LONG $0x485df262; WORD $0xe9a8 // vfmadd213ps %zmm1, %zmm4, %zmm5
 	LONG $0x487cf162; WORD $0xc859 // vmulps %zmm0, %zmm0, %zmm1
-	QUAD $0xec8b2518487df262; WORD $0x0000 // vbroadcastss .LCPI12_1(%rip), %zmm4
-	QUAD $0xebc925a85875f262; WORD $0x0000 // vfmadd213ps .LCPI12_2(%rip){1to16}, %zmm1, %zmm4
-	QUAD $0xec3b25a85875f262; WORD $0x0000 // vfmadd213ps .LCPI12_3(%rip){1to16}, %zmm1, %zmm4
-	QUAD $0xebc925a85875f262; WORD $0x0000 // vfmadd213ps .LCPI12_4(%rip){1to16}, %zmm1, %zmm4
-	QUAD $0xec2b25a85875f262; WORD $0x0000 // vfmadd213ps .LCPI12_5(%rip){1to16}, %zmm1, %zmm4
+	QUAD $0xd6cb2518487df262; WORD $0x0000 // vbroadcastss .LCPI12_1(%rip), %zmm4
+	QUAD $0xd60925a85875f262; WORD $0x0000 // vfmadd213ps .LCPI12_2(%rip){1to16}, %zmm1, %zmm4
+	QUAD $0xd67b25a85875f262; WORD $0x0000 // vfmadd213ps .LCPI12_3(%rip){1to16}, %zmm1, %zmm4
+	QUAD $0xd60925a85875f262; WORD $0x0000 // vfmadd213ps .LCPI12_4(%rip){1to16}, %zmm1, %zmm4
+	QUAD $0xd66b25a85875f262; WORD $0x0000 // vfmadd213ps .LCPI12_5(%rip){1to16}, %zmm1, %zmm4
 	LONG $0x4875f262; WORD $0xe6a8 // vfmadd213ps %zmm6, %zmm1, %zmm4
 	LONG $0x4875f262; WORD $0xe7a8 // vfmadd213ps %zmm7, %zmm1, %zmm4
 	LONG $0x4875d262; WORD $0xe0a8 // vfmadd213ps %zmm8, %zmm1, %zmm4
@@ -814,23 +814,23 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xebd60518487df262; WORD $0x0000 // vbroadcastss .LCPI13_0(%rip), %zmm0
-	QUAD $0xec080d18487df262; WORD $0x0000 // vbroadcastss .LCPI13_1(%rip), %zmm1
-	QUAD $0xeb921518487df262; WORD $0x0000 // vbroadcastss .LCPI13_2(%rip), %zmm2
-	QUAD $0xebb41d18487df262; WORD $0x0000 // vbroadcastss .LCPI13_3(%rip), %zmm3
-	QUAD $0xeb362518487df262; WORD $0x0000 // vbroadcastss .LCPI13_4(%rip), %zmm4
-	QUAD $0xebcc2d18487df262; WORD $0x0000 // vbroadcastss .LCPI13_5(%rip), %zmm5
-	QUAD $0xec063518487df262; WORD $0x0000 // vbroadcastss .LCPI13_6(%rip), %zmm6
-	QUAD $0xeaf83d18487df262; WORD $0x0000 // vbroadcastss .LCPI13_7(%rip), %zmm7
-	QUAD $0xebba0518487d7262; WORD $0x0000 // vbroadcastss .LCPI13_8(%rip), %zmm8
-	QUAD $0xeb500d18487d7262; WORD $0x0000 // vbroadcastss .LCPI13_9(%rip), %zmm9
-	QUAD $0xeb5e1518487d7262; WORD $0x0000 // vbroadcastss .LCPI13_10(%rip), %zmm10
-	QUAD $0xead81d18487d7262; WORD $0x0000 // vbroadcastss .LCPI13_11(%rip), %zmm11
-	QUAD $0xeb462518487d7262; WORD $0x0000 // vbroadcastss .LCPI13_12(%rip), %zmm12
-	QUAD $0xeaf02d18487d7262; WORD $0x0000 // vbroadcastss .LCPI13_13(%rip), %zmm13
-	QUAD $0xeaf23558487d7262; WORD $0x0000 // vpbroadcastd .LCPI13_14(%rip), %zmm14
-	QUAD $0xea843d18487d7262; WORD $0x0000 // vbroadcastss .LCPI13_15(%rip), %zmm15
-	QUAD $0xea7a0558487de262; WORD $0x0000 // vpbroadcastd .LCPI13_15(%rip), %zmm16
+	QUAD $0xd6160518487df262; WORD $0x0000 // vbroadcastss .LCPI13_0(%rip), %zmm0
+	QUAD $0xd6480d18487df262; WORD $0x0000 // vbroadcastss .LCPI13_1(%rip), %zmm1
+	QUAD $0xd5d21518487df262; WORD $0x0000 // vbroadcastss .LCPI13_2(%rip), %zmm2
+	QUAD $0xd5f41d18487df262; WORD $0x0000 // vbroadcastss .LCPI13_3(%rip), %zmm3
+	QUAD $0xd5762518487df262; WORD $0x0000 // vbroadcastss .LCPI13_4(%rip), %zmm4
+	QUAD $0xd60c2d18487df262; WORD $0x0000 // vbroadcastss .LCPI13_5(%rip), %zmm5
+	QUAD $0xd6463518487df262; WORD $0x0000 // vbroadcastss .LCPI13_6(%rip), %zmm6
+	QUAD $0xd5383d18487df262; WORD $0x0000 // vbroadcastss .LCPI13_7(%rip), %zmm7
+	QUAD $0xd5fa0518487d7262; WORD $0x0000 // vbroadcastss .LCPI13_8(%rip), %zmm8
+	QUAD $0xd5900d18487d7262; WORD $0x0000 // vbroadcastss .LCPI13_9(%rip), %zmm9
+	QUAD $0xd59e1518487d7262; WORD $0x0000 // vbroadcastss .LCPI13_10(%rip), %zmm10
+	QUAD $0xd5181d18487d7262; WORD $0x0000 // vbroadcastss .LCPI13_11(%rip), %zmm11
+	QUAD $0xd5862518487d7262; WORD $0x0000 // vbroadcastss .LCPI13_12(%rip), %zmm12
+	QUAD $0xd5302d18487d7262; WORD $0x0000 // vbroadcastss .LCPI13_13(%rip), %zmm13
+	QUAD $0xd5323558487d7262; WORD $0x0000 // vpbroadcastd .LCPI13_14(%rip), %zmm14
+	QUAD $0xd4c43d18487d7262; WORD $0x0000 // vbroadcastss .LCPI13_15(%rip), %zmm15
+	QUAD $0xd4ba0558487de262; WORD $0x0000 // vpbroadcastd .LCPI13_15(%rip), %zmm16
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB13_2:
 	LONG $0x487ce162; WORD $0x0c28; BYTE $0x32 // vmovaps (%rdx,%rsi), %zmm17
@@ -884,8 +884,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	QUAD $0xe9f60d18487df262; WORD $0x0000 // vbroadcastss .LCPI14_0(%rip), %zmm1
-	QUAD $0xe9601518487df262; WORD $0x0000 // vbroadcastss .LCPI14_1(%rip), %zmm2
+	QUAD $0xd4360d18487df262; WORD $0x0000 // vbroadcastss .LCPI14_0(%rip), %zmm1
+	QUAD $0xd3a01518487df262; WORD $0x0000 // vbroadcastss .LCPI14_1(%rip), %zmm2
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
 	// .LBB14_2:
 	LONG $0x487cf162; WORD $0x1c28; BYTE $0x32 // vmovaps (%rdx,%rsi), %zmm3
@@ -1031,7 +1031,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xe79e0518487df262; WORD $0x0000 // vbroadcastss .LCPI20_0(%rip), %zmm0
+	QUAD $0xd1de0518487df262; WORD $0x0000 // vbroadcastss .LCPI20_0(%rip), %zmm0
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB20_2:
 	LONG $0x487cf162; WORD $0x0c54; BYTE $0x32 // vandps (%rdx,%rsi), %zmm0, %zmm1
@@ -2305,7 +2305,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x77af0f48; BYTE $0x58 // imulq 88(%rdi), %rsi
 	WORD $0x0149; BYTE $0xc8 // addq %rcx, %r8
 	WORD $0x0148; BYTE $0xf0 // addq %rsi, %rax
-	QUAD $0xd7840518487df262; WORD $0x0000 // vbroadcastss .LCPI38_0(%rip), %zmm0
+	QUAD $0xc1c40518487df262; WORD $0x0000 // vbroadcastss .LCPI38_0(%rip), %zmm0
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
 	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
@@ -2625,20 +2625,20 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
 	LONG $0xff788d48 // leaq -1(%rax), %rdi
-	QUAD $0xd1f40518487df262; WORD $0x0000 // vbroadcastss .LCPI39_0(%rip), %zmm0
+	QUAD $0xbc340518487df262; WORD $0x0000 // vbroadcastss .LCPI39_0(%rip), %zmm0
 	LONG $0x487cf162; WORD $0x225d // vminps (%rdx), %zmm0, %zmm4
-	QUAD $0xd1980d18487df262; WORD $0x0000 // vbroadcastss .LCPI39_1(%rip), %zmm1
-	QUAD $0xd2461518487df262; WORD $0x0000 // vbroadcastss .LCPI39_2(%rip), %zmm2
-	QUAD $0xd1f01d18487df262; WORD $0x0000 // vbroadcastss .LCPI39_3(%rip), %zmm3
+	QUAD $0xbbd80d18487df262; WORD $0x0000 // vbroadcastss .LCPI39_1(%rip), %zmm1
+	QUAD $0xbc861518487df262; WORD $0x0000 // vbroadcastss .LCPI39_2(%rip), %zmm2
+	QUAD $0xbc301d18487df262; WORD $0x0000 // vbroadcastss .LCPI39_3(%rip), %zmm3
 	LONG $0x4874f162; WORD $0xe45f // vmaxps %zmm4, %zmm1, %zmm4
 	LONG $0x487cf162; WORD $0xfb28 // vmovaps %zmm3, %zmm7
 	LONG $0x485df262; WORD $0xfaa8 // vfmadd213ps %zmm2, %zmm4, %zmm7
 	LONG $0x486c7162; WORD $0xc75c // vsubps %zmm7, %zmm2, %zmm8
 	LONG $0x48657262; WORD $0xc4b8 // vfmadd231ps %zmm4, %zmm3, %zmm8
 	LONG $0x483c5162; WORD $0xc859 // vmulps %zmm8, %zmm8, %zmm9
-	QUAD $0xd14e2518487df262; WORD $0x0000 // vbroadcastss .LCPI39_4(%rip), %zmm4
-	QUAD $0xd2302d18487df262; WORD $0x0000 // vbroadcastss .LCPI39_5(%rip), %zmm5
-	QUAD $0xd20a3518487df262; WORD $0x0000 // vbroadcastss .LCPI39_6(%rip), %zmm6
+	QUAD $0xbb8e2518487df262; WORD $0x0000 // vbroadcastss .LCPI39_4(%rip), %zmm4
+	QUAD $0xbc702d18487df262; WORD $0x0000 // vbroadcastss .LCPI39_5(%rip), %zmm5
+	QUAD $0xbc4a3518487df262; WORD $0x0000 // vbroadcastss .LCPI39_6(%rip), %zmm6
 	LONG $0x48347162; WORD $0xd458 // vaddps %zmm4, %zmm9, %zmm10
 	LONG $0x484d7262; WORD $0xcda8 // vfmadd213ps %zmm5, %zmm6, %zmm9
 	LONG $0x487c5162; WORD $0xda28 // vmovaps %zmm10, %zmm11
@@ -2680,7 +2680,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf748; BYTE $0xd8 // negq %rax
 	LONG $0x0003b841; WORD $0x0000 // movl $3, %r8d
 	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
-	QUAD $0xd0001518487d7262; WORD $0x0000 // vbroadcastss .LCPI39_7(%rip), %zmm10
+	QUAD $0xba401518487d7262; WORD $0x0000 // vbroadcastss .LCPI39_7(%rip), %zmm10
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
 	// .LBB39_2:
 	LONG $0x487c3162; WORD $0x2c28; BYTE $0x0a // vmovaps (%rdx,%r9), %zmm13
@@ -2736,23 +2736,23 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
 	WORD $0xff31 // xorl %edi, %edi
-	QUAD $0xcffa0518487df262; WORD $0x0000 // vbroadcastss .LCPI40_0(%rip), %zmm0
-	QUAD $0xcef40d18487df262; WORD $0x0000 // vbroadcastss .LCPI40_1(%rip), %zmm1
-	QUAD $0xcf121518487df262; WORD $0x0000 // vbroadcastss .LCPI40_2(%rip), %zmm2
-	QUAD $0xcf1c1d18487df262; WORD $0x0000 // vbroadcastss .LCPI40_3(%rip), %zmm3
-	QUAD $0xcfb22518487df262; WORD $0x0000 // vbroadcastss .LCPI40_4(%rip), %zmm4
-	QUAD $0xcfec2d18487df262; WORD $0x0000 // vbroadcastss .LCPI40_5(%rip), %zmm5
-	QUAD $0xcede3518487df262; WORD $0x0000 // vbroadcastss .LCPI40_6(%rip), %zmm6
-	QUAD $0xcfa03d18487df262; WORD $0x0000 // vbroadcastss .LCPI40_7(%rip), %zmm7
-	QUAD $0xcf360518487d7262; WORD $0x0000 // vbroadcastss .LCPI40_8(%rip), %zmm8
-	QUAD $0xcf440d18487d7262; WORD $0x0000 // vbroadcastss .LCPI40_9(%rip), %zmm9
-	QUAD $0xcebe1518487d7262; WORD $0x0000 // vbroadcastss .LCPI40_10(%rip), %zmm10
-	QUAD $0xcf2c1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI40_11(%rip), %zmm11
-	QUAD $0xced62518487d7262; WORD $0x0000 // vbroadcastss .LCPI40_12(%rip), %zmm12
-	QUAD $0xce742d58487d7262; WORD $0x0000 // vpbroadcastd .LCPI40_13(%rip), %zmm13
-	QUAD $0xce9e3518487d7262; WORD $0x0000 // vbroadcastss .LCPI40_14(%rip), %zmm14
-	QUAD $0xcec83d18487d7262; WORD $0x0000 // vbroadcastss .LCPI40_15(%rip), %zmm15
-	QUAD $0xcee20558487de262; WORD $0x0000 // vpbroadcastd .LCPI40_16(%rip), %zmm16
+	QUAD $0xba3a0518487df262; WORD $0x0000 // vbroadcastss .LCPI40_0(%rip), %zmm0
+	QUAD $0xb9340d18487df262; WORD $0x0000 // vbroadcastss .LCPI40_1(%rip), %zmm1
+	QUAD $0xb9521518487df262; WORD $0x0000 // vbroadcastss .LCPI40_2(%rip), %zmm2
+	QUAD $0xb95c1d18487df262; WORD $0x0000 // vbroadcastss .LCPI40_3(%rip), %zmm3
+	QUAD $0xb9f22518487df262; WORD $0x0000 // vbroadcastss .LCPI40_4(%rip), %zmm4
+	QUAD $0xba2c2d18487df262; WORD $0x0000 // vbroadcastss .LCPI40_5(%rip), %zmm5
+	QUAD $0xb91e3518487df262; WORD $0x0000 // vbroadcastss .LCPI40_6(%rip), %zmm6
+	QUAD $0xb9e03d18487df262; WORD $0x0000 // vbroadcastss .LCPI40_7(%rip), %zmm7
+	QUAD $0xb9760518487d7262; WORD $0x0000 // vbroadcastss .LCPI40_8(%rip), %zmm8
+	QUAD $0xb9840d18487d7262; WORD $0x0000 // vbroadcastss .LCPI40_9(%rip), %zmm9
+	QUAD $0xb8fe1518487d7262; WORD $0x0000 // vbroadcastss .LCPI40_10(%rip), %zmm10
+	QUAD $0xb96c1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI40_11(%rip), %zmm11
+	QUAD $0xb9162518487d7262; WORD $0x0000 // vbroadcastss .LCPI40_12(%rip), %zmm12
+	QUAD $0xb8b42d58487d7262; WORD $0x0000 // vpbroadcastd .LCPI40_13(%rip), %zmm13
+	QUAD $0xb8de3518487d7262; WORD $0x0000 // vbroadcastss .LCPI40_14(%rip), %zmm14
+	QUAD $0xb9083d18487d7262; WORD $0x0000 // vbroadcastss .LCPI40_15(%rip), %zmm15
+	QUAD $0xb9220558487de262; WORD $0x0000 // vpbroadcastd .LCPI40_16(%rip), %zmm16
 	WORD $0x9066 // nothing, up to a multiple of 16
 	// .LBB40_2:
 	LONG $0x487ce162; WORD $0x0c28; BYTE $0x3a // vmovaps (%rdx,%rdi), %zmm17
@@ -2803,27 +2803,27 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
 	WORD $0xff31 // xorl %edi, %edi
-	QUAD $0xcee2051948fdf262; WORD $0x0000 // vbroadcastsd .LCPI41_0(%rip), %zmm0
-	QUAD $0xcea80d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI41_1(%rip), %zmm1
-	QUAD $0xce8e151948fdf262; WORD $0x0000 // vbroadcastsd .LCPI41_2(%rip), %zmm2
-	QUAD $0xceac1d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI41_3(%rip), %zmm3
-	QUAD $0xcd722518487df262; WORD $0x0000 // vbroadcastss .LCPI41_4(%rip), %zmm4
-	QUAD $0xcd342d18487df262; WORD $0x0000 // vbroadcastss .LCPI41_5(%rip), %zmm5
-	QUAD $0xce86351948fdf262; WORD $0x0000 // vbroadcastsd .LCPI41_6(%rip), %zmm6
-	QUAD $0xce743d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI41_7(%rip), %zmm7
-	QUAD $0xce220518487d7262; WORD $0x0000 // vbroadcastss .LCPI41_8(%rip), %zmm8
-	QUAD $0xcd240d18487d7262; WORD $0x0000 // vbroadcastss .LCPI41_9(%rip), %zmm9
-	QUAD $0xcde21518487d7262; WORD $0x0000 // vbroadcastss .LCPI41_10(%rip), %zmm10
-	QUAD $0xcd481d18487d7262; WORD $0x0000 // vbroadcastss .LCPI41_11(%rip), %zmm11
-	QUAD $0xce0e2518487d7262; WORD $0x0000 // vbroadcastss .LCPI41_12(%rip), %zmm12
-	QUAD $0xcdd82d18487d7262; WORD $0x0000 // vbroadcastss .LCPI41_13(%rip), %zmm13
-	QUAD $0xcdea3518487d7262; WORD $0x0000 // vbroadcastss .LCPI41_14(%rip), %zmm14
-	QUAD $0xcd443d18487d7262; WORD $0x0000 // vbroadcastss .LCPI41_15(%rip), %zmm15
-	QUAD $0xcd760518487de262; WORD $0x0000 // vbroadcastss .LCPI41_16(%rip), %zmm16
+	QUAD $0xb932051948fdf262; WORD $0x0000 // vbroadcastsd .LCPI41_0(%rip), %zmm0
+	QUAD $0xb8e80d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI41_1(%rip), %zmm1
+	QUAD $0xb8ce151948fdf262; WORD $0x0000 // vbroadcastsd .LCPI41_2(%rip), %zmm2
+	QUAD $0xb8fc1d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI41_3(%rip), %zmm3
+	QUAD $0xb7b22518487df262; WORD $0x0000 // vbroadcastss .LCPI41_4(%rip), %zmm4
+	QUAD $0xb7742d18487df262; WORD $0x0000 // vbroadcastss .LCPI41_5(%rip), %zmm5
+	QUAD $0xb8d6351948fdf262; WORD $0x0000 // vbroadcastsd .LCPI41_6(%rip), %zmm6
+	QUAD $0xb8b43d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI41_7(%rip), %zmm7
+	QUAD $0xb8620518487d7262; WORD $0x0000 // vbroadcastss .LCPI41_8(%rip), %zmm8
+	QUAD $0xb7640d18487d7262; WORD $0x0000 // vbroadcastss .LCPI41_9(%rip), %zmm9
+	QUAD $0xb8221518487d7262; WORD $0x0000 // vbroadcastss .LCPI41_10(%rip), %zmm10
+	QUAD $0xb7881d18487d7262; WORD $0x0000 // vbroadcastss .LCPI41_11(%rip), %zmm11
+	QUAD $0xb84e2518487d7262; WORD $0x0000 // vbroadcastss .LCPI41_12(%rip), %zmm12
+	QUAD $0xb8182d18487d7262; WORD $0x0000 // vbroadcastss .LCPI41_13(%rip), %zmm13
+	QUAD $0xb82a3518487d7262; WORD $0x0000 // vbroadcastss .LCPI41_14(%rip), %zmm14
+	QUAD $0xb7843d18487d7262; WORD $0x0000 // vbroadcastss .LCPI41_15(%rip), %zmm15
+	QUAD $0xb7b60518487de262; WORD $0x0000 // vbroadcastss .LCPI41_16(%rip), %zmm16
 	LONG $0x0075a162; WORD $0xc9ef // vpxord %xmm17, %xmm17, %xmm17
 	LONG $0x406da362; WORD $0xd225; BYTE $0xff // vpternlogd $255, %zmm18, %zmm18, %zmm18
-	QUAD $0xcd3b1d58487de262; WORD $0x0000 // vpbroadcastd .LCPI41_17(%rip), %zmm19
-	QUAD $0xcd0d2558487de262; WORD $0x0000 // vpbroadcastd .LCPI41_18(%rip), %zmm20
+	QUAD $0xb77b1d58487de262; WORD $0x0000 // vpbroadcastd .LCPI41_17(%rip), %zmm19
+	QUAD $0xb74d2558487de262; WORD $0x0000 // vpbroadcastd .LCPI41_18(%rip), %zmm20
 	BYTE $0x90 // nothing, up to a multiple of 16
 	// .LBB41_2:
 	QUAD $0x013a6c5a487ce162 // vcvtps2pd 32(%rdx,%rdi), %zmm21
@@ -2900,59 +2900,59 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
-	QUAD $0xcb4c1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI42_5(%rip), %zmm11
-	QUAD $0xcc263d18487df262; WORD $0x0000 // vbroadcastss .LCPI42_7(%rip), %zmm7
-	QUAD $0xcb500518487d7262; WORD $0x0000 // vbroadcastss .LCPI42_8(%rip), %zmm8
-	QUAD $0xcb5e3518487d7262; WORD $0x0000 // vbroadcastss .LCPI42_14(%rip), %zmm14
-	QUAD $0xcae03d18487d7262; WORD $0x0000 // vbroadcastss .LCPI42_15(%rip), %zmm15
+	QUAD $0xb58c1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI42_5(%rip), %zmm11
+	QUAD $0xb6663d18487df262; WORD $0x0000 // vbroadcastss .LCPI42_7(%rip), %zmm7
+	QUAD $0xb5900518487d7262; WORD $0x0000 // vbroadcastss .LCPI42_8(%rip), %zmm8
+	QUAD $0xb59e3518487d7262; WORD $0x0000 // vbroadcastss .LCPI42_14(%rip), %zmm14
+	QUAD $0xb5203d18487d7262; WORD $0x0000 // vbroadcastss .LCPI42_15(%rip), %zmm15
 	WORD $0xff31 // xorl %edi, %edi
 	LONG $0x0074a162; WORD $0xc957 // vxorps %xmm17, %xmm17, %xmm17
-	QUAD $0xcaf61d18487de262; WORD $0x0000 // vbroadcastss .LCPI42_18(%rip), %zmm19
-	QUAD $0xcab02558487de262; WORD $0x0000 // vpbroadcastd .LCPI42_19(%rip), %zmm20
-	QUAD $0xcab22d18487de262; WORD $0x0000 // vbroadcastss .LCPI42_20(%rip), %zmm21
-	QUAD $0xcaa03558487de262; WORD $0x0000 // vpbroadcastd .LCPI42_21(%rip), %zmm22
-	QUAD $0xcac63d58487de262; WORD $0x0000 // vpbroadcastd .LCPI42_22(%rip), %zmm23
-	QUAD $0xcad00518487d6262; WORD $0x0000 // vbroadcastss .LCPI42_23(%rip), %zmm24
-	QUAD $0xcb8e0d18487d6262; WORD $0x0000 // vbroadcastss .LCPI42_24(%rip), %zmm25
-	QUAD $0xcac01518487d6262; WORD $0x0000 // vbroadcastss .LCPI42_25(%rip), %zmm26
-	QUAD $0xca721d18487d6262; WORD $0x0000 // vbroadcastss .LCPI42_26(%rip), %zmm27
-	QUAD $0xcabc2518487d6262; WORD $0x0000 // vbroadcastss .LCPI42_27(%rip), %zmm28
-	QUAD $0xcaa62d18487d6262; WORD $0x0000 // vbroadcastss .LCPI42_28(%rip), %zmm29
-	QUAD $0xcb0c3518487d6262; WORD $0x0000 // vbroadcastss .LCPI42_29(%rip), %zmm30
-	QUAD $0xcac63d18487d6262; WORD $0x0000 // vbroadcastss .LCPI42_30(%rip), %zmm31
-	QUAD $0xca500518487df262; WORD $0x0000 // vbroadcastss .LCPI42_31(%rip), %zmm0
-	QUAD $0xcb6e0d18487df262; WORD $0x0000 // vbroadcastss .LCPI42_32(%rip), %zmm1
-	QUAD $0xcad41d18487df262; WORD $0x0000 // vbroadcastss .LCPI42_33(%rip), %zmm3
-	QUAD $0xca421518487df262; WORD $0x0000 // vbroadcastss .LCPI42_34(%rip), %zmm2
-	QUAD $0xcb542518487df262; WORD $0x0000 // vbroadcastss .LCPI42_35(%rip), %zmm4
+	QUAD $0xb5361d18487de262; WORD $0x0000 // vbroadcastss .LCPI42_18(%rip), %zmm19
+	QUAD $0xb4f02558487de262; WORD $0x0000 // vpbroadcastd .LCPI42_19(%rip), %zmm20
+	QUAD $0xb4f22d18487de262; WORD $0x0000 // vbroadcastss .LCPI42_20(%rip), %zmm21
+	QUAD $0xb4e03558487de262; WORD $0x0000 // vpbroadcastd .LCPI42_21(%rip), %zmm22
+	QUAD $0xb5063d58487de262; WORD $0x0000 // vpbroadcastd .LCPI42_22(%rip), %zmm23
+	QUAD $0xb5100518487d6262; WORD $0x0000 // vbroadcastss .LCPI42_23(%rip), %zmm24
+	QUAD $0xb5ce0d18487d6262; WORD $0x0000 // vbroadcastss .LCPI42_24(%rip), %zmm25
+	QUAD $0xb5001518487d6262; WORD $0x0000 // vbroadcastss .LCPI42_25(%rip), %zmm26
+	QUAD $0xb4b21d18487d6262; WORD $0x0000 // vbroadcastss .LCPI42_26(%rip), %zmm27
+	QUAD $0xb4fc2518487d6262; WORD $0x0000 // vbroadcastss .LCPI42_27(%rip), %zmm28
+	QUAD $0xb4e62d18487d6262; WORD $0x0000 // vbroadcastss .LCPI42_28(%rip), %zmm29
+	QUAD $0xb54c3518487d6262; WORD $0x0000 // vbroadcastss .LCPI42_29(%rip), %zmm30
+	QUAD $0xb5063d18487d6262; WORD $0x0000 // vbroadcastss .LCPI42_30(%rip), %zmm31
+	QUAD $0xb4900518487df262; WORD $0x0000 // vbroadcastss .LCPI42_31(%rip), %zmm0
+	QUAD $0xb5ae0d18487df262; WORD $0x0000 // vbroadcastss .LCPI42_32(%rip), %zmm1
+	QUAD $0xb5141d18487df262; WORD $0x0000 // vbroadcastss .LCPI42_33(%rip), %zmm3
+	QUAD $0xb4821518487df262; WORD $0x0000 // vbroadcastss .LCPI42_34(%rip), %zmm2
+	QUAD $0xb5942518487df262; WORD $0x0000 // vbroadcastss .LCPI42_35(%rip), %zmm4
 	// .LBB42_2:
 	LONG $0x487cf162; WORD $0x3428; BYTE $0x3a // vmovaps (%rdx,%rdi), %zmm6
-	QUAD $0xcb170d54584c7162; WORD $0x0000 // vandps .LCPI42_0(%rip){1to16}, %zmm6, %zmm9
-	QUAD $0xcad00dc25834f162; WORD $0x0000; BYTE $0x0a // vcmpngtps .LCPI42_1(%rip){1to16}, %zmm9, %k1
-	QUAD $0xcac21518487d7262; WORD $0x0000 // vbroadcastss .LCPI42_2(%rip), %zmm10
-	QUAD $0xca801556594c7162; WORD $0x0000 // vorps .LCPI42_3(%rip){1to16}, %zmm6, %zmm10 {%k1}
-	QUAD $0xcac62d18487df262; WORD $0x0000 // vbroadcastss .LCPI42_4(%rip), %zmm5
+	QUAD $0xb5570d54584c7162; WORD $0x0000 // vandps .LCPI42_0(%rip){1to16}, %zmm6, %zmm9
+	QUAD $0xb5100dc25834f162; WORD $0x0000; BYTE $0x0a // vcmpngtps .LCPI42_1(%rip){1to16}, %zmm9, %k1
+	QUAD $0xb5021518487d7262; WORD $0x0000 // vbroadcastss .LCPI42_2(%rip), %zmm10
+	QUAD $0xb4c01556594c7162; WORD $0x0000 // vorps .LCPI42_3(%rip){1to16}, %zmm6, %zmm10 {%k1}
+	QUAD $0xb5062d18487df262; WORD $0x0000 // vbroadcastss .LCPI42_4(%rip), %zmm5
 	LONG $0x48545162; WORD $0xd25d // vminps %zmm10, %zmm5, %zmm10
 	LONG $0x487cd162; WORD $0xeb28 // vmovaps %zmm11, %zmm5
-	QUAD $0xcab82dba582df262; WORD $0x0000 // vfmsub231ps .LCPI42_6(%rip){1to16}, %zmm10, %zmm5
+	QUAD $0xb4f82dba582df262; WORD $0x0000 // vfmsub231ps .LCPI42_6(%rip){1to16}, %zmm10, %zmm5
 	LONG $0x48545162; WORD $0xe358 // vaddps %zmm11, %zmm5, %zmm12
 	LONG $0x481d7262; WORD $0xd7b8 // vfmadd231ps %zmm7, %zmm12, %zmm10
 	LONG $0x483d5262; WORD $0xd4bc // vfnmadd231ps %zmm12, %zmm8, %zmm10
-	QUAD $0xcaa82518487d7262; WORD $0x0000 // vbroadcastss .LCPI42_9(%rip), %zmm12
-	QUAD $0xca3e25a8582d7262; WORD $0x0000 // vfmadd213ps .LCPI42_10(%rip){1to16}, %zmm10, %zmm12
-	QUAD $0xca4c25a8582d7262; WORD $0x0000 // vfmadd213ps .LCPI42_11(%rip){1to16}, %zmm10, %zmm12
-	QUAD $0xc9c625a8582d7262; WORD $0x0000 // vfmadd213ps .LCPI42_12(%rip){1to16}, %zmm10, %zmm12
-	QUAD $0xca3425a8582d7262; WORD $0x0000 // vfmadd213ps .LCPI42_13(%rip){1to16}, %zmm10, %zmm12
+	QUAD $0xb4e82518487d7262; WORD $0x0000 // vbroadcastss .LCPI42_9(%rip), %zmm12
+	QUAD $0xb47e25a8582d7262; WORD $0x0000 // vfmadd213ps .LCPI42_10(%rip){1to16}, %zmm10, %zmm12
+	QUAD $0xb48c25a8582d7262; WORD $0x0000 // vfmadd213ps .LCPI42_11(%rip){1to16}, %zmm10, %zmm12
+	QUAD $0xb40625a8582d7262; WORD $0x0000 // vfmadd213ps .LCPI42_12(%rip){1to16}, %zmm10, %zmm12
+	QUAD $0xb47425a8582d7262; WORD $0x0000 // vfmadd213ps .LCPI42_13(%rip){1to16}, %zmm10, %zmm12
 	LONG $0x482d5262; WORD $0xe6aa // vfmsub213ps %zmm14, %zmm10, %zmm12
 	LONG $0x482c5162; WORD $0xea59 // vmulps %zmm10, %zmm10, %zmm13
 	LONG $0x481d5262; WORD $0xeaa8 // vfmadd213ps %zmm10, %zmm12, %zmm13
 	LONG $0x48145162; WORD $0xd758 // vaddps %zmm15, %zmm13, %zmm10
 	LONG $0x4855f162; WORD $0xf572; BYTE $0x17 // vpslld $23, %zmm5, %zmm5
 	LONG $0x4855d162; WORD $0xeafe // vpaddd %zmm10, %zmm5, %zmm5
-	QUAD $0xca000dc25834f162; WORD $0x0000; BYTE $0x0a // vcmpngtps .LCPI42_16(%rip){1to16}, %zmm9, %k1
+	QUAD $0xb4400dc25834f162; WORD $0x0000; BYTE $0x0a // vcmpngtps .LCPI42_16(%rip){1to16}, %zmm9, %k1
 	LONG $0xc97c7162; WORD $0xd528 // vmovaps %zmm5, %zmm10 {%k1} {z}
 	LONG $0x482c5162; WORD $0xcf58 // vaddps %zmm15, %zmm10, %zmm9
-	QUAD $0xca510dc25834f162; WORD $0x0000; BYTE $0x01 // vcmpltps .LCPI42_17(%rip){1to16}, %zmm9, %k1
+	QUAD $0xb4910dc25834f162; WORD $0x0000; BYTE $0x01 // vcmpltps .LCPI42_17(%rip){1to16}, %zmm9, %k1
 	LONG $0x487cd162; WORD $0xe928 // vmovaps %zmm9, %zmm5
 	LONG $0x4934b162; WORD $0xeb59 // vmulps %zmm19, %zmm9, %zmm5 {%k1}
 	LONG $0x4855b162; WORD $0xecfe // vpaddd %zmm20, %zmm5, %zmm5
@@ -3018,27 +3018,27 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
 	WORD $0xff31 // xorl %edi, %edi
-	QUAD $0xc8b20518487df262; WORD $0x0000 // vbroadcastss .LCPI43_0(%rip), %zmm0
-	QUAD $0xc7dc0d18487df262; WORD $0x0000 // vbroadcastss .LCPI43_1(%rip), %zmm1
-	QUAD $0xc8561518487df262; WORD $0x0000 // vbroadcastss .LCPI43_2(%rip), %zmm2
-	QUAD $0xc8cc1d18487df262; WORD $0x0000 // vbroadcastss .LCPI43_3(%rip), %zmm3
-	QUAD $0xc7c62518487df262; WORD $0x0000 // vbroadcastss .LCPI43_4(%rip), %zmm4
-	QUAD $0xc7e42d18487df262; WORD $0x0000 // vbroadcastss .LCPI43_5(%rip), %zmm5
-	QUAD $0xc7ee3518487df262; WORD $0x0000 // vbroadcastss .LCPI43_6(%rip), %zmm6
-	QUAD $0xc8843d18487df262; WORD $0x0000 // vbroadcastss .LCPI43_7(%rip), %zmm7
-	QUAD $0xc8be0518487d7262; WORD $0x0000 // vbroadcastss .LCPI43_8(%rip), %zmm8
-	QUAD $0xc7b00d18487d7262; WORD $0x0000 // vbroadcastss .LCPI43_9(%rip), %zmm9
-	QUAD $0xc8721518487d7262; WORD $0x0000 // vbroadcastss .LCPI43_10(%rip), %zmm10
-	QUAD $0xc8081d18487d7262; WORD $0x0000 // vbroadcastss .LCPI43_11(%rip), %zmm11
-	QUAD $0xc8162518487d7262; WORD $0x0000 // vbroadcastss .LCPI43_12(%rip), %zmm12
-	QUAD $0xc7902d18487d7262; WORD $0x0000 // vbroadcastss .LCPI43_13(%rip), %zmm13
-	QUAD $0xc7fe3518487d7262; WORD $0x0000 // vbroadcastss .LCPI43_14(%rip), %zmm14
-	QUAD $0xc7a83d18487d7262; WORD $0x0000 // vbroadcastss .LCPI43_15(%rip), %zmm15
-	QUAD $0xc7460558487de262; WORD $0x0000 // vpbroadcastd .LCPI43_1(%rip), %zmm16
-	QUAD $0xc7700d18487de262; WORD $0x0000 // vbroadcastss .LCPI43_16(%rip), %zmm17
-	QUAD $0xc79a1518487de262; WORD $0x0000 // vbroadcastss .LCPI43_17(%rip), %zmm18
-	QUAD $0xc7b41d58487de262; WORD $0x0000 // vpbroadcastd .LCPI43_18(%rip), %zmm19
-	QUAD $0xc7a62518487de262; WORD $0x0000 // vbroadcastss .LCPI43_19(%rip), %zmm20
+	QUAD $0xb2f20518487df262; WORD $0x0000 // vbroadcastss .LCPI43_0(%rip), %zmm0
+	QUAD $0xb21c0d18487df262; WORD $0x0000 // vbroadcastss .LCPI43_1(%rip), %zmm1
+	QUAD $0xb2961518487df262; WORD $0x0000 // vbroadcastss .LCPI43_2(%rip), %zmm2
+	QUAD $0xb30c1d18487df262; WORD $0x0000 // vbroadcastss .LCPI43_3(%rip), %zmm3
+	QUAD $0xb2062518487df262; WORD $0x0000 // vbroadcastss .LCPI43_4(%rip), %zmm4
+	QUAD $0xb2242d18487df262; WORD $0x0000 // vbroadcastss .LCPI43_5(%rip), %zmm5
+	QUAD $0xb22e3518487df262; WORD $0x0000 // vbroadcastss .LCPI43_6(%rip), %zmm6
+	QUAD $0xb2c43d18487df262; WORD $0x0000 // vbroadcastss .LCPI43_7(%rip), %zmm7
+	QUAD $0xb2fe0518487d7262; WORD $0x0000 // vbroadcastss .LCPI43_8(%rip), %zmm8
+	QUAD $0xb1f00d18487d7262; WORD $0x0000 // vbroadcastss .LCPI43_9(%rip), %zmm9
+	QUAD $0xb2b21518487d7262; WORD $0x0000 // vbroadcastss .LCPI43_10(%rip), %zmm10
+	QUAD $0xb2481d18487d7262; WORD $0x0000 // vbroadcastss .LCPI43_11(%rip), %zmm11
+	QUAD $0xb2562518487d7262; WORD $0x0000 // vbroadcastss .LCPI43_12(%rip), %zmm12
+	QUAD $0xb1d02d18487d7262; WORD $0x0000 // vbroadcastss .LCPI43_13(%rip), %zmm13
+	QUAD $0xb23e3518487d7262; WORD $0x0000 // vbroadcastss .LCPI43_14(%rip), %zmm14
+	QUAD $0xb1e83d18487d7262; WORD $0x0000 // vbroadcastss .LCPI43_15(%rip), %zmm15
+	QUAD $0xb1860558487de262; WORD $0x0000 // vpbroadcastd .LCPI43_1(%rip), %zmm16
+	QUAD $0xb1b00d18487de262; WORD $0x0000 // vbroadcastss .LCPI43_16(%rip), %zmm17
+	QUAD $0xb1da1518487de262; WORD $0x0000 // vbroadcastss .LCPI43_17(%rip), %zmm18
+	QUAD $0xb1f41d58487de262; WORD $0x0000 // vpbroadcastd .LCPI43_18(%rip), %zmm19
+	QUAD $0xb1e62518487de262; WORD $0x0000 // vbroadcastss .LCPI43_19(%rip), %zmm20
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB43_2:
 	LONG $0x487ce162; WORD $0x2c28; BYTE $0x3a // vmovaps (%rdx,%rdi), %zmm21
@@ -3099,557 +3099,1143 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x5541 // pushq %r13
 	WORD $0x5441 // pushq %r12
 	BYTE $0x53 // pushq %rbx
-	LONG $0x08ec8148; WORD $0x0001; BYTE $0x00 // subq $264, %rsp
-	LONG $0x38476348 // movslq 56(%rdi), %rax
-	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	WORD $0x177e // jle .LBB44_1
-	LONG $0x304f8b48 // movq 48(%rdi), %rcx
+	LONG $0x38ec8148; WORD $0x0001; BYTE $0x00 // subq $312, %rsp
+	WORD $0x8949; BYTE $0xfd // movq %rdi, %r13
+	LONG $0x003c7f83 // cmpl $0, 60(%rdi)
+	WORD $0x478b; BYTE $0x38 // movl 56(%rdi), %eax
+	LONG $0xd07d8948 // movq %rdi, -48(%rbp)
+	WORD $0x1b74 // je .LBB44_52
+	WORD $0xc085 // testl %eax, %eax
+	WORD $0x397e // jle .LBB44_2
+	LONG $0x304d8b49 // movq 48(%r13), %rcx
 	LONG $0xf1af0f48 // imulq %rcx, %rsi
 	WORD $0x2948; BYTE $0xf0 // subq %rsi, %rax
 	WORD $0x3948; BYTE $0xc8 // cmpq %rcx, %rax
 	WORD $0x8948; BYTE $0xca // movq %rcx, %rdx
 	LONG $0xc14d0f48 // cmovgeq %rcx, %rax
-	WORD $0x07eb // jmp .LBB44_3
-	// .LBB44_1:
-	LONG $0x30478b48 // movq 48(%rdi), %rax
+	WORD $0x29eb // jmp .LBB44_4
+	// .LBB44_52:
+	WORD $0xc085 // testl %eax, %eax
+	LONG $0x0c5e8e0f; WORD $0x0000 // jle .LBB44_53
+	LONG $0x304d8b49 // movq 48(%r13), %rcx
+	LONG $0xf1af0f48 // imulq %rcx, %rsi
+	WORD $0x2948; BYTE $0xf0 // subq %rsi, %rax
+	WORD $0x3948; BYTE $0xc8 // cmpq %rcx, %rax
+	WORD $0x8948; BYTE $0xca // movq %rcx, %rdx
+	LONG $0xc14d0f48 // cmovgeq %rcx, %rax
+	LONG $0x000c4be9; BYTE $0x00 // jmp .LBB44_55
+	// .LBB44_2:
+	LONG $0x30458b49 // movq 48(%r13), %rax
 	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
-	// .LBB44_3:
-	LONG $0xb8458948 // movq %rax, -72(%rbp)
-	LONG $0x28478b48 // movq 40(%rdi), %rax
-	LONG $0x60478b4c // movq 96(%rdi), %r8
-	LONG $0xff488d4c // leaq -1(%rax), %r9
+	// .LBB44_4:
+	LONG $0xb0458948 // movq %rax, -80(%rbp)
+	LONG $0x60758b49 // movq 96(%r13), %rsi
+	LONG $0x28458b49 // movq 40(%r13), %rax
+	LONG $0xff788d48 // leaq -1(%rax), %rdi
 	QUAD $0xfffffffe450c8d48 // leaq -2(,%rax,2), %rcx
 	LONG $0x490c8d48 // leaq (%rcx,%rcx,2), %rcx
-	WORD $0x894c; BYTE $0xc6 // movq %r8, %rsi
-	WORD $0x2949; BYTE $0xc8 // subq %rcx, %r8
-	LONG $0x2085894c; WORD $0xffff; BYTE $0xff // movq %r8, -224(%rbp)
-	LONG $0x05f88349 // cmpq $5, %r8
-	LONG $0xc84d0f4c // cmovgeq %rax, %r9
-	LONG $0xa84d894c // movq %r9, -88(%rbp)
-	LONG $0xc87d8948 // movq %rdi, -56(%rbp)
-	LONG $0x58478b48 // movq 88(%rdi), %rax
-	LONG $0x00858948; WORD $0xffff; BYTE $0xff // movq %rax, -256(%rbp)
+	LONG $0x18b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -232(%rbp)
+	WORD $0x2948; BYTE $0xce // subq %rcx, %rsi
+	LONG $0xd0b58948; WORD $0xfffe; BYTE $0xff // movq %rsi, -304(%rbp)
+	LONG $0x05fe8348 // cmpq $5, %rsi
+	LONG $0xf84d0f48 // cmovgeq %rax, %rdi
+	LONG $0xf8bd8948; WORD $0xfffe; BYTE $0xff // movq %rdi, -264(%rbp)
+	LONG $0x58458b49 // movq 88(%r13), %rax
+	LONG $0x30858948; WORD $0xffff; BYTE $0xff // movq %rax, -208(%rbp)
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x34ee8e0f; WORD $0x0000 // jle .LBB44_185
-	LONG $0xc84d8b48 // movq -56(%rbp), %rcx
-	LONG $0x20518b4c // movq 32(%rcx), %r10
-	LONG $0x18418b4c // movq 24(%rcx), %r8
-	LONG $0x08598b48 // movq 8(%rcx), %rbx
-	LONG $0x10498b4c // movq 16(%rcx), %r9
-	LONG $0xa87d8b48 // movq -88(%rbp), %rdi
-	QUAD $0x00000000fd048d48 // leaq (,%rdi,8), %rax
+	LONG $0x3fe68e0f; WORD $0x0000 // jle .LBB44_28
+	LONG $0x18758b49 // movq 24(%r13), %rsi
+	LONG $0x20458b49 // movq 32(%r13), %rax
+	LONG $0xb8458948 // movq %rax, -72(%rbp)
+	LONG $0x08458b49 // movq 8(%r13), %rax
+	LONG $0x70858948; WORD $0xffff; BYTE $0xff // movq %rax, -144(%rbp)
+	LONG $0x107d8b49 // movq 16(%r13), %rdi
+	LONG $0xf88d8b48; WORD $0xfffe; BYTE $0xff // movq -264(%rbp), %rcx
+	QUAD $0x00000000cd048d48 // leaq (,%rcx,8), %rax
+	LONG $0x40048d4c // leaq (%rax,%rax,2), %r8
+	LONG $0x2885894c; WORD $0xffff; BYTE $0xff // movq %r8, -216(%rbp)
+	WORD $0x0148; BYTE $0xc9 // addq %rcx, %rcx
+	LONG $0x49048d4c // leaq (%rcx,%rcx,2), %r8
+	LONG $0x2085894c; WORD $0xffff; BYTE $0xff // movq %r8, -224(%rbp)
+	WORD $0x8949; BYTE $0xd0 // movq %rdx, %r8
+	QUAD $0xffffff1885af0f4c // imulq -232(%rbp), %r8
+	LONG $0x490c8d4c // leaq (%rcx,%rcx,2), %r9
+	WORD $0xff49; BYTE $0xc1 // incq %r9
+	LONG $0xc08d894c; WORD $0xfffe; BYTE $0xff // movq %r9, -320(%rbp)
+	LONG $0x494c8d4c; BYTE $0x02 // leaq 2(%rcx,%rcx,2), %r9
+	LONG $0xa08d894c; WORD $0xfffe; BYTE $0xff // movq %r9, -352(%rbp)
+	LONG $0x490c8d48 // leaq (%rcx,%rcx,2), %rcx
+	LONG $0x03c18348 // addq $3, %rcx
+	LONG $0xa88d8948; WORD $0xfffe; BYTE $0xff // movq %rcx, -344(%rbp)
+	LONG $0x55af0f49; BYTE $0x50 // imulq 80(%r13), %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x38958948; WORD $0xffff; BYTE $0xff // movq %rdx, -200(%rbp)
+	LONG $0x400c8d48 // leaq (%rax,%rax,2), %rcx
+	LONG $0x04c18348 // addq $4, %rcx
+	LONG $0xc88d8948; WORD $0xfffe; BYTE $0xff // movq %rcx, -312(%rbp)
+	LONG $0x404c8d48; BYTE $0x0c // leaq 12(%rax,%rax,2), %rcx
+	LONG $0xb08d8948; WORD $0xfffe; BYTE $0xff // movq %rcx, -336(%rbp)
 	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
-	LONG $0x98458948 // movq %rax, -104(%rbp)
-	LONG $0x3f048d48 // leaq (%rdi,%rdi), %rax
-	LONG $0x403c8d48 // leaq (%rax,%rax,2), %rdi
-	LONG $0x60bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -160(%rbp)
-	LONG $0xf2af0f48 // imulq %rdx, %rsi
-	LONG $0x403c8d48 // leaq (%rax,%rax,2), %rdi
-	WORD $0xff48; BYTE $0xc7 // incq %rdi
-	LONG $0x68bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -152(%rbp)
-	LONG $0x407c8d48; BYTE $0x02 // leaq 2(%rax,%rax,2), %rdi
+	LONG $0x08c08348 // addq $8, %rax
+	LONG $0xb8858948; WORD $0xfffe; BYTE $0xff // movq %rax, -328(%rbp)
+	LONG $0x06e0c149 // shlq $6, %r8
+	LONG $0x0885894c; WORD $0xffff; BYTE $0xff // movq %r8, -248(%rbp)
+	LONG $0x68b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -152(%rbp)
+	LONG $0x40468d48 // leaq 64(%rsi), %rax
+	LONG $0x00858948; WORD $0xffff; BYTE $0xff // movq %rax, -256(%rbp)
+	LONG $0x10bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -240(%rbp)
+	LONG $0x40478d48 // leaq 64(%rdi), %rax
+	LONG $0xd8858948; WORD $0xfffe; BYTE $0xff // movq %rax, -296(%rbp)
+	QUAD $0x00ffffff4885c748; WORD $0x0000; BYTE $0x00 // movq $0, -184(%rbp)
+	WORD $0x4ceb // jmp .LBB44_6
+	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_27:
+	LONG $0x48958b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rdx
+	WORD $0xff48; BYTE $0xc2 // incq %rdx
+	LONG $0x38858b48; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %rax
+	LONG $0x10850148; WORD $0xffff; BYTE $0xff // addq %rax, -240(%rbp)
+	LONG $0x088d8b48; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %rcx
+	LONG $0x708d0148; WORD $0xffff; BYTE $0xff // addq %rcx, -144(%rbp)
+	LONG $0xd8850148; WORD $0xfffe; BYTE $0xff // addq %rax, -296(%rbp)
+	LONG $0x48958948; WORD $0xffff; BYTE $0xff // movq %rdx, -184(%rbp)
+	LONG $0x30953b48; WORD $0xffff; BYTE $0xff // cmpq -208(%rbp), %rdx
+	LONG $0x3ead840f; WORD $0x0000 // je .LBB44_28
+	// .LBB44_6:
+	QUAD $0x00fffffef8bd8348 // cmpq $0, -264(%rbp)
+	LONG $0x04918e0f; WORD $0x0000 // jle .LBB44_15
+	LONG $0x48858b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rax
+	QUAD $0xffffff1885af0f48 // imulq -232(%rbp), %rax
+	LONG $0x58858948; WORD $0xffff; BYTE $0xff // movq %rax, -168(%rbp)
+	LONG $0x000018b8; BYTE $0x00 // movl $24, %eax
+	LONG $0xf0858948; WORD $0xfffe; BYTE $0xff // movq %rax, -272(%rbp)
+	QUAD $0x00ffffff6085c748; WORD $0x0000; BYTE $0x00 // movq $0, -160(%rbp)
+	WORD $0x28eb // jmp .LBB44_8
+	WORD $0x9066 // nothing, up to a multiple of 16
+	// .LBB44_14:
+	LONG $0x608d8b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rcx
+	WORD $0xff48; BYTE $0xc1 // incq %rcx
+	QUAD $0x18fffffef0858348 // addq $24, -272(%rbp)
+	LONG $0x608d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -160(%rbp)
+	LONG $0xf88d3b48; WORD $0xfffe; BYTE $0xff // cmpq -264(%rbp), %rcx
+	LONG $0x043a840f; WORD $0x0000 // je .LBB44_15
+	// .LBB44_8:
+	LONG $0xb07d8348; BYTE $0x00 // cmpq $0, -80(%rbp)
+	WORD $0xd37e // jle .LBB44_14
+	LONG $0x304d8b49 // movq 48(%r13), %rcx
+	LONG $0x50458b49 // movq 80(%r13), %rax
+	LONG $0x60b58b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rsi
+	QUAD $0x00000000f5148d48 // leaq (,%rsi,8), %rdx
+	LONG $0x52148d48 // leaq (%rdx,%rdx,2), %rdx
+	LONG $0xc0558948 // movq %rdx, -64(%rbp)
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	LONG $0x68950348; WORD $0xffff; BYTE $0xff // addq -152(%rbp), %rdx
+	LONG $0xc8558948 // movq %rdx, -56(%rbp)
+	LONG $0x68758b4d // movq 104(%r13), %r14
+	LONG $0x36148d48 // leaq (%rsi,%rsi), %rdx
+	LONG $0x523c8d48 // leaq (%rdx,%rdx,2), %rdi
+	QUAD $0x0000000085348d48 // leaq (,%rax,4), %rsi
+	LONG $0x52048d4c // leaq (%rdx,%rdx,2), %r8
+	WORD $0xff49; BYTE $0xc0 // incq %r8
+	LONG $0xc1af0f4c // imulq %rcx, %r8
+	LONG $0x520c8d4c // leaq (%rdx,%rdx,2), %r9
+	LONG $0x02c18349 // addq $2, %r9
+	LONG $0xc9af0f4c // imulq %rcx, %r9
+	LONG $0x52148d4c // leaq (%rdx,%rdx,2), %r10
+	LONG $0x03c28349 // addq $3, %r10
+	LONG $0xd1af0f4c // imulq %rcx, %r10
+	LONG $0x521c8d4c // leaq (%rdx,%rdx,2), %r11
+	LONG $0x04c38349 // addq $4, %r11
+	LONG $0xd9af0f4c // imulq %rcx, %r11
+	LONG $0x52148d48 // leaq (%rdx,%rdx,2), %rdx
+	LONG $0x05c28348 // addq $5, %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0xcfaf0f48 // imulq %rdi, %rcx
+	LONG $0x58bd0348; WORD $0xffff; BYTE $0xff // addq -168(%rbp), %rdi
 	LONG $0x50bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -176(%rbp)
+	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
+	QUAD $0xfffffef0bdaf0f48 // imulq -272(%rbp), %rdi
+	LONG $0x00bd0348; WORD $0xffff; BYTE $0xff // addq -256(%rbp), %rdi
+	LONG $0xe8bd8948; WORD $0xfffe; BYTE $0xff // movq %rdi, -280(%rbp)
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0xe08d8948; WORD $0xfffe; BYTE $0xff // movq %rcx, -288(%rbp)
+	LONG $0x06e0c149 // shlq $6, %r8
+	LONG $0xa845894c // movq %r8, -88(%rbp)
+	LONG $0x06e1c149 // shlq $6, %r9
+	LONG $0x984d894c // movq %r9, -104(%rbp)
+	LONG $0x06e2c149 // shlq $6, %r10
+	LONG $0x8855894c // movq %r10, -120(%rbp)
+	LONG $0x06e3c149 // shlq $6, %r11
+	LONG $0x789d894c; WORD $0xffff; BYTE $0xff // movq %r11, -136(%rbp)
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x40958948; WORD $0xffff; BYTE $0xff // movq %rdx, -192(%rbp)
+	LONG $0x10a58b4c; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %r12
+	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
+	LONG $0x8075894c // movq %r14, -128(%rbp)
+	WORD $0x69eb // jmp .LBB44_10
+	WORD $0x9066 // nothing, up to a multiple of 16
+	// .LBB44_35:
+	LONG $0x90658b4c // movq -112(%rbp), %r12
+	LONG $0x70bd0348; WORD $0xffff; BYTE $0xff // addq -144(%rbp), %rdi
+	LONG $0xe08d8b48; WORD $0xfffe; BYTE $0xff // movq -288(%rbp), %rcx
+	LONG $0x487cf162; WORD $0x2429; BYTE $0x39 // vmovaps %zmm4, (%rcx,%rdi)
+	LONG $0xa84d8b48 // movq -88(%rbp), %rcx
+	LONG $0x487cf162; WORD $0x1c29; BYTE $0x39 // vmovaps %zmm3, (%rcx,%rdi)
+	LONG $0x984d8b48 // movq -104(%rbp), %rcx
+	LONG $0x487cf162; WORD $0x1429; BYTE $0x39 // vmovaps %zmm2, (%rcx,%rdi)
+	LONG $0x884d8b48 // movq -120(%rbp), %rcx
+	LONG $0x487cf162; WORD $0x0c29; BYTE $0x39 // vmovaps %zmm1, (%rcx,%rdi)
+	LONG $0x788d8b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rcx
+	LONG $0x487cf162; WORD $0x0429; BYTE $0x39 // vmovaps %zmm0, (%rcx,%rdi)
+	LONG $0x408d8b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rcx
+	LONG $0x487cf162; WORD $0x2c29; BYTE $0x39 // vmovaps %zmm5, (%rcx,%rdi)
+	WORD $0xff49; BYTE $0xc7 // incq %r15
+	LONG $0x40c48349 // addq $64, %r12
+	LONG $0xb07d3b4c // cmpq -80(%rbp), %r15
+	LONG $0xfe79840f; WORD $0xffff // je .LBB44_14
+	// .LBB44_10:
+	LONG $0xa07d894c // movq %r15, -96(%rbp)
+	WORD $0x894c; BYTE $0xff // movq %r15, %rdi
+	LONG $0xb84d8b48 // movq -72(%rbp), %rcx
+	LONG $0xc0558b48 // movq -64(%rbp), %rdx
+	LONG $0x487df262; WORD $0x2418; BYTE $0x11 // vbroadcastss (%rcx,%rdx), %zmm4
+	QUAD $0x01115c18487df262 // vbroadcastss 4(%rcx,%rdx), %zmm3
+	QUAD $0x02115418487df262 // vbroadcastss 8(%rcx,%rdx), %zmm2
+	QUAD $0x03114c18487df262 // vbroadcastss 12(%rcx,%rdx), %zmm1
+	QUAD $0x04114418487df262 // vbroadcastss 16(%rcx,%rdx), %zmm0
+	LONG $0x06e7c148 // shlq $6, %rdi
+	QUAD $0x05116c18487df262 // vbroadcastss 20(%rcx,%rdx), %zmm5
+	LONG $0x04f88348 // cmpq $4, %rax
+	LONG $0x9065894c // movq %r12, -112(%rbp)
+	WORD $0x1d7d // jge .LBB44_29
+	LONG $0x108d8b48; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %rcx
+	LONG $0x39248d4c // leaq (%rcx,%rdi), %r12
+	LONG $0xc8758b4c // movq -56(%rbp), %r14
+	WORD $0xd231 // xorl %edx, %edx
+	LONG $0x00013ee9; BYTE $0x00 // jmp .LBB44_12
+	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_29:
+	LONG $0x306d8b4d // movq 48(%r13), %r13
+	WORD $0x894d; BYTE $0xe8 // movq %r13, %r8
+	LONG $0x08e0c149 // shlq $8, %r8
+	WORD $0x894c; BYTE $0xeb // movq %r13, %rbx
+	LONG $0x06e3c148 // shlq $6, %rbx
+	LONG $0x5b0c8d4c // leaq (%rbx,%rbx,2), %r9
+	LONG $0x07e5c149 // shlq $7, %r13
+	LONG $0xe88d8b48; WORD $0xfffe; BYTE $0xff // movq -280(%rbp), %rcx
+	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
+	LONG $0xc8758b4c // movq -56(%rbp), %r14
+	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
+	// .LBB44_30:
+	LONG $0x487cd162; WORD $0x3428; BYTE $0x24 // vmovaps (%r12), %zmm6
+	LONG $0x584dd262; WORD $0x26b8 // vfmadd231ps (%r14){1to16}, %zmm6, %zmm4
+	LONG $0x36148d49 // leaq (%r14,%rsi), %rdx
+	LONG $0x584dd262; WORD $0x1cb8; BYTE $0x86 // vfmadd231ps (%r14,%rax,4){1to16}, %zmm6, %zmm3
+	WORD $0x0148; BYTE $0xf2 // addq %rsi, %rdx
+	LONG $0x584dd262; WORD $0x14b8; BYTE $0xc6 // vfmadd231ps (%r14,%rax,8){1to16}, %zmm6, %zmm2
+	LONG $0x323c8d4c // leaq (%rdx,%rsi), %r15
+	LONG $0x584df262; WORD $0x0cb8; BYTE $0x82 // vfmadd231ps (%rdx,%rax,4){1to16}, %zmm6, %zmm1
+	LONG $0x584df262; WORD $0x04b8; BYTE $0xc2 // vfmadd231ps (%rdx,%rax,8){1to16}, %zmm6, %zmm0
+	LONG $0x37148d4d // leaq (%r15,%rsi), %r10
+	LONG $0x584dd262; WORD $0x2cb8; BYTE $0x82 // vfmadd231ps (%r10,%rax,4){1to16}, %zmm6, %zmm5
+	LONG $0x487cd162; WORD $0x3428; BYTE $0x1c // vmovaps (%r12,%rbx), %zmm6
+	LONG $0x584dd262; WORD $0x66b8; BYTE $0x01 // vfmadd231ps 4(%r14){1to16}, %zmm6, %zmm4
+	QUAD $0x01865cb8584dd262 // vfmadd231ps 4(%r14,%rax,4){1to16}, %zmm6, %zmm3
+	QUAD $0x01c654b8584dd262 // vfmadd231ps 4(%r14,%rax,8){1to16}, %zmm6, %zmm2
+	QUAD $0x01824cb8584df262 // vfmadd231ps 4(%rdx,%rax,4){1to16}, %zmm6, %zmm1
+	QUAD $0x01c244b8584df262 // vfmadd231ps 4(%rdx,%rax,8){1to16}, %zmm6, %zmm0
+	QUAD $0x01c76cb8584dd262 // vfmadd231ps 4(%r15,%rax,8){1to16}, %zmm6, %zmm5
+	LONG $0x487c9162; WORD $0x3428; BYTE $0x2c // vmovaps (%r12,%r13), %zmm6
+	LONG $0x584dd262; WORD $0x66b8; BYTE $0x02 // vfmadd231ps 8(%r14){1to16}, %zmm6, %zmm4
+	QUAD $0x02865cb8584dd262 // vfmadd231ps 8(%r14,%rax,4){1to16}, %zmm6, %zmm3
+	QUAD $0x02c654b8584dd262 // vfmadd231ps 8(%r14,%rax,8){1to16}, %zmm6, %zmm2
+	QUAD $0x02824cb8584df262 // vfmadd231ps 8(%rdx,%rax,4){1to16}, %zmm6, %zmm1
+	QUAD $0x02c244b8584df262 // vfmadd231ps 8(%rdx,%rax,8){1to16}, %zmm6, %zmm0
+	LONG $0xc049180f // prefetcht0 -64(%rcx)
+	QUAD $0x02c76cb8584dd262 // vfmadd231ps 8(%r15,%rax,8){1to16}, %zmm6, %zmm5
+	LONG $0x487c9162; WORD $0x3428; BYTE $0x0c // vmovaps (%r12,%r9), %zmm6
+	LONG $0x584dd262; WORD $0x66b8; BYTE $0x03 // vfmadd231ps 12(%r14){1to16}, %zmm6, %zmm4
+	QUAD $0x03865cb8584dd262 // vfmadd231ps 12(%r14,%rax,4){1to16}, %zmm6, %zmm3
+	QUAD $0x03c654b8584dd262 // vfmadd231ps 12(%r14,%rax,8){1to16}, %zmm6, %zmm2
+	QUAD $0x03824cb8584df262 // vfmadd231ps 12(%rdx,%rax,4){1to16}, %zmm6, %zmm1
+	QUAD $0x03c244b8584df262 // vfmadd231ps 12(%rdx,%rax,8){1to16}, %zmm6, %zmm0
+	QUAD $0x03c76cb8584dd262 // vfmadd231ps 12(%r15,%rax,8){1to16}, %zmm6, %zmm5
+	WORD $0x180f; BYTE $0x09 // prefetcht0 (%rcx)
+	LONG $0x10c68349 // addq $16, %r14
+	LONG $0x04538d49 // leaq 4(%r11), %rdx
+	LONG $0x08c38349 // addq $8, %r11
+	LONG $0x60c18348 // addq $96, %rcx
+	WORD $0x014d; BYTE $0xc4 // addq %r8, %r12
+	WORD $0x3949; BYTE $0xc3 // cmpq %rax, %r11
+	WORD $0x8949; BYTE $0xd3 // movq %rdx, %r11
+	LONG $0xfef98e0f; WORD $0xffff // jle .LBB44_30
+	// .LBB44_12:
+	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
+	WORD $0x2948; BYTE $0xd1 // subq %rdx, %rcx
+	WORD $0x717e // jle .LBB44_13
+	LONG $0xd06d8b4c // movq -48(%rbp), %r13
+	LONG $0x30458b4d // movq 48(%r13), %r8
+	LONG $0x06e0c149 // shlq $6, %r8
+	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
+	LONG $0xa07d8b4c // movq -96(%rbp), %r15
+	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB44_32:
+	LONG $0x8e148d4b // leaq (%r14,%r9,4), %rdx
+	LONG $0x487cd162; WORD $0x3428; BYTE $0x24 // vmovaps (%r12), %zmm6
+	LONG $0x584d9262; WORD $0x24b8; BYTE $0x8e // vfmadd231ps (%r14,%r9,4){1to16}, %zmm6, %zmm4
+	LONG $0x584df262; WORD $0x1cb8; BYTE $0x16 // vfmadd231ps (%rsi,%rdx){1to16}, %zmm6, %zmm3
+	WORD $0x0148; BYTE $0xf2 // addq %rsi, %rdx
+	LONG $0x584df262; WORD $0x14b8; BYTE $0x16 // vfmadd231ps (%rsi,%rdx){1to16}, %zmm6, %zmm2
+	WORD $0x0148; BYTE $0xf2 // addq %rsi, %rdx
+	LONG $0x584df262; WORD $0x0cb8; BYTE $0x16 // vfmadd231ps (%rsi,%rdx){1to16}, %zmm6, %zmm1
+	WORD $0x0148; BYTE $0xf2 // addq %rsi, %rdx
+	LONG $0x584df262; WORD $0x04b8; BYTE $0x16 // vfmadd231ps (%rsi,%rdx){1to16}, %zmm6, %zmm0
+	WORD $0x0148; BYTE $0xf2 // addq %rsi, %rdx
+	LONG $0x584df262; WORD $0x2cb8; BYTE $0x16 // vfmadd231ps (%rsi,%rdx){1to16}, %zmm6, %zmm5
+	WORD $0xff49; BYTE $0xc1 // incq %r9
+	WORD $0x014d; BYTE $0xc4 // addq %r8, %r12
+	WORD $0x394c; BYTE $0xc9 // cmpq %r9, %rcx
+	WORD $0xb475 // jne .LBB44_32
+	WORD $0x0aeb // jmp .LBB44_33
+	WORD $0x9066 // nothing, up to a multiple of 16
+	// .LBB44_13:
+	LONG $0xd06d8b4c // movq -48(%rbp), %r13
+	LONG $0xa07d8b4c // movq -96(%rbp), %r15
+	// .LBB44_33:
+	LONG $0x80758b4c // movq -128(%rbp), %r14
+	WORD $0x854d; BYTE $0xf6 // testq %r14, %r14
+	LONG $0xfd6b840f; WORD $0xffff // je .LBB44_35
+	LONG $0x404d6349 // movslq 64(%r13), %rcx
+	LONG $0x509d8b4c; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %r11
+	WORD $0x894d; BYTE $0xd9 // movq %r11, %r9
+	LONG $0xc9af0f4c // imulq %rcx, %r9
+	WORD $0x014d; BYTE $0xf1 // addq %r14, %r9
+	LONG $0x4455634d // movslq 68(%r13), %r10
+	LONG $0xd7af0f4d // imulq %r15, %r10
+	LONG $0x11148d4b // leaq (%r9,%r10), %rdx
+	LONG $0x4845634d // movslq 72(%r13), %r8
+	LONG $0xd8af0f4d // imulq %r8, %r11
+	LONG $0x705d034d // addq 112(%r13), %r11
+	LONG $0x4c5d6349 // movslq 76(%r13), %rbx
+	LONG $0xdfaf0f49 // imulq %r15, %rbx
+	LONG $0x487c9162; WORD $0x3428; BYTE $0x0a // vmovaps (%r10,%r9), %zmm6
+	LONG $0x484db262; WORD $0x24a8; BYTE $0x1b // vfmadd213ps (%rbx,%r11), %zmm6, %zmm4
+	LONG $0x1b0c8d4d // leaq (%r11,%rbx), %r9
+	LONG $0x487cf162; WORD $0x3428; BYTE $0x11 // vmovaps (%rcx,%rdx), %zmm6
+	LONG $0x484d9262; WORD $0x1ca8; BYTE $0x08 // vfmadd213ps (%r8,%r9), %zmm6, %zmm3
+	LONG $0x487cf162; WORD $0x3428; BYTE $0x4a // vmovaps (%rdx,%rcx,2), %zmm6
+	LONG $0x484d9262; WORD $0x14a8; BYTE $0x41 // vfmadd213ps (%r9,%r8,2), %zmm6, %zmm2
+	LONG $0x49148d4c // leaq (%rcx,%rcx,2), %r10
+	LONG $0x487cb162; WORD $0x3428; BYTE $0x12 // vmovaps (%rdx,%r10), %zmm6
+	LONG $0x40148d4f // leaq (%r8,%r8,2), %r10
+	LONG $0x484d9262; WORD $0x0ca8; BYTE $0x11 // vfmadd213ps (%r9,%r10), %zmm6, %zmm1
+	LONG $0x487cf162; WORD $0x3428; BYTE $0x8a // vmovaps (%rdx,%rcx,4), %zmm6
+	LONG $0x484d9262; WORD $0x04a8; BYTE $0x81 // vfmadd213ps (%r9,%r8,4), %zmm6, %zmm0
+	LONG $0x890c8d48 // leaq (%rcx,%rcx,4), %rcx
+	LONG $0x487cf162; WORD $0x3428; BYTE $0x0a // vmovaps (%rdx,%rcx), %zmm6
+	LONG $0x800c8d4b // leaq (%r8,%r8,4), %rcx
+	LONG $0x484dd262; WORD $0x2ca8; BYTE $0x09 // vfmadd213ps (%r9,%rcx), %zmm6, %zmm5
+	LONG $0xfffcc9e9; BYTE $0xff // jmp .LBB44_35
+	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_15:
+	QUAD $0x04fffffed0bd8348 // cmpq $4, -304(%rbp)
+	LONG $0xfb128f0f; WORD $0xffff // jg .LBB44_27
+	QUAD $0x02fffffed0bd8348 // cmpq $2, -304(%rbp)
+	LONG $0x02448e0f; WORD $0x0000 // jle .LBB44_17
+	LONG $0xb07d8348; BYTE $0x00 // cmpq $0, -80(%rbp)
+	LONG $0xfaf98e0f; WORD $0xffff // jle .LBB44_27
+	LONG $0x30458b49 // movq 48(%r13), %rax
+	LONG $0x504d8b49 // movq 80(%r13), %rcx
+	LONG $0x28958b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x68b58b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rsi
+	WORD $0x0148; BYTE $0xf2 // addq %rsi, %rdx
+	LONG $0x685d8b49 // movq 104(%r13), %rbx
+	LONG $0x48858b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r8
+	QUAD $0xffffff1885af0f4c // imulq -232(%rbp), %r8
+	LONG $0x20bd8b48; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %rdi
+	WORD $0x0149; BYTE $0xf8 // addq %rdi, %r8
+	LONG $0x7885894c; WORD $0xffff; BYTE $0xff // movq %r8, -136(%rbp)
+	WORD $0x8949; BYTE $0xc0 // movq %rax, %r8
+	LONG $0xc7af0f4c // imulq %rdi, %r8
+	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
+	QUAD $0xfffffec0bdaf0f48 // imulq -320(%rbp), %rdi
+	WORD $0x8949; BYTE $0xc1 // movq %rax, %r9
+	QUAD $0xfffffea08daf0f4c // imulq -352(%rbp), %r9
+	WORD $0x8949; BYTE $0xc3 // movq %rax, %r11
+	QUAD $0xfffffea89daf0f4c // imulq -344(%rbp), %r11
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0xb0b58b4c; WORD $0xfffe; BYTE $0xff // movq -336(%rbp), %r14
+	LONG $0xf1af0f4c // imulq %rcx, %r14
+	WORD $0x0149; BYTE $0xf6 // addq %rsi, %r14
+	LONG $0xb8bd8b4c; WORD $0xfffe; BYTE $0xff // movq -328(%rbp), %r15
+	LONG $0xf9af0f4c // imulq %rcx, %r15
+	WORD $0x0149; BYTE $0xf7 // addq %rsi, %r15
+	LONG $0xc8a58b4c; WORD $0xfffe; BYTE $0xff // movq -312(%rbp), %r12
+	LONG $0xe1af0f4c // imulq %rcx, %r12
+	WORD $0x0149; BYTE $0xf4 // addq %rsi, %r12
+	LONG $0x0001ba41; WORD $0x0000 // movl $1, %r10d
+	LONG $0x06e0c149 // shlq $6, %r8
+	LONG $0xc845894c // movq %r8, -56(%rbp)
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x807d8948 // movq %rdi, -128(%rbp)
+	LONG $0x06e1c149 // shlq $6, %r9
+	LONG $0xa84d894c // movq %r9, -88(%rbp)
+	LONG $0x06e3c149 // shlq $6, %r11
+	LONG $0x985d894c // movq %r11, -104(%rbp)
+	LONG $0x108d8b4c; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %r9
+	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
+	LONG $0x885d8948 // movq %rbx, -120(%rbp)
+	WORD $0x5ceb // jmp .LBB44_38
+	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
+	// .LBB44_43:
+	LONG $0x06e0c149 // shlq $6, %r8
+	LONG $0x7085034c; WORD $0xffff; BYTE $0xff // addq -144(%rbp), %r8
+	LONG $0xc8758b48 // movq -56(%rbp), %rsi
+	LONG $0x487cb162; WORD $0x1429; BYTE $0x06 // vmovaps %zmm2, (%rsi,%r8)
+	LONG $0x80758b48 // movq -128(%rbp), %rsi
+	LONG $0x487cb162; WORD $0x0c29; BYTE $0x06 // vmovaps %zmm1, (%rsi,%r8)
+	LONG $0xa8758b48 // movq -88(%rbp), %rsi
+	LONG $0x487cb162; WORD $0x0429; BYTE $0x06 // vmovaps %zmm0, (%rsi,%r8)
+	LONG $0x98758b48 // movq -104(%rbp), %rsi
+	LONG $0x487cb162; WORD $0x1c29; BYTE $0x06 // vmovaps %zmm3, (%rsi,%r8)
+	LONG $0x90758b48 // movq -112(%rbp), %rsi
+	LONG $0x01568d4c // leaq 1(%rsi), %r10
+	LONG $0x40c18349 // addq $64, %r9
+	WORD $0x8949; BYTE $0xf0 // movq %rsi, %r8
+	LONG $0xb0753b48 // cmpq -80(%rbp), %rsi
+	LONG $0xf9d0840f; WORD $0xffff // je .LBB44_27
+	// .LBB44_38:
+	LONG $0xb8758b48 // movq -72(%rbp), %rsi
+	LONG $0x28bd8b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rdi
+	LONG $0x487df262; WORD $0x1418; BYTE $0x3e // vbroadcastss (%rsi,%rdi), %zmm2
+	QUAD $0x013e4c18487df262 // vbroadcastss 4(%rsi,%rdi), %zmm1
+	QUAD $0x023e4418487df262 // vbroadcastss 8(%rsi,%rdi), %zmm0
+	LONG $0x9055894c // movq %r10, -112(%rbp)
+	QUAD $0x033e5c18487df262 // vbroadcastss 12(%rsi,%rdi), %zmm3
+	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
+	WORD $0x3a7e // jle .LBB44_41
+	WORD $0x894d; BYTE $0xcb // movq %r9, %r11
+	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
+	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_40:
+	LONG $0x487cd162; WORD $0x2328 // vmovaps (%r11), %zmm4
+	LONG $0x585db262; WORD $0x14b8; BYTE $0x92 // vfmadd231ps (%rdx,%r10,4){1to16}, %zmm4, %zmm2
+	LONG $0x585d9262; WORD $0x0cb8; BYTE $0x94 // vfmadd231ps (%r12,%r10,4){1to16}, %zmm4, %zmm1
+	LONG $0x585d9262; WORD $0x04b8; BYTE $0x97 // vfmadd231ps (%r15,%r10,4){1to16}, %zmm4, %zmm0
+	LONG $0x585d9262; WORD $0x1cb8; BYTE $0x96 // vfmadd231ps (%r14,%r10,4){1to16}, %zmm4, %zmm3
+	WORD $0xff49; BYTE $0xc2 // incq %r10
+	WORD $0x0149; BYTE $0xc3 // addq %rax, %r11
+	WORD $0x394c; BYTE $0xd1 // cmpq %r10, %rcx
+	WORD $0xd375 // jne .LBB44_40
+	// .LBB44_41:
+	WORD $0x8548; BYTE $0xdb // testq %rbx, %rbx
+	LONG $0xff3a840f; WORD $0xffff // je .LBB44_43
+	LONG $0x4055634d // movslq 64(%r13), %r10
+	LONG $0xa04d894c // movq %r9, -96(%rbp)
+	LONG $0x788d8b4c; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %r9
+	WORD $0x894d; BYTE $0xcb // movq %r9, %r11
+	LONG $0xdaaf0f4d // imulq %r10, %r11
+	WORD $0x0149; BYTE $0xdb // addq %rbx, %r11
+	LONG $0x445d6349 // movslq 68(%r13), %rbx
+	LONG $0xd8af0f49 // imulq %r8, %rbx
+	LONG $0x1b348d49 // leaq (%r11,%rbx), %rsi
+	LONG $0xc0758948 // movq %rsi, -64(%rbp)
+	LONG $0x48756349 // movslq 72(%r13), %rsi
+	LONG $0xceaf0f4c // imulq %rsi, %r9
+	LONG $0x704d034d // addq 112(%r13), %r9
+	LONG $0xd06d8b4c // movq -48(%rbp), %r13
+	LONG $0x4c6d634d // movslq 76(%r13), %r13
+	LONG $0xe8af0f4d // imulq %r8, %r13
+	LONG $0x487cb162; WORD $0x2428; BYTE $0x1b // vmovaps (%rbx,%r11), %zmm4
+	QUAD $0x000d54a8485d9262 // vfmadd213ps (%r13,%r9), %zmm4, %zmm2
+	WORD $0x014d; BYTE $0xe9 // addq %r13, %r9
+	LONG $0xd06d8b4c // movq -48(%rbp), %r13
+	LONG $0xc07d8b48 // movq -64(%rbp), %rdi
+	LONG $0x487cd162; WORD $0x2428; BYTE $0x3a // vmovaps (%r10,%rdi), %zmm4
+	LONG $0x485db262; WORD $0x0ca8; BYTE $0x0e // vfmadd213ps (%rsi,%r9), %zmm4, %zmm1
+	LONG $0x487cb162; WORD $0x2428; BYTE $0x57 // vmovaps (%rdi,%r10,2), %zmm4
+	LONG $0x485dd262; WORD $0x04a8; BYTE $0x71 // vfmadd213ps (%r9,%rsi,2), %zmm4, %zmm0
+	LONG $0x52148d4f // leaq (%r10,%r10,2), %r10
+	LONG $0x487cb162; WORD $0x2428; BYTE $0x17 // vmovaps (%rdi,%r10), %zmm4
+	LONG $0x76348d48 // leaq (%rsi,%rsi,2), %rsi
+	LONG $0x485dd262; WORD $0x1ca8; BYTE $0x31 // vfmadd213ps (%r9,%rsi), %zmm4, %zmm3
+	LONG $0xa04d8b4c // movq -96(%rbp), %r9
+	LONG $0x885d8b48 // movq -120(%rbp), %rbx
+	LONG $0xfffea0e9; BYTE $0xff // jmp .LBB44_43
+	// .LBB44_17:
+	LONG $0xb07d8348; BYTE $0x02 // cmpq $2, -80(%rbp)
+	LONG $0x019c8d0f; WORD $0x0000 // jge .LBB44_44
+	WORD $0xc031 // xorl %eax, %eax
+	// .LBB44_19:
+	LONG $0xb0453b48 // cmpq -80(%rbp), %rax
+	LONG $0xf8a98d0f; WORD $0xffff // jge .LBB44_27
+	WORD $0x8949; BYTE $0xc7 // movq %rax, %r15
+	LONG $0x01cf8349 // orq $1, %r15
+	LONG $0x304d8b49 // movq 48(%r13), %rcx
+	LONG $0x50558b49 // movq 80(%r13), %rdx
+	LONG $0x28b58b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rsi
+	LONG $0xf2af0f48 // imulq %rdx, %rsi
+	LONG $0x68bd8b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rdi
+	WORD $0x0148; BYTE $0xfe // addq %rdi, %rsi
+	LONG $0x684d8b4d // movq 104(%r13), %r9
+	LONG $0x48958b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r10
+	QUAD $0xffffff1895af0f4c // imulq -232(%rbp), %r10
+	LONG $0x20858b4c; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %r8
+	WORD $0x014d; BYTE $0xc2 // addq %r8, %r10
+	LONG $0xc855894c // movq %r10, -56(%rbp)
+	WORD $0x8949; BYTE $0xca // movq %rcx, %r10
+	LONG $0xd0af0f4d // imulq %r8, %r10
+	WORD $0x8949; BYTE $0xc8 // movq %rcx, %r8
+	QUAD $0xfffffec085af0f4c // imulq -320(%rbp), %r8
+	WORD $0x8948; BYTE $0xc3 // movq %rax, %rbx
+	LONG $0x06e3c148 // shlq $6, %rbx
+	LONG $0x109d0348; WORD $0xffff; BYTE $0xff // addq -240(%rbp), %rbx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0xc8b58b4c; WORD $0xfffe; BYTE $0xff // movq -312(%rbp), %r14
+	LONG $0xf2af0f4c // imulq %rdx, %r14
+	WORD $0x0149; BYTE $0xfe // addq %rdi, %r14
+	LONG $0x06e2c149 // shlq $6, %r10
+	LONG $0x9055894c // movq %r10, -112(%rbp)
+	LONG $0x06e0c149 // shlq $6, %r8
+	LONG $0xa045894c // movq %r8, -96(%rbp)
+	LONG $0xc04d894c // movq %r9, -64(%rbp)
+	WORD $0x42eb // jmp .LBB44_21
+	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
+	// .LBB44_26:
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x70850348; WORD $0xffff; BYTE $0xff // addq -144(%rbp), %rax
+	LONG $0x907d8b48 // movq -112(%rbp), %rdi
+	LONG $0x487cf162; WORD $0x0429; BYTE $0x07 // vmovaps %zmm0, (%rdi,%rax)
+	LONG $0xa07d8b48 // movq -96(%rbp), %rdi
+	LONG $0x487cf162; WORD $0x0c29; BYTE $0x07 // vmovaps %zmm1, (%rdi,%rax)
+	LONG $0x017b8d4d // leaq 1(%r11), %r15
+	LONG $0x40c38348 // addq $64, %rbx
+	WORD $0x894c; BYTE $0xd8 // movq %r11, %rax
+	LONG $0xb05d3b4c // cmpq -80(%rbp), %r11
+	LONG $0xf7da840f; WORD $0xffff // je .LBB44_27
+	// .LBB44_21:
+	LONG $0xb87d8b48 // movq -72(%rbp), %rdi
+	LONG $0x28858b4c; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %r8
+	LONG $0x487db262; WORD $0x0418; BYTE $0x07 // vbroadcastss (%rdi,%r8), %zmm0
+	WORD $0x894d; BYTE $0xfb // movq %r15, %r11
+	QUAD $0x01074c18487db262 // vbroadcastss 4(%rdi,%r8), %zmm1
+	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
+	WORD $0x277e // jle .LBB44_24
+	WORD $0x8949; BYTE $0xdf // movq %rbx, %r15
+	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
+	WORD $0x9066 // nothing, up to a multiple of 16
+	// .LBB44_23:
+	LONG $0x487cd162; WORD $0x1728 // vmovaps (%r15), %zmm2
+	LONG $0x586db262; WORD $0x04b8; BYTE $0xa6 // vfmadd231ps (%rsi,%r12,4){1to16}, %zmm2, %zmm0
+	LONG $0x586d9262; WORD $0x0cb8; BYTE $0xa6 // vfmadd231ps (%r14,%r12,4){1to16}, %zmm2, %zmm1
+	WORD $0xff49; BYTE $0xc4 // incq %r12
+	WORD $0x0149; BYTE $0xcf // addq %rcx, %r15
+	WORD $0x394c; BYTE $0xe2 // cmpq %r12, %rdx
+	WORD $0xe175 // jne .LBB44_23
+	// .LBB44_24:
+	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
+	LONG $0xff78840f; WORD $0xffff // je .LBB44_26
+	LONG $0x407d634d // movslq 64(%r13), %r15
+	LONG $0xc8458b4c // movq -56(%rbp), %r8
+	WORD $0x894d; BYTE $0xc4 // movq %r8, %r12
+	LONG $0xe7af0f4d // imulq %r15, %r12
+	WORD $0x014d; BYTE $0xcc // addq %r9, %r12
+	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
+	LONG $0x446f634c // movslq 68(%rdi), %r13
+	LONG $0xe8af0f4c // imulq %rax, %r13
+	LONG $0x2c0c8d4f // leaq (%r12,%r13), %r9
+	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
+	LONG $0x4857634c // movslq 72(%rdi), %r10
+	LONG $0xc2af0f4d // imulq %r10, %r8
+	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
+	LONG $0x7047034c // addq 112(%rdi), %r8
+	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
+	LONG $0x4c7f6348 // movslq 76(%rdi), %rdi
+	LONG $0xf8af0f48 // imulq %rax, %rdi
+	QUAD $0x00255428487c9162 // vmovaps (%r13,%r12), %zmm2
+	LONG $0xd06d8b4c // movq -48(%rbp), %r13
+	LONG $0x486db262; WORD $0x04a8; BYTE $0x07 // vfmadd213ps (%rdi,%r8), %zmm2, %zmm0
+	WORD $0x014c; BYTE $0xc7 // addq %r8, %rdi
+	LONG $0x487c9162; WORD $0x1428; BYTE $0x0f // vmovaps (%r15,%r9), %zmm2
+	LONG $0xc04d8b4c // movq -64(%rbp), %r9
+	LONG $0x486dd262; WORD $0x0ca8; BYTE $0x3a // vfmadd213ps (%r10,%rdi), %zmm2, %zmm1
+	LONG $0xffff09e9; BYTE $0xff // jmp .LBB44_26
+	// .LBB44_44:
+	LONG $0x304d8b49 // movq 48(%r13), %rcx
+	LONG $0x50558b49 // movq 80(%r13), %rdx
+	LONG $0x28b58b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rsi
+	LONG $0xf2af0f48 // imulq %rdx, %rsi
+	LONG $0x68858b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rax
+	WORD $0x0148; BYTE $0xc6 // addq %rax, %rsi
+	LONG $0x684d8b4d // movq 104(%r13), %r9
+	LONG $0x48858b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r8
+	QUAD $0xffffff1885af0f4c // imulq -232(%rbp), %r8
+	LONG $0x20bd8b48; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %rdi
+	WORD $0x0149; BYTE $0xf8 // addq %rdi, %r8
+	LONG $0x8045894c // movq %r8, -128(%rbp)
+	WORD $0x8949; BYTE $0xc8 // movq %rcx, %r8
+	LONG $0xc7af0f4c // imulq %rdi, %r8
+	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
+	QUAD $0xfffffec0bdaf0f48 // imulq -320(%rbp), %rdi
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0xc89d8b48; WORD $0xfffe; BYTE $0xff // movq -312(%rbp), %rbx
+	LONG $0xdaaf0f48 // imulq %rdx, %rbx
+	WORD $0x0148; BYTE $0xc3 // addq %rax, %rbx
+	LONG $0x0002bb41; WORD $0x0000 // movl $2, %r11d
+	LONG $0x06e0c149 // shlq $6, %r8
+	LONG $0xa045894c // movq %r8, -96(%rbp)
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0xc07d8948 // movq %rdi, -64(%rbp)
+	LONG $0xd8958b4c; WORD $0xfffe; BYTE $0xff // movq -296(%rbp), %r10
+	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
+	LONG $0xc84d894c // movq %r9, -56(%rbp)
+	WORD $0x47eb // jmp .LBB44_45
+	BYTE $0x90 // nothing, up to a multiple of 16
+	// .LBB44_51:
+	LONG $0x06e7c149 // shlq $6, %r15
+	LONG $0x70bd034c; WORD $0xffff; BYTE $0xff // addq -144(%rbp), %r15
+	LONG $0xa07d8b48 // movq -96(%rbp), %rdi
+	LONG $0x487cb162; WORD $0x1c29; BYTE $0x3f // vmovaps %zmm3, (%rdi,%r15)
+	QUAD $0x013f4c29487cb162 // vmovaps %zmm1, 64(%rdi,%r15)
+	LONG $0xc07d8b48 // movq -64(%rbp), %rdi
+	LONG $0x487cb162; WORD $0x1429; BYTE $0x3f // vmovaps %zmm2, (%rdi,%r15)
+	QUAD $0x013f4429487cb162 // vmovaps %zmm0, 64(%rdi,%r15)
+	LONG $0x02588d4c // leaq 2(%rax), %r11
+	LONG $0x80ea8349 // subq $-128, %r10
+	WORD $0x8949; BYTE $0xc7 // movq %rax, %r15
+	LONG $0xb05d3b4c // cmpq -80(%rbp), %r11
+	LONG $0xfd978f0f; WORD $0xffff // jg .LBB44_19
+	// .LBB44_45:
+	LONG $0xb87d8b48 // movq -72(%rbp), %rdi
+	LONG $0x28858b4c; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %r8
+	LONG $0x487db262; WORD $0x0c18; BYTE $0x07 // vbroadcastss (%rdi,%r8), %zmm1
+	WORD $0x894c; BYTE $0xd8 // movq %r11, %rax
+	QUAD $0x01074418487db262 // vbroadcastss 4(%rdi,%r8), %zmm0
+	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
+	WORD $0x687e // jle .LBB44_46
+	WORD $0x894d; BYTE $0xd3 // movq %r10, %r11
+	LONG $0x487cf162; WORD $0xd028 // vmovaps %zmm0, %zmm2
+	LONG $0x487cf162; WORD $0xd928 // vmovaps %zmm1, %zmm3
+	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
+	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB44_48:
+	LONG $0x487db262; WORD $0x2418; BYTE $0xa6 // vbroadcastss (%rsi,%r12,4), %zmm4
+	LONG $0x487cd162; WORD $0x6b28; BYTE $0xff // vmovaps -64(%r11), %zmm5
+	LONG $0x487cd162; WORD $0x3328 // vmovaps (%r11), %zmm6
+	LONG $0x485df262; WORD $0xddb8 // vfmadd231ps %zmm5, %zmm4, %zmm3
+	LONG $0x484df262; WORD $0xccb8 // vfmadd231ps %zmm4, %zmm6, %zmm1
+	LONG $0x487db262; WORD $0x2418; BYTE $0xa3 // vbroadcastss (%rbx,%r12,4), %zmm4
+	LONG $0x485df262; WORD $0xd5b8 // vfmadd231ps %zmm5, %zmm4, %zmm2
+	LONG $0x485df262; WORD $0xc6b8 // vfmadd231ps %zmm6, %zmm4, %zmm0
+	WORD $0xff49; BYTE $0xc4 // incq %r12
+	WORD $0x0149; BYTE $0xcb // addq %rcx, %r11
+	WORD $0x394c; BYTE $0xe2 // cmpq %r12, %rdx
+	WORD $0xc275 // jne .LBB44_48
+	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
+	WORD $0x2275 // jne .LBB44_50
+	LONG $0xffff38e9; BYTE $0xff // jmp .LBB44_51
+	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
+	// .LBB44_46:
+	LONG $0x487cf162; WORD $0xd028 // vmovaps %zmm0, %zmm2
+	LONG $0x487cf162; WORD $0xd928 // vmovaps %zmm1, %zmm3
+	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
+	LONG $0xff1b840f; WORD $0xffff // je .LBB44_51
+	// .LBB44_50:
+	LONG $0x405d634d // movslq 64(%r13), %r11
+	LONG $0x9055894c // movq %r10, -112(%rbp)
+	LONG $0x80558b4c // movq -128(%rbp), %r10
+	WORD $0x894d; BYTE $0xd5 // movq %r10, %r13
+	LONG $0xebaf0f4d // imulq %r11, %r13
+	WORD $0x014d; BYTE $0xcd // addq %r9, %r13
+	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
+	LONG $0x4467634c // movslq 68(%rdi), %r12
+	WORD $0x894d; BYTE $0xf8 // movq %r15, %r8
+	LONG $0xc4af0f4d // imulq %r12, %r8
+	LONG $0x283c8d4b // leaq (%r8,%r13), %rdi
+	LONG $0xd04d8b4c // movq -48(%rbp), %r9
+	LONG $0x4849634d // movslq 72(%r9), %r9
+	LONG $0xd1af0f4d // imulq %r9, %r10
+	LONG $0xd0758b4c // movq -48(%rbp), %r14
+	LONG $0x7056034d // addq 112(%r14), %r10
+	LONG $0x487c9162; WORD $0x2428; BYTE $0x28 // vmovaps (%r8,%r13), %zmm4
+	LONG $0xd0458b4c // movq -48(%rbp), %r8
+	LONG $0x4c40634d // movslq 76(%r8), %r8
+	WORD $0x894d; BYTE $0xfd // movq %r15, %r13
+	LONG $0xe8af0f4d // imulq %r8, %r13
+	QUAD $0x00155ca8485d9262 // vfmadd213ps (%r13,%r10), %zmm4, %zmm3
+	WORD $0x014d; BYTE $0xea // addq %r13, %r10
+	LONG $0xd06d8b4c // movq -48(%rbp), %r13
+	LONG $0x487cd162; WORD $0x2428; BYTE $0x3c // vmovaps (%r12,%rdi), %zmm4
+	LONG $0x487cd162; WORD $0x2c28; BYTE $0x3b // vmovaps (%r11,%rdi), %zmm5
+	WORD $0x014c; BYTE $0xdf // addq %r11, %rdi
+	LONG $0x485d9262; WORD $0x0ca8; BYTE $0x10 // vfmadd213ps (%r8,%r10), %zmm4, %zmm1
+	LONG $0x48559262; WORD $0x14a8; BYTE $0x11 // vfmadd213ps (%r9,%r10), %zmm5, %zmm2
+	LONG $0x487cd162; WORD $0x2428; BYTE $0x3c // vmovaps (%r12,%rdi), %zmm4
+	LONG $0x0a3c8d4b // leaq (%r10,%r9), %rdi
+	LONG $0x90558b4c // movq -112(%rbp), %r10
+	LONG $0xc84d8b4c // movq -56(%rbp), %r9
+	LONG $0x485dd262; WORD $0x04a8; BYTE $0x38 // vfmadd213ps (%r8,%rdi), %zmm4, %zmm0
+	LONG $0xfffe7be9; BYTE $0xff // jmp .LBB44_51
+	// .LBB44_53:
+	LONG $0x30458b49 // movq 48(%r13), %rax
+	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
+	// .LBB44_55:
+	LONG $0xb0458948 // movq %rax, -80(%rbp)
+	LONG $0x60758b49 // movq 96(%r13), %rsi
+	LONG $0x28458b49 // movq 40(%r13), %rax
+	LONG $0xff788d48 // leaq -1(%rax), %rdi
+	QUAD $0xfffffffe450c8d48 // leaq -2(,%rax,2), %rcx
+	LONG $0x490c8d48 // leaq (%rcx,%rcx,2), %rcx
+	LONG $0x68b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -152(%rbp)
+	WORD $0x2948; BYTE $0xce // subq %rcx, %rsi
+	LONG $0x48b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -184(%rbp)
+	LONG $0x05fe8348 // cmpq $5, %rsi
+	LONG $0xf84d0f48 // cmovgeq %rax, %rdi
+	LONG $0xa07d8948 // movq %rdi, -96(%rbp)
+	LONG $0x58458b49 // movq 88(%r13), %rax
+	LONG $0xd0858948; WORD $0xfffe; BYTE $0xff // movq %rax, -304(%rbp)
+	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
+	LONG $0x33a58e0f; WORD $0x0000 // jle .LBB44_28
+	LONG $0x18758b49 // movq 24(%r13), %rsi
+	LONG $0x20458b49 // movq 32(%r13), %rax
+	LONG $0x90458948 // movq %rax, -112(%rbp)
+	LONG $0x08458b49 // movq 8(%r13), %rax
+	LONG $0x80458948 // movq %rax, -128(%rbp)
+	LONG $0x107d8b49 // movq 16(%r13), %rdi
+	LONG $0xa04d8b48 // movq -96(%rbp), %rcx
+	QUAD $0x00000000cd048d48 // leaq (,%rcx,8), %rax
+	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
+	LONG $0x60858948; WORD $0xffff; BYTE $0xff // movq %rax, -160(%rbp)
+	LONG $0x09048d48 // leaq (%rcx,%rcx), %rax
+	LONG $0x400c8d48 // leaq (%rax,%rax,2), %rcx
+	LONG $0x308d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -208(%rbp)
+	WORD $0x8949; BYTE $0xd0 // movq %rdx, %r8
+	QUAD $0xffffff6885af0f4c // imulq -152(%rbp), %r8
+	LONG $0x400c8d48 // leaq (%rax,%rax,2), %rcx
+	WORD $0xff48; BYTE $0xc1 // incq %rcx
+	LONG $0x388d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -200(%rbp)
+	LONG $0x404c8d48; BYTE $0x02 // leaq 2(%rax,%rax,2), %rcx
+	LONG $0x088d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -248(%rbp)
 	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
 	LONG $0x03c08348 // addq $3, %rax
-	LONG $0x58858948; WORD $0xffff; BYTE $0xff // movq %rax, -168(%rbp)
-	LONG $0xc0b98d49; WORD $0x0000; BYTE $0x00 // leaq 192(%r9), %rdi
-	LONG $0x51af0f48; BYTE $0x50 // imulq 80(%rcx), %rdx
+	LONG $0x20858948; WORD $0xffff; BYTE $0xff // movq %rax, -224(%rbp)
+	LONG $0xc0878d48; WORD $0x0000; BYTE $0x00 // leaq 192(%rdi), %rax
+	LONG $0x55af0f49; BYTE $0x50 // imulq 80(%r13), %rdx
 	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x08958948; WORD $0xffff; BYTE $0xff // movq %rdx, -248(%rbp)
-	LONG $0x8845894c // movq %r8, -120(%rbp)
-	LONG $0x14408d49 // leaq 20(%r8), %rax
-	LONG $0x18858948; WORD $0xffff; BYTE $0xff // movq %rax, -232(%rbp)
+	LONG $0xd8958948; WORD $0xfffe; BYTE $0xff // movq %rdx, -296(%rbp)
+	LONG $0x70b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -144(%rbp)
+	LONG $0x144e8d48 // leaq 20(%rsi), %rcx
+	LONG $0xf08d8948; WORD $0xfffe; BYTE $0xff // movq %rcx, -272(%rbp)
+	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
+	WORD $0x8948; BYTE $0xf9 // movq %rdi, %rcx
+	QUAD $0x00ffffff5885c748; WORD $0x0000; BYTE $0x00 // movq $0, -168(%rbp)
+	LONG $0x06e0c149 // shlq $6, %r8
+	LONG $0x1885894c; WORD $0xffff; BYTE $0xff // movq %r8, -232(%rbp)
+	WORD $0x52eb // jmp .LBB44_57
+	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB44_154:
+	LONG $0x58b58b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rsi
+	WORD $0xff48; BYTE $0xc6 // incq %rsi
+	LONG $0xd8858b48; WORD $0xfffe; BYTE $0xff // movq -296(%rbp), %rax
+	LONG $0x508d8b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rcx
+	WORD $0x0148; BYTE $0xc1 // addq %rax, %rcx
+	LONG $0x18958b48; WORD $0xffff; BYTE $0xff // movq -232(%rbp), %rdx
+	LONG $0x80550148 // addq %rdx, -128(%rbp)
+	LONG $0x00958b48; WORD $0xffff; BYTE $0xff // movq -256(%rbp), %rdx
+	WORD $0x0148; BYTE $0xc2 // addq %rax, %rdx
+	LONG $0x58b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -168(%rbp)
+	LONG $0xd0b53b48; WORD $0xfffe; BYTE $0xff // cmpq -304(%rbp), %rsi
+	LONG $0x329a840f; WORD $0x0000 // je .LBB44_28
+	// .LBB44_57:
+	LONG $0x508d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -176(%rbp)
+	LONG $0xb07d8348; BYTE $0x04 // cmpq $4, -80(%rbp)
+	LONG $0x00958948; WORD $0xffff; BYTE $0xff // movq %rdx, -256(%rbp)
+	LONG $0x0e438d0f; WORD $0x0000 // jge .LBB44_68
 	WORD $0xd231 // xorl %edx, %edx
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x10b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -240(%rbp)
-	QUAD $0x00000000a045c748 // movq $0, -96(%rbp)
-	WORD $0x44eb // jmp .LBB44_5
-	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_184:
-	LONG $0xf8958b48; WORD $0xfffe; BYTE $0xff // movq -264(%rbp), %rdx
-	WORD $0xff48; BYTE $0xc2 // incq %rdx
-	LONG $0x08858b48; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %rax
-	LONG $0x804d8b4c // movq -128(%rbp), %r9
-	WORD $0x0149; BYTE $0xc1 // addq %rax, %r9
-	LONG $0x108d8b48; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %rcx
-	WORD $0x0148; BYTE $0xcb // addq %rcx, %rbx
-	LONG $0xa04d0148 // addq %rcx, -96(%rbp)
-	LONG $0x48bd8b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rdi
-	WORD $0x0148; BYTE $0xc7 // addq %rax, %rdi
-	LONG $0x00953b48; WORD $0xffff; BYTE $0xff // cmpq -256(%rbp), %rdx
-	LONG $0x3409840f; WORD $0x0000 // je .LBB44_185
-	// .LBB44_5:
-	LONG $0xf8958948; WORD $0xfffe; BYTE $0xff // movq %rdx, -264(%rbp)
-	LONG $0x804d894c // movq %r9, -128(%rbp)
-	LONG $0xb87d8348; BYTE $0x04 // cmpq $4, -72(%rbp)
-	LONG $0x48bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -184(%rbp)
-	LONG $0x0f768d0f; WORD $0x0000 // jge .LBB44_16
-	WORD $0x3145; BYTE $0xed // xorl %r13d, %r13d
-	// .LBB44_8:
-	WORD $0x894c; BYTE $0xe8 // movq %r13, %rax
-	LONG $0x02c88348 // orq $2, %rax
-	LONG $0xb8453b48 // cmpq -72(%rbp), %rax
-	LONG $0x15f28e0f; WORD $0x0000 // jle .LBB44_9
-	// .LBB44_30:
-	LONG $0xb8458b48 // movq -72(%rbp), %rax
-	WORD $0x3949; BYTE $0xc5 // cmpq %rax, %r13
-	LONG $0x20a88d0f; WORD $0x0000 // jge .LBB44_61
-	WORD $0x894c; BYTE $0xe8 // movq %r13, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x80450348 // addq -128(%rbp), %rax
-	LONG $0xc0458948 // movq %rax, -64(%rbp)
-	WORD $0x19eb // jmp .LBB44_32
-	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB44_59:
-	WORD $0xff49; BYTE $0xc5 // incq %r13
-	LONG $0xc0458348; BYTE $0x40 // addq $64, -64(%rbp)
-	LONG $0xb8458b48 // movq -72(%rbp), %rax
-	WORD $0x3949; BYTE $0xc5 // cmpq %rax, %r13
-	LONG $0x207b840f; WORD $0x0000 // je .LBB44_60
-	// .LBB44_32:
-	LONG $0xd06d894c // movq %r13, -48(%rbp)
-	LONG $0xa87d8348; BYTE $0x04 // cmpq $4, -88(%rbp)
-	LONG $0x03bc8d0f; WORD $0x0000 // jge .LBB44_67
-	WORD $0xc031 // xorl %eax, %eax
-	// .LBB44_34:
-	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
-	LONG $0x02ca8348 // orq $2, %rdx
-	LONG $0xa8553b48 // cmpq -88(%rbp), %rdx
-	LONG $0x0b098e0f; WORD $0x0000 // jle .LBB44_78
-	WORD $0x8949; BYTE $0xc1 // movq %rax, %r9
-	LONG $0xd06d8b4c // movq -48(%rbp), %r13
-	// .LBB44_36:
-	LONG $0xa84d3b4c // cmpq -88(%rbp), %r9
-	WORD $0xbc7d // jge .LBB44_59
-	LONG $0xc84d8b48 // movq -56(%rbp), %rcx
-	LONG $0x30418b48 // movq 48(%rcx), %rax
-	LONG $0x50498b48 // movq 80(%rcx), %rcx
-	QUAD $0x00000000cd148d48 // leaq (,%rcx,8), %rdx
-	LONG $0x52348d48 // leaq (%rdx,%rdx,2), %rsi
-	WORD $0x894c; BYTE $0xef // movq %r13, %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x80558b48 // movq -128(%rbp), %rdx
-	WORD $0x0148; BYTE $0xfa // addq %rdi, %rdx
-	LONG $0xb0558948 // movq %rdx, -80(%rbp)
-	WORD $0x8948; BYTE $0xca // movq %rcx, %rdx
-	LONG $0xfce28348 // andq $-4, %rdx
-	LONG $0x90558948 // movq %rdx, -112(%rbp)
-	WORD $0x0148; BYTE $0xdf // addq %rbx, %rdi
-	LONG $0x0000c9e9; BYTE $0x00 // jmp .LBB44_38
-	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_100:
-	LONG $0xa05d8b4c // movq -96(%rbp), %r11
-	LONG $0x4854d162; WORD $0x2c59; BYTE $0x13 // vmulps (%r11,%rdx), %zmm5, %zmm5
-	LONG $0x487cf162; WORD $0x2c29; BYTE $0x13 // vmovaps %zmm5, (%rbx,%rdx)
-	WORD $0x894c; BYTE $0xc2 // movq %r8, %rdx
-	LONG $0x01ca8348 // orq $1, %rdx
-	LONG $0xd0af0f48 // imulq %rax, %rdx
-	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x485cd162; WORD $0x2459; BYTE $0x13 // vmulps (%r11,%rdx), %zmm4, %zmm4
-	LONG $0x487cf162; WORD $0x2429; BYTE $0x13 // vmovaps %zmm4, (%rbx,%rdx)
-	LONG $0x02508d49 // leaq 2(%r8), %rdx
-	LONG $0xd0af0f48 // imulq %rax, %rdx
-	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x4864d162; WORD $0x1c59; BYTE $0x13 // vmulps (%r11,%rdx), %zmm3, %zmm3
-	LONG $0x487cf162; WORD $0x1c29; BYTE $0x13 // vmovaps %zmm3, (%rbx,%rdx)
-	LONG $0x03508d49 // leaq 3(%r8), %rdx
-	LONG $0xd0af0f48 // imulq %rax, %rdx
-	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x486cd162; WORD $0x1459; BYTE $0x13 // vmulps (%r11,%rdx), %zmm2, %zmm2
-	LONG $0x487cf162; WORD $0x1429; BYTE $0x13 // vmovaps %zmm2, (%rbx,%rdx)
-	LONG $0x04508d49 // leaq 4(%r8), %rdx
-	LONG $0xd0af0f48 // imulq %rax, %rdx
-	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x4874d162; WORD $0x0c59; BYTE $0x13 // vmulps (%r11,%rdx), %zmm1, %zmm1
-	LONG $0x487cf162; WORD $0x0c29; BYTE $0x13 // vmovaps %zmm1, (%rbx,%rdx)
-	LONG $0x05c08349 // addq $5, %r8
-	LONG $0xc0af0f4c // imulq %rax, %r8
-	WORD $0x014d; BYTE $0xe8 // addq %r13, %r8
-	WORD $0x894c; BYTE $0xc2 // movq %r8, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487cd162; WORD $0x0459; BYTE $0x13 // vmulps (%r11,%rdx), %zmm0, %zmm0
-	// .LBB44_101:
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x487cb162; WORD $0x0429; BYTE $0x03 // vmovaps %zmm0, (%rbx,%r8)
-	WORD $0xff49; BYTE $0xc1 // incq %r9
-	LONG $0xa84d3b4c // cmpq -88(%rbp), %r9
-	LONG $0xfeb6840f; WORD $0xffff // je .LBB44_59
-	// .LBB44_38:
-	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	WORD $0x4174 // je .LBB44_39
-	LONG $0x49148d4b // leaq (%r9,%r9,2), %rdx
-	LONG $0x487dd262; WORD $0x2c18; BYTE $0xd2 // vbroadcastss (%r10,%rdx,8), %zmm5
-	QUAD $0x01d26418487dd262 // vbroadcastss 4(%r10,%rdx,8), %zmm4
-	QUAD $0x02d25c18487dd262 // vbroadcastss 8(%r10,%rdx,8), %zmm3
-	QUAD $0x03d25418487dd262 // vbroadcastss 12(%r10,%rdx,8), %zmm2
-	QUAD $0x04d24c18487dd262 // vbroadcastss 16(%r10,%rdx,8), %zmm1
-	LONG $0x107ac1c4; WORD $0xd244; BYTE $0x14 // vmovss 20(%r10,%rdx,8), %xmm0
-	WORD $0x25eb // jmp .LBB44_90
-	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_39:
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	// .LBB44_90:
-	WORD $0x894d; BYTE $0xcf // movq %r9, %r15
-	LONG $0xfeaf0f4c // imulq %rsi, %r15
-	LONG $0x887d034c // addq -120(%rbp), %r15
-	LONG $0x487df262; WORD $0xc018 // vbroadcastss %xmm0, %zmm0
-	LONG $0x03f98348 // cmpq $3, %rcx
-	WORD $0x117f // jg .LBB44_97
-	LONG $0xb0658b4c // movq -80(%rbp), %r12
-	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
-	LONG $0x000124e9; BYTE $0x00 // jmp .LBB44_92
-	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_97:
-	LONG $0xc8558b48 // movq -56(%rbp), %rdx
-	LONG $0x30428b4c // movq 48(%rdx), %r8
-	WORD $0x894d; BYTE $0xc5 // movq %r8, %r13
-	LONG $0x08e5c149 // shlq $8, %r13
-	WORD $0x894c; BYTE $0xc2 // movq %r8, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x521c8d4c // leaq (%rdx,%rdx,2), %r11
-	LONG $0x07e0c149 // shlq $7, %r8
-	LONG $0x0004be41; WORD $0x0000 // movl $4, %r14d
-	LONG $0xc0658b4c // movq -64(%rbp), %r12
-	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB44_98:
-	LONG $0x487cd162; WORD $0x3428; BYTE $0x24 // vmovaps (%r12), %zmm6
-	LONG $0x584dd262; WORD $0x2fb8 // vfmadd231ps (%r15){1to16}, %zmm6, %zmm5
-	LONG $0x584dd262; WORD $0x67b8; BYTE $0x01 // vfmadd231ps 4(%r15){1to16}, %zmm6, %zmm4
-	LONG $0x584dd262; WORD $0x5fb8; BYTE $0x02 // vfmadd231ps 8(%r15){1to16}, %zmm6, %zmm3
-	LONG $0x584dd262; WORD $0x57b8; BYTE $0x03 // vfmadd231ps 12(%r15){1to16}, %zmm6, %zmm2
-	LONG $0x584dd262; WORD $0x4fb8; BYTE $0x04 // vfmadd231ps 16(%r15){1to16}, %zmm6, %zmm1
-	LONG $0x584dd262; WORD $0x47b8; BYTE $0x05 // vfmadd231ps 20(%r15){1to16}, %zmm6, %zmm0
-	LONG $0x487cd162; WORD $0x3428; BYTE $0x14 // vmovaps (%r12,%rdx), %zmm6
-	LONG $0x584dd262; WORD $0x6fb8; BYTE $0x06 // vfmadd231ps 24(%r15){1to16}, %zmm6, %zmm5
-	LONG $0x584dd262; WORD $0x67b8; BYTE $0x07 // vfmadd231ps 28(%r15){1to16}, %zmm6, %zmm4
-	LONG $0x584dd262; WORD $0x5fb8; BYTE $0x08 // vfmadd231ps 32(%r15){1to16}, %zmm6, %zmm3
-	LONG $0x584dd262; WORD $0x57b8; BYTE $0x09 // vfmadd231ps 36(%r15){1to16}, %zmm6, %zmm2
-	LONG $0x584dd262; WORD $0x4fb8; BYTE $0x0a // vfmadd231ps 40(%r15){1to16}, %zmm6, %zmm1
-	LONG $0x584dd262; WORD $0x47b8; BYTE $0x0b // vfmadd231ps 44(%r15){1to16}, %zmm6, %zmm0
-	QUAD $0x000008008f180f41 // prefetcht0 2048(%r15)
-	LONG $0x487c9162; WORD $0x3428; BYTE $0x04 // vmovaps (%r12,%r8), %zmm6
-	LONG $0x584dd262; WORD $0x6fb8; BYTE $0x0c // vfmadd231ps 48(%r15){1to16}, %zmm6, %zmm5
-	LONG $0x584dd262; WORD $0x67b8; BYTE $0x0d // vfmadd231ps 52(%r15){1to16}, %zmm6, %zmm4
-	LONG $0x584dd262; WORD $0x5fb8; BYTE $0x0e // vfmadd231ps 56(%r15){1to16}, %zmm6, %zmm3
-	LONG $0x584dd262; WORD $0x57b8; BYTE $0x0f // vfmadd231ps 60(%r15){1to16}, %zmm6, %zmm2
-	LONG $0x584dd262; WORD $0x4fb8; BYTE $0x10 // vfmadd231ps 64(%r15){1to16}, %zmm6, %zmm1
-	QUAD $0x000008408f180f41 // prefetcht0 2112(%r15)
-	LONG $0x584dd262; WORD $0x47b8; BYTE $0x11 // vfmadd231ps 68(%r15){1to16}, %zmm6, %zmm0
-	LONG $0x487c9162; WORD $0x3428; BYTE $0x1c // vmovaps (%r12,%r11), %zmm6
-	LONG $0x584dd262; WORD $0x6fb8; BYTE $0x12 // vfmadd231ps 72(%r15){1to16}, %zmm6, %zmm5
-	LONG $0x584dd262; WORD $0x67b8; BYTE $0x13 // vfmadd231ps 76(%r15){1to16}, %zmm6, %zmm4
-	LONG $0x584dd262; WORD $0x5fb8; BYTE $0x14 // vfmadd231ps 80(%r15){1to16}, %zmm6, %zmm3
-	LONG $0x584dd262; WORD $0x57b8; BYTE $0x15 // vfmadd231ps 84(%r15){1to16}, %zmm6, %zmm2
-	LONG $0x584dd262; WORD $0x4fb8; BYTE $0x16 // vfmadd231ps 88(%r15){1to16}, %zmm6, %zmm1
-	LONG $0x584dd262; WORD $0x47b8; BYTE $0x17 // vfmadd231ps 92(%r15){1to16}, %zmm6, %zmm0
-	LONG $0x60c78349 // addq $96, %r15
-	LONG $0x04c68349 // addq $4, %r14
-	WORD $0x014d; BYTE $0xec // addq %r13, %r12
-	WORD $0x3949; BYTE $0xce // cmpq %rcx, %r14
-	LONG $0xff198e0f; WORD $0xffff // jle .LBB44_98
-	LONG $0x90458b4c // movq -112(%rbp), %r8
-	LONG $0xd06d8b4c // movq -48(%rbp), %r13
-	// .LBB44_92:
-	WORD $0x8948; BYTE $0xca // movq %rcx, %rdx
-	WORD $0x294c; BYTE $0xc2 // subq %r8, %rdx
-	WORD $0x557e // jle .LBB44_95
-	LONG $0xc8458b4c // movq -56(%rbp), %r8
-	LONG $0x30408b4d // movq 48(%r8), %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_94:
-	LONG $0x487cd162; WORD $0x3428; BYTE $0x24 // vmovaps (%r12), %zmm6
-	LONG $0x584dd262; WORD $0x2fb8 // vfmadd231ps (%r15){1to16}, %zmm6, %zmm5
-	LONG $0x584dd262; WORD $0x67b8; BYTE $0x01 // vfmadd231ps 4(%r15){1to16}, %zmm6, %zmm4
-	LONG $0x584dd262; WORD $0x5fb8; BYTE $0x02 // vfmadd231ps 8(%r15){1to16}, %zmm6, %zmm3
-	LONG $0x584dd262; WORD $0x57b8; BYTE $0x03 // vfmadd231ps 12(%r15){1to16}, %zmm6, %zmm2
-	LONG $0x584dd262; WORD $0x4fb8; BYTE $0x04 // vfmadd231ps 16(%r15){1to16}, %zmm6, %zmm1
-	LONG $0x584dd262; WORD $0x47b8; BYTE $0x05 // vfmadd231ps 20(%r15){1to16}, %zmm6, %zmm0
-	LONG $0x18c78349 // addq $24, %r15
-	WORD $0x014d; BYTE $0xc4 // addq %r8, %r12
-	WORD $0xff48; BYTE $0xca // decq %rdx
-	WORD $0xc475 // jne .LBB44_94
-	// .LBB44_95:
-	LONG $0x09148d4b // leaq (%r9,%r9), %rdx
-	LONG $0x52048d4c // leaq (%rdx,%rdx,2), %r8
-	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
-	LONG $0xd0af0f49 // imulq %r8, %rdx
-	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	LONG $0xfd25840f; WORD $0xffff // je .LBB44_100
-	LONG $0x487cf162; WORD $0x2c29; BYTE $0x13 // vmovaps %zmm5, (%rbx,%rdx)
-	WORD $0x894c; BYTE $0xc2 // movq %r8, %rdx
-	LONG $0x01ca8348 // orq $1, %rdx
-	LONG $0xd0af0f48 // imulq %rax, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487cf162; WORD $0x2429; BYTE $0x17 // vmovaps %zmm4, (%rdi,%rdx)
-	LONG $0x02508d49 // leaq 2(%r8), %rdx
-	LONG $0xd0af0f48 // imulq %rax, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487cf162; WORD $0x1c29; BYTE $0x17 // vmovaps %zmm3, (%rdi,%rdx)
-	LONG $0x03508d49 // leaq 3(%r8), %rdx
-	LONG $0xd0af0f48 // imulq %rax, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487cf162; WORD $0x1429; BYTE $0x17 // vmovaps %zmm2, (%rdi,%rdx)
-	LONG $0x04508d49 // leaq 4(%r8), %rdx
-	LONG $0xd0af0f48 // imulq %rax, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487cf162; WORD $0x0c29; BYTE $0x17 // vmovaps %zmm1, (%rdi,%rdx)
-	LONG $0x05c08349 // addq $5, %r8
-	LONG $0xc0af0f4c // imulq %rax, %r8
-	WORD $0x014d; BYTE $0xe8 // addq %r13, %r8
-	LONG $0xfffd61e9; BYTE $0xff // jmp .LBB44_101
-	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_67:
-	LONG $0xc8458b48 // movq -56(%rbp), %rax
-	LONG $0x30488b4c // movq 48(%rax), %r9
-	LONG $0x50688b4c // movq 80(%rax), %r13
-	QUAD $0x00000000ed048d4a // leaq (,%r13,8), %rax
-	LONG $0x403c8d4c // leaq (%rax,%rax,2), %r15
-	LONG $0xd04d8b48 // movq -48(%rbp), %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	WORD $0x0148; BYTE $0xd9 // addq %rbx, %rcx
-	LONG $0x000004ba; BYTE $0x00 // movl $4, %edx
-	WORD $0xf631 // xorl %esi, %esi
-	LONG $0x0002dbe9; BYTE $0x00 // jmp .LBB44_68
-	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB44_76:
-	LONG $0xa07d8b48 // movq -96(%rbp), %rdi
-	LONG $0x4044e162; WORD $0x3c59; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm23, %zmm23
-	LONG $0x487ce162; WORD $0x3c29; BYTE $0x13 // vmovaps %zmm23, (%rbx,%rdx)
-	WORD $0x8948; BYTE $0xf2 // movq %rsi, %rdx
-	LONG $0x01ca8348 // orq $1, %rdx
-	LONG $0xd1af0f49 // imulq %r9, %rdx
-	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x404ce162; WORD $0x3459; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm22, %zmm22
-	LONG $0x487ce162; WORD $0x3429; BYTE $0x13 // vmovaps %zmm22, (%rbx,%rdx)
-	WORD $0x8948; BYTE $0xf2 // movq %rsi, %rdx
-	LONG $0x02ca8348 // orq $2, %rdx
-	LONG $0xd1af0f49 // imulq %r9, %rdx
-	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x4054e162; WORD $0x2c59; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm21, %zmm21
-	LONG $0x487ce162; WORD $0x2c29; BYTE $0x13 // vmovaps %zmm21, (%rbx,%rdx)
-	WORD $0x8948; BYTE $0xf2 // movq %rsi, %rdx
-	LONG $0x03ca8348 // orq $3, %rdx
-	LONG $0xd1af0f49 // imulq %r9, %rdx
-	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x405ce162; WORD $0x2459; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm20, %zmm20
-	LONG $0x487ce162; WORD $0x2429; BYTE $0x13 // vmovaps %zmm20, (%rbx,%rdx)
-	WORD $0x8948; BYTE $0xf2 // movq %rsi, %rdx
-	LONG $0x04ca8348 // orq $4, %rdx
-	LONG $0xd1af0f49 // imulq %r9, %rdx
-	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x4064e162; WORD $0x1c59; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm19, %zmm19
-	LONG $0x487ce162; WORD $0x1c29; BYTE $0x13 // vmovaps %zmm19, (%rbx,%rdx)
-	WORD $0x8948; BYTE $0xf2 // movq %rsi, %rdx
-	LONG $0x05ca8348 // orq $5, %rdx
-	LONG $0xd1af0f49 // imulq %r9, %rdx
-	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x406ce162; WORD $0x1459; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm18, %zmm18
-	LONG $0x487ce162; WORD $0x1429; BYTE $0x13 // vmovaps %zmm18, (%rbx,%rdx)
-	WORD $0x8948; BYTE $0xf2 // movq %rsi, %rdx
-	LONG $0x06ca8348 // orq $6, %rdx
-	LONG $0xd1af0f49 // imulq %r9, %rdx
-	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x4074e162; WORD $0x0c59; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm17, %zmm17
-	LONG $0x487ce162; WORD $0x0c29; BYTE $0x13 // vmovaps %zmm17, (%rbx,%rdx)
-	WORD $0x8948; BYTE $0xf2 // movq %rsi, %rdx
-	LONG $0x07ca8348 // orq $7, %rdx
-	LONG $0xd1af0f49 // imulq %r9, %rdx
-	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x407ce162; WORD $0x0459; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm16, %zmm16
-	LONG $0x487ce162; WORD $0x0429; BYTE $0x13 // vmovaps %zmm16, (%rbx,%rdx)
-	LONG $0x08568d48 // leaq 8(%rsi), %rdx
-	LONG $0xd1af0f49 // imulq %r9, %rdx
-	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x48047162; WORD $0x3c59; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm15, %zmm15
-	LONG $0x487c7162; WORD $0x3c29; BYTE $0x13 // vmovaps %zmm15, (%rbx,%rdx)
-	LONG $0x09568d48 // leaq 9(%rsi), %rdx
-	LONG $0xd1af0f49 // imulq %r9, %rdx
-	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x480c7162; WORD $0x3459; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm14, %zmm14
-	LONG $0x487c7162; WORD $0x3429; BYTE $0x13 // vmovaps %zmm14, (%rbx,%rdx)
-	LONG $0x0a568d48 // leaq 10(%rsi), %rdx
-	LONG $0xd1af0f49 // imulq %r9, %rdx
-	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x48147162; WORD $0x2c59; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm13, %zmm13
-	LONG $0x487c7162; WORD $0x2c29; BYTE $0x13 // vmovaps %zmm13, (%rbx,%rdx)
-	LONG $0x0b568d48 // leaq 11(%rsi), %rdx
-	LONG $0xd1af0f49 // imulq %r9, %rdx
-	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x481c7162; WORD $0x2459; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm12, %zmm12
-	LONG $0x487c7162; WORD $0x2429; BYTE $0x13 // vmovaps %zmm12, (%rbx,%rdx)
-	LONG $0x0c568d48 // leaq 12(%rsi), %rdx
-	LONG $0xd1af0f49 // imulq %r9, %rdx
-	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x48247162; WORD $0x1c59; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm11, %zmm11
-	LONG $0x487c7162; WORD $0x1c29; BYTE $0x13 // vmovaps %zmm11, (%rbx,%rdx)
-	LONG $0x0d568d48 // leaq 13(%rsi), %rdx
-	LONG $0xd1af0f49 // imulq %r9, %rdx
-	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x482c7162; WORD $0x1459; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm10, %zmm10
-	LONG $0x487c7162; WORD $0x1429; BYTE $0x13 // vmovaps %zmm10, (%rbx,%rdx)
-	LONG $0x0e568d48 // leaq 14(%rsi), %rdx
-	LONG $0xd1af0f49 // imulq %r9, %rdx
-	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x483c7162; WORD $0x0459; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm8, %zmm8
-	LONG $0x487c7162; WORD $0x0429; BYTE $0x13 // vmovaps %zmm8, (%rbx,%rdx)
-	LONG $0x0f568d48 // leaq 15(%rsi), %rdx
-	LONG $0xd1af0f49 // imulq %r9, %rdx
-	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x48347162; WORD $0x0459; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm9, %zmm8
-	LONG $0x487c7162; WORD $0x0429; BYTE $0x13 // vmovaps %zmm8, (%rbx,%rdx)
-	LONG $0x10568d48 // leaq 16(%rsi), %rdx
-	LONG $0xd1af0f49 // imulq %r9, %rdx
-	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x484cf162; WORD $0x3459; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm6, %zmm6
-	LONG $0x487cf162; WORD $0x3429; BYTE $0x13 // vmovaps %zmm6, (%rbx,%rdx)
-	LONG $0x11568d48 // leaq 17(%rsi), %rdx
-	LONG $0xd1af0f49 // imulq %r9, %rdx
-	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x4844f162; WORD $0x3459; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm7, %zmm6
-	LONG $0x487cf162; WORD $0x3429; BYTE $0x13 // vmovaps %zmm6, (%rbx,%rdx)
-	LONG $0x12568d48 // leaq 18(%rsi), %rdx
-	LONG $0xd1af0f49 // imulq %r9, %rdx
-	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x485cf162; WORD $0x2459; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm4, %zmm4
-	LONG $0x487cf162; WORD $0x2429; BYTE $0x13 // vmovaps %zmm4, (%rbx,%rdx)
-	LONG $0x13568d48 // leaq 19(%rsi), %rdx
-	LONG $0xd1af0f49 // imulq %r9, %rdx
-	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x4854f162; WORD $0x2459; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm5, %zmm4
-	LONG $0x487cf162; WORD $0x2429; BYTE $0x13 // vmovaps %zmm4, (%rbx,%rdx)
-	LONG $0x14568d48 // leaq 20(%rsi), %rdx
-	LONG $0xd1af0f49 // imulq %r9, %rdx
-	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x4874f162; WORD $0x0c59; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm1, %zmm1
-	LONG $0x487cf162; WORD $0x0c29; BYTE $0x13 // vmovaps %zmm1, (%rbx,%rdx)
-	LONG $0x15568d48 // leaq 21(%rsi), %rdx
-	LONG $0xd1af0f49 // imulq %r9, %rdx
-	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x486cf162; WORD $0x0c59; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm2, %zmm1
-	LONG $0x487cf162; WORD $0x0c29; BYTE $0x13 // vmovaps %zmm1, (%rbx,%rdx)
-	LONG $0x16568d48 // leaq 22(%rsi), %rdx
-	LONG $0xd1af0f49 // imulq %r9, %rdx
-	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487cf162; WORD $0x0459; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm0, %zmm0
-	LONG $0x487cf162; WORD $0x0429; BYTE $0x13 // vmovaps %zmm0, (%rbx,%rdx)
-	LONG $0x17c68348 // addq $23, %rsi
-	LONG $0xf1af0f49 // imulq %r9, %rsi
-	WORD $0x014c; BYTE $0xc6 // addq %r8, %rsi
-	WORD $0x8948; BYTE $0xf2 // movq %rsi, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x4864f162; WORD $0x1c59; BYTE $0x17 // vmulps (%rdi,%rdx), %zmm3, %zmm3
-	// .LBB44_77:
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x487cf162; WORD $0x1c29; BYTE $0x33 // vmovaps %zmm3, (%rbx,%rsi)
-	LONG $0x04508d48 // leaq 4(%rax), %rdx
-	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
-	LONG $0xa8553b48 // cmpq -88(%rbp), %rdx
-	LONG $0xf93c8f0f; WORD $0xffff // jg .LBB44_34
-	// .LBB44_68:
+	// .LBB44_60:
 	WORD $0x8948; BYTE $0xd0 // movq %rdx, %rax
-	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	LONG $0x00ca840f; WORD $0x0000 // je .LBB44_69
-	LONG $0x76148d48 // leaq (%rsi,%rsi,2), %rdx
-	LONG $0x487dc262; WORD $0x3c18; BYTE $0xd2 // vbroadcastss (%r10,%rdx,8), %zmm23
-	QUAD $0x01d27418487dc262 // vbroadcastss 4(%r10,%rdx,8), %zmm22
-	QUAD $0x02d26c18487dc262 // vbroadcastss 8(%r10,%rdx,8), %zmm21
-	QUAD $0x03d26418487dc262 // vbroadcastss 12(%r10,%rdx,8), %zmm20
-	QUAD $0x04d25c18487dc262 // vbroadcastss 16(%r10,%rdx,8), %zmm19
-	QUAD $0x05d25418487dc262 // vbroadcastss 20(%r10,%rdx,8), %zmm18
-	QUAD $0x06d24c18487dc262 // vbroadcastss 24(%r10,%rdx,8), %zmm17
-	QUAD $0x07d24418487dc262 // vbroadcastss 28(%r10,%rdx,8), %zmm16
-	QUAD $0x08d27c18487d5262 // vbroadcastss 32(%r10,%rdx,8), %zmm15
-	QUAD $0x09d27418487d5262 // vbroadcastss 36(%r10,%rdx,8), %zmm14
-	QUAD $0x0ad26c18487d5262 // vbroadcastss 40(%r10,%rdx,8), %zmm13
-	QUAD $0x0bd26418487d5262 // vbroadcastss 44(%r10,%rdx,8), %zmm12
-	QUAD $0x0cd25c18487d5262 // vbroadcastss 48(%r10,%rdx,8), %zmm11
-	QUAD $0x0dd25418487d5262 // vbroadcastss 52(%r10,%rdx,8), %zmm10
-	QUAD $0x0ed24418487d5262 // vbroadcastss 56(%r10,%rdx,8), %zmm8
-	QUAD $0x0fd24c18487d5262 // vbroadcastss 60(%r10,%rdx,8), %zmm9
-	QUAD $0x10d27418487dd262 // vbroadcastss 64(%r10,%rdx,8), %zmm6
-	QUAD $0x11d27c18487dd262 // vbroadcastss 68(%r10,%rdx,8), %zmm7
-	QUAD $0x12d26418487dd262 // vbroadcastss 72(%r10,%rdx,8), %zmm4
-	QUAD $0x13d26c18487dd262 // vbroadcastss 76(%r10,%rdx,8), %zmm5
-	QUAD $0x14d24c18487dd262 // vbroadcastss 80(%r10,%rdx,8), %zmm1
-	QUAD $0x15d25418487dd262 // vbroadcastss 84(%r10,%rdx,8), %zmm2
-	QUAD $0x16d24418487dd262 // vbroadcastss 88(%r10,%rdx,8), %zmm0
-	LONG $0x107ac1c4; WORD $0xd25c; BYTE $0x5c // vmovss 92(%r10,%rdx,8), %xmm3
-	LONG $0x00007be9; BYTE $0x00 // jmp .LBB44_71
+	LONG $0x02c88348 // orq $2, %rax
+	LONG $0xb0453b48 // cmpq -80(%rbp), %rax
+	LONG $0x14308e0f; WORD $0x0000 // jle .LBB44_61
+	// .LBB44_80:
+	LONG $0xb0458b48 // movq -80(%rbp), %rax
+	WORD $0x3948; BYTE $0xc2 // cmpq %rax, %rdx
+	LONG $0x1e768d0f; WORD $0x0000 // jge .LBB44_98
+	LONG $0x58858b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rax
+	QUAD $0xffffff6885af0f48 // imulq -152(%rbp), %rax
+	LONG $0xb8458948 // movq %rax, -72(%rbp)
+	WORD $0x8948; BYTE $0xd0 // movq %rdx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x50850348; WORD $0xffff; BYTE $0xff // addq -176(%rbp), %rax
+	LONG $0xc8458948 // movq %rax, -56(%rbp)
+	WORD $0x25eb // jmp .LBB44_82
+	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
+	// .LBB44_96:
+	LONG $0xc0558b48 // movq -64(%rbp), %rdx
+	WORD $0xff48; BYTE $0xc2 // incq %rdx
+	LONG $0xc8458348; BYTE $0x40 // addq $64, -56(%rbp)
+	LONG $0xb0458b48 // movq -80(%rbp), %rax
+	WORD $0x3948; BYTE $0xc2 // cmpq %rax, %rdx
+	LONG $0x1e27840f; WORD $0x0000 // je .LBB44_97
+	// .LBB44_82:
+	LONG $0xa07d8348; BYTE $0x04 // cmpq $4, -96(%rbp)
+	LONG $0xc0558948 // movq %rdx, -64(%rbp)
+	LONG $0x03988d0f; WORD $0x0000 // jge .LBB44_122
+	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
+	// .LBB44_84:
+	WORD $0x894c; BYTE $0xc0 // movq %r8, %rax
+	LONG $0x02c88348 // orq $2, %rax
+	LONG $0xa0453b48 // cmpq -96(%rbp), %rax
+	LONG $0x0a048e0f; WORD $0x0000 // jle .LBB44_129
+	WORD $0x894d; BYTE $0xc4 // movq %r8, %r12
+	// .LBB44_86:
+	LONG $0xa0653b4c // cmpq -96(%rbp), %r12
+	LONG $0xd06d8b4c // movq -48(%rbp), %r13
+	WORD $0xb77d // jge .LBB44_96
+	LONG $0x30458b49 // movq 48(%r13), %rax
+	LONG $0x98458948 // movq %rax, -104(%rbp)
+	LONG $0x50558b49 // movq 80(%r13), %rdx
+	QUAD $0x00000000d5048d48 // leaq (,%rdx,8), %rax
+	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
+	LONG $0xa8458948 // movq %rax, -88(%rbp)
+	LONG $0xc04d8b4c // movq -64(%rbp), %r9
+	LONG $0x06e1c149 // shlq $6, %r9
+	LONG $0x50858b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rax
+	WORD $0x014c; BYTE $0xc8 // addq %r9, %rax
+	LONG $0x88458948 // movq %rax, -120(%rbp)
+	LONG $0x68758b4d // movq 104(%r13), %r14
+	LONG $0x804d034c // addq -128(%rbp), %r9
+	WORD $0x8948; BYTE $0xd0 // movq %rdx, %rax
+	LONG $0xfce08348 // andq $-4, %rax
+	LONG $0x78858948; WORD $0xffff; BYTE $0xff // movq %rax, -136(%rbp)
+	LONG $0x00008fe9; BYTE $0x00 // jmp .LBB44_88
+	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB44_95:
+	LONG $0x984d8b48 // movq -104(%rbp), %rcx
+	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
+	LONG $0xf8af0f48 // imulq %rax, %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x487cd162; WORD $0x2c29; BYTE $0x39 // vmovaps %zmm5, (%r9,%rdi)
+	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
+	LONG $0x01cf8348 // orq $1, %rdi
+	LONG $0xf9af0f48 // imulq %rcx, %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x487cd162; WORD $0x2429; BYTE $0x39 // vmovaps %zmm4, (%r9,%rdi)
+	LONG $0x02788d48 // leaq 2(%rax), %rdi
+	LONG $0xf9af0f48 // imulq %rcx, %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x487cd162; WORD $0x1c29; BYTE $0x39 // vmovaps %zmm3, (%r9,%rdi)
+	LONG $0x03788d48 // leaq 3(%rax), %rdi
+	LONG $0xf9af0f48 // imulq %rcx, %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x487cd162; WORD $0x1429; BYTE $0x39 // vmovaps %zmm2, (%r9,%rdi)
+	LONG $0x04788d48 // leaq 4(%rax), %rdi
+	LONG $0xf9af0f48 // imulq %rcx, %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x487cd162; WORD $0x0c29; BYTE $0x39 // vmovaps %zmm1, (%r9,%rdi)
+	LONG $0x05c08348 // addq $5, %rax
+	LONG $0xc1af0f48 // imulq %rcx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487cd162; WORD $0x0429; BYTE $0x01 // vmovaps %zmm0, (%r9,%rax)
+	WORD $0xff49; BYTE $0xc4 // incq %r12
+	LONG $0xa0653b4c // cmpq -96(%rbp), %r12
+	LONG $0xfedb840f; WORD $0xffff // je .LBB44_96
+	// .LBB44_88:
+	WORD $0x894c; BYTE $0xe7 // movq %r12, %rdi
+	LONG $0x7daf0f48; BYTE $0xa8 // imulq -88(%rbp), %rdi
+	LONG $0x64048d4b // leaq (%r12,%r12,2), %rax
+	LONG $0x90458b4c // movq -112(%rbp), %r8
+	LONG $0x487dd262; WORD $0x2c18; BYTE $0xc0 // vbroadcastss (%r8,%rax,8), %zmm5
+	QUAD $0x01c06418487dd262 // vbroadcastss 4(%r8,%rax,8), %zmm4
+	QUAD $0x02c05c18487dd262 // vbroadcastss 8(%r8,%rax,8), %zmm3
+	QUAD $0x03c05418487dd262 // vbroadcastss 12(%r8,%rax,8), %zmm2
+	QUAD $0x04c04c18487dd262 // vbroadcastss 16(%r8,%rax,8), %zmm1
+	LONG $0x70bd0348; WORD $0xffff; BYTE $0xff // addq -144(%rbp), %rdi
+	QUAD $0x05c04418487dd262 // vbroadcastss 20(%r8,%rax,8), %zmm0
+	LONG $0x04fa8348 // cmpq $4, %rdx
+	WORD $0x0f7d // jge .LBB44_136
+	LONG $0x88558b4c // movq -120(%rbp), %r10
+	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
+	LONG $0x000125e9; BYTE $0x00 // jmp .LBB44_90
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_69:
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
-	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
-	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
-	LONG $0x571041c4; BYTE $0xed // vxorps %xmm13, %xmm13, %xmm13
-	LONG $0x570041c4; BYTE $0xff // vxorps %xmm15, %xmm15, %xmm15
-	LONG $0x0074a162; WORD $0xc957 // vxorps %xmm17, %xmm17, %xmm17
-	LONG $0x0064a162; WORD $0xdb57 // vxorps %xmm19, %xmm19, %xmm19
-	LONG $0x0054a162; WORD $0xed57 // vxorps %xmm21, %xmm21, %xmm21
-	LONG $0x0044a162; WORD $0xff57 // vxorps %xmm23, %xmm23, %xmm23
-	LONG $0x004ca162; WORD $0xf657 // vxorps %xmm22, %xmm22, %xmm22
-	LONG $0x005ca162; WORD $0xe457 // vxorps %xmm20, %xmm20, %xmm20
-	LONG $0x006ca162; WORD $0xd257 // vxorps %xmm18, %xmm18, %xmm18
-	LONG $0x007ca162; WORD $0xc057 // vxorps %xmm16, %xmm16, %xmm16
-	LONG $0x570841c4; BYTE $0xf6 // vxorps %xmm14, %xmm14, %xmm14
-	LONG $0x571841c4; BYTE $0xe4 // vxorps %xmm12, %xmm12, %xmm12
-	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
-	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
-	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
-	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	// .LBB44_71:
-	LONG $0x487df262; WORD $0xdb18 // vbroadcastss %xmm3, %zmm3
-	WORD $0x854d; BYTE $0xed // testq %r13, %r13
-	LONG $0x00fd8e0f; WORD $0x0000 // jle .LBB44_72
+	// .LBB44_136:
+	WORD $0x894c; BYTE $0xe6 // movq %r12, %rsi
+	LONG $0x30458b49 // movq 48(%r13), %rax
+	WORD $0x8949; BYTE $0xc4 // movq %rax, %r12
+	LONG $0x08e4c149 // shlq $8, %r12
+	WORD $0x8949; BYTE $0xc5 // movq %rax, %r13
+	LONG $0x06e5c149 // shlq $6, %r13
+	QUAD $0x000000006d1c8d4a // leaq (,%r13,2), %rbx
+	WORD $0x014c; BYTE $0xeb // addq %r13, %rbx
+	LONG $0x07e0c148 // shlq $7, %rax
+	LONG $0x0004bf41; WORD $0x0000 // movl $4, %r15d
+	LONG $0xc8558b4c // movq -56(%rbp), %r10
+	WORD $0x9066 // nothing, up to a multiple of 16
+	// .LBB44_137:
+	LONG $0x487cd162; WORD $0x3228 // vmovaps (%r10), %zmm6
+	LONG $0x584df262; WORD $0x2fb8 // vfmadd231ps (%rdi){1to16}, %zmm6, %zmm5
+	LONG $0x584df262; WORD $0x67b8; BYTE $0x01 // vfmadd231ps 4(%rdi){1to16}, %zmm6, %zmm4
+	LONG $0x584df262; WORD $0x5fb8; BYTE $0x02 // vfmadd231ps 8(%rdi){1to16}, %zmm6, %zmm3
+	LONG $0x584df262; WORD $0x57b8; BYTE $0x03 // vfmadd231ps 12(%rdi){1to16}, %zmm6, %zmm2
+	LONG $0x584df262; WORD $0x4fb8; BYTE $0x04 // vfmadd231ps 16(%rdi){1to16}, %zmm6, %zmm1
+	LONG $0x584df262; WORD $0x47b8; BYTE $0x05 // vfmadd231ps 20(%rdi){1to16}, %zmm6, %zmm0
+	LONG $0x487c9162; WORD $0x3428; BYTE $0x2a // vmovaps (%r10,%r13), %zmm6
+	LONG $0x584df262; WORD $0x6fb8; BYTE $0x06 // vfmadd231ps 24(%rdi){1to16}, %zmm6, %zmm5
+	LONG $0x584df262; WORD $0x67b8; BYTE $0x07 // vfmadd231ps 28(%rdi){1to16}, %zmm6, %zmm4
+	LONG $0x584df262; WORD $0x5fb8; BYTE $0x08 // vfmadd231ps 32(%rdi){1to16}, %zmm6, %zmm3
+	LONG $0x584df262; WORD $0x57b8; BYTE $0x09 // vfmadd231ps 36(%rdi){1to16}, %zmm6, %zmm2
+	LONG $0x584df262; WORD $0x4fb8; BYTE $0x0a // vfmadd231ps 40(%rdi){1to16}, %zmm6, %zmm1
+	LONG $0x584df262; WORD $0x47b8; BYTE $0x0b // vfmadd231ps 44(%rdi){1to16}, %zmm6, %zmm0
+	LONG $0x008f180f; WORD $0x0008; BYTE $0x00 // prefetcht0 2048(%rdi)
+	LONG $0x487cd162; WORD $0x3428; BYTE $0x02 // vmovaps (%r10,%rax), %zmm6
+	LONG $0x584df262; WORD $0x6fb8; BYTE $0x0c // vfmadd231ps 48(%rdi){1to16}, %zmm6, %zmm5
+	LONG $0x584df262; WORD $0x67b8; BYTE $0x0d // vfmadd231ps 52(%rdi){1to16}, %zmm6, %zmm4
+	LONG $0x584df262; WORD $0x5fb8; BYTE $0x0e // vfmadd231ps 56(%rdi){1to16}, %zmm6, %zmm3
+	LONG $0x584df262; WORD $0x57b8; BYTE $0x0f // vfmadd231ps 60(%rdi){1to16}, %zmm6, %zmm2
+	LONG $0x584df262; WORD $0x4fb8; BYTE $0x10 // vfmadd231ps 64(%rdi){1to16}, %zmm6, %zmm1
+	LONG $0x408f180f; WORD $0x0008; BYTE $0x00 // prefetcht0 2112(%rdi)
+	LONG $0x584df262; WORD $0x47b8; BYTE $0x11 // vfmadd231ps 68(%rdi){1to16}, %zmm6, %zmm0
+	LONG $0x487cd162; WORD $0x3428; BYTE $0x1a // vmovaps (%r10,%rbx), %zmm6
+	LONG $0x584df262; WORD $0x6fb8; BYTE $0x12 // vfmadd231ps 72(%rdi){1to16}, %zmm6, %zmm5
+	LONG $0x584df262; WORD $0x67b8; BYTE $0x13 // vfmadd231ps 76(%rdi){1to16}, %zmm6, %zmm4
+	LONG $0x584df262; WORD $0x5fb8; BYTE $0x14 // vfmadd231ps 80(%rdi){1to16}, %zmm6, %zmm3
+	LONG $0x584df262; WORD $0x57b8; BYTE $0x15 // vfmadd231ps 84(%rdi){1to16}, %zmm6, %zmm2
+	LONG $0x584df262; WORD $0x4fb8; BYTE $0x16 // vfmadd231ps 88(%rdi){1to16}, %zmm6, %zmm1
+	LONG $0x584df262; WORD $0x47b8; BYTE $0x17 // vfmadd231ps 92(%rdi){1to16}, %zmm6, %zmm0
+	LONG $0x60c78348 // addq $96, %rdi
+	LONG $0x04c78349 // addq $4, %r15
+	WORD $0x014d; BYTE $0xe2 // addq %r12, %r10
+	WORD $0x3949; BYTE $0xd7 // cmpq %rdx, %r15
+	LONG $0xff1c8e0f; WORD $0xffff // jle .LBB44_137
+	LONG $0x789d8b4c; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %r11
+	LONG $0xd06d8b4c // movq -48(%rbp), %r13
+	WORD $0x8949; BYTE $0xf4 // movq %rsi, %r12
+	// .LBB44_90:
+	WORD $0x8948; BYTE $0xd0 // movq %rdx, %rax
+	WORD $0x294c; BYTE $0xd8 // subq %r11, %rax
+	WORD $0x517e // jle .LBB44_93
+	LONG $0x305d8b49 // movq 48(%r13), %rbx
+	LONG $0x06e3c148 // shlq $6, %rbx
+	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB44_92:
+	LONG $0x487cd162; WORD $0x3228 // vmovaps (%r10), %zmm6
+	LONG $0x584df262; WORD $0x2fb8 // vfmadd231ps (%rdi){1to16}, %zmm6, %zmm5
+	LONG $0x584df262; WORD $0x67b8; BYTE $0x01 // vfmadd231ps 4(%rdi){1to16}, %zmm6, %zmm4
+	LONG $0x584df262; WORD $0x5fb8; BYTE $0x02 // vfmadd231ps 8(%rdi){1to16}, %zmm6, %zmm3
+	LONG $0x584df262; WORD $0x57b8; BYTE $0x03 // vfmadd231ps 12(%rdi){1to16}, %zmm6, %zmm2
+	LONG $0x584df262; WORD $0x4fb8; BYTE $0x04 // vfmadd231ps 16(%rdi){1to16}, %zmm6, %zmm1
+	LONG $0x584df262; WORD $0x47b8; BYTE $0x05 // vfmadd231ps 20(%rdi){1to16}, %zmm6, %zmm0
+	LONG $0x18c78348 // addq $24, %rdi
+	WORD $0x0149; BYTE $0xda // addq %rbx, %r10
+	WORD $0xff48; BYTE $0xc8 // decq %rax
+	WORD $0xc575 // jne .LBB44_92
+	// .LBB44_93:
+	LONG $0x24048d4b // leaq (%r12,%r12), %rax
+	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
+	WORD $0x854d; BYTE $0xf6 // testq %r14, %r14
+	LONG $0xfd94840f; WORD $0xffff // je .LBB44_95
+	LONG $0xb8758b48 // movq -72(%rbp), %rsi
+	LONG $0x30048d4c // leaq (%rax,%rsi), %r8
+	LONG $0x407d6349 // movslq 64(%r13), %rdi
+	WORD $0x894c; BYTE $0xc3 // movq %r8, %rbx
+	LONG $0xdfaf0f48 // imulq %rdi, %rbx
+	WORD $0x014c; BYTE $0xf3 // addq %r14, %rbx
+	LONG $0x447d634d // movslq 68(%r13), %r15
+	LONG $0xc0758b48 // movq -64(%rbp), %rsi
+	LONG $0xfeaf0f4c // imulq %rsi, %r15
+	LONG $0x3b148d4e // leaq (%rbx,%r15), %r10
+	LONG $0x485d634d // movslq 72(%r13), %r11
+	LONG $0xc3af0f4d // imulq %r11, %r8
+	LONG $0x7045034d // addq 112(%r13), %r8
+	WORD $0x894c; BYTE $0xf1 // movq %r14, %rcx
+	WORD $0x894d; BYTE $0xe6 // movq %r12, %r14
+	LONG $0x4c65634d // movslq 76(%r13), %r12
+	LONG $0xe6af0f4c // imulq %rsi, %r12
+	LONG $0x487cd162; WORD $0x3428; BYTE $0x1f // vmovaps (%r15,%rbx), %zmm6
+	LONG $0x484d9262; WORD $0x2ca8; BYTE $0x04 // vfmadd213ps (%r12,%r8), %zmm6, %zmm5
+	WORD $0x014d; BYTE $0xe0 // addq %r12, %r8
+	WORD $0x894d; BYTE $0xf4 // movq %r14, %r12
+	WORD $0x8949; BYTE $0xce // movq %rcx, %r14
+	LONG $0x487cb162; WORD $0x3428; BYTE $0x17 // vmovaps (%rdi,%r10), %zmm6
+	LONG $0x484d9262; WORD $0x24a8; BYTE $0x03 // vfmadd213ps (%r11,%r8), %zmm6, %zmm4
+	LONG $0x487cd162; WORD $0x3428; BYTE $0x7a // vmovaps (%r10,%rdi,2), %zmm6
+	LONG $0x484d9262; WORD $0x1ca8; BYTE $0x58 // vfmadd213ps (%r8,%r11,2), %zmm6, %zmm3
+	LONG $0x7f1c8d48 // leaq (%rdi,%rdi,2), %rbx
+	LONG $0x487cd162; WORD $0x3428; BYTE $0x1a // vmovaps (%r10,%rbx), %zmm6
+	LONG $0x5b1c8d4b // leaq (%r11,%r11,2), %rbx
+	LONG $0x484dd262; WORD $0x14a8; BYTE $0x18 // vfmadd213ps (%r8,%rbx), %zmm6, %zmm2
+	LONG $0x487cd162; WORD $0x3428; BYTE $0xba // vmovaps (%r10,%rdi,4), %zmm6
+	LONG $0x484d9262; WORD $0x0ca8; BYTE $0x98 // vfmadd213ps (%r8,%r11,4), %zmm6, %zmm1
+	LONG $0xbf3c8d48 // leaq (%rdi,%rdi,4), %rdi
+	LONG $0x487cd162; WORD $0x3428; BYTE $0x3a // vmovaps (%r10,%rdi), %zmm6
+	LONG $0x9b3c8d4b // leaq (%r11,%r11,4), %rdi
+	LONG $0x484dd262; WORD $0x04a8; BYTE $0x38 // vfmadd213ps (%r8,%rdi), %zmm6, %zmm0
+	LONG $0xfffce2e9; BYTE $0xff // jmp .LBB44_95
+	WORD $0x9066 // nothing, up to a multiple of 16
+	// .LBB44_122:
+	LONG $0x30458b49 // movq 48(%r13), %rax
+	LONG $0x98458948 // movq %rax, -104(%rbp)
+	LONG $0x505d8b49 // movq 80(%r13), %rbx
+	QUAD $0x00000000dd048d48 // leaq (,%rbx,8), %rax
+	LONG $0x403c8d4c // leaq (%rax,%rax,2), %r15
+	LONG $0x68658b4d // movq 104(%r13), %r12
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x80550348 // addq -128(%rbp), %rdx
+	LONG $0x000004b8; BYTE $0x00 // movl $4, %eax
+	WORD $0xf631 // xorl %esi, %esi
+	LONG $0x885d8948 // movq %rbx, -120(%rbp)
+	LONG $0x78a5894c; WORD $0xffff; BYTE $0xff // movq %r12, -136(%rbp)
+	LONG $0x0001f6e9; BYTE $0x00 // jmp .LBB44_123
+	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_128:
+	LONG $0x984d8b48 // movq -104(%rbp), %rcx
+	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
+	LONG $0xc1af0f49 // imulq %r9, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487ce162; WORD $0x3c29; BYTE $0x02 // vmovaps %zmm23, (%rdx,%rax)
+	WORD $0x894c; BYTE $0xc8 // movq %r9, %rax
+	LONG $0x01c88348 // orq $1, %rax
+	LONG $0xc1af0f48 // imulq %rcx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487ce162; WORD $0x3429; BYTE $0x02 // vmovaps %zmm22, (%rdx,%rax)
+	WORD $0x894c; BYTE $0xc8 // movq %r9, %rax
+	LONG $0x02c88348 // orq $2, %rax
+	LONG $0xc1af0f48 // imulq %rcx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487ce162; WORD $0x2c29; BYTE $0x02 // vmovaps %zmm21, (%rdx,%rax)
+	WORD $0x894c; BYTE $0xc8 // movq %r9, %rax
+	LONG $0x03c88348 // orq $3, %rax
+	LONG $0xc1af0f48 // imulq %rcx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487ce162; WORD $0x2429; BYTE $0x02 // vmovaps %zmm20, (%rdx,%rax)
+	WORD $0x894c; BYTE $0xc8 // movq %r9, %rax
+	LONG $0x04c88348 // orq $4, %rax
+	LONG $0xc1af0f48 // imulq %rcx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487ce162; WORD $0x1c29; BYTE $0x02 // vmovaps %zmm19, (%rdx,%rax)
+	WORD $0x894c; BYTE $0xc8 // movq %r9, %rax
+	LONG $0x05c88348 // orq $5, %rax
+	LONG $0xc1af0f48 // imulq %rcx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487ce162; WORD $0x1429; BYTE $0x02 // vmovaps %zmm18, (%rdx,%rax)
+	WORD $0x894c; BYTE $0xc8 // movq %r9, %rax
+	LONG $0x06c88348 // orq $6, %rax
+	LONG $0xc1af0f48 // imulq %rcx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487ce162; WORD $0x0c29; BYTE $0x02 // vmovaps %zmm17, (%rdx,%rax)
+	WORD $0x894c; BYTE $0xc8 // movq %r9, %rax
+	LONG $0x07c88348 // orq $7, %rax
+	LONG $0xc1af0f48 // imulq %rcx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487ce162; WORD $0x0429; BYTE $0x02 // vmovaps %zmm16, (%rdx,%rax)
+	LONG $0x08418d49 // leaq 8(%r9), %rax
+	LONG $0xc1af0f48 // imulq %rcx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487c7162; WORD $0x3c29; BYTE $0x02 // vmovaps %zmm15, (%rdx,%rax)
+	LONG $0x09418d49 // leaq 9(%r9), %rax
+	LONG $0xc1af0f48 // imulq %rcx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487c7162; WORD $0x3429; BYTE $0x02 // vmovaps %zmm14, (%rdx,%rax)
+	LONG $0x0a418d49 // leaq 10(%r9), %rax
+	LONG $0xc1af0f48 // imulq %rcx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487c7162; WORD $0x2c29; BYTE $0x02 // vmovaps %zmm13, (%rdx,%rax)
+	LONG $0x0b418d49 // leaq 11(%r9), %rax
+	LONG $0xc1af0f48 // imulq %rcx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487c7162; WORD $0x2429; BYTE $0x02 // vmovaps %zmm12, (%rdx,%rax)
+	LONG $0x0c418d49 // leaq 12(%r9), %rax
+	LONG $0xc1af0f48 // imulq %rcx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487c7162; WORD $0x1c29; BYTE $0x02 // vmovaps %zmm11, (%rdx,%rax)
+	LONG $0x0d418d49 // leaq 13(%r9), %rax
+	LONG $0xc1af0f48 // imulq %rcx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487c7162; WORD $0x1429; BYTE $0x02 // vmovaps %zmm10, (%rdx,%rax)
+	LONG $0x0e418d49 // leaq 14(%r9), %rax
+	LONG $0xc1af0f48 // imulq %rcx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487c7162; WORD $0x0c29; BYTE $0x02 // vmovaps %zmm9, (%rdx,%rax)
+	LONG $0x0f418d49 // leaq 15(%r9), %rax
+	LONG $0xc1af0f48 // imulq %rcx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487c7162; WORD $0x0429; BYTE $0x02 // vmovaps %zmm8, (%rdx,%rax)
+	LONG $0x10418d49 // leaq 16(%r9), %rax
+	LONG $0xc1af0f48 // imulq %rcx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487cf162; WORD $0x3c29; BYTE $0x02 // vmovaps %zmm7, (%rdx,%rax)
+	LONG $0x11418d49 // leaq 17(%r9), %rax
+	LONG $0xc1af0f48 // imulq %rcx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487cf162; WORD $0x3429; BYTE $0x02 // vmovaps %zmm6, (%rdx,%rax)
+	LONG $0x12418d49 // leaq 18(%r9), %rax
+	LONG $0xc1af0f48 // imulq %rcx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487cf162; WORD $0x2c29; BYTE $0x02 // vmovaps %zmm5, (%rdx,%rax)
+	LONG $0x13418d49 // leaq 19(%r9), %rax
+	LONG $0xc1af0f48 // imulq %rcx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487cf162; WORD $0x2429; BYTE $0x02 // vmovaps %zmm4, (%rdx,%rax)
+	LONG $0x14418d49 // leaq 20(%r9), %rax
+	LONG $0xc1af0f48 // imulq %rcx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487cf162; WORD $0x1c29; BYTE $0x02 // vmovaps %zmm3, (%rdx,%rax)
+	LONG $0x15418d49 // leaq 21(%r9), %rax
+	LONG $0xc1af0f48 // imulq %rcx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487cf162; WORD $0x1429; BYTE $0x02 // vmovaps %zmm2, (%rdx,%rax)
+	LONG $0x16418d49 // leaq 22(%r9), %rax
+	LONG $0xc1af0f48 // imulq %rcx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487cf162; WORD $0x0c29; BYTE $0x02 // vmovaps %zmm1, (%rdx,%rax)
+	LONG $0x17c18349 // addq $23, %r9
+	LONG $0xc9af0f4c // imulq %rcx, %r9
+	LONG $0x06e1c149 // shlq $6, %r9
+	LONG $0x487cb162; WORD $0x0429; BYTE $0x0a // vmovaps %zmm0, (%rdx,%r9)
+	LONG $0x04408d49 // leaq 4(%r8), %rax
+	WORD $0x894c; BYTE $0xc6 // movq %r8, %rsi
+	LONG $0xa0453b48 // cmpq -96(%rbp), %rax
+	LONG $0xfa3a8f0f; WORD $0xffff // jg .LBB44_84
+	// .LBB44_123:
+	LONG $0x763c8d48 // leaq (%rsi,%rsi,2), %rdi
+	LONG $0x904d8b48 // movq -112(%rbp), %rcx
+	LONG $0x487de262; WORD $0x3c18; BYTE $0xf9 // vbroadcastss (%rcx,%rdi,8), %zmm23
+	QUAD $0x01f97418487de262 // vbroadcastss 4(%rcx,%rdi,8), %zmm22
+	QUAD $0x02f96c18487de262 // vbroadcastss 8(%rcx,%rdi,8), %zmm21
+	QUAD $0x03f96418487de262 // vbroadcastss 12(%rcx,%rdi,8), %zmm20
+	QUAD $0x04f95c18487de262 // vbroadcastss 16(%rcx,%rdi,8), %zmm19
+	QUAD $0x05f95418487de262 // vbroadcastss 20(%rcx,%rdi,8), %zmm18
+	QUAD $0x06f94c18487de262 // vbroadcastss 24(%rcx,%rdi,8), %zmm17
+	QUAD $0x07f94418487de262 // vbroadcastss 28(%rcx,%rdi,8), %zmm16
+	QUAD $0x08f97c18487d7262 // vbroadcastss 32(%rcx,%rdi,8), %zmm15
+	QUAD $0x09f97418487d7262 // vbroadcastss 36(%rcx,%rdi,8), %zmm14
+	QUAD $0x0af96c18487d7262 // vbroadcastss 40(%rcx,%rdi,8), %zmm13
+	QUAD $0x0bf96418487d7262 // vbroadcastss 44(%rcx,%rdi,8), %zmm12
+	QUAD $0x0cf95c18487d7262 // vbroadcastss 48(%rcx,%rdi,8), %zmm11
+	QUAD $0x0df95418487d7262 // vbroadcastss 52(%rcx,%rdi,8), %zmm10
+	QUAD $0x0ef94c18487d7262 // vbroadcastss 56(%rcx,%rdi,8), %zmm9
+	QUAD $0x0ff94418487d7262 // vbroadcastss 60(%rcx,%rdi,8), %zmm8
+	QUAD $0x10f97c18487df262 // vbroadcastss 64(%rcx,%rdi,8), %zmm7
+	QUAD $0x11f97418487df262 // vbroadcastss 68(%rcx,%rdi,8), %zmm6
+	QUAD $0x12f96c18487df262 // vbroadcastss 72(%rcx,%rdi,8), %zmm5
+	QUAD $0x13f96418487df262 // vbroadcastss 76(%rcx,%rdi,8), %zmm4
+	QUAD $0x14f95c18487df262 // vbroadcastss 80(%rcx,%rdi,8), %zmm3
+	QUAD $0x15f95418487df262 // vbroadcastss 84(%rcx,%rdi,8), %zmm2
+	QUAD $0x16f94c18487df262 // vbroadcastss 88(%rcx,%rdi,8), %zmm1
+	WORD $0x8949; BYTE $0xc0 // movq %rax, %r8
+	QUAD $0x17f94418487df262 // vbroadcastss 92(%rcx,%rdi,8), %zmm0
+	WORD $0x8548; BYTE $0xdb // testq %rbx, %rbx
+	LONG $0x01008e0f; WORD $0x0000 // jle .LBB44_126
 	WORD $0x8948; BYTE $0xf7 // movq %rsi, %rdi
 	LONG $0xffaf0f49 // imulq %r15, %rdi
-	LONG $0x887d0348 // addq -120(%rbp), %rdi
-	LONG $0xc8558b48 // movq -56(%rbp), %rdx
-	LONG $0x30428b4c // movq 48(%rdx), %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0xc05d8b4c // movq -64(%rbp), %r11
-	WORD $0x894d; BYTE $0xee // movq %r13, %r14
-	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_75:
-	LONG $0x487c4162; WORD $0x0328 // vmovaps (%r11), %zmm24
+	LONG $0x70bd0348; WORD $0xffff; BYTE $0xff // addq -144(%rbp), %rdi
+	LONG $0x304d8b4d // movq 48(%r13), %r9
+	LONG $0x06e1c149 // shlq $6, %r9
+	LONG $0xc8558b4c // movq -56(%rbp), %r10
+	WORD $0x8949; BYTE $0xde // movq %rbx, %r14
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_125:
+	LONG $0x487c4162; WORD $0x0228 // vmovaps (%r10), %zmm24
 	LONG $0x503de262; WORD $0x3fb8 // vfmadd231ps (%rdi){1to16}, %zmm24, %zmm23
 	LONG $0x503de262; WORD $0x77b8; BYTE $0x01 // vfmadd231ps 4(%rdi){1to16}, %zmm24, %zmm22
 	LONG $0x503de262; WORD $0x6fb8; BYTE $0x02 // vfmadd231ps 8(%rdi){1to16}, %zmm24, %zmm21
@@ -3661,4504 +4247,2147 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0x023f7cb8503d3262 // vfmadd231ps 8(%rdi,%r15){1to16}, %zmm24, %zmm15
 	QUAD $0x033f74b8503d3262 // vfmadd231ps 12(%rdi,%r15){1to16}, %zmm24, %zmm14
 	QUAD $0x043f6cb8503d3262 // vfmadd231ps 16(%rdi,%r15){1to16}, %zmm24, %zmm13
-	LONG $0x3f148d4a // leaq (%rdi,%r15), %rdx
+	LONG $0x3f048d4a // leaq (%rdi,%r15), %rax
 	QUAD $0x053f64b8503d3262 // vfmadd231ps 20(%rdi,%r15){1to16}, %zmm24, %zmm12
-	LONG $0x3a248d4e // leaq (%rdx,%r15), %r12
-	LONG $0x503d5262; WORD $0x1cb8; BYTE $0x17 // vfmadd231ps (%r15,%rdx){1to16}, %zmm24, %zmm11
-	QUAD $0x011754b8503d5262 // vfmadd231ps 4(%r15,%rdx){1to16}, %zmm24, %zmm10
-	QUAD $0x021744b8503d5262 // vfmadd231ps 8(%r15,%rdx){1to16}, %zmm24, %zmm8
-	QUAD $0x03174cb8503d5262 // vfmadd231ps 12(%r15,%rdx){1to16}, %zmm24, %zmm9
-	QUAD $0x041774b8503dd262 // vfmadd231ps 16(%r15,%rdx){1to16}, %zmm24, %zmm6
-	QUAD $0x05177cb8503dd262 // vfmadd231ps 20(%r15,%rdx){1to16}, %zmm24, %zmm7
-	LONG $0x503d9262; WORD $0x24b8; BYTE $0x27 // vfmadd231ps (%r15,%r12){1to16}, %zmm24, %zmm4
-	QUAD $0x01276cb8503d9262 // vfmadd231ps 4(%r15,%r12){1to16}, %zmm24, %zmm5
-	QUAD $0x02274cb8503d9262 // vfmadd231ps 8(%r15,%r12){1to16}, %zmm24, %zmm1
-	QUAD $0x032754b8503d9262 // vfmadd231ps 12(%r15,%r12){1to16}, %zmm24, %zmm2
-	QUAD $0x042744b8503d9262 // vfmadd231ps 16(%r15,%r12){1to16}, %zmm24, %zmm0
-	QUAD $0x05275cb8503d9262 // vfmadd231ps 20(%r15,%r12){1to16}, %zmm24, %zmm3
+	LONG $0x381c8d4e // leaq (%rax,%r15), %r11
+	LONG $0x503d5262; WORD $0x1cb8; BYTE $0x07 // vfmadd231ps (%r15,%rax){1to16}, %zmm24, %zmm11
+	QUAD $0x010754b8503d5262 // vfmadd231ps 4(%r15,%rax){1to16}, %zmm24, %zmm10
+	QUAD $0x02074cb8503d5262 // vfmadd231ps 8(%r15,%rax){1to16}, %zmm24, %zmm9
+	QUAD $0x030744b8503d5262 // vfmadd231ps 12(%r15,%rax){1to16}, %zmm24, %zmm8
+	QUAD $0x04077cb8503dd262 // vfmadd231ps 16(%r15,%rax){1to16}, %zmm24, %zmm7
+	QUAD $0x050774b8503dd262 // vfmadd231ps 20(%r15,%rax){1to16}, %zmm24, %zmm6
+	LONG $0x503d9262; WORD $0x2cb8; BYTE $0x1f // vfmadd231ps (%r15,%r11){1to16}, %zmm24, %zmm5
+	QUAD $0x011f64b8503d9262 // vfmadd231ps 4(%r15,%r11){1to16}, %zmm24, %zmm4
+	QUAD $0x021f5cb8503d9262 // vfmadd231ps 8(%r15,%r11){1to16}, %zmm24, %zmm3
+	QUAD $0x031f54b8503d9262 // vfmadd231ps 12(%r15,%r11){1to16}, %zmm24, %zmm2
+	QUAD $0x041f4cb8503d9262 // vfmadd231ps 16(%r15,%r11){1to16}, %zmm24, %zmm1
+	QUAD $0x051f44b8503d9262 // vfmadd231ps 20(%r15,%r11){1to16}, %zmm24, %zmm0
 	LONG $0x18c78348 // addq $24, %rdi
-	WORD $0x014d; BYTE $0xc3 // addq %r8, %r11
+	WORD $0x014d; BYTE $0xca // addq %r9, %r10
 	WORD $0xff49; BYTE $0xce // decq %r14
-	LONG $0xff2c850f; WORD $0xffff // jne .LBB44_75
-	// .LBB44_72:
+	LONG $0xff2c850f; WORD $0xffff // jne .LBB44_125
+	// .LBB44_126:
 	WORD $0x0148; BYTE $0xf6 // addq %rsi, %rsi
-	LONG $0x76348d48 // leaq (%rsi,%rsi,2), %rsi
-	WORD $0x894c; BYTE $0xca // movq %r9, %rdx
-	LONG $0xd6af0f48 // imulq %rsi, %rdx
-	LONG $0xd0458b4c // movq -48(%rbp), %r8
-	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	LONG $0xfaaa840f; WORD $0xffff // je .LBB44_76
-	LONG $0x487ce162; WORD $0x3c29; BYTE $0x13 // vmovaps %zmm23, (%rbx,%rdx)
-	WORD $0x8948; BYTE $0xf2 // movq %rsi, %rdx
-	LONG $0x01ca8348 // orq $1, %rdx
-	LONG $0xd1af0f49 // imulq %r9, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487ce162; WORD $0x3429; BYTE $0x11 // vmovaps %zmm22, (%rcx,%rdx)
-	WORD $0x8948; BYTE $0xf2 // movq %rsi, %rdx
-	LONG $0x02ca8348 // orq $2, %rdx
-	LONG $0xd1af0f49 // imulq %r9, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487ce162; WORD $0x2c29; BYTE $0x11 // vmovaps %zmm21, (%rcx,%rdx)
-	WORD $0x8948; BYTE $0xf2 // movq %rsi, %rdx
-	LONG $0x03ca8348 // orq $3, %rdx
-	LONG $0xd1af0f49 // imulq %r9, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487ce162; WORD $0x2429; BYTE $0x11 // vmovaps %zmm20, (%rcx,%rdx)
-	WORD $0x8948; BYTE $0xf2 // movq %rsi, %rdx
-	LONG $0x04ca8348 // orq $4, %rdx
-	LONG $0xd1af0f49 // imulq %r9, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487ce162; WORD $0x1c29; BYTE $0x11 // vmovaps %zmm19, (%rcx,%rdx)
-	WORD $0x8948; BYTE $0xf2 // movq %rsi, %rdx
-	LONG $0x05ca8348 // orq $5, %rdx
-	LONG $0xd1af0f49 // imulq %r9, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487ce162; WORD $0x1429; BYTE $0x11 // vmovaps %zmm18, (%rcx,%rdx)
-	WORD $0x8948; BYTE $0xf2 // movq %rsi, %rdx
-	LONG $0x06ca8348 // orq $6, %rdx
-	LONG $0xd1af0f49 // imulq %r9, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487ce162; WORD $0x0c29; BYTE $0x11 // vmovaps %zmm17, (%rcx,%rdx)
-	WORD $0x8948; BYTE $0xf2 // movq %rsi, %rdx
-	LONG $0x07ca8348 // orq $7, %rdx
-	LONG $0xd1af0f49 // imulq %r9, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487ce162; WORD $0x0429; BYTE $0x11 // vmovaps %zmm16, (%rcx,%rdx)
-	LONG $0x08568d48 // leaq 8(%rsi), %rdx
-	LONG $0xd1af0f49 // imulq %r9, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487c7162; WORD $0x3c29; BYTE $0x11 // vmovaps %zmm15, (%rcx,%rdx)
-	LONG $0x09568d48 // leaq 9(%rsi), %rdx
-	LONG $0xd1af0f49 // imulq %r9, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487c7162; WORD $0x3429; BYTE $0x11 // vmovaps %zmm14, (%rcx,%rdx)
-	LONG $0x0a568d48 // leaq 10(%rsi), %rdx
-	LONG $0xd1af0f49 // imulq %r9, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487c7162; WORD $0x2c29; BYTE $0x11 // vmovaps %zmm13, (%rcx,%rdx)
-	LONG $0x0b568d48 // leaq 11(%rsi), %rdx
-	LONG $0xd1af0f49 // imulq %r9, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487c7162; WORD $0x2429; BYTE $0x11 // vmovaps %zmm12, (%rcx,%rdx)
-	LONG $0x0c568d48 // leaq 12(%rsi), %rdx
-	LONG $0xd1af0f49 // imulq %r9, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487c7162; WORD $0x1c29; BYTE $0x11 // vmovaps %zmm11, (%rcx,%rdx)
-	LONG $0x0d568d48 // leaq 13(%rsi), %rdx
-	LONG $0xd1af0f49 // imulq %r9, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487c7162; WORD $0x1429; BYTE $0x11 // vmovaps %zmm10, (%rcx,%rdx)
-	LONG $0x0e568d48 // leaq 14(%rsi), %rdx
-	LONG $0xd1af0f49 // imulq %r9, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487c7162; WORD $0x0429; BYTE $0x11 // vmovaps %zmm8, (%rcx,%rdx)
-	LONG $0x0f568d48 // leaq 15(%rsi), %rdx
-	LONG $0xd1af0f49 // imulq %r9, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487c7162; WORD $0x0c29; BYTE $0x11 // vmovaps %zmm9, (%rcx,%rdx)
-	LONG $0x10568d48 // leaq 16(%rsi), %rdx
-	LONG $0xd1af0f49 // imulq %r9, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487cf162; WORD $0x3429; BYTE $0x11 // vmovaps %zmm6, (%rcx,%rdx)
-	LONG $0x11568d48 // leaq 17(%rsi), %rdx
-	LONG $0xd1af0f49 // imulq %r9, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487cf162; WORD $0x3c29; BYTE $0x11 // vmovaps %zmm7, (%rcx,%rdx)
-	LONG $0x12568d48 // leaq 18(%rsi), %rdx
-	LONG $0xd1af0f49 // imulq %r9, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487cf162; WORD $0x2429; BYTE $0x11 // vmovaps %zmm4, (%rcx,%rdx)
-	LONG $0x13568d48 // leaq 19(%rsi), %rdx
-	LONG $0xd1af0f49 // imulq %r9, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487cf162; WORD $0x2c29; BYTE $0x11 // vmovaps %zmm5, (%rcx,%rdx)
-	LONG $0x14568d48 // leaq 20(%rsi), %rdx
-	LONG $0xd1af0f49 // imulq %r9, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487cf162; WORD $0x0c29; BYTE $0x11 // vmovaps %zmm1, (%rcx,%rdx)
-	LONG $0x15568d48 // leaq 21(%rsi), %rdx
-	LONG $0xd1af0f49 // imulq %r9, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487cf162; WORD $0x1429; BYTE $0x11 // vmovaps %zmm2, (%rcx,%rdx)
-	LONG $0x16568d48 // leaq 22(%rsi), %rdx
-	LONG $0xd1af0f49 // imulq %r9, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487cf162; WORD $0x0429; BYTE $0x11 // vmovaps %zmm0, (%rcx,%rdx)
-	LONG $0x17c68348 // addq $23, %rsi
-	LONG $0xf1af0f49 // imulq %r9, %rsi
-	WORD $0x014c; BYTE $0xc6 // addq %r8, %rsi
-	LONG $0xfffb9ae9; BYTE $0xff // jmp .LBB44_77
-	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB44_78:
-	LONG $0xc8758b48 // movq -56(%rbp), %rsi
-	LONG $0x304e8b48 // movq 48(%rsi), %rcx
-	LONG $0x50768b48 // movq 80(%rsi), %rsi
-	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	WORD $0x0148; BYTE $0xdf // addq %rbx, %rdi
-	WORD $0x8949; BYTE $0xcb // movq %rcx, %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	QUAD $0x00000000c5048d4c // leaq (,%rax,8), %r8
-	LONG $0x40348d4f // leaq (%r8,%r8,2), %r14
-	LONG $0xf6af0f4c // imulq %rsi, %r14
-	LONG $0x18ad8b4c; WORD $0xffff; BYTE $0xff // movq -232(%rbp), %r13
-	WORD $0x014d; BYTE $0xee // addq %r13, %r14
-	WORD $0x8949; BYTE $0xf1 // movq %rsi, %r9
-	LONG $0x04e1c149 // shlq $4, %r9
-	LONG $0x493c8d4f // leaq (%r9,%r9,2), %r15
-	LONG $0x40248d4f // leaq (%r8,%r8,2), %r12
-	LONG $0x18c48349 // addq $24, %r12
+	LONG $0x760c8d4c // leaq (%rsi,%rsi,2), %r9
+	WORD $0x854d; BYTE $0xe4 // testq %r12, %r12
+	LONG $0xfc2c840f; WORD $0xffff // je .LBB44_128
+	LONG $0xb8458b48 // movq -72(%rbp), %rax
+	WORD $0x014c; BYTE $0xc8 // addq %r9, %rax
+	LONG $0xa845894c // movq %r8, -88(%rbp)
+	LONG $0x4045634d // movslq 64(%r13), %r8
+	WORD $0x8949; BYTE $0xc3 // movq %rax, %r11
+	LONG $0xd8af0f4d // imulq %r8, %r11
+	WORD $0x014d; BYTE $0xe3 // addq %r12, %r11
+	LONG $0x445d6349 // movslq 68(%r13), %rbx
+	LONG $0xc0758b48 // movq -64(%rbp), %rsi
+	LONG $0xdeaf0f48 // imulq %rsi, %rbx
+	LONG $0xd04d8b48 // movq -48(%rbp), %rcx
+	LONG $0x4869634c // movslq 72(%rcx), %r13
+	LONG $0xc5af0f49 // imulq %r13, %rax
+	LONG $0xd04d8b48 // movq -48(%rbp), %rcx
+	LONG $0x70410348 // addq 112(%rcx), %rax
+	LONG $0x1b348d4d // leaq (%r11,%rbx), %r14
+	LONG $0xd04d8b48 // movq -48(%rbp), %rcx
+	LONG $0x4c61634c // movslq 76(%rcx), %r12
 	LONG $0xe6af0f4c // imulq %rsi, %r12
-	WORD $0x014d; BYTE $0xec // addq %r13, %r12
-	LONG $0x00017be9; BYTE $0x00 // jmp .LBB44_79
-	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_87:
-	LONG $0xa0458b4c // movq -96(%rbp), %r8
-	LONG $0x48245162; WORD $0x1c59; BYTE $0x10 // vmulps (%r8,%rdx), %zmm11, %zmm11
-	LONG $0x487c7162; WORD $0x1c29; BYTE $0x13 // vmovaps %zmm11, (%rbx,%rdx)
-	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
-	LONG $0x01ca8348 // orq $1, %rdx
-	LONG $0xd1af0f48 // imulq %rcx, %rdx
-	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x482c5162; WORD $0x1459; BYTE $0x10 // vmulps (%r8,%rdx), %zmm10, %zmm10
-	LONG $0x487c7162; WORD $0x1429; BYTE $0x13 // vmovaps %zmm10, (%rbx,%rdx)
-	LONG $0x02508d48 // leaq 2(%rax), %rdx
-	LONG $0xd1af0f48 // imulq %rcx, %rdx
-	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x48345162; WORD $0x0c59; BYTE $0x10 // vmulps (%r8,%rdx), %zmm9, %zmm9
-	LONG $0x487c7162; WORD $0x0c29; BYTE $0x13 // vmovaps %zmm9, (%rbx,%rdx)
-	LONG $0x03508d48 // leaq 3(%rax), %rdx
-	LONG $0xd1af0f48 // imulq %rcx, %rdx
-	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x483c5162; WORD $0x0459; BYTE $0x10 // vmulps (%r8,%rdx), %zmm8, %zmm8
-	LONG $0x487c7162; WORD $0x0429; BYTE $0x13 // vmovaps %zmm8, (%rbx,%rdx)
-	LONG $0x04508d48 // leaq 4(%rax), %rdx
-	LONG $0xd1af0f48 // imulq %rcx, %rdx
-	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x4844d162; WORD $0x3c59; BYTE $0x10 // vmulps (%r8,%rdx), %zmm7, %zmm7
-	LONG $0x487cf162; WORD $0x3c29; BYTE $0x13 // vmovaps %zmm7, (%rbx,%rdx)
-	LONG $0x05508d48 // leaq 5(%rax), %rdx
-	LONG $0xd1af0f48 // imulq %rcx, %rdx
-	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x484cd162; WORD $0x3459; BYTE $0x10 // vmulps (%r8,%rdx), %zmm6, %zmm6
-	LONG $0x487cf162; WORD $0x3429; BYTE $0x13 // vmovaps %zmm6, (%rbx,%rdx)
-	LONG $0x06508d48 // leaq 6(%rax), %rdx
-	LONG $0xd1af0f48 // imulq %rcx, %rdx
-	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x4854d162; WORD $0x2c59; BYTE $0x10 // vmulps (%r8,%rdx), %zmm5, %zmm5
-	LONG $0x487cf162; WORD $0x2c29; BYTE $0x13 // vmovaps %zmm5, (%rbx,%rdx)
-	LONG $0x07508d48 // leaq 7(%rax), %rdx
-	LONG $0xd1af0f48 // imulq %rcx, %rdx
-	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x485cd162; WORD $0x2459; BYTE $0x10 // vmulps (%r8,%rdx), %zmm4, %zmm4
-	LONG $0x487cf162; WORD $0x2429; BYTE $0x13 // vmovaps %zmm4, (%rbx,%rdx)
-	LONG $0x08508d48 // leaq 8(%rax), %rdx
-	LONG $0xd1af0f48 // imulq %rcx, %rdx
-	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x4864d162; WORD $0x1c59; BYTE $0x10 // vmulps (%r8,%rdx), %zmm3, %zmm3
-	LONG $0x487cf162; WORD $0x1c29; BYTE $0x13 // vmovaps %zmm3, (%rbx,%rdx)
-	LONG $0x09508d48 // leaq 9(%rax), %rdx
-	LONG $0xd1af0f48 // imulq %rcx, %rdx
-	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x486cd162; WORD $0x1459; BYTE $0x10 // vmulps (%r8,%rdx), %zmm2, %zmm2
-	LONG $0x487cf162; WORD $0x1429; BYTE $0x13 // vmovaps %zmm2, (%rbx,%rdx)
-	LONG $0x0a508d48 // leaq 10(%rax), %rdx
-	LONG $0xd1af0f48 // imulq %rcx, %rdx
-	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487cd162; WORD $0x0459; BYTE $0x10 // vmulps (%r8,%rdx), %zmm0, %zmm0
-	LONG $0x487cf162; WORD $0x0429; BYTE $0x13 // vmovaps %zmm0, (%rbx,%rdx)
-	LONG $0x0bc08348 // addq $11, %rax
-	LONG $0xc1af0f48 // imulq %rcx, %rax
+	LONG $0x20148d4e // leaq (%rax,%r12), %r10
+	LONG $0x487c2162; WORD $0x0428; BYTE $0x1b // vmovaps (%rbx,%r11), %zmm24
+	LONG $0x403dc262; WORD $0x3ca8; BYTE $0x04 // vfmadd213ps (%r12,%rax), %zmm24, %zmm23
+	LONG $0x40248d4f // leaq (%r8,%r8,2), %r12
+	LONG $0x6d4c8d4b; BYTE $0x00 // leaq (%r13,%r13,2), %rcx
+	LONG $0x801c8d4b // leaq (%r8,%r8,4), %rbx
+	QUAD $0x00000000ad048d4a // leaq (,%r13,4), %rax
 	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
-	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x4874d162; WORD $0x0c59; BYTE $0x10 // vmulps (%r8,%rdx), %zmm1, %zmm1
-	// .LBB44_88:
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487cf162; WORD $0x0c29; BYTE $0x03 // vmovaps %zmm1, (%rbx,%rax)
-	LONG $0x02518d49 // leaq 2(%r9), %rdx
-	WORD $0x014d; BYTE $0xfe // addq %r15, %r14
-	WORD $0x014d; BYTE $0xfc // addq %r15, %r12
-	WORD $0x894c; BYTE $0xc8 // movq %r9, %rax
-	LONG $0xa8553b48 // cmpq -88(%rbp), %rdx
-	LONG $0xf32c8f0f; WORD $0xffff // jg .LBB44_36
-	// .LBB44_79:
-	WORD $0x8949; BYTE $0xd1 // movq %rdx, %r9
-	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	WORD $0x6674 // je .LBB44_80
-	LONG $0x40148d48 // leaq (%rax,%rax,2), %rdx
-	LONG $0x487d5262; WORD $0x1c18; BYTE $0xd2 // vbroadcastss (%r10,%rdx,8), %zmm11
-	QUAD $0x01d25418487d5262 // vbroadcastss 4(%r10,%rdx,8), %zmm10
-	QUAD $0x02d24c18487d5262 // vbroadcastss 8(%r10,%rdx,8), %zmm9
-	QUAD $0x03d24418487d5262 // vbroadcastss 12(%r10,%rdx,8), %zmm8
-	QUAD $0x04d27c18487dd262 // vbroadcastss 16(%r10,%rdx,8), %zmm7
-	QUAD $0x05d27418487dd262 // vbroadcastss 20(%r10,%rdx,8), %zmm6
-	QUAD $0x06d26c18487dd262 // vbroadcastss 24(%r10,%rdx,8), %zmm5
-	QUAD $0x07d26418487dd262 // vbroadcastss 28(%r10,%rdx,8), %zmm4
-	QUAD $0x08d25c18487dd262 // vbroadcastss 32(%r10,%rdx,8), %zmm3
-	QUAD $0x09d25418487dd262 // vbroadcastss 36(%r10,%rdx,8), %zmm2
-	QUAD $0x0ad24418487dd262 // vbroadcastss 40(%r10,%rdx,8), %zmm0
-	LONG $0x107ac1c4; WORD $0xd24c; BYTE $0x2c // vmovss 44(%r10,%rdx,8), %xmm1
-	WORD $0x36eb // jmp .LBB44_82
-	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB44_80:
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
-	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
-	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
-	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
-	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
-	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
-	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	// .LBB44_82:
-	LONG $0x487df262; WORD $0xc918 // vbroadcastss %xmm1, %zmm1
-	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
-	LONG $0x007d8e0f; WORD $0x0000 // jle .LBB44_83
-	WORD $0xd231 // xorl %edx, %edx
-	LONG $0xc0458b4c // movq -64(%rbp), %r8
-	WORD $0x8949; BYTE $0xf5 // movq %rsi, %r13
-	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB44_86:
-	LONG $0x487c5162; WORD $0x2028 // vmovaps (%r8), %zmm12
-	QUAD $0xfb165cb8581d5262 // vfmadd231ps -20(%r14,%rdx){1to16}, %zmm12, %zmm11
-	QUAD $0xfc1654b8581d5262 // vfmadd231ps -16(%r14,%rdx){1to16}, %zmm12, %zmm10
-	QUAD $0xfd164cb8581d5262 // vfmadd231ps -12(%r14,%rdx){1to16}, %zmm12, %zmm9
-	QUAD $0xfe1644b8581d5262 // vfmadd231ps -8(%r14,%rdx){1to16}, %zmm12, %zmm8
-	QUAD $0xff167cb8581dd262 // vfmadd231ps -4(%r14,%rdx){1to16}, %zmm12, %zmm7
-	LONG $0x581dd262; WORD $0x34b8; BYTE $0x16 // vfmadd231ps (%r14,%rdx){1to16}, %zmm12, %zmm6
-	QUAD $0xfb146cb8581dd262 // vfmadd231ps -20(%r12,%rdx){1to16}, %zmm12, %zmm5
-	QUAD $0xfc1464b8581dd262 // vfmadd231ps -16(%r12,%rdx){1to16}, %zmm12, %zmm4
-	QUAD $0xfd145cb8581dd262 // vfmadd231ps -12(%r12,%rdx){1to16}, %zmm12, %zmm3
-	QUAD $0xfe1454b8581dd262 // vfmadd231ps -8(%r12,%rdx){1to16}, %zmm12, %zmm2
-	QUAD $0xff1444b8581dd262 // vfmadd231ps -4(%r12,%rdx){1to16}, %zmm12, %zmm0
-	LONG $0x581dd262; WORD $0x0cb8; BYTE $0x14 // vfmadd231ps (%r12,%rdx){1to16}, %zmm12, %zmm1
-	WORD $0x014d; BYTE $0xd8 // addq %r11, %r8
-	LONG $0x18c28348 // addq $24, %rdx
-	WORD $0xff49; BYTE $0xcd // decq %r13
-	WORD $0x9075 // jne .LBB44_86
-	// .LBB44_83:
-	WORD $0x0148; BYTE $0xc0 // addq %rax, %rax
-	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
-	WORD $0x8948; BYTE $0xca // movq %rcx, %rdx
-	LONG $0xd0af0f48 // imulq %rax, %rdx
-	LONG $0xd06d8b4c // movq -48(%rbp), %r13
-	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	LONG $0xfd3e840f; WORD $0xffff // je .LBB44_87
-	LONG $0x487c7162; WORD $0x1c29; BYTE $0x13 // vmovaps %zmm11, (%rbx,%rdx)
-	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
-	LONG $0x01ca8348 // orq $1, %rdx
-	LONG $0xd1af0f48 // imulq %rcx, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487c7162; WORD $0x1429; BYTE $0x17 // vmovaps %zmm10, (%rdi,%rdx)
-	LONG $0x02508d48 // leaq 2(%rax), %rdx
-	LONG $0xd1af0f48 // imulq %rcx, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487c7162; WORD $0x0c29; BYTE $0x17 // vmovaps %zmm9, (%rdi,%rdx)
-	LONG $0x03508d48 // leaq 3(%rax), %rdx
-	LONG $0xd1af0f48 // imulq %rcx, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487c7162; WORD $0x0429; BYTE $0x17 // vmovaps %zmm8, (%rdi,%rdx)
-	LONG $0x04508d48 // leaq 4(%rax), %rdx
-	LONG $0xd1af0f48 // imulq %rcx, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487cf162; WORD $0x3c29; BYTE $0x17 // vmovaps %zmm7, (%rdi,%rdx)
-	LONG $0x05508d48 // leaq 5(%rax), %rdx
-	LONG $0xd1af0f48 // imulq %rcx, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487cf162; WORD $0x3429; BYTE $0x17 // vmovaps %zmm6, (%rdi,%rdx)
-	LONG $0x06508d48 // leaq 6(%rax), %rdx
-	LONG $0xd1af0f48 // imulq %rcx, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487cf162; WORD $0x2c29; BYTE $0x17 // vmovaps %zmm5, (%rdi,%rdx)
-	LONG $0x07508d48 // leaq 7(%rax), %rdx
-	LONG $0xd1af0f48 // imulq %rcx, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487cf162; WORD $0x2429; BYTE $0x17 // vmovaps %zmm4, (%rdi,%rdx)
-	LONG $0x08508d48 // leaq 8(%rax), %rdx
-	LONG $0xd1af0f48 // imulq %rcx, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487cf162; WORD $0x1c29; BYTE $0x17 // vmovaps %zmm3, (%rdi,%rdx)
-	LONG $0x09508d48 // leaq 9(%rax), %rdx
-	LONG $0xd1af0f48 // imulq %rcx, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487cf162; WORD $0x1429; BYTE $0x17 // vmovaps %zmm2, (%rdi,%rdx)
-	LONG $0x0a508d48 // leaq 10(%rax), %rdx
-	LONG $0xd1af0f48 // imulq %rcx, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487cf162; WORD $0x0429; BYTE $0x17 // vmovaps %zmm0, (%rdi,%rdx)
-	LONG $0x0bc08348 // addq $11, %rax
-	LONG $0xc1af0f48 // imulq %rcx, %rax
+	LONG $0xc61c8d4f // leaq (%r14,%r8,8), %r11
+	WORD $0x294d; BYTE $0xc3 // subq %r8, %r11
+	LONG $0x487c4162; WORD $0x0328 // vmovaps (%r11), %zmm24
+	LONG $0xea1c8d4f // leaq (%r10,%r13,8), %r11
+	WORD $0x294d; BYTE $0xeb // subq %r13, %r11
+	LONG $0x403dc262; WORD $0x03a8 // vfmadd213ps (%r11), %zmm24, %zmm16
+	LONG $0x581c8d4d // leaq (%r8,%rbx,2), %r11
+	LONG $0x487c0162; WORD $0x0428; BYTE $0x1e // vmovaps (%r14,%r11), %zmm24
+	QUAD $0x00000000451c8d4c // leaq (,%rax,2), %r11
+	WORD $0x014d; BYTE $0xeb // addq %r13, %r11
+	LONG $0x403d1262; WORD $0x24a8; BYTE $0x1a // vfmadd213ps (%r10,%r11), %zmm24, %zmm12
+	LONG $0xa01c8d4f // leaq (%r8,%r12,4), %r11
+	LONG $0x487c0162; WORD $0x0428; BYTE $0x1e // vmovaps (%r14,%r11), %zmm24
+	LONG $0x8d5c8d4d; BYTE $0x00 // leaq (%r13,%rcx,4), %r11
+	LONG $0x403d1262; WORD $0x14a8; BYTE $0x1a // vfmadd213ps (%r10,%r11), %zmm24, %zmm10
+	WORD $0x894c; BYTE $0xc1 // movq %r8, %rcx
+	LONG $0x04e1c148 // shlq $4, %rcx
+	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
+	WORD $0x294c; BYTE $0xc7 // subq %r8, %rdi
+	WORD $0x294c; BYTE $0xc7 // subq %r8, %rdi
+	LONG $0x487c4162; WORD $0x0428; BYTE $0x3e // vmovaps (%r14,%rdi), %zmm24
+	WORD $0x894c; BYTE $0xee // movq %r13, %rsi
+	LONG $0x04e6c148 // shlq $4, %rsi
+	WORD $0x8949; BYTE $0xf3 // movq %rsi, %r11
+	WORD $0x294d; BYTE $0xeb // subq %r13, %r11
+	WORD $0x294d; BYTE $0xeb // subq %r13, %r11
+	LONG $0x403d1262; WORD $0x0ca8; BYTE $0x1a // vfmadd213ps (%r10,%r11), %zmm24, %zmm9
+	LONG $0x5b3c8d48 // leaq (%rbx,%rbx,2), %rdi
+	LONG $0x487c4162; WORD $0x0428; BYTE $0x3e // vmovaps (%r14,%rdi), %zmm24
+	LONG $0x403c8d48 // leaq (%rax,%rax,2), %rdi
+	LONG $0x403d5262; WORD $0x04a8; BYTE $0x3a // vfmadd213ps (%r10,%rdi), %zmm24, %zmm8
+	LONG $0x487c2162; WORD $0x0428; BYTE $0x31 // vmovaps (%rcx,%r14), %zmm24
+	LONG $0x403db262; WORD $0x3ca8; BYTE $0x16 // vfmadd213ps (%rsi,%r10), %zmm24, %zmm7
+	WORD $0x014c; BYTE $0xc1 // addq %r8, %rcx
+	LONG $0x487c4162; WORD $0x0428; BYTE $0x0e // vmovaps (%r14,%rcx), %zmm24
+	LONG $0xc00c8d4b // leaq (%r8,%r8,8), %rcx
+	WORD $0x014c; BYTE $0xee // addq %r13, %rsi
+	LONG $0x403dd262; WORD $0x34a8; BYTE $0x32 // vfmadd213ps (%r10,%rsi), %zmm24, %zmm6
+	LONG $0x487c4162; WORD $0x0428; BYTE $0x0e // vmovaps (%r14,%rcx), %zmm24
+	QUAD $0x00000000ed348d4a // leaq (,%r13,8), %rsi
+	WORD $0x014c; BYTE $0xee // addq %r13, %rsi
+	LONG $0x403d5262; WORD $0x34a8; BYTE $0x32 // vfmadd213ps (%r10,%rsi), %zmm24, %zmm14
+	LONG $0x487c4162; WORD $0x0428; BYTE $0x4e // vmovaps (%r14,%rcx,2), %zmm24
+	LONG $0x403dd262; WORD $0x2ca8; BYTE $0x72 // vfmadd213ps (%r10,%rsi,2), %zmm24, %zmm5
+	LONG $0x480c8d49 // leaq (%r8,%rcx,2), %rcx
+	LONG $0x487c4162; WORD $0x0428; BYTE $0x0e // vmovaps (%r14,%rcx), %zmm24
+	LONG $0x754c8d49; BYTE $0x00 // leaq (%r13,%rsi,2), %rcx
+	LONG $0x403dd262; WORD $0x24a8; BYTE $0x0a // vfmadd213ps (%r10,%rcx), %zmm24, %zmm4
+	LONG $0x487c4162; WORD $0x0428; BYTE $0x1e // vmovaps (%r14,%rbx), %zmm24
+	LONG $0x403dc262; WORD $0x14a8; BYTE $0x02 // vfmadd213ps (%r10,%rax), %zmm24, %zmm18
+	LONG $0x487c4162; WORD $0x0428; BYTE $0x5e // vmovaps (%r14,%rbx,2), %zmm24
+	LONG $0x403d5262; WORD $0x2ca8; BYTE $0x42 // vfmadd213ps (%r10,%rax,2), %zmm24, %zmm13
+	LONG $0x487c4162; WORD $0x0428; BYTE $0x9e // vmovaps (%r14,%rbx,4), %zmm24
+	LONG $0x403dd262; WORD $0x1ca8; BYTE $0x82 // vfmadd213ps (%r10,%rax,4), %zmm24, %zmm3
+	LONG $0x980c8d49 // leaq (%r8,%rbx,4), %rcx
+	LONG $0x885d8b48 // movq -120(%rbp), %rbx
+	LONG $0x487c4162; WORD $0x0428; BYTE $0x0e // vmovaps (%r14,%rcx), %zmm24
+	QUAD $0x0000000085048d48 // leaq (,%rax,4), %rax
 	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
-	LONG $0xfffdb6e9; BYTE $0xff // jmp .LBB44_88
-	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB44_16:
-	LONG $0x000004b8; BYTE $0x00 // movl $4, %eax
-	LONG $0x907d8948 // movq %rdi, -112(%rbp)
-	WORD $0x3145; BYTE $0xed // xorl %r13d, %r13d
-	WORD $0x1ceb // jmp .LBB44_17
-	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB44_7:
+	LONG $0x403dd262; WORD $0x14a8; BYTE $0x02 // vfmadd213ps (%r10,%rax), %zmm24, %zmm2
+	WORD $0x014c; BYTE $0xc1 // addq %r8, %rcx
+	LONG $0x487c4162; WORD $0x0428; BYTE $0x0e // vmovaps (%r14,%rcx), %zmm24
+	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
+	LONG $0x403dd262; WORD $0x0ca8; BYTE $0x02 // vfmadd213ps (%r10,%rax), %zmm24, %zmm1
+	LONG $0x487c0162; WORD $0x0428; BYTE $0x30 // vmovaps (%r8,%r14), %zmm24
+	LONG $0x487c0162; WORD $0x0c28; BYTE $0x46 // vmovaps (%r14,%r8,2), %zmm25
+	LONG $0x487c0162; WORD $0x1428; BYTE $0x26 // vmovaps (%r14,%r12), %zmm26
+	LONG $0x487c0162; WORD $0x1c28; BYTE $0x86 // vmovaps (%r14,%r8,4), %zmm27
+	LONG $0x487c0162; WORD $0x2428; BYTE $0x66 // vmovaps (%r14,%r12,2), %zmm28
+	LONG $0x487c0162; WORD $0x2c28; BYTE $0xc6 // vmovaps (%r14,%r8,8), %zmm29
+	LONG $0x487c0162; WORD $0x3428; BYTE $0xa6 // vmovaps (%r14,%r12,4), %zmm30
+	LONG $0xe6048d4b // leaq (%r14,%r12,8), %rax
+	LONG $0x78a58b4c; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %r12
+	WORD $0x294c; BYTE $0xc0 // subq %r8, %rax
+	LONG $0xa8458b4c // movq -88(%rbp), %r8
+	LONG $0x487c6162; WORD $0x3828 // vmovaps (%rax), %zmm31
+	QUAD $0x001574a8403d8262 // vfmadd213ps (%r13,%r10), %zmm24, %zmm22
+	LONG $0x40358262; WORD $0x2ca8; BYTE $0x6a // vfmadd213ps (%r10,%r13,2), %zmm25, %zmm21
+	LONG $0x6d448d4b; BYTE $0x00 // leaq (%r13,%r13,2), %rax
+	LONG $0x402dc262; WORD $0x24a8; BYTE $0x02 // vfmadd213ps (%r10,%rax), %zmm26, %zmm20
+	LONG $0x40258262; WORD $0x1ca8; BYTE $0xaa // vfmadd213ps (%r10,%r13,4), %zmm27, %zmm19
+	LONG $0x401dc262; WORD $0x0ca8; BYTE $0x42 // vfmadd213ps (%r10,%rax,2), %zmm28, %zmm17
+	LONG $0x40151262; WORD $0x3ca8; BYTE $0xea // vfmadd213ps (%r10,%r13,8), %zmm29, %zmm15
+	LONG $0x400d5262; WORD $0x1ca8; BYTE $0x82 // vfmadd213ps (%r10,%rax,4), %zmm30, %zmm11
+	LONG $0xc2048d49 // leaq (%r10,%rax,8), %rax
+	WORD $0x294c; BYTE $0xe8 // subq %r13, %rax
 	LONG $0xd06d8b4c // movq -48(%rbp), %r13
-	LONG $0x04458d49 // leaq 4(%r13), %rax
-	QUAD $0x0000010090458148 // addq $256, -112(%rbp)
-	LONG $0xb8453b48 // cmpq -72(%rbp), %rax
-	LONG $0xf0638f0f; WORD $0xffff // jg .LBB44_8
-	// .LBB44_17:
-	LONG $0xd0458948 // movq %rax, -48(%rbp)
-	LONG $0xa87d8348; BYTE $0x00 // cmpq $0, -88(%rbp)
-	WORD $0xdb7e // jle .LBB44_7
-	WORD $0x894d; BYTE $0xe8 // movq %r13, %r8
-	LONG $0xc8458b48 // movq -56(%rbp), %rax
-	LONG $0x30508b48 // movq 48(%rax), %rdx
-	LONG $0x50588b4c // movq 80(%rax), %r11
-	QUAD $0x00000000dd048d4a // leaq (,%r11,8), %rax
-	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
-	LONG $0x78858948; WORD $0xffff; BYTE $0xff // movq %rax, -136(%rbp)
-	WORD $0x894d; BYTE $0xec // movq %r13, %r12
-	LONG $0x01cc8349 // orq $1, %r12
-	LONG $0x02cd8349 // orq $2, %r13
-	WORD $0x894c; BYTE $0xc0 // movq %r8, %rax
-	LONG $0x03c88348 // orq $3, %rax
-	LONG $0x30a5894c; WORD $0xffff; BYTE $0xff // movq %r12, -208(%rbp)
-	LONG $0x06e4c149 // shlq $6, %r12
-	WORD $0x0149; BYTE $0xdc // addq %rbx, %r12
-	LONG $0x38ad894c; WORD $0xffff; BYTE $0xff // movq %r13, -200(%rbp)
-	LONG $0x06e5c149 // shlq $6, %r13
-	WORD $0x0149; BYTE $0xdd // addq %rbx, %r13
-	LONG $0xb0458948 // movq %rax, -80(%rbp)
-	LONG $0x06e0c148 // shlq $6, %rax
-	WORD $0x0148; BYTE $0xd8 // addq %rbx, %rax
-	LONG $0x70858948; WORD $0xffff; BYTE $0xff // movq %rax, -144(%rbp)
-	WORD $0x894c; BYTE $0xc0 // movq %r8, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	WORD $0x0148; BYTE $0xd8 // addq %rbx, %rax
-	LONG $0x28858948; WORD $0xffff; BYTE $0xff // movq %rax, -216(%rbp)
-	LONG $0x000001b8; BYTE $0x00 // movl $1, %eax
-	WORD $0xff31 // xorl %edi, %edi
-	LONG $0xc05d894c // movq %r11, -64(%rbp)
-	LONG $0x000127e9; BYTE $0x00 // jmp .LBB44_19
-	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB44_24:
-	LONG $0x487ce162; WORD $0x3c29; BYTE $0x3b // vmovaps %zmm23, (%rbx,%rdi)
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487cc162; WORD $0x3429; BYTE $0x0c // vmovaps %zmm22, (%r12,%rcx)
-	QUAD $0x000d5c29487cc162 // vmovaps %zmm19, (%r13,%rcx)
-	LONG $0x70b58b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rsi
-	LONG $0x487ce162; WORD $0x2c29; BYTE $0x0e // vmovaps %zmm21, (%rsi,%rcx)
-	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
-	LONG $0x01c98348 // orq $1, %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x28bd8b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rdi
-	LONG $0x487ce162; WORD $0x1429; BYTE $0x0f // vmovaps %zmm18, (%rdi,%rcx)
-	LONG $0x487cc162; WORD $0x2429; BYTE $0x0c // vmovaps %zmm20, (%r12,%rcx)
-	QUAD $0x000d7c29487c5162 // vmovaps %zmm15, (%r13,%rcx)
-	LONG $0x487ce162; WORD $0x0c29; BYTE $0x0e // vmovaps %zmm17, (%rsi,%rcx)
-	LONG $0x02488d48 // leaq 2(%rax), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487c7162; WORD $0x2c29; BYTE $0x0f // vmovaps %zmm13, (%rdi,%rcx)
-	LONG $0x487cc162; WORD $0x0429; BYTE $0x0c // vmovaps %zmm16, (%r12,%rcx)
-	QUAD $0x000d5429487c5162 // vmovaps %zmm10, (%r13,%rcx)
-	LONG $0x487c7162; WORD $0x3429; BYTE $0x0e // vmovaps %zmm14, (%rsi,%rcx)
-	LONG $0x03488d48 // leaq 3(%rax), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487c7162; WORD $0x0c29; BYTE $0x0f // vmovaps %zmm9, (%rdi,%rcx)
-	LONG $0x487c5162; WORD $0x2429; BYTE $0x0c // vmovaps %zmm12, (%r12,%rcx)
-	QUAD $0x000d7429487cd162 // vmovaps %zmm6, (%r13,%rcx)
-	LONG $0x487c7162; WORD $0x1c29; BYTE $0x0e // vmovaps %zmm11, (%rsi,%rcx)
-	LONG $0x04488d48 // leaq 4(%rax), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487cf162; WORD $0x2429; BYTE $0x0f // vmovaps %zmm4, (%rdi,%rcx)
-	LONG $0x487c5162; WORD $0x0429; BYTE $0x0c // vmovaps %zmm8, (%r12,%rcx)
-	QUAD $0x000d5429487cd162 // vmovaps %zmm2, (%r13,%rcx)
-	LONG $0x487cf162; WORD $0x3c29; BYTE $0x0e // vmovaps %zmm7, (%rsi,%rcx)
-	LONG $0x05c08348 // addq $5, %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	LONG $0xb04d8b48 // movq -80(%rbp), %rcx
-	WORD $0x0148; BYTE $0xc1 // addq %rax, %rcx
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487cf162; WORD $0x0c29; BYTE $0x07 // vmovaps %zmm1, (%rdi,%rax)
-	LONG $0x487cd162; WORD $0x1c29; BYTE $0x04 // vmovaps %zmm3, (%r12,%rax)
-	QUAD $0x00054429487cd162 // vmovaps %zmm0, (%r13,%rax)
-	// .LBB44_28:
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487cf162; WORD $0x2c29; BYTE $0x0b // vmovaps %zmm5, (%rbx,%rcx)
-	LONG $0x01418d49 // leaq 1(%r9), %rax
-	WORD $0x894c; BYTE $0xcf // movq %r9, %rdi
-	LONG $0xa84d3b4c // cmpq -88(%rbp), %r9
-	LONG $0xc05d8b4c // movq -64(%rbp), %r11
-	LONG $0xfe31840f; WORD $0xffff // je .LBB44_7
-	// .LBB44_19:
-	WORD $0x8949; BYTE $0xc1 // movq %rax, %r9
-	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	LONG $0x00a5840f; WORD $0x0000 // je .LBB44_20
-	LONG $0x7f048d48 // leaq (%rdi,%rdi,2), %rax
-	LONG $0x487dc262; WORD $0x1c18; BYTE $0xc2 // vbroadcastss (%r10,%rax,8), %zmm19
-	QUAD $0x01c27c18487d5262 // vbroadcastss 4(%r10,%rax,8), %zmm15
-	QUAD $0x02c25418487d5262 // vbroadcastss 8(%r10,%rax,8), %zmm10
-	QUAD $0x03c27418487dd262 // vbroadcastss 12(%r10,%rax,8), %zmm6
-	QUAD $0x04c25418487dd262 // vbroadcastss 16(%r10,%rax,8), %zmm2
-	QUAD $0x05c24418487dd262 // vbroadcastss 20(%r10,%rax,8), %zmm0
-	LONG $0x487cf162; WORD $0xc828 // vmovaps %zmm0, %zmm1
-	LONG $0x487cf162; WORD $0xe228 // vmovaps %zmm2, %zmm4
-	LONG $0x487c7162; WORD $0xce28 // vmovaps %zmm6, %zmm9
-	LONG $0x487c5162; WORD $0xea28 // vmovaps %zmm10, %zmm13
-	LONG $0x487cc162; WORD $0xd728 // vmovaps %zmm15, %zmm18
-	LONG $0x487ca162; WORD $0xfb28 // vmovaps %zmm19, %zmm23
-	LONG $0x487ca162; WORD $0xf328 // vmovaps %zmm19, %zmm22
-	LONG $0x487ca162; WORD $0xeb28 // vmovaps %zmm19, %zmm21
-	LONG $0x487cc162; WORD $0xe728 // vmovaps %zmm15, %zmm20
-	LONG $0x487cc162; WORD $0xcf28 // vmovaps %zmm15, %zmm17
-	LONG $0x487cc162; WORD $0xc228 // vmovaps %zmm10, %zmm16
-	LONG $0x487c5162; WORD $0xf228 // vmovaps %zmm10, %zmm14
-	LONG $0x487c7162; WORD $0xe628 // vmovaps %zmm6, %zmm12
-	LONG $0x487c7162; WORD $0xde28 // vmovaps %zmm6, %zmm11
-	LONG $0x487c7162; WORD $0xc228 // vmovaps %zmm2, %zmm8
-	LONG $0x487cf162; WORD $0xfa28 // vmovaps %zmm2, %zmm7
-	LONG $0x487cf162; WORD $0xd828 // vmovaps %zmm0, %zmm3
-	LONG $0xe828f8c5 // vmovaps %xmm0, %xmm5
-	LONG $0x00007be9; BYTE $0x00 // jmp .LBB44_22
-	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_20:
-	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
-	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
-	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
-	LONG $0x571041c4; BYTE $0xed // vxorps %xmm13, %xmm13, %xmm13
-	LONG $0x570041c4; BYTE $0xff // vxorps %xmm15, %xmm15, %xmm15
-	LONG $0x006ca162; WORD $0xd257 // vxorps %xmm18, %xmm18, %xmm18
-	LONG $0x0064a162; WORD $0xdb57 // vxorps %xmm19, %xmm19, %xmm19
-	LONG $0x0044a162; WORD $0xff57 // vxorps %xmm23, %xmm23, %xmm23
-	LONG $0x004ca162; WORD $0xf657 // vxorps %xmm22, %xmm22, %xmm22
-	LONG $0x0054a162; WORD $0xed57 // vxorps %xmm21, %xmm21, %xmm21
-	LONG $0x005ca162; WORD $0xe457 // vxorps %xmm20, %xmm20, %xmm20
-	LONG $0x0074a162; WORD $0xc957 // vxorps %xmm17, %xmm17, %xmm17
-	LONG $0x007ca162; WORD $0xc057 // vxorps %xmm16, %xmm16, %xmm16
-	LONG $0x570841c4; BYTE $0xf6 // vxorps %xmm14, %xmm14, %xmm14
-	LONG $0x571841c4; BYTE $0xe4 // vxorps %xmm12, %xmm12, %xmm12
-	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
-	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
-	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	// .LBB44_22:
-	LONG $0x487df262; WORD $0xed18 // vbroadcastss %xmm5, %zmm5
-	WORD $0x854d; BYTE $0xdb // testq %r11, %r11
-	LONG $0x010d8e0f; WORD $0x0000 // jle .LBB44_23
-	WORD $0x8948; BYTE $0xf8 // movq %rdi, %rax
-	QUAD $0xffffff7885af0f48 // imulq -136(%rbp), %rax
-	LONG $0x88450348 // addq -120(%rbp), %rax
-	LONG $0xc84d8b48 // movq -56(%rbp), %rcx
-	LONG $0x30718b4c // movq 48(%rcx), %r14
+	LONG $0x4005f262; WORD $0x00a8 // vfmadd213ps (%rax), %zmm31, %zmm0
+	LONG $0xfff9cee9; BYTE $0xff // jmp .LBB44_128
+	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB44_129:
+	LONG $0x307d8b4d // movq 48(%r13), %r15
+	LONG $0x504d8b4d // movq 80(%r13), %r9
+	LONG $0x68558b49 // movq 104(%r13), %rdx
+	LONG $0xc0758b4c // movq -64(%rbp), %r14
 	LONG $0x06e6c149 // shlq $6, %r14
-	LONG $0x904d8b48 // movq -112(%rbp), %rcx
-	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB44_26:
-	LONG $0x487d6262; WORD $0x0018 // vbroadcastss (%rax), %zmm24
+	LONG $0x8075034c // addq -128(%rbp), %r14
+	LONG $0x987d894c // movq %r15, -104(%rbp)
+	LONG $0x06e7c149 // shlq $6, %r15
+	QUAD $0x00000000c5348d4a // leaq (,%r8,8), %rsi
+	LONG $0x762c8d4c // leaq (%rsi,%rsi,2), %r13
+	LONG $0xe9af0f4d // imulq %r9, %r13
+	LONG $0xf08d8b48; WORD $0xfffe; BYTE $0xff // movq -272(%rbp), %rcx
+	WORD $0x0149; BYTE $0xcd // addq %rcx, %r13
+	WORD $0x894c; BYTE $0xcf // movq %r9, %rdi
+	LONG $0x04e7c148 // shlq $4, %rdi
+	LONG $0x7f3c8d48 // leaq (%rdi,%rdi,2), %rdi
+	LONG $0x78bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -136(%rbp)
+	LONG $0x76348d48 // leaq (%rsi,%rsi,2), %rsi
+	LONG $0x18c68348 // addq $24, %rsi
+	LONG $0xf1af0f49 // imulq %r9, %rsi
+	WORD $0x0148; BYTE $0xce // addq %rcx, %rsi
+	LONG $0x88558948 // movq %rdx, -120(%rbp)
+	LONG $0x408d894c; WORD $0xffff; BYTE $0xff // movq %r9, -192(%rbp)
+	LONG $0x000112e9; BYTE $0x00 // jmp .LBB44_130
+	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_135:
+	LONG $0x98558b48 // movq -104(%rbp), %rdx
+	WORD $0x8948; BYTE $0xd0 // movq %rdx, %rax
+	LONG $0xc1af0f48 // imulq %rcx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487c5162; WORD $0x1c29; BYTE $0x06 // vmovaps %zmm11, (%r14,%rax)
+	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
+	LONG $0x01c88348 // orq $1, %rax
+	LONG $0xc2af0f48 // imulq %rdx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487c5162; WORD $0x1429; BYTE $0x06 // vmovaps %zmm10, (%r14,%rax)
+	LONG $0x02418d48 // leaq 2(%rcx), %rax
+	LONG $0xc2af0f48 // imulq %rdx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487c5162; WORD $0x0c29; BYTE $0x06 // vmovaps %zmm9, (%r14,%rax)
+	LONG $0x03418d48 // leaq 3(%rcx), %rax
+	LONG $0xc2af0f48 // imulq %rdx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487c5162; WORD $0x0429; BYTE $0x06 // vmovaps %zmm8, (%r14,%rax)
+	LONG $0x04418d48 // leaq 4(%rcx), %rax
+	LONG $0xc2af0f48 // imulq %rdx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487cd162; WORD $0x3c29; BYTE $0x06 // vmovaps %zmm7, (%r14,%rax)
+	LONG $0x05418d48 // leaq 5(%rcx), %rax
+	LONG $0xc2af0f48 // imulq %rdx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487cd162; WORD $0x3429; BYTE $0x06 // vmovaps %zmm6, (%r14,%rax)
+	LONG $0x06418d48 // leaq 6(%rcx), %rax
+	LONG $0xc2af0f48 // imulq %rdx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487cd162; WORD $0x2c29; BYTE $0x06 // vmovaps %zmm5, (%r14,%rax)
+	LONG $0x07418d48 // leaq 7(%rcx), %rax
+	LONG $0xc2af0f48 // imulq %rdx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487cd162; WORD $0x2429; BYTE $0x06 // vmovaps %zmm4, (%r14,%rax)
+	LONG $0x08418d48 // leaq 8(%rcx), %rax
+	LONG $0xc2af0f48 // imulq %rdx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487cd162; WORD $0x1c29; BYTE $0x06 // vmovaps %zmm3, (%r14,%rax)
+	LONG $0x09418d48 // leaq 9(%rcx), %rax
+	LONG $0xc2af0f48 // imulq %rdx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487cd162; WORD $0x1429; BYTE $0x06 // vmovaps %zmm2, (%r14,%rax)
+	LONG $0x0a418d48 // leaq 10(%rcx), %rax
+	LONG $0xc2af0f48 // imulq %rdx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487cd162; WORD $0x0c29; BYTE $0x06 // vmovaps %zmm1, (%r14,%rax)
+	LONG $0x0bc18348 // addq $11, %rcx
+	LONG $0xcaaf0f48 // imulq %rdx, %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x487cd162; WORD $0x0429; BYTE $0x0e // vmovaps %zmm0, (%r14,%rcx)
+	LONG $0x24448d49; BYTE $0x02 // leaq 2(%r12), %rax
+	LONG $0x788d8b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rcx
+	WORD $0x0149; BYTE $0xcd // addq %rcx, %r13
+	WORD $0x0148; BYTE $0xce // addq %rcx, %rsi
+	WORD $0x894d; BYTE $0xe0 // movq %r12, %r8
+	LONG $0xa0453b48 // cmpq -96(%rbp), %rax
+	LONG $0x88558b48 // movq -120(%rbp), %rdx
+	LONG $0xf4828f0f; WORD $0xffff // jg .LBB44_86
+	// .LBB44_130:
+	LONG $0x400c8d4b // leaq (%r8,%r8,2), %rcx
+	LONG $0x907d8b48 // movq -112(%rbp), %rdi
+	LONG $0x487d7262; WORD $0x1c18; BYTE $0xcf // vbroadcastss (%rdi,%rcx,8), %zmm11
+	QUAD $0x01cf5418487d7262 // vbroadcastss 4(%rdi,%rcx,8), %zmm10
+	QUAD $0x02cf4c18487d7262 // vbroadcastss 8(%rdi,%rcx,8), %zmm9
+	QUAD $0x03cf4418487d7262 // vbroadcastss 12(%rdi,%rcx,8), %zmm8
+	QUAD $0x04cf7c18487df262 // vbroadcastss 16(%rdi,%rcx,8), %zmm7
+	QUAD $0x05cf7418487df262 // vbroadcastss 20(%rdi,%rcx,8), %zmm6
+	QUAD $0x06cf6c18487df262 // vbroadcastss 24(%rdi,%rcx,8), %zmm5
+	QUAD $0x07cf6418487df262 // vbroadcastss 28(%rdi,%rcx,8), %zmm4
+	QUAD $0x08cf5c18487df262 // vbroadcastss 32(%rdi,%rcx,8), %zmm3
+	QUAD $0x09cf5418487df262 // vbroadcastss 36(%rdi,%rcx,8), %zmm2
+	QUAD $0x0acf4c18487df262 // vbroadcastss 40(%rdi,%rcx,8), %zmm1
+	WORD $0x8949; BYTE $0xc4 // movq %rax, %r12
+	QUAD $0x0bcf4418487df262 // vbroadcastss 44(%rdi,%rcx,8), %zmm0
+	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
+	LONG $0x00818e0f; WORD $0x0000 // jle .LBB44_133
+	WORD $0xc031 // xorl %eax, %eax
+	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
+	WORD $0x894d; BYTE $0xca // movq %r9, %r10
+	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_132:
+	LONG $0x487c7162; WORD $0x2728 // vmovaps (%rdi), %zmm12
+	QUAD $0xfb055cb8581d5262 // vfmadd231ps -20(%r13,%rax){1to16}, %zmm12, %zmm11
+	QUAD $0xfc0554b8581d5262 // vfmadd231ps -16(%r13,%rax){1to16}, %zmm12, %zmm10
+	QUAD $0xfd054cb8581d5262 // vfmadd231ps -12(%r13,%rax){1to16}, %zmm12, %zmm9
+	QUAD $0xfe0544b8581d5262 // vfmadd231ps -8(%r13,%rax){1to16}, %zmm12, %zmm8
+	QUAD $0xff057cb8581dd262 // vfmadd231ps -4(%r13,%rax){1to16}, %zmm12, %zmm7
+	QUAD $0x000574b8581dd262 // vfmadd231ps (%r13,%rax){1to16}, %zmm12, %zmm6
+	QUAD $0xfb066cb8581df262 // vfmadd231ps -20(%rsi,%rax){1to16}, %zmm12, %zmm5
+	QUAD $0xfc0664b8581df262 // vfmadd231ps -16(%rsi,%rax){1to16}, %zmm12, %zmm4
+	QUAD $0xfd065cb8581df262 // vfmadd231ps -12(%rsi,%rax){1to16}, %zmm12, %zmm3
+	QUAD $0xfe0654b8581df262 // vfmadd231ps -8(%rsi,%rax){1to16}, %zmm12, %zmm2
+	QUAD $0xff064cb8581df262 // vfmadd231ps -4(%rsi,%rax){1to16}, %zmm12, %zmm1
+	LONG $0x581df262; WORD $0x04b8; BYTE $0x06 // vfmadd231ps (%rsi,%rax){1to16}, %zmm12, %zmm0
+	WORD $0x014c; BYTE $0xff // addq %r15, %rdi
+	LONG $0x18c08348 // addq $24, %rax
+	WORD $0xff49; BYTE $0xca // decq %r10
+	WORD $0x8f75 // jne .LBB44_132
+	// .LBB44_133:
+	WORD $0x014d; BYTE $0xc0 // addq %r8, %r8
+	LONG $0x400c8d4b // leaq (%r8,%r8,2), %rcx
+	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
+	LONG $0xfdef840f; WORD $0xffff // je .LBB44_135
+	LONG $0xb8458b48 // movq -72(%rbp), %rax
+	LONG $0x011c8d4c // leaq (%rcx,%rax), %r11
+	LONG $0xd0458b4c // movq -48(%rbp), %r8
+	LONG $0x40406349 // movslq 64(%r8), %rax
+	WORD $0x894c; BYTE $0xdb // movq %r11, %rbx
+	LONG $0xd8af0f48 // imulq %rax, %rbx
+	WORD $0x0148; BYTE $0xd3 // addq %rdx, %rbx
+	LONG $0x4448634d // movslq 68(%r8), %r9
+	LONG $0xc0558b48 // movq -64(%rbp), %rdx
+	LONG $0xcaaf0f4c // imulq %rdx, %r9
+	LONG $0x0b3c8d4a // leaq (%rbx,%r9), %rdi
+	LONG $0x4850634d // movslq 72(%r8), %r10
+	LONG $0xdaaf0f4d // imulq %r10, %r11
+	LONG $0x7058034d // addq 112(%r8), %r11
+	LONG $0xa865894c // movq %r12, -88(%rbp)
+	LONG $0x4c60634d // movslq 76(%r8), %r12
+	LONG $0xe2af0f4c // imulq %rdx, %r12
+	LONG $0x487c5162; WORD $0x2428; BYTE $0x19 // vmovaps (%r9,%rbx), %zmm12
+	LONG $0x481d1262; WORD $0x1ca8; BYTE $0x1c // vfmadd213ps (%r12,%r11), %zmm12, %zmm11
+	LONG $0x231c8d4b // leaq (%r11,%r12), %rbx
+	LONG $0x487c7162; WORD $0x2428; BYTE $0x38 // vmovaps (%rax,%rdi), %zmm12
+	LONG $0x481d5262; WORD $0x14a8; BYTE $0x1a // vfmadd213ps (%r10,%rbx), %zmm12, %zmm10
+	LONG $0x487c7162; WORD $0x2428; BYTE $0x47 // vmovaps (%rdi,%rax,2), %zmm12
+	LONG $0x481d3262; WORD $0x0ca8; BYTE $0x53 // vfmadd213ps (%rbx,%r10,2), %zmm12, %zmm9
+	LONG $0x400c8d4c // leaq (%rax,%rax,2), %r9
+	LONG $0x487c3162; WORD $0x2428; BYTE $0x0f // vmovaps (%rdi,%r9), %zmm12
+	LONG $0x521c8d4f // leaq (%r10,%r10,2), %r11
+	LONG $0x481d3262; WORD $0x04a8; BYTE $0x1b // vfmadd213ps (%rbx,%r11), %zmm12, %zmm8
+	LONG $0x487c7162; WORD $0x2428; BYTE $0x87 // vmovaps (%rdi,%rax,4), %zmm12
+	LONG $0x481db262; WORD $0x3ca8; BYTE $0x93 // vfmadd213ps (%rbx,%r10,4), %zmm12, %zmm7
+	LONG $0x80248d4c // leaq (%rax,%rax,4), %r12
+	LONG $0x487c3162; WORD $0x2428; BYTE $0x27 // vmovaps (%rdi,%r12), %zmm12
+	LONG $0x92048d4f // leaq (%r10,%r10,4), %r8
+	LONG $0x481db262; WORD $0x34a8; BYTE $0x03 // vfmadd213ps (%rbx,%r8), %zmm12, %zmm6
+	LONG $0x487c3162; WORD $0x2428; BYTE $0x4f // vmovaps (%rdi,%r9,2), %zmm12
+	LONG $0x481db262; WORD $0x2ca8; BYTE $0x5b // vfmadd213ps (%rbx,%r11,2), %zmm12, %zmm5
+	LONG $0xc70c8d4c // leaq (%rdi,%rax,8), %r9
+	WORD $0x2949; BYTE $0xc1 // subq %rax, %r9
+	LONG $0x487c5162; WORD $0x2128 // vmovaps (%r9), %zmm12
+	LONG $0xd30c8d4e // leaq (%rbx,%r10,8), %r9
+	WORD $0x294d; BYTE $0xd1 // subq %r10, %r9
+	LONG $0x481dd262; WORD $0x21a8 // vfmadd213ps (%r9), %zmm12, %zmm4
+	LONG $0x487c7162; WORD $0x2428; BYTE $0xc7 // vmovaps (%rdi,%rax,8), %zmm12
+	LONG $0x481db262; WORD $0x1ca8; BYTE $0xd3 // vfmadd213ps (%rbx,%r10,8), %zmm12, %zmm3
+	LONG $0xc00c8d4c // leaq (%rax,%rax,8), %r9
+	LONG $0x487c3162; WORD $0x2428; BYTE $0x0f // vmovaps (%rdi,%r9), %zmm12
+	LONG $0xd20c8d4f // leaq (%r10,%r10,8), %r9
+	LONG $0x481db262; WORD $0x14a8; BYTE $0x0b // vfmadd213ps (%rbx,%r9), %zmm12, %zmm2
+	LONG $0x408d8b4c; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %r9
+	LONG $0x487c3162; WORD $0x2428; BYTE $0x67 // vmovaps (%rdi,%r12,2), %zmm12
+	LONG $0x481db262; WORD $0x0ca8; BYTE $0x43 // vfmadd213ps (%rbx,%r8,2), %zmm12, %zmm1
+	LONG $0x60048d4a // leaq (%rax,%r12,2), %rax
+	LONG $0xa8658b4c // movq -88(%rbp), %r12
+	LONG $0x487c7162; WORD $0x2428; BYTE $0x07 // vmovaps (%rdi,%rax), %zmm12
+	LONG $0x42048d4b // leaq (%r10,%r8,2), %rax
+	LONG $0x481df262; WORD $0x04a8; BYTE $0x03 // vfmadd213ps (%rbx,%rax), %zmm12, %zmm0
+	LONG $0xfffcc5e9; BYTE $0xff // jmp .LBB44_135
+	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_68:
+	LONG $0x58858b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rax
+	QUAD $0xffffff6885af0f48 // imulq -152(%rbp), %rax
+	LONG $0x40858948; WORD $0xffff; BYTE $0xff // movq %rax, -192(%rbp)
+	LONG $0x000004b8; BYTE $0x00 // movl $4, %eax
+	LONG $0xa8558948 // movq %rdx, -88(%rbp)
+	WORD $0xd231 // xorl %edx, %edx
+	WORD $0x27eb // jmp .LBB44_69
+	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_59:
+	LONG $0xc0558b48 // movq -64(%rbp), %rdx
+	LONG $0x04428d48 // leaq 4(%rdx), %rax
+	QUAD $0x00000100a8458148 // addq $256, -88(%rbp)
+	LONG $0xb0453b48 // cmpq -80(%rbp), %rax
+	LONG $0xf1758f0f; WORD $0xffff // jg .LBB44_60
+	// .LBB44_69:
+	LONG $0xc8558948 // movq %rdx, -56(%rbp)
+	LONG $0xc0458948 // movq %rax, -64(%rbp)
+	LONG $0xa07d8348; BYTE $0x00 // cmpq $0, -96(%rbp)
+	WORD $0xd77e // jle .LBB44_59
+	LONG $0x30458b49 // movq 48(%r13), %rax
+	LONG $0xb8458948 // movq %rax, -72(%rbp)
+	LONG $0x504d8b4d // movq 80(%r13), %r9
+	QUAD $0x00000000cd048d4a // leaq (,%r9,8), %rax
+	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
+	LONG $0x88458948 // movq %rax, -120(%rbp)
+	LONG $0x68758b4d // movq 104(%r13), %r14
+	LONG $0xc87d8b4c // movq -56(%rbp), %r15
+	LONG $0x06e7c149 // shlq $6, %r15
+	LONG $0x807d034c // addq -128(%rbp), %r15
+	LONG $0x000001b8; BYTE $0x00 // movl $1, %eax
+	WORD $0xf631 // xorl %esi, %esi
+	LONG $0x984d894c // movq %r9, -104(%rbp)
+	LONG $0x78b5894c; WORD $0xffff; BYTE $0xff // movq %r14, -136(%rbp)
+	LONG $0x000313e9; BYTE $0x00 // jmp .LBB44_71
+	LONG $0x00401f0f // nothing, up to a multiple of 16
+	// .LBB44_77:
+	LONG $0x40858b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rax
+	LONG $0x06148d48 // leaq (%rsi,%rax), %rdx
+	LONG $0xd0658b4c // movq -48(%rbp), %r12
+	LONG $0x245c6349; BYTE $0x40 // movslq 64(%r12), %rbx
+	WORD $0x8949; BYTE $0xd3 // movq %rdx, %r11
+	LONG $0xdbaf0f4c // imulq %rbx, %r11
+	WORD $0x014d; BYTE $0xf3 // addq %r14, %r11
+	LONG $0x244c6349; BYTE $0x44 // movslq 68(%r12), %rcx
+	LONG $0xc84d8b4c // movq -56(%rbp), %r9
+	WORD $0x894d; BYTE $0xce // movq %r9, %r14
+	LONG $0xf1af0f4c // imulq %rcx, %r14
+	LONG $0x33048d4b // leaq (%r11,%r14), %rax
+	LONG $0x2454634d; BYTE $0x48 // movslq 72(%r12), %r10
+	LONG $0xd2af0f49 // imulq %r10, %rdx
+	LONG $0x24540349; BYTE $0x70 // addq 112(%r12), %rdx
+	LONG $0x247c6349; BYTE $0x4c // movslq 76(%r12), %rdi
+	LONG $0xcfaf0f4c // imulq %rdi, %r9
+	LONG $0x0a2c8d4e // leaq (%rdx,%r9), %r13
+	LONG $0x487c0162; WORD $0x0428; BYTE $0x1e // vmovaps (%r14,%r11), %zmm24
+	LONG $0x403dc262; WORD $0x3ca8; BYTE $0x11 // vfmadd213ps (%r9,%rdx), %zmm24, %zmm23
+	LONG $0x49148d48 // leaq (%rcx,%rcx,2), %rdx
+	LONG $0x180c8d4c // leaq (%rax,%rbx), %r9
+	LONG $0x155c8d4f; BYTE $0x00 // leaq (%r13,%r10), %r11
+	LONG $0x487c2162; WORD $0x0428; BYTE $0x09 // vmovaps (%rcx,%r9), %zmm24
+	LONG $0x403da262; WORD $0x1ca8; BYTE $0x1f // vfmadd213ps (%rdi,%r11), %zmm24, %zmm19
+	LONG $0x7f348d4c // leaq (%rdi,%rdi,2), %r14
+	LONG $0x487c4162; WORD $0x0428; BYTE $0x49 // vmovaps (%r9,%rcx,2), %zmm24
+	LONG $0x403dc262; WORD $0x14a8; BYTE $0x7b // vfmadd213ps (%r11,%rdi,2), %zmm24, %zmm18
+	LONG $0x487c4162; WORD $0x0428; BYTE $0x11 // vmovaps (%r9,%rdx), %zmm24
+	LONG $0x403d9262; WORD $0x3ca8; BYTE $0x33 // vfmadd213ps (%r11,%r14), %zmm24, %zmm7
+	LONG $0x580c8d4c // leaq (%rax,%rbx,2), %r9
+	LONG $0x555c8d4f; BYTE $0x00 // leaq (%r13,%r10,2), %r11
+	LONG $0x487c2162; WORD $0x0428; BYTE $0x09 // vmovaps (%rcx,%r9), %zmm24
+	LONG $0x403da262; WORD $0x04a8; BYTE $0x1f // vfmadd213ps (%rdi,%r11), %zmm24, %zmm16
+	LONG $0x487c4162; WORD $0x0428; BYTE $0x49 // vmovaps (%r9,%rcx,2), %zmm24
+	LONG $0x403d5262; WORD $0x3ca8; BYTE $0x7b // vfmadd213ps (%r11,%rdi,2), %zmm24, %zmm15
+	LONG $0x487c4162; WORD $0x0428; BYTE $0x11 // vmovaps (%r9,%rdx), %zmm24
+	LONG $0x403d9262; WORD $0x34a8; BYTE $0x33 // vfmadd213ps (%r11,%r14), %zmm24, %zmm6
+	LONG $0x5b0c8d4c // leaq (%rbx,%rbx,2), %r9
+	LONG $0x081c8d4e // leaq (%rax,%r9), %r11
+	LONG $0x487c2162; WORD $0x0428; BYTE $0x08 // vmovaps (%rax,%r9), %zmm24
+	LONG $0x520c8d4f // leaq (%r10,%r10,2), %r9
+	QUAD $0x000d74a8403d1262 // vfmadd213ps (%r13,%r9), %zmm24, %zmm14
+	LONG $0x487c2162; WORD $0x0428; BYTE $0x19 // vmovaps (%rcx,%r11), %zmm24
+	LONG $0x487c4162; WORD $0x0c28; BYTE $0x4b // vmovaps (%r11,%rcx,2), %zmm25
+	LONG $0x487c4162; WORD $0x1428; BYTE $0x13 // vmovaps (%r11,%rdx), %zmm26
+	LONG $0x0d4c8d4f; BYTE $0x00 // leaq (%r13,%r9), %r9
+	LONG $0x403d3262; WORD $0x2ca8; BYTE $0x0f // vfmadd213ps (%rdi,%r9), %zmm24, %zmm13
+	LONG $0x40355262; WORD $0x24a8; BYTE $0x79 // vfmadd213ps (%r9,%rdi,2), %zmm25, %zmm12
+	LONG $0x402d9262; WORD $0x14a8; BYTE $0x31 // vfmadd213ps (%r9,%r14), %zmm26, %zmm2
+	LONG $0x980c8d4c // leaq (%rax,%rbx,4), %r9
+	LONG $0x487c2162; WORD $0x0428; BYTE $0x09 // vmovaps (%rcx,%r9), %zmm24
+	LONG $0x487c4162; WORD $0x0c28; BYTE $0x49 // vmovaps (%r9,%rcx,2), %zmm25
+	LONG $0x487c4162; WORD $0x1428; BYTE $0x11 // vmovaps (%r9,%rdx), %zmm26
+	LONG $0x954c8d4f; BYTE $0x00 // leaq (%r13,%r10,4), %r9
+	LONG $0x403d3262; WORD $0x0ca8; BYTE $0x0f // vfmadd213ps (%rdi,%r9), %zmm24, %zmm9
+	LONG $0x40355262; WORD $0x04a8; BYTE $0x79 // vfmadd213ps (%r9,%rdi,2), %zmm25, %zmm8
+	LONG $0x402d9262; WORD $0x0ca8; BYTE $0x31 // vfmadd213ps (%r9,%r14), %zmm26, %zmm1
+	LONG $0x487c6162; WORD $0x0428; BYTE $0x01 // vmovaps (%rcx,%rax), %zmm24
+	LONG $0x403da262; WORD $0x34a8; BYTE $0x2f // vfmadd213ps (%rdi,%r13), %zmm24, %zmm22
+	LONG $0x487c6162; WORD $0x0428; BYTE $0x48 // vmovaps (%rax,%rcx,2), %zmm24
+	QUAD $0x007d6ca8403dc262 // vfmadd213ps (%r13,%rdi,2), %zmm24, %zmm21
+	LONG $0x487c6162; WORD $0x0428; BYTE $0x10 // vmovaps (%rax,%rdx), %zmm24
+	QUAD $0x003554a8403d1262 // vfmadd213ps (%r13,%r14), %zmm24, %zmm10
+	LONG $0x487c6162; WORD $0x0428; BYTE $0x03 // vmovaps (%rbx,%rax), %zmm24
+	LONG $0x403d8262; WORD $0x24a8; BYTE $0x2a // vfmadd213ps (%r10,%r13), %zmm24, %zmm20
+	LONG $0x487c6162; WORD $0x0428; BYTE $0x58 // vmovaps (%rax,%rbx,2), %zmm24
+	QUAD $0x00554ca8403d8262 // vfmadd213ps (%r13,%r10,2), %zmm24, %zmm17
+	LONG $0x487c6162; WORD $0x0428; BYTE $0x98 // vmovaps (%rax,%rbx,4), %zmm24
+	LONG $0x9b0c8d4c // leaq (%rbx,%rbx,4), %r9
+	LONG $0x487c2162; WORD $0x0c28; BYTE $0x08 // vmovaps (%rax,%r9), %zmm25
+	LONG $0x08048d4a // leaq (%rax,%r9), %rax
+	LONG $0x984d8b4c // movq -104(%rbp), %r9
+	QUAD $0x00955ca8403d1262 // vfmadd213ps (%r13,%r10,4), %zmm24, %zmm11
+	LONG $0x487c6162; WORD $0x0428; BYTE $0x01 // vmovaps (%rcx,%rax), %zmm24
+	LONG $0x487c6162; WORD $0x1428; BYTE $0x48 // vmovaps (%rax,%rcx,2), %zmm26
+	LONG $0x920c8d4b // leaq (%r10,%r10,4), %rcx
+	QUAD $0x000d6ca84035d262 // vfmadd213ps (%r13,%rcx), %zmm25, %zmm5
+	LONG $0x487c6162; WORD $0x0c28; BYTE $0x10 // vmovaps (%rax,%rdx), %zmm25
+	LONG $0x0d448d49; BYTE $0x00 // leaq (%r13,%rcx), %rax
+	WORD $0x894d; BYTE $0xe5 // movq %r12, %r13
+	LONG $0x403df262; WORD $0x24a8; BYTE $0x07 // vfmadd213ps (%rdi,%rax), %zmm24, %zmm4
+	LONG $0x402df262; WORD $0x1ca8; BYTE $0x78 // vfmadd213ps (%rax,%rdi,2), %zmm26, %zmm3
+	LONG $0x4035b262; WORD $0x04a8; BYTE $0x30 // vfmadd213ps (%rax,%r14), %zmm25, %zmm0
+	LONG $0x78b58b4c; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %r14
+	// .LBB44_78:
+	LONG $0xb84d8b48 // movq -72(%rbp), %rcx
+	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
+	LONG $0xc6af0f48 // imulq %rsi, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487cc162; WORD $0x3c29; BYTE $0x07 // vmovaps %zmm23, (%r15,%rax)
+	QUAD $0x01077429487cc162 // vmovaps %zmm22, 64(%r15,%rax)
+	QUAD $0x02076c29487cc162 // vmovaps %zmm21, 128(%r15,%rax)
+	QUAD $0x03075429487c5162 // vmovaps %zmm10, 192(%r15,%rax)
+	WORD $0x8948; BYTE $0xf0 // movq %rsi, %rax
+	LONG $0x01c88348 // orq $1, %rax
+	LONG $0xc1af0f48 // imulq %rcx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487cc162; WORD $0x2429; BYTE $0x07 // vmovaps %zmm20, (%r15,%rax)
+	QUAD $0x01075c29487cc162 // vmovaps %zmm19, 64(%r15,%rax)
+	QUAD $0x02075429487cc162 // vmovaps %zmm18, 128(%r15,%rax)
+	QUAD $0x03077c29487cd162 // vmovaps %zmm7, 192(%r15,%rax)
+	LONG $0x02468d48 // leaq 2(%rsi), %rax
+	LONG $0xc1af0f48 // imulq %rcx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487cc162; WORD $0x0c29; BYTE $0x07 // vmovaps %zmm17, (%r15,%rax)
+	QUAD $0x01074429487cc162 // vmovaps %zmm16, 64(%r15,%rax)
+	QUAD $0x02077c29487c5162 // vmovaps %zmm15, 128(%r15,%rax)
+	QUAD $0x03077429487cd162 // vmovaps %zmm6, 192(%r15,%rax)
+	LONG $0x03468d48 // leaq 3(%rsi), %rax
+	LONG $0xc1af0f48 // imulq %rcx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487c5162; WORD $0x3429; BYTE $0x07 // vmovaps %zmm14, (%r15,%rax)
+	QUAD $0x01076c29487c5162 // vmovaps %zmm13, 64(%r15,%rax)
+	QUAD $0x02076429487c5162 // vmovaps %zmm12, 128(%r15,%rax)
+	QUAD $0x03075429487cd162 // vmovaps %zmm2, 192(%r15,%rax)
+	LONG $0x04468d48 // leaq 4(%rsi), %rax
+	LONG $0xc1af0f48 // imulq %rcx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487c5162; WORD $0x1c29; BYTE $0x07 // vmovaps %zmm11, (%r15,%rax)
+	QUAD $0x01074c29487c5162 // vmovaps %zmm9, 64(%r15,%rax)
+	QUAD $0x02074429487c5162 // vmovaps %zmm8, 128(%r15,%rax)
+	QUAD $0x03074c29487cd162 // vmovaps %zmm1, 192(%r15,%rax)
+	LONG $0x05c68348 // addq $5, %rsi
+	LONG $0xf1af0f48 // imulq %rcx, %rsi
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0x487cd162; WORD $0x2c29; BYTE $0x37 // vmovaps %zmm5, (%r15,%rsi)
+	QUAD $0x01376429487cd162 // vmovaps %zmm4, 64(%r15,%rsi)
+	QUAD $0x02375c29487cd162 // vmovaps %zmm3, 128(%r15,%rsi)
+	QUAD $0x03374429487cd162 // vmovaps %zmm0, 192(%r15,%rsi)
+	LONG $0x01408d49 // leaq 1(%r8), %rax
+	WORD $0x894c; BYTE $0xc6 // movq %r8, %rsi
+	LONG $0xa0453b4c // cmpq -96(%rbp), %r8
+	LONG $0xfc81840f; WORD $0xffff // je .LBB44_59
+	// .LBB44_71:
+	LONG $0x760c8d48 // leaq (%rsi,%rsi,2), %rcx
+	LONG $0x90558b48 // movq -112(%rbp), %rdx
+	LONG $0x487d7262; WORD $0x1418; BYTE $0xca // vbroadcastss (%rdx,%rcx,8), %zmm10
+	QUAD $0x01ca7c18487df262 // vbroadcastss 4(%rdx,%rcx,8), %zmm7
+	QUAD $0x02ca7418487df262 // vbroadcastss 8(%rdx,%rcx,8), %zmm6
+	QUAD $0x03ca5418487df262 // vbroadcastss 12(%rdx,%rcx,8), %zmm2
+	QUAD $0x04ca4c18487df262 // vbroadcastss 16(%rdx,%rcx,8), %zmm1
+	WORD $0x8949; BYTE $0xc0 // movq %rax, %r8
+	QUAD $0x05ca4418487df262 // vbroadcastss 20(%rdx,%rcx,8), %zmm0
+	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
+	LONG $0x017e8e0f; WORD $0x0000 // jle .LBB44_72
+	WORD $0x8948; BYTE $0xf7 // movq %rsi, %rdi
+	LONG $0x7daf0f48; BYTE $0x88 // imulq -120(%rbp), %rdi
+	LONG $0x70bd0348; WORD $0xffff; BYTE $0xff // addq -144(%rbp), %rdi
+	LONG $0x30558b4d // movq 48(%r13), %r10
+	LONG $0x06e2c149 // shlq $6, %r10
+	WORD $0x894d; BYTE $0xcd // movq %r9, %r13
+	LONG $0xa84d8b48 // movq -88(%rbp), %rcx
+	LONG $0x487cf162; WORD $0xd828 // vmovaps %zmm0, %zmm3
+	LONG $0x487cf162; WORD $0xe028 // vmovaps %zmm0, %zmm4
+	LONG $0x487cf162; WORD $0xe828 // vmovaps %zmm0, %zmm5
+	LONG $0x487c7162; WORD $0xc128 // vmovaps %zmm1, %zmm8
+	LONG $0x487c7162; WORD $0xc928 // vmovaps %zmm1, %zmm9
+	LONG $0x487c7162; WORD $0xd928 // vmovaps %zmm1, %zmm11
+	LONG $0x487c7162; WORD $0xe228 // vmovaps %zmm2, %zmm12
+	LONG $0x487c7162; WORD $0xea28 // vmovaps %zmm2, %zmm13
+	LONG $0x487c7162; WORD $0xf228 // vmovaps %zmm2, %zmm14
+	LONG $0x487c7162; WORD $0xfe28 // vmovaps %zmm6, %zmm15
+	LONG $0x487ce162; WORD $0xc628 // vmovaps %zmm6, %zmm16
+	LONG $0x487ce162; WORD $0xce28 // vmovaps %zmm6, %zmm17
+	LONG $0x487ce162; WORD $0xd728 // vmovaps %zmm7, %zmm18
+	LONG $0x487ce162; WORD $0xdf28 // vmovaps %zmm7, %zmm19
+	LONG $0x487ce162; WORD $0xe728 // vmovaps %zmm7, %zmm20
+	LONG $0x487cc162; WORD $0xea28 // vmovaps %zmm10, %zmm21
+	LONG $0x487cc162; WORD $0xf228 // vmovaps %zmm10, %zmm22
+	LONG $0x487cc162; WORD $0xfa28 // vmovaps %zmm10, %zmm23
+	LONG $0x00401f0f // nothing, up to a multiple of 16
+	// .LBB44_74:
+	LONG $0x487d6262; WORD $0x0718 // vbroadcastss (%rdi), %zmm24
 	LONG $0x487c6162; WORD $0x4928; BYTE $0xfd // vmovaps -192(%rcx), %zmm25
 	LONG $0x487c6162; WORD $0x5128; BYTE $0xfe // vmovaps -128(%rcx), %zmm26
 	LONG $0x487c6162; WORD $0x5928; BYTE $0xff // vmovaps -64(%rcx), %zmm27
 	LONG $0x487c6162; WORD $0x2128 // vmovaps (%rcx), %zmm28
 	LONG $0x403d8262; WORD $0xf9b8 // vfmadd231ps %zmm25, %zmm24, %zmm23
 	LONG $0x403d8262; WORD $0xf2b8 // vfmadd231ps %zmm26, %zmm24, %zmm22
-	LONG $0x403d8262; WORD $0xdbb8 // vfmadd231ps %zmm27, %zmm24, %zmm19
-	LONG $0x487d6262; WORD $0x6818; BYTE $0x01 // vbroadcastss 4(%rax), %zmm29
-	LONG $0x401d8262; WORD $0xe8b8 // vfmadd231ps %zmm24, %zmm28, %zmm21
-	LONG $0x40158262; WORD $0xd1b8 // vfmadd231ps %zmm25, %zmm29, %zmm18
-	LONG $0x40158262; WORD $0xe2b8 // vfmadd231ps %zmm26, %zmm29, %zmm20
-	LONG $0x40151262; WORD $0xfbb8 // vfmadd231ps %zmm27, %zmm29, %zmm15
-	LONG $0x401d8262; WORD $0xcdb8 // vfmadd231ps %zmm29, %zmm28, %zmm17
-	LONG $0x487d6262; WORD $0x4018; BYTE $0x02 // vbroadcastss 8(%rax), %zmm24
-	LONG $0x403d1262; WORD $0xe9b8 // vfmadd231ps %zmm25, %zmm24, %zmm13
-	LONG $0x403d8262; WORD $0xc2b8 // vfmadd231ps %zmm26, %zmm24, %zmm16
-	LONG $0x403d1262; WORD $0xd3b8 // vfmadd231ps %zmm27, %zmm24, %zmm10
-	LONG $0x487d6262; WORD $0x6818; BYTE $0x03 // vbroadcastss 12(%rax), %zmm29
-	LONG $0x401d1262; WORD $0xf0b8 // vfmadd231ps %zmm24, %zmm28, %zmm14
-	LONG $0x40151262; WORD $0xc9b8 // vfmadd231ps %zmm25, %zmm29, %zmm9
-	LONG $0x40151262; WORD $0xe2b8 // vfmadd231ps %zmm26, %zmm29, %zmm12
-	LONG $0x40159262; WORD $0xf3b8 // vfmadd231ps %zmm27, %zmm29, %zmm6
-	LONG $0x401d1262; WORD $0xddb8 // vfmadd231ps %zmm29, %zmm28, %zmm11
-	LONG $0x487d6262; WORD $0x4018; BYTE $0x04 // vbroadcastss 16(%rax), %zmm24
-	LONG $0x403d9262; WORD $0xe1b8 // vfmadd231ps %zmm25, %zmm24, %zmm4
-	LONG $0x403d1262; WORD $0xc2b8 // vfmadd231ps %zmm26, %zmm24, %zmm8
-	LONG $0x403d9262; WORD $0xd3b8 // vfmadd231ps %zmm27, %zmm24, %zmm2
-	LONG $0x487d6262; WORD $0x6818; BYTE $0x05 // vbroadcastss 20(%rax), %zmm29
-	LONG $0x401d9262; WORD $0xf8b8 // vfmadd231ps %zmm24, %zmm28, %zmm7
-	LONG $0x40159262; WORD $0xc9b8 // vfmadd231ps %zmm25, %zmm29, %zmm1
-	LONG $0x40159262; WORD $0xdab8 // vfmadd231ps %zmm26, %zmm29, %zmm3
-	LONG $0x40159262; WORD $0xc3b8 // vfmadd231ps %zmm27, %zmm29, %zmm0
-	LONG $0x40159262; WORD $0xecb8 // vfmadd231ps %zmm28, %zmm29, %zmm5
-	LONG $0x18c08348 // addq $24, %rax
-	WORD $0x014c; BYTE $0xf1 // addq %r14, %rcx
-	WORD $0xff49; BYTE $0xcb // decq %r11
-	LONG $0xff1c850f; WORD $0xffff // jne .LBB44_26
-	// .LBB44_23:
-	WORD $0x0148; BYTE $0xff // addq %rdi, %rdi
-	LONG $0x7f048d48 // leaq (%rdi,%rdi,2), %rax
-	WORD $0x8948; BYTE $0xd1 // movq %rdx, %rcx
-	LONG $0xc8af0f48 // imulq %rax, %rcx
-	LONG $0x083c8d49 // leaq (%r8,%rcx), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	LONG $0xfc7d850f; WORD $0xffff // jne .LBB44_24
-	WORD $0x894d; BYTE $0xc3 // movq %r8, %r11
-	LONG $0xa0458b4c // movq -96(%rbp), %r8
-	LONG $0x4044c162; WORD $0x3c59; BYTE $0x38 // vmulps (%r8,%rdi), %zmm23, %zmm23
-	LONG $0x487ce162; WORD $0x3c29; BYTE $0x3b // vmovaps %zmm23, (%rbx,%rdi)
-	LONG $0x30b58b4c; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %r14
-	LONG $0x0e3c8d49 // leaq (%r14,%rcx), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x404cc162; WORD $0x3459; BYTE $0x38 // vmulps (%r8,%rdi), %zmm22, %zmm22
-	LONG $0x487ce162; WORD $0x3429; BYTE $0x3b // vmovaps %zmm22, (%rbx,%rdi)
-	LONG $0x38bd8b4c; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %r15
-	LONG $0x0f3c8d49 // leaq (%r15,%rcx), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x4064c162; WORD $0x1c59; BYTE $0x38 // vmulps (%r8,%rdi), %zmm19, %zmm19
-	LONG $0x487ce162; WORD $0x1c29; BYTE $0x3b // vmovaps %zmm19, (%rbx,%rdi)
-	LONG $0xb0758b48 // movq -80(%rbp), %rsi
-	WORD $0x0148; BYTE $0xf1 // addq %rsi, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x4054c162; WORD $0x1c59; BYTE $0x08 // vmulps (%r8,%rcx), %zmm21, %zmm19
-	LONG $0x487ce162; WORD $0x1c29; BYTE $0x0b // vmovaps %zmm19, (%rbx,%rcx)
-	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
-	LONG $0x01c98348 // orq $1, %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x0b3c8d49 // leaq (%r11,%rcx), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x406cc162; WORD $0x1459; BYTE $0x38 // vmulps (%r8,%rdi), %zmm18, %zmm18
-	LONG $0x487ce162; WORD $0x1429; BYTE $0x3b // vmovaps %zmm18, (%rbx,%rdi)
-	LONG $0x0e3c8d49 // leaq (%r14,%rcx), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x405cc162; WORD $0x1459; BYTE $0x38 // vmulps (%r8,%rdi), %zmm20, %zmm18
-	LONG $0x487ce162; WORD $0x1429; BYTE $0x3b // vmovaps %zmm18, (%rbx,%rdi)
-	LONG $0x0f3c8d49 // leaq (%r15,%rcx), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x48045162; WORD $0x3c59; BYTE $0x38 // vmulps (%r8,%rdi), %zmm15, %zmm15
-	LONG $0x487c7162; WORD $0x3c29; BYTE $0x3b // vmovaps %zmm15, (%rbx,%rdi)
-	WORD $0x0148; BYTE $0xf1 // addq %rsi, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x40745162; WORD $0x3c59; BYTE $0x08 // vmulps (%r8,%rcx), %zmm17, %zmm15
-	LONG $0x487c7162; WORD $0x3c29; BYTE $0x0b // vmovaps %zmm15, (%rbx,%rcx)
-	LONG $0x02488d48 // leaq 2(%rax), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x0b3c8d49 // leaq (%r11,%rcx), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x48145162; WORD $0x2c59; BYTE $0x38 // vmulps (%r8,%rdi), %zmm13, %zmm13
-	LONG $0x487c7162; WORD $0x2c29; BYTE $0x3b // vmovaps %zmm13, (%rbx,%rdi)
-	LONG $0x0e3c8d49 // leaq (%r14,%rcx), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x407c5162; WORD $0x2c59; BYTE $0x38 // vmulps (%r8,%rdi), %zmm16, %zmm13
-	LONG $0x487c7162; WORD $0x2c29; BYTE $0x3b // vmovaps %zmm13, (%rbx,%rdi)
-	LONG $0x0f3c8d49 // leaq (%r15,%rcx), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x482c5162; WORD $0x1459; BYTE $0x38 // vmulps (%r8,%rdi), %zmm10, %zmm10
-	LONG $0x487c7162; WORD $0x1429; BYTE $0x3b // vmovaps %zmm10, (%rbx,%rdi)
-	WORD $0x0148; BYTE $0xf1 // addq %rsi, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x480c5162; WORD $0x1459; BYTE $0x08 // vmulps (%r8,%rcx), %zmm14, %zmm10
-	LONG $0x487c7162; WORD $0x1429; BYTE $0x0b // vmovaps %zmm10, (%rbx,%rcx)
-	LONG $0x03488d48 // leaq 3(%rax), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x0b3c8d49 // leaq (%r11,%rcx), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x48345162; WORD $0x0c59; BYTE $0x38 // vmulps (%r8,%rdi), %zmm9, %zmm9
-	LONG $0x487c7162; WORD $0x0c29; BYTE $0x3b // vmovaps %zmm9, (%rbx,%rdi)
-	LONG $0x0e3c8d49 // leaq (%r14,%rcx), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x481c5162; WORD $0x0c59; BYTE $0x38 // vmulps (%r8,%rdi), %zmm12, %zmm9
-	LONG $0x487c7162; WORD $0x0c29; BYTE $0x3b // vmovaps %zmm9, (%rbx,%rdi)
-	LONG $0x0f3c8d49 // leaq (%r15,%rcx), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x484cd162; WORD $0x3459; BYTE $0x38 // vmulps (%r8,%rdi), %zmm6, %zmm6
-	LONG $0x487cf162; WORD $0x3429; BYTE $0x3b // vmovaps %zmm6, (%rbx,%rdi)
-	WORD $0x0148; BYTE $0xf1 // addq %rsi, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x4824d162; WORD $0x3459; BYTE $0x08 // vmulps (%r8,%rcx), %zmm11, %zmm6
-	LONG $0x487cf162; WORD $0x3429; BYTE $0x0b // vmovaps %zmm6, (%rbx,%rcx)
-	LONG $0x04488d48 // leaq 4(%rax), %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x0b3c8d49 // leaq (%r11,%rcx), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x485cd162; WORD $0x2459; BYTE $0x38 // vmulps (%r8,%rdi), %zmm4, %zmm4
-	LONG $0x487cf162; WORD $0x2429; BYTE $0x3b // vmovaps %zmm4, (%rbx,%rdi)
-	LONG $0x0e3c8d49 // leaq (%r14,%rcx), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x483cd162; WORD $0x2459; BYTE $0x38 // vmulps (%r8,%rdi), %zmm8, %zmm4
-	LONG $0x487cf162; WORD $0x2429; BYTE $0x3b // vmovaps %zmm4, (%rbx,%rdi)
-	LONG $0x0f3c8d49 // leaq (%r15,%rcx), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x486cd162; WORD $0x1459; BYTE $0x38 // vmulps (%r8,%rdi), %zmm2, %zmm2
-	LONG $0x487cf162; WORD $0x1429; BYTE $0x3b // vmovaps %zmm2, (%rbx,%rdi)
-	WORD $0x0148; BYTE $0xf1 // addq %rsi, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x4844d162; WORD $0x1459; BYTE $0x08 // vmulps (%r8,%rcx), %zmm7, %zmm2
-	LONG $0x487cf162; WORD $0x1429; BYTE $0x0b // vmovaps %zmm2, (%rbx,%rcx)
-	LONG $0x05c08348 // addq $5, %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	LONG $0x030c8d49 // leaq (%r11,%rax), %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x4874d162; WORD $0x0c59; BYTE $0x08 // vmulps (%r8,%rcx), %zmm1, %zmm1
-	LONG $0x487cf162; WORD $0x0c29; BYTE $0x0b // vmovaps %zmm1, (%rbx,%rcx)
-	LONG $0x060c8d49 // leaq (%r14,%rax), %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x4864d162; WORD $0x0c59; BYTE $0x08 // vmulps (%r8,%rcx), %zmm3, %zmm1
-	LONG $0x487cf162; WORD $0x0c29; BYTE $0x0b // vmovaps %zmm1, (%rbx,%rcx)
-	LONG $0x070c8d49 // leaq (%r15,%rax), %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487cd162; WORD $0x0459; BYTE $0x08 // vmulps (%r8,%rcx), %zmm0, %zmm0
-	LONG $0x487cf162; WORD $0x0429; BYTE $0x0b // vmovaps %zmm0, (%rbx,%rcx)
-	WORD $0x0148; BYTE $0xf0 // addq %rsi, %rax
-	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x4854d162; WORD $0x2c59; BYTE $0x08 // vmulps (%r8,%rcx), %zmm5, %zmm5
-	WORD $0x894d; BYTE $0xd8 // movq %r11, %r8
-	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
-	LONG $0xfffb2fe9; BYTE $0xff // jmp .LBB44_28
-	// .LBB44_9:
-	WORD $0x894c; BYTE $0xee // movq %r13, %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x80750348 // addq -128(%rbp), %rsi
-	WORD $0x15eb // jmp .LBB44_10
-	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_29:
-	LONG $0x02458d49 // leaq 2(%r13), %rax
-	LONG $0x80ee8348 // subq $-128, %rsi
-	LONG $0xb8453b48 // cmpq -72(%rbp), %rax
-	LONG $0xe9ec8f0f; WORD $0xffff // jg .LBB44_30
-	// .LBB44_10:
-	LONG $0xd0458948 // movq %rax, -48(%rbp)
-	LONG $0xa87d8348; BYTE $0x02 // cmpq $2, -88(%rbp)
-	LONG $0xc06d894c // movq %r13, -64(%rbp)
-	LONG $0x03bb8d0f; WORD $0x0000 // jge .LBB44_40
-	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
-	// .LBB44_12:
-	LONG $0xa84d3b4c // cmpq -88(%rbp), %r9
-	LONG $0xd06d8b4c // movq -48(%rbp), %r13
-	WORD $0xce7d // jge .LBB44_29
-	LONG $0xc84d8b48 // movq -56(%rbp), %rcx
-	LONG $0x30418b48 // movq 48(%rcx), %rax
-	LONG $0x50498b48 // movq 80(%rcx), %rcx
-	QUAD $0x00000000cd148d48 // leaq (,%rcx,8), %rdx
-	LONG $0x52148d48 // leaq (%rdx,%rdx,2), %rdx
-	LONG $0xb0558948 // movq %rdx, -80(%rbp)
-	LONG $0xc0758b4c // movq -64(%rbp), %r14
-	LONG $0x017e8d49 // leaq 1(%r14), %rdi
-	WORD $0x8949; BYTE $0xfb // movq %rdi, %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	WORD $0x0149; BYTE $0xdb // addq %rbx, %r11
-	LONG $0x06e6c149 // shlq $6, %r14
-	WORD $0x0149; BYTE $0xde // addq %rbx, %r14
-	LONG $0x000154e9; BYTE $0x00 // jmp .LBB44_14
-	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB44_57:
-	LONG $0xa06d8b4c // movq -96(%rbp), %r13
-	QUAD $0x00255459482c1162 // vmulps (%r13,%r12), %zmm10, %zmm10
-	LONG $0x487c3162; WORD $0x1429; BYTE $0x23 // vmovaps %zmm10, (%rbx,%r12)
-	WORD $0x0149; BYTE $0xff // addq %rdi, %r15
-	LONG $0x06e7c149 // shlq $6, %r15
-	QUAD $0x003d545948241162 // vmulps (%r13,%r15), %zmm11, %zmm10
-	LONG $0x487c3162; WORD $0x1429; BYTE $0x3b // vmovaps %zmm10, (%rbx,%r15)
-	WORD $0x894d; BYTE $0xc7 // movq %r8, %r15
-	LONG $0x01cf8349 // orq $1, %r15
-	LONG $0xf8af0f4c // imulq %rax, %r15
-	LONG $0x3a248d4e // leaq (%rdx,%r15), %r12
-	LONG $0x06e4c149 // shlq $6, %r12
-	QUAD $0x00254459483c1162 // vmulps (%r13,%r12), %zmm8, %zmm8
-	LONG $0x487c3162; WORD $0x0429; BYTE $0x23 // vmovaps %zmm8, (%rbx,%r12)
-	WORD $0x0149; BYTE $0xff // addq %rdi, %r15
-	LONG $0x06e7c149 // shlq $6, %r15
-	QUAD $0x003d445948341162 // vmulps (%r13,%r15), %zmm9, %zmm8
-	LONG $0x487c3162; WORD $0x0429; BYTE $0x3b // vmovaps %zmm8, (%rbx,%r15)
-	LONG $0x02788d4d // leaq 2(%r8), %r15
-	LONG $0xf8af0f4c // imulq %rax, %r15
-	LONG $0x3a248d4e // leaq (%rdx,%r15), %r12
-	LONG $0x06e4c149 // shlq $6, %r12
-	QUAD $0x00257459484c9162 // vmulps (%r13,%r12), %zmm6, %zmm6
-	LONG $0x487cb162; WORD $0x3429; BYTE $0x23 // vmovaps %zmm6, (%rbx,%r12)
-	WORD $0x0149; BYTE $0xff // addq %rdi, %r15
-	LONG $0x06e7c149 // shlq $6, %r15
-	QUAD $0x003d745948449162 // vmulps (%r13,%r15), %zmm7, %zmm6
-	LONG $0x487cb162; WORD $0x3429; BYTE $0x3b // vmovaps %zmm6, (%rbx,%r15)
-	LONG $0x03788d4d // leaq 3(%r8), %r15
-	LONG $0xf8af0f4c // imulq %rax, %r15
-	LONG $0x3a248d4e // leaq (%rdx,%r15), %r12
-	LONG $0x06e4c149 // shlq $6, %r12
-	QUAD $0x00256459485c9162 // vmulps (%r13,%r12), %zmm4, %zmm4
-	LONG $0x487cb162; WORD $0x2429; BYTE $0x23 // vmovaps %zmm4, (%rbx,%r12)
-	WORD $0x0149; BYTE $0xff // addq %rdi, %r15
-	LONG $0x06e7c149 // shlq $6, %r15
-	QUAD $0x003d645948549162 // vmulps (%r13,%r15), %zmm5, %zmm4
-	LONG $0x487cb162; WORD $0x2429; BYTE $0x3b // vmovaps %zmm4, (%rbx,%r15)
-	LONG $0x04788d4d // leaq 4(%r8), %r15
-	LONG $0xf8af0f4c // imulq %rax, %r15
-	LONG $0x3a248d4e // leaq (%rdx,%r15), %r12
-	LONG $0x06e4c149 // shlq $6, %r12
-	QUAD $0x00255459486c9162 // vmulps (%r13,%r12), %zmm2, %zmm2
-	LONG $0x487cb162; WORD $0x1429; BYTE $0x23 // vmovaps %zmm2, (%rbx,%r12)
-	WORD $0x0149; BYTE $0xff // addq %rdi, %r15
-	LONG $0x06e7c149 // shlq $6, %r15
-	QUAD $0x003d545948649162 // vmulps (%r13,%r15), %zmm3, %zmm2
-	LONG $0x487cb162; WORD $0x1429; BYTE $0x3b // vmovaps %zmm2, (%rbx,%r15)
-	LONG $0x05c08349 // addq $5, %r8
-	LONG $0xc0af0f4c // imulq %rax, %r8
-	LONG $0x023c8d4e // leaq (%rdx,%r8), %r15
-	LONG $0x06e7c149 // shlq $6, %r15
-	QUAD $0x003d4459487c9162 // vmulps (%r13,%r15), %zmm0, %zmm0
-	LONG $0x487cb162; WORD $0x0429; BYTE $0x3b // vmovaps %zmm0, (%rbx,%r15)
-	WORD $0x0149; BYTE $0xf8 // addq %rdi, %r8
-	WORD $0x894d; BYTE $0xc7 // movq %r8, %r15
-	LONG $0x06e7c149 // shlq $6, %r15
-	QUAD $0x003d4c5948749162 // vmulps (%r13,%r15), %zmm1, %zmm1
-	WORD $0x894d; BYTE $0xc7 // movq %r8, %r15
-	// .LBB44_58:
-	LONG $0x06e7c149 // shlq $6, %r15
-	LONG $0x487cb162; WORD $0x0c29; BYTE $0x3b // vmovaps %zmm1, (%rbx,%r15)
-	WORD $0xff49; BYTE $0xc1 // incq %r9
-	LONG $0xa84d3b4c // cmpq -88(%rbp), %r9
-	LONG $0xd06d8b4c // movq -48(%rbp), %r13
-	LONG $0xfe40840f; WORD $0xffff // je .LBB44_29
-	// .LBB44_14:
-	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	WORD $0x5b74 // je .LBB44_15
-	LONG $0x49048d4f // leaq (%r9,%r9,2), %r8
-	LONG $0x487d1262; WORD $0x1418; BYTE $0xc2 // vbroadcastss (%r10,%r8,8), %zmm10
-	QUAD $0x01c24418487d1262 // vbroadcastss 4(%r10,%r8,8), %zmm8
-	QUAD $0x02c27418487d9262 // vbroadcastss 8(%r10,%r8,8), %zmm6
-	QUAD $0x03c26418487d9262 // vbroadcastss 12(%r10,%r8,8), %zmm4
-	QUAD $0x04c25418487d9262 // vbroadcastss 16(%r10,%r8,8), %zmm2
-	QUAD $0x05c24418487d9262 // vbroadcastss 20(%r10,%r8,8), %zmm0
-	LONG $0x487c5162; WORD $0xda28 // vmovaps %zmm10, %zmm11
-	LONG $0x487c5162; WORD $0xc828 // vmovaps %zmm8, %zmm9
-	LONG $0x487cf162; WORD $0xfe28 // vmovaps %zmm6, %zmm7
-	LONG $0x487cf162; WORD $0xec28 // vmovaps %zmm4, %zmm5
-	LONG $0x487cf162; WORD $0xda28 // vmovaps %zmm2, %zmm3
-	LONG $0xc828f8c5 // vmovaps %xmm0, %xmm1
-	WORD $0x38eb // jmp .LBB44_52
-	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB44_15:
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
-	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
-	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
-	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
-	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
-	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
-	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	// .LBB44_52:
-	LONG $0x487df262; WORD $0xc918 // vbroadcastss %xmm1, %zmm1
-	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	LONG $0x00bd8e0f; WORD $0x0000 // jle .LBB44_53
-	WORD $0x894d; BYTE $0xc8 // movq %r9, %r8
-	LONG $0x45af0f4c; BYTE $0xb0 // imulq -80(%rbp), %r8
-	LONG $0x8845034c // addq -120(%rbp), %r8
-	LONG $0xc87d8b4c // movq -56(%rbp), %r15
-	LONG $0x307f8b4d // movq 48(%r15), %r15
-	LONG $0x06e7c149 // shlq $6, %r15
-	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
-	WORD $0x8949; BYTE $0xcd // movq %rcx, %r13
-	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_56:
-	LONG $0x487d5262; WORD $0x2018 // vbroadcastss (%r8), %zmm12
-	LONG $0x487c3162; WORD $0x2c28; BYTE $0x26 // vmovaps (%rsi,%r12), %zmm13
-	QUAD $0x01267428487c3162 // vmovaps 64(%rsi,%r12), %zmm14
-	LONG $0x481d5262; WORD $0xd5b8 // vfmadd231ps %zmm13, %zmm12, %zmm10
-	LONG $0x480d5262; WORD $0xdcb8 // vfmadd231ps %zmm12, %zmm14, %zmm11
-	LONG $0x487d5262; WORD $0x6018; BYTE $0x01 // vbroadcastss 4(%r8), %zmm12
-	LONG $0x481d5262; WORD $0xc5b8 // vfmadd231ps %zmm13, %zmm12, %zmm8
-	LONG $0x480d5262; WORD $0xccb8 // vfmadd231ps %zmm12, %zmm14, %zmm9
-	LONG $0x487d5262; WORD $0x6018; BYTE $0x02 // vbroadcastss 8(%r8), %zmm12
-	LONG $0x481dd262; WORD $0xf5b8 // vfmadd231ps %zmm13, %zmm12, %zmm6
-	LONG $0x480dd262; WORD $0xfcb8 // vfmadd231ps %zmm12, %zmm14, %zmm7
-	LONG $0x487d5262; WORD $0x6018; BYTE $0x03 // vbroadcastss 12(%r8), %zmm12
-	LONG $0x481dd262; WORD $0xe5b8 // vfmadd231ps %zmm13, %zmm12, %zmm4
-	LONG $0x480dd262; WORD $0xecb8 // vfmadd231ps %zmm12, %zmm14, %zmm5
-	LONG $0x487d5262; WORD $0x6018; BYTE $0x04 // vbroadcastss 16(%r8), %zmm12
-	LONG $0x481dd262; WORD $0xd5b8 // vfmadd231ps %zmm13, %zmm12, %zmm2
-	LONG $0x480dd262; WORD $0xdcb8 // vfmadd231ps %zmm12, %zmm14, %zmm3
-	LONG $0x487d5262; WORD $0x6018; BYTE $0x05 // vbroadcastss 20(%r8), %zmm12
-	LONG $0x481dd262; WORD $0xc5b8 // vfmadd231ps %zmm13, %zmm12, %zmm0
-	LONG $0x481dd262; WORD $0xceb8 // vfmadd231ps %zmm14, %zmm12, %zmm1
-	LONG $0x18c08349 // addq $24, %r8
-	WORD $0x014d; BYTE $0xfc // addq %r15, %r12
-	WORD $0xff49; BYTE $0xcd // decq %r13
-	LONG $0xff70850f; WORD $0xffff // jne .LBB44_56
-	// .LBB44_53:
-	LONG $0x09048d4f // leaq (%r9,%r9), %r8
-	LONG $0x40048d4f // leaq (%r8,%r8,2), %r8
-	WORD $0x8949; BYTE $0xc7 // movq %rax, %r15
-	LONG $0xf8af0f4d // imulq %r8, %r15
-	LONG $0xc0558b48 // movq -64(%rbp), %rdx
-	LONG $0x3a248d4e // leaq (%rdx,%r15), %r12
-	LONG $0x06e4c149 // shlq $6, %r12
-	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	LONG $0xfd2c840f; WORD $0xffff // je .LBB44_57
-	LONG $0x487c3162; WORD $0x1429; BYTE $0x23 // vmovaps %zmm10, (%rbx,%r12)
-	LONG $0x06e7c149 // shlq $6, %r15
-	LONG $0x487c1162; WORD $0x1c29; BYTE $0x3b // vmovaps %zmm11, (%r11,%r15)
-	WORD $0x894d; BYTE $0xc7 // movq %r8, %r15
-	LONG $0x01cf8349 // orq $1, %r15
-	LONG $0xf8af0f4c // imulq %rax, %r15
-	LONG $0x06e7c149 // shlq $6, %r15
-	LONG $0x487c1162; WORD $0x0429; BYTE $0x3e // vmovaps %zmm8, (%r14,%r15)
-	LONG $0x487c1162; WORD $0x0c29; BYTE $0x3b // vmovaps %zmm9, (%r11,%r15)
-	LONG $0x02788d4d // leaq 2(%r8), %r15
-	LONG $0xf8af0f4c // imulq %rax, %r15
-	LONG $0x06e7c149 // shlq $6, %r15
-	LONG $0x487c9162; WORD $0x3429; BYTE $0x3e // vmovaps %zmm6, (%r14,%r15)
-	LONG $0x487c9162; WORD $0x3c29; BYTE $0x3b // vmovaps %zmm7, (%r11,%r15)
-	LONG $0x03788d4d // leaq 3(%r8), %r15
-	LONG $0xf8af0f4c // imulq %rax, %r15
-	LONG $0x06e7c149 // shlq $6, %r15
-	LONG $0x487c9162; WORD $0x2429; BYTE $0x3e // vmovaps %zmm4, (%r14,%r15)
-	LONG $0x487c9162; WORD $0x2c29; BYTE $0x3b // vmovaps %zmm5, (%r11,%r15)
-	LONG $0x04788d4d // leaq 4(%r8), %r15
-	LONG $0xf8af0f4c // imulq %rax, %r15
-	LONG $0x06e7c149 // shlq $6, %r15
-	LONG $0x487c9162; WORD $0x1429; BYTE $0x3e // vmovaps %zmm2, (%r14,%r15)
-	LONG $0x487c9162; WORD $0x1c29; BYTE $0x3b // vmovaps %zmm3, (%r11,%r15)
-	LONG $0x05c08349 // addq $5, %r8
-	LONG $0xc0af0f4c // imulq %rax, %r8
-	LONG $0x073c8d4e // leaq (%rdi,%r8), %r15
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x487c9162; WORD $0x0429; BYTE $0x06 // vmovaps %zmm0, (%r14,%r8)
-	LONG $0xfffdc7e9; BYTE $0xff // jmp .LBB44_58
-	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_40:
-	WORD $0x894c; BYTE $0xea // movq %r13, %rdx
-	LONG $0xc8458b48 // movq -56(%rbp), %rax
-	LONG $0x30488b48 // movq 48(%rax), %rcx
-	LONG $0x50408b4c // movq 80(%rax), %r8
-	QUAD $0x00000000c5048d4a // leaq (,%r8,8), %rax
-	LONG $0x402c8d4c // leaq (%rax,%rax,2), %r13
-	LONG $0x01728d4c // leaq 1(%rdx), %r14
-	LONG $0x78b5894c; WORD $0xffff; BYTE $0xff // movq %r14, -136(%rbp)
-	LONG $0x06e6c149 // shlq $6, %r14
-	WORD $0x0149; BYTE $0xde // addq %rbx, %r14
-	WORD $0x8948; BYTE $0xd0 // movq %rdx, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	WORD $0x0148; BYTE $0xd8 // addq %rbx, %rax
-	WORD $0x894c; BYTE $0xc2 // movq %r8, %rdx
-	LONG $0x04e2c148 // shlq $4, %rdx
-	LONG $0x52248d4c // leaq (%rdx,%rdx,2), %r12
-	LONG $0x000002ba; BYTE $0x00 // movl $2, %edx
-	LONG $0x18bd8b48; WORD $0xffff; BYTE $0xff // movq -232(%rbp), %rdi
-	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
-	LONG $0x9045894c // movq %r8, -112(%rbp)
-	LONG $0x70a5894c; WORD $0xffff; BYTE $0xff // movq %r12, -144(%rbp)
-	LONG $0x0002a4e9; BYTE $0x00 // jmp .LBB44_41
-	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_49:
-	LONG $0xa0458b4c // movq -96(%rbp), %r8
-	LONG $0x4054c162; WORD $0x2c59; BYTE $0x38 // vmulps (%r8,%rdi), %zmm21, %zmm21
-	LONG $0x487ce162; WORD $0x2c29; BYTE $0x3b // vmovaps %zmm21, (%rbx,%rdi)
-	LONG $0x78a58b4c; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %r12
-	WORD $0x014c; BYTE $0xe2 // addq %r12, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x4044c162; WORD $0x2c59; BYTE $0x10 // vmulps (%r8,%rdx), %zmm23, %zmm21
-	LONG $0x487ce162; WORD $0x2c29; BYTE $0x13 // vmovaps %zmm21, (%rbx,%rdx)
-	WORD $0x894c; BYTE $0xda // movq %r11, %rdx
-	LONG $0x01ca8348 // orq $1, %rdx
-	LONG $0xd1af0f48 // imulq %rcx, %rdx
-	LONG $0x173c8d49 // leaq (%r15,%rdx), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x4064c162; WORD $0x1c59; BYTE $0x38 // vmulps (%r8,%rdi), %zmm19, %zmm19
-	LONG $0x487ce162; WORD $0x1c29; BYTE $0x3b // vmovaps %zmm19, (%rbx,%rdi)
-	WORD $0x014c; BYTE $0xe2 // addq %r12, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x404cc162; WORD $0x1c59; BYTE $0x10 // vmulps (%r8,%rdx), %zmm22, %zmm19
-	LONG $0x487ce162; WORD $0x1c29; BYTE $0x13 // vmovaps %zmm19, (%rbx,%rdx)
-	WORD $0x894c; BYTE $0xda // movq %r11, %rdx
-	LONG $0x02ca8348 // orq $2, %rdx
-	LONG $0xd1af0f48 // imulq %rcx, %rdx
-	LONG $0x173c8d49 // leaq (%r15,%rdx), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x4074c162; WORD $0x0c59; BYTE $0x38 // vmulps (%r8,%rdi), %zmm17, %zmm17
-	LONG $0x487ce162; WORD $0x0c29; BYTE $0x3b // vmovaps %zmm17, (%rbx,%rdi)
-	WORD $0x014c; BYTE $0xe2 // addq %r12, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x405cc162; WORD $0x0c59; BYTE $0x10 // vmulps (%r8,%rdx), %zmm20, %zmm17
-	LONG $0x487ce162; WORD $0x0c29; BYTE $0x13 // vmovaps %zmm17, (%rbx,%rdx)
-	WORD $0x894c; BYTE $0xda // movq %r11, %rdx
-	LONG $0x03ca8348 // orq $3, %rdx
-	LONG $0xd1af0f48 // imulq %rcx, %rdx
-	LONG $0x173c8d49 // leaq (%r15,%rdx), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x48045162; WORD $0x3c59; BYTE $0x38 // vmulps (%r8,%rdi), %zmm15, %zmm15
-	LONG $0x487c7162; WORD $0x3c29; BYTE $0x3b // vmovaps %zmm15, (%rbx,%rdi)
-	WORD $0x014c; BYTE $0xe2 // addq %r12, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x406c5162; WORD $0x3c59; BYTE $0x10 // vmulps (%r8,%rdx), %zmm18, %zmm15
-	LONG $0x487c7162; WORD $0x3c29; BYTE $0x13 // vmovaps %zmm15, (%rbx,%rdx)
-	LONG $0x04538d49 // leaq 4(%r11), %rdx
-	LONG $0xd1af0f48 // imulq %rcx, %rdx
-	LONG $0x173c8d49 // leaq (%r15,%rdx), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x48145162; WORD $0x2c59; BYTE $0x38 // vmulps (%r8,%rdi), %zmm13, %zmm13
-	LONG $0x487c7162; WORD $0x2c29; BYTE $0x3b // vmovaps %zmm13, (%rbx,%rdi)
-	WORD $0x014c; BYTE $0xe2 // addq %r12, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x407c5162; WORD $0x2c59; BYTE $0x10 // vmulps (%r8,%rdx), %zmm16, %zmm13
-	LONG $0x487c7162; WORD $0x2c29; BYTE $0x13 // vmovaps %zmm13, (%rbx,%rdx)
-	LONG $0x05538d49 // leaq 5(%r11), %rdx
-	LONG $0xd1af0f48 // imulq %rcx, %rdx
-	LONG $0x173c8d49 // leaq (%r15,%rdx), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x48245162; WORD $0x1c59; BYTE $0x38 // vmulps (%r8,%rdi), %zmm11, %zmm11
-	LONG $0x487c7162; WORD $0x1c29; BYTE $0x3b // vmovaps %zmm11, (%rbx,%rdi)
-	WORD $0x014c; BYTE $0xe2 // addq %r12, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x480c5162; WORD $0x1c59; BYTE $0x10 // vmulps (%r8,%rdx), %zmm14, %zmm11
-	LONG $0x487c7162; WORD $0x1c29; BYTE $0x13 // vmovaps %zmm11, (%rbx,%rdx)
-	LONG $0x06538d49 // leaq 6(%r11), %rdx
-	LONG $0xd1af0f48 // imulq %rcx, %rdx
-	LONG $0x173c8d49 // leaq (%r15,%rdx), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x48345162; WORD $0x0c59; BYTE $0x38 // vmulps (%r8,%rdi), %zmm9, %zmm9
-	LONG $0x487c7162; WORD $0x0c29; BYTE $0x3b // vmovaps %zmm9, (%rbx,%rdi)
-	WORD $0x014c; BYTE $0xe2 // addq %r12, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x481c5162; WORD $0x0c59; BYTE $0x10 // vmulps (%r8,%rdx), %zmm12, %zmm9
-	LONG $0x487c7162; WORD $0x0c29; BYTE $0x13 // vmovaps %zmm9, (%rbx,%rdx)
-	LONG $0x07538d49 // leaq 7(%r11), %rdx
-	LONG $0xd1af0f48 // imulq %rcx, %rdx
-	LONG $0x173c8d49 // leaq (%r15,%rdx), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x4844d162; WORD $0x3c59; BYTE $0x38 // vmulps (%r8,%rdi), %zmm7, %zmm7
-	LONG $0x487cf162; WORD $0x3c29; BYTE $0x3b // vmovaps %zmm7, (%rbx,%rdi)
-	WORD $0x014c; BYTE $0xe2 // addq %r12, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x482cd162; WORD $0x3c59; BYTE $0x10 // vmulps (%r8,%rdx), %zmm10, %zmm7
-	LONG $0x487cf162; WORD $0x3c29; BYTE $0x13 // vmovaps %zmm7, (%rbx,%rdx)
-	LONG $0x08538d49 // leaq 8(%r11), %rdx
-	LONG $0xd1af0f48 // imulq %rcx, %rdx
-	LONG $0x173c8d49 // leaq (%r15,%rdx), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x4854d162; WORD $0x2c59; BYTE $0x38 // vmulps (%r8,%rdi), %zmm5, %zmm5
-	LONG $0x487cf162; WORD $0x2c29; BYTE $0x3b // vmovaps %zmm5, (%rbx,%rdi)
-	WORD $0x014c; BYTE $0xe2 // addq %r12, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x483cd162; WORD $0x2c59; BYTE $0x10 // vmulps (%r8,%rdx), %zmm8, %zmm5
-	LONG $0x487cf162; WORD $0x2c29; BYTE $0x13 // vmovaps %zmm5, (%rbx,%rdx)
-	LONG $0x09538d49 // leaq 9(%r11), %rdx
-	LONG $0xd1af0f48 // imulq %rcx, %rdx
-	LONG $0x173c8d49 // leaq (%r15,%rdx), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x486cd162; WORD $0x1459; BYTE $0x38 // vmulps (%r8,%rdi), %zmm2, %zmm2
-	LONG $0x487cf162; WORD $0x1429; BYTE $0x3b // vmovaps %zmm2, (%rbx,%rdi)
-	WORD $0x014c; BYTE $0xe2 // addq %r12, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x484cd162; WORD $0x1459; BYTE $0x10 // vmulps (%r8,%rdx), %zmm6, %zmm2
-	LONG $0x487cf162; WORD $0x1429; BYTE $0x13 // vmovaps %zmm2, (%rbx,%rdx)
-	LONG $0x0a538d49 // leaq 10(%r11), %rdx
-	LONG $0xd1af0f48 // imulq %rcx, %rdx
-	LONG $0x173c8d49 // leaq (%r15,%rdx), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x4874d162; WORD $0x0c59; BYTE $0x38 // vmulps (%r8,%rdi), %zmm1, %zmm1
-	LONG $0x487cf162; WORD $0x0c29; BYTE $0x3b // vmovaps %zmm1, (%rbx,%rdi)
-	WORD $0x014c; BYTE $0xe2 // addq %r12, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x485cd162; WORD $0x0c59; BYTE $0x10 // vmulps (%r8,%rdx), %zmm4, %zmm1
-	LONG $0x487cf162; WORD $0x0c29; BYTE $0x13 // vmovaps %zmm1, (%rbx,%rdx)
-	LONG $0x0bc38349 // addq $11, %r11
-	LONG $0xd9af0f4c // imulq %rcx, %r11
-	LONG $0x1f148d4b // leaq (%r15,%r11), %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487cd162; WORD $0x0459; BYTE $0x10 // vmulps (%r8,%rdx), %zmm0, %zmm0
-	LONG $0x487cf162; WORD $0x0429; BYTE $0x13 // vmovaps %zmm0, (%rbx,%rdx)
-	WORD $0x014d; BYTE $0xe3 // addq %r12, %r11
-	LONG $0x70a58b4c; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %r12
-	WORD $0x894c; BYTE $0xda // movq %r11, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x4864d162; WORD $0x1c59; BYTE $0x10 // vmulps (%r8,%rdx), %zmm3, %zmm3
-	WORD $0x894c; BYTE $0xda // movq %r11, %rdx
-	// .LBB44_50:
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487cf162; WORD $0x1c29; BYTE $0x13 // vmovaps %zmm3, (%rbx,%rdx)
-	LONG $0x02518d49 // leaq 2(%r9), %rdx
-	LONG $0xb07d8b48 // movq -80(%rbp), %rdi
-	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
-	WORD $0x894d; BYTE $0xcb // movq %r9, %r11
-	LONG $0xa8553b48 // cmpq -88(%rbp), %rdx
-	LONG $0x90458b4c // movq -112(%rbp), %r8
-	LONG $0xf9438f0f; WORD $0xffff // jg .LBB44_12
-	// .LBB44_41:
-	WORD $0x8949; BYTE $0xd1 // movq %rdx, %r9
-	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	LONG $0x00af840f; WORD $0x0000 // je .LBB44_42
-	LONG $0x5b148d4b // leaq (%r11,%r11,2), %rdx
-	LONG $0x487dc262; WORD $0x2c18; BYTE $0xd2 // vbroadcastss (%r10,%rdx,8), %zmm21
-	QUAD $0x01d25c18487dc262 // vbroadcastss 4(%r10,%rdx,8), %zmm19
-	QUAD $0x02d24c18487dc262 // vbroadcastss 8(%r10,%rdx,8), %zmm17
-	QUAD $0x03d27c18487d5262 // vbroadcastss 12(%r10,%rdx,8), %zmm15
-	QUAD $0x04d26c18487d5262 // vbroadcastss 16(%r10,%rdx,8), %zmm13
-	QUAD $0x05d25c18487d5262 // vbroadcastss 20(%r10,%rdx,8), %zmm11
-	QUAD $0x06d24c18487d5262 // vbroadcastss 24(%r10,%rdx,8), %zmm9
-	QUAD $0x07d27c18487dd262 // vbroadcastss 28(%r10,%rdx,8), %zmm7
-	QUAD $0x08d26c18487dd262 // vbroadcastss 32(%r10,%rdx,8), %zmm5
-	QUAD $0x09d25418487dd262 // vbroadcastss 36(%r10,%rdx,8), %zmm2
-	QUAD $0x0ad24c18487dd262 // vbroadcastss 40(%r10,%rdx,8), %zmm1
-	QUAD $0x0bd24418487dd262 // vbroadcastss 44(%r10,%rdx,8), %zmm0
-	LONG $0x487ca162; WORD $0xfd28 // vmovaps %zmm21, %zmm23
-	LONG $0x487ca162; WORD $0xf328 // vmovaps %zmm19, %zmm22
-	LONG $0x487ca162; WORD $0xe128 // vmovaps %zmm17, %zmm20
-	LONG $0x487cc162; WORD $0xd728 // vmovaps %zmm15, %zmm18
-	LONG $0x487cc162; WORD $0xc528 // vmovaps %zmm13, %zmm16
-	LONG $0x487c5162; WORD $0xf328 // vmovaps %zmm11, %zmm14
-	LONG $0x487c5162; WORD $0xe128 // vmovaps %zmm9, %zmm12
-	LONG $0x487c7162; WORD $0xd728 // vmovaps %zmm7, %zmm10
-	LONG $0x487c7162; WORD $0xc528 // vmovaps %zmm5, %zmm8
-	LONG $0x487cf162; WORD $0xf228 // vmovaps %zmm2, %zmm6
-	LONG $0x487cf162; WORD $0xe128 // vmovaps %zmm1, %zmm4
-	LONG $0xd828f8c5 // vmovaps %xmm0, %xmm3
-	LONG $0x000079e9; BYTE $0x00 // jmp .LBB44_44
-	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB44_42:
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
-	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
-	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
-	LONG $0x571041c4; BYTE $0xed // vxorps %xmm13, %xmm13, %xmm13
-	LONG $0x570041c4; BYTE $0xff // vxorps %xmm15, %xmm15, %xmm15
-	LONG $0x0074a162; WORD $0xc957 // vxorps %xmm17, %xmm17, %xmm17
-	LONG $0x0064a162; WORD $0xdb57 // vxorps %xmm19, %xmm19, %xmm19
-	LONG $0x0054a162; WORD $0xed57 // vxorps %xmm21, %xmm21, %xmm21
-	LONG $0x0044a162; WORD $0xff57 // vxorps %xmm23, %xmm23, %xmm23
-	LONG $0x004ca162; WORD $0xf657 // vxorps %xmm22, %xmm22, %xmm22
-	LONG $0x005ca162; WORD $0xe457 // vxorps %xmm20, %xmm20, %xmm20
-	LONG $0x006ca162; WORD $0xd257 // vxorps %xmm18, %xmm18, %xmm18
-	LONG $0x007ca162; WORD $0xc057 // vxorps %xmm16, %xmm16, %xmm16
-	LONG $0x570841c4; BYTE $0xf6 // vxorps %xmm14, %xmm14, %xmm14
-	LONG $0x571841c4; BYTE $0xe4 // vxorps %xmm12, %xmm12, %xmm12
-	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
-	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
-	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
-	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	// .LBB44_44:
-	LONG $0x487df262; WORD $0xdb18 // vbroadcastss %xmm3, %zmm3
-	WORD $0x854d; BYTE $0xc0 // testq %r8, %r8
-	LONG $0xb07d8948 // movq %rdi, -80(%rbp)
-	LONG $0x011a8e0f; WORD $0x0000 // jle .LBB44_45
-	LONG $0xc8558b48 // movq -56(%rbp), %rdx
-	LONG $0x307a8b4c // movq 48(%rdx), %r15
-	LONG $0x06e7c149 // shlq $6, %r15
-	WORD $0x8948; BYTE $0xf2 // movq %rsi, %rdx
-	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB44_48:
-	LONG $0x487d6262; WORD $0x4718; BYTE $0xfb // vbroadcastss -20(%rdi), %zmm24
-	LONG $0x487c6162; WORD $0x0a28 // vmovaps (%rdx), %zmm25
-	LONG $0x487c6162; WORD $0x5228; BYTE $0x01 // vmovaps 64(%rdx), %zmm26
-	LONG $0x403d8262; WORD $0xe9b8 // vfmadd231ps %zmm25, %zmm24, %zmm21
-	LONG $0x402d8262; WORD $0xf8b8 // vfmadd231ps %zmm24, %zmm26, %zmm23
-	LONG $0x487d6262; WORD $0x4718; BYTE $0xfc // vbroadcastss -16(%rdi), %zmm24
-	LONG $0x403d8262; WORD $0xd9b8 // vfmadd231ps %zmm25, %zmm24, %zmm19
-	LONG $0x402d8262; WORD $0xf0b8 // vfmadd231ps %zmm24, %zmm26, %zmm22
-	LONG $0x487d6262; WORD $0x4718; BYTE $0xfd // vbroadcastss -12(%rdi), %zmm24
+	LONG $0x403d8262; WORD $0xebb8 // vfmadd231ps %zmm27, %zmm24, %zmm21
+	LONG $0x487d6262; WORD $0x6f18; BYTE $0x01 // vbroadcastss 4(%rdi), %zmm29
+	LONG $0x401d1262; WORD $0xd0b8 // vfmadd231ps %zmm24, %zmm28, %zmm10
+	LONG $0x40158262; WORD $0xe1b8 // vfmadd231ps %zmm25, %zmm29, %zmm20
+	LONG $0x40158262; WORD $0xdab8 // vfmadd231ps %zmm26, %zmm29, %zmm19
+	LONG $0x40158262; WORD $0xd3b8 // vfmadd231ps %zmm27, %zmm29, %zmm18
+	LONG $0x401d9262; WORD $0xfdb8 // vfmadd231ps %zmm29, %zmm28, %zmm7
+	LONG $0x487d6262; WORD $0x4718; BYTE $0x02 // vbroadcastss 8(%rdi), %zmm24
 	LONG $0x403d8262; WORD $0xc9b8 // vfmadd231ps %zmm25, %zmm24, %zmm17
-	LONG $0x402d8262; WORD $0xe0b8 // vfmadd231ps %zmm24, %zmm26, %zmm20
-	LONG $0x487d6262; WORD $0x4718; BYTE $0xfe // vbroadcastss -8(%rdi), %zmm24
-	LONG $0x403d1262; WORD $0xf9b8 // vfmadd231ps %zmm25, %zmm24, %zmm15
-	LONG $0x402d8262; WORD $0xd0b8 // vfmadd231ps %zmm24, %zmm26, %zmm18
-	LONG $0x487d6262; WORD $0x4718; BYTE $0xff // vbroadcastss -4(%rdi), %zmm24
-	LONG $0x403d1262; WORD $0xe9b8 // vfmadd231ps %zmm25, %zmm24, %zmm13
-	LONG $0x402d8262; WORD $0xc0b8 // vfmadd231ps %zmm24, %zmm26, %zmm16
-	LONG $0x487d6262; WORD $0x0718 // vbroadcastss (%rdi), %zmm24
+	LONG $0x403d8262; WORD $0xc2b8 // vfmadd231ps %zmm26, %zmm24, %zmm16
+	LONG $0x403d1262; WORD $0xfbb8 // vfmadd231ps %zmm27, %zmm24, %zmm15
+	LONG $0x487d6262; WORD $0x6f18; BYTE $0x03 // vbroadcastss 12(%rdi), %zmm29
+	LONG $0x401d9262; WORD $0xf0b8 // vfmadd231ps %zmm24, %zmm28, %zmm6
+	LONG $0x40151262; WORD $0xf1b8 // vfmadd231ps %zmm25, %zmm29, %zmm14
+	LONG $0x40151262; WORD $0xeab8 // vfmadd231ps %zmm26, %zmm29, %zmm13
+	LONG $0x40151262; WORD $0xe3b8 // vfmadd231ps %zmm27, %zmm29, %zmm12
+	LONG $0x401d9262; WORD $0xd5b8 // vfmadd231ps %zmm29, %zmm28, %zmm2
+	LONG $0x487d6262; WORD $0x4718; BYTE $0x04 // vbroadcastss 16(%rdi), %zmm24
 	LONG $0x403d1262; WORD $0xd9b8 // vfmadd231ps %zmm25, %zmm24, %zmm11
-	LONG $0x402d1262; WORD $0xf0b8 // vfmadd231ps %zmm24, %zmm26, %zmm14
-	QUAD $0xfb2f4418487d2262 // vbroadcastss -20(%rdi,%r13), %zmm24
-	LONG $0x403d1262; WORD $0xc9b8 // vfmadd231ps %zmm25, %zmm24, %zmm9
-	LONG $0x402d1262; WORD $0xe0b8 // vfmadd231ps %zmm24, %zmm26, %zmm12
-	QUAD $0xfc2f4418487d2262 // vbroadcastss -16(%rdi,%r13), %zmm24
-	LONG $0x403d9262; WORD $0xf9b8 // vfmadd231ps %zmm25, %zmm24, %zmm7
-	LONG $0x402d1262; WORD $0xd0b8 // vfmadd231ps %zmm24, %zmm26, %zmm10
-	QUAD $0xfd2f4418487d2262 // vbroadcastss -12(%rdi,%r13), %zmm24
-	LONG $0x403d9262; WORD $0xe9b8 // vfmadd231ps %zmm25, %zmm24, %zmm5
-	LONG $0x402d1262; WORD $0xc0b8 // vfmadd231ps %zmm24, %zmm26, %zmm8
-	QUAD $0xfe2f4418487d2262 // vbroadcastss -8(%rdi,%r13), %zmm24
-	LONG $0x403d9262; WORD $0xd1b8 // vfmadd231ps %zmm25, %zmm24, %zmm2
-	LONG $0x402d9262; WORD $0xf0b8 // vfmadd231ps %zmm24, %zmm26, %zmm6
-	QUAD $0xff2f4418487d2262 // vbroadcastss -4(%rdi,%r13), %zmm24
-	LONG $0x403d9262; WORD $0xc9b8 // vfmadd231ps %zmm25, %zmm24, %zmm1
-	LONG $0x402d9262; WORD $0xe0b8 // vfmadd231ps %zmm24, %zmm26, %zmm4
-	LONG $0x487d2262; WORD $0x0418; BYTE $0x2f // vbroadcastss (%rdi,%r13), %zmm24
-	LONG $0x403d9262; WORD $0xc1b8 // vfmadd231ps %zmm25, %zmm24, %zmm0
-	LONG $0x403d9262; WORD $0xdab8 // vfmadd231ps %zmm26, %zmm24, %zmm3
+	LONG $0x403d1262; WORD $0xcab8 // vfmadd231ps %zmm26, %zmm24, %zmm9
+	LONG $0x403d1262; WORD $0xc3b8 // vfmadd231ps %zmm27, %zmm24, %zmm8
+	LONG $0x487d6262; WORD $0x6f18; BYTE $0x05 // vbroadcastss 20(%rdi), %zmm29
+	LONG $0x401d9262; WORD $0xc8b8 // vfmadd231ps %zmm24, %zmm28, %zmm1
+	LONG $0x40159262; WORD $0xe9b8 // vfmadd231ps %zmm25, %zmm29, %zmm5
+	LONG $0x40159262; WORD $0xe2b8 // vfmadd231ps %zmm26, %zmm29, %zmm4
+	LONG $0x40159262; WORD $0xdbb8 // vfmadd231ps %zmm27, %zmm29, %zmm3
+	LONG $0x40159262; WORD $0xc4b8 // vfmadd231ps %zmm28, %zmm29, %zmm0
 	LONG $0x18c78348 // addq $24, %rdi
-	WORD $0x014c; BYTE $0xfa // addq %r15, %rdx
-	WORD $0xff49; BYTE $0xc8 // decq %r8
-	LONG $0xfefb850f; WORD $0xffff // jne .LBB44_48
-	// .LBB44_45:
-	WORD $0x014d; BYTE $0xdb // addq %r11, %r11
-	LONG $0x5b1c8d4f // leaq (%r11,%r11,2), %r11
+	WORD $0x014c; BYTE $0xd1 // addq %r10, %rcx
+	WORD $0xff49; BYTE $0xcd // decq %r13
+	LONG $0xff1c850f; WORD $0xffff // jne .LBB44_74
+	WORD $0x76eb // jmp .LBB44_75
+	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB44_72:
+	LONG $0x487cf162; WORD $0xd828 // vmovaps %zmm0, %zmm3
+	LONG $0x487cf162; WORD $0xe028 // vmovaps %zmm0, %zmm4
+	LONG $0x487cf162; WORD $0xe828 // vmovaps %zmm0, %zmm5
+	LONG $0x487c7162; WORD $0xc128 // vmovaps %zmm1, %zmm8
+	LONG $0x487c7162; WORD $0xc928 // vmovaps %zmm1, %zmm9
+	LONG $0x487c7162; WORD $0xd928 // vmovaps %zmm1, %zmm11
+	LONG $0x487c7162; WORD $0xe228 // vmovaps %zmm2, %zmm12
+	LONG $0x487c7162; WORD $0xea28 // vmovaps %zmm2, %zmm13
+	LONG $0x487c7162; WORD $0xf228 // vmovaps %zmm2, %zmm14
+	LONG $0x487c7162; WORD $0xfe28 // vmovaps %zmm6, %zmm15
+	LONG $0x487ce162; WORD $0xc628 // vmovaps %zmm6, %zmm16
+	LONG $0x487ce162; WORD $0xce28 // vmovaps %zmm6, %zmm17
+	LONG $0x487ce162; WORD $0xd728 // vmovaps %zmm7, %zmm18
+	LONG $0x487ce162; WORD $0xdf28 // vmovaps %zmm7, %zmm19
+	LONG $0x487ce162; WORD $0xe728 // vmovaps %zmm7, %zmm20
+	LONG $0x487cc162; WORD $0xea28 // vmovaps %zmm10, %zmm21
+	LONG $0x487cc162; WORD $0xf228 // vmovaps %zmm10, %zmm22
+	LONG $0x487cc162; WORD $0xfa28 // vmovaps %zmm10, %zmm23
+	// .LBB44_75:
+	WORD $0x0148; BYTE $0xf6 // addq %rsi, %rsi
+	LONG $0x76348d48 // leaq (%rsi,%rsi,2), %rsi
+	WORD $0x854d; BYTE $0xf6 // testq %r14, %r14
+	LONG $0xfab4850f; WORD $0xffff // jne .LBB44_77
+	LONG $0xd06d8b4c // movq -48(%rbp), %r13
+	LONG $0xfffca1e9; BYTE $0xff // jmp .LBB44_78
+	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_61:
+	LONG $0x588d8b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rcx
+	QUAD $0xffffff688daf0f48 // imulq -152(%rbp), %rcx
+	LONG $0x984d8948 // movq %rcx, -104(%rbp)
+	WORD $0x8949; BYTE $0xd4 // movq %rdx, %r12
+	LONG $0x06e4c149 // shlq $6, %r12
+	LONG $0x50a5034c; WORD $0xffff; BYTE $0xff // addq -176(%rbp), %r12
+	WORD $0x23eb // jmp .LBB44_62
+	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_79:
+	LONG $0xc0558b48 // movq -64(%rbp), %rdx
+	LONG $0x02428d48 // leaq 2(%rdx), %rax
+	LONG $0x80ec8349 // subq $-128, %r12
+	LONG $0xb0453b48 // cmpq -80(%rbp), %rax
+	LONG $0xeb8a8f0f; WORD $0xffff // jg .LBB44_80
+	// .LBB44_62:
+	LONG $0xc0458948 // movq %rax, -64(%rbp)
+	LONG $0xa07d8348; BYTE $0x02 // cmpq $2, -96(%rbp)
+	LONG $0xa8558948 // movq %rdx, -88(%rbp)
+	LONG $0x03b78d0f; WORD $0x0000 // jge .LBB44_109
+	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
+	// .LBB44_64:
+	LONG $0xa0453b4c // cmpq -96(%rbp), %r8
+	WORD $0xce7d // jge .LBB44_79
+	LONG $0x304d8b49 // movq 48(%r13), %rcx
+	LONG $0x50458b49 // movq 80(%r13), %rax
+	QUAD $0x00000000c5148d48 // leaq (,%rax,8), %rdx
+	LONG $0x52148d48 // leaq (%rdx,%rdx,2), %rdx
+	LONG $0x88558948 // movq %rdx, -120(%rbp)
+	LONG $0x68758b49 // movq 104(%r13), %rsi
+	LONG $0xa85d8b48 // movq -88(%rbp), %rbx
+	LONG $0x06e3c148 // shlq $6, %rbx
+	LONG $0x805d0348 // addq -128(%rbp), %rbx
+	LONG $0xc8458948 // movq %rax, -56(%rbp)
+	LONG $0x0000bee9; BYTE $0x00 // jmp .LBB44_66
+	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_121:
 	WORD $0x8948; BYTE $0xca // movq %rcx, %rdx
-	LONG $0xd3af0f49 // imulq %r11, %rdx
-	LONG $0xc07d8b4c // movq -64(%rbp), %r15
-	LONG $0x173c8d49 // leaq (%r15,%rdx), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	LONG $0xfae8840f; WORD $0xffff // je .LBB44_49
-	LONG $0x487ce162; WORD $0x2c29; BYTE $0x3b // vmovaps %zmm21, (%rbx,%rdi)
+	LONG $0xd7af0f48 // imulq %rdi, %rdx
 	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487cc162; WORD $0x3c29; BYTE $0x16 // vmovaps %zmm23, (%r14,%rdx)
-	WORD $0x894c; BYTE $0xda // movq %r11, %rdx
+	LONG $0x487c7162; WORD $0x1c29; BYTE $0x13 // vmovaps %zmm11, (%rbx,%rdx)
+	QUAD $0x01137c29487cf162 // vmovaps %zmm7, 64(%rbx,%rdx)
+	WORD $0x8948; BYTE $0xfa // movq %rdi, %rdx
 	LONG $0x01ca8348 // orq $1, %rdx
 	LONG $0xd1af0f48 // imulq %rcx, %rdx
 	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487ce162; WORD $0x1c29; BYTE $0x10 // vmovaps %zmm19, (%rax,%rdx)
-	LONG $0x487cc162; WORD $0x3429; BYTE $0x16 // vmovaps %zmm22, (%r14,%rdx)
-	WORD $0x894c; BYTE $0xda // movq %r11, %rdx
-	LONG $0x02ca8348 // orq $2, %rdx
+	LONG $0x487c7162; WORD $0x1429; BYTE $0x13 // vmovaps %zmm10, (%rbx,%rdx)
+	QUAD $0x01136c29487cf162 // vmovaps %zmm5, 64(%rbx,%rdx)
+	LONG $0x02578d48 // leaq 2(%rdi), %rdx
 	LONG $0xd1af0f48 // imulq %rcx, %rdx
 	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487ce162; WORD $0x0c29; BYTE $0x10 // vmovaps %zmm17, (%rax,%rdx)
-	LONG $0x487cc162; WORD $0x2429; BYTE $0x16 // vmovaps %zmm20, (%r14,%rdx)
-	WORD $0x894c; BYTE $0xda // movq %r11, %rdx
-	LONG $0x03ca8348 // orq $3, %rdx
+	LONG $0x487c7162; WORD $0x0c29; BYTE $0x13 // vmovaps %zmm9, (%rbx,%rdx)
+	QUAD $0x01136429487cf162 // vmovaps %zmm4, 64(%rbx,%rdx)
+	LONG $0x03578d48 // leaq 3(%rdi), %rdx
 	LONG $0xd1af0f48 // imulq %rcx, %rdx
 	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487c7162; WORD $0x3c29; BYTE $0x10 // vmovaps %zmm15, (%rax,%rdx)
-	LONG $0x487cc162; WORD $0x1429; BYTE $0x16 // vmovaps %zmm18, (%r14,%rdx)
-	LONG $0x04538d49 // leaq 4(%r11), %rdx
+	LONG $0x487c7162; WORD $0x0429; BYTE $0x13 // vmovaps %zmm8, (%rbx,%rdx)
+	QUAD $0x01135429487cf162 // vmovaps %zmm2, 64(%rbx,%rdx)
+	LONG $0x04578d48 // leaq 4(%rdi), %rdx
 	LONG $0xd1af0f48 // imulq %rcx, %rdx
 	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487c7162; WORD $0x2c29; BYTE $0x10 // vmovaps %zmm13, (%rax,%rdx)
-	LONG $0x487cc162; WORD $0x0429; BYTE $0x16 // vmovaps %zmm16, (%r14,%rdx)
-	LONG $0x05538d49 // leaq 5(%r11), %rdx
-	LONG $0xd1af0f48 // imulq %rcx, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487c7162; WORD $0x1c29; BYTE $0x10 // vmovaps %zmm11, (%rax,%rdx)
-	LONG $0x487c5162; WORD $0x3429; BYTE $0x16 // vmovaps %zmm14, (%r14,%rdx)
-	LONG $0x06538d49 // leaq 6(%r11), %rdx
-	LONG $0xd1af0f48 // imulq %rcx, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487c7162; WORD $0x0c29; BYTE $0x10 // vmovaps %zmm9, (%rax,%rdx)
-	LONG $0x487c5162; WORD $0x2429; BYTE $0x16 // vmovaps %zmm12, (%r14,%rdx)
-	LONG $0x07538d49 // leaq 7(%r11), %rdx
-	LONG $0xd1af0f48 // imulq %rcx, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487cf162; WORD $0x3c29; BYTE $0x10 // vmovaps %zmm7, (%rax,%rdx)
-	LONG $0x487c5162; WORD $0x1429; BYTE $0x16 // vmovaps %zmm10, (%r14,%rdx)
-	LONG $0x08538d49 // leaq 8(%r11), %rdx
-	LONG $0xd1af0f48 // imulq %rcx, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487cf162; WORD $0x2c29; BYTE $0x10 // vmovaps %zmm5, (%rax,%rdx)
-	LONG $0x487c5162; WORD $0x0429; BYTE $0x16 // vmovaps %zmm8, (%r14,%rdx)
-	LONG $0x09538d49 // leaq 9(%r11), %rdx
-	LONG $0xd1af0f48 // imulq %rcx, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487cf162; WORD $0x1429; BYTE $0x10 // vmovaps %zmm2, (%rax,%rdx)
-	LONG $0x487cd162; WORD $0x3429; BYTE $0x16 // vmovaps %zmm6, (%r14,%rdx)
-	LONG $0x0a538d49 // leaq 10(%r11), %rdx
-	LONG $0xd1af0f48 // imulq %rcx, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487cf162; WORD $0x0c29; BYTE $0x10 // vmovaps %zmm1, (%rax,%rdx)
-	LONG $0x487cd162; WORD $0x2429; BYTE $0x16 // vmovaps %zmm4, (%r14,%rdx)
-	LONG $0x0bc38349 // addq $11, %r11
-	LONG $0xd9af0f4c // imulq %rcx, %r11
-	LONG $0x78958b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rdx
-	WORD $0x014c; BYTE $0xda // addq %r11, %rdx
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x487cb162; WORD $0x0429; BYTE $0x18 // vmovaps %zmm0, (%rax,%r11)
-	LONG $0xfffc15e9; BYTE $0xff // jmp .LBB44_50
-	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_60:
-	WORD $0x8949; BYTE $0xc5 // movq %rax, %r13
-	// .LBB44_61:
-	LONG $0xc84d8b4c // movq -56(%rbp), %r9
-	LONG $0xa87d8348; BYTE $0x00 // cmpq $0, -88(%rbp)
-	LONG $0x044e8e0f; WORD $0x0000 // jle .LBB44_103
-	WORD $0x894c; BYTE $0xe9 // movq %r13, %rcx
+	LONG $0x487cf162; WORD $0x3429; BYTE $0x13 // vmovaps %zmm6, (%rbx,%rdx)
+	QUAD $0x01134c29487cf162 // vmovaps %zmm1, 64(%rbx,%rdx)
+	LONG $0x05c78348 // addq $5, %rdi
+	LONG $0xf9af0f48 // imulq %rcx, %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x487cf162; WORD $0x1c29; BYTE $0x3b // vmovaps %zmm3, (%rbx,%rdi)
+	QUAD $0x013b4429487cf162 // vmovaps %zmm0, 64(%rbx,%rdi)
+	WORD $0xff49; BYTE $0xc0 // incq %r8
+	LONG $0xa0453b4c // cmpq -96(%rbp), %r8
+	LONG $0xfedf840f; WORD $0xffff // je .LBB44_79
+	// .LBB44_66:
+	LONG $0x403c8d4b // leaq (%r8,%r8,2), %rdi
+	LONG $0x90558b48 // movq -112(%rbp), %rdx
+	LONG $0x487df262; WORD $0x3c18; BYTE $0xfa // vbroadcastss (%rdx,%rdi,8), %zmm7
+	QUAD $0x01fa6c18487df262 // vbroadcastss 4(%rdx,%rdi,8), %zmm5
+	QUAD $0x02fa6418487df262 // vbroadcastss 8(%rdx,%rdi,8), %zmm4
+	QUAD $0x03fa5418487df262 // vbroadcastss 12(%rdx,%rdi,8), %zmm2
+	QUAD $0x04fa4c18487df262 // vbroadcastss 16(%rdx,%rdi,8), %zmm1
+	QUAD $0x05fa4418487df262 // vbroadcastss 20(%rdx,%rdi,8), %zmm0
+	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
+	LONG $0x00ef8e0f; WORD $0x0000 // jle .LBB44_67
+	WORD $0x894c; BYTE $0xc7 // movq %r8, %rdi
+	LONG $0x7daf0f48; BYTE $0x88 // imulq -120(%rbp), %rdi
+	LONG $0x70bd0348; WORD $0xffff; BYTE $0xff // addq -144(%rbp), %rdi
+	LONG $0x304d8b4d // movq 48(%r13), %r9
+	LONG $0x06e1c149 // shlq $6, %r9
+	WORD $0x8949; BYTE $0xc2 // movq %rax, %r10
+	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
+	LONG $0x487cf162; WORD $0xd828 // vmovaps %zmm0, %zmm3
+	LONG $0x487cf162; WORD $0xf128 // vmovaps %zmm1, %zmm6
+	LONG $0x487c7162; WORD $0xc228 // vmovaps %zmm2, %zmm8
+	LONG $0x487c7162; WORD $0xcc28 // vmovaps %zmm4, %zmm9
+	LONG $0x487c7162; WORD $0xd528 // vmovaps %zmm5, %zmm10
+	LONG $0x487c7162; WORD $0xdf28 // vmovaps %zmm7, %zmm11
+	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB44_118:
+	LONG $0x487d7262; WORD $0x2718 // vbroadcastss (%rdi), %zmm12
+	LONG $0x487c1162; WORD $0x2c28; BYTE $0x34 // vmovaps (%r12,%r14), %zmm13
+	QUAD $0x01347428487c1162 // vmovaps 64(%r12,%r14), %zmm14
+	LONG $0x481d5262; WORD $0xddb8 // vfmadd231ps %zmm13, %zmm12, %zmm11
+	LONG $0x480dd262; WORD $0xfcb8 // vfmadd231ps %zmm12, %zmm14, %zmm7
+	LONG $0x487d7262; WORD $0x6718; BYTE $0x01 // vbroadcastss 4(%rdi), %zmm12
+	LONG $0x481d5262; WORD $0xd5b8 // vfmadd231ps %zmm13, %zmm12, %zmm10
+	LONG $0x480dd262; WORD $0xecb8 // vfmadd231ps %zmm12, %zmm14, %zmm5
+	LONG $0x487d7262; WORD $0x6718; BYTE $0x02 // vbroadcastss 8(%rdi), %zmm12
+	LONG $0x481d5262; WORD $0xcdb8 // vfmadd231ps %zmm13, %zmm12, %zmm9
+	LONG $0x480dd262; WORD $0xe4b8 // vfmadd231ps %zmm12, %zmm14, %zmm4
+	LONG $0x487d7262; WORD $0x6718; BYTE $0x03 // vbroadcastss 12(%rdi), %zmm12
+	LONG $0x481d5262; WORD $0xc5b8 // vfmadd231ps %zmm13, %zmm12, %zmm8
+	LONG $0x480dd262; WORD $0xd4b8 // vfmadd231ps %zmm12, %zmm14, %zmm2
+	LONG $0x487d7262; WORD $0x6718; BYTE $0x04 // vbroadcastss 16(%rdi), %zmm12
+	LONG $0x481dd262; WORD $0xf5b8 // vfmadd231ps %zmm13, %zmm12, %zmm6
+	LONG $0x480dd262; WORD $0xccb8 // vfmadd231ps %zmm12, %zmm14, %zmm1
+	LONG $0x487d7262; WORD $0x6718; BYTE $0x05 // vbroadcastss 20(%rdi), %zmm12
+	LONG $0x481dd262; WORD $0xddb8 // vfmadd231ps %zmm13, %zmm12, %zmm3
+	LONG $0x481dd262; WORD $0xc6b8 // vfmadd231ps %zmm14, %zmm12, %zmm0
+	LONG $0x18c78348 // addq $24, %rdi
+	WORD $0x014d; BYTE $0xce // addq %r9, %r14
+	WORD $0xff49; BYTE $0xca // decq %r10
+	LONG $0xff70850f; WORD $0xffff // jne .LBB44_118
+	WORD $0x32eb // jmp .LBB44_119
+	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB44_67:
+	LONG $0x487cf162; WORD $0xd828 // vmovaps %zmm0, %zmm3
+	LONG $0x487cf162; WORD $0xf128 // vmovaps %zmm1, %zmm6
+	LONG $0x487c7162; WORD $0xc228 // vmovaps %zmm2, %zmm8
+	LONG $0x487c7162; WORD $0xcc28 // vmovaps %zmm4, %zmm9
+	LONG $0x487c7162; WORD $0xd528 // vmovaps %zmm5, %zmm10
+	LONG $0x487c7162; WORD $0xdf28 // vmovaps %zmm7, %zmm11
+	// .LBB44_119:
+	LONG $0x003c8d4b // leaq (%r8,%r8), %rdi
+	LONG $0x7f3c8d48 // leaq (%rdi,%rdi,2), %rdi
+	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
+	LONG $0xfdeb840f; WORD $0xffff // je .LBB44_121
+	LONG $0x98558b48 // movq -104(%rbp), %rdx
+	LONG $0xb845894c // movq %r8, -72(%rbp)
+	LONG $0x17048d4c // leaq (%rdi,%rdx), %r8
+	LONG $0x4055634d // movslq 64(%r13), %r10
+	WORD $0x894d; BYTE $0xc3 // movq %r8, %r11
+	LONG $0xdaaf0f4d // imulq %r10, %r11
+	WORD $0x0149; BYTE $0xf3 // addq %rsi, %r11
+	LONG $0x444d634d // movslq 68(%r13), %r9
+	WORD $0x8948; BYTE $0xf0 // movq %rsi, %rax
+	LONG $0xa8758b48 // movq -88(%rbp), %rsi
+	WORD $0x8949; BYTE $0xf5 // movq %rsi, %r13
+	LONG $0xe9af0f4d // imulq %r9, %r13
+	LONG $0xd0558b48 // movq -48(%rbp), %rdx
+	LONG $0x487a634c // movslq 72(%rdx), %r15
+	LONG $0xc7af0f4d // imulq %r15, %r8
+	LONG $0xd0558b48 // movq -48(%rbp), %rdx
+	LONG $0x7042034c // addq 112(%rdx), %r8
+	LONG $0xd0558b48 // movq -48(%rbp), %rdx
+	LONG $0x4c72634c // movslq 76(%rdx), %r14
+	WORD $0x8948; BYTE $0xf2 // movq %rsi, %rdx
+	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
+	LONG $0xd6af0f49 // imulq %r14, %rdx
+	QUAD $0x001d6428487c1162 // vmovaps (%r13,%r11), %zmm12
+	LONG $0x481d3262; WORD $0x1ca8; BYTE $0x02 // vfmadd213ps (%rdx,%r8), %zmm12, %zmm11
+	WORD $0x014d; BYTE $0xdd // addq %r11, %r13
+	LONG $0x10048d4d // leaq (%r8,%rdx), %r8
+	LONG $0x15548d4b; BYTE $0x00 // leaq (%r13,%r10), %rdx
+	LONG $0x487c5162; WORD $0x2428; BYTE $0x11 // vmovaps (%r9,%rdx), %zmm12
+	LONG $0x38148d4b // leaq (%r8,%r15), %rdx
+	LONG $0x481dd262; WORD $0x2ca8; BYTE $0x16 // vfmadd213ps (%r14,%rdx), %zmm12, %zmm5
+	LONG $0x55548d4b; BYTE $0x00 // leaq (%r13,%r10,2), %rdx
+	LONG $0x487c5162; WORD $0x2428; BYTE $0x11 // vmovaps (%r9,%rdx), %zmm12
+	LONG $0x78148d4b // leaq (%r8,%r15,2), %rdx
+	LONG $0x481dd262; WORD $0x24a8; BYTE $0x16 // vfmadd213ps (%r14,%rdx), %zmm12, %zmm4
+	LONG $0x52148d4b // leaq (%r10,%r10,2), %rdx
+	QUAD $0x00156428487c5162 // vmovaps (%r13,%rdx), %zmm12
+	LONG $0x15548d49; BYTE $0x00 // leaq (%r13,%rdx), %rdx
+	LONG $0x487c5162; WORD $0x2c28; BYTE $0x11 // vmovaps (%r9,%rdx), %zmm13
+	LONG $0x7f148d4b // leaq (%r15,%r15,2), %rdx
+	LONG $0x481d5262; WORD $0x04a8; BYTE $0x10 // vfmadd213ps (%r8,%rdx), %zmm12, %zmm8
+	LONG $0x10148d49 // leaq (%r8,%rdx), %rdx
+	LONG $0x4815d262; WORD $0x14a8; BYTE $0x16 // vfmadd213ps (%r14,%rdx), %zmm13, %zmm2
+	LONG $0x95548d4b; BYTE $0x00 // leaq (%r13,%r10,4), %rdx
+	LONG $0x487c5162; WORD $0x2428; BYTE $0x11 // vmovaps (%r9,%rdx), %zmm12
+	LONG $0xb8148d4b // leaq (%r8,%r15,4), %rdx
+	LONG $0x481dd262; WORD $0x0ca8; BYTE $0x16 // vfmadd213ps (%r14,%rdx), %zmm12, %zmm1
+	LONG $0x487c1162; WORD $0x2428; BYTE $0x29 // vmovaps (%r9,%r13), %zmm12
+	LONG $0x481d9262; WORD $0x3ca8; BYTE $0x06 // vfmadd213ps (%r14,%r8), %zmm12, %zmm7
+	LONG $0x487c1162; WORD $0x2428; BYTE $0x2a // vmovaps (%r10,%r13), %zmm12
+	LONG $0x481d1262; WORD $0x14a8; BYTE $0x07 // vfmadd213ps (%r15,%r8), %zmm12, %zmm10
+	QUAD $0x00556428487c1162 // vmovaps (%r13,%r10,2), %zmm12
+	LONG $0x481d1262; WORD $0x0ca8; BYTE $0x78 // vfmadd213ps (%r8,%r15,2), %zmm12, %zmm9
+	QUAD $0x00956428487c1162 // vmovaps (%r13,%r10,4), %zmm12
+	LONG $0x481d9262; WORD $0x34a8; BYTE $0xb8 // vfmadd213ps (%r8,%r15,4), %zmm12, %zmm6
+	LONG $0x92148d4b // leaq (%r10,%r10,4), %rdx
+	QUAD $0x00156428487c5162 // vmovaps (%r13,%rdx), %zmm12
+	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
+	LONG $0xd06d8b4c // movq -48(%rbp), %r13
+	LONG $0xbf148d4f // leaq (%r15,%r15,4), %r10
+	LONG $0x481d9262; WORD $0x1ca8; BYTE $0x10 // vfmadd213ps (%r8,%r10), %zmm12, %zmm3
+	LONG $0x487c5162; WORD $0x2428; BYTE $0x11 // vmovaps (%r9,%rdx), %zmm12
+	LONG $0x10148d4b // leaq (%r8,%r10), %rdx
+	LONG $0xb8458b4c // movq -72(%rbp), %r8
+	LONG $0xc8458b48 // movq -56(%rbp), %rax
+	LONG $0x481dd262; WORD $0x04a8; BYTE $0x16 // vfmadd213ps (%r14,%rdx), %zmm12, %zmm0
+	LONG $0xfffc99e9; BYTE $0xff // jmp .LBB44_121
+	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_109:
+	LONG $0x30458b49 // movq 48(%r13), %rax
+	LONG $0x78858948; WORD $0xffff; BYTE $0xff // movq %rax, -136(%rbp)
+	LONG $0x504d8b4d // movq 80(%r13), %r9
+	QUAD $0x00000000cd048d4a // leaq (,%r9,8), %rax
+	LONG $0x403c8d4c // leaq (%rax,%rax,2), %r15
+	LONG $0x68458b49 // movq 104(%r13), %rax
+	LONG $0xc8458948 // movq %rax, -56(%rbp)
+	WORD $0x8948; BYTE $0xd1 // movq %rdx, %rcx
 	LONG $0x06e1c148 // shlq $6, %rcx
 	LONG $0x804d0348 // addq -128(%rbp), %rcx
-	LONG $0xf08d8948; WORD $0xfffe; BYTE $0xff // movq %rcx, -272(%rbp)
-	QUAD $0x00ffffff4085c748; WORD $0x0000; BYTE $0x00 // movq $0, -192(%rbp)
-	LONG $0xd06d894c // movq %r13, -48(%rbp)
-	WORD $0x26eb // jmp .LBB44_63
-	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_102:
-	LONG $0x40958b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rdx
+	WORD $0x894c; BYTE $0xc8 // movq %r9, %rax
+	LONG $0x04e0c148 // shlq $4, %rax
+	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
+	LONG $0x40858948; WORD $0xffff; BYTE $0xff // movq %rax, -192(%rbp)
+	LONG $0x000002b8; BYTE $0x00 // movl $2, %eax
+	LONG $0xf0b58b4c; WORD $0xfffe; BYTE $0xff // movq -272(%rbp), %r14
+	WORD $0xf631 // xorl %esi, %esi
+	LONG $0xe08d894c; WORD $0xfffe; BYTE $0xff // movq %r9, -288(%rbp)
+	LONG $0x000171e9; BYTE $0x00 // jmp .LBB44_110
+	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB44_116:
+	LONG $0x78958b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rdx
+	WORD $0x8948; BYTE $0xd0 // movq %rdx, %rax
+	LONG $0xc6af0f48 // imulq %rsi, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487ce162; WORD $0x3c29; BYTE $0x01 // vmovaps %zmm23, (%rcx,%rax)
+	QUAD $0x01014429487ce162 // vmovaps %zmm16, 64(%rcx,%rax)
+	WORD $0x8948; BYTE $0xf0 // movq %rsi, %rax
+	LONG $0x01c88348 // orq $1, %rax
+	LONG $0xc2af0f48 // imulq %rdx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487ce162; WORD $0x3429; BYTE $0x01 // vmovaps %zmm22, (%rcx,%rax)
+	QUAD $0x01017c29487c7162 // vmovaps %zmm15, 64(%rcx,%rax)
+	WORD $0x8948; BYTE $0xf0 // movq %rsi, %rax
+	LONG $0x02c88348 // orq $2, %rax
+	LONG $0xc2af0f48 // imulq %rdx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487ce162; WORD $0x2c29; BYTE $0x01 // vmovaps %zmm21, (%rcx,%rax)
+	QUAD $0x01016c29487c7162 // vmovaps %zmm13, 64(%rcx,%rax)
+	WORD $0x8948; BYTE $0xf0 // movq %rsi, %rax
+	LONG $0x03c88348 // orq $3, %rax
+	LONG $0xc2af0f48 // imulq %rdx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487ce162; WORD $0x2429; BYTE $0x01 // vmovaps %zmm20, (%rcx,%rax)
+	QUAD $0x01015c29487c7162 // vmovaps %zmm11, 64(%rcx,%rax)
+	LONG $0x04468d48 // leaq 4(%rsi), %rax
+	LONG $0xc2af0f48 // imulq %rdx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487ce162; WORD $0x1c29; BYTE $0x01 // vmovaps %zmm19, (%rcx,%rax)
+	QUAD $0x01015429487c7162 // vmovaps %zmm10, 64(%rcx,%rax)
+	LONG $0x05468d48 // leaq 5(%rsi), %rax
+	LONG $0xc2af0f48 // imulq %rdx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487ce162; WORD $0x1429; BYTE $0x01 // vmovaps %zmm18, (%rcx,%rax)
+	QUAD $0x01014429487c7162 // vmovaps %zmm8, 64(%rcx,%rax)
+	LONG $0x06468d48 // leaq 6(%rsi), %rax
+	LONG $0xc2af0f48 // imulq %rdx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487ce162; WORD $0x0c29; BYTE $0x01 // vmovaps %zmm17, (%rcx,%rax)
+	QUAD $0x01017c29487cf162 // vmovaps %zmm7, 64(%rcx,%rax)
+	LONG $0x07468d48 // leaq 7(%rsi), %rax
+	LONG $0xc2af0f48 // imulq %rdx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487c7162; WORD $0x3429; BYTE $0x01 // vmovaps %zmm14, (%rcx,%rax)
+	QUAD $0x01016c29487cf162 // vmovaps %zmm5, 64(%rcx,%rax)
+	LONG $0x08468d48 // leaq 8(%rsi), %rax
+	LONG $0xc2af0f48 // imulq %rdx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487c7162; WORD $0x2429; BYTE $0x01 // vmovaps %zmm12, (%rcx,%rax)
+	QUAD $0x01016429487cf162 // vmovaps %zmm4, 64(%rcx,%rax)
+	LONG $0x09468d48 // leaq 9(%rsi), %rax
+	LONG $0xc2af0f48 // imulq %rdx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487c7162; WORD $0x0c29; BYTE $0x01 // vmovaps %zmm9, (%rcx,%rax)
+	QUAD $0x01015429487cf162 // vmovaps %zmm2, 64(%rcx,%rax)
+	LONG $0x0a468d48 // leaq 10(%rsi), %rax
+	LONG $0xc2af0f48 // imulq %rdx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487cf162; WORD $0x3429; BYTE $0x01 // vmovaps %zmm6, (%rcx,%rax)
+	QUAD $0x01014c29487cf162 // vmovaps %zmm1, 64(%rcx,%rax)
+	LONG $0x0bc68348 // addq $11, %rsi
+	LONG $0xf2af0f48 // imulq %rdx, %rsi
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0x487cf162; WORD $0x1c29; BYTE $0x31 // vmovaps %zmm3, (%rcx,%rsi)
+	QUAD $0x01314429487cf162 // vmovaps %zmm0, 64(%rcx,%rsi)
+	LONG $0x02408d49 // leaq 2(%r8), %rax
+	LONG $0x40b5034c; WORD $0xffff; BYTE $0xff // addq -192(%rbp), %r14
+	WORD $0x894c; BYTE $0xc6 // movq %r8, %rsi
+	LONG $0xa0453b48 // cmpq -96(%rbp), %rax
+	LONG $0xfa818f0f; WORD $0xffff // jg .LBB44_64
+	// .LBB44_110:
+	LONG $0x76148d48 // leaq (%rsi,%rsi,2), %rdx
+	LONG $0x907d8b48 // movq -112(%rbp), %rdi
+	LONG $0x487de262; WORD $0x0418; BYTE $0xd7 // vbroadcastss (%rdi,%rdx,8), %zmm16
+	QUAD $0x01d77c18487d7262 // vbroadcastss 4(%rdi,%rdx,8), %zmm15
+	QUAD $0x02d76c18487d7262 // vbroadcastss 8(%rdi,%rdx,8), %zmm13
+	QUAD $0x03d75c18487d7262 // vbroadcastss 12(%rdi,%rdx,8), %zmm11
+	QUAD $0x04d75418487d7262 // vbroadcastss 16(%rdi,%rdx,8), %zmm10
+	QUAD $0x05d74418487d7262 // vbroadcastss 20(%rdi,%rdx,8), %zmm8
+	QUAD $0x06d77c18487df262 // vbroadcastss 24(%rdi,%rdx,8), %zmm7
+	QUAD $0x07d76c18487df262 // vbroadcastss 28(%rdi,%rdx,8), %zmm5
+	QUAD $0x08d76418487df262 // vbroadcastss 32(%rdi,%rdx,8), %zmm4
+	QUAD $0x09d75418487df262 // vbroadcastss 36(%rdi,%rdx,8), %zmm2
+	QUAD $0x0ad74c18487df262 // vbroadcastss 40(%rdi,%rdx,8), %zmm1
+	WORD $0x8949; BYTE $0xc0 // movq %rax, %r8
+	QUAD $0x0bd74418487df262 // vbroadcastss 44(%rdi,%rdx,8), %zmm0
+	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
+	LONG $0x01728e0f; WORD $0x0000 // jle .LBB44_111
+	LONG $0x307d8b49 // movq 48(%r13), %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	WORD $0x894d; BYTE $0xe2 // movq %r12, %r10
+	WORD $0x894c; BYTE $0xcb // movq %r9, %rbx
+	WORD $0x894c; BYTE $0xf0 // movq %r14, %rax
+	LONG $0x487cf162; WORD $0xd828 // vmovaps %zmm0, %zmm3
+	LONG $0x487cf162; WORD $0xf128 // vmovaps %zmm1, %zmm6
+	LONG $0x487c7162; WORD $0xca28 // vmovaps %zmm2, %zmm9
+	LONG $0x487c7162; WORD $0xe428 // vmovaps %zmm4, %zmm12
+	LONG $0x487c7162; WORD $0xf528 // vmovaps %zmm5, %zmm14
+	LONG $0x487ce162; WORD $0xcf28 // vmovaps %zmm7, %zmm17
+	LONG $0x487cc162; WORD $0xd028 // vmovaps %zmm8, %zmm18
+	LONG $0x487cc162; WORD $0xda28 // vmovaps %zmm10, %zmm19
+	LONG $0x487cc162; WORD $0xe328 // vmovaps %zmm11, %zmm20
+	LONG $0x487cc162; WORD $0xed28 // vmovaps %zmm13, %zmm21
+	LONG $0x487cc162; WORD $0xf728 // vmovaps %zmm15, %zmm22
+	LONG $0x487ca162; WORD $0xf828 // vmovaps %zmm16, %zmm23
+	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_113:
+	LONG $0x487d6262; WORD $0x4018; BYTE $0xfb // vbroadcastss -20(%rax), %zmm24
+	LONG $0x487c4162; WORD $0x0a28 // vmovaps (%r10), %zmm25
+	LONG $0x487c4162; WORD $0x5228; BYTE $0x01 // vmovaps 64(%r10), %zmm26
+	LONG $0x403d8262; WORD $0xf9b8 // vfmadd231ps %zmm25, %zmm24, %zmm23
+	LONG $0x402d8262; WORD $0xc0b8 // vfmadd231ps %zmm24, %zmm26, %zmm16
+	LONG $0x487d6262; WORD $0x4018; BYTE $0xfc // vbroadcastss -16(%rax), %zmm24
+	LONG $0x403d8262; WORD $0xf1b8 // vfmadd231ps %zmm25, %zmm24, %zmm22
+	LONG $0x402d1262; WORD $0xf8b8 // vfmadd231ps %zmm24, %zmm26, %zmm15
+	LONG $0x487d6262; WORD $0x4018; BYTE $0xfd // vbroadcastss -12(%rax), %zmm24
+	LONG $0x403d8262; WORD $0xe9b8 // vfmadd231ps %zmm25, %zmm24, %zmm21
+	LONG $0x402d1262; WORD $0xe8b8 // vfmadd231ps %zmm24, %zmm26, %zmm13
+	LONG $0x487d6262; WORD $0x4018; BYTE $0xfe // vbroadcastss -8(%rax), %zmm24
+	LONG $0x403d8262; WORD $0xe1b8 // vfmadd231ps %zmm25, %zmm24, %zmm20
+	LONG $0x402d1262; WORD $0xd8b8 // vfmadd231ps %zmm24, %zmm26, %zmm11
+	LONG $0x487d6262; WORD $0x4018; BYTE $0xff // vbroadcastss -4(%rax), %zmm24
+	LONG $0x403d8262; WORD $0xd9b8 // vfmadd231ps %zmm25, %zmm24, %zmm19
+	LONG $0x402d1262; WORD $0xd0b8 // vfmadd231ps %zmm24, %zmm26, %zmm10
+	LONG $0x487d6262; WORD $0x0018 // vbroadcastss (%rax), %zmm24
+	LONG $0x403d8262; WORD $0xd1b8 // vfmadd231ps %zmm25, %zmm24, %zmm18
+	LONG $0x402d1262; WORD $0xc0b8 // vfmadd231ps %zmm24, %zmm26, %zmm8
+	QUAD $0xfb384418487d2262 // vbroadcastss -20(%rax,%r15), %zmm24
+	LONG $0x403d8262; WORD $0xc9b8 // vfmadd231ps %zmm25, %zmm24, %zmm17
+	LONG $0x402d9262; WORD $0xf8b8 // vfmadd231ps %zmm24, %zmm26, %zmm7
+	QUAD $0xfc384418487d2262 // vbroadcastss -16(%rax,%r15), %zmm24
+	LONG $0x403d1262; WORD $0xf1b8 // vfmadd231ps %zmm25, %zmm24, %zmm14
+	LONG $0x402d9262; WORD $0xe8b8 // vfmadd231ps %zmm24, %zmm26, %zmm5
+	QUAD $0xfd384418487d2262 // vbroadcastss -12(%rax,%r15), %zmm24
+	LONG $0x403d1262; WORD $0xe1b8 // vfmadd231ps %zmm25, %zmm24, %zmm12
+	LONG $0x402d9262; WORD $0xe0b8 // vfmadd231ps %zmm24, %zmm26, %zmm4
+	QUAD $0xfe384418487d2262 // vbroadcastss -8(%rax,%r15), %zmm24
+	LONG $0x403d1262; WORD $0xc9b8 // vfmadd231ps %zmm25, %zmm24, %zmm9
+	LONG $0x402d9262; WORD $0xd0b8 // vfmadd231ps %zmm24, %zmm26, %zmm2
+	QUAD $0xff384418487d2262 // vbroadcastss -4(%rax,%r15), %zmm24
+	LONG $0x403d9262; WORD $0xf1b8 // vfmadd231ps %zmm25, %zmm24, %zmm6
+	LONG $0x402d9262; WORD $0xc8b8 // vfmadd231ps %zmm24, %zmm26, %zmm1
+	LONG $0x487d2262; WORD $0x0418; BYTE $0x38 // vbroadcastss (%rax,%r15), %zmm24
+	LONG $0x403d9262; WORD $0xd9b8 // vfmadd231ps %zmm25, %zmm24, %zmm3
+	LONG $0x403d9262; WORD $0xc2b8 // vfmadd231ps %zmm26, %zmm24, %zmm0
+	LONG $0x18c08348 // addq $24, %rax
+	WORD $0x0149; BYTE $0xfa // addq %rdi, %r10
+	WORD $0xff48; BYTE $0xcb // decq %rbx
+	LONG $0xfefb850f; WORD $0xffff // jne .LBB44_113
+	WORD $0x51eb // jmp .LBB44_114
+	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_111:
+	LONG $0x487cf162; WORD $0xd828 // vmovaps %zmm0, %zmm3
+	LONG $0x487cf162; WORD $0xf128 // vmovaps %zmm1, %zmm6
+	LONG $0x487c7162; WORD $0xca28 // vmovaps %zmm2, %zmm9
+	LONG $0x487c7162; WORD $0xe428 // vmovaps %zmm4, %zmm12
+	LONG $0x487c7162; WORD $0xf528 // vmovaps %zmm5, %zmm14
+	LONG $0x487ce162; WORD $0xcf28 // vmovaps %zmm7, %zmm17
+	LONG $0x487cc162; WORD $0xd028 // vmovaps %zmm8, %zmm18
+	LONG $0x487cc162; WORD $0xda28 // vmovaps %zmm10, %zmm19
+	LONG $0x487cc162; WORD $0xe328 // vmovaps %zmm11, %zmm20
+	LONG $0x487cc162; WORD $0xed28 // vmovaps %zmm13, %zmm21
+	LONG $0x487cc162; WORD $0xf728 // vmovaps %zmm15, %zmm22
+	LONG $0x487ca162; WORD $0xf828 // vmovaps %zmm16, %zmm23
+	// .LBB44_114:
+	WORD $0x0148; BYTE $0xf6 // addq %rsi, %rsi
+	LONG $0x76348d48 // leaq (%rsi,%rsi,2), %rsi
+	LONG $0xc87d8348; BYTE $0x00 // cmpq $0, -56(%rbp)
+	LONG $0xfc56840f; WORD $0xffff // je .LBB44_116
+	LONG $0x98458b48 // movq -104(%rbp), %rax
+	LONG $0x06148d48 // leaq (%rsi,%rax), %rdx
+	LONG $0x407d6349 // movslq 64(%r13), %rdi
+	LONG $0xb845894c // movq %r8, -72(%rbp)
+	WORD $0x8949; BYTE $0xd0 // movq %rdx, %r8
+	LONG $0xc7af0f4c // imulq %rdi, %r8
+	LONG $0xc845034c // addq -56(%rbp), %r8
+	LONG $0x44456349 // movslq 68(%r13), %rax
+	LONG $0x8875894c // movq %r14, -120(%rbp)
+	LONG $0xa8758b4c // movq -88(%rbp), %r14
+	WORD $0x894d; BYTE $0xf3 // movq %r14, %r11
+	LONG $0xd8af0f4c // imulq %rax, %r11
+	LONG $0x180c8d4f // leaq (%r8,%r11), %r9
+	LONG $0x4855634d // movslq 72(%r13), %r10
+	LONG $0xd2af0f49 // imulq %r10, %rdx
+	LONG $0x70550349 // addq 112(%r13), %rdx
+	LONG $0x4c5d6349 // movslq 76(%r13), %rbx
+	WORD $0x894d; BYTE $0xf5 // movq %r14, %r13
+	LONG $0xebaf0f4c // imulq %rbx, %r13
+	LONG $0x2a348d4e // leaq (%rdx,%r13), %r14
+	LONG $0x487c0162; WORD $0x0428; BYTE $0x03 // vmovaps (%r11,%r8), %zmm24
+	QUAD $0x00157ca8403dc262 // vfmadd213ps (%r13,%rdx), %zmm24, %zmm23
+	LONG $0x39148d49 // leaq (%r9,%rdi), %rdx
+	LONG $0x16048d4f // leaq (%r14,%r10), %r8
+	LONG $0x487c6162; WORD $0x0428; BYTE $0x10 // vmovaps (%rax,%rdx), %zmm24
+	LONG $0x403d3262; WORD $0x3ca8; BYTE $0x03 // vfmadd213ps (%rbx,%r8), %zmm24, %zmm15
+	LONG $0x79148d49 // leaq (%r9,%rdi,2), %rdx
+	LONG $0x56048d4f // leaq (%r14,%r10,2), %r8
+	LONG $0x487c6162; WORD $0x0428; BYTE $0x10 // vmovaps (%rax,%rdx), %zmm24
+	LONG $0x403d3262; WORD $0x2ca8; BYTE $0x03 // vfmadd213ps (%rbx,%r8), %zmm24, %zmm13
+	LONG $0x7f048d4c // leaq (%rdi,%rdi,2), %r8
+	LONG $0x01148d4b // leaq (%r9,%r8), %rdx
+	LONG $0x521c8d4f // leaq (%r10,%r10,2), %r11
+	LONG $0x1e2c8d4f // leaq (%r14,%r11), %r13
+	LONG $0x487c6162; WORD $0x0428; BYTE $0x10 // vmovaps (%rax,%rdx), %zmm24
+	LONG $0x403d3262; WORD $0x1ca8; BYTE $0x2b // vfmadd213ps (%rbx,%r13), %zmm24, %zmm11
+	LONG $0xb9148d49 // leaq (%r9,%rdi,4), %rdx
+	LONG $0x962c8d4f // leaq (%r14,%r10,4), %r13
+	LONG $0x487c6162; WORD $0x0428; BYTE $0x10 // vmovaps (%rax,%rdx), %zmm24
+	LONG $0x403d3262; WORD $0x14a8; BYTE $0x2b // vfmadd213ps (%rbx,%r13), %zmm24, %zmm10
+	LONG $0xbf148d48 // leaq (%rdi,%rdi,4), %rdx
+	LONG $0x112c8d4d // leaq (%r9,%rdx), %r13
+	LONG $0x92148d4b // leaq (%r10,%r10,4), %rdx
+	LONG $0x487c2162; WORD $0x0428; BYTE $0x28 // vmovaps (%rax,%r13), %zmm24
+	LONG $0x162c8d4d // leaq (%r14,%rdx), %r13
+	LONG $0x403d3262; WORD $0x04a8; BYTE $0x2b // vfmadd213ps (%rbx,%r13), %zmm24, %zmm8
+	LONG $0xd06d8b4c // movq -48(%rbp), %r13
+	LONG $0x487c0162; WORD $0x0428; BYTE $0x01 // vmovaps (%r9,%r8), %zmm24
+	LONG $0x403d8262; WORD $0x24a8; BYTE $0x1e // vfmadd213ps (%r14,%r11), %zmm24, %zmm20
+	LONG $0x487c0162; WORD $0x0428; BYTE $0x41 // vmovaps (%r9,%r8,2), %zmm24
+	LONG $0x41148d4b // leaq (%r9,%r8,2), %rdx
+	LONG $0x403d8262; WORD $0x0ca8; BYTE $0x5e // vfmadd213ps (%r14,%r11,2), %zmm24, %zmm17
+	LONG $0x487c6162; WORD $0x0428; BYTE $0x10 // vmovaps (%rax,%rdx), %zmm24
+	LONG $0x5e148d4b // leaq (%r14,%r11,2), %rdx
+	LONG $0x403df262; WORD $0x3ca8; BYTE $0x13 // vfmadd213ps (%rbx,%rdx), %zmm24, %zmm7
+	LONG $0xff148d48 // leaq (%rdi,%rdi,8), %rdx
+	LONG $0x487c4162; WORD $0x0428; BYTE $0x11 // vmovaps (%r9,%rdx), %zmm24
+	LONG $0x11148d49 // leaq (%r9,%rdx), %rdx
+	LONG $0x487c6162; WORD $0x0c28; BYTE $0x10 // vmovaps (%rax,%rdx), %zmm25
+	LONG $0xd2148d4b // leaq (%r10,%r10,8), %rdx
+	LONG $0x403d5262; WORD $0x0ca8; BYTE $0x16 // vfmadd213ps (%r14,%rdx), %zmm24, %zmm9
+	LONG $0x16148d49 // leaq (%r14,%rdx), %rdx
+	LONG $0x4035f262; WORD $0x14a8; BYTE $0x13 // vfmadd213ps (%rbx,%rdx), %zmm25, %zmm2
+	LONG $0xbf048d4c // leaq (%rdi,%rdi,4), %r8
+	LONG $0x41148d4b // leaq (%r9,%r8,2), %rdx
+	LONG $0x487c6162; WORD $0x0428; BYTE $0x10 // vmovaps (%rax,%rdx), %zmm24
+	LONG $0x921c8d4f // leaq (%r10,%r10,4), %r11
+	LONG $0x5e148d4b // leaq (%r14,%r11,2), %rdx
+	LONG $0x403df262; WORD $0x0ca8; BYTE $0x13 // vfmadd213ps (%rbx,%rdx), %zmm24, %zmm1
+	LONG $0x487c0162; WORD $0x0428; BYTE $0x01 // vmovaps (%r9,%r8), %zmm24
+	LONG $0x403d8262; WORD $0x14a8; BYTE $0x1e // vfmadd213ps (%r14,%r11), %zmm24, %zmm18
+	LONG $0x487c0162; WORD $0x0428; BYTE $0x41 // vmovaps (%r9,%r8,2), %zmm24
+	LONG $0x403d9262; WORD $0x34a8; BYTE $0x5e // vfmadd213ps (%r14,%r11,2), %zmm24, %zmm6
+	LONG $0x47148d4a // leaq (%rdi,%r8,2), %rdx
+	LONG $0x487c4162; WORD $0x0428; BYTE $0x11 // vmovaps (%r9,%rdx), %zmm24
+	LONG $0x11148d49 // leaq (%r9,%rdx), %rdx
+	LONG $0x5a048d4f // leaq (%r10,%r11,2), %r8
+	LONG $0x403d9262; WORD $0x1ca8; BYTE $0x06 // vfmadd213ps (%r14,%r8), %zmm24, %zmm3
+	LONG $0x487c6162; WORD $0x0428; BYTE $0x10 // vmovaps (%rax,%rdx), %zmm24
+	LONG $0x06148d4b // leaq (%r14,%r8), %rdx
+	LONG $0xb8458b4c // movq -72(%rbp), %r8
+	LONG $0x403df262; WORD $0x04a8; BYTE $0x13 // vfmadd213ps (%rbx,%rdx), %zmm24, %zmm0
+	LONG $0x487c2162; WORD $0x0428; BYTE $0x08 // vmovaps (%rax,%r9), %zmm24
+	LONG $0x487c2162; WORD $0x0c28; BYTE $0x0f // vmovaps (%rdi,%r9), %zmm25
+	LONG $0x487c4162; WORD $0x1428; BYTE $0x79 // vmovaps (%r9,%rdi,2), %zmm26
+	LONG $0x487c4162; WORD $0x1c28; BYTE $0xb9 // vmovaps (%r9,%rdi,4), %zmm27
+	LONG $0x487c4162; WORD $0x2428; BYTE $0xf9 // vmovaps (%r9,%rdi,8), %zmm28
+	LONG $0xf9148d49 // leaq (%r9,%rdi,8), %rdx
+	LONG $0xe08d8b4c; WORD $0xfffe; BYTE $0xff // movq -288(%rbp), %r9
+	LONG $0x487c6162; WORD $0x2c28; BYTE $0x10 // vmovaps (%rax,%rdx), %zmm29
+	WORD $0x2948; BYTE $0xfa // subq %rdi, %rdx
+	LONG $0x403da262; WORD $0x04a8; BYTE $0x33 // vfmadd213ps (%rbx,%r14), %zmm24, %zmm16
+	LONG $0x40358262; WORD $0x34a8; BYTE $0x32 // vfmadd213ps (%r10,%r14), %zmm25, %zmm22
+	LONG $0x402d8262; WORD $0x2ca8; BYTE $0x56 // vfmadd213ps (%r14,%r10,2), %zmm26, %zmm21
+	LONG $0x40258262; WORD $0x1ca8; BYTE $0x96 // vfmadd213ps (%r14,%r10,4), %zmm27, %zmm19
+	LONG $0x401d1262; WORD $0x24a8; BYTE $0xd6 // vfmadd213ps (%r14,%r10,8), %zmm28, %zmm12
+	LONG $0xd63c8d4b // leaq (%r14,%r10,8), %rdi
+	LONG $0x88758b4c // movq -120(%rbp), %r14
+	LONG $0x4015f262; WORD $0x24a8; BYTE $0x3b // vfmadd213ps (%rbx,%rdi), %zmm29, %zmm4
+	WORD $0x294c; BYTE $0xd7 // subq %r10, %rdi
+	LONG $0x487c6162; WORD $0x0428; BYTE $0x02 // vmovaps (%rdx,%rax), %zmm24
+	LONG $0x403df262; WORD $0x2ca8; BYTE $0x1f // vfmadd213ps (%rdi,%rbx), %zmm24, %zmm5
+	LONG $0x487c6162; WORD $0x0228 // vmovaps (%rdx), %zmm24
+	LONG $0x403d7262; WORD $0x37a8 // vfmadd213ps (%rdi), %zmm24, %zmm14
+	LONG $0xfffa24e9; BYTE $0xff // jmp .LBB44_116
+	LONG $0x00401f0f // nothing, up to a multiple of 16
+	// .LBB44_97:
+	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
+	// .LBB44_98:
+	LONG $0xa07d8348; BYTE $0x00 // cmpq $0, -96(%rbp)
+	LONG $0x04328e0f; WORD $0x0000 // jle .LBB44_140
+	LONG $0x588d8b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rcx
+	QUAD $0xffffff688daf0f48 // imulq -152(%rbp), %rcx
+	LONG $0xf88d8948; WORD $0xfffe; BYTE $0xff // movq %rcx, -264(%rbp)
+	WORD $0x8948; BYTE $0xd1 // movq %rdx, %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x508d0348; WORD $0xffff; BYTE $0xff // addq -176(%rbp), %rcx
+	LONG $0x288d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -216(%rbp)
+	QUAD $0x00fffffee885c748; WORD $0x0000; BYTE $0x00 // movq $0, -280(%rbp)
+	LONG $0xc0558948 // movq %rdx, -64(%rbp)
+	WORD $0x25eb // jmp .LBB44_100
+	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB44_139:
+	LONG $0xe8958b48; WORD $0xfffe; BYTE $0xff // movq -280(%rbp), %rdx
 	WORD $0xff48; BYTE $0xc2 // incq %rdx
-	LONG $0x40958948; WORD $0xffff; BYTE $0xff // movq %rdx, -192(%rbp)
-	LONG $0xa8553b48 // cmpq -88(%rbp), %rdx
-	LONG $0x0405840f; WORD $0x0000 // je .LBB44_103
-	// .LBB44_63:
-	WORD $0x3949; BYTE $0xc5 // cmpq %rax, %r13
-	WORD $0xe07d // jge .LBB44_102
-	LONG $0x30418b49 // movq 48(%r9), %rax
-	LONG $0x50518b49 // movq 80(%r9), %rdx
-	LONG $0x40bd8b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rdi
-	QUAD $0x00000000fd0c8d48 // leaq (,%rdi,8), %rcx
-	LONG $0x49348d48 // leaq (%rcx,%rcx,2), %rsi
-	WORD $0x8948; BYTE $0xf1 // movq %rsi, %rcx
-	LONG $0xcaaf0f48 // imulq %rdx, %rcx
-	LONG $0x884d0348 // addq -120(%rbp), %rcx
-	LONG $0xc04d8948 // movq %rcx, -64(%rbp)
-	LONG $0x3f0c8d48 // leaq (%rdi,%rdi), %rcx
-	LONG $0x49248d4c // leaq (%rcx,%rcx,2), %r12
-	WORD $0x8948; BYTE $0xd7 // movq %rdx, %rdi
+	LONG $0xe8958948; WORD $0xfffe; BYTE $0xff // movq %rdx, -280(%rbp)
+	LONG $0xa0553b48 // cmpq -96(%rbp), %rdx
+	LONG $0xc0558b48 // movq -64(%rbp), %rdx
+	LONG $0x03d1840f; WORD $0x0000 // je .LBB44_140
+	// .LBB44_100:
+	WORD $0x3948; BYTE $0xc2 // cmpq %rax, %rdx
+	WORD $0xdc7d // jge .LBB44_139
+	LONG $0x30458b49 // movq 48(%r13), %rax
+	LONG $0x50458b4d // movq 80(%r13), %r8
+	LONG $0xe8958b48; WORD $0xfffe; BYTE $0xff // movq -280(%rbp), %rdx
+	QUAD $0x00000000d50c8d48 // leaq (,%rdx,8), %rcx
+	LONG $0x490c8d4c // leaq (%rcx,%rcx,2), %r9
+	WORD $0x894c; BYTE $0xc9 // movq %r9, %rcx
+	LONG $0xc8af0f49 // imulq %r8, %rcx
+	LONG $0x708d0348; WORD $0xffff; BYTE $0xff // addq -144(%rbp), %rcx
+	LONG $0xb84d8948 // movq %rcx, -72(%rbp)
+	LONG $0x68758b49 // movq 104(%r13), %rsi
+	LONG $0x120c8d48 // leaq (%rdx,%rdx), %rcx
+	LONG $0x49148d48 // leaq (%rcx,%rcx,2), %rdx
+	WORD $0x894c; BYTE $0xc7 // movq %r8, %rdi
 	LONG $0xfce78348 // andq $-4, %rdi
-	LONG $0x38bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -200(%rbp)
-	LONG $0xe0af0f4c // imulq %rax, %r12
+	LONG $0x10bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -240(%rbp)
 	LONG $0x493c8d48 // leaq (%rcx,%rcx,2), %rdi
 	WORD $0xff48; BYTE $0xc7 // incq %rdi
 	LONG $0xf8af0f48 // imulq %rax, %rdi
-	LONG $0x49048d4c // leaq (%rcx,%rcx,2), %r8
-	LONG $0x02c08349 // addq $2, %r8
-	LONG $0xc0af0f4c // imulq %rax, %r8
+	LONG $0x49148d4c // leaq (%rcx,%rcx,2), %r10
+	LONG $0x02c28349 // addq $2, %r10
+	LONG $0xd0af0f4c // imulq %rax, %r10
 	LONG $0x491c8d4c // leaq (%rcx,%rcx,2), %r11
 	LONG $0x03c38349 // addq $3, %r11
 	LONG $0xd8af0f4c // imulq %rax, %r11
-	LONG $0x49348d4c // leaq (%rcx,%rcx,2), %r14
-	LONG $0x04c68349 // addq $4, %r14
-	LONG $0xf0af0f4c // imulq %rax, %r14
+	LONG $0x491c8d48 // leaq (%rcx,%rcx,2), %rbx
+	LONG $0x04c38348 // addq $4, %rbx
+	LONG $0xd8af0f48 // imulq %rax, %rbx
 	LONG $0x490c8d48 // leaq (%rcx,%rcx,2), %rcx
 	LONG $0x05c18348 // addq $5, %rcx
 	LONG $0xc8af0f48 // imulq %rax, %rcx
-	LONG $0xb04d8948 // movq %rcx, -80(%rbp)
-	LONG $0xd0bd8948; WORD $0xfffe; BYTE $0xff // movq %rdi, -304(%rbp)
+	LONG $0xc2af0f48 // imulq %rdx, %rax
+	LONG $0xf8950348; WORD $0xfffe; BYTE $0xff // addq -264(%rbp), %rdx
+	LONG $0xe0958948; WORD $0xfffe; BYTE $0xff // movq %rdx, -288(%rbp)
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x40858948; WORD $0xffff; BYTE $0xff // movq %rax, -192(%rbp)
 	LONG $0x06e7c148 // shlq $6, %rdi
-	WORD $0x0148; BYTE $0xdf // addq %rbx, %rdi
-	LONG $0x907d8948 // movq %rdi, -112(%rbp)
-	LONG $0xd885894c; WORD $0xfffe; BYTE $0xff // movq %r8, -296(%rbp)
-	LONG $0x06e0c149 // shlq $6, %r8
-	WORD $0x0149; BYTE $0xd8 // addq %rbx, %r8
-	LONG $0x7885894c; WORD $0xffff; BYTE $0xff // movq %r8, -136(%rbp)
-	LONG $0xe09d894c; WORD $0xfffe; BYTE $0xff // movq %r11, -288(%rbp)
+	LONG $0xc87d8948 // movq %rdi, -56(%rbp)
+	LONG $0x06e2c149 // shlq $6, %r10
+	LONG $0xa855894c // movq %r10, -88(%rbp)
 	LONG $0x06e3c149 // shlq $6, %r11
-	WORD $0x0149; BYTE $0xdb // addq %rbx, %r11
-	LONG $0x709d894c; WORD $0xffff; BYTE $0xff // movq %r11, -144(%rbp)
-	LONG $0xe8b5894c; WORD $0xfffe; BYTE $0xff // movq %r14, -280(%rbp)
-	LONG $0x06e6c149 // shlq $6, %r14
-	WORD $0x0149; BYTE $0xde // addq %rbx, %r14
-	LONG $0x28b5894c; WORD $0xffff; BYTE $0xff // movq %r14, -216(%rbp)
-	LONG $0xf0bd8b4c; WORD $0xfffe; BYTE $0xff // movq -272(%rbp), %r15
-	WORD $0x894d; BYTE $0xeb // movq %r13, %r11
-	LONG $0x30a5894c; WORD $0xffff; BYTE $0xff // movq %r12, -208(%rbp)
-	WORD $0x6beb // jmp .LBB44_65
-	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_120:
-	LONG $0x487cf162; WORD $0x2c29; BYTE $0x03 // vmovaps %zmm5, (%rbx,%rax)
-	LONG $0x90458b48 // movq -112(%rbp), %rax
-	LONG $0x487cb162; WORD $0x2429; BYTE $0x30 // vmovaps %zmm4, (%rax,%r14)
-	LONG $0x78858b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rax
-	LONG $0x487cb162; WORD $0x1c29; BYTE $0x30 // vmovaps %zmm3, (%rax,%r14)
-	LONG $0x70858b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rax
-	LONG $0x487cb162; WORD $0x1429; BYTE $0x30 // vmovaps %zmm2, (%rax,%r14)
-	LONG $0x28858b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rax
-	LONG $0x487cb162; WORD $0x0429; BYTE $0x30 // vmovaps %zmm0, (%rax,%r14)
-	LONG $0xb0458b48 // movq -80(%rbp), %rax
-	WORD $0x014c; BYTE $0xd8 // addq %r11, %rax
-	// .LBB44_125:
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487cf162; WORD $0x0c29; BYTE $0x03 // vmovaps %zmm1, (%rbx,%rax)
-	WORD $0xff49; BYTE $0xc3 // incq %r11
-	LONG $0x40c78349 // addq $64, %r15
-	LONG $0xb8458b48 // movq -72(%rbp), %rax
-	WORD $0x3949; BYTE $0xc3 // cmpq %rax, %r11
-	LONG $0xfe8e840f; WORD $0xffff // je .LBB44_102
-	// .LBB44_65:
-	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	WORD $0x3974 // je .LBB44_66
-	LONG $0x487dd262; WORD $0x2c18; BYTE $0x32 // vbroadcastss (%r10,%rsi), %zmm5
-	QUAD $0x01326418487dd262 // vbroadcastss 4(%r10,%rsi), %zmm4
-	QUAD $0x02325c18487dd262 // vbroadcastss 8(%r10,%rsi), %zmm3
-	QUAD $0x03325418487dd262 // vbroadcastss 12(%r10,%rsi), %zmm2
-	QUAD $0x04324418487dd262 // vbroadcastss 16(%r10,%rsi), %zmm0
-	LONG $0x107ac1c4; WORD $0x324c; BYTE $0x14 // vmovss 20(%r10,%rsi), %xmm1
-	WORD $0x21eb // jmp .LBB44_114
-	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_66:
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	// .LBB44_114:
-	WORD $0x894d; BYTE $0xde // movq %r11, %r14
-	LONG $0x06e6c149 // shlq $6, %r14
-	LONG $0x487df262; WORD $0xc918 // vbroadcastss %xmm1, %zmm1
-	LONG $0x03fa8348 // cmpq $3, %rdx
-	WORD $0x157f // jg .LBB44_121
-	LONG $0x80458b48 // movq -128(%rbp), %rax
-	LONG $0x300c8d4a // leaq (%rax,%r14), %rcx
-	LONG $0xc0458b4c // movq -64(%rbp), %r8
-	WORD $0xff31 // xorl %edi, %edi
-	LONG $0x00012ee9; BYTE $0x00 // jmp .LBB44_116
-	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB44_121:
-	LONG $0x30618b4d // movq 48(%r9), %r12
-	WORD $0x894d; BYTE $0xe5 // movq %r12, %r13
-	LONG $0x08e5c149 // shlq $8, %r13
-	WORD $0x894d; BYTE $0xe1 // movq %r12, %r9
-	LONG $0x06e1c149 // shlq $6, %r9
-	LONG $0x49048d4b // leaq (%r9,%r9,2), %rax
-	LONG $0x07e4c149 // shlq $7, %r12
-	LONG $0x000004bf; BYTE $0x00 // movl $4, %edi
-	WORD $0x894c; BYTE $0xf9 // movq %r15, %rcx
-	LONG $0xc0458b4c // movq -64(%rbp), %r8
-	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB44_122:
-	LONG $0x487cf162; WORD $0x3128 // vmovaps (%rcx), %zmm6
-	LONG $0x584dd262; WORD $0x28b8 // vfmadd231ps (%r8){1to16}, %zmm6, %zmm5
-	LONG $0x584dd262; WORD $0x60b8; BYTE $0x01 // vfmadd231ps 4(%r8){1to16}, %zmm6, %zmm4
-	LONG $0x584dd262; WORD $0x58b8; BYTE $0x02 // vfmadd231ps 8(%r8){1to16}, %zmm6, %zmm3
-	LONG $0x584dd262; WORD $0x50b8; BYTE $0x03 // vfmadd231ps 12(%r8){1to16}, %zmm6, %zmm2
-	LONG $0x584dd262; WORD $0x40b8; BYTE $0x04 // vfmadd231ps 16(%r8){1to16}, %zmm6, %zmm0
-	LONG $0x584dd262; WORD $0x48b8; BYTE $0x05 // vfmadd231ps 20(%r8){1to16}, %zmm6, %zmm1
-	LONG $0x487cb162; WORD $0x3428; BYTE $0x09 // vmovaps (%rcx,%r9), %zmm6
-	LONG $0x584dd262; WORD $0x68b8; BYTE $0x06 // vfmadd231ps 24(%r8){1to16}, %zmm6, %zmm5
-	LONG $0x584dd262; WORD $0x60b8; BYTE $0x07 // vfmadd231ps 28(%r8){1to16}, %zmm6, %zmm4
-	LONG $0x584dd262; WORD $0x58b8; BYTE $0x08 // vfmadd231ps 32(%r8){1to16}, %zmm6, %zmm3
-	LONG $0x584dd262; WORD $0x50b8; BYTE $0x09 // vfmadd231ps 36(%r8){1to16}, %zmm6, %zmm2
-	LONG $0x584dd262; WORD $0x40b8; BYTE $0x0a // vfmadd231ps 40(%r8){1to16}, %zmm6, %zmm0
-	LONG $0x584dd262; WORD $0x48b8; BYTE $0x0b // vfmadd231ps 44(%r8){1to16}, %zmm6, %zmm1
-	QUAD $0x0000080088180f41 // prefetcht0 2048(%r8)
-	LONG $0x487cb162; WORD $0x3428; BYTE $0x21 // vmovaps (%rcx,%r12), %zmm6
-	LONG $0x584dd262; WORD $0x68b8; BYTE $0x0c // vfmadd231ps 48(%r8){1to16}, %zmm6, %zmm5
-	LONG $0x584dd262; WORD $0x60b8; BYTE $0x0d // vfmadd231ps 52(%r8){1to16}, %zmm6, %zmm4
-	LONG $0x584dd262; WORD $0x58b8; BYTE $0x0e // vfmadd231ps 56(%r8){1to16}, %zmm6, %zmm3
-	LONG $0x584dd262; WORD $0x50b8; BYTE $0x0f // vfmadd231ps 60(%r8){1to16}, %zmm6, %zmm2
-	LONG $0x584dd262; WORD $0x40b8; BYTE $0x10 // vfmadd231ps 64(%r8){1to16}, %zmm6, %zmm0
-	QUAD $0x0000084088180f41 // prefetcht0 2112(%r8)
-	LONG $0x584dd262; WORD $0x48b8; BYTE $0x11 // vfmadd231ps 68(%r8){1to16}, %zmm6, %zmm1
-	LONG $0x487cf162; WORD $0x3428; BYTE $0x01 // vmovaps (%rcx,%rax), %zmm6
-	LONG $0x584dd262; WORD $0x68b8; BYTE $0x12 // vfmadd231ps 72(%r8){1to16}, %zmm6, %zmm5
-	LONG $0x584dd262; WORD $0x60b8; BYTE $0x13 // vfmadd231ps 76(%r8){1to16}, %zmm6, %zmm4
-	LONG $0x584dd262; WORD $0x58b8; BYTE $0x14 // vfmadd231ps 80(%r8){1to16}, %zmm6, %zmm3
-	LONG $0x584dd262; WORD $0x50b8; BYTE $0x15 // vfmadd231ps 84(%r8){1to16}, %zmm6, %zmm2
-	LONG $0x584dd262; WORD $0x40b8; BYTE $0x16 // vfmadd231ps 88(%r8){1to16}, %zmm6, %zmm0
-	LONG $0x584dd262; WORD $0x48b8; BYTE $0x17 // vfmadd231ps 92(%r8){1to16}, %zmm6, %zmm1
-	LONG $0x60c08349 // addq $96, %r8
-	LONG $0x04c78348 // addq $4, %rdi
-	WORD $0x014c; BYTE $0xe9 // addq %r13, %rcx
-	WORD $0x3948; BYTE $0xd7 // cmpq %rdx, %rdi
-	LONG $0xff1a8e0f; WORD $0xffff // jle .LBB44_122
-	LONG $0x38bd8b48; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %rdi
-	LONG $0xc84d8b4c // movq -56(%rbp), %r9
-	LONG $0xd06d8b4c // movq -48(%rbp), %r13
-	LONG $0x30a58b4c; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %r12
-	// .LBB44_116:
-	WORD $0x8948; BYTE $0xd0 // movq %rdx, %rax
-	WORD $0x2948; BYTE $0xf8 // subq %rdi, %rax
-	WORD $0x477e // jle .LBB44_119
-	LONG $0x30798b49 // movq 48(%r9), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB44_118:
-	LONG $0x487cf162; WORD $0x3128 // vmovaps (%rcx), %zmm6
-	LONG $0x584dd262; WORD $0x28b8 // vfmadd231ps (%r8){1to16}, %zmm6, %zmm5
-	LONG $0x584dd262; WORD $0x60b8; BYTE $0x01 // vfmadd231ps 4(%r8){1to16}, %zmm6, %zmm4
-	LONG $0x584dd262; WORD $0x58b8; BYTE $0x02 // vfmadd231ps 8(%r8){1to16}, %zmm6, %zmm3
-	LONG $0x584dd262; WORD $0x50b8; BYTE $0x03 // vfmadd231ps 12(%r8){1to16}, %zmm6, %zmm2
-	LONG $0x584dd262; WORD $0x40b8; BYTE $0x04 // vfmadd231ps 16(%r8){1to16}, %zmm6, %zmm0
-	LONG $0x584dd262; WORD $0x48b8; BYTE $0x05 // vfmadd231ps 20(%r8){1to16}, %zmm6, %zmm1
-	LONG $0x18c08349 // addq $24, %r8
-	WORD $0x0148; BYTE $0xf9 // addq %rdi, %rcx
-	WORD $0xff48; BYTE $0xc8 // decq %rax
-	WORD $0xc575 // jne .LBB44_118
-	// .LBB44_119:
-	LONG $0x1c048d4b // leaq (%r12,%r11), %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	LONG $0xfd94850f; WORD $0xffff // jne .LBB44_120
-	LONG $0xa07d8b48 // movq -96(%rbp), %rdi
-	LONG $0x4854f162; WORD $0x2c59; BYTE $0x07 // vmulps (%rdi,%rax), %zmm5, %zmm5
-	LONG $0x487cf162; WORD $0x2c29; BYTE $0x03 // vmovaps %zmm5, (%rbx,%rax)
-	LONG $0xd0858b48; WORD $0xfffe; BYTE $0xff // movq -304(%rbp), %rax
-	WORD $0x014c; BYTE $0xd8 // addq %r11, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x485cf162; WORD $0x2459; BYTE $0x07 // vmulps (%rdi,%rax), %zmm4, %zmm4
-	LONG $0x487cf162; WORD $0x2429; BYTE $0x03 // vmovaps %zmm4, (%rbx,%rax)
-	LONG $0xd8858b48; WORD $0xfffe; BYTE $0xff // movq -296(%rbp), %rax
-	WORD $0x014c; BYTE $0xd8 // addq %r11, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x4864f162; WORD $0x1c59; BYTE $0x07 // vmulps (%rdi,%rax), %zmm3, %zmm3
-	LONG $0x487cf162; WORD $0x1c29; BYTE $0x03 // vmovaps %zmm3, (%rbx,%rax)
-	LONG $0xe0858b48; WORD $0xfffe; BYTE $0xff // movq -288(%rbp), %rax
-	WORD $0x014c; BYTE $0xd8 // addq %r11, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x486cf162; WORD $0x1459; BYTE $0x07 // vmulps (%rdi,%rax), %zmm2, %zmm2
-	LONG $0x487cf162; WORD $0x1429; BYTE $0x03 // vmovaps %zmm2, (%rbx,%rax)
-	LONG $0xe8858b48; WORD $0xfffe; BYTE $0xff // movq -280(%rbp), %rax
-	WORD $0x014c; BYTE $0xd8 // addq %r11, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487cf162; WORD $0x0459; BYTE $0x07 // vmulps (%rdi,%rax), %zmm0, %zmm0
-	LONG $0x487cf162; WORD $0x0429; BYTE $0x03 // vmovaps %zmm0, (%rbx,%rax)
-	LONG $0xb0458b48 // movq -80(%rbp), %rax
-	WORD $0x014c; BYTE $0xd8 // addq %r11, %rax
-	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
+	LONG $0x985d894c // movq %r11, -104(%rbp)
+	LONG $0x06e3c148 // shlq $6, %rbx
+	LONG $0x885d8948 // movq %rbx, -120(%rbp)
 	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x4874f162; WORD $0x0c59; BYTE $0x0f // vmulps (%rdi,%rcx), %zmm1, %zmm1
-	LONG $0xfffd3be9; BYTE $0xff // jmp .LBB44_125
-	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB44_103:
-	QUAD $0x04ffffff20bd8348 // cmpq $4, -224(%rbp)
-	LONG $0xda728f0f; WORD $0xffff // jg .LBB44_184
-	QUAD $0x02ffffff20bd8348 // cmpq $2, -224(%rbp)
-	LONG $0x01e48e0f; WORD $0x0000 // jle .LBB44_105
-	LONG $0xb87d8348; BYTE $0x04 // cmpq $4, -72(%rbp)
-	LONG $0x03098d0f; WORD $0x0000 // jge .LBB44_134
-	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
-	// .LBB44_128:
-	WORD $0x894d; BYTE $0xd8 // movq %r11, %r8
-	LONG $0x02c88349 // orq $2, %r8
-	LONG $0xb8453b4c // cmpq -72(%rbp), %r8
-	LONG $0x07708e0f; WORD $0x0000 // jle .LBB44_145
-	WORD $0x894c; BYTE $0xd9 // movq %r11, %rcx
-	// .LBB44_130:
-	LONG $0xb84d3b48 // cmpq -72(%rbp), %rcx
-	LONG $0xda388d0f; WORD $0xffff // jge .LBB44_184
-	LONG $0xc8558b48 // movq -56(%rbp), %rdx
-	LONG $0x30428b48 // movq 48(%rdx), %rax
-	LONG $0x50428b4c // movq 80(%rdx), %r8
-	LONG $0x984d8b4c // movq -104(%rbp), %r9
-	LONG $0xc8af0f4d // imulq %r8, %r9
-	LONG $0x884d034c // addq -120(%rbp), %r9
-	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
-	QUAD $0xffffff60bdaf0f48 // imulq -160(%rbp), %rdi
-	WORD $0x8949; BYTE $0xc6 // movq %rax, %r14
-	QUAD $0xffffff68b5af0f4c // imulq -152(%rbp), %r14
-	WORD $0x8949; BYTE $0xc7 // movq %rax, %r15
-	QUAD $0xffffff50bdaf0f4c // imulq -176(%rbp), %r15
-	WORD $0x8949; BYTE $0xc3 // movq %rax, %r11
-	QUAD $0xffffff589daf0f4c // imulq -168(%rbp), %r11
-	LONG $0xd075894c // movq %r14, -48(%rbp)
-	LONG $0x06e6c149 // shlq $6, %r14
-	WORD $0x0149; BYTE $0xde // addq %rbx, %r14
-	LONG $0xc07d894c // movq %r15, -64(%rbp)
-	LONG $0x06e7c149 // shlq $6, %r15
-	WORD $0x0149; BYTE $0xdf // addq %rbx, %r15
-	WORD $0x8949; BYTE $0xcc // movq %rcx, %r12
-	LONG $0x06e4c149 // shlq $6, %r12
-	LONG $0x8065034c // addq -128(%rbp), %r12
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x000080e9; BYTE $0x00 // jmp .LBB44_132
-	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
+	LONG $0x788d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -136(%rbp)
+	LONG $0x28a58b4c; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %r12
+	LONG $0xc05d8b48 // movq -64(%rbp), %rbx
+	LONG $0x000103e9; BYTE $0x00 // jmp .LBB44_102
+	WORD $0x9066 // nothing, up to a multiple of 16
 	// .LBB44_158:
-	LONG $0xa06d8b4c // movq -96(%rbp), %r13
-	QUAD $0x00155c594864d162 // vmulps (%r13,%rdx), %zmm3, %zmm3
-	LONG $0x487cf162; WORD $0x1c29; BYTE $0x13 // vmovaps %zmm3, (%rbx,%rdx)
-	LONG $0xd0558b48 // movq -48(%rbp), %rdx
-	WORD $0x0148; BYTE $0xca // addq %rcx, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	QUAD $0x00155459486cd162 // vmulps (%r13,%rdx), %zmm2, %zmm2
-	LONG $0x487cf162; WORD $0x1429; BYTE $0x13 // vmovaps %zmm2, (%rbx,%rdx)
-	LONG $0xc0558b48 // movq -64(%rbp), %rdx
-	WORD $0x0148; BYTE $0xca // addq %rcx, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	QUAD $0x00154c594874d162 // vmulps (%r13,%rdx), %zmm1, %zmm1
-	LONG $0x487cf162; WORD $0x0c29; BYTE $0x13 // vmovaps %zmm1, (%rbx,%rdx)
-	LONG $0x0b148d49 // leaq (%r11,%rcx), %rdx
-	WORD $0x8948; BYTE $0xd6 // movq %rdx, %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	QUAD $0x00354459487cd162 // vmulps (%r13,%rsi), %zmm0, %zmm0
+	LONG $0xd06d8b4c // movq -48(%rbp), %r13
+	LONG $0x40456349 // movslq 64(%r13), %rax
+	LONG $0xe09d8b4c; WORD $0xfffe; BYTE $0xff // movq -288(%rbp), %r11
+	WORD $0x894c; BYTE $0xdf // movq %r11, %rdi
+	LONG $0xf8af0f48 // imulq %rax, %rdi
+	WORD $0x0148; BYTE $0xf7 // addq %rsi, %rdi
+	LONG $0x4455634d // movslq 68(%r13), %r10
+	LONG $0xd3af0f4c // imulq %rbx, %r10
+	LONG $0x170c8d4a // leaq (%rdi,%r10), %rcx
+	LONG $0x48556349 // movslq 72(%r13), %rdx
+	LONG $0xdaaf0f4c // imulq %rdx, %r11
+	LONG $0x705d034d // addq 112(%r13), %r11
+	LONG $0x4c75634d // movslq 76(%r13), %r14
+	LONG $0xf3af0f4c // imulq %rbx, %r14
+	LONG $0x487cd162; WORD $0x3428; BYTE $0x3a // vmovaps (%r10,%rdi), %zmm6
+	LONG $0x484d9262; WORD $0x24a8; BYTE $0x1e // vfmadd213ps (%r14,%r11), %zmm6, %zmm4
+	LONG $0x333c8d4b // leaq (%r11,%r14), %rdi
+	LONG $0x487cf162; WORD $0x3428; BYTE $0x08 // vmovaps (%rax,%rcx), %zmm6
+	LONG $0x484df262; WORD $0x1ca8; BYTE $0x3a // vfmadd213ps (%rdx,%rdi), %zmm6, %zmm3
+	LONG $0x487cf162; WORD $0x3428; BYTE $0x41 // vmovaps (%rcx,%rax,2), %zmm6
+	LONG $0x484df262; WORD $0x14a8; BYTE $0x57 // vfmadd213ps (%rdi,%rdx,2), %zmm6, %zmm2
+	LONG $0x40148d4c // leaq (%rax,%rax,2), %r10
+	LONG $0x487cb162; WORD $0x3428; BYTE $0x11 // vmovaps (%rcx,%r10), %zmm6
+	LONG $0x52148d4c // leaq (%rdx,%rdx,2), %r10
+	LONG $0x484db262; WORD $0x0ca8; BYTE $0x17 // vfmadd213ps (%rdi,%r10), %zmm6, %zmm1
+	LONG $0x487cf162; WORD $0x3428; BYTE $0x81 // vmovaps (%rcx,%rax,4), %zmm6
+	LONG $0x484df262; WORD $0x04a8; BYTE $0x97 // vfmadd213ps (%rdi,%rdx,4), %zmm6, %zmm0
+	LONG $0x80048d48 // leaq (%rax,%rax,4), %rax
+	LONG $0x487cf162; WORD $0x3428; BYTE $0x01 // vmovaps (%rcx,%rax), %zmm6
+	LONG $0x92048d48 // leaq (%rdx,%rdx,4), %rax
+	LONG $0x484df262; WORD $0x2ca8; BYTE $0x07 // vfmadd213ps (%rdi,%rax), %zmm6, %zmm5
 	// .LBB44_159:
-	WORD $0xff48; BYTE $0xc1 // incq %rcx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487cf162; WORD $0x0429; BYTE $0x13 // vmovaps %zmm0, (%rbx,%rdx)
+	LONG $0x807d034c // addq -128(%rbp), %r15
+	LONG $0x40858b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rax
+	LONG $0x487cb162; WORD $0x2429; BYTE $0x38 // vmovaps %zmm4, (%rax,%r15)
+	LONG $0xc8458b48 // movq -56(%rbp), %rax
+	LONG $0x487cb162; WORD $0x1c29; BYTE $0x38 // vmovaps %zmm3, (%rax,%r15)
+	LONG $0xa8458b48 // movq -88(%rbp), %rax
+	LONG $0x487cb162; WORD $0x1429; BYTE $0x38 // vmovaps %zmm2, (%rax,%r15)
+	LONG $0x98458b48 // movq -104(%rbp), %rax
+	LONG $0x487cb162; WORD $0x0c29; BYTE $0x38 // vmovaps %zmm1, (%rax,%r15)
+	LONG $0x88458b48 // movq -120(%rbp), %rax
+	LONG $0x487cb162; WORD $0x0429; BYTE $0x38 // vmovaps %zmm0, (%rax,%r15)
+	LONG $0x78858b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rax
+	LONG $0x487cb162; WORD $0x2c29; BYTE $0x38 // vmovaps %zmm5, (%rax,%r15)
+	WORD $0xff48; BYTE $0xc3 // incq %rbx
 	LONG $0x40c48349 // addq $64, %r12
-	LONG $0xb84d3b48 // cmpq -72(%rbp), %rcx
-	LONG $0xd94a840f; WORD $0xffff // je .LBB44_184
-	// .LBB44_132:
-	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	WORD $0x2574 // je .LBB44_133
-	LONG $0x98558b48 // movq -104(%rbp), %rdx
-	LONG $0x487dd262; WORD $0x1c18; BYTE $0x12 // vbroadcastss (%r10,%rdx), %zmm3
-	QUAD $0x01125418487dd262 // vbroadcastss 4(%r10,%rdx), %zmm2
-	QUAD $0x02124c18487dd262 // vbroadcastss 8(%r10,%rdx), %zmm1
-	LONG $0x107ac1c4; WORD $0x1244; BYTE $0x0c // vmovss 12(%r10,%rdx), %xmm0
-	WORD $0x11eb // jmp .LBB44_155
-	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB44_133:
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
+	LONG $0xb0458b48 // movq -80(%rbp), %rax
+	WORD $0x3948; BYTE $0xc3 // cmpq %rax, %rbx
+	LONG $0xfdff840f; WORD $0xffff // je .LBB44_139
+	// .LBB44_102:
+	WORD $0x8949; BYTE $0xdf // movq %rbx, %r15
+	LONG $0x90458b48 // movq -112(%rbp), %rax
+	LONG $0x487db262; WORD $0x2418; BYTE $0x08 // vbroadcastss (%rax,%r9), %zmm4
+	QUAD $0x01085c18487db262 // vbroadcastss 4(%rax,%r9), %zmm3
+	QUAD $0x02085418487db262 // vbroadcastss 8(%rax,%r9), %zmm2
+	QUAD $0x03084c18487db262 // vbroadcastss 12(%rax,%r9), %zmm1
+	QUAD $0x04084418487db262 // vbroadcastss 16(%rax,%r9), %zmm0
+	LONG $0x06e7c149 // shlq $6, %r15
+	QUAD $0x05086c18487db262 // vbroadcastss 20(%rax,%r9), %zmm5
+	LONG $0x04f88349 // cmpq $4, %r8
+	WORD $0x1f7d // jge .LBB44_155
+	LONG $0x50858b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rax
+	LONG $0x38148d4a // leaq (%rax,%r15), %rdx
+	LONG $0xb86d8b4c // movq -72(%rbp), %r13
+	WORD $0xc931 // xorl %ecx, %ecx
+	LONG $0x000127e9; BYTE $0x00 // jmp .LBB44_104
+	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB44_155:
-	LONG $0x487df262; WORD $0xc018 // vbroadcastss %xmm0, %zmm0
-	WORD $0x894d; BYTE $0xe5 // movq %r12, %r13
-	WORD $0x894c; BYTE $0xc2 // movq %r8, %rdx
-	WORD $0x894c; BYTE $0xce // movq %r9, %rsi
-	WORD $0x854d; BYTE $0xc0 // testq %r8, %r8
-	WORD $0x3a7e // jle .LBB44_156
+	LONG $0x30458b49 // movq 48(%r13), %rax
+	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
+	LONG $0x08e1c148 // shlq $8, %rcx
+	WORD $0x8949; BYTE $0xc2 // movq %rax, %r10
+	LONG $0x06e2c149 // shlq $6, %r10
+	LONG $0x523c8d4b // leaq (%r10,%r10,2), %rdi
+	LONG $0x07e0c148 // shlq $7, %rax
+	LONG $0x0004be41; WORD $0x0000 // movl $4, %r14d
+	WORD $0x894c; BYTE $0xe2 // movq %r12, %rdx
+	LONG $0xb86d8b4c // movq -72(%rbp), %r13
+	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_156:
+	LONG $0x487cf162; WORD $0x3228 // vmovaps (%rdx), %zmm6
+	LONG $0x584dd262; WORD $0x65b8; BYTE $0x00 // vfmadd231ps (%r13){1to16}, %zmm6, %zmm4
+	LONG $0x584dd262; WORD $0x5db8; BYTE $0x01 // vfmadd231ps 4(%r13){1to16}, %zmm6, %zmm3
+	LONG $0x584dd262; WORD $0x55b8; BYTE $0x02 // vfmadd231ps 8(%r13){1to16}, %zmm6, %zmm2
+	LONG $0x584dd262; WORD $0x4db8; BYTE $0x03 // vfmadd231ps 12(%r13){1to16}, %zmm6, %zmm1
+	LONG $0x584dd262; WORD $0x45b8; BYTE $0x04 // vfmadd231ps 16(%r13){1to16}, %zmm6, %zmm0
+	LONG $0x584dd262; WORD $0x6db8; BYTE $0x05 // vfmadd231ps 20(%r13){1to16}, %zmm6, %zmm5
+	LONG $0x487cb162; WORD $0x3428; BYTE $0x12 // vmovaps (%rdx,%r10), %zmm6
+	LONG $0x584dd262; WORD $0x65b8; BYTE $0x06 // vfmadd231ps 24(%r13){1to16}, %zmm6, %zmm4
+	LONG $0x584dd262; WORD $0x5db8; BYTE $0x07 // vfmadd231ps 28(%r13){1to16}, %zmm6, %zmm3
+	LONG $0x584dd262; WORD $0x55b8; BYTE $0x08 // vfmadd231ps 32(%r13){1to16}, %zmm6, %zmm2
+	LONG $0x584dd262; WORD $0x4db8; BYTE $0x09 // vfmadd231ps 36(%r13){1to16}, %zmm6, %zmm1
+	LONG $0x584dd262; WORD $0x45b8; BYTE $0x0a // vfmadd231ps 40(%r13){1to16}, %zmm6, %zmm0
+	LONG $0x584dd262; WORD $0x6db8; BYTE $0x0b // vfmadd231ps 44(%r13){1to16}, %zmm6, %zmm5
+	QUAD $0x000008008d180f41 // prefetcht0 2048(%r13)
+	LONG $0x487cf162; WORD $0x3428; BYTE $0x02 // vmovaps (%rdx,%rax), %zmm6
+	LONG $0x584dd262; WORD $0x65b8; BYTE $0x0c // vfmadd231ps 48(%r13){1to16}, %zmm6, %zmm4
+	LONG $0x584dd262; WORD $0x5db8; BYTE $0x0d // vfmadd231ps 52(%r13){1to16}, %zmm6, %zmm3
+	LONG $0x584dd262; WORD $0x55b8; BYTE $0x0e // vfmadd231ps 56(%r13){1to16}, %zmm6, %zmm2
+	LONG $0x584dd262; WORD $0x4db8; BYTE $0x0f // vfmadd231ps 60(%r13){1to16}, %zmm6, %zmm1
+	LONG $0x584dd262; WORD $0x45b8; BYTE $0x10 // vfmadd231ps 64(%r13){1to16}, %zmm6, %zmm0
+	QUAD $0x000008408d180f41 // prefetcht0 2112(%r13)
+	LONG $0x584dd262; WORD $0x6db8; BYTE $0x11 // vfmadd231ps 68(%r13){1to16}, %zmm6, %zmm5
+	LONG $0x487cf162; WORD $0x3428; BYTE $0x3a // vmovaps (%rdx,%rdi), %zmm6
+	LONG $0x584dd262; WORD $0x65b8; BYTE $0x12 // vfmadd231ps 72(%r13){1to16}, %zmm6, %zmm4
+	LONG $0x584dd262; WORD $0x5db8; BYTE $0x13 // vfmadd231ps 76(%r13){1to16}, %zmm6, %zmm3
+	LONG $0x584dd262; WORD $0x55b8; BYTE $0x14 // vfmadd231ps 80(%r13){1to16}, %zmm6, %zmm2
+	LONG $0x584dd262; WORD $0x4db8; BYTE $0x15 // vfmadd231ps 84(%r13){1to16}, %zmm6, %zmm1
+	LONG $0x584dd262; WORD $0x45b8; BYTE $0x16 // vfmadd231ps 88(%r13){1to16}, %zmm6, %zmm0
+	LONG $0x584dd262; WORD $0x6db8; BYTE $0x17 // vfmadd231ps 92(%r13){1to16}, %zmm6, %zmm5
+	LONG $0x60c58349 // addq $96, %r13
+	LONG $0x04c68349 // addq $4, %r14
+	WORD $0x0148; BYTE $0xca // addq %rcx, %rdx
+	WORD $0x394d; BYTE $0xc6 // cmpq %r8, %r14
+	LONG $0xff198e0f; WORD $0xffff // jle .LBB44_156
+	LONG $0x108d8b48; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %rcx
+	// .LBB44_104:
+	WORD $0x894c; BYTE $0xc0 // movq %r8, %rax
+	WORD $0x2948; BYTE $0xc8 // subq %rcx, %rax
+	WORD $0x567e // jle .LBB44_107
+	LONG $0xd04d8b48 // movq -48(%rbp), %rcx
+	LONG $0x30498b48 // movq 48(%rcx), %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB44_106:
+	LONG $0x487cf162; WORD $0x3228 // vmovaps (%rdx), %zmm6
+	LONG $0x584dd262; WORD $0x65b8; BYTE $0x00 // vfmadd231ps (%r13){1to16}, %zmm6, %zmm4
+	LONG $0x584dd262; WORD $0x5db8; BYTE $0x01 // vfmadd231ps 4(%r13){1to16}, %zmm6, %zmm3
+	LONG $0x584dd262; WORD $0x55b8; BYTE $0x02 // vfmadd231ps 8(%r13){1to16}, %zmm6, %zmm2
+	LONG $0x584dd262; WORD $0x4db8; BYTE $0x03 // vfmadd231ps 12(%r13){1to16}, %zmm6, %zmm1
+	LONG $0x584dd262; WORD $0x45b8; BYTE $0x04 // vfmadd231ps 16(%r13){1to16}, %zmm6, %zmm0
+	LONG $0x584dd262; WORD $0x6db8; BYTE $0x05 // vfmadd231ps 20(%r13){1to16}, %zmm6, %zmm5
+	LONG $0x18c58349 // addq $24, %r13
+	WORD $0x0148; BYTE $0xca // addq %rcx, %rdx
+	WORD $0xff48; BYTE $0xc8 // decq %rax
+	WORD $0xc475 // jne .LBB44_106
+	// .LBB44_107:
+	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
+	LONG $0xfd1b850f; WORD $0xffff // jne .LBB44_158
+	LONG $0xd06d8b4c // movq -48(%rbp), %r13
+	LONG $0xfffdb3e9; BYTE $0xff // jmp .LBB44_159
+	WORD $0x9066 // nothing, up to a multiple of 16
+	// .LBB44_140:
+	QUAD $0x04ffffff48bd8348 // cmpq $4, -184(%rbp)
+	LONG $0xdcc28f0f; WORD $0xffff // jg .LBB44_154
+	QUAD $0x02ffffff48bd8348 // cmpq $2, -184(%rbp)
+	LONG $0x02148e0f; WORD $0x0000 // jle .LBB44_142
+	LONG $0xb07d8348; BYTE $0x04 // cmpq $4, -80(%rbp)
+	LONG $0x03978d0f; WORD $0x0000 // jge .LBB44_171
+	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
+	// .LBB44_162:
+	WORD $0x894c; BYTE $0xe6 // movq %r12, %rsi
+	LONG $0x02ce8348 // orq $2, %rsi
+	LONG $0xb0458b48 // movq -80(%rbp), %rax
+	WORD $0x3948; BYTE $0xc6 // cmpq %rax, %rsi
+	LONG $0x07cc8e0f; WORD $0x0000 // jle .LBB44_180
+	WORD $0x894c; BYTE $0xe1 // movq %r12, %rcx
+	// .LBB44_164:
+	WORD $0x3948; BYTE $0xc1 // cmpq %rax, %rcx
+	LONG $0xdc868d0f; WORD $0xffff // jge .LBB44_154
+	LONG $0x30458b49 // movq 48(%r13), %rax
+	LONG $0x50558b49 // movq 80(%r13), %rdx
+	LONG $0x60b58b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rsi
+	LONG $0xf2af0f48 // imulq %rdx, %rsi
+	LONG $0x70b50348; WORD $0xffff; BYTE $0xff // addq -144(%rbp), %rsi
+	LONG $0x98758948 // movq %rsi, -104(%rbp)
+	LONG $0x687d8b49 // movq 104(%r13), %rdi
+	LONG $0x58958b4c; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %r10
+	QUAD $0xffffff6895af0f4c // imulq -152(%rbp), %r10
+	LONG $0x30b58b48; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %rsi
+	WORD $0x0149; BYTE $0xf2 // addq %rsi, %r10
+	WORD $0x8949; BYTE $0xc0 // movq %rax, %r8
+	LONG $0xc6af0f4c // imulq %rsi, %r8
+	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
+	QUAD $0xffffff38b5af0f48 // imulq -200(%rbp), %rsi
+	WORD $0x8949; BYTE $0xc1 // movq %rax, %r9
+	QUAD $0xffffff088daf0f4c // imulq -248(%rbp), %r9
+	WORD $0x8949; BYTE $0xc3 // movq %rax, %r11
+	QUAD $0xffffff209daf0f4c // imulq -224(%rbp), %r11
+	WORD $0x8949; BYTE $0xcf // movq %rcx, %r15
+	LONG $0x06e7c149 // shlq $6, %r15
+	LONG $0x50bd034c; WORD $0xffff; BYTE $0xff // addq -176(%rbp), %r15
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x06e0c149 // shlq $6, %r8
+	LONG $0xb845894c // movq %r8, -72(%rbp)
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0xc0758948 // movq %rsi, -64(%rbp)
+	LONG $0x06e1c149 // shlq $6, %r9
+	LONG $0xc84d894c // movq %r9, -56(%rbp)
+	LONG $0x06e3c149 // shlq $6, %r11
+	LONG $0xa85d894c // movq %r11, -88(%rbp)
+	LONG $0x0000cde9; BYTE $0x00 // jmp .LBB44_166
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB44_187:
-	LONG $0x487cd162; WORD $0x6528; BYTE $0x00 // vmovaps (%r13), %zmm4
+	// .LBB44_189:
+	LONG $0xd06d8b4c // movq -48(%rbp), %r13
+	LONG $0x40756349 // movslq 64(%r13), %rsi
+	WORD $0x894d; BYTE $0xd3 // movq %r10, %r11
+	LONG $0xdeaf0f4c // imulq %rsi, %r11
+	WORD $0x0149; BYTE $0xfb // addq %rdi, %r11
+	LONG $0x4465634d // movslq 68(%r13), %r12
+	LONG $0xe1af0f4c // imulq %rcx, %r12
+	LONG $0x23348d4f // leaq (%r11,%r12), %r14
+	LONG $0x484d634d // movslq 72(%r13), %r9
+	WORD $0x894d; BYTE $0xd0 // movq %r10, %r8
+	LONG $0xc1af0f4d // imulq %r9, %r8
+	LONG $0x7045034d // addq 112(%r13), %r8
+	LONG $0x4c5d6349 // movslq 76(%r13), %rbx
+	LONG $0xd9af0f48 // imulq %rcx, %rbx
+	LONG $0x487c9162; WORD $0x2428; BYTE $0x1c // vmovaps (%r12,%r11), %zmm4
+	LONG $0x485db262; WORD $0x1ca8; BYTE $0x03 // vfmadd213ps (%rbx,%r8), %zmm4, %zmm3
+	WORD $0x0149; BYTE $0xd8 // addq %rbx, %r8
+	LONG $0x487cb162; WORD $0x2428; BYTE $0x36 // vmovaps (%rsi,%r14), %zmm4
+	LONG $0x485d9262; WORD $0x14a8; BYTE $0x01 // vfmadd213ps (%r9,%r8), %zmm4, %zmm2
+	LONG $0x487cd162; WORD $0x2428; BYTE $0x76 // vmovaps (%r14,%rsi,2), %zmm4
+	LONG $0x485d9262; WORD $0x0ca8; BYTE $0x48 // vfmadd213ps (%r8,%r9,2), %zmm4, %zmm1
+	LONG $0x76348d48 // leaq (%rsi,%rsi,2), %rsi
+	LONG $0x487cd162; WORD $0x2428; BYTE $0x36 // vmovaps (%r14,%rsi), %zmm4
+	LONG $0x49348d4b // leaq (%r9,%r9,2), %rsi
+	LONG $0x485dd262; WORD $0x04a8; BYTE $0x30 // vfmadd213ps (%r8,%rsi), %zmm4, %zmm0
+	// .LBB44_190:
+	LONG $0x01718d48 // leaq 1(%rcx), %rsi
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x804d0348 // addq -128(%rbp), %rcx
+	LONG $0xb8458b4c // movq -72(%rbp), %r8
+	LONG $0x487cd162; WORD $0x1c29; BYTE $0x08 // vmovaps %zmm3, (%r8,%rcx)
+	LONG $0xc0458b4c // movq -64(%rbp), %r8
+	LONG $0x487cd162; WORD $0x1429; BYTE $0x08 // vmovaps %zmm2, (%r8,%rcx)
+	LONG $0xc8458b4c // movq -56(%rbp), %r8
+	LONG $0x487cd162; WORD $0x0c29; BYTE $0x08 // vmovaps %zmm1, (%r8,%rcx)
+	LONG $0xa8458b4c // movq -88(%rbp), %r8
+	LONG $0x487cd162; WORD $0x0429; BYTE $0x08 // vmovaps %zmm0, (%r8,%rcx)
+	LONG $0x40c78349 // addq $64, %r15
+	WORD $0x8948; BYTE $0xf1 // movq %rsi, %rcx
+	LONG $0xb0753b48 // cmpq -80(%rbp), %rsi
+	LONG $0xdb1f840f; WORD $0xffff // je .LBB44_154
+	// .LBB44_166:
+	LONG $0x90758b48 // movq -112(%rbp), %rsi
+	LONG $0x60858b4c; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %r8
+	LONG $0x487db262; WORD $0x1c18; BYTE $0x06 // vbroadcastss (%rsi,%r8), %zmm3
+	QUAD $0x01065418487db262 // vbroadcastss 4(%rsi,%r8), %zmm2
+	QUAD $0x02064c18487db262 // vbroadcastss 8(%rsi,%r8), %zmm1
+	QUAD $0x03064418487db262 // vbroadcastss 12(%rsi,%r8), %zmm0
+	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
+	WORD $0x3e7e // jle .LBB44_169
+	WORD $0x894d; BYTE $0xfc // movq %r15, %r12
+	WORD $0x8949; BYTE $0xd5 // movq %rdx, %r13
+	LONG $0x98758b48 // movq -104(%rbp), %rsi
+	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB44_168:
+	LONG $0x487cd162; WORD $0x2428; BYTE $0x24 // vmovaps (%r12), %zmm4
 	LONG $0x585df262; WORD $0x1eb8 // vfmadd231ps (%rsi){1to16}, %zmm4, %zmm3
 	LONG $0x585df262; WORD $0x56b8; BYTE $0x01 // vfmadd231ps 4(%rsi){1to16}, %zmm4, %zmm2
 	LONG $0x585df262; WORD $0x4eb8; BYTE $0x02 // vfmadd231ps 8(%rsi){1to16}, %zmm4, %zmm1
 	LONG $0x585df262; WORD $0x46b8; BYTE $0x03 // vfmadd231ps 12(%rsi){1to16}, %zmm4, %zmm0
 	LONG $0x18c68348 // addq $24, %rsi
-	WORD $0x0149; BYTE $0xc5 // addq %rax, %r13
-	WORD $0xff48; BYTE $0xca // decq %rdx
-	WORD $0xd275 // jne .LBB44_187
-	// .LBB44_156:
-	LONG $0x0f148d48 // leaq (%rdi,%rcx), %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	LONG $0xfef1840f; WORD $0xffff // je .LBB44_158
-	LONG $0x487cf162; WORD $0x1c29; BYTE $0x13 // vmovaps %zmm3, (%rbx,%rdx)
-	WORD $0x8948; BYTE $0xca // movq %rcx, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487cd162; WORD $0x1429; BYTE $0x16 // vmovaps %zmm2, (%r14,%rdx)
-	LONG $0x487cd162; WORD $0x0c29; BYTE $0x17 // vmovaps %zmm1, (%r15,%rdx)
-	LONG $0x0b148d49 // leaq (%r11,%rcx), %rdx
-	LONG $0xffff26e9; BYTE $0xff // jmp .LBB44_159
-	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB44_105:
-	LONG $0xb87d8348; BYTE $0x04 // cmpq $4, -72(%rbp)
-	LONG $0x08728d0f; WORD $0x0000 // jge .LBB44_160
-	WORD $0xc031 // xorl %eax, %eax
-	// .LBB44_107:
-	WORD $0x8949; BYTE $0xc4 // movq %rax, %r12
-	LONG $0x02cc8349 // orq $2, %r12
-	LONG $0xb8653b4c // cmpq -72(%rbp), %r12
-	LONG $0x0af88e0f; WORD $0x0000 // jle .LBB44_169
-	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
-	// .LBB44_109:
-	LONG $0xb84d3b48 // cmpq -72(%rbp), %rcx
-	LONG $0xd8558d0f; WORD $0xffff // jge .LBB44_184
-	LONG $0xc8558b48 // movq -56(%rbp), %rdx
-	LONG $0x30428b48 // movq 48(%rdx), %rax
-	LONG $0x50528b48 // movq 80(%rdx), %rdx
-	LONG $0x98758b48 // movq -104(%rbp), %rsi
-	LONG $0xf2af0f48 // imulq %rdx, %rsi
-	LONG $0x88750348 // addq -120(%rbp), %rsi
-	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
-	QUAD $0xffffff60bdaf0f48 // imulq -160(%rbp), %rdi
-	WORD $0x8949; BYTE $0xc0 // movq %rax, %r8
-	QUAD $0xffffff6885af0f4c // imulq -152(%rbp), %r8
-	WORD $0x8949; BYTE $0xc9 // movq %rcx, %r9
-	LONG $0x06e1c149 // shlq $6, %r9
-	LONG $0x804d034c // addq -128(%rbp), %r9
-	LONG $0x06e0c148 // shlq $6, %rax
-	WORD $0x46eb // jmp .LBB44_111
-	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB44_182:
-	LONG $0xa07d8b4c // movq -96(%rbp), %r15
-	LONG $0x48749162; WORD $0x0c59; BYTE $0x1f // vmulps (%r15,%r11), %zmm1, %zmm1
-	LONG $0x487cb162; WORD $0x0c29; BYTE $0x1b // vmovaps %zmm1, (%rbx,%r11)
-	LONG $0x081c8d4d // leaq (%r8,%rcx), %r11
-	WORD $0x894d; BYTE $0xde // movq %r11, %r14
-	LONG $0x06e6c149 // shlq $6, %r14
-	LONG $0x487c9162; WORD $0x0459; BYTE $0x37 // vmulps (%r15,%r14), %zmm0, %zmm0
-	// .LBB44_183:
-	WORD $0xff48; BYTE $0xc1 // incq %rcx
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x487cb162; WORD $0x0429; BYTE $0x1b // vmovaps %zmm0, (%rbx,%r11)
-	LONG $0x40c18349 // addq $64, %r9
-	LONG $0xb84d3b48 // cmpq -72(%rbp), %rcx
-	LONG $0xd7d0840f; WORD $0xffff // je .LBB44_184
-	// .LBB44_111:
-	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	WORD $0x1b74 // je .LBB44_112
-	LONG $0x985d8b4c // movq -104(%rbp), %r11
-	LONG $0x487d9262; WORD $0x0c18; BYTE $0x1a // vbroadcastss (%r10,%r11), %zmm1
-	LONG $0x107a81c4; WORD $0x1a44; BYTE $0x04 // vmovss 4(%r10,%r11), %xmm0
-	WORD $0x0feb // jmp .LBB44_179
-	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_112:
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	// .LBB44_179:
-	LONG $0x487df262; WORD $0xc018 // vbroadcastss %xmm0, %zmm0
-	WORD $0x894d; BYTE $0xcb // movq %r9, %r11
-	WORD $0x8949; BYTE $0xd6 // movq %rdx, %r14
-	WORD $0x8949; BYTE $0xf7 // movq %rsi, %r15
-	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
-	WORD $0x237e // jle .LBB44_180
-	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB44_190:
-	LONG $0x487cd162; WORD $0x1328 // vmovaps (%r11), %zmm2
-	LONG $0x586dd262; WORD $0x0fb8 // vfmadd231ps (%r15){1to16}, %zmm2, %zmm1
-	LONG $0x586dd262; WORD $0x47b8; BYTE $0x01 // vfmadd231ps 4(%r15){1to16}, %zmm2, %zmm0
-	LONG $0x18c78349 // addq $24, %r15
-	WORD $0x0149; BYTE $0xc3 // addq %rax, %r11
-	WORD $0xff49; BYTE $0xce // decq %r14
-	WORD $0xe175 // jne .LBB44_190
-	// .LBB44_180:
-	LONG $0x0f1c8d4c // leaq (%rdi,%rcx), %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	LONG $0xff50840f; WORD $0xffff // je .LBB44_182
-	LONG $0x487cb162; WORD $0x0c29; BYTE $0x1b // vmovaps %zmm1, (%rbx,%r11)
-	LONG $0x081c8d4d // leaq (%r8,%rcx), %r11
-	LONG $0xffff64e9; BYTE $0xff // jmp .LBB44_183
-	// .LBB44_134:
-	LONG $0xc8458b48 // movq -56(%rbp), %rax
-	LONG $0x30488b48 // movq 48(%rax), %rcx
-	LONG $0x50708b4c // movq 80(%rax), %r14
-	LONG $0x98458b48 // movq -104(%rbp), %rax
-	LONG $0xc6af0f49 // imulq %r14, %rax
-	LONG $0x88450348 // addq -120(%rbp), %rax
-	LONG $0xc0458948 // movq %rax, -64(%rbp)
-	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
-	QUAD $0xffffff60bdaf0f48 // imulq -160(%rbp), %rdi
-	WORD $0x8949; BYTE $0xcf // movq %rcx, %r15
-	QUAD $0xffffff68bdaf0f4c // imulq -152(%rbp), %r15
-	WORD $0x8949; BYTE $0xcc // movq %rcx, %r12
-	QUAD $0xffffff50a5af0f4c // imulq -176(%rbp), %r12
-	QUAD $0xffffff588daf0f48 // imulq -168(%rbp), %rcx
-	WORD $0x8948; BYTE $0xf8 // movq %rdi, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	WORD $0x0148; BYTE $0xd8 // addq %rbx, %rax
-	LONG $0xb0458948 // movq %rax, -80(%rbp)
-	LONG $0x907d894c // movq %r15, -112(%rbp)
-	LONG $0x06e7c149 // shlq $6, %r15
-	WORD $0x0149; BYTE $0xdf // addq %rbx, %r15
-	LONG $0x78a5894c; WORD $0xffff; BYTE $0xff // movq %r12, -136(%rbp)
-	LONG $0x06e4c149 // shlq $6, %r12
-	WORD $0x0149; BYTE $0xdc // addq %rbx, %r12
-	WORD $0x8949; BYTE $0xcd // movq %rcx, %r13
-	LONG $0x06e5c149 // shlq $6, %r13
-	WORD $0x0149; BYTE $0xdd // addq %rbx, %r13
-	LONG $0x000004ba; BYTE $0x00 // movl $4, %edx
-	LONG $0x488d8b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r9
-	WORD $0xc031 // xorl %eax, %eax
-	LONG $0xd075894c // movq %r14, -48(%rbp)
-	LONG $0x0001b8e9; BYTE $0x00 // jmp .LBB44_135
-	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_143:
-	LONG $0xa0758b48 // movq -96(%rbp), %rsi
-	LONG $0x48047162; WORD $0x3c59; BYTE $0x16 // vmulps (%rsi,%rdx), %zmm15, %zmm15
-	LONG $0x487c7162; WORD $0x3c29; BYTE $0x13 // vmovaps %zmm15, (%rbx,%rdx)
-	LONG $0x38148d48 // leaq (%rax,%rdi), %rdx
-	WORD $0xff48; BYTE $0xc2 // incq %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x480c7162; WORD $0x3459; BYTE $0x16 // vmulps (%rsi,%rdx), %zmm14, %zmm14
-	LONG $0x487c7162; WORD $0x3429; BYTE $0x13 // vmovaps %zmm14, (%rbx,%rdx)
-	LONG $0x38148d48 // leaq (%rax,%rdi), %rdx
-	LONG $0x02c28348 // addq $2, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x48247162; WORD $0x1c59; BYTE $0x16 // vmulps (%rsi,%rdx), %zmm11, %zmm11
-	LONG $0x487c7162; WORD $0x1c29; BYTE $0x13 // vmovaps %zmm11, (%rbx,%rdx)
-	LONG $0x38148d48 // leaq (%rax,%rdi), %rdx
-	LONG $0x03c28348 // addq $3, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x48147162; WORD $0x1c59; BYTE $0x16 // vmulps (%rsi,%rdx), %zmm13, %zmm11
-	LONG $0x487c7162; WORD $0x1c29; BYTE $0x13 // vmovaps %zmm11, (%rbx,%rdx)
-	LONG $0x90458b4c // movq -112(%rbp), %r8
-	LONG $0x00148d4a // leaq (%rax,%r8), %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x482c7162; WORD $0x1459; BYTE $0x16 // vmulps (%rsi,%rdx), %zmm10, %zmm10
-	LONG $0x487c7162; WORD $0x1429; BYTE $0x13 // vmovaps %zmm10, (%rbx,%rdx)
-	LONG $0x00148d4a // leaq (%rax,%r8), %rdx
-	WORD $0xff48; BYTE $0xc2 // incq %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x481c7162; WORD $0x1459; BYTE $0x16 // vmulps (%rsi,%rdx), %zmm12, %zmm10
-	LONG $0x487c7162; WORD $0x1429; BYTE $0x13 // vmovaps %zmm10, (%rbx,%rdx)
-	LONG $0x00148d4a // leaq (%rax,%r8), %rdx
-	LONG $0x02c28348 // addq $2, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x4844f162; WORD $0x3c59; BYTE $0x16 // vmulps (%rsi,%rdx), %zmm7, %zmm7
-	LONG $0x487cf162; WORD $0x3c29; BYTE $0x13 // vmovaps %zmm7, (%rbx,%rdx)
-	LONG $0x00148d4a // leaq (%rax,%r8), %rdx
-	LONG $0x03c28348 // addq $3, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x4834f162; WORD $0x3c59; BYTE $0x16 // vmulps (%rsi,%rdx), %zmm9, %zmm7
-	LONG $0x487cf162; WORD $0x3c29; BYTE $0x13 // vmovaps %zmm7, (%rbx,%rdx)
-	LONG $0x78858b4c; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %r8
-	LONG $0x00148d4a // leaq (%rax,%r8), %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x4854f162; WORD $0x2c59; BYTE $0x16 // vmulps (%rsi,%rdx), %zmm5, %zmm5
-	LONG $0x487cf162; WORD $0x2c29; BYTE $0x13 // vmovaps %zmm5, (%rbx,%rdx)
-	LONG $0x00148d4a // leaq (%rax,%r8), %rdx
-	WORD $0xff48; BYTE $0xc2 // incq %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x483cf162; WORD $0x2c59; BYTE $0x16 // vmulps (%rsi,%rdx), %zmm8, %zmm5
-	LONG $0x487cf162; WORD $0x2c29; BYTE $0x13 // vmovaps %zmm5, (%rbx,%rdx)
-	LONG $0x00148d4a // leaq (%rax,%r8), %rdx
-	LONG $0x02c28348 // addq $2, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x486cf162; WORD $0x1459; BYTE $0x16 // vmulps (%rsi,%rdx), %zmm2, %zmm2
-	LONG $0x487cf162; WORD $0x1429; BYTE $0x13 // vmovaps %zmm2, (%rbx,%rdx)
-	LONG $0x00148d4a // leaq (%rax,%r8), %rdx
-	LONG $0x03c28348 // addq $3, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x484cf162; WORD $0x1459; BYTE $0x16 // vmulps (%rsi,%rdx), %zmm6, %zmm2
-	LONG $0x487cf162; WORD $0x1429; BYTE $0x13 // vmovaps %zmm2, (%rbx,%rdx)
-	LONG $0x08148d48 // leaq (%rax,%rcx), %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x4874f162; WORD $0x0c59; BYTE $0x16 // vmulps (%rsi,%rdx), %zmm1, %zmm1
-	LONG $0x487cf162; WORD $0x0c29; BYTE $0x13 // vmovaps %zmm1, (%rbx,%rdx)
-	LONG $0x08148d48 // leaq (%rax,%rcx), %rdx
-	WORD $0xff48; BYTE $0xc2 // incq %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x485cf162; WORD $0x0c59; BYTE $0x16 // vmulps (%rsi,%rdx), %zmm4, %zmm1
-	LONG $0x487cf162; WORD $0x0c29; BYTE $0x13 // vmovaps %zmm1, (%rbx,%rdx)
-	LONG $0x08148d48 // leaq (%rax,%rcx), %rdx
-	LONG $0x02c28348 // addq $2, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487cf162; WORD $0x0459; BYTE $0x16 // vmulps (%rsi,%rdx), %zmm0, %zmm0
-	LONG $0x487cf162; WORD $0x0429; BYTE $0x13 // vmovaps %zmm0, (%rbx,%rdx)
-	WORD $0x0148; BYTE $0xc8 // addq %rcx, %rax
-	LONG $0x03c08348 // addq $3, %rax
-	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x4864f162; WORD $0x1c59; BYTE $0x16 // vmulps (%rsi,%rdx), %zmm3, %zmm3
-	// .LBB44_144:
-	LONG $0xd0758b4c // movq -48(%rbp), %r14
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487cf162; WORD $0x1c29; BYTE $0x03 // vmovaps %zmm3, (%rbx,%rax)
-	LONG $0x04538d49 // leaq 4(%r11), %rdx
-	LONG $0x00c18149; WORD $0x0001; BYTE $0x00 // addq $256, %r9
-	WORD $0x894c; BYTE $0xd8 // movq %r11, %rax
-	LONG $0xb8553b48 // cmpq -72(%rbp), %rdx
-	LONG $0xfab58f0f; WORD $0xffff // jg .LBB44_128
-	// .LBB44_135:
-	WORD $0x8949; BYTE $0xd3 // movq %rdx, %r11
-	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	WORD $0x7374 // je .LBB44_136
-	LONG $0x98558b48 // movq -104(%rbp), %rdx
-	LONG $0x487d5262; WORD $0x1c18; BYTE $0x12 // vbroadcastss (%r10,%rdx), %zmm11
-	QUAD $0x01127c18487dd262 // vbroadcastss 4(%r10,%rdx), %zmm7
-	QUAD $0x02125418487dd262 // vbroadcastss 8(%r10,%rdx), %zmm2
-	QUAD $0x03124418487dd262 // vbroadcastss 12(%r10,%rdx), %zmm0
-	LONG $0x487cf162; WORD $0xc828 // vmovaps %zmm0, %zmm1
-	LONG $0x487cf162; WORD $0xea28 // vmovaps %zmm2, %zmm5
-	LONG $0x487c7162; WORD $0xd728 // vmovaps %zmm7, %zmm10
-	LONG $0x487c5162; WORD $0xfb28 // vmovaps %zmm11, %zmm15
-	LONG $0x487c5162; WORD $0xf328 // vmovaps %zmm11, %zmm14
-	LONG $0x487c5162; WORD $0xeb28 // vmovaps %zmm11, %zmm13
-	LONG $0x487c7162; WORD $0xe728 // vmovaps %zmm7, %zmm12
-	LONG $0x487c7162; WORD $0xcf28 // vmovaps %zmm7, %zmm9
-	LONG $0x487c7162; WORD $0xc228 // vmovaps %zmm2, %zmm8
-	LONG $0x487cf162; WORD $0xf228 // vmovaps %zmm2, %zmm6
-	LONG $0x487cf162; WORD $0xe028 // vmovaps %zmm0, %zmm4
-	LONG $0xd828f8c5 // vmovaps %xmm0, %xmm3
-	WORD $0x50eb // jmp .LBB44_138
-	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB44_136:
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
-	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
-	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
-	LONG $0x570041c4; BYTE $0xff // vxorps %xmm15, %xmm15, %xmm15
-	LONG $0x570841c4; BYTE $0xf6 // vxorps %xmm14, %xmm14, %xmm14
-	LONG $0x571041c4; BYTE $0xed // vxorps %xmm13, %xmm13, %xmm13
-	LONG $0x571841c4; BYTE $0xe4 // vxorps %xmm12, %xmm12, %xmm12
-	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
-	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
-	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
-	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	// .LBB44_138:
-	LONG $0x487df262; WORD $0xdb18 // vbroadcastss %xmm3, %zmm3
-	WORD $0x854d; BYTE $0xf6 // testq %r14, %r14
-	LONG $0x00bf8e0f; WORD $0x0000 // jle .LBB44_139
-	LONG $0xc8558b48 // movq -56(%rbp), %rdx
-	LONG $0x30428b4c // movq 48(%rdx), %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	WORD $0x894c; BYTE $0xce // movq %r9, %rsi
-	WORD $0x894c; BYTE $0xf2 // movq %r14, %rdx
-	LONG $0xc0758b4c // movq -64(%rbp), %r14
-	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_142:
-	LONG $0x487dc262; WORD $0x0618 // vbroadcastss (%r14), %zmm16
-	LONG $0x487ce162; WORD $0x4e28; BYTE $0xfd // vmovaps -192(%rsi), %zmm17
-	LONG $0x487ce162; WORD $0x5628; BYTE $0xfe // vmovaps -128(%rsi), %zmm18
-	LONG $0x487ce162; WORD $0x5e28; BYTE $0xff // vmovaps -64(%rsi), %zmm19
-	LONG $0x487ce162; WORD $0x2628 // vmovaps (%rsi), %zmm20
-	LONG $0x407d3262; WORD $0xf9b8 // vfmadd231ps %zmm17, %zmm16, %zmm15
-	LONG $0x407d3262; WORD $0xf2b8 // vfmadd231ps %zmm18, %zmm16, %zmm14
-	LONG $0x407d3262; WORD $0xdbb8 // vfmadd231ps %zmm19, %zmm16, %zmm11
-	LONG $0x487dc262; WORD $0x6e18; BYTE $0x01 // vbroadcastss 4(%r14), %zmm21
-	LONG $0x405d3262; WORD $0xe8b8 // vfmadd231ps %zmm16, %zmm20, %zmm13
-	LONG $0x40553262; WORD $0xd1b8 // vfmadd231ps %zmm17, %zmm21, %zmm10
-	LONG $0x40553262; WORD $0xe2b8 // vfmadd231ps %zmm18, %zmm21, %zmm12
-	LONG $0x4055b262; WORD $0xfbb8 // vfmadd231ps %zmm19, %zmm21, %zmm7
-	LONG $0x405d3262; WORD $0xcdb8 // vfmadd231ps %zmm21, %zmm20, %zmm9
-	LONG $0x487dc262; WORD $0x4618; BYTE $0x02 // vbroadcastss 8(%r14), %zmm16
-	LONG $0x407db262; WORD $0xe9b8 // vfmadd231ps %zmm17, %zmm16, %zmm5
-	LONG $0x407d3262; WORD $0xc2b8 // vfmadd231ps %zmm18, %zmm16, %zmm8
-	LONG $0x407db262; WORD $0xd3b8 // vfmadd231ps %zmm19, %zmm16, %zmm2
-	LONG $0x487dc262; WORD $0x6e18; BYTE $0x03 // vbroadcastss 12(%r14), %zmm21
-	LONG $0x405db262; WORD $0xf0b8 // vfmadd231ps %zmm16, %zmm20, %zmm6
-	LONG $0x4055b262; WORD $0xc9b8 // vfmadd231ps %zmm17, %zmm21, %zmm1
-	LONG $0x4055b262; WORD $0xe2b8 // vfmadd231ps %zmm18, %zmm21, %zmm4
-	LONG $0x4055b262; WORD $0xc3b8 // vfmadd231ps %zmm19, %zmm21, %zmm0
-	LONG $0x4055b262; WORD $0xdcb8 // vfmadd231ps %zmm20, %zmm21, %zmm3
-	LONG $0x18c68349 // addq $24, %r14
-	WORD $0x014c; BYTE $0xc6 // addq %r8, %rsi
-	WORD $0xff48; BYTE $0xca // decq %rdx
-	LONG $0xff5a850f; WORD $0xffff // jne .LBB44_142
-	// .LBB44_139:
-	LONG $0x38148d48 // leaq (%rax,%rdi), %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	LONG $0xfca9840f; WORD $0xffff // je .LBB44_143
-	LONG $0x487c7162; WORD $0x3c29; BYTE $0x13 // vmovaps %zmm15, (%rbx,%rdx)
-	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0xb0458b4c // movq -80(%rbp), %r8
-	QUAD $0x01107429487c5162 // vmovaps %zmm14, 64(%r8,%rdx)
-	QUAD $0x02105c29487c5162 // vmovaps %zmm11, 128(%r8,%rdx)
-	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
-	LONG $0x03ce8348 // orq $3, %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x487c5162; WORD $0x2c29; BYTE $0x30 // vmovaps %zmm13, (%r8,%rsi)
-	LONG $0x487c5162; WORD $0x1429; BYTE $0x17 // vmovaps %zmm10, (%r15,%rdx)
-	QUAD $0x01176429487c5162 // vmovaps %zmm12, 64(%r15,%rdx)
-	QUAD $0x02177c29487cd162 // vmovaps %zmm7, 128(%r15,%rdx)
-	LONG $0x487c5162; WORD $0x0c29; BYTE $0x37 // vmovaps %zmm9, (%r15,%rsi)
-	LONG $0x487cd162; WORD $0x2c29; BYTE $0x14 // vmovaps %zmm5, (%r12,%rdx)
-	QUAD $0x01144429487c5162 // vmovaps %zmm8, 64(%r12,%rdx)
-	QUAD $0x02145429487cd162 // vmovaps %zmm2, 128(%r12,%rdx)
-	LONG $0x487cd162; WORD $0x3429; BYTE $0x34 // vmovaps %zmm6, (%r12,%rsi)
-	QUAD $0x00154c29487cd162 // vmovaps %zmm1, (%r13,%rdx)
-	QUAD $0x01156429487cd162 // vmovaps %zmm4, 64(%r13,%rdx)
-	QUAD $0x02154429487cd162 // vmovaps %zmm0, 128(%r13,%rdx)
-	WORD $0x0148; BYTE $0xc8 // addq %rcx, %rax
-	LONG $0x03c08348 // addq $3, %rax
-	LONG $0xfffda3e9; BYTE $0xff // jmp .LBB44_144
-	// .LBB44_145:
-	LONG $0xc84d8b48 // movq -56(%rbp), %rcx
-	LONG $0x30418b48 // movq 48(%rcx), %rax
-	LONG $0x50618b4c // movq 80(%rcx), %r12
-	LONG $0x984d8b48 // movq -104(%rbp), %rcx
-	LONG $0xccaf0f49 // imulq %r12, %rcx
-	LONG $0x884d0348 // addq -120(%rbp), %rcx
-	LONG $0xd04d8948 // movq %rcx, -48(%rbp)
-	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
-	QUAD $0xffffff60bdaf0f48 // imulq -160(%rbp), %rdi
-	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
-	QUAD $0xffffff688daf0f48 // imulq -152(%rbp), %rcx
-	WORD $0x8949; BYTE $0xc6 // movq %rax, %r14
-	QUAD $0xffffff50b5af0f4c // imulq -176(%rbp), %r14
-	WORD $0x8949; BYTE $0xc7 // movq %rax, %r15
-	QUAD $0xffffff58bdaf0f4c // imulq -168(%rbp), %r15
-	WORD $0x8948; BYTE $0xfa // movq %rdi, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	WORD $0x0148; BYTE $0xda // addq %rbx, %rdx
-	LONG $0xc0558948 // movq %rdx, -64(%rbp)
-	LONG $0x788d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -136(%rbp)
-	LONG $0x06e1c148 // shlq $6, %rcx
-	WORD $0x0148; BYTE $0xd9 // addq %rbx, %rcx
-	LONG $0xb04d8948 // movq %rcx, -80(%rbp)
-	LONG $0x70b5894c; WORD $0xffff; BYTE $0xff // movq %r14, -144(%rbp)
-	LONG $0x06e6c149 // shlq $6, %r14
-	WORD $0x0149; BYTE $0xde // addq %rbx, %r14
-	WORD $0x894c; BYTE $0xf9 // movq %r15, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	WORD $0x0148; BYTE $0xd9 // addq %rbx, %rcx
-	LONG $0x904d8948 // movq %rcx, -112(%rbp)
-	WORD $0x894d; BYTE $0xd9 // movq %r11, %r9
-	LONG $0x06e1c149 // shlq $6, %r9
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x0000e3e9; BYTE $0x00 // jmp .LBB44_146
-	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB44_152:
-	LONG $0xa0458b4c // movq -96(%rbp), %r8
-	LONG $0x484cd162; WORD $0x3459; BYTE $0x10 // vmulps (%r8,%rdx), %zmm6, %zmm6
-	LONG $0x487cf162; WORD $0x3429; BYTE $0x13 // vmovaps %zmm6, (%rbx,%rdx)
-	LONG $0x3b148d49 // leaq (%r11,%rdi), %rdx
-	WORD $0xff48; BYTE $0xc2 // incq %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x4844d162; WORD $0x3459; BYTE $0x10 // vmulps (%r8,%rdx), %zmm7, %zmm6
-	LONG $0x487cf162; WORD $0x3429; BYTE $0x13 // vmovaps %zmm6, (%rbx,%rdx)
-	LONG $0x78b58b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rsi
-	LONG $0x33148d49 // leaq (%r11,%rsi), %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x485cd162; WORD $0x2459; BYTE $0x10 // vmulps (%r8,%rdx), %zmm4, %zmm4
-	LONG $0x487cf162; WORD $0x2429; BYTE $0x13 // vmovaps %zmm4, (%rbx,%rdx)
-	LONG $0x33148d49 // leaq (%r11,%rsi), %rdx
-	WORD $0xff48; BYTE $0xc2 // incq %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x4854d162; WORD $0x2459; BYTE $0x10 // vmulps (%r8,%rdx), %zmm5, %zmm4
-	LONG $0x487cf162; WORD $0x2429; BYTE $0x13 // vmovaps %zmm4, (%rbx,%rdx)
-	LONG $0x70b58b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rsi
-	LONG $0x33148d49 // leaq (%r11,%rsi), %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x4874d162; WORD $0x0c59; BYTE $0x10 // vmulps (%r8,%rdx), %zmm1, %zmm1
-	LONG $0x487cf162; WORD $0x0c29; BYTE $0x13 // vmovaps %zmm1, (%rbx,%rdx)
-	LONG $0x33148d49 // leaq (%r11,%rsi), %rdx
-	WORD $0xff48; BYTE $0xc2 // incq %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x4864d162; WORD $0x0c59; BYTE $0x10 // vmulps (%r8,%rdx), %zmm3, %zmm1
-	LONG $0x487cf162; WORD $0x0c29; BYTE $0x13 // vmovaps %zmm1, (%rbx,%rdx)
-	LONG $0x3b148d4b // leaq (%r11,%r15), %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487cd162; WORD $0x0459; BYTE $0x10 // vmulps (%r8,%rdx), %zmm0, %zmm0
-	LONG $0x487cf162; WORD $0x0429; BYTE $0x13 // vmovaps %zmm0, (%rbx,%rdx)
-	LONG $0x3b148d4b // leaq (%r11,%r15), %rdx
-	WORD $0xff48; BYTE $0xc2 // incq %rdx
-	WORD $0x8948; BYTE $0xd6 // movq %rdx, %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x486cd162; WORD $0x1459; BYTE $0x30 // vmulps (%r8,%rsi), %zmm2, %zmm2
-	// .LBB44_153:
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487cf162; WORD $0x1429; BYTE $0x13 // vmovaps %zmm2, (%rbx,%rdx)
-	LONG $0x02418d4c // leaq 2(%rcx), %r8
-	LONG $0x80e98349 // subq $-128, %r9
-	WORD $0x8949; BYTE $0xcb // movq %rcx, %r11
-	LONG $0xb8453b4c // cmpq -72(%rbp), %r8
-	LONG $0xf71c8f0f; WORD $0xffff // jg .LBB44_130
-	// .LBB44_146:
-	WORD $0x894c; BYTE $0xc1 // movq %r8, %rcx
-	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	WORD $0x4674 // je .LBB44_147
-	LONG $0x98558b48 // movq -104(%rbp), %rdx
-	LONG $0x487dd262; WORD $0x3418; BYTE $0x12 // vbroadcastss (%r10,%rdx), %zmm6
-	QUAD $0x01126418487dd262 // vbroadcastss 4(%r10,%rdx), %zmm4
-	QUAD $0x02124c18487dd262 // vbroadcastss 8(%r10,%rdx), %zmm1
-	QUAD $0x03124418487dd262 // vbroadcastss 12(%r10,%rdx), %zmm0
-	LONG $0x487cf162; WORD $0xfe28 // vmovaps %zmm6, %zmm7
-	LONG $0x487cf162; WORD $0xec28 // vmovaps %zmm4, %zmm5
-	LONG $0x487cf162; WORD $0xd928 // vmovaps %zmm1, %zmm3
-	LONG $0xd028f8c5 // vmovaps %xmm0, %xmm2
-	WORD $0x2beb // jmp .LBB44_149
-	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_147:
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
-	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
-	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	// .LBB44_149:
-	LONG $0x487df262; WORD $0xd218 // vbroadcastss %xmm2, %zmm2
-	WORD $0x894d; BYTE $0xc8 // movq %r9, %r8
-	WORD $0x894c; BYTE $0xe2 // movq %r12, %rdx
-	LONG $0xd0758b48 // movq -48(%rbp), %rsi
-	WORD $0x854d; BYTE $0xe4 // testq %r12, %r12
-	LONG $0x806d8b4c // movq -128(%rbp), %r13
-	WORD $0x6e7e // jle .LBB44_150
-	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_186:
-	LONG $0x487d7262; WORD $0x0618 // vbroadcastss (%rsi), %zmm8
-	QUAD $0x00054c28487c1162 // vmovaps (%r13,%r8), %zmm9
-	QUAD $0x01055428487c1162 // vmovaps 64(%r13,%r8), %zmm10
-	LONG $0x483dd262; WORD $0xf1b8 // vfmadd231ps %zmm9, %zmm8, %zmm6
-	LONG $0x482dd262; WORD $0xf8b8 // vfmadd231ps %zmm8, %zmm10, %zmm7
-	LONG $0x487d7262; WORD $0x4618; BYTE $0x01 // vbroadcastss 4(%rsi), %zmm8
-	LONG $0x483dd262; WORD $0xe1b8 // vfmadd231ps %zmm9, %zmm8, %zmm4
-	LONG $0x482dd262; WORD $0xe8b8 // vfmadd231ps %zmm8, %zmm10, %zmm5
-	LONG $0x487d7262; WORD $0x4618; BYTE $0x02 // vbroadcastss 8(%rsi), %zmm8
-	LONG $0x483dd262; WORD $0xc9b8 // vfmadd231ps %zmm9, %zmm8, %zmm1
-	LONG $0x482dd262; WORD $0xd8b8 // vfmadd231ps %zmm8, %zmm10, %zmm3
-	LONG $0x487d7262; WORD $0x4618; BYTE $0x03 // vbroadcastss 12(%rsi), %zmm8
-	LONG $0x483dd262; WORD $0xc1b8 // vfmadd231ps %zmm9, %zmm8, %zmm0
-	LONG $0x483dd262; WORD $0xd2b8 // vfmadd231ps %zmm10, %zmm8, %zmm2
-	LONG $0x18c68348 // addq $24, %rsi
-	WORD $0x0149; BYTE $0xc0 // addq %rax, %r8
-	WORD $0xff48; BYTE $0xca // decq %rdx
-	WORD $0x9975 // jne .LBB44_186
-	// .LBB44_150:
-	LONG $0x3b148d49 // leaq (%r11,%rdi), %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	LONG $0xfe18840f; WORD $0xffff // je .LBB44_152
-	LONG $0x487cf162; WORD $0x3429; BYTE $0x13 // vmovaps %zmm6, (%rbx,%rdx)
-	LONG $0x01738d49 // leaq 1(%r11), %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0xc0558b48 // movq -64(%rbp), %rdx
-	LONG $0x487cf162; WORD $0x3c29; BYTE $0x32 // vmovaps %zmm7, (%rdx,%rsi)
-	LONG $0x3b148d4b // leaq (%r11,%r15), %rdx
-	WORD $0xff48; BYTE $0xc2 // incq %rdx
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0xb0458b4c // movq -80(%rbp), %r8
-	LONG $0x487c9162; WORD $0x2429; BYTE $0x18 // vmovaps %zmm4, (%r8,%r11)
-	LONG $0x487cd162; WORD $0x2c29; BYTE $0x30 // vmovaps %zmm5, (%r8,%rsi)
-	LONG $0x487c9162; WORD $0x0c29; BYTE $0x1e // vmovaps %zmm1, (%r14,%r11)
-	LONG $0x487cd162; WORD $0x1c29; BYTE $0x36 // vmovaps %zmm3, (%r14,%rsi)
-	LONG $0x90758b48 // movq -112(%rbp), %rsi
-	LONG $0x487cb162; WORD $0x0429; BYTE $0x1e // vmovaps %zmm0, (%rsi,%r11)
-	LONG $0xfffe85e9; BYTE $0xff // jmp .LBB44_153
-	// .LBB44_160:
-	LONG $0xc8458b48 // movq -56(%rbp), %rax
-	LONG $0x30488b48 // movq 48(%rax), %rcx
-	LONG $0x50508b48 // movq 80(%rax), %rdx
-	LONG $0x98458b48 // movq -104(%rbp), %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	LONG $0x88450348 // addq -120(%rbp), %rax
-	LONG $0xd0458948 // movq %rax, -48(%rbp)
-	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
-	QUAD $0xffffff60bdaf0f48 // imulq -160(%rbp), %rdi
-	WORD $0x8949; BYTE $0xc9 // movq %rcx, %r9
-	QUAD $0xffffff688daf0f4c // imulq -152(%rbp), %r9
-	WORD $0x8949; BYTE $0xfb // movq %rdi, %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	WORD $0x0149; BYTE $0xdb // addq %rbx, %r11
-	WORD $0x894d; BYTE $0xce // movq %r9, %r14
-	LONG $0x06e6c149 // shlq $6, %r14
-	WORD $0x0149; BYTE $0xde // addq %rbx, %r14
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x000004be; BYTE $0x00 // movl $4, %esi
-	LONG $0x48bd8b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r15
-	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
-	LONG $0x0000eee9; BYTE $0x00 // jmp .LBB44_161
-	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_167:
-	LONG $0xa06d8b4c // movq -96(%rbp), %r13
-	QUAD $0x00357c594844d162 // vmulps (%r13,%rsi), %zmm7, %zmm7
-	LONG $0x487cf162; WORD $0x3c29; BYTE $0x33 // vmovaps %zmm7, (%rbx,%rsi)
-	LONG $0x3c348d49 // leaq (%r12,%rdi), %rsi
-	WORD $0xff48; BYTE $0xc6 // incq %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	QUAD $0x00357459484cd162 // vmulps (%r13,%rsi), %zmm6, %zmm6
-	LONG $0x487cf162; WORD $0x3429; BYTE $0x33 // vmovaps %zmm6, (%rbx,%rsi)
-	LONG $0x3c348d49 // leaq (%r12,%rdi), %rsi
-	LONG $0x02c68348 // addq $2, %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	QUAD $0x00356459485cd162 // vmulps (%r13,%rsi), %zmm4, %zmm4
-	LONG $0x487cf162; WORD $0x2429; BYTE $0x33 // vmovaps %zmm4, (%rbx,%rsi)
-	LONG $0x3c348d49 // leaq (%r12,%rdi), %rsi
-	LONG $0x03c68348 // addq $3, %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	QUAD $0x003564594854d162 // vmulps (%r13,%rsi), %zmm5, %zmm4
-	LONG $0x487cf162; WORD $0x2429; BYTE $0x33 // vmovaps %zmm4, (%rbx,%rsi)
-	LONG $0x0c348d4b // leaq (%r12,%r9), %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	QUAD $0x00355459486cd162 // vmulps (%r13,%rsi), %zmm2, %zmm2
-	LONG $0x487cf162; WORD $0x1429; BYTE $0x33 // vmovaps %zmm2, (%rbx,%rsi)
-	LONG $0x0c348d4b // leaq (%r12,%r9), %rsi
-	WORD $0xff48; BYTE $0xc6 // incq %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	QUAD $0x003554594864d162 // vmulps (%r13,%rsi), %zmm3, %zmm2
-	LONG $0x487cf162; WORD $0x1429; BYTE $0x33 // vmovaps %zmm2, (%rbx,%rsi)
-	LONG $0x0c348d4b // leaq (%r12,%r9), %rsi
-	LONG $0x02c68348 // addq $2, %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	QUAD $0x00354459487cd162 // vmulps (%r13,%rsi), %zmm0, %zmm0
-	LONG $0x487cf162; WORD $0x0429; BYTE $0x33 // vmovaps %zmm0, (%rbx,%rsi)
-	LONG $0x0c348d4b // leaq (%r12,%r9), %rsi
-	LONG $0x03c68348 // addq $3, %rsi
-	WORD $0x8949; BYTE $0xf0 // movq %rsi, %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	QUAD $0x00054c5948749162 // vmulps (%r13,%r8), %zmm1, %zmm1
-	// .LBB44_168:
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x487cf162; WORD $0x0c29; BYTE $0x33 // vmovaps %zmm1, (%rbx,%rsi)
-	LONG $0x04708d48 // leaq 4(%rax), %rsi
-	LONG $0x00c78149; WORD $0x0001; BYTE $0x00 // addq $256, %r15
-	WORD $0x8949; BYTE $0xc4 // movq %rax, %r12
-	LONG $0xb8753b48 // cmpq -72(%rbp), %rsi
-	LONG $0xf6448f0f; WORD $0xffff // jg .LBB44_107
-	// .LBB44_161:
-	WORD $0x8948; BYTE $0xf0 // movq %rsi, %rax
-	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	WORD $0x3f74 // je .LBB44_162
-	LONG $0x98758b48 // movq -104(%rbp), %rsi
-	LONG $0x487dd262; WORD $0x2418; BYTE $0x32 // vbroadcastss (%r10,%rsi), %zmm4
-	QUAD $0x01324418487dd262 // vbroadcastss 4(%r10,%rsi), %zmm0
-	LONG $0x487cf162; WORD $0xd028 // vmovaps %zmm0, %zmm2
-	LONG $0x487cf162; WORD $0xfc28 // vmovaps %zmm4, %zmm7
-	LONG $0x487cf162; WORD $0xf428 // vmovaps %zmm4, %zmm6
-	LONG $0x487cf162; WORD $0xec28 // vmovaps %zmm4, %zmm5
-	LONG $0x487cf162; WORD $0xd828 // vmovaps %zmm0, %zmm3
-	LONG $0xc828f8c5 // vmovaps %xmm0, %xmm1
-	WORD $0x28eb // jmp .LBB44_164
-	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB44_162:
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
-	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
-	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	// .LBB44_164:
-	LONG $0x487df262; WORD $0xc918 // vbroadcastss %xmm1, %zmm1
-	WORD $0x894d; BYTE $0xf8 // movq %r15, %r8
-	WORD $0x8949; BYTE $0xd5 // movq %rdx, %r13
-	LONG $0xd0758b48 // movq -48(%rbp), %rsi
-	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
-	WORD $0x6f7e // jle .LBB44_165
-	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_188:
-	LONG $0x487d7262; WORD $0x0618 // vbroadcastss (%rsi), %zmm8
-	LONG $0x487c5162; WORD $0x4828; BYTE $0xfd // vmovaps -192(%r8), %zmm9
-	LONG $0x487c5162; WORD $0x5028; BYTE $0xfe // vmovaps -128(%r8), %zmm10
-	LONG $0x487c5162; WORD $0x5828; BYTE $0xff // vmovaps -64(%r8), %zmm11
-	LONG $0x487c5162; WORD $0x2028 // vmovaps (%r8), %zmm12
-	LONG $0x483dd262; WORD $0xf9b8 // vfmadd231ps %zmm9, %zmm8, %zmm7
-	LONG $0x483dd262; WORD $0xf2b8 // vfmadd231ps %zmm10, %zmm8, %zmm6
-	LONG $0x483dd262; WORD $0xe3b8 // vfmadd231ps %zmm11, %zmm8, %zmm4
-	LONG $0x487d7262; WORD $0x6e18; BYTE $0x01 // vbroadcastss 4(%rsi), %zmm13
-	LONG $0x481dd262; WORD $0xe8b8 // vfmadd231ps %zmm8, %zmm12, %zmm5
-	LONG $0x4815d262; WORD $0xd1b8 // vfmadd231ps %zmm9, %zmm13, %zmm2
-	LONG $0x4815d262; WORD $0xdab8 // vfmadd231ps %zmm10, %zmm13, %zmm3
-	LONG $0x4815d262; WORD $0xc3b8 // vfmadd231ps %zmm11, %zmm13, %zmm0
-	LONG $0x4815d262; WORD $0xccb8 // vfmadd231ps %zmm12, %zmm13, %zmm1
-	LONG $0x18c68348 // addq $24, %rsi
-	WORD $0x0149; BYTE $0xc8 // addq %rcx, %r8
+	WORD $0x0149; BYTE $0xc4 // addq %rax, %r12
 	WORD $0xff49; BYTE $0xcd // decq %r13
-	WORD $0x9c75 // jne .LBB44_188
-	// .LBB44_165:
-	LONG $0x3c348d49 // leaq (%r12,%rdi), %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	LONG $0xfe1b840f; WORD $0xffff // je .LBB44_167
-	LONG $0x487cf162; WORD $0x3c29; BYTE $0x33 // vmovaps %zmm7, (%rbx,%rsi)
-	WORD $0x894d; BYTE $0xe0 // movq %r12, %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	QUAD $0x01037429487c9162 // vmovaps %zmm6, 64(%r11,%r8)
-	QUAD $0x02036429487c9162 // vmovaps %zmm4, 128(%r11,%r8)
-	LONG $0x0c348d4b // leaq (%r12,%r9), %rsi
-	LONG $0x03c68348 // addq $3, %rsi
-	LONG $0x03cc8349 // orq $3, %r12
-	LONG $0x06e4c149 // shlq $6, %r12
-	LONG $0x487c9162; WORD $0x2c29; BYTE $0x23 // vmovaps %zmm5, (%r11,%r12)
-	LONG $0x487c9162; WORD $0x1429; BYTE $0x06 // vmovaps %zmm2, (%r14,%r8)
-	QUAD $0x01065c29487c9162 // vmovaps %zmm3, 64(%r14,%r8)
-	QUAD $0x02064429487c9162 // vmovaps %zmm0, 128(%r14,%r8)
-	LONG $0xfffe90e9; BYTE $0xff // jmp .LBB44_168
+	WORD $0xd275 // jne .LBB44_168
 	// .LBB44_169:
-	LONG $0xc84d8b48 // movq -56(%rbp), %rcx
-	LONG $0x30518b48 // movq 48(%rcx), %rdx
-	LONG $0x50718b48 // movq 80(%rcx), %rsi
-	LONG $0x985d8b4c // movq -104(%rbp), %r11
-	LONG $0xdeaf0f4c // imulq %rsi, %r11
-	LONG $0x885d034c // addq -120(%rbp), %r11
-	WORD $0x8949; BYTE $0xd0 // movq %rdx, %r8
-	QUAD $0xffffff6085af0f4c // imulq -160(%rbp), %r8
-	WORD $0x8949; BYTE $0xd1 // movq %rdx, %r9
-	QUAD $0xffffff688daf0f4c // imulq -152(%rbp), %r9
-	WORD $0x894c; BYTE $0xc1 // movq %r8, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	WORD $0x0148; BYTE $0xd9 // addq %rbx, %rcx
-	LONG $0xd04d8948 // movq %rcx, -48(%rbp)
-	WORD $0x894c; BYTE $0xc9 // movq %r9, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	WORD $0x0148; BYTE $0xd9 // addq %rbx, %rcx
-	LONG $0xc04d8948 // movq %rcx, -64(%rbp)
+	WORD $0x8548; BYTE $0xff // testq %rdi, %rdi
+	LONG $0xfec9850f; WORD $0xffff // jne .LBB44_189
+	LONG $0xd06d8b4c // movq -48(%rbp), %r13
+	LONG $0xffff38e9; BYTE $0xff // jmp .LBB44_190
+	// .LBB44_142:
+	LONG $0xb07d8348; BYTE $0x04 // cmpq $4, -80(%rbp)
+	LONG $0x08cf8d0f; WORD $0x0000 // jge .LBB44_191
+	WORD $0xc031 // xorl %eax, %eax
+	// .LBB44_144:
 	WORD $0x8949; BYTE $0xc7 // movq %rax, %r15
-	LONG $0x06e7c149 // shlq $6, %r15
-	LONG $0x06e2c148 // shlq $6, %rdx
-	WORD $0x79eb // jmp .LBB44_170
-	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_176:
-	LONG $0xa0758b4c // movq -96(%rbp), %r14
-	LONG $0x4864d162; WORD $0x1c59; BYTE $0x3e // vmulps (%r14,%rdi), %zmm3, %zmm3
-	LONG $0x487cf162; WORD $0x1c29; BYTE $0x3b // vmovaps %zmm3, (%rbx,%rdi)
-	LONG $0x003c8d4a // leaq (%rax,%r8), %rdi
-	WORD $0xff48; BYTE $0xc7 // incq %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x486cd162; WORD $0x1459; BYTE $0x3e // vmulps (%r14,%rdi), %zmm2, %zmm2
-	LONG $0x487cf162; WORD $0x1429; BYTE $0x3b // vmovaps %zmm2, (%rbx,%rdi)
-	LONG $0x083c8d4a // leaq (%rax,%r9), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x487cd162; WORD $0x0459; BYTE $0x3e // vmulps (%r14,%rdi), %zmm0, %zmm0
-	LONG $0x487cf162; WORD $0x0429; BYTE $0x3b // vmovaps %zmm0, (%rbx,%rdi)
-	LONG $0x083c8d4a // leaq (%rax,%r9), %rdi
-	WORD $0xff48; BYTE $0xc7 // incq %rdi
-	WORD $0x8948; BYTE $0xf8 // movq %rdi, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x4874d162; WORD $0x0c59; BYTE $0x06 // vmulps (%r14,%rax), %zmm1, %zmm1
-	// .LBB44_177:
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x487cf162; WORD $0x0c29; BYTE $0x3b // vmovaps %zmm1, (%rbx,%rdi)
-	LONG $0x02618d4c // leaq 2(%rcx), %r12
-	LONG $0x80ef8349 // subq $-128, %r15
-	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
-	LONG $0xb8653b4c // cmpq -72(%rbp), %r12
-	LONG $0xf43b8f0f; WORD $0xffff // jg .LBB44_109
-	// .LBB44_170:
-	WORD $0x894c; BYTE $0xe1 // movq %r12, %rcx
-	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	WORD $0x2274 // je .LBB44_171
-	LONG $0x987d8b48 // movq -104(%rbp), %rdi
-	LONG $0x487dd262; WORD $0x1c18; BYTE $0x3a // vbroadcastss (%r10,%rdi), %zmm3
-	QUAD $0x013a4418487dd262 // vbroadcastss 4(%r10,%rdi), %zmm0
-	LONG $0x487cf162; WORD $0xd328 // vmovaps %zmm3, %zmm2
-	LONG $0xc828f8c5 // vmovaps %xmm0, %xmm1
-	WORD $0x13eb // jmp .LBB44_173
-	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_171:
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	// .LBB44_173:
-	LONG $0x487df262; WORD $0xc918 // vbroadcastss %xmm1, %zmm1
-	WORD $0x894d; BYTE $0xfc // movq %r15, %r12
-	WORD $0x8949; BYTE $0xf5 // movq %rsi, %r13
-	WORD $0x894c; BYTE $0xdf // movq %r11, %rdi
-	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
-	LONG $0x80758b4c // movq -128(%rbp), %r14
-	WORD $0x487e // jle .LBB44_174
-	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB44_189:
-	LONG $0x487df262; WORD $0x2718 // vbroadcastss (%rdi), %zmm4
-	LONG $0x487c9162; WORD $0x2c28; BYTE $0x26 // vmovaps (%r14,%r12), %zmm5
-	QUAD $0x01267428487c9162 // vmovaps 64(%r14,%r12), %zmm6
-	LONG $0x485df262; WORD $0xddb8 // vfmadd231ps %zmm5, %zmm4, %zmm3
-	LONG $0x484df262; WORD $0xd4b8 // vfmadd231ps %zmm4, %zmm6, %zmm2
-	LONG $0x487df262; WORD $0x6718; BYTE $0x01 // vbroadcastss 4(%rdi), %zmm4
-	LONG $0x485df262; WORD $0xc5b8 // vfmadd231ps %zmm5, %zmm4, %zmm0
-	LONG $0x485df262; WORD $0xceb8 // vfmadd231ps %zmm6, %zmm4, %zmm1
-	LONG $0x18c78348 // addq $24, %rdi
-	WORD $0x0149; BYTE $0xd4 // addq %rdx, %r12
-	WORD $0xff49; BYTE $0xcd // decq %r13
-	WORD $0xc075 // jne .LBB44_189
-	// .LBB44_174:
-	LONG $0x003c8d4a // leaq (%rax,%r8), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	LONG $0xfedf840f; WORD $0xffff // je .LBB44_176
-	LONG $0x487cf162; WORD $0x1c29; BYTE $0x3b // vmovaps %zmm3, (%rbx,%rdi)
-	LONG $0x01788d48 // leaq 1(%rax), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0xd0758b4c // movq -48(%rbp), %r14
-	LONG $0x487cd162; WORD $0x1429; BYTE $0x3e // vmovaps %zmm2, (%r14,%rdi)
-	LONG $0x083c8d4a // leaq (%rax,%r9), %rdi
-	WORD $0xff48; BYTE $0xc7 // incq %rdi
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0xc0758b4c // movq -64(%rbp), %r14
-	LONG $0x487cd162; WORD $0x0429; BYTE $0x06 // vmovaps %zmm0, (%r14,%rax)
-	LONG $0xffff00e9; BYTE $0xff // jmp .LBB44_177
-	// .LBB44_185:
-	LONG $0x08c48148; WORD $0x0001; BYTE $0x00 // addq $264, %rsp
-	BYTE $0x5b // popq %rbx
-	WORD $0x5c41 // popq %r12
-	WORD $0x5d41 // popq %r13
-	WORD $0x5e41 // popq %r14
-	WORD $0x5f41 // popq %r15
-	BYTE $0x5d // popq %rbp
-	WORD $0xf8c5; BYTE $0x77 // vzeroupper
-	BYTE $0xc3 // retq
-	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-
-	// product_times:
-	BYTE $0x55 // pushq %rbp
-	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
-	WORD $0x5741 // pushq %r15
-	WORD $0x5641 // pushq %r14
-	WORD $0x5541 // pushq %r13
-	WORD $0x5441 // pushq %r12
-	BYTE $0x53 // pushq %rbx
-	LONG $0xd0ec8148; WORD $0x0000; BYTE $0x00 // subq $208, %rsp
-	WORD $0x8949; BYTE $0xfd // movq %rdi, %r13
-	LONG $0x387f634c // movslq 56(%rdi), %r15
-	WORD $0x854d; BYTE $0xff // testq %r15, %r15
-	WORD $0x177e // jle .LBB45_1
-	LONG $0x30458b49 // movq 48(%r13), %rax
-	LONG $0xf0af0f48 // imulq %rax, %rsi
-	WORD $0x2949; BYTE $0xf7 // subq %rsi, %r15
-	WORD $0x3949; BYTE $0xc7 // cmpq %rax, %r15
-	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
-	LONG $0xf84d0f4c // cmovgeq %rax, %r15
-	WORD $0x07eb // jmp .LBB45_3
-	// .LBB45_1:
-	LONG $0x307d8b4d // movq 48(%r13), %r15
-	WORD $0x894c; BYTE $0xfa // movq %r15, %rdx
-	// .LBB45_3:
-	LONG $0x28458b49 // movq 40(%r13), %rax
-	LONG $0x607d8b49 // movq 96(%r13), %rdi
-	LONG $0xff408d4c // leaq -1(%rax), %r8
-	QUAD $0xfffffffe450c8d48 // leaq -2(,%rax,2), %rcx
-	LONG $0x490c8d48 // leaq (%rcx,%rcx,2), %rcx
-	WORD $0x8948; BYTE $0xfe // movq %rdi, %rsi
-	WORD $0x2948; BYTE $0xcf // subq %rcx, %rdi
-	LONG $0x58bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -168(%rbp)
-	LONG $0x05ff8348 // cmpq $5, %rdi
-	LONG $0xc04d0f4c // cmovgeq %rax, %r8
-	LONG $0xc045894c // movq %r8, -64(%rbp)
-	LONG $0x58458b49 // movq 88(%r13), %rax
-	LONG $0x38858948; WORD $0xffff; BYTE $0xff // movq %rax, -200(%rbp)
-	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x28548e0f; WORD $0x0000 // jle .LBB45_129
-	LONG $0x20558b4d // movq 32(%r13), %r10
-	LONG $0x187d8b49 // movq 24(%r13), %rdi
-	LONG $0x085d8b49 // movq 8(%r13), %rbx
-	LONG $0x10458b4d // movq 16(%r13), %r8
-	LONG $0xc04d8b48 // movq -64(%rbp), %rcx
-	QUAD $0x00000000cd048d48 // leaq (,%rcx,8), %rax
-	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
-	LONG $0x88458948 // movq %rax, -120(%rbp)
-	LONG $0x09048d48 // leaq (%rcx,%rcx), %rax
-	LONG $0x400c8d48 // leaq (%rax,%rax,2), %rcx
-	LONG $0x904d8948 // movq %rcx, -112(%rbp)
-	LONG $0xf2af0f48 // imulq %rdx, %rsi
-	LONG $0x400c8d48 // leaq (%rax,%rax,2), %rcx
-	WORD $0xff48; BYTE $0xc1 // incq %rcx
-	LONG $0x984d8948 // movq %rcx, -104(%rbp)
-	LONG $0x404c8d48; BYTE $0x02 // leaq 2(%rax,%rax,2), %rcx
-	LONG $0x708d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -144(%rbp)
-	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
-	LONG $0x03c08348 // addq $3, %rax
-	LONG $0x78858948; WORD $0xffff; BYTE $0xff // movq %rax, -136(%rbp)
-	LONG $0xc0888d49; WORD $0x0000; BYTE $0x00 // leaq 192(%r8), %rcx
-	LONG $0x55af0f49; BYTE $0x50 // imulq 80(%r13), %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x40958948; WORD $0xffff; BYTE $0xff // movq %rdx, -192(%rbp)
-	LONG $0xb07d8948 // movq %rdi, -80(%rbp)
-	LONG $0x14478d48 // leaq 20(%rdi), %rax
-	LONG $0x50858948; WORD $0xffff; BYTE $0xff // movq %rax, -176(%rbp)
-	WORD $0xff31 // xorl %edi, %edi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x48b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -184(%rbp)
-	WORD $0x894c; BYTE $0xc2 // movq %r8, %rdx
-	LONG $0xb87d894c // movq %r15, -72(%rbp)
-	LONG $0xc86d894c // movq %r13, -56(%rbp)
-	WORD $0x3feb // jmp .LBB45_5
-	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_128:
-	LONG $0x30bd8b48; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %rdi
-	WORD $0xff48; BYTE $0xc7 // incq %rdi
-	LONG $0x40858b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rax
-	LONG $0xa8558b48 // movq -88(%rbp), %rdx
-	WORD $0x0148; BYTE $0xc2 // addq %rax, %rdx
-	LONG $0x488d8b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rcx
-	WORD $0x0148; BYTE $0xcb // addq %rcx, %rbx
-	WORD $0x0149; BYTE $0xca // addq %rcx, %r10
-	LONG $0x688d8b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rcx
-	WORD $0x0148; BYTE $0xc1 // addq %rax, %rcx
-	LONG $0x38bd3b48; WORD $0xffff; BYTE $0xff // cmpq -200(%rbp), %rdi
-	LONG $0x277b840f; WORD $0x0000 // je .LBB45_129
-	// .LBB45_5:
-	LONG $0x30bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -208(%rbp)
-	LONG $0xa8558948 // movq %rdx, -88(%rbp)
-	LONG $0x04ff8349 // cmpq $4, %r15
-	LONG $0x688d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -152(%rbp)
-	LONG $0x0bc88d0f; WORD $0x0000 // jge .LBB45_10
-	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
-	// .LBB45_8:
-	WORD $0x894c; BYTE $0xe0 // movq %r12, %rax
-	LONG $0x02c88348 // orq $2, %rax
-	WORD $0x394c; BYTE $0xf8 // cmpq %r15, %rax
-	LONG $0x10c58e0f; WORD $0x0000 // jle .LBB45_56
-	LONG $0xc86d8b4c // movq -56(%rbp), %r13
-	// .LBB45_19:
-	WORD $0x394d; BYTE $0xfc // cmpq %r15, %r12
-	LONG $0x18cb8d0f; WORD $0x0000 // jge .LBB45_35
-	WORD $0x894c; BYTE $0xe0 // movq %r12, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0xa8450348 // addq -88(%rbp), %rax
-	LONG $0xd0458948 // movq %rax, -48(%rbp)
-	WORD $0x1ceb // jmp .LBB45_21
-	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_33:
-	WORD $0xff49; BYTE $0xc4 // incq %r12
-	LONG $0xd0458348; BYTE $0x40 // addq $64, -48(%rbp)
-	LONG $0xb87d8b4c // movq -72(%rbp), %r15
-	WORD $0x394d; BYTE $0xfc // cmpq %r15, %r12
-	LONG $0x189b840f; WORD $0x0000 // je .LBB45_34
-	// .LBB45_21:
-	LONG $0xc07d8348; BYTE $0x04 // cmpq $4, -64(%rbp)
-	LONG $0x02f08d0f; WORD $0x0000 // jge .LBB45_72
-	WORD $0x3145; BYTE $0xed // xorl %r13d, %r13d
-	// .LBB45_23:
-	WORD $0x894c; BYTE $0xef // movq %r13, %rdi
-	LONG $0x02cf8348 // orq $2, %rdi
-	LONG $0xc07d3b48 // cmpq -64(%rbp), %rdi
-	LONG $0x082c8e0f; WORD $0x0000 // jle .LBB45_78
-	WORD $0x894d; BYTE $0xe9 // movq %r13, %r9
-	// .LBB45_25:
-	LONG $0xc04d3b4c // cmpq -64(%rbp), %r9
-	LONG $0xc86d8b4c // movq -56(%rbp), %r13
-	WORD $0xbf7d // jge .LBB45_33
-	LONG $0x304d8b49 // movq 48(%r13), %rcx
-	LONG $0x50558b49 // movq 80(%r13), %rdx
-	QUAD $0x00000000d5048d48 // leaq (,%rdx,8), %rax
-	LONG $0x40348d48 // leaq (%rax,%rax,2), %rsi
-	WORD $0x894c; BYTE $0xe0 // movq %r12, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0xa8450348 // addq -88(%rbp), %rax
-	LONG $0xa0458948 // movq %rax, -96(%rbp)
-	WORD $0x8948; BYTE $0xd0 // movq %rdx, %rax
-	LONG $0xfce08348 // andq $-4, %rax
-	LONG $0x80458948 // movq %rax, -128(%rbp)
-	LONG $0x0000dee9; BYTE $0x00 // jmp .LBB45_27
-	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB45_32:
-	LONG $0x09048d4b // leaq (%r9,%r9), %rax
-	LONG $0x403c8d48 // leaq (%rax,%rax,2), %rdi
-	LONG $0xf9af0f48 // imulq %rcx, %rdi
-	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x4854d162; WORD $0x2c59; BYTE $0x3a // vmulps (%r10,%rdi), %zmm5, %zmm5
-	LONG $0x487cf162; WORD $0x2c29; BYTE $0x3b // vmovaps %zmm5, (%rbx,%rdi)
-	LONG $0x403c8d48 // leaq (%rax,%rax,2), %rdi
-	WORD $0xff48; BYTE $0xc7 // incq %rdi
-	LONG $0xf9af0f48 // imulq %rcx, %rdi
-	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x485cd162; WORD $0x2459; BYTE $0x3a // vmulps (%r10,%rdi), %zmm4, %zmm4
-	LONG $0x487cf162; WORD $0x2429; BYTE $0x3b // vmovaps %zmm4, (%rbx,%rdi)
-	LONG $0x403c8d48 // leaq (%rax,%rax,2), %rdi
-	LONG $0x02c78348 // addq $2, %rdi
-	LONG $0xf9af0f48 // imulq %rcx, %rdi
-	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x4864d162; WORD $0x1c59; BYTE $0x3a // vmulps (%r10,%rdi), %zmm3, %zmm3
-	LONG $0x487cf162; WORD $0x1c29; BYTE $0x3b // vmovaps %zmm3, (%rbx,%rdi)
-	LONG $0x403c8d48 // leaq (%rax,%rax,2), %rdi
-	LONG $0x03c78348 // addq $3, %rdi
-	LONG $0xf9af0f48 // imulq %rcx, %rdi
-	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x486cd162; WORD $0x1459; BYTE $0x3a // vmulps (%r10,%rdi), %zmm2, %zmm2
-	LONG $0x487cf162; WORD $0x1429; BYTE $0x3b // vmovaps %zmm2, (%rbx,%rdi)
-	LONG $0x403c8d48 // leaq (%rax,%rax,2), %rdi
-	LONG $0x04c78348 // addq $4, %rdi
-	LONG $0xf9af0f48 // imulq %rcx, %rdi
-	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x4874d162; WORD $0x0c59; BYTE $0x3a // vmulps (%r10,%rdi), %zmm1, %zmm1
-	LONG $0x487cf162; WORD $0x0c29; BYTE $0x3b // vmovaps %zmm1, (%rbx,%rdi)
-	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
-	LONG $0x05c08348 // addq $5, %rax
-	LONG $0xc1af0f48 // imulq %rcx, %rax
-	WORD $0x014c; BYTE $0xe0 // addq %r12, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487cd162; WORD $0x0459; BYTE $0x02 // vmulps (%r10,%rax), %zmm0, %zmm0
-	LONG $0x487cf162; WORD $0x0429; BYTE $0x03 // vmovaps %zmm0, (%rbx,%rax)
-	WORD $0xff49; BYTE $0xc1 // incq %r9
-	LONG $0xc04d3b4c // cmpq -64(%rbp), %r9
-	LONG $0xfeae840f; WORD $0xffff // je .LBB45_33
-	// .LBB45_27:
-	WORD $0x894c; BYTE $0xcf // movq %r9, %rdi
-	LONG $0xfeaf0f48 // imulq %rsi, %rdi
-	LONG $0xb07d0348 // addq -80(%rbp), %rdi
-	LONG $0x04fa8348 // cmpq $4, %rdx
-	WORD $0x2d7d // jge .LBB45_84
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0xa07d8b4c // movq -96(%rbp), %r15
-	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
-	LONG $0x000135e9; BYTE $0x00 // jmp .LBB45_29
-	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_84:
-	LONG $0x305d8b4d // movq 48(%r13), %r11
-	WORD $0x894d; BYTE $0xdd // movq %r11, %r13
-	LONG $0x08e5c149 // shlq $8, %r13
-	WORD $0x894d; BYTE $0xde // movq %r11, %r14
-	LONG $0x06e6c149 // shlq $6, %r14
-	LONG $0x76048d4f // leaq (%r14,%r14,2), %r8
-	LONG $0x07e3c149 // shlq $7, %r11
-	LONG $0x000004b8; BYTE $0x00 // movl $4, %eax
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	LONG $0xd07d8b4c // movq -48(%rbp), %r15
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_85:
-	LONG $0x487cd162; WORD $0x3728 // vmovaps (%r15), %zmm6
-	LONG $0x584df262; WORD $0x2fb8 // vfmadd231ps (%rdi){1to16}, %zmm6, %zmm5
-	LONG $0x584df262; WORD $0x67b8; BYTE $0x01 // vfmadd231ps 4(%rdi){1to16}, %zmm6, %zmm4
-	LONG $0x584df262; WORD $0x5fb8; BYTE $0x02 // vfmadd231ps 8(%rdi){1to16}, %zmm6, %zmm3
-	LONG $0x584df262; WORD $0x57b8; BYTE $0x03 // vfmadd231ps 12(%rdi){1to16}, %zmm6, %zmm2
-	LONG $0x584df262; WORD $0x4fb8; BYTE $0x04 // vfmadd231ps 16(%rdi){1to16}, %zmm6, %zmm1
-	LONG $0x584df262; WORD $0x47b8; BYTE $0x05 // vfmadd231ps 20(%rdi){1to16}, %zmm6, %zmm0
-	LONG $0x487c9162; WORD $0x3428; BYTE $0x37 // vmovaps (%r15,%r14), %zmm6
-	LONG $0x584df262; WORD $0x6fb8; BYTE $0x06 // vfmadd231ps 24(%rdi){1to16}, %zmm6, %zmm5
-	LONG $0x584df262; WORD $0x67b8; BYTE $0x07 // vfmadd231ps 28(%rdi){1to16}, %zmm6, %zmm4
-	LONG $0x584df262; WORD $0x5fb8; BYTE $0x08 // vfmadd231ps 32(%rdi){1to16}, %zmm6, %zmm3
-	LONG $0x584df262; WORD $0x57b8; BYTE $0x09 // vfmadd231ps 36(%rdi){1to16}, %zmm6, %zmm2
-	LONG $0x584df262; WORD $0x4fb8; BYTE $0x0a // vfmadd231ps 40(%rdi){1to16}, %zmm6, %zmm1
-	LONG $0x584df262; WORD $0x47b8; BYTE $0x0b // vfmadd231ps 44(%rdi){1to16}, %zmm6, %zmm0
-	LONG $0x008f180f; WORD $0x0008; BYTE $0x00 // prefetcht0 2048(%rdi)
-	LONG $0x487c9162; WORD $0x3428; BYTE $0x1f // vmovaps (%r15,%r11), %zmm6
-	LONG $0x584df262; WORD $0x6fb8; BYTE $0x0c // vfmadd231ps 48(%rdi){1to16}, %zmm6, %zmm5
-	LONG $0x584df262; WORD $0x67b8; BYTE $0x0d // vfmadd231ps 52(%rdi){1to16}, %zmm6, %zmm4
-	LONG $0x584df262; WORD $0x5fb8; BYTE $0x0e // vfmadd231ps 56(%rdi){1to16}, %zmm6, %zmm3
-	LONG $0x584df262; WORD $0x57b8; BYTE $0x0f // vfmadd231ps 60(%rdi){1to16}, %zmm6, %zmm2
-	LONG $0x584df262; WORD $0x4fb8; BYTE $0x10 // vfmadd231ps 64(%rdi){1to16}, %zmm6, %zmm1
-	LONG $0x408f180f; WORD $0x0008; BYTE $0x00 // prefetcht0 2112(%rdi)
-	LONG $0x584df262; WORD $0x47b8; BYTE $0x11 // vfmadd231ps 68(%rdi){1to16}, %zmm6, %zmm0
-	LONG $0x487c9162; WORD $0x3428; BYTE $0x07 // vmovaps (%r15,%r8), %zmm6
-	LONG $0x584df262; WORD $0x6fb8; BYTE $0x12 // vfmadd231ps 72(%rdi){1to16}, %zmm6, %zmm5
-	LONG $0x584df262; WORD $0x67b8; BYTE $0x13 // vfmadd231ps 76(%rdi){1to16}, %zmm6, %zmm4
-	LONG $0x584df262; WORD $0x5fb8; BYTE $0x14 // vfmadd231ps 80(%rdi){1to16}, %zmm6, %zmm3
-	LONG $0x584df262; WORD $0x57b8; BYTE $0x15 // vfmadd231ps 84(%rdi){1to16}, %zmm6, %zmm2
-	LONG $0x584df262; WORD $0x4fb8; BYTE $0x16 // vfmadd231ps 88(%rdi){1to16}, %zmm6, %zmm1
-	LONG $0x584df262; WORD $0x47b8; BYTE $0x17 // vfmadd231ps 92(%rdi){1to16}, %zmm6, %zmm0
-	LONG $0x60c78348 // addq $96, %rdi
-	LONG $0x04c08348 // addq $4, %rax
-	WORD $0x014d; BYTE $0xef // addq %r13, %r15
-	WORD $0x3948; BYTE $0xd0 // cmpq %rdx, %rax
-	LONG $0xff1c8e0f; WORD $0xffff // jle .LBB45_85
-	LONG $0x80458b4c // movq -128(%rbp), %r8
-	LONG $0xc86d8b4c // movq -56(%rbp), %r13
-	// .LBB45_29:
-	WORD $0x8948; BYTE $0xd0 // movq %rdx, %rax
-	WORD $0x294c; BYTE $0xc0 // subq %r8, %rax
-	LONG $0xfdb88e0f; WORD $0xffff // jle .LBB45_32
-	LONG $0x30458b4d // movq 48(%r13), %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	// .LBB45_31:
-	LONG $0x487cd162; WORD $0x3728 // vmovaps (%r15), %zmm6
-	LONG $0x584df262; WORD $0x2fb8 // vfmadd231ps (%rdi){1to16}, %zmm6, %zmm5
-	LONG $0x584df262; WORD $0x67b8; BYTE $0x01 // vfmadd231ps 4(%rdi){1to16}, %zmm6, %zmm4
-	LONG $0x584df262; WORD $0x5fb8; BYTE $0x02 // vfmadd231ps 8(%rdi){1to16}, %zmm6, %zmm3
-	LONG $0x584df262; WORD $0x57b8; BYTE $0x03 // vfmadd231ps 12(%rdi){1to16}, %zmm6, %zmm2
-	LONG $0x584df262; WORD $0x4fb8; BYTE $0x04 // vfmadd231ps 16(%rdi){1to16}, %zmm6, %zmm1
-	LONG $0x584df262; WORD $0x47b8; BYTE $0x05 // vfmadd231ps 20(%rdi){1to16}, %zmm6, %zmm0
-	LONG $0x18c78348 // addq $24, %rdi
-	WORD $0x014d; BYTE $0xc7 // addq %r8, %r15
-	WORD $0xff48; BYTE $0xc8 // decq %rax
-	WORD $0xc575 // jne .LBB45_31
-	LONG $0xfffd70e9; BYTE $0xff // jmp .LBB45_32
-	// .LBB45_72:
-	LONG $0x304d8b4d // movq 48(%r13), %r9
-	LONG $0x50458b49 // movq 80(%r13), %rax
-	QUAD $0x00000000c50c8d48 // leaq (,%rax,8), %rcx
-	LONG $0x493c8d4c // leaq (%rcx,%rcx,2), %r15
-	LONG $0x000004b9; BYTE $0x00 // movl $4, %ecx
-	WORD $0xd231 // xorl %edx, %edx
-	LONG $0x00039fe9; BYTE $0x00 // jmp .LBB45_73
-	// .LBB45_74:
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
-	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
-	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
-	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
-	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
-	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
-	LONG $0x571841c4; BYTE $0xe4 // vxorps %xmm12, %xmm12, %xmm12
-	LONG $0x571041c4; BYTE $0xed // vxorps %xmm13, %xmm13, %xmm13
-	LONG $0x570841c4; BYTE $0xf6 // vxorps %xmm14, %xmm14, %xmm14
-	LONG $0x570041c4; BYTE $0xff // vxorps %xmm15, %xmm15, %xmm15
-	LONG $0x007ca162; WORD $0xc057 // vxorps %xmm16, %xmm16, %xmm16
-	LONG $0x0074a162; WORD $0xc957 // vxorps %xmm17, %xmm17, %xmm17
-	LONG $0x006ca162; WORD $0xd257 // vxorps %xmm18, %xmm18, %xmm18
-	LONG $0x0064a162; WORD $0xdb57 // vxorps %xmm19, %xmm19, %xmm19
-	LONG $0x005ca162; WORD $0xe457 // vxorps %xmm20, %xmm20, %xmm20
-	LONG $0x0054a162; WORD $0xed57 // vxorps %xmm21, %xmm21, %xmm21
-	LONG $0x004ca162; WORD $0xf657 // vxorps %xmm22, %xmm22, %xmm22
-	LONG $0x0044a162; WORD $0xff57 // vxorps %xmm23, %xmm23, %xmm23
-	// .LBB45_75:
-	WORD $0x0148; BYTE $0xd2 // addq %rdx, %rdx
-	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
-	LONG $0xc9af0f49 // imulq %r9, %rcx
-	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x4044c162; WORD $0x3c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm23, %zmm23
-	LONG $0x487ce162; WORD $0x3c29; BYTE $0x0b // vmovaps %zmm23, (%rbx,%rcx)
-	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
-	WORD $0xff48; BYTE $0xc1 // incq %rcx
-	LONG $0xc9af0f49 // imulq %r9, %rcx
-	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x404cc162; WORD $0x3459; BYTE $0x0a // vmulps (%r10,%rcx), %zmm22, %zmm22
-	LONG $0x487ce162; WORD $0x3429; BYTE $0x0b // vmovaps %zmm22, (%rbx,%rcx)
-	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
-	LONG $0x02c18348 // addq $2, %rcx
-	LONG $0xc9af0f49 // imulq %r9, %rcx
-	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x4054c162; WORD $0x2c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm21, %zmm21
-	LONG $0x487ce162; WORD $0x2c29; BYTE $0x0b // vmovaps %zmm21, (%rbx,%rcx)
-	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
-	LONG $0x03c18348 // addq $3, %rcx
-	LONG $0xc9af0f49 // imulq %r9, %rcx
-	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x405cc162; WORD $0x2459; BYTE $0x0a // vmulps (%r10,%rcx), %zmm20, %zmm20
-	LONG $0x487ce162; WORD $0x2429; BYTE $0x0b // vmovaps %zmm20, (%rbx,%rcx)
-	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
-	LONG $0x04c18348 // addq $4, %rcx
-	LONG $0xc9af0f49 // imulq %r9, %rcx
-	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x4064c162; WORD $0x1c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm19, %zmm19
-	LONG $0x487ce162; WORD $0x1c29; BYTE $0x0b // vmovaps %zmm19, (%rbx,%rcx)
-	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
-	LONG $0x05c18348 // addq $5, %rcx
-	LONG $0xc9af0f49 // imulq %r9, %rcx
-	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x406cc162; WORD $0x1459; BYTE $0x0a // vmulps (%r10,%rcx), %zmm18, %zmm18
-	LONG $0x487ce162; WORD $0x1429; BYTE $0x0b // vmovaps %zmm18, (%rbx,%rcx)
-	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
-	LONG $0x06c18348 // addq $6, %rcx
-	LONG $0xc9af0f49 // imulq %r9, %rcx
-	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x4074c162; WORD $0x0c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm17, %zmm17
-	LONG $0x487ce162; WORD $0x0c29; BYTE $0x0b // vmovaps %zmm17, (%rbx,%rcx)
-	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
-	LONG $0x07c18348 // addq $7, %rcx
-	LONG $0xc9af0f49 // imulq %r9, %rcx
-	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x407cc162; WORD $0x0459; BYTE $0x0a // vmulps (%r10,%rcx), %zmm16, %zmm16
-	LONG $0x487ce162; WORD $0x0429; BYTE $0x0b // vmovaps %zmm16, (%rbx,%rcx)
-	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
-	LONG $0x08c18348 // addq $8, %rcx
-	LONG $0xc9af0f49 // imulq %r9, %rcx
-	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x48045162; WORD $0x3c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm15, %zmm15
-	LONG $0x487c7162; WORD $0x3c29; BYTE $0x0b // vmovaps %zmm15, (%rbx,%rcx)
-	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
-	LONG $0x09c18348 // addq $9, %rcx
-	LONG $0xc9af0f49 // imulq %r9, %rcx
-	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x480c5162; WORD $0x3459; BYTE $0x0a // vmulps (%r10,%rcx), %zmm14, %zmm14
-	LONG $0x487c7162; WORD $0x3429; BYTE $0x0b // vmovaps %zmm14, (%rbx,%rcx)
-	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
-	LONG $0x0ac18348 // addq $10, %rcx
-	LONG $0xc9af0f49 // imulq %r9, %rcx
-	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x48145162; WORD $0x2c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm13, %zmm13
-	LONG $0x487c7162; WORD $0x2c29; BYTE $0x0b // vmovaps %zmm13, (%rbx,%rcx)
-	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
-	LONG $0x0bc18348 // addq $11, %rcx
-	LONG $0xc9af0f49 // imulq %r9, %rcx
-	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x481c5162; WORD $0x2459; BYTE $0x0a // vmulps (%r10,%rcx), %zmm12, %zmm12
-	LONG $0x487c7162; WORD $0x2429; BYTE $0x0b // vmovaps %zmm12, (%rbx,%rcx)
-	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
-	LONG $0x0cc18348 // addq $12, %rcx
-	LONG $0xc9af0f49 // imulq %r9, %rcx
-	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x48245162; WORD $0x1c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm11, %zmm11
-	LONG $0x487c7162; WORD $0x1c29; BYTE $0x0b // vmovaps %zmm11, (%rbx,%rcx)
-	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
-	LONG $0x0dc18348 // addq $13, %rcx
-	LONG $0xc9af0f49 // imulq %r9, %rcx
-	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x482c5162; WORD $0x1459; BYTE $0x0a // vmulps (%r10,%rcx), %zmm10, %zmm10
-	LONG $0x487c7162; WORD $0x1429; BYTE $0x0b // vmovaps %zmm10, (%rbx,%rcx)
-	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
-	LONG $0x0ec18348 // addq $14, %rcx
-	LONG $0xc9af0f49 // imulq %r9, %rcx
-	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x48345162; WORD $0x0c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm9, %zmm9
-	LONG $0x487c7162; WORD $0x0c29; BYTE $0x0b // vmovaps %zmm9, (%rbx,%rcx)
-	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
-	LONG $0x0fc18348 // addq $15, %rcx
-	LONG $0xc9af0f49 // imulq %r9, %rcx
-	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x483c5162; WORD $0x0459; BYTE $0x0a // vmulps (%r10,%rcx), %zmm8, %zmm8
-	LONG $0x487c7162; WORD $0x0429; BYTE $0x0b // vmovaps %zmm8, (%rbx,%rcx)
-	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
-	LONG $0x10c18348 // addq $16, %rcx
-	LONG $0xc9af0f49 // imulq %r9, %rcx
-	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x4844d162; WORD $0x3c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm7, %zmm7
-	LONG $0x487cf162; WORD $0x3c29; BYTE $0x0b // vmovaps %zmm7, (%rbx,%rcx)
-	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
-	LONG $0x11c18348 // addq $17, %rcx
-	LONG $0xc9af0f49 // imulq %r9, %rcx
-	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x484cd162; WORD $0x3459; BYTE $0x0a // vmulps (%r10,%rcx), %zmm6, %zmm6
-	LONG $0x487cf162; WORD $0x3429; BYTE $0x0b // vmovaps %zmm6, (%rbx,%rcx)
-	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
-	LONG $0x12c18348 // addq $18, %rcx
-	LONG $0xc9af0f49 // imulq %r9, %rcx
-	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x4854d162; WORD $0x2c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm5, %zmm5
-	LONG $0x487cf162; WORD $0x2c29; BYTE $0x0b // vmovaps %zmm5, (%rbx,%rcx)
-	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
-	LONG $0x13c18348 // addq $19, %rcx
-	LONG $0xc9af0f49 // imulq %r9, %rcx
-	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x485cd162; WORD $0x2459; BYTE $0x0a // vmulps (%r10,%rcx), %zmm4, %zmm4
-	LONG $0x487cf162; WORD $0x2429; BYTE $0x0b // vmovaps %zmm4, (%rbx,%rcx)
-	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
-	LONG $0x14c18348 // addq $20, %rcx
-	LONG $0xc9af0f49 // imulq %r9, %rcx
-	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x4864d162; WORD $0x1c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm3, %zmm3
-	LONG $0x487cf162; WORD $0x1c29; BYTE $0x0b // vmovaps %zmm3, (%rbx,%rcx)
-	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
-	LONG $0x15c18348 // addq $21, %rcx
-	LONG $0xc9af0f49 // imulq %r9, %rcx
-	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x486cd162; WORD $0x1459; BYTE $0x0a // vmulps (%r10,%rcx), %zmm2, %zmm2
-	LONG $0x487cf162; WORD $0x1429; BYTE $0x0b // vmovaps %zmm2, (%rbx,%rcx)
-	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
-	LONG $0x16c18348 // addq $22, %rcx
-	LONG $0xc9af0f49 // imulq %r9, %rcx
-	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x4874d162; WORD $0x0c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm1, %zmm1
-	LONG $0x487cf162; WORD $0x0c29; BYTE $0x0b // vmovaps %zmm1, (%rbx,%rcx)
-	LONG $0x520c8d48 // leaq (%rdx,%rdx,2), %rcx
-	LONG $0x17c18348 // addq $23, %rcx
-	LONG $0xc9af0f49 // imulq %r9, %rcx
-	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487cd162; WORD $0x0459; BYTE $0x0a // vmulps (%r10,%rcx), %zmm0, %zmm0
-	LONG $0x487cf162; WORD $0x0429; BYTE $0x0b // vmovaps %zmm0, (%rbx,%rcx)
-	LONG $0x044d8d49 // leaq 4(%r13), %rcx
-	WORD $0x894c; BYTE $0xea // movq %r13, %rdx
-	LONG $0xc04d3b48 // cmpq -64(%rbp), %rcx
-	LONG $0xf9548f0f; WORD $0xffff // jg .LBB45_23
-	// .LBB45_73:
-	WORD $0x8949; BYTE $0xcd // movq %rcx, %r13
-	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0xfc558e0f; WORD $0xffff // jle .LBB45_74
-	WORD $0x8948; BYTE $0xd1 // movq %rdx, %rcx
-	LONG $0xcfaf0f49 // imulq %r15, %rcx
-	LONG $0xb04d0348 // addq -80(%rbp), %rcx
-	LONG $0xc8758b48 // movq -56(%rbp), %rsi
-	LONG $0x30768b48 // movq 48(%rsi), %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
-	WORD $0x8949; BYTE $0xc3 // movq %rax, %r11
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
-	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
-	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
-	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
-	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
-	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
-	LONG $0x571841c4; BYTE $0xe4 // vxorps %xmm12, %xmm12, %xmm12
-	LONG $0x571041c4; BYTE $0xed // vxorps %xmm13, %xmm13, %xmm13
-	LONG $0x570841c4; BYTE $0xf6 // vxorps %xmm14, %xmm14, %xmm14
-	LONG $0x570041c4; BYTE $0xff // vxorps %xmm15, %xmm15, %xmm15
-	LONG $0x007ca162; WORD $0xc057 // vxorps %xmm16, %xmm16, %xmm16
-	LONG $0x0074a162; WORD $0xc957 // vxorps %xmm17, %xmm17, %xmm17
-	LONG $0x006ca162; WORD $0xd257 // vxorps %xmm18, %xmm18, %xmm18
-	LONG $0x0064a162; WORD $0xdb57 // vxorps %xmm19, %xmm19, %xmm19
-	LONG $0x005ca162; WORD $0xe457 // vxorps %xmm20, %xmm20, %xmm20
-	LONG $0x0054a162; WORD $0xed57 // vxorps %xmm21, %xmm21, %xmm21
-	LONG $0x004ca162; WORD $0xf657 // vxorps %xmm22, %xmm22, %xmm22
-	LONG $0x0044a162; WORD $0xff57 // vxorps %xmm23, %xmm23, %xmm23
-	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_77:
-	LONG $0x487c6162; WORD $0x0728 // vmovaps (%rdi), %zmm24
-	LONG $0x503de262; WORD $0x39b8 // vfmadd231ps (%rcx){1to16}, %zmm24, %zmm23
-	LONG $0x503de262; WORD $0x71b8; BYTE $0x01 // vfmadd231ps 4(%rcx){1to16}, %zmm24, %zmm22
-	LONG $0x503de262; WORD $0x69b8; BYTE $0x02 // vfmadd231ps 8(%rcx){1to16}, %zmm24, %zmm21
-	LONG $0x503de262; WORD $0x61b8; BYTE $0x03 // vfmadd231ps 12(%rcx){1to16}, %zmm24, %zmm20
-	LONG $0x503de262; WORD $0x59b8; BYTE $0x04 // vfmadd231ps 16(%rcx){1to16}, %zmm24, %zmm19
-	LONG $0x503de262; WORD $0x51b8; BYTE $0x05 // vfmadd231ps 20(%rcx){1to16}, %zmm24, %zmm18
-	LONG $0x503da262; WORD $0x0cb8; BYTE $0x39 // vfmadd231ps (%rcx,%r15){1to16}, %zmm24, %zmm17
-	QUAD $0x013944b8503da262 // vfmadd231ps 4(%rcx,%r15){1to16}, %zmm24, %zmm16
-	QUAD $0x02397cb8503d3262 // vfmadd231ps 8(%rcx,%r15){1to16}, %zmm24, %zmm15
-	QUAD $0x033974b8503d3262 // vfmadd231ps 12(%rcx,%r15){1to16}, %zmm24, %zmm14
-	QUAD $0x04396cb8503d3262 // vfmadd231ps 16(%rcx,%r15){1to16}, %zmm24, %zmm13
-	LONG $0x39048d4e // leaq (%rcx,%r15), %r8
-	QUAD $0x053964b8503d3262 // vfmadd231ps 20(%rcx,%r15){1to16}, %zmm24, %zmm12
-	LONG $0x38348d4f // leaq (%r8,%r15), %r14
-	LONG $0x503d1262; WORD $0x1cb8; BYTE $0x07 // vfmadd231ps (%r15,%r8){1to16}, %zmm24, %zmm11
-	QUAD $0x010754b8503d1262 // vfmadd231ps 4(%r15,%r8){1to16}, %zmm24, %zmm10
-	QUAD $0x02074cb8503d1262 // vfmadd231ps 8(%r15,%r8){1to16}, %zmm24, %zmm9
-	QUAD $0x030744b8503d1262 // vfmadd231ps 12(%r15,%r8){1to16}, %zmm24, %zmm8
-	QUAD $0x04077cb8503d9262 // vfmadd231ps 16(%r15,%r8){1to16}, %zmm24, %zmm7
-	QUAD $0x050774b8503d9262 // vfmadd231ps 20(%r15,%r8){1to16}, %zmm24, %zmm6
-	LONG $0x503d9262; WORD $0x2cb8; BYTE $0x37 // vfmadd231ps (%r15,%r14){1to16}, %zmm24, %zmm5
-	QUAD $0x013764b8503d9262 // vfmadd231ps 4(%r15,%r14){1to16}, %zmm24, %zmm4
-	QUAD $0x02375cb8503d9262 // vfmadd231ps 8(%r15,%r14){1to16}, %zmm24, %zmm3
-	QUAD $0x033754b8503d9262 // vfmadd231ps 12(%r15,%r14){1to16}, %zmm24, %zmm2
-	QUAD $0x04374cb8503d9262 // vfmadd231ps 16(%r15,%r14){1to16}, %zmm24, %zmm1
-	QUAD $0x053744b8503d9262 // vfmadd231ps 20(%r15,%r14){1to16}, %zmm24, %zmm0
-	LONG $0x18c18348 // addq $24, %rcx
-	WORD $0x0148; BYTE $0xf7 // addq %rsi, %rdi
-	WORD $0xff49; BYTE $0xcb // decq %r11
-	LONG $0xff2c850f; WORD $0xffff // jne .LBB45_77
-	LONG $0xfffb4fe9; BYTE $0xff // jmp .LBB45_75
-	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_78:
-	LONG $0xc8458b48 // movq -56(%rbp), %rax
-	LONG $0x30488b48 // movq 48(%rax), %rcx
-	LONG $0x50508b48 // movq 80(%rax), %rdx
-	QUAD $0x00000000ed048d4e // leaq (,%r13,8), %r8
-	LONG $0x40348d4b // leaq (%r8,%r8,2), %rsi
-	LONG $0xf2af0f48 // imulq %rdx, %rsi
-	LONG $0x508d8b4c; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %r9
-	WORD $0x014c; BYTE $0xce // addq %r9, %rsi
-	WORD $0x8948; BYTE $0xd0 // movq %rdx, %rax
-	LONG $0x04e0c148 // shlq $4, %rax
-	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
-	LONG $0x40348d4f // leaq (%r8,%r8,2), %r14
-	LONG $0x18c68349 // addq $24, %r14
-	LONG $0xf2af0f4c // imulq %rdx, %r14
-	WORD $0x014d; BYTE $0xce // addq %r9, %r14
-	LONG $0x000209e9; BYTE $0x00 // jmp .LBB45_79
-	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_80:
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
-	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
-	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
-	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
-	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
-	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
-	// .LBB45_81:
-	WORD $0x014d; BYTE $0xed // addq %r13, %r13
-	QUAD $0x000000006d3c8d4a // leaq (,%r13,2), %rdi
-	WORD $0x014c; BYTE $0xef // addq %r13, %rdi
-	LONG $0xf9af0f48 // imulq %rcx, %rdi
-	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x48245162; WORD $0x1c59; BYTE $0x3a // vmulps (%r10,%rdi), %zmm11, %zmm11
-	LONG $0x487c7162; WORD $0x1c29; BYTE $0x3b // vmovaps %zmm11, (%rbx,%rdi)
-	QUAD $0x000000016d3c8d4a // leaq 1(,%r13,2), %rdi
-	WORD $0x014c; BYTE $0xef // addq %r13, %rdi
-	LONG $0xf9af0f48 // imulq %rcx, %rdi
-	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x482c5162; WORD $0x1459; BYTE $0x3a // vmulps (%r10,%rdi), %zmm10, %zmm10
-	LONG $0x487c7162; WORD $0x1429; BYTE $0x3b // vmovaps %zmm10, (%rbx,%rdi)
-	QUAD $0x000000026d3c8d4a // leaq 2(,%r13,2), %rdi
-	WORD $0x014c; BYTE $0xef // addq %r13, %rdi
-	LONG $0xf9af0f48 // imulq %rcx, %rdi
-	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x48345162; WORD $0x0c59; BYTE $0x3a // vmulps (%r10,%rdi), %zmm9, %zmm9
-	LONG $0x487c7162; WORD $0x0c29; BYTE $0x3b // vmovaps %zmm9, (%rbx,%rdi)
-	QUAD $0x000000036d3c8d4a // leaq 3(,%r13,2), %rdi
-	WORD $0x014c; BYTE $0xef // addq %r13, %rdi
-	LONG $0xf9af0f48 // imulq %rcx, %rdi
-	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x483c5162; WORD $0x0459; BYTE $0x3a // vmulps (%r10,%rdi), %zmm8, %zmm8
-	LONG $0x487c7162; WORD $0x0429; BYTE $0x3b // vmovaps %zmm8, (%rbx,%rdi)
-	QUAD $0x000000046d3c8d4a // leaq 4(,%r13,2), %rdi
-	WORD $0x014c; BYTE $0xef // addq %r13, %rdi
-	LONG $0xf9af0f48 // imulq %rcx, %rdi
-	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x4844d162; WORD $0x3c59; BYTE $0x3a // vmulps (%r10,%rdi), %zmm7, %zmm7
-	LONG $0x487cf162; WORD $0x3c29; BYTE $0x3b // vmovaps %zmm7, (%rbx,%rdi)
-	QUAD $0x000000056d3c8d4a // leaq 5(,%r13,2), %rdi
-	WORD $0x014c; BYTE $0xef // addq %r13, %rdi
-	LONG $0xf9af0f48 // imulq %rcx, %rdi
-	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x484cd162; WORD $0x3459; BYTE $0x3a // vmulps (%r10,%rdi), %zmm6, %zmm6
-	LONG $0x487cf162; WORD $0x3429; BYTE $0x3b // vmovaps %zmm6, (%rbx,%rdi)
-	QUAD $0x000000066d3c8d4a // leaq 6(,%r13,2), %rdi
-	WORD $0x014c; BYTE $0xef // addq %r13, %rdi
-	LONG $0xf9af0f48 // imulq %rcx, %rdi
-	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x4854d162; WORD $0x2c59; BYTE $0x3a // vmulps (%r10,%rdi), %zmm5, %zmm5
-	LONG $0x487cf162; WORD $0x2c29; BYTE $0x3b // vmovaps %zmm5, (%rbx,%rdi)
-	QUAD $0x000000076d3c8d4a // leaq 7(,%r13,2), %rdi
-	WORD $0x014c; BYTE $0xef // addq %r13, %rdi
-	LONG $0xf9af0f48 // imulq %rcx, %rdi
-	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x485cd162; WORD $0x2459; BYTE $0x3a // vmulps (%r10,%rdi), %zmm4, %zmm4
-	LONG $0x487cf162; WORD $0x2429; BYTE $0x3b // vmovaps %zmm4, (%rbx,%rdi)
-	QUAD $0x000000086d3c8d4a // leaq 8(,%r13,2), %rdi
-	WORD $0x014c; BYTE $0xef // addq %r13, %rdi
-	LONG $0xf9af0f48 // imulq %rcx, %rdi
-	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x4864d162; WORD $0x1c59; BYTE $0x3a // vmulps (%r10,%rdi), %zmm3, %zmm3
-	LONG $0x487cf162; WORD $0x1c29; BYTE $0x3b // vmovaps %zmm3, (%rbx,%rdi)
-	QUAD $0x000000096d3c8d4a // leaq 9(,%r13,2), %rdi
-	WORD $0x014c; BYTE $0xef // addq %r13, %rdi
-	LONG $0xf9af0f48 // imulq %rcx, %rdi
-	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x486cd162; WORD $0x1459; BYTE $0x3a // vmulps (%r10,%rdi), %zmm2, %zmm2
-	LONG $0x487cf162; WORD $0x1429; BYTE $0x3b // vmovaps %zmm2, (%rbx,%rdi)
-	QUAD $0x0000000a6d3c8d4a // leaq 10(,%r13,2), %rdi
-	WORD $0x014c; BYTE $0xef // addq %r13, %rdi
-	LONG $0xf9af0f48 // imulq %rcx, %rdi
-	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x4874d162; WORD $0x0c59; BYTE $0x3a // vmulps (%r10,%rdi), %zmm1, %zmm1
-	LONG $0x487cf162; WORD $0x0c29; BYTE $0x3b // vmovaps %zmm1, (%rbx,%rdi)
-	QUAD $0x0000000b6d3c8d4a // leaq 11(,%r13,2), %rdi
-	WORD $0x014c; BYTE $0xef // addq %r13, %rdi
-	LONG $0xf9af0f48 // imulq %rcx, %rdi
-	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x487cd162; WORD $0x0459; BYTE $0x3a // vmulps (%r10,%rdi), %zmm0, %zmm0
-	LONG $0x487cf162; WORD $0x0429; BYTE $0x3b // vmovaps %zmm0, (%rbx,%rdi)
-	LONG $0x02798d49 // leaq 2(%r9), %rdi
-	WORD $0x0148; BYTE $0xc6 // addq %rax, %rsi
-	WORD $0x0149; BYTE $0xc6 // addq %rax, %r14
-	WORD $0x894d; BYTE $0xcd // movq %r9, %r13
-	LONG $0xc07d3b48 // cmpq -64(%rbp), %rdi
-	LONG $0xf5898f0f; WORD $0xffff // jg .LBB45_25
-	// .LBB45_79:
-	WORD $0x8949; BYTE $0xf9 // movq %rdi, %r9
-	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
-	LONG $0xfdf68e0f; WORD $0xffff // jle .LBB45_80
-	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
-	LONG $0x307f8b48 // movq 48(%rdi), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
-	LONG $0xd05d8b4c // movq -48(%rbp), %r11
-	WORD $0x8949; BYTE $0xd7 // movq %rdx, %r15
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
-	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
-	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
-	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
-	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
-	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
-	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB45_83:
-	LONG $0x487c5162; WORD $0x2328 // vmovaps (%r11), %zmm12
-	QUAD $0xfb065cb8581d3262 // vfmadd231ps -20(%rsi,%r8){1to16}, %zmm12, %zmm11
-	QUAD $0xfc0654b8581d3262 // vfmadd231ps -16(%rsi,%r8){1to16}, %zmm12, %zmm10
-	QUAD $0xfd064cb8581d3262 // vfmadd231ps -12(%rsi,%r8){1to16}, %zmm12, %zmm9
-	QUAD $0xfe0644b8581d3262 // vfmadd231ps -8(%rsi,%r8){1to16}, %zmm12, %zmm8
-	QUAD $0xff067cb8581db262 // vfmadd231ps -4(%rsi,%r8){1to16}, %zmm12, %zmm7
-	LONG $0x581db262; WORD $0x34b8; BYTE $0x06 // vfmadd231ps (%rsi,%r8){1to16}, %zmm12, %zmm6
-	QUAD $0xfb066cb8581d9262 // vfmadd231ps -20(%r14,%r8){1to16}, %zmm12, %zmm5
-	QUAD $0xfc0664b8581d9262 // vfmadd231ps -16(%r14,%r8){1to16}, %zmm12, %zmm4
-	QUAD $0xfd065cb8581d9262 // vfmadd231ps -12(%r14,%r8){1to16}, %zmm12, %zmm3
-	QUAD $0xfe0654b8581d9262 // vfmadd231ps -8(%r14,%r8){1to16}, %zmm12, %zmm2
-	QUAD $0xff064cb8581d9262 // vfmadd231ps -4(%r14,%r8){1to16}, %zmm12, %zmm1
-	LONG $0x581d9262; WORD $0x04b8; BYTE $0x06 // vfmadd231ps (%r14,%r8){1to16}, %zmm12, %zmm0
-	WORD $0x0149; BYTE $0xfb // addq %rdi, %r11
-	LONG $0x18c08349 // addq $24, %r8
-	WORD $0xff49; BYTE $0xcf // decq %r15
-	WORD $0x9075 // jne .LBB45_83
-	LONG $0xfffd5fe9; BYTE $0xff // jmp .LBB45_81
-	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_10:
-	LONG $0x000004b8; BYTE $0x00 // movl $4, %eax
-	LONG $0xa04d8948 // movq %rcx, -96(%rbp)
-	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
-	WORD $0x1ceb // jmp .LBB45_11
-	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB45_7:
-	LONG $0x24448d49; BYTE $0x04 // leaq 4(%r12), %rax
-	QUAD $0x00000100a0458148 // addq $256, -96(%rbp)
-	LONG $0xb87d8b4c // movq -72(%rbp), %r15
-	WORD $0x394c; BYTE $0xf8 // cmpq %r15, %rax
-	LONG $0xf4118f0f; WORD $0xffff // jg .LBB45_8
-	// .LBB45_11:
-	WORD $0x894c; BYTE $0xe1 // movq %r12, %rcx
-	WORD $0x8949; BYTE $0xc4 // movq %rax, %r12
-	LONG $0xc07d8348; BYTE $0x00 // cmpq $0, -64(%rbp)
-	WORD $0xd97e // jle .LBB45_7
-	LONG $0xc8458b48 // movq -56(%rbp), %rax
-	LONG $0x30408b4c // movq 48(%rax), %r8
-	LONG $0x50488b4c // movq 80(%rax), %r9
-	QUAD $0x00000000cd048d4a // leaq (,%r9,8), %rax
-	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
-	LONG $0x80458948 // movq %rax, -128(%rbp)
-	WORD $0x8949; BYTE $0xce // movq %rcx, %r14
-	LONG $0x01ce8349 // orq $1, %r14
-	WORD $0x8949; BYTE $0xcf // movq %rcx, %r15
 	LONG $0x02cf8349 // orq $2, %r15
-	WORD $0x8948; BYTE $0xce // movq %rcx, %rsi
-	LONG $0x03ce8348 // orq $3, %rsi
-	LONG $0x000001b8; BYTE $0x00 // movl $1, %eax
-	WORD $0x3145; BYTE $0xed // xorl %r13d, %r13d
-	LONG $0xd04d894c // movq %r9, -48(%rbp)
-	LONG $0x0002fbe9; BYTE $0x00 // jmp .LBB45_13
-	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_14:
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
-	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
-	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
-	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
-	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
-	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
-	LONG $0x571841c4; BYTE $0xe4 // vxorps %xmm12, %xmm12, %xmm12
-	LONG $0x571041c4; BYTE $0xed // vxorps %xmm13, %xmm13, %xmm13
-	LONG $0x570841c4; BYTE $0xf6 // vxorps %xmm14, %xmm14, %xmm14
-	LONG $0x570041c4; BYTE $0xff // vxorps %xmm15, %xmm15, %xmm15
-	LONG $0x007ca162; WORD $0xc057 // vxorps %xmm16, %xmm16, %xmm16
-	LONG $0x0074a162; WORD $0xc957 // vxorps %xmm17, %xmm17, %xmm17
-	LONG $0x006ca162; WORD $0xd257 // vxorps %xmm18, %xmm18, %xmm18
-	LONG $0x0064a162; WORD $0xdb57 // vxorps %xmm19, %xmm19, %xmm19
-	LONG $0x005ca162; WORD $0xe457 // vxorps %xmm20, %xmm20, %xmm20
-	LONG $0x0054a162; WORD $0xed57 // vxorps %xmm21, %xmm21, %xmm21
-	LONG $0x004ca162; WORD $0xf657 // vxorps %xmm22, %xmm22, %xmm22
-	LONG $0x0044a162; WORD $0xff57 // vxorps %xmm23, %xmm23, %xmm23
-	// .LBB45_15:
-	WORD $0x014d; BYTE $0xed // addq %r13, %r13
-	QUAD $0x000000006d048d4a // leaq (,%r13,2), %rax
-	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
-	LONG $0xc0af0f49 // imulq %r8, %rax
-	LONG $0x01148d48 // leaq (%rcx,%rax), %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x4044c162; WORD $0x3c59; BYTE $0x12 // vmulps (%r10,%rdx), %zmm23, %zmm23
-	LONG $0x487ce162; WORD $0x3c29; BYTE $0x13 // vmovaps %zmm23, (%rbx,%rdx)
-	LONG $0x06148d49 // leaq (%r14,%rax), %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x404cc162; WORD $0x3459; BYTE $0x12 // vmulps (%r10,%rdx), %zmm22, %zmm22
-	LONG $0x487ce162; WORD $0x3429; BYTE $0x13 // vmovaps %zmm22, (%rbx,%rdx)
-	LONG $0x07148d49 // leaq (%r15,%rax), %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x4054c162; WORD $0x2c59; BYTE $0x12 // vmulps (%r10,%rdx), %zmm21, %zmm21
-	LONG $0x487ce162; WORD $0x2c29; BYTE $0x13 // vmovaps %zmm21, (%rbx,%rdx)
-	WORD $0x0148; BYTE $0xf0 // addq %rsi, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x405cc162; WORD $0x2459; BYTE $0x02 // vmulps (%r10,%rax), %zmm20, %zmm20
-	LONG $0x487ce162; WORD $0x2429; BYTE $0x03 // vmovaps %zmm20, (%rbx,%rax)
-	QUAD $0x000000016d048d4a // leaq 1(,%r13,2), %rax
-	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
-	LONG $0xc0af0f49 // imulq %r8, %rax
-	LONG $0x01148d48 // leaq (%rcx,%rax), %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x4064c162; WORD $0x1c59; BYTE $0x12 // vmulps (%r10,%rdx), %zmm19, %zmm19
-	LONG $0x487ce162; WORD $0x1c29; BYTE $0x13 // vmovaps %zmm19, (%rbx,%rdx)
-	LONG $0x06148d49 // leaq (%r14,%rax), %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x406cc162; WORD $0x1459; BYTE $0x12 // vmulps (%r10,%rdx), %zmm18, %zmm18
-	LONG $0x487ce162; WORD $0x1429; BYTE $0x13 // vmovaps %zmm18, (%rbx,%rdx)
-	LONG $0x07148d49 // leaq (%r15,%rax), %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x4074c162; WORD $0x0c59; BYTE $0x12 // vmulps (%r10,%rdx), %zmm17, %zmm17
-	LONG $0x487ce162; WORD $0x0c29; BYTE $0x13 // vmovaps %zmm17, (%rbx,%rdx)
-	WORD $0x0148; BYTE $0xf0 // addq %rsi, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x407cc162; WORD $0x0459; BYTE $0x02 // vmulps (%r10,%rax), %zmm16, %zmm16
-	LONG $0x487ce162; WORD $0x0429; BYTE $0x03 // vmovaps %zmm16, (%rbx,%rax)
-	QUAD $0x000000026d048d4a // leaq 2(,%r13,2), %rax
-	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
-	LONG $0xc0af0f49 // imulq %r8, %rax
-	LONG $0x01148d48 // leaq (%rcx,%rax), %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x48045162; WORD $0x3c59; BYTE $0x12 // vmulps (%r10,%rdx), %zmm15, %zmm15
-	LONG $0x487c7162; WORD $0x3c29; BYTE $0x13 // vmovaps %zmm15, (%rbx,%rdx)
-	LONG $0x06148d49 // leaq (%r14,%rax), %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x480c5162; WORD $0x3459; BYTE $0x12 // vmulps (%r10,%rdx), %zmm14, %zmm14
-	LONG $0x487c7162; WORD $0x3429; BYTE $0x13 // vmovaps %zmm14, (%rbx,%rdx)
-	LONG $0x07148d49 // leaq (%r15,%rax), %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x48145162; WORD $0x2c59; BYTE $0x12 // vmulps (%r10,%rdx), %zmm13, %zmm13
-	LONG $0x487c7162; WORD $0x2c29; BYTE $0x13 // vmovaps %zmm13, (%rbx,%rdx)
-	WORD $0x0148; BYTE $0xf0 // addq %rsi, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x481c5162; WORD $0x2459; BYTE $0x02 // vmulps (%r10,%rax), %zmm12, %zmm12
-	LONG $0x487c7162; WORD $0x2429; BYTE $0x03 // vmovaps %zmm12, (%rbx,%rax)
-	QUAD $0x000000036d048d4a // leaq 3(,%r13,2), %rax
-	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
-	LONG $0xc0af0f49 // imulq %r8, %rax
-	LONG $0x01148d48 // leaq (%rcx,%rax), %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x48245162; WORD $0x1c59; BYTE $0x12 // vmulps (%r10,%rdx), %zmm11, %zmm11
-	LONG $0x487c7162; WORD $0x1c29; BYTE $0x13 // vmovaps %zmm11, (%rbx,%rdx)
-	LONG $0x06148d49 // leaq (%r14,%rax), %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x482c5162; WORD $0x1459; BYTE $0x12 // vmulps (%r10,%rdx), %zmm10, %zmm10
-	LONG $0x487c7162; WORD $0x1429; BYTE $0x13 // vmovaps %zmm10, (%rbx,%rdx)
-	LONG $0x07148d49 // leaq (%r15,%rax), %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x48345162; WORD $0x0c59; BYTE $0x12 // vmulps (%r10,%rdx), %zmm9, %zmm9
-	LONG $0x487c7162; WORD $0x0c29; BYTE $0x13 // vmovaps %zmm9, (%rbx,%rdx)
-	WORD $0x0148; BYTE $0xf0 // addq %rsi, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x483c5162; WORD $0x0459; BYTE $0x02 // vmulps (%r10,%rax), %zmm8, %zmm8
-	LONG $0x487c7162; WORD $0x0429; BYTE $0x03 // vmovaps %zmm8, (%rbx,%rax)
-	QUAD $0x000000046d048d4a // leaq 4(,%r13,2), %rax
-	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
-	LONG $0xc0af0f49 // imulq %r8, %rax
-	LONG $0x01148d48 // leaq (%rcx,%rax), %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x4844d162; WORD $0x3c59; BYTE $0x12 // vmulps (%r10,%rdx), %zmm7, %zmm7
-	LONG $0x487cf162; WORD $0x3c29; BYTE $0x13 // vmovaps %zmm7, (%rbx,%rdx)
-	LONG $0x06148d49 // leaq (%r14,%rax), %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x484cd162; WORD $0x3459; BYTE $0x12 // vmulps (%r10,%rdx), %zmm6, %zmm6
-	LONG $0x487cf162; WORD $0x3429; BYTE $0x13 // vmovaps %zmm6, (%rbx,%rdx)
-	LONG $0x07148d49 // leaq (%r15,%rax), %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x4854d162; WORD $0x2c59; BYTE $0x12 // vmulps (%r10,%rdx), %zmm5, %zmm5
-	LONG $0x487cf162; WORD $0x2c29; BYTE $0x13 // vmovaps %zmm5, (%rbx,%rdx)
-	WORD $0x0148; BYTE $0xf0 // addq %rsi, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x485cd162; WORD $0x2459; BYTE $0x02 // vmulps (%r10,%rax), %zmm4, %zmm4
-	LONG $0x487cf162; WORD $0x2429; BYTE $0x03 // vmovaps %zmm4, (%rbx,%rax)
-	QUAD $0x000000056d048d4a // leaq 5(,%r13,2), %rax
-	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
-	LONG $0xc0af0f49 // imulq %r8, %rax
-	LONG $0x01148d48 // leaq (%rcx,%rax), %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x4864d162; WORD $0x1c59; BYTE $0x12 // vmulps (%r10,%rdx), %zmm3, %zmm3
-	LONG $0x487cf162; WORD $0x1c29; BYTE $0x13 // vmovaps %zmm3, (%rbx,%rdx)
-	LONG $0x06148d49 // leaq (%r14,%rax), %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x486cd162; WORD $0x1459; BYTE $0x12 // vmulps (%r10,%rdx), %zmm2, %zmm2
-	LONG $0x487cf162; WORD $0x1429; BYTE $0x13 // vmovaps %zmm2, (%rbx,%rdx)
-	LONG $0x07148d49 // leaq (%r15,%rax), %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x4874d162; WORD $0x0c59; BYTE $0x12 // vmulps (%r10,%rdx), %zmm1, %zmm1
-	LONG $0x487cf162; WORD $0x0c29; BYTE $0x13 // vmovaps %zmm1, (%rbx,%rdx)
-	WORD $0x0148; BYTE $0xf0 // addq %rsi, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487cd162; WORD $0x0459; BYTE $0x02 // vmulps (%r10,%rax), %zmm0, %zmm0
-	LONG $0x487cf162; WORD $0x0429; BYTE $0x03 // vmovaps %zmm0, (%rbx,%rax)
-	LONG $0x01438d49 // leaq 1(%r11), %rax
-	WORD $0x894d; BYTE $0xdd // movq %r11, %r13
-	LONG $0xc05d3b4c // cmpq -64(%rbp), %r11
-	LONG $0xd04d8b4c // movq -48(%rbp), %r9
-	LONG $0xfc9c840f; WORD $0xffff // je .LBB45_7
-	// .LBB45_13:
-	WORD $0x8949; BYTE $0xc3 // movq %rax, %r11
-	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	LONG $0xfd008e0f; WORD $0xffff // jle .LBB45_14
-	WORD $0x894c; BYTE $0xef // movq %r13, %rdi
-	LONG $0x7daf0f48; BYTE $0x80 // imulq -128(%rbp), %rdi
-	LONG $0xb07d0348 // addq -80(%rbp), %rdi
-	LONG $0xc8458b48 // movq -56(%rbp), %rax
-	LONG $0x30408b48 // movq 48(%rax), %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	LONG $0xa0558b48 // movq -96(%rbp), %rdx
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
-	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
-	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
-	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
-	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
-	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
-	LONG $0x571841c4; BYTE $0xe4 // vxorps %xmm12, %xmm12, %xmm12
-	LONG $0x571041c4; BYTE $0xed // vxorps %xmm13, %xmm13, %xmm13
-	LONG $0x570841c4; BYTE $0xf6 // vxorps %xmm14, %xmm14, %xmm14
-	LONG $0x570041c4; BYTE $0xff // vxorps %xmm15, %xmm15, %xmm15
-	LONG $0x007ca162; WORD $0xc057 // vxorps %xmm16, %xmm16, %xmm16
-	LONG $0x0074a162; WORD $0xc957 // vxorps %xmm17, %xmm17, %xmm17
-	LONG $0x006ca162; WORD $0xd257 // vxorps %xmm18, %xmm18, %xmm18
-	LONG $0x0064a162; WORD $0xdb57 // vxorps %xmm19, %xmm19, %xmm19
-	LONG $0x005ca162; WORD $0xe457 // vxorps %xmm20, %xmm20, %xmm20
-	LONG $0x0054a162; WORD $0xed57 // vxorps %xmm21, %xmm21, %xmm21
-	LONG $0x004ca162; WORD $0xf657 // vxorps %xmm22, %xmm22, %xmm22
-	LONG $0x0044a162; WORD $0xff57 // vxorps %xmm23, %xmm23, %xmm23
-	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB45_17:
-	LONG $0x487d6262; WORD $0x0718 // vbroadcastss (%rdi), %zmm24
-	LONG $0x487c6162; WORD $0x4a28; BYTE $0xfd // vmovaps -192(%rdx), %zmm25
-	LONG $0x487c6162; WORD $0x5228; BYTE $0xfe // vmovaps -128(%rdx), %zmm26
-	LONG $0x487c6162; WORD $0x5a28; BYTE $0xff // vmovaps -64(%rdx), %zmm27
-	LONG $0x487c6162; WORD $0x2228 // vmovaps (%rdx), %zmm28
-	LONG $0x403d8262; WORD $0xf9b8 // vfmadd231ps %zmm25, %zmm24, %zmm23
-	LONG $0x403d8262; WORD $0xf2b8 // vfmadd231ps %zmm26, %zmm24, %zmm22
-	LONG $0x403d8262; WORD $0xebb8 // vfmadd231ps %zmm27, %zmm24, %zmm21
-	LONG $0x487d6262; WORD $0x6f18; BYTE $0x01 // vbroadcastss 4(%rdi), %zmm29
-	LONG $0x401d8262; WORD $0xe0b8 // vfmadd231ps %zmm24, %zmm28, %zmm20
-	LONG $0x40158262; WORD $0xd9b8 // vfmadd231ps %zmm25, %zmm29, %zmm19
-	LONG $0x40158262; WORD $0xd2b8 // vfmadd231ps %zmm26, %zmm29, %zmm18
-	LONG $0x40158262; WORD $0xcbb8 // vfmadd231ps %zmm27, %zmm29, %zmm17
-	LONG $0x401d8262; WORD $0xc5b8 // vfmadd231ps %zmm29, %zmm28, %zmm16
-	LONG $0x487d6262; WORD $0x4718; BYTE $0x02 // vbroadcastss 8(%rdi), %zmm24
-	LONG $0x403d1262; WORD $0xf9b8 // vfmadd231ps %zmm25, %zmm24, %zmm15
-	LONG $0x403d1262; WORD $0xf2b8 // vfmadd231ps %zmm26, %zmm24, %zmm14
-	LONG $0x403d1262; WORD $0xebb8 // vfmadd231ps %zmm27, %zmm24, %zmm13
-	LONG $0x487d6262; WORD $0x6f18; BYTE $0x03 // vbroadcastss 12(%rdi), %zmm29
-	LONG $0x401d1262; WORD $0xe0b8 // vfmadd231ps %zmm24, %zmm28, %zmm12
-	LONG $0x40151262; WORD $0xd9b8 // vfmadd231ps %zmm25, %zmm29, %zmm11
-	LONG $0x40151262; WORD $0xd2b8 // vfmadd231ps %zmm26, %zmm29, %zmm10
-	LONG $0x40151262; WORD $0xcbb8 // vfmadd231ps %zmm27, %zmm29, %zmm9
-	LONG $0x401d1262; WORD $0xc5b8 // vfmadd231ps %zmm29, %zmm28, %zmm8
-	LONG $0x487d6262; WORD $0x4718; BYTE $0x04 // vbroadcastss 16(%rdi), %zmm24
-	LONG $0x403d9262; WORD $0xf9b8 // vfmadd231ps %zmm25, %zmm24, %zmm7
-	LONG $0x403d9262; WORD $0xf2b8 // vfmadd231ps %zmm26, %zmm24, %zmm6
-	LONG $0x403d9262; WORD $0xebb8 // vfmadd231ps %zmm27, %zmm24, %zmm5
-	LONG $0x487d6262; WORD $0x6f18; BYTE $0x05 // vbroadcastss 20(%rdi), %zmm29
-	LONG $0x401d9262; WORD $0xe0b8 // vfmadd231ps %zmm24, %zmm28, %zmm4
-	LONG $0x40159262; WORD $0xd9b8 // vfmadd231ps %zmm25, %zmm29, %zmm3
-	LONG $0x40159262; WORD $0xd2b8 // vfmadd231ps %zmm26, %zmm29, %zmm2
-	LONG $0x40159262; WORD $0xcbb8 // vfmadd231ps %zmm27, %zmm29, %zmm1
-	LONG $0x40159262; WORD $0xc4b8 // vfmadd231ps %zmm28, %zmm29, %zmm0
-	LONG $0x18c78348 // addq $24, %rdi
-	WORD $0x0148; BYTE $0xc2 // addq %rax, %rdx
-	WORD $0xff49; BYTE $0xc9 // decq %r9
-	LONG $0xff1c850f; WORD $0xffff // jne .LBB45_17
-	LONG $0xfffbefe9; BYTE $0xff // jmp .LBB45_15
-	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_56:
-	WORD $0x894d; BYTE $0xe3 // movq %r12, %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0xa85d034c // addq -88(%rbp), %r11
-	LONG $0xc86d8b4c // movq -56(%rbp), %r13
-	WORD $0x25eb // jmp .LBB45_57
-	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_18:
-	LONG $0x24448d49; BYTE $0x02 // leaq 2(%r12), %rax
-	LONG $0x80eb8349 // subq $-128, %r11
-	LONG $0xb87d8b4c // movq -72(%rbp), %r15
-	WORD $0x394c; BYTE $0xf8 // cmpq %r15, %rax
-	LONG $0xef098f0f; WORD $0xffff // jg .LBB45_19
-	// .LBB45_57:
-	WORD $0x894d; BYTE $0xe0 // movq %r12, %r8
-	WORD $0x8949; BYTE $0xc4 // movq %rax, %r12
-	LONG $0xc07d8348; BYTE $0x02 // cmpq $2, -64(%rbp)
-	LONG $0x02b98d0f; WORD $0x0000 // jge .LBB45_63
-	WORD $0xf631 // xorl %esi, %esi
-	// .LBB45_59:
-	LONG $0xc0753b48 // cmpq -64(%rbp), %rsi
-	LONG $0xc86d8b4c // movq -56(%rbp), %r13
-	WORD $0xcd7d // jge .LBB45_18
-	LONG $0x30458b49 // movq 48(%r13), %rax
-	LONG $0x504d8b49 // movq 80(%r13), %rcx
-	QUAD $0x00000000cd148d48 // leaq (,%rcx,8), %rdx
-	LONG $0x523c8d48 // leaq (%rdx,%rdx,2), %rdi
-	LONG $0x01488d4d // leaq 1(%r8), %r9
-	LONG $0x00018ee9; BYTE $0x00 // jmp .LBB45_61
-	// .LBB45_62:
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
-	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
-	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
-	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
-	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
-	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
-	// .LBB45_71:
-	LONG $0x36148d48 // leaq (%rsi,%rsi), %rdx
-	LONG $0x52348d4c // leaq (%rdx,%rdx,2), %r14
-	LONG $0xf0af0f4c // imulq %rax, %r14
-	LONG $0x303c8d4f // leaq (%r8,%r14), %r15
-	LONG $0x06e7c149 // shlq $6, %r15
-	LONG $0x48241162; WORD $0x1c59; BYTE $0x3a // vmulps (%r10,%r15), %zmm11, %zmm11
-	LONG $0x487c3162; WORD $0x1c29; BYTE $0x3b // vmovaps %zmm11, (%rbx,%r15)
-	WORD $0x014d; BYTE $0xce // addq %r9, %r14
-	LONG $0x06e6c149 // shlq $6, %r14
-	LONG $0x482c1162; WORD $0x1459; BYTE $0x32 // vmulps (%r10,%r14), %zmm10, %zmm10
-	LONG $0x487c3162; WORD $0x1429; BYTE $0x33 // vmovaps %zmm10, (%rbx,%r14)
-	LONG $0x52348d4c // leaq (%rdx,%rdx,2), %r14
-	WORD $0xff49; BYTE $0xc6 // incq %r14
-	LONG $0xf0af0f4c // imulq %rax, %r14
-	LONG $0x303c8d4f // leaq (%r8,%r14), %r15
-	LONG $0x06e7c149 // shlq $6, %r15
-	LONG $0x48341162; WORD $0x0c59; BYTE $0x3a // vmulps (%r10,%r15), %zmm9, %zmm9
-	LONG $0x487c3162; WORD $0x0c29; BYTE $0x3b // vmovaps %zmm9, (%rbx,%r15)
-	WORD $0x014d; BYTE $0xce // addq %r9, %r14
-	LONG $0x06e6c149 // shlq $6, %r14
-	LONG $0x483c1162; WORD $0x0459; BYTE $0x32 // vmulps (%r10,%r14), %zmm8, %zmm8
-	LONG $0x487c3162; WORD $0x0429; BYTE $0x33 // vmovaps %zmm8, (%rbx,%r14)
-	LONG $0x52348d4c // leaq (%rdx,%rdx,2), %r14
-	LONG $0x02c68349 // addq $2, %r14
-	LONG $0xf0af0f4c // imulq %rax, %r14
-	LONG $0x303c8d4f // leaq (%r8,%r14), %r15
-	LONG $0x06e7c149 // shlq $6, %r15
-	LONG $0x48449162; WORD $0x3c59; BYTE $0x3a // vmulps (%r10,%r15), %zmm7, %zmm7
-	LONG $0x487cb162; WORD $0x3c29; BYTE $0x3b // vmovaps %zmm7, (%rbx,%r15)
-	WORD $0x014d; BYTE $0xce // addq %r9, %r14
-	LONG $0x06e6c149 // shlq $6, %r14
-	LONG $0x484c9162; WORD $0x3459; BYTE $0x32 // vmulps (%r10,%r14), %zmm6, %zmm6
-	LONG $0x487cb162; WORD $0x3429; BYTE $0x33 // vmovaps %zmm6, (%rbx,%r14)
-	LONG $0x52348d4c // leaq (%rdx,%rdx,2), %r14
-	LONG $0x03c68349 // addq $3, %r14
-	LONG $0xf0af0f4c // imulq %rax, %r14
-	LONG $0x303c8d4f // leaq (%r8,%r14), %r15
-	LONG $0x06e7c149 // shlq $6, %r15
-	LONG $0x48549162; WORD $0x2c59; BYTE $0x3a // vmulps (%r10,%r15), %zmm5, %zmm5
-	LONG $0x487cb162; WORD $0x2c29; BYTE $0x3b // vmovaps %zmm5, (%rbx,%r15)
-	WORD $0x014d; BYTE $0xce // addq %r9, %r14
-	LONG $0x06e6c149 // shlq $6, %r14
-	LONG $0x485c9162; WORD $0x2459; BYTE $0x32 // vmulps (%r10,%r14), %zmm4, %zmm4
-	LONG $0x487cb162; WORD $0x2429; BYTE $0x33 // vmovaps %zmm4, (%rbx,%r14)
-	LONG $0x52348d4c // leaq (%rdx,%rdx,2), %r14
-	LONG $0x04c68349 // addq $4, %r14
-	LONG $0xf0af0f4c // imulq %rax, %r14
-	LONG $0x303c8d4f // leaq (%r8,%r14), %r15
-	LONG $0x06e7c149 // shlq $6, %r15
-	LONG $0x48649162; WORD $0x1c59; BYTE $0x3a // vmulps (%r10,%r15), %zmm3, %zmm3
-	LONG $0x487cb162; WORD $0x1c29; BYTE $0x3b // vmovaps %zmm3, (%rbx,%r15)
-	WORD $0x014d; BYTE $0xce // addq %r9, %r14
-	LONG $0x06e6c149 // shlq $6, %r14
-	LONG $0x486c9162; WORD $0x1459; BYTE $0x32 // vmulps (%r10,%r14), %zmm2, %zmm2
-	LONG $0x487cb162; WORD $0x1429; BYTE $0x33 // vmovaps %zmm2, (%rbx,%r14)
-	LONG $0x52148d48 // leaq (%rdx,%rdx,2), %rdx
-	LONG $0x05c28348 // addq $5, %rdx
-	LONG $0xd0af0f48 // imulq %rax, %rdx
-	LONG $0x10348d4d // leaq (%r8,%rdx), %r14
-	LONG $0x06e6c149 // shlq $6, %r14
-	LONG $0x48749162; WORD $0x0c59; BYTE $0x32 // vmulps (%r10,%r14), %zmm1, %zmm1
-	LONG $0x487cb162; WORD $0x0c29; BYTE $0x33 // vmovaps %zmm1, (%rbx,%r14)
-	WORD $0x014c; BYTE $0xca // addq %r9, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487cd162; WORD $0x0459; BYTE $0x12 // vmulps (%r10,%rdx), %zmm0, %zmm0
-	LONG $0x487cf162; WORD $0x0429; BYTE $0x13 // vmovaps %zmm0, (%rbx,%rdx)
-	WORD $0xff48; BYTE $0xc6 // incq %rsi
-	LONG $0xc0753b48 // cmpq -64(%rbp), %rsi
-	LONG $0xc86d8b4c // movq -56(%rbp), %r13
-	LONG $0xfe22840f; WORD $0xffff // je .LBB45_18
-	// .LBB45_61:
-	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	LONG $0xfe698e0f; WORD $0xffff // jle .LBB45_62
-	WORD $0x8948; BYTE $0xf2 // movq %rsi, %rdx
-	LONG $0xd7af0f48 // imulq %rdi, %rdx
-	LONG $0xb0550348 // addq -80(%rbp), %rdx
-	LONG $0x30758b4d // movq 48(%r13), %r14
-	LONG $0x06e6c149 // shlq $6, %r14
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
-	WORD $0x8949; BYTE $0xcd // movq %rcx, %r13
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
-	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
-	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
-	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
-	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
-	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
-	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB45_70:
-	LONG $0x487d7262; WORD $0x2218 // vbroadcastss (%rdx), %zmm12
-	LONG $0x487c1162; WORD $0x2c28; BYTE $0x3b // vmovaps (%r11,%r15), %zmm13
-	QUAD $0x013b7428487c1162 // vmovaps 64(%r11,%r15), %zmm14
-	LONG $0x481d5262; WORD $0xddb8 // vfmadd231ps %zmm13, %zmm12, %zmm11
-	LONG $0x480d5262; WORD $0xd4b8 // vfmadd231ps %zmm12, %zmm14, %zmm10
-	LONG $0x487d7262; WORD $0x6218; BYTE $0x01 // vbroadcastss 4(%rdx), %zmm12
-	LONG $0x481d5262; WORD $0xcdb8 // vfmadd231ps %zmm13, %zmm12, %zmm9
-	LONG $0x480d5262; WORD $0xc4b8 // vfmadd231ps %zmm12, %zmm14, %zmm8
-	LONG $0x487d7262; WORD $0x6218; BYTE $0x02 // vbroadcastss 8(%rdx), %zmm12
-	LONG $0x481dd262; WORD $0xfdb8 // vfmadd231ps %zmm13, %zmm12, %zmm7
-	LONG $0x480dd262; WORD $0xf4b8 // vfmadd231ps %zmm12, %zmm14, %zmm6
-	LONG $0x487d7262; WORD $0x6218; BYTE $0x03 // vbroadcastss 12(%rdx), %zmm12
-	LONG $0x481dd262; WORD $0xedb8 // vfmadd231ps %zmm13, %zmm12, %zmm5
-	LONG $0x480dd262; WORD $0xe4b8 // vfmadd231ps %zmm12, %zmm14, %zmm4
-	LONG $0x487d7262; WORD $0x6218; BYTE $0x04 // vbroadcastss 16(%rdx), %zmm12
-	LONG $0x481dd262; WORD $0xddb8 // vfmadd231ps %zmm13, %zmm12, %zmm3
-	LONG $0x480dd262; WORD $0xd4b8 // vfmadd231ps %zmm12, %zmm14, %zmm2
-	LONG $0x487d7262; WORD $0x6218; BYTE $0x05 // vbroadcastss 20(%rdx), %zmm12
-	LONG $0x481dd262; WORD $0xcdb8 // vfmadd231ps %zmm13, %zmm12, %zmm1
-	LONG $0x481dd262; WORD $0xc6b8 // vfmadd231ps %zmm14, %zmm12, %zmm0
-	LONG $0x18c28348 // addq $24, %rdx
-	WORD $0x014d; BYTE $0xf7 // addq %r14, %r15
-	WORD $0xff49; BYTE $0xcd // decq %r13
-	LONG $0xff70850f; WORD $0xffff // jne .LBB45_70
-	LONG $0xfffdafe9; BYTE $0xff // jmp .LBB45_71
-	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_63:
-	LONG $0x307d8b4d // movq 48(%r13), %r15
-	LONG $0x504d8b49 // movq 80(%r13), %rcx
-	QUAD $0x00000000cd048d48 // leaq (,%rcx,8), %rax
-	LONG $0x402c8d4c // leaq (%rax,%rax,2), %r13
-	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
-	LONG $0x04e0c148 // shlq $4, %rax
-	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
-	LONG $0xa0458948 // movq %rax, -96(%rbp)
-	LONG $0x000002b8; BYTE $0x00 // movl $2, %eax
-	LONG $0x50b58b4c; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %r14
-	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
-	LONG $0xd04d8948 // movq %rcx, -48(%rbp)
-	LONG $0x00032ce9; BYTE $0x00 // jmp .LBB45_64
-	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_65:
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
-	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
-	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
-	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
-	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
-	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
-	LONG $0x571841c4; BYTE $0xe4 // vxorps %xmm12, %xmm12, %xmm12
-	LONG $0x571041c4; BYTE $0xed // vxorps %xmm13, %xmm13, %xmm13
-	LONG $0x570841c4; BYTE $0xf6 // vxorps %xmm14, %xmm14, %xmm14
-	LONG $0x570041c4; BYTE $0xff // vxorps %xmm15, %xmm15, %xmm15
-	LONG $0x007ca162; WORD $0xc057 // vxorps %xmm16, %xmm16, %xmm16
-	LONG $0x0074a162; WORD $0xc957 // vxorps %xmm17, %xmm17, %xmm17
-	LONG $0x006ca162; WORD $0xd257 // vxorps %xmm18, %xmm18, %xmm18
-	LONG $0x0064a162; WORD $0xdb57 // vxorps %xmm19, %xmm19, %xmm19
-	LONG $0x005ca162; WORD $0xe457 // vxorps %xmm20, %xmm20, %xmm20
-	LONG $0x0054a162; WORD $0xed57 // vxorps %xmm21, %xmm21, %xmm21
-	LONG $0x004ca162; WORD $0xf657 // vxorps %xmm22, %xmm22, %xmm22
-	LONG $0x0044a162; WORD $0xff57 // vxorps %xmm23, %xmm23, %xmm23
-	// .LBB45_66:
-	WORD $0x014d; BYTE $0xc9 // addq %r9, %r9
-	LONG $0x49048d4b // leaq (%r9,%r9,2), %rax
-	LONG $0xc7af0f49 // imulq %r15, %rax
-	LONG $0x000c8d49 // leaq (%r8,%rax), %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x4044c162; WORD $0x3c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm23, %zmm23
-	LONG $0x487ce162; WORD $0x3c29; BYTE $0x0b // vmovaps %zmm23, (%rbx,%rcx)
-	LONG $0x01508d49 // leaq 1(%r8), %rdx
-	WORD $0x0148; BYTE $0xd0 // addq %rdx, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x404cc162; WORD $0x3459; BYTE $0x02 // vmulps (%r10,%rax), %zmm22, %zmm22
-	LONG $0x487ce162; WORD $0x3429; BYTE $0x03 // vmovaps %zmm22, (%rbx,%rax)
-	LONG $0x49048d4b // leaq (%r9,%r9,2), %rax
-	WORD $0xff48; BYTE $0xc0 // incq %rax
-	LONG $0xc7af0f49 // imulq %r15, %rax
-	LONG $0x000c8d49 // leaq (%r8,%rax), %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x4054c162; WORD $0x2c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm21, %zmm21
-	LONG $0x487ce162; WORD $0x2c29; BYTE $0x0b // vmovaps %zmm21, (%rbx,%rcx)
-	WORD $0x0148; BYTE $0xd0 // addq %rdx, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x405cc162; WORD $0x2459; BYTE $0x02 // vmulps (%r10,%rax), %zmm20, %zmm20
-	LONG $0x487ce162; WORD $0x2429; BYTE $0x03 // vmovaps %zmm20, (%rbx,%rax)
-	LONG $0x49048d4b // leaq (%r9,%r9,2), %rax
-	LONG $0x02c08348 // addq $2, %rax
-	LONG $0xc7af0f49 // imulq %r15, %rax
-	LONG $0x000c8d49 // leaq (%r8,%rax), %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x4064c162; WORD $0x1c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm19, %zmm19
-	LONG $0x487ce162; WORD $0x1c29; BYTE $0x0b // vmovaps %zmm19, (%rbx,%rcx)
-	WORD $0x0148; BYTE $0xd0 // addq %rdx, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x406cc162; WORD $0x1459; BYTE $0x02 // vmulps (%r10,%rax), %zmm18, %zmm18
-	LONG $0x487ce162; WORD $0x1429; BYTE $0x03 // vmovaps %zmm18, (%rbx,%rax)
-	LONG $0x49048d4b // leaq (%r9,%r9,2), %rax
-	LONG $0x03c08348 // addq $3, %rax
-	LONG $0xc7af0f49 // imulq %r15, %rax
-	LONG $0x000c8d49 // leaq (%r8,%rax), %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x4074c162; WORD $0x0c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm17, %zmm17
-	LONG $0x487ce162; WORD $0x0c29; BYTE $0x0b // vmovaps %zmm17, (%rbx,%rcx)
-	WORD $0x0148; BYTE $0xd0 // addq %rdx, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x407cc162; WORD $0x0459; BYTE $0x02 // vmulps (%r10,%rax), %zmm16, %zmm16
-	LONG $0x487ce162; WORD $0x0429; BYTE $0x03 // vmovaps %zmm16, (%rbx,%rax)
-	LONG $0x49048d4b // leaq (%r9,%r9,2), %rax
-	LONG $0x04c08348 // addq $4, %rax
-	LONG $0xc7af0f49 // imulq %r15, %rax
-	LONG $0x000c8d49 // leaq (%r8,%rax), %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x48045162; WORD $0x3c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm15, %zmm15
-	LONG $0x487c7162; WORD $0x3c29; BYTE $0x0b // vmovaps %zmm15, (%rbx,%rcx)
-	WORD $0x0148; BYTE $0xd0 // addq %rdx, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x480c5162; WORD $0x3459; BYTE $0x02 // vmulps (%r10,%rax), %zmm14, %zmm14
-	LONG $0x487c7162; WORD $0x3429; BYTE $0x03 // vmovaps %zmm14, (%rbx,%rax)
-	LONG $0x49048d4b // leaq (%r9,%r9,2), %rax
-	LONG $0x05c08348 // addq $5, %rax
-	LONG $0xc7af0f49 // imulq %r15, %rax
-	LONG $0x000c8d49 // leaq (%r8,%rax), %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x48145162; WORD $0x2c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm13, %zmm13
-	LONG $0x487c7162; WORD $0x2c29; BYTE $0x0b // vmovaps %zmm13, (%rbx,%rcx)
-	WORD $0x0148; BYTE $0xd0 // addq %rdx, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x481c5162; WORD $0x2459; BYTE $0x02 // vmulps (%r10,%rax), %zmm12, %zmm12
-	LONG $0x487c7162; WORD $0x2429; BYTE $0x03 // vmovaps %zmm12, (%rbx,%rax)
-	LONG $0x49048d4b // leaq (%r9,%r9,2), %rax
-	LONG $0x06c08348 // addq $6, %rax
-	LONG $0xc7af0f49 // imulq %r15, %rax
-	LONG $0x000c8d49 // leaq (%r8,%rax), %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x48245162; WORD $0x1c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm11, %zmm11
-	LONG $0x487c7162; WORD $0x1c29; BYTE $0x0b // vmovaps %zmm11, (%rbx,%rcx)
-	WORD $0x0148; BYTE $0xd0 // addq %rdx, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x482c5162; WORD $0x1459; BYTE $0x02 // vmulps (%r10,%rax), %zmm10, %zmm10
-	LONG $0x487c7162; WORD $0x1429; BYTE $0x03 // vmovaps %zmm10, (%rbx,%rax)
-	LONG $0x49048d4b // leaq (%r9,%r9,2), %rax
-	LONG $0x07c08348 // addq $7, %rax
-	LONG $0xc7af0f49 // imulq %r15, %rax
-	LONG $0x000c8d49 // leaq (%r8,%rax), %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x48345162; WORD $0x0c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm9, %zmm9
-	LONG $0x487c7162; WORD $0x0c29; BYTE $0x0b // vmovaps %zmm9, (%rbx,%rcx)
-	WORD $0x0148; BYTE $0xd0 // addq %rdx, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x483c5162; WORD $0x0459; BYTE $0x02 // vmulps (%r10,%rax), %zmm8, %zmm8
-	LONG $0x487c7162; WORD $0x0429; BYTE $0x03 // vmovaps %zmm8, (%rbx,%rax)
-	LONG $0x49048d4b // leaq (%r9,%r9,2), %rax
-	LONG $0x08c08348 // addq $8, %rax
-	LONG $0xc7af0f49 // imulq %r15, %rax
-	LONG $0x000c8d49 // leaq (%r8,%rax), %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x4844d162; WORD $0x3c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm7, %zmm7
-	LONG $0x487cf162; WORD $0x3c29; BYTE $0x0b // vmovaps %zmm7, (%rbx,%rcx)
-	WORD $0x0148; BYTE $0xd0 // addq %rdx, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x484cd162; WORD $0x3459; BYTE $0x02 // vmulps (%r10,%rax), %zmm6, %zmm6
-	LONG $0x487cf162; WORD $0x3429; BYTE $0x03 // vmovaps %zmm6, (%rbx,%rax)
-	LONG $0x49048d4b // leaq (%r9,%r9,2), %rax
-	LONG $0x09c08348 // addq $9, %rax
-	LONG $0xc7af0f49 // imulq %r15, %rax
-	LONG $0x000c8d49 // leaq (%r8,%rax), %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x4854d162; WORD $0x2c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm5, %zmm5
-	LONG $0x487cf162; WORD $0x2c29; BYTE $0x0b // vmovaps %zmm5, (%rbx,%rcx)
-	WORD $0x0148; BYTE $0xd0 // addq %rdx, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x485cd162; WORD $0x2459; BYTE $0x02 // vmulps (%r10,%rax), %zmm4, %zmm4
-	LONG $0x487cf162; WORD $0x2429; BYTE $0x03 // vmovaps %zmm4, (%rbx,%rax)
-	LONG $0x49048d4b // leaq (%r9,%r9,2), %rax
-	LONG $0x0ac08348 // addq $10, %rax
-	LONG $0xc7af0f49 // imulq %r15, %rax
-	LONG $0x000c8d49 // leaq (%r8,%rax), %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x4864d162; WORD $0x1c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm3, %zmm3
-	LONG $0x487cf162; WORD $0x1c29; BYTE $0x0b // vmovaps %zmm3, (%rbx,%rcx)
-	WORD $0x0148; BYTE $0xd0 // addq %rdx, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x486cd162; WORD $0x1459; BYTE $0x02 // vmulps (%r10,%rax), %zmm2, %zmm2
-	LONG $0x487cf162; WORD $0x1429; BYTE $0x03 // vmovaps %zmm2, (%rbx,%rax)
-	LONG $0x49048d4b // leaq (%r9,%r9,2), %rax
-	LONG $0x0bc08348 // addq $11, %rax
-	LONG $0xc7af0f49 // imulq %r15, %rax
-	LONG $0x000c8d49 // leaq (%r8,%rax), %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x4874d162; WORD $0x0c59; BYTE $0x0a // vmulps (%r10,%rcx), %zmm1, %zmm1
-	LONG $0x487cf162; WORD $0x0c29; BYTE $0x0b // vmovaps %zmm1, (%rbx,%rcx)
-	WORD $0x0148; BYTE $0xd0 // addq %rdx, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487cd162; WORD $0x0459; BYTE $0x02 // vmulps (%r10,%rax), %zmm0, %zmm0
-	LONG $0x487cf162; WORD $0x0429; BYTE $0x03 // vmovaps %zmm0, (%rbx,%rax)
-	LONG $0x02468d48 // leaq 2(%rsi), %rax
-	LONG $0xa075034c // addq -96(%rbp), %r14
-	WORD $0x8949; BYTE $0xf1 // movq %rsi, %r9
-	LONG $0xc0453b48 // cmpq -64(%rbp), %rax
-	LONG $0xd04d8b48 // movq -48(%rbp), %rcx
-	LONG $0xf9e28f0f; WORD $0xffff // jg .LBB45_59
-	// .LBB45_64:
-	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
-	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	LONG $0xfccd8e0f; WORD $0xffff // jle .LBB45_65
-	LONG $0xc8458b48 // movq -56(%rbp), %rax
-	LONG $0x30788b48 // movq 48(%rax), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	WORD $0x894c; BYTE $0xda // movq %r11, %rdx
-	WORD $0x894c; BYTE $0xf0 // movq %r14, %rax
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
-	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
-	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
-	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
-	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
-	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
-	LONG $0x571841c4; BYTE $0xe4 // vxorps %xmm12, %xmm12, %xmm12
-	LONG $0x571041c4; BYTE $0xed // vxorps %xmm13, %xmm13, %xmm13
-	LONG $0x570841c4; BYTE $0xf6 // vxorps %xmm14, %xmm14, %xmm14
-	LONG $0x570041c4; BYTE $0xff // vxorps %xmm15, %xmm15, %xmm15
-	LONG $0x007ca162; WORD $0xc057 // vxorps %xmm16, %xmm16, %xmm16
-	LONG $0x0074a162; WORD $0xc957 // vxorps %xmm17, %xmm17, %xmm17
-	LONG $0x006ca162; WORD $0xd257 // vxorps %xmm18, %xmm18, %xmm18
-	LONG $0x0064a162; WORD $0xdb57 // vxorps %xmm19, %xmm19, %xmm19
-	LONG $0x005ca162; WORD $0xe457 // vxorps %xmm20, %xmm20, %xmm20
-	LONG $0x0054a162; WORD $0xed57 // vxorps %xmm21, %xmm21, %xmm21
-	LONG $0x004ca162; WORD $0xf657 // vxorps %xmm22, %xmm22, %xmm22
-	LONG $0x0044a162; WORD $0xff57 // vxorps %xmm23, %xmm23, %xmm23
-	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_68:
-	LONG $0x487d6262; WORD $0x4018; BYTE $0xfb // vbroadcastss -20(%rax), %zmm24
-	LONG $0x487c6162; WORD $0x0a28 // vmovaps (%rdx), %zmm25
-	LONG $0x487c6162; WORD $0x5228; BYTE $0x01 // vmovaps 64(%rdx), %zmm26
-	LONG $0x403d8262; WORD $0xf9b8 // vfmadd231ps %zmm25, %zmm24, %zmm23
-	LONG $0x402d8262; WORD $0xf0b8 // vfmadd231ps %zmm24, %zmm26, %zmm22
-	LONG $0x487d6262; WORD $0x4018; BYTE $0xfc // vbroadcastss -16(%rax), %zmm24
-	LONG $0x403d8262; WORD $0xe9b8 // vfmadd231ps %zmm25, %zmm24, %zmm21
-	LONG $0x402d8262; WORD $0xe0b8 // vfmadd231ps %zmm24, %zmm26, %zmm20
-	LONG $0x487d6262; WORD $0x4018; BYTE $0xfd // vbroadcastss -12(%rax), %zmm24
-	LONG $0x403d8262; WORD $0xd9b8 // vfmadd231ps %zmm25, %zmm24, %zmm19
-	LONG $0x402d8262; WORD $0xd0b8 // vfmadd231ps %zmm24, %zmm26, %zmm18
-	LONG $0x487d6262; WORD $0x4018; BYTE $0xfe // vbroadcastss -8(%rax), %zmm24
-	LONG $0x403d8262; WORD $0xc9b8 // vfmadd231ps %zmm25, %zmm24, %zmm17
-	LONG $0x402d8262; WORD $0xc0b8 // vfmadd231ps %zmm24, %zmm26, %zmm16
-	LONG $0x487d6262; WORD $0x4018; BYTE $0xff // vbroadcastss -4(%rax), %zmm24
-	LONG $0x403d1262; WORD $0xf9b8 // vfmadd231ps %zmm25, %zmm24, %zmm15
-	LONG $0x402d1262; WORD $0xf0b8 // vfmadd231ps %zmm24, %zmm26, %zmm14
-	LONG $0x487d6262; WORD $0x0018 // vbroadcastss (%rax), %zmm24
-	LONG $0x403d1262; WORD $0xe9b8 // vfmadd231ps %zmm25, %zmm24, %zmm13
-	LONG $0x402d1262; WORD $0xe0b8 // vfmadd231ps %zmm24, %zmm26, %zmm12
-	QUAD $0xfb284418487d2262 // vbroadcastss -20(%rax,%r13), %zmm24
-	LONG $0x403d1262; WORD $0xd9b8 // vfmadd231ps %zmm25, %zmm24, %zmm11
-	LONG $0x402d1262; WORD $0xd0b8 // vfmadd231ps %zmm24, %zmm26, %zmm10
-	QUAD $0xfc284418487d2262 // vbroadcastss -16(%rax,%r13), %zmm24
-	LONG $0x403d1262; WORD $0xc9b8 // vfmadd231ps %zmm25, %zmm24, %zmm9
-	LONG $0x402d1262; WORD $0xc0b8 // vfmadd231ps %zmm24, %zmm26, %zmm8
-	QUAD $0xfd284418487d2262 // vbroadcastss -12(%rax,%r13), %zmm24
-	LONG $0x403d9262; WORD $0xf9b8 // vfmadd231ps %zmm25, %zmm24, %zmm7
-	LONG $0x402d9262; WORD $0xf0b8 // vfmadd231ps %zmm24, %zmm26, %zmm6
-	QUAD $0xfe284418487d2262 // vbroadcastss -8(%rax,%r13), %zmm24
-	LONG $0x403d9262; WORD $0xe9b8 // vfmadd231ps %zmm25, %zmm24, %zmm5
-	LONG $0x402d9262; WORD $0xe0b8 // vfmadd231ps %zmm24, %zmm26, %zmm4
-	QUAD $0xff284418487d2262 // vbroadcastss -4(%rax,%r13), %zmm24
-	LONG $0x403d9262; WORD $0xd9b8 // vfmadd231ps %zmm25, %zmm24, %zmm3
-	LONG $0x402d9262; WORD $0xd0b8 // vfmadd231ps %zmm24, %zmm26, %zmm2
-	LONG $0x487d2262; WORD $0x0418; BYTE $0x28 // vbroadcastss (%rax,%r13), %zmm24
-	LONG $0x403d9262; WORD $0xc9b8 // vfmadd231ps %zmm25, %zmm24, %zmm1
-	LONG $0x403d9262; WORD $0xc2b8 // vfmadd231ps %zmm26, %zmm24, %zmm0
-	LONG $0x18c08348 // addq $24, %rax
-	WORD $0x0148; BYTE $0xfa // addq %rdi, %rdx
-	WORD $0xff48; BYTE $0xc9 // decq %rcx
-	LONG $0xfefb850f; WORD $0xffff // jne .LBB45_68
-	LONG $0xfffbaee9; BYTE $0xff // jmp .LBB45_66
-	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB45_34:
-	WORD $0x894d; BYTE $0xfc // movq %r15, %r12
-	// .LBB45_35:
-	LONG $0xc07d8348; BYTE $0x00 // cmpq $0, -64(%rbp)
-	LONG $0x03828e0f; WORD $0x0000 // jle .LBB45_46
-	WORD $0x894c; BYTE $0xe0 // movq %r12, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0xa8450348 // addq -88(%rbp), %rax
-	LONG $0x28858948; WORD $0xffff; BYTE $0xff // movq %rax, -216(%rbp)
-	QUAD $0x00ffffff6085c748; WORD $0x0000; BYTE $0x00 // movq $0, -160(%rbp)
-	WORD $0x1eeb // jmp .LBB45_37
-	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_45:
-	LONG $0x608d8b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rcx
-	WORD $0xff48; BYTE $0xc1 // incq %rcx
-	LONG $0x608d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -160(%rbp)
-	LONG $0xc04d3b48 // cmpq -64(%rbp), %rcx
-	LONG $0x0345840f; WORD $0x0000 // je .LBB45_46
-	// .LBB45_37:
-	WORD $0x394d; BYTE $0xfc // cmpq %r15, %r12
-	WORD $0xe07d // jge .LBB45_45
-	LONG $0x30458b49 // movq 48(%r13), %rax
-	LONG $0x50758b49 // movq 80(%r13), %rsi
-	LONG $0x60bd8b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rdi
-	WORD $0x8948; BYTE $0xf9 // movq %rdi, %rcx
-	LONG $0xceaf0f48 // imulq %rsi, %rcx
-	LONG $0x490c8d48 // leaq (%rcx,%rcx,2), %rcx
-	LONG $0xb0558b48 // movq -80(%rbp), %rdx
-	LONG $0xca0c8d48 // leaq (%rdx,%rcx,8), %rcx
-	LONG $0xd04d8948 // movq %rcx, -48(%rbp)
-	LONG $0x3f0c8d48 // leaq (%rdi,%rdi), %rcx
-	LONG $0x49348d4c // leaq (%rcx,%rcx,2), %r14
-	WORD $0x8948; BYTE $0xf2 // movq %rsi, %rdx
-	LONG $0xfce28348 // andq $-4, %rdx
-	LONG $0x20958948; WORD $0xffff; BYTE $0xff // movq %rdx, -224(%rbp)
-	LONG $0xf0af0f4c // imulq %rax, %r14
-	LONG $0x49148d48 // leaq (%rcx,%rcx,2), %rdx
-	WORD $0xff48; BYTE $0xc2 // incq %rdx
-	LONG $0xd0af0f48 // imulq %rax, %rdx
-	LONG $0xa0558948 // movq %rdx, -96(%rbp)
-	LONG $0x49148d48 // leaq (%rcx,%rcx,2), %rdx
-	LONG $0x02c28348 // addq $2, %rdx
-	LONG $0xd0af0f48 // imulq %rax, %rdx
-	LONG $0x80558948 // movq %rdx, -128(%rbp)
-	LONG $0x49148d48 // leaq (%rcx,%rcx,2), %rdx
-	LONG $0x03c28348 // addq $3, %rdx
-	LONG $0xd0af0f48 // imulq %rax, %rdx
-	LONG $0x08958948; WORD $0xffff; BYTE $0xff // movq %rdx, -248(%rbp)
-	LONG $0x49148d48 // leaq (%rcx,%rcx,2), %rdx
-	LONG $0x04c28348 // addq $4, %rdx
-	LONG $0xd0af0f48 // imulq %rax, %rdx
-	LONG $0x10958948; WORD $0xffff; BYTE $0xff // movq %rdx, -240(%rbp)
-	LONG $0x490c8d48 // leaq (%rcx,%rcx,2), %rcx
-	LONG $0x05c18348 // addq $5, %rcx
-	LONG $0xc8af0f48 // imulq %rax, %rcx
-	LONG $0x188d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -232(%rbp)
-	LONG $0x28958b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rdx
-	WORD $0x894c; BYTE $0xe0 // movq %r12, %rax
-	LONG $0x0000bae9; BYTE $0x00 // jmp .LBB45_39
-	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_44:
-	LONG $0x063c8d49 // leaq (%r14,%rax), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x4854d162; WORD $0x2c59; BYTE $0x3a // vmulps (%r10,%rdi), %zmm5, %zmm5
-	LONG $0x487cf162; WORD $0x2c29; BYTE $0x3b // vmovaps %zmm5, (%rbx,%rdi)
-	LONG $0xa04d8b48 // movq -96(%rbp), %rcx
-	LONG $0x013c8d48 // leaq (%rcx,%rax), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x485cd162; WORD $0x2459; BYTE $0x3a // vmulps (%r10,%rdi), %zmm4, %zmm4
-	LONG $0x487cf162; WORD $0x2429; BYTE $0x3b // vmovaps %zmm4, (%rbx,%rdi)
-	LONG $0x804d8b48 // movq -128(%rbp), %rcx
-	LONG $0x013c8d48 // leaq (%rcx,%rax), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x4864d162; WORD $0x1c59; BYTE $0x3a // vmulps (%r10,%rdi), %zmm3, %zmm3
-	LONG $0x487cf162; WORD $0x1c29; BYTE $0x3b // vmovaps %zmm3, (%rbx,%rdi)
-	LONG $0x088d8b48; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %rcx
-	LONG $0x013c8d48 // leaq (%rcx,%rax), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x486cd162; WORD $0x1459; BYTE $0x3a // vmulps (%r10,%rdi), %zmm2, %zmm2
-	LONG $0x487cf162; WORD $0x1429; BYTE $0x3b // vmovaps %zmm2, (%rbx,%rdi)
-	LONG $0x108d8b48; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %rcx
-	LONG $0x013c8d48 // leaq (%rcx,%rax), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x4874d162; WORD $0x0c59; BYTE $0x3a // vmulps (%r10,%rdi), %zmm1, %zmm1
-	LONG $0x487cf162; WORD $0x0c29; BYTE $0x3b // vmovaps %zmm1, (%rbx,%rdi)
-	LONG $0x188d8b48; WORD $0xffff; BYTE $0xff // movq -232(%rbp), %rcx
-	LONG $0x013c8d48 // leaq (%rcx,%rax), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x487cd162; WORD $0x0459; BYTE $0x3a // vmulps (%r10,%rdi), %zmm0, %zmm0
-	LONG $0x487cf162; WORD $0x0429; BYTE $0x3b // vmovaps %zmm0, (%rbx,%rdi)
-	WORD $0xff48; BYTE $0xc0 // incq %rax
-	LONG $0x40c28348 // addq $64, %rdx
-	WORD $0x394c; BYTE $0xf8 // cmpq %r15, %rax
-	LONG $0xfe7f840f; WORD $0xffff // je .LBB45_45
-	// .LBB45_39:
-	LONG $0x04fe8348 // cmpq $4, %rsi
-	WORD $0x397d // jge .LBB45_87
-	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0xa87d0348 // addq -88(%rbp), %rdi
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0xd0458b4c // movq -48(%rbp), %r8
-	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
-	LONG $0x000152e9; BYTE $0x00 // jmp .LBB45_41
-	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB45_87:
-	WORD $0x894c; BYTE $0xf1 // movq %r14, %rcx
-	LONG $0x304d8b4d // movq 48(%r13), %r9
-	WORD $0x894d; BYTE $0xce // movq %r9, %r14
-	LONG $0x08e6c149 // shlq $8, %r14
-	WORD $0x894d; BYTE $0xcf // movq %r9, %r15
-	LONG $0x06e7c149 // shlq $6, %r15
-	LONG $0x7f1c8d4f // leaq (%r15,%r15,2), %r11
-	LONG $0x07e1c149 // shlq $7, %r9
-	LONG $0x0004bd41; WORD $0x0000 // movl $4, %r13d
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	WORD $0x8948; BYTE $0xd7 // movq %rdx, %rdi
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0xd0458b4c // movq -48(%rbp), %r8
-	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB45_88:
-	LONG $0x487cf162; WORD $0x3728 // vmovaps (%rdi), %zmm6
-	LONG $0x584dd262; WORD $0x28b8 // vfmadd231ps (%r8){1to16}, %zmm6, %zmm5
-	LONG $0x584dd262; WORD $0x60b8; BYTE $0x01 // vfmadd231ps 4(%r8){1to16}, %zmm6, %zmm4
-	LONG $0x584dd262; WORD $0x58b8; BYTE $0x02 // vfmadd231ps 8(%r8){1to16}, %zmm6, %zmm3
-	LONG $0x584dd262; WORD $0x50b8; BYTE $0x03 // vfmadd231ps 12(%r8){1to16}, %zmm6, %zmm2
-	LONG $0x584dd262; WORD $0x48b8; BYTE $0x04 // vfmadd231ps 16(%r8){1to16}, %zmm6, %zmm1
-	LONG $0x584dd262; WORD $0x40b8; BYTE $0x05 // vfmadd231ps 20(%r8){1to16}, %zmm6, %zmm0
-	LONG $0x487cb162; WORD $0x3428; BYTE $0x3f // vmovaps (%rdi,%r15), %zmm6
-	LONG $0x584dd262; WORD $0x68b8; BYTE $0x06 // vfmadd231ps 24(%r8){1to16}, %zmm6, %zmm5
-	LONG $0x584dd262; WORD $0x60b8; BYTE $0x07 // vfmadd231ps 28(%r8){1to16}, %zmm6, %zmm4
-	LONG $0x584dd262; WORD $0x58b8; BYTE $0x08 // vfmadd231ps 32(%r8){1to16}, %zmm6, %zmm3
-	LONG $0x584dd262; WORD $0x50b8; BYTE $0x09 // vfmadd231ps 36(%r8){1to16}, %zmm6, %zmm2
-	LONG $0x584dd262; WORD $0x48b8; BYTE $0x0a // vfmadd231ps 40(%r8){1to16}, %zmm6, %zmm1
-	LONG $0x584dd262; WORD $0x40b8; BYTE $0x0b // vfmadd231ps 44(%r8){1to16}, %zmm6, %zmm0
-	QUAD $0x0000080088180f41 // prefetcht0 2048(%r8)
-	LONG $0x487cb162; WORD $0x3428; BYTE $0x0f // vmovaps (%rdi,%r9), %zmm6
-	LONG $0x584dd262; WORD $0x68b8; BYTE $0x0c // vfmadd231ps 48(%r8){1to16}, %zmm6, %zmm5
-	LONG $0x584dd262; WORD $0x60b8; BYTE $0x0d // vfmadd231ps 52(%r8){1to16}, %zmm6, %zmm4
-	LONG $0x584dd262; WORD $0x58b8; BYTE $0x0e // vfmadd231ps 56(%r8){1to16}, %zmm6, %zmm3
-	LONG $0x584dd262; WORD $0x50b8; BYTE $0x0f // vfmadd231ps 60(%r8){1to16}, %zmm6, %zmm2
-	LONG $0x584dd262; WORD $0x48b8; BYTE $0x10 // vfmadd231ps 64(%r8){1to16}, %zmm6, %zmm1
-	QUAD $0x0000084088180f41 // prefetcht0 2112(%r8)
-	LONG $0x584dd262; WORD $0x40b8; BYTE $0x11 // vfmadd231ps 68(%r8){1to16}, %zmm6, %zmm0
-	LONG $0x487cb162; WORD $0x3428; BYTE $0x1f // vmovaps (%rdi,%r11), %zmm6
-	LONG $0x584dd262; WORD $0x68b8; BYTE $0x12 // vfmadd231ps 72(%r8){1to16}, %zmm6, %zmm5
-	LONG $0x584dd262; WORD $0x60b8; BYTE $0x13 // vfmadd231ps 76(%r8){1to16}, %zmm6, %zmm4
-	LONG $0x584dd262; WORD $0x58b8; BYTE $0x14 // vfmadd231ps 80(%r8){1to16}, %zmm6, %zmm3
-	LONG $0x584dd262; WORD $0x50b8; BYTE $0x15 // vfmadd231ps 84(%r8){1to16}, %zmm6, %zmm2
-	LONG $0x584dd262; WORD $0x48b8; BYTE $0x16 // vfmadd231ps 88(%r8){1to16}, %zmm6, %zmm1
-	LONG $0x584dd262; WORD $0x40b8; BYTE $0x17 // vfmadd231ps 92(%r8){1to16}, %zmm6, %zmm0
-	LONG $0x60c08349 // addq $96, %r8
-	LONG $0x04c58349 // addq $4, %r13
-	WORD $0x014c; BYTE $0xf7 // addq %r14, %rdi
-	WORD $0x3949; BYTE $0xf5 // cmpq %rsi, %r13
-	LONG $0xff1a8e0f; WORD $0xffff // jle .LBB45_88
-	LONG $0x209d8b4c; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %r11
-	LONG $0xc86d8b4c // movq -56(%rbp), %r13
-	LONG $0xb87d8b4c // movq -72(%rbp), %r15
-	WORD $0x8949; BYTE $0xce // movq %rcx, %r14
-	// .LBB45_41:
-	WORD $0x8949; BYTE $0xf1 // movq %rsi, %r9
-	WORD $0x294d; BYTE $0xd9 // subq %r11, %r9
-	LONG $0xfdbc8e0f; WORD $0xffff // jle .LBB45_44
-	LONG $0x305d8b4d // movq 48(%r13), %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB45_43:
-	LONG $0x487cf162; WORD $0x3728 // vmovaps (%rdi), %zmm6
-	LONG $0x584dd262; WORD $0x28b8 // vfmadd231ps (%r8){1to16}, %zmm6, %zmm5
-	LONG $0x584dd262; WORD $0x60b8; BYTE $0x01 // vfmadd231ps 4(%r8){1to16}, %zmm6, %zmm4
-	LONG $0x584dd262; WORD $0x58b8; BYTE $0x02 // vfmadd231ps 8(%r8){1to16}, %zmm6, %zmm3
-	LONG $0x584dd262; WORD $0x50b8; BYTE $0x03 // vfmadd231ps 12(%r8){1to16}, %zmm6, %zmm2
-	LONG $0x584dd262; WORD $0x48b8; BYTE $0x04 // vfmadd231ps 16(%r8){1to16}, %zmm6, %zmm1
-	LONG $0x584dd262; WORD $0x40b8; BYTE $0x05 // vfmadd231ps 20(%r8){1to16}, %zmm6, %zmm0
-	LONG $0x18c08349 // addq $24, %r8
-	WORD $0x014c; BYTE $0xdf // addq %r11, %rdi
-	WORD $0xff49; BYTE $0xc9 // decq %r9
-	WORD $0xc575 // jne .LBB45_43
-	LONG $0xfffd70e9; BYTE $0xff // jmp .LBB45_44
-	// .LBB45_46:
-	QUAD $0x04ffffff58bd8348 // cmpq $4, -168(%rbp)
-	LONG $0xe3228f0f; WORD $0xffff // jg .LBB45_128
-	QUAD $0x02ffffff58bd8348 // cmpq $2, -168(%rbp)
-	LONG $0x01648e0f; WORD $0x0000 // jle .LBB45_48
-	LONG $0x04ff8349 // cmpq $4, %r15
-	LONG $0x023b8d0f; WORD $0x0000 // jge .LBB45_98
-	WORD $0xc031 // xorl %eax, %eax
-	// .LBB45_92:
-	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
-	LONG $0x02cf8348 // orq $2, %rdi
-	WORD $0x394c; BYTE $0xff // cmpq %r15, %rdi
-	LONG $0x05878e0f; WORD $0x0000 // jle .LBB45_104
+	LONG $0xb07d3b4c // cmpq -80(%rbp), %r15
+	LONG $0x0b688e0f; WORD $0x0000 // jle .LBB44_200
 	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
-	// .LBB45_94:
-	LONG $0xb87d8b4c // movq -72(%rbp), %r15
-	WORD $0x394c; BYTE $0xf9 // cmpq %r15, %rcx
-	LONG $0xc86d8b4c // movq -56(%rbp), %r13
-	LONG $0xe2e48d0f; WORD $0xffff // jge .LBB45_128
+	// .LBB44_146:
+	LONG $0xb04d3b48 // cmpq -80(%rbp), %rcx
+	LONG $0xda758d0f; WORD $0xffff // jge .LBB44_154
 	LONG $0x30458b49 // movq 48(%r13), %rax
 	LONG $0x50558b49 // movq 80(%r13), %rdx
-	LONG $0x88758b48 // movq -120(%rbp), %rsi
+	LONG $0x60b58b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rsi
 	LONG $0xf2af0f48 // imulq %rdx, %rsi
-	LONG $0xb0750348 // addq -80(%rbp), %rsi
-	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
-	LONG $0x7daf0f48; BYTE $0x90 // imulq -112(%rbp), %rdi
-	WORD $0x8949; BYTE $0xc0 // movq %rax, %r8
-	LONG $0x45af0f4c; BYTE $0x98 // imulq -104(%rbp), %r8
+	LONG $0x70b50348; WORD $0xffff; BYTE $0xff // addq -144(%rbp), %rsi
+	LONG $0xc0758948 // movq %rsi, -64(%rbp)
+	LONG $0x687d8b49 // movq 104(%r13), %rdi
+	LONG $0x58b58b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rsi
+	QUAD $0xffffff68b5af0f48 // imulq -152(%rbp), %rsi
+	LONG $0x30858b4c; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %r8
+	WORD $0x014c; BYTE $0xc6 // addq %r8, %rsi
 	WORD $0x8949; BYTE $0xc1 // movq %rax, %r9
-	QUAD $0xffffff708daf0f4c // imulq -144(%rbp), %r9
-	WORD $0x8949; BYTE $0xc3 // movq %rax, %r11
-	QUAD $0xffffff789daf0f4c // imulq -136(%rbp), %r11
-	WORD $0x8949; BYTE $0xce // movq %rcx, %r14
-	LONG $0x06e6c149 // shlq $6, %r14
-	LONG $0xa875034c // addq -88(%rbp), %r14
+	LONG $0xc8af0f4d // imulq %r8, %r9
+	WORD $0x8949; BYTE $0xc2 // movq %rax, %r10
+	QUAD $0xffffff3895af0f4c // imulq -200(%rbp), %r10
+	WORD $0x8948; BYTE $0xcb // movq %rcx, %rbx
+	LONG $0x06e3c148 // shlq $6, %rbx
+	LONG $0x509d0348; WORD $0xffff; BYTE $0xff // addq -176(%rbp), %rbx
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x000081e9; BYTE $0x00 // jmp .LBB45_96
-	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB45_97:
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	// .LBB45_112:
-	LONG $0x0f3c8d4c // leaq (%rdi,%rcx), %r15
-	LONG $0x06e7c149 // shlq $6, %r15
-	LONG $0x48649162; WORD $0x1c59; BYTE $0x3a // vmulps (%r10,%r15), %zmm3, %zmm3
-	LONG $0x01618d4c // leaq 1(%rcx), %r12
-	LONG $0x487cb162; WORD $0x1c29; BYTE $0x3b // vmovaps %zmm3, (%rbx,%r15)
-	LONG $0x083c8d4d // leaq (%r8,%rcx), %r15
-	LONG $0x06e7c149 // shlq $6, %r15
-	LONG $0x486c9162; WORD $0x1459; BYTE $0x3a // vmulps (%r10,%r15), %zmm2, %zmm2
-	LONG $0x487cb162; WORD $0x1429; BYTE $0x3b // vmovaps %zmm2, (%rbx,%r15)
-	LONG $0x093c8d4d // leaq (%r9,%rcx), %r15
-	LONG $0x06e7c149 // shlq $6, %r15
-	LONG $0x48749162; WORD $0x0c59; BYTE $0x3a // vmulps (%r10,%r15), %zmm1, %zmm1
-	LONG $0x487cb162; WORD $0x0c29; BYTE $0x3b // vmovaps %zmm1, (%rbx,%r15)
-	WORD $0x014c; BYTE $0xd9 // addq %r11, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487cd162; WORD $0x0459; BYTE $0x0a // vmulps (%r10,%rcx), %zmm0, %zmm0
-	LONG $0x487cf162; WORD $0x0429; BYTE $0x0b // vmovaps %zmm0, (%rbx,%rcx)
-	LONG $0x40c68349 // addq $64, %r14
-	WORD $0x894c; BYTE $0xe1 // movq %r12, %rcx
-	LONG $0xb87d8b4c // movq -72(%rbp), %r15
-	WORD $0x394d; BYTE $0xfc // cmpq %r15, %r12
-	LONG $0xe215840f; WORD $0xffff // je .LBB45_128
-	// .LBB45_96:
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
-	LONG $0xff788e0f; WORD $0xffff // jle .LBB45_97
-	WORD $0x894d; BYTE $0xf7 // movq %r14, %r15
-	WORD $0x8949; BYTE $0xd4 // movq %rdx, %r12
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	WORD $0x8949; BYTE $0xf5 // movq %rsi, %r13
-	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_111:
-	LONG $0x487cd162; WORD $0x2728 // vmovaps (%r15), %zmm4
-	LONG $0x585dd262; WORD $0x5db8; BYTE $0x00 // vfmadd231ps (%r13){1to16}, %zmm4, %zmm3
-	LONG $0x585dd262; WORD $0x55b8; BYTE $0x01 // vfmadd231ps 4(%r13){1to16}, %zmm4, %zmm2
-	LONG $0x585dd262; WORD $0x4db8; BYTE $0x02 // vfmadd231ps 8(%r13){1to16}, %zmm4, %zmm1
-	LONG $0x585dd262; WORD $0x45b8; BYTE $0x03 // vfmadd231ps 12(%r13){1to16}, %zmm4, %zmm0
-	LONG $0x18c58349 // addq $24, %r13
-	WORD $0x0149; BYTE $0xc7 // addq %rax, %r15
-	WORD $0xff49; BYTE $0xcc // decq %r12
-	WORD $0xd275 // jne .LBB45_111
-	LONG $0xffff39e9; BYTE $0xff // jmp .LBB45_112
-	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_48:
-	LONG $0x04ff8349 // cmpq $4, %r15
-	LONG $0x06318d0f; WORD $0x0000 // jge .LBB45_113
-	WORD $0xc031 // xorl %eax, %eax
-	// .LBB45_50:
-	WORD $0x8949; BYTE $0xc6 // movq %rax, %r14
-	LONG $0x02ce8349 // orq $2, %r14
-	WORD $0x394d; BYTE $0xfe // cmpq %r15, %r14
-	LONG $0x080f8e0f; WORD $0x0000 // jle .LBB45_119
-	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
-	// .LBB45_52:
-	WORD $0x394c; BYTE $0xf9 // cmpq %r15, %rcx
-	LONG $0xe1888d0f; WORD $0xffff // jge .LBB45_128
-	LONG $0x30458b49 // movq 48(%r13), %rax
-	LONG $0x50558b49 // movq 80(%r13), %rdx
-	LONG $0x88758b48 // movq -120(%rbp), %rsi
-	LONG $0xf2af0f48 // imulq %rdx, %rsi
-	LONG $0xb0750348 // addq -80(%rbp), %rsi
-	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
-	LONG $0x7daf0f48; BYTE $0x90 // imulq -112(%rbp), %rdi
-	WORD $0x8949; BYTE $0xc0 // movq %rax, %r8
-	LONG $0x45af0f4c; BYTE $0x98 // imulq -104(%rbp), %r8
-	WORD $0x8949; BYTE $0xc9 // movq %rcx, %r9
 	LONG $0x06e1c149 // shlq $6, %r9
-	LONG $0xa84d034c // addq -88(%rbp), %r9
-	LONG $0x06e0c148 // shlq $6, %rax
-	WORD $0x4aeb // jmp .LBB45_54
-	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_55:
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	// .LBB45_127:
-	LONG $0x01598d4c // leaq 1(%rcx), %r11
-	LONG $0x0f348d4c // leaq (%rdi,%rcx), %r14
-	LONG $0x06e6c149 // shlq $6, %r14
-	LONG $0x48749162; WORD $0x0c59; BYTE $0x32 // vmulps (%r10,%r14), %zmm1, %zmm1
-	LONG $0x487cb162; WORD $0x0c29; BYTE $0x33 // vmovaps %zmm1, (%rbx,%r14)
-	WORD $0x014c; BYTE $0xc1 // addq %r8, %rcx
+	LONG $0xb84d894c // movq %r9, -72(%rbp)
+	LONG $0x06e2c149 // shlq $6, %r10
+	WORD $0x37eb // jmp .LBB44_148
+	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
+	// .LBB44_153:
+	LONG $0x01418d4c // leaq 1(%rcx), %r8
 	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487cd162; WORD $0x0459; BYTE $0x0a // vmulps (%r10,%rcx), %zmm0, %zmm0
-	LONG $0x487cf162; WORD $0x0429; BYTE $0x0b // vmovaps %zmm0, (%rbx,%rcx)
-	LONG $0x40c18349 // addq $64, %r9
-	WORD $0x894c; BYTE $0xd9 // movq %r11, %rcx
-	LONG $0xb87d8b4c // movq -72(%rbp), %r15
-	WORD $0x394d; BYTE $0xfb // cmpq %r15, %r11
-	LONG $0xe109840f; WORD $0xffff // je .LBB45_128
-	// .LBB45_54:
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
+	LONG $0x804d0348 // addq -128(%rbp), %rcx
+	LONG $0xb84d8b4c // movq -72(%rbp), %r9
+	LONG $0x487cd162; WORD $0x0c29; BYTE $0x09 // vmovaps %zmm1, (%r9,%rcx)
+	LONG $0x487cd162; WORD $0x0429; BYTE $0x0a // vmovaps %zmm0, (%r10,%rcx)
+	LONG $0x40c38348 // addq $64, %rbx
+	WORD $0x894c; BYTE $0xc1 // movq %r8, %rcx
+	LONG $0xb0453b4c // cmpq -80(%rbp), %r8
+	LONG $0xd9d1840f; WORD $0xffff // je .LBB44_154
+	// .LBB44_148:
+	LONG $0x90458b4c // movq -112(%rbp), %r8
+	LONG $0x608d8b4c; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %r9
+	LONG $0x487d9262; WORD $0x0c18; BYTE $0x08 // vbroadcastss (%r8,%r9), %zmm1
+	QUAD $0x01084418487d9262 // vbroadcastss 4(%r8,%r9), %zmm0
 	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
-	WORD $0xb07e // jle .LBB45_55
-	WORD $0x894d; BYTE $0xcb // movq %r9, %r11
+	WORD $0x317e // jle .LBB44_151
+	WORD $0x8949; BYTE $0xdb // movq %rbx, %r11
 	WORD $0x8949; BYTE $0xd6 // movq %rdx, %r14
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	WORD $0x8949; BYTE $0xf7 // movq %rsi, %r15
-	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_126:
+	LONG $0xc07d8b4c // movq -64(%rbp), %r15
+	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
+	// .LBB44_150:
 	LONG $0x487cd162; WORD $0x1328 // vmovaps (%r11), %zmm2
 	LONG $0x586dd262; WORD $0x0fb8 // vfmadd231ps (%r15){1to16}, %zmm2, %zmm1
 	LONG $0x586dd262; WORD $0x47b8; BYTE $0x01 // vfmadd231ps 4(%r15){1to16}, %zmm2, %zmm0
 	LONG $0x18c78349 // addq $24, %r15
 	WORD $0x0149; BYTE $0xc3 // addq %rax, %r11
 	WORD $0xff49; BYTE $0xce // decq %r14
-	WORD $0xe175 // jne .LBB45_126
-	WORD $0x83eb // jmp .LBB45_127
-	// .LBB45_98:
-	LONG $0x304d8b49 // movq 48(%r13), %rcx
-	LONG $0x50558b49 // movq 80(%r13), %rdx
-	LONG $0x88458b48 // movq -120(%rbp), %rax
-	LONG $0xc2af0f48 // imulq %rdx, %rax
-	LONG $0xb0450348 // addq -80(%rbp), %rax
-	LONG $0xd0458948 // movq %rax, -48(%rbp)
-	WORD $0x8949; BYTE $0xc8 // movq %rcx, %r8
-	LONG $0x45af0f4c; BYTE $0x90 // imulq -112(%rbp), %r8
-	WORD $0x8949; BYTE $0xc9 // movq %rcx, %r9
-	LONG $0x4daf0f4c; BYTE $0x98 // imulq -104(%rbp), %r9
-	WORD $0x8949; BYTE $0xcb // movq %rcx, %r11
-	QUAD $0xffffff709daf0f4c // imulq -144(%rbp), %r11
-	QUAD $0xffffff788daf0f48 // imulq -136(%rbp), %rcx
-	LONG $0x000004be; BYTE $0x00 // movl $4, %esi
-	LONG $0x68bd8b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rdi
-	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
-	LONG $0x0001f3e9; BYTE $0x00 // jmp .LBB45_99
-	// .LBB45_100:
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
-	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
-	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
-	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
-	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
-	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
-	LONG $0x571841c4; BYTE $0xe4 // vxorps %xmm12, %xmm12, %xmm12
-	LONG $0x571041c4; BYTE $0xed // vxorps %xmm13, %xmm13, %xmm13
-	LONG $0x570841c4; BYTE $0xf6 // vxorps %xmm14, %xmm14, %xmm14
-	LONG $0x570041c4; BYTE $0xff // vxorps %xmm15, %xmm15, %xmm15
-	// .LBB45_101:
-	LONG $0x06348d4b // leaq (%r14,%r8), %rsi
+	WORD $0xe175 // jne .LBB44_150
+	// .LBB44_151:
+	WORD $0x8548; BYTE $0xff // testq %rdi, %rdi
+	LONG $0xff78840f; WORD $0xffff // je .LBB44_153
+	LONG $0x405d634d // movslq 64(%r13), %r11
+	WORD $0x8949; BYTE $0xf6 // movq %rsi, %r14
+	LONG $0xf3af0f4d // imulq %r11, %r14
+	WORD $0x0149; BYTE $0xfe // addq %rdi, %r14
+	LONG $0x447d634d // movslq 68(%r13), %r15
+	LONG $0xf9af0f4c // imulq %rcx, %r15
+	LONG $0x3e248d4f // leaq (%r14,%r15), %r12
+	LONG $0xd0458b4c // movq -48(%rbp), %r8
+	LONG $0x4868634d // movslq 72(%r8), %r13
+	WORD $0x8949; BYTE $0xf0 // movq %rsi, %r8
+	LONG $0xc5af0f4d // imulq %r13, %r8
+	LONG $0xd04d8b4c // movq -48(%rbp), %r9
+	LONG $0x7041034d // addq 112(%r9), %r8
+	LONG $0xd04d8b4c // movq -48(%rbp), %r9
+	LONG $0x4c49634d // movslq 76(%r9), %r9
+	LONG $0xc9af0f4c // imulq %rcx, %r9
+	LONG $0x487c9162; WORD $0x1428; BYTE $0x37 // vmovaps (%r15,%r14), %zmm2
+	LONG $0x486d9262; WORD $0x0ca8; BYTE $0x01 // vfmadd213ps (%r9,%r8), %zmm2, %zmm1
+	WORD $0x014d; BYTE $0xc8 // addq %r9, %r8
+	LONG $0x487c9162; WORD $0x1428; BYTE $0x23 // vmovaps (%r11,%r12), %zmm2
+	QUAD $0x000544a8486d9262 // vfmadd213ps (%r13,%r8), %zmm2, %zmm0
+	LONG $0xd06d8b4c // movq -48(%rbp), %r13
+	LONG $0xffff12e9; BYTE $0xff // jmp .LBB44_153
+	// .LBB44_171:
+	LONG $0x30558b49 // movq 48(%r13), %rdx
+	LONG $0x507d8b4d // movq 80(%r13), %r15
+	LONG $0x60858b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rax
+	LONG $0xc7af0f49 // imulq %r15, %rax
+	LONG $0x70850348; WORD $0xffff; BYTE $0xff // addq -144(%rbp), %rax
+	LONG $0x98458948 // movq %rax, -104(%rbp)
+	LONG $0x684d8b4d // movq 104(%r13), %r9
+	LONG $0x588d8b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rcx
+	QUAD $0xffffff688daf0f48 // imulq -152(%rbp), %rcx
+	LONG $0x30858b48; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %rax
+	WORD $0x0148; BYTE $0xc1 // addq %rax, %rcx
+	LONG $0x788d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -136(%rbp)
+	WORD $0x8948; BYTE $0xd6 // movq %rdx, %rsi
+	LONG $0xf0af0f48 // imulq %rax, %rsi
+	WORD $0x8948; BYTE $0xd0 // movq %rdx, %rax
+	QUAD $0xffffff3885af0f48 // imulq -200(%rbp), %rax
+	WORD $0x8948; BYTE $0xd7 // movq %rdx, %rdi
+	QUAD $0xffffff08bdaf0f48 // imulq -248(%rbp), %rdi
+	QUAD $0xffffff2095af0f48 // imulq -224(%rbp), %rdx
+	LONG $0x000004b9; BYTE $0x00 // movl $4, %ecx
 	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x48045162; WORD $0x3c59; BYTE $0x32 // vmulps (%r10,%rsi), %zmm15, %zmm15
-	LONG $0x487c7162; WORD $0x3c29; BYTE $0x33 // vmovaps %zmm15, (%rbx,%rsi)
-	LONG $0x06348d4b // leaq (%r14,%r8), %rsi
-	WORD $0xff48; BYTE $0xc6 // incq %rsi
+	LONG $0xc0758948 // movq %rsi, -64(%rbp)
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0xc8458948 // movq %rax, -56(%rbp)
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0xa87d8948 // movq %rdi, -88(%rbp)
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0xb8558948 // movq %rdx, -72(%rbp)
+	LONG $0x00858b48; WORD $0xffff; BYTE $0xff // movq -256(%rbp), %rax
+	WORD $0xf631 // xorl %esi, %esi
+	LONG $0x884d894c // movq %r9, -120(%rbp)
+	LONG $0x000203e9; BYTE $0x00 // jmp .LBB44_172
+	LONG $0x00401f0f // nothing, up to a multiple of 16
+	// .LBB44_178:
+	LONG $0xd0758b4c // movq -48(%rbp), %r14
+	LONG $0x406e634d // movslq 64(%r14), %r13
+	LONG $0x789d8b4c; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %r11
+	WORD $0x894c; BYTE $0xd9 // movq %r11, %rcx
+	LONG $0xcdaf0f49 // imulq %r13, %rcx
+	WORD $0x014c; BYTE $0xc9 // addq %r9, %rcx
+	LONG $0x44566349 // movslq 68(%r14), %rdx
+	WORD $0x8949; BYTE $0xf1 // movq %rsi, %r9
+	LONG $0xcaaf0f4c // imulq %rdx, %r9
+	LONG $0x09048d4e // leaq (%rcx,%r9), %r8
+	LONG $0x4856634d // movslq 72(%r14), %r10
+	LONG $0xdaaf0f4d // imulq %r10, %r11
+	LONG $0x705e034d // addq 112(%r14), %r11
+	LONG $0x4c7e6349 // movslq 76(%r14), %rdi
+	WORD $0x8948; BYTE $0xf3 // movq %rsi, %rbx
+	LONG $0xdfaf0f48 // imulq %rdi, %rbx
+	LONG $0x487cc162; WORD $0x0428; BYTE $0x09 // vmovaps (%r9,%rcx), %zmm16
+	LONG $0x1b0c8d4d // leaq (%r11,%rbx), %r9
+	LONG $0x407d3262; WORD $0x3ca8; BYTE $0x1b // vfmadd213ps (%rbx,%r11), %zmm16, %zmm15
+	LONG $0x521c8d48 // leaq (%rdx,%rdx,2), %rbx
+	LONG $0x7f0c8d48 // leaq (%rdi,%rdi,2), %rcx
+	LONG $0x281c8d4f // leaq (%r8,%r13), %r11
+	LONG $0x487ca162; WORD $0x0428; BYTE $0x1a // vmovaps (%rdx,%r11), %zmm16
+	LONG $0x487cc162; WORD $0x0c28; BYTE $0x53 // vmovaps (%r11,%rdx,2), %zmm17
+	LONG $0x487cc162; WORD $0x1428; BYTE $0x1b // vmovaps (%r11,%rbx), %zmm18
+	LONG $0x111c8d4f // leaq (%r9,%r10), %r11
+	LONG $0x407d3262; WORD $0x1ca8; BYTE $0x1f // vfmadd213ps (%rdi,%r11), %zmm16, %zmm11
+	LONG $0x40755262; WORD $0x14a8; BYTE $0x7b // vfmadd213ps (%r11,%rdi,2), %zmm17, %zmm10
+	LONG $0x406dd262; WORD $0x14a8; BYTE $0x0b // vfmadd213ps (%r11,%rcx), %zmm18, %zmm2
+	LONG $0x681c8d4f // leaq (%r8,%r13,2), %r11
+	LONG $0x487ca162; WORD $0x0428; BYTE $0x1a // vmovaps (%rdx,%r11), %zmm16
+	LONG $0x487cc162; WORD $0x0c28; BYTE $0x53 // vmovaps (%r11,%rdx,2), %zmm17
+	LONG $0x487cc162; WORD $0x1428; BYTE $0x1b // vmovaps (%r11,%rbx), %zmm18
+	LONG $0x511c8d4f // leaq (%r9,%r10,2), %r11
+	LONG $0x407d3262; WORD $0x04a8; BYTE $0x1f // vfmadd213ps (%rdi,%r11), %zmm16, %zmm8
+	LONG $0x4075d262; WORD $0x3ca8; BYTE $0x7b // vfmadd213ps (%r11,%rdi,2), %zmm17, %zmm7
+	LONG $0x406dd262; WORD $0x0ca8; BYTE $0x0b // vfmadd213ps (%r11,%rcx), %zmm18, %zmm1
+	LONG $0x487ca162; WORD $0x0428; BYTE $0x02 // vmovaps (%rdx,%r8), %zmm16
+	LONG $0x407d3262; WORD $0x34a8; BYTE $0x0f // vfmadd213ps (%rdi,%r9), %zmm16, %zmm14
+	LONG $0x487cc162; WORD $0x0428; BYTE $0x50 // vmovaps (%r8,%rdx,2), %zmm16
+	LONG $0x407d5262; WORD $0x2ca8; BYTE $0x79 // vfmadd213ps (%r9,%rdi,2), %zmm16, %zmm13
+	LONG $0x487cc162; WORD $0x0428; BYTE $0x18 // vmovaps (%r8,%rbx), %zmm16
+	LONG $0x407dd262; WORD $0x1ca8; BYTE $0x09 // vfmadd213ps (%r9,%rcx), %zmm16, %zmm3
+	QUAD $0x00054428487c8162 // vmovaps (%r13,%r8), %zmm16
+	LONG $0x407d1262; WORD $0x24a8; BYTE $0x0a // vfmadd213ps (%r10,%r9), %zmm16, %zmm12
+	LONG $0x487c8162; WORD $0x0428; BYTE $0x68 // vmovaps (%r8,%r13,2), %zmm16
+	LONG $0x6d5c8d4f; BYTE $0x00 // leaq (%r13,%r13,2), %r11
+	WORD $0x894d; BYTE $0xf5 // movq %r14, %r13
+	LONG $0x487c8162; WORD $0x0c28; BYTE $0x18 // vmovaps (%r8,%r11), %zmm17
+	LONG $0x18048d4f // leaq (%r8,%r11), %r8
+	LONG $0x407d1262; WORD $0x0ca8; BYTE $0x51 // vfmadd213ps (%r9,%r10,2), %zmm16, %zmm9
+	LONG $0x487ca162; WORD $0x0428; BYTE $0x02 // vmovaps (%rdx,%r8), %zmm16
+	LONG $0x487cc162; WORD $0x1428; BYTE $0x50 // vmovaps (%r8,%rdx,2), %zmm18
+	LONG $0x52148d4b // leaq (%r10,%r10,2), %rdx
+	LONG $0x4075d262; WORD $0x34a8; BYTE $0x11 // vfmadd213ps (%r9,%rdx), %zmm17, %zmm6
+	LONG $0x487cc162; WORD $0x0c28; BYTE $0x18 // vmovaps (%r8,%rbx), %zmm17
+	WORD $0x014c; BYTE $0xca // addq %r9, %rdx
+	LONG $0x884d8b4c // movq -120(%rbp), %r9
+	LONG $0x407df262; WORD $0x2ca8; BYTE $0x17 // vfmadd213ps (%rdi,%rdx), %zmm16, %zmm5
+	LONG $0x406df262; WORD $0x24a8; BYTE $0x7a // vfmadd213ps (%rdx,%rdi,2), %zmm18, %zmm4
+	LONG $0x4075f262; WORD $0x04a8; BYTE $0x0a // vfmadd213ps (%rdx,%rcx), %zmm17, %zmm0
+	// .LBB44_179:
 	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x480c5162; WORD $0x3459; BYTE $0x32 // vmulps (%r10,%rsi), %zmm14, %zmm14
-	LONG $0x487c7162; WORD $0x3429; BYTE $0x33 // vmovaps %zmm14, (%rbx,%rsi)
-	LONG $0x06348d4b // leaq (%r14,%r8), %rsi
-	LONG $0x02c68348 // addq $2, %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x48145162; WORD $0x2c59; BYTE $0x32 // vmulps (%r10,%rsi), %zmm13, %zmm13
-	LONG $0x487c7162; WORD $0x2c29; BYTE $0x33 // vmovaps %zmm13, (%rbx,%rsi)
-	LONG $0x06348d4b // leaq (%r14,%r8), %rsi
-	LONG $0x03c68348 // addq $3, %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x481c5162; WORD $0x2459; BYTE $0x32 // vmulps (%r10,%rsi), %zmm12, %zmm12
-	LONG $0x487c7162; WORD $0x2429; BYTE $0x33 // vmovaps %zmm12, (%rbx,%rsi)
-	LONG $0x0e348d4b // leaq (%r14,%r9), %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x48245162; WORD $0x1c59; BYTE $0x32 // vmulps (%r10,%rsi), %zmm11, %zmm11
-	LONG $0x487c7162; WORD $0x1c29; BYTE $0x33 // vmovaps %zmm11, (%rbx,%rsi)
-	LONG $0x0e348d4b // leaq (%r14,%r9), %rsi
-	WORD $0xff48; BYTE $0xc6 // incq %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x482c5162; WORD $0x1459; BYTE $0x32 // vmulps (%r10,%rsi), %zmm10, %zmm10
-	LONG $0x487c7162; WORD $0x1429; BYTE $0x33 // vmovaps %zmm10, (%rbx,%rsi)
-	LONG $0x0e348d4b // leaq (%r14,%r9), %rsi
-	LONG $0x02c68348 // addq $2, %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x48345162; WORD $0x0c59; BYTE $0x32 // vmulps (%r10,%rsi), %zmm9, %zmm9
-	LONG $0x487c7162; WORD $0x0c29; BYTE $0x33 // vmovaps %zmm9, (%rbx,%rsi)
-	LONG $0x0e348d4b // leaq (%r14,%r9), %rsi
-	LONG $0x03c68348 // addq $3, %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x483c5162; WORD $0x0459; BYTE $0x32 // vmulps (%r10,%rsi), %zmm8, %zmm8
-	LONG $0x487c7162; WORD $0x0429; BYTE $0x33 // vmovaps %zmm8, (%rbx,%rsi)
-	LONG $0x1e348d4b // leaq (%r14,%r11), %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x4844d162; WORD $0x3c59; BYTE $0x32 // vmulps (%r10,%rsi), %zmm7, %zmm7
-	LONG $0x487cf162; WORD $0x3c29; BYTE $0x33 // vmovaps %zmm7, (%rbx,%rsi)
-	LONG $0x1e348d4b // leaq (%r14,%r11), %rsi
-	WORD $0xff48; BYTE $0xc6 // incq %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x484cd162; WORD $0x3459; BYTE $0x32 // vmulps (%r10,%rsi), %zmm6, %zmm6
-	LONG $0x487cf162; WORD $0x3429; BYTE $0x33 // vmovaps %zmm6, (%rbx,%rsi)
-	LONG $0x1e348d4b // leaq (%r14,%r11), %rsi
-	LONG $0x02c68348 // addq $2, %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x4854d162; WORD $0x2c59; BYTE $0x32 // vmulps (%r10,%rsi), %zmm5, %zmm5
-	LONG $0x487cf162; WORD $0x2c29; BYTE $0x33 // vmovaps %zmm5, (%rbx,%rsi)
-	LONG $0x1e348d4b // leaq (%r14,%r11), %rsi
-	LONG $0x03c68348 // addq $3, %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x485cd162; WORD $0x2459; BYTE $0x32 // vmulps (%r10,%rsi), %zmm4, %zmm4
-	LONG $0x487cf162; WORD $0x2429; BYTE $0x33 // vmovaps %zmm4, (%rbx,%rsi)
-	LONG $0x0e348d49 // leaq (%r14,%rcx), %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x4864d162; WORD $0x1c59; BYTE $0x32 // vmulps (%r10,%rsi), %zmm3, %zmm3
-	LONG $0x487cf162; WORD $0x1c29; BYTE $0x33 // vmovaps %zmm3, (%rbx,%rsi)
-	LONG $0x0e348d49 // leaq (%r14,%rcx), %rsi
-	WORD $0xff48; BYTE $0xc6 // incq %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x486cd162; WORD $0x1459; BYTE $0x32 // vmulps (%r10,%rsi), %zmm2, %zmm2
-	LONG $0x487cf162; WORD $0x1429; BYTE $0x33 // vmovaps %zmm2, (%rbx,%rsi)
-	LONG $0x0e348d49 // leaq (%r14,%rcx), %rsi
-	LONG $0x02c68348 // addq $2, %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x4874d162; WORD $0x0c59; BYTE $0x32 // vmulps (%r10,%rsi), %zmm1, %zmm1
-	LONG $0x487cf162; WORD $0x0c29; BYTE $0x33 // vmovaps %zmm1, (%rbx,%rsi)
-	LONG $0x0e348d49 // leaq (%r14,%rcx), %rsi
-	LONG $0x03c68348 // addq $3, %rsi
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x487cd162; WORD $0x0459; BYTE $0x32 // vmulps (%r10,%rsi), %zmm0, %zmm0
-	LONG $0x487cf162; WORD $0x0429; BYTE $0x33 // vmovaps %zmm0, (%rbx,%rsi)
-	LONG $0x04708d48 // leaq 4(%rax), %rsi
-	LONG $0x00c78148; WORD $0x0001; BYTE $0x00 // addq $256, %rdi
-	WORD $0x8949; BYTE $0xc6 // movq %rax, %r14
-	LONG $0xb87d8b4c // movq -72(%rbp), %r15
-	WORD $0x394c; BYTE $0xfe // cmpq %r15, %rsi
-	LONG $0xc86d8b4c // movq -56(%rbp), %r13
-	LONG $0xfb858f0f; WORD $0xffff // jg .LBB45_92
-	// .LBB45_99:
-	WORD $0x8948; BYTE $0xf0 // movq %rsi, %rax
-	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
-	LONG $0xfe018e0f; WORD $0xffff // jle .LBB45_100
-	LONG $0x307d8b4d // movq 48(%r13), %r15
-	LONG $0x06e7c149 // shlq $6, %r15
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	WORD $0x8949; BYTE $0xfc // movq %rdi, %r12
-	WORD $0x8949; BYTE $0xd5 // movq %rdx, %r13
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
-	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
-	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
-	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
-	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
-	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
-	LONG $0x571841c4; BYTE $0xe4 // vxorps %xmm12, %xmm12, %xmm12
-	LONG $0x571041c4; BYTE $0xed // vxorps %xmm13, %xmm13, %xmm13
-	LONG $0x570841c4; BYTE $0xf6 // vxorps %xmm14, %xmm14, %xmm14
-	LONG $0x570041c4; BYTE $0xff // vxorps %xmm15, %xmm15, %xmm15
-	LONG $0xd0758b48 // movq -48(%rbp), %rsi
-	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_103:
-	LONG $0x487de262; WORD $0x0618 // vbroadcastss (%rsi), %zmm16
-	QUAD $0xfd244c28487cc162 // vmovaps -192(%r12), %zmm17
-	QUAD $0xfe245428487cc162 // vmovaps -128(%r12), %zmm18
-	QUAD $0xff245c28487cc162 // vmovaps -64(%r12), %zmm19
-	LONG $0x487cc162; WORD $0x2428; BYTE $0x24 // vmovaps (%r12), %zmm20
+	LONG $0x80750348 // addq -128(%rbp), %rsi
+	LONG $0xc04d8b48 // movq -64(%rbp), %rcx
+	LONG $0x487c7162; WORD $0x3c29; BYTE $0x31 // vmovaps %zmm15, (%rcx,%rsi)
+	QUAD $0x01317429487c7162 // vmovaps %zmm14, 64(%rcx,%rsi)
+	QUAD $0x02316c29487c7162 // vmovaps %zmm13, 128(%rcx,%rsi)
+	QUAD $0x03315c29487cf162 // vmovaps %zmm3, 192(%rcx,%rsi)
+	LONG $0xc84d8b48 // movq -56(%rbp), %rcx
+	LONG $0x487c7162; WORD $0x2429; BYTE $0x31 // vmovaps %zmm12, (%rcx,%rsi)
+	QUAD $0x01315c29487c7162 // vmovaps %zmm11, 64(%rcx,%rsi)
+	QUAD $0x02315429487c7162 // vmovaps %zmm10, 128(%rcx,%rsi)
+	QUAD $0x03315429487cf162 // vmovaps %zmm2, 192(%rcx,%rsi)
+	LONG $0xa84d8b48 // movq -88(%rbp), %rcx
+	LONG $0x487c7162; WORD $0x0c29; BYTE $0x31 // vmovaps %zmm9, (%rcx,%rsi)
+	QUAD $0x01314429487c7162 // vmovaps %zmm8, 64(%rcx,%rsi)
+	QUAD $0x02317c29487cf162 // vmovaps %zmm7, 128(%rcx,%rsi)
+	QUAD $0x03314c29487cf162 // vmovaps %zmm1, 192(%rcx,%rsi)
+	LONG $0xb84d8b48 // movq -72(%rbp), %rcx
+	LONG $0x487cf162; WORD $0x3429; BYTE $0x31 // vmovaps %zmm6, (%rcx,%rsi)
+	QUAD $0x01316c29487cf162 // vmovaps %zmm5, 64(%rcx,%rsi)
+	QUAD $0x02316429487cf162 // vmovaps %zmm4, 128(%rcx,%rsi)
+	QUAD $0x03314429487cf162 // vmovaps %zmm0, 192(%rcx,%rsi)
+	LONG $0x244c8d49; BYTE $0x04 // leaq 4(%r12), %rcx
+	LONG $0x01000548; WORD $0x0000 // addq $256, %rax
+	WORD $0x894c; BYTE $0xe6 // movq %r12, %rsi
+	LONG $0xb04d3b48 // cmpq -80(%rbp), %rcx
+	LONG $0xf9cb8f0f; WORD $0xffff // jg .LBB44_162
+	// .LBB44_172:
+	LONG $0x90558b48 // movq -112(%rbp), %rdx
+	LONG $0x60bd8b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rdi
+	LONG $0x487df262; WORD $0x1c18; BYTE $0x3a // vbroadcastss (%rdx,%rdi), %zmm3
+	QUAD $0x013a5418487df262 // vbroadcastss 4(%rdx,%rdi), %zmm2
+	QUAD $0x023a4c18487df262 // vbroadcastss 8(%rdx,%rdi), %zmm1
+	WORD $0x8949; BYTE $0xcc // movq %rcx, %r12
+	QUAD $0x033a4418487df262 // vbroadcastss 12(%rdx,%rdi), %zmm0
+	WORD $0x854d; BYTE $0xff // testq %r15, %r15
+	LONG $0x011b8e0f; WORD $0x0000 // jle .LBB44_173
+	LONG $0x307d8b49 // movq 48(%r13), %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	WORD $0x8949; BYTE $0xc5 // movq %rax, %r13
+	WORD $0x894c; BYTE $0xfa // movq %r15, %rdx
+	LONG $0x487cf162; WORD $0xe028 // vmovaps %zmm0, %zmm4
+	LONG $0x487cf162; WORD $0xe828 // vmovaps %zmm0, %zmm5
+	LONG $0x487cf162; WORD $0xf028 // vmovaps %zmm0, %zmm6
+	LONG $0x487cf162; WORD $0xf928 // vmovaps %zmm1, %zmm7
+	LONG $0x487c7162; WORD $0xc128 // vmovaps %zmm1, %zmm8
+	LONG $0x487c7162; WORD $0xc928 // vmovaps %zmm1, %zmm9
+	LONG $0x487c7162; WORD $0xd228 // vmovaps %zmm2, %zmm10
+	LONG $0x487c7162; WORD $0xda28 // vmovaps %zmm2, %zmm11
+	LONG $0x487c7162; WORD $0xe228 // vmovaps %zmm2, %zmm12
+	LONG $0x487c7162; WORD $0xeb28 // vmovaps %zmm3, %zmm13
+	LONG $0x487c7162; WORD $0xf328 // vmovaps %zmm3, %zmm14
+	LONG $0x487c7162; WORD $0xfb28 // vmovaps %zmm3, %zmm15
+	LONG $0x98558b4c // movq -104(%rbp), %r10
+	BYTE $0x90 // nothing, up to a multiple of 16
+	// .LBB44_175:
+	LONG $0x487dc262; WORD $0x0218 // vbroadcastss (%r10), %zmm16
+	LONG $0x487cc162; WORD $0x4d28; BYTE $0xfd // vmovaps -192(%r13), %zmm17
+	LONG $0x487cc162; WORD $0x5528; BYTE $0xfe // vmovaps -128(%r13), %zmm18
+	LONG $0x487cc162; WORD $0x5d28; BYTE $0xff // vmovaps -64(%r13), %zmm19
+	LONG $0x487cc162; WORD $0x6528; BYTE $0x00 // vmovaps (%r13), %zmm20
 	LONG $0x407d3262; WORD $0xf9b8 // vfmadd231ps %zmm17, %zmm16, %zmm15
 	LONG $0x407d3262; WORD $0xf2b8 // vfmadd231ps %zmm18, %zmm16, %zmm14
 	LONG $0x407d3262; WORD $0xebb8 // vfmadd231ps %zmm19, %zmm16, %zmm13
-	LONG $0x487de262; WORD $0x6e18; BYTE $0x01 // vbroadcastss 4(%rsi), %zmm21
-	LONG $0x405d3262; WORD $0xe0b8 // vfmadd231ps %zmm16, %zmm20, %zmm12
-	LONG $0x40553262; WORD $0xd9b8 // vfmadd231ps %zmm17, %zmm21, %zmm11
-	LONG $0x40553262; WORD $0xd2b8 // vfmadd231ps %zmm18, %zmm21, %zmm10
-	LONG $0x40553262; WORD $0xcbb8 // vfmadd231ps %zmm19, %zmm21, %zmm9
-	LONG $0x405d3262; WORD $0xc5b8 // vfmadd231ps %zmm21, %zmm20, %zmm8
-	LONG $0x487de262; WORD $0x4618; BYTE $0x02 // vbroadcastss 8(%rsi), %zmm16
-	LONG $0x407db262; WORD $0xf9b8 // vfmadd231ps %zmm17, %zmm16, %zmm7
-	LONG $0x407db262; WORD $0xf2b8 // vfmadd231ps %zmm18, %zmm16, %zmm6
-	LONG $0x407db262; WORD $0xebb8 // vfmadd231ps %zmm19, %zmm16, %zmm5
-	LONG $0x487de262; WORD $0x6e18; BYTE $0x03 // vbroadcastss 12(%rsi), %zmm21
-	LONG $0x405db262; WORD $0xe0b8 // vfmadd231ps %zmm16, %zmm20, %zmm4
-	LONG $0x4055b262; WORD $0xd9b8 // vfmadd231ps %zmm17, %zmm21, %zmm3
-	LONG $0x4055b262; WORD $0xd2b8 // vfmadd231ps %zmm18, %zmm21, %zmm2
-	LONG $0x4055b262; WORD $0xcbb8 // vfmadd231ps %zmm19, %zmm21, %zmm1
+	LONG $0x487dc262; WORD $0x6a18; BYTE $0x01 // vbroadcastss 4(%r10), %zmm21
+	LONG $0x405db262; WORD $0xd8b8 // vfmadd231ps %zmm16, %zmm20, %zmm3
+	LONG $0x40553262; WORD $0xe1b8 // vfmadd231ps %zmm17, %zmm21, %zmm12
+	LONG $0x40553262; WORD $0xdab8 // vfmadd231ps %zmm18, %zmm21, %zmm11
+	LONG $0x40553262; WORD $0xd3b8 // vfmadd231ps %zmm19, %zmm21, %zmm10
+	LONG $0x405db262; WORD $0xd5b8 // vfmadd231ps %zmm21, %zmm20, %zmm2
+	LONG $0x487dc262; WORD $0x4218; BYTE $0x02 // vbroadcastss 8(%r10), %zmm16
+	LONG $0x407d3262; WORD $0xc9b8 // vfmadd231ps %zmm17, %zmm16, %zmm9
+	LONG $0x407d3262; WORD $0xc2b8 // vfmadd231ps %zmm18, %zmm16, %zmm8
+	LONG $0x407db262; WORD $0xfbb8 // vfmadd231ps %zmm19, %zmm16, %zmm7
+	LONG $0x487dc262; WORD $0x6a18; BYTE $0x03 // vbroadcastss 12(%r10), %zmm21
+	LONG $0x405db262; WORD $0xc8b8 // vfmadd231ps %zmm16, %zmm20, %zmm1
+	LONG $0x4055b262; WORD $0xf1b8 // vfmadd231ps %zmm17, %zmm21, %zmm6
+	LONG $0x4055b262; WORD $0xeab8 // vfmadd231ps %zmm18, %zmm21, %zmm5
+	LONG $0x4055b262; WORD $0xe3b8 // vfmadd231ps %zmm19, %zmm21, %zmm4
 	LONG $0x4055b262; WORD $0xc4b8 // vfmadd231ps %zmm20, %zmm21, %zmm0
-	LONG $0x18c68348 // addq $24, %rsi
-	WORD $0x014d; BYTE $0xfc // addq %r15, %r12
-	WORD $0xff49; BYTE $0xcd // decq %r13
-	LONG $0xff56850f; WORD $0xffff // jne .LBB45_103
-	LONG $0xfffd39e9; BYTE $0xff // jmp .LBB45_101
-	// .LBB45_104:
-	LONG $0x30558b49 // movq 48(%r13), %rdx
-	LONG $0x506d8b4d // movq 80(%r13), %r13
-	LONG $0x884d8b48 // movq -120(%rbp), %rcx
-	LONG $0xcdaf0f49 // imulq %r13, %rcx
-	LONG $0xb04d0348 // addq -80(%rbp), %rcx
-	LONG $0xa04d8948 // movq %rcx, -96(%rbp)
-	WORD $0x8949; BYTE $0xd0 // movq %rdx, %r8
-	LONG $0x45af0f4c; BYTE $0x90 // imulq -112(%rbp), %r8
-	WORD $0x8949; BYTE $0xd1 // movq %rdx, %r9
-	LONG $0x4daf0f4c; BYTE $0x98 // imulq -104(%rbp), %r9
-	WORD $0x8949; BYTE $0xd3 // movq %rdx, %r11
-	QUAD $0xffffff709daf0f4c // imulq -144(%rbp), %r11
-	WORD $0x8949; BYTE $0xd6 // movq %rdx, %r14
-	QUAD $0xffffff78b5af0f4c // imulq -136(%rbp), %r14
-	WORD $0x8949; BYTE $0xc7 // movq %rax, %r15
-	LONG $0x06e7c149 // shlq $6, %r15
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0xd06d894c // movq %r13, -48(%rbp)
-	LONG $0x0000ffe9; BYTE $0x00 // jmp .LBB45_105
-	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_106:
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
-	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
-	// .LBB45_107:
-	LONG $0x003c8d4a // leaq (%rax,%r8), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x4844d162; WORD $0x3c59; BYTE $0x3a // vmulps (%r10,%rdi), %zmm7, %zmm7
-	LONG $0x487cf162; WORD $0x3c29; BYTE $0x3b // vmovaps %zmm7, (%rbx,%rdi)
-	LONG $0x003c8d4a // leaq (%rax,%r8), %rdi
-	WORD $0xff48; BYTE $0xc7 // incq %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x484cd162; WORD $0x3459; BYTE $0x3a // vmulps (%r10,%rdi), %zmm6, %zmm6
-	LONG $0x487cf162; WORD $0x3429; BYTE $0x3b // vmovaps %zmm6, (%rbx,%rdi)
-	LONG $0x083c8d4a // leaq (%rax,%r9), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x4854d162; WORD $0x2c59; BYTE $0x3a // vmulps (%r10,%rdi), %zmm5, %zmm5
-	LONG $0x487cf162; WORD $0x2c29; BYTE $0x3b // vmovaps %zmm5, (%rbx,%rdi)
-	LONG $0x083c8d4a // leaq (%rax,%r9), %rdi
-	WORD $0xff48; BYTE $0xc7 // incq %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x485cd162; WORD $0x2459; BYTE $0x3a // vmulps (%r10,%rdi), %zmm4, %zmm4
-	LONG $0x487cf162; WORD $0x2429; BYTE $0x3b // vmovaps %zmm4, (%rbx,%rdi)
-	LONG $0x183c8d4a // leaq (%rax,%r11), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x4864d162; WORD $0x1c59; BYTE $0x3a // vmulps (%r10,%rdi), %zmm3, %zmm3
-	LONG $0x487cf162; WORD $0x1c29; BYTE $0x3b // vmovaps %zmm3, (%rbx,%rdi)
-	LONG $0x183c8d4a // leaq (%rax,%r11), %rdi
-	WORD $0xff48; BYTE $0xc7 // incq %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x486cd162; WORD $0x1459; BYTE $0x3a // vmulps (%r10,%rdi), %zmm2, %zmm2
-	LONG $0x487cf162; WORD $0x1429; BYTE $0x3b // vmovaps %zmm2, (%rbx,%rdi)
-	LONG $0x303c8d4a // leaq (%rax,%r14), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x4874d162; WORD $0x0c59; BYTE $0x3a // vmulps (%r10,%rdi), %zmm1, %zmm1
-	LONG $0x487cf162; WORD $0x0c29; BYTE $0x3b // vmovaps %zmm1, (%rbx,%rdi)
-	WORD $0x014c; BYTE $0xf0 // addq %r14, %rax
-	WORD $0xff48; BYTE $0xc0 // incq %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487cd162; WORD $0x0459; BYTE $0x02 // vmulps (%r10,%rax), %zmm0, %zmm0
-	LONG $0x487cf162; WORD $0x0429; BYTE $0x03 // vmovaps %zmm0, (%rbx,%rax)
-	LONG $0x02798d48 // leaq 2(%rcx), %rdi
-	LONG $0x80ef8349 // subq $-128, %r15
-	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
-	LONG $0xb87d3b48 // cmpq -72(%rbp), %rdi
+	LONG $0x18c28349 // addq $24, %r10
+	WORD $0x0149; BYTE $0xfd // addq %rdi, %r13
+	WORD $0xff48; BYTE $0xca // decq %rdx
+	LONG $0xff59850f; WORD $0xffff // jne .LBB44_175
+	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
+	LONG $0xfcc0850f; WORD $0xffff // jne .LBB44_178
+	WORD $0x5feb // jmp .LBB44_177
+	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB44_173:
+	LONG $0x487cf162; WORD $0xe028 // vmovaps %zmm0, %zmm4
+	LONG $0x487cf162; WORD $0xe828 // vmovaps %zmm0, %zmm5
+	LONG $0x487cf162; WORD $0xf028 // vmovaps %zmm0, %zmm6
+	LONG $0x487cf162; WORD $0xf928 // vmovaps %zmm1, %zmm7
+	LONG $0x487c7162; WORD $0xc128 // vmovaps %zmm1, %zmm8
+	LONG $0x487c7162; WORD $0xc928 // vmovaps %zmm1, %zmm9
+	LONG $0x487c7162; WORD $0xd228 // vmovaps %zmm2, %zmm10
+	LONG $0x487c7162; WORD $0xda28 // vmovaps %zmm2, %zmm11
+	LONG $0x487c7162; WORD $0xe228 // vmovaps %zmm2, %zmm12
+	LONG $0x487c7162; WORD $0xeb28 // vmovaps %zmm3, %zmm13
+	LONG $0x487c7162; WORD $0xf328 // vmovaps %zmm3, %zmm14
+	LONG $0x487c7162; WORD $0xfb28 // vmovaps %zmm3, %zmm15
+	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
+	LONG $0xfc5f850f; WORD $0xffff // jne .LBB44_178
+	// .LBB44_177:
 	LONG $0xd06d8b4c // movq -48(%rbp), %r13
-	LONG $0xf92b8f0f; WORD $0xffff // jg .LBB45_94
-	// .LBB45_105:
-	WORD $0x8948; BYTE $0xf9 // movq %rdi, %rcx
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	WORD $0x854d; BYTE $0xed // testq %r13, %r13
-	LONG $0xff008e0f; WORD $0xffff // jle .LBB45_106
-	WORD $0x894d; BYTE $0xfc // movq %r15, %r12
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
-	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
-	LONG $0xa07d8b48 // movq -96(%rbp), %rdi
-	LONG $0xa8758b48 // movq -88(%rbp), %rsi
-	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_109:
-	LONG $0x487d7262; WORD $0x0718 // vbroadcastss (%rdi), %zmm8
-	LONG $0x487c3162; WORD $0x0c28; BYTE $0x26 // vmovaps (%rsi,%r12), %zmm9
-	QUAD $0x01265428487c3162 // vmovaps 64(%rsi,%r12), %zmm10
-	LONG $0x483dd262; WORD $0xf9b8 // vfmadd231ps %zmm9, %zmm8, %zmm7
-	LONG $0x482dd262; WORD $0xf0b8 // vfmadd231ps %zmm8, %zmm10, %zmm6
-	LONG $0x487d7262; WORD $0x4718; BYTE $0x01 // vbroadcastss 4(%rdi), %zmm8
-	LONG $0x483dd262; WORD $0xe9b8 // vfmadd231ps %zmm9, %zmm8, %zmm5
-	LONG $0x482dd262; WORD $0xe0b8 // vfmadd231ps %zmm8, %zmm10, %zmm4
-	LONG $0x487d7262; WORD $0x4718; BYTE $0x02 // vbroadcastss 8(%rdi), %zmm8
-	LONG $0x483dd262; WORD $0xd9b8 // vfmadd231ps %zmm9, %zmm8, %zmm3
-	LONG $0x482dd262; WORD $0xd0b8 // vfmadd231ps %zmm8, %zmm10, %zmm2
-	LONG $0x487d7262; WORD $0x4718; BYTE $0x03 // vbroadcastss 12(%rdi), %zmm8
-	LONG $0x483dd262; WORD $0xc9b8 // vfmadd231ps %zmm9, %zmm8, %zmm1
-	LONG $0x483dd262; WORD $0xc2b8 // vfmadd231ps %zmm10, %zmm8, %zmm0
-	LONG $0x18c78348 // addq $24, %rdi
-	WORD $0x0149; BYTE $0xd4 // addq %rdx, %r12
-	WORD $0xff49; BYTE $0xcd // decq %r13
-	WORD $0x9a75 // jne .LBB45_109
-	LONG $0xfffe81e9; BYTE $0xff // jmp .LBB45_107
-	// .LBB45_113:
-	LONG $0x304d8b49 // movq 48(%r13), %rcx
-	LONG $0x50558b49 // movq 80(%r13), %rdx
-	LONG $0x88758b48 // movq -120(%rbp), %rsi
-	LONG $0xf2af0f48 // imulq %rdx, %rsi
-	LONG $0xb0750348 // addq -80(%rbp), %rsi
-	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
-	LONG $0x7daf0f48; BYTE $0x90 // imulq -112(%rbp), %rdi
-	WORD $0x8949; BYTE $0xc8 // movq %rcx, %r8
-	LONG $0x45af0f4c; BYTE $0x98 // imulq -104(%rbp), %r8
+	LONG $0xfffda9e9; BYTE $0xff // jmp .LBB44_179
+	// .LBB44_180:
+	LONG $0x30558b49 // movq 48(%r13), %rdx
+	LONG $0x507d8b4d // movq 80(%r13), %r15
+	LONG $0x608d8b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rcx
+	LONG $0xcfaf0f49 // imulq %r15, %rcx
+	LONG $0x708d0348; WORD $0xffff; BYTE $0xff // addq -144(%rbp), %rcx
+	LONG $0x984d8948 // movq %rcx, -104(%rbp)
+	LONG $0x685d8b4d // movq 104(%r13), %r11
+	LONG $0x58bd8b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rdi
+	QUAD $0xffffff68bdaf0f48 // imulq -152(%rbp), %rdi
+	LONG $0x308d8b48; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %rcx
+	WORD $0x0148; BYTE $0xcf // addq %rcx, %rdi
+	LONG $0x78bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -136(%rbp)
+	WORD $0x8948; BYTE $0xd7 // movq %rdx, %rdi
+	LONG $0xf9af0f48 // imulq %rcx, %rdi
+	WORD $0x8948; BYTE $0xd1 // movq %rdx, %rcx
+	QUAD $0xffffff388daf0f48 // imulq -200(%rbp), %rcx
+	WORD $0x8949; BYTE $0xd0 // movq %rdx, %r8
+	QUAD $0xffffff0885af0f4c // imulq -248(%rbp), %r8
+	WORD $0x8949; BYTE $0xd1 // movq %rdx, %r9
+	QUAD $0xffffff208daf0f4c // imulq -224(%rbp), %r9
+	WORD $0x894c; BYTE $0xe3 // movq %r12, %rbx
+	LONG $0x06e3c148 // shlq $6, %rbx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0xb87d8948 // movq %rdi, -72(%rbp)
 	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x0004be41; WORD $0x0000 // movl $4, %r14d
-	LONG $0x688d8b4c; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %r9
-	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
-	LONG $0x000104e9; BYTE $0x00 // jmp .LBB45_114
+	LONG $0xc04d8948 // movq %rcx, -64(%rbp)
+	LONG $0x06e0c149 // shlq $6, %r8
+	LONG $0xc845894c // movq %r8, -56(%rbp)
+	LONG $0x06e1c149 // shlq $6, %r9
+	LONG $0xa84d894c // movq %r9, -88(%rbp)
+	LONG $0x885d894c // movq %r11, -120(%rbp)
+	LONG $0x000153e9; BYTE $0x00 // jmp .LBB44_181
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB45_115:
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
-	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
-	// .LBB45_116:
-	LONG $0x3b348d4d // leaq (%r11,%rdi), %r14
-	LONG $0x06e6c149 // shlq $6, %r14
-	LONG $0x48449162; WORD $0x3c59; BYTE $0x32 // vmulps (%r10,%r14), %zmm7, %zmm7
-	LONG $0x487cb162; WORD $0x3c29; BYTE $0x33 // vmovaps %zmm7, (%rbx,%r14)
-	LONG $0x3b348d4d // leaq (%r11,%rdi), %r14
-	WORD $0xff49; BYTE $0xc6 // incq %r14
-	LONG $0x06e6c149 // shlq $6, %r14
-	LONG $0x484c9162; WORD $0x3459; BYTE $0x32 // vmulps (%r10,%r14), %zmm6, %zmm6
-	LONG $0x487cb162; WORD $0x3429; BYTE $0x33 // vmovaps %zmm6, (%rbx,%r14)
-	LONG $0x3b348d4d // leaq (%r11,%rdi), %r14
-	LONG $0x02c68349 // addq $2, %r14
-	LONG $0x06e6c149 // shlq $6, %r14
-	LONG $0x48549162; WORD $0x2c59; BYTE $0x32 // vmulps (%r10,%r14), %zmm5, %zmm5
-	LONG $0x487cb162; WORD $0x2c29; BYTE $0x33 // vmovaps %zmm5, (%rbx,%r14)
-	LONG $0x3b348d4d // leaq (%r11,%rdi), %r14
-	LONG $0x03c68349 // addq $3, %r14
-	LONG $0x06e6c149 // shlq $6, %r14
-	LONG $0x485c9162; WORD $0x2459; BYTE $0x32 // vmulps (%r10,%r14), %zmm4, %zmm4
-	LONG $0x487cb162; WORD $0x2429; BYTE $0x33 // vmovaps %zmm4, (%rbx,%r14)
-	LONG $0x03348d4f // leaq (%r11,%r8), %r14
-	LONG $0x06e6c149 // shlq $6, %r14
-	LONG $0x48649162; WORD $0x1c59; BYTE $0x32 // vmulps (%r10,%r14), %zmm3, %zmm3
-	LONG $0x487cb162; WORD $0x1c29; BYTE $0x33 // vmovaps %zmm3, (%rbx,%r14)
-	LONG $0x03348d4f // leaq (%r11,%r8), %r14
-	WORD $0xff49; BYTE $0xc6 // incq %r14
-	LONG $0x06e6c149 // shlq $6, %r14
-	LONG $0x486c9162; WORD $0x1459; BYTE $0x32 // vmulps (%r10,%r14), %zmm2, %zmm2
-	LONG $0x487cb162; WORD $0x1429; BYTE $0x33 // vmovaps %zmm2, (%rbx,%r14)
-	LONG $0x03348d4f // leaq (%r11,%r8), %r14
-	LONG $0x02c68349 // addq $2, %r14
-	LONG $0x06e6c149 // shlq $6, %r14
-	LONG $0x48749162; WORD $0x0c59; BYTE $0x32 // vmulps (%r10,%r14), %zmm1, %zmm1
-	LONG $0x487cb162; WORD $0x0c29; BYTE $0x33 // vmovaps %zmm1, (%rbx,%r14)
-	WORD $0x014d; BYTE $0xc3 // addq %r8, %r11
-	LONG $0x03c38349 // addq $3, %r11
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x487c9162; WORD $0x0459; BYTE $0x1a // vmulps (%r10,%r11), %zmm0, %zmm0
-	LONG $0x487cb162; WORD $0x0429; BYTE $0x1b // vmovaps %zmm0, (%rbx,%r11)
-	LONG $0x04708d4c // leaq 4(%rax), %r14
-	LONG $0x00c18149; WORD $0x0001; BYTE $0x00 // addq $256, %r9
-	WORD $0x8949; BYTE $0xc3 // movq %rax, %r11
-	LONG $0xb87d8b4c // movq -72(%rbp), %r15
-	WORD $0x394d; BYTE $0xfe // cmpq %r15, %r14
-	LONG $0xf8908f0f; WORD $0xffff // jg .LBB45_50
-	// .LBB45_114:
-	WORD $0x894c; BYTE $0xf0 // movq %r14, %rax
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
-	LONG $0xfef48e0f; WORD $0xffff // jle .LBB45_115
-	WORD $0x894d; BYTE $0xce // movq %r9, %r14
-	WORD $0x8949; BYTE $0xd7 // movq %rdx, %r15
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
-	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
-	WORD $0x8949; BYTE $0xf4 // movq %rsi, %r12
+	// .LBB44_187:
+	LONG $0xd0758b4c // movq -48(%rbp), %r14
+	LONG $0x404e634d // movslq 64(%r14), %r9
+	LONG $0x78858b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rax
+	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
+	LONG $0xf9af0f49 // imulq %r9, %rdi
+	WORD $0x014c; BYTE $0xdf // addq %r11, %rdi
+	LONG $0x44766349 // movslq 68(%r14), %rsi
+	WORD $0x894d; BYTE $0xe3 // movq %r12, %r11
+	LONG $0xdeaf0f4c // imulq %rsi, %r11
+	LONG $0x4846634d // movslq 72(%r14), %r8
+	WORD $0x8949; BYTE $0xc2 // movq %rax, %r10
+	LONG $0xd0af0f4d // imulq %r8, %r10
+	LONG $0x7056034d // addq 112(%r14), %r10
+	LONG $0x4c6e634d // movslq 76(%r14), %r13
+	WORD $0x894c; BYTE $0xe0 // movq %r12, %rax
+	LONG $0xc5af0f49 // imulq %r13, %rax
+	LONG $0x487c5162; WORD $0x0428; BYTE $0x3b // vmovaps (%r11,%rdi), %zmm8
+	LONG $0x483db262; WORD $0x3ca8; BYTE $0x10 // vfmadd213ps (%rax,%r10), %zmm8, %zmm7
+	WORD $0x0149; BYTE $0xfb // addq %rdi, %r11
+	LONG $0x023c8d49 // leaq (%r10,%rax), %rdi
+	LONG $0x0b048d4b // leaq (%r11,%r9), %rax
+	LONG $0x487c7162; WORD $0x0428; BYTE $0x06 // vmovaps (%rsi,%rax), %zmm8
+	LONG $0x07048d4a // leaq (%rdi,%r8), %rax
+	QUAD $0x000554a8483dd262 // vfmadd213ps (%r13,%rax), %zmm8, %zmm2
+	LONG $0x4b048d4b // leaq (%r11,%r9,2), %rax
+	LONG $0x487c7162; WORD $0x0428; BYTE $0x06 // vmovaps (%rsi,%rax), %zmm8
+	LONG $0x47048d4a // leaq (%rdi,%r8,2), %rax
+	QUAD $0x00054ca8483dd262 // vfmadd213ps (%r13,%rax), %zmm8, %zmm1
+	LONG $0x487c3162; WORD $0x0428; BYTE $0x1e // vmovaps (%rsi,%r11), %zmm8
+	QUAD $0x003d5ca8483dd262 // vfmadd213ps (%r13,%rdi), %zmm8, %zmm3
+	LONG $0x487c1162; WORD $0x0428; BYTE $0x19 // vmovaps (%r9,%r11), %zmm8
+	LONG $0x483dd262; WORD $0x34a8; BYTE $0x38 // vfmadd213ps (%r8,%rdi), %zmm8, %zmm6
+	LONG $0x487c1162; WORD $0x0428; BYTE $0x4b // vmovaps (%r11,%r9,2), %zmm8
+	LONG $0x483db262; WORD $0x2ca8; BYTE $0x47 // vfmadd213ps (%rdi,%r8,2), %zmm8, %zmm5
+	LONG $0x49048d4b // leaq (%r9,%r9,2), %rax
+	LONG $0x487c5162; WORD $0x0428; BYTE $0x03 // vmovaps (%r11,%rax), %zmm8
+	WORD $0x014c; BYTE $0xd8 // addq %r11, %rax
+	LONG $0x885d8b4c // movq -120(%rbp), %r11
+	LONG $0x40048d4f // leaq (%r8,%r8,2), %r8
+	LONG $0x483db262; WORD $0x24a8; BYTE $0x07 // vfmadd213ps (%rdi,%r8), %zmm8, %zmm4
+	LONG $0x487c7162; WORD $0x0428; BYTE $0x06 // vmovaps (%rsi,%rax), %zmm8
+	LONG $0x07048d4a // leaq (%rdi,%r8), %rax
+	QUAD $0x000544a8483dd262 // vfmadd213ps (%r13,%rax), %zmm8, %zmm0
+	LONG $0xb0458b48 // movq -80(%rbp), %rax
+	WORD $0x894d; BYTE $0xf5 // movq %r14, %r13
+	// .LBB44_188:
+	LONG $0x06e4c149 // shlq $6, %r12
+	LONG $0x8065034c // addq -128(%rbp), %r12
+	LONG $0xb8758b48 // movq -72(%rbp), %rsi
+	LONG $0x487cb162; WORD $0x3c29; BYTE $0x26 // vmovaps %zmm7, (%rsi,%r12)
+	QUAD $0x01265c29487cb162 // vmovaps %zmm3, 64(%rsi,%r12)
+	LONG $0xc0758b48 // movq -64(%rbp), %rsi
+	LONG $0x487cb162; WORD $0x3429; BYTE $0x26 // vmovaps %zmm6, (%rsi,%r12)
+	QUAD $0x01265429487cb162 // vmovaps %zmm2, 64(%rsi,%r12)
+	LONG $0xc8758b48 // movq -56(%rbp), %rsi
+	LONG $0x487cb162; WORD $0x2c29; BYTE $0x26 // vmovaps %zmm5, (%rsi,%r12)
+	QUAD $0x01264c29487cb162 // vmovaps %zmm1, 64(%rsi,%r12)
+	LONG $0xa8758b48 // movq -88(%rbp), %rsi
+	LONG $0x487cb162; WORD $0x2429; BYTE $0x26 // vmovaps %zmm4, (%rsi,%r12)
+	QUAD $0x01264429487cb162 // vmovaps %zmm0, 64(%rsi,%r12)
+	LONG $0x02718d48 // leaq 2(%rcx), %rsi
+	LONG $0x80eb8348 // subq $-128, %rbx
+	WORD $0x8949; BYTE $0xcc // movq %rcx, %r12
+	WORD $0x3948; BYTE $0xc6 // cmpq %rax, %rsi
+	LONG $0xf6468f0f; WORD $0xffff // jg .LBB44_164
+	// .LBB44_181:
+	LONG $0x907d8b48 // movq -112(%rbp), %rdi
+	LONG $0x60858b4c; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %r8
+	LONG $0x487db262; WORD $0x1c18; BYTE $0x07 // vbroadcastss (%rdi,%r8), %zmm3
+	QUAD $0x01075418487db262 // vbroadcastss 4(%rdi,%r8), %zmm2
+	QUAD $0x02074c18487db262 // vbroadcastss 8(%rdi,%r8), %zmm1
+	WORD $0x8948; BYTE $0xf1 // movq %rsi, %rcx
+	QUAD $0x03074418487db262 // vbroadcastss 12(%rdi,%r8), %zmm0
+	WORD $0x854d; BYTE $0xff // testq %r15, %r15
+	LONG $0x00af8e0f; WORD $0x0000 // jle .LBB44_182
+	WORD $0x8949; BYTE $0xdd // movq %rbx, %r13
+	WORD $0x894c; BYTE $0xfe // movq %r15, %rsi
+	LONG $0x487cf162; WORD $0xe028 // vmovaps %zmm0, %zmm4
+	LONG $0x487cf162; WORD $0xe928 // vmovaps %zmm1, %zmm5
+	LONG $0x487cf162; WORD $0xf228 // vmovaps %zmm2, %zmm6
+	LONG $0x487cf162; WORD $0xfb28 // vmovaps %zmm3, %zmm7
+	LONG $0x984d8b4c // movq -104(%rbp), %r9
+	LONG $0x50bd8b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rdi
+	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB44_184:
+	LONG $0x487d5262; WORD $0x0118 // vbroadcastss (%r9), %zmm8
+	LONG $0x487c3162; WORD $0x0c28; BYTE $0x2f // vmovaps (%rdi,%r13), %zmm9
+	QUAD $0x012f5428487c3162 // vmovaps 64(%rdi,%r13), %zmm10
+	LONG $0x483dd262; WORD $0xf9b8 // vfmadd231ps %zmm9, %zmm8, %zmm7
+	LONG $0x482dd262; WORD $0xd8b8 // vfmadd231ps %zmm8, %zmm10, %zmm3
+	LONG $0x487d5262; WORD $0x4118; BYTE $0x01 // vbroadcastss 4(%r9), %zmm8
+	LONG $0x483dd262; WORD $0xf1b8 // vfmadd231ps %zmm9, %zmm8, %zmm6
+	LONG $0x482dd262; WORD $0xd0b8 // vfmadd231ps %zmm8, %zmm10, %zmm2
+	LONG $0x487d5262; WORD $0x4118; BYTE $0x02 // vbroadcastss 8(%r9), %zmm8
+	LONG $0x483dd262; WORD $0xe9b8 // vfmadd231ps %zmm9, %zmm8, %zmm5
+	LONG $0x482dd262; WORD $0xc8b8 // vfmadd231ps %zmm8, %zmm10, %zmm1
+	LONG $0x487d5262; WORD $0x4118; BYTE $0x03 // vbroadcastss 12(%r9), %zmm8
+	LONG $0x483dd262; WORD $0xe1b8 // vfmadd231ps %zmm9, %zmm8, %zmm4
+	LONG $0x483dd262; WORD $0xc2b8 // vfmadd231ps %zmm10, %zmm8, %zmm0
+	LONG $0x18c18349 // addq $24, %r9
+	WORD $0x0149; BYTE $0xd5 // addq %rdx, %r13
+	WORD $0xff48; BYTE $0xce // decq %rsi
+	WORD $0x9a75 // jne .LBB44_184
+	WORD $0x854d; BYTE $0xdb // testq %r11, %r11
+	LONG $0xfde1850f; WORD $0xffff // jne .LBB44_187
+	WORD $0x30eb // jmp .LBB44_186
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_118:
-	LONG $0x487d5262; WORD $0x0418; BYTE $0x24 // vbroadcastss (%r12), %zmm8
-	LONG $0x487c5162; WORD $0x4e28; BYTE $0xfd // vmovaps -192(%r14), %zmm9
-	LONG $0x487c5162; WORD $0x5628; BYTE $0xfe // vmovaps -128(%r14), %zmm10
-	LONG $0x487c5162; WORD $0x5e28; BYTE $0xff // vmovaps -64(%r14), %zmm11
-	LONG $0x487c5162; WORD $0x2628 // vmovaps (%r14), %zmm12
+	// .LBB44_182:
+	LONG $0x487cf162; WORD $0xe028 // vmovaps %zmm0, %zmm4
+	LONG $0x487cf162; WORD $0xe928 // vmovaps %zmm1, %zmm5
+	LONG $0x487cf162; WORD $0xf228 // vmovaps %zmm2, %zmm6
+	LONG $0x487cf162; WORD $0xfb28 // vmovaps %zmm3, %zmm7
+	WORD $0x854d; BYTE $0xdb // testq %r11, %r11
+	LONG $0xfdaf850f; WORD $0xffff // jne .LBB44_187
+	// .LBB44_186:
+	LONG $0xd06d8b4c // movq -48(%rbp), %r13
+	LONG $0xfffe89e9; BYTE $0xff // jmp .LBB44_188
+	// .LBB44_191:
+	LONG $0x304d8b49 // movq 48(%r13), %rcx
+	LONG $0x50458b4d // movq 80(%r13), %r8
+	LONG $0x60858b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rax
+	LONG $0xc0af0f49 // imulq %r8, %rax
+	LONG $0x70850348; WORD $0xffff; BYTE $0xff // addq -144(%rbp), %rax
+	LONG $0xc8458948 // movq %rax, -56(%rbp)
+	LONG $0x68558b4d // movq 104(%r13), %r10
+	LONG $0x58958b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rdx
+	QUAD $0xffffff6895af0f48 // imulq -152(%rbp), %rdx
+	LONG $0x30858b48; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %rax
+	WORD $0x0148; BYTE $0xc2 // addq %rax, %rdx
+	LONG $0xa8558948 // movq %rdx, -88(%rbp)
+	WORD $0x8948; BYTE $0xca // movq %rcx, %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
+	QUAD $0xffffff3885af0f48 // imulq -200(%rbp), %rax
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x000004be; BYTE $0x00 // movl $4, %esi
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0xb8558948 // movq %rdx, -72(%rbp)
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0xc0458948 // movq %rax, -64(%rbp)
+	LONG $0x009d8b48; WORD $0xffff; BYTE $0xff // movq -256(%rbp), %rbx
+	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
+	LONG $0x000138e9; BYTE $0x00 // jmp .LBB44_192
+	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_198:
+	LONG $0xd06d8b4c // movq -48(%rbp), %r13
+	LONG $0x40556349 // movslq 64(%r13), %rdx
+	LONG $0xa87d8b48 // movq -88(%rbp), %rdi
+	WORD $0x8949; BYTE $0xfb // movq %rdi, %r11
+	LONG $0xdaaf0f4c // imulq %rdx, %r11
+	WORD $0x014d; BYTE $0xd3 // addq %r10, %r11
+	LONG $0x4465634d // movslq 68(%r13), %r12
+	WORD $0x894d; BYTE $0xc1 // movq %r8, %r9
+	WORD $0x894d; BYTE $0xf0 // movq %r14, %r8
+	LONG $0xc4af0f4d // imulq %r12, %r8
+	LONG $0x03348d4b // leaq (%r11,%r8), %rsi
+	LONG $0x487d634d // movslq 72(%r13), %r15
+	LONG $0xffaf0f49 // imulq %r15, %rdi
+	LONG $0x707d0349 // addq 112(%r13), %rdi
+	LONG $0x487c1162; WORD $0x0428; BYTE $0x18 // vmovaps (%r8,%r11), %zmm8
+	LONG $0x4c5d634d // movslq 76(%r13), %r11
+	WORD $0x894d; BYTE $0xf0 // movq %r14, %r8
+	LONG $0xc3af0f4d // imulq %r11, %r8
+	LONG $0x483dd262; WORD $0x3ca8; BYTE $0x38 // vfmadd213ps (%r8,%rdi), %zmm8, %zmm7
+	WORD $0x014c; BYTE $0xc7 // addq %r8, %rdi
+	LONG $0x487c5162; WORD $0x0428; BYTE $0x34 // vmovaps (%r12,%rsi), %zmm8
+	LONG $0x483dd262; WORD $0x34a8; BYTE $0x3b // vfmadd213ps (%r11,%rdi), %zmm8, %zmm6
+	LONG $0x487c3162; WORD $0x0428; BYTE $0x66 // vmovaps (%rsi,%r12,2), %zmm8
+	LONG $0x483db262; WORD $0x2ca8; BYTE $0x5f // vfmadd213ps (%rdi,%r11,2), %zmm8, %zmm5
+	LONG $0x64048d4f // leaq (%r12,%r12,2), %r8
+	LONG $0x487c3162; WORD $0x0428; BYTE $0x06 // vmovaps (%rsi,%r8), %zmm8
+	LONG $0x487c7162; WORD $0x0c28; BYTE $0x32 // vmovaps (%rdx,%rsi), %zmm9
+	LONG $0x16348d48 // leaq (%rsi,%rdx), %rsi
+	LONG $0x487c5162; WORD $0x1428; BYTE $0x34 // vmovaps (%r12,%rsi), %zmm10
+	LONG $0x487c3162; WORD $0x1c28; BYTE $0x66 // vmovaps (%rsi,%r12,2), %zmm11
+	LONG $0x5b248d4f // leaq (%r11,%r11,2), %r12
+	LONG $0x483db262; WORD $0x0ca8; BYTE $0x27 // vfmadd213ps (%rdi,%r12), %zmm8, %zmm1
+	LONG $0x4835d262; WORD $0x24a8; BYTE $0x3f // vfmadd213ps (%r15,%rdi), %zmm9, %zmm4
+	LONG $0x487c3162; WORD $0x0428; BYTE $0x06 // vmovaps (%rsi,%r8), %zmm8
+	WORD $0x894d; BYTE $0xc8 // movq %r9, %r8
+	LONG $0x3f348d4a // leaq (%rdi,%r15), %rsi
+	LONG $0x482dd262; WORD $0x1ca8; BYTE $0x33 // vfmadd213ps (%r11,%rsi), %zmm10, %zmm3
+	LONG $0x4825b262; WORD $0x14a8; BYTE $0x5e // vfmadd213ps (%rsi,%r11,2), %zmm11, %zmm2
+	LONG $0x483db262; WORD $0x04a8; BYTE $0x26 // vfmadd213ps (%rsi,%r12), %zmm8, %zmm0
+	// .LBB44_199:
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0x8075034c // addq -128(%rbp), %r14
+	LONG $0xb8558b48 // movq -72(%rbp), %rdx
+	LONG $0x487cb162; WORD $0x3c29; BYTE $0x32 // vmovaps %zmm7, (%rdx,%r14)
+	QUAD $0x01327429487cb162 // vmovaps %zmm6, 64(%rdx,%r14)
+	QUAD $0x02326c29487cb162 // vmovaps %zmm5, 128(%rdx,%r14)
+	QUAD $0x03324c29487cb162 // vmovaps %zmm1, 192(%rdx,%r14)
+	LONG $0xc0558b48 // movq -64(%rbp), %rdx
+	LONG $0x487cb162; WORD $0x2429; BYTE $0x32 // vmovaps %zmm4, (%rdx,%r14)
+	QUAD $0x01325c29487cb162 // vmovaps %zmm3, 64(%rdx,%r14)
+	QUAD $0x02325429487cb162 // vmovaps %zmm2, 128(%rdx,%r14)
+	QUAD $0x03324429487cb162 // vmovaps %zmm0, 192(%rdx,%r14)
+	LONG $0x04708d48 // leaq 4(%rax), %rsi
+	LONG $0x00c38148; WORD $0x0001; BYTE $0x00 // addq $256, %rbx
+	WORD $0x8949; BYTE $0xc6 // movq %rax, %r14
+	LONG $0xb0753b48 // cmpq -80(%rbp), %rsi
+	LONG $0xf5828f0f; WORD $0xffff // jg .LBB44_144
+	// .LBB44_192:
+	LONG $0x90558b48 // movq -112(%rbp), %rdx
+	LONG $0x60bd8b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rdi
+	LONG $0x487df262; WORD $0x0c18; BYTE $0x3a // vbroadcastss (%rdx,%rdi), %zmm1
+	WORD $0x8948; BYTE $0xf0 // movq %rsi, %rax
+	QUAD $0x013a4418487df262 // vbroadcastss 4(%rdx,%rdi), %zmm0
+	WORD $0x854d; BYTE $0xc0 // testq %r8, %r8
+	LONG $0x009f8e0f; WORD $0x0000 // jle .LBB44_193
+	WORD $0x8949; BYTE $0xdf // movq %rbx, %r15
+	WORD $0x894d; BYTE $0xc4 // movq %r8, %r12
+	LONG $0x487cf162; WORD $0xd028 // vmovaps %zmm0, %zmm2
+	LONG $0x487cf162; WORD $0xd828 // vmovaps %zmm0, %zmm3
+	LONG $0x487cf162; WORD $0xe028 // vmovaps %zmm0, %zmm4
+	LONG $0x487cf162; WORD $0xe928 // vmovaps %zmm1, %zmm5
+	LONG $0x487cf162; WORD $0xf128 // vmovaps %zmm1, %zmm6
+	LONG $0x487cf162; WORD $0xf928 // vmovaps %zmm1, %zmm7
+	LONG $0xc86d8b4c // movq -56(%rbp), %r13
+	BYTE $0x90 // nothing, up to a multiple of 16
+	// .LBB44_195:
+	LONG $0x487d5262; WORD $0x4518; BYTE $0x00 // vbroadcastss (%r13), %zmm8
+	LONG $0x487c5162; WORD $0x4f28; BYTE $0xfd // vmovaps -192(%r15), %zmm9
+	LONG $0x487c5162; WORD $0x5728; BYTE $0xfe // vmovaps -128(%r15), %zmm10
+	LONG $0x487c5162; WORD $0x5f28; BYTE $0xff // vmovaps -64(%r15), %zmm11
+	LONG $0x487c5162; WORD $0x2728 // vmovaps (%r15), %zmm12
 	LONG $0x483dd262; WORD $0xf9b8 // vfmadd231ps %zmm9, %zmm8, %zmm7
 	LONG $0x483dd262; WORD $0xf2b8 // vfmadd231ps %zmm10, %zmm8, %zmm6
 	LONG $0x483dd262; WORD $0xebb8 // vfmadd231ps %zmm11, %zmm8, %zmm5
-	QUAD $0x01246c18487d5262 // vbroadcastss 4(%r12), %zmm13
-	LONG $0x481dd262; WORD $0xe0b8 // vfmadd231ps %zmm8, %zmm12, %zmm4
-	LONG $0x4815d262; WORD $0xd9b8 // vfmadd231ps %zmm9, %zmm13, %zmm3
-	LONG $0x4815d262; WORD $0xd2b8 // vfmadd231ps %zmm10, %zmm13, %zmm2
-	LONG $0x4815d262; WORD $0xcbb8 // vfmadd231ps %zmm11, %zmm13, %zmm1
+	LONG $0x487d5262; WORD $0x6d18; BYTE $0x01 // vbroadcastss 4(%r13), %zmm13
+	LONG $0x481dd262; WORD $0xc8b8 // vfmadd231ps %zmm8, %zmm12, %zmm1
+	LONG $0x4815d262; WORD $0xe1b8 // vfmadd231ps %zmm9, %zmm13, %zmm4
+	LONG $0x4815d262; WORD $0xdab8 // vfmadd231ps %zmm10, %zmm13, %zmm3
+	LONG $0x4815d262; WORD $0xd3b8 // vfmadd231ps %zmm11, %zmm13, %zmm2
 	LONG $0x4815d262; WORD $0xc4b8 // vfmadd231ps %zmm12, %zmm13, %zmm0
-	LONG $0x18c48349 // addq $24, %r12
-	WORD $0x0149; BYTE $0xce // addq %rcx, %r14
-	WORD $0xff49; BYTE $0xcf // decq %r15
-	WORD $0x9a75 // jne .LBB45_118
-	LONG $0xfffe71e9; BYTE $0xff // jmp .LBB45_116
-	// .LBB45_119:
+	LONG $0x18c58349 // addq $24, %r13
+	WORD $0x0149; BYTE $0xcf // addq %rcx, %r15
+	WORD $0xff49; BYTE $0xcc // decq %r12
+	WORD $0x9b75 // jne .LBB44_195
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	LONG $0xfe12850f; WORD $0xffff // jne .LBB44_198
+	WORD $0x2deb // jmp .LBB44_197
+	// .LBB44_193:
+	LONG $0x487cf162; WORD $0xd028 // vmovaps %zmm0, %zmm2
+	LONG $0x487cf162; WORD $0xd828 // vmovaps %zmm0, %zmm3
+	LONG $0x487cf162; WORD $0xe028 // vmovaps %zmm0, %zmm4
+	LONG $0x487cf162; WORD $0xe928 // vmovaps %zmm1, %zmm5
+	LONG $0x487cf162; WORD $0xf128 // vmovaps %zmm1, %zmm6
+	LONG $0x487cf162; WORD $0xf928 // vmovaps %zmm1, %zmm7
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	LONG $0xfde3850f; WORD $0xffff // jne .LBB44_198
+	// .LBB44_197:
+	LONG $0xd06d8b4c // movq -48(%rbp), %r13
+	LONG $0xfffe9fe9; BYTE $0xff // jmp .LBB44_199
+	// .LBB44_200:
 	LONG $0x30558b49 // movq 48(%r13), %rdx
-	LONG $0x50758b49 // movq 80(%r13), %rsi
-	LONG $0x884d8b48 // movq -120(%rbp), %rcx
-	LONG $0xceaf0f48 // imulq %rsi, %rcx
-	LONG $0xb04d0348 // addq -80(%rbp), %rcx
-	LONG $0xd04d8948 // movq %rcx, -48(%rbp)
-	WORD $0x8949; BYTE $0xd0 // movq %rdx, %r8
-	LONG $0x45af0f4c; BYTE $0x90 // imulq -112(%rbp), %r8
-	WORD $0x8949; BYTE $0xd1 // movq %rdx, %r9
-	LONG $0x4daf0f4c; BYTE $0x98 // imulq -104(%rbp), %r9
-	WORD $0x8949; BYTE $0xc3 // movq %rax, %r11
-	LONG $0x06e3c149 // shlq $6, %r11
+	LONG $0x50558b4d // movq 80(%r13), %r10
+	LONG $0x608d8b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rcx
+	LONG $0xcaaf0f49 // imulq %r10, %rcx
+	LONG $0x708d0348; WORD $0xffff; BYTE $0xff // addq -144(%rbp), %rcx
+	LONG $0xc84d8948 // movq %rcx, -56(%rbp)
+	LONG $0x685d8b49 // movq 104(%r13), %rbx
+	LONG $0x58b58b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rsi
+	QUAD $0xffffff68b5af0f48 // imulq -152(%rbp), %rsi
+	LONG $0x308d8b48; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %rcx
+	WORD $0x0148; BYTE $0xce // addq %rcx, %rsi
+	LONG $0xa8758948 // movq %rsi, -88(%rbp)
+	WORD $0x8948; BYTE $0xd6 // movq %rdx, %rsi
+	LONG $0xf1af0f48 // imulq %rcx, %rsi
+	WORD $0x8948; BYTE $0xd1 // movq %rdx, %rcx
+	QUAD $0xffffff388daf0f48 // imulq -200(%rbp), %rcx
+	WORD $0x8949; BYTE $0xc6 // movq %rax, %r14
+	LONG $0x06e6c149 // shlq $6, %r14
 	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x00008ee9; BYTE $0x00 // jmp .LBB45_120
-	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_121:
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	// .LBB45_122:
-	LONG $0x00348d4e // leaq (%rax,%r8), %r14
-	LONG $0x06e6c149 // shlq $6, %r14
-	LONG $0x48649162; WORD $0x1c59; BYTE $0x32 // vmulps (%r10,%r14), %zmm3, %zmm3
-	LONG $0x487cb162; WORD $0x1c29; BYTE $0x33 // vmovaps %zmm3, (%rbx,%r14)
-	LONG $0x00348d4e // leaq (%rax,%r8), %r14
-	WORD $0xff49; BYTE $0xc6 // incq %r14
-	LONG $0x06e6c149 // shlq $6, %r14
-	LONG $0x486c9162; WORD $0x1459; BYTE $0x32 // vmulps (%r10,%r14), %zmm2, %zmm2
-	LONG $0x487cb162; WORD $0x1429; BYTE $0x33 // vmovaps %zmm2, (%rbx,%r14)
-	LONG $0x08348d4e // leaq (%rax,%r9), %r14
-	LONG $0x06e6c149 // shlq $6, %r14
-	LONG $0x48749162; WORD $0x0c59; BYTE $0x32 // vmulps (%r10,%r14), %zmm1, %zmm1
-	LONG $0x487cb162; WORD $0x0c29; BYTE $0x33 // vmovaps %zmm1, (%rbx,%r14)
-	WORD $0x014c; BYTE $0xc8 // addq %r9, %rax
-	WORD $0xff48; BYTE $0xc0 // incq %rax
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0xb8758948 // movq %rsi, -72(%rbp)
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0xc04d8948 // movq %rcx, -64(%rbp)
+	LONG $0x0000cfe9; BYTE $0x00 // jmp .LBB44_201
+	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_207:
+	LONG $0xd0758b48 // movq -48(%rbp), %rsi
+	LONG $0x405e634c // movslq 64(%rsi), %r11
+	LONG $0xa8458b4c // movq -88(%rbp), %r8
+	WORD $0x894d; BYTE $0xc4 // movq %r8, %r12
+	LONG $0xe3af0f4d // imulq %r11, %r12
+	WORD $0x0149; BYTE $0xdc // addq %rbx, %r12
+	LONG $0x447e634c // movslq 68(%rsi), %r15
+	WORD $0x8949; BYTE $0xc5 // movq %rax, %r13
+	LONG $0xefaf0f4d // imulq %r15, %r13
+	LONG $0x2c3c8d4b // leaq (%r12,%r13), %rdi
+	LONG $0x484e634c // movslq 72(%rsi), %r9
+	LONG $0xc1af0f4d // imulq %r9, %r8
+	LONG $0x7046034c // addq 112(%rsi), %r8
+	QUAD $0x00256428487c9162 // vmovaps (%r13,%r12), %zmm4
+	LONG $0x4c66634c // movslq 76(%rsi), %r12
+	WORD $0x8949; BYTE $0xc5 // movq %rax, %r13
+	LONG $0xecaf0f4d // imulq %r12, %r13
+	QUAD $0x00055ca8485d9262 // vfmadd213ps (%r13,%r8), %zmm4, %zmm3
+	WORD $0x014d; BYTE $0xe8 // addq %r13, %r8
+	WORD $0x8949; BYTE $0xf5 // movq %rsi, %r13
+	LONG $0x487cd162; WORD $0x2428; BYTE $0x3f // vmovaps (%r15,%rdi), %zmm4
+	LONG $0x487cd162; WORD $0x2c28; BYTE $0x3b // vmovaps (%r11,%rdi), %zmm5
+	WORD $0x014c; BYTE $0xdf // addq %r11, %rdi
+	LONG $0x485d9262; WORD $0x0ca8; BYTE $0x04 // vfmadd213ps (%r12,%r8), %zmm4, %zmm1
+	LONG $0x48559262; WORD $0x14a8; BYTE $0x01 // vfmadd213ps (%r9,%r8), %zmm5, %zmm2
+	LONG $0x487cd162; WORD $0x2428; BYTE $0x3f // vmovaps (%r15,%rdi), %zmm4
+	LONG $0x083c8d4b // leaq (%r8,%r9), %rdi
+	LONG $0x485dd262; WORD $0x04a8; BYTE $0x3c // vfmadd213ps (%r12,%rdi), %zmm4, %zmm0
+	// .LBB44_208:
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487cd162; WORD $0x0459; BYTE $0x02 // vmulps (%r10,%rax), %zmm0, %zmm0
-	LONG $0x487cf162; WORD $0x0429; BYTE $0x03 // vmovaps %zmm0, (%rbx,%rax)
-	LONG $0x02718d4c // leaq 2(%rcx), %r14
-	LONG $0x80eb8349 // subq $-128, %r11
+	LONG $0x80450348 // addq -128(%rbp), %rax
+	LONG $0xb8758b48 // movq -72(%rbp), %rsi
+	LONG $0x487cf162; WORD $0x1c29; BYTE $0x06 // vmovaps %zmm3, (%rsi,%rax)
+	QUAD $0x01064c29487cf162 // vmovaps %zmm1, 64(%rsi,%rax)
+	LONG $0xc0758b48 // movq -64(%rbp), %rsi
+	LONG $0x487cf162; WORD $0x1429; BYTE $0x06 // vmovaps %zmm2, (%rsi,%rax)
+	QUAD $0x01064429487cf162 // vmovaps %zmm0, 64(%rsi,%rax)
+	LONG $0x02798d4c // leaq 2(%rcx), %r15
+	LONG $0x80ee8349 // subq $-128, %r14
 	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
-	LONG $0xb87d8b4c // movq -72(%rbp), %r15
-	WORD $0x394d; BYTE $0xfe // cmpq %r15, %r14
-	LONG $0xf72e8f0f; WORD $0xffff // jg .LBB45_52
-	// .LBB45_120:
-	WORD $0x894c; BYTE $0xf1 // movq %r14, %rcx
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
-	LONG $0xff6f8e0f; WORD $0xffff // jle .LBB45_121
-	WORD $0x894d; BYTE $0xde // movq %r11, %r14
-	WORD $0x8949; BYTE $0xf7 // movq %rsi, %r15
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	LONG $0xd0658b4c // movq -48(%rbp), %r12
-	LONG $0xa87d8b48 // movq -88(%rbp), %rdi
-	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_124:
-	LONG $0x487dd262; WORD $0x2418; BYTE $0x24 // vbroadcastss (%r12), %zmm4
-	LONG $0x487cb162; WORD $0x2c28; BYTE $0x37 // vmovaps (%rdi,%r14), %zmm5
-	QUAD $0x01377428487cb162 // vmovaps 64(%rdi,%r14), %zmm6
+	LONG $0xb07d3b4c // cmpq -80(%rbp), %r15
+	LONG $0xf35b8f0f; WORD $0xffff // jg .LBB44_146
+	// .LBB44_201:
+	LONG $0x90758b48 // movq -112(%rbp), %rsi
+	LONG $0x60bd8b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rdi
+	LONG $0x487df262; WORD $0x0c18; BYTE $0x3e // vbroadcastss (%rsi,%rdi), %zmm1
+	WORD $0x894c; BYTE $0xf9 // movq %r15, %rcx
+	QUAD $0x013e4418487df262 // vbroadcastss 4(%rsi,%rdi), %zmm0
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	WORD $0x787e // jle .LBB44_202
+	WORD $0x894d; BYTE $0xf7 // movq %r14, %r15
+	WORD $0x894d; BYTE $0xd4 // movq %r10, %r12
+	LONG $0x487cf162; WORD $0xd028 // vmovaps %zmm0, %zmm2
+	LONG $0x487cf162; WORD $0xd928 // vmovaps %zmm1, %zmm3
+	LONG $0xc86d8b4c // movq -56(%rbp), %r13
+	LONG $0x50b58b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rsi
+	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB44_204:
+	LONG $0x487dd262; WORD $0x6518; BYTE $0x00 // vbroadcastss (%r13), %zmm4
+	LONG $0x487cb162; WORD $0x2c28; BYTE $0x3e // vmovaps (%rsi,%r15), %zmm5
+	QUAD $0x013e7428487cb162 // vmovaps 64(%rsi,%r15), %zmm6
 	LONG $0x485df262; WORD $0xddb8 // vfmadd231ps %zmm5, %zmm4, %zmm3
-	LONG $0x484df262; WORD $0xd4b8 // vfmadd231ps %zmm4, %zmm6, %zmm2
-	QUAD $0x01246418487dd262 // vbroadcastss 4(%r12), %zmm4
-	LONG $0x485df262; WORD $0xcdb8 // vfmadd231ps %zmm5, %zmm4, %zmm1
+	LONG $0x484df262; WORD $0xccb8 // vfmadd231ps %zmm4, %zmm6, %zmm1
+	LONG $0x487dd262; WORD $0x6518; BYTE $0x01 // vbroadcastss 4(%r13), %zmm4
+	LONG $0x485df262; WORD $0xd5b8 // vfmadd231ps %zmm5, %zmm4, %zmm2
 	LONG $0x485df262; WORD $0xc6b8 // vfmadd231ps %zmm6, %zmm4, %zmm0
-	LONG $0x18c48349 // addq $24, %r12
-	WORD $0x0149; BYTE $0xd6 // addq %rdx, %r14
-	WORD $0xff49; BYTE $0xcf // decq %r15
-	WORD $0xbe75 // jne .LBB45_124
-	LONG $0xffff15e9; BYTE $0xff // jmp .LBB45_122
-	// .LBB45_129:
-	LONG $0xd0c48148; WORD $0x0000; BYTE $0x00 // addq $208, %rsp
+	LONG $0x18c58349 // addq $24, %r13
+	WORD $0x0149; BYTE $0xd7 // addq %rdx, %r15
+	WORD $0xff49; BYTE $0xcc // decq %r12
+	WORD $0xbf75 // jne .LBB44_204
+	WORD $0x8548; BYTE $0xdb // testq %rbx, %rbx
+	LONG $0xfea6850f; WORD $0xffff // jne .LBB44_207
+	WORD $0x19eb // jmp .LBB44_206
+	LONG $0x00401f0f // nothing, up to a multiple of 16
+	// .LBB44_202:
+	LONG $0x487cf162; WORD $0xd028 // vmovaps %zmm0, %zmm2
+	LONG $0x487cf162; WORD $0xd928 // vmovaps %zmm1, %zmm3
+	WORD $0x8548; BYTE $0xdb // testq %rbx, %rbx
+	LONG $0xfe8b850f; WORD $0xffff // jne .LBB44_207
+	// .LBB44_206:
+	LONG $0xd06d8b4c // movq -48(%rbp), %r13
+	LONG $0xffff05e9; BYTE $0xff // jmp .LBB44_208
+	// .LBB44_28:
+	LONG $0x38c48148; WORD $0x0001; BYTE $0x00 // addq $312, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
 	WORD $0x5d41 // popq %r13
@@ -8167,7 +6396,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	BYTE $0x5d // popq %rbp
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
-	LONG $0x00401f0f // nothing, up to a multiple of 16
+	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
 
 	// pack:
 	BYTE $0x55 // pushq %rbp
@@ -8177,31 +6406,31 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x5541 // pushq %r13
 	WORD $0x5441 // pushq %r12
 	BYTE $0x53 // pushq %rbx
-	LONG $0x58ec8348 // subq $88, %rsp
+	LONG $0xb8ec8148; WORD $0x0000; BYTE $0x00 // subq $184, %rsp
 	LONG $0x08578b48 // movq 8(%rdi), %rdx
 	LONG $0x10478b48 // movq 16(%rdi), %rax
-	LONG $0xc0458948 // movq %rax, -64(%rbp)
+	LONG $0xd0458948 // movq %rax, -48(%rbp)
 	LONG $0x60478b48 // movq 96(%rdi), %rax
 	LONG $0x01f88348 // cmpq $1, %rax
-	LONG $0x907d8948 // movq %rdi, -112(%rbp)
-	LONG $0xa8458948 // movq %rax, -88(%rbp)
-	LONG $0xb0558948 // movq %rdx, -80(%rbp)
-	WORD $0x1c75 // jne .LBB46_4
+	LONG $0xa07d8948 // movq %rdi, -96(%rbp)
+	LONG $0x98558948 // movq %rdx, -104(%rbp)
+	LONG $0xb8458948 // movq %rax, -72(%rbp)
+	WORD $0x1c75 // jne .LBB45_4
 	LONG $0x504f8b48 // movq 80(%rdi), %rcx
 	LONG $0x08f98348 // cmpq $8, %rcx
-	WORD $0x127c // jl .LBB46_4
+	WORD $0x127c // jl .LBB45_4
 	LONG $0x28478b48 // movq 40(%rdi), %rax
-	LONG $0xc8458948 // movq %rax, -56(%rbp)
+	LONG $0xa8458948 // movq %rax, -88(%rbp)
 	LONG $0x08f88348 // cmpq $8, %rax
-	LONG $0x02588d0f; WORD $0x0000 // jge .LBB46_6
-	// .LBB46_4:
+	LONG $0x04178d0f; WORD $0x0000 // jge .LBB45_6
+	// .LBB45_4:
 	WORD $0xc031 // xorl %eax, %eax
-	// .LBB46_10:
-	LONG $0x90758b48 // movq -112(%rbp), %rsi
+	// .LBB45_10:
+	LONG $0xa0758b48 // movq -96(%rbp), %rsi
 	LONG $0x284e8b48 // movq 40(%rsi), %rcx
 	LONG $0x58568b4c // movq 88(%rsi), %r10
 	LONG $0x01fa8349 // cmpq $1, %r10
-	LONG $0x018b850f; WORD $0x0000 // jne .LBB46_20
+	LONG $0x0347850f; WORD $0x0000 // jne .LBB45_23
 	QUAD $0xaaaaaaaaaaabba48; WORD $0x2aaa // movabsq $3074457345618258603, %rdx
 	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
 	WORD $0xf748; BYTE $0xea // imulq %rdx
@@ -8210,148 +6439,229 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x0148; BYTE $0xd0 // addq %rdx, %rax
 	WORD $0x0148; BYTE $0xc0 // addq %rax, %rax
 	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
-	LONG $0x50768b48 // movq 80(%rsi), %rsi
-	LONG $0xd0758948 // movq %rsi, -48(%rbp)
-	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
-	LONG $0x01458e0f; WORD $0x0000 // jle .LBB46_19
-	LONG $0xa8558b48 // movq -88(%rbp), %rdx
-	WORD $0x8948; BYTE $0xd6 // movq %rdx, %rsi
-	LONG $0x05e6c148 // shlq $5, %rsi
-	LONG $0x80758948 // movq %rsi, -128(%rbp)
-	QUAD $0x00000000950c8d4c // leaq (,%rdx,4), %r9
-	LONG $0xd0558b48 // movq -48(%rbp), %rdx
-	QUAD $0x00000000d5148d48 // leaq (,%rdx,8), %rdx
-	LONG $0x52148d48 // leaq (%rdx,%rdx,2), %rdx
-	LONG $0x98558948 // movq %rdx, -104(%rbp)
-	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
-	LONG $0xb0558b48 // movq -80(%rbp), %rdx
-	LONG $0x88558948 // movq %rdx, -120(%rbp)
-	LONG $0xc0558b48 // movq -64(%rbp), %rdx
-	LONG $0xc8558948 // movq %rdx, -56(%rbp)
-	LONG $0xb8458948 // movq %rax, -72(%rbp)
-	WORD $0x2ceb // jmp .LBB46_14
-	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB46_13:
-	LONG $0xc8558b48 // movq -56(%rbp), %rdx
-	LONG $0x80550348 // addq -128(%rbp), %rdx
-	LONG $0xc8558948 // movq %rdx, -56(%rbp)
-	QUAD $0x000000c088458148 // addq $192, -120(%rbp)
-	LONG $0xa0458b48 // movq -96(%rbp), %rax
-	WORD $0x8949; BYTE $0xc7 // movq %rax, %r15
-	LONG $0xd0453b48 // cmpq -48(%rbp), %rax
-	LONG $0xb8458b48 // movq -72(%rbp), %rax
-	LONG $0x00d58d0f; WORD $0x0000 // jge .LBB46_19
-	// .LBB46_14:
-	LONG $0x08578d49 // leaq 8(%r15), %rdx
-	LONG $0xa0558948 // movq %rdx, -96(%rbp)
-	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	WORD $0xca7e // jle .LBB46_13
-	LONG $0x08478d49 // leaq 8(%r15), %rax
-	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
-	LONG $0x75af0f48; BYTE $0xa8 // imulq -88(%rbp), %rsi
-	LONG $0xc0558b48 // movq -64(%rbp), %rdx
-	LONG $0xb22c8d4c // leaq (%rdx,%rsi,4), %r13
-	LONG $0x7f348d4b // leaq (%r15,%r15,2), %rsi
-	LONG $0xd0458b4c // movq -48(%rbp), %r8
-	WORD $0x394c; BYTE $0xc0 // cmpq %r8, %rax
-	LONG $0xc04c0f4c // cmovlq %rax, %r8
-	LONG $0xb0558b48 // movq -80(%rbp), %rdx
-	LONG $0xf23c8d48 // leaq (%rdx,%rsi,8), %rdi
-	LONG $0x88758b48 // movq -120(%rbp), %rsi
-	LONG $0xc85d8b4c // movq -56(%rbp), %r11
+	LONG $0x50568b48 // movq 80(%rsi), %rdx
+	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
+	LONG $0x987d8b4c // movq -104(%rbp), %r15
+	LONG $0x03098e0f; WORD $0x0000 // jle .LBB45_22
+	LONG $0xb8758b48 // movq -72(%rbp), %rsi
+	QUAD $0x00000000b51c8d48 // leaq (,%rsi,4), %rbx
+	QUAD $0x00000000d5348d48 // leaq (,%rdx,8), %rsi
+	LONG $0x76348d48 // leaq (%rsi,%rsi,2), %rsi
+	LONG $0xa8758948 // movq %rsi, -88(%rbp)
+	LONG $0x000008be; BYTE $0x00 // movl $8, %esi
 	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
-	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB46_16:
-	WORD $0x894c; BYTE $0xe3 // movq %r12, %rbx
-	LONG $0x05e3c148 // shlq $5, %rbx
-	LONG $0x4c180f41; WORD $0x001d // prefetcht0 (%r13,%rbx)
-	LONG $0x4c180f41; WORD $0x401d // prefetcht0 64(%r13,%rbx)
-	QUAD $0x0000801d8c180f41; BYTE $0x00 // prefetcht0 128(%r13,%rbx)
-	WORD $0x894c; BYTE $0xe3 // movq %r12, %rbx
-	LONG $0x5daf0f48; BYTE $0xd0 // imulq -48(%rbp), %rbx
-	QUAD $0x000000c09f8c0d0f // prefetchw 192(%rdi,%rbx,4)
-	QUAD $0x000001009f8c0d0f // prefetchw 256(%rdi,%rbx,4)
-	QUAD $0x000001409f8c0d0f // prefetchw 320(%rdi,%rbx,4)
-	WORD $0x8948; BYTE $0xf3 // movq %rsi, %rbx
-	WORD $0x894d; BYTE $0xde // movq %r11, %r14
-	WORD $0x894c; BYTE $0xf8 // movq %r15, %rax
-	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB46_17:
-	LONG $0x10568b49 // movq 16(%r14), %rdx
-	LONG $0x10538948 // movq %rdx, 16(%rbx)
-	LONG $0x1079c1c4; BYTE $0x06 // vmovupd (%r14), %xmm0
-	LONG $0x0311f9c5 // vmovupd %xmm0, (%rbx)
-	WORD $0xff49; BYTE $0xc7 // incq %r15
-	WORD $0x014d; BYTE $0xce // addq %r9, %r14
-	LONG $0x18c38348 // addq $24, %rbx
-	WORD $0x394d; BYTE $0xc7 // cmpq %r8, %r15
-	WORD $0xe07c // jl .LBB46_17
-	LONG $0x06c48349 // addq $6, %r12
-	LONG $0x18c38349 // addq $24, %r11
-	LONG $0x98750348 // addq -104(%rbp), %rsi
-	LONG $0xb8653b4c // cmpq -72(%rbp), %r12
-	WORD $0x8949; BYTE $0xc7 // movq %rax, %r15
-	LONG $0xff778c0f; WORD $0xffff // jl .LBB46_16
-	LONG $0xffff02e9; BYTE $0xff // jmp .LBB46_13
-	// .LBB46_19:
-	LONG $0xd0758b48 // movq -48(%rbp), %rsi
-	LONG $0xf0af0f48 // imulq %rax, %rsi
-	LONG $0xb0558b48 // movq -80(%rbp), %rdx
-	LONG $0xb2148d48 // leaq (%rdx,%rsi,4), %rdx
+	LONG $0xc8458948 // movq %rax, -56(%rbp)
+	WORD $0x26eb // jmp .LBB45_14
+	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB45_13:
 	LONG $0x90758b48 // movq -112(%rbp), %rsi
-	// .LBB46_20:
-	WORD $0x3948; BYTE $0xc8 // cmpq %rcx, %rax
-	LONG $0xa86d8b4c // movq -88(%rbp), %r13
-	LONG $0x00968d0f; WORD $0x0000 // jge .LBB46_30
-	LONG $0x507e8b48 // movq 80(%rsi), %rdi
-	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
-	LONG $0xf2af0f49 // imulq %r10, %rsi
-	LONG $0xc0458b4c // movq -64(%rbp), %r8
-	LONG $0xb0048d4d // leaq (%r8,%rsi,4), %r8
-	QUAD $0x00000000d5348d4a // leaq (,%r10,8), %rsi
-	LONG $0x760c8d4c // leaq (%rsi,%rsi,2), %r9
-	LONG $0x02e5c149 // shlq $2, %r13
-	LONG $0x02e2c149 // shlq $2, %r10
-	WORD $0x14eb // jmp .LBB46_23
-	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB46_22:
-	LONG $0x06c08348 // addq $6, %rax
-	WORD $0x014d; BYTE $0xc8 // addq %r9, %r8
-	WORD $0x3948; BYTE $0xc8 // cmpq %rcx, %rax
-	WORD $0x597d // jge .LBB46_30
-	// .LBB46_23:
-	WORD $0x8548; BYTE $0xff // testq %rdi, %rdi
-	WORD $0xef7e // jle .LBB46_22
-	LONG $0x05588d4c // leaq 5(%rax), %r11
-	WORD $0x894c; BYTE $0xc3 // movq %r8, %rbx
-	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
-	WORD $0x0eeb // jmp .LBB46_26
-	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB46_25:
-	WORD $0xff49; BYTE $0xc6 // incq %r14
-	WORD $0x014c; BYTE $0xeb // addq %r13, %rbx
-	WORD $0x3949; BYTE $0xfe // cmpq %rdi, %r14
-	WORD $0xd574 // je .LBB46_22
-	// .LBB46_26:
-	WORD $0x8949; BYTE $0xdf // movq %rbx, %r15
+	LONG $0x08c68348 // addq $8, %rsi
+	LONG $0xc0458b48 // movq -64(%rbp), %rax
 	WORD $0x8949; BYTE $0xc4 // movq %rax, %r12
-	WORD $0x22eb // jmp .LBB46_28
+	WORD $0x3948; BYTE $0xd0 // cmpq %rdx, %rax
+	LONG $0xc8458b48 // movq -56(%rbp), %rax
+	LONG $0x02b98d0f; WORD $0x0000 // jge .LBB45_22
+	// .LBB45_14:
+	WORD $0x3948; BYTE $0xf2 // cmpq %rsi, %rdx
+	LONG $0x90758948 // movq %rsi, -112(%rbp)
+	LONG $0xf24c0f48 // cmovlq %rdx, %rsi
+	LONG $0xb0758948 // movq %rsi, -80(%rbp)
+	LONG $0x24748d49; BYTE $0x08 // leaq 8(%r12), %rsi
+	LONG $0xc0758948 // movq %rsi, -64(%rbp)
+	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
+	WORD $0xc77e // jle .LBB45_13
+	LONG $0x24748d49; BYTE $0x08 // leaq 8(%r12), %rsi
+	LONG $0xb84d8b4c // movq -72(%rbp), %r9
+	LONG $0xf1af0f49 // imulq %r9, %rsi
+	LONG $0xd06d8b4c // movq -48(%rbp), %r13
+	QUAD $0x00000000b5048d4c // leaq (,%rsi,4), %r8
+	WORD $0x014d; BYTE $0xe8 // addq %r13, %r8
+	QUAD $0x00000000e5348d4a // leaq (,%r12,8), %rsi
+	LONG $0x763c8d48 // leaq (%rsi,%rsi,2), %rdi
+	WORD $0x894c; BYTE $0xe0 // movq %r12, %rax
+	LONG $0xc1af0f49 // imulq %r9, %rax
+	LONG $0x20858948; WORD $0xffff; BYTE $0xff // movq %rax, -224(%rbp)
+	WORD $0x894c; BYTE $0xe0 // movq %r12, %rax
+	LONG $0x01c88348 // orq $1, %rax
+	LONG $0xc1af0f49 // imulq %r9, %rax
+	LONG $0x28858948; WORD $0xffff; BYTE $0xff // movq %rax, -216(%rbp)
+	QUAD $0x00000008e5348d4a // leaq 8(,%r12,8), %rsi
+	LONG $0x76048d48 // leaq (%rsi,%rsi,2), %rax
+	LONG $0x30858948; WORD $0xffff; BYTE $0xff // movq %rax, -208(%rbp)
+	WORD $0x894c; BYTE $0xe0 // movq %r12, %rax
+	LONG $0x02c88348 // orq $2, %rax
+	LONG $0xc1af0f49 // imulq %r9, %rax
+	LONG $0x38858948; WORD $0xffff; BYTE $0xff // movq %rax, -200(%rbp)
+	QUAD $0x00000010e5348d4a // leaq 16(,%r12,8), %rsi
+	LONG $0x76048d48 // leaq (%rsi,%rsi,2), %rax
+	LONG $0x40858948; WORD $0xffff; BYTE $0xff // movq %rax, -192(%rbp)
+	WORD $0x894c; BYTE $0xe0 // movq %r12, %rax
+	LONG $0x03c88348 // orq $3, %rax
+	LONG $0xc1af0f49 // imulq %r9, %rax
+	LONG $0x48858948; WORD $0xffff; BYTE $0xff // movq %rax, -184(%rbp)
+	QUAD $0x00000018e5348d4a // leaq 24(,%r12,8), %rsi
+	LONG $0x76048d48 // leaq (%rsi,%rsi,2), %rax
+	LONG $0x50858948; WORD $0xffff; BYTE $0xff // movq %rax, -176(%rbp)
+	WORD $0x894c; BYTE $0xe0 // movq %r12, %rax
+	LONG $0x04c88348 // orq $4, %rax
+	LONG $0xc1af0f49 // imulq %r9, %rax
+	LONG $0x58858948; WORD $0xffff; BYTE $0xff // movq %rax, -168(%rbp)
+	QUAD $0x00000020e5348d4a // leaq 32(,%r12,8), %rsi
+	LONG $0x76048d48 // leaq (%rsi,%rsi,2), %rax
+	LONG $0x60858948; WORD $0xffff; BYTE $0xff // movq %rax, -160(%rbp)
+	WORD $0x894c; BYTE $0xe0 // movq %r12, %rax
+	LONG $0x05c88348 // orq $5, %rax
+	LONG $0xc1af0f49 // imulq %r9, %rax
+	LONG $0x68858948; WORD $0xffff; BYTE $0xff // movq %rax, -152(%rbp)
+	QUAD $0x00000028e5348d4a // leaq 40(,%r12,8), %rsi
+	LONG $0x76048d48 // leaq (%rsi,%rsi,2), %rax
+	LONG $0x70858948; WORD $0xffff; BYTE $0xff // movq %rax, -144(%rbp)
+	WORD $0x894c; BYTE $0xe0 // movq %r12, %rax
+	LONG $0x06c88348 // orq $6, %rax
+	LONG $0xc1af0f49 // imulq %r9, %rax
+	LONG $0x78858948; WORD $0xffff; BYTE $0xff // movq %rax, -136(%rbp)
+	QUAD $0x00000030e5348d4a // leaq 48(,%r12,8), %rsi
+	LONG $0x76048d48 // leaq (%rsi,%rsi,2), %rax
+	LONG $0x80458948 // movq %rax, -128(%rbp)
+	WORD $0x894c; BYTE $0xe0 // movq %r12, %rax
+	LONG $0x07c88348 // orq $7, %rax
+	LONG $0x88458948 // movq %rax, -120(%rbp)
+	WORD $0x894c; BYTE $0xfe // movq %r15, %rsi
+	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
+	WORD $0x20eb // jmp .LBB45_17
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_16:
+	LONG $0x06c18349 // addq $6, %r9
+	LONG $0x18c58349 // addq $24, %r13
+	LONG $0xa8750348 // addq -88(%rbp), %rsi
+	LONG $0xc84d3b4c // cmpq -56(%rbp), %r9
+	LONG $0x987d8b4c // movq -104(%rbp), %r15
+	WORD $0x8949; BYTE $0xc4 // movq %rax, %r12
+	LONG $0xfe838d0f; WORD $0xffff // jge .LBB45_13
+	// .LBB45_17:
+	WORD $0x894d; BYTE $0xcb // movq %r9, %r11
+	LONG $0x05e3c149 // shlq $5, %r11
+	WORD $0x894d; BYTE $0xce // movq %r9, %r14
+	LONG $0xf2af0f4c // imulq %rdx, %r14
+	LONG $0xb7348d4f // leaq (%r15,%r14,4), %r14
+	LONG $0x0c180f43; BYTE $0x18 // prefetcht0 (%r8,%r11)
+	LONG $0x4c180f43; WORD $0x4018 // prefetcht0 64(%r8,%r11)
+	QUAD $0x000080188c180f43; BYTE $0x00 // prefetcht0 128(%r8,%r11)
+	QUAD $0x0000c0378c0d0f42; BYTE $0x00 // prefetchw 192(%rdi,%r14)
+	QUAD $0x000100378c0d0f42; BYTE $0x00 // prefetchw 256(%rdi,%r14)
+	QUAD $0x000140378c0d0f42; BYTE $0x00 // prefetchw 320(%rdi,%r14)
+	WORD $0x894c; BYTE $0xe0 // movq %r12, %rax
+	LONG $0xc0553948 // cmpq %rdx, -64(%rbp)
+	LONG $0x00bb8f0f; WORD $0x0000 // jg .LBB45_19
+	LONG $0x3e1c8d4d // leaq (%r14,%rdi), %r11
+	LONG $0xd07d8b4c // movq -48(%rbp), %r15
+	LONG $0x8f248d4f // leaq (%r15,%r9,4), %r12
+	LONG $0x20bd8b4c; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %r15
+	LONG $0x107c81c4; WORD $0xbc04 // vmovups (%r12,%r15,4), %ymm0
+	LONG $0x117cc1c4; BYTE $0x03 // vmovups %ymm0, (%r11)
+	LONG $0x289d8b4c; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %r11
+	LONG $0x107c81c4; WORD $0x9c04 // vmovups (%r12,%r11,4), %ymm0
+	LONG $0x309d8b4c; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %r11
+	LONG $0x117c81c4; WORD $0x1e04 // vmovups %ymm0, (%r14,%r11)
+	LONG $0x389d8b4c; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %r11
+	LONG $0x107c81c4; WORD $0x9c04 // vmovups (%r12,%r11,4), %ymm0
+	LONG $0x409d8b4c; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %r11
+	LONG $0x117c81c4; WORD $0x1e04 // vmovups %ymm0, (%r14,%r11)
+	LONG $0x489d8b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r11
+	LONG $0x107c81c4; WORD $0x9c04 // vmovups (%r12,%r11,4), %ymm0
+	LONG $0x509d8b4c; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %r11
+	LONG $0x117c81c4; WORD $0x1e04 // vmovups %ymm0, (%r14,%r11)
+	LONG $0x589d8b4c; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %r11
+	LONG $0x107c81c4; WORD $0x9c04 // vmovups (%r12,%r11,4), %ymm0
+	LONG $0x609d8b4c; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %r11
+	LONG $0x117c81c4; WORD $0x1e04 // vmovups %ymm0, (%r14,%r11)
+	LONG $0x689d8b4c; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %r11
+	LONG $0x107c81c4; WORD $0x9c04 // vmovups (%r12,%r11,4), %ymm0
+	LONG $0x709d8b4c; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %r11
+	LONG $0x117c81c4; WORD $0x1e04 // vmovups %ymm0, (%r14,%r11)
+	LONG $0x789d8b4c; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %r11
+	LONG $0x107d81c4; WORD $0x9c04 // vmovupd (%r12,%r11,4), %ymm0
+	LONG $0x805d8b4c // movq -128(%rbp), %r11
+	LONG $0x117d81c4; WORD $0x1e04 // vmovupd %ymm0, (%r14,%r11)
+	LONG $0x88658b4c // movq -120(%rbp), %r12
+	// .LBB45_19:
+	WORD $0x394c; BYTE $0xe2 // cmpq %r12, %rdx
+	LONG $0xfed18e0f; WORD $0xffff // jle .LBB45_16
+	LONG $0xb0758b4c // movq -80(%rbp), %r14
+	WORD $0x294d; BYTE $0xe6 // subq %r12, %r14
+	WORD $0x8949; BYTE $0xdb // movq %rbx, %r11
+	LONG $0xdcaf0f4d // imulq %r12, %r11
+	WORD $0x014d; BYTE $0xeb // addq %r13, %r11
+	LONG $0x64248d4f // leaq (%r12,%r12,2), %r12
+	LONG $0xe6248d4e // leaq (%rsi,%r12,8), %r12
+	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
+	// .LBB45_21:
+	LONG $0x107b8b4d // movq 16(%r11), %r15
+	LONG $0x247c894d; BYTE $0x10 // movq %r15, 16(%r12)
+	LONG $0x1079c1c4; BYTE $0x03 // vmovupd (%r11), %xmm0
+	LONG $0x1179c1c4; WORD $0x2404 // vmovupd %xmm0, (%r12)
+	WORD $0x0149; BYTE $0xdb // addq %rbx, %r11
+	LONG $0x18c48349 // addq $24, %r12
+	WORD $0xff49; BYTE $0xce // decq %r14
+	WORD $0xe075 // jne .LBB45_21
+	LONG $0xfffe8be9; BYTE $0xff // jmp .LBB45_16
+	// .LBB45_22:
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	LONG $0x97148d49 // leaq (%r15,%rdx,4), %rdx
+	LONG $0xa0758b48 // movq -96(%rbp), %rsi
+	// .LBB45_23:
+	WORD $0x3948; BYTE $0xc8 // cmpq %rcx, %rax
+	LONG $0xb8658b4c // movq -72(%rbp), %r12
+	LONG $0x00968d0f; WORD $0x0000 // jge .LBB45_33
+	LONG $0x50768b48 // movq 80(%rsi), %rsi
+	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
+	LONG $0xfaaf0f49 // imulq %r10, %rdi
+	LONG $0xd0458b4c // movq -48(%rbp), %r8
+	LONG $0xb83c8d49 // leaq (%r8,%rdi,4), %rdi
+	QUAD $0x00000000d5048d4e // leaq (,%r10,8), %r8
+	LONG $0x40048d4f // leaq (%r8,%r8,2), %r8
+	LONG $0x02e4c149 // shlq $2, %r12
+	LONG $0x02e2c149 // shlq $2, %r10
+	WORD $0x15eb // jmp .LBB45_26
+	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_25:
+	LONG $0x06c08348 // addq $6, %rax
+	WORD $0x014c; BYTE $0xc7 // addq %r8, %rdi
+	WORD $0x3948; BYTE $0xc8 // cmpq %rcx, %rax
+	WORD $0x587d // jge .LBB45_33
+	// .LBB45_26:
+	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
+	WORD $0xef7e // jle .LBB45_25
+	LONG $0x05488d4c // leaq 5(%rax), %r9
+	WORD $0x8949; BYTE $0xfb // movq %rdi, %r11
+	WORD $0xdb31 // xorl %ebx, %ebx
+	WORD $0x0feb // jmp .LBB45_29
+	LONG $0x00401f0f // nothing, up to a multiple of 16
+	// .LBB45_28:
+	WORD $0xff48; BYTE $0xc3 // incq %rbx
+	WORD $0x014d; BYTE $0xe3 // addq %r12, %r11
+	WORD $0x3948; BYTE $0xf3 // cmpq %rsi, %rbx
+	WORD $0xd574 // je .LBB45_25
+	// .LBB45_29:
+	WORD $0x894d; BYTE $0xde // movq %r11, %r14
+	WORD $0x8949; BYTE $0xc7 // movq %rax, %r15
+	WORD $0x21eb // jmp .LBB45_31
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB46_27:
+	// .LBB45_30:
 	LONG $0x0211fac5 // vmovss %xmm0, (%rdx)
 	LONG $0x04c28348 // addq $4, %rdx
-	WORD $0x014d; BYTE $0xd7 // addq %r10, %r15
-	WORD $0x394d; BYTE $0xdc // cmpq %r11, %r12
-	LONG $0x24648d4d; BYTE $0x01 // leaq 1(%r12), %r12
-	WORD $0xcb7d // jge .LBB46_25
-	// .LBB46_28:
+	WORD $0x014d; BYTE $0xd6 // addq %r10, %r14
+	WORD $0x394d; BYTE $0xcf // cmpq %r9, %r15
+	LONG $0x017f8d4d // leaq 1(%r15), %r15
+	WORD $0xcc7d // jge .LBB45_28
+	// .LBB45_31:
 	LONG $0xc057f9c5 // vxorpd %xmm0, %xmm0, %xmm0
-	WORD $0x3949; BYTE $0xcc // cmpq %rcx, %r12
-	WORD $0xe27d // jge .LBB46_27
-	LONG $0x107ac1c4; BYTE $0x07 // vmovss (%r15), %xmm0
-	WORD $0xdbeb // jmp .LBB46_27
-	// .LBB46_30:
-	LONG $0x58c48348 // addq $88, %rsp
+	WORD $0x3949; BYTE $0xcf // cmpq %rcx, %r15
+	WORD $0xe37d // jge .LBB45_30
+	LONG $0x107ac1c4; BYTE $0x06 // vmovss (%r14), %xmm0
+	WORD $0xdceb // jmp .LBB45_30
+	// .LBB45_33:
+	LONG $0xb8c48148; WORD $0x0000; BYTE $0x00 // addq $184, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
 	WORD $0x5d41 // popq %r13
@@ -8360,61 +6670,74 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	BYTE $0x5d // popq %rbp
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
-	// .LBB46_6:
-	LONG $0xf8498d4c // leaq -8(%rcx), %r9
+	// .LBB45_6:
+	LONG $0xf8418d4c // leaq -8(%rcx), %r8
 	QUAD $0x00000000cd048d48 // leaq (,%rcx,8), %rax
 	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
-	LONG $0xa0458948 // movq %rax, -96(%rbp)
-	LONG $0x58778b4c // movq 88(%rdi), %r14
-	QUAD $0x00000000b5048d4a // leaq (,%r14,4), %rax
-	LONG $0x403c8d4c // leaq (%rax,%rax,2), %r15
-	WORD $0x894d; BYTE $0xf5 // movq %r14, %r13
-	LONG $0x04e5c149 // shlq $4, %r13
-	LONG $0x801c8d48 // leaq (%rax,%rax,4), %rbx
-	QUAD $0x00000000f5048d4a // leaq (,%r14,8), %rax
-	LONG $0x403c8d48 // leaq (%rax,%rax,2), %rdi
-	LONG $0xf6048d4b // leaq (%r14,%r14,8), %rax
+	LONG $0xb0458948 // movq %rax, -80(%rbp)
+	LONG $0x584f8b4c // movq 88(%rdi), %r9
+	QUAD $0x000000008d048d4a // leaq (,%r9,4), %rax
 	LONG $0x40148d4c // leaq (%rax,%rax,2), %r10
-	WORD $0x014d; BYTE $0xf2 // addq %r14, %r10
-	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
-	LONG $0xb84d894c // movq %r9, -72(%rbp)
-	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB46_7:
-	LONG $0x08438d49 // leaq 8(%r11), %rax
-	LONG $0xc6af0f49 // imulq %r14, %rax
-	LONG $0xc0458b4c // movq -64(%rbp), %r8
-	LONG $0x80248d4d // leaq (%r8,%rax,4), %r12
-	WORD $0x894c; BYTE $0xf6 // movq %r14, %rsi
-	LONG $0x985d894c // movq %r11, -104(%rbp)
-	LONG $0xf3af0f49 // imulq %r11, %rsi
-	LONG $0xb0048d49 // leaq (%r8,%rsi,4), %rax
-	LONG $0xd0458948 // movq %rax, -48(%rbp)
-	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
+	WORD $0x894d; BYTE $0xcb // movq %r9, %r11
+	LONG $0x04e3c149 // shlq $4, %r11
+	LONG $0x801c8d48 // leaq (%rax,%rax,4), %rbx
+	QUAD $0x00000000cd048d4a // leaq (,%r9,8), %rax
+	LONG $0x40348d4c // leaq (%rax,%rax,2), %r14
+	LONG $0xc9048d4b // leaq (%r9,%r9,8), %rax
+	LONG $0x403c8d4c // leaq (%rax,%rax,2), %r15
+	WORD $0x014d; BYTE $0xcf // addq %r9, %r15
+	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
+	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB45_7:
+	LONG $0x24448d49; BYTE $0x08 // leaq 8(%r12), %rax
+	LONG $0xc1af0f49 // imulq %r9, %rax
+	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
+	LONG $0x87048d48 // leaq (%rdi,%rax,4), %rax
+	WORD $0x894c; BYTE $0xce // movq %r9, %rsi
+	LONG $0xc865894c // movq %r12, -56(%rbp)
+	LONG $0xf4af0f49 // imulq %r12, %rsi
+	LONG $0xb7348d48 // leaq (%rdi,%rsi,4), %rsi
+	LONG $0xc0758948 // movq %rsi, -64(%rbp)
+	WORD $0xf631 // xorl %esi, %esi
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB46_8:
-	LONG $0x08588d4d // leaq 8(%r8), %r11
-	WORD $0x3949; BYTE $0xcb // cmpq %rcx, %r11
-	LONG $0xc14f0f4d // cmovgq %r9, %r8
-	QUAD $0x00000000c5348d4a // leaq (,%r8,8), %rsi
-	LONG $0x08048d49 // leaq (%r8,%rcx), %rax
-	LONG $0x760c8d4c // leaq (%rsi,%rsi,2), %r9
-	LONG $0x0c180f43; BYTE $0x0c // prefetcht0 (%r12,%r9)
-	LONG $0x4c180f43; WORD $0x400c // prefetcht0 64(%r12,%r9)
-	QUAD $0x0000800c8c180f43; BYTE $0x00 // prefetcht0 128(%r12,%r9)
-	LONG $0x40348d48 // leaq (%rax,%rax,2), %rsi
-	LONG $0xf20c0d0f // prefetchw (%rdx,%rsi,8)
-	LONG $0xf24c0d0f; BYTE $0x40 // prefetchw 64(%rdx,%rsi,8)
-	QUAD $0x00000080f28c0d0f // prefetchw 128(%rdx,%rsi,8)
-	LONG $0xd0458b48 // movq -48(%rbp), %rax
-	LONG $0x107da1c4; WORD $0x8004 // vmovupd (%rax,%r8,4), %ymm0
-	LONG $0x80348d4a // leaq (%rax,%r8,4), %rsi
-	LONG $0x107da1c4; WORD $0xb60c // vmovupd (%rsi,%r14,4), %ymm1
-	LONG $0x107da1c4; WORD $0xf614 // vmovupd (%rsi,%r14,8), %ymm2
-	LONG $0x107dc1c4; WORD $0x371c // vmovupd (%r15,%rsi), %ymm3
-	LONG $0x107dc1c4; WORD $0x3564; BYTE $0x00 // vmovupd (%r13,%rsi), %ymm4
+	// .LBB45_8:
+	LONG $0x08668d4c // leaq 8(%rsi), %r12
+	WORD $0x3949; BYTE $0xcc // cmpq %rcx, %r12
+	LONG $0xf04f0f49 // cmovgq %r8, %rsi
+	QUAD $0x00000000f53c8d48 // leaq (,%rsi,8), %rdi
+	WORD $0x894d; BYTE $0xcd // movq %r9, %r13
+	WORD $0x894d; BYTE $0xf9 // movq %r15, %r9
+	WORD $0x894d; BYTE $0xf7 // movq %r14, %r15
+	WORD $0x8949; BYTE $0xde // movq %rbx, %r14
+	WORD $0x894c; BYTE $0xdb // movq %r11, %rbx
+	WORD $0x894d; BYTE $0xd3 // movq %r10, %r11
+	WORD $0x894d; BYTE $0xc2 // movq %r8, %r10
+	LONG $0x0e048d4c // leaq (%rsi,%rcx), %r8
+	LONG $0x7f3c8d48 // leaq (%rdi,%rdi,2), %rdi
+	LONG $0x380c180f // prefetcht0 (%rax,%rdi)
+	LONG $0x384c180f; BYTE $0x40 // prefetcht0 64(%rax,%rdi)
+	QUAD $0x00000080388c180f // prefetcht0 128(%rax,%rdi)
+	LONG $0x40048d4f // leaq (%r8,%r8,2), %r8
+	LONG $0x0c0d0f42; BYTE $0xc2 // prefetchw (%rdx,%r8,8)
+	LONG $0x4c0d0f42; WORD $0x40c2 // prefetchw 64(%rdx,%r8,8)
+	QUAD $0x000080c28c0d0f42; BYTE $0x00 // prefetchw 128(%rdx,%r8,8)
+	WORD $0x894d; BYTE $0xd0 // movq %r10, %r8
+	WORD $0x894d; BYTE $0xda // movq %r11, %r10
+	WORD $0x8949; BYTE $0xdb // movq %rbx, %r11
+	WORD $0x894c; BYTE $0xf3 // movq %r14, %rbx
+	WORD $0x894d; BYTE $0xfe // movq %r15, %r14
+	WORD $0x894d; BYTE $0xcf // movq %r9, %r15
+	WORD $0x894d; BYTE $0xe9 // movq %r13, %r9
+	LONG $0xc06d8b4c // movq -64(%rbp), %r13
+	LONG $0x107dc1c4; WORD $0xb544; BYTE $0x00 // vmovupd (%r13,%rsi,4), %ymm0
+	LONG $0xb5748d49; BYTE $0x00 // leaq (%r13,%rsi,4), %rsi
+	LONG $0x107da1c4; WORD $0x8e0c // vmovupd (%rsi,%r9,4), %ymm1
+	LONG $0x107da1c4; WORD $0xce14 // vmovupd (%rsi,%r9,8), %ymm2
+	LONG $0x107dc1c4; WORD $0x321c // vmovupd (%r10,%rsi), %ymm3
+	LONG $0x107dc1c4; WORD $0x3324 // vmovupd (%r11,%rsi), %ymm4
 	LONG $0x2c10fdc5; BYTE $0x33 // vmovupd (%rbx,%rsi), %ymm5
-	LONG $0x3410fdc5; BYTE $0x37 // vmovupd (%rdi,%rsi), %ymm6
-	LONG $0x107dc1c4; WORD $0x323c // vmovupd (%r10,%rsi), %ymm7
+	LONG $0x107dc1c4; WORD $0x3634 // vmovupd (%r14,%rsi), %ymm6
+	LONG $0x107dc1c4; WORD $0x373c // vmovupd (%r15,%rsi), %ymm7
 	LONG $0xc1147cc5 // vunpcklps %ymm1, %ymm0, %ymm8
 	LONG $0xc115fcc5 // vunpckhps %ymm1, %ymm0, %ymm0
 	LONG $0xcb14ecc5 // vunpcklps %ymm3, %ymm2, %ymm1
@@ -8439,32 +6762,31 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x063de3c4; WORD $0x31ed // vperm2f128 $49, %ymm5, %ymm8, %ymm5
 	LONG $0x187d63c4; WORD $0x01c4 // vinsertf128 $1, %xmm4, %ymm0, %ymm8
 	LONG $0x067de3c4; WORD $0x31c4 // vperm2f128 $49, %ymm4, %ymm0, %ymm0
-	LONG $0x117da1c4; WORD $0x0a34 // vmovupd %ymm6, (%rdx,%r9)
-	LONG $0x117da1c4; WORD $0x0a7c; BYTE $0x18 // vmovupd %ymm7, 24(%rdx,%r9)
-	LONG $0x117da1c4; WORD $0x0a5c; BYTE $0x30 // vmovupd %ymm3, 48(%rdx,%r9)
-	LONG $0x117d21c4; WORD $0x0a44; BYTE $0x48 // vmovupd %ymm8, 72(%rdx,%r9)
-	LONG $0x117da1c4; WORD $0x0a54; BYTE $0x60 // vmovupd %ymm2, 96(%rdx,%r9)
-	LONG $0x117da1c4; WORD $0x0a4c; BYTE $0x78 // vmovupd %ymm1, 120(%rdx,%r9)
-	QUAD $0x00900aac117da1c4; WORD $0x0000 // vmovupd %ymm5, 144(%rdx,%r9)
-	QUAD $0x00a80a84117da1c4; WORD $0x0000 // vmovupd %ymm0, 168(%rdx,%r9)
-	LONG $0xb84d8b4c // movq -72(%rbp), %r9
-	WORD $0x894d; BYTE $0xd8 // movq %r11, %r8
-	WORD $0x3949; BYTE $0xcb // cmpq %rcx, %r11
-	LONG $0xfec88c0f; WORD $0xffff // jl .LBB46_8
-	LONG $0x98758b48 // movq -104(%rbp), %rsi
+	LONG $0x3411fdc5; BYTE $0x3a // vmovupd %ymm6, (%rdx,%rdi)
+	LONG $0x7c11fdc5; WORD $0x183a // vmovupd %ymm7, 24(%rdx,%rdi)
+	LONG $0x5c11fdc5; WORD $0x303a // vmovupd %ymm3, 48(%rdx,%rdi)
+	LONG $0x44117dc5; WORD $0x483a // vmovupd %ymm8, 72(%rdx,%rdi)
+	LONG $0x5411fdc5; WORD $0x603a // vmovupd %ymm2, 96(%rdx,%rdi)
+	LONG $0x4c11fdc5; WORD $0x783a // vmovupd %ymm1, 120(%rdx,%rdi)
+	QUAD $0x0000903aac11fdc5; BYTE $0x00 // vmovupd %ymm5, 144(%rdx,%rdi)
+	QUAD $0x0000a83a8411fdc5; BYTE $0x00 // vmovupd %ymm0, 168(%rdx,%rdi)
+	WORD $0x894c; BYTE $0xe6 // movq %r12, %rsi
+	WORD $0x3949; BYTE $0xcc // cmpq %rcx, %r12
+	LONG $0xfea88c0f; WORD $0xffff // jl .LBB45_8
+	LONG $0xc8758b48 // movq -56(%rbp), %rsi
 	LONG $0x06468d48 // leaq 6(%rsi), %rax
-	LONG $0xa0550348 // addq -96(%rbp), %rdx
+	LONG $0xb0550348 // addq -80(%rbp), %rdx
 	LONG $0x0ec68348 // addq $14, %rsi
-	LONG $0xc8753b48 // cmpq -56(%rbp), %rsi
-	WORD $0x8949; BYTE $0xc3 // movq %rax, %r11
-	LONG $0xfe7b8e0f; WORD $0xffff // jle .LBB46_7
-	LONG $0xfffbc7e9; BYTE $0xff // jmp .LBB46_10
+	LONG $0xa8753b48 // cmpq -88(%rbp), %rsi
+	WORD $0x8949; BYTE $0xc4 // movq %rax, %r12
+	LONG $0xfe5b8e0f; WORD $0xffff // jle .LBB45_7
+	LONG $0xfff9eae9; BYTE $0xff // jmp .LBB45_10
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
 
 	// turn:
 	LONG $0x285f8b4c // movq 40(%rdi), %r11
 	WORD $0x854d; BYTE $0xdb // testq %r11, %r11
-	LONG $0x05508e0f; WORD $0x0000 // jle .LBB47_31
+	LONG $0x05508e0f; WORD $0x0000 // jle .LBB46_31
 	BYTE $0x55 // pushq %rbp
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	WORD $0x5741 // pushq %r15
@@ -8537,9 +6859,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
 	LONG $0x409d894c; WORD $0xffff; BYTE $0xff // movq %r11, -192(%rbp)
 	LONG $0x48bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -184(%rbp)
-	WORD $0x5aeb // jmp .LBB47_2
+	WORD $0x5aeb // jmp .LBB46_2
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB47_29:
+	// .LBB46_29:
 	LONG $0x48bd8b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rdi
 	LONG $0x38a58b4c; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %r12
 	WORD $0x0149; BYTE $0xfc // addq %rdi, %r12
@@ -8555,8 +6877,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x0149; BYTE $0xc9 // addq %rcx, %r9
 	LONG $0x409d8b4c; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %r11
 	WORD $0x394d; BYTE $0xdc // cmpq %r11, %r12
-	LONG $0x03ae8d0f; WORD $0x0000 // jge .LBB47_30
-	// .LBB47_2:
+	LONG $0x03ae8d0f; WORD $0x0000 // jge .LBB46_30
+	// .LBB46_2:
 	WORD $0x394c; BYTE $0xff // cmpq %r15, %rdi
 	WORD $0x894c; BYTE $0xf9 // movq %r15, %rcx
 	LONG $0xcf4c0f48 // cmovlq %rdi, %rcx
@@ -8572,11 +6894,11 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xa855894c // movq %r10, -88(%rbp)
 	LONG $0x30bd894c; WORD $0xffff; BYTE $0xff // movq %r15, -208(%rbp)
 	LONG $0x38a5894c; WORD $0xffff; BYTE $0xff // movq %r12, -200(%rbp)
-	LONG $0x015c8d0f; WORD $0x0000 // jge .LBB47_10
+	LONG $0x015c8d0f; WORD $0x0000 // jge .LBB46_10
 	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
-	// .LBB47_5:
+	// .LBB46_5:
 	LONG $0x805d3b4c // cmpq -128(%rbp), %r11
-	LONG $0xff5f8d0f; WORD $0xffff // jge .LBB47_29
+	LONG $0xff5f8d0f; WORD $0xffff // jge .LBB46_29
 	WORD $0x8948; BYTE $0xd9 // movq %rbx, %rcx
 	LONG $0x4daf0f48; BYTE $0xb0 // imulq -80(%rbp), %rcx
 	LONG $0x90758b48 // movq -112(%rbp), %rsi
@@ -8611,74 +6933,74 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xa07d8b48 // movq -96(%rbp), %rdi
 	LONG $0x973c8d4e // leaq (%rdi,%r10,4), %r15
 	LONG $0xa84d0348 // addq -88(%rbp), %rcx
-	WORD $0x1ceb // jmp .LBB47_7
+	WORD $0x1ceb // jmp .LBB46_7
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB47_28:
+	// .LBB46_28:
 	WORD $0xff49; BYTE $0xc2 // incq %r10
 	LONG $0x04c78349 // addq $4, %r15
 	WORD $0x0148; BYTE $0xd9 // addq %rbx, %rcx
 	LONG $0x88553b4c // cmpq -120(%rbp), %r10
-	LONG $0xfebc840f; WORD $0xffff // je .LBB47_29
-	// .LBB47_7:
+	LONG $0xfebc840f; WORD $0xffff // je .LBB46_29
+	// .LBB46_7:
 	LONG $0xb87d8348; BYTE $0x00 // cmpq $0, -72(%rbp)
-	WORD $0xe57e // jle .LBB47_28
+	WORD $0xe57e // jle .LBB46_28
 	LONG $0x01c3f641 // testb $1, %r11b
-	WORD $0x0f74 // je .LBB47_20
+	WORD $0x0f74 // je .LBB46_20
 	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
 	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
-	WORD $0x61eb // jmp .LBB47_26
+	WORD $0x61eb // jmp .LBB46_26
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB47_20:
+	// .LBB46_20:
 	WORD $0xf631 // xorl %esi, %esi
 	LONG $0x10fa8348 // cmpq $16, %rdx
-	WORD $0x1e7d // jge .LBB47_21
+	WORD $0x1e7d // jge .LBB46_21
 	LONG $0x98658b4c // movq -104(%rbp), %r12
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB47_24:
+	// .LBB46_24:
 	LONG $0x0410f9c5; BYTE $0xb1 // vmovupd (%rcx,%rsi,4), %xmm0
 	LONG $0x1179c1c4; WORD $0xb704 // vmovupd %xmm0, (%r15,%rsi,4)
 	LONG $0x04c68348 // addq $4, %rsi
 	WORD $0x3949; BYTE $0xf4 // cmpq %rsi, %r12
-	WORD $0xec75 // jne .LBB47_24
-	WORD $0x21eb // jmp .LBB47_25
-	// .LBB47_21:
+	WORD $0xec75 // jne .LBB46_24
+	WORD $0x21eb // jmp .LBB46_25
+	// .LBB46_21:
 	LONG $0x98658b4c // movq -104(%rbp), %r12
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB47_22:
+	// .LBB46_22:
 	LONG $0x48fdf162; WORD $0x0410; BYTE $0xb1 // vmovupd (%rcx,%rsi,4), %zmm0
 	LONG $0x48fdd162; WORD $0x0411; BYTE $0xb7 // vmovupd %zmm0, (%r15,%rsi,4)
 	LONG $0x10c68348 // addq $16, %rsi
 	WORD $0x3949; BYTE $0xf4 // cmpq %rsi, %r12
-	WORD $0xe975 // jne .LBB47_22
-	// .LBB47_25:
+	WORD $0xe975 // jne .LBB46_22
+	// .LBB46_25:
 	WORD $0x894d; BYTE $0xe1 // movq %r12, %r9
 	LONG $0xc0758b48 // movq -64(%rbp), %rsi
 	WORD $0x394c; BYTE $0xe6 // cmpq %r12, %rsi
 	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
-	LONG $0xff75840f; WORD $0xffff // je .LBB47_28
-	// .LBB47_26:
+	LONG $0xff75840f; WORD $0xffff // je .LBB46_28
+	// .LBB46_26:
 	WORD $0x8949; BYTE $0xfc // movq %rdi, %r12
 	LONG $0xe1af0f4d // imulq %r9, %r12
 	WORD $0x014d; BYTE $0xfc // addq %r15, %r12
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB47_27:
+	// .LBB46_27:
 	LONG $0x107aa1c4; WORD $0x8904 // vmovss (%rcx,%r9,4), %xmm0
 	LONG $0x117ac1c4; WORD $0x2404 // vmovss %xmm0, (%r12)
 	WORD $0xff49; BYTE $0xc1 // incq %r9
 	WORD $0x0149; BYTE $0xfc // addq %rdi, %r12
 	WORD $0x394c; BYTE $0xce // cmpq %r9, %rsi
-	WORD $0xe975 // jne .LBB47_27
-	LONG $0xffff44e9; BYTE $0xff // jmp .LBB47_28
+	WORD $0xe975 // jne .LBB46_27
+	LONG $0xffff44e9; BYTE $0xff // jmp .LBB46_28
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB47_10:
+	// .LBB46_10:
 	LONG $0x000008bf; BYTE $0x00 // movl $8, %edi
 	LONG $0x788d894c; WORD $0xffff; BYTE $0xff // movq %r9, -136(%rbp)
 	WORD $0x894c; BYTE $0xd1 // movq %r10, %rcx
 	WORD $0x8949; BYTE $0xf7 // movq %rsi, %r15
 	LONG $0x70958b4c; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %r10
-	WORD $0x34eb // jmp .LBB47_11
+	WORD $0x34eb // jmp .LBB46_11
 	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB47_4:
+	// .LBB46_4:
 	LONG $0x089d8b4c; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %r11
 	LONG $0x087b8d49 // leaq 8(%r11), %rdi
 	LONG $0x10bd8b4c; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %r15
@@ -8686,18 +7008,18 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x188d0348; WORD $0xffff; BYTE $0xff // addq -232(%rbp), %rcx
 	QUAD $0x20ffffff78858348 // addq $32, -136(%rbp)
 	LONG $0x807d3b48 // cmpq -128(%rbp), %rdi
-	LONG $0xfe588f0f; WORD $0xffff // jg .LBB47_5
-	// .LBB47_11:
+	LONG $0xfe588f0f; WORD $0xffff // jg .LBB46_5
+	// .LBB46_11:
 	LONG $0x209d8b4c; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %r11
 	LONG $0x08bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -248(%rbp)
 	LONG $0xb87d8348; BYTE $0x00 // cmpq $0, -72(%rbp)
 	LONG $0x90758b48 // movq -112(%rbp), %rsi
 	LONG $0x10bd894c; WORD $0xffff; BYTE $0xff // movq %r15, -240(%rbp)
-	LONG $0x013d8e0f; WORD $0x0000 // jle .LBB47_12
+	LONG $0x013d8e0f; WORD $0x0000 // jle .LBB46_12
 	LONG $0x184b8d4c // leaq 24(%rbx), %r9
 	WORD $0xff31 // xorl %edi, %edi
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB47_19:
+	// .LBB46_19:
 	WORD $0x8949; BYTE $0xf4 // movq %rsi, %r12
 	LONG $0xb9348d48 // leaq (%rcx,%rdi,4), %rsi
 	LONG $0x0410fdc5; BYTE $0x33 // vmovupd (%rbx,%rsi), %ymm0
@@ -8757,39 +7079,39 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x014d; BYTE $0xef // addq %r13, %r15
 	LONG $0x20c18349 // addq $32, %r9
 	WORD $0x3948; BYTE $0xd7 // cmpq %rdx, %rdi
-	LONG $0xfee08c0f; WORD $0xffff // jl .LBB47_19
+	LONG $0xfee08c0f; WORD $0xffff // jl .LBB46_19
 	WORD $0x3948; BYTE $0xd7 // cmpq %rdx, %rdi
-	LONG $0xfe778d0f; WORD $0xffff // jge .LBB47_4
-	WORD $0x10eb // jmp .LBB47_14
+	LONG $0xfe778d0f; WORD $0xffff // jge .LBB46_4
+	WORD $0x10eb // jmp .LBB46_14
 	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB47_12:
+	// .LBB46_12:
 	WORD $0xff31 // xorl %edi, %edi
 	WORD $0x3948; BYTE $0xd7 // cmpq %rdx, %rdi
-	LONG $0xfe658d0f; WORD $0xffff // jge .LBB47_4
-	// .LBB47_14:
+	LONG $0xfe658d0f; WORD $0xffff // jge .LBB46_4
+	// .LBB46_14:
 	LONG $0xb9348d48 // leaq (%rcx,%rdi,4), %rsi
 	LONG $0xc87d8b4c // movq -56(%rbp), %r15
 	LONG $0xffaf0f4c // imulq %rdi, %r15
 	LONG $0x78bd034c; WORD $0xffff; BYTE $0xff // addq -136(%rbp), %r15
 	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB47_15:
+	// .LBB46_15:
 	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
 	WORD $0x8949; BYTE $0xf1 // movq %rsi, %r9
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB47_16:
+	// .LBB46_16:
 	LONG $0x107ac1c4; BYTE $0x01 // vmovss (%r9), %xmm0
 	LONG $0x117a81c4; WORD $0xa704 // vmovss %xmm0, (%r15,%r12,4)
 	WORD $0x0149; BYTE $0xd9 // addq %rbx, %r9
 	WORD $0xff49; BYTE $0xc4 // incq %r12
 	LONG $0x08fc8349 // cmpq $8, %r12
-	WORD $0xe975 // jne .LBB47_16
+	WORD $0xe975 // jne .LBB46_16
 	WORD $0xff48; BYTE $0xc7 // incq %rdi
 	LONG $0x04c68348 // addq $4, %rsi
 	LONG $0xc87d034c // addq -56(%rbp), %r15
 	WORD $0x3948; BYTE $0xd7 // cmpq %rdx, %rdi
-	WORD $0xc975 // jne .LBB47_15
-	LONG $0xfffe14e9; BYTE $0xff // jmp .LBB47_4
-	// .LBB47_30:
+	WORD $0xc975 // jne .LBB46_15
+	LONG $0xfffe14e9; BYTE $0xff // jmp .LBB46_4
+	// .LBB46_30:
 	LONG $0xe0c48148; WORD $0x0000; BYTE $0x00 // addq $224, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
@@ -8797,7 +7119,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x5e41 // popq %r14
 	WORD $0x5f41 // popq %r15
 	BYTE $0x5d // popq %rbp
-	// .LBB47_31:
+	// .LBB46_31:
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
@@ -8825,7 +7147,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x584f8b48 // movq 88(%rdi), %rcx
 	LONG $0xb08d8948; WORD $0xfffe; BYTE $0xff // movq %rcx, -336(%rbp)
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	LONG $0x0a408e0f; WORD $0x0000 // jle .LBB48_71
+	LONG $0x0a408e0f; WORD $0x0000 // jle .LBB47_71
 	WORD $0x394c; BYTE $0xc0 // cmpq %r8, %rax
 	WORD $0x9d0f; BYTE $0xc0 // setge %al
 	LONG $0x08578b4c // movq 8(%rdi), %r10
@@ -8950,11 +7272,11 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x894c; BYTE $0xe0 // movq %r12, %rax
 	LONG $0xfce08348 // andq $-4, %rax
 	LONG $0x08858948; WORD $0xffff; BYTE $0xff // movq %rax, -248(%rbp)
-	QUAD $0x00005e3f0d6ffdc5 // vmovdqa .LCPI48_3(%rip), %ymm1
-	QUAD $0x005c5e15597de2c4; BYTE $0x00 // vpbroadcastq .LCPI48_4(%rip), %ymm2
-	QUAD $0x5c8c1d6f48fdf162; WORD $0x0000 // vmovdqa64 .LCPI48_0(%rip), %zmm3
-	QUAD $0x5cc2256f48fdf162; WORD $0x0000 // vmovdqa64 .LCPI48_1(%rip), %zmm4
-	QUAD $0x5c502d5948fdf262; WORD $0x0000 // vpbroadcastq .LCPI48_2(%rip), %zmm5
+	QUAD $0x0000645f0d6ffdc5 // vmovdqa .LCPI47_3(%rip), %ymm1
+	QUAD $0x00628e15597de2c4; BYTE $0x00 // vpbroadcastq .LCPI47_4(%rip), %ymm2
+	QUAD $0x62ac1d6f48fdf162; WORD $0x0000 // vmovdqa64 .LCPI47_0(%rip), %zmm3
+	QUAD $0x62e2256f48fdf162; WORD $0x0000 // vmovdqa64 .LCPI47_1(%rip), %zmm4
+	QUAD $0x62802d5948fdf262; WORD $0x0000 // vpbroadcastq .LCPI47_2(%rip), %zmm5
 	QUAD $0x00000000bd0c8d4c // leaq (,%rdi,4), %r9
 	LONG $0x04048d4b // leaq (%r12,%r8), %rax
 	LONG $0x90858948; WORD $0xfffe; BYTE $0xff // movq %rax, -368(%rbp)
@@ -8971,9 +7293,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0x00000000b045c748 // movq $0, -80(%rbp)
 	LONG $0x9065894c // movq %r12, -112(%rbp)
 	LONG $0x588d8948; WORD $0xfffe; BYTE $0xff // movq %rcx, -424(%rbp)
-	WORD $0x60eb // jmp .LBB48_2
+	WORD $0x60eb // jmp .LBB47_2
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB48_70:
+	// .LBB47_70:
 	LONG $0xb0558b4c // movq -80(%rbp), %r10
 	WORD $0xff49; BYTE $0xc2 // incq %r10
 	LONG $0x68858b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rax
@@ -8989,28 +7311,28 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x50850148; WORD $0xffff; BYTE $0xff // addq %rax, -176(%rbp)
 	LONG $0xb055894c // movq %r10, -80(%rbp)
 	LONG $0xb0953b4c; WORD $0xfffe; BYTE $0xff // cmpq -336(%rbp), %r10
-	LONG $0x071b840f; WORD $0x0000 // je .LBB48_71
-	// .LBB48_2:
+	LONG $0x071b840f; WORD $0x0000 // je .LBB47_71
+	// .LBB47_2:
 	LONG $0x01ff8348 // cmpq $1, %rdi
 	LONG $0x98b58948; WORD $0xfffe; BYTE $0xff // movq %rsi, -360(%rbp)
 	LONG $0xa0bd894c; WORD $0xfffe; BYTE $0xff // movq %r15, -352(%rbp)
 	LONG $0xa8b5894c; WORD $0xfffe; BYTE $0xff // movq %r14, -344(%rbp)
-	WORD $0x2275 // jne .LBB48_3
+	WORD $0x2275 // jne .LBB47_3
 	LONG $0x10fc8349 // cmpq $16, %r12
-	LONG $0x02888d0f; WORD $0x0000 // jge .LBB48_23
+	LONG $0x02888d0f; WORD $0x0000 // jge .LBB47_23
 	WORD $0xdb31 // xorl %ebx, %ebx
 	LONG $0xc8458b4c // movq -56(%rbp), %r8
 	LONG $0xb8758b4c // movq -72(%rbp), %r14
-	LONG $0x0002b7e9; BYTE $0x00 // jmp .LBB48_7
+	LONG $0x0002b7e9; BYTE $0x00 // jmp .LBB47_7
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB48_3:
+	// .LBB47_3:
 	LONG $0x08fc8349 // cmpq $8, %r12
-	LONG $0x02f68d0f; WORD $0x0000 // jge .LBB48_31
+	LONG $0x02f68d0f; WORD $0x0000 // jge .LBB47_31
 	WORD $0xdb31 // xorl %ebx, %ebx
-	// .LBB48_26:
+	// .LBB47_26:
 	WORD $0x394c; BYTE $0xe3 // cmpq %r12, %rbx
 	LONG $0xc8458b4c // movq -56(%rbp), %r8
-	LONG $0x05c78d0f; WORD $0x0000 // jge .LBB48_57
+	LONG $0x05c78d0f; WORD $0x0000 // jge .LBB47_57
 	LONG $0x58b58b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rsi
 	LONG $0xb0558b4c // movq -80(%rbp), %r10
 	LONG $0xf2af0f49 // imulq %r10, %rsi
@@ -9038,16 +7360,16 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x3145; BYTE $0xed // xorl %r13d, %r13d
 	LONG $0xa875894c // movq %r14, -88(%rbp)
 	LONG $0xc0558948 // movq %rdx, -64(%rbp)
-	WORD $0x1beb // jmp .LBB48_28
+	WORD $0x1beb // jmp .LBB47_28
 	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB48_56:
+	// .LBB47_56:
 	WORD $0xff48; BYTE $0xc3 // incq %rbx
 	WORD $0xff49; BYTE $0xc5 // incq %r13
 	WORD $0x014d; BYTE $0xcb // addq %r9, %r11
 	LONG $0x04c78349 // addq $4, %r15
 	WORD $0x394c; BYTE $0xe3 // cmpq %r12, %rbx
-	LONG $0x052a840f; WORD $0x0000 // je .LBB48_57
-	// .LBB48_28:
+	LONG $0x052a840f; WORD $0x0000 // je .LBB47_57
+	// .LBB47_28:
 	LONG $0xae148d4f // leaq (%r14,%r13,4), %r10
 	LONG $0xa8348d4b // leaq (%r8,%r13,4), %rsi
 	WORD $0x3949; BYTE $0xf2 // cmpq %rsi, %r10
@@ -9055,13 +7377,13 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd2420f49 // cmovbq %r10, %rdx
 	LONG $0xf2470f49 // cmovaq %r10, %rsi
 	WORD $0x8548; BYTE $0xff // testq %rdi, %rdi
-	WORD $0xcf7e // jle .LBB48_56
+	WORD $0xcf7e // jle .LBB47_56
 	LONG $0x04ff8348 // cmpq $4, %rdi
-	WORD $0x0973 // jae .LBB48_41
+	WORD $0x0973 // jae .LBB47_41
 	WORD $0xd231 // xorl %edx, %edx
-	LONG $0x000162e9; BYTE $0x00 // jmp .LBB48_54
+	LONG $0x000162e9; BYTE $0x00 // jmp .LBB47_54
 	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB48_41:
+	// .LBB47_41:
 	WORD $0x8949; BYTE $0xd8 // movq %rbx, %r8
 	LONG $0x80858b48; WORD $0xfffe; BYTE $0xff // movq -384(%rbp), %rax
 	LONG $0x021c8d49 // leaq (%r10,%rax), %rbx
@@ -9076,14 +7398,14 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
 	LONG $0xe3480f44 // cmovsl %ebx, %r12d
 	LONG $0xd6650a44 // orb -42(%rbp), %r12b
-	WORD $0x1674 // je .LBB48_43
+	WORD $0x1674 // je .LBB47_43
 	WORD $0xd231 // xorl %edx, %edx
 	LONG $0x90658b4c // movq -112(%rbp), %r12
 	WORD $0x894c; BYTE $0xc3 // movq %r8, %rbx
 	LONG $0xa8758b4c // movq -88(%rbp), %r14
 	LONG $0xc0458b4c // movq -64(%rbp), %r8
-	LONG $0x000112e9; BYTE $0x00 // jmp .LBB48_54
-	// .LBB48_43:
+	LONG $0x000112e9; BYTE $0x00 // jmp .LBB47_54
+	// .LBB47_43:
 	LONG $0x04c68348 // addq $4, %rsi
 	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
 	LONG $0xc2980f41 // sets %r10b
@@ -9097,24 +7419,24 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc8458b48 // movq -56(%rbp), %rax
 	WORD $0x894c; BYTE $0xc3 // movq %r8, %rbx
 	LONG $0xa8758b4c // movq -88(%rbp), %r14
-	WORD $0x0b74 // je .LBB48_45
+	WORD $0x0b74 // je .LBB47_45
 	WORD $0xd231 // xorl %edx, %edx
 	LONG $0xc0458b4c // movq -64(%rbp), %r8
-	LONG $0x0000d6e9; BYTE $0x00 // jmp .LBB48_54
-	// .LBB48_45:
+	LONG $0x0000d6e9; BYTE $0x00 // jmp .LBB47_54
+	// .LBB47_45:
 	LONG $0x98348d48 // leaq (%rax,%rbx,4), %rsi
 	LONG $0x10ff8348 // cmpq $16, %rdi
 	LONG $0xc0458b4c // movq -64(%rbp), %r8
-	WORD $0x0873 // jae .LBB48_47
+	WORD $0x0873 // jae .LBB47_47
 	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
-	LONG $0x00007de9; BYTE $0x00 // jmp .LBB48_51
-	// .LBB48_47:
+	LONG $0x00007de9; BYTE $0x00 // jmp .LBB47_51
+	// .LBB47_47:
 	WORD $0xd231 // xorl %edx, %edx
 	LONG $0x48fdf162; WORD $0xf46f // vmovdqa64 %zmm4, %zmm6
 	LONG $0x48fdf162; WORD $0xfb6f // vmovdqa64 %zmm3, %zmm7
 	LONG $0x70858b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rax
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB48_48:
+	// .LBB47_48:
 	LONG $0x48c57262; WORD $0xc040 // vpmullq %zmm0, %zmm7, %zmm8
 	LONG $0x48cd7262; WORD $0xc840 // vpmullq %zmm0, %zmm6, %zmm9
 	LONG $0x107c41c4; WORD $0x9314 // vmovups (%r11,%rdx,4), %ymm10
@@ -9127,19 +7449,19 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x48cdf162; WORD $0xf5d4 // vpaddq %zmm5, %zmm6, %zmm6
 	LONG $0x48c5f162; WORD $0xfdd4 // vpaddq %zmm5, %zmm7, %zmm7
 	WORD $0x3948; BYTE $0xd0 // cmpq %rdx, %rax
-	WORD $0xbc75 // jne .LBB48_48
+	WORD $0xbc75 // jne .LBB47_48
 	WORD $0x3948; BYTE $0xc7 // cmpq %rax, %rdi
-	LONG $0xfeb3840f; WORD $0xffff // je .LBB48_56
+	LONG $0xfeb3840f; WORD $0xffff // je .LBB47_56
 	LONG $0x70958b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rdx
 	WORD $0x8949; BYTE $0xd2 // movq %rdx, %r10
 	LONG $0x0cc7f640 // testb $12, %dil
-	WORD $0x4374 // je .LBB48_54
-	// .LBB48_51:
+	WORD $0x4374 // je .LBB47_54
+	// .LBB47_51:
 	LONG $0x28fdd262; WORD $0xf27c // vpbroadcastq %r10, %ymm6
 	LONG $0xf1ebcdc5 // vpor %ymm1, %ymm6, %ymm6
 	LONG $0xd0858b48; WORD $0xfffe; BYTE $0xff // movq -304(%rbp), %rax
 	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB48_52:
+	// .LBB47_52:
 	LONG $0x107881c4; WORD $0x933c // vmovups (%r11,%r10,4), %xmm7
 	LONG $0x28cd7262; WORD $0xc040 // vpmullq %ymm0, %ymm6, %ymm8
 	LONG $0xc846fcc5 // kxnorw %k0, %k0, %k1
@@ -9147,30 +7469,30 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x04c28349 // addq $4, %r10
 	LONG $0xf2d4cdc5 // vpaddq %ymm2, %ymm6, %ymm6
 	WORD $0x394c; BYTE $0xd0 // cmpq %r10, %rax
-	WORD $0xdc75 // jne .LBB48_52
+	WORD $0xdc75 // jne .LBB47_52
 	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
 	WORD $0x3948; BYTE $0xc7 // cmpq %rax, %rdi
-	LONG $0xfe60840f; WORD $0xffff // je .LBB48_56
-	// .LBB48_54:
+	LONG $0xfe60840f; WORD $0xffff // je .LBB47_56
+	// .LBB47_54:
 	WORD $0x8948; BYTE $0xce // movq %rcx, %rsi
 	LONG $0xf2af0f48 // imulq %rdx, %rsi
 	WORD $0x014c; BYTE $0xfe // addq %r15, %rsi
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB48_55:
+	// .LBB47_55:
 	LONG $0x107ac1c4; WORD $0x9334 // vmovss (%r11,%rdx,4), %xmm6
 	LONG $0x3611fac5 // vmovss %xmm6, (%rsi)
 	WORD $0xff48; BYTE $0xc2 // incq %rdx
 	WORD $0x0148; BYTE $0xce // addq %rcx, %rsi
 	WORD $0x3948; BYTE $0xd7 // cmpq %rdx, %rdi
-	WORD $0xeb75 // jne .LBB48_55
-	LONG $0xfffe36e9; BYTE $0xff // jmp .LBB48_56
+	WORD $0xeb75 // jne .LBB47_55
+	LONG $0xfffe36e9; BYTE $0xff // jmp .LBB47_56
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB48_23:
+	// .LBB47_23:
 	WORD $0xd231 // xorl %edx, %edx
 	LONG $0xc8458b4c // movq -56(%rbp), %r8
 	LONG $0xb8758b4c // movq -72(%rbp), %r14
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB48_24:
+	// .LBB47_24:
 	LONG $0x960c180f // prefetcht0 (%rsi,%rdx,4)
 	LONG $0x107cc1c4; WORD $0x9634 // vmovups (%r14,%rdx,4), %ymm6
 	LONG $0x117cc1c4; WORD $0x9034 // vmovups %ymm6, (%r8,%rdx,4)
@@ -9180,30 +7502,30 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x20c28348 // addq $32, %rdx
 	WORD $0x394c; BYTE $0xe2 // cmpq %r12, %rdx
 	WORD $0x8948; BYTE $0xda // movq %rbx, %rdx
-	WORD $0xd27e // jle .LBB48_24
-	// .LBB48_7:
+	WORD $0xd27e // jle .LBB47_24
+	// .LBB47_7:
 	WORD $0x894d; BYTE $0xe3 // movq %r12, %r11
 	WORD $0x2949; BYTE $0xdb // subq %rbx, %r11
-	LONG $0x03268e0f; WORD $0x0000 // jle .LBB48_57
+	LONG $0x03268e0f; WORD $0x0000 // jle .LBB47_57
 	LONG $0x04fb8349 // cmpq $4, %r11
-	LONG $0x027e820f; WORD $0x0000 // jb .LBB48_9
+	LONG $0x027e820f; WORD $0x0000 // jb .LBB47_9
 	LONG $0xf8958b48; WORD $0xfffe; BYTE $0xff // movq -264(%rbp), %rdx
 	LONG $0x55af0f48; BYTE $0xb0 // imulq -80(%rbp), %rdx
 	LONG $0x00950348; WORD $0xffff; BYTE $0xff // addq -256(%rbp), %rdx
 	LONG $0x00fa8148; WORD $0x0001; BYTE $0x00 // cmpq $256, %rdx
-	LONG $0x0256820f; WORD $0x0000 // jb .LBB48_11
+	LONG $0x0256820f; WORD $0x0000 // jb .LBB47_11
 	LONG $0x10fb8349 // cmpq $16, %r11
-	LONG $0x0259830f; WORD $0x0000 // jae .LBB48_18
+	LONG $0x0259830f; WORD $0x0000 // jae .LBB47_18
 	WORD $0xd231 // xorl %edx, %edx
-	LONG $0x000293e9; BYTE $0x00 // jmp .LBB48_14
+	LONG $0x000293e9; BYTE $0x00 // jmp .LBB47_14
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB48_31:
+	// .LBB47_31:
 	LONG $0x000008ba; BYTE $0x00 // movl $8, %edx
 	LONG $0xc8558b4c // movq -56(%rbp), %r10
 	LONG $0xb86d8b4c // movq -72(%rbp), %r13
-	WORD $0x2feb // jmp .LBB48_32
+	WORD $0x2feb // jmp .LBB47_32
 	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB48_25:
+	// .LBB47_25:
 	LONG $0x08538d48 // leaq 8(%rbx), %rdx
 	LONG $0x88758b4c // movq -120(%rbp), %r14
 	LONG $0x20c68349 // addq $32, %r14
@@ -9214,18 +7536,18 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x20c28349 // addq $32, %r10
 	LONG $0x90658b4c // movq -112(%rbp), %r12
 	WORD $0x394c; BYTE $0xe2 // cmpq %r12, %rdx
-	LONG $0xfcce8f0f; WORD $0xffff // jg .LBB48_26
-	// .LBB48_32:
+	LONG $0xfcce8f0f; WORD $0xffff // jg .LBB47_26
+	// .LBB47_32:
 	LONG $0xc055894c // movq %r10, -64(%rbp)
 	LONG $0xa8558948 // movq %rdx, -88(%rbp)
 	LONG $0x08ff8348 // cmpq $8, %rdi
 	LONG $0x807d894c // movq %r15, -128(%rbp)
 	LONG $0x8875894c // movq %r14, -120(%rbp)
-	WORD $0x0c7d // jge .LBB48_39
+	WORD $0x0c7d // jge .LBB47_39
 	WORD $0xd231 // xorl %edx, %edx
-	LONG $0x000173e9; BYTE $0x00 // jmp .LBB48_34
+	LONG $0x000173e9; BYTE $0x00 // jmp .LBB47_34
 	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB48_39:
+	// .LBB47_39:
 	WORD $0xf631 // xorl %esi, %esi
 	LONG $0x30958b4c; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %r10
 	LONG $0x389d8b48; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %rbx
@@ -9234,7 +7556,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x709d8b4c; WORD $0xfffe; BYTE $0xff // movq -400(%rbp), %r11
 	LONG $0x78858b48; WORD $0xfffe; BYTE $0xff // movq -392(%rbp), %rax
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB48_40:
+	// .LBB47_40:
 	QUAD $0x00000000b5148d48 // leaq (,%rsi,4), %rdx
 	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
 	LONG $0x3410fdc5; BYTE $0xba // vmovupd (%rdx,%rdi,4), %ymm6
@@ -9295,100 +7617,100 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x00c78149; WORD $0x0001; BYTE $0x00 // addq $256, %r15
 	WORD $0x3948; BYTE $0xfe // cmpq %rdi, %rsi
 	WORD $0x8948; BYTE $0xd6 // movq %rdx, %rsi
-	LONG $0xfec28e0f; WORD $0xffff // jle .LBB48_40
-	// .LBB48_34:
+	LONG $0xfec28e0f; WORD $0xffff // jle .LBB47_40
+	// .LBB47_34:
 	WORD $0x3948; BYTE $0xfa // cmpq %rdi, %rdx
 	LONG $0x588d8b48; WORD $0xfffe; BYTE $0xff // movq -424(%rbp), %rcx
 	LONG $0xa85d8b48 // movq -88(%rbp), %rbx
 	LONG $0xc0558b4c // movq -64(%rbp), %r10
-	LONG $0xfe2a8d0f; WORD $0xffff // jge .LBB48_25
+	LONG $0xfe2a8d0f; WORD $0xffff // jge .LBB47_25
 	QUAD $0x0000000095248d4c // leaq (,%rdx,4), %r12
 	WORD $0x014d; BYTE $0xec // addq %r13, %r12
 	WORD $0x8949; BYTE $0xce // movq %rcx, %r14
 	LONG $0xf2af0f4c // imulq %rdx, %r14
 	WORD $0x014d; BYTE $0xd6 // addq %r10, %r14
 	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB48_36:
+	// .LBB47_36:
 	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
 	WORD $0x894c; BYTE $0xe6 // movq %r12, %rsi
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB48_37:
+	// .LBB47_37:
 	LONG $0x3610fac5 // vmovss (%rsi), %xmm6
 	LONG $0x117a81c4; WORD $0xbe34 // vmovss %xmm6, (%r14,%r15,4)
 	WORD $0x014c; BYTE $0xce // addq %r9, %rsi
 	WORD $0xff49; BYTE $0xc7 // incq %r15
 	LONG $0x08ff8349 // cmpq $8, %r15
-	WORD $0xea75 // jne .LBB48_37
+	WORD $0xea75 // jne .LBB47_37
 	WORD $0xff48; BYTE $0xc2 // incq %rdx
 	LONG $0x04c48349 // addq $4, %r12
 	WORD $0x0149; BYTE $0xce // addq %rcx, %r14
 	WORD $0x3948; BYTE $0xfa // cmpq %rdi, %rdx
-	WORD $0xcb75 // jne .LBB48_36
-	LONG $0xfffdd6e9; BYTE $0xff // jmp .LBB48_25
-	// .LBB48_11:
+	WORD $0xcb75 // jne .LBB47_36
+	LONG $0xfffdd6e9; BYTE $0xff // jmp .LBB47_25
+	// .LBB47_11:
 	WORD $0x8949; BYTE $0xdb // movq %rbx, %r11
-	LONG $0x00007ee9; BYTE $0x00 // jmp .LBB48_17
-	// .LBB48_9:
+	LONG $0x00007ee9; BYTE $0x00 // jmp .LBB47_17
+	// .LBB47_9:
 	WORD $0x8949; BYTE $0xdb // movq %rbx, %r11
-	WORD $0x79eb // jmp .LBB48_17
-	// .LBB48_18:
+	WORD $0x79eb // jmp .LBB47_17
+	// .LBB47_18:
 	WORD $0x894c; BYTE $0xda // movq %r11, %rdx
 	LONG $0xa0552b48 // subq -96(%rbp), %rdx
 	WORD $0x8949; BYTE $0xda // movq %rbx, %r10
 	LONG $0x10858b48; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %rax
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB48_19:
+	// .LBB47_19:
 	LONG $0x48fd9162; WORD $0x3410; BYTE $0x96 // vmovupd (%r14,%r10,4), %zmm6
 	LONG $0x48fd9162; WORD $0x3411; BYTE $0x90 // vmovupd %zmm6, (%r8,%r10,4)
 	LONG $0x10c28349 // addq $16, %r10
 	WORD $0x394c; BYTE $0xd0 // cmpq %r10, %rax
-	WORD $0xe975 // jne .LBB48_19
+	WORD $0xe975 // jne .LBB47_19
 	LONG $0xa07d8348; BYTE $0x00 // cmpq $0, -96(%rbp)
-	WORD $0x6274 // je .LBB48_57
+	WORD $0x6274 // je .LBB47_57
 	LONG $0x04a07d83 // cmpl $4, -96(%rbp)
-	LONG $0x014b820f; WORD $0x0000 // jb .LBB48_22
-	// .LBB48_14:
+	LONG $0x014b820f; WORD $0x0000 // jb .LBB47_22
+	// .LBB47_14:
 	LONG $0x789d2b4c; WORD $0xffff; BYTE $0xff // subq -136(%rbp), %r11
 	WORD $0x0149; BYTE $0xdb // addq %rbx, %r11
 	WORD $0x0148; BYTE $0xda // addq %rbx, %rdx
 	LONG $0x08858b48; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %rax
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB48_15:
+	// .LBB47_15:
 	LONG $0x1079c1c4; WORD $0x9634 // vmovupd (%r14,%rdx,4), %xmm6
 	LONG $0x1179c1c4; WORD $0x9034 // vmovupd %xmm6, (%r8,%rdx,4)
 	LONG $0x04c28348 // addq $4, %rdx
 	WORD $0x3948; BYTE $0xd0 // cmpq %rdx, %rax
-	WORD $0xeb75 // jne .LBB48_15
+	WORD $0xeb75 // jne .LBB47_15
 	QUAD $0x00ffffff78bd8348 // cmpq $0, -136(%rbp)
-	WORD $0x2174 // je .LBB48_57
+	WORD $0x2174 // je .LBB47_57
 	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB48_17:
+	// .LBB47_17:
 	LONG $0x107a81c4; WORD $0x9e34 // vmovss (%r14,%r11,4), %xmm6
 	LONG $0x117a81c4; WORD $0x9834 // vmovss %xmm6, (%r8,%r11,4)
 	WORD $0xff49; BYTE $0xc3 // incq %r11
 	WORD $0x394d; BYTE $0xdc // cmpq %r11, %r12
-	WORD $0xec75 // jne .LBB48_17
+	WORD $0xec75 // jne .LBB47_17
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB48_57:
+	// .LBB47_57:
 	LONG $0x00d77d80 // cmpb $0, -41(%rbp)
 	LONG $0x98b58b48; WORD $0xfffe; BYTE $0xff // movq -360(%rbp), %rsi
 	LONG $0x98458b48 // movq -104(%rbp), %rax
 	LONG $0xb8858b4c; WORD $0xfffe; BYTE $0xff // movq -328(%rbp), %r8
 	LONG $0xc09d8b48; WORD $0xfffe; BYTE $0xff // movq -320(%rbp), %rbx
 	LONG $0xc8ad8b4c; WORD $0xfffe; BYTE $0xff // movq -312(%rbp), %r13
-	LONG $0xf966850f; WORD $0xffff // jne .LBB48_70
+	LONG $0xf966850f; WORD $0xffff // jne .LBB47_70
 	LONG $0xc85d8b4c // movq -56(%rbp), %r11
 	LONG $0x50b58b4c; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %r14
 	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
-	WORD $0x18eb // jmp .LBB48_59
+	WORD $0x18eb // jmp .LBB47_59
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB48_69:
+	// .LBB47_69:
 	WORD $0xff49; BYTE $0xc7 // incq %r15
 	WORD $0x0149; BYTE $0xce // addq %rcx, %r14
 	WORD $0x0149; BYTE $0xcb // addq %rcx, %r11
 	WORD $0x3949; BYTE $0xff // cmpq %rdi, %r15
-	LONG $0xf93e840f; WORD $0xffff // je .LBB48_70
-	// .LBB48_59:
+	LONG $0xf93e840f; WORD $0xffff // je .LBB47_70
+	// .LBB47_59:
 	WORD $0x894c; BYTE $0xfa // movq %r15, %rdx
 	LONG $0xd0af0f48 // imulq %rax, %rdx
 	LONG $0xc8558b4c // movq -56(%rbp), %r10
@@ -9396,50 +7718,50 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x107aa1c4; WORD $0xa274; BYTE $0xfc // vmovss -4(%rdx,%r12,4), %xmm6
 	WORD $0x894c; BYTE $0xe2 // movq %r12, %rdx
 	LONG $0x04f88349 // cmpq $4, %r8
-	WORD $0x6f72 // jb .LBB48_72
+	WORD $0x6f72 // jb .LBB47_72
 	LONG $0x10f88349 // cmpq $16, %r8
-	WORD $0x0973 // jae .LBB48_62
+	WORD $0x0973 // jae .LBB47_62
 	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
-	WORD $0x39eb // jmp .LBB48_66
+	WORD $0x39eb // jmp .LBB47_66
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB48_62:
+	// .LBB47_62:
 	LONG $0x487df262; WORD $0xfe18 // vbroadcastss %xmm6, %zmm7
 	WORD $0xd231 // xorl %edx, %edx
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB48_63:
+	// .LBB47_63:
 	LONG $0x48fdd162; WORD $0x3c11; BYTE $0x96 // vmovupd %zmm7, (%r14,%rdx,4)
 	LONG $0x10c28348 // addq $16, %rdx
 	WORD $0x3948; BYTE $0xd3 // cmpq %rdx, %rbx
-	WORD $0xf075 // jne .LBB48_63
+	WORD $0xf075 // jne .LBB47_63
 	WORD $0x3949; BYTE $0xd8 // cmpq %rbx, %r8
-	WORD $0x9b74 // je .LBB48_69
+	WORD $0x9b74 // je .LBB47_69
 	WORD $0x8949; BYTE $0xda // movq %rbx, %r10
 	LONG $0x90958b48; WORD $0xfffe; BYTE $0xff // movq -368(%rbp), %rdx
 	LONG $0x0cc0f641 // testb $12, %r8b
-	WORD $0x2b74 // je .LBB48_72
-	// .LBB48_66:
+	WORD $0x2b74 // je .LBB47_72
+	// .LBB47_66:
 	LONG $0x1879e2c4; BYTE $0xfe // vbroadcastss %xmm6, %xmm7
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB48_67:
+	// .LBB47_67:
 	LONG $0x117981c4; WORD $0x963c // vmovupd %xmm7, (%r14,%r10,4)
 	LONG $0x04c28349 // addq $4, %r10
 	WORD $0x394d; BYTE $0xd5 // cmpq %r10, %r13
-	WORD $0xf175 // jne .LBB48_67
+	WORD $0xf175 // jne .LBB47_67
 	LONG $0x68958b48; WORD $0xfffe; BYTE $0xff // movq -408(%rbp), %rdx
 	WORD $0x394d; BYTE $0xe8 // cmpq %r13, %r8
-	LONG $0xff61840f; WORD $0xffff // je .LBB48_69
+	LONG $0xff61840f; WORD $0xffff // je .LBB47_69
 	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB48_72:
+	// .LBB47_72:
 	LONG $0x117ac1c4; WORD $0x9334 // vmovss %xmm6, (%r11,%rdx,4)
 	WORD $0xff48; BYTE $0xc2 // incq %rdx
 	WORD $0x3948; BYTE $0xd0 // cmpq %rdx, %rax
-	WORD $0xf275 // jne .LBB48_72
-	LONG $0xffff4de9; BYTE $0xff // jmp .LBB48_69
-	// .LBB48_22:
+	WORD $0xf275 // jne .LBB47_72
+	LONG $0xffff4de9; BYTE $0xff // jmp .LBB47_69
+	// .LBB47_22:
 	WORD $0x0148; BYTE $0xd3 // addq %rdx, %rbx
 	WORD $0x8949; BYTE $0xdb // movq %rbx, %r11
-	LONG $0xfffee2e9; BYTE $0xff // jmp .LBB48_17
-	// .LBB48_71:
+	LONG $0xfffee2e9; BYTE $0xff // jmp .LBB47_17
+	// .LBB47_71:
 	LONG $0x80c48148; WORD $0x0001; BYTE $0x00 // addq $384, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
@@ -9473,7 +7795,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x58478b48 // movq 88(%rdi), %rax
 	LONG $0x00858948; WORD $0xffff; BYTE $0xff // movq %rax, -256(%rbp)
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x09658e0f; WORD $0x0000 // jle .LBB49_58
+	LONG $0x09658e0f; WORD $0x0000 // jle .LBB48_58
 	WORD $0x8949; BYTE $0xf7 // movq %rsi, %r15
 	WORD $0x894c; BYTE $0xc2 // movq %r8, %rdx
 	LONG $0x084f8b4c // movq 8(%rdi), %r9
@@ -9584,11 +7906,11 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x894d; BYTE $0xf1 // movq %r14, %r9
 	LONG $0xfce18349 // andq $-4, %r9
 	LONG $0x388d894c; WORD $0xffff; BYTE $0xff // movq %r9, -200(%rbp)
-	QUAD $0x000053f40d6ffdc5 // vmovdqa .LCPI49_3(%rip), %ymm1
-	QUAD $0x00521315597de2c4; BYTE $0x00 // vpbroadcastq .LCPI49_4(%rip), %ymm2
-	QUAD $0x52c11d6f48fdf162; WORD $0x0000 // vmovdqa64 .LCPI49_0(%rip), %zmm3
-	QUAD $0x52f7256f48fdf162; WORD $0x0000 // vmovdqa64 .LCPI49_1(%rip), %zmm4
-	QUAD $0x52052d5948fdf262; WORD $0x0000 // vpbroadcastq .LCPI49_2(%rip), %zmm5
+	QUAD $0x00005a140d6ffdc5 // vmovdqa .LCPI48_3(%rip), %ymm1
+	QUAD $0x00584315597de2c4; BYTE $0x00 // vpbroadcastq .LCPI48_4(%rip), %ymm2
+	QUAD $0x58e11d6f48fdf162; WORD $0x0000 // vmovdqa64 .LCPI48_0(%rip), %zmm3
+	QUAD $0x5917256f48fdf162; WORD $0x0000 // vmovdqa64 .LCPI48_1(%rip), %zmm4
+	QUAD $0x58352d5948fdf262; WORD $0x0000 // vpbroadcastq .LCPI48_2(%rip), %zmm5
 	QUAD $0x000000009d248d4c // leaq (,%rbx,4), %r12
 	QUAD $0x00000000a045c748 // movq $0, -96(%rbp)
 	LONG $0x708d8b4c; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %r9
@@ -9599,9 +7921,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc8458948 // movq %rax, -56(%rbp)
 	LONG $0x8875894c // movq %r14, -120(%rbp)
 	LONG $0xb85d8948 // movq %rbx, -72(%rbp)
-	LONG $0x000093e9; BYTE $0x00 // jmp .LBB49_3
+	LONG $0x000093e9; BYTE $0x00 // jmp .LBB48_3
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB49_2:
+	// .LBB48_2:
 	LONG $0xa0558b48 // movq -96(%rbp), %rdx
 	WORD $0xff48; BYTE $0xc2 // incq %rdx
 	LONG $0x60b50348; WORD $0xffff; BYTE $0xff // addq -160(%rbp), %rsi
@@ -9629,8 +7951,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x48850148; WORD $0xffff; BYTE $0xff // addq %rax, -184(%rbp)
 	LONG $0xa0558948 // movq %rdx, -96(%rbp)
 	LONG $0x00953b48; WORD $0xffff; BYTE $0xff // cmpq -256(%rbp), %rdx
-	LONG $0x0691840f; WORD $0x0000 // je .LBB49_58
-	// .LBB49_3:
+	LONG $0x0691840f; WORD $0x0000 // je .LBB48_58
+	// .LBB48_3:
 	LONG $0x01fb8348 // cmpq $1, %rbx
 	LONG $0xc0b58948; WORD $0xfffe; BYTE $0xff // movq %rsi, -320(%rbp)
 	LONG $0xc88d894c; WORD $0xfffe; BYTE $0xff // movq %r9, -312(%rbp)
@@ -9640,25 +7962,25 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xe895894c; WORD $0xfffe; BYTE $0xff // movq %r10, -280(%rbp)
 	LONG $0xf09d894c; WORD $0xfffe; BYTE $0xff // movq %r11, -272(%rbp)
 	LONG $0xf8bd894c; WORD $0xfffe; BYTE $0xff // movq %r15, -264(%rbp)
-	WORD $0x2375 // jne .LBB49_6
+	WORD $0x2375 // jne .LBB48_6
 	LONG $0x10fe8349 // cmpq $16, %r14
-	LONG $0x02a98d0f; WORD $0x0000 // jge .LBB49_29
+	LONG $0x02a98d0f; WORD $0x0000 // jge .LBB48_29
 	WORD $0xc931 // xorl %ecx, %ecx
 	LONG $0xc0758b48 // movq -64(%rbp), %rsi
 	LONG $0xc85d8b4c // movq -56(%rbp), %r11
-	LONG $0x0002e6e9; BYTE $0x00 // jmp .LBB49_31
+	LONG $0x0002e6e9; BYTE $0x00 // jmp .LBB48_31
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB49_6:
+	// .LBB48_6:
 	LONG $0x08fe8349 // cmpq $8, %r14
-	LONG $0x03268d0f; WORD $0x0000 // jge .LBB49_36
+	LONG $0x03268d0f; WORD $0x0000 // jge .LBB48_36
 	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
 	WORD $0x894c; BYTE $0xf2 // movq %r14, %rdx
-	// .LBB49_8:
+	// .LBB48_8:
 	WORD $0x3949; BYTE $0xd2 // cmpq %rdx, %r10
 	LONG $0xc0758b48 // movq -64(%rbp), %rsi
 	LONG $0xc85d8b4c // movq -56(%rbp), %r11
 	WORD $0x8949; BYTE $0xd6 // movq %rdx, %r14
-	LONG $0xfeec8d0f; WORD $0xffff // jge .LBB49_2
+	LONG $0xfeec8d0f; WORD $0xffff // jge .LBB48_2
 	LONG $0x508d8b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rcx
 	LONG $0xa0558b48 // movq -96(%rbp), %rdx
 	LONG $0xcaaf0f48 // imulq %rdx, %rcx
@@ -9684,17 +8006,17 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x588d0348; WORD $0xffff; BYTE $0xff // addq -168(%rbp), %rcx
 	LONG $0x96148d4a // leaq (%rsi,%r10,4), %rdx
 	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
-	WORD $0x1ceb // jmp .LBB49_11
+	WORD $0x1ceb // jmp .LBB48_11
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB49_10:
+	// .LBB48_10:
 	WORD $0x8949; BYTE $0xc2 // movq %rax, %r10
 	WORD $0xff49; BYTE $0xc2 // incq %r10
 	WORD $0xff49; BYTE $0xc0 // incq %r8
 	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
 	LONG $0x04c28348 // addq $4, %rdx
 	WORD $0x394d; BYTE $0xf2 // cmpq %r14, %r10
-	LONG $0xfe57840f; WORD $0xffff // je .LBB49_2
-	// .LBB49_11:
+	LONG $0xfe57840f; WORD $0xffff // je .LBB48_2
+	// .LBB48_11:
 	WORD $0x894c; BYTE $0xd0 // movq %r10, %rax
 	LONG $0x987d8b48 // movq -104(%rbp), %rdi
 	LONG $0x87148d4e // leaq (%rdi,%r8,4), %r10
@@ -9704,14 +8026,14 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xfa420f49 // cmovbq %r10, %rdi
 	LONG $0xca470f4d // cmovaq %r10, %r9
 	WORD $0x8548; BYTE $0xdb // testq %rbx, %rbx
-	WORD $0xc57e // jle .LBB49_10
+	WORD $0xc57e // jle .LBB48_10
 	LONG $0x04fb8348 // cmpq $4, %rbx
-	WORD $0x0f73 // jae .LBB49_14
-	// .LBB49_13:
+	WORD $0x0f73 // jae .LBB48_14
+	// .LBB48_13:
 	WORD $0xff31 // xorl %edi, %edi
-	WORD $0x52eb // jmp .LBB49_27
+	WORD $0x52eb // jmp .LBB48_27
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB49_14:
+	// .LBB48_14:
 	LONG $0xb09d8b4c; WORD $0xfffe; BYTE $0xff // movq -336(%rbp), %r11
 	WORD $0x014d; BYTE $0xd3 // addq %r10, %r11
 	LONG $0xb89d8b48; WORD $0xfffe; BYTE $0xff // movq -328(%rbp), %rbx
@@ -9725,26 +8047,26 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x854d; BYTE $0xed // testq %r13, %r13
 	LONG $0xf3480f45 // cmovsl %r11d, %r14d
 	LONG $0xd7750a44 // orb -41(%rbp), %r14b
-	WORD $0x4574 // je .LBB49_16
+	WORD $0x4574 // je .LBB48_16
 	WORD $0xff31 // xorl %edi, %edi
 	LONG $0x88758b4c // movq -120(%rbp), %r14
 	LONG $0xb85d8b48 // movq -72(%rbp), %rbx
 	LONG $0xc0758b48 // movq -64(%rbp), %rsi
 	LONG $0xc85d8b4c // movq -56(%rbp), %r11
-	// .LBB49_27:
+	// .LBB48_27:
 	WORD $0x894d; BYTE $0xe9 // movq %r13, %r9
 	LONG $0xcfaf0f4c // imulq %rdi, %r9
 	WORD $0x0149; BYTE $0xd1 // addq %rdx, %r9
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB49_28:
+	// .LBB48_28:
 	LONG $0x107ac1c4; BYTE $0x31 // vmovss (%r9), %xmm6
 	LONG $0x3411fac5; BYTE $0xb9 // vmovss %xmm6, (%rcx,%rdi,4)
 	WORD $0xff48; BYTE $0xc7 // incq %rdi
 	WORD $0x014d; BYTE $0xe9 // addq %r13, %r9
 	WORD $0x3948; BYTE $0xfb // cmpq %rdi, %rbx
-	WORD $0xeb75 // jne .LBB49_28
-	LONG $0xffff36e9; BYTE $0xff // jmp .LBB49_10
-	// .LBB49_16:
+	WORD $0xeb75 // jne .LBB48_28
+	LONG $0xffff36e9; BYTE $0xff // jmp .LBB48_10
+	// .LBB48_16:
 	LONG $0x04c18349 // addq $4, %r9
 	WORD $0x854d; BYTE $0xe4 // testq %r12, %r12
 	LONG $0xc2980f41 // sets %r10b
@@ -9758,19 +8080,19 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xb85d8b48 // movq -72(%rbp), %rbx
 	LONG $0xc0758b48 // movq -64(%rbp), %rsi
 	LONG $0xc85d8b4c // movq -56(%rbp), %r11
-	LONG $0xff40850f; WORD $0xffff // jne .LBB49_13
+	LONG $0xff40850f; WORD $0xffff // jne .LBB48_13
 	LONG $0x860c8d4c // leaq (%rsi,%rax,4), %r9
 	LONG $0x10fb8348 // cmpq $16, %rbx
-	WORD $0x0873 // jae .LBB49_20
+	WORD $0x0873 // jae .LBB48_20
 	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
-	LONG $0x000088e9; BYTE $0x00 // jmp .LBB49_24
-	// .LBB49_20:
+	LONG $0x000088e9; BYTE $0x00 // jmp .LBB48_24
+	// .LBB48_20:
 	WORD $0xff31 // xorl %edi, %edi
 	LONG $0x48fdf162; WORD $0xf46f // vmovdqa64 %zmm4, %zmm6
 	LONG $0x48fdf162; WORD $0xfb6f // vmovdqa64 %zmm3, %zmm7
 	LONG $0x68958b4c; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %r10
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB49_21:
+	// .LBB48_21:
 	LONG $0x48cd7262; WORD $0xc040 // vpmullq %zmm0, %zmm6, %zmm8
 	LONG $0x48c57262; WORD $0xc840 // vpmullq %zmm0, %zmm7, %zmm9
 	LONG $0xc846fdc5 // kxnorb %k0, %k0, %k1
@@ -9785,19 +8107,19 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x48cdf162; WORD $0xf5d4 // vpaddq %zmm5, %zmm6, %zmm6
 	LONG $0x48c5f162; WORD $0xfdd4 // vpaddq %zmm5, %zmm7, %zmm7
 	WORD $0x3949; BYTE $0xfa // cmpq %rdi, %r10
-	WORD $0xb175 // jne .LBB49_21
+	WORD $0xb175 // jne .LBB48_21
 	WORD $0x394c; BYTE $0xd3 // cmpq %r10, %rbx
-	LONG $0xfe78840f; WORD $0xffff // je .LBB49_10
+	LONG $0xfe78840f; WORD $0xffff // je .LBB48_10
 	LONG $0x68bd8b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rdi
 	WORD $0x8949; BYTE $0xfa // movq %rdi, %r10
 	WORD $0xc3f6; BYTE $0x0c // testb $12, %bl
-	LONG $0xfefc840f; WORD $0xffff // je .LBB49_27
-	// .LBB49_24:
+	LONG $0xfefc840f; WORD $0xffff // je .LBB48_27
+	// .LBB48_24:
 	LONG $0x28fdd262; WORD $0xf27c // vpbroadcastq %r10, %ymm6
 	LONG $0xf1ebcdc5 // vpor %ymm1, %ymm6, %ymm6
 	LONG $0x08bd8b48; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %rdi
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB49_25:
+	// .LBB48_25:
 	LONG $0x28cdf262; WORD $0xf840 // vpmullq %ymm0, %ymm6, %ymm7
 	LONG $0xc846fcc5 // kxnorw %k0, %k0, %k1
 	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
@@ -9806,18 +8128,18 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x04c28349 // addq $4, %r10
 	LONG $0xf2d4cdc5 // vpaddq %ymm2, %ymm6, %ymm6
 	WORD $0x394c; BYTE $0xd7 // cmpq %r10, %rdi
-	WORD $0xd775 // jne .LBB49_25
+	WORD $0xd775 // jne .LBB48_25
 	WORD $0x3948; BYTE $0xfb // cmpq %rdi, %rbx
-	LONG $0xfe1e840f; WORD $0xffff // je .LBB49_10
-	LONG $0xfffeb0e9; BYTE $0xff // jmp .LBB49_27
+	LONG $0xfe1e840f; WORD $0xffff // je .LBB48_10
+	LONG $0xfffeb0e9; BYTE $0xff // jmp .LBB48_27
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB49_29:
+	// .LBB48_29:
 	WORD $0xc031 // xorl %eax, %eax
 	LONG $0xc0758b48 // movq -64(%rbp), %rsi
 	LONG $0xc85d8b4c // movq -56(%rbp), %r11
 	LONG $0x48958b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rdx
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB49_30:
+	// .LBB48_30:
 	LONG $0x820c180f // prefetcht0 (%rdx,%rax,4)
 	LONG $0x3410fcc5; BYTE $0x86 // vmovups (%rsi,%rax,4), %ymm6
 	LONG $0x117cc1c4; WORD $0x8334 // vmovups %ymm6, (%r11,%rax,4)
@@ -9827,24 +8149,24 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x20c08348 // addq $32, %rax
 	WORD $0x394c; BYTE $0xf0 // cmpq %r14, %rax
 	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
-	WORD $0xd47e // jle .LBB49_30
-	// .LBB49_31:
+	WORD $0xd47e // jle .LBB48_30
+	// .LBB48_31:
 	WORD $0x894c; BYTE $0xf0 // movq %r14, %rax
 	WORD $0x2948; BYTE $0xc8 // subq %rcx, %rax
-	LONG $0xfc288e0f; WORD $0xffff // jle .LBB49_2
+	LONG $0xfc288e0f; WORD $0xffff // jle .LBB48_2
 	LONG $0x04f88348 // cmpq $4, %rax
-	LONG $0x02a4820f; WORD $0x0000 // jb .LBB49_48
+	LONG $0x02a4820f; WORD $0x0000 // jb .LBB48_48
 	LONG $0x30958b48; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %rdx
 	LONG $0x55af0f48; BYTE $0xa0 // imulq -96(%rbp), %rdx
 	LONG $0x28950348; WORD $0xffff; BYTE $0xff // addq -216(%rbp), %rdx
 	LONG $0x00fa8148; WORD $0x0001; BYTE $0x00 // cmpq $256, %rdx
-	LONG $0x027c820f; WORD $0x0000 // jb .LBB49_47
+	LONG $0x027c820f; WORD $0x0000 // jb .LBB48_47
 	LONG $0x10f88348 // cmpq $16, %rax
-	LONG $0x027f830f; WORD $0x0000 // jae .LBB49_49
+	LONG $0x027f830f; WORD $0x0000 // jae .LBB48_49
 	WORD $0xd231 // xorl %edx, %edx
-	LONG $0x0002b5e9; BYTE $0x00 // jmp .LBB49_53
+	LONG $0x0002b5e9; BYTE $0x00 // jmp .LBB48_53
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB49_36:
+	// .LBB48_36:
 	LONG $0x000008b8; BYTE $0x00 // movl $8, %eax
 	LONG $0xa87d894c // movq %r15, -88(%rbp)
 	LONG $0xc0558b48 // movq -64(%rbp), %rdx
@@ -9859,9 +8181,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x894c; BYTE $0xce // movq %r9, %rsi
 	WORD $0x8949; BYTE $0xf9 // movq %rdi, %r9
 	LONG $0xa87d8b48 // movq -88(%rbp), %rdi
-	WORD $0x5deb // jmp .LBB49_38
+	WORD $0x5deb // jmp .LBB48_38
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB49_37:
+	// .LBB48_37:
 	LONG $0x98958b4c; WORD $0xfffe; BYTE $0xff // movq -360(%rbp), %r10
 	LONG $0x08428d49 // leaq 8(%r10), %rax
 	LONG $0xa8bd8b48; WORD $0xfffe; BYTE $0xff // movq -344(%rbp), %rdi
@@ -9881,25 +8203,25 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8948; BYTE $0xd7 // movq %rdx, %rdi
 	LONG $0x88558b48 // movq -120(%rbp), %rdx
 	WORD $0x3948; BYTE $0xd0 // cmpq %rdx, %rax
-	LONG $0xfc4f8f0f; WORD $0xffff // jg .LBB49_8
-	// .LBB49_38:
+	LONG $0xfc4f8f0f; WORD $0xffff // jg .LBB48_8
+	// .LBB48_38:
 	WORD $0x894c; BYTE $0xda // movq %r11, %rdx
 	WORD $0x894d; BYTE $0xf3 // movq %r14, %r11
 	LONG $0x98858948; WORD $0xfffe; BYTE $0xff // movq %rax, -360(%rbp)
 	LONG $0x08fb8348 // cmpq $8, %rbx
 	LONG $0xa87d8948 // movq %rdi, -88(%rbp)
-	WORD $0x187d // jge .LBB49_40
+	WORD $0x187d // jge .LBB48_40
 	WORD $0xff31 // xorl %edi, %edi
 	LONG $0xb8758b4c // movq -72(%rbp), %r14
-	LONG $0x000144e9; BYTE $0x00 // jmp .LBB49_42
+	LONG $0x000144e9; BYTE $0x00 // jmp .LBB48_42
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB49_40:
+	// .LBB48_40:
 	WORD $0x8948; BYTE $0xf8 // movq %rdi, %rax
 	LONG $0xb0558b4c // movq -80(%rbp), %r10
 	WORD $0xdb31 // xorl %ebx, %ebx
 	LONG $0xb8758b4c // movq -72(%rbp), %r14
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB49_41:
+	// .LBB48_41:
 	LONG $0x40880d0f; WORD $0xffff; BYTE $0xff // prefetchw -192(%rax)
 	LONG $0x80480d0f // prefetchw -128(%rax)
 	LONG $0xc0480d0f // prefetchw -64(%rax)
@@ -9957,86 +8279,86 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x01000548; WORD $0x0000 // addq $256, %rax
 	WORD $0x394c; BYTE $0xf3 // cmpq %r14, %rbx
 	WORD $0x8948; BYTE $0xfb // movq %rdi, %rbx
-	LONG $0xfed98e0f; WORD $0xffff // jle .LBB49_41
-	// .LBB49_42:
+	LONG $0xfed98e0f; WORD $0xffff // jle .LBB48_41
+	// .LBB48_42:
 	LONG $0xa085894c; WORD $0xfffe; BYTE $0xff // movq %r8, -352(%rbp)
 	WORD $0x394c; BYTE $0xf7 // cmpq %r14, %rdi
 	WORD $0x894c; BYTE $0xf3 // movq %r14, %rbx
 	WORD $0x894d; BYTE $0xd8 // movq %r11, %r8
 	WORD $0x8949; BYTE $0xd3 // movq %rdx, %r11
-	LONG $0xfe308d0f; WORD $0xffff // jge .LBB49_37
+	LONG $0xfe308d0f; WORD $0xffff // jge .LBB48_37
 	WORD $0x894c; BYTE $0xe8 // movq %r13, %rax
 	LONG $0xc7af0f48 // imulq %rdi, %rax
 	LONG $0xb0450348 // addq -80(%rbp), %rax
 	LONG $0xbf148d4d // leaq (%r15,%rdi,4), %r10
 	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB49_44:
+	// .LBB48_44:
 	WORD $0x894c; BYTE $0xd3 // movq %r10, %rbx
 	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB49_45:
+	// .LBB48_45:
 	LONG $0x107aa1c4; WORD $0xb034 // vmovss (%rax,%r14,4), %xmm6
 	LONG $0x3311fac5 // vmovss %xmm6, (%rbx)
 	WORD $0xff49; BYTE $0xc6 // incq %r14
 	WORD $0x014c; BYTE $0xe3 // addq %r12, %rbx
 	LONG $0x08fe8349 // cmpq $8, %r14
-	WORD $0xea75 // jne .LBB49_45
+	WORD $0xea75 // jne .LBB48_45
 	WORD $0xff48; BYTE $0xc7 // incq %rdi
 	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
 	LONG $0x04c28349 // addq $4, %r10
 	LONG $0xb85d8b48 // movq -72(%rbp), %rbx
 	WORD $0x3948; BYTE $0xdf // cmpq %rbx, %rdi
-	WORD $0xc775 // jne .LBB49_44
-	LONG $0xfffde2e9; BYTE $0xff // jmp .LBB49_37
-	// .LBB49_47:
+	WORD $0xc775 // jne .LBB48_44
+	LONG $0xfffde2e9; BYTE $0xff // jmp .LBB48_37
+	// .LBB48_47:
 	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
-	LONG $0x00007ae9; BYTE $0x00 // jmp .LBB49_56
-	// .LBB49_48:
+	LONG $0x00007ae9; BYTE $0x00 // jmp .LBB48_56
+	// .LBB48_48:
 	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
-	WORD $0x75eb // jmp .LBB49_56
-	// .LBB49_49:
+	WORD $0x75eb // jmp .LBB48_56
+	// .LBB48_49:
 	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
 	LONG $0x90552b48 // subq -112(%rbp), %rdx
 	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
 	LONG $0x40858b4c; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %r8
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB49_50:
+	// .LBB48_50:
 	LONG $0x48fdf162; WORD $0x3410; BYTE $0xbe // vmovupd (%rsi,%rdi,4), %zmm6
 	LONG $0x48fdd162; WORD $0x3411; BYTE $0xbb // vmovupd %zmm6, (%r11,%rdi,4)
 	LONG $0x10c78348 // addq $16, %rdi
 	WORD $0x3949; BYTE $0xf8 // cmpq %rdi, %r8
-	WORD $0xe975 // jne .LBB49_50
+	WORD $0xe975 // jne .LBB48_50
 	LONG $0x907d8348; BYTE $0x00 // cmpq $0, -112(%rbp)
-	LONG $0xf93e840f; WORD $0xffff // je .LBB49_2
+	LONG $0xf93e840f; WORD $0xffff // je .LBB48_2
 	LONG $0x04907d83 // cmpl $4, -112(%rbp)
-	WORD $0x5072 // jb .LBB49_57
-	// .LBB49_53:
+	WORD $0x5072 // jb .LBB48_57
+	// .LBB48_53:
 	LONG $0x80452b48 // subq -128(%rbp), %rax
 	WORD $0x0148; BYTE $0xc8 // addq %rcx, %rax
 	WORD $0x0148; BYTE $0xca // addq %rcx, %rdx
 	LONG $0x388d8b48; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %rcx
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB49_54:
+	// .LBB48_54:
 	LONG $0x3410f9c5; BYTE $0x96 // vmovupd (%rsi,%rdx,4), %xmm6
 	LONG $0x1179c1c4; WORD $0x9334 // vmovupd %xmm6, (%r11,%rdx,4)
 	LONG $0x04c28348 // addq $4, %rdx
 	WORD $0x3948; BYTE $0xd1 // cmpq %rdx, %rcx
-	WORD $0xec75 // jne .LBB49_54
+	WORD $0xec75 // jne .LBB48_54
 	LONG $0x807d8348; BYTE $0x00 // cmpq $0, -128(%rbp)
-	LONG $0xf901840f; WORD $0xffff // je .LBB49_2
+	LONG $0xf901840f; WORD $0xffff // je .LBB48_2
 	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB49_56:
+	// .LBB48_56:
 	LONG $0x3410fac5; BYTE $0x86 // vmovss (%rsi,%rax,4), %xmm6
 	LONG $0x117ac1c4; WORD $0x8334 // vmovss %xmm6, (%r11,%rax,4)
 	WORD $0xff48; BYTE $0xc0 // incq %rax
 	WORD $0x3949; BYTE $0xc6 // cmpq %rax, %r14
-	WORD $0xed75 // jne .LBB49_56
-	LONG $0xfff8e8e9; BYTE $0xff // jmp .LBB49_2
-	// .LBB49_57:
+	WORD $0xed75 // jne .LBB48_56
+	LONG $0xfff8e8e9; BYTE $0xff // jmp .LBB48_2
+	// .LBB48_57:
 	WORD $0x0148; BYTE $0xd1 // addq %rdx, %rcx
 	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
-	WORD $0xe0eb // jmp .LBB49_56
-	// .LBB49_58:
+	WORD $0xe0eb // jmp .LBB48_56
+	// .LBB48_58:
 	LONG $0x48c48148; WORD $0x0001; BYTE $0x00 // addq $328, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
@@ -10051,22 +8373,22 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	// spread:
 	LONG $0x28478b48 // movq 40(%rdi), %rax
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	WORD $0x317e // jle .LBB50_4
+	WORD $0x317e // jle .LBB49_4
 	BYTE $0x55 // pushq %rbp
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB50_2:
+	// .LBB49_2:
 	LONG $0x487df262; WORD $0x0418; BYTE $0xb2 // vbroadcastss (%rdx,%rsi,4), %zmm0
 	LONG $0x487cf162; WORD $0x0129 // vmovaps %zmm0, (%rcx)
 	WORD $0xff48; BYTE $0xc6 // incq %rsi
 	LONG $0x40c18348 // addq $64, %rcx
 	WORD $0x3948; BYTE $0xf0 // cmpq %rsi, %rax
-	WORD $0xe775 // jne .LBB50_2
+	WORD $0xe775 // jne .LBB49_2
 	BYTE $0x5d // popq %rbp
-	// .LBB50_4:
+	// .LBB49_4:
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
 	WORD $0x9066 // nothing, up to a multiple of 16
@@ -10074,7 +8396,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	// move:
 	LONG $0x28478b48 // movq 40(%rdi), %rax
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x00898e0f; WORD $0x0000 // jle .LBB51_5
+	LONG $0x00898e0f; WORD $0x0000 // jle .LBB50_5
 	BYTE $0x55 // pushq %rbp
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	WORD $0x5741 // pushq %r15
@@ -10088,19 +8410,19 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8949; BYTE $0xf9 // movq %rdi, %r9
 	LONG $0x06e1c149 // shlq $6, %r9
 	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
-	WORD $0x12eb // jmp .LBB51_2
+	WORD $0x12eb // jmp .LBB50_2
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB51_3:
+	// .LBB50_3:
 	WORD $0xff49; BYTE $0xc2 // incq %r10
 	WORD $0x3949; BYTE $0xc2 // cmpq %rax, %r10
-	WORD $0x4874 // je .LBB51_4
-	// .LBB51_2:
+	WORD $0x4874 // je .LBB50_4
+	// .LBB50_2:
 	WORD $0x8949; BYTE $0xcb // movq %rcx, %r11
 	WORD $0x8948; BYTE $0xfb // movq %rdi, %rbx
 	WORD $0x8548; BYTE $0xff // testq %rdi, %rdi
-	WORD $0xed7e // jle .LBB51_3
+	WORD $0xed7e // jle .LBB50_3
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB51_6:
+	// .LBB50_6:
 	LONG $0x96348b46 // movl (%rsi,%r10,4), %r14d
 	WORD $0x8945; BYTE $0xf7 // movl %r14d, %r15d
 	LONG $0xf1af0f4d // imulq %r9, %r14
@@ -10112,19 +8434,91 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x40c08349 // addq $64, %r8
 	LONG $0x40c38349 // addq $64, %r11
 	WORD $0xff48; BYTE $0xcb // decq %rbx
-	WORD $0xd275 // jne .LBB51_6
-	WORD $0xb0eb // jmp .LBB51_3
-	// .LBB51_4:
+	WORD $0xd275 // jne .LBB50_6
+	WORD $0xb0eb // jmp .LBB50_3
+	// .LBB50_4:
 	BYTE $0x5b // popq %rbx
 	WORD $0x5e41 // popq %r14
 	WORD $0x5f41 // popq %r15
 	BYTE $0x5d // popq %rbp
-	// .LBB51_5:
+	// .LBB50_5:
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
 
 	// sum:
+	LONG $0x28478b48 // movq 40(%rdi), %rax
+	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
+	LONG $0x00ae8e0f; WORD $0x0000 // jle .LBB51_8
+	BYTE $0x55 // pushq %rbp
+	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
+	WORD $0x5741 // pushq %r15
+	WORD $0x5641 // pushq %r14
+	WORD $0x5541 // pushq %r13
+	WORD $0x5441 // pushq %r12
+	BYTE $0x53 // pushq %rbx
+	LONG $0x584f8b48 // movq 88(%rdi), %rcx
+	LONG $0x4faf0f48; BYTE $0x30 // imulq 48(%rdi), %rcx
+	LONG $0x08578b48 // movq 8(%rdi), %rdx
+	LONG $0x10778b48 // movq 16(%rdi), %rsi
+	LONG $0x507f8b48 // movq 80(%rdi), %rdi
+	WORD $0x8949; BYTE $0xf8 // movq %rdi, %r8
+	LONG $0xc1af0f4c // imulq %rcx, %r8
+	LONG $0xff4f8d4c // leaq -1(%rdi), %r9
+	WORD $0x8949; BYTE $0xca // movq %rcx, %r10
+	LONG $0x06e2c149 // shlq $6, %r10
+	LONG $0x161c8d4e // leaq (%rsi,%r10), %r11
+	LONG $0x06e0c149 // shlq $6, %r8
+	WORD $0xdb31 // xorl %ebx, %ebx
+	WORD $0x11eb // jmp .LBB51_2
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB51_6:
+	WORD $0xff48; BYTE $0xc3 // incq %rbx
+	WORD $0x014c; BYTE $0xc6 // addq %r8, %rsi
+	WORD $0x014d; BYTE $0xc3 // addq %r8, %r11
+	WORD $0x3948; BYTE $0xc3 // cmpq %rax, %rbx
+	WORD $0x5374 // je .LBB51_7
+	// .LBB51_2:
+	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
+	WORD $0xed7e // jle .LBB51_6
+	WORD $0x894d; BYTE $0xde // movq %r11, %r14
+	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
+	WORD $0x1beb // jmp .LBB51_4
+	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB51_5:
+	LONG $0x487cf162; WORD $0x0229 // vmovaps %zmm0, (%rdx)
+	LONG $0x40c28348 // addq $64, %rdx
+	WORD $0xff49; BYTE $0xc7 // incq %r15
+	LONG $0x40c68349 // addq $64, %r14
+	WORD $0x3949; BYTE $0xcf // cmpq %rcx, %r15
+	WORD $0xca74 // je .LBB51_6
+	// .LBB51_4:
+	WORD $0x894d; BYTE $0xfc // movq %r15, %r12
+	LONG $0x06e4c149 // shlq $6, %r12
+	LONG $0x487cb162; WORD $0x0428; BYTE $0x26 // vmovaps (%rsi,%r12), %zmm0
+	WORD $0x894d; BYTE $0xf4 // movq %r14, %r12
+	WORD $0x894d; BYTE $0xcd // movq %r9, %r13
+	LONG $0x02ff8348 // cmpq $2, %rdi
+	WORD $0xd07c // jl .LBB51_5
+	// .LBB51_9:
+	LONG $0x487cd162; WORD $0x0458; BYTE $0x24 // vaddps (%r12), %zmm0, %zmm0
+	WORD $0x014d; BYTE $0xd4 // addq %r10, %r12
+	WORD $0xff49; BYTE $0xcd // decq %r13
+	WORD $0xf175 // jne .LBB51_9
+	WORD $0xbfeb // jmp .LBB51_5
+	// .LBB51_7:
+	BYTE $0x5b // popq %rbx
+	WORD $0x5c41 // popq %r12
+	WORD $0x5d41 // popq %r13
+	WORD $0x5e41 // popq %r14
+	WORD $0x5f41 // popq %r15
+	BYTE $0x5d // popq %rbp
+	// .LBB51_8:
+	WORD $0xf8c5; BYTE $0x77 // vzeroupper
+	BYTE $0xc3 // retq
+	BYTE $0x90 // nothing, up to a multiple of 16
+
+	// multiply:
 	LONG $0x28478b48 // movq 40(%rdi), %rax
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
 	LONG $0x00ae8e0f; WORD $0x0000 // jle .LBB52_8
@@ -10179,7 +8573,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x02ff8348 // cmpq $2, %rdi
 	WORD $0xd07c // jl .LBB52_5
 	// .LBB52_9:
-	LONG $0x487cd162; WORD $0x0458; BYTE $0x24 // vaddps (%r12), %zmm0, %zmm0
+	LONG $0x487cd162; WORD $0x0459; BYTE $0x24 // vmulps (%r12), %zmm0, %zmm0
 	WORD $0x014d; BYTE $0xd4 // addq %r10, %r12
 	WORD $0xff49; BYTE $0xcd // decq %r13
 	WORD $0xf175 // jne .LBB52_9
@@ -10196,10 +8590,10 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	BYTE $0xc3 // retq
 	BYTE $0x90 // nothing, up to a multiple of 16
 
-	// multiply:
+	// most:
 	LONG $0x28478b48 // movq 40(%rdi), %rax
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x00ae8e0f; WORD $0x0000 // jle .LBB53_8
+	LONG $0x00d28e0f; WORD $0x0000 // jle .LBB53_8
 	BYTE $0x55 // pushq %rbp
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	WORD $0x5741 // pushq %r15
@@ -10220,14 +8614,15 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x161c8d4e // leaq (%rsi,%r10), %r11
 	LONG $0x06e0c149 // shlq $6, %r8
 	WORD $0xdb31 // xorl %ebx, %ebx
-	WORD $0x11eb // jmp .LBB53_2
-	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
+	WORD $0x1deb // jmp .LBB53_2
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB53_6:
 	WORD $0xff48; BYTE $0xc3 // incq %rbx
 	WORD $0x014c; BYTE $0xc6 // addq %r8, %rsi
 	WORD $0x014d; BYTE $0xc3 // addq %r8, %r11
 	WORD $0x3948; BYTE $0xc3 // cmpq %rax, %rbx
-	WORD $0x5374 // je .LBB53_7
+	WORD $0x6774 // je .LBB53_7
 	// .LBB53_2:
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
 	WORD $0xed7e // jle .LBB53_6
@@ -10236,7 +8631,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x1beb // jmp .LBB53_4
 	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB53_5:
-	LONG $0x487cf162; WORD $0x0229 // vmovaps %zmm0, (%rdx)
+	LONG $0x487cf162; WORD $0x0a29 // vmovaps %zmm1, (%rdx)
 	LONG $0x40c28348 // addq $64, %rdx
 	WORD $0xff49; BYTE $0xc7 // incq %r15
 	LONG $0x40c68349 // addq $64, %r14
@@ -10245,17 +8640,20 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	// .LBB53_4:
 	WORD $0x894d; BYTE $0xfc // movq %r15, %r12
 	LONG $0x06e4c149 // shlq $6, %r12
-	LONG $0x487cb162; WORD $0x0428; BYTE $0x26 // vmovaps (%rsi,%r12), %zmm0
+	LONG $0x487cb162; WORD $0x0c28; BYTE $0x26 // vmovaps (%rsi,%r12), %zmm1
 	WORD $0x894d; BYTE $0xf4 // movq %r14, %r12
 	WORD $0x894d; BYTE $0xcd // movq %r9, %r13
 	LONG $0x02ff8348 // cmpq $2, %rdi
 	WORD $0xd07c // jl .LBB53_5
 	// .LBB53_9:
-	LONG $0x487cd162; WORD $0x0459; BYTE $0x24 // vmulps (%r12), %zmm0, %zmm0
+	LONG $0x487cd162; WORD $0x1428; BYTE $0x24 // vmovaps (%r12), %zmm2
+	LONG $0x4874f162; WORD $0xc8c2; BYTE $0x07 // vcmpordps %zmm0, %zmm1, %k1
+	LONG $0x496cf162; WORD $0xc9c2; BYTE $0x05 // vcmpnltps %zmm1, %zmm2, %k1 {%k1}
+	LONG $0x497cf162; WORD $0xca28 // vmovaps %zmm2, %zmm1 {%k1}
 	WORD $0x014d; BYTE $0xd4 // addq %r10, %r12
 	WORD $0xff49; BYTE $0xcd // decq %r13
-	WORD $0xf175 // jne .LBB53_9
-	WORD $0xbfeb // jmp .LBB53_5
+	WORD $0xdd75 // jne .LBB53_9
+	WORD $0xabeb // jmp .LBB53_5
 	// .LBB53_7:
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
@@ -10266,9 +8664,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	// .LBB53_8:
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
-	BYTE $0x90 // nothing, up to a multiple of 16
+	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
 
-	// most:
+	// least:
 	LONG $0x28478b48 // movq 40(%rdi), %rax
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
 	LONG $0x00d28e0f; WORD $0x0000 // jle .LBB54_8
@@ -10326,7 +8724,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	// .LBB54_9:
 	LONG $0x487cd162; WORD $0x1428; BYTE $0x24 // vmovaps (%r12), %zmm2
 	LONG $0x4874f162; WORD $0xc8c2; BYTE $0x07 // vcmpordps %zmm0, %zmm1, %k1
-	LONG $0x496cf162; WORD $0xc9c2; BYTE $0x05 // vcmpnltps %zmm1, %zmm2, %k1 {%k1}
+	LONG $0x4974f162; WORD $0xcac2; BYTE $0x05 // vcmpnltps %zmm2, %zmm1, %k1 {%k1}
 	LONG $0x497cf162; WORD $0xca28 // vmovaps %zmm2, %zmm1 {%k1}
 	WORD $0x014d; BYTE $0xd4 // addq %r10, %r12
 	WORD $0xff49; BYTE $0xcd // decq %r13
@@ -10340,82 +8738,6 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x5f41 // popq %r15
 	BYTE $0x5d // popq %rbp
 	// .LBB54_8:
-	WORD $0xf8c5; BYTE $0x77 // vzeroupper
-	BYTE $0xc3 // retq
-	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-
-	// least:
-	LONG $0x28478b48 // movq 40(%rdi), %rax
-	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x00d28e0f; WORD $0x0000 // jle .LBB55_8
-	BYTE $0x55 // pushq %rbp
-	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
-	WORD $0x5741 // pushq %r15
-	WORD $0x5641 // pushq %r14
-	WORD $0x5541 // pushq %r13
-	WORD $0x5441 // pushq %r12
-	BYTE $0x53 // pushq %rbx
-	LONG $0x584f8b48 // movq 88(%rdi), %rcx
-	LONG $0x4faf0f48; BYTE $0x30 // imulq 48(%rdi), %rcx
-	LONG $0x08578b48 // movq 8(%rdi), %rdx
-	LONG $0x10778b48 // movq 16(%rdi), %rsi
-	LONG $0x507f8b48 // movq 80(%rdi), %rdi
-	WORD $0x8949; BYTE $0xf8 // movq %rdi, %r8
-	LONG $0xc1af0f4c // imulq %rcx, %r8
-	LONG $0xff4f8d4c // leaq -1(%rdi), %r9
-	WORD $0x8949; BYTE $0xca // movq %rcx, %r10
-	LONG $0x06e2c149 // shlq $6, %r10
-	LONG $0x161c8d4e // leaq (%rsi,%r10), %r11
-	LONG $0x06e0c149 // shlq $6, %r8
-	WORD $0xdb31 // xorl %ebx, %ebx
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	WORD $0x1deb // jmp .LBB55_2
-	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB55_6:
-	WORD $0xff48; BYTE $0xc3 // incq %rbx
-	WORD $0x014c; BYTE $0xc6 // addq %r8, %rsi
-	WORD $0x014d; BYTE $0xc3 // addq %r8, %r11
-	WORD $0x3948; BYTE $0xc3 // cmpq %rax, %rbx
-	WORD $0x6774 // je .LBB55_7
-	// .LBB55_2:
-	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	WORD $0xed7e // jle .LBB55_6
-	WORD $0x894d; BYTE $0xde // movq %r11, %r14
-	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
-	WORD $0x1beb // jmp .LBB55_4
-	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB55_5:
-	LONG $0x487cf162; WORD $0x0a29 // vmovaps %zmm1, (%rdx)
-	LONG $0x40c28348 // addq $64, %rdx
-	WORD $0xff49; BYTE $0xc7 // incq %r15
-	LONG $0x40c68349 // addq $64, %r14
-	WORD $0x3949; BYTE $0xcf // cmpq %rcx, %r15
-	WORD $0xca74 // je .LBB55_6
-	// .LBB55_4:
-	WORD $0x894d; BYTE $0xfc // movq %r15, %r12
-	LONG $0x06e4c149 // shlq $6, %r12
-	LONG $0x487cb162; WORD $0x0c28; BYTE $0x26 // vmovaps (%rsi,%r12), %zmm1
-	WORD $0x894d; BYTE $0xf4 // movq %r14, %r12
-	WORD $0x894d; BYTE $0xcd // movq %r9, %r13
-	LONG $0x02ff8348 // cmpq $2, %rdi
-	WORD $0xd07c // jl .LBB55_5
-	// .LBB55_9:
-	LONG $0x487cd162; WORD $0x1428; BYTE $0x24 // vmovaps (%r12), %zmm2
-	LONG $0x4874f162; WORD $0xc8c2; BYTE $0x07 // vcmpordps %zmm0, %zmm1, %k1
-	LONG $0x4974f162; WORD $0xcac2; BYTE $0x05 // vcmpnltps %zmm2, %zmm1, %k1 {%k1}
-	LONG $0x497cf162; WORD $0xca28 // vmovaps %zmm2, %zmm1 {%k1}
-	WORD $0x014d; BYTE $0xd4 // addq %r10, %r12
-	WORD $0xff49; BYTE $0xcd // decq %r13
-	WORD $0xdd75 // jne .LBB55_9
-	WORD $0xabeb // jmp .LBB55_5
-	// .LBB55_7:
-	BYTE $0x5b // popq %rbx
-	WORD $0x5c41 // popq %r12
-	WORD $0x5d41 // popq %r13
-	WORD $0x5e41 // popq %r14
-	WORD $0x5f41 // popq %r15
-	BYTE $0x5d // popq %rbp
-	// .LBB55_8:
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
@@ -10436,7 +8758,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8948; BYTE $0xca // movq %rcx, %rdx
 	LONG $0xd14c0f49 // cmovlq %r9, %rdx
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x00bd8e0f; WORD $0x0000 // jle .LBB56_9
+	LONG $0x00bd8e0f; WORD $0x0000 // jle .LBB55_9
 	BYTE $0x55 // pushq %rbp
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	WORD $0x5741 // pushq %r15
@@ -10457,49 +8779,49 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x2041; BYTE $0xda // andb %bl, %r10b
 	LONG $0x06e1c148 // shlq $6, %rcx
 	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
-	QUAD $0x46eb0d66487df162; WORD $0x0000 // vpcmpgtd .LCPI56_0(%rip), %zmm0, %k1
+	QUAD $0x4d0b0d66487df162; WORD $0x0000 // vpcmpgtd .LCPI55_0(%rip), %zmm0, %k1
 	WORD $0x8948; BYTE $0xd3 // movq %rdx, %rbx
 	LONG $0x06e3c148 // shlq $6, %rbx
-	WORD $0x1beb // jmp .LBB56_2
+	WORD $0x1beb // jmp .LBB55_2
 	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB56_7:
+	// .LBB55_7:
 	WORD $0x894d; BYTE $0xde // movq %r11, %r14
 	LONG $0x06e6c149 // shlq $6, %r14
 	LONG $0x487c9162; WORD $0x0429; BYTE $0x30 // vmovaps %zmm0, (%r8,%r14)
 	WORD $0xff49; BYTE $0xc3 // incq %r11
 	WORD $0x0149; BYTE $0xc9 // addq %rcx, %r9
 	WORD $0x3949; BYTE $0xc3 // cmpq %rax, %r11
-	WORD $0x4a74 // je .LBB56_8
-	// .LBB56_2:
+	WORD $0x4a74 // je .LBB55_8
+	// .LBB55_2:
 	LONG $0xc0eff9c5 // vpxor %xmm0, %xmm0, %xmm0
 	WORD $0x3948; BYTE $0xfe // cmpq %rdi, %rsi
-	WORD $0x0e74 // je .LBB56_4
+	WORD $0x0e74 // je .LBB55_4
 	WORD $0x894d; BYTE $0xde // movq %r11, %r14
 	LONG $0x06e6c149 // shlq $6, %r14
 	LONG $0x48fd9162; WORD $0x046f; BYTE $0x30 // vmovdqa64 (%r8,%r14), %zmm0
-	// .LBB56_4:
+	// .LBB55_4:
 	WORD $0x894d; BYTE $0xce // movq %r9, %r14
 	WORD $0x8949; BYTE $0xd7 // movq %rdx, %r15
 	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
-	WORD $0x147e // jle .LBB56_5
+	WORD $0x147e // jle .LBB55_5
 	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB56_10:
+	// .LBB55_10:
 	LONG $0x487cd162; WORD $0x0658 // vaddps (%r14), %zmm0, %zmm0
 	LONG $0x40c68349 // addq $64, %r14
 	WORD $0xff49; BYTE $0xcf // decq %r15
-	WORD $0xf175 // jne .LBB56_10
-	// .LBB56_5:
+	WORD $0xf175 // jne .LBB55_10
+	// .LBB55_5:
 	WORD $0x8445; BYTE $0xd2 // testb %r10b, %r10b
-	WORD $0xac74 // je .LBB56_7
+	WORD $0xac74 // je .LBB55_7
 	LONG $0xc97dd162; WORD $0x0c6f; BYTE $0x19 // vmovdqa32 (%r9,%rbx), %zmm1 {%k1} {z}
 	LONG $0x487cf162; WORD $0xc158 // vaddps %zmm1, %zmm0, %zmm0
-	WORD $0x9deb // jmp .LBB56_7
-	// .LBB56_8:
+	WORD $0x9deb // jmp .LBB55_7
+	// .LBB55_8:
 	BYTE $0x5b // popq %rbx
 	WORD $0x5e41 // popq %r14
 	WORD $0x5f41 // popq %r15
 	BYTE $0x5d // popq %rbp
-	// .LBB56_9:
+	// .LBB55_9:
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
@@ -10507,13 +8829,13 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	// gather:
 	LONG $0x28478b48 // movq 40(%rdi), %rax
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x03d48e0f; WORD $0x0000 // jle .LBB57_17
+	LONG $0x03d48e0f; WORD $0x0000 // jle .LBB56_17
 	BYTE $0x55 // pushq %rbp
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x08f88348 // cmpq $8, %rax
-	WORD $0x2172 // jb .LBB57_2
+	WORD $0x2172 // jb .LBB56_2
 	LONG $0x81348d48 // leaq (%rcx,%rax,4), %rsi
 	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
 	LONG $0x06e7c148 // shlq $6, %rdi
@@ -10523,17 +8845,17 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x3948; BYTE $0xf2 // cmpq %rsi, %rdx
 	LONG $0xc6920f40 // setb %sil
 	WORD $0x8440; BYTE $0xf7 // testb %sil, %dil
-	WORD $0x0774 // je .LBB57_5
-	// .LBB57_2:
+	WORD $0x0774 // je .LBB56_5
+	// .LBB56_2:
 	WORD $0xf631 // xorl %esi, %esi
-	LONG $0x00033de9; BYTE $0x00 // jmp .LBB57_14
-	// .LBB57_5:
+	LONG $0x00033de9; BYTE $0x00 // jmp .LBB56_14
+	// .LBB56_5:
 	QUAD $0xfffffffffff0b849; WORD $0x7fff // movabsq $9223372036854775792, %r8
 	LONG $0x10f88348 // cmpq $16, %rax
-	LONG $0x017f830f; WORD $0x0000 // jae .LBB57_9
+	LONG $0x017f830f; WORD $0x0000 // jae .LBB56_9
 	WORD $0xf631 // xorl %esi, %esi
 	WORD $0x8948; BYTE $0xd7 // movq %rdx, %rdi
-	// .LBB57_7:
+	// .LBB56_7:
 	WORD $0x8949; BYTE $0xf1 // movq %rsi, %r9
 	LONG $0x08c08349 // addq $8, %r8
 	WORD $0x894c; BYTE $0xc6 // movq %r8, %rsi
@@ -10541,9 +8863,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8949; BYTE $0xf0 // movq %rsi, %r8
 	LONG $0x06e0c149 // shlq $6, %r8
 	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
-	QUAD $0x000046710528fcc5 // vmovaps .LCPI57_1(%rip), %ymm0
+	QUAD $0x00004c910528fcc5 // vmovaps .LCPI56_1(%rip), %ymm0
 	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB57_8:
+	// .LBB56_8:
 	LONG $0xc846fdc5 // kxnorb %k0, %k0, %k1
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0x297df262; WORD $0x0c92; BYTE $0x07 // vgatherdps (%rdi,%ymm0), %ymm1 {%k1}
@@ -10611,19 +8933,19 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x08c18349 // addq $8, %r9
 	LONG $0x00c78148; WORD $0x0002; BYTE $0x00 // addq $512, %rdi
 	WORD $0x394c; BYTE $0xce // cmpq %r9, %rsi
-	LONG $0xfeab850f; WORD $0xffff // jne .LBB57_8
-	LONG $0x000201e9; BYTE $0x00 // jmp .LBB57_15
-	// .LBB57_9:
+	LONG $0xfeab850f; WORD $0xffff // jne .LBB56_8
+	LONG $0x000201e9; BYTE $0x00 // jmp .LBB56_15
+	// .LBB56_9:
 	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
 	WORD $0x214c; BYTE $0xc6 // andq %r8, %rsi
 	WORD $0x8949; BYTE $0xf1 // movq %rsi, %r9
 	LONG $0x06e1c149 // shlq $6, %r9
 	LONG $0x0a3c8d4a // leaq (%rdx,%r9), %rdi
 	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
-	QUAD $0x44b80528487cf162; WORD $0x0000 // vmovaps .LCPI57_0(%rip), %zmm0
+	QUAD $0x4ad80528487cf162; WORD $0x0000 // vmovaps .LCPI56_0(%rip), %zmm0
 	WORD $0x8949; BYTE $0xd3 // movq %rdx, %r11
 	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB57_10:
+	// .LBB56_10:
 	LONG $0xc846fcc5 // kxnorw %k0, %k0, %k1
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0x497dd262; WORD $0x0c92; BYTE $0x03 // vgatherdps (%r11,%zmm0), %zmm1 {%k1}
@@ -10691,13 +9013,13 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10c28349 // addq $16, %r10
 	LONG $0x00c38149; WORD $0x0004; BYTE $0x00 // addq $1024, %r11
 	WORD $0x394c; BYTE $0xd6 // cmpq %r10, %rsi
-	LONG $0xfe8c850f; WORD $0xffff // jne .LBB57_10
+	LONG $0xfe8c850f; WORD $0xffff // jne .LBB56_10
 	WORD $0x3948; BYTE $0xf0 // cmpq %rsi, %rax
-	WORD $0x6774 // je .LBB57_16
+	WORD $0x6774 // je .LBB56_16
 	WORD $0x08a8 // testb $8, %al
-	LONG $0xfcdf850f; WORD $0xffff // jne .LBB57_7
+	LONG $0xfcdf850f; WORD $0xffff // jne .LBB56_7
 	WORD $0x014c; BYTE $0xca // addq %r9, %rdx
-	// .LBB57_14:
+	// .LBB56_14:
 	LONG $0x4210fbc5; BYTE $0x20 // vmovsd 32(%rdx), %xmm0
 	LONG $0x0a10fbc5 // vmovsd (%rdx), %xmm1
 	LONG $0xc058f0c5 // vaddps %xmm0, %xmm1, %xmm0
@@ -10718,12 +9040,12 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x0411fac5; BYTE $0xb1 // vmovss %xmm0, (%rcx,%rsi,4)
 	WORD $0xff48; BYTE $0xc6 // incq %rsi
 	LONG $0x40c28348 // addq $64, %rdx
-	// .LBB57_15:
+	// .LBB56_15:
 	WORD $0x3948; BYTE $0xf0 // cmpq %rsi, %rax
-	WORD $0xa475 // jne .LBB57_14
-	// .LBB57_16:
+	WORD $0xa475 // jne .LBB56_14
+	// .LBB56_16:
 	BYTE $0x5d // popq %rbp
-	// .LBB57_17:
+	// .LBB56_17:
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
@@ -10736,301 +9058,444 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x5541 // pushq %r13
 	WORD $0x5441 // pushq %r12
 	BYTE $0x53 // pushq %rbx
-	LONG $0x00ec8148; WORD $0x0001; BYTE $0x00 // subq $256, %rsp
-	LONG $0x30578b48 // movq 48(%rdi), %rdx
+	LONG $0x50ec8148; WORD $0x0001; BYTE $0x00 // subq $336, %rsp
+	LONG $0x30478b48 // movq 48(%rdi), %rax
 	LONG $0x504f8b48 // movq 80(%rdi), %rcx
-	LONG $0x38958948; WORD $0xffff; BYTE $0xff // movq %rdx, -200(%rbp)
-	LONG $0x04e2c148 // shlq $4, %rdx
-	WORD $0x8948; BYTE $0xd0 // movq %rdx, %rax
-	LONG $0x40b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -192(%rbp)
+	LONG $0xf0858948; WORD $0xfffe; BYTE $0xff // movq %rax, -272(%rbp)
+	LONG $0x04e0c148 // shlq $4, %rax
+	LONG $0xd8858948; WORD $0xfffe; BYTE $0xff // movq %rax, -296(%rbp)
 	LONG $0xc6af0f48 // imulq %rsi, %rax
 	WORD $0x2948; BYTE $0xc1 // subq %rax, %rcx
-	LONG $0x907d8948 // movq %rdi, -112(%rbp)
-	LONG $0x587f8b48 // movq 88(%rdi), %rdi
-	WORD $0x3948; BYTE $0xd1 // cmpq %rdx, %rcx
-	LONG $0xf0958948; WORD $0xfffe; BYTE $0xff // movq %rdx, -272(%rbp)
-	LONG $0xca4d0f48 // cmovgeq %rdx, %rcx
-	WORD $0x8548; BYTE $0xff // testq %rdi, %rdi
-	LONG $0x0ab68e0f; WORD $0x0000 // jle .LBB58_30
-	LONG $0x90458b48 // movq -112(%rbp), %rax
-	LONG $0x28408b48 // movq 40(%rax), %rax
-	LONG $0x30858948; WORD $0xffff; BYTE $0xff // movq %rax, -208(%rbp)
-	WORD $0x8949; BYTE $0xfc // movq %rdi, %r12
-	LONG $0x07e4c149 // shlq $7, %r12
-	LONG $0x64048d4b // leaq (%r12,%r12,2), %rax
-	LONG $0x48858948; WORD $0xffff; BYTE $0xff // movq %rax, -184(%rbp)
-	LONG $0xc0c76948; WORD $0x0001; BYTE $0x00 // imulq $448, %rdi, %rax
-	LONG $0x50858948; WORD $0xffff; BYTE $0xff // movq %rax, -176(%rbp)
-	WORD $0x8948; BYTE $0xf8 // movq %rdi, %rax
+	LONG $0x58478b4c // movq 88(%rdi), %r8
+	LONG $0x68478b48 // movq 104(%rdi), %rax
+	LONG $0x40858948; WORD $0xffff; BYTE $0xff // movq %rax, -192(%rbp)
+	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
+	LONG $0x58bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -168(%rbp)
+	LONG $0xf8b58948; WORD $0xfffe; BYTE $0xff // movq %rsi, -264(%rbp)
+	WORD $0x0f74 // je .LBB57_1
+	LONG $0x38476348 // movslq 56(%rdi), %rax
+	WORD $0x3948; BYTE $0xc6 // cmpq %rax, %rsi
+	WORD $0x940f; BYTE $0xc0 // sete %al
+	WORD $0x4589; BYTE $0xd4 // movl %eax, -44(%rbp)
+	WORD $0x07eb // jmp .LBB57_3
+	// .LBB57_1:
+	LONG $0x00d445c7; WORD $0x0000; BYTE $0x00 // movl $0, -44(%rbp)
+	// .LBB57_3:
+	LONG $0xd8858b48; WORD $0xfffe; BYTE $0xff // movq -296(%rbp), %rax
+	WORD $0x3948; BYTE $0xc1 // cmpq %rax, %rcx
+	LONG $0xc84d0f48 // cmovgeq %rax, %rcx
+	WORD $0x854d; BYTE $0xc0 // testq %r8, %r8
+	LONG $0x0f238e0f; WORD $0x0000 // jle .LBB57_48
+	WORD $0x894c; BYTE $0xc7 // movq %r8, %rdi
+	LONG $0x07e7c148 // shlq $7, %rdi
+	WORD $0x894c; BYTE $0xc0 // movq %r8, %rax
 	LONG $0x09e0c148 // shlq $9, %rax
-	LONG $0x58858948; WORD $0xffff; BYTE $0xff // movq %rax, -168(%rbp)
-	WORD $0x8948; BYTE $0xfa // movq %rdi, %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	WORD $0x8948; BYTE $0xf8 // movq %rdi, %rax
+	LONG $0x00858948; WORD $0xffff; BYTE $0xff // movq %rax, -256(%rbp)
+	WORD $0x894d; BYTE $0xc5 // movq %r8, %r13
+	LONG $0x06e5c149 // shlq $6, %r13
+	WORD $0x894c; BYTE $0xc0 // movq %r8, %rax
 	LONG $0x08e0c148 // shlq $8, %rax
-	LONG $0xc0458948 // movq %rax, -64(%rbp)
-	LONG $0x388d8b4c; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %r9
-	WORD $0x894c; BYTE $0xc8 // movq %r9, %rax
+	LONG $0xa0458948 // movq %rax, -96(%rbp)
+	LONG $0x000c8d4f // leaq (%r8,%r8), %r9
+	LONG $0x40148d4f // leaq (%r8,%r8,2), %r10
+	LONG $0x80348d4f // leaq (%r8,%r8,4), %r14
+	LONG $0xf0958b48; WORD $0xfffe; BYTE $0xff // movq -272(%rbp), %rdx
+	WORD $0x8948; BYTE $0xd0 // movq %rdx, %rax
 	LONG $0x07e0c148 // shlq $7, %rax
 	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
-	LONG $0xf8858948; WORD $0xfffe; BYTE $0xff // movq %rax, -264(%rbp)
-	WORD $0x894c; BYTE $0xc8 // movq %r9, %rax
+	LONG $0xa0858948; WORD $0xfffe; BYTE $0xff // movq %rax, -352(%rbp)
+	WORD $0x8948; BYTE $0xd0 // movq %rdx, %rax
 	LONG $0x0de0c148 // shlq $13, %rax
-	LONG $0x18858948; WORD $0xffff; BYTE $0xff // movq %rax, -232(%rbp)
-	WORD $0x894c; BYTE $0xc8 // movq %r9, %rax
+	LONG $0xc0858948; WORD $0xfffe; BYTE $0xff // movq %rax, -320(%rbp)
+	WORD $0x8948; BYTE $0xd0 // movq %rdx, %rax
 	LONG $0x0ce0c148 // shlq $12, %rax
-	LONG $0xe0858948; WORD $0xfffe; BYTE $0xff // movq %rax, -288(%rbp)
-	WORD $0x894c; BYTE $0xce // movq %r9, %rsi
+	LONG $0x90858948; WORD $0xfffe; BYTE $0xff // movq %rax, -368(%rbp)
+	WORD $0x8948; BYTE $0xd6 // movq %rdx, %rsi
 	LONG $0x0ae6c148 // shlq $10, %rsi
-	WORD $0x894d; BYTE $0xc8 // movq %r9, %r8
-	LONG $0x0be0c149 // shlq $11, %r8
+	WORD $0x8949; BYTE $0xd3 // movq %rdx, %r11
+	LONG $0x0be3c149 // shlq $11, %r11
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x06e2c149 // shlq $6, %r10
+	LONG $0xb055894c // movq %r10, -80(%rbp)
+	LONG $0x06e6c149 // shlq $6, %r14
 	LONG $0x06e1c149 // shlq $6, %r9
-	LONG $0xd2048d48 // leaq (%rdx,%rdx,8), %rax
-	LONG $0x60858948; WORD $0xffff; BYTE $0xff // movq %rax, -160(%rbp)
-	LONG $0xa4048d4b // leaq (%r12,%r12,4), %rax
-	LONG $0x68858948; WORD $0xffff; BYTE $0xff // movq %rax, -152(%rbp)
-	LONG $0xc0c76948; WORD $0x0002; BYTE $0x00 // imulq $704, %rdi, %rax
-	LONG $0x70858948; WORD $0xffff; BYTE $0xff // movq %rax, -144(%rbp)
-	LONG $0x52048d48 // leaq (%rdx,%rdx,2), %rax
-	LONG $0xc8458948 // movq %rax, -56(%rbp)
-	LONG $0xb8558948 // movq %rdx, -72(%rbp)
-	LONG $0x92048d48 // leaq (%rdx,%rdx,4), %rax
-	LONG $0xd0458948 // movq %rax, -48(%rbp)
-	LONG $0x761c8d4c // leaq (%rsi,%rsi,2), %r11
-	LONG $0x0008ba41; WORD $0x0000 // movl $8, %r10d
-	WORD $0xc031 // xorl %eax, %eax
-	LONG $0x00b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -256(%rbp)
-	LONG $0xe885894c; WORD $0xfffe; BYTE $0xff // movq %r8, -280(%rbp)
-	WORD $0xd231 // xorl %edx, %edx
-	LONG $0x20a5894c; WORD $0xffff; BYTE $0xff // movq %r12, -224(%rbp)
-	LONG $0x887d8948 // movq %rdi, -120(%rbp)
-	WORD $0x34eb // jmp .LBB58_3
-	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB58_2:
-	LONG $0x08958b4c; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %r10
-	LONG $0x08c28349 // addq $8, %r10
-	LONG $0x18858b48; WORD $0xffff; BYTE $0xff // movq -232(%rbp), %rax
-	WORD $0x0148; BYTE $0xc2 // addq %rax, %rdx
-	WORD $0x0149; BYTE $0xc3 // addq %rax, %r11
-	WORD $0x0149; BYTE $0xc0 // addq %rax, %r8
-	WORD $0x0148; BYTE $0xc6 // addq %rax, %rsi
-	LONG $0x887d8b48 // movq -120(%rbp), %rdi
-	LONG $0x10858b48; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %rax
-	WORD $0x3948; BYTE $0xf8 // cmpq %rdi, %rax
-	LONG $0x098b8d0f; WORD $0x0000 // jge .LBB58_30
-	// .LBB58_3:
-	WORD $0x394c; BYTE $0xd7 // cmpq %r10, %rdi
-	LONG $0x0895894c; WORD $0xffff; BYTE $0xff // movq %r10, -248(%rbp)
-	LONG $0xd74c0f4c // cmovlq %rdi, %r10
-	LONG $0xd895894c; WORD $0xfffe; BYTE $0xff // movq %r10, -296(%rbp)
-	LONG $0x80458948 // movq %rax, -128(%rbp)
-	LONG $0x08c08348 // addq $8, %rax
-	WORD $0x3948; BYTE $0xf8 // cmpq %rdi, %rax
+	LONG $0xa84d894c // movq %r9, -88(%rbp)
+	QUAD $0x00000000850c8d4e // leaq (,%r8,4), %r9
+	LONG $0x06e1c149 // shlq $6, %r9
+	LONG $0x58858b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rax
+	LONG $0x28408b48 // movq 40(%rax), %rax
+	LONG $0xe8858948; WORD $0xfffe; BYTE $0xff // movq %rax, -280(%rbp)
+	LONG $0x7f048d48 // leaq (%rdi,%rdi,2), %rax
+	LONG $0x08858948; WORD $0xffff; BYTE $0xff // movq %rax, -248(%rbp)
+	LONG $0xc0c06949; WORD $0x0001; BYTE $0x00 // imulq $448, %r8, %rax
 	LONG $0x10858948; WORD $0xffff; BYTE $0xff // movq %rax, -240(%rbp)
-	LONG $0xf84c0f48 // cmovlq %rax, %rdi
+	QUAD $0x00000000ed048d4a // leaq (,%r13,8), %rax
+	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
+	LONG $0x18858948; WORD $0xffff; BYTE $0xff // movq %rax, -232(%rbp)
 	LONG $0x987d8948 // movq %rdi, -104(%rbp)
-	QUAD $0x00ffffff30bd8348 // cmpq $0, -208(%rbp)
-	WORD $0x957e // jle .LBB58_2
-	LONG $0x80458b48 // movq -128(%rbp), %rax
-	LONG $0x04c88348 // orq $4, %rax
+	LONG $0xbf048d48 // leaq (%rdi,%rdi,4), %rax
+	LONG $0x20858948; WORD $0xffff; BYTE $0xff // movq %rax, -224(%rbp)
+	LONG $0xc0c06949; WORD $0x0002; BYTE $0x00 // imulq $704, %r8, %rax
 	LONG $0x28858948; WORD $0xffff; BYTE $0xff // movq %rax, -216(%rbp)
-	QUAD $0x00000000a845c748 // movq $0, -88(%rbp)
-	QUAD $0x00000000b045c748 // movq $0, -80(%rbp)
-	WORD $0x2ceb // jmp .LBB58_5
-	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB58_29:
-	LONG $0xb07d8b48 // movq -80(%rbp), %rdi
-	LONG $0x06c78348 // addq $6, %rdi
-	LONG $0xa8458b48 // movq -88(%rbp), %rax
-	LONG $0xf8850348; WORD $0xfffe; BYTE $0xff // addq -264(%rbp), %rax
-	LONG $0xa8458948 // movq %rax, -88(%rbp)
-	LONG $0xb07d8948 // movq %rdi, -80(%rbp)
-	LONG $0x30bd3b48; WORD $0xffff; BYTE $0xff // cmpq -208(%rbp), %rdi
-	LONG $0xff488d0f; WORD $0xffff // jge .LBB58_2
-	// .LBB58_5:
-	LONG $0x80558b4c // movq -128(%rbp), %r10
-	LONG $0x28858b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rax
-	LONG $0x98453b48 // cmpq -104(%rbp), %rax
-	LONG $0x01d38e0f; WORD $0x0000 // jle .LBB58_6
-	// .LBB58_13:
-	LONG $0x02428d49 // leaq 2(%r10), %rax
-	LONG $0x98453b48 // cmpq -104(%rbp), %rax
-	LONG $0x06158e0f; WORD $0x0000 // jle .LBB58_14
-	// .LBB58_21:
-	LONG $0x98553b4c // cmpq -104(%rbp), %r10
-	WORD $0xaf7d // jge .LBB58_29
-	LONG $0xb0458b48 // movq -80(%rbp), %rax
-	LONG $0x45af0f48; BYTE $0x88 // imulq -120(%rbp), %rax
+	QUAD $0x000000006d048d4a // leaq (,%r13,2), %rax
+	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
+	LONG $0xb8458948 // movq %rax, -72(%rbp)
+	LONG $0xad448d4b; BYTE $0x00 // leaq (%r13,%r13,4), %rax
+	LONG $0xc0458948 // movq %rax, -64(%rbp)
+	LONG $0x761c8d48 // leaq (%rsi,%rsi,2), %rbx
+	LONG $0x000008bf; BYTE $0x00 // movl $8, %edi
+	WORD $0xc031 // xorl %eax, %eax
+	LONG $0xa8b58948; WORD $0xfffe; BYTE $0xff // movq %rsi, -344(%rbp)
+	WORD $0x8949; BYTE $0xf2 // movq %rsi, %r10
+	LONG $0x989d894c; WORD $0xfffe; BYTE $0xff // movq %r11, -360(%rbp)
+	WORD $0xf631 // xorl %esi, %esi
+	LONG $0xc86d894c // movq %r13, -56(%rbp)
+	LONG $0x48b5894c; WORD $0xffff; BYTE $0xff // movq %r14, -184(%rbp)
+	WORD $0x894d; BYTE $0xcf // movq %r9, %r15
+	LONG $0x904d894c // movq %r9, -112(%rbp)
+	LONG $0x5085894c; WORD $0xffff; BYTE $0xff // movq %r8, -176(%rbp)
+	WORD $0x46eb // jmp .LBB57_6
+	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB57_5:
+	WORD $0x8949; BYTE $0xf7 // movq %rsi, %r15
+	LONG $0xb0bd8b48; WORD $0xfffe; BYTE $0xff // movq -336(%rbp), %rdi
+	LONG $0x08c78348 // addq $8, %rdi
+	LONG $0xc0858b48; WORD $0xfffe; BYTE $0xff // movq -320(%rbp), %rax
+	LONG $0xd0b58b48; WORD $0xfffe; BYTE $0xff // movq -304(%rbp), %rsi
+	WORD $0x0148; BYTE $0xc6 // addq %rax, %rsi
+	WORD $0x0148; BYTE $0xc3 // addq %rax, %rbx
+	WORD $0x0149; BYTE $0xc3 // addq %rax, %r11
+	WORD $0x0149; BYTE $0xc2 // addq %rax, %r10
+	LONG $0x50858b4c; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %r8
+	LONG $0xb8858b48; WORD $0xfffe; BYTE $0xff // movq -328(%rbp), %rax
+	WORD $0x394c; BYTE $0xc0 // cmpq %r8, %rax
+	LONG $0x0d988d0f; WORD $0x0000 // jge .LBB57_48
+	// .LBB57_6:
+	LONG $0xd0b58948; WORD $0xfffe; BYTE $0xff // movq %rsi, -304(%rbp)
+	WORD $0x3949; BYTE $0xf8 // cmpq %rdi, %r8
+	LONG $0xb0bd8948; WORD $0xfffe; BYTE $0xff // movq %rdi, -336(%rbp)
+	LONG $0xf84c0f49 // cmovlq %r8, %rdi
+	LONG $0x88bd8948; WORD $0xfffe; BYTE $0xff // movq %rdi, -376(%rbp)
+	LONG $0x38858948; WORD $0xffff; BYTE $0xff // movq %rax, -200(%rbp)
+	LONG $0x08c08348 // addq $8, %rax
+	WORD $0x394c; BYTE $0xc0 // cmpq %r8, %rax
+	LONG $0xb8858948; WORD $0xfffe; BYTE $0xff // movq %rax, -328(%rbp)
+	LONG $0xc04c0f4c // cmovlq %rax, %r8
+	LONG $0x6885894c; WORD $0xffff; BYTE $0xff // movq %r8, -152(%rbp)
+	QUAD $0x00fffffee8bd8348 // cmpq $0, -280(%rbp)
+	WORD $0x894c; BYTE $0xfe // movq %r15, %rsi
+	LONG $0xff748e0f; WORD $0xffff // jle .LBB57_5
+	LONG $0x38858b48; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %rax
+	LONG $0x04c88348 // orq $4, %rax
+	LONG $0xe0858948; WORD $0xfffe; BYTE $0xff // movq %rax, -288(%rbp)
+	QUAD $0x000000008045c748 // movq $0, -128(%rbp)
+	QUAD $0x000000008845c748 // movq $0, -120(%rbp)
+	LONG $0xc89d8948; WORD $0xfffe; BYTE $0xff // movq %rbx, -312(%rbp)
+	WORD $0x39eb // jmp .LBB57_8
+	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB57_47:
+	LONG $0x88758b48 // movq -120(%rbp), %rsi
+	LONG $0x06c68348 // addq $6, %rsi
+	LONG $0x80458b48 // movq -128(%rbp), %rax
+	LONG $0xa0850348; WORD $0xfffe; BYTE $0xff // addq -352(%rbp), %rax
+	LONG $0x80458948 // movq %rax, -128(%rbp)
+	LONG $0x88758948 // movq %rsi, -120(%rbp)
+	LONG $0xe8b53b48; WORD $0xfffe; BYTE $0xff // cmpq -280(%rbp), %rsi
+	LONG $0xc86d8b4c // movq -56(%rbp), %r13
+	LONG $0x90758b48 // movq -112(%rbp), %rsi
+	LONG $0xff108d0f; WORD $0xffff // jge .LBB57_5
+	// .LBB57_8:
+	LONG $0x38858b4c; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %r8
+	LONG $0xe0858b48; WORD $0xfffe; BYTE $0xff // movq -288(%rbp), %rax
+	LONG $0x68853b48; WORD $0xffff; BYTE $0xff // cmpq -152(%rbp), %rax
+	LONG $0x02a58e0f; WORD $0x0000 // jle .LBB57_9
+	// .LBB57_19:
+	LONG $0x02788d49 // leaq 2(%r8), %rdi
+	LONG $0x68bd3b48; WORD $0xffff; BYTE $0xff // cmpq -152(%rbp), %rdi
+	LONG $0x08e48e0f; WORD $0x0000 // jle .LBB57_20
+	// .LBB57_32:
+	LONG $0x68853b4c; WORD $0xffff; BYTE $0xff // cmpq -152(%rbp), %r8
+	WORD $0x9b7d // jge .LBB57_47
+	LONG $0x88458b48 // movq -120(%rbp), %rax
+	QUAD $0xffffff5085af0f48 // imulq -176(%rbp), %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x907d8b48 // movq -112(%rbp), %rdi
-	LONG $0x08470348 // addq 8(%rdi), %rax
-	LONG $0x185f8b48 // movq 24(%rdi), %rbx
-	LONG $0xa05d8948 // movq %rbx, -96(%rbp)
-	LONG $0x605f8b48 // movq 96(%rdi), %rbx
-	LONG $0x10778b4c // movq 16(%rdi), %r14
-	LONG $0xa875034c // addq -88(%rbp), %r14
-	WORD $0x5aeb // jmp .LBB58_23
-	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB58_28:
-	WORD $0xff49; BYTE $0xc2 // incq %r10
-	LONG $0x487cd162; WORD $0x5529; BYTE $0x00 // vmovaps %zmm2, (%r13)
-	LONG $0xb87d8b48 // movq -72(%rbp), %rdi
-	QUAD $0x003d5c29487cd162 // vmovaps %zmm3, (%r13,%rdi)
-	LONG $0x20a58b4c; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %r12
-	QUAD $0x00254c29487c9162 // vmovaps %zmm1, (%r13,%r12)
-	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
-	QUAD $0x003d6429487cd162 // vmovaps %zmm4, (%r13,%rdi)
-	LONG $0xc07d8b48 // movq -64(%rbp), %rdi
-	QUAD $0x003d4429487cd162 // vmovaps %zmm0, (%r13,%rdi)
-	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
-	QUAD $0x003d6c29487cd162 // vmovaps %zmm5, (%r13,%rdi)
-	LONG $0xd8953b4c; WORD $0xfffe; BYTE $0xff // cmpq -296(%rbp), %r10
-	LONG $0xff2a840f; WORD $0xffff // je .LBB58_29
-	// .LBB58_23:
-	WORD $0x894d; BYTE $0xd5 // movq %r10, %r13
-	LONG $0x06e5c149 // shlq $6, %r13
-	WORD $0x0149; BYTE $0xc5 // addq %rax, %r13
-	LONG $0x48bd8b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rdi
-	LONG $0x0c0d0f42; BYTE $0x2f // prefetchw (%rdi,%r13)
-	LONG $0x50bd8b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rdi
-	LONG $0x0c0d0f42; BYTE $0x2f // prefetchw (%rdi,%r13)
+	LONG $0x40bd8b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rdi
+	LONG $0x07348d48 // leaq (%rdi,%rax), %rsi
+	LONG $0x60b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -160(%rbp)
 	LONG $0x58bd8b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rdi
-	LONG $0x0c0d0f42; BYTE $0x2f // prefetchw (%rdi,%r13)
-	LONG $0x60bd8b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rdi
-	LONG $0x0c0d0f42; BYTE $0x2f // prefetchw (%rdi,%r13)
-	LONG $0x68bd8b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rdi
-	LONG $0x0c0d0f42; BYTE $0x2f // prefetchw (%rdi,%r13)
-	LONG $0x70bd8b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rdi
-	LONG $0x0c0d0f42; BYTE $0x2f // prefetchw (%rdi,%r13)
+	LONG $0x08470348 // addq 8(%rdi), %rax
+	LONG $0x18778b48 // movq 24(%rdi), %rsi
+	LONG $0x78b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -136(%rbp)
+	LONG $0x60778b48 // movq 96(%rdi), %rsi
+	LONG $0x70b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -144(%rbp)
+	LONG $0x10678b4c // movq 16(%rdi), %r12
+	LONG $0x8065034c // addq -128(%rbp), %r12
+	LONG $0x000096e9; BYTE $0x00 // jmp .LBB57_34
+	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB57_45:
+	LONG $0x486cf162; WORD $0x1758 // vaddps (%rdi), %zmm2, %zmm2
+	LONG $0xc8458b4c // movq -56(%rbp), %r8
+	LONG $0x4864b162; WORD $0x1c58; BYTE $0x07 // vaddps (%rdi,%r8), %zmm3, %zmm3
+	LONG $0xa84d8b4c // movq -88(%rbp), %r9
+	LONG $0x4874b162; WORD $0x0c58; BYTE $0x0f // vaddps (%rdi,%r9), %zmm1, %zmm1
+	LONG $0xb0758b4c // movq -80(%rbp), %r14
+	LONG $0x485cb162; WORD $0x2458; BYTE $0x37 // vaddps (%rdi,%r14), %zmm4, %zmm4
+	LONG $0x487cf162; WORD $0x0458; BYTE $0x37 // vaddps (%rdi,%rsi), %zmm0, %zmm0
+	WORD $0x8948; BYTE $0xf3 // movq %rsi, %rbx
+	LONG $0x48b58b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rsi
+	LONG $0x4854f162; WORD $0x2c58; BYTE $0x37 // vaddps (%rdi,%rsi), %zmm5, %zmm5
+	// .LBB57_46:
+	WORD $0xff49; BYTE $0xc7 // incq %r15
+	LONG $0x487cd162; WORD $0x5529; BYTE $0x00 // vmovaps %zmm2, (%r13)
+	QUAD $0x00055c29487c9162 // vmovaps %zmm3, (%r13,%r8)
+	WORD $0x894d; BYTE $0xf8 // movq %r15, %r8
+	QUAD $0x000d4c29487c9162 // vmovaps %zmm1, (%r13,%r9)
+	QUAD $0x00356429487c9162 // vmovaps %zmm4, (%r13,%r14)
+	QUAD $0x001d4429487cd162 // vmovaps %zmm0, (%r13,%rbx)
+	QUAD $0x00356c29487cd162 // vmovaps %zmm5, (%r13,%rsi)
+	LONG $0x88bd3b4c; WORD $0xfffe; BYTE $0xff // cmpq -376(%rbp), %r15
+	WORD $0x8949; BYTE $0xf6 // movq %rsi, %r14
+	LONG $0xc89d8b48; WORD $0xfffe; BYTE $0xff // movq -312(%rbp), %rbx
+	LONG $0xfeb5840f; WORD $0xffff // je .LBB57_47
+	// .LBB57_34:
+	WORD $0x894d; BYTE $0xc7 // movq %r8, %r15
+	WORD $0x894c; BYTE $0xc7 // movq %r8, %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x38048d4c // leaq (%rax,%rdi), %r8
+	LONG $0x08b58b48; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %rsi
+	LONG $0x0c0d0f42; BYTE $0x06 // prefetchw (%rsi,%r8)
+	LONG $0x10b58b48; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %rsi
+	LONG $0x0c0d0f42; BYTE $0x06 // prefetchw (%rsi,%r8)
+	LONG $0x008d8b4c; WORD $0xffff; BYTE $0xff // movq -256(%rbp), %r9
+	LONG $0x0c0d0f43; BYTE $0x01 // prefetchw (%r9,%r8)
+	LONG $0x18b58b48; WORD $0xffff; BYTE $0xff // movq -232(%rbp), %rsi
+	LONG $0x0c0d0f42; BYTE $0x06 // prefetchw (%rsi,%r8)
+	LONG $0x20b58b48; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %rsi
+	LONG $0x0c0d0f42; BYTE $0x06 // prefetchw (%rsi,%r8)
+	LONG $0x28b58b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rsi
+	LONG $0x0c0d0f42; BYTE $0x06 // prefetchw (%rsi,%r8)
+	LONG $0x60bd0348; WORD $0xffff; BYTE $0xff // addq -160(%rbp), %rdi
+	LONG $0x00d47d80 // cmpb $0, -44(%rbp)
+	WORD $0x894d; BYTE $0xc5 // movq %r8, %r13
+	LONG $0xef450f4c // cmovneq %rdi, %r13
+	WORD $0x2e74 // je .LBB57_36
+	WORD $0x0d0f; BYTE $0x0f // prefetchw (%rdi)
+	LONG $0xc84d8b4c // movq -56(%rbp), %r9
+	LONG $0x0c0d0f42; BYTE $0x0f // prefetchw (%rdi,%r9)
+	LONG $0x984d8b4c // movq -104(%rbp), %r9
+	LONG $0x0c0d0f42; BYTE $0x0f // prefetchw (%rdi,%r9)
+	LONG $0xb8758b48 // movq -72(%rbp), %rsi
+	LONG $0x370c0d0f // prefetchw (%rdi,%rsi)
+	LONG $0xa04d8b4c // movq -96(%rbp), %r9
+	LONG $0x0c0d0f42; BYTE $0x0f // prefetchw (%rdi,%r9)
+	LONG $0xc0758b48 // movq -64(%rbp), %rsi
+	LONG $0x370c0d0f // prefetchw (%rdi,%rsi)
+	// .LBB57_36:
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
 	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0x409d3948; WORD $0xffff; BYTE $0xff // cmpq %rbx, -192(%rbp)
-	WORD $0x3f74 // je .LBB58_25
-	LONG $0x487cd162; WORD $0x5528; BYTE $0x00 // vmovaps (%r13), %zmm2
-	LONG $0xb87d8b48 // movq -72(%rbp), %rdi
-	QUAD $0x003d5c28487cd162 // vmovaps (%r13,%rdi), %zmm3
-	QUAD $0x00254c28487c9162 // vmovaps (%r13,%r12), %zmm1
-	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
-	QUAD $0x003d6428487cd162 // vmovaps (%r13,%rdi), %zmm4
-	LONG $0xc07d8b48 // movq -64(%rbp), %rdi
-	QUAD $0x003d4428487cd162 // vmovaps (%r13,%rdi), %zmm0
-	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
-	QUAD $0x003d6c28487cd162 // vmovaps (%r13,%rdi), %zmm5
-	// .LBB58_25:
+	LONG $0x70b58b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rsi
+	LONG $0xf8b53948; WORD $0xfffe; BYTE $0xff // cmpq %rsi, -264(%rbp)
+	WORD $0x3d74 // je .LBB57_38
+	LONG $0x487cd162; WORD $0x1028 // vmovaps (%r8), %zmm2
+	LONG $0xc8758b48 // movq -56(%rbp), %rsi
+	LONG $0x487cd162; WORD $0x1c28; BYTE $0x30 // vmovaps (%r8,%rsi), %zmm3
+	LONG $0x98758b48 // movq -104(%rbp), %rsi
+	LONG $0x487cd162; WORD $0x0c28; BYTE $0x30 // vmovaps (%r8,%rsi), %zmm1
+	LONG $0xb8758b48 // movq -72(%rbp), %rsi
+	LONG $0x487cd162; WORD $0x2428; BYTE $0x30 // vmovaps (%r8,%rsi), %zmm4
+	LONG $0xa0758b48 // movq -96(%rbp), %rsi
+	LONG $0x487cd162; WORD $0x0428; BYTE $0x30 // vmovaps (%r8,%rsi), %zmm0
+	LONG $0xc0758b48 // movq -64(%rbp), %rsi
+	LONG $0x487cd162; WORD $0x2c28; BYTE $0x30 // vmovaps (%r8,%rsi), %zmm5
+	// .LBB57_38:
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	LONG $0xfeef8e0f; WORD $0xffff // jle .LBB58_28
-	WORD $0x894d; BYTE $0xd7 // movq %r10, %r15
-	QUAD $0xfffffef0bdaf0f4c // imulq -272(%rbp), %r15
-	LONG $0x06e7c149 // shlq $6, %r15
-	LONG $0xa07d034c // addq -96(%rbp), %r15
-	WORD $0xff31 // xorl %edi, %edi
-	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB58_27:
-	LONG $0xbe248d4d // leaq (%r14,%rdi,4), %r12
-	LONG $0x487cd162; WORD $0x3728 // vmovaps (%r15), %zmm6
-	LONG $0x584dd262; WORD $0x14b8; BYTE $0xbe // vfmadd231ps (%r14,%rdi,4){1to16}, %zmm6, %zmm2
-	LONG $0x584d9262; WORD $0x1cb8; BYTE $0x21 // vfmadd231ps (%r9,%r12){1to16}, %zmm6, %zmm3
-	WORD $0x014d; BYTE $0xcc // addq %r9, %r12
-	LONG $0x584d9262; WORD $0x0cb8; BYTE $0x21 // vfmadd231ps (%r9,%r12){1to16}, %zmm6, %zmm1
-	WORD $0x014d; BYTE $0xcc // addq %r9, %r12
-	LONG $0x584d9262; WORD $0x24b8; BYTE $0x21 // vfmadd231ps (%r9,%r12){1to16}, %zmm6, %zmm4
-	WORD $0x014d; BYTE $0xcc // addq %r9, %r12
-	LONG $0x584d9262; WORD $0x04b8; BYTE $0x21 // vfmadd231ps (%r9,%r12){1to16}, %zmm6, %zmm0
-	WORD $0x014d; BYTE $0xcc // addq %r9, %r12
-	LONG $0x584d9262; WORD $0x2cb8; BYTE $0x21 // vfmadd231ps (%r9,%r12){1to16}, %zmm6, %zmm5
-	WORD $0xff48; BYTE $0xc7 // incq %rdi
-	LONG $0x40c78349 // addq $64, %r15
-	WORD $0x3948; BYTE $0xf9 // cmpq %rdi, %rcx
-	WORD $0xb475 // jne .LBB58_27
-	LONG $0xfffe7fe9; BYTE $0xff // jmp .LBB58_28
+	LONG $0x90758b48 // movq -112(%rbp), %rsi
+	WORD $0x6b7e // jle .LBB57_41
+	WORD $0x894d; BYTE $0xf8 // movq %r15, %r8
+	QUAD $0xfffffed885af0f4c // imulq -296(%rbp), %r8
+	LONG $0x06e0c149 // shlq $6, %r8
+	LONG $0x7885034c; WORD $0xffff; BYTE $0xff // addq -136(%rbp), %r8
+	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
+	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB57_40:
+	LONG $0x8c348d4f // leaq (%r12,%r9,4), %r14
+	LONG $0x487cd162; WORD $0x3028 // vmovaps (%r8), %zmm6
+	LONG $0x584d9262; WORD $0x14b8; BYTE $0x8c // vfmadd231ps (%r12,%r9,4){1to16}, %zmm6, %zmm2
+	LONG $0x584db262; WORD $0x1cb8; BYTE $0x32 // vfmadd231ps (%rdx,%r14){1to16}, %zmm6, %zmm3
+	WORD $0x0149; BYTE $0xd6 // addq %rdx, %r14
+	LONG $0x584db262; WORD $0x0cb8; BYTE $0x32 // vfmadd231ps (%rdx,%r14){1to16}, %zmm6, %zmm1
+	WORD $0x0149; BYTE $0xd6 // addq %rdx, %r14
+	LONG $0x584db262; WORD $0x24b8; BYTE $0x32 // vfmadd231ps (%rdx,%r14){1to16}, %zmm6, %zmm4
+	WORD $0x0149; BYTE $0xd6 // addq %rdx, %r14
+	LONG $0x584db262; WORD $0x04b8; BYTE $0x32 // vfmadd231ps (%rdx,%r14){1to16}, %zmm6, %zmm0
+	WORD $0x0149; BYTE $0xd6 // addq %rdx, %r14
+	LONG $0x584db262; WORD $0x2cb8; BYTE $0x32 // vfmadd231ps (%rdx,%r14){1to16}, %zmm6, %zmm5
+	WORD $0xff49; BYTE $0xc1 // incq %r9
+	LONG $0x40c08349 // addq $64, %r8
+	WORD $0x394c; BYTE $0xc9 // cmpq %r9, %rcx
+	WORD $0xb475 // jne .LBB57_40
+	// .LBB57_41:
+	LONG $0x00d47d80 // cmpb $0, -44(%rbp)
+	LONG $0xfdfa850f; WORD $0xffff // jne .LBB57_45
+	LONG $0xc8458b4c // movq -56(%rbp), %r8
+	LONG $0xa84d8b4c // movq -88(%rbp), %r9
+	LONG $0xb0758b4c // movq -80(%rbp), %r14
+	WORD $0x8948; BYTE $0xf3 // movq %rsi, %rbx
+	LONG $0x48b58b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rsi
+	LONG $0xfffe1ee9; BYTE $0xff // jmp .LBB57_46
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB58_6:
-	LONG $0xb07d8b48 // movq -80(%rbp), %rdi
-	LONG $0x7daf0f48; BYTE $0x88 // imulq -120(%rbp), %rdi
+	// .LBB57_9:
+	LONG $0x887d8b48 // movq -120(%rbp), %rdi
+	QUAD $0xffffff50bdaf0f48 // imulq -176(%rbp), %rdi
 	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x90458b48 // movq -112(%rbp), %rax
+	LONG $0x40858b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rax
+	WORD $0x0148; BYTE $0xf8 // addq %rdi, %rax
+	LONG $0x78858948; WORD $0xffff; BYTE $0xff // movq %rax, -136(%rbp)
+	LONG $0x58858b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rax
 	LONG $0x08780348 // addq 8(%rax), %rdi
-	LONG $0xa07d8948 // movq %rdi, -96(%rbp)
-	LONG $0x18688b4c // movq 24(%rax), %r13
-	LONG $0x60788b48 // movq 96(%rax), %rdi
-	LONG $0x78bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -136(%rbp)
-	LONG $0x10588b48 // movq 16(%rax), %rbx
-	LONG $0xa85d0348 // addq -88(%rbp), %rbx
-	LONG $0x28bd8b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rdi
-	LONG $0x80558b4c // movq -128(%rbp), %r10
-	LONG $0x0000dbe9; BYTE $0x00 // jmp .LBB58_7
-	// .LBB58_12:
-	LONG $0x487c7162; WORD $0x1829 // vmovaps %zmm11, (%rax)
-	LONG $0x487c7162; WORD $0x6029; BYTE $0x01 // vmovaps %zmm12, 64(%rax)
-	LONG $0x487c7162; WORD $0x5029; BYTE $0x02 // vmovaps %zmm10, 128(%rax)
-	LONG $0x487c7162; WORD $0x6829; BYTE $0x03 // vmovaps %zmm13, 192(%rax)
-	LONG $0xb87d8b48 // movq -72(%rbp), %rdi
-	LONG $0x487c7162; WORD $0x0c29; BYTE $0x38 // vmovaps %zmm9, (%rax,%rdi)
-	QUAD $0x01387429487c7162 // vmovaps %zmm14, 64(%rax,%rdi)
-	QUAD $0x02384429487c7162 // vmovaps %zmm8, 128(%rax,%rdi)
-	QUAD $0x03387c29487c7162 // vmovaps %zmm15, 192(%rax,%rdi)
-	LONG $0x487cb162; WORD $0x3c29; BYTE $0x20 // vmovaps %zmm7, (%rax,%r12)
-	QUAD $0x01204429487ca162 // vmovaps %zmm16, 64(%rax,%r12)
-	QUAD $0x02207429487cb162 // vmovaps %zmm6, 128(%rax,%r12)
-	QUAD $0x03204c29487ca162 // vmovaps %zmm17, 192(%rax,%r12)
-	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
-	LONG $0x487cf162; WORD $0x2c29; BYTE $0x38 // vmovaps %zmm5, (%rax,%rdi)
-	QUAD $0x01385429487ce162 // vmovaps %zmm18, 64(%rax,%rdi)
-	QUAD $0x02386429487cf162 // vmovaps %zmm4, 128(%rax,%rdi)
-	QUAD $0x03385c29487ce162 // vmovaps %zmm19, 192(%rax,%rdi)
-	LONG $0xc07d8b48 // movq -64(%rbp), %rdi
-	LONG $0x487cf162; WORD $0x1c29; BYTE $0x38 // vmovaps %zmm3, (%rax,%rdi)
-	QUAD $0x01386429487ce162 // vmovaps %zmm20, 64(%rax,%rdi)
-	QUAD $0x02385429487cf162 // vmovaps %zmm2, 128(%rax,%rdi)
-	QUAD $0x03386c29487ce162 // vmovaps %zmm21, 192(%rax,%rdi)
-	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
-	LONG $0x487cf162; WORD $0x0c29; BYTE $0x38 // vmovaps %zmm1, (%rax,%rdi)
-	QUAD $0x01387429487ce162 // vmovaps %zmm22, 64(%rax,%rdi)
-	QUAD $0x02384429487cf162 // vmovaps %zmm0, 128(%rax,%rdi)
-	QUAD $0x03387c29487ce162 // vmovaps %zmm23, 192(%rax,%rdi)
-	LONG $0x047a8d49 // leaq 4(%r10), %rdi
-	LONG $0xe0ad034c; WORD $0xfffe; BYTE $0xff // addq -288(%rbp), %r13
-	LONG $0x987d3b48 // cmpq -104(%rbp), %rdi
-	LONG $0xfd128f0f; WORD $0xffff // jg .LBB58_13
-	// .LBB58_7:
-	WORD $0x894c; BYTE $0xd0 // movq %r10, %rax
-	WORD $0x8949; BYTE $0xfa // movq %rdi, %r10
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0xa0450348 // addq -96(%rbp), %rax
-	LONG $0x48bd8b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rdi
-	LONG $0x070c0d0f // prefetchw (%rdi,%rax)
-	LONG $0x074c0d0f; BYTE $0x40 // prefetchw 64(%rdi,%rax)
-	QUAD $0x00000080078c0d0f // prefetchw 128(%rdi,%rax)
-	QUAD $0x000000c0078c0d0f // prefetchw 192(%rdi,%rax)
-	LONG $0x50bd8b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rdi
-	LONG $0x070c0d0f // prefetchw (%rdi,%rax)
-	LONG $0x074c0d0f; BYTE $0x40 // prefetchw 64(%rdi,%rax)
-	QUAD $0x00000080078c0d0f // prefetchw 128(%rdi,%rax)
-	QUAD $0x000000c0078c0d0f // prefetchw 192(%rdi,%rax)
-	LONG $0x58bd8b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rdi
-	LONG $0x070c0d0f // prefetchw (%rdi,%rax)
-	LONG $0x074c0d0f; BYTE $0x40 // prefetchw 64(%rdi,%rax)
-	QUAD $0x00000080078c0d0f // prefetchw 128(%rdi,%rax)
-	QUAD $0x000000c0078c0d0f // prefetchw 192(%rdi,%rax)
-	LONG $0x60bd8b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rdi
-	LONG $0x070c0d0f // prefetchw (%rdi,%rax)
-	LONG $0x074c0d0f; BYTE $0x40 // prefetchw 64(%rdi,%rax)
-	QUAD $0x00000080078c0d0f // prefetchw 128(%rdi,%rax)
-	QUAD $0x000000c0078c0d0f // prefetchw 192(%rdi,%rax)
-	LONG $0x68bd8b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rdi
-	LONG $0x070c0d0f // prefetchw (%rdi,%rax)
-	LONG $0x074c0d0f; BYTE $0x40 // prefetchw 64(%rdi,%rax)
-	QUAD $0x00000080078c0d0f // prefetchw 128(%rdi,%rax)
-	QUAD $0x000000c0078c0d0f // prefetchw 192(%rdi,%rax)
-	LONG $0x70bd8b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rdi
-	LONG $0x070c0d0f // prefetchw (%rdi,%rax)
-	LONG $0x074c0d0f; BYTE $0x40 // prefetchw 64(%rdi,%rax)
-	QUAD $0x00000080078c0d0f // prefetchw 128(%rdi,%rax)
-	QUAD $0x000000c0078c0d0f // prefetchw 192(%rdi,%rax)
+	LONG $0x70bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -144(%rbp)
+	LONG $0x18788b48 // movq 24(%rax), %rdi
+	LONG $0x60408b4c // movq 96(%rax), %r8
+	LONG $0x3085894c; WORD $0xffff; BYTE $0xff // movq %r8, -208(%rbp)
+	LONG $0x10488b4c // movq 16(%rax), %r9
+	LONG $0x804d034c // addq -128(%rbp), %r9
+	LONG $0xe0858b48; WORD $0xfffe; BYTE $0xff // movq -288(%rbp), %rax
+	LONG $0x38858b4c; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %r8
+	LONG $0x0001a2e9; BYTE $0x00 // jmp .LBB57_10
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB57_30:
+	LONG $0x48245162; WORD $0x1f58 // vaddps (%r15), %zmm11, %zmm11
+	LONG $0x481c5162; WORD $0x6758; BYTE $0x01 // vaddps 64(%r15), %zmm12, %zmm12
+	LONG $0x482c5162; WORD $0x5758; BYTE $0x02 // vaddps 128(%r15), %zmm10, %zmm10
+	LONG $0x48145162; WORD $0x6f58; BYTE $0x03 // vaddps 192(%r15), %zmm13, %zmm13
+	LONG $0xc86d8b4c // movq -56(%rbp), %r13
+	LONG $0x48341162; WORD $0x0c58; BYTE $0x2f // vaddps (%r15,%r13), %zmm9, %zmm9
+	QUAD $0x012f7458480c1162 // vaddps 64(%r15,%r13), %zmm14, %zmm14
+	QUAD $0x022f4458483c1162 // vaddps 128(%r15,%r13), %zmm8, %zmm8
+	QUAD $0x032f7c5848041162 // vaddps 192(%r15,%r13), %zmm15, %zmm15
+	LONG $0xa8458b48 // movq -88(%rbp), %rax
+	LONG $0x4844d162; WORD $0x3c58; BYTE $0x07 // vaddps (%r15,%rax), %zmm7, %zmm7
+	QUAD $0x01074458407cc162 // vaddps 64(%r15,%rax), %zmm16, %zmm16
+	QUAD $0x02077458484cd162 // vaddps 128(%r15,%rax), %zmm6, %zmm6
+	QUAD $0x03074c584074c162 // vaddps 192(%r15,%rax), %zmm17, %zmm17
+	LONG $0xb0458b4c // movq -80(%rbp), %r8
+	LONG $0x48549162; WORD $0x2c58; BYTE $0x07 // vaddps (%r15,%r8), %zmm5, %zmm5
+	QUAD $0x01075458406c8162 // vaddps 64(%r15,%r8), %zmm18, %zmm18
+	QUAD $0x02076458485c9162 // vaddps 128(%r15,%r8), %zmm4, %zmm4
+	QUAD $0x03075c5840648162 // vaddps 192(%r15,%r8), %zmm19, %zmm19
+	LONG $0x90758b48 // movq -112(%rbp), %rsi
+	LONG $0x4864d162; WORD $0x1c58; BYTE $0x37 // vaddps (%r15,%rsi), %zmm3, %zmm3
+	QUAD $0x01376458405cc162 // vaddps 64(%r15,%rsi), %zmm20, %zmm20
+	QUAD $0x02375458486cd162 // vaddps 128(%r15,%rsi), %zmm2, %zmm2
+	QUAD $0x03376c584054c162 // vaddps 192(%r15,%rsi), %zmm21, %zmm21
+	LONG $0x48749162; WORD $0x0c58; BYTE $0x37 // vaddps (%r15,%r14), %zmm1, %zmm1
+	QUAD $0x01377458404c8162 // vaddps 64(%r15,%r14), %zmm22, %zmm22
+	QUAD $0x02374458487c9162 // vaddps 128(%r15,%r14), %zmm0, %zmm0
+	QUAD $0x03377c5840448162 // vaddps 192(%r15,%r14), %zmm23, %zmm23
+	// .LBB57_31:
+	LONG $0x487c5162; WORD $0x1c29; BYTE $0x24 // vmovaps %zmm11, (%r12)
+	QUAD $0x01246429487c5162 // vmovaps %zmm12, 64(%r12)
+	QUAD $0x02245429487c5162 // vmovaps %zmm10, 128(%r12)
+	QUAD $0x03246c29487c5162 // vmovaps %zmm13, 192(%r12)
+	LONG $0x487c1162; WORD $0x0c29; BYTE $0x2c // vmovaps %zmm9, (%r12,%r13)
+	QUAD $0x012c7429487c1162 // vmovaps %zmm14, 64(%r12,%r13)
+	QUAD $0x022c4429487c1162 // vmovaps %zmm8, 128(%r12,%r13)
+	QUAD $0x032c7c29487c1162 // vmovaps %zmm15, 192(%r12,%r13)
+	LONG $0x487cd162; WORD $0x3c29; BYTE $0x04 // vmovaps %zmm7, (%r12,%rax)
+	QUAD $0x01044429487cc162 // vmovaps %zmm16, 64(%r12,%rax)
+	QUAD $0x02047429487cd162 // vmovaps %zmm6, 128(%r12,%rax)
+	QUAD $0x03044c29487cc162 // vmovaps %zmm17, 192(%r12,%rax)
+	LONG $0x487c9162; WORD $0x2c29; BYTE $0x04 // vmovaps %zmm5, (%r12,%r8)
+	QUAD $0x01045429487c8162 // vmovaps %zmm18, 64(%r12,%r8)
+	QUAD $0x02046429487c9162 // vmovaps %zmm4, 128(%r12,%r8)
+	QUAD $0x03045c29487c8162 // vmovaps %zmm19, 192(%r12,%r8)
+	LONG $0x487cd162; WORD $0x1c29; BYTE $0x34 // vmovaps %zmm3, (%r12,%rsi)
+	QUAD $0x01346429487cc162 // vmovaps %zmm20, 64(%r12,%rsi)
+	QUAD $0x02345429487cd162 // vmovaps %zmm2, 128(%r12,%rsi)
+	QUAD $0x03346c29487cc162 // vmovaps %zmm21, 192(%r12,%rsi)
+	LONG $0x487c9162; WORD $0x0c29; BYTE $0x34 // vmovaps %zmm1, (%r12,%r14)
+	QUAD $0x01347429487c8162 // vmovaps %zmm22, 64(%r12,%r14)
+	QUAD $0x02344429487c9162 // vmovaps %zmm0, 128(%r12,%r14)
+	QUAD $0x03347c29487c8162 // vmovaps %zmm23, 192(%r12,%r14)
+	LONG $0x60858b4c; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %r8
+	LONG $0x04408d49 // leaq 4(%r8), %rax
+	LONG $0x90bd0348; WORD $0xfffe; BYTE $0xff // addq -368(%rbp), %rdi
+	LONG $0x68853b48; WORD $0xffff; BYTE $0xff // cmpq -152(%rbp), %rax
+	LONG $0xfb5c8f0f; WORD $0xffff // jg .LBB57_19
+	// .LBB57_10:
+	WORD $0x894d; BYTE $0xc7 // movq %r8, %r15
+	LONG $0x60858948; WORD $0xffff; BYTE $0xff // movq %rax, -160(%rbp)
+	LONG $0x06e7c149 // shlq $6, %r15
+	LONG $0x70858b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rax
+	WORD $0x014c; BYTE $0xf8 // addq %r15, %rax
+	LONG $0x08858b4c; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %r8
+	LONG $0x0c0d0f41; BYTE $0x00 // prefetchw (%r8,%rax)
+	LONG $0x4c0d0f41; WORD $0x4000 // prefetchw 64(%r8,%rax)
+	QUAD $0x000080008c0d0f41; BYTE $0x00 // prefetchw 128(%r8,%rax)
+	QUAD $0x0000c0008c0d0f41; BYTE $0x00 // prefetchw 192(%r8,%rax)
+	LONG $0x10858b4c; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %r8
+	LONG $0x0c0d0f41; BYTE $0x00 // prefetchw (%r8,%rax)
+	LONG $0x4c0d0f41; WORD $0x4000 // prefetchw 64(%r8,%rax)
+	QUAD $0x000080008c0d0f41; BYTE $0x00 // prefetchw 128(%r8,%rax)
+	QUAD $0x0000c0008c0d0f41; BYTE $0x00 // prefetchw 192(%r8,%rax)
+	LONG $0x00858b4c; WORD $0xffff; BYTE $0xff // movq -256(%rbp), %r8
+	LONG $0x0c0d0f41; BYTE $0x00 // prefetchw (%r8,%rax)
+	LONG $0x4c0d0f41; WORD $0x4000 // prefetchw 64(%r8,%rax)
+	QUAD $0x000080008c0d0f41; BYTE $0x00 // prefetchw 128(%r8,%rax)
+	QUAD $0x0000c0008c0d0f41; BYTE $0x00 // prefetchw 192(%r8,%rax)
+	LONG $0x18858b4c; WORD $0xffff; BYTE $0xff // movq -232(%rbp), %r8
+	LONG $0x0c0d0f41; BYTE $0x00 // prefetchw (%r8,%rax)
+	LONG $0x4c0d0f41; WORD $0x4000 // prefetchw 64(%r8,%rax)
+	QUAD $0x000080008c0d0f41; BYTE $0x00 // prefetchw 128(%r8,%rax)
+	QUAD $0x0000c0008c0d0f41; BYTE $0x00 // prefetchw 192(%r8,%rax)
+	LONG $0x20858b4c; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %r8
+	LONG $0x0c0d0f41; BYTE $0x00 // prefetchw (%r8,%rax)
+	LONG $0x4c0d0f41; WORD $0x4000 // prefetchw 64(%r8,%rax)
+	QUAD $0x000080008c0d0f41; BYTE $0x00 // prefetchw 128(%r8,%rax)
+	QUAD $0x0000c0008c0d0f41; BYTE $0x00 // prefetchw 192(%r8,%rax)
+	LONG $0x28858b4c; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %r8
+	LONG $0x0c0d0f41; BYTE $0x00 // prefetchw (%r8,%rax)
+	LONG $0x4c0d0f41; WORD $0x4000 // prefetchw 64(%r8,%rax)
+	QUAD $0x000080008c0d0f41; BYTE $0x00 // prefetchw 128(%r8,%rax)
+	QUAD $0x0000c0008c0d0f41; BYTE $0x00 // prefetchw 192(%r8,%rax)
+	LONG $0x78bd034c; WORD $0xffff; BYTE $0xff // addq -136(%rbp), %r15
+	LONG $0x00d47d80 // cmpb $0, -44(%rbp)
+	WORD $0x8949; BYTE $0xc4 // movq %rax, %r12
+	LONG $0xe7450f4d // cmovneq %r15, %r12
+	LONG $0x00ba840f; WORD $0x0000 // je .LBB57_12
+	LONG $0x0f0d0f41 // prefetchw (%r15)
+	LONG $0x4f0d0f41; BYTE $0x40 // prefetchw 64(%r15)
+	QUAD $0x000000808f0d0f41 // prefetchw 128(%r15)
+	QUAD $0x000000c08f0d0f41 // prefetchw 192(%r15)
+	LONG $0x0c0d0f43; BYTE $0x2f // prefetchw (%r15,%r13)
+	LONG $0x4c0d0f43; WORD $0x402f // prefetchw 64(%r15,%r13)
+	QUAD $0x0000802f8c0d0f43; BYTE $0x00 // prefetchw 128(%r15,%r13)
+	QUAD $0x0000c02f8c0d0f43; BYTE $0x00 // prefetchw 192(%r15,%r13)
+	LONG $0x98458b4c // movq -104(%rbp), %r8
+	LONG $0x0c0d0f43; BYTE $0x07 // prefetchw (%r15,%r8)
+	LONG $0x4c0d0f43; WORD $0x4007 // prefetchw 64(%r15,%r8)
+	QUAD $0x000080078c0d0f43; BYTE $0x00 // prefetchw 128(%r15,%r8)
+	QUAD $0x0000c0078c0d0f43; BYTE $0x00 // prefetchw 192(%r15,%r8)
+	LONG $0xb8458b4c // movq -72(%rbp), %r8
+	LONG $0x0c0d0f43; BYTE $0x07 // prefetchw (%r15,%r8)
+	LONG $0x4c0d0f43; WORD $0x4007 // prefetchw 64(%r15,%r8)
+	QUAD $0x000080078c0d0f43; BYTE $0x00 // prefetchw 128(%r15,%r8)
+	QUAD $0x0000c0078c0d0f43; BYTE $0x00 // prefetchw 192(%r15,%r8)
+	LONG $0xa0458b4c // movq -96(%rbp), %r8
+	LONG $0x0c0d0f43; BYTE $0x07 // prefetchw (%r15,%r8)
+	LONG $0x4c0d0f43; WORD $0x4007 // prefetchw 64(%r15,%r8)
+	QUAD $0x000080078c0d0f43; BYTE $0x00 // prefetchw 128(%r15,%r8)
+	QUAD $0x0000c0078c0d0f43; BYTE $0x00 // prefetchw 192(%r15,%r8)
+	LONG $0xc0458b4c // movq -64(%rbp), %r8
+	LONG $0x0c0d0f43; BYTE $0x07 // prefetchw (%r15,%r8)
+	LONG $0x4c0d0f43; WORD $0x4007 // prefetchw 64(%r15,%r8)
+	QUAD $0x000080078c0d0f43; BYTE $0x00 // prefetchw 128(%r15,%r8)
+	QUAD $0x0000c0078c0d0f43; BYTE $0x00 // prefetchw 192(%r15,%r8)
+	// .LBB57_12:
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
@@ -11055,158 +9520,210 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x0054a162; WORD $0xed57 // vxorps %xmm21, %xmm21, %xmm21
 	LONG $0x004ca162; WORD $0xf657 // vxorps %xmm22, %xmm22, %xmm22
 	LONG $0x0044a162; WORD $0xff57 // vxorps %xmm23, %xmm23, %xmm23
-	LONG $0x78bd8b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rdi
-	LONG $0x40bd3948; WORD $0xffff; BYTE $0xff // cmpq %rdi, -192(%rbp)
-	LONG $0x00c6840f; WORD $0x0000 // je .LBB58_9
+	LONG $0x30858b4c; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %r8
+	LONG $0xf885394c; WORD $0xfffe; BYTE $0xff // cmpq %r8, -264(%rbp)
+	LONG $0x00c6840f; WORD $0x0000 // je .LBB57_14
 	LONG $0x487c7162; WORD $0x1828 // vmovaps (%rax), %zmm11
 	LONG $0x487c7162; WORD $0x6028; BYTE $0x01 // vmovaps 64(%rax), %zmm12
 	LONG $0x487c7162; WORD $0x5028; BYTE $0x02 // vmovaps 128(%rax), %zmm10
 	LONG $0x487c7162; WORD $0x6828; BYTE $0x03 // vmovaps 192(%rax), %zmm13
-	LONG $0xb87d8b48 // movq -72(%rbp), %rdi
-	LONG $0x487c7162; WORD $0x0c28; BYTE $0x38 // vmovaps (%rax,%rdi), %zmm9
-	QUAD $0x01387428487c7162 // vmovaps 64(%rax,%rdi), %zmm14
-	QUAD $0x02384428487c7162 // vmovaps 128(%rax,%rdi), %zmm8
-	QUAD $0x03387c28487c7162 // vmovaps 192(%rax,%rdi), %zmm15
-	LONG $0x487cb162; WORD $0x3c28; BYTE $0x20 // vmovaps (%rax,%r12), %zmm7
-	QUAD $0x01204428487ca162 // vmovaps 64(%rax,%r12), %zmm16
-	QUAD $0x02207428487cb162 // vmovaps 128(%rax,%r12), %zmm6
-	QUAD $0x03204c28487ca162 // vmovaps 192(%rax,%r12), %zmm17
-	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
-	LONG $0x487cf162; WORD $0x2c28; BYTE $0x38 // vmovaps (%rax,%rdi), %zmm5
-	QUAD $0x01385428487ce162 // vmovaps 64(%rax,%rdi), %zmm18
-	QUAD $0x02386428487cf162 // vmovaps 128(%rax,%rdi), %zmm4
-	QUAD $0x03385c28487ce162 // vmovaps 192(%rax,%rdi), %zmm19
-	LONG $0xc07d8b48 // movq -64(%rbp), %rdi
-	LONG $0x487cf162; WORD $0x1c28; BYTE $0x38 // vmovaps (%rax,%rdi), %zmm3
-	QUAD $0x01386428487ce162 // vmovaps 64(%rax,%rdi), %zmm20
-	QUAD $0x02385428487cf162 // vmovaps 128(%rax,%rdi), %zmm2
-	QUAD $0x03386c28487ce162 // vmovaps 192(%rax,%rdi), %zmm21
-	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
-	LONG $0x487cf162; WORD $0x0c28; BYTE $0x38 // vmovaps (%rax,%rdi), %zmm1
-	QUAD $0x01387428487ce162 // vmovaps 64(%rax,%rdi), %zmm22
-	QUAD $0x02384428487cf162 // vmovaps 128(%rax,%rdi), %zmm0
-	QUAD $0x03387c28487ce162 // vmovaps 192(%rax,%rdi), %zmm23
-	// .LBB58_9:
+	LONG $0x487c3162; WORD $0x0c28; BYTE $0x28 // vmovaps (%rax,%r13), %zmm9
+	QUAD $0x01287428487c3162 // vmovaps 64(%rax,%r13), %zmm14
+	QUAD $0x02284428487c3162 // vmovaps 128(%rax,%r13), %zmm8
+	QUAD $0x03287c28487c3162 // vmovaps 192(%rax,%r13), %zmm15
+	LONG $0x98458b4c // movq -104(%rbp), %r8
+	LONG $0x487cb162; WORD $0x3c28; BYTE $0x00 // vmovaps (%rax,%r8), %zmm7
+	QUAD $0x01004428487ca162 // vmovaps 64(%rax,%r8), %zmm16
+	QUAD $0x02007428487cb162 // vmovaps 128(%rax,%r8), %zmm6
+	QUAD $0x03004c28487ca162 // vmovaps 192(%rax,%r8), %zmm17
+	LONG $0xb8458b4c // movq -72(%rbp), %r8
+	LONG $0x487cb162; WORD $0x2c28; BYTE $0x00 // vmovaps (%rax,%r8), %zmm5
+	QUAD $0x01005428487ca162 // vmovaps 64(%rax,%r8), %zmm18
+	QUAD $0x02006428487cb162 // vmovaps 128(%rax,%r8), %zmm4
+	QUAD $0x03005c28487ca162 // vmovaps 192(%rax,%r8), %zmm19
+	LONG $0xa0458b4c // movq -96(%rbp), %r8
+	LONG $0x487cb162; WORD $0x1c28; BYTE $0x00 // vmovaps (%rax,%r8), %zmm3
+	QUAD $0x01006428487ca162 // vmovaps 64(%rax,%r8), %zmm20
+	QUAD $0x02005428487cb162 // vmovaps 128(%rax,%r8), %zmm2
+	QUAD $0x03006c28487ca162 // vmovaps 192(%rax,%r8), %zmm21
+	LONG $0xc0458b4c // movq -64(%rbp), %r8
+	LONG $0x487cb162; WORD $0x0c28; BYTE $0x00 // vmovaps (%rax,%r8), %zmm1
+	QUAD $0x01007428487ca162 // vmovaps 64(%rax,%r8), %zmm22
+	QUAD $0x02004428487cb162 // vmovaps 128(%rax,%r8), %zmm0
+	QUAD $0x03007c28487ca162 // vmovaps 192(%rax,%r8), %zmm23
+	// .LBB57_14:
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	LONG $0xfcfc8e0f; WORD $0xffff // jle .LBB58_12
-	WORD $0x894c; BYTE $0xef // movq %r13, %rdi
-	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
-	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB58_11:
-	LONG $0xb33c8d4e // leaq (%rbx,%r14,4), %r15
-	LONG $0x487d2262; WORD $0x0418; BYTE $0xb3 // vbroadcastss (%rbx,%r14,4), %zmm24
-	LONG $0x487c6162; WORD $0x0c28; BYTE $0x17 // vmovaps (%rdi,%rdx), %zmm25
+	LONG $0x010a8e0f; WORD $0x0000 // jle .LBB57_17
+	WORD $0x8948; BYTE $0xf8 // movq %rdi, %rax
+	WORD $0x3145; BYTE $0xed // xorl %r13d, %r13d
+	LONG $0xd0b58b48; WORD $0xfffe; BYTE $0xff // movq -304(%rbp), %rsi
+	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB57_16:
+	LONG $0xa9048d4f // leaq (%r9,%r13,4), %r8
+	LONG $0x487d0262; WORD $0x0418; BYTE $0xa9 // vbroadcastss (%r9,%r13,4), %zmm24
+	LONG $0x487c6162; WORD $0x0c28; BYTE $0x30 // vmovaps (%rax,%rsi), %zmm25
 	LONG $0x403d1262; WORD $0xd9b8 // vfmadd231ps %zmm25, %zmm24, %zmm11
-	LONG $0x487c6162; WORD $0x1428; BYTE $0x37 // vmovaps (%rdi,%rsi), %zmm26
+	LONG $0x487c2162; WORD $0x1428; BYTE $0x10 // vmovaps (%rax,%r10), %zmm26
 	LONG $0x403d1262; WORD $0xe2b8 // vfmadd231ps %zmm26, %zmm24, %zmm12
-	LONG $0x487c2162; WORD $0x1c28; BYTE $0x07 // vmovaps (%rdi,%r8), %zmm27
+	LONG $0x487c2162; WORD $0x1c28; BYTE $0x18 // vmovaps (%rax,%r11), %zmm27
 	LONG $0x403d1262; WORD $0xd3b8 // vfmadd231ps %zmm27, %zmm24, %zmm10
-	LONG $0x487c2162; WORD $0x2428; BYTE $0x1f // vmovaps (%rdi,%r11), %zmm28
-	LONG $0x487d0262; WORD $0x2c18; BYTE $0x39 // vbroadcastss (%r9,%r15), %zmm29
+	LONG $0x487c6162; WORD $0x2428; BYTE $0x18 // vmovaps (%rax,%rbx), %zmm28
+	LONG $0x487d2262; WORD $0x2c18; BYTE $0x02 // vbroadcastss (%rdx,%r8), %zmm29
 	LONG $0x401d1262; WORD $0xe8b8 // vfmadd231ps %zmm24, %zmm28, %zmm13
-	WORD $0x014d; BYTE $0xcf // addq %r9, %r15
+	WORD $0x0149; BYTE $0xd0 // addq %rdx, %r8
 	LONG $0x40151262; WORD $0xc9b8 // vfmadd231ps %zmm25, %zmm29, %zmm9
 	LONG $0x40151262; WORD $0xf2b8 // vfmadd231ps %zmm26, %zmm29, %zmm14
 	LONG $0x40151262; WORD $0xc3b8 // vfmadd231ps %zmm27, %zmm29, %zmm8
 	LONG $0x401d1262; WORD $0xfdb8 // vfmadd231ps %zmm29, %zmm28, %zmm15
-	LONG $0x487d0262; WORD $0x0418; BYTE $0x39 // vbroadcastss (%r9,%r15), %zmm24
-	WORD $0x014d; BYTE $0xcf // addq %r9, %r15
+	LONG $0x487d2262; WORD $0x0418; BYTE $0x02 // vbroadcastss (%rdx,%r8), %zmm24
+	WORD $0x0149; BYTE $0xd0 // addq %rdx, %r8
 	LONG $0x403d9262; WORD $0xf9b8 // vfmadd231ps %zmm25, %zmm24, %zmm7
 	LONG $0x403d8262; WORD $0xc2b8 // vfmadd231ps %zmm26, %zmm24, %zmm16
 	LONG $0x403d9262; WORD $0xf3b8 // vfmadd231ps %zmm27, %zmm24, %zmm6
 	LONG $0x401d8262; WORD $0xc8b8 // vfmadd231ps %zmm24, %zmm28, %zmm17
-	LONG $0x487d0262; WORD $0x0418; BYTE $0x39 // vbroadcastss (%r9,%r15), %zmm24
-	WORD $0x014d; BYTE $0xcf // addq %r9, %r15
+	LONG $0x487d2262; WORD $0x0418; BYTE $0x02 // vbroadcastss (%rdx,%r8), %zmm24
+	WORD $0x0149; BYTE $0xd0 // addq %rdx, %r8
 	LONG $0x403d9262; WORD $0xe9b8 // vfmadd231ps %zmm25, %zmm24, %zmm5
 	LONG $0x403d8262; WORD $0xd2b8 // vfmadd231ps %zmm26, %zmm24, %zmm18
 	LONG $0x403d9262; WORD $0xe3b8 // vfmadd231ps %zmm27, %zmm24, %zmm4
 	LONG $0x401d8262; WORD $0xd8b8 // vfmadd231ps %zmm24, %zmm28, %zmm19
-	LONG $0x487d0262; WORD $0x0418; BYTE $0x39 // vbroadcastss (%r9,%r15), %zmm24
-	WORD $0x014d; BYTE $0xcf // addq %r9, %r15
+	LONG $0x487d2262; WORD $0x0418; BYTE $0x02 // vbroadcastss (%rdx,%r8), %zmm24
+	WORD $0x0149; BYTE $0xd0 // addq %rdx, %r8
 	LONG $0x403d9262; WORD $0xd9b8 // vfmadd231ps %zmm25, %zmm24, %zmm3
 	LONG $0x403d8262; WORD $0xe2b8 // vfmadd231ps %zmm26, %zmm24, %zmm20
 	LONG $0x403d9262; WORD $0xd3b8 // vfmadd231ps %zmm27, %zmm24, %zmm2
-	LONG $0x487d0262; WORD $0x2c18; BYTE $0x39 // vbroadcastss (%r9,%r15), %zmm29
+	LONG $0x487d2262; WORD $0x2c18; BYTE $0x02 // vbroadcastss (%rdx,%r8), %zmm29
 	LONG $0x401d8262; WORD $0xe8b8 // vfmadd231ps %zmm24, %zmm28, %zmm21
 	LONG $0x40159262; WORD $0xc9b8 // vfmadd231ps %zmm25, %zmm29, %zmm1
 	LONG $0x40158262; WORD $0xf2b8 // vfmadd231ps %zmm26, %zmm29, %zmm22
 	LONG $0x40159262; WORD $0xc3b8 // vfmadd231ps %zmm27, %zmm29, %zmm0
 	LONG $0x40158262; WORD $0xfcb8 // vfmadd231ps %zmm28, %zmm29, %zmm23
-	WORD $0xff49; BYTE $0xc6 // incq %r14
-	LONG $0x40c78348 // addq $64, %rdi
-	WORD $0x394c; BYTE $0xf1 // cmpq %r14, %rcx
-	LONG $0xff0a850f; WORD $0xffff // jne .LBB58_11
-	LONG $0xfffbf5e9; BYTE $0xff // jmp .LBB58_12
-	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB58_14:
-	LONG $0xb07d8b48 // movq -80(%rbp), %rdi
-	LONG $0x7daf0f48; BYTE $0x88 // imulq -120(%rbp), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x905d8b48 // movq -112(%rbp), %rbx
-	LONG $0x087b0348 // addq 8(%rbx), %rdi
-	LONG $0xa07d8948 // movq %rdi, -96(%rbp)
-	LONG $0x187b8b48 // movq 24(%rbx), %rdi
-	LONG $0x60738b4c // movq 96(%rbx), %r14
-	LONG $0x78b5894c; WORD $0xffff; BYTE $0xff // movq %r14, -136(%rbp)
-	LONG $0x106b8b4c // movq 16(%rbx), %r13
-	LONG $0xa86d034c // addq -88(%rbp), %r13
-	LONG $0x009d8b48; WORD $0xffff; BYTE $0xff // movq -256(%rbp), %rbx
-	LONG $0xdaaf0f49 // imulq %r10, %rbx
-	WORD $0x0148; BYTE $0xfb // addq %rdi, %rbx
-	WORD $0x894d; BYTE $0xd6 // movq %r10, %r14
-	LONG $0x0ae6c149 // shlq $10, %r14
-	LONG $0x00c68149; WORD $0x0004; BYTE $0x00 // addq $1024, %r14
-	QUAD $0xffffff38b5af0f4c // imulq -200(%rbp), %r14
-	WORD $0x0149; BYTE $0xfe // addq %rdi, %r14
-	LONG $0x00008ee9; BYTE $0x00 // jmp .LBB58_15
+	WORD $0xff49; BYTE $0xc5 // incq %r13
+	LONG $0x40c08348 // addq $64, %rax
+	WORD $0x394c; BYTE $0xe9 // cmpq %r13, %rcx
+	LONG $0xff0a850f; WORD $0xffff // jne .LBB57_16
+	// .LBB57_17:
+	LONG $0x00d47d80 // cmpb $0, -44(%rbp)
+	LONG $0xfa30850f; WORD $0xffff // jne .LBB57_30
+	LONG $0xc86d8b4c // movq -56(%rbp), %r13
+	LONG $0xa8458b48 // movq -88(%rbp), %rax
+	LONG $0xb0458b4c // movq -80(%rbp), %r8
+	LONG $0x90758b48 // movq -112(%rbp), %rsi
+	LONG $0xfffae1e9; BYTE $0xff // jmp .LBB57_31
+	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB57_20:
+	LONG $0x884d8b4c // movq -120(%rbp), %r9
+	QUAD $0xffffff508daf0f4c // imulq -176(%rbp), %r9
+	LONG $0x06e1c149 // shlq $6, %r9
+	LONG $0x40858b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rax
+	WORD $0x014c; BYTE $0xc8 // addq %r9, %rax
+	LONG $0x78858948; WORD $0xffff; BYTE $0xff // movq %rax, -136(%rbp)
+	WORD $0x894c; BYTE $0xc6 // movq %r8, %rsi
+	LONG $0x58858b4c; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %r8
+	LONG $0x0848034d // addq 8(%r8), %r9
+	LONG $0x708d894c; WORD $0xffff; BYTE $0xff // movq %r9, -144(%rbp)
+	LONG $0x18408b49 // movq 24(%r8), %rax
+	LONG $0x60488b4d // movq 96(%r8), %r9
+	LONG $0x308d894c; WORD $0xffff; BYTE $0xff // movq %r9, -208(%rbp)
+	LONG $0xa8a58b4c; WORD $0xfffe; BYTE $0xff // movq -344(%rbp), %r12
+	LONG $0xe6af0f4c // imulq %rsi, %r12
+	WORD $0x0149; BYTE $0xc4 // addq %rax, %r12
+	WORD $0x8949; BYTE $0xf5 // movq %rsi, %r13
+	LONG $0x0ae5c149 // shlq $10, %r13
+	LONG $0x00c58149; WORD $0x0004; BYTE $0x00 // addq $1024, %r13
+	QUAD $0xfffffef0adaf0f4c // imulq -272(%rbp), %r13
+	WORD $0x0149; BYTE $0xc5 // addq %rax, %r13
+	LONG $0x10488b4d // movq 16(%r8), %r9
+	WORD $0x8949; BYTE $0xf0 // movq %rsi, %r8
+	LONG $0x804d034c // addq -128(%rbp), %r9
+	LONG $0x0000f7e9; BYTE $0x00 // jmp .LBB57_21
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB58_20:
-	LONG $0x487cf162; WORD $0x2f29 // vmovaps %zmm5, (%rdi)
-	LONG $0x487cf162; WORD $0x7729; BYTE $0x01 // vmovaps %zmm6, 64(%rdi)
-	LONG $0xb8458b48 // movq -72(%rbp), %rax
-	LONG $0x487cf162; WORD $0x2429; BYTE $0x07 // vmovaps %zmm4, (%rdi,%rax)
-	QUAD $0x01077c29487cf162 // vmovaps %zmm7, 64(%rdi,%rax)
-	LONG $0x20a58b4c; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %r12
-	LONG $0x487cb162; WORD $0x1c29; BYTE $0x27 // vmovaps %zmm3, (%rdi,%r12)
-	QUAD $0x01274429487c3162 // vmovaps %zmm8, 64(%rdi,%r12)
-	LONG $0xc8458b48 // movq -56(%rbp), %rax
-	LONG $0x487cf162; WORD $0x1429; BYTE $0x07 // vmovaps %zmm2, (%rdi,%rax)
-	QUAD $0x01074c29487c7162 // vmovaps %zmm9, 64(%rdi,%rax)
-	LONG $0xc0458b48 // movq -64(%rbp), %rax
-	LONG $0x487cf162; WORD $0x0c29; BYTE $0x07 // vmovaps %zmm1, (%rdi,%rax)
-	QUAD $0x01075429487c7162 // vmovaps %zmm10, 64(%rdi,%rax)
-	LONG $0xd0458b48 // movq -48(%rbp), %rax
-	LONG $0x487cf162; WORD $0x0429; BYTE $0x07 // vmovaps %zmm0, (%rdi,%rax)
-	QUAD $0x01075c29487c7162 // vmovaps %zmm11, 64(%rdi,%rax)
-	LONG $0x02428d49 // leaq 2(%r10), %rax
-	LONG $0xe8bd8b48; WORD $0xfffe; BYTE $0xff // movq -280(%rbp), %rdi
-	WORD $0x0148; BYTE $0xfb // addq %rdi, %rbx
-	WORD $0x0149; BYTE $0xfe // addq %rdi, %r14
-	LONG $0x98453b48 // cmpq -104(%rbp), %rax
-	LONG $0xf9018f0f; WORD $0xffff // jg .LBB58_21
-	// .LBB58_15:
-	WORD $0x894c; BYTE $0xd7 // movq %r10, %rdi
-	WORD $0x8949; BYTE $0xc2 // movq %rax, %r10
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0xa07d0348 // addq -96(%rbp), %rdi
-	LONG $0x48858b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rax
-	LONG $0x380c0d0f // prefetchw (%rax,%rdi)
-	LONG $0x384c0d0f; BYTE $0x40 // prefetchw 64(%rax,%rdi)
-	LONG $0x50858b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rax
-	LONG $0x380c0d0f // prefetchw (%rax,%rdi)
-	LONG $0x384c0d0f; BYTE $0x40 // prefetchw 64(%rax,%rdi)
-	LONG $0x58858b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rax
-	LONG $0x380c0d0f // prefetchw (%rax,%rdi)
-	LONG $0x384c0d0f; BYTE $0x40 // prefetchw 64(%rax,%rdi)
-	LONG $0x60858b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rax
-	LONG $0x380c0d0f // prefetchw (%rax,%rdi)
-	LONG $0x384c0d0f; BYTE $0x40 // prefetchw 64(%rax,%rdi)
-	LONG $0x68858b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rax
-	LONG $0x380c0d0f // prefetchw (%rax,%rdi)
-	LONG $0x384c0d0f; BYTE $0x40 // prefetchw 64(%rax,%rdi)
-	LONG $0x70858b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rax
-	LONG $0x380c0d0f // prefetchw (%rax,%rdi)
-	LONG $0x384c0d0f; BYTE $0x40 // prefetchw 64(%rax,%rdi)
+	// .LBB57_43:
+	LONG $0x4854f162; WORD $0x2858 // vaddps (%rax), %zmm5, %zmm5
+	LONG $0x484cf162; WORD $0x7058; BYTE $0x01 // vaddps 64(%rax), %zmm6, %zmm6
+	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
+	LONG $0x485cf162; WORD $0x2458; BYTE $0x38 // vaddps (%rax,%rdi), %zmm4, %zmm4
+	QUAD $0x01387c584844f162 // vaddps 64(%rax,%rdi), %zmm7, %zmm7
+	LONG $0xa8458b4c // movq -88(%rbp), %r8
+	LONG $0x4864b162; WORD $0x1c58; BYTE $0x00 // vaddps (%rax,%r8), %zmm3, %zmm3
+	QUAD $0x01004458483c3162 // vaddps 64(%rax,%r8), %zmm8, %zmm8
+	LONG $0xb0758b48 // movq -80(%rbp), %rsi
+	LONG $0x486cf162; WORD $0x1458; BYTE $0x30 // vaddps (%rax,%rsi), %zmm2, %zmm2
+	QUAD $0x01304c5848347162 // vaddps 64(%rax,%rsi), %zmm9, %zmm9
+	LONG $0x905d8b48 // movq -112(%rbp), %rbx
+	LONG $0x4874f162; WORD $0x0c58; BYTE $0x18 // vaddps (%rax,%rbx), %zmm1, %zmm1
+	QUAD $0x01185458482c7162 // vaddps 64(%rax,%rbx), %zmm10, %zmm10
+	LONG $0x48b58b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r14
+	LONG $0x487cb162; WORD $0x0458; BYTE $0x30 // vaddps (%rax,%r14), %zmm0, %zmm0
+	QUAD $0x01305c5848243162 // vaddps 64(%rax,%r14), %zmm11, %zmm11
+	// .LBB57_44:
+	LONG $0x487cd162; WORD $0x2f29 // vmovaps %zmm5, (%r15)
+	LONG $0x487cd162; WORD $0x7729; BYTE $0x01 // vmovaps %zmm6, 64(%r15)
+	LONG $0x487cd162; WORD $0x2429; BYTE $0x3f // vmovaps %zmm4, (%r15,%rdi)
+	QUAD $0x013f7c29487cd162 // vmovaps %zmm7, 64(%r15,%rdi)
+	LONG $0x487c9162; WORD $0x1c29; BYTE $0x07 // vmovaps %zmm3, (%r15,%r8)
+	QUAD $0x01074429487c1162 // vmovaps %zmm8, 64(%r15,%r8)
+	LONG $0x487cd162; WORD $0x1429; BYTE $0x37 // vmovaps %zmm2, (%r15,%rsi)
+	QUAD $0x01374c29487c5162 // vmovaps %zmm9, 64(%r15,%rsi)
+	LONG $0x487cd162; WORD $0x0c29; BYTE $0x1f // vmovaps %zmm1, (%r15,%rbx)
+	QUAD $0x011f5429487c5162 // vmovaps %zmm10, 64(%r15,%rbx)
+	LONG $0x487c9162; WORD $0x0429; BYTE $0x37 // vmovaps %zmm0, (%r15,%r14)
+	QUAD $0x01375c29487c1162 // vmovaps %zmm11, 64(%r15,%r14)
+	LONG $0x60858b4c; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %r8
+	LONG $0x02788d49 // leaq 2(%r8), %rdi
+	LONG $0x98858b48; WORD $0xfffe; BYTE $0xff // movq -360(%rbp), %rax
+	WORD $0x0149; BYTE $0xc4 // addq %rax, %r12
+	WORD $0x0149; BYTE $0xc5 // addq %rax, %r13
+	LONG $0x68bd3b48; WORD $0xffff; BYTE $0xff // cmpq -152(%rbp), %rdi
+	LONG $0xc89d8b48; WORD $0xfffe; BYTE $0xff // movq -312(%rbp), %rbx
+	LONG $0xf5a98f0f; WORD $0xffff // jg .LBB57_32
+	// .LBB57_21:
+	WORD $0x894c; BYTE $0xc0 // movq %r8, %rax
+	LONG $0x60bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -160(%rbp)
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x70b58b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rsi
+	LONG $0x063c8d48 // leaq (%rsi,%rax), %rdi
+	LONG $0x08b58b48; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %rsi
+	LONG $0x3e0c0d0f // prefetchw (%rsi,%rdi)
+	LONG $0x3e4c0d0f; BYTE $0x40 // prefetchw 64(%rsi,%rdi)
+	LONG $0x10b58b48; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %rsi
+	LONG $0x3e0c0d0f // prefetchw (%rsi,%rdi)
+	LONG $0x3e4c0d0f; BYTE $0x40 // prefetchw 64(%rsi,%rdi)
+	LONG $0x00858b4c; WORD $0xffff; BYTE $0xff // movq -256(%rbp), %r8
+	LONG $0x0c0d0f41; BYTE $0x38 // prefetchw (%r8,%rdi)
+	LONG $0x4c0d0f41; WORD $0x4038 // prefetchw 64(%r8,%rdi)
+	LONG $0x18b58b48; WORD $0xffff; BYTE $0xff // movq -232(%rbp), %rsi
+	LONG $0x3e0c0d0f // prefetchw (%rsi,%rdi)
+	LONG $0x3e4c0d0f; BYTE $0x40 // prefetchw 64(%rsi,%rdi)
+	LONG $0x20b58b48; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %rsi
+	LONG $0x3e0c0d0f // prefetchw (%rsi,%rdi)
+	LONG $0x3e4c0d0f; BYTE $0x40 // prefetchw 64(%rsi,%rdi)
+	LONG $0x28b58b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rsi
+	LONG $0x3e0c0d0f // prefetchw (%rsi,%rdi)
+	LONG $0x3e4c0d0f; BYTE $0x40 // prefetchw 64(%rsi,%rdi)
+	LONG $0x78850348; WORD $0xffff; BYTE $0xff // addq -136(%rbp), %rax
+	LONG $0x00d47d80 // cmpb $0, -44(%rbp)
+	WORD $0x8949; BYTE $0xff // movq %rdi, %r15
+	LONG $0xf8450f4c // cmovneq %rax, %r15
+	WORD $0x4e74 // je .LBB57_23
+	WORD $0x0d0f; BYTE $0x08 // prefetchw (%rax)
+	LONG $0x40480d0f // prefetchw 64(%rax)
+	LONG $0xc8458b4c // movq -56(%rbp), %r8
+	LONG $0x0c0d0f42; BYTE $0x00 // prefetchw (%rax,%r8)
+	LONG $0x4c0d0f42; WORD $0x4000 // prefetchw 64(%rax,%r8)
+	LONG $0x98458b4c // movq -104(%rbp), %r8
+	LONG $0x0c0d0f42; BYTE $0x00 // prefetchw (%rax,%r8)
+	LONG $0x4c0d0f42; WORD $0x4000 // prefetchw 64(%rax,%r8)
+	LONG $0xb8758b48 // movq -72(%rbp), %rsi
+	LONG $0x300c0d0f // prefetchw (%rax,%rsi)
+	LONG $0x304c0d0f; BYTE $0x40 // prefetchw 64(%rax,%rsi)
+	LONG $0xa0458b4c // movq -96(%rbp), %r8
+	LONG $0x0c0d0f42; BYTE $0x00 // prefetchw (%rax,%r8)
+	LONG $0x4c0d0f42; WORD $0x4000 // prefetchw 64(%rax,%r8)
+	LONG $0xc0758b48 // movq -64(%rbp), %rsi
+	LONG $0x300c0d0f // prefetchw (%rax,%rsi)
+	LONG $0x304c0d0f; BYTE $0x40 // prefetchw 64(%rax,%rsi)
+	// .LBB57_23:
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
@@ -11219,65 +9736,73 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
 	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
 	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
-	LONG $0x78858b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rax
-	LONG $0x40853948; WORD $0xffff; BYTE $0xff // cmpq %rax, -192(%rbp)
-	WORD $0x6874 // je .LBB58_17
+	LONG $0x30b58b48; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %rsi
+	LONG $0xf8b53948; WORD $0xfffe; BYTE $0xff // cmpq %rsi, -264(%rbp)
+	WORD $0x6c74 // je .LBB57_25
 	LONG $0x487cf162; WORD $0x2f28 // vmovaps (%rdi), %zmm5
 	LONG $0x487cf162; WORD $0x7728; BYTE $0x01 // vmovaps 64(%rdi), %zmm6
-	LONG $0xb8458b48 // movq -72(%rbp), %rax
-	LONG $0x487cf162; WORD $0x2428; BYTE $0x07 // vmovaps (%rdi,%rax), %zmm4
-	QUAD $0x01077c28487cf162 // vmovaps 64(%rdi,%rax), %zmm7
-	LONG $0x487cb162; WORD $0x1c28; BYTE $0x27 // vmovaps (%rdi,%r12), %zmm3
-	QUAD $0x01274428487c3162 // vmovaps 64(%rdi,%r12), %zmm8
-	LONG $0xc8458b48 // movq -56(%rbp), %rax
-	LONG $0x487cf162; WORD $0x1428; BYTE $0x07 // vmovaps (%rdi,%rax), %zmm2
-	QUAD $0x01074c28487c7162 // vmovaps 64(%rdi,%rax), %zmm9
-	LONG $0xc0458b48 // movq -64(%rbp), %rax
-	LONG $0x487cf162; WORD $0x0c28; BYTE $0x07 // vmovaps (%rdi,%rax), %zmm1
-	QUAD $0x01075428487c7162 // vmovaps 64(%rdi,%rax), %zmm10
-	LONG $0xd0458b48 // movq -48(%rbp), %rax
-	LONG $0x487cf162; WORD $0x0428; BYTE $0x07 // vmovaps (%rdi,%rax), %zmm0
-	QUAD $0x01075c28487c7162 // vmovaps 64(%rdi,%rax), %zmm11
-	// .LBB58_17:
+	LONG $0xc8758b48 // movq -56(%rbp), %rsi
+	LONG $0x487cf162; WORD $0x2428; BYTE $0x37 // vmovaps (%rdi,%rsi), %zmm4
+	QUAD $0x01377c28487cf162 // vmovaps 64(%rdi,%rsi), %zmm7
+	LONG $0x98758b48 // movq -104(%rbp), %rsi
+	LONG $0x487cf162; WORD $0x1c28; BYTE $0x37 // vmovaps (%rdi,%rsi), %zmm3
+	QUAD $0x01374428487c7162 // vmovaps 64(%rdi,%rsi), %zmm8
+	LONG $0xb8758b48 // movq -72(%rbp), %rsi
+	LONG $0x487cf162; WORD $0x1428; BYTE $0x37 // vmovaps (%rdi,%rsi), %zmm2
+	QUAD $0x01374c28487c7162 // vmovaps 64(%rdi,%rsi), %zmm9
+	LONG $0xa0758b48 // movq -96(%rbp), %rsi
+	LONG $0x487cf162; WORD $0x0c28; BYTE $0x37 // vmovaps (%rdi,%rsi), %zmm1
+	QUAD $0x01375428487c7162 // vmovaps 64(%rdi,%rsi), %zmm10
+	LONG $0xc0758b48 // movq -64(%rbp), %rsi
+	LONG $0x487cf162; WORD $0x0428; BYTE $0x37 // vmovaps (%rdi,%rsi), %zmm0
+	QUAD $0x01375c28487c7162 // vmovaps 64(%rdi,%rsi), %zmm11
+	// .LBB57_25:
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	LONG $0xfe538e0f; WORD $0xffff // jle .LBB58_20
-	WORD $0xc031 // xorl %eax, %eax
-	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
-	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB58_19:
-	QUAD $0x00bd6418487d1262 // vbroadcastss (%r13,%r15,4), %zmm12
-	QUAD $0x00000000bd248d4e // leaq (,%r15,4), %r12
-	WORD $0x014d; BYTE $0xec // addq %r13, %r12
-	LONG $0x487c7162; WORD $0x2c28; BYTE $0x03 // vmovaps (%rbx,%rax), %zmm13
+	LONG $0x00a88e0f; WORD $0x0000 // jle .LBB57_28
+	WORD $0xff31 // xorl %edi, %edi
+	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
+	WORD $0x9066 // nothing, up to a multiple of 16
+	// .LBB57_27:
+	LONG $0x487d1262; WORD $0x2418; BYTE $0x81 // vbroadcastss (%r9,%r8,4), %zmm12
+	LONG $0x81348d4f // leaq (%r9,%r8,4), %r14
+	LONG $0x487c5162; WORD $0x2c28; BYTE $0x3c // vmovaps (%r12,%rdi), %zmm13
 	LONG $0x481dd262; WORD $0xedb8 // vfmadd231ps %zmm13, %zmm12, %zmm5
-	LONG $0x487c5162; WORD $0x3428; BYTE $0x06 // vmovaps (%r14,%rax), %zmm14
+	QUAD $0x003d7428487c5162 // vmovaps (%r13,%rdi), %zmm14
 	LONG $0x480dd262; WORD $0xf4b8 // vfmadd231ps %zmm12, %zmm14, %zmm6
-	LONG $0x487d1262; WORD $0x2418; BYTE $0x21 // vbroadcastss (%r9,%r12), %zmm12
-	WORD $0x014d; BYTE $0xcc // addq %r9, %r12
+	LONG $0x487d3262; WORD $0x2418; BYTE $0x32 // vbroadcastss (%rdx,%r14), %zmm12
+	WORD $0x0149; BYTE $0xd6 // addq %rdx, %r14
 	LONG $0x481dd262; WORD $0xe5b8 // vfmadd231ps %zmm13, %zmm12, %zmm4
 	LONG $0x480dd262; WORD $0xfcb8 // vfmadd231ps %zmm12, %zmm14, %zmm7
-	LONG $0x487d1262; WORD $0x2418; BYTE $0x21 // vbroadcastss (%r9,%r12), %zmm12
-	WORD $0x014d; BYTE $0xcc // addq %r9, %r12
+	LONG $0x487d3262; WORD $0x2418; BYTE $0x32 // vbroadcastss (%rdx,%r14), %zmm12
+	WORD $0x0149; BYTE $0xd6 // addq %rdx, %r14
 	LONG $0x481dd262; WORD $0xddb8 // vfmadd231ps %zmm13, %zmm12, %zmm3
-	LONG $0x487d1262; WORD $0x3c18; BYTE $0x21 // vbroadcastss (%r9,%r12), %zmm15
+	LONG $0x487d3262; WORD $0x3c18; BYTE $0x32 // vbroadcastss (%rdx,%r14), %zmm15
 	LONG $0x480d5262; WORD $0xc4b8 // vfmadd231ps %zmm12, %zmm14, %zmm8
-	WORD $0x014d; BYTE $0xcc // addq %r9, %r12
+	WORD $0x0149; BYTE $0xd6 // addq %rdx, %r14
 	LONG $0x4805d262; WORD $0xd5b8 // vfmadd231ps %zmm13, %zmm15, %zmm2
 	LONG $0x480d5262; WORD $0xcfb8 // vfmadd231ps %zmm15, %zmm14, %zmm9
-	LONG $0x487d1262; WORD $0x2418; BYTE $0x21 // vbroadcastss (%r9,%r12), %zmm12
-	WORD $0x014d; BYTE $0xcc // addq %r9, %r12
+	LONG $0x487d3262; WORD $0x2418; BYTE $0x32 // vbroadcastss (%rdx,%r14), %zmm12
+	WORD $0x0149; BYTE $0xd6 // addq %rdx, %r14
 	LONG $0x481dd262; WORD $0xcdb8 // vfmadd231ps %zmm13, %zmm12, %zmm1
 	LONG $0x480d5262; WORD $0xd4b8 // vfmadd231ps %zmm12, %zmm14, %zmm10
-	LONG $0x487d1262; WORD $0x2418; BYTE $0x21 // vbroadcastss (%r9,%r12), %zmm12
+	LONG $0x487d3262; WORD $0x2418; BYTE $0x32 // vbroadcastss (%rdx,%r14), %zmm12
 	LONG $0x481dd262; WORD $0xc5b8 // vfmadd231ps %zmm13, %zmm12, %zmm0
 	LONG $0x481d5262; WORD $0xdeb8 // vfmadd231ps %zmm14, %zmm12, %zmm11
-	WORD $0xff49; BYTE $0xc7 // incq %r15
-	LONG $0x40c08348 // addq $64, %rax
-	WORD $0x394c; BYTE $0xf9 // cmpq %r15, %rcx
-	LONG $0xff58850f; WORD $0xffff // jne .LBB58_19
-	LONG $0xfffd93e9; BYTE $0xff // jmp .LBB58_20
-	// .LBB58_30:
-	LONG $0x00c48148; WORD $0x0001; BYTE $0x00 // addq $256, %rsp
+	WORD $0xff49; BYTE $0xc0 // incq %r8
+	LONG $0x40c78348 // addq $64, %rdi
+	WORD $0x394c; BYTE $0xc1 // cmpq %r8, %rcx
+	LONG $0xff5f850f; WORD $0xffff // jne .LBB57_27
+	// .LBB57_28:
+	LONG $0x00d47d80 // cmpb $0, -44(%rbp)
+	LONG $0xfcc5850f; WORD $0xffff // jne .LBB57_43
+	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
+	LONG $0xa8458b4c // movq -88(%rbp), %r8
+	LONG $0xb0758b48 // movq -80(%rbp), %rsi
+	LONG $0x48b58b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r14
+	LONG $0x905d8b48 // movq -112(%rbp), %rbx
+	LONG $0xfffd18e9; BYTE $0xff // jmp .LBB57_44
+	// .LBB57_48:
+	LONG $0x50c48148; WORD $0x0001; BYTE $0x00 // addq $336, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
 	WORD $0x5d41 // popq %r13
@@ -11286,7 +9811,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	BYTE $0x5d // popq %rbp
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
-	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
+	LONG $0x00401f0f // nothing, up to a multiple of 16
 
 	// pairs:
 	BYTE $0x55 // pushq %rbp
@@ -11300,32 +9825,32 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x28478b48 // movq 40(%rdi), %rax
 	LONG $0xc8458948 // movq %rax, -56(%rbp)
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x00d88e0f; WORD $0x0000 // jle .LBB59_11
+	LONG $0x00d88e0f; WORD $0x0000 // jle .LBB58_11
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x60578b48 // movq 96(%rdi), %rdx
 	QUAD $0x00000000d045c748 // movq $0, -48(%rbp)
-	WORD $0x21eb // jmp .LBB59_2
+	WORD $0x21eb // jmp .LBB58_2
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB59_10:
+	// .LBB58_10:
 	LONG $0xd0758b48 // movq -48(%rbp), %rsi
 	WORD $0xff48; BYTE $0xc6 // incq %rsi
 	LONG $0xd0758948 // movq %rsi, -48(%rbp)
 	LONG $0xc8753b48 // cmpq -56(%rbp), %rsi
-	LONG $0x00a5840f; WORD $0x0000 // je .LBB59_11
-	// .LBB59_2:
+	LONG $0x00a5840f; WORD $0x0000 // je .LBB58_11
+	// .LBB58_2:
 	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
-	WORD $0xe67e // jle .LBB59_10
+	WORD $0xe67e // jle .LBB58_10
 	LONG $0x30478b4c // movq 48(%rdi), %r8
 	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
-	WORD $0x15eb // jmp .LBB59_4
+	WORD $0x15eb // jmp .LBB58_4
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB59_9:
+	// .LBB58_9:
 	WORD $0xff49; BYTE $0xc1 // incq %r9
 	WORD $0x3949; BYTE $0xd1 // cmpq %rdx, %r9
-	WORD $0xc874 // je .LBB59_10
-	// .LBB59_4:
+	WORD $0xc874 // je .LBB58_10
+	// .LBB58_4:
 	WORD $0x854d; BYTE $0xc0 // testq %r8, %r8
-	WORD $0xf37e // jle .LBB59_9
+	WORD $0xf37e // jle .LBB58_9
 	LONG $0x3857634c // movslq 56(%rdi), %r10
 	LONG $0x55af0f4c; BYTE $0xd0 // imulq -48(%rbp), %r10
 	LONG $0x1057034c // addq 16(%rdi), %r10
@@ -11334,19 +9859,19 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x185f034c // addq 24(%rdi), %r11
 	LONG $0x50778b48 // movq 80(%rdi), %rsi
 	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
-	WORD $0x17eb // jmp .LBB59_6
+	WORD $0x17eb // jmp .LBB58_6
 	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB59_7:
+	// .LBB58_7:
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	// .LBB59_8:
+	// .LBB58_8:
 	LONG $0x487cf162; WORD $0x0129 // vmovaps %zmm0, (%rcx)
 	LONG $0x40c18348 // addq $64, %rcx
 	WORD $0xff49; BYTE $0xc6 // incq %r14
 	WORD $0x394d; BYTE $0xc6 // cmpq %r8, %r14
-	WORD $0xba74 // je .LBB59_9
-	// .LBB59_6:
+	WORD $0xba74 // je .LBB58_9
+	// .LBB58_6:
 	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
-	WORD $0xe57e // jle .LBB59_7
+	WORD $0xe57e // jle .LBB58_7
 	WORD $0x894d; BYTE $0xf7 // movq %r14, %r15
 	LONG $0x06e7c149 // shlq $6, %r15
 	LONG $0x3b248d4f // leaq (%r11,%r15), %r12
@@ -11356,15 +9881,15 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	WORD $0x8948; BYTE $0xf3 // movq %rsi, %rbx
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB59_13:
+	// .LBB58_13:
 	LONG $0x487cd162; WORD $0x0f28 // vmovaps (%r15), %zmm1
 	LONG $0x4875d262; WORD $0x04b8; BYTE $0x24 // vfmadd231ps (%r12), %zmm1, %zmm0
 	WORD $0x014d; BYTE $0xef // addq %r13, %r15
 	WORD $0x0149; BYTE $0xc4 // addq %rax, %r12
 	WORD $0xff48; BYTE $0xcb // decq %rbx
-	WORD $0xe875 // jne .LBB59_13
-	WORD $0xaaeb // jmp .LBB59_8
-	// .LBB59_11:
+	WORD $0xe875 // jne .LBB58_13
+	WORD $0xaaeb // jmp .LBB58_8
+	// .LBB58_11:
 	LONG $0x10c48348 // addq $16, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
@@ -11388,7 +9913,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x44476348 // movslq 68(%rdi), %rax
 	LONG $0xa8858948; WORD $0xfffe; BYTE $0xff // movq %rax, -344(%rbp)
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x13a78e0f; WORD $0x0000 // jle .LBB60_7
+	LONG $0x13a78e0f; WORD $0x0000 // jle .LBB59_7
 	LONG $0x28478b48 // movq 40(%rdi), %rax
 	LONG $0xf8858948; WORD $0xfffe; BYTE $0xff // movq %rax, -264(%rbp)
 	LONG $0x304f8b4c // movq 48(%rdi), %r9
@@ -11513,15 +10038,15 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xff408d49 // leaq -1(%r8), %rax
 	LONG $0xa0858948; WORD $0xfffe; BYTE $0xff // movq %rax, -352(%rbp)
 	LONG $0x488d894c; WORD $0xfffe; BYTE $0xff // movq %r9, -440(%rbp)
-	WORD $0x17eb // jmp .LBB60_2
-	// .LBB60_6:
+	WORD $0x17eb // jmp .LBB59_2
+	// .LBB59_6:
 	WORD $0xff49; BYTE $0xc0 // incq %r8
 	LONG $0xa085ff48; WORD $0xfffe; BYTE $0xff // incq -352(%rbp)
 	LONG $0xa8853b4c; WORD $0xfffe; BYTE $0xff // cmpq -344(%rbp), %r8
-	LONG $0x11088d0f; WORD $0x0000 // jge .LBB60_7
-	// .LBB60_2:
+	LONG $0x11088d0f; WORD $0x0000 // jge .LBB59_7
+	// .LBB59_2:
 	WORD $0xf685 // testl %esi, %esi
-	WORD $0xe57e // jle .LBB60_6
+	WORD $0xe57e // jle .LBB59_6
 	LONG $0x08478b48 // movq 8(%rdi), %rax
 	LONG $0x60858948; WORD $0xfffe; BYTE $0xff // movq %rax, -416(%rbp)
 	WORD $0x894c; BYTE $0xc0 // movq %r8, %rax
@@ -11538,14 +10063,14 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff48; BYTE $0xc8 // decq %rax
 	LONG $0x78858948; WORD $0xfffe; BYTE $0xff // movq %rax, -392(%rbp)
 	WORD $0xc031 // xorl %eax, %eax
-	WORD $0x22eb // jmp .LBB60_4
+	WORD $0x22eb // jmp .LBB59_4
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB60_5:
+	// .LBB59_5:
 	LONG $0x48b58b48; WORD $0xfffe; BYTE $0xff // movq -440(%rbp), %rsi
 	LONG $0x40858b48; WORD $0xfffe; BYTE $0xff // movq -448(%rbp), %rax
 	WORD $0x3948; BYTE $0xf0 // cmpq %rsi, %rax
-	LONG $0xff798d0f; WORD $0xffff // jge .LBB60_6
-	// .LBB60_4:
+	LONG $0xff798d0f; WORD $0xffff // jge .LBB59_6
+	// .LBB59_4:
 	WORD $0x8949; BYTE $0xc2 // movq %rax, %r10
 	LONG $0x01488d4c // leaq 1(%rax), %r9
 	LONG $0x04c08348 // addq $4, %rax
@@ -11563,7 +10088,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x985d8b48 // movq -104(%rbp), %rbx
 	QUAD $0xfffffe589d440f48 // cmoveq -424(%rbp), %rbx
 	QUAD $0x00fffffef8bd8348 // cmpq $0, -264(%rbp)
-	WORD $0x937e // jle .LBB60_5
+	WORD $0x937e // jle .LBB59_5
 	WORD $0x894c; BYTE $0xd6 // movq %r10, %rsi
 	LONG $0x68858b48; WORD $0xfffe; BYTE $0xff // movq -408(%rbp), %rax
 	WORD $0x0148; BYTE $0xf0 // addq %rsi, %rax
@@ -11623,17 +10148,17 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd2af0f4c // imulq %rdx, %r10
 	LONG $0xf895894c; WORD $0xfffd; BYTE $0xff // movq %r10, -520(%rbp)
 	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
-	WORD $0x2feb // jmp .LBB60_9
+	WORD $0x2feb // jmp .LBB59_9
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB60_75:
+	// .LBB59_75:
 	LONG $0xa04d8b4c // movq -96(%rbp), %r9
 	WORD $0xff49; BYTE $0xc1 // incq %r9
 	LONG $0xa8458b48 // movq -88(%rbp), %rax
 	LONG $0xf0850348; WORD $0xfffd; BYTE $0xff // addq -528(%rbp), %rax
 	LONG $0xa8458948 // movq %rax, -88(%rbp)
 	LONG $0xf88d3b4c; WORD $0xfffe; BYTE $0xff // cmpq -264(%rbp), %r9
-	LONG $0xfe4d840f; WORD $0xffff // je .LBB60_5
-	// .LBB60_9:
+	LONG $0xfe4d840f; WORD $0xffff // je .LBB59_5
+	// .LBB59_9:
 	LONG $0xa04d894c // movq %r9, -96(%rbp)
 	QUAD $0x05fffffef0bd8348 // cmpq $5, -272(%rbp)
 	LONG $0xc69d0f40 // setge %sil
@@ -11641,11 +10166,11 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x9c0f; BYTE $0xc0 // setl %al
 	WORD $0x0840; BYTE $0xf0 // orb %sil, %al
 	LONG $0x00cf7d80 // cmpb $0, -49(%rbp)
-	LONG $0x0176840f; WORD $0x0000 // je .LBB60_39
+	LONG $0x0176840f; WORD $0x0000 // je .LBB59_39
 	WORD $0xc084 // testb %al, %al
-	LONG $0x064e840f; WORD $0x0000 // je .LBB60_20
+	LONG $0x064e840f; WORD $0x0000 // je .LBB59_20
 	LONG $0xc07d8348; BYTE $0x00 // cmpq $0, -64(%rbp)
-	WORD $0xa77e // jle .LBB60_75
+	WORD $0xa77e // jle .LBB59_75
 	LONG $0x20478b48 // movq 32(%rdi), %rax
 	LONG $0xb8458948 // movq %rax, -72(%rbp)
 	LONG $0xa0758b48 // movq -96(%rbp), %rsi
@@ -11657,9 +10182,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xb0458948 // movq %rax, -80(%rbp)
 	LONG $0xf89d8b4c; WORD $0xfffd; BYTE $0xff // movq -520(%rbp), %r11
 	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
-	WORD $0x63eb // jmp .LBB60_13
+	WORD $0x63eb // jmp .LBB59_13
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB60_15:
+	// .LBB59_15:
 	WORD $0x894c; BYTE $0xf0 // movq %r14, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
 	LONG $0xa8558b4c // movq -88(%rbp), %r10
@@ -11677,8 +10202,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff49; BYTE $0xc6 // incq %r14
 	LONG $0x40c38349 // addq $64, %r11
 	LONG $0xc0753b4c // cmpq -64(%rbp), %r14
-	LONG $0xff10840f; WORD $0xffff // je .LBB60_75
-	// .LBB60_13:
+	LONG $0xff10840f; WORD $0xffff // je .LBB59_75
+	// .LBB59_13:
 	LONG $0xb8458b48 // movq -72(%rbp), %rax
 	LONG $0xd0758b48 // movq -48(%rbp), %rsi
 	LONG $0x487df262; WORD $0x2c18; BYTE $0x30 // vbroadcastss (%rax,%rsi), %zmm5
@@ -11689,18 +10214,18 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0x05304418487df262 // vbroadcastss 20(%rax,%rsi), %zmm0
 	WORD $0x894d; BYTE $0xdf // movq %r11, %r15
 	LONG $0x906d8b4c // movq -112(%rbp), %r13
-	WORD $0x10eb // jmp .LBB60_14
-	// .LBB60_19:
+	WORD $0x10eb // jmp .LBB59_14
+	// .LBB59_19:
 	WORD $0xff49; BYTE $0xc5 // incq %r13
 	WORD $0x0149; BYTE $0xcf // addq %rcx, %r15
 	LONG $0x03fd8349 // cmpq $3, %r13
-	LONG $0xff50840f; WORD $0xffff // je .LBB60_15
-	// .LBB60_14:
+	LONG $0xff50840f; WORD $0xffff // je .LBB59_15
+	// .LBB59_14:
 	LONG $0x28048d4b // leaq (%r8,%r13), %rax
 	WORD $0x394c; BYTE $0xc8 // cmpq %r9, %rax
-	LONG $0xff438f0f; WORD $0xffff // jg .LBB60_15
+	LONG $0xff438f0f; WORD $0xffff // jg .LBB59_15
 	WORD $0x394c; BYTE $0xe3 // cmpq %r12, %rbx
-	WORD $0xde7e // jle .LBB60_19
+	WORD $0xde7e // jle .LBB59_19
 	LONG $0xb0458b48 // movq -80(%rbp), %rax
 	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
 	LONG $0x45af0f48; BYTE $0x98 // imulq -104(%rbp), %rax
@@ -11712,7 +10237,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x014c; BYTE $0xf8 // addq %r15, %rax
 	LONG $0x88758b48 // movq -120(%rbp), %rsi
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB60_18:
+	// .LBB59_18:
 	LONG $0x487cf162; WORD $0x3028 // vmovaps (%rax), %zmm6
 	LONG $0x584dd262; WORD $0x2ab8 // vfmadd231ps (%r10){1to16}, %zmm6, %zmm5
 	LONG $0x584dd262; WORD $0x62b8; BYTE $0x01 // vfmadd231ps 4(%r10){1to16}, %zmm6, %zmm4
@@ -11723,13 +10248,13 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x18c28349 // addq $24, %r10
 	WORD $0x0148; BYTE $0xd0 // addq %rdx, %rax
 	WORD $0xff48; BYTE $0xce // decq %rsi
-	WORD $0xc575 // jne .LBB60_18
-	LONG $0xffff70e9; BYTE $0xff // jmp .LBB60_19
-	// .LBB60_39:
+	WORD $0xc575 // jne .LBB59_18
+	LONG $0xffff70e9; BYTE $0xff // jmp .LBB59_19
+	// .LBB59_39:
 	WORD $0xc084 // testb %al, %al
-	LONG $0x0628840f; WORD $0x0000 // je .LBB60_61
+	LONG $0x0628840f; WORD $0x0000 // je .LBB59_61
 	LONG $0xc07d8348; BYTE $0x00 // cmpq $0, -64(%rbp)
-	LONG $0xfe2d8e0f; WORD $0xffff // jle .LBB60_75
+	LONG $0xfe2d8e0f; WORD $0xffff // jle .LBB59_75
 	LONG $0x20478b48 // movq 32(%rdi), %rax
 	LONG $0x68858948; WORD $0xffff; BYTE $0xff // movq %rax, -152(%rbp)
 	LONG $0xa0758b48 // movq -96(%rbp), %rsi
@@ -11758,9 +10283,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x00bd8b4c; WORD $0xffff; BYTE $0xff // movq -256(%rbp), %r15
 	LONG $0x08ad8b4c; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %r13
 	QUAD $0x00000000d045c748 // movq $0, -48(%rbp)
-	WORD $0x39eb // jmp .LBB60_42
+	WORD $0x39eb // jmp .LBB59_42
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB60_56:
+	// .LBB59_56:
 	LONG $0xd0758b48 // movq -48(%rbp), %rsi
 	WORD $0xff48; BYTE $0xc6 // incq %rsi
 	LONG $0x40c58349 // addq $64, %r13
@@ -11770,8 +10295,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x40c28349 // addq $64, %r10
 	LONG $0xd0758948 // movq %rsi, -48(%rbp)
 	LONG $0xc0753b48 // cmpq -64(%rbp), %rsi
-	LONG $0xfd54840f; WORD $0xffff // je .LBB60_75
-	// .LBB60_42:
+	LONG $0xfd54840f; WORD $0xffff // je .LBB59_75
+	// .LBB59_42:
 	LONG $0x68858b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rax
 	LONG $0x70b58b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rsi
 	LONG $0x487d7262; WORD $0x3418; BYTE $0x30 // vbroadcastss (%rax,%rsi), %zmm14
@@ -11804,22 +10329,22 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487cc162; WORD $0xf628 // vmovaps %zmm14, %zmm22
 	LONG $0x487cc162; WORD $0xfe28 // vmovaps %zmm14, %zmm23
 	LONG $0x90458b48 // movq -112(%rbp), %rax
-	WORD $0x1feb // jmp .LBB60_43
+	WORD $0x1feb // jmp .LBB59_43
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB60_60:
+	// .LBB59_60:
 	WORD $0xff48; BYTE $0xc0 // incq %rax
 	WORD $0x0149; BYTE $0xcd // addq %rcx, %r13
 	WORD $0x0149; BYTE $0xcf // addq %rcx, %r15
 	WORD $0x0148; BYTE $0xce // addq %rcx, %rsi
 	WORD $0x0149; BYTE $0xca // addq %rcx, %r10
 	LONG $0x03f88348 // cmpq $3, %rax
-	LONG $0x0127840f; WORD $0x0000 // je .LBB60_44
-	// .LBB60_43:
+	LONG $0x0127840f; WORD $0x0000 // je .LBB59_44
+	// .LBB59_43:
 	LONG $0x000c8d4e // leaq (%rax,%r8), %r9
 	LONG $0xb04d3b4c // cmpq -80(%rbp), %r9
-	LONG $0x01198f0f; WORD $0x0000 // jg .LBB60_44
+	LONG $0x01198f0f; WORD $0x0000 // jg .LBB59_44
 	WORD $0x394c; BYTE $0xe3 // cmpq %r12, %rbx
-	WORD $0xd47e // jle .LBB60_60
+	WORD $0xd47e // jle .LBB59_60
 	LONG $0x104f8b4c // movq 16(%rdi), %r9
 	LONG $0xb85d8b4c // movq -72(%rbp), %r11
 	WORD $0x0149; BYTE $0xc3 // addq %rax, %r11
@@ -11830,7 +10355,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x1877034c // addq 24(%rdi), %r14
 	LONG $0x885d8b4c // movq -120(%rbp), %r11
 	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB60_59:
+	// .LBB59_59:
 	LONG $0x487d4262; WORD $0x0618 // vbroadcastss (%r14), %zmm24
 	LONG $0x487c4162; WORD $0x0c28; BYTE $0x31 // vmovaps (%r9,%rsi), %zmm25
 	LONG $0x403d8262; WORD $0xf9b8 // vfmadd231ps %zmm25, %zmm24, %zmm23
@@ -11868,16 +10393,16 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x18c68349 // addq $24, %r14
 	WORD $0x0149; BYTE $0xd1 // addq %rdx, %r9
 	WORD $0xff49; BYTE $0xcb // decq %r11
-	LONG $0xff1b850f; WORD $0xffff // jne .LBB60_59
-	LONG $0xfffec6e9; BYTE $0xff // jmp .LBB60_60
+	LONG $0xff1b850f; WORD $0xffff // jne .LBB59_59
+	LONG $0xfffec6e9; BYTE $0xff // jmp .LBB59_60
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB60_44:
+	// .LBB59_44:
 	LONG $0xd0458b48 // movq -48(%rbp), %rax
 	LONG $0x06e0c148 // shlq $6, %rax
 	LONG $0xa8450348 // addq -88(%rbp), %rax
 	LONG $0xb08d8b4c; WORD $0xfffe; BYTE $0xff // movq -336(%rbp), %r9
 	LONG $0x788d394c; WORD $0xffff; BYTE $0xff // cmpq %r9, -136(%rbp)
-	WORD $0x347d // jge .LBB60_46
+	WORD $0x347d // jge .LBB59_46
 	LONG $0x487ce162; WORD $0x3829 // vmovaps %zmm23, (%rax)
 	LONG $0x10b58b48; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %rsi
 	LONG $0x06e6c148 // shlq $6, %rsi
@@ -11886,25 +10411,25 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487ce162; WORD $0x2c29; BYTE $0x30 // vmovaps %zmm21, (%rax,%rsi)
 	LONG $0x20b58b48; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %rsi
 	LONG $0x487c7162; WORD $0x3429; BYTE $0x30 // vmovaps %zmm14, (%rax,%rsi)
-	// .LBB60_46:
+	// .LBB59_46:
 	LONG $0x804d394c // cmpq %r9, -128(%rbp)
 	LONG $0x48958b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r10
 	LONG $0x58bd8b4c; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %r15
 	LONG $0x60ad8b4c; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %r13
-	WORD $0x357c // jl .LBB60_47
+	WORD $0x357c // jl .LBB59_47
 	LONG $0xb88d394c; WORD $0xfffe; BYTE $0xff // cmpq %r9, -328(%rbp)
-	WORD $0x667c // jl .LBB60_49
-	// .LBB60_50:
+	WORD $0x667c // jl .LBB59_49
+	// .LBB59_50:
 	LONG $0xc08d394c; WORD $0xfffe; BYTE $0xff // cmpq %r9, -320(%rbp)
-	LONG $0x009e8c0f; WORD $0x0000 // jl .LBB60_51
-	// .LBB60_52:
+	LONG $0x009e8c0f; WORD $0x0000 // jl .LBB59_51
+	// .LBB59_52:
 	LONG $0xa88d394c; WORD $0xfffd; BYTE $0xff // cmpq %r9, -600(%rbp)
-	LONG $0x00d38c0f; WORD $0x0000 // jl .LBB60_53
-	// .LBB60_54:
+	LONG $0x00d38c0f; WORD $0x0000 // jl .LBB59_53
+	// .LBB59_54:
 	LONG $0xb08d394c; WORD $0xfffd; BYTE $0xff // cmpq %r9, -592(%rbp)
-	LONG $0xfd258d0f; WORD $0xffff // jge .LBB60_56
-	LONG $0x000106e9; BYTE $0x00 // jmp .LBB60_55
-	// .LBB60_47:
+	LONG $0xfd258d0f; WORD $0xffff // jge .LBB59_56
+	LONG $0x000106e9; BYTE $0x00 // jmp .LBB59_55
+	// .LBB59_47:
 	LONG $0x487ce162; WORD $0x2429; BYTE $0x10 // vmovaps %zmm20, (%rax,%rdx)
 	LONG $0x28b58b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rsi
 	LONG $0x487ce162; WORD $0x1c29; BYTE $0x30 // vmovaps %zmm19, (%rax,%rsi)
@@ -11913,8 +10438,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x38b58b48; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %rsi
 	LONG $0x487c7162; WORD $0x1429; BYTE $0x30 // vmovaps %zmm10, (%rax,%rsi)
 	LONG $0xb88d394c; WORD $0xfffe; BYTE $0xff // cmpq %r9, -328(%rbp)
-	WORD $0x9a7d // jge .LBB60_50
-	// .LBB60_49:
+	WORD $0x9a7d // jge .LBB59_50
+	// .LBB59_49:
 	LONG $0x40b58b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rsi
 	LONG $0x487ce162; WORD $0x0c29; BYTE $0x30 // vmovaps %zmm17, (%rax,%rsi)
 	LONG $0xc8b58b48; WORD $0xfffe; BYTE $0xff // movq -312(%rbp), %rsi
@@ -11924,8 +10449,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd8b58b48; WORD $0xfffe; BYTE $0xff // movq -296(%rbp), %rsi
 	LONG $0x487c7162; WORD $0x0c29; BYTE $0x30 // vmovaps %zmm9, (%rax,%rsi)
 	LONG $0xc08d394c; WORD $0xfffe; BYTE $0xff // cmpq %r9, -320(%rbp)
-	LONG $0xff628d0f; WORD $0xffff // jge .LBB60_52
-	// .LBB60_51:
+	LONG $0xff628d0f; WORD $0xffff // jge .LBB59_52
+	// .LBB59_51:
 	LONG $0x52348d48 // leaq (%rdx,%rdx,2), %rsi
 	LONG $0x487c7162; WORD $0x2c29; BYTE $0x30 // vmovaps %zmm13, (%rax,%rsi)
 	LONG $0xe0b58b48; WORD $0xfffe; BYTE $0xff // movq -288(%rbp), %rsi
@@ -11935,8 +10460,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x90b58b48; WORD $0xfffe; BYTE $0xff // movq -368(%rbp), %rsi
 	LONG $0x487cf162; WORD $0x2c29; BYTE $0x30 // vmovaps %zmm5, (%rax,%rsi)
 	LONG $0xa88d394c; WORD $0xfffd; BYTE $0xff // cmpq %r9, -600(%rbp)
-	LONG $0xff2d8d0f; WORD $0xffff // jge .LBB60_54
-	// .LBB60_53:
+	LONG $0xff2d8d0f; WORD $0xffff // jge .LBB59_54
+	// .LBB59_53:
 	LONG $0x88b58b48; WORD $0xfffe; BYTE $0xff // movq -376(%rbp), %rsi
 	LONG $0x487c7162; WORD $0x0429; BYTE $0x30 // vmovaps %zmm8, (%rax,%rsi)
 	LONG $0xb8b58b48; WORD $0xfffd; BYTE $0xff // movq -584(%rbp), %rsi
@@ -11946,8 +10471,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc8b58b48; WORD $0xfffd; BYTE $0xff // movq -568(%rbp), %rsi
 	LONG $0x487cf162; WORD $0x1429; BYTE $0x30 // vmovaps %zmm2, (%rax,%rsi)
 	LONG $0xb08d394c; WORD $0xfffd; BYTE $0xff // cmpq %r9, -592(%rbp)
-	LONG $0xfc1a8d0f; WORD $0xffff // jge .LBB60_56
-	// .LBB60_55:
+	LONG $0xfc1a8d0f; WORD $0xffff // jge .LBB59_56
+	// .LBB59_55:
 	LONG $0x92348d48 // leaq (%rdx,%rdx,4), %rsi
 	LONG $0x487cf162; WORD $0x2429; BYTE $0x30 // vmovaps %zmm4, (%rax,%rsi)
 	LONG $0xd0b58b48; WORD $0xfffd; BYTE $0xff // movq -560(%rbp), %rsi
@@ -11956,12 +10481,12 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487cf162; WORD $0x0c29; BYTE $0x30 // vmovaps %zmm1, (%rax,%rsi)
 	LONG $0xe0b58b48; WORD $0xfffd; BYTE $0xff // movq -544(%rbp), %rsi
 	LONG $0x487cf162; WORD $0x0429; BYTE $0x30 // vmovaps %zmm0, (%rax,%rsi)
-	LONG $0xfffbe0e9; BYTE $0xff // jmp .LBB60_56
-	// .LBB60_20:
+	LONG $0xfffbe0e9; BYTE $0xff // jmp .LBB59_56
+	// .LBB59_20:
 	QUAD $0x02fffffef0bd8348 // cmpq $2, -272(%rbp)
-	LONG $0x04fb8e0f; WORD $0x0000 // jle .LBB60_21
+	LONG $0x04fb8e0f; WORD $0x0000 // jle .LBB59_21
 	LONG $0xc07d8348; BYTE $0x00 // cmpq $0, -64(%rbp)
-	LONG $0xf9478e0f; WORD $0xffff // jle .LBB60_75
+	LONG $0xf9478e0f; WORD $0xffff // jle .LBB59_75
 	LONG $0x20478b48 // movq 32(%rdi), %rax
 	LONG $0xb8458948 // movq %rax, -72(%rbp)
 	LONG $0xa0758b48 // movq -96(%rbp), %rsi
@@ -11973,9 +10498,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xb0458948 // movq %rax, -80(%rbp)
 	LONG $0x389d8b4c; WORD $0xfffe; BYTE $0xff // movq -456(%rbp), %r11
 	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
-	WORD $0x4aeb // jmp .LBB60_32
+	WORD $0x4aeb // jmp .LBB59_32
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB60_34:
+	// .LBB59_34:
 	WORD $0x894c; BYTE $0xf0 // movq %r14, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
 	LONG $0xa8558b4c // movq -88(%rbp), %r10
@@ -11989,8 +10514,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff49; BYTE $0xc6 // incq %r14
 	LONG $0x40c38349 // addq $64, %r11
 	LONG $0xc0753b4c // cmpq -64(%rbp), %r14
-	LONG $0xf8c9840f; WORD $0xffff // je .LBB60_75
-	// .LBB60_32:
+	LONG $0xf8c9840f; WORD $0xffff // je .LBB59_75
+	// .LBB59_32:
 	LONG $0xb8458b48 // movq -72(%rbp), %rax
 	LONG $0xd0758b48 // movq -48(%rbp), %rsi
 	LONG $0x487df262; WORD $0x1c18; BYTE $0x30 // vbroadcastss (%rax,%rsi), %zmm3
@@ -11999,19 +10524,19 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0x03304418487df262 // vbroadcastss 12(%rax,%rsi), %zmm0
 	WORD $0x894d; BYTE $0xdf // movq %r11, %r15
 	LONG $0x906d8b4c // movq -112(%rbp), %r13
-	WORD $0x19eb // jmp .LBB60_33
+	WORD $0x19eb // jmp .LBB59_33
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB60_38:
+	// .LBB59_38:
 	WORD $0xff49; BYTE $0xc5 // incq %r13
 	WORD $0x0149; BYTE $0xcf // addq %rcx, %r15
 	LONG $0x03fd8349 // cmpq $3, %r13
-	LONG $0xff70840f; WORD $0xffff // je .LBB60_34
-	// .LBB60_33:
+	LONG $0xff70840f; WORD $0xffff // je .LBB59_34
+	// .LBB59_33:
 	LONG $0x28048d4b // leaq (%r8,%r13), %rax
 	WORD $0x394c; BYTE $0xc8 // cmpq %r9, %rax
-	LONG $0xff638f0f; WORD $0xffff // jg .LBB60_34
+	LONG $0xff638f0f; WORD $0xffff // jg .LBB59_34
 	WORD $0x394c; BYTE $0xe3 // cmpq %r12, %rbx
-	WORD $0xde7e // jle .LBB60_38
+	WORD $0xde7e // jle .LBB59_38
 	LONG $0xb0458b48 // movq -80(%rbp), %rax
 	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
 	LONG $0x45af0f48; BYTE $0x98 // imulq -104(%rbp), %rax
@@ -12023,7 +10548,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x014d; BYTE $0xfa // addq %r15, %r10
 	LONG $0x88758b48 // movq -120(%rbp), %rsi
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB60_37:
+	// .LBB59_37:
 	LONG $0x487cd162; WORD $0x2228 // vmovaps (%r10), %zmm4
 	LONG $0x585df262; WORD $0x18b8 // vfmadd231ps (%rax){1to16}, %zmm4, %zmm3
 	LONG $0x585df262; WORD $0x50b8; BYTE $0x01 // vfmadd231ps 4(%rax){1to16}, %zmm4, %zmm2
@@ -12032,14 +10557,14 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x18c08348 // addq $24, %rax
 	WORD $0x0149; BYTE $0xd2 // addq %rdx, %r10
 	WORD $0xff48; BYTE $0xce // decq %rsi
-	WORD $0xd375 // jne .LBB60_37
-	WORD $0x81eb // jmp .LBB60_38
+	WORD $0xd375 // jne .LBB59_37
+	WORD $0x81eb // jmp .LBB59_38
 	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB60_61:
+	// .LBB59_61:
 	QUAD $0x02fffffef0bd8348 // cmpq $2, -272(%rbp)
-	LONG $0x04a38e0f; WORD $0x0000 // jle .LBB60_62
+	LONG $0x04a38e0f; WORD $0x0000 // jle .LBB59_62
 	LONG $0xc07d8348; BYTE $0x00 // cmpq $0, -64(%rbp)
-	LONG $0xf7f78e0f; WORD $0xffff // jle .LBB60_75
+	LONG $0xf7f78e0f; WORD $0xffff // jle .LBB59_75
 	LONG $0x20478b48 // movq 32(%rdi), %rax
 	LONG $0x68858948; WORD $0xffff; BYTE $0xff // movq %rax, -152(%rbp)
 	LONG $0xa0758b48 // movq -96(%rbp), %rsi
@@ -12064,9 +10589,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x009d8b4c; WORD $0xffff; BYTE $0xff // movq -256(%rbp), %r11
 	LONG $0x08958b4c; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %r10
 	QUAD $0x00000000d045c748 // movq $0, -48(%rbp)
-	WORD $0x34eb // jmp .LBB60_78
+	WORD $0x34eb // jmp .LBB59_78
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB60_88:
+	// .LBB59_88:
 	LONG $0xd0758b48 // movq -48(%rbp), %rsi
 	WORD $0xff48; BYTE $0xc6 // incq %rsi
 	LONG $0x40c28349 // addq $64, %r10
@@ -12075,8 +10600,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x40c78349 // addq $64, %r15
 	LONG $0xd0758948 // movq %rsi, -48(%rbp)
 	LONG $0xc0753b48 // cmpq -64(%rbp), %rsi
-	LONG $0xf73b840f; WORD $0xffff // je .LBB60_75
-	// .LBB60_78:
+	LONG $0xf73b840f; WORD $0xffff // je .LBB59_75
+	// .LBB59_78:
 	LONG $0x68858b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rax
 	LONG $0x70b58b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rsi
 	LONG $0x487d7262; WORD $0x0c18; BYTE $0x30 // vbroadcastss (%rax,%rsi), %zmm9
@@ -12100,22 +10625,22 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487c5162; WORD $0xf128 // vmovaps %zmm9, %zmm14
 	LONG $0x487c5162; WORD $0xf928 // vmovaps %zmm9, %zmm15
 	LONG $0x90758b48 // movq -112(%rbp), %rsi
-	WORD $0x1deb // jmp .LBB60_79
+	WORD $0x1deb // jmp .LBB59_79
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB60_92:
+	// .LBB59_92:
 	WORD $0xff48; BYTE $0xc6 // incq %rsi
 	WORD $0x0149; BYTE $0xca // addq %rcx, %r10
 	WORD $0x0149; BYTE $0xcb // addq %rcx, %r11
 	WORD $0x0149; BYTE $0xcd // addq %rcx, %r13
 	WORD $0x0149; BYTE $0xcf // addq %rcx, %r15
 	LONG $0x03fe8348 // cmpq $3, %rsi
-	LONG $0x00e7840f; WORD $0x0000 // je .LBB60_80
-	// .LBB60_79:
+	LONG $0x00e7840f; WORD $0x0000 // je .LBB59_80
+	// .LBB59_79:
 	LONG $0x06048d4a // leaq (%rsi,%r8), %rax
 	LONG $0xb0453b48 // cmpq -80(%rbp), %rax
-	LONG $0x00d98f0f; WORD $0x0000 // jg .LBB60_80
+	LONG $0x00d98f0f; WORD $0x0000 // jg .LBB59_80
 	WORD $0x394c; BYTE $0xe3 // cmpq %r12, %rbx
-	WORD $0xd47e // jle .LBB60_92
+	WORD $0xd47e // jle .LBB59_92
 	LONG $0x10778b4c // movq 16(%rdi), %r14
 	LONG $0xb8458b48 // movq -72(%rbp), %rax
 	WORD $0x0148; BYTE $0xf0 // addq %rsi, %rax
@@ -12126,7 +10651,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x18470348 // addq 24(%rdi), %rax
 	LONG $0x884d8b4c // movq -120(%rbp), %r9
 	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB60_91:
+	// .LBB59_91:
 	LONG $0x487de262; WORD $0x0018 // vbroadcastss (%rax), %zmm16
 	LONG $0x487c8162; WORD $0x0c28; BYTE $0x2e // vmovaps (%r14,%r13), %zmm17
 	LONG $0x407d3262; WORD $0xf9b8 // vfmadd231ps %zmm17, %zmm16, %zmm15
@@ -12154,16 +10679,16 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x18c08348 // addq $24, %rax
 	WORD $0x0149; BYTE $0xd6 // addq %rdx, %r14
 	WORD $0xff49; BYTE $0xc9 // decq %r9
-	LONG $0xff59850f; WORD $0xffff // jne .LBB60_91
-	LONG $0xffff04e9; BYTE $0xff // jmp .LBB60_92
+	LONG $0xff59850f; WORD $0xffff // jne .LBB59_91
+	LONG $0xffff04e9; BYTE $0xff // jmp .LBB59_92
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB60_80:
+	// .LBB59_80:
 	LONG $0xd0458b48 // movq -48(%rbp), %rax
 	LONG $0x06e0c148 // shlq $6, %rax
 	LONG $0xa8450348 // addq -88(%rbp), %rax
 	LONG $0xb08d8b4c; WORD $0xfffe; BYTE $0xff // movq -336(%rbp), %r9
 	LONG $0x788d394c; WORD $0xffff; BYTE $0xff // cmpq %r9, -136(%rbp)
-	WORD $0x347d // jge .LBB60_82
+	WORD $0x347d // jge .LBB59_82
 	LONG $0x487c7162; WORD $0x3829 // vmovaps %zmm15, (%rax)
 	LONG $0x10b58b48; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %rsi
 	LONG $0x06e6c148 // shlq $6, %rsi
@@ -12172,21 +10697,21 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487c7162; WORD $0x2c29; BYTE $0x30 // vmovaps %zmm13, (%rax,%rsi)
 	LONG $0x20b58b48; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %rsi
 	LONG $0x487c7162; WORD $0x0c29; BYTE $0x30 // vmovaps %zmm9, (%rax,%rsi)
-	// .LBB60_82:
+	// .LBB59_82:
 	LONG $0x804d394c // cmpq %r9, -128(%rbp)
 	LONG $0x48bd8b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r15
 	LONG $0x50ad8b4c; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %r13
 	LONG $0x589d8b4c; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %r11
 	LONG $0x60958b4c; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %r10
-	WORD $0x1e7c // jl .LBB60_83
+	WORD $0x1e7c // jl .LBB59_83
 	LONG $0xb88d394c; WORD $0xfffe; BYTE $0xff // cmpq %r9, -328(%rbp)
-	WORD $0x4f7c // jl .LBB60_85
-	// .LBB60_86:
+	WORD $0x4f7c // jl .LBB59_85
+	// .LBB59_86:
 	LONG $0xc08d394c; WORD $0xfffe; BYTE $0xff // cmpq %r9, -320(%rbp)
-	LONG $0xfdb88d0f; WORD $0xffff // jge .LBB60_88
-	LONG $0x000082e9; BYTE $0x00 // jmp .LBB60_87
+	LONG $0xfdb88d0f; WORD $0xffff // jge .LBB59_88
+	LONG $0x000082e9; BYTE $0x00 // jmp .LBB59_87
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB60_83:
+	// .LBB59_83:
 	LONG $0x487c7162; WORD $0x2429; BYTE $0x10 // vmovaps %zmm12, (%rax,%rdx)
 	LONG $0x28b58b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rsi
 	LONG $0x487c7162; WORD $0x1c29; BYTE $0x30 // vmovaps %zmm11, (%rax,%rsi)
@@ -12195,8 +10720,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x38b58b48; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %rsi
 	LONG $0x487cf162; WORD $0x2c29; BYTE $0x30 // vmovaps %zmm5, (%rax,%rsi)
 	LONG $0xb88d394c; WORD $0xfffe; BYTE $0xff // cmpq %r9, -328(%rbp)
-	WORD $0xb17d // jge .LBB60_86
-	// .LBB60_85:
+	WORD $0xb17d // jge .LBB59_86
+	// .LBB59_85:
 	LONG $0x40b58b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rsi
 	LONG $0x487c7162; WORD $0x0429; BYTE $0x30 // vmovaps %zmm8, (%rax,%rsi)
 	LONG $0xc8b58b48; WORD $0xfffe; BYTE $0xff // movq -312(%rbp), %rsi
@@ -12206,8 +10731,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd8b58b48; WORD $0xfffe; BYTE $0xff // movq -296(%rbp), %rsi
 	LONG $0x487cf162; WORD $0x1429; BYTE $0x30 // vmovaps %zmm2, (%rax,%rsi)
 	LONG $0xc08d394c; WORD $0xfffe; BYTE $0xff // cmpq %r9, -320(%rbp)
-	LONG $0xfd318d0f; WORD $0xffff // jge .LBB60_88
-	// .LBB60_87:
+	LONG $0xfd318d0f; WORD $0xffff // jge .LBB59_88
+	// .LBB59_87:
 	LONG $0x52348d48 // leaq (%rdx,%rdx,2), %rsi
 	LONG $0x487cf162; WORD $0x2429; BYTE $0x30 // vmovaps %zmm4, (%rax,%rsi)
 	LONG $0xe0b58b48; WORD $0xfffe; BYTE $0xff // movq -288(%rbp), %rsi
@@ -12216,10 +10741,10 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487cf162; WORD $0x0c29; BYTE $0x30 // vmovaps %zmm1, (%rax,%rsi)
 	LONG $0x90b58b48; WORD $0xfffe; BYTE $0xff // movq -368(%rbp), %rsi
 	LONG $0x487cf162; WORD $0x0429; BYTE $0x30 // vmovaps %zmm0, (%rax,%rsi)
-	LONG $0xfffcf7e9; BYTE $0xff // jmp .LBB60_88
-	// .LBB60_21:
+	LONG $0xfffcf7e9; BYTE $0xff // jmp .LBB59_88
+	// .LBB59_21:
 	LONG $0xc07d8348; BYTE $0x00 // cmpq $0, -64(%rbp)
-	LONG $0xf44c8e0f; WORD $0xffff // jle .LBB60_75
+	LONG $0xf44c8e0f; WORD $0xffff // jle .LBB59_75
 	LONG $0x20478b48 // movq 32(%rdi), %rax
 	LONG $0xb8458948 // movq %rax, -72(%rbp)
 	LONG $0xa0758b48 // movq -96(%rbp), %rsi
@@ -12231,9 +10756,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xb0458948 // movq %rax, -80(%rbp)
 	LONG $0x309d8b4c; WORD $0xfffe; BYTE $0xff // movq -464(%rbp), %r11
 	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
-	WORD $0x36eb // jmp .LBB60_23
+	WORD $0x36eb // jmp .LBB59_23
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB60_29:
+	// .LBB59_29:
 	WORD $0x894c; BYTE $0xf0 // movq %r14, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
 	LONG $0xa8558b4c // movq -88(%rbp), %r10
@@ -12243,27 +10768,27 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff49; BYTE $0xc6 // incq %r14
 	LONG $0x40c38349 // addq $64, %r11
 	LONG $0xc0753b4c // cmpq -64(%rbp), %r14
-	LONG $0xf3e2840f; WORD $0xffff // je .LBB60_75
-	// .LBB60_23:
+	LONG $0xf3e2840f; WORD $0xffff // je .LBB59_75
+	// .LBB59_23:
 	LONG $0xb8458b48 // movq -72(%rbp), %rax
 	LONG $0xd0758b48 // movq -48(%rbp), %rsi
 	LONG $0x487df262; WORD $0x0c18; BYTE $0x30 // vbroadcastss (%rax,%rsi), %zmm1
 	QUAD $0x01304418487df262 // vbroadcastss 4(%rax,%rsi), %zmm0
 	WORD $0x894d; BYTE $0xdf // movq %r11, %r15
 	LONG $0x906d8b4c // movq -112(%rbp), %r13
-	WORD $0x0eeb // jmp .LBB60_24
+	WORD $0x0eeb // jmp .LBB59_24
 	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB60_28:
+	// .LBB59_28:
 	WORD $0xff49; BYTE $0xc5 // incq %r13
 	WORD $0x0149; BYTE $0xcf // addq %rcx, %r15
 	LONG $0x03fd8349 // cmpq $3, %r13
-	WORD $0xa474 // je .LBB60_29
-	// .LBB60_24:
+	WORD $0xa474 // je .LBB59_29
+	// .LBB59_24:
 	LONG $0x28048d4b // leaq (%r8,%r13), %rax
 	WORD $0x394c; BYTE $0xc8 // cmpq %r9, %rax
-	WORD $0x9b7f // jg .LBB60_29
+	WORD $0x9b7f // jg .LBB59_29
 	WORD $0x394c; BYTE $0xe3 // cmpq %r12, %rbx
-	WORD $0xe67e // jle .LBB60_28
+	WORD $0xe67e // jle .LBB59_28
 	LONG $0xb0458b48 // movq -80(%rbp), %rax
 	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
 	LONG $0x45af0f48; BYTE $0x98 // imulq -104(%rbp), %rax
@@ -12274,18 +10799,18 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10778b48 // movq 16(%rdi), %rsi
 	WORD $0x014c; BYTE $0xfe // addq %r15, %rsi
 	LONG $0x88558b4c // movq -120(%rbp), %r10
-	// .LBB60_27:
+	// .LBB59_27:
 	LONG $0x487cf162; WORD $0x1628 // vmovaps (%rsi), %zmm2
 	LONG $0x586df262; WORD $0x08b8 // vfmadd231ps (%rax){1to16}, %zmm2, %zmm1
 	LONG $0x586df262; WORD $0x40b8; BYTE $0x01 // vfmadd231ps 4(%rax){1to16}, %zmm2, %zmm0
 	LONG $0x18c08348 // addq $24, %rax
 	WORD $0x0148; BYTE $0xd6 // addq %rdx, %rsi
 	WORD $0xff49; BYTE $0xca // decq %r10
-	WORD $0xe175 // jne .LBB60_27
-	WORD $0x9feb // jmp .LBB60_28
-	// .LBB60_62:
+	WORD $0xe175 // jne .LBB59_27
+	WORD $0x9feb // jmp .LBB59_28
+	// .LBB59_62:
 	LONG $0xc07d8348; BYTE $0x00 // cmpq $0, -64(%rbp)
-	LONG $0xf3548e0f; WORD $0xffff // jle .LBB60_75
+	LONG $0xf3548e0f; WORD $0xffff // jle .LBB59_75
 	LONG $0x20478b48 // movq 32(%rdi), %rax
 	LONG $0x68858948; WORD $0xffff; BYTE $0xff // movq %rax, -152(%rbp)
 	LONG $0xa0758b48 // movq -96(%rbp), %rsi
@@ -12306,17 +10831,17 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x00bd8b4c; WORD $0xffff; BYTE $0xff // movq -256(%rbp), %r15
 	LONG $0x088d8b4c; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %r9
 	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
-	WORD $0x26eb // jmp .LBB60_64
+	WORD $0x26eb // jmp .LBB59_64
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB60_74:
+	// .LBB59_74:
 	WORD $0xff49; BYTE $0xc2 // incq %r10
 	LONG $0x40c18349 // addq $64, %r9
 	LONG $0x40c78349 // addq $64, %r15
 	LONG $0x40c38349 // addq $64, %r11
 	LONG $0x40c68349 // addq $64, %r14
 	LONG $0xc0553b4c // cmpq -64(%rbp), %r10
-	LONG $0xf2c3840f; WORD $0xffff // je .LBB60_75
-	// .LBB60_64:
+	LONG $0xf2c3840f; WORD $0xffff // je .LBB59_75
+	// .LBB59_64:
 	LONG $0x6095894c; WORD $0xffff; BYTE $0xff // movq %r10, -160(%rbp)
 	LONG $0x68858b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rax
 	LONG $0x70b58b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rsi
@@ -12334,22 +10859,22 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487cf162; WORD $0xf228 // vmovaps %zmm2, %zmm6
 	LONG $0x487cf162; WORD $0xfa28 // vmovaps %zmm2, %zmm7
 	LONG $0x906d8b4c // movq -112(%rbp), %r13
-	WORD $0x22eb // jmp .LBB60_65
+	WORD $0x22eb // jmp .LBB59_65
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB60_69:
+	// .LBB59_69:
 	WORD $0xff49; BYTE $0xc5 // incq %r13
 	WORD $0x0148; BYTE $0xc8 // addq %rcx, %rax
 	WORD $0x0149; BYTE $0xcf // addq %rcx, %r15
 	WORD $0x0149; BYTE $0xcb // addq %rcx, %r11
 	WORD $0x0149; BYTE $0xce // addq %rcx, %r14
 	LONG $0x03fd8349 // cmpq $3, %r13
-	LONG $0x00a7840f; WORD $0x0000 // je .LBB60_70
-	// .LBB60_65:
+	LONG $0x00a7840f; WORD $0x0000 // je .LBB59_70
+	// .LBB59_65:
 	LONG $0x28348d4b // leaq (%r8,%r13), %rsi
 	LONG $0xb0753b48 // cmpq -80(%rbp), %rsi
-	LONG $0x00998f0f; WORD $0x0000 // jg .LBB60_70
+	LONG $0x00998f0f; WORD $0x0000 // jg .LBB59_70
 	WORD $0x394c; BYTE $0xe3 // cmpq %r12, %rbx
-	WORD $0xd47e // jle .LBB60_69
+	WORD $0xd47e // jle .LBB59_69
 	LONG $0x10578b4c // movq 16(%rdi), %r10
 	LONG $0xb8758b48 // movq -72(%rbp), %rsi
 	WORD $0x014c; BYTE $0xee // addq %r13, %rsi
@@ -12360,7 +10885,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x18770348 // addq 24(%rdi), %rsi
 	LONG $0x884d8b4c // movq -120(%rbp), %r9
 	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB60_68:
+	// .LBB59_68:
 	LONG $0x487d7262; WORD $0x0618 // vbroadcastss (%rsi), %zmm8
 	LONG $0x487c1162; WORD $0x0c28; BYTE $0x1a // vmovaps (%r10,%r11), %zmm9
 	LONG $0x483dd262; WORD $0xf9b8 // vfmadd231ps %zmm9, %zmm8, %zmm7
@@ -12378,17 +10903,17 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x18c68348 // addq $24, %rsi
 	WORD $0x0149; BYTE $0xd2 // addq %rdx, %r10
 	WORD $0xff49; BYTE $0xc9 // decq %r9
-	WORD $0x9b75 // jne .LBB60_68
-	LONG $0xffff46e9; BYTE $0xff // jmp .LBB60_69
+	WORD $0x9b75 // jne .LBB59_68
+	LONG $0xffff46e9; BYTE $0xff // jmp .LBB59_69
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB60_70:
+	// .LBB59_70:
 	LONG $0x60958b4c; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %r10
 	WORD $0x894c; BYTE $0xd0 // movq %r10, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
 	LONG $0xa8450348 // addq -88(%rbp), %rax
 	LONG $0xb08d8b4c; WORD $0xfffe; BYTE $0xff // movq -336(%rbp), %r9
 	LONG $0x788d394c; WORD $0xffff; BYTE $0xff // cmpq %r9, -136(%rbp)
-	WORD $0x347d // jge .LBB60_72
+	WORD $0x347d // jge .LBB59_72
 	LONG $0x487cf162; WORD $0x3829 // vmovaps %zmm7, (%rax)
 	LONG $0x10b58b48; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %rsi
 	LONG $0x06e6c148 // shlq $6, %rsi
@@ -12397,13 +10922,13 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487cf162; WORD $0x2c29; BYTE $0x30 // vmovaps %zmm5, (%rax,%rsi)
 	LONG $0x20b58b48; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %rsi
 	LONG $0x487cf162; WORD $0x1429; BYTE $0x30 // vmovaps %zmm2, (%rax,%rsi)
-	// .LBB60_72:
+	// .LBB59_72:
 	LONG $0x804d394c // cmpq %r9, -128(%rbp)
 	LONG $0xd0758b4c // movq -48(%rbp), %r14
 	LONG $0x489d8b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r11
 	LONG $0x50bd8b4c; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %r15
 	LONG $0x588d8b4c; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %r9
-	LONG $0xfe378d0f; WORD $0xffff // jge .LBB60_74
+	LONG $0xfe378d0f; WORD $0xffff // jge .LBB59_74
 	LONG $0x487cf162; WORD $0x2429; BYTE $0x10 // vmovaps %zmm4, (%rax,%rdx)
 	LONG $0x28b58b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rsi
 	LONG $0x487cf162; WORD $0x1c29; BYTE $0x30 // vmovaps %zmm3, (%rax,%rsi)
@@ -12411,8 +10936,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487cf162; WORD $0x0c29; BYTE $0x30 // vmovaps %zmm1, (%rax,%rsi)
 	LONG $0x38b58b48; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %rsi
 	LONG $0x487cf162; WORD $0x0429; BYTE $0x30 // vmovaps %zmm0, (%rax,%rsi)
-	LONG $0xfffe01e9; BYTE $0xff // jmp .LBB60_74
-	// .LBB60_7:
+	LONG $0xfffe01e9; BYTE $0xff // jmp .LBB59_74
+	// .LBB59_7:
 	LONG $0x30c48148; WORD $0x0002; BYTE $0x00 // addq $560, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
@@ -12442,17 +10967,17 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x478b; BYTE $0x48 // movl 72(%rdi), %eax
 	WORD $0x6348; BYTE $0xf0 // movslq %eax, %rsi
 	WORD $0xf883; BYTE $0x08 // cmpl $8, %eax
-	WORD $0x1a7f // jg .LBB61_2
+	WORD $0x1a7f // jg .LBB60_2
 	LONG $0x56ce694c; WORD $0x5555; BYTE $0x55 // imulq $1431655766, %rsi, %r9
 	WORD $0x894d; BYTE $0xc8 // movq %r9, %r8
 	LONG $0x20e8c149 // shrq $32, %r8
 	LONG $0x3fe9c149 // shrq $63, %r9
 	WORD $0x0145; BYTE $0xc8 // addl %r9d, %r8d
 	WORD $0xff41; BYTE $0xc8 // decl %r8d
-	WORD $0x04eb // jmp .LBB61_3
-	// .LBB61_2:
+	WORD $0x04eb // jmp .LBB60_3
+	// .LBB60_2:
 	LONG $0xf6408d44 // leal -10(%rax), %r8d
-	// .LBB61_3:
+	// .LBB60_3:
 	WORD $0x3948; BYTE $0xca // cmpq %rcx, %rdx
 	LONG $0xca4c0f48 // cmovlq %rdx, %rcx
 	WORD $0x634d; BYTE $0xd8 // movslq %r8d, %r11
@@ -12476,15 +11001,15 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x08778b4c // movq 8(%rdi), %r14
 	WORD $0xf883; BYTE $0x09 // cmpl $9, %eax
 	LONG $0xa87d8948 // movq %rdi, -88(%rbp)
-	LONG $0x00888c0f; WORD $0x0000 // jl .LBB61_8
+	LONG $0x00888c0f; WORD $0x0000 // jl .LBB60_8
 	LONG $0xffc6c748; WORD $0xffff; BYTE $0xff // movq $-1, %rsi
 	LONG $0x587f8348; BYTE $0x01 // cmpq $1, 88(%rdi)
-	LONG $0x0095850f; WORD $0x0000 // jne .LBB61_9
+	LONG $0x0095850f; WORD $0x0000 // jne .LBB60_9
 	LONG $0xa87d8b48 // movq -88(%rbp), %rdi
 	LONG $0x28478b4c // movq 40(%rdi), %r8
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	WORD $0x854d; BYTE $0xc0 // testq %r8, %r8
-	LONG $0x0f7f8e0f; WORD $0x0000 // jle .LBB61_137
+	LONG $0x0f7f8e0f; WORD $0x0000 // jle .LBB60_137
 	LONG $0x487cd162; WORD $0x1628 // vmovaps (%r14), %zmm2
 	LONG $0x60478b48 // movq 96(%rdi), %rax
 	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
@@ -12493,7 +11018,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x07e0c148 // shlq $7, %rax
 	LONG $0x487cd162; WORD $0x0c28; BYTE $0x06 // vmovaps (%r14,%rax), %zmm1
 	LONG $0x01f88349 // cmpq $1, %r8
-	LONG $0x14df850f; WORD $0x0000 // jne .LBB61_177
+	LONG $0x14df850f; WORD $0x0000 // jne .LBB60_177
 	LONG $0x00b045c7; WORD $0x0000; BYTE $0x00 // movl $0, -80(%rbp)
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
 	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
@@ -12503,8 +11028,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
 	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
 	LONG $0x00cc45c7; WORD $0x0000; BYTE $0x00 // movl $0, -52(%rbp)
-	LONG $0x000f59e9; BYTE $0x00 // jmp .LBB61_138
-	// .LBB61_8:
+	LONG $0x000f59e9; BYTE $0x00 // jmp .LBB60_138
+	// .LBB60_8:
 	LONG $0x56f66948; WORD $0x5555; BYTE $0x55 // imulq $1431655766, %rsi, %rsi
 	WORD $0x8949; BYTE $0xf0 // movq %rsi, %r8
 	LONG $0x3fe8c149 // shrq $63, %r8
@@ -12514,13 +11039,13 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xd6f7 // notl %esi
 	WORD $0xc601 // addl %eax, %esi
 	WORD $0x6348; BYTE $0xf6 // movslq %esi, %rsi
-	// .LBB61_9:
+	// .LBB60_9:
 	WORD $0xf883; BYTE $0x09 // cmpl $9, %eax
 	LONG $0x000001b8; BYTE $0x00 // movl $1, %eax
 	LONG $0xc64c0f48 // cmovlq %rsi, %rax
 	LONG $0x08858948; WORD $0xffff; BYTE $0xff // movq %rax, -248(%rbp)
 	WORD $0x3948; BYTE $0xc6 // cmpq %rax, %rsi
-	LONG $0x13e28f0f; WORD $0x0000 // jg .LBB61_172
+	LONG $0x13e28f0f; WORD $0x0000 // jg .LBB60_172
 	LONG $0xa8458b48 // movq -88(%rbp), %rax
 	LONG $0x58408b4c // movq 88(%rax), %r8
 	LONG $0x60508b4c // movq 96(%rax), %r10
@@ -12559,16 +11084,16 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x06e2c149 // shlq $6, %r10
 	LONG $0x1095894c; WORD $0xffff; BYTE $0xff // movq %r10, -240(%rbp)
 	LONG $0x589d8948; WORD $0xffff; BYTE $0xff // movq %rbx, -168(%rbp)
-	WORD $0x2beb // jmp .LBB61_12
+	WORD $0x2beb // jmp .LBB60_12
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB61_11:
+	// .LBB60_11:
 	LONG $0x10b5034c; WORD $0xffff; BYTE $0xff // addq -240(%rbp), %r14
 	WORD $0xff48; BYTE $0xc2 // incq %rdx
 	LONG $0x00858b48; WORD $0xffff; BYTE $0xff // movq -256(%rbp), %rax
 	LONG $0x08853b48; WORD $0xffff; BYTE $0xff // cmpq -248(%rbp), %rax
 	LONG $0x01708d48 // leaq 1(%rax), %rsi
-	LONG $0x1310840f; WORD $0x0000 // je .LBB61_172
-	// .LBB61_12:
+	LONG $0x1310840f; WORD $0x0000 // je .LBB60_172
+	// .LBB60_12:
 	WORD $0x8949; BYTE $0xf3 // movq %rsi, %r11
 	LONG $0x3febc149 // shrq $63, %r11
 	LONG $0x1a048d4e // leaq (%rdx,%r11), %r8
@@ -12587,16 +11112,16 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x48b5894c; WORD $0xffff; BYTE $0xff // movq %r14, -184(%rbp)
 	LONG $0x6885894c; WORD $0xffff; BYTE $0xff // movq %r8, -152(%rbp)
 	LONG $0xb055894c // movq %r10, -80(%rbp)
-	LONG $0x038c8d0f; WORD $0x0000 // jge .LBB61_55
+	LONG $0x038c8d0f; WORD $0x0000 // jge .LBB60_55
 	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
-	// .LBB61_14:
+	// .LBB60_14:
 	WORD $0x894c; BYTE $0xc0 // movq %r8, %rax
 	LONG $0x02c88348 // orq $2, %rax
 	LONG $0xa0453b48 // cmpq -96(%rbp), %rax
-	LONG $0x09588e0f; WORD $0x0000 // jle .LBB61_96
-	// .LBB61_15:
+	LONG $0x09588e0f; WORD $0x0000 // jle .LBB60_96
+	// .LBB60_15:
 	LONG $0xa0453b4c // cmpq -96(%rbp), %r8
-	LONG $0xff5e8d0f; WORD $0xffff // jge .LBB61_11
+	LONG $0xff5e8d0f; WORD $0xffff // jge .LBB60_11
 	LONG $0x68858b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rax
 	LONG $0xc1af0f49 // imulq %r9, %rax
 	LONG $0x68858948; WORD $0xffff; BYTE $0xff // movq %rax, -152(%rbp)
@@ -12606,13 +11131,13 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x06e0c148 // shlq $6, %rax
 	LONG $0xb0450148 // addq %rax, -80(%rbp)
 	LONG $0x60b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -160(%rbp)
-	WORD $0x12eb // jmp .LBB61_18
-	// .LBB61_17:
+	WORD $0x12eb // jmp .LBB60_18
+	// .LBB60_17:
 	WORD $0xff49; BYTE $0xc0 // incq %r8
 	LONG $0xb0458348; BYTE $0x40 // addq $64, -80(%rbp)
 	LONG $0xa0453b4c // cmpq -96(%rbp), %r8
-	LONG $0xff1e840f; WORD $0xffff // je .LBB61_11
-	// .LBB61_18:
+	LONG $0xff1e840f; WORD $0xffff // je .LBB60_11
+	// .LBB60_18:
 	WORD $0x894c; BYTE $0xc2 // movq %r8, %rdx
 	LONG $0x06e2c148 // shlq $6, %rdx
 	WORD $0x014c; BYTE $0xf2 // addq %r14, %rdx
@@ -12620,32 +11145,32 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
 	LONG $0x9045894c // movq %r8, -112(%rbp)
 	LONG $0xb8558948 // movq %rdx, -72(%rbp)
-	LONG $0x007f8e0f; WORD $0x0000 // jle .LBB61_25
+	LONG $0x007f8e0f; WORD $0x0000 // jle .LBB60_25
 	LONG $0x487cf162; WORD $0x0a28 // vmovaps (%rdx), %zmm1
 	LONG $0x02fe8348 // cmpq $2, %rsi
 	LONG $0x68ad8b4c; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %r13
 	LONG $0xb0758b4c // movq -80(%rbp), %r14
-	LONG $0x00b4820f; WORD $0x0000 // jb .LBB61_26
+	LONG $0x00b4820f; WORD $0x0000 // jb .LBB60_26
 	LONG $0x487cb162; WORD $0x2428; BYTE $0x22 // vmovaps (%rdx,%r12), %zmm4
-	LONG $0x00ca860f; WORD $0x0000 // jbe .LBB61_27
+	LONG $0x00ca860f; WORD $0x0000 // jbe .LBB60_27
 	LONG $0x80458b48 // movq -128(%rbp), %rax
 	LONG $0x487cf162; WORD $0x1428; BYTE $0x02 // vmovaps (%rdx,%rax), %zmm2
 	LONG $0x04fe8348 // cmpq $4, %rsi
-	LONG $0x026b820f; WORD $0x0000 // jb .LBB61_51
+	LONG $0x026b820f; WORD $0x0000 // jb .LBB60_51
 	LONG $0x64048d4b // leaq (%r12,%r12,2), %rax
 	LONG $0x487cf162; WORD $0x2c28; BYTE $0x02 // vmovaps (%rdx,%rax), %zmm5
-	LONG $0x027b860f; WORD $0x0000 // jbe .LBB61_52
+	LONG $0x027b860f; WORD $0x0000 // jbe .LBB60_52
 	LONG $0x88458b48 // movq -120(%rbp), %rax
 	LONG $0x487cf162; WORD $0x1c28; BYTE $0x02 // vmovaps (%rdx,%rax), %zmm3
 	LONG $0x06fe8348 // cmpq $6, %rsi
-	LONG $0x0285820f; WORD $0x0000 // jb .LBB61_53
+	LONG $0x0285820f; WORD $0x0000 // jb .LBB60_53
 	LONG $0xa4048d4b // leaq (%r12,%r12,4), %rax
 	LONG $0x487cf162; WORD $0x0428; BYTE $0x02 // vmovaps (%rdx,%rax), %zmm0
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xcc // movl %eax, -52(%rbp)
-	LONG $0x000277e9; BYTE $0x00 // jmp .LBB61_54
+	LONG $0x000277e9; BYTE $0x00 // jmp .LBB60_54
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB61_25:
+	// .LBB60_25:
 	LONG $0x00cc45c7; WORD $0x0000; BYTE $0x00 // movl $0, -52(%rbp)
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
 	LONG $0x00d045c7; WORD $0x0000; BYTE $0x00 // movl $0, -48(%rbp)
@@ -12658,75 +11183,75 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x00c845c7; WORD $0x0000; BYTE $0x00 // movl $0, -56(%rbp)
 	LONG $0x68ad8b4c; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %r13
 	LONG $0xb0758b4c // movq -80(%rbp), %r14
-	WORD $0x5ceb // jmp .LBB61_31
+	WORD $0x5ceb // jmp .LBB60_31
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB61_26:
+	// .LBB60_26:
 	LONG $0x00cc45c7; WORD $0x0000; BYTE $0x00 // movl $0, -52(%rbp)
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
 	LONG $0x00d045c7; WORD $0x0000; BYTE $0x00 // movl $0, -48(%rbp)
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
 	LONG $0x00d445c7; WORD $0x0000; BYTE $0x00 // movl $0, -44(%rbp)
 	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	WORD $0x1beb // jmp .LBB61_28
-	// .LBB61_27:
+	WORD $0x1beb // jmp .LBB60_28
+	// .LBB60_27:
 	LONG $0x00cc45c7; WORD $0x0000; BYTE $0x00 // movl $0, -52(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xd4 // movl %eax, -44(%rbp)
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
 	LONG $0x00d045c7; WORD $0x0000; BYTE $0x00 // movl $0, -48(%rbp)
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	// .LBB61_28:
+	// .LBB60_28:
 	LONG $0x00c445c7; WORD $0x0000; BYTE $0x00 // movl $0, -60(%rbp)
-	// .LBB61_29:
+	// .LBB60_29:
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	// .LBB61_30:
+	// .LBB60_30:
 	LONG $0x00c845c7; WORD $0x0000; BYTE $0x00 // movl $0, -56(%rbp)
-	// .LBB61_31:
+	// .LBB60_31:
 	WORD $0x8948; BYTE $0xd8 // movq %rbx, %rax
 	LONG $0x985d3b48 // cmpq -104(%rbp), %rbx
 	LONG $0xa8558b48 // movq -88(%rbp), %rdx
-	LONG $0x00a58c0f; WORD $0x0000 // jl .LBB61_41
-	// .LBB61_32:
+	LONG $0x00a58c0f; WORD $0x0000 // jl .LBB60_41
+	// .LBB60_32:
 	LONG $0x60b58b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rsi
 	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
 	LONG $0xb8558b4c // movq -72(%rbp), %r10
-	WORD $0x067e // jle .LBB61_34
+	WORD $0x067e // jle .LBB60_34
 	LONG $0x487cd162; WORD $0x0a29 // vmovaps %zmm1, (%r10)
-	// .LBB61_34:
+	// .LBB60_34:
 	LONG $0x00d47d80 // cmpb $0, -44(%rbp)
 	LONG $0x48b58b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r14
 	LONG $0x589d8b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rbx
 	LONG $0x50958b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rdx
-	WORD $0x0774 // je .LBB61_36
+	WORD $0x0774 // je .LBB60_36
 	LONG $0x487c9162; WORD $0x2429; BYTE $0x22 // vmovaps %zmm4, (%r10,%r12)
-	// .LBB61_36:
+	// .LBB60_36:
 	LONG $0x00c47d80 // cmpb $0, -60(%rbp)
 	LONG $0x90458b4c // movq -112(%rbp), %r8
-	LONG $0x00f9840f; WORD $0x0000 // je .LBB61_37
+	LONG $0x00f9840f; WORD $0x0000 // je .LBB60_37
 	LONG $0x80458b48 // movq -128(%rbp), %rax
 	LONG $0x487cd162; WORD $0x1429; BYTE $0x02 // vmovaps %zmm2, (%r10,%rax)
 	LONG $0x00d07d80 // cmpb $0, -48(%rbp)
-	LONG $0x00ee850f; WORD $0x0000 // jne .LBB61_48
-	// .LBB61_38:
+	LONG $0x00ee850f; WORD $0x0000 // jne .LBB60_48
+	// .LBB60_38:
 	LONG $0x00c87d80 // cmpb $0, -56(%rbp)
-	LONG $0x00f9840f; WORD $0x0000 // je .LBB61_39
-	// .LBB61_49:
+	LONG $0x00f9840f; WORD $0x0000 // je .LBB60_39
+	// .LBB60_49:
 	LONG $0x88458b48 // movq -120(%rbp), %rax
 	LONG $0x487cd162; WORD $0x1c29; BYTE $0x02 // vmovaps %zmm3, (%r10,%rax)
 	LONG $0x00cc7d80 // cmpb $0, -52(%rbp)
-	LONG $0xfe25840f; WORD $0xffff // je .LBB61_17
-	LONG $0x0000e9e9; BYTE $0x00 // jmp .LBB61_50
-	// .LBB61_40:
+	LONG $0xfe25840f; WORD $0xffff // je .LBB60_17
+	LONG $0x0000e9e9; BYTE $0x00 // jmp .LBB60_50
+	// .LBB60_40:
 	WORD $0xff48; BYTE $0xc0 // incq %rax
 	LONG $0x40ad034c; WORD $0xffff; BYTE $0xff // addq -192(%rbp), %r13
 	LONG $0x38b5034c; WORD $0xffff; BYTE $0xff // addq -200(%rbp), %r14
 	LONG $0x98453b48 // cmpq -104(%rbp), %rax
 	LONG $0xa8558b48 // movq -88(%rbp), %rdx
 	LONG $0x309d8b4c; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %r11
-	LONG $0xff5b8d0f; WORD $0xffff // jge .LBB61_32
-	// .LBB61_41:
+	LONG $0xff5b8d0f; WORD $0xffff // jge .LBB60_32
+	// .LBB60_41:
 	WORD $0x3949; BYTE $0xfb // cmpq %rdi, %r11
-	WORD $0xd57d // jge .LBB61_40
+	WORD $0xd57d // jge .LBB60_40
 	LONG $0x60428b4c // movq 96(%rdx), %r8
 	WORD $0x894c; BYTE $0xc6 // movq %r8, %rsi
 	LONG $0xf5af0f49 // imulq %r13, %rsi
@@ -12735,21 +11260,21 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x187a8b4c // movq 24(%rdx), %r15
 	WORD $0x014d; BYTE $0xf7 // addq %r14, %r15
 	WORD $0x894d; BYTE $0xda // movq %r11, %r10
-	WORD $0x18eb // jmp .LBB61_44
+	WORD $0x18eb // jmp .LBB60_44
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB61_43:
+	// .LBB60_43:
 	WORD $0xff49; BYTE $0xc2 // incq %r10
 	WORD $0x014c; BYTE $0xc6 // addq %r8, %rsi
 	LONG $0x78bd034c; WORD $0xffff; BYTE $0xff // addq -136(%rbp), %r15
 	WORD $0x3949; BYTE $0xfa // cmpq %rdi, %r10
-	WORD $0x9e7d // jge .LBB61_40
-	// .LBB61_44:
+	WORD $0x9e7d // jge .LBB60_40
+	// .LBB60_44:
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	WORD $0xe97e // jle .LBB61_43
+	WORD $0xe97e // jle .LBB60_43
 	WORD $0x894c; BYTE $0xfa // movq %r15, %rdx
 	WORD $0xdb31 // xorl %ebx, %ebx
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB61_46:
+	// .LBB60_46:
 	LONG $0x9e1c8d4c // leaq (%rsi,%rbx,4), %r11
 	LONG $0x487cf162; WORD $0x3228 // vmovaps (%rdx), %zmm6
 	LONG $0x584df262; WORD $0x0cb8; BYTE $0x9e // vfmadd231ps (%rsi,%rbx,4){1to16}, %zmm6, %zmm1
@@ -12765,25 +11290,25 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff48; BYTE $0xc3 // incq %rbx
 	WORD $0x014c; BYTE $0xe2 // addq %r12, %rdx
 	WORD $0x3948; BYTE $0xd9 // cmpq %rbx, %rcx
-	WORD $0xb575 // jne .LBB61_46
-	WORD $0x93eb // jmp .LBB61_43
+	WORD $0xb575 // jne .LBB60_46
+	WORD $0x93eb // jmp .LBB60_43
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB61_37:
+	// .LBB60_37:
 	LONG $0x00d07d80 // cmpb $0, -48(%rbp)
-	LONG $0xff12840f; WORD $0xffff // je .LBB61_38
-	// .LBB61_48:
+	LONG $0xff12840f; WORD $0xffff // je .LBB60_38
+	// .LBB60_48:
 	LONG $0x64048d4b // leaq (%r12,%r12,2), %rax
 	LONG $0x487cd162; WORD $0x2c29; BYTE $0x02 // vmovaps %zmm5, (%r10,%rax)
 	LONG $0x00c87d80 // cmpb $0, -56(%rbp)
-	LONG $0xff07850f; WORD $0xffff // jne .LBB61_49
-	// .LBB61_39:
+	LONG $0xff07850f; WORD $0xffff // jne .LBB60_49
+	// .LBB60_39:
 	LONG $0x00cc7d80 // cmpb $0, -52(%rbp)
-	LONG $0xfd37840f; WORD $0xffff // je .LBB61_17
-	// .LBB61_50:
+	LONG $0xfd37840f; WORD $0xffff // je .LBB60_17
+	// .LBB60_50:
 	LONG $0xa4048d4b // leaq (%r12,%r12,4), %rax
 	LONG $0x487cd162; WORD $0x0429; BYTE $0x02 // vmovaps %zmm0, (%r10,%rax)
-	LONG $0xfffd27e9; BYTE $0xff // jmp .LBB61_17
-	// .LBB61_51:
+	LONG $0xfffd27e9; BYTE $0xff // jmp .LBB60_17
+	// .LBB60_51:
 	LONG $0x00cc45c7; WORD $0x0000; BYTE $0x00 // movl $0, -52(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xd4 // movl %eax, -44(%rbp)
@@ -12791,8 +11316,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x00d045c7; WORD $0x0000; BYTE $0x00 // movl $0, -48(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xc4 // movl %eax, -60(%rbp)
-	LONG $0xfffe4be9; BYTE $0xff // jmp .LBB61_29
-	// .LBB61_52:
+	LONG $0xfffe4be9; BYTE $0xff // jmp .LBB60_29
+	// .LBB60_52:
 	LONG $0x00cc45c7; WORD $0x0000; BYTE $0x00 // movl $0, -52(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xd0 // movl %eax, -48(%rbp)
@@ -12801,10 +11326,10 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4589; BYTE $0xd4 // movl %eax, -44(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xc4 // movl %eax, -60(%rbp)
-	LONG $0xfffe30e9; BYTE $0xff // jmp .LBB61_30
-	// .LBB61_53:
+	LONG $0xfffe30e9; BYTE $0xff // jmp .LBB60_30
+	// .LBB60_53:
 	LONG $0x00cc45c7; WORD $0x0000; BYTE $0x00 // movl $0, -52(%rbp)
-	// .LBB61_54:
+	// .LBB60_54:
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xd0 // movl %eax, -48(%rbp)
 	WORD $0x01b0 // movb $1, %al
@@ -12813,9 +11338,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4589; BYTE $0xc4 // movl %eax, -60(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xc8 // movl %eax, -56(%rbp)
-	LONG $0xfffe17e9; BYTE $0xff // jmp .LBB61_31
+	LONG $0xfffe17e9; BYTE $0xff // jmp .LBB60_31
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB61_55:
+	// .LBB60_55:
 	WORD $0x894c; BYTE $0xc8 // movq %r9, %rax
 	LONG $0xc0af0f49 // imulq %r8, %rax
 	LONG $0x20858948; WORD $0xffff; BYTE $0xff // movq %rax, -224(%rbp)
@@ -12825,52 +11350,52 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x000004b8; BYTE $0x00 // movl $4, %eax
 	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
 	LONG $0x2895894c; WORD $0xffff; BYTE $0xff // movq %r10, -216(%rbp)
-	WORD $0x17eb // jmp .LBB61_57
+	WORD $0x17eb // jmp .LBB60_57
 	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB61_56:
+	// .LBB60_56:
 	LONG $0x04408d49 // leaq 4(%r8), %rax
 	LONG $0x00c68148; WORD $0x0001; BYTE $0x00 // addq $256, %rsi
 	LONG $0xa0453b48 // cmpq -96(%rbp), %rax
-	LONG $0xfc328f0f; WORD $0xffff // jg .LBB61_14
-	// .LBB61_57:
+	LONG $0xfc328f0f; WORD $0xffff // jg .LBB60_14
+	// .LBB60_57:
 	LONG $0x06e0c149 // shlq $6, %r8
 	WORD $0x014d; BYTE $0xf0 // addq %r14, %r8
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
 	LONG $0x90458948 // movq %rax, -112(%rbp)
 	LONG $0xb845894c // movq %r8, -72(%rbp)
-	LONG $0x010f8e0f; WORD $0x0000 // jle .LBB61_64
+	LONG $0x010f8e0f; WORD $0x0000 // jle .LBB60_64
 	LONG $0x487cd162; WORD $0x1028 // vmovaps (%r8), %zmm2
 	LONG $0x487cd162; WORD $0x5828; BYTE $0x01 // vmovaps 64(%r8), %zmm3
 	LONG $0x487cd162; WORD $0x4828; BYTE $0x02 // vmovaps 128(%r8), %zmm1
 	LONG $0x487cd162; WORD $0x6028; BYTE $0x03 // vmovaps 192(%r8), %zmm4
 	LONG $0x02fa8349 // cmpq $2, %r10
-	LONG $0x013a820f; WORD $0x0000 // jb .LBB61_65
+	LONG $0x013a820f; WORD $0x0000 // jb .LBB60_65
 	LONG $0x487c1162; WORD $0x0428; BYTE $0x20 // vmovaps (%r8,%r12), %zmm8
 	QUAD $0x01207428487c1162 // vmovaps 64(%r8,%r12), %zmm14
 	QUAD $0x02207428487c9162 // vmovaps 128(%r8,%r12), %zmm6
 	QUAD $0x03207c28487c1162 // vmovaps 192(%r8,%r12), %zmm15
-	LONG $0x0484860f; WORD $0x0000 // jbe .LBB61_92
+	LONG $0x0484860f; WORD $0x0000 // jbe .LBB60_92
 	LONG $0x80458b48 // movq -128(%rbp), %rax
 	LONG $0x487c5162; WORD $0x2428; BYTE $0x00 // vmovaps (%r8,%rax), %zmm12
 	QUAD $0x01004428487cc162 // vmovaps 64(%r8,%rax), %zmm16
 	QUAD $0x02004c28487c5162 // vmovaps 128(%r8,%rax), %zmm9
 	QUAD $0x03004c28487cc162 // vmovaps 192(%r8,%rax), %zmm17
 	LONG $0x04fa8349 // cmpq $4, %r10
-	LONG $0x0489820f; WORD $0x0000 // jb .LBB61_93
+	LONG $0x0489820f; WORD $0x0000 // jb .LBB60_93
 	LONG $0x64048d4b // leaq (%r12,%r12,2), %rax
 	LONG $0x487c5162; WORD $0x2c28; BYTE $0x00 // vmovaps (%r8,%rax), %zmm13
 	QUAD $0x01005428487cc162 // vmovaps 64(%r8,%rax), %zmm18
 	QUAD $0x02005428487c5162 // vmovaps 128(%r8,%rax), %zmm10
 	QUAD $0x03005c28487cc162 // vmovaps 192(%r8,%rax), %zmm19
-	LONG $0x048d860f; WORD $0x0000 // jbe .LBB61_94
+	LONG $0x048d860f; WORD $0x0000 // jbe .LBB60_94
 	LONG $0x88458b48 // movq -120(%rbp), %rax
 	LONG $0x487c5162; WORD $0x1c28; BYTE $0x00 // vmovaps (%r8,%rax), %zmm11
 	QUAD $0x01006428487cc162 // vmovaps 64(%r8,%rax), %zmm20
 	QUAD $0x02007c28487cd162 // vmovaps 128(%r8,%rax), %zmm7
 	QUAD $0x03006c28487cc162 // vmovaps 192(%r8,%rax), %zmm21
 	LONG $0x06fa8349 // cmpq $6, %r10
-	LONG $0x0488820f; WORD $0x0000 // jb .LBB61_95
+	LONG $0x0488820f; WORD $0x0000 // jb .LBB60_95
 	LONG $0xa4048d4b // leaq (%r12,%r12,4), %rax
 	LONG $0x487cd162; WORD $0x2c28; BYTE $0x00 // vmovaps (%r8,%rax), %zmm5
 	QUAD $0x01007428487cc162 // vmovaps 64(%r8,%rax), %zmm22
@@ -12886,9 +11411,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4589; BYTE $0xc4 // movl %eax, -60(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xc8 // movl %eax, -56(%rbp)
-	LONG $0x0000d8e9; BYTE $0x00 // jmp .LBB61_71
+	LONG $0x0000d8e9; BYTE $0x00 // jmp .LBB60_71
 	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB61_64:
+	// .LBB60_64:
 	LONG $0x00cc45c7; WORD $0x0000; BYTE $0x00 // movl $0, -52(%rbp)
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
 	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
@@ -12903,9 +11428,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
 	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	WORD $0x3eeb // jmp .LBB61_66
+	WORD $0x3eeb // jmp .LBB60_66
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB61_65:
+	// .LBB60_65:
 	LONG $0x00cc45c7; WORD $0x0000; BYTE $0x00 // movl $0, -52(%rbp)
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
 	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
@@ -12916,89 +11441,89 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x571841c4; BYTE $0xe4 // vxorps %xmm12, %xmm12, %xmm12
 	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
 	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
-	// .LBB61_66:
+	// .LBB60_66:
 	LONG $0x570841c4; BYTE $0xf6 // vxorps %xmm14, %xmm14, %xmm14
 	LONG $0x570041c4; BYTE $0xff // vxorps %xmm15, %xmm15, %xmm15
 	LONG $0x00d045c7; WORD $0x0000; BYTE $0x00 // movl $0, -48(%rbp)
-	// .LBB61_67:
+	// .LBB60_67:
 	LONG $0x007ca162; WORD $0xc057 // vxorps %xmm16, %xmm16, %xmm16
 	LONG $0x0074a162; WORD $0xc957 // vxorps %xmm17, %xmm17, %xmm17
 	LONG $0x00d445c7; WORD $0x0000; BYTE $0x00 // movl $0, -44(%rbp)
-	// .LBB61_68:
+	// .LBB60_68:
 	LONG $0x006ca162; WORD $0xd257 // vxorps %xmm18, %xmm18, %xmm18
 	LONG $0x0064a162; WORD $0xdb57 // vxorps %xmm19, %xmm19, %xmm19
 	LONG $0x00c445c7; WORD $0x0000; BYTE $0x00 // movl $0, -60(%rbp)
-	// .LBB61_69:
+	// .LBB60_69:
 	LONG $0x005ca162; WORD $0xe457 // vxorps %xmm20, %xmm20, %xmm20
 	LONG $0x0054a162; WORD $0xed57 // vxorps %xmm21, %xmm21, %xmm21
 	LONG $0x00c845c7; WORD $0x0000; BYTE $0x00 // movl $0, -56(%rbp)
-	// .LBB61_70:
+	// .LBB60_70:
 	LONG $0x004ca162; WORD $0xf657 // vxorps %xmm22, %xmm22, %xmm22
 	LONG $0x0044a162; WORD $0xff57 // vxorps %xmm23, %xmm23, %xmm23
-	// .LBB61_71:
+	// .LBB60_71:
 	LONG $0x60b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -160(%rbp)
 	WORD $0x8949; BYTE $0xf7 // movq %rsi, %r15
 	LONG $0x20ad8b4c; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %r13
 	WORD $0x8948; BYTE $0xda // movq %rbx, %rdx
 	LONG $0x985d3b48 // cmpq -104(%rbp), %rbx
-	LONG $0x01138c0f; WORD $0x0000 // jl .LBB61_83
-	// .LBB61_72:
+	LONG $0x01138c0f; WORD $0x0000 // jl .LBB60_83
+	// .LBB60_72:
 	LONG $0x28958b4c; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %r10
 	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
 	LONG $0xb87d8b4c // movq -72(%rbp), %r15
-	WORD $0x1b7e // jle .LBB61_74
+	WORD $0x1b7e // jle .LBB60_74
 	LONG $0x487cd162; WORD $0x1729 // vmovaps %zmm2, (%r15)
 	LONG $0x487cd162; WORD $0x5f29; BYTE $0x01 // vmovaps %zmm3, 64(%r15)
 	LONG $0x487cd162; WORD $0x4f29; BYTE $0x02 // vmovaps %zmm1, 128(%r15)
 	LONG $0x487cd162; WORD $0x6729; BYTE $0x03 // vmovaps %zmm4, 192(%r15)
-	// .LBB61_74:
+	// .LBB60_74:
 	LONG $0x00cc7d80 // cmpb $0, -52(%rbp)
 	LONG $0x589d8b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rbx
 	LONG $0x50958b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rdx
 	LONG $0x60b58b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rsi
-	WORD $0x1f74 // je .LBB61_76
+	WORD $0x1f74 // je .LBB60_76
 	LONG $0x487c1162; WORD $0x0429; BYTE $0x27 // vmovaps %zmm8, (%r15,%r12)
 	QUAD $0x01277429487c1162 // vmovaps %zmm14, 64(%r15,%r12)
 	QUAD $0x02277429487c9162 // vmovaps %zmm6, 128(%r15,%r12)
 	QUAD $0x03277c29487c1162 // vmovaps %zmm15, 192(%r15,%r12)
-	// .LBB61_76:
+	// .LBB60_76:
 	LONG $0x00d07d80 // cmpb $0, -48(%rbp)
 	LONG $0x90458b4c // movq -112(%rbp), %r8
-	WORD $0x2374 // je .LBB61_78
+	WORD $0x2374 // je .LBB60_78
 	LONG $0x80458b48 // movq -128(%rbp), %rax
 	LONG $0x487c5162; WORD $0x2429; BYTE $0x07 // vmovaps %zmm12, (%r15,%rax)
 	QUAD $0x01074429487cc162 // vmovaps %zmm16, 64(%r15,%rax)
 	QUAD $0x02074c29487c5162 // vmovaps %zmm9, 128(%r15,%rax)
 	QUAD $0x03074c29487cc162 // vmovaps %zmm17, 192(%r15,%rax)
-	// .LBB61_78:
+	// .LBB60_78:
 	LONG $0x00d47d80 // cmpb $0, -44(%rbp)
 	LONG $0x48b58b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r14
-	LONG $0x01c8840f; WORD $0x0000 // je .LBB61_79
+	LONG $0x01c8840f; WORD $0x0000 // je .LBB60_79
 	LONG $0x64048d4b // leaq (%r12,%r12,2), %rax
 	LONG $0x487c5162; WORD $0x2c29; BYTE $0x07 // vmovaps %zmm13, (%r15,%rax)
 	QUAD $0x01075429487cc162 // vmovaps %zmm18, 64(%r15,%rax)
 	QUAD $0x02075429487c5162 // vmovaps %zmm10, 128(%r15,%rax)
 	QUAD $0x03075c29487cc162 // vmovaps %zmm19, 192(%r15,%rax)
 	LONG $0x00c47d80 // cmpb $0, -60(%rbp)
-	LONG $0x01a5850f; WORD $0x0000 // jne .LBB61_90
-	// .LBB61_80:
+	LONG $0x01a5850f; WORD $0x0000 // jne .LBB60_90
+	// .LBB60_80:
 	LONG $0x00c87d80 // cmpb $0, -56(%rbp)
-	LONG $0xfcf1840f; WORD $0xffff // je .LBB61_56
-	LONG $0x0001c3e9; BYTE $0x00 // jmp .LBB61_91
+	LONG $0xfcf1840f; WORD $0xffff // je .LBB60_56
+	LONG $0x0001c3e9; BYTE $0x00 // jmp .LBB60_91
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB61_81:
+	// .LBB60_81:
 	WORD $0x894d; BYTE $0xfe // movq %r15, %r14
-	// .LBB61_82:
+	// .LBB60_82:
 	WORD $0xff48; BYTE $0xc2 // incq %rdx
 	LONG $0x40ad034c; WORD $0xffff; BYTE $0xff // addq -192(%rbp), %r13
 	WORD $0x894d; BYTE $0xf7 // movq %r14, %r15
 	LONG $0x38bd034c; WORD $0xffff; BYTE $0xff // addq -200(%rbp), %r15
 	LONG $0x98553b48 // cmpq -104(%rbp), %rdx
 	LONG $0x309d8b4c; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %r11
-	LONG $0xfeed8d0f; WORD $0xffff // jge .LBB61_72
-	// .LBB61_83:
+	LONG $0xfeed8d0f; WORD $0xffff // jge .LBB60_72
+	// .LBB60_83:
 	WORD $0x3949; BYTE $0xfb // cmpq %rdi, %r11
-	WORD $0xd37d // jge .LBB61_81
+	WORD $0xd37d // jge .LBB60_81
 	LONG $0xa8758b48 // movq -88(%rbp), %rsi
 	LONG $0x60468b48 // movq 96(%rsi), %rax
 	WORD $0x8949; BYTE $0xc0 // movq %rax, %r8
@@ -13009,21 +11534,21 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x894d; BYTE $0xfe // movq %r15, %r14
 	WORD $0x014d; BYTE $0xfa // addq %r15, %r10
 	WORD $0x894c; BYTE $0xde // movq %r11, %rsi
-	WORD $0x1feb // jmp .LBB61_86
+	WORD $0x1feb // jmp .LBB60_86
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB61_85:
+	// .LBB60_85:
 	WORD $0xff48; BYTE $0xc6 // incq %rsi
 	WORD $0x0149; BYTE $0xc0 // addq %rax, %r8
 	LONG $0x7895034c; WORD $0xffff; BYTE $0xff // addq -136(%rbp), %r10
 	WORD $0x3948; BYTE $0xfe // cmpq %rdi, %rsi
-	WORD $0x917d // jge .LBB61_82
-	// .LBB61_86:
+	WORD $0x917d // jge .LBB60_82
+	// .LBB60_86:
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	WORD $0xe97e // jle .LBB61_85
+	WORD $0xe97e // jle .LBB60_85
 	WORD $0x894d; BYTE $0xd3 // movq %r10, %r11
 	WORD $0xdb31 // xorl %ebx, %ebx
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB61_88:
+	// .LBB60_88:
 	LONG $0x983c8d4d // leaq (%r8,%rbx,4), %r15
 	LONG $0x487d4262; WORD $0x0418; BYTE $0x98 // vbroadcastss (%r8,%rbx,4), %zmm24
 	LONG $0x487c4162; WORD $0x4b28; BYTE $0xfd // vmovaps -192(%r11), %zmm25
@@ -13066,28 +11591,28 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff48; BYTE $0xc3 // incq %rbx
 	WORD $0x014d; BYTE $0xe3 // addq %r12, %r11
 	WORD $0x3948; BYTE $0xd9 // cmpq %rbx, %rcx
-	LONG $0xff0c850f; WORD $0xffff // jne .LBB61_88
-	LONG $0xfffee7e9; BYTE $0xff // jmp .LBB61_85
+	LONG $0xff0c850f; WORD $0xffff // jne .LBB60_88
+	LONG $0xfffee7e9; BYTE $0xff // jmp .LBB60_85
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB61_79:
+	// .LBB60_79:
 	LONG $0x00c47d80 // cmpb $0, -60(%rbp)
-	LONG $0xfe5b840f; WORD $0xffff // je .LBB61_80
-	// .LBB61_90:
+	LONG $0xfe5b840f; WORD $0xffff // je .LBB60_80
+	// .LBB60_90:
 	LONG $0x88458b48 // movq -120(%rbp), %rax
 	LONG $0x487c5162; WORD $0x1c29; BYTE $0x07 // vmovaps %zmm11, (%r15,%rax)
 	QUAD $0x01076429487cc162 // vmovaps %zmm20, 64(%r15,%rax)
 	QUAD $0x02077c29487cd162 // vmovaps %zmm7, 128(%r15,%rax)
 	QUAD $0x03076c29487cc162 // vmovaps %zmm21, 192(%r15,%rax)
 	LONG $0x00c87d80 // cmpb $0, -56(%rbp)
-	LONG $0xfb29840f; WORD $0xffff // je .LBB61_56
-	// .LBB61_91:
+	LONG $0xfb29840f; WORD $0xffff // je .LBB60_56
+	// .LBB60_91:
 	LONG $0xa4048d4b // leaq (%r12,%r12,4), %rax
 	LONG $0x487cd162; WORD $0x2c29; BYTE $0x07 // vmovaps %zmm5, (%r15,%rax)
 	QUAD $0x01077429487cc162 // vmovaps %zmm22, 64(%r15,%rax)
 	QUAD $0x02074429487cd162 // vmovaps %zmm0, 128(%r15,%rax)
 	QUAD $0x03077c29487cc162 // vmovaps %zmm23, 192(%r15,%rax)
-	LONG $0xfffb01e9; BYTE $0xff // jmp .LBB61_56
-	// .LBB61_92:
+	LONG $0xfffb01e9; BYTE $0xff // jmp .LBB60_56
+	// .LBB60_92:
 	LONG $0x00d045c7; WORD $0x0000; BYTE $0x00 // movl $0, -48(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xcc // movl %eax, -52(%rbp)
@@ -13098,8 +11623,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x571041c4; BYTE $0xed // vxorps %xmm13, %xmm13, %xmm13
 	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
 	LONG $0x571841c4; BYTE $0xe4 // vxorps %xmm12, %xmm12, %xmm12
-	LONG $0xfffca1e9; BYTE $0xff // jmp .LBB61_67
-	// .LBB61_93:
+	LONG $0xfffca1e9; BYTE $0xff // jmp .LBB60_67
+	// .LBB60_93:
 	LONG $0x00d445c7; WORD $0x0000; BYTE $0x00 // movl $0, -44(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xcc // movl %eax, -52(%rbp)
@@ -13110,8 +11635,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x571041c4; BYTE $0xed // vxorps %xmm13, %xmm13, %xmm13
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xd0 // movl %eax, -48(%rbp)
-	LONG $0xfffc87e9; BYTE $0xff // jmp .LBB61_68
-	// .LBB61_94:
+	LONG $0xfffc87e9; BYTE $0xff // jmp .LBB60_68
+	// .LBB60_94:
 	LONG $0x00c445c7; WORD $0x0000; BYTE $0x00 // movl $0, -60(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xcc // movl %eax, -52(%rbp)
@@ -13122,8 +11647,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4589; BYTE $0xd0 // movl %eax, -48(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xd4 // movl %eax, -44(%rbp)
-	LONG $0xfffc72e9; BYTE $0xff // jmp .LBB61_69
-	// .LBB61_95:
+	LONG $0xfffc72e9; BYTE $0xff // jmp .LBB60_69
+	// .LBB60_95:
 	LONG $0x00c845c7; WORD $0x0000; BYTE $0x00 // movl $0, -56(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xcc // movl %eax, -52(%rbp)
@@ -13134,9 +11659,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4589; BYTE $0xd4 // movl %eax, -44(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xc4 // movl %eax, -60(%rbp)
-	LONG $0xfffc61e9; BYTE $0xff // jmp .LBB61_70
+	LONG $0xfffc61e9; BYTE $0xff // jmp .LBB60_70
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB61_96:
+	// .LBB60_96:
 	WORD $0x894c; BYTE $0xca // movq %r9, %rdx
 	QUAD $0xffffff6895af0f48 // imulq -152(%rbp), %rdx
 	LONG $0x20958948; WORD $0xffff; BYTE $0xff // movq %rdx, -224(%rbp)
@@ -13148,42 +11673,42 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x0148; BYTE $0xd6 // addq %rdx, %rsi
 	LONG $0x40c68348 // addq $64, %rsi
 	LONG $0x2895894c; WORD $0xffff; BYTE $0xff // movq %r10, -216(%rbp)
-	WORD $0x1deb // jmp .LBB61_98
+	WORD $0x1deb // jmp .LBB60_98
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB61_97:
+	// .LBB60_97:
 	LONG $0x02408d49 // leaq 2(%r8), %rax
 	LONG $0x80ee8348 // subq $-128, %rsi
 	LONG $0xa0453b48 // cmpq -96(%rbp), %rax
-	LONG $0xf6568f0f; WORD $0xffff // jg .LBB61_15
-	// .LBB61_98:
+	LONG $0xf6568f0f; WORD $0xffff // jg .LBB60_15
+	// .LBB60_98:
 	LONG $0x06e0c149 // shlq $6, %r8
 	WORD $0x014d; BYTE $0xf0 // addq %r14, %r8
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
 	LONG $0x90458948 // movq %rax, -112(%rbp)
 	LONG $0xb845894c // movq %r8, -72(%rbp)
-	LONG $0x00b28e0f; WORD $0x0000 // jle .LBB61_105
+	LONG $0x00b28e0f; WORD $0x0000 // jle .LBB60_105
 	LONG $0x487cd162; WORD $0x0828 // vmovaps (%r8), %zmm1
 	LONG $0x487cd162; WORD $0x5028; BYTE $0x01 // vmovaps 64(%r8), %zmm2
 	LONG $0x02fa8349 // cmpq $2, %r10
-	LONG $0x00cb820f; WORD $0x0000 // jb .LBB61_106
+	LONG $0x00cb820f; WORD $0x0000 // jb .LBB60_106
 	LONG $0x487c9162; WORD $0x1c28; BYTE $0x20 // vmovaps (%r8,%r12), %zmm3
 	QUAD $0x01207c28487c9162 // vmovaps 64(%r8,%r12), %zmm7
-	LONG $0x032f860f; WORD $0x0000 // jbe .LBB61_133
+	LONG $0x032f860f; WORD $0x0000 // jbe .LBB60_133
 	LONG $0x80458b48 // movq -128(%rbp), %rax
 	LONG $0x487cd162; WORD $0x2428; BYTE $0x00 // vmovaps (%r8,%rax), %zmm4
 	QUAD $0x01004428487c5162 // vmovaps 64(%r8,%rax), %zmm8
 	LONG $0x04fa8349 // cmpq $4, %r10
-	LONG $0x032f820f; WORD $0x0000 // jb .LBB61_134
+	LONG $0x032f820f; WORD $0x0000 // jb .LBB60_134
 	LONG $0x64048d4b // leaq (%r12,%r12,2), %rax
 	LONG $0x487cd162; WORD $0x3428; BYTE $0x00 // vmovaps (%r8,%rax), %zmm6
 	QUAD $0x01004c28487c5162 // vmovaps 64(%r8,%rax), %zmm9
-	LONG $0x0334860f; WORD $0x0000 // jbe .LBB61_135
+	LONG $0x0334860f; WORD $0x0000 // jbe .LBB60_135
 	LONG $0x88458b48 // movq -120(%rbp), %rax
 	LONG $0x487cd162; WORD $0x2c28; BYTE $0x00 // vmovaps (%r8,%rax), %zmm5
 	QUAD $0x01005428487c5162 // vmovaps 64(%r8,%rax), %zmm10
 	LONG $0x06fa8349 // cmpq $6, %r10
-	LONG $0x0336820f; WORD $0x0000 // jb .LBB61_136
+	LONG $0x0336820f; WORD $0x0000 // jb .LBB60_136
 	LONG $0xa4048d4b // leaq (%r12,%r12,4), %rax
 	LONG $0x487cd162; WORD $0x0428; BYTE $0x00 // vmovaps (%r8,%rax), %zmm0
 	QUAD $0x01005c28487c5162 // vmovaps 64(%r8,%rax), %zmm11
@@ -13197,9 +11722,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4589; BYTE $0xc4 // movl %eax, -60(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xc8 // movl %eax, -56(%rbp)
-	LONG $0x00007de9; BYTE $0x00 // jmp .LBB61_112
+	LONG $0x00007de9; BYTE $0x00 // jmp .LBB60_112
 	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB61_105:
+	// .LBB60_105:
 	LONG $0x00cc45c7; WORD $0x0000; BYTE $0x00 // movl $0, -52(%rbp)
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
 	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
@@ -13207,84 +11732,84 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	WORD $0x26eb // jmp .LBB61_107
+	WORD $0x26eb // jmp .LBB60_107
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB61_106:
+	// .LBB60_106:
 	LONG $0x00cc45c7; WORD $0x0000; BYTE $0x00 // movl $0, -52(%rbp)
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
 	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
 	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	// .LBB61_107:
+	// .LBB60_107:
 	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
 	LONG $0x00d045c7; WORD $0x0000; BYTE $0x00 // movl $0, -48(%rbp)
-	// .LBB61_108:
+	// .LBB60_108:
 	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
 	LONG $0x00d445c7; WORD $0x0000; BYTE $0x00 // movl $0, -44(%rbp)
-	// .LBB61_109:
+	// .LBB60_109:
 	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
 	LONG $0x00c445c7; WORD $0x0000; BYTE $0x00 // movl $0, -60(%rbp)
-	// .LBB61_110:
+	// .LBB60_110:
 	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
 	LONG $0x00c845c7; WORD $0x0000; BYTE $0x00 // movl $0, -56(%rbp)
-	// .LBB61_111:
+	// .LBB60_111:
 	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
-	// .LBB61_112:
+	// .LBB60_112:
 	LONG $0x60b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -160(%rbp)
 	WORD $0x8949; BYTE $0xf7 // movq %rsi, %r15
 	LONG $0x20b58b48; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %rsi
 	WORD $0x8949; BYTE $0xd8 // movq %rbx, %r8
 	LONG $0x985d3b48 // cmpq -104(%rbp), %rbx
-	LONG $0x00cf8c0f; WORD $0x0000 // jl .LBB61_123
-	// .LBB61_113:
+	LONG $0x00cf8c0f; WORD $0x0000 // jl .LBB60_123
+	// .LBB60_113:
 	LONG $0x28958b4c; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %r10
 	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
 	LONG $0xb87d8b4c // movq -72(%rbp), %r15
-	WORD $0x0d7e // jle .LBB61_115
+	WORD $0x0d7e // jle .LBB60_115
 	LONG $0x487cd162; WORD $0x0f29 // vmovaps %zmm1, (%r15)
 	LONG $0x487cd162; WORD $0x5729; BYTE $0x01 // vmovaps %zmm2, 64(%r15)
-	// .LBB61_115:
+	// .LBB60_115:
 	LONG $0x00cc7d80 // cmpb $0, -52(%rbp)
 	LONG $0x589d8b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rbx
 	LONG $0x50958b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rdx
 	LONG $0x90458b4c // movq -112(%rbp), %r8
 	LONG $0x60b58b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rsi
-	WORD $0x0f74 // je .LBB61_117
+	WORD $0x0f74 // je .LBB60_117
 	LONG $0x487c9162; WORD $0x1c29; BYTE $0x27 // vmovaps %zmm3, (%r15,%r12)
 	QUAD $0x01277c29487c9162 // vmovaps %zmm7, 64(%r15,%r12)
-	// .LBB61_117:
+	// .LBB60_117:
 	LONG $0x00d07d80 // cmpb $0, -48(%rbp)
 	LONG $0x48b58b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r14
-	LONG $0x016b840f; WORD $0x0000 // je .LBB61_118
+	LONG $0x016b840f; WORD $0x0000 // je .LBB60_118
 	LONG $0x80458b48 // movq -128(%rbp), %rax
 	LONG $0x487cd162; WORD $0x2429; BYTE $0x07 // vmovaps %zmm4, (%r15,%rax)
 	QUAD $0x01074429487c5162 // vmovaps %zmm8, 64(%r15,%rax)
 	LONG $0x00d47d80 // cmpb $0, -44(%rbp)
-	LONG $0x0158850f; WORD $0x0000 // jne .LBB61_130
-	// .LBB61_119:
+	LONG $0x0158850f; WORD $0x0000 // jne .LBB60_130
+	// .LBB60_119:
 	LONG $0x00c47d80 // cmpb $0, -60(%rbp)
-	LONG $0x016b840f; WORD $0x0000 // je .LBB61_120
-	// .LBB61_131:
+	LONG $0x016b840f; WORD $0x0000 // je .LBB60_120
+	// .LBB60_131:
 	LONG $0x88458b48 // movq -120(%rbp), %rax
 	LONG $0x487cd162; WORD $0x2c29; BYTE $0x07 // vmovaps %zmm5, (%r15,%rax)
 	QUAD $0x01075429487c5162 // vmovaps %zmm10, 64(%r15,%rax)
 	LONG $0x00c87d80 // cmpb $0, -56(%rbp)
-	LONG $0xfde7840f; WORD $0xffff // je .LBB61_97
-	LONG $0x000153e9; BYTE $0x00 // jmp .LBB61_132
+	LONG $0xfde7840f; WORD $0xffff // je .LBB60_97
+	LONG $0x000153e9; BYTE $0x00 // jmp .LBB60_132
 	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB61_121:
+	// .LBB60_121:
 	WORD $0x894d; BYTE $0xfe // movq %r15, %r14
-	// .LBB61_122:
+	// .LBB60_122:
 	WORD $0xff49; BYTE $0xc0 // incq %r8
 	LONG $0x40b50348; WORD $0xffff; BYTE $0xff // addq -192(%rbp), %rsi
 	WORD $0x894d; BYTE $0xf7 // movq %r14, %r15
 	LONG $0x38bd034c; WORD $0xffff; BYTE $0xff // addq -200(%rbp), %r15
 	LONG $0x98453b4c // cmpq -104(%rbp), %r8
 	LONG $0x309d8b4c; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %r11
-	LONG $0xff318d0f; WORD $0xffff // jge .LBB61_113
-	// .LBB61_123:
+	LONG $0xff318d0f; WORD $0xffff // jge .LBB60_113
+	// .LBB60_123:
 	WORD $0x3949; BYTE $0xfb // cmpq %rdi, %r11
-	WORD $0xd37d // jge .LBB61_121
+	WORD $0xd37d // jge .LBB60_121
 	LONG $0xa8458b48 // movq -88(%rbp), %rax
 	LONG $0x60688b4c // movq 96(%rax), %r13
 	WORD $0x894d; BYTE $0xea // movq %r13, %r10
@@ -13294,20 +11819,20 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x18508b48 // movq 24(%rax), %rdx
 	WORD $0x894d; BYTE $0xfe // movq %r15, %r14
 	WORD $0x014c; BYTE $0xfa // addq %r15, %rdx
-	WORD $0x12eb // jmp .LBB61_126
-	// .LBB61_125:
+	WORD $0x12eb // jmp .LBB60_126
+	// .LBB60_125:
 	WORD $0xff49; BYTE $0xc3 // incq %r11
 	WORD $0x014d; BYTE $0xea // addq %r13, %r10
 	LONG $0x78950348; WORD $0xffff; BYTE $0xff // addq -136(%rbp), %rdx
 	WORD $0x3949; BYTE $0xfb // cmpq %rdi, %r11
-	WORD $0xa17d // jge .LBB61_122
-	// .LBB61_126:
+	WORD $0xa17d // jge .LBB60_122
+	// .LBB60_126:
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	WORD $0xe97e // jle .LBB61_125
+	WORD $0xe97e // jle .LBB60_125
 	WORD $0x8948; BYTE $0xd3 // movq %rdx, %rbx
 	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB61_128:
+	// .LBB60_128:
 	LONG $0x487d1262; WORD $0x2418; BYTE $0xba // vbroadcastss (%r10,%r15,4), %zmm12
 	LONG $0xba048d4b // leaq (%r10,%r15,4), %rax
 	LONG $0x487c7162; WORD $0x6b28; BYTE $0xff // vmovaps -64(%rbx), %zmm13
@@ -13336,35 +11861,35 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff49; BYTE $0xc7 // incq %r15
 	WORD $0x014c; BYTE $0xe3 // addq %r12, %rbx
 	WORD $0x394c; BYTE $0xf9 // cmpq %r15, %rcx
-	LONG $0xff62850f; WORD $0xffff // jne .LBB61_128
-	LONG $0xffff3de9; BYTE $0xff // jmp .LBB61_125
+	LONG $0xff62850f; WORD $0xffff // jne .LBB60_128
+	LONG $0xffff3de9; BYTE $0xff // jmp .LBB60_125
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB61_118:
+	// .LBB60_118:
 	LONG $0x00d47d80 // cmpb $0, -44(%rbp)
-	LONG $0xfea8840f; WORD $0xffff // je .LBB61_119
-	// .LBB61_130:
+	LONG $0xfea8840f; WORD $0xffff // je .LBB60_119
+	// .LBB60_130:
 	LONG $0x64048d4b // leaq (%r12,%r12,2), %rax
 	LONG $0x487cd162; WORD $0x3429; BYTE $0x07 // vmovaps %zmm6, (%r15,%rax)
 	QUAD $0x01074c29487c5162 // vmovaps %zmm9, 64(%r15,%rax)
 	LONG $0x00c47d80 // cmpb $0, -60(%rbp)
-	LONG $0xfe95850f; WORD $0xffff // jne .LBB61_131
-	// .LBB61_120:
+	LONG $0xfe95850f; WORD $0xffff // jne .LBB60_131
+	// .LBB60_120:
 	LONG $0x00c87d80 // cmpb $0, -56(%rbp)
-	LONG $0xfc8f840f; WORD $0xffff // je .LBB61_97
-	// .LBB61_132:
+	LONG $0xfc8f840f; WORD $0xffff // je .LBB60_97
+	// .LBB60_132:
 	LONG $0xa4048d4b // leaq (%r12,%r12,4), %rax
 	LONG $0x487cd162; WORD $0x0429; BYTE $0x07 // vmovaps %zmm0, (%r15,%rax)
 	QUAD $0x01075c29487c5162 // vmovaps %zmm11, 64(%r15,%rax)
-	LONG $0xfffc77e9; BYTE $0xff // jmp .LBB61_97
-	// .LBB61_133:
+	LONG $0xfffc77e9; BYTE $0xff // jmp .LBB60_97
+	// .LBB60_133:
 	LONG $0x00d045c7; WORD $0x0000; BYTE $0x00 // movl $0, -48(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xcc // movl %eax, -52(%rbp)
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
 	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
 	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	LONG $0xfffd8ce9; BYTE $0xff // jmp .LBB61_108
-	// .LBB61_134:
+	LONG $0xfffd8ce9; BYTE $0xff // jmp .LBB60_108
+	// .LBB60_134:
 	LONG $0x00d445c7; WORD $0x0000; BYTE $0x00 // movl $0, -44(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xcc // movl %eax, -52(%rbp)
@@ -13372,8 +11897,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xd0 // movl %eax, -48(%rbp)
-	LONG $0xfffd7ae9; BYTE $0xff // jmp .LBB61_109
-	// .LBB61_135:
+	LONG $0xfffd7ae9; BYTE $0xff // jmp .LBB60_109
+	// .LBB60_135:
 	LONG $0x00c445c7; WORD $0x0000; BYTE $0x00 // movl $0, -60(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xcc // movl %eax, -52(%rbp)
@@ -13382,8 +11907,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4589; BYTE $0xd0 // movl %eax, -48(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xd4 // movl %eax, -44(%rbp)
-	LONG $0xfffd67e9; BYTE $0xff // jmp .LBB61_110
-	// .LBB61_136:
+	LONG $0xfffd67e9; BYTE $0xff // jmp .LBB60_110
+	// .LBB60_136:
 	LONG $0x00c845c7; WORD $0x0000; BYTE $0x00 // movl $0, -56(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xcc // movl %eax, -52(%rbp)
@@ -13393,8 +11918,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4589; BYTE $0xd4 // movl %eax, -44(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xc4 // movl %eax, -60(%rbp)
-	LONG $0xfffd53e9; BYTE $0xff // jmp .LBB61_111
-	// .LBB61_137:
+	LONG $0xfffd53e9; BYTE $0xff // jmp .LBB60_111
+	// .LBB60_137:
 	LONG $0x00b045c7; WORD $0x0000; BYTE $0x00 // movl $0, -80(%rbp)
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
 	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
@@ -13407,26 +11932,26 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	// .LBB61_138:
+	// .LBB60_138:
 	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
 	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
-	// .LBB61_139:
+	// .LBB60_139:
 	LONG $0x00d045c7; WORD $0x0000; BYTE $0x00 // movl $0, -48(%rbp)
 	LONG $0x571841c4; BYTE $0xe4 // vxorps %xmm12, %xmm12, %xmm12
-	// .LBB61_140:
+	// .LBB60_140:
 	LONG $0x571041c4; BYTE $0xed // vxorps %xmm13, %xmm13, %xmm13
 	LONG $0x570841c4; BYTE $0xf6 // vxorps %xmm14, %xmm14, %xmm14
-	// .LBB61_141:
+	// .LBB60_141:
 	LONG $0x00d445c7; WORD $0x0000; BYTE $0x00 // movl $0, -44(%rbp)
 	LONG $0x570041c4; BYTE $0xff // vxorps %xmm15, %xmm15, %xmm15
-	// .LBB61_142:
+	// .LBB60_142:
 	LONG $0x007ca162; WORD $0xc057 // vxorps %xmm16, %xmm16, %xmm16
 	LONG $0x0074a162; WORD $0xc957 // vxorps %xmm17, %xmm17, %xmm17
-	// .LBB61_143:
+	// .LBB60_143:
 	LONG $0x5085894c; WORD $0xffff; BYTE $0xff // movq %r8, -176(%rbp)
 	LONG $0x48b5894c; WORD $0xffff; BYTE $0xff // movq %r14, -184(%rbp)
 	LONG $0x985d3b48 // cmpq -104(%rbp), %rbx
-	LONG $0x03988d0f; WORD $0x0000 // jge .LBB61_164
+	LONG $0x03988d0f; WORD $0x0000 // jge .LBB60_164
 	LONG $0x70858b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rax
 	LONG $0xff488d4c // leaq -1(%rax), %r9
 	WORD $0x8949; BYTE $0xde // movq %rbx, %r14
@@ -13457,9 +11982,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x00c68149; WORD $0xfffc; BYTE $0xff // addq $-1024, %r14
 	LONG $0xf6af0f4c // imulq %rsi, %r14
 	LONG $0x308d894c; WORD $0xffff; BYTE $0xff // movq %r9, -208(%rbp)
-	WORD $0x3beb // jmp .LBB61_146
+	WORD $0x3beb // jmp .LBB60_146
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB61_145:
+	// .LBB60_145:
 	LONG $0x589d8b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rbx
 	WORD $0xff48; BYTE $0xc3 // incq %rbx
 	LONG $0x90458b48 // movq -112(%rbp), %rax
@@ -13469,12 +11994,12 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x0149; BYTE $0xc4 // addq %rax, %r12
 	WORD $0x0149; BYTE $0xc6 // addq %rax, %r14
 	LONG $0x985d3b48 // cmpq -104(%rbp), %rbx
-	LONG $0x02da8d0f; WORD $0x0000 // jge .LBB61_164
-	// .LBB61_146:
+	LONG $0x02da8d0f; WORD $0x0000 // jge .LBB60_164
+	// .LBB60_146:
 	LONG $0x589d8948; WORD $0xffff; BYTE $0xff // movq %rbx, -168(%rbp)
 	LONG $0xff70bd83; WORD $0xffff; BYTE $0x00 // cmpl $0, -144(%rbp)
 	LONG $0x40bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -192(%rbp)
-	WORD $0xbd7e // jle .LBB61_145
+	WORD $0xbd7e // jle .LBB60_145
 	LONG $0xa8558b48 // movq -88(%rbp), %rdx
 	LONG $0x18428b48 // movq 24(%rdx), %rax
 	LONG $0x605a8b48 // movq 96(%rdx), %rbx
@@ -13487,9 +12012,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x20148d4e // leaq (%rax,%r12), %r10
 	LONG $0x30148d4a // leaq (%rax,%r14), %rdx
 	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
-	WORD $0x3beb // jmp .LBB61_149
+	WORD $0x3beb // jmp .LBB60_149
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB61_148:
+	// .LBB60_148:
 	WORD $0xff49; BYTE $0xc3 // incq %r11
 	LONG $0x38bd8b48; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %rdi
 	WORD $0x0148; BYTE $0xfe // addq %rdi, %rsi
@@ -13499,21 +12024,21 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x0148; BYTE $0xf8 // addq %rdi, %rax
 	LONG $0x709d3b4c; WORD $0xffff; BYTE $0xff // cmpq -144(%rbp), %r11
 	LONG $0x308d8b4c; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %r9
-	LONG $0xff4f840f; WORD $0xffff // je .LBB61_145
-	// .LBB61_149:
+	LONG $0xff4f840f; WORD $0xffff // je .LBB60_145
+	// .LBB60_149:
 	WORD $0x854d; BYTE $0xdb // testq %r11, %r11
 	LONG $0xc7950f40 // setne %dil
 	WORD $0x394d; BYTE $0xcb // cmpq %r9, %r11
 	LONG $0xc09c0f41 // setl %r8b
 	WORD $0x2041; BYTE $0xf8 // andb %dil, %r8b
 	LONG $0x01f88041 // cmpb $1, %r8b
-	LONG $0x00f4850f; WORD $0x0000 // jne .LBB61_153
+	LONG $0x00f4850f; WORD $0x0000 // jne .LBB60_153
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	WORD $0xaf7e // jle .LBB61_148
+	WORD $0xaf7e // jle .LBB60_148
 	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
 	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB61_152:
+	// .LBB60_152:
 	LONG $0x830c8d4e // leaq (%rbx,%r8,4), %r9
 	LONG $0x487da262; WORD $0x1418; BYTE $0x83 // vbroadcastss (%rbx,%r8,4), %zmm18
 	LONG $0x487ca162; WORD $0x1c28; BYTE $0x3f // vmovaps (%rdi,%r15), %zmm19
@@ -13549,17 +12074,17 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff49; BYTE $0xc0 // incq %r8
 	LONG $0x40c78348 // addq $64, %rdi
 	WORD $0x394c; BYTE $0xc1 // cmpq %r8, %rcx
-	LONG $0xff30850f; WORD $0xffff // jne .LBB61_152
-	LONG $0xfffecbe9; BYTE $0xff // jmp .LBB61_148
+	LONG $0xff30850f; WORD $0xffff // jne .LBB60_152
+	LONG $0xfffecbe9; BYTE $0xff // jmp .LBB60_148
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB61_153:
+	// .LBB60_153:
 	WORD $0x394d; BYTE $0xcb // cmpq %r9, %r11
-	WORD $0x6b7d // jge .LBB61_157
+	WORD $0x6b7d // jge .LBB60_157
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	WORD $0x667e // jle .LBB61_157
+	WORD $0x667e // jle .LBB60_157
 	WORD $0x8948; BYTE $0xf7 // movq %rsi, %rdi
 	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
-	// .LBB61_156:
+	// .LBB60_156:
 	LONG $0x830c8d4e // leaq (%rbx,%r8,4), %r9
 	LONG $0x487ce162; WORD $0x1728 // vmovaps (%rdi), %zmm18
 	LONG $0x506db262; WORD $0x14b8; BYTE $0x83 // vfmadd231ps (%rbx,%r8,4){1to16}, %zmm18, %zmm2
@@ -13575,17 +12100,17 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff49; BYTE $0xc0 // incq %r8
 	LONG $0x40c78348 // addq $64, %rdi
 	WORD $0x394c; BYTE $0xc1 // cmpq %r8, %rcx
-	WORD $0xaf75 // jne .LBB61_156
-	WORD $0x16eb // jmp .LBB61_158
+	WORD $0xaf75 // jne .LBB60_156
+	WORD $0x16eb // jmp .LBB60_158
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB61_157:
+	// .LBB60_157:
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	LONG $0xfe478e0f; WORD $0xffff // jle .LBB61_148
-	// .LBB61_158:
+	LONG $0xfe478e0f; WORD $0xffff // jle .LBB60_148
+	// .LBB60_158:
 	WORD $0x894c; BYTE $0xd7 // movq %r10, %rdi
 	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
 	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB61_159:
+	// .LBB60_159:
 	LONG $0x830c8d4e // leaq (%rbx,%r8,4), %r9
 	LONG $0x487ce162; WORD $0x1728 // vmovaps (%rdi), %zmm18
 	LONG $0x506db262; WORD $0x1cb8; BYTE $0x83 // vfmadd231ps (%rbx,%r8,4){1to16}, %zmm18, %zmm3
@@ -13601,15 +12126,15 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff49; BYTE $0xc0 // incq %r8
 	LONG $0x40c78348 // addq $64, %rdi
 	WORD $0x394c; BYTE $0xc1 // cmpq %r8, %rcx
-	WORD $0xaf75 // jne .LBB61_159
+	WORD $0xaf75 // jne .LBB60_159
 	WORD $0x854d; BYTE $0xdb // testq %r11, %r11
-	LONG $0xfde6840f; WORD $0xffff // je .LBB61_148
+	LONG $0xfde6840f; WORD $0xffff // je .LBB60_148
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	LONG $0xfddd8e0f; WORD $0xffff // jle .LBB61_148
+	LONG $0xfddd8e0f; WORD $0xffff // jle .LBB60_148
 	WORD $0x8948; BYTE $0xd7 // movq %rdx, %rdi
 	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB61_163:
+	// .LBB60_163:
 	LONG $0x830c8d4e // leaq (%rbx,%r8,4), %r9
 	LONG $0x487ce162; WORD $0x1728 // vmovaps (%rdi), %zmm18
 	LONG $0x506db262; WORD $0x0cb8; BYTE $0x83 // vfmadd231ps (%rbx,%r8,4){1to16}, %zmm18, %zmm1
@@ -13625,13 +12150,13 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff49; BYTE $0xc0 // incq %r8
 	LONG $0x40c78348 // addq $64, %rdi
 	WORD $0x394c; BYTE $0xc1 // cmpq %r8, %rcx
-	WORD $0xaf75 // jne .LBB61_163
-	LONG $0xfffd7ae9; BYTE $0xff // jmp .LBB61_148
-	// .LBB61_164:
+	WORD $0xaf75 // jne .LBB60_163
+	LONG $0xfffd7ae9; BYTE $0xff // jmp .LBB60_148
+	// .LBB60_164:
 	QUAD $0x00ffffff50bd8348 // cmpq $0, -176(%rbp)
 	LONG $0x48958b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rdx
 	LONG $0xa8758b48 // movq -88(%rbp), %rsi
-	WORD $0x237e // jle .LBB61_166
+	WORD $0x237e // jle .LBB60_166
 	LONG $0x487cf162; WORD $0x1229 // vmovaps %zmm2, (%rdx)
 	LONG $0x60468b48 // movq 96(%rsi), %rax
 	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
@@ -13639,9 +12164,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487cf162; WORD $0x1c29; BYTE $0x0a // vmovaps %zmm3, (%rdx,%rcx)
 	LONG $0x07e0c148 // shlq $7, %rax
 	LONG $0x487cf162; WORD $0x0c29; BYTE $0x02 // vmovaps %zmm1, (%rdx,%rax)
-	// .LBB61_166:
+	// .LBB60_166:
 	LONG $0x00cc7d80 // cmpb $0, -52(%rbp)
-	LONG $0x00af840f; WORD $0x0000 // je .LBB61_167
+	LONG $0x00af840f; WORD $0x0000 // je .LBB60_167
 	LONG $0x487c7162; WORD $0x5229; BYTE $0x01 // vmovaps %zmm10, 64(%rdx)
 	LONG $0x60468b48 // movq 96(%rsi), %rax
 	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
@@ -13650,11 +12175,11 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x07e0c148 // shlq $7, %rax
 	QUAD $0x01025c29487c7162 // vmovaps %zmm11, 64(%rdx,%rax)
 	LONG $0x00d07d80 // cmpb $0, -48(%rbp)
-	LONG $0x0089850f; WORD $0x0000 // jne .LBB61_174
-	// .LBB61_168:
+	LONG $0x0089850f; WORD $0x0000 // jne .LBB60_174
+	// .LBB60_168:
 	LONG $0x00b87d80 // cmpb $0, -72(%rbp)
-	LONG $0x00af840f; WORD $0x0000 // je .LBB61_169
-	// .LBB61_175:
+	LONG $0x00af840f; WORD $0x0000 // je .LBB60_169
+	// .LBB60_175:
 	LONG $0x487c7162; WORD $0x6a29; BYTE $0x03 // vmovaps %zmm13, 192(%rdx)
 	LONG $0x60468b48 // movq 96(%rsi), %rax
 	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
@@ -13663,11 +12188,11 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x07e0c148 // shlq $7, %rax
 	QUAD $0x03027429487c7162 // vmovaps %zmm14, 192(%rdx,%rax)
 	LONG $0x00d47d80 // cmpb $0, -44(%rbp)
-	LONG $0x0089850f; WORD $0x0000 // jne .LBB61_176
-	// .LBB61_170:
+	LONG $0x0089850f; WORD $0x0000 // jne .LBB60_176
+	// .LBB60_170:
 	LONG $0x00b07d80 // cmpb $0, -80(%rbp)
-	WORD $0x2a74 // je .LBB61_172
-	// .LBB61_171:
+	WORD $0x2a74 // je .LBB60_172
+	// .LBB60_171:
 	LONG $0x487ce162; WORD $0x4229; BYTE $0x05 // vmovaps %zmm16, 320(%rdx)
 	LONG $0xa8458b48 // movq -88(%rbp), %rax
 	LONG $0x60408b48 // movq 96(%rax), %rax
@@ -13676,7 +12201,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0x050a4429487cf162 // vmovaps %zmm0, 320(%rdx,%rcx)
 	LONG $0x07e0c148 // shlq $7, %rax
 	QUAD $0x05024c29487ce162 // vmovaps %zmm17, 320(%rdx,%rax)
-	// .LBB61_172:
+	// .LBB60_172:
 	LONG $0xd8c48148; WORD $0x0000; BYTE $0x00 // addq $216, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
@@ -13686,10 +12211,10 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	BYTE $0x5d // popq %rbp
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
-	// .LBB61_167:
+	// .LBB60_167:
 	LONG $0x00d07d80 // cmpb $0, -48(%rbp)
-	LONG $0xff77840f; WORD $0xffff // je .LBB61_168
-	// .LBB61_174:
+	LONG $0xff77840f; WORD $0xffff // je .LBB60_168
+	// .LBB60_174:
 	LONG $0x487c7162; WORD $0x4a29; BYTE $0x02 // vmovaps %zmm9, 128(%rdx)
 	LONG $0x60468b48 // movq 96(%rsi), %rax
 	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
@@ -13698,11 +12223,11 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x07e0c148 // shlq $7, %rax
 	QUAD $0x02027429487cf162 // vmovaps %zmm6, 128(%rdx,%rax)
 	LONG $0x00b87d80 // cmpb $0, -72(%rbp)
-	LONG $0xff51850f; WORD $0xffff // jne .LBB61_175
-	// .LBB61_169:
+	LONG $0xff51850f; WORD $0xffff // jne .LBB60_175
+	// .LBB60_169:
 	LONG $0x00d47d80 // cmpb $0, -44(%rbp)
-	LONG $0xff77840f; WORD $0xffff // je .LBB61_170
-	// .LBB61_176:
+	LONG $0xff77840f; WORD $0xffff // je .LBB60_170
+	// .LBB60_176:
 	LONG $0x487c7162; WORD $0x4229; BYTE $0x04 // vmovaps %zmm8, 256(%rdx)
 	LONG $0x60468b48 // movq 96(%rsi), %rax
 	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
@@ -13711,9 +12236,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x07e0c148 // shlq $7, %rax
 	QUAD $0x04026c29487cf162 // vmovaps %zmm5, 256(%rdx,%rax)
 	LONG $0x00b07d80 // cmpb $0, -80(%rbp)
-	LONG $0xff4d850f; WORD $0xffff // jne .LBB61_171
-	LONG $0xffff72e9; BYTE $0xff // jmp .LBB61_172
-	// .LBB61_177:
+	LONG $0xff4d850f; WORD $0xffff // jne .LBB60_171
+	LONG $0xffff72e9; BYTE $0xff // jmp .LBB60_172
+	// .LBB60_177:
 	LONG $0x487c5162; WORD $0x5628; BYTE $0x01 // vmovaps 64(%r14), %zmm10
 	LONG $0x60478b48 // movq 96(%rdi), %rax
 	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
@@ -13722,7 +12247,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x07e0c148 // shlq $7, %rax
 	QUAD $0x01065c28487c5162 // vmovaps 64(%r14,%rax), %zmm11
 	LONG $0x03f88349 // cmpq $3, %r8
-	WORD $0x5672 // jb .LBB61_180
+	WORD $0x5672 // jb .LBB60_180
 	LONG $0x487c5162; WORD $0x4e28; BYTE $0x02 // vmovaps 128(%r14), %zmm9
 	LONG $0x60478b48 // movq 96(%rdi), %rax
 	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
@@ -13731,7 +12256,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x07e0c148 // shlq $7, %rax
 	QUAD $0x02067428487cd162 // vmovaps 128(%r14,%rax), %zmm6
 	LONG $0x03f88349 // cmpq $3, %r8
-	WORD $0x5875 // jne .LBB61_181
+	WORD $0x5875 // jne .LBB60_181
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xcc // movl %eax, -52(%rbp)
 	LONG $0x00b045c7; WORD $0x0000; BYTE $0x00 // movl $0, -80(%rbp)
@@ -13741,8 +12266,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x00b845c7; WORD $0x0000; BYTE $0x00 // movl $0, -72(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xd0 // movl %eax, -48(%rbp)
-	LONG $0xfffa42e9; BYTE $0xff // jmp .LBB61_140
-	// .LBB61_180:
+	LONG $0xfffa42e9; BYTE $0xff // jmp .LBB60_140
+	// .LBB60_180:
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xcc // movl %eax, -52(%rbp)
 	LONG $0x00b045c7; WORD $0x0000; BYTE $0x00 // movl $0, -80(%rbp)
@@ -13752,8 +12277,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x00b845c7; WORD $0x0000; BYTE $0x00 // movl $0, -72(%rbp)
 	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
 	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
-	LONG $0xfffa08e9; BYTE $0xff // jmp .LBB61_139
-	// .LBB61_181:
+	LONG $0xfffa08e9; BYTE $0xff // jmp .LBB60_139
+	// .LBB60_181:
 	LONG $0x487c5162; WORD $0x6e28; BYTE $0x03 // vmovaps 192(%r14), %zmm13
 	LONG $0x60478b48 // movq 96(%rdi), %rax
 	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
@@ -13762,7 +12287,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x07e0c148 // shlq $7, %rax
 	QUAD $0x03067428487c5162 // vmovaps 192(%r14,%rax), %zmm14
 	LONG $0x05f88349 // cmpq $5, %r8
-	WORD $0x4c72 // jb .LBB61_184
+	WORD $0x4c72 // jb .LBB60_184
 	LONG $0x487c5162; WORD $0x4628; BYTE $0x04 // vmovaps 256(%r14), %zmm8
 	LONG $0x60478b48 // movq 96(%rdi), %rax
 	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
@@ -13771,7 +12296,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x07e0c148 // shlq $7, %rax
 	QUAD $0x04066c28487cd162 // vmovaps 256(%r14,%rax), %zmm5
 	LONG $0x05f88349 // cmpq $5, %r8
-	WORD $0x4475 // jne .LBB61_185
+	WORD $0x4475 // jne .LBB60_185
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xb8 // movl %eax, -72(%rbp)
 	LONG $0x00b045c7; WORD $0x0000; BYTE $0x00 // movl $0, -80(%rbp)
@@ -13781,8 +12306,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4589; BYTE $0xd0 // movl %eax, -48(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xd4 // movl %eax, -44(%rbp)
-	LONG $0xfff9b2e9; BYTE $0xff // jmp .LBB61_142
-	// .LBB61_184:
+	LONG $0xfff9b2e9; BYTE $0xff // jmp .LBB60_142
+	// .LBB60_184:
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xb8 // movl %eax, -72(%rbp)
 	LONG $0x00b045c7; WORD $0x0000; BYTE $0x00 // movl $0, -80(%rbp)
@@ -13792,8 +12317,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4589; BYTE $0xcc // movl %eax, -52(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xd0 // movl %eax, -48(%rbp)
-	LONG $0xfff982e9; BYTE $0xff // jmp .LBB61_141
-	// .LBB61_185:
+	LONG $0xfff982e9; BYTE $0xff // jmp .LBB60_141
+	// .LBB60_185:
 	LONG $0x487cc162; WORD $0x4628; BYTE $0x05 // vmovaps 320(%r14), %zmm16
 	LONG $0x60478b48 // movq 96(%rdi), %rax
 	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
@@ -13811,7 +12336,96 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4589; BYTE $0xd0 // movl %eax, -48(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xd4 // movl %eax, -44(%rbp)
-	LONG $0xfff956e9; BYTE $0xff // jmp .LBB61_143
+	LONG $0xfff956e9; BYTE $0xff // jmp .LBB60_143
+
+	// uniforms:
+	BYTE $0x55 // pushq %rbp
+	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
+	WORD $0x5741 // pushq %r15
+	WORD $0x5641 // pushq %r14
+	WORD $0x5541 // pushq %r13
+	WORD $0x5441 // pushq %r12
+	BYTE $0x53 // pushq %rbx
+	LONG $0x084f8b48 // movq 8(%rdi), %rcx
+	LONG $0x10478b48 // movq 16(%rdi), %rax
+	LONG $0x68478b4c // movq 104(%rdi), %r8
+	WORD $0x8b4c; BYTE $0x08 // movq (%rax), %r9
+	LONG $0x08508b48 // movq 8(%rax), %rdx
+	LONG $0x28778b48 // movq 40(%rdi), %rsi
+	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
+	LONG $0x00e28e0f; WORD $0x0000 // jle .LBB61_4
+	QUAD $0x00000000f5148d4c // leaq (,%rsi,8), %r10
+	QUAD $0xf42d4c957f2dbb49; WORD $0x5851 // movabsq $6364136223846793005, %r11
+	QUAD $0x7b7ef767814fbb48; WORD $0x1405 // movabsq $1442695040888963407, %rbx
+	QUAD $0xed051fc65da4be49; WORD $0x2360 // movabsq $2549297995355413924, %r14
+	QUAD $0xdf649fccf645bf49; WORD $0x4385 // movabsq $4865540595714422341, %r15
+	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
+	QUAD $0x000ab7055979e2c4; BYTE $0x00 // vpbroadcastq .LCPI61_0(%rip), %xmm0
+	QUAD $0x000ab60d5979e2c4; BYTE $0x00 // vpbroadcastq .LCPI61_1(%rip), %xmm1
+	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB61_2:
+	LONG $0xf6fb42c4; BYTE $0xef // mulxq %r15, %rax, %r13
+	LONG $0xd6af0f49 // imulq %r14, %rdx
+	LONG $0xcfaf0f4d // imulq %r15, %r9
+	WORD $0x0149; BYTE $0xd1 // addq %rdx, %r9
+	WORD $0x014d; BYTE $0xe9 // addq %r13, %r9
+	WORD $0x0148; BYTE $0xd8 // addq %rbx, %rax
+	WORD $0x114d; BYTE $0xd9 // adcq %r11, %r9
+	LONG $0x6ef9e1c4; BYTE $0xd8 // vmovq %rax, %xmm3
+	WORD $0x8949; BYTE $0xc5 // movq %rax, %r13
+	LONG $0xeeaf0f4d // imulq %r14, %r13
+	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
+	LONG $0xf6ebc2c4; BYTE $0xc7 // mulxq %r15, %rdx, %rax
+	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
+	LONG $0x6ef9c1c4; BYTE $0xd1 // vmovq %r9, %xmm2
+	LONG $0xcfaf0f4d // imulq %r15, %r9
+	WORD $0x0149; BYTE $0xc1 // addq %rax, %r9
+	WORD $0x0148; BYTE $0xda // addq %rbx, %rdx
+	WORD $0x114d; BYTE $0xd9 // adcq %r11, %r9
+	LONG $0x6ef9c1c4; BYTE $0xe1 // vmovq %r9, %xmm4
+	LONG $0xd46ce9c5 // vpunpcklqdq %xmm4, %xmm2, %xmm2
+	LONG $0xd273d9c5; BYTE $0x20 // vpsrlq $32, %xmm2, %xmm4
+	LONG $0xe2efd9c5 // vpxor %xmm2, %xmm4, %xmm4
+	LONG $0x08ddf262; WORD $0xe040 // vpmullq %xmm0, %xmm4, %xmm4
+	LONG $0xd473d1c5; BYTE $0x30 // vpsrlq $48, %xmm4, %xmm5
+	LONG $0xe4efd1c5 // vpxor %xmm4, %xmm5, %xmm4
+	LONG $0x6ef9e1c4; BYTE $0xea // vmovq %rdx, %xmm5
+	LONG $0xdd6ce1c5 // vpunpcklqdq %xmm5, %xmm3, %xmm3
+	LONG $0xd9ebe1c5 // vpor %xmm1, %xmm3, %xmm3
+	LONG $0x08ddf262; WORD $0xdb40 // vpmullq %xmm3, %xmm4, %xmm3
+	LONG $0x7f7aa1c4; WORD $0xe11c // vmovdqu %xmm3, (%rcx,%r12,8)
+	LONG $0x02c48349 // addq $2, %r12
+	WORD $0x394d; BYTE $0xd4 // cmpq %r10, %r12
+	LONG $0xff778c0f; WORD $0xffff // jl .LBB61_2
+	LONG $0x16f9c3c4; WORD $0x01d1 // vpextrq $1, %xmm2, %r9
+	// .LBB61_4:
+	WORD $0x894d; BYTE $0x08 // movq %r9, (%r8)
+	LONG $0x08508949 // movq %rdx, 8(%r8)
+	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
+	WORD $0x4c7e // jle .LBB61_7
+	LONG $0x487df262; WORD $0x4758; BYTE $0x14 // vpbroadcastd 80(%rdi), %zmm0
+	LONG $0x487df262; WORD $0x4f58; BYTE $0x16 // vpbroadcastd 88(%rdi), %zmm1
+	QUAD $0x089d1518487df262; WORD $0x0000 // vbroadcastss .LCPI61_2(%rip), %zmm2
+	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB61_6:
+	LONG $0x487ff162; WORD $0x197a // vcvtudq2ps (%rcx), %zmm3
+	LONG $0x4864f162; WORD $0xda59 // vmulps %zmm2, %zmm3, %zmm3
+	LONG $0x4865f262; WORD $0xd939 // vpminsd %zmm1, %zmm3, %zmm3
+	LONG $0x4865f262; WORD $0xd83d // vpmaxsd %zmm0, %zmm3, %zmm3
+	LONG $0x48fdf162; WORD $0x197f // vmovdqa64 %zmm3, (%rcx)
+	LONG $0x40c18348 // addq $64, %rcx
+	WORD $0xff48; BYTE $0xce // decq %rsi
+	WORD $0xd975 // jne .LBB61_6
+	// .LBB61_7:
+	BYTE $0x5b // popq %rbx
+	WORD $0x5c41 // popq %r12
+	WORD $0x5d41 // popq %r13
+	WORD $0x5e41 // popq %r14
+	WORD $0x5f41 // popq %r15
+	BYTE $0x5d // popq %rbp
+	WORD $0xf8c5; BYTE $0x77 // vzeroupper
+	BYTE $0xc3 // retq
+	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 
 	// sweep:
 	BYTE $0x55 // pushq %rbp
@@ -13840,19 +12454,19 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x604f8b48 // movq 96(%rdi), %rcx
 	LONG $0xc84d8948 // movq %rcx, -56(%rbp)
 	LONG $0xc0a28d4d; WORD $0x0000; BYTE $0x00 // leaq 192(%r10), %r12
-	QUAD $0x090e055948fdf262; WORD $0x0000 // vpbroadcastq .LCPI62_0(%rip), %zmm0
-	QUAD $0x092c0d5948fdf262; WORD $0x0000 // vpbroadcastq .LCPI62_1(%rip), %zmm1
+	QUAD $0x091e055948fdf262; WORD $0x0000 // vpbroadcastq .LCPI62_0(%rip), %zmm0
+	QUAD $0x094c0d5948fdf262; WORD $0x0000 // vpbroadcastq .LCPI62_1(%rip), %zmm1
 	LONG $0xfcb18d4d; WORD $0xb291; BYTE $0x04 // leaq 78811644(%r9), %r14
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	QUAD $0x086f1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI62_18(%rip), %zmm11
-	QUAD $0x087d2d18487d7262; WORD $0x0000 // vbroadcastss .LCPI62_6(%rip), %zmm13
-	QUAD $0x07db0518487d7262; WORD $0x0000 // vbroadcastss .LCPI62_7(%rip), %zmm8
-	QUAD $0x08713518487d7262; WORD $0x0000 // vbroadcastss .LCPI62_8(%rip), %zmm14
-	QUAD $0x08ab3d18487d7262; WORD $0x0000 // vbroadcastss .LCPI62_9(%rip), %zmm15
-	QUAD $0x079d0518487de262; WORD $0x0000 // vbroadcastss .LCPI62_10(%rip), %zmm16
-	QUAD $0x07ff0d18487de262; WORD $0x0000 // vbroadcastss .LCPI62_12(%rip), %zmm17
-	QUAD $0x080d2518487d7262; WORD $0x0000 // vbroadcastss .LCPI62_13(%rip), %zmm12
-	QUAD $0x075b1518487de262; WORD $0x0000 // vbroadcastss .LCPI62_17(%rip), %zmm18
+	QUAD $0x087f1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI62_18(%rip), %zmm11
+	QUAD $0x088d2d18487d7262; WORD $0x0000 // vbroadcastss .LCPI62_6(%rip), %zmm13
+	QUAD $0x07eb0518487d7262; WORD $0x0000 // vbroadcastss .LCPI62_7(%rip), %zmm8
+	QUAD $0x08813518487d7262; WORD $0x0000 // vbroadcastss .LCPI62_8(%rip), %zmm14
+	QUAD $0x08bb3d18487d7262; WORD $0x0000 // vbroadcastss .LCPI62_9(%rip), %zmm15
+	QUAD $0x07ad0518487de262; WORD $0x0000 // vbroadcastss .LCPI62_10(%rip), %zmm16
+	QUAD $0x080f0d18487de262; WORD $0x0000 // vbroadcastss .LCPI62_12(%rip), %zmm17
+	QUAD $0x081d2518487d7262; WORD $0x0000 // vbroadcastss .LCPI62_13(%rip), %zmm12
+	QUAD $0x076b1518487de262; WORD $0x0000 // vbroadcastss .LCPI62_17(%rip), %zmm18
 	LONG $0x404da362; WORD $0xf625; BYTE $0xff // vpternlogd $255, %zmm22, %zmm22, %zmm22
 	LONG $0xd06d8b4c // movq -48(%rbp), %r13
 	LONG $0xb07d894c // movq %r15, -80(%rbp)
@@ -13866,7 +12480,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x06e0c148 // shlq $6, %rax
 	LONG $0x487cf162; WORD $0x1428; BYTE $0x02 // vmovaps (%rdx,%rax), %zmm2
 	LONG $0x4854f162; WORD $0xc2c2; BYTE $0x01 // vcmpltps %zmm2, %zmm5, %k0
-	QUAD $0x081b1554586cf162; WORD $0x0000 // vandps .LCPI62_5(%rip){1to16}, %zmm2, %zmm2
+	QUAD $0x082b1554586cf162; WORD $0x0000 // vandps .LCPI62_5(%rip){1to16}, %zmm2, %zmm2
 	LONG $0x4814f162; WORD $0xd25d // vminps %zmm2, %zmm13, %zmm2
 	LONG $0x487cd162; WORD $0xd828 // vmovaps %zmm8, %zmm3
 	LONG $0x486dd262; WORD $0xdeba // vfmsub231ps %zmm14, %zmm2, %zmm3
@@ -14045,8 +12659,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xe0c1; BYTE $0x06 // shll $6, %eax
 	QUAD $0x01041472486dd162 // vpsrld $1, (%r12,%rax), %zmm2
 	LONG $0x487c6162; WORD $0xc25b // vcvtdq2ps %zmm2, %zmm24
-	QUAD $0x03471518487df262; WORD $0x0000 // vbroadcastss .LCPI62_3(%rip), %zmm2
-	QUAD $0x04050598586d6262; WORD $0x0000 // vfmadd132ps .LCPI62_2(%rip){1to16}, %zmm2, %zmm24
+	QUAD $0x03571518487df262; WORD $0x0000 // vbroadcastss .LCPI62_3(%rip), %zmm2
+	QUAD $0x04150598586d6262; WORD $0x0000 // vfmadd132ps .LCPI62_2(%rip){1to16}, %zmm2, %zmm24
 	LONG $0xa84d8b48 // movq -88(%rbp), %rcx
 	LONG $0xb86d8b4c // movq -72(%rbp), %r13
 	LONG $0xa904634a // movslq (%rcx,%r13,4), %rax
@@ -14054,13 +12668,13 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xc839 // cmpl %ecx, %eax
 	LONG $0x01048d0f; WORD $0x0000 // jge .LBB62_24
 	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
-	QUAD $0x03770d18487d6262; WORD $0x0000 // vbroadcastss .LCPI62_4(%rip), %zmm25
+	QUAD $0x03870d18487d6262; WORD $0x0000 // vbroadcastss .LCPI62_4(%rip), %zmm25
 	LONG $0xb07d8b4c // movq -80(%rbp), %r15
-	QUAD $0x03ed0d18487d7262; WORD $0x0000 // vbroadcastss .LCPI62_11(%rip), %zmm9
-	QUAD $0x031f1518487d7262; WORD $0x0000 // vbroadcastss .LCPI62_14(%rip), %zmm10
-	QUAD $0x038d1d18487de262; WORD $0x0000 // vbroadcastss .LCPI62_15(%rip), %zmm19
-	QUAD $0x03372518487de262; WORD $0x0000 // vbroadcastss .LCPI62_16(%rip), %zmm20
-	QUAD $0x033d2d58487de262; WORD $0x0000 // vpbroadcastd .LCPI62_19(%rip), %zmm21
+	QUAD $0x03fd0d18487d7262; WORD $0x0000 // vbroadcastss .LCPI62_11(%rip), %zmm9
+	QUAD $0x032f1518487d7262; WORD $0x0000 // vbroadcastss .LCPI62_14(%rip), %zmm10
+	QUAD $0x039d1d18487de262; WORD $0x0000 // vbroadcastss .LCPI62_15(%rip), %zmm19
+	QUAD $0x03472518487de262; WORD $0x0000 // vbroadcastss .LCPI62_16(%rip), %zmm20
+	QUAD $0x034d2d58487de262; WORD $0x0000 // vpbroadcastd .LCPI62_19(%rip), %zmm21
 	WORD $0x53eb // jmp .LBB62_8
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB62_11:
@@ -14100,10 +12714,10 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB62_24:
 	LONG $0xc87d8348; BYTE $0x00 // cmpq $0, -56(%rbp)
-	QUAD $0x02f50d18487d7262; WORD $0x0000 // vbroadcastss .LCPI62_11(%rip), %zmm9
-	QUAD $0x02271518487d7262; WORD $0x0000 // vbroadcastss .LCPI62_14(%rip), %zmm10
-	QUAD $0x02951d18487de262; WORD $0x0000 // vbroadcastss .LCPI62_15(%rip), %zmm19
-	QUAD $0x023f2518487de262; WORD $0x0000 // vbroadcastss .LCPI62_16(%rip), %zmm20
+	QUAD $0x03050d18487d7262; WORD $0x0000 // vbroadcastss .LCPI62_11(%rip), %zmm9
+	QUAD $0x02371518487d7262; WORD $0x0000 // vbroadcastss .LCPI62_14(%rip), %zmm10
+	QUAD $0x02a51d18487de262; WORD $0x0000 // vbroadcastss .LCPI62_15(%rip), %zmm19
+	QUAD $0x024f2518487de262; WORD $0x0000 // vbroadcastss .LCPI62_16(%rip), %zmm20
 	LONG $0xfaae850f; WORD $0xffff // jne .LBB62_13
 	LONG $0xfffb50e9; BYTE $0xff // jmp .LBB62_22
 	// .LBB62_14:
@@ -14146,8 +12760,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
 	WORD $0x8949; BYTE $0xc0 // movq %rax, %r8
 	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
-	QUAD $0x01101518487d7262; WORD $0x0000 // vbroadcastss .LCPI62_17(%rip), %zmm10
-	QUAD $0x016e1d58487de262; WORD $0x0000 // vpbroadcastd .LCPI62_19(%rip), %zmm19
+	QUAD $0x01201518487d7262; WORD $0x0000 // vbroadcastss .LCPI62_17(%rip), %zmm10
+	QUAD $0x017e1d58487de262; WORD $0x0000 // vpbroadcastd .LCPI62_19(%rip), %zmm19
 	WORD $0x9066 // nothing, up to a multiple of 16
 	// .LBB62_17:
 	LONG $0x487cd162; WORD $0x3828 // vmovaps (%r8), %zmm7
@@ -14202,6 +12816,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0xcccccccccccccccc
 	QUAD $0xcccccccccccccccc
 	QUAD $0xcccccccccccccccc
+	QUAD $0xcccccccccccccccc
+	QUAD $0xcccccccccccccccc
 	QUAD $0x0dcccccccccccccc
 	QUAD $0xb6007fffffc0cafb
 	QUAD $0xa4c1c000003df326
@@ -14248,15 +12864,15 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0x53bc91a62633145c
 	QUAD $0x1800000000d2511f
 	QUAD $0x00bff921fb54442d
-	QUAD $0x00c0100000000000
+	QUAD $0xb5c0100000000000
+	QUAD $0x01da942042e4dd58
+	QUAD $0x0000000000000000
 	QUAD $0x003fd00000000000
 	QUAD $0x57bff00000100000
 	QUAD $0x0400000000cd9e8d
 	QUAD $0x8300000000000000
 	QUAD $0x103fe45f306dc9c8
 	QUAD $0xcc00000000000000
-	QUAD $0xcccccccccccccccc
-	QUAD $0xcccccccccccccccc
 	QUAD $0xcccccccccccccccc
 	QUAD $0x08cccccccccccccc
 	QUAD $0x0900000000000000

@@ -29,6 +29,7 @@ type Op struct {
 	N, M                   int64 // features, and vectors of each
 	FA, VA, FB, VB, FC, VC int32 // of each operand, bytes from feature to feature and from vector to vector; 0 if it is the same for all
 	X, Y, Z                int64
+	D, E                   unsafe.Pointer
 }
 
 // Kernel identifies a loop.
@@ -89,9 +90,10 @@ const (
 
 	// Product is Out [Y][Z features] = C + W·A for A [Y][X features], with the weights B in N panels. There is room for N·Panel features after each
 	// of the Y, and C has as many numbers. If FA is not 0, it is the number of vectors with rows in all blocks; those after them may be left as they are.
+	//
+	// If VA is 1, B is a matrix [Z][X] as it is, with an even Z. If there is a D, Out is (C + W·A)·D + E, the last two operations rounded once, with the
+	// strides FB and VB of D, and FC and VC of E. One feature after the last may be read.
 	Product
-	// ProductTimes is Out [Y][Z features] = C·(W·A), with factors C [Y][Z features]; else it is like Product.
-	ProductTimes
 	// Pack makes the panels of N outputs and X inputs of a matrix A with the strides Y from output to output and Z from input to input, in numbers.
 	Pack
 	// Turn is Out [M·16 rows][Y] of A [N][M]. If Y < N, Out has such an array for every Y features.
@@ -113,7 +115,8 @@ const (
 	Total
 	Gather
 	// Across adds to Out [N][Y vectors] the products of A [N][M] and B [Y][rows][16], summed over the rows of a block out of X in all. The
-	// sums begin with block Z, as Total's. Features are computed six at a time: there is room for those after the last.
+	// sums begin with block Z, as Total's. If there is a D, block FA adds them to it instead of writing them to Out. Features are computed six at a time: there is
+	// room for those after the last.
 	Across
 	// Pairs is Out [N][Z] = Σ A·B over X, with the strides FA and VA of A along N and X, and FB and VB of B along Z and X.
 	Pairs
@@ -125,6 +128,9 @@ const (
 	// pixels and over the rows of a block out of X in all. A is moved by tap FC of 0 to 8. From 9 on, FC is a row of three taps, and their results
 	// are Z·Y vectors apart.
 	ConvolveAcross
+	// Uniforms fills N vectors with uniform numbers, kept between the two whose bits are X and Y. Each is 32 bits of [PCG] times 2⁻³², least first,
+	// from the state A on. The last state is put at D.
+	Uniforms
 	// Sweep draws the sites N to M of Out [numbers][16], each given the others, where 1 says that a chain's site has a value. A is []Link and C *Chains. B
 	// has []int32: where the numbers of each of X sites begin, and their end, and then where the links of each number begin, and their end. Y counts the
 	// draws before, and Z = 1 says that sites are bits, each with one number.
@@ -136,18 +142,19 @@ const (
 // names has the names in source/kernels.c.
 var names = [kernels]string{"copy", "neg", "abs", "sqrt", "rsqrt", "exp", "expm1", "log", "log1p", "sin", "cos", "tanh", "erf", "logistic", "sign", "floor", "ceil",
 	"round", "finite", "not", "number", "truth", "add", "sub", "mul", "div", "max", "min", "equal", "unequal", "greater", "greater_equal", "and", "or", "xor", "where",
-	"muladd", "mulsub", "silu", "tanh_slope", "sin_cos", "softplus", "gelu", "formula", "product", "product_times", "pack", "turn", "load", "store", "spread", "move", "sum", "multiply", "most", "least",
-	"total", "gather", "across", "pairs", "convolve", "convolve_across", "sweep"}
+	"muladd", "mulsub", "silu", "tanh_slope", "sin_cos", "softplus", "gelu", "formula", "product", "pack", "turn", "load", "store", "spread", "move", "sum", "multiply", "most", "least",
+	"total", "gather", "across", "pairs", "convolve", "convolve_across", "uniforms", "sweep"}
 
 // String returns the kernel's name.
 func (k Kernel) String() string { return names[k] }
 
 // Set has the kernels for one instruction set.
 type Set struct {
-	Name    string // avx512, avx2, neon or plain
-	Vectors int    // arrays with so many vectors of each feature have the fastest products
-	at      [kernels]uintptr
-	run     func(ops *Op, n, block int)
+	Name     string // avx512, avx2, neon or plain
+	Vectors  int    // arrays with so many vectors of each feature have the fastest products
+	Unpacked bool   // a product is as fast with a matrix as it is, as with panels
+	at       [kernels]uintptr
+	run      func(ops *Op, n, block int)
 }
 
 // Op returns o with the code of a kernel.

@@ -145,8 +145,22 @@ func TestProductsGiveTheBitsOfPlainGo(t *testing.T) {
 					t.Errorf("%+v: got %g, want %g", tc, out[at], want)
 				}
 			}
-			o.C = pointer(aligned(r, len(out)))
-			compare(t, ProductTimes, o, 0, out[:tc.times*tc.outputs*tc.vectors*Lanes])
+			results := out[:tc.times*tc.outputs*tc.vectors*Lanes]
+			if strides[1] == 1 && tc.outputs%2 == 0 {
+				want, unpacked := slices.Clone(results), o
+				unpacked.B, unpacked.VA = pointer(w), 1
+				if compare(t, Product, unpacked, 0, results); !slices.EqualFunc(results, want, same) {
+					t.Errorf("%+v: the matrix as it is gives other bits than its panels", tc)
+				}
+			}
+			o.D, o.E = pointer(aligned(r, len(out))), pointer(aligned(r, len(out)))
+			whole := [2]int32{int32(tc.vectors) * 64, 64}
+			for _, by := range [][2]int32{{0, 0}, {0, 64}, {64, 0}, whole} {
+				o.FB, o.VB, o.FC, o.VC = by[0], by[1], whole[0], whole[1]
+				compare(t, Product, o, 0, results)
+				o.FB, o.VB, o.FC, o.VC = o.FC, o.VC, o.FB, o.VB
+				compare(t, Product, o, 0, results)
+			}
 			for used := 1; used < tc.vectors; used++ { // of the last of three blocks
 				o.FA = int32(2*tc.vectors + used)
 				var features [][]float32
@@ -154,7 +168,7 @@ func TestProductsGiveTheBitsOfPlainGo(t *testing.T) {
 					features = append(features, out[f*tc.vectors*Lanes:][:used*Lanes])
 				}
 				clear(out)
-				compare(t, ProductTimes, o, 2, features...)
+				compare(t, Product, o, 2, features...)
 			}
 		}
 	}
@@ -207,6 +221,9 @@ func TestKernelsThatMoveRowsGiveTheBitsOfPlainGo(t *testing.T) {
 			for _, first := range []int64{-1, int64(block)} {
 				across := Op{Out: pointer(products), A: pointer(room), B: pointer(turned), N: o.N, M: o.M, X: o.X, Y: int64(width), Z: first}
 				compare(t, Across, across, block, products[:tc.features*width*Lanes])
+				all := aligned(r, len(products))
+				across.D, across.FA = pointer(all), 1
+				compare(t, Across, across, block, products[:tc.features*width*Lanes], all[:tc.features*width*Lanes])
 			}
 		}
 		sums, few := aligned(r, tc.features*Lanes), aligned(r, tc.features)
@@ -232,6 +249,24 @@ func TestReductionsAndPairsGiveTheBitsOfPlainGo(t *testing.T) {
 	out := aligned(r, n*y*m*Lanes)
 	const feature = m * Lanes * 4
 	compare(t, Pairs, Op{Out: pointer(out), A: pointer(a), B: pointer(b), N: n, M: m, X: x, Z: y, FA: x * feature, VA: feature, FB: feature, VB: y * feature}, 0, out)
+}
+
+func TestUniformsAreThoseOfMathRand(t *testing.T) {
+	const least, most = 0.125, 0.75
+	y, first, last := aligned(rand.New(rand.NewPCG(1, 2)), 40*Lanes), PCG{1<<64 - 1, 7}, new(PCG)
+	compare(t, Uniforms, Op{Out: pointer(y), A: unsafe.Pointer(&first), D: unsafe.Pointer(last), N: 40, X: int64(math.Float32bits(least)), Y: int64(math.Float32bits(most))}, 0, y)
+	theirs := rand.NewPCG(first.Hi, first.Lo)
+	for pair := range slices.Chunk(y, 2) {
+		drawn := theirs.Uint64()
+		for i, got := range pair {
+			if want := min(max(float32(uint32(drawn>>(32*i)))*0x1p-32, least), most); got != want {
+				t.Fatalf("%g, want %g", got, want)
+			}
+		}
+	}
+	if got, want := last.Next().Bits(), theirs.Uint64(); got != want {
+		t.Errorf("the last state continues with %x, want %x", got, want)
+	}
 }
 
 // Functions keep within two units of the last place of float64's, wherever the result is a normal number.

@@ -6163,1859 +6163,2292 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xd65f03c0 // ret
 
 	// product:
-	WORD $0xb9403808 // ldr w8, [x0, #56]
-	WORD $0x7100011f // cmp w8, #0
-	WORD $0x540000cd // b.le .LBB44_2
+	WORD $0xd10703ff // sub sp, sp, #448
+	WORD $0x6d123bef // stp d15, d14, [sp, #288]
+	WORD $0x6d1333ed // stp d13, d12, [sp, #304]
+	WORD $0x6d142beb // stp d11, d10, [sp, #320]
+	WORD $0x6d1523e9 // stp d9, d8, [sp, #336]
+	WORD $0xf900b3fd // str x29, [sp, #352]
+	WORD $0xa9176ffe // stp x30, x27, [sp, #368]
+	WORD $0xa91867fa // stp x26, x25, [sp, #384]
+	WORD $0xa9195ff8 // stp x24, x23, [sp, #400]
+	WORD $0xa91a57f6 // stp x22, x21, [sp, #416]
+	WORD $0xa91b4ff4 // stp x20, x19, [sp, #432]
+	WORD $0x2947200a // ldp w10, w8, [x0, #56]
+	WORD $0x7100015f // cmp w10, #0
+	WORD $0x34000108 // cbz w8, .LBB44_3
+	WORD $0x540001ad // b.le .LBB44_5
+	WORD $0xf9401808 // ldr x8, [x0, #48]
+	WORD $0x9b01a909 // msub x9, x8, x1, x10
+	WORD $0xeb08013f // cmp x9, x8
+	WORD $0x9a88b129 // csel x9, x9, x8, lt
+	WORD $0xf900b7e9 // str x9, [sp, #360]
+	WORD $0x14000009 // b .LBB44_6
+	// .LBB44_3:
+	WORD $0x54007ded // b.le .LBB44_55
 	WORD $0xf9401809 // ldr x9, [x0, #48]
-	WORD $0x9b01a128 // msub x8, x9, x1, x8
+	WORD $0x9b01a928 // msub x8, x9, x1, x10
 	WORD $0xeb09011f // cmp x8, x9
 	WORD $0x9a89b108 // csel x8, x8, x9, lt
-	WORD $0x14000003 // b .LBB44_3
-	// .LBB44_2:
-	WORD $0xf9401809 // ldr x9, [x0, #48]
-	WORD $0xaa0903e8 // mov x8, x9
-	// .LBB44_3:
-	WORD $0xd10443ff // sub sp, sp, #272
-	WORD $0xfd0043ee // str d14, [sp, #128]
-	WORD $0x6d08b3ed // stp d13, d12, [sp, #136]
-	WORD $0x6d09abeb // stp d11, d10, [sp, #152]
-	WORD $0x6d0aa3e9 // stp d9, d8, [sp, #168]
-	WORD $0xf9005ffd // str x29, [sp, #184]
-	WORD $0xa90c6ffe // stp x30, x27, [sp, #192]
-	WORD $0xa90d67fa // stp x26, x25, [sp, #208]
-	WORD $0xa90e5ff8 // stp x24, x23, [sp, #224]
-	WORD $0xa90f57f6 // stp x22, x21, [sp, #240]
-	WORD $0xa9104ff4 // stp x20, x19, [sp, #256]
-	WORD $0xf940140b // ldr x11, [x0, #40]
-	WORD $0x928000ad // mov x13, #-6
-	WORD $0xa945a80e // ldp x14, x10, [x0, #88]
-	WORD $0xd100056c // sub x12, x11, #1
-	WORD $0x9b0d298d // madd x13, x12, x13, x10
-	WORD $0xf10011bf // cmp x13, #4
-	WORD $0xa90537ee // stp x14, x13, [sp, #80]
-	WORD $0x9a8cc16b // csel x11, x11, x12, gt
-	WORD $0xf10005df // cmp x14, #1
-	WORD $0xf9003feb // str x11, [sp, #120]
-	WORD $0x540064ab // b.lt .LBB44_61
-	WORD $0xf940280b // ldr x11, [x0, #80]
-	WORD $0x9b0a7d2a // mul x10, x9, x10
-	WORD $0xf9403fed // ldr x13, [sp, #120]
-	WORD $0xa9409811 // ldp x17, x6, [x0, #8]
-	WORD $0x52800030 // mov w16, #1
-	WORD $0x9b0b7d29 // mul x9, x9, x11
-	WORD $0x8b0d05ad // add x13, x13, x13, lsl #1
-	WORD $0xaa1f03ec // mov x12, xzr
-	WORD $0xa941bc0b // ldp x11, x15, [x0, #24]
-	WORD $0xaa1f03ee // mov x14, xzr
-	WORD $0xd37df1b7 // lsl x23, x13, #3
-	WORD $0xb37ff9b0 // bfi x16, x13, #1, #63
-	WORD $0x910100d9 // add x25, x6, #64
-	WORD $0x8b1701f8 // add x24, x15, x23
-	WORD $0xf9003beb // str x11, [sp, #112]
-	WORD $0xd37ff9ab // lsl x11, x13, #1
-	WORD $0xd37ae529 // lsl x9, x9, #6
-	WORD $0xf90027f7 // str x23, [sp, #72]
-	WORD $0xa903e3e9 // stp x9, x24, [sp, #56]
-	WORD $0xd37ae549 // lsl x9, x10, #6
-	WORD $0xa902a7eb // stp x11, x9, [sp, #40]
-	WORD $0x91000969 // add x9, x11, #2
-	WORD $0xa901c3e9 // stp x9, x16, [sp, #24]
-	WORD $0x91000d69 // add x9, x11, #3
-	WORD $0xf9000be9 // str x9, [sp, #16]
-	WORD $0x1400000c // b .LBB44_6
+	WORD $0x140003ec // b .LBB44_56
 	// .LBB44_5:
-	WORD $0xf94037ee // ldr x14, [sp, #104]
-	WORD $0xf9402be9 // ldr x9, [sp, #80]
-	WORD $0xf9401fea // ldr x10, [sp, #56]
-	WORD $0x910005ce // add x14, x14, #1
-	WORD $0x8b0a00c6 // add x6, x6, x10
-	WORD $0x8b0a0339 // add x25, x25, x10
-	WORD $0xeb0901df // cmp x14, x9
-	WORD $0xf9401be9 // ldr x9, [sp, #48]
-	WORD $0x8b090231 // add x17, x17, x9
-	WORD $0x8b09018c // add x12, x12, x9
-	WORD $0x54006000 // b.eq .LBB44_61
+	WORD $0xf9401808 // ldr x8, [x0, #48]
+	WORD $0xf900b7e8 // str x8, [sp, #360]
 	// .LBB44_6:
-	WORD $0xf9403fe9 // ldr x9, [sp, #120]
-	WORD $0xa9063bf9 // stp x25, x14, [sp, #96]
-	WORD $0xf100053f // cmp x9, #1
-	WORD $0x54002e0b // b.lt .LBB44_25
-	WORD $0xaa1f03f5 // mov x21, xzr
-	WORD $0x14000005 // b .LBB44_9
+	WORD $0xf9401409 // ldr x9, [x0, #40]
+	WORD $0x928000ab // mov x11, #-6
+	WORD $0xa945b00d // ldp x13, x12, [x0, #88]
+	WORD $0xd100052a // sub x10, x9, #1
+	WORD $0x9b0b314b // madd x11, x10, x11, x12
+	WORD $0xf90037ed // str x13, [sp, #104]
+	WORD $0xf100117f // cmp x11, #4
+	WORD $0xa9072fec // stp x12, x11, [sp, #112]
+	WORD $0x9a8ac129 // csel x9, x9, x10, gt
+	WORD $0xf10005bf // cmp x13, #1
+	WORD $0xf90057e9 // str x9, [sp, #168]
+	WORD $0x5400eb6b // b.lt .LBB44_104
+	WORD $0xf9402809 // ldr x9, [x0, #80]
+	WORD $0xf9403beb // ldr x11, [sp, #112]
+	WORD $0xf94057ea // ldr x10, [sp, #168]
+	WORD $0xa941b40c // ldp x12, x13, [x0, #24]
+	WORD $0xf90047ff // str xzr, [sp, #136]
+	WORD $0x9b097d09 // mul x9, x8, x9
+	WORD $0x8b0a054a // add x10, x10, x10, lsl #1
+	WORD $0x9b0b7d08 // mul x8, x8, x11
+	WORD $0xa940e40b // ldp x11, x25, [x0, #8]
+	WORD $0xd37ff94e // lsl x14, x10, #1
+	WORD $0xd37df158 // lsl x24, x10, #3
+	WORD $0xf9005bed // str x13, [sp, #176]
+	WORD $0xf9006feb // str x11, [sp, #216]
+	WORD $0x910009cb // add x11, x14, #2
+	WORD $0xd37ae529 // lsl x9, x9, #6
+	WORD $0x8b1801ba // add x26, x13, x24
+	WORD $0x9101033b // add x27, x25, #64
+	WORD $0xf90033f8 // str x24, [sp, #96]
+	WORD $0xf9002fe8 // str x8, [sp, #88]
+	WORD $0x52800028 // mov w8, #1
+	WORD $0xb37ff948 // bfi x8, x10, #1, #63
+	WORD $0xa904ebe9 // stp x9, x26, [sp, #72]
+	WORD $0x91010189 // add x9, x12, #64
+	WORD $0xa90933e9 // stp x9, x12, [sp, #144]
+	WORD $0x91003309 // add x9, x24, #12
+	WORD $0xa903bbe8 // stp x8, x14, [sp, #56]
+	WORD $0x91000dc8 // add x8, x14, #3
+	WORD $0xa9022fe8 // stp x8, x11, [sp, #32]
+	WORD $0x52800088 // mov w8, #4
+	WORD $0xb37df148 // bfi x8, x10, #3, #61
+	WORD $0xf9001be8 // str x8, [sp, #48]
+	WORD $0x91002308 // add x8, x24, #8
+	WORD $0xa90127e8 // stp x8, x9, [sp, #16]
+	WORD $0x1400000e // b .LBB44_9
 	// .LBB44_8:
-	WORD $0xf9403fe9 // ldr x9, [sp, #120]
-	WORD $0x910006b5 // add x21, x21, #1
-	WORD $0xeb0902bf // cmp x21, x9
-	WORD $0x54002d40 // b.eq .LBB44_25
+	WORD $0xf9402fe8 // ldr x8, [sp, #88]
+	WORD $0xf9406fea // ldr x10, [sp, #216]
+	WORD $0xf94047e9 // ldr x9, [sp, #136]
+	WORD $0x8b08194a // add x10, x10, x8, lsl #6
+	WORD $0xf94037e8 // ldr x8, [sp, #104]
+	WORD $0x91000529 // add x9, x9, #1
+	WORD $0xf90047e9 // str x9, [sp, #136]
+	WORD $0xeb08013f // cmp x9, x8
+	WORD $0xf94027e8 // ldr x8, [sp, #72]
+	WORD $0xf9006fea // str x10, [sp, #216]
+	WORD $0x8b080339 // add x25, x25, x8
+	WORD $0x8b08037b // add x27, x27, x8
+	WORD $0x5400e580 // b.eq .LBB44_104
 	// .LBB44_9:
+	WORD $0xf94057e8 // ldr x8, [sp, #168]
+	WORD $0xf90043fb // str x27, [sp, #128]
+	WORD $0xf9006bf9 // str x25, [sp, #208]
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x54ffff6b // b.lt .LBB44_8
-	WORD $0x8b1506a9 // add x9, x21, x21, lsl #1
-	WORD $0xf9402817 // ldr x23, [x0, #80]
-	WORD $0xf9403bee // ldr x14, [sp, #112]
-	WORD $0xf940180b // ldr x11, [x0, #48]
-	WORD $0xaa1f03f6 // mov x22, xzr
-	WORD $0xaa0603e5 // mov x5, x6
-	WORD $0xd37df12a // lsl x10, x9, #3
-	WORD $0xd37ff92d // lsl x13, x9, #1
-	WORD $0x9b173953 // madd x19, x10, x23, x14
-	WORD $0x5280002e // mov w14, #1
-	WORD $0x8b0a01ea // add x10, x15, x10
-	WORD $0xb37ff92e // bfi x14, x9, #1, #63
-	WORD $0x910009a9 // add x9, x13, #2
-	WORD $0x9b097d7b // mul x27, x11, x9
-	WORD $0x91000da9 // add x9, x13, #3
-	WORD $0x9b097d7d // mul x29, x11, x9
-	WORD $0x910011a9 // add x9, x13, #4
-	WORD $0x9b097d7e // mul x30, x11, x9
-	WORD $0x910015a9 // add x9, x13, #5
-	WORD $0x8b1b1a23 // add x3, x17, x27, lsl #6
-	WORD $0x9b0d7d79 // mul x25, x11, x13
-	WORD $0x8b1d1a24 // add x4, x17, x29, lsl #6
-	WORD $0x9b0e7d7a // mul x26, x11, x14
-	WORD $0x9b097d67 // mul x7, x11, x9
-	WORD $0x8b1e1a29 // add x9, x17, x30, lsl #6
-	WORD $0x1400004b // b .LBB44_13
+	WORD $0x54003a6b // b.lt .LBB44_25
+	WORD $0xf9403be8 // ldr x8, [sp, #112]
+	WORD $0xf94047e9 // ldr x9, [sp, #136]
+	WORD $0x9b087d28 // mul x8, x9, x8
+	WORD $0xf90053e8 // str x8, [sp, #160]
+	WORD $0x52800308 // mov w8, #24
+	WORD $0xa90bffe8 // stp x8, xzr, [sp, #184]
+	WORD $0x14000009 // b .LBB44_12
 	// .LBB44_11:
-	WORD $0xd37ae56b // lsl x11, x11, #6
-	WORD $0x8b16034e // add x14, x26, x22
-	WORD $0x8b160370 // add x16, x27, x22
-	WORD $0xd37ae5ce // lsl x14, x14, #6
-	WORD $0xd37ae610 // lsl x16, x16, #6
-	WORD $0x8b0b018d // add x13, x12, x11
-	WORD $0x8b0b022b // add x11, x17, x11
-	WORD $0xad4121a9 // ldp q9, q8, [x13, #32]
-	WORD $0x6e28dfff // fmul v31.4s, v31.4s, v8.4s
-	WORD $0xad4021aa // ldp q10, q8, [x13]
-	WORD $0x8b0e018d // add x13, x12, x14
-	WORD $0x6e29dfbd // fmul v29.4s, v29.4s, v9.4s
-	WORD $0x8b0e022e // add x14, x17, x14
-	WORD $0x6e28dfde // fmul v30.4s, v30.4s, v8.4s
-	WORD $0xad4121a9 // ldp q9, q8, [x13, #32]
-	WORD $0x6e2adf39 // fmul v25.4s, v25.4s, v10.4s
-	WORD $0xad017d7d // stp q29, q31, [x11, #32]
-	WORD $0x6e29df9c // fmul v28.4s, v28.4s, v9.4s
-	WORD $0xad4025bf // ldp q31, q9, [x13]
-	WORD $0x8b10018d // add x13, x12, x16
-	WORD $0x6e28df7b // fmul v27.4s, v27.4s, v8.4s
-	WORD $0xad007979 // stp q25, q30, [x11]
-	WORD $0xad4175b9 // ldp q25, q29, [x13, #32]
-	WORD $0x6e3fdf18 // fmul v24.4s, v24.4s, v31.4s
-	WORD $0x6e29df5a // fmul v26.4s, v26.4s, v9.4s
-	WORD $0x8b1603ab // add x11, x29, x22
-	WORD $0xd37ae56b // lsl x11, x11, #6
-	WORD $0x6e39ded6 // fmul v22.4s, v22.4s, v25.4s
-	WORD $0x6e3ddef7 // fmul v23.4s, v23.4s, v29.4s
-	WORD $0xad016ddc // stp q28, q27, [x14, #32]
-	WORD $0xad0069d8 // stp q24, q26, [x14]
-	WORD $0xad4061b9 // ldp q25, q24, [x13]
-	WORD $0x8b0b018d // add x13, x12, x11
-	WORD $0x8b10022e // add x14, x17, x16
-	WORD $0xad015dd6 // stp q22, q23, [x14, #32]
-	WORD $0xad4159b7 // ldp q23, q22, [x13, #32]
-	WORD $0x6e39de31 // fmul v17.4s, v17.4s, v25.4s
-	WORD $0x6e38de73 // fmul v19.4s, v19.4s, v24.4s
-	WORD $0xad4065b8 // ldp q24, q25, [x13]
-	WORD $0x8b1603cd // add x13, x30, x22
-	WORD $0x6e36de94 // fmul v20.4s, v20.4s, v22.4s
-	WORD $0xd37ae5ad // lsl x13, x13, #6
-	WORD $0x6e39deb5 // fmul v21.4s, v21.4s, v25.4s
-	WORD $0x6e38de10 // fmul v16.4s, v16.4s, v24.4s
-	WORD $0xad004dd1 // stp q17, q19, [x14]
-	WORD $0x6e37de51 // fmul v17.4s, v18.4s, v23.4s
-	WORD $0x8b0b022e // add x14, x17, x11
-	WORD $0x8b0d0190 // add x16, x12, x13
-	WORD $0x8b1600eb // add x11, x7, x22
-	WORD $0x8b0d022d // add x13, x17, x13
-	WORD $0xad0055d0 // stp q16, q21, [x14]
-	WORD $0xad404212 // ldp q18, q16, [x16]
-	WORD $0xad0151d1 // stp q17, q20, [x14, #32]
-	WORD $0x8b0b198e // add x14, x12, x11, lsl #6
-	WORD $0xad414613 // ldp q19, q17, [x16, #32]
-	WORD $0x6e32dc00 // fmul v0.4s, v0.4s, v18.4s
-	WORD $0x6e30dc21 // fmul v1.4s, v1.4s, v16.4s
-	WORD $0xad4149d0 // ldp q16, q18, [x14, #32]
-	WORD $0xad4055d4 // ldp q20, q21, [x14]
-	WORD $0x6e33dc42 // fmul v2.4s, v2.4s, v19.4s
-	WORD $0x6e31dc63 // fmul v3.4s, v3.4s, v17.4s
-	WORD $0x6e32dcc6 // fmul v6.4s, v6.4s, v18.4s
-	WORD $0x6e30dca5 // fmul v5.4s, v5.4s, v16.4s
-	WORD $0xad0005a0 // stp q0, q1, [x13]
-	WORD $0x6e35dce7 // fmul v7.4s, v7.4s, v21.4s
-	WORD $0x6e34dc84 // fmul v4.4s, v4.4s, v20.4s
+	WORD $0xf94063e9 // ldr x9, [sp, #192]
+	WORD $0xf94057e8 // ldr x8, [sp, #168]
+	WORD $0x91000529 // add x9, x9, #1
+	WORD $0xeb08013f // cmp x9, x8
+	WORD $0xf9405fe8 // ldr x8, [sp, #184]
+	WORD $0x91006108 // add x8, x8, #24
+	WORD $0xa90ba7e8 // stp x8, x9, [sp, #184]
+	WORD $0x54003880 // b.eq .LBB44_25
 	// .LBB44_12:
-	WORD $0xad010da2 // stp q2, q3, [x13, #32]
-	WORD $0x8b0b1a2b // add x11, x17, x11, lsl #6
-	WORD $0x910006d6 // add x22, x22, #1
+	WORD $0xf940b7e8 // ldr x8, [sp, #360]
+	WORD $0xf100051f // cmp x8, #1
+	WORD $0x54fffecb // b.lt .LBB44_11
+	WORD $0xf94063e8 // ldr x8, [sp, #192]
+	WORD $0xf940281e // ldr x30, [x0, #80]
+	WORD $0xaa1f03fd // mov x29, xzr
+	WORD $0xf9404fea // ldr x10, [sp, #152]
+	WORD $0xf9401809 // ldr x9, [x0, #48]
+	WORD $0xf9406be5 // ldr x5, [sp, #208]
+	WORD $0x8b080508 // add x8, x8, x8, lsl #1
+	WORD $0xd37df10b // lsl x11, x8, #3
+	WORD $0xd37ff90c // lsl x12, x8, #1
+	WORD $0x9b1e2975 // madd x21, x11, x30, x10
+	WORD $0x5280002a // mov w10, #1
+	WORD $0xb37ff90a // bfi x10, x8, #1, #63
+	WORD $0x91000988 // add x8, x12, #2
+	WORD $0x9b087d38 // mul x24, x9, x8
+	WORD $0x91000d88 // add x8, x12, #3
+	WORD $0x9b087d22 // mul x2, x9, x8
+	WORD $0x91001188 // add x8, x12, #4
+	WORD $0x9b087d33 // mul x19, x9, x8
+	WORD $0x91001588 // add x8, x12, #5
+	WORD $0x9b0c7d27 // mul x7, x9, x12
+	WORD $0x9b0a7d37 // mul x23, x9, x10
+	WORD $0xf940340a // ldr x10, [x0, #104]
+	WORD $0x9b087d31 // mul x17, x9, x8
+	WORD $0xf9405fe9 // ldr x9, [sp, #184]
+	WORD $0xf9404be8 // ldr x8, [sp, #144]
+	WORD $0x9b0923c8 // madd x8, x30, x9, x8
+	WORD $0xd37ef7c9 // lsl x9, x30, #2
+	WORD $0xf90067e8 // str x8, [sp, #200]
+	WORD $0xf9405be8 // ldr x8, [sp, #176]
+	WORD $0x8b0b010b // add x11, x8, x11
+	WORD $0xf94053e8 // ldr x8, [sp, #160]
+	WORD $0x8b080194 // add x20, x12, x8
+	WORD $0x1400001a // b .LBB44_15
+	// .LBB44_14:
+	WORD $0xf9406fe8 // ldr x8, [sp, #216]
+	WORD $0xf940b7ec // ldr x12, [sp, #360]
 	WORD $0x910100a5 // add x5, x5, #64
-	WORD $0xeb0802df // cmp x22, x8
-	WORD $0xad001d64 // stp q4, q7, [x11]
-	WORD $0xad011965 // stp q5, q6, [x11, #32]
-	WORD $0x54fff2e0 // b.eq .LBB44_8
-	// .LBB44_13:
-	WORD $0xb400036f // cbz x15, .LBB44_15
-	WORD $0xaa0a03eb // mov x11, x10
-	WORD $0x9100414d // add x13, x10, #16
-	WORD $0x4ddfc979 // ld1r { v25.4s }, [x11], #4
-	WORD $0x4d40c9a0 // ld1r { v0.4s }, [x13]
-	WORD $0x9100214d // add x13, x10, #8
-	WORD $0x4d40c978 // ld1r { v24.4s }, [x11]
-	WORD $0xbd401544 // ldr s4, [x10, #20]
-	WORD $0x4d40c9b1 // ld1r { v17.4s }, [x13]
-	WORD $0x9100314d // add x13, x10, #12
-	WORD $0x4d40c9b0 // ld1r { v16.4s }, [x13]
-	WORD $0x4ea01c01 // mov v1.16b, v0.16b
-	WORD $0x4ea01c02 // mov v2.16b, v0.16b
-	WORD $0x4ea01c03 // mov v3.16b, v0.16b
-	WORD $0x4eb91f3e // mov v30.16b, v25.16b
-	WORD $0x4eb91f3d // mov v29.16b, v25.16b
-	WORD $0x4eb11e33 // mov v19.16b, v17.16b
-	WORD $0x4eb11e36 // mov v22.16b, v17.16b
-	WORD $0x4eb11e37 // mov v23.16b, v17.16b
-	WORD $0x4eb91f3f // mov v31.16b, v25.16b
-	WORD $0x4eb81f1a // mov v26.16b, v24.16b
-	WORD $0x4eb81f1c // mov v28.16b, v24.16b
-	WORD $0x4eb81f1b // mov v27.16b, v24.16b
-	WORD $0x4eb01e15 // mov v21.16b, v16.16b
-	WORD $0x4eb01e12 // mov v18.16b, v16.16b
-	WORD $0x4eb01e14 // mov v20.16b, v16.16b
-	WORD $0x14000016 // b .LBB44_16
+	WORD $0x8b1d1908 // add x8, x8, x29, lsl #6
+	WORD $0x910007bd // add x29, x29, #1
+	WORD $0xeb0c03bf // cmp x29, x12
+	WORD $0x8b07190c // add x12, x8, x7, lsl #6
+	WORD $0x8b17190d // add x13, x8, x23, lsl #6
+	WORD $0xad007d97 // stp q23, q31, [x12]
+	WORD $0xad01318f // stp q15, q12, [x12, #32]
+	WORD $0x8b18190c // add x12, x8, x24, lsl #6
+	WORD $0xad0071bb // stp q27, q28, [x13]
+	WORD $0xad0139bd // stp q29, q14, [x13, #32]
+	WORD $0x8b02190d // add x13, x8, x2, lsl #6
+	WORD $0xad006596 // stp q22, q25, [x12]
+	WORD $0xad01619a // stp q26, q24, [x12, #32]
+	WORD $0x8b13190c // add x12, x8, x19, lsl #6
+	WORD $0x8b111908 // add x8, x8, x17, lsl #6
+	WORD $0xad0051a3 // stp q3, q20, [x13]
+	WORD $0xad014db5 // stp q21, q19, [x13, #32]
+	WORD $0xad001187 // stp q7, q4, [x12]
+	WORD $0xad014990 // stp q16, q18, [x12, #32]
+	WORD $0xad001502 // stp q2, q5, [x8]
+	WORD $0xad011911 // stp q17, q6, [x8, #32]
+	WORD $0x54fff780 // b.eq .LBB44_11
 	// .LBB44_15:
-	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
-	WORD $0x2f00e404 // movi d4, #0000000000000000
-	WORD $0x6f00e401 // movi v1.2d, #0000000000000000
-	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
-	WORD $0x6f00e403 // movi v3.2d, #0000000000000000
-	WORD $0x6f00e411 // movi v17.2d, #0000000000000000
-	WORD $0x6f00e413 // movi v19.2d, #0000000000000000
-	WORD $0x6f00e416 // movi v22.2d, #0000000000000000
-	WORD $0x6f00e417 // movi v23.2d, #0000000000000000
-	WORD $0x6f00e419 // movi v25.2d, #0000000000000000
-	WORD $0x6f00e41e // movi v30.2d, #0000000000000000
-	WORD $0x6f00e41d // movi v29.2d, #0000000000000000
-	WORD $0x6f00e41f // movi v31.2d, #0000000000000000
-	WORD $0x6f00e418 // movi v24.2d, #0000000000000000
-	WORD $0x6f00e41a // movi v26.2d, #0000000000000000
-	WORD $0x6f00e41c // movi v28.2d, #0000000000000000
-	WORD $0x6f00e41b // movi v27.2d, #0000000000000000
-	WORD $0x6f00e410 // movi v16.2d, #0000000000000000
-	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
-	WORD $0x6f00e412 // movi v18.2d, #0000000000000000
-	WORD $0x6f00e414 // movi v20.2d, #0000000000000000
-	// .LBB44_16:
-	WORD $0x4e040484 // dup v4.4s, v4.s[0]
-	WORD $0xf1000eff // cmp x23, #3
-	WORD $0x5400014c // b.gt .LBB44_18
-	WORD $0x4ea41c87 // mov v7.16b, v4.16b
-	WORD $0x4ea41c85 // mov v5.16b, v4.16b
-	WORD $0x8b1618c1 // add x1, x6, x22, lsl #6
-	WORD $0x4ea41c86 // mov v6.16b, v4.16b
-	WORD $0xaa1f03eb // mov x11, xzr
-	WORD $0xaa1303e2 // mov x2, x19
-	WORD $0xeb0b02eb // subs x11, x23, x11
-	WORD $0x5400120c // b.gt .LBB44_21
-	WORD $0x140000b4 // b .LBB44_23
+	WORD $0xaa0b03e8 // mov x8, x11
+	WORD $0x9100216c // add x12, x11, #8
+	WORD $0x9100516d // add x13, x11, #20
+	WORD $0x4ddfc917 // ld1r { v23.4s }, [x8], #4
+	WORD $0x4d40c91b // ld1r { v27.4s }, [x8]
+	WORD $0x4d40c996 // ld1r { v22.4s }, [x12]
+	WORD $0x91003168 // add x8, x11, #12
+	WORD $0x9100416c // add x12, x11, #16
+	WORD $0x4d40c903 // ld1r { v3.4s }, [x8]
+	WORD $0x4d40c987 // ld1r { v7.4s }, [x12]
+	WORD $0x4d40c9a2 // ld1r { v2.4s }, [x13]
+	WORD $0xf10013df // cmp x30, #4
+	WORD $0x5400030a // b.ge .LBB44_17
+	WORD $0xf9406be8 // ldr x8, [sp, #208]
+	WORD $0x4ea21c45 // mov v5.16b, v2.16b
+	WORD $0x4ea21c51 // mov v17.16b, v2.16b
+	WORD $0x4ea21c46 // mov v6.16b, v2.16b
+	WORD $0x4ea71cf2 // mov v18.16b, v7.16b
+	WORD $0xaa1f03ed // mov x13, xzr
+	WORD $0x4ea71ce4 // mov v4.16b, v7.16b
+	WORD $0x4ea71cf0 // mov v16.16b, v7.16b
+	WORD $0x8b1d1904 // add x4, x8, x29, lsl #6
+	WORD $0x4ea31c73 // mov v19.16b, v3.16b
+	WORD $0x4ea31c74 // mov v20.16b, v3.16b
+	WORD $0xaa1503e6 // mov x6, x21
+	WORD $0x4ea31c75 // mov v21.16b, v3.16b
+	WORD $0x4eb61ed9 // mov v25.16b, v22.16b
+	WORD $0x4eb61eda // mov v26.16b, v22.16b
+	WORD $0x4eb61ed8 // mov v24.16b, v22.16b
+	WORD $0x4ebb1f7c // mov v28.16b, v27.16b
+	WORD $0x4ebb1f7d // mov v29.16b, v27.16b
+	WORD $0x4ebb1f6e // mov v14.16b, v27.16b
+	WORD $0x4eb71eff // mov v31.16b, v23.16b
+	WORD $0x4eb71eef // mov v15.16b, v23.16b
+	WORD $0x4eb71efe // mov v30.16b, v23.16b
+	WORD $0x140000c5 // b .LBB44_19
+	// .LBB44_17:
+	WORD $0xf9401810 // ldr x16, [x0, #48]
+	WORD $0x4ea21c45 // mov v5.16b, v2.16b
+	WORD $0x4ea21c51 // mov v17.16b, v2.16b
+	WORD $0x4ea21c46 // mov v6.16b, v2.16b
+	WORD $0x4ea71cf2 // mov v18.16b, v7.16b
+	WORD $0xf94067e1 // ldr x1, [sp, #200]
+	WORD $0x8b100608 // add x8, x16, x16, lsl #1
+	WORD $0x4ea71ce4 // mov v4.16b, v7.16b
+	WORD $0x4ea71cf0 // mov v16.16b, v7.16b
+	WORD $0x4ea31c73 // mov v19.16b, v3.16b
+	WORD $0x4ea31c74 // mov v20.16b, v3.16b
+	WORD $0xd378de0c // lsl x12, x16, #8
+	WORD $0x4ea31c75 // mov v21.16b, v3.16b
+	WORD $0x4eb61ed9 // mov v25.16b, v22.16b
+	WORD $0xd379e20f // lsl x15, x16, #7
+	WORD $0x4eb61eda // mov v26.16b, v22.16b
+	WORD $0x4eb61ed8 // mov v24.16b, v22.16b
+	WORD $0xd37ae51a // lsl x26, x8, #6
+	WORD $0x4ebb1f7c // mov v28.16b, v27.16b
+	WORD $0x4ebb1f7d // mov v29.16b, v27.16b
+	WORD $0xaa1f03ed // mov x13, xzr
+	WORD $0x4ebb1f6e // mov v14.16b, v27.16b
+	WORD $0x4eb71eff // mov v31.16b, v23.16b
+	WORD $0xaa0503e4 // mov x4, x5
+	WORD $0x4eb71eef // mov v15.16b, v23.16b
+	WORD $0x4eb71efe // mov v30.16b, v23.16b
+	WORD $0xaa1503e6 // mov x6, x21
 	// .LBB44_18:
-	WORD $0xf9401814 // ldr x20, [x0, #48]
-	WORD $0x4ea41c87 // mov v7.16b, v4.16b
-	WORD $0x4ea41c85 // mov v5.16b, v4.16b
-	WORD $0x4ea41c86 // mov v6.16b, v4.16b
-	WORD $0xaa0503e1 // mov x1, x5
-	WORD $0xaa1303e2 // mov x2, x19
-	WORD $0x8b14068b // add x11, x20, x20, lsl #1
-	WORD $0xd378de8d // lsl x13, x20, #8
-	WORD $0xd379e28e // lsl x14, x20, #7
-	WORD $0xd37ae570 // lsl x16, x11, #6
-	WORD $0x5280008b // mov w11, #4
-	// .LBB44_19:
-	WORD $0xaa0203f8 // mov x24, x2
-	WORD $0xf9840040 // prfm pldl1keep, [x2, #2048]
-	WORD $0xf9842040 // prfm pldl1keep, [x2, #2112]
-	WORD $0x4ddfcb0b // ld1r { v11.4s }, [x24], #4
-	WORD $0xbd40030c // ldr s12, [x24]
-	WORD $0xad40242d // ldp q13, q9, [x1]
-	WORD $0x8b141838 // add x24, x1, x20, lsl #6
-	WORD $0xad41202a // ldp q10, q8, [x1, #32]
-	WORD $0x9100116b // add x11, x11, #4
-	WORD $0xeb17017f // cmp x11, x23
-	WORD $0x4f8c11b8 // fmla v24.4s, v13.4s, v12.s[0]
-	WORD $0x4e2bcdb9 // fmla v25.4s, v13.4s, v11.4s
-	WORD $0x4e2bcd3e // fmla v30.4s, v9.4s, v11.4s
-	WORD $0x4e2bcd5d // fmla v29.4s, v10.4s, v11.4s
-	WORD $0x4e2bcd1f // fmla v31.4s, v8.4s, v11.4s
-	WORD $0x4f8c113a // fmla v26.4s, v9.4s, v12.s[0]
-	WORD $0x4f8c115c // fmla v28.4s, v10.4s, v12.s[0]
-	WORD $0x4f8c111b // fmla v27.4s, v8.4s, v12.s[0]
-	WORD $0x2d41304b // ldp s11, s12, [x2, #8]
-	WORD $0x4f8b11b1 // fmla v17.4s, v13.4s, v11.s[0]
-	WORD $0x4f8b1133 // fmla v19.4s, v9.4s, v11.s[0]
-	WORD $0x4f8b1156 // fmla v22.4s, v10.4s, v11.s[0]
-	WORD $0x4f8b1117 // fmla v23.4s, v8.4s, v11.s[0]
-	WORD $0x4f8c11b0 // fmla v16.4s, v13.4s, v12.s[0]
-	WORD $0x4f8c1135 // fmla v21.4s, v9.4s, v12.s[0]
-	WORD $0x4f8c1152 // fmla v18.4s, v10.4s, v12.s[0]
-	WORD $0x4f8c1114 // fmla v20.4s, v8.4s, v12.s[0]
-	WORD $0x2d42304b // ldp s11, s12, [x2, #16]
-	WORD $0x4f8b11a0 // fmla v0.4s, v13.4s, v11.s[0]
-	WORD $0x4f8b1121 // fmla v1.4s, v9.4s, v11.s[0]
-	WORD $0x4f8b1142 // fmla v2.4s, v10.4s, v11.s[0]
-	WORD $0x4f8b1103 // fmla v3.4s, v8.4s, v11.s[0]
-	WORD $0x4f8c11a4 // fmla v4.4s, v13.4s, v12.s[0]
-	WORD $0x4f8c1127 // fmla v7.4s, v9.4s, v12.s[0]
-	WORD $0x4f8c1145 // fmla v5.4s, v10.4s, v12.s[0]
-	WORD $0xad412f0a // ldp q10, q11, [x24, #32]
-	WORD $0x4f8c1106 // fmla v6.4s, v8.4s, v12.s[0]
-	WORD $0xad402708 // ldp q8, q9, [x24]
-	WORD $0x2d43304d // ldp s13, s12, [x2, #24]
-	WORD $0x8b0e0038 // add x24, x1, x14
-	WORD $0x4f8d117f // fmla v31.4s, v11.4s, v13.s[0]
-	WORD $0x4f8d115d // fmla v29.4s, v10.4s, v13.s[0]
-	WORD $0x4f8d113e // fmla v30.4s, v9.4s, v13.s[0]
-	WORD $0x4f8d1119 // fmla v25.4s, v8.4s, v13.s[0]
-	WORD $0x4f8c117b // fmla v27.4s, v11.4s, v12.s[0]
-	WORD $0x4f8c115c // fmla v28.4s, v10.4s, v12.s[0]
-	WORD $0x4f8c113a // fmla v26.4s, v9.4s, v12.s[0]
-	WORD $0x4f8c1118 // fmla v24.4s, v8.4s, v12.s[0]
-	WORD $0x2d44304d // ldp s13, s12, [x2, #32]
-	WORD $0x4f8d1177 // fmla v23.4s, v11.4s, v13.s[0]
-	WORD $0x4f8d1156 // fmla v22.4s, v10.4s, v13.s[0]
-	WORD $0x4f8d1133 // fmla v19.4s, v9.4s, v13.s[0]
-	WORD $0x4f8d1111 // fmla v17.4s, v8.4s, v13.s[0]
-	WORD $0x2d45384d // ldp s13, s14, [x2, #40]
-	WORD $0x4f8c1174 // fmla v20.4s, v11.4s, v12.s[0]
-	WORD $0x4f8c1152 // fmla v18.4s, v10.4s, v12.s[0]
-	WORD $0x4f8c1135 // fmla v21.4s, v9.4s, v12.s[0]
-	WORD $0x4f8c1110 // fmla v16.4s, v8.4s, v12.s[0]
-	WORD $0x4f8d1163 // fmla v3.4s, v11.4s, v13.s[0]
-	WORD $0x4f8d1142 // fmla v2.4s, v10.4s, v13.s[0]
-	WORD $0x4f8d1121 // fmla v1.4s, v9.4s, v13.s[0]
-	WORD $0x4f8d1100 // fmla v0.4s, v8.4s, v13.s[0]
-	WORD $0x4f8e1166 // fmla v6.4s, v11.4s, v14.s[0]
-	WORD $0x4f8e1145 // fmla v5.4s, v10.4s, v14.s[0]
-	WORD $0xad402b0c // ldp q12, q10, [x24]
-	WORD $0x4f8e1127 // fmla v7.4s, v9.4s, v14.s[0]
-	WORD $0xad41270b // ldp q11, q9, [x24, #32]
-	WORD $0x4f8e1104 // fmla v4.4s, v8.4s, v14.s[0]
-	WORD $0x2d46204d // ldp s13, s8, [x2, #48]
-	WORD $0x8b100038 // add x24, x1, x16
-	WORD $0x8b0d0021 // add x1, x1, x13
-	WORD $0x4f8d1199 // fmla v25.4s, v12.4s, v13.s[0]
-	WORD $0x4f8d115e // fmla v30.4s, v10.4s, v13.s[0]
-	WORD $0x4f8d117d // fmla v29.4s, v11.4s, v13.s[0]
-	WORD $0x4f8d113f // fmla v31.4s, v9.4s, v13.s[0]
-	WORD $0x4f881198 // fmla v24.4s, v12.4s, v8.s[0]
-	WORD $0x4f88115a // fmla v26.4s, v10.4s, v8.s[0]
-	WORD $0x4f88117c // fmla v28.4s, v11.4s, v8.s[0]
-	WORD $0x4f88113b // fmla v27.4s, v9.4s, v8.s[0]
-	WORD $0x2d47204d // ldp s13, s8, [x2, #56]
-	WORD $0x4f8d1191 // fmla v17.4s, v12.4s, v13.s[0]
-	WORD $0x4f8d1153 // fmla v19.4s, v10.4s, v13.s[0]
-	WORD $0x4f8d1176 // fmla v22.4s, v11.4s, v13.s[0]
-	WORD $0x4f8d1137 // fmla v23.4s, v9.4s, v13.s[0]
-	WORD $0x4f881190 // fmla v16.4s, v12.4s, v8.s[0]
-	WORD $0x4f881155 // fmla v21.4s, v10.4s, v8.s[0]
-	WORD $0x4f881172 // fmla v18.4s, v11.4s, v8.s[0]
-	WORD $0x4f881134 // fmla v20.4s, v9.4s, v8.s[0]
-	WORD $0x2d48204d // ldp s13, s8, [x2, #64]
-	WORD $0x4f8d1180 // fmla v0.4s, v12.4s, v13.s[0]
-	WORD $0x4f8d1141 // fmla v1.4s, v10.4s, v13.s[0]
-	WORD $0x4f8d1162 // fmla v2.4s, v11.4s, v13.s[0]
-	WORD $0x4f8d1123 // fmla v3.4s, v9.4s, v13.s[0]
-	WORD $0x4f881184 // fmla v4.4s, v12.4s, v8.s[0]
-	WORD $0x4f881147 // fmla v7.4s, v10.4s, v8.s[0]
-	WORD $0x4f881165 // fmla v5.4s, v11.4s, v8.s[0]
-	WORD $0x2d49344c // ldp s12, s13, [x2, #72]
-	WORD $0xad412f0a // ldp q10, q11, [x24, #32]
-	WORD $0x4f881126 // fmla v6.4s, v9.4s, v8.s[0]
-	WORD $0xad402708 // ldp q8, q9, [x24]
-	WORD $0x4f8c117f // fmla v31.4s, v11.4s, v12.s[0]
-	WORD $0x4f8c115d // fmla v29.4s, v10.4s, v12.s[0]
-	WORD $0x4f8c113e // fmla v30.4s, v9.4s, v12.s[0]
-	WORD $0x4f8c1119 // fmla v25.4s, v8.4s, v12.s[0]
+	WORD $0xaa0603e8 // mov x8, x6
+	WORD $0xf89c0020 // prfum pldl1keep, [x1, #-64]
+	WORD $0xf9800020 // prfm pldl1keep, [x1]
+	WORD $0x4ddfc90c // ld1r { v12.4s }, [x8], #4
+	WORD $0xbc7e78cd // ldr s13, [x6, x30, lsl #2]
+	WORD $0xad40288b // ldp q11, q10, [x4]
+	WORD $0x8b0900db // add x27, x6, x9
+	WORD $0xad412089 // ldp q9, q8, [x4, #32]
+	WORD $0x8b090379 // add x25, x27, x9
+	WORD $0x8b090336 // add x22, x25, x9
+	WORD $0x8b10188e // add x14, x4, x16, lsl #6
+	WORD $0x91018021 // add x1, x1, #96
+	WORD $0x4e2ccd77 // fmla v23.4s, v11.4s, v12.4s
+	WORD $0x4e2ccd5f // fmla v31.4s, v10.4s, v12.4s
+	WORD $0x8b0902c3 // add x3, x22, x9
+	WORD $0x4e2ccd2f // fmla v15.4s, v9.4s, v12.4s
+	WORD $0x4e2ccd1e // fmla v30.4s, v8.4s, v12.4s
+	WORD $0xbc7e7b6c // ldr s12, [x27, x30, lsl #2]
 	WORD $0x4f8d117b // fmla v27.4s, v11.4s, v13.s[0]
 	WORD $0x4f8d115c // fmla v28.4s, v10.4s, v13.s[0]
-	WORD $0x4f8d113a // fmla v26.4s, v9.4s, v13.s[0]
-	WORD $0x4f8d1118 // fmla v24.4s, v8.4s, v13.s[0]
-	WORD $0x2d4a344c // ldp s12, s13, [x2, #80]
-	WORD $0x4f8c1177 // fmla v23.4s, v11.4s, v12.s[0]
-	WORD $0x4f8c1156 // fmla v22.4s, v10.4s, v12.s[0]
-	WORD $0x4f8c1133 // fmla v19.4s, v9.4s, v12.s[0]
-	WORD $0x4f8c1111 // fmla v17.4s, v8.4s, v12.s[0]
-	WORD $0x4f8d1174 // fmla v20.4s, v11.4s, v13.s[0]
-	WORD $0x4f8d1152 // fmla v18.4s, v10.4s, v13.s[0]
-	WORD $0x4f8d1135 // fmla v21.4s, v9.4s, v13.s[0]
-	WORD $0x4f8d1110 // fmla v16.4s, v8.4s, v13.s[0]
-	WORD $0x2d4b344c // ldp s12, s13, [x2, #88]
-	WORD $0x91018042 // add x2, x2, #96
-	WORD $0x4f8c1163 // fmla v3.4s, v11.4s, v12.s[0]
-	WORD $0x4f8c1142 // fmla v2.4s, v10.4s, v12.s[0]
-	WORD $0x4f8c1121 // fmla v1.4s, v9.4s, v12.s[0]
-	WORD $0x4f8c1100 // fmla v0.4s, v8.4s, v12.s[0]
-	WORD $0x4f8d1166 // fmla v6.4s, v11.4s, v13.s[0]
-	WORD $0x4f8d1145 // fmla v5.4s, v10.4s, v13.s[0]
-	WORD $0x4f8d1127 // fmla v7.4s, v9.4s, v13.s[0]
-	WORD $0x4f8d1104 // fmla v4.4s, v8.4s, v13.s[0]
-	WORD $0x54fff02d // b.le .LBB44_19
-	WORD $0x927ef6eb // and x11, x23, #0xfffffffffffffffc
-	WORD $0xeb0b02eb // subs x11, x23, x11
-	WORD $0x540004cd // b.le .LBB44_23
-	// .LBB44_21:
-	WORD $0xf940180d // ldr x13, [x0, #48]
-	WORD $0xd37ae5ad // lsl x13, x13, #6
-	// .LBB44_22:
-	WORD $0xaa0203ee // mov x14, x2
-	WORD $0xf100056b // subs x11, x11, #1
-	WORD $0x4ddfc9cc // ld1r { v12.4s }, [x14], #4
-	WORD $0xbd4001cd // ldr s13, [x14]
-	WORD $0xad402829 // ldp q9, q10, [x1]
-	WORD $0xad41202b // ldp q11, q8, [x1, #32]
-	WORD $0x8b0d0021 // add x1, x1, x13
-	WORD $0x4e2ccd5e // fmla v30.4s, v10.4s, v12.4s
-	WORD $0x4e2ccd39 // fmla v25.4s, v9.4s, v12.4s
-	WORD $0x4e2ccd7d // fmla v29.4s, v11.4s, v12.4s
-	WORD $0x4e2ccd1f // fmla v31.4s, v8.4s, v12.4s
-	WORD $0x4f8d111b // fmla v27.4s, v8.4s, v13.s[0]
-	WORD $0x4f8d117c // fmla v28.4s, v11.4s, v13.s[0]
-	WORD $0x4f8d115a // fmla v26.4s, v10.4s, v13.s[0]
-	WORD $0x4f8d1138 // fmla v24.4s, v9.4s, v13.s[0]
-	WORD $0x2d41344c // ldp s12, s13, [x2, #8]
+	WORD $0x4f8d113d // fmla v29.4s, v9.4s, v13.s[0]
+	WORD $0x4f8d110e // fmla v14.4s, v8.4s, v13.s[0]
+	WORD $0xbc7e7b2d // ldr s13, [x25, x30, lsl #2]
 	WORD $0x4f8c1176 // fmla v22.4s, v11.4s, v12.s[0]
-	WORD $0x4f8c1153 // fmla v19.4s, v10.4s, v12.s[0]
-	WORD $0x4f8c1131 // fmla v17.4s, v9.4s, v12.s[0]
-	WORD $0x4f8c1117 // fmla v23.4s, v8.4s, v12.s[0]
-	WORD $0x4f8d1172 // fmla v18.4s, v11.4s, v13.s[0]
-	WORD $0x4f8d1155 // fmla v21.4s, v10.4s, v13.s[0]
-	WORD $0x4f8d1130 // fmla v16.4s, v9.4s, v13.s[0]
-	WORD $0x4f8d1114 // fmla v20.4s, v8.4s, v13.s[0]
-	WORD $0x2d42344c // ldp s12, s13, [x2, #16]
-	WORD $0x91006042 // add x2, x2, #24
-	WORD $0x4f8c1162 // fmla v2.4s, v11.4s, v12.s[0]
-	WORD $0x4f8c1141 // fmla v1.4s, v10.4s, v12.s[0]
-	WORD $0x4f8c1120 // fmla v0.4s, v9.4s, v12.s[0]
-	WORD $0x4f8c1103 // fmla v3.4s, v8.4s, v12.s[0]
-	WORD $0x4f8d1165 // fmla v5.4s, v11.4s, v13.s[0]
-	WORD $0x4f8d1147 // fmla v7.4s, v10.4s, v13.s[0]
-	WORD $0x4f8d1124 // fmla v4.4s, v9.4s, v13.s[0]
+	WORD $0x4f8c1159 // fmla v25.4s, v10.4s, v12.s[0]
+	WORD $0x4f8c113a // fmla v26.4s, v9.4s, v12.s[0]
+	WORD $0x4f8c1118 // fmla v24.4s, v8.4s, v12.s[0]
+	WORD $0xbc7e7acc // ldr s12, [x22, x30, lsl #2]
+	WORD $0x4f8d1163 // fmla v3.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d1154 // fmla v20.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d1135 // fmla v21.4s, v9.4s, v13.s[0]
+	WORD $0x4f8d1113 // fmla v19.4s, v8.4s, v13.s[0]
+	WORD $0xbc7e786d // ldr s13, [x3, x30, lsl #2]
+	WORD $0x4f8c1144 // fmla v4.4s, v10.4s, v12.s[0]
+	WORD $0x4f8c1130 // fmla v16.4s, v9.4s, v12.s[0]
+	WORD $0x4f8d1162 // fmla v2.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d1145 // fmla v5.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d1131 // fmla v17.4s, v9.4s, v13.s[0]
+	WORD $0xad4129c9 // ldp q9, q10, [x14, #32]
 	WORD $0x4f8d1106 // fmla v6.4s, v8.4s, v13.s[0]
-	WORD $0x54fffbc1 // b.ne .LBB44_22
+	WORD $0x2d40876d // ldp s13, s1, [x27, #4]
+	WORD $0x4f8c1167 // fmla v7.4s, v11.4s, v12.s[0]
+	WORD $0x4f8c1112 // fmla v18.4s, v8.4s, v12.s[0]
+	WORD $0xbd40010c // ldr s12, [x8]
+	WORD $0xad402dc8 // ldp q8, q11, [x14]
+	WORD $0x8b090068 // add x8, x3, x9
+	WORD $0x4f8d114e // fmla v14.4s, v10.4s, v13.s[0]
+	WORD $0x4f8c112f // fmla v15.4s, v9.4s, v12.s[0]
+	WORD $0x8b0f008e // add x14, x4, x15
+	WORD $0x4f8d113d // fmla v29.4s, v9.4s, v13.s[0]
+	WORD $0x4f8c115e // fmla v30.4s, v10.4s, v12.s[0]
+	WORD $0x4f8c1117 // fmla v23.4s, v8.4s, v12.s[0]
+	WORD $0x4f8d117c // fmla v28.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d111b // fmla v27.4s, v8.4s, v13.s[0]
+	WORD $0x4f8c117f // fmla v31.4s, v11.4s, v12.s[0]
+	WORD $0xad073be1 // stp q1, q14, [sp, #224]
+	WORD $0x2d40b72e // ldp s14, s13, [x25, #4]
+	WORD $0x4ebd1fac // mov v12.16b, v29.16b
+	WORD $0xad085fef // stp q15, q23, [sp, #256]
+	WORD $0x4eb31e77 // mov v23.16b, v19.16b
+	WORD $0x4ea31c73 // mov v19.16b, v3.16b
+	WORD $0x4f8e1158 // fmla v24.4s, v10.4s, v14.s[0]
+	WORD $0x4f8e113a // fmla v26.4s, v9.4s, v14.s[0]
+	WORD $0x4ebc1f9d // mov v29.16b, v28.16b
+	WORD $0x4f8e1179 // fmla v25.4s, v11.4s, v14.s[0]
+	WORD $0x4f8e1116 // fmla v22.4s, v8.4s, v14.s[0]
+	WORD $0x2d40bacf // ldp s15, s14, [x22, #4]
+	WORD $0x2d408d01 // ldp s1, s3, [x8, #4]
+	WORD $0x4eb81f1c // mov v28.16b, v24.16b
+	WORD $0x4f8f1157 // fmla v23.4s, v10.4s, v15.s[0]
+	WORD $0x4f8f1135 // fmla v21.4s, v9.4s, v15.s[0]
+	WORD $0x4eb61ed8 // mov v24.16b, v22.16b
+	WORD $0x4f8f1174 // fmla v20.4s, v11.4s, v15.s[0]
+	WORD $0x4f8f1113 // fmla v19.4s, v8.4s, v15.s[0]
+	WORD $0x2d40bc60 // ldp s0, s15, [x3, #4]
+	WORD $0x4f811102 // fmla v2.4s, v8.4s, v1.s[0]
+	WORD $0x4f811146 // fmla v6.4s, v10.4s, v1.s[0]
+	WORD $0x4f811131 // fmla v17.4s, v9.4s, v1.s[0]
+	WORD $0x4f811165 // fmla v5.4s, v11.4s, v1.s[0]
+	WORD $0x4f801164 // fmla v4.4s, v11.4s, v0.s[0]
+	WORD $0x4f801152 // fmla v18.4s, v10.4s, v0.s[0]
+	WORD $0x4f801130 // fmla v16.4s, v9.4s, v0.s[0]
+	WORD $0xad4029cb // ldp q11, q10, [x14]
+	WORD $0x4f801107 // fmla v7.4s, v8.4s, v0.s[0]
+	WORD $0x4ebf1fe0 // mov v0.16b, v31.16b
+	WORD $0x3dc047ff // ldr q31, [sp, #272]
+	WORD $0xad4105c8 // ldp q8, q1, [x14, #32]
+	WORD $0x8b1a008e // add x14, x4, x26
+	WORD $0x4ea41c96 // mov v22.16b, v4.16b
+	WORD $0x4ea21c44 // mov v4.16b, v2.16b
+	WORD $0x4f8d1178 // fmla v24.4s, v11.4s, v13.s[0]
+	WORD $0x2d4108c9 // ldp s9, s2, [x6, #8]
+	WORD $0x4f8d1159 // fmla v25.4s, v10.4s, v13.s[0]
+	WORD $0x4f8e1037 // fmla v23.4s, v1.4s, v14.s[0]
+	WORD $0x4f8d103c // fmla v28.4s, v1.4s, v13.s[0]
+	WORD $0x910040c6 // add x6, x6, #16
+	WORD $0x4f8f1156 // fmla v22.4s, v10.4s, v15.s[0]
+	WORD $0x4f831164 // fmla v4.4s, v11.4s, v3.s[0]
+	WORD $0x8b0c0084 // add x4, x4, x12
+	WORD $0x4f89117f // fmla v31.4s, v11.4s, v9.s[0]
+	WORD $0x4f89103e // fmla v30.4s, v1.4s, v9.s[0]
+	WORD $0x4f8d111a // fmla v26.4s, v8.4s, v13.s[0]
+	WORD $0x4f8e1173 // fmla v19.4s, v11.4s, v14.s[0]
+	WORD $0x4f8e1154 // fmla v20.4s, v10.4s, v14.s[0]
+	WORD $0x4f8e1115 // fmla v21.4s, v8.4s, v14.s[0]
+	WORD $0x4eb71eed // mov v13.16b, v23.16b
+	WORD $0x4f8f1167 // fmla v7.4s, v11.4s, v15.s[0]
+	WORD $0x4f8f1110 // fmla v16.4s, v8.4s, v15.s[0]
+	WORD $0x3d8047ff // str q31, [sp, #272]
+	WORD $0x4ea01c1f // mov v31.16b, v0.16b
+	WORD $0x3dc043e0 // ldr q0, [sp, #256]
+	WORD $0x4f8f1032 // fmla v18.4s, v1.4s, v15.s[0]
+	WORD $0x4f831145 // fmla v5.4s, v10.4s, v3.s[0]
+	WORD $0x4f891100 // fmla v0.4s, v8.4s, v9.s[0]
+	WORD $0x4f831111 // fmla v17.4s, v8.4s, v3.s[0]
+	WORD $0x4f89115f // fmla v31.4s, v10.4s, v9.s[0]
+	WORD $0x4f831026 // fmla v6.4s, v1.4s, v3.s[0]
+	WORD $0x4eb31e63 // mov v3.16b, v19.16b
+	WORD $0x3d8043e0 // str q0, [sp, #256]
+	WORD $0xad4703e9 // ldp q9, q0, [sp, #224]
+	WORD $0xad485fef // ldp q15, q23, [sp, #256]
+	WORD $0x4f89115d // fmla v29.4s, v10.4s, v9.s[0]
+	WORD $0x4f89110c // fmla v12.4s, v8.4s, v9.s[0]
+	WORD $0x4f891020 // fmla v0.4s, v1.4s, v9.s[0]
+	WORD $0x4f89117b // fmla v27.4s, v11.4s, v9.s[0]
+	WORD $0xbd400f21 // ldr s1, [x25, #12]
+	WORD $0xad412dc9 // ldp q9, q11, [x14, #32]
+	WORD $0xad4029c8 // ldp q8, q10, [x14]
+	WORD $0x3d803fe0 // str q0, [sp, #240]
+	WORD $0x4f82117e // fmla v30.4s, v11.4s, v2.s[0]
+	WORD $0x4f82112f // fmla v15.4s, v9.4s, v2.s[0]
+	WORD $0x4f82115f // fmla v31.4s, v10.4s, v2.s[0]
+	WORD $0x4f821117 // fmla v23.4s, v8.4s, v2.s[0]
+	WORD $0x4ea41c82 // mov v2.16b, v4.16b
+	WORD $0x4eb61ec4 // mov v4.16b, v22.16b
+	WORD $0x4eb81f16 // mov v22.16b, v24.16b
+	WORD $0x4ebc1f98 // mov v24.16b, v28.16b
+	WORD $0x4ebd1fbc // mov v28.16b, v29.16b
+	WORD $0x4eac1d9d // mov v29.16b, v12.16b
+	WORD $0xbd400f60 // ldr s0, [x27, #12]
+	WORD $0x3dc03fee // ldr q14, [sp, #240]
+	WORD $0x4f81113a // fmla v26.4s, v9.4s, v1.s[0]
+	WORD $0x4f811159 // fmla v25.4s, v10.4s, v1.s[0]
+	WORD $0x4f80111b // fmla v27.4s, v8.4s, v0.s[0]
+	WORD $0x4f811178 // fmla v24.4s, v11.4s, v1.s[0]
+	WORD $0x4f80116e // fmla v14.4s, v11.4s, v0.s[0]
+	WORD $0x4f80113d // fmla v29.4s, v9.4s, v0.s[0]
+	WORD $0x4f80115c // fmla v28.4s, v10.4s, v0.s[0]
+	WORD $0xbd400ec0 // ldr s0, [x22, #12]
+	WORD $0x4f811116 // fmla v22.4s, v8.4s, v1.s[0]
+	WORD $0xbd400c61 // ldr s1, [x3, #12]
+	WORD $0x4f80116d // fmla v13.4s, v11.4s, v0.s[0]
+	WORD $0x4f801135 // fmla v21.4s, v9.4s, v0.s[0]
+	WORD $0x4f801154 // fmla v20.4s, v10.4s, v0.s[0]
+	WORD $0x4f801103 // fmla v3.4s, v8.4s, v0.s[0]
+	WORD $0xbd400d00 // ldr s0, [x8, #12]
+	WORD $0x4f811172 // fmla v18.4s, v11.4s, v1.s[0]
+	WORD $0x4f811130 // fmla v16.4s, v9.4s, v1.s[0]
+	WORD $0x910021a8 // add x8, x13, #8
+	WORD $0x4f811144 // fmla v4.4s, v10.4s, v1.s[0]
+	WORD $0x4f811107 // fmla v7.4s, v8.4s, v1.s[0]
+	WORD $0xeb1e011f // cmp x8, x30
+	WORD $0x4f801166 // fmla v6.4s, v11.4s, v0.s[0]
+	WORD $0x4f801131 // fmla v17.4s, v9.4s, v0.s[0]
+	WORD $0x4ead1db3 // mov v19.16b, v13.16b
+	WORD $0x4f801145 // fmla v5.4s, v10.4s, v0.s[0]
+	WORD $0x4f801102 // fmla v2.4s, v8.4s, v0.s[0]
+	WORD $0x910011ad // add x13, x13, #4
+	WORD $0x54ffeb0d // b.le .LBB44_18
+	// .LBB44_19:
+	WORD $0xeb0d03cc // subs x12, x30, x13
+	WORD $0x5400054d // b.le .LBB44_23
+	WORD $0xf9401808 // ldr x8, [x0, #48]
+	WORD $0x4ebe1fcc // mov v12.16b, v30.16b
+	WORD $0xd37ae50d // lsl x13, x8, #6
+	// .LBB44_21:
+	WORD $0x8b0900c8 // add x8, x6, x9
+	WORD $0x4ddfc8c0 // ld1r { v0.4s }, [x6], #4
+	WORD $0xad402488 // ldp q8, q9, [x4]
+	WORD $0xf100058c // subs x12, x12, #1
+	WORD $0xad412c8a // ldp q10, q11, [x4, #32]
+	WORD $0x8b0d0084 // add x4, x4, x13
+	WORD $0x4dc9c901 // ld1r { v1.4s }, [x8], x9
+	WORD $0x4e20cd3f // fmla v31.4s, v9.4s, v0.4s
+	WORD $0x4e20cd17 // fmla v23.4s, v8.4s, v0.4s
+	WORD $0x4e20cd4f // fmla v15.4s, v10.4s, v0.4s
+	WORD $0x4e20cd6c // fmla v12.4s, v11.4s, v0.4s
+	WORD $0x4dc9c900 // ld1r { v0.4s }, [x8], x9
+	WORD $0x4e21cd5d // fmla v29.4s, v10.4s, v1.4s
+	WORD $0x4e21cd3c // fmla v28.4s, v9.4s, v1.4s
+	WORD $0x4e21cd1b // fmla v27.4s, v8.4s, v1.4s
+	WORD $0x4e21cd6e // fmla v14.4s, v11.4s, v1.4s
+	WORD $0x4dc9c901 // ld1r { v1.4s }, [x8], x9
+	WORD $0x4e20cd78 // fmla v24.4s, v11.4s, v0.4s
+	WORD $0x4e20cd5a // fmla v26.4s, v10.4s, v0.4s
+	WORD $0x4e20cd39 // fmla v25.4s, v9.4s, v0.4s
+	WORD $0x4e20cd16 // fmla v22.4s, v8.4s, v0.4s
+	WORD $0x4dc9c900 // ld1r { v0.4s }, [x8], x9
+	WORD $0x4e21cd73 // fmla v19.4s, v11.4s, v1.4s
+	WORD $0x4e21cd55 // fmla v21.4s, v10.4s, v1.4s
+	WORD $0x4e21cd34 // fmla v20.4s, v9.4s, v1.4s
+	WORD $0x4e21cd03 // fmla v3.4s, v8.4s, v1.4s
+	WORD $0xbd400101 // ldr s1, [x8]
+	WORD $0x4e20cd72 // fmla v18.4s, v11.4s, v0.4s
+	WORD $0x4e20cd50 // fmla v16.4s, v10.4s, v0.4s
+	WORD $0x4e20cd24 // fmla v4.4s, v9.4s, v0.4s
+	WORD $0x4e20cd07 // fmla v7.4s, v8.4s, v0.4s
+	WORD $0x4f811166 // fmla v6.4s, v11.4s, v1.s[0]
+	WORD $0x4f811151 // fmla v17.4s, v10.4s, v1.s[0]
+	WORD $0x4f811125 // fmla v5.4s, v9.4s, v1.s[0]
+	WORD $0x4f811102 // fmla v2.4s, v8.4s, v1.s[0]
+	WORD $0x54fffba1 // b.ne .LBB44_21
+	WORD $0xb500008a // cbnz x10, .LBB44_24
+	WORD $0x17fffed5 // b .LBB44_14
 	// .LBB44_23:
-	WORD $0x8b16032b // add x11, x25, x22
-	WORD $0xb4ffd8cf // cbz x15, .LBB44_11
-	WORD $0x8b0b1a2b // add x11, x17, x11, lsl #6
-	WORD $0xd37ae6cd // lsl x13, x22, #6
-	WORD $0xad007979 // stp q25, q30, [x11]
-	WORD $0xad017d7d // stp q29, q31, [x11, #32]
-	WORD $0x8b1a1a2b // add x11, x17, x26, lsl #6
-	WORD $0x8b0d016b // add x11, x11, x13
-	WORD $0xad006978 // stp q24, q26, [x11]
-	WORD $0xad016d7c // stp q28, q27, [x11, #32]
-	WORD $0x8b0d006b // add x11, x3, x13
-	WORD $0xad004d71 // stp q17, q19, [x11]
-	WORD $0xad015d76 // stp q22, q23, [x11, #32]
-	WORD $0x8b0d008b // add x11, x4, x13
-	WORD $0x8b0d012d // add x13, x9, x13
-	WORD $0xad005570 // stp q16, q21, [x11]
-	WORD $0xad015172 // stp q18, q20, [x11, #32]
-	WORD $0x8b1600eb // add x11, x7, x22
-	WORD $0xad0005a0 // stp q0, q1, [x13]
-	WORD $0x17fffef6 // b .LBB44_12
+	WORD $0x4ebe1fcc // mov v12.16b, v30.16b
+	WORD $0xb4ffda6a // cbz x10, .LBB44_14
+	// .LBB44_24:
+	WORD $0x6948200f // ldpsw x15, x8, [x0, #64]
+	WORD $0x6949400d // ldpsw x13, x16, [x0, #72]
+	WORD $0xf940380e // ldr x14, [x0, #112]
+	WORD $0x4eaf1dfe // mov v30.16b, v15.16b
+	WORD $0x4ea21c4f // mov v15.16b, v2.16b
+	WORD $0x9b0f2a8c // madd x12, x20, x15, x10
+	WORD $0x4eac1d8d // mov v13.16b, v12.16b
+	WORD $0x9b0d3a8e // madd x14, x20, x13, x14
+	WORD $0x9b0833a8 // madd x8, x29, x8, x12
+	WORD $0x9b103bac // madd x12, x29, x16, x14
+	WORD $0xd37ff9b0 // lsl x16, x13, #1
+	WORD $0xd37ff9ee // lsl x14, x15, #1
+	WORD $0xad413102 // ldp q2, q12, [x8, #32]
+	WORD $0x8b0f0101 // add x1, x8, x15
+	WORD $0xad40050b // ldp q11, q1, [x8]
+	WORD $0xad412989 // ldp q9, q10, [x12, #32]
+	WORD $0x8b0d0183 // add x3, x12, x13
+	WORD $0xad402180 // ldp q0, q8, [x12]
+	WORD $0x4e2dcd8a // fmla v10.4s, v12.4s, v13.4s
+	WORD $0x4e3ecc49 // fmla v9.4s, v2.4s, v30.4s
+	WORD $0x4eb81f1e // mov v30.16b, v24.16b
+	WORD $0x4eb71ef8 // mov v24.16b, v23.16b
+	WORD $0x4e3fcc28 // fmla v8.4s, v1.4s, v31.4s
+	WORD $0x4eb31e77 // mov v23.16b, v19.16b
+	WORD $0xad414c22 // ldp q2, q19, [x1, #32]
+	WORD $0xad40342c // ldp q12, q13, [x1]
+	WORD $0x8b0e0101 // add x1, x8, x14
+	WORD $0x4e38cd60 // fmla v0.4s, v11.4s, v24.4s
+	WORD $0xad082be9 // stp q9, q10, [sp, #256]
+	WORD $0x8b0f01ce // add x14, x14, x15
+	WORD $0xad41046a // ldp q10, q1, [x3, #32]
+	WORD $0xad0723e0 // stp q0, q8, [sp, #224]
+	WORD $0xad402468 // ldp q8, q9, [x3]
+	WORD $0x4e2ece61 // fmla v1.4s, v19.4s, v14.4s
+	WORD $0x8b100183 // add x3, x12, x16
+	WORD $0x4e3dcc4a // fmla v10.4s, v2.4s, v29.4s
+	WORD $0xad417c7d // ldp q29, q31, [x3, #32]
+	WORD $0x4e3ccda9 // fmla v9.4s, v13.4s, v28.4s
+	WORD $0x4e3bcd88 // fmla v8.4s, v12.4s, v27.4s
+	WORD $0xad40707b // ldp q27, q28, [x3]
+	WORD $0xd37ef5e3 // lsl x3, x15, #2
+	WORD $0x4ea11c2b // mov v11.16b, v1.16b
+	WORD $0xad410420 // ldp q0, q1, [x1, #32]
+	WORD $0xad40082c // ldp q12, q2, [x1]
+	WORD $0x8b0d0201 // add x1, x16, x13
+	WORD $0x8b0e0110 // add x16, x8, x14
+	WORD $0x8b0f006e // add x14, x3, x15
+	WORD $0x8b010181 // add x1, x12, x1
+	WORD $0x8b03010f // add x15, x8, x3
+	WORD $0x8b0e0108 // add x8, x8, x14
+	WORD $0xd37ef5ae // lsl x14, x13, #2
+	WORD $0x4e3acc1d // fmla v29.4s, v0.4s, v26.4s
+	WORD $0x4e36cd9b // fmla v27.4s, v12.4s, v22.4s
+	WORD $0x3dc00e00 // ldr q0, [x16, #48]
+	WORD $0x3dc00c36 // ldr q22, [x1, #48]
+	WORD $0x8b0d01cd // add x13, x14, x13
+	WORD $0x8b0e018e // add x14, x12, x14
+	WORD $0x4e3ecc3f // fmla v31.4s, v1.4s, v30.4s
+	WORD $0x4e39cc5c // fmla v28.4s, v2.4s, v25.4s
+	WORD $0x4ea41c82 // mov v2.16b, v4.16b
+	WORD $0xad406601 // ldp q1, q25, [x16]
+	WORD $0x4e37cc16 // fmla v22.4s, v0.4s, v23.4s
+	WORD $0xad403033 // ldp q19, q12, [x1]
+	WORD $0x8b0d018c // add x12, x12, x13
+	WORD $0xad4011e0 // ldp q0, q4, [x15]
+	WORD $0x4ebd1fba // mov v26.16b, v29.16b
+	WORD $0xad4061d7 // ldp q23, q24, [x14]
+	WORD $0x4eaa1d5d // mov v29.16b, v10.16b
+	WORD $0x4e23cc33 // fmla v19.4s, v1.4s, v3.4s
+	WORD $0x4e22cc98 // fmla v24.4s, v4.4s, v2.4s
+	WORD $0x4e27cc17 // fmla v23.4s, v0.4s, v7.4s
+	WORD $0x4eb11e20 // mov v0.16b, v17.16b
+	WORD $0xad408d02 // ldp q2, q3, [x8, #16]
+	WORD $0x3dc00d07 // ldr q7, [x8, #48]
+	WORD $0xad408584 // ldp q4, q1, [x12, #16]
+	WORD $0x4eb41e91 // mov v17.16b, v20.16b
+	WORD $0x3dc00d94 // ldr q20, [x12, #48]
+	WORD $0x4e20cc61 // fmla v1.4s, v3.4s, v0.4s
+	WORD $0x3dc00103 // ldr q3, [x8]
+	WORD $0x4ea61cc0 // mov v0.16b, v6.16b
+	WORD $0x3dc00186 // ldr q6, [x12]
+	WORD $0x4e25cc44 // fmla v4.4s, v2.4s, v5.4s
+	WORD $0x4e31cf2c // fmla v12.4s, v25.4s, v17.4s
+	WORD $0xad4135e2 // ldp q2, q13, [x15, #32]
+	WORD $0x4ebc1f99 // mov v25.16b, v28.16b
+	WORD $0x4e2fcc66 // fmla v6.4s, v3.4s, v15.4s
+	WORD $0xad413dce // ldp q14, q15, [x14, #32]
+	WORD $0x4e20ccf4 // fmla v20.4s, v7.4s, v0.4s
+	WORD $0x3dc00a03 // ldr q3, [x16, #32]
+	WORD $0x3dc00820 // ldr q0, [x1, #32]
+	WORD $0x4ea41c85 // mov v5.16b, v4.16b
+	WORD $0x4ea11c31 // mov v17.16b, v1.16b
+	WORD $0x4eb71ee7 // mov v7.16b, v23.16b
+	WORD $0x4e32cdaf // fmla v15.4s, v13.4s, v18.4s
+	WORD $0x4e30cc4e // fmla v14.4s, v2.4s, v16.4s
+	WORD $0x4eb81f04 // mov v4.16b, v24.16b
+	WORD $0x4e35cc60 // fmla v0.4s, v3.4s, v21.4s
+	WORD $0x4ea61cc2 // mov v2.16b, v6.16b
+	WORD $0x4eb31e63 // mov v3.16b, v19.16b
+	WORD $0x4eb41e86 // mov v6.16b, v20.16b
+	WORD $0x4eac1d94 // mov v20.16b, v12.16b
+	WORD $0x4eb61ed3 // mov v19.16b, v22.16b
+	WORD $0x4ebb1f76 // mov v22.16b, v27.16b
+	WORD $0x4ebf1ff8 // mov v24.16b, v31.16b
+	WORD $0x4ea81d1b // mov v27.16b, v8.16b
+	WORD $0x4eae1dd0 // mov v16.16b, v14.16b
+	WORD $0x4eaf1df2 // mov v18.16b, v15.16b
+	WORD $0x4ea91d3c // mov v28.16b, v9.16b
+	WORD $0x4ea01c15 // mov v21.16b, v0.16b
+	WORD $0x4eab1d6e // mov v14.16b, v11.16b
+	WORD $0xad477ff7 // ldp q23, q31, [sp, #224]
+	WORD $0xad4833ef // ldp q15, q12, [sp, #256]
+	WORD $0x17fffe62 // b .LBB44_14
 	// .LBB44_25:
-	WORD $0xa945e7e9 // ldp x9, x25, [sp, #88]
-	WORD $0xa9445ff8 // ldp x24, x23, [sp, #64]
-	WORD $0xf100113f // cmp x9, #4
-	WORD $0x54ffcfec // b.gt .LBB44_5
-	WORD $0xf9402fe9 // ldr x9, [sp, #88]
-	WORD $0xf100093f // cmp x9, #2
-	WORD $0x5400130d // b.le .LBB44_38
+	WORD $0xa947efe8 // ldp x8, x27, [sp, #120]
+	WORD $0xf94033f8 // ldr x24, [sp, #96]
+	WORD $0xf9406bf9 // ldr x25, [sp, #208]
+	WORD $0xf9402bfa // ldr x26, [sp, #80]
+	WORD $0xf100111f // cmp x8, #4
+	WORD $0x54ffc2ec // b.gt .LBB44_8
+	WORD $0xf9403fe8 // ldr x8, [sp, #120]
+	WORD $0xf100091f // cmp x8, #2
+	WORD $0x5400170d // b.le .LBB44_36
+	WORD $0xf940b7e8 // ldr x8, [sp, #360]
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x54ffcf4b // b.lt .LBB44_5
-	WORD $0xa9422fed // ldp x13, x11, [sp, #32]
-	WORD $0xaa1f03e7 // mov x7, xzr
-	WORD $0xa9413bf0 // ldp x16, x14, [sp, #16]
-	WORD $0xaa0603e4 // mov x4, x6
-	WORD $0xf9401803 // ldr x3, [x0, #48]
+	WORD $0x54ffc22b // b.lt .LBB44_8
+	WORD $0xf9403be8 // ldr x8, [sp, #112]
+	WORD $0xf94047eb // ldr x11, [sp, #136]
+	WORD $0xaa1f03e6 // mov x6, xzr
+	WORD $0xa943b3ed // ldp x13, x12, [sp, #56]
+	WORD $0xaa1903e5 // mov x5, x25
+	WORD $0xa9423bef // ldp x15, x14, [sp, #32]
+	WORD $0x9b08316b // madd x11, x11, x8, x12
+	WORD $0xa94143f1 // ldp x17, x16, [sp, #16]
 	WORD $0xf9402809 // ldr x9, [x0, #80]
-	WORD $0x52800033 // mov w19, #1
-	WORD $0xf9403bea // ldr x10, [sp, #112]
-	WORD $0x9b0d7c6d // mul x13, x3, x13
-	WORD $0x9b0e7c6e // mul x14, x3, x14
-	WORD $0x9b092aea // madd x10, x23, x9, x10
-	WORD $0x8b0d1a21 // add x1, x17, x13, lsl #6
-	WORD $0x9b0b7c6b // mul x11, x3, x11
-	WORD $0x8b0e1a22 // add x2, x17, x14, lsl #6
-	WORD $0x9b107c70 // mul x16, x3, x16
-	WORD $0xd37ae463 // lsl x3, x3, #6
-	WORD $0x14000015 // b .LBB44_31
+	WORD $0xf9401808 // ldr x8, [x0, #48]
+	WORD $0xf9401be2 // ldr x2, [sp, #48]
+	WORD $0xf9404fe1 // ldr x1, [sp, #152]
+	WORD $0x9b09070a // madd x10, x24, x9, x1
+	WORD $0xd37ae504 // lsl x4, x8, #6
+	WORD $0x9b0c7d0c // mul x12, x8, x12
+	WORD $0x9b0d7d0d // mul x13, x8, x13
+	WORD $0x9b0e7d0e // mul x14, x8, x14
+	WORD $0x9b0f7d0f // mul x15, x8, x15
+	WORD $0x52800028 // mov w8, #1
+	WORD $0x9b090610 // madd x16, x16, x9, x1
+	WORD $0x9b090631 // madd x17, x17, x9, x1
+	WORD $0x9b090441 // madd x1, x2, x9, x1
+	WORD $0xf9403402 // ldr x2, [x0, #104]
+	WORD $0x14000015 // b .LBB44_30
 	// .LBB44_29:
-	WORD $0x8b131a33 // add x19, x17, x19, lsl #6
-	WORD $0xd37ae4f4 // lsl x20, x7, #6
-	WORD $0x8b070207 // add x7, x16, x7
-	WORD $0xad005a73 // stp q19, q22, [x19]
-	WORD $0xad015e75 // stp q21, q23, [x19, #32]
-	WORD $0x8b140033 // add x19, x1, x20
-	WORD $0xad004670 // stp q16, q17, [x19]
-	WORD $0xad015272 // stp q18, q20, [x19, #32]
-	WORD $0x8b140053 // add x19, x2, x20
-	WORD $0xad011e66 // stp q6, q7, [x19, #32]
-	WORD $0x3d800260 // str q0, [x19]
+	WORD $0xf9406fe8 // ldr x8, [sp, #216]
+	WORD $0x910100a5 // add x5, x5, #64
+	WORD $0x8b061908 // add x8, x8, x6, lsl #6
+	WORD $0x8b0c1903 // add x3, x8, x12, lsl #6
+	WORD $0x8b0d1906 // add x6, x8, x13, lsl #6
+	WORD $0x8b0f1913 // add x19, x8, x15, lsl #6
+	WORD $0xad005472 // stp q18, q21, [x3]
+	WORD $0xad015c76 // stp q22, q23, [x3, #32]
+	WORD $0x8b0e1903 // add x3, x8, x14, lsl #6
+	WORD $0x910004e8 // add x8, x7, #1
+	WORD $0xad0050c3 // stp q3, q20, [x6]
+	WORD $0xad0144c7 // stp q7, q17, [x6, #32]
+	WORD $0xaa0703e6 // mov x6, x7
+	WORD $0xad004062 // stp q2, q16, [x3]
+	WORD $0xad011473 // stp q19, q5, [x3, #32]
+	WORD $0xf940b7e3 // ldr x3, [sp, #360]
+	WORD $0xad000660 // stp q0, q1, [x19]
+	WORD $0xeb0300ff // cmp x7, x3
+	WORD $0xad011a64 // stp q4, q6, [x19, #32]
+	WORD $0x54ffbca0 // b.eq .LBB44_8
 	// .LBB44_30:
-	WORD $0x8b071a34 // add x20, x17, x7, lsl #6
-	WORD $0x3d800664 // str q4, [x19, #16]
-	WORD $0x910004b3 // add x19, x5, #1
-	WORD $0xeb0800bf // cmp x5, x8
-	WORD $0x91010084 // add x4, x4, #64
-	WORD $0xaa0503e7 // mov x7, x5
-	WORD $0xad001683 // stp q3, q5, [x20]
-	WORD $0xad010682 // stp q2, q1, [x20, #32]
-	WORD $0x54ffcaa0 // b.eq .LBB44_5
-	// .LBB44_31:
-	WORD $0xaa1303e5 // mov x5, x19
-	WORD $0xb400022f // cbz x15, .LBB44_33
-	WORD $0x8b1701f3 // add x19, x15, x23
-	WORD $0x91002314 // add x20, x24, #8
-	WORD $0x4ddfca73 // ld1r { v19.4s }, [x19], #4
-	WORD $0x4d40ca80 // ld1r { v0.4s }, [x20]
-	WORD $0x4d40ca70 // ld1r { v16.4s }, [x19]
-	WORD $0xbd400f01 // ldr s1, [x24, #12]
+	WORD $0xf9405be3 // ldr x3, [sp, #176]
+	WORD $0x91002347 // add x7, x26, #8
+	WORD $0x91003353 // add x19, x26, #12
+	WORD $0xf100053f // cmp x9, #1
+	WORD $0x8b180063 // add x3, x3, x24
+	WORD $0x4ddfc872 // ld1r { v18.4s }, [x3], #4
+	WORD $0x4d40c863 // ld1r { v3.4s }, [x3]
+	WORD $0x4d40c8e2 // ld1r { v2.4s }, [x7]
+	WORD $0x4d40ca60 // ld1r { v0.4s }, [x19]
+	WORD $0xaa0803e7 // mov x7, x8
+	WORD $0x540005cb // b.lt .LBB44_34
+	WORD $0x4ea01c01 // mov v1.16b, v0.16b
+	WORD $0x4ea01c04 // mov v4.16b, v0.16b
+	WORD $0xaa0103e3 // mov x3, x1
+	WORD $0x4ea01c06 // mov v6.16b, v0.16b
+	WORD $0x4ea21c50 // mov v16.16b, v2.16b
+	WORD $0xaa1103f3 // mov x19, x17
+	WORD $0x4ea21c53 // mov v19.16b, v2.16b
+	WORD $0x4ea21c45 // mov v5.16b, v2.16b
+	WORD $0xaa1003f4 // mov x20, x16
+	WORD $0x4ea31c74 // mov v20.16b, v3.16b
+	WORD $0x4ea31c67 // mov v7.16b, v3.16b
+	WORD $0xaa0503f5 // mov x21, x5
+	WORD $0x4ea31c71 // mov v17.16b, v3.16b
+	WORD $0x4eb21e55 // mov v21.16b, v18.16b
+	WORD $0xaa0903f6 // mov x22, x9
+	WORD $0x4eb21e56 // mov v22.16b, v18.16b
+	WORD $0x4eb21e57 // mov v23.16b, v18.16b
+	WORD $0xaa0a03e8 // mov x8, x10
+	// .LBB44_32:
+	WORD $0xad4162b9 // ldp q25, q24, [x21, #32]
+	WORD $0xf10006d6 // subs x22, x22, #1
+	WORD $0xad406eba // ldp q26, q27, [x21]
+	WORD $0x8b0402b5 // add x21, x21, x4
+	WORD $0x4ddfc91c // ld1r { v28.4s }, [x8], #4
+	WORD $0x4ddfc87d // ld1r { v29.4s }, [x3], #4
+	WORD $0x4e3ccf75 // fmla v21.4s, v27.4s, v28.4s
+	WORD $0x4e3ccf52 // fmla v18.4s, v26.4s, v28.4s
+	WORD $0x4e3ccf36 // fmla v22.4s, v25.4s, v28.4s
+	WORD $0x4e3ccf17 // fmla v23.4s, v24.4s, v28.4s
+	WORD $0x4e3dcf74 // fmla v20.4s, v27.4s, v29.4s
+	WORD $0x4ddfca7c // ld1r { v28.4s }, [x19], #4
+	WORD $0x4e3dcf43 // fmla v3.4s, v26.4s, v29.4s
+	WORD $0x4e3dcf27 // fmla v7.4s, v25.4s, v29.4s
+	WORD $0x4e3dcf11 // fmla v17.4s, v24.4s, v29.4s
+	WORD $0x4ddfca9d // ld1r { v29.4s }, [x20], #4
+	WORD $0x4e3ccf70 // fmla v16.4s, v27.4s, v28.4s
+	WORD $0x4e3ccf42 // fmla v2.4s, v26.4s, v28.4s
+	WORD $0x4e3ccf33 // fmla v19.4s, v25.4s, v28.4s
+	WORD $0x4e3ccf05 // fmla v5.4s, v24.4s, v28.4s
+	WORD $0x4e3dcf61 // fmla v1.4s, v27.4s, v29.4s
+	WORD $0x4e3dcf40 // fmla v0.4s, v26.4s, v29.4s
+	WORD $0x4e3dcf24 // fmla v4.4s, v25.4s, v29.4s
+	WORD $0x4e3dcf06 // fmla v6.4s, v24.4s, v29.4s
+	WORD $0x54fffd01 // b.ne .LBB44_32
+	WORD $0xb50001e2 // cbnz x2, .LBB44_35
+	WORD $0x17ffffb5 // b .LBB44_29
+	// .LBB44_34:
+	WORD $0x4ea01c01 // mov v1.16b, v0.16b
 	WORD $0x4ea01c04 // mov v4.16b, v0.16b
 	WORD $0x4ea01c06 // mov v6.16b, v0.16b
-	WORD $0x4ea01c07 // mov v7.16b, v0.16b
-	WORD $0x4eb31e76 // mov v22.16b, v19.16b
-	WORD $0x4eb31e75 // mov v21.16b, v19.16b
-	WORD $0x4eb31e77 // mov v23.16b, v19.16b
-	WORD $0x4eb01e11 // mov v17.16b, v16.16b
-	WORD $0x4eb01e12 // mov v18.16b, v16.16b
-	WORD $0x4eb01e14 // mov v20.16b, v16.16b
-	WORD $0x1400000e // b .LBB44_34
-	// .LBB44_33:
-	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
-	WORD $0x2f00e401 // movi d1, #0000000000000000
-	WORD $0x6f00e404 // movi v4.2d, #0000000000000000
-	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
-	WORD $0x6f00e407 // movi v7.2d, #0000000000000000
-	WORD $0x6f00e413 // movi v19.2d, #0000000000000000
-	WORD $0x6f00e416 // movi v22.2d, #0000000000000000
-	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
-	WORD $0x6f00e417 // movi v23.2d, #0000000000000000
-	WORD $0x6f00e410 // movi v16.2d, #0000000000000000
-	WORD $0x6f00e411 // movi v17.2d, #0000000000000000
-	WORD $0x6f00e412 // movi v18.2d, #0000000000000000
-	WORD $0x6f00e414 // movi v20.2d, #0000000000000000
-	// .LBB44_34:
-	WORD $0x4e040423 // dup v3.4s, v1.s[0]
-	WORD $0xf100013f // cmp x9, #0
-	WORD $0xaa0403f3 // mov x19, x4
-	WORD $0xaa0903f4 // mov x20, x9
-	WORD $0xaa0a03f5 // mov x21, x10
-	WORD $0x4ea31c65 // mov v5.16b, v3.16b
-	WORD $0x4ea31c62 // mov v2.16b, v3.16b
-	WORD $0x4ea31c61 // mov v1.16b, v3.16b
-	WORD $0x5400036d // b.le .LBB44_36
+	WORD $0x4ea21c50 // mov v16.16b, v2.16b
+	WORD $0x4ea21c53 // mov v19.16b, v2.16b
+	WORD $0x4ea21c45 // mov v5.16b, v2.16b
+	WORD $0x4ea31c74 // mov v20.16b, v3.16b
+	WORD $0x4ea31c67 // mov v7.16b, v3.16b
+	WORD $0x4ea31c71 // mov v17.16b, v3.16b
+	WORD $0x4eb21e55 // mov v21.16b, v18.16b
+	WORD $0x4eb21e56 // mov v22.16b, v18.16b
+	WORD $0x4eb21e57 // mov v23.16b, v18.16b
+	WORD $0xb4fff502 // cbz x2, .LBB44_29
 	// .LBB44_35:
-	WORD $0xaa1503f6 // mov x22, x21
-	WORD $0xad416279 // ldp q25, q24, [x19, #32]
-	WORD $0xad406e7a // ldp q26, q27, [x19]
-	WORD $0xf1000694 // subs x20, x20, #1
-	WORD $0x4ddfcadc // ld1r { v28.4s }, [x22], #4
-	WORD $0xbd4002dd // ldr s29, [x22]
-	WORD $0x8b030273 // add x19, x19, x3
-	WORD $0x4f9d1314 // fmla v20.4s, v24.4s, v29.s[0]
-	WORD $0x4f9d1332 // fmla v18.4s, v25.4s, v29.s[0]
-	WORD $0x4e3ccf76 // fmla v22.4s, v27.4s, v28.4s
-	WORD $0x4e3ccf53 // fmla v19.4s, v26.4s, v28.4s
-	WORD $0x4e3ccf35 // fmla v21.4s, v25.4s, v28.4s
-	WORD $0x4e3ccf17 // fmla v23.4s, v24.4s, v28.4s
-	WORD $0x4f9d1371 // fmla v17.4s, v27.4s, v29.s[0]
-	WORD $0x4f9d1350 // fmla v16.4s, v26.4s, v29.s[0]
-	WORD $0x2d4176bc // ldp s28, s29, [x21, #8]
-	WORD $0x910062b5 // add x21, x21, #24
-	WORD $0x4f9c1326 // fmla v6.4s, v25.4s, v28.s[0]
-	WORD $0x4f9c1364 // fmla v4.4s, v27.4s, v28.s[0]
-	WORD $0x4f9c1340 // fmla v0.4s, v26.4s, v28.s[0]
-	WORD $0x4f9c1307 // fmla v7.4s, v24.4s, v28.s[0]
-	WORD $0x4f9d1322 // fmla v2.4s, v25.4s, v29.s[0]
-	WORD $0x4f9d1365 // fmla v5.4s, v27.4s, v29.s[0]
-	WORD $0x4f9d1343 // fmla v3.4s, v26.4s, v29.s[0]
-	WORD $0x4f9d1301 // fmla v1.4s, v24.4s, v29.s[0]
-	WORD $0x54fffce1 // b.ne .LBB44_35
+	WORD $0x69484c03 // ldpsw x3, x19, [x0, #64]
+	WORD $0x69495808 // ldpsw x8, x22, [x0, #72]
+	WORD $0xf9403815 // ldr x21, [x0, #112]
+	WORD $0x9b030974 // madd x20, x11, x3, x2
+	WORD $0x9b085575 // madd x21, x11, x8, x21
+	WORD $0x9b1350d3 // madd x19, x6, x19, x20
+	WORD $0xd37ff874 // lsl x20, x3, #1
+	WORD $0x9b1654d5 // madd x21, x6, x22, x21
+	WORD $0xd37ff916 // lsl x22, x8, #1
+	WORD $0x8b030297 // add x23, x20, x3
+	WORD $0xad40767c // ldp q28, q29, [x19]
+	WORD $0x8b030263 // add x3, x19, x3
+	WORD $0xad417e7e // ldp q30, q31, [x19, #32]
+	WORD $0x8b140274 // add x20, x19, x20
+	WORD $0xad4066b8 // ldp q24, q25, [x21]
+	WORD $0x8b170273 // add x19, x19, x23
+	WORD $0xad416eba // ldp q26, q27, [x21, #32]
+	WORD $0x8b0802d7 // add x23, x22, x8
+	WORD $0x8b0802a8 // add x8, x21, x8
+	WORD $0x8b1602b6 // add x22, x21, x22
+	WORD $0xad402468 // ldp q8, q9, [x3]
+	WORD $0x4e35cfb9 // fmla v25.4s, v29.4s, v21.4s
+	WORD $0xad402d0a // ldp q10, q11, [x8]
+	WORD $0x4e36cfda // fmla v26.4s, v30.4s, v22.4s
+	WORD $0xad417a96 // ldp q22, q30, [x20, #32]
+	WORD $0x4e37cffb // fmla v27.4s, v31.4s, v23.4s
+	WORD $0xad40f6d5 // ldp q21, q29, [x22, #16]
+	WORD $0x4e32cf98 // fmla v24.4s, v28.4s, v18.4s
+	WORD $0xad407e97 // ldp q23, q31, [x20]
+	WORD $0x8b1702b4 // add x20, x21, x23
+	WORD $0x4e34cd2b // fmla v11.4s, v9.4s, v20.4s
+	WORD $0x3dc00ed2 // ldr q18, [x22, #48]
+	WORD $0x4e23cd0a // fmla v10.4s, v8.4s, v3.4s
+	WORD $0x4e33cedd // fmla v29.4s, v22.4s, v19.4s
+	WORD $0xad415273 // ldp q19, q20, [x19, #32]
+	WORD $0xad417296 // ldp q22, q28, [x20, #32]
+	WORD $0x4e30cff5 // fmla v21.4s, v31.4s, v16.4s
+	WORD $0xad40267f // ldp q31, q9, [x19]
+	WORD $0x4e25cfd2 // fmla v18.4s, v30.4s, v5.4s
+	WORD $0x4eaa1d43 // mov v3.16b, v10.16b
+	WORD $0x4e26ce9c // fmla v28.4s, v20.4s, v6.4s
+	WORD $0xad401a90 // ldp q16, q6, [x20]
+	WORD $0x3dc002d4 // ldr q20, [x22]
+	WORD $0x4e24ce76 // fmla v22.4s, v19.4s, v4.4s
+	WORD $0x4ebd1fb3 // mov v19.16b, v29.16b
+	WORD $0x4eb21e45 // mov v5.16b, v18.16b
+	WORD $0x4eb81f12 // mov v18.16b, v24.16b
+	WORD $0x4e20cff0 // fmla v16.4s, v31.4s, v0.4s
+	WORD $0x4e21cd26 // fmla v6.4s, v9.4s, v1.4s
+	WORD $0xad410460 // ldp q0, q1, [x3, #32]
+	WORD $0x4e22cef4 // fmla v20.4s, v23.4s, v2.4s
+	WORD $0xad417d17 // ldp q23, q31, [x8, #32]
+	WORD $0x4eb61ec4 // mov v4.16b, v22.16b
+	WORD $0x4eba1f56 // mov v22.16b, v26.16b
+	WORD $0x4e31cc3f // fmla v31.4s, v1.4s, v17.4s
+	WORD $0x4e27cc17 // fmla v23.4s, v0.4s, v7.4s
+	WORD $0x4eb01e00 // mov v0.16b, v16.16b
+	WORD $0x4ea61cc1 // mov v1.16b, v6.16b
+	WORD $0x4ebc1f86 // mov v6.16b, v28.16b
+	WORD $0x4eb41e82 // mov v2.16b, v20.16b
+	WORD $0x4eb51eb0 // mov v16.16b, v21.16b
+	WORD $0x4eab1d74 // mov v20.16b, v11.16b
+	WORD $0x4eb91f35 // mov v21.16b, v25.16b
+	WORD $0x4eb71ee7 // mov v7.16b, v23.16b
+	WORD $0x4ebf1ff1 // mov v17.16b, v31.16b
+	WORD $0x4ebb1f77 // mov v23.16b, v27.16b
+	WORD $0x17ffff65 // b .LBB44_29
 	// .LBB44_36:
-	WORD $0x8b070173 // add x19, x11, x7
-	WORD $0xb5fff52f // cbnz x15, .LBB44_29
-	WORD $0xd37ae673 // lsl x19, x19, #6
-	WORD $0x8b0701b5 // add x21, x13, x7
-	WORD $0x8b0701d6 // add x22, x14, x7
-	WORD $0xd37ae6b5 // lsl x21, x21, #6
-	WORD $0x8b070207 // add x7, x16, x7
-	WORD $0x8b130194 // add x20, x12, x19
-	WORD $0x8b130233 // add x19, x17, x19
-	WORD $0xad416299 // ldp q25, q24, [x20, #32]
-	WORD $0x6e38def7 // fmul v23.4s, v23.4s, v24.4s
-	WORD $0xad40629a // ldp q26, q24, [x20]
-	WORD $0x8b150194 // add x20, x12, x21
-	WORD $0x6e39deb5 // fmul v21.4s, v21.4s, v25.4s
-	WORD $0x8b150235 // add x21, x17, x21
-	WORD $0x6e38ded6 // fmul v22.4s, v22.4s, v24.4s
-	WORD $0xad416299 // ldp q25, q24, [x20, #32]
-	WORD $0x6e3ade73 // fmul v19.4s, v19.4s, v26.4s
-	WORD $0xad015e75 // stp q21, q23, [x19, #32]
-	WORD $0xad405e95 // ldp q21, q23, [x20]
-	WORD $0x6e39de52 // fmul v18.4s, v18.4s, v25.4s
-	WORD $0x6e38de94 // fmul v20.4s, v20.4s, v24.4s
-	WORD $0xd37ae6d4 // lsl x20, x22, #6
-	WORD $0xad005a73 // stp q19, q22, [x19]
-	WORD $0x6e35de10 // fmul v16.4s, v16.4s, v21.4s
-	WORD $0x8b140193 // add x19, x12, x20
-	WORD $0x6e37de31 // fmul v17.4s, v17.4s, v23.4s
-	WORD $0xad0152b2 // stp q18, q20, [x21, #32]
-	WORD $0xad404e72 // ldp q18, q19, [x19]
-	WORD $0xad415674 // ldp q20, q21, [x19, #32]
-	WORD $0x8b071993 // add x19, x12, x7, lsl #6
-	WORD $0xad0046b0 // stp q16, q17, [x21]
-	WORD $0x6e33dc84 // fmul v4.4s, v4.4s, v19.4s
-	WORD $0x6e32dc00 // fmul v0.4s, v0.4s, v18.4s
-	WORD $0xad414670 // ldp q16, q17, [x19, #32]
-	WORD $0x6e34dcc6 // fmul v6.4s, v6.4s, v20.4s
-	WORD $0xad404e72 // ldp q18, q19, [x19]
-	WORD $0x6e35dce7 // fmul v7.4s, v7.4s, v21.4s
-	WORD $0x8b140233 // add x19, x17, x20
-	WORD $0x6e31dc21 // fmul v1.4s, v1.4s, v17.4s
-	WORD $0x6e30dc42 // fmul v2.4s, v2.4s, v16.4s
-	WORD $0x3d800260 // str q0, [x19]
-	WORD $0x6e33dca5 // fmul v5.4s, v5.4s, v19.4s
-	WORD $0x6e32dc63 // fmul v3.4s, v3.4s, v18.4s
-	WORD $0xad011e66 // stp q6, q7, [x19, #32]
-	WORD $0x17ffff88 // b .LBB44_30
-	// .LBB44_38:
+	WORD $0xf9403be8 // ldr x8, [sp, #112]
+	WORD $0xf94047e9 // ldr x9, [sp, #136]
+	WORD $0xf94023ed // ldr x13, [sp, #64]
+	WORD $0x9b083529 // madd x9, x9, x8, x13
+	WORD $0xf940b7e8 // ldr x8, [sp, #360]
 	WORD $0xf100091f // cmp x8, #2
-	WORD $0x54000b4a // b.ge .LBB44_51
-	WORD $0xaa1f03e9 // mov x9, xzr
+	WORD $0x54000daa // b.ge .LBB44_47
+	WORD $0xaa1f03ea // mov x10, xzr
+	// .LBB44_38:
+	WORD $0xf940b7e8 // ldr x8, [sp, #360]
+	WORD $0xeb08015f // cmp x10, x8
+	WORD $0x54ffaa4a // b.ge .LBB44_8
+	WORD $0xa943b7ee // ldp x14, x13, [sp, #56]
+	WORD $0xd37ae551 // lsl x17, x10, #6
+	WORD $0xf940280b // ldr x11, [x0, #80]
+	WORD $0xf9401808 // ldr x8, [x0, #48]
+	WORD $0xf9401bf0 // ldr x16, [sp, #48]
+	WORD $0xf9404fef // ldr x15, [sp, #152]
+	WORD $0x9b0b3f0c // madd x12, x24, x11, x15
+	WORD $0xd37ae501 // lsl x1, x8, #6
+	WORD $0x9b0d7d0d // mul x13, x8, x13
+	WORD $0x9b0e7d0e // mul x14, x8, x14
+	WORD $0xb2400148 // orr x8, x10, #0x1
+	WORD $0x9b0b3e0f // madd x15, x16, x11, x15
+	WORD $0xf9403410 // ldr x16, [x0, #104]
+	WORD $0x1400000f // b .LBB44_41
 	// .LBB44_40:
-	WORD $0xeb08013f // cmp x9, x8
-	WORD $0x54ffbc0a // b.ge .LBB44_5
-	WORD $0xa94237ee // ldp x14, x13, [sp, #32]
-	WORD $0xd37ae530 // lsl x16, x9, #6
-	WORD $0xf940280a // ldr x10, [x0, #80]
-	WORD $0xf9401801 // ldr x1, [x0, #48]
-	WORD $0xb2400123 // orr x3, x9, #0x1
-	WORD $0xf9403beb // ldr x11, [sp, #112]
-	WORD $0x9b0a2eeb // madd x11, x23, x10, x11
-	WORD $0x9b0d7c2d // mul x13, x1, x13
-	WORD $0x9b0e7c2e // mul x14, x1, x14
-	WORD $0xd37ae421 // lsl x1, x1, #6
-	WORD $0x1400001c // b .LBB44_44
-	// .LBB44_42:
-	WORD $0xd37ae463 // lsl x3, x3, #6
-	WORD $0x8b0901c9 // add x9, x14, x9
-	WORD $0x8b091985 // add x5, x12, x9, lsl #6
-	WORD $0x8b030184 // add x4, x12, x3
-	WORD $0x8b030223 // add x3, x17, x3
-	WORD $0xad414092 // ldp q18, q16, [x4, #32]
-	WORD $0xad404c91 // ldp q17, q19, [x4]
-	WORD $0x6e30dce7 // fmul v7.4s, v7.4s, v16.4s
-	WORD $0x6e32dcc6 // fmul v6.4s, v6.4s, v18.4s
-	WORD $0x6e31dc84 // fmul v4.4s, v4.4s, v17.4s
-	WORD $0xad4144b0 // ldp q16, q17, [x5, #32]
-	WORD $0x6e33dca5 // fmul v5.4s, v5.4s, v19.4s
-	WORD $0xad404cb2 // ldp q18, q19, [x5]
-	WORD $0x6e31dc00 // fmul v0.4s, v0.4s, v17.4s
-	WORD $0x6e30dc21 // fmul v1.4s, v1.4s, v16.4s
-	WORD $0xad011c66 // stp q6, q7, [x3, #32]
-	WORD $0x6e33dc63 // fmul v3.4s, v3.4s, v19.4s
-	WORD $0x6e32dc42 // fmul v2.4s, v2.4s, v18.4s
-	WORD $0xad001464 // stp q4, q5, [x3]
+	WORD $0xf9406fe8 // ldr x8, [sp, #216]
+	WORD $0x91010231 // add x17, x17, #64
+	WORD $0x8b0a1908 // add x8, x8, x10, lsl #6
+	WORD $0x8b0d190a // add x10, x8, x13, lsl #6
+	WORD $0x8b0e1903 // add x3, x8, x14, lsl #6
+	WORD $0x91000448 // add x8, x2, #1
+	WORD $0xad001542 // stp q2, q5, [x10]
+	WORD $0xad011d46 // stp q6, q7, [x10, #32]
+	WORD $0xf940b7ea // ldr x10, [sp, #360]
+	WORD $0xad000460 // stp q0, q1, [x3]
+	WORD $0xeb0a005f // cmp x2, x10
+	WORD $0xaa0203ea // mov x10, x2
+	WORD $0xad011063 // stp q3, q4, [x3, #32]
+	WORD $0x54ffa6c0 // b.eq .LBB44_8
+	// .LBB44_41:
+	WORD $0xf9405be2 // ldr x2, [sp, #176]
+	WORD $0xf100057f // cmp x11, #1
+	WORD $0x8b180042 // add x2, x2, x24
+	WORD $0x4ddfc842 // ld1r { v2.4s }, [x2], #4
+	WORD $0x4d40c840 // ld1r { v0.4s }, [x2]
+	WORD $0xaa0803e2 // mov x2, x8
+	WORD $0x540003ab // b.lt .LBB44_45
+	WORD $0x4ea01c01 // mov v1.16b, v0.16b
+	WORD $0x4ea01c03 // mov v3.16b, v0.16b
+	WORD $0xaa0f03e8 // mov x8, x15
+	WORD $0x4ea01c04 // mov v4.16b, v0.16b
+	WORD $0x4ea21c45 // mov v5.16b, v2.16b
+	WORD $0xaa1103e3 // mov x3, x17
+	WORD $0x4ea21c46 // mov v6.16b, v2.16b
+	WORD $0x4ea21c47 // mov v7.16b, v2.16b
+	WORD $0xaa0b03e4 // mov x4, x11
+	WORD $0xaa0c03e5 // mov x5, x12
 	// .LBB44_43:
-	WORD $0x8b091a24 // add x4, x17, x9, lsl #6
-	WORD $0x91000443 // add x3, x2, #1
-	WORD $0xeb08005f // cmp x2, x8
-	WORD $0x91010210 // add x16, x16, #64
-	WORD $0xaa0203e9 // mov x9, x2
-	WORD $0xad000c82 // stp q2, q3, [x4]
-	WORD $0xad010081 // stp q1, q0, [x4, #32]
-	WORD $0x54ffb740 // b.eq .LBB44_5
-	// .LBB44_44:
-	WORD $0xaa0303e2 // mov x2, x3
-	WORD $0xb400010f // cbz x15, .LBB44_46
-	WORD $0x8b1701e3 // add x3, x15, x23
-	WORD $0x4ddfc864 // ld1r { v4.4s }, [x3], #4
-	WORD $0xbd400060 // ldr s0, [x3]
-	WORD $0x4ea41c85 // mov v5.16b, v4.16b
-	WORD $0x4ea41c86 // mov v6.16b, v4.16b
-	WORD $0x4ea41c87 // mov v7.16b, v4.16b
-	WORD $0x14000006 // b .LBB44_47
-	// .LBB44_46:
-	WORD $0x6f00e404 // movi v4.2d, #0000000000000000
-	WORD $0x2f00e400 // movi d0, #0000000000000000
-	WORD $0x6f00e405 // movi v5.2d, #0000000000000000
-	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
-	WORD $0x6f00e407 // movi v7.2d, #0000000000000000
-	// .LBB44_47:
-	WORD $0x4e040402 // dup v2.4s, v0.s[0]
-	WORD $0xf100015f // cmp x10, #0
-	WORD $0xaa1003e3 // mov x3, x16
-	WORD $0xaa0a03e4 // mov x4, x10
-	WORD $0xaa0b03e5 // mov x5, x11
-	WORD $0x4ea21c43 // mov v3.16b, v2.16b
-	WORD $0x4ea21c41 // mov v1.16b, v2.16b
-	WORD $0x4ea21c40 // mov v0.16b, v2.16b
-	WORD $0x5400026d // b.le .LBB44_49
-	// .LBB44_48:
-	WORD $0x8b0300c7 // add x7, x6, x3
+	WORD $0x8b030326 // add x6, x25, x3
 	WORD $0xf1000484 // subs x4, x4, #1
 	WORD $0x8b010063 // add x3, x3, x1
-	WORD $0xad4044f0 // ldp q16, q17, [x7]
-	WORD $0xad4148f3 // ldp q19, q18, [x7, #32]
-	WORD $0x910060a7 // add x7, x5, #24
+	WORD $0xad4044d0 // ldp q16, q17, [x6]
+	WORD $0xad4148d3 // ldp q19, q18, [x6, #32]
 	WORD $0x4ddfc8b4 // ld1r { v20.4s }, [x5], #4
-	WORD $0xbd4000b5 // ldr s21, [x5]
-	WORD $0xaa0703e5 // mov x5, x7
-	WORD $0x4f951261 // fmla v1.4s, v19.4s, v21.s[0]
-	WORD $0x4f951240 // fmla v0.4s, v18.4s, v21.s[0]
+	WORD $0x4ddfc915 // ld1r { v21.4s }, [x8], #4
 	WORD $0x4e34ce66 // fmla v6.4s, v19.4s, v20.4s
 	WORD $0x4e34ce25 // fmla v5.4s, v17.4s, v20.4s
-	WORD $0x4e34ce04 // fmla v4.4s, v16.4s, v20.4s
+	WORD $0x4e34ce02 // fmla v2.4s, v16.4s, v20.4s
 	WORD $0x4e34ce47 // fmla v7.4s, v18.4s, v20.4s
-	WORD $0x4f951223 // fmla v3.4s, v17.4s, v21.s[0]
-	WORD $0x4f951202 // fmla v2.4s, v16.4s, v21.s[0]
-	WORD $0x54fffde1 // b.ne .LBB44_48
-	// .LBB44_49:
-	WORD $0x8b0901a3 // add x3, x13, x9
-	WORD $0xb4fff76f // cbz x15, .LBB44_42
-	WORD $0x8b031a23 // add x3, x17, x3, lsl #6
-	WORD $0x8b0901c9 // add x9, x14, x9
-	WORD $0xad001464 // stp q4, q5, [x3]
-	WORD $0xad011c66 // stp q6, q7, [x3, #32]
-	WORD $0x17ffffc9 // b .LBB44_43
-	// .LBB44_51:
-	WORD $0xa9422bed // ldp x13, x10, [sp, #32]
-	WORD $0xaa1f03e4 // mov x4, xzr
-	WORD $0xf9401809 // ldr x9, [x0, #48]
+	WORD $0x4e35ce63 // fmla v3.4s, v19.4s, v21.4s
+	WORD $0x4e35ce21 // fmla v1.4s, v17.4s, v21.4s
+	WORD $0x4e35ce00 // fmla v0.4s, v16.4s, v21.4s
+	WORD $0x4e35ce44 // fmla v4.4s, v18.4s, v21.4s
+	WORD $0x54fffe21 // b.ne .LBB44_43
+	WORD $0xb5000130 // cbnz x16, .LBB44_46
+	WORD $0x17ffffd0 // b .LBB44_40
+	// .LBB44_45:
+	WORD $0x4ea01c01 // mov v1.16b, v0.16b
+	WORD $0x4ea01c03 // mov v3.16b, v0.16b
+	WORD $0x4ea01c04 // mov v4.16b, v0.16b
+	WORD $0x4ea21c45 // mov v5.16b, v2.16b
+	WORD $0x4ea21c46 // mov v6.16b, v2.16b
+	WORD $0x4ea21c47 // mov v7.16b, v2.16b
+	WORD $0xb4fff930 // cbz x16, .LBB44_40
+	// .LBB44_46:
+	WORD $0x69480c08 // ldpsw x8, x3, [x0, #64]
+	WORD $0x69491c04 // ldpsw x4, x7, [x0, #72]
+	WORD $0xf9403806 // ldr x6, [x0, #112]
+	WORD $0x9b084125 // madd x5, x9, x8, x16
+	WORD $0x9b041926 // madd x6, x9, x4, x6
+	WORD $0x9b031543 // madd x3, x10, x3, x5
+	WORD $0x9b071945 // madd x5, x10, x7, x6
+	WORD $0xad404470 // ldp q16, q17, [x3]
+	WORD $0x8b080068 // add x8, x3, x8
+	WORD $0xad414c72 // ldp q18, q19, [x3, #32]
+	WORD $0xad4054b4 // ldp q20, q21, [x5]
+	WORD $0x8b0400a3 // add x3, x5, x4
+	WORD $0xad4158bc // ldp q28, q22, [x5, #32]
+	WORD $0xad416117 // ldp q23, q24, [x8, #32]
+	WORD $0xad416c7a // ldp q26, q27, [x3, #32]
+	WORD $0x4e22ce14 // fmla v20.4s, v16.4s, v2.4s
+	WORD $0x4e27ce76 // fmla v22.4s, v19.4s, v7.4s
+	WORD $0xad404d07 // ldp q7, q19, [x8]
+	WORD $0xad404079 // ldp q25, q16, [x3]
+	WORD $0x4e26ce5c // fmla v28.4s, v18.4s, v6.4s
+	WORD $0x4e24cf1b // fmla v27.4s, v24.4s, v4.4s
+	WORD $0x4e23cefa // fmla v26.4s, v23.4s, v3.4s
+	WORD $0x4e25ce35 // fmla v21.4s, v17.4s, v5.4s
+	WORD $0x4eb41e82 // mov v2.16b, v20.16b
+	WORD $0x4e20ccf9 // fmla v25.4s, v7.4s, v0.4s
+	WORD $0x4e21ce70 // fmla v16.4s, v19.4s, v1.4s
+	WORD $0x4eb61ec7 // mov v7.16b, v22.16b
+	WORD $0x4ebc1f86 // mov v6.16b, v28.16b
+	WORD $0x4eba1f43 // mov v3.16b, v26.16b
+	WORD $0x4ebb1f64 // mov v4.16b, v27.16b
+	WORD $0x4eb51ea5 // mov v5.16b, v21.16b
+	WORD $0x4eb91f20 // mov v0.16b, v25.16b
+	WORD $0x4eb01e01 // mov v1.16b, v16.16b
+	WORD $0x17ffffa7 // b .LBB44_40
+	// .LBB44_47:
+	WORD $0xa9433bef // ldp x15, x14, [sp, #48]
+	WORD $0xaa1f03e2 // mov x2, xzr
 	WORD $0xf940280b // ldr x11, [x0, #80]
-	WORD $0xaa1903e3 // mov x3, x25
-	WORD $0xf9403bee // ldr x14, [sp, #112]
-	WORD $0x52800045 // mov w5, #2
-	WORD $0x9b0a7d2a // mul x10, x9, x10
-	WORD $0xd37ae522 // lsl x2, x9, #6
-	WORD $0x9b0d7d2d // mul x13, x9, x13
-	WORD $0x9b0b3aee // madd x14, x23, x11, x14
-	WORD $0x8b0a1a30 // add x16, x17, x10, lsl #6
-	WORD $0x8b0d1a21 // add x1, x17, x13, lsl #6
-	WORD $0x14000036 // b .LBB44_54
-	// .LBB44_52:
-	WORD $0xd37ae4a5 // lsl x5, x5, #6
-	WORD $0xb2400093 // orr x19, x4, #0x1
-	WORD $0x8b0d0084 // add x4, x4, x13
-	WORD $0x8b0a0274 // add x20, x19, x10
-	WORD $0x8b050187 // add x7, x12, x5
-	WORD $0xd37ae694 // lsl x20, x20, #6
-	WORD $0x8b050225 // add x5, x17, x5
-	WORD $0xad4160f9 // ldp q25, q24, [x7, #32]
-	WORD $0x6e38def7 // fmul v23.4s, v23.4s, v24.4s
-	WORD $0xad4060fa // ldp q26, q24, [x7]
-	WORD $0x8b140187 // add x7, x12, x20
-	WORD $0x6e39deb5 // fmul v21.4s, v21.4s, v25.4s
-	WORD $0x8b140234 // add x20, x17, x20
-	WORD $0x6e38ded6 // fmul v22.4s, v22.4s, v24.4s
-	WORD $0xad4160f9 // ldp q25, q24, [x7, #32]
-	WORD $0x6e3ade73 // fmul v19.4s, v19.4s, v26.4s
-	WORD $0xad4068fb // ldp q27, q26, [x7]
-	WORD $0xd37ae487 // lsl x7, x4, #6
-	WORD $0xad015cb5 // stp q21, q23, [x5, #32]
-	WORD $0x8b0d0264 // add x4, x19, x13
-	WORD $0x6e38de94 // fmul v20.4s, v20.4s, v24.4s
-	WORD $0x6e39de52 // fmul v18.4s, v18.4s, v25.4s
-	WORD $0x6e3ade31 // fmul v17.4s, v17.4s, v26.4s
-	WORD $0x6e3bde10 // fmul v16.4s, v16.4s, v27.4s
-	WORD $0xad0058b3 // stp q19, q22, [x5]
-	WORD $0x8b070185 // add x5, x12, x7
-	WORD $0xad015292 // stp q18, q20, [x20, #32]
-	WORD $0xad4050b3 // ldp q19, q20, [x5]
-	WORD $0xad4154b2 // ldp q18, q21, [x5, #32]
-	WORD $0x8b041985 // add x5, x12, x4, lsl #6
-	WORD $0xad004690 // stp q16, q17, [x20]
-	WORD $0xad4144b0 // ldp q16, q17, [x5, #32]
-	WORD $0x6e33dc00 // fmul v0.4s, v0.4s, v19.4s
-	WORD $0x6e32dcc6 // fmul v6.4s, v6.4s, v18.4s
-	WORD $0xad404cb2 // ldp q18, q19, [x5]
-	WORD $0x6e34dca5 // fmul v5.4s, v5.4s, v20.4s
-	WORD $0x6e35dce7 // fmul v7.4s, v7.4s, v21.4s
-	WORD $0x8b070225 // add x5, x17, x7
-	WORD $0x6e31dc21 // fmul v1.4s, v1.4s, v17.4s
-	WORD $0x6e30dc63 // fmul v3.4s, v3.4s, v16.4s
-	WORD $0x6e33dc84 // fmul v4.4s, v4.4s, v19.4s
-	WORD $0x6e32dc42 // fmul v2.4s, v2.4s, v18.4s
-	WORD $0x3d8000a0 // str q0, [x5]
-	WORD $0xad011ca6 // stp q6, q7, [x5, #32]
-	// .LBB44_53:
-	WORD $0x3d8004a5 // str q5, [x5, #16]
-	WORD $0x8b041a27 // add x7, x17, x4, lsl #6
-	WORD $0x91000925 // add x5, x9, #2
-	WORD $0xeb0800bf // cmp x5, x8
-	WORD $0x91020063 // add x3, x3, #128
-	WORD $0xaa0903e4 // mov x4, x9
-	WORD $0xad0010e2 // stp q2, q4, [x7]
-	WORD $0xad0104e3 // stp q3, q1, [x7, #32]
-	WORD $0x54ffeccc // b.gt .LBB44_40
-	// .LBB44_54:
-	WORD $0xaa0503e9 // mov x9, x5
-	WORD $0xb400020f // cbz x15, .LBB44_56
-	WORD $0x8b1701e5 // add x5, x15, x23
-	WORD $0x4ddfc8b3 // ld1r { v19.4s }, [x5], #4
-	WORD $0xbd4000a1 // ldr s1, [x5]
-	WORD $0x4e040420 // dup v0.4s, v1.s[0]
-	WORD $0x4eb31e76 // mov v22.16b, v19.16b
-	WORD $0x4eb31e75 // mov v21.16b, v19.16b
-	WORD $0x4eb31e77 // mov v23.16b, v19.16b
-	WORD $0x4eb31e70 // mov v16.16b, v19.16b
-	WORD $0x4eb31e71 // mov v17.16b, v19.16b
-	WORD $0x4eb31e72 // mov v18.16b, v19.16b
+	WORD $0xf9401808 // ldr x8, [x0, #48]
+	WORD $0xaa1b03e1 // mov x1, x27
+	WORD $0xf9404fea // ldr x10, [sp, #152]
+	WORD $0xf9403410 // ldr x16, [x0, #104]
+	WORD $0x9b0b2b0c // madd x12, x24, x11, x10
+	WORD $0xd37ae511 // lsl x17, x8, #6
+	WORD $0x9b0d7d0d // mul x13, x8, x13
+	WORD $0x9b0e7d0e // mul x14, x8, x14
+	WORD $0x52800048 // mov w8, #2
+	WORD $0x9b0b29ef // madd x15, x15, x11, x10
+	WORD $0x14000013 // b .LBB44_49
+	// .LBB44_48:
+	WORD $0xf9406fe8 // ldr x8, [sp, #216]
+	WORD $0x91020021 // add x1, x1, #128
+	WORD $0x8b021908 // add x8, x8, x2, lsl #6
+	WORD $0x8b0d1902 // add x2, x8, x13, lsl #6
+	WORD $0x8b0e1903 // add x3, x8, x14, lsl #6
+	WORD $0x91000948 // add x8, x10, #2
+	WORD $0xad005454 // stp q20, q21, [x2]
+	WORD $0xad015c56 // stp q22, q23, [x2, #32]
+	WORD $0xad024c42 // stp q2, q19, [x2, #64]
+	WORD $0xad034447 // stp q7, q17, [x2, #96]
+	WORD $0xf940b7e2 // ldr x2, [sp, #360]
+	WORD $0xad004064 // stp q4, q16, [x3]
+	WORD $0xeb02011f // cmp x8, x2
+	WORD $0xaa0a03e2 // mov x2, x10
+	WORD $0xad011872 // stp q18, q6, [x3, #32]
+	WORD $0xad020460 // stp q0, q1, [x3, #64]
+	WORD $0xad031463 // stp q3, q5, [x3, #96]
+	WORD $0x54ffeecc // b.gt .LBB44_38
+	// .LBB44_49:
+	WORD $0xf9405bea // ldr x10, [sp, #176]
+	WORD $0xf100057f // cmp x11, #1
+	WORD $0x8b18014a // add x10, x10, x24
+	WORD $0x4ddfc942 // ld1r { v2.4s }, [x10], #4
+	WORD $0x4d40c940 // ld1r { v0.4s }, [x10]
+	WORD $0xaa0803ea // mov x10, x8
+	WORD $0x540005cb // b.lt .LBB44_53
+	WORD $0x4ea01c01 // mov v1.16b, v0.16b
+	WORD $0x4ea01c03 // mov v3.16b, v0.16b
+	WORD $0xaa0f03e3 // mov x3, x15
 	WORD $0x4ea01c05 // mov v5.16b, v0.16b
+	WORD $0x4ea01c04 // mov v4.16b, v0.16b
+	WORD $0xaa0103e4 // mov x4, x1
+	WORD $0x4ea01c10 // mov v16.16b, v0.16b
+	WORD $0x4ea01c12 // mov v18.16b, v0.16b
+	WORD $0xaa0b03e5 // mov x5, x11
 	WORD $0x4ea01c06 // mov v6.16b, v0.16b
-	WORD $0x4ea01c07 // mov v7.16b, v0.16b
-	WORD $0x4eb31e74 // mov v20.16b, v19.16b
-	WORD $0x1400000e // b .LBB44_57
-	// .LBB44_56:
-	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
-	WORD $0x2f00e401 // movi d1, #0000000000000000
-	WORD $0x6f00e405 // movi v5.2d, #0000000000000000
-	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
-	WORD $0x6f00e407 // movi v7.2d, #0000000000000000
-	WORD $0x6f00e413 // movi v19.2d, #0000000000000000
-	WORD $0x6f00e416 // movi v22.2d, #0000000000000000
-	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
-	WORD $0x6f00e417 // movi v23.2d, #0000000000000000
-	WORD $0x6f00e410 // movi v16.2d, #0000000000000000
-	WORD $0x6f00e411 // movi v17.2d, #0000000000000000
-	WORD $0x6f00e412 // movi v18.2d, #0000000000000000
-	WORD $0x6f00e414 // movi v20.2d, #0000000000000000
-	// .LBB44_57:
-	WORD $0x4e040422 // dup v2.4s, v1.s[0]
-	WORD $0xf100017f // cmp x11, #0
-	WORD $0xaa0303e5 // mov x5, x3
-	WORD $0xaa0b03e7 // mov x7, x11
-	WORD $0xaa0e03f3 // mov x19, x14
-	WORD $0x4ea21c44 // mov v4.16b, v2.16b
-	WORD $0x4ea21c43 // mov v3.16b, v2.16b
-	WORD $0x4ea21c41 // mov v1.16b, v2.16b
-	WORD $0x5400038d // b.le .LBB44_59
-	// .LBB44_58:
-	WORD $0xaa1303f4 // mov x20, x19
-	WORD $0xf10004e7 // subs x7, x7, #1
-	WORD $0x91006273 // add x19, x19, #24
-	WORD $0x4ddfca98 // ld1r { v24.4s }, [x20], #4
-	WORD $0xbd400289 // ldr s9, [x20]
-	WORD $0xad7e68b9 // ldp q25, q26, [x5, #-64]
-	WORD $0xad7f6cbc // ldp q28, q27, [x5, #-32]
-	WORD $0xad4078bd // ldp q29, q30, [x5]
-	WORD $0xad417ca8 // ldp q8, q31, [x5, #32]
-	WORD $0x4e38cf56 // fmla v22.4s, v26.4s, v24.4s
-	WORD $0x4e38cf33 // fmla v19.4s, v25.4s, v24.4s
-	WORD $0x4e38cf95 // fmla v21.4s, v28.4s, v24.4s
-	WORD $0x8b0200a5 // add x5, x5, x2
+	WORD $0x4ea21c53 // mov v19.16b, v2.16b
+	WORD $0xaa0c03e8 // mov x8, x12
+	WORD $0x4ea21c47 // mov v7.16b, v2.16b
+	WORD $0x4ea21c51 // mov v17.16b, v2.16b
+	WORD $0x4ea21c54 // mov v20.16b, v2.16b
+	WORD $0x4ea21c55 // mov v21.16b, v2.16b
+	WORD $0x4ea21c56 // mov v22.16b, v2.16b
+	WORD $0x4ea21c57 // mov v23.16b, v2.16b
+	// .LBB44_51:
+	WORD $0x4ddfc918 // ld1r { v24.4s }, [x8], #4
+	WORD $0xf10004a5 // subs x5, x5, #1
+	WORD $0xad7e6899 // ldp q25, q26, [x4, #-64]
+	WORD $0xad7f6c9c // ldp q28, q27, [x4, #-32]
+	WORD $0xad40789d // ldp q29, q30, [x4]
+	WORD $0xad417c88 // ldp q8, q31, [x4, #32]
+	WORD $0x4e38cf55 // fmla v21.4s, v26.4s, v24.4s
+	WORD $0x4ddfc869 // ld1r { v9.4s }, [x3], #4
+	WORD $0x4e38cf34 // fmla v20.4s, v25.4s, v24.4s
+	WORD $0x4e38cf96 // fmla v22.4s, v28.4s, v24.4s
 	WORD $0x4e38cf77 // fmla v23.4s, v27.4s, v24.4s
-	WORD $0x4e38cfd1 // fmla v17.4s, v30.4s, v24.4s
-	WORD $0x4e38cfb0 // fmla v16.4s, v29.4s, v24.4s
-	WORD $0x4e38cd12 // fmla v18.4s, v8.4s, v24.4s
-	WORD $0x4e38cff4 // fmla v20.4s, v31.4s, v24.4s
-	WORD $0x4f891367 // fmla v7.4s, v27.4s, v9.s[0]
-	WORD $0x4f891386 // fmla v6.4s, v28.4s, v9.s[0]
-	WORD $0x4f891345 // fmla v5.4s, v26.4s, v9.s[0]
-	WORD $0x4f891320 // fmla v0.4s, v25.4s, v9.s[0]
-	WORD $0x4f8913e1 // fmla v1.4s, v31.4s, v9.s[0]
-	WORD $0x4f891103 // fmla v3.4s, v8.4s, v9.s[0]
-	WORD $0x4f8913c4 // fmla v4.4s, v30.4s, v9.s[0]
-	WORD $0x4f8913a2 // fmla v2.4s, v29.4s, v9.s[0]
-	WORD $0x54fffcc1 // b.ne .LBB44_58
-	// .LBB44_59:
-	WORD $0x8b0a0085 // add x5, x4, x10
-	WORD $0xb4fff10f // cbz x15, .LBB44_52
-	WORD $0x8b051a25 // add x5, x17, x5, lsl #6
-	WORD $0xb2400087 // orr x7, x4, #0x1
-	WORD $0x8b071a13 // add x19, x16, x7, lsl #6
-	WORD $0xad0058b3 // stp q19, q22, [x5]
-	WORD $0xad015cb5 // stp q21, q23, [x5, #32]
-	WORD $0x8b041825 // add x5, x1, x4, lsl #6
-	WORD $0x8b0d00e4 // add x4, x7, x13
-	WORD $0xad004670 // stp q16, q17, [x19]
-	WORD $0xad015272 // stp q18, q20, [x19, #32]
-	WORD $0xad011ca6 // stp q6, q7, [x5, #32]
-	WORD $0x3d8000a0 // str q0, [x5]
-	WORD $0x17ffffa8 // b .LBB44_53
-	// .LBB44_61:
-	WORD $0xa9504ff4 // ldp x20, x19, [sp, #256]
-	WORD $0xf9405ffd // ldr x29, [sp, #184]
-	WORD $0xa94f57f6 // ldp x22, x21, [sp, #240]
-	WORD $0xfd4043ee // ldr d14, [sp, #128]
-	WORD $0xa94e5ff8 // ldp x24, x23, [sp, #224]
-	WORD $0xa94d67fa // ldp x26, x25, [sp, #208]
-	WORD $0xa94c6ffe // ldp x30, x27, [sp, #192]
-	WORD $0x6d4aa3e9 // ldp d9, d8, [sp, #168]
-	WORD $0x6d49abeb // ldp d11, d10, [sp, #152]
-	WORD $0x6d48b3ed // ldp d13, d12, [sp, #136]
-	WORD $0x910443ff // add sp, sp, #272
-	WORD $0xd65f03c0 // ret
-
-	// product_times:
-	WORD $0xb9403808 // ldr w8, [x0, #56]
-	WORD $0x7100011f // cmp w8, #0
-	WORD $0x540000cd // b.le .LBB45_2
-	WORD $0xf9401809 // ldr x9, [x0, #48]
-	WORD $0x9b01a128 // msub x8, x9, x1, x8
-	WORD $0xeb09011f // cmp x8, x9
-	WORD $0x9a89b108 // csel x8, x8, x9, lt
-	WORD $0x14000003 // b .LBB45_3
-	// .LBB45_2:
+	WORD $0x8b110084 // add x4, x4, x17
+	WORD $0x4e38cfd3 // fmla v19.4s, v30.4s, v24.4s
+	WORD $0x4e38cfa2 // fmla v2.4s, v29.4s, v24.4s
+	WORD $0x4e38cd07 // fmla v7.4s, v8.4s, v24.4s
+	WORD $0x4e38cff1 // fmla v17.4s, v31.4s, v24.4s
+	WORD $0x4e29cf50 // fmla v16.4s, v26.4s, v9.4s
+	WORD $0x4e29cf24 // fmla v4.4s, v25.4s, v9.4s
+	WORD $0x4e29cf92 // fmla v18.4s, v28.4s, v9.4s
+	WORD $0x4e29cf66 // fmla v6.4s, v27.4s, v9.4s
+	WORD $0x4e29cfc1 // fmla v1.4s, v30.4s, v9.4s
+	WORD $0x4e29cfa0 // fmla v0.4s, v29.4s, v9.4s
+	WORD $0x4e29cd03 // fmla v3.4s, v8.4s, v9.4s
+	WORD $0x4e29cfe5 // fmla v5.4s, v31.4s, v9.4s
+	WORD $0x54fffd01 // b.ne .LBB44_51
+	WORD $0xb5000230 // cbnz x16, .LBB44_54
+	WORD $0x17ffffbb // b .LBB44_48
+	// .LBB44_53:
+	WORD $0x4ea01c01 // mov v1.16b, v0.16b
+	WORD $0x4ea01c03 // mov v3.16b, v0.16b
+	WORD $0x4ea01c05 // mov v5.16b, v0.16b
+	WORD $0x4ea01c04 // mov v4.16b, v0.16b
+	WORD $0x4ea01c10 // mov v16.16b, v0.16b
+	WORD $0x4ea01c12 // mov v18.16b, v0.16b
+	WORD $0x4ea01c06 // mov v6.16b, v0.16b
+	WORD $0x4ea21c53 // mov v19.16b, v2.16b
+	WORD $0x4ea21c47 // mov v7.16b, v2.16b
+	WORD $0x4ea21c51 // mov v17.16b, v2.16b
+	WORD $0x4ea21c54 // mov v20.16b, v2.16b
+	WORD $0x4ea21c55 // mov v21.16b, v2.16b
+	WORD $0x4ea21c56 // mov v22.16b, v2.16b
+	WORD $0x4ea21c57 // mov v23.16b, v2.16b
+	WORD $0xb4fff590 // cbz x16, .LBB44_48
+	// .LBB44_54:
+	WORD $0x69480c05 // ldpsw x5, x3, [x0, #64]
+	WORD $0x69491006 // ldpsw x6, x4, [x0, #72]
+	WORD $0xf9403807 // ldr x7, [x0, #112]
+	WORD $0x9b054128 // madd x8, x9, x5, x16
+	WORD $0x9b061d27 // madd x7, x9, x6, x7
+	WORD $0x9b032053 // madd x19, x2, x3, x8
+	WORD $0x9b041c47 // madd x7, x2, x4, x7
+	WORD $0xad407e7e // ldp q30, q31, [x19]
+	WORD $0x8b030268 // add x8, x19, x3
+	WORD $0xad412668 // ldp q8, q9, [x19, #32]
+	WORD $0x8b050273 // add x19, x19, x5
+	WORD $0xad4064f8 // ldp q24, q25, [x7]
+	WORD $0x8b0400e5 // add x5, x7, x4
+	WORD $0xad416cfa // ldp q26, q27, [x7, #32]
+	WORD $0x8b0600e6 // add x6, x7, x6
+	WORD $0xad402d0a // ldp q10, q11, [x8]
+	WORD $0x8b030263 // add x3, x19, x3
+	WORD $0xad4074bc // ldp q28, q29, [x5]
+	WORD $0x4e35cff9 // fmla v25.4s, v31.4s, v21.4s
+	WORD $0x4e36cd1a // fmla v26.4s, v8.4s, v22.4s
+	WORD $0xad412276 // ldp q22, q8, [x19, #32]
+	WORD $0x4e34cfd8 // fmla v24.4s, v30.4s, v20.4s
+	WORD $0xad40d0d5 // ldp q21, q20, [x6, #16]
+	WORD $0x8b0400c4 // add x4, x6, x4
+	WORD $0x4e37cd3b // fmla v27.4s, v9.4s, v23.4s
+	WORD $0x4e33cd7d // fmla v29.4s, v11.4s, v19.4s
+	WORD $0xad402677 // ldp q23, q9, [x19]
+	WORD $0x3dc00cde // ldr q30, [x6, #48]
+	WORD $0xad417c73 // ldp q19, q31, [x3, #32]
+	WORD $0x4e32ced4 // fmla v20.4s, v22.4s, v18.4s
+	WORD $0xad415892 // ldp q18, q22, [x4, #32]
+	WORD $0x4e22cd5c // fmla v28.4s, v10.4s, v2.4s
+	WORD $0x4e30cd35 // fmla v21.4s, v9.4s, v16.4s
+	WORD $0xad402c69 // ldp q9, q11, [x3]
+	WORD $0x4e26cd1e // fmla v30.4s, v8.4s, v6.4s
+	WORD $0x4e25cff6 // fmla v22.4s, v31.4s, v5.4s
+	WORD $0xad401490 // ldp q16, q5, [x4]
+	WORD $0x3dc000df // ldr q31, [x6]
+	WORD $0x4e23ce72 // fmla v18.4s, v19.4s, v3.4s
+	WORD $0x4ebc1f82 // mov v2.16b, v28.16b
+	WORD $0x4ebd1fb3 // mov v19.16b, v29.16b
+	WORD $0x4e20cd30 // fmla v16.4s, v9.4s, v0.4s
+	WORD $0x4e21cd65 // fmla v5.4s, v11.4s, v1.4s
+	WORD $0x4ebe1fc6 // mov v6.16b, v30.16b
+	WORD $0xad410500 // ldp q0, q1, [x8, #32]
+	WORD $0x4e24ceff // fmla v31.4s, v23.4s, v4.4s
+	WORD $0xad4124b7 // ldp q23, q9, [x5, #32]
+	WORD $0x4eb21e43 // mov v3.16b, v18.16b
+	WORD $0x4eb41e92 // mov v18.16b, v20.16b
+	WORD $0x4eb81f14 // mov v20.16b, v24.16b
+	WORD $0x4e31cc29 // fmla v9.4s, v1.4s, v17.4s
+	WORD $0x4e27cc17 // fmla v23.4s, v0.4s, v7.4s
+	WORD $0x4eb01e00 // mov v0.16b, v16.16b
+	WORD $0x4ea51ca1 // mov v1.16b, v5.16b
+	WORD $0x4eb61ec5 // mov v5.16b, v22.16b
+	WORD $0x4ebf1fe4 // mov v4.16b, v31.16b
+	WORD $0x4eb51eb0 // mov v16.16b, v21.16b
+	WORD $0x4eb91f35 // mov v21.16b, v25.16b
+	WORD $0x4eba1f56 // mov v22.16b, v26.16b
+	WORD $0x4eb71ee7 // mov v7.16b, v23.16b
+	WORD $0x4ea91d31 // mov v17.16b, v9.16b
+	WORD $0x4ebb1f77 // mov v23.16b, v27.16b
+	WORD $0x17ffff6d // b .LBB44_48
+	// .LBB44_55:
 	WORD $0xf9401809 // ldr x9, [x0, #48]
 	WORD $0xaa0903e8 // mov x8, x9
-	// .LBB45_3:
-	WORD $0xd10383ff // sub sp, sp, #224
-	WORD $0xfd002bee // str d14, [sp, #80]
-	WORD $0x6d05b3ed // stp d13, d12, [sp, #88]
-	WORD $0x6d06abeb // stp d11, d10, [sp, #104]
-	WORD $0x6d07a3e9 // stp d9, d8, [sp, #120]
-	WORD $0xf90047fd // str x29, [sp, #136]
-	WORD $0xa9096ffe // stp x30, x27, [sp, #144]
-	WORD $0xa90a67fa // stp x26, x25, [sp, #160]
-	WORD $0xa90b5ff8 // stp x24, x23, [sp, #176]
-	WORD $0xa90c57f6 // stp x22, x21, [sp, #192]
-	WORD $0xa90d4ff4 // stp x20, x19, [sp, #208]
-	WORD $0xf940140b // ldr x11, [x0, #40]
-	WORD $0x928000ad // mov x13, #-6
-	WORD $0xa945a80e // ldp x14, x10, [x0, #88]
-	WORD $0xd100056c // sub x12, x11, #1
-	WORD $0x9b0d298d // madd x13, x12, x13, x10
-	WORD $0xf10011bf // cmp x13, #4
-	WORD $0xa90437ee // stp x14, x13, [sp, #64]
-	WORD $0x9a8cc16b // csel x11, x11, x12, gt
+	// .LBB44_56:
+	WORD $0xf940140a // ldr x10, [x0, #40]
+	WORD $0x928000ac // mov x12, #-6
+	WORD $0xa945b40e // ldp x14, x13, [x0, #88]
+	WORD $0xd100054b // sub x11, x10, #1
+	WORD $0x9b0c356c // madd x12, x11, x12, x13
+	WORD $0xf90067ee // str x14, [sp, #200]
+	WORD $0xf100119f // cmp x12, #4
+	WORD $0xa90d33ed // stp x13, x12, [sp, #208]
+	WORD $0x9a8bc14c // csel x12, x10, x11, gt
 	WORD $0xf10005df // cmp x14, #1
-	WORD $0x5400564b // b.lt .LBB45_40
-	WORD $0xf940280d // ldr x13, [x0, #80]
+	WORD $0x54006e6b // b.lt .LBB44_104
+	WORD $0xf940280a // ldr x10, [x0, #80]
+	WORD $0xf9406bed // ldr x13, [sp, #208]
+	WORD $0x8b0c058b // add x11, x12, x12, lsl #1
+	WORD $0x5280002e // mov w14, #1
+	WORD $0xf90073ff // str xzr, [sp, #224]
 	WORD $0x9b0a7d2a // mul x10, x9, x10
-	WORD $0x8b0b056f // add x15, x11, x11, lsl #1
-	WORD $0xa9409811 // ldp x17, x6, [x0, #8]
-	WORD $0x52800021 // mov w1, #1
+	WORD $0xd37df17a // lsl x26, x11, #3
+	WORD $0xb37ff96e // bfi x14, x11, #1, #63
 	WORD $0x9b0d7d29 // mul x9, x9, x13
-	WORD $0xa941b40e // ldp x14, x13, [x0, #24]
-	WORD $0xd37ff9f0 // lsl x16, x15, #1
-	WORD $0xd37df1e2 // lsl x2, x15, #3
-	WORD $0xb37ff9e1 // bfi x1, x15, #1, #63
-	WORD $0xaa1f03ec // mov x12, xzr
-	WORD $0x910100c7 // add x7, x6, #64
-	WORD $0x52800313 // mov w19, #24
-	WORD $0x91000a0f // add x15, x16, #2
-	WORD $0xa90187e2 // stp x2, x1, [sp, #24]
-	WORD $0xd37ae529 // lsl x9, x9, #6
-	WORD $0xf9001fe9 // str x9, [sp, #56]
-	WORD $0xd37ae549 // lsl x9, x10, #6
-	WORD $0xa902a7f0 // stp x16, x9, [sp, #40]
-	WORD $0x91000e09 // add x9, x16, #3
-	WORD $0xa900bfe9 // stp x9, x15, [sp, #8]
-	WORD $0x1400000a // b .LBB45_6
-	// .LBB45_5:
-	WORD $0xa943a7ea // ldp x10, x9, [sp, #56]
-	WORD $0x9100058c // add x12, x12, #1
-	WORD $0xeb09019f // cmp x12, x9
-	WORD $0xf9401be9 // ldr x9, [sp, #48]
-	WORD $0x8b0a00c6 // add x6, x6, x10
-	WORD $0x8b0a00e7 // add x7, x7, x10
-	WORD $0x8b090231 // add x17, x17, x9
-	WORD $0x8b0901ad // add x13, x13, x9
-	WORD $0x54005260 // b.eq .LBB45_40
-	// .LBB45_6:
-	WORD $0xf100057f // cmp x11, #1
-	WORD $0x54002a4b // b.lt .LBB45_19
-	WORD $0xaa1f03f4 // mov x20, xzr
-	WORD $0x14000004 // b .LBB45_9
-	// .LBB45_8:
-	WORD $0x91000694 // add x20, x20, #1
-	WORD $0xeb0b029f // cmp x20, x11
-	WORD $0x540029a0 // b.eq .LBB45_19
-	// .LBB45_9:
+	WORD $0xd37ff96d // lsl x13, x11, #1
+	WORD $0xd37ae54a // lsl x10, x10, #6
+	WORD $0xf90063e9 // str x9, [sp, #192]
+	WORD $0xa941c009 // ldp x9, x16, [x0, #24]
+	WORD $0xa90a2bed // stp x13, x10, [sp, #160]
+	WORD $0x910009aa // add x10, x13, #2
+	WORD $0xa9093bea // stp x10, x14, [sp, #144]
+	WORD $0x91000daa // add x10, x13, #3
+	WORD $0xf9007be9 // str x9, [sp, #240]
+	WORD $0xa940a401 // ldp x1, x9, [x0, #8]
+	WORD $0x8b1a021b // add x27, x16, x26
+	WORD $0xf90047ea // str x10, [sp, #136]
+	WORD $0xa90b6bfb // stp x27, x26, [sp, #176]
+	WORD $0x9101013d // add x29, x9, #64
+	WORD $0x1400000c // b .LBB44_59
+	// .LBB44_58:
+	WORD $0xf94063ea // ldr x10, [sp, #192]
+	WORD $0xf94073eb // ldr x11, [sp, #224]
+	WORD $0x8b0a1821 // add x1, x1, x10, lsl #6
+	WORD $0xf94067ea // ldr x10, [sp, #200]
+	WORD $0x9100056b // add x11, x11, #1
+	WORD $0xf90073eb // str x11, [sp, #224]
+	WORD $0xeb0a017f // cmp x11, x10
+	WORD $0xf94057ea // ldr x10, [sp, #168]
+	WORD $0x8b0a0129 // add x9, x9, x10
+	WORD $0x8b0a03bd // add x29, x29, x10
+	WORD $0x54006a00 // b.eq .LBB44_104
+	// .LBB44_59:
+	WORD $0xf100059f // cmp x12, #1
+	WORD $0xf900b7fd // str x29, [sp, #360]
+	WORD $0x5400312b // b.lt .LBB44_74
+	WORD $0xf9406bea // ldr x10, [sp, #208]
+	WORD $0xf94073eb // ldr x11, [sp, #224]
+	WORD $0xaa1f03f6 // mov x22, xzr
+	WORD $0x9b0a7d75 // mul x21, x11, x10
+	WORD $0x14000004 // b .LBB44_62
+	// .LBB44_61:
+	WORD $0x910006d6 // add x22, x22, #1
+	WORD $0xeb0c02df // cmp x22, x12
+	WORD $0x54003020 // b.eq .LBB44_74
+	// .LBB44_62:
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x54ffff8b // b.lt .LBB45_8
-	WORD $0x8b140689 // add x9, x20, x20, lsl #1
-	WORD $0xf9402816 // ldr x22, [x0, #80]
-	WORD $0xf940180a // ldr x10, [x0, #48]
-	WORD $0x52800021 // mov w1, #1
-	WORD $0xaa1f03f5 // mov x21, xzr
-	WORD $0xaa0603e3 // mov x3, x6
-	WORD $0xd37ff930 // lsl x16, x9, #1
-	WORD $0x9b167e8f // mul x15, x20, x22
-	WORD $0xb37ff921 // bfi x1, x9, #1, #63
-	WORD $0x91000a09 // add x9, x16, #2
-	WORD $0x9b107d57 // mul x23, x10, x16
-	WORD $0x9b097d5a // mul x26, x10, x9
-	WORD $0x91000e09 // add x9, x16, #3
-	WORD $0x9b097d5b // mul x27, x10, x9
-	WORD $0x91001209 // add x9, x16, #4
-	WORD $0x9b097d5d // mul x29, x10, x9
-	WORD $0x91001609 // add x9, x16, #5
-	WORD $0x9b017d58 // mul x24, x10, x1
-	WORD $0x9b1339e5 // madd x5, x15, x19, x14
-	WORD $0x9b097d5e // mul x30, x10, x9
-	WORD $0x1400004d // b .LBB45_12
-	// .LBB45_11:
-	WORD $0x8b1502e9 // add x9, x23, x21
-	WORD $0x91010063 // add x3, x3, #64
-	WORD $0xd37ae529 // lsl x9, x9, #6
-	WORD $0x8b0901aa // add x10, x13, x9
-	WORD $0x8b090229 // add x9, x17, x9
-	WORD $0xad402548 // ldp q8, q9, [x10]
-	WORD $0x6e28dfde // fmul v30.4s, v30.4s, v8.4s
-	WORD $0xad41214a // ldp q10, q8, [x10, #32]
-	WORD $0x6e29dfbd // fmul v29.4s, v29.4s, v9.4s
-	WORD $0x8b15030a // add x10, x24, x21
-	WORD $0xd37ae54a // lsl x10, x10, #6
-	WORD $0x6e28dfff // fmul v31.4s, v31.4s, v8.4s
-	WORD $0x6e2adf9c // fmul v28.4s, v28.4s, v10.4s
-	WORD $0xad00753e // stp q30, q29, [x9]
-	WORD $0xad017d3c // stp q28, q31, [x9, #32]
-	WORD $0x8b0a01a9 // add x9, x13, x10
-	WORD $0xad40753c // ldp q28, q29, [x9]
-	WORD $0x6e3cdf5a // fmul v26.4s, v26.4s, v28.4s
-	WORD $0xad41713e // ldp q30, q28, [x9, #32]
-	WORD $0x6e3ddf39 // fmul v25.4s, v25.4s, v29.4s
-	WORD $0x8b0a0229 // add x9, x17, x10
-	WORD $0x8b15034a // add x10, x26, x21
-	WORD $0xd37ae54a // lsl x10, x10, #6
-	WORD $0x6e3cdf7b // fmul v27.4s, v27.4s, v28.4s
-	WORD $0x6e3edf18 // fmul v24.4s, v24.4s, v30.4s
-	WORD $0xad00653a // stp q26, q25, [x9]
-	WORD $0xad016d38 // stp q24, q27, [x9, #32]
-	WORD $0x8b0a01a9 // add x9, x13, x10
-	WORD $0xad406538 // ldp q24, q25, [x9]
-	WORD $0x6e38ded6 // fmul v22.4s, v22.4s, v24.4s
-	WORD $0xad41613a // ldp q26, q24, [x9, #32]
-	WORD $0x6e39deb5 // fmul v21.4s, v21.4s, v25.4s
-	WORD $0x8b0a0229 // add x9, x17, x10
-	WORD $0x8b15036a // add x10, x27, x21
-	WORD $0xd37ae54a // lsl x10, x10, #6
-	WORD $0x6e38def7 // fmul v23.4s, v23.4s, v24.4s
-	WORD $0x6e3ade94 // fmul v20.4s, v20.4s, v26.4s
-	WORD $0xad005536 // stp q22, q21, [x9]
-	WORD $0xad015d34 // stp q20, q23, [x9, #32]
-	WORD $0x8b0a01a9 // add x9, x13, x10
-	WORD $0xad405534 // ldp q20, q21, [x9]
-	WORD $0x6e34de52 // fmul v18.4s, v18.4s, v20.4s
-	WORD $0xad415136 // ldp q22, q20, [x9, #32]
-	WORD $0x6e35de31 // fmul v17.4s, v17.4s, v21.4s
-	WORD $0x8b0a0229 // add x9, x17, x10
-	WORD $0x8b1503aa // add x10, x29, x21
-	WORD $0xd37ae54a // lsl x10, x10, #6
-	WORD $0x6e34de73 // fmul v19.4s, v19.4s, v20.4s
-	WORD $0x6e36de10 // fmul v16.4s, v16.4s, v22.4s
-	WORD $0xad004532 // stp q18, q17, [x9]
-	WORD $0xad014d30 // stp q16, q19, [x9, #32]
-	WORD $0x8b0a01a9 // add x9, x13, x10
-	WORD $0xad404530 // ldp q16, q17, [x9]
-	WORD $0x6e30dcc6 // fmul v6.4s, v6.4s, v16.4s
-	WORD $0xad414132 // ldp q18, q16, [x9, #32]
-	WORD $0x6e31dc84 // fmul v4.4s, v4.4s, v17.4s
-	WORD $0x8b0a0229 // add x9, x17, x10
-	WORD $0x8b1503ca // add x10, x30, x21
-	WORD $0xd37ae54a // lsl x10, x10, #6
-	WORD $0x910006b5 // add x21, x21, #1
-	WORD $0x6e30dce7 // fmul v7.4s, v7.4s, v16.4s
-	WORD $0x6e32dca5 // fmul v5.4s, v5.4s, v18.4s
-	WORD $0xeb0802bf // cmp x21, x8
-	WORD $0xad001126 // stp q6, q4, [x9]
-	WORD $0xad011d25 // stp q5, q7, [x9, #32]
-	WORD $0x8b0a01a9 // add x9, x13, x10
-	WORD $0xad411524 // ldp q4, q5, [x9, #32]
-	WORD $0x6e24dc63 // fmul v3.4s, v3.4s, v4.4s
-	WORD $0xad401924 // ldp q4, q6, [x9]
-	WORD $0x6e25dc42 // fmul v2.4s, v2.4s, v5.4s
-	WORD $0x8b0a0229 // add x9, x17, x10
-	WORD $0x6e24dc00 // fmul v0.4s, v0.4s, v4.4s
-	WORD $0x6e26dc21 // fmul v1.4s, v1.4s, v6.4s
-	WORD $0xad010923 // stp q3, q2, [x9, #32]
-	WORD $0xad000520 // stp q0, q1, [x9]
-	WORD $0x54fff360 // b.eq .LBB45_8
-	// .LBB45_12:
-	WORD $0xf10012df // cmp x22, #4
-	WORD $0x540003ea // b.ge .LBB45_14
-	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
-	WORD $0x6f00e401 // movi v1.2d, #0000000000000000
-	WORD $0x8b1518c1 // add x1, x6, x21, lsl #6
-	WORD $0x6f00e403 // movi v3.2d, #0000000000000000
-	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
-	WORD $0xaa1f03e9 // mov x9, xzr
-	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
-	WORD $0x6f00e404 // movi v4.2d, #0000000000000000
-	WORD $0xaa0503e2 // mov x2, x5
-	WORD $0x6f00e405 // movi v5.2d, #0000000000000000
-	WORD $0x6f00e407 // movi v7.2d, #0000000000000000
-	WORD $0x6f00e412 // movi v18.2d, #0000000000000000
-	WORD $0x6f00e411 // movi v17.2d, #0000000000000000
-	WORD $0x6f00e410 // movi v16.2d, #0000000000000000
-	WORD $0x6f00e413 // movi v19.2d, #0000000000000000
-	WORD $0x6f00e416 // movi v22.2d, #0000000000000000
-	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
-	WORD $0x6f00e414 // movi v20.2d, #0000000000000000
-	WORD $0x6f00e417 // movi v23.2d, #0000000000000000
-	WORD $0x6f00e41a // movi v26.2d, #0000000000000000
-	WORD $0x6f00e419 // movi v25.2d, #0000000000000000
-	WORD $0x6f00e418 // movi v24.2d, #0000000000000000
-	WORD $0x6f00e41b // movi v27.2d, #0000000000000000
-	WORD $0x6f00e41e // movi v30.2d, #0000000000000000
-	WORD $0x6f00e41d // movi v29.2d, #0000000000000000
-	WORD $0x6f00e41c // movi v28.2d, #0000000000000000
-	WORD $0x6f00e41f // movi v31.2d, #0000000000000000
-	WORD $0xeb0902c9 // subs x9, x22, x9
-	WORD $0x54fff2cd // b.le .LBB45_11
-	WORD $0x140000a4 // b .LBB45_17
-	// .LBB45_14:
-	WORD $0xf940180f // ldr x15, [x0, #48]
-	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
-	WORD $0x6f00e401 // movi v1.2d, #0000000000000000
-	WORD $0x6f00e403 // movi v3.2d, #0000000000000000
-	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
-	WORD $0xaa0303e1 // mov x1, x3
-	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
-	WORD $0x6f00e404 // movi v4.2d, #0000000000000000
-	WORD $0x8b0f05e9 // add x9, x15, x15, lsl #1
-	WORD $0x6f00e405 // movi v5.2d, #0000000000000000
-	WORD $0x6f00e407 // movi v7.2d, #0000000000000000
-	WORD $0xd378ddf0 // lsl x16, x15, #8
-	WORD $0x6f00e412 // movi v18.2d, #0000000000000000
-	WORD $0x6f00e411 // movi v17.2d, #0000000000000000
-	WORD $0xd37ae529 // lsl x9, x9, #6
-	WORD $0x6f00e410 // movi v16.2d, #0000000000000000
-	WORD $0x6f00e413 // movi v19.2d, #0000000000000000
-	WORD $0xd379e1ea // lsl x10, x15, #7
-	WORD $0x6f00e416 // movi v22.2d, #0000000000000000
-	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
-	WORD $0x52800084 // mov w4, #4
-	WORD $0x6f00e414 // movi v20.2d, #0000000000000000
-	WORD $0x6f00e417 // movi v23.2d, #0000000000000000
-	WORD $0xaa0503e2 // mov x2, x5
-	WORD $0x6f00e41a // movi v26.2d, #0000000000000000
-	WORD $0x6f00e419 // movi v25.2d, #0000000000000000
-	WORD $0x6f00e418 // movi v24.2d, #0000000000000000
-	WORD $0x6f00e41b // movi v27.2d, #0000000000000000
-	WORD $0x6f00e41e // movi v30.2d, #0000000000000000
-	WORD $0x6f00e41d // movi v29.2d, #0000000000000000
-	WORD $0x6f00e41c // movi v28.2d, #0000000000000000
-	WORD $0x6f00e41f // movi v31.2d, #0000000000000000
-	// .LBB45_15:
-	WORD $0xaa0203f9 // mov x25, x2
-	WORD $0xf9840040 // prfm pldl1keep, [x2, #2048]
-	WORD $0xf9842040 // prfm pldl1keep, [x2, #2112]
+	WORD $0x54ffff8b // b.lt .LBB44_61
+	WORD $0x8b1606ca // add x10, x22, x22, lsl #1
+	WORD $0xf940180e // ldr x14, [x0, #48]
+	WORD $0x52800022 // mov w2, #1
+	WORD $0xf9402818 // ldr x24, [x0, #80]
+	WORD $0xf9407beb // ldr x11, [sp, #240]
+	WORD $0xf9403404 // ldr x4, [x0, #104]
+	WORD $0xd37ff94f // lsl x15, x10, #1
+	WORD $0xd37df14d // lsl x13, x10, #3
+	WORD $0xb37ff942 // bfi x2, x10, #1, #63
+	WORD $0xaa1f03f7 // mov x23, xzr
+	WORD $0x910009ea // add x10, x15, #2
+	WORD $0x9b182db1 // madd x17, x13, x24, x11
+	WORD $0x8b0d0203 // add x3, x16, x13
+	WORD $0x9b0a7ddd // mul x29, x14, x10
+	WORD $0x91000dea // add x10, x15, #3
+	WORD $0x9b0a7dde // mul x30, x14, x10
+	WORD $0x910011ea // add x10, x15, #4
+	WORD $0x9b0a7dc7 // mul x7, x14, x10
+	WORD $0x910015ea // add x10, x15, #5
+	WORD $0x9b0f7dda // mul x26, x14, x15
+	WORD $0x9b027ddb // mul x27, x14, x2
+	WORD $0x9b0a7dd3 // mul x19, x14, x10
+	WORD $0x8b1501ee // add x14, x15, x21
+	WORD $0xaa0903ea // mov x10, x9
+	WORD $0x14000018 // b .LBB44_65
+	// .LBB44_64:
+	WORD $0x8b17182b // add x11, x1, x23, lsl #6
+	WORD $0x910006f7 // add x23, x23, #1
+	WORD $0x9101014a // add x10, x10, #64
+	WORD $0xeb0802ff // cmp x23, x8
+	WORD $0x8b1a196d // add x13, x11, x26, lsl #6
+	WORD $0x8b1b196f // add x15, x11, x27, lsl #6
+	WORD $0xad0075b6 // stp q22, q29, [x13]
+	WORD $0xad017dbe // stp q30, q31, [x13, #32]
+	WORD $0x8b1d196d // add x13, x11, x29, lsl #6
+	WORD $0xad0069f5 // stp q21, q26, [x15]
+	WORD $0xad0171fb // stp q27, q28, [x15, #32]
+	WORD $0x8b1e196f // add x15, x11, x30, lsl #6
+	WORD $0xad005db3 // stp q19, q23, [x13]
+	WORD $0xad0165b8 // stp q24, q25, [x13, #32]
+	WORD $0x8b07196d // add x13, x11, x7, lsl #6
+	WORD $0x8b13196b // add x11, x11, x19, lsl #6
+	WORD $0xad0041e7 // stp q7, q16, [x15]
+	WORD $0xad0151f1 // stp q17, q20, [x15, #32]
+	WORD $0xad0049a3 // stp q3, q18, [x13]
+	WORD $0xad0119a4 // stp q4, q6, [x13, #32]
+	WORD $0xad000560 // stp q0, q1, [x11]
+	WORD $0xad010965 // stp q5, q2, [x11, #32]
+	WORD $0x54fff980 // b.eq .LBB44_61
+	// .LBB44_65:
+	WORD $0xaa0303ed // mov x13, x3
+	WORD $0x9100206f // add x15, x3, #8
+	WORD $0x91005062 // add x2, x3, #20
+	WORD $0x4ddfc9b6 // ld1r { v22.4s }, [x13], #4
+	WORD $0x4d40c9b5 // ld1r { v21.4s }, [x13]
+	WORD $0x4d40c9f3 // ld1r { v19.4s }, [x15]
+	WORD $0x9100306d // add x13, x3, #12
+	WORD $0x9100406f // add x15, x3, #16
+	WORD $0x4d40c9a7 // ld1r { v7.4s }, [x13]
+	WORD $0x4d40c9e3 // ld1r { v3.4s }, [x15]
+	WORD $0x4d40c840 // ld1r { v0.4s }, [x2]
+	WORD $0xf100131f // cmp x24, #4
+	WORD $0x5400032a // b.ge .LBB44_67
+	WORD $0x4ea01c01 // mov v1.16b, v0.16b
+	WORD $0x4ea01c05 // mov v5.16b, v0.16b
+	WORD $0x8b171922 // add x2, x9, x23, lsl #6
+	WORD $0x4ea01c02 // mov v2.16b, v0.16b
+	WORD $0x4ea31c72 // mov v18.16b, v3.16b
+	WORD $0xaa1f03ed // mov x13, xzr
+	WORD $0x4ea31c64 // mov v4.16b, v3.16b
+	WORD $0x4ea31c66 // mov v6.16b, v3.16b
+	WORD $0xaa1103eb // mov x11, x17
+	WORD $0x4ea71cf0 // mov v16.16b, v7.16b
+	WORD $0x4ea71cf1 // mov v17.16b, v7.16b
+	WORD $0x4ea71cf4 // mov v20.16b, v7.16b
+	WORD $0x4eb31e77 // mov v23.16b, v19.16b
+	WORD $0x4eb31e78 // mov v24.16b, v19.16b
+	WORD $0x4eb31e79 // mov v25.16b, v19.16b
+	WORD $0x4eb51eba // mov v26.16b, v21.16b
+	WORD $0x4eb51ebb // mov v27.16b, v21.16b
+	WORD $0x4eb51ebc // mov v28.16b, v21.16b
+	WORD $0x4eb61edd // mov v29.16b, v22.16b
+	WORD $0x4eb61ede // mov v30.16b, v22.16b
+	WORD $0x4eb61edf // mov v31.16b, v22.16b
+	WORD $0xeb0d030d // subs x13, x24, x13
+	WORD $0x540013ec // b.gt .LBB44_70
+	WORD $0x140000c3 // b .LBB44_72
+	// .LBB44_67:
+	WORD $0xf9401806 // ldr x6, [x0, #48]
+	WORD $0x4ea01c01 // mov v1.16b, v0.16b
+	WORD $0x4ea01c05 // mov v5.16b, v0.16b
+	WORD $0x4ea01c02 // mov v2.16b, v0.16b
+	WORD $0x4ea31c72 // mov v18.16b, v3.16b
+	WORD $0xaa0a03e2 // mov x2, x10
+	WORD $0x8b0604cd // add x13, x6, x6, lsl #1
+	WORD $0x4ea31c64 // mov v4.16b, v3.16b
+	WORD $0x4ea31c66 // mov v6.16b, v3.16b
+	WORD $0x4ea71cf0 // mov v16.16b, v7.16b
+	WORD $0x4ea71cf1 // mov v17.16b, v7.16b
+	WORD $0xd378dcc5 // lsl x5, x6, #8
+	WORD $0x4ea71cf4 // mov v20.16b, v7.16b
+	WORD $0x4eb31e77 // mov v23.16b, v19.16b
+	WORD $0xd379e0d4 // lsl x20, x6, #7
+	WORD $0x4eb31e78 // mov v24.16b, v19.16b
+	WORD $0x4eb31e79 // mov v25.16b, v19.16b
+	WORD $0xd37ae5ad // lsl x13, x13, #6
+	WORD $0x4eb51eba // mov v26.16b, v21.16b
+	WORD $0x4eb51ebb // mov v27.16b, v21.16b
+	WORD $0x5280008f // mov w15, #4
+	WORD $0x4eb51ebc // mov v28.16b, v21.16b
+	WORD $0x4eb61edd // mov v29.16b, v22.16b
+	WORD $0xaa1103eb // mov x11, x17
+	WORD $0x4eb61ede // mov v30.16b, v22.16b
+	WORD $0x4eb61edf // mov v31.16b, v22.16b
+	// .LBB44_68:
+	WORD $0xaa0b03f9 // mov x25, x11
+	WORD $0xf9840160 // prfm pldl1keep, [x11, #2048]
+	WORD $0xf9842160 // prfm pldl1keep, [x11, #2112]
 	WORD $0x4ddfcb2b // ld1r { v11.4s }, [x25], #4
 	WORD $0xbd40032c // ldr s12, [x25]
-	WORD $0xad40242d // ldp q13, q9, [x1]
-	WORD $0x8b0f1839 // add x25, x1, x15, lsl #6
-	WORD $0xad41202a // ldp q10, q8, [x1, #32]
-	WORD $0x91001084 // add x4, x4, #4
-	WORD $0xeb16009f // cmp x4, x22
-	WORD $0x4f8c11ba // fmla v26.4s, v13.4s, v12.s[0]
-	WORD $0x4e2bcdbe // fmla v30.4s, v13.4s, v11.4s
+	WORD $0xad40244d // ldp q13, q9, [x2]
+	WORD $0x8b061859 // add x25, x2, x6, lsl #6
+	WORD $0xad41204a // ldp q10, q8, [x2, #32]
+	WORD $0x910011ef // add x15, x15, #4
+	WORD $0xeb1801ff // cmp x15, x24
+	WORD $0x4f8c11b5 // fmla v21.4s, v13.4s, v12.s[0]
+	WORD $0x4e2bcdb6 // fmla v22.4s, v13.4s, v11.4s
 	WORD $0x4e2bcd3d // fmla v29.4s, v9.4s, v11.4s
-	WORD $0x4e2bcd5c // fmla v28.4s, v10.4s, v11.4s
+	WORD $0x4e2bcd5e // fmla v30.4s, v10.4s, v11.4s
 	WORD $0x4e2bcd1f // fmla v31.4s, v8.4s, v11.4s
-	WORD $0x4f8c1139 // fmla v25.4s, v9.4s, v12.s[0]
-	WORD $0x4f8c1158 // fmla v24.4s, v10.4s, v12.s[0]
-	WORD $0x4f8c111b // fmla v27.4s, v8.4s, v12.s[0]
-	WORD $0x2d41304b // ldp s11, s12, [x2, #8]
-	WORD $0x4f8b11b6 // fmla v22.4s, v13.4s, v11.s[0]
-	WORD $0x4f8b1135 // fmla v21.4s, v9.4s, v11.s[0]
-	WORD $0x4f8b1154 // fmla v20.4s, v10.4s, v11.s[0]
-	WORD $0x4f8b1117 // fmla v23.4s, v8.4s, v11.s[0]
-	WORD $0x4f8c11b2 // fmla v18.4s, v13.4s, v12.s[0]
-	WORD $0x4f8c1131 // fmla v17.4s, v9.4s, v12.s[0]
-	WORD $0x4f8c1150 // fmla v16.4s, v10.4s, v12.s[0]
-	WORD $0x4f8c1113 // fmla v19.4s, v8.4s, v12.s[0]
-	WORD $0x2d42304b // ldp s11, s12, [x2, #16]
-	WORD $0x4f8b11a6 // fmla v6.4s, v13.4s, v11.s[0]
-	WORD $0x4f8b1124 // fmla v4.4s, v9.4s, v11.s[0]
-	WORD $0x4f8b1145 // fmla v5.4s, v10.4s, v11.s[0]
-	WORD $0x4f8b1107 // fmla v7.4s, v8.4s, v11.s[0]
+	WORD $0x4f8c113a // fmla v26.4s, v9.4s, v12.s[0]
+	WORD $0x4f8c115b // fmla v27.4s, v10.4s, v12.s[0]
+	WORD $0x4f8c111c // fmla v28.4s, v8.4s, v12.s[0]
+	WORD $0x2d41316b // ldp s11, s12, [x11, #8]
+	WORD $0x4f8b11b3 // fmla v19.4s, v13.4s, v11.s[0]
+	WORD $0x4f8b1137 // fmla v23.4s, v9.4s, v11.s[0]
+	WORD $0x4f8b1158 // fmla v24.4s, v10.4s, v11.s[0]
+	WORD $0x4f8b1119 // fmla v25.4s, v8.4s, v11.s[0]
+	WORD $0x4f8c11a7 // fmla v7.4s, v13.4s, v12.s[0]
+	WORD $0x4f8c1130 // fmla v16.4s, v9.4s, v12.s[0]
+	WORD $0x4f8c1151 // fmla v17.4s, v10.4s, v12.s[0]
+	WORD $0x4f8c1114 // fmla v20.4s, v8.4s, v12.s[0]
+	WORD $0x2d42316b // ldp s11, s12, [x11, #16]
+	WORD $0x4f8b11a3 // fmla v3.4s, v13.4s, v11.s[0]
+	WORD $0x4f8b1132 // fmla v18.4s, v9.4s, v11.s[0]
+	WORD $0x4f8b1144 // fmla v4.4s, v10.4s, v11.s[0]
+	WORD $0x4f8b1106 // fmla v6.4s, v8.4s, v11.s[0]
 	WORD $0x4f8c11a0 // fmla v0.4s, v13.4s, v12.s[0]
 	WORD $0x4f8c1121 // fmla v1.4s, v9.4s, v12.s[0]
-	WORD $0x4f8c1143 // fmla v3.4s, v10.4s, v12.s[0]
+	WORD $0x4f8c1145 // fmla v5.4s, v10.4s, v12.s[0]
 	WORD $0xad412f2a // ldp q10, q11, [x25, #32]
 	WORD $0x4f8c1102 // fmla v2.4s, v8.4s, v12.s[0]
 	WORD $0xad402728 // ldp q8, q9, [x25]
-	WORD $0x2d43304d // ldp s13, s12, [x2, #24]
-	WORD $0x8b0a0039 // add x25, x1, x10
+	WORD $0x2d43316d // ldp s13, s12, [x11, #24]
+	WORD $0x8b140059 // add x25, x2, x20
 	WORD $0x4f8d117f // fmla v31.4s, v11.4s, v13.s[0]
-	WORD $0x4f8d115c // fmla v28.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d115e // fmla v30.4s, v10.4s, v13.s[0]
 	WORD $0x4f8d113d // fmla v29.4s, v9.4s, v13.s[0]
-	WORD $0x4f8d111e // fmla v30.4s, v8.4s, v13.s[0]
-	WORD $0x4f8c117b // fmla v27.4s, v11.4s, v12.s[0]
-	WORD $0x4f8c1158 // fmla v24.4s, v10.4s, v12.s[0]
-	WORD $0x4f8c1139 // fmla v25.4s, v9.4s, v12.s[0]
-	WORD $0x4f8c111a // fmla v26.4s, v8.4s, v12.s[0]
-	WORD $0x2d44304d // ldp s13, s12, [x2, #32]
-	WORD $0x4f8d1177 // fmla v23.4s, v11.4s, v13.s[0]
-	WORD $0x4f8d1154 // fmla v20.4s, v10.4s, v13.s[0]
-	WORD $0x4f8d1135 // fmla v21.4s, v9.4s, v13.s[0]
 	WORD $0x4f8d1116 // fmla v22.4s, v8.4s, v13.s[0]
-	WORD $0x2d45384d // ldp s13, s14, [x2, #40]
-	WORD $0x4f8c1173 // fmla v19.4s, v11.4s, v12.s[0]
-	WORD $0x4f8c1150 // fmla v16.4s, v10.4s, v12.s[0]
-	WORD $0x4f8c1131 // fmla v17.4s, v9.4s, v12.s[0]
-	WORD $0x4f8c1112 // fmla v18.4s, v8.4s, v12.s[0]
-	WORD $0x4f8d1167 // fmla v7.4s, v11.4s, v13.s[0]
-	WORD $0x4f8d1145 // fmla v5.4s, v10.4s, v13.s[0]
-	WORD $0x4f8d1124 // fmla v4.4s, v9.4s, v13.s[0]
-	WORD $0x4f8d1106 // fmla v6.4s, v8.4s, v13.s[0]
+	WORD $0x4f8c117c // fmla v28.4s, v11.4s, v12.s[0]
+	WORD $0x4f8c115b // fmla v27.4s, v10.4s, v12.s[0]
+	WORD $0x4f8c113a // fmla v26.4s, v9.4s, v12.s[0]
+	WORD $0x4f8c1115 // fmla v21.4s, v8.4s, v12.s[0]
+	WORD $0x2d44316d // ldp s13, s12, [x11, #32]
+	WORD $0x4f8d1179 // fmla v25.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d1158 // fmla v24.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d1137 // fmla v23.4s, v9.4s, v13.s[0]
+	WORD $0x4f8d1113 // fmla v19.4s, v8.4s, v13.s[0]
+	WORD $0x2d45396d // ldp s13, s14, [x11, #40]
+	WORD $0x4f8c1174 // fmla v20.4s, v11.4s, v12.s[0]
+	WORD $0x4f8c1151 // fmla v17.4s, v10.4s, v12.s[0]
+	WORD $0x4f8c1130 // fmla v16.4s, v9.4s, v12.s[0]
+	WORD $0x4f8c1107 // fmla v7.4s, v8.4s, v12.s[0]
+	WORD $0x4f8d1166 // fmla v6.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d1144 // fmla v4.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d1132 // fmla v18.4s, v9.4s, v13.s[0]
+	WORD $0x4f8d1103 // fmla v3.4s, v8.4s, v13.s[0]
 	WORD $0x4f8e1162 // fmla v2.4s, v11.4s, v14.s[0]
-	WORD $0x4f8e1143 // fmla v3.4s, v10.4s, v14.s[0]
+	WORD $0x4f8e1145 // fmla v5.4s, v10.4s, v14.s[0]
 	WORD $0xad402b2c // ldp q12, q10, [x25]
 	WORD $0x4f8e1121 // fmla v1.4s, v9.4s, v14.s[0]
 	WORD $0xad41272b // ldp q11, q9, [x25, #32]
 	WORD $0x4f8e1100 // fmla v0.4s, v8.4s, v14.s[0]
-	WORD $0x2d46204d // ldp s13, s8, [x2, #48]
-	WORD $0x8b090039 // add x25, x1, x9
-	WORD $0x8b100021 // add x1, x1, x16
-	WORD $0x4f8d119e // fmla v30.4s, v12.4s, v13.s[0]
-	WORD $0x4f8d115d // fmla v29.4s, v10.4s, v13.s[0]
-	WORD $0x4f8d117c // fmla v28.4s, v11.4s, v13.s[0]
-	WORD $0x4f8d113f // fmla v31.4s, v9.4s, v13.s[0]
-	WORD $0x4f88119a // fmla v26.4s, v12.4s, v8.s[0]
-	WORD $0x4f881159 // fmla v25.4s, v10.4s, v8.s[0]
-	WORD $0x4f881178 // fmla v24.4s, v11.4s, v8.s[0]
-	WORD $0x4f88113b // fmla v27.4s, v9.4s, v8.s[0]
-	WORD $0x2d47204d // ldp s13, s8, [x2, #56]
+	WORD $0x2d46216d // ldp s13, s8, [x11, #48]
+	WORD $0x8b0d0059 // add x25, x2, x13
+	WORD $0x8b050042 // add x2, x2, x5
 	WORD $0x4f8d1196 // fmla v22.4s, v12.4s, v13.s[0]
-	WORD $0x4f8d1155 // fmla v21.4s, v10.4s, v13.s[0]
-	WORD $0x4f8d1174 // fmla v20.4s, v11.4s, v13.s[0]
-	WORD $0x4f8d1137 // fmla v23.4s, v9.4s, v13.s[0]
-	WORD $0x4f881192 // fmla v18.4s, v12.4s, v8.s[0]
-	WORD $0x4f881151 // fmla v17.4s, v10.4s, v8.s[0]
-	WORD $0x4f881170 // fmla v16.4s, v11.4s, v8.s[0]
-	WORD $0x4f881133 // fmla v19.4s, v9.4s, v8.s[0]
-	WORD $0x2d48204d // ldp s13, s8, [x2, #64]
-	WORD $0x4f8d1186 // fmla v6.4s, v12.4s, v13.s[0]
-	WORD $0x4f8d1144 // fmla v4.4s, v10.4s, v13.s[0]
-	WORD $0x4f8d1165 // fmla v5.4s, v11.4s, v13.s[0]
-	WORD $0x4f8d1127 // fmla v7.4s, v9.4s, v13.s[0]
+	WORD $0x4f8d115d // fmla v29.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d117e // fmla v30.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d113f // fmla v31.4s, v9.4s, v13.s[0]
+	WORD $0x4f881195 // fmla v21.4s, v12.4s, v8.s[0]
+	WORD $0x4f88115a // fmla v26.4s, v10.4s, v8.s[0]
+	WORD $0x4f88117b // fmla v27.4s, v11.4s, v8.s[0]
+	WORD $0x4f88113c // fmla v28.4s, v9.4s, v8.s[0]
+	WORD $0x2d47216d // ldp s13, s8, [x11, #56]
+	WORD $0x4f8d1193 // fmla v19.4s, v12.4s, v13.s[0]
+	WORD $0x4f8d1157 // fmla v23.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d1178 // fmla v24.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d1139 // fmla v25.4s, v9.4s, v13.s[0]
+	WORD $0x4f881187 // fmla v7.4s, v12.4s, v8.s[0]
+	WORD $0x4f881150 // fmla v16.4s, v10.4s, v8.s[0]
+	WORD $0x4f881171 // fmla v17.4s, v11.4s, v8.s[0]
+	WORD $0x4f881134 // fmla v20.4s, v9.4s, v8.s[0]
+	WORD $0x2d48216d // ldp s13, s8, [x11, #64]
+	WORD $0x4f8d1183 // fmla v3.4s, v12.4s, v13.s[0]
+	WORD $0x4f8d1152 // fmla v18.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d1164 // fmla v4.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d1126 // fmla v6.4s, v9.4s, v13.s[0]
 	WORD $0x4f881180 // fmla v0.4s, v12.4s, v8.s[0]
 	WORD $0x4f881141 // fmla v1.4s, v10.4s, v8.s[0]
-	WORD $0x4f881163 // fmla v3.4s, v11.4s, v8.s[0]
-	WORD $0x2d49344c // ldp s12, s13, [x2, #72]
+	WORD $0x4f881165 // fmla v5.4s, v11.4s, v8.s[0]
+	WORD $0x2d49356c // ldp s12, s13, [x11, #72]
 	WORD $0xad412f2a // ldp q10, q11, [x25, #32]
 	WORD $0x4f881122 // fmla v2.4s, v9.4s, v8.s[0]
 	WORD $0xad402728 // ldp q8, q9, [x25]
 	WORD $0x4f8c117f // fmla v31.4s, v11.4s, v12.s[0]
-	WORD $0x4f8c115c // fmla v28.4s, v10.4s, v12.s[0]
+	WORD $0x4f8c115e // fmla v30.4s, v10.4s, v12.s[0]
 	WORD $0x4f8c113d // fmla v29.4s, v9.4s, v12.s[0]
-	WORD $0x4f8c111e // fmla v30.4s, v8.4s, v12.s[0]
-	WORD $0x4f8d117b // fmla v27.4s, v11.4s, v13.s[0]
-	WORD $0x4f8d1158 // fmla v24.4s, v10.4s, v13.s[0]
-	WORD $0x4f8d1139 // fmla v25.4s, v9.4s, v13.s[0]
-	WORD $0x4f8d111a // fmla v26.4s, v8.4s, v13.s[0]
-	WORD $0x2d4a344c // ldp s12, s13, [x2, #80]
-	WORD $0x4f8c1177 // fmla v23.4s, v11.4s, v12.s[0]
-	WORD $0x4f8c1154 // fmla v20.4s, v10.4s, v12.s[0]
-	WORD $0x4f8c1135 // fmla v21.4s, v9.4s, v12.s[0]
 	WORD $0x4f8c1116 // fmla v22.4s, v8.4s, v12.s[0]
-	WORD $0x4f8d1173 // fmla v19.4s, v11.4s, v13.s[0]
-	WORD $0x4f8d1150 // fmla v16.4s, v10.4s, v13.s[0]
-	WORD $0x4f8d1131 // fmla v17.4s, v9.4s, v13.s[0]
-	WORD $0x4f8d1112 // fmla v18.4s, v8.4s, v13.s[0]
-	WORD $0x2d4b344c // ldp s12, s13, [x2, #88]
-	WORD $0x91018042 // add x2, x2, #96
-	WORD $0x4f8c1167 // fmla v7.4s, v11.4s, v12.s[0]
-	WORD $0x4f8c1145 // fmla v5.4s, v10.4s, v12.s[0]
-	WORD $0x4f8c1124 // fmla v4.4s, v9.4s, v12.s[0]
-	WORD $0x4f8c1106 // fmla v6.4s, v8.4s, v12.s[0]
+	WORD $0x4f8d117c // fmla v28.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d115b // fmla v27.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d113a // fmla v26.4s, v9.4s, v13.s[0]
+	WORD $0x4f8d1115 // fmla v21.4s, v8.4s, v13.s[0]
+	WORD $0x2d4a356c // ldp s12, s13, [x11, #80]
+	WORD $0x4f8c1179 // fmla v25.4s, v11.4s, v12.s[0]
+	WORD $0x4f8c1158 // fmla v24.4s, v10.4s, v12.s[0]
+	WORD $0x4f8c1137 // fmla v23.4s, v9.4s, v12.s[0]
+	WORD $0x4f8c1113 // fmla v19.4s, v8.4s, v12.s[0]
+	WORD $0x4f8d1174 // fmla v20.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d1151 // fmla v17.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d1130 // fmla v16.4s, v9.4s, v13.s[0]
+	WORD $0x4f8d1107 // fmla v7.4s, v8.4s, v13.s[0]
+	WORD $0x2d4b356c // ldp s12, s13, [x11, #88]
+	WORD $0x9101816b // add x11, x11, #96
+	WORD $0x4f8c1166 // fmla v6.4s, v11.4s, v12.s[0]
+	WORD $0x4f8c1144 // fmla v4.4s, v10.4s, v12.s[0]
+	WORD $0x4f8c1132 // fmla v18.4s, v9.4s, v12.s[0]
+	WORD $0x4f8c1103 // fmla v3.4s, v8.4s, v12.s[0]
 	WORD $0x4f8d1162 // fmla v2.4s, v11.4s, v13.s[0]
-	WORD $0x4f8d1143 // fmla v3.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d1145 // fmla v5.4s, v10.4s, v13.s[0]
 	WORD $0x4f8d1121 // fmla v1.4s, v9.4s, v13.s[0]
 	WORD $0x4f8d1100 // fmla v0.4s, v8.4s, v13.s[0]
-	WORD $0x54fff02d // b.le .LBB45_15
-	WORD $0x927ef6c9 // and x9, x22, #0xfffffffffffffffc
-	WORD $0xeb0902c9 // subs x9, x22, x9
-	WORD $0x54ffde4d // b.le .LBB45_11
-	// .LBB45_17:
-	WORD $0xf940180a // ldr x10, [x0, #48]
-	WORD $0xd37ae54a // lsl x10, x10, #6
-	// .LBB45_18:
-	WORD $0xaa0203ef // mov x15, x2
-	WORD $0xf1000529 // subs x9, x9, #1
-	WORD $0x4ddfc9ec // ld1r { v12.4s }, [x15], #4
-	WORD $0xbd4001ed // ldr s13, [x15]
-	WORD $0xad402829 // ldp q9, q10, [x1]
-	WORD $0xad41202b // ldp q11, q8, [x1, #32]
-	WORD $0x8b0a0021 // add x1, x1, x10
+	WORD $0x54fff02d // b.le .LBB44_68
+	WORD $0x927ef70d // and x13, x24, #0xfffffffffffffffc
+	WORD $0xeb0d030d // subs x13, x24, x13
+	WORD $0x540004cd // b.le .LBB44_72
+	// .LBB44_70:
+	WORD $0xf940180f // ldr x15, [x0, #48]
+	WORD $0xd37ae5ef // lsl x15, x15, #6
+	// .LBB44_71:
+	WORD $0xaa0b03e5 // mov x5, x11
+	WORD $0xf10005ad // subs x13, x13, #1
+	WORD $0x4ddfc8ac // ld1r { v12.4s }, [x5], #4
+	WORD $0xbd4000ad // ldr s13, [x5]
+	WORD $0xad402849 // ldp q9, q10, [x2]
+	WORD $0xad41204b // ldp q11, q8, [x2, #32]
+	WORD $0x8b0f0042 // add x2, x2, x15
 	WORD $0x4e2ccd5d // fmla v29.4s, v10.4s, v12.4s
-	WORD $0x4e2ccd3e // fmla v30.4s, v9.4s, v12.4s
-	WORD $0x4e2ccd7c // fmla v28.4s, v11.4s, v12.4s
+	WORD $0x4e2ccd36 // fmla v22.4s, v9.4s, v12.4s
+	WORD $0x4e2ccd7e // fmla v30.4s, v11.4s, v12.4s
 	WORD $0x4e2ccd1f // fmla v31.4s, v8.4s, v12.4s
-	WORD $0x4f8d111b // fmla v27.4s, v8.4s, v13.s[0]
-	WORD $0x4f8d1178 // fmla v24.4s, v11.4s, v13.s[0]
-	WORD $0x4f8d1159 // fmla v25.4s, v10.4s, v13.s[0]
-	WORD $0x4f8d113a // fmla v26.4s, v9.4s, v13.s[0]
-	WORD $0x2d41344c // ldp s12, s13, [x2, #8]
-	WORD $0x4f8c1174 // fmla v20.4s, v11.4s, v12.s[0]
-	WORD $0x4f8c1155 // fmla v21.4s, v10.4s, v12.s[0]
-	WORD $0x4f8c1136 // fmla v22.4s, v9.4s, v12.s[0]
-	WORD $0x4f8c1117 // fmla v23.4s, v8.4s, v12.s[0]
-	WORD $0x4f8d1170 // fmla v16.4s, v11.4s, v13.s[0]
-	WORD $0x4f8d1151 // fmla v17.4s, v10.4s, v13.s[0]
-	WORD $0x4f8d1132 // fmla v18.4s, v9.4s, v13.s[0]
-	WORD $0x4f8d1113 // fmla v19.4s, v8.4s, v13.s[0]
-	WORD $0x2d42344c // ldp s12, s13, [x2, #16]
-	WORD $0x91006042 // add x2, x2, #24
-	WORD $0x4f8c1165 // fmla v5.4s, v11.4s, v12.s[0]
-	WORD $0x4f8c1144 // fmla v4.4s, v10.4s, v12.s[0]
-	WORD $0x4f8c1126 // fmla v6.4s, v9.4s, v12.s[0]
-	WORD $0x4f8c1107 // fmla v7.4s, v8.4s, v12.s[0]
-	WORD $0x4f8d1163 // fmla v3.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d111c // fmla v28.4s, v8.4s, v13.s[0]
+	WORD $0x4f8d117b // fmla v27.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d115a // fmla v26.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d1135 // fmla v21.4s, v9.4s, v13.s[0]
+	WORD $0x2d41356c // ldp s12, s13, [x11, #8]
+	WORD $0x4f8c1178 // fmla v24.4s, v11.4s, v12.s[0]
+	WORD $0x4f8c1157 // fmla v23.4s, v10.4s, v12.s[0]
+	WORD $0x4f8c1133 // fmla v19.4s, v9.4s, v12.s[0]
+	WORD $0x4f8c1119 // fmla v25.4s, v8.4s, v12.s[0]
+	WORD $0x4f8d1171 // fmla v17.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d1150 // fmla v16.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d1127 // fmla v7.4s, v9.4s, v13.s[0]
+	WORD $0x4f8d1114 // fmla v20.4s, v8.4s, v13.s[0]
+	WORD $0x2d42356c // ldp s12, s13, [x11, #16]
+	WORD $0x9100616b // add x11, x11, #24
+	WORD $0x4f8c1164 // fmla v4.4s, v11.4s, v12.s[0]
+	WORD $0x4f8c1152 // fmla v18.4s, v10.4s, v12.s[0]
+	WORD $0x4f8c1123 // fmla v3.4s, v9.4s, v12.s[0]
+	WORD $0x4f8c1106 // fmla v6.4s, v8.4s, v12.s[0]
+	WORD $0x4f8d1165 // fmla v5.4s, v11.4s, v13.s[0]
 	WORD $0x4f8d1141 // fmla v1.4s, v10.4s, v13.s[0]
 	WORD $0x4f8d1120 // fmla v0.4s, v9.4s, v13.s[0]
 	WORD $0x4f8d1102 // fmla v2.4s, v8.4s, v13.s[0]
-	WORD $0x54fffbc1 // b.ne .LBB45_18
-	WORD $0x17fffecc // b .LBB45_11
-	// .LBB45_19:
-	WORD $0xf94027e9 // ldr x9, [sp, #72]
-	WORD $0xf100113f // cmp x9, #4
-	WORD $0x54ffd44c // b.gt .LBB45_5
-	WORD $0xf94027e9 // ldr x9, [sp, #72]
-	WORD $0xf100093f // cmp x9, #2
-	WORD $0x54000f0d // b.le .LBB45_27
+	WORD $0x54fffbc1 // b.ne .LBB44_71
+	// .LBB44_72:
+	WORD $0xb4ffe044 // cbz x4, .LBB44_64
+	WORD $0x69482c02 // ldpsw x2, x11, [x0, #64]
+	WORD $0x6949180f // ldpsw x15, x6, [x0, #72]
+	WORD $0xf9403805 // ldr x5, [x0, #112]
+	WORD $0x9b0211cd // madd x13, x14, x2, x4
+	WORD $0x9b0f15d4 // madd x20, x14, x15, x5
+	WORD $0x9b0b36e5 // madd x5, x23, x11, x13
+	WORD $0xd37ff84b // lsl x11, x2, #1
+	WORD $0x9b0652ed // madd x13, x23, x6, x20
+	WORD $0xd37ff9e6 // lsl x6, x15, #1
+	WORD $0xad413cae // ldp q14, q15, [x5, #32]
+	WORD $0x8b0200b4 // add x20, x5, x2
+	WORD $0xad4034ac // ldp q12, q13, [x5]
+	WORD $0xad4125a8 // ldp q8, q9, [x13, #32]
+	WORD $0x8b0f01b9 // add x25, x13, x15
+	WORD $0xad402daa // ldp q10, q11, [x13]
+	WORD $0x4e3fcde9 // fmla v9.4s, v15.4s, v31.4s
+	WORD $0x4e3ecdc8 // fmla v8.4s, v14.4s, v30.4s
+	WORD $0xad407e8f // ldp q15, q31, [x20]
+	WORD $0x4e3dcdab // fmla v11.4s, v13.4s, v29.4s
+	WORD $0xad417a8e // ldp q14, q30, [x20, #32]
+	WORD $0x4e36cd8a // fmla v10.4s, v12.4s, v22.4s
+	WORD $0x8b0b00b4 // add x20, x5, x11
+	WORD $0x8b02016b // add x11, x11, x2
+	WORD $0xad0827e8 // stp q8, q9, [sp, #256]
+	WORD $0xad413729 // ldp q9, q13, [x25, #32]
+	WORD $0xad403328 // ldp q8, q12, [x25]
+	WORD $0x8b0601b9 // add x25, x13, x6
+	WORD $0x4e3ccfcd // fmla v13.4s, v30.4s, v28.4s
+	WORD $0x4e3bcdc9 // fmla v9.4s, v14.4s, v27.4s
+	WORD $0xad41733d // ldp q29, q28, [x25, #32]
+	WORD $0x4e3acfec // fmla v12.4s, v31.4s, v26.4s
+	WORD $0xad406f3a // ldp q26, q27, [x25]
+	WORD $0xd37ef459 // lsl x25, x2, #2
+	WORD $0xad415a9e // ldp q30, q22, [x20, #32]
+	WORD $0x4e35cde8 // fmla v8.4s, v15.4s, v21.4s
+	WORD $0xad407e8e // ldp q14, q31, [x20]
+	WORD $0x8b0f00d4 // add x20, x6, x15
+	WORD $0x8b0b00a6 // add x6, x5, x11
+	WORD $0x8b02032b // add x11, x25, x2
+	WORD $0x8b1401b4 // add x20, x13, x20
+	WORD $0x8b1900a2 // add x2, x5, x25
+	WORD $0x8b0b00ab // add x11, x5, x11
+	WORD $0xd37ef5e5 // lsl x5, x15, #2
+	WORD $0x4e39cedc // fmla v28.4s, v22.4s, v25.4s
+	WORD $0x3dc00cd6 // ldr q22, [x6, #48]
+	WORD $0x3dc00e95 // ldr q21, [x20, #48]
+	WORD $0x8b0f00af // add x15, x5, x15
+	WORD $0x8b0501a5 // add x5, x13, x5
+	WORD $0x4e38cfdd // fmla v29.4s, v30.4s, v24.4s
+	WORD $0x4e37cffb // fmla v27.4s, v31.4s, v23.4s
+	WORD $0x4e33cdda // fmla v26.4s, v14.4s, v19.4s
+	WORD $0x8b0f01ad // add x13, x13, x15
+	WORD $0xad407cd7 // ldp q23, q31, [x6]
+	WORD $0x4e34ced5 // fmla v21.4s, v22.4s, v20.4s
+	WORD $0xad403a98 // ldp q24, q14, [x20]
+	WORD $0xad405854 // ldp q20, q22, [x2]
+	WORD $0xad4078b9 // ldp q25, q30, [x5]
+	WORD $0x4e27cef8 // fmla v24.4s, v23.4s, v7.4s
+	WORD $0x3dc00db7 // ldr q23, [x13, #48]
+	WORD $0x4e30cfee // fmla v14.4s, v31.4s, v16.4s
+	WORD $0x4e32cede // fmla v30.4s, v22.4s, v18.4s
+	WORD $0x4e23ce99 // fmla v25.4s, v20.4s, v3.4s
+	WORD $0x3dc00d74 // ldr q20, [x11, #48]
+	WORD $0xad40c967 // ldp q7, q18, [x11, #16]
+	WORD $0xad408db6 // ldp q22, q3, [x13, #16]
+	WORD $0x4e22ce97 // fmla v23.4s, v20.4s, v2.4s
+	WORD $0x3dc00a94 // ldr q20, [x20, #32]
+	WORD $0x4eae1dd0 // mov v16.16b, v14.16b
+	WORD $0x4e25ce43 // fmla v3.4s, v18.4s, v5.4s
+	WORD $0x3dc00165 // ldr q5, [x11]
+	WORD $0x3dc001b2 // ldr q18, [x13]
+	WORD $0x4e21ccf6 // fmla v22.4s, v7.4s, v1.4s
+	WORD $0xad410453 // ldp q19, q1, [x2, #32]
+	WORD $0xad411caf // ldp q15, q7, [x5, #32]
+	WORD $0x4e20ccb2 // fmla v18.4s, v5.4s, v0.4s
+	WORD $0x3dc008c0 // ldr q0, [x6, #32]
+	WORD $0x4eb71ee2 // mov v2.16b, v23.16b
+	WORD $0x4ebb1f77 // mov v23.16b, v27.16b
+	WORD $0x4ea31c65 // mov v5.16b, v3.16b
+	WORD $0x4eb91f23 // mov v3.16b, v25.16b
+	WORD $0x4ebc1f99 // mov v25.16b, v28.16b
+	WORD $0x4e26cc27 // fmla v7.4s, v1.4s, v6.4s
+	WORD $0x4e24ce6f // fmla v15.4s, v19.4s, v4.4s
+	WORD $0x4eb61ec1 // mov v1.16b, v22.16b
+	WORD $0x4e31cc14 // fmla v20.4s, v0.4s, v17.4s
+	WORD $0x4eb21e40 // mov v0.16b, v18.16b
+	WORD $0x4ebe1fd2 // mov v18.16b, v30.16b
+	WORD $0x4eba1f53 // mov v19.16b, v26.16b
+	WORD $0x4eac1d9a // mov v26.16b, v12.16b
+	WORD $0x4ea91d3b // mov v27.16b, v9.16b
+	WORD $0x4ead1dbc // mov v28.16b, v13.16b
+	WORD $0x4eaa1d56 // mov v22.16b, v10.16b
+	WORD $0x4eaf1de4 // mov v4.16b, v15.16b
+	WORD $0x4ea71ce6 // mov v6.16b, v7.16b
+	WORD $0x4eb81f07 // mov v7.16b, v24.16b
+	WORD $0x4eb41e91 // mov v17.16b, v20.16b
+	WORD $0x4eb51eb4 // mov v20.16b, v21.16b
+	WORD $0x4ebd1fb8 // mov v24.16b, v29.16b
+	WORD $0x4ea81d15 // mov v21.16b, v8.16b
+	WORD $0x4eab1d7d // mov v29.16b, v11.16b
+	WORD $0xad487ffe // ldp q30, q31, [sp, #256]
+	WORD $0x17fffe9c // b .LBB44_64
+	// .LBB44_74:
+	WORD $0xf9406fea // ldr x10, [sp, #216]
+	WORD $0xa94b6bfb // ldp x27, x26, [sp, #176]
+	WORD $0xf940b7fd // ldr x29, [sp, #360]
+	WORD $0xf100115f // cmp x10, #4
+	WORD $0x54ffcccc // b.gt .LBB44_58
+	WORD $0xf9406fea // ldr x10, [sp, #216]
+	WORD $0xf100095f // cmp x10, #2
+	WORD $0x540015ed // b.le .LBB44_85
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x54ffd3ab // b.lt .LBB45_5
-	WORD $0xa941c3ea // ldp x10, x16, [sp, #24]
-	WORD $0xaa1f03f5 // mov x21, xzr
-	WORD $0xa94087e2 // ldp x2, x1, [sp, #8]
-	WORD $0xaa0603e4 // mov x4, x6
-	WORD $0xf9402809 // ldr x9, [x0, #80]
-	WORD $0xf9401803 // ldr x3, [x0, #48]
-	WORD $0x52800036 // mov w22, #1
-	WORD $0xf94017ef // ldr x15, [sp, #40]
-	WORD $0x9b09394a // madd x10, x10, x9, x14
-	WORD $0x9b0f7c6f // mul x15, x3, x15
-	WORD $0x9b107c70 // mul x16, x3, x16
-	WORD $0x9b017c61 // mul x1, x3, x1
-	WORD $0x9b027c62 // mul x2, x3, x2
-	WORD $0xd37ae463 // lsl x3, x3, #6
-	WORD $0x14000036 // b .LBB45_24
-	// .LBB45_23:
-	WORD $0x8b1501e5 // add x5, x15, x21
-	WORD $0xeb08029f // cmp x20, x8
-	WORD $0x91010084 // add x4, x4, #64
-	WORD $0xd37ae4a5 // lsl x5, x5, #6
-	WORD $0x8b0501b6 // add x22, x13, x5
-	WORD $0x8b050225 // add x5, x17, x5
-	WORD $0xad4066d8 // ldp q24, q25, [x22]
-	WORD $0x6e38ded6 // fmul v22.4s, v22.4s, v24.4s
-	WORD $0xad4162da // ldp q26, q24, [x22, #32]
-	WORD $0x6e39deb5 // fmul v21.4s, v21.4s, v25.4s
-	WORD $0x8b150216 // add x22, x16, x21
-	WORD $0xd37ae6d6 // lsl x22, x22, #6
-	WORD $0x6e38def7 // fmul v23.4s, v23.4s, v24.4s
-	WORD $0x6e3ade94 // fmul v20.4s, v20.4s, v26.4s
-	WORD $0xad0054b6 // stp q22, q21, [x5]
-	WORD $0xad015cb4 // stp q20, q23, [x5, #32]
-	WORD $0x8b1601a5 // add x5, x13, x22
-	WORD $0xad4054b4 // ldp q20, q21, [x5]
-	WORD $0x6e34de52 // fmul v18.4s, v18.4s, v20.4s
-	WORD $0xad4150b6 // ldp q22, q20, [x5, #32]
-	WORD $0x6e35de31 // fmul v17.4s, v17.4s, v21.4s
-	WORD $0x8b160225 // add x5, x17, x22
-	WORD $0x8b150036 // add x22, x1, x21
-	WORD $0xd37ae6d6 // lsl x22, x22, #6
-	WORD $0x8b150055 // add x21, x2, x21
-	WORD $0x6e34de73 // fmul v19.4s, v19.4s, v20.4s
-	WORD $0x6e36de10 // fmul v16.4s, v16.4s, v22.4s
-	WORD $0xd37ae6b5 // lsl x21, x21, #6
-	WORD $0xad0044b2 // stp q18, q17, [x5]
-	WORD $0xad014cb0 // stp q16, q19, [x5, #32]
-	WORD $0x8b1601a5 // add x5, x13, x22
-	WORD $0xad4140b3 // ldp q19, q16, [x5, #32]
-	WORD $0xad4048b1 // ldp q17, q18, [x5]
-	WORD $0x8b160225 // add x5, x17, x22
-	WORD $0x8b1501b6 // add x22, x13, x21
-	WORD $0x6e30dce7 // fmul v7.4s, v7.4s, v16.4s
-	WORD $0x6e33dcc6 // fmul v6.4s, v6.4s, v19.4s
-	WORD $0x6e31dc84 // fmul v4.4s, v4.4s, v17.4s
-	WORD $0x6e32dca5 // fmul v5.4s, v5.4s, v18.4s
-	WORD $0xad011ca6 // stp q6, q7, [x5, #32]
-	WORD $0xad0014a4 // stp q4, q5, [x5]
-	WORD $0x8b150225 // add x5, x17, x21
-	WORD $0xaa1403f5 // mov x21, x20
-	WORD $0xad4116c4 // ldp q4, q5, [x22, #32]
-	WORD $0x6e24dc63 // fmul v3.4s, v3.4s, v4.4s
-	WORD $0xad401ac4 // ldp q4, q6, [x22]
-	WORD $0x6e25dc42 // fmul v2.4s, v2.4s, v5.4s
-	WORD $0x91000696 // add x22, x20, #1
-	WORD $0x6e24dc00 // fmul v0.4s, v0.4s, v4.4s
-	WORD $0x6e26dc21 // fmul v1.4s, v1.4s, v6.4s
-	WORD $0xad0108a3 // stp q3, q2, [x5, #32]
-	WORD $0xad0004a0 // stp q0, q1, [x5]
-	WORD $0x54ffcb20 // b.eq .LBB45_5
-	// .LBB45_24:
-	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
-	WORD $0x6f00e401 // movi v1.2d, #0000000000000000
-	WORD $0xf100053f // cmp x9, #1
-	WORD $0x6f00e403 // movi v3.2d, #0000000000000000
-	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
-	WORD $0xaa1603f4 // mov x20, x22
-	WORD $0x6f00e404 // movi v4.2d, #0000000000000000
-	WORD $0x6f00e405 // movi v5.2d, #0000000000000000
-	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
-	WORD $0x6f00e407 // movi v7.2d, #0000000000000000
-	WORD $0x6f00e412 // movi v18.2d, #0000000000000000
-	WORD $0x6f00e411 // movi v17.2d, #0000000000000000
-	WORD $0x6f00e410 // movi v16.2d, #0000000000000000
-	WORD $0x6f00e413 // movi v19.2d, #0000000000000000
-	WORD $0x6f00e416 // movi v22.2d, #0000000000000000
-	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
-	WORD $0x6f00e414 // movi v20.2d, #0000000000000000
-	WORD $0x6f00e417 // movi v23.2d, #0000000000000000
-	WORD $0x54fff72b // b.lt .LBB45_23
-	WORD $0xaa0403f6 // mov x22, x4
-	WORD $0xaa0903f7 // mov x23, x9
-	WORD $0xaa0a03f8 // mov x24, x10
-	// .LBB45_26:
-	WORD $0xaa1803e5 // mov x5, x24
-	WORD $0xad4162d9 // ldp q25, q24, [x22, #32]
-	WORD $0xad406eda // ldp q26, q27, [x22]
-	WORD $0xf10006f7 // subs x23, x23, #1
-	WORD $0x4ddfc8bc // ld1r { v28.4s }, [x5], #4
-	WORD $0xbd4000bd // ldr s29, [x5]
-	WORD $0x8b0302d6 // add x22, x22, x3
-	WORD $0x4f9d1313 // fmla v19.4s, v24.4s, v29.s[0]
-	WORD $0x4f9d1330 // fmla v16.4s, v25.4s, v29.s[0]
+	WORD $0x54ffcc2b // b.lt .LBB44_58
+	WORD $0xf9406bed // ldr x13, [sp, #208]
+	WORD $0xf94073ee // ldr x14, [sp, #224]
+	WORD $0xaa1f03ef // mov x15, xzr
+	WORD $0xf94053f1 // ldr x17, [sp, #160]
+	WORD $0xf940280a // ldr x10, [x0, #80]
+	WORD $0x52800034 // mov w20, #1
+	WORD $0x9b0d45ce // madd x14, x14, x13, x17
+	WORD $0xf940180d // ldr x13, [x0, #48]
+	WORD $0xf9407beb // ldr x11, [sp, #240]
+	WORD $0xf9403406 // ldr x6, [x0, #104]
+	WORD $0x9b117da2 // mul x2, x13, x17
+	WORD $0xf9404ff1 // ldr x17, [sp, #152]
+	WORD $0xd37ae5a7 // lsl x7, x13, #6
+	WORD $0x9b117da3 // mul x3, x13, x17
+	WORD $0xf9404bf1 // ldr x17, [sp, #144]
+	WORD $0x9b117da4 // mul x4, x13, x17
+	WORD $0xf94047f1 // ldr x17, [sp, #136]
+	WORD $0x9b0a2f4b // madd x11, x26, x10, x11
+	WORD $0x9b117da5 // mul x5, x13, x17
+	WORD $0xaa0903ed // mov x13, x9
+	WORD $0x14000013 // b .LBB44_79
+	// .LBB44_78:
+	WORD $0x8b0f182f // add x15, x1, x15, lsl #6
+	WORD $0xeb08027f // cmp x19, x8
+	WORD $0x910101ad // add x13, x13, #64
+	WORD $0x8b0219f1 // add x17, x15, x2, lsl #6
+	WORD $0x8b0319f4 // add x20, x15, x3, lsl #6
+	WORD $0x8b0519f5 // add x21, x15, x5, lsl #6
+	WORD $0xad005633 // stp q19, q21, [x17]
+	WORD $0xad015e36 // stp q22, q23, [x17, #32]
+	WORD $0x8b0419f1 // add x17, x15, x4, lsl #6
+	WORD $0xaa1303ef // mov x15, x19
+	WORD $0xad005283 // stp q3, q20, [x20]
+	WORD $0xad014687 // stp q7, q17, [x20, #32]
+	WORD $0x91000674 // add x20, x19, #1
+	WORD $0xad004222 // stp q2, q16, [x17]
+	WORD $0xad011632 // stp q18, q5, [x17, #32]
+	WORD $0xad0006a0 // stp q0, q1, [x21]
+	WORD $0xad011aa4 // stp q4, q6, [x21, #32]
+	WORD $0x54ffc740 // b.eq .LBB44_58
+	// .LBB44_79:
+	WORD $0x8b1a0211 // add x17, x16, x26
+	WORD $0x91002373 // add x19, x27, #8
+	WORD $0x91003375 // add x21, x27, #12
+	WORD $0x4ddfca33 // ld1r { v19.4s }, [x17], #4
+	WORD $0x4d40ca23 // ld1r { v3.4s }, [x17]
+	WORD $0x4d40ca62 // ld1r { v2.4s }, [x19]
+	WORD $0x4d40caa0 // ld1r { v0.4s }, [x21]
+	WORD $0xf100055f // cmp x10, #1
+	WORD $0xaa1403f3 // mov x19, x20
+	WORD $0x5400058b // b.lt .LBB44_83
+	WORD $0x4ea01c01 // mov v1.16b, v0.16b
+	WORD $0x4ea01c04 // mov v4.16b, v0.16b
+	WORD $0xaa0d03f4 // mov x20, x13
+	WORD $0x4ea01c06 // mov v6.16b, v0.16b
+	WORD $0x4ea21c50 // mov v16.16b, v2.16b
+	WORD $0xaa0a03f5 // mov x21, x10
+	WORD $0x4ea21c52 // mov v18.16b, v2.16b
+	WORD $0x4ea21c45 // mov v5.16b, v2.16b
+	WORD $0xaa0b03f6 // mov x22, x11
+	WORD $0x4ea31c74 // mov v20.16b, v3.16b
+	WORD $0x4ea31c67 // mov v7.16b, v3.16b
+	WORD $0x4ea31c71 // mov v17.16b, v3.16b
+	WORD $0x4eb31e75 // mov v21.16b, v19.16b
+	WORD $0x4eb31e76 // mov v22.16b, v19.16b
+	WORD $0x4eb31e77 // mov v23.16b, v19.16b
+	// .LBB44_81:
+	WORD $0xaa1603f1 // mov x17, x22
+	WORD $0xad416299 // ldp q25, q24, [x20, #32]
+	WORD $0xad406e9a // ldp q26, q27, [x20]
+	WORD $0xf10006b5 // subs x21, x21, #1
+	WORD $0x4ddfca3c // ld1r { v28.4s }, [x17], #4
+	WORD $0xbd40023d // ldr s29, [x17]
+	WORD $0x8b070294 // add x20, x20, x7
+	WORD $0x4f9d1311 // fmla v17.4s, v24.4s, v29.s[0]
+	WORD $0x4f9d1327 // fmla v7.4s, v25.4s, v29.s[0]
 	WORD $0x4e3ccf75 // fmla v21.4s, v27.4s, v28.4s
-	WORD $0x4e3ccf56 // fmla v22.4s, v26.4s, v28.4s
-	WORD $0x4e3ccf34 // fmla v20.4s, v25.4s, v28.4s
+	WORD $0x4e3ccf53 // fmla v19.4s, v26.4s, v28.4s
+	WORD $0x4e3ccf36 // fmla v22.4s, v25.4s, v28.4s
 	WORD $0x4e3ccf17 // fmla v23.4s, v24.4s, v28.4s
-	WORD $0x4f9d1371 // fmla v17.4s, v27.4s, v29.s[0]
-	WORD $0x4f9d1352 // fmla v18.4s, v26.4s, v29.s[0]
-	WORD $0x2d41771c // ldp s28, s29, [x24, #8]
-	WORD $0x91006318 // add x24, x24, #24
-	WORD $0x4f9c1326 // fmla v6.4s, v25.4s, v28.s[0]
-	WORD $0x4f9c1365 // fmla v5.4s, v27.4s, v28.s[0]
-	WORD $0x4f9c1344 // fmla v4.4s, v26.4s, v28.s[0]
-	WORD $0x4f9c1307 // fmla v7.4s, v24.4s, v28.s[0]
-	WORD $0x4f9d1323 // fmla v3.4s, v25.4s, v29.s[0]
+	WORD $0x4f9d1374 // fmla v20.4s, v27.4s, v29.s[0]
+	WORD $0x4f9d1343 // fmla v3.4s, v26.4s, v29.s[0]
+	WORD $0x2d4176dc // ldp s28, s29, [x22, #8]
+	WORD $0x910062d6 // add x22, x22, #24
+	WORD $0x4f9c1332 // fmla v18.4s, v25.4s, v28.s[0]
+	WORD $0x4f9c1370 // fmla v16.4s, v27.4s, v28.s[0]
+	WORD $0x4f9c1342 // fmla v2.4s, v26.4s, v28.s[0]
+	WORD $0x4f9c1305 // fmla v5.4s, v24.4s, v28.s[0]
+	WORD $0x4f9d1324 // fmla v4.4s, v25.4s, v29.s[0]
 	WORD $0x4f9d1361 // fmla v1.4s, v27.4s, v29.s[0]
 	WORD $0x4f9d1340 // fmla v0.4s, v26.4s, v29.s[0]
-	WORD $0x4f9d1302 // fmla v2.4s, v24.4s, v29.s[0]
-	WORD $0x54fffce1 // b.ne .LBB45_26
-	WORD $0x17ffff9b // b .LBB45_23
-	// .LBB45_27:
+	WORD $0x4f9d1306 // fmla v6.4s, v24.4s, v29.s[0]
+	WORD $0x54fffce1 // b.ne .LBB44_81
+	WORD $0xb50001e6 // cbnz x6, .LBB44_84
+	WORD $0x17ffffba // b .LBB44_78
+	// .LBB44_83:
+	WORD $0x4ea01c01 // mov v1.16b, v0.16b
+	WORD $0x4ea01c04 // mov v4.16b, v0.16b
+	WORD $0x4ea01c06 // mov v6.16b, v0.16b
+	WORD $0x4ea21c50 // mov v16.16b, v2.16b
+	WORD $0x4ea21c52 // mov v18.16b, v2.16b
+	WORD $0x4ea21c45 // mov v5.16b, v2.16b
+	WORD $0x4ea31c74 // mov v20.16b, v3.16b
+	WORD $0x4ea31c67 // mov v7.16b, v3.16b
+	WORD $0x4ea31c71 // mov v17.16b, v3.16b
+	WORD $0x4eb31e75 // mov v21.16b, v19.16b
+	WORD $0x4eb31e76 // mov v22.16b, v19.16b
+	WORD $0x4eb31e77 // mov v23.16b, v19.16b
+	WORD $0xb4fff5a6 // cbz x6, .LBB44_78
+	// .LBB44_84:
+	WORD $0x69484415 // ldpsw x21, x17, [x0, #64]
+	WORD $0x69496014 // ldpsw x20, x24, [x0, #72]
+	WORD $0xf9403817 // ldr x23, [x0, #112]
+	WORD $0x9b1519d6 // madd x22, x14, x21, x6
+	WORD $0x9b145dd7 // madd x23, x14, x20, x23
+	WORD $0x9b1159f6 // madd x22, x15, x17, x22
+	WORD $0xd37ffab1 // lsl x17, x21, #1
+	WORD $0x9b185df7 // madd x23, x15, x24, x23
+	WORD $0xd37ffa98 // lsl x24, x20, #1
+	WORD $0x8b150239 // add x25, x17, x21
+	WORD $0xad4076dc // ldp q28, q29, [x22]
+	WORD $0x8b1502d5 // add x21, x22, x21
+	WORD $0xad417ede // ldp q30, q31, [x22, #32]
+	WORD $0x8b1102d1 // add x17, x22, x17
+	WORD $0xad4066f8 // ldp q24, q25, [x23]
+	WORD $0x8b1902d6 // add x22, x22, x25
+	WORD $0xad416efa // ldp q26, q27, [x23, #32]
+	WORD $0x8b140319 // add x25, x24, x20
+	WORD $0x8b1402f4 // add x20, x23, x20
+	WORD $0x8b1802f8 // add x24, x23, x24
+	WORD $0xad4026a8 // ldp q8, q9, [x21]
+	WORD $0x4e35cfb9 // fmla v25.4s, v29.4s, v21.4s
+	WORD $0xad402e8a // ldp q10, q11, [x20]
+	WORD $0x4e36cfda // fmla v26.4s, v30.4s, v22.4s
+	WORD $0xad417a36 // ldp q22, q30, [x17, #32]
+	WORD $0x4e37cffb // fmla v27.4s, v31.4s, v23.4s
+	WORD $0xad40f715 // ldp q21, q29, [x24, #16]
+	WORD $0x4e33cf98 // fmla v24.4s, v28.4s, v19.4s
+	WORD $0xad407e37 // ldp q23, q31, [x17]
+	WORD $0x8b1902f1 // add x17, x23, x25
+	WORD $0x4e34cd2b // fmla v11.4s, v9.4s, v20.4s
+	WORD $0x3dc00f13 // ldr q19, [x24, #48]
+	WORD $0x4e23cd0a // fmla v10.4s, v8.4s, v3.4s
+	WORD $0x4e32cedd // fmla v29.4s, v22.4s, v18.4s
+	WORD $0xad4152d2 // ldp q18, q20, [x22, #32]
+	WORD $0xad417236 // ldp q22, q28, [x17, #32]
+	WORD $0x4e30cff5 // fmla v21.4s, v31.4s, v16.4s
+	WORD $0xad4026df // ldp q31, q9, [x22]
+	WORD $0x4e25cfd3 // fmla v19.4s, v30.4s, v5.4s
+	WORD $0x4eaa1d43 // mov v3.16b, v10.16b
+	WORD $0x4e26ce9c // fmla v28.4s, v20.4s, v6.4s
+	WORD $0xad401a30 // ldp q16, q6, [x17]
+	WORD $0x3dc00314 // ldr q20, [x24]
+	WORD $0x4e24ce56 // fmla v22.4s, v18.4s, v4.4s
+	WORD $0x4ebd1fb2 // mov v18.16b, v29.16b
+	WORD $0x4eb31e65 // mov v5.16b, v19.16b
+	WORD $0x4eb81f13 // mov v19.16b, v24.16b
+	WORD $0x4e20cff0 // fmla v16.4s, v31.4s, v0.4s
+	WORD $0x4e21cd26 // fmla v6.4s, v9.4s, v1.4s
+	WORD $0xad4106a0 // ldp q0, q1, [x21, #32]
+	WORD $0x4e22cef4 // fmla v20.4s, v23.4s, v2.4s
+	WORD $0xad417e97 // ldp q23, q31, [x20, #32]
+	WORD $0x4eb61ec4 // mov v4.16b, v22.16b
+	WORD $0x4eba1f56 // mov v22.16b, v26.16b
+	WORD $0x4e31cc3f // fmla v31.4s, v1.4s, v17.4s
+	WORD $0x4e27cc17 // fmla v23.4s, v0.4s, v7.4s
+	WORD $0x4eb01e00 // mov v0.16b, v16.16b
+	WORD $0x4ea61cc1 // mov v1.16b, v6.16b
+	WORD $0x4ebc1f86 // mov v6.16b, v28.16b
+	WORD $0x4eb41e82 // mov v2.16b, v20.16b
+	WORD $0x4eb51eb0 // mov v16.16b, v21.16b
+	WORD $0x4eab1d74 // mov v20.16b, v11.16b
+	WORD $0x4eb91f35 // mov v21.16b, v25.16b
+	WORD $0x4eb71ee7 // mov v7.16b, v23.16b
+	WORD $0x4ebf1ff1 // mov v17.16b, v31.16b
+	WORD $0x4ebb1f77 // mov v23.16b, v27.16b
+	WORD $0x17ffff6a // b .LBB44_78
+	// .LBB44_85:
 	WORD $0xf100091f // cmp x8, #2
-	WORD $0x540009aa // b.ge .LBB45_35
-	WORD $0xaa1f03ef // mov x15, xzr
-	// .LBB45_29:
-	WORD $0xeb0801ff // cmp x15, x8
-	WORD $0x54ffc46a // b.ge .LBB45_5
-	WORD $0xa94187ea // ldp x10, x1, [sp, #24]
-	WORD $0xd37ae5e2 // lsl x2, x15, #6
-	WORD $0xf9402809 // ldr x9, [x0, #80]
-	WORD $0xf9401803 // ldr x3, [x0, #48]
-	WORD $0xb24001f4 // orr x20, x15, #0x1
-	WORD $0xf94017f0 // ldr x16, [sp, #40]
-	WORD $0x9b09394a // madd x10, x10, x9, x14
-	WORD $0x9b107c70 // mul x16, x3, x16
-	WORD $0x9b017c61 // mul x1, x3, x1
-	WORD $0xd37ae463 // lsl x3, x3, #6
-	WORD $0x1400001e // b .LBB45_32
-	// .LBB45_31:
-	WORD $0x8b0f0205 // add x5, x16, x15
-	WORD $0x8b0f002f // add x15, x1, x15
-	WORD $0xeb08009f // cmp x4, x8
-	WORD $0xd37ae4a5 // lsl x5, x5, #6
-	WORD $0xd37ae5ef // lsl x15, x15, #6
-	WORD $0x91010042 // add x2, x2, #64
-	WORD $0x8b0501b4 // add x20, x13, x5
-	WORD $0x8b050225 // add x5, x17, x5
-	WORD $0xad414293 // ldp q19, q16, [x20, #32]
-	WORD $0xad404a91 // ldp q17, q18, [x20]
-	WORD $0x8b0f01b4 // add x20, x13, x15
-	WORD $0x8b0f022f // add x15, x17, x15
-	WORD $0x6e30dce7 // fmul v7.4s, v7.4s, v16.4s
-	WORD $0x6e33dcc6 // fmul v6.4s, v6.4s, v19.4s
-	WORD $0x6e31dc84 // fmul v4.4s, v4.4s, v17.4s
-	WORD $0x6e32dca5 // fmul v5.4s, v5.4s, v18.4s
-	WORD $0xad011ca6 // stp q6, q7, [x5, #32]
-	WORD $0xad0014a4 // stp q4, q5, [x5]
-	WORD $0xad411684 // ldp q4, q5, [x20, #32]
-	WORD $0x6e24dc63 // fmul v3.4s, v3.4s, v4.4s
-	WORD $0xad401a84 // ldp q4, q6, [x20]
-	WORD $0x6e25dc42 // fmul v2.4s, v2.4s, v5.4s
-	WORD $0x91000494 // add x20, x4, #1
-	WORD $0x6e24dc00 // fmul v0.4s, v0.4s, v4.4s
-	WORD $0x6e26dc21 // fmul v1.4s, v1.4s, v6.4s
-	WORD $0xad0109e3 // stp q3, q2, [x15, #32]
-	WORD $0xad0005e0 // stp q0, q1, [x15]
-	WORD $0xaa0403ef // mov x15, x4
-	WORD $0x54ffbf60 // b.eq .LBB45_5
-	// .LBB45_32:
-	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
-	WORD $0x6f00e401 // movi v1.2d, #0000000000000000
-	WORD $0xf100053f // cmp x9, #1
-	WORD $0x6f00e403 // movi v3.2d, #0000000000000000
-	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
-	WORD $0xaa1403e4 // mov x4, x20
-	WORD $0x6f00e404 // movi v4.2d, #0000000000000000
-	WORD $0x6f00e405 // movi v5.2d, #0000000000000000
-	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
-	WORD $0x6f00e407 // movi v7.2d, #0000000000000000
-	WORD $0x54fffb2b // b.lt .LBB45_31
-	WORD $0xaa0203f4 // mov x20, x2
-	WORD $0xaa0903f5 // mov x21, x9
-	WORD $0xaa0a03f6 // mov x22, x10
-	// .LBB45_34:
-	WORD $0x8b1400c5 // add x5, x6, x20
-	WORD $0xf10006b5 // subs x21, x21, #1
-	WORD $0x8b030294 // add x20, x20, x3
-	WORD $0xad4044b0 // ldp q16, q17, [x5]
-	WORD $0xad4148b3 // ldp q19, q18, [x5, #32]
-	WORD $0x910062c5 // add x5, x22, #24
-	WORD $0x4ddfcad4 // ld1r { v20.4s }, [x22], #4
-	WORD $0xbd4002d5 // ldr s21, [x22]
-	WORD $0xaa0503f6 // mov x22, x5
+	WORD $0x54000d6a // b.ge .LBB44_96
+	WORD $0xaa1f03ea // mov x10, xzr
+	// .LBB44_87:
+	WORD $0xeb08015f // cmp x10, x8
+	WORD $0x54ffb60a // b.ge .LBB44_58
+	WORD $0xa9498fe2 // ldp x2, x3, [sp, #152]
+	WORD $0xd37ae544 // lsl x4, x10, #6
+	WORD $0xf940280b // ldr x11, [x0, #80]
+	WORD $0xf9406bee // ldr x14, [sp, #208]
+	WORD $0xb2400147 // orr x7, x10, #0x1
+	WORD $0xf94073ef // ldr x15, [sp, #224]
+	WORD $0xf9401811 // ldr x17, [x0, #48]
+	WORD $0xf9407bed // ldr x13, [sp, #240]
+	WORD $0x9b0b374d // madd x13, x26, x11, x13
+	WORD $0xd37ae625 // lsl x5, x17, #6
+	WORD $0x9b0e0dee // madd x14, x15, x14, x3
+	WORD $0x9b037e2f // mul x15, x17, x3
+	WORD $0xf9403403 // ldr x3, [x0, #104]
+	WORD $0x9b027e22 // mul x2, x17, x2
+	WORD $0x1400000d // b .LBB44_90
+	// .LBB44_89:
+	WORD $0x8b0a182a // add x10, x1, x10, lsl #6
+	WORD $0x910004c7 // add x7, x6, #1
+	WORD $0xeb0800df // cmp x6, x8
+	WORD $0x91010084 // add x4, x4, #64
+	WORD $0x8b0f1951 // add x17, x10, x15, lsl #6
+	WORD $0x8b021953 // add x19, x10, x2, lsl #6
+	WORD $0xaa0603ea // mov x10, x6
+	WORD $0xad001622 // stp q2, q5, [x17]
+	WORD $0xad011e26 // stp q6, q7, [x17, #32]
+	WORD $0xad000261 // stp q1, q0, [x19]
+	WORD $0xad011263 // stp q3, q4, [x19, #32]
+	WORD $0x54ffb2a0 // b.eq .LBB44_58
+	// .LBB44_90:
+	WORD $0x8b1a0211 // add x17, x16, x26
+	WORD $0xf100057f // cmp x11, #1
+	WORD $0xaa0703e6 // mov x6, x7
+	WORD $0x4ddfca22 // ld1r { v2.4s }, [x17], #4
+	WORD $0x4d40ca21 // ld1r { v1.4s }, [x17]
+	WORD $0x540003cb // b.lt .LBB44_94
+	WORD $0x4ea11c20 // mov v0.16b, v1.16b
+	WORD $0x4ea11c23 // mov v3.16b, v1.16b
+	WORD $0xaa0403e7 // mov x7, x4
+	WORD $0x4ea11c24 // mov v4.16b, v1.16b
+	WORD $0x4ea21c45 // mov v5.16b, v2.16b
+	WORD $0xaa0b03f3 // mov x19, x11
+	WORD $0x4ea21c46 // mov v6.16b, v2.16b
+	WORD $0x4ea21c47 // mov v7.16b, v2.16b
+	WORD $0xaa0d03f4 // mov x20, x13
+	// .LBB44_92:
+	WORD $0x8b070131 // add x17, x9, x7
+	WORD $0xf1000673 // subs x19, x19, #1
+	WORD $0x8b0500e7 // add x7, x7, x5
+	WORD $0xad404630 // ldp q16, q17, [x17]
+	WORD $0xad414a33 // ldp q19, q18, [x17, #32]
+	WORD $0x91006291 // add x17, x20, #24
+	WORD $0x4ddfca94 // ld1r { v20.4s }, [x20], #4
+	WORD $0xbd400295 // ldr s21, [x20]
+	WORD $0xaa1103f4 // mov x20, x17
 	WORD $0x4f951263 // fmla v3.4s, v19.4s, v21.s[0]
-	WORD $0x4f951242 // fmla v2.4s, v18.4s, v21.s[0]
+	WORD $0x4f951244 // fmla v4.4s, v18.4s, v21.s[0]
 	WORD $0x4e34ce66 // fmla v6.4s, v19.4s, v20.4s
 	WORD $0x4e34ce25 // fmla v5.4s, v17.4s, v20.4s
-	WORD $0x4e34ce04 // fmla v4.4s, v16.4s, v20.4s
+	WORD $0x4e34ce02 // fmla v2.4s, v16.4s, v20.4s
 	WORD $0x4e34ce47 // fmla v7.4s, v18.4s, v20.4s
-	WORD $0x4f951221 // fmla v1.4s, v17.4s, v21.s[0]
-	WORD $0x4f951200 // fmla v0.4s, v16.4s, v21.s[0]
-	WORD $0x54fffde1 // b.ne .LBB45_34
-	WORD $0x17ffffc3 // b .LBB45_31
-	// .LBB45_35:
-	WORD $0xa94187ea // ldp x10, x1, [sp, #24]
-	WORD $0xaa1f03e4 // mov x4, xzr
-	WORD $0xf9402809 // ldr x9, [x0, #80]
-	WORD $0xf940180f // ldr x15, [x0, #48]
-	WORD $0xaa0703e3 // mov x3, x7
-	WORD $0xf94017f0 // ldr x16, [sp, #40]
-	WORD $0x52800054 // mov w20, #2
-	WORD $0x9b09394a // madd x10, x10, x9, x14
-	WORD $0xd37ae5e2 // lsl x2, x15, #6
-	WORD $0x9b107df0 // mul x16, x15, x16
-	WORD $0x9b017de1 // mul x1, x15, x1
-	WORD $0x14000037 // b .LBB45_37
-	// .LBB45_36:
-	WORD $0x8b100085 // add x5, x4, x16
-	WORD $0x91020063 // add x3, x3, #128
-	WORD $0xd37ae4a5 // lsl x5, x5, #6
-	WORD $0x8b0501b4 // add x20, x13, x5
-	WORD $0x8b050225 // add x5, x17, x5
-	WORD $0xad406698 // ldp q24, q25, [x20]
-	WORD $0x6e38ded6 // fmul v22.4s, v22.4s, v24.4s
-	WORD $0xad41629a // ldp q26, q24, [x20, #32]
-	WORD $0x6e39deb5 // fmul v21.4s, v21.4s, v25.4s
-	WORD $0xb2400094 // orr x20, x4, #0x1
-	WORD $0x8b010084 // add x4, x4, x1
-	WORD $0x8b100295 // add x21, x20, x16
-	WORD $0xd37ae484 // lsl x4, x4, #6
-	WORD $0x6e38def7 // fmul v23.4s, v23.4s, v24.4s
-	WORD $0x6e3ade94 // fmul v20.4s, v20.4s, v26.4s
-	WORD $0xd37ae6b5 // lsl x21, x21, #6
-	WORD $0xad0054b6 // stp q22, q21, [x5]
-	WORD $0xad015cb4 // stp q20, q23, [x5, #32]
-	WORD $0x8b1501a5 // add x5, x13, x21
-	WORD $0xad4150b7 // ldp q23, q20, [x5, #32]
-	WORD $0xad4058b5 // ldp q21, q22, [x5]
-	WORD $0x8b150225 // add x5, x17, x21
-	WORD $0x8b0401b5 // add x21, x13, x4
-	WORD $0x8b040224 // add x4, x17, x4
-	WORD $0x6e34de73 // fmul v19.4s, v19.4s, v20.4s
-	WORD $0x6e37de52 // fmul v18.4s, v18.4s, v23.4s
-	WORD $0x6e35de10 // fmul v16.4s, v16.4s, v21.4s
-	WORD $0x6e36de31 // fmul v17.4s, v17.4s, v22.4s
-	WORD $0xad014cb2 // stp q18, q19, [x5, #32]
-	WORD $0xad0044b0 // stp q16, q17, [x5]
-	WORD $0x8b010285 // add x5, x20, x1
-	WORD $0xad4142b3 // ldp q19, q16, [x21, #32]
-	WORD $0xd37ae4a5 // lsl x5, x5, #6
-	WORD $0xad404ab1 // ldp q17, q18, [x21]
-	WORD $0x8b0501b4 // add x20, x13, x5
-	WORD $0x6e30dce7 // fmul v7.4s, v7.4s, v16.4s
-	WORD $0x6e33dcc6 // fmul v6.4s, v6.4s, v19.4s
-	WORD $0x6e31dc84 // fmul v4.4s, v4.4s, v17.4s
-	WORD $0x6e32dca5 // fmul v5.4s, v5.4s, v18.4s
-	WORD $0xad011c86 // stp q6, q7, [x4, #32]
-	WORD $0xad001484 // stp q4, q5, [x4]
-	WORD $0x8b050224 // add x4, x17, x5
-	WORD $0xad411684 // ldp q4, q5, [x20, #32]
-	WORD $0x6e24dc63 // fmul v3.4s, v3.4s, v4.4s
-	WORD $0xad401a84 // ldp q4, q6, [x20]
-	WORD $0x6e25dc42 // fmul v2.4s, v2.4s, v5.4s
-	WORD $0x910009f4 // add x20, x15, #2
-	WORD $0xeb08029f // cmp x20, x8
-	WORD $0x6e24dc00 // fmul v0.4s, v0.4s, v4.4s
-	WORD $0x6e26dc21 // fmul v1.4s, v1.4s, v6.4s
-	WORD $0xad010883 // stp q3, q2, [x4, #32]
-	WORD $0xad000480 // stp q0, q1, [x4]
-	WORD $0xaa0f03e4 // mov x4, x15
-	WORD $0x54ffee8c // b.gt .LBB45_29
-	// .LBB45_37:
-	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
-	WORD $0x6f00e401 // movi v1.2d, #0000000000000000
-	WORD $0xf100053f // cmp x9, #1
-	WORD $0x6f00e403 // movi v3.2d, #0000000000000000
-	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
-	WORD $0xaa1403ef // mov x15, x20
-	WORD $0x6f00e404 // movi v4.2d, #0000000000000000
-	WORD $0x6f00e405 // movi v5.2d, #0000000000000000
-	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
-	WORD $0x6f00e407 // movi v7.2d, #0000000000000000
-	WORD $0x6f00e410 // movi v16.2d, #0000000000000000
-	WORD $0x6f00e411 // movi v17.2d, #0000000000000000
-	WORD $0x6f00e412 // movi v18.2d, #0000000000000000
-	WORD $0x6f00e413 // movi v19.2d, #0000000000000000
-	WORD $0x6f00e416 // movi v22.2d, #0000000000000000
-	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
-	WORD $0x6f00e414 // movi v20.2d, #0000000000000000
-	WORD $0x6f00e417 // movi v23.2d, #0000000000000000
-	WORD $0x54fff70b // b.lt .LBB45_36
-	WORD $0xaa0303f4 // mov x20, x3
-	WORD $0xaa0903f5 // mov x21, x9
-	WORD $0xaa0a03f6 // mov x22, x10
-	// .LBB45_39:
-	WORD $0xaa1603e5 // mov x5, x22
-	WORD $0xf10006b5 // subs x21, x21, #1
-	WORD $0x910062d6 // add x22, x22, #24
-	WORD $0x4ddfc8b8 // ld1r { v24.4s }, [x5], #4
-	WORD $0xbd4000a9 // ldr s9, [x5]
-	WORD $0xad7e6a99 // ldp q25, q26, [x20, #-64]
-	WORD $0xad7f6e9c // ldp q28, q27, [x20, #-32]
-	WORD $0xad407a9d // ldp q29, q30, [x20]
-	WORD $0xad417e88 // ldp q8, q31, [x20, #32]
+	WORD $0x4f951220 // fmla v0.4s, v17.4s, v21.s[0]
+	WORD $0x4f951201 // fmla v1.4s, v16.4s, v21.s[0]
+	WORD $0x54fffde1 // b.ne .LBB44_92
+	WORD $0xb5000123 // cbnz x3, .LBB44_95
+	WORD $0x17ffffd2 // b .LBB44_89
+	// .LBB44_94:
+	WORD $0x4ea11c20 // mov v0.16b, v1.16b
+	WORD $0x4ea11c23 // mov v3.16b, v1.16b
+	WORD $0x4ea11c24 // mov v4.16b, v1.16b
+	WORD $0x4ea21c45 // mov v5.16b, v2.16b
+	WORD $0x4ea21c46 // mov v6.16b, v2.16b
+	WORD $0x4ea21c47 // mov v7.16b, v2.16b
+	WORD $0xb4fff963 // cbz x3, .LBB44_89
+	// .LBB44_95:
+	WORD $0x69481c11 // ldpsw x17, x7, [x0, #64]
+	WORD $0x69495813 // ldpsw x19, x22, [x0, #72]
+	WORD $0xf9403815 // ldr x21, [x0, #112]
+	WORD $0x9b110dd4 // madd x20, x14, x17, x3
+	WORD $0x9b1355d5 // madd x21, x14, x19, x21
+	WORD $0x9b075147 // madd x7, x10, x7, x20
+	WORD $0x9b165554 // madd x20, x10, x22, x21
+	WORD $0xad4044f0 // ldp q16, q17, [x7]
+	WORD $0x8b1100f1 // add x17, x7, x17
+	WORD $0xad414cf2 // ldp q18, q19, [x7, #32]
+	WORD $0xad405694 // ldp q20, q21, [x20]
+	WORD $0x8b130287 // add x7, x20, x19
+	WORD $0xad415a9c // ldp q28, q22, [x20, #32]
+	WORD $0xad416237 // ldp q23, q24, [x17, #32]
+	WORD $0xad416cfa // ldp q26, q27, [x7, #32]
+	WORD $0x4e22ce14 // fmla v20.4s, v16.4s, v2.4s
+	WORD $0x4e27ce76 // fmla v22.4s, v19.4s, v7.4s
+	WORD $0xad404e27 // ldp q7, q19, [x17]
+	WORD $0xad4040f9 // ldp q25, q16, [x7]
+	WORD $0x4e26ce5c // fmla v28.4s, v18.4s, v6.4s
+	WORD $0x4e24cf1b // fmla v27.4s, v24.4s, v4.4s
+	WORD $0x4e23cefa // fmla v26.4s, v23.4s, v3.4s
+	WORD $0x4e25ce35 // fmla v21.4s, v17.4s, v5.4s
+	WORD $0x4eb41e82 // mov v2.16b, v20.16b
+	WORD $0x4e21ccf9 // fmla v25.4s, v7.4s, v1.4s
+	WORD $0x4e20ce70 // fmla v16.4s, v19.4s, v0.4s
+	WORD $0x4eb61ec7 // mov v7.16b, v22.16b
+	WORD $0x4ebc1f86 // mov v6.16b, v28.16b
+	WORD $0x4eba1f43 // mov v3.16b, v26.16b
+	WORD $0x4ebb1f64 // mov v4.16b, v27.16b
+	WORD $0x4eb51ea5 // mov v5.16b, v21.16b
+	WORD $0x4eb91f21 // mov v1.16b, v25.16b
+	WORD $0x4eb01e00 // mov v0.16b, v16.16b
+	WORD $0x17ffffa9 // b .LBB44_89
+	// .LBB44_96:
+	WORD $0xf940280b // ldr x11, [x0, #80]
+	WORD $0xf9407bea // ldr x10, [sp, #240]
+	WORD $0xaa1f03e6 // mov x6, xzr
+	WORD $0xf94073ee // ldr x14, [sp, #224]
+	WORD $0xa949bff1 // ldp x17, x15, [sp, #152]
+	WORD $0x9b0b2b4d // madd x13, x26, x11, x10
+	WORD $0xf9406bea // ldr x10, [sp, #208]
+	WORD $0xaa1d03e5 // mov x5, x29
+	WORD $0xf9403403 // ldr x3, [x0, #104]
+	WORD $0x52800047 // mov w7, #2
+	WORD $0x9b0a3dce // madd x14, x14, x10, x15
+	WORD $0xf940180a // ldr x10, [x0, #48]
+	WORD $0x9b0f7d4f // mul x15, x10, x15
+	WORD $0xd37ae544 // lsl x4, x10, #6
+	WORD $0x9b117d42 // mul x2, x10, x17
+	WORD $0x14000011 // b .LBB44_98
+	// .LBB44_97:
+	WORD $0x8b061831 // add x17, x1, x6, lsl #6
+	WORD $0x91000947 // add x7, x10, #2
+	WORD $0x910200a5 // add x5, x5, #128
+	WORD $0xeb0800ff // cmp x7, x8
+	WORD $0x8b0f1a26 // add x6, x17, x15, lsl #6
+	WORD $0x8b021a31 // add x17, x17, x2, lsl #6
+	WORD $0xad0054d4 // stp q20, q21, [x6]
+	WORD $0xad015cd6 // stp q22, q23, [x6, #32]
+	WORD $0xad024cc2 // stp q2, q19, [x6, #64]
+	WORD $0xad0344c7 // stp q7, q17, [x6, #96]
+	WORD $0xaa0a03e6 // mov x6, x10
+	WORD $0xad004224 // stp q4, q16, [x17]
+	WORD $0xad011a32 // stp q18, q6, [x17, #32]
+	WORD $0xad020620 // stp q0, q1, [x17, #64]
+	WORD $0xad031623 // stp q3, q5, [x17, #96]
+	WORD $0x54ffef0c // b.gt .LBB44_87
+	// .LBB44_98:
+	WORD $0x8b1a020a // add x10, x16, x26
+	WORD $0xf100057f // cmp x11, #1
+	WORD $0x4ddfc942 // ld1r { v2.4s }, [x10], #4
+	WORD $0x4d40c940 // ld1r { v0.4s }, [x10]
+	WORD $0xaa0703ea // mov x10, x7
+	WORD $0x540005eb // b.lt .LBB44_102
+	WORD $0x4ea01c01 // mov v1.16b, v0.16b
+	WORD $0x4ea01c03 // mov v3.16b, v0.16b
+	WORD $0xaa0503e7 // mov x7, x5
+	WORD $0x4ea01c05 // mov v5.16b, v0.16b
+	WORD $0x4ea01c04 // mov v4.16b, v0.16b
+	WORD $0xaa0b03f3 // mov x19, x11
+	WORD $0x4ea01c10 // mov v16.16b, v0.16b
+	WORD $0x4ea01c12 // mov v18.16b, v0.16b
+	WORD $0xaa0d03f4 // mov x20, x13
+	WORD $0x4ea01c06 // mov v6.16b, v0.16b
+	WORD $0x4ea21c53 // mov v19.16b, v2.16b
+	WORD $0x4ea21c47 // mov v7.16b, v2.16b
+	WORD $0x4ea21c51 // mov v17.16b, v2.16b
+	WORD $0x4ea21c54 // mov v20.16b, v2.16b
+	WORD $0x4ea21c55 // mov v21.16b, v2.16b
+	WORD $0x4ea21c56 // mov v22.16b, v2.16b
+	WORD $0x4ea21c57 // mov v23.16b, v2.16b
+	// .LBB44_100:
+	WORD $0xaa1403f1 // mov x17, x20
+	WORD $0xf1000673 // subs x19, x19, #1
+	WORD $0x91006294 // add x20, x20, #24
+	WORD $0x4ddfca38 // ld1r { v24.4s }, [x17], #4
+	WORD $0xbd400229 // ldr s9, [x17]
+	WORD $0xad7e68f9 // ldp q25, q26, [x7, #-64]
+	WORD $0xad7f6cfc // ldp q28, q27, [x7, #-32]
+	WORD $0xad4078fd // ldp q29, q30, [x7]
+	WORD $0xad417ce8 // ldp q8, q31, [x7, #32]
 	WORD $0x4e38cf55 // fmla v21.4s, v26.4s, v24.4s
-	WORD $0x4e38cf36 // fmla v22.4s, v25.4s, v24.4s
-	WORD $0x4e38cf94 // fmla v20.4s, v28.4s, v24.4s
-	WORD $0x8b020294 // add x20, x20, x2
+	WORD $0x4e38cf34 // fmla v20.4s, v25.4s, v24.4s
+	WORD $0x4e38cf96 // fmla v22.4s, v28.4s, v24.4s
+	WORD $0x8b0400e7 // add x7, x7, x4
 	WORD $0x4e38cf77 // fmla v23.4s, v27.4s, v24.4s
-	WORD $0x4e38cfd1 // fmla v17.4s, v30.4s, v24.4s
-	WORD $0x4e38cfb0 // fmla v16.4s, v29.4s, v24.4s
-	WORD $0x4e38cd12 // fmla v18.4s, v8.4s, v24.4s
-	WORD $0x4e38cff3 // fmla v19.4s, v31.4s, v24.4s
-	WORD $0x4f891367 // fmla v7.4s, v27.4s, v9.s[0]
-	WORD $0x4f891386 // fmla v6.4s, v28.4s, v9.s[0]
-	WORD $0x4f891345 // fmla v5.4s, v26.4s, v9.s[0]
+	WORD $0x4e38cfd3 // fmla v19.4s, v30.4s, v24.4s
+	WORD $0x4e38cfa2 // fmla v2.4s, v29.4s, v24.4s
+	WORD $0x4e38cd07 // fmla v7.4s, v8.4s, v24.4s
+	WORD $0x4e38cff1 // fmla v17.4s, v31.4s, v24.4s
+	WORD $0x4f891366 // fmla v6.4s, v27.4s, v9.s[0]
+	WORD $0x4f891392 // fmla v18.4s, v28.4s, v9.s[0]
+	WORD $0x4f891350 // fmla v16.4s, v26.4s, v9.s[0]
 	WORD $0x4f891324 // fmla v4.4s, v25.4s, v9.s[0]
-	WORD $0x4f8913e2 // fmla v2.4s, v31.4s, v9.s[0]
+	WORD $0x4f8913e5 // fmla v5.4s, v31.4s, v9.s[0]
 	WORD $0x4f891103 // fmla v3.4s, v8.4s, v9.s[0]
 	WORD $0x4f8913c1 // fmla v1.4s, v30.4s, v9.s[0]
 	WORD $0x4f8913a0 // fmla v0.4s, v29.4s, v9.s[0]
-	WORD $0x54fffcc1 // b.ne .LBB45_39
-	WORD $0x17ffff99 // b .LBB45_36
-	// .LBB45_40:
-	WORD $0xa94d4ff4 // ldp x20, x19, [sp, #208]
-	WORD $0xf94047fd // ldr x29, [sp, #136]
-	WORD $0xa94c57f6 // ldp x22, x21, [sp, #192]
-	WORD $0xfd402bee // ldr d14, [sp, #80]
-	WORD $0xa94b5ff8 // ldp x24, x23, [sp, #176]
-	WORD $0xa94a67fa // ldp x26, x25, [sp, #160]
-	WORD $0xa9496ffe // ldp x30, x27, [sp, #144]
-	WORD $0x6d47a3e9 // ldp d9, d8, [sp, #120]
-	WORD $0x6d46abeb // ldp d11, d10, [sp, #104]
-	WORD $0x6d45b3ed // ldp d13, d12, [sp, #88]
-	WORD $0x910383ff // add sp, sp, #224
+	WORD $0x54fffcc1 // b.ne .LBB44_100
+	WORD $0xb5000223 // cbnz x3, .LBB44_103
+	WORD $0x17ffffbd // b .LBB44_97
+	// .LBB44_102:
+	WORD $0x4ea01c01 // mov v1.16b, v0.16b
+	WORD $0x4ea01c03 // mov v3.16b, v0.16b
+	WORD $0x4ea01c05 // mov v5.16b, v0.16b
+	WORD $0x4ea01c04 // mov v4.16b, v0.16b
+	WORD $0x4ea01c10 // mov v16.16b, v0.16b
+	WORD $0x4ea01c12 // mov v18.16b, v0.16b
+	WORD $0x4ea01c06 // mov v6.16b, v0.16b
+	WORD $0x4ea21c53 // mov v19.16b, v2.16b
+	WORD $0x4ea21c47 // mov v7.16b, v2.16b
+	WORD $0x4ea21c51 // mov v17.16b, v2.16b
+	WORD $0x4ea21c54 // mov v20.16b, v2.16b
+	WORD $0x4ea21c55 // mov v21.16b, v2.16b
+	WORD $0x4ea21c56 // mov v22.16b, v2.16b
+	WORD $0x4ea21c57 // mov v23.16b, v2.16b
+	WORD $0xb4fff5c3 // cbz x3, .LBB44_97
+	// .LBB44_103:
+	WORD $0x69484c11 // ldpsw x17, x19, [x0, #64]
+	WORD $0x69495016 // ldpsw x22, x20, [x0, #72]
+	WORD $0xf9403815 // ldr x21, [x0, #112]
+	WORD $0x9b110dc7 // madd x7, x14, x17, x3
+	WORD $0x9b1655d5 // madd x21, x14, x22, x21
+	WORD $0x9b131cd7 // madd x23, x6, x19, x7
+	WORD $0x9b1454d8 // madd x24, x6, x20, x21
+	WORD $0xad407efe // ldp q30, q31, [x23]
+	WORD $0x8b1302e7 // add x7, x23, x19
+	WORD $0xad4126e8 // ldp q8, q9, [x23, #32]
+	WORD $0x8b1102f1 // add x17, x23, x17
+	WORD $0xad406718 // ldp q24, q25, [x24]
+	WORD $0x8b140315 // add x21, x24, x20
+	WORD $0xad416f1a // ldp q26, q27, [x24, #32]
+	WORD $0x8b160316 // add x22, x24, x22
+	WORD $0xad402cea // ldp q10, q11, [x7]
+	WORD $0xad4076bc // ldp q28, q29, [x21]
+	WORD $0x4e35cff9 // fmla v25.4s, v31.4s, v21.4s
+	WORD $0x4e36cd1a // fmla v26.4s, v8.4s, v22.4s
+	WORD $0xad412236 // ldp q22, q8, [x17, #32]
+	WORD $0x4e34cfd8 // fmla v24.4s, v30.4s, v20.4s
+	WORD $0xad40d2d5 // ldp q21, q20, [x22, #16]
+	WORD $0x4e37cd3b // fmla v27.4s, v9.4s, v23.4s
+	WORD $0xad402637 // ldp q23, q9, [x17]
+	WORD $0x8b130231 // add x17, x17, x19
+	WORD $0x8b1402d3 // add x19, x22, x20
+	WORD $0x4e33cd7d // fmla v29.4s, v11.4s, v19.4s
+	WORD $0xad417e33 // ldp q19, q31, [x17, #32]
+	WORD $0x4e32ced4 // fmla v20.4s, v22.4s, v18.4s
+	WORD $0xad415a72 // ldp q18, q22, [x19, #32]
+	WORD $0x4e30cd35 // fmla v21.4s, v9.4s, v16.4s
+	WORD $0xad402e29 // ldp q9, q11, [x17]
+	WORD $0x3dc00ede // ldr q30, [x22, #48]
+	WORD $0x4e22cd5c // fmla v28.4s, v10.4s, v2.4s
+	WORD $0x4e25cff6 // fmla v22.4s, v31.4s, v5.4s
+	WORD $0xad401670 // ldp q16, q5, [x19]
+	WORD $0x3dc002df // ldr q31, [x22]
+	WORD $0x4e23ce72 // fmla v18.4s, v19.4s, v3.4s
+	WORD $0x4e26cd1e // fmla v30.4s, v8.4s, v6.4s
+	WORD $0x4ebd1fb3 // mov v19.16b, v29.16b
+	WORD $0x4e20cd30 // fmla v16.4s, v9.4s, v0.4s
+	WORD $0x4e21cd65 // fmla v5.4s, v11.4s, v1.4s
+	WORD $0x4ebc1f82 // mov v2.16b, v28.16b
+	WORD $0xad4104e0 // ldp q0, q1, [x7, #32]
+	WORD $0x4e24ceff // fmla v31.4s, v23.4s, v4.4s
+	WORD $0xad4126b7 // ldp q23, q9, [x21, #32]
+	WORD $0x4eb21e43 // mov v3.16b, v18.16b
+	WORD $0x4eb41e92 // mov v18.16b, v20.16b
+	WORD $0x4ebe1fc6 // mov v6.16b, v30.16b
+	WORD $0x4eb81f14 // mov v20.16b, v24.16b
+	WORD $0x4e31cc29 // fmla v9.4s, v1.4s, v17.4s
+	WORD $0x4e27cc17 // fmla v23.4s, v0.4s, v7.4s
+	WORD $0x4eb01e00 // mov v0.16b, v16.16b
+	WORD $0x4ea51ca1 // mov v1.16b, v5.16b
+	WORD $0x4eb61ec5 // mov v5.16b, v22.16b
+	WORD $0x4ebf1fe4 // mov v4.16b, v31.16b
+	WORD $0x4eb51eb0 // mov v16.16b, v21.16b
+	WORD $0x4eb91f35 // mov v21.16b, v25.16b
+	WORD $0x4eba1f56 // mov v22.16b, v26.16b
+	WORD $0x4eb71ee7 // mov v7.16b, v23.16b
+	WORD $0x4ea91d31 // mov v17.16b, v9.16b
+	WORD $0x4ebb1f77 // mov v23.16b, v27.16b
+	WORD $0x17ffff6f // b .LBB44_97
+	// .LBB44_104:
+	WORD $0xa95b4ff4 // ldp x20, x19, [sp, #432]
+	WORD $0xf940b3fd // ldr x29, [sp, #352]
+	WORD $0xa95a57f6 // ldp x22, x21, [sp, #416]
+	WORD $0xa9595ff8 // ldp x24, x23, [sp, #400]
+	WORD $0xa95867fa // ldp x26, x25, [sp, #384]
+	WORD $0xa9576ffe // ldp x30, x27, [sp, #368]
+	WORD $0x6d5523e9 // ldp d9, d8, [sp, #336]
+	WORD $0x6d542beb // ldp d11, d10, [sp, #320]
+	WORD $0x6d5333ed // ldp d13, d12, [sp, #304]
+	WORD $0x6d523bef // ldp d15, d14, [sp, #288]
+	WORD $0x910703ff // add sp, sp, #448
 	WORD $0xd65f03c0 // ret
 
 	// pack:
-	WORD $0xa9bb6ffd // stp x29, x27, [sp, #-80]!
-	WORD $0xa90167fa // stp x26, x25, [sp, #16]
-	WORD $0xa9025ff8 // stp x24, x23, [sp, #32]
-	WORD $0xa90357f6 // stp x22, x21, [sp, #48]
-	WORD $0xa9044ff4 // stp x20, x19, [sp, #64]
+	WORD $0xd10243ff // sub sp, sp, #144
+	WORD $0xa9046ffe // stp x30, x27, [sp, #64]
+	WORD $0xa90567fa // stp x26, x25, [sp, #80]
+	WORD $0xa9065ff8 // stp x24, x23, [sp, #96]
+	WORD $0xa90757f6 // stp x22, x21, [sp, #112]
+	WORD $0xa9084ff4 // stp x20, x19, [sp, #128]
 	WORD $0xf9403008 // ldr x8, [x0, #96]
-	WORD $0xa940a40a // ldp x10, x9, [x0, #8]
+	WORD $0xa940a41a // ldp x26, x9, [x0, #8]
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x540000e1 // b.ne .LBB46_3
-	WORD $0xf940280d // ldr x13, [x0, #80]
-	WORD $0xf10021ae // subs x14, x13, #8
-	WORD $0x5400008b // b.lt .LBB46_3
+	WORD $0xf9000be8 // str x8, [sp, #16]
+	WORD $0xa90327fd // stp x29, x9, [sp, #48]
+	WORD $0x540000e1 // b.ne .LBB45_3
+	WORD $0xf940280c // ldr x12, [x0, #80]
+	WORD $0xf100218e // subs x14, x12, #8
+	WORD $0x5400008b // b.lt .LBB45_3
 	WORD $0xf940140f // ldr x15, [x0, #40]
 	WORD $0xf10021ff // cmp x15, #8
-	WORD $0x54000e0a // b.ge .LBB46_25
-	// .LBB46_3:
-	WORD $0xaa1f03ec // mov x12, xzr
-	WORD $0xaa0a03eb // mov x11, x10
-	// .LBB46_4:
-	WORD $0xf9402c0e // ldr x14, [x0, #88]
-	WORD $0xf940140d // ldr x13, [x0, #40]
-	WORD $0xf10005df // cmp x14, #1
-	WORD $0x540007e1 // b.ne .LBB46_14
-	WORD $0xb201f3eb // mov x11, #-6148914691236517206
-	WORD $0xd241056b // eor x11, x11, #0x8000000000000001
-	WORD $0x9b4b7dab // smulh x11, x13, x11
-	WORD $0x8b4bfd6b // add x11, x11, x11, lsr #63
-	WORD $0x8b0b056c // add x12, x11, x11, lsl #1
-	WORD $0xf940280b // ldr x11, [x0, #80]
-	WORD $0xd37ff98c // lsl x12, x12, #1
+	WORD $0x5400176a // b.ge .LBB45_28
+	// .LBB45_3:
+	WORD $0xaa1f03eb // mov x11, xzr
+	WORD $0xaa1a03ed // mov x13, x26
+	// .LBB45_4:
+	WORD $0xf9402c0f // ldr x15, [x0, #88]
+	WORD $0xf940140c // ldr x12, [x0, #40]
+	WORD $0xf10005ff // cmp x15, #1
+	WORD $0x540010c1 // b.ne .LBB45_17
+	WORD $0xb201f3e8 // mov x8, #-6148914691236517206
+	WORD $0xf940280d // ldr x13, [x0, #80]
+	WORD $0xa90003ef // stp x15, x0, [sp]
+	WORD $0xd2410508 // eor x8, x8, #0x8000000000000001
+	WORD $0x9b487d88 // smulh x8, x12, x8
+	WORD $0xf10005bf // cmp x13, #1
+	WORD $0x8b48fd08 // add x8, x8, x8, lsr #63
+	WORD $0x8b080508 // add x8, x8, x8, lsl #1
+	WORD $0xd37ff90b // lsl x11, x8, #1
+	WORD $0x54000f2b // b.lt .LBB45_16
+	WORD $0x8b0d05a8 // add x8, x13, x13, lsl #1
+	WORD $0xf9400be9 // ldr x9, [sp, #16]
+	WORD $0xaa1f03e4 // mov x4, xzr
+	WORD $0xd37ef52f // lsl x15, x9, #2
+	WORD $0xd37df110 // lsl x16, x8, #3
+	WORD $0x52800108 // mov w8, #8
+	WORD $0x14000006 // b .LBB45_8
+	// .LBB45_7:
+	WORD $0xf9400fe8 // ldr x8, [sp, #24]
+	WORD $0xeb0d00bf // cmp x5, x13
+	WORD $0xaa0503e4 // mov x4, x5
+	WORD $0x91002108 // add x8, x8, #8
+	WORD $0x54000daa // b.ge .LBB45_16
+	// .LBB45_8:
+	WORD $0xeb0801bf // cmp x13, x8
+	WORD $0xf9000fe8 // str x8, [sp, #24]
+	WORD $0x91002085 // add x5, x4, #8
+	WORD $0x9a88b1a8 // csel x8, x13, x8, lt
 	WORD $0xf100057f // cmp x11, #1
-	WORD $0x5400068b // b.lt .LBB46_13
-	WORD $0x8b0b0571 // add x17, x11, x11, lsl #1
-	WORD $0xd37be90f // lsl x15, x8, #5
-	WORD $0xd37ef510 // lsl x16, x8, #2
-	WORD $0xaa1f03e2 // mov x2, xzr
-	WORD $0x52800301 // mov w1, #24
-	WORD $0xaa0a03e3 // mov x3, x10
-	WORD $0xd37df231 // lsl x17, x17, #3
-	WORD $0xaa0903e4 // mov x4, x9
-	WORD $0x14000006 // b .LBB46_8
-	// .LBB46_7:
-	WORD $0xeb0b00bf // cmp x5, x11
-	WORD $0x8b0f0084 // add x4, x4, x15
-	WORD $0x91030063 // add x3, x3, #192
-	WORD $0xaa0503e2 // mov x2, x5
-	WORD $0x540004ca // b.ge .LBB46_13
-	// .LBB46_8:
-	WORD $0xf100059f // cmp x12, #1
-	WORD $0x91002045 // add x5, x2, #8
-	WORD $0x54ffff2b // b.lt .LBB46_7
-	WORD $0x9b087cb3 // mul x19, x5, x8
-	WORD $0xeb0b00bf // cmp x5, x11
+	WORD $0xf90017e8 // str x8, [sp, #40]
+	WORD $0x54fffeab // b.lt .LBB45_7
+	WORD $0xf9400be2 // ldr x2, [sp, #16]
+	WORD $0xf9401fe3 // ldr x3, [sp, #56]
+	WORD $0x528000a1 // mov w1, #5
+	WORD $0xb27f008a // orr x10, x4, #0x2
+	WORD $0xb240048e // orr x14, x4, #0x3
+	WORD $0xb27e0091 // orr x17, x4, #0x4
+	WORD $0x9b027c89 // mul x9, x4, x2
+	WORD $0x8b040480 // add x0, x4, x4, lsl #1
+	WORD $0xaa010081 // orr x1, x4, x1
 	WORD $0xaa1f03e6 // mov x6, xzr
-	WORD $0x9a8bb0b4 // csel x20, x5, x11, lt
-	WORD $0xaa0303f5 // mov x21, x3
-	WORD $0xaa0403f6 // mov x22, x4
-	WORD $0x9b012847 // madd x7, x2, x1, x10
-	WORD $0x8b130933 // add x19, x9, x19, lsl #2
-	// .LBB46_10:
-	WORD $0x9b0b7cd7 // mul x23, x6, x11
-	WORD $0x8b061678 // add x24, x19, x6, lsl #5
-	WORD $0xaa0203f9 // mov x25, x2
-	WORD $0xf9800300 // prfm pldl1keep, [x24]
-	WORD $0xf9802300 // prfm pldl1keep, [x24, #64]
-	WORD $0xf9804300 // prfm pldl1keep, [x24, #128]
-	WORD $0xaa1603f8 // mov x24, x22
-	WORD $0x8b1708f7 // add x23, x7, x23, lsl #2
-	WORD $0xf98062f0 // prfm pstl1keep, [x23, #192]
-	WORD $0xf98082f0 // prfm pstl1keep, [x23, #256]
-	WORD $0xf980a2f0 // prfm pstl1keep, [x23, #320]
-	WORD $0xaa1503f7 // mov x23, x21
-	// .LBB46_11:
-	WORD $0xf9400b1a // ldr x26, [x24, #16]
-	WORD $0x3dc00300 // ldr q0, [x24]
-	WORD $0x91000739 // add x25, x25, #1
-	WORD $0xeb14033f // cmp x25, x20
-	WORD $0x8b100318 // add x24, x24, x16
-	WORD $0xf9000afa // str x26, [x23, #16]
-	WORD $0x3c8186e0 // str q0, [x23], #24
-	WORD $0x54ffff2b // b.lt .LBB46_11
+	WORD $0x9b027ca8 // mul x8, x5, x2
+	WORD $0xd37df019 // lsl x25, x0, #3
+	WORD $0x8b010420 // add x0, x1, x1, lsl #1
+	WORD $0x9b027d54 // mul x20, x10, x2
+	WORD $0x8b0a054a // add x10, x10, x10, lsl #1
+	WORD $0xf90013e9 // str x9, [sp, #32]
+	WORD $0xb2400089 // orr x9, x4, #0x1
+	WORD $0x9b027d33 // mul x19, x9, x2
+	WORD $0xd37df15d // lsl x29, x10, #3
+	WORD $0xaa1a03ea // mov x10, x26
+	WORD $0x8b080877 // add x23, x3, x8, lsl #2
+	WORD $0x8b090528 // add x8, x9, x9, lsl #1
+	WORD $0xb27f0489 // orr x9, x4, #0x6
+	WORD $0x9b027dd5 // mul x21, x14, x2
+	WORD $0x8b0e05ce // add x14, x14, x14, lsl #1
+	WORD $0xd37df11b // lsl x27, x8, #3
+	WORD $0x9b027e36 // mul x22, x17, x2
+	WORD $0x8b110631 // add x17, x17, x17, lsl #1
+	WORD $0xd37df1de // lsl x30, x14, #3
+	WORD $0x9b027c38 // mul x24, x1, x2
+	WORD $0xd37df22e // lsl x14, x17, #3
+	WORD $0x9b027d27 // mul x7, x9, x2
+	WORD $0x8b090529 // add x9, x9, x9, lsl #1
+	WORD $0xd37df002 // lsl x2, x0, #3
+	WORD $0xd37df128 // lsl x8, x9, #3
+	WORD $0xaa0303e9 // mov x9, x3
+	WORD $0x14000006 // b .LBB45_11
+	// .LBB45_10:
 	WORD $0x910018c6 // add x6, x6, #6
-	WORD $0x910062d6 // add x22, x22, #24
-	WORD $0x8b1102b5 // add x21, x21, x17
-	WORD $0xeb0c00df // cmp x6, x12
-	WORD $0x54fffd0b // b.lt .LBB46_10
-	WORD $0x17ffffd7 // b .LBB46_7
-	// .LBB46_13:
-	WORD $0x9b0c7d6b // mul x11, x11, x12
-	WORD $0x8b0b094b // add x11, x10, x11, lsl #2
-	// .LBB46_14:
-	WORD $0xeb0d019f // cmp x12, x13
-	WORD $0x5400048a // b.ge .LBB46_24
-	WORD $0x9b0e7d8f // mul x15, x12, x14
-	WORD $0x8b0e05d0 // add x16, x14, x14, lsl #1
-	WORD $0xf940280a // ldr x10, [x0, #80]
-	WORD $0xd37ef508 // lsl x8, x8, #2
+	WORD $0x91006129 // add x9, x9, #24
+	WORD $0x8b10014a // add x10, x10, x16
+	WORD $0xeb0b00df // cmp x6, x11
+	WORD $0x54fff96a // b.ge .LBB45_7
+	// .LBB45_11:
+	WORD $0x9b0d7cd1 // mul x17, x6, x13
+	WORD $0x8b0616e1 // add x1, x23, x6, lsl #5
+	WORD $0xeb0d00bf // cmp x5, x13
+	WORD $0xf9800020 // prfm pldl1keep, [x1]
+	WORD $0xf9802020 // prfm pldl1keep, [x1, #64]
+	WORD $0xf9804020 // prfm pldl1keep, [x1, #128]
+	WORD $0x8b110b43 // add x3, x26, x17, lsl #2
+	WORD $0xaa0403f1 // mov x17, x4
+	WORD $0x8b190060 // add x0, x3, x25
+	WORD $0xf9806010 // prfm pstl1keep, [x0, #192]
+	WORD $0xf9808010 // prfm pstl1keep, [x0, #256]
+	WORD $0xf980a010 // prfm pstl1keep, [x0, #320]
+	WORD $0x5400040c // b.gt .LBB45_13
+	WORD $0xf9401ff1 // ldr x17, [sp, #56]
+	WORD $0xf94013e1 // ldr x1, [sp, #32]
+	WORD $0x8b060a31 // add x17, x17, x6, lsl #2
+	WORD $0x8b010a21 // add x1, x17, x1, lsl #2
+	WORD $0xad400021 // ldp q1, q0, [x1]
+	WORD $0x8b130a21 // add x1, x17, x19, lsl #2
+	WORD $0xad000001 // stp q1, q0, [x0]
+	WORD $0x8b1b0060 // add x0, x3, x27
+	WORD $0xad400021 // ldp q1, q0, [x1]
+	WORD $0x8b140a21 // add x1, x17, x20, lsl #2
+	WORD $0xad000001 // stp q1, q0, [x0]
+	WORD $0x8b1d0060 // add x0, x3, x29
+	WORD $0xad400021 // ldp q1, q0, [x1]
+	WORD $0x8b150a21 // add x1, x17, x21, lsl #2
+	WORD $0xad000001 // stp q1, q0, [x0]
+	WORD $0x8b1e0060 // add x0, x3, x30
+	WORD $0xad400021 // ldp q1, q0, [x1]
+	WORD $0x8b160a21 // add x1, x17, x22, lsl #2
+	WORD $0xad000001 // stp q1, q0, [x0]
+	WORD $0x8b0e0060 // add x0, x3, x14
+	WORD $0xad400021 // ldp q1, q0, [x1]
+	WORD $0x8b180a21 // add x1, x17, x24, lsl #2
+	WORD $0x8b070a31 // add x17, x17, x7, lsl #2
+	WORD $0xad000001 // stp q1, q0, [x0]
+	WORD $0x8b020060 // add x0, x3, x2
+	WORD $0xad400021 // ldp q1, q0, [x1]
+	WORD $0xad000001 // stp q1, q0, [x0]
+	WORD $0xad400221 // ldp q1, q0, [x17]
+	WORD $0x8b080071 // add x17, x3, x8
+	WORD $0xad000221 // stp q1, q0, [x17]
+	WORD $0xb2400891 // orr x17, x4, #0x7
+	// .LBB45_13:
+	WORD $0xeb1101bf // cmp x13, x17
+	WORD $0x54fff9cd // b.le .LBB45_10
+	WORD $0x52800300 // mov w0, #24
+	WORD $0x9b1125e3 // madd x3, x15, x17, x9
+	WORD $0x9b002a21 // madd x1, x17, x0, x10
+	WORD $0xf94017e0 // ldr x0, [sp, #40]
+	WORD $0xcb110000 // sub x0, x0, x17
+	// .LBB45_15:
+	WORD $0xf9400871 // ldr x17, [x3, #16]
+	WORD $0x3dc00060 // ldr q0, [x3]
+	WORD $0xf1000400 // subs x0, x0, #1
+	WORD $0x8b0f0063 // add x3, x3, x15
+	WORD $0xf9000831 // str x17, [x1, #16]
+	WORD $0x3c818420 // str q0, [x1], #24
+	WORD $0x54ffff41 // b.ne .LBB45_15
+	WORD $0x17ffffc1 // b .LBB45_10
+	// .LBB45_16:
+	WORD $0x9b0b7da8 // mul x8, x13, x11
+	WORD $0xa94003ef // ldp x15, x0, [sp]
+	WORD $0x8b080b4d // add x13, x26, x8, lsl #2
+	// .LBB45_17:
+	WORD $0xeb0c017f // cmp x11, x12
+	WORD $0x540004ca // b.ge .LBB45_27
+	WORD $0x9b0f7d69 // mul x9, x11, x15
+	WORD $0xf9401fee // ldr x14, [sp, #56]
+	WORD $0x8b0f05ea // add x10, x15, x15, lsl #1
+	WORD $0xf9402808 // ldr x8, [x0, #80]
+	WORD $0xd37ef5ef // lsl x15, x15, #2
+	WORD $0xd37df14a // lsl x10, x10, #3
+	WORD $0x8b0909c9 // add x9, x14, x9, lsl #2
+	WORD $0xf9400bee // ldr x14, [sp, #16]
 	WORD $0xd37ef5ce // lsl x14, x14, #2
-	WORD $0x8b0f0929 // add x9, x9, x15, lsl #2
-	WORD $0xd37df20f // lsl x15, x16, #3
-	WORD $0x14000005 // b .LBB46_17
-	// .LBB46_16:
-	WORD $0x9100198c // add x12, x12, #6
-	WORD $0x8b0f0129 // add x9, x9, x15
-	WORD $0xeb0d019f // cmp x12, x13
-	WORD $0x5400030a // b.ge .LBB46_24
-	// .LBB46_17:
-	WORD $0xf100055f // cmp x10, #1
-	WORD $0x54ffff6b // b.lt .LBB46_16
+	WORD $0x14000005 // b .LBB45_20
+	// .LBB45_19:
+	WORD $0x9100196b // add x11, x11, #6
+	WORD $0x8b0a0129 // add x9, x9, x10
+	WORD $0xeb0c017f // cmp x11, x12
+	WORD $0x5400030a // b.ge .LBB45_27
+	// .LBB45_20:
+	WORD $0xf100051f // cmp x8, #1
+	WORD $0x54ffff6b // b.lt .LBB45_19
 	WORD $0xaa1f03f0 // mov x16, xzr
-	WORD $0x91001591 // add x17, x12, #5
+	WORD $0x91001571 // add x17, x11, #5
 	WORD $0xaa0903e0 // mov x0, x9
-	WORD $0x14000005 // b .LBB46_20
-	// .LBB46_19:
+	WORD $0x14000005 // b .LBB45_23
+	// .LBB45_22:
 	WORD $0x91000610 // add x16, x16, #1
-	WORD $0x8b080000 // add x0, x0, x8
-	WORD $0xeb0a021f // cmp x16, x10
-	WORD $0x54fffe60 // b.eq .LBB46_16
-	// .LBB46_20:
+	WORD $0x8b0e0000 // add x0, x0, x14
+	WORD $0xeb08021f // cmp x16, x8
+	WORD $0x54fffe60 // b.eq .LBB45_19
+	// .LBB45_23:
 	WORD $0xaa0003e1 // mov x1, x0
-	WORD $0xaa0c03e2 // mov x2, x12
-	WORD $0x14000006 // b .LBB46_22
-	// .LBB46_21:
+	WORD $0xaa0b03e2 // mov x2, x11
+	WORD $0x14000006 // b .LBB45_25
+	// .LBB45_24:
 	WORD $0xeb11005f // cmp x2, x17
 	WORD $0x91000442 // add x2, x2, #1
-	WORD $0x8b0e0021 // add x1, x1, x14
-	WORD $0xbc004560 // str s0, [x11], #4
-	WORD $0x54fffeaa // b.ge .LBB46_19
-	// .LBB46_22:
+	WORD $0x8b0f0021 // add x1, x1, x15
+	WORD $0xbc0045a0 // str s0, [x13], #4
+	WORD $0x54fffeaa // b.ge .LBB45_22
+	// .LBB45_25:
 	WORD $0x2f00e400 // movi d0, #0000000000000000
-	WORD $0xeb0d005f // cmp x2, x13
-	WORD $0x54ffff2a // b.ge .LBB46_21
+	WORD $0xeb0c005f // cmp x2, x12
+	WORD $0x54ffff2a // b.ge .LBB45_24
 	WORD $0xbd400020 // ldr s0, [x1]
-	WORD $0x17fffff7 // b .LBB46_21
-	// .LBB46_24:
-	WORD $0xa9444ff4 // ldp x20, x19, [sp, #64]
-	WORD $0xa94357f6 // ldp x22, x21, [sp, #48]
-	WORD $0xa9425ff8 // ldp x24, x23, [sp, #32]
-	WORD $0xa94167fa // ldp x26, x25, [sp, #16]
-	WORD $0xa8c56ffd // ldp x29, x27, [sp], #80
+	WORD $0x17fffff7 // b .LBB45_24
+	// .LBB45_27:
+	WORD $0xa9484ff4 // ldp x20, x19, [sp, #128]
+	WORD $0xf9401bfd // ldr x29, [sp, #48]
+	WORD $0xa94757f6 // ldp x22, x21, [sp, #112]
+	WORD $0xa9465ff8 // ldp x24, x23, [sp, #96]
+	WORD $0xa94567fa // ldp x26, x25, [sp, #80]
+	WORD $0xa9446ffe // ldp x30, x27, [sp, #64]
+	WORD $0x910243ff // add sp, sp, #144
 	WORD $0xd65f03c0 // ret
-	// .LBB46_25:
+	// .LBB45_28:
 	WORD $0xf9402c10 // ldr x16, [x0, #88]
-	WORD $0x8b0d05ab // add x11, x13, x13, lsl #1
+	WORD $0x8b0c0588 // add x8, x12, x12, lsl #1
 	WORD $0xaa1f03f1 // mov x17, xzr
-	WORD $0xd37ef607 // lsl x7, x16, #2
-	WORD $0x8b10060c // add x12, x16, x16, lsl #1
-	WORD $0xd37df161 // lsl x1, x11, #3
-	WORD $0xd37bea13 // lsl x19, x16, #5
+	WORD $0x52800313 // mov w19, #24
+	WORD $0xaa1a03ed // mov x13, x26
+	WORD $0xd37ef60a // lsl x10, x16, #2
+	WORD $0x8b100609 // add x9, x16, x16, lsl #1
+	WORD $0xd37df101 // lsl x1, x8, #3
+	WORD $0xd37bea0b // lsl x11, x16, #5
 	WORD $0xd37df202 // lsl x2, x16, #3
 	WORD $0xd37cee04 // lsl x4, x16, #4
-	WORD $0x8b1000eb // add x11, x7, x16
-	WORD $0xd37ef583 // lsl x3, x12, #2
-	WORD $0xd37df186 // lsl x6, x12, #3
-	WORD $0xd37ef565 // lsl x5, x11, #2
-	WORD $0xcb070267 // sub x7, x19, x7
-	WORD $0x52800313 // mov w19, #24
-	WORD $0xaa0a03eb // mov x11, x10
-	// .LBB46_26:
-	WORD $0x9100222c // add x12, x17, #8
-	WORD $0x9b117e14 // mul x20, x16, x17
+	WORD $0x8b100148 // add x8, x10, x16
+	WORD $0xd37ef523 // lsl x3, x9, #2
+	WORD $0xd37df126 // lsl x6, x9, #3
+	WORD $0xd37ef505 // lsl x5, x8, #2
+	WORD $0xcb0a0167 // sub x7, x11, x10
+	// .LBB45_29:
+	WORD $0x91002228 // add x8, x17, #8
+	WORD $0x9b117e09 // mul x9, x16, x17
+	WORD $0xf9401fea // ldr x10, [sp, #56]
 	WORD $0xaa1f03f5 // mov x21, xzr
-	WORD $0x9b0c7e0c // mul x12, x16, x12
-	WORD $0x8b140934 // add x20, x9, x20, lsl #2
-	WORD $0x8b0c092c // add x12, x9, x12, lsl #2
-	// .LBB46_27:
-	WORD $0xaa1503f6 // mov x22, x21
+	WORD $0x9b087e08 // mul x8, x16, x8
+	WORD $0x8b090954 // add x20, x10, x9, lsl #2
+	WORD $0x8b08094b // add x11, x10, x8, lsl #2
+	// .LBB45_30:
+	WORD $0xaa1503e8 // mov x8, x21
 	WORD $0x910022b5 // add x21, x21, #8
-	WORD $0xeb0d02bf // cmp x21, x13
-	WORD $0x9a96c1d6 // csel x22, x14, x22, gt
-	WORD $0x8b0d02d8 // add x24, x22, x13
-	WORD $0x8b1606d7 // add x23, x22, x22, lsl #1
-	WORD $0x8b160a99 // add x25, x20, x22, lsl #2
-	WORD $0x9b132f18 // madd x24, x24, x19, x11
-	WORD $0xd37df2f6 // lsl x22, x23, #3
-	WORD $0x8b100b37 // add x23, x25, x16, lsl #2
-	WORD $0x8b02033a // add x26, x25, x2
-	WORD $0x8b03033d // add x29, x25, x3
-	WORD $0x8b16019b // add x27, x12, x22
-	WORD $0x8b160176 // add x22, x11, x22
-	WORD $0xf9800360 // prfm pldl1keep, [x27]
-	WORD $0xf9802360 // prfm pldl1keep, [x27, #64]
-	WORD $0xf9804360 // prfm pldl1keep, [x27, #128]
-	WORD $0x8b04033b // add x27, x25, x4
-	WORD $0xf9800310 // prfm pstl1keep, [x24]
-	WORD $0xf9802310 // prfm pstl1keep, [x24, #64]
-	WORD $0xf9804310 // prfm pstl1keep, [x24, #128]
-	WORD $0x8b050338 // add x24, x25, x5
-	WORD $0xad401373 // ldp q19, q4, [x27]
-	WORD $0xad401b14 // ldp q20, q6, [x24]
-	WORD $0xad4002f0 // ldp q16, q0, [x23]
-	WORD $0x8b060337 // add x23, x25, x6
+	WORD $0xeb0c02bf // cmp x21, x12
+	WORD $0x9a88c1c8 // csel x8, x14, x8, gt
+	WORD $0x8b0c010a // add x10, x8, x12
+	WORD $0x8b080509 // add x9, x8, x8, lsl #1
+	WORD $0x8b080a99 // add x25, x20, x8, lsl #2
+	WORD $0x9b13354a // madd x10, x10, x19, x13
+	WORD $0xd37df128 // lsl x8, x9, #3
+	WORD $0x8b100b29 // add x9, x25, x16, lsl #2
+	WORD $0x8b020336 // add x22, x25, x2
+	WORD $0x8b030338 // add x24, x25, x3
+	WORD $0x8b080177 // add x23, x11, x8
+	WORD $0x8b0801a8 // add x8, x13, x8
+	WORD $0xf98002e0 // prfm pldl1keep, [x23]
+	WORD $0xf98022e0 // prfm pldl1keep, [x23, #64]
+	WORD $0xf98042e0 // prfm pldl1keep, [x23, #128]
+	WORD $0x8b040337 // add x23, x25, x4
+	WORD $0xf9800150 // prfm pstl1keep, [x10]
+	WORD $0xf9802150 // prfm pstl1keep, [x10, #64]
+	WORD $0xf9804150 // prfm pstl1keep, [x10, #128]
+	WORD $0x8b05032a // add x10, x25, x5
+	WORD $0xad4012f3 // ldp q19, q4, [x23]
+	WORD $0xad401954 // ldp q20, q6, [x10]
+	WORD $0xad400130 // ldp q16, q0, [x9]
+	WORD $0x8b060329 // add x9, x25, x6
 	WORD $0xad400731 // ldp q17, q1, [x25]
 	WORD $0x8b070339 // add x25, x25, x7
-	WORD $0xad400fb2 // ldp q18, q3, [x29]
+	WORD $0xad400f12 // ldp q18, q3, [x24]
 	WORD $0x4e943a78 // zip1 v24.4s, v19.4s, v20.4s
-	WORD $0xad4016f5 // ldp q21, q5, [x23]
+	WORD $0xad401535 // ldp q21, q5, [x9]
 	WORD $0x4e947a73 // zip2 v19.4s, v19.4s, v20.4s
 	WORD $0xad401f36 // ldp q22, q7, [x25]
 	WORD $0x4e903a39 // zip1 v25.4s, v17.4s, v16.4s
-	WORD $0xad400b57 // ldp q23, q2, [x26]
+	WORD $0xad400ad7 // ldp q23, q2, [x22]
 	WORD $0x4e907a30 // zip2 v16.4s, v17.4s, v16.4s
 	WORD $0x4e963abb // zip1 v27.4s, v21.4s, v22.4s
 	WORD $0x4e967ab4 // zip2 v20.4s, v21.4s, v22.4s
@@ -8035,17 +8468,17 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb71ee6 // mov v6.16b, v23.16b
 	WORD $0x4e8738b4 // zip1 v20.4s, v5.4s, v7.4s
 	WORD $0x4e8778a4 // zip2 v4.4s, v5.4s, v7.4s
-	WORD $0x3c8282d6 // stur q22, [x22, #40]
-	WORD $0xad004ad9 // stp q25, q18, [x22]
+	WORD $0x3c828116 // stur q22, [x8, #40]
+	WORD $0xad004919 // stp q25, q18, [x8]
 	WORD $0x4ed17a12 // zip2 v18.2d, v16.2d, v17.2d
 	WORD $0x6e180630 // mov v16.d[1], v17.d[0]
 	WORD $0x4e833851 // zip1 v17.4s, v2.4s, v3.4s
 	WORD $0x4e837842 // zip2 v2.4s, v2.4s, v3.4s
 	WORD $0x4eba1f45 // mov v5.16b, v26.16b
 	WORD $0x4ed47b43 // zip2 v3.2d, v26.2d, v20.2d
-	WORD $0x3c8182d5 // stur q21, [x22, #24]
-	WORD $0x3c8582d8 // stur q24, [x22, #88]
-	WORD $0xad01ced0 // stp q16, q19, [x22, #48]
+	WORD $0x3c818115 // stur q21, [x8, #24]
+	WORD $0x3c858118 // stur q24, [x8, #88]
+	WORD $0xad01cd10 // stp q16, q19, [x8, #48]
 	WORD $0x4ea11c30 // mov v16.16b, v1.16b
 	WORD $0x6e180685 // mov v5.d[1], v20.d[0]
 	WORD $0x6e180626 // mov v6.d[1], v17.d[0]
@@ -8053,28 +8486,28 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ea01c11 // mov v17.16b, v0.16b
 	WORD $0x4ec47821 // zip2 v1.2d, v1.2d, v4.2d
 	WORD $0x4ec27800 // zip2 v0.2d, v0.2d, v2.2d
-	WORD $0x3c8482d2 // stur q18, [x22, #72]
+	WORD $0x3c848112 // stur q18, [x8, #72]
 	WORD $0x6e180490 // mov v16.d[1], v4.d[0]
-	WORD $0x3c8882c3 // stur q3, [x22, #136]
+	WORD $0x3c888103 // stur q3, [x8, #136]
 	WORD $0x6e180451 // mov v17.d[1], v2.d[0]
-	WORD $0xad0316c6 // stp q6, q5, [x22, #96]
-	WORD $0x3c8782c7 // stur q7, [x22, #120]
-	WORD $0x3c8b82c1 // stur q1, [x22, #184]
-	WORD $0xad04c2d1 // stp q17, q16, [x22, #144]
-	WORD $0x3c8a82c0 // stur q0, [x22, #168]
-	WORD $0x54fff5eb // b.lt .LBB46_27
-	WORD $0x91003a34 // add x20, x17, #14
-	WORD $0x91001a2c // add x12, x17, #6
-	WORD $0x8b01016b // add x11, x11, x1
-	WORD $0xeb0f029f // cmp x20, x15
-	WORD $0xaa0c03f1 // mov x17, x12
-	WORD $0x54fff46d // b.le .LBB46_26
-	WORD $0x17ffff25 // b .LBB46_4
+	WORD $0xad031506 // stp q6, q5, [x8, #96]
+	WORD $0x3c878107 // stur q7, [x8, #120]
+	WORD $0x3c8b8101 // stur q1, [x8, #184]
+	WORD $0xad04c111 // stp q17, q16, [x8, #144]
+	WORD $0x3c8a8100 // stur q0, [x8, #168]
+	WORD $0x54fff5eb // b.lt .LBB45_30
+	WORD $0x91003a28 // add x8, x17, #14
+	WORD $0x91001a2b // add x11, x17, #6
+	WORD $0x8b0101ad // add x13, x13, x1
+	WORD $0xeb0f011f // cmp x8, x15
+	WORD $0xaa0b03f1 // mov x17, x11
+	WORD $0x54fff44d // b.le .LBB45_29
+	WORD $0x17fffed9 // b .LBB45_4
 
 	// turn:
 	WORD $0xf940140c // ldr x12, [x0, #40]
 	WORD $0xf100059f // cmp x12, #1
-	WORD $0x5400204b // b.lt .LBB47_27
+	WORD $0x5400204b // b.lt .LBB46_27
 	WORD $0xd10343ff // sub sp, sp, #208
 	WORD $0xf9003bfd // str x29, [sp, #112]
 	WORD $0xa9086ffe // stp x30, x27, [sp, #128]
@@ -8125,8 +8558,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x91020109 // add x9, x8, #128
 	WORD $0xa903b3e4 // stp x4, x12, [sp, #56]
 	WORD $0xa902d3fb // stp x27, x20, [sp, #40]
-	WORD $0x1400000f // b .LBB47_3
-	// .LBB47_2:
+	WORD $0x1400000f // b .LBB46_3
+	// .LBB46_2:
 	WORD $0xa945bfe9 // ldp x9, x15, [sp, #88]
 	WORD $0x910004a5 // add x5, x5, #1
 	WORD $0xa943b3e4 // ldp x4, x12, [sp, #56]
@@ -8140,8 +8573,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8b0800e7 // add x7, x7, x8
 	WORD $0x8b080129 // add x9, x9, x8
 	WORD $0x8b0803bd // add x29, x29, x8
-	WORD $0x5400174a // b.ge .LBB47_26
-	// .LBB47_3:
+	WORD $0x5400174a // b.ge .LBB46_26
+	// .LBB46_3:
 	WORD $0xeb0a009f // cmp x4, x10
 	WORD $0xcb0f0188 // sub x8, x12, x15
 	WORD $0xa90617ef // stp x15, x5, [sp, #96]
@@ -8152,14 +8585,14 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xa904abeb // stp x11, x10, [sp, #72]
 	WORD $0xf10021ff // cmp x15, #8
 	WORD $0xf9002fe9 // str x9, [sp, #88]
-	WORD $0x540007aa // b.ge .LBB47_16
+	WORD $0x540007aa // b.ge .LBB46_16
 	WORD $0xaa1f03f5 // mov x21, xzr
-	// .LBB47_5:
+	// .LBB46_5:
 	WORD $0xa942d3fb // ldp x27, x20, [sp, #40]
 	WORD $0xeb0f02bf // cmp x21, x15
 	WORD $0xf94037e5 // ldr x5, [sp, #104]
 	WORD $0xf94027e2 // ldr x2, [sp, #72]
-	WORD $0x54fffc4a // b.ge .LBB47_2
+	WORD $0x54fffc4a // b.ge .LBB46_2
 	WORD $0x9b057c28 // mul x8, x1, x5
 	WORD $0xa9402bef // ldp x15, x10, [sp]
 	WORD $0xd37ae449 // lsl x9, x2, #6
@@ -8181,69 +8614,69 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xfa402828 // ccmp x1, #0, #8, hs
 	WORD $0x1a9f57e8 // cset w8, mi
 	WORD $0x2a2b010b // orn w11, w8, w11
-	WORD $0x14000006 // b .LBB47_8
-	// .LBB47_7:
+	WORD $0x14000006 // b .LBB46_8
+	// .LBB46_7:
 	WORD $0x910006b5 // add x21, x21, #1
 	WORD $0x91001129 // add x9, x9, #4
 	WORD $0x8b01014a // add x10, x10, x1
 	WORD $0xeb0202bf // cmp x21, x2
-	WORD $0x54fff8e0 // b.eq .LBB47_2
-	// .LBB47_8:
+	WORD $0x54fff8e0 // b.eq .LBB46_2
+	// .LBB46_8:
 	WORD $0xf10005bf // cmp x13, #1
-	WORD $0x54ffff4b // b.lt .LBB47_7
-	WORD $0x3600006b // tbz w11, #0, .LBB47_11
+	WORD $0x54ffff4b // b.lt .LBB46_7
+	WORD $0x3600006b // tbz w11, #0, .LBB46_11
 	WORD $0xaa1f03e8 // mov x8, xzr
-	WORD $0x1400000d // b .LBB47_14
-	// .LBB47_11:
+	WORD $0x1400000d // b .LBB46_14
+	// .LBB46_11:
 	WORD $0xaa0a03ec // mov x12, x10
 	WORD $0xaa0903ef // mov x15, x9
 	WORD $0x927cea84 // and x4, x20, #0x7ffffffffffffff0
-	// .LBB47_12:
+	// .LBB46_12:
 	WORD $0x3cec68e0 // ldr q0, [x7, x12]
 	WORD $0xf1001084 // subs x4, x4, #4
 	WORD $0x9100418c // add x12, x12, #16
 	WORD $0x3caf6ba0 // str q0, [x29, x15]
 	WORD $0x910041ef // add x15, x15, #16
-	WORD $0x54ffff61 // b.ne .LBB47_12
+	WORD $0x54ffff61 // b.ne .LBB46_12
 	WORD $0xeb1b029f // cmp x20, x27
 	WORD $0x927cea88 // and x8, x20, #0x7ffffffffffffff0
-	WORD $0x54fffd60 // b.eq .LBB47_7
-	// .LBB47_14:
+	WORD $0x54fffd60 // b.eq .LBB46_7
+	// .LBB46_14:
 	WORD $0x9b0876cc // madd x12, x22, x8, x29
 	WORD $0x8b0808ef // add x15, x7, x8, lsl #2
 	WORD $0xcb080284 // sub x4, x20, x8
-	// .LBB47_15:
+	// .LBB46_15:
 	WORD $0xbc6a69e0 // ldr s0, [x15, x10]
 	WORD $0xf1000484 // subs x4, x4, #1
 	WORD $0x910011ef // add x15, x15, #4
 	WORD $0xbc296980 // str s0, [x12, x9]
 	WORD $0x8b16018c // add x12, x12, x22
-	WORD $0x54ffff61 // b.ne .LBB47_15
-	WORD $0x17ffffe1 // b .LBB47_7
-	// .LBB47_16:
+	WORD $0x54ffff61 // b.ne .LBB46_15
+	WORD $0x17ffffe1 // b .LBB46_7
+	// .LBB46_16:
 	WORD $0xaa1d03e5 // mov x5, x29
 	WORD $0xaa0903e4 // mov x4, x9
 	WORD $0xaa0703fe // mov x30, x7
 	WORD $0xaa0203eb // mov x11, x2
 	WORD $0x52800109 // mov w9, #8
-	WORD $0x14000008 // b .LBB47_18
-	// .LBB47_17:
+	WORD $0x14000008 // b .LBB46_18
+	// .LBB46_17:
 	WORD $0x910022a9 // add x9, x21, #8
 	WORD $0x9100816b // add x11, x11, #32
 	WORD $0x8b0603de // add x30, x30, x6
 	WORD $0xeb0f013f // cmp x9, x15
 	WORD $0x8b060084 // add x4, x4, x6
 	WORD $0x910080a5 // add x5, x5, #32
-	WORD $0x54fff72c // b.gt .LBB47_5
-	// .LBB47_18:
+	WORD $0x54fff72c // b.gt .LBB46_5
+	// .LBB46_18:
 	WORD $0xf10005bf // cmp x13, #1
 	WORD $0xaa0903f5 // mov x21, x9
 	WORD $0xaa1f03ea // mov x10, xzr
-	WORD $0x54000a0b // b.lt .LBB47_21
+	WORD $0x54000a0b // b.lt .LBB46_21
 	WORD $0xaa0403fb // mov x27, x4
 	WORD $0xaa1e03ec // mov x12, x30
 	WORD $0xaa0b03e9 // mov x9, x11
-	// .LBB47_20:
+	// .LBB46_20:
 	WORD $0x8b010188 // add x8, x12, x1
 	WORD $0xf8980360 // prfum pldl1keep, [x27, #-128]
 	WORD $0xf89c0360 // prfum pldl1keep, [x27, #-64]
@@ -8319,29 +8752,29 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8b090208 // add x8, x16, x9
 	WORD $0x8b170129 // add x9, x9, x23
 	WORD $0xad000500 // stp q0, q1, [x8]
-	WORD $0x54fff6ab // b.lt .LBB47_20
-	// .LBB47_21:
+	WORD $0x54fff6ab // b.lt .LBB46_20
+	// .LBB46_21:
 	WORD $0xeb11015f // cmp x10, x17
-	WORD $0x54fff4aa // b.ge .LBB47_17
+	WORD $0x54fff4aa // b.ge .LBB46_17
 	WORD $0x9b0a16c9 // madd x9, x22, x10, x5
 	WORD $0xd37ef548 // lsl x8, x10, #2
-	// .LBB47_23:
+	// .LBB46_23:
 	WORD $0xaa1f03fb // mov x27, xzr
 	WORD $0xaa0803ec // mov x12, x8
-	// .LBB47_24:
+	// .LBB46_24:
 	WORD $0xbc6c6bc0 // ldr s0, [x30, x12]
 	WORD $0x8b01018c // add x12, x12, x1
 	WORD $0xbc3b6920 // str s0, [x9, x27]
 	WORD $0x9100137b // add x27, x27, #4
 	WORD $0xf100837f // cmp x27, #32
-	WORD $0x54ffff61 // b.ne .LBB47_24
+	WORD $0x54ffff61 // b.ne .LBB46_24
 	WORD $0x9100054a // add x10, x10, #1
 	WORD $0x91001108 // add x8, x8, #4
 	WORD $0x8b160129 // add x9, x9, x22
 	WORD $0xeb11015f // cmp x10, x17
-	WORD $0x54fffe81 // b.ne .LBB47_23
-	WORD $0x17ffff95 // b .LBB47_17
-	// .LBB47_26:
+	WORD $0x54fffe81 // b.ne .LBB46_23
+	WORD $0x17ffff95 // b .LBB46_17
+	// .LBB46_26:
 	WORD $0xa94c4ff4 // ldp x20, x19, [sp, #192]
 	WORD $0xf9403bfd // ldr x29, [sp, #112]
 	WORD $0xa94b57f6 // ldp x22, x21, [sp, #176]
@@ -8349,7 +8782,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xa94967fa // ldp x26, x25, [sp, #144]
 	WORD $0xa9486ffe // ldp x30, x27, [sp, #128]
 	WORD $0x910343ff // add sp, sp, #208
-	// .LBB47_27:
+	// .LBB46_27:
 	WORD $0xd65f03c0 // ret
 
 	// load:
@@ -8367,7 +8800,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xeb13019f // cmp x12, x19
 	WORD $0x9a93b18a // csel x10, x12, x19, lt
 	WORD $0xf100069f // cmp x20, #1
-	WORD $0x5400242b // b.lt .LBB48_41
+	WORD $0x5400242b // b.lt .LBB47_41
 	WORD $0xf940140d // ldr x13, [x0, #40]
 	WORD $0xd37ae52e // lsl x14, x9, #6
 	WORD $0x9b017d24 // mul x4, x9, x1
@@ -8419,8 +8852,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x9b034528 // madd x8, x9, x3, x17
 	WORD $0xcb0913e9 // neg x9, x9, lsl #4
 	WORD $0xf90037e9 // str x9, [sp, #104]
-	WORD $0x1400000e // b .LBB48_3
-	// .LBB48_2:
+	WORD $0x1400000e // b .LBB47_3
+	// .LBB47_2:
 	WORD $0xa94327eb // ldp x11, x9, [sp, #48]
 	WORD $0x910006b5 // add x21, x21, #1
 	WORD $0xa944a3ec // ldp x12, x8, [sp, #72]
@@ -8433,52 +8866,52 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf9402feb // ldr x11, [sp, #88]
 	WORD $0x8b09016b // add x11, x11, x9
 	WORD $0xf9002feb // str x11, [sp, #88]
-	WORD $0x54001c00 // b.eq .LBB48_41
-	// .LBB48_3:
+	WORD $0x54001c00 // b.eq .LBB47_41
+	// .LBB47_3:
 	WORD $0xf10005bf // cmp x13, #1
 	WORD $0xa904a3ec // stp x12, x8, [sp, #72]
-	WORD $0x540000a1 // b.ne .LBB48_6
+	WORD $0x540000a1 // b.ne .LBB47_6
 	WORD $0xf100415f // cmp x10, #16
-	WORD $0x540003ea // b.ge .LBB48_13
+	WORD $0x540003ea // b.ge .LBB47_13
 	WORD $0xaa1f03e9 // mov x9, xzr
-	WORD $0x1400002b // b .LBB48_15
-	// .LBB48_6:
+	WORD $0x1400002b // b .LBB47_15
+	// .LBB47_6:
 	WORD $0xf100215f // cmp x10, #8
 	WORD $0xa90277f5 // stp x21, x29, [sp, #32]
-	WORD $0x54000c6a // b.ge .LBB48_31
+	WORD $0x54000c6a // b.ge .LBB47_31
 	WORD $0xaa1f03e9 // mov x9, xzr
-	// .LBB48_8:
+	// .LBB47_8:
 	WORD $0xa9414ff4 // ldp x20, x19, [sp, #16]
 	WORD $0xeb0a013f // cmp x9, x10
 	WORD $0xa94277f5 // ldp x21, x29, [sp, #32]
-	WORD $0x5400076a // b.ge .LBB48_22
+	WORD $0x5400076a // b.ge .LBB47_22
 	WORD $0x9b097f6b // mul x11, x27, x9
 	WORD $0xd37ef52c // lsl x12, x9, #2
-	WORD $0x14000006 // b .LBB48_11
-	// .LBB48_10:
+	WORD $0x14000006 // b .LBB47_11
+	// .LBB47_10:
 	WORD $0x91000529 // add x9, x9, #1
 	WORD $0x8b1b016b // add x11, x11, x27
 	WORD $0x9100118c // add x12, x12, #4
 	WORD $0xeb0a013f // cmp x9, x10
-	WORD $0x54000660 // b.eq .LBB48_22
-	// .LBB48_11:
+	WORD $0x54000660 // b.eq .LBB47_22
+	// .LBB47_11:
 	WORD $0xf10005bf // cmp x13, #1
 	WORD $0xaa0d03f1 // mov x17, x13
 	WORD $0xaa0c03e3 // mov x3, x12
 	WORD $0xaa0b03e4 // mov x4, x11
-	WORD $0x54fffeeb // b.lt .LBB48_10
-	// .LBB48_12:
+	WORD $0x54fffeeb // b.lt .LBB47_10
+	// .LBB47_12:
 	WORD $0xbc646b20 // ldr s0, [x25, x4]
 	WORD $0xf1000631 // subs x17, x17, #1
 	WORD $0x91001084 // add x4, x4, #4
 	WORD $0xbc2369e0 // str s0, [x15, x3]
 	WORD $0x8b0e0063 // add x3, x3, x14
-	WORD $0x54ffff61 // b.ne .LBB48_12
-	WORD $0x17fffff0 // b .LBB48_10
-	// .LBB48_13:
+	WORD $0x54ffff61 // b.ne .LBB47_12
+	WORD $0x17fffff0 // b .LBB47_10
+	// .LBB47_13:
 	WORD $0xaa1f03eb // mov x11, xzr
 	WORD $0xaa1f03e9 // mov x9, xzr
-	// .LBB48_14:
+	// .LBB47_14:
 	WORD $0x8b0b032c // add x12, x25, x11
 	WORD $0xf8ab6900 // prfm pldl1keep, [x8, x11]
 	WORD $0x8b0b01f1 // add x17, x15, x11
@@ -8490,99 +8923,99 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xeb0a019f // cmp x12, x10
 	WORD $0x91004129 // add x9, x9, #16
 	WORD $0xad010221 // stp q1, q0, [x17, #32]
-	WORD $0x54fffead // b.le .LBB48_14
-	// .LBB48_15:
+	WORD $0x54fffead // b.le .LBB47_14
+	// .LBB47_15:
 	WORD $0xeb09014b // subs x11, x10, x9
-	WORD $0x540002ed // b.le .LBB48_22
+	WORD $0x540002ed // b.le .LBB47_22
 	WORD $0xf100117f // cmp x11, #4
-	WORD $0x54000203 // b.lo .LBB48_21
+	WORD $0x54000203 // b.lo .LBB47_21
 	WORD $0xa94023ec // ldp x12, x8, [sp]
 	WORD $0x9b15310c // madd x12, x8, x21, x12
 	WORD $0xf100819f // cmp x12, #32
-	WORD $0x54000183 // b.lo .LBB48_21
+	WORD $0x54000183 // b.lo .LBB47_21
 	WORD $0x92400548 // and x8, x10, #0x3
 	WORD $0xd37ef52c // lsl x12, x9, #2
 	WORD $0xcb08016b // sub x11, x11, x8
 	WORD $0x8b0b0129 // add x9, x9, x11
-	// .LBB48_19:
+	// .LBB47_19:
 	WORD $0x3cec6b20 // ldr q0, [x25, x12]
 	WORD $0xf100116b // subs x11, x11, #4
 	WORD $0x3cac69e0 // str q0, [x15, x12]
 	WORD $0x9100418c // add x12, x12, #16
-	WORD $0x54ffff81 // b.ne .LBB48_19
+	WORD $0x54ffff81 // b.ne .LBB47_19
 	WORD $0x92400548 // and x8, x10, #0x3
-	WORD $0xb40000c8 // cbz x8, .LBB48_22
-	// .LBB48_21:
+	WORD $0xb40000c8 // cbz x8, .LBB47_22
+	// .LBB47_21:
 	WORD $0xbc697b20 // ldr s0, [x25, x9, lsl #2]
 	WORD $0xbc2979e0 // str s0, [x15, x9, lsl #2]
 	WORD $0x91000529 // add x9, x9, #1
 	WORD $0xeb09015f // cmp x10, x9
-	WORD $0x54ffff81 // b.ne .LBB48_21
-	// .LBB48_22:
+	WORD $0x54ffff81 // b.ne .LBB47_21
+	// .LBB47_22:
 	WORD $0xb94047e8 // ldr w8, [sp, #68]
 	WORD $0x927ef4a4 // and x4, x5, #0xfffffffffffffffc
-	WORD $0x3707f508 // tbnz w8, #0, .LBB48_2
+	WORD $0x3707f508 // tbnz w8, #0, .LBB47_2
 	WORD $0xf9402fec // ldr x12, [sp, #88]
 	WORD $0xaa1f03e9 // mov x9, xzr
 	WORD $0xaa0f03eb // mov x11, x15
-	WORD $0x14000006 // b .LBB48_25
-	// .LBB48_24:
+	WORD $0x14000006 // b .LBB47_25
+	// .LBB47_24:
 	WORD $0x91000529 // add x9, x9, #1
 	WORD $0x8b0e018c // add x12, x12, x14
 	WORD $0x8b0e016b // add x11, x11, x14
 	WORD $0xeb0d013f // cmp x9, x13
-	WORD $0x54fff3e0 // b.eq .LBB48_2
-	// .LBB48_25:
+	WORD $0x54fff3e0 // b.eq .LBB47_2
+	// .LBB47_25:
 	WORD $0x9b137d28 // mul x8, x9, x19
 	WORD $0xf10010bf // cmp x5, #4
 	WORD $0xaa0a03e3 // mov x3, x10
 	WORD $0x8b0809e8 // add x8, x15, x8, lsl #2
 	WORD $0x8b0a0908 // add x8, x8, x10, lsl #2
 	WORD $0xbc5fc100 // ldur s0, [x8, #-4]
-	WORD $0x54000143 // b.lo .LBB48_29
+	WORD $0x54000143 // b.lo .LBB47_29
 	WORD $0x4e040401 // dup v1.4s, v0.s[0]
 	WORD $0x927ef4b1 // and x17, x5, #0xfffffffffffffffc
 	WORD $0xaa0c03e3 // mov x3, x12
-	// .LBB48_27:
+	// .LBB47_27:
 	WORD $0xf1001231 // subs x17, x17, #4
 	WORD $0x3c810461 // str q1, [x3], #16
-	WORD $0x54ffffc1 // b.ne .LBB48_27
+	WORD $0x54ffffc1 // b.ne .LBB47_27
 	WORD $0xeb0400bf // cmp x5, x4
 	WORD $0x8b040143 // add x3, x10, x4
-	WORD $0x54fffd80 // b.eq .LBB48_24
-	// .LBB48_29:
+	WORD $0x54fffd80 // b.eq .LBB47_24
+	// .LBB47_29:
 	WORD $0xf94037e8 // ldr x8, [sp, #104]
 	WORD $0x8b030971 // add x17, x11, x3, lsl #2
 	WORD $0x8b030103 // add x3, x8, x3
-	// .LBB48_30:
+	// .LBB47_30:
 	WORD $0xb1000463 // adds x3, x3, #1
 	WORD $0xbc004620 // str s0, [x17], #4
-	WORD $0x54ffffc3 // b.lo .LBB48_30
-	WORD $0x17ffffe5 // b .LBB48_24
-	// .LBB48_31:
+	WORD $0x54ffffc3 // b.lo .LBB47_30
+	WORD $0x17ffffe5 // b .LBB47_24
+	// .LBB47_31:
 	WORD $0xaa0f03e4 // mov x4, x15
 	WORD $0xaa0c03f5 // mov x21, x12
 	WORD $0xaa1903e3 // mov x3, x25
 	WORD $0xaa1d03f3 // mov x19, x29
 	WORD $0x5280010b // mov w11, #8
-	WORD $0x14000008 // b .LBB48_33
-	// .LBB48_32:
+	WORD $0x14000008 // b .LBB47_33
+	// .LBB47_32:
 	WORD $0x9100212b // add x11, x9, #8
 	WORD $0x91008273 // add x19, x19, #32
 	WORD $0x8b1a0063 // add x3, x3, x26
 	WORD $0xeb0a017f // cmp x11, x10
 	WORD $0x8b1a02b5 // add x21, x21, x26
 	WORD $0x91008084 // add x4, x4, #32
-	WORD $0x54fff26c // b.gt .LBB48_8
-	// .LBB48_33:
+	WORD $0x54fff26c // b.gt .LBB47_8
+	// .LBB47_33:
 	WORD $0xf10021bf // cmp x13, #8
 	WORD $0xaa0b03e9 // mov x9, x11
 	WORD $0xaa1f03ec // mov x12, xzr
-	WORD $0x54000a2b // b.lt .LBB48_36
+	WORD $0x54000a2b // b.lt .LBB47_36
 	WORD $0xaa1503f1 // mov x17, x21
 	WORD $0xaa0303fd // mov x29, x3
 	WORD $0xaa1303eb // mov x11, x19
-	// .LBB48_35:
+	// .LBB47_35:
 	WORD $0x8b1b03be // add x30, x29, x27
 	WORD $0xf8980220 // prfum pldl1keep, [x17, #-128]
 	WORD $0xf89c0220 // prfum pldl1keep, [x17, #-64]
@@ -8659,29 +9092,29 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8b0b0208 // add x8, x16, x11
 	WORD $0x8b16016b // add x11, x11, x22
 	WORD $0xad000500 // stp q0, q1, [x8]
-	WORD $0x54fff68d // b.le .LBB48_35
-	// .LBB48_36:
+	WORD $0x54fff68d // b.le .LBB47_35
+	// .LBB47_36:
 	WORD $0xeb0d019f // cmp x12, x13
-	WORD $0x54fff48a // b.ge .LBB48_32
+	WORD $0x54fff48a // b.ge .LBB47_32
 	WORD $0x9b0c11cb // madd x11, x14, x12, x4
 	WORD $0xd37ef59e // lsl x30, x12, #2
-	// .LBB48_38:
+	// .LBB47_38:
 	WORD $0xaa1f03fd // mov x29, xzr
 	WORD $0xaa1e03f1 // mov x17, x30
-	// .LBB48_39:
+	// .LBB47_39:
 	WORD $0xbc716860 // ldr s0, [x3, x17]
 	WORD $0x8b1b0231 // add x17, x17, x27
 	WORD $0xbc3d6960 // str s0, [x11, x29]
 	WORD $0x910013bd // add x29, x29, #4
 	WORD $0xf10083bf // cmp x29, #32
-	WORD $0x54ffff61 // b.ne .LBB48_39
+	WORD $0x54ffff61 // b.ne .LBB47_39
 	WORD $0x9100058c // add x12, x12, #1
 	WORD $0x910013de // add x30, x30, #4
 	WORD $0x8b0e016b // add x11, x11, x14
 	WORD $0xeb0d019f // cmp x12, x13
-	WORD $0x54fffe81 // b.ne .LBB48_38
-	WORD $0x17ffff94 // b .LBB48_32
-	// .LBB48_41:
+	WORD $0x54fffe81 // b.ne .LBB47_38
+	WORD $0x17ffff94 // b .LBB47_32
+	// .LBB47_41:
 	WORD $0xa94b4ff4 // ldp x20, x19, [sp, #176]
 	WORD $0xf94033fd // ldr x29, [sp, #96]
 	WORD $0xa94a57f6 // ldp x22, x21, [sp, #160]
@@ -8699,7 +9132,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xeb09015f // cmp x10, x9
 	WORD $0x9a89b149 // csel x9, x10, x9, lt
 	WORD $0xf100049f // cmp x4, #1
-	WORD $0x540022cb // b.lt .LBB49_33
+	WORD $0x540022cb // b.lt .LBB48_33
 	WORD $0xd10343ff // sub sp, sp, #208
 	WORD $0xf9003bfd // str x29, [sp, #112]
 	WORD $0xa9086ffe // stp x30, x27, [sp, #128]
@@ -8765,58 +9198,58 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x91020028 // add x8, x1, #128
 	WORD $0xa90213f1 // stp x17, x4, [sp, #32]
 	WORD $0xa9036be8 // stp x8, x26, [sp, #48]
-	WORD $0x14000008 // b .LBB49_3
-	// .LBB49_2:
+	WORD $0x14000008 // b .LBB48_3
+	// .LBB48_2:
 	WORD $0x9100056b // add x11, x11, #1
 	WORD $0x8b110318 // add x24, x24, x17
 	WORD $0x8b020000 // add x0, x0, x2
 	WORD $0xeb04017f // cmp x11, x4
 	WORD $0x8b11035a // add x26, x26, x17
 	WORD $0x8b1100c6 // add x6, x6, x17
-	WORD $0x540018c0 // b.eq .LBB49_32
-	// .LBB49_3:
+	WORD $0x540018c0 // b.eq .LBB48_32
+	// .LBB48_3:
 	WORD $0xf100059f // cmp x12, #1
-	WORD $0x540000a1 // b.ne .LBB49_6
+	WORD $0x540000a1 // b.ne .LBB48_6
 	WORD $0xf100413f // cmp x9, #16
-	WORD $0x540003ca // b.ge .LBB49_13
+	WORD $0x540003ca // b.ge .LBB48_13
 	WORD $0xaa1f03e8 // mov x8, xzr
-	WORD $0x1400002a // b .LBB49_15
-	// .LBB49_6:
+	WORD $0x1400002a // b .LBB48_15
+	// .LBB48_6:
 	WORD $0xf100213f // cmp x9, #8
-	WORD $0x5400082a // b.ge .LBB49_22
+	WORD $0x5400082a // b.ge .LBB48_22
 	WORD $0xaa1f03fb // mov x27, xzr
-	// .LBB49_8:
+	// .LBB48_8:
 	WORD $0xa94213f1 // ldp x17, x4, [sp, #32]
 	WORD $0xeb09037f // cmp x27, x9
 	WORD $0xf9400fe2 // ldr x2, [sp, #24]
-	WORD $0x54fffdaa // b.ge .LBB49_2
+	WORD $0x54fffdaa // b.ge .LBB48_2
 	WORD $0x9b1b7ee8 // mul x8, x23, x27
 	WORD $0xd37ef76a // lsl x10, x27, #2
-	WORD $0x14000006 // b .LBB49_11
-	// .LBB49_10:
+	WORD $0x14000006 // b .LBB48_11
+	// .LBB48_10:
 	WORD $0x9100077b // add x27, x27, #1
 	WORD $0x9100114a // add x10, x10, #4
 	WORD $0x8b170108 // add x8, x8, x23
 	WORD $0xeb09037f // cmp x27, x9
-	WORD $0x54fffca0 // b.eq .LBB49_2
-	// .LBB49_11:
+	WORD $0x54fffca0 // b.eq .LBB48_2
+	// .LBB48_11:
 	WORD $0xf100059f // cmp x12, #1
 	WORD $0xaa0c03ee // mov x14, x12
 	WORD $0xaa0803ef // mov x15, x8
 	WORD $0xaa0a03f0 // mov x16, x10
-	WORD $0x54fffeeb // b.lt .LBB49_10
-	// .LBB49_12:
+	WORD $0x54fffeeb // b.lt .LBB48_10
+	// .LBB48_12:
 	WORD $0xbc706800 // ldr s0, [x0, x16]
 	WORD $0xf10005ce // subs x14, x14, #1
 	WORD $0x8b0d0210 // add x16, x16, x13
 	WORD $0xbc2f6b40 // str s0, [x26, x15]
 	WORD $0x910011ef // add x15, x15, #4
-	WORD $0x54ffff61 // b.ne .LBB49_12
-	WORD $0x17fffff0 // b .LBB49_10
-	// .LBB49_13:
+	WORD $0x54ffff61 // b.ne .LBB48_12
+	WORD $0x17fffff0 // b .LBB48_10
+	// .LBB48_13:
 	WORD $0xaa1f03ea // mov x10, xzr
 	WORD $0xaa1f03e8 // mov x8, xzr
-	// .LBB49_14:
+	// .LBB48_14:
 	WORD $0x8b0a000e // add x14, x0, x10
 	WORD $0xf8aa68c0 // prfm pldl1keep, [x6, x10]
 	WORD $0x8b0a034f // add x15, x26, x10
@@ -8828,60 +9261,60 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xeb0901df // cmp x14, x9
 	WORD $0x91004108 // add x8, x8, #16
 	WORD $0xad0101e1 // stp q1, q0, [x15, #32]
-	WORD $0x54fffead // b.le .LBB49_14
-	// .LBB49_15:
+	WORD $0x54fffead // b.le .LBB48_14
+	// .LBB48_15:
 	WORD $0xeb08012a // subs x10, x9, x8
-	WORD $0x54fff92d // b.le .LBB49_2
+	WORD $0x54fff92d // b.le .LBB48_2
 	WORD $0xf100115f // cmp x10, #4
-	WORD $0x54000203 // b.lo .LBB49_21
+	WORD $0x54000203 // b.lo .LBB48_21
 	WORD $0xa940bbef // ldp x15, x14, [sp, #8]
 	WORD $0x9b0b3dce // madd x14, x14, x11, x15
 	WORD $0xf10081df // cmp x14, #32
-	WORD $0x54000183 // b.lo .LBB49_21
+	WORD $0x54000183 // b.lo .LBB48_21
 	WORD $0x9240052e // and x14, x9, #0x3
 	WORD $0xcb0e014a // sub x10, x10, x14
 	WORD $0xd37ef50e // lsl x14, x8, #2
 	WORD $0x8b0a0108 // add x8, x8, x10
-	// .LBB49_19:
+	// .LBB48_19:
 	WORD $0x3cee6800 // ldr q0, [x0, x14]
 	WORD $0xf100114a // subs x10, x10, #4
 	WORD $0x3cae6b40 // str q0, [x26, x14]
 	WORD $0x910041ce // add x14, x14, #16
-	WORD $0x54ffff81 // b.ne .LBB49_19
+	WORD $0x54ffff81 // b.ne .LBB48_19
 	WORD $0x9240052a // and x10, x9, #0x3
-	WORD $0xb4fff70a // cbz x10, .LBB49_2
-	// .LBB49_21:
+	WORD $0xb4fff70a // cbz x10, .LBB48_2
+	// .LBB48_21:
 	WORD $0xbc687800 // ldr s0, [x0, x8, lsl #2]
 	WORD $0xbc287b40 // str s0, [x26, x8, lsl #2]
 	WORD $0x91000508 // add x8, x8, #1
 	WORD $0xeb08013f // cmp x9, x8
-	WORD $0x54ffff81 // b.ne .LBB49_21
-	WORD $0x17ffffb2 // b .LBB49_2
-	// .LBB49_22:
+	WORD $0x54ffff81 // b.ne .LBB48_21
+	WORD $0x17ffffb2 // b .LBB48_2
+	// .LBB48_22:
 	WORD $0xaa1a03fd // mov x29, x26
 	WORD $0xaa0003e8 // mov x8, x0
 	WORD $0xaa1803ea // mov x10, x24
 	WORD $0x5280010e // mov w14, #8
-	WORD $0x14000007 // b .LBB49_24
-	// .LBB49_23:
+	WORD $0x14000007 // b .LBB48_24
+	// .LBB48_23:
 	WORD $0x9100236e // add x14, x27, #8
 	WORD $0x8b14014a // add x10, x10, x20
 	WORD $0x91008108 // add x8, x8, #32
 	WORD $0xeb0901df // cmp x14, x9
 	WORD $0x8b1403bd // add x29, x29, x20
-	WORD $0x54fff6ec // b.gt .LBB49_8
-	// .LBB49_24:
+	WORD $0x54fff6ec // b.gt .LBB48_8
+	// .LBB48_24:
 	WORD $0xf100219f // cmp x12, #8
 	WORD $0xaa0e03fb // mov x27, x14
 	WORD $0xaa1f03ee // mov x14, xzr
-	WORD $0x54000bab // b.lt .LBB49_27
+	WORD $0x54000bab // b.lt .LBB48_27
 	WORD $0xa94317f9 // ldp x25, x5, [sp, #48]
 	WORD $0xaa0803fe // mov x30, x8
 	WORD $0xa94407e4 // ldp x4, x1, [sp, #64]
 	WORD $0xf9403fef // ldr x15, [sp, #120]
 	WORD $0xa9450be3 // ldp x3, x2, [sp, #80]
 	WORD $0xa94643f1 // ldp x17, x16, [sp, #96]
-	// .LBB49_26:
+	// .LBB48_26:
 	WORD $0x8b0a0335 // add x21, x25, x10
 	WORD $0x8b0d03d3 // add x19, x30, x13
 	WORD $0x91040339 // add x25, x25, #256
@@ -8967,29 +9400,29 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x910080a5 // add x5, x5, #32
 	WORD $0xeb0c00ff // cmp x7, x12
 	WORD $0x91008084 // add x4, x4, #32
-	WORD $0x54fff56d // b.le .LBB49_26
-	// .LBB49_27:
+	WORD $0x54fff56d // b.le .LBB48_26
+	// .LBB48_27:
 	WORD $0xeb0c01df // cmp x14, x12
-	WORD $0x54fff32a // b.ge .LBB49_23
+	WORD $0x54fff32a // b.ge .LBB48_23
 	WORD $0x9b0e21af // madd x15, x13, x14, x8
 	WORD $0x8b0e0bb0 // add x16, x29, x14, lsl #2
-	// .LBB49_29:
+	// .LBB48_29:
 	WORD $0xaa1f03f1 // mov x17, xzr
 	WORD $0xaa1003e1 // mov x1, x16
-	// .LBB49_30:
+	// .LBB48_30:
 	WORD $0xbc7169e0 // ldr s0, [x15, x17]
 	WORD $0x91001231 // add x17, x17, #4
 	WORD $0xf100823f // cmp x17, #32
 	WORD $0xbd000020 // str s0, [x1]
 	WORD $0x8b170021 // add x1, x1, x23
-	WORD $0x54ffff61 // b.ne .LBB49_30
+	WORD $0x54ffff61 // b.ne .LBB48_30
 	WORD $0x910005ce // add x14, x14, #1
 	WORD $0x8b0d01ef // add x15, x15, x13
 	WORD $0x91001210 // add x16, x16, #4
 	WORD $0xeb0c01df // cmp x14, x12
-	WORD $0x54fffe81 // b.ne .LBB49_29
-	WORD $0x17ffff89 // b .LBB49_23
-	// .LBB49_32:
+	WORD $0x54fffe81 // b.ne .LBB48_29
+	WORD $0x17ffff89 // b .LBB48_23
+	// .LBB48_32:
 	WORD $0xa94c4ff4 // ldp x20, x19, [sp, #192]
 	WORD $0xf9403bfd // ldr x29, [sp, #112]
 	WORD $0xa94b57f6 // ldp x22, x21, [sp, #176]
@@ -8997,43 +9430,43 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xa94967fa // ldp x26, x25, [sp, #144]
 	WORD $0xa9486ffe // ldp x30, x27, [sp, #128]
 	WORD $0x910343ff // add sp, sp, #208
-	// .LBB49_33:
+	// .LBB48_33:
 	WORD $0xd65f03c0 // ret
 
 	// spread:
 	WORD $0xf9401408 // ldr x8, [x0, #40]
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x540000eb // b.lt .LBB50_3
+	WORD $0x540000eb // b.lt .LBB49_3
 	WORD $0xa940a40a // ldp x10, x9, [x0, #8]
-	// .LBB50_2:
+	// .LBB49_2:
 	WORD $0x4ddfc920 // ld1r { v0.4s }, [x9], #4
 	WORD $0xf1000508 // subs x8, x8, #1
 	WORD $0xad010140 // stp q0, q0, [x10, #32]
 	WORD $0xac820140 // stp q0, q0, [x10], #64
-	WORD $0x54ffff81 // b.ne .LBB50_2
-	// .LBB50_3:
+	WORD $0x54ffff81 // b.ne .LBB49_2
+	// .LBB49_3:
 	WORD $0xd65f03c0 // ret
 
 	// move:
 	WORD $0xf9401408 // ldr x8, [x0, #40]
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x5400034b // b.lt .LBB51_5
+	WORD $0x5400034b // b.lt .LBB50_5
 	WORD $0xf9401809 // ldr x9, [x0, #48]
 	WORD $0xa941ac0a // ldp x10, x11, [x0, #24]
 	WORD $0xa940b00f // ldp x15, x12, [x0, #8]
 	WORD $0xaa1f03ee // mov x14, xzr
 	WORD $0xd37ae52d // lsl x13, x9, #6
-	WORD $0x14000004 // b .LBB51_3
-	// .LBB51_2:
+	WORD $0x14000004 // b .LBB50_3
+	// .LBB50_2:
 	WORD $0x910005ce // add x14, x14, #1
 	WORD $0xeb0801df // cmp x14, x8
-	WORD $0x54000220 // b.eq .LBB51_5
-	// .LBB51_3:
+	WORD $0x54000220 // b.eq .LBB50_5
+	// .LBB50_3:
 	WORD $0xf100053f // cmp x9, #1
 	WORD $0xaa0c03f0 // mov x16, x12
 	WORD $0xaa0903f1 // mov x17, x9
-	WORD $0x54ffff4b // b.lt .LBB51_2
-	// .LBB51_4:
+	WORD $0x54ffff4b // b.lt .LBB50_2
+	// .LBB50_4:
 	WORD $0xb86e7960 // ldr w0, [x11, x14, lsl #2]
 	WORD $0x9b0041a1 // madd x1, x13, x0, x16
 	WORD $0x7100001f // cmp w0, #0
@@ -9044,12 +9477,73 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xad400803 // ldp q3, q2, [x0]
 	WORD $0xad0105e0 // stp q0, q1, [x15, #32]
 	WORD $0xac8209e3 // stp q3, q2, [x15], #64
-	WORD $0x54fffec1 // b.ne .LBB51_4
-	WORD $0x17ffffee // b .LBB51_2
-	// .LBB51_5:
+	WORD $0x54fffec1 // b.ne .LBB50_4
+	WORD $0x17ffffee // b .LBB50_2
+	// .LBB50_5:
 	WORD $0xd65f03c0 // ret
 
 	// sum:
+	WORD $0xf9401408 // ldr x8, [x0, #40]
+	WORD $0xf100051f // cmp x8, #1
+	WORD $0x5400062b // b.lt .LBB51_9
+	WORD $0xa945300a // ldp x10, x12, [x0, #80]
+	WORD $0xaa1f03e9 // mov x9, xzr
+	WORD $0xf940180b // ldr x11, [x0, #48]
+	WORD $0xa940b811 // ldp x17, x14, [x0, #8]
+	WORD $0x9b0c7d6b // mul x11, x11, x12
+	WORD $0x9b0a7d6f // mul x15, x11, x10
+	WORD $0xd37ae56d // lsl x13, x11, #6
+	WORD $0x9b0b7d4c // mul x12, x10, x11
+	WORD $0x8b0d01d0 // add x16, x14, x13
+	WORD $0xd37ae5ef // lsl x15, x15, #6
+	WORD $0x14000008 // b .LBB51_4
+	// .LBB51_2:
+	WORD $0xaa1103e2 // mov x2, x17
+	// .LBB51_3:
+	WORD $0x91000529 // add x9, x9, #1
+	WORD $0x8b0c19ce // add x14, x14, x12, lsl #6
+	WORD $0x8b0f0210 // add x16, x16, x15
+	WORD $0xeb08013f // cmp x9, x8
+	WORD $0xaa0203f1 // mov x17, x2
+	WORD $0x540003e0 // b.eq .LBB51_9
+	// .LBB51_4:
+	WORD $0xf100057f // cmp x11, #1
+	WORD $0x54ffff0b // b.lt .LBB51_2
+	WORD $0xaa1f03e0 // mov x0, xzr
+	WORD $0xaa1003e1 // mov x1, x16
+	WORD $0x14000009 // b .LBB51_7
+	// .LBB51_6:
+	WORD $0x91000400 // add x0, x0, #1
+	WORD $0x91010222 // add x2, x17, #64
+	WORD $0xad000a23 // stp q3, q2, [x17]
+	WORD $0xad010221 // stp q1, q0, [x17, #32]
+	WORD $0xeb0b001f // cmp x0, x11
+	WORD $0x91010021 // add x1, x1, #64
+	WORD $0xaa0203f1 // mov x17, x2
+	WORD $0x54fffdc0 // b.eq .LBB51_3
+	// .LBB51_7:
+	WORD $0x8b0019c2 // add x2, x14, x0, lsl #6
+	WORD $0xf100095f // cmp x10, #2
+	WORD $0xd1000543 // sub x3, x10, #1
+	WORD $0xad410041 // ldp q1, q0, [x2, #32]
+	WORD $0xad400843 // ldp q3, q2, [x2]
+	WORD $0xaa0103e2 // mov x2, x1
+	WORD $0x54fffe4b // b.lt .LBB51_6
+	// .LBB51_8:
+	WORD $0xad401045 // ldp q5, q4, [x2]
+	WORD $0xf1000463 // subs x3, x3, #1
+	WORD $0xad411847 // ldp q7, q6, [x2, #32]
+	WORD $0x8b0d0042 // add x2, x2, x13
+	WORD $0x4e24d442 // fadd v2.4s, v2.4s, v4.4s
+	WORD $0x4e25d463 // fadd v3.4s, v3.4s, v5.4s
+	WORD $0x4e27d421 // fadd v1.4s, v1.4s, v7.4s
+	WORD $0x4e26d400 // fadd v0.4s, v0.4s, v6.4s
+	WORD $0x54ffff01 // b.ne .LBB51_8
+	WORD $0x17ffffe8 // b .LBB51_6
+	// .LBB51_9:
+	WORD $0xd65f03c0 // ret
+
+	// multiply:
 	WORD $0xf9401408 // ldr x8, [x0, #40]
 	WORD $0xf100051f // cmp x8, #1
 	WORD $0x5400062b // b.lt .LBB52_9
@@ -9101,19 +9595,19 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf1000463 // subs x3, x3, #1
 	WORD $0xad411847 // ldp q7, q6, [x2, #32]
 	WORD $0x8b0d0042 // add x2, x2, x13
-	WORD $0x4e24d442 // fadd v2.4s, v2.4s, v4.4s
-	WORD $0x4e25d463 // fadd v3.4s, v3.4s, v5.4s
-	WORD $0x4e27d421 // fadd v1.4s, v1.4s, v7.4s
-	WORD $0x4e26d400 // fadd v0.4s, v0.4s, v6.4s
+	WORD $0x6e24dc42 // fmul v2.4s, v2.4s, v4.4s
+	WORD $0x6e25dc63 // fmul v3.4s, v3.4s, v5.4s
+	WORD $0x6e27dc21 // fmul v1.4s, v1.4s, v7.4s
+	WORD $0x6e26dc00 // fmul v0.4s, v0.4s, v6.4s
 	WORD $0x54ffff01 // b.ne .LBB52_8
 	WORD $0x17ffffe8 // b .LBB52_6
 	// .LBB52_9:
 	WORD $0xd65f03c0 // ret
 
-	// multiply:
+	// most:
 	WORD $0xf9401408 // ldr x8, [x0, #40]
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x5400062b // b.lt .LBB53_9
+	WORD $0x540007ab // b.lt .LBB53_9
 	WORD $0xa945300a // ldp x10, x12, [x0, #80]
 	WORD $0xaa1f03e9 // mov x9, xzr
 	WORD $0xf940180b // ldr x11, [x0, #48]
@@ -9133,7 +9627,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8b0f0210 // add x16, x16, x15
 	WORD $0xeb08013f // cmp x9, x8
 	WORD $0xaa0203f1 // mov x17, x2
-	WORD $0x540003e0 // b.eq .LBB53_9
+	WORD $0x54000560 // b.eq .LBB53_9
 	// .LBB53_4:
 	WORD $0xf100057f // cmp x11, #1
 	WORD $0x54ffff0b // b.lt .LBB53_2
@@ -9158,20 +9652,32 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xaa0103e2 // mov x2, x1
 	WORD $0x54fffe4b // b.lt .LBB53_6
 	// .LBB53_8:
-	WORD $0xad401045 // ldp q5, q4, [x2]
-	WORD $0xf1000463 // subs x3, x3, #1
+	WORD $0xad401444 // ldp q4, q5, [x2]
+	WORD $0x4e22e450 // fcmeq v16.4s, v2.4s, v2.4s
 	WORD $0xad411847 // ldp q7, q6, [x2, #32]
+	WORD $0x4e23e471 // fcmeq v17.4s, v3.4s, v3.4s
+	WORD $0x4e21e432 // fcmeq v18.4s, v1.4s, v1.4s
+	WORD $0x4e20e413 // fcmeq v19.4s, v0.4s, v0.4s
+	WORD $0xf1000463 // subs x3, x3, #1
+	WORD $0x6ea5e454 // fcmgt v20.4s, v2.4s, v5.4s
+	WORD $0x6ea4e475 // fcmgt v21.4s, v3.4s, v4.4s
 	WORD $0x8b0d0042 // add x2, x2, x13
-	WORD $0x6e24dc42 // fmul v2.4s, v2.4s, v4.4s
-	WORD $0x6e25dc63 // fmul v3.4s, v3.4s, v5.4s
-	WORD $0x6e27dc21 // fmul v1.4s, v1.4s, v7.4s
-	WORD $0x6e26dc00 // fmul v0.4s, v0.4s, v6.4s
-	WORD $0x54ffff01 // b.ne .LBB53_8
-	WORD $0x17ffffe8 // b .LBB53_6
+	WORD $0x6ea7e436 // fcmgt v22.4s, v1.4s, v7.4s
+	WORD $0x6ea6e417 // fcmgt v23.4s, v0.4s, v6.4s
+	WORD $0x4e741e10 // bic v16.16b, v16.16b, v20.16b
+	WORD $0x4e751e31 // bic v17.16b, v17.16b, v21.16b
+	WORD $0x4e771e73 // bic v19.16b, v19.16b, v23.16b
+	WORD $0x4e761e52 // bic v18.16b, v18.16b, v22.16b
+	WORD $0x6eb01ca2 // bit v2.16b, v5.16b, v16.16b
+	WORD $0x6eb11c83 // bit v3.16b, v4.16b, v17.16b
+	WORD $0x6eb21ce1 // bit v1.16b, v7.16b, v18.16b
+	WORD $0x6eb31cc0 // bit v0.16b, v6.16b, v19.16b
+	WORD $0x54fffd81 // b.ne .LBB53_8
+	WORD $0x17ffffdc // b .LBB53_6
 	// .LBB53_9:
 	WORD $0xd65f03c0 // ret
 
-	// most:
+	// least:
 	WORD $0xf9401408 // ldr x8, [x0, #40]
 	WORD $0xf100051f // cmp x8, #1
 	WORD $0x540007ab // b.lt .LBB54_9
@@ -9226,79 +9732,6 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e21e432 // fcmeq v18.4s, v1.4s, v1.4s
 	WORD $0x4e20e413 // fcmeq v19.4s, v0.4s, v0.4s
 	WORD $0xf1000463 // subs x3, x3, #1
-	WORD $0x6ea5e454 // fcmgt v20.4s, v2.4s, v5.4s
-	WORD $0x6ea4e475 // fcmgt v21.4s, v3.4s, v4.4s
-	WORD $0x8b0d0042 // add x2, x2, x13
-	WORD $0x6ea7e436 // fcmgt v22.4s, v1.4s, v7.4s
-	WORD $0x6ea6e417 // fcmgt v23.4s, v0.4s, v6.4s
-	WORD $0x4e741e10 // bic v16.16b, v16.16b, v20.16b
-	WORD $0x4e751e31 // bic v17.16b, v17.16b, v21.16b
-	WORD $0x4e771e73 // bic v19.16b, v19.16b, v23.16b
-	WORD $0x4e761e52 // bic v18.16b, v18.16b, v22.16b
-	WORD $0x6eb01ca2 // bit v2.16b, v5.16b, v16.16b
-	WORD $0x6eb11c83 // bit v3.16b, v4.16b, v17.16b
-	WORD $0x6eb21ce1 // bit v1.16b, v7.16b, v18.16b
-	WORD $0x6eb31cc0 // bit v0.16b, v6.16b, v19.16b
-	WORD $0x54fffd81 // b.ne .LBB54_8
-	WORD $0x17ffffdc // b .LBB54_6
-	// .LBB54_9:
-	WORD $0xd65f03c0 // ret
-
-	// least:
-	WORD $0xf9401408 // ldr x8, [x0, #40]
-	WORD $0xf100051f // cmp x8, #1
-	WORD $0x540007ab // b.lt .LBB55_9
-	WORD $0xa945300a // ldp x10, x12, [x0, #80]
-	WORD $0xaa1f03e9 // mov x9, xzr
-	WORD $0xf940180b // ldr x11, [x0, #48]
-	WORD $0xa940b811 // ldp x17, x14, [x0, #8]
-	WORD $0x9b0c7d6b // mul x11, x11, x12
-	WORD $0x9b0a7d6f // mul x15, x11, x10
-	WORD $0xd37ae56d // lsl x13, x11, #6
-	WORD $0x9b0b7d4c // mul x12, x10, x11
-	WORD $0x8b0d01d0 // add x16, x14, x13
-	WORD $0xd37ae5ef // lsl x15, x15, #6
-	WORD $0x14000008 // b .LBB55_4
-	// .LBB55_2:
-	WORD $0xaa1103e2 // mov x2, x17
-	// .LBB55_3:
-	WORD $0x91000529 // add x9, x9, #1
-	WORD $0x8b0c19ce // add x14, x14, x12, lsl #6
-	WORD $0x8b0f0210 // add x16, x16, x15
-	WORD $0xeb08013f // cmp x9, x8
-	WORD $0xaa0203f1 // mov x17, x2
-	WORD $0x54000560 // b.eq .LBB55_9
-	// .LBB55_4:
-	WORD $0xf100057f // cmp x11, #1
-	WORD $0x54ffff0b // b.lt .LBB55_2
-	WORD $0xaa1f03e0 // mov x0, xzr
-	WORD $0xaa1003e1 // mov x1, x16
-	WORD $0x14000009 // b .LBB55_7
-	// .LBB55_6:
-	WORD $0x91000400 // add x0, x0, #1
-	WORD $0x91010222 // add x2, x17, #64
-	WORD $0xad000a23 // stp q3, q2, [x17]
-	WORD $0xad010221 // stp q1, q0, [x17, #32]
-	WORD $0xeb0b001f // cmp x0, x11
-	WORD $0x91010021 // add x1, x1, #64
-	WORD $0xaa0203f1 // mov x17, x2
-	WORD $0x54fffdc0 // b.eq .LBB55_3
-	// .LBB55_7:
-	WORD $0x8b0019c2 // add x2, x14, x0, lsl #6
-	WORD $0xf100095f // cmp x10, #2
-	WORD $0xd1000543 // sub x3, x10, #1
-	WORD $0xad410041 // ldp q1, q0, [x2, #32]
-	WORD $0xad400843 // ldp q3, q2, [x2]
-	WORD $0xaa0103e2 // mov x2, x1
-	WORD $0x54fffe4b // b.lt .LBB55_6
-	// .LBB55_8:
-	WORD $0xad401444 // ldp q4, q5, [x2]
-	WORD $0x4e22e450 // fcmeq v16.4s, v2.4s, v2.4s
-	WORD $0xad411847 // ldp q7, q6, [x2, #32]
-	WORD $0x4e23e471 // fcmeq v17.4s, v3.4s, v3.4s
-	WORD $0x4e21e432 // fcmeq v18.4s, v1.4s, v1.4s
-	WORD $0x4e20e413 // fcmeq v19.4s, v0.4s, v0.4s
-	WORD $0xf1000463 // subs x3, x3, #1
 	WORD $0x6ea2e4b4 // fcmgt v20.4s, v5.4s, v2.4s
 	WORD $0x6ea3e495 // fcmgt v21.4s, v4.4s, v3.4s
 	WORD $0x8b0d0042 // add x2, x2, x13
@@ -9312,9 +9745,9 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6eb11c83 // bit v3.16b, v4.16b, v17.16b
 	WORD $0x6eb21ce1 // bit v1.16b, v7.16b, v18.16b
 	WORD $0x6eb31cc0 // bit v0.16b, v6.16b, v19.16b
-	WORD $0x54fffd81 // b.ne .LBB55_8
-	WORD $0x17ffffdc // b .LBB55_6
-	// .LBB55_9:
+	WORD $0x54fffd81 // b.ne .LBB54_8
+	WORD $0x17ffffdc // b .LBB54_6
+	// .LBB54_9:
 	WORD $0xd65f03c0 // ret
 
 	// total:
@@ -9329,18 +9762,18 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xeb0e017f // cmp x11, x14
 	WORD $0x9a8eb169 // csel x9, x11, x14, lt
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x540008ab // b.lt .LBB56_10
+	WORD $0x540008ab // b.lt .LBB55_10
 	WORD $0xd37ced30 // lsl x16, x9, #4
 	WORD $0xeb0e017f // cmp x11, x14
-	WORD $0x1001098c // adr x12, .LCPI56_0
-	WORD $0x10010a6d // adr x13, .LCPI56_1
+	WORD $0x10011d4c // adr x12, .LCPI55_0
+	WORD $0x10011e2d // adr x13, .LCPI55_1
 	WORD $0x3dc00180 // ldr q0, [x12]
-	WORD $0x100109ac // adr x12, .LCPI56_3
+	WORD $0x10011d6c // adr x12, .LCPI55_3
 	WORD $0x4b1001eb // sub w11, w15, w16
 	WORD $0x3dc001a1 // ldr q1, [x13]
 	WORD $0x3dc00184 // ldr q4, [x12]
 	WORD $0x4e040d63 // dup v3.4s, w11
-	WORD $0x10010a0b // adr x11, .LCPI56_2
+	WORD $0x10011dcb // adr x11, .LCPI55_2
 	WORD $0xf940300d // ldr x13, [x0, #96]
 	WORD $0x3dc00162 // ldr q2, [x11]
 	WORD $0xa940b00b // ldp x11, x12, [x0, #8]
@@ -9352,33 +9785,33 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ea23462 // cmgt v2.4s, v3.4s, v2.4s
 	WORD $0x4ea43463 // cmgt v3.4s, v3.4s, v4.4s
 	WORD $0x1a9fd7ef // cset w15, gt
-	WORD $0x14000007 // b .LBB56_3
-	// .LBB56_2:
+	WORD $0x14000007 // b .LBB55_3
+	// .LBB55_2:
 	WORD $0x9100054a // add x10, x10, #1
 	WORD $0x8b0e018c // add x12, x12, x14
 	WORD $0xad001e06 // stp q6, q7, [x16]
 	WORD $0xeb08015f // cmp x10, x8
 	WORD $0xad011205 // stp q5, q4, [x16, #32]
-	WORD $0x54000500 // b.eq .LBB56_10
-	// .LBB56_3:
+	WORD $0x54000500 // b.eq .LBB55_10
+	// .LBB55_3:
 	WORD $0x8b0a1970 // add x16, x11, x10, lsl #6
 	WORD $0xeb0d003f // cmp x1, x13
-	WORD $0x54000101 // b.ne .LBB56_5
+	WORD $0x54000101 // b.ne .LBB55_5
 	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
 	WORD $0x6f00e407 // movi v7.2d, #0000000000000000
 	WORD $0x6f00e405 // movi v5.2d, #0000000000000000
 	WORD $0x6f00e404 // movi v4.2d, #0000000000000000
 	WORD $0xf100053f // cmp x9, #1
-	WORD $0x540000ca // b.ge .LBB56_6
-	WORD $0x14000010 // b .LBB56_8
-	// .LBB56_5:
+	WORD $0x540000ca // b.ge .LBB55_6
+	WORD $0x14000010 // b .LBB55_8
+	// .LBB55_5:
 	WORD $0xad411205 // ldp q5, q4, [x16, #32]
 	WORD $0xad401e06 // ldp q6, q7, [x16]
 	WORD $0xf100053f // cmp x9, #1
-	WORD $0x5400018b // b.lt .LBB56_8
-	// .LBB56_6:
+	WORD $0x5400018b // b.lt .LBB55_8
+	// .LBB55_6:
 	WORD $0xaa1f03f1 // mov x17, xzr
-	// .LBB56_7:
+	// .LBB55_7:
 	WORD $0x8b111980 // add x0, x12, x17, lsl #6
 	WORD $0x91000631 // add x17, x17, #1
 	WORD $0xeb11013f // cmp x9, x17
@@ -9388,9 +9821,9 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e31d484 // fadd v4.4s, v4.4s, v17.4s
 	WORD $0x4e33d4e7 // fadd v7.4s, v7.4s, v19.4s
 	WORD $0x4e32d4c6 // fadd v6.4s, v6.4s, v18.4s
-	WORD $0x54fffee1 // b.ne .LBB56_7
-	// .LBB56_8:
-	WORD $0x3607fc2f // tbz w15, #0, .LBB56_2
+	WORD $0x54fffee1 // b.ne .LBB55_7
+	// .LBB55_8:
+	WORD $0x3607fc2f // tbz w15, #0, .LBB55_2
 	WORD $0x8b091991 // add x17, x12, x9, lsl #6
 	WORD $0xad40c231 // ldp q17, q16, [x17, #16]
 	WORD $0x3dc00232 // ldr q18, [x17]
@@ -9403,16 +9836,16 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e30d4a5 // fadd v5.4s, v5.4s, v16.4s
 	WORD $0x4e31d4e7 // fadd v7.4s, v7.4s, v17.4s
 	WORD $0x4e33d484 // fadd v4.4s, v4.4s, v19.4s
-	WORD $0x17ffffd4 // b .LBB56_2
-	// .LBB56_10:
+	WORD $0x17ffffd4 // b .LBB55_2
+	// .LBB55_10:
 	WORD $0xd65f03c0 // ret
 
 	// gather:
 	WORD $0xf9401408 // ldr x8, [x0, #40]
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x5400024b // b.lt .LBB57_3
+	WORD $0x5400024b // b.lt .LBB56_3
 	WORD $0xa940a809 // ldp x9, x10, [x0, #8]
-	// .LBB57_2:
+	// .LBB56_2:
 	WORD $0x6d400540 // ldp d0, d1, [x10]
 	WORD $0xf1000508 // subs x8, x8, #1
 	WORD $0x6d420d42 // ldp d2, d3, [x10, #32]
@@ -9428,251 +9861,331 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x0e21d400 // fadd v0.2s, v0.2s, v1.2s
 	WORD $0x7e30d800 // faddp s0, v0.2s
 	WORD $0xbc004520 // str s0, [x9], #4
-	WORD $0x54fffe21 // b.ne .LBB57_2
-	// .LBB57_3:
+	WORD $0x54fffe21 // b.ne .LBB56_2
+	// .LBB56_3:
 	WORD $0xd65f03c0 // ret
 
 	// across:
-	WORD $0xd102c3ff // sub sp, sp, #176
-	WORD $0x6d0233ed // stp d13, d12, [sp, #32]
-	WORD $0x6d032beb // stp d11, d10, [sp, #48]
-	WORD $0x6d0423e9 // stp d9, d8, [sp, #64]
-	WORD $0xf9002bfd // str x29, [sp, #80]
-	WORD $0xa9066ffe // stp x30, x27, [sp, #96]
-	WORD $0xa90767fa // stp x26, x25, [sp, #112]
-	WORD $0xa9085ff8 // stp x24, x23, [sp, #128]
-	WORD $0xa90957f6 // stp x22, x21, [sp, #144]
-	WORD $0xa90a4ff4 // stp x20, x19, [sp, #160]
+	WORD $0xd103c3ff // sub sp, sp, #240
+	WORD $0xfd0033ee // str d14, [sp, #96]
+	WORD $0x6d06b3ed // stp d13, d12, [sp, #104]
+	WORD $0x6d07abeb // stp d11, d10, [sp, #120]
+	WORD $0x6d08a3e9 // stp d9, d8, [sp, #136]
+	WORD $0xf9004ffd // str x29, [sp, #152]
+	WORD $0xa90a6ffe // stp x30, x27, [sp, #160]
+	WORD $0xa90b67fa // stp x26, x25, [sp, #176]
+	WORD $0xa90c5ff8 // stp x24, x23, [sp, #192]
+	WORD $0xa90d57f6 // stp x22, x21, [sp, #208]
+	WORD $0xa90e4ff4 // stp x20, x19, [sp, #224]
 	WORD $0xf940180a // ldr x10, [x0, #48]
-	WORD $0xa945240b // ldp x11, x9, [x0, #80]
-	WORD $0xf90003e0 // str x0, [sp]
-	WORD $0xd37ced48 // lsl x8, x10, #4
-	WORD $0x9b01ad0b // msub x11, x8, x1, x11
-	WORD $0xeb08017f // cmp x11, x8
-	WORD $0x9a88b16c // csel x12, x11, x8, lt
+	WORD $0xa9452408 // ldp x8, x9, [x0, #80]
+	WORD $0xf90007e0 // str x0, [sp, #8]
+	WORD $0xd37ced4b // lsl x11, x10, #4
+	WORD $0x9b01a168 // msub x8, x11, x1, x8
+	WORD $0xf9002feb // str x11, [sp, #88]
+	WORD $0xf940340b // ldr x11, [x0, #104]
+	WORD $0xf9000feb // str x11, [sp, #24]
+	WORD $0xb400008b // cbz x11, .LBB57_2
+	WORD $0xb980380b // ldrsw x11, [x0, #56]
+	WORD $0xeb0b003f // cmp x1, x11
+	WORD $0x1a9f17eb // cset w11, eq
+	// .LBB57_2:
+	WORD $0xf9402fec // ldr x12, [sp, #88]
+	WORD $0xeb0c011f // cmp x8, x12
+	WORD $0x9a8cb108 // csel x8, x8, x12, lt
 	WORD $0xf100053f // cmp x9, #1
-	WORD $0x5400152b // b.lt .LBB58_13
-	WORD $0xf94003ee // ldr x14, [sp]
-	WORD $0x8b090520 // add x0, x9, x9, lsl #1
-	WORD $0xd377d92b // lsl x11, x9, #9
-	WORD $0x8b090d30 // add x16, x9, x9, lsl #3
-	WORD $0x8b090925 // add x5, x9, x9, lsl #2
+	WORD $0x54001d8b // b.lt .LBB57_19
+	WORD $0xf94007ec // ldr x12, [sp, #8]
+	WORD $0xd37ff92e // lsl x14, x9, #1
+	WORD $0xd37ef530 // lsl x16, x9, #2
 	WORD $0x5280580d // mov w13, #704
-	WORD $0xf94015ce // ldr x14, [x14, #40]
-	WORD $0x9b0d7d2d // mul x13, x9, x13
-	WORD $0xcb09196f // sub x15, x11, x9, lsl #6
-	WORD $0xd37ae610 // lsl x16, x16, #6
-	WORD $0xd379e0b1 // lsl x17, x5, #7
-	WORD $0xd379e122 // lsl x2, x9, #7
-	WORD $0xf9002fee // str x14, [sp, #88]
-	WORD $0xd379e00e // lsl x14, x0, #7
-	WORD $0xd37ae403 // lsl x3, x0, #6
-	WORD $0xd378dd24 // lsl x4, x9, #8
-	WORD $0xd37ae4a5 // lsl x5, x5, #6
-	WORD $0xd37ae546 // lsl x6, x10, #6
-	WORD $0xaa1f03e7 // mov x7, xzr
-	WORD $0x14000004 // b .LBB58_3
-	// .LBB58_2:
-	WORD $0xf94007e7 // ldr x7, [sp, #8]
-	WORD $0xeb0900ff // cmp x7, x9
-	WORD $0x5400124a // b.ge .LBB58_13
-	// .LBB58_3:
-	WORD $0x910020ea // add x10, x7, #8
-	WORD $0x910020e0 // add x0, x7, #8
-	WORD $0xf90007ea // str x10, [sp, #8]
-	WORD $0xf9402fea // ldr x10, [sp, #88]
+	WORD $0xd377d92f // lsl x15, x9, #9
+	WORD $0xd379e133 // lsl x19, x9, #7
+	WORD $0xf940158c // ldr x12, [x12, #40]
+	WORD $0x8b0901c2 // add x2, x14, x9
+	WORD $0x8b090205 // add x5, x16, x9
+	WORD $0x9b0d7d31 // mul x17, x9, x13
+	WORD $0xd379e046 // lsl x6, x2, #7
+	WORD $0xd379e0a7 // lsl x7, x5, #7
+	WORD $0xf9001fec // str x12, [sp, #56]
+	WORD $0x8b090d2c // add x12, x9, x9, lsl #3
+	WORD $0xd37ae454 // lsl x20, x2, #6
+	WORD $0xd378dd35 // lsl x21, x9, #8
+	WORD $0xd37ae4b6 // lsl x22, x5, #6
+	WORD $0xd37ae557 // lsl x23, x10, #6
+	WORD $0xd37ae584 // lsl x4, x12, #6
+	WORD $0xaa1f03e0 // mov x0, xzr
+	WORD $0x14000004 // b .LBB57_5
+	// .LBB57_4:
+	WORD $0xf9400be0 // ldr x0, [sp, #16]
 	WORD $0xeb09001f // cmp x0, x9
-	WORD $0x9a89b014 // csel x20, x0, x9, lt
+	WORD $0x54001a8a // b.ge .LBB57_19
+	// .LBB57_5:
+	WORD $0x9100200a // add x10, x0, #8
+	WORD $0x9100200c // add x12, x0, #8
+	WORD $0xf9000bea // str x10, [sp, #16]
+	WORD $0xf9401fea // ldr x10, [sp, #56]
+	WORD $0xeb09019f // cmp x12, x9
+	WORD $0x9a89b19a // csel x26, x12, x9, lt
 	WORD $0xf100055f // cmp x10, #1
-	WORD $0x54fffecb // b.lt .LBB58_2
-	WORD $0xf94003ea // ldr x10, [sp]
-	WORD $0xaa1f03f9 // mov x25, xzr
-	WORD $0xf9400540 // ldr x0, [x10, #8]
-	WORD $0xf9403158 // ldr x24, [x10, #96]
-	WORD $0xf9000fe0 // str x0, [sp, #24]
-	WORD $0xa9415540 // ldp x0, x21, [x10, #16]
-	WORD $0xf9000be0 // str x0, [sp, #16]
-	WORD $0x14000005 // b .LBB58_6
-	// .LBB58_5:
-	WORD $0xf9402fea // ldr x10, [sp, #88]
-	WORD $0x91001b39 // add x25, x25, #6
-	WORD $0xeb0a033f // cmp x25, x10
-	WORD $0x54fffd4a // b.ge .LBB58_2
-	// .LBB58_6:
-	WORD $0x9b097f2a // mul x10, x25, x9
-	WORD $0xf9400ff3 // ldr x19, [sp, #24]
-	WORD $0x9b087f20 // mul x0, x25, x8
-	WORD $0x8b0a1a7a // add x26, x19, x10, lsl #6
-	WORD $0xf9400bea // ldr x10, [sp, #16]
-	WORD $0x8b000956 // add x22, x10, x0, lsl #2
-	WORD $0xb24000e0 // orr x0, x7, #0x1
-	WORD $0xaa0703ea // mov x10, x7
-	WORD $0x14000015 // b .LBB58_8
-	// .LBB58_7:
-	WORD $0x8b0203ca // add x10, x30, x2
-	WORD $0xad007e7e // stp q30, q31, [x19]
-	WORD $0xeb1403bf // cmp x29, x20
-	WORD $0xad01727d // stp q29, q28, [x19, #32]
-	WORD $0x8b0503d3 // add x19, x30, x5
-	WORD $0x910007a0 // add x0, x29, #1
-	WORD $0xad000d45 // stp q5, q3, [x10]
-	WORD $0xad011950 // stp q16, q6, [x10, #32]
-	WORD $0x8b0303ca // add x10, x30, x3
-	WORD $0xad004d56 // stp q22, q19, [x10]
-	WORD $0xad015d58 // stp q24, q23, [x10, #32]
-	WORD $0x8b0403ca // add x10, x30, x4
-	WORD $0xad001140 // stp q0, q4, [x10]
-	WORD $0xad010941 // stp q1, q2, [x10, #32]
-	WORD $0xaa1d03ea // mov x10, x29
-	WORD $0xad004bd4 // stp q20, q18, [x30]
-	WORD $0xad011fd1 // stp q17, q7, [x30, #32]
-	WORD $0xad006e7a // stp q26, q27, [x19]
-	WORD $0xad016675 // stp q21, q25, [x19, #32]
-	WORD $0x54fffc0a // b.ge .LBB58_5
-	// .LBB58_8:
-	WORD $0x8b0a1b5e // add x30, x26, x10, lsl #6
-	WORD $0xeb18003f // cmp x1, x24
-	WORD $0xaa0003fd // mov x29, x0
-	WORD $0x8b091bd3 // add x19, x30, x9, lsl #6
-	WORD $0xf8ae6bd0 // prfm pstl1keep, [x30, x14]
-	WORD $0xf8af6bd0 // prfm pstl1keep, [x30, x15]
-	WORD $0xf8ab6bd0 // prfm pstl1keep, [x30, x11]
-	WORD $0xf8b06bd0 // prfm pstl1keep, [x30, x16]
-	WORD $0xf8b16bd0 // prfm pstl1keep, [x30, x17]
-	WORD $0xf8ad6bd0 // prfm pstl1keep, [x30, x13]
-	WORD $0x54000381 // b.ne .LBB58_10
-	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
-	WORD $0x6f00e404 // movi v4.2d, #0000000000000000
-	WORD $0x6f00e401 // movi v1.2d, #0000000000000000
+	WORD $0x54fffecb // b.lt .LBB57_4
+	WORD $0xf94007ea // ldr x10, [sp, #8]
+	WORD $0xf9001be0 // str x0, [sp, #48]
+	WORD $0xf9400d4c // ldr x12, [x10, #24]
+	WORD $0xf9403159 // ldr x25, [x10, #96]
+	WORD $0xf90027ec // str x12, [sp, #72]
+	WORD $0xa940b14d // ldp x13, x12, [x10, #8]
+	WORD $0xa90237ec // stp x12, x13, [sp, #32]
+	WORD $0xaa1f03ed // mov x13, xzr
+	WORD $0x14000006 // b .LBB57_8
+	// .LBB57_7:
+	WORD $0xa943b7ea // ldp x10, x13, [sp, #56]
+	WORD $0xf9401be0 // ldr x0, [sp, #48]
+	WORD $0x910019ad // add x13, x13, #6
+	WORD $0xeb0a01bf // cmp x13, x10
+	WORD $0x54fffd0a // b.ge .LBB57_4
+	// .LBB57_8:
+	WORD $0xf9402fec // ldr x12, [sp, #88]
+	WORD $0x9b097daa // mul x10, x13, x9
+	WORD $0xf90023ed // str x13, [sp, #64]
+	WORD $0x9b0c7dac // mul x12, x13, x12
+	WORD $0xf94013ed // ldr x13, [sp, #32]
+	WORD $0xd37ae54a // lsl x10, x10, #6
+	WORD $0x8b0c09ac // add x12, x13, x12, lsl #2
+	WORD $0xf9002bec // str x12, [sp, #80]
+	WORD $0xf94017ec // ldr x12, [sp, #40]
+	WORD $0x8b0a018d // add x13, x12, x10
+	WORD $0xf9400fec // ldr x12, [sp, #24]
+	WORD $0x8b0a019d // add x29, x12, x10
+	WORD $0xb240000c // orr x12, x0, #0x1
+	WORD $0xaa0003ea // mov x10, x0
+	WORD $0x14000016 // b .LBB57_10
+	// .LBB57_9:
+	WORD $0x8b091b0a // add x10, x24, x9, lsl #6
+	WORD $0x8b0e1b0c // add x12, x24, x14, lsl #6
+	WORD $0xad007b1f // stp q31, q30, [x24]
+	WORD $0xad014f15 // stp q21, q19, [x24, #32]
+	WORD $0x8b051b00 // add x0, x24, x5, lsl #6
+	WORD $0xeb1a03df // cmp x30, x26
+	WORD $0xad005d58 // stp q24, q23, [x10]
+	WORD $0xad014951 // stp q17, q18, [x10, #32]
+	WORD $0x8b021b0a // add x10, x24, x2, lsl #6
+	WORD $0xad001987 // stp q7, q6, [x12]
+	WORD $0xad011583 // stp q3, q5, [x12, #32]
+	WORD $0x8b101b0c // add x12, x24, x16, lsl #6
+	WORD $0xad00655a // stp q26, q25, [x10]
+	WORD $0xad015954 // stp q20, q22, [x10, #32]
+	WORD $0xaa1e03ea // mov x10, x30
+	WORD $0xad001182 // stp q2, q4, [x12]
+	WORD $0xad010580 // stp q0, q1, [x12, #32]
+	WORD $0x910007cc // add x12, x30, #1
+	WORD $0xad00401b // stp q27, q16, [x0]
+	WORD $0xad01701d // stp q29, q28, [x0, #32]
+	WORD $0x54fffb0a // b.ge .LBB57_7
+	// .LBB57_10:
+	WORD $0xd37ae540 // lsl x0, x10, #6
+	WORD $0xaa0c03fe // mov x30, x12
+	WORD $0x7100017f // cmp w11, #0
+	WORD $0xcb0919e3 // sub x3, x15, x9, lsl #6
+	WORD $0x8b0001ac // add x12, x13, x0
+	WORD $0x8b0003a0 // add x0, x29, x0
+	WORD $0x9a8c1018 // csel x24, x0, x12, ne
+	WORD $0xf8a66990 // prfm pstl1keep, [x12, x6]
+	WORD $0xf8a36990 // prfm pstl1keep, [x12, x3]
+	WORD $0xf8af6990 // prfm pstl1keep, [x12, x15]
+	WORD $0xf8a46990 // prfm pstl1keep, [x12, x4]
+	WORD $0xf8a76990 // prfm pstl1keep, [x12, x7]
+	WORD $0xf8b16990 // prfm pstl1keep, [x12, x17]
+	WORD $0x3400010b // cbz w11, .LBB57_12
+	WORD $0xd37ae523 // lsl x3, x9, #6
+	WORD $0xf9800010 // prfm pstl1keep, [x0]
+	WORD $0xf8a36810 // prfm pstl1keep, [x0, x3]
+	WORD $0xf8b36810 // prfm pstl1keep, [x0, x19]
+	WORD $0xf8b46810 // prfm pstl1keep, [x0, x20]
+	WORD $0xf8b56810 // prfm pstl1keep, [x0, x21]
+	WORD $0xf8b66810 // prfm pstl1keep, [x0, x22]
+	// .LBB57_12:
+	WORD $0xeb19003f // cmp x1, x25
+	WORD $0x54000381 // b.ne .LBB57_14
 	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
-	WORD $0x6f00e405 // movi v5.2d, #0000000000000000
-	WORD $0x6f00e403 // movi v3.2d, #0000000000000000
-	WORD $0x6f00e410 // movi v16.2d, #0000000000000000
-	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
-	WORD $0x6f00e414 // movi v20.2d, #0000000000000000
-	WORD $0x6f00e412 // movi v18.2d, #0000000000000000
-	WORD $0x6f00e411 // movi v17.2d, #0000000000000000
+	WORD $0x6f00e404 // movi v4.2d, #0000000000000000
+	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
+	WORD $0x6f00e401 // movi v1.2d, #0000000000000000
 	WORD $0x6f00e407 // movi v7.2d, #0000000000000000
-	WORD $0x6f00e41e // movi v30.2d, #0000000000000000
+	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
+	WORD $0x6f00e403 // movi v3.2d, #0000000000000000
+	WORD $0x6f00e405 // movi v5.2d, #0000000000000000
 	WORD $0x6f00e41f // movi v31.2d, #0000000000000000
-	WORD $0x6f00e41d // movi v29.2d, #0000000000000000
-	WORD $0x6f00e41c // movi v28.2d, #0000000000000000
-	WORD $0x6f00e416 // movi v22.2d, #0000000000000000
+	WORD $0x6f00e41e // movi v30.2d, #0000000000000000
+	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
 	WORD $0x6f00e413 // movi v19.2d, #0000000000000000
 	WORD $0x6f00e418 // movi v24.2d, #0000000000000000
 	WORD $0x6f00e417 // movi v23.2d, #0000000000000000
+	WORD $0x6f00e411 // movi v17.2d, #0000000000000000
+	WORD $0x6f00e412 // movi v18.2d, #0000000000000000
 	WORD $0x6f00e41a // movi v26.2d, #0000000000000000
-	WORD $0x6f00e41b // movi v27.2d, #0000000000000000
-	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
 	WORD $0x6f00e419 // movi v25.2d, #0000000000000000
-	WORD $0xf100019f // cmp x12, #0
-	WORD $0x5400028c // b.gt .LBB58_11
-	WORD $0x17ffffc7 // b .LBB58_7
-	// .LBB58_10:
-	WORD $0x8b0203c0 // add x0, x30, x2
-	WORD $0xad411fd1 // ldp q17, q7, [x30, #32]
-	WORD $0xad411810 // ldp q16, q6, [x0, #32]
-	WORD $0xad400c05 // ldp q5, q3, [x0]
-	WORD $0x8b0303c0 // add x0, x30, x3
-	WORD $0xad415c18 // ldp q24, q23, [x0, #32]
-	WORD $0xad404c16 // ldp q22, q19, [x0]
-	WORD $0x8b0403c0 // add x0, x30, x4
-	WORD $0xad410801 // ldp q1, q2, [x0, #32]
-	WORD $0xad401000 // ldp q0, q4, [x0]
-	WORD $0x8b0503c0 // add x0, x30, x5
-	WORD $0xad404bd4 // ldp q20, q18, [x30]
-	WORD $0xad41727d // ldp q29, q28, [x19, #32]
-	WORD $0xad407e7e // ldp q30, q31, [x19]
-	WORD $0xad416415 // ldp q21, q25, [x0, #32]
-	WORD $0xad406c1a // ldp q26, q27, [x0]
-	WORD $0xf100019f // cmp x12, #0
-	WORD $0x54fff6ad // b.le .LBB58_7
-	// .LBB58_11:
-	WORD $0x9b087d4a // mul x10, x10, x8
-	WORD $0xaa1603fb // mov x27, x22
-	WORD $0x8b0a1aa0 // add x0, x21, x10, lsl #6
-	WORD $0xaa0c03ea // mov x10, x12
-	// .LBB58_12:
-	WORD $0xad412808 // ldp q8, q10, [x0, #32]
-	WORD $0x8b060377 // add x23, x27, x6
-	WORD $0xacc22c09 // ldp q9, q11, [x0], #64
-	WORD $0x4ddfcb6c // ld1r { v12.4s }, [x27], #4
-	WORD $0xf100054a // subs x10, x10, #1
-	WORD $0x4dc6caed // ld1r { v13.4s }, [x23], x6
-	WORD $0x4e2ccd72 // fmla v18.4s, v11.4s, v12.4s
-	WORD $0x4e2ccd34 // fmla v20.4s, v9.4s, v12.4s
-	WORD $0x4e2ccd11 // fmla v17.4s, v8.4s, v12.4s
-	WORD $0x4e2ccd47 // fmla v7.4s, v10.4s, v12.4s
-	WORD $0x4dc6caec // ld1r { v12.4s }, [x23], x6
-	WORD $0x4e2dcd1d // fmla v29.4s, v8.4s, v13.4s
-	WORD $0x4e2dcd7f // fmla v31.4s, v11.4s, v13.4s
-	WORD $0x4e2dcd3e // fmla v30.4s, v9.4s, v13.4s
-	WORD $0x4e2dcd5c // fmla v28.4s, v10.4s, v13.4s
-	WORD $0x4dc6caed // ld1r { v13.4s }, [x23], x6
-	WORD $0x4e2ccd46 // fmla v6.4s, v10.4s, v12.4s
-	WORD $0x4e2ccd10 // fmla v16.4s, v8.4s, v12.4s
-	WORD $0x4e2ccd63 // fmla v3.4s, v11.4s, v12.4s
-	WORD $0x4e2ccd25 // fmla v5.4s, v9.4s, v12.4s
-	WORD $0x4dc6caec // ld1r { v12.4s }, [x23], x6
-	WORD $0x4e2dcd57 // fmla v23.4s, v10.4s, v13.4s
-	WORD $0x4e2dcd18 // fmla v24.4s, v8.4s, v13.4s
-	WORD $0x4e2dcd73 // fmla v19.4s, v11.4s, v13.4s
-	WORD $0x4e2dcd36 // fmla v22.4s, v9.4s, v13.4s
-	WORD $0xbd4002ed // ldr s13, [x23]
-	WORD $0x4e2ccd42 // fmla v2.4s, v10.4s, v12.4s
-	WORD $0x4e2ccd01 // fmla v1.4s, v8.4s, v12.4s
+	WORD $0x6f00e414 // movi v20.2d, #0000000000000000
+	WORD $0x6f00e416 // movi v22.2d, #0000000000000000
+	WORD $0x6f00e41b // movi v27.2d, #0000000000000000
+	WORD $0x6f00e410 // movi v16.2d, #0000000000000000
+	WORD $0x6f00e41d // movi v29.2d, #0000000000000000
+	WORD $0x6f00e41c // movi v28.2d, #0000000000000000
+	WORD $0xf100051f // cmp x8, #1
+	WORD $0x540002aa // b.ge .LBB57_15
+	WORD $0x1400003d // b .LBB57_17
+	// .LBB57_14:
+	WORD $0x8b091983 // add x3, x12, x9, lsl #6
+	WORD $0xad414d95 // ldp q21, q19, [x12, #32]
+	WORD $0xad40799f // ldp q31, q30, [x12]
+	WORD $0xad414871 // ldp q17, q18, [x3, #32]
+	WORD $0xad405c78 // ldp q24, q23, [x3]
+	WORD $0x8b130183 // add x3, x12, x19
+	WORD $0xad411463 // ldp q3, q5, [x3, #32]
+	WORD $0xad401867 // ldp q7, q6, [x3]
+	WORD $0x8b140183 // add x3, x12, x20
+	WORD $0xad415874 // ldp q20, q22, [x3, #32]
+	WORD $0xad40647a // ldp q26, q25, [x3]
+	WORD $0x8b150183 // add x3, x12, x21
+	WORD $0x8b16018c // add x12, x12, x22
+	WORD $0xad410460 // ldp q0, q1, [x3, #32]
+	WORD $0xad401062 // ldp q2, q4, [x3]
+	WORD $0xad41719d // ldp q29, q28, [x12, #32]
+	WORD $0xad40419b // ldp q27, q16, [x12]
+	WORD $0xf100051f // cmp x8, #1
+	WORD $0x5400054b // b.lt .LBB57_17
+	// .LBB57_15:
+	WORD $0xf9402fec // ldr x12, [sp, #88]
+	WORD $0x9b0c7d4a // mul x10, x10, x12
+	WORD $0xf94027ec // ldr x12, [sp, #72]
+	WORD $0x8b0a1983 // add x3, x12, x10, lsl #6
+	WORD $0xf9402bea // ldr x10, [sp, #80]
+	WORD $0xaa0803ec // mov x12, x8
+	// .LBB57_16:
+	WORD $0xad412868 // ldp q8, q10, [x3, #32]
+	WORD $0x8b17015b // add x27, x10, x23
+	WORD $0xacc22c69 // ldp q9, q11, [x3], #64
+	WORD $0x4ddfc94c // ld1r { v12.4s }, [x10], #4
+	WORD $0xf100058c // subs x12, x12, #1
+	WORD $0x4dd7cb6d // ld1r { v13.4s }, [x27], x23
+	WORD $0x4e2ccd7e // fmla v30.4s, v11.4s, v12.4s
+	WORD $0x4e2ccd3f // fmla v31.4s, v9.4s, v12.4s
+	WORD $0x4e2ccd15 // fmla v21.4s, v8.4s, v12.4s
+	WORD $0x4e2ccd53 // fmla v19.4s, v10.4s, v12.4s
+	WORD $0x4dd7cb6c // ld1r { v12.4s }, [x27], x23
+	WORD $0x4e2dcd11 // fmla v17.4s, v8.4s, v13.4s
+	WORD $0x4e2dcd77 // fmla v23.4s, v11.4s, v13.4s
+	WORD $0x4e2dcd38 // fmla v24.4s, v9.4s, v13.4s
+	WORD $0x4e2dcd52 // fmla v18.4s, v10.4s, v13.4s
+	WORD $0x4dd7cb6d // ld1r { v13.4s }, [x27], x23
+	WORD $0x4e2ccd45 // fmla v5.4s, v10.4s, v12.4s
+	WORD $0x4e2ccd03 // fmla v3.4s, v8.4s, v12.4s
+	WORD $0x4e2ccd66 // fmla v6.4s, v11.4s, v12.4s
+	WORD $0x4e2ccd27 // fmla v7.4s, v9.4s, v12.4s
+	WORD $0x4dd7cb6c // ld1r { v12.4s }, [x27], x23
+	WORD $0x4e2dcd56 // fmla v22.4s, v10.4s, v13.4s
+	WORD $0x4e2dcd14 // fmla v20.4s, v8.4s, v13.4s
+	WORD $0x4e2dcd79 // fmla v25.4s, v11.4s, v13.4s
+	WORD $0x4e2dcd3a // fmla v26.4s, v9.4s, v13.4s
+	WORD $0xbd40036d // ldr s13, [x27]
+	WORD $0x4e2ccd41 // fmla v1.4s, v10.4s, v12.4s
+	WORD $0x4e2ccd00 // fmla v0.4s, v8.4s, v12.4s
 	WORD $0x4e2ccd64 // fmla v4.4s, v11.4s, v12.4s
-	WORD $0x4e2ccd20 // fmla v0.4s, v9.4s, v12.4s
-	WORD $0x4f8d1159 // fmla v25.4s, v10.4s, v13.s[0]
-	WORD $0x4f8d1115 // fmla v21.4s, v8.4s, v13.s[0]
-	WORD $0x4f8d117b // fmla v27.4s, v11.4s, v13.s[0]
-	WORD $0x4f8d113a // fmla v26.4s, v9.4s, v13.s[0]
-	WORD $0x54fffbc1 // b.ne .LBB58_12
-	WORD $0x17ffff8d // b .LBB58_7
-	// .LBB58_13:
-	WORD $0xa94a4ff4 // ldp x20, x19, [sp, #160]
-	WORD $0xf9402bfd // ldr x29, [sp, #80]
-	WORD $0xa94957f6 // ldp x22, x21, [sp, #144]
-	WORD $0xa9485ff8 // ldp x24, x23, [sp, #128]
-	WORD $0xa94767fa // ldp x26, x25, [sp, #112]
-	WORD $0xa9466ffe // ldp x30, x27, [sp, #96]
-	WORD $0x6d4423e9 // ldp d9, d8, [sp, #64]
-	WORD $0x6d432beb // ldp d11, d10, [sp, #48]
-	WORD $0x6d4233ed // ldp d13, d12, [sp, #32]
-	WORD $0x9102c3ff // add sp, sp, #176
+	WORD $0x4e2ccd22 // fmla v2.4s, v9.4s, v12.4s
+	WORD $0x4f8d115c // fmla v28.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d111d // fmla v29.4s, v8.4s, v13.s[0]
+	WORD $0x4f8d1170 // fmla v16.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d113b // fmla v27.4s, v9.4s, v13.s[0]
+	WORD $0x54fffbc1 // b.ne .LBB57_16
+	// .LBB57_17:
+	WORD $0x34ffefab // cbz w11, .LBB57_9
+	WORD $0xad402009 // ldp q9, q8, [x0]
+	WORD $0x8b09180a // add x10, x0, x9, lsl #6
+	WORD $0xad41280b // ldp q11, q10, [x0, #32]
+	WORD $0x8b05180c // add x12, x0, x5, lsl #6
+	WORD $0xad41354e // ldp q14, q13, [x10, #32]
+	WORD $0x4e3ed51e // fadd v30.4s, v8.4s, v30.4s
+	WORD $0xad403148 // ldp q8, q12, [x10]
+	WORD $0x8b0e180a // add x10, x0, x14, lsl #6
+	WORD $0x4e3fd53f // fadd v31.4s, v9.4s, v31.4s
+	WORD $0x4e33d553 // fadd v19.4s, v10.4s, v19.4s
+	WORD $0x4e35d575 // fadd v21.4s, v11.4s, v21.4s
+	WORD $0x4e31d5d1 // fadd v17.4s, v14.4s, v17.4s
+	WORD $0x4e32d5b2 // fadd v18.4s, v13.4s, v18.4s
+	WORD $0xad402949 // ldp q9, q10, [x10]
+	WORD $0x4e38d518 // fadd v24.4s, v8.4s, v24.4s
+	WORD $0xad412d4e // ldp q14, q11, [x10, #32]
+	WORD $0x8b02180a // add x10, x0, x2, lsl #6
+	WORD $0x4e37d597 // fadd v23.4s, v12.4s, v23.4s
+	WORD $0x4e26d546 // fadd v6.4s, v10.4s, v6.4s
+	WORD $0xad402948 // ldp q8, q10, [x10]
+	WORD $0xad41314d // ldp q13, q12, [x10, #32]
+	WORD $0x8b10180a // add x10, x0, x16, lsl #6
+	WORD $0x4e27d527 // fadd v7.4s, v9.4s, v7.4s
+	WORD $0x4e25d565 // fadd v5.4s, v11.4s, v5.4s
+	WORD $0x4e23d5c3 // fadd v3.4s, v14.4s, v3.4s
+	WORD $0x4e39d559 // fadd v25.4s, v10.4s, v25.4s
+	WORD $0x4e3ad51a // fadd v26.4s, v8.4s, v26.4s
+	WORD $0xad412149 // ldp q9, q8, [x10, #32]
+	WORD $0x4e34d5b4 // fadd v20.4s, v13.4s, v20.4s
+	WORD $0xad402d4a // ldp q10, q11, [x10]
+	WORD $0x4e36d596 // fadd v22.4s, v12.4s, v22.4s
+	WORD $0x4e20d520 // fadd v0.4s, v9.4s, v0.4s
+	WORD $0xad41258c // ldp q12, q9, [x12, #32]
+	WORD $0x4e24d564 // fadd v4.4s, v11.4s, v4.4s
+	WORD $0xad40358b // ldp q11, q13, [x12]
+	WORD $0x4e22d542 // fadd v2.4s, v10.4s, v2.4s
+	WORD $0x4e21d501 // fadd v1.4s, v8.4s, v1.4s
+	WORD $0x4e3dd59d // fadd v29.4s, v12.4s, v29.4s
+	WORD $0x4e3cd53c // fadd v28.4s, v9.4s, v28.4s
+	WORD $0x4e30d5b0 // fadd v16.4s, v13.4s, v16.4s
+	WORD $0x4e3bd57b // fadd v27.4s, v11.4s, v27.4s
+	WORD $0x17ffff53 // b .LBB57_9
+	// .LBB57_19:
+	WORD $0xa94e4ff4 // ldp x20, x19, [sp, #224]
+	WORD $0xf9404ffd // ldr x29, [sp, #152]
+	WORD $0xa94d57f6 // ldp x22, x21, [sp, #208]
+	WORD $0xfd4033ee // ldr d14, [sp, #96]
+	WORD $0xa94c5ff8 // ldp x24, x23, [sp, #192]
+	WORD $0xa94b67fa // ldp x26, x25, [sp, #176]
+	WORD $0xa94a6ffe // ldp x30, x27, [sp, #160]
+	WORD $0x6d48a3e9 // ldp d9, d8, [sp, #136]
+	WORD $0x6d47abeb // ldp d11, d10, [sp, #120]
+	WORD $0x6d46b3ed // ldp d13, d12, [sp, #104]
+	WORD $0x9103c3ff // add sp, sp, #240
 	WORD $0xd65f03c0 // ret
 
 	// pairs:
 	WORD $0xf9401408 // ldr x8, [x0, #40]
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x540007cb // b.lt .LBB59_14
+	WORD $0x540007cb // b.lt .LBB58_14
 	WORD $0xf940040b // ldr x11, [x0, #8]
 	WORD $0xf9403009 // ldr x9, [x0, #96]
 	WORD $0xaa1f03ea // mov x10, xzr
-	WORD $0x14000006 // b .LBB59_4
-	// .LBB59_2:
+	WORD $0x14000006 // b .LBB58_4
+	// .LBB58_2:
 	WORD $0xaa0b03e1 // mov x1, x11
-	// .LBB59_3:
+	// .LBB58_3:
 	WORD $0x9100054a // add x10, x10, #1
 	WORD $0xaa0103eb // mov x11, x1
 	WORD $0xeb08015f // cmp x10, x8
-	WORD $0x540006a0 // b.eq .LBB59_14
-	// .LBB59_4:
+	WORD $0x540006a0 // b.eq .LBB58_14
+	// .LBB58_4:
 	WORD $0xf100053f // cmp x9, #1
-	WORD $0x54ffff4b // b.lt .LBB59_2
+	WORD $0x54ffff4b // b.lt .LBB58_2
 	WORD $0xf940180c // ldr x12, [x0, #48]
 	WORD $0xaa1f03ed // mov x13, xzr
-	WORD $0x14000006 // b .LBB59_8
-	// .LBB59_6:
+	WORD $0x14000006 // b .LBB58_8
+	// .LBB58_6:
 	WORD $0xaa0b03e1 // mov x1, x11
-	// .LBB59_7:
+	// .LBB58_7:
 	WORD $0x910005ad // add x13, x13, #1
 	WORD $0xaa0103eb // mov x11, x1
 	WORD $0xeb0901bf // cmp x13, x9
-	WORD $0x54fffe60 // b.eq .LBB59_3
-	// .LBB59_8:
+	WORD $0x54fffe60 // b.eq .LBB58_3
+	// .LBB58_8:
 	WORD $0xf100059f // cmp x12, #1
-	WORD $0x54ffff4b // b.lt .LBB59_6
+	WORD $0x54ffff4b // b.lt .LBB58_6
 	WORD $0xb980380e // ldrsw x14, [x0, #56]
 	WORD $0xb9804011 // ldrsw x17, [x0, #64]
 	WORD $0xa941400f // ldp x15, x16, [x0, #16]
@@ -9680,29 +10193,29 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x9b1141af // madd x15, x13, x17, x16
 	WORD $0xf9402810 // ldr x16, [x0, #80]
 	WORD $0xaa1f03f1 // mov x17, xzr
-	WORD $0x14000008 // b .LBB59_11
-	// .LBB59_10:
+	WORD $0x14000008 // b .LBB58_11
+	// .LBB58_10:
 	WORD $0x91000631 // add x17, x17, #1
 	WORD $0x91010161 // add x1, x11, #64
 	WORD $0xad000d60 // stp q0, q3, [x11]
 	WORD $0xeb0c023f // cmp x17, x12
 	WORD $0xad010961 // stp q1, q2, [x11, #32]
 	WORD $0xaa0103eb // mov x11, x1
-	WORD $0x54fffd80 // b.eq .LBB59_7
-	// .LBB59_11:
+	WORD $0x54fffd80 // b.eq .LBB58_7
+	// .LBB58_11:
 	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
 	WORD $0x6f00e403 // movi v3.2d, #0000000000000000
 	WORD $0xf100061f // cmp x16, #1
 	WORD $0x6f00e401 // movi v1.2d, #0000000000000000
 	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
-	WORD $0x54fffe8b // b.lt .LBB59_10
+	WORD $0x54fffe8b // b.lt .LBB58_10
 	WORD $0xd37ae624 // lsl x4, x17, #6
 	WORD $0xb9803c01 // ldrsw x1, [x0, #60]
 	WORD $0xb9804402 // ldrsw x2, [x0, #68]
 	WORD $0xaa1003e5 // mov x5, x16
 	WORD $0x8b0401e3 // add x3, x15, x4
 	WORD $0x8b0401c4 // add x4, x14, x4
-	// .LBB59_13:
+	// .LBB58_13:
 	WORD $0xad401484 // ldp q4, q5, [x4]
 	WORD $0xf10004a5 // subs x5, x5, #1
 	WORD $0xad401c66 // ldp q6, q7, [x3]
@@ -9714,15 +10227,15 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e24ccc0 // fmla v0.4s, v6.4s, v4.4s
 	WORD $0x4e31ce61 // fmla v1.4s, v19.4s, v17.4s
 	WORD $0x4e30ce42 // fmla v2.4s, v18.4s, v16.4s
-	WORD $0x54fffea1 // b.ne .LBB59_13
-	WORD $0x17ffffe1 // b .LBB59_10
-	// .LBB59_14:
+	WORD $0x54fffea1 // b.ne .LBB58_13
+	WORD $0x17ffffe1 // b .LBB58_10
+	// .LBB58_14:
 	WORD $0xd65f03c0 // ret
 
 	// convolve:
 	WORD $0xb9804408 // ldrsw x8, [x0, #68]
 	WORD $0x7100051f // cmp w8, #1
-	WORD $0x5400302b // b.lt .LBB60_40
+	WORD $0x5400302b // b.lt .LBB59_40
 	WORD $0xd103c3ff // sub sp, sp, #240
 	WORD $0x6d0633ed // stp d13, d12, [sp, #96]
 	WORD $0x6d072beb // stp d11, d10, [sp, #112]
@@ -9763,18 +10276,18 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xd37ae574 // lsl x20, x11, #6
 	WORD $0xd37ae5a7 // lsl x7, x13, #6
 	WORD $0xa900bbe8 // stp x8, x14, [sp, #8]
-	WORD $0x14000007 // b .LBB60_3
-	// .LBB60_2:
+	WORD $0x14000007 // b .LBB59_3
+	// .LBB59_2:
 	WORD $0xa94023eb // ldp x11, x8, [sp]
 	WORD $0x9100058c // add x12, x12, #1
 	WORD $0xeb0b019f // cmp x12, x11
 	WORD $0x91000508 // add x8, x8, #1
 	WORD $0xf90007e8 // str x8, [sp, #8]
-	WORD $0x5400290a // b.ge .LBB60_39
-	// .LBB60_3:
+	WORD $0x5400290a // b.ge .LBB59_39
+	// .LBB59_3:
 	WORD $0xf94023e8 // ldr x8, [sp, #64]
 	WORD $0x7100051f // cmp w8, #1
-	WORD $0x54ffff0b // b.lt .LBB60_2
+	WORD $0x54ffff0b // b.lt .LBB59_2
 	WORD $0xf94007e8 // ldr x8, [sp, #8]
 	WORD $0xf100019f // cmp x12, #0
 	WORD $0xf94023eb // ldr x11, [sp, #64]
@@ -9788,8 +10301,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf9002be8 // str x8, [sp, #80]
 	WORD $0xf9400408 // ldr x8, [x0, #8]
 	WORD $0xa901afe8 // stp x8, x11, [sp, #24]
-	WORD $0x14000009 // b .LBB60_6
-	// .LBB60_5:
+	WORD $0x14000009 // b .LBB59_6
+	// .LBB59_5:
 	WORD $0xa9443be8 // ldp x8, x14, [sp, #64]
 	WORD $0xf9401ff0 // ldr x16, [sp, #56]
 	WORD $0x910005ce // add x14, x14, #1
@@ -9797,8 +10310,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf9402be8 // ldr x8, [sp, #80]
 	WORD $0x8b100108 // add x8, x8, x16
 	WORD $0xf9002be8 // str x8, [sp, #80]
-	WORD $0x54fffc40 // b.eq .LBB60_2
-	// .LBB60_6:
+	WORD $0x54fffc40 // b.eq .LBB59_2
+	// .LBB59_6:
 	WORD $0xa942a3eb // ldp x11, x8, [sp, #40]
 	WORD $0xf10001df // cmp x14, #0
 	WORD $0x9a9f021e // csel x30, x16, xzr, eq
@@ -9806,7 +10319,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xeb0b01df // cmp x14, x11
 	WORD $0x9a910116 // csel x22, x8, x17, eq
 	WORD $0xf100055f // cmp x10, #1
-	WORD $0x54fffe2b // b.lt .LBB60_5
+	WORD $0x54fffe2b // b.lt .LBB59_5
 	WORD $0xf94027e8 // ldr x8, [sp, #72]
 	WORD $0xf94013eb // ldr x11, [sp, #32]
 	WORD $0xaa1f03f0 // mov x16, xzr
@@ -9819,31 +10332,31 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf9002feb // str x11, [sp, #88]
 	WORD $0xf9400feb // ldr x11, [sp, #24]
 	WORD $0x8b081975 // add x21, x11, x8, lsl #6
-	WORD $0x14000006 // b .LBB60_9
-	// .LBB60_8:
+	WORD $0x14000006 // b .LBB59_9
+	// .LBB59_8:
 	WORD $0xf9404fe8 // ldr x8, [sp, #152]
 	WORD $0x91000610 // add x16, x16, #1
 	WORD $0xeb0a021f // cmp x16, x10
 	WORD $0x8b0802b5 // add x21, x21, x8
-	WORD $0x54fffbe0 // b.eq .LBB60_5
-	// .LBB60_9:
+	WORD $0x54fffbe0 // b.eq .LBB59_5
+	// .LBB59_9:
 	WORD $0xd1000548 // sub x8, x10, #1
 	WORD $0xeb08021f // cmp x16, x8
-	WORD $0x54000bcb // b.lt .LBB60_21
+	WORD $0x54000bcb // b.lt .LBB59_21
 	WORD $0xf10015ff // cmp x15, #5
-	WORD $0x54000b8a // b.ge .LBB60_21
+	WORD $0x54000b8a // b.ge .LBB59_21
 	WORD $0xf10009ff // cmp x15, #2
-	WORD $0x540019ad // b.le .LBB60_30
+	WORD $0x540019ad // b.le .LBB59_30
 	WORD $0xf100053f // cmp x9, #1
-	WORD $0x54fffe6b // b.lt .LBB60_8
+	WORD $0x54fffe6b // b.lt .LBB59_8
 	WORD $0xf9401008 // ldr x8, [x0, #32]
 	WORD $0x9b17220d // madd x13, x16, x23, x8
 	WORD $0xb980380e // ldrsw x14, [x0, #56]
 	WORD $0x8b100601 // add x1, x16, x16, lsl #1
 	WORD $0xf9402ff9 // ldr x25, [sp, #88]
 	WORD $0xaa1f03eb // mov x11, xzr
-	WORD $0x14000011 // b .LBB60_15
-	// .LBB60_14:
+	WORD $0x14000011 // b .LBB59_15
+	// .LBB59_14:
 	WORD $0x8b0b1aa8 // add x8, x21, x11, lsl #6
 	WORD $0x9100056b // add x11, x11, #1
 	WORD $0x91010339 // add x25, x25, #64
@@ -9859,8 +10372,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xad014045 // stp q5, q16, [x2, #32]
 	WORD $0xad000101 // stp q1, q0, [x8]
 	WORD $0xad011103 // stp q3, q4, [x8, #32]
-	WORD $0x54fffb80 // b.eq .LBB60_8
-	// .LBB60_15:
+	WORD $0x54fffb80 // b.eq .LBB59_8
+	// .LBB59_15:
 	WORD $0xaa0d03e8 // mov x8, x13
 	WORD $0x910031a2 // add x2, x13, #12
 	WORD $0xaa1903fb // mov x27, x25
@@ -9882,25 +10395,25 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb11e37 // mov v23.16b, v17.16b
 	WORD $0x4eb11e35 // mov v21.16b, v17.16b
 	WORD $0x4eb11e36 // mov v22.16b, v17.16b
-	WORD $0x14000005 // b .LBB60_17
-	// .LBB60_16:
+	WORD $0x14000005 // b .LBB59_17
+	// .LBB59_16:
 	WORD $0x910007bd // add x29, x29, #1
 	WORD $0x8b14037b // add x27, x27, x20
 	WORD $0xf1000fbf // cmp x29, #3
-	WORD $0x54fffae0 // b.eq .LBB60_14
-	// .LBB60_17:
+	WORD $0x54fffae0 // b.eq .LBB59_14
+	// .LBB59_17:
 	WORD $0x8b0c03a8 // add x8, x29, x12
 	WORD $0xeb0e011f // cmp x8, x14
-	WORD $0x54fffa8c // b.gt .LBB60_14
+	WORD $0x54fffa8c // b.gt .LBB59_14
 	WORD $0xeb1e02df // cmp x22, x30
-	WORD $0x54ffff0d // b.le .LBB60_16
+	WORD $0x54ffff0d // b.le .LBB59_16
 	WORD $0x8b0103a8 // add x8, x29, x1
 	WORD $0xa9410c02 // ldp x2, x3, [x0, #16]
 	WORD $0x9b087a28 // madd x8, x17, x8, x30
 	WORD $0xcb1e02d8 // sub x24, x22, x30
 	WORD $0x8b1b0042 // add x2, x2, x27
 	WORD $0x9b170d08 // madd x8, x8, x23, x3
-	// .LBB60_20:
+	// .LBB59_20:
 	WORD $0xaa0803e3 // mov x3, x8
 	WORD $0xad416059 // ldp q25, q24, [x2, #32]
 	WORD $0xad406c5a // ldp q26, q27, [x2]
@@ -9926,19 +10439,19 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4f9d1360 // fmla v0.4s, v27.4s, v29.s[0]
 	WORD $0x4f9d1341 // fmla v1.4s, v26.4s, v29.s[0]
 	WORD $0x4f9d1304 // fmla v4.4s, v24.4s, v29.s[0]
-	WORD $0x54fffce1 // b.ne .LBB60_20
-	WORD $0x17ffffd7 // b .LBB60_16
-	// .LBB60_21:
+	WORD $0x54fffce1 // b.ne .LBB59_20
+	WORD $0x17ffffd7 // b .LBB59_16
+	// .LBB59_21:
 	WORD $0xf100053f // cmp x9, #1
-	WORD $0x54fff34b // b.lt .LBB60_8
+	WORD $0x54fff34b // b.lt .LBB59_8
 	WORD $0xf9401008 // ldr x8, [x0, #32]
 	WORD $0x9b172219 // madd x25, x16, x23, x8
 	WORD $0xb980381b // ldrsw x27, [x0, #56]
 	WORD $0x8b10060d // add x13, x16, x16, lsl #1
 	WORD $0xf9402feb // ldr x11, [sp, #88]
 	WORD $0xaa1f03e1 // mov x1, xzr
-	WORD $0x14000017 // b .LBB60_24
-	// .LBB60_23:
+	WORD $0x14000017 // b .LBB59_24
+	// .LBB59_23:
 	WORD $0x8b011aa8 // add x8, x21, x1, lsl #6
 	WORD $0x91000421 // add x1, x1, #1
 	WORD $0x9101016b // add x11, x11, #64
@@ -9960,8 +10473,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xad0141c6 // stp q6, q16, [x14, #32]
 	WORD $0xad000500 // stp q0, q1, [x8]
 	WORD $0xad011103 // stp q3, q4, [x8, #32]
-	WORD $0x54ffefa0 // b.eq .LBB60_8
-	// .LBB60_24:
+	WORD $0x54ffefa0 // b.eq .LBB59_8
+	// .LBB59_24:
 	WORD $0xaa1903e8 // mov x8, x25
 	WORD $0x9100532e // add x14, x25, #20
 	WORD $0xaa1a03fd // mov x29, x26
@@ -9993,18 +10506,18 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb51ebd // mov v29.16b, v21.16b
 	WORD $0x4eb51ebe // mov v30.16b, v21.16b
 	WORD $0xaa0b03ee // mov x14, x11
-	WORD $0x14000005 // b .LBB60_26
-	// .LBB60_25:
+	WORD $0x14000005 // b .LBB59_26
+	// .LBB59_25:
 	WORD $0x910007bd // add x29, x29, #1
 	WORD $0x8b1401ce // add x14, x14, x20
 	WORD $0xf1000fbf // cmp x29, #3
-	WORD $0x54fff8e0 // b.eq .LBB60_23
-	// .LBB60_26:
+	WORD $0x54fff8e0 // b.eq .LBB59_23
+	// .LBB59_26:
 	WORD $0x8b0c03a8 // add x8, x29, x12
 	WORD $0xeb1b011f // cmp x8, x27
-	WORD $0x54fff88c // b.gt .LBB60_23
+	WORD $0x54fff88c // b.gt .LBB59_23
 	WORD $0xeb1e02df // cmp x22, x30
-	WORD $0x54ffff0d // b.le .LBB60_25
+	WORD $0x54ffff0d // b.le .LBB59_25
 	WORD $0x8b0d03a8 // add x8, x29, x13
 	WORD $0xf9400c02 // ldr x2, [x0, #24]
 	WORD $0x9b087a28 // madd x8, x17, x8, x30
@@ -10012,7 +10525,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf9400808 // ldr x8, [x0, #16]
 	WORD $0x8b0e0102 // add x2, x8, x14
 	WORD $0xcb1e02c8 // sub x8, x22, x30
-	// .LBB60_29:
+	// .LBB59_29:
 	WORD $0xaa0303f8 // mov x24, x3
 	WORD $0xad412049 // ldp q9, q8, [x2, #32]
 	WORD $0xad402c4a // ldp q10, q11, [x2]
@@ -10047,19 +10560,19 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4f8d1161 // fmla v1.4s, v11.4s, v13.s[0]
 	WORD $0x4f8d1140 // fmla v0.4s, v10.4s, v13.s[0]
 	WORD $0x4f8d1104 // fmla v4.4s, v8.4s, v13.s[0]
-	WORD $0x54fffbc1 // b.ne .LBB60_29
-	WORD $0x17ffffcd // b .LBB60_25
-	// .LBB60_30:
+	WORD $0x54fffbc1 // b.ne .LBB59_29
+	WORD $0x17ffffcd // b .LBB59_25
+	// .LBB59_30:
 	WORD $0xf100053f // cmp x9, #1
-	WORD $0x54ffe4eb // b.lt .LBB60_8
+	WORD $0x54ffe4eb // b.lt .LBB59_8
 	WORD $0xf9401008 // ldr x8, [x0, #32]
 	WORD $0x9b17220d // madd x13, x16, x23, x8
 	WORD $0xb980380e // ldrsw x14, [x0, #56]
 	WORD $0x8b100601 // add x1, x16, x16, lsl #1
 	WORD $0xf9402ff9 // ldr x25, [sp, #88]
 	WORD $0xaa1f03eb // mov x11, xzr
-	WORD $0x1400000b // b .LBB60_33
-	// .LBB60_32:
+	WORD $0x1400000b // b .LBB59_33
+	// .LBB59_32:
 	WORD $0x8b0b1aa8 // add x8, x21, x11, lsl #6
 	WORD $0x9100056b // add x11, x11, #1
 	WORD $0x91010339 // add x25, x25, #64
@@ -10069,8 +10582,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xad011905 // stp q5, q6, [x8, #32]
 	WORD $0xad000041 // stp q1, q0, [x2]
 	WORD $0xad011043 // stp q3, q4, [x2, #32]
-	WORD $0x54ffe2c0 // b.eq .LBB60_8
-	// .LBB60_33:
+	WORD $0x54ffe2c0 // b.eq .LBB59_8
+	// .LBB59_33:
 	WORD $0xaa0d03e8 // mov x8, x13
 	WORD $0xaa1a03e2 // mov x2, x26
 	WORD $0x4ddfc902 // ld1r { v2.4s }, [x8], #4
@@ -10082,18 +10595,18 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ea21c47 // mov v7.16b, v2.16b
 	WORD $0x4ea21c45 // mov v5.16b, v2.16b
 	WORD $0x4ea21c46 // mov v6.16b, v2.16b
-	WORD $0x14000005 // b .LBB60_35
-	// .LBB60_34:
+	WORD $0x14000005 // b .LBB59_35
+	// .LBB59_34:
 	WORD $0x91000442 // add x2, x2, #1
 	WORD $0x8b140108 // add x8, x8, x20
 	WORD $0xf1000c5f // cmp x2, #3
-	WORD $0x54fffce0 // b.eq .LBB60_32
-	// .LBB60_35:
+	WORD $0x54fffce0 // b.eq .LBB59_32
+	// .LBB59_35:
 	WORD $0x8b0c0043 // add x3, x2, x12
 	WORD $0xeb0e007f // cmp x3, x14
-	WORD $0x54fffc8c // b.gt .LBB60_32
+	WORD $0x54fffc8c // b.gt .LBB59_32
 	WORD $0xeb1e02df // cmp x22, x30
-	WORD $0x54ffff0d // b.le .LBB60_34
+	WORD $0x54ffff0d // b.le .LBB59_34
 	WORD $0x8b010043 // add x3, x2, x1
 	WORD $0xf9400c18 // ldr x24, [x0, #24]
 	WORD $0xcb1e02db // sub x27, x22, x30
@@ -10101,7 +10614,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x9b17607d // madd x29, x3, x23, x24
 	WORD $0xf9400803 // ldr x3, [x0, #16]
 	WORD $0x8b080078 // add x24, x3, x8
-	// .LBB60_38:
+	// .LBB59_38:
 	WORD $0xad414311 // ldp q17, q16, [x24, #32]
 	WORD $0x910063a3 // add x3, x29, #24
 	WORD $0xad404f12 // ldp q18, q19, [x24]
@@ -10118,9 +10631,9 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e34ce06 // fmla v6.4s, v16.4s, v20.4s
 	WORD $0x4f951260 // fmla v0.4s, v19.4s, v21.s[0]
 	WORD $0x4f951241 // fmla v1.4s, v18.4s, v21.s[0]
-	WORD $0x54fffe01 // b.ne .LBB60_38
-	WORD $0x17ffffdf // b .LBB60_34
-	// .LBB60_39:
+	WORD $0x54fffe01 // b.ne .LBB59_38
+	WORD $0x17ffffdf // b .LBB59_34
+	// .LBB59_39:
 	WORD $0xa94e4ff4 // ldp x20, x19, [sp, #224]
 	WORD $0xf9404bfd // ldr x29, [sp, #144]
 	WORD $0xa94d57f6 // ldp x22, x21, [sp, #208]
@@ -10131,7 +10644,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6d472beb // ldp d11, d10, [sp, #112]
 	WORD $0x6d4633ed // ldp d13, d12, [sp, #96]
 	WORD $0x9103c3ff // add sp, sp, #240
-	// .LBB60_40:
+	// .LBB59_40:
 	WORD $0xd65f03c0 // ret
 
 	// convolve_across:
@@ -10206,21 +10719,21 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xd378dcee // lsl x14, x7, #8
 	WORD $0xd37ae4e7 // lsl x7, x7, #6
 	WORD $0xa9023beb // stp x11, x14, [sp, #32]
-	WORD $0x14000008 // b .LBB61_2
-	// .LBB61_1:
+	WORD $0x14000008 // b .LBB60_2
+	// .LBB60_1:
 	WORD $0xa9412be8 // ldp x8, x10, [sp, #16]
 	WORD $0xeb0802bf // cmp x21, x8
 	WORD $0xf94027e8 // ldr x8, [sp, #72]
 	WORD $0x910006b5 // add x21, x21, #1
 	WORD $0x8b0a1908 // add x8, x8, x10, lsl #6
 	WORD $0xf90027e8 // str x8, [sp, #72]
-	WORD $0x54002000 // b.eq .LBB61_42
-	// .LBB61_2:
+	WORD $0x54002000 // b.eq .LBB60_42
+	// .LBB60_2:
 	WORD $0xf9402be8 // ldr x8, [sp, #80]
 	WORD $0xf10002bf // cmp x21, #0
 	WORD $0x1a9fd7ea // cset w10, gt
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x54fffeab // b.lt .LBB61_1
+	WORD $0x54fffeab // b.lt .LBB60_1
 	WORD $0xd37ffea8 // lsr x8, x21, #63
 	WORD $0xf94007eb // ldr x11, [sp, #8]
 	WORD $0xf9401419 // ldr x25, [x0, #40]
@@ -10229,55 +10742,55 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x5280002a // mov w10, #1
 	WORD $0x8b08016b // add x11, x11, x8
 	WORD $0x9b0b7ca4 // mul x4, x5, x11
-	WORD $0x14000006 // b .LBB61_5
-	// .LBB61_4:
+	WORD $0x14000006 // b .LBB60_5
+	// .LBB60_4:
 	WORD $0xf9402bea // ldr x10, [sp, #80]
 	WORD $0x91010084 // add x4, x4, #64
 	WORD $0xeb0a031f // cmp x24, x10
 	WORD $0x9100070a // add x10, x24, #1
-	WORD $0x54fffce0 // b.eq .LBB61_1
-	// .LBB61_5:
+	WORD $0x54fffce0 // b.eq .LBB60_1
+	// .LBB60_5:
 	WORD $0xf94027eb // ldr x11, [sp, #72]
 	WORD $0xf100073f // cmp x25, #1
 	WORD $0x8b18197b // add x27, x11, x24, lsl #6
 	WORD $0xaa0a03f8 // mov x24, x10
-	WORD $0x5400048b // b.lt .LBB61_12
+	WORD $0x5400048b // b.lt .LBB60_12
 	WORD $0xad410361 // ldp q1, q0, [x27, #32]
 	WORD $0xf1000b3f // cmp x25, #2
 	WORD $0xad400f64 // ldp q4, q3, [x27]
-	WORD $0x54000603 // b.lo .LBB61_13
+	WORD $0x54000603 // b.lo .LBB60_13
 	WORD $0xf9402bea // ldr x10, [sp, #80]
 	WORD $0xf1000f3f // cmp x25, #3
 	WORD $0x8b0a1b6a // add x10, x27, x10, lsl #6
 	WORD $0xad414147 // ldp q7, q16, [x10, #32]
 	WORD $0xad404d46 // ldp q6, q19, [x10]
-	WORD $0x54001563 // b.lo .LBB61_36
+	WORD $0x54001563 // b.lo .LBB60_36
 	WORD $0xf9401fea // ldr x10, [sp, #56]
 	WORD $0xf100133f // cmp x25, #4
 	WORD $0x8b0a036a // add x10, x27, x10
 	WORD $0xad415152 // ldp q18, q20, [x10, #32]
 	WORD $0xad404545 // ldp q5, q17, [x10]
-	WORD $0x54001643 // b.lo .LBB61_37
+	WORD $0x54001643 // b.lo .LBB60_37
 	WORD $0xf9401bea // ldr x10, [sp, #48]
 	WORD $0xf100173f // cmp x25, #5
 	WORD $0x8b0a036a // add x10, x27, x10
 	WORD $0xad416d5a // ldp q26, q27, [x10, #32]
 	WORD $0xad406558 // ldp q24, q25, [x10]
-	WORD $0x54001723 // b.lo .LBB61_38
+	WORD $0x54001723 // b.lo .LBB60_38
 	WORD $0xf94017ea // ldr x10, [sp, #40]
 	WORD $0xf1001b3f // cmp x25, #6
 	WORD $0x8b0a036a // add x10, x27, x10
 	WORD $0xad415d56 // ldp q22, q23, [x10, #32]
 	WORD $0xad405542 // ldp q2, q21, [x10]
-	WORD $0x54001823 // b.lo .LBB61_40
+	WORD $0x54001823 // b.lo .LBB60_40
 	WORD $0xf94013ea // ldr x10, [sp, #32]
 	WORD $0x8b0a036a // add x10, x27, x10
 	WORD $0xad417d5e // ldp q30, q31, [x10, #32]
 	WORD $0xad40755c // ldp q28, q29, [x10]
 	WORD $0x5280002a // mov w10, #1
 	WORD $0xb9009fea // str w10, [sp, #156]
-	WORD $0x140000c0 // b .LBB61_41
-	// .LBB61_12:
+	WORD $0x140000c0 // b .LBB60_41
+	// .LBB60_12:
 	WORD $0xf9004fff // str xzr, [sp, #152]
 	WORD $0x2a1f03f4 // mov w20, wzr
 	WORD $0x2a1f03eb // mov w11, wzr
@@ -10293,8 +10806,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6f00e403 // movi v3.2d, #0000000000000000
 	WORD $0x6f00e401 // movi v1.2d, #0000000000000000
 	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
-	WORD $0x1400000c // b .LBB61_14
-	// .LBB61_13:
+	WORD $0x1400000c // b .LBB60_14
+	// .LBB60_13:
 	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
 	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
 	WORD $0x2a1f03f4 // mov w20, wzr
@@ -10306,13 +10819,13 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf9004fff // str xzr, [sp, #152]
 	WORD $0x6f00e412 // movi v18.2d, #0000000000000000
 	WORD $0x6f00e414 // movi v20.2d, #0000000000000000
-	// .LBB61_14:
+	// .LBB60_14:
 	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
 	WORD $0x6f00e413 // movi v19.2d, #0000000000000000
 	WORD $0xb9005fff // str wzr, [sp, #92]
 	WORD $0x6f00e407 // movi v7.2d, #0000000000000000
 	WORD $0x6f00e410 // movi v16.2d, #0000000000000000
-	// .LBB61_15:
+	// .LBB60_15:
 	WORD $0x6f00e418 // movi v24.2d, #0000000000000000
 	WORD $0x6f00e419 // movi v25.2d, #0000000000000000
 	WORD $0x6f00e41a // movi v26.2d, #0000000000000000
@@ -10321,65 +10834,65 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6f00e41d // movi v29.2d, #0000000000000000
 	WORD $0x6f00e41e // movi v30.2d, #0000000000000000
 	WORD $0x6f00e41f // movi v31.2d, #0000000000000000
-	// .LBB61_16:
+	// .LBB60_16:
 	WORD $0xf94023ef // ldr x15, [sp, #64]
 	WORD $0xaa0403f7 // mov x23, x4
 	WORD $0xeb1001ff // cmp x15, x16
-	WORD $0x5400034b // b.lt .LBB61_25
-	// .LBB61_17:
+	WORD $0x5400034b // b.lt .LBB60_25
+	// .LBB60_17:
 	WORD $0xf100033f // cmp x25, #0
-	WORD $0x5400006d // b.le .LBB61_19
+	WORD $0x5400006d // b.le .LBB60_19
 	WORD $0xad000f64 // stp q4, q3, [x27]
 	WORD $0xad010361 // stp q1, q0, [x27, #32]
-	// .LBB61_19:
-	WORD $0x340009b4 // cbz w20, .LBB61_31
+	// .LBB60_19:
+	WORD $0x340009b4 // cbz w20, .LBB60_31
 	WORD $0xf9402bea // ldr x10, [sp, #80]
 	WORD $0x8b0a1b6a // add x10, x27, x10, lsl #6
 	WORD $0xad004d46 // stp q6, q19, [x10]
 	WORD $0xad014147 // stp q7, q16, [x10, #32]
-	WORD $0x3500092b // cbnz w11, .LBB61_32
-	// .LBB61_21:
+	WORD $0x3500092b // cbnz w11, .LBB60_32
+	// .LBB60_21:
 	WORD $0xb9409bea // ldr w10, [sp, #152]
-	WORD $0x340009aa // cbz w10, .LBB61_33
-	// .LBB61_22:
+	WORD $0x340009aa // cbz w10, .LBB60_33
+	// .LBB60_22:
 	WORD $0xf9401bea // ldr x10, [sp, #48]
 	WORD $0x8b0a036a // add x10, x27, x10
 	WORD $0xad006558 // stp q24, q25, [x10]
 	WORD $0xad016d5a // stp q26, q27, [x10, #32]
 	WORD $0xb9405fea // ldr w10, [sp, #92]
-	WORD $0x3500092a // cbnz w10, .LBB61_34
-	// .LBB61_23:
+	WORD $0x3500092a // cbnz w10, .LBB60_34
+	// .LBB60_23:
 	WORD $0xb9409fea // ldr w10, [sp, #156]
-	WORD $0x34fff28a // cbz w10, .LBB61_4
-	WORD $0x1400004c // b .LBB61_35
-	// .LBB61_24:
+	WORD $0x34fff28a // cbz w10, .LBB60_4
+	WORD $0x1400004c // b .LBB60_35
+	// .LBB60_24:
 	WORD $0x910005ef // add x15, x15, #1
 	WORD $0x8b0602f7 // add x23, x23, x6
 	WORD $0xeb1001ff // cmp x15, x16
-	WORD $0x54fffd0a // b.ge .LBB61_17
-	// .LBB61_25:
+	WORD $0x54fffd0a // b.ge .LBB60_17
+	// .LBB60_25:
 	WORD $0xeb1a011f // cmp x8, x26
-	WORD $0x54ffff6a // b.ge .LBB61_24
+	WORD $0x54ffff6a // b.ge .LBB60_24
 	WORD $0x8b0d01ea // add x10, x15, x13
 	WORD $0xaa0803f6 // mov x22, x8
 	WORD $0x9b095542 // madd x2, x10, x9, x21
 	WORD $0xa9412801 // ldp x1, x10, [x0, #16]
 	WORD $0x8b17015d // add x29, x10, x23
-	WORD $0x14000005 // b .LBB61_28
-	// .LBB61_27:
+	WORD $0x14000005 // b .LBB60_28
+	// .LBB60_27:
 	WORD $0x910006d6 // add x22, x22, #1
 	WORD $0x8b0503bd // add x29, x29, x5
 	WORD $0xeb1a02df // cmp x22, x26
-	WORD $0x54fffe2a // b.ge .LBB61_24
-	// .LBB61_28:
+	WORD $0x54fffe2a // b.ge .LBB60_24
+	// .LBB60_28:
 	WORD $0xf10007df // cmp x30, #1
-	WORD $0x54ffff6b // b.lt .LBB61_27
+	WORD $0x54ffff6b // b.lt .LBB60_27
 	WORD $0x8b16004a // add x10, x2, x22
 	WORD $0xaa1e03ee // mov x14, x30
 	WORD $0x9b0c7d4a // mul x10, x10, x12
 	WORD $0x8b0a0823 // add x3, x1, x10, lsl #2
 	WORD $0xaa1d03ea // mov x10, x29
-	// .LBB61_30:
+	// .LBB60_30:
 	WORD $0xad412948 // ldp q8, q10, [x10, #32]
 	WORD $0x8b130071 // add x17, x3, x19
 	WORD $0xad402d49 // ldp q9, q11, [x10]
@@ -10415,34 +10928,34 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4f8d111e // fmla v30.4s, v8.4s, v13.s[0]
 	WORD $0x4f8d117d // fmla v29.4s, v11.4s, v13.s[0]
 	WORD $0x4f8d113c // fmla v28.4s, v9.4s, v13.s[0]
-	WORD $0x54fffba1 // b.ne .LBB61_30
-	WORD $0x17ffffd1 // b .LBB61_27
-	// .LBB61_31:
-	WORD $0x34fff72b // cbz w11, .LBB61_21
-	// .LBB61_32:
+	WORD $0x54fffba1 // b.ne .LBB60_30
+	WORD $0x17ffffd1 // b .LBB60_27
+	// .LBB60_31:
+	WORD $0x34fff72b // cbz w11, .LBB60_21
+	// .LBB60_32:
 	WORD $0xf9401fea // ldr x10, [sp, #56]
 	WORD $0x8b0a036a // add x10, x27, x10
 	WORD $0xad004545 // stp q5, q17, [x10]
 	WORD $0xad015152 // stp q18, q20, [x10, #32]
 	WORD $0xb9409bea // ldr w10, [sp, #152]
-	WORD $0x35fff6aa // cbnz w10, .LBB61_22
-	// .LBB61_33:
+	WORD $0x35fff6aa // cbnz w10, .LBB60_22
+	// .LBB60_33:
 	WORD $0xb9405fea // ldr w10, [sp, #92]
-	WORD $0x34fff72a // cbz w10, .LBB61_23
-	// .LBB61_34:
+	WORD $0x34fff72a // cbz w10, .LBB60_23
+	// .LBB60_34:
 	WORD $0xf94017ea // ldr x10, [sp, #40]
 	WORD $0x8b0a036a // add x10, x27, x10
 	WORD $0xad005542 // stp q2, q21, [x10]
 	WORD $0xad015d56 // stp q22, q23, [x10, #32]
 	WORD $0xb9409fea // ldr w10, [sp, #156]
-	WORD $0x34ffe90a // cbz w10, .LBB61_4
-	// .LBB61_35:
+	WORD $0x34ffe90a // cbz w10, .LBB60_4
+	// .LBB60_35:
 	WORD $0xf94013ea // ldr x10, [sp, #32]
 	WORD $0x8b0a036a // add x10, x27, x10
 	WORD $0xad00755c // stp q28, q29, [x10]
 	WORD $0xad017d5e // stp q30, q31, [x10, #32]
-	WORD $0x17ffff43 // b .LBB61_4
-	// .LBB61_36:
+	WORD $0x17ffff43 // b .LBB60_4
+	// .LBB60_36:
 	WORD $0xf9004fff // str xzr, [sp, #152]
 	WORD $0x2a1f03eb // mov w11, wzr
 	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
@@ -10455,8 +10968,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6f00e412 // movi v18.2d, #0000000000000000
 	WORD $0x6f00e414 // movi v20.2d, #0000000000000000
 	WORD $0x52800034 // mov w20, #1
-	WORD $0x17ffff83 // b .LBB61_15
-	// .LBB61_37:
+	WORD $0x17ffff83 // b .LBB60_15
+	// .LBB60_37:
 	WORD $0xf9004fff // str xzr, [sp, #152]
 	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
 	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
@@ -10469,8 +10982,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6f00e41b // movi v27.2d, #0000000000000000
 	WORD $0x6f00e41c // movi v28.2d, #0000000000000000
 	WORD $0x6f00e41d // movi v29.2d, #0000000000000000
-	WORD $0x1400000a // b .LBB61_39
-	// .LBB61_38:
+	WORD $0x1400000a // b .LBB60_39
+	// .LBB60_38:
 	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
 	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
 	WORD $0x5280002a // mov w10, #1
@@ -10480,26 +10993,26 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6f00e41c // movi v28.2d, #0000000000000000
 	WORD $0x6f00e41d // movi v29.2d, #0000000000000000
 	WORD $0x29137fea // stp w10, wzr, [sp, #152]
-	// .LBB61_39:
+	// .LBB60_39:
 	WORD $0x6f00e41e // movi v30.2d, #0000000000000000
 	WORD $0x6f00e41f // movi v31.2d, #0000000000000000
 	WORD $0x52800034 // mov w20, #1
 	WORD $0x5280002b // mov w11, #1
-	WORD $0x17ffff70 // b .LBB61_16
-	// .LBB61_40:
+	WORD $0x17ffff70 // b .LBB60_16
+	// .LBB60_40:
 	WORD $0xb9009fff // str wzr, [sp, #156]
 	WORD $0x6f00e41c // movi v28.2d, #0000000000000000
 	WORD $0x6f00e41d // movi v29.2d, #0000000000000000
 	WORD $0x6f00e41e // movi v30.2d, #0000000000000000
 	WORD $0x6f00e41f // movi v31.2d, #0000000000000000
 	WORD $0x5280002a // mov w10, #1
-	// .LBB61_41:
+	// .LBB60_41:
 	WORD $0x52800034 // mov w20, #1
 	WORD $0x5280002b // mov w11, #1
 	WORD $0xb9009bea // str w10, [sp, #152]
 	WORD $0xb9005fea // str w10, [sp, #92]
-	WORD $0x17ffff65 // b .LBB61_16
-	// .LBB61_42:
+	WORD $0x17ffff65 // b .LBB60_16
+	// .LBB60_42:
 	WORD $0xa94e4ff4 // ldp x20, x19, [sp, #224]
 	WORD $0xf9404bfd // ldr x29, [sp, #144]
 	WORD $0xa94d57f6 // ldp x22, x21, [sp, #208]
@@ -10510,6 +11023,99 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6d472beb // ldp d11, d10, [sp, #112]
 	WORD $0x6d4633ed // ldp d13, d12, [sp, #96]
 	WORD $0x9103c3ff // add sp, sp, #240
+	WORD $0xd65f03c0 // ret
+
+	// uniforms:
+	WORD $0xa940b009 // ldp x9, x12, [x0, #8]
+	WORD $0xf9401408 // ldr x8, [x0, #40]
+	WORD $0xf940340a // ldr x10, [x0, #104]
+	WORD $0xf100051f // cmp x8, #1
+	WORD $0xa940318b // ldp x11, x12, [x12]
+	WORD $0x5400064b // b.lt .LBB61_3
+	WORD $0xd28fe5af // mov x15, #32557
+	WORD $0xd29029f0 // mov x16, #33103
+	WORD $0xd28bb491 // mov x17, #23972
+	WORD $0xd29ec8a1 // mov x1, #63045
+	WORD $0xd28b16a2 // mov x2, #22709
+	WORD $0xf2a992af // movk x15, #19605, lsl #16
+	WORD $0xf2beecf0 // movk x16, #63335, lsl #16
+	WORD $0xf2a3f8d1 // movk x17, #8134, lsl #16
+	WORD $0xf2b3f981 // movk x1, #40908, lsl #16
+	WORD $0xf2bc9ba2 // movk x2, #58589, lsl #16
+	WORD $0xd37df10e // lsl x14, x8, #3
+	WORD $0xf2de85af // movk x15, #62509, lsl #32
+	WORD $0xf2cf6fd0 // movk x16, #31614, lsl #32
+	WORD $0xf2dda0b1 // movk x17, #60677, lsl #32
+	WORD $0xf2dbec81 // movk x1, #57188, lsl #32
+	WORD $0xf2c40842 // movk x2, #8258, lsl #32
+	WORD $0xaa1f03ed // mov x13, xzr
+	WORD $0xf2eb0a2f // movk x15, #22609, lsl #48
+	WORD $0xf2e280b0 // movk x16, #5125, lsl #48
+	WORD $0xf2e46c11 // movk x17, #9056, lsl #48
+	WORD $0xf2e870a1 // movk x1, #17285, lsl #48
+	WORD $0xf2fb5282 // movk x2, #55956, lsl #48
+	// .LBB61_2:
+	WORD $0x9b017d83 // mul x3, x12, x1
+	WORD $0x9bc17d84 // umulh x4, x12, x1
+	WORD $0x9b11118c // madd x12, x12, x17, x4
+	WORD $0xab100063 // adds x3, x3, x16
+	WORD $0x9bc17c64 // umulh x4, x3, x1
+	WORD $0x9b01316b // madd x11, x11, x1, x12
+	WORD $0x9b11106c // madd x12, x3, x17, x4
+	WORD $0x9b017c64 // mul x4, x3, x1
+	WORD $0xb2400063 // orr x3, x3, #0x1
+	WORD $0x9a0f016b // adc x11, x11, x15
+	WORD $0x9b013165 // madd x5, x11, x1, x12
+	WORD $0xca4b8166 // eor x6, x11, x11, lsr #32
+	WORD $0xab10008c // adds x12, x4, x16
+	WORD $0x9b027cc4 // mul x4, x6, x2
+	WORD $0x9a0f00ab // adc x11, x5, x15
+	WORD $0xca4b8165 // eor x5, x11, x11, lsr #32
+	WORD $0x9b027ca5 // mul x5, x5, x2
+	WORD $0xca44c084 // eor x4, x4, x4, lsr #48
+	WORD $0x9b037c83 // mul x3, x4, x3
+	WORD $0xca45c0a4 // eor x4, x5, x5, lsr #48
+	WORD $0xb2400185 // orr x5, x12, #0x1
+	WORD $0x9b057c84 // mul x4, x4, x5
+	WORD $0x8b0d0d25 // add x5, x9, x13, lsl #3
+	WORD $0x910009ad // add x13, x13, #2
+	WORD $0xeb0e01bf // cmp x13, x14
+	WORD $0xa90010a3 // stp x3, x4, [x5]
+	WORD $0x54fffccb // b.lt .LBB61_2
+	// .LBB61_3:
+	WORD $0xf100051f // cmp x8, #1
+	WORD $0xa900314b // stp x11, x12, [x10]
+	WORD $0x540003ab // b.lt .LBB61_6
+	WORD $0x9101400a // add x10, x0, #80
+	WORD $0x9101600b // add x11, x0, #88
+	WORD $0x52a5f00c // mov w12, #796917760
+	WORD $0x4d40c940 // ld1r { v0.4s }, [x10]
+	WORD $0x4d40c961 // ld1r { v1.4s }, [x11]
+	WORD $0x4e040d82 // dup v2.4s, w12
+	// .LBB61_5:
+	WORD $0xad411123 // ldp q3, q4, [x9, #32]
+	WORD $0xf1000508 // subs x8, x8, #1
+	WORD $0xad401925 // ldp q5, q6, [x9]
+	WORD $0x6e21d863 // ucvtf v3.4s, v3.4s
+	WORD $0x6e21d884 // ucvtf v4.4s, v4.4s
+	WORD $0x6e21d8a5 // ucvtf v5.4s, v5.4s
+	WORD $0x6e21d8c6 // ucvtf v6.4s, v6.4s
+	WORD $0x6e22dc63 // fmul v3.4s, v3.4s, v2.4s
+	WORD $0x6e22dc84 // fmul v4.4s, v4.4s, v2.4s
+	WORD $0x6e22dca5 // fmul v5.4s, v5.4s, v2.4s
+	WORD $0x6e22dcc6 // fmul v6.4s, v6.4s, v2.4s
+	WORD $0x4ea16c63 // smin v3.4s, v3.4s, v1.4s
+	WORD $0x4ea16c84 // smin v4.4s, v4.4s, v1.4s
+	WORD $0x4ea16ca5 // smin v5.4s, v5.4s, v1.4s
+	WORD $0x4ea16cc6 // smin v6.4s, v6.4s, v1.4s
+	WORD $0x4ea06463 // smax v3.4s, v3.4s, v0.4s
+	WORD $0x4ea06484 // smax v4.4s, v4.4s, v0.4s
+	WORD $0x4ea064a5 // smax v5.4s, v5.4s, v0.4s
+	WORD $0x4ea064c6 // smax v6.4s, v6.4s, v0.4s
+	WORD $0xad011123 // stp q3, q4, [x9, #32]
+	WORD $0xac821925 // stp q5, q6, [x9], #64
+	WORD $0x54fffd61 // b.ne .LBB61_5
+	// .LBB61_6:
 	WORD $0xd65f03c0 // ret
 
 	// sweep:
@@ -11558,9 +12164,6 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xd65f03c0 // ret
 
 	// Constants.
-	WORD $0x00000000; WORD $0x00000000
-	WORD $0x00000000; WORD $0x00000000
-	WORD $0x00000000; WORD $0x00000000
 	WORD $0x00000000; WORD $0x00000000
 	WORD $0x00000000; WORD $0x00000000
 	WORD $0x00000000; WORD $0x00000000

@@ -255,8 +255,8 @@ func (o *Op) plain(k Kernel, block int64) {
 		return
 	}
 	switch k {
-	case Product, ProductTimes:
-		o.product(k, rows)
+	case Product:
+		o.product(rows)
 	case Formula:
 		o.formula(block)
 	case Pack:
@@ -314,6 +314,8 @@ func (o *Op) plain(k Kernel, block int64) {
 		o.convolve(rows)
 	case ConvolveAcross:
 		o.convolveAcross(rows, block)
+	case Uniforms:
+		o.uniforms()
 	case Sweep:
 		o.sweep()
 	}
@@ -340,25 +342,27 @@ func (o *Op) several(f func(a, b, c float32) float32) {
 	}
 }
 
-func (o *Op) product(k Kernel, rows int64) {
-	w, bias := numbers(o.B, o.N*o.X*Panel), make([]float32, o.N*Panel)
-	if k == Product {
-		bias = numbers(o.C, o.N*Panel)
+func (o *Op) product(rows int64) {
+	bias, outputs, byOutput, byInput := numbers(o.C, o.Z), o.N*Panel, int64(1), int64(Panel)
+	if o.VA == 1 {
+		outputs, byOutput, byInput = o.Z, o.X, 1
+	}
+	w := numbers(o.B, outputs*o.X)
+	at := func(p unsafe.Pointer, feature, vector int32, f, r int64) float32 {
+		return *(*float32)(unsafe.Add(p, f*int64(feature)+r/Lanes*int64(vector)+r%Lanes*4))
 	}
 	for t := range o.Y {
-		a, y := numbers(unsafe.Add(o.A, t*o.X*rows*4), o.X*rows), numbers(unsafe.Add(o.Out, t*o.Z*rows*4), o.N*Panel*rows)
-		for i := range o.N * Panel {
+		a, y := numbers(unsafe.Add(o.A, t*o.X*rows*4), o.X*rows), numbers(unsafe.Add(o.Out, t*o.Z*rows*4), o.Z*rows)
+		for i := range o.Z {
 			for r := range rows {
 				s := bias[i]
 				for k := range o.X {
-					s = fma(w[(i/Panel*o.X+k)*Panel+i%Panel], a[k*rows+r], s)
+					s = fma(w[i/Panel*o.X*Panel+i%Panel*byOutput+k*byInput], a[k*rows+r], s)
+				}
+				if o.D != nil {
+					s = fma(s, at(o.D, o.FB, o.VB, t*o.Z+i, r), at(o.E, o.FC, o.VC, t*o.Z+i, r))
 				}
 				y[i*rows+r] = s
-			}
-		}
-		if k == ProductTimes {
-			for i, factor := range numbers(unsafe.Add(o.C, t*o.Z*rows*4), o.Z*rows) {
-				y[i] *= factor
 			}
 		}
 	}
@@ -401,13 +405,19 @@ func (o *Op) transfer(k Kernel, rows, block int64) {
 func (o *Op) across(rows, block int64) {
 	width := o.Y * Lanes
 	a, b, y := numbers(o.A, o.N*rows), numbers(o.B, rows*width), numbers(o.Out, o.N*width)
-	if block == o.Z {
-		clear(y)
-	}
 	for i := range o.N {
 		for j := range width {
+			var s float32
+			if block != o.Z {
+				s = y[i*width+j]
+			}
 			for r := range min(rows, o.X-block*rows) {
-				y[i*width+j] = fma(a[i*rows+r], b[(j/Lanes*rows+r)*Lanes+j%Lanes], y[i*width+j])
+				s = fma(a[i*rows+r], b[(j/Lanes*rows+r)*Lanes+j%Lanes], s)
+			}
+			if o.D != nil && block == int64(o.FA) {
+				numbers(o.D, o.N*width)[i*width+j] += s
+			} else {
+				y[i*width+j] = s
 			}
 		}
 	}

@@ -20,6 +20,7 @@ typedef struct {
 	int64_t n, m;               // arrays are [n][m] vectors
 	int32_t fa, va, fb, vb, fc, vc; // from feature to feature, and from vector to vector, of each operand
 	int64_t x, y, z;
+	void *d, *e;
 } Op;
 
 #define INLINE static inline __attribute__((always_inline))
@@ -299,30 +300,33 @@ ACTIVATION(softplus, V t = pick(absolute(x) > ALL(40), ALL(0), exp_normal(-absol
 ACTIVATION(gelu, V z = x * x; V u = tanhv(ALL(0x1.988454p-1f) * x * fma(ALL(0x1.6e4e26p-5f), z, one)); y = half * x * (one + u);
 	slope = fma(half * x * ALL(0x1.988454p-1f) * fma(ALL(0x1.12ba9cp-3f), z, one), fma(-u, u, one), half * (one + u)))
 
-// out [y][z features] = W·a, a [y][x features]: weights b in n panels [x][PANEL], as pack makes them. The sums begin with a bias or, if there is none,
-// are multiplied by factors [y][z features]. A tile is some outputs, from panel p on, of some vectors, from v on: as many sums as there are registers,
-// since each waits for its last term. AVX-512 reads a number into all lanes half as fast as it multiplies, so that several vectors should share it.
+// out [y][z features] = bias c + W·a, a [y][x features]: weights b in n panels [x][PANEL], as pack makes them, or with va as a matrix [z][x]. If there are
+// factors d, the results are multiplied by them and added to e, with the strides of b and c. A tile is some outputs, from panel p on, of some vectors, from
+// v on: as many sums as there are registers, since each waits for its last term. AVX-512 reads a number into all lanes half as fast as it multiplies, so
+// that several vectors should share it.
 #define TERM(outputs, vectors) { \
 		EACH (int i = 0; i < (outputs) * (vectors); i++) \
-			sum[i] = fma(ALL(w[i / (vectors) / PANEL * o->x * PANEL + i / (vectors) % PANEL]), in[i % (vectors)], sum[i]); \
-		w += PANEL, in += o->m; \
+			sum[i] = fma(ALL(w[packed ? i / (vectors) / PANEL * o->x * PANEL + i / (vectors) % PANEL : i / (vectors) * o->x]), in[i % (vectors)], sum[i]); \
+		w += packed ? PANEL : 1, in += o->m; \
 	}
 #define TILE(outputs, vectors) { \
 		V sum[(outputs) * (vectors)]; \
-		const float *w = weights + p * o->x * PANEL; \
+		const float *w = weights + p * o->x * PANEL, *next = w + o->x * PANEL; \
 		const V *in = a + v; \
-		EACH (int i = 0; i < (outputs) * (vectors); i++) sum[i] = ALL(bias ? bias[p * PANEL + i / (vectors)] : 0); \
+		EACH (int i = 0; i < (outputs) * (vectors); i++) sum[i] = ALL(bias[p * PANEL + i / (vectors)]); \
 		int64_t k = 0; \
 		if ((outputs) * (vectors) == PANEL) \
 			for (; k + 4 <= o->x; k += 4) { \
-				AHEAD(w + 512, 2, 0); \
+				AHEAD(packed ? w + 512 : next + k * PANEL, 2, 0); \
 				EACH (int u = 0; u < 4; u++) TERM(outputs, vectors) \
 			} \
 		for (; k < o->x; k++) TERM(outputs, vectors) \
-		EACH (int i = 0; i < (outputs) * (vectors); i++) { \
-			int64_t to = (p * PANEL + i / (vectors)) * o->m + v + i % (vectors); \
-			y[to] = bias ? sum[i] : sum[i] * factors[to]; \
+		if (o->d) { \
+			const char *by = (const char *)o->d + (t * o->z + p * PANEL) * o->fb + v * o->vb, *to = (const char *)o->e + (t * o->z + p * PANEL) * o->fc + v * o->vc; \
+			EACH (int64_t i = 0; i < (outputs) * (vectors); i++) \
+				sum[i] = fma(sum[i], *(const V *)(by + i / (vectors) * o->fb + i % (vectors) * o->vb), *(const V *)(to + i / (vectors) * o->fc + i % (vectors) * o->vc)); \
 		} \
+		EACH (int i = 0; i < (outputs) * (vectors); i++) y[(p * PANEL + i / (vectors)) * o->m + v + i % (vectors)] = sum[i]; \
 	}
 #define TILES(outputs, vectors) for (; v + vectors <= used; v += vectors) TILE(outputs, vectors)
 // All whole panels, for some vectors at once and several panels at a time.
@@ -338,31 +342,33 @@ ACTIVATION(gelu, V z = x * x; V u = tanhv(ALL(0x1.988454p-1f) * x * fma(ALL(0x1.
 #else
 #define WIDE(...)
 #endif
-INLINE void products(const Op *restrict o, int64_t block, const float *bias, const V *factors) {
+INLINE void products(const Op *restrict o, int64_t block, int packed) {
 	int64_t used = o->fa > 0 && o->fa - block * o->m < o->m ? o->fa - block * o->m : o->m; // vectors with rows
 	const V *a = o->a;
-	const float *weights = o->b;
+	const float *weights = o->b, *bias = o->c;
 	V *y = o->out;
 	int64_t last = o->z - (o->n - 1) * PANEL, whole = last > 4 ? o->n : o->n - 1; // outputs of the last panel, and panels that are all made
-	for (int64_t t = 0; t < o->y; t++, a += o->x * o->m, y += o->z * o->m, factors += o->z * o->m) {
+	for (int64_t t = 0; t < o->y; t++, a += o->x * o->m, y += o->z * o->m) {
 		int64_t v = 0, p = whole;
-		WIDE(PANELS(1, 4) PANELS(2, 2) PANELS(4, 1))
+		WIDE(if (packed) { PANELS(1, 4) PANELS(2, 2) PANELS(4, 1) })
 		for (int64_t from = v, p = 0; p < whole; p++) // weights come from far away, and are used for all vectors at once
 			for (int64_t v = from; v < used; v++) TILE(PANEL, 1)
 		if (p == o->n) continue;
 		v = 0;
 		if (last > 2) {
-			WIDE(TILES(4, 4) TILES(4, 2))
+			WIDE(if (packed) { TILES(4, 4) TILES(4, 2) })
 			TILES(4, 1)
 		} else {
-			WIDE(TILES(2, 4))
+			WIDE(if (packed) TILES(2, 4))
 			TILES(2, 2)
 			TILES(2, 1)
 		}
 	}
 }
-void product(const Op *restrict o, int64_t block) { products(o, block, o->c, 0); }
-void product_times(const Op *restrict o, int64_t block) { products(o, block, 0, o->c); }
+void product(const Op *restrict o, int64_t block) {
+	if (o->va) products(o, block, 0);
+	else products(o, block, 1);
+}
 
 INLINE void turn8(float *to, int64_t by, const float *from, int64_t step) {
 	W r[8], s[8];
@@ -404,8 +410,12 @@ void pack(const Op *restrict o) {
 		for (int64_t from = 0; from < o->x; from += 8) // few rows at a time: those of a wide matrix compete for the same sets of the cache
 			for (int64_t q = 0; q < p; q += PANEL) {
 				AHEAD(w + (from + 8) * o->z + q * 8, 3, 0);
-				AHEAD((float *)o->out + q * o->x + (from + 8) * PANEL, 3, 1);
-				for (int64_t k = from; k < from + 8 && k < o->x; k++) *(Outputs *)((float *)o->out + q * o->x + k * PANEL) = *(const Outputs *)(w + q + k * o->z);
+				float *panel = (float *)o->out + q * o->x;
+				int64_t k = from;
+				AHEAD(panel + (from + 8) * PANEL, 3, 1);
+				if (from + 8 <= o->x) // two numbers too many, which the next input writes over
+					EACH (int i = 0; i < 7; i++, k++) *(W *)(panel + k * PANEL) = *(const W *)(w + q + k * o->z);
+				for (; k < from + 8 && k < o->x; k++) *(Outputs *)(panel + k * PANEL) = *(const Outputs *)(w + q + k * o->z);
 			}
 		to = (float *)o->out + p * o->x;
 	}
@@ -542,20 +552,23 @@ void gather(const Op *restrict o) {
 }
 
 // out [n][y·16] += Σ over the rows of a block, in order, of a[i][row]·b[row][j]: a [n][m], b [y][m·16][16] as turn makes it. x is the number of all rows;
-// the sums begin with block z. Rows of out and features of a are computed six at a time: there is room after the last.
+// the sums begin with block z, and in block fa they are added to d instead, if there is one. Rows of out and features of a are computed six at a time: there is
+// room after the last.
 #define ACROSS(vectors) \
 	for (; j + vectors <= to; j += vectors) { \
-		V *y = (V *)o->out + i * width + j, s[PANEL * vectors]; \
+		V *y = (V *)o->out + i * width + j, *all = ends ? (V *)o->d + i * width + j : y, s[PANEL * vectors]; \
 		const V *b = (const V *)o->b + j * rows; \
 		const float *a = (const float *)o->a + i * rows; \
 		EACH (int k = 0; k < PANEL * vectors; k++) __builtin_prefetch(y + (PANEL + k / vectors) * width + k % vectors, 1); \
+		if (ends) EACH (int k = 0; k < PANEL * vectors; k++) __builtin_prefetch(all + k / vectors * width + k % vectors, 1); \
 		EACH (int k = 0; k < PANEL * vectors; k++) s[k] = block == o->z ? ALL(0) : y[k / vectors * width + k % vectors]; \
 		TERMS (int64_t r = 0; r < left; r++, b++, a++) \
 			EACH (int k = 0; k < PANEL * vectors; k++) s[k] = fma(ALL(a[k / vectors * rows]), b[k % vectors * rows], s[k]); \
-		EACH (int k = 0; k < PANEL * vectors; k++) y[k / vectors * width + k % vectors] = s[k]; \
+		if (ends) EACH (int k = 0; k < PANEL * vectors; k++) s[k] += all[k / vectors * width + k % vectors]; \
+		EACH (int k = 0; k < PANEL * vectors; k++) all[k / vectors * width + k % vectors] = s[k]; \
 	}
 void across(const Op *restrict o, int64_t block) {
-	int64_t rows = o->m * LANES, left = o->x - block * rows, width = o->y;
+	int64_t rows = o->m * LANES, left = o->x - block * rows, width = o->y, ends = o->d && block == o->fa;
 	if (left > rows) left = rows;
 	for (int64_t from = 0; from < width; from += 8) { // so much of b stays in the first-level cache
 		int64_t to = from + 8 < width ? from + 8 : width;
@@ -659,6 +672,31 @@ void convolve_across(const Op *restrict o, int64_t block) {
 		int64_t first = dx < 0, end = dx > 0 ? width - 1 : width, j = 0;
 		WIDE(ACROSS_PIXELS(4) ACROSS_PIXELS(2))
 		ACROSS_PIXELS(1)
+	}
+}
+
+// out [n][16] is uniform between the numbers whose bits are x and y: 32 bits each of PCG-DXSM, from the state a on; the last state is put at d. Numbers that are not negative have the order
+// of their bits.
+void uniforms(const Op *restrict o) {
+	typedef unsigned __int128 State;
+	typedef uint32_t Bits __attribute__((vector_size(64)));
+	const State by = (State)2549297995355413924u << 64 | 4865540595714422341u, plus = (State)6364136223846793005u << 64 | 1442695040888963407u;
+	const uint64_t *seed = o->a;
+	uint64_t *last = o->d, *drawn = o->out;
+	State s = (State)seed[0] << 64 | seed[1];
+	for (int64_t i = 0; i < o->n * LANES / 2; i += 2)
+		EACH (int k = 0; k < 2; k++) {
+			s = s * by + plus;
+			uint64_t high = s >> 64;
+			high = (high ^ high >> 32) * 0xda942042e4dd58b5;
+			drawn[i + k] = (high ^ high >> 48) * ((uint64_t)s | 1);
+		}
+	last[0] = s >> 64, last[1] = s;
+	I least = (I){0} + (int32_t)o->x, most = (I){0} + (int32_t)o->y, *y = o->out;
+	for (int64_t i = 0; i < o->n; i++) {
+		Bits bits;
+		__builtin_memcpy(&bits, y + i, sizeof bits);
+		y[i] = __builtin_elementwise_max(__builtin_elementwise_min((I)(__builtin_convertvector(bits, V) * ALL(0x1p-32f)), most), least);
 	}
 }
 
