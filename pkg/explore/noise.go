@@ -258,7 +258,7 @@ func (c *NoiseChains) onReference(like *Node) *Node {
 
 // pairInputs returns the inputs that both halves of a swap need, with the random key of the given block after those of the chain steps.
 func (c *NoiseChains) pairInputs(scan uint64, partners []float32, key string, block int) []programs.Input {
-	return append(c.reference.Inputs(), programs.Kept("sigma", &c.beta), programs.Brought("partner", partners, c.spec.rows()), c.key(key, scan, len(c.blockLen)+block))
+	return append(c.reference.Inputs(), programs.Brought("partner", partners, c.spec.rows()), c.key(key, scan, len(c.blockLen)+block))
 }
 
 func (c *NoiseChains) normals(key *Node, rows int) *Node {
@@ -266,13 +266,15 @@ func (c *NoiseChains) normals(key *Node, rows int) *Node {
 }
 
 func (c *NoiseChains) offers(scan uint64, partners []float32) programs.Program {
-	in := slices.Concat(c.inputs(programs.Kept, ""), c.pairInputs(scan, partners, "offer_key", 1), []programs.Input{programs.State("offer", &c.offer)})
+	in := slices.Concat(c.inputs(programs.Kept, ""), c.pairInputs(scan, partners, "offer_key", 1), []programs.Input{programs.Kept("sigma", &c.beta), programs.State("offer", &c.offer)})
 	return programs.New("offer", c.of, in, func(n programs.Nodes) []*Node {
 		y, g, z := valuesIn(n, ""), newGap(n["sigma"], n["partner"]), c.normals(n["offer_key"], c.spec.rows())
 		mean, ratio := g.denoising(y)
 		x := Add(mean, Mul(Sqrt(Mul(ratio, g.added)), z))
-		n["offer"] = whereRows(g.down, x, y.x)
-		return []*Node{c.work(n, g, y, Div(Square(Sub(y.x, x)), g.added), Square(z), ratio)}
+		work := c.work(n, g, y, Div(Square(Sub(y.x, x)), g.added), Square(z), ratio)
+		// A swap whose work is NaN is rejected whatever is offered. Waiting for the work lets it be computed while its arrays are in the cache.
+		n["offer"] = whereRows(LogicalAnd(g.down, Equal(work, work)), x, y.x)
+		return []*Node{work}
 	})
 }
 
@@ -289,21 +291,23 @@ func (c *NoiseChains) Receive(scan uint64, partners, incoming []float32) ([]floa
 func (c *NoiseChains) candidates(scan uint64, partners []float32, from []int32, incoming []float32) programs.Program {
 	rows := c.spec.rows()
 	in := slices.Concat(c.weights(), c.inputs(programs.State, candidatePrefix), c.pairInputs(scan, partners, "receive_key", 2))
+	// Under their own name, the levels share nothing with the chain steps: the layers' gains take longer to store than to compute again.
+	in = append(in, programs.Brought("level", c.betas, rows))
 	if from == nil {
 		in = append(in, programs.Brought("incoming", incoming, rows, c.spec.dim()))
 	} else {
 		in = append(in, programs.Kept("offer", &c.offer), programs.Brought("from", from, rows))
 	}
 	return programs.New("receive", c.of, in, func(n programs.Nodes) []*Node {
-		x, g, z := n["incoming"], newGap(n["sigma"], n["partner"]), c.normals(n["receive_key"], rows)
+		x, g, z := n["incoming"], newGap(n["level"], n["partner"]), c.normals(n["receive_key"], rows)
 		if x == nil {
 			x = takeRows(n["offer"], n["from"])
 		}
 		state := whereRows(g.down, Add(x, Mul(Sqrt(g.added), z)), x)
 		if c.spec.Drawn > 0 {
-			state = whereRows(LogicalAnd(c.onReference(n["sigma"]), LogicalNot(g.down)), c.reference.In(n).(*models.GaussianNodes).FromNormal(z), state)
+			state = whereRows(LogicalAnd(c.onReference(n["level"]), LogicalNot(g.down)), c.reference.In(n).(*models.GaussianNodes).FromNormal(z), state)
 		}
-		y := c.evaluate(n, state, n["sigma"])
+		y := c.evaluate(n, state, n["level"])
 		y.store(n, candidatePrefix)
 		mean, ratio := g.denoising(y)
 		return []*Node{c.work(n, g, y, Square(z), Div(Square(Sub(x, mean)), Mul(ratio, g.added)), ratio)}

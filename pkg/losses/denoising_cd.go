@@ -55,13 +55,15 @@ func (l denoisingCD) Build(m Model, in Batch) Result {
 // log Z of each level cancels. If there are more negatives than rows, rows are used again at other levels.
 func (denoisingCD) contrast(m Model, in Batch) *Node {
 	n, rows := in.Negatives.Shape().Dimensions[0], in.X.Shape().Dimensions[0]
-	index := make([][]int32, n)
+	index := make([][]int32, 2*n)
 	for i := range index {
-		index[i] = []int32{int32(i % rows)}
+		index[i] = []int32{int32(i % n % rows)}
 	}
+	// The negatives get a noise of size 0, so that all rows have the same operations, and those can run with the network's.
 	of, sigma := Const(in.X.Graph(), index), in.NegativeSigmas
-	positives := Add(Gather(in.X, of), Mul(column(sigma), Gather(in.Draws[2], of)))
-	e, _ := m.AtNoise(StopGradient(Concatenate([]*Node{positives, in.Negatives}, 0)), Concatenate([]*Node{sigma, sigma}, 0))
+	clean := Concatenate([]*Node{Gather(in.X, Const(in.X.Graph(), index[:n])), in.Negatives}, 0)
+	noise := Mul(column(Concatenate([]*Node{sigma, ZerosLike(sigma)}, 0)), Gather(in.Draws[2], of))
+	e, _ := m.AtNoise(StopGradient(Add(clean, noise)), Concatenate([]*Node{sigma, sigma}, 0))
 	weights, _ := averageOf(e, n, in.NegativeWeights)
 	return ReduceAllSum(Mul(e, Concatenate([]*Node{weights, Neg(weights)}, 0)))
 }

@@ -6,6 +6,9 @@ import (
 	"math"
 
 	. "github.com/gomlx/gomlx/pkg/core/graph"
+	"github.com/gomlx/gomlx/pkg/core/shapes"
+
+	"github.com/kelvin-ebm/kelvin/pkg/internal/derivatives"
 )
 
 // NoiseConditional is an energy E(x, σ) of the data with Gaussian noise of any standard deviation σ. The rungs of a ladder on the path noise
@@ -139,18 +142,31 @@ func (d *denoiser) AtNoise(x, sigma *Node, weights []*Node) (energy, kappa *Node
 		w[p.Name] = weights[i]
 	}
 	span := d.levels.span()
-	u, sigma := MulScalar(AddScalar(x, -d.levels.Low), 1/span), ExpandAxes(sigma, -1)
+	centred, sigma := MulScalar(AddScalar(x, -d.levels.Low-span/2), 1/span), StopGradient(ExpandAxes(sigma, -1))
 	noise := Square(MulScalar(sigma, 1/span))
 	// The input has about the same variance at every level. The centre is stored with the weights, and is not trained.
-	input := Mul(addBias(u, Neg(StopGradient(w["centre"]))), MulScalar(Rsqrt(AddScalar(noise, 0.05)), 2))
+	input := Mul(addBias(centred, AddScalar(Neg(StopGradient(w["centre"])), 0.5)), MulScalar(Rsqrt(AddScalar(noise, 0.05)), 2))
 	h := d.body.heads(input, d.features(sigma), w)
 
-	mean := sigmoid(addBias(h.mean, w["mean.bias"]), 1)
-	variance := Add(sigmoid(addBias(h.variance, w["variance.bias"]), 0.25), noise)
-	terms := ReduceSum(Add(Div(Square(Sub(u, mean)), variance), Log(variance)), -1)
+	terms := gaussianTerms(centred, noise, addBias(h.mean, w["mean.bias"]), addBias(h.variance, w["variance.bias"]))
 	constant := float64(d.dim) * math.Log(span*math.Sqrt(2*math.Pi))
-	energy = AddScalar(Add(MulScalar(terms, 0.5), Reshape(h.scalar, x.Shape().Dimensions[0])), constant)
-	return energy, sigmoid(addBias(h.kappa, w["kappa.bias"]), 2)
+	energy = AddScalar(Reshape(Add(terms, h.scalar), x.Shape().Dimensions[0]), constant)
+	return energy, OnePlus(halfTanh(addBias(h.kappa, w["kappa.bias"])))
+}
+
+// gaussianTerms builds ½ Σᵢ [(uᵢ − μᵢ)²/(s² + vᵢ) + log(s² + vᵢ)], [batch, 1], from centred = u − ½ and the logits of μ and 4v, [batch, dim] each, and noise = s²,
+// [batch, 1]. The level is a constant. The other derivatives are set by hand, since they share one division where those of GoMLX have five.
+func gaussianTerms(centred, noise, meanLogit, varianceLogit *Node) *Node {
+	m, v := halfTanh(meanLogit), halfTanh(varianceLogit)
+	off, variance := Sub(centred, MulScalar(m, 0.5)), Add(AddScalar(MulScalar(v, 0.125), 0.125), noise)
+	var precision *Node
+	precision = derivatives.Set(Reciprocal(variance), derivatives.By{X: variance, Back: func(g *Node) *Node { return Mul(Neg(g), Square(precision)) }})
+	byU := Mul(off, precision)
+	byVariance := Sub(precision, Square(byU)) // times 2
+	return derivatives.Set(MulScalar(ReduceAndKeep(Add(Mul(off, byU), Log(variance)), ReduceSum, -1), 0.5),
+		derivatives.By{X: centred, Back: func(g *Node) *Node { return Mul(byU, g) }},
+		derivatives.By{X: meanLogit, Back: func(g *Node) *Node { return Mul(Mul(byU, OneMinus(Square(m))), MulScalar(g, -1.0/4)) }},
+		derivatives.By{X: varianceLogit, Back: func(g *Node) *Node { return Mul(Mul(byVariance, OneMinus(Square(v))), MulScalar(g, 1.0/32)) }})
 }
 
 // features builds 1, t, t², sin 3t and cos 3t, [batch, levelFeatures], with t the logarithm of sigma [batch, 1] mapped to [−1, 1].
@@ -159,9 +175,17 @@ func (d *denoiser) features(sigma *Node) *Node {
 	return StopGradient(Concatenate([]*Node{OnesLike(t), t, Square(t), Sin(MulScalar(t, 3)), Cos(MulScalar(t, 3))}, -1))
 }
 
-// sigmoid is top/(1 + exp(−x)), by way of tanh as in [silu].
-func sigmoid(x *Node, top float64) *Node {
-	return AddScalar(MulScalar(Tanh(MulScalar(x, 0.5)), top/2), top/2)
+// halfTanh is tanh(x/2) = 2·sigmoid(x) − 1.
+func halfTanh(x *Node) *Node { return Tanh(MulScalar(x, 0.5)) }
+
+// siluTwice is [silu] with its first two derivatives in closed form. Score matching needs both, and GoMLX's second one has more operations.
+func siluTwice(x *Node) *Node {
+	h, t := MulScalar(x, 0.5), halfTanh(x)
+	flat := OneMinus(Square(t))
+	slope := derivatives.Set(MulScalar(Add(OnePlus(t), Mul(h, flat)), 0.5), derivatives.By{X: x, Back: func(g *Node) *Node {
+		return Mul(g, Mul(Mul(flat, OneMinus(Mul(h, t))), Scalar(x.Graph(), x.DType(), 0.5)))
+	}})
+	return derivatives.Set(silu(x), derivatives.By{X: x, Back: func(g *Node) *Node { return Mul(g, slope) }})
 }
 
 // filmParams has the parameters of FiLM (Perez et al. 2018) for a layer: a gain and a shift of each unit that are linear in the features of the
@@ -172,5 +196,7 @@ func filmParams(name string, units int) []Param {
 
 // film builds the gain and the shift of a layer, [batch, units] each.
 func film(name string, level *Node, w map[string]*Node) (gain, shift *Node) {
-	return OnePlus(times(level, w[name+".gain"])), times(level, w[name+".shift"])
+	// As a bias, the 1 costs no operation of its own.
+	ones := Ones(level.Graph(), shapes.Make(level.DType(), w[name+".gain"].Shape().Dimensions[0]))
+	return addBias(times(level, w[name+".gain"]), ones), times(level, w[name+".shift"])
 }

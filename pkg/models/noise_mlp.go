@@ -43,7 +43,7 @@ func (m filmMLP) apply(h, level *Node, w map[string]*Node) (last, scalar *Node) 
 	for i, width := range m.hidden {
 		name := fmt.Sprintf("layers.%d", i)
 		gain, shift := film(name, level, w)
-		out := silu(Add(Mul(times(h, w[name+".weight"]), gain), shift))
+		out := siluTwice(Add(Mul(times(h, w[name+".weight"]), gain), shift))
 		if i > 0 && width == m.hidden[i-1] {
 			out = Add(h, out)
 		}

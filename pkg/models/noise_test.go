@@ -8,6 +8,7 @@ import (
 
 	"github.com/gomlx/gomlx/pkg/core/dtypes"
 	. "github.com/gomlx/gomlx/pkg/core/graph"
+	"gonum.org/v1/gonum/floats"
 
 	"github.com/kelvin-ebm/kelvin/internal/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -109,6 +110,47 @@ func TestDenoisersWithAnyWeights(t *testing.T) {
 				t.Errorf("energy %g far away, want above %g", e, least)
 			}
 		})
+	}
+}
+
+// The derivatives of the denoisers are set by hand. Each order is compared with central differences of the one before, along random directions.
+func TestDenoisersHaveTheDerivativesOfTheirEnergy(t *testing.T) {
+	b := testutil.Backend(t, backend.Go)
+	for _, c := range smallDenoisers {
+		n := noisyOf(t, c, models.Fit{Noise: &models.NoiseLevels{Low: -1, High: 2, SigmaMin: 0.1, SigmaMax: 4}})
+		theta, x, sigma := normals(2, models.NumParams(n), 0.3), normals(3, 2*denoiserDim, 0.5), []float64{0.2, 1.5}
+		// derivative returns that of an order, all but the last by x along a fixed direction, and its gradients by the parameters and x.
+		derivative := func(order int, theta, x []float64) [][]float64 {
+			in := []testutil.Tensor{testutil.Array(theta, len(theta)), testutil.Array(x, 2, denoiserDim), testutil.Array(sigma, 2), testutil.Array(normals(4, len(x), 1), 2, denoiserDim)}
+			return testutil.Eval(t, b, dtypes.Float64, in, func(in []*Node) []*Node {
+				e, _ := n.At(models.Unpack(n, in[0]))(in[1], in[2])
+				e = ReduceAllSum(e)
+				for range order {
+					e = ReduceAllSum(Mul(Gradient(e, in[1])[0], in[3]))
+				}
+				return append([]*Node{e}, Gradient(e, in[0], in[1])...)
+			})
+		}
+		byTheta, byX, at := normals(5, len(theta), 1), normals(6, len(x), 1), 0
+		for _, p := range n.Params() {
+			if at += p.Size(); p.Name == "centre" { // is not trained
+				clear(byTheta[at-p.Size() : at])
+			}
+		}
+		moved := func(v, by []float64, step float64) []float64 {
+			v = slices.Clone(v)
+			floats.AddScaled(v, step, by)
+			return v
+		}
+		for order := range 3 {
+			const h = 1e-6
+			here := derivative(order, theta, x)
+			got := floats.Dot(here[1], byTheta) + floats.Dot(here[2], byX)
+			want := (derivative(order, moved(theta, byTheta, h), moved(x, byX, h))[0][0] - derivative(order, moved(theta, byTheta, -h), moved(x, byX, -h))[0][0]) / (2 * h)
+			if !(math.Abs(got-want) <= 1e-5*math.Abs(want)) {
+				t.Errorf("%s: derivative of order %d is %g, want %g", c.Kind, order+1, got, want)
+			}
+		}
 	}
 }
 

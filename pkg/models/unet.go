@@ -103,7 +103,7 @@ func (u unet) heads(input, level *Node, w map[string]*Node) heads {
 	channels, height, width := u.image[0], u.image[1]/p, u.image[2]/p
 	conv := func(name string, h *Node) *Node {
 		gain, shift := film(name, level, w)
-		return silu(Add(Mul(convolve(h, kernelMatrix(w[name+".weight"])), asImages(gain, 1, 1)), asImages(shift, 1, 1)))
+		return siluTwice(Add(Mul(convolve(h, kernelMatrix(w[name+".weight"])), asImages(gain, 1, 1)), asImages(shift, 1, 1)))
 	}
 	mix := func(name string, h *Node) *Node { return mixChannels(h, kernelMatrix(w[name+".weight"])) }
 
