@@ -2,12 +2,11 @@
 
 samples  trains examples/mnist.yaml, and judges 1,000 exact samples of each model. The control trains the same network with as many gradients,
          but with a second MALA step in place of each swap. Both are sampled by a ladder with swaps, so that the figures describe the models.
-step     compares the processor time of a training step with that of the same step in JAX, in turns."""
+step     compares the processor time of a training step with that of the same step in JAX, in turns. The interval is a bootstrap over the rounds."""
 import argparse
 import json
 import os
 import pathlib
-import statistics
 import subprocess
 import sys
 import tempfile
@@ -55,22 +54,24 @@ def samples(program: pathlib.Path, args: argparse.Namespace, out: pathlib.Path) 
 
 def step(program: pathlib.Path, args: argparse.Namespace) -> None:
     cores = sorted(os.sched_getaffinity(0))
-    print("| cores | phase | Kelvin, ms | JAX, ms | ratio | its range |\n|---|---|---|---|---|---|")
+    print("| cores | phase | Kelvin, ms | JAX, ms | median ratio | its 95 % interval |\n|---|---|---|---|---|---|")
     for n in sorted({min(n, len(cores)) for n in args.cores}):
         os.sched_setaffinity(0, cores[:n])
         with subprocess.Popen([sys.executable, HERE / "jax_noise_step.py"], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as peer:
             assert peer.stdin and peer.stdout
-            for phase, first, steps in ("matching", 7000, 50), ("contrast", 0, 20):
+            for phase, first, steps in ("matching", 7000, 30), ("contrast", 0, 10):
                 settings = [f"data.path={args.mnist.resolve()}", f"backend.threads={n}", f"loss.contrast_from={first}"]
                 command = [program, "bench", "train", EXAMPLE, "--backend", "go", "--repeat", str(steps), "-o", "json", *flags(settings)]
                 pairs = []
                 for _ in range(args.rounds):
+                    # JAX comes second, so that no loading of data lies between the two: a shared machine changes its speed within seconds.
+                    ours = json.loads(subprocess.check_output(command, stderr=subprocess.DEVNULL))["experiments"][0]["cpu_median_ms"]
                     print(phase, steps, file=peer.stdin, flush=True)
-                    theirs = 1000 * float(peer.stdout.readline())
-                    pairs.append((json.loads(subprocess.check_output(command, stderr=subprocess.DEVNULL))["experiments"][0]["cpu_median_ms"], theirs))
-                kelvin, jax = (statistics.median(column) for column in zip(*pairs, strict=True))
+                    pairs.append((ours, 1000 * float(peer.stdout.readline())))
+                kelvin, jax = np.median(pairs, axis=0)
                 ratios = [a / b for a, b in pairs]
-                print(f"| {n} | {phase} | {kelvin:.1f} | {jax:.1f} | {statistics.median(ratios):.2f} | {min(ratios):.2f} to {max(ratios):.2f} |", flush=True)
+                low, high = np.quantile(np.median(np.random.default_rng(0).choice(ratios, (10000, len(ratios))), axis=1), [0.025, 0.975])
+                print(f"| {n} | {phase} | {kelvin:.1f} | {jax:.1f} | {np.median(ratios):.3f} | {low:.3f} to {high:.3f} |", flush=True)
 
 
 def main() -> None:
@@ -82,7 +83,7 @@ def main() -> None:
     parser.add_argument("--shares", type=share, nargs="+", metavar="DIGIT=SHARE", help="train and judge on these digits alone, such as 3=0.7 8=0.3")
     parser.add_argument("--set", action="append", default=[], help="a key of the experiment, such as data.resize=[28,28]")
     parser.add_argument("--out", type=pathlib.Path, help="a folder that keeps the runs; finished ones are not trained again")
-    parser.add_argument("--rounds", type=int, default=5)
+    parser.add_argument("--rounds", type=int, default=31)
     parser.add_argument("--cores", type=int, nargs="+", default=[1, 2])
     parser.add_argument("--coordinator", help="the program; by default it is built")
     args = parser.parse_args()
