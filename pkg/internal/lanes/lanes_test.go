@@ -251,7 +251,7 @@ func TestReductionsAndPairsGiveTheBitsOfPlainGo(t *testing.T) {
 	compare(t, Pairs, Op{Out: pointer(out), A: pointer(a), B: pointer(b), N: n, M: m, X: x, Z: y, FA: x * feature, VA: feature, FB: feature, VB: y * feature}, 0, out)
 }
 
-func TestUniformsAreThoseOfMathRand(t *testing.T) {
+func TestUniformsGiveTheBitsOfPlainGoAndOfMathRand(t *testing.T) {
 	const least, most = 0.125, 0.75
 	y, first, last := aligned(rand.New(rand.NewPCG(1, 2)), 40*Lanes), PCG{1<<64 - 1, 7}, new(PCG)
 	compare(t, Uniforms, Op{Out: pointer(y), A: unsafe.Pointer(&first), D: unsafe.Pointer(last), N: 40, X: int64(math.Float32bits(least)), Y: int64(math.Float32bits(most))}, 0, y)
