@@ -154,8 +154,8 @@ func (d *denoiser) AtNoise(x, sigma *Node, weights []*Node) (energy, kappa *Node
 	return energy, OnePlus(halfTanh(addBias(h.kappa, w["kappa.bias"])))
 }
 
-// gaussianTerms builds ½ Σᵢ [(uᵢ − μᵢ)²/(s² + vᵢ) + log(s² + vᵢ)], [batch, 1], from centred = u − ½ and the logits of μ and 4v, [batch, dim] each, and noise = s²,
-// [batch, 1]. The level is a constant. The other derivatives are set by hand, since they share one division where those of GoMLX have five.
+// gaussianTerms builds ½ Σᵢ [(uᵢ − μᵢ)²/(s² + vᵢ) + log(s² + vᵢ)], [batch, 1], from centred = u − ½ and the logits of μ and 4v,
+// [batch, dim] each, and the constant noise = s², [batch, 1]. Its derivatives are set by hand: they share one division, where GoMLX's have five.
 func gaussianTerms(centred, noise, meanLogit, varianceLogit *Node) *Node {
 	m, v := halfTanh(meanLogit), halfTanh(varianceLogit)
 	off, variance := Sub(centred, MulScalar(m, 0.5)), Add(AddScalar(MulScalar(v, 0.125), 0.125), noise)
@@ -183,7 +183,7 @@ func siluTwice(x *Node) *Node {
 	h, t := MulScalar(x, 0.5), halfTanh(x)
 	flat := OneMinus(Square(t))
 	slope := derivatives.Set(MulScalar(Add(OnePlus(t), Mul(h, flat)), 0.5), derivatives.By{X: x, Back: func(g *Node) *Node {
-		return Mul(g, Mul(Mul(flat, OneMinus(Mul(h, t))), Scalar(x.Graph(), x.DType(), 0.5)))
+		return Mul(g, MulScalar(Mul(flat, OneMinus(Mul(h, t))), 0.5))
 	}})
 	return derivatives.Set(silu(x), derivatives.By{X: x, Back: func(g *Node) *Node { return Mul(g, slope) }})
 }

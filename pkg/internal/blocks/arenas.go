@@ -18,8 +18,7 @@ func (b *Backend) idleArena(bytes int) *arena {
 	b.mu.Lock()
 	var a *arena
 	if len(b.arenas) > 0 {
-		at, _ := b.arenaOf(bytes)
-		at = min(at, len(b.arenas)-1)
+		at := min(b.smaller(bytes), len(b.arenas)-1)
 		a = b.arenas[at]
 		b.arenas = slices.Delete(b.arenas, at, at+1)
 	}
@@ -30,16 +29,18 @@ func (b *Backend) idleArena(bytes int) *arena {
 	return a
 }
 
-func (b *Backend) arenaOf(bytes int) (int, bool) {
-	return slices.BinarySearchFunc(b.arenas, bytes, func(a *arena, bytes int) int { return a.bytes - bytes })
+// smaller returns how many idle arenas have fewer than some bytes.
+func (b *Backend) smaller(bytes int) int {
+	n, _ := slices.BinarySearchFunc(b.arenas, bytes, func(a *arena, bytes int) int { return a.bytes - bytes })
+	return n
 }
 
 // release makes an arena idle.
 func (b *Backend) release(a *arena) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if at, _ := b.arenaOf(a.bytes); !a.obsolete() {
-		b.arenas = slices.Insert(b.arenas, at, a)
+	if !a.obsolete() {
+		b.arenas = slices.Insert(b.arenas, b.smaller(a.bytes), a)
 	}
 }
 

@@ -179,6 +179,7 @@ func (e *emitter) sum(n *node) {
 	})
 }
 
+// turnKey has what [emitter.turned] depends on.
 type turnKey struct {
 	ref
 	times, features, together int

@@ -675,8 +675,8 @@ void convolve_across(const Op *restrict o, int64_t block) {
 	}
 }
 
-// out [n][16] is uniform between the numbers whose bits are x and y: 32 bits each of PCG-DXSM, from the state a on; the last state is put at d. Numbers that are not negative have the order
-// of their bits.
+// out [n][16] is uniform between the numbers whose bits are x and y: 32 bits each of PCG-DXSM, from the state a on; the last state is put at d.
+// Numbers that are not negative have the order of their bits.
 void uniforms(const Op *restrict o) {
 	typedef unsigned __int128 State;
 	typedef uint32_t Bits __attribute__((vector_size(64)));
