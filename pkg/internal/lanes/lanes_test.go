@@ -150,7 +150,7 @@ func TestProductsGiveTheBitsOfPlainGo(t *testing.T) {
 				want, unpacked := slices.Clone(results), o
 				unpacked.B, unpacked.VA = pointer(w), 1
 				if compare(t, Product, unpacked, 0, results); !slices.EqualFunc(results, want, same) {
-					t.Errorf("%+v: the matrix as it is gives other bits than its panels", tc)
+					t.Errorf("%+v: results differ between packed and unpacked weights", tc)
 				}
 			}
 			o.D, o.E = pointer(aligned(r, len(out))), pointer(aligned(r, len(out)))
