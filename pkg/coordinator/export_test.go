@@ -1,7 +1,13 @@
 package coordinator
 
-// BeginCut leaves a cut on its way, as happens when one is due.
-func (f *Fleet) BeginCut() error { return f.retryGenerations(f.takeCut) }
+import "time"
+
+// BeginCut leaves a cut on its way, as happens when one is due. That needs an interval: without one the cut is late as soon as it takes
+// twice as long as usual, and the training waits for it.
+func (f *Fleet) BeginCut() error {
+	f.cadence.every = time.Hour
+	return f.retryGenerations(f.takeCut)
+}
 
 // NoteRoom is told how a write of blobs ended.
 func (j *LedgerStore) NoteRoom(err error) { j.noteRoom(err) }
