@@ -15,7 +15,7 @@ import (
 // pastModels is the sub-folder with earlier models of the training, one file per step. They form a ladder of distributions for sampling.
 const pastModels = "trajectory"
 
-// pastBytes limits the space for the past models of a run.
+// pastBytes is the space for past models above which a run keeps fewer of them. It is no limit: a ladder needs its rungs at any size.
 const pastBytes = 64 << 20
 
 // pastSteps returns the steps whose models are kept. About forty are evenly spaced in the logarithm, since the distribution changes most at
