@@ -26,11 +26,14 @@ const (
 	faultEvery     = 170 // operations
 )
 
+// historyUnit is the unit of time for the heartbeats and faults of a history.
+var historyUnit = time.Millisecond
+
 // history makes clients work on a cluster under faults and records what they were told. view changes what reads are worth.
 func history(t *testing.T, seed uint64, operations int64, view func(Consistency) Consistency) (ops []porcupine.Operation, start []register) {
 	c := newCluster(t, "a", "b", "c")
 	for name, cfg := range c.cfg {
-		cfg.Heartbeat = 60 * time.Millisecond
+		cfg.Heartbeat = 60 * historyUnit
 		cfg.hooks.readView = view
 		c.cfg[name] = cfg
 	}
@@ -91,7 +94,7 @@ func history(t *testing.T, seed uint64, operations int64, view func(Consistency)
 			}
 			mu.RUnlock()
 		}
-		pause := time.Duration(50+rng.IntN(300)) * time.Millisecond
+		pause := time.Duration(50+rng.IntN(300)) * historyUnit
 		if rng.IntN(2) == 0 {
 			c.net.isolate(victim, true)
 			time.Sleep(pause)
