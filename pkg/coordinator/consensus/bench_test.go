@@ -19,7 +19,7 @@ import (
 func defaults(tb testing.TB) *cluster {
 	c := newCluster(tb, "a", "b", "c")
 	for name, cfg := range c.cfg {
-		cfg.Heartbeat, cfg.SegmentSize, cfg.hooks.vfs = 0, 0, nil
+		cfg.Heartbeat, cfg.SegmentSize, cfg.hooks.vfs, cfg.hooks.writeMeta = 0, 0, nil, nil
 		c.cfg[name] = cfg
 	}
 	c.startAll()

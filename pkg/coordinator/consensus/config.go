@@ -78,6 +78,7 @@ type Peer struct {
 type hooks struct {
 	dial         dialFunc                        // nil: TCP
 	vfs          types.VFS                       // of the log; nil: the disk
+	writeMeta    writeFunc                       // of the file with term and vote; nil: atomic and synced
 	disk         func(dir string) (bool, error)  // reports whether a disk is full; nil: asks the system
 	feature      func() uint32                   // the feature level that the node reports; nil: newest
 	readView     func(c Consistency) Consistency // changes the consistency in View

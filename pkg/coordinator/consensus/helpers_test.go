@@ -149,6 +149,14 @@ type hastyFile struct{ types.WritableFile }
 
 func (hastyFile) Sync() error { return nil }
 
+// hastyWrite replaces a file without waiting for the disk. A vote takes six syncs, which on a busy disk outlast the elections of these tests.
+func hastyWrite(path string, data []byte, perm os.FileMode) error {
+	if err := os.WriteFile(path+".new", data, perm); err != nil {
+		return err
+	}
+	return os.Rename(path+".new", path)
+}
+
 // hosts counts the addresses of the loopback network that are given out.
 var hosts atomic.Uint32
 
@@ -201,7 +209,8 @@ func (c *cluster) configure(name string) Config {
 	c.net.mu.Unlock()
 	cfg := Config{
 		Name: name, DataDir: c.t.TempDir(), Peer: Peer{Listen: address}, Heartbeat: quick, PromoteAfter: 2 * quick,
-		SegmentSize: 1 << 20, Log: testLog(), hooks: hooks{dial: c.net.dial(name), vfs: hastyFS{walfs.New()}, disk: func(string) (bool, error) { return false, nil }},
+		SegmentSize: 1 << 20, Log: testLog(),
+		hooks: hooks{dial: c.net.dial(name), vfs: hastyFS{walfs.New()}, writeMeta: hastyWrite, disk: func(string) (bool, error) { return false, nil }},
 	}
 	c.cfg[name] = cfg
 	return cfg

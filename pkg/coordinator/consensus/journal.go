@@ -19,6 +19,7 @@ import (
 	"github.com/hashicorp/raft-wal/segment"
 	"github.com/hashicorp/raft-wal/types"
 
+	"github.com/kelvin-ebm/kelvin/internal/atomicfile"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/disk"
 )
 
@@ -42,6 +43,7 @@ type journal struct {
 type journalOptions struct {
 	SegmentSize int         // bytes, allocated in advance
 	VFS         types.VFS   // file system for the segments; nil: the disk
+	WriteMeta   writeFunc   // of the file with term and vote; nil: atomic and synced
 	Fatal       func(error) // called after a failed write, from any goroutine
 	Log         hclog.Logger
 }
@@ -59,7 +61,10 @@ func openJournal(dir string, o journalOptions) (*journal, error) {
 	if o.VFS == nil {
 		o.VFS = walfs.New()
 	}
-	meta, err := openMeta(filepath.Join(dir, "meta"))
+	if o.WriteMeta == nil {
+		o.WriteMeta = atomicfile.WriteFile
+	}
+	meta, err := openMeta(filepath.Join(dir, "meta"), o.WriteMeta)
 	if err != nil {
 		return nil, err
 	}

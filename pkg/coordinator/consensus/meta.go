@@ -15,7 +15,6 @@ import (
 
 	"github.com/hashicorp/raft-wal/types"
 
-	"github.com/kelvin-ebm/kelvin/internal/atomicfile"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/disk"
 )
 
@@ -25,11 +24,15 @@ import (
 type metaStore struct {
 	path  string
 	fresh bool // there was no file
+	write writeFunc
 
 	mu   sync.Mutex
 	now  metaContent
 	room reserve
 }
+
+// writeFunc replaces the content of a file.
+type writeFunc func(path string, data []byte, perm fs.FileMode) error
 
 type metaContent struct {
 	Segments types.PersistentState
@@ -39,8 +42,8 @@ type metaContent struct {
 var _ types.MetaStore = (*metaStore)(nil)
 
 // openMeta reads the file, if there is one.
-func openMeta(path string) (*metaStore, error) {
-	s := &metaStore{path: path, now: metaContent{Stable: map[string][]byte{}}, room: reserve{path: path + "-reserve"}}
+func openMeta(path string, write writeFunc) (*metaStore, error) {
+	s := &metaStore{path: path, write: write, now: metaContent{Stable: map[string][]byte{}}, room: reserve{path: path + "-reserve"}}
 	s.room.fill()
 	data, err := os.ReadFile(path)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -99,7 +102,7 @@ func (s *metaStore) change(change func(*metaContent)) error {
 	}
 	return retryWhileCrowded(func() error {
 		return s.room.write(func() error {
-			return atomicfile.WriteFile(s.path, append([]byte(metaSum(body)+"\n"), body...), 0o600)
+			return s.write(s.path, append([]byte(metaSum(body)+"\n"), body...), 0o600)
 		})
 	})
 }

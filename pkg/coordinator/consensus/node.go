@@ -121,7 +121,7 @@ func (n *Node) openDisk() error {
 		}
 	}
 	n.journal, err = openJournal(logDir, journalOptions{
-		SegmentSize: n.cfg.SegmentSize, VFS: n.cfg.hooks.vfs, Log: n.raftLog(),
+		SegmentSize: n.cfg.SegmentSize, VFS: n.cfg.hooks.vfs, WriteMeta: n.cfg.hooks.writeMeta, Log: n.raftLog(),
 		Fatal: func(err error) { n.fail(exitFailed, err) },
 	})
 	if err != nil {
