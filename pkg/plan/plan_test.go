@@ -202,3 +202,21 @@ func TestPredictDividesTheWork(t *testing.T) {
 		}
 	}
 }
+
+// Freed copies of the parameters stay with a process only with XLA on a CPU, and only if they are smaller than 32 MiB. So there alone, one more
+// parameter lowers the estimate, and most for the lead.
+func TestFreedParametersStayWithXLAOnACPU(t *testing.T) {
+	drop := func(onGo, onGPU bool, replica int) int {
+		e := small()
+		e.OnGo, e.OnGPU, e.Params = onGo, onGPU, 8<<20-1
+		below := must(t, e, 0, 1, 2).Replicas[replica].Process
+		e.Params++
+		return below - must(t, e, 0, 1, 2).Replicas[replica].Process
+	}
+	if lead, other := drop(false, false, 2), drop(false, false, 0); other <= 0 || lead <= other {
+		t.Errorf("XLA on a CPU: the estimate drops by %d bytes for the lead and by %d for another, want both above 0 and the first larger", lead, other)
+	}
+	if onGo, onGPU := drop(true, false, 2), drop(false, true, 2); onGo > 0 || onGPU > 0 {
+		t.Errorf("the estimate drops by %d bytes on go and by %d on a GPU, want no drop", onGo, onGPU)
+	}
+}

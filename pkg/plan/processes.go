@@ -9,9 +9,9 @@ type Coordinator struct {
 	Train int `json:"train"`
 }
 
-// The estimates of processes are fitted to the peak resident memory with MLPs of up to 10 million parameters on CPUs, see "Memory of
-// processes" in benchmarks/README.md. Nothing was measured on a GPU. They count in copies of the parameters, including the garbage that Go
-// leaves until the heap has doubled.
+// The estimates of processes are fitted to the peak resident memory with MLPs of up to 10 million parameters and small U-Nets on CPUs, see
+// "Memory of processes" in benchmarks/README.md. Nothing was measured on a GPU. They count in copies of the parameters, including the garbage
+// that Go leaves until the heap has doubled.
 const megabyte = 1_000_000
 
 // footprint is the memory of a replica's process with one backend.
@@ -20,11 +20,16 @@ type footprint struct {
 	device             int // times the bytes of [Memory]
 	// copies of the parameters: for programs, checkpoints and the parameters that arrive; for the program of the gradient; for its reduction
 	always, learning, reducing int
+	// freed copies that stay with the process if they are smaller than smallestReused; more with the lead, which runs the optimizer
+	freed, leadFreed int
 }
+
+// smallestReused is the size in bytes from which package hugepages reuses freed blocks. Smaller ones stay in the C library's arenas.
+const smallestReused = 32 << 20
 
 var (
 	onGo  = footprint{base: 50 * megabyte, device: 2, always: 12, learning: 14, reducing: 8}
-	onXLA = footprint{base: 280 * megabyte, learningBase: 90 * megabyte, device: 1, always: 11, learning: 4, reducing: 6}
+	onXLA = footprint{base: 280 * megabyte, learningBase: 90 * megabyte, device: 1, always: 11, learning: 4, reducing: 6, freed: 16, leadFreed: 24}
 )
 
 // process estimates the peak memory of a replica's process.
@@ -34,14 +39,21 @@ func (e Experiment) process(r Replica) int {
 	case e.OnGo:
 		f = onGo
 	case e.OnGPU:
-		f.device = 0
+		f.device, f.freed, f.leadFreed = 0, 0, 0
 	}
 	bytes, copies, perGroup := f.base+f.device*r.Memory.Total+e.Data, f.always, e.Layout.PerGroup()
-	if e.OnAll || slices.ContainsFunc(r.Shards, func(id uint32) bool { return int(id)%perGroup == e.Layout.Lead() }) {
+	leads := slices.ContainsFunc(r.Shards, func(id uint32) bool { return int(id)%perGroup == e.Layout.Lead() })
+	if e.OnAll || leads {
 		bytes, copies = bytes+f.learningBase, copies+f.learning
 	}
 	if e.OnAll && perGroup > 1 || e.synchronous() {
 		copies += f.reducing
+	}
+	if 4*e.Params < smallestReused {
+		copies += f.freed
+		if leads {
+			copies += f.leadFreed
+		}
 	}
 	return bytes + copies*4*e.Params
 }
