@@ -110,7 +110,7 @@ slurm-test: xla build
 # docs/gpu.md has the table. pip installs XLA's compiler for CUDA into bin/. GPU_COMPILE=--help lists the options.
 gpu-compile: xla
 	$(GO) build -o bin/ ./cmd/coordinator
-	GO="$(GO)" python3 -B test/gpu/compile/main.py $(GPU_COMPILE)
+	GO="$(GO)" TMPDIR=$$(scripts/temporary.sh) python3 -B test/gpu/compile/main.py $(GPU_COMPILE)
 
 gpu-check-build:
 	scripts/gpu-check.sh build

@@ -15,6 +15,7 @@ import shlex
 import shutil
 import subprocess
 import sys
+import tempfile
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -106,14 +107,14 @@ def folder_of(name: str) -> Path:
 
 def record(name: str, env: dict[str, str]) -> Recording:
     folder = folder_of(name)
-    if name in STEPS:
-        command = ["bench", "step", "--repeat", "8", *STEPS[name].split()]
-    else:
-        sets = "--set train.cut_every=0 --set evaluate.figures=false --set evaluate.samples=64"
-        sets += f" --set train.steps={60 if name.startswith('CIFAR') else 300}"  # so that some steps save no past model
-        command = ["train", *shlex.split(TRAININGS[name]), *sets.split(), "--quiet", "--out", str(folder / "run")]
-    run(COORDINATOR, *command, "--backend", "xla:cuda", env=env | {"STANDIN_OUT": str(folder)})
-    shutil.rmtree(folder / "run", ignore_errors=True)
+    with tempfile.TemporaryDirectory() as out:  # a run of CIFAR's size writes 0.8 GB of past models
+        if name in STEPS:
+            command = ["bench", "step", "--repeat", "8", *STEPS[name].split()]
+        else:
+            sets = "--set train.cut_every=0 --set evaluate.figures=false --set evaluate.samples=64"
+            sets += f" --set train.steps={60 if name.startswith('CIFAR') else 300}"  # so that some steps save no past model
+            command = ["train", *shlex.split(TRAININGS[name]), *sets.split(), "--quiet", "--out", f"{out}/run"]
+        run(COORDINATOR, *command, "--backend", "xla:cuda", env=env | {"STANDIN_OUT": str(folder)})
     calls = [(what, int(n), rest) for what, n, rest in (line.split(" ", 2) for line in next(folder.glob("calls.*")).read_text().splitlines())]
     flags = next(rest for what, _, rest in calls if what == "flags")
     flags = " ".join(flag for flag in flags.split() if "cuda_data_dir" not in flag)
