@@ -9,12 +9,12 @@ slow                        In how many of 99 seconds a step is made while check
 import argparse
 import json
 import pathlib
-import subprocess
 import tempfile
 import time
 from collections.abc import Callable, Iterable
 
 from local_cluster import Cluster, cluster, free_address
+from program import built
 
 # So few rows and chains that a step is little more than an update of the parameters.
 EXPERIMENT = """
@@ -106,10 +106,8 @@ def main() -> None:
     parser.add_argument("--coordinators", type=int, default=1)
     parser.add_argument("--programs", type=pathlib.Path, help="a folder with coordinator and replica; default: those of this repository")
     args = parser.parse_args()
-    with tempfile.TemporaryDirectory() as built:
-        if not args.programs:
-            subprocess.run(["go", "build", "-o", built, "./cmd/..."], check=True, cwd=pathlib.Path(__file__).resolve().parent.parent)
-        programs = (args.programs or pathlib.Path(built)).resolve()
+    with tempfile.TemporaryDirectory() as folder:
+        programs = args.programs.resolve() if args.programs else built(folder, replica=True).parent
         if args.what == "slow":
             with cluster(programs) as c:
                 slow(c)

@@ -142,9 +142,7 @@ def main() -> None:
     if unknown := set(args.cases) - set(cases):
         parser.error(f"cases {sorted(unknown)}, want some of {list(cases)}")
     folder = args.folder.resolve()
-    file, coordinator = write_data(folder, args.dtype), program.built(folder, args.coordinator)
-    if not args.coordinator:
-        subprocess.run(["go", "build", "-o", folder, "./cmd/replica"], check=True, cwd=pathlib.Path(__file__).resolve().parent.parent)
+    file, coordinator = write_data(folder, args.dtype), program.built(folder, args.coordinator, replica=True)
     for case in args.cases or cases:
         work = folder / "work"
         shutil.rmtree(work, ignore_errors=True)

@@ -3,10 +3,11 @@ import pathlib
 import subprocess
 
 
-def built(folder: pathlib.Path | str, given: pathlib.Path | str | None = None) -> pathlib.Path:
-    """The program that a user gave with --coordinator, or else one from this repository, built into a folder."""
+def built(folder: pathlib.Path | str, given: pathlib.Path | str | None = None, *, replica: bool = False) -> pathlib.Path:
+    """The program that a user gave with --coordinator, or else one from this repository, built into a folder, if asked with replica beside it."""
     if given:
         return pathlib.Path(given).resolve()
-    program = pathlib.Path(folder) / "coordinator"
-    subprocess.run(["go", "build", "-o", program, "./cmd/coordinator"], check=True, cwd=pathlib.Path(__file__).resolve().parent.parent)
-    return program
+    folder = pathlib.Path(folder).resolve()
+    packages = "./cmd/..." if replica else "./cmd/coordinator"
+    subprocess.run(["go", "build", "-o", f"{folder}/", packages], check=True, cwd=pathlib.Path(__file__).resolve().parent.parent)
+    return folder / "coordinator"
