@@ -13,7 +13,7 @@ import tempfile
 import time
 from collections.abc import Callable, Iterable
 
-from local_cluster import Cluster, cluster, free_address
+from local_cluster import Cluster, cluster
 from program import built
 
 # So few rows and chains that a step is little more than an update of the parameters.
@@ -67,13 +67,8 @@ def memory(c: Cluster, case: str, model: str, coordinators: int) -> None:
 
 def train(c: Cluster, case: str, model: str) -> None:
     layout, replicas = case.split(":")
-    address = free_address()
     (c.folder / "wide.yaml").write_text(EXPERIMENT)
-    (c.folder / "token").write_text("a-token-for-this-benchmark")
-    c.start("c0", "coordinator", "train", "wide.yaml", "--out", "run", "--spawn", "none", "--replicas", replicas, "--listen", address, "--token-file", "token",
-            *sets([model, *LAYOUTS[layout](int(replicas))]))
-    for i in range(int(replicas)):
-        c.start(f"r{i}", "replica", "--coordinator", f"nats://{address}", "--token-file", "token", "--id", f"r{i}")
+    c.train(int(replicas), "wide.yaml", *sets([model, *LAYOUTS[layout](int(replicas))]))
     seen: set[pathlib.Path] = set()
 
     def six() -> bool:

@@ -53,6 +53,14 @@ class Cluster:
         for i in range(replicas):
             self.start(f"r{i}", "replica", "--coordinator", self.url, "--token-file", "join", "--id", f"r{i}", "--data-cache", "cache")
 
+    def train(self, replicas: int, *args: str) -> None:
+        """Starts `coordinator train` as c0, with the run folder "run", and its replicas r0, r1, …"""
+        address = free_address()
+        (self.folder / "token").write_text("a-token-for-this-benchmark")
+        self.start("c0", "coordinator", "train", *args, "--out", "run", "--spawn", "none", "--replicas", str(replicas), "--listen", address, "--token-file", "token")
+        for i in range(replicas):
+            self.start(f"r{i}", "replica", "--coordinator", f"nats://{address}", "--token-file", "token", "--id", f"r{i}")
+
     def metric(self, name: str) -> float:
         with urllib.request.urlopen(f"{self.admin}/metrics") as answer:
             lines = answer.read().decode().splitlines()

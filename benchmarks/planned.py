@@ -8,7 +8,7 @@ import tempfile
 
 import checkpoints
 import numpy as np
-from local_cluster import Cluster, cluster, free_address
+from local_cluster import Cluster, cluster
 from program import built
 
 BACKENDS = ["go", "xla:cpu"]
@@ -44,13 +44,10 @@ def write(c: Cluster, case: str) -> list[str]:
 def compare(c: Cluster, case: str, backend: str, settings: list[str]) -> None:
     """Trains a case for at least 2·STEPS steps, and prints its row of the table."""
     keys = [*write(c, case), f"backend.kind={backend}", "train.log_every=1", *settings]
-    experiment = ["x.yaml", "--replicas", str(REPLICAS), *checkpoints.sets(keys)]
-    plan = json.loads(c.run("plan", *experiment, "-o", "json"))
-    address, metrics = free_address(), c.folder / "run" / "metrics.jsonl"
-    (c.folder / "token").write_text("a-token-for-this-benchmark")
-    c.start("c0", "coordinator", "train", *experiment, "--out", "run", "--spawn", "none", "--listen", address, "--token-file", "token")
-    for i in range(REPLICAS):
-        c.start(f"r{i}", "replica", "--coordinator", f"nats://{address}", "--token-file", "token", "--id", f"r{i}")
+    experiment = ["x.yaml", *checkpoints.sets(keys)]
+    plan = json.loads(c.run("plan", *experiment, "--replicas", str(REPLICAS), "-o", "json"))
+    c.train(REPLICAS, *experiment)
+    metrics = c.folder / "run" / "metrics.jsonl"
     steps = 2 * STEPS if case == "colour" else 10 * STEPS  # the MLP's are short, and its memory grows for some checkpoints
     c.until(lambda: metrics.exists() and metrics.read_text().count("\n") >= steps)
     predicted, measured = sorted(r["process"] / 1e6 for r in plan["replicas"]), sorted(c.peaks("r"))
