@@ -23,43 +23,79 @@ const (
 // activation is an activation function with one kernel for its values and its slopes. GoMLX builds the function from several operations,
 // and its derivative from a dozen.
 type activation struct {
-	kernel   lanes.Kernel
-	f, slope func(x float64) float64
+	kernel       lanes.Kernel
+	value, slope piecewise
 }
 
-var activations = []activation{
-	{lanes.Silu, func(x float64) float64 { return x / (1 + math.Exp(-x)) }, func(x float64) float64 {
-		s := 1 / (1 + math.Exp(-x))
-		return s + x*s*(1-s)
-	}},
-	{lanes.Softplus, func(x float64) float64 { return max(x, 0) + math.Log1p(math.Exp(-math.Abs(x))) }, func(x float64) float64 { return 1 / (1 + math.Exp(-x)) }},
-	{lanes.Gelu, func(x float64) float64 { return x / 2 * (1 + math.Tanh(geluInner(x))) }, func(x float64) float64 {
-		t := math.Tanh(geluInner(x))
-		return (1+t)/2 + x/2*(1-t*t)*math.Sqrt(2/math.Pi)*(1+3*0.044715*x*x)
-	}},
-	{lanes.TanhSlope, math.Tanh, func(x float64) float64 { return 1 - math.Tanh(x)*math.Tanh(x) }}, // the last one, since others contain it
-}
+// piecewise is a function of x, with one polynomial for x > 0 and one for x ≤ 0.
+type piecewise [2]polynomial
 
-func geluInner(x float64) float64 { return math.Sqrt(2/math.Pi) * x * (1 + 0.044715*x*x) }
+// The indices of a [piecewise].
+const (
+	aboveZero = iota
+	upToZero
+)
 
-// probes are the values of x at which functions are compared: many where the functions are curved, and some far away on both sides.
-var probes = func() (all []float64) {
-	for _, x := range []float64{1e-3, 0.01, 0.1, 0.21, 0.33, 0.5, 0.7, 0.9, 1, 1.3, 1.7, 2, 2.4, 2.9, 3.5, 4, 5, 6.1, 7, 8, 10, 13, 17, 25, 40, 60, 90, 200, 1000, 1e4} {
-		all = append(all, x, -x)
+func everywhere(p polynomial) piecewise { return piecewise{p, p} }
+
+func (p piecewise) equals(q piecewise) bool { return p[0].equals(q[0]) && p[1].equals(q[1]) }
+
+func (p piecewise) times(q polynomial) piecewise { return piecewise{p[0].times(q), p[1].times(q)} }
+
+// The constants of GELU's tanh form, as a graph in float32 has them, and the argument √(2/π)(x + 0.044715x³) of its tanh.
+var (
+	geluScale    = float64(float32(math.Sqrt(2 / math.Pi)))
+	geluCubic    = float64(float32(0.044715))
+	argument     = symX.polynomial()
+	geluArgument = argument.times(argument).scaled(geluCubic).shifted(1).times(argument).scaled(geluScale)
+)
+
+// activations are the functions that have a kernel. A kernel is at least as accurate as the formula that it replaces: SiLU written with
+// tanh cancels to 0 in its lower tail, and may therefore use the kernel that flushes small results to 0.
+var activations = func() []activation {
+	x := argument
+	half := x.scaled(0.5)
+	// gated is ½x(1 + tanh u), given du/dx.
+	gated := func(kernel lanes.Kernel, tanh symbol, du polynomial) activation {
+		t := tanh.polynomial()
+		slope := t.shifted(1).scaled(0.5).plus(half.times(t.times(t).complement()).times(du))
+		return activation{kernel, everywhere(half.times(t.shifted(1))), everywhere(slope)}
 	}
-	return all
+	s := symLogistic.polynomial()
+	t := symTanh.polynomial()
+	tail := symLogDecay.polynomial()
+	tailSlope := symDecay.polynomial().times(symReciprocal.polynomial())
+	return []activation{
+		gated(lanes.Silu, symHalfTanh, constantPolynomial(0.5)),
+		{lanes.SiluTail, everywhere(x.times(s)), everywhere(s.plus(x.times(s).times(s.complement())))},
+		{lanes.Softplus, piecewise{x.plus(tail), tail}, piecewise{tailSlope.complement(), tailSlope}},
+		gated(lanes.Gelu, symGeluTanh, x.times(x).scaled(3*geluCubic).shifted(1).scaled(geluScale)),
+		{lanes.TanhSlope, everywhere(t), everywhere(t.times(t).complement())}, // the last one, since others contain it
+	}
 }()
 
-// curve holds the results of an operation at the probes, as a function of x. If other is not nil, the operation is also proportional to
-// that operand.
-type curve struct {
-	values []float64 // for other = 1
-	other  *node
-	scaled bool // multiplied by other
+// calls are the function calls that have a symbol.
+var calls = []struct {
+	op       backends.OpType
+	argument piecewise
+	result   symbol
+}{
+	{backends.OpTypeTanh, everywhere(argument), symTanh},
+	{backends.OpTypeTanh, everywhere(argument.scaled(0.5)), symHalfTanh},
+	{backends.OpTypeTanh, everywhere(geluArgument), symGeluTanh},
+	{backends.OpTypeLogistic, everywhere(argument), symLogistic},
+	{backends.OpTypeExp, piecewise{argument.scaled(-1), argument}, symDecay},
+	{backends.OpTypeLog1p, everywhere(symDecay.polynomial()), symLogDecay},
 }
 
-// withActivations replaces the operations that compute an activation or its derivative by one operation. It finds them by their results: a
-// function of one operation's result that has the same values as a known activation at all probes.
+// curve is the result of an operation as a function of x. If other is not nil, it is proportional to that operand, which is [symFactor].
+type curve struct {
+	piecewise
+	other *node
+}
+
+// withActivations replaces the operations that compute an activation or its derivative by one operation. It expands them symbolically, so
+// that the order of sums and products does not matter, while any other term or constant, however small, prevents the replacement.
 func withActivations(nodes, outputs []*node) (all, out []*node) {
 	readers := map[*node][]*node{}
 	for _, n := range nodes {
@@ -152,7 +188,7 @@ func evenly(n *node) (float64, bool) {
 
 // curvesOf returns the operations that are functions of x alone, or of x and one other operand.
 func curvesOf(x *node, readers map[*node][]*node) map[*node]curve {
-	curves := map[*node]curve{x: {values: probes}}
+	curves := map[*node]curve{x: {piecewise: everywhere(argument)}}
 	queue := slices.Clone(readers[x])
 	for steps := 0; len(queue) > 0 && steps < 64; steps++ {
 		at := 0 // the earliest one: all its operands are known by now
@@ -198,28 +234,29 @@ func replace(candidates []*node, readers map[*node][]*node, replaced map[*node]*
 func (a activation) replace(x *node, curves map[*node]curve, replaced map[*node]*node, added map[*node][]*node) bool {
 	value := &node{op: opActivation, in: []*node{x}, shape: x.shape, at: a.kernel}
 	slope := &node{op: opSlope, in: []*node{x}, shape: x.shape, at: a.kernel}
+	scaledSlope := a.slope.times(symFactor.polynomial())
 	found, valued := false, false
 	for _, c := range curves {
-		valued = valued || c.other == nil && equal(c.values, a.f)
+		valued = valued || c.other == nil && c.equals(a.value)
 	}
 	for n, c := range curves {
 		if n == x || n.shape.DType != dtypes.Float32 || replaced[n] != nil {
 			continue
 		}
 		switch {
-		case c.other == nil && equal(c.values, a.f):
+		case c.other == nil && c.equals(a.value):
 			replaced[n] = value
-		case !equal(c.values, a.slope) || c.other == nil && !valued: // without another operand, this is an ordinary function
-			continue
-		case c.other == nil:
+		case c.other == nil && valued && c.equals(a.slope): // without the activation, this is an ordinary function
 			replaced[n] = slope
-		case c.scaled:
+		case c.other != nil && c.equals(scaledSlope):
 			product := &node{op: backends.OpTypeMul, in: []*node{c.other, slope}, shape: n.shape, again: func(b backends.Builder, in []op) ([]op, error) {
 				out, err := b.Mul(in[0], in[1])
 				return []op{out}, err
 			}}
 			added[n] = append(added[n], product)
 			replaced[n] = product
+		default:
+			continue
 		}
 		found = true
 	}
@@ -229,32 +266,21 @@ func (a activation) replace(x *node, curves map[*node]curve, replaced map[*node]
 	return found
 }
 
-func equal(values []float64, f func(float64) float64) bool {
-	for i, v := range values {
-		if want := f(probes[i]); !(math.Abs(v-want) <= 2e-6*(1+math.Abs(want))) {
-			return false
-		}
-	}
-	return true
-}
-
-// through returns the curve of an operation whose operands are curves and constants.
+// through returns the curve of an operation whose operands are curves, constants and at most one other array.
 func through(n *node, curves map[*node]curve) (out curve, ok bool) {
-	f := functions[n.op]
-	if f == nil {
+	if !elementwise[n.op] {
 		return out, false
 	}
 	in := make([]curve, len(n.in))
-	scaled := 0
 	for i, x := range n.in {
 		c, known := curves[x]
 		switch v, same := evenly(x); {
 		case known:
 			in[i] = c
 		case same:
-			in[i] = curve{values: slices.Repeat([]float64{v}, len(probes))}
+			in[i] = curve{piecewise: everywhere(constantPolynomial(v))}
 		case x.shape.DType == dtypes.Float32 && x.shape.EqualDimensions(n.shape):
-			in[i] = curve{slices.Repeat([]float64{1}, len(probes)), x, true}
+			in[i] = curve{everywhere(symFactor.polynomial()), x}
 		default:
 			return out, false
 		}
@@ -264,70 +290,47 @@ func through(n *node, curves map[*node]curve) (out curve, ok bool) {
 			}
 			out.other = in[i].other
 		}
-		if in[i].scaled {
-			scaled++
-		}
 	}
-	// Some operations keep the result proportional to the other operand.
-	if out.other != nil {
-		switch n.op {
-		case backends.OpTypeAdd, backends.OpTypeSub:
-			if scaled != 2 {
-				return out, false
-			}
-		case backends.OpTypeMul:
-			if scaled != 1 {
-				return out, false
-			}
-		case backends.OpTypeDiv:
-			if !in[0].scaled || in[1].scaled {
-				return out, false
-			}
-		case backends.OpTypeNeg:
-		case backends.OpTypeWhere:
-			zero := func(c curve) bool { return !slices.ContainsFunc(c.values, func(v float64) bool { return v != 0 }) }
-			if in[0].scaled || !in[1].scaled && !zero(in[1]) || !in[2].scaled && !zero(in[2]) {
-				return out, false
-			}
-		default:
+	for side := range out.piecewise {
+		p := expand(n.op, in, side)
+		if p == nil || out.other != nil && !p.linearIn(symFactor) {
 			return out, false
 		}
-		out.scaled = true
-	}
-	out.values = make([]float64, len(probes))
-	for i := range probes {
-		var a, b, c float64
-		a = in[0].values[i]
-		if len(in) > 1 {
-			b = in[1].values[i]
-		}
-		if len(in) > 2 {
-			c = in[2].values[i]
-		}
-		out.values[i] = f(a, b, c)
+		out.piecewise[side] = p
 	}
 	return out, true
 }
 
-func truth(t bool) float64 {
-	if t {
-		return 1
-	}
-	return 0
-}
-
-// functions holds the operations for float64.
-var functions = map[backends.OpType]func(a, b, c float64) float64{
-	backends.OpTypeAdd: func(a, b, _ float64) float64 { return a + b }, backends.OpTypeSub: func(a, b, _ float64) float64 { return a - b },
-	backends.OpTypeMul: func(a, b, _ float64) float64 { return a * b }, backends.OpTypeDiv: func(a, b, _ float64) float64 { return a / b },
-	backends.OpTypeNeg: func(a, _, _ float64) float64 { return -a }, backends.OpTypeTanh: func(a, _, _ float64) float64 { return math.Tanh(a) },
-	backends.OpTypeExp: func(a, _, _ float64) float64 { return math.Exp(a) }, backends.OpTypeLog1p: func(a, _, _ float64) float64 { return math.Log1p(a) },
-	backends.OpTypeLogistic:    func(a, _, _ float64) float64 { return 1 / (1 + math.Exp(-a)) },
-	backends.OpTypeGreaterThan: func(a, b, _ float64) float64 { return truth(a > b) },
-	backends.OpTypeWhere: func(a, b, c float64) float64 {
-		if a != 0 {
-			return b
+// expand returns the polynomial of an operation on one side of 0, or nil. Truth values are the constants 0 and 1.
+func expand(op backends.OpType, in []curve, side int) polynomial {
+	operand := func(i int) polynomial { return in[i].piecewise[side] }
+	switch op {
+	case backends.OpTypeAdd:
+		return operand(0).plus(operand(1))
+	case backends.OpTypeSub:
+		return operand(0).plus(operand(1).scaled(-1))
+	case backends.OpTypeMul:
+		return operand(0).times(operand(1))
+	case backends.OpTypeNeg:
+		return operand(0).scaled(-1)
+	case backends.OpTypeDiv:
+		if operand(1).equals(symDecay.polynomial().shifted(1)) {
+			return operand(0).times(symReciprocal.polynomial())
 		}
-		return c
-	},
+	case backends.OpTypeGreaterThan:
+		if operand(0).equals(argument) && len(operand(1)) == 0 {
+			return piecewise{aboveZero: constantPolynomial(1), upToZero: constantPolynomial(0)}[side]
+		}
+	case backends.OpTypeWhere:
+		if len(operand(0)) == 0 {
+			return operand(2)
+		}
+		return operand(1)
+	}
+	for _, call := range calls {
+		if call.op == op && in[0].equals(call.argument) {
+			return call.result.polynomial()
+		}
+	}
+	return nil
 }

@@ -195,7 +195,7 @@ func (c *compiler) stretch(s stretch) {
 		task.seats = min(blocks, max(2, min(16, blocks/4)), max(1, (128<<20)/room))
 	}
 	if len(e.near) == 0 && widest*e.vectors*vector <= 128<<10 { // else arrays leave the caches, and neighbouring pixels share weights already
-		e.vectors *= task.join(c.owner.kernels.Vectors/e.vectors, c.owner.threads)
+		e.vectors *= task.join(e.joinedVectors(s.nodes)/e.vectors, c.owner.threads)
 	}
 	if !sums {
 		task.seats = min(task.seats, task.blocks)
@@ -220,6 +220,24 @@ func (c *compiler) stretch(s stretch) {
 	for _, f := range e.after {
 		f()
 	}
+}
+
+// tokenVectors is the number of vectors up to which blocks with a sum over tokens are joined, on every processor.
+const tokenVectors = 2
+
+// joinedVectors returns the number of vectors up to which the blocks of a stretch are joined. It is the fastest one for the instruction
+// set, unless it affects the result: a product that sums over rows and tokens adds token by token within a block, see [emitter.sum].
+func (e *emitter) joinedVectors(nodes []*node) int {
+	for _, n := range nodes {
+		if n.op != backends.OpTypeDotGeneral || !e.plan.sums[n.id] {
+			continue
+		}
+		dims, _ := e.rowDims(n.in[0])
+		if size(pickDims(dims, n.at.(productAt).summed[0])) > 1 {
+			return tokenVectors
+		}
+	}
+	return e.owner.kernels.Vectors
 }
 
 // join makes one block of up to most neighbouring ones, and returns how many it joined. Large blocks have faster products, and read and write sums over

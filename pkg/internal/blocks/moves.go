@@ -173,9 +173,9 @@ func gatherPlaces(n *node, to, from []int) []int32 {
 		}
 	}
 	out := make([]int32, size(to))
+	coordinates := make([]int, len(to))
 	for i := range out {
 		place, which, rest := 0, 0, i
-		coordinates := make([]int, len(to))
 		for a := len(to) - 1; a >= 0; a-- {
 			coordinates[a], rest = rest%to[a], rest/to[a]
 		}

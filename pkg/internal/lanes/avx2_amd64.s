@@ -42,7 +42,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00c0af05187de2c4; BYTE $0x00 // vbroadcastss .LCPI1_0(%rip), %ymm0
+	QUAD $0x00c2ef05187de2c4; BYTE $0x00 // vbroadcastss .LCPI1_0(%rip), %ymm0
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB1_2:
 	LONG $0x4c57fcc5; WORD $0x2032 // vxorps 32(%rdx,%rsi), %ymm0, %ymm1
@@ -68,7 +68,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00c0cb05187de2c4; BYTE $0x00 // vbroadcastss .LCPI2_0(%rip), %ymm0
+	QUAD $0x00c30f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI2_0(%rip), %ymm0
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB2_2:
 	LONG $0x4c54fcc5; WORD $0x2032 // vandps 32(%rdx,%rsi), %ymm0, %ymm1
@@ -119,7 +119,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00bf0b05187de2c4; BYTE $0x00 // vbroadcastss .LCPI4_0(%rip), %ymm0
+	QUAD $0x00c14b05187de2c4; BYTE $0x00 // vbroadcastss .LCPI4_0(%rip), %ymm0
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB4_2:
 	LONG $0x0c51fcc5; BYTE $0x32 // vsqrtps (%rdx,%rsi), %ymm1
@@ -147,37 +147,37 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00beef1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_3(%rip), %ymm3
-	QUAD $0x00bf963d187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_7(%rip), %ymm7
-	QUAD $0x00bf4505187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_8(%rip), %ymm8
-	QUAD $0x00beb80d187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_9(%rip), %ymm9
-	QUAD $0x00bf2f15187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_10(%rip), %ymm10
-	QUAD $0x00beda1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_11(%rip), %ymm11
-	QUAD $0x00bedd25587d62c4; BYTE $0x00 // vpbroadcastd .LCPI5_12(%rip), %ymm12
-	QUAD $0x00be682d187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_13(%rip), %ymm13
-	QUAD $0x00be5f35587d62c4; BYTE $0x00 // vpbroadcastd .LCPI5_13(%rip), %ymm14
+	QUAD $0x00c12f1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_3(%rip), %ymm3
+	QUAD $0x00c1da3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_7(%rip), %ymm7
+	QUAD $0x00c18905187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_8(%rip), %ymm8
+	QUAD $0x00c0f80d187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_9(%rip), %ymm9
+	QUAD $0x00c17315187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_10(%rip), %ymm10
+	QUAD $0x00c11a1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_11(%rip), %ymm11
+	QUAD $0x00c11d25587d62c4; BYTE $0x00 // vpbroadcastd .LCPI5_12(%rip), %ymm12
+	QUAD $0x00c0a82d187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_13(%rip), %ymm13
+	QUAD $0x00c09f35587d62c4; BYTE $0x00 // vpbroadcastd .LCPI5_13(%rip), %ymm14
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB5_2:
-	QUAD $0x00bf4b05187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_0(%rip), %ymm0
+	QUAD $0x00c18f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_0(%rip), %ymm0
 	LONG $0x4c5ffcc5; WORD $0x2032 // vmaxps 32(%rdx,%rsi), %ymm0, %ymm1
 	LONG $0x045ffcc5; BYTE $0x32 // vmaxps (%rdx,%rsi), %ymm0, %ymm0
-	QUAD $0x00bef315187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_1(%rip), %ymm2
+	QUAD $0x00c13715187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_1(%rip), %ymm2
 	LONG $0xc05decc5 // vminps %ymm0, %ymm2, %ymm0
 	LONG $0xc95decc5 // vminps %ymm1, %ymm2, %ymm1
-	QUAD $0x00bf0e15187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_2(%rip), %ymm2
+	QUAD $0x00c15215187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_2(%rip), %ymm2
 	LONG $0xfa287cc5 // vmovaps %ymm2, %ymm15
 	LONG $0xaa7562c4; BYTE $0xfb // vfmsub213ps %ymm3, %ymm1, %ymm15
 	LONG $0xaa7de2c4; BYTE $0xd3 // vfmsub213ps %ymm3, %ymm0, %ymm2
 	LONG $0xe358ecc5 // vaddps %ymm3, %ymm2, %ymm4
 	LONG $0xeb5884c5 // vaddps %ymm3, %ymm15, %ymm5
-	QUAD $0x00bf3735187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_4(%rip), %ymm6
+	QUAD $0x00c17b35187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_4(%rip), %ymm6
 	LONG $0xb855e2c4; BYTE $0xce // vfmadd231ps %ymm6, %ymm5, %ymm1
 	LONG $0xb85de2c4; BYTE $0xc6 // vfmadd231ps %ymm6, %ymm4, %ymm0
-	QUAD $0x00be1435187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_5(%rip), %ymm6
+	QUAD $0x00c05435187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_5(%rip), %ymm6
 	LONG $0xb84de2c4; BYTE $0xc4 // vfmadd231ps %ymm4, %ymm6, %ymm0
 	LONG $0xb84de2c4; BYTE $0xcd // vfmadd231ps %ymm5, %ymm6, %ymm1
 	LONG $0xe728fcc5 // vmovaps %ymm7, %ymm4
-	QUAD $0x00be7135187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_6(%rip), %ymm6
+	QUAD $0x00c0b135187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_6(%rip), %ymm6
 	LONG $0xa875e2c4; BYTE $0xe6 // vfmadd213ps %ymm6, %ymm1, %ymm4
 	LONG $0xef28fcc5 // vmovaps %ymm7, %ymm5
 	LONG $0xa87de2c4; BYTE $0xee // vfmadd213ps %ymm6, %ymm0, %ymm5
@@ -236,50 +236,50 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00bcdc05187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_12(%rip), %ymm0
+	QUAD $0x00bf1c05187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_12(%rip), %ymm0
 	LONG $0x0429fcc5; BYTE $0x24 // vmovaps %ymm0, (%rsp)
-	QUAD $0x00bd3a05187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_15(%rip), %ymm0
+	QUAD $0x00bf7a05187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_15(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x2024 // vmovaps %ymm0, 32(%rsp)
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
 	// .LBB6_2:
 	LONG $0x24287cc5; BYTE $0x32 // vmovaps (%rdx,%rsi), %ymm12
 	LONG $0x4c287cc5; WORD $0x2032 // vmovaps 32(%rdx,%rsi), %ymm9
-	QUAD $0x00bcdc15187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_0(%rip), %ymm2
+	QUAD $0x00bf1c15187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_0(%rip), %ymm2
 	LONG $0x5f6cc1c4; BYTE $0xcc // vmaxps %ymm12, %ymm2, %ymm1
 	LONG $0x5f6cc1c4; BYTE $0xd1 // vmaxps %ymm9, %ymm2, %ymm2
 	LONG $0x4c297cc5; WORD $0x6024 // vmovaps %ymm9, 96(%rsp)
-	QUAD $0x00bd831d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_1(%rip), %ymm11
+	QUAD $0x00bfc71d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_1(%rip), %ymm11
 	LONG $0xf25da4c5 // vminps %ymm2, %ymm11, %ymm6
 	LONG $0xe15da4c5 // vminps %ymm1, %ymm11, %ymm4
-	QUAD $0x00bd6e15187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_2(%rip), %ymm10
+	QUAD $0x00bfb215187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_2(%rip), %ymm10
 	LONG $0x287c41c4; BYTE $0xea // vmovaps %ymm10, %ymm13
-	QUAD $0x00bcbc05187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_3(%rip), %ymm0
+	QUAD $0x00befc05187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_3(%rip), %ymm0
 	LONG $0xaa5d62c4; BYTE $0xe8 // vfmsub213ps %ymm0, %ymm4, %ymm13
 	LONG $0xd2297cc5 // vmovaps %ymm10, %ymm2
 	LONG $0xaa4de2c4; BYTE $0xd0 // vfmsub213ps %ymm0, %ymm6, %ymm2
 	LONG $0xc858ecc5 // vaddps %ymm0, %ymm2, %ymm1
 	LONG $0xe85894c5 // vaddps %ymm0, %ymm13, %ymm5
-	QUAD $0x00bd893d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_4(%rip), %ymm15
+	QUAD $0x00bfcd3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_4(%rip), %ymm15
 	LONG $0xb855c2c4; BYTE $0xe7 // vfmadd231ps %ymm15, %ymm5, %ymm4
 	LONG $0xb875c2c4; BYTE $0xf7 // vfmadd231ps %ymm15, %ymm1, %ymm6
-	QUAD $0x00bc661d187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_5(%rip), %ymm3
+	QUAD $0x00bea61d187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_5(%rip), %ymm3
 	LONG $0xb865e2c4; BYTE $0xf1 // vfmadd231ps %ymm1, %ymm3, %ymm6
 	LONG $0xb865e2c4; BYTE $0xe5 // vfmadd231ps %ymm5, %ymm3, %ymm4
-	QUAD $0x00bd2705187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_7(%rip), %ymm8
+	QUAD $0x00bf6b05187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_7(%rip), %ymm8
 	LONG $0xc7297cc5 // vmovaps %ymm8, %ymm7
-	QUAD $0x00bcba1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_6(%rip), %ymm11
+	QUAD $0x00befa1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_6(%rip), %ymm11
 	LONG $0xa85dc2c4; BYTE $0xfb // vfmadd213ps %ymm11, %ymm4, %ymm7
 	LONG $0xa84d42c4; BYTE $0xc3 // vfmadd213ps %ymm11, %ymm6, %ymm8
-	QUAD $0x00bcbf1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_8(%rip), %ymm11
+	QUAD $0x00bf031d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_8(%rip), %ymm11
 	LONG $0xa84d42c4; BYTE $0xc3 // vfmadd213ps %ymm11, %ymm6, %ymm8
 	LONG $0xa85dc2c4; BYTE $0xfb // vfmadd213ps %ymm11, %ymm4, %ymm7
-	QUAD $0x00bc281d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_9(%rip), %ymm11
+	QUAD $0x00be681d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_9(%rip), %ymm11
 	LONG $0xa85dc2c4; BYTE $0xfb // vfmadd213ps %ymm11, %ymm4, %ymm7
 	LONG $0xa84d42c4; BYTE $0xc3 // vfmadd213ps %ymm11, %ymm6, %ymm8
-	QUAD $0x00bc951d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_10(%rip), %ymm11
+	QUAD $0x00bed91d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_10(%rip), %ymm11
 	LONG $0xa84d42c4; BYTE $0xc3 // vfmadd213ps %ymm11, %ymm6, %ymm8
 	LONG $0xa85dc2c4; BYTE $0xfb // vfmadd213ps %ymm11, %ymm4, %ymm7
-	QUAD $0x00bc3635187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_11(%rip), %ymm14
+	QUAD $0x00be7635187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_11(%rip), %ymm14
 	LONG $0xa85dc2c4; BYTE $0xfe // vfmadd213ps %ymm14, %ymm4, %ymm7
 	LONG $0xa84d42c4; BYTE $0xc6 // vfmadd213ps %ymm14, %ymm6, %ymm8
 	LONG $0xec59dcc5 // vmulps %ymm4, %ymm4, %ymm5
@@ -287,10 +287,10 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xa83de2c4; BYTE $0xce // vfmadd213ps %ymm6, %ymm8, %ymm1
 	LONG $0x4c29fcc5; WORD $0x4024 // vmovaps %ymm1, 64(%rsp)
 	LONG $0xa845e2c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm7, %ymm5
-	QUAD $0x00bcaf35187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_13(%rip), %ymm6
+	QUAD $0x00bef335187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_13(%rip), %ymm6
 	LONG $0x5f4cc1c4; BYTE $0xe4 // vmaxps %ymm12, %ymm6, %ymm4
 	LONG $0x5f4cc1c4; BYTE $0xf1 // vmaxps %ymm9, %ymm6, %ymm6
-	QUAD $0x00bc5805187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_14(%rip), %ymm8
+	QUAD $0x00be9c05187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_14(%rip), %ymm8
 	LONG $0xfe5dbcc5 // vminps %ymm6, %ymm8, %ymm7
 	LONG $0xcc5d3cc5 // vminps %ymm4, %ymm8, %ymm9
 	LONG $0xd6297cc5 // vmovaps %ymm10, %ymm6
@@ -303,15 +303,15 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xb83dc2c4; BYTE $0xff // vfmadd231ps %ymm15, %ymm8, %ymm7
 	LONG $0xb865c2c4; BYTE $0xf8 // vfmadd231ps %ymm8, %ymm3, %ymm7
 	LONG $0xb86542c4; BYTE $0xca // vfmadd231ps %ymm10, %ymm3, %ymm9
-	QUAD $0x00bc511d187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_7(%rip), %ymm3
+	QUAD $0x00be951d187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_7(%rip), %ymm3
 	LONG $0xd3287cc5 // vmovaps %ymm3, %ymm10
-	QUAD $0x00bbe41d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_6(%rip), %ymm11
+	QUAD $0x00be241d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_6(%rip), %ymm11
 	LONG $0xa84542c4; BYTE $0xd3 // vfmadd213ps %ymm11, %ymm7, %ymm10
-	QUAD $0x00bbee3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_8(%rip), %ymm15
+	QUAD $0x00be323d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_8(%rip), %ymm15
 	LONG $0xa84542c4; BYTE $0xd7 // vfmadd213ps %ymm15, %ymm7, %ymm10
-	QUAD $0x00bb5c0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_9(%rip), %ymm1
+	QUAD $0x00bd9c0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_9(%rip), %ymm1
 	LONG $0xa84562c4; BYTE $0xd1 // vfmadd213ps %ymm1, %ymm7, %ymm10
-	QUAD $0x00bbce05187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_10(%rip), %ymm0
+	QUAD $0x00be1205187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_10(%rip), %ymm0
 	LONG $0xa84562c4; BYTE $0xd0 // vfmadd213ps %ymm0, %ymm7, %ymm10
 	LONG $0xa84542c4; BYTE $0xd6 // vfmadd213ps %ymm14, %ymm7, %ymm10
 	LONG $0xc75944c5 // vmulps %ymm7, %ymm7, %ymm8
@@ -327,13 +327,13 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x7245c1c4; WORD $0x17f5 // vpslld $23, %ymm13, %ymm7
 	LONG $0x346f7dc5; BYTE $0x24 // vmovdqa (%rsp), %ymm14
 	LONG $0xfffe8dc5 // vpaddd %ymm7, %ymm14, %ymm7
-	QUAD $0x00bb042d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_16(%rip), %ymm13
+	QUAD $0x00bd442d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_16(%rip), %ymm13
 	LONG $0xcf5814c5 // vaddps %ymm7, %ymm13, %ymm9
 	LONG $0xb84562c4; BYTE $0xcd // vfmadd231ps %ymm5, %ymm7, %ymm9
 	LONG $0x5c6ffdc5; WORD $0x2024 // vmovdqa 32(%rsp), %ymm3
 	LONG $0xebfecdc5 // vpaddd %ymm3, %ymm6, %ymm5
 	LONG $0xe572d5c5; BYTE $0x01 // vpsrad $1, %ymm5, %ymm5
-	QUAD $0x00baaf1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_12(%rip), %ymm11
+	QUAD $0x00bcef1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_12(%rip), %ymm11
 	LONG $0x582cc1c4; BYTE $0xfb // vaddps %ymm11, %ymm10, %ymm7
 	LONG $0xf572adc5; BYTE $0x17 // vpslld $23, %ymm5, %ymm10
 	LONG $0xfe2d41c4; BYTE $0xd6 // vpaddd %ymm14, %ymm10, %ymm10
@@ -342,7 +342,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf572d5c5; BYTE $0x17 // vpslld $23, %ymm5, %ymm5
 	LONG $0xedfe8dc5 // vpaddd %ymm5, %ymm14, %ymm5
 	LONG $0xed59c4c5 // vmulps %ymm5, %ymm7, %ymm5
-	QUAD $0x00bb723d187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_1(%rip), %ymm7
+	QUAD $0x00bdb63d187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_1(%rip), %ymm7
 	LONG $0xc244c1c4; WORD $0x05c4 // vcmpnltps %ymm12, %ymm7, %ymm0
 	LONG $0x4a55c3c4; WORD $0x00c1 // vblendvps %ymm0, %ymm9, %ymm5, %ymm0
 	LONG $0xf272edc5; BYTE $0x17 // vpslld $23, %ymm2, %ymm2
@@ -384,19 +384,19 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc0ec8148; WORD $0x0000; BYTE $0x00 // subq $192, %rsp
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
-	QUAD $0x00b9e205187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_0(%rip), %ymm0
+	QUAD $0x00bc2205187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_0(%rip), %ymm0
 	QUAD $0x000080248429fcc5; BYTE $0x00 // vmovaps %ymm0, 128(%rsp)
-	QUAD $0x00ba5805187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_1(%rip), %ymm0
+	QUAD $0x00bc9c05187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_1(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x6024 // vmovaps %ymm0, 96(%rsp)
-	QUAD $0x00b9fd15187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_20(%rip), %ymm2
+	QUAD $0x00bc3d15187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_20(%rip), %ymm2
 	LONG $0x5429fcc5; WORD $0x2024 // vmovaps %ymm2, 32(%rsp)
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00b98c05187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_2(%rip), %ymm0
+	QUAD $0x00bbcc05187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_2(%rip), %ymm0
 	LONG $0x0429fcc5; BYTE $0x24 // vmovaps %ymm0, (%rsp)
-	QUAD $0x00b98235587de2c4; BYTE $0x00 // vpbroadcastd .LCPI7_3(%rip), %ymm6
-	QUAD $0x00b9a505587d62c4; BYTE $0x00 // vpbroadcastd .LCPI7_4(%rip), %ymm8
-	QUAD $0x00b9b00d187d62c4; BYTE $0x00 // vbroadcastss .LCPI7_5(%rip), %ymm9
-	QUAD $0x00b9ab15187d62c4; BYTE $0x00 // vbroadcastss .LCPI7_6(%rip), %ymm10
+	QUAD $0x00bbc235587de2c4; BYTE $0x00 // vpbroadcastd .LCPI7_3(%rip), %ymm6
+	QUAD $0x00bbe505587d62c4; BYTE $0x00 // vpbroadcastd .LCPI7_4(%rip), %ymm8
+	QUAD $0x00bbf00d187d62c4; BYTE $0x00 // vbroadcastss .LCPI7_5(%rip), %ymm9
+	QUAD $0x00bbeb15187d62c4; BYTE $0x00 // vbroadcastss .LCPI7_6(%rip), %ymm10
 	LONG $0x000156e9; BYTE $0x00 // jmp .LBB7_2
 	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB7_4:
@@ -413,35 +413,35 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd2febdc5 // vpaddd %ymm2, %ymm8, %ymm2
 	LONG $0xea5834c5 // vaddps %ymm2, %ymm9, %ymm13
 	LONG $0xf35834c5 // vaddps %ymm3, %ymm9, %ymm14
-	QUAD $0x00ba281d187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_7(%rip), %ymm3
+	QUAD $0x00bc6c1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_7(%rip), %ymm3
 	LONG $0xd328fcc5 // vmovaps %ymm3, %ymm2
 	LONG $0xa80dc2c4; BYTE $0xd2 // vfmadd213ps %ymm10, %ymm14, %ymm2
 	LONG $0xa815c2c4; BYTE $0xda // vfmadd213ps %ymm10, %ymm13, %ymm3
-	QUAD $0x00b90125187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_8(%rip), %ymm4
+	QUAD $0x00bb4125187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_8(%rip), %ymm4
 	LONG $0xa815e2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm13, %ymm3
 	LONG $0xa80de2c4; BYTE $0xd4 // vfmadd213ps %ymm4, %ymm14, %ymm2
-	QUAD $0x00b94225187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_9(%rip), %ymm4
+	QUAD $0x00bb8225187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_9(%rip), %ymm4
 	LONG $0xa80de2c4; BYTE $0xd4 // vfmadd213ps %ymm4, %ymm14, %ymm2
 	LONG $0xa815e2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm13, %ymm3
-	QUAD $0x00b91f25187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_10(%rip), %ymm4
+	QUAD $0x00bb5f25187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_10(%rip), %ymm4
 	LONG $0xa815e2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm13, %ymm3
 	LONG $0xa80de2c4; BYTE $0xd4 // vfmadd213ps %ymm4, %ymm14, %ymm2
-	QUAD $0x00b98425187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_11(%rip), %ymm4
+	QUAD $0x00bbc825187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_11(%rip), %ymm4
 	LONG $0xa80de2c4; BYTE $0xd4 // vfmadd213ps %ymm4, %ymm14, %ymm2
 	LONG $0xa815e2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm13, %ymm3
-	QUAD $0x00b93525187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_12(%rip), %ymm4
+	QUAD $0x00bb7525187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_12(%rip), %ymm4
 	LONG $0xa815e2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm13, %ymm3
 	LONG $0xa80de2c4; BYTE $0xd4 // vfmadd213ps %ymm4, %ymm14, %ymm2
-	QUAD $0x00b8ae25187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_13(%rip), %ymm4
+	QUAD $0x00baee25187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_13(%rip), %ymm4
 	LONG $0xa80de2c4; BYTE $0xd4 // vfmadd213ps %ymm4, %ymm14, %ymm2
 	LONG $0xa815e2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm13, %ymm3
-	QUAD $0x00b9cf25187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_14(%rip), %ymm4
+	QUAD $0x00bc1325187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_14(%rip), %ymm4
 	LONG $0xa815e2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm13, %ymm3
 	LONG $0xa80de2c4; BYTE $0xd4 // vfmadd213ps %ymm4, %ymm14, %ymm2
 	LONG $0x5914c1c4; BYTE $0xe5 // vmulps %ymm13, %ymm13, %ymm4
-	QUAD $0x00b8e33d187d62c4; BYTE $0x00 // vbroadcastss .LCPI7_15(%rip), %ymm15
+	QUAD $0x00bb233d187d62c4; BYTE $0x00 // vbroadcastss .LCPI7_15(%rip), %ymm15
 	LONG $0x5924c1c4; BYTE $0xef // vmulps %ymm15, %ymm11, %ymm5
-	QUAD $0x00b8ed05187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_16(%rip), %ymm0
+	QUAD $0x00bb2d05187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_16(%rip), %ymm0
 	LONG $0xb87de2c4; BYTE $0xec // vfmadd231ps %ymm4, %ymm0, %ymm5
 	LONG $0xe45994c5 // vmulps %ymm4, %ymm13, %ymm4
 	LONG $0xb865e2c4; BYTE $0xec // vfmadd231ps %ymm4, %ymm3, %ymm5
@@ -452,7 +452,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xb86de2c4; BYTE $0xe3 // vfmadd231ps %ymm3, %ymm2, %ymm4
 	LONG $0xdd5894c5 // vaddps %ymm5, %ymm13, %ymm3
 	LONG $0xd4588cc5 // vaddps %ymm4, %ymm14, %ymm2
-	QUAD $0x00b94605187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_17(%rip), %ymm0
+	QUAD $0x00bb8a05187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_17(%rip), %ymm0
 	LONG $0xb87dc2c4; BYTE $0xd4 // vfmadd231ps %ymm12, %ymm0, %ymm2
 	LONG $0xb87dc2c4; BYTE $0xdb // vfmadd231ps %ymm11, %ymm0, %ymm3
 	// .LBB7_5:
@@ -475,10 +475,10 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd3ebedc5 // vpor %ymm3, %ymm2, %ymm2
 	LONG $0x0e7de2c4; BYTE $0xd2 // vtestps %ymm2, %ymm2
 	LONG $0xfe75840f; WORD $0xffff // je .LBB7_4
-	QUAD $0x00b8e01d187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_18(%rip), %ymm3
+	QUAD $0x00bb241d187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_18(%rip), %ymm3
 	LONG $0xd3c294c5; BYTE $0x01 // vcmpltps %ymm3, %ymm13, %ymm2
 	LONG $0xdbc29cc5; BYTE $0x01 // vcmpltps %ymm3, %ymm12, %ymm3
-	QUAD $0x00b7e125187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_19(%rip), %ymm4
+	QUAD $0x00ba2125187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_19(%rip), %ymm4
 	LONG $0xec5994c5 // vmulps %ymm4, %ymm13, %ymm5
 	LONG $0xdc591cc5 // vmulps %ymm4, %ymm12, %ymm11
 	LONG $0x4a1d43c4; WORD $0x30db // vblendvps %ymm3, %ymm11, %ymm12, %ymm11
@@ -502,29 +502,29 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd2febdc5 // vpaddd %ymm2, %ymm8, %ymm2
 	LONG $0xfa5834c5 // vaddps %ymm2, %ymm9, %ymm15
 	LONG $0xd358b4c5 // vaddps %ymm3, %ymm9, %ymm2
-	QUAD $0x00b84e2d187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_7(%rip), %ymm5
+	QUAD $0x00ba922d187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_7(%rip), %ymm5
 	LONG $0xdd28fcc5 // vmovaps %ymm5, %ymm3
 	LONG $0xa86dc2c4; BYTE $0xda // vfmadd213ps %ymm10, %ymm2, %ymm3
 	LONG $0xa805c2c4; BYTE $0xea // vfmadd213ps %ymm10, %ymm15, %ymm5
-	QUAD $0x00b72725187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_8(%rip), %ymm4
+	QUAD $0x00b96725187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_8(%rip), %ymm4
 	LONG $0xa805e2c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm15, %ymm5
 	LONG $0xa86de2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm2, %ymm3
-	QUAD $0x00b76825187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_9(%rip), %ymm4
+	QUAD $0x00b9a825187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_9(%rip), %ymm4
 	LONG $0xa86de2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm2, %ymm3
 	LONG $0xa805e2c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm15, %ymm5
-	QUAD $0x00b74525187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_10(%rip), %ymm4
+	QUAD $0x00b98525187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_10(%rip), %ymm4
 	LONG $0xa805e2c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm15, %ymm5
 	LONG $0xa86de2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm2, %ymm3
-	QUAD $0x00b7aa25187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_11(%rip), %ymm4
+	QUAD $0x00b9ee25187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_11(%rip), %ymm4
 	LONG $0xa86de2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm2, %ymm3
 	LONG $0xa805e2c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm15, %ymm5
-	QUAD $0x00b75b25187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_12(%rip), %ymm4
+	QUAD $0x00b99b25187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_12(%rip), %ymm4
 	LONG $0xa805e2c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm15, %ymm5
 	LONG $0xa86de2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm2, %ymm3
-	QUAD $0x00b6d425187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_13(%rip), %ymm4
+	QUAD $0x00b91425187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_13(%rip), %ymm4
 	LONG $0xa86de2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm2, %ymm3
 	LONG $0xa805e2c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm15, %ymm5
-	QUAD $0x00b7f525187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_14(%rip), %ymm4
+	QUAD $0x00ba3925187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_14(%rip), %ymm4
 	LONG $0xa805e2c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm15, %ymm5
 	LONG $0xa86de2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm2, %ymm3
 	LONG $0x5904c1c4; BYTE $0xe7 // vmulps %ymm15, %ymm15, %ymm4
@@ -532,9 +532,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xde6f7dc5 // vmovdqa %ymm6, %ymm11
 	LONG $0x287c41c4; BYTE $0xc2 // vmovaps %ymm10, %ymm8
 	LONG $0x287c41c4; BYTE $0xd1 // vmovaps %ymm9, %ymm10
-	QUAD $0x00b6f605187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_15(%rip), %ymm0
+	QUAD $0x00b93605187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_15(%rip), %ymm0
 	LONG $0xc85944c5 // vmulps %ymm0, %ymm7, %ymm9
-	QUAD $0x00b70135187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_16(%rip), %ymm6
+	QUAD $0x00b94135187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_16(%rip), %ymm6
 	LONG $0xb84d62c4; BYTE $0xcc // vfmadd231ps %ymm4, %ymm6, %ymm9
 	LONG $0xe45984c5 // vmulps %ymm4, %ymm15, %ymm4
 	LONG $0xb85562c4; BYTE $0xcc // vfmadd231ps %ymm4, %ymm5, %ymm9
@@ -550,9 +550,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xde7f7dc5 // vmovdqa %ymm11, %ymm6
 	LONG $0x6f7d41c4; BYTE $0xc6 // vmovdqa %ymm14, %ymm8
 	LONG $0xd558ecc5 // vaddps %ymm5, %ymm2, %ymm2
-	QUAD $0x00b74205187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_17(%rip), %ymm0
+	QUAD $0x00b98605187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_17(%rip), %ymm0
 	LONG $0xb87de2c4; BYTE $0xdf // vfmadd231ps %ymm7, %ymm0, %ymm3
-	QUAD $0x00b6cc2d187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_21(%rip), %ymm5
+	QUAD $0x00b9102d187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_21(%rip), %ymm5
 	LONG $0xe5c29cc5; BYTE $0x04 // vcmpneqps %ymm5, %ymm12, %ymm4
 	LONG $0x4a55e3c4; WORD $0x40db // vblendvps %ymm4, %ymm3, %ymm5, %ymm3
 	LONG $0xb87de2c4; BYTE $0xd1 // vfmadd231ps %ymm1, %ymm0, %ymm2
@@ -560,12 +560,12 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x4a55e3c4; WORD $0x40d2 // vblendvps %ymm4, %ymm2, %ymm5, %ymm2
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
 	LONG $0xe5c294c5; BYTE $0x04 // vcmpneqps %ymm5, %ymm13, %ymm4
-	QUAD $0x00b60f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_0(%rip), %ymm0
+	QUAD $0x00b84f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_0(%rip), %ymm0
 	LONG $0x4a7de3c4; WORD $0x40e2 // vblendvps %ymm4, %ymm2, %ymm0, %ymm4
 	LONG $0xd5c29cc5; BYTE $0x04 // vcmpneqps %ymm5, %ymm12, %ymm2
 	LONG $0x4a7de3c4; WORD $0x20d3 // vblendvps %ymm2, %ymm3, %ymm0, %ymm2
 	LONG $0xc254c1c4; WORD $0x02dc // vcmpleps %ymm12, %ymm5, %ymm3
-	QUAD $0x00b71705187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_22(%rip), %ymm0
+	QUAD $0x00b95b05187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_22(%rip), %ymm0
 	LONG $0x4a7de3c4; WORD $0x30d2 // vblendvps %ymm3, %ymm2, %ymm0, %ymm2
 	LONG $0xc254c1c4; WORD $0x02dd // vcmpleps %ymm13, %ymm5, %ymm3
 	LONG $0x4a7de3c4; WORD $0x30dc // vblendvps %ymm3, %ymm4, %ymm0, %ymm3
@@ -589,28 +589,28 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xa0ec8148; WORD $0x0000; BYTE $0x00 // subq $160, %rsp
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
-	QUAD $0x00b5ce05187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_3(%rip), %ymm0
+	QUAD $0x00b80e05187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_3(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x6024 // vmovaps %ymm0, 96(%rsp)
 	WORD $0xf631 // xorl %esi, %esi
 	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	QUAD $0x00b55905187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_4(%rip), %ymm0
+	QUAD $0x00b79905187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_4(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x4024 // vmovaps %ymm0, 64(%rsp)
-	QUAD $0x00b54e05187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_5(%rip), %ymm0
+	QUAD $0x00b78e05187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_5(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x2024 // vmovaps %ymm0, 32(%rsp)
-	QUAD $0x00b56b05187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_6(%rip), %ymm0
+	QUAD $0x00b7ab05187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_6(%rip), %ymm0
 	LONG $0x0429fcc5; BYTE $0x24 // vmovaps %ymm0, (%rsp)
-	QUAD $0x00b5713d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_7(%rip), %ymm7
+	QUAD $0x00b7b13d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_7(%rip), %ymm7
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB8_2:
 	LONG $0x34287cc5; BYTE $0x32 // vmovaps (%rdx,%rsi), %ymm14
 	LONG $0x4428fcc5; WORD $0x2032 // vmovaps 32(%rdx,%rsi), %ymm0
-	QUAD $0x00b51c15187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_0(%rip), %ymm2
+	QUAD $0x00b75c15187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_0(%rip), %ymm2
 	LONG $0xca58fcc5 // vaddps %ymm2, %ymm0, %ymm1
 	LONG $0xfa580cc5 // vaddps %ymm2, %ymm14, %ymm15
-	QUAD $0x00b61f1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_1(%rip), %ymm3
+	QUAD $0x00b8631d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_1(%rip), %ymm3
 	LONG $0xd3c284c5; BYTE $0x01 // vcmpltps %ymm3, %ymm15, %ymm2
 	LONG $0xdbc2f4c5; BYTE $0x01 // vcmpltps %ymm3, %ymm1, %ymm3
-	QUAD $0x00b5202d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_2(%rip), %ymm5
+	QUAD $0x00b7602d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_2(%rip), %ymm5
 	LONG $0xcd5974c5 // vmulps %ymm5, %ymm1, %ymm9
 	LONG $0x4a7543c4; WORD $0x30c9 // vblendvps %ymm3, %ymm9, %ymm1, %ymm9
 	LONG $0xdd5904c5 // vmulps %ymm5, %ymm15, %ymm11
@@ -635,37 +635,37 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xddfee5c5 // vpaddd %ymm5, %ymm3, %ymm3
 	LONG $0xe75864c5 // vaddps %ymm7, %ymm3, %ymm12
 	LONG $0xcf5834c5 // vaddps %ymm7, %ymm9, %ymm9
-	QUAD $0x00b58635187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_9(%rip), %ymm6
+	QUAD $0x00b7ca35187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_9(%rip), %ymm6
 	LONG $0xee287cc5 // vmovaps %ymm6, %ymm13
-	QUAD $0x00b4a92d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_8(%rip), %ymm5
+	QUAD $0x00b6e92d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_8(%rip), %ymm5
 	LONG $0xa83562c4; BYTE $0xed // vfmadd213ps %ymm5, %ymm9, %ymm13
 	LONG $0xde28fcc5 // vmovaps %ymm6, %ymm3
 	LONG $0xa81de2c4; BYTE $0xdd // vfmadd213ps %ymm5, %ymm12, %ymm3
-	QUAD $0x00b4522d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_10(%rip), %ymm5
+	QUAD $0x00b6922d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_10(%rip), %ymm5
 	LONG $0xa81de2c4; BYTE $0xdd // vfmadd213ps %ymm5, %ymm12, %ymm3
 	LONG $0xa83562c4; BYTE $0xed // vfmadd213ps %ymm5, %ymm9, %ymm13
-	QUAD $0x00b4932d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_11(%rip), %ymm5
+	QUAD $0x00b6d32d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_11(%rip), %ymm5
 	LONG $0xa83562c4; BYTE $0xed // vfmadd213ps %ymm5, %ymm9, %ymm13
 	LONG $0xa81de2c4; BYTE $0xdd // vfmadd213ps %ymm5, %ymm12, %ymm3
-	QUAD $0x00b4702d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_12(%rip), %ymm5
+	QUAD $0x00b6b02d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_12(%rip), %ymm5
 	LONG $0xa81de2c4; BYTE $0xdd // vfmadd213ps %ymm5, %ymm12, %ymm3
 	LONG $0xa83562c4; BYTE $0xed // vfmadd213ps %ymm5, %ymm9, %ymm13
-	QUAD $0x00b4d52d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_13(%rip), %ymm5
+	QUAD $0x00b7192d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_13(%rip), %ymm5
 	LONG $0xa83562c4; BYTE $0xed // vfmadd213ps %ymm5, %ymm9, %ymm13
 	LONG $0xa81de2c4; BYTE $0xdd // vfmadd213ps %ymm5, %ymm12, %ymm3
-	QUAD $0x00b4862d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_14(%rip), %ymm5
+	QUAD $0x00b6c62d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_14(%rip), %ymm5
 	LONG $0xa81de2c4; BYTE $0xdd // vfmadd213ps %ymm5, %ymm12, %ymm3
 	LONG $0xa83562c4; BYTE $0xed // vfmadd213ps %ymm5, %ymm9, %ymm13
-	QUAD $0x00b3ff2d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_15(%rip), %ymm5
+	QUAD $0x00b63f2d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_15(%rip), %ymm5
 	LONG $0xa83562c4; BYTE $0xed // vfmadd213ps %ymm5, %ymm9, %ymm13
 	LONG $0xa81de2c4; BYTE $0xdd // vfmadd213ps %ymm5, %ymm12, %ymm3
-	QUAD $0x00b5202d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_16(%rip), %ymm5
+	QUAD $0x00b7642d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_16(%rip), %ymm5
 	LONG $0xa81de2c4; BYTE $0xdd // vfmadd213ps %ymm5, %ymm12, %ymm3
 	LONG $0xa83562c4; BYTE $0xed // vfmadd213ps %ymm5, %ymm9, %ymm13
 	LONG $0x591cc1c4; BYTE $0xec // vmulps %ymm12, %ymm12, %ymm5
-	QUAD $0x00b43405187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_17(%rip), %ymm8
+	QUAD $0x00b67405187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_17(%rip), %ymm8
 	LONG $0x5924c1c4; BYTE $0xf0 // vmulps %ymm8, %ymm11, %ymm6
-	QUAD $0x00b43e15187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_18(%rip), %ymm10
+	QUAD $0x00b67e15187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_18(%rip), %ymm10
 	LONG $0xb82de2c4; BYTE $0xf5 // vfmadd231ps %ymm5, %ymm10, %ymm6
 	LONG $0xed599cc5 // vmulps %ymm5, %ymm12, %ymm5
 	LONG $0xb865e2c4; BYTE $0xf5 // vfmadd231ps %ymm5, %ymm3, %ymm6
@@ -675,16 +675,16 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xed59b4c5 // vmulps %ymm5, %ymm9, %ymm5
 	LONG $0xb815e2c4; BYTE $0xdd // vfmadd231ps %ymm5, %ymm13, %ymm3
 	LONG $0xee589cc5 // vaddps %ymm6, %ymm12, %ymm5
-	QUAD $0x00b49c05187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_19(%rip), %ymm8
+	QUAD $0x00b6e005187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_19(%rip), %ymm8
 	LONG $0xb83dc2c4; BYTE $0xeb // vfmadd231ps %ymm11, %ymm8, %ymm5
-	QUAD $0x00b42615187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_20(%rip), %ymm10
+	QUAD $0x00b66a15187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_20(%rip), %ymm10
 	LONG $0xf1c2acc5; BYTE $0x04 // vcmpneqps %ymm1, %ymm10, %ymm6
 	LONG $0x4a2de3c4; WORD $0x60ed // vblendvps %ymm6, %ymm5, %ymm10, %ymm5
 	LONG $0xf4c2f4c5; BYTE $0x04 // vcmpneqps %ymm4, %ymm1, %ymm6
-	QUAD $0x00b37d1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_21(%rip), %ymm11
+	QUAD $0x00b5bd1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_21(%rip), %ymm11
 	LONG $0x4a25e3c4; WORD $0x60ed // vblendvps %ymm6, %ymm5, %ymm11, %ymm5
 	LONG $0xf1c2dcc5; BYTE $0x02 // vcmpleps %ymm1, %ymm4, %ymm6
-	QUAD $0x00b49125187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_22(%rip), %ymm12
+	QUAD $0x00b6d525187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_22(%rip), %ymm12
 	LONG $0x4a1de3c4; WORD $0x60ed // vblendvps %ymm6, %ymm5, %ymm12, %ymm5
 	LONG $0xf758f4c5 // vaddps %ymm7, %ymm1, %ymm6
 	LONG $0xc65cfcc5 // vsubps %ymm6, %ymm0, %ymm0
@@ -730,9 +730,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00b34405187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_16(%rip), %ymm0
+	QUAD $0x00b58805187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_16(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x2024 // vmovaps %ymm0, 32(%rsp)
-	QUAD $0x00b31105587de2c4; BYTE $0x00 // vpbroadcastd .LCPI9_17(%rip), %ymm0
+	QUAD $0x00b55105587de2c4; BYTE $0x00 // vpbroadcastd .LCPI9_17(%rip), %ymm0
 	LONG $0x047ffdc5; BYTE $0x24 // vmovdqa %ymm0, (%rsp)
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
 	// .LBB9_2:
@@ -740,7 +740,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x0c5afcc5; BYTE $0x32 // vcvtps2pd (%rdx,%rsi), %ymm1
 	LONG $0x545afcc5; WORD $0x3032 // vcvtps2pd 48(%rdx,%rsi), %ymm2
 	LONG $0x6c5a7cc5; WORD $0x2032 // vcvtps2pd 32(%rdx,%rsi), %ymm13
-	QUAD $0x00b3d81d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_0(%rip), %ymm3
+	QUAD $0x00b6181d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_0(%rip), %ymm3
 	LONG $0xd35915c5 // vmulpd %ymm3, %ymm13, %ymm10
 	LONG $0xe3596dc5 // vmulpd %ymm3, %ymm2, %ymm12
 	LONG $0xdb5975c5 // vmulpd %ymm3, %ymm1, %ymm11
@@ -749,12 +749,12 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x097d43c4; WORD $0x08db // vroundpd $8, %ymm11, %ymm11
 	LONG $0x097d43c4; WORD $0x08e4 // vroundpd $8, %ymm12, %ymm12
 	LONG $0x097d43c4; WORD $0x08d2 // vroundpd $8, %ymm10, %ymm10
-	QUAD $0x00b37f1d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_1(%rip), %ymm3
+	QUAD $0x00b5bf1d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_1(%rip), %ymm3
 	LONG $0xb8ad62c4; BYTE $0xeb // vfmadd231pd %ymm3, %ymm10, %ymm13
 	LONG $0xb89de2c4; BYTE $0xd3 // vfmadd231pd %ymm3, %ymm12, %ymm2
 	LONG $0xb8a5e2c4; BYTE $0xcb // vfmadd231pd %ymm3, %ymm11, %ymm1
 	LONG $0xb8b5e2c4; BYTE $0xc3 // vfmadd231pd %ymm3, %ymm9, %ymm0
-	QUAD $0x00b3521d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_2(%rip), %ymm3
+	QUAD $0x00b5921d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_2(%rip), %ymm3
 	LONG $0xb8b5e2c4; BYTE $0xc3 // vfmadd231pd %ymm3, %ymm9, %ymm0
 	LONG $0xb8a5e2c4; BYTE $0xcb // vfmadd231pd %ymm3, %ymm11, %ymm1
 	LONG $0xb89de2c4; BYTE $0xd3 // vfmadd231pd %ymm3, %ymm12, %ymm2
@@ -765,7 +765,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x180d43c4; WORD $0x01f7 // vinsertf128 $1, %xmm15, %ymm14, %ymm14
 	LONG $0xf85a7dc5 // vcvtpd2ps %ymm0, %xmm15
 	LONG $0x1865c3c4; WORD $0x01df // vinsertf128 $1, %xmm15, %ymm3, %ymm3
-	QUAD $0x00b3402d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_3(%rip), %ymm5
+	QUAD $0x00b5802d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_3(%rip), %ymm5
 	LONG $0xd5c2edc5; BYTE $0x05 // vcmpnltpd %ymm5, %ymm2, %ymm2
 	LONG $0xedc215c5; BYTE $0x05 // vcmpnltpd %ymm5, %ymm13, %ymm13
 	LONG $0xd26b95c5 // vpackssdw %ymm2, %ymm13, %ymm2
@@ -774,33 +774,33 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xcdc2f5c5; BYTE $0x05 // vcmpnltpd %ymm5, %ymm1, %ymm1
 	LONG $0xc06bf5c5 // vpackssdw %ymm0, %ymm1, %ymm0
 	LONG $0x00fde3c4; WORD $0xd8c0 // vpermq $216, %ymm0, %ymm0
-	QUAD $0x00b1cb2d187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_4(%rip), %ymm5
+	QUAD $0x00b40b2d187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_4(%rip), %ymm5
 	LONG $0x4a55e3c4; WORD $0x00cb // vblendvps %ymm0, %ymm3, %ymm5, %ymm1
 	LONG $0x4a55c3c4; WORD $0x20c6 // vblendvps %ymm2, %ymm14, %ymm5, %ymm0
-	QUAD $0x00b18235187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_5(%rip), %ymm6
+	QUAD $0x00b3c235187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_5(%rip), %ymm6
 	LONG $0xc05dccc5 // vminps %ymm0, %ymm6, %ymm0
 	LONG $0xc95dccc5 // vminps %ymm1, %ymm6, %ymm1
 	LONG $0x4c29fcc5; WORD $0x4024 // vmovaps %ymm1, 64(%rsp)
 	LONG $0xf15974c5 // vmulps %ymm1, %ymm1, %ymm14
 	LONG $0xf8597cc5 // vmulps %ymm0, %ymm0, %ymm15
-	QUAD $0x00b17b1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_10(%rip), %ymm3
+	QUAD $0x00b3bb1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_10(%rip), %ymm3
 	LONG $0xcb28fcc5 // vmovaps %ymm3, %ymm1
-	QUAD $0x00b23e15187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_9(%rip), %ymm2
+	QUAD $0x00b48215187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_9(%rip), %ymm2
 	LONG $0xa805e2c4; BYTE $0xca // vfmadd213ps %ymm2, %ymm15, %ymm1
 	LONG $0xa80de2c4; BYTE $0xda // vfmadd213ps %ymm2, %ymm14, %ymm3
-	QUAD $0x00b19b15187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_11(%rip), %ymm2
+	QUAD $0x00b3db15187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_11(%rip), %ymm2
 	LONG $0xa80de2c4; BYTE $0xda // vfmadd213ps %ymm2, %ymm14, %ymm3
 	LONG $0xa805e2c4; BYTE $0xca // vfmadd213ps %ymm2, %ymm15, %ymm1
 	LONG $0xd15984c5 // vmulps %ymm1, %ymm15, %ymm2
 	LONG $0xcb598cc5 // vmulps %ymm3, %ymm14, %ymm1
-	QUAD $0x00b25405187d62c4; BYTE $0x00 // vbroadcastss .LCPI9_13(%rip), %ymm8
+	QUAD $0x00b49805187d62c4; BYTE $0x00 // vbroadcastss .LCPI9_13(%rip), %ymm8
 	LONG $0xc3297cc5 // vmovaps %ymm8, %ymm3
-	QUAD $0x00b2173d187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_12(%rip), %ymm7
+	QUAD $0x00b45b3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_12(%rip), %ymm7
 	LONG $0xa805e2c4; BYTE $0xdf // vfmadd213ps %ymm7, %ymm15, %ymm3
-	QUAD $0x00b22925187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_14(%rip), %ymm4
+	QUAD $0x00b46d25187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_14(%rip), %ymm4
 	LONG $0xa805e2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm15, %ymm3
 	LONG $0x5904c1c4; BYTE $0xef // vmulps %ymm15, %ymm15, %ymm5
-	QUAD $0x00b1762d187d62c4; BYTE $0x00 // vbroadcastss .LCPI9_15(%rip), %ymm13
+	QUAD $0x00b3b62d187d62c4; BYTE $0x00 // vbroadcastss .LCPI9_15(%rip), %ymm13
 	LONG $0xa81562c4; BYTE $0xfe // vfmadd213ps %ymm6, %ymm13, %ymm15
 	LONG $0xb86562c4; BYTE $0xfd // vfmadd231ps %ymm5, %ymm3, %ymm15
 	LONG $0xa80d62c4; BYTE $0xc7 // vfmadd213ps %ymm7, %ymm14, %ymm8
@@ -808,10 +808,10 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x590cc1c4; BYTE $0xee // vmulps %ymm14, %ymm14, %ymm5
 	LONG $0xa81562c4; BYTE $0xf6 // vfmadd213ps %ymm6, %ymm13, %ymm14
 	LONG $0xb83d62c4; BYTE $0xf5 // vfmadd231ps %ymm5, %ymm8, %ymm14
-	QUAD $0x00b23e35197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_6(%rip), %ymm6
+	QUAD $0x00b47e35197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_6(%rip), %ymm6
 	LONG $0xde599dc5 // vmulpd %ymm6, %ymm12, %ymm3
 	LONG $0x097de3c4; WORD $0x09db // vroundpd $9, %ymm3, %ymm3
-	QUAD $0x00b2233d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_7(%rip), %ymm7
+	QUAD $0x00b4633d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_7(%rip), %ymm7
 	LONG $0xdf59e5c5 // vmulpd %ymm7, %ymm3, %ymm3
 	LONG $0xdb589dc5 // vaddpd %ymm3, %ymm12, %ymm3
 	LONG $0xee59adc5 // vmulpd %ymm6, %ymm10, %ymm5
@@ -821,7 +821,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xed5afdc5 // vcvtpd2ps %ymm5, %xmm5
 	LONG $0xdb5afdc5 // vcvtpd2ps %ymm3, %xmm3
 	LONG $0x1855e3c4; WORD $0x01db // vinsertf128 $1, %xmm3, %ymm5, %ymm3
-	QUAD $0x00b1a215187d62c4; BYTE $0x00 // vbroadcastss .LCPI9_8(%rip), %ymm10
+	QUAD $0x00b3e615187d62c4; BYTE $0x00 // vbroadcastss .LCPI9_8(%rip), %ymm10
 	LONG $0xdb58acc5 // vaddps %ymm3, %ymm10, %ymm3
 	LONG $0xa87de2c4; BYTE $0xd0 // vfmadd213ps %ymm0, %ymm0, %ymm2
 	LONG $0x6428fcc5; WORD $0x2024 // vmovaps 32(%rsp), %ymm4
@@ -876,19 +876,19 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00b05405187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_16(%rip), %ymm0
+	QUAD $0x00b29805187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_16(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x4024 // vmovaps %ymm0, 64(%rsp)
-	QUAD $0x00affd05187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_17(%rip), %ymm0
+	QUAD $0x00b23d05187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_17(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x2024 // vmovaps %ymm0, 32(%rsp)
-	QUAD $0x00b01205587de2c4; BYTE $0x00 // vpbroadcastd .LCPI10_18(%rip), %ymm0
+	QUAD $0x00b25205587de2c4; BYTE $0x00 // vpbroadcastd .LCPI10_18(%rip), %ymm0
 	LONG $0x047ffdc5; BYTE $0x24 // vmovdqa %ymm0, (%rsp)
-	QUAD $0x00af700d187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_5(%rip), %ymm9
+	QUAD $0x00b1b00d187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_5(%rip), %ymm9
 	// .LBB10_2:
 	LONG $0x745a7cc5; WORD $0x1032 // vcvtps2pd 16(%rdx,%rsi), %ymm14
 	LONG $0x3c5a7cc5; BYTE $0x32 // vcvtps2pd (%rdx,%rsi), %ymm15
 	LONG $0x445afcc5; WORD $0x3032 // vcvtps2pd 48(%rdx,%rsi), %ymm0
 	LONG $0x4c5afcc5; WORD $0x2032 // vcvtps2pd 32(%rdx,%rsi), %ymm1
-	QUAD $0x00b0d81d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_0(%rip), %ymm3
+	QUAD $0x00b3181d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_0(%rip), %ymm3
 	LONG $0xd359f5c5 // vmulpd %ymm3, %ymm1, %ymm2
 	LONG $0xd3597dc5 // vmulpd %ymm3, %ymm0, %ymm10
 	LONG $0xdb5905c5 // vmulpd %ymm3, %ymm15, %ymm11
@@ -897,40 +897,40 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x097d43c4; WORD $0x08db // vroundpd $8, %ymm11, %ymm11
 	LONG $0x097d43c4; WORD $0x08ea // vroundpd $8, %ymm10, %ymm13
 	LONG $0x097d63c4; WORD $0x08d2 // vroundpd $8, %ymm2, %ymm10
-	QUAD $0x00b07f15197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_1(%rip), %ymm2
+	QUAD $0x00b2bf15197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_1(%rip), %ymm2
 	LONG $0xb8ade2c4; BYTE $0xca // vfmadd231pd %ymm2, %ymm10, %ymm1
 	LONG $0xb895e2c4; BYTE $0xc2 // vfmadd231pd %ymm2, %ymm13, %ymm0
 	LONG $0xb8a562c4; BYTE $0xfa // vfmadd231pd %ymm2, %ymm11, %ymm15
 	LONG $0xb89d62c4; BYTE $0xf2 // vfmadd231pd %ymm2, %ymm12, %ymm14
-	QUAD $0x00b05235197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_2(%rip), %ymm6
+	QUAD $0x00b29235197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_2(%rip), %ymm6
 	LONG $0xb8a562c4; BYTE $0xfe // vfmadd231pd %ymm6, %ymm11, %ymm15
 	LONG $0xb8ade2c4; BYTE $0xce // vfmadd231pd %ymm6, %ymm10, %ymm1
 	LONG $0xd15afdc5 // vcvtpd2ps %ymm1, %xmm2
 	LONG $0xb895e2c4; BYTE $0xc6 // vfmadd231pd %ymm6, %ymm13, %ymm0
 	LONG $0xd85afdc5 // vcvtpd2ps %ymm0, %xmm3
 	LONG $0x186de3c4; WORD $0x01d3 // vinsertf128 $1, %xmm3, %ymm2, %ymm2
-	QUAD $0x00b0543d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_3(%rip), %ymm7
+	QUAD $0x00b2943d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_3(%rip), %ymm7
 	LONG $0xc7c2fdc5; BYTE $0x05 // vcmpnltpd %ymm7, %ymm0, %ymm0
 	LONG $0xcfc2f5c5; BYTE $0x05 // vcmpnltpd %ymm7, %ymm1, %ymm1
 	LONG $0xc06bf5c5 // vpackssdw %ymm0, %ymm1, %ymm0
 	LONG $0x00fde3c4; WORD $0xd8c0 // vpermq $216, %ymm0, %ymm0
-	QUAD $0x00aef305187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_4(%rip), %ymm8
+	QUAD $0x00b13305187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_4(%rip), %ymm8
 	LONG $0x4a3de3c4; WORD $0x00c2 // vblendvps %ymm0, %ymm2, %ymm8, %ymm0
 	LONG $0xc85db4c5 // vminps %ymm0, %ymm9, %ymm1
 	LONG $0xc159f4c5 // vmulps %ymm1, %ymm1, %ymm0
-	QUAD $0x00aec015187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_10(%rip), %ymm2
-	QUAD $0x00af8705187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_9(%rip), %ymm8
+	QUAD $0x00b10015187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_10(%rip), %ymm2
+	QUAD $0x00b1cb05187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_9(%rip), %ymm8
 	LONG $0xa87dc2c4; BYTE $0xd0 // vfmadd213ps %ymm8, %ymm0, %ymm2
-	QUAD $0x00aee925187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_11(%rip), %ymm4
+	QUAD $0x00b12925187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_11(%rip), %ymm4
 	LONG $0xa87de2c4; BYTE $0xd4 // vfmadd213ps %ymm4, %ymm0, %ymm2
 	LONG $0xd259fcc5 // vmulps %ymm2, %ymm0, %ymm2
-	QUAD $0x00afab1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_13(%rip), %ymm3
-	QUAD $0x00af7205187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_12(%rip), %ymm8
+	QUAD $0x00b1ef1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_13(%rip), %ymm3
+	QUAD $0x00b1b605187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_12(%rip), %ymm8
 	LONG $0xa87dc2c4; BYTE $0xd8 // vfmadd213ps %ymm8, %ymm0, %ymm3
-	QUAD $0x00af8405187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_14(%rip), %ymm8
+	QUAD $0x00b1c805187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_14(%rip), %ymm8
 	LONG $0xa87dc2c4; BYTE $0xd8 // vfmadd213ps %ymm8, %ymm0, %ymm3
 	LONG $0xe859fcc5 // vmulps %ymm0, %ymm0, %ymm5
-	QUAD $0x00aed225187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_15(%rip), %ymm4
+	QUAD $0x00b11225187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_15(%rip), %ymm4
 	LONG $0xa85dc2c4; BYTE $0xc1 // vfmadd213ps %ymm9, %ymm4, %ymm0
 	LONG $0xb865e2c4; BYTE $0xc5 // vfmadd231ps %ymm5, %ymm3, %ymm0
 	LONG $0x5a7dc1c4; BYTE $0xdf // vcvtpd2ps %ymm15, %xmm3
@@ -941,13 +941,13 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf7c205c5; BYTE $0x05 // vcmpnltpd %ymm7, %ymm15, %ymm14
 	LONG $0xed6b8dc5 // vpackssdw %ymm5, %ymm14, %ymm5
 	LONG $0x00fde3c4; WORD $0xd8ed // vpermq $216, %ymm5, %ymm5
-	QUAD $0x00ae4e35187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_4(%rip), %ymm6
+	QUAD $0x00b08e35187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_4(%rip), %ymm6
 	LONG $0x4a4de3c4; WORD $0x50db // vblendvps %ymm5, %ymm3, %ymm6, %ymm3
 	LONG $0xf35d34c5 // vminps %ymm3, %ymm9, %ymm14
-	QUAD $0x00af7735197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_6(%rip), %ymm6
+	QUAD $0x00b1b735197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_6(%rip), %ymm6
 	LONG $0xde5995c5 // vmulpd %ymm6, %ymm13, %ymm3
 	LONG $0x097de3c4; WORD $0x09db // vroundpd $9, %ymm3, %ymm3
-	QUAD $0x00af5c3d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_7(%rip), %ymm7
+	QUAD $0x00b19c3d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_7(%rip), %ymm7
 	LONG $0xdf59e5c5 // vmulpd %ymm7, %ymm3, %ymm3
 	LONG $0xdb5895c5 // vaddpd %ymm3, %ymm13, %ymm3
 	LONG $0xee59adc5 // vmulpd %ymm6, %ymm10, %ymm5
@@ -968,12 +968,12 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xed5afdc5 // vcvtpd2ps %ymm5, %xmm5
 	LONG $0xdb5afdc5 // vcvtpd2ps %ymm3, %xmm3
 	LONG $0x1855e3c4; WORD $0x01db // vinsertf128 $1, %xmm3, %ymm5, %ymm3
-	QUAD $0x00aea635187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_8(%rip), %ymm6
+	QUAD $0x00b0ea35187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_8(%rip), %ymm6
 	LONG $0xde58e4c5 // vaddps %ymm6, %ymm3, %ymm3
-	QUAD $0x00ad992d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_10(%rip), %ymm5
-	QUAD $0x00ae603d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_9(%rip), %ymm7
+	QUAD $0x00afd92d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_10(%rip), %ymm5
+	QUAD $0x00b0a43d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_9(%rip), %ymm7
 	LONG $0xa82de2c4; BYTE $0xef // vfmadd213ps %ymm7, %ymm10, %ymm5
-	QUAD $0x00adc23d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_11(%rip), %ymm7
+	QUAD $0x00b0023d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_11(%rip), %ymm7
 	LONG $0xa82de2c4; BYTE $0xef // vfmadd213ps %ymm7, %ymm10, %ymm5
 	LONG $0xed59acc5 // vmulps %ymm5, %ymm10, %ymm5
 	LONG $0xa875e2c4; BYTE $0xd1 // vfmadd213ps %ymm1, %ymm1, %ymm2
@@ -981,8 +981,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xcf54e4c5 // vandps %ymm7, %ymm3, %ymm1
 	LONG $0xcf76f5c5 // vpcmpeqd %ymm7, %ymm1, %ymm1
 	LONG $0x4a7de3c4; WORD $0x10c2 // vblendvps %ymm1, %ymm2, %ymm0, %ymm0
-	QUAD $0x00ae6b0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_13(%rip), %ymm1
-	QUAD $0x00ae3215187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_12(%rip), %ymm2
+	QUAD $0x00b0af0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_13(%rip), %ymm1
+	QUAD $0x00b07615187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_12(%rip), %ymm2
 	LONG $0xa82de2c4; BYTE $0xca // vfmadd213ps %ymm2, %ymm10, %ymm1
 	LONG $0xa82dc2c4; BYTE $0xc8 // vfmadd213ps %ymm8, %ymm10, %ymm1
 	LONG $0x592cc1c4; BYTE $0xd2 // vmulps %ymm10, %ymm10, %ymm2
@@ -1028,45 +1028,45 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00ad8f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_0(%rip), %ymm0
-	QUAD $0x00ac760d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_13(%rip), %ymm1
+	QUAD $0x00afd305187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_0(%rip), %ymm0
+	QUAD $0x00aeb60d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_13(%rip), %ymm1
 	LONG $0x0c29fcc5; BYTE $0x24 // vmovaps %ymm1, (%rsp)
-	QUAD $0x00acfc0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_16(%rip), %ymm1
-	QUAD $0x00ad0f35187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_9(%rip), %ymm14
-	QUAD $0x00ac823d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_10(%rip), %ymm15
-	QUAD $0x00acad2d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_12(%rip), %ymm13
+	QUAD $0x00af3c0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_16(%rip), %ymm1
+	QUAD $0x00af5335187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_9(%rip), %ymm14
+	QUAD $0x00aec23d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_10(%rip), %ymm15
+	QUAD $0x00aeed2d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_12(%rip), %ymm13
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB11_2:
 	LONG $0x1c28fcc5; BYTE $0x32 // vmovaps (%rdx,%rsi), %ymm3
 	LONG $0x5428fcc5; WORD $0x2032 // vmovaps 32(%rdx,%rsi), %ymm2
 	LONG $0xe854ecc5 // vandps %ymm0, %ymm2, %ymm5
 	LONG $0xf054e4c5 // vandps %ymm0, %ymm3, %ymm6
-	QUAD $0x00ac2c3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_1(%rip), %ymm7
+	QUAD $0x00ae6c3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_1(%rip), %ymm7
 	LONG $0xf759ccc5 // vmulps %ymm7, %ymm6, %ymm6
 	LONG $0xef59d4c5 // vmulps %ymm7, %ymm5, %ymm5
-	QUAD $0x00ac433d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_2(%rip), %ymm7
+	QUAD $0x00ae833d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_2(%rip), %ymm7
 	LONG $0xcd5f44c5 // vmaxps %ymm5, %ymm7, %ymm9
 	LONG $0xfe5fc4c5 // vmaxps %ymm6, %ymm7, %ymm7
-	QUAD $0x00acee2d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_3(%rip), %ymm5
+	QUAD $0x00af322d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_3(%rip), %ymm5
 	LONG $0xf528fcc5 // vmovaps %ymm5, %ymm6
-	QUAD $0x00ac3d25187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_4(%rip), %ymm4
+	QUAD $0x00ae7d25187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_4(%rip), %ymm4
 	LONG $0xaa45e2c4; BYTE $0xf4 // vfmsub213ps %ymm4, %ymm7, %ymm6
 	LONG $0xaa35e2c4; BYTE $0xec // vfmsub213ps %ymm4, %ymm9, %ymm5
 	LONG $0xc45854c5 // vaddps %ymm4, %ymm5, %ymm8
 	LONG $0xd4584cc5 // vaddps %ymm4, %ymm6, %ymm10
-	QUAD $0x00ad0e1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_5(%rip), %ymm11
+	QUAD $0x00af521d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_5(%rip), %ymm11
 	LONG $0xb82dc2c4; BYTE $0xfb // vfmadd231ps %ymm11, %ymm10, %ymm7
 	LONG $0xb83d42c4; BYTE $0xcb // vfmadd231ps %ymm11, %ymm8, %ymm9
-	QUAD $0x00abeb1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_6(%rip), %ymm11
+	QUAD $0x00ae2b1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_6(%rip), %ymm11
 	LONG $0xb82542c4; BYTE $0xc8 // vfmadd231ps %ymm8, %ymm11, %ymm9
 	LONG $0xb825c2c4; BYTE $0xfa // vfmadd231ps %ymm10, %ymm11, %ymm7
-	QUAD $0x00acac25187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_8(%rip), %ymm12
+	QUAD $0x00aef025187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_8(%rip), %ymm12
 	LONG $0x287c41c4; BYTE $0xc4 // vmovaps %ymm12, %ymm8
-	QUAD $0x00ac3e1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_7(%rip), %ymm11
+	QUAD $0x00ae7e1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_7(%rip), %ymm11
 	LONG $0xa83542c4; BYTE $0xc3 // vfmadd213ps %ymm11, %ymm9, %ymm8
 	LONG $0xa83542c4; BYTE $0xc6 // vfmadd213ps %ymm14, %ymm9, %ymm8
 	LONG $0xa83542c4; BYTE $0xc7 // vfmadd213ps %ymm15, %ymm9, %ymm8
-	QUAD $0x00ac3a25187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_11(%rip), %ymm4
+	QUAD $0x00ae7e25187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_11(%rip), %ymm4
 	LONG $0xa83562c4; BYTE $0xc4 // vfmadd213ps %ymm4, %ymm9, %ymm8
 	LONG $0xa83542c4; BYTE $0xc5 // vfmadd213ps %ymm13, %ymm9, %ymm8
 	LONG $0x593441c4; BYTE $0xd1 // vmulps %ymm9, %ymm9, %ymm10
@@ -1081,7 +1081,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf672cdc5; BYTE $0x17 // vpslld $23, %ymm6, %ymm6
 	LONG $0x246ffdc5; BYTE $0x24 // vmovdqa (%rsp), %ymm4
 	LONG $0xf4fecdc5 // vpaddd %ymm4, %ymm6, %ymm6
-	QUAD $0x00ab7505187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_14(%rip), %ymm8
+	QUAD $0x00adb505187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_14(%rip), %ymm8
 	LONG $0xfe58bcc5 // vaddps %ymm6, %ymm8, %ymm7
 	LONG $0xb84dc2c4; BYTE $0xf9 // vfmadd231ps %ymm9, %ymm6, %ymm7
 	LONG $0xf572d5c5; BYTE $0x17 // vpslld $23, %ymm5, %ymm5
@@ -1089,7 +1089,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf558bcc5 // vaddps %ymm5, %ymm8, %ymm6
 	LONG $0xb855c2c4; BYTE $0xf2 // vfmadd231ps %ymm10, %ymm5, %ymm6
 	LONG $0xe854ccc5 // vandps %ymm0, %ymm6, %ymm5
-	QUAD $0x00ab8925187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_15(%rip), %ymm4
+	QUAD $0x00adc925187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_15(%rip), %ymm4
 	LONG $0xf458ccc5 // vaddps %ymm4, %ymm6, %ymm6
 	LONG $0xee5ed4c5 // vdivps %ymm6, %ymm5, %ymm5
 	LONG $0xf054c4c5 // vandps %ymm0, %ymm7, %ymm6
@@ -1123,11 +1123,11 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00abac05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_0(%rip), %ymm0
+	QUAD $0x00adf005187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_0(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x2024 // vmovaps %ymm0, 32(%rsp)
-	QUAD $0x00ab2105187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_19(%rip), %ymm0
+	QUAD $0x00ad6105187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_19(%rip), %ymm0
 	LONG $0x0429fcc5; BYTE $0x24 // vmovaps %ymm0, (%rsp)
-	QUAD $0x00ab2f3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_28(%rip), %ymm15
+	QUAD $0x00ad733d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_28(%rip), %ymm15
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB12_2:
 	LONG $0x2c28fcc5; BYTE $0x32 // vmovaps (%rdx,%rsi), %ymm5
@@ -1137,108 +1137,108 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc054d4c5 // vandps %ymm0, %ymm5, %ymm0
 	LONG $0x4429fcc5; WORD $0x4024 // vmovaps %ymm0, 64(%rsp)
 	LONG $0xd6594cc5 // vmulps %ymm6, %ymm6, %ymm10
-	QUAD $0x00ab000d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_2(%rip), %ymm9
-	QUAD $0x00aa372d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_1(%rip), %ymm13
+	QUAD $0x00ad440d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_2(%rip), %ymm9
+	QUAD $0x00ac772d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_1(%rip), %ymm13
 	LONG $0xa82d42c4; BYTE $0xcd // vfmadd213ps %ymm13, %ymm10, %ymm9
-	QUAD $0x00aaad0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_3(%rip), %ymm1
+	QUAD $0x00aced0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_3(%rip), %ymm1
 	LONG $0xa82d62c4; BYTE $0xc9 // vfmadd213ps %ymm1, %ymm10, %ymm9
-	QUAD $0x00aa2f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_4(%rip), %ymm0
+	QUAD $0x00ac6f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_4(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xc8 // vfmadd213ps %ymm0, %ymm10, %ymm9
-	QUAD $0x00aa9505187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_5(%rip), %ymm0
+	QUAD $0x00acd505187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_5(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xc8 // vfmadd213ps %ymm0, %ymm10, %ymm9
-	QUAD $0x00aa6b05187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_6(%rip), %ymm8
+	QUAD $0x00acab05187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_6(%rip), %ymm8
 	LONG $0xa82d42c4; BYTE $0xc8 // vfmadd213ps %ymm8, %ymm10, %ymm9
-	QUAD $0x00aa1105187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_7(%rip), %ymm0
+	QUAD $0x00ac5105187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_7(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xc8 // vfmadd213ps %ymm0, %ymm10, %ymm9
-	QUAD $0x00aac705187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_8(%rip), %ymm0
+	QUAD $0x00ad0b05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_8(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xc8 // vfmadd213ps %ymm0, %ymm10, %ymm9
-	QUAD $0x00aa7905187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_9(%rip), %ymm0
+	QUAD $0x00acbd05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_9(%rip), %ymm0
 	LONG $0xd75d7cc5 // vminps %ymm7, %ymm0, %ymm10
-	QUAD $0x00ab0c25187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_11(%rip), %ymm12
-	QUAD $0x00aa030d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_10(%rip), %ymm1
+	QUAD $0x00ad5025187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_11(%rip), %ymm12
+	QUAD $0x00ac430d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_10(%rip), %ymm1
 	LONG $0xa82d62c4; BYTE $0xe1 // vfmadd213ps %ymm1, %ymm10, %ymm12
-	QUAD $0x00aa8d05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_12(%rip), %ymm0
+	QUAD $0x00acd105187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_12(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm10, %ymm12
-	QUAD $0x00aad705187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_13(%rip), %ymm0
+	QUAD $0x00ad1b05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_13(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm10, %ymm12
-	QUAD $0x00aab905187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_14(%rip), %ymm0
+	QUAD $0x00acfd05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_14(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm10, %ymm12
-	QUAD $0x00aa7f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_15(%rip), %ymm0
+	QUAD $0x00acc305187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_15(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm10, %ymm12
-	QUAD $0x00aaa105187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_16(%rip), %ymm0
+	QUAD $0x00ace505187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_16(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm10, %ymm12
-	QUAD $0x00a9f705187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_17(%rip), %ymm0
+	QUAD $0x00ac3705187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_17(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm10, %ymm12
 	LONG $0x1c28fcc5; BYTE $0x24 // vmovaps (%rsp), %ymm3
 	LONG $0xd3572cc5 // vxorps %ymm3, %ymm10, %ymm10
 	LONG $0x591c41c4; BYTE $0xd2 // vmulps %ymm10, %ymm12, %ymm10
-	QUAD $0x00aa1f0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_20(%rip), %ymm1
+	QUAD $0x00ac630d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_20(%rip), %ymm1
 	LONG $0x5f7441c4; BYTE $0xd2 // vmaxps %ymm10, %ymm1, %ymm10
-	QUAD $0x00aa290d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_21(%rip), %ymm1
+	QUAD $0x00ac6d0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_21(%rip), %ymm1
 	LONG $0x5d7441c4; BYTE $0xe2 // vminps %ymm10, %ymm1, %ymm12
-	QUAD $0x00aa2315187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_22(%rip), %ymm10
-	QUAD $0x00a97615187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_23(%rip), %ymm2
+	QUAD $0x00ac6715187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_22(%rip), %ymm10
+	QUAD $0x00abb615187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_23(%rip), %ymm2
 	LONG $0xaa1d62c4; BYTE $0xd2 // vfmsub213ps %ymm2, %ymm12, %ymm10
 	LONG $0xda582cc5 // vaddps %ymm2, %ymm10, %ymm11
-	QUAD $0x00aa5005187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_24(%rip), %ymm8
+	QUAD $0x00ac9405187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_24(%rip), %ymm8
 	LONG $0xb82542c4; BYTE $0xe0 // vfmadd231ps %ymm8, %ymm11, %ymm12
-	QUAD $0x00a9320d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_25(%rip), %ymm1
+	QUAD $0x00ab720d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_25(%rip), %ymm1
 	LONG $0xb87542c4; BYTE $0xe3 // vfmadd231ps %ymm11, %ymm1, %ymm12
-	QUAD $0x00a9f81d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_27(%rip), %ymm11
-	QUAD $0x00a98f25187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_26(%rip), %ymm4
+	QUAD $0x00ac3c1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_27(%rip), %ymm11
+	QUAD $0x00abcf25187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_26(%rip), %ymm4
 	LONG $0xa81d62c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm12, %ymm11
 	LONG $0xa81d42c4; BYTE $0xdf // vfmadd213ps %ymm15, %ymm12, %ymm11
-	QUAD $0x00a9102d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_29(%rip), %ymm13
+	QUAD $0x00ab502d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_29(%rip), %ymm13
 	LONG $0xa81d42c4; BYTE $0xdd // vfmadd213ps %ymm13, %ymm12, %ymm11
-	QUAD $0x00a98205187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_30(%rip), %ymm8
+	QUAD $0x00abc605187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_30(%rip), %ymm8
 	LONG $0xa81d42c4; BYTE $0xd8 // vfmadd213ps %ymm8, %ymm12, %ymm11
-	QUAD $0x00a92825187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_31(%rip), %ymm4
+	QUAD $0x00ab6825187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_31(%rip), %ymm4
 	LONG $0xa81d62c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm12, %ymm11
 	LONG $0x591c41c4; BYTE $0xf4 // vmulps %ymm12, %ymm12, %ymm14
 	LONG $0xa82542c4; BYTE $0xf4 // vfmadd213ps %ymm12, %ymm11, %ymm14
 	LONG $0x4c28fcc5; WORD $0x4024 // vmovaps 64(%rsp), %ymm1
-	QUAD $0x00a94a1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_9(%rip), %ymm11
+	QUAD $0x00ab8e1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_9(%rip), %ymm11
 	LONG $0xd95d24c5 // vminps %ymm1, %ymm11, %ymm11
-	QUAD $0x00a9dd25187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_11(%rip), %ymm12
-	QUAD $0x00a8d405187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_10(%rip), %ymm0
+	QUAD $0x00ac2125187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_11(%rip), %ymm12
+	QUAD $0x00ab1405187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_10(%rip), %ymm0
 	LONG $0xa82562c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm11, %ymm12
-	QUAD $0x00a95e05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_12(%rip), %ymm0
+	QUAD $0x00aba205187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_12(%rip), %ymm0
 	LONG $0xa82562c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm11, %ymm12
-	QUAD $0x00a9a805187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_13(%rip), %ymm0
+	QUAD $0x00abec05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_13(%rip), %ymm0
 	LONG $0xa82562c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm11, %ymm12
-	QUAD $0x00a98a05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_14(%rip), %ymm0
+	QUAD $0x00abce05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_14(%rip), %ymm0
 	LONG $0xa82562c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm11, %ymm12
-	QUAD $0x00a95005187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_15(%rip), %ymm0
+	QUAD $0x00ab9405187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_15(%rip), %ymm0
 	LONG $0xa82562c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm11, %ymm12
-	QUAD $0x00a97205187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_16(%rip), %ymm0
+	QUAD $0x00abb605187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_16(%rip), %ymm0
 	LONG $0xa82562c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm11, %ymm12
-	QUAD $0x00a8c805187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_17(%rip), %ymm0
+	QUAD $0x00ab0805187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_17(%rip), %ymm0
 	LONG $0xa82562c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm11, %ymm12
 	LONG $0xdb5724c5 // vxorps %ymm3, %ymm11, %ymm11
 	LONG $0x591c41c4; BYTE $0xdb // vmulps %ymm11, %ymm12, %ymm11
-	QUAD $0x00a82905187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_18(%rip), %ymm0
+	QUAD $0x00aa6905187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_18(%rip), %ymm0
 	LONG $0xe0580cc5 // vaddps %ymm0, %ymm14, %ymm12
 	LONG $0x722dc1c4; WORD $0x17f2 // vpslld $23, %ymm10, %ymm10
 	LONG $0xfe2d41c4; BYTE $0xd4 // vpaddd %ymm12, %ymm10, %ymm10
 	LONG $0x984d62c4; BYTE $0xce // vfmadd132ps %ymm6, %ymm6, %ymm9
 	LONG $0xf8c2c4c5; BYTE $0x05 // vcmpnltps %ymm0, %ymm7, %ymm7
-	QUAD $0x00a8d325187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_20(%rip), %ymm12
+	QUAD $0x00ab1725187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_20(%rip), %ymm12
 	LONG $0x5f1c41c4; BYTE $0xdb // vmaxps %ymm11, %ymm12, %ymm11
-	QUAD $0x00a8dd25187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_21(%rip), %ymm12
+	QUAD $0x00ab2125187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_21(%rip), %ymm12
 	LONG $0x5d1c41c4; BYTE $0xdb // vminps %ymm11, %ymm12, %ymm11
 	LONG $0x5c7c41c4; BYTE $0xd2 // vsubps %ymm10, %ymm0, %ymm10
 	LONG $0xf354ccc5 // vandps %ymm3, %ymm6, %ymm6
 	LONG $0xf656acc5 // vorps %ymm6, %ymm10, %ymm6
-	QUAD $0x00a8ca15187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_22(%rip), %ymm10
+	QUAD $0x00ab0e15187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_22(%rip), %ymm10
 	LONG $0xaa2562c4; BYTE $0xd2 // vfmsub213ps %ymm2, %ymm11, %ymm10
 	LONG $0x4a35e3c4; WORD $0x70f6 // vblendvps %ymm7, %ymm6, %ymm9, %ymm6
 	LONG $0xfa58acc5 // vaddps %ymm2, %ymm10, %ymm7
-	QUAD $0x00a8fa15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_24(%rip), %ymm2
+	QUAD $0x00ab3e15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_24(%rip), %ymm2
 	LONG $0xb84562c4; BYTE $0xda // vfmadd231ps %ymm2, %ymm7, %ymm11
-	QUAD $0x00a7dc15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_25(%rip), %ymm2
+	QUAD $0x00aa1c15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_25(%rip), %ymm2
 	LONG $0xb86d62c4; BYTE $0xdf // vfmadd231ps %ymm7, %ymm2, %ymm11
-	QUAD $0x00a8a23d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_27(%rip), %ymm7
-	QUAD $0x00a83915187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_26(%rip), %ymm2
+	QUAD $0x00aae63d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_27(%rip), %ymm7
+	QUAD $0x00aa7915187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_26(%rip), %ymm2
 	LONG $0xa825e2c4; BYTE $0xfa // vfmadd213ps %ymm2, %ymm11, %ymm7
 	LONG $0xa825c2c4; BYTE $0xff // vfmadd213ps %ymm15, %ymm11, %ymm7
 	LONG $0xa825c2c4; BYTE $0xfd // vfmadd213ps %ymm13, %ymm11, %ymm7
@@ -1247,20 +1247,20 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x592441c4; BYTE $0xcb // vmulps %ymm11, %ymm11, %ymm9
 	LONG $0xa84542c4; BYTE $0xcb // vfmadd213ps %ymm11, %ymm7, %ymm9
 	LONG $0xfd59d4c5 // vmulps %ymm5, %ymm5, %ymm7
-	QUAD $0x00a82d1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_2(%rip), %ymm11
-	QUAD $0x00a76415187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_1(%rip), %ymm2
+	QUAD $0x00aa711d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_2(%rip), %ymm11
+	QUAD $0x00a9a415187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_1(%rip), %ymm2
 	LONG $0xa84562c4; BYTE $0xda // vfmadd213ps %ymm2, %ymm7, %ymm11
-	QUAD $0x00a7da15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_3(%rip), %ymm2
+	QUAD $0x00aa1a15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_3(%rip), %ymm2
 	LONG $0xa84562c4; BYTE $0xda // vfmadd213ps %ymm2, %ymm7, %ymm11
-	QUAD $0x00a75c15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_4(%rip), %ymm2
+	QUAD $0x00a99c15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_4(%rip), %ymm2
 	LONG $0xa84562c4; BYTE $0xda // vfmadd213ps %ymm2, %ymm7, %ymm11
-	QUAD $0x00a7c215187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_5(%rip), %ymm2
+	QUAD $0x00aa0215187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_5(%rip), %ymm2
 	LONG $0xa84562c4; BYTE $0xda // vfmadd213ps %ymm2, %ymm7, %ymm11
-	QUAD $0x00a79815187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_6(%rip), %ymm2
+	QUAD $0x00a9d815187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_6(%rip), %ymm2
 	LONG $0xa84562c4; BYTE $0xda // vfmadd213ps %ymm2, %ymm7, %ymm11
-	QUAD $0x00a73e15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_7(%rip), %ymm2
+	QUAD $0x00a97e15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_7(%rip), %ymm2
 	LONG $0xa84562c4; BYTE $0xda // vfmadd213ps %ymm2, %ymm7, %ymm11
-	QUAD $0x00a7f415187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_8(%rip), %ymm2
+	QUAD $0x00aa3815187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_8(%rip), %ymm2
 	LONG $0xa84562c4; BYTE $0xda // vfmadd213ps %ymm2, %ymm7, %ymm11
 	LONG $0xf858b4c5 // vaddps %ymm0, %ymm9, %ymm7
 	LONG $0x7235c1c4; WORD $0x17f2 // vpslld $23, %ymm10, %ymm9
@@ -1293,48 +1293,48 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00a72b05187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_0(%rip), %ymm0
-	QUAD $0x00a6d62d187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_5(%rip), %ymm5
-	QUAD $0x00a77d0d187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_9(%rip), %ymm9
-	QUAD $0x00a6a81d187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_11(%rip), %ymm11
-	QUAD $0x00a71f25187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_12(%rip), %ymm12
-	QUAD $0x00a6ca2d187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_13(%rip), %ymm13
-	QUAD $0x00a6cd35587d62c4; BYTE $0x00 // vpbroadcastd .LCPI13_14(%rip), %ymm14
-	QUAD $0x00a6583d187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_15(%rip), %ymm15
-	QUAD $0x00a64f0d587de2c4; BYTE $0x00 // vpbroadcastd .LCPI13_15(%rip), %ymm1
+	QUAD $0x00a96b05187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_0(%rip), %ymm0
+	QUAD $0x00a9162d187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_5(%rip), %ymm5
+	QUAD $0x00a9c10d187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_9(%rip), %ymm9
+	QUAD $0x00a8e81d187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_11(%rip), %ymm11
+	QUAD $0x00a96325187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_12(%rip), %ymm12
+	QUAD $0x00a90a2d187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_13(%rip), %ymm13
+	QUAD $0x00a90d35587d62c4; BYTE $0x00 // vpbroadcastd .LCPI13_14(%rip), %ymm14
+	QUAD $0x00a8983d187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_15(%rip), %ymm15
+	QUAD $0x00a88f0d587de2c4; BYTE $0x00 // vpbroadcastd .LCPI13_15(%rip), %ymm1
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB13_2:
 	LONG $0x1428fcc5; BYTE $0x32 // vmovaps (%rdx,%rsi), %ymm2
 	LONG $0x5c28fcc5; WORD $0x2032 // vmovaps 32(%rdx,%rsi), %ymm3
 	LONG $0xe057ecc5 // vxorps %ymm0, %ymm2, %ymm4
 	LONG $0xf057e4c5 // vxorps %ymm0, %ymm3, %ymm6
-	QUAD $0x00a6e83d187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_1(%rip), %ymm7
+	QUAD $0x00a92c3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_1(%rip), %ymm7
 	LONG $0xd2c2c4c5; BYTE $0x05 // vcmpnltps %ymm2, %ymm7, %ymm2
 	LONG $0xdbc2c4c5; BYTE $0x05 // vcmpnltps %ymm3, %ymm7, %ymm3
-	QUAD $0x00a7153d187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_2(%rip), %ymm7
+	QUAD $0x00a9593d187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_2(%rip), %ymm7
 	LONG $0x4a45e3c4; WORD $0x30de // vblendvps %ymm3, %ymm6, %ymm7, %ymm3
 	LONG $0x4a45e3c4; WORD $0x20d4 // vblendvps %ymm2, %ymm4, %ymm7, %ymm2
-	QUAD $0x00a6bc25187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_3(%rip), %ymm4
+	QUAD $0x00a90025187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_3(%rip), %ymm4
 	LONG $0xf25ddcc5 // vminps %ymm2, %ymm4, %ymm6
 	LONG $0xdb5ddcc5 // vminps %ymm3, %ymm4, %ymm3
-	QUAD $0x00a6d715187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_4(%rip), %ymm2
+	QUAD $0x00a91b15187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_4(%rip), %ymm2
 	LONG $0xe228fcc5 // vmovaps %ymm2, %ymm4
 	LONG $0xaa65e2c4; BYTE $0xe5 // vfmsub213ps %ymm5, %ymm3, %ymm4
 	LONG $0xaa4de2c4; BYTE $0xd5 // vfmsub213ps %ymm5, %ymm6, %ymm2
 	LONG $0xfd58ecc5 // vaddps %ymm5, %ymm2, %ymm7
 	LONG $0xc5585cc5 // vaddps %ymm5, %ymm4, %ymm8
-	QUAD $0x00a70015187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_6(%rip), %ymm10
+	QUAD $0x00a94415187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_6(%rip), %ymm10
 	LONG $0xb83dc2c4; BYTE $0xda // vfmadd231ps %ymm10, %ymm8, %ymm3
 	LONG $0xb845c2c4; BYTE $0xf2 // vfmadd231ps %ymm10, %ymm7, %ymm6
-	QUAD $0x00a5dd15187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_7(%rip), %ymm10
+	QUAD $0x00a81d15187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_7(%rip), %ymm10
 	LONG $0xb82de2c4; BYTE $0xf7 // vfmadd231ps %ymm7, %ymm10, %ymm6
 	LONG $0xb82dc2c4; BYTE $0xd8 // vfmadd231ps %ymm8, %ymm10, %ymm3
 	LONG $0xcf297cc5 // vmovaps %ymm9, %ymm7
-	QUAD $0x00a63a15187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_8(%rip), %ymm10
+	QUAD $0x00a87a15187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_8(%rip), %ymm10
 	LONG $0xa865c2c4; BYTE $0xfa // vfmadd213ps %ymm10, %ymm3, %ymm7
 	LONG $0x287c41c4; BYTE $0xc1 // vmovaps %ymm9, %ymm8
 	LONG $0xa84d42c4; BYTE $0xc2 // vfmadd213ps %ymm10, %ymm6, %ymm8
-	QUAD $0x00a63a15187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_10(%rip), %ymm10
+	QUAD $0x00a87e15187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_10(%rip), %ymm10
 	LONG $0xa84d42c4; BYTE $0xc2 // vfmadd213ps %ymm10, %ymm6, %ymm8
 	LONG $0xa865c2c4; BYTE $0xfa // vfmadd213ps %ymm10, %ymm3, %ymm7
 	LONG $0xa865c2c4; BYTE $0xfb // vfmadd213ps %ymm11, %ymm3, %ymm7
@@ -1393,8 +1393,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	QUAD $0x00a52b0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI14_0(%rip), %ymm1
-	QUAD $0x00a48e15187de2c4; BYTE $0x00 // vbroadcastss .LCPI14_1(%rip), %ymm2
+	QUAD $0x00a76b0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI14_0(%rip), %ymm1
+	QUAD $0x00a6ce15187de2c4; BYTE $0x00 // vbroadcastss .LCPI14_1(%rip), %ymm2
 	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB14_2:
 	LONG $0x1c28fcc5; BYTE $0x32 // vmovaps (%rdx,%rsi), %ymm3
@@ -1557,7 +1557,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00a26b05187de2c4; BYTE $0x00 // vbroadcastss .LCPI20_0(%rip), %ymm0
+	QUAD $0x00a4ab05187de2c4; BYTE $0x00 // vbroadcastss .LCPI20_0(%rip), %ymm0
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB20_2:
 	LONG $0x4c54fcc5; WORD $0x2032 // vandps 32(%rdx,%rsi), %ymm0, %ymm1
@@ -3285,7 +3285,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x586c81c4; WORD $0x0e14 // vaddps (%r14,%r9), %ymm2, %ymm2
 	LONG $0xfffaa5e9; BYTE $0xff // jmp .LBB38_40
 	// .LBB38_32:
-	QUAD $0x0089f605187d62c4; BYTE $0x00 // vbroadcastss .LCPI38_0(%rip), %ymm8
+	QUAD $0x008c3605187d62c4; BYTE $0x00 // vbroadcastss .LCPI38_0(%rip), %ymm8
 	LONG $0xc957bcc5 // vxorps %ymm1, %ymm8, %ymm1
 	LONG $0xc057bcc5 // vxorps %ymm0, %ymm8, %ymm0
 	LONG $0xe457bcc5 // vxorps %ymm4, %ymm8, %ymm4
@@ -3365,20 +3365,20 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
 	LONG $0x007c8d4b; BYTE $0xff // leaq -1(%r8,%r8), %rdi
-	QUAD $0x0088c405187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_0(%rip), %ymm0
+	QUAD $0x008b0805187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_0(%rip), %ymm0
 	LONG $0x225dfcc5 // vminps (%rdx), %ymm0, %ymm4
-	QUAD $0x00886b0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_1(%rip), %ymm1
-	QUAD $0x00891e15187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_2(%rip), %ymm2
-	QUAD $0x0088c51d187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_3(%rip), %ymm3
+	QUAD $0x008aab0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_1(%rip), %ymm1
+	QUAD $0x008b6215187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_2(%rip), %ymm2
+	QUAD $0x008b091d187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_3(%rip), %ymm3
 	LONG $0xe45ff4c5 // vmaxps %ymm4, %ymm1, %ymm4
 	LONG $0xfb28fcc5 // vmovaps %ymm3, %ymm7
 	LONG $0xa85de2c4; BYTE $0xfa // vfmadd213ps %ymm2, %ymm4, %ymm7
 	LONG $0xc75c6cc5 // vsubps %ymm7, %ymm2, %ymm8
 	LONG $0xb86562c4; BYTE $0xc4 // vfmadd231ps %ymm4, %ymm3, %ymm8
 	LONG $0x593c41c4; BYTE $0xc8 // vmulps %ymm8, %ymm8, %ymm9
-	QUAD $0x00882d25187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_4(%rip), %ymm4
-	QUAD $0x0089142d187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_5(%rip), %ymm5
-	QUAD $0x0088ef35187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_6(%rip), %ymm6
+	QUAD $0x008a6d25187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_4(%rip), %ymm4
+	QUAD $0x008b582d187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_5(%rip), %ymm5
+	QUAD $0x008b3335187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_6(%rip), %ymm6
 	LONG $0xd45834c5 // vaddps %ymm4, %ymm9, %ymm10
 	LONG $0xa84d62c4; BYTE $0xcd // vfmadd213ps %ymm5, %ymm6, %ymm9
 	LONG $0x287c41c4; BYTE $0xda // vmovaps %ymm10, %ymm11
@@ -3416,7 +3416,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf748; BYTE $0xd8 // negq %rax
 	LONG $0x0003b841; WORD $0x0000 // movl $3, %r8d
 	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
-	QUAD $0x0087110d187d62c4; BYTE $0x00 // vbroadcastss .LCPI39_7(%rip), %ymm9
+	QUAD $0x0089510d187d62c4; BYTE $0x00 // vbroadcastss .LCPI39_7(%rip), %ymm9
 	BYTE $0x90 // nothing, up to a multiple of 16
 	// .LBB39_2:
 	LONG $0x287c21c4; WORD $0x0a2c // vmovaps (%rdx,%r9), %ymm13
@@ -3448,10 +3448,10 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x5c3441c4; BYTE $0xfe // vsubps %ymm14, %ymm9, %ymm15
 	LONG $0xa81542c4; BYTE $0xfe // vfmadd213ps %ymm14, %ymm13, %ymm15
 	LONG $0x297c21c4; WORD $0x0e3c // vmovaps %ymm15, (%rsi,%r9)
+	LONG $0x20c18349 // addq $32, %r9
 	LONG $0x00148d4e // leaq (%rax,%r8), %r10
 	WORD $0xff49; BYTE $0xc2 // incq %r10
 	WORD $0xff49; BYTE $0xc0 // incq %r8
-	LONG $0x20c18349 // addq $32, %r9
 	LONG $0x03fa8349 // cmpq $3, %r10
 	LONG $0xff60850f; WORD $0xffff // jne .LBB39_2
 	BYTE $0x5d // popq %rbp
@@ -3460,11 +3460,118 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	BYTE $0xc3 // retq
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 
+	// silu_tail:
+	LONG $0x30478b4c // movq 48(%rdi), %r8
+	LONG $0x47af0f4c; BYTE $0x28 // imulq 40(%rdi), %r8
+	LONG $0x00048d4b // leaq (%r8,%r8), %rax
+	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
+	LONG $0x01cb8e0f; WORD $0x0000 // jle .LBB40_4
+	BYTE $0x55 // pushq %rbp
+	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
+	LONG $0x084f8b48 // movq 8(%rdi), %rcx
+	LONG $0x10578b48 // movq 16(%rdi), %rdx
+	LONG $0x20778b48 // movq 32(%rdi), %rsi
+	LONG $0x007c8d4b; BYTE $0xff // leaq -1(%r8,%r8), %rdi
+	QUAD $0x00896005187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_0(%rip), %ymm0
+	LONG $0x225dfcc5 // vminps (%rdx), %ymm0, %ymm4
+	QUAD $0x0088fb0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_1(%rip), %ymm1
+	QUAD $0x00897215187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_2(%rip), %ymm2
+	QUAD $0x0089191d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_3(%rip), %ymm3
+	LONG $0xe45ff4c5 // vmaxps %ymm4, %ymm1, %ymm4
+	LONG $0xfb28fcc5 // vmovaps %ymm3, %ymm7
+	LONG $0xa85de2c4; BYTE $0xfa // vfmadd213ps %ymm2, %ymm4, %ymm7
+	LONG $0xc75c6cc5 // vsubps %ymm7, %ymm2, %ymm8
+	LONG $0xb86562c4; BYTE $0xc4 // vfmadd231ps %ymm4, %ymm3, %ymm8
+	LONG $0x593c41c4; BYTE $0xc8 // vmulps %ymm8, %ymm8, %ymm9
+	QUAD $0x00887d25187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_4(%rip), %ymm4
+	QUAD $0x0089682d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_5(%rip), %ymm5
+	QUAD $0x00894335187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_6(%rip), %ymm6
+	LONG $0xd45834c5 // vaddps %ymm4, %ymm9, %ymm10
+	LONG $0xa84d62c4; BYTE $0xcd // vfmadd213ps %ymm5, %ymm6, %ymm9
+	LONG $0x287c41c4; BYTE $0xda // vmovaps %ymm10, %ymm11
+	LONG $0xac3d42c4; BYTE $0xd9 // vfnmadd213ps %ymm9, %ymm8, %ymm11
+	LONG $0xf772c5c5; BYTE $0x17 // vpslld $23, %ymm7, %ymm7
+	LONG $0xb82d42c4; BYTE $0xc8 // vfmadd231ps %ymm8, %ymm10, %ymm9
+	LONG $0xfffeb5c5 // vpaddd %ymm7, %ymm9, %ymm7
+	LONG $0xff58a4c5 // vaddps %ymm7, %ymm11, %ymm7
+	LONG $0xdf5e24c5 // vdivps %ymm7, %ymm11, %ymm11
+	LONG $0x02ff8348 // cmpq $2, %rdi
+	LONG $0x0002b841; WORD $0x0000 // movl $2, %r8d
+	LONG $0xc7420f4c // cmovbq %rdi, %r8
+	LONG $0x05e0c141 // shll $5, %r8d
+	LONG $0x5d7ca1c4; WORD $0x023c // vminps (%rdx,%r8), %ymm0, %ymm7
+	LONG $0xcf5f74c5 // vmaxps %ymm7, %ymm1, %ymm9
+	LONG $0xfb28fcc5 // vmovaps %ymm3, %ymm7
+	LONG $0xa835e2c4; BYTE $0xfa // vfmadd213ps %ymm2, %ymm9, %ymm7
+	LONG $0xc75c6cc5 // vsubps %ymm7, %ymm2, %ymm8
+	LONG $0x525d7cc5; BYTE $0x20 // vminps 32(%rdx), %ymm0, %ymm10
+	LONG $0xb86542c4; BYTE $0xc1 // vfmadd231ps %ymm9, %ymm3, %ymm8
+	LONG $0x5f7441c4; BYTE $0xca // vmaxps %ymm10, %ymm1, %ymm9
+	LONG $0xe3287cc5 // vmovaps %ymm3, %ymm12
+	LONG $0xa83562c4; BYTE $0xe2 // vfmadd213ps %ymm2, %ymm9, %ymm12
+	LONG $0x5c6c41c4; BYTE $0xec // vsubps %ymm12, %ymm2, %ymm13
+	LONG $0xb86542c4; BYTE $0xe9 // vfmadd231ps %ymm9, %ymm3, %ymm13
+	LONG $0x591441c4; BYTE $0xcd // vmulps %ymm13, %ymm13, %ymm9
+	LONG $0xf45834c5 // vaddps %ymm4, %ymm9, %ymm14
+	LONG $0xa84d62c4; BYTE $0xcd // vfmadd213ps %ymm5, %ymm6, %ymm9
+	LONG $0x287c41c4; BYTE $0xd6 // vmovaps %ymm14, %ymm10
+	LONG $0xac1542c4; BYTE $0xd1 // vfnmadd213ps %ymm9, %ymm13, %ymm10
+	LONG $0x721dc1c4; WORD $0x17f4 // vpslld $23, %ymm12, %ymm12
+	LONG $0xb80d42c4; BYTE $0xcd // vfmadd231ps %ymm13, %ymm14, %ymm9
+	LONG $0xfe1d41c4; BYTE $0xc9 // vpaddd %ymm9, %ymm12, %ymm9
+	LONG $0x582c41c4; BYTE $0xe1 // vaddps %ymm9, %ymm10, %ymm12
+	WORD $0xf748; BYTE $0xd8 // negq %rax
+	LONG $0x0003b841; WORD $0x0000 // movl $3, %r8d
+	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
+	QUAD $0x0087610d187d62c4; BYTE $0x00 // vbroadcastss .LCPI40_7(%rip), %ymm9
+	BYTE $0x90 // nothing, up to a multiple of 16
+	// .LBB40_2:
+	LONG $0x287c21c4; WORD $0x0a2c // vmovaps (%rdx,%r9), %ymm13
+	LONG $0xf1c214c5; BYTE $0x05 // vcmpnltps %ymm1, %ymm13, %ymm14
+	LONG $0x540c41c4; BYTE $0xf3 // vandps %ymm11, %ymm14, %ymm14
+	LONG $0x5e2c41c4; BYTE $0xdc // vdivps %ymm12, %ymm10, %ymm11
+	WORD $0x3949; BYTE $0xf8 // cmpq %rdi, %r8
+	WORD $0x8949; BYTE $0xfa // movq %rdi, %r10
+	LONG $0xd04c0f4d // cmovlq %r8, %r10
+	LONG $0x591441c4; BYTE $0xee // vmulps %ymm14, %ymm13, %ymm13
+	LONG $0x05e2c149 // shlq $5, %r10
+	LONG $0x593c41c4; BYTE $0xd0 // vmulps %ymm8, %ymm8, %ymm10
+	LONG $0xe6287cc5 // vmovaps %ymm6, %ymm12
+	LONG $0xa82d62c4; BYTE $0xe5 // vfmadd213ps %ymm5, %ymm10, %ymm12
+	LONG $0xfc582cc5 // vaddps %ymm4, %ymm10, %ymm15
+	LONG $0x287c41c4; BYTE $0xd7 // vmovaps %ymm15, %ymm10
+	LONG $0xac3d42c4; BYTE $0xd4 // vfnmadd213ps %ymm12, %ymm8, %ymm10
+	LONG $0xb83d42c4; BYTE $0xe7 // vfmadd231ps %ymm15, %ymm8, %ymm12
+	LONG $0xf772c5c5; BYTE $0x17 // vpslld $23, %ymm7, %ymm7
+	LONG $0xfffe9dc5 // vpaddd %ymm7, %ymm12, %ymm7
+	LONG $0xe7582cc5 // vaddps %ymm7, %ymm10, %ymm12
+	LONG $0x5d7ca1c4; WORD $0x123c // vminps (%rdx,%r10), %ymm0, %ymm7
+	LONG $0xff5f74c5 // vmaxps %ymm7, %ymm1, %ymm15
+	LONG $0xfb28fcc5 // vmovaps %ymm3, %ymm7
+	LONG $0xa805e2c4; BYTE $0xfa // vfmadd213ps %ymm2, %ymm15, %ymm7
+	LONG $0xc75c6cc5 // vsubps %ymm7, %ymm2, %ymm8
+	LONG $0xb86542c4; BYTE $0xc7 // vfmadd231ps %ymm15, %ymm3, %ymm8
+	LONG $0x297c21c4; WORD $0x092c // vmovaps %ymm13, (%rcx,%r9)
+	LONG $0x5c3441c4; BYTE $0xfe // vsubps %ymm14, %ymm9, %ymm15
+	LONG $0xa81542c4; BYTE $0xfe // vfmadd213ps %ymm14, %ymm13, %ymm15
+	LONG $0x297c21c4; WORD $0x0e3c // vmovaps %ymm15, (%rsi,%r9)
+	LONG $0x20c18349 // addq $32, %r9
+	LONG $0x00148d4e // leaq (%rax,%r8), %r10
+	WORD $0xff49; BYTE $0xc2 // incq %r10
+	WORD $0xff49; BYTE $0xc0 // incq %r8
+	LONG $0x03fa8349 // cmpq $3, %r10
+	LONG $0xff60850f; WORD $0xffff // jne .LBB40_2
+	BYTE $0x5d // popq %rbp
+	// .LBB40_4:
+	WORD $0xf8c5; BYTE $0x77 // vzeroupper
+	BYTE $0xc3 // retq
+	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+
 	// tanh_slope:
 	LONG $0x30478b48 // movq 48(%rdi), %rax
 	LONG $0x47af0f48; BYTE $0x28 // imulq 40(%rdi), %rax
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x01da8e0f; WORD $0x0000 // jle .LBB40_4
+	LONG $0x01da8e0f; WORD $0x0000 // jle .LBB41_4
 	BYTE $0x55 // pushq %rbp
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	LONG $0xe0e48348 // andq $-32, %rsp
@@ -3473,44 +3580,44 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
 	WORD $0xff31 // xorl %edi, %edi
-	QUAD $0x00873b05187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_0(%rip), %ymm0
-	QUAD $0x0086220d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_13(%rip), %ymm1
+	QUAD $0x00878f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_0(%rip), %ymm0
+	QUAD $0x0086720d187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_13(%rip), %ymm1
 	LONG $0x0c29fcc5; BYTE $0x24 // vmovaps %ymm1, (%rsp)
-	QUAD $0x0086a80d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_16(%rip), %ymm1
-	QUAD $0x0086bb3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI40_9(%rip), %ymm15
-	QUAD $0x0086ae35187d62c4; BYTE $0x00 // vbroadcastss .LCPI40_11(%rip), %ymm14
-	QUAD $0x0086592d187d62c4; BYTE $0x00 // vbroadcastss .LCPI40_12(%rip), %ymm13
+	QUAD $0x0086f80d187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_16(%rip), %ymm1
+	QUAD $0x00870f3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_9(%rip), %ymm15
+	QUAD $0x00870235187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_11(%rip), %ymm14
+	QUAD $0x0086a92d187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_12(%rip), %ymm13
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB40_2:
+	// .LBB41_2:
 	LONG $0x1428fcc5; BYTE $0x3a // vmovaps (%rdx,%rdi), %ymm2
 	LONG $0x5c28fcc5; WORD $0x203a // vmovaps 32(%rdx,%rdi), %ymm3
 	LONG $0xe854ecc5 // vandps %ymm0, %ymm2, %ymm5
 	LONG $0xf054e4c5 // vandps %ymm0, %ymm3, %ymm6
-	QUAD $0x0085dc3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_1(%rip), %ymm7
+	QUAD $0x00862c3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_1(%rip), %ymm7
 	LONG $0xf759ccc5 // vmulps %ymm7, %ymm6, %ymm6
 	LONG $0xef59d4c5 // vmulps %ymm7, %ymm5, %ymm5
-	QUAD $0x0085f33d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_2(%rip), %ymm7
+	QUAD $0x0086433d187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_2(%rip), %ymm7
 	LONG $0xcd5f44c5 // vmaxps %ymm5, %ymm7, %ymm9
 	LONG $0xfe5fc4c5 // vmaxps %ymm6, %ymm7, %ymm7
-	QUAD $0x00869e2d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_3(%rip), %ymm5
+	QUAD $0x0086f22d187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_3(%rip), %ymm5
 	LONG $0xf528fcc5 // vmovaps %ymm5, %ymm6
-	QUAD $0x0085ed25187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_4(%rip), %ymm4
+	QUAD $0x00863d25187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_4(%rip), %ymm4
 	LONG $0xaa45e2c4; BYTE $0xf4 // vfmsub213ps %ymm4, %ymm7, %ymm6
 	LONG $0xaa35e2c4; BYTE $0xec // vfmsub213ps %ymm4, %ymm9, %ymm5
 	LONG $0xc45854c5 // vaddps %ymm4, %ymm5, %ymm8
 	LONG $0xd4584cc5 // vaddps %ymm4, %ymm6, %ymm10
-	QUAD $0x0086be1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI40_5(%rip), %ymm11
+	QUAD $0x0087121d187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_5(%rip), %ymm11
 	LONG $0xb82dc2c4; BYTE $0xfb // vfmadd231ps %ymm11, %ymm10, %ymm7
 	LONG $0xb83d42c4; BYTE $0xcb // vfmadd231ps %ymm11, %ymm8, %ymm9
-	QUAD $0x00859b1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI40_6(%rip), %ymm11
+	QUAD $0x0085eb1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_6(%rip), %ymm11
 	LONG $0xb82542c4; BYTE $0xc8 // vfmadd231ps %ymm8, %ymm11, %ymm9
 	LONG $0xb825c2c4; BYTE $0xfa // vfmadd231ps %ymm10, %ymm11, %ymm7
-	QUAD $0x00865c25187d62c4; BYTE $0x00 // vbroadcastss .LCPI40_8(%rip), %ymm12
+	QUAD $0x0086b025187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_8(%rip), %ymm12
 	LONG $0x287c41c4; BYTE $0xc4 // vmovaps %ymm12, %ymm8
-	QUAD $0x0085ee1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI40_7(%rip), %ymm11
+	QUAD $0x00863e1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_7(%rip), %ymm11
 	LONG $0xa83542c4; BYTE $0xc3 // vfmadd213ps %ymm11, %ymm9, %ymm8
 	LONG $0xa83542c4; BYTE $0xc7 // vfmadd213ps %ymm15, %ymm9, %ymm8
-	QUAD $0x00856f25187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_10(%rip), %ymm4
+	QUAD $0x0085bf25187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_10(%rip), %ymm4
 	LONG $0xa83562c4; BYTE $0xc4 // vfmadd213ps %ymm4, %ymm9, %ymm8
 	LONG $0xa83542c4; BYTE $0xc6 // vfmadd213ps %ymm14, %ymm9, %ymm8
 	LONG $0xa83542c4; BYTE $0xc5 // vfmadd213ps %ymm13, %ymm9, %ymm8
@@ -3526,7 +3633,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf672cdc5; BYTE $0x17 // vpslld $23, %ymm6, %ymm6
 	LONG $0x246ffdc5; BYTE $0x24 // vmovdqa (%rsp), %ymm4
 	LONG $0xf4fecdc5 // vpaddd %ymm4, %ymm6, %ymm6
-	QUAD $0x00852505187d62c4; BYTE $0x00 // vbroadcastss .LCPI40_14(%rip), %ymm8
+	QUAD $0x00857505187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_14(%rip), %ymm8
 	LONG $0xfe58bcc5 // vaddps %ymm6, %ymm8, %ymm7
 	LONG $0xb84dc2c4; BYTE $0xf9 // vfmadd231ps %ymm9, %ymm6, %ymm7
 	LONG $0xf572d5c5; BYTE $0x17 // vpslld $23, %ymm5, %ymm5
@@ -3534,7 +3641,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf558bcc5 // vaddps %ymm5, %ymm8, %ymm6
 	LONG $0xb855c2c4; BYTE $0xf2 // vfmadd231ps %ymm10, %ymm5, %ymm6
 	LONG $0xe854ccc5 // vandps %ymm0, %ymm6, %ymm5
-	QUAD $0x00853925187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_15(%rip), %ymm4
+	QUAD $0x00858925187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_15(%rip), %ymm4
 	LONG $0xf458ccc5 // vaddps %ymm4, %ymm6, %ymm6
 	LONG $0xee5ed4c5 // vdivps %ymm6, %ymm5, %ymm5
 	LONG $0xf054c4c5 // vandps %ymm0, %ymm7, %ymm6
@@ -3552,10 +3659,10 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x5c29fcc5; WORD $0x203e // vmovaps %ymm3, 32(%rsi,%rdi)
 	LONG $0x40c78348 // addq $64, %rdi
 	WORD $0xff48; BYTE $0xc8 // decq %rax
-	LONG $0xfe88850f; WORD $0xffff // jne .LBB40_2
+	LONG $0xfe88850f; WORD $0xffff // jne .LBB41_2
 	WORD $0x8948; BYTE $0xec // movq %rbp, %rsp
 	BYTE $0x5d // popq %rbp
-	// .LBB40_4:
+	// .LBB41_4:
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
 
@@ -3563,7 +3670,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x30478b48 // movq 48(%rdi), %rax
 	LONG $0x47af0f48; BYTE $0x28 // imulq 40(%rdi), %rax
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x031d8e0f; WORD $0x0000 // jle .LBB41_4
+	LONG $0x031d8e0f; WORD $0x0000 // jle .LBB42_4
 	BYTE $0x55 // pushq %rbp
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	LONG $0xe0e48348 // andq $-32, %rsp
@@ -3572,17 +3679,17 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
 	WORD $0xff31 // xorl %edi, %edi
-	QUAD $0x0084f305587de2c4; BYTE $0x00 // vpbroadcastd .LCPI41_16(%rip), %ymm0
+	QUAD $0x00854705587de2c4; BYTE $0x00 // vpbroadcastd .LCPI42_16(%rip), %ymm0
 	LONG $0x047ffdc5; BYTE $0x24 // vmovdqa %ymm0, (%rsp)
-	QUAD $0x0084c11d587d62c4; BYTE $0x00 // vpbroadcastd .LCPI41_17(%rip), %ymm11
-	QUAD $0x00849415587d62c4; BYTE $0x00 // vpbroadcastd .LCPI41_18(%rip), %ymm10
+	QUAD $0x0085111d587d62c4; BYTE $0x00 // vpbroadcastd .LCPI42_17(%rip), %ymm11
+	QUAD $0x0084e415587d62c4; BYTE $0x00 // vpbroadcastd .LCPI42_18(%rip), %ymm10
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB41_2:
+	// .LBB42_2:
 	LONG $0x445afcc5; WORD $0x103a // vcvtps2pd 16(%rdx,%rdi), %ymm0
 	LONG $0x245a7cc5; BYTE $0x3a // vcvtps2pd (%rdx,%rdi), %ymm12
 	LONG $0x4c5afcc5; WORD $0x303a // vcvtps2pd 48(%rdx,%rdi), %ymm1
 	LONG $0x745a7cc5; WORD $0x203a // vcvtps2pd 32(%rdx,%rdi), %ymm14
-	QUAD $0x00858815197de2c4; BYTE $0x00 // vbroadcastsd .LCPI41_0(%rip), %ymm2
+	QUAD $0x0085d815197de2c4; BYTE $0x00 // vbroadcastsd .LCPI42_0(%rip), %ymm2
 	LONG $0xca590dc5 // vmulpd %ymm2, %ymm14, %ymm9
 	LONG $0xc25975c5 // vmulpd %ymm2, %ymm1, %ymm8
 	LONG $0xfa591dc5 // vmulpd %ymm2, %ymm12, %ymm15
@@ -3591,12 +3698,12 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x097d43c4; WORD $0x08ff // vroundpd $8, %ymm15, %ymm15
 	LONG $0x097d43c4; WORD $0x08c0 // vroundpd $8, %ymm8, %ymm8
 	LONG $0x097d43c4; WORD $0x08c9 // vroundpd $8, %ymm9, %ymm9
-	QUAD $0x00852f15197de2c4; BYTE $0x00 // vbroadcastsd .LCPI41_1(%rip), %ymm2
+	QUAD $0x00857f15197de2c4; BYTE $0x00 // vbroadcastsd .LCPI42_1(%rip), %ymm2
 	LONG $0xb8b562c4; BYTE $0xf2 // vfmadd231pd %ymm2, %ymm9, %ymm14
 	LONG $0xb8bde2c4; BYTE $0xca // vfmadd231pd %ymm2, %ymm8, %ymm1
 	LONG $0xb88562c4; BYTE $0xe2 // vfmadd231pd %ymm2, %ymm15, %ymm12
 	LONG $0xb895e2c4; BYTE $0xc2 // vfmadd231pd %ymm2, %ymm13, %ymm0
-	QUAD $0x00850215197de2c4; BYTE $0x00 // vbroadcastsd .LCPI41_2(%rip), %ymm2
+	QUAD $0x00855215197de2c4; BYTE $0x00 // vbroadcastsd .LCPI42_2(%rip), %ymm2
 	LONG $0xb895e2c4; BYTE $0xc2 // vfmadd231pd %ymm2, %ymm13, %ymm0
 	LONG $0xb88562c4; BYTE $0xe2 // vfmadd231pd %ymm2, %ymm15, %ymm12
 	LONG $0xb8bde2c4; BYTE $0xca // vfmadd231pd %ymm2, %ymm8, %ymm1
@@ -3607,7 +3714,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf05afdc5 // vcvtpd2ps %ymm0, %xmm6
 	LONG $0x186de3c4; WORD $0x01d3 // vinsertf128 $1, %xmm3, %ymm2, %ymm2
 	LONG $0x1855e3c4; WORD $0x01de // vinsertf128 $1, %xmm6, %ymm5, %ymm3
-	QUAD $0x0084ef35197de2c4; BYTE $0x00 // vbroadcastsd .LCPI41_3(%rip), %ymm6
+	QUAD $0x00853f35197de2c4; BYTE $0x00 // vbroadcastsd .LCPI42_3(%rip), %ymm6
 	LONG $0xcec2f5c5; BYTE $0x05 // vcmpnltpd %ymm6, %ymm1, %ymm1
 	LONG $0xeec28dc5; BYTE $0x05 // vcmpnltpd %ymm6, %ymm14, %ymm5
 	LONG $0xc96bd5c5 // vpackssdw %ymm1, %ymm5, %ymm1
@@ -3616,15 +3723,15 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xeec29dc5; BYTE $0x05 // vcmpnltpd %ymm6, %ymm12, %ymm5
 	LONG $0xc06bd5c5 // vpackssdw %ymm0, %ymm5, %ymm0
 	LONG $0x00fde3c4; WORD $0xd8c0 // vpermq $216, %ymm0, %ymm0
-	QUAD $0x00837a2d187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_4(%rip), %ymm5
+	QUAD $0x0083ca2d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_4(%rip), %ymm5
 	LONG $0x4a55e3c4; WORD $0x00db // vblendvps %ymm0, %ymm3, %ymm5, %ymm3
 	LONG $0x4a55e3c4; WORD $0x10c2 // vblendvps %ymm1, %ymm2, %ymm5, %ymm0
-	QUAD $0x0083313d187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_5(%rip), %ymm7
+	QUAD $0x0083813d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_5(%rip), %ymm7
 	LONG $0xc05dc4c5 // vminps %ymm0, %ymm7, %ymm0
 	LONG $0xcb5dc4c5 // vminps %ymm3, %ymm7, %ymm1
 	LONG $0xe15974c5 // vmulps %ymm1, %ymm1, %ymm12
 	LONG $0xf0597cc5 // vmulps %ymm0, %ymm0, %ymm14
-	QUAD $0x00848835197de2c4; BYTE $0x00 // vbroadcastsd .LCPI41_6(%rip), %ymm6
+	QUAD $0x0084d835197de2c4; BYTE $0x00 // vbroadcastsd .LCPI42_6(%rip), %ymm6
 	LONG $0xd659b5c5 // vmulpd %ymm6, %ymm9, %ymm2
 	LONG $0xde59bdc5 // vmulpd %ymm6, %ymm8, %ymm3
 	LONG $0xee5985c5 // vmulpd %ymm6, %ymm15, %ymm5
@@ -3633,7 +3740,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x097de3c4; WORD $0x09ed // vroundpd $9, %ymm5, %ymm5
 	LONG $0x097de3c4; WORD $0x09db // vroundpd $9, %ymm3, %ymm3
 	LONG $0x097de3c4; WORD $0x09d2 // vroundpd $9, %ymm2, %ymm2
-	QUAD $0x00844f25197de2c4; BYTE $0x00 // vbroadcastsd .LCPI41_7(%rip), %ymm4
+	QUAD $0x00849f25197de2c4; BYTE $0x00 // vbroadcastsd .LCPI42_7(%rip), %ymm4
 	LONG $0xd459edc5 // vmulpd %ymm4, %ymm2, %ymm2
 	LONG $0xdc59e5c5 // vmulpd %ymm4, %ymm3, %ymm3
 	LONG $0xec59d5c5 // vmulpd %ymm4, %ymm5, %ymm5
@@ -3648,34 +3755,34 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x186de3c4; WORD $0x01d3 // vinsertf128 $1, %xmm3, %ymm2, %ymm2
 	LONG $0xde5afdc5 // vcvtpd2ps %ymm6, %xmm3
 	LONG $0x1855e3c4; WORD $0x01db // vinsertf128 $1, %xmm3, %ymm5, %ymm3
-	QUAD $0x0083ba25187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_8(%rip), %ymm4
+	QUAD $0x00840e25187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_8(%rip), %ymm4
 	LONG $0xc45864c5 // vaddps %ymm4, %ymm3, %ymm8
 	LONG $0xcc586cc5 // vaddps %ymm4, %ymm2, %ymm9
-	QUAD $0x0082a92d187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_10(%rip), %ymm5
+	QUAD $0x0082f92d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_10(%rip), %ymm5
 	LONG $0xd528fcc5 // vmovaps %ymm5, %ymm2
-	QUAD $0x00836c25187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_9(%rip), %ymm4
+	QUAD $0x0083c025187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_9(%rip), %ymm4
 	LONG $0xa80de2c4; BYTE $0xd4 // vfmadd213ps %ymm4, %ymm14, %ymm2
 	LONG $0xdd28fcc5 // vmovaps %ymm5, %ymm3
 	LONG $0xa81de2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm12, %ymm3
-	QUAD $0x0082c525187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_11(%rip), %ymm4
+	QUAD $0x00831525187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_11(%rip), %ymm4
 	LONG $0xa81de2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm12, %ymm3
 	LONG $0xa80de2c4; BYTE $0xd4 // vfmadd213ps %ymm4, %ymm14, %ymm2
 	LONG $0xfa590cc5 // vmulps %ymm2, %ymm14, %ymm15
 	LONG $0xeb591cc5 // vmulps %ymm3, %ymm12, %ymm13
 	LONG $0xa87562c4; BYTE $0xe9 // vfmadd213ps %ymm1, %ymm1, %ymm13
 	LONG $0xa87d62c4; BYTE $0xf8 // vfmadd213ps %ymm0, %ymm0, %ymm15
-	QUAD $0x0083741d187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_13(%rip), %ymm3
+	QUAD $0x0083c81d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_13(%rip), %ymm3
 	LONG $0xc328fcc5 // vmovaps %ymm3, %ymm0
-	QUAD $0x00833715187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_12(%rip), %ymm2
+	QUAD $0x00838b15187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_12(%rip), %ymm2
 	LONG $0xa81de2c4; BYTE $0xc2 // vfmadd213ps %ymm2, %ymm12, %ymm0
 	LONG $0xcb28fcc5 // vmovaps %ymm3, %ymm1
 	LONG $0xa80de2c4; BYTE $0xca // vfmadd213ps %ymm2, %ymm14, %ymm1
-	QUAD $0x00834015187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_14(%rip), %ymm2
+	QUAD $0x00839415187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_14(%rip), %ymm2
 	LONG $0xa80de2c4; BYTE $0xca // vfmadd213ps %ymm2, %ymm14, %ymm1
 	LONG $0xa81de2c4; BYTE $0xc2 // vfmadd213ps %ymm2, %ymm12, %ymm0
 	LONG $0x590cc1c4; BYTE $0xd6 // vmulps %ymm14, %ymm14, %ymm2
 	LONG $0x591cc1c4; BYTE $0xdc // vmulps %ymm12, %ymm12, %ymm3
-	QUAD $0x00828325187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_15(%rip), %ymm4
+	QUAD $0x0082d325187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_15(%rip), %ymm4
 	LONG $0xa85d62c4; BYTE $0xf7 // vfmadd213ps %ymm7, %ymm4, %ymm14
 	LONG $0xb87562c4; BYTE $0xf2 // vfmadd231ps %ymm2, %ymm1, %ymm14
 	LONG $0xa85d62c4; BYTE $0xe7 // vfmadd213ps %ymm7, %ymm4, %ymm12
@@ -3719,10 +3826,10 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x447ffdc5; WORD $0x203e // vmovdqa %ymm0, 32(%rsi,%rdi)
 	LONG $0x40c78348 // addq $64, %rdi
 	WORD $0xff48; BYTE $0xc8 // decq %rax
-	LONG $0xfd25850f; WORD $0xffff // jne .LBB41_2
+	LONG $0xfd25850f; WORD $0xffff // jne .LBB42_2
 	WORD $0x8948; BYTE $0xec // movq %rbp, %rsp
 	BYTE $0x5d // popq %rbp
-	// .LBB41_4:
+	// .LBB42_4:
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
@@ -3731,227 +3838,233 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x30478b48 // movq 48(%rdi), %rax
 	LONG $0x47af0f48; BYTE $0x28 // imulq 40(%rdi), %rax
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x04998e0f; WORD $0x0000 // jle .LBB42_4
+	LONG $0x04bb8e0f; WORD $0x0000 // jle .LBB43_4
 	BYTE $0x55 // pushq %rbp
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	LONG $0xe0e48348 // andq $-32, %rsp
-	LONG $0xc0ec8148; WORD $0x0000; BYTE $0x00 // subq $192, %rsp
+	LONG $0xe0ec8148; WORD $0x0000; BYTE $0x00 // subq $224, %rsp
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
-	QUAD $0x00818e05187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_1(%rip), %ymm0
+	QUAD $0x0081de05187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_1(%rip), %ymm0
 	QUAD $0x000080248429fcc5; BYTE $0x00 // vmovaps %ymm0, 128(%rsp)
 	WORD $0xff31 // xorl %edi, %edi
-	QUAD $0x00813605187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_19(%rip), %ymm0
+	QUAD $0x00818605187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_19(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x6024 // vmovaps %ymm0, 96(%rsp)
-	QUAD $0x0080c705187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_20(%rip), %ymm0
+	QUAD $0x00811705187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_20(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x4024 // vmovaps %ymm0, 64(%rsp)
-	QUAD $0x0080bc05187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_21(%rip), %ymm0
+	QUAD $0x00810c05187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_21(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x2024 // vmovaps %ymm0, 32(%rsp)
-	QUAD $0x0080d905187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_22(%rip), %ymm0
+	QUAD $0x00812905187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_22(%rip), %ymm0
 	LONG $0x0429fcc5; BYTE $0x24 // vmovaps %ymm0, (%rsp)
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB42_2:
-	LONG $0x2428fcc5; BYTE $0x3a // vmovaps (%rdx,%rdi), %ymm4
-	LONG $0x6c287cc5; WORD $0x203a // vmovaps 32(%rdx,%rdi), %ymm13
-	QUAD $0x0081ac05187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_0(%rip), %ymm0
-	LONG $0xc85494c5 // vandps %ymm0, %ymm13, %ymm1
-	LONG $0xc054dcc5 // vandps %ymm0, %ymm4, %ymm0
-	QUAD $0x000080249c28fcc5; BYTE $0x00 // vmovaps 128(%rsp), %ymm3
-	LONG $0xeb56dcc5 // vorps %ymm3, %ymm4, %ymm5
-	LONG $0xf35694c5 // vorps %ymm3, %ymm13, %ymm6
-	QUAD $0x00814a1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_2(%rip), %ymm3
-	LONG $0xf8c2e4c5; BYTE $0x05 // vcmpnltps %ymm0, %ymm3, %ymm7
-	LONG $0xc1c264c5; BYTE $0x05 // vcmpnltps %ymm1, %ymm3, %ymm8
-	QUAD $0x0081331d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_3(%rip), %ymm3
-	LONG $0x4a65e3c4; WORD $0x80f6 // vblendvps %ymm8, %ymm6, %ymm3, %ymm6
-	LONG $0x4a65e3c4; WORD $0x70ed // vblendvps %ymm7, %ymm5, %ymm3, %ymm5
-	QUAD $0x0081361d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_4(%rip), %ymm3
-	LONG $0xc55d64c5 // vminps %ymm5, %ymm3, %ymm8
-	LONG $0xfe5de4c5 // vminps %ymm6, %ymm3, %ymm7
-	QUAD $0x00812d35187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_5(%rip), %ymm6
-	LONG $0xee28fcc5 // vmovaps %ymm6, %ymm5
-	QUAD $0x00807c1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_6(%rip), %ymm3
-	LONG $0xaa45e2c4; BYTE $0xeb // vfmsub213ps %ymm3, %ymm7, %ymm5
-	LONG $0xaa3de2c4; BYTE $0xf3 // vfmsub213ps %ymm3, %ymm8, %ymm6
-	LONG $0xcb584cc5 // vaddps %ymm3, %ymm6, %ymm9
-	LONG $0xd35854c5 // vaddps %ymm3, %ymm5, %ymm10
-	QUAD $0x00814d3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI42_7(%rip), %ymm15
-	LONG $0xb82dc2c4; BYTE $0xff // vfmadd231ps %ymm15, %ymm10, %ymm7
-	LONG $0xb83542c4; BYTE $0xc7 // vfmadd231ps %ymm15, %ymm9, %ymm8
-	QUAD $0x00806a3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI42_8(%rip), %ymm15
-	LONG $0xbc0542c4; BYTE $0xc1 // vfnmadd231ps %ymm9, %ymm15, %ymm8
-	LONG $0xbc05c2c4; BYTE $0xfa // vfnmadd231ps %ymm10, %ymm15, %ymm7
-	QUAD $0x0080eb15187d62c4; BYTE $0x00 // vbroadcastss .LCPI42_10(%rip), %ymm10
-	LONG $0x287c41c4; BYTE $0xca // vmovaps %ymm10, %ymm9
-	QUAD $0x00807d1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_9(%rip), %ymm3
-	LONG $0xa84562c4; BYTE $0xcb // vfmadd213ps %ymm3, %ymm7, %ymm9
-	LONG $0xa83d62c4; BYTE $0xd3 // vfmadd213ps %ymm3, %ymm8, %ymm10
-	QUAD $0x0080821d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_11(%rip), %ymm3
-	LONG $0xa83d62c4; BYTE $0xd3 // vfmadd213ps %ymm3, %ymm8, %ymm10
-	LONG $0xa84562c4; BYTE $0xcb // vfmadd213ps %ymm3, %ymm7, %ymm9
-	QUAD $0x007feb1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_12(%rip), %ymm3
-	LONG $0xa84562c4; BYTE $0xcb // vfmadd213ps %ymm3, %ymm7, %ymm9
-	LONG $0xa83d62c4; BYTE $0xd3 // vfmadd213ps %ymm3, %ymm8, %ymm10
-	QUAD $0x0080581d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_13(%rip), %ymm3
-	LONG $0xa83d62c4; BYTE $0xd3 // vfmadd213ps %ymm3, %ymm8, %ymm10
-	LONG $0xa84562c4; BYTE $0xcb // vfmadd213ps %ymm3, %ymm7, %ymm9
-	QUAD $0x00801515187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_14(%rip), %ymm2
+	// .LBB43_2:
+	LONG $0x2c28fcc5; BYTE $0x3a // vmovaps (%rdx,%rdi), %ymm5
+	LONG $0x4428fcc5; WORD $0x203a // vmovaps 32(%rdx,%rdi), %ymm0
+	QUAD $0x0082001d187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_0(%rip), %ymm3
+	LONG $0xcb54fcc5 // vandps %ymm3, %ymm0, %ymm1
+	LONG $0xdb54d4c5 // vandps %ymm3, %ymm5, %ymm3
+	QUAD $0x00008024a428fcc5; BYTE $0x00 // vmovaps 128(%rsp), %ymm4
+	LONG $0xf456d4c5 // vorps %ymm4, %ymm5, %ymm6
+	LONG $0xfc56fcc5 // vorps %ymm4, %ymm0, %ymm7
+	QUAD $0x00819e25187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_2(%rip), %ymm4
+	LONG $0xdbc2dcc5; BYTE $0x05 // vcmpnltps %ymm3, %ymm4, %ymm3
+	LONG $0xc9c2dcc5; BYTE $0x05 // vcmpnltps %ymm1, %ymm4, %ymm1
+	QUAD $0x00818725187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_3(%rip), %ymm4
+	LONG $0x4a5de3c4; WORD $0x10cf // vblendvps %ymm1, %ymm7, %ymm4, %ymm1
+	LONG $0x4a5de3c4; WORD $0x30de // vblendvps %ymm3, %ymm6, %ymm4, %ymm3
+	QUAD $0x00818a35187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_4(%rip), %ymm6
+	LONG $0xfb5dccc5 // vminps %ymm3, %ymm6, %ymm7
+	LONG $0xf15dccc5 // vminps %ymm1, %ymm6, %ymm6
+	QUAD $0x0081811d187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_5(%rip), %ymm3
+	LONG $0xcb28fcc5 // vmovaps %ymm3, %ymm1
+	QUAD $0x0080cc0d187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_6(%rip), %ymm9
+	LONG $0xaa4dc2c4; BYTE $0xc9 // vfmsub213ps %ymm9, %ymm6, %ymm1
+	LONG $0xaa45c2c4; BYTE $0xd9 // vfmsub213ps %ymm9, %ymm7, %ymm3
+	LONG $0xc35834c5 // vaddps %ymm3, %ymm9, %ymm8
+	LONG $0xc95834c5 // vaddps %ymm1, %ymm9, %ymm9
+	QUAD $0x0081a13d187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_7(%rip), %ymm15
+	LONG $0xb835c2c4; BYTE $0xf7 // vfmadd231ps %ymm15, %ymm9, %ymm6
+	LONG $0xb83dc2c4; BYTE $0xff // vfmadd231ps %ymm15, %ymm8, %ymm7
+	QUAD $0x0080ba3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_8(%rip), %ymm15
+	LONG $0xbc05c2c4; BYTE $0xf8 // vfnmadd231ps %ymm8, %ymm15, %ymm7
+	LONG $0xbc05c2c4; BYTE $0xf1 // vfnmadd231ps %ymm9, %ymm15, %ymm6
+	QUAD $0x00813f1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_10(%rip), %ymm11
+	LONG $0x287c41c4; BYTE $0xc3 // vmovaps %ymm11, %ymm8
+	QUAD $0x0080cd15187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_9(%rip), %ymm10
+	LONG $0xa84d42c4; BYTE $0xc2 // vfmadd213ps %ymm10, %ymm6, %ymm8
+	LONG $0x287c41c4; BYTE $0xcb // vmovaps %ymm11, %ymm9
+	LONG $0xa84542c4; BYTE $0xca // vfmadd213ps %ymm10, %ymm7, %ymm9
+	QUAD $0x0080d115187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_11(%rip), %ymm10
+	LONG $0xa84542c4; BYTE $0xca // vfmadd213ps %ymm10, %ymm7, %ymm9
+	LONG $0xa84d42c4; BYTE $0xc2 // vfmadd213ps %ymm10, %ymm6, %ymm8
+	QUAD $0x00803615187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_12(%rip), %ymm10
+	LONG $0xa84d42c4; BYTE $0xc2 // vfmadd213ps %ymm10, %ymm6, %ymm8
+	LONG $0xa84542c4; BYTE $0xca // vfmadd213ps %ymm10, %ymm7, %ymm9
+	QUAD $0x0080a715187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_13(%rip), %ymm10
+	LONG $0xa84542c4; BYTE $0xca // vfmadd213ps %ymm10, %ymm7, %ymm9
+	LONG $0xa84d42c4; BYTE $0xc2 // vfmadd213ps %ymm10, %ymm6, %ymm8
+	QUAD $0x00806015187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_14(%rip), %ymm2
+	LONG $0xaa4d62c4; BYTE $0xc2 // vfmsub213ps %ymm2, %ymm6, %ymm8
 	LONG $0xaa4562c4; BYTE $0xca // vfmsub213ps %ymm2, %ymm7, %ymm9
-	LONG $0xaa3d62c4; BYTE $0xd2 // vfmsub213ps %ymm2, %ymm8, %ymm10
-	LONG $0xdf5944c5 // vmulps %ymm7, %ymm7, %ymm11
-	LONG $0x593c41c4; BYTE $0xf0 // vmulps %ymm8, %ymm8, %ymm14
-	LONG $0xa82d42c4; BYTE $0xf0 // vfmadd213ps %ymm8, %ymm10, %ymm14
-	LONG $0xa83562c4; BYTE $0xdf // vfmadd213ps %ymm7, %ymm9, %ymm11
-	QUAD $0x007f7315187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_15(%rip), %ymm2
-	LONG $0xfa58a4c5 // vaddps %ymm2, %ymm11, %ymm7
-	LONG $0xc2580cc5 // vaddps %ymm2, %ymm14, %ymm8
-	LONG $0xf572d5c5; BYTE $0x17 // vpslld $23, %ymm5, %ymm5
-	LONG $0xeffed5c5 // vpaddd %ymm7, %ymm5, %ymm5
-	LONG $0xf672cdc5; BYTE $0x17 // vpslld $23, %ymm6, %ymm6
-	LONG $0xf6febdc5 // vpaddd %ymm6, %ymm8, %ymm6
-	QUAD $0x007ff81d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_16(%rip), %ymm3
-	LONG $0xc0c2e4c5; BYTE $0x05 // vcmpnltps %ymm0, %ymm3, %ymm0
-	LONG $0xfe547cc5 // vandps %ymm6, %ymm0, %ymm15
-	LONG $0xc9c2e4c5; BYTE $0x05 // vcmpnltps %ymm1, %ymm3, %ymm1
-	LONG $0xf554f4c5 // vandps %ymm5, %ymm1, %ymm6
-	LONG $0xca5884c5 // vaddps %ymm2, %ymm15, %ymm1
-	LONG $0xfa58ccc5 // vaddps %ymm2, %ymm6, %ymm7
-	QUAD $0x0080411d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_17(%rip), %ymm3
-	LONG $0xebc2c4c5; BYTE $0x01 // vcmpltps %ymm3, %ymm7, %ymm5
-	LONG $0xc3c274c5; BYTE $0x01 // vcmpltps %ymm3, %ymm1, %ymm8
-	QUAD $0x007f421d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_18(%rip), %ymm3
-	LONG $0xcb5944c5 // vmulps %ymm3, %ymm7, %ymm9
-	LONG $0xd35974c5 // vmulps %ymm3, %ymm1, %ymm10
-	LONG $0x4a7543c4; WORD $0x80d2 // vblendvps %ymm8, %ymm10, %ymm1, %ymm10
-	LONG $0x4a4543c4; WORD $0x50c9 // vblendvps %ymm5, %ymm9, %ymm7, %ymm9
-	LONG $0x5c28fcc5; WORD $0x6024 // vmovaps 96(%rsp), %ymm3
-	LONG $0xeb54d4c5 // vandps %ymm3, %ymm5, %ymm5
-	LONG $0xc3543cc5 // vandps %ymm3, %ymm8, %ymm8
-	LONG $0x5c6ffdc5; WORD $0x4024 // vmovdqa 64(%rsp), %ymm3
-	LONG $0xcbfe35c5 // vpaddd %ymm3, %ymm9, %ymm9
-	LONG $0xd3fe2dc5 // vpaddd %ymm3, %ymm10, %ymm10
-	LONG $0x7225c1c4; WORD $0x17e2 // vpsrad $23, %ymm10, %ymm11
-	LONG $0x720dc1c4; WORD $0x17e1 // vpsrad $23, %ymm9, %ymm14
+	LONG $0xde594cc5 // vmulps %ymm6, %ymm6, %ymm11
+	LONG $0xe75944c5 // vmulps %ymm7, %ymm7, %ymm12
+	LONG $0xa83562c4; BYTE $0xe7 // vfmadd213ps %ymm7, %ymm9, %ymm12
+	LONG $0xa83d62c4; BYTE $0xde // vfmadd213ps %ymm6, %ymm8, %ymm11
+	QUAD $0x007fbf15187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_15(%rip), %ymm2
+	LONG $0xf258a4c5 // vaddps %ymm2, %ymm11, %ymm6
+	LONG $0xfa589cc5 // vaddps %ymm2, %ymm12, %ymm7
+	LONG $0xf172f5c5; BYTE $0x17 // vpslld $23, %ymm1, %ymm1
+	LONG $0xcefef5c5 // vpaddd %ymm6, %ymm1, %ymm1
+	LONG $0xf372e5c5; BYTE $0x17 // vpslld $23, %ymm3, %ymm3
+	LONG $0xdffee5c5 // vpaddd %ymm7, %ymm3, %ymm3
+	QUAD $0x0080483d187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_16(%rip), %ymm7
+	QUAD $0x0000a0248429fcc5; BYTE $0x00 // vmovaps %ymm0, 160(%rsp)
+	LONG $0xf0c2c4c5; BYTE $0x05 // vcmpnltps %ymm0, %ymm7, %ymm6
+	LONG $0xfdc2c4c5; BYTE $0x05 // vcmpnltps %ymm5, %ymm7, %ymm7
+	LONG $0xc4c27cc5; BYTE $0x05 // vcmpnltps %ymm4, %ymm0, %ymm8
+	LONG $0xf654bcc5 // vandps %ymm6, %ymm8, %ymm6
+	LONG $0xf9544cc5 // vandps %ymm1, %ymm6, %ymm15
+	LONG $0xf4c2d4c5; BYTE $0x05 // vcmpnltps %ymm4, %ymm5, %ymm6
+	LONG $0xf654c4c5 // vandps %ymm6, %ymm7, %ymm6
+	LONG $0xdb54ccc5 // vandps %ymm3, %ymm6, %ymm3
+	LONG $0xf258e4c5 // vaddps %ymm2, %ymm3, %ymm6
+	LONG $0xfa5884c5 // vaddps %ymm2, %ymm15, %ymm7
+	QUAD $0x00807625187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_17(%rip), %ymm4
+	LONG $0xc4c244c5; BYTE $0x01 // vcmpltps %ymm4, %ymm7, %ymm8
+	LONG $0xccc24cc5; BYTE $0x01 // vcmpltps %ymm4, %ymm6, %ymm9
+	QUAD $0x007f7325187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_18(%rip), %ymm4
+	LONG $0xdc5944c5 // vmulps %ymm4, %ymm7, %ymm11
+	LONG $0xe4594cc5 // vmulps %ymm4, %ymm6, %ymm12
+	LONG $0x4a4d43c4; WORD $0x90e4 // vblendvps %ymm9, %ymm12, %ymm6, %ymm12
+	LONG $0x4a4543c4; WORD $0x80db // vblendvps %ymm8, %ymm11, %ymm7, %ymm11
+	LONG $0x6428fcc5; WORD $0x6024 // vmovaps 96(%rsp), %ymm4
+	LONG $0xc4543cc5 // vandps %ymm4, %ymm8, %ymm8
+	LONG $0xcc5434c5 // vandps %ymm4, %ymm9, %ymm9
+	LONG $0x646ffdc5; WORD $0x4024 // vmovdqa 64(%rsp), %ymm4
+	LONG $0xdcfe25c5 // vpaddd %ymm4, %ymm11, %ymm11
+	LONG $0xe4fe1dc5 // vpaddd %ymm4, %ymm12, %ymm12
+	LONG $0x7215c1c4; WORD $0x17e4 // vpsrad $23, %ymm12, %ymm13
+	LONG $0x720dc1c4; WORD $0x17e3 // vpsrad $23, %ymm11, %ymm14
 	LONG $0x5b7c41c4; BYTE $0xf6 // vcvtdq2ps %ymm14, %ymm14
-	LONG $0xf55c0cc5 // vsubps %ymm5, %ymm14, %ymm14
-	LONG $0x5b7cc1c4; BYTE $0xeb // vcvtdq2ps %ymm11, %ymm5
-	LONG $0x5c5441c4; BYTE $0xc0 // vsubps %ymm8, %ymm5, %ymm8
-	LONG $0x5c6ffdc5; WORD $0x2024 // vmovdqa 32(%rsp), %ymm3
-	LONG $0xebdbadc5 // vpand %ymm3, %ymm10, %ymm5
-	LONG $0xcbdb35c5 // vpand %ymm3, %ymm9, %ymm9
-	LONG $0x1c6ffdc5; BYTE $0x24 // vmovdqa (%rsp), %ymm3
-	LONG $0xcbfe35c5 // vpaddd %ymm3, %ymm9, %ymm9
-	LONG $0xebfed5c5 // vpaddd %ymm3, %ymm5, %ymm5
-	QUAD $0x007edb15187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_23(%rip), %ymm2
-	LONG $0xea58d4c5 // vaddps %ymm2, %ymm5, %ymm5
+	LONG $0x5c0c41c4; BYTE $0xf0 // vsubps %ymm8, %ymm14, %ymm14
+	LONG $0x5b7c41c4; BYTE $0xc5 // vcvtdq2ps %ymm13, %ymm8
+	LONG $0x5c3c41c4; BYTE $0xc1 // vsubps %ymm9, %ymm8, %ymm8
+	LONG $0x646ffdc5; WORD $0x2024 // vmovdqa 32(%rsp), %ymm4
+	LONG $0xccdb1dc5 // vpand %ymm4, %ymm12, %ymm9
+	LONG $0xdcdb25c5 // vpand %ymm4, %ymm11, %ymm11
+	LONG $0x246ffdc5; BYTE $0x24 // vmovdqa (%rsp), %ymm4
+	LONG $0xdcfe25c5 // vpaddd %ymm4, %ymm11, %ymm11
+	LONG $0xccfe35c5 // vpaddd %ymm4, %ymm9, %ymm9
+	QUAD $0x007f0b15187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_23(%rip), %ymm2
 	LONG $0xca5834c5 // vaddps %ymm2, %ymm9, %ymm9
-	QUAD $0x007f9e15187d62c4; BYTE $0x00 // vbroadcastss .LCPI42_25(%rip), %ymm10
-	LONG $0x287c41c4; BYTE $0xda // vmovaps %ymm10, %ymm11
-	QUAD $0x007ec01d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_24(%rip), %ymm3
-	LONG $0xa83562c4; BYTE $0xdb // vfmadd213ps %ymm3, %ymm9, %ymm11
-	LONG $0xa85562c4; BYTE $0xd3 // vfmadd213ps %ymm3, %ymm5, %ymm10
-	QUAD $0x007e6d1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_26(%rip), %ymm3
-	LONG $0xa85562c4; BYTE $0xd3 // vfmadd213ps %ymm3, %ymm5, %ymm10
-	LONG $0xa83562c4; BYTE $0xdb // vfmadd213ps %ymm3, %ymm9, %ymm11
-	QUAD $0x007eae1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_27(%rip), %ymm3
-	LONG $0xa83562c4; BYTE $0xdb // vfmadd213ps %ymm3, %ymm9, %ymm11
-	LONG $0xa85562c4; BYTE $0xd3 // vfmadd213ps %ymm3, %ymm5, %ymm10
-	QUAD $0x007e8b1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_28(%rip), %ymm3
-	LONG $0xa85562c4; BYTE $0xd3 // vfmadd213ps %ymm3, %ymm5, %ymm10
-	LONG $0xa83562c4; BYTE $0xdb // vfmadd213ps %ymm3, %ymm9, %ymm11
-	QUAD $0x007ef01d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_29(%rip), %ymm3
-	LONG $0xa83562c4; BYTE $0xdb // vfmadd213ps %ymm3, %ymm9, %ymm11
-	LONG $0xa85562c4; BYTE $0xd3 // vfmadd213ps %ymm3, %ymm5, %ymm10
-	QUAD $0x007ea11d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_30(%rip), %ymm3
-	LONG $0xa85562c4; BYTE $0xd3 // vfmadd213ps %ymm3, %ymm5, %ymm10
-	LONG $0xa83562c4; BYTE $0xdb // vfmadd213ps %ymm3, %ymm9, %ymm11
-	QUAD $0x007e1a1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_31(%rip), %ymm3
-	LONG $0xa83562c4; BYTE $0xdb // vfmadd213ps %ymm3, %ymm9, %ymm11
-	LONG $0xa85562c4; BYTE $0xd3 // vfmadd213ps %ymm3, %ymm5, %ymm10
-	QUAD $0x007f3b1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_32(%rip), %ymm3
-	LONG $0xa85562c4; BYTE $0xd3 // vfmadd213ps %ymm3, %ymm5, %ymm10
-	LONG $0xa83562c4; BYTE $0xdb // vfmadd213ps %ymm3, %ymm9, %ymm11
-	LONG $0xe55954c5 // vmulps %ymm5, %ymm5, %ymm12
-	QUAD $0x007e5005187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_8(%rip), %ymm0
-	LONG $0xd859bcc5 // vmulps %ymm0, %ymm8, %ymm3
-	QUAD $0x007e5b15187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_14(%rip), %ymm2
-	LONG $0xb86dc2c4; BYTE $0xdc // vfmadd231ps %ymm12, %ymm2, %ymm3
-	LONG $0xe5591cc5 // vmulps %ymm5, %ymm12, %ymm12
-	LONG $0xb82dc2c4; BYTE $0xdc // vfmadd231ps %ymm12, %ymm10, %ymm3
+	LONG $0xda5824c5 // vaddps %ymm2, %ymm11, %ymm11
+	QUAD $0x007fd22d187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_25(%rip), %ymm13
+	LONG $0x287c41c4; BYTE $0xe5 // vmovaps %ymm13, %ymm12
+	QUAD $0x007ef025187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_24(%rip), %ymm4
+	LONG $0xa82562c4; BYTE $0xe4 // vfmadd213ps %ymm4, %ymm11, %ymm12
+	LONG $0xa83562c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm9, %ymm13
+	QUAD $0x007e9d25187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_26(%rip), %ymm4
+	LONG $0xa83562c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm9, %ymm13
+	LONG $0xa82562c4; BYTE $0xe4 // vfmadd213ps %ymm4, %ymm11, %ymm12
+	QUAD $0x007ede25187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_27(%rip), %ymm4
+	LONG $0xa82562c4; BYTE $0xe4 // vfmadd213ps %ymm4, %ymm11, %ymm12
+	LONG $0xa83562c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm9, %ymm13
+	QUAD $0x007ebb25187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_28(%rip), %ymm4
+	LONG $0xa83562c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm9, %ymm13
+	LONG $0xa82562c4; BYTE $0xe4 // vfmadd213ps %ymm4, %ymm11, %ymm12
+	QUAD $0x007f2425187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_29(%rip), %ymm4
+	LONG $0xa82562c4; BYTE $0xe4 // vfmadd213ps %ymm4, %ymm11, %ymm12
+	LONG $0xa83562c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm9, %ymm13
+	QUAD $0x007ed125187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_30(%rip), %ymm4
+	LONG $0xa83562c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm9, %ymm13
+	LONG $0xa82562c4; BYTE $0xe4 // vfmadd213ps %ymm4, %ymm11, %ymm12
+	QUAD $0x007e4a25187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_31(%rip), %ymm4
+	LONG $0xa82562c4; BYTE $0xe4 // vfmadd213ps %ymm4, %ymm11, %ymm12
+	LONG $0xa83562c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm9, %ymm13
+	QUAD $0x007f6f25187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_32(%rip), %ymm4
+	LONG $0xa83562c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm9, %ymm13
+	LONG $0xa82562c4; BYTE $0xe4 // vfmadd213ps %ymm4, %ymm11, %ymm12
 	LONG $0x593441c4; BYTE $0xd1 // vmulps %ymm9, %ymm9, %ymm10
-	LONG $0xe0590cc5 // vmulps %ymm0, %ymm14, %ymm12
-	LONG $0xb86d42c4; BYTE $0xe2 // vfmadd231ps %ymm10, %ymm2, %ymm12
+	QUAD $0x007e7f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_8(%rip), %ymm0
+	LONG $0xe059bcc5 // vmulps %ymm0, %ymm8, %ymm4
+	QUAD $0x007e8a0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_14(%rip), %ymm1
+	LONG $0xb875c2c4; BYTE $0xe2 // vfmadd231ps %ymm10, %ymm1, %ymm4
 	LONG $0x593441c4; BYTE $0xd2 // vmulps %ymm10, %ymm9, %ymm10
-	LONG $0xb82542c4; BYTE $0xe2 // vfmadd231ps %ymm10, %ymm11, %ymm12
-	LONG $0xdb58d4c5 // vaddps %ymm3, %ymm5, %ymm3
-	LONG $0x5834c1c4; BYTE $0xec // vaddps %ymm12, %ymm9, %ymm5
-	QUAD $0x007edb0d187d62c4; BYTE $0x00 // vbroadcastss .LCPI42_7(%rip), %ymm9
-	LONG $0xbc35c2c4; BYTE $0xee // vfnmadd231ps %ymm14, %ymm9, %ymm5
-	LONG $0xbc35c2c4; BYTE $0xd8 // vfnmadd231ps %ymm8, %ymm9, %ymm3
-	QUAD $0x007e3815187d62c4; BYTE $0x00 // vbroadcastss .LCPI42_33(%rip), %ymm10
-	LONG $0xc7c22cc5; BYTE $0x04 // vcmpneqps %ymm7, %ymm10, %ymm8
-	LONG $0xc9c22cc5; BYTE $0x04 // vcmpneqps %ymm1, %ymm10, %ymm9
-	LONG $0x4a2de3c4; WORD $0x90db // vblendvps %ymm9, %ymm3, %ymm10, %ymm3
-	LONG $0x4a2de3c4; WORD $0x80ed // vblendvps %ymm8, %ymm5, %ymm10, %ymm5
-	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
-	LONG $0xc1c22cc5; BYTE $0x04 // vcmpneqps %ymm1, %ymm10, %ymm8
-	LONG $0xcfc22cc5; BYTE $0x04 // vcmpneqps %ymm7, %ymm10, %ymm9
-	QUAD $0x007d7a1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI42_34(%rip), %ymm11
-	LONG $0x4a25e3c4; WORD $0x90ed // vblendvps %ymm9, %ymm5, %ymm11, %ymm5
-	LONG $0x4a25e3c4; WORD $0x80db // vblendvps %ymm8, %ymm3, %ymm11, %ymm3
-	LONG $0xc7c22cc5; BYTE $0x02 // vcmpleps %ymm7, %ymm10, %ymm8
-	LONG $0xc9c22cc5; BYTE $0x02 // vcmpleps %ymm1, %ymm10, %ymm9
-	QUAD $0x007e831d187d62c4; BYTE $0x00 // vbroadcastss .LCPI42_35(%rip), %ymm11
-	LONG $0x4a25e3c4; WORD $0x90db // vblendvps %ymm9, %ymm3, %ymm11, %ymm3
-	LONG $0x4a25e3c4; WORD $0x80ed // vblendvps %ymm8, %ymm5, %ymm11, %ymm5
-	QUAD $0x007d6605187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_23(%rip), %ymm0
-	LONG $0xc05874c5 // vaddps %ymm0, %ymm1, %ymm8
-	LONG $0x5c0441c4; BYTE $0xc0 // vsubps %ymm8, %ymm15, %ymm8
-	LONG $0xc15e3cc5 // vdivps %ymm1, %ymm8, %ymm8
-	LONG $0xc23c41c4; WORD $0x03ca // vcmpunordps %ymm10, %ymm8, %ymm9
-	LONG $0xc3583cc5 // vaddps %ymm3, %ymm8, %ymm8
-	LONG $0x4a3de3c4; WORD $0x90db // vblendvps %ymm9, %ymm3, %ymm8, %ymm3
-	LONG $0xc05844c5 // vaddps %ymm0, %ymm7, %ymm8
-	LONG $0x5c4c41c4; BYTE $0xc0 // vsubps %ymm8, %ymm6, %ymm8
-	LONG $0xc75e3cc5 // vdivps %ymm7, %ymm8, %ymm8
-	LONG $0xc23c41c4; WORD $0x03ca // vcmpunordps %ymm10, %ymm8, %ymm9
-	LONG $0xc5583cc5 // vaddps %ymm5, %ymm8, %ymm8
-	LONG $0x4a3de3c4; WORD $0x90ed // vblendvps %ymm9, %ymm5, %ymm8, %ymm5
-	QUAD $0x007cef05187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_15(%rip), %ymm0
+	LONG $0xb815c2c4; BYTE $0xe2 // vfmadd231ps %ymm10, %ymm13, %ymm4
+	LONG $0x592441c4; BYTE $0xd3 // vmulps %ymm11, %ymm11, %ymm10
+	LONG $0xe8590cc5 // vmulps %ymm0, %ymm14, %ymm13
+	LONG $0xb87542c4; BYTE $0xea // vfmadd231ps %ymm10, %ymm1, %ymm13
+	LONG $0x592441c4; BYTE $0xd2 // vmulps %ymm10, %ymm11, %ymm10
+	LONG $0xb81d42c4; BYTE $0xea // vfmadd231ps %ymm10, %ymm12, %ymm13
+	LONG $0xe458b4c5 // vaddps %ymm4, %ymm9, %ymm4
+	LONG $0x582441c4; BYTE $0xcd // vaddps %ymm13, %ymm11, %ymm9
+	QUAD $0x007f0d15187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_7(%rip), %ymm10
+	LONG $0xbc2d42c4; BYTE $0xce // vfnmadd231ps %ymm14, %ymm10, %ymm9
+	LONG $0xbc2dc2c4; BYTE $0xe0 // vfnmadd231ps %ymm8, %ymm10, %ymm4
+	QUAD $0x007e6a1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_33(%rip), %ymm11
+	LONG $0xc7c224c5; BYTE $0x04 // vcmpneqps %ymm7, %ymm11, %ymm8
+	LONG $0xd6c224c5; BYTE $0x04 // vcmpneqps %ymm6, %ymm11, %ymm10
+	LONG $0x4a25e3c4; WORD $0xa0e4 // vblendvps %ymm10, %ymm4, %ymm11, %ymm4
+	LONG $0x4a2543c4; WORD $0x80c1 // vblendvps %ymm8, %ymm9, %ymm11, %ymm8
+	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
+	LONG $0xcec224c5; BYTE $0x04 // vcmpneqps %ymm6, %ymm11, %ymm9
+	LONG $0xd7c224c5; BYTE $0x04 // vcmpneqps %ymm7, %ymm11, %ymm10
+	QUAD $0x007da825187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_34(%rip), %ymm12
+	LONG $0x4a1d43c4; WORD $0xa0c0 // vblendvps %ymm10, %ymm8, %ymm12, %ymm8
+	LONG $0x4a1de3c4; WORD $0x90e4 // vblendvps %ymm9, %ymm4, %ymm12, %ymm4
+	LONG $0xcfc224c5; BYTE $0x02 // vcmpleps %ymm7, %ymm11, %ymm9
+	LONG $0xd6c224c5; BYTE $0x02 // vcmpleps %ymm6, %ymm11, %ymm10
+	QUAD $0x007eb525187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_35(%rip), %ymm12
+	LONG $0x4a1de3c4; WORD $0xa0e4 // vblendvps %ymm10, %ymm4, %ymm12, %ymm4
+	LONG $0x4a1d43c4; WORD $0x90c0 // vblendvps %ymm9, %ymm8, %ymm12, %ymm8
+	LONG $0xca584cc5 // vaddps %ymm2, %ymm6, %ymm9
+	LONG $0x5c6441c4; BYTE $0xc9 // vsubps %ymm9, %ymm3, %ymm9
+	LONG $0xce5e34c5 // vdivps %ymm6, %ymm9, %ymm9
+	LONG $0xc23441c4; WORD $0x03d3 // vcmpunordps %ymm11, %ymm9, %ymm10
+	LONG $0xcc5834c5 // vaddps %ymm4, %ymm9, %ymm9
+	LONG $0x4a35e3c4; WORD $0xa0e4 // vblendvps %ymm10, %ymm4, %ymm9, %ymm4
+	LONG $0xca5844c5 // vaddps %ymm2, %ymm7, %ymm9
+	LONG $0x5c0441c4; BYTE $0xc9 // vsubps %ymm9, %ymm15, %ymm9
+	LONG $0xcf5e34c5 // vdivps %ymm7, %ymm9, %ymm9
+	LONG $0xc23441c4; WORD $0x03d3 // vcmpunordps %ymm11, %ymm9, %ymm10
+	LONG $0x583441c4; BYTE $0xc8 // vaddps %ymm8, %ymm9, %ymm9
+	LONG $0x4a3543c4; WORD $0xa0c0 // vblendvps %ymm10, %ymm8, %ymm9, %ymm8
+	QUAD $0x007d2505187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_15(%rip), %ymm0
 	LONG $0xff5efcc5 // vdivps %ymm7, %ymm0, %ymm7
-	LONG $0xc22c41c4; WORD $0x05c5 // vcmpnltps %ymm13, %ymm10, %ymm8
-	LONG $0xf759ccc5 // vmulps %ymm7, %ymm6, %ymm6
-	LONG $0x4a45e3c4; WORD $0x80f6 // vblendvps %ymm8, %ymm6, %ymm7, %ymm6
-	LONG $0xc95efcc5 // vdivps %ymm1, %ymm0, %ymm1
-	LONG $0xfcc2acc5; BYTE $0x05 // vcmpnltps %ymm4, %ymm10, %ymm7
-	LONG $0xc15984c5 // vmulps %ymm1, %ymm15, %ymm0
-	LONG $0x4a75e3c4; WORD $0x70c0 // vblendvps %ymm7, %ymm0, %ymm1, %ymm0
-	LONG $0xc25cc1c4; WORD $0x06ca // vcmpnleps %ymm10, %ymm4, %ymm1
-	LONG $0xcc54f4c5 // vandps %ymm4, %ymm1, %ymm1
-	LONG $0xc214c1c4; WORD $0x06e2 // vcmpnleps %ymm10, %ymm13, %ymm4
-	LONG $0xe45494c5 // vandps %ymm4, %ymm13, %ymm4
-	LONG $0xcb58f4c5 // vaddps %ymm3, %ymm1, %ymm1
-	LONG $0xdd58dcc5 // vaddps %ymm5, %ymm4, %ymm3
-	LONG $0x0c29fcc5; BYTE $0x39 // vmovaps %ymm1, (%rcx,%rdi)
-	LONG $0x5c29fcc5; WORD $0x2039 // vmovaps %ymm3, 32(%rcx,%rdi)
-	LONG $0x0429fcc5; BYTE $0x3e // vmovaps %ymm0, (%rsi,%rdi)
-	LONG $0x7429fcc5; WORD $0x203e // vmovaps %ymm6, 32(%rsi,%rdi)
+	QUAD $0x0000a0249428fcc5; BYTE $0x00 // vmovaps 160(%rsp), %ymm2
+	LONG $0xcac224c5; BYTE $0x05 // vcmpnltps %ymm2, %ymm11, %ymm9
+	LONG $0xcf5984c5 // vmulps %ymm7, %ymm15, %ymm1
+	LONG $0x4a45e3c4; WORD $0x90c9 // vblendvps %ymm9, %ymm1, %ymm7, %ymm1
+	LONG $0xf65efcc5 // vdivps %ymm6, %ymm0, %ymm6
+	LONG $0xfdc2a4c5; BYTE $0x05 // vcmpnltps %ymm5, %ymm11, %ymm7
+	LONG $0xde59e4c5 // vmulps %ymm6, %ymm3, %ymm3
+	LONG $0x4a4de3c4; WORD $0x70db // vblendvps %ymm7, %ymm3, %ymm6, %ymm3
+	LONG $0xc254c1c4; WORD $0x06f3 // vcmpnleps %ymm11, %ymm5, %ymm6
+	LONG $0xc554ccc5 // vandps %ymm5, %ymm6, %ymm0
+	LONG $0xc26cc1c4; WORD $0x06f3 // vcmpnleps %ymm11, %ymm2, %ymm6
+	LONG $0xea54ccc5 // vandps %ymm2, %ymm6, %ymm5
+	LONG $0xc458fcc5 // vaddps %ymm4, %ymm0, %ymm0
+	LONG $0xe558bcc5 // vaddps %ymm5, %ymm8, %ymm4
+	LONG $0x0429fcc5; BYTE $0x39 // vmovaps %ymm0, (%rcx,%rdi)
+	LONG $0x6429fcc5; WORD $0x2039 // vmovaps %ymm4, 32(%rcx,%rdi)
+	LONG $0x1c29fcc5; BYTE $0x3e // vmovaps %ymm3, (%rsi,%rdi)
+	LONG $0x4c29fcc5; WORD $0x203e // vmovaps %ymm1, 32(%rsi,%rdi)
 	LONG $0x40c78348 // addq $64, %rdi
 	WORD $0xff48; BYTE $0xc8 // decq %rax
-	LONG $0xfbd9850f; WORD $0xffff // jne .LBB42_2
+	LONG $0xfbb7850f; WORD $0xffff // jne .LBB43_2
 	WORD $0x8948; BYTE $0xec // movq %rbp, %rsp
 	BYTE $0x5d // popq %rbp
-	// .LBB42_4:
+	// .LBB43_4:
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
-	BYTE $0x90 // nothing, up to a multiple of 16
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 
 	// gelu:
 	LONG $0x30478b48 // movq 48(%rdi), %rax
 	LONG $0x47af0f48; BYTE $0x28 // imulq 40(%rdi), %rax
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x02b18e0f; WORD $0x0000 // jle .LBB43_4
+	LONG $0x02b18e0f; WORD $0x0000 // jle .LBB44_4
 	BYTE $0x55 // pushq %rbp
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	LONG $0xe0e48348 // andq $-32, %rsp
@@ -3960,24 +4073,24 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
 	WORD $0xff31 // xorl %edi, %edi
-	QUAD $0x007d5805187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_3(%rip), %ymm0
+	QUAD $0x007d7c05187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_3(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x4024 // vmovaps %ymm0, 64(%rsp)
-	QUAD $0x007c3905187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_1(%rip), %ymm0
+	QUAD $0x007c5905187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_1(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x2024 // vmovaps %ymm0, 32(%rsp)
-	QUAD $0x007cbe05187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_18(%rip), %ymm0
+	QUAD $0x007cde05187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_18(%rip), %ymm0
 	LONG $0x0429fcc5; BYTE $0x24 // vmovaps %ymm0, (%rsp)
-	QUAD $0x007c1c35187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_1(%rip), %ymm14
-	QUAD $0x007c3f1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_13(%rip), %ymm11
+	QUAD $0x007c3c35187d62c4; BYTE $0x00 // vbroadcastss .LCPI44_1(%rip), %ymm14
+	QUAD $0x007c5f1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI44_13(%rip), %ymm11
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB43_2:
+	// .LBB44_2:
 	LONG $0x24287cc5; BYTE $0x3a // vmovaps (%rdx,%rdi), %ymm12
 	LONG $0x6c287cc5; WORD $0x203a // vmovaps 32(%rdx,%rdi), %ymm13
 	LONG $0x591c41c4; BYTE $0xd4 // vmulps %ymm12, %ymm12, %ymm10
 	LONG $0x591441c4; BYTE $0xcd // vmulps %ymm13, %ymm13, %ymm9
-	QUAD $0x007cc635187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_0(%rip), %ymm6
+	QUAD $0x007cea35187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_0(%rip), %ymm6
 	LONG $0xc65994c5 // vmulps %ymm6, %ymm13, %ymm0
 	LONG $0xe6599cc5 // vmulps %ymm6, %ymm12, %ymm4
-	QUAD $0x007c6d15187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_2(%rip), %ymm2
+	QUAD $0x007c8d15187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_2(%rip), %ymm2
 	LONG $0xea28fcc5 // vmovaps %ymm2, %ymm5
 	LONG $0xa835c2c4; BYTE $0xee // vfmadd213ps %ymm14, %ymm9, %ymm5
 	LONG $0xcd59fcc5 // vmulps %ymm5, %ymm0, %ymm1
@@ -3989,39 +4102,39 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x5c28fcc5; WORD $0x4024 // vmovaps 64(%rsp), %ymm3
 	LONG $0xc354f4c5 // vandps %ymm3, %ymm1, %ymm0
 	LONG $0xe354ecc5 // vandps %ymm3, %ymm2, %ymm4
-	QUAD $0x007ba915187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_4(%rip), %ymm2
+	QUAD $0x007bc915187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_4(%rip), %ymm2
 	LONG $0xe259dcc5 // vmulps %ymm2, %ymm4, %ymm4
 	LONG $0xc259fcc5 // vmulps %ymm2, %ymm0, %ymm0
-	QUAD $0x007bc015187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_5(%rip), %ymm2
+	QUAD $0x007be015187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_5(%rip), %ymm2
 	LONG $0xc05fecc5 // vmaxps %ymm0, %ymm2, %ymm0
 	LONG $0xc45f6cc5 // vmaxps %ymm4, %ymm2, %ymm8
-	QUAD $0x007c6b25187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_6(%rip), %ymm4
+	QUAD $0x007c8f25187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_6(%rip), %ymm4
 	LONG $0xec28fcc5 // vmovaps %ymm4, %ymm5
-	QUAD $0x007bba15187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_7(%rip), %ymm2
+	QUAD $0x007bda15187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_7(%rip), %ymm2
 	LONG $0xaa3de2c4; BYTE $0xea // vfmsub213ps %ymm2, %ymm8, %ymm5
 	LONG $0xaa7de2c4; BYTE $0xe2 // vfmsub213ps %ymm2, %ymm0, %ymm4
 	LONG $0xfa58dcc5 // vaddps %ymm2, %ymm4, %ymm7
 	LONG $0xd258d4c5 // vaddps %ymm2, %ymm5, %ymm2
-	QUAD $0x007c8b3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_8(%rip), %ymm15
+	QUAD $0x007caf3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI44_8(%rip), %ymm15
 	LONG $0xb86d42c4; BYTE $0xc7 // vfmadd231ps %ymm15, %ymm2, %ymm8
 	LONG $0xb845c2c4; BYTE $0xc7 // vfmadd231ps %ymm15, %ymm7, %ymm0
-	QUAD $0x007b683d187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_9(%rip), %ymm15
+	QUAD $0x007b883d187d62c4; BYTE $0x00 // vbroadcastss .LCPI44_9(%rip), %ymm15
 	LONG $0xb805e2c4; BYTE $0xc7 // vfmadd231ps %ymm7, %ymm15, %ymm0
 	LONG $0xb80562c4; BYTE $0xc2 // vfmadd231ps %ymm2, %ymm15, %ymm8
-	QUAD $0x007c2915187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_11(%rip), %ymm2
-	QUAD $0x007bc03d187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_10(%rip), %ymm7
+	QUAD $0x007c4d15187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_11(%rip), %ymm2
+	QUAD $0x007be03d187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_10(%rip), %ymm7
 	LONG $0xa87de2c4; BYTE $0xd7 // vfmadd213ps %ymm7, %ymm0, %ymm2
-	QUAD $0x007bca3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_12(%rip), %ymm15
+	QUAD $0x007bee3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI44_12(%rip), %ymm15
 	LONG $0xa87dc2c4; BYTE $0xd7 // vfmadd213ps %ymm15, %ymm0, %ymm2
 	LONG $0xa87dc2c4; BYTE $0xd3 // vfmadd213ps %ymm11, %ymm0, %ymm2
-	QUAD $0x007bb335187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_14(%rip), %ymm6
+	QUAD $0x007bd735187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_14(%rip), %ymm6
 	LONG $0xa87de2c4; BYTE $0xd6 // vfmadd213ps %ymm6, %ymm0, %ymm2
-	QUAD $0x007b590d187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_15(%rip), %ymm1
+	QUAD $0x007b790d187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_15(%rip), %ymm1
 	LONG $0xa87de2c4; BYTE $0xd1 // vfmadd213ps %ymm1, %ymm0, %ymm2
 	LONG $0xf859fcc5 // vmulps %ymm0, %ymm0, %ymm7
 	LONG $0xa86de2c4; BYTE $0xf8 // vfmadd213ps %ymm0, %ymm2, %ymm7
-	QUAD $0x007bda05187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_11(%rip), %ymm0
-	QUAD $0x007b7115187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_10(%rip), %ymm2
+	QUAD $0x007bfe05187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_11(%rip), %ymm0
+	QUAD $0x007b9115187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_10(%rip), %ymm2
 	LONG $0xa83de2c4; BYTE $0xc2 // vfmadd213ps %ymm2, %ymm8, %ymm0
 	LONG $0xa83dc2c4; BYTE $0xc7 // vfmadd213ps %ymm15, %ymm8, %ymm0
 	LONG $0xa83dc2c4; BYTE $0xc3 // vfmadd213ps %ymm11, %ymm8, %ymm0
@@ -4032,7 +4145,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf572fdc5; BYTE $0x17 // vpslld $23, %ymm5, %ymm0
 	LONG $0x746ffdc5; WORD $0x2024 // vmovdqa 32(%rsp), %ymm6
 	LONG $0xc6fefdc5 // vpaddd %ymm6, %ymm0, %ymm0
-	QUAD $0x007ad205187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_16(%rip), %ymm8
+	QUAD $0x007af205187d62c4; BYTE $0x00 // vbroadcastss .LCPI44_16(%rip), %ymm8
 	LONG $0xe858bcc5 // vaddps %ymm0, %ymm8, %ymm5
 	LONG $0xb87de2c4; BYTE $0xea // vfmadd231ps %ymm2, %ymm0, %ymm5
 	LONG $0xf472fdc5; BYTE $0x17 // vpslld $23, %ymm4, %ymm0
@@ -4040,7 +4153,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd058bcc5 // vaddps %ymm0, %ymm8, %ymm2
 	LONG $0xb87de2c4; BYTE $0xd7 // vfmadd231ps %ymm7, %ymm0, %ymm2
 	LONG $0xc354ecc5 // vandps %ymm3, %ymm2, %ymm0
-	QUAD $0x007ae625187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_17(%rip), %ymm4
+	QUAD $0x007b0625187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_17(%rip), %ymm4
 	LONG $0xd458ecc5 // vaddps %ymm4, %ymm2, %ymm2
 	LONG $0xc25efcc5 // vdivps %ymm2, %ymm0, %ymm0
 	LONG $0xd354d4c5 // vandps %ymm3, %ymm5, %ymm2
@@ -4054,9 +4167,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xe1599cc5 // vmulps %ymm1, %ymm12, %ymm4
 	LONG $0xe95994c5 // vmulps %ymm1, %ymm13, %ymm5
 	LONG $0xfa588cc5 // vaddps %ymm2, %ymm14, %ymm7
-	QUAD $0x007b0535187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_0(%rip), %ymm6
+	QUAD $0x007b2935187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_0(%rip), %ymm6
 	LONG $0xc6595cc5 // vmulps %ymm6, %ymm4, %ymm8
-	QUAD $0x007ab41d187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_19(%rip), %ymm3
+	QUAD $0x007ad41d187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_19(%rip), %ymm3
 	LONG $0xa86542c4; BYTE $0xd6 // vfmadd213ps %ymm14, %ymm3, %ymm10
 	LONG $0x593c41c4; BYTE $0xc2 // vmulps %ymm10, %ymm8, %ymm8
 	LONG $0xac6dc2c4; BYTE $0xd6 // vfnmadd213ps %ymm14, %ymm2, %ymm2
@@ -4077,10 +4190,10 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x4c297cc5; WORD $0x203e // vmovaps %ymm9, 32(%rsi,%rdi)
 	LONG $0x40c78348 // addq $64, %rdi
 	WORD $0xff48; BYTE $0xc8 // decq %rax
-	LONG $0xfdb1850f; WORD $0xffff // jne .LBB43_2
+	LONG $0xfdb1850f; WORD $0xffff // jne .LBB44_2
 	WORD $0x8948; BYTE $0xec // movq %rbp, %rsp
 	BYTE $0x5d // popq %rbp
-	// .LBB43_4:
+	// .LBB44_4:
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
@@ -4097,30 +4210,30 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x003c7f83 // cmpl $0, 60(%rdi)
 	LONG $0x385f8b44 // movl 56(%rdi), %r11d
 	LONG $0xd07d8948 // movq %rdi, -48(%rbp)
-	WORD $0x1c74 // je .LBB44_54
+	WORD $0x1c74 // je .LBB45_54
 	WORD $0x8545; BYTE $0xdb // testl %r11d, %r11d
-	WORD $0x3a7e // jle .LBB44_2
+	WORD $0x3a7e // jle .LBB45_2
 	LONG $0x30478b48 // movq 48(%rdi), %rax
 	LONG $0xf0af0f48 // imulq %rax, %rsi
 	WORD $0x2949; BYTE $0xf3 // subq %rsi, %r11
 	WORD $0x3949; BYTE $0xc3 // cmpq %rax, %r11
 	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
 	LONG $0xd84d0f4c // cmovgeq %rax, %r11
-	WORD $0x2aeb // jmp .LBB44_4
-	// .LBB44_54:
+	WORD $0x2aeb // jmp .LBB45_4
+	// .LBB45_54:
 	WORD $0x8545; BYTE $0xdb // testl %r11d, %r11d
-	LONG $0x0f8d8e0f; WORD $0x0000 // jle .LBB44_55
+	LONG $0x0f8d8e0f; WORD $0x0000 // jle .LBB45_55
 	LONG $0x30478b48 // movq 48(%rdi), %rax
 	LONG $0xf0af0f48 // imulq %rax, %rsi
 	WORD $0x2949; BYTE $0xf3 // subq %rsi, %r11
 	WORD $0x3949; BYTE $0xc3 // cmpq %rax, %r11
 	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
 	LONG $0xd84d0f4c // cmovgeq %rax, %r11
-	LONG $0x000f7ae9; BYTE $0x00 // jmp .LBB44_57
-	// .LBB44_2:
+	LONG $0x000f7ae9; BYTE $0x00 // jmp .LBB45_57
+	// .LBB45_2:
 	LONG $0x305f8b4c // movq 48(%rdi), %r11
 	WORD $0x894c; BYTE $0xda // movq %r11, %rdx
-	// .LBB44_4:
+	// .LBB45_4:
 	LONG $0x60778b48 // movq 96(%rdi), %rsi
 	LONG $0x28478b48 // movq 40(%rdi), %rax
 	LONG $0xff408d4c // leaq -1(%rax), %r8
@@ -4135,7 +4248,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x58478b48 // movq 88(%rdi), %rax
 	LONG $0xe0858948; WORD $0xfffe; BYTE $0xff // movq %rax, -288(%rbp)
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x1d848e0f; WORD $0x0000 // jle .LBB44_106
+	LONG $0x1d848e0f; WORD $0x0000 // jle .LBB45_106
 	LONG $0x18778b48 // movq 24(%rdi), %rsi
 	LONG $0x20478b48 // movq 32(%rdi), %rax
 	LONG $0x88458948 // movq %rax, -120(%rbp)
@@ -4180,9 +4293,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x40858948; WORD $0xffff; BYTE $0xff // movq %rax, -192(%rbp)
 	QUAD $0x00ffffff7085c748; WORD $0x0000; BYTE $0x00 // movq $0, -144(%rbp)
 	LONG $0xb85d894c // movq %r11, -72(%rbp)
-	WORD $0x47eb // jmp .LBB44_6
+	WORD $0x47eb // jmp .LBB45_6
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB44_53:
+	// .LBB45_53:
 	LONG $0x70958b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rdx
 	WORD $0xff48; BYTE $0xc2 // incq %rdx
 	LONG $0xa0858b48; WORD $0xfffe; BYTE $0xff // movq -352(%rbp), %rax
@@ -4194,27 +4307,27 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xe0953b48; WORD $0xfffe; BYTE $0xff // cmpq -288(%rbp), %rdx
 	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
 	LONG $0xb85d8b4c // movq -72(%rbp), %r11
-	LONG $0x1c55840f; WORD $0x0000 // je .LBB44_106
-	// .LBB44_6:
+	LONG $0x1c55840f; WORD $0x0000 // je .LBB45_106
+	// .LBB45_6:
 	QUAD $0x00ffffff28bd8348 // cmpq $0, -216(%rbp)
-	LONG $0x066f8e0f; WORD $0x0000 // jle .LBB44_15
+	LONG $0x066f8e0f; WORD $0x0000 // jle .LBB45_15
 	LONG $0x70858b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rax
 	QUAD $0xffffff6085af0f48 // imulq -160(%rbp), %rax
 	LONG $0x58858948; WORD $0xffff; BYTE $0xff // movq %rax, -168(%rbp)
 	LONG $0x000018b8; BYTE $0x00 // movl $24, %eax
 	LONG $0x78858948; WORD $0xffff; BYTE $0xff // movq %rax, -136(%rbp)
 	QUAD $0x00ffffff6885c748; WORD $0x0000; BYTE $0x00 // movq $0, -152(%rbp)
-	WORD $0x26eb // jmp .LBB44_8
-	// .LBB44_14:
+	WORD $0x26eb // jmp .LBB45_8
+	// .LBB45_14:
 	LONG $0x688d8b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rcx
 	WORD $0xff48; BYTE $0xc1 // incq %rcx
 	QUAD $0x18ffffff78858348 // addq $24, -136(%rbp)
 	LONG $0x688d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -152(%rbp)
 	LONG $0x288d3b48; WORD $0xffff; BYTE $0xff // cmpq -216(%rbp), %rcx
-	LONG $0x061a840f; WORD $0x0000 // je .LBB44_15
-	// .LBB44_8:
+	LONG $0x061a840f; WORD $0x0000 // je .LBB45_15
+	// .LBB45_8:
 	WORD $0x854d; BYTE $0xdb // testq %r11, %r11
-	WORD $0xd57e // jle .LBB44_14
+	WORD $0xd57e // jle .LBB45_14
 	LONG $0x30478b48 // movq 48(%rdi), %rax
 	LONG $0x504f8b4c // movq 80(%rdi), %r9
 	LONG $0x68958b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rdx
@@ -4265,9 +4378,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x986d8b4c // movq -104(%rbp), %r13
 	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
 	LONG $0x9075894c // movq %r14, -112(%rbp)
-	LONG $0x00017ce9; BYTE $0x00 // jmp .LBB44_10
+	LONG $0x00017ce9; BYTE $0x00 // jmp .LBB45_10
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_29:
+	// .LBB45_29:
 	LONG $0x40476348 // movslq 64(%rdi), %rax
 	LONG $0x209d8b48; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %rbx
 	WORD $0x8949; BYTE $0xda // movq %rbx, %r10
@@ -4312,7 +4425,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xa815c2c4; WORD $0x0774; BYTE $0x20 // vfmadd213ps 32(%r15,%rax), %ymm13, %ymm6
 	LONG $0xa81dc2c4; WORD $0x072c // vfmadd213ps (%r15,%rax), %ymm12, %ymm5
 	LONG $0xa86d8b4c // movq -88(%rbp), %r13
-	// .LBB44_30:
+	// .LBB45_30:
 	LONG $0xb0750348 // addq -80(%rbp), %rsi
 	LONG $0x18858b48; WORD $0xffff; BYTE $0xff // movq -232(%rbp), %rax
 	LONG $0x2429fcc5; BYTE $0x30 // vmovaps %ymm4, (%rax,%rsi)
@@ -4336,8 +4449,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x40c58349 // addq $64, %r13
 	LONG $0xb85d8b4c // movq -72(%rbp), %r11
 	WORD $0x394d; BYTE $0xdc // cmpq %r11, %r12
-	LONG $0xfd5f840f; WORD $0xffff // je .LBB44_14
-	// .LBB44_10:
+	LONG $0xfd5f840f; WORD $0xffff // je .LBB45_14
+	// .LBB45_10:
 	LONG $0xa065894c // movq %r12, -96(%rbp)
 	WORD $0x894c; BYTE $0xe6 // movq %r12, %rsi
 	LONG $0x88458b48 // movq -120(%rbp), %rax
@@ -4351,7 +4464,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x187de2c4; WORD $0x086c; BYTE $0x14 // vbroadcastss 20(%rax,%rcx), %ymm5
 	LONG $0x04f98349 // cmpq $4, %r9
 	LONG $0xa86d894c // movq %r13, -88(%rbp)
-	WORD $0x397d // jge .LBB44_23
+	WORD $0x397d // jge .LBB45_23
 	LONG $0x98458b48 // movq -104(%rbp), %rax
 	LONG $0x302c8d4c // leaq (%rax,%rsi), %r13
 	LONG $0xf528fcc5 // vmovaps %ymm5, %ymm6
@@ -4362,9 +4475,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xdc287cc5 // vmovaps %ymm4, %ymm11
 	WORD $0xff31 // xorl %edi, %edi
 	LONG $0xc87d8b4c // movq -56(%rbp), %r15
-	LONG $0x000247e9; BYTE $0x00 // jmp .LBB44_12
+	LONG $0x000247e9; BYTE $0x00 // jmp .LBB45_12
 	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB44_23:
+	// .LBB45_23:
 	LONG $0x30778b4c // movq 48(%rdi), %r14
 	WORD $0x894d; BYTE $0xf0 // movq %r14, %r8
 	LONG $0x08e0c149 // shlq $8, %r8
@@ -4381,7 +4494,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd3287cc5 // vmovaps %ymm3, %ymm10
 	LONG $0xdc287cc5 // vmovaps %ymm4, %ymm11
 	LONG $0xc87d8b4c // movq -56(%rbp), %r15
-	// .LBB44_24:
+	// .LBB45_24:
 	LONG $0xc04b180f // prefetcht0 -64(%rbx)
 	LONG $0x187d42c4; BYTE $0x37 // vbroadcastss (%r15), %ymm14
 	LONG $0x287c41c4; WORD $0x006d // vmovaps (%r13), %ymm13
@@ -4475,18 +4588,18 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x014d; BYTE $0xc5 // addq %r8, %r13
 	WORD $0x394d; BYTE $0xcb // cmpq %r9, %r11
 	WORD $0x8949; BYTE $0xfb // movq %rdi, %r11
-	LONG $0xfe078e0f; WORD $0xffff // jle .LBB44_24
-	// .LBB44_12:
+	LONG $0xfe078e0f; WORD $0xffff // jle .LBB45_24
+	// .LBB45_12:
 	WORD $0x894c; BYTE $0xc8 // movq %r9, %rax
 	WORD $0x2948; BYTE $0xf8 // subq %rdi, %rax
-	LONG $0x00bb8e0f; WORD $0x0000 // jle .LBB44_13
+	LONG $0x00bb8e0f; WORD $0x0000 // jle .LBB45_13
 	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
 	LONG $0x304f8b48 // movq 48(%rdi), %rcx
 	LONG $0x06e1c148 // shlq $6, %rcx
 	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
 	LONG $0x90758b4c // movq -112(%rbp), %r14
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB44_26:
+	// .LBB45_26:
 	LONG $0x187d02c4; WORD $0x9734 // vbroadcastss (%r15,%r10,4), %ymm14
 	LONG $0x97048d4f // leaq (%r15,%r10,4), %r8
 	LONG $0x287c41c4; WORD $0x0065 // vmovaps (%r13), %ymm12
@@ -4515,28 +4628,28 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff49; BYTE $0xc2 // incq %r10
 	WORD $0x0149; BYTE $0xcd // addq %rcx, %r13
 	WORD $0x394c; BYTE $0xd0 // cmpq %r10, %rax
-	LONG $0xff75850f; WORD $0xffff // jne .LBB44_26
+	LONG $0xff75850f; WORD $0xffff // jne .LBB45_26
 	WORD $0x854d; BYTE $0xf6 // testq %r14, %r14
-	LONG $0xfb1c850f; WORD $0xffff // jne .LBB44_29
-	WORD $0x1beb // jmp .LBB44_28
+	LONG $0xfb1c850f; WORD $0xffff // jne .LBB45_29
+	WORD $0x1beb // jmp .LBB45_28
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB44_13:
+	// .LBB45_13:
 	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
 	LONG $0x90758b4c // movq -112(%rbp), %r14
 	WORD $0x854d; BYTE $0xf6 // testq %r14, %r14
-	LONG $0xfaff850f; WORD $0xffff // jne .LBB44_29
-	// .LBB44_28:
+	LONG $0xfaff850f; WORD $0xffff // jne .LBB45_29
+	// .LBB45_28:
 	LONG $0xa86d8b4c // movq -88(%rbp), %r13
 	LONG $0xa0658b4c // movq -96(%rbp), %r12
-	LONG $0xfffbdfe9; BYTE $0xff // jmp .LBB44_30
+	LONG $0xfffbdfe9; BYTE $0xff // jmp .LBB45_30
 	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB44_15:
+	// .LBB45_15:
 	QUAD $0x04ffffff38bd8348 // cmpq $4, -200(%rbp)
-	LONG $0xf9328f0f; WORD $0xffff // jg .LBB44_53
+	LONG $0xf9328f0f; WORD $0xffff // jg .LBB45_53
 	QUAD $0x02ffffff38bd8348 // cmpq $2, -200(%rbp)
-	LONG $0x02f48e0f; WORD $0x0000 // jle .LBB44_17
+	LONG $0x02f48e0f; WORD $0x0000 // jle .LBB45_17
 	LONG $0xb87d8348; BYTE $0x00 // cmpq $0, -72(%rbp)
-	LONG $0xf9198e0f; WORD $0xffff // jle .LBB44_53
+	LONG $0xf9198e0f; WORD $0xffff // jle .LBB45_53
 	LONG $0xd0458b48 // movq -48(%rbp), %rax
 	LONG $0x30788b48 // movq 48(%rax), %rdi
 	LONG $0x50488b48 // movq 80(%rax), %rcx
@@ -4581,9 +4694,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
 	LONG $0x00bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -256(%rbp)
 	LONG $0x088d894c; WORD $0xffff; BYTE $0xff // movq %r9, -248(%rbp)
-	WORD $0x65eb // jmp .LBB44_33
+	WORD $0x65eb // jmp .LBB45_33
 	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB44_39:
+	// .LBB45_39:
 	LONG $0x06e3c149 // shlq $6, %r11
 	LONG $0xb05d034c // addq -80(%rbp), %r11
 	LONG $0xc0458b48 // movq -64(%rbp), %rax
@@ -4602,8 +4715,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x40c28349 // addq $64, %r10
 	WORD $0x8949; BYTE $0xdb // movq %rbx, %r11
 	LONG $0xb85d3b48 // cmpq -72(%rbp), %rbx
-	LONG $0xf7dc840f; WORD $0xffff // je .LBB44_53
-	// .LBB44_33:
+	LONG $0xf7dc840f; WORD $0xffff // je .LBB45_53
+	// .LBB45_33:
 	LONG $0x88458b48 // movq -120(%rbp), %rax
 	LONG $0x80758b48 // movq -128(%rbp), %rsi
 	LONG $0x187de2c4; WORD $0x3014 // vbroadcastss (%rax,%rsi), %ymm2
@@ -4612,7 +4725,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x894c; BYTE $0xc3 // movq %r8, %rbx
 	LONG $0x187de2c4; WORD $0x305c; BYTE $0x0c // vbroadcastss 12(%rax,%rsi), %ymm3
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	LONG $0x008d8e0f; WORD $0x0000 // jle .LBB44_34
+	LONG $0x008d8e0f; WORD $0x0000 // jle .LBB45_34
 	WORD $0x894d; BYTE $0xd5 // movq %r10, %r13
 	LONG $0xe328fcc5 // vmovaps %ymm3, %ymm4
 	LONG $0xe828fcc5 // vmovaps %ymm0, %ymm5
@@ -4620,7 +4733,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xfa28fcc5 // vmovaps %ymm2, %ymm7
 	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_36:
+	// .LBB45_36:
 	LONG $0x287c41c4; WORD $0x0045 // vmovaps (%r13), %ymm8
 	LONG $0x287c41c4; WORD $0x204d // vmovaps 32(%r13), %ymm9
 	LONG $0x187d22c4; WORD $0x8214 // vbroadcastss (%rdx,%r8,4), %ymm10
@@ -4638,19 +4751,19 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff49; BYTE $0xc0 // incq %r8
 	WORD $0x0149; BYTE $0xfd // addq %rdi, %r13
 	WORD $0x394c; BYTE $0xc1 // cmpq %r8, %rcx
-	WORD $0xa975 // jne .LBB44_36
+	WORD $0xa975 // jne .LBB45_36
 	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	WORD $0x2d75 // jne .LBB44_38
-	LONG $0xfffeefe9; BYTE $0xff // jmp .LBB44_39
+	WORD $0x2d75 // jne .LBB45_38
+	LONG $0xfffeefe9; BYTE $0xff // jmp .LBB45_39
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_34:
+	// .LBB45_34:
 	LONG $0xe328fcc5 // vmovaps %ymm3, %ymm4
 	LONG $0xe828fcc5 // vmovaps %ymm0, %ymm5
 	LONG $0xf128fcc5 // vmovaps %ymm1, %ymm6
 	LONG $0xfa28fcc5 // vmovaps %ymm2, %ymm7
 	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	LONG $0xfec7840f; WORD $0xffff // je .LBB44_39
-	// .LBB44_38:
+	LONG $0xfec7840f; WORD $0xffff // je .LBB45_39
+	// .LBB45_38:
 	LONG $0xd0458b48 // movq -48(%rbp), %rax
 	LONG $0x4040634c // movslq 64(%rax), %r8
 	LONG $0x10b58b48; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %rsi
@@ -4691,16 +4804,16 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x088d8b4c; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %r9
 	LONG $0xa835e2c4; WORD $0x3064; BYTE $0x20 // vfmadd213ps 32(%rax,%rsi), %ymm9, %ymm4
 	LONG $0xa83de2c4; WORD $0x301c // vfmadd213ps (%rax,%rsi), %ymm8, %ymm3
-	LONG $0xfffdf2e9; BYTE $0xff // jmp .LBB44_39
+	LONG $0xfffdf2e9; BYTE $0xff // jmp .LBB45_39
 	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB44_17:
+	// .LBB45_17:
 	LONG $0xb87d8b48 // movq -72(%rbp), %rdi
 	LONG $0x02ff8348 // cmpq $2, %rdi
-	LONG $0x01e38d0f; WORD $0x0000 // jge .LBB44_40
+	LONG $0x01e38d0f; WORD $0x0000 // jge .LBB45_40
 	WORD $0xc031 // xorl %eax, %eax
-	// .LBB44_19:
+	// .LBB45_19:
 	WORD $0x3948; BYTE $0xf8 // cmpq %rdi, %rax
-	LONG $0xf6178d0f; WORD $0xffff // jge .LBB44_53
+	LONG $0xf6178d0f; WORD $0xffff // jge .LBB45_53
 	WORD $0x8949; BYTE $0xc7 // movq %rax, %r15
 	LONG $0x01cf8349 // orq $1, %r15
 	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
@@ -4732,9 +4845,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x06e7c148 // shlq $6, %rdi
 	LONG $0xc07d8948 // movq %rdi, -64(%rbp)
 	LONG $0xc84d894c // movq %r9, -56(%rbp)
-	WORD $0x47eb // jmp .LBB44_21
+	WORD $0x47eb // jmp .LBB45_21
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB44_52:
+	// .LBB45_52:
 	LONG $0x06e0c148 // shlq $6, %rax
 	LONG $0xb0450348 // addq -80(%rbp), %rax
 	LONG $0xa07d8b48 // movq -96(%rbp), %rdi
@@ -4747,21 +4860,21 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x40c38349 // addq $64, %r11
 	WORD $0x894c; BYTE $0xd0 // movq %r10, %rax
 	LONG $0xb8553b4c // cmpq -72(%rbp), %r10
-	LONG $0xf545840f; WORD $0xffff // je .LBB44_53
-	// .LBB44_21:
+	LONG $0xf545840f; WORD $0xffff // je .LBB45_53
+	// .LBB45_21:
 	LONG $0x887d8b48 // movq -120(%rbp), %rdi
 	LONG $0x80458b4c // movq -128(%rbp), %r8
 	LONG $0x187da2c4; WORD $0x0704 // vbroadcastss (%rdi,%r8), %ymm0
 	WORD $0x894d; BYTE $0xfa // movq %r15, %r10
 	LONG $0x187da2c4; WORD $0x074c; BYTE $0x04 // vbroadcastss 4(%rdi,%r8), %ymm1
 	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
-	WORD $0x587e // jle .LBB44_22
+	WORD $0x587e // jle .LBB45_22
 	WORD $0x894d; BYTE $0xdf // movq %r11, %r15
 	LONG $0xd128fcc5 // vmovaps %ymm1, %ymm2
 	LONG $0xd828fcc5 // vmovaps %ymm0, %ymm3
 	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB44_49:
+	// .LBB45_49:
 	LONG $0x287cc1c4; BYTE $0x27 // vmovaps (%r15), %ymm4
 	LONG $0x287cc1c4; WORD $0x206f // vmovaps 32(%r15), %ymm5
 	LONG $0x187da2c4; WORD $0xa634 // vbroadcastss (%rsi,%r12,4), %ymm6
@@ -4773,16 +4886,16 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff49; BYTE $0xc4 // incq %r12
 	WORD $0x0149; BYTE $0xcf // addq %rcx, %r15
 	WORD $0x394c; BYTE $0xe2 // cmpq %r12, %rdx
-	WORD $0xca75 // jne .LBB44_49
+	WORD $0xca75 // jne .LBB45_49
 	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	WORD $0x1675 // jne .LBB44_51
-	LONG $0xffff50e9; BYTE $0xff // jmp .LBB44_52
-	// .LBB44_22:
+	WORD $0x1675 // jne .LBB45_51
+	LONG $0xffff50e9; BYTE $0xff // jmp .LBB45_52
+	// .LBB45_22:
 	LONG $0xd128fcc5 // vmovaps %ymm1, %ymm2
 	LONG $0xd828fcc5 // vmovaps %ymm0, %ymm3
 	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	LONG $0xff3f840f; WORD $0xffff // je .LBB44_52
-	// .LBB44_51:
+	LONG $0xff3f840f; WORD $0xffff // je .LBB45_52
+	// .LBB45_51:
 	LONG $0xa855894c // movq %r10, -88(%rbp)
 	LONG $0xd0558b4c // movq -48(%rbp), %r10
 	LONG $0x407a634d // movslq 64(%r10), %r15
@@ -4809,8 +4922,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc84d8b4c // movq -56(%rbp), %r9
 	LONG $0xa85582c4; WORD $0x3054; BYTE $0x20 // vfmadd213ps 32(%r8,%r14), %ymm5, %ymm2
 	LONG $0xa85d82c4; WORD $0x300c // vfmadd213ps (%r8,%r14), %ymm4, %ymm1
-	LONG $0xfffebfe9; BYTE $0xff // jmp .LBB44_52
-	// .LBB44_40:
+	LONG $0xfffebfe9; BYTE $0xff // jmp .LBB45_52
+	// .LBB45_40:
 	LONG $0xd0458b48 // movq -48(%rbp), %rax
 	LONG $0x30488b48 // movq 48(%rax), %rcx
 	LONG $0x50508b48 // movq 80(%rax), %rdx
@@ -4840,9 +4953,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x40b58b4c; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %r14
 	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
 	LONG $0xc855894c // movq %r10, -56(%rbp)
-	WORD $0x64eb // jmp .LBB44_41
+	WORD $0x64eb // jmp .LBB45_41
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB44_47:
+	// .LBB45_47:
 	LONG $0x06e7c149 // shlq $6, %r15
 	LONG $0xb07d034c // addq -80(%rbp), %r15
 	LONG $0xa07d8b48 // movq -96(%rbp), %rdi
@@ -4860,15 +4973,15 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8949; BYTE $0xc7 // movq %rax, %r15
 	LONG $0xb87d8b48 // movq -72(%rbp), %rdi
 	WORD $0x3949; BYTE $0xf8 // cmpq %rdi, %r8
-	LONG $0xfd328f0f; WORD $0xffff // jg .LBB44_19
-	// .LBB44_41:
+	LONG $0xfd328f0f; WORD $0xffff // jg .LBB45_19
+	// .LBB45_41:
 	LONG $0x887d8b48 // movq -120(%rbp), %rdi
 	LONG $0x804d8b4c // movq -128(%rbp), %r9
 	LONG $0x187da2c4; WORD $0x0f0c // vbroadcastss (%rdi,%r9), %ymm1
 	WORD $0x894c; BYTE $0xc0 // movq %r8, %rax
 	LONG $0x187da2c4; WORD $0x0f44; BYTE $0x04 // vbroadcastss 4(%rdi,%r9), %ymm0
 	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
-	LONG $0x00818e0f; WORD $0x0000 // jle .LBB44_42
+	LONG $0x00818e0f; WORD $0x0000 // jle .LBB45_42
 	WORD $0x894d; BYTE $0xf3 // movq %r14, %r11
 	LONG $0xd028fcc5 // vmovaps %ymm0, %ymm2
 	LONG $0xd828fcc5 // vmovaps %ymm0, %ymm3
@@ -4878,7 +4991,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf928fcc5 // vmovaps %ymm1, %ymm7
 	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_44:
+	// .LBB45_44:
 	LONG $0x187d22c4; WORD $0xa604 // vbroadcastss (%rsi,%r12,4), %ymm8
 	LONG $0x287c41c4; WORD $0xc04b // vmovaps -64(%r11), %ymm9
 	LONG $0x287c41c4; WORD $0xe053 // vmovaps -32(%r11), %ymm10
@@ -4896,11 +5009,11 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff49; BYTE $0xc4 // incq %r12
 	WORD $0x0149; BYTE $0xcb // addq %rcx, %r11
 	WORD $0x394c; BYTE $0xe2 // cmpq %r12, %rdx
-	WORD $0xaa75 // jne .LBB44_44
+	WORD $0xaa75 // jne .LBB45_44
 	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	WORD $0x2675 // jne .LBB44_46
-	LONG $0xffff00e9; BYTE $0xff // jmp .LBB44_47
-	// .LBB44_42:
+	WORD $0x2675 // jne .LBB45_46
+	LONG $0xffff00e9; BYTE $0xff // jmp .LBB45_47
+	// .LBB45_42:
 	LONG $0xd028fcc5 // vmovaps %ymm0, %ymm2
 	LONG $0xd828fcc5 // vmovaps %ymm0, %ymm3
 	LONG $0xe028fcc5 // vmovaps %ymm0, %ymm4
@@ -4908,8 +5021,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf128fcc5 // vmovaps %ymm1, %ymm6
 	LONG $0xf928fcc5 // vmovaps %ymm1, %ymm7
 	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	LONG $0xfedf840f; WORD $0xffff // je .LBB44_47
-	// .LBB44_46:
+	LONG $0xfedf840f; WORD $0xffff // je .LBB45_47
+	// .LBB45_46:
 	LONG $0xd0458b4c // movq -48(%rbp), %r8
 	LONG $0x4060634d // movslq 64(%r8), %r12
 	LONG $0xa875894c // movq %r14, -88(%rbp)
@@ -4949,11 +5062,11 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x293c8d4b // leaq (%r9,%r13), %rdi
 	LONG $0xa82dc2c4; WORD $0x3854; BYTE $0x20 // vfmadd213ps 32(%r8,%rdi), %ymm10, %ymm2
 	LONG $0xa835c2c4; WORD $0x3804 // vfmadd213ps (%r8,%rdi), %ymm9, %ymm0
-	LONG $0xfffe1ce9; BYTE $0xff // jmp .LBB44_47
-	// .LBB44_55:
+	LONG $0xfffe1ce9; BYTE $0xff // jmp .LBB45_47
+	// .LBB45_55:
 	LONG $0x305f8b4c // movq 48(%rdi), %r11
 	WORD $0x894c; BYTE $0xda // movq %r11, %rdx
-	// .LBB44_57:
+	// .LBB45_57:
 	LONG $0x60778b48 // movq 96(%rdi), %rsi
 	LONG $0x28478b48 // movq 40(%rdi), %rax
 	LONG $0xff408d4c // leaq -1(%rax), %r8
@@ -4968,7 +5081,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x58478b48 // movq 88(%rdi), %rax
 	LONG $0x30858948; WORD $0xffff; BYTE $0xff // movq %rax, -208(%rbp)
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x0e118e0f; WORD $0x0000 // jle .LBB44_106
+	LONG $0x0e118e0f; WORD $0x0000 // jle .LBB45_106
 	LONG $0x18478b48 // movq 24(%rdi), %rax
 	LONG $0x68858948; WORD $0xffff; BYTE $0xff // movq %rax, -152(%rbp)
 	LONG $0x20478b48 // movq 32(%rdi), %rax
@@ -5002,9 +5115,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0x00ffffff7885c748; WORD $0x0000; BYTE $0x00 // movq $0, -136(%rbp)
 	LONG $0x06e1c148 // shlq $6, %rcx
 	LONG $0x708d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -144(%rbp)
-	WORD $0x48eb // jmp .LBB44_59
+	WORD $0x48eb // jmp .LBB45_59
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_105:
+	// .LBB45_105:
 	LONG $0x78958b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rdx
 	WORD $0xff48; BYTE $0xc2 // incq %rdx
 	LONG $0xd8858b48; WORD $0xfffe; BYTE $0xff // movq -296(%rbp), %rax
@@ -5015,24 +5128,24 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x78958948; WORD $0xffff; BYTE $0xff // movq %rdx, -136(%rbp)
 	LONG $0x30953b48; WORD $0xffff; BYTE $0xff // cmpq -208(%rbp), %rdx
 	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
-	LONG $0x0d19840f; WORD $0x0000 // je .LBB44_106
-	// .LBB44_59:
+	LONG $0x0d19840f; WORD $0x0000 // je .LBB45_106
+	// .LBB45_59:
 	QUAD $0x00ffffff20bd8348 // cmpq $0, -224(%rbp)
-	LONG $0x05e38e0f; WORD $0x0000 // jle .LBB44_71
+	LONG $0x05e38e0f; WORD $0x0000 // jle .LBB45_71
 	LONG $0x78858b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rax
 	QUAD $0xffffff5885af0f48 // imulq -168(%rbp), %rax
 	LONG $0xd0858948; WORD $0xfffe; BYTE $0xff // movq %rax, -304(%rbp)
 	QUAD $0x00ffffff1885c748; WORD $0x0000; BYTE $0x00 // movq $0, -232(%rbp)
-	WORD $0x1eeb // jmp .LBB44_61
-	// .LBB44_70:
+	WORD $0x1eeb // jmp .LBB45_61
+	// .LBB45_70:
 	LONG $0x188d8b48; WORD $0xffff; BYTE $0xff // movq -232(%rbp), %rcx
 	WORD $0xff48; BYTE $0xc1 // incq %rcx
 	LONG $0x188d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -232(%rbp)
 	LONG $0x208d3b48; WORD $0xffff; BYTE $0xff // cmpq -224(%rbp), %rcx
-	LONG $0x05a2840f; WORD $0x0000 // je .LBB44_71
-	// .LBB44_61:
+	LONG $0x05a2840f; WORD $0x0000 // je .LBB45_71
+	// .LBB45_61:
 	WORD $0x854d; BYTE $0xdb // testq %r11, %r11
-	WORD $0xdd7e // jle .LBB44_70
+	WORD $0xdd7e // jle .LBB45_70
 	LONG $0x304f8b48 // movq 48(%rdi), %rcx
 	LONG $0x50478b48 // movq 80(%rdi), %rax
 	LONG $0x18b58b48; WORD $0xffff; BYTE $0xff // movq -232(%rbp), %rsi
@@ -5078,9 +5191,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x50958b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rdx
 	WORD $0xc931 // xorl %ecx, %ecx
 	LONG $0x8845894c // movq %r8, -120(%rbp)
-	LONG $0x000172e9; BYTE $0x00 // jmp .LBB44_63
+	LONG $0x000172e9; BYTE $0x00 // jmp .LBB45_63
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_81:
+	// .LBB45_81:
 	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
 	LONG $0x40776348 // movslq 64(%rdi), %rsi
 	LONG $0x10a58b4c; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %r12
@@ -5126,7 +5239,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x894d; BYTE $0xc3 // movq %r8, %r11
 	LONG $0xa815c2c4; WORD $0x3174; BYTE $0x20 // vfmadd213ps 32(%r9,%rsi), %ymm13, %ymm6
 	LONG $0xa81dc2c4; WORD $0x312c // vfmadd213ps (%r9,%rsi), %ymm12, %ymm5
-	// .LBB44_82:
+	// .LBB45_82:
 	LONG $0xa85d0348 // addq -88(%rbp), %rbx
 	LONG $0x08b58b48; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %rsi
 	LONG $0x2429fcc5; BYTE $0x1e // vmovaps %ymm4, (%rsi,%rbx)
@@ -5149,8 +5262,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff48; BYTE $0xc1 // incq %rcx
 	LONG $0x40c28348 // addq $64, %rdx
 	WORD $0x394c; BYTE $0xd9 // cmpq %r11, %rcx
-	LONG $0xfd99840f; WORD $0xffff // je .LBB44_70
-	// .LBB44_63:
+	LONG $0xfd99840f; WORD $0xffff // je .LBB45_70
+	// .LBB45_63:
 	WORD $0x8948; BYTE $0xcb // movq %rcx, %rbx
 	LONG $0xa0758b48 // movq -96(%rbp), %rsi
 	LONG $0xb8458b4c // movq -72(%rbp), %r8
@@ -5162,7 +5275,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x06e3c148 // shlq $6, %rbx
 	LONG $0x187da2c4; WORD $0x066c; BYTE $0x14 // vbroadcastss 20(%rsi,%r8), %ymm5
 	LONG $0x04f88348 // cmpq $4, %rax
-	WORD $0x3b7d // jge .LBB44_79
+	WORD $0x3b7d // jge .LBB45_79
 	LONG $0x50b58b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rsi
 	LONG $0x1e3c8d48 // leaq (%rsi,%rbx), %rdi
 	LONG $0xf528fcc5 // vmovaps %ymm5, %ymm6
@@ -5173,9 +5286,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xdc287cc5 // vmovaps %ymm4, %ymm11
 	WORD $0x3145; BYTE $0xed // xorl %r13d, %r13d
 	LONG $0xb0658b4c // movq -80(%rbp), %r12
-	LONG $0x000240e9; BYTE $0x00 // jmp .LBB44_65
+	LONG $0x000240e9; BYTE $0x00 // jmp .LBB45_65
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB44_79:
+	// .LBB45_79:
 	LONG $0x30578b4c // movq 48(%rdi), %r10
 	WORD $0x894c; BYTE $0xd6 // movq %r10, %rsi
 	LONG $0x08e6c148 // shlq $8, %rsi
@@ -5193,7 +5306,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xdc287cc5 // vmovaps %ymm4, %ymm11
 	LONG $0xb0658b4c // movq -80(%rbp), %r12
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB44_80:
+	// .LBB45_80:
 	QUAD $0x000800248c180f41; BYTE $0x00 // prefetcht0 2048(%r12)
 	QUAD $0x000840248c180f41; BYTE $0x00 // prefetcht0 2112(%r12)
 	LONG $0x187d42c4; WORD $0x2424 // vbroadcastss (%r12), %ymm12
@@ -5282,16 +5395,16 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x0148; BYTE $0xf7 // addq %rsi, %rdi
 	WORD $0x3949; BYTE $0xc6 // cmpq %rax, %r14
 	WORD $0x894d; BYTE $0xee // movq %r13, %r14
-	LONG $0xfe0c8e0f; WORD $0xffff // jle .LBB44_80
-	// .LBB44_65:
+	LONG $0xfe0c8e0f; WORD $0xffff // jle .LBB45_80
+	// .LBB45_65:
 	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
 	WORD $0x294c; BYTE $0xee // subq %r13, %rsi
 	LONG $0x88458b4c // movq -120(%rbp), %r8
-	LONG $0x00868e0f; WORD $0x0000 // jle .LBB44_68
+	LONG $0x00868e0f; WORD $0x0000 // jle .LBB45_68
 	LONG $0xd04d8b4c // movq -48(%rbp), %r9
 	LONG $0x30498b4d // movq 48(%r9), %r9
 	LONG $0x06e1c149 // shlq $6, %r9
-	// .LBB44_67:
+	// .LBB45_67:
 	LONG $0x187d42c4; WORD $0x2424 // vbroadcastss (%r12), %ymm12
 	LONG $0x2f287cc5 // vmovaps (%rdi), %ymm13
 	LONG $0x77287cc5; BYTE $0x20 // vmovaps 32(%rdi), %ymm14
@@ -5315,20 +5428,20 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x18c48349 // addq $24, %r12
 	WORD $0x014c; BYTE $0xcf // addq %r9, %rdi
 	WORD $0xff48; BYTE $0xce // decq %rsi
-	WORD $0x8675 // jne .LBB44_67
-	// .LBB44_68:
+	WORD $0x8675 // jne .LBB45_67
+	// .LBB45_68:
 	WORD $0x854d; BYTE $0xc0 // testq %r8, %r8
-	LONG $0xfb4d850f; WORD $0xffff // jne .LBB44_81
+	LONG $0xfb4d850f; WORD $0xffff // jne .LBB45_81
 	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
-	LONG $0xfffc34e9; BYTE $0xff // jmp .LBB44_82
+	LONG $0xfffc34e9; BYTE $0xff // jmp .LBB45_82
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB44_71:
+	// .LBB45_71:
 	QUAD $0x04ffffff28bd8348 // cmpq $4, -216(%rbp)
-	LONG $0xf9c28f0f; WORD $0xffff // jg .LBB44_105
+	LONG $0xf9c28f0f; WORD $0xffff // jg .LBB45_105
 	QUAD $0x02ffffff28bd8348 // cmpq $2, -216(%rbp)
-	LONG $0x02b48e0f; WORD $0x0000 // jle .LBB44_73
+	LONG $0x02b48e0f; WORD $0x0000 // jle .LBB45_73
 	WORD $0x854d; BYTE $0xdb // testq %r11, %r11
-	LONG $0xf9ab8e0f; WORD $0xffff // jle .LBB44_105
+	LONG $0xf9ab8e0f; WORD $0xffff // jle .LBB45_105
 	LONG $0xd04d8b48 // movq -48(%rbp), %rcx
 	LONG $0x30418b48 // movq 48(%rcx), %rax
 	LONG $0x50598b48 // movq 80(%rcx), %rbx
@@ -5362,9 +5475,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc84d894c // movq %r9, -56(%rbp)
 	LONG $0x50b58b4c; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %r14
 	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
-	WORD $0x6beb // jmp .LBB44_85
+	WORD $0x6beb // jmp .LBB45_85
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_91:
+	// .LBB45_91:
 	LONG $0x06e7c149 // shlq $6, %r15
 	LONG $0xa87d034c // addq -88(%rbp), %r15
 	LONG $0xb04d8b48 // movq -80(%rbp), %rcx
@@ -5383,8 +5496,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x40c68349 // addq $64, %r14
 	WORD $0x894d; BYTE $0xcf // movq %r9, %r15
 	WORD $0x394d; BYTE $0xd9 // cmpq %r11, %r9
-	LONG $0xf8a0840f; WORD $0xffff // je .LBB44_105
-	// .LBB44_85:
+	LONG $0xf8a0840f; WORD $0xffff // je .LBB45_105
+	// .LBB45_85:
 	LONG $0xa0558b48 // movq -96(%rbp), %rdx
 	LONG $0x98758b48 // movq -104(%rbp), %rsi
 	LONG $0x187de2c4; WORD $0x3214 // vbroadcastss (%rdx,%rsi), %ymm2
@@ -5393,7 +5506,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8949; BYTE $0xc9 // movq %rcx, %r9
 	LONG $0x187de2c4; WORD $0x325c; BYTE $0x0c // vbroadcastss 12(%rdx,%rsi), %ymm3
 	WORD $0x8548; BYTE $0xdb // testq %rbx, %rbx
-	LONG $0x00918e0f; WORD $0x0000 // jle .LBB44_86
+	LONG $0x00918e0f; WORD $0x0000 // jle .LBB45_86
 	WORD $0x894d; BYTE $0xf5 // movq %r14, %r13
 	WORD $0x8948; BYTE $0xd9 // movq %rbx, %rcx
 	LONG $0xe328fcc5 // vmovaps %ymm3, %ymm4
@@ -5402,7 +5515,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xfa28fcc5 // vmovaps %ymm2, %ymm7
 	LONG $0x907d8b48 // movq -112(%rbp), %rdi
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_88:
+	// .LBB45_88:
 	LONG $0x287c41c4; WORD $0x0045 // vmovaps (%r13), %ymm8
 	LONG $0x287c41c4; WORD $0x204d // vmovaps 32(%r13), %ymm9
 	LONG $0x187d62c4; BYTE $0x17 // vbroadcastss (%rdi), %ymm10
@@ -5420,19 +5533,19 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x18c78348 // addq $24, %rdi
 	WORD $0x0149; BYTE $0xc5 // addq %rax, %r13
 	WORD $0xff48; BYTE $0xc9 // decq %rcx
-	WORD $0xa975 // jne .LBB44_88
+	WORD $0xa975 // jne .LBB45_88
 	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	WORD $0x2d75 // jne .LBB44_90
-	LONG $0xfffeefe9; BYTE $0xff // jmp .LBB44_91
+	WORD $0x2d75 // jne .LBB45_90
+	LONG $0xfffeefe9; BYTE $0xff // jmp .LBB45_91
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_86:
+	// .LBB45_86:
 	LONG $0xe328fcc5 // vmovaps %ymm3, %ymm4
 	LONG $0xe828fcc5 // vmovaps %ymm0, %ymm5
 	LONG $0xf128fcc5 // vmovaps %ymm1, %ymm6
 	LONG $0xfa28fcc5 // vmovaps %ymm2, %ymm7
 	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	LONG $0xfec7840f; WORD $0xffff // je .LBB44_91
-	// .LBB44_90:
+	LONG $0xfec7840f; WORD $0xffff // je .LBB45_91
+	// .LBB45_90:
 	LONG $0xb84d894c // movq %r9, -72(%rbp)
 	LONG $0xd04d8b4c // movq -48(%rbp), %r9
 	LONG $0x40496349 // movslq 64(%r9), %rcx
@@ -5471,15 +5584,15 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xa835c2c4; WORD $0x0a64; BYTE $0x20 // vfmadd213ps 32(%r10,%rcx), %ymm9, %ymm4
 	LONG $0xa83dc2c4; WORD $0x0a1c // vfmadd213ps (%r10,%rcx), %ymm8, %ymm3
 	WORD $0x894d; BYTE $0xe2 // movq %r12, %r10
-	LONG $0xfffe0ae9; BYTE $0xff // jmp .LBB44_91
+	LONG $0xfffe0ae9; BYTE $0xff // jmp .LBB45_91
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB44_73:
+	// .LBB45_73:
 	LONG $0x02fb8349 // cmpq $2, %r11
-	LONG $0x01e68d0f; WORD $0x0000 // jge .LBB44_92
+	LONG $0x01e68d0f; WORD $0x0000 // jge .LBB45_92
 	WORD $0xdb31 // xorl %ebx, %ebx
-	// .LBB44_75:
+	// .LBB45_75:
 	WORD $0x394c; BYTE $0xdb // cmpq %r11, %rbx
-	LONG $0xf6eb8d0f; WORD $0xffff // jge .LBB44_105
+	LONG $0xf6eb8d0f; WORD $0xffff // jge .LBB45_105
 	WORD $0x8949; BYTE $0xdf // movq %rbx, %r15
 	LONG $0x01cf8349 // orq $1, %r15
 	LONG $0xd0458b48 // movq -48(%rbp), %rax
@@ -5507,9 +5620,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xb0558948 // movq %rdx, -80(%rbp)
 	LONG $0x06e6c148 // shlq $6, %rsi
 	LONG $0x88758948 // movq %rsi, -120(%rbp)
-	WORD $0x48eb // jmp .LBB44_77
+	WORD $0x48eb // jmp .LBB45_77
 	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB44_104:
+	// .LBB45_104:
 	LONG $0x06e3c148 // shlq $6, %rbx
 	LONG $0xa85d0348 // addq -88(%rbp), %rbx
 	LONG $0xb0558b48 // movq -80(%rbp), %rdx
@@ -5522,22 +5635,22 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x40c08348 // addq $64, %rax
 	WORD $0x894c; BYTE $0xcb // movq %r9, %rbx
 	WORD $0x394d; BYTE $0xd9 // cmpq %r11, %r9
-	LONG $0xf626840f; WORD $0xffff // je .LBB44_105
-	// .LBB44_77:
+	LONG $0xf626840f; WORD $0xffff // je .LBB45_105
+	// .LBB45_77:
 	LONG $0xa0558b48 // movq -96(%rbp), %rdx
 	LONG $0x98758b48 // movq -104(%rbp), %rsi
 	LONG $0x187de2c4; WORD $0x3204 // vbroadcastss (%rdx,%rsi), %ymm0
 	WORD $0x894d; BYTE $0xf9 // movq %r15, %r9
 	LONG $0x187de2c4; WORD $0x324c; BYTE $0x04 // vbroadcastss 4(%rdx,%rsi), %ymm1
 	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	WORD $0x697e // jle .LBB44_78
+	WORD $0x697e // jle .LBB45_78
 	WORD $0x8949; BYTE $0xc7 // movq %rax, %r15
 	WORD $0x894d; BYTE $0xd4 // movq %r10, %r12
 	LONG $0xd128fcc5 // vmovaps %ymm1, %ymm2
 	LONG $0xd828fcc5 // vmovaps %ymm0, %ymm3
 	LONG $0xc06d8b4c // movq -64(%rbp), %r13
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_101:
+	// .LBB45_101:
 	LONG $0x287cc1c4; BYTE $0x27 // vmovaps (%r15), %ymm4
 	LONG $0x287cc1c4; WORD $0x206f // vmovaps 32(%r15), %ymm5
 	LONG $0x187dc2c4; WORD $0x0075 // vbroadcastss (%r13), %ymm6
@@ -5549,17 +5662,17 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x18c58349 // addq $24, %r13
 	WORD $0x0149; BYTE $0xcf // addq %rcx, %r15
 	WORD $0xff49; BYTE $0xcc // decq %r12
-	WORD $0xc975 // jne .LBB44_101
+	WORD $0xc975 // jne .LBB45_101
 	WORD $0x854d; BYTE $0xf6 // testq %r14, %r14
-	WORD $0x2575 // jne .LBB44_103
-	LONG $0xffff4fe9; BYTE $0xff // jmp .LBB44_104
+	WORD $0x2575 // jne .LBB45_103
+	LONG $0xffff4fe9; BYTE $0xff // jmp .LBB45_104
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_78:
+	// .LBB45_78:
 	LONG $0xd128fcc5 // vmovaps %ymm1, %ymm2
 	LONG $0xd828fcc5 // vmovaps %ymm0, %ymm3
 	WORD $0x854d; BYTE $0xf6 // testq %r14, %r14
-	LONG $0xff2f840f; WORD $0xffff // je .LBB44_104
-	// .LBB44_103:
+	LONG $0xff2f840f; WORD $0xffff // je .LBB45_104
+	// .LBB45_103:
 	LONG $0xd0558b48 // movq -48(%rbp), %rdx
 	LONG $0x407a634c // movslq 64(%rdx), %r15
 	LONG $0xb84d894c // movq %r9, -72(%rbp)
@@ -5586,8 +5699,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xa855a2c4; WORD $0x0e54; BYTE $0x20 // vfmadd213ps 32(%rsi,%r9), %ymm5, %ymm2
 	LONG $0xa85da2c4; WORD $0x0e0c // vfmadd213ps (%rsi,%r9), %ymm4, %ymm1
 	LONG $0xb84d8b4c // movq -72(%rbp), %r9
-	LONG $0xfffeb0e9; BYTE $0xff // jmp .LBB44_104
-	// .LBB44_92:
+	LONG $0xfffeb0e9; BYTE $0xff // jmp .LBB45_104
+	// .LBB45_92:
 	LONG $0xd0458b48 // movq -48(%rbp), %rax
 	LONG $0x30488b48 // movq 48(%rax), %rcx
 	LONG $0x50408b4c // movq 80(%rax), %r8
@@ -5614,9 +5727,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x80558b4c // movq -128(%rbp), %r10
 	WORD $0xc031 // xorl %eax, %eax
 	LONG $0xc045894c // movq %r8, -64(%rbp)
-	WORD $0x5beb // jmp .LBB44_93
+	WORD $0x5beb // jmp .LBB45_93
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_99:
+	// .LBB45_99:
 	LONG $0x06e0c148 // shlq $6, %rax
 	LONG $0xa8450348 // addq -88(%rbp), %rax
 	LONG $0xb8558b48 // movq -72(%rbp), %rdx
@@ -5633,15 +5746,15 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x80ea8349 // subq $-128, %r10
 	WORD $0x8948; BYTE $0xd8 // movq %rbx, %rax
 	WORD $0x394c; BYTE $0xde // cmpq %r11, %rsi
-	LONG $0xfd4a8f0f; WORD $0xffff // jg .LBB44_75
-	// .LBB44_93:
+	LONG $0xfd4a8f0f; WORD $0xffff // jg .LBB45_75
+	// .LBB45_93:
 	LONG $0xa0558b48 // movq -96(%rbp), %rdx
 	LONG $0x987d8b48 // movq -104(%rbp), %rdi
 	LONG $0x187de2c4; WORD $0x3a0c // vbroadcastss (%rdx,%rdi), %ymm1
 	WORD $0x8948; BYTE $0xf3 // movq %rsi, %rbx
 	LONG $0x187de2c4; WORD $0x3a44; BYTE $0x04 // vbroadcastss 4(%rdx,%rdi), %ymm0
 	WORD $0x854d; BYTE $0xc0 // testq %r8, %r8
-	LONG $0x009d8e0f; WORD $0x0000 // jle .LBB44_94
+	LONG $0x009d8e0f; WORD $0x0000 // jle .LBB45_94
 	WORD $0x894d; BYTE $0xd7 // movq %r10, %r15
 	WORD $0x894d; BYTE $0xc4 // movq %r8, %r12
 	LONG $0xd028fcc5 // vmovaps %ymm0, %ymm2
@@ -5652,7 +5765,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf928fcc5 // vmovaps %ymm1, %ymm7
 	LONG $0x886d8b4c // movq -120(%rbp), %r13
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_96:
+	// .LBB45_96:
 	LONG $0x187d42c4; WORD $0x0045 // vbroadcastss (%r13), %ymm8
 	LONG $0x287c41c4; WORD $0xc04f // vmovaps -64(%r15), %ymm9
 	LONG $0x287c41c4; WORD $0xe057 // vmovaps -32(%r15), %ymm10
@@ -5670,12 +5783,12 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x18c58349 // addq $24, %r13
 	WORD $0x0149; BYTE $0xcf // addq %rcx, %r15
 	WORD $0xff49; BYTE $0xcc // decq %r12
-	WORD $0xa975 // jne .LBB44_96
+	WORD $0xa975 // jne .LBB45_96
 	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	WORD $0x3575 // jne .LBB44_98
-	LONG $0xfffeffe9; BYTE $0xff // jmp .LBB44_99
+	WORD $0x3575 // jne .LBB45_98
+	LONG $0xfffeffe9; BYTE $0xff // jmp .LBB45_99
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_94:
+	// .LBB45_94:
 	LONG $0xd028fcc5 // vmovaps %ymm0, %ymm2
 	LONG $0xd828fcc5 // vmovaps %ymm0, %ymm3
 	LONG $0xe028fcc5 // vmovaps %ymm0, %ymm4
@@ -5683,8 +5796,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf128fcc5 // vmovaps %ymm1, %ymm6
 	LONG $0xf928fcc5 // vmovaps %ymm1, %ymm7
 	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	LONG $0xfecf840f; WORD $0xffff // je .LBB44_99
-	// .LBB44_98:
+	LONG $0xfecf840f; WORD $0xffff // je .LBB45_99
+	// .LBB45_98:
 	LONG $0xd0758b48 // movq -48(%rbp), %rsi
 	LONG $0x4066634c // movslq 64(%rsi), %r12
 	LONG $0xc8558b48 // movq -56(%rbp), %rdx
@@ -5721,8 +5834,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
 	LONG $0xa82de2c4; WORD $0x1654; BYTE $0x20 // vfmadd213ps 32(%rsi,%rdx), %ymm10, %ymm2
 	LONG $0xa835e2c4; WORD $0x1604 // vfmadd213ps (%rsi,%rdx), %ymm9, %ymm0
-	LONG $0xfffe18e9; BYTE $0xff // jmp .LBB44_99
-	// .LBB44_106:
+	LONG $0xfffe18e9; BYTE $0xff // jmp .LBB45_99
+	// .LBB45_106:
 	LONG $0x38c48148; WORD $0x0001; BYTE $0x00 // addq $312, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
@@ -5751,22 +5864,22 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xa07d8948 // movq %rdi, -96(%rbp)
 	LONG $0x98558948 // movq %rdx, -104(%rbp)
 	LONG $0xb8458948 // movq %rax, -72(%rbp)
-	WORD $0x1c75 // jne .LBB45_4
+	WORD $0x1c75 // jne .LBB46_4
 	LONG $0x504f8b48 // movq 80(%rdi), %rcx
 	LONG $0x08f98348 // cmpq $8, %rcx
-	WORD $0x127c // jl .LBB45_4
+	WORD $0x127c // jl .LBB46_4
 	LONG $0x28478b48 // movq 40(%rdi), %rax
 	LONG $0xa8458948 // movq %rax, -88(%rbp)
 	LONG $0x08f88348 // cmpq $8, %rax
-	LONG $0x04178d0f; WORD $0x0000 // jge .LBB45_6
-	// .LBB45_4:
+	LONG $0x04178d0f; WORD $0x0000 // jge .LBB46_6
+	// .LBB46_4:
 	WORD $0xc031 // xorl %eax, %eax
-	// .LBB45_10:
+	// .LBB46_10:
 	LONG $0xa0758b48 // movq -96(%rbp), %rsi
 	LONG $0x284e8b48 // movq 40(%rsi), %rcx
 	LONG $0x58568b4c // movq 88(%rsi), %r10
 	LONG $0x01fa8349 // cmpq $1, %r10
-	LONG $0x0347850f; WORD $0x0000 // jne .LBB45_23
+	LONG $0x0347850f; WORD $0x0000 // jne .LBB46_23
 	QUAD $0xaaaaaaaaaaabba48; WORD $0x2aaa // movabsq $3074457345618258603, %rdx
 	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
 	WORD $0xf748; BYTE $0xea // imulq %rdx
@@ -5778,7 +5891,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x50568b48 // movq 80(%rsi), %rdx
 	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
 	LONG $0x987d8b4c // movq -104(%rbp), %r15
-	LONG $0x03098e0f; WORD $0x0000 // jle .LBB45_22
+	LONG $0x03098e0f; WORD $0x0000 // jle .LBB46_22
 	LONG $0xb8758b48 // movq -72(%rbp), %rsi
 	QUAD $0x00000000b51c8d48 // leaq (,%rsi,4), %rbx
 	QUAD $0x00000000d5348d48 // leaq (,%rdx,8), %rsi
@@ -5787,17 +5900,17 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x000008be; BYTE $0x00 // movl $8, %esi
 	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
 	LONG $0xc8458948 // movq %rax, -56(%rbp)
-	WORD $0x26eb // jmp .LBB45_14
+	WORD $0x26eb // jmp .LBB46_14
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB45_13:
+	// .LBB46_13:
 	LONG $0x90758b48 // movq -112(%rbp), %rsi
 	LONG $0x08c68348 // addq $8, %rsi
 	LONG $0xc0458b48 // movq -64(%rbp), %rax
 	WORD $0x8949; BYTE $0xc4 // movq %rax, %r12
 	WORD $0x3948; BYTE $0xd0 // cmpq %rdx, %rax
 	LONG $0xc8458b48 // movq -56(%rbp), %rax
-	LONG $0x02b98d0f; WORD $0x0000 // jge .LBB45_22
-	// .LBB45_14:
+	LONG $0x02b98d0f; WORD $0x0000 // jge .LBB46_22
+	// .LBB46_14:
 	WORD $0x3948; BYTE $0xf2 // cmpq %rsi, %rdx
 	LONG $0x90758948 // movq %rsi, -112(%rbp)
 	LONG $0xf24c0f48 // cmovlq %rdx, %rsi
@@ -5805,7 +5918,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x24748d49; BYTE $0x08 // leaq 8(%r12), %rsi
 	LONG $0xc0758948 // movq %rsi, -64(%rbp)
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	WORD $0xc77e // jle .LBB45_13
+	WORD $0xc77e // jle .LBB46_13
 	LONG $0x24748d49; BYTE $0x08 // leaq 8(%r12), %rsi
 	LONG $0xb84d8b4c // movq -72(%rbp), %r9
 	LONG $0xf1af0f49 // imulq %r9, %rsi
@@ -5864,17 +5977,17 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x88458948 // movq %rax, -120(%rbp)
 	WORD $0x894c; BYTE $0xfe // movq %r15, %rsi
 	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
-	WORD $0x20eb // jmp .LBB45_17
+	WORD $0x20eb // jmp .LBB46_17
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_16:
+	// .LBB46_16:
 	LONG $0x06c18349 // addq $6, %r9
 	LONG $0x18c58349 // addq $24, %r13
 	LONG $0xa8750348 // addq -88(%rbp), %rsi
 	LONG $0xc84d3b4c // cmpq -56(%rbp), %r9
 	LONG $0x987d8b4c // movq -104(%rbp), %r15
 	WORD $0x8949; BYTE $0xc4 // movq %rax, %r12
-	LONG $0xfe838d0f; WORD $0xffff // jge .LBB45_13
-	// .LBB45_17:
+	LONG $0xfe838d0f; WORD $0xffff // jge .LBB46_13
+	// .LBB46_17:
 	WORD $0x894d; BYTE $0xcb // movq %r9, %r11
 	LONG $0x05e3c149 // shlq $5, %r11
 	WORD $0x894d; BYTE $0xce // movq %r9, %r14
@@ -5888,7 +6001,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0x000140378c180f42; BYTE $0x00 // prefetcht0 320(%rdi,%r14)
 	WORD $0x894c; BYTE $0xe0 // movq %r12, %rax
 	LONG $0xc0553948 // cmpq %rdx, -64(%rbp)
-	LONG $0x00bb8f0f; WORD $0x0000 // jg .LBB45_19
+	LONG $0x00bb8f0f; WORD $0x0000 // jg .LBB46_19
 	LONG $0x3e1c8d4d // leaq (%r14,%rdi), %r11
 	LONG $0xd07d8b4c // movq -48(%rbp), %r15
 	LONG $0x8f248d4f // leaq (%r15,%r9,4), %r12
@@ -5920,9 +6033,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x805d8b4c // movq -128(%rbp), %r11
 	LONG $0x117c81c4; WORD $0x1e04 // vmovups %ymm0, (%r14,%r11)
 	LONG $0x88658b4c // movq -120(%rbp), %r12
-	// .LBB45_19:
+	// .LBB46_19:
 	WORD $0x394c; BYTE $0xe2 // cmpq %r12, %rdx
-	LONG $0xfed18e0f; WORD $0xffff // jle .LBB45_16
+	LONG $0xfed18e0f; WORD $0xffff // jle .LBB46_16
 	LONG $0xb0758b4c // movq -80(%rbp), %r14
 	WORD $0x294d; BYTE $0xe6 // subq %r12, %r14
 	WORD $0x8949; BYTE $0xdb // movq %rbx, %r11
@@ -5931,7 +6044,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x64248d4f // leaq (%r12,%r12,2), %r12
 	LONG $0xe6248d4e // leaq (%rsi,%r12,8), %r12
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB45_21:
+	// .LBB46_21:
 	LONG $0x107b8b4d // movq 16(%r11), %r15
 	LONG $0x247c894d; BYTE $0x10 // movq %r15, 16(%r12)
 	LONG $0x1078c1c4; BYTE $0x03 // vmovups (%r11), %xmm0
@@ -5939,16 +6052,16 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x0149; BYTE $0xdb // addq %rbx, %r11
 	LONG $0x18c48349 // addq $24, %r12
 	WORD $0xff49; BYTE $0xce // decq %r14
-	WORD $0xe075 // jne .LBB45_21
-	LONG $0xfffe8be9; BYTE $0xff // jmp .LBB45_16
-	// .LBB45_22:
+	WORD $0xe075 // jne .LBB46_21
+	LONG $0xfffe8be9; BYTE $0xff // jmp .LBB46_16
+	// .LBB46_22:
 	LONG $0xd0af0f48 // imulq %rax, %rdx
 	LONG $0x97148d49 // leaq (%r15,%rdx,4), %rdx
 	LONG $0xa0758b48 // movq -96(%rbp), %rsi
-	// .LBB45_23:
+	// .LBB46_23:
 	WORD $0x3948; BYTE $0xc8 // cmpq %rcx, %rax
 	LONG $0xb8658b4c // movq -72(%rbp), %r12
-	LONG $0x00968d0f; WORD $0x0000 // jge .LBB45_33
+	LONG $0x00968d0f; WORD $0x0000 // jge .LBB46_33
 	LONG $0x50768b48 // movq 80(%rsi), %rsi
 	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
 	LONG $0xfaaf0f49 // imulq %r10, %rdi
@@ -5958,45 +6071,45 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x40048d4f // leaq (%r8,%r8,2), %r8
 	LONG $0x02e4c149 // shlq $2, %r12
 	LONG $0x02e2c149 // shlq $2, %r10
-	WORD $0x15eb // jmp .LBB45_26
+	WORD $0x15eb // jmp .LBB46_26
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_25:
+	// .LBB46_25:
 	LONG $0x06c08348 // addq $6, %rax
 	WORD $0x014c; BYTE $0xc7 // addq %r8, %rdi
 	WORD $0x3948; BYTE $0xc8 // cmpq %rcx, %rax
-	WORD $0x587d // jge .LBB45_33
-	// .LBB45_26:
+	WORD $0x587d // jge .LBB46_33
+	// .LBB46_26:
 	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
-	WORD $0xef7e // jle .LBB45_25
+	WORD $0xef7e // jle .LBB46_25
 	LONG $0x05488d4c // leaq 5(%rax), %r9
 	WORD $0x8949; BYTE $0xfb // movq %rdi, %r11
 	WORD $0xdb31 // xorl %ebx, %ebx
-	WORD $0x0feb // jmp .LBB45_29
+	WORD $0x0feb // jmp .LBB46_29
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB45_28:
+	// .LBB46_28:
 	WORD $0xff48; BYTE $0xc3 // incq %rbx
 	WORD $0x014d; BYTE $0xe3 // addq %r12, %r11
 	WORD $0x3948; BYTE $0xf3 // cmpq %rsi, %rbx
-	WORD $0xd574 // je .LBB45_25
-	// .LBB45_29:
+	WORD $0xd574 // je .LBB46_25
+	// .LBB46_29:
 	WORD $0x894d; BYTE $0xde // movq %r11, %r14
 	WORD $0x8949; BYTE $0xc7 // movq %rax, %r15
-	WORD $0x21eb // jmp .LBB45_31
+	WORD $0x21eb // jmp .LBB46_31
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_30:
+	// .LBB46_30:
 	LONG $0x0211fac5 // vmovss %xmm0, (%rdx)
 	LONG $0x04c28348 // addq $4, %rdx
 	WORD $0x014d; BYTE $0xd6 // addq %r10, %r14
 	WORD $0x394d; BYTE $0xcf // cmpq %r9, %r15
 	LONG $0x017f8d4d // leaq 1(%r15), %r15
-	WORD $0xcc7d // jge .LBB45_28
-	// .LBB45_31:
+	WORD $0xcc7d // jge .LBB46_28
+	// .LBB46_31:
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	WORD $0x3949; BYTE $0xcf // cmpq %rcx, %r15
-	WORD $0xe37d // jge .LBB45_30
+	WORD $0xe37d // jge .LBB46_30
 	LONG $0x107ac1c4; BYTE $0x06 // vmovss (%r14), %xmm0
-	WORD $0xdceb // jmp .LBB45_30
-	// .LBB45_33:
+	WORD $0xdceb // jmp .LBB46_30
+	// .LBB46_33:
 	LONG $0xb8c48148; WORD $0x0000; BYTE $0x00 // addq $184, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
@@ -6006,7 +6119,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	BYTE $0x5d // popq %rbp
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
-	// .LBB45_6:
+	// .LBB46_6:
 	LONG $0xf8418d4c // leaq -8(%rcx), %r8
 	QUAD $0x00000000cd048d48 // leaq (,%rcx,8), %rax
 	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
@@ -6024,7 +6137,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x014d; BYTE $0xcf // addq %r9, %r15
 	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
 	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB45_7:
+	// .LBB46_7:
 	LONG $0x24448d49; BYTE $0x08 // leaq 8(%r12), %rax
 	LONG $0xc1af0f49 // imulq %r9, %rax
 	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
@@ -6036,7 +6149,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc0758948 // movq %rsi, -64(%rbp)
 	WORD $0xf631 // xorl %esi, %esi
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB45_8:
+	// .LBB46_8:
 	LONG $0x08668d4c // leaq 8(%rsi), %r12
 	WORD $0x3949; BYTE $0xcc // cmpq %rcx, %r12
 	LONG $0xf04f0f49 // cmovgq %r8, %rsi
@@ -6108,21 +6221,21 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0x0000a83a8411fcc5; BYTE $0x00 // vmovups %ymm0, 168(%rdx,%rdi)
 	WORD $0x894c; BYTE $0xe6 // movq %r12, %rsi
 	WORD $0x3949; BYTE $0xcc // cmpq %rcx, %r12
-	LONG $0xfea88c0f; WORD $0xffff // jl .LBB45_8
+	LONG $0xfea88c0f; WORD $0xffff // jl .LBB46_8
 	LONG $0xc8758b48 // movq -56(%rbp), %rsi
 	LONG $0x06468d48 // leaq 6(%rsi), %rax
 	LONG $0xb0550348 // addq -80(%rbp), %rdx
 	LONG $0x0ec68348 // addq $14, %rsi
 	LONG $0xa8753b48 // cmpq -88(%rbp), %rsi
 	WORD $0x8949; BYTE $0xc4 // movq %rax, %r12
-	LONG $0xfe5b8e0f; WORD $0xffff // jle .LBB45_7
-	LONG $0xfff9eae9; BYTE $0xff // jmp .LBB45_10
+	LONG $0xfe5b8e0f; WORD $0xffff // jle .LBB46_7
+	LONG $0xfff9eae9; BYTE $0xff // jmp .LBB46_10
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
 
 	// turn:
 	LONG $0x285f8b4c // movq 40(%rdi), %r11
 	WORD $0x854d; BYTE $0xdb // testq %r11, %r11
-	LONG $0x05308e0f; WORD $0x0000 // jle .LBB46_28
+	LONG $0x05308e0f; WORD $0x0000 // jle .LBB47_28
 	BYTE $0x55 // pushq %rbp
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	WORD $0x5741 // pushq %r15
@@ -6195,9 +6308,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
 	LONG $0x409d894c; WORD $0xffff; BYTE $0xff // movq %r11, -192(%rbp)
 	LONG $0x48bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -184(%rbp)
-	WORD $0x57eb // jmp .LBB46_2
+	WORD $0x57eb // jmp .LBB47_2
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB46_26:
+	// .LBB47_26:
 	LONG $0x48bd8b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rdi
 	LONG $0x38a58b4c; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %r12
 	WORD $0x0149; BYTE $0xfc // addq %rdi, %r12
@@ -6213,8 +6326,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x0149; BYTE $0xc9 // addq %rcx, %r9
 	LONG $0x409d8b4c; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %r11
 	WORD $0x394d; BYTE $0xdc // cmpq %r11, %r12
-	LONG $0x038e8d0f; WORD $0x0000 // jge .LBB46_27
-	// .LBB46_2:
+	LONG $0x038e8d0f; WORD $0x0000 // jge .LBB47_27
+	// .LBB47_2:
 	WORD $0x394c; BYTE $0xff // cmpq %r15, %rdi
 	WORD $0x894c; BYTE $0xf9 // movq %r15, %rcx
 	LONG $0xcf4c0f48 // cmovlq %rdi, %rcx
@@ -6230,11 +6343,11 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xa855894c // movq %r10, -88(%rbp)
 	LONG $0x30bd894c; WORD $0xffff; BYTE $0xff // movq %r15, -208(%rbp)
 	LONG $0x38a5894c; WORD $0xffff; BYTE $0xff // movq %r12, -200(%rbp)
-	LONG $0x013c8d0f; WORD $0x0000 // jge .LBB46_10
+	LONG $0x013c8d0f; WORD $0x0000 // jge .LBB47_10
 	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
-	// .LBB46_5:
+	// .LBB47_5:
 	LONG $0x805d3b4c // cmpq -128(%rbp), %r11
-	LONG $0xff5f8d0f; WORD $0xffff // jge .LBB46_26
+	LONG $0xff5f8d0f; WORD $0xffff // jge .LBB47_26
 	WORD $0x8948; BYTE $0xd9 // movq %rbx, %rcx
 	LONG $0x4daf0f48; BYTE $0xb0 // imulq -80(%rbp), %rcx
 	LONG $0x90758b48 // movq -112(%rbp), %rsi
@@ -6272,61 +6385,61 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xa07d8b48 // movq -96(%rbp), %rdi
 	LONG $0x970c8d4e // leaq (%rdi,%r10,4), %r9
 	LONG $0xa84d0348 // addq -88(%rbp), %rcx
-	WORD $0x21eb // jmp .LBB46_7
+	WORD $0x21eb // jmp .LBB47_7
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB46_25:
+	// .LBB47_25:
 	WORD $0xff49; BYTE $0xc2 // incq %r10
 	LONG $0x04c18349 // addq $4, %r9
 	WORD $0x0148; BYTE $0xd9 // addq %rbx, %rcx
 	LONG $0x88553b4c // cmpq -120(%rbp), %r10
-	LONG $0xfeac840f; WORD $0xffff // je .LBB46_26
-	// .LBB46_7:
+	LONG $0xfeac840f; WORD $0xffff // je .LBB47_26
+	// .LBB47_7:
 	LONG $0xb87d8348; BYTE $0x00 // cmpq $0, -72(%rbp)
-	WORD $0xe57e // jle .LBB46_25
+	WORD $0xe57e // jle .LBB47_25
 	LONG $0x01c3f641 // testb $1, %r11b
-	WORD $0x0f74 // je .LBB46_20
+	WORD $0x0f74 // je .LBB47_20
 	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
 	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
-	WORD $0x3aeb // jmp .LBB46_23
+	WORD $0x3aeb // jmp .LBB47_23
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB46_20:
+	// .LBB47_20:
 	WORD $0xf631 // xorl %esi, %esi
 	LONG $0x20a58b4c; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %r12
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB46_21:
+	// .LBB47_21:
 	LONG $0x0410fcc5; BYTE $0xb1 // vmovups (%rcx,%rsi,4), %ymm0
 	LONG $0x117cc1c4; WORD $0xb104 // vmovups %ymm0, (%r9,%rsi,4)
 	LONG $0x08c68348 // addq $8, %rsi
 	WORD $0x3949; BYTE $0xf4 // cmpq %rsi, %r12
-	WORD $0xec75 // jne .LBB46_21
+	WORD $0xec75 // jne .LBB47_21
 	WORD $0x894d; BYTE $0xe7 // movq %r12, %r15
 	LONG $0x98758b48 // movq -104(%rbp), %rsi
 	WORD $0x394c; BYTE $0xe6 // cmpq %r12, %rsi
 	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
-	WORD $0x9c74 // je .LBB46_25
-	// .LBB46_23:
+	WORD $0x9c74 // je .LBB47_25
+	// .LBB47_23:
 	WORD $0x8949; BYTE $0xfc // movq %rdi, %r12
 	LONG $0xe7af0f4d // imulq %r15, %r12
 	WORD $0x014d; BYTE $0xcc // addq %r9, %r12
 	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB46_24:
+	// .LBB47_24:
 	LONG $0x107aa1c4; WORD $0xb904 // vmovss (%rcx,%r15,4), %xmm0
 	LONG $0x117ac1c4; WORD $0x2404 // vmovss %xmm0, (%r12)
 	WORD $0xff49; BYTE $0xc7 // incq %r15
 	WORD $0x0149; BYTE $0xfc // addq %rdi, %r12
 	WORD $0x394c; BYTE $0xfe // cmpq %r15, %rsi
-	WORD $0xe975 // jne .LBB46_24
-	LONG $0xffff74e9; BYTE $0xff // jmp .LBB46_25
+	WORD $0xe975 // jne .LBB47_24
+	LONG $0xffff74e9; BYTE $0xff // jmp .LBB47_25
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB46_10:
+	// .LBB47_10:
 	LONG $0x000008bf; BYTE $0x00 // movl $8, %edi
 	LONG $0x788d894c; WORD $0xffff; BYTE $0xff // movq %r9, -136(%rbp)
 	WORD $0x894c; BYTE $0xd1 // movq %r10, %rcx
 	WORD $0x8949; BYTE $0xf1 // movq %rsi, %r9
 	LONG $0x70958b4c; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %r10
-	WORD $0x31eb // jmp .LBB46_11
+	WORD $0x31eb // jmp .LBB47_11
 	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB46_4:
+	// .LBB47_4:
 	LONG $0xc05d8b4c // movq -64(%rbp), %r11
 	LONG $0x087b8d49 // leaq 8(%r11), %rdi
 	LONG $0x088d8b4c; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %r9
@@ -6334,18 +6447,18 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x108d0348; WORD $0xffff; BYTE $0xff // addq -240(%rbp), %rcx
 	QUAD $0x20ffffff78858348 // addq $32, -136(%rbp)
 	LONG $0x807d3b48 // cmpq -128(%rbp), %rdi
-	LONG $0xfe7b8f0f; WORD $0xffff // jg .LBB46_5
-	// .LBB46_11:
+	LONG $0xfe7b8f0f; WORD $0xffff // jg .LBB47_5
+	// .LBB47_11:
 	LONG $0x189d8b4c; WORD $0xffff; BYTE $0xff // movq -232(%rbp), %r11
 	LONG $0xc07d8948 // movq %rdi, -64(%rbp)
 	LONG $0xb87d8348; BYTE $0x00 // cmpq $0, -72(%rbp)
 	LONG $0x90758b48 // movq -112(%rbp), %rsi
 	LONG $0x088d894c; WORD $0xffff; BYTE $0xff // movq %r9, -248(%rbp)
-	LONG $0x01438e0f; WORD $0x0000 // jle .LBB46_12
+	LONG $0x01438e0f; WORD $0x0000 // jle .LBB47_12
 	LONG $0x187b8d4c // leaq 24(%rbx), %r15
 	WORD $0xff31 // xorl %edi, %edi
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB46_19:
+	// .LBB47_19:
 	WORD $0x8949; BYTE $0xf4 // movq %rsi, %r12
 	LONG $0xb9348d48 // leaq (%rcx,%rdi,4), %rsi
 	LONG $0x0410fcc5; BYTE $0x33 // vmovups (%rbx,%rsi), %ymm0
@@ -6405,39 +6518,39 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x014d; BYTE $0xe9 // addq %r13, %r9
 	LONG $0x20c78349 // addq $32, %r15
 	WORD $0x3948; BYTE $0xd7 // cmpq %rdx, %rdi
-	LONG $0xfee08c0f; WORD $0xffff // jl .LBB46_19
+	LONG $0xfee08c0f; WORD $0xffff // jl .LBB47_19
 	WORD $0x3948; BYTE $0xd7 // cmpq %rdx, %rdi
-	LONG $0xfe778d0f; WORD $0xffff // jge .LBB46_4
-	WORD $0x10eb // jmp .LBB46_14
+	LONG $0xfe778d0f; WORD $0xffff // jge .LBB47_4
+	WORD $0x10eb // jmp .LBB47_14
 	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB46_12:
+	// .LBB47_12:
 	WORD $0xff31 // xorl %edi, %edi
 	WORD $0x3948; BYTE $0xd7 // cmpq %rdx, %rdi
-	LONG $0xfe658d0f; WORD $0xffff // jge .LBB46_4
-	// .LBB46_14:
+	LONG $0xfe658d0f; WORD $0xffff // jge .LBB47_4
+	// .LBB47_14:
 	LONG $0xb9348d48 // leaq (%rcx,%rdi,4), %rsi
 	LONG $0xc87d8b4c // movq -56(%rbp), %r15
 	LONG $0xffaf0f4c // imulq %rdi, %r15
 	LONG $0x78bd034c; WORD $0xffff; BYTE $0xff // addq -136(%rbp), %r15
 	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB46_15:
+	// .LBB47_15:
 	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
 	WORD $0x8949; BYTE $0xf1 // movq %rsi, %r9
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB46_16:
+	// .LBB47_16:
 	LONG $0x107ac1c4; BYTE $0x01 // vmovss (%r9), %xmm0
 	LONG $0x117a81c4; WORD $0xa704 // vmovss %xmm0, (%r15,%r12,4)
 	WORD $0x0149; BYTE $0xd9 // addq %rbx, %r9
 	WORD $0xff49; BYTE $0xc4 // incq %r12
 	LONG $0x08fc8349 // cmpq $8, %r12
-	WORD $0xe975 // jne .LBB46_16
+	WORD $0xe975 // jne .LBB47_16
 	WORD $0xff48; BYTE $0xc7 // incq %rdi
 	LONG $0x04c68348 // addq $4, %rsi
 	LONG $0xc87d034c // addq -56(%rbp), %r15
 	WORD $0x3948; BYTE $0xd7 // cmpq %rdx, %rdi
-	WORD $0xc975 // jne .LBB46_15
-	LONG $0xfffe14e9; BYTE $0xff // jmp .LBB46_4
-	// .LBB46_27:
+	WORD $0xc975 // jne .LBB47_15
+	LONG $0xfffe14e9; BYTE $0xff // jmp .LBB47_4
+	// .LBB47_27:
 	LONG $0xe0c48148; WORD $0x0000; BYTE $0x00 // addq $224, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
@@ -6445,7 +6558,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x5e41 // popq %r14
 	WORD $0x5f41 // popq %r15
 	BYTE $0x5d // popq %rbp
-	// .LBB46_28:
+	// .LBB47_28:
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
@@ -6473,7 +6586,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x584f8b48 // movq 88(%rdi), %rcx
 	LONG $0x488d8948; WORD $0xfffe; BYTE $0xff // movq %rcx, -440(%rbp)
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	LONG $0x0b028e0f; WORD $0x0000 // jle .LBB47_53
+	LONG $0x0b028e0f; WORD $0x0000 // jle .LBB48_53
 	WORD $0x394c; BYTE $0xc8 // cmpq %r9, %rax
 	WORD $0x9d0f; BYTE $0xc0 // setge %al
 	LONG $0x08678b4c // movq 8(%rdi), %r12
@@ -6626,9 +6739,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf0bd894c; WORD $0xfffe; BYTE $0xff // movq %r15, -272(%rbp)
 	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
 	LONG $0xa88d8948; WORD $0xfffe; BYTE $0xff // movq %rcx, -344(%rbp)
-	LONG $0x0000a0e9; BYTE $0x00 // jmp .LBB47_3
+	LONG $0x0000a0e9; BYTE $0x00 // jmp .LBB48_3
 	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB47_2:
+	// .LBB48_2:
 	LONG $0x905d8b4c // movq -112(%rbp), %r11
 	WORD $0xff49; BYTE $0xc3 // incq %r11
 	LONG $0x188d8b48; WORD $0xffff; BYTE $0xff // movq -232(%rbp), %rcx
@@ -6657,8 +6770,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x905d894c // movq %r11, -112(%rbp)
 	LONG $0x489d3b4c; WORD $0xfffe; BYTE $0xff // cmpq -440(%rbp), %r11
 	LONG $0xa8858b48; WORD $0xfffe; BYTE $0xff // movq -344(%rbp), %rax
-	LONG $0x07ae840f; WORD $0x0000 // je .LBB47_53
-	// .LBB47_3:
+	LONG $0x07ae840f; WORD $0x0000 // je .LBB48_53
+	// .LBB48_3:
 	LONG $0x01ff8348 // cmpq $1, %rdi
 	LONG $0x8045894c // movq %r8, -128(%rbp)
 	LONG $0x288d894c; WORD $0xfffe; BYTE $0xff // movq %r9, -472(%rbp)
@@ -6666,25 +6779,25 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x9875894c // movq %r14, -104(%rbp)
 	LONG $0x189d8948; WORD $0xfffe; BYTE $0xff // movq %rbx, -488(%rbp)
 	LONG $0x20958948; WORD $0xfffe; BYTE $0xff // movq %rdx, -480(%rbp)
-	WORD $0x1475 // jne .LBB47_6
+	WORD $0x1475 // jne .LBB48_6
 	LONG $0x10ff8349 // cmpq $16, %r15
-	LONG $0x03aa8d0f; WORD $0x0000 // jge .LBB47_23
+	LONG $0x03aa8d0f; WORD $0x0000 // jge .LBB48_23
 	WORD $0xc931 // xorl %ecx, %ecx
-	LONG $0x0003e1e9; BYTE $0x00 // jmp .LBB47_25
+	LONG $0x0003e1e9; BYTE $0x00 // jmp .LBB48_25
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB47_6:
+	// .LBB48_6:
 	LONG $0x00b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -256(%rbp)
 	LONG $0x08ff8349 // cmpq $8, %r15
-	LONG $0x044f8d0f; WORD $0x0000 // jge .LBB47_31
+	LONG $0x044f8d0f; WORD $0x0000 // jge .LBB48_31
 	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
 	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
-	// .LBB47_8:
+	// .LBB48_8:
 	WORD $0x8948; BYTE $0xd3 // movq %rdx, %rbx
 	WORD $0x394d; BYTE $0xfb // cmpq %r15, %r11
 	LONG $0xc8558b4c // movq -56(%rbp), %r10
 	LONG $0x00b58b48; WORD $0xffff; BYTE $0xff // movq -256(%rbp), %rsi
 	LONG $0x80558b48 // movq -128(%rbp), %rdx
-	LONG $0x06928d0f; WORD $0x0000 // jge .LBB47_45
+	LONG $0x06928d0f; WORD $0x0000 // jge .LBB48_45
 	LONG $0x10858b4c; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %r8
 	LONG $0x904d8b48 // movq -112(%rbp), %rcx
 	LONG $0xc1af0f4c // imulq %rcx, %r8
@@ -6729,9 +6842,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x6885894c; WORD $0xfffe; BYTE $0xff // movq %r8, -408(%rbp)
 	LONG $0x708d894c; WORD $0xffff; BYTE $0xff // movq %r9, -144(%rbp)
 	LONG $0x789d8948; WORD $0xffff; BYTE $0xff // movq %rbx, -136(%rbp)
-	WORD $0x68eb // jmp .LBB47_11
+	WORD $0x68eb // jmp .LBB48_11
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB47_10:
+	// .LBB48_10:
 	WORD $0xff49; BYTE $0xc3 // incq %r11
 	LONG $0x68858b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rax
 	WORD $0xff48; BYTE $0xc0 // incq %rax
@@ -6747,8 +6860,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x014d; BYTE $0xe5 // addq %r12, %r13
 	LONG $0x88458348; BYTE $0x04 // addq $4, -120(%rbp)
 	WORD $0x394d; BYTE $0xfb // cmpq %r15, %r11
-	LONG $0x0533840f; WORD $0x0000 // je .LBB47_45
-	// .LBB47_11:
+	LONG $0x0533840f; WORD $0x0000 // je .LBB48_45
+	// .LBB48_11:
 	LONG $0x81148d49 // leaq (%r9,%rax,4), %rdx
 	LONG $0x68858948; WORD $0xffff; BYTE $0xff // movq %rax, -152(%rbp)
 	LONG $0x830c8d48 // leaq (%rbx,%rax,4), %rcx
@@ -6757,14 +6870,14 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc2420f48 // cmovbq %rdx, %rax
 	LONG $0xca470f48 // cmovaq %rdx, %rcx
 	WORD $0x8548; BYTE $0xff // testq %rdi, %rdi
-	LONG $0xff798e0f; WORD $0xffff // jle .LBB47_10
+	LONG $0xff798e0f; WORD $0xffff // jle .LBB48_10
 	LONG $0xc06d894c // movq %r13, -64(%rbp)
 	LONG $0x28ff8348 // cmpq $40, %rdi
-	WORD $0x0f73 // jae .LBB47_14
+	WORD $0x0f73 // jae .LBB48_14
 	WORD $0xc031 // xorl %eax, %eax
-	LONG $0x000079e9; BYTE $0x00 // jmp .LBB47_17
+	LONG $0x000079e9; BYTE $0x00 // jmp .LBB48_17
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB47_14:
+	// .LBB48_14:
 	WORD $0x894c; BYTE $0xd3 // movq %r10, %rbx
 	LONG $0x08858b4c; WORD $0xfffe; BYTE $0xff // movq -504(%rbp), %r8
 	LONG $0x02148d4e // leaq (%rdx,%r8), %r10
@@ -6779,7 +6892,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8548; BYTE $0xdb // testq %rbx, %rbx
 	LONG $0xca480f45 // cmovsl %r10d, %r9d
 	LONG $0xd64d0a44 // orb -42(%rbp), %r9b
-	WORD $0x2475 // jne .LBB47_16
+	WORD $0x2475 // jne .LBB48_16
 	LONG $0x04c18348 // addq $4, %rcx
 	WORD $0x854d; BYTE $0xe4 // testq %r12, %r12
 	WORD $0x980f; BYTE $0xc2 // sets %dl
@@ -6789,27 +6902,27 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x920f; BYTE $0xc0 // setb %al
 	WORD $0xc820 // andb %cl, %al
 	WORD $0xd008 // orb %dl, %al
-	WORD $0x3e74 // je .LBB47_20
-	// .LBB47_16:
+	WORD $0x3e74 // je .LBB48_20
+	// .LBB48_16:
 	WORD $0xc031 // xorl %eax, %eax
 	LONG $0xc8558b4c // movq -56(%rbp), %r10
 	LONG $0x708d8b4c; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %r9
 	LONG $0x789d8b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rbx
-	// .LBB47_17:
+	// .LBB48_17:
 	LONG $0xc06d8b4c // movq -64(%rbp), %r13
-	// .LBB47_18:
+	// .LBB48_18:
 	WORD $0x894c; BYTE $0xd1 // movq %r10, %rcx
 	LONG $0xc8af0f48 // imulq %rax, %rcx
 	LONG $0x884d0348 // addq -120(%rbp), %rcx
-	// .LBB47_19:
+	// .LBB48_19:
 	LONG $0x107ac1c4; WORD $0x8544; BYTE $0x00 // vmovss (%r13,%rax,4), %xmm0
 	LONG $0x0111fac5 // vmovss %xmm0, (%rcx)
 	WORD $0xff48; BYTE $0xc0 // incq %rax
 	WORD $0x014c; BYTE $0xd1 // addq %r10, %rcx
 	WORD $0x3948; BYTE $0xc7 // cmpq %rax, %rdi
-	WORD $0xea75 // jne .LBB47_19
-	LONG $0xfffec5e9; BYTE $0xff // jmp .LBB47_10
-	// .LBB47_20:
+	WORD $0xea75 // jne .LBB48_19
+	LONG $0xfffec5e9; BYTE $0xff // jmp .LBB48_10
+	// .LBB48_20:
 	LONG $0x609d894c; WORD $0xffff; BYTE $0xff // movq %r11, -160(%rbp)
 	LONG $0x40b5894c; WORD $0xfffe; BYTE $0xff // movq %r14, -448(%rbp)
 	WORD $0x894d; BYTE $0xf2 // movq %r14, %r10
@@ -6825,7 +6938,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xa09d8b4c; WORD $0xfffe; BYTE $0xff // movq -352(%rbp), %r11
 	LONG $0x68858b4c; WORD $0xfffe; BYTE $0xff // movq -408(%rbp), %r8
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB47_21:
+	// .LBB48_21:
 	LONG $0x107ac1c4; WORD $0xf042 // vmovss -16(%r10), %xmm0
 	LONG $0x107ac1c4; WORD $0xf44a // vmovss -12(%r10), %xmm1
 	LONG $0x107ac1c4; WORD $0xf852 // vmovss -8(%r10), %xmm2
@@ -6852,7 +6965,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x014c; BYTE $0xd8 // addq %r11, %rax
 	LONG $0x20c28349 // addq $32, %r10
 	LONG $0xf8c68348 // addq $-8, %rsi
-	LONG $0xff7a850f; WORD $0xffff // jne .LBB47_21
+	LONG $0xff7a850f; WORD $0xffff // jne .LBB48_21
 	LONG $0x288d8b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rcx
 	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
 	WORD $0x3948; BYTE $0xcf // cmpq %rcx, %rdi
@@ -6864,12 +6977,12 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x708d8b4c; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %r9
 	LONG $0x789d8b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rbx
 	LONG $0xc06d8b4c // movq -64(%rbp), %r13
-	LONG $0xfd95840f; WORD $0xffff // je .LBB47_10
-	LONG $0xfffea5e9; BYTE $0xff // jmp .LBB47_18
-	// .LBB47_23:
+	LONG $0xfd95840f; WORD $0xffff // je .LBB48_10
+	LONG $0xfffea5e9; BYTE $0xff // jmp .LBB48_18
+	// .LBB48_23:
 	WORD $0xc031 // xorl %eax, %eax
 	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB47_24:
+	// .LBB48_24:
 	LONG $0x860c180f // prefetcht0 (%rsi,%rax,4)
 	LONG $0x107cc1c4; WORD $0x8104 // vmovups (%r9,%rax,4), %ymm0
 	LONG $0x117cc1c4; WORD $0x8004 // vmovups %ymm0, (%r8,%rax,4)
@@ -6879,39 +6992,39 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x20c08348 // addq $32, %rax
 	WORD $0x394c; BYTE $0xf8 // cmpq %r15, %rax
 	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
-	WORD $0xd27e // jle .LBB47_24
-	// .LBB47_25:
+	WORD $0xd27e // jle .LBB48_24
+	// .LBB48_25:
 	WORD $0x894c; BYTE $0xf8 // movq %r15, %rax
 	WORD $0x2948; BYTE $0xc8 // subq %rcx, %rax
-	LONG $0x02da8e0f; WORD $0x0000 // jle .LBB47_45
+	LONG $0x02da8e0f; WORD $0x0000 // jle .LBB48_45
 	LONG $0x08f88348 // cmpq $8, %rax
-	LONG $0x02ad820f; WORD $0x0000 // jb .LBB47_43
+	LONG $0x02ad820f; WORD $0x0000 // jb .LBB48_43
 	LONG $0x88958b48; WORD $0xfffe; BYTE $0xff // movq -376(%rbp), %rdx
 	LONG $0x55af0f48; BYTE $0x90 // imulq -112(%rbp), %rdx
 	LONG $0x90950348; WORD $0xfffe; BYTE $0xff // addq -368(%rbp), %rdx
 	LONG $0x80fa8148; WORD $0x0000; BYTE $0x00 // cmpq $128, %rdx
-	LONG $0x0288820f; WORD $0x0000 // jb .LBB47_42
+	LONG $0x0288820f; WORD $0x0000 // jb .LBB48_42
 	LONG $0x50852b48; WORD $0xffff; BYTE $0xff // subq -176(%rbp), %rax
 	WORD $0x0148; BYTE $0xc8 // addq %rcx, %rax
 	LONG $0x98958b48; WORD $0xfffe; BYTE $0xff // movq -360(%rbp), %rdx
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB47_29:
+	// .LBB48_29:
 	LONG $0x107cc1c4; WORD $0x8904 // vmovups (%r9,%rcx,4), %ymm0
 	LONG $0x117cc1c4; WORD $0x8804 // vmovups %ymm0, (%r8,%rcx,4)
 	LONG $0x08c18348 // addq $8, %rcx
 	WORD $0x3948; BYTE $0xca // cmpq %rcx, %rdx
-	WORD $0xeb75 // jne .LBB47_29
+	WORD $0xeb75 // jne .LBB48_29
 	QUAD $0x00ffffff50bd8348 // cmpq $0, -176(%rbp)
-	LONG $0x025d850f; WORD $0x0000 // jne .LBB47_44
-	LONG $0x00026ce9; BYTE $0x00 // jmp .LBB47_45
+	LONG $0x025d850f; WORD $0x0000 // jne .LBB48_44
+	LONG $0x00026ce9; BYTE $0x00 // jmp .LBB48_45
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB47_31:
+	// .LBB48_31:
 	LONG $0x000008b9; BYTE $0x00 // movl $8, %ecx
 	WORD $0x894c; BYTE $0xc6 // movq %r8, %rsi
 	WORD $0x8949; BYTE $0xd6 // movq %rdx, %r14
 	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
-	WORD $0x34eb // jmp .LBB47_33
-	// .LBB47_32:
+	WORD $0x34eb // jmp .LBB48_33
+	// .LBB48_32:
 	LONG $0x609d8b4c; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %r11
 	LONG $0x084b8d49 // leaq 8(%r11), %rcx
 	LONG $0x20c68349 // addq $32, %r14
@@ -6922,18 +7035,18 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x20c68348 // addq $32, %rsi
 	WORD $0x394c; BYTE $0xf9 // cmpq %r15, %rcx
 	LONG $0xa8958b48; WORD $0xfffe; BYTE $0xff // movq -344(%rbp), %rdx
-	LONG $0xfb738f0f; WORD $0xffff // jg .LBB47_8
-	// .LBB47_33:
+	LONG $0xfb738f0f; WORD $0xffff // jg .LBB48_8
+	// .LBB48_33:
 	LONG $0x68b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -152(%rbp)
 	LONG $0x608d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -160(%rbp)
 	LONG $0x08ff8348 // cmpq $8, %rdi
 	LONG $0x885d8948 // movq %rbx, -120(%rbp)
 	LONG $0xc075894c // movq %r14, -64(%rbp)
-	WORD $0x107d // jge .LBB47_35
+	WORD $0x107d // jge .LBB48_35
 	WORD $0x3145; BYTE $0xed // xorl %r13d, %r13d
-	LONG $0x000165e9; BYTE $0x00 // jmp .LBB47_37
+	LONG $0x000165e9; BYTE $0x00 // jmp .LBB48_37
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB47_35:
+	// .LBB48_35:
 	WORD $0x8949; BYTE $0xdb // movq %rbx, %r11
 	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
 	LONG $0xe09d8b48; WORD $0xfffd; BYTE $0xff // movq -544(%rbp), %rbx
@@ -6942,7 +7055,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf8858b48; WORD $0xfffd; BYTE $0xff // movq -520(%rbp), %rax
 	LONG $0x00b58b48; WORD $0xfffe; BYTE $0xff // movq -512(%rbp), %rsi
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB47_36:
+	// .LBB48_36:
 	LONG $0xb90c8d4b // leaq (%r9,%r15,4), %rcx
 	LONG $0x0410fcc5; BYTE $0xb9 // vmovups (%rcx,%rdi,4), %ymm0
 	WORD $0x8949; BYTE $0xd5 // movq %rdx, %r13
@@ -7003,66 +7116,66 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x00c38149; WORD $0x0001; BYTE $0x00 // addq $256, %r11
 	WORD $0x3949; BYTE $0xff // cmpq %rdi, %r15
 	WORD $0x894d; BYTE $0xef // movq %r13, %r15
-	LONG $0xfed38e0f; WORD $0xffff // jle .LBB47_36
-	// .LBB47_37:
+	LONG $0xfed38e0f; WORD $0xffff // jle .LBB48_36
+	// .LBB48_37:
 	WORD $0x3949; BYTE $0xfd // cmpq %rdi, %r13
 	LONG $0xf0bd8b4c; WORD $0xfffe; BYTE $0xff // movq -272(%rbp), %r15
 	LONG $0x68b58b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rsi
 	LONG $0xc0758b4c // movq -64(%rbp), %r14
-	LONG $0xfe288d0f; WORD $0xffff // jge .LBB47_32
+	LONG $0xfe288d0f; WORD $0xffff // jge .LBB48_32
 	LONG $0xa90c8d4b // leaq (%r9,%r13,4), %rcx
 	LONG $0xc8558b48 // movq -56(%rbp), %rdx
 	LONG $0xd5af0f49 // imulq %r13, %rdx
 	WORD $0x0148; BYTE $0xf2 // addq %rsi, %rdx
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB47_39:
+	// .LBB48_39:
 	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
 	WORD $0x8949; BYTE $0xcb // movq %rcx, %r11
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB47_40:
+	// .LBB48_40:
 	LONG $0x107ac1c4; BYTE $0x03 // vmovss (%r11), %xmm0
 	LONG $0x117aa1c4; WORD $0x8204 // vmovss %xmm0, (%rdx,%r8,4)
 	WORD $0x014d; BYTE $0xe3 // addq %r12, %r11
 	WORD $0xff49; BYTE $0xc0 // incq %r8
 	LONG $0x08f88349 // cmpq $8, %r8
-	WORD $0xe975 // jne .LBB47_40
+	WORD $0xe975 // jne .LBB48_40
 	WORD $0xff49; BYTE $0xc5 // incq %r13
 	LONG $0x04c18348 // addq $4, %rcx
 	LONG $0xc8550348 // addq -56(%rbp), %rdx
 	WORD $0x3949; BYTE $0xfd // cmpq %rdi, %r13
-	WORD $0xc975 // jne .LBB47_39
-	LONG $0xfffdd4e9; BYTE $0xff // jmp .LBB47_32
-	// .LBB47_42:
+	WORD $0xc975 // jne .LBB48_39
+	LONG $0xfffdd4e9; BYTE $0xff // jmp .LBB48_32
+	// .LBB48_42:
 	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
-	WORD $0x0feb // jmp .LBB47_44
-	// .LBB47_43:
+	WORD $0x0feb // jmp .LBB48_44
+	// .LBB48_43:
 	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB47_44:
+	// .LBB48_44:
 	LONG $0x107ac1c4; WORD $0x8104 // vmovss (%r9,%rax,4), %xmm0
 	LONG $0x117ac1c4; WORD $0x8004 // vmovss %xmm0, (%r8,%rax,4)
 	WORD $0xff48; BYTE $0xc0 // incq %rax
 	WORD $0x3949; BYTE $0xc7 // cmpq %rax, %r15
-	WORD $0xec75 // jne .LBB47_44
-	// .LBB47_45:
+	WORD $0xec75 // jne .LBB48_44
+	// .LBB48_45:
 	LONG $0x00d77d80 // cmpb $0, -41(%rbp)
 	LONG $0x508d8b4c; WORD $0xfffe; BYTE $0xff // movq -432(%rbp), %r9
 	LONG $0x589d8b4c; WORD $0xfffe; BYTE $0xff // movq -424(%rbp), %r11
 	LONG $0x409d8b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rbx
 	LONG $0x60b58b4c; WORD $0xfffe; BYTE $0xff // movq -416(%rbp), %r14
-	LONG $0xf846850f; WORD $0xffff // jne .LBB47_2
+	LONG $0xf846850f; WORD $0xffff // jne .LBB48_2
 	LONG $0x80458b48 // movq -128(%rbp), %rax
 	LONG $0x088d8b48; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %rcx
 	WORD $0xd231 // xorl %edx, %edx
-	WORD $0x19eb // jmp .LBB47_48
+	WORD $0x19eb // jmp .LBB48_48
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB47_47:
+	// .LBB48_47:
 	WORD $0xff48; BYTE $0xc2 // incq %rdx
 	WORD $0x014c; BYTE $0xd1 // addq %r10, %rcx
 	WORD $0x014c; BYTE $0xd0 // addq %r10, %rax
 	WORD $0x3948; BYTE $0xfa // cmpq %rdi, %rdx
-	LONG $0xf81e840f; WORD $0xffff // je .LBB47_2
-	// .LBB47_48:
+	LONG $0xf81e840f; WORD $0xffff // je .LBB48_2
+	// .LBB48_48:
 	WORD $0x8949; BYTE $0xd0 // movq %rdx, %r8
 	LONG $0xc1af0f4d // imulq %r9, %r8
 	LONG $0x806d8b4c // movq -128(%rbp), %r13
@@ -7071,25 +7184,25 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x107a81c4; WORD $0xb844; BYTE $0xfc // vmovss -4(%r8,%r15,4), %xmm0
 	WORD $0x894d; BYTE $0xf8 // movq %r15, %r8
 	LONG $0x08fb8349 // cmpq $8, %r11
-	WORD $0x2872 // jb .LBB47_52
+	WORD $0x2872 // jb .LBB48_52
 	LONG $0x187de2c4; BYTE $0xc8 // vbroadcastss %xmm0, %ymm1
 	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
-	// .LBB47_50:
+	// .LBB48_50:
 	LONG $0x117ca1c4; WORD $0x810c // vmovups %ymm1, (%rcx,%r8,4)
 	LONG $0x08c08349 // addq $8, %r8
 	WORD $0x394c; BYTE $0xc3 // cmpq %r8, %rbx
-	WORD $0xf175 // jne .LBB47_50
+	WORD $0xf175 // jne .LBB48_50
 	WORD $0x894d; BYTE $0xf0 // movq %r14, %r8
 	WORD $0x3949; BYTE $0xdb // cmpq %rbx, %r11
-	WORD $0xa974 // je .LBB47_47
+	WORD $0xa974 // je .LBB48_47
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB47_52:
+	// .LBB48_52:
 	LONG $0x117aa1c4; WORD $0x8004 // vmovss %xmm0, (%rax,%r8,4)
 	WORD $0xff49; BYTE $0xc0 // incq %r8
 	WORD $0x394d; BYTE $0xc1 // cmpq %r8, %r9
-	WORD $0xf275 // jne .LBB47_52
-	WORD $0x90eb // jmp .LBB47_47
-	// .LBB47_53:
+	WORD $0xf275 // jne .LBB48_52
+	WORD $0x90eb // jmp .LBB48_47
+	// .LBB48_53:
 	LONG $0x08c48148; WORD $0x0002; BYTE $0x00 // addq $520, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
@@ -7123,7 +7236,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x58478b48 // movq 88(%rdi), %rax
 	LONG $0x70858948; WORD $0xfffe; BYTE $0xff // movq %rax, -400(%rbp)
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x09dd8e0f; WORD $0x0000 // jle .LBB48_44
+	LONG $0x09dd8e0f; WORD $0x0000 // jle .LBB49_44
 	WORD $0x894d; BYTE $0xc8 // movq %r9, %r8
 	LONG $0x084f8b4c // movq 8(%rdi), %r9
 	LONG $0x10578b4c // movq 16(%rdi), %r10
@@ -7257,9 +7370,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x70bd894c; WORD $0xffff; BYTE $0xff // movq %r15, -144(%rbp)
 	WORD $0x4588; BYTE $0xd7 // movb %al, -41(%rbp)
 	LONG $0xb885894c; WORD $0xfffe; BYTE $0xff // movq %r8, -328(%rbp)
-	LONG $0x0000bce9; BYTE $0x00 // jmp .LBB48_2
+	LONG $0x0000bce9; BYTE $0x00 // jmp .LBB49_2
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB48_43:
+	// .LBB49_43:
 	WORD $0x8948; BYTE $0xf9 // movq %rdi, %rcx
 	LONG $0x987d8b48 // movq -104(%rbp), %rdi
 	WORD $0xff48; BYTE $0xc7 // incq %rdi
@@ -7291,32 +7404,32 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x0148; BYTE $0xc6 // addq %rax, %rsi
 	LONG $0x987d8948 // movq %rdi, -104(%rbp)
 	LONG $0x70bd3b48; WORD $0xfffe; BYTE $0xff // cmpq -400(%rbp), %rdi
-	LONG $0x06c5840f; WORD $0x0000 // je .LBB48_44
-	// .LBB48_2:
+	LONG $0x06c5840f; WORD $0x0000 // je .LBB49_44
+	// .LBB49_2:
 	LONG $0x01fb8348 // cmpq $1, %rbx
 	LONG $0x40b58948; WORD $0xfffe; BYTE $0xff // movq %rsi, -448(%rbp)
 	LONG $0x48958948; WORD $0xfffe; BYTE $0xff // movq %rdx, -440(%rbp)
 	LONG $0x509d894c; WORD $0xfffe; BYTE $0xff // movq %r11, -432(%rbp)
-	WORD $0x2275 // jne .LBB48_3
+	WORD $0x2275 // jne .LBB49_3
 	LONG $0x10fd8349 // cmpq $16, %r13
 	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
-	LONG $0x03548d0f; WORD $0x0000 // jge .LBB48_16
+	LONG $0x03548d0f; WORD $0x0000 // jge .LBB49_16
 	WORD $0xc931 // xorl %ecx, %ecx
 	LONG $0xc05d8b4c // movq -64(%rbp), %r11
-	LONG $0x000385e9; BYTE $0x00 // jmp .LBB48_7
+	LONG $0x000385e9; BYTE $0x00 // jmp .LBB49_7
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB48_3:
+	// .LBB49_3:
 	LONG $0x08fd8349 // cmpq $8, %r13
-	LONG $0x03f68d0f; WORD $0x0000 // jge .LBB48_24
+	LONG $0x03f68d0f; WORD $0x0000 // jge .LBB49_24
 	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
-	// .LBB48_19:
+	// .LBB49_19:
 	WORD $0x394d; BYTE $0xe9 // cmpq %r13, %r9
 	LONG $0xb85d8b48 // movq -72(%rbp), %rbx
 	LONG $0x70bd8b4c; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %r15
 	LONG $0x55b60f44; BYTE $0xd7 // movzbl -41(%rbp), %r10d
 	LONG $0xc05d8b4c // movq -64(%rbp), %r11
 	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
-	LONG $0xfee28d0f; WORD $0xffff // jge .LBB48_43
+	LONG $0xfee28d0f; WORD $0xffff // jge .LBB49_43
 	LONG $0xf0958b48; WORD $0xfffe; BYTE $0xff // movq -272(%rbp), %rdx
 	LONG $0x984d8b48 // movq -104(%rbp), %rcx
 	LONG $0xd1af0f48 // imulq %rcx, %rdx
@@ -7358,9 +7471,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x38858b48; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %rax
 	LONG $0xe0858948; WORD $0xfffe; BYTE $0xff // movq %rax, -288(%rbp)
 	WORD $0xc931 // xorl %ecx, %ecx
-	WORD $0x5beb // jmp .LBB48_21
+	WORD $0x5beb // jmp .LBB49_21
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB48_42:
+	// .LBB49_42:
 	WORD $0xff49; BYTE $0xc1 // incq %r9
 	LONG $0x804d8b48 // movq -128(%rbp), %rcx
 	WORD $0xff48; BYTE $0xc1 // incq %rcx
@@ -7375,8 +7488,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x014c; BYTE $0xf2 // addq %r14, %rdx
 	LONG $0xa0458348; BYTE $0x04 // addq $4, -96(%rbp)
 	WORD $0x394d; BYTE $0xe9 // cmpq %r13, %r9
-	LONG $0xfd9e840f; WORD $0xffff // je .LBB48_43
-	// .LBB48_21:
+	LONG $0xfd9e840f; WORD $0xffff // je .LBB49_43
+	// .LBB49_21:
 	LONG $0x20858b48; WORD $0xfffe; BYTE $0xff // movq -480(%rbp), %rax
 	LONG $0x88348d48 // leaq (%rax,%rcx,4), %rsi
 	LONG $0x28858b48; WORD $0xfffe; BYTE $0xff // movq -472(%rbp), %rax
@@ -7387,13 +7500,13 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc6420f48 // cmovbq %rsi, %rax
 	LONG $0xce470f48 // cmovaq %rsi, %rcx
 	WORD $0x8548; BYTE $0xdb // testq %rbx, %rbx
-	WORD $0x817e // jle .LBB48_42
+	WORD $0x817e // jle .LBB49_42
 	LONG $0x20fb8348 // cmpq $32, %rbx
-	WORD $0x0b73 // jae .LBB48_34
+	WORD $0x0b73 // jae .LBB49_34
 	WORD $0xc031 // xorl %eax, %eax
-	WORD $0x68eb // jmp .LBB48_40
+	WORD $0x68eb // jmp .LBB49_40
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB48_34:
+	// .LBB49_34:
 	LONG $0xa84d894c // movq %r9, -88(%rbp)
 	LONG $0x3e3c8d4a // leaq (%rsi,%r15), %rdi
 	LONG $0x38858b4c; WORD $0xfffe; BYTE $0xff // movq -456(%rbp), %r8
@@ -7407,7 +7520,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x854d; BYTE $0xe4 // testq %r12, %r12
 	LONG $0xcf480f44 // cmovsl %edi, %r9d
 	WORD $0x0845; BYTE $0xd1 // orb %r10b, %r9b
-	WORD $0x2675 // jne .LBB48_35
+	WORD $0x2675 // jne .LBB49_35
 	LONG $0x04c18348 // addq $4, %rcx
 	WORD $0x854d; BYTE $0xf6 // testq %r14, %r14
 	LONG $0xc6980f40 // sets %sil
@@ -7417,25 +7530,25 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x920f; BYTE $0xc0 // setb %al
 	WORD $0xc820 // andb %cl, %al
 	WORD $0x0840; BYTE $0xf0 // orb %sil, %al
-	WORD $0x3274 // je .LBB48_37
-	// .LBB48_35:
+	WORD $0x3274 // je .LBB49_37
+	// .LBB49_35:
 	WORD $0xc031 // xorl %eax, %eax
 	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
 	LONG $0xa84d8b4c // movq -88(%rbp), %r9
-	// .LBB48_40:
+	// .LBB49_40:
 	WORD $0x894c; BYTE $0xe1 // movq %r12, %rcx
 	LONG $0xc8af0f48 // imulq %rax, %rcx
 	LONG $0xa04d0348 // addq -96(%rbp), %rcx
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB48_41:
+	// .LBB49_41:
 	LONG $0x0110fac5 // vmovss (%rcx), %xmm0
 	LONG $0x0411fac5; BYTE $0x82 // vmovss %xmm0, (%rdx,%rax,4)
 	WORD $0xff48; BYTE $0xc0 // incq %rax
 	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
 	WORD $0x3948; BYTE $0xc3 // cmpq %rax, %rbx
-	WORD $0xec75 // jne .LBB48_41
-	LONG $0xfffee7e9; BYTE $0xff // jmp .LBB48_42
-	// .LBB48_37:
+	WORD $0xec75 // jne .LBB49_41
+	LONG $0xfffee7e9; BYTE $0xff // jmp .LBB49_42
+	// .LBB49_37:
 	LONG $0x30bd8b48; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %rdi
 	LONG $0x68958948; WORD $0xfffe; BYTE $0xff // movq %rdx, -408(%rbp)
 	WORD $0x8949; BYTE $0xd5 // movq %rdx, %r13
@@ -7450,7 +7563,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xb8858b4c; WORD $0xfffe; BYTE $0xff // movq -328(%rbp), %r8
 	LONG $0x78958b48; WORD $0xfffe; BYTE $0xff // movq -392(%rbp), %rdx
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB48_38:
+	// .LBB49_38:
 	LONG $0x107ac1c4; WORD $0x1304 // vmovss (%r11,%rdx), %xmm0
 	LONG $0x2179c3c4; WORD $0x1204; BYTE $0x10 // vinsertps $16, (%r10,%rdx), %xmm0, %xmm0
 	LONG $0x2179e3c4; WORD $0x1604; BYTE $0x20 // vinsertps $32, (%rsi,%rdx), %xmm0, %xmm0
@@ -7471,7 +7584,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x014d; BYTE $0xc3 // addq %r8, %r11
 	LONG $0x20c58349 // addq $32, %r13
 	LONG $0xf8c78348 // addq $-8, %rdi
-	WORD $0x9c75 // jne .LBB48_38
+	WORD $0x9c75 // jne .LBB49_38
 	LONG $0x308d8b48; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %rcx
 	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
 	LONG $0xb85d8b48 // movq -72(%rbp), %rbx
@@ -7483,14 +7596,14 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
 	LONG $0xa84d8b4c // movq -88(%rbp), %r9
 	LONG $0x68958b48; WORD $0xfffe; BYTE $0xff // movq -408(%rbp), %rdx
-	LONG $0xfdef840f; WORD $0xffff // je .LBB48_42
-	LONG $0xfffedbe9; BYTE $0xff // jmp .LBB48_40
+	LONG $0xfdef840f; WORD $0xffff // je .LBB49_42
+	LONG $0xfffedbe9; BYTE $0xff // jmp .LBB49_40
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB48_16:
+	// .LBB49_16:
 	WORD $0xc031 // xorl %eax, %eax
 	LONG $0xc05d8b4c // movq -64(%rbp), %r11
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB48_17:
+	// .LBB49_17:
 	LONG $0x860c180f // prefetcht0 (%rsi,%rax,4)
 	LONG $0x107cc1c4; WORD $0x8304 // vmovups (%r11,%rax,4), %ymm0
 	LONG $0x0411fcc5; BYTE $0x87 // vmovups %ymm0, (%rdi,%rax,4)
@@ -7500,33 +7613,33 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x20c08348 // addq $32, %rax
 	WORD $0x394c; BYTE $0xe8 // cmpq %r13, %rax
 	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
-	WORD $0xd47e // jle .LBB48_17
-	// .LBB48_7:
+	WORD $0xd47e // jle .LBB49_17
+	// .LBB49_7:
 	WORD $0x894c; BYTE $0xe8 // movq %r13, %rax
 	WORD $0x2948; BYTE $0xc8 // subq %rcx, %rax
-	LONG $0xfb888e0f; WORD $0xffff // jle .LBB48_43
+	LONG $0xfb888e0f; WORD $0xffff // jle .LBB49_43
 	LONG $0x08f88348 // cmpq $8, %rax
-	LONG $0x02cf820f; WORD $0x0000 // jb .LBB48_9
+	LONG $0x02cf820f; WORD $0x0000 // jb .LBB49_9
 	LONG $0xa8958b48; WORD $0xfffe; BYTE $0xff // movq -344(%rbp), %rdx
 	LONG $0x55af0f48; BYTE $0x98 // imulq -104(%rbp), %rdx
 	LONG $0xa0950348; WORD $0xfffe; BYTE $0xff // addq -352(%rbp), %rdx
 	LONG $0x80fa8148; WORD $0x0000; BYTE $0x00 // cmpq $128, %rdx
-	LONG $0x02aa820f; WORD $0x0000 // jb .LBB48_11
+	LONG $0x02aa820f; WORD $0x0000 // jb .LBB49_11
 	LONG $0x78852b48; WORD $0xffff; BYTE $0xff // subq -136(%rbp), %rax
 	WORD $0x0148; BYTE $0xc8 // addq %rcx, %rax
 	LONG $0xb0958b48; WORD $0xfffe; BYTE $0xff // movq -336(%rbp), %rdx
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB48_13:
+	// .LBB49_13:
 	LONG $0x107cc1c4; WORD $0x8b04 // vmovups (%r11,%rcx,4), %ymm0
 	LONG $0x0411fcc5; BYTE $0x8f // vmovups %ymm0, (%rdi,%rcx,4)
 	LONG $0x08c18348 // addq $8, %rcx
 	WORD $0x3948; BYTE $0xca // cmpq %rcx, %rdx
-	WORD $0xec75 // jne .LBB48_13
+	WORD $0xec75 // jne .LBB49_13
 	QUAD $0x00ffffff78bd8348 // cmpq $0, -136(%rbp)
-	LONG $0x027e850f; WORD $0x0000 // jne .LBB48_15
-	LONG $0xfffb19e9; BYTE $0xff // jmp .LBB48_43
+	LONG $0x027e850f; WORD $0x0000 // jne .LBB49_15
+	LONG $0xfffb19e9; BYTE $0xff // jmp .LBB49_43
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB48_24:
+	// .LBB49_24:
 	LONG $0x000008b8; BYTE $0x00 // movl $8, %eax
 	LONG $0x288d8b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rcx
 	LONG $0xc0458b4c // movq -64(%rbp), %r8
@@ -7541,9 +7654,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x008d8b4c; WORD $0xffff; BYTE $0xff // movq -256(%rbp), %r9
 	LONG $0xa04d894c // movq %r9, -96(%rbp)
 	LONG $0xb0558948 // movq %rdx, -80(%rbp)
-	WORD $0x4deb // jmp .LBB48_25
+	WORD $0x4deb // jmp .LBB49_25
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB48_18:
+	// .LBB49_18:
 	LONG $0x08418d49 // leaq 8(%r9), %rax
 	LONG $0x308d8b48; WORD $0xfffe; BYTE $0xff // movq -464(%rbp), %rcx
 	LONG $0xb04d0148 // addq %rcx, -80(%rbp)
@@ -7561,26 +7674,26 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8948; BYTE $0xd1 // movq %rdx, %rcx
 	LONG $0xe8ad8b4c; WORD $0xfffe; BYTE $0xff // movq -280(%rbp), %r13
 	WORD $0x394c; BYTE $0xe8 // cmpq %r13, %rax
-	LONG $0xfb768f0f; WORD $0xffff // jg .LBB48_19
-	// .LBB48_25:
+	LONG $0xfb768f0f; WORD $0xffff // jg .LBB49_19
+	// .LBB49_25:
 	LONG $0x807d8948 // movq %rdi, -128(%rbp)
 	LONG $0xa8458948 // movq %rax, -88(%rbp)
 	LONG $0xb87d8348; BYTE $0x08 // cmpq $8, -72(%rbp)
 	LONG $0x884d8948 // movq %rcx, -120(%rbp)
 	LONG $0x9045894c // movq %r8, -112(%rbp)
-	WORD $0x127d // jge .LBB48_32
+	WORD $0x127d // jge .LBB49_32
 	WORD $0xff31 // xorl %edi, %edi
 	LONG $0xb8458b4c // movq -72(%rbp), %r8
-	LONG $0x000143e9; BYTE $0x00 // jmp .LBB48_27
+	LONG $0x000143e9; BYTE $0x00 // jmp .LBB49_27
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB48_32:
+	// .LBB49_32:
 	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
 	WORD $0x894c; BYTE $0xc1 // movq %r8, %rcx
 	WORD $0x3145; BYTE $0xed // xorl %r13d, %r13d
 	LONG $0xb8458b4c // movq -72(%rbp), %r8
 	LONG $0xb04d8b4c // movq -80(%rbp), %r9
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB48_33:
+	// .LBB49_33:
 	LONG $0x4088180f; WORD $0xffff; BYTE $0xff // prefetcht0 -192(%rax)
 	LONG $0x8048180f // prefetcht0 -128(%rax)
 	LONG $0xc048180f // prefetcht0 -64(%rax)
@@ -7639,48 +7752,48 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x01000548; WORD $0x0000 // addq $256, %rax
 	WORD $0x394d; BYTE $0xc5 // cmpq %r8, %r13
 	WORD $0x8949; BYTE $0xfd // movq %rdi, %r13
-	LONG $0xfee48e0f; WORD $0xffff // jle .LBB48_33
-	// .LBB48_27:
+	LONG $0xfee48e0f; WORD $0xffff // jle .LBB49_33
+	// .LBB49_27:
 	WORD $0x394c; BYTE $0xc7 // cmpq %r8, %rdi
 	LONG $0xa84d8b4c // movq -88(%rbp), %r9
 	LONG $0x90458b4c // movq -112(%rbp), %r8
-	LONG $0xfe438d0f; WORD $0xffff // jge .LBB48_18
+	LONG $0xfe438d0f; WORD $0xffff // jge .LBB49_18
 	WORD $0x894c; BYTE $0xe0 // movq %r12, %rax
 	LONG $0xc7af0f48 // imulq %rdi, %rax
 	WORD $0x014c; BYTE $0xc0 // addq %r8, %rax
 	LONG $0xbe0c8d48 // leaq (%rsi,%rdi,4), %rcx
 	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB48_29:
+	// .LBB49_29:
 	WORD $0x8949; BYTE $0xcd // movq %rcx, %r13
 	WORD $0xd231 // xorl %edx, %edx
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB48_30:
+	// .LBB49_30:
 	LONG $0x0410fac5; BYTE $0x90 // vmovss (%rax,%rdx,4), %xmm0
 	LONG $0x117ac1c4; WORD $0x0045 // vmovss %xmm0, (%r13)
 	WORD $0xff48; BYTE $0xc2 // incq %rdx
 	WORD $0x014d; BYTE $0xf5 // addq %r14, %r13
 	LONG $0x08fa8348 // cmpq $8, %rdx
-	WORD $0xe975 // jne .LBB48_30
+	WORD $0xe975 // jne .LBB49_30
 	WORD $0xff48; BYTE $0xc7 // incq %rdi
 	WORD $0x014c; BYTE $0xe0 // addq %r12, %rax
 	LONG $0x04c18348 // addq $4, %rcx
 	LONG $0xb87d3b48 // cmpq -72(%rbp), %rdi
-	WORD $0xc975 // jne .LBB48_29
-	LONG $0xfffdf4e9; BYTE $0xff // jmp .LBB48_18
-	// .LBB48_11:
+	WORD $0xc975 // jne .LBB49_29
+	LONG $0xfffdf4e9; BYTE $0xff // jmp .LBB49_18
+	// .LBB49_11:
 	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
-	WORD $0x0feb // jmp .LBB48_15
-	// .LBB48_9:
+	WORD $0x0feb // jmp .LBB49_15
+	// .LBB49_9:
 	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB48_15:
+	// .LBB49_15:
 	LONG $0x107ac1c4; WORD $0x8304 // vmovss (%r11,%rax,4), %xmm0
 	LONG $0x0411fac5; BYTE $0x87 // vmovss %xmm0, (%rdi,%rax,4)
 	WORD $0xff48; BYTE $0xc0 // incq %rax
 	WORD $0x3949; BYTE $0xc5 // cmpq %rax, %r13
-	WORD $0xed75 // jne .LBB48_15
-	LONG $0xfff888e9; BYTE $0xff // jmp .LBB48_43
-	// .LBB48_44:
+	WORD $0xed75 // jne .LBB49_15
+	LONG $0xfff888e9; BYTE $0xff // jmp .LBB49_43
+	// .LBB49_44:
 	LONG $0xb8c48148; WORD $0x0001; BYTE $0x00 // addq $440, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
@@ -7695,30 +7808,30 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	// spread:
 	LONG $0x28478b48 // movq 40(%rdi), %rax
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	WORD $0x337e // jle .LBB49_4
+	WORD $0x337e // jle .LBB50_4
 	BYTE $0x55 // pushq %rbp
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB49_2:
+	// .LBB50_2:
 	LONG $0x187de2c4; WORD $0xb204 // vbroadcastss (%rdx,%rsi,4), %ymm0
 	LONG $0x4129fcc5; BYTE $0x20 // vmovaps %ymm0, 32(%rcx)
 	LONG $0x0129fcc5 // vmovaps %ymm0, (%rcx)
 	WORD $0xff48; BYTE $0xc6 // incq %rsi
 	LONG $0x40c18348 // addq $64, %rcx
 	WORD $0x3948; BYTE $0xf0 // cmpq %rsi, %rax
-	WORD $0xe575 // jne .LBB49_2
+	WORD $0xe575 // jne .LBB50_2
 	BYTE $0x5d // popq %rbp
-	// .LBB49_4:
+	// .LBB50_4:
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
 
 	// move:
 	LONG $0x28478b48 // movq 40(%rdi), %rax
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x00938e0f; WORD $0x0000 // jle .LBB50_5
+	LONG $0x00938e0f; WORD $0x0000 // jle .LBB51_5
 	BYTE $0x55 // pushq %rbp
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	WORD $0x5741 // pushq %r15
@@ -7732,19 +7845,19 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8949; BYTE $0xf8 // movq %rdi, %r8
 	LONG $0x06e0c149 // shlq $6, %r8
 	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
-	WORD $0x12eb // jmp .LBB50_2
+	WORD $0x12eb // jmp .LBB51_2
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB50_3:
+	// .LBB51_3:
 	WORD $0xff49; BYTE $0xc1 // incq %r9
 	WORD $0x3949; BYTE $0xc1 // cmpq %rax, %r9
-	WORD $0x5274 // je .LBB50_4
-	// .LBB50_2:
+	WORD $0x5274 // je .LBB51_4
+	// .LBB51_2:
 	WORD $0x8949; BYTE $0xcb // movq %rcx, %r11
 	WORD $0x8948; BYTE $0xfb // movq %rdi, %rbx
 	WORD $0x8548; BYTE $0xff // testq %rdi, %rdi
-	WORD $0xed7e // jle .LBB50_3
+	WORD $0xed7e // jle .LBB51_3
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB50_6:
+	// .LBB51_6:
 	LONG $0x8e348b46 // movl (%rsi,%r9,4), %r14d
 	WORD $0x8945; BYTE $0xf7 // movl %r14d, %r15d
 	LONG $0xf0af0f4d // imulq %r8, %r14
@@ -7758,99 +7871,19 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x40c28349 // addq $64, %r10
 	LONG $0x40c38349 // addq $64, %r11
 	WORD $0xff48; BYTE $0xcb // decq %rbx
-	WORD $0xc875 // jne .LBB50_6
-	WORD $0xa6eb // jmp .LBB50_3
-	// .LBB50_4:
+	WORD $0xc875 // jne .LBB51_6
+	WORD $0xa6eb // jmp .LBB51_3
+	// .LBB51_4:
 	BYTE $0x5b // popq %rbx
 	WORD $0x5e41 // popq %r14
 	WORD $0x5f41 // popq %r15
 	BYTE $0x5d // popq %rbp
-	// .LBB50_5:
+	// .LBB51_5:
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
 
 	// sum:
-	LONG $0x28478b48 // movq 40(%rdi), %rax
-	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x00d48e0f; WORD $0x0000 // jle .LBB51_6
-	BYTE $0x55 // pushq %rbp
-	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
-	WORD $0x5741 // pushq %r15
-	WORD $0x5641 // pushq %r14
-	WORD $0x5541 // pushq %r13
-	WORD $0x5441 // pushq %r12
-	BYTE $0x53 // pushq %rbx
-	LONG $0x584f8b48 // movq 88(%rdi), %rcx
-	LONG $0x4faf0f48; BYTE $0x30 // imulq 48(%rdi), %rcx
-	LONG $0x085f8b48 // movq 8(%rdi), %rbx
-	LONG $0x10578b48 // movq 16(%rdi), %rdx
-	LONG $0x50778b48 // movq 80(%rdi), %rsi
-	WORD $0x8948; BYTE $0xf7 // movq %rsi, %rdi
-	LONG $0xf9af0f48 // imulq %rcx, %rdi
-	LONG $0xff468d4c // leaq -1(%rsi), %r8
-	WORD $0x8949; BYTE $0xc9 // movq %rcx, %r9
-	LONG $0x06e1c149 // shlq $6, %r9
-	LONG $0x0a148d4e // leaq (%rdx,%r9), %r10
-	LONG $0x06e7c148 // shlq $6, %rdi
-	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
-	WORD $0x16eb // jmp .LBB51_2
-	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB51_3:
-	WORD $0x8949; BYTE $0xdc // movq %rbx, %r12
-	// .LBB51_4:
-	WORD $0xff49; BYTE $0xc3 // incq %r11
-	WORD $0x0148; BYTE $0xfa // addq %rdi, %rdx
-	WORD $0x0149; BYTE $0xfa // addq %rdi, %r10
-	WORD $0x894c; BYTE $0xe3 // movq %r12, %rbx
-	WORD $0x3949; BYTE $0xc3 // cmpq %rax, %r11
-	WORD $0x7374 // je .LBB51_5
-	// .LBB51_2:
-	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	WORD $0xe77e // jle .LBB51_3
-	WORD $0x894d; BYTE $0xd6 // movq %r10, %r14
-	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
-	WORD $0x2beb // jmp .LBB51_8
-	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB51_9:
-	LONG $0x40638d4c // leaq 64(%rbx), %r12
-	LONG $0x0329fcc5 // vmovaps %ymm0, (%rbx)
-	LONG $0x4b29fcc5; BYTE $0x20 // vmovaps %ymm1, 32(%rbx)
-	WORD $0xff49; BYTE $0xc7 // incq %r15
-	LONG $0x40c68349 // addq $64, %r14
-	WORD $0x894c; BYTE $0xe3 // movq %r12, %rbx
-	WORD $0x3949; BYTE $0xcf // cmpq %rcx, %r15
-	WORD $0xb774 // je .LBB51_4
-	// .LBB51_8:
-	WORD $0x894d; BYTE $0xfc // movq %r15, %r12
-	LONG $0x06e4c149 // shlq $6, %r12
-	LONG $0x287ca1c4; WORD $0x2204 // vmovaps (%rdx,%r12), %ymm0
-	LONG $0x287ca1c4; WORD $0x224c; BYTE $0x20 // vmovaps 32(%rdx,%r12), %ymm1
-	WORD $0x894d; BYTE $0xf4 // movq %r14, %r12
-	WORD $0x894d; BYTE $0xc5 // movq %r8, %r13
-	LONG $0x02fe8348 // cmpq $2, %rsi
-	WORD $0xc47c // jl .LBB51_9
-	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB51_10:
-	LONG $0x587cc1c4; WORD $0x2404 // vaddps (%r12), %ymm0, %ymm0
-	LONG $0x5874c1c4; WORD $0x244c; BYTE $0x20 // vaddps 32(%r12), %ymm1, %ymm1
-	WORD $0x014d; BYTE $0xcc // addq %r9, %r12
-	WORD $0xff49; BYTE $0xcd // decq %r13
-	WORD $0xeb75 // jne .LBB51_10
-	WORD $0xa9eb // jmp .LBB51_9
-	// .LBB51_5:
-	BYTE $0x5b // popq %rbx
-	WORD $0x5c41 // popq %r12
-	WORD $0x5d41 // popq %r13
-	WORD $0x5e41 // popq %r14
-	WORD $0x5f41 // popq %r15
-	BYTE $0x5d // popq %rbp
-	// .LBB51_6:
-	WORD $0xf8c5; BYTE $0x77 // vzeroupper
-	BYTE $0xc3 // retq
-	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-
-	// multiply:
 	LONG $0x28478b48 // movq 40(%rdi), %rax
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
 	LONG $0x00d48e0f; WORD $0x0000 // jle .LBB52_6
@@ -7912,8 +7945,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xc47c // jl .LBB52_9
 	LONG $0x00401f0f // nothing, up to a multiple of 16
 	// .LBB52_10:
-	LONG $0x597cc1c4; WORD $0x2404 // vmulps (%r12), %ymm0, %ymm0
-	LONG $0x5974c1c4; WORD $0x244c; BYTE $0x20 // vmulps 32(%r12), %ymm1, %ymm1
+	LONG $0x587cc1c4; WORD $0x2404 // vaddps (%r12), %ymm0, %ymm0
+	LONG $0x5874c1c4; WORD $0x244c; BYTE $0x20 // vaddps 32(%r12), %ymm1, %ymm1
 	WORD $0x014d; BYTE $0xcc // addq %r9, %r12
 	WORD $0xff49; BYTE $0xcd // decq %r13
 	WORD $0xeb75 // jne .LBB52_10
@@ -7930,10 +7963,10 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	BYTE $0xc3 // retq
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 
-	// most:
+	// multiply:
 	LONG $0x28478b48 // movq 40(%rdi), %rax
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x010c8e0f; WORD $0x0000 // jle .LBB53_6
+	LONG $0x00d48e0f; WORD $0x0000 // jle .LBB53_6
 	BYTE $0x55 // pushq %rbp
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	WORD $0x5741 // pushq %r15
@@ -7954,9 +7987,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x0a148d4e // leaq (%rdx,%r9), %r10
 	LONG $0x06e7c148 // shlq $6, %rdi
 	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	WORD $0x26eb // jmp .LBB53_2
-	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
+	WORD $0x16eb // jmp .LBB53_2
+	WORD $0x9066 // nothing, up to a multiple of 16
 	// .LBB53_3:
 	WORD $0x8949; BYTE $0xdc // movq %rbx, %r12
 	// .LBB53_4:
@@ -7965,18 +7997,18 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x0149; BYTE $0xfa // addq %rdi, %r10
 	WORD $0x894c; BYTE $0xe3 // movq %r12, %rbx
 	WORD $0x3949; BYTE $0xc3 // cmpq %rax, %r11
-	LONG $0x0097840f; WORD $0x0000 // je .LBB53_5
+	WORD $0x7374 // je .LBB53_5
 	// .LBB53_2:
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	WORD $0xe37e // jle .LBB53_3
+	WORD $0xe77e // jle .LBB53_3
 	WORD $0x894d; BYTE $0xd6 // movq %r10, %r14
 	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
-	WORD $0x27eb // jmp .LBB53_8
-	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	WORD $0x2beb // jmp .LBB53_8
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB53_9:
 	LONG $0x40638d4c // leaq 64(%rbx), %r12
-	LONG $0x0b29fcc5 // vmovaps %ymm1, (%rbx)
-	LONG $0x5329fcc5; BYTE $0x20 // vmovaps %ymm2, 32(%rbx)
+	LONG $0x0329fcc5 // vmovaps %ymm0, (%rbx)
+	LONG $0x4b29fcc5; BYTE $0x20 // vmovaps %ymm1, 32(%rbx)
 	WORD $0xff49; BYTE $0xc7 // incq %r15
 	LONG $0x40c68349 // addq $64, %r14
 	WORD $0x894c; BYTE $0xe3 // movq %r12, %rbx
@@ -7985,28 +8017,20 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	// .LBB53_8:
 	WORD $0x894d; BYTE $0xfc // movq %r15, %r12
 	LONG $0x06e4c149 // shlq $6, %r12
-	LONG $0x287ca1c4; WORD $0x220c // vmovaps (%rdx,%r12), %ymm1
-	LONG $0x287ca1c4; WORD $0x2254; BYTE $0x20 // vmovaps 32(%rdx,%r12), %ymm2
+	LONG $0x287ca1c4; WORD $0x2204 // vmovaps (%rdx,%r12), %ymm0
+	LONG $0x287ca1c4; WORD $0x224c; BYTE $0x20 // vmovaps 32(%rdx,%r12), %ymm1
 	WORD $0x894d; BYTE $0xf4 // movq %r14, %r12
 	WORD $0x894d; BYTE $0xc5 // movq %r8, %r13
 	LONG $0x02fe8348 // cmpq $2, %rsi
 	WORD $0xc47c // jl .LBB53_9
 	LONG $0x00401f0f // nothing, up to a multiple of 16
 	// .LBB53_10:
-	LONG $0x287cc1c4; WORD $0x241c // vmovaps (%r12), %ymm3
-	LONG $0x287cc1c4; WORD $0x2464; BYTE $0x20 // vmovaps 32(%r12), %ymm4
-	LONG $0xeac2dcc5; BYTE $0x05 // vcmpnltps %ymm2, %ymm4, %ymm5
-	LONG $0xf1c2e4c5; BYTE $0x05 // vcmpnltps %ymm1, %ymm3, %ymm6
-	LONG $0xf8c2ecc5; BYTE $0x07 // vcmpordps %ymm0, %ymm2, %ymm7
-	LONG $0xed54c4c5 // vandps %ymm5, %ymm7, %ymm5
-	LONG $0xf8c2f4c5; BYTE $0x07 // vcmpordps %ymm0, %ymm1, %ymm7
-	LONG $0xf654c4c5 // vandps %ymm6, %ymm7, %ymm6
-	LONG $0x4a6de3c4; WORD $0x50d4 // vblendvps %ymm5, %ymm4, %ymm2, %ymm2
-	LONG $0x4a75e3c4; WORD $0x60cb // vblendvps %ymm6, %ymm3, %ymm1, %ymm1
+	LONG $0x597cc1c4; WORD $0x2404 // vmulps (%r12), %ymm0, %ymm0
+	LONG $0x5974c1c4; WORD $0x244c; BYTE $0x20 // vmulps 32(%r12), %ymm1, %ymm1
 	WORD $0x014d; BYTE $0xcc // addq %r9, %r12
 	WORD $0xff49; BYTE $0xcd // decq %r13
-	WORD $0xc375 // jne .LBB53_10
-	WORD $0x81eb // jmp .LBB53_9
+	WORD $0xeb75 // jne .LBB53_10
+	WORD $0xa9eb // jmp .LBB53_9
 	// .LBB53_5:
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
@@ -8017,9 +8041,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	// .LBB53_6:
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
-	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 
-	// least:
+	// most:
 	LONG $0x28478b48 // movq 40(%rdi), %rax
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
 	LONG $0x010c8e0f; WORD $0x0000 // jle .LBB54_6
@@ -8084,8 +8108,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	// .LBB54_10:
 	LONG $0x287cc1c4; WORD $0x241c // vmovaps (%r12), %ymm3
 	LONG $0x287cc1c4; WORD $0x2464; BYTE $0x20 // vmovaps 32(%r12), %ymm4
-	LONG $0xecc2ecc5; BYTE $0x05 // vcmpnltps %ymm4, %ymm2, %ymm5
-	LONG $0xf3c2f4c5; BYTE $0x05 // vcmpnltps %ymm3, %ymm1, %ymm6
+	LONG $0xeac2dcc5; BYTE $0x05 // vcmpnltps %ymm2, %ymm4, %ymm5
+	LONG $0xf1c2e4c5; BYTE $0x05 // vcmpnltps %ymm1, %ymm3, %ymm6
 	LONG $0xf8c2ecc5; BYTE $0x07 // vcmpordps %ymm0, %ymm2, %ymm7
 	LONG $0xed54c4c5 // vandps %ymm5, %ymm7, %ymm5
 	LONG $0xf8c2f4c5; BYTE $0x07 // vcmpordps %ymm0, %ymm1, %ymm7
@@ -8108,6 +8132,95 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	BYTE $0xc3 // retq
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
 
+	// least:
+	LONG $0x28478b48 // movq 40(%rdi), %rax
+	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
+	LONG $0x010c8e0f; WORD $0x0000 // jle .LBB55_6
+	BYTE $0x55 // pushq %rbp
+	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
+	WORD $0x5741 // pushq %r15
+	WORD $0x5641 // pushq %r14
+	WORD $0x5541 // pushq %r13
+	WORD $0x5441 // pushq %r12
+	BYTE $0x53 // pushq %rbx
+	LONG $0x584f8b48 // movq 88(%rdi), %rcx
+	LONG $0x4faf0f48; BYTE $0x30 // imulq 48(%rdi), %rcx
+	LONG $0x085f8b48 // movq 8(%rdi), %rbx
+	LONG $0x10578b48 // movq 16(%rdi), %rdx
+	LONG $0x50778b48 // movq 80(%rdi), %rsi
+	WORD $0x8948; BYTE $0xf7 // movq %rsi, %rdi
+	LONG $0xf9af0f48 // imulq %rcx, %rdi
+	LONG $0xff468d4c // leaq -1(%rsi), %r8
+	WORD $0x8949; BYTE $0xc9 // movq %rcx, %r9
+	LONG $0x06e1c149 // shlq $6, %r9
+	LONG $0x0a148d4e // leaq (%rdx,%r9), %r10
+	LONG $0x06e7c148 // shlq $6, %rdi
+	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
+	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
+	WORD $0x26eb // jmp .LBB55_2
+	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB55_3:
+	WORD $0x8949; BYTE $0xdc // movq %rbx, %r12
+	// .LBB55_4:
+	WORD $0xff49; BYTE $0xc3 // incq %r11
+	WORD $0x0148; BYTE $0xfa // addq %rdi, %rdx
+	WORD $0x0149; BYTE $0xfa // addq %rdi, %r10
+	WORD $0x894c; BYTE $0xe3 // movq %r12, %rbx
+	WORD $0x3949; BYTE $0xc3 // cmpq %rax, %r11
+	LONG $0x0097840f; WORD $0x0000 // je .LBB55_5
+	// .LBB55_2:
+	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
+	WORD $0xe37e // jle .LBB55_3
+	WORD $0x894d; BYTE $0xd6 // movq %r10, %r14
+	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
+	WORD $0x27eb // jmp .LBB55_8
+	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB55_9:
+	LONG $0x40638d4c // leaq 64(%rbx), %r12
+	LONG $0x0b29fcc5 // vmovaps %ymm1, (%rbx)
+	LONG $0x5329fcc5; BYTE $0x20 // vmovaps %ymm2, 32(%rbx)
+	WORD $0xff49; BYTE $0xc7 // incq %r15
+	LONG $0x40c68349 // addq $64, %r14
+	WORD $0x894c; BYTE $0xe3 // movq %r12, %rbx
+	WORD $0x3949; BYTE $0xcf // cmpq %rcx, %r15
+	WORD $0xb774 // je .LBB55_4
+	// .LBB55_8:
+	WORD $0x894d; BYTE $0xfc // movq %r15, %r12
+	LONG $0x06e4c149 // shlq $6, %r12
+	LONG $0x287ca1c4; WORD $0x220c // vmovaps (%rdx,%r12), %ymm1
+	LONG $0x287ca1c4; WORD $0x2254; BYTE $0x20 // vmovaps 32(%rdx,%r12), %ymm2
+	WORD $0x894d; BYTE $0xf4 // movq %r14, %r12
+	WORD $0x894d; BYTE $0xc5 // movq %r8, %r13
+	LONG $0x02fe8348 // cmpq $2, %rsi
+	WORD $0xc47c // jl .LBB55_9
+	LONG $0x00401f0f // nothing, up to a multiple of 16
+	// .LBB55_10:
+	LONG $0x287cc1c4; WORD $0x241c // vmovaps (%r12), %ymm3
+	LONG $0x287cc1c4; WORD $0x2464; BYTE $0x20 // vmovaps 32(%r12), %ymm4
+	LONG $0xecc2ecc5; BYTE $0x05 // vcmpnltps %ymm4, %ymm2, %ymm5
+	LONG $0xf3c2f4c5; BYTE $0x05 // vcmpnltps %ymm3, %ymm1, %ymm6
+	LONG $0xf8c2ecc5; BYTE $0x07 // vcmpordps %ymm0, %ymm2, %ymm7
+	LONG $0xed54c4c5 // vandps %ymm5, %ymm7, %ymm5
+	LONG $0xf8c2f4c5; BYTE $0x07 // vcmpordps %ymm0, %ymm1, %ymm7
+	LONG $0xf654c4c5 // vandps %ymm6, %ymm7, %ymm6
+	LONG $0x4a6de3c4; WORD $0x50d4 // vblendvps %ymm5, %ymm4, %ymm2, %ymm2
+	LONG $0x4a75e3c4; WORD $0x60cb // vblendvps %ymm6, %ymm3, %ymm1, %ymm1
+	WORD $0x014d; BYTE $0xcc // addq %r9, %r12
+	WORD $0xff49; BYTE $0xcd // decq %r13
+	WORD $0xc375 // jne .LBB55_10
+	WORD $0x81eb // jmp .LBB55_9
+	// .LBB55_5:
+	BYTE $0x5b // popq %rbx
+	WORD $0x5c41 // popq %r12
+	WORD $0x5d41 // popq %r13
+	WORD $0x5e41 // popq %r14
+	WORD $0x5f41 // popq %r15
+	BYTE $0x5d // popq %rbp
+	// .LBB55_6:
+	WORD $0xf8c5; BYTE $0x77 // vzeroupper
+	BYTE $0xc3 // retq
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
+
 	// total:
 	LONG $0x28478b48 // movq 40(%rdi), %rax
 	LONG $0x50578b4c // movq 80(%rdi), %r10
@@ -8124,7 +8237,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8948; BYTE $0xca // movq %rcx, %rdx
 	LONG $0xd14c0f49 // cmovlq %r9, %rdx
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x00ea8e0f; WORD $0x0000 // jle .LBB55_9
+	LONG $0x00ea8e0f; WORD $0x0000 // jle .LBB56_9
 	BYTE $0x55 // pushq %rbp
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	WORD $0x5741 // pushq %r15
@@ -8146,13 +8259,13 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x2041; BYTE $0xda // andb %bl, %r10b
 	LONG $0x06e1c148 // shlq $6, %rcx
 	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
-	QUAD $0x000035ea0566f5c5 // vpcmpgtd .LCPI55_0(%rip), %ymm1, %ymm0
-	QUAD $0x000036020d66f5c5 // vpcmpgtd .LCPI55_1(%rip), %ymm1, %ymm1
+	QUAD $0x0000360a0566f5c5 // vpcmpgtd .LCPI56_0(%rip), %ymm1, %ymm0
+	QUAD $0x000036220d66f5c5 // vpcmpgtd .LCPI56_1(%rip), %ymm1, %ymm1
 	WORD $0x8948; BYTE $0xd3 // movq %rdx, %rbx
 	LONG $0x06e3c148 // shlq $6, %rbx
-	WORD $0x28eb // jmp .LBB55_2
+	WORD $0x28eb // jmp .LBB56_2
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB55_7:
+	// .LBB56_7:
 	WORD $0x894d; BYTE $0xde // movq %r11, %r14
 	LONG $0x06e6c149 // shlq $6, %r14
 	LONG $0x297c81c4; WORD $0x305c; BYTE $0x20 // vmovaps %ymm3, 32(%r8,%r14)
@@ -8160,42 +8273,42 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff49; BYTE $0xc3 // incq %r11
 	WORD $0x0149; BYTE $0xc9 // addq %rcx, %r9
 	WORD $0x3949; BYTE $0xc3 // cmpq %rax, %r11
-	WORD $0x6174 // je .LBB55_8
-	// .LBB55_2:
+	WORD $0x6174 // je .LBB56_8
+	// .LBB56_2:
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
 	WORD $0x3948; BYTE $0xfe // cmpq %rdi, %rsi
-	WORD $0x1474 // je .LBB55_4
+	WORD $0x1474 // je .LBB56_4
 	WORD $0x894d; BYTE $0xde // movq %r11, %r14
 	LONG $0x06e6c149 // shlq $6, %r14
 	LONG $0x287c81c4; WORD $0x3014 // vmovaps (%r8,%r14), %ymm2
 	LONG $0x287c81c4; WORD $0x305c; BYTE $0x20 // vmovaps 32(%r8,%r14), %ymm3
-	// .LBB55_4:
+	// .LBB56_4:
 	WORD $0x894d; BYTE $0xce // movq %r9, %r14
 	WORD $0x8949; BYTE $0xd7 // movq %rdx, %r15
 	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
-	WORD $0x197e // jle .LBB55_5
+	WORD $0x197e // jle .LBB56_5
 	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB55_10:
+	// .LBB56_10:
 	LONG $0x586cc1c4; BYTE $0x16 // vaddps (%r14), %ymm2, %ymm2
 	LONG $0x5864c1c4; WORD $0x205e // vaddps 32(%r14), %ymm3, %ymm3
 	LONG $0x40c68349 // addq $64, %r14
 	WORD $0xff49; BYTE $0xcf // decq %r15
-	WORD $0xec75 // jne .LBB55_10
-	// .LBB55_5:
+	WORD $0xec75 // jne .LBB56_10
+	// .LBB56_5:
 	WORD $0x8445; BYTE $0xd2 // testb %r10b, %r10b
-	WORD $0x9774 // je .LBB55_7
+	WORD $0x9774 // je .LBB56_7
 	LONG $0xdb75c1c4; WORD $0x1924 // vpand (%r9,%rbx), %ymm1, %ymm4
 	LONG $0xdb7dc1c4; WORD $0x196c; BYTE $0x20 // vpand 32(%r9,%rbx), %ymm0, %ymm5
 	LONG $0xdd58e4c5 // vaddps %ymm5, %ymm3, %ymm3
 	LONG $0xd458ecc5 // vaddps %ymm4, %ymm2, %ymm2
-	WORD $0x80eb // jmp .LBB55_7
-	// .LBB55_8:
+	WORD $0x80eb // jmp .LBB56_7
+	// .LBB56_8:
 	BYTE $0x5b // popq %rbx
 	WORD $0x5e41 // popq %r14
 	WORD $0x5f41 // popq %r15
 	BYTE $0x5d // popq %rbp
-	// .LBB55_9:
+	// .LBB56_9:
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
@@ -8203,13 +8316,13 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	// gather:
 	LONG $0x28478b48 // movq 40(%rdi), %rax
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x05d48e0f; WORD $0x0000 // jle .LBB56_9
+	LONG $0x05d48e0f; WORD $0x0000 // jle .LBB57_9
 	BYTE $0x55 // pushq %rbp
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x107f8b48 // movq 16(%rdi), %rdi
 	LONG $0x08f88348 // cmpq $8, %rax
-	WORD $0x2072 // jb .LBB56_2
+	WORD $0x2072 // jb .LBB57_2
 	LONG $0x81148d48 // leaq (%rcx,%rax,4), %rdx
 	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
 	LONG $0x06e6c148 // shlq $6, %rsi
@@ -8219,12 +8332,12 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x3948; BYTE $0xd7 // cmpq %rdx, %rdi
 	WORD $0x920f; BYTE $0xc2 // setb %dl
 	WORD $0x8440; BYTE $0xd6 // testb %dl, %sil
-	WORD $0x0a74 // je .LBB56_5
-	// .LBB56_2:
+	WORD $0x0a74 // je .LBB57_5
+	// .LBB57_2:
 	WORD $0xd231 // xorl %edx, %edx
 	WORD $0x8948; BYTE $0xfe // movq %rdi, %rsi
-	LONG $0x00053be9; BYTE $0x00 // jmp .LBB56_3
-	// .LBB56_5:
+	LONG $0x00053be9; BYTE $0x00 // jmp .LBB57_3
+	// .LBB57_5:
 	QUAD $0xfffffffffff8ba48; WORD $0x7fff // movabsq $9223372036854775800, %rdx
 	WORD $0x2148; BYTE $0xc2 // andq %rax, %rdx
 	WORD $0x8948; BYTE $0xd6 // movq %rdx, %rsi
@@ -8233,7 +8346,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xfcc78148; WORD $0x0001; BYTE $0x00 // addq $508, %rdi
 	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB56_6:
+	// .LBB57_6:
 	QUAD $0xffffff048710fac5 // vmovss -252(%rdi), %xmm0
 	QUAD $0xffff44872179e3c4; WORD $0x10ff // vinsertps $16, -188(%rdi), %xmm0, %xmm0
 	LONG $0x2179e3c4; WORD $0x8447; BYTE $0x20 // vinsertps $32, -124(%rdi), %xmm0, %xmm0
@@ -8397,9 +8510,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x08c08349 // addq $8, %r8
 	LONG $0x00c78148; WORD $0x0002; BYTE $0x00 // addq $512, %rdi
 	WORD $0x394c; BYTE $0xc2 // cmpq %r8, %rdx
-	LONG $0xfaee850f; WORD $0xffff // jne .LBB56_6
-	WORD $0x57eb // jmp .LBB56_7
-	// .LBB56_3:
+	LONG $0xfaee850f; WORD $0xffff // jne .LBB57_6
+	WORD $0x57eb // jmp .LBB57_7
+	// .LBB57_3:
 	LONG $0x4610fbc5; BYTE $0x20 // vmovsd 32(%rsi), %xmm0
 	LONG $0x0e10fbc5 // vmovsd (%rsi), %xmm1
 	LONG $0xc058f0c5 // vaddps %xmm0, %xmm1, %xmm0
@@ -8420,11 +8533,11 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x0411fac5; BYTE $0x91 // vmovss %xmm0, (%rcx,%rdx,4)
 	WORD $0xff48; BYTE $0xc2 // incq %rdx
 	LONG $0x40c68348 // addq $64, %rsi
-	// .LBB56_7:
+	// .LBB57_7:
 	WORD $0x3948; BYTE $0xd0 // cmpq %rdx, %rax
-	WORD $0xa475 // jne .LBB56_3
+	WORD $0xa475 // jne .LBB57_3
 	BYTE $0x5d // popq %rbp
-	// .LBB56_9:
+	// .LBB57_9:
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
@@ -8451,19 +8564,19 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x688d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -152(%rbp)
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
 	LONG $0xc87d8948 // movq %rdi, -56(%rbp)
-	WORD $0x0c74 // je .LBB57_1
+	WORD $0x0c74 // je .LBB58_1
 	LONG $0x384f6348 // movslq 56(%rdi), %rcx
 	WORD $0x3949; BYTE $0xcb // cmpq %rcx, %r11
 	WORD $0x940f; BYTE $0xc3 // sete %bl
-	WORD $0x02eb // jmp .LBB57_3
-	// .LBB57_1:
+	WORD $0x02eb // jmp .LBB58_3
+	// .LBB58_1:
 	WORD $0xdb31 // xorl %ebx, %ebx
-	// .LBB57_3:
+	// .LBB58_3:
 	WORD $0x3949; BYTE $0xd2 // cmpq %rdx, %r10
 	LONG $0xa8558948 // movq %rdx, -88(%rbp)
 	LONG $0xd24d0f4c // cmovgeq %rdx, %r10
 	WORD $0x854d; BYTE $0xc0 // testq %r8, %r8
-	LONG $0x06e88e0f; WORD $0x0000 // jle .LBB57_26
+	LONG $0x06e88e0f; WORD $0x0000 // jle .LBB58_26
 	LONG $0xc84d8b48 // movq -56(%rbp), %rcx
 	LONG $0x28498b48 // movq 40(%rcx), %rcx
 	LONG $0xc04d8948 // movq %rcx, -64(%rbp)
@@ -8506,13 +8619,13 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x389d894c; WORD $0xffff; BYTE $0xff // movq %r11, -200(%rbp)
 	LONG $0x904d894c // movq %r9, -112(%rbp)
 	LONG $0x9875894c // movq %r14, -104(%rbp)
-	WORD $0x1beb // jmp .LBB57_6
+	WORD $0x1beb // jmp .LBB58_6
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB57_5:
+	// .LBB58_5:
 	LONG $0x78958b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rdx
 	WORD $0x394c; BYTE $0xc2 // cmpq %r8, %rdx
-	LONG $0x06028d0f; WORD $0x0000 // jge .LBB57_26
-	// .LBB57_6:
+	LONG $0x06028d0f; WORD $0x0000 // jge .LBB58_26
+	// .LBB58_6:
 	LONG $0xb8558948 // movq %rdx, -72(%rbp)
 	LONG $0x08c28348 // addq $8, %rdx
 	WORD $0x394c; BYTE $0xc2 // cmpq %r8, %rdx
@@ -8521,7 +8634,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xfa4c0f48 // cmovlq %rdx, %rdi
 	LONG $0xf0bd8948; WORD $0xfffe; BYTE $0xff // movq %rdi, -272(%rbp)
 	LONG $0xc07d8348; BYTE $0x00 // cmpq $0, -64(%rbp)
-	WORD $0xc97e // jle .LBB57_5
+	WORD $0xc97e // jle .LBB58_5
 	LONG $0xb8558b48 // movq -72(%rbp), %rdx
 	LONG $0x01ca8348 // orq $1, %rdx
 	LONG $0x50958948; WORD $0xffff; BYTE $0xff // movq %rdx, -176(%rbp)
@@ -8535,15 +8648,15 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x60528b48 // movq 96(%rdx), %rdx
 	LONG $0xf8958948; WORD $0xfffe; BYTE $0xff // movq %rdx, -264(%rbp)
 	WORD $0xff31 // xorl %edi, %edi
-	WORD $0x22eb // jmp .LBB57_8
+	WORD $0x22eb // jmp .LBB58_8
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB57_25:
+	// .LBB58_25:
 	LONG $0x48bd8b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rdi
 	LONG $0x06c78348 // addq $6, %rdi
 	LONG $0xc07d3b48 // cmpq -64(%rbp), %rdi
 	LONG $0x70858b4c; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %r8
-	LONG $0xff648d0f; WORD $0xffff // jge .LBB57_5
-	// .LBB57_8:
+	LONG $0xff648d0f; WORD $0xffff // jge .LBB58_5
+	// .LBB58_8:
 	WORD $0x8949; BYTE $0xff // movq %rdi, %r15
 	LONG $0xf8af0f4d // imulq %r8, %r15
 	LONG $0x06e7c149 // shlq $6, %r15
@@ -8560,9 +8673,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xb0558948 // movq %rdx, -80(%rbp)
 	LONG $0x50958b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rdx
 	LONG $0xb87d8b48 // movq -72(%rbp), %rdi
-	LONG $0x0000d9e9; BYTE $0x00 // jmp .LBB57_9
+	LONG $0x0000d9e9; BYTE $0x00 // jmp .LBB58_9
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB57_23:
+	// .LBB58_23:
 	LONG $0x585cc1c4; BYTE $0x27 // vaddps (%r15), %ymm4, %ymm4
 	LONG $0x5854c1c4; WORD $0x206f // vaddps 32(%r15), %ymm5, %ymm5
 	LONG $0x582401c4; WORD $0x2f5c; BYTE $0x20 // vaddps 32(%r15,%r13), %ymm11, %ymm11
@@ -8582,7 +8695,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x904d8b4c // movq -112(%rbp), %r9
 	LONG $0x583401c4; WORD $0x0f4c; BYTE $0x20 // vaddps 32(%r15,%r9), %ymm9, %ymm9
 	LONG $0x584c81c4; WORD $0x0f34 // vaddps (%r15,%r9), %ymm6, %ymm6
-	// .LBB57_24:
+	// .LBB58_24:
 	LONG $0x2229fcc5 // vmovaps %ymm4, (%rdx)
 	LONG $0x6a29fcc5; BYTE $0x20 // vmovaps %ymm5, 32(%rdx)
 	LONG $0x297c21c4; WORD $0x2a04 // vmovaps %ymm8, (%rdx,%r13)
@@ -8602,8 +8715,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x24548d49; BYTE $0x01 // leaq 1(%r12), %rdx
 	WORD $0x894c; BYTE $0xe7 // movq %r12, %rdi
 	LONG $0xf0a53b4c; WORD $0xfffe; BYTE $0xff // cmpq -272(%rbp), %r12
-	LONG $0xfeb38d0f; WORD $0xffff // jge .LBB57_25
-	// .LBB57_9:
+	LONG $0xfeb38d0f; WORD $0xffff // jge .LBB58_25
+	// .LBB58_9:
 	WORD $0x8949; BYTE $0xd4 // movq %rdx, %r12
 	WORD $0x8949; BYTE $0xff // movq %rdi, %r15
 	LONG $0x06e7c149 // shlq $6, %r15
@@ -8625,7 +8738,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xdb84 // testb %bl, %bl
 	WORD $0x894c; BYTE $0xc2 // movq %r8, %rdx
 	LONG $0xd7450f49 // cmovneq %r15, %rdx
-	WORD $0x3b74 // je .LBB57_11
+	WORD $0x3b74 // je .LBB58_11
 	LONG $0x0f180f41 // prefetcht0 (%r15)
 	LONG $0x0c180f43; BYTE $0x2f // prefetcht0 (%r15,%r13)
 	LONG $0x804d8b4c // movq -128(%rbp), %r9
@@ -8638,7 +8751,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0x00000000ad0c8d4e // leaq (,%r13,4), %r9
 	WORD $0x014d; BYTE $0xe9 // addq %r13, %r9
 	LONG $0x0c180f43; BYTE $0x0f // prefetcht0 (%r15,%r9)
-	// .LBB57_11:
+	// .LBB58_11:
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
@@ -8652,7 +8765,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
 	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
 	LONG $0xf89d3b4c; WORD $0xfffe; BYTE $0xff // cmpq -264(%rbp), %r11
-	WORD $0x6474 // je .LBB57_13
+	WORD $0x6474 // je .LBB58_13
 	LONG $0x287cc1c4; BYTE $0x20 // vmovaps (%r8), %ymm4
 	LONG $0x287cc1c4; WORD $0x2068 // vmovaps 32(%r8), %ymm5
 	LONG $0x287c01c4; WORD $0x2804 // vmovaps (%r8,%r13), %ymm8
@@ -8670,23 +8783,23 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x014d; BYTE $0xe9 // addq %r13, %r9
 	LONG $0x287c81c4; WORD $0x0834 // vmovaps (%r8,%r9), %ymm6
 	LONG $0x287c01c4; WORD $0x084c; BYTE $0x20 // vmovaps 32(%r8,%r9), %ymm9
-	// .LBB57_13:
+	// .LBB58_13:
 	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	LONG $0x02da8e0f; WORD $0x0000 // jle .LBB57_21
+	LONG $0x02da8e0f; WORD $0x0000 // jle .LBB58_21
 	LONG $0xa8458b4c // movq -88(%rbp), %r8
 	LONG $0xf8af0f49 // imulq %r8, %rdi
 	LONG $0x06e7c148 // shlq $6, %rdi
 	LONG $0x28bd0348; WORD $0xffff; BYTE $0xff // addq -216(%rbp), %rdi
 	LONG $0x04fa8349 // cmpq $4, %r10
-	WORD $0x1873 // jae .LBB57_16
+	WORD $0x1873 // jae .LBB58_16
 	LONG $0xb0758b4c // movq -80(%rbp), %r14
-	LONG $0x00021fe9; BYTE $0x00 // jmp .LBB57_19
+	LONG $0x00021fe9; BYTE $0x00 // jmp .LBB58_19
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB57_16:
+	// .LBB58_16:
 	LONG $0x409d8b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rbx
 	LONG $0xb0758b4c // movq -80(%rbp), %r14
 	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB57_17:
+	// .LBB58_17:
 	LONG $0x187d42c4; BYTE $0x3e // vbroadcastss (%r14), %ymm15
 	LONG $0x37287cc5 // vmovaps (%rdi), %ymm14
 	LONG $0x6f287cc5; BYTE $0x20 // vmovaps 32(%rdi), %ymm13
@@ -8774,16 +8887,16 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x00c78148; WORD $0x0001; BYTE $0x00 // addq $256, %rdi
 	LONG $0x10c68349 // addq $16, %r14
 	LONG $0xfcc38348 // addq $-4, %rbx
-	LONG $0xfe1a850f; WORD $0xffff // jne .LBB57_17
+	LONG $0xfe1a850f; WORD $0xffff // jne .LBB58_17
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
 	LONG $0x389d8b4c; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %r11
 	LONG $0x30958b4c; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %r10
 	WORD $0x5d8b; BYTE $0xd4 // movl -44(%rbp), %ebx
-	LONG $0x0099840f; WORD $0x0000 // je .LBB57_21
-	// .LBB57_19:
+	LONG $0x0099840f; WORD $0x0000 // je .LBB58_21
+	// .LBB58_19:
 	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB57_20:
+	// .LBB58_20:
 	LONG $0x860c8d4f // leaq (%r14,%r8,4), %r9
 	LONG $0x27287cc5 // vmovaps (%rdi), %ymm12
 	LONG $0x6f287cc5; BYTE $0x20 // vmovaps 32(%rdi), %ymm13
@@ -8812,15 +8925,15 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x40c78348 // addq $64, %rdi
 	WORD $0xff49; BYTE $0xc0 // incq %r8
 	WORD $0x394c; BYTE $0xc1 // cmpq %r8, %rcx
-	LONG $0xff77850f; WORD $0xffff // jne .LBB57_20
-	// .LBB57_21:
+	LONG $0xff77850f; WORD $0xffff // jne .LBB58_20
+	// .LBB58_21:
 	WORD $0xdb84 // testb %bl, %bl
-	LONG $0xfaff850f; WORD $0xffff // jne .LBB57_23
+	LONG $0xfaff850f; WORD $0xffff // jne .LBB58_23
 	LONG $0x904d8b4c // movq -112(%rbp), %r9
 	LONG $0x98758b4c // movq -104(%rbp), %r14
 	LONG $0xa0458b4c // movq -96(%rbp), %r8
-	LONG $0xfffb54e9; BYTE $0xff // jmp .LBB57_24
-	// .LBB57_26:
+	LONG $0xfffb54e9; BYTE $0xff // jmp .LBB58_24
+	// .LBB58_26:
 	LONG $0xf8c48148; WORD $0x0000; BYTE $0x00 // addq $248, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
@@ -8844,38 +8957,38 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x28478b48 // movq 40(%rdi), %rax
 	LONG $0xc8458948 // movq %rax, -56(%rbp)
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x01038e0f; WORD $0x0000 // jle .LBB58_5
+	LONG $0x01038e0f; WORD $0x0000 // jle .LBB59_5
 	LONG $0x08778b48 // movq 8(%rdi), %rsi
 	LONG $0x604f8b48 // movq 96(%rdi), %rcx
 	QUAD $0x00000000d045c748 // movq $0, -48(%rbp)
-	WORD $0x27eb // jmp .LBB58_2
+	WORD $0x27eb // jmp .LBB59_2
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB58_3:
+	// .LBB59_3:
 	WORD $0x8948; BYTE $0xf0 // movq %rsi, %rax
-	// .LBB58_4:
+	// .LBB59_4:
 	LONG $0xd0558b48 // movq -48(%rbp), %rdx
 	WORD $0xff48; BYTE $0xc2 // incq %rdx
 	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
 	LONG $0xd0558948 // movq %rdx, -48(%rbp)
 	LONG $0xc8553b48 // cmpq -56(%rbp), %rdx
-	LONG $0x00ca840f; WORD $0x0000 // je .LBB58_5
-	// .LBB58_2:
+	LONG $0x00ca840f; WORD $0x0000 // je .LBB59_5
+	// .LBB59_2:
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	WORD $0xe07e // jle .LBB58_3
+	WORD $0xe07e // jle .LBB59_3
 	LONG $0x30478b4c // movq 48(%rdi), %r8
 	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
-	WORD $0x15eb // jmp .LBB58_7
+	WORD $0x15eb // jmp .LBB59_7
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB58_8:
+	// .LBB59_8:
 	WORD $0x8948; BYTE $0xf0 // movq %rsi, %rax
-	// .LBB58_9:
+	// .LBB59_9:
 	WORD $0xff49; BYTE $0xc1 // incq %r9
 	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
 	WORD $0x3949; BYTE $0xc9 // cmpq %rcx, %r9
-	WORD $0xc574 // je .LBB58_4
-	// .LBB58_7:
+	WORD $0xc574 // je .LBB59_4
+	// .LBB59_7:
 	WORD $0x854d; BYTE $0xc0 // testq %r8, %r8
-	WORD $0xed7e // jle .LBB58_8
+	WORD $0xed7e // jle .LBB59_8
 	LONG $0x3857634c // movslq 56(%rdi), %r10
 	LONG $0x55af0f4c; BYTE $0xd0 // imulq -48(%rbp), %r10
 	LONG $0x1057034c // addq 16(%rdi), %r10
@@ -8884,22 +8997,22 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x185f034c // addq 24(%rdi), %r11
 	LONG $0x50578b48 // movq 80(%rdi), %rdx
 	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
-	WORD $0x2beb // jmp .LBB58_11
+	WORD $0x2beb // jmp .LBB59_11
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB58_12:
+	// .LBB59_12:
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	// .LBB58_13:
+	// .LBB59_13:
 	LONG $0x40468d48 // leaq 64(%rsi), %rax
 	LONG $0x0629fcc5 // vmovaps %ymm0, (%rsi)
 	LONG $0x4e29fcc5; BYTE $0x20 // vmovaps %ymm1, 32(%rsi)
 	WORD $0xff49; BYTE $0xc6 // incq %r14
 	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
 	WORD $0x394d; BYTE $0xc6 // cmpq %r8, %r14
-	WORD $0xa374 // je .LBB58_9
-	// .LBB58_11:
+	WORD $0xa374 // je .LBB59_9
+	// .LBB59_11:
 	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
-	WORD $0xdb7e // jle .LBB58_12
+	WORD $0xdb7e // jle .LBB59_12
 	WORD $0x894d; BYTE $0xf7 // movq %r14, %r15
 	LONG $0x06e7c149 // shlq $6, %r15
 	LONG $0x3b248d4f // leaq (%r11,%r15), %r12
@@ -8910,7 +9023,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8948; BYTE $0xd3 // movq %rdx, %rbx
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB58_15:
+	// .LBB59_15:
 	LONG $0x287cc1c4; BYTE $0x17 // vmovaps (%r15), %ymm2
 	LONG $0x287cc1c4; WORD $0x205f // vmovaps 32(%r15), %ymm3
 	LONG $0xb865c2c4; WORD $0x244c; BYTE $0x20 // vfmadd231ps 32(%r12), %ymm3, %ymm1
@@ -8918,9 +9031,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x014d; BYTE $0xef // addq %r13, %r15
 	WORD $0x0149; BYTE $0xc4 // addq %rax, %r12
 	WORD $0xff48; BYTE $0xcb // decq %rbx
-	WORD $0xdd75 // jne .LBB58_15
-	WORD $0x93eb // jmp .LBB58_13
-	// .LBB58_5:
+	WORD $0xdd75 // jne .LBB59_15
+	WORD $0x93eb // jmp .LBB59_13
+	// .LBB59_5:
 	LONG $0x10c48348 // addq $16, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
@@ -8945,7 +9058,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x44476348 // movslq 68(%rdi), %rax
 	LONG $0x40858948; WORD $0xffff; BYTE $0xff // movq %rax, -192(%rbp)
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x0db58e0f; WORD $0x0000 // jle .LBB59_7
+	LONG $0x0db58e0f; WORD $0x0000 // jle .LBB60_7
 	LONG $0xc0458b48 // movq -64(%rbp), %rax
 	LONG $0x3c486348 // movslq 60(%rax), %rcx
 	LONG $0x50508b48 // movq 80(%rax), %rdx
@@ -8996,16 +9109,16 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc0858948; WORD $0xfffe; BYTE $0xff // movq %rax, -320(%rbp)
 	LONG $0xa895894c; WORD $0xfffe; BYTE $0xff // movq %r10, -344(%rbp)
 	LONG $0x78958948; WORD $0xffff; BYTE $0xff // movq %rdx, -136(%rbp)
-	WORD $0x22eb // jmp .LBB59_2
+	WORD $0x22eb // jmp .LBB60_2
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB59_6:
+	// .LBB60_6:
 	WORD $0xff49; BYTE $0xc1 // incq %r9
 	LONG $0x3885ff48; WORD $0xffff; BYTE $0xff // incq -200(%rbp)
 	LONG $0x408d3b4c; WORD $0xffff; BYTE $0xff // cmpq -192(%rbp), %r9
-	LONG $0x0c9a8d0f; WORD $0x0000 // jge .LBB59_7
-	// .LBB59_2:
+	LONG $0x0c9a8d0f; WORD $0x0000 // jge .LBB60_7
+	// .LBB60_2:
 	LONG $0x00b87d83 // cmpl $0, -72(%rbp)
-	WORD $0xe37e // jle .LBB59_6
+	WORD $0xe37e // jle .LBB60_6
 	LONG $0xc0458b48 // movq -64(%rbp), %rax
 	LONG $0x08408b48 // movq 8(%rax), %rax
 	LONG $0xf0858948; WORD $0xfffe; BYTE $0xff // movq %rax, -272(%rbp)
@@ -9027,15 +9140,15 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc6af0f48 // imulq %rsi, %rax
 	LONG $0x00858948; WORD $0xffff; BYTE $0xff // movq %rax, -256(%rbp)
 	WORD $0xc931 // xorl %ecx, %ecx
-	WORD $0x22eb // jmp .LBB59_4
-	// .LBB59_5:
+	WORD $0x22eb // jmp .LBB60_4
+	// .LBB60_5:
 	LONG $0x288d8b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rcx
 	WORD $0xff48; BYTE $0xc1 // incq %rcx
 	LONG $0x78958b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rdx
 	LONG $0x30950148; WORD $0xffff; BYTE $0xff // addq %rdx, -208(%rbp)
 	LONG $0xb84d3b48 // cmpq -72(%rbp), %rcx
-	LONG $0xff5e840f; WORD $0xffff // je .LBB59_6
-	// .LBB59_4:
+	LONG $0xff5e840f; WORD $0xffff // je .LBB60_6
+	// .LBB60_4:
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
 	LONG $0x000000b8; BYTE $0x00 // movl $0, %eax
 	LONG $0xc2440f48 // cmoveq %rdx, %rax
@@ -9044,7 +9157,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x806d8b4c // movq -128(%rbp), %r13
 	QUAD $0xfffffee8ad440f4c // cmoveq -280(%rbp), %r13
 	QUAD $0x00ffffff20bd8348 // cmpq $0, -224(%rbp)
-	WORD $0xae7e // jle .LBB59_5
+	WORD $0xae7e // jle .LBB60_5
 	LONG $0xf88d8b48; WORD $0xfffe; BYTE $0xff // movq -264(%rbp), %rcx
 	LONG $0x28958b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rdx
 	WORD $0x0148; BYTE $0xd1 // addq %rdx, %rcx
@@ -9081,9 +9194,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xffaf0f49 // imulq %r15, %rdi
 	LONG $0xc8bd8948; WORD $0xfffe; BYTE $0xff // movq %rdi, -312(%rbp)
 	WORD $0xd231 // xorl %edx, %edx
-	WORD $0x47eb // jmp .LBB59_9
+	WORD $0x47eb // jmp .LBB60_9
 	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB59_56:
+	// .LBB60_56:
 	LONG $0x88558b48 // movq -120(%rbp), %rdx
 	WORD $0xff48; BYTE $0xc2 // incq %rdx
 	LONG $0x984d8b48 // movq -104(%rbp), %rcx
@@ -9094,8 +9207,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xa04d8948 // movq %rcx, -96(%rbp)
 	LONG $0x20953b48; WORD $0xffff; BYTE $0xff // cmpq -224(%rbp), %rdx
 	LONG $0xa8958b4c; WORD $0xfffe; BYTE $0xff // movq -344(%rbp), %r10
-	LONG $0xfeb7840f; WORD $0xffff // je .LBB59_5
-	// .LBB59_9:
+	LONG $0xfeb7840f; WORD $0xffff // je .LBB60_5
+	// .LBB60_9:
 	LONG $0x88558948 // movq %rdx, -120(%rbp)
 	LONG $0x05fa8349 // cmpq $5, %r10
 	WORD $0x9d0f; BYTE $0xc1 // setge %cl
@@ -9103,9 +9216,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x9c0f; BYTE $0xc2 // setl %dl
 	WORD $0xca08 // orb %cl, %dl
 	WORD $0xfa80; BYTE $0x01 // cmpb $1, %dl
-	LONG $0x0487850f; WORD $0x0000 // jne .LBB59_25
+	LONG $0x0487850f; WORD $0x0000 // jne .LBB60_25
 	LONG $0xc87d8348; BYTE $0x00 // cmpq $0, -56(%rbp)
-	WORD $0xa07e // jle .LBB59_56
+	WORD $0xa07e // jle .LBB60_56
 	LONG $0xc0558b48 // movq -64(%rbp), %rdx
 	LONG $0x204a8b48 // movq 32(%rdx), %rcx
 	LONG $0xb04d8948 // movq %rcx, -80(%rbp)
@@ -9118,9 +9231,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x904d8948 // movq %rcx, -112(%rbp)
 	LONG $0xc8858b4c; WORD $0xfffe; BYTE $0xff // movq -312(%rbp), %r8
 	QUAD $0x00000000d045c748 // movq $0, -48(%rbp)
-	LONG $0x000093e9; BYTE $0x00 // jmp .LBB59_12
+	LONG $0x000093e9; BYTE $0x00 // jmp .LBB60_12
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB59_14:
+	// .LBB60_14:
 	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
 	WORD $0x8948; BYTE $0xf9 // movq %rdi, %rcx
 	LONG $0x06e1c148 // shlq $6, %rcx
@@ -9147,8 +9260,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x40c08349 // addq $64, %r8
 	LONG $0xd07d8948 // movq %rdi, -48(%rbp)
 	LONG $0xc87d3b48 // cmpq -56(%rbp), %rdi
-	LONG $0xfeca840f; WORD $0xffff // je .LBB59_56
-	// .LBB59_12:
+	LONG $0xfeca840f; WORD $0xffff // je .LBB60_56
+	// .LBB60_12:
 	LONG $0xb04d8b48 // movq -80(%rbp), %rcx
 	LONG $0x68958b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rdx
 	LONG $0x187de2c4; WORD $0x112c // vbroadcastss (%rcx,%rdx), %ymm5
@@ -9166,31 +9279,31 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd4287cc5 // vmovaps %ymm4, %ymm10
 	LONG $0xdd287cc5 // vmovaps %ymm5, %ymm11
 	LONG $0x60b58b4c; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %r14
-	WORD $0x28eb // jmp .LBB59_13
+	WORD $0x28eb // jmp .LBB60_13
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB59_24:
+	// .LBB60_24:
 	WORD $0xff49; BYTE $0xc6 // incq %r14
 	LONG $0x4885034c; WORD $0xffff; BYTE $0xff // addq -184(%rbp), %r8
 	LONG $0x708d0348; WORD $0xffff; BYTE $0xff // addq -144(%rbp), %rcx
 	LONG $0x03fe8349 // cmpq $3, %r14
-	LONG $0xfef5840f; WORD $0xffff // je .LBB59_14
-	// .LBB59_13:
+	LONG $0xfef5840f; WORD $0xffff // je .LBB60_14
+	// .LBB60_13:
 	LONG $0x0e348d4b // leaq (%r14,%r9), %rsi
 	WORD $0x394c; BYTE $0xe6 // cmpq %r12, %rsi
-	LONG $0xfee88f0f; WORD $0xffff // jg .LBB59_14
+	LONG $0xfee88f0f; WORD $0xffff // jg .LBB60_14
 	WORD $0x3949; BYTE $0xc5 // cmpq %rax, %r13
-	WORD $0xd37e // jle .LBB59_24
+	WORD $0xd37e // jle .LBB60_24
 	LONG $0xc0558b48 // movq -64(%rbp), %rdx
 	LONG $0x10528b4c // movq 16(%rdx), %r10
 	LONG $0x18528b48 // movq 24(%rdx), %rdx
 	LONG $0xff1085f6; WORD $0xffff; BYTE $0x03 // testb $3, -240(%rbp)
-	LONG $0x00ac840f; WORD $0x0000 // je .LBB59_17
+	LONG $0x00ac840f; WORD $0x0000 // je .LBB60_17
 	WORD $0x014d; BYTE $0xc2 // addq %r8, %r10
 	WORD $0x0148; BYTE $0xca // addq %rcx, %rdx
 	WORD $0xdb31 // xorl %ebx, %ebx
 	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB59_19:
+	// .LBB60_19:
 	LONG $0x287c41c4; BYTE $0x22 // vmovaps (%r10), %ymm12
 	LONG $0x287c41c4; WORD $0x206a // vmovaps 32(%r10), %ymm13
 	LONG $0x187d62c4; WORD $0x1a34 // vbroadcastss (%rdx,%rbx), %ymm14
@@ -9215,12 +9328,12 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x014d; BYTE $0xfa // addq %r15, %r10
 	LONG $0x18c38348 // addq $24, %rbx
 	WORD $0x3949; BYTE $0xdb // cmpq %rbx, %r11
-	WORD $0x8175 // jne .LBB59_19
+	WORD $0x8175 // jne .LBB60_19
 	WORD $0x0148; BYTE $0xda // addq %rbx, %rdx
 	QUAD $0x03ffffff50bd8348 // cmpq $3, -176(%rbp)
-	LONG $0xff10820f; WORD $0xffff // jb .LBB59_24
-	WORD $0x59eb // jmp .LBB59_22
-	// .LBB59_17:
+	LONG $0xff10820f; WORD $0xffff // jb .LBB60_24
+	WORD $0x59eb // jmp .LBB60_22
+	// .LBB60_17:
 	WORD $0xff48; BYTE $0xce // decq %rsi
 	LONG $0x75af0f48; BYTE $0xb8 // imulq -72(%rbp), %rsi
 	LONG $0x58b50348; WORD $0xffff; BYTE $0xff // addq -168(%rbp), %rsi
@@ -9240,12 +9353,12 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf2148d48 // leaq (%rdx,%rsi,8), %rdx
 	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
 	QUAD $0x03ffffff50bd8348 // cmpq $3, -176(%rbp)
-	LONG $0xfeb5820f; WORD $0xffff // jb .LBB59_24
-	// .LBB59_22:
+	LONG $0xfeb5820f; WORD $0xffff // jb .LBB60_24
+	// .LBB60_22:
 	WORD $0x894c; BYTE $0xeb // movq %r13, %rbx
 	WORD $0x2948; BYTE $0xf3 // subq %rsi, %rbx
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB59_23:
+	// .LBB60_23:
 	LONG $0x287c41c4; BYTE $0x22 // vmovaps (%r10), %ymm12
 	LONG $0x287c41c4; WORD $0x206a // vmovaps 32(%r10), %ymm13
 	LONG $0x187d62c4; BYTE $0x32 // vbroadcastss (%rdx), %ymm14
@@ -9332,14 +9445,14 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x3f148d4f // leaq (%r15,%r15), %r10
 	WORD $0x0149; BYTE $0xf2 // addq %rsi, %r10
 	LONG $0xfcc38348 // addq $-4, %rbx
-	LONG $0xfe32850f; WORD $0xffff // jne .LBB59_23
-	LONG $0xfffccde9; BYTE $0xff // jmp .LBB59_24
+	LONG $0xfe32850f; WORD $0xffff // jne .LBB60_23
+	LONG $0xfffccde9; BYTE $0xff // jmp .LBB60_24
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB59_25:
+	// .LBB60_25:
 	LONG $0x02fa8349 // cmpq $2, %r10
-	LONG $0x03a68e0f; WORD $0x0000 // jle .LBB59_26
+	LONG $0x03a68e0f; WORD $0x0000 // jle .LBB60_26
 	LONG $0xc87d8348; BYTE $0x00 // cmpq $0, -56(%rbp)
-	LONG $0xfb0b8e0f; WORD $0xffff // jle .LBB59_56
+	LONG $0xfb0b8e0f; WORD $0xffff // jle .LBB60_56
 	LONG $0xc0558b48 // movq -64(%rbp), %rdx
 	LONG $0x204a8b48 // movq 32(%rdx), %rcx
 	LONG $0xb04d8948 // movq %rcx, -80(%rbp)
@@ -9352,9 +9465,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x904d8948 // movq %rcx, -112(%rbp)
 	LONG $0xd8b58b4c; WORD $0xfffe; BYTE $0xff // movq -296(%rbp), %r14
 	QUAD $0x00000000d045c748 // movq $0, -48(%rbp)
-	WORD $0x70eb // jmp .LBB59_35
+	WORD $0x70eb // jmp .LBB60_35
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB59_37:
+	// .LBB60_37:
 	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
 	WORD $0x8948; BYTE $0xf9 // movq %rdi, %rcx
 	LONG $0x06e1c148 // shlq $6, %rcx
@@ -9375,8 +9488,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x40c68349 // addq $64, %r14
 	LONG $0xd07d8948 // movq %rdi, -48(%rbp)
 	LONG $0xc87d3b48 // cmpq -56(%rbp), %rdi
-	LONG $0xfa5b840f; WORD $0xffff // je .LBB59_56
-	// .LBB59_35:
+	LONG $0xfa5b840f; WORD $0xffff // je .LBB60_56
+	// .LBB60_35:
 	LONG $0xb04d8b48 // movq -80(%rbp), %rcx
 	LONG $0x68958b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rdx
 	LONG $0x187de2c4; WORD $0x111c // vbroadcastss (%rcx,%rdx), %ymm3
@@ -9390,31 +9503,31 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf228fcc5 // vmovaps %ymm2, %ymm6
 	LONG $0xfb28fcc5 // vmovaps %ymm3, %ymm7
 	LONG $0x60958b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rdx
-	WORD $0x1feb // jmp .LBB59_36
+	WORD $0x1feb // jmp .LBB60_36
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB59_47:
+	// .LBB60_47:
 	WORD $0xff48; BYTE $0xc2 // incq %rdx
 	LONG $0x48b5034c; WORD $0xffff; BYTE $0xff // addq -184(%rbp), %r14
 	LONG $0x7095034c; WORD $0xffff; BYTE $0xff // addq -144(%rbp), %r10
 	LONG $0x03fa8348 // cmpq $3, %rdx
-	LONG $0xff35840f; WORD $0xffff // je .LBB59_37
-	// .LBB59_36:
+	LONG $0xff35840f; WORD $0xffff // je .LBB60_37
+	// .LBB60_36:
 	LONG $0x0a348d4a // leaq (%rdx,%r9), %rsi
 	WORD $0x394c; BYTE $0xc6 // cmpq %r8, %rsi
-	LONG $0xff288f0f; WORD $0xffff // jg .LBB59_37
+	LONG $0xff288f0f; WORD $0xffff // jg .LBB60_37
 	WORD $0x3949; BYTE $0xc5 // cmpq %rax, %r13
-	WORD $0xd37e // jle .LBB59_47
+	WORD $0xd37e // jle .LBB60_47
 	LONG $0xc04d8b48 // movq -64(%rbp), %rcx
 	LONG $0x10618b4c // movq 16(%rcx), %r12
 	LONG $0x18498b48 // movq 24(%rcx), %rcx
 	LONG $0xff1085f6; WORD $0xffff; BYTE $0x03 // testb $3, -240(%rbp)
-	LONG $0x008c840f; WORD $0x0000 // je .LBB59_40
+	LONG $0x008c840f; WORD $0x0000 // je .LBB60_40
 	WORD $0x014d; BYTE $0xf4 // addq %r14, %r12
 	WORD $0x014c; BYTE $0xd1 // addq %r10, %rcx
 	WORD $0xf631 // xorl %esi, %esi
 	WORD $0x8948; BYTE $0xc3 // movq %rax, %rbx
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB59_42:
+	// .LBB60_42:
 	LONG $0x287c41c4; WORD $0x2404 // vmovaps (%r12), %ymm8
 	LONG $0x287c41c4; WORD $0x244c; BYTE $0x20 // vmovaps 32(%r12), %ymm9
 	LONG $0x187d62c4; WORD $0x3114 // vbroadcastss (%rcx,%rsi), %ymm10
@@ -9433,12 +9546,12 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x014d; BYTE $0xfc // addq %r15, %r12
 	LONG $0x18c68348 // addq $24, %rsi
 	WORD $0x3949; BYTE $0xf3 // cmpq %rsi, %r11
-	WORD $0xa175 // jne .LBB59_42
+	WORD $0xa175 // jne .LBB60_42
 	WORD $0x0148; BYTE $0xf1 // addq %rsi, %rcx
 	QUAD $0x03ffffff50bd8348 // cmpq $3, -176(%rbp)
-	LONG $0xff30820f; WORD $0xffff // jb .LBB59_47
-	WORD $0x59eb // jmp .LBB59_45
-	// .LBB59_40:
+	LONG $0xff30820f; WORD $0xffff // jb .LBB60_47
+	WORD $0x59eb // jmp .LBB60_45
+	// .LBB60_40:
 	WORD $0xff48; BYTE $0xce // decq %rsi
 	LONG $0x75af0f48; BYTE $0xb8 // imulq -72(%rbp), %rsi
 	LONG $0x58b50348; WORD $0xffff; BYTE $0xff // addq -168(%rbp), %rsi
@@ -9458,12 +9571,12 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf10c8d48 // leaq (%rcx,%rsi,8), %rcx
 	WORD $0x8948; BYTE $0xc3 // movq %rax, %rbx
 	QUAD $0x03ffffff50bd8348 // cmpq $3, -176(%rbp)
-	LONG $0xfed5820f; WORD $0xffff // jb .LBB59_47
-	// .LBB59_45:
+	LONG $0xfed5820f; WORD $0xffff // jb .LBB60_47
+	// .LBB60_45:
 	WORD $0x894c; BYTE $0xee // movq %r13, %rsi
 	WORD $0x2948; BYTE $0xde // subq %rbx, %rsi
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB59_46:
+	// .LBB60_46:
 	LONG $0x287c41c4; WORD $0x2404 // vmovaps (%r12), %ymm8
 	LONG $0x287c41c4; WORD $0x244c; BYTE $0x20 // vmovaps 32(%r12), %ymm9
 	LONG $0x187d62c4; BYTE $0x11 // vbroadcastss (%rcx), %ymm10
@@ -9526,12 +9639,12 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x3f248d4f // leaq (%r15,%r15), %r12
 	WORD $0x0149; BYTE $0xfc // addq %rdi, %r12
 	LONG $0xfcc68348 // addq $-4, %rsi
-	LONG $0xfeb0850f; WORD $0xffff // jne .LBB59_46
-	LONG $0xfffd6be9; BYTE $0xff // jmp .LBB59_47
+	LONG $0xfeb0850f; WORD $0xffff // jne .LBB60_46
+	LONG $0xfffd6be9; BYTE $0xff // jmp .LBB60_47
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB59_26:
+	// .LBB60_26:
 	LONG $0xc87d8348; BYTE $0x00 // cmpq $0, -56(%rbp)
-	LONG $0xf7658e0f; WORD $0xffff // jle .LBB59_56
+	LONG $0xf7658e0f; WORD $0xffff // jle .LBB60_56
 	LONG $0xc0558b48 // movq -64(%rbp), %rdx
 	LONG $0x204a8b48 // movq 32(%rdx), %rcx
 	LONG $0xa84d8948 // movq %rcx, -88(%rbp)
@@ -9544,9 +9657,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd04d8948 // movq %rcx, -48(%rbp)
 	LONG $0xd0b58b4c; WORD $0xfffe; BYTE $0xff // movq -304(%rbp), %r14
 	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
-	WORD $0x49eb // jmp .LBB59_28
+	WORD $0x49eb // jmp .LBB60_28
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB59_55:
+	// .LBB60_55:
 	WORD $0x894c; BYTE $0xe1 // movq %r12, %rcx
 	LONG $0x06e1c148 // shlq $6, %rcx
 	LONG $0x98758b48 // movq -104(%rbp), %rsi
@@ -9559,8 +9672,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x90758b4c // movq -112(%rbp), %r14
 	LONG $0x40c68349 // addq $64, %r14
 	LONG $0xc8653b4c // cmpq -56(%rbp), %r12
-	LONG $0xf6e4840f; WORD $0xffff // je .LBB59_56
-	// .LBB59_28:
+	LONG $0xf6e4840f; WORD $0xffff // je .LBB60_56
+	// .LBB60_28:
 	LONG $0xa84d8b48 // movq -88(%rbp), %rcx
 	LONG $0xb0558b48 // movq -80(%rbp), %rdx
 	LONG $0x187de2c4; WORD $0x110c // vbroadcastss (%rcx,%rdx), %ymm1
@@ -9570,31 +9683,31 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd028fcc5 // vmovaps %ymm0, %ymm2
 	LONG $0xd928fcc5 // vmovaps %ymm1, %ymm3
 	LONG $0x60958b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rdx
-	WORD $0x21eb // jmp .LBB59_29
+	WORD $0x21eb // jmp .LBB60_29
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB59_54:
+	// .LBB60_54:
 	WORD $0xff48; BYTE $0xc2 // incq %rdx
 	LONG $0x48b5034c; WORD $0xffff; BYTE $0xff // addq -184(%rbp), %r14
 	LONG $0x7095034c; WORD $0xffff; BYTE $0xff // addq -144(%rbp), %r10
 	LONG $0x03fa8348 // cmpq $3, %rdx
-	LONG $0xff75840f; WORD $0xffff // je .LBB59_55
-	// .LBB59_29:
+	LONG $0xff75840f; WORD $0xffff // je .LBB60_55
+	// .LBB60_29:
 	LONG $0x0a348d4a // leaq (%rdx,%r9), %rsi
 	WORD $0x394c; BYTE $0xc6 // cmpq %r8, %rsi
-	LONG $0xff688f0f; WORD $0xffff // jg .LBB59_55
+	LONG $0xff688f0f; WORD $0xffff // jg .LBB60_55
 	WORD $0x3949; BYTE $0xc5 // cmpq %rax, %r13
-	WORD $0xd37e // jle .LBB59_54
+	WORD $0xd37e // jle .LBB60_54
 	LONG $0xc04d8b48 // movq -64(%rbp), %rcx
 	LONG $0x10598b48 // movq 16(%rcx), %rbx
 	LONG $0x18498b48 // movq 24(%rcx), %rcx
 	QUAD $0x00fffffe98bd8348 // cmpq $0, -360(%rbp)
-	WORD $0x5974 // je .LBB59_32
+	WORD $0x5974 // je .LBB60_32
 	WORD $0x014c; BYTE $0xf3 // addq %r14, %rbx
 	WORD $0x014c; BYTE $0xd1 // addq %r10, %rcx
 	WORD $0xf631 // xorl %esi, %esi
 	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
 	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB59_49:
+	// .LBB60_49:
 	LONG $0x2328fcc5 // vmovaps (%rbx), %ymm4
 	LONG $0x6b28fcc5; BYTE $0x20 // vmovaps 32(%rbx), %ymm5
 	LONG $0x187de2c4; WORD $0x3134 // vbroadcastss (%rcx,%rsi), %ymm6
@@ -9607,12 +9720,12 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x014c; BYTE $0xfb // addq %r15, %rbx
 	LONG $0x18c68348 // addq $24, %rsi
 	WORD $0x3949; BYTE $0xf3 // cmpq %rsi, %r11
-	WORD $0xc775 // jne .LBB59_49
+	WORD $0xc775 // jne .LBB60_49
 	WORD $0x0148; BYTE $0xf1 // addq %rsi, %rcx
 	QUAD $0x03ffffff50bd8348 // cmpq $3, -176(%rbp)
-	LONG $0xff66820f; WORD $0xffff // jb .LBB59_54
-	WORD $0x58eb // jmp .LBB59_52
-	// .LBB59_32:
+	LONG $0xff66820f; WORD $0xffff // jb .LBB60_54
+	WORD $0x58eb // jmp .LBB60_52
+	// .LBB60_32:
 	WORD $0xff48; BYTE $0xce // decq %rsi
 	LONG $0x75af0f48; BYTE $0xb8 // imulq -72(%rbp), %rsi
 	LONG $0x58b50348; WORD $0xffff; BYTE $0xff // addq -168(%rbp), %rsi
@@ -9632,12 +9745,12 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf10c8d48 // leaq (%rcx,%rsi,8), %rcx
 	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
 	QUAD $0x03ffffff50bd8348 // cmpq $3, -176(%rbp)
-	LONG $0xff0c820f; WORD $0xffff // jb .LBB59_54
-	// .LBB59_52:
+	LONG $0xff0c820f; WORD $0xffff // jb .LBB60_54
+	// .LBB60_52:
 	WORD $0x894c; BYTE $0xee // movq %r13, %rsi
 	WORD $0x2948; BYTE $0xfe // subq %rdi, %rsi
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB59_53:
+	// .LBB60_53:
 	LONG $0x2328fcc5 // vmovaps (%rbx), %ymm4
 	LONG $0x6b28fcc5; BYTE $0x20 // vmovaps 32(%rbx), %ymm5
 	LONG $0x187de2c4; BYTE $0x31 // vbroadcastss (%rcx), %ymm6
@@ -9676,9 +9789,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x3f1c8d4b // leaq (%r15,%r15), %rbx
 	WORD $0x0148; BYTE $0xfb // addq %rdi, %rbx
 	LONG $0xfcc68348 // addq $-4, %rsi
-	LONG $0xff34850f; WORD $0xffff // jne .LBB59_53
-	LONG $0xfffe2fe9; BYTE $0xff // jmp .LBB59_54
-	// .LBB59_7:
+	LONG $0xff34850f; WORD $0xffff // jne .LBB60_53
+	LONG $0xfffe2fe9; BYTE $0xff // jmp .LBB60_54
+	// .LBB60_7:
 	LONG $0x40c48148; WORD $0x0001; BYTE $0x00 // addq $320, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
@@ -9708,7 +9821,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xb87d8948 // movq %rdi, -72(%rbp)
 	WORD $0x4f8b; BYTE $0x48 // movl 72(%rdi), %ecx
 	WORD $0xf983; BYTE $0x08 // cmpl $8, %ecx
-	WORD $0x1b7f // jg .LBB60_2
+	WORD $0x1b7f // jg .LBB61_2
 	WORD $0x6348; BYTE $0xd1 // movslq %ecx, %rdx
 	LONG $0x56d26948; WORD $0x5555; BYTE $0x55 // imulq $1431655766, %rdx, %rdx
 	WORD $0x8948; BYTE $0xd6 // movq %rdx, %rsi
@@ -9716,10 +9829,10 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x3feac148 // shrq $63, %rdx
 	WORD $0xf201 // addl %esi, %edx
 	WORD $0xcaff // decl %edx
-	WORD $0x03eb // jmp .LBB60_3
-	// .LBB60_2:
+	WORD $0x03eb // jmp .LBB61_3
+	// .LBB61_2:
 	WORD $0x518d; BYTE $0xf6 // leal -10(%rcx), %edx
-	// .LBB60_3:
+	// .LBB61_3:
 	LONG $0xb87d8b48 // movq -72(%rbp), %rdi
 	LONG $0x3c776348 // movslq 60(%rdi), %rsi
 	LONG $0xb0758948 // movq %rsi, -80(%rbp)
@@ -9744,7 +9857,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xde4e0f4c // cmovleq %rsi, %r11
 	LONG $0x709d894c; WORD $0xffff; BYTE $0xff // movq %r11, -144(%rbp)
 	WORD $0xf983; BYTE $0x08 // cmpl $8, %ecx
-	WORD $0x277f // jg .LBB60_5
+	WORD $0x277f // jg .LBB61_5
 	WORD $0x6348; BYTE $0xd1 // movslq %ecx, %rdx
 	LONG $0x56d26948; WORD $0x5555; BYTE $0x55 // imulq $1431655766, %rdx, %rdx
 	WORD $0x8948; BYTE $0xd6 // movq %rdx, %rsi
@@ -9756,12 +9869,12 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xca01 // addl %ecx, %edx
 	WORD $0x6348; BYTE $0xf2 // movslq %edx, %rsi
 	LONG $0x98758948 // movq %rsi, -104(%rbp)
-	WORD $0x10eb // jmp .LBB60_6
-	// .LBB60_5:
+	WORD $0x10eb // jmp .LBB61_6
+	// .LBB61_5:
 	LONG $0xffc6c748; WORD $0xffff; BYTE $0xff // movq $-1, %rsi
 	LONG $0x000001b9; BYTE $0x00 // movl $1, %ecx
 	LONG $0x984d8948 // movq %rcx, -104(%rbp)
-	// .LBB60_6:
+	// .LBB61_6:
 	LONG $0xb84d8b48 // movq -72(%rbp), %rcx
 	LONG $0x08518b48 // movq 8(%rcx), %rdx
 	LONG $0x78958948; WORD $0xffff; BYTE $0xff // movq %rdx, -136(%rbp)
@@ -9803,22 +9916,22 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x588d894c; WORD $0xffff; BYTE $0xff // movq %r9, -168(%rbp)
 	LONG $0x6095894c; WORD $0xffff; BYTE $0xff // movq %r10, -160(%rbp)
 	LONG $0x68b5894c; WORD $0xffff; BYTE $0xff // movq %r14, -152(%rbp)
-	WORD $0x2aeb // jmp .LBB60_8
+	WORD $0x2aeb // jmp .LBB61_8
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB60_7:
+	// .LBB61_7:
 	LONG $0x388d8b48; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %rcx
 	LONG $0x788d0148; WORD $0xffff; BYTE $0xff // addq %rcx, -136(%rbp)
 	LONG $0xa84d8b48 // movq -88(%rbp), %rcx
 	LONG $0x984d3b48 // cmpq -104(%rbp), %rcx
 	LONG $0x01718d48 // leaq 1(%rcx), %rsi
-	LONG $0x07558d0f; WORD $0x0000 // jge .LBB60_56
-	// .LBB60_8:
+	LONG $0x07558d0f; WORD $0x0000 // jge .LBB61_56
+	// .LBB61_8:
 	WORD $0xc931 // xorl %ecx, %ecx
 	LONG $0xa8758948 // movq %rsi, -88(%rbp)
 	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
 	LONG $0xc69f0f40 // setg %sil
 	LONG $0x807d8348; BYTE $0x00 // cmpq $0, -128(%rbp)
-	WORD $0xcc7e // jle .LBB60_7
+	WORD $0xcc7e // jle .LBB61_7
 	LONG $0xa8458b4c // movq -88(%rbp), %r8
 	LONG $0x3fe8c149 // shrq $63, %r8
 	LONG $0x40bd8b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rdi
@@ -9834,14 +9947,14 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf885894c; WORD $0xfffe; BYTE $0xff // movq %r8, -264(%rbp)
 	LONG $0x30b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -208(%rbp)
 	LONG $0x50bd894c; WORD $0xffff; BYTE $0xff // movq %r15, -176(%rbp)
-	WORD $0x18eb // jmp .LBB60_11
+	WORD $0x18eb // jmp .LBB61_11
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB60_10:
+	// .LBB61_10:
 	LONG $0x014b8d48 // leaq 1(%rbx), %rcx
 	LONG $0x40c78348 // addq $64, %rdi
 	LONG $0x805d3b48 // cmpq -128(%rbp), %rbx
-	LONG $0xff6e840f; WORD $0xffff // je .LBB60_7
-	// .LBB60_11:
+	LONG $0xff6e840f; WORD $0xffff // je .LBB61_7
+	// .LBB61_11:
 	WORD $0x8949; BYTE $0xdc // movq %rbx, %r12
 	WORD $0x8948; BYTE $0xcb // movq %rcx, %rbx
 	LONG $0x06e4c149 // shlq $6, %r12
@@ -9851,28 +9964,28 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
 	LONG $0x209d8948; WORD $0xffff; BYTE $0xff // movq %rbx, -224(%rbp)
 	LONG $0x28a5894c; WORD $0xffff; BYTE $0xff // movq %r12, -216(%rbp)
-	LONG $0x00ac8e0f; WORD $0x0000 // jle .LBB60_18
+	LONG $0x00ac8e0f; WORD $0x0000 // jle .LBB61_18
 	LONG $0x287cc1c4; WORD $0x240c // vmovaps (%r12), %ymm1
 	LONG $0x287cc1c4; WORD $0x2454; BYTE $0x20 // vmovaps 32(%r12), %ymm2
 	LONG $0x02fe8348 // cmpq $2, %rsi
-	LONG $0x00c5820f; WORD $0x0000 // jb .LBB60_19
+	LONG $0x00c5820f; WORD $0x0000 // jb .LBB61_19
 	LONG $0x287c81c4; WORD $0x1c24 // vmovaps (%r12,%r11), %ymm4
 	LONG $0x287c81c4; WORD $0x1c74; BYTE $0x20 // vmovaps 32(%r12,%r11), %ymm6
-	LONG $0x05f2860f; WORD $0x0000 // jbe .LBB60_52
+	LONG $0x05f2860f; WORD $0x0000 // jbe .LBB61_52
 	LONG $0x904d8b48 // movq -112(%rbp), %rcx
 	LONG $0x287cc1c4; WORD $0x0c1c // vmovaps (%r12,%rcx), %ymm3
 	LONG $0x287cc1c4; WORD $0x0c6c; BYTE $0x20 // vmovaps 32(%r12,%rcx), %ymm5
 	LONG $0x04fe8348 // cmpq $4, %rsi
-	LONG $0x05ff820f; WORD $0x0000 // jb .LBB60_53
+	LONG $0x05ff820f; WORD $0x0000 // jb .LBB61_53
 	LONG $0x5b0c8d4b // leaq (%r11,%r11,2), %rcx
 	LONG $0x287c41c4; WORD $0x0c04 // vmovaps (%r12,%rcx), %ymm8
 	LONG $0x287c41c4; WORD $0x0c4c; BYTE $0x20 // vmovaps 32(%r12,%rcx), %ymm9
-	LONG $0x060d860f; WORD $0x0000 // jbe .LBB60_54
+	LONG $0x060d860f; WORD $0x0000 // jbe .LBB61_54
 	LONG $0xa04d8b48 // movq -96(%rbp), %rcx
 	LONG $0x287cc1c4; WORD $0x0c04 // vmovaps (%r12,%rcx), %ymm0
 	LONG $0x287cc1c4; WORD $0x0c7c; BYTE $0x20 // vmovaps 32(%r12,%rcx), %ymm7
 	LONG $0x06fe8348 // cmpq $6, %rsi
-	LONG $0x0615820f; WORD $0x0000 // jb .LBB60_55
+	LONG $0x0615820f; WORD $0x0000 // jb .LBB61_55
 	LONG $0x9b0c8d4b // leaq (%r11,%r11,4), %rcx
 	LONG $0x287c41c4; WORD $0x0c14 // vmovaps (%r12,%rcx), %ymm10
 	LONG $0x287c41c4; WORD $0x0c5c; BYTE $0x20 // vmovaps 32(%r12,%rcx), %ymm11
@@ -9886,9 +9999,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4d89; BYTE $0xd0 // movl %ecx, -48(%rbp)
 	WORD $0x01b1 // movb $1, %cl
 	WORD $0x4d89; BYTE $0xd4 // movl %ecx, -44(%rbp)
-	LONG $0x000085e9; BYTE $0x00 // jmp .LBB60_25
+	LONG $0x000085e9; BYTE $0x00 // jmp .LBB61_25
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB60_18:
+	// .LBB61_18:
 	LONG $0x00c445c7; WORD $0x0000; BYTE $0x00 // movl $0, -60(%rbp)
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
@@ -9898,9 +10011,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x00cc45c7; WORD $0x0000; BYTE $0x00 // movl $0, -52(%rbp)
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	WORD $0x26eb // jmp .LBB60_20
+	WORD $0x26eb // jmp .LBB61_20
 	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB60_19:
+	// .LBB61_19:
 	LONG $0x00c445c7; WORD $0x0000; BYTE $0x00 // movl $0, -60(%rbp)
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
@@ -9908,68 +10021,68 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
 	LONG $0x00cc45c7; WORD $0x0000; BYTE $0x00 // movl $0, -52(%rbp)
-	// .LBB60_20:
+	// .LBB61_20:
 	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
 	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
-	// .LBB60_21:
+	// .LBB61_21:
 	LONG $0x00d045c7; WORD $0x0000; BYTE $0x00 // movl $0, -48(%rbp)
-	// .LBB60_22:
+	// .LBB61_22:
 	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
 	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
-	// .LBB60_23:
+	// .LBB61_23:
 	LONG $0x00d445c7; WORD $0x0000; BYTE $0x00 // movl $0, -44(%rbp)
 	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
-	// .LBB60_24:
+	// .LBB61_24:
 	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
-	// .LBB60_25:
+	// .LBB61_25:
 	LONG $0x18bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -232(%rbp)
 	LONG $0x884d8b48 // movq -120(%rbp), %rcx
 	WORD $0x8949; BYTE $0xcc // movq %rcx, %r12
 	LONG $0x708d3b48; WORD $0xffff; BYTE $0xff // cmpq -144(%rbp), %rcx
-	LONG $0x00b28c0f; WORD $0x0000 // jl .LBB60_34
-	// .LBB60_26:
+	LONG $0x00b28c0f; WORD $0x0000 // jl .LBB61_34
+	// .LBB61_26:
 	LONG $0x30b58b48; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %rsi
 	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
 	LONG $0x28a58b4c; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %r12
-	WORD $0x0d7e // jle .LBB60_28
+	WORD $0x0d7e // jle .LBB61_28
 	LONG $0x297cc1c4; WORD $0x240c // vmovaps %ymm1, (%r12)
 	LONG $0x297cc1c4; WORD $0x2454; BYTE $0x20 // vmovaps %ymm2, 32(%r12)
-	// .LBB60_28:
+	// .LBB61_28:
 	LONG $0x00cc7d80 // cmpb $0, -52(%rbp)
 	LONG $0x18bd8b48; WORD $0xffff; BYTE $0xff // movq -232(%rbp), %rdi
 	LONG $0x209d8b48; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %rbx
-	LONG $0x043e840f; WORD $0x0000 // je .LBB60_29
+	LONG $0x043e840f; WORD $0x0000 // je .LBB61_29
 	LONG $0x297c81c4; WORD $0x1c74; BYTE $0x20 // vmovaps %ymm6, 32(%r12,%r11)
 	LONG $0x297c81c4; WORD $0x1c24 // vmovaps %ymm4, (%r12,%r11)
 	LONG $0x00d07d80 // cmpb $0, -48(%rbp)
-	LONG $0x0431850f; WORD $0x0000 // jne .LBB60_48
-	// .LBB60_30:
+	LONG $0x0431850f; WORD $0x0000 // jne .LBB61_48
+	// .LBB61_30:
 	LONG $0x00c87d80 // cmpb $0, -56(%rbp)
-	LONG $0x0442840f; WORD $0x0000 // je .LBB60_31
-	// .LBB60_49:
+	LONG $0x0442840f; WORD $0x0000 // je .LBB61_31
+	// .LBB61_49:
 	LONG $0x5b0c8d4b // leaq (%r11,%r11,2), %rcx
 	LONG $0x297c41c4; WORD $0x0c04 // vmovaps %ymm8, (%r12,%rcx)
 	LONG $0x297c41c4; WORD $0x0c4c; BYTE $0x20 // vmovaps %ymm9, 32(%r12,%rcx)
 	LONG $0x00d47d80 // cmpb $0, -44(%rbp)
-	LONG $0x0431850f; WORD $0x0000 // jne .LBB60_50
-	// .LBB60_32:
+	LONG $0x0431850f; WORD $0x0000 // jne .LBB61_50
+	// .LBB61_32:
 	LONG $0x00c47d80 // cmpb $0, -60(%rbp)
-	LONG $0xfdf8840f; WORD $0xffff // je .LBB60_10
-	LONG $0x00043de9; BYTE $0x00 // jmp .LBB60_51
+	LONG $0xfdf8840f; WORD $0xffff // je .LBB61_10
+	LONG $0x00043de9; BYTE $0x00 // jmp .LBB61_51
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB60_33:
+	// .LBB61_33:
 	LONG $0xf0a58b4c; WORD $0xfffe; BYTE $0xff // movq -272(%rbp), %r12
 	WORD $0xff49; BYTE $0xc4 // incq %r12
 	LONG $0xe8bd8b48; WORD $0xfffe; BYTE $0xff // movq -280(%rbp), %rdi
 	LONG $0x00bd0348; WORD $0xffff; BYTE $0xff // addq -256(%rbp), %rdi
 	LONG $0x70a53b4c; WORD $0xffff; BYTE $0xff // cmpq -144(%rbp), %r12
 	LONG $0xf8858b4c; WORD $0xfffe; BYTE $0xff // movq -264(%rbp), %r8
-	LONG $0xff4e8d0f; WORD $0xffff // jge .LBB60_26
-	// .LBB60_34:
+	LONG $0xff4e8d0f; WORD $0xffff // jge .LBB61_26
+	// .LBB61_34:
 	WORD $0x394d; BYTE $0xf8 // cmpq %r15, %r8
 	LONG $0xe8bd8948; WORD $0xfffe; BYTE $0xff // movq %rdi, -280(%rbp)
 	LONG $0xf0a5894c; WORD $0xfffe; BYTE $0xff // movq %r12, -272(%rbp)
-	WORD $0xc17d // jge .LBB60_33
+	WORD $0xc17d // jge .LBB61_33
 	LONG $0xb84d8b48 // movq -72(%rbp), %rcx
 	LONG $0x10718b48 // movq 16(%rcx), %rsi
 	LONG $0xc0b58948; WORD $0xfffe; BYTE $0xff // movq %rsi, -320(%rbp)
@@ -9988,39 +10101,39 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x0148; BYTE $0xfb // addq %rdi, %rbx
 	WORD $0x894c; BYTE $0xc1 // movq %r8, %rcx
 	LONG $0x48a5894c; WORD $0xffff; BYTE $0xff // movq %r12, -184(%rbp)
-	WORD $0x39eb // jmp .LBB60_38
-	// .LBB60_36:
+	WORD $0x39eb // jmp .LBB61_38
+	// .LBB61_36:
 	LONG $0x588d8b4c; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %r9
 	LONG $0x60958b4c; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %r10
 	LONG $0x68b58b4c; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %r14
 	LONG $0x50bd8b4c; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %r15
 	LONG $0x48a58b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r12
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB60_37:
+	// .LBB61_37:
 	WORD $0xff48; BYTE $0xc1 // incq %rcx
 	WORD $0x014c; BYTE $0xf3 // addq %r14, %rbx
 	WORD $0x394c; BYTE $0xf9 // cmpq %r15, %rcx
-	LONG $0xff318d0f; WORD $0xffff // jge .LBB60_33
-	// .LBB60_38:
+	LONG $0xff318d0f; WORD $0xffff // jge .LBB61_33
+	// .LBB61_38:
 	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	WORD $0xec7e // jle .LBB60_37
+	WORD $0xec7e // jle .LBB61_37
 	LONG $0x0c348d49 // leaq (%r12,%rcx), %rsi
 	LONG $0xf1af0f49 // imulq %r9, %rsi
 	LONG $0xc0bd8b48; WORD $0xfffe; BYTE $0xff // movq -320(%rbp), %rdi
 	LONG $0xb72c8d4c // leaq (%rdi,%rsi,4), %r13
 	LONG $0x04fa8349 // cmpq $4, %r10
-	WORD $0x2373 // jae .LBB60_41
+	WORD $0x2373 // jae .LBB61_41
 	LONG $0xc8b58b48; WORD $0xfffe; BYTE $0xff // movq -312(%rbp), %rsi
 	LONG $0x313c8d48 // leaq (%rcx,%rsi), %rdi
 	QUAD $0xfffffed8bdaf0f48 // imulq -296(%rbp), %rdi
 	LONG $0x06e7c148 // shlq $6, %rdi
 	LONG $0xd0bd0348; WORD $0xfffe; BYTE $0xff // addq -304(%rbp), %rdi
-	LONG $0x000231e9; BYTE $0x00 // jmp .LBB60_45
-	// .LBB60_41:
+	LONG $0x000231e9; BYTE $0x00 // jmp .LBB61_45
+	// .LBB61_41:
 	LONG $0xe0a58b4c; WORD $0xfffe; BYTE $0xff // movq -288(%rbp), %r12
 	WORD $0x8948; BYTE $0xde // movq %rbx, %rsi
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB60_42:
+	// .LBB61_42:
 	WORD $0x8948; BYTE $0xf7 // movq %rsi, %rdi
 	LONG $0x2e287cc5 // vmovaps (%rsi), %ymm13
 	LONG $0x66287cc5; BYTE $0x20 // vmovaps 32(%rsi), %ymm12
@@ -10112,19 +10225,19 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x1b348d4b // leaq (%r11,%r11), %rsi
 	WORD $0x014c; BYTE $0xfe // addq %r15, %rsi
 	LONG $0xfcc48349 // addq $-4, %r12
-	LONG $0xfe0f850f; WORD $0xffff // jne .LBB60_42
+	LONG $0xfe0f850f; WORD $0xffff // jne .LBB61_42
 	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
-	LONG $0xfd7c840f; WORD $0xffff // je .LBB60_36
+	LONG $0xfd7c840f; WORD $0xffff // je .LBB61_36
 	LONG $0xa07d0348 // addq -96(%rbp), %rdi
 	LONG $0x588d8b4c; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %r9
 	LONG $0x60958b4c; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %r10
 	LONG $0x68b58b4c; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %r14
 	LONG $0x50bd8b4c; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %r15
 	LONG $0x48a58b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r12
-	// .LBB60_45:
+	// .LBB61_45:
 	WORD $0xf631 // xorl %esi, %esi
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB60_46:
+	// .LBB61_46:
 	QUAD $0x00000000b5048d4c // leaq (,%rsi,4), %r8
 	WORD $0x014d; BYTE $0xe8 // addq %r13, %r8
 	LONG $0x27287cc5 // vmovaps (%rdi), %ymm12
@@ -10154,33 +10267,33 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff48; BYTE $0xc6 // incq %rsi
 	WORD $0x014c; BYTE $0xdf // addq %r11, %rdi
 	WORD $0x3948; BYTE $0xf2 // cmpq %rsi, %rdx
-	LONG $0xff70850f; WORD $0xffff // jne .LBB60_46
-	LONG $0xfffcdbe9; BYTE $0xff // jmp .LBB60_37
+	LONG $0xff70850f; WORD $0xffff // jne .LBB61_46
+	LONG $0xfffcdbe9; BYTE $0xff // jmp .LBB61_37
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB60_29:
+	// .LBB61_29:
 	LONG $0x00d07d80 // cmpb $0, -48(%rbp)
-	LONG $0xfbcf840f; WORD $0xffff // je .LBB60_30
-	// .LBB60_48:
+	LONG $0xfbcf840f; WORD $0xffff // je .LBB61_30
+	// .LBB61_48:
 	LONG $0x904d8b48 // movq -112(%rbp), %rcx
 	LONG $0x297cc1c4; WORD $0x0c1c // vmovaps %ymm3, (%r12,%rcx)
 	LONG $0x297cc1c4; WORD $0x0c6c; BYTE $0x20 // vmovaps %ymm5, 32(%r12,%rcx)
 	LONG $0x00c87d80 // cmpb $0, -56(%rbp)
-	LONG $0xfbbe850f; WORD $0xffff // jne .LBB60_49
-	// .LBB60_31:
+	LONG $0xfbbe850f; WORD $0xffff // jne .LBB61_49
+	// .LBB61_31:
 	LONG $0x00d47d80 // cmpb $0, -44(%rbp)
-	LONG $0xfbcf840f; WORD $0xffff // je .LBB60_32
-	// .LBB60_50:
+	LONG $0xfbcf840f; WORD $0xffff // je .LBB61_32
+	// .LBB61_50:
 	LONG $0xa04d8b48 // movq -96(%rbp), %rcx
 	LONG $0x297cc1c4; WORD $0x0c04 // vmovaps %ymm0, (%r12,%rcx)
 	LONG $0x297cc1c4; WORD $0x0c7c; BYTE $0x20 // vmovaps %ymm7, 32(%r12,%rcx)
 	LONG $0x00c47d80 // cmpb $0, -60(%rbp)
-	LONG $0xf9b6840f; WORD $0xffff // je .LBB60_10
-	// .LBB60_51:
+	LONG $0xf9b6840f; WORD $0xffff // je .LBB61_10
+	// .LBB61_51:
 	LONG $0x9b0c8d4b // leaq (%r11,%r11,4), %rcx
 	LONG $0x297c41c4; WORD $0x0c14 // vmovaps %ymm10, (%r12,%rcx)
 	LONG $0x297c41c4; WORD $0x0c5c; BYTE $0x20 // vmovaps %ymm11, 32(%r12,%rcx)
-	LONG $0xfff9a0e9; BYTE $0xff // jmp .LBB60_10
-	// .LBB60_52:
+	LONG $0xfff9a0e9; BYTE $0xff // jmp .LBB61_10
+	// .LBB61_52:
 	LONG $0x00c445c7; WORD $0x0000; BYTE $0x00 // movl $0, -60(%rbp)
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	WORD $0x01b1 // movb $1, %cl
@@ -10189,8 +10302,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x00c845c7; WORD $0x0000; BYTE $0x00 // movl $0, -56(%rbp)
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	LONG $0xfffac5e9; BYTE $0xff // jmp .LBB60_21
-	// .LBB60_53:
+	LONG $0xfffac5e9; BYTE $0xff // jmp .LBB61_21
+	// .LBB61_53:
 	LONG $0x00c445c7; WORD $0x0000; BYTE $0x00 // movl $0, -60(%rbp)
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	WORD $0x01b1 // movb $1, %cl
@@ -10199,8 +10312,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x00c845c7; WORD $0x0000; BYTE $0x00 // movl $0, -56(%rbp)
 	WORD $0x01b1 // movb $1, %cl
 	WORD $0x4d89; BYTE $0xd0 // movl %ecx, -48(%rbp)
-	LONG $0xfffaa7e9; BYTE $0xff // jmp .LBB60_22
-	// .LBB60_54:
+	LONG $0xfffaa7e9; BYTE $0xff // jmp .LBB61_22
+	// .LBB61_54:
 	LONG $0x00c445c7; WORD $0x0000; BYTE $0x00 // movl $0, -60(%rbp)
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	WORD $0x01b1 // movb $1, %cl
@@ -10210,8 +10323,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4d89; BYTE $0xcc // movl %ecx, -52(%rbp)
 	WORD $0x01b1 // movb $1, %cl
 	WORD $0x4d89; BYTE $0xd0 // movl %ecx, -48(%rbp)
-	LONG $0xfffa8ee9; BYTE $0xff // jmp .LBB60_23
-	// .LBB60_55:
+	LONG $0xfffa8ee9; BYTE $0xff // jmp .LBB61_23
+	// .LBB61_55:
 	LONG $0x00c445c7; WORD $0x0000; BYTE $0x00 // movl $0, -60(%rbp)
 	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
 	WORD $0x01b1 // movb $1, %cl
@@ -10222,8 +10335,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4d89; BYTE $0xd0 // movl %ecx, -48(%rbp)
 	WORD $0x01b1 // movb $1, %cl
 	WORD $0x4d89; BYTE $0xd4 // movl %ecx, -44(%rbp)
-	LONG $0xfffa75e9; BYTE $0xff // jmp .LBB60_24
-	// .LBB60_56:
+	LONG $0xfffa75e9; BYTE $0xff // jmp .LBB61_24
+	// .LBB61_56:
 	LONG $0x18c48148; WORD $0x0001; BYTE $0x00 // addq $280, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
@@ -10251,7 +10364,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x08508b48 // movq 8(%rax), %rdx
 	LONG $0x28778b48 // movq 40(%rdi), %rsi
 	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
-	LONG $0x00eb8e0f; WORD $0x0000 // jle .LBB61_4
+	LONG $0x00eb8e0f; WORD $0x0000 // jle .LBB62_4
 	LONG $0xd045894c // movq %r8, -48(%rbp)
 	LONG $0xc87d8948 // movq %rdi, -56(%rbp)
 	QUAD $0x00000000f53c8d48 // leaq (,%rsi,8), %rdi
@@ -10262,7 +10375,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0x2042e4dd58b5bc49; WORD $0xda94 // movabsq $-2696494805208442699, %r12
 	WORD $0x3145; BYTE $0xed // xorl %r13d, %r13d
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB61_2:
+	// .LBB62_2:
 	LONG $0xf6ab42c4; BYTE $0xc7 // mulxq %r15, %r10, %r8
 	LONG $0xd6af0f49 // imulq %r14, %rdx
 	LONG $0xcfaf0f4d // imulq %r15, %r9
@@ -10303,22 +10416,22 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xe944894a; BYTE $0x08 // movq %rax, 8(%rcx,%r13,8)
 	LONG $0x02c58349 // addq $2, %r13
 	WORD $0x3949; BYTE $0xfd // cmpq %rdi, %r13
-	LONG $0xff6c8c0f; WORD $0xffff // jl .LBB61_2
+	LONG $0xff6c8c0f; WORD $0xffff // jl .LBB62_2
 	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
 	LONG $0xd0458b4c // movq -48(%rbp), %r8
-	// .LBB61_4:
+	// .LBB62_4:
 	WORD $0x894d; BYTE $0x08 // movq %r9, (%r8)
 	LONG $0x08508949 // movq %rdx, 8(%r8)
 	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
-	LONG $0x009d8e0f; WORD $0x0000 // jle .LBB61_7
+	LONG $0x009d8e0f; WORD $0x0000 // jle .LBB62_7
 	LONG $0x587de2c4; WORD $0x5047 // vpbroadcastd 80(%rdi), %ymm0
 	LONG $0x587de2c4; WORD $0x584f // vpbroadcastd 88(%rdi), %ymm1
-	QUAD $0x000dd715587de2c4; BYTE $0x00 // vpbroadcastd .LCPI61_0(%rip), %ymm2
-	QUAD $0x000cca1d587de2c4; BYTE $0x00 // vpbroadcastd .LCPI61_1(%rip), %ymm3
-	QUAD $0x000d7d25187de2c4; BYTE $0x00 // vbroadcastss .LCPI61_2(%rip), %ymm4
-	QUAD $0x000c802d187de2c4; BYTE $0x00 // vbroadcastss .LCPI61_3(%rip), %ymm5
+	QUAD $0x000dfb15587de2c4; BYTE $0x00 // vpbroadcastd .LCPI62_0(%rip), %ymm2
+	QUAD $0x000cea1d587de2c4; BYTE $0x00 // vpbroadcastd .LCPI62_1(%rip), %ymm3
+	QUAD $0x000da125187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_2(%rip), %ymm4
+	QUAD $0x000ca02d187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_3(%rip), %ymm5
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB61_6:
+	// .LBB62_6:
 	LONG $0x316ffdc5 // vmovdqa (%rcx), %ymm6
 	LONG $0x796ffdc5; BYTE $0x20 // vmovdqa 32(%rcx), %ymm7
 	LONG $0x0e4d63c4; WORD $0xaac2 // vpblendw $170, %ymm2, %ymm6, %ymm8
@@ -10341,8 +10454,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x797ffdc5; BYTE $0x20 // vmovdqa %ymm7, 32(%rcx)
 	LONG $0x40c18348 // addq $64, %rcx
 	WORD $0xff48; BYTE $0xce // decq %rsi
-	WORD $0x9775 // jne .LBB61_6
-	// .LBB61_7:
+	WORD $0x9775 // jne .LBB62_6
+	// .LBB62_7:
 	LONG $0x10c48348 // addq $16, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
@@ -10369,7 +10482,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x24448948; BYTE $0x20 // movq %rax, 32(%rsp)
 	LONG $0x244c8948; BYTE $0x68 // movq %rcx, 104(%rsp)
 	WORD $0x3948; BYTE $0xc8 // cmpq %rcx, %rax
-	LONG $0x0b9b8d0f; WORD $0x0000 // jge .LBB62_25
+	LONG $0x0b9b8d0f; WORD $0x0000 // jge .LBB63_25
 	LONG $0x08578b48 // movq 8(%rdi), %rdx
 	LONG $0x10678b4c // movq 16(%rdi), %r12
 	LONG $0x184f8b48 // movq 24(%rdi), %rcx
@@ -10382,30 +10495,30 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x607f8b48 // movq 96(%rdi), %rdi
 	LONG $0x247c8948; BYTE $0x28 // movq %rdi, 40(%rsp)
 	LONG $0xc0ba8d4d; WORD $0x0000; BYTE $0x00 // leaq 192(%r10), %r15
-	QUAD $0x000cd51d597d62c4; BYTE $0x00 // vpbroadcastq .LCPI62_0(%rip), %ymm11
-	QUAD $0x000cf425597d62c4; BYTE $0x00 // vpbroadcastq .LCPI62_1(%rip), %ymm12
+	QUAD $0x000cf51d597d62c4; BYTE $0x00 // vpbroadcastq .LCPI63_0(%rip), %ymm11
+	QUAD $0x000d1425597d62c4; BYTE $0x00 // vpbroadcastq .LCPI63_1(%rip), %ymm12
 	LONG $0xfcb08d48; WORD $0xb291; BYTE $0x04 // leaq 78811644(%rax), %rsi
 	LONG $0x246c8b4c; BYTE $0x20 // movq 32(%rsp), %r13
 	LONG $0x2474894c; BYTE $0x58 // movq %r14, 88(%rsp)
 	QUAD $0x0000a024a47f7dc5; BYTE $0x00 // vmovdqa %ymm12, 160(%rsp)
 	LONG $0x1c7f7dc5; BYTE $0x24 // vmovdqa %ymm11, (%rsp)
 	LONG $0x2464894c; BYTE $0x50 // movq %r12, 80(%rsp)
-	LONG $0x0001a0e9; BYTE $0x00 // jmp .LBB62_2
+	LONG $0x0001a0e9; BYTE $0x00 // jmp .LBB63_2
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB62_14:
+	// .LBB63_14:
 	LONG $0x247c8348; WORD $0x0028 // cmpq $0, 40(%rsp)
-	LONG $0x081e840f; WORD $0x0000 // je .LBB62_16
-	// .LBB62_15:
+	LONG $0x081e840f; WORD $0x0000 // je .LBB63_16
+	// .LBB63_15:
 	LONG $0x06e0c148 // shlq $6, %rax
 	LONG $0x2428fcc5; BYTE $0x02 // vmovaps (%rdx,%rax), %ymm4
 	QUAD $0x00008024bc29fcc5; BYTE $0x00 // vmovaps %ymm7, 128(%rsp)
 	LONG $0x7c28fcc5; WORD $0x2002 // vmovaps 32(%rdx,%rax), %ymm7
-	QUAD $0x000c230d187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_5(%rip), %ymm1
+	QUAD $0x000c470d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_5(%rip), %ymm1
 	LONG $0xd154c4c5 // vandps %ymm1, %ymm7, %ymm2
 	LONG $0xc954dcc5 // vandps %ymm1, %ymm4, %ymm1
 	LONG $0xc95d14c5 // vminps %ymm1, %ymm13, %ymm9
 	LONG $0xc25d14c5 // vminps %ymm2, %ymm13, %ymm8
-	QUAD $0x000be615187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_7(%rip), %ymm2
+	QUAD $0x000c0a15187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_7(%rip), %ymm2
 	LONG $0xda28fcc5 // vmovaps %ymm2, %ymm3
 	LONG $0xaa3dc2c4; BYTE $0xdf // vfmsub213ps %ymm15, %ymm8, %ymm3
 	LONG $0xaa35c2c4; BYTE $0xd7 // vfmsub213ps %ymm15, %ymm9, %ymm2
@@ -10413,22 +10526,22 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf35884c5 // vaddps %ymm3, %ymm15, %ymm6
 	LONG $0xb84d42c4; BYTE $0xc6 // vfmadd231ps %ymm14, %ymm6, %ymm8
 	LONG $0xb87542c4; BYTE $0xce // vfmadd231ps %ymm14, %ymm1, %ymm9
-	QUAD $0x000af505187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_10(%rip), %ymm0
+	QUAD $0x000b1505187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_10(%rip), %ymm0
 	LONG $0xb87d62c4; BYTE $0xc9 // vfmadd231ps %ymm1, %ymm0, %ymm9
 	LONG $0xb87d62c4; BYTE $0xc6 // vfmadd231ps %ymm6, %ymm0, %ymm8
 	LONG $0x6f7d41c4; BYTE $0xe3 // vmovdqa %ymm11, %ymm12
 	LONG $0xdd287cc5 // vmovaps %ymm5, %ymm11
-	QUAD $0x000bad2d187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_12(%rip), %ymm5
+	QUAD $0x000bd12d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_12(%rip), %ymm5
 	LONG $0xcd28fcc5 // vmovaps %ymm5, %ymm1
-	QUAD $0x000b4005187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_11(%rip), %ymm0
+	QUAD $0x000b6005187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_11(%rip), %ymm0
 	LONG $0xa835e2c4; BYTE $0xc8 // vfmadd213ps %ymm0, %ymm9, %ymm1
-	QUAD $0x000b4a15187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_13(%rip), %ymm10
+	QUAD $0x000b6e15187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_13(%rip), %ymm10
 	LONG $0xa835c2c4; BYTE $0xca // vfmadd213ps %ymm10, %ymm9, %ymm1
-	QUAD $0x000ab82d187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_14(%rip), %ymm13
+	QUAD $0x000ad82d187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_14(%rip), %ymm13
 	LONG $0xa835c2c4; BYTE $0xcd // vfmadd213ps %ymm13, %ymm9, %ymm1
-	QUAD $0x000b2a35187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_15(%rip), %ymm14
+	QUAD $0x000b4e35187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_15(%rip), %ymm14
 	LONG $0xa835c2c4; BYTE $0xce // vfmadd213ps %ymm14, %ymm9, %ymm1
-	QUAD $0x000ad03d187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_16(%rip), %ymm15
+	QUAD $0x000af03d187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_16(%rip), %ymm15
 	LONG $0xa835c2c4; BYTE $0xcf // vfmadd213ps %ymm15, %ymm9, %ymm1
 	LONG $0x5934c1c4; BYTE $0xf1 // vmulps %ymm9, %ymm9, %ymm6
 	LONG $0xa875c2c4; BYTE $0xf1 // vfmadd213ps %ymm9, %ymm1, %ymm6
@@ -10440,7 +10553,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xa83dc2c4; BYTE $0xcf // vfmadd213ps %ymm15, %ymm8, %ymm1
 	LONG $0x593c41c4; BYTE $0xc8 // vmulps %ymm8, %ymm8, %ymm9
 	LONG $0xa87542c4; BYTE $0xc8 // vfmadd213ps %ymm8, %ymm1, %ymm9
-	QUAD $0x000a312d187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_17(%rip), %ymm5
+	QUAD $0x000a512d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_17(%rip), %ymm5
 	LONG $0xcd58b4c5 // vaddps %ymm5, %ymm9, %ymm1
 	LONG $0xf372e5c5; BYTE $0x17 // vpslld $23, %ymm3, %ymm3
 	LONG $0xc9fee5c5 // vpaddd %ymm1, %ymm3, %ymm1
@@ -10464,13 +10577,13 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x0429fcc5; BYTE $0x02 // vmovaps %ymm0, (%rdx,%rax)
 	LONG $0xc554f4c5 // vandps %ymm5, %ymm1, %ymm0
 	LONG $0x4429fcc5; WORD $0x2002 // vmovaps %ymm0, 32(%rdx,%rax)
-	// .LBB62_24:
+	// .LBB63_24:
 	WORD $0xff49; BYTE $0xc5 // incq %r13
 	LONG $0x244c8b48; BYTE $0x30 // movq 48(%rsp), %rcx
 	WORD $0xff48; BYTE $0xc1 // incq %rcx
 	LONG $0x246c3b4c; BYTE $0x68 // cmpq 104(%rsp), %r13
-	LONG $0x0989840f; WORD $0x0000 // je .LBB62_25
-	// .LBB62_2:
+	LONG $0x0989840f; WORD $0x0000 // je .LBB63_25
+	// .LBB63_2:
 	LONG $0x246c894c; BYTE $0x38 // movq %r13, 56(%rsp)
 	LONG $0x244c8948; BYTE $0x30 // movq %rcx, 48(%rsp)
 	LONG $0x03e18348 // andq $3, %rcx
@@ -10478,11 +10591,11 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x8d57be41; WORD $0xcd9e // movl $3449720151, %r14d
 	LONG $0xde7f7dc5 // vmovdqa %ymm11, %ymm6
 	LONG $0x6f7d41c4; BYTE $0xd4 // vmovdqa %ymm12, %ymm10
-	WORD $0x1074 // je .LBB62_4
+	WORD $0x1074 // je .LBB63_4
 	LONG $0x24448b48; BYTE $0x38 // movq 56(%rsp), %rax
 	LONG $0x24443b48; BYTE $0x20 // cmpq 32(%rsp), %rax
-	LONG $0x049d850f; WORD $0x0000 // jne .LBB62_6
-	// .LBB62_4:
+	LONG $0x049d850f; WORD $0x0000 // jne .LBB63_6
+	// .LBB63_4:
 	LONG $0x24448b48; BYTE $0x30 // movq 48(%rsp), %rax
 	LONG $0x02e8c148 // shrq $2, %rax
 	WORD $0xc089 // movl %eax, %eax
@@ -10493,7 +10606,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x01b3 // movb $1, %bl
 	WORD $0xc931 // xorl %ecx, %ecx
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB62_5:
+	// .LBB63_5:
 	LONG $0xc08a8b45; WORD $0x0001; BYTE $0x00 // movl 448(%r10), %r9d
 	LONG $0xc89a8b45; WORD $0x0001; BYTE $0x00 // movl 456(%r10), %r11d
 	LONG $0xcc828b45; WORD $0x0001; BYTE $0x00 // movl 460(%r10), %r8d
@@ -10724,8 +10837,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x000001b9; BYTE $0x00 // movl $1, %ecx
 	WORD $0xdb31 // xorl %ebx, %ebx
 	LONG $0x01c3f641 // testb $1, %r11b
-	LONG $0xfb8a850f; WORD $0xffff // jne .LBB62_5
-	// .LBB62_6:
+	LONG $0xfb8a850f; WORD $0xffff // jne .LBB63_5
+	// .LBB63_6:
 	LONG $0x24448b48; BYTE $0x70 // movq 112(%rsp), %rax
 	WORD $0xe0c1; BYTE $0x06 // shll $6, %eax
 	LONG $0x6f7dc1c4; WORD $0x0704 // vmovdqa (%r15,%rax), %ymm0
@@ -10734,8 +10847,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd072fdc5; BYTE $0x01 // vpsrld $1, %ymm0, %ymm0
 	LONG $0xf85bfcc5 // vcvtdq2ps %ymm0, %ymm7
 	LONG $0xe95bfcc5 // vcvtdq2ps %ymm1, %ymm5
-	QUAD $0x0004b60d187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_2(%rip), %ymm1
-	QUAD $0x00057d15187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_3(%rip), %ymm2
+	QUAD $0x0004d60d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_2(%rip), %ymm1
+	QUAD $0x0005a115187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_3(%rip), %ymm2
 	LONG $0xa86de2c4; BYTE $0xe9 // vfmadd213ps %ymm1, %ymm2, %ymm5
 	LONG $0xa86de2c4; BYTE $0xf9 // vfmadd213ps %ymm1, %ymm2, %ymm7
 	LONG $0x244c8b48; BYTE $0x60 // movq 96(%rsp), %rcx
@@ -10743,22 +10856,22 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xa904634a // movslq (%rcx,%r13,4), %rax
 	LONG $0xa94c634a; BYTE $0x04 // movslq 4(%rcx,%r13,4), %rcx
 	WORD $0xc839 // cmpl %ecx, %eax
-	LONG $0x012c8d0f; WORD $0x0000 // jge .LBB62_10
+	LONG $0x012c8d0f; WORD $0x0000 // jge .LBB63_10
 	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
-	QUAD $0x0004e415187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_4(%rip), %ymm10
+	QUAD $0x00050415187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_4(%rip), %ymm10
 	LONG $0x287c41c4; BYTE $0xca // vmovaps %ymm10, %ymm9
 	LONG $0x24748b4c; BYTE $0x58 // movq 88(%rsp), %r14
 	LONG $0x1c6f7dc5; BYTE $0x24 // vmovdqa (%rsp), %ymm11
-	QUAD $0x00053c2d187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_6(%rip), %ymm13
-	QUAD $0x0004973d187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_8(%rip), %ymm15
-	QUAD $0x00057a35187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_9(%rip), %ymm14
+	QUAD $0x0005602d187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_6(%rip), %ymm13
+	QUAD $0x0004b73d187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_8(%rip), %ymm15
+	QUAD $0x00059e35187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_9(%rip), %ymm14
 	LONG $0x24648b4c; BYTE $0x50 // movq 80(%rsp), %r12
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	WORD $0x76eb // jmp .LBB62_8
+	WORD $0x76eb // jmp .LBB63_8
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB62_9:
+	// .LBB63_9:
 	LONG $0xda28fcc5 // vmovaps %ymm2, %ymm3
-	// .LBB62_13:
+	// .LBB63_13:
 	LONG $0x187d82c4; WORD $0xc44c; BYTE $0x08 // vbroadcastss 8(%r12,%r8,8), %ymm1
 	LONG $0x5974c1c4; WORD $0x4062 // vmulps 64(%r10), %ymm1, %ymm4
 	LONG $0x5974c1c4; WORD $0x604a // vmulps 96(%r10), %ymm1, %ymm1
@@ -10778,21 +10891,21 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x4a2d63c4; WORD $0x30d1 // vblendvps %ymm3, %ymm1, %ymm10, %ymm10
 	WORD $0x894c; BYTE $0xc7 // movq %r8, %rdi
 	WORD $0x3949; BYTE $0xc8 // cmpq %rcx, %r8
-	LONG $0xf885840f; WORD $0xffff // je .LBB62_14
-	// .LBB62_8:
+	LONG $0xf885840f; WORD $0xffff // je .LBB63_14
+	// .LBB63_8:
 	LONG $0xbe04634d // movslq (%r14,%rdi,4), %r8
 	LONG $0xbe5c6349; BYTE $0x04 // movslq 4(%r14,%rdi,4), %rbx
 	QUAD $0x00000000dd0c8d4c // leaq (,%rbx,8), %r9
 	LONG $0x187d82c4; WORD $0xc414 // vbroadcastss (%r12,%r8,8), %ymm2
 	QUAD $0x00000010c51c8d4e // leaq 16(,%r8,8), %r11
 	WORD $0x394d; BYTE $0xcb // cmpq %r9, %r11
-	LONG $0xff6d8d0f; WORD $0xffff // jge .LBB62_9
+	LONG $0xff6d8d0f; WORD $0xffff // jge .LBB63_9
 	LONG $0xc41c8d4f // leaq (%r12,%r8,8), %r11
 	LONG $0xdc1c8d49 // leaq (%r12,%rbx,8), %rbx
 	LONG $0x10c38349 // addq $16, %r11
 	LONG $0xda28fcc5 // vmovaps %ymm2, %ymm3
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB62_12:
+	// .LBB63_12:
 	LONG $0x187dc2c4; BYTE $0x0b // vbroadcastss (%r11), %ymm1
 	LONG $0x044b634d // movslq 4(%r11), %r9
 	LONG $0x06e1c149 // shlq $6, %r9
@@ -10800,19 +10913,19 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xb875a2c4; WORD $0x0a14 // vfmadd231ps (%rdx,%r9), %ymm1, %ymm2
 	LONG $0x08c38349 // addq $8, %r11
 	WORD $0x3949; BYTE $0xdb // cmpq %rbx, %r11
-	WORD $0xdd72 // jb .LBB62_12
-	LONG $0xffff2ce9; BYTE $0xff // jmp .LBB62_13
+	WORD $0xdd72 // jb .LBB63_12
+	LONG $0xffff2ce9; BYTE $0xff // jmp .LBB63_13
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB62_10:
+	// .LBB63_10:
 	LONG $0x247c8348; WORD $0x0028 // cmpq $0, 40(%rsp)
 	LONG $0x1c6f7dc5; BYTE $0x24 // vmovdqa (%rsp), %ymm11
 	QUAD $0x0000a024a46f7dc5; BYTE $0x00 // vmovdqa 160(%rsp), %ymm12
-	QUAD $0x0004172d187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_6(%rip), %ymm13
-	QUAD $0x0003723d187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_8(%rip), %ymm15
-	QUAD $0x00045535187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_9(%rip), %ymm14
-	LONG $0xf7e7850f; WORD $0xffff // jne .LBB62_15
-	LONG $0xfff955e9; BYTE $0xff // jmp .LBB62_24
-	// .LBB62_16:
+	QUAD $0x00043b2d187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_6(%rip), %ymm13
+	QUAD $0x0003923d187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_8(%rip), %ymm15
+	QUAD $0x00047935187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_9(%rip), %ymm14
+	LONG $0xf7e7850f; WORD $0xffff // jne .LBB63_15
+	LONG $0xfff955e9; BYTE $0xff // jmp .LBB63_24
+	// .LBB63_16:
 	QUAD $0x00008024bc29fcc5; BYTE $0x00 // vmovaps %ymm7, 128(%rsp)
 	QUAD $0x0000c024ac29fcc5; BYTE $0x00 // vmovaps %ymm5, 192(%rsp)
 	WORD $0x2948; BYTE $0xc1 // subq %rax, %rcx
@@ -10824,43 +10937,43 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
 	LONG $0x287c41c4; BYTE $0xf7 // vmovaps %ymm15, %ymm14
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB62_17:
+	// .LBB63_17:
 	LONG $0x287cc1c4; BYTE $0x08 // vmovaps (%r8), %ymm1
 	LONG $0x287cc1c4; WORD $0x2050 // vmovaps 32(%r8), %ymm2
 	LONG $0x5c6cc1c4; BYTE $0xd2 // vsubps %ymm10, %ymm2, %ymm2
 	LONG $0x5c74c1c4; BYTE $0xc9 // vsubps %ymm9, %ymm1, %ymm1
-	QUAD $0x00038e1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_18(%rip), %ymm3
+	QUAD $0x0003b21d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_18(%rip), %ymm3
 	LONG $0xc95fe4c5 // vmaxps %ymm1, %ymm3, %ymm1
 	LONG $0xd25fe4c5 // vmaxps %ymm2, %ymm3, %ymm2
 	LONG $0xda5d14c5 // vminps %ymm2, %ymm13, %ymm11
 	LONG $0xc15d14c5 // vminps %ymm1, %ymm13, %ymm8
-	QUAD $0x00039515187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_7(%rip), %ymm2
+	QUAD $0x0003b915187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_7(%rip), %ymm2
 	LONG $0xda28fcc5 // vmovaps %ymm2, %ymm3
 	LONG $0xaa3dc2c4; BYTE $0xde // vfmsub213ps %ymm14, %ymm8, %ymm3
 	LONG $0xaa25c2c4; BYTE $0xd6 // vfmsub213ps %ymm14, %ymm11, %ymm2
 	LONG $0xca588cc5 // vaddps %ymm2, %ymm14, %ymm1
 	LONG $0xf3588cc5 // vaddps %ymm3, %ymm14, %ymm6
-	QUAD $0x0003be05187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_9(%rip), %ymm0
+	QUAD $0x0003e205187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_9(%rip), %ymm0
 	LONG $0xb84d62c4; BYTE $0xc0 // vfmadd231ps %ymm0, %ymm6, %ymm8
 	LONG $0xb87562c4; BYTE $0xd8 // vfmadd231ps %ymm0, %ymm1, %ymm11
-	QUAD $0x00029b05187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_10(%rip), %ymm0
+	QUAD $0x0002bb05187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_10(%rip), %ymm0
 	LONG $0xb87d62c4; BYTE $0xd9 // vfmadd231ps %ymm1, %ymm0, %ymm11
 	LONG $0xb87d62c4; BYTE $0xc6 // vfmadd231ps %ymm6, %ymm0, %ymm8
-	QUAD $0x00035c0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_12(%rip), %ymm1
-	QUAD $0x0002f305187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_11(%rip), %ymm0
+	QUAD $0x0003800d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_12(%rip), %ymm1
+	QUAD $0x00031305187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_11(%rip), %ymm0
 	LONG $0xa825e2c4; BYTE $0xc8 // vfmadd213ps %ymm0, %ymm11, %ymm1
-	QUAD $0x0002fd3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_13(%rip), %ymm15
+	QUAD $0x0003213d187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_13(%rip), %ymm15
 	LONG $0xa825c2c4; BYTE $0xcf // vfmadd213ps %ymm15, %ymm11, %ymm1
-	QUAD $0x00026b25187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_14(%rip), %ymm12
+	QUAD $0x00028b25187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_14(%rip), %ymm12
 	LONG $0xa825c2c4; BYTE $0xcc // vfmadd213ps %ymm12, %ymm11, %ymm1
-	QUAD $0x0002dd2d187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_15(%rip), %ymm5
+	QUAD $0x0003012d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_15(%rip), %ymm5
 	LONG $0xa825e2c4; BYTE $0xcd // vfmadd213ps %ymm5, %ymm11, %ymm1
-	QUAD $0x00028305187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_16(%rip), %ymm0
+	QUAD $0x0002a305187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_16(%rip), %ymm0
 	LONG $0xa825e2c4; BYTE $0xc8 // vfmadd213ps %ymm0, %ymm11, %ymm1
 	LONG $0x5924c1c4; BYTE $0xf3 // vmulps %ymm11, %ymm11, %ymm6
 	LONG $0xa875c2c4; BYTE $0xf3 // vfmadd213ps %ymm11, %ymm1, %ymm6
-	QUAD $0x0003030d187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_12(%rip), %ymm1
-	QUAD $0x00029a1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_11(%rip), %ymm11
+	QUAD $0x0003270d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_12(%rip), %ymm1
+	QUAD $0x0002ba1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_11(%rip), %ymm11
 	LONG $0xa83dc2c4; BYTE $0xcb // vfmadd213ps %ymm11, %ymm8, %ymm1
 	LONG $0xa83dc2c4; BYTE $0xcf // vfmadd213ps %ymm15, %ymm8, %ymm1
 	LONG $0xa83dc2c4; BYTE $0xcc // vfmadd213ps %ymm12, %ymm8, %ymm1
@@ -10868,7 +10981,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xa83de2c4; BYTE $0xc8 // vfmadd213ps %ymm0, %ymm8, %ymm1
 	LONG $0x593c41c4; BYTE $0xd8 // vmulps %ymm8, %ymm8, %ymm11
 	LONG $0xa87542c4; BYTE $0xd8 // vfmadd213ps %ymm8, %ymm1, %ymm11
-	QUAD $0x0001d605187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_17(%rip), %ymm8
+	QUAD $0x0001f605187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_17(%rip), %ymm8
 	LONG $0x5824c1c4; BYTE $0xc8 // vaddps %ymm8, %ymm11, %ymm1
 	LONG $0xf372e5c5; BYTE $0x17 // vpslld $23, %ymm3, %ymm3
 	LONG $0xc9fee5c5 // vpaddd %ymm1, %ymm3, %ymm1
@@ -10881,7 +10994,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf958c4c5 // vaddps %ymm1, %ymm7, %ymm7
 	LONG $0x40c08349 // addq $64, %r8
 	WORD $0xff48; BYTE $0xcf // decq %rdi
-	LONG $0xfebb850f; WORD $0xffff // jne .LBB62_17
+	LONG $0xfebb850f; WORD $0xffff // jne .LBB63_17
 	QUAD $0x000080248459c4c5; BYTE $0x00 // vmulps 128(%rsp), %ymm7, %ymm0
 	QUAD $0x0000c024bc59dcc5; BYTE $0x00 // vmulps 192(%rsp), %ymm4, %ymm7
 	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
@@ -10892,9 +11005,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
 	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
 	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
-	QUAD $0x00015e35187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_17(%rip), %ymm14
+	QUAD $0x00017e35187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_17(%rip), %ymm14
 	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB62_19:
+	// .LBB63_19:
 	LONG $0x287cc1c4; BYTE $0x08 // vmovaps (%r8), %ymm1
 	LONG $0x287cc1c4; WORD $0x2050 // vmovaps 32(%r8), %ymm2
 	LONG $0xdac28cc5; BYTE $0x00 // vcmpeqps %ymm2, %ymm14, %ymm3
@@ -10915,10 +11028,10 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd155ecc5 // vandnps %ymm1, %ymm2, %ymm2
 	LONG $0xdb5624c5 // vorps %ymm3, %ymm11, %ymm11
 	LONG $0xd2562cc5 // vorps %ymm2, %ymm10, %ymm10
-	QUAD $0x00015c0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_19(%rip), %ymm1
+	QUAD $0x00017c0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_19(%rip), %ymm1
 	LONG $0xf1549cc5 // vandps %ymm1, %ymm12, %ymm6
 	LONG $0xe15414c5 // vandps %ymm1, %ymm13, %ymm12
-	QUAD $0x0000db0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_17(%rip), %ymm1
+	QUAD $0x0000fb0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_17(%rip), %ymm1
 	LONG $0xd154ecc5 // vandps %ymm1, %ymm2, %ymm2
 	LONG $0xd656ecc5 // vorps %ymm6, %ymm2, %ymm2
 	LONG $0xd954e4c5 // vandps %ymm1, %ymm3, %ymm3
@@ -10927,15 +11040,15 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x297cc1c4; WORD $0x2058 // vmovaps %ymm3, 32(%r8)
 	LONG $0x40c08349 // addq $64, %r8
 	WORD $0xff48; BYTE $0xcf // decq %rdi
-	LONG $0xff63850f; WORD $0xffff // jne .LBB62_19
+	LONG $0xff63850f; WORD $0xffff // jne .LBB63_19
 	LONG $0xd155acc5 // vandnps %ymm1, %ymm10, %ymm2
 	LONG $0xc155a4c5 // vandnps %ymm1, %ymm11, %ymm0
 	LONG $0x1c6f7dc5; BYTE $0x24 // vmovdqa (%rsp), %ymm11
 	QUAD $0x0000a024a46f7dc5; BYTE $0x00 // vmovdqa 160(%rsp), %ymm12
-	WORD $0x54eb // jmp .LBB62_21
+	WORD $0x54eb // jmp .LBB63_21
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB62_23:
-	QUAD $0x0000f70d187d62c4; BYTE $0x00 // vbroadcastss .LCPI62_19(%rip), %ymm9
+	// .LBB63_23:
+	QUAD $0x0001170d187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_19(%rip), %ymm9
 	LONG $0xc3c234c5; BYTE $0x00 // vcmpeqps %ymm3, %ymm9, %ymm8
 	LONG $0xf656bcc5 // vorps %ymm6, %ymm8, %ymm6
 	LONG $0xc1c234c5; BYTE $0x00 // vcmpeqps %ymm1, %ymm9, %ymm8
@@ -10950,19 +11063,19 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x4829fcc5; BYTE $0x20 // vmovaps %ymm1, 32(%rax)
 	LONG $0x40c08348 // addq $64, %rax
 	WORD $0xff48; BYTE $0xc9 // decq %rcx
-	LONG $0xf686840f; WORD $0xffff // je .LBB62_24
-	// .LBB62_21:
+	LONG $0xf686840f; WORD $0xffff // je .LBB63_24
+	// .LBB63_21:
 	LONG $0x1828fcc5 // vmovaps (%rax), %ymm3
 	LONG $0x4828fcc5; BYTE $0x20 // vmovaps 32(%rax), %ymm1
 	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
 	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
 	LONG $0x01f98348 // cmpq $1, %rcx
-	WORD $0xa075 // jne .LBB62_23
+	WORD $0xa075 // jne .LBB63_23
 	LONG $0xff76c5c5 // vpcmpeqd %ymm7, %ymm7, %ymm7
 	LONG $0xf757d4c5 // vxorps %ymm7, %ymm5, %ymm6
 	LONG $0xff57dcc5 // vxorps %ymm7, %ymm4, %ymm7
-	WORD $0x92eb // jmp .LBB62_23
-	// .LBB62_25:
+	WORD $0x92eb // jmp .LBB63_23
+	// .LBB63_25:
 	LONG $0xd8658d48 // leaq -40(%rbp), %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
@@ -10974,6 +11087,10 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	BYTE $0xc3 // retq
 
 	// Constants.
+	QUAD $0xcccccccccccccccc
+	QUAD $0xcccccccccccccccc
+	QUAD $0xcccccccccccccccc
+	QUAD $0xcccccccccccccccc
 	QUAD $0x007fffffc0cafb0d
 	QUAD $0x38e3b9a43df326b6
 	QUAD $0xbe7ffff73f800000
@@ -10995,29 +11112,29 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0xbcdc10f3ba5ccf5b
 	QUAD $0x3d3727133f9075da
 	QUAD $0x800000003e095d4e
-	QUAD $0x7f7fffff3ab6a1c6
-	QUAD $0x7f80000040800000
-	QUAD $0x3e2aaaab42200000
-	QUAD $0xbe2ab1703c0887ee
-	QUAD $0xb70fea2e00000001
-	QUAD $0x42d0000042b20000
-	QUAD $0xc2ae0000bfb8aa3b
-	QUAD $0x3f4c422a42ae0000
-	QUAD $0x30000000b90b9ccc
-	QUAD $0x42b000003e0375d4
-	QUAD $0x3fb8aa3b3c0883bf
-	QUAD $0x3dd85b8442a00000
-	QUAD $0xbab6061739514e7b
-	QUAD $0xc2d0000053000080
-	QUAD $0x3f3172003d8da1d5
-	QUAD $0x008000007fffffff
-	QUAD $0x3d2aaaa54b400000
-	QUAD $0x3f22ab22bcbcf34d
-	QUAD $0x37ccf567418aac04
-	QUAD $0xbf3172003b4f7ed3
-	QUAD $0x7fc000003eaaaaa3
-	QUAD $0x43b46ffc36747aa3
-	QUAD $0xcccccccc4b000000
+	QUAD $0xc2a000003ab6a1c6
+	QUAD $0x408000007f7fffff
+	QUAD $0x422000007f800000
+	QUAD $0x3c0887ee3e2aaaab
+	QUAD $0x00000001be2ab170
+	QUAD $0x42b20000b70fea2e
+	QUAD $0xbfb8aa3b42d00000
+	QUAD $0x42ae0000c2ae0000
+	QUAD $0xb90b9ccc3f4c422a
+	QUAD $0x3e0375d430000000
+	QUAD $0x3c0883bf42b00000
+	QUAD $0x42a000003fb8aa3b
+	QUAD $0x39514e7b3dd85b84
+	QUAD $0x53000080bab60617
+	QUAD $0x3d8da1d5c2d00000
+	QUAD $0x7fffffff3f317200
+	QUAD $0x4b40000000800000
+	QUAD $0xbcbcf34d3d2aaaa5
+	QUAD $0x418aac043f22ab22
+	QUAD $0x3b4f7ed337ccf567
+	QUAD $0x3eaaaaa3bf317200
+	QUAD $0x36747aa37fc00000
+	QUAD $0x4b00000043b46ffc
 	QUAD $0xbc91a62633145c07
 	QUAD $0x00000000d2511f53
 	QUAD $0xbff921fb54442d18

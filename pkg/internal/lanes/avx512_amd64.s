@@ -40,7 +40,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xe7fa0518487df262; WORD $0x0000 // vbroadcastss .LCPI1_0(%rip), %zmm0
+	QUAD $0xea3a0518487df262; WORD $0x0000 // vbroadcastss .LCPI1_0(%rip), %zmm0
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB1_2:
 	LONG $0x487cf162; WORD $0x0c57; BYTE $0x32 // vxorps (%rdx,%rsi), %zmm0, %zmm1
@@ -64,7 +64,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xe8220518487df262; WORD $0x0000 // vbroadcastss .LCPI2_0(%rip), %zmm0
+	QUAD $0xea660518487df262; WORD $0x0000 // vbroadcastss .LCPI2_0(%rip), %zmm0
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB2_2:
 	LONG $0x487cf162; WORD $0x0c54; BYTE $0x32 // vandps (%rdx,%rsi), %zmm0, %zmm1
@@ -111,7 +111,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xe68e0518487df262; WORD $0x0000 // vbroadcastss .LCPI4_0(%rip), %zmm0
+	QUAD $0xe8ce0518487df262; WORD $0x0000 // vbroadcastss .LCPI4_0(%rip), %zmm0
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB4_2:
 	LONG $0x487cf162; WORD $0x0c51; BYTE $0x32 // vsqrtps (%rdx,%rsi), %zmm1
@@ -136,21 +136,21 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xe7220518487df262; WORD $0x0000 // vbroadcastss .LCPI5_0(%rip), %zmm0
-	QUAD $0xe6d80d18487df262; WORD $0x0000 // vbroadcastss .LCPI5_1(%rip), %zmm1
-	QUAD $0xe65a1518487df262; WORD $0x0000 // vbroadcastss .LCPI5_2(%rip), %zmm2
-	QUAD $0xe6f01d18487df262; WORD $0x0000 // vbroadcastss .LCPI5_3(%rip), %zmm3
-	QUAD $0xe72a2518487df262; WORD $0x0000 // vbroadcastss .LCPI5_4(%rip), %zmm4
-	QUAD $0xe61c2d18487df262; WORD $0x0000 // vbroadcastss .LCPI5_5(%rip), %zmm5
-	QUAD $0xe6de3518487df262; WORD $0x0000 // vbroadcastss .LCPI5_6(%rip), %zmm6
-	QUAD $0xe6743d18487df262; WORD $0x0000 // vbroadcastss .LCPI5_7(%rip), %zmm7
-	QUAD $0xe6820518487d7262; WORD $0x0000 // vbroadcastss .LCPI5_8(%rip), %zmm8
-	QUAD $0xe5fc0d18487d7262; WORD $0x0000 // vbroadcastss .LCPI5_9(%rip), %zmm9
-	QUAD $0xe66a1518487d7262; WORD $0x0000 // vbroadcastss .LCPI5_10(%rip), %zmm10
-	QUAD $0xe6141d18487d7262; WORD $0x0000 // vbroadcastss .LCPI5_11(%rip), %zmm11
-	QUAD $0xe6162558487d7262; WORD $0x0000 // vpbroadcastd .LCPI5_12(%rip), %zmm12
-	QUAD $0xe5a82d18487d7262; WORD $0x0000 // vbroadcastss .LCPI5_13(%rip), %zmm13
-	QUAD $0xe59e3558487d7262; WORD $0x0000 // vpbroadcastd .LCPI5_13(%rip), %zmm14
+	QUAD $0xe9660518487df262; WORD $0x0000 // vbroadcastss .LCPI5_0(%rip), %zmm0
+	QUAD $0xe91c0d18487df262; WORD $0x0000 // vbroadcastss .LCPI5_1(%rip), %zmm1
+	QUAD $0xe89a1518487df262; WORD $0x0000 // vbroadcastss .LCPI5_2(%rip), %zmm2
+	QUAD $0xe9341d18487df262; WORD $0x0000 // vbroadcastss .LCPI5_3(%rip), %zmm3
+	QUAD $0xe96e2518487df262; WORD $0x0000 // vbroadcastss .LCPI5_4(%rip), %zmm4
+	QUAD $0xe85c2d18487df262; WORD $0x0000 // vbroadcastss .LCPI5_5(%rip), %zmm5
+	QUAD $0xe9223518487df262; WORD $0x0000 // vbroadcastss .LCPI5_6(%rip), %zmm6
+	QUAD $0xe8b43d18487df262; WORD $0x0000 // vbroadcastss .LCPI5_7(%rip), %zmm7
+	QUAD $0xe8c60518487d7262; WORD $0x0000 // vbroadcastss .LCPI5_8(%rip), %zmm8
+	QUAD $0xe83c0d18487d7262; WORD $0x0000 // vbroadcastss .LCPI5_9(%rip), %zmm9
+	QUAD $0xe8ae1518487d7262; WORD $0x0000 // vbroadcastss .LCPI5_10(%rip), %zmm10
+	QUAD $0xe8541d18487d7262; WORD $0x0000 // vbroadcastss .LCPI5_11(%rip), %zmm11
+	QUAD $0xe8562558487d7262; WORD $0x0000 // vpbroadcastd .LCPI5_12(%rip), %zmm12
+	QUAD $0xe7e82d18487d7262; WORD $0x0000 // vbroadcastss .LCPI5_13(%rip), %zmm13
+	QUAD $0xe7de3558487d7262; WORD $0x0000 // vpbroadcastd .LCPI5_13(%rip), %zmm14
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB5_2:
 	LONG $0x487c7162; WORD $0x3c5f; BYTE $0x32 // vmaxps (%rdx,%rsi), %zmm0, %zmm15
@@ -198,24 +198,24 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xe4da0518487df262; WORD $0x0000 // vbroadcastss .LCPI6_0(%rip), %zmm0
-	QUAD $0xe5880d18487df262; WORD $0x0000 // vbroadcastss .LCPI6_1(%rip), %zmm1
-	QUAD $0xe57a1518487df262; WORD $0x0000 // vbroadcastss .LCPI6_2(%rip), %zmm2
-	QUAD $0xe4d01d18487df262; WORD $0x0000 // vbroadcastss .LCPI6_3(%rip), %zmm3
-	QUAD $0xe5aa2518487df262; WORD $0x0000 // vbroadcastss .LCPI6_4(%rip), %zmm4
-	QUAD $0xe49c2d18487df262; WORD $0x0000 // vbroadcastss .LCPI6_5(%rip), %zmm5
-	QUAD $0xe4fe3518487df262; WORD $0x0000 // vbroadcastss .LCPI6_6(%rip), %zmm6
-	QUAD $0xe5543d18487df262; WORD $0x0000 // vbroadcastss .LCPI6_7(%rip), %zmm7
-	QUAD $0xe5020518487d7262; WORD $0x0000 // vbroadcastss .LCPI6_8(%rip), %zmm8
-	QUAD $0xe47c0d18487d7262; WORD $0x0000 // vbroadcastss .LCPI6_9(%rip), %zmm9
-	QUAD $0xe4ea1518487d7262; WORD $0x0000 // vbroadcastss .LCPI6_10(%rip), %zmm10
-	QUAD $0xe4941d18487d7262; WORD $0x0000 // vbroadcastss .LCPI6_11(%rip), %zmm11
-	QUAD $0xe4322558487d7262; WORD $0x0000 // vpbroadcastd .LCPI6_12(%rip), %zmm12
-	QUAD $0xe5202d18487d7262; WORD $0x0000 // vbroadcastss .LCPI6_13(%rip), %zmm13
-	QUAD $0xe4d63518487d7262; WORD $0x0000 // vbroadcastss .LCPI6_14(%rip), %zmm14
-	QUAD $0xe4783d58487d7262; WORD $0x0000 // vpbroadcastd .LCPI6_15(%rip), %zmm15
-	QUAD $0xe40a0518487de262; WORD $0x0000 // vbroadcastss .LCPI6_12(%rip), %zmm16
-	QUAD $0xe4340d18487de262; WORD $0x0000 // vbroadcastss .LCPI6_16(%rip), %zmm17
+	QUAD $0xe71a0518487df262; WORD $0x0000 // vbroadcastss .LCPI6_0(%rip), %zmm0
+	QUAD $0xe7cc0d18487df262; WORD $0x0000 // vbroadcastss .LCPI6_1(%rip), %zmm1
+	QUAD $0xe7be1518487df262; WORD $0x0000 // vbroadcastss .LCPI6_2(%rip), %zmm2
+	QUAD $0xe7101d18487df262; WORD $0x0000 // vbroadcastss .LCPI6_3(%rip), %zmm3
+	QUAD $0xe7ee2518487df262; WORD $0x0000 // vbroadcastss .LCPI6_4(%rip), %zmm4
+	QUAD $0xe6dc2d18487df262; WORD $0x0000 // vbroadcastss .LCPI6_5(%rip), %zmm5
+	QUAD $0xe73e3518487df262; WORD $0x0000 // vbroadcastss .LCPI6_6(%rip), %zmm6
+	QUAD $0xe7983d18487df262; WORD $0x0000 // vbroadcastss .LCPI6_7(%rip), %zmm7
+	QUAD $0xe7460518487d7262; WORD $0x0000 // vbroadcastss .LCPI6_8(%rip), %zmm8
+	QUAD $0xe6bc0d18487d7262; WORD $0x0000 // vbroadcastss .LCPI6_9(%rip), %zmm9
+	QUAD $0xe72e1518487d7262; WORD $0x0000 // vbroadcastss .LCPI6_10(%rip), %zmm10
+	QUAD $0xe6d41d18487d7262; WORD $0x0000 // vbroadcastss .LCPI6_11(%rip), %zmm11
+	QUAD $0xe6722558487d7262; WORD $0x0000 // vpbroadcastd .LCPI6_12(%rip), %zmm12
+	QUAD $0xe7642d18487d7262; WORD $0x0000 // vbroadcastss .LCPI6_13(%rip), %zmm13
+	QUAD $0xe71a3518487d7262; WORD $0x0000 // vbroadcastss .LCPI6_14(%rip), %zmm14
+	QUAD $0xe6b83d58487d7262; WORD $0x0000 // vpbroadcastd .LCPI6_15(%rip), %zmm15
+	QUAD $0xe64a0518487de262; WORD $0x0000 // vbroadcastss .LCPI6_12(%rip), %zmm16
+	QUAD $0xe6740d18487de262; WORD $0x0000 // vbroadcastss .LCPI6_16(%rip), %zmm17
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
 	// .LBB6_2:
 	LONG $0x487ce162; WORD $0x1428; BYTE $0x32 // vmovaps (%rdx,%rsi), %zmm18
@@ -284,32 +284,32 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
-	QUAD $0xe2a00558487df262; WORD $0x0000 // vpbroadcastd .LCPI7_0(%rip), %zmm0
-	QUAD $0xe3160d58487df262; WORD $0x0000 // vpbroadcastd .LCPI7_1(%rip), %zmm1
-	QUAD $0xe3041558487df262; WORD $0x0000 // vpbroadcastd .LCPI7_2(%rip), %zmm2
+	QUAD $0xe4e00558487df262; WORD $0x0000 // vpbroadcastd .LCPI7_0(%rip), %zmm0
+	QUAD $0xe55a0d58487df262; WORD $0x0000 // vpbroadcastd .LCPI7_1(%rip), %zmm1
+	QUAD $0xe5441558487df262; WORD $0x0000 // vpbroadcastd .LCPI7_2(%rip), %zmm2
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xe2942518487df262; WORD $0x0000 // vbroadcastss .LCPI7_20(%rip), %zmm4
+	QUAD $0xe4d42518487df262; WORD $0x0000 // vbroadcastss .LCPI7_20(%rip), %zmm4
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	QUAD $0xe24a3558487df262; WORD $0x0000 // vpbroadcastd .LCPI7_3(%rip), %zmm6
-	QUAD $0xe24c3d18487df262; WORD $0x0000 // vbroadcastss .LCPI7_21(%rip), %zmm7
-	QUAD $0xe23a0558487d7262; WORD $0x0000 // vpbroadcastd .LCPI7_4(%rip), %zmm8
-	QUAD $0xe2600d58487d7262; WORD $0x0000 // vpbroadcastd .LCPI7_5(%rip), %zmm9
-	QUAD $0xe26a1518487d7262; WORD $0x0000 // vbroadcastss .LCPI7_6(%rip), %zmm10
-	QUAD $0xe3281d18487d7262; WORD $0x0000 // vbroadcastss .LCPI7_7(%rip), %zmm11
-	QUAD $0xe25a2518487d7262; WORD $0x0000 // vbroadcastss .LCPI7_8(%rip), %zmm12
-	QUAD $0xe20c2d18487d7262; WORD $0x0000 // vbroadcastss .LCPI7_9(%rip), %zmm13
-	QUAD $0xe2563518487d7262; WORD $0x0000 // vbroadcastss .LCPI7_10(%rip), %zmm14
-	QUAD $0xe2403d18487d7262; WORD $0x0000 // vbroadcastss .LCPI7_11(%rip), %zmm15
-	QUAD $0xe2a60518487de262; WORD $0x0000 // vbroadcastss .LCPI7_12(%rip), %zmm16
-	QUAD $0xe2600d18487de262; WORD $0x0000 // vbroadcastss .LCPI7_13(%rip), %zmm17
-	QUAD $0xe1ea1518487de262; WORD $0x0000 // vbroadcastss .LCPI7_14(%rip), %zmm18
-	QUAD $0xe3081d18487de262; WORD $0x0000 // vbroadcastss .LCPI7_15(%rip), %zmm19
-	QUAD $0xe22e2518487de262; WORD $0x0000 // vbroadcastss .LCPI7_16(%rip), %zmm20
-	QUAD $0xe23c2d18487de262; WORD $0x0000 // vbroadcastss .LCPI7_17(%rip), %zmm21
-	QUAD $0xe2be3518487de262; WORD $0x0000 // vbroadcastss .LCPI7_18(%rip), %zmm22
-	QUAD $0xe2503d18487de262; WORD $0x0000 // vbroadcastss .LCPI7_22(%rip), %zmm23
-	QUAD $0xe1be0518487d6262; WORD $0x0000 // vbroadcastss .LCPI7_0(%rip), %zmm24
-	QUAD $0xe2d00d18487d6262; WORD $0x0000 // vbroadcastss .LCPI7_23(%rip), %zmm25
+	QUAD $0xe48a3558487df262; WORD $0x0000 // vpbroadcastd .LCPI7_3(%rip), %zmm6
+	QUAD $0xe48c3d18487df262; WORD $0x0000 // vbroadcastss .LCPI7_21(%rip), %zmm7
+	QUAD $0xe47a0558487d7262; WORD $0x0000 // vpbroadcastd .LCPI7_4(%rip), %zmm8
+	QUAD $0xe4a00d58487d7262; WORD $0x0000 // vpbroadcastd .LCPI7_5(%rip), %zmm9
+	QUAD $0xe4aa1518487d7262; WORD $0x0000 // vbroadcastss .LCPI7_6(%rip), %zmm10
+	QUAD $0xe56c1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI7_7(%rip), %zmm11
+	QUAD $0xe49a2518487d7262; WORD $0x0000 // vbroadcastss .LCPI7_8(%rip), %zmm12
+	QUAD $0xe44c2d18487d7262; WORD $0x0000 // vbroadcastss .LCPI7_9(%rip), %zmm13
+	QUAD $0xe4963518487d7262; WORD $0x0000 // vbroadcastss .LCPI7_10(%rip), %zmm14
+	QUAD $0xe4803d18487d7262; WORD $0x0000 // vbroadcastss .LCPI7_11(%rip), %zmm15
+	QUAD $0xe4ea0518487de262; WORD $0x0000 // vbroadcastss .LCPI7_12(%rip), %zmm16
+	QUAD $0xe4a00d18487de262; WORD $0x0000 // vbroadcastss .LCPI7_13(%rip), %zmm17
+	QUAD $0xe42a1518487de262; WORD $0x0000 // vbroadcastss .LCPI7_14(%rip), %zmm18
+	QUAD $0xe54c1d18487de262; WORD $0x0000 // vbroadcastss .LCPI7_15(%rip), %zmm19
+	QUAD $0xe46e2518487de262; WORD $0x0000 // vbroadcastss .LCPI7_16(%rip), %zmm20
+	QUAD $0xe47c2d18487de262; WORD $0x0000 // vbroadcastss .LCPI7_17(%rip), %zmm21
+	QUAD $0xe5023518487de262; WORD $0x0000 // vbroadcastss .LCPI7_18(%rip), %zmm22
+	QUAD $0xe4943d18487de262; WORD $0x0000 // vbroadcastss .LCPI7_22(%rip), %zmm23
+	QUAD $0xe3fe0518487d6262; WORD $0x0000 // vbroadcastss .LCPI7_0(%rip), %zmm24
+	QUAD $0xe5140d18487d6262; WORD $0x0000 // vbroadcastss .LCPI7_23(%rip), %zmm25
 	LONG $0x0000a0e9; BYTE $0x00 // jmp .LBB7_2
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB7_4:
@@ -348,7 +348,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x4025f262; WORD $0xc227 // vptestmd %zmm2, %zmm27, %k0
 	LONG $0xc098f8c5 // kortestw %k0, %k0
 	LONG $0xff3e840f; WORD $0xffff // je .LBB7_4
-	QUAD $0xe1cf0dc2502cf162; WORD $0x0000; BYTE $0x01 // vcmpltps .LCPI7_19(%rip){1to16}, %zmm26, %k1
+	QUAD $0xe4130dc2502cf162; WORD $0x0000; BYTE $0x01 // vcmpltps .LCPI7_19(%rip){1to16}, %zmm26, %k1
 	LONG $0x487c0162; WORD $0xda28 // vmovaps %zmm26, %zmm27
 	LONG $0x412c6162; WORD $0xdc59 // vmulps %zmm4, %zmm26, %zmm27 {%k1}
 	LONG $0x40256162; WORD $0xdefe // vpaddd %zmm6, %zmm27, %zmm27
@@ -397,31 +397,31 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
-	QUAD $0xdfcc0518487df262; WORD $0x0000 // vbroadcastss .LCPI8_0(%rip), %zmm0
-	QUAD $0xe0ca0d18487df262; WORD $0x0000 // vbroadcastss .LCPI8_1(%rip), %zmm1
+	QUAD $0xe20c0518487df262; WORD $0x0000 // vbroadcastss .LCPI8_0(%rip), %zmm0
+	QUAD $0xe30e0d18487df262; WORD $0x0000 // vbroadcastss .LCPI8_1(%rip), %zmm1
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xdfde1518487df262; WORD $0x0000 // vbroadcastss .LCPI8_2(%rip), %zmm2
+	QUAD $0xe21e1518487df262; WORD $0x0000 // vbroadcastss .LCPI8_2(%rip), %zmm2
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	QUAD $0xdf942558487df262; WORD $0x0000 // vpbroadcastd .LCPI8_3(%rip), %zmm4
-	QUAD $0xdf962d18487df262; WORD $0x0000 // vbroadcastss .LCPI8_4(%rip), %zmm5
-	QUAD $0xdf843558487df262; WORD $0x0000 // vpbroadcastd .LCPI8_5(%rip), %zmm6
-	QUAD $0xdfaa3d58487df262; WORD $0x0000 // vpbroadcastd .LCPI8_6(%rip), %zmm7
-	QUAD $0xdfb40518487d7262; WORD $0x0000 // vbroadcastss .LCPI8_7(%rip), %zmm8
-	QUAD $0xe0720d18487d7262; WORD $0x0000 // vbroadcastss .LCPI8_8(%rip), %zmm9
-	QUAD $0xdfa41518487d7262; WORD $0x0000 // vbroadcastss .LCPI8_9(%rip), %zmm10
-	QUAD $0xdf561d18487d7262; WORD $0x0000 // vbroadcastss .LCPI8_10(%rip), %zmm11
-	QUAD $0xdfa02518487d7262; WORD $0x0000 // vbroadcastss .LCPI8_11(%rip), %zmm12
-	QUAD $0xdf8a2d18487d7262; WORD $0x0000 // vbroadcastss .LCPI8_12(%rip), %zmm13
-	QUAD $0xdff03518487d7262; WORD $0x0000 // vbroadcastss .LCPI8_13(%rip), %zmm14
-	QUAD $0xdfaa3d18487d7262; WORD $0x0000 // vbroadcastss .LCPI8_14(%rip), %zmm15
-	QUAD $0xdf340518487de262; WORD $0x0000 // vbroadcastss .LCPI8_15(%rip), %zmm16
-	QUAD $0xe0520d18487de262; WORD $0x0000 // vbroadcastss .LCPI8_16(%rip), %zmm17
-	QUAD $0xdf781518487de262; WORD $0x0000 // vbroadcastss .LCPI8_17(%rip), %zmm18
-	QUAD $0xdf861d18487de262; WORD $0x0000 // vbroadcastss .LCPI8_18(%rip), %zmm19
-	QUAD $0xe0082518487de262; WORD $0x0000 // vbroadcastss .LCPI8_19(%rip), %zmm20
-	QUAD $0xdf9a2d18487de262; WORD $0x0000 // vbroadcastss .LCPI8_20(%rip), %zmm21
-	QUAD $0xdf083518487de262; WORD $0x0000 // vbroadcastss .LCPI8_21(%rip), %zmm22
-	QUAD $0xe01a3d18487de262; WORD $0x0000 // vbroadcastss .LCPI8_22(%rip), %zmm23
+	QUAD $0xe1d42558487df262; WORD $0x0000 // vpbroadcastd .LCPI8_3(%rip), %zmm4
+	QUAD $0xe1d62d18487df262; WORD $0x0000 // vbroadcastss .LCPI8_4(%rip), %zmm5
+	QUAD $0xe1c43558487df262; WORD $0x0000 // vpbroadcastd .LCPI8_5(%rip), %zmm6
+	QUAD $0xe1ea3d58487df262; WORD $0x0000 // vpbroadcastd .LCPI8_6(%rip), %zmm7
+	QUAD $0xe1f40518487d7262; WORD $0x0000 // vbroadcastss .LCPI8_7(%rip), %zmm8
+	QUAD $0xe2b60d18487d7262; WORD $0x0000 // vbroadcastss .LCPI8_8(%rip), %zmm9
+	QUAD $0xe1e41518487d7262; WORD $0x0000 // vbroadcastss .LCPI8_9(%rip), %zmm10
+	QUAD $0xe1961d18487d7262; WORD $0x0000 // vbroadcastss .LCPI8_10(%rip), %zmm11
+	QUAD $0xe1e02518487d7262; WORD $0x0000 // vbroadcastss .LCPI8_11(%rip), %zmm12
+	QUAD $0xe1ca2d18487d7262; WORD $0x0000 // vbroadcastss .LCPI8_12(%rip), %zmm13
+	QUAD $0xe2343518487d7262; WORD $0x0000 // vbroadcastss .LCPI8_13(%rip), %zmm14
+	QUAD $0xe1ea3d18487d7262; WORD $0x0000 // vbroadcastss .LCPI8_14(%rip), %zmm15
+	QUAD $0xe1740518487de262; WORD $0x0000 // vbroadcastss .LCPI8_15(%rip), %zmm16
+	QUAD $0xe2960d18487de262; WORD $0x0000 // vbroadcastss .LCPI8_16(%rip), %zmm17
+	QUAD $0xe1b81518487de262; WORD $0x0000 // vbroadcastss .LCPI8_17(%rip), %zmm18
+	QUAD $0xe1c61d18487de262; WORD $0x0000 // vbroadcastss .LCPI8_18(%rip), %zmm19
+	QUAD $0xe24c2518487de262; WORD $0x0000 // vbroadcastss .LCPI8_19(%rip), %zmm20
+	QUAD $0xe1de2d18487de262; WORD $0x0000 // vbroadcastss .LCPI8_20(%rip), %zmm21
+	QUAD $0xe1483518487de262; WORD $0x0000 // vbroadcastss .LCPI8_21(%rip), %zmm22
+	QUAD $0xe25e3d18487de262; WORD $0x0000 // vbroadcastss .LCPI8_22(%rip), %zmm23
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB8_2:
 	LONG $0x487c6162; WORD $0x0428; BYTE $0x32 // vmovaps (%rdx,%rsi), %zmm24
@@ -483,24 +483,24 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xdf36051948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_0(%rip), %zmm0
-	QUAD $0xdeec0d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_1(%rip), %zmm1
-	QUAD $0xded2151948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_2(%rip), %zmm2
-	QUAD $0xdf001d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_3(%rip), %zmm3
-	QUAD $0xddb62518487df262; WORD $0x0000 // vbroadcastss .LCPI9_4(%rip), %zmm4
-	QUAD $0xdd782d18487df262; WORD $0x0000 // vbroadcastss .LCPI9_5(%rip), %zmm5
-	QUAD $0xdeda351948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_6(%rip), %zmm6
-	QUAD $0xdeb83d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_7(%rip), %zmm7
-	QUAD $0xde660518487d7262; WORD $0x0000 // vbroadcastss .LCPI9_8(%rip), %zmm8
-	QUAD $0xdd680d18487d7262; WORD $0x0000 // vbroadcastss .LCPI9_9(%rip), %zmm9
-	QUAD $0xde261518487d7262; WORD $0x0000 // vbroadcastss .LCPI9_10(%rip), %zmm10
-	QUAD $0xdd8c1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI9_11(%rip), %zmm11
-	QUAD $0xde522518487d7262; WORD $0x0000 // vbroadcastss .LCPI9_12(%rip), %zmm12
-	QUAD $0xde1c2d18487d7262; WORD $0x0000 // vbroadcastss .LCPI9_13(%rip), %zmm13
-	QUAD $0xde2e3518487d7262; WORD $0x0000 // vbroadcastss .LCPI9_14(%rip), %zmm14
-	QUAD $0xdd883d18487d7262; WORD $0x0000 // vbroadcastss .LCPI9_15(%rip), %zmm15
-	QUAD $0xddba0558487de262; WORD $0x0000 // vpbroadcastd .LCPI9_16(%rip), %zmm16
-	QUAD $0xdd8c0d58487de262; WORD $0x0000 // vpbroadcastd .LCPI9_17(%rip), %zmm17
+	QUAD $0xe17e051948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_0(%rip), %zmm0
+	QUAD $0xe1340d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_1(%rip), %zmm1
+	QUAD $0xe11a151948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_2(%rip), %zmm2
+	QUAD $0xe1481d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_3(%rip), %zmm3
+	QUAD $0xdff62518487df262; WORD $0x0000 // vbroadcastss .LCPI9_4(%rip), %zmm4
+	QUAD $0xdfb82d18487df262; WORD $0x0000 // vbroadcastss .LCPI9_5(%rip), %zmm5
+	QUAD $0xe122351948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_6(%rip), %zmm6
+	QUAD $0xe1003d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_7(%rip), %zmm7
+	QUAD $0xe0aa0518487d7262; WORD $0x0000 // vbroadcastss .LCPI9_8(%rip), %zmm8
+	QUAD $0xdfa80d18487d7262; WORD $0x0000 // vbroadcastss .LCPI9_9(%rip), %zmm9
+	QUAD $0xe06a1518487d7262; WORD $0x0000 // vbroadcastss .LCPI9_10(%rip), %zmm10
+	QUAD $0xdfcc1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI9_11(%rip), %zmm11
+	QUAD $0xe0962518487d7262; WORD $0x0000 // vbroadcastss .LCPI9_12(%rip), %zmm12
+	QUAD $0xe0602d18487d7262; WORD $0x0000 // vbroadcastss .LCPI9_13(%rip), %zmm13
+	QUAD $0xe0723518487d7262; WORD $0x0000 // vbroadcastss .LCPI9_14(%rip), %zmm14
+	QUAD $0xdfc83d18487d7262; WORD $0x0000 // vbroadcastss .LCPI9_15(%rip), %zmm15
+	QUAD $0xdffe0558487de262; WORD $0x0000 // vpbroadcastd .LCPI9_16(%rip), %zmm16
+	QUAD $0xdfcc0d58487de262; WORD $0x0000 // vpbroadcastd .LCPI9_17(%rip), %zmm17
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
 	// .LBB9_2:
 	QUAD $0x0132545a487ce162 // vcvtps2pd 32(%rdx,%rsi), %zmm18
@@ -569,25 +569,25 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xdd16051948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_0(%rip), %zmm0
-	QUAD $0xdccc0d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_1(%rip), %zmm1
-	QUAD $0xdcb2151948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_2(%rip), %zmm2
-	QUAD $0xdce01d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_3(%rip), %zmm3
-	QUAD $0xdb962518487df262; WORD $0x0000 // vbroadcastss .LCPI10_4(%rip), %zmm4
-	QUAD $0xdb582d18487df262; WORD $0x0000 // vbroadcastss .LCPI10_5(%rip), %zmm5
-	QUAD $0xdcba351948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_6(%rip), %zmm6
-	QUAD $0xdc983d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_7(%rip), %zmm7
-	QUAD $0xdc460518487d7262; WORD $0x0000 // vbroadcastss .LCPI10_8(%rip), %zmm8
-	QUAD $0xdb480d18487d7262; WORD $0x0000 // vbroadcastss .LCPI10_9(%rip), %zmm9
-	QUAD $0xdc061518487d7262; WORD $0x0000 // vbroadcastss .LCPI10_10(%rip), %zmm10
-	QUAD $0xdb6c1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI10_11(%rip), %zmm11
-	QUAD $0xdc322518487d7262; WORD $0x0000 // vbroadcastss .LCPI10_12(%rip), %zmm12
-	QUAD $0xdbfc2d18487d7262; WORD $0x0000 // vbroadcastss .LCPI10_13(%rip), %zmm13
-	QUAD $0xdc0e3518487d7262; WORD $0x0000 // vbroadcastss .LCPI10_14(%rip), %zmm14
-	QUAD $0xdb683d18487d7262; WORD $0x0000 // vbroadcastss .LCPI10_15(%rip), %zmm15
-	QUAD $0xdb9a0558487de262; WORD $0x0000 // vpbroadcastd .LCPI10_16(%rip), %zmm16
-	QUAD $0xdb480d58487de262; WORD $0x0000 // vpbroadcastd .LCPI10_17(%rip), %zmm17
-	QUAD $0xdb621558487de262; WORD $0x0000 // vpbroadcastd .LCPI10_18(%rip), %zmm18
+	QUAD $0xdf5e051948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_0(%rip), %zmm0
+	QUAD $0xdf140d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_1(%rip), %zmm1
+	QUAD $0xdefa151948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_2(%rip), %zmm2
+	QUAD $0xdf281d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_3(%rip), %zmm3
+	QUAD $0xddd62518487df262; WORD $0x0000 // vbroadcastss .LCPI10_4(%rip), %zmm4
+	QUAD $0xdd982d18487df262; WORD $0x0000 // vbroadcastss .LCPI10_5(%rip), %zmm5
+	QUAD $0xdf02351948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_6(%rip), %zmm6
+	QUAD $0xdee03d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_7(%rip), %zmm7
+	QUAD $0xde8a0518487d7262; WORD $0x0000 // vbroadcastss .LCPI10_8(%rip), %zmm8
+	QUAD $0xdd880d18487d7262; WORD $0x0000 // vbroadcastss .LCPI10_9(%rip), %zmm9
+	QUAD $0xde4a1518487d7262; WORD $0x0000 // vbroadcastss .LCPI10_10(%rip), %zmm10
+	QUAD $0xddac1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI10_11(%rip), %zmm11
+	QUAD $0xde762518487d7262; WORD $0x0000 // vbroadcastss .LCPI10_12(%rip), %zmm12
+	QUAD $0xde402d18487d7262; WORD $0x0000 // vbroadcastss .LCPI10_13(%rip), %zmm13
+	QUAD $0xde523518487d7262; WORD $0x0000 // vbroadcastss .LCPI10_14(%rip), %zmm14
+	QUAD $0xdda83d18487d7262; WORD $0x0000 // vbroadcastss .LCPI10_15(%rip), %zmm15
+	QUAD $0xddde0558487de262; WORD $0x0000 // vpbroadcastd .LCPI10_16(%rip), %zmm16
+	QUAD $0xdd880d58487de262; WORD $0x0000 // vpbroadcastd .LCPI10_17(%rip), %zmm17
+	QUAD $0xdda21558487de262; WORD $0x0000 // vpbroadcastd .LCPI10_18(%rip), %zmm18
 	WORD $0x9066 // nothing, up to a multiple of 16
 	// .LBB10_2:
 	QUAD $0x01325c5a487ce162 // vcvtps2pd 32(%rdx,%rsi), %zmm19
@@ -657,23 +657,23 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xda6e0518487df262; WORD $0x0000 // vbroadcastss .LCPI11_0(%rip), %zmm0
-	QUAD $0xd9680d18487df262; WORD $0x0000 // vbroadcastss .LCPI11_1(%rip), %zmm1
-	QUAD $0xd9861518487df262; WORD $0x0000 // vbroadcastss .LCPI11_2(%rip), %zmm2
-	QUAD $0xd9901d18487df262; WORD $0x0000 // vbroadcastss .LCPI11_3(%rip), %zmm3
-	QUAD $0xda262518487df262; WORD $0x0000 // vbroadcastss .LCPI11_4(%rip), %zmm4
-	QUAD $0xda602d18487df262; WORD $0x0000 // vbroadcastss .LCPI11_5(%rip), %zmm5
-	QUAD $0xd9523518487df262; WORD $0x0000 // vbroadcastss .LCPI11_6(%rip), %zmm6
-	QUAD $0xda143d18487df262; WORD $0x0000 // vbroadcastss .LCPI11_7(%rip), %zmm7
-	QUAD $0xd9aa0518487d7262; WORD $0x0000 // vbroadcastss .LCPI11_8(%rip), %zmm8
-	QUAD $0xd9b80d18487d7262; WORD $0x0000 // vbroadcastss .LCPI11_9(%rip), %zmm9
-	QUAD $0xd9321518487d7262; WORD $0x0000 // vbroadcastss .LCPI11_10(%rip), %zmm10
-	QUAD $0xd9a01d18487d7262; WORD $0x0000 // vbroadcastss .LCPI11_11(%rip), %zmm11
-	QUAD $0xd94a2518487d7262; WORD $0x0000 // vbroadcastss .LCPI11_12(%rip), %zmm12
-	QUAD $0xd8e82d58487d7262; WORD $0x0000 // vpbroadcastd .LCPI11_13(%rip), %zmm13
-	QUAD $0xd9123518487d7262; WORD $0x0000 // vbroadcastss .LCPI11_14(%rip), %zmm14
-	QUAD $0xd93c3d18487d7262; WORD $0x0000 // vbroadcastss .LCPI11_15(%rip), %zmm15
-	QUAD $0xd9560558487de262; WORD $0x0000 // vpbroadcastd .LCPI11_16(%rip), %zmm16
+	QUAD $0xdcb20518487df262; WORD $0x0000 // vbroadcastss .LCPI11_0(%rip), %zmm0
+	QUAD $0xdba80d18487df262; WORD $0x0000 // vbroadcastss .LCPI11_1(%rip), %zmm1
+	QUAD $0xdbc61518487df262; WORD $0x0000 // vbroadcastss .LCPI11_2(%rip), %zmm2
+	QUAD $0xdbd01d18487df262; WORD $0x0000 // vbroadcastss .LCPI11_3(%rip), %zmm3
+	QUAD $0xdc6a2518487df262; WORD $0x0000 // vbroadcastss .LCPI11_4(%rip), %zmm4
+	QUAD $0xdca42d18487df262; WORD $0x0000 // vbroadcastss .LCPI11_5(%rip), %zmm5
+	QUAD $0xdb923518487df262; WORD $0x0000 // vbroadcastss .LCPI11_6(%rip), %zmm6
+	QUAD $0xdc583d18487df262; WORD $0x0000 // vbroadcastss .LCPI11_7(%rip), %zmm7
+	QUAD $0xdbea0518487d7262; WORD $0x0000 // vbroadcastss .LCPI11_8(%rip), %zmm8
+	QUAD $0xdbfc0d18487d7262; WORD $0x0000 // vbroadcastss .LCPI11_9(%rip), %zmm9
+	QUAD $0xdb721518487d7262; WORD $0x0000 // vbroadcastss .LCPI11_10(%rip), %zmm10
+	QUAD $0xdbe41d18487d7262; WORD $0x0000 // vbroadcastss .LCPI11_11(%rip), %zmm11
+	QUAD $0xdb8a2518487d7262; WORD $0x0000 // vbroadcastss .LCPI11_12(%rip), %zmm12
+	QUAD $0xdb282d58487d7262; WORD $0x0000 // vpbroadcastd .LCPI11_13(%rip), %zmm13
+	QUAD $0xdb523518487d7262; WORD $0x0000 // vbroadcastss .LCPI11_14(%rip), %zmm14
+	QUAD $0xdb7c3d18487d7262; WORD $0x0000 // vbroadcastss .LCPI11_15(%rip), %zmm15
+	QUAD $0xdb960558487de262; WORD $0x0000 // vpbroadcastd .LCPI11_16(%rip), %zmm16
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB11_2:
 	LONG $0x487ce162; WORD $0x0c28; BYTE $0x32 // vmovaps (%rdx,%rsi), %zmm17
@@ -721,36 +721,36 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xd83a3518487df262; WORD $0x0000 // vbroadcastss .LCPI12_6(%rip), %zmm6
-	QUAD $0xd7ec3d18487df262; WORD $0x0000 // vbroadcastss .LCPI12_7(%rip), %zmm7
-	QUAD $0xd89e0518487d7262; WORD $0x0000 // vbroadcastss .LCPI12_8(%rip), %zmm8
-	QUAD $0xd8540d18487d7262; WORD $0x0000 // vbroadcastss .LCPI12_9(%rip), %zmm9
-	QUAD $0xd8e61d18487df262; WORD $0x0000 // vbroadcastss .LCPI12_10(%rip), %zmm3
-	QUAD $0xd7e81d18487d7262; WORD $0x0000 // vbroadcastss .LCPI12_11(%rip), %zmm11
-	QUAD $0xd86e2518487d7262; WORD $0x0000 // vbroadcastss .LCPI12_12(%rip), %zmm12
-	QUAD $0xd8b82d18487d7262; WORD $0x0000 // vbroadcastss .LCPI12_13(%rip), %zmm13
-	QUAD $0xd89e3518487d7262; WORD $0x0000 // vbroadcastss .LCPI12_14(%rip), %zmm14
-	QUAD $0xd86c3d18487d7262; WORD $0x0000 // vbroadcastss .LCPI12_15(%rip), %zmm15
-	QUAD $0xd88e0518487de262; WORD $0x0000 // vbroadcastss .LCPI12_16(%rip), %zmm16
-	QUAD $0xd7ec0d18487de262; WORD $0x0000 // vbroadcastss .LCPI12_17(%rip), %zmm17
-	QUAD $0xd7621518487de262; WORD $0x0000 // vbroadcastss .LCPI12_18(%rip), %zmm18
-	QUAD $0xd7e41d18487de262; WORD $0x0000 // vbroadcastss .LCPI12_19(%rip), %zmm19
-	QUAD $0xd8122518487de262; WORD $0x0000 // vbroadcastss .LCPI12_20(%rip), %zmm20
-	QUAD $0xd8202d18487de262; WORD $0x0000 // vbroadcastss .LCPI12_21(%rip), %zmm21
-	QUAD $0xd77e3518487de262; WORD $0x0000 // vbroadcastss .LCPI12_22(%rip), %zmm22
-	QUAD $0xd8143d18487de262; WORD $0x0000 // vbroadcastss .LCPI12_23(%rip), %zmm23
-	QUAD $0xd84e0518487d6262; WORD $0x0000 // vbroadcastss .LCPI12_24(%rip), %zmm24
-	QUAD $0xd7400d18487d6262; WORD $0x0000 // vbroadcastss .LCPI12_25(%rip), %zmm25
-	QUAD $0xd8021518487d6262; WORD $0x0000 // vbroadcastss .LCPI12_26(%rip), %zmm26
-	QUAD $0xd7981d18487d6262; WORD $0x0000 // vbroadcastss .LCPI12_27(%rip), %zmm27
-	QUAD $0xd7a62518487d6262; WORD $0x0000 // vbroadcastss .LCPI12_28(%rip), %zmm28
-	QUAD $0xd7202d18487d6262; WORD $0x0000 // vbroadcastss .LCPI12_29(%rip), %zmm29
-	QUAD $0xd78e3518487d6262; WORD $0x0000 // vbroadcastss .LCPI12_30(%rip), %zmm30
-	QUAD $0xd7383d18487d6262; WORD $0x0000 // vbroadcastss .LCPI12_31(%rip), %zmm31
+	QUAD $0xda7a3518487df262; WORD $0x0000 // vbroadcastss .LCPI12_6(%rip), %zmm6
+	QUAD $0xda2c3d18487df262; WORD $0x0000 // vbroadcastss .LCPI12_7(%rip), %zmm7
+	QUAD $0xdae20518487d7262; WORD $0x0000 // vbroadcastss .LCPI12_8(%rip), %zmm8
+	QUAD $0xda980d18487d7262; WORD $0x0000 // vbroadcastss .LCPI12_9(%rip), %zmm9
+	QUAD $0xdb2a1d18487df262; WORD $0x0000 // vbroadcastss .LCPI12_10(%rip), %zmm3
+	QUAD $0xda281d18487d7262; WORD $0x0000 // vbroadcastss .LCPI12_11(%rip), %zmm11
+	QUAD $0xdab22518487d7262; WORD $0x0000 // vbroadcastss .LCPI12_12(%rip), %zmm12
+	QUAD $0xdafc2d18487d7262; WORD $0x0000 // vbroadcastss .LCPI12_13(%rip), %zmm13
+	QUAD $0xdae23518487d7262; WORD $0x0000 // vbroadcastss .LCPI12_14(%rip), %zmm14
+	QUAD $0xdab03d18487d7262; WORD $0x0000 // vbroadcastss .LCPI12_15(%rip), %zmm15
+	QUAD $0xdad20518487de262; WORD $0x0000 // vbroadcastss .LCPI12_16(%rip), %zmm16
+	QUAD $0xda2c0d18487de262; WORD $0x0000 // vbroadcastss .LCPI12_17(%rip), %zmm17
+	QUAD $0xd9a21518487de262; WORD $0x0000 // vbroadcastss .LCPI12_18(%rip), %zmm18
+	QUAD $0xda241d18487de262; WORD $0x0000 // vbroadcastss .LCPI12_19(%rip), %zmm19
+	QUAD $0xda562518487de262; WORD $0x0000 // vbroadcastss .LCPI12_20(%rip), %zmm20
+	QUAD $0xda642d18487de262; WORD $0x0000 // vbroadcastss .LCPI12_21(%rip), %zmm21
+	QUAD $0xd9be3518487de262; WORD $0x0000 // vbroadcastss .LCPI12_22(%rip), %zmm22
+	QUAD $0xda583d18487de262; WORD $0x0000 // vbroadcastss .LCPI12_23(%rip), %zmm23
+	QUAD $0xda920518487d6262; WORD $0x0000 // vbroadcastss .LCPI12_24(%rip), %zmm24
+	QUAD $0xd9800d18487d6262; WORD $0x0000 // vbroadcastss .LCPI12_25(%rip), %zmm25
+	QUAD $0xda461518487d6262; WORD $0x0000 // vbroadcastss .LCPI12_26(%rip), %zmm26
+	QUAD $0xd9d81d18487d6262; WORD $0x0000 // vbroadcastss .LCPI12_27(%rip), %zmm27
+	QUAD $0xd9ea2518487d6262; WORD $0x0000 // vbroadcastss .LCPI12_28(%rip), %zmm28
+	QUAD $0xd9602d18487d6262; WORD $0x0000 // vbroadcastss .LCPI12_29(%rip), %zmm29
+	QUAD $0xd9d23518487d6262; WORD $0x0000 // vbroadcastss .LCPI12_30(%rip), %zmm30
+	QUAD $0xd9783d18487d6262; WORD $0x0000 // vbroadcastss .LCPI12_31(%rip), %zmm31
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
 	// .LBB12_2:
 	LONG $0x487cf162; WORD $0x0428; BYTE $0x32 // vmovaps (%rdx,%rsi), %zmm0
-	QUAD $0xd7c71554587cf162; WORD $0x0000 // vandps .LCPI12_0(%rip){1to16}, %zmm0, %zmm2
+	QUAD $0xda0b1554587cf162; WORD $0x0000 // vandps .LCPI12_0(%rip){1to16}, %zmm0, %zmm2
 	LONG $0x4834f162; WORD $0xca5d // vminps %zmm2, %zmm9, %zmm1
 	LONG $0x487c7162; WORD $0xd328 // vmovaps %zmm3, %zmm10
 	LONG $0x48755262; WORD $0xd3a8 // vfmadd213ps %zmm11, %zmm1, %zmm10
@@ -778,11 +778,11 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x4874f162; WORD $0xe959 // vmulps %zmm1, %zmm1, %zmm5
 	LONG $0x485df262; WORD $0xe9a8 // vfmadd213ps %zmm1, %zmm4, %zmm5
 	LONG $0x487cf162; WORD $0xc859 // vmulps %zmm0, %zmm0, %zmm1
-	QUAD $0xd6cb2518487df262; WORD $0x0000 // vbroadcastss .LCPI12_1(%rip), %zmm4
-	QUAD $0xd60925a85875f262; WORD $0x0000 // vfmadd213ps .LCPI12_2(%rip){1to16}, %zmm1, %zmm4
-	QUAD $0xd67b25a85875f262; WORD $0x0000 // vfmadd213ps .LCPI12_3(%rip){1to16}, %zmm1, %zmm4
-	QUAD $0xd60925a85875f262; WORD $0x0000 // vfmadd213ps .LCPI12_4(%rip){1to16}, %zmm1, %zmm4
-	QUAD $0xd66b25a85875f262; WORD $0x0000 // vfmadd213ps .LCPI12_5(%rip){1to16}, %zmm1, %zmm4
+	QUAD $0xd90f2518487df262; WORD $0x0000 // vbroadcastss .LCPI12_1(%rip), %zmm4
+	QUAD $0xd84925a85875f262; WORD $0x0000 // vfmadd213ps .LCPI12_2(%rip){1to16}, %zmm1, %zmm4
+	QUAD $0xd8bb25a85875f262; WORD $0x0000 // vfmadd213ps .LCPI12_3(%rip){1to16}, %zmm1, %zmm4
+	QUAD $0xd84925a85875f262; WORD $0x0000 // vfmadd213ps .LCPI12_4(%rip){1to16}, %zmm1, %zmm4
+	QUAD $0xd8ab25a85875f262; WORD $0x0000 // vfmadd213ps .LCPI12_5(%rip){1to16}, %zmm1, %zmm4
 	LONG $0x4875f262; WORD $0xe6a8 // vfmadd213ps %zmm6, %zmm1, %zmm4
 	LONG $0x4875f262; WORD $0xe7a8 // vfmadd213ps %zmm7, %zmm1, %zmm4
 	LONG $0x4875d262; WORD $0xe0a8 // vfmadd213ps %zmm8, %zmm1, %zmm4
@@ -814,23 +814,23 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xd6160518487df262; WORD $0x0000 // vbroadcastss .LCPI13_0(%rip), %zmm0
-	QUAD $0xd6480d18487df262; WORD $0x0000 // vbroadcastss .LCPI13_1(%rip), %zmm1
-	QUAD $0xd5d21518487df262; WORD $0x0000 // vbroadcastss .LCPI13_2(%rip), %zmm2
-	QUAD $0xd5f41d18487df262; WORD $0x0000 // vbroadcastss .LCPI13_3(%rip), %zmm3
-	QUAD $0xd5762518487df262; WORD $0x0000 // vbroadcastss .LCPI13_4(%rip), %zmm4
-	QUAD $0xd60c2d18487df262; WORD $0x0000 // vbroadcastss .LCPI13_5(%rip), %zmm5
-	QUAD $0xd6463518487df262; WORD $0x0000 // vbroadcastss .LCPI13_6(%rip), %zmm6
-	QUAD $0xd5383d18487df262; WORD $0x0000 // vbroadcastss .LCPI13_7(%rip), %zmm7
-	QUAD $0xd5fa0518487d7262; WORD $0x0000 // vbroadcastss .LCPI13_8(%rip), %zmm8
-	QUAD $0xd5900d18487d7262; WORD $0x0000 // vbroadcastss .LCPI13_9(%rip), %zmm9
-	QUAD $0xd59e1518487d7262; WORD $0x0000 // vbroadcastss .LCPI13_10(%rip), %zmm10
-	QUAD $0xd5181d18487d7262; WORD $0x0000 // vbroadcastss .LCPI13_11(%rip), %zmm11
-	QUAD $0xd5862518487d7262; WORD $0x0000 // vbroadcastss .LCPI13_12(%rip), %zmm12
-	QUAD $0xd5302d18487d7262; WORD $0x0000 // vbroadcastss .LCPI13_13(%rip), %zmm13
-	QUAD $0xd5323558487d7262; WORD $0x0000 // vpbroadcastd .LCPI13_14(%rip), %zmm14
-	QUAD $0xd4c43d18487d7262; WORD $0x0000 // vbroadcastss .LCPI13_15(%rip), %zmm15
-	QUAD $0xd4ba0558487de262; WORD $0x0000 // vpbroadcastd .LCPI13_15(%rip), %zmm16
+	QUAD $0xd85a0518487df262; WORD $0x0000 // vbroadcastss .LCPI13_0(%rip), %zmm0
+	QUAD $0xd88c0d18487df262; WORD $0x0000 // vbroadcastss .LCPI13_1(%rip), %zmm1
+	QUAD $0xd8121518487df262; WORD $0x0000 // vbroadcastss .LCPI13_2(%rip), %zmm2
+	QUAD $0xd8381d18487df262; WORD $0x0000 // vbroadcastss .LCPI13_3(%rip), %zmm3
+	QUAD $0xd7b62518487df262; WORD $0x0000 // vbroadcastss .LCPI13_4(%rip), %zmm4
+	QUAD $0xd8502d18487df262; WORD $0x0000 // vbroadcastss .LCPI13_5(%rip), %zmm5
+	QUAD $0xd88a3518487df262; WORD $0x0000 // vbroadcastss .LCPI13_6(%rip), %zmm6
+	QUAD $0xd7783d18487df262; WORD $0x0000 // vbroadcastss .LCPI13_7(%rip), %zmm7
+	QUAD $0xd83e0518487d7262; WORD $0x0000 // vbroadcastss .LCPI13_8(%rip), %zmm8
+	QUAD $0xd7d00d18487d7262; WORD $0x0000 // vbroadcastss .LCPI13_9(%rip), %zmm9
+	QUAD $0xd7e21518487d7262; WORD $0x0000 // vbroadcastss .LCPI13_10(%rip), %zmm10
+	QUAD $0xd7581d18487d7262; WORD $0x0000 // vbroadcastss .LCPI13_11(%rip), %zmm11
+	QUAD $0xd7ca2518487d7262; WORD $0x0000 // vbroadcastss .LCPI13_12(%rip), %zmm12
+	QUAD $0xd7702d18487d7262; WORD $0x0000 // vbroadcastss .LCPI13_13(%rip), %zmm13
+	QUAD $0xd7723558487d7262; WORD $0x0000 // vpbroadcastd .LCPI13_14(%rip), %zmm14
+	QUAD $0xd7043d18487d7262; WORD $0x0000 // vbroadcastss .LCPI13_15(%rip), %zmm15
+	QUAD $0xd6fa0558487de262; WORD $0x0000 // vpbroadcastd .LCPI13_15(%rip), %zmm16
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB13_2:
 	LONG $0x487ce162; WORD $0x0c28; BYTE $0x32 // vmovaps (%rdx,%rsi), %zmm17
@@ -884,8 +884,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	QUAD $0xd4360d18487df262; WORD $0x0000 // vbroadcastss .LCPI14_0(%rip), %zmm1
-	QUAD $0xd3a01518487df262; WORD $0x0000 // vbroadcastss .LCPI14_1(%rip), %zmm2
+	QUAD $0xd6760d18487df262; WORD $0x0000 // vbroadcastss .LCPI14_0(%rip), %zmm1
+	QUAD $0xd5e01518487df262; WORD $0x0000 // vbroadcastss .LCPI14_1(%rip), %zmm2
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
 	// .LBB14_2:
 	LONG $0x487cf162; WORD $0x1c28; BYTE $0x32 // vmovaps (%rdx,%rsi), %zmm3
@@ -1031,7 +1031,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xd1de0518487df262; WORD $0x0000 // vbroadcastss .LCPI20_0(%rip), %zmm0
+	QUAD $0xd41e0518487df262; WORD $0x0000 // vbroadcastss .LCPI20_0(%rip), %zmm0
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB20_2:
 	LONG $0x487cf162; WORD $0x0c54; BYTE $0x32 // vandps (%rdx,%rsi), %zmm0, %zmm1
@@ -2305,7 +2305,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x77af0f48; BYTE $0x58 // imulq 88(%rdi), %rsi
 	WORD $0x0149; BYTE $0xc8 // addq %rcx, %r8
 	WORD $0x0148; BYTE $0xf0 // addq %rsi, %rax
-	QUAD $0xc1c40518487df262; WORD $0x0000 // vbroadcastss .LCPI38_0(%rip), %zmm0
+	QUAD $0xc4040518487df262; WORD $0x0000 // vbroadcastss .LCPI38_0(%rip), %zmm0
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
 	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
@@ -2625,20 +2625,20 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
 	LONG $0xff788d48 // leaq -1(%rax), %rdi
-	QUAD $0xbc340518487df262; WORD $0x0000 // vbroadcastss .LCPI39_0(%rip), %zmm0
+	QUAD $0xbe780518487df262; WORD $0x0000 // vbroadcastss .LCPI39_0(%rip), %zmm0
 	LONG $0x487cf162; WORD $0x225d // vminps (%rdx), %zmm0, %zmm4
-	QUAD $0xbbd80d18487df262; WORD $0x0000 // vbroadcastss .LCPI39_1(%rip), %zmm1
-	QUAD $0xbc861518487df262; WORD $0x0000 // vbroadcastss .LCPI39_2(%rip), %zmm2
-	QUAD $0xbc301d18487df262; WORD $0x0000 // vbroadcastss .LCPI39_3(%rip), %zmm3
+	QUAD $0xbe180d18487df262; WORD $0x0000 // vbroadcastss .LCPI39_1(%rip), %zmm1
+	QUAD $0xbeca1518487df262; WORD $0x0000 // vbroadcastss .LCPI39_2(%rip), %zmm2
+	QUAD $0xbe741d18487df262; WORD $0x0000 // vbroadcastss .LCPI39_3(%rip), %zmm3
 	LONG $0x4874f162; WORD $0xe45f // vmaxps %zmm4, %zmm1, %zmm4
 	LONG $0x487cf162; WORD $0xfb28 // vmovaps %zmm3, %zmm7
 	LONG $0x485df262; WORD $0xfaa8 // vfmadd213ps %zmm2, %zmm4, %zmm7
 	LONG $0x486c7162; WORD $0xc75c // vsubps %zmm7, %zmm2, %zmm8
 	LONG $0x48657262; WORD $0xc4b8 // vfmadd231ps %zmm4, %zmm3, %zmm8
 	LONG $0x483c5162; WORD $0xc859 // vmulps %zmm8, %zmm8, %zmm9
-	QUAD $0xbb8e2518487df262; WORD $0x0000 // vbroadcastss .LCPI39_4(%rip), %zmm4
-	QUAD $0xbc702d18487df262; WORD $0x0000 // vbroadcastss .LCPI39_5(%rip), %zmm5
-	QUAD $0xbc4a3518487df262; WORD $0x0000 // vbroadcastss .LCPI39_6(%rip), %zmm6
+	QUAD $0xbdce2518487df262; WORD $0x0000 // vbroadcastss .LCPI39_4(%rip), %zmm4
+	QUAD $0xbeb42d18487df262; WORD $0x0000 // vbroadcastss .LCPI39_5(%rip), %zmm5
+	QUAD $0xbe8e3518487df262; WORD $0x0000 // vbroadcastss .LCPI39_6(%rip), %zmm6
 	LONG $0x48347162; WORD $0xd458 // vaddps %zmm4, %zmm9, %zmm10
 	LONG $0x484d7262; WORD $0xcda8 // vfmadd213ps %zmm5, %zmm6, %zmm9
 	LONG $0x487c5162; WORD $0xda28 // vmovaps %zmm10, %zmm11
@@ -2680,7 +2680,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf748; BYTE $0xd8 // negq %rax
 	LONG $0x0003b841; WORD $0x0000 // movl $3, %r8d
 	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
-	QUAD $0xba401518487d7262; WORD $0x0000 // vbroadcastss .LCPI39_7(%rip), %zmm10
+	QUAD $0xbc801518487d7262; WORD $0x0000 // vbroadcastss .LCPI39_7(%rip), %zmm10
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
 	// .LBB39_2:
 	LONG $0x487c3162; WORD $0x2c28; BYTE $0x0a // vmovaps (%rdx,%r9), %zmm13
@@ -2712,10 +2712,10 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x482c5162; WORD $0xf95c // vsubps %zmm9, %zmm10, %zmm15
 	LONG $0x48155262; WORD $0xf9a8 // vfmadd213ps %zmm9, %zmm13, %zmm15
 	LONG $0x487c3162; WORD $0x3c29; BYTE $0x0e // vmovaps %zmm15, (%rsi,%r9)
+	LONG $0x40c18349 // addq $64, %r9
 	LONG $0x00148d4e // leaq (%rax,%r8), %r10
 	WORD $0xff49; BYTE $0xc2 // incq %r10
 	WORD $0xff49; BYTE $0xc0 // incq %r8
-	LONG $0x40c18349 // addq $64, %r9
 	LONG $0x487c5162; WORD $0xce28 // vmovaps %zmm14, %zmm9
 	LONG $0x03fa8349 // cmpq $3, %r10
 	LONG $0xff38850f; WORD $0xffff // jne .LBB39_2
@@ -2725,36 +2725,147 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	BYTE $0xc3 // retq
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
 
+	// silu_tail:
+	LONG $0x28478b48 // movq 40(%rdi), %rax
+	LONG $0x47af0f48; BYTE $0x30 // imulq 48(%rdi), %rax
+	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
+	LONG $0x02478e0f; WORD $0x0000 // jle .LBB40_4
+	BYTE $0x55 // pushq %rbp
+	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
+	LONG $0x084f8b48 // movq 8(%rdi), %rcx
+	LONG $0x10578b48 // movq 16(%rdi), %rdx
+	LONG $0x20778b48 // movq 32(%rdi), %rsi
+	LONG $0xff788d48 // leaq -1(%rax), %rdi
+	QUAD $0xbc600518487df262; WORD $0x0000 // vbroadcastss .LCPI40_0(%rip), %zmm0
+	LONG $0x487cf162; WORD $0x225d // vminps (%rdx), %zmm0, %zmm4
+	QUAD $0xbbf80d18487df262; WORD $0x0000 // vbroadcastss .LCPI40_1(%rip), %zmm1
+	QUAD $0xbc6a1518487df262; WORD $0x0000 // vbroadcastss .LCPI40_2(%rip), %zmm2
+	QUAD $0xbc141d18487df262; WORD $0x0000 // vbroadcastss .LCPI40_3(%rip), %zmm3
+	LONG $0x4874f162; WORD $0xe45f // vmaxps %zmm4, %zmm1, %zmm4
+	LONG $0x487cf162; WORD $0xfb28 // vmovaps %zmm3, %zmm7
+	LONG $0x485df262; WORD $0xfaa8 // vfmadd213ps %zmm2, %zmm4, %zmm7
+	LONG $0x486c7162; WORD $0xc75c // vsubps %zmm7, %zmm2, %zmm8
+	LONG $0x48657262; WORD $0xc4b8 // vfmadd231ps %zmm4, %zmm3, %zmm8
+	LONG $0x483c5162; WORD $0xc859 // vmulps %zmm8, %zmm8, %zmm9
+	QUAD $0xbb6e2518487df262; WORD $0x0000 // vbroadcastss .LCPI40_4(%rip), %zmm4
+	QUAD $0xbc542d18487df262; WORD $0x0000 // vbroadcastss .LCPI40_5(%rip), %zmm5
+	QUAD $0xbc2e3518487df262; WORD $0x0000 // vbroadcastss .LCPI40_6(%rip), %zmm6
+	LONG $0x48347162; WORD $0xd458 // vaddps %zmm4, %zmm9, %zmm10
+	LONG $0x484d7262; WORD $0xcda8 // vfmadd213ps %zmm5, %zmm6, %zmm9
+	LONG $0x487c5162; WORD $0xda28 // vmovaps %zmm10, %zmm11
+	LONG $0x483d5262; WORD $0xd9ac // vfnmadd213ps %zmm9, %zmm8, %zmm11
+	LONG $0x4845f162; WORD $0xf772; BYTE $0x17 // vpslld $23, %zmm7, %zmm7
+	LONG $0x482d5262; WORD $0xc8b8 // vfmadd231ps %zmm8, %zmm10, %zmm9
+	LONG $0x4845d162; WORD $0xf9fe // vpaddd %zmm9, %zmm7, %zmm7
+	LONG $0x4824f162; WORD $0xff58 // vaddps %zmm7, %zmm11, %zmm7
+	LONG $0x48247162; WORD $0xcf5e // vdivps %zmm7, %zmm11, %zmm9
+	LONG $0x02ff8348 // cmpq $2, %rdi
+	LONG $0x0002b841; WORD $0x0000 // movl $2, %r8d
+	LONG $0xc7420f4c // cmovbq %rdi, %r8
+	LONG $0x06e0c141 // shll $6, %r8d
+	LONG $0x487cb162; WORD $0x3c5d; BYTE $0x02 // vminps (%rdx,%r8), %zmm0, %zmm7
+	LONG $0x48747162; WORD $0xd75f // vmaxps %zmm7, %zmm1, %zmm10
+	LONG $0x487cf162; WORD $0xfb28 // vmovaps %zmm3, %zmm7
+	LONG $0x482df262; WORD $0xfaa8 // vfmadd213ps %zmm2, %zmm10, %zmm7
+	LONG $0x486c7162; WORD $0xc75c // vsubps %zmm7, %zmm2, %zmm8
+	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
+	WORD $0x8548; BYTE $0xff // testq %rdi, %rdi
+	LONG $0xc0950f41 // setne %r8b
+	LONG $0x06e0c141 // shll $6, %r8d
+	LONG $0x487c3162; WORD $0x1c5d; BYTE $0x02 // vminps (%rdx,%r8), %zmm0, %zmm11
+	LONG $0x48655262; WORD $0xc2b8 // vfmadd231ps %zmm10, %zmm3, %zmm8
+	LONG $0x48745162; WORD $0xd35f // vmaxps %zmm11, %zmm1, %zmm10
+	LONG $0x487c7162; WORD $0xe328 // vmovaps %zmm3, %zmm12
+	LONG $0x482d7262; WORD $0xe2a8 // vfmadd213ps %zmm2, %zmm10, %zmm12
+	LONG $0x486c5162; WORD $0xec5c // vsubps %zmm12, %zmm2, %zmm13
+	LONG $0x48655262; WORD $0xeab8 // vfmadd231ps %zmm10, %zmm3, %zmm13
+	LONG $0x48145162; WORD $0xd559 // vmulps %zmm13, %zmm13, %zmm10
+	LONG $0x482c7162; WORD $0xf458 // vaddps %zmm4, %zmm10, %zmm14
+	LONG $0x484d7262; WORD $0xd5a8 // vfmadd213ps %zmm5, %zmm6, %zmm10
+	LONG $0x487c5162; WORD $0xde28 // vmovaps %zmm14, %zmm11
+	LONG $0x48155262; WORD $0xdaac // vfnmadd213ps %zmm10, %zmm13, %zmm11
+	LONG $0x481dd162; WORD $0xf472; BYTE $0x17 // vpslld $23, %zmm12, %zmm12
+	LONG $0x480d5262; WORD $0xd5b8 // vfmadd231ps %zmm13, %zmm14, %zmm10
+	LONG $0x481d5162; WORD $0xd2fe // vpaddd %zmm10, %zmm12, %zmm10
+	LONG $0x48245162; WORD $0xe258 // vaddps %zmm10, %zmm11, %zmm12
+	WORD $0xf748; BYTE $0xd8 // negq %rax
+	LONG $0x0003b841; WORD $0x0000 // movl $3, %r8d
+	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
+	QUAD $0xba201518487d7262; WORD $0x0000 // vbroadcastss .LCPI40_7(%rip), %zmm10
+	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
+	// .LBB40_2:
+	LONG $0x487c3162; WORD $0x2c28; BYTE $0x0a // vmovaps (%rdx,%r9), %zmm13
+	LONG $0x4814f162; WORD $0xc9c2; BYTE $0x05 // vcmpnltps %zmm1, %zmm13, %k1
+	LONG $0xc97c5162; WORD $0xc928 // vmovaps %zmm9, %zmm9 {%k1} {z}
+	LONG $0x48245162; WORD $0xf45e // vdivps %zmm12, %zmm11, %zmm14
+	WORD $0x3949; BYTE $0xf8 // cmpq %rdi, %r8
+	WORD $0x8949; BYTE $0xfa // movq %rdi, %r10
+	LONG $0xd04c0f4d // cmovlq %r8, %r10
+	LONG $0x48145162; WORD $0xe959 // vmulps %zmm9, %zmm13, %zmm13
+	LONG $0x06e2c149 // shlq $6, %r10
+	LONG $0x483c5162; WORD $0xd859 // vmulps %zmm8, %zmm8, %zmm11
+	LONG $0x487c7162; WORD $0xe628 // vmovaps %zmm6, %zmm12
+	LONG $0x48257262; WORD $0xe5a8 // vfmadd213ps %zmm5, %zmm11, %zmm12
+	LONG $0x48247162; WORD $0xfc58 // vaddps %zmm4, %zmm11, %zmm15
+	LONG $0x487c5162; WORD $0xdf28 // vmovaps %zmm15, %zmm11
+	LONG $0x483d5262; WORD $0xdcac // vfnmadd213ps %zmm12, %zmm8, %zmm11
+	LONG $0x483d5262; WORD $0xe7b8 // vfmadd231ps %zmm15, %zmm8, %zmm12
+	LONG $0x4845f162; WORD $0xf772; BYTE $0x17 // vpslld $23, %zmm7, %zmm7
+	LONG $0x4845d162; WORD $0xfcfe // vpaddd %zmm12, %zmm7, %zmm7
+	LONG $0x48247162; WORD $0xe758 // vaddps %zmm7, %zmm11, %zmm12
+	LONG $0x487cb162; WORD $0x3c5d; BYTE $0x12 // vminps (%rdx,%r10), %zmm0, %zmm7
+	LONG $0x48747162; WORD $0xff5f // vmaxps %zmm7, %zmm1, %zmm15
+	LONG $0x487cf162; WORD $0xfb28 // vmovaps %zmm3, %zmm7
+	LONG $0x4805f262; WORD $0xfaa8 // vfmadd213ps %zmm2, %zmm15, %zmm7
+	LONG $0x486c7162; WORD $0xc75c // vsubps %zmm7, %zmm2, %zmm8
+	LONG $0x48655262; WORD $0xc7b8 // vfmadd231ps %zmm15, %zmm3, %zmm8
+	LONG $0x487c3162; WORD $0x2c29; BYTE $0x09 // vmovaps %zmm13, (%rcx,%r9)
+	LONG $0x482c5162; WORD $0xf95c // vsubps %zmm9, %zmm10, %zmm15
+	LONG $0x48155262; WORD $0xf9a8 // vfmadd213ps %zmm9, %zmm13, %zmm15
+	LONG $0x487c3162; WORD $0x3c29; BYTE $0x0e // vmovaps %zmm15, (%rsi,%r9)
+	LONG $0x40c18349 // addq $64, %r9
+	LONG $0x00148d4e // leaq (%rax,%r8), %r10
+	WORD $0xff49; BYTE $0xc2 // incq %r10
+	WORD $0xff49; BYTE $0xc0 // incq %r8
+	LONG $0x487c5162; WORD $0xce28 // vmovaps %zmm14, %zmm9
+	LONG $0x03fa8349 // cmpq $3, %r10
+	LONG $0xff38850f; WORD $0xffff // jne .LBB40_2
+	BYTE $0x5d // popq %rbp
+	// .LBB40_4:
+	WORD $0xf8c5; BYTE $0x77 // vzeroupper
+	BYTE $0xc3 // retq
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
+
 	// tanh_slope:
 	LONG $0x30478b48 // movq 48(%rdi), %rax
 	LONG $0x47af0f48; BYTE $0x28 // imulq 40(%rdi), %rax
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x01798e0f; WORD $0x0000 // jle .LBB40_4
+	LONG $0x01798e0f; WORD $0x0000 // jle .LBB41_4
 	BYTE $0x55 // pushq %rbp
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
 	WORD $0xff31 // xorl %edi, %edi
-	QUAD $0xba3a0518487df262; WORD $0x0000 // vbroadcastss .LCPI40_0(%rip), %zmm0
-	QUAD $0xb9340d18487df262; WORD $0x0000 // vbroadcastss .LCPI40_1(%rip), %zmm1
-	QUAD $0xb9521518487df262; WORD $0x0000 // vbroadcastss .LCPI40_2(%rip), %zmm2
-	QUAD $0xb95c1d18487df262; WORD $0x0000 // vbroadcastss .LCPI40_3(%rip), %zmm3
-	QUAD $0xb9f22518487df262; WORD $0x0000 // vbroadcastss .LCPI40_4(%rip), %zmm4
-	QUAD $0xba2c2d18487df262; WORD $0x0000 // vbroadcastss .LCPI40_5(%rip), %zmm5
-	QUAD $0xb91e3518487df262; WORD $0x0000 // vbroadcastss .LCPI40_6(%rip), %zmm6
-	QUAD $0xb9e03d18487df262; WORD $0x0000 // vbroadcastss .LCPI40_7(%rip), %zmm7
-	QUAD $0xb9760518487d7262; WORD $0x0000 // vbroadcastss .LCPI40_8(%rip), %zmm8
-	QUAD $0xb9840d18487d7262; WORD $0x0000 // vbroadcastss .LCPI40_9(%rip), %zmm9
-	QUAD $0xb8fe1518487d7262; WORD $0x0000 // vbroadcastss .LCPI40_10(%rip), %zmm10
-	QUAD $0xb96c1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI40_11(%rip), %zmm11
-	QUAD $0xb9162518487d7262; WORD $0x0000 // vbroadcastss .LCPI40_12(%rip), %zmm12
-	QUAD $0xb8b42d58487d7262; WORD $0x0000 // vpbroadcastd .LCPI40_13(%rip), %zmm13
-	QUAD $0xb8de3518487d7262; WORD $0x0000 // vbroadcastss .LCPI40_14(%rip), %zmm14
-	QUAD $0xb9083d18487d7262; WORD $0x0000 // vbroadcastss .LCPI40_15(%rip), %zmm15
-	QUAD $0xb9220558487de262; WORD $0x0000 // vpbroadcastd .LCPI40_16(%rip), %zmm16
+	QUAD $0xba1e0518487df262; WORD $0x0000 // vbroadcastss .LCPI41_0(%rip), %zmm0
+	QUAD $0xb9140d18487df262; WORD $0x0000 // vbroadcastss .LCPI41_1(%rip), %zmm1
+	QUAD $0xb9321518487df262; WORD $0x0000 // vbroadcastss .LCPI41_2(%rip), %zmm2
+	QUAD $0xb93c1d18487df262; WORD $0x0000 // vbroadcastss .LCPI41_3(%rip), %zmm3
+	QUAD $0xb9d62518487df262; WORD $0x0000 // vbroadcastss .LCPI41_4(%rip), %zmm4
+	QUAD $0xba102d18487df262; WORD $0x0000 // vbroadcastss .LCPI41_5(%rip), %zmm5
+	QUAD $0xb8fe3518487df262; WORD $0x0000 // vbroadcastss .LCPI41_6(%rip), %zmm6
+	QUAD $0xb9c43d18487df262; WORD $0x0000 // vbroadcastss .LCPI41_7(%rip), %zmm7
+	QUAD $0xb9560518487d7262; WORD $0x0000 // vbroadcastss .LCPI41_8(%rip), %zmm8
+	QUAD $0xb9680d18487d7262; WORD $0x0000 // vbroadcastss .LCPI41_9(%rip), %zmm9
+	QUAD $0xb8de1518487d7262; WORD $0x0000 // vbroadcastss .LCPI41_10(%rip), %zmm10
+	QUAD $0xb9501d18487d7262; WORD $0x0000 // vbroadcastss .LCPI41_11(%rip), %zmm11
+	QUAD $0xb8f62518487d7262; WORD $0x0000 // vbroadcastss .LCPI41_12(%rip), %zmm12
+	QUAD $0xb8942d58487d7262; WORD $0x0000 // vpbroadcastd .LCPI41_13(%rip), %zmm13
+	QUAD $0xb8be3518487d7262; WORD $0x0000 // vbroadcastss .LCPI41_14(%rip), %zmm14
+	QUAD $0xb8e83d18487d7262; WORD $0x0000 // vbroadcastss .LCPI41_15(%rip), %zmm15
+	QUAD $0xb9020558487de262; WORD $0x0000 // vpbroadcastd .LCPI41_16(%rip), %zmm16
 	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB40_2:
+	// .LBB41_2:
 	LONG $0x487ce162; WORD $0x0c28; BYTE $0x3a // vmovaps (%rdx,%rdi), %zmm17
 	LONG $0x4074e162; WORD $0xd054 // vandps %zmm0, %zmm17, %zmm18
 	LONG $0x406ce162; WORD $0xd159 // vmulps %zmm1, %zmm18, %zmm18
@@ -2785,9 +2896,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487ce162; WORD $0x1429; BYTE $0x3e // vmovaps %zmm18, (%rsi,%rdi)
 	LONG $0x40c78348 // addq $64, %rdi
 	WORD $0xff48; BYTE $0xc8 // decq %rax
-	LONG $0xff46850f; WORD $0xffff // jne .LBB40_2
+	LONG $0xff46850f; WORD $0xffff // jne .LBB41_2
 	BYTE $0x5d // popq %rbp
-	// .LBB40_4:
+	// .LBB41_4:
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
 	BYTE $0x90 // nothing, up to a multiple of 16
@@ -2796,36 +2907,36 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x30478b48 // movq 48(%rdi), %rax
 	LONG $0x47af0f48; BYTE $0x28 // imulq 40(%rdi), %rax
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x02468e0f; WORD $0x0000 // jle .LBB41_4
+	LONG $0x02468e0f; WORD $0x0000 // jle .LBB42_4
 	BYTE $0x55 // pushq %rbp
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
 	WORD $0xff31 // xorl %edi, %edi
-	QUAD $0xb932051948fdf262; WORD $0x0000 // vbroadcastsd .LCPI41_0(%rip), %zmm0
-	QUAD $0xb8e80d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI41_1(%rip), %zmm1
-	QUAD $0xb8ce151948fdf262; WORD $0x0000 // vbroadcastsd .LCPI41_2(%rip), %zmm2
-	QUAD $0xb8fc1d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI41_3(%rip), %zmm3
-	QUAD $0xb7b22518487df262; WORD $0x0000 // vbroadcastss .LCPI41_4(%rip), %zmm4
-	QUAD $0xb7742d18487df262; WORD $0x0000 // vbroadcastss .LCPI41_5(%rip), %zmm5
-	QUAD $0xb8d6351948fdf262; WORD $0x0000 // vbroadcastsd .LCPI41_6(%rip), %zmm6
-	QUAD $0xb8b43d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI41_7(%rip), %zmm7
-	QUAD $0xb8620518487d7262; WORD $0x0000 // vbroadcastss .LCPI41_8(%rip), %zmm8
-	QUAD $0xb7640d18487d7262; WORD $0x0000 // vbroadcastss .LCPI41_9(%rip), %zmm9
-	QUAD $0xb8221518487d7262; WORD $0x0000 // vbroadcastss .LCPI41_10(%rip), %zmm10
-	QUAD $0xb7881d18487d7262; WORD $0x0000 // vbroadcastss .LCPI41_11(%rip), %zmm11
-	QUAD $0xb84e2518487d7262; WORD $0x0000 // vbroadcastss .LCPI41_12(%rip), %zmm12
-	QUAD $0xb8182d18487d7262; WORD $0x0000 // vbroadcastss .LCPI41_13(%rip), %zmm13
-	QUAD $0xb82a3518487d7262; WORD $0x0000 // vbroadcastss .LCPI41_14(%rip), %zmm14
-	QUAD $0xb7843d18487d7262; WORD $0x0000 // vbroadcastss .LCPI41_15(%rip), %zmm15
-	QUAD $0xb7b60518487de262; WORD $0x0000 // vbroadcastss .LCPI41_16(%rip), %zmm16
+	QUAD $0xb91a051948fdf262; WORD $0x0000 // vbroadcastsd .LCPI42_0(%rip), %zmm0
+	QUAD $0xb8d00d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI42_1(%rip), %zmm1
+	QUAD $0xb8b6151948fdf262; WORD $0x0000 // vbroadcastsd .LCPI42_2(%rip), %zmm2
+	QUAD $0xb8e41d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI42_3(%rip), %zmm3
+	QUAD $0xb7922518487df262; WORD $0x0000 // vbroadcastss .LCPI42_4(%rip), %zmm4
+	QUAD $0xb7542d18487df262; WORD $0x0000 // vbroadcastss .LCPI42_5(%rip), %zmm5
+	QUAD $0xb8be351948fdf262; WORD $0x0000 // vbroadcastsd .LCPI42_6(%rip), %zmm6
+	QUAD $0xb89c3d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI42_7(%rip), %zmm7
+	QUAD $0xb8460518487d7262; WORD $0x0000 // vbroadcastss .LCPI42_8(%rip), %zmm8
+	QUAD $0xb7440d18487d7262; WORD $0x0000 // vbroadcastss .LCPI42_9(%rip), %zmm9
+	QUAD $0xb8061518487d7262; WORD $0x0000 // vbroadcastss .LCPI42_10(%rip), %zmm10
+	QUAD $0xb7681d18487d7262; WORD $0x0000 // vbroadcastss .LCPI42_11(%rip), %zmm11
+	QUAD $0xb8322518487d7262; WORD $0x0000 // vbroadcastss .LCPI42_12(%rip), %zmm12
+	QUAD $0xb7fc2d18487d7262; WORD $0x0000 // vbroadcastss .LCPI42_13(%rip), %zmm13
+	QUAD $0xb80e3518487d7262; WORD $0x0000 // vbroadcastss .LCPI42_14(%rip), %zmm14
+	QUAD $0xb7643d18487d7262; WORD $0x0000 // vbroadcastss .LCPI42_15(%rip), %zmm15
+	QUAD $0xb79a0518487de262; WORD $0x0000 // vbroadcastss .LCPI42_16(%rip), %zmm16
 	LONG $0x0075a162; WORD $0xc9ef // vpxord %xmm17, %xmm17, %xmm17
 	LONG $0x406da362; WORD $0xd225; BYTE $0xff // vpternlogd $255, %zmm18, %zmm18, %zmm18
-	QUAD $0xb77b1d58487de262; WORD $0x0000 // vpbroadcastd .LCPI41_17(%rip), %zmm19
-	QUAD $0xb74d2558487de262; WORD $0x0000 // vpbroadcastd .LCPI41_18(%rip), %zmm20
+	QUAD $0xb75b1d58487de262; WORD $0x0000 // vpbroadcastd .LCPI42_17(%rip), %zmm19
+	QUAD $0xb72d2558487de262; WORD $0x0000 // vpbroadcastd .LCPI42_18(%rip), %zmm20
 	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB41_2:
+	// .LBB42_2:
 	QUAD $0x013a6c5a487ce162 // vcvtps2pd 32(%rdx,%rdi), %zmm21
 	LONG $0x487ce162; WORD $0x345a; BYTE $0x3a // vcvtps2pd (%rdx,%rdi), %zmm22
 	LONG $0x40cde162; WORD $0xf859 // vmulpd %zmm0, %zmm22, %zmm23
@@ -2883,9 +2994,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x48fde162; WORD $0x2c7f; BYTE $0x3e // vmovdqa64 %zmm21, (%rsi,%rdi)
 	LONG $0x40c78348 // addq $64, %rdi
 	WORD $0xff48; BYTE $0xc8 // decq %rax
-	LONG $0xfe99850f; WORD $0xffff // jne .LBB41_2
+	LONG $0xfe99850f; WORD $0xffff // jne .LBB42_2
 	BYTE $0x5d // popq %rbp
-	// .LBB41_4:
+	// .LBB42_4:
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
 	LONG $0x00401f0f // nothing, up to a multiple of 16
@@ -2894,153 +3005,154 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x30478b48 // movq 48(%rdi), %rax
 	LONG $0x47af0f48; BYTE $0x28 // imulq 40(%rdi), %rax
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x02fe8e0f; WORD $0x0000 // jle .LBB42_4
+	LONG $0x03058e0f; WORD $0x0000 // jle .LBB43_4
 	BYTE $0x55 // pushq %rbp
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
-	QUAD $0xb58c1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI42_5(%rip), %zmm11
-	QUAD $0xb6663d18487df262; WORD $0x0000 // vbroadcastss .LCPI42_7(%rip), %zmm7
-	QUAD $0xb5900518487d7262; WORD $0x0000 // vbroadcastss .LCPI42_8(%rip), %zmm8
-	QUAD $0xb59e3518487d7262; WORD $0x0000 // vbroadcastss .LCPI42_14(%rip), %zmm14
-	QUAD $0xb5203d18487d7262; WORD $0x0000 // vbroadcastss .LCPI42_15(%rip), %zmm15
+	QUAD $0xb5f01518487df262; WORD $0x0000 // vbroadcastss .LCPI43_2(%rip), %zmm2
+	QUAD $0xb5622d18487df262; WORD $0x0000 // vbroadcastss .LCPI43_5(%rip), %zmm5
+	QUAD $0xb6403d18487df262; WORD $0x0000 // vbroadcastss .LCPI43_7(%rip), %zmm7
+	QUAD $0xb5660518487d7262; WORD $0x0000 // vbroadcastss .LCPI43_8(%rip), %zmm8
+	QUAD $0xb5743518487d7262; WORD $0x0000 // vbroadcastss .LCPI43_14(%rip), %zmm14
+	QUAD $0xb4f63d18487d7262; WORD $0x0000 // vbroadcastss .LCPI43_15(%rip), %zmm15
 	WORD $0xff31 // xorl %edi, %edi
 	LONG $0x0074a162; WORD $0xc957 // vxorps %xmm17, %xmm17, %xmm17
-	QUAD $0xb5361d18487de262; WORD $0x0000 // vbroadcastss .LCPI42_18(%rip), %zmm19
-	QUAD $0xb4f02558487de262; WORD $0x0000 // vpbroadcastd .LCPI42_19(%rip), %zmm20
-	QUAD $0xb4f22d18487de262; WORD $0x0000 // vbroadcastss .LCPI42_20(%rip), %zmm21
-	QUAD $0xb4e03558487de262; WORD $0x0000 // vpbroadcastd .LCPI42_21(%rip), %zmm22
-	QUAD $0xb5063d58487de262; WORD $0x0000 // vpbroadcastd .LCPI42_22(%rip), %zmm23
-	QUAD $0xb5100518487d6262; WORD $0x0000 // vbroadcastss .LCPI42_23(%rip), %zmm24
-	QUAD $0xb5ce0d18487d6262; WORD $0x0000 // vbroadcastss .LCPI42_24(%rip), %zmm25
-	QUAD $0xb5001518487d6262; WORD $0x0000 // vbroadcastss .LCPI42_25(%rip), %zmm26
-	QUAD $0xb4b21d18487d6262; WORD $0x0000 // vbroadcastss .LCPI42_26(%rip), %zmm27
-	QUAD $0xb4fc2518487d6262; WORD $0x0000 // vbroadcastss .LCPI42_27(%rip), %zmm28
-	QUAD $0xb4e62d18487d6262; WORD $0x0000 // vbroadcastss .LCPI42_28(%rip), %zmm29
-	QUAD $0xb54c3518487d6262; WORD $0x0000 // vbroadcastss .LCPI42_29(%rip), %zmm30
-	QUAD $0xb5063d18487d6262; WORD $0x0000 // vbroadcastss .LCPI42_30(%rip), %zmm31
-	QUAD $0xb4900518487df262; WORD $0x0000 // vbroadcastss .LCPI42_31(%rip), %zmm0
-	QUAD $0xb5ae0d18487df262; WORD $0x0000 // vbroadcastss .LCPI42_32(%rip), %zmm1
-	QUAD $0xb5141d18487df262; WORD $0x0000 // vbroadcastss .LCPI42_33(%rip), %zmm3
-	QUAD $0xb4821518487df262; WORD $0x0000 // vbroadcastss .LCPI42_34(%rip), %zmm2
-	QUAD $0xb5942518487df262; WORD $0x0000 // vbroadcastss .LCPI42_35(%rip), %zmm4
-	// .LBB42_2:
-	LONG $0x487cf162; WORD $0x3428; BYTE $0x3a // vmovaps (%rdx,%rdi), %zmm6
-	QUAD $0xb5570d54584c7162; WORD $0x0000 // vandps .LCPI42_0(%rip){1to16}, %zmm6, %zmm9
-	QUAD $0xb5100dc25834f162; WORD $0x0000; BYTE $0x0a // vcmpngtps .LCPI42_1(%rip){1to16}, %zmm9, %k1
-	QUAD $0xb5021518487d7262; WORD $0x0000 // vbroadcastss .LCPI42_2(%rip), %zmm10
-	QUAD $0xb4c01556594c7162; WORD $0x0000 // vorps .LCPI42_3(%rip){1to16}, %zmm6, %zmm10 {%k1}
-	QUAD $0xb5062d18487df262; WORD $0x0000 // vbroadcastss .LCPI42_4(%rip), %zmm5
-	LONG $0x48545162; WORD $0xd25d // vminps %zmm10, %zmm5, %zmm10
-	LONG $0x487cd162; WORD $0xeb28 // vmovaps %zmm11, %zmm5
-	QUAD $0xb4f82dba582df262; WORD $0x0000 // vfmsub231ps .LCPI42_6(%rip){1to16}, %zmm10, %zmm5
-	LONG $0x48545162; WORD $0xe358 // vaddps %zmm11, %zmm5, %zmm12
-	LONG $0x481d7262; WORD $0xd7b8 // vfmadd231ps %zmm7, %zmm12, %zmm10
-	LONG $0x483d5262; WORD $0xd4bc // vfnmadd231ps %zmm12, %zmm8, %zmm10
-	QUAD $0xb4e82518487d7262; WORD $0x0000 // vbroadcastss .LCPI42_9(%rip), %zmm12
-	QUAD $0xb47e25a8582d7262; WORD $0x0000 // vfmadd213ps .LCPI42_10(%rip){1to16}, %zmm10, %zmm12
-	QUAD $0xb48c25a8582d7262; WORD $0x0000 // vfmadd213ps .LCPI42_11(%rip){1to16}, %zmm10, %zmm12
-	QUAD $0xb40625a8582d7262; WORD $0x0000 // vfmadd213ps .LCPI42_12(%rip){1to16}, %zmm10, %zmm12
-	QUAD $0xb47425a8582d7262; WORD $0x0000 // vfmadd213ps .LCPI42_13(%rip){1to16}, %zmm10, %zmm12
-	LONG $0x482d5262; WORD $0xe6aa // vfmsub213ps %zmm14, %zmm10, %zmm12
-	LONG $0x482c5162; WORD $0xea59 // vmulps %zmm10, %zmm10, %zmm13
-	LONG $0x481d5262; WORD $0xeaa8 // vfmadd213ps %zmm10, %zmm12, %zmm13
-	LONG $0x48145162; WORD $0xd758 // vaddps %zmm15, %zmm13, %zmm10
-	LONG $0x4855f162; WORD $0xf572; BYTE $0x17 // vpslld $23, %zmm5, %zmm5
-	LONG $0x4855d162; WORD $0xeafe // vpaddd %zmm10, %zmm5, %zmm5
-	QUAD $0xb4400dc25834f162; WORD $0x0000; BYTE $0x0a // vcmpngtps .LCPI42_16(%rip){1to16}, %zmm9, %k1
-	LONG $0xc97c7162; WORD $0xd528 // vmovaps %zmm5, %zmm10 {%k1} {z}
-	LONG $0x482c5162; WORD $0xcf58 // vaddps %zmm15, %zmm10, %zmm9
-	QUAD $0xb4910dc25834f162; WORD $0x0000; BYTE $0x01 // vcmpltps .LCPI42_17(%rip){1to16}, %zmm9, %k1
-	LONG $0x487cd162; WORD $0xe928 // vmovaps %zmm9, %zmm5
-	LONG $0x4934b162; WORD $0xeb59 // vmulps %zmm19, %zmm9, %zmm5 {%k1}
-	LONG $0x4855b162; WORD $0xecfe // vpaddd %zmm20, %zmm5, %zmm5
-	LONG $0x481df162; WORD $0xe572; BYTE $0x17 // vpsrad $23, %zmm5, %zmm12
-	LONG $0x487c5162; WORD $0xe45b // vcvtdq2ps %zmm12, %zmm12
-	LONG $0x491c3162; WORD $0xe558 // vaddps %zmm21, %zmm12, %zmm12 {%k1}
-	LONG $0x4855b162; WORD $0xeedb // vpandd %zmm22, %zmm5, %zmm5
-	LONG $0x4855b162; WORD $0xeffe // vpaddd %zmm23, %zmm5, %zmm5
-	LONG $0x48549162; WORD $0xe858 // vaddps %zmm24, %zmm5, %zmm5
-	LONG $0x487c1162; WORD $0xe928 // vmovaps %zmm25, %zmm13
-	LONG $0x48551262; WORD $0xeaa8 // vfmadd213ps %zmm26, %zmm5, %zmm13
-	LONG $0x48551262; WORD $0xeba8 // vfmadd213ps %zmm27, %zmm5, %zmm13
-	LONG $0x48551262; WORD $0xeca8 // vfmadd213ps %zmm28, %zmm5, %zmm13
-	LONG $0x48551262; WORD $0xeda8 // vfmadd213ps %zmm29, %zmm5, %zmm13
-	LONG $0x48551262; WORD $0xeea8 // vfmadd213ps %zmm30, %zmm5, %zmm13
-	LONG $0x48551262; WORD $0xefa8 // vfmadd213ps %zmm31, %zmm5, %zmm13
-	LONG $0x48557262; WORD $0xe8a8 // vfmadd213ps %zmm0, %zmm5, %zmm13
-	LONG $0x48557262; WORD $0xe9a8 // vfmadd213ps %zmm1, %zmm5, %zmm13
-	LONG $0x4854e162; WORD $0xc559 // vmulps %zmm5, %zmm5, %zmm16
-	LONG $0x481cc162; WORD $0xd059 // vmulps %zmm8, %zmm12, %zmm18
-	LONG $0x480da262; WORD $0xd0b8 // vfmadd231ps %zmm16, %zmm14, %zmm18
-	LONG $0x4854a162; WORD $0xc059 // vmulps %zmm16, %zmm5, %zmm16
-	LONG $0x4815a262; WORD $0xd0b8 // vfmadd231ps %zmm16, %zmm13, %zmm18
-	LONG $0x4854b162; WORD $0xea58 // vaddps %zmm18, %zmm5, %zmm5
-	LONG $0x4834f162; WORD $0xcbc2; BYTE $0x04 // vcmpneqps %zmm3, %zmm9, %k1
-	LONG $0x4845d262; WORD $0xecbc // vfnmadd231ps %zmm12, %zmm7, %zmm5
-	LONG $0x48341162; WORD $0xe058 // vaddps %zmm24, %zmm9, %zmm12
-	LONG $0x482c5162; WORD $0xe45c // vsubps %zmm12, %zmm10, %zmm12
-	LONG $0x481c5162; WORD $0xe15e // vdivps %zmm9, %zmm12, %zmm12
-	LONG $0x4834b162; WORD $0xd1c2; BYTE $0x04 // vcmpneqps %zmm17, %zmm9, %k2
-	LONG $0x4074d162; WORD $0xd9c2; BYTE $0x02 // vcmpleps %zmm9, %zmm17, %k3
-	LONG $0x4965f262; WORD $0xed65 // vblendmps %zmm5, %zmm3, %zmm5 {%k1}
-	LONG $0x4a6df262; WORD $0xed65 // vblendmps %zmm5, %zmm2, %zmm5 {%k2}
-	LONG $0x4b5df262; WORD $0xed65 // vblendmps %zmm5, %zmm4, %zmm5 {%k3}
-	LONG $0x481cb162; WORD $0xc9c2; BYTE $0x03 // vcmpunordps %zmm17, %zmm12, %k1
-	LONG $0x481c7162; WORD $0xe558 // vaddps %zmm5, %zmm12, %zmm12
-	LONG $0x497c7162; WORD $0xe528 // vmovaps %zmm5, %zmm12 {%k1}
-	LONG $0x4074f162; WORD $0xcec2; BYTE $0x05 // vcmpnltps %zmm6, %zmm17, %k1
-	LONG $0x484cb162; WORD $0xd1c2; BYTE $0x06 // vcmpnleps %zmm17, %zmm6, %k2
-	LONG $0xca7cf162; WORD $0xee28 // vmovaps %zmm6, %zmm5 {%k2} {z}
-	LONG $0x4854d162; WORD $0xec58 // vaddps %zmm12, %zmm5, %zmm5
-	LONG $0x4804d162; WORD $0xf15e // vdivps %zmm9, %zmm15, %zmm6
-	LONG $0x492cf162; WORD $0xf659 // vmulps %zmm6, %zmm10, %zmm6 {%k1}
-	LONG $0x487cf162; WORD $0x2c29; BYTE $0x39 // vmovaps %zmm5, (%rcx,%rdi)
-	LONG $0x487cf162; WORD $0x3429; BYTE $0x3e // vmovaps %zmm6, (%rsi,%rdi)
+	QUAD $0xb4d02558487de262; WORD $0x0000 // vpbroadcastd .LCPI43_19(%rip), %zmm20
+	QUAD $0xb4d22d18487de262; WORD $0x0000 // vbroadcastss .LCPI43_20(%rip), %zmm21
+	QUAD $0xb4c03558487de262; WORD $0x0000 // vpbroadcastd .LCPI43_21(%rip), %zmm22
+	QUAD $0xb4e63d58487de262; WORD $0x0000 // vpbroadcastd .LCPI43_22(%rip), %zmm23
+	QUAD $0xb4f00518487d6262; WORD $0x0000 // vbroadcastss .LCPI43_23(%rip), %zmm24
+	QUAD $0xb5b20518487de262; WORD $0x0000 // vbroadcastss .LCPI43_24(%rip), %zmm16
+	QUAD $0xb4e01518487d6262; WORD $0x0000 // vbroadcastss .LCPI43_25(%rip), %zmm26
+	QUAD $0xb4921d18487d6262; WORD $0x0000 // vbroadcastss .LCPI43_26(%rip), %zmm27
+	QUAD $0xb4dc2518487d6262; WORD $0x0000 // vbroadcastss .LCPI43_27(%rip), %zmm28
+	QUAD $0xb4c62d18487d6262; WORD $0x0000 // vbroadcastss .LCPI43_28(%rip), %zmm29
+	QUAD $0xb5303518487d6262; WORD $0x0000 // vbroadcastss .LCPI43_29(%rip), %zmm30
+	QUAD $0xb4e63d18487d6262; WORD $0x0000 // vbroadcastss .LCPI43_30(%rip), %zmm31
+	QUAD $0xb4700518487df262; WORD $0x0000 // vbroadcastss .LCPI43_31(%rip), %zmm0
+	QUAD $0xb5920d18487df262; WORD $0x0000 // vbroadcastss .LCPI43_32(%rip), %zmm1
+	QUAD $0xb4f81d18487df262; WORD $0x0000 // vbroadcastss .LCPI43_33(%rip), %zmm3
+	QUAD $0xb4622518487df262; WORD $0x0000 // vbroadcastss .LCPI43_34(%rip), %zmm4
+	QUAD $0xb5783518487df262; WORD $0x0000 // vbroadcastss .LCPI43_35(%rip), %zmm6
+	// .LBB43_2:
+	LONG $0x487c7162; WORD $0x1428; BYTE $0x3a // vmovaps (%rdx,%rdi), %zmm10
+	QUAD $0xb53b0d54582c7162; WORD $0x0000 // vandps .LCPI43_0(%rip){1to16}, %zmm10, %zmm9
+	QUAD $0xb4f40dc25834f162; WORD $0x0000; BYTE $0x0a // vcmpngtps .LCPI43_1(%rip){1to16}, %zmm9, %k1
+	LONG $0x487c7162; WORD $0xca28 // vmovaps %zmm2, %zmm9
+	QUAD $0xb4a40d56592c7162; WORD $0x0000 // vorps .LCPI43_3(%rip){1to16}, %zmm10, %zmm9 {%k1}
+	QUAD $0xb4ee1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI43_4(%rip), %zmm11
+	LONG $0x48245162; WORD $0xc95d // vminps %zmm9, %zmm11, %zmm9
+	LONG $0x487c7162; WORD $0xdd28 // vmovaps %zmm5, %zmm11
+	QUAD $0xb4e01dba58357262; WORD $0x0000 // vfmsub231ps .LCPI43_6(%rip){1to16}, %zmm9, %zmm11
+	LONG $0x48247162; WORD $0xe558 // vaddps %zmm5, %zmm11, %zmm12
+	LONG $0x481d7262; WORD $0xcfb8 // vfmadd231ps %zmm7, %zmm12, %zmm9
+	LONG $0x483d5262; WORD $0xccbc // vfnmadd231ps %zmm12, %zmm8, %zmm9
+	QUAD $0xb4d02518487d7262; WORD $0x0000 // vbroadcastss .LCPI43_9(%rip), %zmm12
+	QUAD $0xb46225a858357262; WORD $0x0000 // vfmadd213ps .LCPI43_10(%rip){1to16}, %zmm9, %zmm12
+	QUAD $0xb47425a858357262; WORD $0x0000 // vfmadd213ps .LCPI43_11(%rip){1to16}, %zmm9, %zmm12
+	QUAD $0xb3ea25a858357262; WORD $0x0000 // vfmadd213ps .LCPI43_12(%rip){1to16}, %zmm9, %zmm12
+	QUAD $0xb45c25a858357262; WORD $0x0000 // vfmadd213ps .LCPI43_13(%rip){1to16}, %zmm9, %zmm12
+	LONG $0x48355262; WORD $0xe6aa // vfmsub213ps %zmm14, %zmm9, %zmm12
+	LONG $0x48345162; WORD $0xe959 // vmulps %zmm9, %zmm9, %zmm13
+	LONG $0x481d5262; WORD $0xe9a8 // vfmadd213ps %zmm9, %zmm12, %zmm13
+	LONG $0x48145162; WORD $0xcf58 // vaddps %zmm15, %zmm13, %zmm9
+	LONG $0x4825d162; WORD $0xf372; BYTE $0x17 // vpslld $23, %zmm11, %zmm11
+	LONG $0x48255162; WORD $0xc9fe // vpaddd %zmm9, %zmm11, %zmm9
+	LONG $0x482cf162; WORD $0xcac2; BYTE $0x05 // vcmpnltps %zmm2, %zmm10, %k1
+	QUAD $0xb4210dc2592cf162; WORD $0x0000; BYTE $0x0a // vcmpngtps .LCPI43_16(%rip){1to16}, %zmm10, %k1 {%k1}
+	LONG $0xc97c5162; WORD $0xc928 // vmovaps %zmm9, %zmm9 {%k1} {z}
+	LONG $0x48345162; WORD $0xdf58 // vaddps %zmm15, %zmm9, %zmm11
+	QUAD $0xb4720dc25824f162; WORD $0x0000; BYTE $0x01 // vcmpltps .LCPI43_17(%rip){1to16}, %zmm11, %k1
+	LONG $0x487c5162; WORD $0xe328 // vmovaps %zmm11, %zmm12
+	QUAD $0xb37e255959247162; WORD $0x0000 // vmulps .LCPI43_18(%rip){1to16}, %zmm11, %zmm12 {%k1}
+	LONG $0x481d3162; WORD $0xe4fe // vpaddd %zmm20, %zmm12, %zmm12
+	LONG $0x4815d162; WORD $0xe472; BYTE $0x17 // vpsrad $23, %zmm12, %zmm13
+	LONG $0x487c5162; WORD $0xed5b // vcvtdq2ps %zmm13, %zmm13
+	LONG $0x49143162; WORD $0xed58 // vaddps %zmm21, %zmm13, %zmm13 {%k1}
+	LONG $0x481d3162; WORD $0xe6db // vpandd %zmm22, %zmm12, %zmm12
+	LONG $0x481d3162; WORD $0xe7fe // vpaddd %zmm23, %zmm12, %zmm12
+	LONG $0x481c1162; WORD $0xe058 // vaddps %zmm24, %zmm12, %zmm12
+	LONG $0x487c2162; WORD $0xc828 // vmovaps %zmm16, %zmm25
+	LONG $0x481d0262; WORD $0xcaa8 // vfmadd213ps %zmm26, %zmm12, %zmm25
+	LONG $0x481d0262; WORD $0xcba8 // vfmadd213ps %zmm27, %zmm12, %zmm25
+	LONG $0x481d0262; WORD $0xcca8 // vfmadd213ps %zmm28, %zmm12, %zmm25
+	LONG $0x481d0262; WORD $0xcda8 // vfmadd213ps %zmm29, %zmm12, %zmm25
+	LONG $0x481d0262; WORD $0xcea8 // vfmadd213ps %zmm30, %zmm12, %zmm25
+	LONG $0x481d0262; WORD $0xcfa8 // vfmadd213ps %zmm31, %zmm12, %zmm25
+	LONG $0x481d6262; WORD $0xc8a8 // vfmadd213ps %zmm0, %zmm12, %zmm25
+	LONG $0x481d6262; WORD $0xc9a8 // vfmadd213ps %zmm1, %zmm12, %zmm25
+	LONG $0x481cc162; WORD $0xd459 // vmulps %zmm12, %zmm12, %zmm18
+	LONG $0x4814c162; WORD $0xd859 // vmulps %zmm8, %zmm13, %zmm19
+	LONG $0x480da262; WORD $0xdab8 // vfmadd231ps %zmm18, %zmm14, %zmm19
+	LONG $0x481ca162; WORD $0xd259 // vmulps %zmm18, %zmm12, %zmm18
+	LONG $0x4035a262; WORD $0xdab8 // vfmadd231ps %zmm18, %zmm25, %zmm19
+	LONG $0x481c3162; WORD $0xe358 // vaddps %zmm19, %zmm12, %zmm12
+	LONG $0x4824f162; WORD $0xcbc2; BYTE $0x04 // vcmpneqps %zmm3, %zmm11, %k1
+	LONG $0x48455262; WORD $0xe5bc // vfnmadd231ps %zmm13, %zmm7, %zmm12
+	LONG $0x48241162; WORD $0xe858 // vaddps %zmm24, %zmm11, %zmm13
+	LONG $0x48345162; WORD $0xed5c // vsubps %zmm13, %zmm9, %zmm13
+	LONG $0x48145162; WORD $0xeb5e // vdivps %zmm11, %zmm13, %zmm13
+	LONG $0x4824b162; WORD $0xd1c2; BYTE $0x04 // vcmpneqps %zmm17, %zmm11, %k2
+	LONG $0x4074d162; WORD $0xdbc2; BYTE $0x02 // vcmpleps %zmm11, %zmm17, %k3
+	LONG $0x49655262; WORD $0xe465 // vblendmps %zmm12, %zmm3, %zmm12 {%k1}
+	LONG $0x4a5d5262; WORD $0xe465 // vblendmps %zmm12, %zmm4, %zmm12 {%k2}
+	LONG $0x4b4d5262; WORD $0xe465 // vblendmps %zmm12, %zmm6, %zmm12 {%k3}
+	LONG $0x4814b162; WORD $0xc9c2; BYTE $0x03 // vcmpunordps %zmm17, %zmm13, %k1
+	LONG $0x48145162; WORD $0xec58 // vaddps %zmm12, %zmm13, %zmm13
+	LONG $0x497c5162; WORD $0xec28 // vmovaps %zmm12, %zmm13 {%k1}
+	LONG $0x4074d162; WORD $0xcac2; BYTE $0x05 // vcmpnltps %zmm10, %zmm17, %k1
+	LONG $0x482cb162; WORD $0xd1c2; BYTE $0x06 // vcmpnleps %zmm17, %zmm10, %k2
+	LONG $0xca7c5162; WORD $0xd228 // vmovaps %zmm10, %zmm10 {%k2} {z}
+	LONG $0x482c5162; WORD $0xd558 // vaddps %zmm13, %zmm10, %zmm10
+	LONG $0x48045162; WORD $0xdb5e // vdivps %zmm11, %zmm15, %zmm11
+	LONG $0x49345162; WORD $0xdb59 // vmulps %zmm11, %zmm9, %zmm11 {%k1}
+	LONG $0x487c7162; WORD $0x1429; BYTE $0x39 // vmovaps %zmm10, (%rcx,%rdi)
+	LONG $0x487c7162; WORD $0x1c29; BYTE $0x3e // vmovaps %zmm11, (%rsi,%rdi)
 	LONG $0x40c78348 // addq $64, %rdi
 	WORD $0xff48; BYTE $0xc8 // decq %rax
-	LONG $0xfe01850f; WORD $0xffff // jne .LBB42_2
+	LONG $0xfdfa850f; WORD $0xffff // jne .LBB43_2
 	BYTE $0x5d // popq %rbp
-	// .LBB42_4:
+	// .LBB43_4:
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
-	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
+	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
 
 	// gelu:
 	LONG $0x30478b48 // movq 48(%rdi), %rax
 	LONG $0x47af0f48; BYTE $0x28 // imulq 40(%rdi), %rax
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x01f78e0f; WORD $0x0000 // jle .LBB43_4
+	LONG $0x01f78e0f; WORD $0x0000 // jle .LBB44_4
 	BYTE $0x55 // pushq %rbp
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
 	WORD $0xff31 // xorl %edi, %edi
-	QUAD $0xb2f20518487df262; WORD $0x0000 // vbroadcastss .LCPI43_0(%rip), %zmm0
-	QUAD $0xb21c0d18487df262; WORD $0x0000 // vbroadcastss .LCPI43_1(%rip), %zmm1
-	QUAD $0xb2961518487df262; WORD $0x0000 // vbroadcastss .LCPI43_2(%rip), %zmm2
-	QUAD $0xb30c1d18487df262; WORD $0x0000 // vbroadcastss .LCPI43_3(%rip), %zmm3
-	QUAD $0xb2062518487df262; WORD $0x0000 // vbroadcastss .LCPI43_4(%rip), %zmm4
-	QUAD $0xb2242d18487df262; WORD $0x0000 // vbroadcastss .LCPI43_5(%rip), %zmm5
-	QUAD $0xb22e3518487df262; WORD $0x0000 // vbroadcastss .LCPI43_6(%rip), %zmm6
-	QUAD $0xb2c43d18487df262; WORD $0x0000 // vbroadcastss .LCPI43_7(%rip), %zmm7
-	QUAD $0xb2fe0518487d7262; WORD $0x0000 // vbroadcastss .LCPI43_8(%rip), %zmm8
-	QUAD $0xb1f00d18487d7262; WORD $0x0000 // vbroadcastss .LCPI43_9(%rip), %zmm9
-	QUAD $0xb2b21518487d7262; WORD $0x0000 // vbroadcastss .LCPI43_10(%rip), %zmm10
-	QUAD $0xb2481d18487d7262; WORD $0x0000 // vbroadcastss .LCPI43_11(%rip), %zmm11
-	QUAD $0xb2562518487d7262; WORD $0x0000 // vbroadcastss .LCPI43_12(%rip), %zmm12
-	QUAD $0xb1d02d18487d7262; WORD $0x0000 // vbroadcastss .LCPI43_13(%rip), %zmm13
-	QUAD $0xb23e3518487d7262; WORD $0x0000 // vbroadcastss .LCPI43_14(%rip), %zmm14
-	QUAD $0xb1e83d18487d7262; WORD $0x0000 // vbroadcastss .LCPI43_15(%rip), %zmm15
-	QUAD $0xb1860558487de262; WORD $0x0000 // vpbroadcastd .LCPI43_1(%rip), %zmm16
-	QUAD $0xb1b00d18487de262; WORD $0x0000 // vbroadcastss .LCPI43_16(%rip), %zmm17
-	QUAD $0xb1da1518487de262; WORD $0x0000 // vbroadcastss .LCPI43_17(%rip), %zmm18
-	QUAD $0xb1f41d58487de262; WORD $0x0000 // vpbroadcastd .LCPI43_18(%rip), %zmm19
-	QUAD $0xb1e62518487de262; WORD $0x0000 // vbroadcastss .LCPI43_19(%rip), %zmm20
+	QUAD $0xb2d60518487df262; WORD $0x0000 // vbroadcastss .LCPI44_0(%rip), %zmm0
+	QUAD $0xb1fc0d18487df262; WORD $0x0000 // vbroadcastss .LCPI44_1(%rip), %zmm1
+	QUAD $0xb2761518487df262; WORD $0x0000 // vbroadcastss .LCPI44_2(%rip), %zmm2
+	QUAD $0xb2f01d18487df262; WORD $0x0000 // vbroadcastss .LCPI44_3(%rip), %zmm3
+	QUAD $0xb1e62518487df262; WORD $0x0000 // vbroadcastss .LCPI44_4(%rip), %zmm4
+	QUAD $0xb2042d18487df262; WORD $0x0000 // vbroadcastss .LCPI44_5(%rip), %zmm5
+	QUAD $0xb20e3518487df262; WORD $0x0000 // vbroadcastss .LCPI44_6(%rip), %zmm6
+	QUAD $0xb2a83d18487df262; WORD $0x0000 // vbroadcastss .LCPI44_7(%rip), %zmm7
+	QUAD $0xb2e20518487d7262; WORD $0x0000 // vbroadcastss .LCPI44_8(%rip), %zmm8
+	QUAD $0xb1d00d18487d7262; WORD $0x0000 // vbroadcastss .LCPI44_9(%rip), %zmm9
+	QUAD $0xb2961518487d7262; WORD $0x0000 // vbroadcastss .LCPI44_10(%rip), %zmm10
+	QUAD $0xb2281d18487d7262; WORD $0x0000 // vbroadcastss .LCPI44_11(%rip), %zmm11
+	QUAD $0xb23a2518487d7262; WORD $0x0000 // vbroadcastss .LCPI44_12(%rip), %zmm12
+	QUAD $0xb1b02d18487d7262; WORD $0x0000 // vbroadcastss .LCPI44_13(%rip), %zmm13
+	QUAD $0xb2223518487d7262; WORD $0x0000 // vbroadcastss .LCPI44_14(%rip), %zmm14
+	QUAD $0xb1c83d18487d7262; WORD $0x0000 // vbroadcastss .LCPI44_15(%rip), %zmm15
+	QUAD $0xb1660558487de262; WORD $0x0000 // vpbroadcastd .LCPI44_1(%rip), %zmm16
+	QUAD $0xb1900d18487de262; WORD $0x0000 // vbroadcastss .LCPI44_16(%rip), %zmm17
+	QUAD $0xb1ba1518487de262; WORD $0x0000 // vbroadcastss .LCPI44_17(%rip), %zmm18
+	QUAD $0xb1d41d58487de262; WORD $0x0000 // vpbroadcastd .LCPI44_18(%rip), %zmm19
+	QUAD $0xb1c62518487de262; WORD $0x0000 // vbroadcastss .LCPI44_19(%rip), %zmm20
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB43_2:
+	// .LBB44_2:
 	LONG $0x487ce162; WORD $0x2c28; BYTE $0x3a // vmovaps (%rdx,%rdi), %zmm21
 	LONG $0x4054a162; WORD $0xf559 // vmulps %zmm21, %zmm21, %zmm22
 	LONG $0x4054e162; WORD $0xf859 // vmulps %zmm0, %zmm21, %zmm23
@@ -3084,9 +3196,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487ce162; WORD $0x3429; BYTE $0x3e // vmovaps %zmm22, (%rsi,%rdi)
 	LONG $0x40c78348 // addq $64, %rdi
 	WORD $0xff48; BYTE $0xc8 // decq %rax
-	LONG $0xfef8850f; WORD $0xffff // jne .LBB43_2
+	LONG $0xfef8850f; WORD $0xffff // jne .LBB44_2
 	BYTE $0x5d // popq %rbp
-	// .LBB43_4:
+	// .LBB44_4:
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
@@ -3104,30 +3216,30 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x003c7f83 // cmpl $0, 60(%rdi)
 	WORD $0x478b; BYTE $0x38 // movl 56(%rdi), %eax
 	LONG $0xd07d8948 // movq %rdi, -48(%rbp)
-	WORD $0x1b74 // je .LBB44_52
+	WORD $0x1b74 // je .LBB45_52
 	WORD $0xc085 // testl %eax, %eax
-	WORD $0x397e // jle .LBB44_2
+	WORD $0x397e // jle .LBB45_2
 	LONG $0x304d8b49 // movq 48(%r13), %rcx
 	LONG $0xf1af0f48 // imulq %rcx, %rsi
 	WORD $0x2948; BYTE $0xf0 // subq %rsi, %rax
 	WORD $0x3948; BYTE $0xc8 // cmpq %rcx, %rax
 	WORD $0x8948; BYTE $0xca // movq %rcx, %rdx
 	LONG $0xc14d0f48 // cmovgeq %rcx, %rax
-	WORD $0x29eb // jmp .LBB44_4
-	// .LBB44_52:
+	WORD $0x29eb // jmp .LBB45_4
+	// .LBB45_52:
 	WORD $0xc085 // testl %eax, %eax
-	LONG $0x0c5e8e0f; WORD $0x0000 // jle .LBB44_53
+	LONG $0x0c5e8e0f; WORD $0x0000 // jle .LBB45_53
 	LONG $0x304d8b49 // movq 48(%r13), %rcx
 	LONG $0xf1af0f48 // imulq %rcx, %rsi
 	WORD $0x2948; BYTE $0xf0 // subq %rsi, %rax
 	WORD $0x3948; BYTE $0xc8 // cmpq %rcx, %rax
 	WORD $0x8948; BYTE $0xca // movq %rcx, %rdx
 	LONG $0xc14d0f48 // cmovgeq %rcx, %rax
-	LONG $0x000c4be9; BYTE $0x00 // jmp .LBB44_55
-	// .LBB44_2:
+	LONG $0x000c4be9; BYTE $0x00 // jmp .LBB45_55
+	// .LBB45_2:
 	LONG $0x30458b49 // movq 48(%r13), %rax
 	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
-	// .LBB44_4:
+	// .LBB45_4:
 	LONG $0xb0458948 // movq %rax, -80(%rbp)
 	LONG $0x60758b49 // movq 96(%r13), %rsi
 	LONG $0x28458b49 // movq 40(%r13), %rax
@@ -3143,7 +3255,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x58458b49 // movq 88(%r13), %rax
 	LONG $0x30858948; WORD $0xffff; BYTE $0xff // movq %rax, -208(%rbp)
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x3fe68e0f; WORD $0x0000 // jle .LBB44_28
+	LONG $0x3fe68e0f; WORD $0x0000 // jle .LBB45_28
 	LONG $0x18758b49 // movq 24(%r13), %rsi
 	LONG $0x20458b49 // movq 32(%r13), %rax
 	LONG $0xb8458948 // movq %rax, -72(%rbp)
@@ -3187,9 +3299,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x40478d48 // leaq 64(%rdi), %rax
 	LONG $0xd8858948; WORD $0xfffe; BYTE $0xff // movq %rax, -296(%rbp)
 	QUAD $0x00ffffff4885c748; WORD $0x0000; BYTE $0x00 // movq $0, -184(%rbp)
-	WORD $0x4ceb // jmp .LBB44_6
+	WORD $0x4ceb // jmp .LBB45_6
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_27:
+	// .LBB45_27:
 	LONG $0x48958b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rdx
 	WORD $0xff48; BYTE $0xc2 // incq %rdx
 	LONG $0x38858b48; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %rax
@@ -3199,28 +3311,28 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd8850148; WORD $0xfffe; BYTE $0xff // addq %rax, -296(%rbp)
 	LONG $0x48958948; WORD $0xffff; BYTE $0xff // movq %rdx, -184(%rbp)
 	LONG $0x30953b48; WORD $0xffff; BYTE $0xff // cmpq -208(%rbp), %rdx
-	LONG $0x3ead840f; WORD $0x0000 // je .LBB44_28
-	// .LBB44_6:
+	LONG $0x3ead840f; WORD $0x0000 // je .LBB45_28
+	// .LBB45_6:
 	QUAD $0x00fffffef8bd8348 // cmpq $0, -264(%rbp)
-	LONG $0x04918e0f; WORD $0x0000 // jle .LBB44_15
+	LONG $0x04918e0f; WORD $0x0000 // jle .LBB45_15
 	LONG $0x48858b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rax
 	QUAD $0xffffff1885af0f48 // imulq -232(%rbp), %rax
 	LONG $0x58858948; WORD $0xffff; BYTE $0xff // movq %rax, -168(%rbp)
 	LONG $0x000018b8; BYTE $0x00 // movl $24, %eax
 	LONG $0xf0858948; WORD $0xfffe; BYTE $0xff // movq %rax, -272(%rbp)
 	QUAD $0x00ffffff6085c748; WORD $0x0000; BYTE $0x00 // movq $0, -160(%rbp)
-	WORD $0x28eb // jmp .LBB44_8
+	WORD $0x28eb // jmp .LBB45_8
 	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB44_14:
+	// .LBB45_14:
 	LONG $0x608d8b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rcx
 	WORD $0xff48; BYTE $0xc1 // incq %rcx
 	QUAD $0x18fffffef0858348 // addq $24, -272(%rbp)
 	LONG $0x608d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -160(%rbp)
 	LONG $0xf88d3b48; WORD $0xfffe; BYTE $0xff // cmpq -264(%rbp), %rcx
-	LONG $0x043a840f; WORD $0x0000 // je .LBB44_15
-	// .LBB44_8:
+	LONG $0x043a840f; WORD $0x0000 // je .LBB45_15
+	// .LBB45_8:
 	LONG $0xb07d8348; BYTE $0x00 // cmpq $0, -80(%rbp)
-	WORD $0xd37e // jle .LBB44_14
+	WORD $0xd37e // jle .LBB45_14
 	LONG $0x304d8b49 // movq 48(%r13), %rcx
 	LONG $0x50458b49 // movq 80(%r13), %rax
 	LONG $0x60b58b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rsi
@@ -3271,9 +3383,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10a58b4c; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %r12
 	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
 	LONG $0x8075894c // movq %r14, -128(%rbp)
-	WORD $0x69eb // jmp .LBB44_10
+	WORD $0x69eb // jmp .LBB45_10
 	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB44_35:
+	// .LBB45_35:
 	LONG $0x90658b4c // movq -112(%rbp), %r12
 	LONG $0x70bd0348; WORD $0xffff; BYTE $0xff // addq -144(%rbp), %rdi
 	LONG $0xe08d8b48; WORD $0xfffe; BYTE $0xff // movq -288(%rbp), %rcx
@@ -3291,8 +3403,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff49; BYTE $0xc7 // incq %r15
 	LONG $0x40c48349 // addq $64, %r12
 	LONG $0xb07d3b4c // cmpq -80(%rbp), %r15
-	LONG $0xfe79840f; WORD $0xffff // je .LBB44_14
-	// .LBB44_10:
+	LONG $0xfe79840f; WORD $0xffff // je .LBB45_14
+	// .LBB45_10:
 	LONG $0xa07d894c // movq %r15, -96(%rbp)
 	WORD $0x894c; BYTE $0xff // movq %r15, %rdi
 	LONG $0xb84d8b48 // movq -72(%rbp), %rcx
@@ -3306,14 +3418,14 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0x05116c18487df262 // vbroadcastss 20(%rcx,%rdx), %zmm5
 	LONG $0x04f88348 // cmpq $4, %rax
 	LONG $0x9065894c // movq %r12, -112(%rbp)
-	WORD $0x1d7d // jge .LBB44_29
+	WORD $0x1d7d // jge .LBB45_29
 	LONG $0x108d8b48; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %rcx
 	LONG $0x39248d4c // leaq (%rcx,%rdi), %r12
 	LONG $0xc8758b4c // movq -56(%rbp), %r14
 	WORD $0xd231 // xorl %edx, %edx
-	LONG $0x00013ee9; BYTE $0x00 // jmp .LBB44_12
+	LONG $0x00013ee9; BYTE $0x00 // jmp .LBB45_12
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_29:
+	// .LBB45_29:
 	LONG $0x306d8b4d // movq 48(%r13), %r13
 	WORD $0x894d; BYTE $0xe8 // movq %r13, %r8
 	LONG $0x08e0c149 // shlq $8, %r8
@@ -3325,7 +3437,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
 	LONG $0xc8758b4c // movq -56(%rbp), %r14
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB44_30:
+	// .LBB45_30:
 	LONG $0x487cd162; WORD $0x3428; BYTE $0x24 // vmovaps (%r12), %zmm6
 	LONG $0x584dd262; WORD $0x26b8 // vfmadd231ps (%r14){1to16}, %zmm6, %zmm4
 	LONG $0x36148d49 // leaq (%r14,%rsi), %rdx
@@ -3367,18 +3479,18 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x014d; BYTE $0xc4 // addq %r8, %r12
 	WORD $0x3949; BYTE $0xc3 // cmpq %rax, %r11
 	WORD $0x8949; BYTE $0xd3 // movq %rdx, %r11
-	LONG $0xfef98e0f; WORD $0xffff // jle .LBB44_30
-	// .LBB44_12:
+	LONG $0xfef98e0f; WORD $0xffff // jle .LBB45_30
+	// .LBB45_12:
 	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
 	WORD $0x2948; BYTE $0xd1 // subq %rdx, %rcx
-	WORD $0x717e // jle .LBB44_13
+	WORD $0x717e // jle .LBB45_13
 	LONG $0xd06d8b4c // movq -48(%rbp), %r13
 	LONG $0x30458b4d // movq 48(%r13), %r8
 	LONG $0x06e0c149 // shlq $6, %r8
 	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
 	LONG $0xa07d8b4c // movq -96(%rbp), %r15
 	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB44_32:
+	// .LBB45_32:
 	LONG $0x8e148d4b // leaq (%r14,%r9,4), %rdx
 	LONG $0x487cd162; WORD $0x3428; BYTE $0x24 // vmovaps (%r12), %zmm6
 	LONG $0x584d9262; WORD $0x24b8; BYTE $0x8e // vfmadd231ps (%r14,%r9,4){1to16}, %zmm6, %zmm4
@@ -3394,16 +3506,16 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff49; BYTE $0xc1 // incq %r9
 	WORD $0x014d; BYTE $0xc4 // addq %r8, %r12
 	WORD $0x394c; BYTE $0xc9 // cmpq %r9, %rcx
-	WORD $0xb475 // jne .LBB44_32
-	WORD $0x0aeb // jmp .LBB44_33
+	WORD $0xb475 // jne .LBB45_32
+	WORD $0x0aeb // jmp .LBB45_33
 	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB44_13:
+	// .LBB45_13:
 	LONG $0xd06d8b4c // movq -48(%rbp), %r13
 	LONG $0xa07d8b4c // movq -96(%rbp), %r15
-	// .LBB44_33:
+	// .LBB45_33:
 	LONG $0x80758b4c // movq -128(%rbp), %r14
 	WORD $0x854d; BYTE $0xf6 // testq %r14, %r14
-	LONG $0xfd6b840f; WORD $0xffff // je .LBB44_35
+	LONG $0xfd6b840f; WORD $0xffff // je .LBB45_35
 	LONG $0x404d6349 // movslq 64(%r13), %rcx
 	LONG $0x509d8b4c; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %r11
 	WORD $0x894d; BYTE $0xd9 // movq %r11, %r9
@@ -3434,15 +3546,15 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487cf162; WORD $0x3428; BYTE $0x0a // vmovaps (%rdx,%rcx), %zmm6
 	LONG $0x800c8d4b // leaq (%r8,%r8,4), %rcx
 	LONG $0x484dd262; WORD $0x2ca8; BYTE $0x09 // vfmadd213ps (%r9,%rcx), %zmm6, %zmm5
-	LONG $0xfffcc9e9; BYTE $0xff // jmp .LBB44_35
+	LONG $0xfffcc9e9; BYTE $0xff // jmp .LBB45_35
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_15:
+	// .LBB45_15:
 	QUAD $0x04fffffed0bd8348 // cmpq $4, -304(%rbp)
-	LONG $0xfb128f0f; WORD $0xffff // jg .LBB44_27
+	LONG $0xfb128f0f; WORD $0xffff // jg .LBB45_27
 	QUAD $0x02fffffed0bd8348 // cmpq $2, -304(%rbp)
-	LONG $0x02448e0f; WORD $0x0000 // jle .LBB44_17
+	LONG $0x02448e0f; WORD $0x0000 // jle .LBB45_17
 	LONG $0xb07d8348; BYTE $0x00 // cmpq $0, -80(%rbp)
-	LONG $0xfaf98e0f; WORD $0xffff // jle .LBB44_27
+	LONG $0xfaf98e0f; WORD $0xffff // jle .LBB45_27
 	LONG $0x30458b49 // movq 48(%r13), %rax
 	LONG $0x504d8b49 // movq 80(%r13), %rcx
 	LONG $0x28958b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rdx
@@ -3485,9 +3597,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x108d8b4c; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %r9
 	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
 	LONG $0x885d8948 // movq %rbx, -120(%rbp)
-	WORD $0x5ceb // jmp .LBB44_38
+	WORD $0x5ceb // jmp .LBB45_38
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB44_43:
+	// .LBB45_43:
 	LONG $0x06e0c149 // shlq $6, %r8
 	LONG $0x7085034c; WORD $0xffff; BYTE $0xff // addq -144(%rbp), %r8
 	LONG $0xc8758b48 // movq -56(%rbp), %rsi
@@ -3503,8 +3615,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x40c18349 // addq $64, %r9
 	WORD $0x8949; BYTE $0xf0 // movq %rsi, %r8
 	LONG $0xb0753b48 // cmpq -80(%rbp), %rsi
-	LONG $0xf9d0840f; WORD $0xffff // je .LBB44_27
-	// .LBB44_38:
+	LONG $0xf9d0840f; WORD $0xffff // je .LBB45_27
+	// .LBB45_38:
 	LONG $0xb8758b48 // movq -72(%rbp), %rsi
 	LONG $0x28bd8b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rdi
 	LONG $0x487df262; WORD $0x1418; BYTE $0x3e // vbroadcastss (%rsi,%rdi), %zmm2
@@ -3513,11 +3625,11 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x9055894c // movq %r10, -112(%rbp)
 	QUAD $0x033e5c18487df262 // vbroadcastss 12(%rsi,%rdi), %zmm3
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	WORD $0x3a7e // jle .LBB44_41
+	WORD $0x3a7e // jle .LBB45_41
 	WORD $0x894d; BYTE $0xcb // movq %r9, %r11
 	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_40:
+	// .LBB45_40:
 	LONG $0x487cd162; WORD $0x2328 // vmovaps (%r11), %zmm4
 	LONG $0x585db262; WORD $0x14b8; BYTE $0x92 // vfmadd231ps (%rdx,%r10,4){1to16}, %zmm4, %zmm2
 	LONG $0x585d9262; WORD $0x0cb8; BYTE $0x94 // vfmadd231ps (%r12,%r10,4){1to16}, %zmm4, %zmm1
@@ -3526,10 +3638,10 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff49; BYTE $0xc2 // incq %r10
 	WORD $0x0149; BYTE $0xc3 // addq %rax, %r11
 	WORD $0x394c; BYTE $0xd1 // cmpq %r10, %rcx
-	WORD $0xd375 // jne .LBB44_40
-	// .LBB44_41:
+	WORD $0xd375 // jne .LBB45_40
+	// .LBB45_41:
 	WORD $0x8548; BYTE $0xdb // testq %rbx, %rbx
-	LONG $0xff3a840f; WORD $0xffff // je .LBB44_43
+	LONG $0xff3a840f; WORD $0xffff // je .LBB45_43
 	LONG $0x4055634d // movslq 64(%r13), %r10
 	LONG $0xa04d894c // movq %r9, -96(%rbp)
 	LONG $0x788d8b4c; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %r9
@@ -3561,14 +3673,14 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x485dd262; WORD $0x1ca8; BYTE $0x31 // vfmadd213ps (%r9,%rsi), %zmm4, %zmm3
 	LONG $0xa04d8b4c // movq -96(%rbp), %r9
 	LONG $0x885d8b48 // movq -120(%rbp), %rbx
-	LONG $0xfffea0e9; BYTE $0xff // jmp .LBB44_43
-	// .LBB44_17:
+	LONG $0xfffea0e9; BYTE $0xff // jmp .LBB45_43
+	// .LBB45_17:
 	LONG $0xb07d8348; BYTE $0x02 // cmpq $2, -80(%rbp)
-	LONG $0x019c8d0f; WORD $0x0000 // jge .LBB44_44
+	LONG $0x019c8d0f; WORD $0x0000 // jge .LBB45_44
 	WORD $0xc031 // xorl %eax, %eax
-	// .LBB44_19:
+	// .LBB45_19:
 	LONG $0xb0453b48 // cmpq -80(%rbp), %rax
-	LONG $0xf8a98d0f; WORD $0xffff // jge .LBB44_27
+	LONG $0xf8a98d0f; WORD $0xffff // jge .LBB45_27
 	WORD $0x8949; BYTE $0xc7 // movq %rax, %r15
 	LONG $0x01cf8349 // orq $1, %r15
 	LONG $0x304d8b49 // movq 48(%r13), %rcx
@@ -3599,9 +3711,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x06e0c149 // shlq $6, %r8
 	LONG $0xa045894c // movq %r8, -96(%rbp)
 	LONG $0xc04d894c // movq %r9, -64(%rbp)
-	WORD $0x42eb // jmp .LBB44_21
+	WORD $0x42eb // jmp .LBB45_21
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB44_26:
+	// .LBB45_26:
 	LONG $0x06e0c148 // shlq $6, %rax
 	LONG $0x70850348; WORD $0xffff; BYTE $0xff // addq -144(%rbp), %rax
 	LONG $0x907d8b48 // movq -112(%rbp), %rdi
@@ -3612,29 +3724,29 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x40c38348 // addq $64, %rbx
 	WORD $0x894c; BYTE $0xd8 // movq %r11, %rax
 	LONG $0xb05d3b4c // cmpq -80(%rbp), %r11
-	LONG $0xf7da840f; WORD $0xffff // je .LBB44_27
-	// .LBB44_21:
+	LONG $0xf7da840f; WORD $0xffff // je .LBB45_27
+	// .LBB45_21:
 	LONG $0xb87d8b48 // movq -72(%rbp), %rdi
 	LONG $0x28858b4c; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %r8
 	LONG $0x487db262; WORD $0x0418; BYTE $0x07 // vbroadcastss (%rdi,%r8), %zmm0
 	WORD $0x894d; BYTE $0xfb // movq %r15, %r11
 	QUAD $0x01074c18487db262 // vbroadcastss 4(%rdi,%r8), %zmm1
 	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
-	WORD $0x277e // jle .LBB44_24
+	WORD $0x277e // jle .LBB45_24
 	WORD $0x8949; BYTE $0xdf // movq %rbx, %r15
 	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
 	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB44_23:
+	// .LBB45_23:
 	LONG $0x487cd162; WORD $0x1728 // vmovaps (%r15), %zmm2
 	LONG $0x586db262; WORD $0x04b8; BYTE $0xa6 // vfmadd231ps (%rsi,%r12,4){1to16}, %zmm2, %zmm0
 	LONG $0x586d9262; WORD $0x0cb8; BYTE $0xa6 // vfmadd231ps (%r14,%r12,4){1to16}, %zmm2, %zmm1
 	WORD $0xff49; BYTE $0xc4 // incq %r12
 	WORD $0x0149; BYTE $0xcf // addq %rcx, %r15
 	WORD $0x394c; BYTE $0xe2 // cmpq %r12, %rdx
-	WORD $0xe175 // jne .LBB44_23
-	// .LBB44_24:
+	WORD $0xe175 // jne .LBB45_23
+	// .LBB45_24:
 	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	LONG $0xff78840f; WORD $0xffff // je .LBB44_26
+	LONG $0xff78840f; WORD $0xffff // je .LBB45_26
 	LONG $0x407d634d // movslq 64(%r13), %r15
 	LONG $0xc8458b4c // movq -56(%rbp), %r8
 	WORD $0x894d; BYTE $0xc4 // movq %r8, %r12
@@ -3659,8 +3771,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487c9162; WORD $0x1428; BYTE $0x0f // vmovaps (%r15,%r9), %zmm2
 	LONG $0xc04d8b4c // movq -64(%rbp), %r9
 	LONG $0x486dd262; WORD $0x0ca8; BYTE $0x3a // vfmadd213ps (%r10,%rdi), %zmm2, %zmm1
-	LONG $0xffff09e9; BYTE $0xff // jmp .LBB44_26
-	// .LBB44_44:
+	LONG $0xffff09e9; BYTE $0xff // jmp .LBB45_26
+	// .LBB45_44:
 	LONG $0x304d8b49 // movq 48(%r13), %rcx
 	LONG $0x50558b49 // movq 80(%r13), %rdx
 	LONG $0x28b58b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rsi
@@ -3689,9 +3801,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd8958b4c; WORD $0xfffe; BYTE $0xff // movq -296(%rbp), %r10
 	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
 	LONG $0xc84d894c // movq %r9, -56(%rbp)
-	WORD $0x47eb // jmp .LBB44_45
+	WORD $0x47eb // jmp .LBB45_45
 	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB44_51:
+	// .LBB45_51:
 	LONG $0x06e7c149 // shlq $6, %r15
 	LONG $0x70bd034c; WORD $0xffff; BYTE $0xff // addq -144(%rbp), %r15
 	LONG $0xa07d8b48 // movq -96(%rbp), %rdi
@@ -3704,21 +3816,21 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x80ea8349 // subq $-128, %r10
 	WORD $0x8949; BYTE $0xc7 // movq %rax, %r15
 	LONG $0xb05d3b4c // cmpq -80(%rbp), %r11
-	LONG $0xfd978f0f; WORD $0xffff // jg .LBB44_19
-	// .LBB44_45:
+	LONG $0xfd978f0f; WORD $0xffff // jg .LBB45_19
+	// .LBB45_45:
 	LONG $0xb87d8b48 // movq -72(%rbp), %rdi
 	LONG $0x28858b4c; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %r8
 	LONG $0x487db262; WORD $0x0c18; BYTE $0x07 // vbroadcastss (%rdi,%r8), %zmm1
 	WORD $0x894c; BYTE $0xd8 // movq %r11, %rax
 	QUAD $0x01074418487db262 // vbroadcastss 4(%rdi,%r8), %zmm0
 	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
-	WORD $0x687e // jle .LBB44_46
+	WORD $0x687e // jle .LBB45_46
 	WORD $0x894d; BYTE $0xd3 // movq %r10, %r11
 	LONG $0x487cf162; WORD $0xd028 // vmovaps %zmm0, %zmm2
 	LONG $0x487cf162; WORD $0xd928 // vmovaps %zmm1, %zmm3
 	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB44_48:
+	// .LBB45_48:
 	LONG $0x487db262; WORD $0x2418; BYTE $0xa6 // vbroadcastss (%rsi,%r12,4), %zmm4
 	LONG $0x487cd162; WORD $0x6b28; BYTE $0xff // vmovaps -64(%r11), %zmm5
 	LONG $0x487cd162; WORD $0x3328 // vmovaps (%r11), %zmm6
@@ -3730,17 +3842,17 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff49; BYTE $0xc4 // incq %r12
 	WORD $0x0149; BYTE $0xcb // addq %rcx, %r11
 	WORD $0x394c; BYTE $0xe2 // cmpq %r12, %rdx
-	WORD $0xc275 // jne .LBB44_48
+	WORD $0xc275 // jne .LBB45_48
 	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	WORD $0x2275 // jne .LBB44_50
-	LONG $0xffff38e9; BYTE $0xff // jmp .LBB44_51
+	WORD $0x2275 // jne .LBB45_50
+	LONG $0xffff38e9; BYTE $0xff // jmp .LBB45_51
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB44_46:
+	// .LBB45_46:
 	LONG $0x487cf162; WORD $0xd028 // vmovaps %zmm0, %zmm2
 	LONG $0x487cf162; WORD $0xd928 // vmovaps %zmm1, %zmm3
 	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	LONG $0xff1b840f; WORD $0xffff // je .LBB44_51
-	// .LBB44_50:
+	LONG $0xff1b840f; WORD $0xffff // je .LBB45_51
+	// .LBB45_50:
 	LONG $0x405d634d // movslq 64(%r13), %r11
 	LONG $0x9055894c // movq %r10, -112(%rbp)
 	LONG $0x80558b4c // movq -128(%rbp), %r10
@@ -3775,11 +3887,11 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x90558b4c // movq -112(%rbp), %r10
 	LONG $0xc84d8b4c // movq -56(%rbp), %r9
 	LONG $0x485dd262; WORD $0x04a8; BYTE $0x38 // vfmadd213ps (%r8,%rdi), %zmm4, %zmm0
-	LONG $0xfffe7be9; BYTE $0xff // jmp .LBB44_51
-	// .LBB44_53:
+	LONG $0xfffe7be9; BYTE $0xff // jmp .LBB45_51
+	// .LBB45_53:
 	LONG $0x30458b49 // movq 48(%r13), %rax
 	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
-	// .LBB44_55:
+	// .LBB45_55:
 	LONG $0xb0458948 // movq %rax, -80(%rbp)
 	LONG $0x60758b49 // movq 96(%r13), %rsi
 	LONG $0x28458b49 // movq 40(%r13), %rax
@@ -3795,7 +3907,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x58458b49 // movq 88(%r13), %rax
 	LONG $0xd0858948; WORD $0xfffe; BYTE $0xff // movq %rax, -304(%rbp)
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x33a58e0f; WORD $0x0000 // jle .LBB44_28
+	LONG $0x33a58e0f; WORD $0x0000 // jle .LBB45_28
 	LONG $0x18758b49 // movq 24(%r13), %rsi
 	LONG $0x20458b49 // movq 32(%r13), %rax
 	LONG $0x90458948 // movq %rax, -112(%rbp)
@@ -3831,9 +3943,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0x00ffffff5885c748; WORD $0x0000; BYTE $0x00 // movq $0, -168(%rbp)
 	LONG $0x06e0c149 // shlq $6, %r8
 	LONG $0x1885894c; WORD $0xffff; BYTE $0xff // movq %r8, -232(%rbp)
-	WORD $0x52eb // jmp .LBB44_57
+	WORD $0x52eb // jmp .LBB45_57
 	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB44_154:
+	// .LBB45_154:
 	LONG $0x58b58b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rsi
 	WORD $0xff48; BYTE $0xc6 // incq %rsi
 	LONG $0xd8858b48; WORD $0xfffe; BYTE $0xff // movq -296(%rbp), %rax
@@ -3845,22 +3957,22 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x0148; BYTE $0xc2 // addq %rax, %rdx
 	LONG $0x58b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -168(%rbp)
 	LONG $0xd0b53b48; WORD $0xfffe; BYTE $0xff // cmpq -304(%rbp), %rsi
-	LONG $0x329a840f; WORD $0x0000 // je .LBB44_28
-	// .LBB44_57:
+	LONG $0x329a840f; WORD $0x0000 // je .LBB45_28
+	// .LBB45_57:
 	LONG $0x508d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -176(%rbp)
 	LONG $0xb07d8348; BYTE $0x04 // cmpq $4, -80(%rbp)
 	LONG $0x00958948; WORD $0xffff; BYTE $0xff // movq %rdx, -256(%rbp)
-	LONG $0x0e438d0f; WORD $0x0000 // jge .LBB44_68
+	LONG $0x0e438d0f; WORD $0x0000 // jge .LBB45_68
 	WORD $0xd231 // xorl %edx, %edx
-	// .LBB44_60:
+	// .LBB45_60:
 	WORD $0x8948; BYTE $0xd0 // movq %rdx, %rax
 	LONG $0x02c88348 // orq $2, %rax
 	LONG $0xb0453b48 // cmpq -80(%rbp), %rax
-	LONG $0x14308e0f; WORD $0x0000 // jle .LBB44_61
-	// .LBB44_80:
+	LONG $0x14308e0f; WORD $0x0000 // jle .LBB45_61
+	// .LBB45_80:
 	LONG $0xb0458b48 // movq -80(%rbp), %rax
 	WORD $0x3948; BYTE $0xc2 // cmpq %rax, %rdx
-	LONG $0x1e768d0f; WORD $0x0000 // jge .LBB44_98
+	LONG $0x1e768d0f; WORD $0x0000 // jge .LBB45_98
 	LONG $0x58858b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rax
 	QUAD $0xffffff6885af0f48 // imulq -152(%rbp), %rax
 	LONG $0xb8458948 // movq %rax, -72(%rbp)
@@ -3868,30 +3980,30 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x06e0c148 // shlq $6, %rax
 	LONG $0x50850348; WORD $0xffff; BYTE $0xff // addq -176(%rbp), %rax
 	LONG $0xc8458948 // movq %rax, -56(%rbp)
-	WORD $0x25eb // jmp .LBB44_82
+	WORD $0x25eb // jmp .LBB45_82
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB44_96:
+	// .LBB45_96:
 	LONG $0xc0558b48 // movq -64(%rbp), %rdx
 	WORD $0xff48; BYTE $0xc2 // incq %rdx
 	LONG $0xc8458348; BYTE $0x40 // addq $64, -56(%rbp)
 	LONG $0xb0458b48 // movq -80(%rbp), %rax
 	WORD $0x3948; BYTE $0xc2 // cmpq %rax, %rdx
-	LONG $0x1e27840f; WORD $0x0000 // je .LBB44_97
-	// .LBB44_82:
+	LONG $0x1e27840f; WORD $0x0000 // je .LBB45_97
+	// .LBB45_82:
 	LONG $0xa07d8348; BYTE $0x04 // cmpq $4, -96(%rbp)
 	LONG $0xc0558948 // movq %rdx, -64(%rbp)
-	LONG $0x03988d0f; WORD $0x0000 // jge .LBB44_122
+	LONG $0x03988d0f; WORD $0x0000 // jge .LBB45_122
 	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
-	// .LBB44_84:
+	// .LBB45_84:
 	WORD $0x894c; BYTE $0xc0 // movq %r8, %rax
 	LONG $0x02c88348 // orq $2, %rax
 	LONG $0xa0453b48 // cmpq -96(%rbp), %rax
-	LONG $0x0a048e0f; WORD $0x0000 // jle .LBB44_129
+	LONG $0x0a048e0f; WORD $0x0000 // jle .LBB45_129
 	WORD $0x894d; BYTE $0xc4 // movq %r8, %r12
-	// .LBB44_86:
+	// .LBB45_86:
 	LONG $0xa0653b4c // cmpq -96(%rbp), %r12
 	LONG $0xd06d8b4c // movq -48(%rbp), %r13
-	WORD $0xb77d // jge .LBB44_96
+	WORD $0xb77d // jge .LBB45_96
 	LONG $0x30458b49 // movq 48(%r13), %rax
 	LONG $0x98458948 // movq %rax, -104(%rbp)
 	LONG $0x50558b49 // movq 80(%r13), %rdx
@@ -3908,9 +4020,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8948; BYTE $0xd0 // movq %rdx, %rax
 	LONG $0xfce08348 // andq $-4, %rax
 	LONG $0x78858948; WORD $0xffff; BYTE $0xff // movq %rax, -136(%rbp)
-	LONG $0x00008fe9; BYTE $0x00 // jmp .LBB44_88
+	LONG $0x00008fe9; BYTE $0x00 // jmp .LBB45_88
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB44_95:
+	// .LBB45_95:
 	LONG $0x984d8b48 // movq -104(%rbp), %rcx
 	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
 	LONG $0xf8af0f48 // imulq %rax, %rdi
@@ -3939,8 +4051,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487cd162; WORD $0x0429; BYTE $0x01 // vmovaps %zmm0, (%r9,%rax)
 	WORD $0xff49; BYTE $0xc4 // incq %r12
 	LONG $0xa0653b4c // cmpq -96(%rbp), %r12
-	LONG $0xfedb840f; WORD $0xffff // je .LBB44_96
-	// .LBB44_88:
+	LONG $0xfedb840f; WORD $0xffff // je .LBB45_96
+	// .LBB45_88:
 	WORD $0x894c; BYTE $0xe7 // movq %r12, %rdi
 	LONG $0x7daf0f48; BYTE $0xa8 // imulq -88(%rbp), %rdi
 	LONG $0x64048d4b // leaq (%r12,%r12,2), %rax
@@ -3953,12 +4065,12 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x70bd0348; WORD $0xffff; BYTE $0xff // addq -144(%rbp), %rdi
 	QUAD $0x05c04418487dd262 // vbroadcastss 20(%r8,%rax,8), %zmm0
 	LONG $0x04fa8348 // cmpq $4, %rdx
-	WORD $0x0f7d // jge .LBB44_136
+	WORD $0x0f7d // jge .LBB45_136
 	LONG $0x88558b4c // movq -120(%rbp), %r10
 	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
-	LONG $0x000125e9; BYTE $0x00 // jmp .LBB44_90
+	LONG $0x000125e9; BYTE $0x00 // jmp .LBB45_90
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_136:
+	// .LBB45_136:
 	WORD $0x894c; BYTE $0xe6 // movq %r12, %rsi
 	LONG $0x30458b49 // movq 48(%r13), %rax
 	WORD $0x8949; BYTE $0xc4 // movq %rax, %r12
@@ -3971,7 +4083,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x0004bf41; WORD $0x0000 // movl $4, %r15d
 	LONG $0xc8558b4c // movq -56(%rbp), %r10
 	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB44_137:
+	// .LBB45_137:
 	LONG $0x487cd162; WORD $0x3228 // vmovaps (%r10), %zmm6
 	LONG $0x584df262; WORD $0x2fb8 // vfmadd231ps (%rdi){1to16}, %zmm6, %zmm5
 	LONG $0x584df262; WORD $0x67b8; BYTE $0x01 // vfmadd231ps 4(%rdi){1to16}, %zmm6, %zmm4
@@ -4006,18 +4118,18 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x04c78349 // addq $4, %r15
 	WORD $0x014d; BYTE $0xe2 // addq %r12, %r10
 	WORD $0x3949; BYTE $0xd7 // cmpq %rdx, %r15
-	LONG $0xff1c8e0f; WORD $0xffff // jle .LBB44_137
+	LONG $0xff1c8e0f; WORD $0xffff // jle .LBB45_137
 	LONG $0x789d8b4c; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %r11
 	LONG $0xd06d8b4c // movq -48(%rbp), %r13
 	WORD $0x8949; BYTE $0xf4 // movq %rsi, %r12
-	// .LBB44_90:
+	// .LBB45_90:
 	WORD $0x8948; BYTE $0xd0 // movq %rdx, %rax
 	WORD $0x294c; BYTE $0xd8 // subq %r11, %rax
-	WORD $0x517e // jle .LBB44_93
+	WORD $0x517e // jle .LBB45_93
 	LONG $0x305d8b49 // movq 48(%r13), %rbx
 	LONG $0x06e3c148 // shlq $6, %rbx
 	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB44_92:
+	// .LBB45_92:
 	LONG $0x487cd162; WORD $0x3228 // vmovaps (%r10), %zmm6
 	LONG $0x584df262; WORD $0x2fb8 // vfmadd231ps (%rdi){1to16}, %zmm6, %zmm5
 	LONG $0x584df262; WORD $0x67b8; BYTE $0x01 // vfmadd231ps 4(%rdi){1to16}, %zmm6, %zmm4
@@ -4028,12 +4140,12 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x18c78348 // addq $24, %rdi
 	WORD $0x0149; BYTE $0xda // addq %rbx, %r10
 	WORD $0xff48; BYTE $0xc8 // decq %rax
-	WORD $0xc575 // jne .LBB44_92
-	// .LBB44_93:
+	WORD $0xc575 // jne .LBB45_92
+	// .LBB45_93:
 	LONG $0x24048d4b // leaq (%r12,%r12), %rax
 	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
 	WORD $0x854d; BYTE $0xf6 // testq %r14, %r14
-	LONG $0xfd94840f; WORD $0xffff // je .LBB44_95
+	LONG $0xfd94840f; WORD $0xffff // je .LBB45_95
 	LONG $0xb8758b48 // movq -72(%rbp), %rsi
 	LONG $0x30048d4c // leaq (%rax,%rsi), %r8
 	LONG $0x407d6349 // movslq 64(%r13), %rdi
@@ -4070,9 +4182,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487cd162; WORD $0x3428; BYTE $0x3a // vmovaps (%r10,%rdi), %zmm6
 	LONG $0x9b3c8d4b // leaq (%r11,%r11,4), %rdi
 	LONG $0x484dd262; WORD $0x04a8; BYTE $0x38 // vfmadd213ps (%r8,%rdi), %zmm6, %zmm0
-	LONG $0xfffce2e9; BYTE $0xff // jmp .LBB44_95
+	LONG $0xfffce2e9; BYTE $0xff // jmp .LBB45_95
 	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB44_122:
+	// .LBB45_122:
 	LONG $0x30458b49 // movq 48(%r13), %rax
 	LONG $0x98458948 // movq %rax, -104(%rbp)
 	LONG $0x505d8b49 // movq 80(%r13), %rbx
@@ -4085,9 +4197,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf631 // xorl %esi, %esi
 	LONG $0x885d8948 // movq %rbx, -120(%rbp)
 	LONG $0x78a5894c; WORD $0xffff; BYTE $0xff // movq %r12, -136(%rbp)
-	LONG $0x0001f6e9; BYTE $0x00 // jmp .LBB44_123
+	LONG $0x0001f6e9; BYTE $0x00 // jmp .LBB45_123
 	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_128:
+	// .LBB45_128:
 	LONG $0x984d8b48 // movq -104(%rbp), %rcx
 	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
 	LONG $0xc1af0f49 // imulq %r9, %rax
@@ -4195,8 +4307,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x04408d49 // leaq 4(%r8), %rax
 	WORD $0x894c; BYTE $0xc6 // movq %r8, %rsi
 	LONG $0xa0453b48 // cmpq -96(%rbp), %rax
-	LONG $0xfa3a8f0f; WORD $0xffff // jg .LBB44_84
-	// .LBB44_123:
+	LONG $0xfa3a8f0f; WORD $0xffff // jg .LBB45_84
+	// .LBB45_123:
 	LONG $0x763c8d48 // leaq (%rsi,%rsi,2), %rdi
 	LONG $0x904d8b48 // movq -112(%rbp), %rcx
 	LONG $0x487de262; WORD $0x3c18; BYTE $0xf9 // vbroadcastss (%rcx,%rdi,8), %zmm23
@@ -4225,7 +4337,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8949; BYTE $0xc0 // movq %rax, %r8
 	QUAD $0x17f94418487df262 // vbroadcastss 92(%rcx,%rdi,8), %zmm0
 	WORD $0x8548; BYTE $0xdb // testq %rbx, %rbx
-	LONG $0x01008e0f; WORD $0x0000 // jle .LBB44_126
+	LONG $0x01008e0f; WORD $0x0000 // jle .LBB45_126
 	WORD $0x8948; BYTE $0xf7 // movq %rsi, %rdi
 	LONG $0xffaf0f49 // imulq %r15, %rdi
 	LONG $0x70bd0348; WORD $0xffff; BYTE $0xff // addq -144(%rbp), %rdi
@@ -4234,7 +4346,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc8558b4c // movq -56(%rbp), %r10
 	WORD $0x8949; BYTE $0xde // movq %rbx, %r14
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_125:
+	// .LBB45_125:
 	LONG $0x487c4162; WORD $0x0228 // vmovaps (%r10), %zmm24
 	LONG $0x503de262; WORD $0x3fb8 // vfmadd231ps (%rdi){1to16}, %zmm24, %zmm23
 	LONG $0x503de262; WORD $0x77b8; BYTE $0x01 // vfmadd231ps 4(%rdi){1to16}, %zmm24, %zmm22
@@ -4265,12 +4377,12 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x18c78348 // addq $24, %rdi
 	WORD $0x014d; BYTE $0xca // addq %r9, %r10
 	WORD $0xff49; BYTE $0xce // decq %r14
-	LONG $0xff2c850f; WORD $0xffff // jne .LBB44_125
-	// .LBB44_126:
+	LONG $0xff2c850f; WORD $0xffff // jne .LBB45_125
+	// .LBB45_126:
 	WORD $0x0148; BYTE $0xf6 // addq %rsi, %rsi
 	LONG $0x760c8d4c // leaq (%rsi,%rsi,2), %r9
 	WORD $0x854d; BYTE $0xe4 // testq %r12, %r12
-	LONG $0xfc2c840f; WORD $0xffff // je .LBB44_128
+	LONG $0xfc2c840f; WORD $0xffff // je .LBB45_128
 	LONG $0xb8458b48 // movq -72(%rbp), %rax
 	WORD $0x014c; BYTE $0xc8 // addq %r9, %rax
 	LONG $0xa845894c // movq %r8, -88(%rbp)
@@ -4386,9 +4498,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x294c; BYTE $0xe8 // subq %r13, %rax
 	LONG $0xd06d8b4c // movq -48(%rbp), %r13
 	LONG $0x4005f262; WORD $0x00a8 // vfmadd213ps (%rax), %zmm31, %zmm0
-	LONG $0xfff9cee9; BYTE $0xff // jmp .LBB44_128
+	LONG $0xfff9cee9; BYTE $0xff // jmp .LBB45_128
 	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB44_129:
+	// .LBB45_129:
 	LONG $0x307d8b4d // movq 48(%r13), %r15
 	LONG $0x504d8b4d // movq 80(%r13), %r9
 	LONG $0x68558b49 // movq 104(%r13), %rdx
@@ -4412,9 +4524,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x0148; BYTE $0xce // addq %rcx, %rsi
 	LONG $0x88558948 // movq %rdx, -120(%rbp)
 	LONG $0x408d894c; WORD $0xffff; BYTE $0xff // movq %r9, -192(%rbp)
-	LONG $0x000112e9; BYTE $0x00 // jmp .LBB44_130
+	LONG $0x000112e9; BYTE $0x00 // jmp .LBB45_130
 	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_135:
+	// .LBB45_135:
 	LONG $0x98558b48 // movq -104(%rbp), %rdx
 	WORD $0x8948; BYTE $0xd0 // movq %rdx, %rax
 	LONG $0xc1af0f48 // imulq %rcx, %rax
@@ -4472,8 +4584,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x894d; BYTE $0xe0 // movq %r12, %r8
 	LONG $0xa0453b48 // cmpq -96(%rbp), %rax
 	LONG $0x88558b48 // movq -120(%rbp), %rdx
-	LONG $0xf4828f0f; WORD $0xffff // jg .LBB44_86
-	// .LBB44_130:
+	LONG $0xf4828f0f; WORD $0xffff // jg .LBB45_86
+	// .LBB45_130:
 	LONG $0x400c8d4b // leaq (%r8,%r8,2), %rcx
 	LONG $0x907d8b48 // movq -112(%rbp), %rdi
 	LONG $0x487d7262; WORD $0x1c18; BYTE $0xcf // vbroadcastss (%rdi,%rcx,8), %zmm11
@@ -4490,12 +4602,12 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8949; BYTE $0xc4 // movq %rax, %r12
 	QUAD $0x0bcf4418487df262 // vbroadcastss 44(%rdi,%rcx,8), %zmm0
 	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	LONG $0x00818e0f; WORD $0x0000 // jle .LBB44_133
+	LONG $0x00818e0f; WORD $0x0000 // jle .LBB45_133
 	WORD $0xc031 // xorl %eax, %eax
 	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
 	WORD $0x894d; BYTE $0xca // movq %r9, %r10
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_132:
+	// .LBB45_132:
 	LONG $0x487c7162; WORD $0x2728 // vmovaps (%rdi), %zmm12
 	QUAD $0xfb055cb8581d5262 // vfmadd231ps -20(%r13,%rax){1to16}, %zmm12, %zmm11
 	QUAD $0xfc0554b8581d5262 // vfmadd231ps -16(%r13,%rax){1to16}, %zmm12, %zmm10
@@ -4512,12 +4624,12 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x014c; BYTE $0xff // addq %r15, %rdi
 	LONG $0x18c08348 // addq $24, %rax
 	WORD $0xff49; BYTE $0xca // decq %r10
-	WORD $0x8f75 // jne .LBB44_132
-	// .LBB44_133:
+	WORD $0x8f75 // jne .LBB45_132
+	// .LBB45_133:
 	WORD $0x014d; BYTE $0xc0 // addq %r8, %r8
 	LONG $0x400c8d4b // leaq (%r8,%r8,2), %rcx
 	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
-	LONG $0xfdef840f; WORD $0xffff // je .LBB44_135
+	LONG $0xfdef840f; WORD $0xffff // je .LBB45_135
 	LONG $0xb8458b48 // movq -72(%rbp), %rax
 	LONG $0x011c8d4c // leaq (%rcx,%rax), %r11
 	LONG $0xd0458b4c // movq -48(%rbp), %r8
@@ -4574,28 +4686,28 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487c7162; WORD $0x2428; BYTE $0x07 // vmovaps (%rdi,%rax), %zmm12
 	LONG $0x42048d4b // leaq (%r10,%r8,2), %rax
 	LONG $0x481df262; WORD $0x04a8; BYTE $0x03 // vfmadd213ps (%rbx,%rax), %zmm12, %zmm0
-	LONG $0xfffcc5e9; BYTE $0xff // jmp .LBB44_135
+	LONG $0xfffcc5e9; BYTE $0xff // jmp .LBB45_135
 	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_68:
+	// .LBB45_68:
 	LONG $0x58858b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rax
 	QUAD $0xffffff6885af0f48 // imulq -152(%rbp), %rax
 	LONG $0x40858948; WORD $0xffff; BYTE $0xff // movq %rax, -192(%rbp)
 	LONG $0x000004b8; BYTE $0x00 // movl $4, %eax
 	LONG $0xa8558948 // movq %rdx, -88(%rbp)
 	WORD $0xd231 // xorl %edx, %edx
-	WORD $0x27eb // jmp .LBB44_69
+	WORD $0x27eb // jmp .LBB45_69
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_59:
+	// .LBB45_59:
 	LONG $0xc0558b48 // movq -64(%rbp), %rdx
 	LONG $0x04428d48 // leaq 4(%rdx), %rax
 	QUAD $0x00000100a8458148 // addq $256, -88(%rbp)
 	LONG $0xb0453b48 // cmpq -80(%rbp), %rax
-	LONG $0xf1758f0f; WORD $0xffff // jg .LBB44_60
-	// .LBB44_69:
+	LONG $0xf1758f0f; WORD $0xffff // jg .LBB45_60
+	// .LBB45_69:
 	LONG $0xc8558948 // movq %rdx, -56(%rbp)
 	LONG $0xc0458948 // movq %rax, -64(%rbp)
 	LONG $0xa07d8348; BYTE $0x00 // cmpq $0, -96(%rbp)
-	WORD $0xd77e // jle .LBB44_59
+	WORD $0xd77e // jle .LBB45_59
 	LONG $0x30458b49 // movq 48(%r13), %rax
 	LONG $0xb8458948 // movq %rax, -72(%rbp)
 	LONG $0x504d8b4d // movq 80(%r13), %r9
@@ -4610,9 +4722,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf631 // xorl %esi, %esi
 	LONG $0x984d894c // movq %r9, -104(%rbp)
 	LONG $0x78b5894c; WORD $0xffff; BYTE $0xff // movq %r14, -136(%rbp)
-	LONG $0x000313e9; BYTE $0x00 // jmp .LBB44_71
+	LONG $0x000313e9; BYTE $0x00 // jmp .LBB45_71
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB44_77:
+	// .LBB45_77:
 	LONG $0x40858b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rax
 	LONG $0x06148d48 // leaq (%rsi,%rax), %rdx
 	LONG $0xd0658b4c // movq -48(%rbp), %r12
@@ -4698,7 +4810,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x402df262; WORD $0x1ca8; BYTE $0x78 // vfmadd213ps (%rax,%rdi,2), %zmm26, %zmm3
 	LONG $0x4035b262; WORD $0x04a8; BYTE $0x30 // vfmadd213ps (%rax,%r14), %zmm25, %zmm0
 	LONG $0x78b58b4c; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %r14
-	// .LBB44_78:
+	// .LBB45_78:
 	LONG $0xb84d8b48 // movq -72(%rbp), %rcx
 	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
 	LONG $0xc6af0f48 // imulq %rsi, %rax
@@ -4746,8 +4858,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x01408d49 // leaq 1(%r8), %rax
 	WORD $0x894c; BYTE $0xc6 // movq %r8, %rsi
 	LONG $0xa0453b4c // cmpq -96(%rbp), %r8
-	LONG $0xfc81840f; WORD $0xffff // je .LBB44_59
-	// .LBB44_71:
+	LONG $0xfc81840f; WORD $0xffff // je .LBB45_59
+	// .LBB45_71:
 	LONG $0x760c8d48 // leaq (%rsi,%rsi,2), %rcx
 	LONG $0x90558b48 // movq -112(%rbp), %rdx
 	LONG $0x487d7262; WORD $0x1418; BYTE $0xca // vbroadcastss (%rdx,%rcx,8), %zmm10
@@ -4758,7 +4870,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8949; BYTE $0xc0 // movq %rax, %r8
 	QUAD $0x05ca4418487df262 // vbroadcastss 20(%rdx,%rcx,8), %zmm0
 	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	LONG $0x017e8e0f; WORD $0x0000 // jle .LBB44_72
+	LONG $0x017e8e0f; WORD $0x0000 // jle .LBB45_72
 	WORD $0x8948; BYTE $0xf7 // movq %rsi, %rdi
 	LONG $0x7daf0f48; BYTE $0x88 // imulq -120(%rbp), %rdi
 	LONG $0x70bd0348; WORD $0xffff; BYTE $0xff // addq -144(%rbp), %rdi
@@ -4785,7 +4897,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487cc162; WORD $0xf228 // vmovaps %zmm10, %zmm22
 	LONG $0x487cc162; WORD $0xfa28 // vmovaps %zmm10, %zmm23
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB44_74:
+	// .LBB45_74:
 	LONG $0x487d6262; WORD $0x0718 // vbroadcastss (%rdi), %zmm24
 	LONG $0x487c6162; WORD $0x4928; BYTE $0xfd // vmovaps -192(%rcx), %zmm25
 	LONG $0x487c6162; WORD $0x5128; BYTE $0xfe // vmovaps -128(%rcx), %zmm26
@@ -4823,10 +4935,10 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x18c78348 // addq $24, %rdi
 	WORD $0x014c; BYTE $0xd1 // addq %r10, %rcx
 	WORD $0xff49; BYTE $0xcd // decq %r13
-	LONG $0xff1c850f; WORD $0xffff // jne .LBB44_74
-	WORD $0x76eb // jmp .LBB44_75
+	LONG $0xff1c850f; WORD $0xffff // jne .LBB45_74
+	WORD $0x76eb // jmp .LBB45_75
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB44_72:
+	// .LBB45_72:
 	LONG $0x487cf162; WORD $0xd828 // vmovaps %zmm0, %zmm3
 	LONG $0x487cf162; WORD $0xe028 // vmovaps %zmm0, %zmm4
 	LONG $0x487cf162; WORD $0xe828 // vmovaps %zmm0, %zmm5
@@ -4845,38 +4957,38 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487cc162; WORD $0xea28 // vmovaps %zmm10, %zmm21
 	LONG $0x487cc162; WORD $0xf228 // vmovaps %zmm10, %zmm22
 	LONG $0x487cc162; WORD $0xfa28 // vmovaps %zmm10, %zmm23
-	// .LBB44_75:
+	// .LBB45_75:
 	WORD $0x0148; BYTE $0xf6 // addq %rsi, %rsi
 	LONG $0x76348d48 // leaq (%rsi,%rsi,2), %rsi
 	WORD $0x854d; BYTE $0xf6 // testq %r14, %r14
-	LONG $0xfab4850f; WORD $0xffff // jne .LBB44_77
+	LONG $0xfab4850f; WORD $0xffff // jne .LBB45_77
 	LONG $0xd06d8b4c // movq -48(%rbp), %r13
-	LONG $0xfffca1e9; BYTE $0xff // jmp .LBB44_78
+	LONG $0xfffca1e9; BYTE $0xff // jmp .LBB45_78
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_61:
+	// .LBB45_61:
 	LONG $0x588d8b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rcx
 	QUAD $0xffffff688daf0f48 // imulq -152(%rbp), %rcx
 	LONG $0x984d8948 // movq %rcx, -104(%rbp)
 	WORD $0x8949; BYTE $0xd4 // movq %rdx, %r12
 	LONG $0x06e4c149 // shlq $6, %r12
 	LONG $0x50a5034c; WORD $0xffff; BYTE $0xff // addq -176(%rbp), %r12
-	WORD $0x23eb // jmp .LBB44_62
+	WORD $0x23eb // jmp .LBB45_62
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_79:
+	// .LBB45_79:
 	LONG $0xc0558b48 // movq -64(%rbp), %rdx
 	LONG $0x02428d48 // leaq 2(%rdx), %rax
 	LONG $0x80ec8349 // subq $-128, %r12
 	LONG $0xb0453b48 // cmpq -80(%rbp), %rax
-	LONG $0xeb8a8f0f; WORD $0xffff // jg .LBB44_80
-	// .LBB44_62:
+	LONG $0xeb8a8f0f; WORD $0xffff // jg .LBB45_80
+	// .LBB45_62:
 	LONG $0xc0458948 // movq %rax, -64(%rbp)
 	LONG $0xa07d8348; BYTE $0x02 // cmpq $2, -96(%rbp)
 	LONG $0xa8558948 // movq %rdx, -88(%rbp)
-	LONG $0x03b78d0f; WORD $0x0000 // jge .LBB44_109
+	LONG $0x03b78d0f; WORD $0x0000 // jge .LBB45_109
 	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
-	// .LBB44_64:
+	// .LBB45_64:
 	LONG $0xa0453b4c // cmpq -96(%rbp), %r8
-	WORD $0xce7d // jge .LBB44_79
+	WORD $0xce7d // jge .LBB45_79
 	LONG $0x304d8b49 // movq 48(%r13), %rcx
 	LONG $0x50458b49 // movq 80(%r13), %rax
 	QUAD $0x00000000c5148d48 // leaq (,%rax,8), %rdx
@@ -4887,9 +4999,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x06e3c148 // shlq $6, %rbx
 	LONG $0x805d0348 // addq -128(%rbp), %rbx
 	LONG $0xc8458948 // movq %rax, -56(%rbp)
-	LONG $0x0000bee9; BYTE $0x00 // jmp .LBB44_66
+	LONG $0x0000bee9; BYTE $0x00 // jmp .LBB45_66
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_121:
+	// .LBB45_121:
 	WORD $0x8948; BYTE $0xca // movq %rcx, %rdx
 	LONG $0xd7af0f48 // imulq %rdi, %rdx
 	LONG $0x06e2c148 // shlq $6, %rdx
@@ -4923,8 +5035,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0x013b4429487cf162 // vmovaps %zmm0, 64(%rbx,%rdi)
 	WORD $0xff49; BYTE $0xc0 // incq %r8
 	LONG $0xa0453b4c // cmpq -96(%rbp), %r8
-	LONG $0xfedf840f; WORD $0xffff // je .LBB44_79
-	// .LBB44_66:
+	LONG $0xfedf840f; WORD $0xffff // je .LBB45_79
+	// .LBB45_66:
 	LONG $0x403c8d4b // leaq (%r8,%r8,2), %rdi
 	LONG $0x90558b48 // movq -112(%rbp), %rdx
 	LONG $0x487df262; WORD $0x3c18; BYTE $0xfa // vbroadcastss (%rdx,%rdi,8), %zmm7
@@ -4934,7 +5046,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0x04fa4c18487df262 // vbroadcastss 16(%rdx,%rdi,8), %zmm1
 	QUAD $0x05fa4418487df262 // vbroadcastss 20(%rdx,%rdi,8), %zmm0
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x00ef8e0f; WORD $0x0000 // jle .LBB44_67
+	LONG $0x00ef8e0f; WORD $0x0000 // jle .LBB45_67
 	WORD $0x894c; BYTE $0xc7 // movq %r8, %rdi
 	LONG $0x7daf0f48; BYTE $0x88 // imulq -120(%rbp), %rdi
 	LONG $0x70bd0348; WORD $0xffff; BYTE $0xff // addq -144(%rbp), %rdi
@@ -4949,7 +5061,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487c7162; WORD $0xd528 // vmovaps %zmm5, %zmm10
 	LONG $0x487c7162; WORD $0xdf28 // vmovaps %zmm7, %zmm11
 	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB44_118:
+	// .LBB45_118:
 	LONG $0x487d7262; WORD $0x2718 // vbroadcastss (%rdi), %zmm12
 	LONG $0x487c1162; WORD $0x2c28; BYTE $0x34 // vmovaps (%r12,%r14), %zmm13
 	QUAD $0x01347428487c1162 // vmovaps 64(%r12,%r14), %zmm14
@@ -4973,21 +5085,21 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x18c78348 // addq $24, %rdi
 	WORD $0x014d; BYTE $0xce // addq %r9, %r14
 	WORD $0xff49; BYTE $0xca // decq %r10
-	LONG $0xff70850f; WORD $0xffff // jne .LBB44_118
-	WORD $0x32eb // jmp .LBB44_119
+	LONG $0xff70850f; WORD $0xffff // jne .LBB45_118
+	WORD $0x32eb // jmp .LBB45_119
 	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB44_67:
+	// .LBB45_67:
 	LONG $0x487cf162; WORD $0xd828 // vmovaps %zmm0, %zmm3
 	LONG $0x487cf162; WORD $0xf128 // vmovaps %zmm1, %zmm6
 	LONG $0x487c7162; WORD $0xc228 // vmovaps %zmm2, %zmm8
 	LONG $0x487c7162; WORD $0xcc28 // vmovaps %zmm4, %zmm9
 	LONG $0x487c7162; WORD $0xd528 // vmovaps %zmm5, %zmm10
 	LONG $0x487c7162; WORD $0xdf28 // vmovaps %zmm7, %zmm11
-	// .LBB44_119:
+	// .LBB45_119:
 	LONG $0x003c8d4b // leaq (%r8,%r8), %rdi
 	LONG $0x7f3c8d48 // leaq (%rdi,%rdi,2), %rdi
 	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
-	LONG $0xfdeb840f; WORD $0xffff // je .LBB44_121
+	LONG $0xfdeb840f; WORD $0xffff // je .LBB45_121
 	LONG $0x98558b48 // movq -104(%rbp), %rdx
 	LONG $0xb845894c // movq %r8, -72(%rbp)
 	LONG $0x17048d4c // leaq (%rdi,%rdx), %r8
@@ -5053,9 +5165,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xb8458b4c // movq -72(%rbp), %r8
 	LONG $0xc8458b48 // movq -56(%rbp), %rax
 	LONG $0x481dd262; WORD $0x04a8; BYTE $0x16 // vfmadd213ps (%r14,%rdx), %zmm12, %zmm0
-	LONG $0xfffc99e9; BYTE $0xff // jmp .LBB44_121
+	LONG $0xfffc99e9; BYTE $0xff // jmp .LBB45_121
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_109:
+	// .LBB45_109:
 	LONG $0x30458b49 // movq 48(%r13), %rax
 	LONG $0x78858948; WORD $0xffff; BYTE $0xff // movq %rax, -136(%rbp)
 	LONG $0x504d8b4d // movq 80(%r13), %r9
@@ -5074,9 +5186,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf0b58b4c; WORD $0xfffe; BYTE $0xff // movq -272(%rbp), %r14
 	WORD $0xf631 // xorl %esi, %esi
 	LONG $0xe08d894c; WORD $0xfffe; BYTE $0xff // movq %r9, -288(%rbp)
-	LONG $0x000171e9; BYTE $0x00 // jmp .LBB44_110
+	LONG $0x000171e9; BYTE $0x00 // jmp .LBB45_110
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB44_116:
+	// .LBB45_116:
 	LONG $0x78958b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rdx
 	WORD $0x8948; BYTE $0xd0 // movq %rdx, %rax
 	LONG $0xc6af0f48 // imulq %rsi, %rax
@@ -5145,8 +5257,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x40b5034c; WORD $0xffff; BYTE $0xff // addq -192(%rbp), %r14
 	WORD $0x894c; BYTE $0xc6 // movq %r8, %rsi
 	LONG $0xa0453b48 // cmpq -96(%rbp), %rax
-	LONG $0xfa818f0f; WORD $0xffff // jg .LBB44_64
-	// .LBB44_110:
+	LONG $0xfa818f0f; WORD $0xffff // jg .LBB45_64
+	// .LBB45_110:
 	LONG $0x76148d48 // leaq (%rsi,%rsi,2), %rdx
 	LONG $0x907d8b48 // movq -112(%rbp), %rdi
 	LONG $0x487de262; WORD $0x0418; BYTE $0xd7 // vbroadcastss (%rdi,%rdx,8), %zmm16
@@ -5163,7 +5275,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8949; BYTE $0xc0 // movq %rax, %r8
 	QUAD $0x0bd74418487df262 // vbroadcastss 44(%rdi,%rdx,8), %zmm0
 	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	LONG $0x01728e0f; WORD $0x0000 // jle .LBB44_111
+	LONG $0x01728e0f; WORD $0x0000 // jle .LBB45_111
 	LONG $0x307d8b49 // movq 48(%r13), %rdi
 	LONG $0x06e7c148 // shlq $6, %rdi
 	WORD $0x894d; BYTE $0xe2 // movq %r12, %r10
@@ -5182,7 +5294,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487cc162; WORD $0xf728 // vmovaps %zmm15, %zmm22
 	LONG $0x487ca162; WORD $0xf828 // vmovaps %zmm16, %zmm23
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_113:
+	// .LBB45_113:
 	LONG $0x487d6262; WORD $0x4018; BYTE $0xfb // vbroadcastss -20(%rax), %zmm24
 	LONG $0x487c4162; WORD $0x0a28 // vmovaps (%r10), %zmm25
 	LONG $0x487c4162; WORD $0x5228; BYTE $0x01 // vmovaps 64(%r10), %zmm26
@@ -5224,10 +5336,10 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x18c08348 // addq $24, %rax
 	WORD $0x0149; BYTE $0xfa // addq %rdi, %r10
 	WORD $0xff48; BYTE $0xcb // decq %rbx
-	LONG $0xfefb850f; WORD $0xffff // jne .LBB44_113
-	WORD $0x51eb // jmp .LBB44_114
+	LONG $0xfefb850f; WORD $0xffff // jne .LBB45_113
+	WORD $0x51eb // jmp .LBB45_114
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_111:
+	// .LBB45_111:
 	LONG $0x487cf162; WORD $0xd828 // vmovaps %zmm0, %zmm3
 	LONG $0x487cf162; WORD $0xf128 // vmovaps %zmm1, %zmm6
 	LONG $0x487c7162; WORD $0xca28 // vmovaps %zmm2, %zmm9
@@ -5240,11 +5352,11 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487cc162; WORD $0xed28 // vmovaps %zmm13, %zmm21
 	LONG $0x487cc162; WORD $0xf728 // vmovaps %zmm15, %zmm22
 	LONG $0x487ca162; WORD $0xf828 // vmovaps %zmm16, %zmm23
-	// .LBB44_114:
+	// .LBB45_114:
 	WORD $0x0148; BYTE $0xf6 // addq %rsi, %rsi
 	LONG $0x76348d48 // leaq (%rsi,%rsi,2), %rsi
 	LONG $0xc87d8348; BYTE $0x00 // cmpq $0, -56(%rbp)
-	LONG $0xfc56840f; WORD $0xffff // je .LBB44_116
+	LONG $0xfc56840f; WORD $0xffff // je .LBB45_116
 	LONG $0x98458b48 // movq -104(%rbp), %rax
 	LONG $0x06148d48 // leaq (%rsi,%rax), %rdx
 	LONG $0x407d6349 // movslq 64(%r13), %rdi
@@ -5349,13 +5461,13 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x403df262; WORD $0x2ca8; BYTE $0x1f // vfmadd213ps (%rdi,%rbx), %zmm24, %zmm5
 	LONG $0x487c6162; WORD $0x0228 // vmovaps (%rdx), %zmm24
 	LONG $0x403d7262; WORD $0x37a8 // vfmadd213ps (%rdi), %zmm24, %zmm14
-	LONG $0xfffa24e9; BYTE $0xff // jmp .LBB44_116
+	LONG $0xfffa24e9; BYTE $0xff // jmp .LBB45_116
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB44_97:
+	// .LBB45_97:
 	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
-	// .LBB44_98:
+	// .LBB45_98:
 	LONG $0xa07d8348; BYTE $0x00 // cmpq $0, -96(%rbp)
-	LONG $0x04328e0f; WORD $0x0000 // jle .LBB44_140
+	LONG $0x04328e0f; WORD $0x0000 // jle .LBB45_140
 	LONG $0x588d8b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rcx
 	QUAD $0xffffff688daf0f48 // imulq -152(%rbp), %rcx
 	LONG $0xf88d8948; WORD $0xfffe; BYTE $0xff // movq %rcx, -264(%rbp)
@@ -5365,18 +5477,18 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x288d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -216(%rbp)
 	QUAD $0x00fffffee885c748; WORD $0x0000; BYTE $0x00 // movq $0, -280(%rbp)
 	LONG $0xc0558948 // movq %rdx, -64(%rbp)
-	WORD $0x25eb // jmp .LBB44_100
+	WORD $0x25eb // jmp .LBB45_100
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB44_139:
+	// .LBB45_139:
 	LONG $0xe8958b48; WORD $0xfffe; BYTE $0xff // movq -280(%rbp), %rdx
 	WORD $0xff48; BYTE $0xc2 // incq %rdx
 	LONG $0xe8958948; WORD $0xfffe; BYTE $0xff // movq %rdx, -280(%rbp)
 	LONG $0xa0553b48 // cmpq -96(%rbp), %rdx
 	LONG $0xc0558b48 // movq -64(%rbp), %rdx
-	LONG $0x03d1840f; WORD $0x0000 // je .LBB44_140
-	// .LBB44_100:
+	LONG $0x03d1840f; WORD $0x0000 // je .LBB45_140
+	// .LBB45_100:
 	WORD $0x3948; BYTE $0xc2 // cmpq %rax, %rdx
-	WORD $0xdc7d // jge .LBB44_139
+	WORD $0xdc7d // jge .LBB45_139
 	LONG $0x30458b49 // movq 48(%r13), %rax
 	LONG $0x50458b4d // movq 80(%r13), %r8
 	LONG $0xe8958b48; WORD $0xfffe; BYTE $0xff // movq -280(%rbp), %rdx
@@ -5424,9 +5536,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x788d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -136(%rbp)
 	LONG $0x28a58b4c; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %r12
 	LONG $0xc05d8b48 // movq -64(%rbp), %rbx
-	LONG $0x000103e9; BYTE $0x00 // jmp .LBB44_102
+	LONG $0x000103e9; BYTE $0x00 // jmp .LBB45_102
 	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB44_158:
+	// .LBB45_158:
 	LONG $0xd06d8b4c // movq -48(%rbp), %r13
 	LONG $0x40456349 // movslq 64(%r13), %rax
 	LONG $0xe09d8b4c; WORD $0xfffe; BYTE $0xff // movq -288(%rbp), %r11
@@ -5458,7 +5570,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487cf162; WORD $0x3428; BYTE $0x01 // vmovaps (%rcx,%rax), %zmm6
 	LONG $0x92048d48 // leaq (%rdx,%rdx,4), %rax
 	LONG $0x484df262; WORD $0x2ca8; BYTE $0x07 // vfmadd213ps (%rdi,%rax), %zmm6, %zmm5
-	// .LBB44_159:
+	// .LBB45_159:
 	LONG $0x807d034c // addq -128(%rbp), %r15
 	LONG $0x40858b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rax
 	LONG $0x487cb162; WORD $0x2429; BYTE $0x38 // vmovaps %zmm4, (%rax,%r15)
@@ -5476,8 +5588,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x40c48349 // addq $64, %r12
 	LONG $0xb0458b48 // movq -80(%rbp), %rax
 	WORD $0x3948; BYTE $0xc3 // cmpq %rax, %rbx
-	LONG $0xfdff840f; WORD $0xffff // je .LBB44_139
-	// .LBB44_102:
+	LONG $0xfdff840f; WORD $0xffff // je .LBB45_139
+	// .LBB45_102:
 	WORD $0x8949; BYTE $0xdf // movq %rbx, %r15
 	LONG $0x90458b48 // movq -112(%rbp), %rax
 	LONG $0x487db262; WORD $0x2418; BYTE $0x08 // vbroadcastss (%rax,%r9), %zmm4
@@ -5488,14 +5600,14 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x06e7c149 // shlq $6, %r15
 	QUAD $0x05086c18487db262 // vbroadcastss 20(%rax,%r9), %zmm5
 	LONG $0x04f88349 // cmpq $4, %r8
-	WORD $0x1f7d // jge .LBB44_155
+	WORD $0x1f7d // jge .LBB45_155
 	LONG $0x50858b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rax
 	LONG $0x38148d4a // leaq (%rax,%r15), %rdx
 	LONG $0xb86d8b4c // movq -72(%rbp), %r13
 	WORD $0xc931 // xorl %ecx, %ecx
-	LONG $0x000127e9; BYTE $0x00 // jmp .LBB44_104
+	LONG $0x000127e9; BYTE $0x00 // jmp .LBB45_104
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_155:
+	// .LBB45_155:
 	LONG $0x30458b49 // movq 48(%r13), %rax
 	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
 	LONG $0x08e1c148 // shlq $8, %rcx
@@ -5507,7 +5619,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x894c; BYTE $0xe2 // movq %r12, %rdx
 	LONG $0xb86d8b4c // movq -72(%rbp), %r13
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_156:
+	// .LBB45_156:
 	LONG $0x487cf162; WORD $0x3228 // vmovaps (%rdx), %zmm6
 	LONG $0x584dd262; WORD $0x65b8; BYTE $0x00 // vfmadd231ps (%r13){1to16}, %zmm6, %zmm4
 	LONG $0x584dd262; WORD $0x5db8; BYTE $0x01 // vfmadd231ps 4(%r13){1to16}, %zmm6, %zmm3
@@ -5542,17 +5654,17 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x04c68349 // addq $4, %r14
 	WORD $0x0148; BYTE $0xca // addq %rcx, %rdx
 	WORD $0x394d; BYTE $0xc6 // cmpq %r8, %r14
-	LONG $0xff198e0f; WORD $0xffff // jle .LBB44_156
+	LONG $0xff198e0f; WORD $0xffff // jle .LBB45_156
 	LONG $0x108d8b48; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %rcx
-	// .LBB44_104:
+	// .LBB45_104:
 	WORD $0x894c; BYTE $0xc0 // movq %r8, %rax
 	WORD $0x2948; BYTE $0xc8 // subq %rcx, %rax
-	WORD $0x567e // jle .LBB44_107
+	WORD $0x567e // jle .LBB45_107
 	LONG $0xd04d8b48 // movq -48(%rbp), %rcx
 	LONG $0x30498b48 // movq 48(%rcx), %rcx
 	LONG $0x06e1c148 // shlq $6, %rcx
 	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB44_106:
+	// .LBB45_106:
 	LONG $0x487cf162; WORD $0x3228 // vmovaps (%rdx), %zmm6
 	LONG $0x584dd262; WORD $0x65b8; BYTE $0x00 // vfmadd231ps (%r13){1to16}, %zmm6, %zmm4
 	LONG $0x584dd262; WORD $0x5db8; BYTE $0x01 // vfmadd231ps 4(%r13){1to16}, %zmm6, %zmm3
@@ -5563,31 +5675,31 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x18c58349 // addq $24, %r13
 	WORD $0x0148; BYTE $0xca // addq %rcx, %rdx
 	WORD $0xff48; BYTE $0xc8 // decq %rax
-	WORD $0xc475 // jne .LBB44_106
-	// .LBB44_107:
+	WORD $0xc475 // jne .LBB45_106
+	// .LBB45_107:
 	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
-	LONG $0xfd1b850f; WORD $0xffff // jne .LBB44_158
+	LONG $0xfd1b850f; WORD $0xffff // jne .LBB45_158
 	LONG $0xd06d8b4c // movq -48(%rbp), %r13
-	LONG $0xfffdb3e9; BYTE $0xff // jmp .LBB44_159
+	LONG $0xfffdb3e9; BYTE $0xff // jmp .LBB45_159
 	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB44_140:
+	// .LBB45_140:
 	QUAD $0x04ffffff48bd8348 // cmpq $4, -184(%rbp)
-	LONG $0xdcc28f0f; WORD $0xffff // jg .LBB44_154
+	LONG $0xdcc28f0f; WORD $0xffff // jg .LBB45_154
 	QUAD $0x02ffffff48bd8348 // cmpq $2, -184(%rbp)
-	LONG $0x02148e0f; WORD $0x0000 // jle .LBB44_142
+	LONG $0x02148e0f; WORD $0x0000 // jle .LBB45_142
 	LONG $0xb07d8348; BYTE $0x04 // cmpq $4, -80(%rbp)
-	LONG $0x03978d0f; WORD $0x0000 // jge .LBB44_171
+	LONG $0x03978d0f; WORD $0x0000 // jge .LBB45_171
 	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
-	// .LBB44_162:
+	// .LBB45_162:
 	WORD $0x894c; BYTE $0xe6 // movq %r12, %rsi
 	LONG $0x02ce8348 // orq $2, %rsi
 	LONG $0xb0458b48 // movq -80(%rbp), %rax
 	WORD $0x3948; BYTE $0xc6 // cmpq %rax, %rsi
-	LONG $0x07cc8e0f; WORD $0x0000 // jle .LBB44_180
+	LONG $0x07cc8e0f; WORD $0x0000 // jle .LBB45_180
 	WORD $0x894c; BYTE $0xe1 // movq %r12, %rcx
-	// .LBB44_164:
+	// .LBB45_164:
 	WORD $0x3948; BYTE $0xc1 // cmpq %rax, %rcx
-	LONG $0xdc868d0f; WORD $0xffff // jge .LBB44_154
+	LONG $0xdc868d0f; WORD $0xffff // jge .LBB45_154
 	LONG $0x30458b49 // movq 48(%r13), %rax
 	LONG $0x50558b49 // movq 80(%r13), %rdx
 	LONG $0x60b58b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rsi
@@ -5619,9 +5731,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc84d894c // movq %r9, -56(%rbp)
 	LONG $0x06e3c149 // shlq $6, %r11
 	LONG $0xa85d894c // movq %r11, -88(%rbp)
-	LONG $0x0000cde9; BYTE $0x00 // jmp .LBB44_166
+	LONG $0x0000cde9; BYTE $0x00 // jmp .LBB45_166
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB44_189:
+	// .LBB45_189:
 	LONG $0xd06d8b4c // movq -48(%rbp), %r13
 	LONG $0x40756349 // movslq 64(%r13), %rsi
 	WORD $0x894d; BYTE $0xd3 // movq %r10, %r11
@@ -5647,7 +5759,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487cd162; WORD $0x2428; BYTE $0x36 // vmovaps (%r14,%rsi), %zmm4
 	LONG $0x49348d4b // leaq (%r9,%r9,2), %rsi
 	LONG $0x485dd262; WORD $0x04a8; BYTE $0x30 // vfmadd213ps (%r8,%rsi), %zmm4, %zmm0
-	// .LBB44_190:
+	// .LBB45_190:
 	LONG $0x01718d48 // leaq 1(%rcx), %rsi
 	LONG $0x06e1c148 // shlq $6, %rcx
 	LONG $0x804d0348 // addq -128(%rbp), %rcx
@@ -5662,8 +5774,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x40c78349 // addq $64, %r15
 	WORD $0x8948; BYTE $0xf1 // movq %rsi, %rcx
 	LONG $0xb0753b48 // cmpq -80(%rbp), %rsi
-	LONG $0xdb1f840f; WORD $0xffff // je .LBB44_154
-	// .LBB44_166:
+	LONG $0xdb1f840f; WORD $0xffff // je .LBB45_154
+	// .LBB45_166:
 	LONG $0x90758b48 // movq -112(%rbp), %rsi
 	LONG $0x60858b4c; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %r8
 	LONG $0x487db262; WORD $0x1c18; BYTE $0x06 // vbroadcastss (%rsi,%r8), %zmm3
@@ -5671,12 +5783,12 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0x02064c18487db262 // vbroadcastss 8(%rsi,%r8), %zmm1
 	QUAD $0x03064418487db262 // vbroadcastss 12(%rsi,%r8), %zmm0
 	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
-	WORD $0x3e7e // jle .LBB44_169
+	WORD $0x3e7e // jle .LBB45_169
 	WORD $0x894d; BYTE $0xfc // movq %r15, %r12
 	WORD $0x8949; BYTE $0xd5 // movq %rdx, %r13
 	LONG $0x98758b48 // movq -104(%rbp), %rsi
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB44_168:
+	// .LBB45_168:
 	LONG $0x487cd162; WORD $0x2428; BYTE $0x24 // vmovaps (%r12), %zmm4
 	LONG $0x585df262; WORD $0x1eb8 // vfmadd231ps (%rsi){1to16}, %zmm4, %zmm3
 	LONG $0x585df262; WORD $0x56b8; BYTE $0x01 // vfmadd231ps 4(%rsi){1to16}, %zmm4, %zmm2
@@ -5685,25 +5797,25 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x18c68348 // addq $24, %rsi
 	WORD $0x0149; BYTE $0xc4 // addq %rax, %r12
 	WORD $0xff49; BYTE $0xcd // decq %r13
-	WORD $0xd275 // jne .LBB44_168
-	// .LBB44_169:
+	WORD $0xd275 // jne .LBB45_168
+	// .LBB45_169:
 	WORD $0x8548; BYTE $0xff // testq %rdi, %rdi
-	LONG $0xfec9850f; WORD $0xffff // jne .LBB44_189
+	LONG $0xfec9850f; WORD $0xffff // jne .LBB45_189
 	LONG $0xd06d8b4c // movq -48(%rbp), %r13
-	LONG $0xffff38e9; BYTE $0xff // jmp .LBB44_190
-	// .LBB44_142:
+	LONG $0xffff38e9; BYTE $0xff // jmp .LBB45_190
+	// .LBB45_142:
 	LONG $0xb07d8348; BYTE $0x04 // cmpq $4, -80(%rbp)
-	LONG $0x08cf8d0f; WORD $0x0000 // jge .LBB44_191
+	LONG $0x08cf8d0f; WORD $0x0000 // jge .LBB45_191
 	WORD $0xc031 // xorl %eax, %eax
-	// .LBB44_144:
+	// .LBB45_144:
 	WORD $0x8949; BYTE $0xc7 // movq %rax, %r15
 	LONG $0x02cf8349 // orq $2, %r15
 	LONG $0xb07d3b4c // cmpq -80(%rbp), %r15
-	LONG $0x0b688e0f; WORD $0x0000 // jle .LBB44_200
+	LONG $0x0b688e0f; WORD $0x0000 // jle .LBB45_200
 	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
-	// .LBB44_146:
+	// .LBB45_146:
 	LONG $0xb04d3b48 // cmpq -80(%rbp), %rcx
-	LONG $0xda758d0f; WORD $0xffff // jge .LBB44_154
+	LONG $0xda758d0f; WORD $0xffff // jge .LBB45_154
 	LONG $0x30458b49 // movq 48(%r13), %rax
 	LONG $0x50558b49 // movq 80(%r13), %rdx
 	LONG $0x60b58b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rsi
@@ -5726,9 +5838,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x06e1c149 // shlq $6, %r9
 	LONG $0xb84d894c // movq %r9, -72(%rbp)
 	LONG $0x06e2c149 // shlq $6, %r10
-	WORD $0x37eb // jmp .LBB44_148
+	WORD $0x37eb // jmp .LBB45_148
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB44_153:
+	// .LBB45_153:
 	LONG $0x01418d4c // leaq 1(%rcx), %r8
 	LONG $0x06e1c148 // shlq $6, %rcx
 	LONG $0x804d0348 // addq -128(%rbp), %rcx
@@ -5738,29 +5850,29 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x40c38348 // addq $64, %rbx
 	WORD $0x894c; BYTE $0xc1 // movq %r8, %rcx
 	LONG $0xb0453b4c // cmpq -80(%rbp), %r8
-	LONG $0xd9d1840f; WORD $0xffff // je .LBB44_154
-	// .LBB44_148:
+	LONG $0xd9d1840f; WORD $0xffff // je .LBB45_154
+	// .LBB45_148:
 	LONG $0x90458b4c // movq -112(%rbp), %r8
 	LONG $0x608d8b4c; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %r9
 	LONG $0x487d9262; WORD $0x0c18; BYTE $0x08 // vbroadcastss (%r8,%r9), %zmm1
 	QUAD $0x01084418487d9262 // vbroadcastss 4(%r8,%r9), %zmm0
 	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
-	WORD $0x317e // jle .LBB44_151
+	WORD $0x317e // jle .LBB45_151
 	WORD $0x8949; BYTE $0xdb // movq %rbx, %r11
 	WORD $0x8949; BYTE $0xd6 // movq %rdx, %r14
 	LONG $0xc07d8b4c // movq -64(%rbp), %r15
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB44_150:
+	// .LBB45_150:
 	LONG $0x487cd162; WORD $0x1328 // vmovaps (%r11), %zmm2
 	LONG $0x586dd262; WORD $0x0fb8 // vfmadd231ps (%r15){1to16}, %zmm2, %zmm1
 	LONG $0x586dd262; WORD $0x47b8; BYTE $0x01 // vfmadd231ps 4(%r15){1to16}, %zmm2, %zmm0
 	LONG $0x18c78349 // addq $24, %r15
 	WORD $0x0149; BYTE $0xc3 // addq %rax, %r11
 	WORD $0xff49; BYTE $0xce // decq %r14
-	WORD $0xe175 // jne .LBB44_150
-	// .LBB44_151:
+	WORD $0xe175 // jne .LBB45_150
+	// .LBB45_151:
 	WORD $0x8548; BYTE $0xff // testq %rdi, %rdi
-	LONG $0xff78840f; WORD $0xffff // je .LBB44_153
+	LONG $0xff78840f; WORD $0xffff // je .LBB45_153
 	LONG $0x405d634d // movslq 64(%r13), %r11
 	WORD $0x8949; BYTE $0xf6 // movq %rsi, %r14
 	LONG $0xf3af0f4d // imulq %r11, %r14
@@ -5783,8 +5895,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487c9162; WORD $0x1428; BYTE $0x23 // vmovaps (%r11,%r12), %zmm2
 	QUAD $0x000544a8486d9262 // vfmadd213ps (%r13,%r8), %zmm2, %zmm0
 	LONG $0xd06d8b4c // movq -48(%rbp), %r13
-	LONG $0xffff12e9; BYTE $0xff // jmp .LBB44_153
-	// .LBB44_171:
+	LONG $0xffff12e9; BYTE $0xff // jmp .LBB45_153
+	// .LBB45_171:
 	LONG $0x30558b49 // movq 48(%r13), %rdx
 	LONG $0x507d8b4d // movq 80(%r13), %r15
 	LONG $0x60858b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rax
@@ -5816,9 +5928,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x00858b48; WORD $0xffff; BYTE $0xff // movq -256(%rbp), %rax
 	WORD $0xf631 // xorl %esi, %esi
 	LONG $0x884d894c // movq %r9, -120(%rbp)
-	LONG $0x000203e9; BYTE $0x00 // jmp .LBB44_172
+	LONG $0x000203e9; BYTE $0x00 // jmp .LBB45_172
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB44_178:
+	// .LBB45_178:
 	LONG $0xd0758b4c // movq -48(%rbp), %r14
 	LONG $0x406e634d // movslq 64(%r14), %r13
 	LONG $0x789d8b4c; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %r11
@@ -5880,7 +5992,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x407df262; WORD $0x2ca8; BYTE $0x17 // vfmadd213ps (%rdi,%rdx), %zmm16, %zmm5
 	LONG $0x406df262; WORD $0x24a8; BYTE $0x7a // vfmadd213ps (%rdx,%rdi,2), %zmm18, %zmm4
 	LONG $0x4075f262; WORD $0x04a8; BYTE $0x0a // vfmadd213ps (%rdx,%rcx), %zmm17, %zmm0
-	// .LBB44_179:
+	// .LBB45_179:
 	LONG $0x06e6c148 // shlq $6, %rsi
 	LONG $0x80750348 // addq -128(%rbp), %rsi
 	LONG $0xc04d8b48 // movq -64(%rbp), %rcx
@@ -5907,8 +6019,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x01000548; WORD $0x0000 // addq $256, %rax
 	WORD $0x894c; BYTE $0xe6 // movq %r12, %rsi
 	LONG $0xb04d3b48 // cmpq -80(%rbp), %rcx
-	LONG $0xf9cb8f0f; WORD $0xffff // jg .LBB44_162
-	// .LBB44_172:
+	LONG $0xf9cb8f0f; WORD $0xffff // jg .LBB45_162
+	// .LBB45_172:
 	LONG $0x90558b48 // movq -112(%rbp), %rdx
 	LONG $0x60bd8b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rdi
 	LONG $0x487df262; WORD $0x1c18; BYTE $0x3a // vbroadcastss (%rdx,%rdi), %zmm3
@@ -5917,7 +6029,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8949; BYTE $0xcc // movq %rcx, %r12
 	QUAD $0x033a4418487df262 // vbroadcastss 12(%rdx,%rdi), %zmm0
 	WORD $0x854d; BYTE $0xff // testq %r15, %r15
-	LONG $0x011b8e0f; WORD $0x0000 // jle .LBB44_173
+	LONG $0x011b8e0f; WORD $0x0000 // jle .LBB45_173
 	LONG $0x307d8b49 // movq 48(%r13), %rdi
 	LONG $0x06e7c148 // shlq $6, %rdi
 	WORD $0x8949; BYTE $0xc5 // movq %rax, %r13
@@ -5936,7 +6048,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487c7162; WORD $0xfb28 // vmovaps %zmm3, %zmm15
 	LONG $0x98558b4c // movq -104(%rbp), %r10
 	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB44_175:
+	// .LBB45_175:
 	LONG $0x487dc262; WORD $0x0218 // vbroadcastss (%r10), %zmm16
 	LONG $0x487cc162; WORD $0x4d28; BYTE $0xfd // vmovaps -192(%r13), %zmm17
 	LONG $0x487cc162; WORD $0x5528; BYTE $0xfe // vmovaps -128(%r13), %zmm18
@@ -5964,12 +6076,12 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x18c28349 // addq $24, %r10
 	WORD $0x0149; BYTE $0xfd // addq %rdi, %r13
 	WORD $0xff48; BYTE $0xca // decq %rdx
-	LONG $0xff59850f; WORD $0xffff // jne .LBB44_175
+	LONG $0xff59850f; WORD $0xffff // jne .LBB45_175
 	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	LONG $0xfcc0850f; WORD $0xffff // jne .LBB44_178
-	WORD $0x5feb // jmp .LBB44_177
+	LONG $0xfcc0850f; WORD $0xffff // jne .LBB45_178
+	WORD $0x5feb // jmp .LBB45_177
 	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB44_173:
+	// .LBB45_173:
 	LONG $0x487cf162; WORD $0xe028 // vmovaps %zmm0, %zmm4
 	LONG $0x487cf162; WORD $0xe828 // vmovaps %zmm0, %zmm5
 	LONG $0x487cf162; WORD $0xf028 // vmovaps %zmm0, %zmm6
@@ -5983,11 +6095,11 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487c7162; WORD $0xf328 // vmovaps %zmm3, %zmm14
 	LONG $0x487c7162; WORD $0xfb28 // vmovaps %zmm3, %zmm15
 	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	LONG $0xfc5f850f; WORD $0xffff // jne .LBB44_178
-	// .LBB44_177:
+	LONG $0xfc5f850f; WORD $0xffff // jne .LBB45_178
+	// .LBB45_177:
 	LONG $0xd06d8b4c // movq -48(%rbp), %r13
-	LONG $0xfffda9e9; BYTE $0xff // jmp .LBB44_179
-	// .LBB44_180:
+	LONG $0xfffda9e9; BYTE $0xff // jmp .LBB45_179
+	// .LBB45_180:
 	LONG $0x30558b49 // movq 48(%r13), %rdx
 	LONG $0x507d8b4d // movq 80(%r13), %r15
 	LONG $0x608d8b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rcx
@@ -6020,9 +6132,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x06e1c149 // shlq $6, %r9
 	LONG $0xa84d894c // movq %r9, -88(%rbp)
 	LONG $0x885d894c // movq %r11, -120(%rbp)
-	LONG $0x000153e9; BYTE $0x00 // jmp .LBB44_181
+	LONG $0x000153e9; BYTE $0x00 // jmp .LBB45_181
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB44_187:
+	// .LBB45_187:
 	LONG $0xd0758b4c // movq -48(%rbp), %r14
 	LONG $0x404e634d // movslq 64(%r14), %r9
 	LONG $0x78858b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rax
@@ -6068,7 +6180,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0x000544a8483dd262 // vfmadd213ps (%r13,%rax), %zmm8, %zmm0
 	LONG $0xb0458b48 // movq -80(%rbp), %rax
 	WORD $0x894d; BYTE $0xf5 // movq %r14, %r13
-	// .LBB44_188:
+	// .LBB45_188:
 	LONG $0x06e4c149 // shlq $6, %r12
 	LONG $0x8065034c // addq -128(%rbp), %r12
 	LONG $0xb8758b48 // movq -72(%rbp), %rsi
@@ -6087,8 +6199,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x80eb8348 // subq $-128, %rbx
 	WORD $0x8949; BYTE $0xcc // movq %rcx, %r12
 	WORD $0x3948; BYTE $0xc6 // cmpq %rax, %rsi
-	LONG $0xf6468f0f; WORD $0xffff // jg .LBB44_164
-	// .LBB44_181:
+	LONG $0xf6468f0f; WORD $0xffff // jg .LBB45_164
+	// .LBB45_181:
 	LONG $0x907d8b48 // movq -112(%rbp), %rdi
 	LONG $0x60858b4c; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %r8
 	LONG $0x487db262; WORD $0x1c18; BYTE $0x07 // vbroadcastss (%rdi,%r8), %zmm3
@@ -6097,7 +6209,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8948; BYTE $0xf1 // movq %rsi, %rcx
 	QUAD $0x03074418487db262 // vbroadcastss 12(%rdi,%r8), %zmm0
 	WORD $0x854d; BYTE $0xff // testq %r15, %r15
-	LONG $0x00af8e0f; WORD $0x0000 // jle .LBB44_182
+	LONG $0x00af8e0f; WORD $0x0000 // jle .LBB45_182
 	WORD $0x8949; BYTE $0xdd // movq %rbx, %r13
 	WORD $0x894c; BYTE $0xfe // movq %r15, %rsi
 	LONG $0x487cf162; WORD $0xe028 // vmovaps %zmm0, %zmm4
@@ -6107,7 +6219,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x984d8b4c // movq -104(%rbp), %r9
 	LONG $0x50bd8b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rdi
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB44_184:
+	// .LBB45_184:
 	LONG $0x487d5262; WORD $0x0118 // vbroadcastss (%r9), %zmm8
 	LONG $0x487c3162; WORD $0x0c28; BYTE $0x2f // vmovaps (%rdi,%r13), %zmm9
 	QUAD $0x012f5428487c3162 // vmovaps 64(%rdi,%r13), %zmm10
@@ -6125,22 +6237,22 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x18c18349 // addq $24, %r9
 	WORD $0x0149; BYTE $0xd5 // addq %rdx, %r13
 	WORD $0xff48; BYTE $0xce // decq %rsi
-	WORD $0x9a75 // jne .LBB44_184
+	WORD $0x9a75 // jne .LBB45_184
 	WORD $0x854d; BYTE $0xdb // testq %r11, %r11
-	LONG $0xfde1850f; WORD $0xffff // jne .LBB44_187
-	WORD $0x30eb // jmp .LBB44_186
+	LONG $0xfde1850f; WORD $0xffff // jne .LBB45_187
+	WORD $0x30eb // jmp .LBB45_186
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_182:
+	// .LBB45_182:
 	LONG $0x487cf162; WORD $0xe028 // vmovaps %zmm0, %zmm4
 	LONG $0x487cf162; WORD $0xe928 // vmovaps %zmm1, %zmm5
 	LONG $0x487cf162; WORD $0xf228 // vmovaps %zmm2, %zmm6
 	LONG $0x487cf162; WORD $0xfb28 // vmovaps %zmm3, %zmm7
 	WORD $0x854d; BYTE $0xdb // testq %r11, %r11
-	LONG $0xfdaf850f; WORD $0xffff // jne .LBB44_187
-	// .LBB44_186:
+	LONG $0xfdaf850f; WORD $0xffff // jne .LBB45_187
+	// .LBB45_186:
 	LONG $0xd06d8b4c // movq -48(%rbp), %r13
-	LONG $0xfffe89e9; BYTE $0xff // jmp .LBB44_188
-	// .LBB44_191:
+	LONG $0xfffe89e9; BYTE $0xff // jmp .LBB45_188
+	// .LBB45_191:
 	LONG $0x304d8b49 // movq 48(%r13), %rcx
 	LONG $0x50458b4d // movq 80(%r13), %r8
 	LONG $0x60858b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rax
@@ -6165,9 +6277,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc0458948 // movq %rax, -64(%rbp)
 	LONG $0x009d8b48; WORD $0xffff; BYTE $0xff // movq -256(%rbp), %rbx
 	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
-	LONG $0x000138e9; BYTE $0x00 // jmp .LBB44_192
+	LONG $0x000138e9; BYTE $0x00 // jmp .LBB45_192
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_198:
+	// .LBB45_198:
 	LONG $0xd06d8b4c // movq -48(%rbp), %r13
 	LONG $0x40556349 // movslq 64(%r13), %rdx
 	LONG $0xa87d8b48 // movq -88(%rbp), %rdi
@@ -6207,7 +6319,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x482dd262; WORD $0x1ca8; BYTE $0x33 // vfmadd213ps (%r11,%rsi), %zmm10, %zmm3
 	LONG $0x4825b262; WORD $0x14a8; BYTE $0x5e // vfmadd213ps (%rsi,%r11,2), %zmm11, %zmm2
 	LONG $0x483db262; WORD $0x04a8; BYTE $0x26 // vfmadd213ps (%rsi,%r12), %zmm8, %zmm0
-	// .LBB44_199:
+	// .LBB45_199:
 	LONG $0x06e6c149 // shlq $6, %r14
 	LONG $0x8075034c // addq -128(%rbp), %r14
 	LONG $0xb8558b48 // movq -72(%rbp), %rdx
@@ -6224,15 +6336,15 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x00c38148; WORD $0x0001; BYTE $0x00 // addq $256, %rbx
 	WORD $0x8949; BYTE $0xc6 // movq %rax, %r14
 	LONG $0xb0753b48 // cmpq -80(%rbp), %rsi
-	LONG $0xf5828f0f; WORD $0xffff // jg .LBB44_144
-	// .LBB44_192:
+	LONG $0xf5828f0f; WORD $0xffff // jg .LBB45_144
+	// .LBB45_192:
 	LONG $0x90558b48 // movq -112(%rbp), %rdx
 	LONG $0x60bd8b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rdi
 	LONG $0x487df262; WORD $0x0c18; BYTE $0x3a // vbroadcastss (%rdx,%rdi), %zmm1
 	WORD $0x8948; BYTE $0xf0 // movq %rsi, %rax
 	QUAD $0x013a4418487df262 // vbroadcastss 4(%rdx,%rdi), %zmm0
 	WORD $0x854d; BYTE $0xc0 // testq %r8, %r8
-	LONG $0x009f8e0f; WORD $0x0000 // jle .LBB44_193
+	LONG $0x009f8e0f; WORD $0x0000 // jle .LBB45_193
 	WORD $0x8949; BYTE $0xdf // movq %rbx, %r15
 	WORD $0x894d; BYTE $0xc4 // movq %r8, %r12
 	LONG $0x487cf162; WORD $0xd028 // vmovaps %zmm0, %zmm2
@@ -6243,7 +6355,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487cf162; WORD $0xf928 // vmovaps %zmm1, %zmm7
 	LONG $0xc86d8b4c // movq -56(%rbp), %r13
 	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB44_195:
+	// .LBB45_195:
 	LONG $0x487d5262; WORD $0x4518; BYTE $0x00 // vbroadcastss (%r13), %zmm8
 	LONG $0x487c5162; WORD $0x4f28; BYTE $0xfd // vmovaps -192(%r15), %zmm9
 	LONG $0x487c5162; WORD $0x5728; BYTE $0xfe // vmovaps -128(%r15), %zmm10
@@ -6261,11 +6373,11 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x18c58349 // addq $24, %r13
 	WORD $0x0149; BYTE $0xcf // addq %rcx, %r15
 	WORD $0xff49; BYTE $0xcc // decq %r12
-	WORD $0x9b75 // jne .LBB44_195
+	WORD $0x9b75 // jne .LBB45_195
 	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	LONG $0xfe12850f; WORD $0xffff // jne .LBB44_198
-	WORD $0x2deb // jmp .LBB44_197
-	// .LBB44_193:
+	LONG $0xfe12850f; WORD $0xffff // jne .LBB45_198
+	WORD $0x2deb // jmp .LBB45_197
+	// .LBB45_193:
 	LONG $0x487cf162; WORD $0xd028 // vmovaps %zmm0, %zmm2
 	LONG $0x487cf162; WORD $0xd828 // vmovaps %zmm0, %zmm3
 	LONG $0x487cf162; WORD $0xe028 // vmovaps %zmm0, %zmm4
@@ -6273,11 +6385,11 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487cf162; WORD $0xf128 // vmovaps %zmm1, %zmm6
 	LONG $0x487cf162; WORD $0xf928 // vmovaps %zmm1, %zmm7
 	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	LONG $0xfde3850f; WORD $0xffff // jne .LBB44_198
-	// .LBB44_197:
+	LONG $0xfde3850f; WORD $0xffff // jne .LBB45_198
+	// .LBB45_197:
 	LONG $0xd06d8b4c // movq -48(%rbp), %r13
-	LONG $0xfffe9fe9; BYTE $0xff // jmp .LBB44_199
-	// .LBB44_200:
+	LONG $0xfffe9fe9; BYTE $0xff // jmp .LBB45_199
+	// .LBB45_200:
 	LONG $0x30558b49 // movq 48(%r13), %rdx
 	LONG $0x50558b4d // movq 80(%r13), %r10
 	LONG $0x608d8b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rcx
@@ -6301,9 +6413,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xb8758948 // movq %rsi, -72(%rbp)
 	LONG $0x06e1c148 // shlq $6, %rcx
 	LONG $0xc04d8948 // movq %rcx, -64(%rbp)
-	LONG $0x0000cfe9; BYTE $0x00 // jmp .LBB44_201
+	LONG $0x0000cfe9; BYTE $0x00 // jmp .LBB45_201
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_207:
+	// .LBB45_207:
 	LONG $0xd0758b48 // movq -48(%rbp), %rsi
 	LONG $0x405e634c // movslq 64(%rsi), %r11
 	LONG $0xa8458b4c // movq -88(%rbp), %r8
@@ -6332,7 +6444,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487cd162; WORD $0x2428; BYTE $0x3f // vmovaps (%r15,%rdi), %zmm4
 	LONG $0x083c8d4b // leaq (%r8,%r9), %rdi
 	LONG $0x485dd262; WORD $0x04a8; BYTE $0x3c // vfmadd213ps (%r12,%rdi), %zmm4, %zmm0
-	// .LBB44_208:
+	// .LBB45_208:
 	LONG $0x06e0c148 // shlq $6, %rax
 	LONG $0x80450348 // addq -128(%rbp), %rax
 	LONG $0xb8758b48 // movq -72(%rbp), %rsi
@@ -6345,15 +6457,15 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x80ee8349 // subq $-128, %r14
 	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
 	LONG $0xb07d3b4c // cmpq -80(%rbp), %r15
-	LONG $0xf35b8f0f; WORD $0xffff // jg .LBB44_146
-	// .LBB44_201:
+	LONG $0xf35b8f0f; WORD $0xffff // jg .LBB45_146
+	// .LBB45_201:
 	LONG $0x90758b48 // movq -112(%rbp), %rsi
 	LONG $0x60bd8b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rdi
 	LONG $0x487df262; WORD $0x0c18; BYTE $0x3e // vbroadcastss (%rsi,%rdi), %zmm1
 	WORD $0x894c; BYTE $0xf9 // movq %r15, %rcx
 	QUAD $0x013e4418487df262 // vbroadcastss 4(%rsi,%rdi), %zmm0
 	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	WORD $0x787e // jle .LBB44_202
+	WORD $0x787e // jle .LBB45_202
 	WORD $0x894d; BYTE $0xf7 // movq %r14, %r15
 	WORD $0x894d; BYTE $0xd4 // movq %r10, %r12
 	LONG $0x487cf162; WORD $0xd028 // vmovaps %zmm0, %zmm2
@@ -6361,7 +6473,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc86d8b4c // movq -56(%rbp), %r13
 	LONG $0x50b58b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rsi
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB44_204:
+	// .LBB45_204:
 	LONG $0x487dd262; WORD $0x6518; BYTE $0x00 // vbroadcastss (%r13), %zmm4
 	LONG $0x487cb162; WORD $0x2c28; BYTE $0x3e // vmovaps (%rsi,%r15), %zmm5
 	QUAD $0x013e7428487cb162 // vmovaps 64(%rsi,%r15), %zmm6
@@ -6373,20 +6485,20 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x18c58349 // addq $24, %r13
 	WORD $0x0149; BYTE $0xd7 // addq %rdx, %r15
 	WORD $0xff49; BYTE $0xcc // decq %r12
-	WORD $0xbf75 // jne .LBB44_204
+	WORD $0xbf75 // jne .LBB45_204
 	WORD $0x8548; BYTE $0xdb // testq %rbx, %rbx
-	LONG $0xfea6850f; WORD $0xffff // jne .LBB44_207
-	WORD $0x19eb // jmp .LBB44_206
+	LONG $0xfea6850f; WORD $0xffff // jne .LBB45_207
+	WORD $0x19eb // jmp .LBB45_206
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB44_202:
+	// .LBB45_202:
 	LONG $0x487cf162; WORD $0xd028 // vmovaps %zmm0, %zmm2
 	LONG $0x487cf162; WORD $0xd928 // vmovaps %zmm1, %zmm3
 	WORD $0x8548; BYTE $0xdb // testq %rbx, %rbx
-	LONG $0xfe8b850f; WORD $0xffff // jne .LBB44_207
-	// .LBB44_206:
+	LONG $0xfe8b850f; WORD $0xffff // jne .LBB45_207
+	// .LBB45_206:
 	LONG $0xd06d8b4c // movq -48(%rbp), %r13
-	LONG $0xffff05e9; BYTE $0xff // jmp .LBB44_208
-	// .LBB44_28:
+	LONG $0xffff05e9; BYTE $0xff // jmp .LBB45_208
+	// .LBB45_28:
 	LONG $0x38c48148; WORD $0x0001; BYTE $0x00 // addq $312, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
@@ -6415,22 +6527,22 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xa07d8948 // movq %rdi, -96(%rbp)
 	LONG $0x98558948 // movq %rdx, -104(%rbp)
 	LONG $0xb8458948 // movq %rax, -72(%rbp)
-	WORD $0x1c75 // jne .LBB45_4
+	WORD $0x1c75 // jne .LBB46_4
 	LONG $0x504f8b48 // movq 80(%rdi), %rcx
 	LONG $0x08f98348 // cmpq $8, %rcx
-	WORD $0x127c // jl .LBB45_4
+	WORD $0x127c // jl .LBB46_4
 	LONG $0x28478b48 // movq 40(%rdi), %rax
 	LONG $0xa8458948 // movq %rax, -88(%rbp)
 	LONG $0x08f88348 // cmpq $8, %rax
-	LONG $0x04178d0f; WORD $0x0000 // jge .LBB45_6
-	// .LBB45_4:
+	LONG $0x04178d0f; WORD $0x0000 // jge .LBB46_6
+	// .LBB46_4:
 	WORD $0xc031 // xorl %eax, %eax
-	// .LBB45_10:
+	// .LBB46_10:
 	LONG $0xa0758b48 // movq -96(%rbp), %rsi
 	LONG $0x284e8b48 // movq 40(%rsi), %rcx
 	LONG $0x58568b4c // movq 88(%rsi), %r10
 	LONG $0x01fa8349 // cmpq $1, %r10
-	LONG $0x0347850f; WORD $0x0000 // jne .LBB45_23
+	LONG $0x0347850f; WORD $0x0000 // jne .LBB46_23
 	QUAD $0xaaaaaaaaaaabba48; WORD $0x2aaa // movabsq $3074457345618258603, %rdx
 	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
 	WORD $0xf748; BYTE $0xea // imulq %rdx
@@ -6442,7 +6554,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x50568b48 // movq 80(%rsi), %rdx
 	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
 	LONG $0x987d8b4c // movq -104(%rbp), %r15
-	LONG $0x03098e0f; WORD $0x0000 // jle .LBB45_22
+	LONG $0x03098e0f; WORD $0x0000 // jle .LBB46_22
 	LONG $0xb8758b48 // movq -72(%rbp), %rsi
 	QUAD $0x00000000b51c8d48 // leaq (,%rsi,4), %rbx
 	QUAD $0x00000000d5348d48 // leaq (,%rdx,8), %rsi
@@ -6451,17 +6563,17 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x000008be; BYTE $0x00 // movl $8, %esi
 	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
 	LONG $0xc8458948 // movq %rax, -56(%rbp)
-	WORD $0x26eb // jmp .LBB45_14
+	WORD $0x26eb // jmp .LBB46_14
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB45_13:
+	// .LBB46_13:
 	LONG $0x90758b48 // movq -112(%rbp), %rsi
 	LONG $0x08c68348 // addq $8, %rsi
 	LONG $0xc0458b48 // movq -64(%rbp), %rax
 	WORD $0x8949; BYTE $0xc4 // movq %rax, %r12
 	WORD $0x3948; BYTE $0xd0 // cmpq %rdx, %rax
 	LONG $0xc8458b48 // movq -56(%rbp), %rax
-	LONG $0x02b98d0f; WORD $0x0000 // jge .LBB45_22
-	// .LBB45_14:
+	LONG $0x02b98d0f; WORD $0x0000 // jge .LBB46_22
+	// .LBB46_14:
 	WORD $0x3948; BYTE $0xf2 // cmpq %rsi, %rdx
 	LONG $0x90758948 // movq %rsi, -112(%rbp)
 	LONG $0xf24c0f48 // cmovlq %rdx, %rsi
@@ -6469,7 +6581,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x24748d49; BYTE $0x08 // leaq 8(%r12), %rsi
 	LONG $0xc0758948 // movq %rsi, -64(%rbp)
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	WORD $0xc77e // jle .LBB45_13
+	WORD $0xc77e // jle .LBB46_13
 	LONG $0x24748d49; BYTE $0x08 // leaq 8(%r12), %rsi
 	LONG $0xb84d8b4c // movq -72(%rbp), %r9
 	LONG $0xf1af0f49 // imulq %r9, %rsi
@@ -6528,17 +6640,17 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x88458948 // movq %rax, -120(%rbp)
 	WORD $0x894c; BYTE $0xfe // movq %r15, %rsi
 	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
-	WORD $0x20eb // jmp .LBB45_17
+	WORD $0x20eb // jmp .LBB46_17
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_16:
+	// .LBB46_16:
 	LONG $0x06c18349 // addq $6, %r9
 	LONG $0x18c58349 // addq $24, %r13
 	LONG $0xa8750348 // addq -88(%rbp), %rsi
 	LONG $0xc84d3b4c // cmpq -56(%rbp), %r9
 	LONG $0x987d8b4c // movq -104(%rbp), %r15
 	WORD $0x8949; BYTE $0xc4 // movq %rax, %r12
-	LONG $0xfe838d0f; WORD $0xffff // jge .LBB45_13
-	// .LBB45_17:
+	LONG $0xfe838d0f; WORD $0xffff // jge .LBB46_13
+	// .LBB46_17:
 	WORD $0x894d; BYTE $0xcb // movq %r9, %r11
 	LONG $0x05e3c149 // shlq $5, %r11
 	WORD $0x894d; BYTE $0xce // movq %r9, %r14
@@ -6552,7 +6664,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0x000140378c0d0f42; BYTE $0x00 // prefetchw 320(%rdi,%r14)
 	WORD $0x894c; BYTE $0xe0 // movq %r12, %rax
 	LONG $0xc0553948 // cmpq %rdx, -64(%rbp)
-	LONG $0x00bb8f0f; WORD $0x0000 // jg .LBB45_19
+	LONG $0x00bb8f0f; WORD $0x0000 // jg .LBB46_19
 	LONG $0x3e1c8d4d // leaq (%r14,%rdi), %r11
 	LONG $0xd07d8b4c // movq -48(%rbp), %r15
 	LONG $0x8f248d4f // leaq (%r15,%r9,4), %r12
@@ -6584,9 +6696,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x805d8b4c // movq -128(%rbp), %r11
 	LONG $0x117d81c4; WORD $0x1e04 // vmovupd %ymm0, (%r14,%r11)
 	LONG $0x88658b4c // movq -120(%rbp), %r12
-	// .LBB45_19:
+	// .LBB46_19:
 	WORD $0x394c; BYTE $0xe2 // cmpq %r12, %rdx
-	LONG $0xfed18e0f; WORD $0xffff // jle .LBB45_16
+	LONG $0xfed18e0f; WORD $0xffff // jle .LBB46_16
 	LONG $0xb0758b4c // movq -80(%rbp), %r14
 	WORD $0x294d; BYTE $0xe6 // subq %r12, %r14
 	WORD $0x8949; BYTE $0xdb // movq %rbx, %r11
@@ -6595,7 +6707,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x64248d4f // leaq (%r12,%r12,2), %r12
 	LONG $0xe6248d4e // leaq (%rsi,%r12,8), %r12
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB45_21:
+	// .LBB46_21:
 	LONG $0x107b8b4d // movq 16(%r11), %r15
 	LONG $0x247c894d; BYTE $0x10 // movq %r15, 16(%r12)
 	LONG $0x1079c1c4; BYTE $0x03 // vmovupd (%r11), %xmm0
@@ -6603,16 +6715,16 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x0149; BYTE $0xdb // addq %rbx, %r11
 	LONG $0x18c48349 // addq $24, %r12
 	WORD $0xff49; BYTE $0xce // decq %r14
-	WORD $0xe075 // jne .LBB45_21
-	LONG $0xfffe8be9; BYTE $0xff // jmp .LBB45_16
-	// .LBB45_22:
+	WORD $0xe075 // jne .LBB46_21
+	LONG $0xfffe8be9; BYTE $0xff // jmp .LBB46_16
+	// .LBB46_22:
 	LONG $0xd0af0f48 // imulq %rax, %rdx
 	LONG $0x97148d49 // leaq (%r15,%rdx,4), %rdx
 	LONG $0xa0758b48 // movq -96(%rbp), %rsi
-	// .LBB45_23:
+	// .LBB46_23:
 	WORD $0x3948; BYTE $0xc8 // cmpq %rcx, %rax
 	LONG $0xb8658b4c // movq -72(%rbp), %r12
-	LONG $0x00968d0f; WORD $0x0000 // jge .LBB45_33
+	LONG $0x00968d0f; WORD $0x0000 // jge .LBB46_33
 	LONG $0x50768b48 // movq 80(%rsi), %rsi
 	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
 	LONG $0xfaaf0f49 // imulq %r10, %rdi
@@ -6622,45 +6734,45 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x40048d4f // leaq (%r8,%r8,2), %r8
 	LONG $0x02e4c149 // shlq $2, %r12
 	LONG $0x02e2c149 // shlq $2, %r10
-	WORD $0x15eb // jmp .LBB45_26
+	WORD $0x15eb // jmp .LBB46_26
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_25:
+	// .LBB46_25:
 	LONG $0x06c08348 // addq $6, %rax
 	WORD $0x014c; BYTE $0xc7 // addq %r8, %rdi
 	WORD $0x3948; BYTE $0xc8 // cmpq %rcx, %rax
-	WORD $0x587d // jge .LBB45_33
-	// .LBB45_26:
+	WORD $0x587d // jge .LBB46_33
+	// .LBB46_26:
 	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
-	WORD $0xef7e // jle .LBB45_25
+	WORD $0xef7e // jle .LBB46_25
 	LONG $0x05488d4c // leaq 5(%rax), %r9
 	WORD $0x8949; BYTE $0xfb // movq %rdi, %r11
 	WORD $0xdb31 // xorl %ebx, %ebx
-	WORD $0x0feb // jmp .LBB45_29
+	WORD $0x0feb // jmp .LBB46_29
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB45_28:
+	// .LBB46_28:
 	WORD $0xff48; BYTE $0xc3 // incq %rbx
 	WORD $0x014d; BYTE $0xe3 // addq %r12, %r11
 	WORD $0x3948; BYTE $0xf3 // cmpq %rsi, %rbx
-	WORD $0xd574 // je .LBB45_25
-	// .LBB45_29:
+	WORD $0xd574 // je .LBB46_25
+	// .LBB46_29:
 	WORD $0x894d; BYTE $0xde // movq %r11, %r14
 	WORD $0x8949; BYTE $0xc7 // movq %rax, %r15
-	WORD $0x21eb // jmp .LBB45_31
+	WORD $0x21eb // jmp .LBB46_31
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_30:
+	// .LBB46_30:
 	LONG $0x0211fac5 // vmovss %xmm0, (%rdx)
 	LONG $0x04c28348 // addq $4, %rdx
 	WORD $0x014d; BYTE $0xd6 // addq %r10, %r14
 	WORD $0x394d; BYTE $0xcf // cmpq %r9, %r15
 	LONG $0x017f8d4d // leaq 1(%r15), %r15
-	WORD $0xcc7d // jge .LBB45_28
-	// .LBB45_31:
+	WORD $0xcc7d // jge .LBB46_28
+	// .LBB46_31:
 	LONG $0xc057f9c5 // vxorpd %xmm0, %xmm0, %xmm0
 	WORD $0x3949; BYTE $0xcf // cmpq %rcx, %r15
-	WORD $0xe37d // jge .LBB45_30
+	WORD $0xe37d // jge .LBB46_30
 	LONG $0x107ac1c4; BYTE $0x06 // vmovss (%r14), %xmm0
-	WORD $0xdceb // jmp .LBB45_30
-	// .LBB45_33:
+	WORD $0xdceb // jmp .LBB46_30
+	// .LBB46_33:
 	LONG $0xb8c48148; WORD $0x0000; BYTE $0x00 // addq $184, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
@@ -6670,7 +6782,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	BYTE $0x5d // popq %rbp
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
-	// .LBB45_6:
+	// .LBB46_6:
 	LONG $0xf8418d4c // leaq -8(%rcx), %r8
 	QUAD $0x00000000cd048d48 // leaq (,%rcx,8), %rax
 	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
@@ -6688,7 +6800,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x014d; BYTE $0xcf // addq %r9, %r15
 	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
 	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB45_7:
+	// .LBB46_7:
 	LONG $0x24448d49; BYTE $0x08 // leaq 8(%r12), %rax
 	LONG $0xc1af0f49 // imulq %r9, %rax
 	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
@@ -6700,7 +6812,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc0758948 // movq %rsi, -64(%rbp)
 	WORD $0xf631 // xorl %esi, %esi
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB45_8:
+	// .LBB46_8:
 	LONG $0x08668d4c // leaq 8(%rsi), %r12
 	WORD $0x3949; BYTE $0xcc // cmpq %rcx, %r12
 	LONG $0xf04f0f49 // cmovgq %r8, %rsi
@@ -6772,21 +6884,21 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0x0000a83a8411fdc5; BYTE $0x00 // vmovupd %ymm0, 168(%rdx,%rdi)
 	WORD $0x894c; BYTE $0xe6 // movq %r12, %rsi
 	WORD $0x3949; BYTE $0xcc // cmpq %rcx, %r12
-	LONG $0xfea88c0f; WORD $0xffff // jl .LBB45_8
+	LONG $0xfea88c0f; WORD $0xffff // jl .LBB46_8
 	LONG $0xc8758b48 // movq -56(%rbp), %rsi
 	LONG $0x06468d48 // leaq 6(%rsi), %rax
 	LONG $0xb0550348 // addq -80(%rbp), %rdx
 	LONG $0x0ec68348 // addq $14, %rsi
 	LONG $0xa8753b48 // cmpq -88(%rbp), %rsi
 	WORD $0x8949; BYTE $0xc4 // movq %rax, %r12
-	LONG $0xfe5b8e0f; WORD $0xffff // jle .LBB45_7
-	LONG $0xfff9eae9; BYTE $0xff // jmp .LBB45_10
+	LONG $0xfe5b8e0f; WORD $0xffff // jle .LBB46_7
+	LONG $0xfff9eae9; BYTE $0xff // jmp .LBB46_10
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
 
 	// turn:
 	LONG $0x285f8b4c // movq 40(%rdi), %r11
 	WORD $0x854d; BYTE $0xdb // testq %r11, %r11
-	LONG $0x05508e0f; WORD $0x0000 // jle .LBB46_31
+	LONG $0x05508e0f; WORD $0x0000 // jle .LBB47_31
 	BYTE $0x55 // pushq %rbp
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	WORD $0x5741 // pushq %r15
@@ -6859,9 +6971,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
 	LONG $0x409d894c; WORD $0xffff; BYTE $0xff // movq %r11, -192(%rbp)
 	LONG $0x48bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -184(%rbp)
-	WORD $0x5aeb // jmp .LBB46_2
+	WORD $0x5aeb // jmp .LBB47_2
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB46_29:
+	// .LBB47_29:
 	LONG $0x48bd8b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rdi
 	LONG $0x38a58b4c; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %r12
 	WORD $0x0149; BYTE $0xfc // addq %rdi, %r12
@@ -6877,8 +6989,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x0149; BYTE $0xc9 // addq %rcx, %r9
 	LONG $0x409d8b4c; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %r11
 	WORD $0x394d; BYTE $0xdc // cmpq %r11, %r12
-	LONG $0x03ae8d0f; WORD $0x0000 // jge .LBB46_30
-	// .LBB46_2:
+	LONG $0x03ae8d0f; WORD $0x0000 // jge .LBB47_30
+	// .LBB47_2:
 	WORD $0x394c; BYTE $0xff // cmpq %r15, %rdi
 	WORD $0x894c; BYTE $0xf9 // movq %r15, %rcx
 	LONG $0xcf4c0f48 // cmovlq %rdi, %rcx
@@ -6894,11 +7006,11 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xa855894c // movq %r10, -88(%rbp)
 	LONG $0x30bd894c; WORD $0xffff; BYTE $0xff // movq %r15, -208(%rbp)
 	LONG $0x38a5894c; WORD $0xffff; BYTE $0xff // movq %r12, -200(%rbp)
-	LONG $0x015c8d0f; WORD $0x0000 // jge .LBB46_10
+	LONG $0x015c8d0f; WORD $0x0000 // jge .LBB47_10
 	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
-	// .LBB46_5:
+	// .LBB47_5:
 	LONG $0x805d3b4c // cmpq -128(%rbp), %r11
-	LONG $0xff5f8d0f; WORD $0xffff // jge .LBB46_29
+	LONG $0xff5f8d0f; WORD $0xffff // jge .LBB47_29
 	WORD $0x8948; BYTE $0xd9 // movq %rbx, %rcx
 	LONG $0x4daf0f48; BYTE $0xb0 // imulq -80(%rbp), %rcx
 	LONG $0x90758b48 // movq -112(%rbp), %rsi
@@ -6933,74 +7045,74 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xa07d8b48 // movq -96(%rbp), %rdi
 	LONG $0x973c8d4e // leaq (%rdi,%r10,4), %r15
 	LONG $0xa84d0348 // addq -88(%rbp), %rcx
-	WORD $0x1ceb // jmp .LBB46_7
+	WORD $0x1ceb // jmp .LBB47_7
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB46_28:
+	// .LBB47_28:
 	WORD $0xff49; BYTE $0xc2 // incq %r10
 	LONG $0x04c78349 // addq $4, %r15
 	WORD $0x0148; BYTE $0xd9 // addq %rbx, %rcx
 	LONG $0x88553b4c // cmpq -120(%rbp), %r10
-	LONG $0xfebc840f; WORD $0xffff // je .LBB46_29
-	// .LBB46_7:
+	LONG $0xfebc840f; WORD $0xffff // je .LBB47_29
+	// .LBB47_7:
 	LONG $0xb87d8348; BYTE $0x00 // cmpq $0, -72(%rbp)
-	WORD $0xe57e // jle .LBB46_28
+	WORD $0xe57e // jle .LBB47_28
 	LONG $0x01c3f641 // testb $1, %r11b
-	WORD $0x0f74 // je .LBB46_20
+	WORD $0x0f74 // je .LBB47_20
 	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
 	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
-	WORD $0x61eb // jmp .LBB46_26
+	WORD $0x61eb // jmp .LBB47_26
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB46_20:
+	// .LBB47_20:
 	WORD $0xf631 // xorl %esi, %esi
 	LONG $0x10fa8348 // cmpq $16, %rdx
-	WORD $0x1e7d // jge .LBB46_21
+	WORD $0x1e7d // jge .LBB47_21
 	LONG $0x98658b4c // movq -104(%rbp), %r12
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB46_24:
+	// .LBB47_24:
 	LONG $0x0410f9c5; BYTE $0xb1 // vmovupd (%rcx,%rsi,4), %xmm0
 	LONG $0x1179c1c4; WORD $0xb704 // vmovupd %xmm0, (%r15,%rsi,4)
 	LONG $0x04c68348 // addq $4, %rsi
 	WORD $0x3949; BYTE $0xf4 // cmpq %rsi, %r12
-	WORD $0xec75 // jne .LBB46_24
-	WORD $0x21eb // jmp .LBB46_25
-	// .LBB46_21:
+	WORD $0xec75 // jne .LBB47_24
+	WORD $0x21eb // jmp .LBB47_25
+	// .LBB47_21:
 	LONG $0x98658b4c // movq -104(%rbp), %r12
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB46_22:
+	// .LBB47_22:
 	LONG $0x48fdf162; WORD $0x0410; BYTE $0xb1 // vmovupd (%rcx,%rsi,4), %zmm0
 	LONG $0x48fdd162; WORD $0x0411; BYTE $0xb7 // vmovupd %zmm0, (%r15,%rsi,4)
 	LONG $0x10c68348 // addq $16, %rsi
 	WORD $0x3949; BYTE $0xf4 // cmpq %rsi, %r12
-	WORD $0xe975 // jne .LBB46_22
-	// .LBB46_25:
+	WORD $0xe975 // jne .LBB47_22
+	// .LBB47_25:
 	WORD $0x894d; BYTE $0xe1 // movq %r12, %r9
 	LONG $0xc0758b48 // movq -64(%rbp), %rsi
 	WORD $0x394c; BYTE $0xe6 // cmpq %r12, %rsi
 	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
-	LONG $0xff75840f; WORD $0xffff // je .LBB46_28
-	// .LBB46_26:
+	LONG $0xff75840f; WORD $0xffff // je .LBB47_28
+	// .LBB47_26:
 	WORD $0x8949; BYTE $0xfc // movq %rdi, %r12
 	LONG $0xe1af0f4d // imulq %r9, %r12
 	WORD $0x014d; BYTE $0xfc // addq %r15, %r12
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB46_27:
+	// .LBB47_27:
 	LONG $0x107aa1c4; WORD $0x8904 // vmovss (%rcx,%r9,4), %xmm0
 	LONG $0x117ac1c4; WORD $0x2404 // vmovss %xmm0, (%r12)
 	WORD $0xff49; BYTE $0xc1 // incq %r9
 	WORD $0x0149; BYTE $0xfc // addq %rdi, %r12
 	WORD $0x394c; BYTE $0xce // cmpq %r9, %rsi
-	WORD $0xe975 // jne .LBB46_27
-	LONG $0xffff44e9; BYTE $0xff // jmp .LBB46_28
+	WORD $0xe975 // jne .LBB47_27
+	LONG $0xffff44e9; BYTE $0xff // jmp .LBB47_28
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB46_10:
+	// .LBB47_10:
 	LONG $0x000008bf; BYTE $0x00 // movl $8, %edi
 	LONG $0x788d894c; WORD $0xffff; BYTE $0xff // movq %r9, -136(%rbp)
 	WORD $0x894c; BYTE $0xd1 // movq %r10, %rcx
 	WORD $0x8949; BYTE $0xf7 // movq %rsi, %r15
 	LONG $0x70958b4c; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %r10
-	WORD $0x34eb // jmp .LBB46_11
+	WORD $0x34eb // jmp .LBB47_11
 	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB46_4:
+	// .LBB47_4:
 	LONG $0x089d8b4c; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %r11
 	LONG $0x087b8d49 // leaq 8(%r11), %rdi
 	LONG $0x10bd8b4c; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %r15
@@ -7008,18 +7120,18 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x188d0348; WORD $0xffff; BYTE $0xff // addq -232(%rbp), %rcx
 	QUAD $0x20ffffff78858348 // addq $32, -136(%rbp)
 	LONG $0x807d3b48 // cmpq -128(%rbp), %rdi
-	LONG $0xfe588f0f; WORD $0xffff // jg .LBB46_5
-	// .LBB46_11:
+	LONG $0xfe588f0f; WORD $0xffff // jg .LBB47_5
+	// .LBB47_11:
 	LONG $0x209d8b4c; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %r11
 	LONG $0x08bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -248(%rbp)
 	LONG $0xb87d8348; BYTE $0x00 // cmpq $0, -72(%rbp)
 	LONG $0x90758b48 // movq -112(%rbp), %rsi
 	LONG $0x10bd894c; WORD $0xffff; BYTE $0xff // movq %r15, -240(%rbp)
-	LONG $0x013d8e0f; WORD $0x0000 // jle .LBB46_12
+	LONG $0x013d8e0f; WORD $0x0000 // jle .LBB47_12
 	LONG $0x184b8d4c // leaq 24(%rbx), %r9
 	WORD $0xff31 // xorl %edi, %edi
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB46_19:
+	// .LBB47_19:
 	WORD $0x8949; BYTE $0xf4 // movq %rsi, %r12
 	LONG $0xb9348d48 // leaq (%rcx,%rdi,4), %rsi
 	LONG $0x0410fdc5; BYTE $0x33 // vmovupd (%rbx,%rsi), %ymm0
@@ -7079,39 +7191,39 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x014d; BYTE $0xef // addq %r13, %r15
 	LONG $0x20c18349 // addq $32, %r9
 	WORD $0x3948; BYTE $0xd7 // cmpq %rdx, %rdi
-	LONG $0xfee08c0f; WORD $0xffff // jl .LBB46_19
+	LONG $0xfee08c0f; WORD $0xffff // jl .LBB47_19
 	WORD $0x3948; BYTE $0xd7 // cmpq %rdx, %rdi
-	LONG $0xfe778d0f; WORD $0xffff // jge .LBB46_4
-	WORD $0x10eb // jmp .LBB46_14
+	LONG $0xfe778d0f; WORD $0xffff // jge .LBB47_4
+	WORD $0x10eb // jmp .LBB47_14
 	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB46_12:
+	// .LBB47_12:
 	WORD $0xff31 // xorl %edi, %edi
 	WORD $0x3948; BYTE $0xd7 // cmpq %rdx, %rdi
-	LONG $0xfe658d0f; WORD $0xffff // jge .LBB46_4
-	// .LBB46_14:
+	LONG $0xfe658d0f; WORD $0xffff // jge .LBB47_4
+	// .LBB47_14:
 	LONG $0xb9348d48 // leaq (%rcx,%rdi,4), %rsi
 	LONG $0xc87d8b4c // movq -56(%rbp), %r15
 	LONG $0xffaf0f4c // imulq %rdi, %r15
 	LONG $0x78bd034c; WORD $0xffff; BYTE $0xff // addq -136(%rbp), %r15
 	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB46_15:
+	// .LBB47_15:
 	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
 	WORD $0x8949; BYTE $0xf1 // movq %rsi, %r9
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB46_16:
+	// .LBB47_16:
 	LONG $0x107ac1c4; BYTE $0x01 // vmovss (%r9), %xmm0
 	LONG $0x117a81c4; WORD $0xa704 // vmovss %xmm0, (%r15,%r12,4)
 	WORD $0x0149; BYTE $0xd9 // addq %rbx, %r9
 	WORD $0xff49; BYTE $0xc4 // incq %r12
 	LONG $0x08fc8349 // cmpq $8, %r12
-	WORD $0xe975 // jne .LBB46_16
+	WORD $0xe975 // jne .LBB47_16
 	WORD $0xff48; BYTE $0xc7 // incq %rdi
 	LONG $0x04c68348 // addq $4, %rsi
 	LONG $0xc87d034c // addq -56(%rbp), %r15
 	WORD $0x3948; BYTE $0xd7 // cmpq %rdx, %rdi
-	WORD $0xc975 // jne .LBB46_15
-	LONG $0xfffe14e9; BYTE $0xff // jmp .LBB46_4
-	// .LBB46_30:
+	WORD $0xc975 // jne .LBB47_15
+	LONG $0xfffe14e9; BYTE $0xff // jmp .LBB47_4
+	// .LBB47_30:
 	LONG $0xe0c48148; WORD $0x0000; BYTE $0x00 // addq $224, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
@@ -7119,7 +7231,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x5e41 // popq %r14
 	WORD $0x5f41 // popq %r15
 	BYTE $0x5d // popq %rbp
-	// .LBB46_31:
+	// .LBB47_31:
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
@@ -7147,7 +7259,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x584f8b48 // movq 88(%rdi), %rcx
 	LONG $0xb08d8948; WORD $0xfffe; BYTE $0xff // movq %rcx, -336(%rbp)
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	LONG $0x0a408e0f; WORD $0x0000 // jle .LBB47_71
+	LONG $0x0a408e0f; WORD $0x0000 // jle .LBB48_71
 	WORD $0x394c; BYTE $0xc0 // cmpq %r8, %rax
 	WORD $0x9d0f; BYTE $0xc0 // setge %al
 	LONG $0x08578b4c // movq 8(%rdi), %r10
@@ -7272,11 +7384,11 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x894c; BYTE $0xe0 // movq %r12, %rax
 	LONG $0xfce08348 // andq $-4, %rax
 	LONG $0x08858948; WORD $0xffff; BYTE $0xff // movq %rax, -248(%rbp)
-	QUAD $0x0000645f0d6ffdc5 // vmovdqa .LCPI47_3(%rip), %ymm1
-	QUAD $0x00628e15597de2c4; BYTE $0x00 // vpbroadcastq .LCPI47_4(%rip), %ymm2
-	QUAD $0x62ac1d6f48fdf162; WORD $0x0000 // vmovdqa64 .LCPI47_0(%rip), %zmm3
-	QUAD $0x62e2256f48fdf162; WORD $0x0000 // vmovdqa64 .LCPI47_1(%rip), %zmm4
-	QUAD $0x62802d5948fdf262; WORD $0x0000 // vpbroadcastq .LCPI47_2(%rip), %zmm5
+	QUAD $0x0000643f0d6ffdc5 // vmovdqa .LCPI48_3(%rip), %ymm1
+	QUAD $0x00627615597de2c4; BYTE $0x00 // vpbroadcastq .LCPI48_4(%rip), %ymm2
+	QUAD $0x628c1d6f48fdf162; WORD $0x0000 // vmovdqa64 .LCPI48_0(%rip), %zmm3
+	QUAD $0x62c2256f48fdf162; WORD $0x0000 // vmovdqa64 .LCPI48_1(%rip), %zmm4
+	QUAD $0x62682d5948fdf262; WORD $0x0000 // vpbroadcastq .LCPI48_2(%rip), %zmm5
 	QUAD $0x00000000bd0c8d4c // leaq (,%rdi,4), %r9
 	LONG $0x04048d4b // leaq (%r12,%r8), %rax
 	LONG $0x90858948; WORD $0xfffe; BYTE $0xff // movq %rax, -368(%rbp)
@@ -7293,9 +7405,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0x00000000b045c748 // movq $0, -80(%rbp)
 	LONG $0x9065894c // movq %r12, -112(%rbp)
 	LONG $0x588d8948; WORD $0xfffe; BYTE $0xff // movq %rcx, -424(%rbp)
-	WORD $0x60eb // jmp .LBB47_2
+	WORD $0x60eb // jmp .LBB48_2
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB47_70:
+	// .LBB48_70:
 	LONG $0xb0558b4c // movq -80(%rbp), %r10
 	WORD $0xff49; BYTE $0xc2 // incq %r10
 	LONG $0x68858b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rax
@@ -7311,28 +7423,28 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x50850148; WORD $0xffff; BYTE $0xff // addq %rax, -176(%rbp)
 	LONG $0xb055894c // movq %r10, -80(%rbp)
 	LONG $0xb0953b4c; WORD $0xfffe; BYTE $0xff // cmpq -336(%rbp), %r10
-	LONG $0x071b840f; WORD $0x0000 // je .LBB47_71
-	// .LBB47_2:
+	LONG $0x071b840f; WORD $0x0000 // je .LBB48_71
+	// .LBB48_2:
 	LONG $0x01ff8348 // cmpq $1, %rdi
 	LONG $0x98b58948; WORD $0xfffe; BYTE $0xff // movq %rsi, -360(%rbp)
 	LONG $0xa0bd894c; WORD $0xfffe; BYTE $0xff // movq %r15, -352(%rbp)
 	LONG $0xa8b5894c; WORD $0xfffe; BYTE $0xff // movq %r14, -344(%rbp)
-	WORD $0x2275 // jne .LBB47_3
+	WORD $0x2275 // jne .LBB48_3
 	LONG $0x10fc8349 // cmpq $16, %r12
-	LONG $0x02888d0f; WORD $0x0000 // jge .LBB47_23
+	LONG $0x02888d0f; WORD $0x0000 // jge .LBB48_23
 	WORD $0xdb31 // xorl %ebx, %ebx
 	LONG $0xc8458b4c // movq -56(%rbp), %r8
 	LONG $0xb8758b4c // movq -72(%rbp), %r14
-	LONG $0x0002b7e9; BYTE $0x00 // jmp .LBB47_7
+	LONG $0x0002b7e9; BYTE $0x00 // jmp .LBB48_7
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB47_3:
+	// .LBB48_3:
 	LONG $0x08fc8349 // cmpq $8, %r12
-	LONG $0x02f68d0f; WORD $0x0000 // jge .LBB47_31
+	LONG $0x02f68d0f; WORD $0x0000 // jge .LBB48_31
 	WORD $0xdb31 // xorl %ebx, %ebx
-	// .LBB47_26:
+	// .LBB48_26:
 	WORD $0x394c; BYTE $0xe3 // cmpq %r12, %rbx
 	LONG $0xc8458b4c // movq -56(%rbp), %r8
-	LONG $0x05c78d0f; WORD $0x0000 // jge .LBB47_57
+	LONG $0x05c78d0f; WORD $0x0000 // jge .LBB48_57
 	LONG $0x58b58b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rsi
 	LONG $0xb0558b4c // movq -80(%rbp), %r10
 	LONG $0xf2af0f49 // imulq %r10, %rsi
@@ -7360,16 +7472,16 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x3145; BYTE $0xed // xorl %r13d, %r13d
 	LONG $0xa875894c // movq %r14, -88(%rbp)
 	LONG $0xc0558948 // movq %rdx, -64(%rbp)
-	WORD $0x1beb // jmp .LBB47_28
+	WORD $0x1beb // jmp .LBB48_28
 	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB47_56:
+	// .LBB48_56:
 	WORD $0xff48; BYTE $0xc3 // incq %rbx
 	WORD $0xff49; BYTE $0xc5 // incq %r13
 	WORD $0x014d; BYTE $0xcb // addq %r9, %r11
 	LONG $0x04c78349 // addq $4, %r15
 	WORD $0x394c; BYTE $0xe3 // cmpq %r12, %rbx
-	LONG $0x052a840f; WORD $0x0000 // je .LBB47_57
-	// .LBB47_28:
+	LONG $0x052a840f; WORD $0x0000 // je .LBB48_57
+	// .LBB48_28:
 	LONG $0xae148d4f // leaq (%r14,%r13,4), %r10
 	LONG $0xa8348d4b // leaq (%r8,%r13,4), %rsi
 	WORD $0x3949; BYTE $0xf2 // cmpq %rsi, %r10
@@ -7377,13 +7489,13 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd2420f49 // cmovbq %r10, %rdx
 	LONG $0xf2470f49 // cmovaq %r10, %rsi
 	WORD $0x8548; BYTE $0xff // testq %rdi, %rdi
-	WORD $0xcf7e // jle .LBB47_56
+	WORD $0xcf7e // jle .LBB48_56
 	LONG $0x04ff8348 // cmpq $4, %rdi
-	WORD $0x0973 // jae .LBB47_41
+	WORD $0x0973 // jae .LBB48_41
 	WORD $0xd231 // xorl %edx, %edx
-	LONG $0x000162e9; BYTE $0x00 // jmp .LBB47_54
+	LONG $0x000162e9; BYTE $0x00 // jmp .LBB48_54
 	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB47_41:
+	// .LBB48_41:
 	WORD $0x8949; BYTE $0xd8 // movq %rbx, %r8
 	LONG $0x80858b48; WORD $0xfffe; BYTE $0xff // movq -384(%rbp), %rax
 	LONG $0x021c8d49 // leaq (%r10,%rax), %rbx
@@ -7398,14 +7510,14 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
 	LONG $0xe3480f44 // cmovsl %ebx, %r12d
 	LONG $0xd6650a44 // orb -42(%rbp), %r12b
-	WORD $0x1674 // je .LBB47_43
+	WORD $0x1674 // je .LBB48_43
 	WORD $0xd231 // xorl %edx, %edx
 	LONG $0x90658b4c // movq -112(%rbp), %r12
 	WORD $0x894c; BYTE $0xc3 // movq %r8, %rbx
 	LONG $0xa8758b4c // movq -88(%rbp), %r14
 	LONG $0xc0458b4c // movq -64(%rbp), %r8
-	LONG $0x000112e9; BYTE $0x00 // jmp .LBB47_54
-	// .LBB47_43:
+	LONG $0x000112e9; BYTE $0x00 // jmp .LBB48_54
+	// .LBB48_43:
 	LONG $0x04c68348 // addq $4, %rsi
 	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
 	LONG $0xc2980f41 // sets %r10b
@@ -7419,24 +7531,24 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc8458b48 // movq -56(%rbp), %rax
 	WORD $0x894c; BYTE $0xc3 // movq %r8, %rbx
 	LONG $0xa8758b4c // movq -88(%rbp), %r14
-	WORD $0x0b74 // je .LBB47_45
+	WORD $0x0b74 // je .LBB48_45
 	WORD $0xd231 // xorl %edx, %edx
 	LONG $0xc0458b4c // movq -64(%rbp), %r8
-	LONG $0x0000d6e9; BYTE $0x00 // jmp .LBB47_54
-	// .LBB47_45:
+	LONG $0x0000d6e9; BYTE $0x00 // jmp .LBB48_54
+	// .LBB48_45:
 	LONG $0x98348d48 // leaq (%rax,%rbx,4), %rsi
 	LONG $0x10ff8348 // cmpq $16, %rdi
 	LONG $0xc0458b4c // movq -64(%rbp), %r8
-	WORD $0x0873 // jae .LBB47_47
+	WORD $0x0873 // jae .LBB48_47
 	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
-	LONG $0x00007de9; BYTE $0x00 // jmp .LBB47_51
-	// .LBB47_47:
+	LONG $0x00007de9; BYTE $0x00 // jmp .LBB48_51
+	// .LBB48_47:
 	WORD $0xd231 // xorl %edx, %edx
 	LONG $0x48fdf162; WORD $0xf46f // vmovdqa64 %zmm4, %zmm6
 	LONG $0x48fdf162; WORD $0xfb6f // vmovdqa64 %zmm3, %zmm7
 	LONG $0x70858b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rax
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB47_48:
+	// .LBB48_48:
 	LONG $0x48c57262; WORD $0xc040 // vpmullq %zmm0, %zmm7, %zmm8
 	LONG $0x48cd7262; WORD $0xc840 // vpmullq %zmm0, %zmm6, %zmm9
 	LONG $0x107c41c4; WORD $0x9314 // vmovups (%r11,%rdx,4), %ymm10
@@ -7449,19 +7561,19 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x48cdf162; WORD $0xf5d4 // vpaddq %zmm5, %zmm6, %zmm6
 	LONG $0x48c5f162; WORD $0xfdd4 // vpaddq %zmm5, %zmm7, %zmm7
 	WORD $0x3948; BYTE $0xd0 // cmpq %rdx, %rax
-	WORD $0xbc75 // jne .LBB47_48
+	WORD $0xbc75 // jne .LBB48_48
 	WORD $0x3948; BYTE $0xc7 // cmpq %rax, %rdi
-	LONG $0xfeb3840f; WORD $0xffff // je .LBB47_56
+	LONG $0xfeb3840f; WORD $0xffff // je .LBB48_56
 	LONG $0x70958b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rdx
 	WORD $0x8949; BYTE $0xd2 // movq %rdx, %r10
 	LONG $0x0cc7f640 // testb $12, %dil
-	WORD $0x4374 // je .LBB47_54
-	// .LBB47_51:
+	WORD $0x4374 // je .LBB48_54
+	// .LBB48_51:
 	LONG $0x28fdd262; WORD $0xf27c // vpbroadcastq %r10, %ymm6
 	LONG $0xf1ebcdc5 // vpor %ymm1, %ymm6, %ymm6
 	LONG $0xd0858b48; WORD $0xfffe; BYTE $0xff // movq -304(%rbp), %rax
 	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB47_52:
+	// .LBB48_52:
 	LONG $0x107881c4; WORD $0x933c // vmovups (%r11,%r10,4), %xmm7
 	LONG $0x28cd7262; WORD $0xc040 // vpmullq %ymm0, %ymm6, %ymm8
 	LONG $0xc846fcc5 // kxnorw %k0, %k0, %k1
@@ -7469,30 +7581,30 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x04c28349 // addq $4, %r10
 	LONG $0xf2d4cdc5 // vpaddq %ymm2, %ymm6, %ymm6
 	WORD $0x394c; BYTE $0xd0 // cmpq %r10, %rax
-	WORD $0xdc75 // jne .LBB47_52
+	WORD $0xdc75 // jne .LBB48_52
 	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
 	WORD $0x3948; BYTE $0xc7 // cmpq %rax, %rdi
-	LONG $0xfe60840f; WORD $0xffff // je .LBB47_56
-	// .LBB47_54:
+	LONG $0xfe60840f; WORD $0xffff // je .LBB48_56
+	// .LBB48_54:
 	WORD $0x8948; BYTE $0xce // movq %rcx, %rsi
 	LONG $0xf2af0f48 // imulq %rdx, %rsi
 	WORD $0x014c; BYTE $0xfe // addq %r15, %rsi
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB47_55:
+	// .LBB48_55:
 	LONG $0x107ac1c4; WORD $0x9334 // vmovss (%r11,%rdx,4), %xmm6
 	LONG $0x3611fac5 // vmovss %xmm6, (%rsi)
 	WORD $0xff48; BYTE $0xc2 // incq %rdx
 	WORD $0x0148; BYTE $0xce // addq %rcx, %rsi
 	WORD $0x3948; BYTE $0xd7 // cmpq %rdx, %rdi
-	WORD $0xeb75 // jne .LBB47_55
-	LONG $0xfffe36e9; BYTE $0xff // jmp .LBB47_56
+	WORD $0xeb75 // jne .LBB48_55
+	LONG $0xfffe36e9; BYTE $0xff // jmp .LBB48_56
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB47_23:
+	// .LBB48_23:
 	WORD $0xd231 // xorl %edx, %edx
 	LONG $0xc8458b4c // movq -56(%rbp), %r8
 	LONG $0xb8758b4c // movq -72(%rbp), %r14
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB47_24:
+	// .LBB48_24:
 	LONG $0x960c180f // prefetcht0 (%rsi,%rdx,4)
 	LONG $0x107cc1c4; WORD $0x9634 // vmovups (%r14,%rdx,4), %ymm6
 	LONG $0x117cc1c4; WORD $0x9034 // vmovups %ymm6, (%r8,%rdx,4)
@@ -7502,30 +7614,30 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x20c28348 // addq $32, %rdx
 	WORD $0x394c; BYTE $0xe2 // cmpq %r12, %rdx
 	WORD $0x8948; BYTE $0xda // movq %rbx, %rdx
-	WORD $0xd27e // jle .LBB47_24
-	// .LBB47_7:
+	WORD $0xd27e // jle .LBB48_24
+	// .LBB48_7:
 	WORD $0x894d; BYTE $0xe3 // movq %r12, %r11
 	WORD $0x2949; BYTE $0xdb // subq %rbx, %r11
-	LONG $0x03268e0f; WORD $0x0000 // jle .LBB47_57
+	LONG $0x03268e0f; WORD $0x0000 // jle .LBB48_57
 	LONG $0x04fb8349 // cmpq $4, %r11
-	LONG $0x027e820f; WORD $0x0000 // jb .LBB47_9
+	LONG $0x027e820f; WORD $0x0000 // jb .LBB48_9
 	LONG $0xf8958b48; WORD $0xfffe; BYTE $0xff // movq -264(%rbp), %rdx
 	LONG $0x55af0f48; BYTE $0xb0 // imulq -80(%rbp), %rdx
 	LONG $0x00950348; WORD $0xffff; BYTE $0xff // addq -256(%rbp), %rdx
 	LONG $0x00fa8148; WORD $0x0001; BYTE $0x00 // cmpq $256, %rdx
-	LONG $0x0256820f; WORD $0x0000 // jb .LBB47_11
+	LONG $0x0256820f; WORD $0x0000 // jb .LBB48_11
 	LONG $0x10fb8349 // cmpq $16, %r11
-	LONG $0x0259830f; WORD $0x0000 // jae .LBB47_18
+	LONG $0x0259830f; WORD $0x0000 // jae .LBB48_18
 	WORD $0xd231 // xorl %edx, %edx
-	LONG $0x000293e9; BYTE $0x00 // jmp .LBB47_14
+	LONG $0x000293e9; BYTE $0x00 // jmp .LBB48_14
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB47_31:
+	// .LBB48_31:
 	LONG $0x000008ba; BYTE $0x00 // movl $8, %edx
 	LONG $0xc8558b4c // movq -56(%rbp), %r10
 	LONG $0xb86d8b4c // movq -72(%rbp), %r13
-	WORD $0x2feb // jmp .LBB47_32
+	WORD $0x2feb // jmp .LBB48_32
 	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB47_25:
+	// .LBB48_25:
 	LONG $0x08538d48 // leaq 8(%rbx), %rdx
 	LONG $0x88758b4c // movq -120(%rbp), %r14
 	LONG $0x20c68349 // addq $32, %r14
@@ -7536,18 +7648,18 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x20c28349 // addq $32, %r10
 	LONG $0x90658b4c // movq -112(%rbp), %r12
 	WORD $0x394c; BYTE $0xe2 // cmpq %r12, %rdx
-	LONG $0xfcce8f0f; WORD $0xffff // jg .LBB47_26
-	// .LBB47_32:
+	LONG $0xfcce8f0f; WORD $0xffff // jg .LBB48_26
+	// .LBB48_32:
 	LONG $0xc055894c // movq %r10, -64(%rbp)
 	LONG $0xa8558948 // movq %rdx, -88(%rbp)
 	LONG $0x08ff8348 // cmpq $8, %rdi
 	LONG $0x807d894c // movq %r15, -128(%rbp)
 	LONG $0x8875894c // movq %r14, -120(%rbp)
-	WORD $0x0c7d // jge .LBB47_39
+	WORD $0x0c7d // jge .LBB48_39
 	WORD $0xd231 // xorl %edx, %edx
-	LONG $0x000173e9; BYTE $0x00 // jmp .LBB47_34
+	LONG $0x000173e9; BYTE $0x00 // jmp .LBB48_34
 	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB47_39:
+	// .LBB48_39:
 	WORD $0xf631 // xorl %esi, %esi
 	LONG $0x30958b4c; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %r10
 	LONG $0x389d8b48; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %rbx
@@ -7556,7 +7668,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x709d8b4c; WORD $0xfffe; BYTE $0xff // movq -400(%rbp), %r11
 	LONG $0x78858b48; WORD $0xfffe; BYTE $0xff // movq -392(%rbp), %rax
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB47_40:
+	// .LBB48_40:
 	QUAD $0x00000000b5148d48 // leaq (,%rsi,4), %rdx
 	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
 	LONG $0x3410fdc5; BYTE $0xba // vmovupd (%rdx,%rdi,4), %ymm6
@@ -7617,100 +7729,100 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x00c78149; WORD $0x0001; BYTE $0x00 // addq $256, %r15
 	WORD $0x3948; BYTE $0xfe // cmpq %rdi, %rsi
 	WORD $0x8948; BYTE $0xd6 // movq %rdx, %rsi
-	LONG $0xfec28e0f; WORD $0xffff // jle .LBB47_40
-	// .LBB47_34:
+	LONG $0xfec28e0f; WORD $0xffff // jle .LBB48_40
+	// .LBB48_34:
 	WORD $0x3948; BYTE $0xfa // cmpq %rdi, %rdx
 	LONG $0x588d8b48; WORD $0xfffe; BYTE $0xff // movq -424(%rbp), %rcx
 	LONG $0xa85d8b48 // movq -88(%rbp), %rbx
 	LONG $0xc0558b4c // movq -64(%rbp), %r10
-	LONG $0xfe2a8d0f; WORD $0xffff // jge .LBB47_25
+	LONG $0xfe2a8d0f; WORD $0xffff // jge .LBB48_25
 	QUAD $0x0000000095248d4c // leaq (,%rdx,4), %r12
 	WORD $0x014d; BYTE $0xec // addq %r13, %r12
 	WORD $0x8949; BYTE $0xce // movq %rcx, %r14
 	LONG $0xf2af0f4c // imulq %rdx, %r14
 	WORD $0x014d; BYTE $0xd6 // addq %r10, %r14
 	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB47_36:
+	// .LBB48_36:
 	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
 	WORD $0x894c; BYTE $0xe6 // movq %r12, %rsi
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB47_37:
+	// .LBB48_37:
 	LONG $0x3610fac5 // vmovss (%rsi), %xmm6
 	LONG $0x117a81c4; WORD $0xbe34 // vmovss %xmm6, (%r14,%r15,4)
 	WORD $0x014c; BYTE $0xce // addq %r9, %rsi
 	WORD $0xff49; BYTE $0xc7 // incq %r15
 	LONG $0x08ff8349 // cmpq $8, %r15
-	WORD $0xea75 // jne .LBB47_37
+	WORD $0xea75 // jne .LBB48_37
 	WORD $0xff48; BYTE $0xc2 // incq %rdx
 	LONG $0x04c48349 // addq $4, %r12
 	WORD $0x0149; BYTE $0xce // addq %rcx, %r14
 	WORD $0x3948; BYTE $0xfa // cmpq %rdi, %rdx
-	WORD $0xcb75 // jne .LBB47_36
-	LONG $0xfffdd6e9; BYTE $0xff // jmp .LBB47_25
-	// .LBB47_11:
+	WORD $0xcb75 // jne .LBB48_36
+	LONG $0xfffdd6e9; BYTE $0xff // jmp .LBB48_25
+	// .LBB48_11:
 	WORD $0x8949; BYTE $0xdb // movq %rbx, %r11
-	LONG $0x00007ee9; BYTE $0x00 // jmp .LBB47_17
-	// .LBB47_9:
+	LONG $0x00007ee9; BYTE $0x00 // jmp .LBB48_17
+	// .LBB48_9:
 	WORD $0x8949; BYTE $0xdb // movq %rbx, %r11
-	WORD $0x79eb // jmp .LBB47_17
-	// .LBB47_18:
+	WORD $0x79eb // jmp .LBB48_17
+	// .LBB48_18:
 	WORD $0x894c; BYTE $0xda // movq %r11, %rdx
 	LONG $0xa0552b48 // subq -96(%rbp), %rdx
 	WORD $0x8949; BYTE $0xda // movq %rbx, %r10
 	LONG $0x10858b48; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %rax
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB47_19:
+	// .LBB48_19:
 	LONG $0x48fd9162; WORD $0x3410; BYTE $0x96 // vmovupd (%r14,%r10,4), %zmm6
 	LONG $0x48fd9162; WORD $0x3411; BYTE $0x90 // vmovupd %zmm6, (%r8,%r10,4)
 	LONG $0x10c28349 // addq $16, %r10
 	WORD $0x394c; BYTE $0xd0 // cmpq %r10, %rax
-	WORD $0xe975 // jne .LBB47_19
+	WORD $0xe975 // jne .LBB48_19
 	LONG $0xa07d8348; BYTE $0x00 // cmpq $0, -96(%rbp)
-	WORD $0x6274 // je .LBB47_57
+	WORD $0x6274 // je .LBB48_57
 	LONG $0x04a07d83 // cmpl $4, -96(%rbp)
-	LONG $0x014b820f; WORD $0x0000 // jb .LBB47_22
-	// .LBB47_14:
+	LONG $0x014b820f; WORD $0x0000 // jb .LBB48_22
+	// .LBB48_14:
 	LONG $0x789d2b4c; WORD $0xffff; BYTE $0xff // subq -136(%rbp), %r11
 	WORD $0x0149; BYTE $0xdb // addq %rbx, %r11
 	WORD $0x0148; BYTE $0xda // addq %rbx, %rdx
 	LONG $0x08858b48; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %rax
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB47_15:
+	// .LBB48_15:
 	LONG $0x1079c1c4; WORD $0x9634 // vmovupd (%r14,%rdx,4), %xmm6
 	LONG $0x1179c1c4; WORD $0x9034 // vmovupd %xmm6, (%r8,%rdx,4)
 	LONG $0x04c28348 // addq $4, %rdx
 	WORD $0x3948; BYTE $0xd0 // cmpq %rdx, %rax
-	WORD $0xeb75 // jne .LBB47_15
+	WORD $0xeb75 // jne .LBB48_15
 	QUAD $0x00ffffff78bd8348 // cmpq $0, -136(%rbp)
-	WORD $0x2174 // je .LBB47_57
+	WORD $0x2174 // je .LBB48_57
 	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB47_17:
+	// .LBB48_17:
 	LONG $0x107a81c4; WORD $0x9e34 // vmovss (%r14,%r11,4), %xmm6
 	LONG $0x117a81c4; WORD $0x9834 // vmovss %xmm6, (%r8,%r11,4)
 	WORD $0xff49; BYTE $0xc3 // incq %r11
 	WORD $0x394d; BYTE $0xdc // cmpq %r11, %r12
-	WORD $0xec75 // jne .LBB47_17
+	WORD $0xec75 // jne .LBB48_17
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB47_57:
+	// .LBB48_57:
 	LONG $0x00d77d80 // cmpb $0, -41(%rbp)
 	LONG $0x98b58b48; WORD $0xfffe; BYTE $0xff // movq -360(%rbp), %rsi
 	LONG $0x98458b48 // movq -104(%rbp), %rax
 	LONG $0xb8858b4c; WORD $0xfffe; BYTE $0xff // movq -328(%rbp), %r8
 	LONG $0xc09d8b48; WORD $0xfffe; BYTE $0xff // movq -320(%rbp), %rbx
 	LONG $0xc8ad8b4c; WORD $0xfffe; BYTE $0xff // movq -312(%rbp), %r13
-	LONG $0xf966850f; WORD $0xffff // jne .LBB47_70
+	LONG $0xf966850f; WORD $0xffff // jne .LBB48_70
 	LONG $0xc85d8b4c // movq -56(%rbp), %r11
 	LONG $0x50b58b4c; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %r14
 	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
-	WORD $0x18eb // jmp .LBB47_59
+	WORD $0x18eb // jmp .LBB48_59
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB47_69:
+	// .LBB48_69:
 	WORD $0xff49; BYTE $0xc7 // incq %r15
 	WORD $0x0149; BYTE $0xce // addq %rcx, %r14
 	WORD $0x0149; BYTE $0xcb // addq %rcx, %r11
 	WORD $0x3949; BYTE $0xff // cmpq %rdi, %r15
-	LONG $0xf93e840f; WORD $0xffff // je .LBB47_70
-	// .LBB47_59:
+	LONG $0xf93e840f; WORD $0xffff // je .LBB48_70
+	// .LBB48_59:
 	WORD $0x894c; BYTE $0xfa // movq %r15, %rdx
 	LONG $0xd0af0f48 // imulq %rax, %rdx
 	LONG $0xc8558b4c // movq -56(%rbp), %r10
@@ -7718,50 +7830,50 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x107aa1c4; WORD $0xa274; BYTE $0xfc // vmovss -4(%rdx,%r12,4), %xmm6
 	WORD $0x894c; BYTE $0xe2 // movq %r12, %rdx
 	LONG $0x04f88349 // cmpq $4, %r8
-	WORD $0x6f72 // jb .LBB47_72
+	WORD $0x6f72 // jb .LBB48_72
 	LONG $0x10f88349 // cmpq $16, %r8
-	WORD $0x0973 // jae .LBB47_62
+	WORD $0x0973 // jae .LBB48_62
 	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
-	WORD $0x39eb // jmp .LBB47_66
+	WORD $0x39eb // jmp .LBB48_66
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB47_62:
+	// .LBB48_62:
 	LONG $0x487df262; WORD $0xfe18 // vbroadcastss %xmm6, %zmm7
 	WORD $0xd231 // xorl %edx, %edx
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB47_63:
+	// .LBB48_63:
 	LONG $0x48fdd162; WORD $0x3c11; BYTE $0x96 // vmovupd %zmm7, (%r14,%rdx,4)
 	LONG $0x10c28348 // addq $16, %rdx
 	WORD $0x3948; BYTE $0xd3 // cmpq %rdx, %rbx
-	WORD $0xf075 // jne .LBB47_63
+	WORD $0xf075 // jne .LBB48_63
 	WORD $0x3949; BYTE $0xd8 // cmpq %rbx, %r8
-	WORD $0x9b74 // je .LBB47_69
+	WORD $0x9b74 // je .LBB48_69
 	WORD $0x8949; BYTE $0xda // movq %rbx, %r10
 	LONG $0x90958b48; WORD $0xfffe; BYTE $0xff // movq -368(%rbp), %rdx
 	LONG $0x0cc0f641 // testb $12, %r8b
-	WORD $0x2b74 // je .LBB47_72
-	// .LBB47_66:
+	WORD $0x2b74 // je .LBB48_72
+	// .LBB48_66:
 	LONG $0x1879e2c4; BYTE $0xfe // vbroadcastss %xmm6, %xmm7
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB47_67:
+	// .LBB48_67:
 	LONG $0x117981c4; WORD $0x963c // vmovupd %xmm7, (%r14,%r10,4)
 	LONG $0x04c28349 // addq $4, %r10
 	WORD $0x394d; BYTE $0xd5 // cmpq %r10, %r13
-	WORD $0xf175 // jne .LBB47_67
+	WORD $0xf175 // jne .LBB48_67
 	LONG $0x68958b48; WORD $0xfffe; BYTE $0xff // movq -408(%rbp), %rdx
 	WORD $0x394d; BYTE $0xe8 // cmpq %r13, %r8
-	LONG $0xff61840f; WORD $0xffff // je .LBB47_69
+	LONG $0xff61840f; WORD $0xffff // je .LBB48_69
 	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB47_72:
+	// .LBB48_72:
 	LONG $0x117ac1c4; WORD $0x9334 // vmovss %xmm6, (%r11,%rdx,4)
 	WORD $0xff48; BYTE $0xc2 // incq %rdx
 	WORD $0x3948; BYTE $0xd0 // cmpq %rdx, %rax
-	WORD $0xf275 // jne .LBB47_72
-	LONG $0xffff4de9; BYTE $0xff // jmp .LBB47_69
-	// .LBB47_22:
+	WORD $0xf275 // jne .LBB48_72
+	LONG $0xffff4de9; BYTE $0xff // jmp .LBB48_69
+	// .LBB48_22:
 	WORD $0x0148; BYTE $0xd3 // addq %rdx, %rbx
 	WORD $0x8949; BYTE $0xdb // movq %rbx, %r11
-	LONG $0xfffee2e9; BYTE $0xff // jmp .LBB47_17
-	// .LBB47_71:
+	LONG $0xfffee2e9; BYTE $0xff // jmp .LBB48_17
+	// .LBB48_71:
 	LONG $0x80c48148; WORD $0x0001; BYTE $0x00 // addq $384, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
@@ -7795,7 +7907,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x58478b48 // movq 88(%rdi), %rax
 	LONG $0x00858948; WORD $0xffff; BYTE $0xff // movq %rax, -256(%rbp)
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x09658e0f; WORD $0x0000 // jle .LBB48_58
+	LONG $0x09658e0f; WORD $0x0000 // jle .LBB49_58
 	WORD $0x8949; BYTE $0xf7 // movq %rsi, %r15
 	WORD $0x894c; BYTE $0xc2 // movq %r8, %rdx
 	LONG $0x084f8b4c // movq 8(%rdi), %r9
@@ -7906,11 +8018,11 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x894d; BYTE $0xf1 // movq %r14, %r9
 	LONG $0xfce18349 // andq $-4, %r9
 	LONG $0x388d894c; WORD $0xffff; BYTE $0xff // movq %r9, -200(%rbp)
-	QUAD $0x00005a140d6ffdc5 // vmovdqa .LCPI48_3(%rip), %ymm1
-	QUAD $0x00584315597de2c4; BYTE $0x00 // vpbroadcastq .LCPI48_4(%rip), %ymm2
-	QUAD $0x58e11d6f48fdf162; WORD $0x0000 // vmovdqa64 .LCPI48_0(%rip), %zmm3
-	QUAD $0x5917256f48fdf162; WORD $0x0000 // vmovdqa64 .LCPI48_1(%rip), %zmm4
-	QUAD $0x58352d5948fdf262; WORD $0x0000 // vpbroadcastq .LCPI48_2(%rip), %zmm5
+	QUAD $0x000059f40d6ffdc5 // vmovdqa .LCPI49_3(%rip), %ymm1
+	QUAD $0x00582b15597de2c4; BYTE $0x00 // vpbroadcastq .LCPI49_4(%rip), %ymm2
+	QUAD $0x58c11d6f48fdf162; WORD $0x0000 // vmovdqa64 .LCPI49_0(%rip), %zmm3
+	QUAD $0x58f7256f48fdf162; WORD $0x0000 // vmovdqa64 .LCPI49_1(%rip), %zmm4
+	QUAD $0x581d2d5948fdf262; WORD $0x0000 // vpbroadcastq .LCPI49_2(%rip), %zmm5
 	QUAD $0x000000009d248d4c // leaq (,%rbx,4), %r12
 	QUAD $0x00000000a045c748 // movq $0, -96(%rbp)
 	LONG $0x708d8b4c; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %r9
@@ -7921,9 +8033,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc8458948 // movq %rax, -56(%rbp)
 	LONG $0x8875894c // movq %r14, -120(%rbp)
 	LONG $0xb85d8948 // movq %rbx, -72(%rbp)
-	LONG $0x000093e9; BYTE $0x00 // jmp .LBB48_3
+	LONG $0x000093e9; BYTE $0x00 // jmp .LBB49_3
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB48_2:
+	// .LBB49_2:
 	LONG $0xa0558b48 // movq -96(%rbp), %rdx
 	WORD $0xff48; BYTE $0xc2 // incq %rdx
 	LONG $0x60b50348; WORD $0xffff; BYTE $0xff // addq -160(%rbp), %rsi
@@ -7951,8 +8063,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x48850148; WORD $0xffff; BYTE $0xff // addq %rax, -184(%rbp)
 	LONG $0xa0558948 // movq %rdx, -96(%rbp)
 	LONG $0x00953b48; WORD $0xffff; BYTE $0xff // cmpq -256(%rbp), %rdx
-	LONG $0x0691840f; WORD $0x0000 // je .LBB48_58
-	// .LBB48_3:
+	LONG $0x0691840f; WORD $0x0000 // je .LBB49_58
+	// .LBB49_3:
 	LONG $0x01fb8348 // cmpq $1, %rbx
 	LONG $0xc0b58948; WORD $0xfffe; BYTE $0xff // movq %rsi, -320(%rbp)
 	LONG $0xc88d894c; WORD $0xfffe; BYTE $0xff // movq %r9, -312(%rbp)
@@ -7962,25 +8074,25 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xe895894c; WORD $0xfffe; BYTE $0xff // movq %r10, -280(%rbp)
 	LONG $0xf09d894c; WORD $0xfffe; BYTE $0xff // movq %r11, -272(%rbp)
 	LONG $0xf8bd894c; WORD $0xfffe; BYTE $0xff // movq %r15, -264(%rbp)
-	WORD $0x2375 // jne .LBB48_6
+	WORD $0x2375 // jne .LBB49_6
 	LONG $0x10fe8349 // cmpq $16, %r14
-	LONG $0x02a98d0f; WORD $0x0000 // jge .LBB48_29
+	LONG $0x02a98d0f; WORD $0x0000 // jge .LBB49_29
 	WORD $0xc931 // xorl %ecx, %ecx
 	LONG $0xc0758b48 // movq -64(%rbp), %rsi
 	LONG $0xc85d8b4c // movq -56(%rbp), %r11
-	LONG $0x0002e6e9; BYTE $0x00 // jmp .LBB48_31
+	LONG $0x0002e6e9; BYTE $0x00 // jmp .LBB49_31
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB48_6:
+	// .LBB49_6:
 	LONG $0x08fe8349 // cmpq $8, %r14
-	LONG $0x03268d0f; WORD $0x0000 // jge .LBB48_36
+	LONG $0x03268d0f; WORD $0x0000 // jge .LBB49_36
 	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
 	WORD $0x894c; BYTE $0xf2 // movq %r14, %rdx
-	// .LBB48_8:
+	// .LBB49_8:
 	WORD $0x3949; BYTE $0xd2 // cmpq %rdx, %r10
 	LONG $0xc0758b48 // movq -64(%rbp), %rsi
 	LONG $0xc85d8b4c // movq -56(%rbp), %r11
 	WORD $0x8949; BYTE $0xd6 // movq %rdx, %r14
-	LONG $0xfeec8d0f; WORD $0xffff // jge .LBB48_2
+	LONG $0xfeec8d0f; WORD $0xffff // jge .LBB49_2
 	LONG $0x508d8b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rcx
 	LONG $0xa0558b48 // movq -96(%rbp), %rdx
 	LONG $0xcaaf0f48 // imulq %rdx, %rcx
@@ -8006,17 +8118,17 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x588d0348; WORD $0xffff; BYTE $0xff // addq -168(%rbp), %rcx
 	LONG $0x96148d4a // leaq (%rsi,%r10,4), %rdx
 	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
-	WORD $0x1ceb // jmp .LBB48_11
+	WORD $0x1ceb // jmp .LBB49_11
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB48_10:
+	// .LBB49_10:
 	WORD $0x8949; BYTE $0xc2 // movq %rax, %r10
 	WORD $0xff49; BYTE $0xc2 // incq %r10
 	WORD $0xff49; BYTE $0xc0 // incq %r8
 	WORD $0x014c; BYTE $0xe1 // addq %r12, %rcx
 	LONG $0x04c28348 // addq $4, %rdx
 	WORD $0x394d; BYTE $0xf2 // cmpq %r14, %r10
-	LONG $0xfe57840f; WORD $0xffff // je .LBB48_2
-	// .LBB48_11:
+	LONG $0xfe57840f; WORD $0xffff // je .LBB49_2
+	// .LBB49_11:
 	WORD $0x894c; BYTE $0xd0 // movq %r10, %rax
 	LONG $0x987d8b48 // movq -104(%rbp), %rdi
 	LONG $0x87148d4e // leaq (%rdi,%r8,4), %r10
@@ -8026,14 +8138,14 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xfa420f49 // cmovbq %r10, %rdi
 	LONG $0xca470f4d // cmovaq %r10, %r9
 	WORD $0x8548; BYTE $0xdb // testq %rbx, %rbx
-	WORD $0xc57e // jle .LBB48_10
+	WORD $0xc57e // jle .LBB49_10
 	LONG $0x04fb8348 // cmpq $4, %rbx
-	WORD $0x0f73 // jae .LBB48_14
-	// .LBB48_13:
+	WORD $0x0f73 // jae .LBB49_14
+	// .LBB49_13:
 	WORD $0xff31 // xorl %edi, %edi
-	WORD $0x52eb // jmp .LBB48_27
+	WORD $0x52eb // jmp .LBB49_27
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB48_14:
+	// .LBB49_14:
 	LONG $0xb09d8b4c; WORD $0xfffe; BYTE $0xff // movq -336(%rbp), %r11
 	WORD $0x014d; BYTE $0xd3 // addq %r10, %r11
 	LONG $0xb89d8b48; WORD $0xfffe; BYTE $0xff // movq -328(%rbp), %rbx
@@ -8047,26 +8159,26 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x854d; BYTE $0xed // testq %r13, %r13
 	LONG $0xf3480f45 // cmovsl %r11d, %r14d
 	LONG $0xd7750a44 // orb -41(%rbp), %r14b
-	WORD $0x4574 // je .LBB48_16
+	WORD $0x4574 // je .LBB49_16
 	WORD $0xff31 // xorl %edi, %edi
 	LONG $0x88758b4c // movq -120(%rbp), %r14
 	LONG $0xb85d8b48 // movq -72(%rbp), %rbx
 	LONG $0xc0758b48 // movq -64(%rbp), %rsi
 	LONG $0xc85d8b4c // movq -56(%rbp), %r11
-	// .LBB48_27:
+	// .LBB49_27:
 	WORD $0x894d; BYTE $0xe9 // movq %r13, %r9
 	LONG $0xcfaf0f4c // imulq %rdi, %r9
 	WORD $0x0149; BYTE $0xd1 // addq %rdx, %r9
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB48_28:
+	// .LBB49_28:
 	LONG $0x107ac1c4; BYTE $0x31 // vmovss (%r9), %xmm6
 	LONG $0x3411fac5; BYTE $0xb9 // vmovss %xmm6, (%rcx,%rdi,4)
 	WORD $0xff48; BYTE $0xc7 // incq %rdi
 	WORD $0x014d; BYTE $0xe9 // addq %r13, %r9
 	WORD $0x3948; BYTE $0xfb // cmpq %rdi, %rbx
-	WORD $0xeb75 // jne .LBB48_28
-	LONG $0xffff36e9; BYTE $0xff // jmp .LBB48_10
-	// .LBB48_16:
+	WORD $0xeb75 // jne .LBB49_28
+	LONG $0xffff36e9; BYTE $0xff // jmp .LBB49_10
+	// .LBB49_16:
 	LONG $0x04c18349 // addq $4, %r9
 	WORD $0x854d; BYTE $0xe4 // testq %r12, %r12
 	LONG $0xc2980f41 // sets %r10b
@@ -8080,19 +8192,19 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xb85d8b48 // movq -72(%rbp), %rbx
 	LONG $0xc0758b48 // movq -64(%rbp), %rsi
 	LONG $0xc85d8b4c // movq -56(%rbp), %r11
-	LONG $0xff40850f; WORD $0xffff // jne .LBB48_13
+	LONG $0xff40850f; WORD $0xffff // jne .LBB49_13
 	LONG $0x860c8d4c // leaq (%rsi,%rax,4), %r9
 	LONG $0x10fb8348 // cmpq $16, %rbx
-	WORD $0x0873 // jae .LBB48_20
+	WORD $0x0873 // jae .LBB49_20
 	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
-	LONG $0x000088e9; BYTE $0x00 // jmp .LBB48_24
-	// .LBB48_20:
+	LONG $0x000088e9; BYTE $0x00 // jmp .LBB49_24
+	// .LBB49_20:
 	WORD $0xff31 // xorl %edi, %edi
 	LONG $0x48fdf162; WORD $0xf46f // vmovdqa64 %zmm4, %zmm6
 	LONG $0x48fdf162; WORD $0xfb6f // vmovdqa64 %zmm3, %zmm7
 	LONG $0x68958b4c; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %r10
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB48_21:
+	// .LBB49_21:
 	LONG $0x48cd7262; WORD $0xc040 // vpmullq %zmm0, %zmm6, %zmm8
 	LONG $0x48c57262; WORD $0xc840 // vpmullq %zmm0, %zmm7, %zmm9
 	LONG $0xc846fdc5 // kxnorb %k0, %k0, %k1
@@ -8107,19 +8219,19 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x48cdf162; WORD $0xf5d4 // vpaddq %zmm5, %zmm6, %zmm6
 	LONG $0x48c5f162; WORD $0xfdd4 // vpaddq %zmm5, %zmm7, %zmm7
 	WORD $0x3949; BYTE $0xfa // cmpq %rdi, %r10
-	WORD $0xb175 // jne .LBB48_21
+	WORD $0xb175 // jne .LBB49_21
 	WORD $0x394c; BYTE $0xd3 // cmpq %r10, %rbx
-	LONG $0xfe78840f; WORD $0xffff // je .LBB48_10
+	LONG $0xfe78840f; WORD $0xffff // je .LBB49_10
 	LONG $0x68bd8b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rdi
 	WORD $0x8949; BYTE $0xfa // movq %rdi, %r10
 	WORD $0xc3f6; BYTE $0x0c // testb $12, %bl
-	LONG $0xfefc840f; WORD $0xffff // je .LBB48_27
-	// .LBB48_24:
+	LONG $0xfefc840f; WORD $0xffff // je .LBB49_27
+	// .LBB49_24:
 	LONG $0x28fdd262; WORD $0xf27c // vpbroadcastq %r10, %ymm6
 	LONG $0xf1ebcdc5 // vpor %ymm1, %ymm6, %ymm6
 	LONG $0x08bd8b48; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %rdi
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB48_25:
+	// .LBB49_25:
 	LONG $0x28cdf262; WORD $0xf840 // vpmullq %ymm0, %ymm6, %ymm7
 	LONG $0xc846fcc5 // kxnorw %k0, %k0, %k1
 	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
@@ -8128,18 +8240,18 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x04c28349 // addq $4, %r10
 	LONG $0xf2d4cdc5 // vpaddq %ymm2, %ymm6, %ymm6
 	WORD $0x394c; BYTE $0xd7 // cmpq %r10, %rdi
-	WORD $0xd775 // jne .LBB48_25
+	WORD $0xd775 // jne .LBB49_25
 	WORD $0x3948; BYTE $0xfb // cmpq %rdi, %rbx
-	LONG $0xfe1e840f; WORD $0xffff // je .LBB48_10
-	LONG $0xfffeb0e9; BYTE $0xff // jmp .LBB48_27
+	LONG $0xfe1e840f; WORD $0xffff // je .LBB49_10
+	LONG $0xfffeb0e9; BYTE $0xff // jmp .LBB49_27
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB48_29:
+	// .LBB49_29:
 	WORD $0xc031 // xorl %eax, %eax
 	LONG $0xc0758b48 // movq -64(%rbp), %rsi
 	LONG $0xc85d8b4c // movq -56(%rbp), %r11
 	LONG $0x48958b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rdx
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB48_30:
+	// .LBB49_30:
 	LONG $0x820c180f // prefetcht0 (%rdx,%rax,4)
 	LONG $0x3410fcc5; BYTE $0x86 // vmovups (%rsi,%rax,4), %ymm6
 	LONG $0x117cc1c4; WORD $0x8334 // vmovups %ymm6, (%r11,%rax,4)
@@ -8149,24 +8261,24 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x20c08348 // addq $32, %rax
 	WORD $0x394c; BYTE $0xf0 // cmpq %r14, %rax
 	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
-	WORD $0xd47e // jle .LBB48_30
-	// .LBB48_31:
+	WORD $0xd47e // jle .LBB49_30
+	// .LBB49_31:
 	WORD $0x894c; BYTE $0xf0 // movq %r14, %rax
 	WORD $0x2948; BYTE $0xc8 // subq %rcx, %rax
-	LONG $0xfc288e0f; WORD $0xffff // jle .LBB48_2
+	LONG $0xfc288e0f; WORD $0xffff // jle .LBB49_2
 	LONG $0x04f88348 // cmpq $4, %rax
-	LONG $0x02a4820f; WORD $0x0000 // jb .LBB48_48
+	LONG $0x02a4820f; WORD $0x0000 // jb .LBB49_48
 	LONG $0x30958b48; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %rdx
 	LONG $0x55af0f48; BYTE $0xa0 // imulq -96(%rbp), %rdx
 	LONG $0x28950348; WORD $0xffff; BYTE $0xff // addq -216(%rbp), %rdx
 	LONG $0x00fa8148; WORD $0x0001; BYTE $0x00 // cmpq $256, %rdx
-	LONG $0x027c820f; WORD $0x0000 // jb .LBB48_47
+	LONG $0x027c820f; WORD $0x0000 // jb .LBB49_47
 	LONG $0x10f88348 // cmpq $16, %rax
-	LONG $0x027f830f; WORD $0x0000 // jae .LBB48_49
+	LONG $0x027f830f; WORD $0x0000 // jae .LBB49_49
 	WORD $0xd231 // xorl %edx, %edx
-	LONG $0x0002b5e9; BYTE $0x00 // jmp .LBB48_53
+	LONG $0x0002b5e9; BYTE $0x00 // jmp .LBB49_53
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB48_36:
+	// .LBB49_36:
 	LONG $0x000008b8; BYTE $0x00 // movl $8, %eax
 	LONG $0xa87d894c // movq %r15, -88(%rbp)
 	LONG $0xc0558b48 // movq -64(%rbp), %rdx
@@ -8181,9 +8293,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x894c; BYTE $0xce // movq %r9, %rsi
 	WORD $0x8949; BYTE $0xf9 // movq %rdi, %r9
 	LONG $0xa87d8b48 // movq -88(%rbp), %rdi
-	WORD $0x5deb // jmp .LBB48_38
+	WORD $0x5deb // jmp .LBB49_38
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB48_37:
+	// .LBB49_37:
 	LONG $0x98958b4c; WORD $0xfffe; BYTE $0xff // movq -360(%rbp), %r10
 	LONG $0x08428d49 // leaq 8(%r10), %rax
 	LONG $0xa8bd8b48; WORD $0xfffe; BYTE $0xff // movq -344(%rbp), %rdi
@@ -8203,25 +8315,25 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8948; BYTE $0xd7 // movq %rdx, %rdi
 	LONG $0x88558b48 // movq -120(%rbp), %rdx
 	WORD $0x3948; BYTE $0xd0 // cmpq %rdx, %rax
-	LONG $0xfc4f8f0f; WORD $0xffff // jg .LBB48_8
-	// .LBB48_38:
+	LONG $0xfc4f8f0f; WORD $0xffff // jg .LBB49_8
+	// .LBB49_38:
 	WORD $0x894c; BYTE $0xda // movq %r11, %rdx
 	WORD $0x894d; BYTE $0xf3 // movq %r14, %r11
 	LONG $0x98858948; WORD $0xfffe; BYTE $0xff // movq %rax, -360(%rbp)
 	LONG $0x08fb8348 // cmpq $8, %rbx
 	LONG $0xa87d8948 // movq %rdi, -88(%rbp)
-	WORD $0x187d // jge .LBB48_40
+	WORD $0x187d // jge .LBB49_40
 	WORD $0xff31 // xorl %edi, %edi
 	LONG $0xb8758b4c // movq -72(%rbp), %r14
-	LONG $0x000144e9; BYTE $0x00 // jmp .LBB48_42
+	LONG $0x000144e9; BYTE $0x00 // jmp .LBB49_42
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB48_40:
+	// .LBB49_40:
 	WORD $0x8948; BYTE $0xf8 // movq %rdi, %rax
 	LONG $0xb0558b4c // movq -80(%rbp), %r10
 	WORD $0xdb31 // xorl %ebx, %ebx
 	LONG $0xb8758b4c // movq -72(%rbp), %r14
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB48_41:
+	// .LBB49_41:
 	LONG $0x40880d0f; WORD $0xffff; BYTE $0xff // prefetchw -192(%rax)
 	LONG $0x80480d0f // prefetchw -128(%rax)
 	LONG $0xc0480d0f // prefetchw -64(%rax)
@@ -8279,86 +8391,86 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x01000548; WORD $0x0000 // addq $256, %rax
 	WORD $0x394c; BYTE $0xf3 // cmpq %r14, %rbx
 	WORD $0x8948; BYTE $0xfb // movq %rdi, %rbx
-	LONG $0xfed98e0f; WORD $0xffff // jle .LBB48_41
-	// .LBB48_42:
+	LONG $0xfed98e0f; WORD $0xffff // jle .LBB49_41
+	// .LBB49_42:
 	LONG $0xa085894c; WORD $0xfffe; BYTE $0xff // movq %r8, -352(%rbp)
 	WORD $0x394c; BYTE $0xf7 // cmpq %r14, %rdi
 	WORD $0x894c; BYTE $0xf3 // movq %r14, %rbx
 	WORD $0x894d; BYTE $0xd8 // movq %r11, %r8
 	WORD $0x8949; BYTE $0xd3 // movq %rdx, %r11
-	LONG $0xfe308d0f; WORD $0xffff // jge .LBB48_37
+	LONG $0xfe308d0f; WORD $0xffff // jge .LBB49_37
 	WORD $0x894c; BYTE $0xe8 // movq %r13, %rax
 	LONG $0xc7af0f48 // imulq %rdi, %rax
 	LONG $0xb0450348 // addq -80(%rbp), %rax
 	LONG $0xbf148d4d // leaq (%r15,%rdi,4), %r10
 	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB48_44:
+	// .LBB49_44:
 	WORD $0x894c; BYTE $0xd3 // movq %r10, %rbx
 	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB48_45:
+	// .LBB49_45:
 	LONG $0x107aa1c4; WORD $0xb034 // vmovss (%rax,%r14,4), %xmm6
 	LONG $0x3311fac5 // vmovss %xmm6, (%rbx)
 	WORD $0xff49; BYTE $0xc6 // incq %r14
 	WORD $0x014c; BYTE $0xe3 // addq %r12, %rbx
 	LONG $0x08fe8349 // cmpq $8, %r14
-	WORD $0xea75 // jne .LBB48_45
+	WORD $0xea75 // jne .LBB49_45
 	WORD $0xff48; BYTE $0xc7 // incq %rdi
 	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
 	LONG $0x04c28349 // addq $4, %r10
 	LONG $0xb85d8b48 // movq -72(%rbp), %rbx
 	WORD $0x3948; BYTE $0xdf // cmpq %rbx, %rdi
-	WORD $0xc775 // jne .LBB48_44
-	LONG $0xfffde2e9; BYTE $0xff // jmp .LBB48_37
-	// .LBB48_47:
+	WORD $0xc775 // jne .LBB49_44
+	LONG $0xfffde2e9; BYTE $0xff // jmp .LBB49_37
+	// .LBB49_47:
 	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
-	LONG $0x00007ae9; BYTE $0x00 // jmp .LBB48_56
-	// .LBB48_48:
+	LONG $0x00007ae9; BYTE $0x00 // jmp .LBB49_56
+	// .LBB49_48:
 	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
-	WORD $0x75eb // jmp .LBB48_56
-	// .LBB48_49:
+	WORD $0x75eb // jmp .LBB49_56
+	// .LBB49_49:
 	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
 	LONG $0x90552b48 // subq -112(%rbp), %rdx
 	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
 	LONG $0x40858b4c; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %r8
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB48_50:
+	// .LBB49_50:
 	LONG $0x48fdf162; WORD $0x3410; BYTE $0xbe // vmovupd (%rsi,%rdi,4), %zmm6
 	LONG $0x48fdd162; WORD $0x3411; BYTE $0xbb // vmovupd %zmm6, (%r11,%rdi,4)
 	LONG $0x10c78348 // addq $16, %rdi
 	WORD $0x3949; BYTE $0xf8 // cmpq %rdi, %r8
-	WORD $0xe975 // jne .LBB48_50
+	WORD $0xe975 // jne .LBB49_50
 	LONG $0x907d8348; BYTE $0x00 // cmpq $0, -112(%rbp)
-	LONG $0xf93e840f; WORD $0xffff // je .LBB48_2
+	LONG $0xf93e840f; WORD $0xffff // je .LBB49_2
 	LONG $0x04907d83 // cmpl $4, -112(%rbp)
-	WORD $0x5072 // jb .LBB48_57
-	// .LBB48_53:
+	WORD $0x5072 // jb .LBB49_57
+	// .LBB49_53:
 	LONG $0x80452b48 // subq -128(%rbp), %rax
 	WORD $0x0148; BYTE $0xc8 // addq %rcx, %rax
 	WORD $0x0148; BYTE $0xca // addq %rcx, %rdx
 	LONG $0x388d8b48; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %rcx
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB48_54:
+	// .LBB49_54:
 	LONG $0x3410f9c5; BYTE $0x96 // vmovupd (%rsi,%rdx,4), %xmm6
 	LONG $0x1179c1c4; WORD $0x9334 // vmovupd %xmm6, (%r11,%rdx,4)
 	LONG $0x04c28348 // addq $4, %rdx
 	WORD $0x3948; BYTE $0xd1 // cmpq %rdx, %rcx
-	WORD $0xec75 // jne .LBB48_54
+	WORD $0xec75 // jne .LBB49_54
 	LONG $0x807d8348; BYTE $0x00 // cmpq $0, -128(%rbp)
-	LONG $0xf901840f; WORD $0xffff // je .LBB48_2
+	LONG $0xf901840f; WORD $0xffff // je .LBB49_2
 	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB48_56:
+	// .LBB49_56:
 	LONG $0x3410fac5; BYTE $0x86 // vmovss (%rsi,%rax,4), %xmm6
 	LONG $0x117ac1c4; WORD $0x8334 // vmovss %xmm6, (%r11,%rax,4)
 	WORD $0xff48; BYTE $0xc0 // incq %rax
 	WORD $0x3949; BYTE $0xc6 // cmpq %rax, %r14
-	WORD $0xed75 // jne .LBB48_56
-	LONG $0xfff8e8e9; BYTE $0xff // jmp .LBB48_2
-	// .LBB48_57:
+	WORD $0xed75 // jne .LBB49_56
+	LONG $0xfff8e8e9; BYTE $0xff // jmp .LBB49_2
+	// .LBB49_57:
 	WORD $0x0148; BYTE $0xd1 // addq %rdx, %rcx
 	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
-	WORD $0xe0eb // jmp .LBB48_56
-	// .LBB48_58:
+	WORD $0xe0eb // jmp .LBB49_56
+	// .LBB49_58:
 	LONG $0x48c48148; WORD $0x0001; BYTE $0x00 // addq $328, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
@@ -8373,22 +8485,22 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	// spread:
 	LONG $0x28478b48 // movq 40(%rdi), %rax
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	WORD $0x317e // jle .LBB49_4
+	WORD $0x317e // jle .LBB50_4
 	BYTE $0x55 // pushq %rbp
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB49_2:
+	// .LBB50_2:
 	LONG $0x487df262; WORD $0x0418; BYTE $0xb2 // vbroadcastss (%rdx,%rsi,4), %zmm0
 	LONG $0x487cf162; WORD $0x0129 // vmovaps %zmm0, (%rcx)
 	WORD $0xff48; BYTE $0xc6 // incq %rsi
 	LONG $0x40c18348 // addq $64, %rcx
 	WORD $0x3948; BYTE $0xf0 // cmpq %rsi, %rax
-	WORD $0xe775 // jne .LBB49_2
+	WORD $0xe775 // jne .LBB50_2
 	BYTE $0x5d // popq %rbp
-	// .LBB49_4:
+	// .LBB50_4:
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
 	WORD $0x9066 // nothing, up to a multiple of 16
@@ -8396,7 +8508,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	// move:
 	LONG $0x28478b48 // movq 40(%rdi), %rax
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x00898e0f; WORD $0x0000 // jle .LBB50_5
+	LONG $0x00898e0f; WORD $0x0000 // jle .LBB51_5
 	BYTE $0x55 // pushq %rbp
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	WORD $0x5741 // pushq %r15
@@ -8410,19 +8522,19 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8949; BYTE $0xf9 // movq %rdi, %r9
 	LONG $0x06e1c149 // shlq $6, %r9
 	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
-	WORD $0x12eb // jmp .LBB50_2
+	WORD $0x12eb // jmp .LBB51_2
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB50_3:
+	// .LBB51_3:
 	WORD $0xff49; BYTE $0xc2 // incq %r10
 	WORD $0x3949; BYTE $0xc2 // cmpq %rax, %r10
-	WORD $0x4874 // je .LBB50_4
-	// .LBB50_2:
+	WORD $0x4874 // je .LBB51_4
+	// .LBB51_2:
 	WORD $0x8949; BYTE $0xcb // movq %rcx, %r11
 	WORD $0x8948; BYTE $0xfb // movq %rdi, %rbx
 	WORD $0x8548; BYTE $0xff // testq %rdi, %rdi
-	WORD $0xed7e // jle .LBB50_3
+	WORD $0xed7e // jle .LBB51_3
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB50_6:
+	// .LBB51_6:
 	LONG $0x96348b46 // movl (%rsi,%r10,4), %r14d
 	WORD $0x8945; BYTE $0xf7 // movl %r14d, %r15d
 	LONG $0xf1af0f4d // imulq %r9, %r14
@@ -8434,91 +8546,19 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x40c08349 // addq $64, %r8
 	LONG $0x40c38349 // addq $64, %r11
 	WORD $0xff48; BYTE $0xcb // decq %rbx
-	WORD $0xd275 // jne .LBB50_6
-	WORD $0xb0eb // jmp .LBB50_3
-	// .LBB50_4:
+	WORD $0xd275 // jne .LBB51_6
+	WORD $0xb0eb // jmp .LBB51_3
+	// .LBB51_4:
 	BYTE $0x5b // popq %rbx
 	WORD $0x5e41 // popq %r14
 	WORD $0x5f41 // popq %r15
 	BYTE $0x5d // popq %rbp
-	// .LBB50_5:
+	// .LBB51_5:
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
 
 	// sum:
-	LONG $0x28478b48 // movq 40(%rdi), %rax
-	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x00ae8e0f; WORD $0x0000 // jle .LBB51_8
-	BYTE $0x55 // pushq %rbp
-	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
-	WORD $0x5741 // pushq %r15
-	WORD $0x5641 // pushq %r14
-	WORD $0x5541 // pushq %r13
-	WORD $0x5441 // pushq %r12
-	BYTE $0x53 // pushq %rbx
-	LONG $0x584f8b48 // movq 88(%rdi), %rcx
-	LONG $0x4faf0f48; BYTE $0x30 // imulq 48(%rdi), %rcx
-	LONG $0x08578b48 // movq 8(%rdi), %rdx
-	LONG $0x10778b48 // movq 16(%rdi), %rsi
-	LONG $0x507f8b48 // movq 80(%rdi), %rdi
-	WORD $0x8949; BYTE $0xf8 // movq %rdi, %r8
-	LONG $0xc1af0f4c // imulq %rcx, %r8
-	LONG $0xff4f8d4c // leaq -1(%rdi), %r9
-	WORD $0x8949; BYTE $0xca // movq %rcx, %r10
-	LONG $0x06e2c149 // shlq $6, %r10
-	LONG $0x161c8d4e // leaq (%rsi,%r10), %r11
-	LONG $0x06e0c149 // shlq $6, %r8
-	WORD $0xdb31 // xorl %ebx, %ebx
-	WORD $0x11eb // jmp .LBB51_2
-	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB51_6:
-	WORD $0xff48; BYTE $0xc3 // incq %rbx
-	WORD $0x014c; BYTE $0xc6 // addq %r8, %rsi
-	WORD $0x014d; BYTE $0xc3 // addq %r8, %r11
-	WORD $0x3948; BYTE $0xc3 // cmpq %rax, %rbx
-	WORD $0x5374 // je .LBB51_7
-	// .LBB51_2:
-	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	WORD $0xed7e // jle .LBB51_6
-	WORD $0x894d; BYTE $0xde // movq %r11, %r14
-	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
-	WORD $0x1beb // jmp .LBB51_4
-	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB51_5:
-	LONG $0x487cf162; WORD $0x0229 // vmovaps %zmm0, (%rdx)
-	LONG $0x40c28348 // addq $64, %rdx
-	WORD $0xff49; BYTE $0xc7 // incq %r15
-	LONG $0x40c68349 // addq $64, %r14
-	WORD $0x3949; BYTE $0xcf // cmpq %rcx, %r15
-	WORD $0xca74 // je .LBB51_6
-	// .LBB51_4:
-	WORD $0x894d; BYTE $0xfc // movq %r15, %r12
-	LONG $0x06e4c149 // shlq $6, %r12
-	LONG $0x487cb162; WORD $0x0428; BYTE $0x26 // vmovaps (%rsi,%r12), %zmm0
-	WORD $0x894d; BYTE $0xf4 // movq %r14, %r12
-	WORD $0x894d; BYTE $0xcd // movq %r9, %r13
-	LONG $0x02ff8348 // cmpq $2, %rdi
-	WORD $0xd07c // jl .LBB51_5
-	// .LBB51_9:
-	LONG $0x487cd162; WORD $0x0458; BYTE $0x24 // vaddps (%r12), %zmm0, %zmm0
-	WORD $0x014d; BYTE $0xd4 // addq %r10, %r12
-	WORD $0xff49; BYTE $0xcd // decq %r13
-	WORD $0xf175 // jne .LBB51_9
-	WORD $0xbfeb // jmp .LBB51_5
-	// .LBB51_7:
-	BYTE $0x5b // popq %rbx
-	WORD $0x5c41 // popq %r12
-	WORD $0x5d41 // popq %r13
-	WORD $0x5e41 // popq %r14
-	WORD $0x5f41 // popq %r15
-	BYTE $0x5d // popq %rbp
-	// .LBB51_8:
-	WORD $0xf8c5; BYTE $0x77 // vzeroupper
-	BYTE $0xc3 // retq
-	BYTE $0x90 // nothing, up to a multiple of 16
-
-	// multiply:
 	LONG $0x28478b48 // movq 40(%rdi), %rax
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
 	LONG $0x00ae8e0f; WORD $0x0000 // jle .LBB52_8
@@ -8573,7 +8613,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x02ff8348 // cmpq $2, %rdi
 	WORD $0xd07c // jl .LBB52_5
 	// .LBB52_9:
-	LONG $0x487cd162; WORD $0x0459; BYTE $0x24 // vmulps (%r12), %zmm0, %zmm0
+	LONG $0x487cd162; WORD $0x0458; BYTE $0x24 // vaddps (%r12), %zmm0, %zmm0
 	WORD $0x014d; BYTE $0xd4 // addq %r10, %r12
 	WORD $0xff49; BYTE $0xcd // decq %r13
 	WORD $0xf175 // jne .LBB52_9
@@ -8590,10 +8630,10 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	BYTE $0xc3 // retq
 	BYTE $0x90 // nothing, up to a multiple of 16
 
-	// most:
+	// multiply:
 	LONG $0x28478b48 // movq 40(%rdi), %rax
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x00d28e0f; WORD $0x0000 // jle .LBB53_8
+	LONG $0x00ae8e0f; WORD $0x0000 // jle .LBB53_8
 	BYTE $0x55 // pushq %rbp
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	WORD $0x5741 // pushq %r15
@@ -8614,15 +8654,14 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x161c8d4e // leaq (%rsi,%r10), %r11
 	LONG $0x06e0c149 // shlq $6, %r8
 	WORD $0xdb31 // xorl %ebx, %ebx
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	WORD $0x1deb // jmp .LBB53_2
-	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	WORD $0x11eb // jmp .LBB53_2
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB53_6:
 	WORD $0xff48; BYTE $0xc3 // incq %rbx
 	WORD $0x014c; BYTE $0xc6 // addq %r8, %rsi
 	WORD $0x014d; BYTE $0xc3 // addq %r8, %r11
 	WORD $0x3948; BYTE $0xc3 // cmpq %rax, %rbx
-	WORD $0x6774 // je .LBB53_7
+	WORD $0x5374 // je .LBB53_7
 	// .LBB53_2:
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
 	WORD $0xed7e // jle .LBB53_6
@@ -8631,7 +8670,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x1beb // jmp .LBB53_4
 	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB53_5:
-	LONG $0x487cf162; WORD $0x0a29 // vmovaps %zmm1, (%rdx)
+	LONG $0x487cf162; WORD $0x0229 // vmovaps %zmm0, (%rdx)
 	LONG $0x40c28348 // addq $64, %rdx
 	WORD $0xff49; BYTE $0xc7 // incq %r15
 	LONG $0x40c68349 // addq $64, %r14
@@ -8640,20 +8679,17 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	// .LBB53_4:
 	WORD $0x894d; BYTE $0xfc // movq %r15, %r12
 	LONG $0x06e4c149 // shlq $6, %r12
-	LONG $0x487cb162; WORD $0x0c28; BYTE $0x26 // vmovaps (%rsi,%r12), %zmm1
+	LONG $0x487cb162; WORD $0x0428; BYTE $0x26 // vmovaps (%rsi,%r12), %zmm0
 	WORD $0x894d; BYTE $0xf4 // movq %r14, %r12
 	WORD $0x894d; BYTE $0xcd // movq %r9, %r13
 	LONG $0x02ff8348 // cmpq $2, %rdi
 	WORD $0xd07c // jl .LBB53_5
 	// .LBB53_9:
-	LONG $0x487cd162; WORD $0x1428; BYTE $0x24 // vmovaps (%r12), %zmm2
-	LONG $0x4874f162; WORD $0xc8c2; BYTE $0x07 // vcmpordps %zmm0, %zmm1, %k1
-	LONG $0x496cf162; WORD $0xc9c2; BYTE $0x05 // vcmpnltps %zmm1, %zmm2, %k1 {%k1}
-	LONG $0x497cf162; WORD $0xca28 // vmovaps %zmm2, %zmm1 {%k1}
+	LONG $0x487cd162; WORD $0x0459; BYTE $0x24 // vmulps (%r12), %zmm0, %zmm0
 	WORD $0x014d; BYTE $0xd4 // addq %r10, %r12
 	WORD $0xff49; BYTE $0xcd // decq %r13
-	WORD $0xdd75 // jne .LBB53_9
-	WORD $0xabeb // jmp .LBB53_5
+	WORD $0xf175 // jne .LBB53_9
+	WORD $0xbfeb // jmp .LBB53_5
 	// .LBB53_7:
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
@@ -8664,9 +8700,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	// .LBB53_8:
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
-	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
+	BYTE $0x90 // nothing, up to a multiple of 16
 
-	// least:
+	// most:
 	LONG $0x28478b48 // movq 40(%rdi), %rax
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
 	LONG $0x00d28e0f; WORD $0x0000 // jle .LBB54_8
@@ -8724,7 +8760,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	// .LBB54_9:
 	LONG $0x487cd162; WORD $0x1428; BYTE $0x24 // vmovaps (%r12), %zmm2
 	LONG $0x4874f162; WORD $0xc8c2; BYTE $0x07 // vcmpordps %zmm0, %zmm1, %k1
-	LONG $0x4974f162; WORD $0xcac2; BYTE $0x05 // vcmpnltps %zmm2, %zmm1, %k1 {%k1}
+	LONG $0x496cf162; WORD $0xc9c2; BYTE $0x05 // vcmpnltps %zmm1, %zmm2, %k1 {%k1}
 	LONG $0x497cf162; WORD $0xca28 // vmovaps %zmm2, %zmm1 {%k1}
 	WORD $0x014d; BYTE $0xd4 // addq %r10, %r12
 	WORD $0xff49; BYTE $0xcd // decq %r13
@@ -8738,6 +8774,82 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x5f41 // popq %r15
 	BYTE $0x5d // popq %rbp
 	// .LBB54_8:
+	WORD $0xf8c5; BYTE $0x77 // vzeroupper
+	BYTE $0xc3 // retq
+	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
+
+	// least:
+	LONG $0x28478b48 // movq 40(%rdi), %rax
+	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
+	LONG $0x00d28e0f; WORD $0x0000 // jle .LBB55_8
+	BYTE $0x55 // pushq %rbp
+	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
+	WORD $0x5741 // pushq %r15
+	WORD $0x5641 // pushq %r14
+	WORD $0x5541 // pushq %r13
+	WORD $0x5441 // pushq %r12
+	BYTE $0x53 // pushq %rbx
+	LONG $0x584f8b48 // movq 88(%rdi), %rcx
+	LONG $0x4faf0f48; BYTE $0x30 // imulq 48(%rdi), %rcx
+	LONG $0x08578b48 // movq 8(%rdi), %rdx
+	LONG $0x10778b48 // movq 16(%rdi), %rsi
+	LONG $0x507f8b48 // movq 80(%rdi), %rdi
+	WORD $0x8949; BYTE $0xf8 // movq %rdi, %r8
+	LONG $0xc1af0f4c // imulq %rcx, %r8
+	LONG $0xff4f8d4c // leaq -1(%rdi), %r9
+	WORD $0x8949; BYTE $0xca // movq %rcx, %r10
+	LONG $0x06e2c149 // shlq $6, %r10
+	LONG $0x161c8d4e // leaq (%rsi,%r10), %r11
+	LONG $0x06e0c149 // shlq $6, %r8
+	WORD $0xdb31 // xorl %ebx, %ebx
+	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
+	WORD $0x1deb // jmp .LBB55_2
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB55_6:
+	WORD $0xff48; BYTE $0xc3 // incq %rbx
+	WORD $0x014c; BYTE $0xc6 // addq %r8, %rsi
+	WORD $0x014d; BYTE $0xc3 // addq %r8, %r11
+	WORD $0x3948; BYTE $0xc3 // cmpq %rax, %rbx
+	WORD $0x6774 // je .LBB55_7
+	// .LBB55_2:
+	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
+	WORD $0xed7e // jle .LBB55_6
+	WORD $0x894d; BYTE $0xde // movq %r11, %r14
+	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
+	WORD $0x1beb // jmp .LBB55_4
+	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB55_5:
+	LONG $0x487cf162; WORD $0x0a29 // vmovaps %zmm1, (%rdx)
+	LONG $0x40c28348 // addq $64, %rdx
+	WORD $0xff49; BYTE $0xc7 // incq %r15
+	LONG $0x40c68349 // addq $64, %r14
+	WORD $0x3949; BYTE $0xcf // cmpq %rcx, %r15
+	WORD $0xca74 // je .LBB55_6
+	// .LBB55_4:
+	WORD $0x894d; BYTE $0xfc // movq %r15, %r12
+	LONG $0x06e4c149 // shlq $6, %r12
+	LONG $0x487cb162; WORD $0x0c28; BYTE $0x26 // vmovaps (%rsi,%r12), %zmm1
+	WORD $0x894d; BYTE $0xf4 // movq %r14, %r12
+	WORD $0x894d; BYTE $0xcd // movq %r9, %r13
+	LONG $0x02ff8348 // cmpq $2, %rdi
+	WORD $0xd07c // jl .LBB55_5
+	// .LBB55_9:
+	LONG $0x487cd162; WORD $0x1428; BYTE $0x24 // vmovaps (%r12), %zmm2
+	LONG $0x4874f162; WORD $0xc8c2; BYTE $0x07 // vcmpordps %zmm0, %zmm1, %k1
+	LONG $0x4974f162; WORD $0xcac2; BYTE $0x05 // vcmpnltps %zmm2, %zmm1, %k1 {%k1}
+	LONG $0x497cf162; WORD $0xca28 // vmovaps %zmm2, %zmm1 {%k1}
+	WORD $0x014d; BYTE $0xd4 // addq %r10, %r12
+	WORD $0xff49; BYTE $0xcd // decq %r13
+	WORD $0xdd75 // jne .LBB55_9
+	WORD $0xabeb // jmp .LBB55_5
+	// .LBB55_7:
+	BYTE $0x5b // popq %rbx
+	WORD $0x5c41 // popq %r12
+	WORD $0x5d41 // popq %r13
+	WORD $0x5e41 // popq %r14
+	WORD $0x5f41 // popq %r15
+	BYTE $0x5d // popq %rbp
+	// .LBB55_8:
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
@@ -8758,7 +8870,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8948; BYTE $0xca // movq %rcx, %rdx
 	LONG $0xd14c0f49 // cmovlq %r9, %rdx
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x00bd8e0f; WORD $0x0000 // jle .LBB55_9
+	LONG $0x00bd8e0f; WORD $0x0000 // jle .LBB56_9
 	BYTE $0x55 // pushq %rbp
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	WORD $0x5741 // pushq %r15
@@ -8779,49 +8891,49 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x2041; BYTE $0xda // andb %bl, %r10b
 	LONG $0x06e1c148 // shlq $6, %rcx
 	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
-	QUAD $0x4d0b0d66487df162; WORD $0x0000 // vpcmpgtd .LCPI55_0(%rip), %zmm0, %k1
+	QUAD $0x4ceb0d66487df162; WORD $0x0000 // vpcmpgtd .LCPI56_0(%rip), %zmm0, %k1
 	WORD $0x8948; BYTE $0xd3 // movq %rdx, %rbx
 	LONG $0x06e3c148 // shlq $6, %rbx
-	WORD $0x1beb // jmp .LBB55_2
+	WORD $0x1beb // jmp .LBB56_2
 	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB55_7:
+	// .LBB56_7:
 	WORD $0x894d; BYTE $0xde // movq %r11, %r14
 	LONG $0x06e6c149 // shlq $6, %r14
 	LONG $0x487c9162; WORD $0x0429; BYTE $0x30 // vmovaps %zmm0, (%r8,%r14)
 	WORD $0xff49; BYTE $0xc3 // incq %r11
 	WORD $0x0149; BYTE $0xc9 // addq %rcx, %r9
 	WORD $0x3949; BYTE $0xc3 // cmpq %rax, %r11
-	WORD $0x4a74 // je .LBB55_8
-	// .LBB55_2:
+	WORD $0x4a74 // je .LBB56_8
+	// .LBB56_2:
 	LONG $0xc0eff9c5 // vpxor %xmm0, %xmm0, %xmm0
 	WORD $0x3948; BYTE $0xfe // cmpq %rdi, %rsi
-	WORD $0x0e74 // je .LBB55_4
+	WORD $0x0e74 // je .LBB56_4
 	WORD $0x894d; BYTE $0xde // movq %r11, %r14
 	LONG $0x06e6c149 // shlq $6, %r14
 	LONG $0x48fd9162; WORD $0x046f; BYTE $0x30 // vmovdqa64 (%r8,%r14), %zmm0
-	// .LBB55_4:
+	// .LBB56_4:
 	WORD $0x894d; BYTE $0xce // movq %r9, %r14
 	WORD $0x8949; BYTE $0xd7 // movq %rdx, %r15
 	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
-	WORD $0x147e // jle .LBB55_5
+	WORD $0x147e // jle .LBB56_5
 	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB55_10:
+	// .LBB56_10:
 	LONG $0x487cd162; WORD $0x0658 // vaddps (%r14), %zmm0, %zmm0
 	LONG $0x40c68349 // addq $64, %r14
 	WORD $0xff49; BYTE $0xcf // decq %r15
-	WORD $0xf175 // jne .LBB55_10
-	// .LBB55_5:
+	WORD $0xf175 // jne .LBB56_10
+	// .LBB56_5:
 	WORD $0x8445; BYTE $0xd2 // testb %r10b, %r10b
-	WORD $0xac74 // je .LBB55_7
+	WORD $0xac74 // je .LBB56_7
 	LONG $0xc97dd162; WORD $0x0c6f; BYTE $0x19 // vmovdqa32 (%r9,%rbx), %zmm1 {%k1} {z}
 	LONG $0x487cf162; WORD $0xc158 // vaddps %zmm1, %zmm0, %zmm0
-	WORD $0x9deb // jmp .LBB55_7
-	// .LBB55_8:
+	WORD $0x9deb // jmp .LBB56_7
+	// .LBB56_8:
 	BYTE $0x5b // popq %rbx
 	WORD $0x5e41 // popq %r14
 	WORD $0x5f41 // popq %r15
 	BYTE $0x5d // popq %rbp
-	// .LBB55_9:
+	// .LBB56_9:
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
@@ -8829,13 +8941,13 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	// gather:
 	LONG $0x28478b48 // movq 40(%rdi), %rax
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x03d48e0f; WORD $0x0000 // jle .LBB56_17
+	LONG $0x03d48e0f; WORD $0x0000 // jle .LBB57_17
 	BYTE $0x55 // pushq %rbp
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x08f88348 // cmpq $8, %rax
-	WORD $0x2172 // jb .LBB56_2
+	WORD $0x2172 // jb .LBB57_2
 	LONG $0x81348d48 // leaq (%rcx,%rax,4), %rsi
 	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
 	LONG $0x06e7c148 // shlq $6, %rdi
@@ -8845,17 +8957,17 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x3948; BYTE $0xf2 // cmpq %rsi, %rdx
 	LONG $0xc6920f40 // setb %sil
 	WORD $0x8440; BYTE $0xf7 // testb %sil, %dil
-	WORD $0x0774 // je .LBB56_5
-	// .LBB56_2:
+	WORD $0x0774 // je .LBB57_5
+	// .LBB57_2:
 	WORD $0xf631 // xorl %esi, %esi
-	LONG $0x00033de9; BYTE $0x00 // jmp .LBB56_14
-	// .LBB56_5:
+	LONG $0x00033de9; BYTE $0x00 // jmp .LBB57_14
+	// .LBB57_5:
 	QUAD $0xfffffffffff0b849; WORD $0x7fff // movabsq $9223372036854775792, %r8
 	LONG $0x10f88348 // cmpq $16, %rax
-	LONG $0x017f830f; WORD $0x0000 // jae .LBB56_9
+	LONG $0x017f830f; WORD $0x0000 // jae .LBB57_9
 	WORD $0xf631 // xorl %esi, %esi
 	WORD $0x8948; BYTE $0xd7 // movq %rdx, %rdi
-	// .LBB56_7:
+	// .LBB57_7:
 	WORD $0x8949; BYTE $0xf1 // movq %rsi, %r9
 	LONG $0x08c08349 // addq $8, %r8
 	WORD $0x894c; BYTE $0xc6 // movq %r8, %rsi
@@ -8863,9 +8975,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8949; BYTE $0xf0 // movq %rsi, %r8
 	LONG $0x06e0c149 // shlq $6, %r8
 	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
-	QUAD $0x00004c910528fcc5 // vmovaps .LCPI56_1(%rip), %ymm0
+	QUAD $0x00004c710528fcc5 // vmovaps .LCPI57_1(%rip), %ymm0
 	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB56_8:
+	// .LBB57_8:
 	LONG $0xc846fdc5 // kxnorb %k0, %k0, %k1
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0x297df262; WORD $0x0c92; BYTE $0x07 // vgatherdps (%rdi,%ymm0), %ymm1 {%k1}
@@ -8933,19 +9045,19 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x08c18349 // addq $8, %r9
 	LONG $0x00c78148; WORD $0x0002; BYTE $0x00 // addq $512, %rdi
 	WORD $0x394c; BYTE $0xce // cmpq %r9, %rsi
-	LONG $0xfeab850f; WORD $0xffff // jne .LBB56_8
-	LONG $0x000201e9; BYTE $0x00 // jmp .LBB56_15
-	// .LBB56_9:
+	LONG $0xfeab850f; WORD $0xffff // jne .LBB57_8
+	LONG $0x000201e9; BYTE $0x00 // jmp .LBB57_15
+	// .LBB57_9:
 	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
 	WORD $0x214c; BYTE $0xc6 // andq %r8, %rsi
 	WORD $0x8949; BYTE $0xf1 // movq %rsi, %r9
 	LONG $0x06e1c149 // shlq $6, %r9
 	LONG $0x0a3c8d4a // leaq (%rdx,%r9), %rdi
 	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
-	QUAD $0x4ad80528487cf162; WORD $0x0000 // vmovaps .LCPI56_0(%rip), %zmm0
+	QUAD $0x4ab80528487cf162; WORD $0x0000 // vmovaps .LCPI57_0(%rip), %zmm0
 	WORD $0x8949; BYTE $0xd3 // movq %rdx, %r11
 	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB56_10:
+	// .LBB57_10:
 	LONG $0xc846fcc5 // kxnorw %k0, %k0, %k1
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0x497dd262; WORD $0x0c92; BYTE $0x03 // vgatherdps (%r11,%zmm0), %zmm1 {%k1}
@@ -9013,13 +9125,13 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10c28349 // addq $16, %r10
 	LONG $0x00c38149; WORD $0x0004; BYTE $0x00 // addq $1024, %r11
 	WORD $0x394c; BYTE $0xd6 // cmpq %r10, %rsi
-	LONG $0xfe8c850f; WORD $0xffff // jne .LBB56_10
+	LONG $0xfe8c850f; WORD $0xffff // jne .LBB57_10
 	WORD $0x3948; BYTE $0xf0 // cmpq %rsi, %rax
-	WORD $0x6774 // je .LBB56_16
+	WORD $0x6774 // je .LBB57_16
 	WORD $0x08a8 // testb $8, %al
-	LONG $0xfcdf850f; WORD $0xffff // jne .LBB56_7
+	LONG $0xfcdf850f; WORD $0xffff // jne .LBB57_7
 	WORD $0x014c; BYTE $0xca // addq %r9, %rdx
-	// .LBB56_14:
+	// .LBB57_14:
 	LONG $0x4210fbc5; BYTE $0x20 // vmovsd 32(%rdx), %xmm0
 	LONG $0x0a10fbc5 // vmovsd (%rdx), %xmm1
 	LONG $0xc058f0c5 // vaddps %xmm0, %xmm1, %xmm0
@@ -9040,12 +9152,12 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x0411fac5; BYTE $0xb1 // vmovss %xmm0, (%rcx,%rsi,4)
 	WORD $0xff48; BYTE $0xc6 // incq %rsi
 	LONG $0x40c28348 // addq $64, %rdx
-	// .LBB56_15:
+	// .LBB57_15:
 	WORD $0x3948; BYTE $0xf0 // cmpq %rsi, %rax
-	WORD $0xa475 // jne .LBB56_14
-	// .LBB56_16:
+	WORD $0xa475 // jne .LBB57_14
+	// .LBB57_16:
 	BYTE $0x5d // popq %rbp
-	// .LBB56_17:
+	// .LBB57_17:
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
@@ -9072,20 +9184,20 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
 	LONG $0x58bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -168(%rbp)
 	LONG $0xf8b58948; WORD $0xfffe; BYTE $0xff // movq %rsi, -264(%rbp)
-	WORD $0x0f74 // je .LBB57_1
+	WORD $0x0f74 // je .LBB58_1
 	LONG $0x38476348 // movslq 56(%rdi), %rax
 	WORD $0x3948; BYTE $0xc6 // cmpq %rax, %rsi
 	WORD $0x940f; BYTE $0xc0 // sete %al
 	WORD $0x4589; BYTE $0xd4 // movl %eax, -44(%rbp)
-	WORD $0x07eb // jmp .LBB57_3
-	// .LBB57_1:
+	WORD $0x07eb // jmp .LBB58_3
+	// .LBB58_1:
 	LONG $0x00d445c7; WORD $0x0000; BYTE $0x00 // movl $0, -44(%rbp)
-	// .LBB57_3:
+	// .LBB58_3:
 	LONG $0xd8858b48; WORD $0xfffe; BYTE $0xff // movq -296(%rbp), %rax
 	WORD $0x3948; BYTE $0xc1 // cmpq %rax, %rcx
 	LONG $0xc84d0f48 // cmovgeq %rax, %rcx
 	WORD $0x854d; BYTE $0xc0 // testq %r8, %r8
-	LONG $0x0f238e0f; WORD $0x0000 // jle .LBB57_48
+	LONG $0x0f238e0f; WORD $0x0000 // jle .LBB58_48
 	WORD $0x894c; BYTE $0xc7 // movq %r8, %rdi
 	LONG $0x07e7c148 // shlq $7, %rdi
 	WORD $0x894c; BYTE $0xc0 // movq %r8, %rax
@@ -9154,9 +9266,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x894d; BYTE $0xcf // movq %r9, %r15
 	LONG $0x904d894c // movq %r9, -112(%rbp)
 	LONG $0x5085894c; WORD $0xffff; BYTE $0xff // movq %r8, -176(%rbp)
-	WORD $0x46eb // jmp .LBB57_6
+	WORD $0x46eb // jmp .LBB58_6
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB57_5:
+	// .LBB58_5:
 	WORD $0x8949; BYTE $0xf7 // movq %rsi, %r15
 	LONG $0xb0bd8b48; WORD $0xfffe; BYTE $0xff // movq -336(%rbp), %rdi
 	LONG $0x08c78348 // addq $8, %rdi
@@ -9169,8 +9281,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x50858b4c; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %r8
 	LONG $0xb8858b48; WORD $0xfffe; BYTE $0xff // movq -328(%rbp), %rax
 	WORD $0x394c; BYTE $0xc0 // cmpq %r8, %rax
-	LONG $0x0d988d0f; WORD $0x0000 // jge .LBB57_48
-	// .LBB57_6:
+	LONG $0x0d988d0f; WORD $0x0000 // jge .LBB58_48
+	// .LBB58_6:
 	LONG $0xd0b58948; WORD $0xfffe; BYTE $0xff // movq %rsi, -304(%rbp)
 	WORD $0x3949; BYTE $0xf8 // cmpq %rdi, %r8
 	LONG $0xb0bd8948; WORD $0xfffe; BYTE $0xff // movq %rdi, -336(%rbp)
@@ -9184,16 +9296,16 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x6885894c; WORD $0xffff; BYTE $0xff // movq %r8, -152(%rbp)
 	QUAD $0x00fffffee8bd8348 // cmpq $0, -280(%rbp)
 	WORD $0x894c; BYTE $0xfe // movq %r15, %rsi
-	LONG $0xff748e0f; WORD $0xffff // jle .LBB57_5
+	LONG $0xff748e0f; WORD $0xffff // jle .LBB58_5
 	LONG $0x38858b48; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %rax
 	LONG $0x04c88348 // orq $4, %rax
 	LONG $0xe0858948; WORD $0xfffe; BYTE $0xff // movq %rax, -288(%rbp)
 	QUAD $0x000000008045c748 // movq $0, -128(%rbp)
 	QUAD $0x000000008845c748 // movq $0, -120(%rbp)
 	LONG $0xc89d8948; WORD $0xfffe; BYTE $0xff // movq %rbx, -312(%rbp)
-	WORD $0x39eb // jmp .LBB57_8
+	WORD $0x39eb // jmp .LBB58_8
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB57_47:
+	// .LBB58_47:
 	LONG $0x88758b48 // movq -120(%rbp), %rsi
 	LONG $0x06c68348 // addq $6, %rsi
 	LONG $0x80458b48 // movq -128(%rbp), %rax
@@ -9203,19 +9315,19 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xe8b53b48; WORD $0xfffe; BYTE $0xff // cmpq -280(%rbp), %rsi
 	LONG $0xc86d8b4c // movq -56(%rbp), %r13
 	LONG $0x90758b48 // movq -112(%rbp), %rsi
-	LONG $0xff108d0f; WORD $0xffff // jge .LBB57_5
-	// .LBB57_8:
+	LONG $0xff108d0f; WORD $0xffff // jge .LBB58_5
+	// .LBB58_8:
 	LONG $0x38858b4c; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %r8
 	LONG $0xe0858b48; WORD $0xfffe; BYTE $0xff // movq -288(%rbp), %rax
 	LONG $0x68853b48; WORD $0xffff; BYTE $0xff // cmpq -152(%rbp), %rax
-	LONG $0x02a58e0f; WORD $0x0000 // jle .LBB57_9
-	// .LBB57_19:
+	LONG $0x02a58e0f; WORD $0x0000 // jle .LBB58_9
+	// .LBB58_19:
 	LONG $0x02788d49 // leaq 2(%r8), %rdi
 	LONG $0x68bd3b48; WORD $0xffff; BYTE $0xff // cmpq -152(%rbp), %rdi
-	LONG $0x08e48e0f; WORD $0x0000 // jle .LBB57_20
-	// .LBB57_32:
+	LONG $0x08e48e0f; WORD $0x0000 // jle .LBB58_20
+	// .LBB58_32:
 	LONG $0x68853b4c; WORD $0xffff; BYTE $0xff // cmpq -152(%rbp), %r8
-	WORD $0x9b7d // jge .LBB57_47
+	WORD $0x9b7d // jge .LBB58_47
 	LONG $0x88458b48 // movq -120(%rbp), %rax
 	QUAD $0xffffff5085af0f48 // imulq -176(%rbp), %rax
 	LONG $0x06e0c148 // shlq $6, %rax
@@ -9230,9 +9342,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x70b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -144(%rbp)
 	LONG $0x10678b4c // movq 16(%rdi), %r12
 	LONG $0x8065034c // addq -128(%rbp), %r12
-	LONG $0x000096e9; BYTE $0x00 // jmp .LBB57_34
+	LONG $0x000096e9; BYTE $0x00 // jmp .LBB58_34
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB57_45:
+	// .LBB58_45:
 	LONG $0x486cf162; WORD $0x1758 // vaddps (%rdi), %zmm2, %zmm2
 	LONG $0xc8458b4c // movq -56(%rbp), %r8
 	LONG $0x4864b162; WORD $0x1c58; BYTE $0x07 // vaddps (%rdi,%r8), %zmm3, %zmm3
@@ -9244,7 +9356,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8948; BYTE $0xf3 // movq %rsi, %rbx
 	LONG $0x48b58b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rsi
 	LONG $0x4854f162; WORD $0x2c58; BYTE $0x37 // vaddps (%rdi,%rsi), %zmm5, %zmm5
-	// .LBB57_46:
+	// .LBB58_46:
 	WORD $0xff49; BYTE $0xc7 // incq %r15
 	LONG $0x487cd162; WORD $0x5529; BYTE $0x00 // vmovaps %zmm2, (%r13)
 	QUAD $0x00055c29487c9162 // vmovaps %zmm3, (%r13,%r8)
@@ -9256,8 +9368,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x88bd3b4c; WORD $0xfffe; BYTE $0xff // cmpq -376(%rbp), %r15
 	WORD $0x8949; BYTE $0xf6 // movq %rsi, %r14
 	LONG $0xc89d8b48; WORD $0xfffe; BYTE $0xff // movq -312(%rbp), %rbx
-	LONG $0xfeb5840f; WORD $0xffff // je .LBB57_47
-	// .LBB57_34:
+	LONG $0xfeb5840f; WORD $0xffff // je .LBB58_47
+	// .LBB58_34:
 	WORD $0x894d; BYTE $0xc7 // movq %r8, %r15
 	WORD $0x894c; BYTE $0xc7 // movq %r8, %rdi
 	LONG $0x06e7c148 // shlq $6, %rdi
@@ -9278,7 +9390,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x00d47d80 // cmpb $0, -44(%rbp)
 	WORD $0x894d; BYTE $0xc5 // movq %r8, %r13
 	LONG $0xef450f4c // cmovneq %rdi, %r13
-	WORD $0x2e74 // je .LBB57_36
+	WORD $0x2e74 // je .LBB58_36
 	WORD $0x0d0f; BYTE $0x0f // prefetchw (%rdi)
 	LONG $0xc84d8b4c // movq -56(%rbp), %r9
 	LONG $0x0c0d0f42; BYTE $0x0f // prefetchw (%rdi,%r9)
@@ -9290,7 +9402,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x0c0d0f42; BYTE $0x0f // prefetchw (%rdi,%r9)
 	LONG $0xc0758b48 // movq -64(%rbp), %rsi
 	LONG $0x370c0d0f // prefetchw (%rdi,%rsi)
-	// .LBB57_36:
+	// .LBB58_36:
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
@@ -9299,7 +9411,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
 	LONG $0x70b58b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rsi
 	LONG $0xf8b53948; WORD $0xfffe; BYTE $0xff // cmpq %rsi, -264(%rbp)
-	WORD $0x3d74 // je .LBB57_38
+	WORD $0x3d74 // je .LBB58_38
 	LONG $0x487cd162; WORD $0x1028 // vmovaps (%r8), %zmm2
 	LONG $0xc8758b48 // movq -56(%rbp), %rsi
 	LONG $0x487cd162; WORD $0x1c28; BYTE $0x30 // vmovaps (%r8,%rsi), %zmm3
@@ -9311,17 +9423,17 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487cd162; WORD $0x0428; BYTE $0x30 // vmovaps (%r8,%rsi), %zmm0
 	LONG $0xc0758b48 // movq -64(%rbp), %rsi
 	LONG $0x487cd162; WORD $0x2c28; BYTE $0x30 // vmovaps (%r8,%rsi), %zmm5
-	// .LBB57_38:
+	// .LBB58_38:
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
 	LONG $0x90758b48 // movq -112(%rbp), %rsi
-	WORD $0x6b7e // jle .LBB57_41
+	WORD $0x6b7e // jle .LBB58_41
 	WORD $0x894d; BYTE $0xf8 // movq %r15, %r8
 	QUAD $0xfffffed885af0f4c // imulq -296(%rbp), %r8
 	LONG $0x06e0c149 // shlq $6, %r8
 	LONG $0x7885034c; WORD $0xffff; BYTE $0xff // addq -136(%rbp), %r8
 	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB57_40:
+	// .LBB58_40:
 	LONG $0x8c348d4f // leaq (%r12,%r9,4), %r14
 	LONG $0x487cd162; WORD $0x3028 // vmovaps (%r8), %zmm6
 	LONG $0x584d9262; WORD $0x14b8; BYTE $0x8c // vfmadd231ps (%r12,%r9,4){1to16}, %zmm6, %zmm2
@@ -9337,18 +9449,18 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff49; BYTE $0xc1 // incq %r9
 	LONG $0x40c08349 // addq $64, %r8
 	WORD $0x394c; BYTE $0xc9 // cmpq %r9, %rcx
-	WORD $0xb475 // jne .LBB57_40
-	// .LBB57_41:
+	WORD $0xb475 // jne .LBB58_40
+	// .LBB58_41:
 	LONG $0x00d47d80 // cmpb $0, -44(%rbp)
-	LONG $0xfdfa850f; WORD $0xffff // jne .LBB57_45
+	LONG $0xfdfa850f; WORD $0xffff // jne .LBB58_45
 	LONG $0xc8458b4c // movq -56(%rbp), %r8
 	LONG $0xa84d8b4c // movq -88(%rbp), %r9
 	LONG $0xb0758b4c // movq -80(%rbp), %r14
 	WORD $0x8948; BYTE $0xf3 // movq %rsi, %rbx
 	LONG $0x48b58b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rsi
-	LONG $0xfffe1ee9; BYTE $0xff // jmp .LBB57_46
+	LONG $0xfffe1ee9; BYTE $0xff // jmp .LBB58_46
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB57_9:
+	// .LBB58_9:
 	LONG $0x887d8b48 // movq -120(%rbp), %rdi
 	QUAD $0xffffff50bdaf0f48 // imulq -176(%rbp), %rdi
 	LONG $0x06e7c148 // shlq $6, %rdi
@@ -9365,9 +9477,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x804d034c // addq -128(%rbp), %r9
 	LONG $0xe0858b48; WORD $0xfffe; BYTE $0xff // movq -288(%rbp), %rax
 	LONG $0x38858b4c; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %r8
-	LONG $0x0001a2e9; BYTE $0x00 // jmp .LBB57_10
+	LONG $0x0001a2e9; BYTE $0x00 // jmp .LBB58_10
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB57_30:
+	// .LBB58_30:
 	LONG $0x48245162; WORD $0x1f58 // vaddps (%r15), %zmm11, %zmm11
 	LONG $0x481c5162; WORD $0x6758; BYTE $0x01 // vaddps 64(%r15), %zmm12, %zmm12
 	LONG $0x482c5162; WORD $0x5758; BYTE $0x02 // vaddps 128(%r15), %zmm10, %zmm10
@@ -9396,7 +9508,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0x01377458404c8162 // vaddps 64(%r15,%r14), %zmm22, %zmm22
 	QUAD $0x02374458487c9162 // vaddps 128(%r15,%r14), %zmm0, %zmm0
 	QUAD $0x03377c5840448162 // vaddps 192(%r15,%r14), %zmm23, %zmm23
-	// .LBB57_31:
+	// .LBB58_31:
 	LONG $0x487c5162; WORD $0x1c29; BYTE $0x24 // vmovaps %zmm11, (%r12)
 	QUAD $0x01246429487c5162 // vmovaps %zmm12, 64(%r12)
 	QUAD $0x02245429487c5162 // vmovaps %zmm10, 128(%r12)
@@ -9425,8 +9537,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x04408d49 // leaq 4(%r8), %rax
 	LONG $0x90bd0348; WORD $0xfffe; BYTE $0xff // addq -368(%rbp), %rdi
 	LONG $0x68853b48; WORD $0xffff; BYTE $0xff // cmpq -152(%rbp), %rax
-	LONG $0xfb5c8f0f; WORD $0xffff // jg .LBB57_19
-	// .LBB57_10:
+	LONG $0xfb5c8f0f; WORD $0xffff // jg .LBB58_19
+	// .LBB58_10:
 	WORD $0x894d; BYTE $0xc7 // movq %r8, %r15
 	LONG $0x60858948; WORD $0xffff; BYTE $0xff // movq %rax, -160(%rbp)
 	LONG $0x06e7c149 // shlq $6, %r15
@@ -9466,7 +9578,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x00d47d80 // cmpb $0, -44(%rbp)
 	WORD $0x8949; BYTE $0xc4 // movq %rax, %r12
 	LONG $0xe7450f4d // cmovneq %r15, %r12
-	LONG $0x00ba840f; WORD $0x0000 // je .LBB57_12
+	LONG $0x00ba840f; WORD $0x0000 // je .LBB58_12
 	LONG $0x0f0d0f41 // prefetchw (%r15)
 	LONG $0x4f0d0f41; BYTE $0x40 // prefetchw 64(%r15)
 	QUAD $0x000000808f0d0f41 // prefetchw 128(%r15)
@@ -9495,7 +9607,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x4c0d0f43; WORD $0x4007 // prefetchw 64(%r15,%r8)
 	QUAD $0x000080078c0d0f43; BYTE $0x00 // prefetchw 128(%r15,%r8)
 	QUAD $0x0000c0078c0d0f43; BYTE $0x00 // prefetchw 192(%r15,%r8)
-	// .LBB57_12:
+	// .LBB58_12:
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
@@ -9522,7 +9634,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x0044a162; WORD $0xff57 // vxorps %xmm23, %xmm23, %xmm23
 	LONG $0x30858b4c; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %r8
 	LONG $0xf885394c; WORD $0xfffe; BYTE $0xff // cmpq %r8, -264(%rbp)
-	LONG $0x00c6840f; WORD $0x0000 // je .LBB57_14
+	LONG $0x00c6840f; WORD $0x0000 // je .LBB58_14
 	LONG $0x487c7162; WORD $0x1828 // vmovaps (%rax), %zmm11
 	LONG $0x487c7162; WORD $0x6028; BYTE $0x01 // vmovaps 64(%rax), %zmm12
 	LONG $0x487c7162; WORD $0x5028; BYTE $0x02 // vmovaps 128(%rax), %zmm10
@@ -9551,14 +9663,14 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0x01007428487ca162 // vmovaps 64(%rax,%r8), %zmm22
 	QUAD $0x02004428487cb162 // vmovaps 128(%rax,%r8), %zmm0
 	QUAD $0x03007c28487ca162 // vmovaps 192(%rax,%r8), %zmm23
-	// .LBB57_14:
+	// .LBB58_14:
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	LONG $0x010a8e0f; WORD $0x0000 // jle .LBB57_17
+	LONG $0x010a8e0f; WORD $0x0000 // jle .LBB58_17
 	WORD $0x8948; BYTE $0xf8 // movq %rdi, %rax
 	WORD $0x3145; BYTE $0xed // xorl %r13d, %r13d
 	LONG $0xd0b58b48; WORD $0xfffe; BYTE $0xff // movq -304(%rbp), %rsi
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB57_16:
+	// .LBB58_16:
 	LONG $0xa9048d4f // leaq (%r9,%r13,4), %r8
 	LONG $0x487d0262; WORD $0x0418; BYTE $0xa9 // vbroadcastss (%r9,%r13,4), %zmm24
 	LONG $0x487c6162; WORD $0x0c28; BYTE $0x30 // vmovaps (%rax,%rsi), %zmm25
@@ -9601,17 +9713,17 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff49; BYTE $0xc5 // incq %r13
 	LONG $0x40c08348 // addq $64, %rax
 	WORD $0x394c; BYTE $0xe9 // cmpq %r13, %rcx
-	LONG $0xff0a850f; WORD $0xffff // jne .LBB57_16
-	// .LBB57_17:
+	LONG $0xff0a850f; WORD $0xffff // jne .LBB58_16
+	// .LBB58_17:
 	LONG $0x00d47d80 // cmpb $0, -44(%rbp)
-	LONG $0xfa30850f; WORD $0xffff // jne .LBB57_30
+	LONG $0xfa30850f; WORD $0xffff // jne .LBB58_30
 	LONG $0xc86d8b4c // movq -56(%rbp), %r13
 	LONG $0xa8458b48 // movq -88(%rbp), %rax
 	LONG $0xb0458b4c // movq -80(%rbp), %r8
 	LONG $0x90758b48 // movq -112(%rbp), %rsi
-	LONG $0xfffae1e9; BYTE $0xff // jmp .LBB57_31
+	LONG $0xfffae1e9; BYTE $0xff // jmp .LBB58_31
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB57_20:
+	// .LBB58_20:
 	LONG $0x884d8b4c // movq -120(%rbp), %r9
 	QUAD $0xffffff508daf0f4c // imulq -176(%rbp), %r9
 	LONG $0x06e1c149 // shlq $6, %r9
@@ -9636,9 +9748,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10488b4d // movq 16(%r8), %r9
 	WORD $0x8949; BYTE $0xf0 // movq %rsi, %r8
 	LONG $0x804d034c // addq -128(%rbp), %r9
-	LONG $0x0000f7e9; BYTE $0x00 // jmp .LBB57_21
+	LONG $0x0000f7e9; BYTE $0x00 // jmp .LBB58_21
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB57_43:
+	// .LBB58_43:
 	LONG $0x4854f162; WORD $0x2858 // vaddps (%rax), %zmm5, %zmm5
 	LONG $0x484cf162; WORD $0x7058; BYTE $0x01 // vaddps 64(%rax), %zmm6, %zmm6
 	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
@@ -9656,7 +9768,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x48b58b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r14
 	LONG $0x487cb162; WORD $0x0458; BYTE $0x30 // vaddps (%rax,%r14), %zmm0, %zmm0
 	QUAD $0x01305c5848243162 // vaddps 64(%rax,%r14), %zmm11, %zmm11
-	// .LBB57_44:
+	// .LBB58_44:
 	LONG $0x487cd162; WORD $0x2f29 // vmovaps %zmm5, (%r15)
 	LONG $0x487cd162; WORD $0x7729; BYTE $0x01 // vmovaps %zmm6, 64(%r15)
 	LONG $0x487cd162; WORD $0x2429; BYTE $0x3f // vmovaps %zmm4, (%r15,%rdi)
@@ -9676,8 +9788,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x0149; BYTE $0xc5 // addq %rax, %r13
 	LONG $0x68bd3b48; WORD $0xffff; BYTE $0xff // cmpq -152(%rbp), %rdi
 	LONG $0xc89d8b48; WORD $0xfffe; BYTE $0xff // movq -312(%rbp), %rbx
-	LONG $0xf5a98f0f; WORD $0xffff // jg .LBB57_32
-	// .LBB57_21:
+	LONG $0xf5a98f0f; WORD $0xffff // jg .LBB58_32
+	// .LBB58_21:
 	WORD $0x894c; BYTE $0xc0 // movq %r8, %rax
 	LONG $0x60bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -160(%rbp)
 	LONG $0x06e0c148 // shlq $6, %rax
@@ -9705,7 +9817,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x00d47d80 // cmpb $0, -44(%rbp)
 	WORD $0x8949; BYTE $0xff // movq %rdi, %r15
 	LONG $0xf8450f4c // cmovneq %rax, %r15
-	WORD $0x4e74 // je .LBB57_23
+	WORD $0x4e74 // je .LBB58_23
 	WORD $0x0d0f; BYTE $0x08 // prefetchw (%rax)
 	LONG $0x40480d0f // prefetchw 64(%rax)
 	LONG $0xc8458b4c // movq -56(%rbp), %r8
@@ -9723,7 +9835,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc0758b48 // movq -64(%rbp), %rsi
 	LONG $0x300c0d0f // prefetchw (%rax,%rsi)
 	LONG $0x304c0d0f; BYTE $0x40 // prefetchw 64(%rax,%rsi)
-	// .LBB57_23:
+	// .LBB58_23:
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
@@ -9738,7 +9850,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
 	LONG $0x30b58b48; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %rsi
 	LONG $0xf8b53948; WORD $0xfffe; BYTE $0xff // cmpq %rsi, -264(%rbp)
-	WORD $0x6c74 // je .LBB57_25
+	WORD $0x6c74 // je .LBB58_25
 	LONG $0x487cf162; WORD $0x2f28 // vmovaps (%rdi), %zmm5
 	LONG $0x487cf162; WORD $0x7728; BYTE $0x01 // vmovaps 64(%rdi), %zmm6
 	LONG $0xc8758b48 // movq -56(%rbp), %rsi
@@ -9756,13 +9868,13 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc0758b48 // movq -64(%rbp), %rsi
 	LONG $0x487cf162; WORD $0x0428; BYTE $0x37 // vmovaps (%rdi,%rsi), %zmm0
 	QUAD $0x01375c28487c7162 // vmovaps 64(%rdi,%rsi), %zmm11
-	// .LBB57_25:
+	// .LBB58_25:
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	LONG $0x00a88e0f; WORD $0x0000 // jle .LBB57_28
+	LONG $0x00a88e0f; WORD $0x0000 // jle .LBB58_28
 	WORD $0xff31 // xorl %edi, %edi
 	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
 	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB57_27:
+	// .LBB58_27:
 	LONG $0x487d1262; WORD $0x2418; BYTE $0x81 // vbroadcastss (%r9,%r8,4), %zmm12
 	LONG $0x81348d4f // leaq (%r9,%r8,4), %r14
 	LONG $0x487c5162; WORD $0x2c28; BYTE $0x3c // vmovaps (%r12,%rdi), %zmm13
@@ -9791,17 +9903,17 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff49; BYTE $0xc0 // incq %r8
 	LONG $0x40c78348 // addq $64, %rdi
 	WORD $0x394c; BYTE $0xc1 // cmpq %r8, %rcx
-	LONG $0xff5f850f; WORD $0xffff // jne .LBB57_27
-	// .LBB57_28:
+	LONG $0xff5f850f; WORD $0xffff // jne .LBB58_27
+	// .LBB58_28:
 	LONG $0x00d47d80 // cmpb $0, -44(%rbp)
-	LONG $0xfcc5850f; WORD $0xffff // jne .LBB57_43
+	LONG $0xfcc5850f; WORD $0xffff // jne .LBB58_43
 	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
 	LONG $0xa8458b4c // movq -88(%rbp), %r8
 	LONG $0xb0758b48 // movq -80(%rbp), %rsi
 	LONG $0x48b58b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r14
 	LONG $0x905d8b48 // movq -112(%rbp), %rbx
-	LONG $0xfffd18e9; BYTE $0xff // jmp .LBB57_44
-	// .LBB57_48:
+	LONG $0xfffd18e9; BYTE $0xff // jmp .LBB58_44
+	// .LBB58_48:
 	LONG $0x50c48148; WORD $0x0001; BYTE $0x00 // addq $336, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
@@ -9825,32 +9937,32 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x28478b48 // movq 40(%rdi), %rax
 	LONG $0xc8458948 // movq %rax, -56(%rbp)
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x00d88e0f; WORD $0x0000 // jle .LBB58_11
+	LONG $0x00d88e0f; WORD $0x0000 // jle .LBB59_11
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x60578b48 // movq 96(%rdi), %rdx
 	QUAD $0x00000000d045c748 // movq $0, -48(%rbp)
-	WORD $0x21eb // jmp .LBB58_2
+	WORD $0x21eb // jmp .LBB59_2
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB58_10:
+	// .LBB59_10:
 	LONG $0xd0758b48 // movq -48(%rbp), %rsi
 	WORD $0xff48; BYTE $0xc6 // incq %rsi
 	LONG $0xd0758948 // movq %rsi, -48(%rbp)
 	LONG $0xc8753b48 // cmpq -56(%rbp), %rsi
-	LONG $0x00a5840f; WORD $0x0000 // je .LBB58_11
-	// .LBB58_2:
+	LONG $0x00a5840f; WORD $0x0000 // je .LBB59_11
+	// .LBB59_2:
 	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
-	WORD $0xe67e // jle .LBB58_10
+	WORD $0xe67e // jle .LBB59_10
 	LONG $0x30478b4c // movq 48(%rdi), %r8
 	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
-	WORD $0x15eb // jmp .LBB58_4
+	WORD $0x15eb // jmp .LBB59_4
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB58_9:
+	// .LBB59_9:
 	WORD $0xff49; BYTE $0xc1 // incq %r9
 	WORD $0x3949; BYTE $0xd1 // cmpq %rdx, %r9
-	WORD $0xc874 // je .LBB58_10
-	// .LBB58_4:
+	WORD $0xc874 // je .LBB59_10
+	// .LBB59_4:
 	WORD $0x854d; BYTE $0xc0 // testq %r8, %r8
-	WORD $0xf37e // jle .LBB58_9
+	WORD $0xf37e // jle .LBB59_9
 	LONG $0x3857634c // movslq 56(%rdi), %r10
 	LONG $0x55af0f4c; BYTE $0xd0 // imulq -48(%rbp), %r10
 	LONG $0x1057034c // addq 16(%rdi), %r10
@@ -9859,19 +9971,19 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x185f034c // addq 24(%rdi), %r11
 	LONG $0x50778b48 // movq 80(%rdi), %rsi
 	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
-	WORD $0x17eb // jmp .LBB58_6
+	WORD $0x17eb // jmp .LBB59_6
 	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB58_7:
+	// .LBB59_7:
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	// .LBB58_8:
+	// .LBB59_8:
 	LONG $0x487cf162; WORD $0x0129 // vmovaps %zmm0, (%rcx)
 	LONG $0x40c18348 // addq $64, %rcx
 	WORD $0xff49; BYTE $0xc6 // incq %r14
 	WORD $0x394d; BYTE $0xc6 // cmpq %r8, %r14
-	WORD $0xba74 // je .LBB58_9
-	// .LBB58_6:
+	WORD $0xba74 // je .LBB59_9
+	// .LBB59_6:
 	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
-	WORD $0xe57e // jle .LBB58_7
+	WORD $0xe57e // jle .LBB59_7
 	WORD $0x894d; BYTE $0xf7 // movq %r14, %r15
 	LONG $0x06e7c149 // shlq $6, %r15
 	LONG $0x3b248d4f // leaq (%r11,%r15), %r12
@@ -9881,15 +9993,15 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	WORD $0x8948; BYTE $0xf3 // movq %rsi, %rbx
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB58_13:
+	// .LBB59_13:
 	LONG $0x487cd162; WORD $0x0f28 // vmovaps (%r15), %zmm1
 	LONG $0x4875d262; WORD $0x04b8; BYTE $0x24 // vfmadd231ps (%r12), %zmm1, %zmm0
 	WORD $0x014d; BYTE $0xef // addq %r13, %r15
 	WORD $0x0149; BYTE $0xc4 // addq %rax, %r12
 	WORD $0xff48; BYTE $0xcb // decq %rbx
-	WORD $0xe875 // jne .LBB58_13
-	WORD $0xaaeb // jmp .LBB58_8
-	// .LBB58_11:
+	WORD $0xe875 // jne .LBB59_13
+	WORD $0xaaeb // jmp .LBB59_8
+	// .LBB59_11:
 	LONG $0x10c48348 // addq $16, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
@@ -9913,7 +10025,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x44476348 // movslq 68(%rdi), %rax
 	LONG $0xa8858948; WORD $0xfffe; BYTE $0xff // movq %rax, -344(%rbp)
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x13a78e0f; WORD $0x0000 // jle .LBB59_7
+	LONG $0x13a78e0f; WORD $0x0000 // jle .LBB60_7
 	LONG $0x28478b48 // movq 40(%rdi), %rax
 	LONG $0xf8858948; WORD $0xfffe; BYTE $0xff // movq %rax, -264(%rbp)
 	LONG $0x304f8b4c // movq 48(%rdi), %r9
@@ -10038,15 +10150,15 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xff408d49 // leaq -1(%r8), %rax
 	LONG $0xa0858948; WORD $0xfffe; BYTE $0xff // movq %rax, -352(%rbp)
 	LONG $0x488d894c; WORD $0xfffe; BYTE $0xff // movq %r9, -440(%rbp)
-	WORD $0x17eb // jmp .LBB59_2
-	// .LBB59_6:
+	WORD $0x17eb // jmp .LBB60_2
+	// .LBB60_6:
 	WORD $0xff49; BYTE $0xc0 // incq %r8
 	LONG $0xa085ff48; WORD $0xfffe; BYTE $0xff // incq -352(%rbp)
 	LONG $0xa8853b4c; WORD $0xfffe; BYTE $0xff // cmpq -344(%rbp), %r8
-	LONG $0x11088d0f; WORD $0x0000 // jge .LBB59_7
-	// .LBB59_2:
+	LONG $0x11088d0f; WORD $0x0000 // jge .LBB60_7
+	// .LBB60_2:
 	WORD $0xf685 // testl %esi, %esi
-	WORD $0xe57e // jle .LBB59_6
+	WORD $0xe57e // jle .LBB60_6
 	LONG $0x08478b48 // movq 8(%rdi), %rax
 	LONG $0x60858948; WORD $0xfffe; BYTE $0xff // movq %rax, -416(%rbp)
 	WORD $0x894c; BYTE $0xc0 // movq %r8, %rax
@@ -10063,14 +10175,14 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff48; BYTE $0xc8 // decq %rax
 	LONG $0x78858948; WORD $0xfffe; BYTE $0xff // movq %rax, -392(%rbp)
 	WORD $0xc031 // xorl %eax, %eax
-	WORD $0x22eb // jmp .LBB59_4
+	WORD $0x22eb // jmp .LBB60_4
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB59_5:
+	// .LBB60_5:
 	LONG $0x48b58b48; WORD $0xfffe; BYTE $0xff // movq -440(%rbp), %rsi
 	LONG $0x40858b48; WORD $0xfffe; BYTE $0xff // movq -448(%rbp), %rax
 	WORD $0x3948; BYTE $0xf0 // cmpq %rsi, %rax
-	LONG $0xff798d0f; WORD $0xffff // jge .LBB59_6
-	// .LBB59_4:
+	LONG $0xff798d0f; WORD $0xffff // jge .LBB60_6
+	// .LBB60_4:
 	WORD $0x8949; BYTE $0xc2 // movq %rax, %r10
 	LONG $0x01488d4c // leaq 1(%rax), %r9
 	LONG $0x04c08348 // addq $4, %rax
@@ -10088,7 +10200,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x985d8b48 // movq -104(%rbp), %rbx
 	QUAD $0xfffffe589d440f48 // cmoveq -424(%rbp), %rbx
 	QUAD $0x00fffffef8bd8348 // cmpq $0, -264(%rbp)
-	WORD $0x937e // jle .LBB59_5
+	WORD $0x937e // jle .LBB60_5
 	WORD $0x894c; BYTE $0xd6 // movq %r10, %rsi
 	LONG $0x68858b48; WORD $0xfffe; BYTE $0xff // movq -408(%rbp), %rax
 	WORD $0x0148; BYTE $0xf0 // addq %rsi, %rax
@@ -10148,17 +10260,17 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd2af0f4c // imulq %rdx, %r10
 	LONG $0xf895894c; WORD $0xfffd; BYTE $0xff // movq %r10, -520(%rbp)
 	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
-	WORD $0x2feb // jmp .LBB59_9
+	WORD $0x2feb // jmp .LBB60_9
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB59_75:
+	// .LBB60_75:
 	LONG $0xa04d8b4c // movq -96(%rbp), %r9
 	WORD $0xff49; BYTE $0xc1 // incq %r9
 	LONG $0xa8458b48 // movq -88(%rbp), %rax
 	LONG $0xf0850348; WORD $0xfffd; BYTE $0xff // addq -528(%rbp), %rax
 	LONG $0xa8458948 // movq %rax, -88(%rbp)
 	LONG $0xf88d3b4c; WORD $0xfffe; BYTE $0xff // cmpq -264(%rbp), %r9
-	LONG $0xfe4d840f; WORD $0xffff // je .LBB59_5
-	// .LBB59_9:
+	LONG $0xfe4d840f; WORD $0xffff // je .LBB60_5
+	// .LBB60_9:
 	LONG $0xa04d894c // movq %r9, -96(%rbp)
 	QUAD $0x05fffffef0bd8348 // cmpq $5, -272(%rbp)
 	LONG $0xc69d0f40 // setge %sil
@@ -10166,11 +10278,11 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x9c0f; BYTE $0xc0 // setl %al
 	WORD $0x0840; BYTE $0xf0 // orb %sil, %al
 	LONG $0x00cf7d80 // cmpb $0, -49(%rbp)
-	LONG $0x0176840f; WORD $0x0000 // je .LBB59_39
+	LONG $0x0176840f; WORD $0x0000 // je .LBB60_39
 	WORD $0xc084 // testb %al, %al
-	LONG $0x064e840f; WORD $0x0000 // je .LBB59_20
+	LONG $0x064e840f; WORD $0x0000 // je .LBB60_20
 	LONG $0xc07d8348; BYTE $0x00 // cmpq $0, -64(%rbp)
-	WORD $0xa77e // jle .LBB59_75
+	WORD $0xa77e // jle .LBB60_75
 	LONG $0x20478b48 // movq 32(%rdi), %rax
 	LONG $0xb8458948 // movq %rax, -72(%rbp)
 	LONG $0xa0758b48 // movq -96(%rbp), %rsi
@@ -10182,9 +10294,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xb0458948 // movq %rax, -80(%rbp)
 	LONG $0xf89d8b4c; WORD $0xfffd; BYTE $0xff // movq -520(%rbp), %r11
 	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
-	WORD $0x63eb // jmp .LBB59_13
+	WORD $0x63eb // jmp .LBB60_13
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB59_15:
+	// .LBB60_15:
 	WORD $0x894c; BYTE $0xf0 // movq %r14, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
 	LONG $0xa8558b4c // movq -88(%rbp), %r10
@@ -10202,8 +10314,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff49; BYTE $0xc6 // incq %r14
 	LONG $0x40c38349 // addq $64, %r11
 	LONG $0xc0753b4c // cmpq -64(%rbp), %r14
-	LONG $0xff10840f; WORD $0xffff // je .LBB59_75
-	// .LBB59_13:
+	LONG $0xff10840f; WORD $0xffff // je .LBB60_75
+	// .LBB60_13:
 	LONG $0xb8458b48 // movq -72(%rbp), %rax
 	LONG $0xd0758b48 // movq -48(%rbp), %rsi
 	LONG $0x487df262; WORD $0x2c18; BYTE $0x30 // vbroadcastss (%rax,%rsi), %zmm5
@@ -10214,18 +10326,18 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0x05304418487df262 // vbroadcastss 20(%rax,%rsi), %zmm0
 	WORD $0x894d; BYTE $0xdf // movq %r11, %r15
 	LONG $0x906d8b4c // movq -112(%rbp), %r13
-	WORD $0x10eb // jmp .LBB59_14
-	// .LBB59_19:
+	WORD $0x10eb // jmp .LBB60_14
+	// .LBB60_19:
 	WORD $0xff49; BYTE $0xc5 // incq %r13
 	WORD $0x0149; BYTE $0xcf // addq %rcx, %r15
 	LONG $0x03fd8349 // cmpq $3, %r13
-	LONG $0xff50840f; WORD $0xffff // je .LBB59_15
-	// .LBB59_14:
+	LONG $0xff50840f; WORD $0xffff // je .LBB60_15
+	// .LBB60_14:
 	LONG $0x28048d4b // leaq (%r8,%r13), %rax
 	WORD $0x394c; BYTE $0xc8 // cmpq %r9, %rax
-	LONG $0xff438f0f; WORD $0xffff // jg .LBB59_15
+	LONG $0xff438f0f; WORD $0xffff // jg .LBB60_15
 	WORD $0x394c; BYTE $0xe3 // cmpq %r12, %rbx
-	WORD $0xde7e // jle .LBB59_19
+	WORD $0xde7e // jle .LBB60_19
 	LONG $0xb0458b48 // movq -80(%rbp), %rax
 	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
 	LONG $0x45af0f48; BYTE $0x98 // imulq -104(%rbp), %rax
@@ -10237,7 +10349,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x014c; BYTE $0xf8 // addq %r15, %rax
 	LONG $0x88758b48 // movq -120(%rbp), %rsi
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB59_18:
+	// .LBB60_18:
 	LONG $0x487cf162; WORD $0x3028 // vmovaps (%rax), %zmm6
 	LONG $0x584dd262; WORD $0x2ab8 // vfmadd231ps (%r10){1to16}, %zmm6, %zmm5
 	LONG $0x584dd262; WORD $0x62b8; BYTE $0x01 // vfmadd231ps 4(%r10){1to16}, %zmm6, %zmm4
@@ -10248,13 +10360,13 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x18c28349 // addq $24, %r10
 	WORD $0x0148; BYTE $0xd0 // addq %rdx, %rax
 	WORD $0xff48; BYTE $0xce // decq %rsi
-	WORD $0xc575 // jne .LBB59_18
-	LONG $0xffff70e9; BYTE $0xff // jmp .LBB59_19
-	// .LBB59_39:
+	WORD $0xc575 // jne .LBB60_18
+	LONG $0xffff70e9; BYTE $0xff // jmp .LBB60_19
+	// .LBB60_39:
 	WORD $0xc084 // testb %al, %al
-	LONG $0x0628840f; WORD $0x0000 // je .LBB59_61
+	LONG $0x0628840f; WORD $0x0000 // je .LBB60_61
 	LONG $0xc07d8348; BYTE $0x00 // cmpq $0, -64(%rbp)
-	LONG $0xfe2d8e0f; WORD $0xffff // jle .LBB59_75
+	LONG $0xfe2d8e0f; WORD $0xffff // jle .LBB60_75
 	LONG $0x20478b48 // movq 32(%rdi), %rax
 	LONG $0x68858948; WORD $0xffff; BYTE $0xff // movq %rax, -152(%rbp)
 	LONG $0xa0758b48 // movq -96(%rbp), %rsi
@@ -10283,9 +10395,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x00bd8b4c; WORD $0xffff; BYTE $0xff // movq -256(%rbp), %r15
 	LONG $0x08ad8b4c; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %r13
 	QUAD $0x00000000d045c748 // movq $0, -48(%rbp)
-	WORD $0x39eb // jmp .LBB59_42
+	WORD $0x39eb // jmp .LBB60_42
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB59_56:
+	// .LBB60_56:
 	LONG $0xd0758b48 // movq -48(%rbp), %rsi
 	WORD $0xff48; BYTE $0xc6 // incq %rsi
 	LONG $0x40c58349 // addq $64, %r13
@@ -10295,8 +10407,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x40c28349 // addq $64, %r10
 	LONG $0xd0758948 // movq %rsi, -48(%rbp)
 	LONG $0xc0753b48 // cmpq -64(%rbp), %rsi
-	LONG $0xfd54840f; WORD $0xffff // je .LBB59_75
-	// .LBB59_42:
+	LONG $0xfd54840f; WORD $0xffff // je .LBB60_75
+	// .LBB60_42:
 	LONG $0x68858b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rax
 	LONG $0x70b58b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rsi
 	LONG $0x487d7262; WORD $0x3418; BYTE $0x30 // vbroadcastss (%rax,%rsi), %zmm14
@@ -10329,22 +10441,22 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487cc162; WORD $0xf628 // vmovaps %zmm14, %zmm22
 	LONG $0x487cc162; WORD $0xfe28 // vmovaps %zmm14, %zmm23
 	LONG $0x90458b48 // movq -112(%rbp), %rax
-	WORD $0x1feb // jmp .LBB59_43
+	WORD $0x1feb // jmp .LBB60_43
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB59_60:
+	// .LBB60_60:
 	WORD $0xff48; BYTE $0xc0 // incq %rax
 	WORD $0x0149; BYTE $0xcd // addq %rcx, %r13
 	WORD $0x0149; BYTE $0xcf // addq %rcx, %r15
 	WORD $0x0148; BYTE $0xce // addq %rcx, %rsi
 	WORD $0x0149; BYTE $0xca // addq %rcx, %r10
 	LONG $0x03f88348 // cmpq $3, %rax
-	LONG $0x0127840f; WORD $0x0000 // je .LBB59_44
-	// .LBB59_43:
+	LONG $0x0127840f; WORD $0x0000 // je .LBB60_44
+	// .LBB60_43:
 	LONG $0x000c8d4e // leaq (%rax,%r8), %r9
 	LONG $0xb04d3b4c // cmpq -80(%rbp), %r9
-	LONG $0x01198f0f; WORD $0x0000 // jg .LBB59_44
+	LONG $0x01198f0f; WORD $0x0000 // jg .LBB60_44
 	WORD $0x394c; BYTE $0xe3 // cmpq %r12, %rbx
-	WORD $0xd47e // jle .LBB59_60
+	WORD $0xd47e // jle .LBB60_60
 	LONG $0x104f8b4c // movq 16(%rdi), %r9
 	LONG $0xb85d8b4c // movq -72(%rbp), %r11
 	WORD $0x0149; BYTE $0xc3 // addq %rax, %r11
@@ -10355,7 +10467,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x1877034c // addq 24(%rdi), %r14
 	LONG $0x885d8b4c // movq -120(%rbp), %r11
 	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB59_59:
+	// .LBB60_59:
 	LONG $0x487d4262; WORD $0x0618 // vbroadcastss (%r14), %zmm24
 	LONG $0x487c4162; WORD $0x0c28; BYTE $0x31 // vmovaps (%r9,%rsi), %zmm25
 	LONG $0x403d8262; WORD $0xf9b8 // vfmadd231ps %zmm25, %zmm24, %zmm23
@@ -10393,16 +10505,16 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x18c68349 // addq $24, %r14
 	WORD $0x0149; BYTE $0xd1 // addq %rdx, %r9
 	WORD $0xff49; BYTE $0xcb // decq %r11
-	LONG $0xff1b850f; WORD $0xffff // jne .LBB59_59
-	LONG $0xfffec6e9; BYTE $0xff // jmp .LBB59_60
+	LONG $0xff1b850f; WORD $0xffff // jne .LBB60_59
+	LONG $0xfffec6e9; BYTE $0xff // jmp .LBB60_60
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB59_44:
+	// .LBB60_44:
 	LONG $0xd0458b48 // movq -48(%rbp), %rax
 	LONG $0x06e0c148 // shlq $6, %rax
 	LONG $0xa8450348 // addq -88(%rbp), %rax
 	LONG $0xb08d8b4c; WORD $0xfffe; BYTE $0xff // movq -336(%rbp), %r9
 	LONG $0x788d394c; WORD $0xffff; BYTE $0xff // cmpq %r9, -136(%rbp)
-	WORD $0x347d // jge .LBB59_46
+	WORD $0x347d // jge .LBB60_46
 	LONG $0x487ce162; WORD $0x3829 // vmovaps %zmm23, (%rax)
 	LONG $0x10b58b48; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %rsi
 	LONG $0x06e6c148 // shlq $6, %rsi
@@ -10411,25 +10523,25 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487ce162; WORD $0x2c29; BYTE $0x30 // vmovaps %zmm21, (%rax,%rsi)
 	LONG $0x20b58b48; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %rsi
 	LONG $0x487c7162; WORD $0x3429; BYTE $0x30 // vmovaps %zmm14, (%rax,%rsi)
-	// .LBB59_46:
+	// .LBB60_46:
 	LONG $0x804d394c // cmpq %r9, -128(%rbp)
 	LONG $0x48958b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r10
 	LONG $0x58bd8b4c; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %r15
 	LONG $0x60ad8b4c; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %r13
-	WORD $0x357c // jl .LBB59_47
+	WORD $0x357c // jl .LBB60_47
 	LONG $0xb88d394c; WORD $0xfffe; BYTE $0xff // cmpq %r9, -328(%rbp)
-	WORD $0x667c // jl .LBB59_49
-	// .LBB59_50:
+	WORD $0x667c // jl .LBB60_49
+	// .LBB60_50:
 	LONG $0xc08d394c; WORD $0xfffe; BYTE $0xff // cmpq %r9, -320(%rbp)
-	LONG $0x009e8c0f; WORD $0x0000 // jl .LBB59_51
-	// .LBB59_52:
+	LONG $0x009e8c0f; WORD $0x0000 // jl .LBB60_51
+	// .LBB60_52:
 	LONG $0xa88d394c; WORD $0xfffd; BYTE $0xff // cmpq %r9, -600(%rbp)
-	LONG $0x00d38c0f; WORD $0x0000 // jl .LBB59_53
-	// .LBB59_54:
+	LONG $0x00d38c0f; WORD $0x0000 // jl .LBB60_53
+	// .LBB60_54:
 	LONG $0xb08d394c; WORD $0xfffd; BYTE $0xff // cmpq %r9, -592(%rbp)
-	LONG $0xfd258d0f; WORD $0xffff // jge .LBB59_56
-	LONG $0x000106e9; BYTE $0x00 // jmp .LBB59_55
-	// .LBB59_47:
+	LONG $0xfd258d0f; WORD $0xffff // jge .LBB60_56
+	LONG $0x000106e9; BYTE $0x00 // jmp .LBB60_55
+	// .LBB60_47:
 	LONG $0x487ce162; WORD $0x2429; BYTE $0x10 // vmovaps %zmm20, (%rax,%rdx)
 	LONG $0x28b58b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rsi
 	LONG $0x487ce162; WORD $0x1c29; BYTE $0x30 // vmovaps %zmm19, (%rax,%rsi)
@@ -10438,8 +10550,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x38b58b48; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %rsi
 	LONG $0x487c7162; WORD $0x1429; BYTE $0x30 // vmovaps %zmm10, (%rax,%rsi)
 	LONG $0xb88d394c; WORD $0xfffe; BYTE $0xff // cmpq %r9, -328(%rbp)
-	WORD $0x9a7d // jge .LBB59_50
-	// .LBB59_49:
+	WORD $0x9a7d // jge .LBB60_50
+	// .LBB60_49:
 	LONG $0x40b58b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rsi
 	LONG $0x487ce162; WORD $0x0c29; BYTE $0x30 // vmovaps %zmm17, (%rax,%rsi)
 	LONG $0xc8b58b48; WORD $0xfffe; BYTE $0xff // movq -312(%rbp), %rsi
@@ -10449,8 +10561,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd8b58b48; WORD $0xfffe; BYTE $0xff // movq -296(%rbp), %rsi
 	LONG $0x487c7162; WORD $0x0c29; BYTE $0x30 // vmovaps %zmm9, (%rax,%rsi)
 	LONG $0xc08d394c; WORD $0xfffe; BYTE $0xff // cmpq %r9, -320(%rbp)
-	LONG $0xff628d0f; WORD $0xffff // jge .LBB59_52
-	// .LBB59_51:
+	LONG $0xff628d0f; WORD $0xffff // jge .LBB60_52
+	// .LBB60_51:
 	LONG $0x52348d48 // leaq (%rdx,%rdx,2), %rsi
 	LONG $0x487c7162; WORD $0x2c29; BYTE $0x30 // vmovaps %zmm13, (%rax,%rsi)
 	LONG $0xe0b58b48; WORD $0xfffe; BYTE $0xff // movq -288(%rbp), %rsi
@@ -10460,8 +10572,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x90b58b48; WORD $0xfffe; BYTE $0xff // movq -368(%rbp), %rsi
 	LONG $0x487cf162; WORD $0x2c29; BYTE $0x30 // vmovaps %zmm5, (%rax,%rsi)
 	LONG $0xa88d394c; WORD $0xfffd; BYTE $0xff // cmpq %r9, -600(%rbp)
-	LONG $0xff2d8d0f; WORD $0xffff // jge .LBB59_54
-	// .LBB59_53:
+	LONG $0xff2d8d0f; WORD $0xffff // jge .LBB60_54
+	// .LBB60_53:
 	LONG $0x88b58b48; WORD $0xfffe; BYTE $0xff // movq -376(%rbp), %rsi
 	LONG $0x487c7162; WORD $0x0429; BYTE $0x30 // vmovaps %zmm8, (%rax,%rsi)
 	LONG $0xb8b58b48; WORD $0xfffd; BYTE $0xff // movq -584(%rbp), %rsi
@@ -10471,8 +10583,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc8b58b48; WORD $0xfffd; BYTE $0xff // movq -568(%rbp), %rsi
 	LONG $0x487cf162; WORD $0x1429; BYTE $0x30 // vmovaps %zmm2, (%rax,%rsi)
 	LONG $0xb08d394c; WORD $0xfffd; BYTE $0xff // cmpq %r9, -592(%rbp)
-	LONG $0xfc1a8d0f; WORD $0xffff // jge .LBB59_56
-	// .LBB59_55:
+	LONG $0xfc1a8d0f; WORD $0xffff // jge .LBB60_56
+	// .LBB60_55:
 	LONG $0x92348d48 // leaq (%rdx,%rdx,4), %rsi
 	LONG $0x487cf162; WORD $0x2429; BYTE $0x30 // vmovaps %zmm4, (%rax,%rsi)
 	LONG $0xd0b58b48; WORD $0xfffd; BYTE $0xff // movq -560(%rbp), %rsi
@@ -10481,12 +10593,12 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487cf162; WORD $0x0c29; BYTE $0x30 // vmovaps %zmm1, (%rax,%rsi)
 	LONG $0xe0b58b48; WORD $0xfffd; BYTE $0xff // movq -544(%rbp), %rsi
 	LONG $0x487cf162; WORD $0x0429; BYTE $0x30 // vmovaps %zmm0, (%rax,%rsi)
-	LONG $0xfffbe0e9; BYTE $0xff // jmp .LBB59_56
-	// .LBB59_20:
+	LONG $0xfffbe0e9; BYTE $0xff // jmp .LBB60_56
+	// .LBB60_20:
 	QUAD $0x02fffffef0bd8348 // cmpq $2, -272(%rbp)
-	LONG $0x04fb8e0f; WORD $0x0000 // jle .LBB59_21
+	LONG $0x04fb8e0f; WORD $0x0000 // jle .LBB60_21
 	LONG $0xc07d8348; BYTE $0x00 // cmpq $0, -64(%rbp)
-	LONG $0xf9478e0f; WORD $0xffff // jle .LBB59_75
+	LONG $0xf9478e0f; WORD $0xffff // jle .LBB60_75
 	LONG $0x20478b48 // movq 32(%rdi), %rax
 	LONG $0xb8458948 // movq %rax, -72(%rbp)
 	LONG $0xa0758b48 // movq -96(%rbp), %rsi
@@ -10498,9 +10610,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xb0458948 // movq %rax, -80(%rbp)
 	LONG $0x389d8b4c; WORD $0xfffe; BYTE $0xff // movq -456(%rbp), %r11
 	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
-	WORD $0x4aeb // jmp .LBB59_32
+	WORD $0x4aeb // jmp .LBB60_32
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB59_34:
+	// .LBB60_34:
 	WORD $0x894c; BYTE $0xf0 // movq %r14, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
 	LONG $0xa8558b4c // movq -88(%rbp), %r10
@@ -10514,8 +10626,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff49; BYTE $0xc6 // incq %r14
 	LONG $0x40c38349 // addq $64, %r11
 	LONG $0xc0753b4c // cmpq -64(%rbp), %r14
-	LONG $0xf8c9840f; WORD $0xffff // je .LBB59_75
-	// .LBB59_32:
+	LONG $0xf8c9840f; WORD $0xffff // je .LBB60_75
+	// .LBB60_32:
 	LONG $0xb8458b48 // movq -72(%rbp), %rax
 	LONG $0xd0758b48 // movq -48(%rbp), %rsi
 	LONG $0x487df262; WORD $0x1c18; BYTE $0x30 // vbroadcastss (%rax,%rsi), %zmm3
@@ -10524,19 +10636,19 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0x03304418487df262 // vbroadcastss 12(%rax,%rsi), %zmm0
 	WORD $0x894d; BYTE $0xdf // movq %r11, %r15
 	LONG $0x906d8b4c // movq -112(%rbp), %r13
-	WORD $0x19eb // jmp .LBB59_33
+	WORD $0x19eb // jmp .LBB60_33
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB59_38:
+	// .LBB60_38:
 	WORD $0xff49; BYTE $0xc5 // incq %r13
 	WORD $0x0149; BYTE $0xcf // addq %rcx, %r15
 	LONG $0x03fd8349 // cmpq $3, %r13
-	LONG $0xff70840f; WORD $0xffff // je .LBB59_34
-	// .LBB59_33:
+	LONG $0xff70840f; WORD $0xffff // je .LBB60_34
+	// .LBB60_33:
 	LONG $0x28048d4b // leaq (%r8,%r13), %rax
 	WORD $0x394c; BYTE $0xc8 // cmpq %r9, %rax
-	LONG $0xff638f0f; WORD $0xffff // jg .LBB59_34
+	LONG $0xff638f0f; WORD $0xffff // jg .LBB60_34
 	WORD $0x394c; BYTE $0xe3 // cmpq %r12, %rbx
-	WORD $0xde7e // jle .LBB59_38
+	WORD $0xde7e // jle .LBB60_38
 	LONG $0xb0458b48 // movq -80(%rbp), %rax
 	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
 	LONG $0x45af0f48; BYTE $0x98 // imulq -104(%rbp), %rax
@@ -10548,7 +10660,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x014d; BYTE $0xfa // addq %r15, %r10
 	LONG $0x88758b48 // movq -120(%rbp), %rsi
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB59_37:
+	// .LBB60_37:
 	LONG $0x487cd162; WORD $0x2228 // vmovaps (%r10), %zmm4
 	LONG $0x585df262; WORD $0x18b8 // vfmadd231ps (%rax){1to16}, %zmm4, %zmm3
 	LONG $0x585df262; WORD $0x50b8; BYTE $0x01 // vfmadd231ps 4(%rax){1to16}, %zmm4, %zmm2
@@ -10557,14 +10669,14 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x18c08348 // addq $24, %rax
 	WORD $0x0149; BYTE $0xd2 // addq %rdx, %r10
 	WORD $0xff48; BYTE $0xce // decq %rsi
-	WORD $0xd375 // jne .LBB59_37
-	WORD $0x81eb // jmp .LBB59_38
+	WORD $0xd375 // jne .LBB60_37
+	WORD $0x81eb // jmp .LBB60_38
 	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB59_61:
+	// .LBB60_61:
 	QUAD $0x02fffffef0bd8348 // cmpq $2, -272(%rbp)
-	LONG $0x04a38e0f; WORD $0x0000 // jle .LBB59_62
+	LONG $0x04a38e0f; WORD $0x0000 // jle .LBB60_62
 	LONG $0xc07d8348; BYTE $0x00 // cmpq $0, -64(%rbp)
-	LONG $0xf7f78e0f; WORD $0xffff // jle .LBB59_75
+	LONG $0xf7f78e0f; WORD $0xffff // jle .LBB60_75
 	LONG $0x20478b48 // movq 32(%rdi), %rax
 	LONG $0x68858948; WORD $0xffff; BYTE $0xff // movq %rax, -152(%rbp)
 	LONG $0xa0758b48 // movq -96(%rbp), %rsi
@@ -10589,9 +10701,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x009d8b4c; WORD $0xffff; BYTE $0xff // movq -256(%rbp), %r11
 	LONG $0x08958b4c; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %r10
 	QUAD $0x00000000d045c748 // movq $0, -48(%rbp)
-	WORD $0x34eb // jmp .LBB59_78
+	WORD $0x34eb // jmp .LBB60_78
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB59_88:
+	// .LBB60_88:
 	LONG $0xd0758b48 // movq -48(%rbp), %rsi
 	WORD $0xff48; BYTE $0xc6 // incq %rsi
 	LONG $0x40c28349 // addq $64, %r10
@@ -10600,8 +10712,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x40c78349 // addq $64, %r15
 	LONG $0xd0758948 // movq %rsi, -48(%rbp)
 	LONG $0xc0753b48 // cmpq -64(%rbp), %rsi
-	LONG $0xf73b840f; WORD $0xffff // je .LBB59_75
-	// .LBB59_78:
+	LONG $0xf73b840f; WORD $0xffff // je .LBB60_75
+	// .LBB60_78:
 	LONG $0x68858b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rax
 	LONG $0x70b58b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rsi
 	LONG $0x487d7262; WORD $0x0c18; BYTE $0x30 // vbroadcastss (%rax,%rsi), %zmm9
@@ -10625,22 +10737,22 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487c5162; WORD $0xf128 // vmovaps %zmm9, %zmm14
 	LONG $0x487c5162; WORD $0xf928 // vmovaps %zmm9, %zmm15
 	LONG $0x90758b48 // movq -112(%rbp), %rsi
-	WORD $0x1deb // jmp .LBB59_79
+	WORD $0x1deb // jmp .LBB60_79
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB59_92:
+	// .LBB60_92:
 	WORD $0xff48; BYTE $0xc6 // incq %rsi
 	WORD $0x0149; BYTE $0xca // addq %rcx, %r10
 	WORD $0x0149; BYTE $0xcb // addq %rcx, %r11
 	WORD $0x0149; BYTE $0xcd // addq %rcx, %r13
 	WORD $0x0149; BYTE $0xcf // addq %rcx, %r15
 	LONG $0x03fe8348 // cmpq $3, %rsi
-	LONG $0x00e7840f; WORD $0x0000 // je .LBB59_80
-	// .LBB59_79:
+	LONG $0x00e7840f; WORD $0x0000 // je .LBB60_80
+	// .LBB60_79:
 	LONG $0x06048d4a // leaq (%rsi,%r8), %rax
 	LONG $0xb0453b48 // cmpq -80(%rbp), %rax
-	LONG $0x00d98f0f; WORD $0x0000 // jg .LBB59_80
+	LONG $0x00d98f0f; WORD $0x0000 // jg .LBB60_80
 	WORD $0x394c; BYTE $0xe3 // cmpq %r12, %rbx
-	WORD $0xd47e // jle .LBB59_92
+	WORD $0xd47e // jle .LBB60_92
 	LONG $0x10778b4c // movq 16(%rdi), %r14
 	LONG $0xb8458b48 // movq -72(%rbp), %rax
 	WORD $0x0148; BYTE $0xf0 // addq %rsi, %rax
@@ -10651,7 +10763,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x18470348 // addq 24(%rdi), %rax
 	LONG $0x884d8b4c // movq -120(%rbp), %r9
 	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB59_91:
+	// .LBB60_91:
 	LONG $0x487de262; WORD $0x0018 // vbroadcastss (%rax), %zmm16
 	LONG $0x487c8162; WORD $0x0c28; BYTE $0x2e // vmovaps (%r14,%r13), %zmm17
 	LONG $0x407d3262; WORD $0xf9b8 // vfmadd231ps %zmm17, %zmm16, %zmm15
@@ -10679,16 +10791,16 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x18c08348 // addq $24, %rax
 	WORD $0x0149; BYTE $0xd6 // addq %rdx, %r14
 	WORD $0xff49; BYTE $0xc9 // decq %r9
-	LONG $0xff59850f; WORD $0xffff // jne .LBB59_91
-	LONG $0xffff04e9; BYTE $0xff // jmp .LBB59_92
+	LONG $0xff59850f; WORD $0xffff // jne .LBB60_91
+	LONG $0xffff04e9; BYTE $0xff // jmp .LBB60_92
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB59_80:
+	// .LBB60_80:
 	LONG $0xd0458b48 // movq -48(%rbp), %rax
 	LONG $0x06e0c148 // shlq $6, %rax
 	LONG $0xa8450348 // addq -88(%rbp), %rax
 	LONG $0xb08d8b4c; WORD $0xfffe; BYTE $0xff // movq -336(%rbp), %r9
 	LONG $0x788d394c; WORD $0xffff; BYTE $0xff // cmpq %r9, -136(%rbp)
-	WORD $0x347d // jge .LBB59_82
+	WORD $0x347d // jge .LBB60_82
 	LONG $0x487c7162; WORD $0x3829 // vmovaps %zmm15, (%rax)
 	LONG $0x10b58b48; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %rsi
 	LONG $0x06e6c148 // shlq $6, %rsi
@@ -10697,21 +10809,21 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487c7162; WORD $0x2c29; BYTE $0x30 // vmovaps %zmm13, (%rax,%rsi)
 	LONG $0x20b58b48; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %rsi
 	LONG $0x487c7162; WORD $0x0c29; BYTE $0x30 // vmovaps %zmm9, (%rax,%rsi)
-	// .LBB59_82:
+	// .LBB60_82:
 	LONG $0x804d394c // cmpq %r9, -128(%rbp)
 	LONG $0x48bd8b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r15
 	LONG $0x50ad8b4c; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %r13
 	LONG $0x589d8b4c; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %r11
 	LONG $0x60958b4c; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %r10
-	WORD $0x1e7c // jl .LBB59_83
+	WORD $0x1e7c // jl .LBB60_83
 	LONG $0xb88d394c; WORD $0xfffe; BYTE $0xff // cmpq %r9, -328(%rbp)
-	WORD $0x4f7c // jl .LBB59_85
-	// .LBB59_86:
+	WORD $0x4f7c // jl .LBB60_85
+	// .LBB60_86:
 	LONG $0xc08d394c; WORD $0xfffe; BYTE $0xff // cmpq %r9, -320(%rbp)
-	LONG $0xfdb88d0f; WORD $0xffff // jge .LBB59_88
-	LONG $0x000082e9; BYTE $0x00 // jmp .LBB59_87
+	LONG $0xfdb88d0f; WORD $0xffff // jge .LBB60_88
+	LONG $0x000082e9; BYTE $0x00 // jmp .LBB60_87
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB59_83:
+	// .LBB60_83:
 	LONG $0x487c7162; WORD $0x2429; BYTE $0x10 // vmovaps %zmm12, (%rax,%rdx)
 	LONG $0x28b58b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rsi
 	LONG $0x487c7162; WORD $0x1c29; BYTE $0x30 // vmovaps %zmm11, (%rax,%rsi)
@@ -10720,8 +10832,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x38b58b48; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %rsi
 	LONG $0x487cf162; WORD $0x2c29; BYTE $0x30 // vmovaps %zmm5, (%rax,%rsi)
 	LONG $0xb88d394c; WORD $0xfffe; BYTE $0xff // cmpq %r9, -328(%rbp)
-	WORD $0xb17d // jge .LBB59_86
-	// .LBB59_85:
+	WORD $0xb17d // jge .LBB60_86
+	// .LBB60_85:
 	LONG $0x40b58b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rsi
 	LONG $0x487c7162; WORD $0x0429; BYTE $0x30 // vmovaps %zmm8, (%rax,%rsi)
 	LONG $0xc8b58b48; WORD $0xfffe; BYTE $0xff // movq -312(%rbp), %rsi
@@ -10731,8 +10843,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd8b58b48; WORD $0xfffe; BYTE $0xff // movq -296(%rbp), %rsi
 	LONG $0x487cf162; WORD $0x1429; BYTE $0x30 // vmovaps %zmm2, (%rax,%rsi)
 	LONG $0xc08d394c; WORD $0xfffe; BYTE $0xff // cmpq %r9, -320(%rbp)
-	LONG $0xfd318d0f; WORD $0xffff // jge .LBB59_88
-	// .LBB59_87:
+	LONG $0xfd318d0f; WORD $0xffff // jge .LBB60_88
+	// .LBB60_87:
 	LONG $0x52348d48 // leaq (%rdx,%rdx,2), %rsi
 	LONG $0x487cf162; WORD $0x2429; BYTE $0x30 // vmovaps %zmm4, (%rax,%rsi)
 	LONG $0xe0b58b48; WORD $0xfffe; BYTE $0xff // movq -288(%rbp), %rsi
@@ -10741,10 +10853,10 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487cf162; WORD $0x0c29; BYTE $0x30 // vmovaps %zmm1, (%rax,%rsi)
 	LONG $0x90b58b48; WORD $0xfffe; BYTE $0xff // movq -368(%rbp), %rsi
 	LONG $0x487cf162; WORD $0x0429; BYTE $0x30 // vmovaps %zmm0, (%rax,%rsi)
-	LONG $0xfffcf7e9; BYTE $0xff // jmp .LBB59_88
-	// .LBB59_21:
+	LONG $0xfffcf7e9; BYTE $0xff // jmp .LBB60_88
+	// .LBB60_21:
 	LONG $0xc07d8348; BYTE $0x00 // cmpq $0, -64(%rbp)
-	LONG $0xf44c8e0f; WORD $0xffff // jle .LBB59_75
+	LONG $0xf44c8e0f; WORD $0xffff // jle .LBB60_75
 	LONG $0x20478b48 // movq 32(%rdi), %rax
 	LONG $0xb8458948 // movq %rax, -72(%rbp)
 	LONG $0xa0758b48 // movq -96(%rbp), %rsi
@@ -10756,9 +10868,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xb0458948 // movq %rax, -80(%rbp)
 	LONG $0x309d8b4c; WORD $0xfffe; BYTE $0xff // movq -464(%rbp), %r11
 	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
-	WORD $0x36eb // jmp .LBB59_23
+	WORD $0x36eb // jmp .LBB60_23
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB59_29:
+	// .LBB60_29:
 	WORD $0x894c; BYTE $0xf0 // movq %r14, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
 	LONG $0xa8558b4c // movq -88(%rbp), %r10
@@ -10768,27 +10880,27 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff49; BYTE $0xc6 // incq %r14
 	LONG $0x40c38349 // addq $64, %r11
 	LONG $0xc0753b4c // cmpq -64(%rbp), %r14
-	LONG $0xf3e2840f; WORD $0xffff // je .LBB59_75
-	// .LBB59_23:
+	LONG $0xf3e2840f; WORD $0xffff // je .LBB60_75
+	// .LBB60_23:
 	LONG $0xb8458b48 // movq -72(%rbp), %rax
 	LONG $0xd0758b48 // movq -48(%rbp), %rsi
 	LONG $0x487df262; WORD $0x0c18; BYTE $0x30 // vbroadcastss (%rax,%rsi), %zmm1
 	QUAD $0x01304418487df262 // vbroadcastss 4(%rax,%rsi), %zmm0
 	WORD $0x894d; BYTE $0xdf // movq %r11, %r15
 	LONG $0x906d8b4c // movq -112(%rbp), %r13
-	WORD $0x0eeb // jmp .LBB59_24
+	WORD $0x0eeb // jmp .LBB60_24
 	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB59_28:
+	// .LBB60_28:
 	WORD $0xff49; BYTE $0xc5 // incq %r13
 	WORD $0x0149; BYTE $0xcf // addq %rcx, %r15
 	LONG $0x03fd8349 // cmpq $3, %r13
-	WORD $0xa474 // je .LBB59_29
-	// .LBB59_24:
+	WORD $0xa474 // je .LBB60_29
+	// .LBB60_24:
 	LONG $0x28048d4b // leaq (%r8,%r13), %rax
 	WORD $0x394c; BYTE $0xc8 // cmpq %r9, %rax
-	WORD $0x9b7f // jg .LBB59_29
+	WORD $0x9b7f // jg .LBB60_29
 	WORD $0x394c; BYTE $0xe3 // cmpq %r12, %rbx
-	WORD $0xe67e // jle .LBB59_28
+	WORD $0xe67e // jle .LBB60_28
 	LONG $0xb0458b48 // movq -80(%rbp), %rax
 	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
 	LONG $0x45af0f48; BYTE $0x98 // imulq -104(%rbp), %rax
@@ -10799,18 +10911,18 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10778b48 // movq 16(%rdi), %rsi
 	WORD $0x014c; BYTE $0xfe // addq %r15, %rsi
 	LONG $0x88558b4c // movq -120(%rbp), %r10
-	// .LBB59_27:
+	// .LBB60_27:
 	LONG $0x487cf162; WORD $0x1628 // vmovaps (%rsi), %zmm2
 	LONG $0x586df262; WORD $0x08b8 // vfmadd231ps (%rax){1to16}, %zmm2, %zmm1
 	LONG $0x586df262; WORD $0x40b8; BYTE $0x01 // vfmadd231ps 4(%rax){1to16}, %zmm2, %zmm0
 	LONG $0x18c08348 // addq $24, %rax
 	WORD $0x0148; BYTE $0xd6 // addq %rdx, %rsi
 	WORD $0xff49; BYTE $0xca // decq %r10
-	WORD $0xe175 // jne .LBB59_27
-	WORD $0x9feb // jmp .LBB59_28
-	// .LBB59_62:
+	WORD $0xe175 // jne .LBB60_27
+	WORD $0x9feb // jmp .LBB60_28
+	// .LBB60_62:
 	LONG $0xc07d8348; BYTE $0x00 // cmpq $0, -64(%rbp)
-	LONG $0xf3548e0f; WORD $0xffff // jle .LBB59_75
+	LONG $0xf3548e0f; WORD $0xffff // jle .LBB60_75
 	LONG $0x20478b48 // movq 32(%rdi), %rax
 	LONG $0x68858948; WORD $0xffff; BYTE $0xff // movq %rax, -152(%rbp)
 	LONG $0xa0758b48 // movq -96(%rbp), %rsi
@@ -10831,17 +10943,17 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x00bd8b4c; WORD $0xffff; BYTE $0xff // movq -256(%rbp), %r15
 	LONG $0x088d8b4c; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %r9
 	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
-	WORD $0x26eb // jmp .LBB59_64
+	WORD $0x26eb // jmp .LBB60_64
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB59_74:
+	// .LBB60_74:
 	WORD $0xff49; BYTE $0xc2 // incq %r10
 	LONG $0x40c18349 // addq $64, %r9
 	LONG $0x40c78349 // addq $64, %r15
 	LONG $0x40c38349 // addq $64, %r11
 	LONG $0x40c68349 // addq $64, %r14
 	LONG $0xc0553b4c // cmpq -64(%rbp), %r10
-	LONG $0xf2c3840f; WORD $0xffff // je .LBB59_75
-	// .LBB59_64:
+	LONG $0xf2c3840f; WORD $0xffff // je .LBB60_75
+	// .LBB60_64:
 	LONG $0x6095894c; WORD $0xffff; BYTE $0xff // movq %r10, -160(%rbp)
 	LONG $0x68858b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rax
 	LONG $0x70b58b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rsi
@@ -10859,22 +10971,22 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487cf162; WORD $0xf228 // vmovaps %zmm2, %zmm6
 	LONG $0x487cf162; WORD $0xfa28 // vmovaps %zmm2, %zmm7
 	LONG $0x906d8b4c // movq -112(%rbp), %r13
-	WORD $0x22eb // jmp .LBB59_65
+	WORD $0x22eb // jmp .LBB60_65
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB59_69:
+	// .LBB60_69:
 	WORD $0xff49; BYTE $0xc5 // incq %r13
 	WORD $0x0148; BYTE $0xc8 // addq %rcx, %rax
 	WORD $0x0149; BYTE $0xcf // addq %rcx, %r15
 	WORD $0x0149; BYTE $0xcb // addq %rcx, %r11
 	WORD $0x0149; BYTE $0xce // addq %rcx, %r14
 	LONG $0x03fd8349 // cmpq $3, %r13
-	LONG $0x00a7840f; WORD $0x0000 // je .LBB59_70
-	// .LBB59_65:
+	LONG $0x00a7840f; WORD $0x0000 // je .LBB60_70
+	// .LBB60_65:
 	LONG $0x28348d4b // leaq (%r8,%r13), %rsi
 	LONG $0xb0753b48 // cmpq -80(%rbp), %rsi
-	LONG $0x00998f0f; WORD $0x0000 // jg .LBB59_70
+	LONG $0x00998f0f; WORD $0x0000 // jg .LBB60_70
 	WORD $0x394c; BYTE $0xe3 // cmpq %r12, %rbx
-	WORD $0xd47e // jle .LBB59_69
+	WORD $0xd47e // jle .LBB60_69
 	LONG $0x10578b4c // movq 16(%rdi), %r10
 	LONG $0xb8758b48 // movq -72(%rbp), %rsi
 	WORD $0x014c; BYTE $0xee // addq %r13, %rsi
@@ -10885,7 +10997,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x18770348 // addq 24(%rdi), %rsi
 	LONG $0x884d8b4c // movq -120(%rbp), %r9
 	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB59_68:
+	// .LBB60_68:
 	LONG $0x487d7262; WORD $0x0618 // vbroadcastss (%rsi), %zmm8
 	LONG $0x487c1162; WORD $0x0c28; BYTE $0x1a // vmovaps (%r10,%r11), %zmm9
 	LONG $0x483dd262; WORD $0xf9b8 // vfmadd231ps %zmm9, %zmm8, %zmm7
@@ -10903,17 +11015,17 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x18c68348 // addq $24, %rsi
 	WORD $0x0149; BYTE $0xd2 // addq %rdx, %r10
 	WORD $0xff49; BYTE $0xc9 // decq %r9
-	WORD $0x9b75 // jne .LBB59_68
-	LONG $0xffff46e9; BYTE $0xff // jmp .LBB59_69
+	WORD $0x9b75 // jne .LBB60_68
+	LONG $0xffff46e9; BYTE $0xff // jmp .LBB60_69
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB59_70:
+	// .LBB60_70:
 	LONG $0x60958b4c; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %r10
 	WORD $0x894c; BYTE $0xd0 // movq %r10, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
 	LONG $0xa8450348 // addq -88(%rbp), %rax
 	LONG $0xb08d8b4c; WORD $0xfffe; BYTE $0xff // movq -336(%rbp), %r9
 	LONG $0x788d394c; WORD $0xffff; BYTE $0xff // cmpq %r9, -136(%rbp)
-	WORD $0x347d // jge .LBB59_72
+	WORD $0x347d // jge .LBB60_72
 	LONG $0x487cf162; WORD $0x3829 // vmovaps %zmm7, (%rax)
 	LONG $0x10b58b48; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %rsi
 	LONG $0x06e6c148 // shlq $6, %rsi
@@ -10922,13 +11034,13 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487cf162; WORD $0x2c29; BYTE $0x30 // vmovaps %zmm5, (%rax,%rsi)
 	LONG $0x20b58b48; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %rsi
 	LONG $0x487cf162; WORD $0x1429; BYTE $0x30 // vmovaps %zmm2, (%rax,%rsi)
-	// .LBB59_72:
+	// .LBB60_72:
 	LONG $0x804d394c // cmpq %r9, -128(%rbp)
 	LONG $0xd0758b4c // movq -48(%rbp), %r14
 	LONG $0x489d8b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r11
 	LONG $0x50bd8b4c; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %r15
 	LONG $0x588d8b4c; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %r9
-	LONG $0xfe378d0f; WORD $0xffff // jge .LBB59_74
+	LONG $0xfe378d0f; WORD $0xffff // jge .LBB60_74
 	LONG $0x487cf162; WORD $0x2429; BYTE $0x10 // vmovaps %zmm4, (%rax,%rdx)
 	LONG $0x28b58b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rsi
 	LONG $0x487cf162; WORD $0x1c29; BYTE $0x30 // vmovaps %zmm3, (%rax,%rsi)
@@ -10936,8 +11048,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487cf162; WORD $0x0c29; BYTE $0x30 // vmovaps %zmm1, (%rax,%rsi)
 	LONG $0x38b58b48; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %rsi
 	LONG $0x487cf162; WORD $0x0429; BYTE $0x30 // vmovaps %zmm0, (%rax,%rsi)
-	LONG $0xfffe01e9; BYTE $0xff // jmp .LBB59_74
-	// .LBB59_7:
+	LONG $0xfffe01e9; BYTE $0xff // jmp .LBB60_74
+	// .LBB60_7:
 	LONG $0x30c48148; WORD $0x0002; BYTE $0x00 // addq $560, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
@@ -10967,17 +11079,17 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x478b; BYTE $0x48 // movl 72(%rdi), %eax
 	WORD $0x6348; BYTE $0xf0 // movslq %eax, %rsi
 	WORD $0xf883; BYTE $0x08 // cmpl $8, %eax
-	WORD $0x1a7f // jg .LBB60_2
+	WORD $0x1a7f // jg .LBB61_2
 	LONG $0x56ce694c; WORD $0x5555; BYTE $0x55 // imulq $1431655766, %rsi, %r9
 	WORD $0x894d; BYTE $0xc8 // movq %r9, %r8
 	LONG $0x20e8c149 // shrq $32, %r8
 	LONG $0x3fe9c149 // shrq $63, %r9
 	WORD $0x0145; BYTE $0xc8 // addl %r9d, %r8d
 	WORD $0xff41; BYTE $0xc8 // decl %r8d
-	WORD $0x04eb // jmp .LBB60_3
-	// .LBB60_2:
+	WORD $0x04eb // jmp .LBB61_3
+	// .LBB61_2:
 	LONG $0xf6408d44 // leal -10(%rax), %r8d
-	// .LBB60_3:
+	// .LBB61_3:
 	WORD $0x3948; BYTE $0xca // cmpq %rcx, %rdx
 	LONG $0xca4c0f48 // cmovlq %rdx, %rcx
 	WORD $0x634d; BYTE $0xd8 // movslq %r8d, %r11
@@ -11001,15 +11113,15 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x08778b4c // movq 8(%rdi), %r14
 	WORD $0xf883; BYTE $0x09 // cmpl $9, %eax
 	LONG $0xa87d8948 // movq %rdi, -88(%rbp)
-	LONG $0x00888c0f; WORD $0x0000 // jl .LBB60_8
+	LONG $0x00888c0f; WORD $0x0000 // jl .LBB61_8
 	LONG $0xffc6c748; WORD $0xffff; BYTE $0xff // movq $-1, %rsi
 	LONG $0x587f8348; BYTE $0x01 // cmpq $1, 88(%rdi)
-	LONG $0x0095850f; WORD $0x0000 // jne .LBB60_9
+	LONG $0x0095850f; WORD $0x0000 // jne .LBB61_9
 	LONG $0xa87d8b48 // movq -88(%rbp), %rdi
 	LONG $0x28478b4c // movq 40(%rdi), %r8
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	WORD $0x854d; BYTE $0xc0 // testq %r8, %r8
-	LONG $0x0f7f8e0f; WORD $0x0000 // jle .LBB60_137
+	LONG $0x0f7f8e0f; WORD $0x0000 // jle .LBB61_137
 	LONG $0x487cd162; WORD $0x1628 // vmovaps (%r14), %zmm2
 	LONG $0x60478b48 // movq 96(%rdi), %rax
 	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
@@ -11018,7 +11130,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x07e0c148 // shlq $7, %rax
 	LONG $0x487cd162; WORD $0x0c28; BYTE $0x06 // vmovaps (%r14,%rax), %zmm1
 	LONG $0x01f88349 // cmpq $1, %r8
-	LONG $0x14df850f; WORD $0x0000 // jne .LBB60_177
+	LONG $0x14df850f; WORD $0x0000 // jne .LBB61_177
 	LONG $0x00b045c7; WORD $0x0000; BYTE $0x00 // movl $0, -80(%rbp)
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
 	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
@@ -11028,8 +11140,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
 	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
 	LONG $0x00cc45c7; WORD $0x0000; BYTE $0x00 // movl $0, -52(%rbp)
-	LONG $0x000f59e9; BYTE $0x00 // jmp .LBB60_138
-	// .LBB60_8:
+	LONG $0x000f59e9; BYTE $0x00 // jmp .LBB61_138
+	// .LBB61_8:
 	LONG $0x56f66948; WORD $0x5555; BYTE $0x55 // imulq $1431655766, %rsi, %rsi
 	WORD $0x8949; BYTE $0xf0 // movq %rsi, %r8
 	LONG $0x3fe8c149 // shrq $63, %r8
@@ -11039,13 +11151,13 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xd6f7 // notl %esi
 	WORD $0xc601 // addl %eax, %esi
 	WORD $0x6348; BYTE $0xf6 // movslq %esi, %rsi
-	// .LBB60_9:
+	// .LBB61_9:
 	WORD $0xf883; BYTE $0x09 // cmpl $9, %eax
 	LONG $0x000001b8; BYTE $0x00 // movl $1, %eax
 	LONG $0xc64c0f48 // cmovlq %rsi, %rax
 	LONG $0x08858948; WORD $0xffff; BYTE $0xff // movq %rax, -248(%rbp)
 	WORD $0x3948; BYTE $0xc6 // cmpq %rax, %rsi
-	LONG $0x13e28f0f; WORD $0x0000 // jg .LBB60_172
+	LONG $0x13e28f0f; WORD $0x0000 // jg .LBB61_172
 	LONG $0xa8458b48 // movq -88(%rbp), %rax
 	LONG $0x58408b4c // movq 88(%rax), %r8
 	LONG $0x60508b4c // movq 96(%rax), %r10
@@ -11084,16 +11196,16 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x06e2c149 // shlq $6, %r10
 	LONG $0x1095894c; WORD $0xffff; BYTE $0xff // movq %r10, -240(%rbp)
 	LONG $0x589d8948; WORD $0xffff; BYTE $0xff // movq %rbx, -168(%rbp)
-	WORD $0x2beb // jmp .LBB60_12
+	WORD $0x2beb // jmp .LBB61_12
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB60_11:
+	// .LBB61_11:
 	LONG $0x10b5034c; WORD $0xffff; BYTE $0xff // addq -240(%rbp), %r14
 	WORD $0xff48; BYTE $0xc2 // incq %rdx
 	LONG $0x00858b48; WORD $0xffff; BYTE $0xff // movq -256(%rbp), %rax
 	LONG $0x08853b48; WORD $0xffff; BYTE $0xff // cmpq -248(%rbp), %rax
 	LONG $0x01708d48 // leaq 1(%rax), %rsi
-	LONG $0x1310840f; WORD $0x0000 // je .LBB60_172
-	// .LBB60_12:
+	LONG $0x1310840f; WORD $0x0000 // je .LBB61_172
+	// .LBB61_12:
 	WORD $0x8949; BYTE $0xf3 // movq %rsi, %r11
 	LONG $0x3febc149 // shrq $63, %r11
 	LONG $0x1a048d4e // leaq (%rdx,%r11), %r8
@@ -11112,16 +11224,16 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x48b5894c; WORD $0xffff; BYTE $0xff // movq %r14, -184(%rbp)
 	LONG $0x6885894c; WORD $0xffff; BYTE $0xff // movq %r8, -152(%rbp)
 	LONG $0xb055894c // movq %r10, -80(%rbp)
-	LONG $0x038c8d0f; WORD $0x0000 // jge .LBB60_55
+	LONG $0x038c8d0f; WORD $0x0000 // jge .LBB61_55
 	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
-	// .LBB60_14:
+	// .LBB61_14:
 	WORD $0x894c; BYTE $0xc0 // movq %r8, %rax
 	LONG $0x02c88348 // orq $2, %rax
 	LONG $0xa0453b48 // cmpq -96(%rbp), %rax
-	LONG $0x09588e0f; WORD $0x0000 // jle .LBB60_96
-	// .LBB60_15:
+	LONG $0x09588e0f; WORD $0x0000 // jle .LBB61_96
+	// .LBB61_15:
 	LONG $0xa0453b4c // cmpq -96(%rbp), %r8
-	LONG $0xff5e8d0f; WORD $0xffff // jge .LBB60_11
+	LONG $0xff5e8d0f; WORD $0xffff // jge .LBB61_11
 	LONG $0x68858b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rax
 	LONG $0xc1af0f49 // imulq %r9, %rax
 	LONG $0x68858948; WORD $0xffff; BYTE $0xff // movq %rax, -152(%rbp)
@@ -11131,13 +11243,13 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x06e0c148 // shlq $6, %rax
 	LONG $0xb0450148 // addq %rax, -80(%rbp)
 	LONG $0x60b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -160(%rbp)
-	WORD $0x12eb // jmp .LBB60_18
-	// .LBB60_17:
+	WORD $0x12eb // jmp .LBB61_18
+	// .LBB61_17:
 	WORD $0xff49; BYTE $0xc0 // incq %r8
 	LONG $0xb0458348; BYTE $0x40 // addq $64, -80(%rbp)
 	LONG $0xa0453b4c // cmpq -96(%rbp), %r8
-	LONG $0xff1e840f; WORD $0xffff // je .LBB60_11
-	// .LBB60_18:
+	LONG $0xff1e840f; WORD $0xffff // je .LBB61_11
+	// .LBB61_18:
 	WORD $0x894c; BYTE $0xc2 // movq %r8, %rdx
 	LONG $0x06e2c148 // shlq $6, %rdx
 	WORD $0x014c; BYTE $0xf2 // addq %r14, %rdx
@@ -11145,32 +11257,32 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
 	LONG $0x9045894c // movq %r8, -112(%rbp)
 	LONG $0xb8558948 // movq %rdx, -72(%rbp)
-	LONG $0x007f8e0f; WORD $0x0000 // jle .LBB60_25
+	LONG $0x007f8e0f; WORD $0x0000 // jle .LBB61_25
 	LONG $0x487cf162; WORD $0x0a28 // vmovaps (%rdx), %zmm1
 	LONG $0x02fe8348 // cmpq $2, %rsi
 	LONG $0x68ad8b4c; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %r13
 	LONG $0xb0758b4c // movq -80(%rbp), %r14
-	LONG $0x00b4820f; WORD $0x0000 // jb .LBB60_26
+	LONG $0x00b4820f; WORD $0x0000 // jb .LBB61_26
 	LONG $0x487cb162; WORD $0x2428; BYTE $0x22 // vmovaps (%rdx,%r12), %zmm4
-	LONG $0x00ca860f; WORD $0x0000 // jbe .LBB60_27
+	LONG $0x00ca860f; WORD $0x0000 // jbe .LBB61_27
 	LONG $0x80458b48 // movq -128(%rbp), %rax
 	LONG $0x487cf162; WORD $0x1428; BYTE $0x02 // vmovaps (%rdx,%rax), %zmm2
 	LONG $0x04fe8348 // cmpq $4, %rsi
-	LONG $0x026b820f; WORD $0x0000 // jb .LBB60_51
+	LONG $0x026b820f; WORD $0x0000 // jb .LBB61_51
 	LONG $0x64048d4b // leaq (%r12,%r12,2), %rax
 	LONG $0x487cf162; WORD $0x2c28; BYTE $0x02 // vmovaps (%rdx,%rax), %zmm5
-	LONG $0x027b860f; WORD $0x0000 // jbe .LBB60_52
+	LONG $0x027b860f; WORD $0x0000 // jbe .LBB61_52
 	LONG $0x88458b48 // movq -120(%rbp), %rax
 	LONG $0x487cf162; WORD $0x1c28; BYTE $0x02 // vmovaps (%rdx,%rax), %zmm3
 	LONG $0x06fe8348 // cmpq $6, %rsi
-	LONG $0x0285820f; WORD $0x0000 // jb .LBB60_53
+	LONG $0x0285820f; WORD $0x0000 // jb .LBB61_53
 	LONG $0xa4048d4b // leaq (%r12,%r12,4), %rax
 	LONG $0x487cf162; WORD $0x0428; BYTE $0x02 // vmovaps (%rdx,%rax), %zmm0
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xcc // movl %eax, -52(%rbp)
-	LONG $0x000277e9; BYTE $0x00 // jmp .LBB60_54
+	LONG $0x000277e9; BYTE $0x00 // jmp .LBB61_54
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB60_25:
+	// .LBB61_25:
 	LONG $0x00cc45c7; WORD $0x0000; BYTE $0x00 // movl $0, -52(%rbp)
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
 	LONG $0x00d045c7; WORD $0x0000; BYTE $0x00 // movl $0, -48(%rbp)
@@ -11183,75 +11295,75 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x00c845c7; WORD $0x0000; BYTE $0x00 // movl $0, -56(%rbp)
 	LONG $0x68ad8b4c; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %r13
 	LONG $0xb0758b4c // movq -80(%rbp), %r14
-	WORD $0x5ceb // jmp .LBB60_31
+	WORD $0x5ceb // jmp .LBB61_31
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB60_26:
+	// .LBB61_26:
 	LONG $0x00cc45c7; WORD $0x0000; BYTE $0x00 // movl $0, -52(%rbp)
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
 	LONG $0x00d045c7; WORD $0x0000; BYTE $0x00 // movl $0, -48(%rbp)
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
 	LONG $0x00d445c7; WORD $0x0000; BYTE $0x00 // movl $0, -44(%rbp)
 	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	WORD $0x1beb // jmp .LBB60_28
-	// .LBB60_27:
+	WORD $0x1beb // jmp .LBB61_28
+	// .LBB61_27:
 	LONG $0x00cc45c7; WORD $0x0000; BYTE $0x00 // movl $0, -52(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xd4 // movl %eax, -44(%rbp)
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
 	LONG $0x00d045c7; WORD $0x0000; BYTE $0x00 // movl $0, -48(%rbp)
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	// .LBB60_28:
+	// .LBB61_28:
 	LONG $0x00c445c7; WORD $0x0000; BYTE $0x00 // movl $0, -60(%rbp)
-	// .LBB60_29:
+	// .LBB61_29:
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	// .LBB60_30:
+	// .LBB61_30:
 	LONG $0x00c845c7; WORD $0x0000; BYTE $0x00 // movl $0, -56(%rbp)
-	// .LBB60_31:
+	// .LBB61_31:
 	WORD $0x8948; BYTE $0xd8 // movq %rbx, %rax
 	LONG $0x985d3b48 // cmpq -104(%rbp), %rbx
 	LONG $0xa8558b48 // movq -88(%rbp), %rdx
-	LONG $0x00a58c0f; WORD $0x0000 // jl .LBB60_41
-	// .LBB60_32:
+	LONG $0x00a58c0f; WORD $0x0000 // jl .LBB61_41
+	// .LBB61_32:
 	LONG $0x60b58b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rsi
 	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
 	LONG $0xb8558b4c // movq -72(%rbp), %r10
-	WORD $0x067e // jle .LBB60_34
+	WORD $0x067e // jle .LBB61_34
 	LONG $0x487cd162; WORD $0x0a29 // vmovaps %zmm1, (%r10)
-	// .LBB60_34:
+	// .LBB61_34:
 	LONG $0x00d47d80 // cmpb $0, -44(%rbp)
 	LONG $0x48b58b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r14
 	LONG $0x589d8b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rbx
 	LONG $0x50958b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rdx
-	WORD $0x0774 // je .LBB60_36
+	WORD $0x0774 // je .LBB61_36
 	LONG $0x487c9162; WORD $0x2429; BYTE $0x22 // vmovaps %zmm4, (%r10,%r12)
-	// .LBB60_36:
+	// .LBB61_36:
 	LONG $0x00c47d80 // cmpb $0, -60(%rbp)
 	LONG $0x90458b4c // movq -112(%rbp), %r8
-	LONG $0x00f9840f; WORD $0x0000 // je .LBB60_37
+	LONG $0x00f9840f; WORD $0x0000 // je .LBB61_37
 	LONG $0x80458b48 // movq -128(%rbp), %rax
 	LONG $0x487cd162; WORD $0x1429; BYTE $0x02 // vmovaps %zmm2, (%r10,%rax)
 	LONG $0x00d07d80 // cmpb $0, -48(%rbp)
-	LONG $0x00ee850f; WORD $0x0000 // jne .LBB60_48
-	// .LBB60_38:
+	LONG $0x00ee850f; WORD $0x0000 // jne .LBB61_48
+	// .LBB61_38:
 	LONG $0x00c87d80 // cmpb $0, -56(%rbp)
-	LONG $0x00f9840f; WORD $0x0000 // je .LBB60_39
-	// .LBB60_49:
+	LONG $0x00f9840f; WORD $0x0000 // je .LBB61_39
+	// .LBB61_49:
 	LONG $0x88458b48 // movq -120(%rbp), %rax
 	LONG $0x487cd162; WORD $0x1c29; BYTE $0x02 // vmovaps %zmm3, (%r10,%rax)
 	LONG $0x00cc7d80 // cmpb $0, -52(%rbp)
-	LONG $0xfe25840f; WORD $0xffff // je .LBB60_17
-	LONG $0x0000e9e9; BYTE $0x00 // jmp .LBB60_50
-	// .LBB60_40:
+	LONG $0xfe25840f; WORD $0xffff // je .LBB61_17
+	LONG $0x0000e9e9; BYTE $0x00 // jmp .LBB61_50
+	// .LBB61_40:
 	WORD $0xff48; BYTE $0xc0 // incq %rax
 	LONG $0x40ad034c; WORD $0xffff; BYTE $0xff // addq -192(%rbp), %r13
 	LONG $0x38b5034c; WORD $0xffff; BYTE $0xff // addq -200(%rbp), %r14
 	LONG $0x98453b48 // cmpq -104(%rbp), %rax
 	LONG $0xa8558b48 // movq -88(%rbp), %rdx
 	LONG $0x309d8b4c; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %r11
-	LONG $0xff5b8d0f; WORD $0xffff // jge .LBB60_32
-	// .LBB60_41:
+	LONG $0xff5b8d0f; WORD $0xffff // jge .LBB61_32
+	// .LBB61_41:
 	WORD $0x3949; BYTE $0xfb // cmpq %rdi, %r11
-	WORD $0xd57d // jge .LBB60_40
+	WORD $0xd57d // jge .LBB61_40
 	LONG $0x60428b4c // movq 96(%rdx), %r8
 	WORD $0x894c; BYTE $0xc6 // movq %r8, %rsi
 	LONG $0xf5af0f49 // imulq %r13, %rsi
@@ -11260,21 +11372,21 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x187a8b4c // movq 24(%rdx), %r15
 	WORD $0x014d; BYTE $0xf7 // addq %r14, %r15
 	WORD $0x894d; BYTE $0xda // movq %r11, %r10
-	WORD $0x18eb // jmp .LBB60_44
+	WORD $0x18eb // jmp .LBB61_44
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB60_43:
+	// .LBB61_43:
 	WORD $0xff49; BYTE $0xc2 // incq %r10
 	WORD $0x014c; BYTE $0xc6 // addq %r8, %rsi
 	LONG $0x78bd034c; WORD $0xffff; BYTE $0xff // addq -136(%rbp), %r15
 	WORD $0x3949; BYTE $0xfa // cmpq %rdi, %r10
-	WORD $0x9e7d // jge .LBB60_40
-	// .LBB60_44:
+	WORD $0x9e7d // jge .LBB61_40
+	// .LBB61_44:
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	WORD $0xe97e // jle .LBB60_43
+	WORD $0xe97e // jle .LBB61_43
 	WORD $0x894c; BYTE $0xfa // movq %r15, %rdx
 	WORD $0xdb31 // xorl %ebx, %ebx
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB60_46:
+	// .LBB61_46:
 	LONG $0x9e1c8d4c // leaq (%rsi,%rbx,4), %r11
 	LONG $0x487cf162; WORD $0x3228 // vmovaps (%rdx), %zmm6
 	LONG $0x584df262; WORD $0x0cb8; BYTE $0x9e // vfmadd231ps (%rsi,%rbx,4){1to16}, %zmm6, %zmm1
@@ -11290,25 +11402,25 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff48; BYTE $0xc3 // incq %rbx
 	WORD $0x014c; BYTE $0xe2 // addq %r12, %rdx
 	WORD $0x3948; BYTE $0xd9 // cmpq %rbx, %rcx
-	WORD $0xb575 // jne .LBB60_46
-	WORD $0x93eb // jmp .LBB60_43
+	WORD $0xb575 // jne .LBB61_46
+	WORD $0x93eb // jmp .LBB61_43
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB60_37:
+	// .LBB61_37:
 	LONG $0x00d07d80 // cmpb $0, -48(%rbp)
-	LONG $0xff12840f; WORD $0xffff // je .LBB60_38
-	// .LBB60_48:
+	LONG $0xff12840f; WORD $0xffff // je .LBB61_38
+	// .LBB61_48:
 	LONG $0x64048d4b // leaq (%r12,%r12,2), %rax
 	LONG $0x487cd162; WORD $0x2c29; BYTE $0x02 // vmovaps %zmm5, (%r10,%rax)
 	LONG $0x00c87d80 // cmpb $0, -56(%rbp)
-	LONG $0xff07850f; WORD $0xffff // jne .LBB60_49
-	// .LBB60_39:
+	LONG $0xff07850f; WORD $0xffff // jne .LBB61_49
+	// .LBB61_39:
 	LONG $0x00cc7d80 // cmpb $0, -52(%rbp)
-	LONG $0xfd37840f; WORD $0xffff // je .LBB60_17
-	// .LBB60_50:
+	LONG $0xfd37840f; WORD $0xffff // je .LBB61_17
+	// .LBB61_50:
 	LONG $0xa4048d4b // leaq (%r12,%r12,4), %rax
 	LONG $0x487cd162; WORD $0x0429; BYTE $0x02 // vmovaps %zmm0, (%r10,%rax)
-	LONG $0xfffd27e9; BYTE $0xff // jmp .LBB60_17
-	// .LBB60_51:
+	LONG $0xfffd27e9; BYTE $0xff // jmp .LBB61_17
+	// .LBB61_51:
 	LONG $0x00cc45c7; WORD $0x0000; BYTE $0x00 // movl $0, -52(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xd4 // movl %eax, -44(%rbp)
@@ -11316,8 +11428,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x00d045c7; WORD $0x0000; BYTE $0x00 // movl $0, -48(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xc4 // movl %eax, -60(%rbp)
-	LONG $0xfffe4be9; BYTE $0xff // jmp .LBB60_29
-	// .LBB60_52:
+	LONG $0xfffe4be9; BYTE $0xff // jmp .LBB61_29
+	// .LBB61_52:
 	LONG $0x00cc45c7; WORD $0x0000; BYTE $0x00 // movl $0, -52(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xd0 // movl %eax, -48(%rbp)
@@ -11326,10 +11438,10 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4589; BYTE $0xd4 // movl %eax, -44(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xc4 // movl %eax, -60(%rbp)
-	LONG $0xfffe30e9; BYTE $0xff // jmp .LBB60_30
-	// .LBB60_53:
+	LONG $0xfffe30e9; BYTE $0xff // jmp .LBB61_30
+	// .LBB61_53:
 	LONG $0x00cc45c7; WORD $0x0000; BYTE $0x00 // movl $0, -52(%rbp)
-	// .LBB60_54:
+	// .LBB61_54:
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xd0 // movl %eax, -48(%rbp)
 	WORD $0x01b0 // movb $1, %al
@@ -11338,9 +11450,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4589; BYTE $0xc4 // movl %eax, -60(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xc8 // movl %eax, -56(%rbp)
-	LONG $0xfffe17e9; BYTE $0xff // jmp .LBB60_31
+	LONG $0xfffe17e9; BYTE $0xff // jmp .LBB61_31
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB60_55:
+	// .LBB61_55:
 	WORD $0x894c; BYTE $0xc8 // movq %r9, %rax
 	LONG $0xc0af0f49 // imulq %r8, %rax
 	LONG $0x20858948; WORD $0xffff; BYTE $0xff // movq %rax, -224(%rbp)
@@ -11350,52 +11462,52 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x000004b8; BYTE $0x00 // movl $4, %eax
 	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
 	LONG $0x2895894c; WORD $0xffff; BYTE $0xff // movq %r10, -216(%rbp)
-	WORD $0x17eb // jmp .LBB60_57
+	WORD $0x17eb // jmp .LBB61_57
 	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB60_56:
+	// .LBB61_56:
 	LONG $0x04408d49 // leaq 4(%r8), %rax
 	LONG $0x00c68148; WORD $0x0001; BYTE $0x00 // addq $256, %rsi
 	LONG $0xa0453b48 // cmpq -96(%rbp), %rax
-	LONG $0xfc328f0f; WORD $0xffff // jg .LBB60_14
-	// .LBB60_57:
+	LONG $0xfc328f0f; WORD $0xffff // jg .LBB61_14
+	// .LBB61_57:
 	LONG $0x06e0c149 // shlq $6, %r8
 	WORD $0x014d; BYTE $0xf0 // addq %r14, %r8
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
 	LONG $0x90458948 // movq %rax, -112(%rbp)
 	LONG $0xb845894c // movq %r8, -72(%rbp)
-	LONG $0x010f8e0f; WORD $0x0000 // jle .LBB60_64
+	LONG $0x010f8e0f; WORD $0x0000 // jle .LBB61_64
 	LONG $0x487cd162; WORD $0x1028 // vmovaps (%r8), %zmm2
 	LONG $0x487cd162; WORD $0x5828; BYTE $0x01 // vmovaps 64(%r8), %zmm3
 	LONG $0x487cd162; WORD $0x4828; BYTE $0x02 // vmovaps 128(%r8), %zmm1
 	LONG $0x487cd162; WORD $0x6028; BYTE $0x03 // vmovaps 192(%r8), %zmm4
 	LONG $0x02fa8349 // cmpq $2, %r10
-	LONG $0x013a820f; WORD $0x0000 // jb .LBB60_65
+	LONG $0x013a820f; WORD $0x0000 // jb .LBB61_65
 	LONG $0x487c1162; WORD $0x0428; BYTE $0x20 // vmovaps (%r8,%r12), %zmm8
 	QUAD $0x01207428487c1162 // vmovaps 64(%r8,%r12), %zmm14
 	QUAD $0x02207428487c9162 // vmovaps 128(%r8,%r12), %zmm6
 	QUAD $0x03207c28487c1162 // vmovaps 192(%r8,%r12), %zmm15
-	LONG $0x0484860f; WORD $0x0000 // jbe .LBB60_92
+	LONG $0x0484860f; WORD $0x0000 // jbe .LBB61_92
 	LONG $0x80458b48 // movq -128(%rbp), %rax
 	LONG $0x487c5162; WORD $0x2428; BYTE $0x00 // vmovaps (%r8,%rax), %zmm12
 	QUAD $0x01004428487cc162 // vmovaps 64(%r8,%rax), %zmm16
 	QUAD $0x02004c28487c5162 // vmovaps 128(%r8,%rax), %zmm9
 	QUAD $0x03004c28487cc162 // vmovaps 192(%r8,%rax), %zmm17
 	LONG $0x04fa8349 // cmpq $4, %r10
-	LONG $0x0489820f; WORD $0x0000 // jb .LBB60_93
+	LONG $0x0489820f; WORD $0x0000 // jb .LBB61_93
 	LONG $0x64048d4b // leaq (%r12,%r12,2), %rax
 	LONG $0x487c5162; WORD $0x2c28; BYTE $0x00 // vmovaps (%r8,%rax), %zmm13
 	QUAD $0x01005428487cc162 // vmovaps 64(%r8,%rax), %zmm18
 	QUAD $0x02005428487c5162 // vmovaps 128(%r8,%rax), %zmm10
 	QUAD $0x03005c28487cc162 // vmovaps 192(%r8,%rax), %zmm19
-	LONG $0x048d860f; WORD $0x0000 // jbe .LBB60_94
+	LONG $0x048d860f; WORD $0x0000 // jbe .LBB61_94
 	LONG $0x88458b48 // movq -120(%rbp), %rax
 	LONG $0x487c5162; WORD $0x1c28; BYTE $0x00 // vmovaps (%r8,%rax), %zmm11
 	QUAD $0x01006428487cc162 // vmovaps 64(%r8,%rax), %zmm20
 	QUAD $0x02007c28487cd162 // vmovaps 128(%r8,%rax), %zmm7
 	QUAD $0x03006c28487cc162 // vmovaps 192(%r8,%rax), %zmm21
 	LONG $0x06fa8349 // cmpq $6, %r10
-	LONG $0x0488820f; WORD $0x0000 // jb .LBB60_95
+	LONG $0x0488820f; WORD $0x0000 // jb .LBB61_95
 	LONG $0xa4048d4b // leaq (%r12,%r12,4), %rax
 	LONG $0x487cd162; WORD $0x2c28; BYTE $0x00 // vmovaps (%r8,%rax), %zmm5
 	QUAD $0x01007428487cc162 // vmovaps 64(%r8,%rax), %zmm22
@@ -11411,9 +11523,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4589; BYTE $0xc4 // movl %eax, -60(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xc8 // movl %eax, -56(%rbp)
-	LONG $0x0000d8e9; BYTE $0x00 // jmp .LBB60_71
+	LONG $0x0000d8e9; BYTE $0x00 // jmp .LBB61_71
 	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB60_64:
+	// .LBB61_64:
 	LONG $0x00cc45c7; WORD $0x0000; BYTE $0x00 // movl $0, -52(%rbp)
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
 	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
@@ -11428,9 +11540,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
 	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	WORD $0x3eeb // jmp .LBB60_66
+	WORD $0x3eeb // jmp .LBB61_66
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB60_65:
+	// .LBB61_65:
 	LONG $0x00cc45c7; WORD $0x0000; BYTE $0x00 // movl $0, -52(%rbp)
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
 	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
@@ -11441,89 +11553,89 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x571841c4; BYTE $0xe4 // vxorps %xmm12, %xmm12, %xmm12
 	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
 	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
-	// .LBB60_66:
+	// .LBB61_66:
 	LONG $0x570841c4; BYTE $0xf6 // vxorps %xmm14, %xmm14, %xmm14
 	LONG $0x570041c4; BYTE $0xff // vxorps %xmm15, %xmm15, %xmm15
 	LONG $0x00d045c7; WORD $0x0000; BYTE $0x00 // movl $0, -48(%rbp)
-	// .LBB60_67:
+	// .LBB61_67:
 	LONG $0x007ca162; WORD $0xc057 // vxorps %xmm16, %xmm16, %xmm16
 	LONG $0x0074a162; WORD $0xc957 // vxorps %xmm17, %xmm17, %xmm17
 	LONG $0x00d445c7; WORD $0x0000; BYTE $0x00 // movl $0, -44(%rbp)
-	// .LBB60_68:
+	// .LBB61_68:
 	LONG $0x006ca162; WORD $0xd257 // vxorps %xmm18, %xmm18, %xmm18
 	LONG $0x0064a162; WORD $0xdb57 // vxorps %xmm19, %xmm19, %xmm19
 	LONG $0x00c445c7; WORD $0x0000; BYTE $0x00 // movl $0, -60(%rbp)
-	// .LBB60_69:
+	// .LBB61_69:
 	LONG $0x005ca162; WORD $0xe457 // vxorps %xmm20, %xmm20, %xmm20
 	LONG $0x0054a162; WORD $0xed57 // vxorps %xmm21, %xmm21, %xmm21
 	LONG $0x00c845c7; WORD $0x0000; BYTE $0x00 // movl $0, -56(%rbp)
-	// .LBB60_70:
+	// .LBB61_70:
 	LONG $0x004ca162; WORD $0xf657 // vxorps %xmm22, %xmm22, %xmm22
 	LONG $0x0044a162; WORD $0xff57 // vxorps %xmm23, %xmm23, %xmm23
-	// .LBB60_71:
+	// .LBB61_71:
 	LONG $0x60b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -160(%rbp)
 	WORD $0x8949; BYTE $0xf7 // movq %rsi, %r15
 	LONG $0x20ad8b4c; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %r13
 	WORD $0x8948; BYTE $0xda // movq %rbx, %rdx
 	LONG $0x985d3b48 // cmpq -104(%rbp), %rbx
-	LONG $0x01138c0f; WORD $0x0000 // jl .LBB60_83
-	// .LBB60_72:
+	LONG $0x01138c0f; WORD $0x0000 // jl .LBB61_83
+	// .LBB61_72:
 	LONG $0x28958b4c; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %r10
 	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
 	LONG $0xb87d8b4c // movq -72(%rbp), %r15
-	WORD $0x1b7e // jle .LBB60_74
+	WORD $0x1b7e // jle .LBB61_74
 	LONG $0x487cd162; WORD $0x1729 // vmovaps %zmm2, (%r15)
 	LONG $0x487cd162; WORD $0x5f29; BYTE $0x01 // vmovaps %zmm3, 64(%r15)
 	LONG $0x487cd162; WORD $0x4f29; BYTE $0x02 // vmovaps %zmm1, 128(%r15)
 	LONG $0x487cd162; WORD $0x6729; BYTE $0x03 // vmovaps %zmm4, 192(%r15)
-	// .LBB60_74:
+	// .LBB61_74:
 	LONG $0x00cc7d80 // cmpb $0, -52(%rbp)
 	LONG $0x589d8b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rbx
 	LONG $0x50958b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rdx
 	LONG $0x60b58b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rsi
-	WORD $0x1f74 // je .LBB60_76
+	WORD $0x1f74 // je .LBB61_76
 	LONG $0x487c1162; WORD $0x0429; BYTE $0x27 // vmovaps %zmm8, (%r15,%r12)
 	QUAD $0x01277429487c1162 // vmovaps %zmm14, 64(%r15,%r12)
 	QUAD $0x02277429487c9162 // vmovaps %zmm6, 128(%r15,%r12)
 	QUAD $0x03277c29487c1162 // vmovaps %zmm15, 192(%r15,%r12)
-	// .LBB60_76:
+	// .LBB61_76:
 	LONG $0x00d07d80 // cmpb $0, -48(%rbp)
 	LONG $0x90458b4c // movq -112(%rbp), %r8
-	WORD $0x2374 // je .LBB60_78
+	WORD $0x2374 // je .LBB61_78
 	LONG $0x80458b48 // movq -128(%rbp), %rax
 	LONG $0x487c5162; WORD $0x2429; BYTE $0x07 // vmovaps %zmm12, (%r15,%rax)
 	QUAD $0x01074429487cc162 // vmovaps %zmm16, 64(%r15,%rax)
 	QUAD $0x02074c29487c5162 // vmovaps %zmm9, 128(%r15,%rax)
 	QUAD $0x03074c29487cc162 // vmovaps %zmm17, 192(%r15,%rax)
-	// .LBB60_78:
+	// .LBB61_78:
 	LONG $0x00d47d80 // cmpb $0, -44(%rbp)
 	LONG $0x48b58b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r14
-	LONG $0x01c8840f; WORD $0x0000 // je .LBB60_79
+	LONG $0x01c8840f; WORD $0x0000 // je .LBB61_79
 	LONG $0x64048d4b // leaq (%r12,%r12,2), %rax
 	LONG $0x487c5162; WORD $0x2c29; BYTE $0x07 // vmovaps %zmm13, (%r15,%rax)
 	QUAD $0x01075429487cc162 // vmovaps %zmm18, 64(%r15,%rax)
 	QUAD $0x02075429487c5162 // vmovaps %zmm10, 128(%r15,%rax)
 	QUAD $0x03075c29487cc162 // vmovaps %zmm19, 192(%r15,%rax)
 	LONG $0x00c47d80 // cmpb $0, -60(%rbp)
-	LONG $0x01a5850f; WORD $0x0000 // jne .LBB60_90
-	// .LBB60_80:
+	LONG $0x01a5850f; WORD $0x0000 // jne .LBB61_90
+	// .LBB61_80:
 	LONG $0x00c87d80 // cmpb $0, -56(%rbp)
-	LONG $0xfcf1840f; WORD $0xffff // je .LBB60_56
-	LONG $0x0001c3e9; BYTE $0x00 // jmp .LBB60_91
+	LONG $0xfcf1840f; WORD $0xffff // je .LBB61_56
+	LONG $0x0001c3e9; BYTE $0x00 // jmp .LBB61_91
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB60_81:
+	// .LBB61_81:
 	WORD $0x894d; BYTE $0xfe // movq %r15, %r14
-	// .LBB60_82:
+	// .LBB61_82:
 	WORD $0xff48; BYTE $0xc2 // incq %rdx
 	LONG $0x40ad034c; WORD $0xffff; BYTE $0xff // addq -192(%rbp), %r13
 	WORD $0x894d; BYTE $0xf7 // movq %r14, %r15
 	LONG $0x38bd034c; WORD $0xffff; BYTE $0xff // addq -200(%rbp), %r15
 	LONG $0x98553b48 // cmpq -104(%rbp), %rdx
 	LONG $0x309d8b4c; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %r11
-	LONG $0xfeed8d0f; WORD $0xffff // jge .LBB60_72
-	// .LBB60_83:
+	LONG $0xfeed8d0f; WORD $0xffff // jge .LBB61_72
+	// .LBB61_83:
 	WORD $0x3949; BYTE $0xfb // cmpq %rdi, %r11
-	WORD $0xd37d // jge .LBB60_81
+	WORD $0xd37d // jge .LBB61_81
 	LONG $0xa8758b48 // movq -88(%rbp), %rsi
 	LONG $0x60468b48 // movq 96(%rsi), %rax
 	WORD $0x8949; BYTE $0xc0 // movq %rax, %r8
@@ -11534,21 +11646,21 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x894d; BYTE $0xfe // movq %r15, %r14
 	WORD $0x014d; BYTE $0xfa // addq %r15, %r10
 	WORD $0x894c; BYTE $0xde // movq %r11, %rsi
-	WORD $0x1feb // jmp .LBB60_86
+	WORD $0x1feb // jmp .LBB61_86
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB60_85:
+	// .LBB61_85:
 	WORD $0xff48; BYTE $0xc6 // incq %rsi
 	WORD $0x0149; BYTE $0xc0 // addq %rax, %r8
 	LONG $0x7895034c; WORD $0xffff; BYTE $0xff // addq -136(%rbp), %r10
 	WORD $0x3948; BYTE $0xfe // cmpq %rdi, %rsi
-	WORD $0x917d // jge .LBB60_82
-	// .LBB60_86:
+	WORD $0x917d // jge .LBB61_82
+	// .LBB61_86:
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	WORD $0xe97e // jle .LBB60_85
+	WORD $0xe97e // jle .LBB61_85
 	WORD $0x894d; BYTE $0xd3 // movq %r10, %r11
 	WORD $0xdb31 // xorl %ebx, %ebx
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB60_88:
+	// .LBB61_88:
 	LONG $0x983c8d4d // leaq (%r8,%rbx,4), %r15
 	LONG $0x487d4262; WORD $0x0418; BYTE $0x98 // vbroadcastss (%r8,%rbx,4), %zmm24
 	LONG $0x487c4162; WORD $0x4b28; BYTE $0xfd // vmovaps -192(%r11), %zmm25
@@ -11591,28 +11703,28 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff48; BYTE $0xc3 // incq %rbx
 	WORD $0x014d; BYTE $0xe3 // addq %r12, %r11
 	WORD $0x3948; BYTE $0xd9 // cmpq %rbx, %rcx
-	LONG $0xff0c850f; WORD $0xffff // jne .LBB60_88
-	LONG $0xfffee7e9; BYTE $0xff // jmp .LBB60_85
+	LONG $0xff0c850f; WORD $0xffff // jne .LBB61_88
+	LONG $0xfffee7e9; BYTE $0xff // jmp .LBB61_85
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB60_79:
+	// .LBB61_79:
 	LONG $0x00c47d80 // cmpb $0, -60(%rbp)
-	LONG $0xfe5b840f; WORD $0xffff // je .LBB60_80
-	// .LBB60_90:
+	LONG $0xfe5b840f; WORD $0xffff // je .LBB61_80
+	// .LBB61_90:
 	LONG $0x88458b48 // movq -120(%rbp), %rax
 	LONG $0x487c5162; WORD $0x1c29; BYTE $0x07 // vmovaps %zmm11, (%r15,%rax)
 	QUAD $0x01076429487cc162 // vmovaps %zmm20, 64(%r15,%rax)
 	QUAD $0x02077c29487cd162 // vmovaps %zmm7, 128(%r15,%rax)
 	QUAD $0x03076c29487cc162 // vmovaps %zmm21, 192(%r15,%rax)
 	LONG $0x00c87d80 // cmpb $0, -56(%rbp)
-	LONG $0xfb29840f; WORD $0xffff // je .LBB60_56
-	// .LBB60_91:
+	LONG $0xfb29840f; WORD $0xffff // je .LBB61_56
+	// .LBB61_91:
 	LONG $0xa4048d4b // leaq (%r12,%r12,4), %rax
 	LONG $0x487cd162; WORD $0x2c29; BYTE $0x07 // vmovaps %zmm5, (%r15,%rax)
 	QUAD $0x01077429487cc162 // vmovaps %zmm22, 64(%r15,%rax)
 	QUAD $0x02074429487cd162 // vmovaps %zmm0, 128(%r15,%rax)
 	QUAD $0x03077c29487cc162 // vmovaps %zmm23, 192(%r15,%rax)
-	LONG $0xfffb01e9; BYTE $0xff // jmp .LBB60_56
-	// .LBB60_92:
+	LONG $0xfffb01e9; BYTE $0xff // jmp .LBB61_56
+	// .LBB61_92:
 	LONG $0x00d045c7; WORD $0x0000; BYTE $0x00 // movl $0, -48(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xcc // movl %eax, -52(%rbp)
@@ -11623,8 +11735,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x571041c4; BYTE $0xed // vxorps %xmm13, %xmm13, %xmm13
 	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
 	LONG $0x571841c4; BYTE $0xe4 // vxorps %xmm12, %xmm12, %xmm12
-	LONG $0xfffca1e9; BYTE $0xff // jmp .LBB60_67
-	// .LBB60_93:
+	LONG $0xfffca1e9; BYTE $0xff // jmp .LBB61_67
+	// .LBB61_93:
 	LONG $0x00d445c7; WORD $0x0000; BYTE $0x00 // movl $0, -44(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xcc // movl %eax, -52(%rbp)
@@ -11635,8 +11747,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x571041c4; BYTE $0xed // vxorps %xmm13, %xmm13, %xmm13
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xd0 // movl %eax, -48(%rbp)
-	LONG $0xfffc87e9; BYTE $0xff // jmp .LBB60_68
-	// .LBB60_94:
+	LONG $0xfffc87e9; BYTE $0xff // jmp .LBB61_68
+	// .LBB61_94:
 	LONG $0x00c445c7; WORD $0x0000; BYTE $0x00 // movl $0, -60(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xcc // movl %eax, -52(%rbp)
@@ -11647,8 +11759,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4589; BYTE $0xd0 // movl %eax, -48(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xd4 // movl %eax, -44(%rbp)
-	LONG $0xfffc72e9; BYTE $0xff // jmp .LBB60_69
-	// .LBB60_95:
+	LONG $0xfffc72e9; BYTE $0xff // jmp .LBB61_69
+	// .LBB61_95:
 	LONG $0x00c845c7; WORD $0x0000; BYTE $0x00 // movl $0, -56(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xcc // movl %eax, -52(%rbp)
@@ -11659,9 +11771,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4589; BYTE $0xd4 // movl %eax, -44(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xc4 // movl %eax, -60(%rbp)
-	LONG $0xfffc61e9; BYTE $0xff // jmp .LBB60_70
+	LONG $0xfffc61e9; BYTE $0xff // jmp .LBB61_70
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB60_96:
+	// .LBB61_96:
 	WORD $0x894c; BYTE $0xca // movq %r9, %rdx
 	QUAD $0xffffff6895af0f48 // imulq -152(%rbp), %rdx
 	LONG $0x20958948; WORD $0xffff; BYTE $0xff // movq %rdx, -224(%rbp)
@@ -11673,42 +11785,42 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x0148; BYTE $0xd6 // addq %rdx, %rsi
 	LONG $0x40c68348 // addq $64, %rsi
 	LONG $0x2895894c; WORD $0xffff; BYTE $0xff // movq %r10, -216(%rbp)
-	WORD $0x1deb // jmp .LBB60_98
+	WORD $0x1deb // jmp .LBB61_98
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB60_97:
+	// .LBB61_97:
 	LONG $0x02408d49 // leaq 2(%r8), %rax
 	LONG $0x80ee8348 // subq $-128, %rsi
 	LONG $0xa0453b48 // cmpq -96(%rbp), %rax
-	LONG $0xf6568f0f; WORD $0xffff // jg .LBB60_15
-	// .LBB60_98:
+	LONG $0xf6568f0f; WORD $0xffff // jg .LBB61_15
+	// .LBB61_98:
 	LONG $0x06e0c149 // shlq $6, %r8
 	WORD $0x014d; BYTE $0xf0 // addq %r14, %r8
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
 	LONG $0x90458948 // movq %rax, -112(%rbp)
 	LONG $0xb845894c // movq %r8, -72(%rbp)
-	LONG $0x00b28e0f; WORD $0x0000 // jle .LBB60_105
+	LONG $0x00b28e0f; WORD $0x0000 // jle .LBB61_105
 	LONG $0x487cd162; WORD $0x0828 // vmovaps (%r8), %zmm1
 	LONG $0x487cd162; WORD $0x5028; BYTE $0x01 // vmovaps 64(%r8), %zmm2
 	LONG $0x02fa8349 // cmpq $2, %r10
-	LONG $0x00cb820f; WORD $0x0000 // jb .LBB60_106
+	LONG $0x00cb820f; WORD $0x0000 // jb .LBB61_106
 	LONG $0x487c9162; WORD $0x1c28; BYTE $0x20 // vmovaps (%r8,%r12), %zmm3
 	QUAD $0x01207c28487c9162 // vmovaps 64(%r8,%r12), %zmm7
-	LONG $0x032f860f; WORD $0x0000 // jbe .LBB60_133
+	LONG $0x032f860f; WORD $0x0000 // jbe .LBB61_133
 	LONG $0x80458b48 // movq -128(%rbp), %rax
 	LONG $0x487cd162; WORD $0x2428; BYTE $0x00 // vmovaps (%r8,%rax), %zmm4
 	QUAD $0x01004428487c5162 // vmovaps 64(%r8,%rax), %zmm8
 	LONG $0x04fa8349 // cmpq $4, %r10
-	LONG $0x032f820f; WORD $0x0000 // jb .LBB60_134
+	LONG $0x032f820f; WORD $0x0000 // jb .LBB61_134
 	LONG $0x64048d4b // leaq (%r12,%r12,2), %rax
 	LONG $0x487cd162; WORD $0x3428; BYTE $0x00 // vmovaps (%r8,%rax), %zmm6
 	QUAD $0x01004c28487c5162 // vmovaps 64(%r8,%rax), %zmm9
-	LONG $0x0334860f; WORD $0x0000 // jbe .LBB60_135
+	LONG $0x0334860f; WORD $0x0000 // jbe .LBB61_135
 	LONG $0x88458b48 // movq -120(%rbp), %rax
 	LONG $0x487cd162; WORD $0x2c28; BYTE $0x00 // vmovaps (%r8,%rax), %zmm5
 	QUAD $0x01005428487c5162 // vmovaps 64(%r8,%rax), %zmm10
 	LONG $0x06fa8349 // cmpq $6, %r10
-	LONG $0x0336820f; WORD $0x0000 // jb .LBB60_136
+	LONG $0x0336820f; WORD $0x0000 // jb .LBB61_136
 	LONG $0xa4048d4b // leaq (%r12,%r12,4), %rax
 	LONG $0x487cd162; WORD $0x0428; BYTE $0x00 // vmovaps (%r8,%rax), %zmm0
 	QUAD $0x01005c28487c5162 // vmovaps 64(%r8,%rax), %zmm11
@@ -11722,9 +11834,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4589; BYTE $0xc4 // movl %eax, -60(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xc8 // movl %eax, -56(%rbp)
-	LONG $0x00007de9; BYTE $0x00 // jmp .LBB60_112
+	LONG $0x00007de9; BYTE $0x00 // jmp .LBB61_112
 	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB60_105:
+	// .LBB61_105:
 	LONG $0x00cc45c7; WORD $0x0000; BYTE $0x00 // movl $0, -52(%rbp)
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
 	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
@@ -11732,84 +11844,84 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
-	WORD $0x26eb // jmp .LBB60_107
+	WORD $0x26eb // jmp .LBB61_107
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB60_106:
+	// .LBB61_106:
 	LONG $0x00cc45c7; WORD $0x0000; BYTE $0x00 // movl $0, -52(%rbp)
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
 	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
 	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	// .LBB60_107:
+	// .LBB61_107:
 	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
 	LONG $0x00d045c7; WORD $0x0000; BYTE $0x00 // movl $0, -48(%rbp)
-	// .LBB60_108:
+	// .LBB61_108:
 	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
 	LONG $0x00d445c7; WORD $0x0000; BYTE $0x00 // movl $0, -44(%rbp)
-	// .LBB60_109:
+	// .LBB61_109:
 	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
 	LONG $0x00c445c7; WORD $0x0000; BYTE $0x00 // movl $0, -60(%rbp)
-	// .LBB60_110:
+	// .LBB61_110:
 	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
 	LONG $0x00c845c7; WORD $0x0000; BYTE $0x00 // movl $0, -56(%rbp)
-	// .LBB60_111:
+	// .LBB61_111:
 	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
-	// .LBB60_112:
+	// .LBB61_112:
 	LONG $0x60b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -160(%rbp)
 	WORD $0x8949; BYTE $0xf7 // movq %rsi, %r15
 	LONG $0x20b58b48; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %rsi
 	WORD $0x8949; BYTE $0xd8 // movq %rbx, %r8
 	LONG $0x985d3b48 // cmpq -104(%rbp), %rbx
-	LONG $0x00cf8c0f; WORD $0x0000 // jl .LBB60_123
-	// .LBB60_113:
+	LONG $0x00cf8c0f; WORD $0x0000 // jl .LBB61_123
+	// .LBB61_113:
 	LONG $0x28958b4c; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %r10
 	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
 	LONG $0xb87d8b4c // movq -72(%rbp), %r15
-	WORD $0x0d7e // jle .LBB60_115
+	WORD $0x0d7e // jle .LBB61_115
 	LONG $0x487cd162; WORD $0x0f29 // vmovaps %zmm1, (%r15)
 	LONG $0x487cd162; WORD $0x5729; BYTE $0x01 // vmovaps %zmm2, 64(%r15)
-	// .LBB60_115:
+	// .LBB61_115:
 	LONG $0x00cc7d80 // cmpb $0, -52(%rbp)
 	LONG $0x589d8b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rbx
 	LONG $0x50958b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rdx
 	LONG $0x90458b4c // movq -112(%rbp), %r8
 	LONG $0x60b58b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rsi
-	WORD $0x0f74 // je .LBB60_117
+	WORD $0x0f74 // je .LBB61_117
 	LONG $0x487c9162; WORD $0x1c29; BYTE $0x27 // vmovaps %zmm3, (%r15,%r12)
 	QUAD $0x01277c29487c9162 // vmovaps %zmm7, 64(%r15,%r12)
-	// .LBB60_117:
+	// .LBB61_117:
 	LONG $0x00d07d80 // cmpb $0, -48(%rbp)
 	LONG $0x48b58b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r14
-	LONG $0x016b840f; WORD $0x0000 // je .LBB60_118
+	LONG $0x016b840f; WORD $0x0000 // je .LBB61_118
 	LONG $0x80458b48 // movq -128(%rbp), %rax
 	LONG $0x487cd162; WORD $0x2429; BYTE $0x07 // vmovaps %zmm4, (%r15,%rax)
 	QUAD $0x01074429487c5162 // vmovaps %zmm8, 64(%r15,%rax)
 	LONG $0x00d47d80 // cmpb $0, -44(%rbp)
-	LONG $0x0158850f; WORD $0x0000 // jne .LBB60_130
-	// .LBB60_119:
+	LONG $0x0158850f; WORD $0x0000 // jne .LBB61_130
+	// .LBB61_119:
 	LONG $0x00c47d80 // cmpb $0, -60(%rbp)
-	LONG $0x016b840f; WORD $0x0000 // je .LBB60_120
-	// .LBB60_131:
+	LONG $0x016b840f; WORD $0x0000 // je .LBB61_120
+	// .LBB61_131:
 	LONG $0x88458b48 // movq -120(%rbp), %rax
 	LONG $0x487cd162; WORD $0x2c29; BYTE $0x07 // vmovaps %zmm5, (%r15,%rax)
 	QUAD $0x01075429487c5162 // vmovaps %zmm10, 64(%r15,%rax)
 	LONG $0x00c87d80 // cmpb $0, -56(%rbp)
-	LONG $0xfde7840f; WORD $0xffff // je .LBB60_97
-	LONG $0x000153e9; BYTE $0x00 // jmp .LBB60_132
+	LONG $0xfde7840f; WORD $0xffff // je .LBB61_97
+	LONG $0x000153e9; BYTE $0x00 // jmp .LBB61_132
 	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB60_121:
+	// .LBB61_121:
 	WORD $0x894d; BYTE $0xfe // movq %r15, %r14
-	// .LBB60_122:
+	// .LBB61_122:
 	WORD $0xff49; BYTE $0xc0 // incq %r8
 	LONG $0x40b50348; WORD $0xffff; BYTE $0xff // addq -192(%rbp), %rsi
 	WORD $0x894d; BYTE $0xf7 // movq %r14, %r15
 	LONG $0x38bd034c; WORD $0xffff; BYTE $0xff // addq -200(%rbp), %r15
 	LONG $0x98453b4c // cmpq -104(%rbp), %r8
 	LONG $0x309d8b4c; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %r11
-	LONG $0xff318d0f; WORD $0xffff // jge .LBB60_113
-	// .LBB60_123:
+	LONG $0xff318d0f; WORD $0xffff // jge .LBB61_113
+	// .LBB61_123:
 	WORD $0x3949; BYTE $0xfb // cmpq %rdi, %r11
-	WORD $0xd37d // jge .LBB60_121
+	WORD $0xd37d // jge .LBB61_121
 	LONG $0xa8458b48 // movq -88(%rbp), %rax
 	LONG $0x60688b4c // movq 96(%rax), %r13
 	WORD $0x894d; BYTE $0xea // movq %r13, %r10
@@ -11819,20 +11931,20 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x18508b48 // movq 24(%rax), %rdx
 	WORD $0x894d; BYTE $0xfe // movq %r15, %r14
 	WORD $0x014c; BYTE $0xfa // addq %r15, %rdx
-	WORD $0x12eb // jmp .LBB60_126
-	// .LBB60_125:
+	WORD $0x12eb // jmp .LBB61_126
+	// .LBB61_125:
 	WORD $0xff49; BYTE $0xc3 // incq %r11
 	WORD $0x014d; BYTE $0xea // addq %r13, %r10
 	LONG $0x78950348; WORD $0xffff; BYTE $0xff // addq -136(%rbp), %rdx
 	WORD $0x3949; BYTE $0xfb // cmpq %rdi, %r11
-	WORD $0xa17d // jge .LBB60_122
-	// .LBB60_126:
+	WORD $0xa17d // jge .LBB61_122
+	// .LBB61_126:
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	WORD $0xe97e // jle .LBB60_125
+	WORD $0xe97e // jle .LBB61_125
 	WORD $0x8948; BYTE $0xd3 // movq %rdx, %rbx
 	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB60_128:
+	// .LBB61_128:
 	LONG $0x487d1262; WORD $0x2418; BYTE $0xba // vbroadcastss (%r10,%r15,4), %zmm12
 	LONG $0xba048d4b // leaq (%r10,%r15,4), %rax
 	LONG $0x487c7162; WORD $0x6b28; BYTE $0xff // vmovaps -64(%rbx), %zmm13
@@ -11861,35 +11973,35 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff49; BYTE $0xc7 // incq %r15
 	WORD $0x014c; BYTE $0xe3 // addq %r12, %rbx
 	WORD $0x394c; BYTE $0xf9 // cmpq %r15, %rcx
-	LONG $0xff62850f; WORD $0xffff // jne .LBB60_128
-	LONG $0xffff3de9; BYTE $0xff // jmp .LBB60_125
+	LONG $0xff62850f; WORD $0xffff // jne .LBB61_128
+	LONG $0xffff3de9; BYTE $0xff // jmp .LBB61_125
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB60_118:
+	// .LBB61_118:
 	LONG $0x00d47d80 // cmpb $0, -44(%rbp)
-	LONG $0xfea8840f; WORD $0xffff // je .LBB60_119
-	// .LBB60_130:
+	LONG $0xfea8840f; WORD $0xffff // je .LBB61_119
+	// .LBB61_130:
 	LONG $0x64048d4b // leaq (%r12,%r12,2), %rax
 	LONG $0x487cd162; WORD $0x3429; BYTE $0x07 // vmovaps %zmm6, (%r15,%rax)
 	QUAD $0x01074c29487c5162 // vmovaps %zmm9, 64(%r15,%rax)
 	LONG $0x00c47d80 // cmpb $0, -60(%rbp)
-	LONG $0xfe95850f; WORD $0xffff // jne .LBB60_131
-	// .LBB60_120:
+	LONG $0xfe95850f; WORD $0xffff // jne .LBB61_131
+	// .LBB61_120:
 	LONG $0x00c87d80 // cmpb $0, -56(%rbp)
-	LONG $0xfc8f840f; WORD $0xffff // je .LBB60_97
-	// .LBB60_132:
+	LONG $0xfc8f840f; WORD $0xffff // je .LBB61_97
+	// .LBB61_132:
 	LONG $0xa4048d4b // leaq (%r12,%r12,4), %rax
 	LONG $0x487cd162; WORD $0x0429; BYTE $0x07 // vmovaps %zmm0, (%r15,%rax)
 	QUAD $0x01075c29487c5162 // vmovaps %zmm11, 64(%r15,%rax)
-	LONG $0xfffc77e9; BYTE $0xff // jmp .LBB60_97
-	// .LBB60_133:
+	LONG $0xfffc77e9; BYTE $0xff // jmp .LBB61_97
+	// .LBB61_133:
 	LONG $0x00d045c7; WORD $0x0000; BYTE $0x00 // movl $0, -48(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xcc // movl %eax, -52(%rbp)
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
 	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
 	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	LONG $0xfffd8ce9; BYTE $0xff // jmp .LBB60_108
-	// .LBB60_134:
+	LONG $0xfffd8ce9; BYTE $0xff // jmp .LBB61_108
+	// .LBB61_134:
 	LONG $0x00d445c7; WORD $0x0000; BYTE $0x00 // movl $0, -44(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xcc // movl %eax, -52(%rbp)
@@ -11897,8 +12009,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xd0 // movl %eax, -48(%rbp)
-	LONG $0xfffd7ae9; BYTE $0xff // jmp .LBB60_109
-	// .LBB60_135:
+	LONG $0xfffd7ae9; BYTE $0xff // jmp .LBB61_109
+	// .LBB61_135:
 	LONG $0x00c445c7; WORD $0x0000; BYTE $0x00 // movl $0, -60(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xcc // movl %eax, -52(%rbp)
@@ -11907,8 +12019,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4589; BYTE $0xd0 // movl %eax, -48(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xd4 // movl %eax, -44(%rbp)
-	LONG $0xfffd67e9; BYTE $0xff // jmp .LBB60_110
-	// .LBB60_136:
+	LONG $0xfffd67e9; BYTE $0xff // jmp .LBB61_110
+	// .LBB61_136:
 	LONG $0x00c845c7; WORD $0x0000; BYTE $0x00 // movl $0, -56(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xcc // movl %eax, -52(%rbp)
@@ -11918,8 +12030,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4589; BYTE $0xd4 // movl %eax, -44(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xc4 // movl %eax, -60(%rbp)
-	LONG $0xfffd53e9; BYTE $0xff // jmp .LBB60_111
-	// .LBB60_137:
+	LONG $0xfffd53e9; BYTE $0xff // jmp .LBB61_111
+	// .LBB61_137:
 	LONG $0x00b045c7; WORD $0x0000; BYTE $0x00 // movl $0, -80(%rbp)
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
 	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
@@ -11932,26 +12044,26 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	// .LBB60_138:
+	// .LBB61_138:
 	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
 	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
-	// .LBB60_139:
+	// .LBB61_139:
 	LONG $0x00d045c7; WORD $0x0000; BYTE $0x00 // movl $0, -48(%rbp)
 	LONG $0x571841c4; BYTE $0xe4 // vxorps %xmm12, %xmm12, %xmm12
-	// .LBB60_140:
+	// .LBB61_140:
 	LONG $0x571041c4; BYTE $0xed // vxorps %xmm13, %xmm13, %xmm13
 	LONG $0x570841c4; BYTE $0xf6 // vxorps %xmm14, %xmm14, %xmm14
-	// .LBB60_141:
+	// .LBB61_141:
 	LONG $0x00d445c7; WORD $0x0000; BYTE $0x00 // movl $0, -44(%rbp)
 	LONG $0x570041c4; BYTE $0xff // vxorps %xmm15, %xmm15, %xmm15
-	// .LBB60_142:
+	// .LBB61_142:
 	LONG $0x007ca162; WORD $0xc057 // vxorps %xmm16, %xmm16, %xmm16
 	LONG $0x0074a162; WORD $0xc957 // vxorps %xmm17, %xmm17, %xmm17
-	// .LBB60_143:
+	// .LBB61_143:
 	LONG $0x5085894c; WORD $0xffff; BYTE $0xff // movq %r8, -176(%rbp)
 	LONG $0x48b5894c; WORD $0xffff; BYTE $0xff // movq %r14, -184(%rbp)
 	LONG $0x985d3b48 // cmpq -104(%rbp), %rbx
-	LONG $0x03988d0f; WORD $0x0000 // jge .LBB60_164
+	LONG $0x03988d0f; WORD $0x0000 // jge .LBB61_164
 	LONG $0x70858b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rax
 	LONG $0xff488d4c // leaq -1(%rax), %r9
 	WORD $0x8949; BYTE $0xde // movq %rbx, %r14
@@ -11982,9 +12094,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x00c68149; WORD $0xfffc; BYTE $0xff // addq $-1024, %r14
 	LONG $0xf6af0f4c // imulq %rsi, %r14
 	LONG $0x308d894c; WORD $0xffff; BYTE $0xff // movq %r9, -208(%rbp)
-	WORD $0x3beb // jmp .LBB60_146
+	WORD $0x3beb // jmp .LBB61_146
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB60_145:
+	// .LBB61_145:
 	LONG $0x589d8b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rbx
 	WORD $0xff48; BYTE $0xc3 // incq %rbx
 	LONG $0x90458b48 // movq -112(%rbp), %rax
@@ -11994,12 +12106,12 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x0149; BYTE $0xc4 // addq %rax, %r12
 	WORD $0x0149; BYTE $0xc6 // addq %rax, %r14
 	LONG $0x985d3b48 // cmpq -104(%rbp), %rbx
-	LONG $0x02da8d0f; WORD $0x0000 // jge .LBB60_164
-	// .LBB60_146:
+	LONG $0x02da8d0f; WORD $0x0000 // jge .LBB61_164
+	// .LBB61_146:
 	LONG $0x589d8948; WORD $0xffff; BYTE $0xff // movq %rbx, -168(%rbp)
 	LONG $0xff70bd83; WORD $0xffff; BYTE $0x00 // cmpl $0, -144(%rbp)
 	LONG $0x40bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -192(%rbp)
-	WORD $0xbd7e // jle .LBB60_145
+	WORD $0xbd7e // jle .LBB61_145
 	LONG $0xa8558b48 // movq -88(%rbp), %rdx
 	LONG $0x18428b48 // movq 24(%rdx), %rax
 	LONG $0x605a8b48 // movq 96(%rdx), %rbx
@@ -12012,9 +12124,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x20148d4e // leaq (%rax,%r12), %r10
 	LONG $0x30148d4a // leaq (%rax,%r14), %rdx
 	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
-	WORD $0x3beb // jmp .LBB60_149
+	WORD $0x3beb // jmp .LBB61_149
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB60_148:
+	// .LBB61_148:
 	WORD $0xff49; BYTE $0xc3 // incq %r11
 	LONG $0x38bd8b48; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %rdi
 	WORD $0x0148; BYTE $0xfe // addq %rdi, %rsi
@@ -12024,21 +12136,21 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x0148; BYTE $0xf8 // addq %rdi, %rax
 	LONG $0x709d3b4c; WORD $0xffff; BYTE $0xff // cmpq -144(%rbp), %r11
 	LONG $0x308d8b4c; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %r9
-	LONG $0xff4f840f; WORD $0xffff // je .LBB60_145
-	// .LBB60_149:
+	LONG $0xff4f840f; WORD $0xffff // je .LBB61_145
+	// .LBB61_149:
 	WORD $0x854d; BYTE $0xdb // testq %r11, %r11
 	LONG $0xc7950f40 // setne %dil
 	WORD $0x394d; BYTE $0xcb // cmpq %r9, %r11
 	LONG $0xc09c0f41 // setl %r8b
 	WORD $0x2041; BYTE $0xf8 // andb %dil, %r8b
 	LONG $0x01f88041 // cmpb $1, %r8b
-	LONG $0x00f4850f; WORD $0x0000 // jne .LBB60_153
+	LONG $0x00f4850f; WORD $0x0000 // jne .LBB61_153
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	WORD $0xaf7e // jle .LBB60_148
+	WORD $0xaf7e // jle .LBB61_148
 	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
 	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB60_152:
+	// .LBB61_152:
 	LONG $0x830c8d4e // leaq (%rbx,%r8,4), %r9
 	LONG $0x487da262; WORD $0x1418; BYTE $0x83 // vbroadcastss (%rbx,%r8,4), %zmm18
 	LONG $0x487ca162; WORD $0x1c28; BYTE $0x3f // vmovaps (%rdi,%r15), %zmm19
@@ -12074,17 +12186,17 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff49; BYTE $0xc0 // incq %r8
 	LONG $0x40c78348 // addq $64, %rdi
 	WORD $0x394c; BYTE $0xc1 // cmpq %r8, %rcx
-	LONG $0xff30850f; WORD $0xffff // jne .LBB60_152
-	LONG $0xfffecbe9; BYTE $0xff // jmp .LBB60_148
+	LONG $0xff30850f; WORD $0xffff // jne .LBB61_152
+	LONG $0xfffecbe9; BYTE $0xff // jmp .LBB61_148
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB60_153:
+	// .LBB61_153:
 	WORD $0x394d; BYTE $0xcb // cmpq %r9, %r11
-	WORD $0x6b7d // jge .LBB60_157
+	WORD $0x6b7d // jge .LBB61_157
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	WORD $0x667e // jle .LBB60_157
+	WORD $0x667e // jle .LBB61_157
 	WORD $0x8948; BYTE $0xf7 // movq %rsi, %rdi
 	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
-	// .LBB60_156:
+	// .LBB61_156:
 	LONG $0x830c8d4e // leaq (%rbx,%r8,4), %r9
 	LONG $0x487ce162; WORD $0x1728 // vmovaps (%rdi), %zmm18
 	LONG $0x506db262; WORD $0x14b8; BYTE $0x83 // vfmadd231ps (%rbx,%r8,4){1to16}, %zmm18, %zmm2
@@ -12100,17 +12212,17 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff49; BYTE $0xc0 // incq %r8
 	LONG $0x40c78348 // addq $64, %rdi
 	WORD $0x394c; BYTE $0xc1 // cmpq %r8, %rcx
-	WORD $0xaf75 // jne .LBB60_156
-	WORD $0x16eb // jmp .LBB60_158
+	WORD $0xaf75 // jne .LBB61_156
+	WORD $0x16eb // jmp .LBB61_158
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB60_157:
+	// .LBB61_157:
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	LONG $0xfe478e0f; WORD $0xffff // jle .LBB60_148
-	// .LBB60_158:
+	LONG $0xfe478e0f; WORD $0xffff // jle .LBB61_148
+	// .LBB61_158:
 	WORD $0x894c; BYTE $0xd7 // movq %r10, %rdi
 	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
 	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB60_159:
+	// .LBB61_159:
 	LONG $0x830c8d4e // leaq (%rbx,%r8,4), %r9
 	LONG $0x487ce162; WORD $0x1728 // vmovaps (%rdi), %zmm18
 	LONG $0x506db262; WORD $0x1cb8; BYTE $0x83 // vfmadd231ps (%rbx,%r8,4){1to16}, %zmm18, %zmm3
@@ -12126,15 +12238,15 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff49; BYTE $0xc0 // incq %r8
 	LONG $0x40c78348 // addq $64, %rdi
 	WORD $0x394c; BYTE $0xc1 // cmpq %r8, %rcx
-	WORD $0xaf75 // jne .LBB60_159
+	WORD $0xaf75 // jne .LBB61_159
 	WORD $0x854d; BYTE $0xdb // testq %r11, %r11
-	LONG $0xfde6840f; WORD $0xffff // je .LBB60_148
+	LONG $0xfde6840f; WORD $0xffff // je .LBB61_148
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	LONG $0xfddd8e0f; WORD $0xffff // jle .LBB60_148
+	LONG $0xfddd8e0f; WORD $0xffff // jle .LBB61_148
 	WORD $0x8948; BYTE $0xd7 // movq %rdx, %rdi
 	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB60_163:
+	// .LBB61_163:
 	LONG $0x830c8d4e // leaq (%rbx,%r8,4), %r9
 	LONG $0x487ce162; WORD $0x1728 // vmovaps (%rdi), %zmm18
 	LONG $0x506db262; WORD $0x0cb8; BYTE $0x83 // vfmadd231ps (%rbx,%r8,4){1to16}, %zmm18, %zmm1
@@ -12150,13 +12262,13 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff49; BYTE $0xc0 // incq %r8
 	LONG $0x40c78348 // addq $64, %rdi
 	WORD $0x394c; BYTE $0xc1 // cmpq %r8, %rcx
-	WORD $0xaf75 // jne .LBB60_163
-	LONG $0xfffd7ae9; BYTE $0xff // jmp .LBB60_148
-	// .LBB60_164:
+	WORD $0xaf75 // jne .LBB61_163
+	LONG $0xfffd7ae9; BYTE $0xff // jmp .LBB61_148
+	// .LBB61_164:
 	QUAD $0x00ffffff50bd8348 // cmpq $0, -176(%rbp)
 	LONG $0x48958b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rdx
 	LONG $0xa8758b48 // movq -88(%rbp), %rsi
-	WORD $0x237e // jle .LBB60_166
+	WORD $0x237e // jle .LBB61_166
 	LONG $0x487cf162; WORD $0x1229 // vmovaps %zmm2, (%rdx)
 	LONG $0x60468b48 // movq 96(%rsi), %rax
 	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
@@ -12164,9 +12276,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487cf162; WORD $0x1c29; BYTE $0x0a // vmovaps %zmm3, (%rdx,%rcx)
 	LONG $0x07e0c148 // shlq $7, %rax
 	LONG $0x487cf162; WORD $0x0c29; BYTE $0x02 // vmovaps %zmm1, (%rdx,%rax)
-	// .LBB60_166:
+	// .LBB61_166:
 	LONG $0x00cc7d80 // cmpb $0, -52(%rbp)
-	LONG $0x00af840f; WORD $0x0000 // je .LBB60_167
+	LONG $0x00af840f; WORD $0x0000 // je .LBB61_167
 	LONG $0x487c7162; WORD $0x5229; BYTE $0x01 // vmovaps %zmm10, 64(%rdx)
 	LONG $0x60468b48 // movq 96(%rsi), %rax
 	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
@@ -12175,11 +12287,11 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x07e0c148 // shlq $7, %rax
 	QUAD $0x01025c29487c7162 // vmovaps %zmm11, 64(%rdx,%rax)
 	LONG $0x00d07d80 // cmpb $0, -48(%rbp)
-	LONG $0x0089850f; WORD $0x0000 // jne .LBB60_174
-	// .LBB60_168:
+	LONG $0x0089850f; WORD $0x0000 // jne .LBB61_174
+	// .LBB61_168:
 	LONG $0x00b87d80 // cmpb $0, -72(%rbp)
-	LONG $0x00af840f; WORD $0x0000 // je .LBB60_169
-	// .LBB60_175:
+	LONG $0x00af840f; WORD $0x0000 // je .LBB61_169
+	// .LBB61_175:
 	LONG $0x487c7162; WORD $0x6a29; BYTE $0x03 // vmovaps %zmm13, 192(%rdx)
 	LONG $0x60468b48 // movq 96(%rsi), %rax
 	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
@@ -12188,11 +12300,11 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x07e0c148 // shlq $7, %rax
 	QUAD $0x03027429487c7162 // vmovaps %zmm14, 192(%rdx,%rax)
 	LONG $0x00d47d80 // cmpb $0, -44(%rbp)
-	LONG $0x0089850f; WORD $0x0000 // jne .LBB60_176
-	// .LBB60_170:
+	LONG $0x0089850f; WORD $0x0000 // jne .LBB61_176
+	// .LBB61_170:
 	LONG $0x00b07d80 // cmpb $0, -80(%rbp)
-	WORD $0x2a74 // je .LBB60_172
-	// .LBB60_171:
+	WORD $0x2a74 // je .LBB61_172
+	// .LBB61_171:
 	LONG $0x487ce162; WORD $0x4229; BYTE $0x05 // vmovaps %zmm16, 320(%rdx)
 	LONG $0xa8458b48 // movq -88(%rbp), %rax
 	LONG $0x60408b48 // movq 96(%rax), %rax
@@ -12201,7 +12313,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0x050a4429487cf162 // vmovaps %zmm0, 320(%rdx,%rcx)
 	LONG $0x07e0c148 // shlq $7, %rax
 	QUAD $0x05024c29487ce162 // vmovaps %zmm17, 320(%rdx,%rax)
-	// .LBB60_172:
+	// .LBB61_172:
 	LONG $0xd8c48148; WORD $0x0000; BYTE $0x00 // addq $216, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
@@ -12211,10 +12323,10 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	BYTE $0x5d // popq %rbp
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
-	// .LBB60_167:
+	// .LBB61_167:
 	LONG $0x00d07d80 // cmpb $0, -48(%rbp)
-	LONG $0xff77840f; WORD $0xffff // je .LBB60_168
-	// .LBB60_174:
+	LONG $0xff77840f; WORD $0xffff // je .LBB61_168
+	// .LBB61_174:
 	LONG $0x487c7162; WORD $0x4a29; BYTE $0x02 // vmovaps %zmm9, 128(%rdx)
 	LONG $0x60468b48 // movq 96(%rsi), %rax
 	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
@@ -12223,11 +12335,11 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x07e0c148 // shlq $7, %rax
 	QUAD $0x02027429487cf162 // vmovaps %zmm6, 128(%rdx,%rax)
 	LONG $0x00b87d80 // cmpb $0, -72(%rbp)
-	LONG $0xff51850f; WORD $0xffff // jne .LBB60_175
-	// .LBB60_169:
+	LONG $0xff51850f; WORD $0xffff // jne .LBB61_175
+	// .LBB61_169:
 	LONG $0x00d47d80 // cmpb $0, -44(%rbp)
-	LONG $0xff77840f; WORD $0xffff // je .LBB60_170
-	// .LBB60_176:
+	LONG $0xff77840f; WORD $0xffff // je .LBB61_170
+	// .LBB61_176:
 	LONG $0x487c7162; WORD $0x4229; BYTE $0x04 // vmovaps %zmm8, 256(%rdx)
 	LONG $0x60468b48 // movq 96(%rsi), %rax
 	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
@@ -12236,9 +12348,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x07e0c148 // shlq $7, %rax
 	QUAD $0x04026c29487cf162 // vmovaps %zmm5, 256(%rdx,%rax)
 	LONG $0x00b07d80 // cmpb $0, -80(%rbp)
-	LONG $0xff4d850f; WORD $0xffff // jne .LBB60_171
-	LONG $0xffff72e9; BYTE $0xff // jmp .LBB60_172
-	// .LBB60_177:
+	LONG $0xff4d850f; WORD $0xffff // jne .LBB61_171
+	LONG $0xffff72e9; BYTE $0xff // jmp .LBB61_172
+	// .LBB61_177:
 	LONG $0x487c5162; WORD $0x5628; BYTE $0x01 // vmovaps 64(%r14), %zmm10
 	LONG $0x60478b48 // movq 96(%rdi), %rax
 	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
@@ -12247,7 +12359,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x07e0c148 // shlq $7, %rax
 	QUAD $0x01065c28487c5162 // vmovaps 64(%r14,%rax), %zmm11
 	LONG $0x03f88349 // cmpq $3, %r8
-	WORD $0x5672 // jb .LBB60_180
+	WORD $0x5672 // jb .LBB61_180
 	LONG $0x487c5162; WORD $0x4e28; BYTE $0x02 // vmovaps 128(%r14), %zmm9
 	LONG $0x60478b48 // movq 96(%rdi), %rax
 	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
@@ -12256,7 +12368,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x07e0c148 // shlq $7, %rax
 	QUAD $0x02067428487cd162 // vmovaps 128(%r14,%rax), %zmm6
 	LONG $0x03f88349 // cmpq $3, %r8
-	WORD $0x5875 // jne .LBB60_181
+	WORD $0x5875 // jne .LBB61_181
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xcc // movl %eax, -52(%rbp)
 	LONG $0x00b045c7; WORD $0x0000; BYTE $0x00 // movl $0, -80(%rbp)
@@ -12266,8 +12378,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x00b845c7; WORD $0x0000; BYTE $0x00 // movl $0, -72(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xd0 // movl %eax, -48(%rbp)
-	LONG $0xfffa42e9; BYTE $0xff // jmp .LBB60_140
-	// .LBB60_180:
+	LONG $0xfffa42e9; BYTE $0xff // jmp .LBB61_140
+	// .LBB61_180:
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xcc // movl %eax, -52(%rbp)
 	LONG $0x00b045c7; WORD $0x0000; BYTE $0x00 // movl $0, -80(%rbp)
@@ -12277,8 +12389,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x00b845c7; WORD $0x0000; BYTE $0x00 // movl $0, -72(%rbp)
 	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
 	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
-	LONG $0xfffa08e9; BYTE $0xff // jmp .LBB60_139
-	// .LBB60_181:
+	LONG $0xfffa08e9; BYTE $0xff // jmp .LBB61_139
+	// .LBB61_181:
 	LONG $0x487c5162; WORD $0x6e28; BYTE $0x03 // vmovaps 192(%r14), %zmm13
 	LONG $0x60478b48 // movq 96(%rdi), %rax
 	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
@@ -12287,7 +12399,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x07e0c148 // shlq $7, %rax
 	QUAD $0x03067428487c5162 // vmovaps 192(%r14,%rax), %zmm14
 	LONG $0x05f88349 // cmpq $5, %r8
-	WORD $0x4c72 // jb .LBB60_184
+	WORD $0x4c72 // jb .LBB61_184
 	LONG $0x487c5162; WORD $0x4628; BYTE $0x04 // vmovaps 256(%r14), %zmm8
 	LONG $0x60478b48 // movq 96(%rdi), %rax
 	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
@@ -12296,7 +12408,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x07e0c148 // shlq $7, %rax
 	QUAD $0x04066c28487cd162 // vmovaps 256(%r14,%rax), %zmm5
 	LONG $0x05f88349 // cmpq $5, %r8
-	WORD $0x4475 // jne .LBB60_185
+	WORD $0x4475 // jne .LBB61_185
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xb8 // movl %eax, -72(%rbp)
 	LONG $0x00b045c7; WORD $0x0000; BYTE $0x00 // movl $0, -80(%rbp)
@@ -12306,8 +12418,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4589; BYTE $0xd0 // movl %eax, -48(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xd4 // movl %eax, -44(%rbp)
-	LONG $0xfff9b2e9; BYTE $0xff // jmp .LBB60_142
-	// .LBB60_184:
+	LONG $0xfff9b2e9; BYTE $0xff // jmp .LBB61_142
+	// .LBB61_184:
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xb8 // movl %eax, -72(%rbp)
 	LONG $0x00b045c7; WORD $0x0000; BYTE $0x00 // movl $0, -80(%rbp)
@@ -12317,8 +12429,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4589; BYTE $0xcc // movl %eax, -52(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xd0 // movl %eax, -48(%rbp)
-	LONG $0xfff982e9; BYTE $0xff // jmp .LBB60_141
-	// .LBB60_185:
+	LONG $0xfff982e9; BYTE $0xff // jmp .LBB61_141
+	// .LBB61_185:
 	LONG $0x487cc162; WORD $0x4628; BYTE $0x05 // vmovaps 320(%r14), %zmm16
 	LONG $0x60478b48 // movq 96(%rdi), %rax
 	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
@@ -12336,7 +12448,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4589; BYTE $0xd0 // movl %eax, -48(%rbp)
 	WORD $0x01b0 // movb $1, %al
 	WORD $0x4589; BYTE $0xd4 // movl %eax, -44(%rbp)
-	LONG $0xfff956e9; BYTE $0xff // jmp .LBB60_143
+	LONG $0xfff956e9; BYTE $0xff // jmp .LBB61_143
 
 	// uniforms:
 	BYTE $0x55 // pushq %rbp
@@ -12353,17 +12465,17 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x08508b48 // movq 8(%rax), %rdx
 	LONG $0x28778b48 // movq 40(%rdi), %rsi
 	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
-	LONG $0x00e28e0f; WORD $0x0000 // jle .LBB61_4
+	LONG $0x00e28e0f; WORD $0x0000 // jle .LBB62_4
 	QUAD $0x00000000f5148d4c // leaq (,%rsi,8), %r10
 	QUAD $0xf42d4c957f2dbb49; WORD $0x5851 // movabsq $6364136223846793005, %r11
 	QUAD $0x7b7ef767814fbb48; WORD $0x1405 // movabsq $1442695040888963407, %rbx
 	QUAD $0xed051fc65da4be49; WORD $0x2360 // movabsq $2549297995355413924, %r14
 	QUAD $0xdf649fccf645bf49; WORD $0x4385 // movabsq $4865540595714422341, %r15
 	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
-	QUAD $0x000ab7055979e2c4; BYTE $0x00 // vpbroadcastq .LCPI61_0(%rip), %xmm0
-	QUAD $0x000ab60d5979e2c4; BYTE $0x00 // vpbroadcastq .LCPI61_1(%rip), %xmm1
+	QUAD $0x000a9f055979e2c4; BYTE $0x00 // vpbroadcastq .LCPI62_0(%rip), %xmm0
+	QUAD $0x000a9e0d5979e2c4; BYTE $0x00 // vpbroadcastq .LCPI62_1(%rip), %xmm1
 	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB61_2:
+	// .LBB62_2:
 	LONG $0xf6fb42c4; BYTE $0xef // mulxq %r15, %rax, %r13
 	LONG $0xd6af0f49 // imulq %r14, %rdx
 	LONG $0xcfaf0f4d // imulq %r15, %r9
@@ -12396,18 +12508,18 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x7f7aa1c4; WORD $0xe11c // vmovdqu %xmm3, (%rcx,%r12,8)
 	LONG $0x02c48349 // addq $2, %r12
 	WORD $0x394d; BYTE $0xd4 // cmpq %r10, %r12
-	LONG $0xff778c0f; WORD $0xffff // jl .LBB61_2
+	LONG $0xff778c0f; WORD $0xffff // jl .LBB62_2
 	LONG $0x16f9c3c4; WORD $0x01d1 // vpextrq $1, %xmm2, %r9
-	// .LBB61_4:
+	// .LBB62_4:
 	WORD $0x894d; BYTE $0x08 // movq %r9, (%r8)
 	LONG $0x08508949 // movq %rdx, 8(%r8)
 	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
-	WORD $0x4c7e // jle .LBB61_7
+	WORD $0x4c7e // jle .LBB62_7
 	LONG $0x487df262; WORD $0x4758; BYTE $0x14 // vpbroadcastd 80(%rdi), %zmm0
 	LONG $0x487df262; WORD $0x4f58; BYTE $0x16 // vpbroadcastd 88(%rdi), %zmm1
-	QUAD $0x089d1518487df262; WORD $0x0000 // vbroadcastss .LCPI61_2(%rip), %zmm2
+	QUAD $0x087d1518487df262; WORD $0x0000 // vbroadcastss .LCPI62_2(%rip), %zmm2
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB61_6:
+	// .LBB62_6:
 	LONG $0x487ff162; WORD $0x197a // vcvtudq2ps (%rcx), %zmm3
 	LONG $0x4864f162; WORD $0xda59 // vmulps %zmm2, %zmm3, %zmm3
 	LONG $0x4865f262; WORD $0xd939 // vpminsd %zmm1, %zmm3, %zmm3
@@ -12415,8 +12527,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x48fdf162; WORD $0x197f // vmovdqa64 %zmm3, (%rcx)
 	LONG $0x40c18348 // addq $64, %rcx
 	WORD $0xff48; BYTE $0xce // decq %rsi
-	WORD $0xd975 // jne .LBB61_6
-	// .LBB61_7:
+	WORD $0xd975 // jne .LBB62_6
+	// .LBB62_7:
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
 	WORD $0x5d41 // popq %r13
@@ -12441,7 +12553,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd0458948 // movq %rax, -48(%rbp)
 	LONG $0xa04d8948 // movq %rcx, -96(%rbp)
 	WORD $0x3948; BYTE $0xc8 // cmpq %rcx, %rax
-	LONG $0x07b58d0f; WORD $0x0000 // jge .LBB62_23
+	LONG $0x07b58d0f; WORD $0x0000 // jge .LBB63_23
 	LONG $0x08578b48 // movq 8(%rdi), %rdx
 	LONG $0x10778b48 // movq 16(%rdi), %rsi
 	LONG $0x184f8b48 // movq 24(%rdi), %rcx
@@ -12454,33 +12566,33 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x604f8b48 // movq 96(%rdi), %rcx
 	LONG $0xc84d8948 // movq %rcx, -56(%rbp)
 	LONG $0xc0a28d4d; WORD $0x0000; BYTE $0x00 // leaq 192(%r10), %r12
-	QUAD $0x091e055948fdf262; WORD $0x0000 // vpbroadcastq .LCPI62_0(%rip), %zmm0
-	QUAD $0x094c0d5948fdf262; WORD $0x0000 // vpbroadcastq .LCPI62_1(%rip), %zmm1
+	QUAD $0x0906055948fdf262; WORD $0x0000 // vpbroadcastq .LCPI63_0(%rip), %zmm0
+	QUAD $0x09340d5948fdf262; WORD $0x0000 // vpbroadcastq .LCPI63_1(%rip), %zmm1
 	LONG $0xfcb18d4d; WORD $0xb291; BYTE $0x04 // leaq 78811644(%r9), %r14
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	QUAD $0x087f1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI62_18(%rip), %zmm11
-	QUAD $0x088d2d18487d7262; WORD $0x0000 // vbroadcastss .LCPI62_6(%rip), %zmm13
-	QUAD $0x07eb0518487d7262; WORD $0x0000 // vbroadcastss .LCPI62_7(%rip), %zmm8
-	QUAD $0x08813518487d7262; WORD $0x0000 // vbroadcastss .LCPI62_8(%rip), %zmm14
-	QUAD $0x08bb3d18487d7262; WORD $0x0000 // vbroadcastss .LCPI62_9(%rip), %zmm15
-	QUAD $0x07ad0518487de262; WORD $0x0000 // vbroadcastss .LCPI62_10(%rip), %zmm16
-	QUAD $0x080f0d18487de262; WORD $0x0000 // vbroadcastss .LCPI62_12(%rip), %zmm17
-	QUAD $0x081d2518487d7262; WORD $0x0000 // vbroadcastss .LCPI62_13(%rip), %zmm12
-	QUAD $0x076b1518487de262; WORD $0x0000 // vbroadcastss .LCPI62_17(%rip), %zmm18
+	QUAD $0x08631d18487d7262; WORD $0x0000 // vbroadcastss .LCPI63_18(%rip), %zmm11
+	QUAD $0x08712d18487d7262; WORD $0x0000 // vbroadcastss .LCPI63_6(%rip), %zmm13
+	QUAD $0x07cb0518487d7262; WORD $0x0000 // vbroadcastss .LCPI63_7(%rip), %zmm8
+	QUAD $0x08653518487d7262; WORD $0x0000 // vbroadcastss .LCPI63_8(%rip), %zmm14
+	QUAD $0x089f3d18487d7262; WORD $0x0000 // vbroadcastss .LCPI63_9(%rip), %zmm15
+	QUAD $0x078d0518487de262; WORD $0x0000 // vbroadcastss .LCPI63_10(%rip), %zmm16
+	QUAD $0x07ef0d18487de262; WORD $0x0000 // vbroadcastss .LCPI63_12(%rip), %zmm17
+	QUAD $0x08012518487d7262; WORD $0x0000 // vbroadcastss .LCPI63_13(%rip), %zmm12
+	QUAD $0x074b1518487de262; WORD $0x0000 // vbroadcastss .LCPI63_17(%rip), %zmm18
 	LONG $0x404da362; WORD $0xf625; BYTE $0xff // vpternlogd $255, %zmm22, %zmm22, %zmm22
 	LONG $0xd06d8b4c // movq -48(%rbp), %r13
 	LONG $0xb07d894c // movq %r15, -80(%rbp)
-	LONG $0x0000cfe9; BYTE $0x00 // jmp .LBB62_2
+	LONG $0x0000cfe9; BYTE $0x00 // jmp .LBB63_2
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB62_12:
+	// .LBB63_12:
 	LONG $0xc87d8348; BYTE $0x00 // cmpq $0, -56(%rbp)
 	LONG $0x8d57b941; WORD $0xcd9e // movl $3449720151, %r9d
-	LONG $0x0557840f; WORD $0x0000 // je .LBB62_14
-	// .LBB62_13:
+	LONG $0x0557840f; WORD $0x0000 // je .LBB63_14
+	// .LBB63_13:
 	LONG $0x06e0c148 // shlq $6, %rax
 	LONG $0x487cf162; WORD $0x1428; BYTE $0x02 // vmovaps (%rdx,%rax), %zmm2
 	LONG $0x4854f162; WORD $0xc2c2; BYTE $0x01 // vcmpltps %zmm2, %zmm5, %k0
-	QUAD $0x082b1554586cf162; WORD $0x0000 // vandps .LCPI62_5(%rip){1to16}, %zmm2, %zmm2
+	QUAD $0x080f1554586cf162; WORD $0x0000 // vandps .LCPI63_5(%rip){1to16}, %zmm2, %zmm2
 	LONG $0x4814f162; WORD $0xd25d // vminps %zmm2, %zmm13, %zmm2
 	LONG $0x487cd162; WORD $0xd828 // vmovaps %zmm8, %zmm3
 	LONG $0x486dd262; WORD $0xdeba // vfmsub231ps %zmm14, %zmm2, %zmm3
@@ -12504,22 +12616,22 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc947fcc5 // kxorw %k1, %k0, %k1
 	LONG $0xc97cb162; WORD $0xd228 // vmovaps %zmm18, %zmm2 {%k1} {z}
 	LONG $0x487cf162; WORD $0x1429; BYTE $0x02 // vmovaps %zmm2, (%rdx,%rax)
-	// .LBB62_22:
+	// .LBB63_22:
 	WORD $0xff49; BYTE $0xc5 // incq %r13
 	LONG $0xc0458b48 // movq -64(%rbp), %rax
 	WORD $0xff48; BYTE $0xc0 // incq %rax
 	LONG $0xa06d3b4c // cmpq -96(%rbp), %r13
-	LONG $0x0623840f; WORD $0x0000 // je .LBB62_23
-	// .LBB62_2:
+	LONG $0x0623840f; WORD $0x0000 // je .LBB63_23
+	// .LBB63_2:
 	LONG $0xb86d894c // movq %r13, -72(%rbp)
 	LONG $0xc0458948 // movq %rax, -64(%rbp)
 	LONG $0x03e08348 // andq $3, %rax
 	LONG $0x98458948 // movq %rax, -104(%rbp)
-	WORD $0x0e74 // je .LBB62_4
+	WORD $0x0e74 // je .LBB63_4
 	LONG $0xb8458b48 // movq -72(%rbp), %rax
 	LONG $0xd0453b48 // cmpq -48(%rbp), %rax
-	LONG $0x02fe850f; WORD $0x0000 // jne .LBB62_6
-	// .LBB62_4:
+	LONG $0x02fe850f; WORD $0x0000 // jne .LBB63_6
+	// .LBB63_4:
 	LONG $0xc0458b48 // movq -64(%rbp), %rax
 	LONG $0x02e8c148 // shrq $2, %rax
 	WORD $0xc089 // movl %eax, %eax
@@ -12530,7 +12642,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x01b1 // movb $1, %cl
 	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB62_5:
+	// .LBB63_5:
 	LONG $0xc0ba8b45; WORD $0x0001; BYTE $0x00 // movl 448(%r10), %r15d
 	LONG $0xc89a8b41; WORD $0x0001; BYTE $0x00 // movl 456(%r10), %ebx
 	LONG $0xcc9a8b45; WORD $0x0001; BYTE $0x00 // movl 460(%r10), %r11d
@@ -12653,31 +12765,31 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xc931 // xorl %ecx, %ecx
 	LONG $0x01c1f641 // testb $1, %r9b
 	LONG $0x8d57b941; WORD $0xcd9e // movl $3449720151, %r9d
-	LONG $0xfd26850f; WORD $0xffff // jne .LBB62_5
-	// .LBB62_6:
+	LONG $0xfd26850f; WORD $0xffff // jne .LBB63_5
+	// .LBB63_6:
 	LONG $0x98458b48 // movq -104(%rbp), %rax
 	WORD $0xe0c1; BYTE $0x06 // shll $6, %eax
 	QUAD $0x01041472486dd162 // vpsrld $1, (%r12,%rax), %zmm2
 	LONG $0x487c6162; WORD $0xc25b // vcvtdq2ps %zmm2, %zmm24
-	QUAD $0x03571518487df262; WORD $0x0000 // vbroadcastss .LCPI62_3(%rip), %zmm2
-	QUAD $0x04150598586d6262; WORD $0x0000 // vfmadd132ps .LCPI62_2(%rip){1to16}, %zmm2, %zmm24
+	QUAD $0x03371518487df262; WORD $0x0000 // vbroadcastss .LCPI63_3(%rip), %zmm2
+	QUAD $0x03f90598586d6262; WORD $0x0000 // vfmadd132ps .LCPI63_2(%rip){1to16}, %zmm2, %zmm24
 	LONG $0xa84d8b48 // movq -88(%rbp), %rcx
 	LONG $0xb86d8b4c // movq -72(%rbp), %r13
 	LONG $0xa904634a // movslq (%rcx,%r13,4), %rax
 	LONG $0xa94c634a; BYTE $0x04 // movslq 4(%rcx,%r13,4), %rcx
 	WORD $0xc839 // cmpl %ecx, %eax
-	LONG $0x01048d0f; WORD $0x0000 // jge .LBB62_24
+	LONG $0x01048d0f; WORD $0x0000 // jge .LBB63_24
 	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
-	QUAD $0x03870d18487d6262; WORD $0x0000 // vbroadcastss .LCPI62_4(%rip), %zmm25
+	QUAD $0x03670d18487d6262; WORD $0x0000 // vbroadcastss .LCPI63_4(%rip), %zmm25
 	LONG $0xb07d8b4c // movq -80(%rbp), %r15
-	QUAD $0x03fd0d18487d7262; WORD $0x0000 // vbroadcastss .LCPI62_11(%rip), %zmm9
-	QUAD $0x032f1518487d7262; WORD $0x0000 // vbroadcastss .LCPI62_14(%rip), %zmm10
-	QUAD $0x039d1d18487de262; WORD $0x0000 // vbroadcastss .LCPI62_15(%rip), %zmm19
-	QUAD $0x03472518487de262; WORD $0x0000 // vbroadcastss .LCPI62_16(%rip), %zmm20
-	QUAD $0x034d2d58487de262; WORD $0x0000 // vpbroadcastd .LCPI62_19(%rip), %zmm21
-	WORD $0x53eb // jmp .LBB62_8
+	QUAD $0x03e10d18487d7262; WORD $0x0000 // vbroadcastss .LCPI63_11(%rip), %zmm9
+	QUAD $0x030f1518487d7262; WORD $0x0000 // vbroadcastss .LCPI63_14(%rip), %zmm10
+	QUAD $0x03811d18487de262; WORD $0x0000 // vbroadcastss .LCPI63_15(%rip), %zmm19
+	QUAD $0x03272518487de262; WORD $0x0000 // vbroadcastss .LCPI63_16(%rip), %zmm20
+	QUAD $0x032d2d58487de262; WORD $0x0000 // vpbroadcastd .LCPI63_19(%rip), %zmm21
+	WORD $0x53eb // jmp .LBB63_8
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB62_11:
+	// .LBB63_11:
 	QUAD $0x02c65c18487db262 // vbroadcastss 8(%rsi,%r8,8), %zmm3
 	LONG $0x4864d162; WORD $0x5a59; BYTE $0x01 // vmulps 64(%r10), %zmm3, %zmm3
 	LONG $0x486dd262; WORD $0x1ab8 // vfmadd231ps (%r10), %zmm2, %zmm3
@@ -12689,38 +12801,38 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x497c6162; WORD $0xcb28 // vmovaps %zmm3, %zmm25 {%k1}
 	WORD $0x894c; BYTE $0xc7 // movq %r8, %rdi
 	WORD $0x3949; BYTE $0xc8 // cmpq %rcx, %r8
-	LONG $0xfb3c840f; WORD $0xffff // je .LBB62_12
-	// .LBB62_8:
+	LONG $0xfb3c840f; WORD $0xffff // je .LBB63_12
+	// .LBB63_8:
 	LONG $0xbf04634d // movslq (%r15,%rdi,4), %r8
 	LONG $0xbf5c6349; BYTE $0x04 // movslq 4(%r15,%rdi,4), %rbx
 	QUAD $0x00000000dd0c8d4c // leaq (,%rbx,8), %r9
 	LONG $0x487db262; WORD $0x1418; BYTE $0xc6 // vbroadcastss (%rsi,%r8,8), %zmm2
 	QUAD $0x00000010c51c8d4e // leaq 16(,%r8,8), %r11
 	WORD $0x394d; BYTE $0xcb // cmpq %r9, %r11
-	WORD $0x977d // jge .LBB62_11
+	WORD $0x977d // jge .LBB63_11
 	LONG $0xc61c8d4e // leaq (%rsi,%r8,8), %r11
 	LONG $0xde1c8d48 // leaq (%rsi,%rbx,8), %rbx
 	LONG $0x10c38349 // addq $16, %r11
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB62_10:
+	// .LBB63_10:
 	LONG $0x487dd262; WORD $0x1b18 // vbroadcastss (%r11), %zmm3
 	LONG $0x044b634d // movslq 4(%r11), %r9
 	LONG $0x06e1c149 // shlq $6, %r9
 	LONG $0x4865b262; WORD $0x14b8; BYTE $0x0a // vfmadd231ps (%rdx,%r9), %zmm3, %zmm2
 	LONG $0x08c38349 // addq $8, %r11
 	WORD $0x3949; BYTE $0xdb // cmpq %rbx, %r11
-	WORD $0xe272 // jb .LBB62_10
-	LONG $0xffff5de9; BYTE $0xff // jmp .LBB62_11
+	WORD $0xe272 // jb .LBB63_10
+	LONG $0xffff5de9; BYTE $0xff // jmp .LBB63_11
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB62_24:
+	// .LBB63_24:
 	LONG $0xc87d8348; BYTE $0x00 // cmpq $0, -56(%rbp)
-	QUAD $0x03050d18487d7262; WORD $0x0000 // vbroadcastss .LCPI62_11(%rip), %zmm9
-	QUAD $0x02371518487d7262; WORD $0x0000 // vbroadcastss .LCPI62_14(%rip), %zmm10
-	QUAD $0x02a51d18487de262; WORD $0x0000 // vbroadcastss .LCPI62_15(%rip), %zmm19
-	QUAD $0x024f2518487de262; WORD $0x0000 // vbroadcastss .LCPI62_16(%rip), %zmm20
-	LONG $0xfaae850f; WORD $0xffff // jne .LBB62_13
-	LONG $0xfffb50e9; BYTE $0xff // jmp .LBB62_22
-	// .LBB62_14:
+	QUAD $0x02e90d18487d7262; WORD $0x0000 // vbroadcastss .LCPI63_11(%rip), %zmm9
+	QUAD $0x02171518487d7262; WORD $0x0000 // vbroadcastss .LCPI63_14(%rip), %zmm10
+	QUAD $0x02891d18487de262; WORD $0x0000 // vbroadcastss .LCPI63_15(%rip), %zmm19
+	QUAD $0x022f2518487de262; WORD $0x0000 // vbroadcastss .LCPI63_16(%rip), %zmm20
+	LONG $0xfaae850f; WORD $0xffff // jne .LBB63_13
+	LONG $0xfffb50e9; BYTE $0xff // jmp .LBB63_22
+	// .LBB63_14:
 	WORD $0x2948; BYTE $0xc1 // subq %rax, %rcx
 	LONG $0x06e0c148 // shlq $6, %rax
 	WORD $0x0148; BYTE $0xd0 // addq %rdx, %rax
@@ -12728,7 +12840,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
 	WORD $0x8949; BYTE $0xc0 // movq %rax, %r8
 	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB62_15:
+	// .LBB63_15:
 	LONG $0x487cd162; WORD $0x1828 // vmovaps (%r8), %zmm3
 	LONG $0x48649162; WORD $0xd95c // vsubps %zmm25, %zmm3, %zmm3
 	LONG $0x4824f162; WORD $0xdb5f // vmaxps %zmm3, %zmm11, %zmm3
@@ -12753,17 +12865,17 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x486cf162; WORD $0xd358 // vaddps %zmm3, %zmm2, %zmm2
 	LONG $0x40c08349 // addq $64, %r8
 	WORD $0xff48; BYTE $0xcf // decq %rdi
-	LONG $0xff6e850f; WORD $0xffff // jne .LBB62_15
+	LONG $0xff6e850f; WORD $0xffff // jne .LBB63_15
 	LONG $0x403cf162; WORD $0xda59 // vmulps %zmm2, %zmm24, %zmm3
 	LONG $0xe4efd9c5 // vpxor %xmm4, %xmm4, %xmm4
 	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
 	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
 	WORD $0x8949; BYTE $0xc0 // movq %rax, %r8
 	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
-	QUAD $0x01201518487d7262; WORD $0x0000 // vbroadcastss .LCPI62_17(%rip), %zmm10
-	QUAD $0x017e1d58487de262; WORD $0x0000 // vpbroadcastd .LCPI62_19(%rip), %zmm19
+	QUAD $0x01001518487d7262; WORD $0x0000 // vbroadcastss .LCPI63_17(%rip), %zmm10
+	QUAD $0x015e1d58487de262; WORD $0x0000 // vpbroadcastd .LCPI63_19(%rip), %zmm19
 	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB62_17:
+	// .LBB63_17:
 	LONG $0x487cd162; WORD $0x3828 // vmovaps (%r8), %zmm7
 	LONG $0x4844b162; WORD $0xcac2; BYTE $0x00 // vcmpeqps %zmm18, %zmm7, %k1
 	LONG $0xc96c3162; WORD $0xce57 // vxorps %zmm22, %zmm2, %zmm9 {%k1} {z}
@@ -12779,27 +12891,27 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x48fdd162; WORD $0x387f // vmovdqa64 %zmm7, (%r8)
 	LONG $0x40c08349 // addq $64, %r8
 	WORD $0xff48; BYTE $0xcf // decq %rdi
-	WORD $0xa675 // jne .LBB62_17
+	WORD $0xa675 // jne .LBB63_17
 	LONG $0x48edf362; WORD $0xd225; BYTE $0x0f // vpternlogq $15, %zmm2, %zmm2, %zmm2
 	LONG $0x484cd162; WORD $0xda55 // vandnps %zmm10, %zmm6, %zmm3
-	WORD $0x23eb // jmp .LBB62_19
+	WORD $0x23eb // jmp .LBB63_19
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB62_21:
+	// .LBB63_21:
 	LONG $0x497db162; WORD $0xf66f // vmovdqa32 %zmm22, %zmm6 {%k1}
 	LONG $0x4865f362; WORD $0xf425; BYTE $0xca // vpternlogd $202, %zmm4, %zmm3, %zmm6
 	LONG $0x48fdf162; WORD $0x307f // vmovdqa64 %zmm6, (%rax)
 	WORD $0x8948; BYTE $0xf8 // movq %rdi, %rax
-	LONG $0xf9ec840f; WORD $0xffff // je .LBB62_22
-	// .LBB62_19:
+	LONG $0xf9ec840f; WORD $0xffff // je .LBB63_22
+	// .LBB63_19:
 	LONG $0x487cf162; WORD $0x2028 // vmovaps (%rax), %zmm4
 	LONG $0x485cb162; WORD $0xcdc2; BYTE $0x00 // vcmpeqps %zmm21, %zmm4, %k1
 	LONG $0x40788d48 // leaq 64(%rax), %rdi
 	LONG $0x48fdf162; WORD $0xf26f // vmovdqa64 %zmm2, %zmm6
 	LONG $0x01e98348 // subq $1, %rcx
-	WORD $0xc774 // je .LBB62_21
+	WORD $0xc774 // je .LBB63_21
 	LONG $0xf6efc9c5 // vpxor %xmm6, %xmm6, %xmm6
-	WORD $0xc1eb // jmp .LBB62_21
-	// .LBB62_23:
+	WORD $0xc1eb // jmp .LBB63_21
+	// .LBB63_23:
 	LONG $0x48c48348 // addq $72, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
@@ -12811,10 +12923,6 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	BYTE $0xc3 // retq
 
 	// Constants.
-	QUAD $0xcccccccccccccccc
-	QUAD $0xcccccccccccccccc
-	QUAD $0xcccccccccccccccc
-	QUAD $0xcccccccccccccccc
 	QUAD $0xcccccccccccccccc
 	QUAD $0xcccccccccccccccc
 	QUAD $0xcccccccccccccccc
@@ -12839,28 +12947,29 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0xf3ba5ccf5bbf0000
 	QUAD $0x133f9075dabcdc10
 	QUAD $0x003e095d4e3d3727
-	QUAD $0xff3ab6a1c6800000
-	QUAD $0x00408000007f7fff
-	QUAD $0xab422000007f8000
-	QUAD $0x703c0887ee3e2aaa
-	QUAD $0x2e00000001be2ab1
-	QUAD $0x0042b20000b70fea
-	QUAD $0x00bfb8aa3b42d000
-	QUAD $0x2a42ae0000c2ae00
-	QUAD $0x00b90b9ccc3f4c42
-	QUAD $0x003e0375d4300000
-	QUAD $0x3b3c0883bf42b000
-	QUAD $0x8442a000003fb8aa
-	QUAD $0x1739514e7b3dd85b
-	QUAD $0xd5c2d00000bab606
-	QUAD $0xff3f3172003d8da1
-	QUAD $0x00008000007fffff
-	QUAD $0x4d3d2aaaa54b4000
-	QUAD $0x043f22ab22bcbcf3
-	QUAD $0xd337ccf567418aac
-	QUAD $0xa3bf3172003b4f7e
-	QUAD $0xa37fc000003eaaaa
-	QUAD $0x0743b46ffc36747a
+	QUAD $0x003ab6a1c6800000
+	QUAD $0x007f7fffffc2a000
+	QUAD $0x007f800000408000
+	QUAD $0xee3e2aaaab422000
+	QUAD $0x01be2ab1703c0887
+	QUAD $0x00b70fea2e000000
+	QUAD $0x3b42d0000042b200
+	QUAD $0x00c2ae0000bfb8aa
+	QUAD $0xcc3f4c422a42ae00
+	QUAD $0xd430000000b90b9c
+	QUAD $0xbf42b000003e0375
+	QUAD $0x003fb8aa3b3c0883
+	QUAD $0x7b3dd85b8442a000
+	QUAD $0x00bab6061739514e
+	QUAD $0x003d8da1d5c2d000
+	QUAD $0x007fffffff3f3172
+	QUAD $0xa54b400000008000
+	QUAD $0x22bcbcf34d3d2aaa
+	QUAD $0x67418aac043f22ab
+	QUAD $0x003b4f7ed337ccf5
+	QUAD $0x003eaaaaa3bf3172
+	QUAD $0xfc36747aa37fc000
+	QUAD $0x07cccccccc43b46f
 	QUAD $0x53bc91a62633145c
 	QUAD $0x1800000000d2511f
 	QUAD $0x00bff921fb54442d
@@ -12873,7 +12982,6 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0x8300000000000000
 	QUAD $0x103fe45f306dc9c8
 	QUAD $0xcc00000000000000
-	QUAD $0xcccccccccccccccc
 	QUAD $0x08cccccccccccccc
 	QUAD $0x0900000000000000
 	QUAD $0x0a00000000000000

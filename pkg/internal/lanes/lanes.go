@@ -79,7 +79,8 @@ const (
 	MulSub // C − A·B, rounded once
 
 	// Activations of A [N][M], with their derivatives at C.
-	Silu
+	Silu     // 0 below −40
+	SiluTail // 0 below −80
 	TanhSlope
 	SinCos
 	Softplus
@@ -142,7 +143,7 @@ const (
 // names has the names in source/kernels.c.
 var names = [kernels]string{"copy", "neg", "abs", "sqrt", "rsqrt", "exp", "expm1", "log", "log1p", "sin", "cos", "tanh", "erf", "logistic", "sign", "floor", "ceil",
 	"round", "finite", "not", "number", "truth", "add", "sub", "mul", "div", "max", "min", "equal", "unequal", "greater", "greater_equal", "and", "or", "xor", "where",
-	"muladd", "mulsub", "silu", "tanh_slope", "sin_cos", "softplus", "gelu", "formula", "product", "pack", "turn", "load", "store", "spread", "move", "sum", "multiply", "most", "least",
+	"muladd", "mulsub", "silu", "silu_tail", "tanh_slope", "sin_cos", "softplus", "gelu", "formula", "product", "pack", "turn", "load", "store", "spread", "move", "sum", "multiply", "most", "least",
 	"total", "gather", "across", "pairs", "convolve", "convolve_across", "uniforms", "sweep"}
 
 // String returns the kernel's name.

@@ -4863,11 +4863,214 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	// .LBB39_4:
 	WORD $0xd65f03c0 // ret
 
+	// silu_tail:
+	WORD $0xa942a408 // ldp x8, x9, [x0, #40]
+	WORD $0x9b097d08 // mul x8, x8, x9
+	WORD $0xd37ff908 // lsl x8, x8, #1
+	WORD $0xf1000509 // subs x9, x8, #1
+	WORD $0x5400184b // b.lt .LBB40_4
+	WORD $0x6dbe2beb // stp d11, d10, [sp, #-32]!
+	WORD $0x6d0123e9 // stp d9, d8, [sp, #16]
+	WORD $0x52a8540b // mov w11, #1117782016
+	WORD $0x52b8540c // mov w12, #-1029701632
+	WORD $0x5295476d // mov w13, #43579
+	WORD $0x4e040d60 // dup v0.4s, w11
+	WORD $0xa940a80b // ldp x11, x10, [x0, #8]
+	WORD $0x72b7f70d // movk w13, #49080, lsl #16
+	WORD $0xf100093f // cmp x9, #2
+	WORD $0xad400545 // ldp q5, q1, [x10]
+	WORD $0xad414951 // ldp q17, q18, [x10, #32]
+	WORD $0x6ea0e422 // fcmgt v2.4s, v1.4s, v0.4s
+	WORD $0x6ea0e4a6 // fcmgt v6.4s, v5.4s, v0.4s
+	WORD $0x6ea0e633 // fcmgt v19.4s, v17.4s, v0.4s
+	WORD $0x4ea21c43 // mov v3.16b, v2.16b
+	WORD $0x6ea61c05 // bit v5.16b, v0.16b, v6.16b
+	WORD $0x6eb31c11 // bit v17.16b, v0.16b, v19.16b
+	WORD $0x6e611c03 // bsl v3.16b, v0.16b, v1.16b
+	WORD $0x4e040d81 // dup v1.4s, w12
+	WORD $0x52a9680c // mov w12, #1262485504
+	WORD $0x4e040d82 // dup v2.4s, w12
+	WORD $0x5284760c // mov w12, #9136
+	WORD $0x72a85f4c // movk w12, #17146, lsl #16
+	WORD $0x6ea5e426 // fcmgt v6.4s, v1.4s, v5.4s
+	WORD $0x6eb1e436 // fcmgt v22.4s, v1.4s, v17.4s
+	WORD $0x6ea3e424 // fcmgt v4.4s, v1.4s, v3.4s
+	WORD $0x4ea21c50 // mov v16.16b, v2.16b
+	WORD $0x4ea21c55 // mov v21.16b, v2.16b
+	WORD $0x4ea61cd4 // mov v20.16b, v6.16b
+	WORD $0x6eb61c31 // bit v17.16b, v1.16b, v22.16b
+	WORD $0x4ea21c56 // mov v22.16b, v2.16b
+	WORD $0x6e631c24 // bsl v4.16b, v1.16b, v3.16b
+	WORD $0x4e040da3 // dup v3.4s, w13
+	WORD $0x528dff8d // mov w13, #28668
+	WORD $0x72a8768d // movk w13, #17332, lsl #16
+	WORD $0x6e651c34 // bsl v20.16b, v1.16b, v5.16b
+	WORD $0x6ea0e645 // fcmgt v5.4s, v18.4s, v0.4s
+	WORD $0x4e24cc70 // fmla v16.4s, v3.4s, v4.4s
+	WORD $0x4e34cc75 // fmla v21.4s, v3.4s, v20.4s
+	WORD $0x6ea51c12 // bit v18.16b, v0.16b, v5.16b
+	WORD $0x4e040d85 // dup v5.4s, w12
+	WORD $0x5280004c // mov w12, #2
+	WORD $0x4eb0d447 // fsub v7.4s, v2.4s, v16.4s
+	WORD $0x9a8c312c // csel x12, x9, x12, lo
+	WORD $0x4f375610 // shl v16.4s, v16.4s, #23
+	WORD $0x8b0c154c // add x12, x10, x12, lsl #5
+	WORD $0x4eb5d457 // fsub v23.4s, v2.4s, v21.4s
+	WORD $0x6eb2e439 // fcmgt v25.4s, v1.4s, v18.4s
+	WORD $0x4f3756b5 // shl v21.4s, v21.4s, #23
+	WORD $0xad40719b // ldp q27, q28, [x12]
+	WORD $0xf940100c // ldr x12, [x0, #32]
+	WORD $0x4e24cc67 // fmla v7.4s, v3.4s, v4.4s
+	WORD $0x4e040da4 // dup v4.4s, w13
+	WORD $0x5295808d // mov w13, #44036
+	WORD $0x72a8314d // movk w13, #16778, lsl #16
+	WORD $0x4e040da6 // dup v6.4s, w13
+	WORD $0x4e34cc77 // fmla v23.4s, v3.4s, v20.4s
+	WORD $0x6eb91c32 // bit v18.16b, v1.16b, v25.16b
+	WORD $0x4ea41c98 // mov v24.16b, v4.16b
+	WORD $0x4ea21c59 // mov v25.16b, v2.16b
+	WORD $0xaa1f03ed // mov x13, xzr
+	WORD $0x6e27dcf3 // fmul v19.4s, v7.4s, v7.4s
+	WORD $0x6e37def4 // fmul v20.4s, v23.4s, v23.4s
+	WORD $0x4e31cc79 // fmla v25.4s, v3.4s, v17.4s
+	WORD $0x4e32cc76 // fmla v22.4s, v3.4s, v18.4s
+	WORD $0x4e25d67a // fadd v26.4s, v19.4s, v5.4s
+	WORD $0x4e33ccd8 // fmla v24.4s, v6.4s, v19.4s
+	WORD $0x4e25d69e // fadd v30.4s, v20.4s, v5.4s
+	WORD $0x4eb9d45d // fsub v29.4s, v2.4s, v25.4s
+	WORD $0x4eb6d45f // fsub v31.4s, v2.4s, v22.4s
+	WORD $0x4f375739 // shl v25.4s, v25.4s, #23
+	WORD $0x4eb81f13 // mov v19.16b, v24.16b
+	WORD $0x4e27cf58 // fmla v24.4s, v26.4s, v7.4s
+	WORD $0x4e31cc7d // fmla v29.4s, v3.4s, v17.4s
+	WORD $0x4e32cc7f // fmla v31.4s, v3.4s, v18.4s
+	WORD $0x4ea7cf53 // fmls v19.4s, v26.4s, v7.4s
+	WORD $0x6ea0e77a // fcmgt v26.4s, v27.4s, v0.4s
+	WORD $0x4eb88607 // add v7.4s, v16.4s, v24.4s
+	WORD $0x4ea41c90 // mov v16.16b, v4.16b
+	WORD $0x6ea0e798 // fcmgt v24.4s, v28.4s, v0.4s
+	WORD $0x4e34ccd0 // fmla v16.4s, v6.4s, v20.4s
+	WORD $0x4eba1f54 // mov v20.16b, v26.16b
+	WORD $0x4e27d667 // fadd v7.4s, v19.4s, v7.4s
+	WORD $0x6e7c1c18 // bsl v24.16b, v0.16b, v28.16b
+	WORD $0x4ea41c9a // mov v26.16b, v4.16b
+	WORD $0x4ea41c9c // mov v28.16b, v4.16b
+	WORD $0x6e7b1c14 // bsl v20.16b, v0.16b, v27.16b
+	WORD $0x4eb01e11 // mov v17.16b, v16.16b
+	WORD $0x4e37cfd0 // fmla v16.4s, v30.4s, v23.4s
+	WORD $0x6e27fe67 // fdiv v7.4s, v19.4s, v7.4s
+	WORD $0x6eb8e432 // fcmgt v18.4s, v1.4s, v24.4s
+	WORD $0x6eb4e433 // fcmgt v19.4s, v1.4s, v20.4s
+	WORD $0x4eb7cfd1 // fmls v17.4s, v30.4s, v23.4s
+	WORD $0x6e3ddfb7 // fmul v23.4s, v29.4s, v29.4s
+	WORD $0x4eb086b0 // add v16.4s, v21.4s, v16.4s
+	WORD $0x6e3fdff5 // fmul v21.4s, v31.4s, v31.4s
+	WORD $0x6eb21c38 // bit v24.16b, v1.16b, v18.16b
+	WORD $0x4ea21c52 // mov v18.16b, v2.16b
+	WORD $0x4eb31e7b // mov v27.16b, v19.16b
+	WORD $0x4e30d633 // fadd v19.4s, v17.4s, v16.4s
+	WORD $0x4e37ccda // fmla v26.4s, v6.4s, v23.4s
+	WORD $0x4e25d6be // fadd v30.4s, v21.4s, v5.4s
+	WORD $0x4e25d6e8 // fadd v8.4s, v23.4s, v5.4s
+	WORD $0x4e35ccdc // fmla v28.4s, v6.4s, v21.4s
+	WORD $0x4ea21c50 // mov v16.16b, v2.16b
+	WORD $0x4f3756d5 // shl v21.4s, v22.4s, #23
+	WORD $0x6e741c3b // bsl v27.16b, v1.16b, v20.16b
+	WORD $0x6e33fe31 // fdiv v17.4s, v17.4s, v19.4s
+	WORD $0x4eba1f54 // mov v20.16b, v26.16b
+	WORD $0x4e38cc70 // fmla v16.4s, v3.4s, v24.4s
+	WORD $0x4ebc1f93 // mov v19.16b, v28.16b
+	WORD $0x4e3fcfdc // fmla v28.4s, v30.4s, v31.4s
+	WORD $0x4e3dcd1a // fmla v26.4s, v8.4s, v29.4s
+	WORD $0x4e3bcc72 // fmla v18.4s, v3.4s, v27.4s
+	WORD $0x4ebdcd14 // fmls v20.4s, v8.4s, v29.4s
+	WORD $0x4ebfcfd3 // fmls v19.4s, v30.4s, v31.4s
+	WORD $0x4eb0d457 // fsub v23.4s, v2.4s, v16.4s
+	WORD $0x4ebc86b5 // add v21.4s, v21.4s, v28.4s
+	WORD $0x4eba8739 // add v25.4s, v25.4s, v26.4s
+	WORD $0x4eb2d456 // fsub v22.4s, v2.4s, v18.4s
+	WORD $0x4e38cc77 // fmla v23.4s, v3.4s, v24.4s
+	WORD $0x4e35d678 // fadd v24.4s, v19.4s, v21.4s
+	WORD $0x4e39d699 // fadd v25.4s, v20.4s, v25.4s
+	WORD $0x4f03f615 // fmov v21.4s, #1.00000000
+	WORD $0x4e3bcc76 // fmla v22.4s, v3.4s, v27.4s
+	// .LBB40_2:
+	WORD $0x91000daf // add x15, x13, #3
+	WORD $0xd37be9ae // lsl x14, x13, #5
+	WORD $0x4ea41c88 // mov v8.16b, v4.16b
+	WORD $0xeb0901ff // cmp x15, x9
+	WORD $0x4ea41c89 // mov v9.16b, v4.16b
+	WORD $0x910005ad // add x13, x13, #1
+	WORD $0x9a89b1ef // csel x15, x15, x9, lt
+	WORD $0x8b0e0150 // add x16, x10, x14
+	WORD $0xeb0d011f // cmp x8, x13
+	WORD $0x8b0f154f // add x15, x10, x15, lsl #5
+	WORD $0x3dc0021a // ldr q26, [x16]
+	WORD $0xad4075fc // ldp q28, q29, [x15]
+	WORD $0x6ebae43b // fcmgt v27.4s, v1.4s, v26.4s
+	WORD $0x8b0e016f // add x15, x11, x14
+	WORD $0x8b0e018e // add x14, x12, x14
+	WORD $0x6ea0e7be // fcmgt v30.4s, v29.4s, v0.4s
+	WORD $0x6ea0e79f // fcmgt v31.4s, v28.4s, v0.4s
+	WORD $0x4e7b1e3b // bic v27.16b, v17.16b, v27.16b
+	WORD $0x6e39fe91 // fdiv v17.4s, v20.4s, v25.4s
+	WORD $0x4ebf1ff4 // mov v20.16b, v31.16b
+	WORD $0x4ebe1fd9 // mov v25.16b, v30.16b
+	WORD $0x6e36dede // fmul v30.4s, v22.4s, v22.4s
+	WORD $0x6e3bdf5a // fmul v26.4s, v26.4s, v27.4s
+	WORD $0x6e7c1c14 // bsl v20.16b, v0.16b, v28.16b
+	WORD $0x6e7d1c19 // bsl v25.16b, v0.16b, v29.16b
+	WORD $0x3dc0061c // ldr q28, [x16, #16]
+	WORD $0x6e37defd // fmul v29.4s, v23.4s, v23.4s
+	WORD $0x4e3eccc8 // fmla v8.4s, v6.4s, v30.4s
+	WORD $0x4e25d7de // fadd v30.4s, v30.4s, v5.4s
+	WORD $0x6ebce43f // fcmgt v31.4s, v1.4s, v28.4s
+	WORD $0x6eb9e42a // fcmgt v10.4s, v1.4s, v25.4s
+	WORD $0x6eb4e42b // fcmgt v11.4s, v1.4s, v20.4s
+	WORD $0x4e3dccc9 // fmla v9.4s, v6.4s, v29.4s
+	WORD $0x4e25d7bd // fadd v29.4s, v29.4s, v5.4s
+	WORD $0x4e7f1cff // bic v31.16b, v7.16b, v31.16b
+	WORD $0x6e38fe67 // fdiv v7.4s, v19.4s, v24.4s
+	WORD $0x4f375658 // shl v24.4s, v18.4s, #23
+	WORD $0x4ea21c52 // mov v18.16b, v2.16b
+	WORD $0x6e741c2b // bsl v11.16b, v1.16b, v20.16b
+	WORD $0x6e791c2a // bsl v10.16b, v1.16b, v25.16b
+	WORD $0x4f375619 // shl v25.4s, v16.4s, #23
+	WORD $0x4ea21c50 // mov v16.16b, v2.16b
+	WORD $0x4ea91d33 // mov v19.16b, v9.16b
+	WORD $0x4ea81d14 // mov v20.16b, v8.16b
+	WORD $0x4e36cfc8 // fmla v8.4s, v30.4s, v22.4s
+	WORD $0x4e37cfa9 // fmla v9.4s, v29.4s, v23.4s
+	WORD $0x6e3fdf9c // fmul v28.4s, v28.4s, v31.4s
+	WORD $0x4e2acc70 // fmla v16.4s, v3.4s, v10.4s
+	WORD $0x4e2bcc72 // fmla v18.4s, v3.4s, v11.4s
+	WORD $0x4eb7cfb3 // fmls v19.4s, v29.4s, v23.4s
+	WORD $0x4eb6cfd4 // fmls v20.4s, v30.4s, v22.4s
+	WORD $0x4ebfd6bd // fsub v29.4s, v21.4s, v31.4s
+	WORD $0x4ebbd6be // fsub v30.4s, v21.4s, v27.4s
+	WORD $0x4ea88718 // add v24.4s, v24.4s, v8.4s
+	WORD $0x4ea98728 // add v8.4s, v25.4s, v9.4s
+	WORD $0xad0071fa // stp q26, q28, [x15]
+	WORD $0x4eb2d456 // fsub v22.4s, v2.4s, v18.4s
+	WORD $0x4eb0d457 // fsub v23.4s, v2.4s, v16.4s
+	WORD $0x4e38d699 // fadd v25.4s, v20.4s, v24.4s
+	WORD $0x4e3ccfbf // fmla v31.4s, v29.4s, v28.4s
+	WORD $0x4e28d678 // fadd v24.4s, v19.4s, v8.4s
+	WORD $0x4e3acfdb // fmla v27.4s, v30.4s, v26.4s
+	WORD $0x4e2acc77 // fmla v23.4s, v3.4s, v10.4s
+	WORD $0x4e2bcc76 // fmla v22.4s, v3.4s, v11.4s
+	WORD $0xad007ddb // stp q27, q31, [x14]
+	WORD $0x54fff7e1 // b.ne .LBB40_2
+	WORD $0x6d4123e9 // ldp d9, d8, [sp, #16]
+	WORD $0x6cc22beb // ldp d11, d10, [sp], #32
+	// .LBB40_4:
+	WORD $0xd65f03c0 // ret
+
 	// tanh_slope:
 	WORD $0xa942a408 // ldp x8, x9, [x0, #40]
 	WORD $0x9b087d28 // mul x8, x9, x8
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x5400178b // b.lt .LBB40_4
+	WORD $0x5400178b // b.lt .LBB41_4
 	WORD $0x6dbc3bef // stp d15, d14, [sp, #-64]!
 	WORD $0x6d0133ed // stp d13, d12, [sp, #16]
 	WORD $0x6d022beb // stp d11, d10, [sp, #32]
@@ -4906,7 +5109,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e040d77 // dup v23.4s, w11
 	WORD $0xf940100b // ldr x11, [x0, #32]
 	WORD $0xa940a40a // ldp x10, x9, [x0, #8]
-	// .LBB40_2:
+	// .LBB41_2:
 	WORD $0xad406538 // ldp q24, q25, [x9]
 	WORD $0x4f066411 // movi v17.4s, #192, lsl #24
 	WORD $0x4ea31c6a // mov v10.16b, v3.16b
@@ -5051,19 +5254,19 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb9cf3c // fmls v28.4s, v25.4s, v25.4s
 	WORD $0xad01697d // stp q29, q26, [x11, #32]
 	WORD $0xac827178 // stp q24, q28, [x11], #64
-	WORD $0x54ffee01 // b.ne .LBB40_2
+	WORD $0x54ffee01 // b.ne .LBB41_2
 	WORD $0x6d4323e9 // ldp d9, d8, [sp, #48]
 	WORD $0x6d422beb // ldp d11, d10, [sp, #32]
 	WORD $0x6d4133ed // ldp d13, d12, [sp, #16]
 	WORD $0x6cc43bef // ldp d15, d14, [sp], #64
-	// .LBB40_4:
+	// .LBB41_4:
 	WORD $0xd65f03c0 // ret
 
 	// sin_cos:
 	WORD $0xa942a408 // ldp x8, x9, [x0, #40]
 	WORD $0x9b087d28 // mul x8, x9, x8
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x540026cb // b.lt .LBB41_4
+	WORD $0x540026cb // b.lt .LBB42_4
 	WORD $0xd10343ff // sub sp, sp, #208
 	WORD $0x6d093bef // stp d15, d14, [sp, #144]
 	WORD $0x6d0a33ed // stp d13, d12, [sp, #160]
@@ -5114,7 +5317,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xa940a40a // ldp x10, x9, [x0, #8]
 	WORD $0xf940100b // ldr x11, [x0, #32]
 	WORD $0xad0007e0 // stp q0, q1, [sp]
-	// .LBB41_2:
+	// .LBB42_2:
 	WORD $0xad409924 // ldp q4, q6, [x9, #16]
 	WORD $0x6f02f618 // fmov v24.2d, #0.25000000
 	WORD $0x3dc00127 // ldr q7, [x9]
@@ -5368,20 +5571,20 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6e3d1e65 // eor v5.16b, v19.16b, v29.16b
 	WORD $0xad011d66 // stp q6, q7, [x11, #32]
 	WORD $0xac821564 // stp q4, q5, [x11], #64
-	WORD $0x54ffe061 // b.ne .LBB41_2
+	WORD $0x54ffe061 // b.ne .LBB42_2
 	WORD $0x6d4c23e9 // ldp d9, d8, [sp, #192]
 	WORD $0x6d4b2beb // ldp d11, d10, [sp, #176]
 	WORD $0x6d4a33ed // ldp d13, d12, [sp, #160]
 	WORD $0x6d493bef // ldp d15, d14, [sp, #144]
 	WORD $0x910343ff // add sp, sp, #208
-	// .LBB41_4:
+	// .LBB42_4:
 	WORD $0xd65f03c0 // ret
 
 	// softplus:
 	WORD $0xa942a408 // ldp x8, x9, [x0, #40]
 	WORD $0x9b087d28 // mul x8, x9, x8
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x54003e2b // b.lt .LBB42_4
+	WORD $0x54003ecb // b.lt .LBB43_4
 	WORD $0x6dbb3bef // stp d15, d14, [sp, #-80]!
 	WORD $0x6d0133ed // stp d13, d12, [sp, #16]
 	WORD $0x6d022beb // stp d11, d10, [sp, #32]
@@ -5397,6 +5600,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x72a7f70c // movk w12, #16312, lsl #16
 	WORD $0x52a96809 // mov w9, #1262485504
 	WORD $0x52b9680a // mov w10, #-884998144
+	WORD $0x4f03f60c // fmov v12.4s, #1.00000000
 	WORD $0x5297d1cd // mov w13, #48782
 	WORD $0x528e400e // mov w14, #29184
 	WORD $0xad0c07e0 // stp q0, q1, [sp, #384]
@@ -5479,414 +5683,418 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e040d40 // dup v0.4s, w10
 	WORD $0xa940a40a // ldp x10, x9, [x0, #8]
 	WORD $0xad0007e0 // stp q0, q1, [sp]
-	// .LBB42_2:
-	WORD $0xad410125 // ldp q5, q0, [x9, #32]
-	WORD $0x4f0167e8 // movi v8.4s, #63, lsl #24
-	WORD $0x3dc067e2 // ldr q2, [sp, #400]
-	WORD $0x3dc043f7 // ldr q23, [sp, #256]
-	WORD $0x4f0167e9 // movi v9.4s, #63, lsl #24
-	WORD $0xf1000508 // subs x8, x8, #1
-	WORD $0x3d8087e0 // str q0, [sp, #528]
-	WORD $0x4ea0f804 // fabs v4.4s, v0.4s
-	WORD $0xad400121 // ldp q1, q0, [x9]
-	WORD $0x91010129 // add x9, x9, #64
-	WORD $0x4ea0f803 // fabs v3.4s, v0.4s
-	WORD $0xad1117e0 // stp q0, q5, [sp, #544]
-	WORD $0x4ea0f8a0 // fabs v0.4s, v5.4s
-	WORD $0x3d8083e1 // str q1, [sp, #512]
-	WORD $0x4ea0f821 // fabs v1.4s, v1.4s
-	WORD $0x6ea0f885 // fneg v5.4s, v4.4s
-	WORD $0x6ea2e486 // fcmgt v6.4s, v4.4s, v2.4s
-	WORD $0x6ea2e470 // fcmgt v16.4s, v3.4s, v2.4s
-	WORD $0x6ea2e414 // fcmgt v20.4s, v0.4s, v2.4s
-	WORD $0x6ea0f867 // fneg v7.4s, v3.4s
-	WORD $0x6ea2e432 // fcmgt v18.4s, v1.4s, v2.4s
-	WORD $0x3dc063e2 // ldr q2, [sp, #384]
-	WORD $0x6ea0f831 // fneg v17.4s, v1.4s
-	WORD $0x6ea0f813 // fneg v19.4s, v0.4s
-	WORD $0x6ea61c45 // bit v5.16b, v2.16b, v6.16b
-	WORD $0x4eb01e06 // mov v6.16b, v16.16b
-	WORD $0x4eb41e90 // mov v16.16b, v20.16b
-	WORD $0x6e671c46 // bsl v6.16b, v2.16b, v7.16b
-	WORD $0x4eb21e47 // mov v7.16b, v18.16b
-	WORD $0x6e731c50 // bsl v16.16b, v2.16b, v19.16b
-	WORD $0x6e711c47 // bsl v7.16b, v2.16b, v17.16b
-	WORD $0x3dc05fe2 // ldr q2, [sp, #368]
-	WORD $0x6ea2e4b1 // fcmgt v17.4s, v5.4s, v2.4s
-	WORD $0x6ea2e4d2 // fcmgt v18.4s, v6.4s, v2.4s
-	WORD $0x6ea2e616 // fcmgt v22.4s, v16.4s, v2.4s
-	WORD $0x6ea2e4f5 // fcmgt v21.4s, v7.4s, v2.4s
-	WORD $0x4eb11e33 // mov v19.16b, v17.16b
-	WORD $0x4eb21e51 // mov v17.16b, v18.16b
-	WORD $0x6eb51c47 // bit v7.16b, v2.16b, v21.16b
-	WORD $0x6e651c53 // bsl v19.16b, v2.16b, v5.16b
-	WORD $0x6e661c51 // bsl v17.16b, v2.16b, v6.16b
-	WORD $0x3dc057e6 // ldr q6, [sp, #336]
-	WORD $0x4eb61ec5 // mov v5.16b, v22.16b
-	WORD $0x4ea61cd4 // mov v20.16b, v6.16b
-	WORD $0x4ea61cd2 // mov v18.16b, v6.16b
-	WORD $0x6e701c45 // bsl v5.16b, v2.16b, v16.16b
-	WORD $0x3dc05be2 // ldr q2, [sp, #352]
-	WORD $0x4ea61cd0 // mov v16.16b, v6.16b
-	WORD $0x4e33cc54 // fmla v20.4s, v2.4s, v19.4s
-	WORD $0x4e31cc52 // fmla v18.4s, v2.4s, v17.4s
-	WORD $0x4e27cc50 // fmla v16.4s, v2.4s, v7.4s
-	WORD $0x4e25cc46 // fmla v6.4s, v2.4s, v5.4s
-	WORD $0x3dc053e2 // ldr q2, [sp, #320]
-	WORD $0x4e22d695 // fadd v21.4s, v20.4s, v2.4s
-	WORD $0x4e22d656 // fadd v22.4s, v18.4s, v2.4s
-	WORD $0x4f375694 // shl v20.4s, v20.4s, #23
-	WORD $0x4e22d618 // fadd v24.4s, v16.4s, v2.4s
-	WORD $0x4f375652 // shl v18.4s, v18.4s, #23
-	WORD $0x4f375610 // shl v16.4s, v16.4s, #23
-	WORD $0x4e22d4da // fadd v26.4s, v6.4s, v2.4s
-	WORD $0x3dc04fe2 // ldr q2, [sp, #304]
-	WORD $0x4f3754c6 // shl v6.4s, v6.4s, #23
-	WORD $0x4e35cc53 // fmla v19.4s, v2.4s, v21.4s
-	WORD $0x4e36cc51 // fmla v17.4s, v2.4s, v22.4s
-	WORD $0x4e38cc47 // fmla v7.4s, v2.4s, v24.4s
-	WORD $0x4e3acc45 // fmla v5.4s, v2.4s, v26.4s
-	WORD $0x3dc04be2 // ldr q2, [sp, #288]
-	WORD $0x4e35cc53 // fmla v19.4s, v2.4s, v21.4s
-	WORD $0x4eb71ef5 // mov v21.16b, v23.16b
-	WORD $0x4e36cc51 // fmla v17.4s, v2.4s, v22.4s
-	WORD $0x4e38cc47 // fmla v7.4s, v2.4s, v24.4s
-	WORD $0x4eb71ef6 // mov v22.16b, v23.16b
-	WORD $0x4eb71ef8 // mov v24.16b, v23.16b
-	WORD $0x4e3acc45 // fmla v5.4s, v2.4s, v26.4s
-	WORD $0x3dc047e2 // ldr q2, [sp, #272]
-	WORD $0x4eb71efa // mov v26.16b, v23.16b
-	WORD $0x3dc03ff7 // ldr q23, [sp, #240]
-	WORD $0x4e33cc55 // fmla v21.4s, v2.4s, v19.4s
-	WORD $0x4e31cc56 // fmla v22.4s, v2.4s, v17.4s
-	WORD $0x4eb71efc // mov v28.16b, v23.16b
-	WORD $0x4e27cc58 // fmla v24.4s, v2.4s, v7.4s
-	WORD $0x4eb71efd // mov v29.16b, v23.16b
-	WORD $0x4e25cc5a // fmla v26.4s, v2.4s, v5.4s
-	WORD $0xad468bff // ldp q31, q2, [sp, #208]
-	WORD $0x4e35ce7c // fmla v28.4s, v19.4s, v21.4s
-	WORD $0x4eb71ef5 // mov v21.16b, v23.16b
-	WORD $0x4ea21c5e // mov v30.16b, v2.16b
-	WORD $0x4e38ccfd // fmla v29.4s, v7.4s, v24.4s
-	WORD $0x4ea21c58 // mov v24.16b, v2.16b
-	WORD $0x4e36ce35 // fmla v21.4s, v17.4s, v22.4s
-	WORD $0x4eb71ef6 // mov v22.16b, v23.16b
-	WORD $0x4e3cce7e // fmla v30.4s, v19.4s, v28.4s
-	WORD $0x4ebf1ffc // mov v28.16b, v31.16b
-	WORD $0x4e3accb6 // fmla v22.4s, v5.4s, v26.4s
-	WORD $0x4ea21c5a // mov v26.16b, v2.16b
-	WORD $0x4e35ce38 // fmla v24.4s, v17.4s, v21.4s
-	WORD $0x4ea21c55 // mov v21.16b, v2.16b
-	WORD $0x3dc033e2 // ldr q2, [sp, #192]
-	WORD $0x4e3ece7c // fmla v28.4s, v19.4s, v30.4s
-	WORD $0x4ebf1ffe // mov v30.16b, v31.16b
-	WORD $0x4e3dccfa // fmla v26.4s, v7.4s, v29.4s
+	// .LBB43_2:
+	WORD $0xad41213f // ldp q31, q8, [x9, #32]
 	WORD $0x4f0167fd // movi v29.4s, #63, lsl #24
+	WORD $0xad40653b // ldp q27, q25, [x9]
+	WORD $0x4f0167fe // movi v30.4s, #63, lsl #24
+	WORD $0xad4c0be1 // ldp q1, q2, [sp, #384]
+	WORD $0xf1000508 // subs x8, x8, #1
+	WORD $0x4ea0f900 // fabs v0.4s, v8.4s
+	WORD $0x4ea0fbe5 // fabs v5.4s, v31.4s
+	WORD $0x3dc057f3 // ldr q19, [sp, #336]
+	WORD $0x4ea0fb23 // fabs v3.4s, v25.4s
+	WORD $0x4ea0fb64 // fabs v4.4s, v27.4s
+	WORD $0xad1023fb // stp q27, q8, [sp, #512]
+	WORD $0xad47dbf7 // ldp q23, q22, [sp, #240]
+	WORD $0xad1167ff // stp q31, q25, [sp, #544]
+	WORD $0x91010129 // add x9, x9, #64
+	WORD $0x6ea0f806 // fneg v6.4s, v0.4s
+	WORD $0x6ea2e400 // fcmgt v0.4s, v0.4s, v2.4s
+	WORD $0x6ea0f8b1 // fneg v17.4s, v5.4s
+	WORD $0x6ea0f867 // fneg v7.4s, v3.4s
+	WORD $0x6ea2e463 // fcmgt v3.4s, v3.4s, v2.4s
+	WORD $0x6ea2e4a5 // fcmgt v5.4s, v5.4s, v2.4s
+	WORD $0x6ea0f890 // fneg v16.4s, v4.4s
 	WORD $0x6ea2e484 // fcmgt v4.4s, v4.4s, v2.4s
-	WORD $0x4e36ccb5 // fmla v21.4s, v5.4s, v22.4s
-	WORD $0x4ebf1ff6 // mov v22.16b, v31.16b
-	WORD $0x6ea2e421 // fcmgt v1.4s, v1.4s, v2.4s
-	WORD $0x4e38ce3e // fmla v30.4s, v17.4s, v24.4s
+	WORD $0x3dc05fe2 // ldr q2, [sp, #368]
+	WORD $0x4eb71ef8 // mov v24.16b, v23.16b
+	WORD $0x6e661c20 // bsl v0.16b, v1.16b, v6.16b
+	WORD $0x6e671c23 // bsl v3.16b, v1.16b, v7.16b
+	WORD $0x6e711c25 // bsl v5.16b, v1.16b, v17.16b
+	WORD $0x4eb31e71 // mov v17.16b, v19.16b
+	WORD $0x6e701c24 // bsl v4.16b, v1.16b, v16.16b
+	WORD $0x6ea2e406 // fcmgt v6.4s, v0.4s, v2.4s
+	WORD $0x6ea2e467 // fcmgt v7.4s, v3.4s, v2.4s
+	WORD $0x6ea2e4b2 // fcmgt v18.4s, v5.4s, v2.4s
+	WORD $0x6ea2e490 // fcmgt v16.4s, v4.4s, v2.4s
+	WORD $0x6e601c46 // bsl v6.16b, v2.16b, v0.16b
+	WORD $0x4ea71ce0 // mov v0.16b, v7.16b
+	WORD $0x4eb31e67 // mov v7.16b, v19.16b
+	WORD $0x6eb01c44 // bit v4.16b, v2.16b, v16.16b
+	WORD $0x4eb31e70 // mov v16.16b, v19.16b
+	WORD $0x6e631c40 // bsl v0.16b, v2.16b, v3.16b
+	WORD $0x4eb21e43 // mov v3.16b, v18.16b
+	WORD $0x6e651c43 // bsl v3.16b, v2.16b, v5.16b
+	WORD $0x3dc05be2 // ldr q2, [sp, #352]
+	WORD $0x4eb31e65 // mov v5.16b, v19.16b
+	WORD $0x4e26cc51 // fmla v17.4s, v2.4s, v6.4s
+	WORD $0x4e20cc50 // fmla v16.4s, v2.4s, v0.4s
+	WORD $0x4e24cc47 // fmla v7.4s, v2.4s, v4.4s
+	WORD $0x4e23cc45 // fmla v5.4s, v2.4s, v3.4s
+	WORD $0x3dc053e2 // ldr q2, [sp, #320]
+	WORD $0x4e22d632 // fadd v18.4s, v17.4s, v2.4s
+	WORD $0x4e22d613 // fadd v19.4s, v16.4s, v2.4s
+	WORD $0x4f375631 // shl v17.4s, v17.4s, #23
+	WORD $0x4e22d4f4 // fadd v20.4s, v7.4s, v2.4s
+	WORD $0x4f375610 // shl v16.4s, v16.4s, #23
+	WORD $0x4f3754e7 // shl v7.4s, v7.4s, #23
+	WORD $0x4e22d4b5 // fadd v21.4s, v5.4s, v2.4s
+	WORD $0x3dc04fe2 // ldr q2, [sp, #304]
+	WORD $0x4f3754a5 // shl v5.4s, v5.4s, #23
+	WORD $0x4e32cc46 // fmla v6.4s, v2.4s, v18.4s
+	WORD $0x4e33cc40 // fmla v0.4s, v2.4s, v19.4s
+	WORD $0x4e34cc44 // fmla v4.4s, v2.4s, v20.4s
+	WORD $0x4e35cc43 // fmla v3.4s, v2.4s, v21.4s
+	WORD $0x3dc04be2 // ldr q2, [sp, #288]
+	WORD $0x4e32cc46 // fmla v6.4s, v2.4s, v18.4s
+	WORD $0x4eb61ed2 // mov v18.16b, v22.16b
+	WORD $0x4e33cc40 // fmla v0.4s, v2.4s, v19.4s
+	WORD $0x4e34cc44 // fmla v4.4s, v2.4s, v20.4s
+	WORD $0x4eb61ed3 // mov v19.16b, v22.16b
+	WORD $0x4eb61ed4 // mov v20.16b, v22.16b
+	WORD $0x4e35cc43 // fmla v3.4s, v2.4s, v21.4s
+	WORD $0x3dc047e2 // ldr q2, [sp, #272]
+	WORD $0x4eb61ed5 // mov v21.16b, v22.16b
+	WORD $0x4eb71ef6 // mov v22.16b, v23.16b
+	WORD $0x4e26cc52 // fmla v18.4s, v2.4s, v6.4s
+	WORD $0x4e20cc53 // fmla v19.4s, v2.4s, v0.4s
+	WORD $0x4e24cc54 // fmla v20.4s, v2.4s, v4.4s
+	WORD $0x4e23cc55 // fmla v21.4s, v2.4s, v3.4s
+	WORD $0xad468bfc // ldp q28, q2, [sp, #208]
+	WORD $0x4e32ccd6 // fmla v22.4s, v6.4s, v18.4s
+	WORD $0x4eb71ef2 // mov v18.16b, v23.16b
+	WORD $0x4ea21c5a // mov v26.16b, v2.16b
+	WORD $0x4e34cc98 // fmla v24.4s, v4.4s, v20.4s
+	WORD $0x4ea21c54 // mov v20.16b, v2.16b
+	WORD $0x4e33cc12 // fmla v18.4s, v0.4s, v19.4s
+	WORD $0x4eb71ef3 // mov v19.16b, v23.16b
+	WORD $0x4e36ccda // fmla v26.4s, v6.4s, v22.4s
+	WORD $0x4ebc1f96 // mov v22.16b, v28.16b
+	WORD $0x4e35cc73 // fmla v19.4s, v3.4s, v21.4s
+	WORD $0x4ea21c55 // mov v21.16b, v2.16b
+	WORD $0x4e32cc14 // fmla v20.4s, v0.4s, v18.4s
+	WORD $0x4ea21c52 // mov v18.16b, v2.16b
+	WORD $0x3dc033e2 // ldr q2, [sp, #192]
+	WORD $0x4e3accd6 // fmla v22.4s, v6.4s, v26.4s
+	WORD $0x4ebc1f9a // mov v26.16b, v28.16b
+	WORD $0x4e38cc95 // fmla v21.4s, v4.4s, v24.4s
 	WORD $0x4f0167f8 // movi v24.4s, #63, lsl #24
-	WORD $0x4e3accff // fmla v31.4s, v7.4s, v26.4s
-	WORD $0x6e33de7a // fmul v26.4s, v19.4s, v19.4s
-	WORD $0x4e3cce7d // fmla v29.4s, v19.4s, v28.4s
-	WORD $0x4e35ccb6 // fmla v22.4s, v5.4s, v21.4s
-	WORD $0x6e31de35 // fmul v21.4s, v17.4s, v17.4s
-	WORD $0x6e27dcfc // fmul v28.4s, v7.4s, v7.4s
-	WORD $0x4e3ece28 // fmla v8.4s, v17.4s, v30.4s
-	WORD $0x6e25dcbe // fmul v30.4s, v5.4s, v5.4s
-	WORD $0x4e3fccf8 // fmla v24.4s, v7.4s, v31.4s
-	WORD $0x4e3acfb3 // fmla v19.4s, v29.4s, v26.4s
-	WORD $0x4e36cca9 // fmla v9.4s, v5.4s, v22.4s
-	WORD $0x4e35cd11 // fmla v17.4s, v8.4s, v21.4s
-	WORD $0x4f03f615 // fmov v21.4s, #1.00000000
-	WORD $0x4e3ccf07 // fmla v7.4s, v24.4s, v28.4s
-	WORD $0x4e3ecd25 // fmla v5.4s, v9.4s, v30.4s
-	WORD $0x4e35d673 // fadd v19.4s, v19.4s, v21.4s
-	WORD $0x4e35d631 // fadd v17.4s, v17.4s, v21.4s
-	WORD $0x4e35d4e7 // fadd v7.4s, v7.4s, v21.4s
-	WORD $0x4e35d4a5 // fadd v5.4s, v5.4s, v21.4s
-	WORD $0x4eb38693 // add v19.4s, v20.4s, v19.4s
-	WORD $0x6ea2e474 // fcmgt v20.4s, v3.4s, v2.4s
-	WORD $0x4eb18651 // add v17.4s, v18.4s, v17.4s
-	WORD $0x6ea2e412 // fcmgt v18.4s, v0.4s, v2.4s
-	WORD $0x4ea78607 // add v7.4s, v16.4s, v7.4s
-	WORD $0x4e641e62 // bic v2.16b, v19.16b, v4.16b
-	WORD $0x4ea584c4 // add v4.4s, v6.4s, v5.4s
-	WORD $0x4e741e20 // bic v0.16b, v17.16b, v20.16b
-	WORD $0x4e611ce3 // bic v3.16b, v7.16b, v1.16b
-	WORD $0x3dc02fe1 // ldr q1, [sp, #176]
-	WORD $0x4e721c84 // bic v4.16b, v4.16b, v18.16b
-	WORD $0x4e35d447 // fadd v7.4s, v2.4s, v21.4s
-	WORD $0x4e35d406 // fadd v6.4s, v0.4s, v21.4s
-	WORD $0x4e35d470 // fadd v16.4s, v3.4s, v21.4s
-	WORD $0xad0d0be3 // stp q3, q2, [sp, #416]
-	WORD $0xad0e93e0 // stp q0, q4, [sp, #464]
-	WORD $0x4e35d485 // fadd v5.4s, v4.4s, v21.4s
-	WORD $0x4f044400 // movi v0.4s, #128, lsl #16
-	WORD $0x6e21dcf1 // fmul v17.4s, v7.4s, v1.4s
-	WORD $0x4f03f604 // fmov v4.4s, #1.00000000
-	WORD $0x6e21dcd2 // fmul v18.4s, v6.4s, v1.4s
-	WORD $0x6e21de14 // fmul v20.4s, v16.4s, v1.4s
-	WORD $0x6ea7e41e // fcmgt v30.4s, v0.4s, v7.4s
-	WORD $0x6ea6e413 // fcmgt v19.4s, v0.4s, v6.4s
-	WORD $0x6eb0e41a // fcmgt v26.4s, v0.4s, v16.4s
-	WORD $0x6ea5e418 // fcmgt v24.4s, v0.4s, v5.4s
-	WORD $0x6e21dcb5 // fmul v21.4s, v5.4s, v1.4s
-	WORD $0x3dc02be0 // ldr q0, [sp, #160]
-	WORD $0x4f03d7e1 // movi v1.4s, #127, msl #16
-	WORD $0x6efe1cf1 // bif v17.16b, v7.16b, v30.16b
-	WORD $0x6ef31cd2 // bif v18.16b, v6.16b, v19.16b
-	WORD $0x6efa1e14 // bif v20.16b, v16.16b, v26.16b
-	WORD $0x6ef81cb5 // bif v21.16b, v5.16b, v24.16b
-	WORD $0x4ea0862d // add v13.4s, v17.4s, v0.4s
-	WORD $0x4ea0865f // add v31.4s, v18.4s, v0.4s
-	WORD $0x4ea08688 // add v8.4s, v20.4s, v0.4s
-	WORD $0x4ea086a9 // add v9.4s, v21.4s, v0.4s
-	WORD $0x6e30fc80 // fdiv v0.4s, v4.4s, v16.4s
-	WORD $0x4f07f611 // fmov v17.4s, #-1.00000000
-	WORD $0x4e211db2 // and v18.16b, v13.16b, v1.16b
-	WORD $0x4e211ff4 // and v20.16b, v31.16b, v1.16b
-	WORD $0x4e211d15 // and v21.16b, v8.16b, v1.16b
-	WORD $0x4e211d36 // and v22.16b, v9.16b, v1.16b
+	WORD $0x4e33cc72 // fmla v18.4s, v3.4s, v19.4s
+	WORD $0x4ebc1f93 // mov v19.16b, v28.16b
+	WORD $0x4e34cc1a // fmla v26.4s, v0.4s, v20.4s
+	WORD $0x4f0167f4 // movi v20.4s, #63, lsl #24
+	WORD $0x4e35cc9c // fmla v28.4s, v4.4s, v21.4s
+	WORD $0x6e26dcd5 // fmul v21.4s, v6.4s, v6.4s
+	WORD $0x4e36ccd8 // fmla v24.4s, v6.4s, v22.4s
+	WORD $0x4e32cc73 // fmla v19.4s, v3.4s, v18.4s
+	WORD $0x6e20dc12 // fmul v18.4s, v0.4s, v0.4s
+	WORD $0x6ea2e516 // fcmgt v22.4s, v8.4s, v2.4s
+	WORD $0x4e3acc1d // fmla v29.4s, v0.4s, v26.4s
+	WORD $0x6e24dc9a // fmul v26.4s, v4.4s, v4.4s
+	WORD $0x4e3ccc94 // fmla v20.4s, v4.4s, v28.4s
+	WORD $0x6e23dc7c // fmul v28.4s, v3.4s, v3.4s
+	WORD $0x4e35cf06 // fmla v6.4s, v24.4s, v21.4s
+	WORD $0x4e33cc7e // fmla v30.4s, v3.4s, v19.4s
+	WORD $0x6ea2e775 // fcmgt v21.4s, v27.4s, v2.4s
+	WORD $0x6ea2e733 // fcmgt v19.4s, v25.4s, v2.4s
+	WORD $0x4e32cfa0 // fmla v0.4s, v29.4s, v18.4s
+	WORD $0x6ea2e7f8 // fcmgt v24.4s, v31.4s, v2.4s
+	WORD $0x6ea8e43d // fcmgt v29.4s, v1.4s, v8.4s
+	WORD $0x6eb9e432 // fcmgt v18.4s, v1.4s, v25.4s
+	WORD $0x3dc02fe2 // ldr q2, [sp, #176]
+	WORD $0x4e3ace84 // fmla v4.4s, v20.4s, v26.4s
+	WORD $0x6e205ad4 // mvn v20.16b, v22.16b
+	WORD $0x4e2cd4c6 // fadd v6.4s, v6.4s, v12.4s
+	WORD $0x4e3ccfc3 // fmla v3.4s, v30.4s, v28.4s
+	WORD $0x6ebbe436 // fcmgt v22.4s, v1.4s, v27.4s
+	WORD $0x6e205ab5 // mvn v21.16b, v21.16b
+	WORD $0x4e2cd400 // fadd v0.4s, v0.4s, v12.4s
+	WORD $0x6ebfe43a // fcmgt v26.4s, v1.4s, v31.4s
+	WORD $0x6e205a73 // mvn v19.16b, v19.16b
+	WORD $0x4e7d1e94 // bic v20.16b, v20.16b, v29.16b
+	WORD $0x4f07f61b // fmov v27.4s, #-1.00000000
+	WORD $0x4e2cd484 // fadd v4.4s, v4.4s, v12.4s
+	WORD $0x4e2cd47c // fadd v28.4s, v3.4s, v12.4s
+	WORD $0x4ea68623 // add v3.4s, v17.4s, v6.4s
+	WORD $0x6e205b06 // mvn v6.16b, v24.16b
+	WORD $0x4ea08600 // add v0.4s, v16.4s, v0.4s
+	WORD $0x4e761eb0 // bic v16.16b, v21.16b, v22.16b
+	WORD $0x4e721e71 // bic v17.16b, v19.16b, v18.16b
+	WORD $0x4ea484e4 // add v4.4s, v7.4s, v4.4s
+	WORD $0x4e231e81 // and v1.16b, v20.16b, v3.16b
+	WORD $0x4e7a1cc6 // bic v6.16b, v6.16b, v26.16b
+	WORD $0x4ebc84a7 // add v7.4s, v5.4s, v28.4s
+	WORD $0x4e201e20 // and v0.16b, v17.16b, v0.16b
+	WORD $0x4e241e05 // and v5.16b, v16.16b, v4.16b
+	WORD $0x4e2cd437 // fadd v23.4s, v1.4s, v12.4s
+	WORD $0x4ea11c24 // mov v4.16b, v1.16b
+	WORD $0x4e2cd419 // fadd v25.4s, v0.4s, v12.4s
+	WORD $0xad0d07e5 // stp q5, q1, [sp, #416]
+	WORD $0x4e271cc1 // and v1.16b, v6.16b, v7.16b
+	WORD $0x4e2cd4b1 // fadd v17.4s, v5.4s, v12.4s
+	WORD $0x6e22df33 // fmul v19.4s, v25.4s, v2.4s
+	WORD $0x4e3bd730 // fadd v16.4s, v25.4s, v27.4s
+	WORD $0xad0e87e0 // stp q0, q1, [sp, #464]
+	WORD $0x4e2cd432 // fadd v18.4s, v1.4s, v12.4s
+	WORD $0x4f044401 // movi v1.4s, #128, lsl #16
+	WORD $0x6e22dee0 // fmul v0.4s, v23.4s, v2.4s
+	WORD $0x6e22de34 // fmul v20.4s, v17.4s, v2.4s
+	WORD $0x6eb7e43f // fcmgt v31.4s, v1.4s, v23.4s
+	WORD $0x6eb9e436 // fcmgt v22.4s, v1.4s, v25.4s
+	WORD $0x6eb1e43d // fcmgt v29.4s, v1.4s, v17.4s
+	WORD $0x6eb2e43a // fcmgt v26.4s, v1.4s, v18.4s
+	WORD $0x6e22de55 // fmul v21.4s, v18.4s, v2.4s
+	WORD $0x3dc02be1 // ldr q1, [sp, #160]
+	WORD $0x4f03d7e2 // movi v2.4s, #127, msl #16
+	WORD $0x6eff1ee0 // bif v0.16b, v23.16b, v31.16b
+	WORD $0x6ef61f33 // bif v19.16b, v25.16b, v22.16b
+	WORD $0x6efd1e34 // bif v20.16b, v17.16b, v29.16b
+	WORD $0x6efa1e55 // bif v21.16b, v18.16b, v26.16b
+	WORD $0x4ea1840a // add v10.4s, v0.4s, v1.4s
+	WORD $0x4ea18668 // add v8.4s, v19.4s, v1.4s
+	WORD $0x4ea18689 // add v9.4s, v20.4s, v1.4s
+	WORD $0x4ea186ad // add v13.4s, v21.4s, v1.4s
+	WORD $0x6e31fd81 // fdiv v1.4s, v12.4s, v17.4s
+	WORD $0x4e221d40 // and v0.16b, v10.16b, v2.16b
+	WORD $0x4e221d13 // and v19.16b, v8.16b, v2.16b
+	WORD $0x4e221d34 // and v20.16b, v9.16b, v2.16b
+	WORD $0x4e221db5 // and v21.16b, v13.16b, v2.16b
+	WORD $0x3dc01fe2 // ldr q2, [sp, #112]
 	WORD $0x4f290529 // sshr v9.4s, v9.4s, #23
 	WORD $0x4f290508 // sshr v8.4s, v8.4s, #23
-	WORD $0x4e31d4f9 // fadd v25.4s, v7.4s, v17.4s
-	WORD $0x4f2907ff // sshr v31.4s, v31.4s, #23
+	WORD $0x4ea21c4e // mov v14.16b, v2.16b
+	WORD $0x4ea21c4b // mov v11.16b, v2.16b
 	WORD $0x4e21d929 // scvtf v9.4s, v9.4s
 	WORD $0x4e21d908 // scvtf v8.4s, v8.4s
-	WORD $0x4e21dbff // scvtf v31.4s, v31.4s
-	WORD $0x4eb9d459 // fsub v25.4s, v2.4s, v25.4s
-	WORD $0x6e27fc84 // fdiv v4.4s, v4.4s, v7.4s
-	WORD $0x3d807fe0 // str q0, [sp, #496]
-	WORD $0x3dc027e0 // ldr q0, [sp, #144]
-	WORD $0x4ea08652 // add v18.4s, v18.4s, v0.4s
-	WORD $0x4ea0869c // add v28.4s, v20.4s, v0.4s
-	WORD $0x4ea086b5 // add v21.4s, v21.4s, v0.4s
-	WORD $0x4e31d654 // fadd v20.4s, v18.4s, v17.4s
-	WORD $0x4ea086d2 // add v18.4s, v22.4s, v0.4s
-	WORD $0x4e31d796 // fadd v22.4s, v28.4s, v17.4s
-	WORD $0xad4383e1 // ldp q1, q0, [sp, #112]
-	WORD $0x4e31d6bd // fadd v29.4s, v21.4s, v17.4s
-	WORD $0x4e31d65c // fadd v28.4s, v18.4s, v17.4s
-	WORD $0x4f03f612 // fmov v18.4s, #1.00000000
-	WORD $0x4ea11c2b // mov v11.16b, v1.16b
-	WORD $0x4ea11c2f // mov v15.16b, v1.16b
-	WORD $0x4ea11c2a // mov v10.16b, v1.16b
-	WORD $0x4ea11c35 // mov v21.16b, v1.16b
-	WORD $0x3dc01be1 // ldr q1, [sp, #96]
-	WORD $0x3d8073e4 // str q4, [sp, #448]
-	WORD $0x4e31d4c4 // fadd v4.4s, v6.4s, v17.4s
-	WORD $0x4e34cc0b // fmla v11.4s, v0.4s, v20.4s
-	WORD $0x4ea11c2e // mov v14.16b, v1.16b
-	WORD $0x4e36cc0f // fmla v15.4s, v0.4s, v22.4s
-	WORD $0x4e3dcc15 // fmla v21.4s, v0.4s, v29.4s
-	WORD $0x4e3ccc0a // fmla v10.4s, v0.4s, v28.4s
-	WORD $0x3dc017e0 // ldr q0, [sp, #80]
-	WORD $0x4ea01c1b // mov v27.16b, v0.16b
-	WORD $0x4e2bce8e // fmla v14.4s, v20.4s, v11.4s
-	WORD $0x4ea11c2b // mov v11.16b, v1.16b
-	WORD $0x4e2fcecb // fmla v11.4s, v22.4s, v15.4s
-	WORD $0x4ea11c2f // mov v15.16b, v1.16b
-	WORD $0x4e2ece9b // fmla v27.4s, v20.4s, v14.4s
-	WORD $0x4ea01c0e // mov v14.16b, v0.16b
-	WORD $0x4e35cfaf // fmla v15.4s, v29.4s, v21.4s
-	WORD $0x4ea11c35 // mov v21.16b, v1.16b
-	WORD $0x3dc007e1 // ldr q1, [sp, #16]
-	WORD $0x4e2acf95 // fmla v21.4s, v28.4s, v10.4s
-	WORD $0x4ea01c0a // mov v10.16b, v0.16b
-	WORD $0x4e2bceca // fmla v10.4s, v22.4s, v11.4s
-	WORD $0x4ea01c0b // mov v11.16b, v0.16b
-	WORD $0xad4183ec // ldp q12, q0, [sp, #48]
+	WORD $0x3d807fe1 // str q1, [sp, #496]
+	WORD $0xad440fe1 // ldp q1, q3, [sp, #128]
+	WORD $0x4ea38400 // add v0.4s, v0.4s, v3.4s
+	WORD $0x4ea38673 // add v19.4s, v19.4s, v3.4s
+	WORD $0x4ea3869c // add v28.4s, v20.4s, v3.4s
+	WORD $0x4e3bd418 // fadd v24.4s, v0.4s, v27.4s
+	WORD $0x4ea386a0 // add v0.4s, v21.4s, v3.4s
+	WORD $0x6e37fd83 // fdiv v3.4s, v12.4s, v23.4s
+	WORD $0x4e3bd674 // fadd v20.4s, v19.4s, v27.4s
+	WORD $0x4ea21c55 // mov v21.16b, v2.16b
+	WORD $0x4e3bd79c // fadd v28.4s, v28.4s, v27.4s
+	WORD $0x4e3bd41e // fadd v30.4s, v0.4s, v27.4s
+	WORD $0x4ea21c40 // mov v0.16b, v2.16b
+	WORD $0x3dc01be2 // ldr q2, [sp, #96]
+	WORD $0x4e38cc2e // fmla v14.4s, v1.4s, v24.4s
+	WORD $0x6e38df07 // fmul v7.4s, v24.4s, v24.4s
+	WORD $0x4ea21c4f // mov v15.16b, v2.16b
+	WORD $0x4e34cc35 // fmla v21.4s, v1.4s, v20.4s
+	WORD $0x4e3ccc20 // fmla v0.4s, v1.4s, v28.4s
+	WORD $0x4e3ecc2b // fmla v11.4s, v1.4s, v30.4s
+	WORD $0x4e3bd6e1 // fadd v1.4s, v23.4s, v27.4s
+	WORD $0x4e2ecf0f // fmla v15.4s, v24.4s, v14.4s
+	WORD $0x4ea21c4e // mov v14.16b, v2.16b
+	WORD $0x4e35ce8e // fmla v14.4s, v20.4s, v21.4s
+	WORD $0x4ea21c55 // mov v21.16b, v2.16b
+	WORD $0x4ea1d481 // fsub v1.4s, v4.4s, v1.4s
+	WORD $0x3dc007e4 // ldr q4, [sp, #16]
+	WORD $0x3d8073e3 // str q3, [sp, #448]
+	WORD $0x3dc017e3 // ldr q3, [sp, #80]
+	WORD $0x4e20cf95 // fmla v21.4s, v28.4s, v0.4s
+	WORD $0x4ea21c40 // mov v0.16b, v2.16b
+	WORD $0x4ea31c62 // mov v2.16b, v3.16b
+	WORD $0x6e37fc33 // fdiv v19.4s, v1.4s, v23.4s
+	WORD $0x4f290541 // sshr v1.4s, v10.4s, #23
+	WORD $0x4e2bcfc0 // fmla v0.4s, v30.4s, v11.4s
+	WORD $0x4ea31c6b // mov v11.16b, v3.16b
+	WORD $0x4e2fcf02 // fmla v2.4s, v24.4s, v15.4s
+	WORD $0x4e21d821 // scvtf v1.4s, v1.4s
+	WORD $0x4e2ece8b // fmla v11.4s, v20.4s, v14.4s
+	WORD $0x4ea31c6e // mov v14.16b, v3.16b
 	WORD $0x4e35cf8e // fmla v14.4s, v28.4s, v21.4s
-	WORD $0x6e27ff35 // fdiv v21.4s, v25.4s, v7.4s
-	WORD $0x4f2905b9 // sshr v25.4s, v13.4s, #23
-	WORD $0x4e31d60d // fadd v13.4s, v16.4s, v17.4s
-	WORD $0x4e2fcfab // fmla v11.4s, v29.4s, v15.4s
+	WORD $0x4ea31c75 // mov v21.16b, v3.16b
+	WORD $0x3dc013e3 // ldr q3, [sp, #64]
+	WORD $0x4ea31c6f // mov v15.16b, v3.16b
+	WORD $0x4ea31c6a // mov v10.16b, v3.16b
+	WORD $0x4e20cfd5 // fmla v21.4s, v30.4s, v0.4s
+	WORD $0x3dc00fe0 // ldr q0, [sp, #48]
+	WORD $0x4e22cf0f // fmla v15.4s, v24.4s, v2.4s
+	WORD $0x4ea31c62 // mov v2.16b, v3.16b
+	WORD $0x4e2ecf8a // fmla v10.4s, v28.4s, v14.4s
+	WORD $0x4e3bd62e // fadd v14.4s, v17.4s, v27.4s
+	WORD $0x4e2bce82 // fmla v2.4s, v20.4s, v11.4s
+	WORD $0x4ea31c6b // mov v11.16b, v3.16b
+	WORD $0x4f01f703 // fmov v3.4s, #24.00000000
+	WORD $0x4eaed4ae // fsub v14.4s, v5.4s, v14.4s
+	WORD $0x6e34de85 // fmul v5.4s, v20.4s, v20.4s
+	WORD $0x4e35cfcb // fmla v11.4s, v30.4s, v21.4s
+	WORD $0x4ea01c15 // mov v21.16b, v0.16b
+	WORD $0x4e231fff // and v31.16b, v31.16b, v3.16b
+	WORD $0x4e231f5a // and v26.16b, v26.16b, v3.16b
+	WORD $0x4e231fbd // and v29.16b, v29.16b, v3.16b
+	WORD $0x4e231ed6 // and v22.16b, v22.16b, v3.16b
+	WORD $0x4e2fcf15 // fmla v21.4s, v24.4s, v15.4s
 	WORD $0x4ea01c0f // mov v15.16b, v0.16b
-	WORD $0x4e21db39 // scvtf v25.4s, v25.4s
-	WORD $0x4eadd46d // fsub v13.4s, v3.4s, v13.4s
-	WORD $0x6e36dec3 // fmul v3.4s, v22.4s, v22.4s
-	WORD $0x4e3bce8f // fmla v15.4s, v20.4s, v27.4s
-	WORD $0x4ea01c1b // mov v27.16b, v0.16b
-	WORD $0x4e2acedb // fmla v27.4s, v22.4s, v10.4s
-	WORD $0x4ea01c0a // mov v10.16b, v0.16b
-	WORD $0x4e2bcfaa // fmla v10.4s, v29.4s, v11.4s
-	WORD $0x4ea01c0b // mov v11.16b, v0.16b
-	WORD $0x4f01f700 // fmov v0.4s, #24.00000000
-	WORD $0x4e2ecf8b // fmla v11.4s, v28.4s, v14.4s
-	WORD $0x4eac1d8e // mov v14.16b, v12.16b
-	WORD $0x4e201fde // and v30.16b, v30.16b, v0.16b
-	WORD $0x4e201f18 // and v24.16b, v24.16b, v0.16b
-	WORD $0x4e201f5a // and v26.16b, v26.16b, v0.16b
-	WORD $0x4e201e73 // and v19.16b, v19.16b, v0.16b
-	WORD $0x4e2fce8e // fmla v14.4s, v20.4s, v15.4s
-	WORD $0x4eac1d8f // mov v15.16b, v12.16b
-	WORD $0x4eb8d538 // fsub v24.4s, v9.4s, v24.4s
-	WORD $0x4ebad51a // fsub v26.4s, v8.4s, v26.4s
-	WORD $0x4eb3d7ff // fsub v31.4s, v31.4s, v19.4s
-	WORD $0x6e25fe53 // fdiv v19.4s, v18.4s, v5.4s
-	WORD $0x4e3bcecf // fmla v15.4s, v22.4s, v27.4s
-	WORD $0x4eac1d9b // mov v27.16b, v12.16b
-	WORD $0x4e2bcf8c // fmla v12.4s, v28.4s, v11.4s
-	WORD $0x4ea11c2b // mov v11.16b, v1.16b
-	WORD $0x4e2acfbb // fmla v27.4s, v29.4s, v10.4s
-	WORD $0x4ebed72a // fsub v10.4s, v25.4s, v30.4s
-	WORD $0x4ea11c39 // mov v25.16b, v1.16b
-	WORD $0x4e2ece99 // fmla v25.4s, v20.4s, v14.4s
-	WORD $0x4ea11c2e // mov v14.16b, v1.16b
-	WORD $0x4e3bcfab // fmla v11.4s, v29.4s, v27.4s
-	WORD $0x4ea11c3b // mov v27.16b, v1.16b
-	WORD $0x3dc003e1 // ldr q1, [sp]
-	WORD $0x4e2fcece // fmla v14.4s, v22.4s, v15.4s
-	WORD $0x4ea11c29 // mov v9.16b, v1.16b
-	WORD $0x6e30fdbe // fdiv v30.4s, v13.4s, v16.4s
-	WORD $0x4e2ccf9b // fmla v27.4s, v28.4s, v12.4s
-	WORD $0x4ea11c2c // mov v12.16b, v1.16b
-	WORD $0x4e040d8d // dup v13.4s, w12
-	WORD $0x4ea11c28 // mov v8.16b, v1.16b
-	WORD $0x6e3ddfaf // fmul v15.4s, v29.4s, v29.4s
-	WORD $0x4e39ce8c // fmla v12.4s, v20.4s, v25.4s
-	WORD $0x4ea11c39 // mov v25.16b, v1.16b
-	WORD $0x4e2ecec9 // fmla v9.4s, v22.4s, v14.4s
-	WORD $0x4e3bcf88 // fmla v8.4s, v28.4s, v27.4s
-	WORD $0x4ead1dbb // mov v27.16b, v13.16b
-	WORD $0x4ead1dae // mov v14.16b, v13.16b
-	WORD $0x4ead1da2 // mov v2.16b, v13.16b
-	WORD $0x6e3cdf81 // fmul v1.4s, v28.4s, v28.4s
-	WORD $0x4e2bcfb9 // fmla v25.4s, v29.4s, v11.4s
-	WORD $0x4e040dab // dup v11.4s, w13
-	WORD $0x4e2cce9b // fmla v27.4s, v20.4s, v12.4s
-	WORD $0x6e34de8c // fmul v12.4s, v20.4s, v20.4s
-	WORD $0x4e29cec2 // fmla v2.4s, v22.4s, v9.4s
-	WORD $0x4f0567e9 // movi v9.4s, #191, lsl #24
-	WORD $0x4e28cf8d // fmla v13.4s, v28.4s, v8.4s
-	WORD $0x6e2bdf57 // fmul v23.4s, v26.4s, v11.4s
-	WORD $0x6e2bdf00 // fmul v0.4s, v24.4s, v11.4s
-	WORD $0x6e2fdfa8 // fmul v8.4s, v29.4s, v15.4s
-	WORD $0x4e39cfae // fmla v14.4s, v29.4s, v25.4s
-	WORD $0x6e2bdd59 // fmul v25.4s, v10.4s, v11.4s
-	WORD $0x6e2bdfeb // fmul v11.4s, v31.4s, v11.4s
-	WORD $0x4e2fcd37 // fmla v23.4s, v9.4s, v15.4s
-	WORD $0x4e21cd20 // fmla v0.4s, v9.4s, v1.4s
-	WORD $0x6e21df81 // fmul v1.4s, v28.4s, v1.4s
-	WORD $0x4e2ccd39 // fmla v25.4s, v9.4s, v12.4s
-	WORD $0x6e2cde8c // fmul v12.4s, v20.4s, v12.4s
+	WORD $0x4ebdd53d // fsub v29.4s, v9.4s, v29.4s
+	WORD $0x4eb6d516 // fsub v22.4s, v8.4s, v22.4s
+	WORD $0x4e040da8 // dup v8.4s, w13
+	WORD $0x4e22ce8f // fmla v15.4s, v20.4s, v2.4s
+	WORD $0x4ea01c02 // mov v2.16b, v0.16b
+	WORD $0x4e2bcfc0 // fmla v0.4s, v30.4s, v11.4s
+	WORD $0x4f2905ab // sshr v11.4s, v13.4s, #23
+	WORD $0x4ea41c8d // mov v13.16b, v4.16b
+	WORD $0x4e2acf82 // fmla v2.4s, v28.4s, v10.4s
+	WORD $0x4ebfd42a // fsub v10.4s, v1.4s, v31.4s
+	WORD $0x4ea41c81 // mov v1.16b, v4.16b
+	WORD $0x4e21d96b // scvtf v11.4s, v11.4s
+	WORD $0x4e2fce8d // fmla v13.4s, v20.4s, v15.4s
+	WORD $0x6e31fddf // fdiv v31.4s, v14.4s, v17.4s
+	WORD $0x4e040d8e // dup v14.4s, w12
+	WORD $0x6e3cdf8f // fmul v15.4s, v28.4s, v28.4s
+	WORD $0x4e35cf01 // fmla v1.4s, v24.4s, v21.4s
+	WORD $0x4ea41c95 // mov v21.16b, v4.16b
+	WORD $0x4ebad57a // fsub v26.4s, v11.4s, v26.4s
+	WORD $0x4eae1dc3 // mov v3.16b, v14.16b
+	WORD $0x4eae1dc6 // mov v6.16b, v14.16b
+	WORD $0x4e22cf95 // fmla v21.4s, v28.4s, v2.4s
+	WORD $0x4ea41c82 // mov v2.16b, v4.16b
+	WORD $0x3dc003e4 // ldr q4, [sp]
+	WORD $0x4ea41c8b // mov v11.16b, v4.16b
+	WORD $0x4ea41c89 // mov v9.16b, v4.16b
+	WORD $0x4e20cfc2 // fmla v2.4s, v30.4s, v0.4s
+	WORD $0x4ea41c80 // mov v0.16b, v4.16b
+	WORD $0x4e2dce8b // fmla v11.4s, v20.4s, v13.4s
+	WORD $0x4eae1dcd // mov v13.16b, v14.16b
+	WORD $0x4e21cf00 // fmla v0.4s, v24.4s, v1.4s
+	WORD $0x4ea41c81 // mov v1.16b, v4.16b
+	WORD $0x6e3edfc4 // fmul v4.4s, v30.4s, v30.4s
+	WORD $0x4e22cfc9 // fmla v9.4s, v30.4s, v2.4s
+	WORD $0x6e28df42 // fmul v2.4s, v26.4s, v8.4s
+	WORD $0x4e35cf81 // fmla v1.4s, v28.4s, v21.4s
+	WORD $0x4e2bce83 // fmla v3.4s, v20.4s, v11.4s
+	WORD $0x4f0567eb // movi v11.4s, #191, lsl #24
+	WORD $0x4e20cf06 // fmla v6.4s, v24.4s, v0.4s
+	WORD $0x6e28dfa0 // fmul v0.4s, v29.4s, v8.4s
+	WORD $0x6e32fd95 // fdiv v21.4s, v12.4s, v18.4s
+	WORD $0x4e29cfce // fmla v14.4s, v30.4s, v9.4s
+	WORD $0x6e2fdf89 // fmul v9.4s, v28.4s, v15.4s
+	WORD $0x4e21cf8d // fmla v13.4s, v28.4s, v1.4s
+	WORD $0x6e28dd41 // fmul v1.4s, v10.4s, v8.4s
+	WORD $0x6e28dec8 // fmul v8.4s, v22.4s, v8.4s
+	WORD $0x4e2fcd60 // fmla v0.4s, v11.4s, v15.4s
+	WORD $0x4e24cd62 // fmla v2.4s, v11.4s, v4.4s
+	WORD $0x6e24dfc4 // fmul v4.4s, v30.4s, v4.4s
 	WORD $0x3dc077ef // ldr q15, [sp, #464]
-	WORD $0x4e23cd2b // fmla v11.4s, v9.4s, v3.4s
-	WORD $0x6e23dec3 // fmul v3.4s, v22.4s, v3.4s
-	WORD $0x4ea4d5e4 // fsub v4.4s, v15.4s, v4.4s
-	WORD $0x4e21cda0 // fmla v0.4s, v13.4s, v1.4s
-	WORD $0x4e28cdd7 // fmla v23.4s, v14.4s, v8.4s
-	WORD $0x4e2ccf79 // fmla v25.4s, v27.4s, v12.4s
-	WORD $0x6f03d7fb // mvni v27.4s, #127, msl #16
-	WORD $0x4e23cc4b // fmla v11.4s, v2.4s, v3.4s
-	WORD $0x6e26fc81 // fdiv v1.4s, v4.4s, v6.4s
-	WORD $0x4e040dc4 // dup v4.4s, w14
-	WORD $0x6ea0fb62 // fneg v2.4s, v27.4s
-	WORD $0x4e37d7b7 // fadd v23.4s, v29.4s, v23.4s
+	WORD $0x4e27cd61 // fmla v1.4s, v11.4s, v7.4s
+	WORD $0x6e27df07 // fmul v7.4s, v24.4s, v7.4s
+	WORD $0x4e25cd68 // fmla v8.4s, v11.4s, v5.4s
+	WORD $0x6e25de85 // fmul v5.4s, v20.4s, v5.4s
+	WORD $0x4e29cda0 // fmla v0.4s, v13.4s, v9.4s
+	WORD $0x6f03d7e9 // mvni v9.4s, #127, msl #16
+	WORD $0x4e24cdc2 // fmla v2.4s, v14.4s, v4.4s
+	WORD $0x4eb0d5f0 // fsub v16.4s, v15.4s, v16.4s
+	WORD $0x4e27ccc1 // fmla v1.4s, v6.4s, v7.4s
+	WORD $0x4e3bd646 // fadd v6.4s, v18.4s, v27.4s
+	WORD $0x4e25cc68 // fmla v8.4s, v3.4s, v5.4s
+	WORD $0x6ea0f923 // fneg v3.4s, v9.4s
+	WORD $0x4e040dc5 // dup v5.4s, w14
 	WORD $0x4e20d780 // fadd v0.4s, v28.4s, v0.4s
-	WORD $0x4e39d683 // fadd v3.4s, v20.4s, v25.4s
-	WORD $0x4e31d4b4 // fadd v20.4s, v5.4s, v17.4s
-	WORD $0x3dc07bfd // ldr q29, [sp, #480]
-	WORD $0x4e2bd6d6 // fadd v22.4s, v22.4s, v11.4s
-	WORD $0x3dc00bf1 // ldr q17, [sp, #32]
-	WORD $0x4e22e4f9 // fcmeq v25.4s, v7.4s, v2.4s
-	WORD $0x4e38cc80 // fmla v0.4s, v4.4s, v24.4s
-	WORD $0x4e3acc97 // fmla v23.4s, v4.4s, v26.4s
-	WORD $0x4e2acc83 // fmla v3.4s, v4.4s, v10.4s
-	WORD $0x4e22e618 // fcmeq v24.4s, v16.4s, v2.4s
-	WORD $0x4eb4d7b4 // fsub v20.4s, v29.4s, v20.4s
-	WORD $0x4e3fcc96 // fmla v22.4s, v4.4s, v31.4s
-	WORD $0x4e22e4a4 // fcmeq v4.4s, v5.4s, v2.4s
-	WORD $0x4e22e4da // fcmeq v26.4s, v6.4s, v2.4s
-	WORD $0x6eb91c43 // bit v3.16b, v2.16b, v25.16b
-	WORD $0x4ea0d8f9 // fcmeq v25.4s, v7.4s, #0.0
-	WORD $0x6eb81c57 // bit v23.16b, v2.16b, v24.16b
-	WORD $0x4ea0da18 // fcmeq v24.4s, v16.4s, #0.0
-	WORD $0x6e25fe94 // fdiv v20.4s, v20.4s, v5.4s
-	WORD $0x6eba1c56 // bit v22.16b, v2.16b, v26.16b
-	WORD $0x6ea41c40 // bit v0.16b, v2.16b, v4.16b
-	WORD $0x4ea0d8c2 // fcmeq v2.4s, v6.4s, #0.0
-	WORD $0x4ea0d8a4 // fcmeq v4.4s, v5.4s, #0.0
-	WORD $0x6ea0ca10 // fcmge v16.4s, v16.4s, #0.0
-	WORD $0x6ea0c8e7 // fcmge v7.4s, v7.4s, #0.0
-	WORD $0x6ea0c8a5 // fcmge v5.4s, v5.4s, #0.0
-	WORD $0x6eb91f63 // bit v3.16b, v27.16b, v25.16b
-	WORD $0x4e21e439 // fcmeq v25.4s, v1.4s, v1.4s
-	WORD $0x6eb81f77 // bit v23.16b, v27.16b, v24.16b
-	WORD $0x6ea0c8d8 // fcmge v24.4s, v6.4s, #0.0
-	WORD $0x6e761f62 // bsl v2.16b, v27.16b, v22.16b
-	WORD $0x6ea41f60 // bit v0.16b, v27.16b, v4.16b
-	WORD $0x4e3ee7d6 // fcmeq v22.4s, v30.4s, v30.4s
-	WORD $0x4eb01e04 // mov v4.16b, v16.16b
-	WORD $0xad516ffa // ldp q26, q27, [sp, #544]
-	WORD $0x6ee71e23 // bif v3.16b, v17.16b, v7.16b
-	WORD $0x4e35e6a7 // fcmeq v7.4s, v21.4s, v21.4s
-	WORD $0x6e711ee4 // bsl v4.16b, v23.16b, v17.16b
-	WORD $0x6ef81e22 // bif v2.16b, v17.16b, v24.16b
-	WORD $0x6ee51e20 // bif v0.16b, v17.16b, v5.16b
-	WORD $0xad5047fc // ldp q28, q17, [sp, #512]
-	WORD $0x6e26fe46 // fdiv v6.4s, v18.4s, v6.4s
-	WORD $0x4e23d6a5 // fadd v5.4s, v21.4s, v3.4s
-	WORD $0x6ea0db58 // fcmle v24.4s, v26.4s, #0.0
-	WORD $0x3dc06bf2 // ldr q18, [sp, #416]
-	WORD $0x4e24d7d7 // fadd v23.4s, v30.4s, v4.4s
-	WORD $0x6ea0db95 // fcmle v21.4s, v28.4s, #0.0
-	WORD $0x4e22d421 // fadd v1.4s, v1.4s, v2.4s
-	WORD $0x6ea0da30 // fcmle v16.4s, v17.4s, #0.0
-	WORD $0x6ea71ca3 // bit v3.16b, v5.16b, v7.16b
-	WORD $0x4e34e685 // fcmeq v5.4s, v20.4s, v20.4s
-	WORD $0x4e20d687 // fadd v7.4s, v20.4s, v0.4s
-	WORD $0x6ea0db74 // fcmle v20.4s, v27.4s, #0.0
-	WORD $0x6eb61ee4 // bit v4.16b, v23.16b, v22.16b
-	WORD $0x6ef91c41 // bif v1.16b, v2.16b, v25.16b
-	WORD $0x4e751f82 // bic v2.16b, v28.16b, v21.16b
-	WORD $0x4e701e30 // bic v16.16b, v17.16b, v16.16b
-	WORD $0x6ea51ce0 // bit v0.16b, v7.16b, v5.16b
-	WORD $0x4e781f45 // bic v5.16b, v26.16b, v24.16b
-	WORD $0x4e741f67 // bic v7.16b, v27.16b, v20.16b
-	WORD $0x6e33dfb4 // fmul v20.4s, v29.4s, v19.4s
-	WORD $0x4e24d442 // fadd v2.4s, v2.4s, v4.4s
-	WORD $0x4ea0ca24 // fcmgt v4.4s, v17.4s, #0.0
-	WORD $0x4e23d603 // fadd v3.4s, v16.4s, v3.4s
-	WORD $0xad4de3f1 // ldp q17, q24, [sp, #432]
-	WORD $0x4e21d4a1 // fadd v1.4s, v5.4s, v1.4s
-	WORD $0x4ea0cb85 // fcmgt v5.4s, v28.4s, #0.0
-	WORD $0x4e20d4e0 // fadd v0.4s, v7.4s, v0.4s
+	WORD $0x4e22d7c2 // fadd v2.4s, v30.4s, v2.4s
+	WORD $0x6e39fe04 // fdiv v4.4s, v16.4s, v25.4s
+	WORD $0x3dc07bfc // ldr q28, [sp, #480]
+	WORD $0x4e21d701 // fadd v1.4s, v24.4s, v1.4s
+	WORD $0xad5063fb // ldp q27, q24, [sp, #512]
+	WORD $0x4e28d687 // fadd v7.4s, v20.4s, v8.4s
+	WORD $0x4e23e6f0 // fcmeq v16.4s, v23.4s, v3.4s
+	WORD $0x4e23e634 // fcmeq v20.4s, v17.4s, v3.4s
+	WORD $0x4e3acca2 // fmla v2.4s, v5.4s, v26.4s
+	WORD $0x4e3dcca0 // fmla v0.4s, v5.4s, v29.4s
+	WORD $0x4ea6d786 // fsub v6.4s, v28.4s, v6.4s
+	WORD $0x4e2acca1 // fmla v1.4s, v5.4s, v10.4s
+	WORD $0x4e36cca7 // fmla v7.4s, v5.4s, v22.4s
+	WORD $0x4e23e645 // fcmeq v5.4s, v18.4s, v3.4s
+	WORD $0x4e23e736 // fcmeq v22.4s, v25.4s, v3.4s
+	WORD $0x6eb41c60 // bit v0.16b, v3.16b, v20.16b
+	WORD $0x4ea0da34 // fcmeq v20.4s, v17.4s, #0.0
+	WORD $0x6ea0ca31 // fcmge v17.4s, v17.4s, #0.0
+	WORD $0x6eb01c61 // bit v1.16b, v3.16b, v16.16b
+	WORD $0x4ea0daf0 // fcmeq v16.4s, v23.4s, #0.0
+	WORD $0x6e32fcc6 // fdiv v6.4s, v6.4s, v18.4s
+	WORD $0x6eb61c67 // bit v7.16b, v3.16b, v22.16b
+	WORD $0x6ea51c62 // bit v2.16b, v3.16b, v5.16b
+	WORD $0x4ea0db23 // fcmeq v3.4s, v25.4s, #0.0
+	WORD $0x4ea0da45 // fcmeq v5.4s, v18.4s, #0.0
+	WORD $0x6eb41d20 // bit v0.16b, v9.16b, v20.16b
+	WORD $0x6ea0cb34 // fcmge v20.4s, v25.4s, #0.0
+	WORD $0x6eb01d21 // bit v1.16b, v9.16b, v16.16b
+	WORD $0x6ea0caf0 // fcmge v16.4s, v23.4s, #0.0
+	WORD $0x4e24e497 // fcmeq v23.4s, v4.4s, v4.4s
+	WORD $0x6e671d23 // bsl v3.16b, v9.16b, v7.16b
+	WORD $0x6ea0ca47 // fcmge v7.4s, v18.4s, #0.0
+	WORD $0x3dc00bf2 // ldr q18, [sp, #32]
+	WORD $0x6ea51d22 // bit v2.16b, v9.16b, v5.16b
+	WORD $0x6ef11e40 // bif v0.16b, v18.16b, v17.16b
+	WORD $0x6ea0db11 // fcmle v17.4s, v24.4s, #0.0
+	WORD $0x6ef01e41 // bif v1.16b, v18.16b, v16.16b
+	WORD $0x4e33e670 // fcmeq v16.4s, v19.4s, v19.4s
+	WORD $0x6ef41e43 // bif v3.16b, v18.16b, v20.16b
+	WORD $0x6ee71e42 // bif v2.16b, v18.16b, v7.16b
+	WORD $0x6e39fd85 // fdiv v5.4s, v12.4s, v25.4s
+	WORD $0x6ea0db72 // fcmle v18.4s, v27.4s, #0.0
+	WORD $0xad516bf9 // ldp q25, q26, [sp, #544]
+	WORD $0x4e20d7f4 // fadd v20.4s, v31.4s, v0.4s
+	WORD $0x4e21d667 // fadd v7.4s, v19.4s, v1.4s
+	WORD $0x4e3fe7f3 // fcmeq v19.4s, v31.4s, v31.4s
+	WORD $0x4e711f11 // bic v17.16b, v24.16b, v17.16b
+	WORD $0x4e23d484 // fadd v4.4s, v4.4s, v3.4s
+	WORD $0x6ea0db56 // fcmle v22.4s, v26.4s, #0.0
+	WORD $0x6eb01ce1 // bit v1.16b, v7.16b, v16.16b
+	WORD $0x4e26e4c7 // fcmeq v7.4s, v6.4s, v6.4s
+	WORD $0x4e22d4c6 // fadd v6.4s, v6.4s, v2.4s
+	WORD $0x6ea0db30 // fcmle v16.4s, v25.4s, #0.0
+	WORD $0x6eb31e80 // bit v0.16b, v20.16b, v19.16b
+	WORD $0x6eb71c83 // bit v3.16b, v4.16b, v23.16b
+	WORD $0x4e721f64 // bic v4.16b, v27.16b, v18.16b
+	WORD $0xad4ddff2 // ldp q18, q23, [sp, #432]
+	WORD $0x3dc06bf3 // ldr q19, [sp, #416]
+	WORD $0x6ea71cc2 // bit v2.16b, v6.16b, v7.16b
+	WORD $0x4e761f46 // bic v6.16b, v26.16b, v22.16b
+	WORD $0x4e21d621 // fadd v1.4s, v17.4s, v1.4s
+	WORD $0x4e701f27 // bic v7.16b, v25.16b, v16.16b
+	WORD $0x4e20d480 // fadd v0.4s, v4.4s, v0.4s
+	WORD $0x4ea0cb04 // fcmgt v4.4s, v24.4s, #0.0
+	WORD $0x3dc07ff6 // ldr q22, [sp, #496]
+	WORD $0x4ea0cb30 // fcmgt v16.4s, v25.4s, #0.0
+	WORD $0x6e35df91 // fmul v17.4s, v28.4s, v21.4s
+	WORD $0x4e23d4c3 // fadd v3.4s, v6.4s, v3.4s
+	WORD $0x4ea0cb66 // fcmgt v6.4s, v27.4s, #0.0
+	WORD $0x6e37de52 // fmul v18.4s, v18.4s, v23.4s
+	WORD $0x4e22d4e2 // fadd v2.4s, v7.4s, v2.4s
 	WORD $0x4ea0cb47 // fcmgt v7.4s, v26.4s, #0.0
-	WORD $0x4ea0cb70 // fcmgt v16.4s, v27.4s, #0.0
-	WORD $0x6e26ddf7 // fmul v23.4s, v15.4s, v6.4s
-	WORD $0x6e38de35 // fmul v21.4s, v17.4s, v24.4s
-	WORD $0x3dc07ff1 // ldr q17, [sp, #496]
-	WORD $0x6e31de56 // fmul v22.4s, v18.4s, v17.4s
-	WORD $0xad010d40 // stp q0, q3, [x10, #32]
-	WORD $0x4ea41c83 // mov v3.16b, v4.16b
-	WORD $0xac820542 // stp q2, q1, [x10], #64
-	WORD $0x4ea51ca2 // mov v2.16b, v5.16b
-	WORD $0x4ea71ce1 // mov v1.16b, v7.16b
-	WORD $0x6e741e70 // bsl v16.16b, v19.16b, v20.16b
-	WORD $0x6e751f03 // bsl v3.16b, v24.16b, v21.16b
-	WORD $0x6e761e22 // bsl v2.16b, v17.16b, v22.16b
-	WORD $0x6e771cc1 // bsl v1.16b, v6.16b, v23.16b
-	WORD $0xad010d70 // stp q16, q3, [x11, #32]
-	WORD $0xac820562 // stp q2, q1, [x11], #64
-	WORD $0x54ffcf01 // b.ne .LBB42_2
+	WORD $0x6e36de73 // fmul v19.4s, v19.4s, v22.4s
+	WORD $0x6e25ddf4 // fmul v20.4s, v15.4s, v5.4s
+	WORD $0x6e711eb0 // bsl v16.16b, v21.16b, v17.16b
+	WORD $0xad010542 // stp q2, q1, [x10, #32]
+	WORD $0x4ea41c81 // mov v1.16b, v4.16b
+	WORD $0xac820d40 // stp q0, q3, [x10], #64
+	WORD $0x4ea61cc0 // mov v0.16b, v6.16b
+	WORD $0x4ea71ce3 // mov v3.16b, v7.16b
+	WORD $0x6e721ee1 // bsl v1.16b, v23.16b, v18.16b
+	WORD $0x6e731ec0 // bsl v0.16b, v22.16b, v19.16b
+	WORD $0x6e741ca3 // bsl v3.16b, v5.16b, v20.16b
+	WORD $0xad010570 // stp q16, q1, [x11, #32]
+	WORD $0xac820d60 // stp q0, q3, [x11], #64
+	WORD $0x54ffce81 // b.ne .LBB43_2
 	WORD $0x910903ff // add sp, sp, #576
 	WORD $0x6d4323e9 // ldp d9, d8, [sp, #48]
 	WORD $0xf94023fd // ldr x29, [sp, #64]
 	WORD $0x6d422beb // ldp d11, d10, [sp, #32]
 	WORD $0x6d4133ed // ldp d13, d12, [sp, #16]
 	WORD $0x6cc53bef // ldp d15, d14, [sp], #80
-	// .LBB42_4:
+	// .LBB43_4:
 	WORD $0xd65f03c0 // ret
 
 	// gelu:
 	WORD $0xa942a408 // ldp x8, x9, [x0, #40]
 	WORD $0x9b087d28 // mul x8, x9, x8
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x5400220b // b.lt .LBB43_4
+	WORD $0x5400220b // b.lt .LBB44_4
 	WORD $0xd10583ff // sub sp, sp, #352
 	WORD $0x6d113bef // stp d15, d14, [sp, #272]
 	WORD $0x6d1233ed // stp d13, d12, [sp, #288]
@@ -5940,7 +6148,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xa940a40a // ldp x10, x9, [x0, #8]
 	WORD $0xf940100b // ldr x11, [x0, #32]
 	WORD $0xad0007e0 // stp q0, q1, [sp]
-	// .LBB43_2:
+	// .LBB44_2:
 	WORD $0xad417d3e // ldp q30, q31, [x9, #32]
 	WORD $0x4f03f600 // fmov v0.4s, #1.00000000
 	WORD $0x3dc02fe7 // ldr q7, [sp, #176]
@@ -6152,14 +6360,14 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xac820540 // stp q0, q1, [x10], #64
 	WORD $0xad011d73 // stp q19, q7, [x11, #32]
 	WORD $0xac824964 // stp q4, q18, [x11], #64
-	WORD $0x54ffe5a1 // b.ne .LBB43_2
+	WORD $0x54ffe5a1 // b.ne .LBB44_2
 	WORD $0x6d5423e9 // ldp d9, d8, [sp, #320]
 	WORD $0xf940abfd // ldr x29, [sp, #336]
 	WORD $0x6d532beb // ldp d11, d10, [sp, #304]
 	WORD $0x6d5233ed // ldp d13, d12, [sp, #288]
 	WORD $0x6d513bef // ldp d15, d14, [sp, #272]
 	WORD $0x910583ff // add sp, sp, #352
-	// .LBB43_4:
+	// .LBB44_4:
 	WORD $0xd65f03c0 // ret
 
 	// product:
@@ -6176,25 +6384,25 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xa91b4ff4 // stp x20, x19, [sp, #432]
 	WORD $0x2947200a // ldp w10, w8, [x0, #56]
 	WORD $0x7100015f // cmp w10, #0
-	WORD $0x34000108 // cbz w8, .LBB44_3
-	WORD $0x540001ad // b.le .LBB44_5
+	WORD $0x34000108 // cbz w8, .LBB45_3
+	WORD $0x540001ad // b.le .LBB45_5
 	WORD $0xf9401808 // ldr x8, [x0, #48]
 	WORD $0x9b01a909 // msub x9, x8, x1, x10
 	WORD $0xeb08013f // cmp x9, x8
 	WORD $0x9a88b129 // csel x9, x9, x8, lt
 	WORD $0xf900b7e9 // str x9, [sp, #360]
-	WORD $0x14000009 // b .LBB44_6
-	// .LBB44_3:
-	WORD $0x54007ded // b.le .LBB44_55
+	WORD $0x14000009 // b .LBB45_6
+	// .LBB45_3:
+	WORD $0x54007ded // b.le .LBB45_55
 	WORD $0xf9401809 // ldr x9, [x0, #48]
 	WORD $0x9b01a928 // msub x8, x9, x1, x10
 	WORD $0xeb09011f // cmp x8, x9
 	WORD $0x9a89b108 // csel x8, x8, x9, lt
-	WORD $0x140003ec // b .LBB44_56
-	// .LBB44_5:
+	WORD $0x140003ec // b .LBB45_56
+	// .LBB45_5:
 	WORD $0xf9401808 // ldr x8, [x0, #48]
 	WORD $0xf900b7e8 // str x8, [sp, #360]
-	// .LBB44_6:
+	// .LBB45_6:
 	WORD $0xf9401409 // ldr x9, [x0, #40]
 	WORD $0x928000ab // mov x11, #-6
 	WORD $0xa945b00d // ldp x13, x12, [x0, #88]
@@ -6206,7 +6414,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x9a8ac129 // csel x9, x9, x10, gt
 	WORD $0xf10005bf // cmp x13, #1
 	WORD $0xf90057e9 // str x9, [sp, #168]
-	WORD $0x5400eb6b // b.lt .LBB44_104
+	WORD $0x5400eb6b // b.lt .LBB45_104
 	WORD $0xf9402809 // ldr x9, [x0, #80]
 	WORD $0xf9403beb // ldr x11, [sp, #112]
 	WORD $0xf94057ea // ldr x10, [sp, #168]
@@ -6240,8 +6448,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf9001be8 // str x8, [sp, #48]
 	WORD $0x91002308 // add x8, x24, #8
 	WORD $0xa90127e8 // stp x8, x9, [sp, #16]
-	WORD $0x1400000e // b .LBB44_9
-	// .LBB44_8:
+	WORD $0x1400000e // b .LBB45_9
+	// .LBB45_8:
 	WORD $0xf9402fe8 // ldr x8, [sp, #88]
 	WORD $0xf9406fea // ldr x10, [sp, #216]
 	WORD $0xf94047e9 // ldr x9, [sp, #136]
@@ -6254,21 +6462,21 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf9006fea // str x10, [sp, #216]
 	WORD $0x8b080339 // add x25, x25, x8
 	WORD $0x8b08037b // add x27, x27, x8
-	WORD $0x5400e580 // b.eq .LBB44_104
-	// .LBB44_9:
+	WORD $0x5400e580 // b.eq .LBB45_104
+	// .LBB45_9:
 	WORD $0xf94057e8 // ldr x8, [sp, #168]
 	WORD $0xf90043fb // str x27, [sp, #128]
 	WORD $0xf9006bf9 // str x25, [sp, #208]
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x54003a6b // b.lt .LBB44_25
+	WORD $0x54003a6b // b.lt .LBB45_25
 	WORD $0xf9403be8 // ldr x8, [sp, #112]
 	WORD $0xf94047e9 // ldr x9, [sp, #136]
 	WORD $0x9b087d28 // mul x8, x9, x8
 	WORD $0xf90053e8 // str x8, [sp, #160]
 	WORD $0x52800308 // mov w8, #24
 	WORD $0xa90bffe8 // stp x8, xzr, [sp, #184]
-	WORD $0x14000009 // b .LBB44_12
-	// .LBB44_11:
+	WORD $0x14000009 // b .LBB45_12
+	// .LBB45_11:
 	WORD $0xf94063e9 // ldr x9, [sp, #192]
 	WORD $0xf94057e8 // ldr x8, [sp, #168]
 	WORD $0x91000529 // add x9, x9, #1
@@ -6276,11 +6484,11 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf9405fe8 // ldr x8, [sp, #184]
 	WORD $0x91006108 // add x8, x8, #24
 	WORD $0xa90ba7e8 // stp x8, x9, [sp, #184]
-	WORD $0x54003880 // b.eq .LBB44_25
-	// .LBB44_12:
+	WORD $0x54003880 // b.eq .LBB45_25
+	// .LBB45_12:
 	WORD $0xf940b7e8 // ldr x8, [sp, #360]
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x54fffecb // b.lt .LBB44_11
+	WORD $0x54fffecb // b.lt .LBB45_11
 	WORD $0xf94063e8 // ldr x8, [sp, #192]
 	WORD $0xf940281e // ldr x30, [x0, #80]
 	WORD $0xaa1f03fd // mov x29, xzr
@@ -6313,8 +6521,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8b0b010b // add x11, x8, x11
 	WORD $0xf94053e8 // ldr x8, [sp, #160]
 	WORD $0x8b080194 // add x20, x12, x8
-	WORD $0x1400001a // b .LBB44_15
-	// .LBB44_14:
+	WORD $0x1400001a // b .LBB45_15
+	// .LBB45_14:
 	WORD $0xf9406fe8 // ldr x8, [sp, #216]
 	WORD $0xf940b7ec // ldr x12, [sp, #360]
 	WORD $0x910100a5 // add x5, x5, #64
@@ -6339,8 +6547,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xad014990 // stp q16, q18, [x12, #32]
 	WORD $0xad001502 // stp q2, q5, [x8]
 	WORD $0xad011911 // stp q17, q6, [x8, #32]
-	WORD $0x54fff780 // b.eq .LBB44_11
-	// .LBB44_15:
+	WORD $0x54fff780 // b.eq .LBB45_11
+	// .LBB45_15:
 	WORD $0xaa0b03e8 // mov x8, x11
 	WORD $0x9100216c // add x12, x11, #8
 	WORD $0x9100516d // add x13, x11, #20
@@ -6353,7 +6561,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4d40c987 // ld1r { v7.4s }, [x12]
 	WORD $0x4d40c9a2 // ld1r { v2.4s }, [x13]
 	WORD $0xf10013df // cmp x30, #4
-	WORD $0x5400030a // b.ge .LBB44_17
+	WORD $0x5400030a // b.ge .LBB45_17
 	WORD $0xf9406be8 // ldr x8, [sp, #208]
 	WORD $0x4ea21c45 // mov v5.16b, v2.16b
 	WORD $0x4ea21c51 // mov v17.16b, v2.16b
@@ -6376,8 +6584,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb71eff // mov v31.16b, v23.16b
 	WORD $0x4eb71eef // mov v15.16b, v23.16b
 	WORD $0x4eb71efe // mov v30.16b, v23.16b
-	WORD $0x140000c5 // b .LBB44_19
-	// .LBB44_17:
+	WORD $0x140000c5 // b .LBB45_19
+	// .LBB45_17:
 	WORD $0xf9401810 // ldr x16, [x0, #48]
 	WORD $0x4ea21c45 // mov v5.16b, v2.16b
 	WORD $0x4ea21c51 // mov v17.16b, v2.16b
@@ -6405,7 +6613,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb71eef // mov v15.16b, v23.16b
 	WORD $0x4eb71efe // mov v30.16b, v23.16b
 	WORD $0xaa1503e6 // mov x6, x21
-	// .LBB44_18:
+	// .LBB45_18:
 	WORD $0xaa0603e8 // mov x8, x6
 	WORD $0xf89c0020 // prfum pldl1keep, [x1, #-64]
 	WORD $0xf9800020 // prfm pldl1keep, [x1]
@@ -6574,14 +6782,14 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4f801145 // fmla v5.4s, v10.4s, v0.s[0]
 	WORD $0x4f801102 // fmla v2.4s, v8.4s, v0.s[0]
 	WORD $0x910011ad // add x13, x13, #4
-	WORD $0x54ffeb0d // b.le .LBB44_18
-	// .LBB44_19:
+	WORD $0x54ffeb0d // b.le .LBB45_18
+	// .LBB45_19:
 	WORD $0xeb0d03cc // subs x12, x30, x13
-	WORD $0x5400054d // b.le .LBB44_23
+	WORD $0x5400054d // b.le .LBB45_23
 	WORD $0xf9401808 // ldr x8, [x0, #48]
 	WORD $0x4ebe1fcc // mov v12.16b, v30.16b
 	WORD $0xd37ae50d // lsl x13, x8, #6
-	// .LBB44_21:
+	// .LBB45_21:
 	WORD $0x8b0900c8 // add x8, x6, x9
 	WORD $0x4ddfc8c0 // ld1r { v0.4s }, [x6], #4
 	WORD $0xad402488 // ldp q8, q9, [x4]
@@ -6617,13 +6825,13 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4f811151 // fmla v17.4s, v10.4s, v1.s[0]
 	WORD $0x4f811125 // fmla v5.4s, v9.4s, v1.s[0]
 	WORD $0x4f811102 // fmla v2.4s, v8.4s, v1.s[0]
-	WORD $0x54fffba1 // b.ne .LBB44_21
-	WORD $0xb500008a // cbnz x10, .LBB44_24
-	WORD $0x17fffed5 // b .LBB44_14
-	// .LBB44_23:
+	WORD $0x54fffba1 // b.ne .LBB45_21
+	WORD $0xb500008a // cbnz x10, .LBB45_24
+	WORD $0x17fffed5 // b .LBB45_14
+	// .LBB45_23:
 	WORD $0x4ebe1fcc // mov v12.16b, v30.16b
-	WORD $0xb4ffda6a // cbz x10, .LBB44_14
-	// .LBB44_24:
+	WORD $0xb4ffda6a // cbz x10, .LBB45_14
+	// .LBB45_24:
 	WORD $0x6948200f // ldpsw x15, x8, [x0, #64]
 	WORD $0x6949400d // ldpsw x13, x16, [x0, #72]
 	WORD $0xf940380e // ldr x14, [x0, #112]
@@ -6736,20 +6944,20 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eab1d6e // mov v14.16b, v11.16b
 	WORD $0xad477ff7 // ldp q23, q31, [sp, #224]
 	WORD $0xad4833ef // ldp q15, q12, [sp, #256]
-	WORD $0x17fffe62 // b .LBB44_14
-	// .LBB44_25:
+	WORD $0x17fffe62 // b .LBB45_14
+	// .LBB45_25:
 	WORD $0xa947efe8 // ldp x8, x27, [sp, #120]
 	WORD $0xf94033f8 // ldr x24, [sp, #96]
 	WORD $0xf9406bf9 // ldr x25, [sp, #208]
 	WORD $0xf9402bfa // ldr x26, [sp, #80]
 	WORD $0xf100111f // cmp x8, #4
-	WORD $0x54ffc2ec // b.gt .LBB44_8
+	WORD $0x54ffc2ec // b.gt .LBB45_8
 	WORD $0xf9403fe8 // ldr x8, [sp, #120]
 	WORD $0xf100091f // cmp x8, #2
-	WORD $0x5400170d // b.le .LBB44_36
+	WORD $0x5400170d // b.le .LBB45_36
 	WORD $0xf940b7e8 // ldr x8, [sp, #360]
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x54ffc22b // b.lt .LBB44_8
+	WORD $0x54ffc22b // b.lt .LBB45_8
 	WORD $0xf9403be8 // ldr x8, [sp, #112]
 	WORD $0xf94047eb // ldr x11, [sp, #136]
 	WORD $0xaa1f03e6 // mov x6, xzr
@@ -6773,8 +6981,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x9b090631 // madd x17, x17, x9, x1
 	WORD $0x9b090441 // madd x1, x2, x9, x1
 	WORD $0xf9403402 // ldr x2, [x0, #104]
-	WORD $0x14000015 // b .LBB44_30
-	// .LBB44_29:
+	WORD $0x14000015 // b .LBB45_30
+	// .LBB45_29:
 	WORD $0xf9406fe8 // ldr x8, [sp, #216]
 	WORD $0x910100a5 // add x5, x5, #64
 	WORD $0x8b061908 // add x8, x8, x6, lsl #6
@@ -6794,8 +7002,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xad000660 // stp q0, q1, [x19]
 	WORD $0xeb0300ff // cmp x7, x3
 	WORD $0xad011a64 // stp q4, q6, [x19, #32]
-	WORD $0x54ffbca0 // b.eq .LBB44_8
-	// .LBB44_30:
+	WORD $0x54ffbca0 // b.eq .LBB45_8
+	// .LBB45_30:
 	WORD $0xf9405be3 // ldr x3, [sp, #176]
 	WORD $0x91002347 // add x7, x26, #8
 	WORD $0x91003353 // add x19, x26, #12
@@ -6806,7 +7014,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4d40c8e2 // ld1r { v2.4s }, [x7]
 	WORD $0x4d40ca60 // ld1r { v0.4s }, [x19]
 	WORD $0xaa0803e7 // mov x7, x8
-	WORD $0x540005cb // b.lt .LBB44_34
+	WORD $0x540005cb // b.lt .LBB45_34
 	WORD $0x4ea01c01 // mov v1.16b, v0.16b
 	WORD $0x4ea01c04 // mov v4.16b, v0.16b
 	WORD $0xaa0103e3 // mov x3, x1
@@ -6825,7 +7033,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb21e56 // mov v22.16b, v18.16b
 	WORD $0x4eb21e57 // mov v23.16b, v18.16b
 	WORD $0xaa0a03e8 // mov x8, x10
-	// .LBB44_32:
+	// .LBB45_32:
 	WORD $0xad4162b9 // ldp q25, q24, [x21, #32]
 	WORD $0xf10006d6 // subs x22, x22, #1
 	WORD $0xad406eba // ldp q26, q27, [x21]
@@ -6850,10 +7058,10 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e3dcf40 // fmla v0.4s, v26.4s, v29.4s
 	WORD $0x4e3dcf24 // fmla v4.4s, v25.4s, v29.4s
 	WORD $0x4e3dcf06 // fmla v6.4s, v24.4s, v29.4s
-	WORD $0x54fffd01 // b.ne .LBB44_32
-	WORD $0xb50001e2 // cbnz x2, .LBB44_35
-	WORD $0x17ffffb5 // b .LBB44_29
-	// .LBB44_34:
+	WORD $0x54fffd01 // b.ne .LBB45_32
+	WORD $0xb50001e2 // cbnz x2, .LBB45_35
+	WORD $0x17ffffb5 // b .LBB45_29
+	// .LBB45_34:
 	WORD $0x4ea01c01 // mov v1.16b, v0.16b
 	WORD $0x4ea01c04 // mov v4.16b, v0.16b
 	WORD $0x4ea01c06 // mov v6.16b, v0.16b
@@ -6866,8 +7074,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb21e55 // mov v21.16b, v18.16b
 	WORD $0x4eb21e56 // mov v22.16b, v18.16b
 	WORD $0x4eb21e57 // mov v23.16b, v18.16b
-	WORD $0xb4fff502 // cbz x2, .LBB44_29
-	// .LBB44_35:
+	WORD $0xb4fff502 // cbz x2, .LBB45_29
+	// .LBB45_35:
 	WORD $0x69484c03 // ldpsw x3, x19, [x0, #64]
 	WORD $0x69495808 // ldpsw x8, x22, [x0, #72]
 	WORD $0xf9403815 // ldr x21, [x0, #112]
@@ -6934,20 +7142,20 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb71ee7 // mov v7.16b, v23.16b
 	WORD $0x4ebf1ff1 // mov v17.16b, v31.16b
 	WORD $0x4ebb1f77 // mov v23.16b, v27.16b
-	WORD $0x17ffff65 // b .LBB44_29
-	// .LBB44_36:
+	WORD $0x17ffff65 // b .LBB45_29
+	// .LBB45_36:
 	WORD $0xf9403be8 // ldr x8, [sp, #112]
 	WORD $0xf94047e9 // ldr x9, [sp, #136]
 	WORD $0xf94023ed // ldr x13, [sp, #64]
 	WORD $0x9b083529 // madd x9, x9, x8, x13
 	WORD $0xf940b7e8 // ldr x8, [sp, #360]
 	WORD $0xf100091f // cmp x8, #2
-	WORD $0x54000daa // b.ge .LBB44_47
+	WORD $0x54000daa // b.ge .LBB45_47
 	WORD $0xaa1f03ea // mov x10, xzr
-	// .LBB44_38:
+	// .LBB45_38:
 	WORD $0xf940b7e8 // ldr x8, [sp, #360]
 	WORD $0xeb08015f // cmp x10, x8
-	WORD $0x54ffaa4a // b.ge .LBB44_8
+	WORD $0x54ffaa4a // b.ge .LBB45_8
 	WORD $0xa943b7ee // ldp x14, x13, [sp, #56]
 	WORD $0xd37ae551 // lsl x17, x10, #6
 	WORD $0xf940280b // ldr x11, [x0, #80]
@@ -6961,8 +7169,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xb2400148 // orr x8, x10, #0x1
 	WORD $0x9b0b3e0f // madd x15, x16, x11, x15
 	WORD $0xf9403410 // ldr x16, [x0, #104]
-	WORD $0x1400000f // b .LBB44_41
-	// .LBB44_40:
+	WORD $0x1400000f // b .LBB45_41
+	// .LBB45_40:
 	WORD $0xf9406fe8 // ldr x8, [sp, #216]
 	WORD $0x91010231 // add x17, x17, #64
 	WORD $0x8b0a1908 // add x8, x8, x10, lsl #6
@@ -6976,15 +7184,15 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xeb0a005f // cmp x2, x10
 	WORD $0xaa0203ea // mov x10, x2
 	WORD $0xad011063 // stp q3, q4, [x3, #32]
-	WORD $0x54ffa6c0 // b.eq .LBB44_8
-	// .LBB44_41:
+	WORD $0x54ffa6c0 // b.eq .LBB45_8
+	// .LBB45_41:
 	WORD $0xf9405be2 // ldr x2, [sp, #176]
 	WORD $0xf100057f // cmp x11, #1
 	WORD $0x8b180042 // add x2, x2, x24
 	WORD $0x4ddfc842 // ld1r { v2.4s }, [x2], #4
 	WORD $0x4d40c840 // ld1r { v0.4s }, [x2]
 	WORD $0xaa0803e2 // mov x2, x8
-	WORD $0x540003ab // b.lt .LBB44_45
+	WORD $0x540003ab // b.lt .LBB45_45
 	WORD $0x4ea01c01 // mov v1.16b, v0.16b
 	WORD $0x4ea01c03 // mov v3.16b, v0.16b
 	WORD $0xaa0f03e8 // mov x8, x15
@@ -6995,7 +7203,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ea21c47 // mov v7.16b, v2.16b
 	WORD $0xaa0b03e4 // mov x4, x11
 	WORD $0xaa0c03e5 // mov x5, x12
-	// .LBB44_43:
+	// .LBB45_43:
 	WORD $0x8b030326 // add x6, x25, x3
 	WORD $0xf1000484 // subs x4, x4, #1
 	WORD $0x8b010063 // add x3, x3, x1
@@ -7011,18 +7219,18 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e35ce21 // fmla v1.4s, v17.4s, v21.4s
 	WORD $0x4e35ce00 // fmla v0.4s, v16.4s, v21.4s
 	WORD $0x4e35ce44 // fmla v4.4s, v18.4s, v21.4s
-	WORD $0x54fffe21 // b.ne .LBB44_43
-	WORD $0xb5000130 // cbnz x16, .LBB44_46
-	WORD $0x17ffffd0 // b .LBB44_40
-	// .LBB44_45:
+	WORD $0x54fffe21 // b.ne .LBB45_43
+	WORD $0xb5000130 // cbnz x16, .LBB45_46
+	WORD $0x17ffffd0 // b .LBB45_40
+	// .LBB45_45:
 	WORD $0x4ea01c01 // mov v1.16b, v0.16b
 	WORD $0x4ea01c03 // mov v3.16b, v0.16b
 	WORD $0x4ea01c04 // mov v4.16b, v0.16b
 	WORD $0x4ea21c45 // mov v5.16b, v2.16b
 	WORD $0x4ea21c46 // mov v6.16b, v2.16b
 	WORD $0x4ea21c47 // mov v7.16b, v2.16b
-	WORD $0xb4fff930 // cbz x16, .LBB44_40
-	// .LBB44_46:
+	WORD $0xb4fff930 // cbz x16, .LBB45_40
+	// .LBB45_46:
 	WORD $0x69480c08 // ldpsw x8, x3, [x0, #64]
 	WORD $0x69491c04 // ldpsw x4, x7, [x0, #72]
 	WORD $0xf9403806 // ldr x6, [x0, #112]
@@ -7056,8 +7264,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb51ea5 // mov v5.16b, v21.16b
 	WORD $0x4eb91f20 // mov v0.16b, v25.16b
 	WORD $0x4eb01e01 // mov v1.16b, v16.16b
-	WORD $0x17ffffa7 // b .LBB44_40
-	// .LBB44_47:
+	WORD $0x17ffffa7 // b .LBB45_40
+	// .LBB45_47:
 	WORD $0xa9433bef // ldp x15, x14, [sp, #48]
 	WORD $0xaa1f03e2 // mov x2, xzr
 	WORD $0xf940280b // ldr x11, [x0, #80]
@@ -7071,8 +7279,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x9b0e7d0e // mul x14, x8, x14
 	WORD $0x52800048 // mov w8, #2
 	WORD $0x9b0b29ef // madd x15, x15, x11, x10
-	WORD $0x14000013 // b .LBB44_49
-	// .LBB44_48:
+	WORD $0x14000013 // b .LBB45_49
+	// .LBB45_48:
 	WORD $0xf9406fe8 // ldr x8, [sp, #216]
 	WORD $0x91020021 // add x1, x1, #128
 	WORD $0x8b021908 // add x8, x8, x2, lsl #6
@@ -7090,15 +7298,15 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xad011872 // stp q18, q6, [x3, #32]
 	WORD $0xad020460 // stp q0, q1, [x3, #64]
 	WORD $0xad031463 // stp q3, q5, [x3, #96]
-	WORD $0x54ffeecc // b.gt .LBB44_38
-	// .LBB44_49:
+	WORD $0x54ffeecc // b.gt .LBB45_38
+	// .LBB45_49:
 	WORD $0xf9405bea // ldr x10, [sp, #176]
 	WORD $0xf100057f // cmp x11, #1
 	WORD $0x8b18014a // add x10, x10, x24
 	WORD $0x4ddfc942 // ld1r { v2.4s }, [x10], #4
 	WORD $0x4d40c940 // ld1r { v0.4s }, [x10]
 	WORD $0xaa0803ea // mov x10, x8
-	WORD $0x540005cb // b.lt .LBB44_53
+	WORD $0x540005cb // b.lt .LBB45_53
 	WORD $0x4ea01c01 // mov v1.16b, v0.16b
 	WORD $0x4ea01c03 // mov v3.16b, v0.16b
 	WORD $0xaa0f03e3 // mov x3, x15
@@ -7117,7 +7325,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ea21c55 // mov v21.16b, v2.16b
 	WORD $0x4ea21c56 // mov v22.16b, v2.16b
 	WORD $0x4ea21c57 // mov v23.16b, v2.16b
-	// .LBB44_51:
+	// .LBB45_51:
 	WORD $0x4ddfc918 // ld1r { v24.4s }, [x8], #4
 	WORD $0xf10004a5 // subs x5, x5, #1
 	WORD $0xad7e6899 // ldp q25, q26, [x4, #-64]
@@ -7142,10 +7350,10 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e29cfa0 // fmla v0.4s, v29.4s, v9.4s
 	WORD $0x4e29cd03 // fmla v3.4s, v8.4s, v9.4s
 	WORD $0x4e29cfe5 // fmla v5.4s, v31.4s, v9.4s
-	WORD $0x54fffd01 // b.ne .LBB44_51
-	WORD $0xb5000230 // cbnz x16, .LBB44_54
-	WORD $0x17ffffbb // b .LBB44_48
-	// .LBB44_53:
+	WORD $0x54fffd01 // b.ne .LBB45_51
+	WORD $0xb5000230 // cbnz x16, .LBB45_54
+	WORD $0x17ffffbb // b .LBB45_48
+	// .LBB45_53:
 	WORD $0x4ea01c01 // mov v1.16b, v0.16b
 	WORD $0x4ea01c03 // mov v3.16b, v0.16b
 	WORD $0x4ea01c05 // mov v5.16b, v0.16b
@@ -7160,8 +7368,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ea21c55 // mov v21.16b, v2.16b
 	WORD $0x4ea21c56 // mov v22.16b, v2.16b
 	WORD $0x4ea21c57 // mov v23.16b, v2.16b
-	WORD $0xb4fff590 // cbz x16, .LBB44_48
-	// .LBB44_54:
+	WORD $0xb4fff590 // cbz x16, .LBB45_48
+	// .LBB45_54:
 	WORD $0x69480c05 // ldpsw x5, x3, [x0, #64]
 	WORD $0x69491006 // ldpsw x6, x4, [x0, #72]
 	WORD $0xf9403807 // ldr x7, [x0, #112]
@@ -7224,11 +7432,11 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb71ee7 // mov v7.16b, v23.16b
 	WORD $0x4ea91d31 // mov v17.16b, v9.16b
 	WORD $0x4ebb1f77 // mov v23.16b, v27.16b
-	WORD $0x17ffff6d // b .LBB44_48
-	// .LBB44_55:
+	WORD $0x17ffff6d // b .LBB45_48
+	// .LBB45_55:
 	WORD $0xf9401809 // ldr x9, [x0, #48]
 	WORD $0xaa0903e8 // mov x8, x9
-	// .LBB44_56:
+	// .LBB45_56:
 	WORD $0xf940140a // ldr x10, [x0, #40]
 	WORD $0x928000ac // mov x12, #-6
 	WORD $0xa945b40e // ldp x14, x13, [x0, #88]
@@ -7239,7 +7447,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xa90d33ed // stp x13, x12, [sp, #208]
 	WORD $0x9a8bc14c // csel x12, x10, x11, gt
 	WORD $0xf10005df // cmp x14, #1
-	WORD $0x54006e6b // b.lt .LBB44_104
+	WORD $0x54006e6b // b.lt .LBB45_104
 	WORD $0xf940280a // ldr x10, [x0, #80]
 	WORD $0xf9406bed // ldr x13, [sp, #208]
 	WORD $0x8b0c058b // add x11, x12, x12, lsl #1
@@ -7263,8 +7471,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf90047ea // str x10, [sp, #136]
 	WORD $0xa90b6bfb // stp x27, x26, [sp, #176]
 	WORD $0x9101013d // add x29, x9, #64
-	WORD $0x1400000c // b .LBB44_59
-	// .LBB44_58:
+	WORD $0x1400000c // b .LBB45_59
+	// .LBB45_58:
 	WORD $0xf94063ea // ldr x10, [sp, #192]
 	WORD $0xf94073eb // ldr x11, [sp, #224]
 	WORD $0x8b0a1821 // add x1, x1, x10, lsl #6
@@ -7275,23 +7483,23 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf94057ea // ldr x10, [sp, #168]
 	WORD $0x8b0a0129 // add x9, x9, x10
 	WORD $0x8b0a03bd // add x29, x29, x10
-	WORD $0x54006a00 // b.eq .LBB44_104
-	// .LBB44_59:
+	WORD $0x54006a00 // b.eq .LBB45_104
+	// .LBB45_59:
 	WORD $0xf100059f // cmp x12, #1
 	WORD $0xf900b7fd // str x29, [sp, #360]
-	WORD $0x5400312b // b.lt .LBB44_74
+	WORD $0x5400312b // b.lt .LBB45_74
 	WORD $0xf9406bea // ldr x10, [sp, #208]
 	WORD $0xf94073eb // ldr x11, [sp, #224]
 	WORD $0xaa1f03f6 // mov x22, xzr
 	WORD $0x9b0a7d75 // mul x21, x11, x10
-	WORD $0x14000004 // b .LBB44_62
-	// .LBB44_61:
+	WORD $0x14000004 // b .LBB45_62
+	// .LBB45_61:
 	WORD $0x910006d6 // add x22, x22, #1
 	WORD $0xeb0c02df // cmp x22, x12
-	WORD $0x54003020 // b.eq .LBB44_74
-	// .LBB44_62:
+	WORD $0x54003020 // b.eq .LBB45_74
+	// .LBB45_62:
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x54ffff8b // b.lt .LBB44_61
+	WORD $0x54ffff8b // b.lt .LBB45_61
 	WORD $0x8b1606ca // add x10, x22, x22, lsl #1
 	WORD $0xf940180e // ldr x14, [x0, #48]
 	WORD $0x52800022 // mov w2, #1
@@ -7316,8 +7524,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x9b0a7dd3 // mul x19, x14, x10
 	WORD $0x8b1501ee // add x14, x15, x21
 	WORD $0xaa0903ea // mov x10, x9
-	WORD $0x14000018 // b .LBB44_65
-	// .LBB44_64:
+	WORD $0x14000018 // b .LBB45_65
+	// .LBB45_64:
 	WORD $0x8b17182b // add x11, x1, x23, lsl #6
 	WORD $0x910006f7 // add x23, x23, #1
 	WORD $0x9101014a // add x10, x10, #64
@@ -7340,8 +7548,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xad0119a4 // stp q4, q6, [x13, #32]
 	WORD $0xad000560 // stp q0, q1, [x11]
 	WORD $0xad010965 // stp q5, q2, [x11, #32]
-	WORD $0x54fff980 // b.eq .LBB44_61
-	// .LBB44_65:
+	WORD $0x54fff980 // b.eq .LBB45_61
+	// .LBB45_65:
 	WORD $0xaa0303ed // mov x13, x3
 	WORD $0x9100206f // add x15, x3, #8
 	WORD $0x91005062 // add x2, x3, #20
@@ -7354,7 +7562,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4d40c9e3 // ld1r { v3.4s }, [x15]
 	WORD $0x4d40c840 // ld1r { v0.4s }, [x2]
 	WORD $0xf100131f // cmp x24, #4
-	WORD $0x5400032a // b.ge .LBB44_67
+	WORD $0x5400032a // b.ge .LBB45_67
 	WORD $0x4ea01c01 // mov v1.16b, v0.16b
 	WORD $0x4ea01c05 // mov v5.16b, v0.16b
 	WORD $0x8b171922 // add x2, x9, x23, lsl #6
@@ -7377,9 +7585,9 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb61ede // mov v30.16b, v22.16b
 	WORD $0x4eb61edf // mov v31.16b, v22.16b
 	WORD $0xeb0d030d // subs x13, x24, x13
-	WORD $0x540013ec // b.gt .LBB44_70
-	WORD $0x140000c3 // b .LBB44_72
-	// .LBB44_67:
+	WORD $0x540013ec // b.gt .LBB45_70
+	WORD $0x140000c3 // b .LBB45_72
+	// .LBB45_67:
 	WORD $0xf9401806 // ldr x6, [x0, #48]
 	WORD $0x4ea01c01 // mov v1.16b, v0.16b
 	WORD $0x4ea01c05 // mov v5.16b, v0.16b
@@ -7406,7 +7614,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xaa1103eb // mov x11, x17
 	WORD $0x4eb61ede // mov v30.16b, v22.16b
 	WORD $0x4eb61edf // mov v31.16b, v22.16b
-	// .LBB44_68:
+	// .LBB45_68:
 	WORD $0xaa0b03f9 // mov x25, x11
 	WORD $0xf9840160 // prfm pldl1keep, [x11, #2048]
 	WORD $0xf9842160 // prfm pldl1keep, [x11, #2112]
@@ -7534,14 +7742,14 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4f8d1145 // fmla v5.4s, v10.4s, v13.s[0]
 	WORD $0x4f8d1121 // fmla v1.4s, v9.4s, v13.s[0]
 	WORD $0x4f8d1100 // fmla v0.4s, v8.4s, v13.s[0]
-	WORD $0x54fff02d // b.le .LBB44_68
+	WORD $0x54fff02d // b.le .LBB45_68
 	WORD $0x927ef70d // and x13, x24, #0xfffffffffffffffc
 	WORD $0xeb0d030d // subs x13, x24, x13
-	WORD $0x540004cd // b.le .LBB44_72
-	// .LBB44_70:
+	WORD $0x540004cd // b.le .LBB45_72
+	// .LBB45_70:
 	WORD $0xf940180f // ldr x15, [x0, #48]
 	WORD $0xd37ae5ef // lsl x15, x15, #6
-	// .LBB44_71:
+	// .LBB45_71:
 	WORD $0xaa0b03e5 // mov x5, x11
 	WORD $0xf10005ad // subs x13, x13, #1
 	WORD $0x4ddfc8ac // ld1r { v12.4s }, [x5], #4
@@ -7576,9 +7784,9 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4f8d1141 // fmla v1.4s, v10.4s, v13.s[0]
 	WORD $0x4f8d1120 // fmla v0.4s, v9.4s, v13.s[0]
 	WORD $0x4f8d1102 // fmla v2.4s, v8.4s, v13.s[0]
-	WORD $0x54fffbc1 // b.ne .LBB44_71
-	// .LBB44_72:
-	WORD $0xb4ffe044 // cbz x4, .LBB44_64
+	WORD $0x54fffbc1 // b.ne .LBB45_71
+	// .LBB45_72:
+	WORD $0xb4ffe044 // cbz x4, .LBB45_64
 	WORD $0x69482c02 // ldpsw x2, x11, [x0, #64]
 	WORD $0x6949180f // ldpsw x15, x6, [x0, #72]
 	WORD $0xf9403805 // ldr x5, [x0, #112]
@@ -7680,18 +7888,18 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ea81d15 // mov v21.16b, v8.16b
 	WORD $0x4eab1d7d // mov v29.16b, v11.16b
 	WORD $0xad487ffe // ldp q30, q31, [sp, #256]
-	WORD $0x17fffe9c // b .LBB44_64
-	// .LBB44_74:
+	WORD $0x17fffe9c // b .LBB45_64
+	// .LBB45_74:
 	WORD $0xf9406fea // ldr x10, [sp, #216]
 	WORD $0xa94b6bfb // ldp x27, x26, [sp, #176]
 	WORD $0xf940b7fd // ldr x29, [sp, #360]
 	WORD $0xf100115f // cmp x10, #4
-	WORD $0x54ffcccc // b.gt .LBB44_58
+	WORD $0x54ffcccc // b.gt .LBB45_58
 	WORD $0xf9406fea // ldr x10, [sp, #216]
 	WORD $0xf100095f // cmp x10, #2
-	WORD $0x540015ed // b.le .LBB44_85
+	WORD $0x540015ed // b.le .LBB45_85
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x54ffcc2b // b.lt .LBB44_58
+	WORD $0x54ffcc2b // b.lt .LBB45_58
 	WORD $0xf9406bed // ldr x13, [sp, #208]
 	WORD $0xf94073ee // ldr x14, [sp, #224]
 	WORD $0xaa1f03ef // mov x15, xzr
@@ -7712,8 +7920,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x9b0a2f4b // madd x11, x26, x10, x11
 	WORD $0x9b117da5 // mul x5, x13, x17
 	WORD $0xaa0903ed // mov x13, x9
-	WORD $0x14000013 // b .LBB44_79
-	// .LBB44_78:
+	WORD $0x14000013 // b .LBB45_79
+	// .LBB45_78:
 	WORD $0x8b0f182f // add x15, x1, x15, lsl #6
 	WORD $0xeb08027f // cmp x19, x8
 	WORD $0x910101ad // add x13, x13, #64
@@ -7731,8 +7939,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xad011632 // stp q18, q5, [x17, #32]
 	WORD $0xad0006a0 // stp q0, q1, [x21]
 	WORD $0xad011aa4 // stp q4, q6, [x21, #32]
-	WORD $0x54ffc740 // b.eq .LBB44_58
-	// .LBB44_79:
+	WORD $0x54ffc740 // b.eq .LBB45_58
+	// .LBB45_79:
 	WORD $0x8b1a0211 // add x17, x16, x26
 	WORD $0x91002373 // add x19, x27, #8
 	WORD $0x91003375 // add x21, x27, #12
@@ -7742,7 +7950,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4d40caa0 // ld1r { v0.4s }, [x21]
 	WORD $0xf100055f // cmp x10, #1
 	WORD $0xaa1403f3 // mov x19, x20
-	WORD $0x5400058b // b.lt .LBB44_83
+	WORD $0x5400058b // b.lt .LBB45_83
 	WORD $0x4ea01c01 // mov v1.16b, v0.16b
 	WORD $0x4ea01c04 // mov v4.16b, v0.16b
 	WORD $0xaa0d03f4 // mov x20, x13
@@ -7758,7 +7966,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb31e75 // mov v21.16b, v19.16b
 	WORD $0x4eb31e76 // mov v22.16b, v19.16b
 	WORD $0x4eb31e77 // mov v23.16b, v19.16b
-	// .LBB44_81:
+	// .LBB45_81:
 	WORD $0xaa1603f1 // mov x17, x22
 	WORD $0xad416299 // ldp q25, q24, [x20, #32]
 	WORD $0xad406e9a // ldp q26, q27, [x20]
@@ -7784,10 +7992,10 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4f9d1361 // fmla v1.4s, v27.4s, v29.s[0]
 	WORD $0x4f9d1340 // fmla v0.4s, v26.4s, v29.s[0]
 	WORD $0x4f9d1306 // fmla v6.4s, v24.4s, v29.s[0]
-	WORD $0x54fffce1 // b.ne .LBB44_81
-	WORD $0xb50001e6 // cbnz x6, .LBB44_84
-	WORD $0x17ffffba // b .LBB44_78
-	// .LBB44_83:
+	WORD $0x54fffce1 // b.ne .LBB45_81
+	WORD $0xb50001e6 // cbnz x6, .LBB45_84
+	WORD $0x17ffffba // b .LBB45_78
+	// .LBB45_83:
 	WORD $0x4ea01c01 // mov v1.16b, v0.16b
 	WORD $0x4ea01c04 // mov v4.16b, v0.16b
 	WORD $0x4ea01c06 // mov v6.16b, v0.16b
@@ -7800,8 +8008,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb31e75 // mov v21.16b, v19.16b
 	WORD $0x4eb31e76 // mov v22.16b, v19.16b
 	WORD $0x4eb31e77 // mov v23.16b, v19.16b
-	WORD $0xb4fff5a6 // cbz x6, .LBB44_78
-	// .LBB44_84:
+	WORD $0xb4fff5a6 // cbz x6, .LBB45_78
+	// .LBB45_84:
 	WORD $0x69484415 // ldpsw x21, x17, [x0, #64]
 	WORD $0x69496014 // ldpsw x20, x24, [x0, #72]
 	WORD $0xf9403817 // ldr x23, [x0, #112]
@@ -7868,14 +8076,14 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb71ee7 // mov v7.16b, v23.16b
 	WORD $0x4ebf1ff1 // mov v17.16b, v31.16b
 	WORD $0x4ebb1f77 // mov v23.16b, v27.16b
-	WORD $0x17ffff6a // b .LBB44_78
-	// .LBB44_85:
+	WORD $0x17ffff6a // b .LBB45_78
+	// .LBB45_85:
 	WORD $0xf100091f // cmp x8, #2
-	WORD $0x54000d6a // b.ge .LBB44_96
+	WORD $0x54000d6a // b.ge .LBB45_96
 	WORD $0xaa1f03ea // mov x10, xzr
-	// .LBB44_87:
+	// .LBB45_87:
 	WORD $0xeb08015f // cmp x10, x8
-	WORD $0x54ffb60a // b.ge .LBB44_58
+	WORD $0x54ffb60a // b.ge .LBB45_58
 	WORD $0xa9498fe2 // ldp x2, x3, [sp, #152]
 	WORD $0xd37ae544 // lsl x4, x10, #6
 	WORD $0xf940280b // ldr x11, [x0, #80]
@@ -7890,8 +8098,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x9b037e2f // mul x15, x17, x3
 	WORD $0xf9403403 // ldr x3, [x0, #104]
 	WORD $0x9b027e22 // mul x2, x17, x2
-	WORD $0x1400000d // b .LBB44_90
-	// .LBB44_89:
+	WORD $0x1400000d // b .LBB45_90
+	// .LBB45_89:
 	WORD $0x8b0a182a // add x10, x1, x10, lsl #6
 	WORD $0x910004c7 // add x7, x6, #1
 	WORD $0xeb0800df // cmp x6, x8
@@ -7903,14 +8111,14 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xad011e26 // stp q6, q7, [x17, #32]
 	WORD $0xad000261 // stp q1, q0, [x19]
 	WORD $0xad011263 // stp q3, q4, [x19, #32]
-	WORD $0x54ffb2a0 // b.eq .LBB44_58
-	// .LBB44_90:
+	WORD $0x54ffb2a0 // b.eq .LBB45_58
+	// .LBB45_90:
 	WORD $0x8b1a0211 // add x17, x16, x26
 	WORD $0xf100057f // cmp x11, #1
 	WORD $0xaa0703e6 // mov x6, x7
 	WORD $0x4ddfca22 // ld1r { v2.4s }, [x17], #4
 	WORD $0x4d40ca21 // ld1r { v1.4s }, [x17]
-	WORD $0x540003cb // b.lt .LBB44_94
+	WORD $0x540003cb // b.lt .LBB45_94
 	WORD $0x4ea11c20 // mov v0.16b, v1.16b
 	WORD $0x4ea11c23 // mov v3.16b, v1.16b
 	WORD $0xaa0403e7 // mov x7, x4
@@ -7920,7 +8128,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ea21c46 // mov v6.16b, v2.16b
 	WORD $0x4ea21c47 // mov v7.16b, v2.16b
 	WORD $0xaa0d03f4 // mov x20, x13
-	// .LBB44_92:
+	// .LBB45_92:
 	WORD $0x8b070131 // add x17, x9, x7
 	WORD $0xf1000673 // subs x19, x19, #1
 	WORD $0x8b0500e7 // add x7, x7, x5
@@ -7938,18 +8146,18 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e34ce47 // fmla v7.4s, v18.4s, v20.4s
 	WORD $0x4f951220 // fmla v0.4s, v17.4s, v21.s[0]
 	WORD $0x4f951201 // fmla v1.4s, v16.4s, v21.s[0]
-	WORD $0x54fffde1 // b.ne .LBB44_92
-	WORD $0xb5000123 // cbnz x3, .LBB44_95
-	WORD $0x17ffffd2 // b .LBB44_89
-	// .LBB44_94:
+	WORD $0x54fffde1 // b.ne .LBB45_92
+	WORD $0xb5000123 // cbnz x3, .LBB45_95
+	WORD $0x17ffffd2 // b .LBB45_89
+	// .LBB45_94:
 	WORD $0x4ea11c20 // mov v0.16b, v1.16b
 	WORD $0x4ea11c23 // mov v3.16b, v1.16b
 	WORD $0x4ea11c24 // mov v4.16b, v1.16b
 	WORD $0x4ea21c45 // mov v5.16b, v2.16b
 	WORD $0x4ea21c46 // mov v6.16b, v2.16b
 	WORD $0x4ea21c47 // mov v7.16b, v2.16b
-	WORD $0xb4fff963 // cbz x3, .LBB44_89
-	// .LBB44_95:
+	WORD $0xb4fff963 // cbz x3, .LBB45_89
+	// .LBB45_95:
 	WORD $0x69481c11 // ldpsw x17, x7, [x0, #64]
 	WORD $0x69495813 // ldpsw x19, x22, [x0, #72]
 	WORD $0xf9403815 // ldr x21, [x0, #112]
@@ -7983,8 +8191,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb51ea5 // mov v5.16b, v21.16b
 	WORD $0x4eb91f21 // mov v1.16b, v25.16b
 	WORD $0x4eb01e00 // mov v0.16b, v16.16b
-	WORD $0x17ffffa9 // b .LBB44_89
-	// .LBB44_96:
+	WORD $0x17ffffa9 // b .LBB45_89
+	// .LBB45_96:
 	WORD $0xf940280b // ldr x11, [x0, #80]
 	WORD $0xf9407bea // ldr x10, [sp, #240]
 	WORD $0xaa1f03e6 // mov x6, xzr
@@ -8000,8 +8208,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x9b0f7d4f // mul x15, x10, x15
 	WORD $0xd37ae544 // lsl x4, x10, #6
 	WORD $0x9b117d42 // mul x2, x10, x17
-	WORD $0x14000011 // b .LBB44_98
-	// .LBB44_97:
+	WORD $0x14000011 // b .LBB45_98
+	// .LBB45_97:
 	WORD $0x8b061831 // add x17, x1, x6, lsl #6
 	WORD $0x91000947 // add x7, x10, #2
 	WORD $0x910200a5 // add x5, x5, #128
@@ -8017,14 +8225,14 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xad011a32 // stp q18, q6, [x17, #32]
 	WORD $0xad020620 // stp q0, q1, [x17, #64]
 	WORD $0xad031623 // stp q3, q5, [x17, #96]
-	WORD $0x54ffef0c // b.gt .LBB44_87
-	// .LBB44_98:
+	WORD $0x54ffef0c // b.gt .LBB45_87
+	// .LBB45_98:
 	WORD $0x8b1a020a // add x10, x16, x26
 	WORD $0xf100057f // cmp x11, #1
 	WORD $0x4ddfc942 // ld1r { v2.4s }, [x10], #4
 	WORD $0x4d40c940 // ld1r { v0.4s }, [x10]
 	WORD $0xaa0703ea // mov x10, x7
-	WORD $0x540005eb // b.lt .LBB44_102
+	WORD $0x540005eb // b.lt .LBB45_102
 	WORD $0x4ea01c01 // mov v1.16b, v0.16b
 	WORD $0x4ea01c03 // mov v3.16b, v0.16b
 	WORD $0xaa0503e7 // mov x7, x5
@@ -8042,7 +8250,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ea21c55 // mov v21.16b, v2.16b
 	WORD $0x4ea21c56 // mov v22.16b, v2.16b
 	WORD $0x4ea21c57 // mov v23.16b, v2.16b
-	// .LBB44_100:
+	// .LBB45_100:
 	WORD $0xaa1403f1 // mov x17, x20
 	WORD $0xf1000673 // subs x19, x19, #1
 	WORD $0x91006294 // add x20, x20, #24
@@ -8069,10 +8277,10 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4f891103 // fmla v3.4s, v8.4s, v9.s[0]
 	WORD $0x4f8913c1 // fmla v1.4s, v30.4s, v9.s[0]
 	WORD $0x4f8913a0 // fmla v0.4s, v29.4s, v9.s[0]
-	WORD $0x54fffcc1 // b.ne .LBB44_100
-	WORD $0xb5000223 // cbnz x3, .LBB44_103
-	WORD $0x17ffffbd // b .LBB44_97
-	// .LBB44_102:
+	WORD $0x54fffcc1 // b.ne .LBB45_100
+	WORD $0xb5000223 // cbnz x3, .LBB45_103
+	WORD $0x17ffffbd // b .LBB45_97
+	// .LBB45_102:
 	WORD $0x4ea01c01 // mov v1.16b, v0.16b
 	WORD $0x4ea01c03 // mov v3.16b, v0.16b
 	WORD $0x4ea01c05 // mov v5.16b, v0.16b
@@ -8087,8 +8295,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ea21c55 // mov v21.16b, v2.16b
 	WORD $0x4ea21c56 // mov v22.16b, v2.16b
 	WORD $0x4ea21c57 // mov v23.16b, v2.16b
-	WORD $0xb4fff5c3 // cbz x3, .LBB44_97
-	// .LBB44_103:
+	WORD $0xb4fff5c3 // cbz x3, .LBB45_97
+	// .LBB45_103:
 	WORD $0x69484c11 // ldpsw x17, x19, [x0, #64]
 	WORD $0x69495016 // ldpsw x22, x20, [x0, #72]
 	WORD $0xf9403815 // ldr x21, [x0, #112]
@@ -8151,8 +8359,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb71ee7 // mov v7.16b, v23.16b
 	WORD $0x4ea91d31 // mov v17.16b, v9.16b
 	WORD $0x4ebb1f77 // mov v23.16b, v27.16b
-	WORD $0x17ffff6f // b .LBB44_97
-	// .LBB44_104:
+	WORD $0x17ffff6f // b .LBB45_97
+	// .LBB45_104:
 	WORD $0xa95b4ff4 // ldp x20, x19, [sp, #432]
 	WORD $0xf940b3fd // ldr x29, [sp, #352]
 	WORD $0xa95a57f6 // ldp x22, x21, [sp, #416]
@@ -8178,21 +8386,21 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf100051f // cmp x8, #1
 	WORD $0xf9000be8 // str x8, [sp, #16]
 	WORD $0xa90327fd // stp x29, x9, [sp, #48]
-	WORD $0x540000e1 // b.ne .LBB45_3
+	WORD $0x540000e1 // b.ne .LBB46_3
 	WORD $0xf940280c // ldr x12, [x0, #80]
 	WORD $0xf100218e // subs x14, x12, #8
-	WORD $0x5400008b // b.lt .LBB45_3
+	WORD $0x5400008b // b.lt .LBB46_3
 	WORD $0xf940140f // ldr x15, [x0, #40]
 	WORD $0xf10021ff // cmp x15, #8
-	WORD $0x5400176a // b.ge .LBB45_28
-	// .LBB45_3:
+	WORD $0x5400176a // b.ge .LBB46_28
+	// .LBB46_3:
 	WORD $0xaa1f03eb // mov x11, xzr
 	WORD $0xaa1a03ed // mov x13, x26
-	// .LBB45_4:
+	// .LBB46_4:
 	WORD $0xf9402c0f // ldr x15, [x0, #88]
 	WORD $0xf940140c // ldr x12, [x0, #40]
 	WORD $0xf10005ff // cmp x15, #1
-	WORD $0x540010c1 // b.ne .LBB45_17
+	WORD $0x540010c1 // b.ne .LBB46_17
 	WORD $0xb201f3e8 // mov x8, #-6148914691236517206
 	WORD $0xf940280d // ldr x13, [x0, #80]
 	WORD $0xa90003ef // stp x15, x0, [sp]
@@ -8202,28 +8410,28 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8b48fd08 // add x8, x8, x8, lsr #63
 	WORD $0x8b080508 // add x8, x8, x8, lsl #1
 	WORD $0xd37ff90b // lsl x11, x8, #1
-	WORD $0x54000f2b // b.lt .LBB45_16
+	WORD $0x54000f2b // b.lt .LBB46_16
 	WORD $0x8b0d05a8 // add x8, x13, x13, lsl #1
 	WORD $0xf9400be9 // ldr x9, [sp, #16]
 	WORD $0xaa1f03e4 // mov x4, xzr
 	WORD $0xd37ef52f // lsl x15, x9, #2
 	WORD $0xd37df110 // lsl x16, x8, #3
 	WORD $0x52800108 // mov w8, #8
-	WORD $0x14000006 // b .LBB45_8
-	// .LBB45_7:
+	WORD $0x14000006 // b .LBB46_8
+	// .LBB46_7:
 	WORD $0xf9400fe8 // ldr x8, [sp, #24]
 	WORD $0xeb0d00bf // cmp x5, x13
 	WORD $0xaa0503e4 // mov x4, x5
 	WORD $0x91002108 // add x8, x8, #8
-	WORD $0x54000daa // b.ge .LBB45_16
-	// .LBB45_8:
+	WORD $0x54000daa // b.ge .LBB46_16
+	// .LBB46_8:
 	WORD $0xeb0801bf // cmp x13, x8
 	WORD $0xf9000fe8 // str x8, [sp, #24]
 	WORD $0x91002085 // add x5, x4, #8
 	WORD $0x9a88b1a8 // csel x8, x13, x8, lt
 	WORD $0xf100057f // cmp x11, #1
 	WORD $0xf90017e8 // str x8, [sp, #40]
-	WORD $0x54fffeab // b.lt .LBB45_7
+	WORD $0x54fffeab // b.lt .LBB46_7
 	WORD $0xf9400be2 // ldr x2, [sp, #16]
 	WORD $0xf9401fe3 // ldr x3, [sp, #56]
 	WORD $0x528000a1 // mov w1, #5
@@ -8260,14 +8468,14 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xd37df002 // lsl x2, x0, #3
 	WORD $0xd37df128 // lsl x8, x9, #3
 	WORD $0xaa0303e9 // mov x9, x3
-	WORD $0x14000006 // b .LBB45_11
-	// .LBB45_10:
+	WORD $0x14000006 // b .LBB46_11
+	// .LBB46_10:
 	WORD $0x910018c6 // add x6, x6, #6
 	WORD $0x91006129 // add x9, x9, #24
 	WORD $0x8b10014a // add x10, x10, x16
 	WORD $0xeb0b00df // cmp x6, x11
-	WORD $0x54fff96a // b.ge .LBB45_7
-	// .LBB45_11:
+	WORD $0x54fff96a // b.ge .LBB46_7
+	// .LBB46_11:
 	WORD $0x9b0d7cd1 // mul x17, x6, x13
 	WORD $0x8b0616e1 // add x1, x23, x6, lsl #5
 	WORD $0xeb0d00bf // cmp x5, x13
@@ -8280,7 +8488,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf9806010 // prfm pstl1keep, [x0, #192]
 	WORD $0xf9808010 // prfm pstl1keep, [x0, #256]
 	WORD $0xf980a010 // prfm pstl1keep, [x0, #320]
-	WORD $0x5400040c // b.gt .LBB45_13
+	WORD $0x5400040c // b.gt .LBB46_13
 	WORD $0xf9401ff1 // ldr x17, [sp, #56]
 	WORD $0xf94013e1 // ldr x1, [sp, #32]
 	WORD $0x8b060a31 // add x17, x17, x6, lsl #2
@@ -8312,30 +8520,30 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8b080071 // add x17, x3, x8
 	WORD $0xad000221 // stp q1, q0, [x17]
 	WORD $0xb2400891 // orr x17, x4, #0x7
-	// .LBB45_13:
+	// .LBB46_13:
 	WORD $0xeb1101bf // cmp x13, x17
-	WORD $0x54fff9cd // b.le .LBB45_10
+	WORD $0x54fff9cd // b.le .LBB46_10
 	WORD $0x52800300 // mov w0, #24
 	WORD $0x9b1125e3 // madd x3, x15, x17, x9
 	WORD $0x9b002a21 // madd x1, x17, x0, x10
 	WORD $0xf94017e0 // ldr x0, [sp, #40]
 	WORD $0xcb110000 // sub x0, x0, x17
-	// .LBB45_15:
+	// .LBB46_15:
 	WORD $0xf9400871 // ldr x17, [x3, #16]
 	WORD $0x3dc00060 // ldr q0, [x3]
 	WORD $0xf1000400 // subs x0, x0, #1
 	WORD $0x8b0f0063 // add x3, x3, x15
 	WORD $0xf9000831 // str x17, [x1, #16]
 	WORD $0x3c818420 // str q0, [x1], #24
-	WORD $0x54ffff41 // b.ne .LBB45_15
-	WORD $0x17ffffc1 // b .LBB45_10
-	// .LBB45_16:
+	WORD $0x54ffff41 // b.ne .LBB46_15
+	WORD $0x17ffffc1 // b .LBB46_10
+	// .LBB46_16:
 	WORD $0x9b0b7da8 // mul x8, x13, x11
 	WORD $0xa94003ef // ldp x15, x0, [sp]
 	WORD $0x8b080b4d // add x13, x26, x8, lsl #2
-	// .LBB45_17:
+	// .LBB46_17:
 	WORD $0xeb0c017f // cmp x11, x12
-	WORD $0x540004ca // b.ge .LBB45_27
+	WORD $0x540004ca // b.ge .LBB46_27
 	WORD $0x9b0f7d69 // mul x9, x11, x15
 	WORD $0xf9401fee // ldr x14, [sp, #56]
 	WORD $0x8b0f05ea // add x10, x15, x15, lsl #1
@@ -8345,41 +8553,41 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8b0909c9 // add x9, x14, x9, lsl #2
 	WORD $0xf9400bee // ldr x14, [sp, #16]
 	WORD $0xd37ef5ce // lsl x14, x14, #2
-	WORD $0x14000005 // b .LBB45_20
-	// .LBB45_19:
+	WORD $0x14000005 // b .LBB46_20
+	// .LBB46_19:
 	WORD $0x9100196b // add x11, x11, #6
 	WORD $0x8b0a0129 // add x9, x9, x10
 	WORD $0xeb0c017f // cmp x11, x12
-	WORD $0x5400030a // b.ge .LBB45_27
-	// .LBB45_20:
+	WORD $0x5400030a // b.ge .LBB46_27
+	// .LBB46_20:
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x54ffff6b // b.lt .LBB45_19
+	WORD $0x54ffff6b // b.lt .LBB46_19
 	WORD $0xaa1f03f0 // mov x16, xzr
 	WORD $0x91001571 // add x17, x11, #5
 	WORD $0xaa0903e0 // mov x0, x9
-	WORD $0x14000005 // b .LBB45_23
-	// .LBB45_22:
+	WORD $0x14000005 // b .LBB46_23
+	// .LBB46_22:
 	WORD $0x91000610 // add x16, x16, #1
 	WORD $0x8b0e0000 // add x0, x0, x14
 	WORD $0xeb08021f // cmp x16, x8
-	WORD $0x54fffe60 // b.eq .LBB45_19
-	// .LBB45_23:
+	WORD $0x54fffe60 // b.eq .LBB46_19
+	// .LBB46_23:
 	WORD $0xaa0003e1 // mov x1, x0
 	WORD $0xaa0b03e2 // mov x2, x11
-	WORD $0x14000006 // b .LBB45_25
-	// .LBB45_24:
+	WORD $0x14000006 // b .LBB46_25
+	// .LBB46_24:
 	WORD $0xeb11005f // cmp x2, x17
 	WORD $0x91000442 // add x2, x2, #1
 	WORD $0x8b0f0021 // add x1, x1, x15
 	WORD $0xbc0045a0 // str s0, [x13], #4
-	WORD $0x54fffeaa // b.ge .LBB45_22
-	// .LBB45_25:
+	WORD $0x54fffeaa // b.ge .LBB46_22
+	// .LBB46_25:
 	WORD $0x2f00e400 // movi d0, #0000000000000000
 	WORD $0xeb0c005f // cmp x2, x12
-	WORD $0x54ffff2a // b.ge .LBB45_24
+	WORD $0x54ffff2a // b.ge .LBB46_24
 	WORD $0xbd400020 // ldr s0, [x1]
-	WORD $0x17fffff7 // b .LBB45_24
-	// .LBB45_27:
+	WORD $0x17fffff7 // b .LBB46_24
+	// .LBB46_27:
 	WORD $0xa9484ff4 // ldp x20, x19, [sp, #128]
 	WORD $0xf9401bfd // ldr x29, [sp, #48]
 	WORD $0xa94757f6 // ldp x22, x21, [sp, #112]
@@ -8388,7 +8596,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xa9446ffe // ldp x30, x27, [sp, #64]
 	WORD $0x910243ff // add sp, sp, #144
 	WORD $0xd65f03c0 // ret
-	// .LBB45_28:
+	// .LBB46_28:
 	WORD $0xf9402c10 // ldr x16, [x0, #88]
 	WORD $0x8b0c0588 // add x8, x12, x12, lsl #1
 	WORD $0xaa1f03f1 // mov x17, xzr
@@ -8405,7 +8613,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xd37df126 // lsl x6, x9, #3
 	WORD $0xd37ef505 // lsl x5, x8, #2
 	WORD $0xcb0a0167 // sub x7, x11, x10
-	// .LBB45_29:
+	// .LBB46_29:
 	WORD $0x91002228 // add x8, x17, #8
 	WORD $0x9b117e09 // mul x9, x16, x17
 	WORD $0xf9401fea // ldr x10, [sp, #56]
@@ -8413,7 +8621,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x9b087e08 // mul x8, x16, x8
 	WORD $0x8b090954 // add x20, x10, x9, lsl #2
 	WORD $0x8b08094b // add x11, x10, x8, lsl #2
-	// .LBB45_30:
+	// .LBB46_30:
 	WORD $0xaa1503e8 // mov x8, x21
 	WORD $0x910022b5 // add x21, x21, #8
 	WORD $0xeb0c02bf // cmp x21, x12
@@ -8495,19 +8703,19 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x3c8b8101 // stur q1, [x8, #184]
 	WORD $0xad04c111 // stp q17, q16, [x8, #144]
 	WORD $0x3c8a8100 // stur q0, [x8, #168]
-	WORD $0x54fff5eb // b.lt .LBB45_30
+	WORD $0x54fff5eb // b.lt .LBB46_30
 	WORD $0x91003a28 // add x8, x17, #14
 	WORD $0x91001a2b // add x11, x17, #6
 	WORD $0x8b0101ad // add x13, x13, x1
 	WORD $0xeb0f011f // cmp x8, x15
 	WORD $0xaa0b03f1 // mov x17, x11
-	WORD $0x54fff44d // b.le .LBB45_29
-	WORD $0x17fffed9 // b .LBB45_4
+	WORD $0x54fff44d // b.le .LBB46_29
+	WORD $0x17fffed9 // b .LBB46_4
 
 	// turn:
 	WORD $0xf940140c // ldr x12, [x0, #40]
 	WORD $0xf100059f // cmp x12, #1
-	WORD $0x5400204b // b.lt .LBB46_27
+	WORD $0x5400204b // b.lt .LBB47_27
 	WORD $0xd10343ff // sub sp, sp, #208
 	WORD $0xf9003bfd // str x29, [sp, #112]
 	WORD $0xa9086ffe // stp x30, x27, [sp, #128]
@@ -8558,8 +8766,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x91020109 // add x9, x8, #128
 	WORD $0xa903b3e4 // stp x4, x12, [sp, #56]
 	WORD $0xa902d3fb // stp x27, x20, [sp, #40]
-	WORD $0x1400000f // b .LBB46_3
-	// .LBB46_2:
+	WORD $0x1400000f // b .LBB47_3
+	// .LBB47_2:
 	WORD $0xa945bfe9 // ldp x9, x15, [sp, #88]
 	WORD $0x910004a5 // add x5, x5, #1
 	WORD $0xa943b3e4 // ldp x4, x12, [sp, #56]
@@ -8573,8 +8781,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8b0800e7 // add x7, x7, x8
 	WORD $0x8b080129 // add x9, x9, x8
 	WORD $0x8b0803bd // add x29, x29, x8
-	WORD $0x5400174a // b.ge .LBB46_26
-	// .LBB46_3:
+	WORD $0x5400174a // b.ge .LBB47_26
+	// .LBB47_3:
 	WORD $0xeb0a009f // cmp x4, x10
 	WORD $0xcb0f0188 // sub x8, x12, x15
 	WORD $0xa90617ef // stp x15, x5, [sp, #96]
@@ -8585,14 +8793,14 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xa904abeb // stp x11, x10, [sp, #72]
 	WORD $0xf10021ff // cmp x15, #8
 	WORD $0xf9002fe9 // str x9, [sp, #88]
-	WORD $0x540007aa // b.ge .LBB46_16
+	WORD $0x540007aa // b.ge .LBB47_16
 	WORD $0xaa1f03f5 // mov x21, xzr
-	// .LBB46_5:
+	// .LBB47_5:
 	WORD $0xa942d3fb // ldp x27, x20, [sp, #40]
 	WORD $0xeb0f02bf // cmp x21, x15
 	WORD $0xf94037e5 // ldr x5, [sp, #104]
 	WORD $0xf94027e2 // ldr x2, [sp, #72]
-	WORD $0x54fffc4a // b.ge .LBB46_2
+	WORD $0x54fffc4a // b.ge .LBB47_2
 	WORD $0x9b057c28 // mul x8, x1, x5
 	WORD $0xa9402bef // ldp x15, x10, [sp]
 	WORD $0xd37ae449 // lsl x9, x2, #6
@@ -8614,69 +8822,69 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xfa402828 // ccmp x1, #0, #8, hs
 	WORD $0x1a9f57e8 // cset w8, mi
 	WORD $0x2a2b010b // orn w11, w8, w11
-	WORD $0x14000006 // b .LBB46_8
-	// .LBB46_7:
+	WORD $0x14000006 // b .LBB47_8
+	// .LBB47_7:
 	WORD $0x910006b5 // add x21, x21, #1
 	WORD $0x91001129 // add x9, x9, #4
 	WORD $0x8b01014a // add x10, x10, x1
 	WORD $0xeb0202bf // cmp x21, x2
-	WORD $0x54fff8e0 // b.eq .LBB46_2
-	// .LBB46_8:
+	WORD $0x54fff8e0 // b.eq .LBB47_2
+	// .LBB47_8:
 	WORD $0xf10005bf // cmp x13, #1
-	WORD $0x54ffff4b // b.lt .LBB46_7
-	WORD $0x3600006b // tbz w11, #0, .LBB46_11
+	WORD $0x54ffff4b // b.lt .LBB47_7
+	WORD $0x3600006b // tbz w11, #0, .LBB47_11
 	WORD $0xaa1f03e8 // mov x8, xzr
-	WORD $0x1400000d // b .LBB46_14
-	// .LBB46_11:
+	WORD $0x1400000d // b .LBB47_14
+	// .LBB47_11:
 	WORD $0xaa0a03ec // mov x12, x10
 	WORD $0xaa0903ef // mov x15, x9
 	WORD $0x927cea84 // and x4, x20, #0x7ffffffffffffff0
-	// .LBB46_12:
+	// .LBB47_12:
 	WORD $0x3cec68e0 // ldr q0, [x7, x12]
 	WORD $0xf1001084 // subs x4, x4, #4
 	WORD $0x9100418c // add x12, x12, #16
 	WORD $0x3caf6ba0 // str q0, [x29, x15]
 	WORD $0x910041ef // add x15, x15, #16
-	WORD $0x54ffff61 // b.ne .LBB46_12
+	WORD $0x54ffff61 // b.ne .LBB47_12
 	WORD $0xeb1b029f // cmp x20, x27
 	WORD $0x927cea88 // and x8, x20, #0x7ffffffffffffff0
-	WORD $0x54fffd60 // b.eq .LBB46_7
-	// .LBB46_14:
+	WORD $0x54fffd60 // b.eq .LBB47_7
+	// .LBB47_14:
 	WORD $0x9b0876cc // madd x12, x22, x8, x29
 	WORD $0x8b0808ef // add x15, x7, x8, lsl #2
 	WORD $0xcb080284 // sub x4, x20, x8
-	// .LBB46_15:
+	// .LBB47_15:
 	WORD $0xbc6a69e0 // ldr s0, [x15, x10]
 	WORD $0xf1000484 // subs x4, x4, #1
 	WORD $0x910011ef // add x15, x15, #4
 	WORD $0xbc296980 // str s0, [x12, x9]
 	WORD $0x8b16018c // add x12, x12, x22
-	WORD $0x54ffff61 // b.ne .LBB46_15
-	WORD $0x17ffffe1 // b .LBB46_7
-	// .LBB46_16:
+	WORD $0x54ffff61 // b.ne .LBB47_15
+	WORD $0x17ffffe1 // b .LBB47_7
+	// .LBB47_16:
 	WORD $0xaa1d03e5 // mov x5, x29
 	WORD $0xaa0903e4 // mov x4, x9
 	WORD $0xaa0703fe // mov x30, x7
 	WORD $0xaa0203eb // mov x11, x2
 	WORD $0x52800109 // mov w9, #8
-	WORD $0x14000008 // b .LBB46_18
-	// .LBB46_17:
+	WORD $0x14000008 // b .LBB47_18
+	// .LBB47_17:
 	WORD $0x910022a9 // add x9, x21, #8
 	WORD $0x9100816b // add x11, x11, #32
 	WORD $0x8b0603de // add x30, x30, x6
 	WORD $0xeb0f013f // cmp x9, x15
 	WORD $0x8b060084 // add x4, x4, x6
 	WORD $0x910080a5 // add x5, x5, #32
-	WORD $0x54fff72c // b.gt .LBB46_5
-	// .LBB46_18:
+	WORD $0x54fff72c // b.gt .LBB47_5
+	// .LBB47_18:
 	WORD $0xf10005bf // cmp x13, #1
 	WORD $0xaa0903f5 // mov x21, x9
 	WORD $0xaa1f03ea // mov x10, xzr
-	WORD $0x54000a0b // b.lt .LBB46_21
+	WORD $0x54000a0b // b.lt .LBB47_21
 	WORD $0xaa0403fb // mov x27, x4
 	WORD $0xaa1e03ec // mov x12, x30
 	WORD $0xaa0b03e9 // mov x9, x11
-	// .LBB46_20:
+	// .LBB47_20:
 	WORD $0x8b010188 // add x8, x12, x1
 	WORD $0xf8980360 // prfum pldl1keep, [x27, #-128]
 	WORD $0xf89c0360 // prfum pldl1keep, [x27, #-64]
@@ -8752,29 +8960,29 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8b090208 // add x8, x16, x9
 	WORD $0x8b170129 // add x9, x9, x23
 	WORD $0xad000500 // stp q0, q1, [x8]
-	WORD $0x54fff6ab // b.lt .LBB46_20
-	// .LBB46_21:
+	WORD $0x54fff6ab // b.lt .LBB47_20
+	// .LBB47_21:
 	WORD $0xeb11015f // cmp x10, x17
-	WORD $0x54fff4aa // b.ge .LBB46_17
+	WORD $0x54fff4aa // b.ge .LBB47_17
 	WORD $0x9b0a16c9 // madd x9, x22, x10, x5
 	WORD $0xd37ef548 // lsl x8, x10, #2
-	// .LBB46_23:
+	// .LBB47_23:
 	WORD $0xaa1f03fb // mov x27, xzr
 	WORD $0xaa0803ec // mov x12, x8
-	// .LBB46_24:
+	// .LBB47_24:
 	WORD $0xbc6c6bc0 // ldr s0, [x30, x12]
 	WORD $0x8b01018c // add x12, x12, x1
 	WORD $0xbc3b6920 // str s0, [x9, x27]
 	WORD $0x9100137b // add x27, x27, #4
 	WORD $0xf100837f // cmp x27, #32
-	WORD $0x54ffff61 // b.ne .LBB46_24
+	WORD $0x54ffff61 // b.ne .LBB47_24
 	WORD $0x9100054a // add x10, x10, #1
 	WORD $0x91001108 // add x8, x8, #4
 	WORD $0x8b160129 // add x9, x9, x22
 	WORD $0xeb11015f // cmp x10, x17
-	WORD $0x54fffe81 // b.ne .LBB46_23
-	WORD $0x17ffff95 // b .LBB46_17
-	// .LBB46_26:
+	WORD $0x54fffe81 // b.ne .LBB47_23
+	WORD $0x17ffff95 // b .LBB47_17
+	// .LBB47_26:
 	WORD $0xa94c4ff4 // ldp x20, x19, [sp, #192]
 	WORD $0xf9403bfd // ldr x29, [sp, #112]
 	WORD $0xa94b57f6 // ldp x22, x21, [sp, #176]
@@ -8782,7 +8990,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xa94967fa // ldp x26, x25, [sp, #144]
 	WORD $0xa9486ffe // ldp x30, x27, [sp, #128]
 	WORD $0x910343ff // add sp, sp, #208
-	// .LBB46_27:
+	// .LBB47_27:
 	WORD $0xd65f03c0 // ret
 
 	// load:
@@ -8800,7 +9008,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xeb13019f // cmp x12, x19
 	WORD $0x9a93b18a // csel x10, x12, x19, lt
 	WORD $0xf100069f // cmp x20, #1
-	WORD $0x5400242b // b.lt .LBB47_41
+	WORD $0x5400242b // b.lt .LBB48_41
 	WORD $0xf940140d // ldr x13, [x0, #40]
 	WORD $0xd37ae52e // lsl x14, x9, #6
 	WORD $0x9b017d24 // mul x4, x9, x1
@@ -8852,8 +9060,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x9b034528 // madd x8, x9, x3, x17
 	WORD $0xcb0913e9 // neg x9, x9, lsl #4
 	WORD $0xf90037e9 // str x9, [sp, #104]
-	WORD $0x1400000e // b .LBB47_3
-	// .LBB47_2:
+	WORD $0x1400000e // b .LBB48_3
+	// .LBB48_2:
 	WORD $0xa94327eb // ldp x11, x9, [sp, #48]
 	WORD $0x910006b5 // add x21, x21, #1
 	WORD $0xa944a3ec // ldp x12, x8, [sp, #72]
@@ -8866,52 +9074,52 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf9402feb // ldr x11, [sp, #88]
 	WORD $0x8b09016b // add x11, x11, x9
 	WORD $0xf9002feb // str x11, [sp, #88]
-	WORD $0x54001c00 // b.eq .LBB47_41
-	// .LBB47_3:
+	WORD $0x54001c00 // b.eq .LBB48_41
+	// .LBB48_3:
 	WORD $0xf10005bf // cmp x13, #1
 	WORD $0xa904a3ec // stp x12, x8, [sp, #72]
-	WORD $0x540000a1 // b.ne .LBB47_6
+	WORD $0x540000a1 // b.ne .LBB48_6
 	WORD $0xf100415f // cmp x10, #16
-	WORD $0x540003ea // b.ge .LBB47_13
+	WORD $0x540003ea // b.ge .LBB48_13
 	WORD $0xaa1f03e9 // mov x9, xzr
-	WORD $0x1400002b // b .LBB47_15
-	// .LBB47_6:
+	WORD $0x1400002b // b .LBB48_15
+	// .LBB48_6:
 	WORD $0xf100215f // cmp x10, #8
 	WORD $0xa90277f5 // stp x21, x29, [sp, #32]
-	WORD $0x54000c6a // b.ge .LBB47_31
+	WORD $0x54000c6a // b.ge .LBB48_31
 	WORD $0xaa1f03e9 // mov x9, xzr
-	// .LBB47_8:
+	// .LBB48_8:
 	WORD $0xa9414ff4 // ldp x20, x19, [sp, #16]
 	WORD $0xeb0a013f // cmp x9, x10
 	WORD $0xa94277f5 // ldp x21, x29, [sp, #32]
-	WORD $0x5400076a // b.ge .LBB47_22
+	WORD $0x5400076a // b.ge .LBB48_22
 	WORD $0x9b097f6b // mul x11, x27, x9
 	WORD $0xd37ef52c // lsl x12, x9, #2
-	WORD $0x14000006 // b .LBB47_11
-	// .LBB47_10:
+	WORD $0x14000006 // b .LBB48_11
+	// .LBB48_10:
 	WORD $0x91000529 // add x9, x9, #1
 	WORD $0x8b1b016b // add x11, x11, x27
 	WORD $0x9100118c // add x12, x12, #4
 	WORD $0xeb0a013f // cmp x9, x10
-	WORD $0x54000660 // b.eq .LBB47_22
-	// .LBB47_11:
+	WORD $0x54000660 // b.eq .LBB48_22
+	// .LBB48_11:
 	WORD $0xf10005bf // cmp x13, #1
 	WORD $0xaa0d03f1 // mov x17, x13
 	WORD $0xaa0c03e3 // mov x3, x12
 	WORD $0xaa0b03e4 // mov x4, x11
-	WORD $0x54fffeeb // b.lt .LBB47_10
-	// .LBB47_12:
+	WORD $0x54fffeeb // b.lt .LBB48_10
+	// .LBB48_12:
 	WORD $0xbc646b20 // ldr s0, [x25, x4]
 	WORD $0xf1000631 // subs x17, x17, #1
 	WORD $0x91001084 // add x4, x4, #4
 	WORD $0xbc2369e0 // str s0, [x15, x3]
 	WORD $0x8b0e0063 // add x3, x3, x14
-	WORD $0x54ffff61 // b.ne .LBB47_12
-	WORD $0x17fffff0 // b .LBB47_10
-	// .LBB47_13:
+	WORD $0x54ffff61 // b.ne .LBB48_12
+	WORD $0x17fffff0 // b .LBB48_10
+	// .LBB48_13:
 	WORD $0xaa1f03eb // mov x11, xzr
 	WORD $0xaa1f03e9 // mov x9, xzr
-	// .LBB47_14:
+	// .LBB48_14:
 	WORD $0x8b0b032c // add x12, x25, x11
 	WORD $0xf8ab6900 // prfm pldl1keep, [x8, x11]
 	WORD $0x8b0b01f1 // add x17, x15, x11
@@ -8923,99 +9131,99 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xeb0a019f // cmp x12, x10
 	WORD $0x91004129 // add x9, x9, #16
 	WORD $0xad010221 // stp q1, q0, [x17, #32]
-	WORD $0x54fffead // b.le .LBB47_14
-	// .LBB47_15:
+	WORD $0x54fffead // b.le .LBB48_14
+	// .LBB48_15:
 	WORD $0xeb09014b // subs x11, x10, x9
-	WORD $0x540002ed // b.le .LBB47_22
+	WORD $0x540002ed // b.le .LBB48_22
 	WORD $0xf100117f // cmp x11, #4
-	WORD $0x54000203 // b.lo .LBB47_21
+	WORD $0x54000203 // b.lo .LBB48_21
 	WORD $0xa94023ec // ldp x12, x8, [sp]
 	WORD $0x9b15310c // madd x12, x8, x21, x12
 	WORD $0xf100819f // cmp x12, #32
-	WORD $0x54000183 // b.lo .LBB47_21
+	WORD $0x54000183 // b.lo .LBB48_21
 	WORD $0x92400548 // and x8, x10, #0x3
 	WORD $0xd37ef52c // lsl x12, x9, #2
 	WORD $0xcb08016b // sub x11, x11, x8
 	WORD $0x8b0b0129 // add x9, x9, x11
-	// .LBB47_19:
+	// .LBB48_19:
 	WORD $0x3cec6b20 // ldr q0, [x25, x12]
 	WORD $0xf100116b // subs x11, x11, #4
 	WORD $0x3cac69e0 // str q0, [x15, x12]
 	WORD $0x9100418c // add x12, x12, #16
-	WORD $0x54ffff81 // b.ne .LBB47_19
+	WORD $0x54ffff81 // b.ne .LBB48_19
 	WORD $0x92400548 // and x8, x10, #0x3
-	WORD $0xb40000c8 // cbz x8, .LBB47_22
-	// .LBB47_21:
+	WORD $0xb40000c8 // cbz x8, .LBB48_22
+	// .LBB48_21:
 	WORD $0xbc697b20 // ldr s0, [x25, x9, lsl #2]
 	WORD $0xbc2979e0 // str s0, [x15, x9, lsl #2]
 	WORD $0x91000529 // add x9, x9, #1
 	WORD $0xeb09015f // cmp x10, x9
-	WORD $0x54ffff81 // b.ne .LBB47_21
-	// .LBB47_22:
+	WORD $0x54ffff81 // b.ne .LBB48_21
+	// .LBB48_22:
 	WORD $0xb94047e8 // ldr w8, [sp, #68]
 	WORD $0x927ef4a4 // and x4, x5, #0xfffffffffffffffc
-	WORD $0x3707f508 // tbnz w8, #0, .LBB47_2
+	WORD $0x3707f508 // tbnz w8, #0, .LBB48_2
 	WORD $0xf9402fec // ldr x12, [sp, #88]
 	WORD $0xaa1f03e9 // mov x9, xzr
 	WORD $0xaa0f03eb // mov x11, x15
-	WORD $0x14000006 // b .LBB47_25
-	// .LBB47_24:
+	WORD $0x14000006 // b .LBB48_25
+	// .LBB48_24:
 	WORD $0x91000529 // add x9, x9, #1
 	WORD $0x8b0e018c // add x12, x12, x14
 	WORD $0x8b0e016b // add x11, x11, x14
 	WORD $0xeb0d013f // cmp x9, x13
-	WORD $0x54fff3e0 // b.eq .LBB47_2
-	// .LBB47_25:
+	WORD $0x54fff3e0 // b.eq .LBB48_2
+	// .LBB48_25:
 	WORD $0x9b137d28 // mul x8, x9, x19
 	WORD $0xf10010bf // cmp x5, #4
 	WORD $0xaa0a03e3 // mov x3, x10
 	WORD $0x8b0809e8 // add x8, x15, x8, lsl #2
 	WORD $0x8b0a0908 // add x8, x8, x10, lsl #2
 	WORD $0xbc5fc100 // ldur s0, [x8, #-4]
-	WORD $0x54000143 // b.lo .LBB47_29
+	WORD $0x54000143 // b.lo .LBB48_29
 	WORD $0x4e040401 // dup v1.4s, v0.s[0]
 	WORD $0x927ef4b1 // and x17, x5, #0xfffffffffffffffc
 	WORD $0xaa0c03e3 // mov x3, x12
-	// .LBB47_27:
+	// .LBB48_27:
 	WORD $0xf1001231 // subs x17, x17, #4
 	WORD $0x3c810461 // str q1, [x3], #16
-	WORD $0x54ffffc1 // b.ne .LBB47_27
+	WORD $0x54ffffc1 // b.ne .LBB48_27
 	WORD $0xeb0400bf // cmp x5, x4
 	WORD $0x8b040143 // add x3, x10, x4
-	WORD $0x54fffd80 // b.eq .LBB47_24
-	// .LBB47_29:
+	WORD $0x54fffd80 // b.eq .LBB48_24
+	// .LBB48_29:
 	WORD $0xf94037e8 // ldr x8, [sp, #104]
 	WORD $0x8b030971 // add x17, x11, x3, lsl #2
 	WORD $0x8b030103 // add x3, x8, x3
-	// .LBB47_30:
+	// .LBB48_30:
 	WORD $0xb1000463 // adds x3, x3, #1
 	WORD $0xbc004620 // str s0, [x17], #4
-	WORD $0x54ffffc3 // b.lo .LBB47_30
-	WORD $0x17ffffe5 // b .LBB47_24
-	// .LBB47_31:
+	WORD $0x54ffffc3 // b.lo .LBB48_30
+	WORD $0x17ffffe5 // b .LBB48_24
+	// .LBB48_31:
 	WORD $0xaa0f03e4 // mov x4, x15
 	WORD $0xaa0c03f5 // mov x21, x12
 	WORD $0xaa1903e3 // mov x3, x25
 	WORD $0xaa1d03f3 // mov x19, x29
 	WORD $0x5280010b // mov w11, #8
-	WORD $0x14000008 // b .LBB47_33
-	// .LBB47_32:
+	WORD $0x14000008 // b .LBB48_33
+	// .LBB48_32:
 	WORD $0x9100212b // add x11, x9, #8
 	WORD $0x91008273 // add x19, x19, #32
 	WORD $0x8b1a0063 // add x3, x3, x26
 	WORD $0xeb0a017f // cmp x11, x10
 	WORD $0x8b1a02b5 // add x21, x21, x26
 	WORD $0x91008084 // add x4, x4, #32
-	WORD $0x54fff26c // b.gt .LBB47_8
-	// .LBB47_33:
+	WORD $0x54fff26c // b.gt .LBB48_8
+	// .LBB48_33:
 	WORD $0xf10021bf // cmp x13, #8
 	WORD $0xaa0b03e9 // mov x9, x11
 	WORD $0xaa1f03ec // mov x12, xzr
-	WORD $0x54000a2b // b.lt .LBB47_36
+	WORD $0x54000a2b // b.lt .LBB48_36
 	WORD $0xaa1503f1 // mov x17, x21
 	WORD $0xaa0303fd // mov x29, x3
 	WORD $0xaa1303eb // mov x11, x19
-	// .LBB47_35:
+	// .LBB48_35:
 	WORD $0x8b1b03be // add x30, x29, x27
 	WORD $0xf8980220 // prfum pldl1keep, [x17, #-128]
 	WORD $0xf89c0220 // prfum pldl1keep, [x17, #-64]
@@ -9092,29 +9300,29 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8b0b0208 // add x8, x16, x11
 	WORD $0x8b16016b // add x11, x11, x22
 	WORD $0xad000500 // stp q0, q1, [x8]
-	WORD $0x54fff68d // b.le .LBB47_35
-	// .LBB47_36:
+	WORD $0x54fff68d // b.le .LBB48_35
+	// .LBB48_36:
 	WORD $0xeb0d019f // cmp x12, x13
-	WORD $0x54fff48a // b.ge .LBB47_32
+	WORD $0x54fff48a // b.ge .LBB48_32
 	WORD $0x9b0c11cb // madd x11, x14, x12, x4
 	WORD $0xd37ef59e // lsl x30, x12, #2
-	// .LBB47_38:
+	// .LBB48_38:
 	WORD $0xaa1f03fd // mov x29, xzr
 	WORD $0xaa1e03f1 // mov x17, x30
-	// .LBB47_39:
+	// .LBB48_39:
 	WORD $0xbc716860 // ldr s0, [x3, x17]
 	WORD $0x8b1b0231 // add x17, x17, x27
 	WORD $0xbc3d6960 // str s0, [x11, x29]
 	WORD $0x910013bd // add x29, x29, #4
 	WORD $0xf10083bf // cmp x29, #32
-	WORD $0x54ffff61 // b.ne .LBB47_39
+	WORD $0x54ffff61 // b.ne .LBB48_39
 	WORD $0x9100058c // add x12, x12, #1
 	WORD $0x910013de // add x30, x30, #4
 	WORD $0x8b0e016b // add x11, x11, x14
 	WORD $0xeb0d019f // cmp x12, x13
-	WORD $0x54fffe81 // b.ne .LBB47_38
-	WORD $0x17ffff94 // b .LBB47_32
-	// .LBB47_41:
+	WORD $0x54fffe81 // b.ne .LBB48_38
+	WORD $0x17ffff94 // b .LBB48_32
+	// .LBB48_41:
 	WORD $0xa94b4ff4 // ldp x20, x19, [sp, #176]
 	WORD $0xf94033fd // ldr x29, [sp, #96]
 	WORD $0xa94a57f6 // ldp x22, x21, [sp, #160]
@@ -9132,7 +9340,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xeb09015f // cmp x10, x9
 	WORD $0x9a89b149 // csel x9, x10, x9, lt
 	WORD $0xf100049f // cmp x4, #1
-	WORD $0x540022cb // b.lt .LBB48_33
+	WORD $0x540022cb // b.lt .LBB49_33
 	WORD $0xd10343ff // sub sp, sp, #208
 	WORD $0xf9003bfd // str x29, [sp, #112]
 	WORD $0xa9086ffe // stp x30, x27, [sp, #128]
@@ -9198,58 +9406,58 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x91020028 // add x8, x1, #128
 	WORD $0xa90213f1 // stp x17, x4, [sp, #32]
 	WORD $0xa9036be8 // stp x8, x26, [sp, #48]
-	WORD $0x14000008 // b .LBB48_3
-	// .LBB48_2:
+	WORD $0x14000008 // b .LBB49_3
+	// .LBB49_2:
 	WORD $0x9100056b // add x11, x11, #1
 	WORD $0x8b110318 // add x24, x24, x17
 	WORD $0x8b020000 // add x0, x0, x2
 	WORD $0xeb04017f // cmp x11, x4
 	WORD $0x8b11035a // add x26, x26, x17
 	WORD $0x8b1100c6 // add x6, x6, x17
-	WORD $0x540018c0 // b.eq .LBB48_32
-	// .LBB48_3:
+	WORD $0x540018c0 // b.eq .LBB49_32
+	// .LBB49_3:
 	WORD $0xf100059f // cmp x12, #1
-	WORD $0x540000a1 // b.ne .LBB48_6
+	WORD $0x540000a1 // b.ne .LBB49_6
 	WORD $0xf100413f // cmp x9, #16
-	WORD $0x540003ca // b.ge .LBB48_13
+	WORD $0x540003ca // b.ge .LBB49_13
 	WORD $0xaa1f03e8 // mov x8, xzr
-	WORD $0x1400002a // b .LBB48_15
-	// .LBB48_6:
+	WORD $0x1400002a // b .LBB49_15
+	// .LBB49_6:
 	WORD $0xf100213f // cmp x9, #8
-	WORD $0x5400082a // b.ge .LBB48_22
+	WORD $0x5400082a // b.ge .LBB49_22
 	WORD $0xaa1f03fb // mov x27, xzr
-	// .LBB48_8:
+	// .LBB49_8:
 	WORD $0xa94213f1 // ldp x17, x4, [sp, #32]
 	WORD $0xeb09037f // cmp x27, x9
 	WORD $0xf9400fe2 // ldr x2, [sp, #24]
-	WORD $0x54fffdaa // b.ge .LBB48_2
+	WORD $0x54fffdaa // b.ge .LBB49_2
 	WORD $0x9b1b7ee8 // mul x8, x23, x27
 	WORD $0xd37ef76a // lsl x10, x27, #2
-	WORD $0x14000006 // b .LBB48_11
-	// .LBB48_10:
+	WORD $0x14000006 // b .LBB49_11
+	// .LBB49_10:
 	WORD $0x9100077b // add x27, x27, #1
 	WORD $0x9100114a // add x10, x10, #4
 	WORD $0x8b170108 // add x8, x8, x23
 	WORD $0xeb09037f // cmp x27, x9
-	WORD $0x54fffca0 // b.eq .LBB48_2
-	// .LBB48_11:
+	WORD $0x54fffca0 // b.eq .LBB49_2
+	// .LBB49_11:
 	WORD $0xf100059f // cmp x12, #1
 	WORD $0xaa0c03ee // mov x14, x12
 	WORD $0xaa0803ef // mov x15, x8
 	WORD $0xaa0a03f0 // mov x16, x10
-	WORD $0x54fffeeb // b.lt .LBB48_10
-	// .LBB48_12:
+	WORD $0x54fffeeb // b.lt .LBB49_10
+	// .LBB49_12:
 	WORD $0xbc706800 // ldr s0, [x0, x16]
 	WORD $0xf10005ce // subs x14, x14, #1
 	WORD $0x8b0d0210 // add x16, x16, x13
 	WORD $0xbc2f6b40 // str s0, [x26, x15]
 	WORD $0x910011ef // add x15, x15, #4
-	WORD $0x54ffff61 // b.ne .LBB48_12
-	WORD $0x17fffff0 // b .LBB48_10
-	// .LBB48_13:
+	WORD $0x54ffff61 // b.ne .LBB49_12
+	WORD $0x17fffff0 // b .LBB49_10
+	// .LBB49_13:
 	WORD $0xaa1f03ea // mov x10, xzr
 	WORD $0xaa1f03e8 // mov x8, xzr
-	// .LBB48_14:
+	// .LBB49_14:
 	WORD $0x8b0a000e // add x14, x0, x10
 	WORD $0xf8aa68c0 // prfm pldl1keep, [x6, x10]
 	WORD $0x8b0a034f // add x15, x26, x10
@@ -9261,60 +9469,60 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xeb0901df // cmp x14, x9
 	WORD $0x91004108 // add x8, x8, #16
 	WORD $0xad0101e1 // stp q1, q0, [x15, #32]
-	WORD $0x54fffead // b.le .LBB48_14
-	// .LBB48_15:
+	WORD $0x54fffead // b.le .LBB49_14
+	// .LBB49_15:
 	WORD $0xeb08012a // subs x10, x9, x8
-	WORD $0x54fff92d // b.le .LBB48_2
+	WORD $0x54fff92d // b.le .LBB49_2
 	WORD $0xf100115f // cmp x10, #4
-	WORD $0x54000203 // b.lo .LBB48_21
+	WORD $0x54000203 // b.lo .LBB49_21
 	WORD $0xa940bbef // ldp x15, x14, [sp, #8]
 	WORD $0x9b0b3dce // madd x14, x14, x11, x15
 	WORD $0xf10081df // cmp x14, #32
-	WORD $0x54000183 // b.lo .LBB48_21
+	WORD $0x54000183 // b.lo .LBB49_21
 	WORD $0x9240052e // and x14, x9, #0x3
 	WORD $0xcb0e014a // sub x10, x10, x14
 	WORD $0xd37ef50e // lsl x14, x8, #2
 	WORD $0x8b0a0108 // add x8, x8, x10
-	// .LBB48_19:
+	// .LBB49_19:
 	WORD $0x3cee6800 // ldr q0, [x0, x14]
 	WORD $0xf100114a // subs x10, x10, #4
 	WORD $0x3cae6b40 // str q0, [x26, x14]
 	WORD $0x910041ce // add x14, x14, #16
-	WORD $0x54ffff81 // b.ne .LBB48_19
+	WORD $0x54ffff81 // b.ne .LBB49_19
 	WORD $0x9240052a // and x10, x9, #0x3
-	WORD $0xb4fff70a // cbz x10, .LBB48_2
-	// .LBB48_21:
+	WORD $0xb4fff70a // cbz x10, .LBB49_2
+	// .LBB49_21:
 	WORD $0xbc687800 // ldr s0, [x0, x8, lsl #2]
 	WORD $0xbc287b40 // str s0, [x26, x8, lsl #2]
 	WORD $0x91000508 // add x8, x8, #1
 	WORD $0xeb08013f // cmp x9, x8
-	WORD $0x54ffff81 // b.ne .LBB48_21
-	WORD $0x17ffffb2 // b .LBB48_2
-	// .LBB48_22:
+	WORD $0x54ffff81 // b.ne .LBB49_21
+	WORD $0x17ffffb2 // b .LBB49_2
+	// .LBB49_22:
 	WORD $0xaa1a03fd // mov x29, x26
 	WORD $0xaa0003e8 // mov x8, x0
 	WORD $0xaa1803ea // mov x10, x24
 	WORD $0x5280010e // mov w14, #8
-	WORD $0x14000007 // b .LBB48_24
-	// .LBB48_23:
+	WORD $0x14000007 // b .LBB49_24
+	// .LBB49_23:
 	WORD $0x9100236e // add x14, x27, #8
 	WORD $0x8b14014a // add x10, x10, x20
 	WORD $0x91008108 // add x8, x8, #32
 	WORD $0xeb0901df // cmp x14, x9
 	WORD $0x8b1403bd // add x29, x29, x20
-	WORD $0x54fff6ec // b.gt .LBB48_8
-	// .LBB48_24:
+	WORD $0x54fff6ec // b.gt .LBB49_8
+	// .LBB49_24:
 	WORD $0xf100219f // cmp x12, #8
 	WORD $0xaa0e03fb // mov x27, x14
 	WORD $0xaa1f03ee // mov x14, xzr
-	WORD $0x54000bab // b.lt .LBB48_27
+	WORD $0x54000bab // b.lt .LBB49_27
 	WORD $0xa94317f9 // ldp x25, x5, [sp, #48]
 	WORD $0xaa0803fe // mov x30, x8
 	WORD $0xa94407e4 // ldp x4, x1, [sp, #64]
 	WORD $0xf9403fef // ldr x15, [sp, #120]
 	WORD $0xa9450be3 // ldp x3, x2, [sp, #80]
 	WORD $0xa94643f1 // ldp x17, x16, [sp, #96]
-	// .LBB48_26:
+	// .LBB49_26:
 	WORD $0x8b0a0335 // add x21, x25, x10
 	WORD $0x8b0d03d3 // add x19, x30, x13
 	WORD $0x91040339 // add x25, x25, #256
@@ -9400,29 +9608,29 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x910080a5 // add x5, x5, #32
 	WORD $0xeb0c00ff // cmp x7, x12
 	WORD $0x91008084 // add x4, x4, #32
-	WORD $0x54fff56d // b.le .LBB48_26
-	// .LBB48_27:
+	WORD $0x54fff56d // b.le .LBB49_26
+	// .LBB49_27:
 	WORD $0xeb0c01df // cmp x14, x12
-	WORD $0x54fff32a // b.ge .LBB48_23
+	WORD $0x54fff32a // b.ge .LBB49_23
 	WORD $0x9b0e21af // madd x15, x13, x14, x8
 	WORD $0x8b0e0bb0 // add x16, x29, x14, lsl #2
-	// .LBB48_29:
+	// .LBB49_29:
 	WORD $0xaa1f03f1 // mov x17, xzr
 	WORD $0xaa1003e1 // mov x1, x16
-	// .LBB48_30:
+	// .LBB49_30:
 	WORD $0xbc7169e0 // ldr s0, [x15, x17]
 	WORD $0x91001231 // add x17, x17, #4
 	WORD $0xf100823f // cmp x17, #32
 	WORD $0xbd000020 // str s0, [x1]
 	WORD $0x8b170021 // add x1, x1, x23
-	WORD $0x54ffff61 // b.ne .LBB48_30
+	WORD $0x54ffff61 // b.ne .LBB49_30
 	WORD $0x910005ce // add x14, x14, #1
 	WORD $0x8b0d01ef // add x15, x15, x13
 	WORD $0x91001210 // add x16, x16, #4
 	WORD $0xeb0c01df // cmp x14, x12
-	WORD $0x54fffe81 // b.ne .LBB48_29
-	WORD $0x17ffff89 // b .LBB48_23
-	// .LBB48_32:
+	WORD $0x54fffe81 // b.ne .LBB49_29
+	WORD $0x17ffff89 // b .LBB49_23
+	// .LBB49_32:
 	WORD $0xa94c4ff4 // ldp x20, x19, [sp, #192]
 	WORD $0xf9403bfd // ldr x29, [sp, #112]
 	WORD $0xa94b57f6 // ldp x22, x21, [sp, #176]
@@ -9430,43 +9638,43 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xa94967fa // ldp x26, x25, [sp, #144]
 	WORD $0xa9486ffe // ldp x30, x27, [sp, #128]
 	WORD $0x910343ff // add sp, sp, #208
-	// .LBB48_33:
+	// .LBB49_33:
 	WORD $0xd65f03c0 // ret
 
 	// spread:
 	WORD $0xf9401408 // ldr x8, [x0, #40]
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x540000eb // b.lt .LBB49_3
+	WORD $0x540000eb // b.lt .LBB50_3
 	WORD $0xa940a40a // ldp x10, x9, [x0, #8]
-	// .LBB49_2:
+	// .LBB50_2:
 	WORD $0x4ddfc920 // ld1r { v0.4s }, [x9], #4
 	WORD $0xf1000508 // subs x8, x8, #1
 	WORD $0xad010140 // stp q0, q0, [x10, #32]
 	WORD $0xac820140 // stp q0, q0, [x10], #64
-	WORD $0x54ffff81 // b.ne .LBB49_2
-	// .LBB49_3:
+	WORD $0x54ffff81 // b.ne .LBB50_2
+	// .LBB50_3:
 	WORD $0xd65f03c0 // ret
 
 	// move:
 	WORD $0xf9401408 // ldr x8, [x0, #40]
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x5400034b // b.lt .LBB50_5
+	WORD $0x5400034b // b.lt .LBB51_5
 	WORD $0xf9401809 // ldr x9, [x0, #48]
 	WORD $0xa941ac0a // ldp x10, x11, [x0, #24]
 	WORD $0xa940b00f // ldp x15, x12, [x0, #8]
 	WORD $0xaa1f03ee // mov x14, xzr
 	WORD $0xd37ae52d // lsl x13, x9, #6
-	WORD $0x14000004 // b .LBB50_3
-	// .LBB50_2:
+	WORD $0x14000004 // b .LBB51_3
+	// .LBB51_2:
 	WORD $0x910005ce // add x14, x14, #1
 	WORD $0xeb0801df // cmp x14, x8
-	WORD $0x54000220 // b.eq .LBB50_5
-	// .LBB50_3:
+	WORD $0x54000220 // b.eq .LBB51_5
+	// .LBB51_3:
 	WORD $0xf100053f // cmp x9, #1
 	WORD $0xaa0c03f0 // mov x16, x12
 	WORD $0xaa0903f1 // mov x17, x9
-	WORD $0x54ffff4b // b.lt .LBB50_2
-	// .LBB50_4:
+	WORD $0x54ffff4b // b.lt .LBB51_2
+	// .LBB51_4:
 	WORD $0xb86e7960 // ldr w0, [x11, x14, lsl #2]
 	WORD $0x9b0041a1 // madd x1, x13, x0, x16
 	WORD $0x7100001f // cmp w0, #0
@@ -9477,73 +9685,12 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xad400803 // ldp q3, q2, [x0]
 	WORD $0xad0105e0 // stp q0, q1, [x15, #32]
 	WORD $0xac8209e3 // stp q3, q2, [x15], #64
-	WORD $0x54fffec1 // b.ne .LBB50_4
-	WORD $0x17ffffee // b .LBB50_2
-	// .LBB50_5:
+	WORD $0x54fffec1 // b.ne .LBB51_4
+	WORD $0x17ffffee // b .LBB51_2
+	// .LBB51_5:
 	WORD $0xd65f03c0 // ret
 
 	// sum:
-	WORD $0xf9401408 // ldr x8, [x0, #40]
-	WORD $0xf100051f // cmp x8, #1
-	WORD $0x5400062b // b.lt .LBB51_9
-	WORD $0xa945300a // ldp x10, x12, [x0, #80]
-	WORD $0xaa1f03e9 // mov x9, xzr
-	WORD $0xf940180b // ldr x11, [x0, #48]
-	WORD $0xa940b811 // ldp x17, x14, [x0, #8]
-	WORD $0x9b0c7d6b // mul x11, x11, x12
-	WORD $0x9b0a7d6f // mul x15, x11, x10
-	WORD $0xd37ae56d // lsl x13, x11, #6
-	WORD $0x9b0b7d4c // mul x12, x10, x11
-	WORD $0x8b0d01d0 // add x16, x14, x13
-	WORD $0xd37ae5ef // lsl x15, x15, #6
-	WORD $0x14000008 // b .LBB51_4
-	// .LBB51_2:
-	WORD $0xaa1103e2 // mov x2, x17
-	// .LBB51_3:
-	WORD $0x91000529 // add x9, x9, #1
-	WORD $0x8b0c19ce // add x14, x14, x12, lsl #6
-	WORD $0x8b0f0210 // add x16, x16, x15
-	WORD $0xeb08013f // cmp x9, x8
-	WORD $0xaa0203f1 // mov x17, x2
-	WORD $0x540003e0 // b.eq .LBB51_9
-	// .LBB51_4:
-	WORD $0xf100057f // cmp x11, #1
-	WORD $0x54ffff0b // b.lt .LBB51_2
-	WORD $0xaa1f03e0 // mov x0, xzr
-	WORD $0xaa1003e1 // mov x1, x16
-	WORD $0x14000009 // b .LBB51_7
-	// .LBB51_6:
-	WORD $0x91000400 // add x0, x0, #1
-	WORD $0x91010222 // add x2, x17, #64
-	WORD $0xad000a23 // stp q3, q2, [x17]
-	WORD $0xad010221 // stp q1, q0, [x17, #32]
-	WORD $0xeb0b001f // cmp x0, x11
-	WORD $0x91010021 // add x1, x1, #64
-	WORD $0xaa0203f1 // mov x17, x2
-	WORD $0x54fffdc0 // b.eq .LBB51_3
-	// .LBB51_7:
-	WORD $0x8b0019c2 // add x2, x14, x0, lsl #6
-	WORD $0xf100095f // cmp x10, #2
-	WORD $0xd1000543 // sub x3, x10, #1
-	WORD $0xad410041 // ldp q1, q0, [x2, #32]
-	WORD $0xad400843 // ldp q3, q2, [x2]
-	WORD $0xaa0103e2 // mov x2, x1
-	WORD $0x54fffe4b // b.lt .LBB51_6
-	// .LBB51_8:
-	WORD $0xad401045 // ldp q5, q4, [x2]
-	WORD $0xf1000463 // subs x3, x3, #1
-	WORD $0xad411847 // ldp q7, q6, [x2, #32]
-	WORD $0x8b0d0042 // add x2, x2, x13
-	WORD $0x4e24d442 // fadd v2.4s, v2.4s, v4.4s
-	WORD $0x4e25d463 // fadd v3.4s, v3.4s, v5.4s
-	WORD $0x4e27d421 // fadd v1.4s, v1.4s, v7.4s
-	WORD $0x4e26d400 // fadd v0.4s, v0.4s, v6.4s
-	WORD $0x54ffff01 // b.ne .LBB51_8
-	WORD $0x17ffffe8 // b .LBB51_6
-	// .LBB51_9:
-	WORD $0xd65f03c0 // ret
-
-	// multiply:
 	WORD $0xf9401408 // ldr x8, [x0, #40]
 	WORD $0xf100051f // cmp x8, #1
 	WORD $0x5400062b // b.lt .LBB52_9
@@ -9595,19 +9742,19 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf1000463 // subs x3, x3, #1
 	WORD $0xad411847 // ldp q7, q6, [x2, #32]
 	WORD $0x8b0d0042 // add x2, x2, x13
-	WORD $0x6e24dc42 // fmul v2.4s, v2.4s, v4.4s
-	WORD $0x6e25dc63 // fmul v3.4s, v3.4s, v5.4s
-	WORD $0x6e27dc21 // fmul v1.4s, v1.4s, v7.4s
-	WORD $0x6e26dc00 // fmul v0.4s, v0.4s, v6.4s
+	WORD $0x4e24d442 // fadd v2.4s, v2.4s, v4.4s
+	WORD $0x4e25d463 // fadd v3.4s, v3.4s, v5.4s
+	WORD $0x4e27d421 // fadd v1.4s, v1.4s, v7.4s
+	WORD $0x4e26d400 // fadd v0.4s, v0.4s, v6.4s
 	WORD $0x54ffff01 // b.ne .LBB52_8
 	WORD $0x17ffffe8 // b .LBB52_6
 	// .LBB52_9:
 	WORD $0xd65f03c0 // ret
 
-	// most:
+	// multiply:
 	WORD $0xf9401408 // ldr x8, [x0, #40]
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x540007ab // b.lt .LBB53_9
+	WORD $0x5400062b // b.lt .LBB53_9
 	WORD $0xa945300a // ldp x10, x12, [x0, #80]
 	WORD $0xaa1f03e9 // mov x9, xzr
 	WORD $0xf940180b // ldr x11, [x0, #48]
@@ -9627,7 +9774,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8b0f0210 // add x16, x16, x15
 	WORD $0xeb08013f // cmp x9, x8
 	WORD $0xaa0203f1 // mov x17, x2
-	WORD $0x54000560 // b.eq .LBB53_9
+	WORD $0x540003e0 // b.eq .LBB53_9
 	// .LBB53_4:
 	WORD $0xf100057f // cmp x11, #1
 	WORD $0x54ffff0b // b.lt .LBB53_2
@@ -9652,32 +9799,20 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xaa0103e2 // mov x2, x1
 	WORD $0x54fffe4b // b.lt .LBB53_6
 	// .LBB53_8:
-	WORD $0xad401444 // ldp q4, q5, [x2]
-	WORD $0x4e22e450 // fcmeq v16.4s, v2.4s, v2.4s
-	WORD $0xad411847 // ldp q7, q6, [x2, #32]
-	WORD $0x4e23e471 // fcmeq v17.4s, v3.4s, v3.4s
-	WORD $0x4e21e432 // fcmeq v18.4s, v1.4s, v1.4s
-	WORD $0x4e20e413 // fcmeq v19.4s, v0.4s, v0.4s
+	WORD $0xad401045 // ldp q5, q4, [x2]
 	WORD $0xf1000463 // subs x3, x3, #1
-	WORD $0x6ea5e454 // fcmgt v20.4s, v2.4s, v5.4s
-	WORD $0x6ea4e475 // fcmgt v21.4s, v3.4s, v4.4s
+	WORD $0xad411847 // ldp q7, q6, [x2, #32]
 	WORD $0x8b0d0042 // add x2, x2, x13
-	WORD $0x6ea7e436 // fcmgt v22.4s, v1.4s, v7.4s
-	WORD $0x6ea6e417 // fcmgt v23.4s, v0.4s, v6.4s
-	WORD $0x4e741e10 // bic v16.16b, v16.16b, v20.16b
-	WORD $0x4e751e31 // bic v17.16b, v17.16b, v21.16b
-	WORD $0x4e771e73 // bic v19.16b, v19.16b, v23.16b
-	WORD $0x4e761e52 // bic v18.16b, v18.16b, v22.16b
-	WORD $0x6eb01ca2 // bit v2.16b, v5.16b, v16.16b
-	WORD $0x6eb11c83 // bit v3.16b, v4.16b, v17.16b
-	WORD $0x6eb21ce1 // bit v1.16b, v7.16b, v18.16b
-	WORD $0x6eb31cc0 // bit v0.16b, v6.16b, v19.16b
-	WORD $0x54fffd81 // b.ne .LBB53_8
-	WORD $0x17ffffdc // b .LBB53_6
+	WORD $0x6e24dc42 // fmul v2.4s, v2.4s, v4.4s
+	WORD $0x6e25dc63 // fmul v3.4s, v3.4s, v5.4s
+	WORD $0x6e27dc21 // fmul v1.4s, v1.4s, v7.4s
+	WORD $0x6e26dc00 // fmul v0.4s, v0.4s, v6.4s
+	WORD $0x54ffff01 // b.ne .LBB53_8
+	WORD $0x17ffffe8 // b .LBB53_6
 	// .LBB53_9:
 	WORD $0xd65f03c0 // ret
 
-	// least:
+	// most:
 	WORD $0xf9401408 // ldr x8, [x0, #40]
 	WORD $0xf100051f // cmp x8, #1
 	WORD $0x540007ab // b.lt .LBB54_9
@@ -9732,6 +9867,79 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e21e432 // fcmeq v18.4s, v1.4s, v1.4s
 	WORD $0x4e20e413 // fcmeq v19.4s, v0.4s, v0.4s
 	WORD $0xf1000463 // subs x3, x3, #1
+	WORD $0x6ea5e454 // fcmgt v20.4s, v2.4s, v5.4s
+	WORD $0x6ea4e475 // fcmgt v21.4s, v3.4s, v4.4s
+	WORD $0x8b0d0042 // add x2, x2, x13
+	WORD $0x6ea7e436 // fcmgt v22.4s, v1.4s, v7.4s
+	WORD $0x6ea6e417 // fcmgt v23.4s, v0.4s, v6.4s
+	WORD $0x4e741e10 // bic v16.16b, v16.16b, v20.16b
+	WORD $0x4e751e31 // bic v17.16b, v17.16b, v21.16b
+	WORD $0x4e771e73 // bic v19.16b, v19.16b, v23.16b
+	WORD $0x4e761e52 // bic v18.16b, v18.16b, v22.16b
+	WORD $0x6eb01ca2 // bit v2.16b, v5.16b, v16.16b
+	WORD $0x6eb11c83 // bit v3.16b, v4.16b, v17.16b
+	WORD $0x6eb21ce1 // bit v1.16b, v7.16b, v18.16b
+	WORD $0x6eb31cc0 // bit v0.16b, v6.16b, v19.16b
+	WORD $0x54fffd81 // b.ne .LBB54_8
+	WORD $0x17ffffdc // b .LBB54_6
+	// .LBB54_9:
+	WORD $0xd65f03c0 // ret
+
+	// least:
+	WORD $0xf9401408 // ldr x8, [x0, #40]
+	WORD $0xf100051f // cmp x8, #1
+	WORD $0x540007ab // b.lt .LBB55_9
+	WORD $0xa945300a // ldp x10, x12, [x0, #80]
+	WORD $0xaa1f03e9 // mov x9, xzr
+	WORD $0xf940180b // ldr x11, [x0, #48]
+	WORD $0xa940b811 // ldp x17, x14, [x0, #8]
+	WORD $0x9b0c7d6b // mul x11, x11, x12
+	WORD $0x9b0a7d6f // mul x15, x11, x10
+	WORD $0xd37ae56d // lsl x13, x11, #6
+	WORD $0x9b0b7d4c // mul x12, x10, x11
+	WORD $0x8b0d01d0 // add x16, x14, x13
+	WORD $0xd37ae5ef // lsl x15, x15, #6
+	WORD $0x14000008 // b .LBB55_4
+	// .LBB55_2:
+	WORD $0xaa1103e2 // mov x2, x17
+	// .LBB55_3:
+	WORD $0x91000529 // add x9, x9, #1
+	WORD $0x8b0c19ce // add x14, x14, x12, lsl #6
+	WORD $0x8b0f0210 // add x16, x16, x15
+	WORD $0xeb08013f // cmp x9, x8
+	WORD $0xaa0203f1 // mov x17, x2
+	WORD $0x54000560 // b.eq .LBB55_9
+	// .LBB55_4:
+	WORD $0xf100057f // cmp x11, #1
+	WORD $0x54ffff0b // b.lt .LBB55_2
+	WORD $0xaa1f03e0 // mov x0, xzr
+	WORD $0xaa1003e1 // mov x1, x16
+	WORD $0x14000009 // b .LBB55_7
+	// .LBB55_6:
+	WORD $0x91000400 // add x0, x0, #1
+	WORD $0x91010222 // add x2, x17, #64
+	WORD $0xad000a23 // stp q3, q2, [x17]
+	WORD $0xad010221 // stp q1, q0, [x17, #32]
+	WORD $0xeb0b001f // cmp x0, x11
+	WORD $0x91010021 // add x1, x1, #64
+	WORD $0xaa0203f1 // mov x17, x2
+	WORD $0x54fffdc0 // b.eq .LBB55_3
+	// .LBB55_7:
+	WORD $0x8b0019c2 // add x2, x14, x0, lsl #6
+	WORD $0xf100095f // cmp x10, #2
+	WORD $0xd1000543 // sub x3, x10, #1
+	WORD $0xad410041 // ldp q1, q0, [x2, #32]
+	WORD $0xad400843 // ldp q3, q2, [x2]
+	WORD $0xaa0103e2 // mov x2, x1
+	WORD $0x54fffe4b // b.lt .LBB55_6
+	// .LBB55_8:
+	WORD $0xad401444 // ldp q4, q5, [x2]
+	WORD $0x4e22e450 // fcmeq v16.4s, v2.4s, v2.4s
+	WORD $0xad411847 // ldp q7, q6, [x2, #32]
+	WORD $0x4e23e471 // fcmeq v17.4s, v3.4s, v3.4s
+	WORD $0x4e21e432 // fcmeq v18.4s, v1.4s, v1.4s
+	WORD $0x4e20e413 // fcmeq v19.4s, v0.4s, v0.4s
+	WORD $0xf1000463 // subs x3, x3, #1
 	WORD $0x6ea2e4b4 // fcmgt v20.4s, v5.4s, v2.4s
 	WORD $0x6ea3e495 // fcmgt v21.4s, v4.4s, v3.4s
 	WORD $0x8b0d0042 // add x2, x2, x13
@@ -9745,9 +9953,9 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6eb11c83 // bit v3.16b, v4.16b, v17.16b
 	WORD $0x6eb21ce1 // bit v1.16b, v7.16b, v18.16b
 	WORD $0x6eb31cc0 // bit v0.16b, v6.16b, v19.16b
-	WORD $0x54fffd81 // b.ne .LBB54_8
-	WORD $0x17ffffdc // b .LBB54_6
-	// .LBB54_9:
+	WORD $0x54fffd81 // b.ne .LBB55_8
+	WORD $0x17ffffdc // b .LBB55_6
+	// .LBB55_9:
 	WORD $0xd65f03c0 // ret
 
 	// total:
@@ -9762,18 +9970,18 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xeb0e017f // cmp x11, x14
 	WORD $0x9a8eb169 // csel x9, x11, x14, lt
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x540008ab // b.lt .LBB55_10
+	WORD $0x540008ab // b.lt .LBB56_10
 	WORD $0xd37ced30 // lsl x16, x9, #4
 	WORD $0xeb0e017f // cmp x11, x14
-	WORD $0x10011d4c // adr x12, .LCPI55_0
-	WORD $0x10011e2d // adr x13, .LCPI55_1
+	WORD $0x10011dcc // adr x12, .LCPI56_0
+	WORD $0x10011ead // adr x13, .LCPI56_1
 	WORD $0x3dc00180 // ldr q0, [x12]
-	WORD $0x10011d6c // adr x12, .LCPI55_3
+	WORD $0x10011dec // adr x12, .LCPI56_3
 	WORD $0x4b1001eb // sub w11, w15, w16
 	WORD $0x3dc001a1 // ldr q1, [x13]
 	WORD $0x3dc00184 // ldr q4, [x12]
 	WORD $0x4e040d63 // dup v3.4s, w11
-	WORD $0x10011dcb // adr x11, .LCPI55_2
+	WORD $0x10011e4b // adr x11, .LCPI56_2
 	WORD $0xf940300d // ldr x13, [x0, #96]
 	WORD $0x3dc00162 // ldr q2, [x11]
 	WORD $0xa940b00b // ldp x11, x12, [x0, #8]
@@ -9785,33 +9993,33 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ea23462 // cmgt v2.4s, v3.4s, v2.4s
 	WORD $0x4ea43463 // cmgt v3.4s, v3.4s, v4.4s
 	WORD $0x1a9fd7ef // cset w15, gt
-	WORD $0x14000007 // b .LBB55_3
-	// .LBB55_2:
+	WORD $0x14000007 // b .LBB56_3
+	// .LBB56_2:
 	WORD $0x9100054a // add x10, x10, #1
 	WORD $0x8b0e018c // add x12, x12, x14
 	WORD $0xad001e06 // stp q6, q7, [x16]
 	WORD $0xeb08015f // cmp x10, x8
 	WORD $0xad011205 // stp q5, q4, [x16, #32]
-	WORD $0x54000500 // b.eq .LBB55_10
-	// .LBB55_3:
+	WORD $0x54000500 // b.eq .LBB56_10
+	// .LBB56_3:
 	WORD $0x8b0a1970 // add x16, x11, x10, lsl #6
 	WORD $0xeb0d003f // cmp x1, x13
-	WORD $0x54000101 // b.ne .LBB55_5
+	WORD $0x54000101 // b.ne .LBB56_5
 	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
 	WORD $0x6f00e407 // movi v7.2d, #0000000000000000
 	WORD $0x6f00e405 // movi v5.2d, #0000000000000000
 	WORD $0x6f00e404 // movi v4.2d, #0000000000000000
 	WORD $0xf100053f // cmp x9, #1
-	WORD $0x540000ca // b.ge .LBB55_6
-	WORD $0x14000010 // b .LBB55_8
-	// .LBB55_5:
+	WORD $0x540000ca // b.ge .LBB56_6
+	WORD $0x14000010 // b .LBB56_8
+	// .LBB56_5:
 	WORD $0xad411205 // ldp q5, q4, [x16, #32]
 	WORD $0xad401e06 // ldp q6, q7, [x16]
 	WORD $0xf100053f // cmp x9, #1
-	WORD $0x5400018b // b.lt .LBB55_8
-	// .LBB55_6:
+	WORD $0x5400018b // b.lt .LBB56_8
+	// .LBB56_6:
 	WORD $0xaa1f03f1 // mov x17, xzr
-	// .LBB55_7:
+	// .LBB56_7:
 	WORD $0x8b111980 // add x0, x12, x17, lsl #6
 	WORD $0x91000631 // add x17, x17, #1
 	WORD $0xeb11013f // cmp x9, x17
@@ -9821,9 +10029,9 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e31d484 // fadd v4.4s, v4.4s, v17.4s
 	WORD $0x4e33d4e7 // fadd v7.4s, v7.4s, v19.4s
 	WORD $0x4e32d4c6 // fadd v6.4s, v6.4s, v18.4s
-	WORD $0x54fffee1 // b.ne .LBB55_7
-	// .LBB55_8:
-	WORD $0x3607fc2f // tbz w15, #0, .LBB55_2
+	WORD $0x54fffee1 // b.ne .LBB56_7
+	// .LBB56_8:
+	WORD $0x3607fc2f // tbz w15, #0, .LBB56_2
 	WORD $0x8b091991 // add x17, x12, x9, lsl #6
 	WORD $0xad40c231 // ldp q17, q16, [x17, #16]
 	WORD $0x3dc00232 // ldr q18, [x17]
@@ -9836,16 +10044,16 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e30d4a5 // fadd v5.4s, v5.4s, v16.4s
 	WORD $0x4e31d4e7 // fadd v7.4s, v7.4s, v17.4s
 	WORD $0x4e33d484 // fadd v4.4s, v4.4s, v19.4s
-	WORD $0x17ffffd4 // b .LBB55_2
-	// .LBB55_10:
+	WORD $0x17ffffd4 // b .LBB56_2
+	// .LBB56_10:
 	WORD $0xd65f03c0 // ret
 
 	// gather:
 	WORD $0xf9401408 // ldr x8, [x0, #40]
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x5400024b // b.lt .LBB56_3
+	WORD $0x5400024b // b.lt .LBB57_3
 	WORD $0xa940a809 // ldp x9, x10, [x0, #8]
-	// .LBB56_2:
+	// .LBB57_2:
 	WORD $0x6d400540 // ldp d0, d1, [x10]
 	WORD $0xf1000508 // subs x8, x8, #1
 	WORD $0x6d420d42 // ldp d2, d3, [x10, #32]
@@ -9861,8 +10069,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x0e21d400 // fadd v0.2s, v0.2s, v1.2s
 	WORD $0x7e30d800 // faddp s0, v0.2s
 	WORD $0xbc004520 // str s0, [x9], #4
-	WORD $0x54fffe21 // b.ne .LBB56_2
-	// .LBB56_3:
+	WORD $0x54fffe21 // b.ne .LBB57_2
+	// .LBB57_3:
 	WORD $0xd65f03c0 // ret
 
 	// across:
@@ -9885,16 +10093,16 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf9002feb // str x11, [sp, #88]
 	WORD $0xf940340b // ldr x11, [x0, #104]
 	WORD $0xf9000feb // str x11, [sp, #24]
-	WORD $0xb400008b // cbz x11, .LBB57_2
+	WORD $0xb400008b // cbz x11, .LBB58_2
 	WORD $0xb980380b // ldrsw x11, [x0, #56]
 	WORD $0xeb0b003f // cmp x1, x11
 	WORD $0x1a9f17eb // cset w11, eq
-	// .LBB57_2:
+	// .LBB58_2:
 	WORD $0xf9402fec // ldr x12, [sp, #88]
 	WORD $0xeb0c011f // cmp x8, x12
 	WORD $0x9a8cb108 // csel x8, x8, x12, lt
 	WORD $0xf100053f // cmp x9, #1
-	WORD $0x54001d8b // b.lt .LBB57_19
+	WORD $0x54001d8b // b.lt .LBB58_19
 	WORD $0xf94007ec // ldr x12, [sp, #8]
 	WORD $0xd37ff92e // lsl x14, x9, #1
 	WORD $0xd37ef530 // lsl x16, x9, #2
@@ -9915,12 +10123,12 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xd37ae557 // lsl x23, x10, #6
 	WORD $0xd37ae584 // lsl x4, x12, #6
 	WORD $0xaa1f03e0 // mov x0, xzr
-	WORD $0x14000004 // b .LBB57_5
-	// .LBB57_4:
+	WORD $0x14000004 // b .LBB58_5
+	// .LBB58_4:
 	WORD $0xf9400be0 // ldr x0, [sp, #16]
 	WORD $0xeb09001f // cmp x0, x9
-	WORD $0x54001a8a // b.ge .LBB57_19
-	// .LBB57_5:
+	WORD $0x54001a8a // b.ge .LBB58_19
+	// .LBB58_5:
 	WORD $0x9100200a // add x10, x0, #8
 	WORD $0x9100200c // add x12, x0, #8
 	WORD $0xf9000bea // str x10, [sp, #16]
@@ -9928,7 +10136,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xeb09019f // cmp x12, x9
 	WORD $0x9a89b19a // csel x26, x12, x9, lt
 	WORD $0xf100055f // cmp x10, #1
-	WORD $0x54fffecb // b.lt .LBB57_4
+	WORD $0x54fffecb // b.lt .LBB58_4
 	WORD $0xf94007ea // ldr x10, [sp, #8]
 	WORD $0xf9001be0 // str x0, [sp, #48]
 	WORD $0xf9400d4c // ldr x12, [x10, #24]
@@ -9937,14 +10145,14 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xa940b14d // ldp x13, x12, [x10, #8]
 	WORD $0xa90237ec // stp x12, x13, [sp, #32]
 	WORD $0xaa1f03ed // mov x13, xzr
-	WORD $0x14000006 // b .LBB57_8
-	// .LBB57_7:
+	WORD $0x14000006 // b .LBB58_8
+	// .LBB58_7:
 	WORD $0xa943b7ea // ldp x10, x13, [sp, #56]
 	WORD $0xf9401be0 // ldr x0, [sp, #48]
 	WORD $0x910019ad // add x13, x13, #6
 	WORD $0xeb0a01bf // cmp x13, x10
-	WORD $0x54fffd0a // b.ge .LBB57_4
-	// .LBB57_8:
+	WORD $0x54fffd0a // b.ge .LBB58_4
+	// .LBB58_8:
 	WORD $0xf9402fec // ldr x12, [sp, #88]
 	WORD $0x9b097daa // mul x10, x13, x9
 	WORD $0xf90023ed // str x13, [sp, #64]
@@ -9959,8 +10167,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8b0a019d // add x29, x12, x10
 	WORD $0xb240000c // orr x12, x0, #0x1
 	WORD $0xaa0003ea // mov x10, x0
-	WORD $0x14000016 // b .LBB57_10
-	// .LBB57_9:
+	WORD $0x14000016 // b .LBB58_10
+	// .LBB58_9:
 	WORD $0x8b091b0a // add x10, x24, x9, lsl #6
 	WORD $0x8b0e1b0c // add x12, x24, x14, lsl #6
 	WORD $0xad007b1f // stp q31, q30, [x24]
@@ -9981,8 +10189,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x910007cc // add x12, x30, #1
 	WORD $0xad00401b // stp q27, q16, [x0]
 	WORD $0xad01701d // stp q29, q28, [x0, #32]
-	WORD $0x54fffb0a // b.ge .LBB57_7
-	// .LBB57_10:
+	WORD $0x54fffb0a // b.ge .LBB58_7
+	// .LBB58_10:
 	WORD $0xd37ae540 // lsl x0, x10, #6
 	WORD $0xaa0c03fe // mov x30, x12
 	WORD $0x7100017f // cmp w11, #0
@@ -9996,7 +10204,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf8a46990 // prfm pstl1keep, [x12, x4]
 	WORD $0xf8a76990 // prfm pstl1keep, [x12, x7]
 	WORD $0xf8b16990 // prfm pstl1keep, [x12, x17]
-	WORD $0x3400010b // cbz w11, .LBB57_12
+	WORD $0x3400010b // cbz w11, .LBB58_12
 	WORD $0xd37ae523 // lsl x3, x9, #6
 	WORD $0xf9800010 // prfm pstl1keep, [x0]
 	WORD $0xf8a36810 // prfm pstl1keep, [x0, x3]
@@ -10004,9 +10212,9 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf8b46810 // prfm pstl1keep, [x0, x20]
 	WORD $0xf8b56810 // prfm pstl1keep, [x0, x21]
 	WORD $0xf8b66810 // prfm pstl1keep, [x0, x22]
-	// .LBB57_12:
+	// .LBB58_12:
 	WORD $0xeb19003f // cmp x1, x25
-	WORD $0x54000381 // b.ne .LBB57_14
+	WORD $0x54000381 // b.ne .LBB58_14
 	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
 	WORD $0x6f00e404 // movi v4.2d, #0000000000000000
 	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
@@ -10032,9 +10240,9 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6f00e41d // movi v29.2d, #0000000000000000
 	WORD $0x6f00e41c // movi v28.2d, #0000000000000000
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x540002aa // b.ge .LBB57_15
-	WORD $0x1400003d // b .LBB57_17
-	// .LBB57_14:
+	WORD $0x540002aa // b.ge .LBB58_15
+	WORD $0x1400003d // b .LBB58_17
+	// .LBB58_14:
 	WORD $0x8b091983 // add x3, x12, x9, lsl #6
 	WORD $0xad414d95 // ldp q21, q19, [x12, #32]
 	WORD $0xad40799f // ldp q31, q30, [x12]
@@ -10053,15 +10261,15 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xad41719d // ldp q29, q28, [x12, #32]
 	WORD $0xad40419b // ldp q27, q16, [x12]
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x5400054b // b.lt .LBB57_17
-	// .LBB57_15:
+	WORD $0x5400054b // b.lt .LBB58_17
+	// .LBB58_15:
 	WORD $0xf9402fec // ldr x12, [sp, #88]
 	WORD $0x9b0c7d4a // mul x10, x10, x12
 	WORD $0xf94027ec // ldr x12, [sp, #72]
 	WORD $0x8b0a1983 // add x3, x12, x10, lsl #6
 	WORD $0xf9402bea // ldr x10, [sp, #80]
 	WORD $0xaa0803ec // mov x12, x8
-	// .LBB57_16:
+	// .LBB58_16:
 	WORD $0xad412868 // ldp q8, q10, [x3, #32]
 	WORD $0x8b17015b // add x27, x10, x23
 	WORD $0xacc22c69 // ldp q9, q11, [x3], #64
@@ -10096,9 +10304,9 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4f8d111d // fmla v29.4s, v8.4s, v13.s[0]
 	WORD $0x4f8d1170 // fmla v16.4s, v11.4s, v13.s[0]
 	WORD $0x4f8d113b // fmla v27.4s, v9.4s, v13.s[0]
-	WORD $0x54fffbc1 // b.ne .LBB57_16
-	// .LBB57_17:
-	WORD $0x34ffefab // cbz w11, .LBB57_9
+	WORD $0x54fffbc1 // b.ne .LBB58_16
+	// .LBB58_17:
+	WORD $0x34ffefab // cbz w11, .LBB58_9
 	WORD $0xad402009 // ldp q9, q8, [x0]
 	WORD $0x8b09180a // add x10, x0, x9, lsl #6
 	WORD $0xad41280b // ldp q11, q10, [x0, #32]
@@ -10140,8 +10348,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e3cd53c // fadd v28.4s, v9.4s, v28.4s
 	WORD $0x4e30d5b0 // fadd v16.4s, v13.4s, v16.4s
 	WORD $0x4e3bd57b // fadd v27.4s, v11.4s, v27.4s
-	WORD $0x17ffff53 // b .LBB57_9
-	// .LBB57_19:
+	WORD $0x17ffff53 // b .LBB58_9
+	// .LBB58_19:
 	WORD $0xa94e4ff4 // ldp x20, x19, [sp, #224]
 	WORD $0xf9404ffd // ldr x29, [sp, #152]
 	WORD $0xa94d57f6 // ldp x22, x21, [sp, #208]
@@ -10158,34 +10366,34 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	// pairs:
 	WORD $0xf9401408 // ldr x8, [x0, #40]
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x540007cb // b.lt .LBB58_14
+	WORD $0x540007cb // b.lt .LBB59_14
 	WORD $0xf940040b // ldr x11, [x0, #8]
 	WORD $0xf9403009 // ldr x9, [x0, #96]
 	WORD $0xaa1f03ea // mov x10, xzr
-	WORD $0x14000006 // b .LBB58_4
-	// .LBB58_2:
+	WORD $0x14000006 // b .LBB59_4
+	// .LBB59_2:
 	WORD $0xaa0b03e1 // mov x1, x11
-	// .LBB58_3:
+	// .LBB59_3:
 	WORD $0x9100054a // add x10, x10, #1
 	WORD $0xaa0103eb // mov x11, x1
 	WORD $0xeb08015f // cmp x10, x8
-	WORD $0x540006a0 // b.eq .LBB58_14
-	// .LBB58_4:
+	WORD $0x540006a0 // b.eq .LBB59_14
+	// .LBB59_4:
 	WORD $0xf100053f // cmp x9, #1
-	WORD $0x54ffff4b // b.lt .LBB58_2
+	WORD $0x54ffff4b // b.lt .LBB59_2
 	WORD $0xf940180c // ldr x12, [x0, #48]
 	WORD $0xaa1f03ed // mov x13, xzr
-	WORD $0x14000006 // b .LBB58_8
-	// .LBB58_6:
+	WORD $0x14000006 // b .LBB59_8
+	// .LBB59_6:
 	WORD $0xaa0b03e1 // mov x1, x11
-	// .LBB58_7:
+	// .LBB59_7:
 	WORD $0x910005ad // add x13, x13, #1
 	WORD $0xaa0103eb // mov x11, x1
 	WORD $0xeb0901bf // cmp x13, x9
-	WORD $0x54fffe60 // b.eq .LBB58_3
-	// .LBB58_8:
+	WORD $0x54fffe60 // b.eq .LBB59_3
+	// .LBB59_8:
 	WORD $0xf100059f // cmp x12, #1
-	WORD $0x54ffff4b // b.lt .LBB58_6
+	WORD $0x54ffff4b // b.lt .LBB59_6
 	WORD $0xb980380e // ldrsw x14, [x0, #56]
 	WORD $0xb9804011 // ldrsw x17, [x0, #64]
 	WORD $0xa941400f // ldp x15, x16, [x0, #16]
@@ -10193,29 +10401,29 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x9b1141af // madd x15, x13, x17, x16
 	WORD $0xf9402810 // ldr x16, [x0, #80]
 	WORD $0xaa1f03f1 // mov x17, xzr
-	WORD $0x14000008 // b .LBB58_11
-	// .LBB58_10:
+	WORD $0x14000008 // b .LBB59_11
+	// .LBB59_10:
 	WORD $0x91000631 // add x17, x17, #1
 	WORD $0x91010161 // add x1, x11, #64
 	WORD $0xad000d60 // stp q0, q3, [x11]
 	WORD $0xeb0c023f // cmp x17, x12
 	WORD $0xad010961 // stp q1, q2, [x11, #32]
 	WORD $0xaa0103eb // mov x11, x1
-	WORD $0x54fffd80 // b.eq .LBB58_7
-	// .LBB58_11:
+	WORD $0x54fffd80 // b.eq .LBB59_7
+	// .LBB59_11:
 	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
 	WORD $0x6f00e403 // movi v3.2d, #0000000000000000
 	WORD $0xf100061f // cmp x16, #1
 	WORD $0x6f00e401 // movi v1.2d, #0000000000000000
 	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
-	WORD $0x54fffe8b // b.lt .LBB58_10
+	WORD $0x54fffe8b // b.lt .LBB59_10
 	WORD $0xd37ae624 // lsl x4, x17, #6
 	WORD $0xb9803c01 // ldrsw x1, [x0, #60]
 	WORD $0xb9804402 // ldrsw x2, [x0, #68]
 	WORD $0xaa1003e5 // mov x5, x16
 	WORD $0x8b0401e3 // add x3, x15, x4
 	WORD $0x8b0401c4 // add x4, x14, x4
-	// .LBB58_13:
+	// .LBB59_13:
 	WORD $0xad401484 // ldp q4, q5, [x4]
 	WORD $0xf10004a5 // subs x5, x5, #1
 	WORD $0xad401c66 // ldp q6, q7, [x3]
@@ -10227,15 +10435,15 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e24ccc0 // fmla v0.4s, v6.4s, v4.4s
 	WORD $0x4e31ce61 // fmla v1.4s, v19.4s, v17.4s
 	WORD $0x4e30ce42 // fmla v2.4s, v18.4s, v16.4s
-	WORD $0x54fffea1 // b.ne .LBB58_13
-	WORD $0x17ffffe1 // b .LBB58_10
-	// .LBB58_14:
+	WORD $0x54fffea1 // b.ne .LBB59_13
+	WORD $0x17ffffe1 // b .LBB59_10
+	// .LBB59_14:
 	WORD $0xd65f03c0 // ret
 
 	// convolve:
 	WORD $0xb9804408 // ldrsw x8, [x0, #68]
 	WORD $0x7100051f // cmp w8, #1
-	WORD $0x5400302b // b.lt .LBB59_40
+	WORD $0x5400302b // b.lt .LBB60_40
 	WORD $0xd103c3ff // sub sp, sp, #240
 	WORD $0x6d0633ed // stp d13, d12, [sp, #96]
 	WORD $0x6d072beb // stp d11, d10, [sp, #112]
@@ -10276,18 +10484,18 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xd37ae574 // lsl x20, x11, #6
 	WORD $0xd37ae5a7 // lsl x7, x13, #6
 	WORD $0xa900bbe8 // stp x8, x14, [sp, #8]
-	WORD $0x14000007 // b .LBB59_3
-	// .LBB59_2:
+	WORD $0x14000007 // b .LBB60_3
+	// .LBB60_2:
 	WORD $0xa94023eb // ldp x11, x8, [sp]
 	WORD $0x9100058c // add x12, x12, #1
 	WORD $0xeb0b019f // cmp x12, x11
 	WORD $0x91000508 // add x8, x8, #1
 	WORD $0xf90007e8 // str x8, [sp, #8]
-	WORD $0x5400290a // b.ge .LBB59_39
-	// .LBB59_3:
+	WORD $0x5400290a // b.ge .LBB60_39
+	// .LBB60_3:
 	WORD $0xf94023e8 // ldr x8, [sp, #64]
 	WORD $0x7100051f // cmp w8, #1
-	WORD $0x54ffff0b // b.lt .LBB59_2
+	WORD $0x54ffff0b // b.lt .LBB60_2
 	WORD $0xf94007e8 // ldr x8, [sp, #8]
 	WORD $0xf100019f // cmp x12, #0
 	WORD $0xf94023eb // ldr x11, [sp, #64]
@@ -10301,8 +10509,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf9002be8 // str x8, [sp, #80]
 	WORD $0xf9400408 // ldr x8, [x0, #8]
 	WORD $0xa901afe8 // stp x8, x11, [sp, #24]
-	WORD $0x14000009 // b .LBB59_6
-	// .LBB59_5:
+	WORD $0x14000009 // b .LBB60_6
+	// .LBB60_5:
 	WORD $0xa9443be8 // ldp x8, x14, [sp, #64]
 	WORD $0xf9401ff0 // ldr x16, [sp, #56]
 	WORD $0x910005ce // add x14, x14, #1
@@ -10310,8 +10518,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf9402be8 // ldr x8, [sp, #80]
 	WORD $0x8b100108 // add x8, x8, x16
 	WORD $0xf9002be8 // str x8, [sp, #80]
-	WORD $0x54fffc40 // b.eq .LBB59_2
-	// .LBB59_6:
+	WORD $0x54fffc40 // b.eq .LBB60_2
+	// .LBB60_6:
 	WORD $0xa942a3eb // ldp x11, x8, [sp, #40]
 	WORD $0xf10001df // cmp x14, #0
 	WORD $0x9a9f021e // csel x30, x16, xzr, eq
@@ -10319,7 +10527,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xeb0b01df // cmp x14, x11
 	WORD $0x9a910116 // csel x22, x8, x17, eq
 	WORD $0xf100055f // cmp x10, #1
-	WORD $0x54fffe2b // b.lt .LBB59_5
+	WORD $0x54fffe2b // b.lt .LBB60_5
 	WORD $0xf94027e8 // ldr x8, [sp, #72]
 	WORD $0xf94013eb // ldr x11, [sp, #32]
 	WORD $0xaa1f03f0 // mov x16, xzr
@@ -10332,31 +10540,31 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf9002feb // str x11, [sp, #88]
 	WORD $0xf9400feb // ldr x11, [sp, #24]
 	WORD $0x8b081975 // add x21, x11, x8, lsl #6
-	WORD $0x14000006 // b .LBB59_9
-	// .LBB59_8:
+	WORD $0x14000006 // b .LBB60_9
+	// .LBB60_8:
 	WORD $0xf9404fe8 // ldr x8, [sp, #152]
 	WORD $0x91000610 // add x16, x16, #1
 	WORD $0xeb0a021f // cmp x16, x10
 	WORD $0x8b0802b5 // add x21, x21, x8
-	WORD $0x54fffbe0 // b.eq .LBB59_5
-	// .LBB59_9:
+	WORD $0x54fffbe0 // b.eq .LBB60_5
+	// .LBB60_9:
 	WORD $0xd1000548 // sub x8, x10, #1
 	WORD $0xeb08021f // cmp x16, x8
-	WORD $0x54000bcb // b.lt .LBB59_21
+	WORD $0x54000bcb // b.lt .LBB60_21
 	WORD $0xf10015ff // cmp x15, #5
-	WORD $0x54000b8a // b.ge .LBB59_21
+	WORD $0x54000b8a // b.ge .LBB60_21
 	WORD $0xf10009ff // cmp x15, #2
-	WORD $0x540019ad // b.le .LBB59_30
+	WORD $0x540019ad // b.le .LBB60_30
 	WORD $0xf100053f // cmp x9, #1
-	WORD $0x54fffe6b // b.lt .LBB59_8
+	WORD $0x54fffe6b // b.lt .LBB60_8
 	WORD $0xf9401008 // ldr x8, [x0, #32]
 	WORD $0x9b17220d // madd x13, x16, x23, x8
 	WORD $0xb980380e // ldrsw x14, [x0, #56]
 	WORD $0x8b100601 // add x1, x16, x16, lsl #1
 	WORD $0xf9402ff9 // ldr x25, [sp, #88]
 	WORD $0xaa1f03eb // mov x11, xzr
-	WORD $0x14000011 // b .LBB59_15
-	// .LBB59_14:
+	WORD $0x14000011 // b .LBB60_15
+	// .LBB60_14:
 	WORD $0x8b0b1aa8 // add x8, x21, x11, lsl #6
 	WORD $0x9100056b // add x11, x11, #1
 	WORD $0x91010339 // add x25, x25, #64
@@ -10372,8 +10580,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xad014045 // stp q5, q16, [x2, #32]
 	WORD $0xad000101 // stp q1, q0, [x8]
 	WORD $0xad011103 // stp q3, q4, [x8, #32]
-	WORD $0x54fffb80 // b.eq .LBB59_8
-	// .LBB59_15:
+	WORD $0x54fffb80 // b.eq .LBB60_8
+	// .LBB60_15:
 	WORD $0xaa0d03e8 // mov x8, x13
 	WORD $0x910031a2 // add x2, x13, #12
 	WORD $0xaa1903fb // mov x27, x25
@@ -10395,25 +10603,25 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb11e37 // mov v23.16b, v17.16b
 	WORD $0x4eb11e35 // mov v21.16b, v17.16b
 	WORD $0x4eb11e36 // mov v22.16b, v17.16b
-	WORD $0x14000005 // b .LBB59_17
-	// .LBB59_16:
+	WORD $0x14000005 // b .LBB60_17
+	// .LBB60_16:
 	WORD $0x910007bd // add x29, x29, #1
 	WORD $0x8b14037b // add x27, x27, x20
 	WORD $0xf1000fbf // cmp x29, #3
-	WORD $0x54fffae0 // b.eq .LBB59_14
-	// .LBB59_17:
+	WORD $0x54fffae0 // b.eq .LBB60_14
+	// .LBB60_17:
 	WORD $0x8b0c03a8 // add x8, x29, x12
 	WORD $0xeb0e011f // cmp x8, x14
-	WORD $0x54fffa8c // b.gt .LBB59_14
+	WORD $0x54fffa8c // b.gt .LBB60_14
 	WORD $0xeb1e02df // cmp x22, x30
-	WORD $0x54ffff0d // b.le .LBB59_16
+	WORD $0x54ffff0d // b.le .LBB60_16
 	WORD $0x8b0103a8 // add x8, x29, x1
 	WORD $0xa9410c02 // ldp x2, x3, [x0, #16]
 	WORD $0x9b087a28 // madd x8, x17, x8, x30
 	WORD $0xcb1e02d8 // sub x24, x22, x30
 	WORD $0x8b1b0042 // add x2, x2, x27
 	WORD $0x9b170d08 // madd x8, x8, x23, x3
-	// .LBB59_20:
+	// .LBB60_20:
 	WORD $0xaa0803e3 // mov x3, x8
 	WORD $0xad416059 // ldp q25, q24, [x2, #32]
 	WORD $0xad406c5a // ldp q26, q27, [x2]
@@ -10439,19 +10647,19 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4f9d1360 // fmla v0.4s, v27.4s, v29.s[0]
 	WORD $0x4f9d1341 // fmla v1.4s, v26.4s, v29.s[0]
 	WORD $0x4f9d1304 // fmla v4.4s, v24.4s, v29.s[0]
-	WORD $0x54fffce1 // b.ne .LBB59_20
-	WORD $0x17ffffd7 // b .LBB59_16
-	// .LBB59_21:
+	WORD $0x54fffce1 // b.ne .LBB60_20
+	WORD $0x17ffffd7 // b .LBB60_16
+	// .LBB60_21:
 	WORD $0xf100053f // cmp x9, #1
-	WORD $0x54fff34b // b.lt .LBB59_8
+	WORD $0x54fff34b // b.lt .LBB60_8
 	WORD $0xf9401008 // ldr x8, [x0, #32]
 	WORD $0x9b172219 // madd x25, x16, x23, x8
 	WORD $0xb980381b // ldrsw x27, [x0, #56]
 	WORD $0x8b10060d // add x13, x16, x16, lsl #1
 	WORD $0xf9402feb // ldr x11, [sp, #88]
 	WORD $0xaa1f03e1 // mov x1, xzr
-	WORD $0x14000017 // b .LBB59_24
-	// .LBB59_23:
+	WORD $0x14000017 // b .LBB60_24
+	// .LBB60_23:
 	WORD $0x8b011aa8 // add x8, x21, x1, lsl #6
 	WORD $0x91000421 // add x1, x1, #1
 	WORD $0x9101016b // add x11, x11, #64
@@ -10473,8 +10681,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xad0141c6 // stp q6, q16, [x14, #32]
 	WORD $0xad000500 // stp q0, q1, [x8]
 	WORD $0xad011103 // stp q3, q4, [x8, #32]
-	WORD $0x54ffefa0 // b.eq .LBB59_8
-	// .LBB59_24:
+	WORD $0x54ffefa0 // b.eq .LBB60_8
+	// .LBB60_24:
 	WORD $0xaa1903e8 // mov x8, x25
 	WORD $0x9100532e // add x14, x25, #20
 	WORD $0xaa1a03fd // mov x29, x26
@@ -10506,18 +10714,18 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb51ebd // mov v29.16b, v21.16b
 	WORD $0x4eb51ebe // mov v30.16b, v21.16b
 	WORD $0xaa0b03ee // mov x14, x11
-	WORD $0x14000005 // b .LBB59_26
-	// .LBB59_25:
+	WORD $0x14000005 // b .LBB60_26
+	// .LBB60_25:
 	WORD $0x910007bd // add x29, x29, #1
 	WORD $0x8b1401ce // add x14, x14, x20
 	WORD $0xf1000fbf // cmp x29, #3
-	WORD $0x54fff8e0 // b.eq .LBB59_23
-	// .LBB59_26:
+	WORD $0x54fff8e0 // b.eq .LBB60_23
+	// .LBB60_26:
 	WORD $0x8b0c03a8 // add x8, x29, x12
 	WORD $0xeb1b011f // cmp x8, x27
-	WORD $0x54fff88c // b.gt .LBB59_23
+	WORD $0x54fff88c // b.gt .LBB60_23
 	WORD $0xeb1e02df // cmp x22, x30
-	WORD $0x54ffff0d // b.le .LBB59_25
+	WORD $0x54ffff0d // b.le .LBB60_25
 	WORD $0x8b0d03a8 // add x8, x29, x13
 	WORD $0xf9400c02 // ldr x2, [x0, #24]
 	WORD $0x9b087a28 // madd x8, x17, x8, x30
@@ -10525,7 +10733,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf9400808 // ldr x8, [x0, #16]
 	WORD $0x8b0e0102 // add x2, x8, x14
 	WORD $0xcb1e02c8 // sub x8, x22, x30
-	// .LBB59_29:
+	// .LBB60_29:
 	WORD $0xaa0303f8 // mov x24, x3
 	WORD $0xad412049 // ldp q9, q8, [x2, #32]
 	WORD $0xad402c4a // ldp q10, q11, [x2]
@@ -10560,19 +10768,19 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4f8d1161 // fmla v1.4s, v11.4s, v13.s[0]
 	WORD $0x4f8d1140 // fmla v0.4s, v10.4s, v13.s[0]
 	WORD $0x4f8d1104 // fmla v4.4s, v8.4s, v13.s[0]
-	WORD $0x54fffbc1 // b.ne .LBB59_29
-	WORD $0x17ffffcd // b .LBB59_25
-	// .LBB59_30:
+	WORD $0x54fffbc1 // b.ne .LBB60_29
+	WORD $0x17ffffcd // b .LBB60_25
+	// .LBB60_30:
 	WORD $0xf100053f // cmp x9, #1
-	WORD $0x54ffe4eb // b.lt .LBB59_8
+	WORD $0x54ffe4eb // b.lt .LBB60_8
 	WORD $0xf9401008 // ldr x8, [x0, #32]
 	WORD $0x9b17220d // madd x13, x16, x23, x8
 	WORD $0xb980380e // ldrsw x14, [x0, #56]
 	WORD $0x8b100601 // add x1, x16, x16, lsl #1
 	WORD $0xf9402ff9 // ldr x25, [sp, #88]
 	WORD $0xaa1f03eb // mov x11, xzr
-	WORD $0x1400000b // b .LBB59_33
-	// .LBB59_32:
+	WORD $0x1400000b // b .LBB60_33
+	// .LBB60_32:
 	WORD $0x8b0b1aa8 // add x8, x21, x11, lsl #6
 	WORD $0x9100056b // add x11, x11, #1
 	WORD $0x91010339 // add x25, x25, #64
@@ -10582,8 +10790,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xad011905 // stp q5, q6, [x8, #32]
 	WORD $0xad000041 // stp q1, q0, [x2]
 	WORD $0xad011043 // stp q3, q4, [x2, #32]
-	WORD $0x54ffe2c0 // b.eq .LBB59_8
-	// .LBB59_33:
+	WORD $0x54ffe2c0 // b.eq .LBB60_8
+	// .LBB60_33:
 	WORD $0xaa0d03e8 // mov x8, x13
 	WORD $0xaa1a03e2 // mov x2, x26
 	WORD $0x4ddfc902 // ld1r { v2.4s }, [x8], #4
@@ -10595,18 +10803,18 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ea21c47 // mov v7.16b, v2.16b
 	WORD $0x4ea21c45 // mov v5.16b, v2.16b
 	WORD $0x4ea21c46 // mov v6.16b, v2.16b
-	WORD $0x14000005 // b .LBB59_35
-	// .LBB59_34:
+	WORD $0x14000005 // b .LBB60_35
+	// .LBB60_34:
 	WORD $0x91000442 // add x2, x2, #1
 	WORD $0x8b140108 // add x8, x8, x20
 	WORD $0xf1000c5f // cmp x2, #3
-	WORD $0x54fffce0 // b.eq .LBB59_32
-	// .LBB59_35:
+	WORD $0x54fffce0 // b.eq .LBB60_32
+	// .LBB60_35:
 	WORD $0x8b0c0043 // add x3, x2, x12
 	WORD $0xeb0e007f // cmp x3, x14
-	WORD $0x54fffc8c // b.gt .LBB59_32
+	WORD $0x54fffc8c // b.gt .LBB60_32
 	WORD $0xeb1e02df // cmp x22, x30
-	WORD $0x54ffff0d // b.le .LBB59_34
+	WORD $0x54ffff0d // b.le .LBB60_34
 	WORD $0x8b010043 // add x3, x2, x1
 	WORD $0xf9400c18 // ldr x24, [x0, #24]
 	WORD $0xcb1e02db // sub x27, x22, x30
@@ -10614,7 +10822,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x9b17607d // madd x29, x3, x23, x24
 	WORD $0xf9400803 // ldr x3, [x0, #16]
 	WORD $0x8b080078 // add x24, x3, x8
-	// .LBB59_38:
+	// .LBB60_38:
 	WORD $0xad414311 // ldp q17, q16, [x24, #32]
 	WORD $0x910063a3 // add x3, x29, #24
 	WORD $0xad404f12 // ldp q18, q19, [x24]
@@ -10631,9 +10839,9 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e34ce06 // fmla v6.4s, v16.4s, v20.4s
 	WORD $0x4f951260 // fmla v0.4s, v19.4s, v21.s[0]
 	WORD $0x4f951241 // fmla v1.4s, v18.4s, v21.s[0]
-	WORD $0x54fffe01 // b.ne .LBB59_38
-	WORD $0x17ffffdf // b .LBB59_34
-	// .LBB59_39:
+	WORD $0x54fffe01 // b.ne .LBB60_38
+	WORD $0x17ffffdf // b .LBB60_34
+	// .LBB60_39:
 	WORD $0xa94e4ff4 // ldp x20, x19, [sp, #224]
 	WORD $0xf9404bfd // ldr x29, [sp, #144]
 	WORD $0xa94d57f6 // ldp x22, x21, [sp, #208]
@@ -10644,7 +10852,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6d472beb // ldp d11, d10, [sp, #112]
 	WORD $0x6d4633ed // ldp d13, d12, [sp, #96]
 	WORD $0x9103c3ff // add sp, sp, #240
-	// .LBB59_40:
+	// .LBB60_40:
 	WORD $0xd65f03c0 // ret
 
 	// convolve_across:
@@ -10719,21 +10927,21 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xd378dcee // lsl x14, x7, #8
 	WORD $0xd37ae4e7 // lsl x7, x7, #6
 	WORD $0xa9023beb // stp x11, x14, [sp, #32]
-	WORD $0x14000008 // b .LBB60_2
-	// .LBB60_1:
+	WORD $0x14000008 // b .LBB61_2
+	// .LBB61_1:
 	WORD $0xa9412be8 // ldp x8, x10, [sp, #16]
 	WORD $0xeb0802bf // cmp x21, x8
 	WORD $0xf94027e8 // ldr x8, [sp, #72]
 	WORD $0x910006b5 // add x21, x21, #1
 	WORD $0x8b0a1908 // add x8, x8, x10, lsl #6
 	WORD $0xf90027e8 // str x8, [sp, #72]
-	WORD $0x54002000 // b.eq .LBB60_42
-	// .LBB60_2:
+	WORD $0x54002000 // b.eq .LBB61_42
+	// .LBB61_2:
 	WORD $0xf9402be8 // ldr x8, [sp, #80]
 	WORD $0xf10002bf // cmp x21, #0
 	WORD $0x1a9fd7ea // cset w10, gt
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x54fffeab // b.lt .LBB60_1
+	WORD $0x54fffeab // b.lt .LBB61_1
 	WORD $0xd37ffea8 // lsr x8, x21, #63
 	WORD $0xf94007eb // ldr x11, [sp, #8]
 	WORD $0xf9401419 // ldr x25, [x0, #40]
@@ -10742,55 +10950,55 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x5280002a // mov w10, #1
 	WORD $0x8b08016b // add x11, x11, x8
 	WORD $0x9b0b7ca4 // mul x4, x5, x11
-	WORD $0x14000006 // b .LBB60_5
-	// .LBB60_4:
+	WORD $0x14000006 // b .LBB61_5
+	// .LBB61_4:
 	WORD $0xf9402bea // ldr x10, [sp, #80]
 	WORD $0x91010084 // add x4, x4, #64
 	WORD $0xeb0a031f // cmp x24, x10
 	WORD $0x9100070a // add x10, x24, #1
-	WORD $0x54fffce0 // b.eq .LBB60_1
-	// .LBB60_5:
+	WORD $0x54fffce0 // b.eq .LBB61_1
+	// .LBB61_5:
 	WORD $0xf94027eb // ldr x11, [sp, #72]
 	WORD $0xf100073f // cmp x25, #1
 	WORD $0x8b18197b // add x27, x11, x24, lsl #6
 	WORD $0xaa0a03f8 // mov x24, x10
-	WORD $0x5400048b // b.lt .LBB60_12
+	WORD $0x5400048b // b.lt .LBB61_12
 	WORD $0xad410361 // ldp q1, q0, [x27, #32]
 	WORD $0xf1000b3f // cmp x25, #2
 	WORD $0xad400f64 // ldp q4, q3, [x27]
-	WORD $0x54000603 // b.lo .LBB60_13
+	WORD $0x54000603 // b.lo .LBB61_13
 	WORD $0xf9402bea // ldr x10, [sp, #80]
 	WORD $0xf1000f3f // cmp x25, #3
 	WORD $0x8b0a1b6a // add x10, x27, x10, lsl #6
 	WORD $0xad414147 // ldp q7, q16, [x10, #32]
 	WORD $0xad404d46 // ldp q6, q19, [x10]
-	WORD $0x54001563 // b.lo .LBB60_36
+	WORD $0x54001563 // b.lo .LBB61_36
 	WORD $0xf9401fea // ldr x10, [sp, #56]
 	WORD $0xf100133f // cmp x25, #4
 	WORD $0x8b0a036a // add x10, x27, x10
 	WORD $0xad415152 // ldp q18, q20, [x10, #32]
 	WORD $0xad404545 // ldp q5, q17, [x10]
-	WORD $0x54001643 // b.lo .LBB60_37
+	WORD $0x54001643 // b.lo .LBB61_37
 	WORD $0xf9401bea // ldr x10, [sp, #48]
 	WORD $0xf100173f // cmp x25, #5
 	WORD $0x8b0a036a // add x10, x27, x10
 	WORD $0xad416d5a // ldp q26, q27, [x10, #32]
 	WORD $0xad406558 // ldp q24, q25, [x10]
-	WORD $0x54001723 // b.lo .LBB60_38
+	WORD $0x54001723 // b.lo .LBB61_38
 	WORD $0xf94017ea // ldr x10, [sp, #40]
 	WORD $0xf1001b3f // cmp x25, #6
 	WORD $0x8b0a036a // add x10, x27, x10
 	WORD $0xad415d56 // ldp q22, q23, [x10, #32]
 	WORD $0xad405542 // ldp q2, q21, [x10]
-	WORD $0x54001823 // b.lo .LBB60_40
+	WORD $0x54001823 // b.lo .LBB61_40
 	WORD $0xf94013ea // ldr x10, [sp, #32]
 	WORD $0x8b0a036a // add x10, x27, x10
 	WORD $0xad417d5e // ldp q30, q31, [x10, #32]
 	WORD $0xad40755c // ldp q28, q29, [x10]
 	WORD $0x5280002a // mov w10, #1
 	WORD $0xb9009fea // str w10, [sp, #156]
-	WORD $0x140000c0 // b .LBB60_41
-	// .LBB60_12:
+	WORD $0x140000c0 // b .LBB61_41
+	// .LBB61_12:
 	WORD $0xf9004fff // str xzr, [sp, #152]
 	WORD $0x2a1f03f4 // mov w20, wzr
 	WORD $0x2a1f03eb // mov w11, wzr
@@ -10806,8 +11014,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6f00e403 // movi v3.2d, #0000000000000000
 	WORD $0x6f00e401 // movi v1.2d, #0000000000000000
 	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
-	WORD $0x1400000c // b .LBB60_14
-	// .LBB60_13:
+	WORD $0x1400000c // b .LBB61_14
+	// .LBB61_13:
 	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
 	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
 	WORD $0x2a1f03f4 // mov w20, wzr
@@ -10819,13 +11027,13 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf9004fff // str xzr, [sp, #152]
 	WORD $0x6f00e412 // movi v18.2d, #0000000000000000
 	WORD $0x6f00e414 // movi v20.2d, #0000000000000000
-	// .LBB60_14:
+	// .LBB61_14:
 	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
 	WORD $0x6f00e413 // movi v19.2d, #0000000000000000
 	WORD $0xb9005fff // str wzr, [sp, #92]
 	WORD $0x6f00e407 // movi v7.2d, #0000000000000000
 	WORD $0x6f00e410 // movi v16.2d, #0000000000000000
-	// .LBB60_15:
+	// .LBB61_15:
 	WORD $0x6f00e418 // movi v24.2d, #0000000000000000
 	WORD $0x6f00e419 // movi v25.2d, #0000000000000000
 	WORD $0x6f00e41a // movi v26.2d, #0000000000000000
@@ -10834,65 +11042,65 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6f00e41d // movi v29.2d, #0000000000000000
 	WORD $0x6f00e41e // movi v30.2d, #0000000000000000
 	WORD $0x6f00e41f // movi v31.2d, #0000000000000000
-	// .LBB60_16:
+	// .LBB61_16:
 	WORD $0xf94023ef // ldr x15, [sp, #64]
 	WORD $0xaa0403f7 // mov x23, x4
 	WORD $0xeb1001ff // cmp x15, x16
-	WORD $0x5400034b // b.lt .LBB60_25
-	// .LBB60_17:
+	WORD $0x5400034b // b.lt .LBB61_25
+	// .LBB61_17:
 	WORD $0xf100033f // cmp x25, #0
-	WORD $0x5400006d // b.le .LBB60_19
+	WORD $0x5400006d // b.le .LBB61_19
 	WORD $0xad000f64 // stp q4, q3, [x27]
 	WORD $0xad010361 // stp q1, q0, [x27, #32]
-	// .LBB60_19:
-	WORD $0x340009b4 // cbz w20, .LBB60_31
+	// .LBB61_19:
+	WORD $0x340009b4 // cbz w20, .LBB61_31
 	WORD $0xf9402bea // ldr x10, [sp, #80]
 	WORD $0x8b0a1b6a // add x10, x27, x10, lsl #6
 	WORD $0xad004d46 // stp q6, q19, [x10]
 	WORD $0xad014147 // stp q7, q16, [x10, #32]
-	WORD $0x3500092b // cbnz w11, .LBB60_32
-	// .LBB60_21:
+	WORD $0x3500092b // cbnz w11, .LBB61_32
+	// .LBB61_21:
 	WORD $0xb9409bea // ldr w10, [sp, #152]
-	WORD $0x340009aa // cbz w10, .LBB60_33
-	// .LBB60_22:
+	WORD $0x340009aa // cbz w10, .LBB61_33
+	// .LBB61_22:
 	WORD $0xf9401bea // ldr x10, [sp, #48]
 	WORD $0x8b0a036a // add x10, x27, x10
 	WORD $0xad006558 // stp q24, q25, [x10]
 	WORD $0xad016d5a // stp q26, q27, [x10, #32]
 	WORD $0xb9405fea // ldr w10, [sp, #92]
-	WORD $0x3500092a // cbnz w10, .LBB60_34
-	// .LBB60_23:
+	WORD $0x3500092a // cbnz w10, .LBB61_34
+	// .LBB61_23:
 	WORD $0xb9409fea // ldr w10, [sp, #156]
-	WORD $0x34fff28a // cbz w10, .LBB60_4
-	WORD $0x1400004c // b .LBB60_35
-	// .LBB60_24:
+	WORD $0x34fff28a // cbz w10, .LBB61_4
+	WORD $0x1400004c // b .LBB61_35
+	// .LBB61_24:
 	WORD $0x910005ef // add x15, x15, #1
 	WORD $0x8b0602f7 // add x23, x23, x6
 	WORD $0xeb1001ff // cmp x15, x16
-	WORD $0x54fffd0a // b.ge .LBB60_17
-	// .LBB60_25:
+	WORD $0x54fffd0a // b.ge .LBB61_17
+	// .LBB61_25:
 	WORD $0xeb1a011f // cmp x8, x26
-	WORD $0x54ffff6a // b.ge .LBB60_24
+	WORD $0x54ffff6a // b.ge .LBB61_24
 	WORD $0x8b0d01ea // add x10, x15, x13
 	WORD $0xaa0803f6 // mov x22, x8
 	WORD $0x9b095542 // madd x2, x10, x9, x21
 	WORD $0xa9412801 // ldp x1, x10, [x0, #16]
 	WORD $0x8b17015d // add x29, x10, x23
-	WORD $0x14000005 // b .LBB60_28
-	// .LBB60_27:
+	WORD $0x14000005 // b .LBB61_28
+	// .LBB61_27:
 	WORD $0x910006d6 // add x22, x22, #1
 	WORD $0x8b0503bd // add x29, x29, x5
 	WORD $0xeb1a02df // cmp x22, x26
-	WORD $0x54fffe2a // b.ge .LBB60_24
-	// .LBB60_28:
+	WORD $0x54fffe2a // b.ge .LBB61_24
+	// .LBB61_28:
 	WORD $0xf10007df // cmp x30, #1
-	WORD $0x54ffff6b // b.lt .LBB60_27
+	WORD $0x54ffff6b // b.lt .LBB61_27
 	WORD $0x8b16004a // add x10, x2, x22
 	WORD $0xaa1e03ee // mov x14, x30
 	WORD $0x9b0c7d4a // mul x10, x10, x12
 	WORD $0x8b0a0823 // add x3, x1, x10, lsl #2
 	WORD $0xaa1d03ea // mov x10, x29
-	// .LBB60_30:
+	// .LBB61_30:
 	WORD $0xad412948 // ldp q8, q10, [x10, #32]
 	WORD $0x8b130071 // add x17, x3, x19
 	WORD $0xad402d49 // ldp q9, q11, [x10]
@@ -10928,34 +11136,34 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4f8d111e // fmla v30.4s, v8.4s, v13.s[0]
 	WORD $0x4f8d117d // fmla v29.4s, v11.4s, v13.s[0]
 	WORD $0x4f8d113c // fmla v28.4s, v9.4s, v13.s[0]
-	WORD $0x54fffba1 // b.ne .LBB60_30
-	WORD $0x17ffffd1 // b .LBB60_27
-	// .LBB60_31:
-	WORD $0x34fff72b // cbz w11, .LBB60_21
-	// .LBB60_32:
+	WORD $0x54fffba1 // b.ne .LBB61_30
+	WORD $0x17ffffd1 // b .LBB61_27
+	// .LBB61_31:
+	WORD $0x34fff72b // cbz w11, .LBB61_21
+	// .LBB61_32:
 	WORD $0xf9401fea // ldr x10, [sp, #56]
 	WORD $0x8b0a036a // add x10, x27, x10
 	WORD $0xad004545 // stp q5, q17, [x10]
 	WORD $0xad015152 // stp q18, q20, [x10, #32]
 	WORD $0xb9409bea // ldr w10, [sp, #152]
-	WORD $0x35fff6aa // cbnz w10, .LBB60_22
-	// .LBB60_33:
+	WORD $0x35fff6aa // cbnz w10, .LBB61_22
+	// .LBB61_33:
 	WORD $0xb9405fea // ldr w10, [sp, #92]
-	WORD $0x34fff72a // cbz w10, .LBB60_23
-	// .LBB60_34:
+	WORD $0x34fff72a // cbz w10, .LBB61_23
+	// .LBB61_34:
 	WORD $0xf94017ea // ldr x10, [sp, #40]
 	WORD $0x8b0a036a // add x10, x27, x10
 	WORD $0xad005542 // stp q2, q21, [x10]
 	WORD $0xad015d56 // stp q22, q23, [x10, #32]
 	WORD $0xb9409fea // ldr w10, [sp, #156]
-	WORD $0x34ffe90a // cbz w10, .LBB60_4
-	// .LBB60_35:
+	WORD $0x34ffe90a // cbz w10, .LBB61_4
+	// .LBB61_35:
 	WORD $0xf94013ea // ldr x10, [sp, #32]
 	WORD $0x8b0a036a // add x10, x27, x10
 	WORD $0xad00755c // stp q28, q29, [x10]
 	WORD $0xad017d5e // stp q30, q31, [x10, #32]
-	WORD $0x17ffff43 // b .LBB60_4
-	// .LBB60_36:
+	WORD $0x17ffff43 // b .LBB61_4
+	// .LBB61_36:
 	WORD $0xf9004fff // str xzr, [sp, #152]
 	WORD $0x2a1f03eb // mov w11, wzr
 	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
@@ -10968,8 +11176,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6f00e412 // movi v18.2d, #0000000000000000
 	WORD $0x6f00e414 // movi v20.2d, #0000000000000000
 	WORD $0x52800034 // mov w20, #1
-	WORD $0x17ffff83 // b .LBB60_15
-	// .LBB60_37:
+	WORD $0x17ffff83 // b .LBB61_15
+	// .LBB61_37:
 	WORD $0xf9004fff // str xzr, [sp, #152]
 	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
 	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
@@ -10982,8 +11190,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6f00e41b // movi v27.2d, #0000000000000000
 	WORD $0x6f00e41c // movi v28.2d, #0000000000000000
 	WORD $0x6f00e41d // movi v29.2d, #0000000000000000
-	WORD $0x1400000a // b .LBB60_39
-	// .LBB60_38:
+	WORD $0x1400000a // b .LBB61_39
+	// .LBB61_38:
 	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
 	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
 	WORD $0x5280002a // mov w10, #1
@@ -10993,26 +11201,26 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6f00e41c // movi v28.2d, #0000000000000000
 	WORD $0x6f00e41d // movi v29.2d, #0000000000000000
 	WORD $0x29137fea // stp w10, wzr, [sp, #152]
-	// .LBB60_39:
+	// .LBB61_39:
 	WORD $0x6f00e41e // movi v30.2d, #0000000000000000
 	WORD $0x6f00e41f // movi v31.2d, #0000000000000000
 	WORD $0x52800034 // mov w20, #1
 	WORD $0x5280002b // mov w11, #1
-	WORD $0x17ffff70 // b .LBB60_16
-	// .LBB60_40:
+	WORD $0x17ffff70 // b .LBB61_16
+	// .LBB61_40:
 	WORD $0xb9009fff // str wzr, [sp, #156]
 	WORD $0x6f00e41c // movi v28.2d, #0000000000000000
 	WORD $0x6f00e41d // movi v29.2d, #0000000000000000
 	WORD $0x6f00e41e // movi v30.2d, #0000000000000000
 	WORD $0x6f00e41f // movi v31.2d, #0000000000000000
 	WORD $0x5280002a // mov w10, #1
-	// .LBB60_41:
+	// .LBB61_41:
 	WORD $0x52800034 // mov w20, #1
 	WORD $0x5280002b // mov w11, #1
 	WORD $0xb9009bea // str w10, [sp, #152]
 	WORD $0xb9005fea // str w10, [sp, #92]
-	WORD $0x17ffff65 // b .LBB60_16
-	// .LBB60_42:
+	WORD $0x17ffff65 // b .LBB61_16
+	// .LBB61_42:
 	WORD $0xa94e4ff4 // ldp x20, x19, [sp, #224]
 	WORD $0xf9404bfd // ldr x29, [sp, #144]
 	WORD $0xa94d57f6 // ldp x22, x21, [sp, #208]
@@ -11031,7 +11239,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf940340a // ldr x10, [x0, #104]
 	WORD $0xf100051f // cmp x8, #1
 	WORD $0xa940318b // ldp x11, x12, [x12]
-	WORD $0x5400064b // b.lt .LBB61_3
+	WORD $0x5400064b // b.lt .LBB62_3
 	WORD $0xd28fe5af // mov x15, #32557
 	WORD $0xd29029f0 // mov x16, #33103
 	WORD $0xd28bb491 // mov x17, #23972
@@ -11054,7 +11262,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf2e46c11 // movk x17, #9056, lsl #48
 	WORD $0xf2e870a1 // movk x1, #17285, lsl #48
 	WORD $0xf2fb5282 // movk x2, #55956, lsl #48
-	// .LBB61_2:
+	// .LBB62_2:
 	WORD $0x9b017d83 // mul x3, x12, x1
 	WORD $0x9bc17d84 // umulh x4, x12, x1
 	WORD $0x9b11118c // madd x12, x12, x17, x4
@@ -11081,18 +11289,18 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x910009ad // add x13, x13, #2
 	WORD $0xeb0e01bf // cmp x13, x14
 	WORD $0xa90010a3 // stp x3, x4, [x5]
-	WORD $0x54fffccb // b.lt .LBB61_2
-	// .LBB61_3:
+	WORD $0x54fffccb // b.lt .LBB62_2
+	// .LBB62_3:
 	WORD $0xf100051f // cmp x8, #1
 	WORD $0xa900314b // stp x11, x12, [x10]
-	WORD $0x540003ab // b.lt .LBB61_6
+	WORD $0x540003ab // b.lt .LBB62_6
 	WORD $0x9101400a // add x10, x0, #80
 	WORD $0x9101600b // add x11, x0, #88
 	WORD $0x52a5f00c // mov w12, #796917760
 	WORD $0x4d40c940 // ld1r { v0.4s }, [x10]
 	WORD $0x4d40c961 // ld1r { v1.4s }, [x11]
 	WORD $0x4e040d82 // dup v2.4s, w12
-	// .LBB61_5:
+	// .LBB62_5:
 	WORD $0xad411123 // ldp q3, q4, [x9, #32]
 	WORD $0xf1000508 // subs x8, x8, #1
 	WORD $0xad401925 // ldp q5, q6, [x9]
@@ -11114,8 +11322,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ea064c6 // smax v6.4s, v6.4s, v0.4s
 	WORD $0xad011123 // stp q3, q4, [x9, #32]
 	WORD $0xac821925 // stp q5, q6, [x9], #64
-	WORD $0x54fffd61 // b.ne .LBB61_5
-	// .LBB61_6:
+	WORD $0x54fffd61 // b.ne .LBB62_5
+	// .LBB62_6:
 	WORD $0xd65f03c0 // ret
 
 	// sweep:
@@ -11134,7 +11342,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xeb09011f // cmp x8, x9
 	WORD $0xf90023e8 // str x8, [sp, #64]
 	WORD $0xf9002fe9 // str x9, [sp, #88]
-	WORD $0x54007cea // b.ge .LBB62_23
+	WORD $0x54007cea // b.ge .LBB63_23
 	WORD $0xa941240c // ldp x12, x9, [x0, #16]
 	WORD $0x5283ea6d // mov w13, #8019
 	WORD $0xa9452808 // ldp x8, x10, [x0, #80]
@@ -11179,14 +11387,14 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x72a78dd4 // movk w20, #15470, lsl #16
 	WORD $0x72aed9f5 // movk w21, #30415, lsl #16
 	WORD $0xf90027e9 // str x9, [sp, #72]
-	WORD $0x1400008a // b .LBB62_5
-	// .LBB62_2:
+	WORD $0x1400008a // b .LBB63_5
+	// .LBB63_2:
 	WORD $0x4eb91f2d // mov v13.16b, v25.16b
 	WORD $0xf94027e9 // ldr x9, [sp, #72]
 	WORD $0x52800021 // mov w1, #1
 	WORD $0x52b855c2 // mov w2, #-1028784128
-	WORD $0xb4005629 // cbz x9, .LBB62_17
-	// .LBB62_3:
+	WORD $0xb4005629 // cbz x9, .LBB63_17
+	// .LBB63_3:
 	WORD $0x8b0a1969 // add x9, x11, x10, lsl #6
 	WORD $0x4ebb1f6c // mov v12.16b, v27.16b
 	WORD $0xad40793f // ldp q31, q30, [x9]
@@ -11314,30 +11522,30 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e231ca5 // and v5.16b, v5.16b, v3.16b
 	WORD $0xad011d26 // stp q6, q7, [x9, #32]
 	WORD $0xad001522 // stp q2, q5, [x9]
-	// .LBB62_4:
+	// .LBB63_4:
 	WORD $0xf9402fe9 // ldr x9, [sp, #88]
 	WORD $0xf9408fea // ldr x10, [sp, #280]
 	WORD $0xeb0900ff // cmp x7, x9
 	WORD $0x9100054a // add x10, x10, #1
-	WORD $0x54006620 // b.eq .LBB62_23
-	// .LBB62_5:
+	WORD $0x54006620 // b.eq .LBB63_23
+	// .LBB63_5:
 	WORD $0xf2400549 // ands x9, x10, #0x3
 	WORD $0xf90063e7 // str x7, [sp, #192]
 	WORD $0xf9008fea // str x10, [sp, #280]
 	WORD $0xf9005be9 // str x9, [sp, #176]
-	WORD $0x540000a0 // b.eq .LBB62_7
+	WORD $0x540000a0 // b.eq .LBB63_7
 	WORD $0xf94023e9 // ldr x9, [sp, #64]
 	WORD $0xf94063ea // ldr x10, [sp, #192]
 	WORD $0xeb09015f // cmp x10, x9
-	WORD $0x54003341 // b.ne .LBB62_9
-	// .LBB62_7:
+	WORD $0x54003341 // b.ne .LBB63_9
+	// .LBB63_7:
 	WORD $0xf9408fe9 // ldr x9, [sp, #280]
 	WORD $0xaa1f03e0 // mov x0, xzr
 	WORD $0x52800030 // mov w16, #1
 	WORD $0xd3428529 // ubfx x9, x9, #2, #32
 	WORD $0x9baf7d2a // umull x10, w9, w15
 	WORD $0xd360fd49 // lsr x9, x10, #32
-	// .LBB62_8:
+	// .LBB63_8:
 	WORD $0xd37be800 // lsl x0, x0, #5
 	WORD $0xb941c9c1 // ldr w1, [x14, #456]
 	WORD $0xb941c1c5 // ldr w5, [x14, #448]
@@ -11740,8 +11948,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xad061c05 // stp q5, q7, [x0, #192]
 	WORD $0xad044402 // stp q2, q17, [x0, #128]
 	WORD $0x52800020 // mov w0, #1
-	WORD $0x3707cdc1 // tbnz w1, #0, .LBB62_8
-	// .LBB62_9:
+	WORD $0x3707cdc1 // tbnz w1, #0, .LBB63_8
+	// .LBB63_9:
 	WORD $0xf9405be9 // ldr x9, [sp, #176]
 	WORD $0x52a85610 // mov w16, #1118830592
 	WORD $0xf94063e7 // ldr x7, [sp, #192]
@@ -11801,19 +12009,19 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e27cc70 // fmla v16.4s, v3.4s, v7.4s
 	WORD $0x72a7c549 // movk w9, #15914, lsl #16
 	WORD $0x4e040d23 // dup v3.4s, w9
-	WORD $0x5400098a // b.ge .LBB62_16
+	WORD $0x5400098a // b.ge .LBB63_16
 	WORD $0x6f04e51c // movi v28.2d, #0xff000000ff000000
 	WORD $0x6f04e51d // movi v29.2d, #0xff000000ff000000
 	WORD $0xaa0a03e9 // mov x9, x10
 	WORD $0x6f04e51e // movi v30.2d, #0xff000000ff000000
 	WORD $0x6f04e51f // movi v31.2d, #0xff000000ff000000
 	WORD $0x4ead1db9 // mov v25.16b, v13.16b
-	WORD $0x14000027 // b .LBB62_13
-	// .LBB62_11:
+	WORD $0x14000027 // b .LBB63_13
+	// .LBB63_11:
 	WORD $0x4ea21c48 // mov v8.16b, v2.16b
 	WORD $0x4ea21c47 // mov v7.16b, v2.16b
 	WORD $0x4ea21c51 // mov v17.16b, v2.16b
-	// .LBB62_12:
+	// .LBB63_12:
 	WORD $0xad42a9c9 // ldp q9, q10, [x14, #80]
 	WORD $0x8b091969 // add x9, x11, x9, lsl #6
 	WORD $0xad41b1cf // ldp q15, q12, [x14, #48]
@@ -11848,8 +12056,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6ea71d3c // bit v28.16b, v9.16b, v7.16b
 	WORD $0x6eb11d9d // bit v29.16b, v12.16b, v17.16b
 	WORD $0x6ea81cdf // bit v31.16b, v6.16b, v8.16b
-	WORD $0x54ffada0 // b.eq .LBB62_2
-	// .LBB62_13:
+	WORD $0x54ffada0 // b.eq .LBB63_2
+	// .LBB63_13:
 	WORD $0xb8a97881 // ldrsw x1, [x4, x9, lsl #2]
 	WORD $0x91000520 // add x0, x9, #1
 	WORD $0xd37df025 // lsl x5, x1, #3
@@ -11860,13 +12068,13 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4d40c842 // ld1r { v2.4s }, [x2]
 	WORD $0xbd400846 // ldr s6, [x2, #8]
 	WORD $0xeb0100bf // cmp x5, x1
-	WORD $0x54fffa0a // b.ge .LBB62_11
+	WORD $0x54fffa0a // b.ge .LBB63_11
 	WORD $0x4ea21c48 // mov v8.16b, v2.16b
 	WORD $0x4ea21c47 // mov v7.16b, v2.16b
 	WORD $0x8b010181 // add x1, x12, x1
 	WORD $0x4ea21c51 // mov v17.16b, v2.16b
 	WORD $0x91004042 // add x2, x2, #16
-	// .LBB62_15:
+	// .LBB63_15:
 	WORD $0x91002045 // add x5, x2, #8
 	WORD $0x4ddfc849 // ld1r { v9.4s }, [x2], #4
 	WORD $0xb9800042 // ldrsw x2, [x2]
@@ -11879,13 +12087,13 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e29cd47 // fmla v7.4s, v10.4s, v9.4s
 	WORD $0x4e29cda8 // fmla v8.4s, v13.4s, v9.4s
 	WORD $0x4e29cd82 // fmla v2.4s, v12.4s, v9.4s
-	WORD $0x54fffe83 // b.lo .LBB62_15
-	WORD $0x17ffffc0 // b .LBB62_12
-	// .LBB62_16:
+	WORD $0x54fffe83 // b.lo .LBB63_15
+	WORD $0x17ffffc0 // b .LBB63_12
+	// .LBB63_16:
 	WORD $0xf94027e9 // ldr x9, [sp, #72]
-	WORD $0xb5ffaa49 // cbnz x9, .LBB62_3
-	WORD $0x17fffdd0 // b .LBB62_4
-	// .LBB62_17:
+	WORD $0xb5ffaa49 // cbnz x9, .LBB63_3
+	WORD $0x17fffdd0 // b .LBB63_4
+	// .LBB63_17:
 	WORD $0xad00c3f8 // stp q24, q16, [sp, #16]
 	WORD $0x6f00e418 // movi v24.2d, #0000000000000000
 	WORD $0x6f00e409 // movi v9.2d, #0000000000000000
@@ -11900,7 +12108,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xad03d7e5 // stp q5, q21, [sp, #112]
 	WORD $0xad04efe3 // stp q3, q27, [sp, #144]
 	WORD $0xad05cbfa // stp q26, q18, [sp, #176]
-	// .LBB62_18:
+	// .LBB63_18:
 	WORD $0xad401c06 // ldp q6, q7, [x0]
 	WORD $0x4e040c4c // dup v12.4s, w2
 	WORD $0xad410811 // ldp q17, q2, [x0, #32]
@@ -12028,7 +12236,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xad001002 // stp q2, q4, [x0]
 	WORD $0xad010c05 // stp q5, q3, [x0, #32]
 	WORD $0x91010000 // add x0, x0, #64
-	WORD $0x54fff021 // b.ne .LBB62_18
+	WORD $0x54fff021 // b.ne .LBB63_18
 	WORD $0x3dc00fe2 // ldr q2, [sp, #48]
 	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
 	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
@@ -12053,7 +12261,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6e2adc50 // fmul v16.4s, v2.4s, v10.4s
 	WORD $0x3dc01be2 // ldr q2, [sp, #96]
 	WORD $0x6e2bdc54 // fmul v20.4s, v2.4s, v11.4s
-	// .LBB62_20:
+	// .LBB63_20:
 	WORD $0xad411003 // ldp q3, q4, [x0, #32]
 	WORD $0xf1000610 // subs x16, x16, #1
 	WORD $0xad40201f // ldp q31, q8, [x0]
@@ -12110,7 +12318,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ead1d43 // orr v3.16b, v10.16b, v13.16b
 	WORD $0xad010805 // stp q5, q2, [x0, #32]
 	WORD $0xac820c1d // stp q29, q3, [x0], #64
-	WORD $0x54fff901 // b.ne .LBB62_20
+	WORD $0x54fff901 // b.ne .LBB63_20
 	WORD $0x4f02641e // movi v30.4s, #64, lsl #24
 	WORD $0x6e205ac2 // mvn v2.16b, v22.16b
 	WORD $0x6e205ae5 // mvn v5.16b, v23.16b
@@ -12120,7 +12328,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e711df1 // bic v17.16b, v15.16b, v17.16b
 	WORD $0x4e721df2 // bic v18.16b, v15.16b, v18.16b
 	WORD $0x4e731df3 // bic v19.16b, v15.16b, v19.16b
-	// .LBB62_22:
+	// .LBB63_22:
 	WORD $0x9e670143 // fmov d3, x10
 	WORD $0x9e670024 // fmov d4, x1
 	WORD $0xf100054a // subs x10, x10, #1
@@ -12147,9 +12355,9 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x6e761cd5 // bsl v21.16b, v6.16b, v22.16b
 	WORD $0xad015124 // stp q4, q20, [x9, #32]
 	WORD $0xac820d35 // stp q21, q3, [x9], #64
-	WORD $0x54fffcc1 // b.ne .LBB62_22
-	WORD $0x17fffccc // b .LBB62_4
-	// .LBB62_23:
+	WORD $0x54fffcc1 // b.ne .LBB63_22
+	WORD $0x17fffccc // b .LBB63_4
+	// .LBB63_23:
 	WORD $0xa9564ff4 // ldp x20, x19, [sp, #352]
 	WORD $0xf9408bfd // ldr x29, [sp, #272]
 	WORD $0xa95557f6 // ldp x22, x21, [sp, #336]
@@ -12164,6 +12372,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xd65f03c0 // ret
 
 	// Constants.
+	WORD $0x00000000; WORD $0x00000000
+	WORD $0x00000000; WORD $0x00000000
 	WORD $0x00000000; WORD $0x00000000
 	WORD $0x00000000; WORD $0x00000000
 	WORD $0x00000000; WORD $0x00000000

@@ -148,15 +148,19 @@ func erf(x float32) float32 {
 
 func sign(x float32) float32 { return pick(x == 0 || x != x, x, signedAs(1, x)) }
 
-func silu(x float32) (y, slope float32) {
+func silu(x float32) (y, slope float32) { return siluWithin(x, 40) }
+
+func siluTail(x float32) (y, slope float32) { return siluWithin(x, 80) }
+
+func siluWithin(x, limit float32) (y, slope float32) {
 	const magic, by = 0x1.8p23, -0x1.715476p+0
-	within := atLeast(atMost(x, 40), -40)
+	within := atLeast(atMost(x, limit), -limit)
 	n := fma(within, by, magic)
 	r := fma(within, by, magic-n)
 	z := float32(r * r)
 	p, q := fma(0x1.155808p+4, z, 0x1.68dff8p+8), z+0x1.f44760p+6
 	above := fma(-r, q, p)
-	s := pick(x < -40, 0, above/(above+floatOf(bitsOf(fma(r, q, p))+bitsOf(n)<<23)))
+	s := pick(x < -limit, 0, above/(above+floatOf(bitsOf(fma(r, q, p))+bitsOf(n)<<23)))
 	y = float32(x * s)
 	return y, fma(y, 1-s, s)
 }
@@ -168,7 +172,7 @@ func tanhSlope(x float32) (y, slope float32) {
 
 func softplus(x float32) (y, slope float32) {
 	t := expNormal(-absolute(x))
-	if absolute(x) > 40 {
+	if x > 40 || x < -87 {
 		t = 0
 	}
 	s := 1 / (1 + t)
@@ -205,7 +209,7 @@ var several = map[Kernel]func(a, b, c float32) float32{
 	MulAdd: fma, MulSub: func(a, b, c float32) float32 { return fma(-a, b, c) },
 }
 
-var activations = map[Kernel]func(x float32) (y, slope float32){Silu: silu, TanhSlope: tanhSlope, SinCos: turn, Softplus: softplus, Gelu: gelu}
+var activations = map[Kernel]func(x float32) (y, slope float32){Silu: silu, SiluTail: siluTail, TanhSlope: tanhSlope, SinCos: turn, Softplus: softplus, Gelu: gelu}
 
 var reductions = map[Kernel]func(y, x float32) float32{
 	Sum: func(y, x float32) float32 { return y + x }, Multiply: func(y, x float32) float32 { return y * x }, Most: larger, Least: smaller,

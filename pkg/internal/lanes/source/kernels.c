@@ -256,7 +256,8 @@ void formula(const Op *restrict o, int64_t block) {
 		V *out = o->out, *slopes = (V *)o->c, one = ALL(1), half = ALL(0.5f); \
 		for (int64_t i = 0; i < o->n * o->m; i++) { V x = a[i], y, slope; (void)half; body; out[i] = y; slopes[i] = slope; } \
 	}
-// Below −40 the slopes of SiLU and softplus are 0, as if they were added to 1. Smaller numbers soon have products below 1e-38, which take a processor ten times as long.
+// Below −40 silu and its slope are 0, as if they were added to 1. Smaller numbers soon have products below 1e-38, which take a processor ten times as long.
+// silu_tail keeps its relative accuracy down to −80, where 2ⁿ(p + rq) is about to overflow.
 //
 // SiLU is the activation of most networks, and has a shorter formula. With −x = (n + r)·log 2, exp(−x) is 2ⁿ(p + rq)/(p − rq) for two polynomials p and q in r²,
 // so that the logistic function s = (p − rq)/((p − rq) + 2ⁿ(p + rq)) needs only one division. They are fitted to 2^r for |r| ≤ ½, with an error of 4e-10.
@@ -270,8 +271,8 @@ typedef int32_t RI __attribute__((vector_size(32)));
 #endif
 typedef struct { R n, r, above, below, s; } Stages; // n + 1.5·2²³ has n in its last bits
 INLINE R choose(RI where, R a, R b) { return (R)((where & (RI)a) | (~where & (RI)b)); }
-INLINE void advance(Stages *at, R x) {
-	const R zero = {0}, most = zero + 40, magic = zero + 0x1.8p23f, by = zero - 0x1.715476p+0f;
+INLINE void advance(Stages *at, R x, float limit) {
+	const R zero = {0}, most = zero + limit, magic = zero + 0x1.8p23f, by = zero - 0x1.715476p+0f;
 	at->s = at->above / at->below;
 	R r = at->r, z = r * r, p = fma(zero + 0x1.155808p+4f, z, zero + 0x1.68dff8p+8f), q = z + 0x1.f44760p+6f;
 	at->above = fma(-r, q, p);
@@ -281,22 +282,24 @@ INLINE void advance(Stages *at, R x) {
 	at->n = fma(x, by, magic);
 	at->r = fma(x, by, magic - at->n);
 }
-void silu(const Op *restrict o) {
+INLINE void silu_within(const Op *restrict o, float limit) {
 	const R *a = o->a, zero = {0}, one = zero + 1;
 	R *out = o->out, *slopes = (R *)o->c;
 	int64_t last = o->n * o->m * (int64_t)(sizeof(V) / sizeof(R)) - 1;
 	Stages at = {zero, zero, one, one, one};
-	EACH (int i = 0; i < 3; i++) advance(&at, a[i < last ? i : last]);
+	EACH (int i = 0; i < 3; i++) advance(&at, a[i < last ? i : last], limit);
 	for (int64_t i = 0; i <= last; i++) {
-		R x = a[i], s = choose(zero - 40 > x, zero, at.s), y = x * s;
-		advance(&at, a[i + 3 < last ? i + 3 : last]);
+		R x = a[i], s = choose(zero - limit > x, zero, at.s), y = x * s;
+		advance(&at, a[i + 3 < last ? i + 3 : last], limit);
 		out[i] = y;
 		slopes[i] = fma(y, one - s, s);
 	}
 }
+void silu(const Op *restrict o) { silu_within(o, 40); }
+void silu_tail(const Op *restrict o) { silu_within(o, 80); }
 ACTIVATION(tanh_slope, y = tanhv(x); slope = fma(-y, y, one))
 ACTIVATION(sin_cos, turnv(x, &y, &slope))
-ACTIVATION(softplus, V t = pick(absolute(x) > ALL(40), ALL(0), exp_normal(-absolute(x))); V s = one / (one + t); y = larger(x, ALL(0)) + log1pv(t); slope = pick(x > ALL(0), s, t * s))
+ACTIVATION(softplus, V t = pick((x > ALL(40)) | (x < ALL(-87)), ALL(0), exp_normal(-absolute(x))); V s = one / (one + t); y = larger(x, ALL(0)) + log1pv(t); slope = pick(x > ALL(0), s, t * s))
 ACTIVATION(gelu, V z = x * x; V u = tanhv(ALL(0x1.988454p-1f) * x * fma(ALL(0x1.6e4e26p-5f), z, one)); y = half * x * (one + u);
 	slope = fma(half * x * ALL(0x1.988454p-1f) * fma(ALL(0x1.12ba9cp-3f), z, one), fma(-u, u, one), half * (one + u)))
 
