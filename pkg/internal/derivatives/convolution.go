@@ -97,6 +97,9 @@ func (c correlation) correlate(x, w *Node, strides []int, pads [][2]int, spread,
 	if spread == nil {
 		spread = slices.Repeat([]int{1}, n)
 	}
+	if byRows(x) {
+		return newWindow(x, w.Shape().Dimensions[2:], strides, pads, spread, dilations).correlate(x, w, c.Groups)
+	}
 	d := w.Shape().Dimensions
 	p := c.patches(x, d[2:], strides, pads, spread, dilations)               // [batch, taps, groups, in, …]
 	kernel := Reshape(w, c.Groups, d[0]/c.Groups, d[1], -1)                  // [groups, out, in, taps]
@@ -142,6 +145,9 @@ func (c correlation) correlatePixels(x, v *Node) *Node {
 		s := axes(2, n+2)
 		return ConvGeneral(x, v, ConvolveAxesConfig{InputBatch: 1, InputChannels: 0, InputSpatial: s, KernelInputChannels: 0, KernelOutputChannels: 1, KernelSpatial: s,
 			OutputBatch: 1, OutputChannels: 0, OutputSpatial: s}, c.Dilations, pads, nil, c.Strides, 1, 1)
+	}
+	if byRows(x) {
+		return newWindow(x, c.w, c.Strides, c.Pads, slices.Repeat([]int{1}, n), c.Dilations).correlatePixels(x, v, c.Groups)
 	}
 	p := c.patches(x, c.w, c.Strides, c.Pads, slices.Repeat([]int{1}, n), c.Dilations) // [batch, taps, groups, in, …]
 	d := v.Shape().Dimensions
