@@ -34,15 +34,17 @@ type Fingerprint struct {
 // architecture.
 
 // cudaRevision is the revision of XLA on CUDA. Revision 4 joins learning and exploring from the first step on, and has other sweeps over sites.
-const cudaRevision = 4
+// Revision 5 has other formulas for the functions of imported models.
+const cudaRevision = 5
 
 // cpuRevision is the revision of XLA on the CPU. Revision 3 sums the gradient of a first layer's weights in another order. Revision 5 has sines
-// of its own, and revision 6 convolutions.
-const cpuRevision = 6
+// of its own, and revision 6 convolutions. Revision 7 has other formulas for the functions of imported models.
+const cpuRevision = 7
 
 // goRevision is the revision of kind go. Up to revision 2 it ran on GoMLX's Go backend, with operations on whole arrays. Revision 3 summed
-// over rows in another order. Revision 6 has another formula for SiLU, and other blocks for sums of one number per row.
-const goRevision = 6
+// over rows in another order. Revision 6 has another formula for SiLU, and other blocks for sums of one number per row. Revision 7
+// recognises activations by their algebra, and sums over tokens in the same order on every processor.
+const goRevision = 7
 
 // cpuDevices is the option of XLA's CPU client that its number of threads depends on, in addition to NPROC.
 const cpuDevices = "cpu_device_count"

@@ -18,7 +18,6 @@ type value struct {
 	// labels is set for values that are computed only from labels: the largest possible label plus 1. Otherwise it is 0.
 	labels int
 	list   []value    // a sequence of arrays, as PyTorch's chunk returns it; all other fields are empty
-	gate   *Node      // set for the result of a sigmoid: its argument
 	hot    *Node      // set for categories, without any other field: see [categories]
 	soft   *Node      // set for truth values about categories, without any other field: 0 and 1, with slopes
 	whole  elem       // type of whole numbers in the file, if it is known
@@ -72,6 +71,9 @@ type builder struct {
 	g     *Graph
 	dtype dtypes.DType // type of the states
 	sent  map[*array]*Node
+	// calls and affines say how nodes were computed, for the rules of identities.go.
+	calls   map[*Node]call
+	affines map[*Node]affine
 	solved
 	// built counts operations, and held the numbers in constants that they computed. Both are limited, because nested functions and loops
 	// can need more than a machine has.
@@ -101,7 +103,7 @@ func (b *builder) count(in, out []value) {
 }
 
 func newBuilder(x *Node) *builder {
-	return &builder{g: x.Graph(), dtype: x.DType(), sent: map[*array]*Node{}, solved: newSolved()}
+	return &builder{g: x.Graph(), dtype: x.DType(), sent: map[*array]*Node{}, calls: map[*Node]call{}, affines: map[*Node]affine{}, solved: newSolved()}
 }
 
 func (b *builder) typeOf(k kind) dtypes.DType {

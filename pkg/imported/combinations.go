@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	. "github.com/gomlx/gomlx/pkg/core/graph"
+
+	"github.com/kelvin-ebm/kelvin/pkg/internal/derivatives"
 )
 
 // combination is a function of two numbers.
@@ -93,12 +95,6 @@ func (b *builder) combine(name string, x, y value) value {
 		} else if y.allInfinite() {
 			x = b.withoutGradient(x)
 		}
-		if y.gate != nil && y.gate == x.node {
-			return b.apply("silu", x)
-		}
-		if x.gate != nil && x.gate == y.node {
-			return b.apply("silu", y)
-		}
 	case "max", "min":
 		if x.unsigned() || y.unsigned() {
 			return b.where(b.compare(map[string]string{"max": "gt", "min": "lt"}[name], x, y), x, y)
@@ -116,7 +112,22 @@ func (b *builder) combine(name string, x, y value) value {
 	case "atan2":
 		return b.angle(x, y)
 	}
-	return b.made(f.node(b.pair(x, y)))
+	if stable := b.stableCombination(name, x, y); stable.ok() {
+		return stable
+	}
+	if name == "div" && k == float && y.known == nil && y.fill == nil {
+		return b.made(quotient(b.pair(x, y)))
+	}
+	a, isAffine := b.asAffine(name, x, y)
+	if !isAffine {
+		return b.made(f.node(b.pair(x, y)))
+	}
+	if stable := b.withoutCancellation(a); stable.ok() {
+		return stable
+	}
+	out := b.made(f.node(b.pair(x, y)))
+	b.affines[out.node] = a
+	return out
 }
 
 func (b *builder) add(x, y value) value { return b.combine("add", x, y) }
@@ -140,6 +151,9 @@ func (b *builder) power(x, y value) value {
 			return b.made(sqrt(n))
 		case p == math.Trunc(p) && math.Abs(p) <= 64:
 			out := OnesLike(n)
+			if p < 0 && x.kind == float { // the slope of 1/xⁿ would pass through x⁻²ⁿ
+				n, p = quotient(out, n), -p
+			}
 			for bit, square := int(math.Abs(p)), n; bit > 0; bit, square = bit/2, Square(square) {
 				if bit%2 == 1 {
 					out = Mul(out, square)
@@ -162,11 +176,12 @@ func (b *builder) angle(y, x value) value {
 	p, q := b.pair(y, x)
 	flat := ZerosLike(Add(p, q))
 	p, q = Add(p, flat), Add(q, flat)
-	r := Sqrt(Add(Square(p), Square(q)))
-	// The tangent of half the angle is p/(r+q), or (r−q)/p where the first is 0/0.
-	left := LessThan(q, flat)
-	half := Where(left, Div(Sub(r, q), Where(left, p, OnesLike(p))), Div(p, Where(left, OnesLike(r), Add(r, q))))
-	return b.made(MulScalar(atan(half), 2))
+	square := Add(Square(p), Square(q))
+	angle := Where(Equal(p, flat), flat, atan(Div(p, Abs(q))))
+	halfTurn := Where(below(p, 0), filled(p, -math.Pi), filled(p, math.Pi))
+	return b.made(derivatives.SetElementwise(Where(below(q, 0), Sub(halfTurn, angle), angle),
+		derivatives.By{X: p, Back: func(v *Node) *Node { return Mul(v, quotient(q, square)) }},
+		derivatives.By{X: q, Back: func(v *Node) *Node { return Neg(Mul(v, quotient(p, square))) }}))
 }
 
 // compare is lt, le, gt, ge, eq or ne.

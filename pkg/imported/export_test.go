@@ -89,3 +89,21 @@ func (c Case) Build(g *Graph, nodes []*Node, like *Node) (out []*Node, err error
 	}
 	return out, nil
 }
+
+// Function is an elementwise function for the host and for graphs.
+type Function struct {
+	Now  func(v float64) float64
+	Node func(x *Node) *Node
+}
+
+// Functions returns all of one argument, by their names.
+func Functions() map[string]Function {
+	all := map[string]Function{}
+	for name, f := range functions {
+		all[name] = Function{f.now, f.node}
+	}
+	return all
+}
+
+// Quotient is the division of imported models.
+var Quotient = quotient

@@ -22,25 +22,26 @@ var functions = map[string]function{
 	"neg":   {func(v float64) float64 { return -v }, Neg},
 	"exp":   {math.Exp, Exp},
 	"expm1": {math.Expm1, func(x *Node) *Node { return withSlope(Expm1(x), x, Exp) }},
-	"log":   {math.Log, Log},
+	"log":   {math.Log, logarithm},
 	"log1p": {math.Log1p, Log1P},
 	"sin":   {math.Sin, Sin},
 	"cos":   {math.Cos, Cos},
 	"tan":   {math.Tan, func(x *Node) *Node { return Div(Sin(x), Cos(x)) }},
 	"tanh":  {math.Tanh, Tanh},
-	"sinh":  {math.Sinh, func(x *Node) *Node { return MulScalar(Sub(Exp(x), Exp(Neg(x))), 0.5) }},
-	"cosh":  {math.Cosh, func(x *Node) *Node { return MulScalar(Add(Exp(x), Exp(Neg(x))), 0.5) }},
+	"sinh":  {math.Sinh, sinh},
+	"cosh":  {math.Cosh, cosh},
 	"atan":  {math.Atan, atan},
-	"asin":  {math.Asin, func(x *Node) *Node { return atan(Div(x, Sqrt(OneMinus(Square(x))))) }},
-	"acos":  {math.Acos, func(x *Node) *Node { return AddScalar(Neg(atan(Div(x, Sqrt(OneMinus(Square(x)))))), math.Pi/2) }},
-	"asinh": {math.Asinh, func(x *Node) *Node {
-		a := Mul(x, StopGradient(Sign(x)))
-		y := Mul(StopGradient(Sign(x)), Log(Add(a, Sqrt(OnePlus(Square(a))))))
-		return withSlope(y, x, func(x *Node) *Node { return Div(OnesLike(x), Sqrt(OnePlus(Square(x)))) }) // also at 0
-	}},
-	"acosh":   {math.Acosh, func(x *Node) *Node { return Log(Add(x, Sqrt(AddScalar(Square(x), -1)))) }},
-	"atanh":   {math.Atanh, func(x *Node) *Node { return MulScalar(Sub(Log1P(x), Log1P(Neg(x))), 0.5) }},
-	"erf":     {math.Erf, Erf},
+	"asin":  {math.Asin, asin},
+	"acos":  {math.Acos, acos},
+	"asinh": {math.Asinh, asinh},
+	"acosh": {math.Acosh, acosh},
+	"atanh": {math.Atanh, atanh},
+	"erf":   {math.Erf, Erf},
+	"erfc":  {math.Erfc, erfc},
+	"erfcx": {erfcxNow, erfcx},
+
+	"log_half_erfc": {logHalfErfcNow, logHalfErfc},
+
 	"lgamma":  {func(v float64) float64 { log, _ := math.Lgamma(v); return log }, logGamma},
 	"digamma": {digammaNow, digamma},
 	"sqrt":    {math.Sqrt, sqrt},
@@ -48,13 +49,8 @@ var functions = map[string]function{
 	"cbrt": {math.Cbrt, func(x *Node) *Node {
 		return Mul(StopGradient(Sign(x)), Exp(MulScalar(Log(Mul(x, StopGradient(Sign(x)))), 1.0/3)))
 	}},
-	// Computed from tanh, which is faster on XLA than its logistic function and has derivatives on all backends.
-	"sigmoid": {func(v float64) float64 { return 1 / (1 + math.Exp(-v)) }, func(x *Node) *Node { return AddScalar(MulScalar(Tanh(MulScalar(x, 0.5)), 0.5), 0.5) }},
-	// x·sigmoid(x) with one multiplication less, see [builder.combine].
-	"silu": {func(v float64) float64 { return v / (1 + math.Exp(-v)) }, func(x *Node) *Node {
-		h := MulScalar(x, 0.5)
-		return Add(h, Mul(h, Tanh(h)))
-	}},
+	"sigmoid":  {func(v float64) float64 { return 1 / (1 + math.Exp(-v)) }, sigmoid},
+	"silu":     {func(v float64) float64 { return v / (1 + math.Exp(-v)) }, silu},
 	"softplus": {func(v float64) float64 { return max(v, 0) + math.Log1p(math.Exp(-math.Abs(v))) }, softplus},
 	"relu":     {func(v float64) float64 { return max(v, 0) }, func(x *Node) *Node { return Where(LessOrEqual(x, ZerosLike(x)), ZerosLike(x), x) }}, // NaN stays
 	"sign":     {func(v float64) float64 { return truth(v > 0) - truth(v < 0) }, step(Sign)},
@@ -71,9 +67,88 @@ func step(f func(x *Node) *Node) func(x *Node) *Node {
 
 func above(x *Node) *Node { return GreaterThan(x, ZerosLike(x)) }
 
+func below(x *Node, limit float64) *Node { return LessThan(x, Scalar(x.Graph(), x.DType(), limit)) }
+
+// filled returns a constant with the shape of x.
+func filled(x *Node, v float64) *Node {
+	return BroadcastToShape(Scalar(x.Graph(), x.DType(), v), x.Shape())
+}
+
+// magnitude is |x| with the slope 1 at 0, which suits a branch that [below] selects.
+func magnitude(x *Node) *Node { return Where(below(x, 0), Neg(x), x) }
+
 // withSlope returns y with another slope with respect to x.
 func withSlope(y, x *Node, slope func(x *Node) *Node) *Node {
-	return derivatives.Set(y, derivatives.By{X: x, Back: func(v *Node) *Node { return Mul(v, slope(x)) }})
+	return derivatives.SetElementwise(y, derivatives.By{X: x, Back: func(v *Node) *Node { return Mul(v, slope(x)) }})
+}
+
+// quotient is x/y, with GoMLX's broadcasting. GoMLX's derivative divides by y², which leaves float32 for |y| outside of 1e±19.
+func quotient(x, y *Node) *Node {
+	dims := broadcast(x.Shape().Dimensions, y.Shape().Dimensions)
+	one := ScalarOne(x.Graph(), x.DType()) // makes new nodes, since y may be computed from x
+	x, y = Mul(BroadcastToDims(x, dims...), one), Mul(BroadcastToDims(y, dims...), one)
+	var q *Node
+	q = derivatives.SetElementwise(Div(x, y),
+		derivatives.By{X: x, Back: func(v *Node) *Node { return quotient(v, y) }},
+		derivatives.By{X: y, Back: func(v *Node) *Node { return Neg(Mul(quotient(v, y), q)) }})
+	return q
+}
+
+// logarithm is Log with the second derivative of [quotient].
+func logarithm(x *Node) *Node {
+	return derivatives.SetElementwise(Log(x), derivatives.By{X: x, Back: func(v *Node) *Node { return quotient(v, x) }})
+}
+
+// sigmoid computes its value and its slope from exp(−|x|), so that they are accurate in both tails.
+func sigmoid(x *Node) *Node {
+	decay := Exp(Neg(magnitude(x)))
+	larger := Reciprocal(OnePlus(decay))
+	smaller := Mul(decay, larger)
+	return withSlope(Where(below(x, 0), smaller, larger), x, func(*Node) *Node { return Mul(smaller, larger) })
+}
+
+// silu is x·sigmoid(x), with two derivatives in closed form. The Go backend has one kernel for this value and this slope.
+func silu(x *Node) *Node {
+	s := Logistic(x)
+	y := Mul(x, s)
+	curvature := func(*Node) *Node { return Mul(Mul(s, OneMinus(s)), AddScalar(Mul(x, horner(s, -2, 1)), 2)) }
+	return withSlope(y, x, func(*Node) *Node { return withSlope(Add(s, Mul(y, OneMinus(s))), x, curvature) })
+}
+
+func sinh(x *Node) *Node { return withSlope(MulScalar(Sub(Expm1(x), Expm1(Neg(x))), 0.5), x, cosh) }
+
+func cosh(x *Node) *Node { return withSlope(MulScalar(Add(Exp(x), Exp(Neg(x))), 0.5), x, sinh) }
+
+// oneMinusSquare is 1 − x², accurate near ±1, with a slope that is accurate near 0.
+func oneMinusSquare(x *Node) *Node {
+	return withSlope(Mul(OneMinus(x), OnePlus(x)), x, func(x *Node) *Node { return MulScalar(x, -2) })
+}
+
+func asinSlope(x *Node) *Node { return Reciprocal(Sqrt(oneMinusSquare(x))) }
+
+func asin(x *Node) *Node { return withSlope(atan(Mul(x, asinSlope(x))), x, asinSlope) }
+
+func acos(x *Node) *Node {
+	y := MulScalar(atan(Sqrt(Div(OneMinus(x), OnePlus(x)))), 2)
+	return withSlope(y, x, func(x *Node) *Node { return Neg(asinSlope(x)) })
+}
+
+// asinh is log1p(a + a²/(1 + √(1 + a²))) for a = |x|. The fraction is reduced by a, so that large numbers do not overflow.
+func asinh(x *Node) *Node {
+	a := Abs(x)
+	inverse := Reciprocal(a)
+	y := Log1P(Add(a, Div(a, Add(inverse, Sqrt(OnePlus(Square(inverse)))))))
+	return withSlope(Mul(Sign(x), y), x, func(x *Node) *Node { return Reciprocal(Sqrt(OnePlus(Square(x)))) })
+}
+
+func acosh(x *Node) *Node {
+	root := Mul(Sqrt(MinusOne(x)), Sqrt(OnePlus(x)))
+	return withSlope(Log1P(Add(MinusOne(x), root)), x, func(*Node) *Node { return Reciprocal(root) })
+}
+
+func atanh(x *Node) *Node {
+	y := MulScalar(Sub(Log1P(x), Log1P(Neg(x))), 0.5)
+	return withSlope(y, x, func(x *Node) *Node { return Reciprocal(oneMinusSquare(x)) })
 }
 
 // sqrt has the slope 0 at 0, like a norm, so that the distance of a point to itself does not make the slope of a sum of distances infinite.
@@ -130,61 +205,14 @@ func (b *builder) apply(name string, x value) value {
 	if k == integer && !slices.Contains([]string{"neg"}, name) { // the function is applied to labels, whose result stays whole
 		return b.convert(b.made(f.node(b.on(b.convert(x, float)))), integer)
 	}
+	if stable := b.stableLogarithm(name, x); stable.ok() {
+		return stable
+	}
 	out := b.made(f.node(b.on(x)))
-	if name == "sigmoid" {
-		out.gate = x.node
+	b.calls[out.node] = call{name, x}
+	if name == "neg" && k == float {
+		a := b.multipleOf(x)
+		b.affines[out.node] = affine{base: a.base, scale: -a.scale}
 	}
 	return out
-}
-
-// The logarithm of the gamma function and its slope, for numbers above −8, by Stirling's series at numbers of 8 and more, where it is exact to
-// 12 digits (NIST Digital Library of Mathematical Functions, 5.11.1 and 5.11.2), and Γ(x+1) = x Γ(x) below.
-
-const gammaFrom = 8
-
-// beyond8 is x, or x+8 where x is below 8, and x, x+1, …, x+7 there, else 1.
-func beyond8(x *Node) (y *Node, steps []*Node) {
-	low := LessThan(x, Scalar(x.Graph(), x.DType(), gammaFrom))
-	for i := range gammaFrom {
-		steps = append(steps, Where(low, AddScalar(x, float64(i)), OnesLike(x)))
-	}
-	return Where(low, AddScalar(x, gammaFrom), x), steps
-}
-
-func logGamma(x *Node) *Node {
-	y, steps := beyond8(x)
-	product := steps[0]
-	for _, s := range steps[1:] {
-		product = Mul(product, s)
-	}
-	series, inverse := ZerosLike(y), Div(OnesLike(y), y)
-	for _, c := range []float64{-1.0 / 1680, 1.0 / 1260, -1.0 / 360, 1.0 / 12} {
-		series = AddScalar(Mul(series, Square(inverse)), c)
-	}
-	log := Mul(AddScalar(y, -0.5), Log(y))
-	log = Add(Sub(log, y), AddScalar(Mul(series, inverse), math.Log(2*math.Pi)/2))
-	return Sub(log, Log(Mul(product, StopGradient(Sign(product)))))
-}
-
-func digamma(x *Node) *Node {
-	y, steps := beyond8(x)
-	square, series := Div(OnesLike(y), Square(y)), ZerosLike(y)
-	for _, c := range []float64{-1.0 / 132, 1.0 / 240, -1.0 / 252, 1.0 / 120, -1.0 / 12} {
-		series = Mul(AddScalar(series, c), square)
-	}
-	out := Add(Sub(Log(y), Div(Scalar(y.Graph(), y.DType(), 0.5), y)), series)
-	low := LessThan(x, Scalar(x.Graph(), x.DType(), gammaFrom))
-	for _, s := range steps {
-		out = Sub(out, Where(low, Div(OnesLike(s), s), ZerosLike(s)))
-	}
-	return out
-}
-
-func digammaNow(v float64) float64 {
-	sum := 0.0
-	for ; v < gammaFrom; v++ {
-		sum -= 1 / v
-	}
-	w := 1 / (v * v)
-	return sum + math.Log(v) - 0.5/v - w*(1.0/12-w*(1.0/120-w*(1.0/252-w*(1.0/240-w/132))))
 }

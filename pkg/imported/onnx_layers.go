@@ -65,6 +65,7 @@ var kelvinOps = map[string]onnxOp{
 	},
 	"LogGamma": func(c *onnxCall) value { return c.b.apply("lgamma", c.arg(0)) },
 	"Digamma":  func(c *onnxCall) value { return c.b.apply("digamma", c.arg(0)) },
+	"Erfcx":    func(c *onnxCall) value { return c.b.apply("erfcx", c.arg(0)) },
 	"SignDet":  func(c *onnxCall) value { sign, _ := c.b.logDeterminant(c.arg(0)); return sign },
 	"LogDet":   func(c *onnxCall) value { _, log := c.b.logDeterminant(c.arg(0)); return log },
 }

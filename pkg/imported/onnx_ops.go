@@ -58,8 +58,7 @@ func init() { // set in init, because operations contain graphs and these contai
 		},
 		"BatchNormalization": (*onnxCall).batchNorm, "LSTM": recurrent(4), "GRU": recurrent(3), "RNN": recurrent(1),
 		"SoftmaxCrossEntropyLoss": func(c *onnxCall) []value {
-			x := c.arg(0)
-			p := c.b.sub(x, c.b.logSum(x, []int{1}, true))
+			p := c.b.logSoftmax(c.arg(0), []int{1})
 			return []value{c.likelihood(p), p}
 		},
 	}
@@ -127,7 +126,7 @@ func init() { // set in init, because operations contain graphs and these contai
 		"Gelu": (*onnxCall).gelu,
 
 		"Softmax":    func(c *onnxCall) value { x, axes := c.softmaxAxes(); return c.b.softmax(x, axes) },
-		"LogSoftmax": func(c *onnxCall) value { x, axes := c.softmaxAxes(); return c.b.sub(x, c.b.logSum(x, axes, true)) },
+		"LogSoftmax": func(c *onnxCall) value { return c.b.logSoftmax(c.softmaxAxes()) },
 		"CumSum": func(c *onnxCall) value {
 			return c.b.sums(c.arg(0), axisOf(int(c.number(1, "axis")), c.arg(0).rank()), c.int("exclusive", 0) == 1, c.int("reverse", 0) == 1)
 		},
@@ -260,12 +259,11 @@ func (c *onnxCall) hardSigmoid(slope, middle float64) value {
 
 func (c *onnxCall) gelu() value {
 	x, b := c.arg(0), c.b
-	inner := b.apply("erf", b.mul(x, num(math.Sqrt2/2)))
-	if c.text("approximate", "none") == "tanh" {
+	if c.text("approximate", "none") == "tanh" { // ½(1 + tanh u) is sigmoid 2u
 		cube := b.mul(x, b.add(num(1), b.mul(num(0.044715), b.mul(x, x))))
-		inner = b.apply("tanh", b.mul(cube, num(math.Sqrt(2/math.Pi))))
+		return b.mul(x, b.apply("sigmoid", b.mul(cube, num(2*math.Sqrt(2/math.Pi)))))
 	}
-	return b.mul(b.mul(x, num(0.5)), b.add(inner, num(1)))
+	return b.mul(b.mul(x, num(0.5)), b.apply("erfc", b.mul(x, num(-math.Sqrt2/2))))
 }
 
 // softmaxAxes returns the axis of a softmax; up to version 12 of the operations, it covers all axes from there on.

@@ -192,6 +192,12 @@ func (b *builder) softmax(x value, axes []int) value {
 	return b.div(e, b.reduce("sum", e, axes, true))
 }
 
+// logSoftmax subtracts the maximum first: x − log Σ exp x would have the rounding error of the largest x.
+func (b *builder) logSoftmax(x value, axes []int) value {
+	x = b.sub(x, b.made(ReduceAndKeep(StopGradient(b.on(x)), ReduceMax, axes...)))
+	return b.sub(x, b.apply("log", b.reduce("sum", b.apply("exp", x), axes, true)))
+}
+
 // exponents returns exp(x − max x) with the maximum over axes, which cannot overflow. If all numbers are −∞, the result is 0.
 func (b *builder) exponents(x value, axes []int) value {
 	top := ReduceAndKeep(StopGradient(b.on(x)), ReduceMax, axes...)

@@ -233,8 +233,12 @@ func (s *hloScope) build(o hloOp, values map[string]value) {
 	if o.op == "composite" && strings.HasPrefix(strings.TrimSpace(o.text), `"chlo.top_k"`) {
 		o.op = "chlo.top_k" // its decomposition sorts all numbers
 	}
-	if o.op == "composite" && strings.HasPrefix(strings.TrimSpace(o.text), `"chlo.asinh"`) && len(in) == 1 {
-		o.op = "chlo.asinh" // the slope of its decomposition is NaN at 0
+	if o.op == "composite" && len(in) == 1 {
+		// Decompositions are not meant to be differentiated: their slopes are NaN at 0, or in the tails.
+		name, _, _ := strings.Cut(strings.TrimPrefix(strings.TrimSpace(o.text), `"`), `"`)
+		if strings.HasPrefix(name, "chlo.") && hloApplied[name] != "" {
+			o.op = name
+		}
 	}
 	if o.op != "call" && o.op != "func.call" && o.op != "dynamic_update_slice" { // these pass an unfinished array on
 		in = s.b.wholes(in)
@@ -253,7 +257,7 @@ func (s *hloScope) build(o hloOp, values map[string]value) {
 		if callee == nil {
 			panic(errors.New("no function"))
 		}
-		if out = s.b.hloGamma(callee[1], in); out == nil {
+		if out = s.b.hloByName(callee[1], in); out == nil {
 			out = s.call(callee[1], in)
 		}
 	case "optimization_barrier":

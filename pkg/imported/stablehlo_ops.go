@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"math"
 	"slices"
 	"strings"
 
@@ -15,7 +14,7 @@ import (
 var (
 	hloApplied = map[string]string{"abs": "abs", "negate": "neg", "exponential": "exp", "exponential_minus_one": "expm1", "log": "log", "log_plus_one": "log1p", "sine": "sin",
 		"cosine": "cos", "tan": "tan", "tanh": "tanh", "logistic": "sigmoid", "sqrt": "sqrt", "rsqrt": "rsqrt", "cbrt": "cbrt", "sign": "sign", "floor": "floor", "ceil": "ceil",
-		"round_nearest_even": "round", "chlo.erf": "erf", "chlo.lgamma": "lgamma", "chlo.digamma": "digamma", "chlo.tan": "tan", "chlo.sinh": "sinh", "chlo.cosh": "cosh", "chlo.asin": "asin", "chlo.acos": "acos", "chlo.atan": "atan",
+		"round_nearest_even": "round", "chlo.erf": "erf", "chlo.erfc": "erfc", "chlo.lgamma": "lgamma", "chlo.digamma": "digamma", "chlo.tan": "tan", "chlo.sinh": "sinh", "chlo.cosh": "cosh", "chlo.asin": "asin", "chlo.acos": "acos", "chlo.atan": "atan",
 		"chlo.asinh": "asinh", "chlo.acosh": "acosh", "chlo.atanh": "atanh"}
 	hloCombined = map[string]string{"add": "add", "subtract": "sub", "multiply": "mul", "divide": "div", "maximum": "max", "minimum": "min", "power": "pow", "remainder": "rem", "atan2": "atan2"}
 	hloReduced  = map[string]string{"add": "sum", "maximum": "max", "minimum": "min", "multiply": "prod", "and": "min", "or": "max"}
@@ -378,29 +377,24 @@ func (s *hloScope) fold(o hloOp, in []value, values map[string]value) []value {
 	return out
 }
 
-// hloGammas matches what JAX 0.12 writes for its operations lgamma and digamma: a function, or a library call.
-var hloGammas = lazyregexp.New(`^(?:(lgamma|digamma)_impl(?:_\d+)?|(?:cpu|cu|hip)_(lgamma|digamma)_ffi)$`)
+// hloNamed matches the functions that are known by their names: what JAX 0.12 writes for its operations lgamma and digamma, a function or a
+// library call, and what export_jax of kelvin_model.py writes for these, erfc and stop_gradient.
+var hloNamed = lazyregexp.New(`^(?:(lgamma|digamma|erfc|stop_gradient)_impl(?:_\d+)?|(?:cpu|cu|hip)_(lgamma|digamma)_ffi)$`)
 
-// hloGamma builds a call of one of [hloGammas], and returns nil for any other. JAX's own code is not meant to be differentiated: it reads
-// bits, and its derivative is NaN at 1, 2 and 3. Operands that are whole numbers are sizes.
-func (b *builder) hloGamma(callee string, in []value) []value {
-	m := hloGammas.FindStringSubmatch(callee)
+// hloByName builds a call of one of [hloNamed], and returns nil for any other. JAX's own code for gamma functions is not meant to be
+// differentiated: it reads bits, and its derivative is NaN at 1, 2 and 3. Operands that are whole numbers are sizes.
+func (b *builder) hloByName(callee string, in []value) []value {
+	m := hloNamed.FindStringSubmatch(callee)
 	if m == nil {
 		return nil
 	}
 	if in = slices.DeleteFunc(b.wholes(in), func(v value) bool { return v.kind != float }); len(in) != 1 {
 		return nil
 	}
-	// Negative numbers are reflected (NIST Digital Library of Mathematical Functions, 5.5.3 and 5.5.4).
-	name, x := m[1]+m[2], in[0]
-	below := b.compare("lt", x, num(0))
-	y := b.apply(name, b.where(below, b.sub(num(1), x), x))
-	angle := b.mul(num(math.Pi), b.where(below, b.sub(x, b.apply("round", x)), num(0.25)))
-	reflected := b.sub(y, b.div(num(math.Pi), b.apply("tan", angle)))
-	if name == "lgamma" {
-		reflected = b.sub(b.apply("log", b.div(num(math.Pi), b.apply("abs", b.apply("sin", angle)))), y)
+	if m[1] == "stop_gradient" {
+		return []value{b.withoutGradient(in[0])}
 	}
-	return []value{b.where(below, reflected, y)}
+	return []value{b.apply(m[1]+m[2], in[0])}
 }
 
 var hloFactor = lazyregexp.New(`_[sd]?(potrf|trsm)(_ffi)?$`)
@@ -411,7 +405,7 @@ func (b *builder) hloCustom(o hloOp, in []value) []value {
 	if name == nil {
 		panic(errors.New("no function"))
 	}
-	if out := b.hloGamma(name[1], in); out != nil {
+	if out := b.hloByName(name[1], in); out != nil {
 		return out
 	}
 	letter := func(key string, l rune) bool { v := o.list(key); return len(v) == 1 && v[0] == int(l) }

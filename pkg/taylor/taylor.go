@@ -84,9 +84,13 @@ func (e *expansion) of(n *Node) (*series, error) {
 	if n.StopGradient() || n.Id() < e.x.Id() || !n.DType().IsFloat() { // comparisons are constant except for their steps
 		return nil, nil
 	}
-	in := make([]*series, len(n.Inputs()))
+	operands := n.Inputs()
+	if custom := customOf(n); custom != nil {
+		operands = custom.operands
+	}
+	in := make([]*series, len(operands))
 	moves := false
-	for i, input := range n.Inputs() {
+	for i, input := range operands {
 		s, err := e.of(input)
 		if err != nil {
 			return nil, err
@@ -107,6 +111,9 @@ func (e *expansion) of(n *Node) (*series, error) {
 
 // rule is the expansion of a node with that of its operands, one of which is not nil.
 func (e *expansion) rule(n *Node, in []*series) (*series, error) {
+	if custom := customOf(n); custom != nil {
+		return e.custom(custom, in), nil
+	}
 	if n.CustomGradient() != nil {
 		return nil, fmt.Errorf("%w for a gradient of the caller's own, at %s", ErrNoRule, n)
 	}

@@ -22,14 +22,21 @@ type By struct {
 // identities work together: one after y, which the reverse pass reaches first, stores ∂L/∂y, and one before each operand computes that
 // operand's derivative from it. A Where that never selects the operands connects them in the graph; it costs nothing, since compilers
 // remove it.
-func Set(y *Node, by ...By) *Node {
+func Set(y *Node, by ...By) *Node { return set(y, by, ReduceAllSum) }
+
+// SetElementwise is [Set] for an elementwise function of one or two operands that have the shape of y, and of which neither is computed from
+// the other. Each Back multiplies by a partial derivative. Package taylor recognises the result, and differentiates it forward too.
+func SetElementwise(y *Node, by ...By) *Node { return set(y, by, func(x *Node) *Node { return x }) }
+
+// set implements [Set]; fit gives an operand a shape that Where accepts beside y.
+func set(y *Node, by []By, fit func(x *Node) *Node) *Node {
 	if !y.DType().IsFloat() { // indices and truth values have no derivative
 		return y
 	}
 	var cotangent *Node // ∂L/∂y in the current reverse pass
 	var ties *Node
 	for _, operand := range by {
-		tie := ReduceAllSum(IdentityWithCustomGradient(operand.X, func(_, _ *Node) *Node { return operand.Back(cotangent) }))
+		tie := fit(IdentityWithCustomGradient(operand.X, func(_, _ *Node) *Node { return operand.Back(cotangent) }))
 		if ties != nil {
 			tie = Add(ties, tie)
 		}
