@@ -84,13 +84,14 @@ func TestWhereChainsCompute(t *testing.T) {
 	}
 	spec := groupTraining(t, Layout{Placement: "ladder", Split: 1, Rungs: 3, Chains: 8, Groups: 1}, "state", nil).Spec
 	for _, tc := range []struct {
-		model models.Config
-		dim   int
-		want  string
+		model       models.Config
+		dim, chains int
+		want        string
 	}{
-		{models.Config{Kind: "mlp", Hidden: []int{16, 16}}, 2, backend.Go},
-		{models.Config{Kind: "conv", Channels: []int{4, 8}}, 64, backend.Go},
-		{models.Config{Kind: "transformer", Energy: "mean"}, 64, backend.CPU},
+		{models.Config{Kind: "mlp", Hidden: []int{16, 16}}, 2, 8, backend.Go},
+		{models.Config{Kind: "conv", Channels: []int{4, 8}}, 64, 8, backend.Go},
+		{models.Config{Kind: "transformer", Energy: "mean"}, 64, 256, backend.CPU},
+		{models.Config{Kind: "transformer", Energy: "mean"}, 64, 2, backend.Go}, // not worth compiling
 	} {
 		network, err := tc.model.WithDefaults().Build(tc.dim)
 		if err != nil {
@@ -98,6 +99,7 @@ func TestWhereChainsCompute(t *testing.T) {
 		}
 		spec := spec
 		spec.Network, spec.Base, spec.Reference, spec.Rungs = network, nil, nil, 1
+		spec.Chains = tc.chains
 		if got := spec.ChainsOn(auto); got != tc.want {
 			t.Errorf("%s: chains on %s, want %s", tc.model.Kind, got, tc.want)
 		}

@@ -31,8 +31,7 @@ type Backend struct {
 	pools  []*workerPool // idle ones
 	arenas []*arena      // idle ones, the smallest first
 	fall   map[backends.OpType]int
-	// Nanoseconds of all work, of products, of products of two arrays of each row, and of moving numbers next to each other: see Slow.
-	work, products, pairs, moved float64
+	cost   cost
 }
 
 // New returns a backend with a number of threads. inner is GoMLX's Go backend; wrap wraps its builders.
@@ -89,43 +88,6 @@ func (b *Backend) Fallen() map[string]int {
 		out[t.String()] = n
 	}
 	return out
-}
-
-// Slow reports whether a compiled program would be faster for the graphs so far. This is so if operations run on GoMLX's Go backend, and
-// for networks that mostly multiply two arrays of each row, as in attention, or copies of neighbours, as in convolutions.
-func (b *Backend) Slow() bool {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	network := b.products > b.work/5
-	return len(b.fall) > 0 || network && (b.pairs > b.products/50 || b.moved > b.products/8)
-}
-
-// Multiplications returns how many multiplications the matrix products of the graphs compiled so far take.
-func (b *Backend) Multiplications() float64 {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	return b.products * perNanosecond
-}
-
-// weigh adds the work of a graph to the counts.
-func (b *Backend) weigh(p *plan) {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	for _, n := range p.nodes {
-		w := work(n)
-		b.work += w
-		switch n.op {
-		case backends.OpTypeDotGeneral:
-			b.products += w
-			if len(n.at.(productAt).batch[0]) > 0 {
-				b.pairs += w
-			}
-		case backends.OpTypePad, backends.OpTypeConcatenate:
-			if p.family[n.id] >= 0 {
-				b.moved += float64(n.shape.Size()) / 10
-			}
-		}
-	}
 }
 
 // Compile implements [backends.Builder].

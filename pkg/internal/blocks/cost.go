@@ -1,0 +1,78 @@
+package blocks
+
+import "github.com/gomlx/gomlx/backends"
+
+// cost estimates what the graphs of a backend take, from their shapes alone. Times are nanoseconds of one call, see [work].
+type cost struct {
+	operations   int
+	work         float64
+	products     float64
+	pairs        float64 // products of two arrays of each row, as in attention
+	convolutions float64 // products that read 3×3 neighbours in place
+	moved        float64 // paddings and concatenations of rows
+	fallen       float64 // operations on GoMLX's Go backend
+}
+
+// Rough constants of the comparison with XLA on a CPU. docs/decisions/032-chains-beside-the-loss.md has the measurements.
+const (
+	typicalCalls     = 30_000 // 3,000 training steps of 10 chain steps
+	compileTime      = 50e6   // nanoseconds for each operation of a chain step, in all programs of the chains
+	quickCompilation = 20e9   // nanoseconds
+	attentionGain    = 0.4    // what XLA saves in networks with attention or patches, as a share of their work
+	fallenSlowdown   = 20
+	fallenOverhead   = 5000 // nanoseconds for each operation
+)
+
+// Slow reports whether XLA would run the graphs so far in less time over a typical training, its compilation included. XLA gains on
+// operations that have no kernel here, and on networks with attention or copied patches; it loses on 3×3 convolutions.
+func (b *Backend) Slow() bool {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	c := b.cost
+	compilation := float64(c.operations) * compileTime
+	if len(b.fall) > 0 && compilation < quickCompilation { // not worth relying on the estimate
+		return true
+	}
+	gain := c.fallen - c.convolutions
+	network := c.products > c.work/5
+	if network && (c.pairs > c.products/50 || c.moved > c.products/8) {
+		gain += attentionGain * (c.work - c.convolutions)
+	}
+	return gain*typicalCalls > compilation
+}
+
+// Multiplications returns how many multiplications the matrix products of the graphs compiled so far take.
+func (b *Backend) Multiplications() float64 {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return b.cost.products * perNanosecond
+}
+
+// weigh adds a graph to the cost.
+func (b *Backend) weigh(p *plan) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	c := &b.cost
+	c.operations += len(p.nodes)
+	for _, n := range p.nodes {
+		w, copying := work(n), float64(n.shape.Size())/10
+		c.work += w
+		if p.family[n.id] == foreign {
+			c.fallen += fallenOverhead + fallenSlowdown*(w+copying)
+		}
+		switch n.op {
+		case backends.OpTypeDotGeneral:
+			c.products += w
+			if len(n.at.(productAt).batch[0]) > 0 {
+				c.pairs += w
+			}
+			if n.in[0].op == opNeighbours {
+				c.convolutions += w
+			}
+		case backends.OpTypePad, backends.OpTypeConcatenate:
+			if p.family[n.id] >= 0 {
+				c.moved += copying
+			}
+		}
+	}
+}
