@@ -259,7 +259,7 @@ func (e *energyFlags) sample(cmd call, to sampleFiles, s evaluation.SampleOption
 		}
 		got, err := evaluation.SampleEnergy(cmd.Context(), b, of.energy, s)
 		rounds.done()
-		if err = errors.Join(err, rounds.err); err != nil {
+		if err = errors.Join(err, rounds.err, to.posterior.writeProbes()); err != nil {
 			return last, err
 		}
 		drawn := &drawnEnergy{EnergySamples: got, of: of, sampler: sampler, backend: b.Kind()}

@@ -13,11 +13,13 @@ import (
 	"gonum.org/v1/gonum/stat"
 
 	"github.com/kelvin-ebm/kelvin/internal/posterior"
+	"github.com/kelvin-ebm/kelvin/internal/probes"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
 
 // posteriorFlags say what the user knows about the density of --model, and how exact the result must be.
@@ -25,6 +27,9 @@ type posteriorFlags struct {
 	lower, upper, prior, starts, report string
 	names                               []string
 	scale, ess, logZError               float64
+
+	probes   string // the file for the points of the recorder
+	recorder probes.Recorder
 }
 
 var (
@@ -46,6 +51,17 @@ func (p *posteriorFlags) add(cmd call) {
 	f.Float64Var(&p.ess, "ess", 0, fmt.Sprintf("minimum effective sample size to reach, with --model (default: --samples, at least %d)", posterior.FewestESS))
 	f.Float64Var(&p.logZError, "log-z-error", 0, fmt.Sprintf("standard error of log Z to reach, with --model (default %g)", posterior.LogZError))
 	f.StringVar(&p.report, "report", "", "`folder` for report.html and "+evaluation.TemperingFile+"; with --energy and --model, and a ladder")
+	f.StringVar(&p.probes, "probes", "", "npz `file` for some of the points that the sampler of posteriors evaluates")
+	f.Lookup("probes").Hidden = true // as the command probe is
+}
+
+// writeProbes writes the file of --probes, if the sampler of posteriors has evaluated any point.
+func (p *posteriorFlags) writeProbes() error {
+	arrays := p.recorder.Arrays()
+	if len(arrays) == 0 {
+		return nil
+	}
+	return runs.WriteArrays(p.probes, arrays)
 }
 
 // apply leaves kernel, ladder and effort to the sampler, with what the flags say, unless the user has chosen some of these.
@@ -98,6 +114,9 @@ func (p *posteriorFlags) apply(cmd call, e *energyFlags, of *energyOf, stop *sto
 		return usageError{err}
 	}
 	*s = sampling.Automatic(*s, o)
+	if p.probes != "" {
+		*s = sampling.Recorded(*s, &p.recorder)
+	}
 	return nil
 }
 

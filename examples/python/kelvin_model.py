@@ -1,6 +1,8 @@
 """Exports models from PyTorch or JAX for Kelvin, and loads the trained weights back. Copy this file; there is nothing to install. It needs
 torch, onnx, onnxscript and safetensors for PyTorch, or jax and safetensors for JAX. Kelvin itself needs none of them.
 """
+from __future__ import annotations
+
 import builtins
 import contextlib
 import functools
@@ -8,26 +10,80 @@ import glob
 import math
 import os
 import re
+import sys
+import traceback
 import types
+from collections.abc import Callable
+from typing import Any
 from unittest import mock
 
-SPECTRAL_ROUNDS = 16  # power iterations of a spectral norm, which always starts from the same vectors in a file
+# A spectral norm always starts from the vectors in the file, so that the energy depends on the weights alone.
+SPECTRAL_SQUARINGS = 10  # of the Gram matrix: 1,024 power iterations
+SPECTRAL_VERSION = 1  # the model_version of files with these
+SPECTRAL_ROUNDS = 16  # power iterations in files without it
 
 
-def _spectral(matrix, u, v, eps):
-    """The largest singular value of a matrix. As in PyTorch, its vectors have no gradient."""
+def _singular_vectors(matrix: Any, u: Any, eps: float, version: int = SPECTRAL_VERSION) -> tuple[Any, Any]:
+    """The vectors u [out] and v [in] of the largest singular value of a matrix [out, in], by power iteration from u."""
     import torch.nn.functional as F
 
-    fixed = matrix.detach()
-    for _ in range(SPECTRAL_ROUNDS):
-        v = F.normalize(fixed.T @ u, dim=0, eps=eps)
-        u = F.normalize(fixed @ v, dim=0, eps=eps)
-    return u.detach() @ (matrix @ v.detach())
+    if version >= SPECTRAL_VERSION:
+        wide = matrix.shape[0] <= matrix.shape[1]
+        gram = matrix @ matrix.T if wide else matrix.T @ matrix
+        for _ in range(SPECTRAL_SQUARINGS):
+            gram = gram / (gram.norm() + eps * eps)
+            gram = gram @ gram
+        u = gram @ u if wide else matrix @ (gram @ (matrix.T @ u))
+    for _ in range(1 if version >= SPECTRAL_VERSION else SPECTRAL_ROUNDS):
+        v = F.normalize(matrix.T @ u, dim=0, eps=eps)
+        u = F.normalize(matrix @ v, dim=0, eps=eps)
+    return u, v
+
+
+def _spectral_norms(vectors: Callable[[Any, Any, Any, float], tuple[Any, Any]]) -> contextlib.ExitStack:
+    """A context in which both spectral norms of PyTorch use vectors(matrix, u, v, eps). As there, the vectors have no gradient."""
+    import torch
+
+    def normalised(weight: Any, matrix: Any, u: Any, v: Any, eps: float) -> Any:
+        u, v = vectors(matrix.detach(), u, v, eps)
+        return weight / (u.detach() @ (matrix @ v.detach()))
+
+    def forward(self: Any, weight: Any) -> Any:  # of torch.nn.utils.parametrizations.spectral_norm
+        if weight.ndim == 1:
+            return torch.nn.functional.normalize(weight, dim=0, eps=self.eps)
+        return normalised(weight, self._reshape_weight_to_matrix(weight), self._u, self._v, self.eps)
+
+    def compute_weight(self: Any, module: Any, do_power_iteration: bool) -> Any:  # of the older torch.nn.utils.spectral_norm
+        weight, u, v = (getattr(module, self.name + end) for end in ("_orig", "_u", "_v"))
+        return normalised(weight, self.reshape_weight_to_matrix(weight), u, v, self.eps)
+
+    stack = contextlib.ExitStack()
+    stack.enter_context(mock.patch.object(torch.nn.utils.parametrizations._SpectralNorm, "forward", forward))
+    stack.enter_context(mock.patch.object(torch.nn.utils.spectral_norm.__globals__["SpectralNorm"], "compute_weight", compute_weight))
+    return stack
+
+
+def update_spectral_norms(model: Any, version: int = SPECTRAL_VERSION) -> Any:
+    """Sets the vectors of a module's spectral norms to those that Kelvin computes from them, and returns the module."""
+    import torch
+
+    def store(matrix: Any, u: Any, v: Any, eps: float) -> tuple[Any, Any]:
+        new_u, new_v = _singular_vectors(matrix, u, eps, version)
+        return u.copy_(new_u), v.copy_(new_v)
+
+    with torch.no_grad(), _spectral_norms(store):
+        for module in list(model.modules()):
+            for hook in module._forward_pre_hooks.values():
+                if type(hook).__name__ == "SpectralNorm":
+                    hook(module, None)
+            for name in getattr(module, "parametrizations", {}):
+                getattr(module, name)
+    return model
 
 
 def _replaced():
-    """Replacements for what the exporter does not know or treats as constant: distances, matrices and gamma functions with operations that
-    Kelvin has, and spectral norms that follow their weights."""
+    """Replacements for what the exporter does not know, treats as constant or spoils in the tails: distances, matrices and special
+    functions with operations that Kelvin has."""
     import torch
 
     def operation(name, *inputs, like, **attributes):
@@ -35,15 +91,6 @@ def _replaced():
 
     def length(x):  # len() of a tensor would be the constant of the example
         return x.shape[0] if isinstance(x, torch.Tensor) and x.dim() > 0 else own_length(x)
-
-    def spectral(self, weight):  # of torch.nn.utils.parametrizations.spectral_norm
-        if weight.ndim == 1:
-            return torch.nn.functional.normalize(weight, dim=0, eps=self.eps)
-        return weight / _spectral(self._reshape_weight_to_matrix(weight), self._u, self._v, self.eps)
-
-    def spectral_before(self, module, do_power_iteration):  # of the older torch.nn.utils.spectral_norm
-        weight, u, v = (getattr(module, self.name + end) for end in ("_orig", "_u", "_v"))
-        return weight / _spectral(self.reshape_weight_to_matrix(weight), u, v, self.eps)
 
     def distances(a, b, p=2.0, compute_mode=None):
         return (a.unsqueeze(-2) - b.unsqueeze(-3)).norm(p=p, dim=-1)
@@ -85,16 +132,30 @@ def _replaced():
     def slogdet(a):
         return torch.return_types.linalg_slogdet((operation("SignDet", a, like=a[..., 0, 0]), operation("LogDet", a, like=a[..., 0, 0])))
 
-    def logaddexp(a, b):  # the exporter takes the logarithm of exponentials, which are 0 if energies are high
-        return torch.logsumexp(torch.stack(torch.broadcast_tensors(a, b)), 0)
+    def logaddexp(a: Any, b: Any) -> Any:  # the exporter takes the logarithm of exponentials, which are 0 if energies are high
+        apart = torch.where(a > b, b - a, a - b)
+        return torch.where(apart.isnan(), a + b, torch.where(a > b, a, b) + torch.where(apart.isnan(), 0, apart).exp().log1p())
+
+    def logaddexp2(a: Any, b: Any) -> Any:
+        return logaddexp(a * math.log(2), b * math.log(2)) / math.log(2)
+
+    def logcumsumexp(input: Any, dim: int) -> Any:  # the exporter subtracts the largest of all numbers, so that early sums underflow
+        n, reach = input.shape[dim], 1
+        while reach < n:
+            sums = logaddexp(input.narrow(dim, reach, n - reach), input.narrow(dim, 0, n - reach))
+            input, reach = torch.cat([input.narrow(dim, 0, reach), sums], dim), 2 * reach
+        return input
+
+    def log_ndtr(x: Any) -> Any:  # Kelvin computes this formula as one function
+        return (torch.erfc(-x / math.sqrt(2)) / 2).log()
 
     own_length = builtins.len
-    found = [(torch, "logaddexp", logaddexp), (torch.Tensor, "logaddexp", logaddexp), (torch, "cdist", distances), (builtins, "len", length), (torch, "matrix_exp", matrix_exp), (torch.linalg, "matrix_exp", matrix_exp),
+    found = [(torch.special, "log_ndtr", log_ndtr), (torch, "cdist", distances), (builtins, "len", length), (torch, "matrix_exp", matrix_exp), (torch.linalg, "matrix_exp", matrix_exp),
              (torch.linalg, "householder_product", householder_product)]
-    found += [(torch.nn.utils.parametrizations._SpectralNorm, "forward", spectral), (torch.nn.utils.spectral_norm.__globals__["SpectralNorm"], "compute_weight", spectral_before)]
+    found += [(place, f.__name__, f) for place in (torch, torch.Tensor) for f in (logaddexp, logaddexp2, logcumsumexp)]
     if hasattr(torch.onnx, "ops"):
         for place in (torch, torch.Tensor, torch.special):
-            for name, kind in (("lgamma", "LogGamma"), ("gammaln", "LogGamma"), ("digamma", "Digamma")):
+            for name, kind in (("lgamma", "LogGamma"), ("gammaln", "LogGamma"), ("digamma", "Digamma"), ("psi", "Digamma"), ("erfcx", "Erfcx")):
                 if hasattr(place, name):
                     found.append((place, name, lambda x, kind=kind: operation(kind, x, like=x)))
         found += [(torch, "cholesky_solve", cholesky_solve)]
@@ -155,9 +216,18 @@ def _restore_float64(graph):
                     break
 
 
-def export(model, example, path="energy.onnx"):
-    """Writes a module to one file. example is a batch of states, or a tuple: (x, sigma) for noise levels, (x, t) or (x, t, y) for a field."""
+def export(model, example, path="energy.onnx", *, train: bool = True):
+    """Writes a module to one file. example is a batch of states, or a tuple: (x, sigma) for noise levels, (x, t) or (x, t, y) for a field.
+
+    With train=False, for a module that is only sampled, spectral norms keep their vectors; otherwise these follow the weights."""
     import torch
+
+    version = 0
+
+    def vectors(matrix: Any, u: Any, v: Any, eps: float) -> tuple[Any, Any]:
+        nonlocal version
+        version = SPECTRAL_VERSION
+        return _singular_vectors(matrix, u, eps) if train else (u, v)
 
     example = example if isinstance(example, tuple) else (example,)
     if example[0].shape[0] < 2:
@@ -167,8 +237,11 @@ def export(model, example, path="energy.onnx"):
     with contextlib.ExitStack() as stack:
         for change in [torch.backends.opt_einsum.flags(enabled=False), mock.patch.object(torch.distributions.Distribution, "_validate_args", False), *_replaced()]:
             stack.enter_context(change)
+        stack.enter_context(_spectral_norms(vectors))
         stack.enter_context(_unrolled(model.eval(), example))
         program = torch.onnx.export(model, example, dynamo=True, dynamic_shapes=[{0: "batch"}] * len(example), optimize=False)
+    if version:
+        program.model.model_version = version
     if example[0].dtype == torch.float64:
         _restore_float64(program.model.graph)
     for name, parameter in model.named_parameters():  # the exporter may remove frozen parameters: as buffers they stay
@@ -186,8 +259,11 @@ def load(model, run):
     from safetensors.torch import load_file
 
     trained, own, weights = load_file(os.path.join(run, "params.safetensors")), model.state_dict(), {}
+    version, read = 0, set()
     for path in glob.glob(os.path.join(glob.escape(run), "model-*.onnx")):
-        for array in onnx.load(path).graph.initializer:
+        file = onnx.load(path)
+        version, read = file.model_version, {name for node in file.graph.node for name in node.input}
+        for array in file.graph.initializer:
             if array.name in own and array.name not in trained:
                 values = onnx.numpy_helper.to_array(array)
                 weights[array.name] = torch.tensor(values if values.dtype.kind in "biuf" else values.astype("float32"))  # bfloat16 is refused
@@ -195,29 +271,32 @@ def load(model, run):
     missing, unexpected = model.load_state_dict(weights, strict=False)  # what forward does not use is not in the file, and does not change
     if unexpected or len(missing) == len(own):
         raise ValueError(f"{run} is not a run of this module: it has {unexpected}")
-    with torch.no_grad():  # spectral norms start from the vectors in the file and continue like Kelvin
-        for module in list(model.modules()):
-            for hook in module._forward_pre_hooks.values():
-                if type(hook).__name__ == "SpectralNorm":
-                    with mock.patch.object(hook, "n_power_iterations", SPECTRAL_ROUNDS):
-                        hook.compute_weight(module, do_power_iteration=True)
-            for name, steps in getattr(module, "parametrizations", {}).items():
-                for step in steps:
-                    if type(step).__name__ == "_SpectralNorm":
-                        with mock.patch.object(step, "n_power_iterations", SPECTRAL_ROUNDS), mock.patch.object(step, "training", True):
-                            getattr(module, name)
-    return model
+    # A file that iterates reads the vector u of a spectral norm, and not its v.
+    iterates = any(name.endswith("_u") and name in read and name[:-1] + "v" not in read for name in own)
+    return update_spectral_norms(model, version) if iterates else model
+
+
+def _target_noise(run: str, saved: dict[str, Any]) -> float | None:
+    """The noise level of the target rung as the network gets it: a share of the range of the states. None off the path noise."""
+    if "kelvin.fitted" not in saved:
+        return None
+    with open(os.path.join(run, "experiment.yaml"), encoding="utf-8") as file:
+        share = re.search(r"^tempering:.*\n(?: .*\n)*?  sigma_min: (\S+)", file.read(), re.MULTILINE)
+    low, high = saved["kelvin.fitted"].tolist()
+    return float(share[1]) * (high - low)
 
 
 def energy(model, run):
-    """E(x) of a run, for x in the units of the data: with the base q and the scaling of the data that the run used."""
+    """E(x) of a run, for x in the units of the data: with the base q and the scaling of the data that the run used. On the path noise it is
+    E(x, sigma), by default at the level of the target rung."""
     import torch
     from safetensors.torch import load_file
 
     load(model, run).eval()
     saved = load_file(os.path.join(run, "model.safetensors"))
+    target_noise = _target_noise(run, saved)
 
-    def e(x):
+    def e(x, sigma=target_noise):
         z = x.double().flatten(1)
         if "kelvin.data.shift" in saved:
             z = (z - saved["kelvin.data.shift"]) * saved["kelvin.data.scale"]
@@ -225,7 +304,9 @@ def energy(model, run):
         if "kelvin.whitening.matrix" in saved:
             w, seen = saved["kelvin.whitening.matrix"], z - saved["kelvin.whitening.mean"]
             seen = seen * w if w.dim() == 1 else seen @ w.T
-        f = model(seen.reshape(x.shape).to(next(model.parameters()).dtype)).reshape(len(x)).double()
+        dtype = next(model.parameters()).dtype
+        levels = [] if sigma is None else [torch.as_tensor(sigma, dtype=dtype).expand(len(x))]
+        f = model(seen.reshape(x.shape).to(dtype), *levels).reshape(len(x)).double()
         if "kelvin.base.weights" in saved:
             f = f - log_mixture(saved, z)
         if "kelvin.base.mean" in saved:
@@ -261,18 +342,14 @@ def _replaced_in_jax():
     from jax._src.lax import special as rules
     from jax._src.scipy import special
 
-    own_erfc = lax.erfc_p.bind
-
-    def erfc(x):  # JAX's starts from |x|, so that its slope at 0 would be 0
-        near = jnp.abs(x) < 0.5
-        return jnp.where(near, 1 - lax.erf(x), own_erfc(jnp.where(near, 1, x)))
-
     def called(primitive):  # Kelvin knows a function of this name, and uses its own code for it
         def function(x, bind=primitive.bind):
             return bind(x)
 
         function.__name__ = function.__qualname__ = primitive.name + "_impl"
         return jax.jit(function)
+
+    erfc = called(lax.erfc_p)  # the slope of JAX's code is 0 at 0, and NaN in the tails
 
     def times_log(log, edge):  # x log y is 0 at x = 0, and has the slope log y there
         def function(x, y):
@@ -295,10 +372,8 @@ def _replaced_in_jax():
     def ndtr(x):
         return erfc(-x / math.sqrt(2)) / 2
 
-    def log_ndtr(x):
-        low = jnp.where(x > 0, -x, x)
-        tail = jnp.log(erfcx(-low / math.sqrt(2)) / 2) - low * low / 2
-        return jnp.where(x > 0, jnp.log1p(-jnp.exp(tail)), tail)
+    def log_ndtr(x):  # Kelvin computes this formula as one function
+        return jnp.log(ndtr(x))
 
     def ndtri(p):  # Newton's method on log_ndtr, from the approximation 26.2.22 of Abramowitz and Stegun
         edge = (p == 0) | (p == 1)
@@ -337,8 +412,112 @@ def _replaced_in_jax():
     return [mock.patch.object(*f) for f in found if hasattr(*f[:2])]
 
 
+def _kept_stop_gradient() -> Any:
+    """A context in which jax.lax.stop_gradient, which an export drops, calls a function that Kelvin knows by its name."""
+    import jax
+
+    own = jax.lax.stop_gradient
+
+    @jax.jit
+    def stop_gradient_impl(x: Any) -> Any:
+        return own(x)
+
+    def stop_gradient(tree: Any) -> Any:
+        # Custom derivative rules are dropped too, so Kelvin must differentiate through what such a function, or JAX itself, has stopped.
+        callers = [frame.f_globals.get("__name__", "") for frame, _ in traceback.walk_stack(sys._getframe(1))]
+        if callers[0].startswith("jax.") or "jax._src.custom_derivatives" in callers:
+            return own(tree)
+        return jax.tree.map(lambda leaf: stop_gradient_impl(leaf) if isinstance(leaf, jax.core.Tracer) else leaf, tree)
+
+    return mock.patch.object(jax.lax, "stop_gradient", stop_gradient)
+
+
+def _is(value: Any, library: str, name: str) -> bool:
+    """isinstance for a class of a library that may not be installed: without its import there are no instances."""
+    return library in sys.modules and isinstance(value, getattr(sys.modules[library], name, ()))
+
+
+def is_jax_module(model: Any) -> bool:
+    """Reports whether a model is a module of Flax NNX or Equinox."""
+    return _is(model, "flax.nnx", "Module") or _is(model, "equinox", "Module")
+
+
+def split_module(module: Any) -> tuple[Callable[..., Any], Any]:
+    """(f, params) for export_jax, from a module of Flax NNX or Equinox. f runs it in inference mode, and maps it over the batch if it is
+    written for one state."""
+    import jax
+
+    if _is(module, "flax.nnx", "Module"):
+        from flax import nnx
+
+        module = nnx.clone(module)
+        module.eval()
+        graph, params = nnx.split(module)
+        merge = functools.partial(nnx.merge, graph)
+    else:
+        import equinox
+
+        params, merge = module, equinox.nn.inference_mode
+
+    def f(params: Any, x: Any, *more: Any) -> Any:
+        def call(*inputs: Any) -> Any:
+            return merge(params)(*inputs)
+
+        sizes = {n for leaf in jax.tree.leaves(params) for n in getattr(leaf, "shape", ())} | set(x.shape[1:])
+        batch = next(n for n in range(7, 1 << 30) if n not in sizes)  # so that no other axis passes for that of the batch
+        try:
+            shape = jax.eval_shape(call, *(jax.ShapeDtypeStruct((batch, *a.shape[1:]), a.dtype) for a in (x, *more))).shape
+        except Exception:  # if it fails for one state too, the traceback has both errors
+            return jax.vmap(call)(x, *more)
+        return call(x, *more) if shape[:1] == (batch,) else jax.vmap(call)(x, *more)
+
+    return f, params
+
+
+def _trainable(tree: Any, numbers: bool = True) -> list[bool]:
+    """For each leaf of a tree, whether it is a weight: an array of floats, or outside of modules a Python float. Batch statistics and
+    random keys of NNX are not, nor are activations and settings of Equinox."""
+    import jax
+
+    def is_part(node: Any) -> bool:
+        return node is not tree and (is_jax_module(node) or _is(node, "flax.nnx", "Variable"))
+
+    if _is(tree, "flax.nnx", "Variable") and not _is(tree, "flax.nnx", "Param"):
+        return [False] * len(jax.tree.leaves(tree))
+    numbers = numbers and not is_jax_module(tree)
+    flags = []
+    for leaf in jax.tree.leaves(tree, is_leaf=is_part):
+        if is_part(leaf):
+            flags += _trainable(leaf, numbers)
+        elif hasattr(leaf, "dtype") and hasattr(leaf, "shape"):
+            flags.append(jax.numpy.issubdtype(leaf.dtype, jax.numpy.floating))
+        else:
+            flags.append(numbers and isinstance(leaf, float))
+    return flags
+
+
+def _with_weights_only(f: Callable[..., Any], params: Any) -> tuple[Callable[..., Any], Any]:
+    """(f, params) with None for the leaves that are no weights, which f then has as constants. The other leaves keep their paths."""
+    import jax
+
+    leaves, structure = jax.tree.flatten(params)
+    trainable = _trainable(params)
+    statistics = isinstance(params, dict) and "batch_stats" in params  # of Flax Linen; model.frozen may name them, so they stay leaves
+    if all(trainable) and not statistics:
+        return f, params
+
+    def of_weights(params: Any, x: Any, *more: Any) -> Any:
+        weights = iter(jax.tree.leaves(params))
+        whole = structure.unflatten([next(weights) if trained else leaf for leaf, trained in zip(leaves, trainable)])
+        if statistics:
+            whole["batch_stats"] = jax.lax.stop_gradient(whole["batch_stats"])
+        return f(whole, x, *more)
+
+    return of_weights, structure.unflatten([leaf if trained else None for leaf, trained in zip(leaves, trainable)])
+
+
 def export_jax(f, params, example, path="energy.mlir", weights="first.safetensors"):
-    """Writes f(params, x), and the first weights next to it. example is as for export."""
+    """Writes f(params, x), and the first weights next to it. example is as for export. For a module, f and params are *split_module(module)."""
     import jax
     import numpy as np
     from safetensors.numpy import save_file
@@ -346,7 +525,13 @@ def export_jax(f, params, example, path="energy.mlir", weights="first.safetensor
     example = example if isinstance(example, tuple) else (example,)
     (batch,) = jax.export.symbolic_shape("batch")
     shapes = [jax.ShapeDtypeStruct((batch, *a.shape[1:]), a.dtype) for a in example]
-    text = jax.export.export(jax.jit(f))(params, *shapes).mlir_module()
+    f, params = _with_weights_only(f, params)
+
+    def exported() -> str:
+        with _kept_stop_gradient():  # a new partial, since JAX would reuse an earlier trace of f
+            return jax.export.export(jax.jit(functools.partial(f)))(params, *shapes).mlir_module()
+
+    text = exported()
     if re.search("bitcast_convert|lgamma|digamma|erfc|xlog1?p?y|logaddexp|softplus", text):  # the names of functions are in the locations
         with contextlib.ExitStack() as stack:
             for change in _replaced_in_jax():
@@ -356,7 +541,7 @@ def export_jax(f, params, example, path="energy.mlir", weights="first.safetensor
                 jax.config.update("jax_accurate_erf_inv", False)
             jax.clear_caches()  # of traced functions, which would keep the old operations, and afterwards the new ones
             stack.callback(jax.clear_caches)
-            text = jax.export.export(jax.jit(f))(params, *shapes).mlir_module()
+            text = exported()
     with open(path, "w", encoding="utf-8") as out:
         out.write(text)
     leaves, _ = jax.tree_util.tree_flatten_with_path(params)
@@ -364,11 +549,25 @@ def export_jax(f, params, example, path="energy.mlir", weights="first.safetensor
 
 
 def load_jax(params, run):
-    """The trained weights of a run's folder, as a tree like params. Frozen leaves come from the exported file."""
+    """The trained weights of a run's folder, as a tree like params. Frozen leaves come from the exported file. A module of Flax NNX is
+    updated and returned; for one of Equinox the result is a new module."""
     import jax
     from safetensors.numpy import load_file
 
     weights = {}
     for path in [*glob.glob(os.path.join(glob.escape(run), "model-*.safetensors")), os.path.join(run, "params.safetensors")]:
         weights.update(load_file(path))
-    return jax.tree_util.tree_map_with_path(lambda key, leaf: weights.get(jax.tree_util.keystr(key), leaf), params)
+    if is_jax_module(params):
+        weights = jax.tree.map(jax.numpy.asarray, weights)
+
+    def trained(tree: Any) -> Any:
+        return jax.tree_util.tree_map_with_path(lambda key, leaf: weights.get(jax.tree_util.keystr(key), leaf), tree)
+
+    if _is(params, "flax.nnx", "Module"):
+        from flax import nnx
+
+        state = nnx.state(params, nnx.Param)
+        if any(jax.tree_util.keystr(key) in weights for key, _ in jax.tree.leaves_with_path(state)):  # else the module itself was params
+            nnx.update(params, trained(state))
+            return params
+    return trained(params)

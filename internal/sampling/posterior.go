@@ -12,6 +12,7 @@ import (
 	"gonum.org/v1/gonum/floats"
 
 	"github.com/kelvin-ebm/kelvin/internal/posterior"
+	"github.com/kelvin-ebm/kelvin/internal/probes"
 	"github.com/kelvin-ebm/kelvin/internal/tape"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -42,6 +43,12 @@ func Named(o SampleOptions, names []string) SampleOptions {
 	return o
 }
 
+// Recorded returns options with which package posterior shows its points to a recorder, with the values of E, not of βE.
+func Recorded(o SampleOptions, r *probes.Recorder) SampleOptions {
+	o.recorder = r
+	return o
+}
+
 // onHost reports whether package posterior samples the energy.
 func (o SampleOptions) onHost(e models.Energy) bool {
 	p := o.automatic
@@ -52,7 +59,7 @@ func (o SampleOptions) onHost(e models.Energy) bool {
 	return told || e.Dim() <= hostDim || !models.WrittenInFloat32(e)
 }
 
-// hostEnergy returns βE and its gradient in float64, the operations that they take (0 if not known), and the name of what computes them:
+// hostEnergy returns E and its gradient in float64, the operations that they take (0 if not known), and the name of what computes them:
 // a tape, or the backend if the graph does not suit one.
 func (o SampleOptions) hostEnergy(b *backend.Backend, e models.Energy) (f posterior.Energy, cost float64, by string, free func(), err error) {
 	weights := backend.To64(o.Weights)
@@ -81,13 +88,22 @@ func (o SampleOptions) hostEnergy(b *backend.Backend, e models.Energy) (f poster
 			return energy, gradient, ctx.Err()
 		}
 	}
+	return at, cost, by, free, nil
+}
+
+// target returns βE, and records the points at which it is evaluated.
+func (o SampleOptions) target(at posterior.Energy) posterior.Energy {
 	return func(ctx context.Context, x []float64) (energy, gradient []float64, err error) {
-		if energy, gradient, err = at(ctx, x); o.Beta != 1 {
+		energy, gradient, err = at(ctx, x)
+		if err == nil && o.recorder != nil {
+			o.recorder.Add(probes.Values{X: x, Energy: energy, Gradient: gradient})
+		}
+		if o.Beta != 1 {
 			floats.Scale(o.Beta, energy)
 			floats.Scale(o.Beta, gradient)
 		}
 		return energy, gradient, err
-	}, cost, by, free, nil
+	}
 }
 
 // hosted samples with package posterior. The energies of the result are those of βE.
@@ -104,9 +120,16 @@ func (o SampleOptions) hosted(ctx context.Context, b *backend.Backend, e models.
 	}
 	defer free()
 	p.Cost = cost
-	got, err := posterior.Sample(ctx, energy, dim, p)
+	got, err := posterior.Sample(ctx, o.target(energy), dim, p)
 	if err != nil {
 		return nil, err
+	}
+	if o.recorder != nil {
+		final := &o.recorder.Final
+		final.X = got.X[max(0, len(got.X)-probes.MaxPoints*dim):]
+		if final.Energy, final.Gradient, err = energy(context.WithoutCancel(ctx), final.X); err != nil {
+			return nil, err
+		}
 	}
 	n := min(len(got.Energy), o.Samples)
 	t := &Tempering{Backend: by, Rounds: got.Rounds, Ended: got.Ended, X: backend.To32(got.X[:n*dim]), Energy: slices.Clone(got.Energy[:n])}

@@ -36,7 +36,7 @@ var layers = [][]string{
 	{"internal/ask"},
 	{"internal/sampling"},
 	{"pkg/coordinator", "pkg/internal/progress"},
-	{"pkg/coordinator/consensus", "internal/posterior"},
+	{"pkg/coordinator/consensus", "internal/posterior", "internal/probes"},
 	{"internal/tape", "pkg/coordinator/backups", "pkg/coordinator/people"},
 	{"pkg/coordinator/blobs", "internal/launch"},
 	{"pkg/replica"},
@@ -64,7 +64,7 @@ var layers = [][]string{
 
 // only says which packages alone may import a third-party module (or one of its packages).
 var only = map[string][]string{
-	"github.com/gomlx/gomlx/pkg/core/graph": {"pkg/backend", "internal/tape", "internal/sampling", "internal/ask", "pkg/internal/nodes", "pkg/internal/derivatives", "pkg/imported", "pkg/models", "pkg/integrators", "pkg/interpolants", "pkg/losses", "pkg/samplers", "pkg/programs", "pkg/learn", "pkg/explore", "pkg/engine", "pkg/taylor"},
+	"github.com/gomlx/gomlx/pkg/core/graph": {"pkg/backend", "internal/tape", "internal/probes", "internal/sampling", "internal/ask", "pkg/internal/nodes", "pkg/internal/derivatives", "pkg/imported", "pkg/models", "pkg/integrators", "pkg/interpolants", "pkg/losses", "pkg/samplers", "pkg/programs", "pkg/learn", "pkg/explore", "pkg/engine", "pkg/taylor"},
 	"github.com/gomlx/gomlx/backends":       {"pkg/backend", "pkg/internal/blocks", "internal/tape"},
 	"github.com/gomlx/go-xla":               {"pkg/backend"},
 	"github.com/spf13/cobra":                {"cmd/coordinator", "cmd/replica"},
@@ -83,7 +83,7 @@ var only = map[string][]string{
 
 // readers read files of other programs: only these packages may use them.
 var readers = map[string][]string{
-	"pkg/imported":        {"pkg/models", "pkg/experiment"},
+	"pkg/imported":        {"pkg/models", "pkg/experiment", "internal/probes"},
 	"pkg/internal/tables": {"pkg/datasets"},
 }
 

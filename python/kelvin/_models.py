@@ -3,18 +3,21 @@
 from __future__ import annotations
 
 import contextlib
+import functools
 import importlib
 import importlib.util
 import io
 import logging
 import os
 import sys
+from collections.abc import Iterator
 from types import ModuleType
 from typing import Any
 
 import numpy as np
 
 
+@functools.cache
 def _helper() -> ModuleType:
     """The module examples/python/kelvin_model.py, which wheels contain as part of this package."""
     if importlib.util.find_spec(f"{__package__}.kelvin_model"):
@@ -30,6 +33,30 @@ def _helper() -> ModuleType:
 def is_jax(energy: Any) -> bool:
     """Reports whether an energy is a pair (f, params), for f(params, x)."""
     return isinstance(energy, tuple) and len(energy) == 2 and callable(energy[0])
+
+
+def _is_torch_module(energy: Any) -> bool:
+    return "torch" in sys.modules and isinstance(energy, sys.modules["torch"].nn.Module)
+
+
+def jax_function(energy: Any) -> Any:
+    """A function of x alone, or of x and sigma, from a pair (f, params), a module of Flax NNX or Equinox, or such a function."""
+    if _helper().is_jax_module(energy):
+        energy = _helper().split_module(energy)
+    if not is_jax(energy):
+        return energy
+    import jax
+
+    params = jax.tree.map(lambda leaf: jax.numpy.asarray(leaf) if isinstance(leaf, np.ndarray) else leaf, energy[1])
+    return functools.partial(energy[0], params)
+
+
+def export_fixed(energy: Any, example: np.ndarray, folder: str) -> tuple[dict[str, Any], str]:
+    """Exports an energy that is not trained, in the type in which it is written. Returns the keys of `export`, and that type."""
+    dtype = dtype_of(energy, example)
+    if dtype == "float64":  # weights of JAX would be read as float32
+        energy = jax_function(energy)
+    return export(energy, example, folder, False, dtype, False), dtype
 
 
 def dtype_of(energy: Any, example: np.ndarray) -> str:
@@ -50,15 +77,17 @@ def dtype_of(energy: Any, example: np.ndarray) -> str:
     return "float64" if of_jax else "float32"
 
 
-def export(energy: Any, example: np.ndarray, folder: str, noise: bool = False, dtype: str = "float32") -> dict[str, Any]:
+def export(energy: Any, example: np.ndarray, folder: str, noise: bool = False, dtype: str = "float32", train: bool = True) -> dict[str, Any]:
     """Writes an energy into a folder and returns the keys of the section `model` that read it.
 
-    energy is a module of PyTorch, a pair (f, params) of JAX with f(params, x), or a function of x in either library. example is a batch of
-    at least two states, which the energy gets as dtype. With noise, the energy takes the noise level
-    of each state, [batch], after x.
+    energy is a module of PyTorch, Flax NNX or Equinox, a pair (f, params) of JAX with f(params, x), or a function of x in PyTorch or JAX.
+    example is a batch of at least two states, which the energy gets as dtype. With noise, the energy takes the noise level of each state,
+    [batch], after x. train says whether its weights will change.
     """
     states = np.ascontiguousarray(example[:2], dtype)
     inputs = (states, np.array([0.5, 1], "float32")) if noise else (states,)
+    if _helper().is_jax_module(energy):
+        energy = _helper().split_module(energy)
     if is_jax(energy):
         return _export_jax(energy[0], energy[1], inputs, folder)
     if not callable(energy):
@@ -92,7 +121,7 @@ def export(energy: Any, example: np.ndarray, folder: str, noise: bool = False, d
         quiet.enter_context(contextlib.redirect_stdout(io.StringIO()))
         quiet.callback(logging.disable, logging.root.manager.disable)
         logging.disable(logging.WARNING)
-        _helper().export(module, tuple(map(torch.tensor, inputs)), os.path.join(folder, "energy.onnx"))
+        _helper().export(module, tuple(map(torch.tensor, inputs)), os.path.join(folder, "energy.onnx"), train=train)
     return {"kind": "onnx", "path": os.path.join(folder, "energy.onnx")}
 
 
@@ -128,12 +157,25 @@ def _export_jax(f: Any, params: Any, inputs: tuple[np.ndarray, ...], folder: str
 
 
 def load(model: Any, folder: str) -> Any:
-    """The trained weights of a run, in the given module of PyTorch, or as params of JAX with the structure of the given ones."""
-    try:
-        import torch
-
-        if isinstance(model, torch.nn.Module):
-            return _helper().load(model, folder)
-    except ImportError:
-        pass
+    """The trained weights of a run: in the given module of PyTorch or Flax NNX, in a new one of Equinox, or as params of JAX."""
+    if _is_torch_module(model):
+        return _helper().load(model, folder)
     return _helper().load_jax(model[1] if is_jax(model) else model, folder)
+
+
+@contextlib.contextmanager
+def as_trained(model: Any, folder: str | None) -> Iterator[Any]:
+    """Yields a model with the weights of a run, or for None as a training begins with it. The user's object is the same afterwards."""
+    if _is_torch_module(model):
+        before = [(tensor, tensor.detach().clone()) for tensor in [*model.parameters(), *model.buffers()]]
+        try:
+            yield load(model, folder) if folder else _helper().update_spectral_norms(model)
+        finally:
+            for tensor, values in before:
+                tensor.data.copy_(values)
+        return
+    if _helper().is_jax_module(model):
+        model = _helper().split_module(model)
+    if folder and is_jax(model):
+        model = (model[0], load(model, folder))
+    yield model

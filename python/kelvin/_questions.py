@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import dataclasses
-import functools
 import json
 import numbers
 import os
@@ -14,7 +13,8 @@ from typing import Any
 
 import numpy as np
 
-from . import _data, _keywords, _models, _program
+from . import _comparison, _data, _keywords, _models, _program
+from ._reference import Reference
 
 Given = Mapping[Any, Any]
 
@@ -63,7 +63,8 @@ def fill(
     with tempfile.TemporaryDirectory() as folder:
         points, shape = write_rows(x, folder)
         out = os.path.join(folder, "filled.npz")
-        flags = [*model_flags(model, times, shape, folder), "--seed", secrets.randbits(63) if seed is None else seed, "--out", out]
+        factors = Factors(model, times, shape, folder)
+        flags = [*factors.flags, "--seed", secrets.randbits(63) if seed is None else seed, "--out", out]
         for flag, value in [("--draws", draws or None), ("--interval", interval), ("--scans", scans)]:
             flags += [] if value is None else [flag, value]
         if mask is not None:
@@ -72,7 +73,10 @@ def fill(
         said = json.loads(_program.run("fill", points, *flags, "-o", "json"))
         with np.load(out) as file:
             found = dict(file)
+        disagreement = factors.disagreement(found["x"])
     unreliable = {row["row"] - 1: _keywords.advice(row["why"]) for row in said["unreliable"]}
+    if disagreement:
+        unreliable = dict.fromkeys(range(said["rows"]), disagreement)
     if unreliable:
         first = min(unreliable)
         _program.warn(f"the answers for {len(unreliable)} of {said['rows']} rows are not reliable; row {first}: {unreliable[first]}")
@@ -119,30 +123,36 @@ def _like(column: Any, words: np.ndarray) -> np.ndarray:
     return np.array([known.get(word, str(word)) for word in words], object)
 
 
-def model_flags(model: Any, times: Sequence[Any], shape: tuple[int, ...] | None, folder: str) -> list[object]:
-    """The flags that name a model and further factors. Energies are exported into the folder, for rows of the shape."""
-    path = _path(model, shape, os.path.join(folder, "first"))
-    flags: list[object] = ["--run", path] if os.path.isdir(path) else ["--model", path]
-    if shape is not None and not os.path.isdir(path):
-        flags += ["--dim", int(np.prod(shape))]
-    for i, factor in enumerate(times):
-        weighted = isinstance(factor, tuple) and len(factor) == 2 and isinstance(factor[1], numbers.Real)
-        other, weight = factor if weighted else (factor, 1)
-        flags += ["--times", f"{_path(other, shape, os.path.join(folder, str(i)))}^{float(weight)!r}"]
-    return flags
+class Factors:
+    """A model and further factors, with the flags that name them. Energies are exported into the folder, for rows of the shape."""
 
+    def __init__(self, model: Any, times: Sequence[Any], shape: tuple[int, ...] | None, folder: str):
+        self._exported: list[Reference] = []
+        self._stored: list[str] = []
+        path = self._path(model, shape, os.path.join(folder, "first"))
+        self.flags: list[object] = ["--run", path] if os.path.isdir(path) else ["--model", path]
+        if shape is not None and not os.path.isdir(path):
+            self.flags += ["--dim", int(np.prod(shape))]
+        for i, factor in enumerate(times):
+            weighted = isinstance(factor, tuple) and len(factor) == 2 and isinstance(factor[1], numbers.Real)
+            other, weight = factor if weighted else (factor, 1)
+            self.flags += ["--times", f"{self._path(other, shape, os.path.join(folder, str(i)))}^{float(weight)!r}"]
 
-def _path(model: Any, shape: tuple[int, ...] | None, folder: str) -> str:
-    if _data.is_path(model) or hasattr(model, "folder"):
-        return str(os.path.abspath(getattr(model, "folder", model)))
-    if shape is None:
-        raise TypeError("a function or a module as a factor: the shape of a row is not known, use kelvin.sample(energy, dim, times=[run])")
-    os.mkdir(folder)
-    example = np.random.default_rng(0).normal(size=(2, *shape))
-    dtype = _models.dtype_of(model, example)
-    if dtype == "float64" and _models.is_jax(model):  # weights would be read as float32
-        model = functools.partial(*model)
-    return str(_models.export(model, example, folder, False, dtype)["path"])
+    def _path(self, model: Any, shape: tuple[int, ...] | None, folder: str) -> str:
+        if _data.is_path(model) or hasattr(model, "folder"):
+            self._stored.append(os.path.abspath(getattr(model, "folder", model)))
+            return self._stored[-1]
+        if shape is None:
+            raise TypeError("a function or a module as a factor: the shape of a row is not known, use kelvin.sample(energy, dim, times=[run])")
+        os.mkdir(folder)
+        keys, dtype = _models.export_fixed(model, np.random.default_rng(0).normal(size=(2, *shape)), folder)
+        self._exported.append(Reference(model, keys, shape, dtype))
+        return str(keys["path"])
+
+    def disagreement(self, states: np.ndarray) -> str:
+        """The verdict of the first factor that differs from the user's function at states [n, ...], or did in its training; else ""."""
+        verdicts = [*map(_comparison.recorded, self._stored), *(_comparison.of_samples(factor, states) for factor in self._exported)]
+        return next(filter(None, verdicts), "")
 
 
 def given_flags(given: Given | None) -> list[object]:
@@ -153,10 +163,12 @@ def given_flags(given: Given | None) -> list[object]:
     return flags
 
 
-def sample(flags: list[object], folder: str) -> tuple[str, dict[str, Any]]:
+def sample(factors: Factors, flags: list[object], folder: str) -> tuple[str, dict[str, Any]]:
     """Runs `coordinator sample` for a conditional or a product. Returns its file, in the folder, and its remarks."""
     out = os.path.join(folder, "samples.npz")
-    found = dict(json.loads(_program.run("sample", *flags, "--out", out, "-o", "json"))[0])
+    found = dict(json.loads(_program.run("sample", *factors.flags, *flags, "--out", out, "-o", "json"))[0])
+    with np.load(out) as file:
+        found = _comparison.overruled(found, factors.disagreement(file["x"]))
     if not found["mixes"]:
         _program.warn(f"the samples are not reliable: {_keywords.advice(found['verdict'])}")
     return out, found

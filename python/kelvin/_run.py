@@ -16,7 +16,7 @@ from typing import Any
 
 import numpy as np
 
-from . import _checks, _data, _keywords, _models, _program, _questions
+from . import _checks, _comparison, _data, _keywords, _models, _program, _questions
 from ._figure import Figure
 from ._samples import Samples
 
@@ -50,7 +50,10 @@ class Run:
         written = os.stat(self._path("run.json")).st_mtime
         if self._session is None or self._session[0] != written or not self._session[1].alive:
             self._session = written, _program.Session("--run", self.folder)
-        return self._session[1].ask(call, **fields)
+        return self._overruled(self._session[1].ask(call, **fields))
+
+    def _overruled(self, found: dict[str, Any]) -> dict[str, Any]:
+        return _comparison.overruled(found, _comparison.recorded(self.folder))
 
     def _text(self, name: str) -> str:
         with builtins.open(self._path(name), encoding="utf-8") as f:
@@ -74,7 +77,7 @@ class Run:
     @property
     def evaluation(self) -> dict[str, Any]:
         """Likelihood, distances, log Z and remarks about them, with the names of `coordinator evaluate -o json`."""
-        return dict(json.loads(self._text("evaluation.json")))
+        return self._overruled(json.loads(self._text("evaluation.json")))
 
     @property
     def weights(self) -> dict[str, np.ndarray]:
@@ -84,7 +87,7 @@ class Run:
         return load_file(self._path("params.safetensors"))
 
     def load_into(self, model: Any) -> Any:
-        """Puts the trained weights into a torch.nn.Module and returns it; for params of JAX it returns the trained params."""
+        """Puts the trained weights into a module of PyTorch or Flax NNX and returns it; for Equinox and params of JAX it returns a copy."""
         return _models.load(model, self.folder)
 
     def sample(
@@ -120,7 +123,7 @@ class Run:
             flags = ["--samples", fields["samples"], "--seed", fields["seed"], *_questions.given_flags(given)]
             flags += [] if label is None else ["--label", label]
             with tempfile.TemporaryDirectory() as folder:
-                out, found = _questions.sample([*_questions.model_flags(self, times, None, folder), *flags], folder)
+                out, found = _questions.sample(_questions.Factors(self, times, None, folder), flags, folder)
                 return read_samples(out, found if found["normalised"] else {**found, "log_z": None})
         if label is not None:
             fields["label"] = operator.index(label)  # type: ignore[arg-type]
@@ -225,7 +228,7 @@ class Run:
 
     def diagnose(self) -> dict[str, Any]:
         """How well the ladder mixes, as `coordinator tempering diagnose` finds it. If it does not mix, there is a KelvinWarning."""
-        found = dict(json.loads(_program.run("tempering", "diagnose", "--run", self.folder, "-o", "json")))
+        found = self._overruled(json.loads(_program.run("tempering", "diagnose", "--run", self.folder, "-o", "json")))
         _checks.ladder(found.get("verdict"), self.folder)
         return found
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import functools
 import itertools
 import json
 import math
@@ -13,8 +12,9 @@ from typing import Any
 
 import numpy as np
 
-from . import _checks, _data, _models, _program, _questions
+from . import _checks, _comparison, _data, _models, _program, _questions
 from ._progress import Progress
+from ._reference import Reference
 from ._run import Run, read_samples
 from ._samples import Samples
 
@@ -38,8 +38,9 @@ def train(
 
     data: rows [n, ...] of NumPy, PyTorch, JAX, pandas or polars, or the path of a file or a folder, a pattern or a list of shards.
         The run keeps a copy of the data, except of files with more than 1 GB.
-    model: None for Kelvin's own network, a torch.nn.Module, or (f, params) of JAX with f(params, x) -> [n]; a dict has keys of the section
-        `model`, such as {"hidden": [128, 128]}. With tempering={"path": "noise"}, your model takes (x, sigma), with sigma [n].
+    model: None for Kelvin's own network, a module of PyTorch, Flax NNX or Equinox, or (f, params) of JAX with f(params, x) -> [n]; a dict
+        has keys of the section `model`, such as {"hidden": [128, 128]}.
+        With tempering={"path": "noise"}, your model takes (x, sigma), with sigma [n].
     steps: training steps, 3000 unless the section `train` says otherwise. On the path noise, the default for images, they follow from the data.
     out: the run's folder; by default a new one in runs/. A folder that contains a run is refused unless resume is true.
     labels: a class for each row, for models with labels.
@@ -49,16 +50,23 @@ def train(
     An interrupt, such as a notebook's stop button, saves the state; the same call with resume=True continues from there.
 
     There is a KelvinWarning if the chains do not mix, if the model is no better than a simple estimate, or if the network was discarded.
+    Your own model is compared with what Kelvin computes, before and after training; a disagreement becomes the verdict, and a warning.
     """
     folder = os.fspath(out) if out is not None else _new_folder("runs", "model")
     with tempfile.TemporaryDirectory(prefix="kelvin-") as inputs:  # the run keeps copies of these files
         experiment = {"name": os.path.basename(os.path.abspath(folder)), **sections}
         experiment["data"] = {**_data.keys(data, labels, inputs), **(read or {})}
+        reference, disagreement = None, ""
         if isinstance(model, dict):
             experiment["model"] = {**model, **sections.get("model", {})}
         elif model is not None:
             noise = sections.get("tempering", {}).get("path") == "noise"
-            experiment["model"] = {**_models.export(model, _example(data), inputs, noise), **sections.get("model", {})}
+            example = _example(data)
+            reference = Reference(model, _models.export(model, example, inputs, noise), example.shape[1:], noise=noise)
+            experiment["model"] = {**reference.keys, **sections.get("model", {})}
+            disagreement = _comparison.before_training(reference, _data.array(data))
+            if disagreement:
+                _program.warn(f"Kelvin {disagreement}")
         length = experiment["train"] = {**sections.get("train", {}), **({} if steps is None else {"steps": steps})}
         file = os.path.join(inputs, "experiment.yaml")
         if "steps" not in length and not _has_own_length(experiment, data, file):
@@ -76,6 +84,8 @@ def train(
                 shown(event)
 
             _program.run("train", file, "--out", folder, *keeping, *going_on, events=hear)
+        if reference:
+            _comparison.record(folder, _comparison.after_training(reference, _data.array(data), folder) or disagreement)
     run = Run(folder)
     _checks.training(run.evaluation, warned)
     return run
@@ -144,8 +154,8 @@ def sample(
 ) -> Samples:
     """Draws n states from the density exp(-energy) / Z by parallel tempering.
 
-    energy: a function in torch or jax.numpy that takes states [batch, dim] and returns [batch], a torch.nn.Module, or (f, params) of JAX.
-        It may be +inf or NaN outside of its support. The samples are float64 if it is written so.
+    energy: a function in torch or jax.numpy that takes states [batch, dim] and returns [batch], a module of PyTorch, Flax NNX or Equinox,
+        or (f, params) of JAX. It may be +inf or NaN outside of its support. The samples are float64 if it is written so.
     bounds: (lower, upper) for all coordinates, or such a pair for each; None stands for no bound.
     prior: draws [m, dim] of the prior, a distribution of SciPy, PyTorch or NumPyro, or a list with one for each coordinate. It says where
         to search for modes; the energy must still contain the prior.
@@ -162,7 +172,7 @@ def sample(
         other than rungs and chains select the ladder on the device, which computes in float32 and takes no bounds, prior or starts.
 
     The result is an array with energy, log_z and a verdict in words, see Samples. Unless the verdict is "mixes", there is a
-    KelvinWarning.
+    KelvinWarning. If Kelvin's energies or gradients are not those of your function, the verdict names the point and both values.
     """
     shape = (dim,) if isinstance(dim, int) else tuple(dim)
     size = int(np.prod(shape))
@@ -170,9 +180,10 @@ def sample(
         if beta != 1 or any(option is not None for option in (bounds, prior, starts, names, scale, ess, log_z_error, time, scans, out)):
             raise ValueError("given, times: work only with seed, tempering and sampler: leave the other options out")
         with tempfile.TemporaryDirectory() as folder:
-            asked = [*_questions.model_flags(energy, times, shape, folder), *_questions.given_flags(given)]
+            factors = _questions.Factors(energy, times, shape, folder)
+            asked = _questions.given_flags(given)
             asked += ["--samples", n, "--seed", seed, *_ladder_flags(sections, n, None, None)]
-            return read_samples(*_questions.sample(asked, folder), shape)
+            return read_samples(*_questions.sample(factors, asked, folder), shape)
     flags: list[object] = ["--samples", n, "--beta", beta, "--seed", seed, "--dim", size, *_ladder_flags(sections, n, scans, scale)]
     for flag, value in (("--ess", ess), ("--log-z-error", log_z_error), ("--time", None if time is None else f"{time:.3f}s")):
         flags += [] if value is None else [flag, value]
@@ -190,10 +201,8 @@ def sample(
         example = np.random.default_rng(0).normal(0, scale or 1.0, (2, *shape))
         if starts is not None:  # PyTorch's distributions refuse states outside of their support
             example = _rows("starts", starts, shape)[[0, -1]].reshape(example.shape)
-        dtype = _models.dtype_of(energy, example)
-        if dtype == "float64" and _models.is_jax(energy):  # weights would be read as float32
-            energy = functools.partial(*energy)
-        keys = _models.export(energy, example, folder, False, dtype)
+        keys, dtype = _models.export_fixed(energy, example, folder)
+        reference = Reference(energy, keys, shape, dtype)
         flags += ["--params", keys["params"]] if "params" in keys else []
         if out is not None:
             os.makedirs(out, exist_ok=True)
@@ -205,8 +214,22 @@ def sample(
                 found.update(event)
             shown(event)
 
-        _program.run("sample", "--model", keys["path"], *flags, "--trajectory", "--out", file, events=hear)
+        probes = os.path.join(folder, "probes.npz")  # only the sampler of posteriors writes it
+        try:
+            _program.run("sample", "--model", keys["path"], *flags, "--probes", probes, "--trajectory", "--out", file, events=hear)
+        except _program.KelvinError as error:
+            if os.path.exists(probes) and (disagreement := _comparison.of_posterior(reference, probes, beta)):
+                error.args = (f"{error}\nKelvin {disagreement}",)
+            raise
         samples = read_samples(file, found, shape)
+        if os.path.exists(probes):
+            disagreement = _comparison.of_posterior(reference, probes, beta)
+        else:
+            disagreement = _comparison.of_samples(reference, samples.x, beta)
+    if disagreement:
+        samples.verdict = found["verdict"] = disagreement
+        if out is not None:
+            _comparison.mark_report(os.fspath(out), disagreement)
     said = " ".join([found.get("verdict") or "", *found.get("warnings", [])])
     _checks.sampling(found, longer="" if "--scans" in said or "--time" in said else f"use scans={4 * (scans or _SCANS)}")
     return samples

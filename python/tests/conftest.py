@@ -29,3 +29,14 @@ class Program:
 def program(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     return Program(tmp_path, monkeypatch)
+
+
+@pytest.fixture(scope="module")
+def real_program(tmp_path_factory):
+    """Lets the package use the program in KELVIN_TEST_PROGRAM, in a temporary folder."""
+    if not os.environ.get("KELVIN_TEST_PROGRAM"):
+        pytest.skip("KELVIN_TEST_PROGRAM names no program")
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setenv("KELVIN_PROGRAM", os.environ["KELVIN_TEST_PROGRAM"])
+        patch.chdir(tmp_path_factory.mktemp("work"))
+        yield

@@ -97,6 +97,7 @@ def test_every_verdict_but_mixes_warns(program, tmp_path, monkeypatch, verdict, 
     np.savez(tmp_path / "s.npz", x=np.zeros((4, 2)))
     (tmp_path / "run.json").write_text("{}")
     monkeypatch.setattr("kelvin._models.export", lambda *_: {"path": "energy.onnx"})
+    monkeypatch.setattr("kelvin._comparison.of_samples", lambda *_: "")
     program.plays(
         sample={"copy": "s.npz", "events": [{"event": "samples", "verdict": verdict}]},
         session={"sample": {"copy": "s.npz", "result": {"verdict": verdict}}},

@@ -1,0 +1,87 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/spf13/cobra"
+
+	"github.com/kelvin-ebm/kelvin/internal/probes"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
+)
+
+// probeRequest has the settings of the command probe.
+type probeRequest struct {
+	model, trained, out string
+	tape                bool
+	backend             backendFlags
+}
+
+// newProbeCommand is hidden: it serves the Python package, which comes with the same version of the program.
+func newProbeCommand() *cobra.Command {
+	var r probeRequest
+	cmd := &cobra.Command{
+		Use:   "probe POINTS --model FILE",
+		Short: "Evaluate an exported function as training and sampling do",
+		Long: `Evaluate an exported function and its gradient in float32, on the backend and on that of its chains. POINTS is an npz file
+with one array [n, dim] of float64; for a function of x and sigma, the last column is sigma. The result has ENGINE.x,
+ENGINE.energy and ENGINE.gradient for each engine.`,
+		Example: "  coordinator probe points.npz --model energy.onnx --out values.npz",
+		Hidden:  true,
+		Args:    exactlyOneFile,
+		RunE:    func(cmd *cobra.Command, args []string) error { return r.run(cmd, args[0]) },
+	}
+	f := cmd.Flags()
+	f.StringVar(&r.model, "model", "", "the function, an .onnx or .mlir `file`")
+	f.StringVar(&r.trained, "trained", "", "safetensors `file` of weights that replace those of the model")
+	f.StringVar(&r.out, "out", "values.npz", "npz `file` of the results")
+	f.BoolVar(&r.tape, "tape", false, "also evaluate in float64, as the sampler of posteriors does")
+	r.backend.add(cmd)
+	r.backend.addParams(cmd, "those of the .mlir of JAX")
+	return cmd
+}
+
+func (r *probeRequest) run(cmd call, points string) (err error) {
+	if r.model == "" {
+		return usageErrorf("--model: missing, want an .onnx or .mlir file")
+	}
+	arrays, err := datasets.ReadNPZ(points)
+	if err != nil {
+		return err
+	}
+	var x []float64
+	if len(arrays) == 1 && len(arrays[0].Shape) == 2 {
+		x, _ = arrays[0].Data.([]float64)
+	}
+	if len(x) == 0 {
+		return fmt.Errorf("%s: no points, want one array [n, dim] of float64", points)
+	}
+	f, err := probes.ReadFunction(r.model, r.backend.params, r.trained, arrays[0].Shape[1])
+	if err != nil {
+		return fmt.Errorf("%s: %w", r.model, err)
+	}
+	b, err := r.backend.open(cmd)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, b.Close()) }()
+	var results []datasets.Array
+	for _, engine := range slices.Compact([]*backend.Backend{b, b.Chains()}) {
+		values, err := f.OnBackend(cmd.Context(), engine, x)
+		if err != nil {
+			return fmt.Errorf("%s: %w", r.model, err)
+		}
+		results = append(results, values.Arrays(engine.Kind())...)
+	}
+	if r.tape {
+		values, err := f.OnTape(x)
+		if err != nil {
+			return fmt.Errorf("%s: %w", r.model, err)
+		}
+		results = append(results, values.Arrays("tape")...)
+	}
+	return runs.WriteArrays(r.out, results)
+}

@@ -1,0 +1,191 @@
+"""Compares Kelvin with the function that the user wrote: chooses the points, gets Kelvin's values, and words the verdict.
+
+An exporter, the importer or a backend may change a function, and chains mix as well for a wrong one. Each comparison returns a verdict
+that begins with VERDICT, or "" if the two agree.
+"""
+
+from __future__ import annotations
+
+import dataclasses
+import glob
+import html
+import json
+import os
+import pathlib
+import re
+import tempfile
+from typing import Any
+
+import numpy as np
+
+from . import _agreement, _models, _program
+from ._reference import Reference, Values
+
+VERDICT = "differs from your function"
+RUN_FILE = "disagreement.txt"  # in a run's folder, with the verdict
+
+_ADVICE = "look for Python state, random numbers, custom gradients or operations across the batch in it; without these, report a bug"
+_POINTS = 32  # of each kind
+_SCANNED_NUMBERS = 1 << 15  # of the states among which Kelvin looks for extreme and non-finite energies
+_WIDENINGS = (2, 4)  # of states around their mean, as on hotter rungs
+_NEGLIGIBLE = 50  # nats above the samples, plus one for each coordinate
+_BACKEND_RTOL = 1e-4  # sums of many terms in float32
+_TAPE_RTOL = {"float32": 2e-6, "float64": 1e-9}  # by the type of the function's constants
+
+
+def of_posterior(reference: Reference, probes: str, beta: float) -> str:
+    """Compares at the points of `coordinator sample --probes`: final states, starts, and where the sampler found no finite energy."""
+    found = read_values(probes)
+    final = found.get("final")
+    ceiling = _ceiling(final, beta) if final else np.inf
+    if outside := found.get("non_finite"):
+        rows = _spaced(len(outside.x), 4 * _POINTS)
+        if final:
+            with np.errstate(all="ignore"):
+                distances = np.abs((outside.x - final.x.mean(0)) / final.x.std(0)).max(1)
+            rows = np.union1d(rows, np.argsort(distances)[:_POINTS])
+        found["non_finite"] = outside[rows]
+    for kind, where in [("final", "a sample"), ("non_finite", "a point that was rejected"), ("start", "a starting point")]:
+        if kind in found and (text := _agreement.disagreement(reference, found[kind], rtol=_TAPE_RTOL[reference.dtype], ceiling=ceiling)):
+            return _verdict(text, where)
+    return ""
+
+
+def of_samples(reference: Reference, samples: np.ndarray, beta: float = 1.0) -> str:
+    """Compares at and around samples [n, ...] that were drawn on a backend."""
+    return _on_backends(reference, samples, "among or near the samples", [], beta=beta)
+
+
+def before_training(reference: Reference, data: np.ndarray) -> str:
+    """Compares at and around rows [n, ...] of the data. It uses the Go backend, which compiles at once."""
+    with _models.as_trained(reference.energy, None) as energy:
+        return _on_backends(dataclasses.replace(reference, energy=energy), data, "with the initial weights", ["--backend", "go"])
+
+
+def after_training(reference: Reference, data: np.ndarray, folder: str) -> str:
+    """Compares the trained network with what `Run.load_into` returns, at rows of the data and at the run's samples, on its backends."""
+    run = pathlib.Path(folder)
+    states = [_scanned(data)]
+    if (run / "samples.npz").exists():
+        with np.load(run / "samples.npz") as samples:
+            states += [_scanned(samples["x"])] if samples["x"][0].size == states[0].shape[1] else []
+    keys = dict(reference.keys)  # a resumed run keeps the files with which it began
+    for path in glob.glob(os.path.join(glob.escape(folder), "model-*")):
+        keys["params" if path.endswith(".safetensors") else "path"] = path
+    info = json.loads((run / "run.json").read_text(encoding="utf-8"))
+    backend = info["backend"] if info.get("chains_on") in (None, "", info["backend"]) else "auto"
+    flags = ["--trained", run / "params.safetensors", "--backend", backend]
+    with _models.as_trained(reference.energy, folder) as energy:
+        trained = dataclasses.replace(reference, energy=energy, keys=keys)
+        return _on_backends(trained, _network_inputs(np.concatenate(states), folder), "with the trained weights", flags)
+
+
+def _network_inputs(x: np.ndarray, folder: str) -> np.ndarray:
+    """Rows [n, dim] in the units of the data, scaled and whitened as a run does before it calls the network."""
+    from safetensors import safe_open
+
+    with safe_open(os.path.join(folder, "model.safetensors"), "numpy") as file:
+        saved = {name.removeprefix("kelvin."): file.get_tensor(name) for name in file.keys() if name.startswith("kelvin.")}
+    if len(saved.get("data.shift", ())) == x.shape[1]:
+        x = (x - saved["data.shift"]) * saved["data.scale"]
+    if "whitening.matrix" in saved:
+        x, matrix = x - saved["whitening.mean"], saved["whitening.matrix"]
+        x = x * matrix if matrix.ndim == 1 else x @ matrix.T
+    return x
+
+
+def _on_backends(reference: Reference, states: np.ndarray, where: str, flags: list[Any], beta: float | None = None) -> str:
+    """Lets Kelvin evaluate many states and wider copies of them, and compares some: evenly spaced, extreme and non-finite ones.
+
+    With beta the states are samples of exp(-beta E), so that points of far higher energy do not matter.
+    """
+    states = _scanned(states)
+    n = len(states)
+    if n == 0:
+        return ""
+    mean = states.mean(0)
+    x = np.concatenate([states, mean + np.resize(_WIDENINGS, (n, 1)) * (states - mean)])
+    if reference.noise:
+        levels = np.geomspace(0.01, 2, 7) * (np.ptp(states) or 1)
+        x = np.column_stack([x, np.resize(levels, len(x))])
+    try:
+        engines = evaluate(reference.keys, x.astype("float32"), flags)
+    except _program.KelvinError as error:
+        _program.warn(f"Kelvin's energies were not compared with your function: {error}")
+        return ""
+    for engine, values in engines.items():
+        broken = np.flatnonzero(~np.isfinite(values.energy) | ~np.isfinite(values.gradient).all(1))
+        extremes = [values.energy[:n].argmin(), values.energy[:n].argmax()]
+        rows = np.unique(np.concatenate([_spaced(n), n + _spaced(n, _POINTS - 2), extremes, broken[_spaced(len(broken))]]))
+        ceiling = _ceiling(values[:n], beta) if beta else np.inf
+        if text := _agreement.disagreement(reference, values[rows], rtol=_BACKEND_RTOL, far=rows >= n, ceiling=ceiling):
+            return _verdict(text, f"{where}, backend {engine}")
+    return ""
+
+
+def evaluate(keys: dict[str, Any], x: np.ndarray, flags: list[Any]) -> dict[str, Values]:
+    """Kelvin's values of an exported function at rows x [n, dim], for each engine that the flags of `coordinator probe` select."""
+    with tempfile.TemporaryDirectory() as folder:
+        points, out = os.path.join(folder, "points.npz"), os.path.join(folder, "values.npz")
+        np.savez(points, x=np.ascontiguousarray(x, "float64"))
+        params = ["--params", keys["params"]] if "params" in keys else []
+        _program.run("probe", points, "--model", keys["path"], *params, *flags, "--out", out)
+        return read_values(out)
+
+
+def read_values(path: str) -> dict[str, Values]:
+    with np.load(path) as file:
+        names = [key.removesuffix(".x") for key in file if key.endswith(".x")]
+        return {name: Values(file[f"{name}.x"], file[f"{name}.energy"], file[f"{name}.gradient"]) for name in names}
+
+
+def _scanned(states: np.ndarray) -> np.ndarray:
+    """Evenly spaced states as rows of float64, without those that have missing values."""
+    size = int(np.prod(states.shape[1:]))
+    rows = np.asarray(states[_spaced(len(states), max(_POINTS, min(32 * _POINTS, _SCANNED_NUMBERS // size)))], "float64").reshape(-1, size)
+    return np.asarray(rows[np.isfinite(rows).all(1)])
+
+
+def _spaced(n: int, count: int = _POINTS) -> np.ndarray:
+    return np.linspace(0, n - 1, min(n, count)).astype(int)
+
+
+def _ceiling(samples: Values, beta: float) -> float:
+    finite = samples.energy[np.isfinite(samples.energy)]
+    return float(finite.max() + (_NEGLIGIBLE + samples.x.shape[1]) / beta) if len(finite) else np.inf
+
+
+def _verdict(text: str, where: str) -> str:
+    return f"{VERDICT}: {text} ({where}); do: {_ADVICE}"
+
+
+def record(folder: str, verdict: str) -> None:
+    """Stores the outcome of a comparison in a run's folder."""
+    path = pathlib.Path(folder, RUN_FILE)
+    if verdict:
+        path.write_text(verdict + "\n", encoding="utf-8")
+        mark_report(folder, verdict)
+    else:
+        path.unlink(missing_ok=True)
+
+
+def recorded(folder: str) -> str:
+    """The disagreement that is stored in a run's folder; "" if there is none."""
+    path = pathlib.Path(folder, RUN_FILE)
+    return path.read_text(encoding="utf-8").strip() if path.exists() else ""
+
+
+def overruled(found: dict[str, Any], verdict: str) -> dict[str, Any]:
+    """An answer of the program with a disagreement in place of its verdicts, unless that is ""."""
+    if not verdict:
+        return found
+    others = {"samples_verdict": verdict, "mixes": False}
+    return {**found, "verdict": verdict, **{key: value for key, value in others.items() if key in found}}
+
+
+def mark_report(folder: str, verdict: str) -> None:
+    """Puts a disagreement at the top of the report in a folder, in place of the program's verdicts, which knew nothing of it."""
+    path = pathlib.Path(folder, "report.html")
+    if path.exists():
+        page = re.sub(r'<p class="(verdict[^"]*">|finding">[Mm]ixes).*?</p>', "", path.read_text(encoding="utf-8"), flags=re.DOTALL)
+        path.write_text(page.replace("</h1>", f'</h1>\n<p class="verdict">Kelvin {html.escape(verdict)}</p>', 1), encoding="utf-8")

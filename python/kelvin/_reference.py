@@ -1,0 +1,122 @@
+"""Evaluates the user's own function, in PyTorch or JAX, at points where Kelvin has evaluated its export."""
+
+from __future__ import annotations
+
+import contextlib
+import dataclasses
+import functools
+import warnings
+from typing import Any
+
+import numpy as np
+
+from . import _models
+
+_BATCH = 32  # rows per call; always as many, so that JAX compiles once
+
+
+@dataclasses.dataclass
+class Values:
+    """Points x [n, dim], their energy [n] and its gradient [n, dim]. With a noise level, that is the last column, and its gradient 0."""
+
+    x: np.ndarray
+    energy: np.ndarray
+    gradient: np.ndarray
+
+    def __getitem__(self, rows: Any) -> Values:
+        return Values(self.x[rows], self.energy[rows], self.gradient[rows])
+
+
+@dataclasses.dataclass
+class Reference:
+    """An energy as `_models.export` got it, with the keys of its files, the shape of a state, and the type in which it is written."""
+
+    energy: Any
+    keys: dict[str, Any]
+    shape: tuple[int, ...]
+    dtype: str = "float32"
+    noise: bool = False
+    error: Exception | None = None  # the last one that the function has raised
+
+    def at(self, x: np.ndarray, dtype: str | None = None) -> tuple[Values, np.ndarray]:
+        """The values at rows x [n, dim], and for each row whether the function has returned; else its values are NaN."""
+        values = Values(x, np.full(len(x), np.nan), np.full(x.shape, np.nan))
+        returned = np.zeros(len(x), bool)
+        batches = [np.arange(first, min(first + _BATCH, len(x))) for first in range(0, len(x), _BATCH)]
+        while batches:
+            rows = batches.pop()
+            try:
+                values.energy[rows], values.gradient[rows] = self._batch(x[rows], dtype or self.dtype)
+                returned[rows] = True
+            except Exception as error:  # PyTorch raises for a whole batch if one matrix is singular; JAX never looks at values
+                self.error = error
+                if len(rows) > 1 and self.keys["kind"] == "onnx":
+                    batches += np.array_split(rows, 2)
+        return values, returned
+
+    def _batch(self, rows: np.ndarray, dtype: str) -> tuple[np.ndarray, np.ndarray]:
+        size = int(np.prod(self.shape))
+        evaluate = self._in_torch if self.keys["kind"] == "onnx" else self._in_jax
+        with warnings.catch_warnings():
+            warnings.simplefilter("ignore")  # of overflows at far points, and of float64 where the function was written for float32
+            full = np.resize(rows, (_BATCH, rows.shape[1])).astype(dtype)
+            energy, gradient = evaluate(full[:, :size].reshape(-1, *self.shape), *full[:, size:].T)
+        gradient = np.pad(np.asarray(gradient).reshape(_BATCH, size), ((0, 0), (0, int(self.noise))))
+        return np.asarray(energy)[: len(rows)], gradient[: len(rows)]
+
+    def _in_torch(self, x: np.ndarray, *sigma: np.ndarray) -> tuple[Any, Any]:
+        from unittest import mock
+
+        import torch
+
+        with contextlib.ExitStack() as stack:
+            stack.enter_context(torch.inference_mode(False))
+            stack.enter_context(torch.enable_grad())
+            stack.enter_context(mock.patch.object(torch.distributions.Distribution, "_validate_args", False))  # as in the export
+            if x.dtype != self.dtype:
+                stack.enter_context(_torch_in_float64())
+            states = torch.tensor(x, requires_grad=True)
+            energy = self.energy(states.clone(), *map(torch.tensor, sigma)).reshape(len(x), -1).sum(1)
+            if not energy.requires_grad:
+                return energy.double(), np.full(x.shape, np.nan)
+            return energy.detach().double(), torch.autograd.grad(energy.sum(), states, materialize_grads=True)[0]
+
+    def _in_jax(self, x: np.ndarray, *sigma: np.ndarray) -> tuple[Any, Any]:
+        import jax
+
+        before = jax.config.jax_enable_x64
+        jax.config.update("jax_enable_x64", bool(before or x.dtype != self.dtype))
+        try:
+            with jax.default_matmul_precision("highest"), jax.debug_nans(False):  # a GPU would round products to 11 bits
+                gradient, energy = self._jax_gradient(x, *sigma)
+            return energy, gradient
+        finally:
+            jax.config.update("jax_enable_x64", before)
+
+    @functools.cached_property
+    def _jax_gradient(self) -> Any:
+        import jax
+
+        function = _models.jax_function(self.energy)
+
+        def total(x: Any, *sigma: Any) -> tuple[Any, Any]:
+            energy = function(x, *sigma).reshape(len(x), -1).sum(1)
+            return energy.sum(), energy
+
+        return jax.jit(jax.grad(total, has_aux=True))
+
+
+def _torch_in_float64() -> Any:
+    """A context in which PyTorch's operations take and return float64 in place of float32, also for tensors in closures."""
+    import torch
+
+    def widened(value: Any) -> Any:
+        if type(value) in (list, tuple):
+            return type(value)(map(widened, value))
+        return value.double() if isinstance(value, torch.Tensor) and value.dtype == torch.float32 else value
+
+    class InFloat64(torch.overrides.TorchFunctionMode):
+        def __torch_function__(self, function: Any, types: Any, args: Any = (), kwargs: Any = None) -> Any:
+            return widened(function(*widened(args), **{key: widened(value) for key, value in (kwargs or {}).items()}))
+
+    return InFloat64()
