@@ -77,7 +77,7 @@ To start: ` + "`coordinator demo`" + ` trains an example to look at, and ` + "`c
 	}
 	fitHelp(root)
 	helpWithoutCommand(root)
-	refuseRepeatedFlags(root)
+	warnOfRepeatedFlags(root)
 	root.SetHelpCommandGroupID("machine")
 	root.SetCompletionCommandGroupID("machine")
 	return root
@@ -118,12 +118,12 @@ func checkCommand(root *cobra.Command, args []string) (*cobra.Command, error) {
 	return cmd, nil
 }
 
-// refuseRepeatedFlags makes a second value for a flag a usage error, in a command and all below it.
-func refuseRepeatedFlags(cmd *cobra.Command) {
-	flagonce.Guard(cmd.Flags())
-	flagonce.Guard(cmd.PersistentFlags())
+// warnOfRepeatedFlags warns when a second value of a flag replaces the first, in a command and all below it.
+func warnOfRepeatedFlags(cmd *cobra.Command) {
+	flagonce.Guard(cmd.Flags(), cmd.ErrOrStderr)
+	flagonce.Guard(cmd.PersistentFlags(), cmd.ErrOrStderr)
 	for _, sub := range cmd.Commands() {
-		refuseRepeatedFlags(sub)
+		warnOfRepeatedFlags(sub)
 	}
 }
 

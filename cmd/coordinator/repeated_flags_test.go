@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bytes"
 	"strings"
 	"testing"
 
@@ -8,19 +9,41 @@ import (
 	"github.com/spf13/pflag"
 )
 
-func TestOnlyListsTakeASecondValue(t *testing.T) {
+// Every flag of every command takes a second value. Unless it holds a list, the last value wins, with one warning.
+func TestRepeatedFlags(t *testing.T) {
+	var stderr bytes.Buffer
 	var check func(cmd *cobra.Command)
 	check = func(cmd *cobra.Command) {
-		cmd.LocalFlags().VisitAll(func(f *pflag.Flag) {
+		flags := cmd.LocalFlags()
+		flags.VisitAll(func(f *pflag.Flag) {
+			set := func(value string) {
+				if f.Value.Type() == "duration" {
+					value += "s"
+				}
+				if err := flags.Set(f.Name, value); err != nil {
+					t.Errorf("%s: %v", cmd.CommandPath(), err)
+				}
+			}
+			stderr.Reset()
+			set("1")
+			want := f.Value.String()
+			set("1")
+			if stderr.Len() > 0 {
+				t.Errorf("%s --%s: the same value twice: %s", cmd.CommandPath(), f.Name, &stderr)
+			}
+			set("0")
+			set("1")
 			_, list := f.Value.(pflag.SliceValue)
-			f.Changed = true
-			if err := f.Value.Set("1"); list != (err == nil || !strings.Contains(err.Error(), "given twice")) {
-				t.Errorf("%s --%s, of type %s: %v", cmd.CommandPath(), f.Name, f.Value.Type(), err)
+			warnings := strings.Count(stderr.String(), "warning: --"+f.Name+" is given more than once")
+			if list && warnings > 0 || !list && (warnings != 1 || f.Value.String() != want) {
+				t.Errorf("%s --%s: value %s with %d warnings", cmd.CommandPath(), f.Name, f.Value, warnings)
 			}
 		})
 		for _, sub := range cmd.Commands() {
 			check(sub)
 		}
 	}
-	check(newRootCommand())
+	root := newRootCommand()
+	root.SetErr(&stderr)
+	check(root)
 }

@@ -299,7 +299,7 @@ func (s *session) answer(ctx context.Context, r request) (a answer) {
 
 // decode sets the fields of an operation, which it has bound to flags, and the model of the session.
 func (s *session) decode(fields map[string]any, op operation, flags *pflag.FlagSet) error {
-	flagonce.Guard(flags)
+	flagonce.Guard(flags, s.cmd.ErrOrStderr)
 	withPoints, needsPoints := op.(onPoints)
 	if n, is := fields["samples"].(json.Number); is {
 		if n, err := n.Int64(); err != nil || n > mostDrawn {

@@ -117,7 +117,7 @@ and 43 would another attempt fail again.`,
 	f.BoolVar(&o.noInstall, "no-install", false, "never download the XLA plugin (also KELVIN_NO_INSTALL=1)")
 	f.StringVar(&o.logFormat, "log", "auto", "text, json or auto, which is text at a terminal")
 	f.StringVar(&o.logLevel, "log-level", "info", "debug, info, warn or error")
-	flagonce.Guard(f)
+	flagonce.Guard(f, cmd.ErrOrStderr)
 	return cmd
 }
 

@@ -60,11 +60,15 @@ func TestFaultsOfTheCommandLine(t *testing.T) {
 	}
 }
 
-func TestReplicaRefusesAFlagGivenTwice(t *testing.T) {
+func TestReplicaUsesTheLastValueOfAFlag(t *testing.T) {
+	var stderr strings.Builder
 	cmd := newCommand()
-	cmd.SetArgs([]string{"--id", "a", "--id", "b"})
-	if err := cmd.ExecuteContext(t.Context()); !errors.Is(err, replica.ErrConfig) || !strings.Contains(err.Error(), `given twice, first as "a"`) {
-		t.Errorf("%v, want both values", err)
+	cmd.SetErr(&stderr)
+	if err := cmd.ParseFlags([]string{"--id", "a", "--id", "b"}); err != nil {
+		t.Fatal(err)
+	}
+	if id := cmd.Flag("id").Value.String(); id != "b" || !strings.Contains(stderr.String(), "warning: --id is given more than once") {
+		t.Errorf("id %q and %q, want b and a warning", id, &stderr)
 	}
 }
 

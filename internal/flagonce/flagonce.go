@@ -1,22 +1,23 @@
-// Package flagonce makes command-line flags refuse a second value, which would silently replace the first:
+// Package flagonce warns when a second value of a command-line flag replaces the first:
 //
-//	flagonce.Guard(cmd.Flags())
+//	flagonce.Guard(cmd.Flags(), cmd.ErrOrStderr)
 package flagonce
 
 import (
 	"fmt"
+	"io"
 
 	"github.com/spf13/pflag"
 )
 
-// Guard makes every flag of a set that holds one value refuse a different second one. Flags that hold lists may still be repeated, and so
-// may the same value, with which nothing is lost. Calling it again changes nothing.
-func Guard(flags *pflag.FlagSet) {
+// Guard makes every single-valued flag of a set write one warning to stderr() when it gets different values. The last value wins, so that
+// wrapper scripts can override their own defaults. The warning omits the values, which may be secrets. Calling Guard again changes nothing.
+func Guard(flags *pflag.FlagSet, stderr func() io.Writer) {
 	flags.VisitAll(func(f *pflag.Flag) {
 		switch f.Value.(type) {
 		case pflag.SliceValue, *single:
 		default:
-			f.Value = &single{Value: f.Value, flag: f}
+			f.Value = &single{Value: f.Value, flag: f, stderr: stderr}
 		}
 	})
 }
@@ -24,14 +25,17 @@ func Guard(flags *pflag.FlagSet) {
 // single is the value of a guarded flag.
 type single struct {
 	pflag.Value
-	flag  *pflag.Flag
-	first string
+	flag     *pflag.Flag
+	stderr   func() io.Writer
+	previous string
+	warned   bool
 }
 
 func (s *single) Set(text string) error {
-	if s.flag.Changed && text != s.first {
-		return fmt.Errorf("given twice, first as %q: it takes one value, leave out the other", s.first)
+	if s.flag.Changed && text != s.previous && !s.warned {
+		fmt.Fprintf(s.stderr(), "warning: --%s is given more than once: the last value is used\n", s.flag.Name)
+		s.warned = true
 	}
-	s.first = text
+	s.previous = text
 	return s.Value.Set(text)
 }
