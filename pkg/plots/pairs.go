@@ -99,10 +99,11 @@ func Pairs(data, samples []float64, dim int, o PairsOptions) (*Figure, error) {
 					cell.frame(th.Grid)
 					switch {
 					case row == col:
+						ofData, ofModel := histogramHeights(data, samples, dim, col, axes[col])
 						if len(data) > 0 {
-							cell.histogram(data, dim, col, th.Data)
+							cell.histogram(ofData, th.Data)
 						}
-						cell.histogram(samples, dim, col, th.Model)
+						cell.histogram(ofModel, th.Model)
 					case row < col:
 						cell.points(data, dim, col, row, th.Data)
 					default:
@@ -166,21 +167,38 @@ func (c cell) points(rows []float64, dim, col, row int, in color.NRGBA) {
 	}
 }
 
-// histogram draws the shares of 24 bins. Its full height is a quarter of all rows, so that two histograms can be compared.
-func (c cell) histogram(rows []float64, dim, col int, in color.NRGBA) {
-	const bins, full = 24, 0.25
-	var counts [bins]float64
-	for i := col; i < len(rows); i += dim {
-		if bin := int(math.Floor((rows[i] - c.x[0]) / (c.x[1] - c.x[0]) * bins)); bin >= 0 && bin < bins {
-			counts[bin] += float64(dim) / float64(len(rows))
+// pairBins is the number of bins of a histogram in [Pairs].
+const pairBins = 24
+
+// histogramHeights returns the shares of data and samples [n, dim] in the bins of a column, both divided by the largest share of either.
+func histogramHeights(data, samples []float64, dim, col int, span [2]float64) (ofData, ofModel []float64) {
+	shares := func(rows []float64) []float64 {
+		out := make([]float64, pairBins)
+		for i := col; i < len(rows); i += dim {
+			bin := (rows[i] - span[0]) / (span[1] - span[0]) * pairBins
+			if bin >= 0 && bin < pairBins {
+				out[int(bin)] += float64(dim) / float64(len(rows))
+			}
 		}
+		return out
 	}
+	ofData, ofModel = shares(data), shares(samples)
+	tallest := max(slices.Max(ofData), slices.Max(ofModel), math.SmallestNonzeroFloat64)
+	for i := range pairBins {
+		ofData[i] /= tallest
+		ofModel[i] /= tallest
+	}
+	return ofData, ofModel
+}
+
+// histogram draws heights from 0 to 1.
+func (c cell) histogram(heights []float64, in color.NRGBA) {
 	var line []vg.Point
 	room := c.Max.Y - c.Min.Y - labelSize - 8
-	for i, share := range counts {
-		y := c.Min.Y + room*vg.Length(min(1, share/full))
+	for i, height := range heights {
+		y := c.Min.Y + room*vg.Length(height)
 		for _, edge := range []int{i, i + 1} {
-			line = append(line, vg.Point{X: c.Min.X + (c.Max.X-c.Min.X)*vg.Length(edge)/bins, Y: y})
+			line = append(line, vg.Point{X: c.Min.X + (c.Max.X-c.Min.X)*vg.Length(edge)/pairBins, Y: y})
 		}
 	}
 	c.StrokeLines(draw.LineStyle{Color: in, Width: 1.2}, line)

@@ -106,3 +106,15 @@ func TestTheDensityIsSeenBehindThePoints(t *testing.T) {
 		t.Errorf("%.0f %% of the density is seen behind 20,000 points, want 90 %%", 100*seen)
 	}
 }
+
+// Tall bins keep their proportions, within a set and between the two.
+func TestHistogramsAreNotClipped(t *testing.T) {
+	data, samples := []float64{0, 1}, []float64{0, 0, 0, 0, 1}
+	ofData, ofModel := histogramHeights(data, samples, 1, 0, [2]float64{0, pairBins})
+	got := []float64{ofData[0], ofData[1], ofModel[0], ofModel[1]}
+	for i, share := range []float64{0.5, 0.5, 0.8, 0.2} {
+		if math.Abs(got[i]-share/0.8) > 1e-12 {
+			t.Errorf("a share of %g has the height %g beside one of 0.8", share, got[i])
+		}
+	}
+}

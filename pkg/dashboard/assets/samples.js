@@ -102,9 +102,11 @@ export function drawPairs(board, samples, data, width) {
       g.beginPath();
       g.rect(left, top, inner, inner);
       g.clip();
-      for (const [rows, dim, color] of sets) {
+      const shares = row === col ? sets.map(([rows, dim]) => binShares(rows, dim, row, ranges[row])) : [];
+      const tallest = Math.max(...shares.flat()) || 1; // one scale for data and samples
+      for (const [k, [rows, dim, color]] of sets.entries()) {
         g.fillStyle = g.strokeStyle = color;
-        if (row === col) histogram(g, rows, dim, row, ranges[row], left, top, inner);
+        if (row === col) histogram(g, shares[k].map((share) => share / tallest), left, top, inner);
         else {
           g.globalAlpha = 0.5;
           for (let at = 0; at < rows.length; at += dim) g.fillRect(left + place(rows[at + col], ranges[col]) - 1, top + inner - place(rows[at + row], ranges[row]) - 1, 2, 2);
@@ -119,20 +121,25 @@ export function drawPairs(board, samples, data, width) {
   return `Blue: data. Orange: ${number(samples.rows.length / samples.dim)} chains of the target rung. Each axis spans the range of the data.${samples.dim > n ? ` The first ${n} columns.` : ""}`;
 }
 
-function histogram(g, rows, dim, column, [lo, hi], left, top, inner) {
+// binShares returns the share of the rows in each bin of a column.
+function binShares(rows, dim, column, [lo, hi]) {
   const counts = new Array(24).fill(0);
   let n = 0;
   for (let at = column; at < rows.length; at += dim, n++) {
     const bin = Math.floor(((rows[at] - lo) / (hi - lo)) * counts.length);
     if (bin >= 0 && bin < counts.length) counts[bin]++;
   }
-  const most = 0.25 * n; // the same height for the same share, in data and samples
+  return counts.map((count) => count / n);
+}
+
+// histogram draws heights from 0 to 1.
+function histogram(g, heights, left, top, inner) {
   g.lineWidth = 1.5;
   g.beginPath();
-  counts.forEach((k, i) => {
-    const y = top + inner - Math.min(1, k / most) * (inner - 20);
-    g[i ? "lineTo" : "moveTo"](left + (i / counts.length) * inner, y);
-    g.lineTo(left + ((i + 1) / counts.length) * inner, y);
+  heights.forEach((height, i) => {
+    const y = top + inner - height * (inner - 20);
+    g[i ? "lineTo" : "moveTo"](left + (i / heights.length) * inner, y);
+    g.lineTo(left + ((i + 1) / heights.length) * inner, y);
   });
   g.stroke();
 }
