@@ -170,16 +170,22 @@ func logZLines(t *evaluation.Tempering, known *float64) []string {
 	if r.LogZDoubt() != "" {
 		line += ", not reliable"
 	}
-	relation := "between"
-	if z.Forward > z.Bridge || z.Bridge > z.Reverse {
-		relation = "not between"
-	}
-	lines := []string{line, fmt.Sprintf("  %s forward %s (%s) and reverse %s (%s)", relation,
+	lines := []string{line, fmt.Sprintf("  forward %s (%s), reverse %s (%s)",
 		evaluation.Uncertain(z.Forward, z.ForwardErr), evaluation.ParetoRemark(z.ForwardK), evaluation.Uncertain(z.Reverse, z.ReverseErr), evaluation.ParetoRemark(z.ReverseK))}
+	if outOfOrder(z) {
+		lines = append(lines, "  the estimates violate the order forward ≤ bridge ≤ reverse by more than three standard errors")
+	}
 	if both := evaluation.BothPaths(r); both != "" {
 		lines = append(lines, wrapped("", both))
 	}
 	return lines
+}
+
+// outOfOrder reports whether estimates of log Z contradict their expected order beyond their errors. Noise alone often reverses them.
+func outOfOrder(z *tempering.LogZ) bool {
+	const standardErrors = 3
+	return z.Forward-z.Bridge > standardErrors*math.Hypot(z.ForwardErr, z.BridgeErr) ||
+		z.Bridge-z.Reverse > standardErrors*math.Hypot(z.BridgeErr, z.ReverseErr)
 }
 
 // verdictLines returns the verdict of a round, the comparison with known values, further warnings, and the limits of the verdict.
