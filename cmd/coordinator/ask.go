@@ -126,6 +126,7 @@ func openSource(cmd call, dir string, e *energyFlags, b backendFlags, dim int) (
 		if s.run, err = openRun(cmd, dir, b); err != nil {
 			return nil, err
 		}
+		warnOfPoorFit(cmd, s.run, b)
 		s.device, s.model, s.close = s.run.Backend, s.run.Ask, s.run.Close
 		return s, nil
 	case e.model != "":

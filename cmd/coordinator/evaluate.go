@@ -5,6 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
+	"path/filepath"
 
 	"github.com/spf13/cobra"
 
@@ -21,9 +23,10 @@ func newEvaluateCommand() *cobra.Command {
 		Use:   "evaluate --run DIR",
 		Short: "Evaluate a trained model on held-out data",
 		Long: `Evaluate a trained model on held-out data. The results are: the test likelihood, by quadrature in one or two dimensions and
-with log Z from a ladder in others; whether the ladder mixes; the maximum mean discrepancy and the sliced Wasserstein
-distance between samples and test set; and the coverage of known modes. Ctrl-C while log Z is measured shows the results so far;
-the exit code is then 130.
+with log Z from a ladder in others; the likelihood of cheap baselines; whether the ladder mixes; the AUROC of a classifier, the
+maximum mean discrepancy and the sliced Wasserstein distance between samples and test set; and the coverage of known modes.
+The line "verdict" is about the chains, and the line "model" about the fit. Ctrl-C while log Z is measured shows the results so
+far; the exit code is then 130.
 
 Unless the experiment sets its lengths, an evaluation does at most half the work of the training, counted in gradients.
 --scans, --measure, --samples and --chains make it shorter or longer, with any ladder; --budget 0 only removes the limit.`,
@@ -127,6 +130,26 @@ func openRun(cmd call, dir string, b backendFlags) (*runs.Run, error) {
 	return run, nil
 }
 
+// storedEvaluation returns the evaluation in a run's folder; the zero value if it has none that can be read.
+func storedEvaluation(dir string) (ev evaluation.Evaluation) {
+	text, err := os.ReadFile(filepath.Join(dir, "evaluation.json"))
+	if err != nil || json.Unmarshal(text, &ev) != nil {
+		return evaluation.Evaluation{}
+	}
+	return ev
+}
+
+// warnOfPoorFit repeats what the evaluation of a run's weights has found, since a verdict of "mixes" could be taken for a good model.
+func warnOfPoorFit(cmd call, run *runs.Run, b backendFlags) {
+	if b.params != "" || keptFor(cmd) != nil { // other weights; or a session, which would repeat it for every request
+		return
+	}
+	w := cmd.ErrOrStderr()
+	if ev := storedEvaluation(run.Dir); ev.PoorFit && ev.Step == run.Trainer.Step() {
+		fmt.Fprintln(w, sentence(w, "warning: ", "the model fits its data poorly: "+ev.Fit))
+	}
+}
+
 // evaluationSheet has a row for each figure of a model, for the terminal w.
 func evaluationSheet(w io.Writer, ev *evaluation.Evaluation) *sheet {
 	s := &sheet{title: fmt.Sprintf("%s, step %d, on %s", ev.Name, ev.Step, ev.Backend), header: []string{"figure", "value", "remark"}}
@@ -143,7 +166,7 @@ func evaluationSheet(w io.Writer, ev *evaluation.Evaluation) *sheet {
 	return s
 }
 
-// adviceLines returns the verdict on a model's ladder, and the advice about the model.
+// adviceLines returns the verdict on a model's ladder, how well the model fits, and the warnings about it.
 func adviceLines(w io.Writer, ev *evaluation.Evaluation) (lines []string) {
 	if t := ev.Drawn(); t != nil {
 		lines = verdictLines(t.Final())
@@ -151,8 +174,18 @@ func adviceLines(w io.Writer, ev *evaluation.Evaluation) (lines []string) {
 			lines = append(lines, sentence(w, "log Z, from a ladder of its own: ", ev.Verdict))
 		}
 	}
+	if ev.Fit != "" {
+		prefix := "model: "
+		if ev.PoorFit {
+			prefix = "model: poor fit, even if the chains mix: "
+		}
+		if ev.PoorFit && ev.Verdict == "" && ev.SamplesVerdict == "" {
+			prefix = "model: poor fit: "
+		}
+		lines = append(lines, sentence(w, prefix, ev.Fit))
+	}
 	for _, a := range ev.Advice {
-		lines = append(lines, sentence(w, "advice: ", a))
+		lines = append(lines, sentence(w, "warning: ", a))
 	}
 	return lines
 }

@@ -359,6 +359,7 @@ func sampleRun(cmd call, dir, out, temperingOut string, o evaluation.DrawOptions
 	if err = errors.Join(err, rounds.err); err != nil {
 		return drawn, err
 	}
+	warnOfPoorFit(cmd, run, b)
 	n := len(x.X) / run.Parts.Data.Dim
 	if n > 0 {
 		if err := run.WriteSamples(out, x); err != nil {

@@ -16,8 +16,7 @@ const (
 	drawSamples = iota
 	drawData
 	drawProjection
-	drawHalves
-	drawFit
+	drawResamples
 )
 
 // MMDOptions are the settings of MMD2. The zero value has the defaults.
@@ -278,8 +277,9 @@ type Frechet struct {
 	Squared    float64 // Mean + Covariance
 	Mean       float64 // |μa − μb|²
 	Covariance float64 // tr(Ca + Cb − 2(Ca^½ Cb Ca^½)^½)
-	// Null is the same distance between two disjoint random parts of the data with NullRows rows each, which shows the result for equal
-	// distributions. It decreases like one over the number of rows. Only values well above it show a difference.
+	// Null is the distance that equal distributions have at the same two sample sizes, on which it depends strongly: the mean over
+	// bootstrap resamples of the data, of NullRows rows (as many as the samples) and of as many as the data. It is somewhat too low
+	// unless the data have several times more rows than columns. Only values well above it show a difference.
 	Null     float64
 	NullRows int
 }
@@ -302,16 +302,23 @@ func FrechetDistance(samples, data []float64, dim int, o FrechetOptions) (Freche
 	if err != nil {
 		return fail(err)
 	}
-	out.NullRows = min(len(samples), len(data)/2) / dim
-	var parts [2][]float64
-	for k, i := range rng.New(o.Seed, rng.Evaluate, drawHalves, 0).Perm(len(data) / dim)[:2*out.NullRows] {
-		parts[k%2] = append(parts[k%2], data[i*dim:(i+1)*dim]...)
+	const resamples = 4
+	stream := rng.New(o.Seed, rng.Evaluate, drawResamples, 0)
+	resample := func(numbers int) []float64 {
+		rows := make([]float64, 0, numbers)
+		for len(rows) < numbers {
+			rows = append(rows, data[stream.IntN(len(data)/dim)*dim:][:dim]...)
+		}
+		return rows
 	}
-	null, err := frechet(parts[0], parts[1], dim)
-	if err != nil {
-		return fail(err)
+	out.NullRows = len(samples) / dim
+	for range resamples {
+		null, err := frechet(resample(len(samples)), resample(len(data)), dim)
+		if err != nil {
+			return fail(err)
+		}
+		out.Null += null.Squared / resamples
 	}
-	out.Null = null.Squared
 	return out, nil
 }
 

@@ -99,17 +99,24 @@ func TestFrechetDistanceOfEqualSets(t *testing.T) {
 // sample is much larger.
 func TestFrechetNullIsTheScale(t *testing.T) {
 	distribution := make([]float64, 20)
-	data, same := normals(1, 4000, distribution, 1), normals(2, 2000, distribution, 1)
-	got, err := FrechetDistance(same, data, 20, FrechetOptions{})
-	if err != nil {
-		t.Fatal(err)
+	for _, sizes := range [][2]int{{200, 4000}, {500, 500}, {2000, 200}} {
+		const repeats = 5 // one distance has 230 degrees of freedom, so their sum is within 5 %
+		squared, null := 0.0, 0.0
+		for seed := range uint64(repeats) {
+			got, err := FrechetDistance(normals(10+seed, sizes[0], distribution, 1), normals(20+seed, sizes[1], distribution, 1), 20, FrechetOptions{Seed: seed})
+			if err != nil || got.NullRows != sizes[0] {
+				t.Fatalf("%+v, %v", got, err)
+			}
+			squared += got.Squared
+			null += got.Null
+		}
+		if math.Abs(squared/null-1) > 0.2 {
+			t.Errorf("%v rows of one distribution: the distance is %.2f times Null, want 1", sizes, squared/null)
+		}
 	}
-	// 4000 and 2000 rows against 2000 and 2000: in proportion 1/4000 + 1/2000 to 2/2000, a factor of ¾.
-	if got.NullRows != 2000 || got.Squared < 0.5*got.Null || got.Squared > got.Null {
-		t.Errorf("%+v, want about 0.75 of Null", got)
-	}
+	data := normals(1, 4000, distribution, 1)
 	distribution[0] = 0.5
-	if got, err = FrechetDistance(normals(3, 2000, distribution, 1), data, 20, FrechetOptions{}); err != nil || got.Squared < 3*got.Null || math.Abs(got.Mean-0.25) > 0.1 {
+	if got, err := FrechetDistance(normals(3, 2000, distribution, 1), data, 20, FrechetOptions{}); err != nil || got.Squared < 3*got.Null || math.Abs(got.Mean-0.25) > 0.1 {
 		t.Errorf("%+v, %v, want a mean part of 0.25 ± 0.1, well above Null", got, err)
 	}
 }

@@ -55,7 +55,7 @@ type Parts struct {
 
 	// transform maps rows in the units of the file to the states of the chains; nil if these are the rows of Data. See transform.go.
 	transform *columns.Transform
-	imputer   *imputer // nil unless rows have gaps
+	imputer   *imputer // nil without a transform
 
 	past    []PastModel                          // earlier models that an evaluation uses as a ladder; nil for the ladder of the experiment
 	fitted  *models.Gaussian                     // fitted to the training rows, with their width; nil until gaussian is called

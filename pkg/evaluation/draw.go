@@ -33,7 +33,8 @@ type Samples struct {
 	// flow and a descent.
 	Round *tempering.Round
 
-	half []float32 // discrete states of the same chains after half of the scans; nil for a ladder, where restarts are more informative
+	noisy []float32 // X before it was denoised; nil unless it was
+	half  []float32 // discrete states of the same chains after half of the scans; nil for a ladder, where restarts are more informative
 	// recorded is X as the file of a table would have it, for a model with a transform of the columns: in its units, and without noise.
 	recorded, recordedTrajectory []float64
 }

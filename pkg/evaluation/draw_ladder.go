@@ -67,7 +67,11 @@ func (p *Parts) witnesses() *datasets.Dataset {
 	}
 	rows := p.trainingRows()
 	if p.transform != nil && rows != nil && p.jacobians[rows] == nil {
-		rows, _ = p.statesOf(rows, rowsAsked)
+		reader := *p
+		if rows != p.Data { // read for this call: the model's imputer must not keep them alive
+			reader.imputer = newImputer(p.Mixture)
+		}
+		rows, _ = reader.statesOf(rows, rowsAsked)
 	}
 	return rows
 }

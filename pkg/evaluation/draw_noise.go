@@ -114,6 +114,7 @@ func (p *Parts) drawNoise(ctx context.Context, b *backend.Backend, w trainedStat
 		return out, err
 	}
 	ctx = context.WithoutCancel(ctx) // an interrupted ladder returns the samples so far
+	out.noisy = out.X
 	if out.X, err = p.denoise(ctx, b, w.theta, out.X); err == nil && out.Trajectory != nil {
 		out.Trajectory, err = p.denoise(ctx, b, w.theta, out.Trajectory)
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/conditional"
 	"github.com/kelvin-ebm/kelvin/internal/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
 // This file gives states to rows with gaps (data.missing: keep). The gaps are drawn from the mixture, given the other cells: multiple
@@ -18,8 +19,13 @@ const gapNoise = 8
 
 // imputer keeps the completions of rows, each made when it is first needed. They depend only on the mixture, the seed and the row.
 type imputer struct {
-	mixture *conditional.Mixture
+	mixture func() *conditional.Mixture
 	rows    sync.Map // imputedRow → *completions
+}
+
+// newImputer returns an imputer that costs nothing until a row has a gap.
+func newImputer(q *models.NormalMixture) *imputer {
+	return &imputer{mixture: sync.OnceValue(func() *conditional.Mixture { return conditional.New(q) })}
 }
 
 type imputedRow struct {
@@ -33,15 +39,18 @@ type completions struct {
 	likelihood float64   // log density of the known cells under the mixture, in the units of the file
 }
 
-// prepareGaps makes the imputer if rows have gaps. Test rows get one completion as their values, for pictures and distances.
+// prepareGaps gives every model with a transform an imputer, since one that was opened without its rows may read them later.
+// Test rows get one completion as their values, for pictures and distances.
 func (p *Parts) prepareGaps() error {
+	if p.transform != nil {
+		p.imputer = newImputer(p.Mixture)
+	}
 	if !slices.ContainsFunc([]*datasets.Dataset{p.Data, p.Data.Validation, p.Test}, func(d *datasets.Dataset) bool { return d != nil && d.Gaps != nil }) {
 		return nil
 	}
 	if p.transform == nil {
 		return fmt.Errorf("data: %s has rows with gaps, and the model has no transform of the columns to draw them with: use data.missing: drop", p.Data.Name)
 	}
-	p.imputer = &imputer{mixture: conditional.New(p.Mixture)}
 	drawn := make([]float64, p.Test.Dim)
 	for i, gaps := range p.Test.Gaps {
 		if gaps == nil {
@@ -67,7 +76,7 @@ func (p *Parts) completed(d *datasets.Dataset, i int) *completions {
 	p.unscale(row)
 	lo, hi, logScale := p.transform.Box(row, d.Gaps[i])
 	c, copies := &completions{}, max(1, min(mostCopies, mostNumbers/(d.N()*d.Dim)))
-	c.states, c.likelihood = p.imputer.mixture.Given(conditional.Box{Lo: lo, Hi: hi}).Resampled(rng.New(p.Config.Seed, rng.Dequantise, uint64(i), gapNoise), draws, copies)
+	c.states, c.likelihood = p.imputer.mixture().Given(conditional.Box{Lo: lo, Hi: hi}).Resampled(rng.New(p.Config.Seed, rng.Dequantise, uint64(i), gapNoise), draws, copies)
 	c.likelihood += logScale
 	p.imputer.rows.Store(imputedRow{d, i}, c)
 	return c

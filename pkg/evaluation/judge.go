@@ -1,21 +1,21 @@
 package evaluation
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"math"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
-	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/progress"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
-// Estimate is the result of a simple density estimate that was fitted to the training rows, for the same test rows as the model.
+// Estimate is the result of a baseline that was fitted to the training rows, for the same test rows as the model.
 type Estimate struct {
-	Name    string   `json:"name"`    // "kernel density estimate", "Gaussian mixture"
+	Name    string   `json:"name"`    // "kernel density estimate", "Gaussian mixture", "Gaussian" or "model of independent sites"
 	Setting string   `json:"setting"` // selected settings, in words
 	NLL     float64  `json:"nll"`     // mean −log p(x) over the test rows, in nats
 	Better  *float64 `json:"better"`  // how much better than the model it is, in nats per row; negative if it is worse; null without an NLL of the model
@@ -76,8 +76,8 @@ func spread(d *datasets.Dataset, n int) []float64 {
 	return out
 }
 
-// judge measures overfitting, and compares the model with simple estimates.
-func (p *Parts) judge(ev *Evaluation, l engine.Learner) error {
+// judge measures overfitting, and compares the model with baselines; see [Parts.compare] for clean.
+func (p *Parts) judge(ctx context.Context, ev *Evaluation, l engine.Learner, clean *datasets.Dataset) error {
 	if p.field() != nil || p.NoLaw {
 		return nil
 	}
@@ -94,55 +94,7 @@ func (p *Parts) judge(ev *Evaluation, l engine.Learner) error {
 		return nil
 	}
 	ev.TrainNLL = new(train + *ev.LogZ)
-	return p.compare(ev, energy.values)
-}
-
-// comparedRows limits the number of test rows for simple estimates.
-const comparedRows = 2000
-
-// compare compares simple density estimates with the model, row by row.
-func (p *Parts) compare(ev *Evaluation, energy []float64) error {
-	dim, n := p.Data.Dim, p.Test.N()
-	if dim > diagnostics.MaxEstimateDim || p.sites != nil || p.imputer != nil { // the estimates know neither discrete states nor gaps
-		return nil
-	}
-	m := min(n, comparedRows)
-	own := make([]float64, m)
-	for i := range m {
-		own[i] = energy[i*n/m] + *ev.LogZ + p.jacobian(p.Test, i*n/m) // the estimates get the transformed columns too
-	}
-	estimates, err := diagnostics.SimpleEstimates(spread(p.Data, 2*atOnce/dim), spread(p.Test, m), dim, diagnostics.EstimateOptions{Seed: p.Config.Seed})
-	if errors.Is(err, diagnostics.ErrNoEstimate) {
-		return nil
-	}
-	if err != nil {
-		return err
-	}
-	// If these are only some of the test rows, estimate the likelihood of all from the difference to another likelihood that is known for all.
-	near, ofAll := own, *ev.NLL
-	if known := p.trueNLL(m); len(known) > 0 && ev.TrueNLL != nil {
-		near, ofAll = known, *ev.TrueNLL
-	}
-	for _, e := range estimates {
-		better := make([]float64, m)
-		nll := ofAll
-		for i, l := range e.LogDensity {
-			better[i] = own[i] + l
-			nll -= (near[i] + l) / float64(m)
-		}
-		if ev.noise = max(ev.noise, e.Width/2); p.transform != nil {
-			e.Setting += ", on the transformed columns"
-		}
-		by, stdErr := sampling.MeanAndError(better)
-		if ev.NLLKind == "bridge" && ev.Evidence != nil && ev.Evidence.BridgeErr > 0 {
-			stdErr = math.Hypot(stdErr, ev.Evidence.BridgeErr)
-		}
-		if math.IsNaN(by+stdErr) || math.IsInf(nll+by+stdErr, 0) {
-			continue // for example with a single row
-		}
-		ev.Estimates = append(ev.Estimates, Estimate{Name: e.Name, Setting: e.Setting, NLL: nll, Better: &by, StdErr: &stdErr})
-	}
-	return nil
+	return p.compare(ctx, ev, energy, clean)
 }
 
 // trueNLL returns −log p under the data's own distribution for n evenly spaced test rows; nil if it is not known.
@@ -157,21 +109,6 @@ func (p *Parts) trueNLL(n int) []float64 {
 		out = append(out, -distribution.LogDensity(rows[at:at+p.Test.Dim]))
 	}
 	return out
-}
-
-// better returns the best estimate that is certainly better than the model; nil if there is none.
-func (ev *Evaluation) better() *Estimate {
-	return ev.best(func(e Estimate) bool { return ev.NLLDoubt == "" && *e.Better > sure**e.StdErr })
-}
-
-// best returns the best of the estimates that were compared with the model and for which is returns true; nil if there is none.
-func (ev *Evaluation) best(is func(Estimate) bool) (best *Estimate) {
-	for i, e := range ev.Estimates {
-		if e.Better != nil && is(e) && (best == nil || e.NLL < best.NLL) {
-			best = &ev.Estimates[i]
-		}
-	}
-	return best
 }
 
 // Trouble adds the problems at the end of the training to an evaluation.
@@ -208,7 +145,28 @@ func (p *Parts) advise(ev *Evaluation) (out []string) {
 		}
 		out = append(out, text+".")
 	}
+	if text := ev.detected(); text != "" {
+		if len(out) == 0 {
+			text += ": do not use them in place of data; " + p.betterSamples(ev)
+		}
+		out = append(out, progress.Sentence(text))
+	}
 	return out
+}
+
+// betterSamples returns the remedy for samples that are unlike the data.
+func (p *Parts) betterSamples(ev *Evaluation) string {
+	c := p.Config
+	switch {
+	case p.noisy() != nil && ev.Detection != nil && *ev.Detection <= easyAUROC: // the noisy states are right
+		return fmt.Sprintf("noise of %.3g hides the detail: remove extreme values from the data, or try a smaller tempering.sigma_min than %g",
+			p.noisy().SigmaMin, c.Tempering.SigmaMin)
+	case p.Mixture != nil && numberOf(c.Model.Components) > 0 && len(p.Mixture.Weights) > *c.Model.Components:
+		return fmt.Sprintf("try more model.components than %d, or fewer columns", *c.Model.Components)
+	case p.Mixture != nil:
+		return "try more rows, or leave out columns that others determine (data.leave_out)"
+	}
+	return "try " + p.moreLearning()
 }
 
 // moreLearning returns the settings to change for a model that is not trained enough.
@@ -222,7 +180,11 @@ func (p *Parts) moreLearning() string {
 	if rate.Kind == "constant" {
 		falling = " and an optimizer.lr that falls over the run, as the default does"
 	}
-	text := fmt.Sprintf("more train.steps than %d%s, then wider layers", p.Steps, falling)
+	larger := "wider layers"
+	if _, coupling := p.Network.(models.Coupling); coupling {
+		larger = "a larger model"
+	}
+	text := fmt.Sprintf("more train.steps than %d%s, then %s", p.Steps, falling, larger)
 	if c.Loss.Chains() {
 		text += fmt.Sprintf(" or more tempering.chains than %d", c.Tempering.Chains)
 	}

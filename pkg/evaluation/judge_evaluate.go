@@ -48,10 +48,22 @@ type Evaluation struct {
 	BaseNLL    *float64   `json:"base_nll"`                   // mean −log p(x) over the test rows under that base alone
 	Kept       *int       `json:"kept_step,omitempty"`        // step of the model's weights if train.patience selected them; 0 is the start
 	Transforms []string   `json:"transforms,omitempty"`       // for each column of numbers under model.transform: auto: linear, log or normal_scores
-	Estimates  []Estimate `json:"simple_estimates,omitempty"` // the same rows under a kernel density estimate and a Gaussian mixture
+	Estimates  []Estimate `json:"simple_estimates,omitempty"` // the same rows under each baseline
 	Outside    *float64   `json:"samples_outside"`            // share of the samples far outside of all data
 	Troubles   []Trouble  `json:"troubles,omitempty"`         // problems at the end of the training
 	Advice     []string   `json:"advice,omitempty"`           // certain problems of the model, and what to change
+
+	// Fit compares the model with its best baseline, and its samples with the test rows, in one line; empty if neither was possible.
+	// Verdict says nothing about that.
+	Fit string `json:"fit,omitempty"`
+	// PoorFit is set if a baseline is clearly better, or a test easily tells the samples from the test rows. Advice then says which.
+	PoorFit bool `json:"poor_fit"`
+	// Detection is the cross-validated AUROC of boosted trees that tell samples from test rows: 0.5 is ideal, and 1 the worst. It is nil
+	// with fewer than about 30 of either.
+	Detection       *float64 `json:"detection_auroc"`
+	DetectionNullSD *float64 `json:"detection_null_sd"` // its standard deviation for equal distributions
+	// DetectionTrain is the same AUROC for training rows in place of the samples. It is nil unless both differ from the test rows.
+	DetectionTrain *float64 `json:"detection_train_auroc,omitempty"`
 
 	Samples   int      `json:"samples"`
 	MMD2      *float64 `json:"mmd2"`         // squared maximum mean discrepancy of samples and test rows, unbiased
@@ -92,7 +104,7 @@ type Evaluation struct {
 	LabelAccuracy  *float64 `json:"label_accuracy"`    // share of the samples that it assigns to their requested label
 	ClassTV        *float64 `json:"class_tv"`          // total variation distance between the classes of the samples and of the data
 	Frechet        *float64 `json:"frechet"`           // squared Fréchet distance in the classifier's features
-	FrechetNull    *float64 `json:"frechet_null"`      // the same between two parts of the data
+	FrechetNull    *float64 `json:"frechet_null"`      // the same for equal distributions, at the same sample sizes
 
 	// The replay buffer of a short-run model, judged like the samples; left out for other models.
 	BufferMMD2    *float64 `json:"buffer_mmd2"`
@@ -213,7 +225,7 @@ func (p *Parts) evaluate(ctx context.Context, b *backend.Backend, l engine.Learn
 	if p.Test.N() > 0 {
 		modelled := p.modelled()
 		figure(modelled.likelihood(ctx, b, w, ev, l))
-		figure(modelled.judge(ev, l))
+		figure(modelled.judge(ctx, ev, l, p.Data))
 		if slices.ContainsFunc(p.Test.Gaps, func(gaps []bool) bool { return gaps != nil }) {
 			ev.Notes = append(ev.Notes, "test rows have gaps: the likelihood is that of their known cells; in pictures and distances the gaps are drawn from the mixture")
 		}
@@ -240,8 +252,10 @@ func (p *Parts) evaluate(ctx context.Context, b *backend.Backend, l engine.Learn
 		figure(p.discrepancy(ev))
 		figure(p.space().distances(ev))
 		figure(p.classify(ev))
+		p.detect(ev)
 	}
 	figure(p.judgeBuffer(ev, l))
+	ev.judgeFit()
 	ev.Advice = p.advise(ev)
 	return ev, nil
 }

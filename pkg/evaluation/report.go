@@ -64,11 +64,14 @@ func (ev *Evaluation) verdict() string {
 		before, _, _ := strings.Cut(t.Text, ":") // the rest is among the warnings
 		parts = append(parts, progress.Sentence(before))
 	}
+	if ev.PoorFit {
+		parts = append(parts, "The model fits the data poorly.")
+	}
 	if ev.Overfitted {
 		parts = append(parts, "The model overfits.")
 	}
 	parts = append(parts, ev.aboutLikelihood(), ev.compared())
-	parts = append(append(parts, ev.aboutSamples()...), ev.chosen())
+	parts = append(append(parts, ev.aboutSamples()...), ev.aboutChains(), ev.chosen())
 	return strings.Join(slices.DeleteFunc(parts, func(s string) bool { return s == "" }), " ")
 }
 
@@ -91,16 +94,21 @@ func (ev *Evaluation) aboutLikelihood() string {
 	return text + "."
 }
 
-// compared compares the model with the best baseline; "" if the baseline is certainly better, since the advice says so.
+// compared compares the model with its best baseline; "" without one.
 func (ev *Evaluation) compared() string {
-	best := ev.best(func(Estimate) bool { return true })
-	if best == nil || ev.Quoted() == nil || ev.better() != nil {
+	if text := ev.againstBaseline(); text != "" {
+		return "The model is " + text + "."
+	}
+	return ""
+}
+
+// aboutChains returns the first words of the verdict, which the section on tempering has in full; "" without chains.
+func (ev *Evaluation) aboutChains() string {
+	status, _, _ := strings.Cut(cmp.Or(ev.Verdict, ev.SamplesVerdict), ":")
+	if status == "" {
 		return ""
 	}
-	if by := -*best.Better; by > sure**best.StdErr {
-		return fmt.Sprintf("The model beats the best baseline, a %s, by %s nats.", best.Name, Uncertain(by, *best.StdErr))
-	}
-	return fmt.Sprintf("The model is as good as the best baseline, a %s.", best.Name)
+	return fmt.Sprintf("Verdict on the chains, not on the fit: %s.", status)
 }
 
 // aboutSamples compares the samples with held-out data.
@@ -112,13 +120,19 @@ func (ev *Evaluation) aboutSamples() (out []string) {
 		out = append(out, fmt.Sprintf("%.3g %% of the samples show the requested label.", 100**ev.LabelAccuracy))
 	}
 	if ev.Frechet != nil && ev.FrechetNull != nil {
-		out = append(out, fmt.Sprintf("The samples have a Fréchet distance of %.3g from held-out data; real data have %.3g.", *ev.Frechet, *ev.FrechetNull))
+		out = append(out, fmt.Sprintf("The samples have a Fréchet distance of %.3g from held-out data; as many real rows would have %.3g.", *ev.Frechet, *ev.FrechetNull))
+	}
+	if ev.Detection != nil {
+		out = append(out, fmt.Sprintf("A classifier of samples against held-out data has an AUROC of %.2f; %s.", *ev.Detection, ev.idealAUROC()))
 	}
 	if ev.MMD2 != nil {
+		const suspicious = 2 // standard deviations
 		switch sd := *ev.MMD2 / *ev.MMDNullSD; {
-		case sd < 3 && (ev.Overfitted || len(ev.Troubles) > 0):
-			out = append(out, fmt.Sprintf("An MMD test of the samples does not detect this problem (%.1f σ).", math.Abs(sd)))
-		case sd < 3:
+		case sd >= suspicious && sd < sure:
+			out = append(out, fmt.Sprintf("An MMD test finds weak evidence that the samples differ from held-out data (%.1f σ).", sd))
+		case sd < sure && (ev.Overfitted || ev.PoorFit || len(ev.Troubles) > 0):
+			out = append(out, fmt.Sprintf("An MMD test of the samples does not detect the problem (%.1f σ).", math.Abs(sd)))
+		case sd < sure:
 			out = append(out, fmt.Sprintf("An MMD test cannot tell the samples from held-out data (%.1f σ).", math.Abs(sd)))
 		default:
 			out = append(out, fmt.Sprintf("An MMD test finds that the samples differ from held-out data (%.1f σ).", sd))

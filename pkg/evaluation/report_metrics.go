@@ -48,8 +48,9 @@ func (ev *Evaluation) Numbers() []Number {
 		{Key: "train_nll", Title: "training NLL", Unit: "nats", Format: "%.4f", Head: true, Value: training, Remark: "of rows that the model has seen"},
 		{Key: "generalisation_gap", Title: "generalisation gap", Unit: "nats", Format: "%.4f", Better: Lower, Value: ev.Gap, Remark: gap},
 	}
+	best := ev.best(func(Estimate) bool { return true })
 	for _, e := range ev.Estimates {
-		out = append(out, Number{Title: "NLL of a " + e.Name, Unit: "nats", Format: "%.4f", Head: true, Value: &e.NLL, Remark: e.Setting + ", same rows"})
+		out = append(out, Number{Title: "NLL of a " + e.Name, Unit: "nats", Format: "%.4f", Head: best == nil || e.Name == best.Name, Value: &e.NLL, Remark: e.Setting + ", same rows"})
 	}
 	var modes *float64
 	if ev.ModesHit != nil {
@@ -61,12 +62,13 @@ func (ev *Evaluation) Numbers() []Number {
 		{Key: "entropy", Title: "entropy of the data distribution", Unit: "nats", Format: "%.4f", Head: ev.TrueNLL == nil, Value: ev.Entropy, Remark: "nats; what that is on average, whatever the rows"},
 		{Key: "bits_per_dim", Title: "bits per number", Format: "%.4f", Head: true, Value: bits, Remark: "the test NLL, in the numbers of the data's file"},
 		{Key: "log_z", Title: "log Z", Unit: "nats", Format: "%.4f", Value: ev.LogZ, Remark: map[string]string{"quadrature": "by quadrature", "bridge": "by the bridge", byImportance: "by importance sampling", "enumeration": "all states added up"}[ev.NLLKind]},
+		{Key: "detection_auroc", Title: "detection AUROC", Format: "%.3f", Better: Lower, Head: true, Value: ev.Detection, Remark: fmt.Sprintf("samples against test rows; 0.5 ± %.2g is ideal", numberOf(ev.DetectionNullSD))},
 		{Key: "mmd2", Title: "MMD²", Format: "%.3g", Better: Lower, Head: true, Value: ev.MMD2, Remark: fmt.Sprintf("± %.2g if both distributions were equal", numberOf(ev.MMDNullSD)), Missing: ev.SamplesDoubt},
 		{Key: "sliced_w1", Title: "sliced Wasserstein-1", Format: "%.4f", Head: true, Value: ev.SlicedW1, Remark: fmt.Sprintf("%d samples", ev.Samples)},
 		{Key: "sliced_w2", Title: "sliced Wasserstein-2", Format: "%.4f", Better: Lower, Value: ev.SlicedW2, Remark: fmt.Sprintf("%d samples", ev.Samples)},
 		{Key: "modes_hit", Title: "modes found", Format: "%.0f", Better: Higher, Head: true, Value: modes, Remark: fmt.Sprintf("of %d; %.1f %% of the samples are in one", numberOf(ev.Modes), 100*numberOf(ev.InsideAny))},
 		{Key: "mode_tv", Title: "mode weights, TV", Format: "%.4f", Better: Lower, Value: ev.ModeTV, Remark: "total variation from those of the data's distribution"},
-		{Key: "frechet", Title: "Fréchet distance", Format: "%.4g", Better: Lower, Head: true, Value: ev.Frechet, Remark: fmt.Sprintf("%.3g between two parts of the data; in a classifier's features", numberOf(ev.FrechetNull))},
+		{Key: "frechet", Title: "Fréchet distance", Format: "%.4g", Better: Lower, Head: true, Value: ev.Frechet, Remark: fmt.Sprintf("%.3g for as many real rows; in a classifier's features", numberOf(ev.FrechetNull))},
 		{Key: "class_tv", Title: "class shares, TV", Format: "%.4f", Value: ev.ClassTV, Remark: "total variation, by a classifier"},
 		{Key: "buffer_mmd2", Title: "MMD² of the replay buffer", Format: "%.3g", Value: ev.BufferMMD2, Remark: "the chains of the training, not new ones"},
 		{Key: "buffer_frechet", Title: "Fréchet distance of the replay buffer", Format: "%.4g", Value: ev.BufferFrechet},

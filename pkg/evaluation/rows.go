@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/rng"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
@@ -54,6 +55,36 @@ func rowsOf(d *datasets.Dataset, seed uint64) diagnostics.Rows {
 // dealt returns the indices of n rows, each repeated according to its weight.
 func dealt(d *datasets.Dataset, n int, seed uint64) []int {
 	return datasets.NewWeightedBatcher(d.Weights, n, seed).Indices(0)
+}
+
+// representative returns at most n rows [n·dim] of equal weight that represent the data.
+func representative(d *datasets.Dataset, n int, seed uint64) (rows []float64) {
+	if d.Weights == nil && d.N() <= n {
+		return all(d)
+	}
+	indices := randomRows(d.N(), d.Weights, n, seed)
+	rows = make([]float64, len(indices)*d.Dim)
+	for k, i := range indices {
+		d.ReadRow(rows[k*d.Dim:(k+1)*d.Dim], i)
+	}
+	return rows
+}
+
+// randomRows returns min(n, total) ascending indices below total. With weights [total] they are repeated or left out according to these.
+// Otherwise there is one from each of n equal ranges, since an even step could follow a period of the rows.
+func randomRows(total int, weights []float64, n int, seed uint64) []int {
+	const rowStream = 44
+	n = min(n, total)
+	if weights != nil {
+		return slices.Sorted(slices.Values(datasets.NewWeightedBatcher(weights, n, seed).Indices(0)))
+	}
+	stream := rng.New(seed, rng.Evaluate, rowStream, 0)
+	out := make([]int, n)
+	for k := range out {
+		from, to := k*total/n, (k+1)*total/n
+		out[k] = from + stream.IntN(to-from)
+	}
+	return out
 }
 
 // labelled returns some rows for such a diagnostic, with their labels.

@@ -55,8 +55,9 @@ var layers = [][]string{
 	{"pkg/imported", "internal/gputest"},
 	{"pkg/internal/derivatives"},
 	{"pkg/backend", "pkg/taylor"},
-	{"pkg/tempering", "pkg/averaging", "pkg/buffer", "pkg/schedules"},
+	{"pkg/tempering", "pkg/averaging", "pkg/buffer", "pkg/schedules", "pkg/internal/detection"},
 	{"pkg/diagnostics", "pkg/internal/tables", "pkg/certs", "pkg/internal/blocks"},
+	{"pkg/internal/baseline"},
 	{"pkg/internal/lanes", "pkg/internal/em", "pkg/internal/fitrows", "internal/columns"},
 	{"internal/atomicfile", "internal/garbage", "internal/rng", "pkg/internal/usertext", "pkg/internal/duration", "pkg/internal/browser", "pkg/internal/hostmem", "pkg/coordinator/hooks", "pkg/coordinator/people/peopletest", "pkg/internal/disk", "pkg/internal/transfer", "pkg/backend/hugepages", "pkg/backend/kept", "pkg/internal/nodes", "pkg/states", "pkg/kinds", "pkg/internal/lanes/gen"},
 	{"pkg/internal/collective", "pkg/internal/mapped", "pkg/internal/fitonce", "internal/shards", "pkg/internal/lazyregexp", "pkg/internal/rowsum", "pkg/internal/notice", "pkg/internal/memo", "pkg/internal/arrays", "internal/flagonce", "pkg/internal/advertise", "internal/subsample", "internal/filecells"},
@@ -112,7 +113,7 @@ var never = map[string][]string{
 }
 
 // pure packages import only the standard library, golang.org/x/sys/cpu, gonum and the counter-based generator.
-var pure = []string{"pkg/tempering", "pkg/averaging", "pkg/buffer", "pkg/diagnostics", "pkg/schedules", "pkg/states", "pkg/kinds", "internal/rng", "pkg/certs"}
+var pure = []string{"pkg/tempering", "pkg/averaging", "pkg/buffer", "pkg/diagnostics", "pkg/schedules", "pkg/states", "pkg/kinds", "internal/rng", "pkg/certs", "pkg/internal/baseline", "pkg/internal/em"}
 
 // TestImportRules checks the imports between packages, and which packages may import which library. Test files are not checked.
 func TestImportRules(t *testing.T) {

@@ -39,7 +39,7 @@ def training(evaluation: dict[str, Any], warned: Container[str]) -> None:
             warn(text)
     if evaluation.get("kept_step") == 0:
         warn(_discarded(evaluation.get("base")))
-    compared = [e for e in evaluation.get("simple_estimates", []) if e["better"] is not None and e["better"] >= 0]
+    compared = [e for e in evaluation.get("simple_estimates", []) if e["better"] is not None and e["better"] > 0.01]  # as the program
     if compared and not any(e["name"] in text for e in compared for text in advice):  # the program names only a certain difference
         best = min(compared, key=lambda e: e["nll"])
         warn(

@@ -25,8 +25,14 @@ _SCANS = 1000  # twice as many as an evaluation measures
 
 
 def open(folder: str | os.PathLike[str]) -> Run:
-    """The Run of an existing folder, which was trained from Python, on the command line or in a cluster."""
-    return Run(folder)
+    """The Run of an existing folder, which was trained from Python, on the command line or in a cluster.
+
+    There is a KelvinWarning if its evaluation has found a poor fit.
+    """
+    run = Run(folder)
+    if fit := run._poor_fit():
+        _program.warn(f"{run.folder}: the model fits its data poorly: {fit}")
+    return run
 
 
 class Run:
@@ -248,7 +254,14 @@ class Run:
         figures = ""
         if os.path.exists(self._path("evaluation.json")) and (nll := self.evaluation.get("nll")) is not None:
             figures = f", {nll:.3f} nats a row" + (" (in doubt)" if self.evaluation.get("nll_doubt") else "")
+        if self._poor_fit():
+            figures += ", poor fit"
         return f"Run({self.folder!r}{figures})"
+
+    def _poor_fit(self) -> str:
+        """Why the evaluation calls the fit poor; "" if it does not, or if there is none."""
+        found = self.evaluation if os.path.exists(self._path("evaluation.json")) else {}
+        return str(found["fit"]) if found.get("poor_fit") else ""
 
 
 def read_samples(path: str, found: dict[str, Any], shape: tuple[int, ...] | None = None) -> Samples:

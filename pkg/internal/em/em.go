@@ -53,6 +53,8 @@ type Options struct {
 	Sparse   bool
 	FitTails bool    // the tails are fitted too; they must have three widths
 	Fewest   float64 // a component with fewer rows is removed
+	// Floor [Dim] is added to the variances of every component; nil for none.
+	Floor []float64
 }
 
 const (
@@ -173,6 +175,13 @@ func (m *Mixture) maximised(rows []float64, o Options) *Mixture {
 		spread := spreads[c*size : (c+1)*size]
 		floats.AddScaled(spread, o.Shrink, pooled)
 		floats.Scale(1/(count+o.Shrink), spread)
+		for j, variance := range o.Floor {
+			if m.Diagonal {
+				spread[j] += variance
+			} else {
+				spread[j*(j+1)/2+j] += variance
+			}
+		}
 		out.Weights, out.Means = append(out.Weights, count+1), append(out.Means, means[c*dim:(c+1)*dim])
 		out.addCovariance(spread)
 	}

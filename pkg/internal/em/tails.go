@@ -112,9 +112,19 @@ func (d Distances) BestTails() (best Tails, density float64) {
 	return best, density
 }
 
+// LogDensity returns the log density of each row with the given tails, in nats.
+func (d Distances) LogDensity(t Tails) []float64 {
+	_, each := d.fit(t, 0, 0)
+	return each
+}
+
 // Fit moves the shares and widths of tails by EM, until an iteration gains less than tolerance nats per row. It also returns the log
 // density of each row.
 func (d Distances) Fit(from Tails, tolerance float64) (t Tails, each []float64) {
+	return d.fit(from, tolerance, mostIterations)
+}
+
+func (d Distances) fit(from Tails, tolerance float64, maxIterations int) (t Tails, each []float64) {
 	k, j := d.Each, len(from.Widths)
 	terms, before := make([]float64, k*j), math.Inf(-1)
 	t, each = from, make([]float64, len(d.Squares)/k)
@@ -136,7 +146,7 @@ func (d Distances) Fit(from Tails, tolerance float64) (t Tails, each []float64) 
 				}
 			}
 		}
-		if round == mostIterations || !(density-before >= tolerance) {
+		if round == maxIterations || !(density-before >= tolerance) {
 			return t, each
 		}
 		t, before = sums.maximised(from, d.Dim), density

@@ -32,6 +32,8 @@ type Options struct {
 	// Gaps marks the numbers that are not known, [n][dim] with nil for a complete row; nil if all are. It needs Transform. The rows must have
 	// possible values there, with which the fit starts.
 	Gaps [][]bool
+	// Quiet hides the progress of a slow fit.
+	Quiet bool
 }
 
 // Base is a density of rows. Callers share it and must not change it.
@@ -65,7 +67,7 @@ func Fit(rows []float64, dim int, o Options) (*Base, error) {
 
 func fit(rows []float64, dim int, o Options) (*Base, error) {
 	say := func(format string, args ...any) {
-		if len(rows)*dim >= slowFit {
+		if len(rows)*dim >= slowFit && !o.Quiet {
 			notice.Say("fitting a mixture: " + fmt.Sprintf(format, args...))
 		}
 	}

@@ -1,0 +1,140 @@
+package evaluation
+
+import (
+	"math"
+	"slices"
+
+	"github.com/kelvin-ebm/kelvin/internal/rng"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/detection"
+
+	"gonum.org/v1/gonum/floats"
+)
+
+// This file lets a classifier tell samples from test rows. It first removes the differences that a perfect model would have too.
+
+const (
+	maxDetectionRows    = 2000 // of each side
+	maxDetectionColumns = 1024
+	// detectionShades is the resolution of pixels. A finer one would only find that samples are never exactly black.
+	detectionShades = 8
+	detectionStream = 45 // under rng.Evaluate
+)
+
+// detect sets the detection AUROC, unless there are too few samples or test rows.
+func (p *Parts) detect(ev *Evaluation) {
+	s, dim, seed := ev.samples, p.Data.Dim, p.Config.Seed
+	if p.Data.N() == 0 {
+		return
+	}
+	columns := randomRows(dim, nil, maxDetectionColumns, seed)
+	states, noise := s.X, 0.0
+	if s.noisy != nil { // denoised samples are smoother than data even under the true distribution
+		states, noise = s.noisy, p.noisy().SigmaMin
+	}
+	stream := rng.New(seed, rng.Evaluate, detectionStream, 0)
+	features := p.detectionFeatures(columns)
+	realRows := func(d *datasets.Dataset) detection.Set {
+		out := detection.Set{Groups: detectionRows(d, s.Labels, seed)}
+		row := make([]float64, dim)
+		for _, i := range out.Groups {
+			d.ReadRow(row, i)
+			p.Data.Augment(row, -1, i) // the model has learnt flips and shifts
+			if noise > 0 {
+				floats.AddScaled(row, noise, stream.Normals(dim))
+			}
+			out.Rows = append(out.Rows, features(row)...)
+		}
+		return out
+	}
+	data := realRows(p.Test)
+	var samples detection.Set
+	n := len(states) / dim
+	for _, i := range randomRows(n, nil, maxDetectionRows, seed) {
+		samples.Rows = append(samples.Rows, features(backend.To64(states[i*dim:(i+1)*dim]))...)
+		samples.Groups = append(samples.Groups, sampleGroup(i, n, s.Chains))
+	}
+	training := realRows(p.Data)
+	step := 0.0
+	if _, image := imagesOf(p.Data); image && noise == 0 {
+		lo, hi := bounds(training.Rows)
+		step = (hi - lo) / (detectionShades - 1)
+	}
+	bins := detection.NewBins(training.Rows, len(columns), step)
+	result, ok := detection.Test(bins, data, samples, seed)
+	if !ok {
+		return
+	}
+	ev.Detection, ev.DetectionNullSD = &result.AUROC, &result.NullSD
+	if ev.detected() == "" {
+		return
+	}
+	// Test rows from another file, or from other clusters of sequences, may differ from the training rows too.
+	control, ok := detection.Test(bins, data, training, seed)
+	if ok && control.AUROC > 0.5+sure*control.NullSD {
+		ev.DetectionTrain = &control.AUROC
+	}
+}
+
+// detectionRows returns the indices of the rows that are compared with samples of the requested labels, which may be nil.
+func detectionRows(d *datasets.Dataset, labels []int32, seed uint64) []int {
+	n, weights := maxDetectionRows, weightsForLabels(d, labels)
+	if weights != nil {
+		total := floats.Sum(weights)
+		if total == 0 {
+			return nil
+		}
+		// Beyond their ESS, rows would be repeats or close relatives, which the classifier could memorise.
+		n = min(n, int(math.Round(total*total/floats.Dot(weights, weights))))
+	}
+	return randomRows(d.N(), weights, n, seed)
+}
+
+// detectionFeatures returns a function that gives some columns of a row in the units of the file, without the noise of categories.
+func (p *Parts) detectionFeatures(columns []int) func(row []float64) []float64 {
+	scaling, indicators := p.Constants().Data, categoryColumns(p.Data)
+	return func(row []float64) []float64 {
+		row = slices.Clone(scaling.Raw(row))
+		for _, j := range indicators {
+			row[j] = math.Round(row[j])
+		}
+		return columnsOf(row, len(row), columns)
+	}
+}
+
+// sampleGroup returns the same number for those of n samples that depend on each other: their chain, or with few chains their period.
+func sampleGroup(i, n, chains int) int {
+	const minGroups = 6
+	switch {
+	case chains == 0:
+		return i
+	case chains < minGroups:
+		return i * minGroups / n
+	}
+	return i % chains
+}
+
+// weightsForLabels returns weights of the rows that give each class its share of the requested labels; nil if all are equal.
+func weightsForLabels(d *datasets.Dataset, labels []int32) []float64 {
+	if labels == nil || len(d.Labels) != d.N() {
+		return d.Weights
+	}
+	weights := slices.Clone(d.Weights)
+	if weights == nil {
+		weights = slices.Repeat([]float64{1}, d.N())
+	}
+	requested, present := map[int]float64{}, map[int]float64{}
+	for _, y := range labels {
+		requested[int(y)]++
+	}
+	for i, y := range d.Labels {
+		present[y] += weights[i]
+	}
+	for i, y := range d.Labels {
+		if weights[i] > 0 {
+			weights[i] *= requested[y] / present[y]
+		}
+	}
+	return weights
+}

@@ -1,0 +1,98 @@
+package evaluation
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+)
+
+// This file decides whether a model fits its data. The verdict of a ladder cannot say that: it is about the chains.
+
+// A difference is only reported as a poor fit if it is large as well as certain: with enough rows, every model differs from its data.
+const (
+	minBaselineLead = 0.01 // nats per row
+	easyAUROC       = 0.7
+	easyMMD2        = 0.02 // the kernel is at most 1
+)
+
+// better returns the best baseline that is clearly better than the model; nil if there is none.
+func (ev *Evaluation) better() *Estimate {
+	return ev.best(func(e Estimate) bool { return ev.NLLDoubt == "" && *e.Better > e.margin() })
+}
+
+// margin is the smallest difference from the model that counts, in nats per row.
+func (e *Estimate) margin() float64 { return max(minBaselineLead, sure*numberOf(e.StdErr)) }
+
+// best returns the best of the baselines that were compared with the model and for which is returns true; nil if there is none.
+func (ev *Evaluation) best(is func(Estimate) bool) (best *Estimate) {
+	for i, e := range ev.Estimates {
+		if e.Better != nil && is(e) && (best == nil || e.NLL < best.NLL) {
+			best = &ev.Estimates[i]
+		}
+	}
+	return best
+}
+
+// detected names the test that easily tells the samples from held-out data, with its result; "" if none does.
+func (ev *Evaluation) detected() string {
+	ideal := max(0.5, numberOf(ev.DetectionTrain))
+	margin := max((2*easyAUROC-1)*(1-ideal), sure*numberOf(ev.DetectionNullSD)) // the same share of the way to 1 from any ideal
+	if numberOf(ev.Detection) > ideal+margin {
+		return fmt.Sprintf("a classifier easily tells the samples from held-out data (AUROC %.2f; %s)", *ev.Detection, ev.idealAUROC())
+	}
+	conditional := ev.samples != nil && ev.samples.Labels != nil // their classes need not have the shares of the data
+	if !conditional && ev.DetectionTrain == nil && numberOf(ev.MMD2)-sure*numberOf(ev.MMDNullSD) > easyMMD2 {
+		return fmt.Sprintf("an MMD test easily tells the samples from held-out data (MMD² %.2g; 0 is ideal)", *ev.MMD2)
+	}
+	return ""
+}
+
+// idealAUROC says which detection AUROC a perfect model would have.
+func (ev *Evaluation) idealAUROC() string {
+	if ev.DetectionTrain != nil {
+		return fmt.Sprintf("the training rows have %.2f", *ev.DetectionTrain)
+	}
+	return "0.5 is ideal"
+}
+
+// againstBaseline compares the model with its best baseline, in words that follow "the model is"; "" without a baseline.
+func (ev *Evaluation) againstBaseline() string {
+	best := ev.better()
+	if best == nil {
+		best = ev.best(func(Estimate) bool { return true })
+	}
+	if best == nil {
+		return ""
+	}
+	by := Uncertain(math.Abs(*best.Better), numberOf(best.StdErr))
+	switch behind := *best.Better > best.margin(); {
+	case behind && ev.NLLDoubt != "":
+		return fmt.Sprintf("possibly behind its baseline, a %s, by %s nats if log Z is right", best.Name, by)
+	case behind:
+		return fmt.Sprintf("behind its baseline, a %s, by %s nats", best.Name, by)
+	case ev.Quoted() == nil:
+		return ""
+	case -*best.Better > best.margin():
+		return fmt.Sprintf("ahead of its best baseline, a %s, by %s nats", best.Name, by)
+	}
+	return "level with its best baseline, a " + best.Name
+}
+
+// judgeFit sets Fit and PoorFit.
+func (ev *Evaluation) judgeFit() {
+	var parts []string
+	if text := ev.againstBaseline(); text != "" {
+		parts = append(parts, text)
+	}
+	if text := ev.detected(); text != "" {
+		parts = append(parts, text)
+		if ev.better() == nil { // the reason for a poor fit comes first
+			slices.Reverse(parts)
+		}
+	} else if ev.Detection != nil {
+		parts = append(parts, fmt.Sprintf("detection AUROC %.2f (%s)", *ev.Detection, ev.idealAUROC()))
+	}
+	ev.Fit = strings.Join(parts, "; ")
+	ev.PoorFit = ev.better() != nil || ev.detected() != ""
+}

@@ -1,0 +1,123 @@
+package evaluation
+
+import (
+	"math"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/kelvin-ebm/kelvin/internal/rng"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil/testfiles"
+)
+
+func TestPoorFitNeedsALargeAndCertainDifference(t *testing.T) {
+	gaussian := func(better, stdErr float64) []Estimate {
+		return []Estimate{{Name: "Gaussian", Better: &better, StdErr: &stdErr}}
+	}
+	for _, tc := range []struct {
+		name, want string
+		poor       bool
+		ev         Evaluation
+	}{
+		{"ahead", "ahead of", false, Evaluation{Estimates: gaussian(-1, 0.1)}},
+		{"behind", "behind", true, Evaluation{Estimates: gaussian(1, 0.1)}},
+		{"within the error", "level with", false, Evaluation{Estimates: gaussian(1, 0.5)}},
+		{"rounding", "level with", false, Evaluation{Estimates: gaussian(1e-6, 1e-8)}},
+		{"log Z in doubt", "possibly behind", false, Evaluation{Estimates: gaussian(7, 0.1), NLLDoubt: "no restarts"}},
+		{"detected", "a classifier", true, Evaluation{Detection: new(0.78), DetectionNullSD: new(0.02)}},
+		{"few rows", "detection AUROC", false, Evaluation{Detection: new(0.78), DetectionNullSD: new(0.1)}},
+		{"large MMD", "an MMD test", true, Evaluation{Detection: new(0.5), MMD2: new(0.1), MMDNullSD: new(1e-4)}},
+		{"small MMD", "detection AUROC", false, Evaluation{Detection: new(0.6), MMD2: new(0.002), MMDNullSD: new(1e-4)}},
+	} {
+		tc.ev.NLL = new(1.0)
+		tc.ev.judgeFit()
+		if tc.ev.PoorFit != tc.poor || !strings.HasPrefix(tc.ev.Fit, tc.want) {
+			t.Errorf("%s: poor %t, %q", tc.name, tc.ev.PoorFit, tc.ev.Fit)
+		}
+	}
+}
+
+func builtExample(t *testing.T, name string, sets ...string) *Parts {
+	t.Helper()
+	path := filepath.Join(testfiles.Root(), "examples", name)
+	text, err := os.ReadFile(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	cfg, err := experiment.Parse(path, text, append(sets, "backend.kind=go"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	p, err := Build(cfg, nil, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return p
+}
+
+// Training rows stand for the samples of a perfect model, and rows with independent cells for those of a poor one.
+func TestDetectionOnEveryKindOfData(t *testing.T) {
+	for _, name := range []string{"two-moons.yaml", "orders.yaml", "digits.yaml", "ising.yaml", "rna/potts.yaml"} {
+		p := builtExample(t, name)
+		dim, width := p.Data.Dim, 1
+		if p.sites != nil {
+			width = p.Data.Space.Width()
+		}
+		real := backend.To32(representative(p.Data, 500, 1))
+		independent, stream := make([]float32, len(real)), rng.New(1, rng.Dataset, 0, 0)
+		for at := 0; at < len(real); at += width {
+			copy(independent[at:at+width], real[stream.IntN(len(real)/dim)*dim+at%dim:])
+		}
+		for poor, x := range map[bool][]float32{false: real, true: independent} {
+			ev := &Evaluation{samples: &Samples{X: x}}
+			p.detect(ev)
+			ev.judgeFit()
+			if ev.Detection == nil || ev.PoorFit != poor {
+				t.Errorf("%s: %q, want a poor fit: %t", name, ev.Fit, poor)
+			}
+		}
+	}
+}
+
+func TestShiftedTestRowsAreNotBlamedOnTheModel(t *testing.T) {
+	p := builtExample(t, "two-moons.yaml", "data.test_samples=300")
+	for i := range p.Test.Rows {
+		p.Test.Rows[i] += 0.15
+	}
+	ev := &Evaluation{samples: &Samples{X: backend.To32(representative(p.Data, 500, 1))}}
+	p.detect(ev)
+	ev.judgeFit()
+	if numberOf(ev.Detection) < easyAUROC || ev.PoorFit || !strings.Contains(ev.Fit, "the training rows have") {
+		t.Errorf("poor %t, %q", ev.PoorFit, ev.Fit)
+	}
+}
+
+// The baseline of a table is the mixture below its network, and that of balanced bits costs log 2 for each.
+func TestBuiltInBaselines(t *testing.T) {
+	for name, want := range map[string]func(*Evaluation) float64{
+		"orders.yaml": func(ev *Evaluation) float64 { return *ev.BaseNLL },
+		"ising.yaml":  func(*Evaluation) float64 { return 16 * math.Ln2 },
+	} {
+		p := builtExample(t, name, "evaluate={samples: 16, scans: 2, measure: 2}")
+		b, l, err := p.Open(t.Context(), backend.Options{NoInstall: true})
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer b.Close()
+		defer l.Close()
+		if err := l.Start(); err != nil {
+			t.Fatal(err)
+		}
+		ev, err := p.Evaluate(t.Context(), b, l)
+		if err != nil {
+			t.Fatal(err)
+		}
+		best := ev.best(func(Estimate) bool { return true })
+		if best == nil || math.Abs(best.NLL-want(ev)) > 0.02 || !strings.HasPrefix(ev.Fit, "level with") {
+			t.Errorf("%s, untrained: %q with %+v, want an NLL of %.3f", name, ev.Fit, best, want(ev))
+		}
+	}
+}
