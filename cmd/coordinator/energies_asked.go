@@ -30,6 +30,9 @@ func (r *energiesRequest) score(cmd call, s *source, points *datasets.Dataset) (
 	if r.scores {
 		got.Score = slices.Repeat([]float64{math.NaN()}, points.N()*points.Dim)
 	}
+	if r.outliers {
+		got.Outlier = slices.Clone(got.Energy)
+	}
 	if len(whole.Unfit) < points.N() || later == nil {
 		var err error
 		if got, err = r.ofWholeRows(cmd, s, &whole); err != nil {

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"path/filepath"
 	"strings"
 	"time"
 
@@ -80,6 +81,12 @@ they are computed from the experiment's data, which must be on this machine.`,
 		if m.Constants == nil {
 			if err := printf(cmd.ErrOrStderr(), "without the base and the scaling of the data: %v\n", m.Why); err != nil {
 				return err
+			}
+		}
+		if from.run != "" && !cmd.Flags().Changed("cut") {
+			if ev := storedEvaluation(from.run); ev.Kept != nil && ev.Step == cut.Step && *ev.Kept != ev.Step {
+				fmt.Fprintf(cmd.ErrOrStderr(), "warning: these are the weights of step %d; early stopping kept those of step %d, which are in %s\n",
+					cut.Step, *ev.Kept, filepath.Join(from.run, "model.safetensors"))
 			}
 		}
 		return printf(cmd.OutOrStdout(), "%d tensors, step %d → %s\n", len(m.Params), cut.Step, out)

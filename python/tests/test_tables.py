@@ -1,0 +1,59 @@
+"""Tables from start to end, with the program from KELVIN_TEST_PROGRAM."""
+
+import os
+import shutil
+import warnings
+
+import kelvin
+import numpy as np
+import pytest
+
+REAL = os.environ.get("KELVIN_TEST_PROGRAM", "")
+pytestmark = pytest.mark.skipif(not REAL, reason="KELVIN_TEST_PROGRAM names no program")
+
+
+@pytest.fixture(autouse=True)
+def program(tmp_path, monkeypatch):
+    monkeypatch.setenv("KELVIN_PROGRAM", os.path.abspath(REAL))
+    monkeypatch.chdir(tmp_path)
+
+
+def test_a_frame_with_empty_cells_and_all_defaults():
+    pd = pytest.importorskip("pandas")
+    random = np.random.default_rng(0)
+    x = random.normal(size=600)
+    frame = pd.DataFrame({"x": x, "y": 2 * x + random.normal(0, 0.5, 600), "z": random.normal(size=600)})
+    frame.loc[::10, "y"] = np.nan
+    frame.loc[3::25, "z"] = np.nan
+    with warnings.catch_warnings():
+        warnings.simplefilter("error", kelvin.KelvinWarning)
+        warnings.filterwarnings("ignore", "the network was discarded")  # rightly: the data are Gaussian
+        shutil.move(kelvin.train(frame).folder, "moved")
+        run = kelvin.open("moved")
+        samples = run.sample(seed=1).to_frame()
+        filled = run.fill(frame, seed=1).x
+    assert not run.evaluation["poor_fit"] and run.evaluation["simple_estimates"]
+
+    # 390 rows are fitted, so the slope has a standard error of 0.03.
+    assert samples.shape == (1000, 3) and samples.notna().all(axis=None)
+    assert np.polyfit(samples.x, samples.y, 1)[0] == pytest.approx(2, abs=0.15)
+    assert np.std(samples.y - 2 * samples.x) == pytest.approx(0.5, abs=0.1)
+    assert filled.notna().all(axis=None) and np.array_equal(filled.x, frame.x)
+    assert np.abs(filled.y - 2 * frame.x)[::10].mean() < 0.15
+
+    # A row without y has the density of its two standard normal cells.
+    rows = frame[::10]
+    assert np.abs(run.log_prob(rows) + (rows.x**2 + rows.z**2) / 2 + np.log(2 * np.pi)).mean() < 0.25
+    assert np.isnan(run.outlier_score(rows)).tolist() == [True] * len(rows)
+
+
+def test_a_poor_fit_of_numpy_rows_warns_when_trained_and_when_opened():
+    random = np.random.default_rng(0)
+    rows = random.normal(size=(500, 1)) + random.normal(0, 0.1, (500, 3))
+    with pytest.warns(kelvin.KelvinWarning) as seen:
+        run = kelvin.train(rows, {"base": "gaussian", "hidden": [8]}, steps=2, backend={"kind": "go"}, evaluate={"figures": False})
+    said = " ".join(str(w.message) for w in seen)
+    assert run.evaluation["verdict"].startswith("mixes") and "poor fit" in repr(run)
+    assert "explains the test rows better" in said and "easily tells the samples" in said
+    with pytest.warns(kelvin.KelvinWarning, match="fits its data poorly: behind its baseline"):
+        kelvin.open(run.folder)
