@@ -48,7 +48,7 @@ def path() -> str:
     found = os.environ.get("KELVIN_PROGRAM") or os.path.join(os.path.dirname(os.path.abspath(__file__)), "bin", name)
     if not os.path.isfile(found):
         raise KelvinError(
-            f"{found} is not there. Install again with `pip install --force-reinstall kelvin-ebm`; "
+            f"{found} is not there. Install again with `pip install --force-reinstall .` in Kelvin's checkout; "
             "if it is missing after that, a virus scanner may have removed it, or there is no wheel with a program for this system. "
             "KELVIN_PROGRAM may name a program that was built by hand",
             "not_found",

@@ -1,9 +1,7 @@
 package install_test
 
 import (
-	"bytes"
-	"encoding/json"
-	"errors"
+	"debug/buildinfo"
 	"maps"
 	"os"
 	"path/filepath"
@@ -11,16 +9,12 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
-
-	"golang.org/x/mod/module"
-	modzip "golang.org/x/mod/zip"
 
 	"github.com/kelvin-ebm/kelvin/test/internal/manual"
 )
 
-// inProse matches commands in running text that get Kelvin from GitHub.
-var inProse = regexp.MustCompile("`([^`\n]* [^`\n]*" + regexp.QuoteMeta(path) + "[^`\n]*)`")
+// inProse matches commands in running text that install Kelvin.
+var inProse = regexp.MustCompile("`([^`\n]* (?:\\.|\\./cmd/\\S+|[^`\n]*" + regexp.QuoteMeta(path) + "[^`\n]*))`")
 
 // installingCommands returns the commands of the guides that build or install, each once, except for those that .ci/run runs.
 func installingCommands(t *testing.T) []string {
@@ -37,51 +31,50 @@ func installingCommands(t *testing.T) []string {
 	return slices.DeleteFunc(slices.Sorted(maps.Keys(found)), func(text string) bool { return !manual.Installs(text) || manual.InCI(t, text) })
 }
 
-// Each command of the guides that installs something runs as it stands, and what it has installed works. A clone of the last commit takes
-// the place of GitHub, so that the commands get only committed files, and no replace directives.
+// Each command of the guides that installs something runs as it stands, and what it has installed works. They run in a clone of
+// the last commit, or beside it, and no address is redirected.
 func TestCommandsThatInstall(t *testing.T) {
-	long(t, "go install, go get, pip install and make, as the guides have them")
+	long(t, "go install, go mod edit, pip install and make, as the guides have them")
 	clone := filepath.Join(t.TempDir(), "kelvin")
 	command(t, root(t), os.Environ(), "git", "clone", "--quiet", "--shared", ".", clone)
 	described := strings.TrimSpace(command(t, clone, os.Environ(), "git", "describe", "--tags", "--always"))
-	// Each commit needs its own version: Go's build cache keeps the list of the files of a version for ever.
-	published := "v0.0.0-install.g" + strings.TrimSpace(command(t, clone, os.Environ(), "git", "rev-parse", "--short=12", "HEAD"))
 	// With -trimpath, builds in different folders share Go's cache.
-	common := append(os.Environ(), "GOPROXY="+publish(t, clone, published), "GOSUMDB=off", "GOFLAGS=-modcacherw -trimpath", "GOWORK=off", "KELVIN_NO_INSTALL=1",
-		"GIT_ALLOW_PROTOCOL=file", "GIT_CONFIG_COUNT=1", "GIT_CONFIG_KEY_0=url.file://"+filepath.ToSlash(clone)+".insteadOf", "GIT_CONFIG_VALUE_0=https://"+path)
+	common := append(os.Environ(), "GOFLAGS=-trimpath", "GOWORK=off", "KELVIN_NO_INSTALL=1")
 	for _, text := range installingCommands(t) {
 		t.Run(strings.ReplaceAll(text, "/", "_"), func(t *testing.T) {
-			dir, prefix := t.TempDir(), t.TempDir()
+			dir, prefix := clone, t.TempDir()
 			bin := filepath.Join(prefix, "bin")
 			env := slices.Concat(common, []string{"GOBIN=" + bin, "VIRTUAL_ENV=" + prefix, "PATH=" + bin + ":" + os.Getenv("PATH"), "PYTHONPATH="})
 			run := func(text string) string { return command(t, dir, env, "bash", "-c", text) }
 			if strings.Contains(text, "pip install") {
 				run(`python3 -m venv "$VIRTUAL_ENV"`)
 			}
-			switch {
-			case strings.HasPrefix(text, "go get"):
-				run("go mod init example.org/mine")
-			case strings.HasPrefix(text, "make"), strings.Contains(text, "scripts/"):
-				dir = clone
+			if strings.HasPrefix(text, "go mod edit") {
+				run("mkdir ../mine && cd ../mine && go mod init example.org/mine")
+				dir = filepath.Join(clone, "..", "mine")
+				if err := os.WriteFile(filepath.Join(dir, "main.go"), []byte(programOfReadme(t)), 0o644); err != nil {
+					t.Fatal(err)
+				}
 			}
 			run(text)
 			switch {
 			case strings.HasPrefix(text, "go install"):
-				tryOut(t, filepath.Join(bin, "coordinator"), published)
-				run(strings.Replace(text, "cmd/coordinator", "cmd/replica", 1) + " && replica --help")
-			case strings.HasPrefix(text, "go get"):
-				if err := os.WriteFile(filepath.Join(dir, "main.go"), []byte(programOfReadme(t)), 0o644); err != nil {
+				built, err := buildinfo.ReadFile(filepath.Join(bin, "coordinator"))
+				if err != nil {
 					t.Fatal(err)
 				}
+				tryOut(t, filepath.Join(bin, "coordinator"), built.Main.Version)
+				run("replica --help")
+			case strings.HasPrefix(text, "go mod edit"):
 				if row := run("go run ."); !regexp.MustCompile(`^\[[45]\d\d\b`).MatchString(row) {
 					t.Errorf("the program of the README prints %q, want a row near 500", row)
 				}
 			case strings.Contains(text, "jax[cuda"):
-				run("go install " + path + "/cmd/coordinator@latest")
+				run("go install ./cmd/coordinator")
 				if plugins := run("coordinator backend list -o json"); !strings.Contains(plugins, prefix) {
 					t.Errorf("the plugin in %s is not found:\n%s", prefix, plugins)
 				}
-			case strings.Contains(text, "pip install") && strings.Contains(text, "kelvin"):
+			case strings.Contains(text, "pip install"):
 				tryOut(t, filepath.Join(bin, "kelvin"), described)
 				dir = t.TempDir()
 				run(`python3 -c 'import kelvin, numpy
@@ -105,45 +98,4 @@ func programOfReadme(t *testing.T) string {
 	}
 	t.Fatal("the README has no Go")
 	return ""
-}
-
-// publish makes a module proxy with the last commit of a clone as a version, and returns GOPROXY for it. Other modules come from Go's cache.
-func publish(t *testing.T, clone, published string) string {
-	t.Helper()
-	proxy := t.TempDir()
-	folder := filepath.Join(proxy, filepath.FromSlash(path), "@v")
-	if err := os.MkdirAll(folder, 0o755); err != nil {
-		t.Fatal(err)
-	}
-	info, err := json.Marshal(map[string]any{"Version": published, "Time": time.Unix(0, 0).UTC()})
-	if err != nil {
-		t.Fatal(err)
-	}
-	var archive bytes.Buffer
-	if err := modzip.CreateFromVCS(&archive, module.Version{Path: path, Version: published}, clone, "HEAD", ""); err != nil {
-		t.Fatal(err)
-	}
-	mod := []byte(manual.Read(t, filepath.Join(clone, "go.mod")))
-	for name, content := range map[string][]byte{published + ".mod": mod, published + ".info": info, published + ".zip": archive.Bytes(), "list": []byte(published + "\n")} {
-		if err := os.WriteFile(filepath.Join(folder, name), content, 0o644); err != nil {
-			t.Fatal(err)
-		}
-	}
-	command(t, clone, os.Environ(), "go", "mod", "download")
-	cache := strings.TrimSpace(command(t, proxy, os.Environ(), "go", "env", "GOMODCACHE"))
-	downloads := filepath.Join(cache, "cache", "download")
-	t.Cleanup(func() { // only this test uses the version
-		if err := errors.Join(os.RemoveAll(filepath.Join(cache, filepath.FromSlash(path)+"@"+published)), removeAll(filepath.Join(downloads, filepath.FromSlash(path), "@v", published+".*"))); err != nil {
-			t.Error(err)
-		}
-	})
-	return "file://" + filepath.ToSlash(proxy) + ",file://" + filepath.ToSlash(downloads)
-}
-
-func removeAll(pattern string) error {
-	files, err := filepath.Glob(pattern)
-	for _, file := range files {
-		err = errors.Join(err, os.Remove(file))
-	}
-	return err
 }

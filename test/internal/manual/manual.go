@@ -112,7 +112,7 @@ func Bare(command string) string {
 	return strings.TrimSpace(command)
 }
 
-var installing = regexp.MustCompile(`^(go install|go get|pip install|make|python3 scripts/wheels\.py) `)
+var installing = regexp.MustCompile(`^(go install|go get|go mod edit|pip install|make|python3 scripts/wheels\.py) `)
 
 // Installs reports whether a command builds or installs something, which may take minutes and a network.
 func Installs(command string) bool { return installing.MatchString(command) }
