@@ -1,6 +1,7 @@
 package evaluation
 
 import (
+	"fmt"
 	"math"
 	"os"
 	"path/filepath"
@@ -118,6 +119,35 @@ func TestBuiltInBaselines(t *testing.T) {
 		best := ev.best(func(Estimate) bool { return true })
 		if best == nil || math.Abs(best.NLL-want(ev)) > 0.02 || !strings.HasPrefix(ev.Fit, "level with") {
 			t.Errorf("%s, untrained: %q with %+v, want an NLL of %.3f", name, ev.Fit, best, want(ev))
+		}
+	}
+}
+
+// No baseline can beat the entropy of independent, uniform categories, unless it has seen the noise that dequantises the test rows.
+func TestBaselinesDoNotSeeTheNoiseOfTestRows(t *testing.T) {
+	const values = 12
+	table, stream := "a,b,c\n", rng.New(1, rng.Dataset, 0, 0)
+	for range 300 {
+		table += fmt.Sprintf("v%d,v%d,%.6f\n", stream.IntN(values), stream.IntN(values), stream.Normal())
+	}
+	path := filepath.Join(t.TempDir(), "words.csv")
+	if err := os.WriteFile(path, []byte(table), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	p := builtExample(t, "orders.yaml", "data={dataset: csv, path: "+path+", categories: [a, b]}", "model.components=1")
+	states := p.modelled()
+	fitted, err := states.fitBaselines(t.Context(), p.Data, all(states.Test), 1)
+	if err != nil || len(fitted) != 3 {
+		t.Fatalf("%d baselines, %v", len(fitted), err)
+	}
+	entropy := 2*math.Log(values) + math.Log(2*math.Pi*math.E)/2
+	for _, e := range fitted {
+		nll := 0.0
+		for i, logDensity := range e.LogDensity {
+			nll -= (logDensity + states.jacobian(states.Test, i)) / float64(len(e.LogDensity))
+		}
+		if !(nll > entropy-0.3) { // three standard errors
+			t.Errorf("%s: NLL %.2f, below the entropy %.2f", e.Name, nll, entropy)
 		}
 	}
 }
