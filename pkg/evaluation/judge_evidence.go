@@ -138,7 +138,10 @@ func (p *Parts) likely(ev *Evaluation, kind string, nll, logZ, stdErr float64) {
 	}
 	n, sum := p.Data.Space.Sites, nll
 	if n == 0 {
-		n = p.Data.Dim
+		n = p.Data.Dim - len(categoryColumns(p.Data)) + len(p.Data.Categories) // a category is one cell of the file
+		if t := p.transform; t != nil {
+			n = len(t.Numbers) + len(t.Categories)
+		}
 		for _, scale := range p.Constants().Data.Scale {
 			if p.transform == nil { // whose Jacobian has the scale
 				sum -= math.Log(math.Abs(scale))

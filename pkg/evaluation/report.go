@@ -173,11 +173,20 @@ func (p *Parts) metricsTable(ev *Evaluation, info runlog.RunInfo) plots.Table {
 	return t
 }
 
+// nllDecimals is the number of decimals that shows two digits of the standard error of the NLL, from 2 to 4.
+func (ev *Evaluation) nllDecimals() int {
+	const minDecimals, maxDecimals = 2, 4
+	if !(numberOf(ev.NLLError) > 0) {
+		return maxDecimals
+	}
+	return min(max(1-int(math.Floor(math.Log10(*ev.NLLError))), minDecimals), maxDecimals)
+}
+
 // NLLRemark describes the unit of the likelihood, its uncertainty, and the source of its log Z.
 func (ev *Evaluation) NLLRemark() string {
 	remark := "nats"
 	if ev.NLLError != nil {
-		remark = fmt.Sprintf("nats ± %.4f, %d test rows", *ev.NLLError, ev.TestRows)
+		remark = fmt.Sprintf("nats ± %.*f, %d test rows", ev.nllDecimals(), *ev.NLLError, ev.TestRows)
 	}
 	if ev.NLLNoise > 0 {
 		remark += fmt.Sprintf(" with noise σ = %.3g", ev.NLLNoise)

@@ -42,23 +42,24 @@ func (ev *Evaluation) Numbers() []Number {
 	if ev.Overfitted {
 		gap = "overfitted: " + gap
 	}
+	nats := fmt.Sprintf("%%.%df", ev.nllDecimals())
 	out := []Number{
-		{Key: "nll", Title: "test NLL", Unit: "nats", Format: "%.4f", Better: Lower, Head: true, Value: quoted, Remark: ev.NLLRemark(), Missing: cmp.Or(ev.NLLDoubt, ev.NLLNote)},
-		{Title: "NLL, not reliable", Unit: "nats", Format: "%.4f", Value: unquoted, Remark: ev.NLLRemark()},
-		{Key: "train_nll", Title: "training NLL", Unit: "nats", Format: "%.4f", Head: true, Value: training, Remark: "of rows that the model has seen"},
+		{Key: "nll", Title: "test NLL", Unit: "nats", Format: nats, Better: Lower, Head: true, Value: quoted, Remark: ev.NLLRemark(), Missing: cmp.Or(ev.NLLDoubt, ev.NLLNote)},
+		{Title: "NLL, not reliable", Unit: "nats", Format: nats, Value: unquoted, Remark: ev.NLLRemark()},
+		{Key: "train_nll", Title: "training NLL", Unit: "nats", Format: nats, Head: true, Value: training, Remark: "of rows that the model has seen"},
 		{Key: "generalisation_gap", Title: "generalisation gap", Unit: "nats", Format: "%.4f", Better: Lower, Value: ev.Gap, Remark: gap},
 	}
 	best := ev.best(func(Estimate) bool { return true })
 	for _, e := range ev.Estimates {
-		out = append(out, Number{Title: "NLL of a " + e.Name, Unit: "nats", Format: "%.4f", Head: best == nil || e.Name == best.Name, Value: &e.NLL, Remark: e.Setting + ", same rows"})
+		out = append(out, Number{Title: "NLL of a " + e.Name, Unit: "nats", Format: nats, Head: best == nil || e.Name == best.Name, Value: &e.NLL, Remark: e.Setting + ", same rows"})
 	}
 	var modes *float64
 	if ev.ModesHit != nil {
 		modes = new(float64(*ev.ModesHit))
 	}
 	return append(out, []Number{
-		{Key: "base_nll", Title: "NLL of the mixture alone", Unit: "nats", Format: "%.4f", Value: ev.BaseNLL, Remark: "same rows; without the network"},
-		{Key: "true_nll", Title: "NLL of the data's own distribution", Unit: "nats", Format: "%.4f", Head: true, Value: ev.TrueNLL, Remark: "same rows; the best that a model can expect"},
+		{Key: "base_nll", Title: "NLL of the mixture alone", Unit: "nats", Format: nats, Value: ev.BaseNLL, Remark: "same rows; without the network"},
+		{Key: "true_nll", Title: "NLL of the data's own distribution", Unit: "nats", Format: nats, Head: true, Value: ev.TrueNLL, Remark: "same rows; the best that a model can expect"},
 		{Key: "entropy", Title: "entropy of the data distribution", Unit: "nats", Format: "%.4f", Head: ev.TrueNLL == nil, Value: ev.Entropy, Remark: "nats; what that is on average, whatever the rows"},
 		{Key: "bits_per_dim", Title: "bits per number", Format: "%.4f", Head: true, Value: bits, Remark: "the test NLL, in the numbers of the data's file"},
 		{Key: "log_z", Title: "log Z", Unit: "nats", Format: "%.4f", Value: ev.LogZ, Remark: map[string]string{"quadrature": "by quadrature", "bridge": "by the bridge", byImportance: "by importance sampling", "enumeration": "all states added up"}[ev.NLLKind]},

@@ -3,8 +3,10 @@ package evaluation
 import (
 	"errors"
 	"fmt"
+	"math"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -103,6 +105,20 @@ func TestPicturesOfTablesBeginWithNumbers(t *testing.T) {
 		}
 		if text := string(svg); !strings.Contains(text, "price") || !strings.Contains(text, tc.has) || strings.Contains(text, tc.lacks) {
 			t.Errorf("data%s: want price and %s in the figure, and no %s", tc.data, tc.has, tc.lacks)
+		}
+		whole := slices.Concat(all(p.Data), all(p.Test))
+		if v := p.Data.Validation; v != nil {
+			whole = append(whole, all(v)...)
+		}
+		if rows := p.categoriesSection(&Samples{X: backend.To32(whole)}).Tables[0].Rows; len(rows) != 2 || rows[1][1] != "tools" || rows[1][3] != "50.0 %" {
+			t.Errorf("data%s: categories %q, want half of the file to be tools", tc.data, rows)
+		}
+		var ev Evaluation
+		p.modelled().likely(&ev, "bridge", 0, 0, 1)
+		offset := *ev.BitsPer
+		p.modelled().likely(&ev, "bridge", math.Ln2, 0, 1)
+		if cells := 1 / (*ev.BitsPer - offset); math.Abs(cells-float64(p.Data.Dim-1)) > 1e-9 {
+			t.Errorf("data%s: bits are divided by %g, want the two indicators to count once", tc.data, cells)
 		}
 		if s := NewCamera(p).Sample(); s.Names[0] != "price" || s.Names[len(s.Names)-1] != "kind=tools" || len(s.Rows)%len(s.Names) != 0 {
 			t.Errorf("data%s: the page has the columns %q", tc.data, s.Names)

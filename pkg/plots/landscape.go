@@ -82,7 +82,7 @@ func Landscape(g Grid, o LandscapeOptions) (*Figure, error) {
 			}
 			points = thinned(points, most)
 			if shown := len(points) / 2; shown < all {
-				label += fmt.Sprintf(", %s of %s", count(shown), count(all))
+				label += fmt.Sprintf(", %s shown", count(shown)) // callers may have thinned the points already
 			}
 			keys = append(keys, key{name: label, color: pointColor, mark: markDot})
 		}

@@ -519,6 +519,9 @@ func TestReportIsOneFileThatNeedsNothing(t *testing.T) {
 		}
 	}
 	for _, m := range regexp.MustCompile(`(?:src|href|srcset)="([^"]*)"|url\(([^)]*)\)`).FindAllStringSubmatch(page, -1) {
+		if id, inPage := strings.CutPrefix(m[1], "#"); inPage && strings.Contains(page, `id="`+id+`"`) {
+			continue
+		}
 		if !strings.HasPrefix(m[1]+m[2], "data:") {
 			t.Errorf("refers to %.80s", m[0])
 		}
@@ -528,7 +531,7 @@ func TestReportIsOneFileThatNeedsNothing(t *testing.T) {
 		t.Fatal(err)
 	}
 	wellFormed(t, least.Bytes())
-	if strings.Contains(least.String(), "<h2>") {
+	if strings.Contains(least.String(), "<h2") {
 		t.Error("a bare report has empty sections")
 	}
 }

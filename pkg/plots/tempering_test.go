@@ -159,12 +159,12 @@ func TestReportHasSections(t *testing.T) {
 		t.Fatal(err)
 	}
 	wellFormed(t, out.Bytes())
-	for _, want := range []string{"<h2>Tempering</h2>", "Mixes.", "accept &lt; 60 %", "see <code>ladder set --run &lt;x&gt;</code>, and a ` alone", `<th scope="col">β</th>`, "<td>0.500</td>", "ladder.png"} {
+	for _, want := range []string{`<a href="#section-0">Tempering</a>`, `<h2 id="section-0">Tempering</h2>`, "Mixes.", "accept &lt; 60 %", "see <code>ladder set --run &lt;x&gt;</code>, and a ` alone", `<th scope="col">β</th>`, "<td>0.500</td>", "ladder.png"} {
 		if !strings.Contains(out.String(), want) {
 			t.Errorf("the page lacks %q", want)
 		}
 	}
-	if strings.Contains(out.String(), "<h2>Figures</h2>") {
+	if strings.Contains(out.String(), ">Figures</h2>") {
 		t.Error("the page has a section of figures with none in it")
 	}
 	s.Tables[0].Rows[1] = []string{"1"}

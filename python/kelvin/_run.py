@@ -248,7 +248,8 @@ class Run:
         """In a notebook a run shows its report."""
         if not os.path.exists(self._path("report.html")):
             return f"<pre>{html.escape(repr(self))}</pre>"
-        return f'<iframe srcdoc="{html.escape(self._text("report.html"))}" style="width:100%;height:600px;border:0"></iframe>'
+        report = self._text("report.html").replace('href="#', 'href="about:srcdoc#')  # else links would load the notebook into the frame
+        return f'<iframe srcdoc="{html.escape(report)}" style="width:100%;height:600px;border:0"></iframe>'
 
     def __repr__(self) -> str:
         figures = ""

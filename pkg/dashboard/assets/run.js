@@ -94,7 +94,7 @@ export class RunView {
   likelihoods(c) {
     let gap; // between the two, which is measured at other steps
     const [x, y] = this.run().points((r) => { gap = r.generalisation_gap ?? gap; return r.test_nll === undefined || gap === undefined ? undefined : r.test_nll - gap; });
-    return [{ name: "training rows", color: c.series[7], x, y }, one(this.run(), "test_nll", "test rows", c.series[2])].map((curve) => ({ ...curve, faintly: false }));
+    return [{ name: "training rows", color: c.series[7], x, y }, one(this.run(), "test_nll", "held-out rows", c.series[2])].map((curve) => ({ ...curve, faintly: false }));
   }
 
   // sampling says in one line whether the chains work well.

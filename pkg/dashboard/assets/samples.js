@@ -86,7 +86,7 @@ export function drawPairs(board, samples, data, width) {
     return [lo - pad, hi + pad];
   });
   const [canvas] = canvases(board, [""], 1);
-  const side = Math.min(width, 640), cell = side / n, gap = 8;
+  const side = Math.min(width, 640), margin = 16, cell = (side - margin) / n, gap = 8;
   Object.assign(canvas, { width: side * ratio, height: side * ratio });
   Object.assign(canvas.style, { width: `${side}px`, height: `${side}px` });
   const g = canvas.getContext("2d");
@@ -94,7 +94,7 @@ export function drawPairs(board, samples, data, width) {
   g.font = "11px system-ui, sans-serif";
   for (let row = 0; row < n; row++) {
     for (let col = 0; col <= row; col++) {
-      const left = col * cell, top = row * cell, inner = cell - gap;
+      const left = margin + col * cell, top = row * cell, inner = cell - gap;
       const place = (v, [lo, hi]) => ((v - lo) / (hi - lo)) * inner;
       g.strokeStyle = c.grid;
       g.strokeRect(left + 0.5, top + 0.5, inner, inner);
@@ -115,10 +115,28 @@ export function drawPairs(board, samples, data, width) {
       }
       g.restore();
       if (row === col) { g.fillStyle = c.ink; g.fillText(name(row), left + 6, top + 14); }
+      g.fillStyle = c.ink;
+      if (row === n - 1) axisValues(g, ranges[col], left, top + inner + 13, inner, 0);
+      if (col === 0 && row > 0) axisValues(g, ranges[row], left - 5, top + inner, inner, -Math.PI / 2);
     }
   }
   canvas.setAttribute("aria-label", `Pairs of the columns ${Array.from({ length: n }, (_, i) => name(i)).join(", ")}: data and samples.`);
-  return `Blue: data. Orange: ${number(samples.rows.length / samples.dim)} chains of the target rung. Each axis spans the range of the data.${samples.dim > n ? ` The first ${n} columns.` : ""}`;
+  return `Blue: data. Orange: ${number(samples.rows.length / samples.dim)} states of the target rung. Each axis spans the range of the data.${samples.dim > n ? ` The first ${n} columns.` : ""}`;
+}
+
+// axisValues writes round numbers along an axis that starts at (x, y), at an angle in radians.
+function axisValues(g, [lo, hi], x, y, length, angle) {
+  const minStep = (hi - lo) / 4, power = 10 ** Math.floor(Math.log10(minStep));
+  const step = [1, 2, 2.5, 5, 10].find((factor) => factor * power >= minStep) * power;
+  g.save();
+  g.translate(x, y);
+  g.rotate(angle);
+  g.textAlign = "center";
+  for (let i = 0; i <= 4; i++) {
+    const value = (Math.ceil(lo / step) + i) * step, share = (value - lo) / (hi - lo);
+    if (share > 0.04 && share < 0.96) g.fillText(String(Number(value.toPrecision(10))), share * length, 0);
+  }
+  g.restore();
 }
 
 // binShares returns the share of the rows in each bin of a column.
