@@ -25,10 +25,12 @@ def test_a_frame_with_empty_cells_and_all_defaults():
     frame = pd.DataFrame({"x": x, "y": 2 * x + random.normal(0, 0.5, 600), "z": random.normal(size=600)})
     frame.loc[::10, "y"] = np.nan
     frame.loc[3::25, "z"] = np.nan
+    with pytest.warns(kelvin.KelvinWarning) as seen:
+        shutil.move(kelvin.train(frame).folder, "moved")
+    said = " ".join(str(w.message) for w in seen)
+    assert "84 cells in 84 rows" in said and "not reliable" not in said
     with warnings.catch_warnings():
         warnings.simplefilter("error", kelvin.KelvinWarning)
-        warnings.filterwarnings("ignore", "the network was discarded")  # rightly: the data are Gaussian
-        shutil.move(kelvin.train(frame).folder, "moved")
         run = kelvin.open("moved")
         samples = run.sample(seed=1).to_frame()
         filled = run.fill(frame, seed=1).x

@@ -39,7 +39,7 @@ type Options struct {
 const (
 	// MinRows is the number of training rows that [New] needs.
 	MinRows = 20
-	// MinWork takes about two seconds on one core.
+	// MinWork takes a few seconds on one core.
 	MinWork = 4e9
 
 	validationParts = 5 // one of them selects settings
