@@ -42,8 +42,9 @@ type Fleet struct {
 	onGPUs  func() bool  // reports whether the replicas compute on GPUs; nil: they do not
 
 	generation uint64
-	holders    []string // the replica of each shard; nil before the first generation
-	seq        uint64   // number of the last command
+	holders    []string          // the replica of each shard; nil before the first generation
+	tokens     map[string]uint64 // of the leases with which the generation began, by replica
+	seq        uint64            // number of the last command
 
 	at      int // the current step of the replicas
 	given   int // step of the last report that the caller received
@@ -298,7 +299,7 @@ func (f *Fleet) Replicas() []string { return f.members.alive() }
 // lease of a replica that seems to be dead. Draining returns the replicas that are leaving. Unlike the other methods, these are safe for
 // concurrent use.
 func (f *Fleet) Drain(id string) bool    { return f.members.drain(id) }
-func (f *Fleet) Evict(id string)         { f.members.drop(id) }
+func (f *Fleet) Evict(id string)         { f.members.drop(id, f.members.tokens()[id]) }
 func (f *Fleet) Draining(id string) bool { return f.members.draining(id) }
 
 // Holders returns the replica of each shard in this generation; nil before the first.

@@ -46,15 +46,16 @@ func (m *treadmill) now() time.Time {
 	return m.clock
 }
 
-func (m *treadmill) alive() []string          { return []string{"0"} }
-func (m *treadmill) holding() []string        { return m.alive() }
-func (m *treadmill) setHolders([]string)      {}
-func (m *treadmill) leaving([]string) bool    { return false }
-func (m *treadmill) unbalanced([]string) bool { return false }
-func (m *treadmill) require(string)           {}
-func (m *treadmill) release()                 {}
-func (m *treadmill) parallel() int            { return 1 }
-func (m *treadmill) abort(uint64)             {}
+func (m *treadmill) alive() []string           { return []string{"0"} }
+func (m *treadmill) holding() []string         { return m.alive() }
+func (m *treadmill) setHolders([]string)       {}
+func (m *treadmill) leaving([]string) bool     { return false }
+func (m *treadmill) unbalanced([]string) bool  { return false }
+func (m *treadmill) tokens() map[string]uint64 { return nil }
+func (m *treadmill) require(string)            {}
+func (m *treadmill) release()                  {}
+func (m *treadmill) parallel() int             { return 1 }
+func (m *treadmill) abort(uint64)              {}
 
 func (m *treadmill) ask(to []string, _ uint64, cmd replica.Command, _ func()) ([]replica.Answer, []error) {
 	answer := replica.GroupAnswer{}

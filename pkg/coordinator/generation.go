@@ -71,7 +71,7 @@ func (f *Fleet) dropLost(b *brokenError) error {
 		f.redone += max(0, f.at-f.last.Step)
 	}
 	for _, id := range b.lost {
-		f.members.drop(id)
+		f.members.drop(id, f.tokens[id])
 	}
 	f.lost += len(b.lost)
 	if len(b.lost) > 0 {
@@ -259,6 +259,7 @@ func (f *Fleet) placeShards() (ids []string, err error) {
 	}
 	for {
 		ids = f.members.alive()
+		tokens := f.members.tokens()
 		if len(ids) == 0 && f.cfg.Waits != nil {
 			f.cfg.Waits(true)
 			if err := f.members.waitFor(1); err != nil {
@@ -278,7 +279,7 @@ func (f *Fleet) placeShards() (ids []string, err error) {
 		generation, err := f.store.Open(holders, from)
 		if lost, ok := errors.AsType[*GoneError](err); ok { // they were still alive a moment ago
 			for _, id := range lost.Replicas {
-				f.members.drop(id)
+				f.members.drop(id, tokens[id])
 			}
 			continue
 		}
@@ -286,6 +287,7 @@ func (f *Fleet) placeShards() (ids []string, err error) {
 			return nil, err
 		}
 		f.generation, f.holders, f.queue = generation, holders, nil
+		f.tokens = tokens
 		f.members.setHolders(holders)
 		return ids, nil
 	}

@@ -14,7 +14,8 @@ import (
 type members interface {
 	alive() []string               // the replicas that have a lease and do not want to leave, in order
 	waitFor(n int) error           // waits until n replicas are alive
-	drop(id string)                // ends a lease
+	tokens() map[string]uint64     // of the leases, by replica
+	drop(id string, token uint64)  // ends a lease, unless the replica has a newer one
 	require(rows string)           // only accepts replicas that read these rows
 	drain(id string) bool          // asks a replica to leave; false: it has no lease
 	draining(id string) bool       // reports whether a replica wants to leave

@@ -88,6 +88,7 @@ func (r *membership) register(_ context.Context, m transport.Message) (transport
 
 // lease gives a replica a lease, or returns the existing one.
 func (r *membership) lease(who transport.Register) (token uint64, err error) {
+	r.expire() // so that the lease of a killed process is recorded as lost before its successor's begins
 	if token, err = r.claim(who); token != 0 || err != nil {
 		return token, err
 	}
@@ -221,9 +222,10 @@ func (r *membership) alive() []string {
 func (r *membership) require(rows string) {
 	r.mu.Lock()
 	others := r.registry.require(rows)
+	tokens := r.registry.tokens()
 	r.mu.Unlock()
 	for _, id := range others {
-		r.drop(id)
+		r.drop(id, tokens[id])
 	}
 }
 
@@ -234,14 +236,25 @@ func (r *membership) draining(id string) bool {
 	return m != nil && m.draining
 }
 
-func (r *membership) drop(id string) {
+// tokens returns the tokens of the current leases, by replica.
+func (r *membership) tokens() map[string]uint64 {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.registry.tokens()
+}
+
+// drop ends the lease with a token as lost. A replica that has been restarted meanwhile keeps its new lease.
+func (r *membership) drop(id string, token uint64) {
 	r.mu.Lock()
 	r.lose(id, errors.New("it was lost"))
 	m := r.registry.members[id]
-	delete(r.registry.members, id)
+	current := m != nil && m.token == token
+	if current {
+		delete(r.registry.members, id)
+	}
 	r.mu.Unlock()
-	if m != nil {
-		_ = r.store.End(id, m.token, true) // as in expire
+	if current {
+		_ = r.store.End(id, token, true) // as in expire
 	}
 }
 
@@ -297,10 +310,9 @@ func (r *membership) onGPUs() bool {
 	return replica.OnGPU(r.registry.platform)
 }
 
-// unbalanced reports whether the shards could be distributed more evenly among the current live replicas.
+// unbalanced reports whether more of the live replicas could hold shards than do.
 func (r *membership) unbalanced(holders []string) bool {
-	next := placed(len(holders), r.alive(), holders)
-	return next != nil && heaviest(next) < heaviest(holders)
+	return countReplicas(holders) < min(len(holders), len(r.alive()))
 }
 
 // member returns the context of a member; for other replicas, one that has ended.

@@ -1,10 +1,13 @@
 package coordinator
 
 import (
+	"slices"
 	"sync"
 	"testing"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/replica"
 	"github.com/kelvin-ebm/kelvin/pkg/transport"
 )
 
@@ -58,5 +61,61 @@ func TestTwoThatRegisterAtOnce(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+// sixShards returns a Fleet whose generation has four replicas, and a function that starts a process of a replica.
+func sixShards(t *testing.T) (f *Fleet, start func(id string) uint64) {
+	store := newMemoryStore(0)
+	stopped := func() time.Time { return time.Time{} }
+	m := newMembership(t.Context(), "a", "", store, stopped)
+	layout := engine.Layout{Placement: "ladder", Split: 6, Rungs: 2, Chains: 6, Groups: 1}
+	f = newFleet(Config{Layout: layout, Notice: func(string) {}}, store, &natsMembers{membership: m}, stopped)
+	var incarnation uint64
+	start = func(id string) uint64 {
+		if old := m.registry.members[id]; old != nil {
+			old.heard = old.heard.Add(-replica.Lease)
+		}
+		incarnation++
+		token, err := m.lease(transport.Register{Replica: id, Incarnation: incarnation})
+		if err != nil {
+			t.Fatal(err)
+		}
+		return token
+	}
+	for _, id := range []string{"r0", "r1", "r2", "r3"} {
+		start(id)
+	}
+	if _, err := f.placeShards(); err != nil {
+		t.Fatal(err)
+	}
+	return f, start
+}
+
+func TestARestartedReplicaKeepsItsNewLease(t *testing.T) {
+	f, start := sixShards(t)
+	token := start("r1")
+	if err := f.dropLost(&brokenError{lost: []string{"r1", "r2"}}); err != nil {
+		t.Fatal(err)
+	}
+	if got := f.members.tokens(); got["r1"] != token || got["r2"] != 0 {
+		t.Errorf("leases %v, want %d for r1 and none for r2", got, token)
+	}
+}
+
+// The fourth replica gets shards although some replica holds two with or without it.
+func TestAReturningReplicaGetsItsShardsBack(t *testing.T) {
+	f, start := sixShards(t)
+	fresh := f.Holders()
+	f.Evict("r1")
+	if _, err := f.placeShards(); err != nil || f.members.unbalanced(f.holders) {
+		t.Fatalf("holders %v, %v, want a balance of three replicas", f.holders, err)
+	}
+	start("r1")
+	if !f.members.unbalanced(f.holders) {
+		t.Errorf("holders %v count as balanced while r1 stands by", f.holders)
+	}
+	if _, err := f.placeShards(); err != nil || !slices.Equal(f.holders, fresh) {
+		t.Errorf("holders %v, %v, want %v", f.holders, err, fresh)
 	}
 }

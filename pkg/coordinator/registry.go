@@ -136,6 +136,15 @@ func (r *registry) alive() []string {
 	return ids
 }
 
+// tokens returns the tokens of the leases, by replica.
+func (r *registry) tokens() map[string]uint64 {
+	tokens := map[string]uint64{}
+	for id, m := range r.members {
+		tokens[id] = m.token
+	}
+	return tokens
+}
+
 // byID compares ids; it compares numbers by their value.
 func byID(a, b string) int {
 	na, errA := strconv.Atoi(a)
@@ -146,45 +155,33 @@ func byID(a, b string) int {
 	return cmp.Compare(a, b)
 }
 
-// placed assigns n shards to replicas. Replicas keep their previous shards, up to an equal share; the other shards go to the replicas with
-// the fewest. At the start every replica gets adjacent shards. Without ids the result is nil.
+// placed assigns n shards to replicas; nil without ids. Each replica gets the block of adjacent shards that it would get at the start,
+// since it adds up their gradients before it sends any. Moving a shard costs no traffic: every generation restores all from a checkpoint.
+// But if each shard had a replica of its own and there are enough standbys, these only fill the gaps, so that the others compile nothing.
 func placed(n int, ids []string, before []string) []string {
 	if len(ids) == 0 {
 		return nil
 	}
 	holders := make([]string, n)
-	if before == nil {
+	if len(ids) < n || len(before) != n || countReplicas(before) < n {
 		for shard, i := range engine.Spread(n, len(ids)) {
 			holders[shard] = ids[i]
 		}
 		return holders
 	}
-	share := (n + len(ids) - 1) / len(ids)
-	held := map[string]int{}
+	standbys := slices.DeleteFunc(slices.Clone(ids), func(id string) bool { return slices.Contains(before, id) })
 	for shard, id := range before {
-		if slices.Contains(ids, id) && held[id] < share {
-			holders[shard] = id
-			held[id]++
+		if !slices.Contains(ids, id) {
+			id, standbys = standbys[0], standbys[1:]
 		}
-	}
-	for shard, id := range holders {
-		if id == "" {
-			id = slices.MinFunc(ids, func(a, b string) int { return cmp.Or(cmp.Compare(held[a], held[b]), byID(a, b)) })
-			holders[shard] = id
-			held[id]++
-		}
+		holders[shard] = id
 	}
 	return holders
 }
 
-// heaviest returns the largest number of shards that one replica holds.
-func heaviest(holders []string) int {
-	held, most := map[string]int{}, 0
-	for _, id := range holders {
-		held[id]++
-		most = max(most, held[id])
-	}
-	return most
+// countReplicas returns the number of different replicas among the holders of shards.
+func countReplicas(holders []string) int {
+	return len(slices.Compact(slices.Sorted(slices.Values(holders))))
 }
 
 // nextStop returns the step up to which all replicas may train from the step at without a new command: the next multiple of one of the

@@ -90,9 +90,10 @@ func TestPlaced(t *testing.T) {
 		{"uneven", 5, "a b c", "", "a a b b c"},
 		{"more replicas than shards", 2, "a b c", "", "a b"},
 		{"nobody", 2, "", "", ""},
-		{"a loss moves the lost shards alone", 6, "a c", "a a b b c c", "a a a c c c"},
+		{"blocks after a loss", 6, "a c", "a a b b c c", "a a a c c c"},
 		{"a stand-by takes over", 3, "a c d", "a b c", "a d c"},
 		{"a newcomer takes the surplus", 4, "a b", "a a a a", "a a b b"},
+		{"scattered shards return to blocks", 6, "a b", "a b a b a b", "a a a b b b"},
 		{"a newcomer without use stands by", 3, "a b c d", "a b c", "a b c"},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
@@ -107,8 +108,8 @@ func TestPlaced(t *testing.T) {
 	}
 }
 
-// No replica ever holds more than its share, and one that holds no more than that loses nothing.
-func TestPlacedIsFair(t *testing.T) {
+// Whatever replicas came and went, the same shards are together as at a fresh start, on live replicas.
+func TestPlacedForgetsEarlierLosses(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		n := rapid.IntRange(1, 20).Draw(t, "shards")
 		var holders []string
@@ -119,23 +120,13 @@ func TestPlacedIsFair(t *testing.T) {
 					ids = append(ids, fmt.Sprint(id))
 				}
 			}
-			next := placed(n, ids, holders)
-			share := (n + len(ids) - 1) / len(ids)
-			if got := heaviest(next); got > share {
-				t.Fatalf("%v hold %v: somebody %d shards, want at most %d", ids, next, got, share)
-			}
+			holders = placed(n, ids, holders)
+			fresh := placed(n, ids, nil)
 			for shard, id := range holders {
-				held := 0
-				for _, other := range holders {
-					if other == id {
-						held++
-					}
-				}
-				if slices.Contains(ids, id) && held <= share && next[shard] != id {
-					t.Fatalf("shard %d went from %s to %s, who could keep it", shard, id, next[shard])
+				if !slices.Contains(ids, id) || slices.Index(holders, id) != slices.Index(fresh, fresh[shard]) {
+					t.Fatalf("%v hold %v, want the blocks of %v", ids, holders, fresh)
 				}
 			}
-			holders = next
 		}
 	})
 }
@@ -208,7 +199,7 @@ func TestADrawnRungStaysWithTheNextOnGPUs(t *testing.T) {
 	f := &Fleet{onGPUs: func() bool { return true }}
 	f.cfg.Layout.Placement, f.cfg.Layout.Split, f.cfg.Layout.Rungs, f.cfg.Layout.Groups, f.cfg.Layout.Drawn = "rung", 1, 4, 1, true
 	for _, c := range [][2][]string{{{"a", "b", "c"}, {"a", "a", "b", "c"}}, {{"a", "b", "c", "d"}, {"a", "a", "b", "c"}}, {{"b", "c", "d"}, {"d", "d", "b", "c"}}} {
-		if f.holders = f.place(c[0]); !slices.Equal(f.holders, c[1]) || heaviest(f.unitHolders()) != 1 {
+		if f.holders = f.place(c[0]); !slices.Equal(f.holders, c[1]) || countReplicas(f.unitHolders()) != 3 {
 			t.Errorf("replicas %v hold %v, want %v", c[0], f.holders, c[1])
 		}
 	}
