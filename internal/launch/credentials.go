@@ -14,8 +14,6 @@ import (
 	"path/filepath"
 	"strings"
 	"time"
-
-	"github.com/kelvin-ebm/kelvin/internal/atomicfile"
 )
 
 // credentials has what a task needs to reach the leader. They are only valid while the leader's process lives.
@@ -43,7 +41,13 @@ func (c credentials) write(path string) error {
 	if err != nil {
 		return err
 	}
-	return atomicfile.WriteFile(path, append(text, '\n'), 0o600)
+	// The temporary name is a launch's too, which a training that has locked the folder neither refuses nor removes.
+	temporary := path + "." + rand.Text()
+	defer os.Remove(temporary)
+	if err := os.WriteFile(temporary, append(text, '\n'), 0o600); err != nil {
+		return err
+	}
+	return os.Rename(temporary, path)
 }
 
 func readCredentials(path string) (c credentials, err error) {

@@ -19,7 +19,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/disk"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 	"github.com/kelvin-ebm/kelvin/pkg/transport"
 )
@@ -72,23 +71,17 @@ func Adopt(ctx context.Context, dataDir string) (err error) {
 	return errors.Join(err, l.close())
 }
 
-// lock keeps other trainings and coordinators from using the run's folder.
-func (f folder) lock(ctx context.Context) (*disk.Claim, error) {
-	held, err := disk.TryClaim(ctx, f.path(cutsFolder, "lock"))
-	if errors.Is(err, disk.ErrHeld) {
-		err = fmt.Errorf("run %s: %w: wait for its end, or use another --out", f.dir, err)
-	}
-	return held, err
-}
-
 // discardLedger removes the coordinator's folder, unless a process uses it or trains the run.
 func (f folder) discardLedger() error {
 	held, err := f.lock(context.Background())
 	if err != nil {
 		return err
 	}
-	return errors.Join(consensus.Discard(f.path(coordinatorFolder)), held.Unlock())
+	return errors.Join(f.removeLedger(), held.Unlock())
 }
+
+// removeLedger is discardLedger for a caller that holds the run's lock.
+func (f folder) removeLedger() error { return consensus.Discard(f.path(coordinatorFolder)) }
 
 // takeBack closes the ledger in a run's folder, if there is one, and returns the cut from which the training continues. This is the last
 // cut of the ledger if wanted is set and it is newer than cut. A ledger that is in use or has other experiments is an error and does not

@@ -2,6 +2,7 @@ package runs
 
 import (
 	"bytes"
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -47,13 +48,15 @@ func (e Export) Write(dir string) (err error) {
 	if err := errors.Join(cfg.FetchModel(e.Blob), cfg.KeepModel()); err != nil {
 		return err
 	}
-	f, err := createFolder(dir)
+	f, err := createFolder(context.Background(), dir)
 	if err != nil {
 		return err
 	}
 	defer func() {
 		if err != nil {
-			err = errors.Join(err, f.removeUnstarted())
+			err = errors.Join(err, f.discard())
+		} else {
+			err = f.held.Unlock()
 		}
 	}()
 	if e.Cached != "" {

@@ -19,15 +19,11 @@ import (
 func TestASecondTrainingLeavesTheFolderToTheFirst(t *testing.T) {
 	out := filepath.Join(t.TempDir(), "run")
 	cfg := parse(t, backend.Go, small)
-	f, err := createFolder(out)
+	f, err := createFolder(t.Context(), out)
 	if err != nil {
 		t.Fatal(err)
 	}
-	first, err := f.lock(t.Context())
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer first.Unlock()
+	defer f.held.Unlock()
 	before := leftovers(t, out)
 	if _, err := Train(t.Context(), cfg, options(out)); err == nil || !strings.Contains(err.Error(), "in use") {
 		t.Errorf("error %v, want one that says that the folder is in use", err)
@@ -43,7 +39,7 @@ func TestARunKilledBeforeItsFirstCutBeginsAnew(t *testing.T) {
 		t.Run(fmt.Sprintf("resume %v", resume), func(t *testing.T) {
 			out := filepath.Join(t.TempDir(), "run")
 			cfg := parse(t, backend.Go, small, "train.steps=2")
-			f, err := createFolder(out)
+			f, err := createFolder(t.Context(), out)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -54,7 +50,7 @@ func TestARunKilledBeforeItsFirstCutBeginsAnew(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if err := metrics.Close(); err != nil {
+			if err := errors.Join(metrics.Close(), f.held.Unlock()); err != nil {
 				t.Fatal(err)
 			}
 			opts := options(out)

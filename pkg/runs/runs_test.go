@@ -271,7 +271,7 @@ func TestBadInputLeavesNothingBehind(t *testing.T) {
 		{"model without parameters", []string{"model={kind: double_well}"}, "run", "no parameters"},
 		{"missing data", []string{"data={dataset: npz, path: nowhere.npz}"}, "run", "nowhere.npz"},
 		{"folder under a file", nil, "file/run", "file"},
-		{"folder that holds something else", nil, "full", "not empty"},
+		{"folder that holds something else", nil, "full", "not empty, it has "},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			before := leftovers(t, base)
@@ -365,7 +365,7 @@ func TestNonFiniteLossNamesStepPlaceAndLastCut(t *testing.T) {
 // If this run fails, it must not delete the folder of another run.
 func TestFailedStartLeavesOtherRunsAlone(t *testing.T) {
 	root := filepath.Join(t.TempDir(), "runs")
-	f, err := createFolder(filepath.Join(root, "mine"))
+	f, err := createFolder(t.Context(), filepath.Join(root, "mine"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -379,7 +379,7 @@ func TestFailedStartLeavesOtherRunsAlone(t *testing.T) {
 	if err := os.WriteFile(other, []byte("x"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if err := f.removeUnstarted(); err != nil {
+	if err := f.discard(); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := os.Stat(other); err != nil {

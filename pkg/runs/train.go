@@ -23,6 +23,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -156,6 +157,7 @@ func Train(ctx context.Context, cfg *experiment.Config, opts Options) (summary *
 			}
 		}
 	}()
+	given := cfg
 	opts = opts.withDefaults(ctx, cfg.Name)
 	if opts.Resume {
 		cfg = asResumed(cfg, opts.Out)
@@ -175,25 +177,19 @@ func Train(ctx context.Context, cfg *experiment.Config, opts Options) (summary *
 	r := &run{opts: opts, parts: parts, folder: folder{dir: opts.Out}, lastCut: -1, notes: notes}
 	var cut *checkpoint.Cut
 	var skipped []error
-	if opts.Resume {
-		cut, skipped, err = r.checkResume()
-	} else {
-		r.folder, err = createFolder(opts.Out)
+	unlock, err := r.lockFolder(ctx)
+	if errors.Is(err, ErrRunExists) && opts.StartOrResume { // another process has started the run while the data were read
+		return Train(ctx, given, opts)
 	}
 	if err != nil {
 		return nil, err
 	}
-	defer func() {
-		// A run that never made a cut cannot be continued.
-		if err != nil && !opts.Resume && r.lastCut < 0 {
-			err = errors.Join(err, r.folder.removeUnstarted())
-		}
-	}()
-	if r.held, err = r.folder.lock(ctx); err != nil {
-		return nil, err
-	}
-	defer func() { err = errors.Join(err, r.held.Unlock()) }()
+	defer func() { err = errors.Join(err, unlock()) }()
 	if opts.Resume {
+		if cut, skipped, err = r.checkResume(); err != nil {
+			return nil, err
+		}
+		r.folder.removeTemporary()
 		if cut, err = r.folder.takeBack(ctx, cut, opts.FromCut == nil && len(r.changed) == 0); err != nil {
 			return nil, err
 		}
@@ -233,6 +229,29 @@ func Train(ctx context.Context, cfg *experiment.Config, opts Options) (summary *
 		return nil, err
 	}
 	return r.train(ctx)
+}
+
+// lockFolder locks the run's folder, which it makes for a new run. unlock also removes a new run that has no checkpoint to continue from.
+func (r *run) lockFolder(ctx context.Context) (unlock func() error, err error) {
+	if r.opts.Resume {
+		r.held, err = r.folder.lock(ctx)
+		if errors.Is(err, fs.ErrNotExist) {
+			_, _, missing := r.checkResume() // it says what the folder lacks
+			err = cmp.Or(missing, err)
+		}
+		return r.held.Unlock, err
+	}
+	f, err := createFolder(ctx, r.folder.dir)
+	if err != nil {
+		return nil, err
+	}
+	r.held = f.held
+	return func() error {
+		if r.lastCut < 0 {
+			return f.discard()
+		}
+		return f.held.Unlock()
+	}, nil
 }
 
 // train makes the remaining steps of a started run, then evaluates it.
