@@ -189,6 +189,10 @@ func exportRun(ctx context.Context, c *api.Client, name string, step int, dir st
 	if err != nil {
 		return nil, exp, err
 	}
+	past, err := source.AttachmentDigests(ctx, cut.Step, coordinator.TrajectoryPart)
+	if err != nil {
+		return nil, exp, err
+	}
 	info := runlog.RunInfo{Version: version(), Backend: "unknown", Fingerprint: "unknown", Replicas: max(1, int(exp.LiveReplicas)), StepsWanted: int(exp.Steps),
 		StepsRedone: int(exp.StepsRedone), Generations: int(exp.Generation), Started: exp.Created}
 	if step == last {
@@ -218,7 +222,7 @@ func exportRun(ctx context.Context, c *api.Client, name string, step int, dir st
 		return nil, exp, err
 	}
 	err = runs.Export{
-		Experiment: text, Dir: exp.Dir, Info: info, Best: best, Frames: frames, Cached: cached,
+		Experiment: text, Dir: exp.Dir, Info: info, Best: best, Frames: frames, Trajectory: past, Cached: cached,
 		Blob: func(digest string) ([]byte, error) { return source.Blob(ctx, digest) },
 		Cut: func(store checkpoint.Store) error {
 			_, err := store.Save(*cut)

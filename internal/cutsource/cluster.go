@@ -7,6 +7,7 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"maps"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -82,20 +83,30 @@ func (s Cluster) Attachment(ctx context.Context, step int, name string) ([]byte,
 
 // Attachments returns all such parts whose names begin with a prefix, by their names.
 func (s Cluster) Attachments(ctx context.Context, step int, prefix string) (found [][]byte, err error) {
-	cut, err := s.find(ctx, step)
+	digests, err := s.AttachmentDigests(ctx, step, prefix)
 	if err != nil {
 		return nil, err
 	}
-	for _, p := range cut.Parts { // the parts are sorted
-		if strings.HasPrefix(p.Name, prefix) {
-			data, err := s.Blob(ctx, p.Digest)
-			if err != nil {
-				return nil, err
-			}
-			found = append(found, data)
+	for _, name := range slices.Sorted(maps.Keys(digests)) {
+		data, err := s.Blob(ctx, digests[name])
+		if err != nil {
+			return nil, err
 		}
+		found = append(found, data)
 	}
 	return found, nil
+}
+
+// AttachmentDigests returns the digests of these parts for [Cluster.Blob], by their names without the prefix.
+func (s Cluster) AttachmentDigests(ctx context.Context, step int, prefix string) (map[string]string, error) {
+	cut, err := s.find(ctx, step)
+	digests := map[string]string{}
+	for _, p := range cut.Parts {
+		if name, ok := strings.CutPrefix(p.Name, prefix); ok {
+			digests[name] = p.Digest
+		}
+	}
+	return digests, err
 }
 
 // find returns what the coordinators know about a cut, without reading it.

@@ -20,6 +20,9 @@ const BestPart = attached + "best.safetensors"
 // FramesPart is the prefix for the names of pages of pictures, for a training in two dimensions. It is followed by the first step of the page.
 const FramesPart = attached + "frames-"
 
+// TrajectoryPart is the prefix for the names of earlier models. It is followed by the name of the file in the folder trajectory/ of a run.
+const TrajectoryPart = attached + "trajectory-"
+
 // PicturePart is the name for the last picture of the model on the page of the experiment, as JSON, if there are no frames.
 const PicturePart = attached + "picture.json"
 

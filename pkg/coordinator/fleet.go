@@ -63,6 +63,7 @@ type Fleet struct {
 	last         *keptCut  // the cut from which all replicas start again after a loss; nil before the first
 	taken        *takenCut // a cut that is being written and becomes the last one; nil if there is none
 	marks        []int     // steps since the last cut after which ResetPairs was called
+	stops        []int     // see StopAt
 	cadence      cadence
 	toldStop     time.Duration // the longest stop for a cut of which the user was warned
 	toldInterval time.Duration // the same for the time between cuts
@@ -164,6 +165,9 @@ func (f *Fleet) TrainStep() (engine.Report, error) {
 // the replicas. It is true at every multiple of the steps in Config.Every.
 func (f *Fleet) Settled() bool { return len(f.queue) == 0 }
 
+// StopAt makes the replicas stop at these steps too, so that the Fleet is settled there. It replaces the steps of an earlier call.
+func (f *Fleet) StopAt(steps []int) { f.stops = slices.Clone(steps) }
+
 // Step implements [engine.Learner].
 func (f *Fleet) Step() int { return f.given }
 
@@ -183,9 +187,9 @@ func (f *Fleet) advance() error {
 	if err := f.secure(); err != nil {
 		return err
 	}
-	marks := f.marks
+	marks := slices.Concat(f.marks, f.stops)
 	if f.at < f.given {
-		marks = append(slices.Clip(marks), f.given)
+		marks = append(marks, f.given)
 	}
 	to := nextStop(f.at, f.cfg.Steps, f.cfg.stops(), marks)
 	to = min(to, f.at+f.most())

@@ -85,6 +85,8 @@ type TrainConfig struct {
 	// Patience ends the training after this many measurements of the held-out likelihood without an improvement, see
 	// [EvaluateConfig.Every], and keeps the weights with the best one; 0 = never.
 	Patience int `yaml:"patience,omitempty"`
+	// TrajectoryBytes limits the size of the earlier models that the training keeps. nil is the default, which depends on where it runs.
+	TrajectoryBytes *int `yaml:"trajectory_bytes,omitempty"`
 }
 
 // AllRows is TrainConfig.Batch for `batch: all`: every step learns from all training rows.

@@ -53,6 +53,7 @@ func (c *Config) unreadKeys() (unread unreadKeys) {
 		{"tempering.freeze_at", c.Tempering.Path != tempering.PathTrajectory, "not read on the " + c.Tempering.Path + " path, whose rungs are " + pick(c.onNoise(), "noise levels", "temperatures") + ": use path: trajectory, or leave out freeze_at"},
 		{"averaging.every averaging.outer averaging.format", c.Averaging.Groups == 1, "not read with one group, set averaging.groups to at least 2, or leave the key out"},
 		{"train.split", c.Loss.Chains(), "not read by " + loss + ", whose chains are cut into shards with their rows: use tempering.split, or leave the key out"},
+		{"train.trajectory_bytes", !c.Loss.Chains() || c.onNoise(), "not read without chains or on the path noise, where no earlier models are kept: leave the key out"},
 		{"tempering.gradient_on", c.Tempering.Shards() < 2, "not read with one shard per group, set tempering.split to at least 2 or placement: rung, or leave the key out"},
 		{"tempering.betas tempering.reference tempering.schedule tempering.exchange", c.Tempering.Rungs == 1, oneRung},
 		{"tempering.adapt_every", c.Tempering.Rungs == 1 && sampler.AcceptTarget == nil, oneRung},

@@ -195,6 +195,9 @@ func (c TrainConfig) Validate() error {
 	errs.when(!(c.CutEvery >= 0 && c.CutEvery <= 1e9), "cut_every: %g, want seconds, or 0 for no cuts on the way", c.CutEvery)
 	errs.when(c.LogEvery < 1, "log_every: %d, want at least 1", c.LogEvery)
 	errs.when(c.Patience < 0, "patience: %d, want at least 0", c.Patience)
+	if c.TrajectoryBytes != nil {
+		errs.when(*c.TrajectoryBytes < 0, "trajectory_bytes: %d, want at least 0", *c.TrajectoryBytes)
+	}
 	errs.when(c.Frames < 0 || c.Frames > 1000, "frames: %d, want 0 to 1000", c.Frames)
 	return errors.Join(errs...)
 }

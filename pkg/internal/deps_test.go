@@ -35,7 +35,7 @@ var layers = [][]string{
 	{"pkg/evaluation"},
 	{"internal/ask"},
 	{"internal/sampling"},
-	{"pkg/coordinator", "pkg/internal/progress"},
+	{"pkg/coordinator", "pkg/internal/progress", "internal/trajectory"},
 	{"pkg/coordinator/consensus", "internal/posterior"},
 	{"internal/tape", "pkg/coordinator/backups", "pkg/coordinator/people"},
 	{"pkg/coordinator/blobs", "internal/launch"},

@@ -51,6 +51,9 @@ type RunInfo struct {
 	// Chosen says which settings trials chose before the first step, in a sentence; "" for none.
 	Chosen string `json:"chosen,omitempty"`
 
+	// DefaultTrajectoryBytes is the default of train.trajectory_bytes with which the run began; 0 if it began without a limit.
+	DefaultTrajectoryBytes int `json:"default_trajectory_bytes,omitempty"`
+
 	// Changes lists the settings that were changed when the run was resumed, in order.
 	Changes []Change `json:"changes,omitempty"`
 
@@ -137,7 +140,7 @@ func (r *RunInfo) UnmarshalJSON(data []byte) error {
 		return err
 	}
 	// Set the fields with omitzero and omitempty, so that their keys are in the result.
-	sample := RunInfo{Chosen: "-", ChainsOn: "-", Command: []string{""}, Changes: []Change{{}}, Ended: Failed, Why: "-", Reached: 1, Started: time.Unix(0, 0).UTC(), Finished: time.Unix(0, 0).UTC()}
+	sample := RunInfo{DefaultTrajectoryBytes: 1, Chosen: "-", ChainsOn: "-", Command: []string{""}, Changes: []Change{{}}, Ended: Failed, Why: "-", Reached: 1, Started: time.Unix(0, 0).UTC(), Finished: time.Unix(0, 0).UTC()}
 	fields, err := sample.ownKeys()
 	if err != nil {
 		return err

@@ -6,10 +6,12 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"path/filepath"
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/atomicfile"
+	"github.com/kelvin-ebm/kelvin/internal/trajectory"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/cuts"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
@@ -32,6 +34,8 @@ type Export struct {
 	Best []byte
 	// Frames has the pictures of the training, see [evaluation.FrameStore]; nil for none.
 	Frames [][]byte
+	// Trajectory has the digest, for Blob, of each file of trajectory/ by its name; nil for none.
+	Trajectory map[string]string
 	// Cached is a folder whose files may be deleted later. Data that the experiment reads from there are copied to the run; "" for none.
 	Cached string
 	// Metrics writes the lines of metrics.jsonl; nil for none.
@@ -93,7 +97,17 @@ func (e Export) Write(dir string) (err error) {
 			}
 		}
 	}
+	for name, digest := range e.Trajectory {
+		content, err := e.Blob(digest)
+		if err == nil {
+			err = f.writePast(name, content)
+		}
+		if err != nil {
+			return fmt.Errorf("export: %s/%s: %w", pastModels, name, err)
+		}
+	}
 	e.Info.Name, e.Info.Seed = cfg.Name, cfg.Seed
+	e.Info.DefaultTrajectoryBytes = trajectory.DefaultBytes
 	var params []checkpoint.Tensor
 	if e.Best != nil {
 		if params, _, err = checkpoint.DecodeSafetensors(bytes.NewReader(e.Best), int64(len(e.Best))); err != nil {
@@ -110,6 +124,14 @@ func (e Export) Write(dir string) (err error) {
 		return err
 	}
 	return f.writeExperiment(cfg) // last: a folder with an experiment counts as a run
+}
+
+// writePast writes the file of a past model.
+func (f folder) writePast(name string, content []byte) error {
+	if err := os.MkdirAll(f.path(pastModels), 0o777); err != nil {
+		return err
+	}
+	return atomicfile.WriteFile(f.path(pastModels, filepath.Base(name)), content, 0o644)
 }
 
 // writeCutFiles writes the files that depend on a run's last cut: run.json and the model. The model gets the given parameters; if they are

@@ -300,6 +300,7 @@ func (r *run) open(ctx context.Context) (err error) {
 	if err != nil {
 		return errors.Join(err, r.backend.Close())
 	}
+	f.StopAt(r.past)
 	r.trainer = f
 	if r.opts.Replicas > 1 {
 		r.replicas = &replicaTable{layout: r.parts.Layout(), scans: max(1, r.parts.Config.Tempering.Scans)}

@@ -1,43 +1,60 @@
 package runs
 
 import (
+	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"math"
 	"os"
+	"runtime"
+	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/trajectory"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/mapped"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
+	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
 // pastModels is the sub-folder with earlier models of the training, one file per step. They form a ladder of distributions for sampling.
 const pastModels = "trajectory"
 
-// pastBytes is the space for past models above which a run keeps fewer of them. It is no limit: a ladder needs its rungs at any size.
-const pastBytes = 64 << 20
-
-// pastSteps returns the steps whose models are kept. About forty are evenly spaced in the logarithm, since the distribution changes most at
-// the beginning, and a hundred are evenly spaced, or twenty-four if the model has many weights.
-func pastSteps(steps, weights int) map[int]bool {
-	due, equal := map[int]bool{0: true}, 100
-	if 4*weights*(equal+40) > pastBytes {
-		equal = 24
+// pastLimit returns the bytes that the run's past models may take.
+func (r *run) pastLimit() int {
+	if r.opts.Resume {
+		return trajectory.Limit(r.parts.Config, cmp.Or(r.info.DefaultTrajectoryBytes, trajectory.Unlimited))
 	}
-	for i := range 40 {
-		due[int(math.Round(math.Pow(float64(steps), float64(i)/40)))] = true
-	}
-	for i := range equal {
-		due[i*steps/equal] = true
-	}
-	return due
+	return trajectory.Limit(r.parts.Config, trajectory.DefaultBytes)
 }
 
-// keepPast saves the weights if this step is one of these. It is called before each step.
+// prunePast makes room for the models that are still due, which a run lacks if it continues with more steps or a lower limit. It says so if
+// the limit leaves out models.
+func (r *run) prunePast() error {
+	params, limit, now := models.NumParams(r.parts.Network), r.pastLimit(), r.trainer.Step()
+	if limit == 0 && r.parts.Config.Train.TrajectoryBytes == nil { // earlier versions kept models for more kinds of training
+		return nil
+	}
+	all := len(trajectory.Steps(r.parts.Steps, params, trajectory.Unlimited))
+	if limit > 0 && len(r.past) < all {
+		text := fmt.Sprintf("%s/ keeps %d of %d earlier models: train.trajectory_bytes: %d would keep all", pastModels, len(r.past), all, all*trajectory.FileBytes(params))
+		r.note(runlog.Note{Code: "trajectory", Text: text})
+	}
+	stored, err := r.folder.stepsIn(pastModels)
+	if err != nil {
+		return err
+	}
+	due := slices.DeleteFunc(slices.Clone(r.past), func(step int) bool { return step < now || slices.Contains(stored, step) })
+	kept := trajectory.Thin(stored, limit/trajectory.FileBytes(params)-len(due))
+	return r.folder.removeSteps(pastModels, func(step int) bool { return !slices.Contains(kept, step) })
+}
+
+// keepPast saves the weights if they are due. It is called before each such step: replicas stop there.
 func (r *run) keepPast() error {
 	step := r.trainer.Step()
-	if step >= r.parts.Steps || !r.past[step] {
+	if !slices.Contains(r.past, step) {
 		return nil
 	}
 	path := r.folder.stepFile(pastModels, step)
@@ -54,39 +71,63 @@ func (r *run) keepPast() error {
 	if err := os.MkdirAll(r.folder.path(pastModels), 0o777); err != nil {
 		return fmt.Errorf("keep a past model: %w", err)
 	}
-	if err := checkpoint.WriteSafetensors(path, []checkpoint.Tensor{{Name: "theta", Shape: []int{len(theta)}, Data: theta}}, nil); err != nil {
+	if err := checkpoint.WriteSafetensors(path, trajectory.Tensors(theta), nil); err != nil {
 		return fmt.Errorf("keep a past model: %w", err)
 	}
 	return nil
 }
 
 // Past reads the earlier models that the run kept, oldest first; nil for runs of earlier versions.
-func (r *Run) Past() (past []evaluation.PastModel, err error) {
+// All are in memory at once.
+func (r *Run) Past() (past []evaluation.PastModel, err error) { return r.readPast(trajectory.Read) }
+
+// readPast is Past with a function that returns the parameters in a file.
+func (r *Run) readPast(read func(path string) ([]float32, error)) (past []evaluation.PastModel, err error) {
 	f := folder{dir: r.Dir}
 	steps, err := f.stepsIn(pastModels)
 	if err != nil {
 		return nil, err
 	}
-	if len(steps) == 0 { // the folder of a training in a cluster
+	if len(steps) == 0 { // none fit, or a cluster of an earlier version trained it
 		return ownRungs(r.Trainer), nil
 	}
 	for _, step := range steps {
-		tensors, _, err := checkpoint.ReadSafetensors(f.stepFile(pastModels, step))
+		theta, err := read(f.stepFile(pastModels, step))
 		if err != nil {
 			return nil, err
-		}
-		theta, err := checkpoint.Values[float32](tensors, "theta", -1)
-		if err != nil {
-			return nil, fmt.Errorf("%s: %w", f.stepFile(pastModels, step), err)
 		}
 		past = append(past, evaluation.PastModel{Step: step, Theta: theta})
 	}
 	return past, nil
 }
 
+// mappedModels has the files of past models that are mapped instead of loaded: the system reads each when it is needed, and can drop it again.
+type mappedModels []*mapped.File
+
+// read is [trajectory.Read], whose result is read-only, and valid only while m is reachable.
+func (m *mappedModels) read(path string) ([]float32, error) {
+	theta, err := trajectory.Read(path) // it checks the file
+	if err != nil {
+		return nil, err
+	}
+	f, err := os.Open(path)
+	if err != nil {
+		return nil, err
+	}
+	defer f.Close()
+	file, err := mapped.Open(f)
+	if err != nil || !bytes.HasSuffix(file.Bytes(), engine.Bytes(theta)) { // not on this system, or the file has further tensors
+		return theta, nil
+	}
+	*m = append(*m, file)
+	return engine.Numbers[float32](file.Bytes()[file.Len()-4*len(theta):])
+}
+
 // Along samples the run's model along the earlier models that it kept, see [evaluation.Parts.Along].
 func (r *Run) Along(ctx context.Context, seed uint64, o evaluation.TemperOptions) (*evaluation.Tempering, error) {
-	past, err := r.Past()
+	var files mappedModels
+	defer runtime.KeepAlive(&files)
+	past, err := r.readPast(files.read)
 	if err != nil {
 		return nil, err
 	}
@@ -95,7 +136,9 @@ func (r *Run) Along(ctx context.Context, seed uint64, o evaluation.TemperOptions
 
 // SamplesAlong draws states of the run's model along its earlier ones.
 func (r *Run) SamplesAlong(ctx context.Context, o evaluation.DrawOptions) (*evaluation.Samples, error) {
-	past, err := r.Past()
+	var files mappedModels
+	defer runtime.KeepAlive(&files)
+	past, err := r.readPast(files.read)
 	if err != nil {
 		return nil, err
 	}
@@ -108,7 +151,9 @@ func (r *Run) samplesAlong(ctx context.Context, past []evaluation.PastModel, o e
 
 // EvaluateAlong is [Run.Evaluate] with samples and log Z along the earlier models.
 func (r *Run) EvaluateAlong(ctx context.Context) (*evaluation.Evaluation, error) {
-	past, err := r.Past()
+	var files mappedModels
+	defer runtime.KeepAlive(&files)
+	past, err := r.readPast(files.read)
 	if err != nil {
 		return nil, err
 	}

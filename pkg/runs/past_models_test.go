@@ -1,6 +1,9 @@
 package runs
 
 import (
+	"maps"
+	"reflect"
+	"runtime"
 	"slices"
 	"testing"
 
@@ -9,13 +12,74 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
-// Past models are dense while the distribution changes most, and there are fewer if models are large.
-func TestStepsOfPastModels(t *testing.T) {
-	for _, tc := range []struct{ steps, weights, least, most int }{{2400, 2800, 100, 141}, {2400, 10_000_000, 40, 65}, {1, 10, 1, 2}, {30, 10, 20, 31}} {
-		due := pastSteps(tc.steps, tc.weights)
-		if n := len(due); n < tc.least || n > tc.most || !due[0] || tc.steps > 10 && (!due[1] || !due[2]) {
-			t.Errorf("%d steps of %d weights: %d models, want %d to %d with the first steps", tc.steps, tc.weights, n, tc.least, tc.most)
+// trainPast trains the small experiment, and returns the files of trajectory/ by step, and their total size.
+func trainPast(t *testing.T, opts Options, sets ...string) (files map[int]string, size int) {
+	t.Helper()
+	if _, err := Train(t.Context(), parse(t, "go", small, append(sets, "train.frames=0", "evaluate.figures=false")...), opts); err != nil {
+		t.Fatal(err)
+	}
+	f, files := folder{dir: opts.Out}, map[int]string{}
+	steps, err := f.stepsIn(pastModels)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, step := range steps {
+		files[step] = string(read(t, "", f.stepFile(pastModels, step)))
+		size += len(files[step])
+	}
+	return files, size
+}
+
+func TestPastModelsDependOnlyOnTheExperiment(t *testing.T) {
+	want, _ := trainPast(t, Options{Out: t.TempDir()}, "train.steps=20")
+	if len(want) != 20 {
+		t.Fatalf("%d models, want one for each of 20 steps", len(want))
+	}
+	dir := t.TempDir()
+	if got, _ := trainPast(t, Options{Out: dir, Replicas: 2}, "train.steps=20"); !maps.Equal(got, want) {
+		t.Errorf("two replicas keep %d models, which are not those of one process", len(got))
+	}
+	if got, _ := trainPast(t, Options{Out: dir, Resume: true, FromCut: new(0)}, "train.steps=5", "optimizer.lr=0.123"); len(got) != 5 || got[4] == want[4] {
+		t.Errorf("%d models after a return to step 0, want the 5 of the new steps", len(got))
+	}
+
+	var files mappedModels
+	defer runtime.KeepAlive(&files)
+	loaded, err := (&Run{Dir: dir}).Past()
+	if err != nil {
+		t.Fatal(err)
+	}
+	got, err := (&Run{Dir: dir}).readPast(files.read)
+	if err != nil || !reflect.DeepEqual(got, loaded) || runtime.GOOS == "linux" && len(files) != len(loaded) {
+		t.Errorf("%d mapped files, %v, want the %d models that Past loads", len(files), err, len(loaded))
+	}
+}
+
+func TestPastModelsStayWithinTheirLimit(t *testing.T) {
+	opts := Options{Out: t.TempDir()}
+	_, limit := trainPast(t, opts, "train.steps=6")
+	beganWith := func(limit int) {
+		info, err := runlog.ReadRunInfo(opts.Out)
+		if err != nil || info.DefaultTrajectoryBytes == 0 {
+			t.Fatalf("%+v, %v, want a run with a limit", info, err)
 		}
+		info.DefaultTrajectoryBytes = limit
+		if err := runlog.WriteRunInfo(opts.Out, info); err != nil {
+			t.Fatal(err)
+		}
+	}
+	opts.Resume = true
+	beganWith(limit)
+	limited, size := trainPast(t, opts, "train.steps=20")
+	if steps := slices.Sorted(maps.Keys(limited)); size > limit || steps[0] != 0 || slices.Max(steps) < 10 {
+		t.Errorf("steps %v take %d bytes, want early and late ones in %d", steps, size, limit)
+	}
+	beganWith(0) // as in earlier versions
+	if all, _ := trainPast(t, opts, "train.steps=30"); len(all) != len(limited)+10 {
+		t.Errorf("%d models without a limit, want 10 more than %d", len(all), len(limited))
+	}
+	if none, _ := trainPast(t, opts, "train.steps=31", "train.trajectory_bytes=0"); len(none) > 0 {
+		t.Errorf("%d models, want none", len(none))
 	}
 }
 

@@ -189,7 +189,7 @@ func (r *run) startingCut() (cut *checkpoint.Cut, skipped []error, err error) {
 // settleChanges removes everything after the cut, and records the settings that change there.
 func (r *run) settleChanges(step int) error {
 	later := func(s int) bool { return s > step }
-	if err := errors.Join(r.folder.removeSteps(evaluation.FramesFolder, later), r.folder.removeSteps(bestFolder, later)); err != nil {
+	if err := errors.Join(r.folder.removeSteps(evaluation.FramesFolder, later), r.folder.removeSteps(bestFolder, later), r.folder.removeSteps(pastModels, later)); err != nil {
 		return err
 	}
 	if r.opts.FromCut != nil || len(r.changed) > 0 {

@@ -26,6 +26,7 @@ import (
 	"io/fs"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/trajectory"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/dashboard"
@@ -39,7 +40,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
-	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 	"github.com/kelvin-ebm/kelvin/pkg/training"
 )
 
@@ -136,7 +136,7 @@ type run struct {
 	notes    []string        // about the data of a resumed run
 	chosen   string          // what was chosen before the training, in a sentence
 	monitor  evaluation.Monitor
-	past     map[int]bool       // steps whose models are kept
+	past     []int              // steps whose models are kept
 	replicas *replicaTable      // nil unless several replicas train
 	about    dashboard.About    // what was last sent to the page
 	camera   *evaluation.Camera // nil until a page is open
@@ -205,6 +205,7 @@ func Train(ctx context.Context, cfg *experiment.Config, opts Options) (summary *
 	defer r.folder.live()()
 	defer r.folder.share(opts.Page)()
 	opts.Events.Phase(runlog.PhaseCompile, 0, 0)
+	r.past = trajectory.Steps(r.parts.Steps, models.NumParams(r.parts.Network), r.pastLimit())
 	if err := r.open(ctx); err != nil {
 		return nil, err
 	}
@@ -257,8 +258,8 @@ func (r *run) lockFolder(ctx context.Context) (unlock func() error, err error) {
 // train makes the remaining steps of a started run, then evaluates it.
 func (r *run) train(ctx context.Context) (summary *Summary, err error) {
 	r.showReplicas()
-	if c := r.parts.Config; c.Loss.Chains() && c.Tempering.Path != tempering.PathNoise { // only then is the distribution of earlier models useful for sampling
-		r.past = pastSteps(r.parts.Steps, models.NumParams(r.parts.Network))
+	if err := r.prunePast(); err != nil {
+		return nil, err
 	}
 	r.loop.Ready = func() error {
 		if err := r.interrupted(ctx); err != nil {
@@ -329,7 +330,7 @@ func (r *run) start() (err error) {
 // newInfo returns the content of run.json for a new run, without the backend.
 func (r *run) newInfo() runlog.RunInfo {
 	return runlog.RunInfo{Chosen: r.chosen, Name: r.parts.Config.Name, Version: r.opts.Version, Command: r.opts.Command, Seed: r.parts.Config.Seed,
-		Replicas: max(1, r.opts.Replicas), StepsWanted: r.parts.Steps, Generations: 1, Started: time.Now().UTC()}
+		Replicas: max(1, r.opts.Replicas), StepsWanted: r.parts.Steps, Generations: 1, Started: time.Now().UTC(), DefaultTrajectoryBytes: trajectory.DefaultBytes}
 }
 
 // begin makes the training loop. before and spent are the records and the seconds of earlier starts.

@@ -19,10 +19,19 @@ import (
 // train makes the remaining steps, and returns a description of where it ended. If a user pauses or cancels the experiment, it ends with
 // errAsked between two steps.
 func (d *driver) train(fleet *coordinator.Fleet) (made string, err error) {
+	past, err := d.pastModels(fleet)
+	if err != nil {
+		return "", err
+	}
 	camera, frames := d.outline.Camera(), d.frames()
 	loop := &training.Loop{Config: d.outline.Config, Steps: d.outline.Steps, Learner: fleet, Before: d.before()}
 	loop.Hooks = training.Hooks{
-		Ready: func() error { return d.answer(fleet) },
+		Ready: func() error {
+			if err := d.answer(fleet); err != nil {
+				return err
+			}
+			return past.keep()
+		},
 		Made: func(report engine.Report, took time.Duration) {
 			d.note(fleet, &report, took)
 			camera.Show(d.page, fleet)

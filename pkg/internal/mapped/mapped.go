@@ -55,6 +55,10 @@ func Open(f *os.File) (*File, error) {
 // Len is the length of the file when it was opened, in bytes.
 func (m *File) Len() int { return len(m.bytes) }
 
+// Bytes returns the content, which is read-only and valid while m is reachable. Unlike with Read, a truncation ends the process, so it is
+// for files that are only ever replaced as a whole.
+func (m *File) Bytes() []byte { return m.bytes }
+
 // Read calls use with n bytes from the offset at. use must not keep or change them. If the bytes are no longer there, or the disk fails, use
 // is cut short, Read returns false, and every later Verify fails.
 func (m *File) Read(at, n int, use func(b []byte)) (ok bool) {

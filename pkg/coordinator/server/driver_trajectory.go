@@ -1,0 +1,76 @@
+package server
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/kelvin-ebm/kelvin/internal/trajectory"
+	"github.com/kelvin-ebm/kelvin/pkg/coordinator"
+	"github.com/kelvin-ebm/kelvin/pkg/replica"
+)
+
+// pastModels stores earlier models with the checkpoints, so that the next leader, backups and exports have them too.
+type pastModels struct {
+	store   *coordinator.LedgerStore
+	fleet   *coordinator.Fleet
+	steps   []int // whose models are kept
+	unsaved int   // bytes of models that may be waiting in memory for a checkpoint
+}
+
+func pastModelPart(step int) string {
+	return fmt.Sprintf("%s%08d.safetensors", coordinator.TrajectoryPart, step)
+}
+
+// pastModels chooses the steps whose models are kept, and makes the replicas stop there. A training that began without them keeps none,
+// since a ladder needs the early ones.
+func (d *driver) pastModels(fleet *coordinator.Fleet) (*pastModels, error) {
+	p := &pastModels{store: d.store, fleet: fleet}
+	limit := trajectory.Limit(d.outline.Config, trajectory.ClusterBytes)
+	_, began := d.store.Attached(pastModelPart(0), nil)
+	if d.paramsBytes() >= uint64(limit) || fleet.Step() > 0 && !began {
+		return p, nil
+	}
+	theta, err := fleet.Theta() // coordinators do not build the model, so only replicas know its size
+	if err != nil {
+		return nil, err
+	}
+	p.steps = trajectory.Steps(d.outline.Steps, len(theta), limit)
+	fleet.StopAt(p.steps)
+	return p, nil
+}
+
+// paramsBytes returns the size of the file with the parameters in the experiment's checkpoints; 0 without one.
+func (d *driver) paramsBytes() uint64 {
+	exp, _ := d.experiment(d.asked)
+	for _, cut := range exp.Cuts {
+		for _, part := range cut.Parts {
+			if strings.HasSuffix(part.Name, "params.safetensors") {
+				return part.Bytes
+			}
+		}
+	}
+	return 0
+}
+
+// keep attaches the current model to the next checkpoints if it is due.
+func (p *pastModels) keep() error {
+	if !slices.Contains(p.steps, p.fleet.Step()) {
+		return nil
+	}
+	theta, err := p.fleet.Theta()
+	if err != nil {
+		return err
+	}
+	data, err := replica.EncodeTensors(trajectory.Tensors(theta))
+	if err != nil {
+		return err
+	}
+	p.store.Attach(pastModelPart(p.fleet.Step()), data)
+	p.unsaved += len(data)
+	if p.unsaved <= trajectory.ClusterBytes {
+		return nil
+	}
+	p.unsaved = 0
+	return p.fleet.Save()
+}
