@@ -462,7 +462,7 @@ func (p *Parts) rows(step, from, to int, x []float32, labels []int32) error {
 			labels[i] = int32(p.Data.Labels[row])
 		}
 	}
-	return p.Data.Verify(rows)
+	return p.Data.Verify(rows[:min(1, len(rows))]) // one stat a step; every checkpoint verifies all files
 }
 
 // Open opens the backend and makes the learner, see [Parts.Learner]. Call its Start or Restore before the first step.

@@ -1,6 +1,7 @@
 package replica
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -72,6 +73,9 @@ func (w *worker) run(m *member, a *GroupAnswer, to int) error {
 	for m.Step() < to {
 		start := time.Now()
 		report, err := m.TrainStep()
+		if errors.As(err, new(*engine.NonFiniteError)) { // the rows of a truncated file are NaN
+			err = cmp.Or(w.verify(), err)
+		}
 		if err != nil {
 			return err
 		}

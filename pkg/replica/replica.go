@@ -51,6 +51,8 @@ type Experiment struct {
 	Surface func(engine.Learner) ([]byte, error)
 	// Rows is a text that identifies the data; "" if the experiment determines them.
 	Rows string
+	// Verify returns an error if files of the data have changed since they were opened. It is called before every cut, and may be nil.
+	Verify func() error
 	// Facts returns what was fitted to the data, for the [Offer] of other replicas. It is nil, or returns nil, if each fits for itself.
 	Facts func() ([]byte, error)
 	// Close frees what members share. It is called after all of them are closed; nil if they share nothing.

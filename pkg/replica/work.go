@@ -237,6 +237,10 @@ func (w *worker) execute(mesh *Mesh, cmd Command) (Answer, error) {
 		return Answer{At: int(w.step.Swap(0)), Rows: w.exp.Rows}, w.open(mesh)
 	case Start, Restore: // all replicas have entered the generation
 		w.connect(mesh)
+	case Cut: // each replica may have its own copy of the files
+		if err := w.verify(); err != nil {
+			return Answer{}, err
+		}
 	case Contribute:
 		return w.contribute(mesh, cmd)
 	}
@@ -268,6 +272,14 @@ func (w *worker) execute(mesh *Mesh, cmd Command) (Answer, error) {
 		}
 	}
 	return out, errors.Join(errs...)
+}
+
+// verify returns an error if the data have changed under the training.
+func (w *worker) verify() error {
+	if w.exp.Verify == nil {
+		return nil
+	}
+	return w.exp.Verify()
 }
 
 // open makes a trainer for every group in which this replica has shards.

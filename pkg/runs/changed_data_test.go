@@ -1,14 +1,20 @@
 package runs
 
 import (
+	"errors"
 	"fmt"
 	"math"
+	"os"
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil"
+	"github.com/kelvin-ebm/kelvin/pkg/replica"
 )
 
 // The numbers of the classes stay the same if one is renamed.
@@ -54,5 +60,53 @@ func TestARunKeepsTheRowsThatAnEarlierVersionRead(t *testing.T) {
 	p, err := evaluation.BuildFrom(cfg, evaluation.Own{}, facts, true)
 	if err != nil || p.Missing != nil || p.Changed != "" || p.RowsSeen() != facts.Data.Checksum || !strings.Contains(p.RowsNote(), "as the earlier version") {
 		t.Errorf("%v: %q, want the rows of the training and a note", err, p.RowsNote())
+	}
+}
+
+// A step looks at one file, so it misses the change of a shard that only some of its rows are from. No checkpoint does.
+func TestAChangedShardReachesNoCheckpoint(t *testing.T) {
+	testutil.Long(t, "reads 64 MiB, from which files are mapped")
+	const shards, rows, dim = 64, 4096, 64
+	dir := t.TempDir()
+	header := fmt.Sprintf("\x93NUMPY\x01\x00\x76\x00%-117s\n", fmt.Sprintf("{'descr': '<f4', 'fortran_order': False, 'shape': (%d, %d), }", rows, dim))
+	x := make([]float32, rows*dim)
+	for shard := range shards {
+		for i := range x {
+			x[i] = float32(math.Sin(float64(shard*len(x) + i)))
+		}
+		write(t, filepath.Join(dir, fmt.Sprintf("%02d.npy", shard)), header+string(engine.Bytes(x)))
+	}
+	cfg := parse(t, "go", "{name: sharded, model: {kind: mlp, hidden: [4]}, loss: {kind: denoising_score_matching}, train: {batch: 1024, steps: 3, cut_every: 0}}",
+		"data={dataset: npy, path: "+dir+", test_fraction: 0.001}")
+	made := 0
+	opts := Options{Out: t.TempDir(), afterStep: func(step int) {
+		made = step
+		if err := os.Chtimes(filepath.Join(dir, "17.npy"), time.Time{}, time.Unix(1, 0)); err != nil {
+			t.Error(err)
+		}
+	}}
+	_, err := Train(t.Context(), cfg, opts)
+	saved, _ := folder{dir: opts.Out}.cuts().Steps()
+	if err == nil || !strings.Contains(err.Error(), "17.npy: was changed") || made != 3 || len(saved) != 1 {
+		t.Errorf("%v after %d steps, checkpoints %v; want the file's name after 3, and only the first checkpoint", err, made, saved)
+	}
+}
+
+func TestEveryReplicaVerifiesItsDataBeforeACheckpoint(t *testing.T) {
+	for _, changed := range []string{"0", "1"} {
+		opts := onTwoReplicas(t, func(o *replica.Options) {
+			build := o.Build
+			o.Build = func(yaml []byte, dir string) (replica.Experiment, error) {
+				exp, err := build(yaml, dir)
+				if o.ID == changed {
+					exp.Verify = func() error { return errors.New("x.npy: was changed") }
+				}
+				return exp, err
+			}
+		})
+		_, err := Train(t.Context(), parse(t, "go", small, "tempering.split=2"), opts)
+		if want := "replica " + changed + ": x.npy: was changed"; err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%v, want %s", err, want)
+		}
 	}
 }

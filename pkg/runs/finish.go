@@ -20,6 +20,9 @@ func (r *run) explain(err error) error {
 	if !errors.As(err, &bad) {
 		return err
 	}
+	if changed := r.parts.Data.Verify(nil); changed != nil { // the rows of a truncated file are NaN
+		return changed
+	}
 	for _, note := range r.parts.Data.Notes {
 		if strings.Contains(note, "data.standardise") {
 			err = fmt.Errorf("%w; but first check the data: %s", err, note)

@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -230,4 +231,19 @@ func TestReplicasAreStartedAgain(t *testing.T) {
 			}
 		})
 	}
+}
+
+// onTwoReplicas returns the options of a training on two replicas that connect by TCP, each after change has seen its options.
+func onTwoReplicas(t *testing.T, change func(*replica.Options)) Options {
+	beside := func(ctx context.Context, own replica.Options) {
+		var both sync.WaitGroup
+		for _, id := range []string{"0", "1"} {
+			o := own
+			o.ID = id
+			change(&o)
+			both.Go(func() { _ = replica.Main(ctx, o) }) // the training reports what matters
+		}
+		both.Wait()
+	}
+	return Options{Out: t.TempDir(), Replicas: 2, Spawn: SpawnNone, Listen: "127.0.0.1:0", Token: "secret", Beside: beside}
 }

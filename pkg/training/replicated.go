@@ -22,6 +22,7 @@ func Offered(p *evaluation.Parts) replica.Experiment {
 			return held.Judge(ctx, p, b, l)
 		},
 		Surface: p.Surface, Rows: p.RowsSeen(), Facts: p.SharedFacts,
+		Verify:  func() error { return p.Data.Verify(nil) },
 		Backend: p.Config.Backend, Layout: p.Layout(), Averaging: p.Config.Averaging,
 		Close: func() {
 			held.Close()
