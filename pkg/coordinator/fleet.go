@@ -67,6 +67,7 @@ type Fleet struct {
 	cadence      cadence
 	toldStop     time.Duration // the longest stop for a cut of which the user was warned
 	toldInterval time.Duration // the same for the time between cuts
+	warned       bool          // Config.Warns has been called
 	outer        *averaging.Outer
 	redone       int
 	behind       int // the step that the replicas had reached when a generation was opened

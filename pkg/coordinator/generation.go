@@ -176,7 +176,13 @@ func (f *Fleet) send(cmd replica.Command, to []string, failed func()) ([]replica
 		}
 	}
 	slices.SortFunc(groups, func(a, b replica.GroupAnswer) int { return a.Group - b.Group })
-	return groups, f.verdict(to, answers, errs)
+	err := f.verdict(to, answers, errs)
+	warning := slices.IndexFunc(answers, func(a replica.Answer) bool { return a.Warning != "" })
+	if err == nil && warning >= 0 && !f.warned && f.cfg.Warns != nil { // after an error, it may be about a replica that is lost
+		f.warned = true
+		f.cfg.Warns(fmt.Sprintf("replica %s: %s", to[warning], answers[warning].Warning))
+	}
+	return groups, err
 }
 
 // verdict returns the result of a command. A failure of the training itself takes precedence over the failure of a replica.

@@ -78,10 +78,10 @@ type peers struct {
 func addressKey(generation uint64) transport.Key { return BulkKey(generation, math.MaxUint64, 0) }
 
 // connect connects a replica with large parameters to those with which it exchanges slices: the replicas of its groups, or all if the
-// groups are averaged.
-func (w *worker) connect(mesh *Mesh) {
+// groups are averaged. It returns a warning if some cannot be reached directly; else "".
+func (w *worker) connect(mesh *Mesh) (warning string) {
 	if !mesh.large || mesh.connected {
-		return
+		return ""
 	}
 	mesh.connected = true
 	var others []string
@@ -90,10 +90,14 @@ func (w *worker) connect(mesh *Mesh) {
 			others = append(others, id)
 		}
 	}
-	if err := mesh.connect(w.listen, mesh.others(others)); err != nil {
-		w.log.Warn("no direct connection: gradients and parameters go through the message server, which is slower; open the replicas' ports to each other, or set --direct-listen",
-			"generation", mesh.generation, "error", err)
+	err := mesh.connect(w.listen, mesh.others(others))
+	if err == nil {
+		return ""
 	}
+	const text = "no direct connection: gradients and parameters go through the message server, which is slower; " +
+		"open the replicas' ports to each other, or set --direct-listen or " + DirectListenVariable
+	w.log.Warn(text, "generation", mesh.generation, "error", err)
+	return fmt.Sprintf("%s (%v)", text, err)
 }
 
 // connect makes direct connections to and from other replicas, which all do the same, and returns when each has been tried once. The

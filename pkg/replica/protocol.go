@@ -107,6 +107,8 @@ type Answer struct {
 	At     int           `cbor:",omitempty"` // Open: the step that the replica had reached in the previous generation; 0 if there was none
 	Rows   string        `cbor:",omitempty"` // Open: see [Experiment]
 	Took   time.Duration `cbor:",omitempty"` // Run: how long the steps took, without the way of the command and its answer; 0 from earlier versions
+	// Warning answers Start and Restore with what slows the training down, since nobody may read the replica's own log.
+	Warning string `cbor:",omitempty"`
 }
 
 // GroupAnswer is the part of one group.

@@ -232,11 +232,12 @@ func (w *worker) execute(mesh *Mesh, cmd Command) (Answer, error) {
 		return k.Kind == transport.KindBulk && k.Scan < cmd.Seq && k.Scan != cmd.Keep
 	})
 	mesh.releaseRounds(cmd.Seq)
+	var out Answer
 	switch cmd.Op {
 	case Open:
 		return Answer{At: int(w.step.Swap(0)), Rows: w.exp.Rows}, w.open(mesh)
 	case Start, Restore: // all replicas have entered the generation
-		w.connect(mesh)
+		out.Warning = w.connect(mesh)
 	case Cut: // each replica may have its own copy of the files
 		if err := w.verify(); err != nil {
 			return Answer{}, err
@@ -265,7 +266,6 @@ func (w *worker) execute(mesh *Mesh, cmd Command) (Answer, error) {
 		})
 	}
 	wait.Wait()
-	var out Answer
 	for i, m := range w.groups {
 		if m.Lead() {
 			out.Groups = append(out.Groups, answers[i])

@@ -107,6 +107,7 @@ func (r *run) finish(ctx context.Context) (*Summary, error) {
 		return nil, err
 	}
 	r.parts.Trouble(ev, r.loop.Lasting())
+	ev.Notes = append(ev.Notes, r.warnings...)
 	ev.Kept = keptStep(r.loop)
 	r.info.Finished, r.info.Ended, r.info.Why = time.Now().UTC(), runlog.Finished, ""
 	if why := r.loop.Stopped(); why != "" {

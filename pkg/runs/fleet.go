@@ -24,6 +24,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/internal/advertise"
 	"github.com/kelvin-ebm/kelvin/pkg/replica"
+	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 	"github.com/kelvin-ebm/kelvin/pkg/training"
 	"github.com/kelvin-ebm/kelvin/pkg/transport"
 )
@@ -136,7 +137,7 @@ func (f *fleet) retry(ctx context.Context, run func() error) (err error) {
 }
 
 // openFleet starts the replicas and waits until all are connected. cards has the GPU of each process; nil if they use none.
-func openFleet(ctx context.Context, p *evaluation.Parts, b *backend.Backend, opts Options, cards []string, generations uint64, notice func(string)) (_ *fleet, err error) {
+func openFleet(ctx context.Context, p *evaluation.Parts, b *backend.Backend, opts Options, cards []string, generations uint64, notice, warn func(string)) (_ *fleet, err error) {
 	yaml, err := experiment.Marshal(p.Config)
 	if err != nil {
 		return nil, err
@@ -214,7 +215,7 @@ func openFleet(ctx context.Context, p *evaluation.Parts, b *backend.Backend, opt
 	}
 	f.Fleet, err = coordinator.New(ctx, coordinator.Config{
 		Server: f.server, Token: token, SpoolDir: opts.Out, Experiment: replica.Offer{Experiment: yaml, Dir: dir, Files: p.Config.Files, Facts: facts}, Layout: p.Layout(), Averaging: p.Config.Averaging,
-		Platform: replica.Platform(opts.Version, b.Fingerprint().String()), Replicas: replicas, Steps: p.Steps, Every: evaluation.Looks(p.Config, p.Steps), Generations: generations, Notice: notice, Lead: lead, Waits: waits,
+		Platform: replica.Platform(opts.Version, b.Fingerprint().String()), Replicas: replicas, Steps: p.Steps, Every: evaluation.Looks(p.Config, p.Steps), Generations: generations, Notice: notice, Warns: warn, Lead: lead, Waits: waits,
 	})
 	if err != nil {
 		f.stop()
@@ -272,6 +273,17 @@ func runReplica(ctx context.Context, url, token string, id, of int, cards []stri
 	return nil
 }
 
+// warnOfReplica shows a warning of a replica, and keeps it for the report.
+func (r *run) warnOfReplica(text string) {
+	r.warnings = append(r.warnings, text)
+	note := runlog.Note{Code: "replica", Text: text, Warning: true}
+	if r.show == nil { // a resumed run restores its replicas before it shows anything
+		r.cards = append(r.cards, note)
+		return
+	}
+	r.note(note)
+}
+
 // open opens the backend, and the learner on it or on replicas.
 func (r *run) open(ctx context.Context) (err error) {
 	if !distributed(r.parts.Config, r.opts.Replicas) && r.opts.Spawn != SpawnNone {
@@ -296,7 +308,7 @@ func (r *run) open(ctx context.Context) (err error) {
 			r.show.Log(text)
 			r.showReplicas()
 		}
-	})
+	}, r.warnOfReplica)
 	if err != nil {
 		return errors.Join(err, r.backend.Close())
 	}

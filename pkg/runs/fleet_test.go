@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"io"
+	"net"
 	"os"
 	"path/filepath"
 	"strings"
@@ -246,4 +247,27 @@ func onTwoReplicas(t *testing.T, change func(*replica.Options)) Options {
 		both.Wait()
 	}
 	return Options{Out: t.TempDir(), Replicas: 2, Spawn: SpawnNone, Listen: "127.0.0.1:0", Token: "secret", Beside: beside}
+}
+
+func TestMissingDirectConnectionsAreReportedOnce(t *testing.T) {
+	taken, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer taken.Close()
+	opts := onTwoReplicas(t, func(o *replica.Options) { o.DirectListen = taken.Addr().String() })
+	for _, steps := range []string{"train.steps=1", "train.steps=2"} {
+		var said strings.Builder
+		opts.Progress, opts.StartOrResume = &said, true
+		cfg := parse(t, backend.Go, small, steps, "model.hidden=[272, 272]", "tempering.split=2", "train.frames=0", "data.test_samples=0",
+			"evaluate={samples: 16, scans: 2, measure: 0, figures: false}")
+		if _, err := Train(t.Context(), cfg, opts); err != nil {
+			t.Fatal(err)
+		}
+		for where, text := range map[string]string{"output": said.String(), "report": string(read(t, opts.Out, "report.html"))} {
+			if n := strings.Count(text, "no direct connection"); n != 1 {
+				t.Errorf("%s: %d warnings in the %s, want 1", steps, n, where)
+			}
+		}
+	}
 }

@@ -118,7 +118,8 @@ var ErrInterrupted = errors.New("interrupted")
 
 // run is a running training.
 type run struct {
-	cards    []runlog.Note // say which GPUs the replicas use
+	cards    []runlog.Note // about the replicas, such as their GPUs; shown at the start
+	warnings []string      // of the replicas, for the report
 	opts     Options
 	parts    *evaluation.Parts
 	folder   folder

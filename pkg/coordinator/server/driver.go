@@ -284,6 +284,7 @@ func (d *driver) open(lead context.Context) (fleet *coordinator.Fleet, err error
 		Replicas: least, Steps: d.outline.Steps, Every: d.outline.Looks, CutEvery: d.exp.CutEvery, Grace: grace, Servers: d.servers,
 		Waits:   func(waiting bool) { d.alone(lead, waiting) },
 		Refuses: d.refuses,
+		Warns:   func(text string) { d.remark("trouble", text) },
 		Notice:  func(text string) { d.log.Info(text) }, Log: d.log,
 	})
 	if err != nil {
