@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/pkg/internal/disk"
 	"github.com/kelvin-ebm/kelvin/pkg/transport"
 )
 
@@ -18,16 +19,19 @@ const sharedRoot = "/dev/shm"
 const (
 	// leastShared is the size in bytes from which a file in memory is faster than a message.
 	leastShared = 64 << 10
-	// abandonedAfter is the age at which a folder counts as left by replicas that were all killed. If they do live, they use messages.
+	// abandonedAfter is the age at which a folder without a lock counts as left by replicas that were all killed. If they do live, they use messages.
 	abandonedAfter = time.Hour
+	// sharedLock is the file whose lock the live replicas of a folder share.
+	sharedLock = "lock"
 )
 
 // sharedMemory is the folder in which the replicas of one machine put the large blobs of a generation, so that parameters need no trip
 // through the message server. Each replica marks its presence by a file, and so finds out which others are near. Everything here may fail,
 // for example if the memory is full: the blob is then sent as a message. A nil sharedMemory has no replicas and no blobs.
 type sharedMemory struct {
-	dir  string
-	root *os.Root
+	dir   string
+	root  *os.Root
+	inUse *disk.Held
 
 	mu     sync.Mutex
 	posted []transport.Key // the files of this replica
@@ -40,23 +44,45 @@ func openShared(server, subject, self string) *sharedMemory {
 		return nil
 	}
 	prefix := filepath.Join(sharedRoot, fmt.Sprintf("kelvin-%d-", os.Getuid()))
+	s := &sharedMemory{dir: fmt.Sprintf("%s%.16x", prefix, sha256.Sum256([]byte(server+" "+subject)))}
 	earlier, _ := filepath.Glob(prefix + "*")
 	for _, dir := range earlier {
-		if info, err := os.Lstat(dir); err == nil && time.Since(info.ModTime()) > abandonedAfter {
+		if dir != s.dir && abandoned(dir) {
 			_ = os.RemoveAll(dir) // the next generation tries again
 		}
 	}
-	s := &sharedMemory{dir: fmt.Sprintf("%s%.16x", prefix, sha256.Sum256([]byte(server+" "+subject)))}
 	_ = os.Mkdir(s.dir, 0o700) // another replica may have made it
 	var err error
 	if s.root, err = os.OpenRoot(s.dir); err != nil {
 		return nil
 	}
-	if info, err := s.root.Stat("."); err != nil || info.Mode().Perm() != 0o700 || s.root.WriteFile(markOf(self), nil, 0o600) != nil {
+	if info, err := s.root.Stat("."); err == nil && info.Mode().Perm() == 0o700 {
+		s.inUse, _ = disk.TryLock(filepath.Join(s.dir, sharedLock), true)
+	}
+	if s.inUse == nil {
 		s.root.Close()
 		return nil
 	}
+	if s.root.WriteFile(markOf(self), nil, 0o600) != nil {
+		s.close()
+		return nil
+	}
 	return s
+}
+
+// abandoned reports whether all replicas of a folder have ended without removing it.
+func abandoned(dir string) bool {
+	info, err := os.Lstat(dir)
+	if err != nil || !info.IsDir() || info.Mode().Perm() != 0o700 {
+		return false
+	}
+	lock := filepath.Join(dir, sharedLock)
+	marks, _ := filepath.Glob(filepath.Join(dir, markOf("*")))
+	if _, err := os.Lstat(lock); err != nil || len(marks) == 0 { // of an earlier version, or about to be locked
+		return time.Since(info.ModTime()) > abandonedAfter
+	}
+	held, err := disk.TryLock(lock, false)
+	return err == nil && held.Unlock() == nil
 }
 
 func markOf(replica string) string { return "replica-" + replica }
@@ -124,5 +150,6 @@ func (s *sharedMemory) close() {
 	if s != nil {
 		s.root.Close()
 		_ = os.RemoveAll(s.dir) // it fails if another replica is writing, which then removes it itself
+		_ = s.inUse.Unlock()    // nothing was written to it
 	}
 }

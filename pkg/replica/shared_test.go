@@ -4,6 +4,7 @@ package replica
 
 import (
 	"bytes"
+	"crypto/rand"
 	"os"
 	"testing"
 
@@ -74,6 +75,30 @@ func TestParametersPassThroughSharedMemory(t *testing.T) {
 	key.Scan++
 	lead.Post(key, posted)
 	expect("a", posted)
+}
+
+func TestTheNextStartRemovesTheMemoryOfKilledReplicas(t *testing.T) {
+	open := func() *sharedMemory {
+		s := openShared(rand.Text(), "subject", "a")
+		if s == nil {
+			t.Skip("this machine has no " + sharedRoot)
+		}
+		t.Cleanup(s.close)
+		return s
+	}
+	live, killed := open(), open()
+	if err := killed.inUse.Unlock(); err != nil { // as the end of its process does
+		t.Fatal(err)
+	}
+	for attempt := 0; killed.has("a"); attempt++ { // a replica of another process may be probing the lock
+		if attempt == 10_000 {
+			t.Fatalf("%s is left", killed.dir)
+		}
+		open().close()
+	}
+	if !live.has("a") {
+		t.Errorf("%s was removed under its replica", live.dir)
+	}
 }
 
 // The parameters of 5 million weights, from the lead to seven replicas.
