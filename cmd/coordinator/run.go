@@ -101,7 +101,7 @@ at its time limit. If a task cannot work or stays missing, the run is saved and 
 // say writes a line for the user. Errors are ignored: a launcher may close the output of a task that still has to save.
 func (t *task) say(format string, args ...any) { _ = printf(t.stderr, format+"\n", args...) }
 
-// findPlace finds out which task this is, and takes its GPU.
+// findPlace finds out which task this is, and takes its GPU unless only task 0 can tell which that is.
 func (t *task) findPlace() (err error) {
 	if t.place, err = launch.Find(os.Getenv); err != nil {
 		return usageError{err}
@@ -112,13 +112,25 @@ func (t *task) findPlace() (err error) {
 		}
 		return nil
 	}
+	if t.place.Rank == 0 {
+		t.place.Local = max(t.place.Local, 0)
+	}
+	if t.place.Local < 0 {
+		return nil
+	}
+	return t.takeGPU()
+}
+
+// takeGPU takes the GPU for the task's rank on its node, and says which.
+func (t *task) takeGPU() error {
 	cards := len(backend.Cards())
+	_, chosen := os.LookupEnv("CUDA_VISIBLE_DEVICES") // a single card may then be another one for each task
 	card, err := t.place.TakeGPU()
 	if err != nil {
 		return err
 	}
-	if cards > 1 && t.place.Local >= cards {
-		t.say("task %d shares GPU %s: its node has more tasks than its %d GPUs", t.place.Rank, card, cards)
+	if t.place.Local >= cards && (cards > 1 || cards == 1 && !chosen) {
+		t.say("task %d shares GPU %s: its node has more tasks than its %d %s", t.place.Rank, card, cards, plural(cards, "GPU"))
 	} else if !t.opts.Show.Quiet {
 		host, _ := os.Hostname()
 		if card != "" {
@@ -135,6 +147,12 @@ func (t *task) follow(ctx context.Context) error {
 	member, err := launch.Join(ctx, t.opts.Out, t.place, t.patience)
 	if err != nil {
 		return err
+	}
+	if t.place.Local < 0 {
+		t.place.Local = member.Local()
+		if err := t.takeGPU(); err != nil {
+			return err
+		}
 	}
 	return member.Work(ctx, t.work(member, replica.Options{BuildOffer: training.ReplicatedOffer, Backend: t.opts.Backend}))
 }

@@ -159,6 +159,9 @@ func (o *options) work(cmd *cobra.Command) error {
 		Backend: backend.Options{NoInstall: o.noInstall, Progress: cmd.ErrOrStderr()},
 		Log:     slog.New(runlog.NewHandler(cmd.ErrOrStderr(), logs)),
 	}
+	if o.device < 0 && place.Size > 1 && place.Local < 0 && len(backend.Cards()) > 1 {
+		opts.Log.Warn("the launcher gives no rank on the node, so all replicas here take the first GPU: set --device", "launcher", place.Launcher)
+	}
 	if o.health != "" {
 		opts.Status = new(replica.Status)
 		closeHealth, err := serveHealth(cmd.Context(), o.health, opts.Status)

@@ -57,7 +57,7 @@ const (
 // Lead listens for the other tasks and writes the credentials. The context that it returns ends with ctx, or with a cause that is
 // [ErrMissing], [ErrFailed], [ErrSignal] or [ErrWarned]. The caller must close the leader.
 func Lead(ctx context.Context, o Options) (_ *Leader, _ context.Context, err error) {
-	l := &Leader{opts: o, Token: rand.Text(), file: fileOf(o.Dir, o.Place), news: make(chan struct{}, 1), roster: newRoster(o.Place.Size)}
+	l := &Leader{opts: o, Token: rand.Text(), file: fileOf(o.Dir, o.Place), news: make(chan struct{}, 1), roster: newRoster(o.Place.Size, hostname())}
 	if old, err := readCredentials(l.file); err == nil {
 		if conn, host, err := old.dial(ctx); err == nil {
 			conn.Close()
@@ -192,6 +192,8 @@ func (l *Leader) admit(c *line, h hello) bool {
 	err := l.roster.enter(h, c)
 	if err != nil {
 		answer = order{Refused: err.Error()}
+	} else {
+		answer.Local = l.roster.tasks[h.Rank].local
 	}
 	_ = c.send(answer) // as in tell
 	return err == nil

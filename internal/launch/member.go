@@ -78,6 +78,10 @@ func (c credentials) join(ctx context.Context, rank int) (_ *Member, err error) 
 	return m, nil
 }
 
+// Local returns the task's number among those of its host, in the order in which they came; task 0 has 0. It replaces [Place.Local] if the
+// launcher does not tell that.
+func (m *Member) Local() int { return m.first.Local }
+
 // Work is the work of a task.
 type Work struct {
 	// Do works until ctx ends or the work is done. address is host:port of the server in start, as this task reaches it.

@@ -45,6 +45,7 @@ type Start struct {
 // order is a message of the leader.
 type order struct {
 	Start   *Start `json:"start,omitempty"`
+	Local   int    `json:"local,omitempty"` // in the answer to a hello: see [Member.Local]
 	End     bool   `json:"end,omitempty"`
 	Refused string `json:"refused,omitempty"`
 }

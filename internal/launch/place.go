@@ -44,7 +44,7 @@ var launchers = []launcher{
 	{name: "Hydra", rank: "PMI_RANK", size: "PMI_SIZE", local: "MPI_LOCALRANKID", localSize: "MPI_LOCALNRANKS", needs: "MPI_LOCALRANKID"},
 	// SLURM_PROCID and SLURM_NTASKS are also set in the batch script itself, which is only one process.
 	{name: "Slurm", rank: "SLURM_PROCID", size: "SLURM_STEP_NUM_TASKS", local: "SLURM_LOCALID", nodes: "SLURM_STEP_NUM_NODES", near: "SLURM_LAUNCH_NODE_IPADDR", launch: []string{"SLURM_STEP_ID"}},
-	{name: "PMI", rank: "PMI_RANK", size: "PMI_SIZE"},
+	{name: "PMI", rank: "PMI_RANK", size: "PMI_SIZE", local: "PMI_LOCAL_RANK"},
 }
 
 // Find reads the place of this process from its environment. It returns an error if a launcher's variables are not numbers that fit together.
@@ -73,6 +73,9 @@ func (l launcher) read(p Place, getenv func(string) string) (_ Place, err error)
 		return n
 	}
 	p.Launcher, p.Rank, p.Size, p.Local = l.name, number(l.rank, 0), number(l.size, 1), number(l.local, 0)
+	if p.Local < 0 {
+		p.Local = p.outerLocalRank(getenv)
+	}
 	p.OneNode = p.Size == 1 || number(l.localSize, 1) == p.Size || number(l.nodes, 1) == 1
 	if err == nil && p.Rank >= p.Size {
 		err = fmt.Errorf("variable %s of %s: %d, want less than the %d of %s", l.rank, l.name, p.Rank, p.Size, l.size)
@@ -83,6 +86,18 @@ func (l launcher) read(p Place, getenv func(string) string) (_ Place, err error)
 	}
 	p.launch, p.near = strings.Join(parts, "\n"), getenv(l.near)
 	return p, err
+}
+
+// outerLocalRank returns the rank on the node according to another launcher, whose rank and size a script has copied; -1 if there is none.
+// A launcher with other numbers has only started the parent of several tasks, which all inherit the same value.
+func (p Place) outerLocalRank(getenv func(string) string) int {
+	for _, l := range launchers {
+		local, err := strconv.Atoi(getenv(l.local))
+		if err == nil && local >= 0 && getenv(l.rank) == strconv.Itoa(p.Rank) && getenv(l.size) == strconv.Itoa(p.Size) {
+			return local
+		}
+	}
+	return -1
 }
 
 // Name returns a name for the task that tasks of other Slurm jobs do not have; "" without a launcher.

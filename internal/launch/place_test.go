@@ -38,6 +38,9 @@ func TestFind(t *testing.T) {
 		{"torchrun under srun", srun + "RANK=9 WORLD_SIZE=16 LOCAL_RANK=1 LOCAL_WORLD_SIZE=2", Place{Launcher: "torchrun", Rank: 9, Size: 16, Local: 1, Job: "7"}, "7-9"},
 		{"Open MPI under srun", srun + "OMPI_COMM_WORLD_RANK=2 OMPI_COMM_WORLD_SIZE=3 OMPI_COMM_WORLD_LOCAL_RANK=2 OMPI_COMM_WORLD_LOCAL_SIZE=3", Place{Launcher: "Open MPI", Rank: 2, Size: 3, Local: 2, OneNode: true, Job: "7"}, "7-2"},
 		{"Hydra under srun", srun + "PMI_RANK=3 PMI_SIZE=4 MPI_LOCALRANKID=1 MPI_LOCALNRANKS=2", Place{Launcher: "Hydra", Rank: 3, Size: 4, Local: 1, Job: "7"}, "7-3"},
+		{"a script that copies the rank of srun", srun + "RANK=5 WORLD_SIZE=8", Place{Launcher: "torchrun", Rank: 5, Size: 8, Local: 1, Job: "7"}, "7-5"},
+		{"children of a batch script", batchScript + "RANK=1 WORLD_SIZE=2", Place{Launcher: "torchrun", Rank: 1, Size: 2, Local: -1, Job: "7"}, "7-1"},
+		{"PMI with a local rank", "PMI_RANK=3 PMI_SIZE=4 PMI_LOCAL_RANK=1", Place{Launcher: "PMI", Rank: 3, Size: 4, Local: 1}, "3"},
 		{"PMI alone", "PMI_RANK=3 PMI_SIZE=4", Place{Launcher: "PMI", Rank: 3, Size: 4, Local: -1}, "3"},
 	} {
 		got, err := placeIn(tc.environment)
@@ -86,6 +89,10 @@ func TestTakeGPU(t *testing.T) {
 		{"6", 3, "6", "6"}, // --gpus-per-task
 		{"2,3", -1, "", "2,3"},
 		{"", 0, "", ""},
+		{"0,1,", 2, "0", "0"},
+		{"0,-1,3", 2, "0", "0,-1,3"},
+		{"NoDevFiles", 2, "", "NoDevFiles"},
+		{"GPU-aa,MIG-bb", 1, "MIG-bb", "MIG-bb"},
 	} {
 		t.Setenv("CUDA_VISIBLE_DEVICES", tc.visible)
 		card, err := Place{Local: tc.local}.TakeGPU()

@@ -18,13 +18,19 @@ type roster struct {
 type task struct {
 	came   bool
 	host   string
+	local  int   // its number among the tasks of its host
 	line   *line // nil while it is not connected
 	last   report
 	absent time.Duration // since it was last ready
 	silent time.Duration // since its last report
 }
 
-func newRoster(size int) roster { return roster{tasks: make([]task, size)} }
+// newRoster returns the roster of a leader on a host.
+func newRoster(size int, host string) roster {
+	r := roster{tasks: make([]task, size)}
+	r.tasks[0].host = host
+	return r
+}
 
 // name describes a task for people.
 func (r *roster) name(rank int) string {
@@ -43,7 +49,14 @@ func (r *roster) enter(h hello, c *line) error {
 	if t.line != nil {
 		return fmt.Errorf("it has its %s already", r.name(h.Rank))
 	}
-	*t = task{came: true, host: h.Host, line: c, absent: t.absent}
+	local := t.local
+	if t.host != h.Host {
+		local = 0
+		for slices.ContainsFunc(r.tasks, func(other task) bool { return other.host == h.Host && other.local == local }) {
+			local++
+		}
+	}
+	*t = task{came: true, host: h.Host, local: local, line: c, absent: t.absent}
 	return nil
 }
 

@@ -9,7 +9,7 @@ import (
 
 // connected returns a roster whose first n tasks have connected.
 func connected(t *testing.T, n, size int) *roster {
-	r := newRoster(size)
+	r := newRoster(size, "n1")
 	for rank := range n {
 		if err := r.enter(hello{Rank: rank, Host: "n1"}, new(line)); err != nil {
 			t.Fatal(err)
@@ -72,6 +72,20 @@ func TestRanksThatAreTakenOrUnknownAreRefused(t *testing.T) {
 	for _, rank := range []int{-1, 0, 2} {
 		if err := r.enter(hello{Rank: rank}, new(line)); err == nil {
 			t.Errorf("task %d is admitted", rank)
+		}
+	}
+}
+
+func TestTasksAreNumberedByHost(t *testing.T) {
+	r := connected(t, 0, 4)
+	for _, tc := range []struct {
+		rank  int
+		host  string
+		local int
+	}{{3, "n2", 0}, {2, "n1", 1}, {1, "n2", 1}, {0, "n1", 0}, {3, "n2", 0}, {3, "n1", 2}} {
+		_ = r.leave(tc.rank)
+		if err := r.enter(hello{Rank: tc.rank, Host: tc.host}, new(line)); err != nil || r.tasks[tc.rank].local != tc.local {
+			t.Errorf("%+v: number %d, %v", tc, r.tasks[tc.rank].local, err)
 		}
 	}
 }

@@ -63,12 +63,24 @@ func nvidiaSMI(args ...string) (string, error) {
 	return string(out), err
 }
 
-// none reports whether the variable hides all cards: CUDA only uses the cards that are listed before the first unknown name.
-func (v visible) none() bool {
-	first, _, _ := strings.Cut(v.devices, ",")
-	first = strings.TrimSpace(first)
-	return v.set && (first == "" || first == "-1")
+// deviceName matches what CUDA takes for a device: a UUID of a card or a slice, or a number, after which it ignores the rest of the entry.
+var deviceName = lazyregexp.New(`^(GPU-|MIG-|\+?\d)`)
+
+// listed returns the devices that the variable names. CUDA stops at the first entry that is none, such as -1, an empty one or Slurm's
+// NoDevFiles; _parse_visible_devices of torch.cuda has the same rule.
+func (v visible) listed() (names []string) {
+	for name := range strings.SplitSeq(v.devices, ",") {
+		name = strings.TrimSpace(name)
+		if !deviceName.MatchString(name) {
+			break
+		}
+		names = append(names, name)
+	}
+	return names
 }
+
+// none reports whether the variable hides all cards.
+func (v visible) none() bool { return v.set && len(v.listed()) == 0 }
 
 // cards returns the cards that programs can open here, in the order of the bus. The driver describes all cards of the machine, also inside
 // a container; only the device nodes show which of them a container has. A machine that creates the nodes at the first use has none before
@@ -159,14 +171,8 @@ func (h gpuHost) model() string {
 
 // names returns the names for CUDA_VISIBLE_DEVICES that give a process its own device.
 func (h gpuHost) names() (names []string) {
-	if h.none() {
-		return nil
-	}
 	if h.set {
-		for name := range strings.SplitSeq(h.devices, ",") {
-			names = append(names, strings.TrimSpace(name))
-		}
-		return names
+		return h.listed()
 	}
 	// If a card is divided into MIG slices, a process that names no slice can only use the first one.
 	if slices, _ := filepath.Glob(filepath.Join(h.driver, "capabilities", "gpu*", "mig", "gi*")); len(slices) > 0 {
