@@ -101,6 +101,10 @@ at its time limit. If a task cannot work or stays missing, the run is saved and 
 // say writes a line for the user. Errors are ignored: a launcher may close the output of a task that still has to save.
 func (t *task) say(format string, args ...any) { _ = printf(t.stderr, format+"\n", args...) }
 
+func (t *task) launchOptions() launch.Options {
+	return launch.Options{Dir: t.opts.Out, Place: t.place, Interface: t.network, Patience: t.patience, Say: t.say}
+}
+
 // findPlace finds out which task this is, and takes its GPU unless only task 0 can tell which that is.
 func (t *task) findPlace() (err error) {
 	if t.place, err = launch.Find(os.Getenv); err != nil {
@@ -144,7 +148,7 @@ func (t *task) takeGPU() error {
 // follow is the work of all tasks but the first. Task 0 reports how the run has ended, so they end with 0 unless they fail themselves.
 func (t *task) follow(ctx context.Context) error {
 	backend.LimitHeap()
-	member, err := launch.Join(ctx, t.opts.Out, t.place, t.patience)
+	member, err := launch.Join(ctx, t.launchOptions())
 	if err != nil {
 		return err
 	}
@@ -181,8 +185,11 @@ func (t *task) work(m *launch.Member, o replica.Options) launch.Work {
 // lead is the work of task 0.
 func (t *task) lead(ctx context.Context, cfg *experiment.Config) (*runs.Summary, error) {
 	if t.place.Size > 1 {
-		leader, led, err := launch.Lead(ctx, launch.Options{Dir: t.opts.Out, Place: t.place, Interface: t.network, Patience: t.patience})
+		leader, led, err := launch.Lead(ctx, t.launchOptions())
 		if err != nil {
+			if !errors.Is(err, launch.ErrTaken) { // the others find that out themselves
+				launch.Abort(ctx, t.launchOptions(), err)
+			}
 			return nil, err
 		}
 		defer leader.Close() // last, since a launcher may kill all tasks when the first has ended

@@ -50,14 +50,36 @@ func (c credentials) write(path string) error {
 	return os.Rename(temporary, path)
 }
 
-func readCredentials(path string) (c credentials, err error) {
-	// An NFS client remembers for up to a minute that a name does not exist, unless the folder is opened: see "Directory entry caching" and
-	// "Close-to-open cache consistency" in nfs(5). The folder itself may be new too.
-	for dir := filepath.Dir(path); ; dir = filepath.Dir(dir) {
-		if _, err := os.ReadDir(dir); err == nil || dir == filepath.Dir(dir) {
+// makeFolder makes a folder, and returns those on its path that did not exist, the innermost first.
+func makeFolder(path string) (made []string, err error) {
+	for dir := filepath.Clean(path); dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
+		if _, err := os.Lstat(dir); err == nil {
 			break
 		}
+		made = append(made, dir)
 	}
+	return made, os.MkdirAll(path, 0o755)
+}
+
+// remove ignores errors: the files of a launch are of no use after it, and folders with results must stay.
+func remove(paths ...string) {
+	for _, path := range paths {
+		_ = os.Remove(path)
+	}
+}
+
+// refresh makes the new files of a folder visible. An NFS client remembers for up to a minute that a name does not exist, unless the folder
+// is opened: see "Directory entry caching" and "Close-to-open cache consistency" in nfs(5). The folder itself may be new too.
+func refresh(dir string) {
+	for ; ; dir = filepath.Dir(dir) {
+		if _, err := os.ReadDir(dir); err == nil || dir == filepath.Dir(dir) {
+			return
+		}
+	}
+}
+
+func readCredentials(path string) (c credentials, err error) {
+	refresh(filepath.Dir(path))
 	text, err := os.ReadFile(path)
 	if err != nil {
 		return c, err

@@ -4,11 +4,12 @@
 // that all tasks share. The other tasks read the file and connect with TLS, each as a [Member]:
 //
 //	place, err := launch.Find(os.Getenv)
+//	options := launch.Options{Dir: dir, Place: place, Patience: patience}
 //	if place.Rank > 0 {
-//		member, err := launch.Join(ctx, dir, place, patience)
+//		member, err := launch.Join(ctx, options)
 //		return member.Work(ctx, work) // until the leader ends
 //	}
-//	leader, ctx, err := launch.Lead(ctx, launch.Options{Dir: dir, Place: place, Patience: patience})
+//	leader, ctx, err := launch.Lead(ctx, options)
 //	defer leader.Close()
 //	leader.Start(launch.Start{Port: port}) // ctx ends if a task fails, stays missing or gets a signal
 //

@@ -14,12 +14,20 @@ import (
 	"time"
 )
 
-// Options are the options of [Lead].
+// Options are the options of [Lead], [Join] and [Abort].
 type Options struct {
 	Dir       string // that all tasks share; it is made if necessary
 	Place     Place
 	Interface string        // name of the only network interface to use; "": loopback on one node, else all
 	Patience  time.Duration // how long a task may be missing after [Leader.Start]
+	// Say gets a line for the user when a wait has become long; it may be nil.
+	Say func(format string, args ...any)
+}
+
+func (o Options) say(format string, args ...any) {
+	if o.Say != nil {
+		o.Say(format, args...)
+	}
 }
 
 // Leader is task 0. It is safe for concurrent use.
@@ -50,6 +58,8 @@ type Leader struct {
 const (
 	// lateTasks is how long a leader that has ended waits for tasks that have not connected yet, which would otherwise keep waiting for it.
 	lateTasks = time.Minute
+	// quietWait is how long a task waits for others before it says so.
+	quietWait = 10 * time.Second
 	// farewell is how long tasks may take to close their connections.
 	farewell = 2 * time.Second
 )
@@ -77,13 +87,7 @@ func Lead(ctx context.Context, o Options) (_ *Leader, _ context.Context, err err
 		return nil, nil, err
 	}
 	l.own = credentials{Hosts: hosts, Port: l.listener.Addr().(*net.TCPAddr).Port, Certificate: cert.Certificate[0], Token: l.Token}
-	for dir := filepath.Clean(o.Dir); dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
-		if _, err := os.Lstat(dir); err == nil {
-			break
-		}
-		l.made = append(l.made, dir)
-	}
-	if err = os.MkdirAll(o.Dir, 0o755); err == nil {
+	if l.made, err = makeFolder(o.Dir); err == nil {
 		err = l.own.write(l.file)
 	}
 	if err != nil {
@@ -108,7 +112,14 @@ func (l *Leader) Start(s Start) {
 			case <-l.ctx.Done():
 				return
 			case <-tick.C:
-				l.update(func(r *roster) error { return r.tick(l.opts.Patience) })
+				var awaited string
+				l.update(func(r *roster) error {
+					awaited = r.newlyAwaited()
+					return r.tick(l.opts.Patience)
+				})
+				if awaited != "" {
+					l.opts.say("waiting up to %v for %s", l.opts.Patience, awaited)
+				}
 			}
 		}
 	})
@@ -245,10 +256,7 @@ func (l *Leader) await(most time.Duration, done func(*roster) bool) {
 	}
 }
 
-// removeFiles ignores errors: the credentials are of no use any more, and folders with results must stay.
 func (l *Leader) removeFiles() {
-	_ = os.Remove(l.file)
-	for _, dir := range l.made {
-		_ = os.Remove(dir)
-	}
+	remove(l.file)
+	remove(l.made...)
 }

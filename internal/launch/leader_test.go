@@ -45,7 +45,7 @@ func TestFailureOfATaskReachesTheLeader(t *testing.T) {
 	dir := t.TempDir()
 	l, led := lead(t, dir, "1")
 	l.Start(Start{Port: 4222})
-	m, err := Join(t.Context(), dir, Place{Rank: 1, launch: "1"}, time.Minute)
+	m, err := Join(t.Context(), Options{Dir: dir, Place: Place{Rank: 1, launch: "1"}, Patience: time.Minute})
 	if err != nil {
 		t.Fatal(err)
 	}

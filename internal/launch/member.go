@@ -26,30 +26,39 @@ type Member struct {
 // lookEvery is the time between two attempts to find the leader.
 const lookEvery = 250 * time.Millisecond
 
-// Join waits for the credentials of this launch in dir, and connects to the leader. It reads the file again for every attempt, since it may
-// still be that of an earlier launch. After patience the error is [ErrMissing].
-func Join(ctx context.Context, dir string, p Place, patience time.Duration) (*Member, error) {
-	path, late := fileOf(dir, p), time.After(patience)
+// Join waits for the credentials of this launch, and connects to the leader. It reads the file again for every attempt, since it may still be
+// that of an earlier launch. The error is [ErrMissing] after o.Patience, and [ErrFailed] if task 0 calls [Abort].
+func Join(ctx context.Context, o Options) (*Member, error) {
+	path := fileOf(o.Dir, o.Place)
+	failure := failureWatch{path: failureFile(o.Dir, o.Place), rank: o.Place.Rank}
+	notice, late := time.After(quietWait), time.After(o.Patience)
 	for {
 		c, err := readCredentials(path)
 		if err == nil {
 			var m *Member
-			if m, err = c.join(ctx, p.Rank); err == nil {
+			if m, err = c.join(ctx, o.Place.Rank); err == nil {
 				return m, nil
 			}
 		}
-		if errors.Is(err, ErrTaken) {
-			return nil, fmt.Errorf("%s: in use by %w", dir, err)
+		switch {
+		case errors.Is(err, ErrTaken):
+			return nil, fmt.Errorf("%s: in use by %w", o.Dir, err)
+		case errors.Is(err, fs.ErrNotExist):
+			err = fmt.Errorf("%s sees no %s: task 0 must be running, and all nodes must share the folder", hostname(), path)
+		default:
+			err = fmt.Errorf("%s cannot reach it: %w", hostname(), err)
+		}
+		if err := failure.check(); err != nil {
+			return nil, err
 		}
 		select {
 		case <-time.After(lookEvery):
+		case <-notice:
+			o.say("task %d is waiting up to %v for task 0: %v", o.Place.Rank, o.Patience, err)
 		case <-ctx.Done():
 			return nil, ctx.Err()
 		case <-late:
-			if errors.Is(err, fs.ErrNotExist) {
-				return nil, fmt.Errorf("task 0 %w for %v: %s sees no %s: all nodes must share the folder", ErrMissing, patience, hostname(), path)
-			}
-			return nil, fmt.Errorf("task 0 %w for %v: %s cannot reach it: %w", ErrMissing, patience, hostname(), err)
+			return nil, fmt.Errorf("task 0 %w for %v: %w", ErrMissing, o.Patience, err)
 		}
 	}
 }

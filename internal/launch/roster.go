@@ -11,8 +11,9 @@ import (
 // roster has what the leader knows about the tasks, and decides when a launch cannot continue. It has no clock: it counts beats, so the
 // time during which a whole job is suspended does not count.
 type roster struct {
-	tasks []task // by rank
-	begun bool   // all tasks have been ready at the same time
+	tasks   []task // by rank
+	begun   bool   // all tasks have been ready at the same time
+	awaited int    // see newlyAwaited
 }
 
 type task struct {
@@ -92,10 +93,32 @@ const mostNamed = 3
 
 // tick lets a beat pass, and returns an error if tasks have not been ready for longer than patience.
 func (r *roster) tick(patience time.Duration) error {
-	var missing []string
 	for rank := range r.tasks {
-		t := &r.tasks[rank]
-		t.absent, t.silent = t.absent+beat, t.silent+beat
+		r.tasks[rank].absent += beat
+		r.tasks[rank].silent += beat
+	}
+	n, which := r.missing(patience)
+	if n == 0 {
+		return nil
+	}
+	return fmt.Errorf("%d of %d tasks %w for %v: %s", n, len(r.tasks), ErrMissing, patience, which)
+}
+
+// newlyAwaited describes the tasks that have not been ready for quietWait, if they are more than at the last call; else it returns "".
+func (r *roster) newlyAwaited() string {
+	n, which := r.missing(quietWait)
+	more := n > r.awaited
+	r.awaited = n
+	if !more {
+		return ""
+	}
+	return fmt.Sprintf("%d of %d tasks: %s", n, len(r.tasks), which)
+}
+
+// missing counts and describes the tasks that have not been ready for longer than patience.
+func (r *roster) missing(patience time.Duration) (n int, which string) {
+	var missing []string
+	for rank, t := range r.tasks {
 		if t.absent <= patience+beat { // a ready task also lets up to a beat pass
 			continue
 		}
@@ -110,14 +133,11 @@ func (r *roster) tick(patience time.Duration) error {
 		}
 		missing = append(missing, r.name(rank)+" "+why)
 	}
-	n := len(missing)
-	if n == 0 {
-		return nil
-	}
+	n = len(missing)
 	if n > mostNamed {
 		missing = append(missing[:mostNamed], fmt.Sprintf("and %d more", n-mostNamed))
 	}
-	return fmt.Errorf("%d of %d tasks %w for %v: %s", n, len(r.tasks), ErrMissing, patience, strings.Join(missing, ", "))
+	return n, strings.Join(missing, ", ")
 }
 
 // allCame reports whether all other tasks than the leader have connected at some time.

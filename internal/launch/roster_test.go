@@ -89,3 +89,19 @@ func TestTasksAreNumberedByHost(t *testing.T) {
 		}
 	}
 }
+
+func TestALongWaitIsAnnouncedOnce(t *testing.T) {
+	r := connected(t, 1, 2)
+	var said []string
+	for range 2 * quietWait / beat {
+		if err := errors.Join(r.report(0, report{Ready: true}), r.tick(time.Hour)); err != nil {
+			t.Fatal(err)
+		}
+		if line := r.newlyAwaited(); line != "" {
+			said = append(said, line)
+		}
+	}
+	if len(said) != 1 || !strings.HasPrefix(said[0], "1 of 2 tasks: task 1 has not connected") {
+		t.Errorf("%q, want one line about task 1", said)
+	}
+}
