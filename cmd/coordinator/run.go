@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"io"
 	"net/url"
 	"os"
 	"os/signal"
 	"strconv"
+	"sync"
 	"syscall"
 	"time"
 
@@ -19,7 +19,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/replica"
-	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 	"github.com/kelvin-ebm/kelvin/pkg/runs"
 	"github.com/kelvin-ebm/kelvin/pkg/training"
 )
@@ -31,6 +30,11 @@ type task struct {
 	patience time.Duration
 	place    launch.Place
 	stderr   io.Writer
+
+	saveBefore time.Duration  // the job's time limit; 0: see margin
+	leader     *launch.Leader // nil unless this is task 0 of several
+	firstStep  int            // that was saved when this attempt began
+	requeue    func() error   // requeues the job, only once
 }
 
 func newRunCommand() *cobra.Command {
@@ -44,8 +48,9 @@ func newRunCommand() *cobra.Command {
 Each task is a replica with a GPU of its own. Task 0 also leads, and writes the same folder as ` + "`coordinator train`" + `, which
 all nodes must share. The command starts the run or resumes it, and leaves a complete run as it is.
 
-SIGUSR1, SIGUSR2, SIGTERM and Ctrl-C save the run and end all tasks. A Slurm job is requeued after the first two, and
-at its time limit. If a task cannot work or stays missing, the run is saved and all tasks end, with the reason.`,
+SIGUSR1, SIGUSR2, SIGTERM, SIGHUP and Ctrl-C save the run and end all tasks. So does a task that cannot work or stays
+missing. A Slurm job that has saved new steps is requeued shortly before its time limit, after SIGUSR1 or SIGUSR2, and
+after the loss of a task.`,
 		Example: `  srun coordinator run two-moons.yaml --out runs/moons
   mpirun -n 4 coordinator run two-moons.yaml
   torchrun --nproc-per-node 4 --no-python coordinator run two-moons.yaml`,
@@ -56,6 +61,7 @@ at its time limit. If a task cannot work or stays missing, the run is saved and 
 	cmd.Flags().BoolVar(&t.opts.KeepData, "keep-data", false, "copy the data into the run's folder, so that it is complete")
 	cmd.Flags().Var(experiment.Duration(&t.patience, 10*time.Minute), "patience", "how long a task may be missing, at the start or later")
 	cmd.Flags().StringVar(&t.network, "interface", "", "`name` of the network interface on which task 0 listens, such as ib0 (default: all; on one node loopback)")
+	cmd.Flags().Var(experiment.Duration(&t.saveBefore, 0), "save-before", "how long before a Slurm job's time limit the run is saved and requeued (default: 2m, at most a quarter of its time)")
 	detail.add(cmd)
 	b.add(cmd)
 	b.addParams(cmd, "the first weights of a new run")
@@ -64,6 +70,7 @@ at its time limit. If a task cannot work or stays missing, the run is saved and 
 		defer stop()
 		again := make(chan os.Signal, 1)
 		signal.Notify(again, syscall.SIGTERM) // Slurm and a launcher inside its job may both send it: the second must not kill
+		signal.Notify(again, syscall.SIGPIPE) // a launcher may end, and close the output, before the run is saved
 		defer signal.Stop(again)
 		cfg, err := loadExperiment(cmd, args[0], *sets)
 		if err != nil {
@@ -74,6 +81,9 @@ at its time limit. If a task cannot work or stays missing, the run is saved and 
 		}
 		if t.patience <= 0 {
 			return usageErrorf("--patience: %v, want more than 0", t.patience)
+		}
+		if cmd.Flags().Changed("save-before") && t.saveBefore <= 0 {
+			return usageErrorf("--save-before: %v, want more than 0", t.saveBefore)
 		}
 		t.stderr = cmd.ErrOrStderr()
 		o := &t.opts
@@ -86,6 +96,7 @@ at its time limit. If a task cannot work or stays missing, the run is saved and 
 		if err := t.findPlace(); err != nil {
 			return err
 		}
+		t.firstStep, t.requeue = t.saved().Steps, sync.OnceValue(t.requeueNow)
 		if t.place.Rank > 0 {
 			return t.follow(ctx)
 		}
@@ -158,7 +169,11 @@ func (t *task) follow(ctx context.Context) error {
 			return err
 		}
 	}
-	return member.Work(ctx, t.work(member, replica.Options{BuildOffer: training.ReplicatedOffer, Backend: t.opts.Backend}))
+	err = member.Work(ctx, t.work(member, replica.Options{BuildOffer: training.ReplicatedOffer, Backend: t.opts.Backend}))
+	if errors.Is(err, launch.ErrMissing) && t.place.Rank == 1 && t.place.ShouldRequeue(!t.place.Restarts) { // in place of task 0
+		return t.requeueAfter(err)
+	}
+	return err
 }
 
 // work returns the replica of this task.
@@ -184,6 +199,8 @@ func (t *task) work(m *launch.Member, o replica.Options) launch.Work {
 
 // lead is the work of task 0.
 func (t *task) lead(ctx context.Context, cfg *experiment.Config) (*runs.Summary, error) {
+	ctx, stop := t.place.WithDeadline(ctx, t.margin)
+	defer stop()
 	if t.place.Size > 1 {
 		leader, led, err := launch.Lead(ctx, t.launchOptions())
 		if err != nil {
@@ -193,7 +210,8 @@ func (t *task) lead(ctx context.Context, cfg *experiment.Config) (*runs.Summary,
 			return nil, err
 		}
 		defer leader.Close() // last, since a launcher may kill all tasks when the first has ended
-		ctx = led
+		ctx, t.leader = led, leader
+		defer context.AfterFunc(led, func() { t.requeueBeforeKill(context.Cause(led)) })()
 		o := &t.opts
 		o.Replicas, o.Spawn, o.Listen, o.TLS, o.Token = t.place.Size, runs.SpawnNone, leader.Listen, leader.TLS, leader.Token
 		o.Beside = func(ctx context.Context, own replica.Options) {
@@ -202,10 +220,9 @@ func (t *task) lead(ctx context.Context, cfg *experiment.Config) (*runs.Summary,
 			}
 		}
 	}
-	before, _ := runlog.ReadRunInfo(t.opts.Out) // a new run has none, and Train reports a damaged one
 	summary, err := runs.Train(ctx, cfg, t.opts)
 	if why := context.Cause(ctx); why != nil && (errors.Is(err, runs.ErrInterrupted) || errors.Is(err, why)) {
-		return nil, t.endEarly(why, before.Steps)
+		return nil, t.endEarly(why)
 	}
 	return summary, err
 }
@@ -230,29 +247,4 @@ func (t *task) beside(ctx context.Context, leader *launch.Leader, own replica.Op
 	work := t.work(member, own)
 	work.Ended = ctx.Done()
 	return member.Work(context.Background(), work)
-}
-
-// endEarly returns the error of a run that was ended for a reason from outside, and requeues the job if its time is over. before is the
-// step at which this attempt began.
-func (t *task) endEarly(why error, before int) error {
-	state := "nothing was written"
-	now, err := runlog.ReadRunInfo(t.opts.Out)
-	if err == nil {
-		state = fmt.Sprintf("step %d of %d is saved in %s, and the same command continues", now.Steps, now.StepsWanted, t.opts.Out)
-	}
-	if errors.Is(why, launch.ErrMissing) || errors.Is(why, launch.ErrFailed) {
-		return fmt.Errorf("%w; %s", why, state)
-	}
-	ended := fmt.Errorf("%w: %s", runs.ErrInterrupted, state)
-	if !t.place.OutOfTime(errors.Is(why, launch.ErrWarned)) {
-		return ended
-	}
-	if now.Steps <= before {
-		return fmt.Errorf("%w; job %s is not requeued, since it saved no step and might never: give it more time", ended, t.place.Job)
-	}
-	t.say("step %d of %d is saved: requeueing job %s", now.Steps, now.StepsWanted, t.place.Job)
-	if err := t.place.Requeue(); err != nil {
-		return fmt.Errorf("%w; job %s is not requeued, submit it again: %w", ended, t.place.Job, err)
-	}
-	return fmt.Errorf("%w: job %s is requeued", runs.ErrInterrupted, t.place.Job)
 }

@@ -10,6 +10,7 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"slices"
 	"sync"
 	"time"
 )
@@ -131,6 +132,13 @@ func (l *Leader) Join(ctx context.Context) (*Member, error) { return l.own.join(
 // Fail ends the leader's context because task 0 itself cannot work.
 func (l *Leader) Fail(why error) {
 	l.update(func(r *roster) error { return r.report(0, report{Failed: why.Error()}) })
+}
+
+// LostTask reports whether a task other than the leader has ended, and has not come back.
+func (l *Leader) LostTask() bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return slices.ContainsFunc(l.roster.tasks[1:], func(t task) bool { return t.came && t.line == nil })
 }
 
 // update changes the roster, and ends the leader's context if that gives a reason.

@@ -17,7 +17,7 @@ var (
 	ErrFailed  = errors.New("cannot work")                             // a task has said why
 	ErrTaken   = errors.New("another launch")                          // it has the folder, and its variables are the same
 	ErrSignal  = fmt.Errorf("asked to end: %w", context.Canceled)      // SIGINT or SIGTERM of another task
-	ErrWarned  = fmt.Errorf("warned of the end: %w", context.Canceled) // SIGUSR1 or SIGUSR2, which batch systems send before a time limit
+	ErrWarned  = fmt.Errorf("warned of the end: %w", context.Canceled) // the time limit is near: by the clock, or by SIGUSR1 or SIGUSR2
 )
 
 // hello is the first message of a task.

@@ -6,6 +6,7 @@ import (
 	"os"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 )
@@ -20,6 +21,10 @@ type Place struct {
 
 	// Job is the batch job of Slurm around the launcher, in the form that scontrol takes; "" without one.
 	Job string
+	// Restarts says that the launcher itself starts all tasks again if one fails, as torchrun with --max-restarts.
+	Restarts bool
+	// end is the job's time limit according to the environment, which newer versions of Slurm set; zero without one.
+	end time.Time
 	// launch is equal in all tasks. It differs between two launches as far as the launcher tells them apart.
 	launch string
 	// near is a name or an address by which the launcher's own connections reach the first node; "" if it does not tell.
@@ -53,6 +58,12 @@ func Find(getenv func(string) string) (Place, error) {
 	if array, task := getenv("SLURM_ARRAY_JOB_ID"), getenv("SLURM_ARRAY_TASK_ID"); array != "" && task != "" {
 		p.Job = array + "_" + task // one element has the id of the whole array
 	}
+	if end, err := strconv.ParseInt(getenv("SLURM_JOB_END_TIME"), 10, 64); err == nil && end > 0 {
+		p.end = time.Unix(end, 0)
+	}
+	restarts, _ := strconv.Atoi(getenv("TORCHELASTIC_RESTART_COUNT")) // 0 without torchrun
+	maxRestarts, _ := strconv.Atoi(getenv("TORCHELASTIC_MAX_RESTARTS"))
+	p.Restarts = restarts < maxRestarts
 	for _, l := range launchers {
 		if getenv(l.rank) != "" && getenv(l.size) != "" && (l.needs == "" || getenv(l.needs) != "") {
 			return l.read(p, getenv)

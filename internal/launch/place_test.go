@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 )
 
 // placeIn finds the place in an environment such as "RANK=1 WORLD_SIZE=2".
@@ -41,6 +42,8 @@ func TestFind(t *testing.T) {
 		{"a script that copies the rank of srun", srun + "RANK=5 WORLD_SIZE=8", Place{Launcher: "torchrun", Rank: 5, Size: 8, Local: 1, Job: "7"}, "7-5"},
 		{"children of a batch script", batchScript + "RANK=1 WORLD_SIZE=2", Place{Launcher: "torchrun", Rank: 1, Size: 2, Local: -1, Job: "7"}, "7-1"},
 		{"PMI with a local rank", "PMI_RANK=3 PMI_SIZE=4 PMI_LOCAL_RANK=1", Place{Launcher: "PMI", Rank: 3, Size: 4, Local: 1}, "3"},
+		{"a time limit", batchScript + "SLURM_JOB_END_TIME=99", Place{Size: 1, Local: -1, OneNode: true, Job: "7", end: time.Unix(99, 0)}, ""},
+		{"torchrun with a restart left", "RANK=0 WORLD_SIZE=2 TORCHELASTIC_RESTART_COUNT=1 TORCHELASTIC_MAX_RESTARTS=2", Place{Launcher: "torchrun", Size: 2, Local: -1, Restarts: true}, "0"},
 		{"PMI alone", "PMI_RANK=3 PMI_SIZE=4", Place{Launcher: "PMI", Rank: 3, Size: 4, Local: -1}, "3"},
 	} {
 		got, err := placeIn(tc.environment)

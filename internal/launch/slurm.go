@@ -13,9 +13,9 @@ import (
 // slurmTime is how long a command of Slurm may take.
 const slurmTime = 30 * time.Second
 
-// slurm runs a command of Slurm. It is called after a signal, so it does not end with a context.
-func slurm(program string, args ...string) (string, error) {
-	ctx, cancel := context.WithTimeout(context.Background(), slurmTime)
+// slurm runs a command of Slurm.
+func slurm(ctx context.Context, program string, args ...string) (string, error) {
+	ctx, cancel := context.WithTimeout(ctx, slurmTime)
 	defer cancel()
 	out, err := exec.CommandContext(ctx, program, args...).CombinedOutput()
 	text := strings.Join(strings.Fields(string(out)), " ")
@@ -25,21 +25,21 @@ func slurm(program string, args ...string) (string, error) {
 	return text, nil
 }
 
-// OutOfTime reports whether a signal means that the job's time is over; warned says that it was a warning. Slurm sends the same SIGTERM
-// for a job that is cancelled and for one that it requeues itself, and a job may be cancelled after its warning. If Slurm cannot be asked,
-// only the signal counts.
-func (p Place) OutOfTime(warned bool) bool {
+// ShouldRequeue reports whether a job whose run ends early should continue later. ownChoice says that the run ends for a deadline or a lost
+// task, and not just for a SIGTERM: Slurm sends the same one at the time limit, for a job that is cancelled and for one that it requeues
+// itself. A job may also be cancelled after its deadline. If Slurm cannot be asked, only ownChoice counts.
+func (p Place) ShouldRequeue(ownChoice bool) bool {
 	if p.Job == "" {
 		return false
 	}
-	answer, err := slurm("squeue", "--noheader", "--states=all", "--format=%T %r", "--jobs="+p.Job)
+	answer, err := slurm(context.Background(), "squeue", "--noheader", "--states=all", "--format=%T %r", "--jobs="+p.Job)
 	state, reason, _ := strings.Cut(answer, " ")
-	return reason == "TimeLimit" || warned && (err != nil || state == "RUNNING")
+	return reason == "TimeLimit" || ownChoice && (err != nil || state == "RUNNING")
 }
 
 // Requeue puts the job back into Slurm's queue. Slurm then ends its processes, including this one.
 func (p Place) Requeue() error {
-	_, err := slurm("scontrol", "requeue", p.Job)
+	_, err := slurm(context.Background(), "scontrol", "requeue", p.Job)
 	if exit, is := errors.AsType[*exec.ExitError](err); is && !exit.Exited() { // scontrol is one of these processes
 		return nil
 	}

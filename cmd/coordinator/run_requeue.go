@@ -1,0 +1,73 @@
+package main
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/kelvin-ebm/kelvin/internal/launch"
+	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
+)
+
+// defaultMargin is the default of --save-before for all but short jobs.
+const defaultMargin = 2 * time.Minute
+
+// margin returns how long before the end of its total time the run is saved.
+func (t *task) margin(total time.Duration) time.Duration {
+	return cmp.Or(t.saveBefore, min(defaultMargin, total/4))
+}
+
+// saved returns what run.json says now; nothing for a new run. The training reports a damaged file.
+func (t *task) saved() runlog.RunInfo {
+	info, _ := runlog.ReadRunInfo(t.opts.Out)
+	return info
+}
+
+// endEarly returns the error of a run that was ended for a reason from outside, and requeues the job if it should continue.
+func (t *task) endEarly(why error) error {
+	state := "nothing was written"
+	if now := t.saved(); now.StepsWanted > 0 {
+		state = fmt.Sprintf("step %d of %d is saved in %s, and the same command continues", now.Steps, now.StepsWanted, t.opts.Out)
+	}
+	ended := fmt.Errorf("%w: %s", runs.ErrInterrupted, state)
+	lost := t.leader != nil && t.leader.LostTask()
+	if errors.Is(why, launch.ErrMissing) || errors.Is(why, launch.ErrFailed) {
+		ended, lost = fmt.Errorf("%w; %s", why, state), true
+	}
+	if !t.place.ShouldRequeue(errors.Is(why, launch.ErrWarned) || lost && !t.place.Restarts) {
+		return ended
+	}
+	return t.requeueAfter(ended)
+}
+
+// requeueAfter requeues the job if this attempt has saved steps, and adds the outcome to the error with which it ends.
+func (t *task) requeueAfter(ended error) error {
+	if t.saved().Steps <= t.firstStep {
+		advice := ""
+		if errors.Is(ended, runs.ErrInterrupted) {
+			advice = ": give it more time"
+		}
+		return fmt.Errorf("%w; job %s is not requeued, since it saved no step and might never%s", ended, t.place.Job, advice)
+	}
+	if err := t.requeue(); err != nil {
+		return fmt.Errorf("%w; job %s is not requeued, submit it again: %w", ended, t.place.Job, err)
+	}
+	return fmt.Errorf("%w; job %s is requeued", ended, t.place.Job)
+}
+
+// requeueBeforeKill requeues the job without waiting for the last checkpoint if the launcher ends all tasks because one is lost: mpirun
+// kills them about a second after its SIGTERM. why is the cause of the run's end.
+func (t *task) requeueBeforeKill(why error) {
+	terminated := !errors.Is(why, launch.ErrWarned) && !errors.Is(why, launch.ErrMissing) && !errors.Is(why, launch.ErrFailed)
+	if terminated && t.leader.LostTask() && t.saved().Steps > t.firstStep && t.place.ShouldRequeue(!t.place.Restarts) {
+		_ = t.requeue() // endEarly reports its error
+	}
+}
+
+func (t *task) requeueNow() error {
+	now := t.saved()
+	t.say("step %d of %d is saved: requeueing job %s", now.Steps, now.StepsWanted, t.place.Job)
+	return t.place.Requeue()
+}
