@@ -139,15 +139,27 @@ the reason; --no-report leaves them out.`,
 	return cmd
 }
 
-// concludeRun writes the results of a finished training.
+// concludeRun writes the results of a finished training, and prints them as `train` does.
 func concludeRun(cmd *cobra.Command, dir string, b backendFlags) (err error) {
 	run, err := openRun(cmd, dir, b)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, run.Close()) }()
-	_, err = run.Finish(cmd.Context())
-	return err
+	ev, err := run.Finish(cmd.Context())
+	if err != nil {
+		return err
+	}
+	info, err := runlog.ReadRunInfo(dir)
+	if err != nil {
+		return err
+	}
+	for _, note := range run.Parts.Data.Notes {
+		if err := printf(cmd.ErrOrStderr(), "data: %s\n", note); err != nil {
+			return err
+		}
+	}
+	return printSummary(cmd.OutOrStdout(), &runs.Summary{Dir: dir, Steps: info.Steps, Seconds: info.Seconds, Evaluation: ev})
 }
 
 // endedAs returns what run.json says about the end of an experiment; empty for one that continues.
