@@ -4,6 +4,7 @@ package chaos
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"os/exec"
@@ -53,6 +54,42 @@ func TestCoordinatorsAreReplacedUnderATraining(t *testing.T) {
 	t.Run("40f897bd", func(t *testing.T) {
 		replacedUnder(t, "40f897bd", strings.Replace(wide, "steps: 1200", "steps: 2000", 1), strings.Replace(wide, "steps: 1200", "steps: 100", 1))
 	})
+	t.Run("f2d2ffd5", func(t *testing.T) {
+		replacedUnder(t, "f2d2ffd5", strings.Replace(ladder, "STEPS", "4000", 1), strings.Replace(ladder, "STEPS", "300", 1))
+	})
+}
+
+// New coordinators write no key into an experiment that the replicas of the last revision do not know, unless the user has set it.
+func TestReplicasOfTheLastRevisionServeNewCoordinators(t *testing.T) {
+	if os.Getenv("KELVIN_TEST_LONG") != "1" {
+		t.Skip("builds the programs of an earlier revision, want KELVIN_TEST_LONG=1")
+	}
+	before, text := programsOf(t, "f2d2ffd5"), strings.Replace(ladder, "STEPS", "100", 1)
+	cluster, err := Start(t.Context(), ClusterConfig{Dir: t.TempDir(), Programs: programs(t), Coordinators: 1, Replicas: 2})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer cluster.Close()
+	for _, replica := range cluster.Replicas {
+		replica.Use(filepath.Join(before, "replica"))
+		if err := errors.Join(replica.Kill(), replica.Start()); err != nil {
+			t.Fatal(err)
+		}
+	}
+	r := cluster.newRun([]Experiment{undisturbed(t, before, text)}, t.Logf)
+	defer r.leave()
+	if err := errors.Join(r.begin(t.Context()), r.finish(t.Context())); err != nil {
+		t.Fatalf("%v\n%s", err, cluster.Logs(30))
+	}
+	newer := strings.Replace(text, "train: {", "train: {trajectory_bytes: 0, ", 1)
+	if _, err := r.client.Submit(t.Context(), api.Submit{Name: "newer", YAML: newer}); err != nil {
+		t.Fatal(err)
+	}
+	r.watch = r.observe(t.Context(), "newer")
+	want := "upgrade replica " + cluster.Replicas[0].Name
+	if exp, err := r.watch.until(t.Context(), patience, func(e api.Experiment) bool { return strings.Contains(e.Message, want) }); err != nil {
+		t.Errorf("%v: message %q, want %q in it", err, exp.Message, want)
+	}
 }
 
 // replacedUnder replaces the programs of a revision under one experiment, and then trains another.

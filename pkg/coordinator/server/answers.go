@@ -13,6 +13,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/blobs"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/consensus"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/lazyregexp"
 )
 
 func (s *Server) write(w http.ResponseWriter, status int, v any) {
@@ -188,7 +189,7 @@ func refusals(e *ledger.Experiment, replicas []idleReplica) string {
 		case len(out) == mostCauses:
 			more++
 		default:
-			out = append(out, fmt.Sprintf("%s cannot: %s", h.id, why))
+			out = append(out, fmt.Sprintf("%s cannot: %s", h.id, withRemedy(h.id, why)))
 		}
 	}
 	if more > 0 {
@@ -198,6 +199,19 @@ func refusals(e *ledger.Experiment, replicas []idleReplica) string {
 		return ""
 	}
 	return "; " + strings.Join(out, "; ")
+}
+
+// parseFault matches a line of an [experiment.Error] about the text that a replica was offered, and captures what is wrong.
+var parseFault = lazyregexp.New(`experiment\.yaml:\d+:\d+: (.*)`)
+
+// withRemedy returns the reason for which a replica refuses an experiment. The coordinators have parsed the same text, so a replica that
+// cannot is too old for it, which it does not know itself.
+func withRemedy(id, why string) string {
+	fault := parseFault.FindStringSubmatch(why)
+	if fault == nil {
+		return why
+	}
+	return fmt.Sprintf("upgrade replica %s to the version of the coordinators, since its own cannot read the experiment: %s", id, fault[1])
 }
 
 // withoutRefusals removes the part that refusals has added to a message.
@@ -220,7 +234,7 @@ func (l *leadership) explain(ctx context.Context, e *ledger.Experiment, replicas
 		if !refuses || l.told[h.id+uid] == why {
 			continue
 		}
-		_, err := l.apply(ctx, e, ledger.ExpNote{Kind: "unfit", Text: ledger.Clip(fmt.Sprintf("replica %s cannot work for it: %s", h.id, why))})
+		_, err := l.apply(ctx, e, ledger.ExpNote{Kind: "unfit", Text: ledger.Clip(fmt.Sprintf("replica %s cannot work for it: %s", h.id, withRemedy(h.id, why)))})
 		if err != nil && !errors.Is(err, ledger.ErrUnsupported) {
 			return err
 		}

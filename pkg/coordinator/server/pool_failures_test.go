@@ -8,6 +8,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
+	"github.com/kelvin-ebm/kelvin/pkg/training"
 )
 
 func TestReplicaThatEndsLeavesItsReason(t *testing.T) {
@@ -31,4 +32,18 @@ func TestReplicaThatEndsLeavesItsReason(t *testing.T) {
 			t.Errorf("events %+v, want the reason", events)
 		}
 	})
+}
+
+func TestAReplicaThatCannotParseTheExperimentIsToldToUpgrade(t *testing.T) {
+	for _, newer := range []string{"buffer: {of_next_year: 1}", "buffer: {init: of_next_year}", "of_next_year: 1\nand_later: 2"} {
+		_, err := training.Replicated([]byte(withFrames+newer), "")
+		if err == nil {
+			t.Fatalf("%s is accepted", newer)
+		}
+		var e ledger.Experiment
+		got := refusals(&e, []idleReplica{{id: "r1", reasons: map[string]string{e.ID.String(): err.Error()}}})
+		if !strings.HasPrefix(got, "; r1 cannot: upgrade replica r1 ") || !strings.Contains(got, "of_next_year") || strings.Contains(got, "\n") {
+			t.Errorf("%q, want one line with the remedy and the cause", got)
+		}
+	}
 }
