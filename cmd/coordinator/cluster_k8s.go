@@ -60,7 +60,7 @@ func (f *jobFlags) add(cmd *cobra.Command) {
 	flags.Var((*gpuFlag)(r), "gpu", "one of NVIDIA's GPUs for each, or of another `resource`, such as --gpu=nvidia.com/mig-1g.10gb for a slice")
 	flags.Lookup("gpu").NoOptDefVal = "true"
 	flags.StringVar(&r.CPU, "cpu", "2", "processors of each")
-	flags.StringVar(&r.Memory, "memory", "4Gi", "memory of each")
+	flags.StringVar(&r.Memory, "memory", "", "memory of each (default: from the plan of the experiment, at least 4Gi)")
 	flags.StringSliceVar(&r.Coordinators, "coordinator-url", nil, "`URLs` of the coordinators, from the pods (default: https://kelvin.NAMESPACE.svc:8443)")
 	flags.StringVar(&r.Secret, "secret", "kelvin-join", "with the token of the replicas and the authority to trust; see coordinator k8s token")
 	flags.StringVar(&r.Queue, "queue", "", "LocalQueue of Kueue that has to admit the Job")
@@ -153,6 +153,9 @@ both.`,
 		}
 		led, err := training.ReadOutline(text, dir)
 		if err != nil {
+			return err
+		}
+		if err := f.planMemory(cmd, cfg); err != nil {
 			return err
 		}
 		r, err := f.complete(cmp.Or(name, cfg.Name), namespace, led.Layout.NumShards())

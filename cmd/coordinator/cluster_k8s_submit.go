@@ -37,6 +37,9 @@ or Kubernetes would refuse one of them, nothing is created. The Job ends with th
 		if err := s.checkData(cmd); err != nil {
 			return err
 		}
+		if err := f.planMemory(cmd, s.config); err != nil {
+			return err
+		}
 		client, err := kube.Open(k.Access)
 		if err != nil {
 			return err
@@ -119,6 +122,9 @@ has as many replicas as the experiment may have.`,
 			}
 			if f.replicas.Replicas == 0 {
 				f.replicas.Replicas = int(mostReplicas(exp))
+			}
+			if err := f.planSubmitted(cmd, c, client, exp); err != nil {
+				return err
 			}
 			r, err := f.complete(exp.Name, client.Namespace(), int(exp.Shards))
 			if err != nil {

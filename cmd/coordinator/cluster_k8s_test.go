@@ -12,6 +12,7 @@ import (
 	"net/http/httptest"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -84,6 +85,7 @@ func (w *k8sWorld) ServeHTTP(out http.ResponseWriter, r *http.Request) {
 		out.WriteHeader(http.StatusNoContent)
 	case r.Method == http.MethodPost:
 		e := &api.Experiment{Meta: api.Kind("Experiment"), Name: "replicas", Phase: api.Waiting, Shards: 6}
+		e.YAML, _ = body["yaml"].(string)
 		if n, ok := body["replicas"].(float64); ok {
 			e.Replicas = uint32(n)
 		}
@@ -179,6 +181,26 @@ func TestSubmitTriesBothFirst(t *testing.T) {
 	calls, _, err = w.command(t, "submit", example(replicas6))
 	if err != nil || !slices.Equal(calls, []string{"try POST " + expsPath, "try PATCH " + jobPath, "POST " + expsPath, "PATCH " + jobPath}) || w.pods() != 6 {
 		t.Errorf("submit: %v, %v, %d pods", calls, err, w.pods())
+	}
+}
+
+func TestAJobGetsThePlannedMemoryAndKeepsIt(t *testing.T) {
+	w := newK8sWorld(t)
+	memory := func(args ...string) string {
+		if _, _, err := w.command(t, args...); err != nil {
+			t.Fatal(err)
+		}
+		return regexp.MustCompile(`memory:(\w+)`).FindStringSubmatch(fmt.Sprint(w.objects[jobPath]))[1]
+	}
+	planned := memory("submit", example(replicas6), "--set", "model.hidden=[20000, 20000]")
+	delete(w.objects, jobPath)
+	if again := memory("job", "replicas"); planned == "4Gi" || again != planned {
+		t.Errorf("submit gives %s and job %s, want the same, and more than the minimum", planned, again)
+	}
+	delete(w.objects, jobPath)
+	memory("job", "replicas", "--memory", "99Gi")
+	if got := memory("job", "replicas", "--standbys", "1"); got != "99Gi" {
+		t.Errorf("%s after a change of the Job, want still 99Gi", got)
 	}
 }
 

@@ -22,8 +22,9 @@ type submission struct {
 	limit   time.Duration
 	keep    time.Duration
 
-	missing  error // the data are not on this machine
-	anchored bool  // their path does not depend on the folder
+	config   *experiment.Config // as it was read, with the paths of this machine
+	missing  error              // the data are not on this machine
+	anchored bool               // their path does not depend on the folder
 
 	files map[string][]byte // content of the files that the experiment names, by digest
 	data  *dataUpload       // data to upload; nil if the replicas have them
@@ -77,6 +78,7 @@ func (s *submission) take(cmd *cobra.Command, cfg *experiment.Config) (err error
 	}
 	s.TimeLimitSeconds, s.KeepSeconds = s.limit.Seconds(), s.keep.Seconds()
 	s.missing, s.anchored = missingData(cfg), datasets.IsAnchored(cfg.Data.Path)
+	s.config = cfg
 	cfg = cfg.Clone()
 	if s.Name != "" { // so that figures and exports have it too
 		cfg.Name = s.Name

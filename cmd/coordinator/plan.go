@@ -33,6 +33,9 @@ type planned struct {
 	Barrier        float64   `json:"barrier,omitempty"`
 	SuggestedRungs int       `json:"suggested_rungs,omitempty"`
 
+	Folder     plannedFolder `json:"folder"`
+	TaskMemory int           `json:"task_memory"` // bytes to request for each task of run, of which the first also coordinates
+
 	Time       *plan.Time       `json:"time,omitempty"`
 	Efficiency *plan.Efficiency `json:"efficiency,omitempty"`
 }
@@ -48,7 +51,8 @@ func newPlanCommand() *cobra.Command {
 		Use:   "plan FILE",
 		Short: "Show what a training takes: bytes on each device and on the wire",
 		Long: `Show what a training on several replicas needs, without starting it: which replica has which shards, the bytes on each
-device, and the bytes that replicas send each other in a training step, for both kinds of exchange.
+device, and the bytes that replicas send each other in a training step, for both kinds of exchange. It also gives the size
+of the run's folder, and the memory to request for a batch job.
 
 All numbers are exact, except for those after ~: the workspace of a device is estimated from the sizes of the network's
 layers, the peak memory of processes from measurements on CPUs, and the numbers of rows (and of negatives, if each shard has
@@ -138,6 +142,8 @@ layout if it finds one. The time of computing is --step-time, or else that of --
 			out.estimate(speed, stepTime)
 		}
 		out.Name = cfg.Name
+		out.Folder = planFolder(parts, out.Plan)
+		out.TaskMemory = gibibyte * memoryRequest(out.Plan, out.Coordinator.Train)
 		out.judge()
 		if output == "json" {
 			return writeJSON(cmd.OutOrStdout(), out)
@@ -243,6 +249,7 @@ func (p *planned) render(w io.Writer) error {
 	}
 	fmt.Fprintf(w, "a checkpoint: %s%s to the coordinator%s\n", toLeads, size(float64(p.Cut.ToCoordinator)), stored)
 	fmt.Fprintf(w, "the coordinator's process: ~%s with serve, ~%s with train\n", size(float64(p.Coordinator.Serve)), size(float64(p.Coordinator.Train)))
+	p.resourceLines(w)
 	p.timeLines(w)
 	p.linkLines(w)
 	if p.Measured != "" {

@@ -32,8 +32,8 @@ var (
 	ErrNoRun     = errors.New("no " + evaluation.ExperimentFile + " in it")
 )
 
-// keptCuts is the number of cuts that are kept: the last, and earlier ones in case it is damaged.
-const keptCuts = 3
+// KeptCuts is the number of cuts that are kept: the last, and earlier ones in case it is damaged.
+const KeptCuts = 3
 
 // folder is the folder of one run.
 type folder struct {
@@ -45,7 +45,7 @@ func (f folder) path(name ...string) string {
 }
 
 func (f folder) cuts() checkpoint.Store {
-	return checkpoint.Store{Dir: f.path(cutsFolder), Keep: keptCuts}
+	return checkpoint.Store{Dir: f.path(cutsFolder), Keep: KeptCuts}
 }
 
 // openFolder returns the folder of an existing run.

@@ -158,7 +158,7 @@ func (r *run) showRecord(rec runlog.Record) {
 func (r *run) showCut(step int) {
 	r.opts.Page.Change(func(st *dashboard.State) {
 		st.Seconds = r.loop.Seconds()
-		st.Cuts = append(slices.Clone(st.Cuts[max(0, len(st.Cuts)+1-keptCuts):]), dashboard.Cut{Step: step, At: time.Now().UTC()})
+		st.Cuts = append(slices.Clone(st.Cuts[max(0, len(st.Cuts)+1-KeptCuts):]), dashboard.Cut{Step: step, At: time.Now().UTC()})
 	})
 }
 

@@ -1,0 +1,54 @@
+package main
+
+import (
+	"fmt"
+	"io"
+	"math"
+
+	"github.com/kelvin-ebm/kelvin/internal/trajectory"
+	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
+	"github.com/kelvin-ebm/kelvin/pkg/plan"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
+)
+
+// plannedFolder has the bytes of the files in a finished run's folder that grow with the model. Metrics, figures and samples are left out.
+type plannedFolder struct {
+	Checkpoints int `json:"checkpoints"`
+	Trajectory  int `json:"trajectory"`
+	Model       int `json:"model"` // params.safetensors, model.safetensors, and best/ with train.patience
+	Total       int `json:"total"`
+}
+
+func planFolder(parts *evaluation.Parts, p *plan.Plan) plannedFolder {
+	past := trajectory.Steps(parts.Steps, p.Params, trajectory.Limit(parts.Config, trajectory.DefaultBytes))
+	models := 2
+	if parts.Config.Train.Patience > 0 { // at most one for each checkpoint
+		models += runs.KeptCuts
+	}
+	f := plannedFolder{Checkpoints: runs.KeptCuts * p.Cut.Stored, Trajectory: len(past) * trajectory.FileBytes(p.Params), Model: models * 4 * p.Params}
+	f.Total = f.Checkpoints + f.Trajectory + f.Model
+	return f
+}
+
+const (
+	gibibyte = 1 << 30
+	// memoryHeadroom covers the error of the estimates, see "Memory of processes" in benchmarks/README.md.
+	memoryHeadroom = 1.25
+)
+
+// memoryRequest returns the whole GiB to request for the largest replica of a plan, if its process needs extra bytes too.
+func memoryRequest(p *plan.Plan, extra int) int {
+	largest := 0
+	for _, r := range p.Replicas {
+		largest = max(largest, r.Process)
+	}
+	return int(math.Ceil(memoryHeadroom * float64(largest+extra) / gibibyte))
+}
+
+// resourceLines prints what a batch job must ask for.
+func (p *planned) resourceLines(w io.Writer) {
+	f := p.Folder
+	fmt.Fprintf(w, "the run's folder: ~%s (checkpoints %s, trajectory %s, model %s), and one more checkpoint while it is written\n",
+		size(float64(f.Total)), size(float64(f.Checkpoints)), size(float64(f.Trajectory)), size(float64(f.Model)))
+	fmt.Fprintf(w, "to request for each task of run: %dG of memory\n", p.TaskMemory/gibibyte)
+}
