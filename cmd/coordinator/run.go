@@ -15,6 +15,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/garbage"
 	"github.com/kelvin-ebm/kelvin/internal/launch"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
@@ -96,6 +97,7 @@ after the loss of a task.`,
 		if err := t.findPlace(); err != nil {
 			return err
 		}
+		garbage.LimitLarge()
 		t.firstStep, t.requeue = t.saved().Steps, sync.OnceValue(t.requeueNow)
 		if t.place.Rank > 0 {
 			return t.follow(ctx)

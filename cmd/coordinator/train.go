@@ -92,6 +92,8 @@ optimizer.lr, train.steps and sampler.step_size with --set; run.json records the
 		}
 		if opts.Spawn == runs.SpawnNone || opts.Spawn != runs.SpawnGoroutine && opts.Replicas > 1 { // it may only coordinate
 			garbage.Limit()
+		} else {
+			garbage.LimitLarge()
 		}
 		if opts.Spawn == runs.SpawnNone {
 			if opts.Token, err = api.ExperimentToken(tokenFile); err != nil {

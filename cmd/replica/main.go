@@ -19,6 +19,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kelvin-ebm/kelvin/internal/flagonce"
+	"github.com/kelvin-ebm/kelvin/internal/garbage"
 	"github.com/kelvin-ebm/kelvin/internal/launch"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	_ "github.com/kelvin-ebm/kelvin/pkg/backend/hugepages"
@@ -124,6 +125,7 @@ and 43 would another attempt fail again.`,
 // work runs the replica.
 func (o *options) work(cmd *cobra.Command) error {
 	backend.LimitHeap()
+	garbage.LimitLarge()
 	token, err := api.ExperimentToken(o.tokenFile)
 	if err != nil {
 		return fmt.Errorf("%w: %w", replica.ErrConfig, err)

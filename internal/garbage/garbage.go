@@ -17,17 +17,32 @@ const leastRoom = 48 << 20
 
 // Limit sets the collector's target after every collection, for the rest of the process, see [percent]. It does nothing if the environment
 // variable GOGC is set.
-var Limit = sync.OnceFunc(func() {
-	if os.Getenv("GOGC") == "" {
-		adjust(struct{}{})
-	}
-})
+func Limit() { limitFrom(0) }
 
-func adjust(struct{}) {
+// largeHeap is the live memory in bytes from which [LimitLarge] applies.
+const largeHeap = 256 << 20
+
+// LimitLarge is Limit for a process that trains, and lets a small heap double as usual: collections empty the backend's pools of buffers,
+// which costs time. The first call of either function counts.
+func LimitLarge() { limitFrom(largeHeap) }
+
+var limited sync.Once
+
+func limitFrom(minLive uint64) {
+	if os.Getenv("GOGC") == "" {
+		limited.Do(func() { adjust(minLive) })
+	}
+}
+
+func adjust(minLive uint64) {
 	samples := []metrics.Sample{{Name: "/gc/heap/live:bytes"}, {Name: "/gc/scan/total:bytes"}}
 	metrics.Read(samples)
-	debug.SetGCPercent(percent(samples[0].Value.Uint64(), samples[1].Value.Uint64()))
-	runtime.AddCleanup(new(*byte), adjust, struct{}{}) // the next collection frees it; with a pointer it shares no block with other objects
+	target := 100
+	if live := samples[0].Value.Uint64(); live >= minLive {
+		target = percent(live, samples[1].Value.Uint64())
+	}
+	debug.SetGCPercent(target)
+	runtime.AddCleanup(new(*byte), adjust, minLive) // the next collection frees it; with a pointer it shares no block with other objects
 }
 
 // percent returns the value of GOGC for a heap with some live bytes, of which the collector must scan some: the garbage may reach the size

@@ -74,6 +74,10 @@ func (l *learning) Theta() ([]float32, error) {
 	return l.theta.Averaged()
 }
 
+// Borrow calls use, during which Cut, Theta and Params do not copy the parameters and the optimizer's state. use must neither change nor
+// keep their results, and must make no step.
+func (l *learning) Borrow(use func() error) error { return l.theta.Borrow(use) }
+
 // Params returns the parameters of Theta by name.
 func (l *learning) Params() ([]checkpoint.Tensor, error) {
 	theta, err := l.Theta()

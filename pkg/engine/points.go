@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"math"
-	"slices"
 
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 	"github.com/gomlx/gomlx/pkg/core/tensors"
@@ -66,7 +65,7 @@ func thetaTensor[T float32 | float64](theta []T) *tensors.Tensor {
 	if len(theta) == 0 {
 		theta = []T{0}
 	}
-	return tensors.FromFlatDataAndDimensions(slices.Clone(theta), len(theta))
+	return tensors.FromFlatDataAndDimensions(theta, len(theta)) // it copies
 }
 
 // ForMatrices returns the backend for sampling an energy: b, or that of its chains if the energy factorises large matrices, since XLA would need

@@ -47,6 +47,8 @@ type Descent struct {
 	ema     *tensors.Tensor // nil if no average is kept
 	moments []*tensors.Tensor
 
+	borrowed bool // see Borrow
+
 	evaluating func() programs.Device // the device for energies, see forEnergies
 }
 

@@ -93,6 +93,23 @@ func (d *Descent) SetTheta(theta []float32) {
 	d.Theta = d.vector(theta)
 }
 
+// Borrow calls use, during which State, ReadTheta and Averaged return the descent's own memory instead of copies. use must neither change
+// nor keep these vectors, and must make no step.
+func (d *Descent) Borrow(use func() error) error {
+	d.borrowed = true
+	defer func() { d.borrowed = false }()
+	return use()
+}
+
+// read returns a vector of the state on the host, see Borrow.
+func (d *Descent) read(t *tensors.Tensor) (v []float32, err error) {
+	if !d.borrowed {
+		return backend.Read[float32](t)
+	}
+	err = tensors.ConstFlatData(t, func(flat []float32) { v = flat })
+	return v, err
+}
+
 // State copies the current state to the host.
 func (d *Descent) State() (st State, err error) {
 	if st.Theta, err = d.ReadTheta(); err != nil {
@@ -100,7 +117,7 @@ func (d *Descent) State() (st State, err error) {
 	}
 	read := func(t *tensors.Tensor) (v []float32) {
 		if err == nil {
-			v, err = backend.Read[float32](t)
+			v, err = d.read(t)
 		}
 		return v
 	}
@@ -118,7 +135,7 @@ func (d *Descent) State() (st State, err error) {
 
 // ReadTheta copies the parameters to the host.
 func (d *Descent) ReadTheta() ([]float32, error) {
-	theta, err := backend.Read[float32](d.Theta)
+	theta, err := d.read(d.Theta)
 	if err != nil {
 		return nil, fmt.Errorf("engine: read parameters: %w", err)
 	}
@@ -134,7 +151,7 @@ func (d *Descent) averaged() *tensors.Tensor {
 }
 
 // Averaged copies the parameters to the host, averaged over the steps if the optimizer keeps an average.
-func (d *Descent) Averaged() ([]float32, error) { return backend.Read[float32](d.averaged()) }
+func (d *Descent) Averaged() ([]float32, error) { return d.read(d.averaged()) }
 
 // Files returns the parts of a state as files of a cut.
 func (d *Descent) Files(st State) map[string][]checkpoint.Tensor {

@@ -22,6 +22,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/internal/hostmem"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 )
@@ -152,6 +153,9 @@ func (d Device) Run(p Program) ([]*tensors.Tensor, error) {
 	if err != nil {
 		return nil, err
 	}
+	if err := d.moveStates(p.In); err != nil {
+		return nil, err
+	}
 	in := p.In
 	if sendsTogether(d.Backend) {
 		if in, err = packInputs(in, d.Backend); err != nil {
@@ -183,6 +187,31 @@ func (d Device) Run(p Program) ([]*tensors.Tensor, error) {
 		}
 	}
 	return out, nil
+}
+
+// largeState is the number of elements from which a second copy of a state is worth a garbage collection.
+const largeState = 4 << 20
+
+// moveStates moves large states that were loaded on the host to the device. GoMLX would copy them, and keep the originals until the program
+// has run, when memory is scarcest.
+func (d Device) moveStates(inputs []Input) error {
+	count := 0
+	for _, in := range inputs {
+		if !in.state || in.shape.Size() < largeState || (*in.at).IsOnAnyDevice() {
+			continue
+		}
+		moved, err := Moved(in.name, in.at).bring(d.Backend)
+		if err != nil {
+			return err
+		}
+		backend.Release(*in.at)
+		*in.at = moved
+		count++
+	}
+	if count > 1 { // the parameters alone may be replaced at every step, which a collection would slow down
+		hostmem.Release()
+	}
+	return nil
 }
 
 // Read runs a program that returns one vector, and copies that to the host.

@@ -72,14 +72,39 @@ func (r *run) save() (digest string, err error) {
 	if f, ok := r.trainer.(*fleet); ok {
 		return f.SaveIn(r.folder.cuts(), check)
 	}
-	cut, err := r.trainer.Cut()
-	if err == nil {
-		err = check(&cut)
+	err = r.borrow(func() error {
+		cut, err := r.trainer.Cut()
+		if err != nil {
+			return err
+		}
+		if err := check(&cut); err != nil {
+			return err
+		}
+		digest, err = r.folder.cuts().Save(cut)
+		return err
+	})
+	return digest, err
+}
+
+// borrow calls a function that writes the learner's state to files, and lets it do so without copies if the state is in this process.
+func (r *run) borrow(write func() error) error {
+	if l, ok := r.trainer.(interface{ Borrow(func() error) error }); ok {
+		return l.Borrow(write)
 	}
+	return write()
+}
+
+// writeModel writes the files with the learner's parameters.
+func (r *run) writeModel() error {
+	params, err := r.trainer.Params()
 	if err != nil {
-		return "", err
+		return err
 	}
-	return r.folder.cuts().Save(cut)
+	model, err := r.parts.ModelFile(params)
+	if err != nil {
+		return err
+	}
+	return r.folder.writeModel(model)
 }
 
 // finish evaluates the trained model and writes the results into the run's folder.
@@ -87,15 +112,7 @@ func (r *run) finish(ctx context.Context) (*Summary, error) {
 	if err := r.returnToBest(); err != nil {
 		return nil, err
 	}
-	params, err := r.trainer.Params()
-	if err != nil {
-		return nil, err
-	}
-	model, err := r.parts.ModelFile(params)
-	if err != nil {
-		return nil, err
-	}
-	if err := r.folder.writeModel(model); err != nil {
+	if err := r.borrow(r.writeModel); err != nil {
 		return nil, err
 	}
 	parts := r.parts

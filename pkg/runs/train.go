@@ -266,7 +266,7 @@ func (r *run) train(ctx context.Context) (summary *Summary, err error) {
 		if err := r.interrupted(ctx); err != nil {
 			return err
 		}
-		return r.keepPast()
+		return r.borrow(r.keepPast)
 	}
 	if err := r.loop.Run(ctx); err != nil {
 		if ctx.Err() != nil && backend.Abandoned(err) {
