@@ -47,8 +47,8 @@ cat >"$SLURM_CONF" <<-END
 	SchedulerParameters=sched_interval=2
 	SlurmdParameters=config_overrides
 	GresTypes=gpu
-	NodeName=n1 NodeAddr=10.99.0.1 CPUs=16 Gres=gpu:16
-	NodeName=n2 NodeAddr=10.99.0.2 CPUs=16 Gres=gpu:16
+	NodeName=n1 NodeAddr=10.99.0.1 CPUs=16 RealMemory=131072 Gres=gpu:16
+	NodeName=n2 NodeAddr=10.99.0.2 CPUs=16 RealMemory=131072 Gres=gpu:16
 	PartitionName=one Nodes=n1 Default=YES State=UP
 	PartitionName=two Nodes=n1,n2 State=UP
 END

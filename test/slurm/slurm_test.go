@@ -134,9 +134,15 @@ func (f *folder) trains() {
 }
 
 // signal sends a signal to the tasks of the job, which are the coordinators that work in its folder, and returns their number.
-func (f *folder) signal(s syscall.Signal) (n int) {
+func (f *folder) signal(s syscall.Signal) int { return f.signalWith("", s) }
+
+// signalWith is signal for the tasks with a variable, as NAME=value, in their environment.
+func (f *folder) signalWith(variable string, s syscall.Signal) (n int) {
 	processes, _ := filepath.Glob("/proc/[0-9]*")
 	for _, p := range processes {
+		if environment, _ := os.ReadFile(p + "/environ"); !strings.Contains("\x00"+string(environment), "\x00"+variable) {
+			continue
+		}
 		cwd, _ := os.Readlink(p + "/cwd")
 		program, _ := os.Readlink(p + "/exe")
 		if pid, _ := strconv.Atoi(filepath.Base(p)); cwd == f.dir && filepath.Base(program) == "coordinator" && syscall.Kill(pid, s) == nil {
@@ -204,7 +210,7 @@ func (f *folder) places() (all []string) {
 
 func TestJobThatIsRequeuedTwiceEndsWithTheDigestOfTrain(t *testing.T) {
 	f := newFolder(t, 2500)
-	f.submit("")
+	f.submit("--signal=USR1@120")
 	f.trains()
 	if places := f.places(); len(places) != 4 {
 		t.Errorf("tasks on %q, want four GPUs", places)
@@ -231,7 +237,6 @@ func TestJobThatIsRequeuedTwiceEndsWithTheDigestOfTrain(t *testing.T) {
 
 func TestJobWithoutAWarningIsRequeuedAtItsLimitAndNotWhenCancelled(t *testing.T) {
 	f := newFolder(t, 1000000)
-	f.write("job.sbatch", regexp.MustCompile(` --signal=\S+`).ReplaceAllString(f.script, ""))
 	f.submit("--ntasks=2")
 	f.trains()
 	f.outlasts("1")
@@ -241,6 +246,53 @@ func TestJobWithoutAWarningIsRequeuedAtItsLimitAndNotWhenCancelled(t *testing.T)
 	f.ends("CANCELLED")
 	if now := f.info(out); saved == 0 || now.Steps <= saved || now.Redone != 0 || f.slurm("Restarts") != "1" {
 		t.Errorf("saved at step %d, then %+v after %s restarts; want both ends saved, and one restart", saved, now, f.slurm("Restarts"))
+	}
+}
+
+// allowMPI begins a command line with mpirun: Open MPI refuses root, and more tasks than cores.
+const allowMPI = "export OMPI_ALLOW_RUN_AS_ROOT=1 OMPI_ALLOW_RUN_AS_ROOT_CONFIRM=1 OMPI_MCA_rmaps_base_oversubscribe=1; "
+
+// launchWith replaces the launcher of the job script.
+func (f *folder) launchWith(launcher string) {
+	if _, err := exec.LookPath(strings.Fields(launcher)[0]); err != nil {
+		f.Skip(err)
+	}
+	f.write("job.sbatch", strings.Replace(f.script, "srun --kill-on-bad-exit", allowMPI+launcher, 1))
+}
+
+// requeued waits until the job has been requeued, and fails if it ends instead.
+func (f *folder) requeued() {
+	f.Helper()
+	f.until("the end of the attempt", time.Second/2, func() bool { return f.slurm("Restarts") != "0" || f.sh("squeue --noheader --jobs "+f.job) == "" })
+	if f.slurm("Restarts") == "0" {
+		f.Fatalf("the job is %s, want it requeued", f.slurm("JobState"))
+	}
+}
+
+// On one node no warning of Slurm reaches the tasks of mpirun.
+func TestOpenMPIIsRequeuedBeforeItsLimit(t *testing.T) {
+	f := newFolder(t, 1000000)
+	f.launchWith("mpirun -n 2")
+	f.submit("--ntasks=2 --time=1")
+	f.requeued()
+	if f.info(out).Steps == 0 || strings.Contains(f.output(), "TIME LIMIT") {
+		t.Error("want steps that were saved before the limit")
+	}
+}
+
+func TestJobIsRequeuedAfterALostTask(t *testing.T) {
+	for _, task := range []string{"SLURM_PROCID=0", "SLURM_PROCID=2"} {
+		t.Run(task, func(t *testing.T) {
+			f := newFolder(t, 1000000)
+			f.write("experiment.yaml", strings.Replace(f.read("experiment.yaml"), "cut_every: 1h", "cut_every: 1", 1))
+			f.submit("--ntasks=3")
+			f.trains()
+			f.until("a checkpoint", time.Second/5, func() bool { return f.info(out).Steps > 0 })
+			if n := f.signalWith(task, syscall.SIGKILL); n != 1 {
+				t.Fatalf("%d tasks killed, want 1", n)
+			}
+			f.requeued()
+		})
 	}
 }
 
@@ -259,7 +311,7 @@ func TestTwoNodesWhoseTasksSeeAllGPUs(t *testing.T) {
 func TestTaskThatCannotStartEndsTheJob(t *testing.T) {
 	f := newFolder(t, 100)
 	f.write("broken", `test $SLURM_PROCID = 2 && export KELVIN_XLA_PLUGIN=none.so; KELVIN_BACKEND=go exec "$@" --backend auto`)
-	f.write("job.sbatch", strings.Replace(f.script, "srun ", "srun sh broken ", 1))
+	f.write("job.sbatch", strings.Replace(f.script, "coordinator ", "sh broken coordinator ", 1))
 	f.submit("")
 	f.ends("FAILED")
 	if !regexp.MustCompile(`error: task 2 on n1 cannot work: .*none\.so`).MatchString(f.output()) {
@@ -272,7 +324,7 @@ func TestFileSystemWithoutFlock(t *testing.T) {
 	if _, err := exec.LookPath("strace"); err != nil {
 		t.Skip(err)
 	}
-	f.write("job.sbatch", strings.Replace(f.script, "srun ", "srun strace -f --seccomp-bpf -o calls -A -e trace=flock -e inject=flock:error=ENOSYS ", 1))
+	f.write("job.sbatch", strings.Replace(f.script, "coordinator ", "strace -f --seccomp-bpf -o calls -A -e trace=flock -e inject=flock:error=ENOSYS coordinator ", 1))
 	f.submit("")
 	f.ends("COMPLETED")
 	if !strings.Contains(f.read("calls"), "(INJECTED)") {
@@ -288,8 +340,7 @@ func TestOtherLaunchers(t *testing.T) {
 			if _, err := exec.LookPath(name); err != nil {
 				t.Skip(err)
 			}
-			// Open MPI refuses root, and more tasks than cores.
-			f.sh("export OMPI_ALLOW_RUN_AS_ROOT=1 OMPI_ALLOW_RUN_AS_ROOT_CONFIRM=1 OMPI_MCA_rmaps_base_oversubscribe=1; " + f.commands[1+i].Text)
+			f.sh(allowMPI + f.commands[1+i].Text)
 			f.equalsTrain()
 		})
 	}
