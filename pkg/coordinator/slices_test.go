@@ -13,6 +13,7 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/kelvin-ebm/kelvin/pkg/averaging"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -240,5 +241,46 @@ func TestReplicaKilledInTheMiddleOfAReduction(t *testing.T) {
 	}
 	if f.Lost() == 1 && (victim.cmd.Wait() == nil || victim.cmd.ProcessState.ExitCode() != diedInAReduction) {
 		t.Errorf("the replica ended with %v, want exit code %d", victim.cmd.ProcessState, diedInAReduction)
+	}
+}
+
+// A replica loses its lease, as after a pause, and registers again.
+func TestTrafficReturnsToThatOfAFreshStart(t *testing.T) {
+	t.Parallel()
+	const replicas = 4
+	r := newRemote(t, testutil.Backend(t, backend.Go))
+	for id := range replicas {
+		r.add(id, "", nil)
+	}
+	f := fleet(t, wide(engine.Layout{Placement: "ladder", Split: 8, Rungs: 2, Groups: 1}, "all", one), r.server, replicas, 1)
+	if err := f.Start(); err != nil {
+		t.Fatal(err)
+	}
+	received := func() (bytes uint64) {
+		for _, moved := range f.Moved() {
+			for _, n := range moved.Kinds {
+				bytes += n.BytesReceived
+			}
+		}
+		return bytes
+	}
+	// The first step also counts what was sent before it.
+	secondStep := func() uint64 {
+		train(t, f, f.Step()+1)
+		before := received()
+		train(t, f, f.Step()+1)
+		return received() - before
+	}
+	holders, want := f.Holders(), secondStep()
+	f.Evict("1")
+	train(t, f, f.Step()+1)
+	for late := time.Now().Add(time.Minute); len(f.Replicas()) < replicas && time.Now().Before(late); {
+		time.Sleep(replica.Heartbeat / 100)
+	}
+	if err := f.Save(); err != nil {
+		t.Fatal(err)
+	}
+	if got := secondStep(); got != want || want < wideBytes || !slices.Equal(f.Holders(), holders) {
+		t.Errorf("%v receive %d bytes a step, want %v and %d as at the start", f.Holders(), got, holders, want)
 	}
 }

@@ -301,5 +301,5 @@ func undisturbed(t *testing.T, programs, text string) Experiment {
 		t.Fatal(err)
 	}
 	t.Logf("%s: %d steps in one process in %v, digest %.12s", info.Name, info.Steps, time.Since(start).Round(time.Millisecond), info.Digest)
-	return Experiment{Name: info.Name, YAML: []byte(text), Digest: info.Digest}
+	return Experiment{Name: info.Name, YAML: []byte(text), Digest: info.Digest, Dir: out}
 }

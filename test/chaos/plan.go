@@ -20,6 +20,8 @@ const (
 	KillLeader        Kind = "kill leader"
 	KillLeaderReplica Kind = "kill leader and replica"
 	KillCoordinators  Kind = "kill all coordinators"
+	CrashReplica      Kind = "kill replica as it ends and starts"
+	CrashLeader       Kind = "kill leader as it ends and starts"
 	LoseReplica       Kind = "lose a replica's machine" // the other processes do not notice that its connections have ended
 	LoseLeader        Kind = "lose the leader's machine"
 	FreezeReplica     Kind = "freeze replica" // SIGSTOP
@@ -48,7 +50,7 @@ const (
 
 // kinds lists all kinds, in the order of reports.
 var kinds = []Kind{
-	KillReplica, KillReplicas, KillFollower, KillLeader, KillLeaderReplica, KillCoordinators, LoseReplica, LoseLeader,
+	KillReplica, KillReplicas, KillFollower, KillLeader, KillLeaderReplica, KillCoordinators, CrashReplica, CrashLeader, LoseReplica, LoseLeader,
 	FreezeReplica, FreezeFollower, FreezeLeader, EndReplica, EndLeader, CutReplica, CutFollower, CutLeader, PartLeader, MuteLeader,
 	Delay, Narrow, Reset, Abandon, RestoreFollower, RestoreLeader, RestoreAlone, ExpireFollower, ExpireLeader, JumpReplica, JumpFollower, JumpLeader,
 }
@@ -78,9 +80,9 @@ var Commonest = Deck{
 
 // Everything has every kind. It needs certificates, and programs whose clocks can jump.
 var Everything = Deck{
-	KillReplica: 5, KillReplicas: 2, KillFollower: 2, KillLeader: 5, KillLeaderReplica: 2, KillCoordinators: 1, LoseReplica: 2, LoseLeader: 2,
+	KillReplica: 4, KillReplicas: 2, KillFollower: 2, KillLeader: 4, KillLeaderReplica: 2, KillCoordinators: 1, LoseReplica: 2, LoseLeader: 2,
 	FreezeReplica: 3, FreezeFollower: 1, FreezeLeader: 3, EndReplica: 2, EndLeader: 2, CutReplica: 2, CutFollower: 1, CutLeader: 3,
-	PartLeader: 2, MuteLeader: 1, Delay: 2, Narrow: 1, Reset: 2, Abandon: 2,
+	PartLeader: 2, MuteLeader: 1, Delay: 2, Narrow: 1, Reset: 2, Abandon: 2, CrashReplica: 1, CrashLeader: 1,
 	RestoreFollower: 2, RestoreLeader: 2, RestoreAlone: 1, ExpireFollower: 1, ExpireLeader: 2, JumpReplica: 1, JumpFollower: 1, JumpLeader: 2,
 }
 

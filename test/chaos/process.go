@@ -119,7 +119,7 @@ func (p *Place) Kill() error {
 	if !p.Running() {
 		return nil
 	}
-	if err != nil {
+	if err != nil && !errors.Is(err, os.ErrProcessDone) {
 		return err
 	}
 	_, err = p.Wait(time.Minute)

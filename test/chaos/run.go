@@ -24,6 +24,7 @@ type Experiment struct {
 	Name   string
 	YAML   []byte
 	Digest string // of its last cut, in a run without faults
+	Dir    string // the folder of that run, which an export must equal; "" is not compared
 }
 
 // patience is how long an experiment may go without a step after all faults are over.
@@ -115,7 +116,7 @@ func (r *run) next(ctx context.Context, gap int) error {
 	return r.next(ctx, gap)
 }
 
-// whole waits until all replicas are working, or the experiment has ended.
+// whole waits until all replicas are working on shards that a fresh start would put together, or the experiment has ended.
 func (r *run) whole(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
@@ -133,12 +134,12 @@ func (r *run) whole(ctx context.Context) error {
 				active++
 			}
 		}
-		if err == nil && len(replicas.Items) == len(r.Replicas) && active == min(len(r.Replicas), int(exp.Shards)) {
+		if err == nil && len(replicas.Items) == len(r.Replicas) && active == min(len(r.Replicas), int(exp.Shards)) && freshlyPlaced(replicas.Items, int(exp.Shards)) {
 			return nil
 		}
 		select {
 		case <-ctx.Done():
-			return fmt.Errorf("experiment %s: %d of %d replicas are there, %d at work on %d shards: %w", exp.Name, len(replicas.Items), len(r.Replicas), active, exp.Shards, ctx.Err())
+			return fmt.Errorf("experiment %s: %d of %d replicas are there, %d at work on %d shards, as %+v: %w", exp.Name, len(replicas.Items), len(r.Replicas), active, exp.Shards, replicas.Items, ctx.Err())
 		case <-tick.C:
 		}
 	}
@@ -276,7 +277,7 @@ func (r *run) finish(ctx context.Context) error {
 			return fmt.Errorf("experiment %s: coordinator %s: %w", exp.Name, co.Name, err)
 		}
 	}
-	if err := r.free(ctx); err != nil {
+	if err := errors.Join(r.free(ctx), r.sameExport(ctx)); err != nil {
 		return fmt.Errorf("experiment %s: %w", exp.Name, err)
 	}
 	r.report.finished(exp, r.watch)

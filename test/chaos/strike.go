@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math/rand/v2"
 	"slices"
 	"time"
 )
@@ -48,6 +49,10 @@ func (c *Cluster) strike(ctx context.Context, f Fault) (whom string, heal func()
 			all = append(all, co.Place)
 		}
 		return kill(all...)
+	case CrashReplica:
+		return crash(replica, f.Pick)
+	case CrashLeader:
+		return crash(leader.Place, f.Pick)
 	case LoseReplica:
 		n.Isolate(replica.Name)
 		return lost(n, replica)
@@ -132,6 +137,22 @@ func kill(places ...*Place) (whom string, heal func() error, err error) {
 		}
 		return err
 	}, err
+}
+
+// crash kills a process during its shutdown, and the next ones during their start, at moments that pick selects. heal starts it again.
+func crash(p *Place, pick uint64) (whom string, heal func() error, err error) {
+	const window = 200 * time.Millisecond // about as long as either takes; any other moment must do no harm either
+	random := rand.New(rand.NewPCG(pick, 0))
+	for _, begin := range []func() error{p.Ask, p.Start, p.Start} {
+		if err := begin(); err != nil {
+			return "", nil, err
+		}
+		time.Sleep(time.Duration(random.Int64N(int64(window))))
+		if err := p.Kill(); err != nil {
+			return "", nil, err
+		}
+	}
+	return p.Name, p.Start, nil
 }
 
 // lost isolates a process and kills it. heal lets the others notice this, and starts it again.

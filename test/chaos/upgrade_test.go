@@ -96,6 +96,7 @@ func TestReplicasOfTheLastRevisionServeNewCoordinators(t *testing.T) {
 func replacedUnder(t *testing.T, revision, first, second string) {
 	before, after := programsOf(t, revision), programs(t)
 	old, next := undisturbed(t, before, first), undisturbed(t, after, second)
+	old.Dir, next.Dir = "", "" // the earlier program exports no trajectory
 	cluster, err := Start(t.Context(), ClusterConfig{Dir: t.TempDir(), Programs: before, Coordinators: 3, Replicas: 4})
 	if err != nil {
 		t.Fatal(err)
