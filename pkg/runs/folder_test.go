@@ -86,6 +86,9 @@ func TestARunThatGoesBackForgetsItsFrames(t *testing.T) {
 	if _, err := Train(t.Context(), parse(t, backend.Go, small, "train.steps=9"), opts); err != nil {
 		t.Fatal(err)
 	}
+	if err := os.Remove(folder{dir: out}.stepFile(evaluation.FramesFolder, 0)); err != nil { // as after a kill right after the first cut
+		t.Fatal(err)
+	}
 	opts.Resume, opts.FromCut = true, new(0)
 	if _, err := Train(t.Context(), parse(t, backend.Go, small, "train.steps=4"), opts); err != nil {
 		t.Fatal(err)

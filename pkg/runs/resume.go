@@ -65,7 +65,13 @@ func (r *run) resume(cut *checkpoint.Cut, skipped []error) (err error) {
 	r.begin(records, spent)
 	// Readers of the folder must see that the run is no longer finished, and at which step it continues.
 	r.info.Steps, r.info.Seconds, r.info.Digest = cut.Step, r.loop.Seconds(), cut.Digest
-	return runlog.WriteRunInfo(r.folder.dir, r.info)
+	if err := runlog.WriteRunInfo(r.folder.dir, r.info); err != nil || cut.Step > 0 {
+		return err
+	}
+	if _, err := os.Stat(r.folder.stepFile(evaluation.FramesFolder, 0)); err == nil {
+		return nil
+	}
+	return r.keepFrame() // only the first frame is written after its checkpoint, so a kill may have come between them
 }
 
 // fixedKeys has the keys and sections that the state in a cut depends on, with the reason why a run cannot continue with another value. All
