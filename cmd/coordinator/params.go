@@ -146,15 +146,27 @@ the reason; --no-report leaves them out.`,
 	return cmd
 }
 
-// concludeRun writes the results of a finished training.
+// concludeRun writes the results of a finished training, and prints them as `train` does.
 func concludeRun(cmd *cobra.Command, dir string, b backendFlags) (err error) {
 	run, err := openRun(cmd, dir, b)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, run.Close()) }()
-	_, err = run.Finish(cmd.Context())
-	return err
+	ev, err := run.Finish(cmd.Context())
+	if err != nil {
+		return err
+	}
+	info, err := runlog.ReadRunInfo(dir)
+	if err != nil {
+		return err
+	}
+	for _, note := range run.Parts.Data.Notes {
+		if err := printf(cmd.ErrOrStderr(), "data: %s\n", note); err != nil {
+			return err
+		}
+	}
+	return printSummary(cmd.OutOrStdout(), &runs.Summary{Dir: dir, Steps: info.Steps, Seconds: info.Seconds, Evaluation: ev})
 }
 
 // endedAs returns what run.json says about the end of an experiment; empty for one that continues.
@@ -196,6 +208,10 @@ func exportRun(ctx context.Context, c *api.Client, name string, step int, dir st
 	if err != nil {
 		return nil, exp, err
 	}
+	past, err := source.AttachmentDigests(ctx, cut.Step, coordinator.TrajectoryPart)
+	if err != nil {
+		return nil, exp, err
+	}
 	info := runlog.RunInfo{Version: version(), Backend: "unknown", Fingerprint: "unknown", Replicas: max(1, int(exp.LiveReplicas)), StepsWanted: int(exp.Steps),
 		StepsRedone: int(exp.StepsRedone), Generations: int(exp.Generation), Started: exp.Created}
 	if step == last {
@@ -225,7 +241,7 @@ func exportRun(ctx context.Context, c *api.Client, name string, step int, dir st
 		return nil, exp, err
 	}
 	err = runs.Export{
-		Experiment: text, Dir: exp.Dir, Info: info, Best: best, Frames: frames, Cached: cached,
+		Experiment: text, Dir: exp.Dir, Info: info, Best: best, Frames: frames, Trajectory: past, Cached: cached,
 		Blob: func(digest string) ([]byte, error) { return source.Blob(ctx, digest) },
 		Cut: func(store checkpoint.Store) error {
 			_, err := store.Save(*cut)

@@ -19,6 +19,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kelvin-ebm/kelvin/internal/flagonce"
+	"github.com/kelvin-ebm/kelvin/internal/garbage"
 	"github.com/kelvin-ebm/kelvin/internal/launch"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	_ "github.com/kelvin-ebm/kelvin/pkg/backend/hugepages"
@@ -124,6 +125,7 @@ and 43 would another attempt fail again.`,
 // work runs the replica.
 func (o *options) work(cmd *cobra.Command) error {
 	backend.LimitHeap()
+	garbage.LimitLarge()
 	token, err := api.ExperimentToken(o.tokenFile)
 	if err != nil {
 		return fmt.Errorf("%w: %w", replica.ErrConfig, err)
@@ -158,6 +160,9 @@ func (o *options) work(cmd *cobra.Command) error {
 		Dial:    transport.Options{TLS: trust, Credentials: o.credentials, User: o.natsUser, SecretFile: o.natsPassword},
 		Backend: backend.Options{NoInstall: o.noInstall, Progress: cmd.ErrOrStderr()},
 		Log:     slog.New(runlog.NewHandler(cmd.ErrOrStderr(), logs)),
+	}
+	if o.device < 0 && place.Size > 1 && place.Local < 0 && len(backend.Cards()) > 1 {
+		opts.Log.Warn("the launcher gives no rank on the node, so all replicas here take the first GPU: set --device", "launcher", place.Launcher)
 	}
 	if o.health != "" {
 		opts.Status = new(replica.Status)

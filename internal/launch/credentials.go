@@ -14,8 +14,6 @@ import (
 	"path/filepath"
 	"strings"
 	"time"
-
-	"github.com/kelvin-ebm/kelvin/internal/atomicfile"
 )
 
 // credentials has what a task needs to reach the leader. They are only valid while the leader's process lives.
@@ -43,17 +41,45 @@ func (c credentials) write(path string) error {
 	if err != nil {
 		return err
 	}
-	return atomicfile.WriteFile(path, append(text, '\n'), 0o600)
+	// The temporary name is a launch's too, which a training that has locked the folder neither refuses nor removes.
+	temporary := path + "." + rand.Text()
+	defer os.Remove(temporary)
+	if err := os.WriteFile(temporary, append(text, '\n'), 0o600); err != nil {
+		return err
+	}
+	return os.Rename(temporary, path)
+}
+
+// makeFolder makes a folder, and returns those on its path that did not exist, the innermost first.
+func makeFolder(path string) (made []string, err error) {
+	for dir := filepath.Clean(path); dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
+		if _, err := os.Lstat(dir); err == nil {
+			break
+		}
+		made = append(made, dir)
+	}
+	return made, os.MkdirAll(path, 0o755)
+}
+
+// remove ignores errors: the files of a launch are of no use after it, and folders with results must stay.
+func remove(paths ...string) {
+	for _, path := range paths {
+		_ = os.Remove(path)
+	}
+}
+
+// refresh makes the new files of a folder visible. An NFS client remembers for up to a minute that a name does not exist, unless the folder
+// is opened: see "Directory entry caching" and "Close-to-open cache consistency" in nfs(5). The folder itself may be new too.
+func refresh(dir string) {
+	for ; ; dir = filepath.Dir(dir) {
+		if _, err := os.ReadDir(dir); err == nil || dir == filepath.Dir(dir) {
+			return
+		}
+	}
 }
 
 func readCredentials(path string) (c credentials, err error) {
-	// An NFS client remembers for up to a minute that a name does not exist, unless the folder is opened: see "Directory entry caching" and
-	// "Close-to-open cache consistency" in nfs(5). The folder itself may be new too.
-	for dir := filepath.Dir(path); ; dir = filepath.Dir(dir) {
-		if _, err := os.ReadDir(dir); err == nil || dir == filepath.Dir(dir) {
-			break
-		}
-	}
+	refresh(filepath.Dir(path))
 	text, err := os.ReadFile(path)
 	if err != nil {
 		return c, err

@@ -10,16 +10,25 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"slices"
 	"sync"
 	"time"
 )
 
-// Options are the options of [Lead].
+// Options are the options of [Lead], [Join] and [Abort].
 type Options struct {
 	Dir       string // that all tasks share; it is made if necessary
 	Place     Place
 	Interface string        // name of the only network interface to use; "": loopback on one node, else all
 	Patience  time.Duration // how long a task may be missing after [Leader.Start]
+	// Say gets a line for the user when a wait has become long; it may be nil.
+	Say func(format string, args ...any)
+}
+
+func (o Options) say(format string, args ...any) {
+	if o.Say != nil {
+		o.Say(format, args...)
+	}
 }
 
 // Leader is task 0. It is safe for concurrent use.
@@ -50,6 +59,8 @@ type Leader struct {
 const (
 	// lateTasks is how long a leader that has ended waits for tasks that have not connected yet, which would otherwise keep waiting for it.
 	lateTasks = time.Minute
+	// quietWait is how long a task waits for others before it says so.
+	quietWait = 10 * time.Second
 	// farewell is how long tasks may take to close their connections.
 	farewell = 2 * time.Second
 )
@@ -57,7 +68,7 @@ const (
 // Lead listens for the other tasks and writes the credentials. The context that it returns ends with ctx, or with a cause that is
 // [ErrMissing], [ErrFailed], [ErrSignal] or [ErrWarned]. The caller must close the leader.
 func Lead(ctx context.Context, o Options) (_ *Leader, _ context.Context, err error) {
-	l := &Leader{opts: o, Token: rand.Text(), file: fileOf(o.Dir, o.Place), news: make(chan struct{}, 1), roster: newRoster(o.Place.Size)}
+	l := &Leader{opts: o, Token: rand.Text(), file: fileOf(o.Dir, o.Place), news: make(chan struct{}, 1), roster: newRoster(o.Place.Size, hostname())}
 	if old, err := readCredentials(l.file); err == nil {
 		if conn, host, err := old.dial(ctx); err == nil {
 			conn.Close()
@@ -77,13 +88,7 @@ func Lead(ctx context.Context, o Options) (_ *Leader, _ context.Context, err err
 		return nil, nil, err
 	}
 	l.own = credentials{Hosts: hosts, Port: l.listener.Addr().(*net.TCPAddr).Port, Certificate: cert.Certificate[0], Token: l.Token}
-	for dir := filepath.Clean(o.Dir); dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
-		if _, err := os.Lstat(dir); err == nil {
-			break
-		}
-		l.made = append(l.made, dir)
-	}
-	if err = os.MkdirAll(o.Dir, 0o755); err == nil {
+	if l.made, err = makeFolder(o.Dir); err == nil {
 		err = l.own.write(l.file)
 	}
 	if err != nil {
@@ -108,7 +113,14 @@ func (l *Leader) Start(s Start) {
 			case <-l.ctx.Done():
 				return
 			case <-tick.C:
-				l.update(func(r *roster) error { return r.tick(l.opts.Patience) })
+				var awaited string
+				l.update(func(r *roster) error {
+					awaited = r.newlyAwaited()
+					return r.tick(l.opts.Patience)
+				})
+				if awaited != "" {
+					l.opts.say("waiting up to %v for %s", l.opts.Patience, awaited)
+				}
 			}
 		}
 	})
@@ -120,6 +132,13 @@ func (l *Leader) Join(ctx context.Context) (*Member, error) { return l.own.join(
 // Fail ends the leader's context because task 0 itself cannot work.
 func (l *Leader) Fail(why error) {
 	l.update(func(r *roster) error { return r.report(0, report{Failed: why.Error()}) })
+}
+
+// LostTask reports whether a task other than the leader has ended, and has not come back.
+func (l *Leader) LostTask() bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return slices.ContainsFunc(l.roster.tasks[1:], func(t task) bool { return t.came && t.line == nil })
 }
 
 // update changes the roster, and ends the leader's context if that gives a reason.
@@ -192,6 +211,8 @@ func (l *Leader) admit(c *line, h hello) bool {
 	err := l.roster.enter(h, c)
 	if err != nil {
 		answer = order{Refused: err.Error()}
+	} else {
+		answer.Local = l.roster.tasks[h.Rank].local
 	}
 	_ = c.send(answer) // as in tell
 	return err == nil
@@ -243,10 +264,7 @@ func (l *Leader) await(most time.Duration, done func(*roster) bool) {
 	}
 }
 
-// removeFiles ignores errors: the credentials are of no use any more, and folders with results must stay.
 func (l *Leader) removeFiles() {
-	_ = os.Remove(l.file)
-	for _, dir := range l.made {
-		_ = os.Remove(dir)
-	}
+	remove(l.file)
+	remove(l.made...)
 }

@@ -6,6 +6,7 @@ import (
 	"os"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 )
@@ -20,6 +21,10 @@ type Place struct {
 
 	// Job is the batch job of Slurm around the launcher, in the form that scontrol takes; "" without one.
 	Job string
+	// Restarts says that the launcher itself starts all tasks again if one fails, as torchrun with --max-restarts.
+	Restarts bool
+	// end is the job's time limit according to the environment, which newer versions of Slurm set; zero without one.
+	end time.Time
 	// launch is equal in all tasks. It differs between two launches as far as the launcher tells them apart.
 	launch string
 	// near is a name or an address by which the launcher's own connections reach the first node; "" if it does not tell.
@@ -44,7 +49,7 @@ var launchers = []launcher{
 	{name: "Hydra", rank: "PMI_RANK", size: "PMI_SIZE", local: "MPI_LOCALRANKID", localSize: "MPI_LOCALNRANKS", needs: "MPI_LOCALRANKID"},
 	// SLURM_PROCID and SLURM_NTASKS are also set in the batch script itself, which is only one process.
 	{name: "Slurm", rank: "SLURM_PROCID", size: "SLURM_STEP_NUM_TASKS", local: "SLURM_LOCALID", nodes: "SLURM_STEP_NUM_NODES", near: "SLURM_LAUNCH_NODE_IPADDR", launch: []string{"SLURM_STEP_ID"}},
-	{name: "PMI", rank: "PMI_RANK", size: "PMI_SIZE"},
+	{name: "PMI", rank: "PMI_RANK", size: "PMI_SIZE", local: "PMI_LOCAL_RANK"},
 }
 
 // Find reads the place of this process from its environment. It returns an error if a launcher's variables are not numbers that fit together.
@@ -53,6 +58,12 @@ func Find(getenv func(string) string) (Place, error) {
 	if array, task := getenv("SLURM_ARRAY_JOB_ID"), getenv("SLURM_ARRAY_TASK_ID"); array != "" && task != "" {
 		p.Job = array + "_" + task // one element has the id of the whole array
 	}
+	if end, err := strconv.ParseInt(getenv("SLURM_JOB_END_TIME"), 10, 64); err == nil && end > 0 {
+		p.end = time.Unix(end, 0)
+	}
+	restarts, _ := strconv.Atoi(getenv("TORCHELASTIC_RESTART_COUNT")) // 0 without torchrun
+	maxRestarts, _ := strconv.Atoi(getenv("TORCHELASTIC_MAX_RESTARTS"))
+	p.Restarts = restarts < maxRestarts
 	for _, l := range launchers {
 		if getenv(l.rank) != "" && getenv(l.size) != "" && (l.needs == "" || getenv(l.needs) != "") {
 			return l.read(p, getenv)
@@ -73,6 +84,9 @@ func (l launcher) read(p Place, getenv func(string) string) (_ Place, err error)
 		return n
 	}
 	p.Launcher, p.Rank, p.Size, p.Local = l.name, number(l.rank, 0), number(l.size, 1), number(l.local, 0)
+	if p.Local < 0 {
+		p.Local = p.outerLocalRank(getenv)
+	}
 	p.OneNode = p.Size == 1 || number(l.localSize, 1) == p.Size || number(l.nodes, 1) == 1
 	if err == nil && p.Rank >= p.Size {
 		err = fmt.Errorf("variable %s of %s: %d, want less than the %d of %s", l.rank, l.name, p.Rank, p.Size, l.size)
@@ -83,6 +97,18 @@ func (l launcher) read(p Place, getenv func(string) string) (_ Place, err error)
 	}
 	p.launch, p.near = strings.Join(parts, "\n"), getenv(l.near)
 	return p, err
+}
+
+// outerLocalRank returns the rank on the node according to another launcher, whose rank and size a script has copied; -1 if there is none.
+// A launcher with other numbers has only started the parent of several tasks, which all inherit the same value.
+func (p Place) outerLocalRank(getenv func(string) string) int {
+	for _, l := range launchers {
+		local, err := strconv.Atoi(getenv(l.local))
+		if err == nil && local >= 0 && getenv(l.rank) == strconv.Itoa(p.Rank) && getenv(l.size) == strconv.Itoa(p.Size) {
+			return local
+		}
+	}
+	return -1
 }
 
 // Name returns a name for the task that tasks of other Slurm jobs do not have; "" without a launcher.

@@ -11,20 +11,27 @@ import (
 // roster has what the leader knows about the tasks, and decides when a launch cannot continue. It has no clock: it counts beats, so the
 // time during which a whole job is suspended does not count.
 type roster struct {
-	tasks []task // by rank
-	begun bool   // all tasks have been ready at the same time
+	tasks   []task // by rank
+	begun   bool   // all tasks have been ready at the same time
+	awaited int    // see newlyAwaited
 }
 
 type task struct {
 	came   bool
 	host   string
+	local  int   // its number among the tasks of its host
 	line   *line // nil while it is not connected
 	last   report
 	absent time.Duration // since it was last ready
 	silent time.Duration // since its last report
 }
 
-func newRoster(size int) roster { return roster{tasks: make([]task, size)} }
+// newRoster returns the roster of a leader on a host.
+func newRoster(size int, host string) roster {
+	r := roster{tasks: make([]task, size)}
+	r.tasks[0].host = host
+	return r
+}
 
 // name describes a task for people.
 func (r *roster) name(rank int) string {
@@ -43,7 +50,14 @@ func (r *roster) enter(h hello, c *line) error {
 	if t.line != nil {
 		return fmt.Errorf("it has its %s already", r.name(h.Rank))
 	}
-	*t = task{came: true, host: h.Host, line: c, absent: t.absent}
+	local := t.local
+	if t.host != h.Host {
+		local = 0
+		for slices.ContainsFunc(r.tasks, func(other task) bool { return other.host == h.Host && other.local == local }) {
+			local++
+		}
+	}
+	*t = task{came: true, host: h.Host, local: local, line: c, absent: t.absent}
 	return nil
 }
 
@@ -79,10 +93,32 @@ const mostNamed = 3
 
 // tick lets a beat pass, and returns an error if tasks have not been ready for longer than patience.
 func (r *roster) tick(patience time.Duration) error {
-	var missing []string
 	for rank := range r.tasks {
-		t := &r.tasks[rank]
-		t.absent, t.silent = t.absent+beat, t.silent+beat
+		r.tasks[rank].absent += beat
+		r.tasks[rank].silent += beat
+	}
+	n, which := r.missing(patience)
+	if n == 0 {
+		return nil
+	}
+	return fmt.Errorf("%d of %d tasks %w for %v: %s", n, len(r.tasks), ErrMissing, patience, which)
+}
+
+// newlyAwaited describes the tasks that have not been ready for quietWait, if they are more than at the last call; else it returns "".
+func (r *roster) newlyAwaited() string {
+	n, which := r.missing(quietWait)
+	more := n > r.awaited
+	r.awaited = n
+	if !more {
+		return ""
+	}
+	return fmt.Sprintf("%d of %d tasks: %s", n, len(r.tasks), which)
+}
+
+// missing counts and describes the tasks that have not been ready for longer than patience.
+func (r *roster) missing(patience time.Duration) (n int, which string) {
+	var missing []string
+	for rank, t := range r.tasks {
 		if t.absent <= patience+beat { // a ready task also lets up to a beat pass
 			continue
 		}
@@ -97,14 +133,11 @@ func (r *roster) tick(patience time.Duration) error {
 		}
 		missing = append(missing, r.name(rank)+" "+why)
 	}
-	n := len(missing)
-	if n == 0 {
-		return nil
-	}
+	n = len(missing)
 	if n > mostNamed {
 		missing = append(missing[:mostNamed], fmt.Sprintf("and %d more", n-mostNamed))
 	}
-	return fmt.Errorf("%d of %d tasks %w for %v: %s", n, len(r.tasks), ErrMissing, patience, strings.Join(missing, ", "))
+	return n, strings.Join(missing, ", ")
 }
 
 // allCame reports whether all other tasks than the leader have connected at some time.

@@ -9,7 +9,7 @@ import (
 
 // connected returns a roster whose first n tasks have connected.
 func connected(t *testing.T, n, size int) *roster {
-	r := newRoster(size)
+	r := newRoster(size, "n1")
 	for rank := range n {
 		if err := r.enter(hello{Rank: rank, Host: "n1"}, new(line)); err != nil {
 			t.Fatal(err)
@@ -73,5 +73,35 @@ func TestRanksThatAreTakenOrUnknownAreRefused(t *testing.T) {
 		if err := r.enter(hello{Rank: rank}, new(line)); err == nil {
 			t.Errorf("task %d is admitted", rank)
 		}
+	}
+}
+
+func TestTasksAreNumberedByHost(t *testing.T) {
+	r := connected(t, 0, 4)
+	for _, tc := range []struct {
+		rank  int
+		host  string
+		local int
+	}{{3, "n2", 0}, {2, "n1", 1}, {1, "n2", 1}, {0, "n1", 0}, {3, "n2", 0}, {3, "n1", 2}} {
+		_ = r.leave(tc.rank)
+		if err := r.enter(hello{Rank: tc.rank, Host: tc.host}, new(line)); err != nil || r.tasks[tc.rank].local != tc.local {
+			t.Errorf("%+v: number %d, %v", tc, r.tasks[tc.rank].local, err)
+		}
+	}
+}
+
+func TestALongWaitIsAnnouncedOnce(t *testing.T) {
+	r := connected(t, 1, 2)
+	var said []string
+	for range 2 * quietWait / beat {
+		if err := errors.Join(r.report(0, report{Ready: true}), r.tick(time.Hour)); err != nil {
+			t.Fatal(err)
+		}
+		if line := r.newlyAwaited(); line != "" {
+			said = append(said, line)
+		}
+	}
+	if len(said) != 1 || !strings.HasPrefix(said[0], "1 of 2 tasks: task 1 has not connected") {
+		t.Errorf("%q, want one line about task 1", said)
 	}
 }

@@ -42,8 +42,9 @@ type Fleet struct {
 	onGPUs  func() bool  // reports whether the replicas compute on GPUs; nil: they do not
 
 	generation uint64
-	holders    []string // the replica of each shard; nil before the first generation
-	seq        uint64   // number of the last command
+	holders    []string          // the replica of each shard; nil before the first generation
+	tokens     map[string]uint64 // of the leases with which the generation began, by replica
+	seq        uint64            // number of the last command
 
 	at      int // the current step of the replicas
 	given   int // step of the last report that the caller received
@@ -62,9 +63,11 @@ type Fleet struct {
 	last         *keptCut  // the cut from which all replicas start again after a loss; nil before the first
 	taken        *takenCut // a cut that is being written and becomes the last one; nil if there is none
 	marks        []int     // steps since the last cut after which ResetPairs was called
+	stops        []int     // see StopAt
 	cadence      cadence
 	toldStop     time.Duration // the longest stop for a cut of which the user was warned
 	toldInterval time.Duration // the same for the time between cuts
+	warned       bool          // Config.Warns has been called
 	outer        *averaging.Outer
 	redone       int
 	behind       int // the step that the replicas had reached when a generation was opened
@@ -163,6 +166,9 @@ func (f *Fleet) TrainStep() (engine.Report, error) {
 // the replicas. It is true at every multiple of the steps in Config.Every.
 func (f *Fleet) Settled() bool { return len(f.queue) == 0 }
 
+// StopAt makes the replicas stop at these steps too, so that the Fleet is settled there. It replaces the steps of an earlier call.
+func (f *Fleet) StopAt(steps []int) { f.stops = slices.Clone(steps) }
+
 // Step implements [engine.Learner].
 func (f *Fleet) Step() int { return f.given }
 
@@ -182,9 +188,9 @@ func (f *Fleet) advance() error {
 	if err := f.secure(); err != nil {
 		return err
 	}
-	marks := f.marks
+	marks := slices.Concat(f.marks, f.stops)
 	if f.at < f.given {
-		marks = append(slices.Clip(marks), f.given)
+		marks = append(marks, f.given)
 	}
 	to := nextStop(f.at, f.cfg.Steps, f.cfg.stops(), marks)
 	to = min(to, f.at+f.most())
@@ -298,7 +304,7 @@ func (f *Fleet) Replicas() []string { return f.members.alive() }
 // lease of a replica that seems to be dead. Draining returns the replicas that are leaving. Unlike the other methods, these are safe for
 // concurrent use.
 func (f *Fleet) Drain(id string) bool    { return f.members.drain(id) }
-func (f *Fleet) Evict(id string)         { f.members.drop(id) }
+func (f *Fleet) Evict(id string)         { f.members.drop(id, f.members.tokens()[id]) }
 func (f *Fleet) Draining(id string) bool { return f.members.draining(id) }
 
 // Holders returns the replica of each shard in this generation; nil before the first.

@@ -71,7 +71,7 @@ func (f *Fleet) dropLost(b *brokenError) error {
 		f.redone += max(0, f.at-f.last.Step)
 	}
 	for _, id := range b.lost {
-		f.members.drop(id)
+		f.members.drop(id, f.tokens[id])
 	}
 	f.lost += len(b.lost)
 	if len(b.lost) > 0 {
@@ -176,7 +176,13 @@ func (f *Fleet) send(cmd replica.Command, to []string, failed func()) ([]replica
 		}
 	}
 	slices.SortFunc(groups, func(a, b replica.GroupAnswer) int { return a.Group - b.Group })
-	return groups, f.verdict(to, answers, errs)
+	err := f.verdict(to, answers, errs)
+	warning := slices.IndexFunc(answers, func(a replica.Answer) bool { return a.Warning != "" })
+	if err == nil && warning >= 0 && !f.warned && f.cfg.Warns != nil { // after an error, it may be about a replica that is lost
+		f.warned = true
+		f.cfg.Warns(fmt.Sprintf("replica %s: %s", to[warning], answers[warning].Warning))
+	}
+	return groups, err
 }
 
 // verdict returns the result of a command. A failure of the training itself takes precedence over the failure of a replica.
@@ -259,6 +265,7 @@ func (f *Fleet) placeShards() (ids []string, err error) {
 	}
 	for {
 		ids = f.members.alive()
+		tokens := f.members.tokens()
 		if len(ids) == 0 && f.cfg.Waits != nil {
 			f.cfg.Waits(true)
 			if err := f.members.waitFor(1); err != nil {
@@ -278,7 +285,7 @@ func (f *Fleet) placeShards() (ids []string, err error) {
 		generation, err := f.store.Open(holders, from)
 		if lost, ok := errors.AsType[*GoneError](err); ok { // they were still alive a moment ago
 			for _, id := range lost.Replicas {
-				f.members.drop(id)
+				f.members.drop(id, tokens[id])
 			}
 			continue
 		}
@@ -286,6 +293,7 @@ func (f *Fleet) placeShards() (ids []string, err error) {
 			return nil, err
 		}
 		f.generation, f.holders, f.queue = generation, holders, nil
+		f.tokens = tokens
 		f.members.setHolders(holders)
 		return ids, nil
 	}

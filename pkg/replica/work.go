@@ -232,11 +232,16 @@ func (w *worker) execute(mesh *Mesh, cmd Command) (Answer, error) {
 		return k.Kind == transport.KindBulk && k.Scan < cmd.Seq && k.Scan != cmd.Keep
 	})
 	mesh.releaseRounds(cmd.Seq)
+	var out Answer
 	switch cmd.Op {
 	case Open:
 		return Answer{At: int(w.step.Swap(0)), Rows: w.exp.Rows}, w.open(mesh)
 	case Start, Restore: // all replicas have entered the generation
-		w.connect(mesh)
+		out.Warning = w.connect(mesh)
+	case Cut: // each replica may have its own copy of the files
+		if err := w.verify(); err != nil {
+			return Answer{}, err
+		}
 	case Contribute:
 		return w.contribute(mesh, cmd)
 	}
@@ -261,13 +266,20 @@ func (w *worker) execute(mesh *Mesh, cmd Command) (Answer, error) {
 		})
 	}
 	wait.Wait()
-	var out Answer
 	for i, m := range w.groups {
 		if m.Lead() {
 			out.Groups = append(out.Groups, answers[i])
 		}
 	}
 	return out, errors.Join(errs...)
+}
+
+// verify returns an error if the data have changed under the training.
+func (w *worker) verify() error {
+	if w.exp.Verify == nil {
+		return nil
+	}
+	return w.exp.Verify()
 }
 
 // open makes a trainer for every group in which this replica has shards.

@@ -20,6 +20,9 @@ func (r *run) explain(err error) error {
 	if !errors.As(err, &bad) {
 		return err
 	}
+	if changed := r.parts.Data.Verify(nil); changed != nil { // the rows of a truncated file are NaN
+		return changed
+	}
 	for _, note := range r.parts.Data.Notes {
 		if strings.Contains(note, "data.standardise") {
 			err = fmt.Errorf("%w; but first check the data: %s", err, note)
@@ -69,14 +72,39 @@ func (r *run) save() (digest string, err error) {
 	if f, ok := r.trainer.(*fleet); ok {
 		return f.SaveIn(r.folder.cuts(), check)
 	}
-	cut, err := r.trainer.Cut()
-	if err == nil {
-		err = check(&cut)
+	err = r.borrow(func() error {
+		cut, err := r.trainer.Cut()
+		if err != nil {
+			return err
+		}
+		if err := check(&cut); err != nil {
+			return err
+		}
+		digest, err = r.folder.cuts().Save(cut)
+		return err
+	})
+	return digest, err
+}
+
+// borrow calls a function that writes the learner's state to files, and lets it do so without copies if the state is in this process.
+func (r *run) borrow(write func() error) error {
+	if l, ok := r.trainer.(interface{ Borrow(func() error) error }); ok {
+		return l.Borrow(write)
 	}
+	return write()
+}
+
+// writeModel writes the files with the learner's parameters.
+func (r *run) writeModel() error {
+	params, err := r.trainer.Params()
 	if err != nil {
-		return "", err
+		return err
 	}
-	return r.folder.cuts().Save(cut)
+	model, err := r.parts.ModelFile(params)
+	if err != nil {
+		return err
+	}
+	return r.folder.writeModel(model)
 }
 
 // finish evaluates the trained model and writes the results into the run's folder.
@@ -84,15 +112,7 @@ func (r *run) finish(ctx context.Context) (*Summary, error) {
 	if err := r.returnToBest(); err != nil {
 		return nil, err
 	}
-	params, err := r.trainer.Params()
-	if err != nil {
-		return nil, err
-	}
-	model, err := r.parts.ModelFile(params)
-	if err != nil {
-		return nil, err
-	}
-	if err := r.folder.writeModel(model); err != nil {
+	if err := r.borrow(r.writeModel); err != nil {
 		return nil, err
 	}
 	parts := r.parts
@@ -104,6 +124,7 @@ func (r *run) finish(ctx context.Context) (*Summary, error) {
 		return nil, err
 	}
 	r.parts.Trouble(ev, r.loop.Lasting())
+	ev.Notes = append(ev.Notes, r.warnings...)
 	ev.Kept = keptStep(r.loop)
 	r.info.Finished, r.info.Ended, r.info.Why = time.Now().UTC(), runlog.Finished, ""
 	if why := r.loop.Stopped(); why != "" {

@@ -23,8 +23,10 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/trajectory"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/dashboard"
@@ -38,7 +40,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
-	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 	"github.com/kelvin-ebm/kelvin/pkg/training"
 )
 
@@ -117,7 +118,8 @@ var ErrInterrupted = errors.New("interrupted")
 
 // run is a running training.
 type run struct {
-	cards    []runlog.Note // say which GPUs the replicas use
+	cards    []runlog.Note // about the replicas, such as their GPUs; shown at the start
+	warnings []string      // of the replicas, for the report
 	opts     Options
 	parts    *evaluation.Parts
 	folder   folder
@@ -135,7 +137,7 @@ type run struct {
 	notes    []string        // about the data of a resumed run
 	chosen   string          // what was chosen before the training, in a sentence
 	monitor  evaluation.Monitor
-	past     map[int]bool       // steps whose models are kept
+	past     []int              // steps whose models are kept
 	replicas *replicaTable      // nil unless several replicas train
 	about    dashboard.About    // what was last sent to the page
 	camera   *evaluation.Camera // nil until a page is open
@@ -156,6 +158,7 @@ func Train(ctx context.Context, cfg *experiment.Config, opts Options) (summary *
 			}
 		}
 	}()
+	given := cfg
 	opts = opts.withDefaults(ctx, cfg.Name)
 	if opts.Resume {
 		cfg = asResumed(cfg, opts.Out)
@@ -175,25 +178,19 @@ func Train(ctx context.Context, cfg *experiment.Config, opts Options) (summary *
 	r := &run{opts: opts, parts: parts, folder: folder{dir: opts.Out}, lastCut: -1, notes: notes}
 	var cut *checkpoint.Cut
 	var skipped []error
-	if opts.Resume {
-		cut, skipped, err = r.checkResume()
-	} else {
-		r.folder, err = createFolder(opts.Out)
+	unlock, err := r.lockFolder(ctx)
+	if errors.Is(err, ErrRunExists) && opts.StartOrResume { // another process has started the run while the data were read
+		return Train(ctx, given, opts)
 	}
 	if err != nil {
 		return nil, err
 	}
-	defer func() {
-		// A run that never made a cut cannot be continued.
-		if err != nil && !opts.Resume && r.lastCut < 0 {
-			err = errors.Join(err, r.folder.removeUnstarted())
-		}
-	}()
-	if r.held, err = r.folder.lock(ctx); err != nil {
-		return nil, err
-	}
-	defer func() { err = errors.Join(err, r.held.Unlock()) }()
+	defer func() { err = errors.Join(err, unlock()) }()
 	if opts.Resume {
+		if cut, skipped, err = r.checkResume(); err != nil {
+			return nil, err
+		}
+		r.folder.removeTemporary()
 		if cut, err = r.folder.takeBack(ctx, cut, opts.FromCut == nil && len(r.changed) == 0); err != nil {
 			return nil, err
 		}
@@ -209,6 +206,7 @@ func Train(ctx context.Context, cfg *experiment.Config, opts Options) (summary *
 	defer r.folder.live()()
 	defer r.folder.share(opts.Page)()
 	opts.Events.Phase(runlog.PhaseCompile, 0, 0)
+	r.past = trajectory.Steps(r.parts.Steps, models.NumParams(r.parts.Network), r.pastLimit())
 	if err := r.open(ctx); err != nil {
 		return nil, err
 	}
@@ -235,17 +233,40 @@ func Train(ctx context.Context, cfg *experiment.Config, opts Options) (summary *
 	return r.train(ctx)
 }
 
+// lockFolder locks the run's folder, which it makes for a new run. unlock also removes a new run that has no checkpoint to continue from.
+func (r *run) lockFolder(ctx context.Context) (unlock func() error, err error) {
+	if r.opts.Resume {
+		r.held, err = r.folder.lock(ctx)
+		if errors.Is(err, fs.ErrNotExist) {
+			_, _, missing := r.checkResume() // it says what the folder lacks
+			err = cmp.Or(missing, err)
+		}
+		return r.held.Unlock, err
+	}
+	f, err := createFolder(ctx, r.folder.dir)
+	if err != nil {
+		return nil, err
+	}
+	r.held = f.held
+	return func() error {
+		if r.lastCut < 0 {
+			return f.discard()
+		}
+		return f.held.Unlock()
+	}, nil
+}
+
 // train makes the remaining steps of a started run, then evaluates it.
 func (r *run) train(ctx context.Context) (summary *Summary, err error) {
 	r.showReplicas()
-	if c := r.parts.Config; c.Loss.Chains() && c.Tempering.Path != tempering.PathNoise { // only then is the distribution of earlier models useful for sampling
-		r.past = pastSteps(r.parts.Steps, models.NumParams(r.parts.Network))
+	if err := r.prunePast(); err != nil {
+		return nil, err
 	}
 	r.loop.Ready = func() error {
 		if err := r.interrupted(ctx); err != nil {
 			return err
 		}
-		return r.keepPast()
+		return r.borrow(r.keepPast)
 	}
 	if err := r.loop.Run(ctx); err != nil {
 		if ctx.Err() != nil && backend.Abandoned(err) {
@@ -310,7 +331,7 @@ func (r *run) start() (err error) {
 // newInfo returns the content of run.json for a new run, without the backend.
 func (r *run) newInfo() runlog.RunInfo {
 	return runlog.RunInfo{Chosen: r.chosen, Name: r.parts.Config.Name, Version: r.opts.Version, Command: r.opts.Command, Seed: r.parts.Config.Seed,
-		Replicas: max(1, r.opts.Replicas), StepsWanted: r.parts.Steps, Generations: 1, Started: time.Now().UTC()}
+		Replicas: max(1, r.opts.Replicas), StepsWanted: r.parts.Steps, Generations: 1, Started: time.Now().UTC(), DefaultTrajectoryBytes: trajectory.DefaultBytes}
 }
 
 // begin makes the training loop. before and spent are the records and the seconds of earlier starts.
