@@ -60,7 +60,7 @@ fmt:
 # Without cgo some packages use other files. make release builds everything, also for other systems.
 vet:
 	$(GO) vet ./...
-	CGO_ENABLED=0 $(GO) build $$(grep -rlE '^//go:build.*cgo|^import "C"' --include='*.go' cmd pkg | xargs -n1 dirname | sort -u | sed 's|^|./|')
+	CGO_ENABLED=0 $(GO) build $$(grep -rlE '^//go:build.*cgo|^import "C"' --include='*.go' cmd internal pkg | xargs -n1 dirname | sort -u | sed 's|^|./|')
 
 staticcheck:
 	$(GO) run $(STATICCHECK) ./...
@@ -74,7 +74,7 @@ python-program:
 	$(GO) build -o bin/ ./cmd/coordinator
 	KELVIN_TEST_PROGRAM=$$PWD/bin/coordinator scripts/check-python.sh tests
 
-# Checks that the machine code of pkg/internal/lanes matches its source.
+# Checks that the machine code of internal/compute/lanes matches its source.
 kernels:
 	GO="$(GO)" scripts/kernels.sh
 

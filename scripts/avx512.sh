@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs the tests of pkg/internal/lanes on an emulated processor with AVX-512, for machines without one: every kernel must give the bits of plain Go.
+# Runs the tests of internal/compute/lanes on an emulated processor with AVX-512, for machines without one: every kernel must give the bits of plain Go.
 # It takes some five minutes and needs Debian's packages bochs-term, bochsbios, vgabios, isolinux, syslinux-common, xorriso and cpio, and a kernel:
 # KERNEL or the newest in /boot.
 set -euo pipefail
@@ -10,7 +10,7 @@ trap 'kill $(jobs -p) 2>/dev/null || true; rm -rf "$folder"' EXIT
 
 # A disk with the kernel and one program, the tests, which runs as the first process.
 mkdir -p "$folder"/{root/dev,disk/isolinux}
-CGO_ENABLED=0 "${GO:-go}" test -vet=off -c -o "$folder/root/init" ./pkg/internal/lanes
+CGO_ENABLED=0 "${GO:-go}" test -vet=off -c -o "$folder/root/init" ./internal/compute/lanes
 mknod "$folder/root/dev/console" c 5 1
 (cd "$folder/root" && find . | cpio --quiet -o -H newc | gzip) >"$folder/disk/initrd.gz"
 cp "$kernel" "$folder/disk/vmlinuz"

@@ -5,7 +5,7 @@
 #   CC=$PWD/scripts/cc-glibc.sh CGO_ENABLED=1 go build ./cmd/coordinator
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
-version=$(sed -n 's|^const version = "\(.*\)"$|\1|p' "$root/pkg/internal/lanes/gen/main.go")
+version=$(sed -n 's|^const version = "\(.*\)"$|\1|p' "$root/internal/compute/lanes/gen/main.go")
 zig=$root/bin/ziglang-$version
 if [[ ! -d $zig ]]; then
 	python3 -m pip install --quiet --disable-pip-version-check --target "$zig.part" "ziglang==$version" >&2

@@ -7,7 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kelvin-ebm/kelvin/internal/bench"
+	"github.com/kelvin-ebm/kelvin/internal/cluster/bench"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 )
 

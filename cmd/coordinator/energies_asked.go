@@ -6,8 +6,8 @@ import (
 	"math"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/ask"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 )

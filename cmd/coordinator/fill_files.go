@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/kelvin-ebm/kelvin/internal/ask"
-	"github.com/kelvin-ebm/kelvin/internal/filecells"
+	"github.com/kelvin-ebm/kelvin/internal/data/filecells"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
 	"github.com/kelvin-ebm/kelvin/pkg/runs"

@@ -5,7 +5,7 @@ import (
 	"io"
 	"math"
 
-	"github.com/kelvin-ebm/kelvin/internal/trajectory"
+	"github.com/kelvin-ebm/kelvin/internal/run/trajectory"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/plan"
 	"github.com/kelvin-ebm/kelvin/pkg/runs"

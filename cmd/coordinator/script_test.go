@@ -25,7 +25,7 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the expected output in testdata/script")
 
-// fastCompile is the same as in pkg/internal/testutil: these tests also spend most of their time in XLA's compiler, and share compiled
+// fastCompile is the same as in internal/testing/testutil: these tests also spend most of their time in XLA's compiler, and share compiled
 // programs with others.
 const fastCompile = "--xla_backend_optimization_level=0 --xla_cpu_use_fusion_emitters=false --xla_cpu_enable_fast_min_max=false --xla_cpu_parallel_codegen_split_count=1"
 

@@ -9,8 +9,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/internal/posterior"
-	"github.com/kelvin-ebm/kelvin/internal/probes"
+	"github.com/kelvin-ebm/kelvin/internal/compute/probes"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/posterior"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -58,7 +58,7 @@ type SampleOptions struct {
 	Diagnostics bool // with one rung: keep mean, variance, energy and acceptance of every kept step
 
 	automatic *posterior.Options // see [Automatic]
-	recorder  *probes.Recorder    // see [Recorded]; may be nil
+	recorder  *probes.Recorder   // see [Recorded]; may be nil
 	names     []string           // of the coordinates; may be nil
 }
 

@@ -15,7 +15,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
-// These helpers follow those of pkg/internal/testutil, which this package cannot import.
+// These helpers follow those of internal/testing/testutil, which this package cannot import.
 
 var opened sync.Map // of kinds to functions that return the backend
 

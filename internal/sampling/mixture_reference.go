@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/subsample"
+	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/mixtures"

@@ -11,9 +11,9 @@ import (
 	"github.com/gomlx/gomlx/pkg/core/graph"
 	"gonum.org/v1/gonum/floats"
 
-	"github.com/kelvin-ebm/kelvin/internal/posterior"
-	"github.com/kelvin-ebm/kelvin/internal/probes"
-	"github.com/kelvin-ebm/kelvin/internal/tape"
+	"github.com/kelvin-ebm/kelvin/internal/compute/probes"
+	"github.com/kelvin-ebm/kelvin/internal/compute/tape"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/posterior"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"

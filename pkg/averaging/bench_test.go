@@ -3,7 +3,7 @@ package averaging
 import (
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/internal/rng"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
 // BenchmarkMean measures decoding and the tree sum of 8 groups, in bytes of float32.

@@ -1,7 +1,7 @@
 package averaging_test
 
 import (
-	"github.com/kelvin-ebm/kelvin/internal/rng"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/averaging"
 )
 

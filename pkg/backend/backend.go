@@ -28,7 +28,7 @@ import (
 	"github.com/gomlx/gomlx/backends"
 	_ "github.com/gomlx/gomlx/backends/simplego" // registers the pure-Go backend
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/blocks"
+	"github.com/kelvin-ebm/kelvin/internal/compute/blocks"
 )
 
 // Options configures how [Open] finds or installs a plugin.

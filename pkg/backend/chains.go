@@ -5,7 +5,7 @@ import (
 
 	"github.com/gomlx/gomlx/pkg/core/graph"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/blocks"
+	"github.com/kelvin-ebm/kelvin/internal/compute/blocks"
 )
 
 // openChains opens the backend for the chains of cfg, if it is a different one from b. With "chains: auto" the chains stay on b if the

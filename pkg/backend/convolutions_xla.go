@@ -11,7 +11,7 @@ import (
 	"regexp"
 	"unsafe"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/lanes"
+	"github.com/kelvin-ebm/kelvin/internal/compute/lanes"
 )
 
 // XLA's convolutions on the CPU copy the neighbours of all pixels, and take most of the time of a loss on images. So programs call the

@@ -19,8 +19,8 @@ import (
 	"time"
 
 	"github.com/gomlx/go-xla/pkg/installer"
-	"github.com/kelvin-ebm/kelvin/internal/atomicfile"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/transfer"
+	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
+	"github.com/kelvin-ebm/kelvin/internal/support/transfer"
 )
 
 // Fetch opens a wheel for download and returns its size in bytes, or −1 if that is unknown. It must stop when ctx ends.

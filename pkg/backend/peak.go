@@ -1,6 +1,6 @@
 package backend
 
-import "github.com/kelvin-ebm/kelvin/pkg/internal/lanes"
+import "github.com/kelvin-ebm/kelvin/internal/compute/lanes"
 
 // Peak measures how many multiplications with additions, of 32-bit numbers, a thread of this processor does in a second at most with the
 // vectors that kind go uses.

@@ -13,7 +13,7 @@ import (
 	"runtime"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/hostmem"
+	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
 )
 
 // Environment variables that this package reads.

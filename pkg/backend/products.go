@@ -7,7 +7,7 @@ import (
 	"github.com/gomlx/gomlx/backends"
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 	"github.com/gomlx/gomlx/pkg/core/shapes"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/nodes"
+	"github.com/kelvin-ebm/kelvin/internal/compute/nodes"
 )
 
 // The derivative of a matrix product is a matrix product. GoMLX computes it as a sum of broadcast products, which needs memory and time for

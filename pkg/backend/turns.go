@@ -12,7 +12,7 @@ func (b *cpuBuilder) Sin(x backends.Op) (backends.Op, error) { return b.turn(x, 
 // Cos implements [backends.Builder], see Sin.
 func (b *cpuBuilder) Cos(x backends.Op) (backends.Op, error) { return b.turn(x, 1, b.Builder.Cos) }
 
-// turn builds sin(x + quarters·π/2) for float32 with the polynomials of kind go, see pkg/internal/lanes. It computes other types by theirs.
+// turn builds sin(x + quarters·π/2) for float32 with the polynomials of kind go, see internal/compute/lanes. It computes other types by theirs.
 //
 // The angle is reduced in float64, by a π/2 in two parts, the first of which has 33 bits: its product with fewer than 2²⁰ quarters is exact. So
 // the result is as precise as float32 up to angles of about 10⁹, where neighbouring float32 numbers are many turns apart. Beyond that it is some

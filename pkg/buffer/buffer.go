@@ -22,7 +22,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/rng"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
 // Plan describes what one scan does with the buffer. Row j of the scan is one column (with K = 1: one chain).

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/internal/rng"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
 // UniformPlan draws live different columns of slots, with equal probability, and writes them back to the same slots. Rows are sorted by

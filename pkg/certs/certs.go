@@ -34,7 +34,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/kelvin-ebm/kelvin/internal/atomicfile"
+	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
 )
 
 // Year is the default validity of certificates.

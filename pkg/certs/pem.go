@@ -9,7 +9,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/usertext"
+	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 )
 
 // joints matches blocks that follow each other without a line end, as after `cat a.pem b.pem`, and indented lines, as in YAML.

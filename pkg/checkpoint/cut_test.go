@@ -15,7 +15,7 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/internal/atomicfile"
+	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
 )
 
 func cutAt(step int) Cut {

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"time"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/duration"
+	"github.com/kelvin-ebm/kelvin/internal/support/duration"
 )
 
 // cadence decides when a cut is due, and when the training must wait for it. Cuts begin early enough to be acknowledged before the end of the

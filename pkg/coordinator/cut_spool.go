@@ -14,10 +14,10 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/kelvin-ebm/kelvin/internal/atomicfile"
+	"github.com/kelvin-ebm/kelvin/internal/cluster/cutfiles"
+	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/cuts"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/cutfiles"
 )
 
 // spoolPrefix begins the name of a spool's folder. The rest is random, so that a process that has lost its claim to the run cannot write into

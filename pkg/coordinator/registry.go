@@ -8,8 +8,8 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/data/rowsum"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/rowsum"
 	"github.com/kelvin-ebm/kelvin/pkg/replica"
 	"github.com/kelvin-ebm/kelvin/pkg/transport"
 )

@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil"
 )
 
 // TestReturnOfTheStopped stops a replica until its lease is over, and lets it continue: what it still wants of the old

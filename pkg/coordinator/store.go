@@ -8,8 +8,8 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/kelvin-ebm/kelvin/internal/cluster/cutfiles"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/cutfiles"
 	"github.com/kelvin-ebm/kelvin/pkg/transport"
 )
 

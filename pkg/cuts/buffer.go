@@ -6,8 +6,8 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/data/arrays"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/arrays"
 )
 
 // BufferStats summarise the replay buffer of a cut, over all groups.

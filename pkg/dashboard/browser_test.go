@@ -9,8 +9,8 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"github.com/kelvin-ebm/kelvin/internal/testing/browser"
 	"github.com/kelvin-ebm/kelvin/pkg/dashboard"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/browser"
 )
 
 // long is a run with so many records that its curves are drawn with their means.

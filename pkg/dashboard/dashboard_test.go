@@ -17,8 +17,8 @@ import (
 
 	"go.uber.org/goleak"
 
+	"github.com/kelvin-ebm/kelvin/internal/testing/browser"
 	"github.com/kelvin-ebm/kelvin/pkg/dashboard"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/browser"
 )
 
 func TestMain(m *testing.M) {

@@ -11,8 +11,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/testing/browser"
 	"github.com/kelvin-ebm/kelvin/pkg/dashboard"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/browser"
 )
 
 // shelf is a source with many runs that have ended. It keeps notes, and has one file.

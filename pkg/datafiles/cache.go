@@ -14,7 +14,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/disk"
+	"github.com/kelvin-ebm/kelvin/internal/support/disk"
 )
 
 // ErrNoRoom says that a file does not fit on the disk together with those that are in use.

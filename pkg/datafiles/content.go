@@ -26,8 +26,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/internal/shards"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/transfer"
+	"github.com/kelvin-ebm/kelvin/internal/data/shards"
+	"github.com/kelvin-ebm/kelvin/internal/support/transfer"
 )
 
 // folderMark begins the stream of a folder. Its files follow in the order of their names, whose parts are separated by slashes. Each has

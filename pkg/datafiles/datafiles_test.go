@@ -18,9 +18,9 @@ import (
 	"testing/iotest"
 	"time"
 
-	"github.com/kelvin-ebm/kelvin/internal/shards"
+	"github.com/kelvin-ebm/kelvin/internal/data/shards"
+	"github.com/kelvin-ebm/kelvin/internal/support/disk"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/disk"
 )
 
 // shelf replaces the coordinators: it stores files in parts, and counts the transfers.

@@ -10,10 +10,10 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/internal/rng"
-	"github.com/kelvin-ebm/kelvin/internal/shards"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/hostmem"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/tables"
+	"github.com/kelvin-ebm/kelvin/internal/data/shards"
+	"github.com/kelvin-ebm/kelvin/internal/data/tables"
+	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
 // fastaParams are the keys of a family of aligned sequences.

@@ -7,7 +7,7 @@ import (
 	"math"
 	"runtime"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/hostmem"
+	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
 )
 
 // array is an array of numbers in row-major order, whatever the order in its file. The numbers are either in data, or they have the

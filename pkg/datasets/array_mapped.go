@@ -9,7 +9,7 @@ import (
 	"os"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/mapped"
+	"github.com/kelvin-ebm/kelvin/internal/support/mapped"
 )
 
 // This file has the arrays whose numbers stay in their file.

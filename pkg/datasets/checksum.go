@@ -8,7 +8,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/rowsum"
+	"github.com/kelvin-ebm/kelvin/internal/data/rowsum"
 )
 
 // mostSampled is how many numbers of a set the first checksum reads. In a larger set it reads evenly spaced rows, and a second checksum

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/rowsum"
+	"github.com/kelvin-ebm/kelvin/internal/data/rowsum"
 )
 
 // earlierChecksum is the checksum of unlabelled rows of two numbers as earlier versions stored it, of which looked are read.

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil/testfiles"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testfiles"
 )
 
 func ExampleLoad() {

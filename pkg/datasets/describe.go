@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/kelvin-ebm/kelvin/internal/columns"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/tables"
+	"github.com/kelvin-ebm/kelvin/internal/data/columns"
+	"github.com/kelvin-ebm/kelvin/internal/data/tables"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
 	"gonum.org/v1/gonum/floats"
 )

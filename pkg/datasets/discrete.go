@@ -7,8 +7,8 @@ import (
 	"reflect"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/rng"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/hostmem"
+	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
 )
 

@@ -10,7 +10,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/notice"
+	"github.com/kelvin-ebm/kelvin/internal/support/notice"
 )
 
 // FileError is a fault in a data file that the user can correct. Its text is that of Err.

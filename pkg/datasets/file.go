@@ -13,10 +13,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/internal/filecells"
-	"github.com/kelvin-ebm/kelvin/internal/shards"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/mapped"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/tables"
+	"github.com/kelvin-ebm/kelvin/internal/data/filecells"
+	"github.com/kelvin-ebm/kelvin/internal/data/shards"
+	"github.com/kelvin-ebm/kelvin/internal/data/tables"
+	"github.com/kelvin-ebm/kelvin/internal/support/mapped"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
 )
 

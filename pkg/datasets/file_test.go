@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil/testfiles"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testfiles"
 
 	"github.com/sbinet/npyio/npy"
 	"github.com/sbinet/npyio/npz"

@@ -7,8 +7,8 @@ import (
 	"reflect"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/tables"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/usertext"
+	"github.com/kelvin-ebm/kelvin/internal/data/tables"
+	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 )
 
 // readCSV reads a table of text. Errors begin with file:line:column, the column in bytes.

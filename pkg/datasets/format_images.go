@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/hostmem"
+	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
 )
 
 // readImages reads the image files of a folder in the order of their names. If it has sub-folders instead, each is a class. Classes are

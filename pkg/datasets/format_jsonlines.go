@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/tables"
+	"github.com/kelvin-ebm/kelvin/internal/data/tables"
 )
 
 // JSON Lines have one record on each line: an object with a value for each column, or a list of values. A file with one list of such

@@ -13,7 +13,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/tables"
+	"github.com/kelvin-ebm/kelvin/internal/data/tables"
 )
 
 // An Excel workbook (.xlsx, ECMA-376) is a zip archive of XML files: the list of sheets, the words that cells share, the styles, and the

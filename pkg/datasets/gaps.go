@@ -5,8 +5,8 @@ import (
 	"math"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/rng"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/tables"
+	"github.com/kelvin-ebm/kelvin/internal/data/tables"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
 // gapsToFill is the value of [View.Gaps] for rows whose gaps will be filled.

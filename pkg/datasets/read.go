@@ -9,8 +9,8 @@ import (
 	"os"
 	"reflect"
 
-	"github.com/kelvin-ebm/kelvin/internal/shards"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/usertext"
+	"github.com/kelvin-ebm/kelvin/internal/data/shards"
+	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 )
 
 // ReadNPZ reads all arrays of numbers in a NumPy .npz file, sorted by name, and leaves out arrays of text. All numbers are converted to

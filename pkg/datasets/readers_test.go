@@ -16,7 +16,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/tables"
+	"github.com/kelvin-ebm/kelvin/internal/data/tables"
 )
 
 // idxBytes returns an IDX file with numbers of the given type.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil/testfiles"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testfiles"
 
 	"gonum.org/v1/gonum/stat"
 )

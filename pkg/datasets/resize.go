@@ -8,7 +8,7 @@ import (
 	"runtime"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/hostmem"
+	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
 )
 
 // largestSide limits the height and the width of data.resize.

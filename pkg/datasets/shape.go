@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/mapped"
+	"github.com/kelvin-ebm/kelvin/internal/support/mapped"
 )
 
 // Kelvin keeps an image as [channels, height, width], as PyTorch does. NumPy arrays of photographs are often [rows, height, width,

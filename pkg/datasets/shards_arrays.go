@@ -10,7 +10,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/internal/shards"
+	"github.com/kelvin-ebm/kelvin/internal/data/shards"
 )
 
 // readShards reads the files of a folder, a pattern or a list as one table. It returns nil without an error for any other path, and for

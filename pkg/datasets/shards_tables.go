@@ -14,8 +14,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/tables"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/usertext"
+	"github.com/kelvin-ebm/kelvin/internal/data/tables"
+	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 )
 
 // This file reads several files as one table. Their rows go through one reader, so that columns, words and classes are found from all of

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"sync/atomic"
 
-	"github.com/kelvin-ebm/kelvin/internal/rng"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/fitrows"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/mapped"
+	"github.com/kelvin-ebm/kelvin/internal/data/fitrows"
+	"github.com/kelvin-ebm/kelvin/internal/support/mapped"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
 
 	"gonum.org/v1/gonum/stat"

@@ -14,7 +14,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil/testfiles"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testfiles"
 )
 
 // Files of real users. The expected numbers are those that NumPy and Pillow read.

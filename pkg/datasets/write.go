@@ -10,7 +10,7 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/arrays"
+	"github.com/kelvin-ebm/kelvin/internal/data/arrays"
 )
 
 // Array is a named array of an npz file: Name, Shape, and row-major Data as []float32, []float64, []int32, []int64, []uint8 or []string.

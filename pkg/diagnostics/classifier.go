@@ -6,7 +6,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/rng"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/mat"

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/internal/rng"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/stat"

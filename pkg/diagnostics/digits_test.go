@@ -3,9 +3,9 @@ package diagnostics_test
 import (
 	"testing"
 
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testfiles"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil/testfiles"
 )
 
 // The handwritten digits of the examples: the classifier learns them, and its features tell one digit from the others.

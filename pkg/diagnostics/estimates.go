@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"math"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/baseline"
+	"github.com/kelvin-ebm/kelvin/internal/fit/baseline"
 )
 
 // Estimate is a simple density estimate without a network, as a baseline for trained models.

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/internal/rng"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
 // threeClusters returns rows of N(cₖ, σₖ² I) in three dimensions, with the second column a hundred times as wide, and their log density.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/internal/rng"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
 // TestSortedDraws compares with sorts by comparisons: of the draws, and of their distances from the median.

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"math"
 
-	"github.com/kelvin-ebm/kelvin/internal/rng"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
 // Statistics computes numbers from a state for comparing chains: its norm, its projections on up to three random directions, and its first

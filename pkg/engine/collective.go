@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/cluster/collective"
 	"github.com/kelvin-ebm/kelvin/pkg/averaging"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/collective"
 )
 
 // routed is a [Mesh] that knows the processes of the shards, and sends a blob only where it is wanted. With any other mesh, every shard

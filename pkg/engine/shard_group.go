@@ -6,7 +6,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/collective"
+	"github.com/kelvin-ebm/kelvin/internal/cluster/collective"
 )
 
 // shardGroup lets the shards of a group make an optimizer step together, also across processes.

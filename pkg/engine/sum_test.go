@@ -8,8 +8,8 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/kelvin-ebm/kelvin/internal/cluster/collective"
 	"github.com/kelvin-ebm/kelvin/pkg/averaging"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/collective"
 )
 
 // hostMesh is the mesh of one of several processes. It counts the bytes between them, and lets a process pull only what was sent to it.

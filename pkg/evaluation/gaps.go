@@ -5,8 +5,8 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/kelvin-ebm/kelvin/internal/conditional"
-	"github.com/kelvin-ebm/kelvin/internal/rng"
+	"github.com/kelvin-ebm/kelvin/internal/fit/conditional"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )

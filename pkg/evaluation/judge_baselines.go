@@ -6,12 +6,12 @@ import (
 	"math"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/rng"
+	"github.com/kelvin-ebm/kelvin/internal/fit/baseline"
+	"github.com/kelvin-ebm/kelvin/internal/fit/tablefit"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/baseline"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/tablefit"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 
 	"gonum.org/v1/gonum/floats"

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"math"
 
-	"github.com/kelvin-ebm/kelvin/internal/subsample"
+	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"

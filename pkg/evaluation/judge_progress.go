@@ -1,10 +1,10 @@
 package evaluation
 
 import (
+	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/pkg/dashboard"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/progress"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 

@@ -10,8 +10,8 @@ import (
 	"strconv"
 	"sync"
 
-	"github.com/kelvin-ebm/kelvin/internal/atomicfile"
-	"github.com/kelvin-ebm/kelvin/internal/subsample"
+	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
+	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"

@@ -8,14 +8,14 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/internal/rng"
+	"github.com/kelvin-ebm/kelvin/internal/data/fitrows"
+	"github.com/kelvin-ebm/kelvin/internal/data/rowsum"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/fitrows"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/rowsum"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 

@@ -5,7 +5,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/lazyregexp"
+	"github.com/kelvin-ebm/kelvin/internal/support/lazyregexp"
 )
 
 // In an experiment on a cluster, a data file that the coordinators keep is written as sha256:HASH:PATH. HASH is the SHA-256 of its content

@@ -5,7 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/lazyregexp"
+	"github.com/kelvin-ebm/kelvin/internal/support/lazyregexp"
 )
 
 // The checksum of the rows follows from the content of the data files and from the settings by which they are read. Files that coordinators

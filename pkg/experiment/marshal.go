@@ -11,9 +11,9 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/kelvin-ebm/kelvin/internal/shards"
+	"github.com/kelvin-ebm/kelvin/internal/data/shards"
+	"github.com/kelvin-ebm/kelvin/internal/support/lazyregexp"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/lazyregexp"
 )
 
 // Marshal writes the experiment as YAML with all keys and their values. Parse reads it back as the same experiment.

@@ -11,8 +11,8 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/lazyregexp"
 	"github.com/kelvin-ebm/kelvin/pkg/imported"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/lazyregexp"
 	"github.com/kelvin-ebm/kelvin/pkg/schedules"
 )
 

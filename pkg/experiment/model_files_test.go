@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 )
 
 // An experiment whose model is stored by coordinators needs only their blobs, no file, and has the same name for it.

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/duration"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/lazyregexp"
+	"github.com/kelvin-ebm/kelvin/internal/support/duration"
+	"github.com/kelvin-ebm/kelvin/internal/support/lazyregexp"
 )
 
 var (

@@ -10,7 +10,7 @@ import (
 
 	"github.com/santhosh-tekuri/jsonschema/v6"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 )
 
 // changed calls do for every key of n that is not in seen: with the key replaced by each of the values, and without it.

@@ -8,7 +8,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/usertext"
+	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 )
 
 // Limits of an experiment's file, far above any real one: the YAML parser's time grows with the square of the number of lines and

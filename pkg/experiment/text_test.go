@@ -11,7 +11,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"golang.org/x/text/encoding/unicode"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 )
 
 // TestFaultsHaveTheirLine: faults have the right line number, with any text above them and any line ends.

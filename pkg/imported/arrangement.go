@@ -6,7 +6,7 @@ import (
 
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/derivatives"
+	"github.com/kelvin-ebm/kelvin/internal/compute/derivatives"
 )
 
 // reshape returns the same numbers with other dimensions, one of which may be −1.

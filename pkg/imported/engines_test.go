@@ -15,12 +15,12 @@ import (
 	"github.com/gomlx/gomlx/pkg/core/shapes"
 	"github.com/gomlx/gomlx/pkg/core/tensors"
 
-	"github.com/kelvin-ebm/kelvin/internal/tape"
+	"github.com/kelvin-ebm/kelvin/internal/compute/blocks"
+	"github.com/kelvin-ebm/kelvin/internal/compute/lanes"
+	"github.com/kelvin-ebm/kelvin/internal/compute/tape"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/imported"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/blocks"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/lanes"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/taylor"
 )
 

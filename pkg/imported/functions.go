@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	. "github.com/gomlx/gomlx/pkg/core/graph"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/derivatives"
+	"github.com/kelvin-ebm/kelvin/internal/compute/derivatives"
 )
 
 // function is an elementwise function, implemented for the host and, with derivatives, for the device.

@@ -19,9 +19,9 @@ import (
 	"github.com/gomlx/gomlx/pkg/core/shapes"
 	"github.com/gomlx/gomlx/pkg/core/tensors"
 
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/imported"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil"
 )
 
 // ONNX's own cases of its operations give the right results, or are refused with a reason: with all numbers known in advance, with the

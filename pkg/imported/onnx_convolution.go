@@ -6,7 +6,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/derivatives"
+	"github.com/kelvin-ebm/kelvin/internal/compute/derivatives"
 )
 
 // window describes how a kernel moves along the spatial axes.

@@ -7,7 +7,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/lazyregexp"
+	"github.com/kelvin-ebm/kelvin/internal/support/lazyregexp"
 )
 
 // onnxOp builds an operation with one result.

@@ -6,8 +6,8 @@ import (
 
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/derivatives"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/derivatives"
 )
 
 // RandomNetwork applies one to three seeded layers to images x [batch, channels, height, width]. The weights are constants.

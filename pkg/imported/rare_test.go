@@ -11,9 +11,9 @@ import (
 	"github.com/gomlx/gomlx/pkg/core/dtypes"
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/imported"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil"
 )
 
 // The models of testdata/onnx/make.py give the results of ONNX's specification: for infinity and NaN, integers beyond their type, and

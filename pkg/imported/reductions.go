@@ -7,7 +7,7 @@ import (
 
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/derivatives"
+	"github.com/kelvin-ebm/kelvin/internal/compute/derivatives"
 )
 
 // reduce computes sum, mean, max, min or prod over axes. For truth values, min is and, max is or. Without axes it changes nothing.

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/lazyregexp"
+	"github.com/kelvin-ebm/kelvin/internal/support/lazyregexp"
 )
 
 // Array is an array of numbers, row by row.

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/derivatives"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/lazyregexp"
+	"github.com/kelvin-ebm/kelvin/internal/compute/derivatives"
+	"github.com/kelvin-ebm/kelvin/internal/support/lazyregexp"
 )
 
 var (

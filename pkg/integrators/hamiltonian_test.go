@@ -8,9 +8,9 @@ import (
 	"github.com/gomlx/gomlx/pkg/core/dtypes"
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/integrators"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil"
 )
 
 // The leapfrog keeps, but for rounding, the energy p²/2m + (k/2)(1 − kε²/4m) x² of an oscillator with energy p²/2m + kx²/2,

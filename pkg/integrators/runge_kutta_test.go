@@ -11,9 +11,9 @@ import (
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 	"github.com/gomlx/gomlx/pkg/core/shapes"
 
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/integrators"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil"
 )
 
 // Every tableau is consistent (cᵢ = Σⱼ aᵢⱼ), integrates polynomials in time exactly up to its order (Σ bᵢ cᵢ^(q−1) = 1/q), and so does the

@@ -13,9 +13,9 @@ import (
 	"github.com/gomlx/gomlx/pkg/core/shapes"
 	"github.com/gomlx/gomlx/pkg/core/tensors"
 
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/integrators"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil"
 )
 
 // TestContract checks every scheme in a Solver with fixed steps: it must converge with its order, return the states of a trajectory, count

@@ -15,12 +15,12 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/kelvin-ebm/kelvin/internal/rng"
-	"github.com/kelvin-ebm/kelvin/internal/subsample"
+	"github.com/kelvin-ebm/kelvin/internal/fit/em"
+	"github.com/kelvin-ebm/kelvin/internal/support/memo"
+	"github.com/kelvin-ebm/kelvin/internal/support/notice"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/em"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/memo"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/notice"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 
 	"gonum.org/v1/gonum/floats"

@@ -5,8 +5,8 @@ import (
 	"reflect"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/internal/rng"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/em"
+	"github.com/kelvin-ebm/kelvin/internal/fit/em"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 

@@ -3,8 +3,8 @@ package mixtures
 import (
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/internal/rng"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/notice"
+	"github.com/kelvin-ebm/kelvin/internal/support/notice"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
 func TestOnlyLargeFitsShowTheirProgress(t *testing.T) {

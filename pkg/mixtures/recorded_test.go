@@ -4,7 +4,7 @@ import (
 	"math"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/internal/rng"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
 // Replicas fit the base of an experiment again when they join, so an experiment that began with commit 40f897bd needs the mixture of that

@@ -29,7 +29,7 @@ import (
 	"fmt"
 
 	. "github.com/gomlx/gomlx/pkg/core/graph"
-	"github.com/kelvin-ebm/kelvin/internal/rng"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
 // Energy is an energy function with or without parameters. Implement it to train your own energy, or see [FromGoMLX].

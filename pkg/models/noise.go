@@ -8,7 +8,7 @@ import (
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 	"github.com/gomlx/gomlx/pkg/core/shapes"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/derivatives"
+	"github.com/kelvin-ebm/kelvin/internal/compute/derivatives"
 )
 
 // NoiseConditional is an energy E(x, σ) of the data with Gaussian noise of any standard deviation σ. The rungs of a ladder on the path noise

@@ -3,8 +3,8 @@ package plan
 import (
 	"math"
 
+	"github.com/kelvin-ebm/kelvin/internal/cluster/collective"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/collective"
 )
 
 // Traffic has the bytes that all replicas together send to each other in a training step, by kind. Nothing is sent within a replica. With R

@@ -15,7 +15,7 @@ import (
 	"gonum.org/v1/plot/vg/vgimg"
 	"gonum.org/v1/plot/vg/vgsvg"
 
-	"github.com/kelvin-ebm/kelvin/internal/atomicfile"
+	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
 )
 
 const (

@@ -8,9 +8,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/blocks"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/blocks"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil"
 )
 
 // guide reads docs/coming-from-torchebm.md.

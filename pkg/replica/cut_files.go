@@ -5,10 +5,10 @@ import (
 	"io"
 	"maps"
 
+	"github.com/kelvin-ebm/kelvin/internal/cluster/cutfiles"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/cuts"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/cutfiles"
 	"github.com/kelvin-ebm/kelvin/pkg/transport"
 )
 

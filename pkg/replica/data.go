@@ -7,9 +7,9 @@ import (
 	"sync"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/fit/fitonce"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/datafiles"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/fitonce"
 	"github.com/kelvin-ebm/kelvin/pkg/transport"
 )
 

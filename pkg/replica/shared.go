@@ -9,7 +9,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/disk"
+	"github.com/kelvin-ebm/kelvin/internal/support/disk"
 	"github.com/kelvin-ebm/kelvin/pkg/transport"
 )
 

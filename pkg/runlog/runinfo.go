@@ -13,7 +13,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/kelvin-ebm/kelvin/internal/atomicfile"
+	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
 	"github.com/lmittmann/tint"
 	"golang.org/x/term"
 )

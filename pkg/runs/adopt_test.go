@@ -7,9 +7,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/disk"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/consensus"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/disk"
 )
 
 // A run is only in its folder until a coordinator takes it over. The coordinator's ledger, or that of an earlier version, may be newer than

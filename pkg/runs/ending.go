@@ -8,8 +8,8 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/kelvin-ebm/kelvin/internal/launch"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/disk"
+	"github.com/kelvin-ebm/kelvin/internal/cluster/launch"
+	"github.com/kelvin-ebm/kelvin/internal/support/disk"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 

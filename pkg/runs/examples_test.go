@@ -6,8 +6,8 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil"
 )
 
 var examplesOnXLA = []string{"two-moons", "ising", "digits", "rbm-digits", "rna/potts"}

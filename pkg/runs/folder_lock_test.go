@@ -7,8 +7,8 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/disk"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/disk"
 )
 
 func TestOneOfSimultaneousStartsGetsTheFolder(t *testing.T) {

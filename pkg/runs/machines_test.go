@@ -10,9 +10,9 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil"
 )
 
 // digitsAsIDX writes the digits of the examples into dir in the format of MNIST: grey levels up to 255, with the training images compressed

@@ -13,10 +13,10 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kelvin-ebm/kelvin/internal/testing/browser"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/dashboard"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/browser"
 )
 
 // TestPageInABrowser watches a running training like a person: with a mouse, a keyboard, a phone. PAGE_SHOTS names a folder for screenshots.

@@ -10,11 +10,11 @@ import (
 	"runtime"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/trajectory"
+	"github.com/kelvin-ebm/kelvin/internal/run/trajectory"
+	"github.com/kelvin-ebm/kelvin/internal/support/mapped"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/mapped"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )

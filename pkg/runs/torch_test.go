@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil"
 )
 
 // The code in docs/coming-from-torchebm.md computes the right energies for a run whose data are far from 0 and have different widths.

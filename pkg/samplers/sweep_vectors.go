@@ -6,8 +6,8 @@ import (
 	"sync"
 	"unsafe"
 
-	"github.com/kelvin-ebm/kelvin/internal/rng"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/lanes"
+	"github.com/kelvin-ebm/kelvin/internal/compute/lanes"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
 )

@@ -10,7 +10,7 @@ import (
 
 	"github.com/goccy/go-yaml"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil/testfiles"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testfiles"
 	"github.com/kelvin-ebm/kelvin/pkg/schedules"
 )
 

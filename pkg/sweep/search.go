@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/kelvin-ebm/kelvin/internal/rng"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 )
 

@@ -6,7 +6,7 @@ import (
 
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/nodes"
+	"github.com/kelvin-ebm/kelvin/internal/compute/nodes"
 )
 
 // linear returns the operation of a node that only rearranges or adds numbers, for operands with lead additional axes in front. Operands

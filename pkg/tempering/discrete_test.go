@@ -5,7 +5,7 @@ import (
 	"math/bits"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/internal/rng"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
 // spins is a state of a small discrete model: a bit a unit. All its states can be counted, so that every number is known.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/internal/rng"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
 // Two distributions on four states: the mean acceptance of their swaps is known, and a swap that is decided with all four energies keeps both.

@@ -4,7 +4,7 @@ import (
 	"math"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil/testfiles"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testfiles"
 )
 
 // The recorded parallel-tempering cases whose energy needs no network, chains and swaps: the double well h·Σ(x² − b²)².

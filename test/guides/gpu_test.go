@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/internal/gputest"
+	"github.com/kelvin-ebm/kelvin/internal/testing/gputest"
 	"github.com/kelvin-ebm/kelvin/test/internal/manual"
 )
 

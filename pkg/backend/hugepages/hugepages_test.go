@@ -16,9 +16,9 @@ import (
 	"github.com/gomlx/gomlx/pkg/core/shapes"
 	"github.com/gomlx/gomlx/pkg/core/tensors"
 
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	_ "github.com/kelvin-ebm/kelvin/pkg/backend/hugepages"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/testutil"
 )
 
 func TestLargeResultsAskForLargePages(t *testing.T) {

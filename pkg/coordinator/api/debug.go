@@ -6,7 +6,7 @@ import (
 	"net/http"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/lazyregexp"
+	"github.com/kelvin-ebm/kelvin/internal/support/lazyregexp"
 )
 
 // Debug is information about one coordinator for its operators: GET /v1/debug.

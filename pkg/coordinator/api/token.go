@@ -6,7 +6,7 @@ import (
 	"os"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/usertext"
+	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 )
 
 // ReadToken reads a token from a file. Its errors contain the name of the file.

@@ -7,8 +7,8 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/kelvin-ebm/kelvin/internal/atomicfile"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/disk"
+	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
+	"github.com/kelvin-ebm/kelvin/internal/support/disk"
 )
 
 // FS is the file system of a store. Its methods are safe for concurrent use.

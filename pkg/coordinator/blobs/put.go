@@ -12,8 +12,8 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/disk"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/disk"
 )
 
 // Blobs are written in small pieces, so that a sync of the log on the same disk never takes long.

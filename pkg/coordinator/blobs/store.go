@@ -15,8 +15,8 @@ import (
 	"sync"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/disk"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/disk"
 )
 
 // Limit is the largest size of a blob in bytes, unless the configuration sets a smaller one.

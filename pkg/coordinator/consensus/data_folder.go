@@ -9,8 +9,8 @@ import (
 	"syscall"
 
 	"github.com/hashicorp/raft"
+	"github.com/kelvin-ebm/kelvin/internal/support/disk"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/disk"
 )
 
 // recoverPeers reads the members from <data-dir>/raft/peers.json, if it exists. An operator creates this file when a quorum is lost

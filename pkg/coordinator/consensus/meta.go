@@ -15,7 +15,7 @@ import (
 
 	"github.com/hashicorp/raft-wal/types"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/disk"
+	"github.com/kelvin-ebm/kelvin/internal/support/disk"
 )
 
 // metaStore stores the list of segments for the write-ahead log, and raft's term and vote. These are a few hundred bytes, which are always

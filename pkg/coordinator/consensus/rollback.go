@@ -15,7 +15,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/kelvin-ebm/kelvin/internal/atomicfile"
+	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
 )
 
 // The disk of a node can be replaced by an older copy, for example if somebody restores yesterday's image. Such a node has forgotten

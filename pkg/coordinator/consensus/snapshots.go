@@ -15,7 +15,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"github.com/kelvin-ebm/kelvin/internal/atomicfile"
+	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
 )
 
 // snapshotStore stores each of raft's snapshots in a file. The file contains: a magic number; the length and the JSON of raft's metadata;

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/lazyregexp"
+	"github.com/kelvin-ebm/kelvin/internal/support/lazyregexp"
 )
 
 // File is a data file or folder that experiments refer to by its hash. Its content is divided into parts, which are blobs. So an

@@ -10,9 +10,9 @@ import (
 	"time"
 	"unicode"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/lazyregexp"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
-	"github.com/kelvin-ebm/kelvin/pkg/internal/lazyregexp"
 )
 
 func (c *call) openapi() (any, error) {

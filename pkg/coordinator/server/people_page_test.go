@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/pkg/internal/browser"
+	"github.com/kelvin-ebm/kelvin/internal/testing/browser"
 )
 
 // A person signs in with a browser, at a provider of another site, whose redirects must not cost the cookies.

@@ -1,0 +1,94 @@
+package blocks
+
+import (
+	"encoding/binary"
+	"math"
+	"math/bits"
+
+	"github.com/gomlx/gomlx/backends"
+	"github.com/gomlx/gomlx/pkg/core/dtypes"
+	"github.com/gomlx/gomlx/pkg/core/shapes"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/lanes"
+)
+
+// random draws bits from the generator of GoMLX's Go backend: PCG-DXSM from the first two numbers of the state, least byte first.
+func (c *compiler) random(n *node) {
+	state, out, bytes := c.whole(n.in[0]), c.result(n), bytesOf(n.shape)
+	c.then(func(f *frame) error {
+		seed, to := view[uint64](f, state), f.bytes(out)[:bytes]
+		pcg := lanes.PCG{Hi: seed[0], Lo: seed[1]}
+		for ; len(to) >= 8; to = to[8:] {
+			pcg = pcg.Next()
+			binary.LittleEndian.PutUint64(to, pcg.Bits())
+		}
+		if len(to) > 0 {
+			var last [8]byte
+			binary.LittleEndian.PutUint64(last[:], pcg.Next().Bits())
+			copy(to, last[:])
+		}
+		return nil
+	}, state, out)
+}
+
+// stateAfter returns the state of the generator of [compiler.random] after it has drawn the bits.
+func (c *compiler) stateAfter(n *node) {
+	in, out, draws := c.whole(n.in[0]), c.result(n), (bytesOf(n.at.(shapes.Shape))+7)/8
+	c.then(func(f *frame) error {
+		seed, to := view[uint64](f, in), view[uint64](f, out)[:n.shape.Size()]
+		copy(to, seed)
+		pcg := lanes.PCG{Hi: seed[0], Lo: seed[1]}
+		for range draws {
+			pcg = pcg.Next()
+		}
+		to[0], to[1] = bits.ReverseBytes64(pcg.Hi), bits.ReverseBytes64(pcg.Lo) // GoMLX reads the marshalled state in the other order of bytes
+		return nil
+	}, in, out)
+}
+
+// leastUniforms is the number of uniform numbers from which they are made in one pass.
+const leastUniforms = 1 << 12
+
+// bounds are the least and the largest number of an opUniform.
+type bounds struct{ least, most float32 }
+
+// uniform returns an opUniform for a node that ends GoMLX's RandomUniform, min(|bits·2⁻³²|, most), or that gives such numbers a lower
+// bound; else nil.
+func uniform(n *node) *node {
+	bound, known := evenly(n.in[1])
+	x := n.in[0]
+	if !known || !(bound > 0) || n.shape.Size() < leastUniforms || !x.shape.Equal(n.shape) {
+		return nil
+	}
+	if n.op == backends.OpTypeMax {
+		if at, ok := x.at.(bounds); ok && at.least == 0 && float32(bound) <= at.most {
+			return &node{op: opUniform, in: x.in, shape: n.shape, at: bounds{float32(bound), at.most}}
+		}
+		return nil
+	}
+	for _, op := range []backends.OpType{backends.OpTypeAbs, backends.OpTypeMul, backends.OpTypeConvertDType} {
+		if x.op != op || x.shape.DType != dtypes.Float32 || !x.in[0].shape.EqualDimensions(n.shape) {
+			return nil
+		}
+		if op == backends.OpTypeMul {
+			if scale, _ := evenly(x.in[1]); scale != 0x1p-32 {
+				return nil
+			}
+		}
+		x = x.in[0]
+	}
+	if x.op != backends.OpTypeRNGBitGenerator || x.shape.DType != dtypes.Uint32 {
+		return nil
+	}
+	return &node{op: opUniform, in: x.in, shape: n.shape, at: bounds{0, float32(bound)}}
+}
+
+// uniforms draws the numbers of an opUniform, from the bits of [compiler.random].
+func (c *compiler) uniforms(n *node) {
+	const together = 128 // vectors: their bits stay in the first-level cache until they are converted
+	state, next, out, at, vectors := c.whole(n.in[0]), c.temporary(16), c.result(n), n.at.(bounds), up(n.shape.Size(), lanes.Lanes)
+	for from := 0; from < vectors; from, state = from+together, next {
+		c.now(instr{kernel: lanes.Uniforms, out: out.plus(from * vector), a: state, d: next,
+			op: lanes.Op{N: int64(min(together, vectors-from)), X: int64(math.Float32bits(at.least)), Y: int64(math.Float32bits(at.most))}})
+	}
+}

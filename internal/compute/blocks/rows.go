@@ -1,0 +1,178 @@
+package blocks
+
+import (
+	"slices"
+
+	"github.com/gomlx/gomlx/backends"
+	"github.com/gomlx/gomlx/pkg/core/dtypes"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/lanes"
+)
+
+// standing describes how an operation uses the rows of a family.
+type standing int
+
+const (
+	outside  standing = iota // it mixes rows, has none, or has no code in this package
+	byRows                   // each row of the result only needs the same row of the operands
+	overRows                 // it sums over the rows: blocks add to it
+)
+
+// kernelOf holds the kernels of elementwise operations.
+var kernelOf = map[backends.OpType]lanes.Kernel{
+	backends.OpTypeAbs: lanes.Abs, backends.OpTypeCeil: lanes.Ceil, backends.OpTypeCos: lanes.Cos, backends.OpTypeErf: lanes.Erf, backends.OpTypeExp: lanes.Exp,
+	backends.OpTypeExpm1: lanes.Expm1, backends.OpTypeFloor: lanes.Floor, backends.OpTypeIsFinite: lanes.Finite, backends.OpTypeLog: lanes.Log,
+	backends.OpTypeLog1p: lanes.Log1p, backends.OpTypeLogicalNot: lanes.Not, backends.OpTypeLogistic: lanes.Logistic, backends.OpTypeNeg: lanes.Neg,
+	backends.OpTypeRound: lanes.Round, backends.OpTypeRsqrt: lanes.Rsqrt, backends.OpTypeSign: lanes.Sign, backends.OpTypeSin: lanes.Sin,
+	backends.OpTypeSqrt: lanes.Sqrt, backends.OpTypeTanh: lanes.Tanh,
+	backends.OpTypeAdd: lanes.Add, backends.OpTypeSub: lanes.Sub, backends.OpTypeMul: lanes.Mul, backends.OpTypeDiv: lanes.Div, backends.OpTypeMax: lanes.Max,
+	backends.OpTypeMin: lanes.Min, backends.OpTypeEqual: lanes.Equal, backends.OpTypeNotEqual: lanes.Unequal, backends.OpTypeGreaterThan: lanes.Greater,
+	backends.OpTypeGreaterOrEqual: lanes.GreaterEqual, backends.OpTypeLessThan: lanes.Greater, backends.OpTypeLessOrEqual: lanes.GreaterEqual,
+	backends.OpTypeLogicalAnd: lanes.And, backends.OpTypeLogicalOr: lanes.Or, backends.OpTypeLogicalXor: lanes.Xor, backends.OpTypeWhere: lanes.Where,
+	opActivation: lanes.Silu, opSlope: lanes.Copy, // replaced by the kernel of the activation
+	backends.OpTypeReduceSum: lanes.Sum, backends.OpTypeReduceProduct: lanes.Multiply, backends.OpTypeReduceMax: lanes.Most, backends.OpTypeReduceMin: lanes.Least,
+}
+
+// turnedRound reports whether the kernel of an operation takes the operands in reverse order.
+func turnedRound(t backends.OpType) bool {
+	return t == backends.OpTypeLessThan || t == backends.OpTypeLessOrEqual
+}
+
+// hasLanes reports whether an elementwise operation has a kernel for the types of its arrays.
+func hasLanes(n *node) bool {
+	if n.op == backends.OpTypeConvertDType {
+		return lanesHave(n.shape.DType) && lanesHave(n.in[0].shape.DType)
+	}
+	if _, ok := kernelOf[n.op]; !ok || !elementwise[n.op] || !lanesHave(n.shape.DType) {
+		return false
+	}
+	return !slices.ContainsFunc(n.in, func(in *node) bool { return !lanesHave(in.shape.DType) })
+}
+
+// stands returns how an operation uses the rows of a family.
+func (a *axes) stands(n *node, f family) standing {
+	row, _ := a.rowAxis(n, f)
+	at := make([]int, len(n.in)) // the axis of each operand's rows
+	for i, in := range n.in {
+		if at[i], _ = a.rowAxis(in, f); at[i] == -2 || !lanesHave(in.shape.DType) && (n.op != backends.OpTypeGather || i == 0) {
+			return outside
+		}
+	}
+	if row == -2 || !lanesHave(n.shape.DType) || len(n.in) == 0 {
+		return outside
+	}
+	has := func(ok bool) standing {
+		if ok && row >= 0 {
+			return byRows
+		}
+		return outside
+	}
+	x := n.in[0].shape
+	switch n.op {
+	case backends.OpTypeReshape:
+		return has(at[0] >= 0 && size(x.Dimensions[:at[0]]) == size(n.shape.Dimensions[:max(row, 0)]))
+	case backends.OpTypeTranspose:
+		return has(at[0] >= 0 && n.at.([]int)[max(row, 0)] == at[0])
+	case backends.OpTypeBroadcastInDim:
+		return has(at[0] < 0 || n.at.([]int)[at[0]] == row)
+	case backends.OpTypeSlice, backends.OpTypeReverse, backends.OpTypePad:
+		return has(at[0] == row && n.keeps(max(row, 0)) && (len(at) == 1 || at[1] < 0))
+	case opNeighbours:
+		return has(row == 0 && at[0] == 0)
+	case backends.OpTypeConcatenate:
+		return has(row != n.at.(int) && !slices.ContainsFunc(at, func(r int) bool { return r != row }))
+	case backends.OpTypeGather:
+		g := n.at.(gatherAt)
+		if constants(n.in[1]) == nil || at[0] < 0 || slices.Contains(g.collapsed, at[0]) || slices.Contains(g.starts, at[0]) || g.sizes[at[0]] != x.Dimensions[at[0]] {
+			return outside
+		}
+		kept := at[0]
+		for _, c := range g.collapsed {
+			if c < at[0] {
+				kept--
+			}
+		}
+		return has(g.offsets[kept] == row)
+	case backends.OpTypeReduceSum, backends.OpTypeReduceProduct, backends.OpTypeReduceMax, backends.OpTypeReduceMin:
+		if x.DType != dtypes.Float32 || at[0] < 0 {
+			return outside
+		}
+		if slices.Contains(n.at.([]int), at[0]) {
+			if n.op == backends.OpTypeReduceSum && row < 0 {
+				return overRows
+			}
+			return outside
+		}
+		return has(true)
+	case backends.OpTypeDotGeneral:
+		return productStands(n.at.(productAt), at, row, n)
+	}
+	if !hasLanes(n) {
+		return outside
+	}
+	for i, in := range n.in {
+		if at[i] >= 0 && at[i] != row || at[i] < 0 && in.shape.Rank() > 0 && (row < 0 || in.shape.Dimensions[row] != 1) {
+			return outside
+		}
+	}
+	return has(true)
+}
+
+func productStands(p productAt, at []int, row int, n *node) standing {
+	if n.shape.DType != dtypes.Float32 {
+		return outside
+	}
+	free := func(side int) bool {
+		return !slices.Contains(p.summed[side], at[side]) && !slices.Contains(p.batch[side], at[side])
+	}
+	switch x, y := at[0] >= 0, at[1] >= 0; {
+	case x != y: // a product with weights
+		side := 0
+		if y {
+			side = 1
+		}
+		if row >= 0 && len(p.batch[0]) == 0 && free(side) {
+			return byRows
+		}
+	case x && y:
+		if i := slices.Index(p.batch[0], at[0]); i >= 0 && i == slices.Index(p.batch[1], at[1]) && i == row {
+			return byRows
+		}
+		if i := slices.Index(p.summed[0], at[0]); i >= 0 && i == slices.Index(p.summed[1], at[1]) && len(p.batch[0]) == 0 && row < 0 {
+			return overRows
+		}
+	}
+	return outside
+}
+
+// perNanosecond is the approximate number of multiplications of a matrix product that a thread makes in a nanosecond.
+const perNanosecond = 40
+
+// work returns the approximate time of an operation on one thread in nanoseconds.
+func work(n *node) float64 {
+	numbers := float64(n.shape.Size())
+	switch n.op {
+	case backends.OpTypeDotGeneral:
+		return numbers * float64(size(pickDims(n.in[0].shape.Dimensions, n.at.(productAt).summed[0]))) / perNanosecond
+	case backends.OpTypeReshape, backends.OpTypeTranspose, backends.OpTypeSlice, backends.OpTypeReverse, backends.OpTypePad, backends.OpTypeConcatenate, backends.OpTypeGather:
+		return 0
+	case backends.OpTypeBroadcastInDim:
+		return 0
+	case backends.OpTypeReduceSum, backends.OpTypeReduceProduct, backends.OpTypeReduceMax, backends.OpTypeReduceMin:
+		return float64(n.in[0].shape.Size()) / 10
+	case backends.OpTypeTanh, backends.OpTypeExp, backends.OpTypeLog, backends.OpTypeSin, backends.OpTypeCos, backends.OpTypeErf, backends.OpTypeLog1p, backends.OpTypeLogistic, opActivation:
+		return numbers
+	}
+	if elementwise[n.op] && n.op != opSlope {
+		return numbers / 10
+	}
+	return 0
+}
+
+func pickDims(dims, axes []int) []int {
+	out := make([]int, len(axes))
+	for i, a := range axes {
+		out[i] = dims[a]
+	}
+	return out
+}

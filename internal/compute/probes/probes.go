@@ -1,0 +1,159 @@
+// Package probes collects the energies and gradients that Kelvin computes for an imported model, so that the program that exported it can
+// compare them with the original function. It uses the engines and the precision of training and sampling, not a more accurate substitute.
+package probes
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"github.com/gomlx/gomlx/pkg/core/graph"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/tape"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/imported"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
+	"github.com/kelvin-ebm/kelvin/pkg/programs"
+)
+
+// Values are points X [n·dim] with their Energy [n] and its Gradient [n·dim].
+type Values struct{ X, Energy, Gradient []float64 }
+
+// Arrays returns the values for an npz file, as name.x, name.energy and name.gradient; nil without points.
+func (v Values) Arrays(name string) []datasets.Array {
+	n := len(v.Energy)
+	if n == 0 {
+		return nil
+	}
+	return []datasets.Array{
+		{Name: name + ".x", Shape: []int{n, len(v.X) / n}, Data: v.X},
+		{Name: name + ".energy", Shape: []int{n}, Data: v.Energy},
+		{Name: name + ".gradient", Shape: []int{n, len(v.X) / n}, Data: v.Gradient},
+	}
+}
+
+// Function is an imported model with weights, without the base and the scaling that a run adds. Its points are rows of Dim numbers: a
+// state, followed by the noise level if the model takes one. If the model returns several numbers for a state, its energy is their sum.
+type Function struct {
+	Dim int
+
+	model   *imported.Model
+	weights [][]float64
+	noise   bool
+}
+
+// ReadFunction reads an .onnx or .mlir file as a function of rows of dim numbers. The other two paths name safetensors files, or are "":
+// the first weights of JAX, and trained weights that replace the parameters of the same name.
+func ReadFunction(path, firstPath, trainedPath string, dim int) (*Function, error) {
+	content, modelErr := os.ReadFile(path)
+	first, firstErr := weightsIn(firstPath)
+	trained, trainedErr := weightsIn(trainedPath)
+	err := cmp.Or(modelErr, firstErr, trainedErr)
+	if err != nil {
+		return nil, err
+	}
+	var m *imported.Model
+	if filepath.Ext(path) == ".mlir" {
+		m, err = imported.ReadStableHLO(content, first)
+	} else {
+		m, err = imported.ReadONNX(content)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return newFunction(m, trained, dim)
+}
+
+// weightsIn reads a safetensors file; nil for "".
+func weightsIn(path string) ([]imported.Array, error) {
+	if path == "" {
+		return nil, nil
+	}
+	content, err := os.ReadFile(path)
+	if err != nil {
+		return nil, err
+	}
+	weights, err := imported.ReadWeights(content)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", path, err)
+	}
+	return weights, nil
+}
+
+func newFunction(m *imported.Model, trained []imported.Array, dim int) (*Function, error) {
+	roles, err := m.Roles()
+	if err != nil {
+		return nil, err
+	}
+	if slices.Contains(roles, imported.Label) || m.Categories() {
+		return nil, fmt.Errorf("one of its %d inputs takes whole numbers, want a function of x, or of x and sigma", len(roles))
+	}
+	f := &Function{Dim: dim, model: m, noise: len(roles) > 1}
+	for _, p := range m.Params() {
+		values := p.First()
+		if i := slices.IndexFunc(trained, func(a imported.Array) bool { return a.Name == p.Name }); i >= 0 {
+			if len(trained[i].Data) != len(values) {
+				return nil, fmt.Errorf("parameter %s: trained weights of shape %v, want %v", p.Name, trained[i].Shape, p.Shape)
+			}
+			values = trained[i].Data
+		}
+		f.weights = append(f.weights, values)
+	}
+	return f, nil
+}
+
+// build returns the energies of rows [n, Dim] and their gradients, which are 0 for the noise level. weight returns a flat parameter.
+func (f *Function) build(rows *graph.Node, weight func(i int) *graph.Node) []*graph.Node {
+	var weights []*graph.Node
+	for i, p := range f.model.Params() {
+		weights = append(weights, graph.Reshape(weight(i), p.Shape...))
+	}
+	n := rows.Shape().Dim(0)
+	energy, gradient := models.EnergyAndGrad(func(rows *graph.Node) *graph.Node {
+		in := []imported.Argument{{Node: rows}}
+		if f.noise {
+			x := graph.SliceAxis(rows, 1, graph.AxisRange(0, f.Dim-1))
+			sigma := graph.SliceAxis(rows, 1, graph.AxisElem(f.Dim-1))
+			in = []imported.Argument{{Node: x}, {Node: graph.StopGradient(sigma)}}
+		}
+		return graph.ReduceSum(graph.Reshape(f.model.Build(in, weights), n, -1), 1)
+	}, rows)
+	return []*graph.Node{energy, gradient}
+}
+
+// rowsPerCall limits the memory of large networks.
+const rowsPerCall = 32
+
+// OnBackend evaluates rows x [n·Dim] in float32, as losses and chains do.
+func (f *Function) OnBackend(ctx context.Context, b *backend.Backend, x []float64) (Values, error) {
+	cache := &programs.Cache{}
+	defer cache.Close()
+	device := programs.On(b, cache)
+	name := func(i int) string { return fmt.Sprint("weight", i) }
+	var inputs []programs.Input
+	for i, w := range f.weights {
+		inputs = append(inputs, programs.Brought(name(i), backend.To32(w), len(w)))
+	}
+	energy, gradient, err := programs.AtPoints[float32](ctx, device, device.Of(), inputs, x, rowsPerCall, f.Dim,
+		func(n programs.Nodes, rows *graph.Node) []*graph.Node {
+			return f.build(rows, func(i int) *graph.Node { return n[name(i)] })
+		})
+	return Values{x, energy, gradient}, err
+}
+
+// OnTape evaluates rows x [n·Dim] in float64, as the sampler of posteriors does. The error is [tape.ErrUnsuited].
+func (f *Function) OnTape(x []float64) (Values, error) {
+	p, err := tape.Record(f.Dim, func(row *graph.Node) []*graph.Node {
+		return f.build(row, func(i int) *graph.Node { return graph.Const(row.Graph(), f.weights[i]) })
+	})
+	if err != nil {
+		return Values{}, err
+	}
+	v := Values{x, make([]float64, len(x)/f.Dim), make([]float64, len(x))}
+	p.Run(x, v.Energy, v.Gradient)
+	return v, nil
+}

@@ -1,0 +1,197 @@
+package internal_test
+
+import (
+	"encoding/json"
+	"go/parser"
+	"go/token"
+	"io"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testfiles"
+)
+
+const module = "github.com/kelvin-ebm/kelvin/"
+
+type listed struct {
+	ImportPath   string
+	Imports      []string
+	Dir          string
+	GoFiles      []string
+	CgoFiles     []string
+	IgnoredFiles []string `json:"IgnoredGoFiles"` // of other systems
+}
+
+// layers, from the top: a package imports only packages of layers below its own.
+var layers = [][]string{
+	{"cmd/coordinator", "cmd/replica"},
+	{"test/chaos", "pkg/coordinator/server", "pkg/kube", "pkg/sweep", "internal/cluster/bench", "internal/cluster/cutsource"},
+	{"pkg/local", "pkg/reference", "examples"},
+	{"pkg/runs"},
+	{"pkg/training"},
+	{"pkg/evaluation"},
+	{"internal/sampling/ask"},
+	{"internal/sampling"},
+	{"pkg/coordinator", "internal/run/progress", "internal/run/trajectory"},
+	{"pkg/coordinator/consensus", "internal/sampling/posterior", "internal/compute/probes"},
+	{"internal/compute/tape", "pkg/coordinator/backups", "pkg/coordinator/people"},
+	{"pkg/coordinator/blobs", "internal/cluster/launch"},
+	{"pkg/replica"},
+	{"pkg/datafiles", "internal/cluster/cutfiles", "pkg/replica/internal/direct"},
+	{"pkg/coordinator/api"},
+	{"pkg/coordinator/ledger"},
+	{"pkg/dashboard"},
+	{"pkg/plots", "pkg/experiment", "pkg/plan"},
+	{"pkg/runlog"},
+	{"pkg/engine"},
+	{"pkg/learn", "pkg/explore"},
+	{"pkg/transport", "pkg/programs", "pkg/cuts"},
+	{"pkg/losses", "pkg/samplers", "pkg/checkpoint", "pkg/mixtures", "internal/fit/tablefit"},
+	{"pkg/interpolants", "pkg/integrators", "pkg/couplings", "internal/fit/conditional"},
+	{"pkg/models", "pkg/datasets"},
+	{"pkg/imported", "internal/testing/gputest"},
+	{"internal/compute/derivatives"},
+	{"pkg/backend", "pkg/taylor"},
+	{"pkg/tempering", "pkg/averaging", "pkg/buffer", "pkg/schedules", "internal/fit/detection"},
+	{"pkg/diagnostics", "internal/data/tables", "pkg/certs", "internal/compute/blocks"},
+	{"internal/fit/baseline"},
+	{"internal/compute/lanes", "internal/fit/em", "internal/data/fitrows", "internal/data/columns"},
+	{"internal/support/atomicfile", "internal/support/garbage", "internal/support/rng", "internal/support/usertext", "internal/support/duration", "internal/testing/browser", "internal/support/hostmem", "pkg/coordinator/hooks", "pkg/coordinator/people/peopletest", "internal/support/disk", "internal/support/transfer", "pkg/backend/hugepages", "pkg/backend/kept", "internal/compute/nodes", "pkg/states", "pkg/kinds", "internal/compute/lanes/gen"},
+	{"internal/cluster/collective", "internal/support/mapped", "internal/fit/fitonce", "internal/data/shards", "internal/support/lazyregexp", "internal/data/rowsum", "internal/support/notice", "internal/support/memo", "internal/data/arrays", "internal/support/flagonce", "internal/cluster/advertise", "internal/support/subsample", "internal/data/filecells"},
+}
+
+// only says which packages alone may import a third-party module (or one of its packages).
+var only = map[string][]string{
+	"github.com/gomlx/gomlx/pkg/core/graph": {"pkg/backend", "internal/compute/tape", "internal/compute/probes", "internal/sampling", "internal/sampling/ask", "internal/compute/nodes", "internal/compute/derivatives", "pkg/imported", "pkg/models", "pkg/integrators", "pkg/interpolants", "pkg/losses", "pkg/samplers", "pkg/programs", "pkg/learn", "pkg/explore", "pkg/engine", "pkg/taylor"},
+	"github.com/gomlx/gomlx/backends":       {"pkg/backend", "internal/compute/blocks", "internal/compute/tape"},
+	"github.com/gomlx/go-xla":               {"pkg/backend"},
+	"github.com/spf13/cobra":                {"cmd/coordinator", "cmd/replica"},
+	"github.com/goccy/go-yaml":              {"pkg/experiment", "cmd/coordinator"},
+	"github.com/parquet-go/parquet-go":      {"pkg/datasets"},
+	"gonum.org/v1/plot":                     {"pkg/plots"},
+	"github.com/vbauerster/mpb":             {"pkg/runlog", "internal/support/transfer"},
+	"github.com/nats-io":                    {"pkg/transport"},
+	"github.com/hashicorp":                  {"pkg/coordinator/consensus"},
+	"github.com/coreos/go-oidc":             {"pkg/coordinator/people"},
+	"github.com/go-jose":                    {"pkg/coordinator/people"},
+	"github.com/prometheus":                 {"pkg/coordinator/server"},
+	"k8s.io/client-go":                      {"pkg/kube"},
+	"golang.org/x/text":                     {"internal/support/usertext"},
+}
+
+// readers read files of other programs: only these packages may use them.
+var readers = map[string][]string{
+	"pkg/imported":         {"pkg/models", "pkg/experiment", "internal/compute/probes"},
+	"internal/data/tables": {"pkg/datasets"},
+}
+
+// cluster has the packages for training on several machines. You need not know them to change an energy, an evaluation or a metric: apart
+// from the commands, only the files of door import them.
+var (
+	cluster = []string{"pkg/coordinator", "pkg/replica", "pkg/transport", "pkg/certs", "pkg/kube", "pkg/datafiles", "internal/cluster/cutfiles"}
+	door    = map[string][]string{
+		"pkg/training": {"replicated.go"},                                             // what a replica trains
+		"pkg/runs":     {"fleet.go", "replica_table.go", "adopt.go", "export_cut.go"}, // replicas in this process, and cuts that go to a cluster
+		"pkg/local":    {"local.go"},                                                  // earlier names
+
+		"internal/cluster/bench":     {"swap.go", "swap_member.go"},
+		"internal/cluster/cutsource": {"cutsource.go", "folder.go", "cluster.go"},
+	}
+)
+
+// never has imports that the layers would allow, but that would mix separate parts: exploring does not know losses, cuts need no device,
+// the engine compiles no file format, and the sampler of fixed energies draws and prints nothing.
+var never = map[string][]string{
+	"pkg/explore":       {"pkg/losses", "pkg/checkpoint"},
+	"internal/sampling": {"pkg/plots", "pkg/dashboard", "pkg/runlog"},
+	"pkg/cuts":          {"pkg/backend", "pkg/samplers", "pkg/losses", "pkg/datasets"},
+	"pkg/samplers":      {"pkg/datasets"},
+	"pkg/engine":        {"pkg/datasets"},
+}
+
+// pure packages import only the standard library, golang.org/x/sys/cpu, gonum and the counter-based generator.
+var pure = []string{"pkg/tempering", "pkg/averaging", "pkg/buffer", "pkg/diagnostics", "pkg/schedules", "pkg/states", "pkg/kinds", "internal/support/rng", "pkg/certs", "internal/fit/baseline", "internal/fit/em"}
+
+// TestImportRules checks the imports between packages, and which packages may import which library. Test files are not checked.
+func TestImportRules(t *testing.T) {
+	cmd := exec.Command("go", "list", "-json=ImportPath,Imports,Dir,GoFiles,CgoFiles,IgnoredGoFiles", "./cmd/...", "./pkg/...", "./internal/...")
+	cmd.Dir = testfiles.Root()
+	out, err := cmd.Output()
+	if err != nil {
+		t.Fatalf("go list: %v", err)
+	}
+	layerOf := map[string]int{}
+	for i, layer := range layers {
+		for _, p := range layer {
+			layerOf[p] = i
+		}
+	}
+	dec := json.NewDecoder(strings.NewReader(string(out)))
+	for {
+		var p listed
+		if err := dec.Decode(&p); err == io.EOF {
+			break
+		} else if err != nil {
+			t.Fatal(err)
+		}
+		name := strings.TrimPrefix(p.ImportPath, module)
+		if strings.HasPrefix(name, "internal/testing/testutil") || name == "internal" || strings.HasPrefix(name, "examples/") {
+			continue
+		}
+		here, known := layerOf[name]
+		if !known {
+			t.Errorf("%s has no place in the layers of this test: give it one", name)
+			continue
+		}
+		if !strings.HasPrefix(name, "cmd/") && !inCluster(name) {
+			checkDoor(t, name, p)
+		}
+		for _, imp := range p.Imports {
+			if rest, ok := strings.CutPrefix(imp, module); ok {
+				if layerOf[rest] <= here {
+					t.Errorf("%s imports %s, which is on its own layer or above", name, rest)
+				}
+				if users, ok := readers[rest]; ok && !slices.Contains(users, name) {
+					t.Errorf("%s imports %s, which belongs to %s alone", name, rest, strings.Join(users, ", "))
+				}
+				if slices.Contains(never[name], rest) {
+					t.Errorf("%s imports %s, which it is to do without", name, rest)
+				}
+				continue
+			}
+			for library, users := range only {
+				if (imp == library || strings.HasPrefix(imp, library+"/")) && !slices.Contains(users, name) {
+					t.Errorf("%s imports %s, which belongs to %s alone", name, imp, strings.Join(users, ", "))
+				}
+			}
+			if slices.Contains(pure, name) && strings.Contains(strings.SplitN(imp, "/", 2)[0], ".") && !strings.HasPrefix(imp, "gonum.org/v1/gonum") && imp != "golang.org/x/sys/cpu" {
+				t.Errorf("%s imports %s: it may use the standard library and gonum only", name, imp)
+			}
+		}
+	}
+}
+
+func inCluster(name string) bool {
+	return slices.ContainsFunc(cluster, func(p string) bool { return name == p || strings.HasPrefix(name, p+"/") })
+}
+
+// checkDoor finds the files of a package that import the cluster but are not listed in door.
+func checkDoor(t *testing.T, name string, p listed) {
+	for _, file := range slices.Concat(p.GoFiles, p.CgoFiles, p.IgnoredFiles) {
+		if slices.Contains(door[name], file) || strings.HasSuffix(file, "_test.go") {
+			continue
+		}
+		parsed, err := parser.ParseFile(token.NewFileSet(), filepath.Join(p.Dir, file), nil, parser.ImportsOnly)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, imp := range parsed.Imports {
+			if rest, ok := strings.CutPrefix(strings.Trim(imp.Path.Value, `"`), module); ok && inCluster(rest) {
+				t.Errorf("%s/%s imports %s of the cluster: want the type where both can use it, or a file of the door", name, file, rest)
+			}
+		}
+	}
+}

@@ -1,0 +1,83 @@
+package baseline
+
+import (
+	"math"
+	"strings"
+	"testing"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+
+	"gonum.org/v1/gonum/stat"
+)
+
+// oneFactor returns rows of N(5, σ²I + 11ᵀ) and their mean log density.
+func oneFactor(seed uint64, n, dim int, sigma float64) (rows []float64, logDensity float64) {
+	stream := rng.New(seed, rng.Dataset, 0, 0)
+	d, variance := float64(dim), sigma*sigma
+	logDet := (d-1)*math.Log(variance) + math.Log(variance+d)
+	for range n {
+		shared, sum, squares := stream.Normal(), 0.0, 0.0
+		for range dim {
+			x := shared + sigma*stream.Normal()
+			rows = append(rows, 5+x)
+			sum += x
+			squares += x * x
+		}
+		logDensity -= ((squares-sum*sum/(variance+d))/variance + logDet + d*math.Log(2*math.Pi)) / 2 / float64(n)
+	}
+	return rows, logDensity
+}
+
+// A fit loses about half a nat per parameter and training row against the true density. Ignoring the correlations would lose 0.8 nats
+// per dimension.
+func TestGaussianInAnyDimension(t *testing.T) {
+	const sigma = 0.5
+	for _, tc := range []struct {
+		name, setting string
+		n, dim        int
+		noise, params float64
+	}{
+		{"few columns", "full", 500, 5, 0, 20},
+		{"many columns", "full", 2000, 100, 0, 5150},
+		{"known noise", "full", 50, 100, sigma, 10},
+		{"too many for a full covariance", "principal axes", 100, 1700, 0, 3 * 1700},
+	} {
+		train, _ := oneFactor(1, tc.n, tc.dim, sigma-tc.noise)
+		test, truth := oneFactor(2, 500, tc.dim, sigma)
+		e, ok := New(train, test, tc.dim, Options{Noise: tc.noise}).Gaussian()
+		loss, expected := truth-stat.Mean(e.LogDensity, nil), tc.params/2/float64(tc.n)
+		if !ok || !strings.Contains(e.Setting, tc.setting) || !(loss > -0.02 && loss < 2*expected+0.02) {
+			t.Errorf("%s: %s, %.3f nats behind the true density, want about %.3f", tc.name, e.Setting, loss, expected)
+		}
+	}
+}
+
+// Clusters 20 deviations apart along an axis cost one Gaussian log √101 nats, and a mixture log 2: it gains 1.6.
+func TestMixtureFindsClustersInManyDimensions(t *testing.T) {
+	const dim = 70
+	draw := func(seed uint64, n int) []float64 {
+		rows := rng.New(seed, rng.Dataset, 0, 0).Normals(n * dim)
+		for i := range rows {
+			rows[i] += float64(i/dim%2) * 20 / math.Sqrt(dim)
+		}
+		return rows
+	}
+	task := New(draw(1, 1500), draw(2, 300), dim, Options{})
+	gaussian, _ := task.Gaussian()
+	mixture, ok := task.Mixture(t.Context())
+	if gain := stat.Mean(mixture.LogDensity, nil) - stat.Mean(gaussian.LogDensity, nil); !ok || !(gain > 0.8) {
+		t.Errorf("%s gain %.2f nats, want at least half of 1.6", mixture.Setting, gain)
+	}
+}
+
+// On whole numbers, no density is higher than that of a Gaussian with the variance of the rounding.
+func TestConstantAndWholeColumnsHaveBoundedDensity(t *testing.T) {
+	var rows []float64
+	for i := range 100 {
+		rows = append(rows, 7, float64(i%2), float64(i%2))
+	}
+	e, ok := New(rows, rows, 3, Options{}).Gaussian()
+	if limit := -1.5 * math.Log(2*math.Pi/12); !ok || !(e.LogDensity[0] < limit) || math.IsInf(e.LogDensity[0], 0) {
+		t.Errorf("log densities %v, want finite ones below %g", e.LogDensity, limit)
+	}
+}

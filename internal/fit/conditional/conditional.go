@@ -1,0 +1,298 @@
+// Package conditional draws from a mixture of normal distributions given that its coordinates have certain values, or lie in intervals:
+//
+//	mixture := conditional.New(q)
+//	given := mixture.Given(conditional.Box{Lo: lo, Hi: hi})
+//	given.Draw(stream, states, logWeights)
+//
+// If all known coordinates have values, the draws are exact and have equal weights. Intervals make them an importance sample, by the GHK
+// simulator (Hajivassiliou, McFadden and Ruud 1996) within each component. The mean weight estimates the likelihood of what is known.
+package conditional
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"gonum.org/v1/gonum/floats"
+	"gonum.org/v1/gonum/mathext"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
+)
+
+// Box says what is known about a state: coordinate j lies in [Lo[j], Hi[j]]. Equal ends are a value, and two infinite ends say nothing.
+type Box struct{ Lo, Hi []float64 }
+
+// Mixture is a mixture with its covariances. Several goroutines may use it.
+type Mixture struct {
+	q           *models.NormalMixture
+	dim         int
+	covariances [][]float64 // [K][dim·dim]; nil if they are diagonal
+}
+
+// New prepares a mixture, which must not change afterwards.
+func New(q *models.NormalMixture) *Mixture {
+	m := &Mixture{q: q, dim: q.Dim()}
+	if len(q.Factors[0]) == m.dim {
+		return m
+	}
+	for _, factor := range q.Factors {
+		c := make([]float64, m.dim*m.dim)
+		for i := range m.dim {
+			for j := range i + 1 {
+				c[i*m.dim+j] = dot(factor[i*m.dim:][:j+1], factor[j*m.dim:])
+				c[j*m.dim+i] = c[i*m.dim+j]
+			}
+		}
+		m.covariances = append(m.covariances, c)
+	}
+	return m
+}
+
+// dot rounds each product, so that all architectures give the same sum.
+func dot(a, b []float64) (sum float64) {
+	b = b[:len(a)]
+	for i, v := range a {
+		sum += float64(v * b[i])
+	}
+	return sum
+}
+
+// Given is a mixture within a box. One goroutine may use it.
+type Given struct {
+	*Mixture
+	box   Box
+	order []int // of the coordinates: values, then intervals from the narrowest on, then the free ones
+	known int   // how many of them are not free
+	exact bool  // none has an interval
+
+	factors [][]float64 // Cholesky factors in that order, [K][rows of the lower triangle]; of a diagonal, [K][dim]
+	// A part is a component at one of the widths. shares has the probabilities with which parts are drawn, [K·J].
+	shares  []float64
+	pilots  []float64 // log weight of one path of each part, [K·J]
+	squares []float64 // squared Mahalanobis distance of the known coordinates on that path, [K·J]
+	tilts   []float64 // added to the log weights of each component, [K]; nil for none
+	normals []float64 // [dim], of the latest path
+}
+
+// Given returns the mixture within a box. It takes about K·dim³/6 multiplications.
+func (m *Mixture) Given(box Box) *Given {
+	g := &Given{Mixture: m, box: box, exact: true, normals: make([]float64, m.dim)}
+	spans := make([]float64, m.dim)
+	for j := range spans {
+		g.order = append(g.order, j)
+		if spans[j] = box.Hi[j] - box.Lo[j]; !math.IsInf(box.Lo[j], -1) || !math.IsInf(box.Hi[j], 1) {
+			spans[j] = min(spans[j], math.MaxFloat64)
+			g.known, g.exact = g.known+1, g.exact && spans[j] == 0
+		}
+	}
+	slices.SortStableFunc(g.order, func(a, b int) int { return cmp.Compare(spans[a], spans[b]) })
+	for k := range m.q.Weights {
+		g.factors = append(g.factors, g.factor(k))
+	}
+	state := make([]float64, m.dim)
+	for part := range len(m.q.Weights) * len(m.q.Widths) {
+		width := m.q.Widths[part%len(m.q.Widths)]
+		g.pilots = append(g.pilots, g.path(part, g.known, nil, state))
+		g.squares = append(g.squares, width*width*dot(g.normals[:g.known], g.normals))
+	}
+	g.shareParts()
+	return g
+}
+
+// factor returns the Cholesky factor of component k in the order of the box.
+func (g *Given) factor(k int) []float64 {
+	if g.covariances == nil {
+		out := make([]float64, g.dim)
+		for i, j := range g.order {
+			out[i] = g.q.Factors[k][j]
+		}
+		return out
+	}
+	out := make([]float64, 0, g.dim*(g.dim+1)/2)
+	for i, row := range g.order {
+		own, covariance := len(out), g.covariances[k][row*g.dim:]
+		for j, column := range g.order[:i] {
+			other := out[j*(j+1)/2:]
+			out = append(out, (covariance[column]-dot(out[own:], other))/other[j])
+		}
+		// Rounding can take all of a variance that other columns nearly determine.
+		out = append(out, math.Sqrt(max(covariance[row]-dot(out[own:], out[own:]), 1e-14*covariance[row])))
+	}
+	return out
+}
+
+// shareParts sets the probabilities of the parts from the weight of one path through the middle of each interval. That weight is exact for
+// values. For intervals it can be too small, so a fifth of the draws is spread more evenly (Hesterberg 1995).
+func (g *Given) shareParts() {
+	g.shares = slices.Clone(g.pilots)
+	even, top := make([]float64, len(g.shares)), slices.Max(g.shares)
+	for part, v := range g.shares {
+		g.shares[part], even[part] = math.Exp(v-top), math.Exp((v-top)/3)
+	}
+	floats.Scale(1/floats.Sum(g.shares), g.shares)
+	if !g.exact {
+		floats.Scale(0.8, g.shares)
+		floats.AddScaled(g.shares, 0.2/floats.Sum(even), even)
+	}
+}
+
+// Moderate allows for the error of a mixture that was fitted to so many rows, as a predictive distribution does. The log density of a
+// component with n rows has a variance of about q²/n at the squared distance q, so where a few rows decide, the mixture is too sure which
+// component explains the known coordinates. Their likelihoods are raised to the power 1/√(1 + q²/n), as MacKay 1992 moderates the outputs
+// of a classifier; with many rows that changes nothing. The first skip components keep their ratio to the best other one. Afterwards the
+// mean weight of draws is no likelihood.
+func (g *Given) Moderate(rows float64, skip int) {
+	widths, total := len(g.q.Widths), floats.LogSumExp(g.pilots)
+	var own, square float64 // means over the parts
+	for part, pilot := range g.pilots {
+		share := math.Exp(pilot - total)
+		own, square = own+float64(share*rows*g.q.Weights[part/widths]), square+float64(share*g.squares[part])
+	}
+	power, before, after := 1/math.Sqrt(1+square*square/own), math.Inf(-1), math.Inf(-1)
+	g.tilts = make([]float64, len(g.q.Weights))
+	for k := skip; k < len(g.tilts); k++ {
+		joint := floats.LogSumExp(g.pilots[k*widths : (k+1)*widths])
+		g.tilts[k] = (power - 1) * (joint - math.Log(g.q.Weights[k]))
+		before, after = max(before, joint), max(after, joint+g.tilts[k])
+	}
+	floats.AddConst(before-after, g.tilts[skip:])
+	for part := range g.pilots {
+		g.pilots[part] += g.tilts[part/widths]
+	}
+	g.shareParts()
+}
+
+// path draws the first n coordinates, in the order of the box, from a part, each given the earlier ones. It returns the logarithm of the
+// part's weighted density there, divided by that of the draws. A nil stream takes the middle of each interval.
+func (g *Given) path(part, n int, stream *rng.Stream, state []float64) float64 {
+	k, w := part/len(g.q.Widths), part%len(g.q.Widths)
+	width, factor, mean := g.q.Widths[w], g.factors[k], g.q.Means[k]
+	logWeight := math.Log(g.q.Weights[k] * g.q.Shares[w])
+	if g.tilts != nil {
+		logWeight += g.tilts[k]
+	}
+	for i, j := range g.order[:n] {
+		centre, std := mean[j], 0.0
+		if g.covariances == nil {
+			std = width * factor[i]
+		} else {
+			row := factor[i*(i+1)/2:]
+			centre, std = centre+float64(width*dot(g.normals[:i], row)), width*row[i]
+		}
+		lo, hi, t := g.box.Lo[j], g.box.Hi[j], 0.0
+		switch {
+		case i >= g.known:
+			t = stream.Normal()
+		case lo == hi:
+			t = (lo - centre) / std
+			logWeight += logNormal(t) - math.Log(std)
+		default:
+			u, logMass := 0.5, 0.0
+			if stream != nil {
+				u = stream.Float64()
+			}
+			t, logMass = truncated((lo-centre)/std, (hi-centre)/std, u)
+			logWeight += logMass
+		}
+		g.normals[i], state[j] = t, min(max(centre+float64(std*t), lo), hi)
+	}
+	return logWeight
+}
+
+// logNormal is the log density of the standard normal distribution.
+func logNormal(t float64) float64 { return -0.5 * (float64(t*t) + log2Pi) }
+
+const log2Pi = 1.8378770664093453
+
+// truncated turns a uniform u into a draw t of the interval [a, b], with the logarithm of the standard normal density at t divided by that
+// of the draw. Its mean is the probability of the interval.
+func truncated(a, b, u float64) (t, logWeight float64) {
+	if a+b > 0 { // the distribution function is precise only in the lower tail
+		t, logWeight = truncated(-b, -a, u)
+		return -t, logWeight
+	}
+	u = max(u, 1e-12)
+	switch span := b - a; {
+	case span*max(1, -a) < 0.25: // the density is nearly constant
+		t = a + float64(u*span)
+		return t, logNormal(t) + math.Log(span)
+	case b < -30: // and here nearly exponential, while the distribution function underflows
+		within := -math.Expm1(b * span)
+		t = b - math.Log1p(-u*within)/b
+		return t, logNormal(t) - float64(b*(b-t)) + math.Log(within/-b)
+	}
+	below, upTo := 0.5*math.Erfc(-a/math.Sqrt2), 0.5*math.Erfc(-b/math.Sqrt2)
+	t = mathext.NormalQuantile(min(below+float64(u*(upTo-below)), 1-1e-16))
+	return min(max(t, a), b), math.Log(upTo - below)
+}
+
+// Share returns about which share of the probability component k has.
+func (g *Given) Share(k int) float64 {
+	return floats.Sum(g.shares[k*len(g.q.Widths):][:len(g.q.Widths)])
+}
+
+// Draw writes n states, [n·dim], and their log weights, [n]. The mean weight is an unbiased estimate of the mixture's probability of the
+// intervals times its density of the values. Components get their shares of the draws by systematic sampling, one after another, so the
+// order of the draws is not random.
+func (g *Given) Draw(stream *rng.Stream, states, logWeights []float64) {
+	part, upTo, offset := 0, g.shares[0], stream.Float64()
+	for i := range logWeights {
+		for at := (float64(i) + offset) / float64(len(logWeights)); at >= upTo && part < len(g.shares)-1; upTo += g.shares[part] {
+			part++
+		}
+		logWeights[i] = math.Inf(-1) // only rounding of the sum leads to a part without a share
+		if weight := g.path(part, g.dim, stream, states[i*g.dim:]); g.shares[part] > 0 {
+			logWeights[i] = weight - math.Log(g.shares[part])
+		}
+	}
+}
+
+// Resampled returns n states without weights, [n·dim], chosen by their weights from the given number of draws, in random order. logMass is
+// the logarithm of the mean weight.
+func (g *Given) Resampled(stream *rng.Stream, draws, n int) (states []float64, logMass float64) {
+	if g.exact {
+		draws = n
+	}
+	all, logWeights := make([]float64, draws*g.dim), make([]float64, draws)
+	g.Draw(stream, all, logWeights)
+	for _, i := range Resample(stream, logWeights, n) {
+		states = append(states, all[i*g.dim:(i+1)*g.dim]...)
+	}
+	return states, floats.LogSumExp(logWeights) - math.Log(float64(draws))
+}
+
+// Resample returns n indices in random order, each as often as its log weight says, by systematic resampling.
+func Resample(stream *rng.Stream, logWeights []float64, n int) []int {
+	total, shares := floats.LogSumExp(logWeights), make([]float64, len(logWeights))
+	for i, w := range logWeights {
+		shares[i] = math.Exp(w - total)
+	}
+	out := subsample.Systematic(shares, n, stream.Float64())
+	for i := range out {
+		other := int(stream.Float64() * float64(i+1))
+		out[i], out[other] = out[other], out[i]
+	}
+	return out
+}
+
+// LogMarginal returns about the log probability of an interval of coordinate j of a mixture, or the log density where lo equals hi.
+func LogMarginal(q *models.NormalMixture, j int, lo, hi float64) float64 {
+	var terms []float64
+	for k, factor := range q.Factors {
+		std := factor[j]
+		if dim := q.Dim(); len(factor) > dim {
+			std = floats.Norm(factor[j*dim:(j+1)*dim], 2)
+		}
+		for w, width := range q.Widths {
+			a, b := (lo-q.Means[k][j])/(std*width), (hi-q.Means[k][j])/(std*width)
+			mass := logNormal(a) - math.Log(std*width)
+			if lo < hi {
+				_, mass = truncated(a, b, 0.5)
+			}
+			terms = append(terms, math.Log(q.Weights[k]*q.Shares[w])+mass)
+		}
+	}
+	return floats.LogSumExp(terms)
+}

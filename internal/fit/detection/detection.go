@@ -1,0 +1,84 @@
+// Package detection measures how well a classifier tells a model's samples from real rows (a classifier two-sample test):
+//
+//	bins := detection.NewBins(trainingRows, dim, 0)
+//	result, ok := detection.Test(bins, detection.Set{Rows: testRows}, detection.Set{Rows: samples, Groups: chains}, seed)
+//
+// The classifier is an ensemble of gradient-boosted trees, scored by cross-validation. An AUROC of 0.5 means that it finds no difference,
+// which does not prove that there is none.
+package detection
+
+import (
+	"math"
+	"slices"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
+)
+
+// Set is one side of a test.
+type Set struct {
+	Rows []float64 // [n·dim]
+	// Groups [n] has equal numbers for dependent rows, such as states of one chain; nil if all are independent. A group stays in one fold,
+	// so that the classifier gains nothing by memorising it.
+	Groups []int
+}
+
+// Result is the outcome of a test.
+type Result struct {
+	AUROC  float64 // mean over the folds
+	NullSD float64 // its standard deviation for independent rows of equal distributions
+}
+
+const (
+	folds = 3
+	// minFoldRows is the number of rows that each set needs in each fold.
+	minFoldRows = 10
+	// randomStream is the index of this package's draws under rng.Evaluate.
+	randomStream = 43
+)
+
+// Test classifies samples against data. ok is false if a set has too few rows (about 30) or fewer than three groups.
+func Test(bins Bins, data, samples Set, seed uint64) (_ Result, ok bool) {
+	stream := rng.New(seed, rng.Evaluate, randomStream, 0)
+	n := len(data.Rows) / len(bins)
+	m := len(samples.Rows) / len(bins)
+	foldOf := slices.Concat(assignFolds(data.Groups, n, stream), assignFolds(samples.Groups, m, stream))
+	columns := bins.encode(data.Rows, samples.Rows)
+	// The variance of the Mann–Whitney statistic is doubled, since each pair of folds is used in both directions.
+	out := Result{NullSD: math.Sqrt(2 * float64(n+m+1) / (12 * float64(n) * float64(m)))}
+	for fold := range folds {
+		var train, held []int
+		for i, f := range foldOf {
+			if f == fold {
+				held = append(held, i)
+			} else {
+				train = append(train, i)
+			}
+		}
+		numData, _ := slices.BinarySearch(held, n)
+		if min(numData, len(held)-numData) < minFoldRows {
+			return Result{}, false
+		}
+		scores := boost(columns, n, train, held, stream)
+		out.AUROC += diagnostics.ROCArea(scores[:numData], scores[numData:]) / folds
+	}
+	return out, true
+}
+
+// assignFolds returns the fold of each of n rows.
+func assignFolds(groups []int, n int, stream *rng.Stream) []int {
+	out := make([]int, n)
+	foldOf := map[int]int{}
+	for _, i := range stream.Perm(n) {
+		group := i
+		if groups != nil {
+			group = groups[i]
+		}
+		if _, seen := foldOf[group]; !seen {
+			next := len(foldOf) % folds
+			foldOf[group] = next
+		}
+		out[i] = foldOf[group]
+	}
+	return out
+}

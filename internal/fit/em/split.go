@@ -1,0 +1,126 @@
+package em
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+
+	"gonum.org/v1/gonum/floats"
+)
+
+// mostSplitRows limits the rows on which the split of a component is tried.
+const mostSplitRows = 400
+
+// Split returns a mixture of up to k components, and at most twice as many as m, for the rows of m. It splits the components whose rows
+// gain most from it (greedy EM, Verbeek et al. 2003), which finds better maxima than a new start. No part gets fewer than o.Fewest rows.
+// Call [Mixture.Improved] on the result.
+func (m *Mixture) Split(rows []float64, k int, o Options, stream *rng.Stream) *Mixture {
+	dim, members := m.Dim, make([][]int, len(m.Weights))
+	for i, shares := range m.shares {
+		c := slices.MaxFunc(shares, func(a, b share) int { return cmp.Compare(a.mass, b.mass) }).of
+		members[c] = append(members[c], i)
+	}
+	type split struct {
+		of   int
+		into *Mixture
+		gain float64
+	}
+	var splits []split
+	for c, all := range members {
+		if float64(len(all)) < max(2*o.Fewest, 4) {
+			continue
+		}
+		n := min(len(all), max(mostSplitRows, 20*dim))
+		own := make([]float64, 0, n*dim)
+		for i := range n {
+			own = append(own, rows[all[i*len(all)/n]*dim:][:dim]...)
+		}
+		local := Options{Shrink: o.Shrink, Iterations: 5, Sparse: true, Fewest: o.Fewest * float64(n) / float64(len(all))}
+		if into, gain := m.halves(own, local, stream); into != nil {
+			// The parameters of a second component gain about half a nat each by chance.
+			splits = append(splits, split{c, into, (gain - 0.5*float64(m.triangle()+dim)/float64(n)) * float64(len(all))})
+		}
+	}
+	slices.SortStableFunc(splits, func(a, b split) int { return cmp.Compare(b.gain, a.gain) })
+	out := &Mixture{Dim: dim, Diagonal: m.Diagonal, Tails: m.Tails, Weights: slices.Clone(m.Weights), Means: slices.Clone(m.Means), Factors: slices.Clone(m.Factors), inverse: slices.Clone(m.inverse)}
+	for _, s := range splits[:max(0, min(len(splits), k-len(m.Weights)))] {
+		c, h := s.of, s.into
+		out.Weights, out.Means = append(out.Weights, m.Weights[c]*h.Weights[1]), append(out.Means, h.Means[1])
+		out.Factors, out.inverse = append(out.Factors, h.Factors[1]), append(out.inverse, h.inverse[1])
+		out.Weights[c], out.Means[c], out.Factors[c], out.inverse[c] = m.Weights[c]*h.Weights[0], h.Means[0], h.Factors[0], h.inverse[0]
+	}
+	out.setScales()
+	out.expect(rows, nil, o.Sparse)
+	return out
+}
+
+// halves fits two components to the rows of one, and returns their gain over one in nats per row; nil if one of them stays too small. It
+// starts from three cuts: across the widest direction, across the column that is most clearly bimodal, and across a random column.
+func (m *Mixture) halves(rows []float64, o Options, stream *rng.Stream) (best *Mixture, gain float64) {
+	dim, n := m.Dim, len(rows)/m.Dim
+	one := assigned(make([]int, n), dim, 1, m.Diagonal, m.Tails).Improved(rows, Options{Shrink: o.Shrink, Iterations: 3})
+	column := func(j int) []float64 {
+		out := make([]float64, n)
+		for i := range out {
+			out[i] = rows[i*dim+j]
+		}
+		return out
+	}
+	fewest, bimodal, clearest := max(1, int(math.Ceil(o.Fewest))), 0, -1.0
+	for j := range dim {
+		if _, explained := bestCut(column(j), fewest); explained > clearest {
+			bimodal, clearest = j, explained
+		}
+	}
+	for _, along := range [][]float64{widest(rows, one.Means[0], stream), column(bimodal), column(stream.IntN(dim))} {
+		at, _ := bestCut(along, fewest)
+		side := make([]int, n)
+		for i, v := range along {
+			if v > at {
+				side[i] = 1
+			}
+		}
+		two := assigned(side, dim, 2, m.Diagonal, m.Tails).Improved(rows, o)
+		if len(two.Weights) == 2 && (best == nil || two.Likelihood > best.Likelihood) {
+			best, gain = two, two.Likelihood-one.Likelihood
+		}
+	}
+	return best, gain
+}
+
+// widest returns the coordinate of each row along their first principal axis, by power iteration.
+func widest(rows, mean []float64, stream *rng.Stream) []float64 {
+	dim := len(mean)
+	axis, along, apart := stream.Normals(dim), make([]float64, len(rows)/dim), make([]float64, dim)
+	for range 6 {
+		next := make([]float64, dim)
+		for i := range along {
+			floats.SubTo(apart, rows[i*dim:(i+1)*dim], mean)
+			along[i] = floats.Dot(apart, axis)
+			floats.AddScaled(next, along[i], apart)
+		}
+		floats.ScaleTo(axis, 1/(floats.Norm(next, 2)+1e-300), next)
+	}
+	return along
+}
+
+// bestCut returns the threshold between two groups of at least fewest numbers that explains most of their variance, and this share (Otsu
+// 1979).
+func bestCut(v []float64, fewest int) (at, explained float64) {
+	sorted, n := slices.Sorted(slices.Values(v)), len(v)
+	mean, variance, below := floats.Sum(sorted)/float64(n), 1e-300, 0.0
+	for _, x := range sorted {
+		variance += float64((x - mean) * (x - mean))
+	}
+	at = sorted[n/2]
+	for i, x := range sorted[:n-1] {
+		if below += x - mean; i+1 >= fewest && n-i-1 >= fewest && x < sorted[i+1] {
+			if e := below * below * float64(n) / float64((i+1)*(n-i-1)) / variance; e > explained {
+				at, explained = (x+sorted[i+1])/2, e
+			}
+		}
+	}
+	return at, explained
+}

@@ -1,0 +1,97 @@
+package tablefit
+
+import (
+	"runtime"
+	"sync"
+
+	"github.com/kelvin-ebm/kelvin/internal/data/columns"
+	"github.com/kelvin-ebm/kelvin/internal/fit/conditional"
+	"github.com/kelvin-ebm/kelvin/internal/fit/em"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+)
+
+// This file fits rows with gaps by stochastic EM (Celeux and Diebolt 1985): the gaps are drawn from the present mixture, given the rest of
+// their rows, and the mixture is fitted to the completed rows. That assumes that whether a cell is missing does not depend on its value.
+
+// gapStream is the stream of rng.Split that draws gaps; smaller ones split rows and components.
+const gapStream = 1 << 20
+
+// lacks reports whether row i has a gap in column j.
+func (t *table) lacks(i, j int) bool { return t.Gaps != nil && t.Gaps[i] != nil && t.Gaps[i][j] }
+
+// iterations returns how many EM iterations remove nearly all of an error in the gaps. Each keeps about the share of the error that is
+// missing from a pair of columns.
+func (t *table) iterations() int {
+	worst := 0
+	for j := range t.dim {
+		worst = max(worst, len(t.rows)-len(t.column(j, t.rows)))
+	}
+	complete := max(0.2, 1-float64(worst)/float64(len(t.rows)))
+	return min(40, int(4/(complete*complete)))
+}
+
+// redraw draws the gaps of all rows again from a mixture in the coordinates of a transform.
+func (t *table) redraw(by *columns.Transform, m *em.Mixture) {
+	const draws = 16 // among which one is chosen, if steps or categories make the known cells intervals
+	t.redraws++
+	mixture := conditional.New(normalMixture(m))
+	var group sync.WaitGroup
+	for part, parts := 0, runtime.GOMAXPROCS(0); part < parts; part++ {
+		group.Go(func() {
+			drawn := make([]float64, t.dim)
+			for _, i := range t.rows[part*len(t.rows)/parts : (part+1)*len(t.rows)/parts] {
+				if t.Gaps[i] == nil {
+					continue
+				}
+				row := t.values[i*t.dim : (i+1)*t.dim]
+				lo, hi, _ := by.Box(row, t.Gaps[i])
+				z, _ := mixture.Given(conditional.Box{Lo: lo, Hi: hi}).Resampled(rng.New(t.Seed, rng.Split, gapStream+t.redraws, uint32(i)), draws, 1)
+				by.Record(drawn, z)
+				for j, gap := range t.Gaps[i] {
+					if gap {
+						row[j] = float64(float32(drawn[j])) // its last bits depend on the architecture
+					}
+				}
+			}
+		})
+	}
+	group.Wait()
+}
+
+// impute improves the values in the gaps with the mixture of a trial, and returns the mixture.
+func (t *table) impute(kinds []columns.Kind, s *search, from trial) *em.Mixture {
+	by, o := t.transform(t.rows, kinds), s.options(from.shrink)
+	o.Iterations, o.FitTails = 3, false
+	z, _ := t.coordinates(by, t.rows)
+	m := from.fits[0].For(z, from.fits[0].Tails)
+	for range t.iterations() {
+		t.redraw(by, m)
+		z, _ = t.coordinates(by, t.rows)
+		m = m.For(z, m.Tails).Improved(z, o)
+	}
+	t.redraw(by, m)
+	return m
+}
+
+// imputeUpTo imputes with the best mixture of at most so many components. Held-out rows choose it, since a mixture that overfits would
+// confirm itself through the gaps.
+func (t *table) imputeUpTo(kinds []columns.Kind, components, rows int) {
+	s := t.search(t.split(rows), kinds)
+	t.impute(kinds, s, s.grow(s.first(), max(1, min(t.most(), components)), func(trial) {}))
+}
+
+// completions returns the coordinates of several completions of all rows, one after another, and their number. A fit to all of them has
+// less of the noise of the draws (multiple imputation), which matters for small tables.
+func (t *table) completions(kinds []columns.Kind, s *search, best trial) (z []float64, copies int) {
+	const enough, most = 40_000, 8 // rows; copies
+	m, by := t.impute(kinds, s, best), t.transform(t.rows, kinds)
+	copies = max(1, min(most, enough/len(t.rows)))
+	for k := range copies {
+		if k > 0 {
+			t.redraw(by, m)
+		}
+		one, _ := t.coordinates(by, t.rows)
+		z = append(z, one...)
+	}
+	return z, copies
+}

@@ -1,0 +1,176 @@
+package tablefit
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"sync"
+
+	"github.com/kelvin-ebm/kelvin/internal/fit/em"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+
+	"gonum.org/v1/gonum/floats"
+)
+
+// shrinkages has the possible weights of the common covariance, in rows per column. The smallest ones are for columns that determine each
+// other, where components are much narrower in some directions than their common covariance.
+var shrinkages = []float64{0.0005, 0.005, 0.04, 0.12, 0.3, 0.75, 2.5, 7.5, 25}
+
+// fewestRows is the smallest number of rows of a component: a handful of rows are outliers, not a cluster.
+const fewestRows = 10
+
+// fold has a held-out part of the rows and the rest, in the coordinates of maps that were fitted to the rest.
+type fold struct {
+	held, rest []float64
+	jacobians  []float64 // log |det ∂z/∂x| of each held-out row
+}
+
+// trial has a mixture for each fold, with their result on the held-out rows.
+type trial struct {
+	fits   []*em.Mixture
+	shrink int       // an index of shrinkages
+	tails  em.Tails  // fitted to the held-out rows
+	each   []float64 // log density of each held-out row, in the units of the file
+	held   float64   // their mean
+}
+
+// search compares mixtures by held-out rows.
+type search struct {
+	dim   int
+	seed  uint64
+	folds []fold
+}
+
+func (s *search) options(shrink int) em.Options {
+	rows := float64(len(s.folds[0].rest) / s.dim)
+	return em.Options{Shrink: shrinkages[shrink] * float64(s.dim), Tolerance: 1e-3, Sparse: true, FitTails: true, Fewest: min(fewestRows, rows/8)}
+}
+
+// nearest is the number of components that count for the density of a held-out row, at most.
+const nearest = 12
+
+// try calls fit for every fold, and evaluates the results.
+func (s *search) try(shrink int, fit func(i int, rest []float64, o em.Options) *em.Mixture) trial {
+	t, held := trial{fits: make([]*em.Mixture, len(s.folds)), shrink: shrink}, make([]em.Distances, len(s.folds))
+	var group sync.WaitGroup
+	for i, f := range s.folds {
+		group.Go(func() { t.fits[i] = fit(i, f.rest, s.options(shrink)) })
+	}
+	group.Wait()
+	for i, f := range s.folds {
+		group.Go(func() { held[i] = t.fits[i].Distances(f.held, min(nearest, t.components())) })
+	}
+	group.Wait()
+	t.tails, t.each = em.Join(held).Fit(t.fits[0].Tails, 1e-3)
+	at := 0
+	for _, f := range s.folds {
+		floats.Add(t.each[at:at+len(f.jacobians)], f.jacobians)
+		at += len(f.jacobians)
+	}
+	t.held = floats.Sum(t.each) / float64(len(t.each))
+	return t
+}
+
+// components returns the largest number of components of a fold.
+func (t trial) components() (k int) {
+	for _, m := range t.fits {
+		k = max(k, len(m.Weights))
+	}
+	return k
+}
+
+// beats reports whether the trial is better than another on the same rows by more than a standard error, and by enough to matter.
+func (t trial) beats(other trial) bool {
+	gain, squares := t.held-other.held, 0.0
+	for i, v := range t.each {
+		d := v - other.each[i] - gain
+		squares += float64(d * d)
+	}
+	return gain > max(0.003, math.Sqrt(squares)/float64(len(t.each)))
+}
+
+// first returns the trial of one component.
+func (s *search) first() trial {
+	return s.shrunk(s.try(len(shrinkages)/2, func(_ int, rest []float64, o em.Options) *em.Mixture {
+		m := em.KMeans(rest, s.dim, 1, s.dim > widestFull, rng.New(s.seed, rng.Split, 2, 0))
+		m.Tails = em.Heavy()
+		return m.Improved(rest, o)
+	}))
+}
+
+// continued continues the fits of a trial for a few iterations, on the present rows of the folds.
+func (s *search) continued(from trial, shrink, iterations int) trial {
+	return s.try(shrink, func(i int, rest []float64, o em.Options) *em.Mixture {
+		o.Iterations = iterations
+		return from.fits[i].Improved(rest, o)
+	})
+}
+
+// shrunk changes the shrinkage of a trial while that helps.
+func (s *search) shrunk(t trial) trial {
+	for _, step := range []int{1, -1} {
+		from := t.shrink
+		for at := t.shrink + step; at >= 0 && at < len(shrinkages); at += step {
+			next := s.continued(t, at, 4)
+			if !(next.held > t.held) {
+				break
+			}
+			t = next
+		}
+		if t.shrink != from {
+			break
+		}
+	}
+	return t
+}
+
+// grow adds components by splitting, up to most, until two increases have not helped. It returns the best trial, and calls tried with each.
+func (s *search) grow(from trial, most int, tried func(trial)) trial {
+	best, now, without := from, from, 0
+	for k := from.components(); k < most && without < 2; {
+		k = min(most, k+max(1, k/2))
+		last := now
+		now = s.shrunk(s.try(last.shrink, func(i int, rest []float64, o em.Options) *em.Mixture {
+			return last.fits[i].Split(rest, k, o, rng.New(s.seed, rng.Split, 3+uint64(i), uint32(k))).Improved(rest, o)
+		}))
+		tried(now)
+		if without++; now.held > best.held+0.003 {
+			best, without = now, 0
+		}
+	}
+	return best
+}
+
+// final continues the fits of a trial on all rows, and returns their average with tails for new rows. Each is another local maximum, and
+// averaging removes much of their variance. It takes the best fits, as many as have at most so many components in all. rows has the given
+// number of copies of each row.
+func (s *search) final(rows []float64, copies int, t trial, most int) *em.Mixture {
+	o := s.options(t.shrink)
+	o.Shrink, o.Fewest = o.Shrink*float64(copies), o.Fewest*float64(copies)
+	o.Tolerance, o.FitTails = 3e-4, false
+	fits, held := make([]*em.Mixture, len(t.fits)), make([]em.Distances, len(t.fits))
+	var group sync.WaitGroup
+	for i, m := range t.fits {
+		group.Go(func() {
+			fits[i], held[i] = m.For(rows, t.fits[0].Tails).Improved(rows, o), m.Distances(s.folds[i].held, min(nearest, t.components()))
+		})
+	}
+	group.Wait()
+	slices.SortStableFunc(fits, func(a, b *em.Mixture) int { return cmp.Compare(b.Likelihood, a.Likelihood) })
+	if k := t.components(); k == 1 { // all are the same
+		fits = fits[:1]
+	} else {
+		fits = fits[:max(1, min(len(fits), most/k))]
+	}
+	out := &em.Mixture{Dim: s.dim, Diagonal: fits[0].Diagonal}
+	for _, m := range fits {
+		out.Weights, out.Means, out.Factors = append(out.Weights, m.Weights...), append(out.Means, m.Means...), append(out.Factors, m.Factors...)
+	}
+	floats.Scale(1/float64(len(fits)), out.Weights)
+	out.Tails, _ = em.Join(held).BestTails()
+	if w := &out.Tails; len(w.Widths) == 1 { // n held-out rows cannot show a tail with a share below 1/n, and new rows would pay much for none
+		share := 1 / float64(max(len(t.each), 100))
+		*w = em.Tails{Shares: []float64{1 - share, share}, Widths: []float64{w.Widths[0], 3 * w.Widths[0]}}
+	}
+	return out
+}

@@ -1,0 +1,356 @@
+// Package tablefit fits the base of a table's model: a transform of each column, and a Gaussian mixture in the transformed coordinates.
+//
+//	base, err := tablefit.Fit(rows, dim, tablefit.Options{Seed: 7, Transform: true})
+//	logDensity := base.Transform.Forward(z, row, nil) + base.Mixture.LogProb(z)
+//
+// Held-out rows choose the transform of each column, the number of components, their shrinkage and their tails. Rows with a gross outlier
+// are left out. The result depends only on the rows and the options.
+package tablefit
+
+import (
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+
+	"github.com/kelvin-ebm/kelvin/internal/data/columns"
+	"github.com/kelvin-ebm/kelvin/internal/fit/em"
+	"github.com/kelvin-ebm/kelvin/internal/support/memo"
+	"github.com/kelvin-ebm/kelvin/internal/support/notice"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
+)
+
+// Options are the settings of [Fit].
+type Options struct {
+	Seed       uint64
+	Components int  // at most
+	Transform  bool // the columns get forms and maps; otherwise the mixture is a density of the numbers as they are
+	// Categories has the first index and the number of the indicators of each column of categories.
+	Categories [][2]int
+	// Gaps marks the numbers that are not known, [n][dim] with nil for a complete row; nil if all are. It needs Transform. The rows must have
+	// possible values there, with which the fit starts.
+	Gaps [][]bool
+	// Quiet hides the progress of a slow fit.
+	Quiet bool
+}
+
+// Base is a density of rows. Callers share it and must not change it.
+type Base struct {
+	Transform *columns.Transform    // nil without Options.Transform
+	Mixture   *models.NormalMixture // with one component more than were chosen, see backgroundWeight
+	Held      float64               // mean log density of held-out rows, dequantised, in nats
+}
+
+// Limits of a fit.
+const (
+	widestFull = 256 // columns; with more, covariances are diagonal
+	// The transform is chosen on fewer rows and with fewer components than the mixture, since it needs several fits for each column.
+	choiceRows, choiceComponents = 6000, 13
+	choiceWork                   = 4e8     // columns are tried one by one if an iteration for each takes fewer multiplications in all
+	slowFit                      = 500_000 // rows times the square of their length from which a fit shows its progress
+)
+
+var recent memo.Last[*Base]
+
+// Fit fits a base to rows [n·dim], row-major and finite.
+func Fit(rows []float64, dim int, o Options) (*Base, error) {
+	if dim < 1 || len(rows) == 0 || len(rows)%dim != 0 {
+		return nil, fmt.Errorf("%d numbers, want at least one row of %d", len(rows), dim)
+	}
+	if slices.ContainsFunc(rows, func(v float64) bool { return math.IsNaN(v) || math.IsInf(v, 0) }) {
+		return nil, errors.New("a number is not finite")
+	}
+	return recent.Of(rows, fmt.Sprint(dim, o), func() (*Base, error) { return fit(rows, dim, o) })
+}
+
+func fit(rows []float64, dim int, o Options) (*Base, error) {
+	say := func(format string, args ...any) {
+		if len(rows)*dim >= slowFit && !o.Quiet {
+			notice.Say("fitting a mixture: " + fmt.Sprintf(format, args...))
+		}
+	}
+	t := newTable(rows, dim, o)
+	kinds := t.uniform(columns.Linear)
+	if o.Gaps != nil {
+		say("imputing the gaps")
+		for _, components := range []int{1, 4, choiceComponents} {
+			t.imputeUpTo(t.uniform(columns.NormalScores), components, choiceRows)
+		}
+	}
+	if o.Transform {
+		say("choosing the transforms of %d columns", len(t.numbers))
+		kinds = t.chooseKinds()
+	}
+	if o.Gaps != nil { // gaps from a coarse mixture would blur the rows, and the search would stop early
+		t.imputeUpTo(kinds, o.Components/2, len(t.rows))
+	}
+	s := t.search(t.split(len(t.rows)), kinds)
+	most := t.most()
+	say("%d rows, at most %d components", len(t.rows), most)
+	best := s.grow(s.first(), most, func(tr trial) {
+		say("%d components, %.3f nats per held-out row", tr.components(), tr.held)
+	})
+	say("chose %d, fitting to all rows", best.components())
+	transform := t.transform(t.rows, kinds)
+	z, _ := t.coordinates(transform, t.rows)
+	copies := 1
+	if o.Gaps != nil {
+		z, copies = t.completions(kinds, s, best)
+	}
+	base := &Base{Transform: transform, Held: best.held, Mixture: normalMixture(s.final(z, copies, best, o.Components))}
+	if !o.Transform {
+		base.absorb()
+	}
+	return base, base.Mixture.Validate()
+}
+
+// normalMixture returns a fit with the background component, rounded to float32.
+func normalMixture(m *em.Mixture) *models.NormalMixture {
+	q := &models.NormalMixture{Means: [][]float64{make([]float64, m.Dim)}, Factors: [][]float64{background(m.Dim, m.Diagonal)},
+		Weights: em.SingleShares(append([]float64{backgroundWeight}, m.Weights...)), Shares: em.SingleShares(m.Tails.Shares), Widths: backend.Single(m.Tails.Widths)}
+	for k := range m.Weights {
+		q.Means, q.Factors = append(q.Means, backend.Single(m.Means[k])), append(q.Factors, backend.Single(m.Factors[k]))
+	}
+	return q
+}
+
+// The first component of every mixture is wide and nearly never drawn. It keeps the energy of a gross outlier at some tens of nats, so that
+// one typo among the test rows does not decide their mean likelihood.
+const backgroundWeight, backgroundStd = 1e-6, 5
+
+// background returns the factor of that component.
+func background(dim int, diagonal bool) []float64 {
+	if diagonal {
+		return slices.Repeat([]float64{backgroundStd}, dim)
+	}
+	factor := make([]float64, dim*dim)
+	for j := range dim {
+		factor[j*dim+j] = backgroundStd
+	}
+	return factor
+}
+
+// absorb moves linear maps into the mixture.
+func (b *Base) absorb() {
+	dim := b.Mixture.Dim()
+	for j, n := range b.Transform.Numbers {
+		std := (n.X[1] - n.X[0]) / (n.Z[1] - n.Z[0])
+		for k, factor := range b.Mixture.Factors {
+			b.Mixture.Means[k][j] = n.X[0] + float64(std*(b.Mixture.Means[k][j]-n.Z[0]))
+			each := len(factor) / dim
+			for i := range each {
+				factor[j*each+i] *= std
+			}
+		}
+	}
+	b.Transform = nil
+}
+
+// table has the rows of a fit, and what is known about their columns.
+type table struct {
+	Options
+	dim     int
+	values  []float64        // [n·dim]
+	noise   []float64        // [n·dim], for the dequantisation
+	rows    []int            // those without gross outliers, in random order
+	numbers []columns.Number // without their maps
+	redraws uint64           // how often the gaps were drawn
+}
+
+func newTable(values []float64, dim int, o Options) *table {
+	if !o.Transform {
+		o.Categories = nil
+	}
+	if o.Gaps != nil { // the fit changes them
+		values = slices.Clone(values)
+	}
+	t, n := &table{Options: o, dim: dim, values: values, noise: make([]float64, len(values))}, len(values)/dim
+	stream := rng.New(o.Seed, rng.Split, 1, 0)
+	t.rows = stream.Perm(n)
+	for i := range t.noise {
+		t.noise[i] = stream.Float64()
+	}
+	gross := make([]bool, n)
+	for j := range dim {
+		if slices.ContainsFunc(o.Categories, func(c [2]int) bool { return j >= c[0] && j < c[0]+c[1] }) {
+			continue
+		}
+		number, column := columns.Number{At: j}, t.column(j, t.rows)
+		if o.Transform {
+			number.Form, number.Std = columns.Detect(column), columns.Std(column)
+		}
+		t.numbers = append(t.numbers, number)
+		lo, hi := columns.Outliers(column)
+		for i := range gross {
+			v := values[i*dim+j]
+			gross[i] = gross[i] || (v < lo || v > hi) && !t.lacks(i, j)
+		}
+	}
+	// With many heavy-tailed columns, such rows are not exceptions.
+	if usual := slices.DeleteFunc(slices.Clone(t.rows), func(i int) bool { return gross[i] }); 20*len(usual) >= 19*n {
+		t.rows = usual
+	}
+	return t
+}
+
+// column returns the known values of some rows in column j, or the value in a gap if none is known.
+func (t *table) column(j int, rows []int) []float64 {
+	out := make([]float64, 0, len(rows))
+	for k, i := range rows {
+		if !t.lacks(i, j) || len(out) == 0 && k == len(rows)-1 {
+			out = append(out, t.values[i*t.dim+j])
+		}
+	}
+	return out
+}
+
+// most returns the largest number of components.
+func (t *table) most() int { return max(1, min(t.Components, len(t.rows)/fewestRows)) }
+
+// parts are the indices of the held-out rows of a fold, and of the rest.
+type parts struct{ held, rest []int }
+
+// split divides the first n rows for a cross-validation. If a fifth of them is enough to judge by, there is only one fold.
+func (t *table) split(n int) (out []parts) {
+	rows := t.rows[:min(n, len(t.rows))]
+	shares, folds := 5, 5
+	switch n = len(rows); {
+	case n == 1:
+		return []parts{{rows, rows}}
+	case n >= 4000:
+		folds = 1
+	case n > 1000:
+		shares, folds = 4, 4-n/1500
+	}
+	shares = min(shares, n)
+	for f := range min(folds, shares) {
+		from, to := f*n/shares, (f+1)*n/shares
+		out = append(out, parts{rows[from:to], slices.Concat(rows[:from], rows[to:])})
+	}
+	return out
+}
+
+// uniform returns one kind for all columns that it suits. Those with point masses get normal scores, which alone can spread them.
+func (t *table) uniform(kind columns.Kind) []columns.Kind {
+	kinds := slices.Repeat([]columns.Kind{kind}, len(t.numbers))
+	for j, n := range t.numbers {
+		if len(n.Masses) > 0 {
+			kinds[j] = columns.NormalScores
+		} else if _, ok := t.fitted(n, kind, t.rows[:min(len(t.rows), choiceRows)]); !ok {
+			kinds[j] = columns.Linear
+		}
+	}
+	return kinds
+}
+
+// fitted returns a column with a map of the kind, fitted to some rows; ok is false if the kind does not suit them, and the map is linear.
+func (t *table) fitted(n columns.Number, kind columns.Kind, rows []int) (_ columns.Number, ok bool) {
+	values := t.column(n.At, rows)
+	if n.Map, ok = columns.Fit(kind, n.Form, values); !ok {
+		n.Map, _ = columns.Fit(columns.Linear, n.Form, values)
+	}
+	return n, ok
+}
+
+// transform fits maps of the given kinds, and the shares of categories, to some rows.
+func (t *table) transform(rows []int, kinds []columns.Kind) *columns.Transform {
+	out := &columns.Transform{}
+	for j, n := range t.numbers {
+		n, _ = t.fitted(n, kinds[j], rows)
+		out.Numbers = append(out.Numbers, n)
+	}
+	for _, c := range t.Categories {
+		counts := make([]int, c[1])
+		category := columns.FitCategory(c[0], counts)
+		for _, i := range t.rows { // all rows: the order of the values must be the same in every fold
+			if value := category.Value(t.values[i*t.dim:]); value >= 0 && !t.lacks(i, c[0]) {
+				counts[value]++
+			}
+		}
+		out.Categories = append(out.Categories, columns.FitCategory(c[0], counts))
+	}
+	return out
+}
+
+// coordinates returns the dequantised coordinates of some rows, [n·dim], and log |det ∂z/∂x| of each.
+func (t *table) coordinates(by *columns.Transform, rows []int) (z, jacobians []float64) {
+	z = make([]float64, len(rows)*t.dim)
+	for k, i := range rows {
+		jacobians = append(jacobians, by.Forward(z[k*t.dim:(k+1)*t.dim], t.values[i*t.dim:], t.noise[i*t.dim:]))
+	}
+	return z, jacobians
+}
+
+// search returns a search on the folds, with maps of the given kinds.
+func (t *table) search(folds []parts, kinds []columns.Kind) *search {
+	s := &search{dim: t.dim, seed: t.Seed}
+	for _, p := range folds {
+		var f fold
+		by := t.transform(p.rest, kinds)
+		f.rest, _ = t.coordinates(by, p.rest)
+		f.held, f.jacobians = t.coordinates(by, p.held)
+		s.folds = append(s.folds, f)
+	}
+	return s
+}
+
+// changed returns the search with another kind of map for column j; nil if the kind does not suit the column.
+func (t *table) changed(s *search, folds []parts, j int, from, to columns.Kind) *search {
+	out := &search{dim: s.dim, seed: s.seed}
+	for i, p := range folds {
+		was, _ := t.fitted(t.numbers[j], from, p.rest)
+		n, ok := t.fitted(t.numbers[j], to, p.rest)
+		if !ok {
+			return nil
+		}
+		f := fold{slices.Clone(s.folds[i].held), slices.Clone(s.folds[i].rest), slices.Clone(s.folds[i].jacobians)}
+		for k, row := range p.rest {
+			f.rest[k*t.dim+n.At], _ = n.Forward(t.values[row*t.dim+n.At], t.noise[row*t.dim:])
+		}
+		for k, row := range p.held {
+			x, noise := t.values[row*t.dim+n.At], t.noise[row*t.dim:]
+			_, before := was.Forward(x, noise)
+			z, slope := n.Forward(x, noise)
+			f.held[k*t.dim+n.At], f.jacobians[k] = z, f.jacobians[k]+math.Log(slope/before)
+		}
+		out.folds = append(out.folds, f)
+	}
+	return out
+}
+
+// chooseKinds returns the kind of map for each column. It first compares the same kind for all, since columns that determine each other
+// only gain together, and then tries the other kinds for one column after another. In a tie a column is linear.
+func (t *table) chooseKinds() (kinds []columns.Kind) {
+	all := []columns.Kind{columns.Linear, columns.Log, columns.NormalScores}
+	folds := t.split(choiceRows)
+	var s *search
+	var best trial
+	for _, kind := range all {
+		tried := t.uniform(kind)
+		if slices.Equal(tried, kinds) {
+			continue
+		}
+		other := t.search(folds, tried)
+		if got := other.grow(other.first(), min(t.most(), choiceComponents), func(trial) {}); s == nil || got.beats(best) {
+			kinds, s, best = tried, other, got
+		}
+	}
+	if float64(len(folds)*len(folds[0].rest)*best.components()*len(kinds))*float64(t.dim*t.dim) > choiceWork {
+		return kinds
+	}
+	for j, n := range t.numbers {
+		for _, kind := range all {
+			if kind == kinds[j] || len(n.Masses) > 0 {
+				continue
+			}
+			if other := t.changed(s, folds, j, kinds[j], kind); other != nil {
+				if got := other.continued(best, best.shrink, 6); got.beats(best) || kind == columns.Linear && !best.beats(got) {
+					kinds[j], s, best = kind, other, got
+				}
+			}
+		}
+	}
+	return kinds
+}

@@ -1,0 +1,302 @@
+package ask
+
+import (
+	"context"
+	"fmt"
+	"math"
+	"runtime"
+	"slices"
+
+	"golang.org/x/sync/errgroup"
+	"gonum.org/v1/gonum/floats"
+
+	"github.com/kelvin-ebm/kelvin/internal/fit/conditional"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
+)
+
+// This file answers by importance sampling. The proposal is the mixture of the leading model given the known cells, or a wide Gaussian for
+// a few real gaps, or independent sites. Few discrete gaps are enumerated.
+
+const (
+	mostGuessed     = 3       // real gaps of a row that a Gaussian may propose: in more dimensions it would miss narrow modes
+	mostSitesDrawn  = 32      // discrete gaps that independent sites may propose
+	mostEnumerated  = 1 << 12 // states of the gaps of a row
+	fewestEffective = 30      // draws: the error of a mean is then a fifth of the standard deviation
+	farOut          = 5       // standard deviations of the training rows beyond which a model is a guess
+	numbersAtOnce   = 2 << 20
+)
+
+// Streams of rng.Sample.
+const proposalStream, otherStream, choiceStream, noiseStream, rayStream = 1 << 20, 2 << 20, 3 << 20, 4 << 20, 5 << 20
+
+// weighted has draws of a conditional distribution.
+type weighted struct {
+	states     []float64 // [n·dim]
+	logWeights []float64 // [n]; nil for equal ones
+	// logMass is log ∫ exp(−E) over the gaps, in the units of the data, with its standard error.
+	logMass, logMassErr float64
+	ess                 float64 // +Inf for an enumeration
+	doubt               string  // why the draws are not reliable; "" if they are
+	remote              bool    // the known cells are far from the training rows
+}
+
+// effort says how many draws a row gets: first, and then four times as many until it has the ESS, up to most.
+type effort struct {
+	first, most int
+	ess         float64
+	seed        uint64
+	moderate    bool // see [conditional.Given.Moderate]
+}
+
+// proposes reports whether importance sampling is worth trying for a row.
+func (p *Product) proposes(row []float64) bool {
+	gaps := floats.Count(math.IsNaN, row)
+	switch lead := p.lead(); {
+	case gaps == 0 || lead.Mixture != nil:
+		return true
+	case lead.discrete():
+		return gaps <= mostSitesDrawn
+	default:
+		return gaps <= mostGuessed && p.spread != nil && lead.Ladder == nil
+	}
+}
+
+// gaussian returns the proposal of a model without a mixture. Its tails are heavy, since conditionals may lie far from the mean.
+func (p *Product) gaussian() *models.NormalMixture {
+	q := p.spread
+	if q == nil { // only complete rows are asked for
+		q = &models.Gaussian{Mean: make([]float64, p.lead().Data.Dim), Std: slices.Repeat([]float64{1}, p.lead().Data.Dim)}
+	}
+	return &models.NormalMixture{Weights: []float64{1}, Means: [][]float64{q.Mean}, Factors: [][]float64{q.Std}, Shares: []float64{0.8, 0.2}, Widths: []float64{1.2, 3}}
+}
+
+// weigh calls done with the draws for each of the asked rows, in any order. The draws of a row depend only on it, its index and the effort.
+func (p *Product) weigh(ctx context.Context, rows [][]float64, asked []int, e effort, done func(i int, w *weighted)) error {
+	if lead := p.lead(); lead.Mixture != nil && p.mixture == nil {
+		p.mixture = conditional.New(lead.Mixture)
+	}
+	for n := e.first; len(asked) > 0; n = min(4*n, e.most) {
+		var again []int
+		for some := range slices.Chunk(asked, max(1, numbersAtOnce/(n*p.lead().Data.Dim))) {
+			all, err := p.weighOnce(ctx, rows, some, n, e)
+			if err != nil {
+				return err
+			}
+			for k, w := range all {
+				// If the most draws could not reach a usable ESS, they are not tried.
+				if w.ess < e.ess && n < e.most && (w.ess*float64(e.most)/float64(n) >= min(e.ess/3, 1e4)) {
+					again = append(again, some[k])
+				} else {
+					done(some[k], w)
+				}
+			}
+		}
+		asked = again
+	}
+	return nil
+}
+
+// weighOnce makes n draws for each of some rows, and evaluates all of them in one batch.
+func (p *Product) weighOnce(ctx context.Context, rows [][]float64, some []int, n int, e effort) ([]*weighted, error) {
+	all := make([]*weighted, len(some))
+	var group errgroup.Group
+	group.SetLimit(runtime.GOMAXPROCS(0))
+	for k, i := range some {
+		group.Go(func() error {
+			all[k] = p.propose(p.inLead(rows[i]), n, e.moderate, rng.New(e.seed, rng.Sample, uint64(i), proposalStream+uint32(math.Ilogb(float64(n)))))
+			return ctx.Err()
+		})
+	}
+	if err := group.Wait(); err != nil {
+		return nil, err
+	}
+	var z []float64
+	for _, w := range all {
+		z = append(z, w.states...)
+	}
+	energy, err := p.aboveProposal(ctx, z, rng.New(e.seed, rng.Sample, uint64(some[0]), otherStream))
+	if err != nil {
+		return nil, err
+	}
+	for _, w := range all {
+		w.finish(energy[:len(w.logWeights)])
+		energy = energy[len(w.logWeights):]
+	}
+	return all, nil
+}
+
+// aboveProposal returns the energies of states [n·dim], without the part −log Mixture that a mixture as the proposal stands for.
+func (p *Product) aboveProposal(ctx context.Context, z []float64, stream *rng.Stream) (energy []float64, err error) {
+	lead := p.lead()
+	if lead.Mixture != nil {
+		energy, _, err = engine.AtPointsAgain(ctx, p.backend, &lead.network, lead.Network, lead.Weights, z, false)
+	} else {
+		energy, err = p.energies(ctx, lead, z)
+	}
+	if err != nil {
+		return nil, err
+	}
+	more, err := p.others(ctx, z, stream)
+	if more != nil {
+		floats.Add(energy, more)
+	}
+	for i := 0; i < len(energy) && lead.Box != nil; i++ {
+		if state := z[i*lead.Data.Dim : (i+1)*lead.Data.Dim]; slices.Min(state) < lead.Box.Lo || slices.Max(state) > lead.Box.Hi {
+			energy[i] = math.Inf(1)
+		}
+	}
+	return energy, err
+}
+
+// propose returns about n draws for a row of the leading model. Their weights and their mass still lack the energies.
+func (p *Product) propose(row []float64, n int, moderate bool, stream *rng.Stream) *weighted {
+	lead := p.lead()
+	x, gaps := lead.expand(row)
+	if lead.discrete() {
+		return lead.proposeSites(x, row, n, stream)
+	}
+	box, logScale := lead.box(x, gaps)
+	w := &weighted{logMass: logScale}
+	if slices.Equal(box.Lo, box.Hi) {
+		n, w.ess = 1, math.Inf(1)
+	}
+	w.states, w.logWeights = make([]float64, n*len(x)), make([]float64, n)
+	if lead.Mixture != nil {
+		given := p.mixture.Given(box)
+		background := 0 // the number of components that explain no training row
+		if lead.Mixture.Weights[0] < 1e-5 {
+			background, w.remote = 1, given.Share(0) > 0.5
+		}
+		if moderate && lead.MixtureRows > 0 {
+			given.Moderate(float64(lead.MixtureRows), background)
+		}
+		given.Draw(stream, w.states, w.logWeights)
+		return w
+	}
+	for j := 0; j < len(x) && lead.Labelled != nil; j++ {
+		w.remote = w.remote || box.Lo[j] == box.Hi[j] && math.Abs(box.Lo[j]-lead.Spread.Mean[j]) > farOut*lead.Spread.Std[j]
+	}
+	q := p.gaussian()
+	conditional.New(q).Given(box).Draw(stream, w.states, w.logWeights)
+	for i := range w.logWeights {
+		w.logWeights[i] -= q.LogProb(w.states[i*len(x) : (i+1)*len(x)])
+	}
+	return w
+}
+
+// box returns what an expanded row says about its state, and the logScale of [columns.Transform.Box].
+func (f rowForm) box(x []float64, gaps []bool) (box conditional.Box, logScale float64) {
+	if f.Transform != nil {
+		box.Lo, box.Hi, logScale = f.Transform.Box(x, gaps)
+		return box, logScale
+	}
+	for j, v := range x {
+		lo, hi := math.Inf(-1), math.Inf(1)
+		if gaps == nil || !gaps[j] {
+			z, slope := f.coordinate(j, v)
+			lo, hi, logScale = z, z, logScale+math.Log(math.Abs(slope))
+		}
+		box.Lo, box.Hi = append(box.Lo, lo), append(box.Hi, hi)
+	}
+	return box, logScale
+}
+
+// proposeSites returns every state of the gaps of a row if these are few, else n draws of independent sites. x is the expanded row.
+func (f rowForm) proposeSites(x, row []float64, n int, stream *rng.Stream) *weighted {
+	var free []Cell
+	count := 1.0
+	for i, c := range f.cells {
+		if math.IsNaN(row[i]) {
+			free, count = append(free, c), count*float64(len(c.Values))
+		}
+	}
+	w, every := &weighted{}, count <= float64(max(n, mostEnumerated))
+	if every {
+		n, w.ess = int(count), math.Inf(1)
+	}
+	shares := make([][]float64, len(free))
+	for k, c := range free {
+		shares[k] = f.siteShares(c)
+	}
+	w.states, w.logWeights = slices.Repeat(x, n), make([]float64, n)
+	for i := range n {
+		rest := i
+		for k, c := range free {
+			v := rest % len(c.Values)
+			if rest /= len(c.Values); every {
+				w.logWeights[i] += math.Log(float64(len(c.Values)))
+			} else {
+				v = 0
+				for u := stream.Float64() - shares[k][0]; u >= 0 && v < len(c.Values)-1; u -= shares[k][v] {
+					v++
+				}
+				w.logWeights[i] -= math.Log(shares[k][v])
+			}
+			if f.isBit(c) {
+				w.states[i*len(x)+c.At] = float64(v)
+			} else {
+				w.states[i*len(x)+c.At+v] = 1
+			}
+		}
+	}
+	return w
+}
+
+// siteShares returns the frequencies of the values of a site in the training, mixed with a tenth of equal ones.
+func (f rowForm) siteShares(c Cell) []float64 {
+	logs := make([]float64, len(c.Values))
+	if f.Sites != nil && f.isBit(c) {
+		logs[1] = f.Sites.Logs[c.At]
+	} else if f.Sites != nil {
+		copy(logs, f.Sites.Logs[c.At:])
+	}
+	total := floats.LogSumExp(logs)
+	for v, l := range logs {
+		logs[v] = 0.9*math.Exp(l-total) + 0.1/float64(len(logs))
+	}
+	return logs
+}
+
+// finish weighs the draws by their energies. A draw whose energy is not a number gets no weight.
+func (w *weighted) finish(energy []float64) {
+	largest := 0.0
+	for i, e := range energy {
+		if w.logWeights[i] -= e; math.IsNaN(w.logWeights[i]) {
+			w.logWeights[i] = math.Inf(-1)
+		} else if !math.IsInf(e, 0) {
+			largest = max(largest, math.Abs(e))
+		}
+	}
+	n, total := float64(len(energy)), floats.LogSumExp(w.logWeights)
+	if w.logMass += total - math.Log(n); math.IsInf(total, 0) {
+		w.ess, w.doubt = 0, "the energy is not finite for any value of the gaps"
+		return
+	}
+	if math.IsInf(w.ess, 1) {
+		w.logMassErr = 2e-7 * (1 + largest) // the rounding of float32
+		return
+	}
+	squares := 0.0
+	for _, l := range w.logWeights {
+		squares += math.Exp(2 * (l - total))
+	}
+	w.ess, w.logMassErr = 1/squares, math.Sqrt(max(squares-1/n, 1e-12))
+	if w.ess < min(fewestEffective, n/2) {
+		w.doubt = fmt.Sprintf("ESS %.0f of %.0f draws", w.ess, n)
+	}
+}
+
+// shares returns the weights with the sum 1.
+func (w *weighted) shares(dim int) []float64 {
+	n := len(w.states) / dim
+	if w.logWeights == nil {
+		return slices.Repeat([]float64{1 / float64(n)}, n)
+	}
+	out, total := make([]float64, n), floats.LogSumExp(w.logWeights)
+	for i, l := range w.logWeights {
+		out[i] = math.Exp(l - total)
+	}
+	return out
+}

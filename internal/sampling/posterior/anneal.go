@@ -1,0 +1,156 @@
+package posterior
+
+import (
+	"math"
+	"slices"
+
+	"gonum.org/v1/gonum/floats"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+)
+
+const (
+	particles  = 256
+	mostStages = 150
+	stageMoves = 2
+	wideSteps  = 4 // leapfrog steps of a move away from the fitted reference, at most
+)
+
+// wideReference returns the prior, or a distribution that covers the origin and all places several times over.
+func (r *run) wideReference() *mixture {
+	if r.prior != nil {
+		return r.prior
+	}
+	dim := r.dim()
+	mean, std := make([]float64, dim), make([]float64, dim)
+	least := r.logMass() + math.Log(noMass)
+	for j, b := range r.bounds {
+		lo, hi := -3*r.Scale, 3*r.Scale
+		if !b.free() {
+			lo, hi = -1.7, 1.7 // like the uniform distribution between two bounds
+		}
+		for _, p := range r.places {
+			if reach := 2 * p.shape.std(j); p.logMass > least && p.effective > 0.1 {
+				lo, hi = min(lo, 1.5*p.y[j]-reach), max(hi, 1.5*p.y[j]+reach)
+			} else if p == r.places[0] { // it may be the end of a funnel's neck, far from the mass
+				lo, hi = min(lo, p.y[j]), max(hi, p.y[j])
+			}
+		}
+		mean[j], std[j] = (lo+hi)/2, (hi-lo)/2
+	}
+	return newMixture([]*component{newComponent(mean, diagonalOf(std), nearlyNormal(dim))}, []float64{1})
+}
+
+// stage is a temperature that the particles have passed.
+type stage struct {
+	kernel
+	states []point
+}
+
+// anneal takes particles from the wide reference to the target by sequential Monte Carlo (Del Moral, Doucet and Jasra 2006). It finds
+// mass that no descent points to: a plateau, the mouth of a funnel, the slab around a spike. Its stages become the rungs of the wide
+// ladder. states are those at the target; nil if it did not get there.
+func (r *run) anneal(wide *mixture) (stages []stage, states []point) {
+	var chains []*chain
+	for tries := 0; len(chains) < particles && tries < 16; tries++ {
+		ys := make([][]float64, 2*particles)
+		for i := range ys {
+			ys[i] = wide.draw(r.z)
+		}
+		for _, p := range insideOnly(r.at(ys)) {
+			chains = append(chains, &chain{point: p, logQ: wide.logDensity(p.y)})
+		}
+	}
+	if len(chains) < 8 {
+		return nil, nil
+	}
+	k := &kernel{q: wide, step: 0.5, path: fullPath, mostSteps: wideSteps}
+	for k.beta < 1 {
+		if len(stages) == mostStages || r.late(annealTime) {
+			r.cutShort = r.cutShort || r.late(annealTime)
+			return nil, nil
+		}
+		var shares []float64
+		k.beta, shares = nextBeta(chains, k.beta)
+		next := make([]*chain, particles)
+		for i, from := range subsample.Systematic(shares, particles, r.z.Float64()) {
+			next[i] = &chain{point: chains[from].point, kernel: k}
+		}
+		chains, k.metric = next, metricOf(next)
+		for range stageMoves {
+			r.move(chains)
+			k.tune(1)
+		}
+		stages = append(stages, stage{*k, pointsOf(chains)})
+	}
+	for range 8 {
+		r.move(chains)
+		k.tune(1)
+		states = append(states, pointsOf(chains)...)
+	}
+	return stages, states
+}
+
+func pointsOf(chains []*chain) []point {
+	out := make([]point, len(chains))
+	for i, c := range chains {
+		out[i] = c.point
+	}
+	return out
+}
+
+// nextBeta returns the largest β up to 1 at which half of the particles are effective, with their weights.
+func nextBeta(chains []*chain, beta float64) (float64, []float64) {
+	logs := make([]float64, len(chains))
+	weights := func(by float64) ([]float64, bool) {
+		for i, c := range chains {
+			logs[i] = by * c.v()
+		}
+		shares, _, effective := normalised(logs)
+		return shares, effective >= float64(len(chains))/2
+	}
+	if shares, enough := weights(1 - beta); enough {
+		return 1, shares
+	}
+	lo, hi := math.Log(max(1e-6*beta, 1e-300)), math.Log(1-beta)
+	for range 24 {
+		if _, enough := weights(math.Exp((lo + hi) / 2)); enough {
+			lo = (lo + hi) / 2
+		} else {
+			hi = (lo + hi) / 2
+		}
+	}
+	shares, _ := weights(math.Exp(hi))
+	return min(1, beta+math.Exp(hi)), shares
+}
+
+// metricOf returns the factor of the inverse mean curvature of the chains' density, which is the second moment of its gradient. Unlike the
+// covariance, it does not grow with the distance between modes; that only stands in where the density is flat. Large gradients are shortened.
+func metricOf(chains []*chain) triangle {
+	dim, n := len(chains[0].y), float64(len(chains))
+	spread := around(pointsOf(chains), 1)
+	forces, lengths := make([][]float64, len(chains)), make([]float64, len(chains))
+	for i, c := range chains {
+		forces[i] = floats.ScaleTo(make([]float64, dim), -c.beta, c.gradient)
+		c.q.logDensity(c.y)
+		c.q.addGradient(forces[i], 1-c.beta)
+		for j, v := range forces[i] {
+			lengths[i] = math.Hypot(lengths[i], v*spread.std(j))
+		}
+	}
+	most := slices.Sorted(slices.Values(lengths))[len(lengths)*3/4]
+	curvature := newTriangle(dim, 4*dim <= len(chains))
+	for i, f := range forces {
+		if lengths[i] > 0 && finite(lengths[i]) {
+			floats.Scale(min(1, most/lengths[i]), f)
+			curvature.addOuter(1/n, f)
+		}
+	}
+	for j, row := range curvature {
+		row[len(row)-1] += 0.3 / math.Pow(spread.std(j), 2)
+	}
+	if factor := curvature.inverseFactor(); factor != nil {
+		return factor
+	}
+	return spread.factor
+}

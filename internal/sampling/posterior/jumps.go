@@ -1,0 +1,62 @@
+package posterior
+
+import (
+	"math"
+	"slices"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+)
+
+// Nearly independent coordinates with heavy tails or several modes each have more combinations than a mixture has components. Jumps
+// propose one coordinate at a time from its marginal distribution, with a Metropolis test.
+
+const (
+	mostJumps   = 8   // of a chain in a scan
+	usefulJumps = 0.3 // the acceptance below which they are given up, since the coordinates depend on each other
+)
+
+// jumps are the proposals of a leg.
+type jumps struct {
+	marginals       []*mixture // of one dimension, [dim]
+	tried, accepted float64
+}
+
+// newJumps takes the marginal distributions of the reference, and of the places if the reference does not have them.
+func (r *run) newJumps(q *mixture) *jumps {
+	parts, weights := slices.Clone(q.parts), slices.Clone(q.weights)
+	for _, p := range subsample.Evenly(r.places, 1, mostParts) {
+		if r.crowded {
+			parts, weights = append(parts, p.shape), append(weights, 4/float64(min(len(r.places), mostParts)))
+		}
+	}
+	out := &jumps{}
+	for j := range r.dim() {
+		narrowed := make([]*component, len(parts))
+		for k, c := range parts {
+			narrowed[k] = newComponent(c.mean[j:j+1], triangle{{c.std(j)}}, c.degrees)
+		}
+		out.marginals = append(out.marginals, newMixture(narrowed, weights))
+	}
+	return out
+}
+
+// jump tries other values of some coordinates, one after another, in every chain.
+func (r *run) jump(by *jumps, chains []*chain) {
+	for _, j := range r.z.Perm(r.dim())[:min(r.dim(), mostJumps)] {
+		m, ys := by.marginals[j], make([][]float64, len(chains))
+		for i, c := range chains {
+			ys[i] = shifted(c.y, j, m.draw(r.z)[0])
+		}
+		for i, p := range r.at(ys) {
+			if by.tried++; !p.inside() {
+				continue
+			}
+			c, logQ := chains[i], chains[i].q.logDensity(p.y)
+			gain := c.beta*(c.energy-p.energy) + (1-c.beta)*(logQ-c.logQ) + m.logDensity(c.y[j:j+1]) - m.logDensity(p.y[j:j+1])
+			if math.Log(r.z.Float64()) < gain {
+				p.gradient = slices.Clone(p.gradient)
+				c.point, c.logQ, by.accepted = p, logQ, by.accepted+1
+			}
+		}
+	}
+}
