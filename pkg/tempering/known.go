@@ -3,7 +3,6 @@ package tempering
 import (
 	"fmt"
 	"math"
-	"strings"
 
 	"gonum.org/v1/gonum/stat/distuv"
 )
@@ -165,9 +164,7 @@ func NewOtherPath(r *Round) *OtherPath {
 	if r.LogZ == nil {
 		return nil
 	}
-	verdict, _, _ := strings.Cut(r.Verdict(), ":")
-	verdict, _, _ = strings.Cut(verdict, ",")
-	return &OtherPath{LogZ: r.LogZ.Bridge, Err: r.LogZ.BridgeErr, Verdict: verdict, Mixes: r.Mixes()}
+	return &OtherPath{LogZ: r.LogZ.Bridge, Err: r.LogZ.BridgeErr, Verdict: r.Status().Phrase(), Mixes: r.Mixes()}
 }
 
 // OffTemperatures returns how far log Z is from that along temperatures, in standard errors of the difference; NaN if one of them is not known.

@@ -71,6 +71,10 @@ type Round struct {
 	Elsewhere *Elsewhere `json:"elsewhere,omitempty"`
 	// Checks has findings that need more than the chains, such as a search for modes. A text may end in "; do: " and what helps.
 	Checks []Finding `json:"checks,omitempty"`
+	// CheckCodes has the code of each of Checks, see [Round.AddCheck]; it may be shorter.
+	CheckCodes []string `json:"check_codes,omitempty"`
+	// Divergences is the number of trajectories of the target rung whose Hamiltonian rose by more than 1000. Only rounds with Search count them.
+	Divergences uint64 `json:"divergences,omitempty"`
 	// Search says where modes were looked for, if the sampler has chosen reference, ladder and steps by itself; otherwise it is nil.
 	Search *Search `json:"search,omitempty"`
 	// Temperatures has log Z along a ladder of temperatures, for a round along past models; nil if it is not known.

@@ -32,22 +32,35 @@ const enoughRHat, apartRHat = 1.01, 1.1
 const FewestForRHat = 3
 
 // rules are the checks for every round. Each skips values that the round does not have.
-var rules = []func(*Round) []diagnosis{
-	(*Round).otherStarts, (*Round).bothPaths, (*Round).drift, (*Round).nearly, (*Round).travel, (*Round).agreement, (*Round).knownDistribution, (*Round).numbers, (*Round).pairs, (*Round).exploration, (*Round).energies,
-	(*Round).evidence, (*Round).healthy,
+var rules = []struct {
+	code  string // see [Advice]
+	check func(*Round) []diagnosis
+}{
+	{"missed_mode", (*Round).otherStarts},
+	{"paths_disagree", (*Round).bothPaths},
+	{"drift", (*Round).drift},
+	{"r_hat", (*Round).nearly},
+	{"round_trips", (*Round).travel},
+	{"r_hat", (*Round).agreement},
+	{"ess", (*Round).effectiveSamples},
+	{"known_values", (*Round).knownDistribution},
+	{"non_finite", (*Round).numbers},
+	{"rungs", (*Round).pairs},
+	{"explorer", (*Round).exploration},
+	{"overlap", (*Round).energies},
+	{"log_z", (*Round).evidence},
+	{"round_trips", (*Round).healthy},
 }
 
-func (r *Round) diagnose() []diagnosis {
-	var all []diagnosis
-	for _, f := range r.Checks { // first among equally serious ones: they name a cause, the chains only its symptoms
-		what, cure, _ := strings.Cut(f.Text, "; do: ")
-		all = append(all, diagnosis{f.Level, what, cure})
-	}
+func (r *Round) diagnose() []Advice {
+	all := r.checks() // first among equally serious ones: they name a cause, the chains only its symptoms
 	for _, rule := range rules {
-		all = append(all, rule(r)...)
+		for _, d := range rule.check(r) {
+			all = append(all, Advice{Code: rule.code, Level: d.level, Problem: d.what, Remedy: d.cure})
+		}
 	}
-	slices.SortStableFunc(all, func(a, b diagnosis) int {
-		return slices.Index(levels, a.level) - slices.Index(levels, b.level)
+	slices.SortStableFunc(all, func(a, b Advice) int {
+		return slices.Index(levels, a.Level) - slices.Index(levels, b.Level)
 	})
 	return all
 }
@@ -56,11 +69,11 @@ func (r *Round) diagnose() []diagnosis {
 func (r *Round) Findings() []Finding {
 	var out []Finding
 	for _, d := range r.diagnose() {
-		text := d.what
-		if d.cure != "" {
-			text += ": " + d.cure
+		text := d.Problem
+		if d.Remedy != "" {
+			text += ": " + d.Remedy
 		}
-		out = append(out, Finding{d.level, text})
+		out = append(out, Finding{d.Level, text})
 	}
 	return out
 }
@@ -69,57 +82,68 @@ func (r *Round) Findings() []Finding {
 // for every statistic of the target chains; what it cannot know is in [Unseen].
 func (r *Round) Verdict() string {
 	all := r.diagnose()
-	warnings := 0
-	for _, d := range all {
-		if d.level == "warn" {
-			warnings++
+	status, reason := r.judge(all)
+	if n := countWarnings(all); status == StatusMixes && n > 0 {
+		return fmt.Sprintf("%s, with %s: %s; %s", status.Phrase(), number(n, "warning"), reason, all[0])
+	}
+	return status.Phrase() + ": " + reason
+}
+
+func countWarnings(all []Advice) (n int) {
+	for _, a := range all {
+		if a.Level == "warn" {
+			n++
 		}
 	}
-	gravest := ""
+	return n
+}
+
+// judge returns the status for the results of diagnose, and its reason in words.
+func (r *Round) judge(all []Advice) (Status, string) {
+	var gravest Advice
 	if len(all) > 0 {
-		gravest = all[0].what
-		if cure := all[0].cure; cure != "" {
-			gravest += "; do: " + cure
-		}
+		gravest = all[0]
 	}
+	improper := slices.IndexFunc(all, func(a Advice) bool { return a.Code == "improper" })
+	unfinished := slices.IndexFunc(all, func(a Advice) bool { return a.Code == "unfinished_search" })
 	_, rhat := largest(r.RHat, 1)
 	switch {
-	case len(all) > 0 && all[0].level == "bad" && r.missesKnown():
-		return "misses the known distribution: " + gravest
-	case len(all) > 0 && all[0].level == "bad":
-		return "does not mix: " + gravest
+	case improper >= 0:
+		return StatusImproper, all[improper].String()
+	case gravest.Level == "bad" && r.missesKnown():
+		return StatusMissesKnown, gravest.String()
+	case gravest.Level == "bad":
+		return StatusDoesNotMix, gravest.String()
 	case r.Settles:
-		return "not known: every sample is the end of its own chain, and nothing shows whether the chain was long enough"
+		return StatusUnknown, "every sample is the end of its own chain, and nothing shows whether the chain was long enough"
 	case r.Search != nil && r.Search.CutShort:
-		return "too short to say: the time ran out during the search for modes; do: allow more (--time)"
+		return StatusTooShort, "the time ran out during the search for modes; do: allow more (--time)"
+	case r.tooShort() && countWarnings(all) > 0:
+		return StatusTooShort, r.length() + "; " + gravest.String()
 	case r.tooShort():
-		line := "too short to say: " + r.length()
-		if warnings > 0 {
-			line += "; " + gravest
-		}
-		return line
+		return StatusTooShort, r.length()
 	case r.few():
-		return fmt.Sprintf("not known: R̂ compares %ss, and there %s; do: %s", r.noun(), isOrAre(r.Ladders), "use 4 or more "+r.key("tempering.chains"))
+		return StatusUnknown, fmt.Sprintf("R̂ compares %ss, and there %s; do: use 4 or more %s", r.noun(), isOrAre(r.Ladders), r.key("tempering.chains"))
 	case math.IsNaN(rhat) && len(r.Betas) < 2:
-		return "not known: one rung, and no R̂"
+		return StatusUnknown, "one rung, and no R̂"
 	case math.IsNaN(rhat):
-		return "not known: no R̂ of the target rung, whose numbers are constant or not finite"
+		return StatusUnknown, "no R̂ of the target rung, whose numbers are constant or not finite"
+	case unfinished >= 0:
+		return StatusUnknown, all[unfinished].String()
 	case !mixed(rhat) || r.drift() != nil:
-		return "not yet mixed: " + gravest
-	case warnings > 0:
-		return fmt.Sprintf("mixes, with %s: %s; %s", number(warnings, "warning"), r.summary(), gravest)
+		return StatusNotYetMixed, gravest.String()
 	}
-	return "mixes: " + r.summary()
+	return StatusMixes, r.summary()
 }
 
 // Warnings returns the findings that a reader must know in addition to the verdict, which has the most serious one.
 func (r *Round) Warnings() (out []string) {
 	verdict := r.Verdict()
 	for _, d := range r.diagnose() {
-		if (d.level == "bad" || d.level == "warn") && !strings.Contains(verdict, d.what) {
-			text := d.what
-			if d.cure != "" {
-				text += ": " + d.cure
+		if (d.Level == "bad" || d.Level == "warn") && !strings.Contains(verdict, d.Problem) {
+			text := d.Problem
+			if d.Remedy != "" {
+				text += ": " + d.Remedy
 			}
 			out = append(out, text)
 		}
@@ -128,7 +152,7 @@ func (r *Round) Warnings() (out []string) {
 }
 
 // Mixes reports whether the verdict is that the round mixes, with warnings or without.
-func (r *Round) Mixes() bool { return strings.HasPrefix(r.Verdict(), "mixes") }
+func (r *Round) Mixes() bool { return r.Status() == StatusMixes }
 
 // LogZDoubt says why log Z of the round, and a likelihood that depends on it, must not be reported; "" if they are reliable. All code that
 // shows one of them uses this rule: a value with a doubt is never a headline.
@@ -163,7 +187,7 @@ func (r *Round) heavyTailed() bool {
 // SamplesDoubt says why no statistic of the samples, such as a distance from the data, must be reported: the model would be blamed for what
 // its ladder has missed. It is "" if they are reliable. Chains without swaps have no ladder, and a round that is too short proves nothing.
 func (r *Round) SamplesDoubt() string {
-	if all := r.diagnose(); len(r.Betas) < 2 || len(all) == 0 || all[0].level != "bad" {
+	if all := r.diagnose(); len(r.Betas) < 2 || len(all) == 0 || all[0].Level != "bad" {
 		return ""
 	}
 	return "verdict of its ladder: " + r.Verdict()

@@ -65,6 +65,11 @@ func (r *Round) agreement() (out []diagnosis) {
 		}
 		out = append(out, r.disagreement(level, name, rhat))
 	}
+	return out
+}
+
+// effectiveSamples checks whether there are enough for R̂ and for standard errors.
+func (r *Round) effectiveSamples() (out []diagnosis) {
 	if name, ess := largest(r.ESS, -1); math.Floor(ess) < 400 {
 		out = append(out, diagnosis{"warn", fmt.Sprintf("%.0f effective samples of %s, want 400", math.Floor(ess), name), r.longer()})
 	}

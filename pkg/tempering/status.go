@@ -1,0 +1,85 @@
+package tempering
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+)
+
+// Status is the kind of a verdict. Programs branch on it; the words of [Round.Verdict] are for people, and may change.
+type Status string
+
+// The kinds of verdicts. Samples may be used only with StatusMixes.
+const (
+	StatusMixes       Status = "mixes"         // with warnings or without
+	StatusNotYetMixed Status = "not_yet_mixed" // the chains nearly agree; more scans should help
+	StatusTooShort    Status = "too_short"     // too few scans, or too little time, to judge
+	StatusUnknown     Status = "unknown"       // there is no R̂, or the search for modes is unfinished
+	StatusDoesNotMix  Status = "does_not_mix"
+	StatusMissesKnown Status = "misses_known" // the chains agree with each other, but not with known values
+	StatusImproper    Status = "improper"     // exp(−E) has no integral
+)
+
+// Phrase returns the words with which a verdict of this kind begins, such as "does not mix"; "" for an unknown kind.
+func (s Status) Phrase() string { return phrases[s] }
+
+var phrases = map[Status]string{
+	StatusMixes:       "mixes",
+	StatusNotYetMixed: "not yet mixed",
+	StatusTooShort:    "too short to say",
+	StatusUnknown:     "not known",
+	StatusDoesNotMix:  "does not mix",
+	StatusMissesKnown: "misses the known distribution",
+	StatusImproper:    "no distribution",
+}
+
+// Advice is a problem of a round, with what helps.
+type Advice struct {
+	// Code names the check that has found the problem, such as r_hat or divergences. docs/scripting.md lists the codes.
+	Code    string `json:"code"`
+	Level   string `json:"level"` // bad, warn or note, as in [Finding]
+	Problem string `json:"problem"`
+	Remedy  string `json:"remedy,omitempty"`
+}
+
+// String returns the problem and the remedy as they appear in a verdict.
+func (a Advice) String() string {
+	if a.Remedy == "" {
+		return a.Problem
+	}
+	return a.Problem + remedyPrefix + a.Remedy
+}
+
+const remedyPrefix = "; do: "
+
+// Status returns the kind of the round's verdict.
+func (r *Round) Status() Status {
+	status, _ := r.judge(r.diagnose())
+	return status
+}
+
+// Advice returns the problems of the round, the most serious first.
+func (r *Round) Advice() []Advice {
+	return slices.DeleteFunc(r.diagnose(), func(a Advice) bool { return a.Level == "ok" })
+}
+
+// AddCheck records in Checks a problem that the chains cannot see by themselves. The code improper gives the round [StatusImproper].
+func (r *Round) AddCheck(a Advice) {
+	r.CheckCodes = append(r.CheckCodes, make([]string, max(0, len(r.Checks)-len(r.CheckCodes)))...)
+	r.CheckCodes = append(r.CheckCodes, a.Code)
+	r.Checks = append(r.Checks, Finding{Level: a.Level, Text: a.String()})
+}
+
+// checks is the inverse of AddCheck. Rounds that were stored without codes get the code check.
+func (r *Round) checks() []Advice {
+	var all []Advice
+	for i, f := range r.Checks {
+		a := Advice{Code: "check", Level: f.Level}
+		a.Problem, a.Remedy, _ = strings.Cut(f.Text, remedyPrefix)
+		if i < len(r.CheckCodes) {
+			a.Code = cmp.Or(r.CheckCodes[i], a.Code)
+		}
+		all = append(all, a)
+	}
+	return all
+}
