@@ -78,13 +78,13 @@ func (r *run) anneal(wide *mixture) (stages []stage, states []point) {
 		}
 		chains, k.metric = next, metricOf(next)
 		for range stageMoves {
-			r.move(chains)
+			r.move(chains, r.z.Uint64())
 			k.tune(1)
 		}
 		stages = append(stages, stage{*k, pointsOf(chains)})
 	}
 	for range 8 {
-		r.move(chains)
+		r.move(chains, r.z.Uint64())
 		k.tune(1)
 		states = append(states, pointsOf(chains)...)
 	}

@@ -12,25 +12,21 @@ import (
 // check adds to a measured round what its chains cannot see by themselves.
 // newMode says that one has arrived which the reference lacks.
 func (w *watch) check(r *tempering.Round, newMode bool) {
-	find := func(level, format string, args ...any) {
-		r.Checks = append(r.Checks, tempering.Finding{Level: level, Text: fmt.Sprintf(format, args...)})
+	for _, a := range w.searchAdvice() {
+		r.AddCheck(a)
 	}
-	if w.noIntegral != "" {
-		find("bad", "%s", w.noIntegral)
+	if w.isImproper() {
 		return
 	}
-	if p, expected, found := w.missed(r); p != nil {
-		x, _ := w.original(p.y)
-		find("bad", "the mode at %.4g has about %.2g %% of the mass, and %.2g %% of the samples; do: give starting points in every mode (--starts), or bounds", x[:min(len(x), 4)], 100*expected, 100*found)
+	if problem := w.missed(r, w.states(0)); problem != "" {
+		r.AddCheck(tempering.Advice{Code: "missed_mode", Level: "bad", Problem: problem, Remedy: "give starting points in every mode (--starts), or bounds"})
 	}
 	if newMode {
-		find("bad", "a mode that the reference lacks has arrived at the end; do: give bounds (--lower, --upper), or starting points in every mode (--starts)")
+		r.AddCheck(tempering.Advice{Code: "missed_mode", Level: "bad",
+			Problem: "a mode that the reference lacks has arrived at the end", Remedy: narrowSearch})
 	}
-	if modes, _ := w.modes(); w.crowded && !w.dwindling {
-		find("warn", "the search ended at %d modes while it still found more; do: bound the parameters (--lower, --upper), or order those that can be exchanged", modes)
-	}
-	if ratio := w.unequal(); ratio > 30 && w.dim() > 3 && w.Prior == nil && w.Starts == nil {
-		find("warn", "the modes differ in volume by a factor of %.2g, and in %d dimensions the search can miss a narrow one; do: give draws of the prior (--prior), or starting points (--starts)", ratio, w.dim())
+	if w.divergences > 0 {
+		r.AddCheck(w.divergenceAdvice())
 	}
 	if _, effective, _, _ := r.Yield(); r.LogZ != nil && effective > 0 {
 		// A region with less mass than one effective sample may have had no visit, and then is in no estimate. Where swaps do not reach, the
@@ -46,15 +42,68 @@ func (w *watch) check(r *tempering.Round, newMode bool) {
 		ys = append(ys, p.y)
 	}
 	if slices.ContainsFunc(w.unchecked(ys), w.noisy) {
-		find("bad", "the energy jumps with the last digits of float64 where the samples are; do: subtract large constants from the parameters, or write the model non-centred")
+		r.AddCheck(tempering.Advice{Code: "rounding", Level: "bad",
+			Problem: "the energy jumps with the last digits of float64 where the samples are",
+			Remedy:  "subtract large constants from the parameters, or write the model non-centred"})
 	}
 }
 
+const narrowSearch = "give bounds (--lower, --upper), or starting points in every mode (--starts)"
+
+// searchAdvice returns what the search has found out about itself and the support. It holds whichever kernel follows.
+func (r *run) searchAdvice() (all []tempering.Advice) {
+	const maxVolumeRatio, manySingletons, singletonShare = 30, 20, 0.1
+	if r.isImproper() {
+		return []tempering.Advice{r.noIntegral}
+	}
+	warn := func(code, problem, remedy string) {
+		all = append(all, tempering.Advice{Code: code, Level: "warn", Problem: problem, Remedy: remedy})
+	}
+	modes, _ := r.modes()
+	once := r.singletons()
+	switch {
+	case r.dwindling:
+	case r.crowded:
+		warn("many_modes", fmt.Sprintf("the search ended at %d modes while it still found more", modes),
+			"bound the parameters (--lower, --upper), or order those that can be exchanged")
+	case len(r.unresolved) > 0:
+		warn("unfinished_search", "the search is unfinished: the energy has more minima along "+r.Names[r.unresolved[0]]+" than a scan resolves",
+			"give this parameter narrower bounds (--lower, --upper)")
+	case r.rugged != 1 && once >= manySingletons && float64(once) > singletonShare*float64(len(r.minima)): // a scan has seen all minima of one coordinate
+		warn("many_modes", fmt.Sprintf("the search is unfinished: %d of %d descents ended in a minimum that no other reached, and a deeper one may exist", once, len(r.minima)), narrowSearch)
+	}
+	if ratio := r.unequal(); ratio > maxVolumeRatio && r.dim() > 3 && r.Prior == nil && r.Starts == nil {
+		warn("unequal_modes", fmt.Sprintf("the modes differ in volume by a factor of %.2g, and in %d dimensions the search can miss a narrow one", ratio, r.dim()),
+			"give draws of the prior (--prior), or starting points (--starts)")
+	}
+	if r.plateau.Code != "" {
+		all = append(all, r.plateau)
+	}
+	return all
+}
+
+// divergenceAdvice judges the divergent trajectories. Unlike in plain HMC a few prove no bias: some moves take the metric of another mode, and
+// swaps lead where steps do not. They are a warning if they are many, or if descents have gone far below all samples, as into a funnel.
+func (w *watch) divergenceAdvice() tempering.Advice {
+	const manyShare, neckDepth = 0.05, 10
+	moves := w.scans * w.Ladders
+	a := tempering.Advice{Code: "divergences", Level: "note", Problem: fmt.Sprintf("%d of %d trajectories diverged", w.divergences, moves)}
+	depth := slices.MinFunc(w.states(0), lowerEnergy).energy - w.lowest
+	if depth > neckDepth+float64(w.dim())/2 { // samples of a normal distribution lie dim/2 above its minimum
+		a.Problem += fmt.Sprintf(", and the energy falls %.3g nats below all samples: they may lack the neck of a funnel", depth)
+	} else if float64(w.divergences) < manyShare*float64(moves) {
+		return a
+	}
+	a.Level = "warn"
+	a.Remedy = "write the model so that the scales of its parameters do not depend on each other (non-centred)"
+	return a
+}
+
 // unequal returns the ratio of the largest and the smallest volume of the modes with at least 1 % of the mass.
-func (w *watch) unequal() float64 {
+func (r *run) unequal() float64 {
 	lo, hi := math.Inf(1), math.Inf(-1)
-	for _, p := range w.places {
-		if p.isolated && p.logMass > w.logMass()+math.Log(0.01) {
+	for _, p := range r.places {
+		if p.isolated && p.logMass > r.logMass()+math.Log(0.01) {
 			lo, hi = min(lo, p.shape.logPeak), max(hi, p.shape.logPeak)
 		}
 	}
@@ -77,15 +126,15 @@ func (w *watch) unreached(r *tempering.Round) (share float64) {
 	return share
 }
 
-// missed returns a place at which the round has far fewer states than importance sampling promises, with both shares; nil if there is none.
-func (w *watch) missed(r *tempering.Round) (_ *place, expected, found float64) {
-	all := w.logMass()
-	if r.LogZ != nil {
-		all = r.LogZ.Bridge
+// missed describes a place at which a round has far fewer states than importance sampling promises; "" if there is none.
+func (r *run) missed(round *tempering.Round, states []point) string {
+	all := r.logMass()
+	if round.LogZ != nil {
+		all = round.LogZ.Bridge
 	}
-	states, z := subsample.Evenly(w.states(0), 1, mostFitted), make([]float64, w.dim())
-	for _, p := range w.places {
-		expected = math.Exp(p.logMass - all)
+	states, z := subsample.Evenly(states, 1, mostFitted), make([]float64, r.dim())
+	for _, p := range r.places {
+		expected := math.Exp(p.logMass - all)
 		if expected < max(0.005, 20/float64(len(states))) {
 			continue
 		}
@@ -95,9 +144,10 @@ func (w *watch) missed(r *tempering.Round) (_ *place, expected, found float64) {
 		if p.effective*placeDraws >= 8 {
 			tolerance = 4
 		}
-		if found = float64(len(inCore)) / float64(len(states)); tolerance*found < expected {
-			return p, expected / (1 + expected - found), found
+		if found := float64(len(inCore)) / float64(len(states)); tolerance*found < expected {
+			x, _ := r.original(p.y)
+			return fmt.Sprintf("the mode at %.4g has about %.2g %% of the mass, and %.2g %% of the samples", x[:min(len(x), 4)], 100*expected/(1+expected-found), 100*found)
 		}
 	}
-	return nil, 0, 0
+	return ""
 }

@@ -10,20 +10,24 @@ import (
 const (
 	descentSteps  = 250 // evaluations of a descent, at most
 	descentMemory = 12  // past steps from which the direction is computed
+
+	maxStalledSteps = 3
+	energyTolerance = 1e-7  // the gain of a step below which it has stalled
+	minDecrease     = 1e-13 // the expected gain below which a descent has converged
 )
 
 // descent is a minimisation by L-BFGS with backtracking (Nocedal and Wright, Numerical Optimization, 2006, chapter 7). Where the curvature
 // is not positive, as in a heavy tail, it lengthens its steps instead.
 type descent struct {
-	point     // the lowest so far
-	direction []float64
-	step      float64
-	slope     float64
-	s, change [][]float64 // steps, and the changes of the gradient
-	products  []float64   // of these two
-	variance  []float64   // the diagonal of the inverse Hessian
-	calm      int         // successive steps that gained nothing
-	done      bool
+	point        // the lowest so far
+	direction    []float64
+	step         float64
+	slope        float64
+	s, change    [][]float64 // steps, and the changes of the gradient
+	products     []float64   // of these two
+	variance     []float64   // the diagonal of the inverse Hessian
+	stalledSteps int         // successive steps that gained nothing
+	done         bool
 }
 
 // descend runs descents side by side, from points inside, until they end or the time for the search is over.
@@ -31,26 +35,29 @@ func (r *run) descend(starts []point) []*descent {
 	all := make([]*descent, len(starts))
 	for i, p := range starts {
 		all[i] = &descent{point: p, variance: slices.Repeat([]float64{1}, len(p.y))}
-		all[i].aim(0.1)
+		all[i].nextDirection(0.1)
 	}
 	going := slices.Clone(all)
 	for range descentSteps {
-		if going = slices.DeleteFunc(going, func(d *descent) bool { return d.done }); len(going) == 0 || r.late(r.descendUntil) {
+		if going = slices.DeleteFunc(going, func(d *descent) bool { return d.done }); len(going) == 0 || r.lateForDescents() {
 			break
 		}
 		trials := make([][]float64, len(going))
 		for i, d := range going {
 			trials[i] = moved(d.y, d.step, d.direction)
 		}
-		for i, p := range r.at(trials) {
-			going[i].take(p)
-		}
+		points := r.at(trials)
+		inParallel(r.threadsFor(len(going)), len(going), func(_, from, to int) {
+			for i := from; i < to; i++ {
+				going[i].tryStep(points[i])
+			}
+		})
 	}
 	return all
 }
 
-// take processes the trial point.
-func (d *descent) take(p point) {
+// tryStep processes the trial point.
+func (d *descent) tryStep(p point) {
 	expected := d.step * d.slope
 	if !(p.energy <= d.energy+1e-4*expected) {
 		d.step *= min(max(-expected/(2*(p.energy-d.energy-expected)), 0.1), 0.5) // the minimum of a parabola
@@ -59,20 +66,23 @@ func (d *descent) take(p point) {
 	}
 	s, change := difference(p.y, d.y), difference(p.gradient, d.gradient)
 	curved := floats.Dot(s, change) > 1e-9*-expected
-	if d.calm++; !curved || d.energy-p.energy > 1e-7 {
-		d.calm = 0
+	d.stalledSteps++
+	if !curved || d.energy-p.energy > energyTolerance {
+		d.stalledSteps = 0
 	}
-	d.point, d.done = p, d.calm == 3 || len(d.s) > 0 && -expected < 1e-13
+	converged := len(d.s) > 0 && -expected < minDecrease
+	d.point = p
+	d.done = converged || d.stalledSteps == maxStalledSteps
 	if curved {
-		d.learn(s, change)
-		d.aim(0)
+		d.updateHistory(s, change)
+		d.nextDirection(0)
 	} else {
-		d.aim(4 * floats.Norm(s, 2))
+		d.nextDirection(4 * floats.Norm(s, 2))
 	}
 }
 
-// learn stores a step, and updates the diagonal of the inverse Hessian (Gilbert and Lemaréchal 1989).
-func (d *descent) learn(s, y []float64) {
+// updateHistory stores a step, and updates the diagonal of the inverse Hessian (Gilbert and Lemaréchal 1989).
+func (d *descent) updateHistory(s, y []float64) {
 	sy := floats.Dot(s, y)
 	if len(d.s) == 0 {
 		for i := range d.variance {
@@ -93,8 +103,8 @@ func (d *descent) learn(s, y []float64) {
 	}
 }
 
-// aim computes the next direction by the two-loop recursion. length is that of the step, or 0 for the step of Newton's method.
-func (d *descent) aim(length float64) {
+// nextDirection computes the next direction by the two-loop recursion. length is that of the step, or 0 for the step of Newton's method.
+func (d *descent) nextDirection(length float64) {
 	v, a := slices.Clone(d.gradient), make([]float64, len(d.s))
 	for k := range slices.Backward(d.s) {
 		a[k] = floats.Dot(d.s[k], v) / d.products[k]
@@ -118,4 +128,14 @@ func (d *descent) roughMass() float64 {
 		mass += math.Log(2*math.Pi*v) / 2
 	}
 	return mass
+}
+
+// atMinimum reports whether the descent has ended where the gradient vanishes, and not at a kink or a wall.
+func (d *descent) atMinimum() bool {
+	const maxGradient, maxDecrement = 1, 1e-6
+	decrement := 0.0
+	for i, g := range d.gradient {
+		decrement += g * g * d.variance[i]
+	}
+	return d.done && len(d.s) > 0 && decrement < maxDecrement && floats.Norm(d.gradient, 2) < maxGradient
 }

@@ -6,6 +6,8 @@ import (
 	"slices"
 
 	"gonum.org/v1/gonum/floats"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
 const (
@@ -15,6 +17,8 @@ const (
 	// For places that are much narrower than the metric, a move has one of some levels, each with steps finerBy times as small as the last.
 	levels, finerBy = 4, 3
 	longestPath     = 48 // leapfrog steps of a patient kernel
+	// divergentError is the rise of the Hamiltonian from which a trajectory has diverged, as in Stan and NumPyro.
+	divergentError = 1000
 )
 
 // kernel is Hamiltonian Monte Carlo for the density q^(1−β) exp(−βE) (Neal, Handbook of Markov Chain Monte Carlo, 2011).
@@ -27,6 +31,7 @@ type kernel struct {
 	step, path float64
 	mostSteps  int
 	stretch    []float64 // of the step, for each component of q that gives the metric
+	ladders    int       // chains that share the kernel on a leg
 	learns     bool      // stretch adapts with every move
 	// patient makes up for finer steps by more of them, and takes them more often where V is above logZ: the reference is too thin there, so
 	// its metric is probably wrong, and swaps do not help.
@@ -49,6 +54,7 @@ type Move struct {
 	Accept   float64 // the probability
 	StepSize float64 // in standard deviations of the metric
 	Steps    int     // leapfrog steps
+	Diverged bool
 }
 
 // v is the logarithm of the importance weight of a state of the reference.
@@ -80,6 +86,10 @@ func (k *kernel) levelShares(v float64) []float64 {
 // trajectory is a move on its way.
 type trajectory struct {
 	*chain
+	q               *mixture // the view of this goroutine
+	z               *rng.Stream
+	completed       bool    // it has stayed inside to its end
+	acceptance      float64 // by the error of the integration alone
 	factor          triangle
 	part            int // of q, if it gave the metric
 	level           int
@@ -103,61 +113,72 @@ func (t *trajectory) hamiltonian(p point, logQ float64) float64 {
 	return t.beta*p.energy - (1-t.beta)*logQ + dot(t.momentum, t.momentum)/2
 }
 
-func (r *run) launch(c *chain) *trajectory {
-	t := &trajectory{chain: c, factor: c.metric, y: c.y, momentum: r.z.Normals(len(c.y)), force: make([]float64, len(c.y))}
-	if c.q != nil {
-		c.logQ = c.q.logDensity(c.y)
+func launch(c *chain, q *mixture, z *rng.Stream) *trajectory {
+	t := &trajectory{chain: c, q: q, z: z, factor: c.metric, y: slices.Clone(c.y), momentum: z.Normals(len(c.y)), force: make([]float64, len(c.y))}
+	if q != nil {
+		c.logQ = q.logDensity(c.y)
 	}
 	if c.metric == nil {
-		t.part = pick(c.q.shares, r.z)
-		t.factor, t.logShare = c.q.parts[t.part].factor, math.Log(c.q.shares[t.part])
+		t.part = pick(q.shares, z)
+		t.factor, t.logShare = q.parts[t.part].factor, math.Log(q.shares[t.part])
 	}
 	step := c.step
 	if c.metric == nil {
 		step = min(step*c.stretch[t.part], c.path)
 	}
 	t.left = min(int(math.Ceil(c.path/step-0.2)), c.mostSteps)
-	c.last = Move{StepSize: min(step, c.path/float64(t.left)) * (0.7 + 0.6*r.z.Float64()), Steps: t.left}
+	c.last = Move{StepSize: min(step, c.path/float64(t.left)) * (0.7 + 0.6*z.Float64()), Steps: t.left}
 	shares := c.levelShares(c.v())
-	t.level = pick(shares, r.z)
+	t.level = pick(shares, z)
 	t.logShare += math.Log(shares[t.level])
 	finer := math.Pow(finerBy, float64(t.level))
-	if c.last.StepSize /= finer; c.patient {
+	c.last.StepSize /= finer
+	if c.patient {
 		t.left = min(t.left*int(finer), max(longestPath, t.left))
 		c.last.Steps = t.left
-	}
-	if t.level == 0 {
-		c.moves++
 	}
 	t.start = t.hamiltonian(c.point, c.logQ)
 	t.kick(c.point, 0.5)
 	return t
 }
 
-// move makes one move of every chain, with their evaluations side by side.
-func (r *run) move(chains []*chain) {
-	going := make([]*trajectory, len(chains))
-	for i, c := range chains {
-		going[i] = r.launch(c)
+// move makes one move of every chain, with the random numbers of a key. The chains must have the same reference. Each thread evaluates the
+// points of all its chains in one call.
+func (t *target) move(chains []*chain, key uint64) {
+	all := make([]*trajectory, len(chains))
+	t.forChains(len(chains), wideSteps, func(own *target, from, to int) {
+		q := chains[0].q.view()
+		for i := from; i < to; i++ {
+			all[i] = launch(chains[i], q, chainStream(key, i))
+		}
+		own.integrate(slices.Clone(all[from:to]))
+	})
+	for _, ended := range all {
+		ended.updateKernel()
 	}
+}
+
+// integrate takes leapfrog steps until all trajectories have ended.
+func (t *target) integrate(going []*trajectory) {
+	ys := make([][]float64, len(going))
 	for len(going) > 0 {
-		ys := make([][]float64, len(going))
-		for i, t := range going {
-			t.y = slices.Clone(t.y)
-			t.factor.addTimes(t.y, t.last.StepSize, t.momentum)
-			ys[i] = t.y
+		for i, next := range going {
+			next.factor.addTimes(next.y, next.last.StepSize, next.momentum)
+			ys[i] = next.y
 		}
-		for i, p := range r.at(ys) {
-			r.arrive(going[i], p)
+		for i, p := range t.atEach(ys[:len(going)]) {
+			going[i].arrive(p)
 		}
-		going = slices.DeleteFunc(going, func(t *trajectory) bool { return t.left == 0 })
+		going = slices.DeleteFunc(going, func(next *trajectory) bool { return next.left == 0 })
 	}
 }
 
 // arrive continues a trajectory at its next point, or ends it.
-func (r *run) arrive(t *trajectory, p point) {
-	if t.left--; !p.inside() {
+func (t *trajectory) arrive(p point) {
+	t.left--
+	if !p.inside() { // at an edge of the support, or after an overflow
 		t.left = 0
+		t.last.Diverged = !(dot(t.momentum, t.momentum)/2 < divergentError+float64(len(t.y)))
 		return
 	}
 	logQ := 0.0
@@ -173,18 +194,36 @@ func (r *run) arrive(t *trajectory, p point) {
 	if math.IsNaN(gain) {
 		gain = math.Inf(-1)
 	}
-	if t.level == 0 {
-		t.stayed, t.accepted = t.stayed+1, t.accepted+math.Exp(min(gain, 0))
-		if t.learns && t.metric == nil {
-			t.stretch[t.part] = min(max(t.stretch[t.part]*math.Exp(0.15*(math.Exp(min(gain, 0))-wantedAccept)), 0.05), 5)
-		}
-	}
-	if gain += math.Log(t.levelShares(-p.energy - logQ)[t.level]) - t.logShare; t.metric == nil {
+	t.completed, t.acceptance = true, math.Exp(min(gain, 0))
+	t.last.Diverged = gain < -divergentError
+	gain += math.Log(t.levelShares(-p.energy - logQ)[t.level]) - t.logShare
+	if t.metric == nil {
 		gain += math.Log(t.q.shares[t.part])
 	}
-	if t.last.Accept = math.Exp(min(gain, 0)); r.z.Float64() < t.last.Accept {
+	t.last.Accept = math.Exp(min(gain, 0))
+	if t.z.Float64() < t.last.Accept {
 		p.gradient = slices.Clone(p.gradient) // not the whole batch stays in memory
 		t.point, t.logQ = p, logQ
+	}
+}
+
+// updateKernel adds an ended trajectory to the statistics from which its kernel adapts.
+func (t *trajectory) updateKernel() {
+	const rate, minStretch, maxStretch = 0.15, 0.05, 5
+	if t.level > 0 {
+		return
+	}
+	t.moves++
+	if !t.completed {
+		return
+	}
+	t.stayed++
+	t.accepted += t.acceptance
+	if t.learns && t.metric == nil {
+		// The corrections of all chains in a component add up. The sum of more than a few would make the step oscillate.
+		gain := rate / max(1, float64(t.ladders)*t.q.weights[t.part]/4)
+		stretch := t.stretch[t.part] * math.Exp(gain*(t.acceptance-wantedAccept))
+		t.stretch[t.part] = min(max(stretch, minStretch), maxStretch)
 	}
 }
 

@@ -3,7 +3,9 @@ package posterior
 import (
 	"math"
 	"slices"
+	"sync/atomic"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 )
 
@@ -41,22 +43,41 @@ func (r *run) newJumps(q *mixture) *jumps {
 }
 
 // jump tries other values of some coordinates, one after another, in every chain.
-func (r *run) jump(by *jumps, chains []*chain) {
-	for _, j := range r.z.Perm(r.dim())[:min(r.dim(), mostJumps)] {
-		m, ys := by.marginals[j], make([][]float64, len(chains))
-		for i, c := range chains {
-			ys[i] = shifted(c.y, j, m.draw(r.z)[0])
+func (t *target) jump(by *jumps, chains []*chain, z *rng.Stream) {
+	coordinates := z.Perm(t.dim())[:min(t.dim(), mostJumps)]
+	key := z.Uint64()
+	var accepted atomic.Int64
+	t.forChains(len(chains), len(coordinates), func(own *target, from, to int) {
+		q := chains[0].q.view()
+		streams := make([]*rng.Stream, to-from)
+		for i := range streams {
+			streams[i] = chainStream(key, from+i)
 		}
-		for i, p := range r.at(ys) {
-			if by.tried++; !p.inside() {
-				continue
-			}
-			c, logQ := chains[i], chains[i].q.logDensity(p.y)
-			gain := c.beta*(c.energy-p.energy) + (1-c.beta)*(logQ-c.logQ) + m.logDensity(c.y[j:j+1]) - m.logDensity(p.y[j:j+1])
-			if math.Log(r.z.Float64()) < gain {
-				p.gradient = slices.Clone(p.gradient)
-				c.point, c.logQ, by.accepted = p, logQ, by.accepted+1
-			}
+		for _, j := range coordinates {
+			accepted.Add(own.jumpAlong(j, by.marginals[j].view(), q, chains[from:to], streams))
+		}
+	})
+	by.tried += float64(len(chains) * len(coordinates))
+	by.accepted += float64(accepted.Load())
+}
+
+// jumpAlong proposes coordinate j of every chain from a marginal distribution. q is the reference of the chains.
+func (t *target) jumpAlong(j int, marginal, q *mixture, chains []*chain, streams []*rng.Stream) (accepted int64) {
+	ys := make([][]float64, len(chains))
+	for i, c := range chains {
+		ys[i] = shifted(c.y, j, marginal.draw(streams[i])[0])
+	}
+	for i, p := range t.atEach(ys) {
+		if !p.inside() {
+			continue
+		}
+		c, logQ := chains[i], q.logDensity(p.y)
+		gain := c.beta*(c.energy-p.energy) + (1-c.beta)*(logQ-c.logQ) + marginal.logDensity(c.y[j:j+1]) - marginal.logDensity(p.y[j:j+1])
+		if math.Log(streams[i].Float64()) < gain {
+			p.gradient = slices.Clone(p.gradient)
+			c.point, c.logQ = p, logQ
+			accepted++
 		}
 	}
+	return accepted
 }

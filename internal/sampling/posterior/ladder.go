@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
@@ -14,14 +15,14 @@ const (
 
 // leg is a set of ladders from one reference to the target. Rung 0 is drawn from the reference in every scan.
 type leg struct {
-	q         *mixture
-	kernels   []*kernel // by rung; that of rung 0 only has its β
-	chains    []*chain  // [rungs·ladders], rung-major
-	jumps     *jumps    // nil for none
-	ensemble  *tempering.Ensemble
-	scans     uint64
-	gradients uint64
-	restarts  uint64
+	q        *mixture
+	kernels  []*kernel // by rung; that of rung 0 only has its β
+	chains   []*chain  // [rungs·ladders], rung-major
+	jumps    *jumps    // nil for none
+	ensemble *tempering.Ensemble
+	scans    uint64
+	seed     uint64 // with the number of a scan, it gives all random numbers of that
+	restarts uint64
 }
 
 func (l *leg) ladders() int      { return len(l.chains) / len(l.kernels) }
@@ -37,33 +38,29 @@ func (l *leg) betas() []float64 {
 
 // newLeg starts ladders whose rungs have these kernels. state gives the first state of a chain.
 func (r *run) newLeg(q *mixture, kernels []kernel, ladders int, state func(rung, ladder int) point) (*leg, error) {
-	l := &leg{q: q}
+	l := &leg{q: q, seed: r.z.Uint64()}
 	for rung, k := range kernels {
 		k.q, k.stretch = q, slices.Concat(k.stretch, slices.Repeat([]float64{1}, len(q.parts)))[:len(q.parts)] // a refit keeps the order of most components
 		l.kernels = append(l.kernels, &k)
 		for i := range ladders {
-			l.chains = append(l.chains, &chain{point: state(rung, i), kernel: &k})
+			l.chains = append(l.chains, &chain{point: state(rung, i)})
 		}
+	}
+	return l, l.connect()
+}
+
+// connect gives the chains their kernels, and the leg its walkers.
+func (l *leg) connect() error {
+	for i, c := range l.chains {
+		c.kernel = l.kernels[i/l.ladders()]
+		c.kernel.ladders = l.ladders()
 	}
 	ladder, err := tempering.LadderOf(l.betas())
 	if err != nil {
-		return nil, err
+		return err
 	}
-	l.ensemble, err = tempering.NewEnsemble(tempering.Settings{Ladder: ladder, Columns: ladders, Seed: r.z.Uint64(), Fresh: true})
-	return l, err
-}
-
-// wideLeg makes ladders of the stages of the annealing, with about as many chains as a rung of the fitted leg; nil without stages.
-func (r *run) wideLeg(wide *mixture, stages []stage) (*leg, error) {
-	if len(stages) == 0 {
-		return nil, nil
-	}
-	stages = append(stages[:1:1], stages...)
-	kernels := make([]kernel, len(stages))
-	for k, s := range stages[1:] {
-		kernels[k+1] = s.kernel
-	}
-	return r.newLeg(wide, kernels, max(1, Ladders/(len(stages)-1)), func(rung, _ int) point { return stages[rung].states[r.z.IntN(particles)] })
+	l.ensemble, err = tempering.NewEnsemble(tempering.Settings{Ladder: ladder, Columns: l.ladders(), Seed: l.seed, Fresh: true})
+	return err
 }
 
 // respaced returns the leg with another reference and other β. Each rung continues from the next colder one.
@@ -90,18 +87,19 @@ func (r *run) respaced(l *leg, q *mixture, betas []float64) (*leg, error) {
 }
 
 // explore draws rung 0, moves all other chains, and returns their V, [rungs·ladders].
-func (r *run) explore(l *leg) []float64 {
-	before, ys := r.gradients, make([][]float64, l.ladders())
+func (l *leg) explore(t *target) []float64 {
+	z := rng.New(l.seed, rng.Sample, l.scans, 0)
+	ys := make([][]float64, l.ladders())
 	for i := range ys {
-		ys[i] = l.q.draw(r.z)
+		ys[i] = l.q.draw(z)
 	}
-	for i, p := range r.at(ys) {
+	for i, p := range t.at(ys) {
 		l.chains[i].point, l.chains[i].logQ = p, l.q.logDensity(p.y)
 	}
-	if r.move(l.chains[len(ys):]); l.jumps != nil {
-		r.jump(l.jumps, l.chains[len(ys):])
+	t.move(l.chains[len(ys):], z.Uint64())
+	if l.jumps != nil {
+		t.jump(l.jumps, l.chains[len(ys):], z)
 	}
-	l.gradients += r.gradients - before
 	v := make([]float64, len(l.chains))
 	for i, c := range l.chains {
 		if v[i] = c.v(); !finite(v[i]) {
@@ -123,51 +121,4 @@ func (l *leg) swap(v []float64) error {
 		l.chains[row].point = was[from]
 	}
 	return nil
-}
-
-// beside lets the wide leg catch up with two thirds of the work that the fitted one has done since, and keeps the states that arrive.
-func (r *run) beside(work uint64) error {
-	l := r.wide
-	if l == nil {
-		return nil
-	}
-	for r.wideWork += work * 2 / 3; l.gradients < r.wideWork && r.err == nil; {
-		if err := l.swap(r.explore(l)); err != nil {
-			return err
-		}
-		for _, c := range l.targets() {
-			r.notice(c.point, r.fitted.q.logDensity(c.y))
-		}
-	}
-	return nil
-}
-
-// arrival is a state of the target with its weight under the fitted reference.
-type arrival struct {
-	point
-	v float64
-}
-
-const mostArrivals = 16
-
-// notice keeps the states that the fitted reference covers least.
-func (r *run) notice(p point, logQ float64) {
-	if v := -p.energy - logQ; v > r.logZ+uncovered && !slices.ContainsFunc(r.arrivals, func(a arrival) bool { return a.v == v }) {
-		if r.arrivals = append(r.arrivals, arrival{p, v}); len(r.arrivals) == 4*mostArrivals {
-			r.arrivals = highest(r.arrivals, mostArrivals, func(a arrival) float64 { return a.v })
-		}
-	}
-}
-
-// uncovered is the log ratio of the target and the reference from which a state may belong to an unknown mode.
-const uncovered = 3
-
-// absorb descends from the states that the reference covers least, and reports whether that has found a new mode.
-func (r *run) absorb() bool {
-	var starts []point
-	for _, a := range highest(r.arrivals, mostArrivals, func(a arrival) float64 { return a.v }) {
-		starts = append(starts, a.point)
-	}
-	r.arrivals = nil
-	return len(starts) > 0 && !r.crowded && len(r.settle(starts)) > 0
 }

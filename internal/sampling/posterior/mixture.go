@@ -37,6 +37,9 @@ func diagonalOf(values []float64) triangle {
 
 func (t triangle) diagonal(i int) float64 { return t[i][len(t[i])-1] }
 
+// isDiagonal relies on all rows being either full or of one element.
+func (t triangle) isDiagonal() bool { return len(t) > 0 && len(t[len(t)-1]) == 1 }
+
 // part returns the elements of v that row i multiplies.
 func (t triangle) part(i int, v []float64) []float64 { return v[i+1-len(t[i]) : i+1] }
 
@@ -62,12 +65,22 @@ func addScaled(to []float64, by float64, v []float64) {
 
 // addTimes adds by·Tv to a vector, and addTransposed by·Tᵀv.
 func (t triangle) addTimes(to []float64, by float64, v []float64) {
+	if t.isDiagonal() {
+		for i, row := range t {
+			to[i] += by * row[0] * v[i]
+		}
+		return
+	}
 	for i, row := range t {
 		to[i] += by * dot(row, t.part(i, v))
 	}
 }
 
 func (t triangle) addTransposed(to []float64, by float64, v []float64) {
+	if t.isDiagonal() {
+		t.addTimes(to, by, v)
+		return
+	}
 	for i, row := range t {
 		addScaled(t.part(i, to), by*v[i], row)
 	}
@@ -82,6 +95,12 @@ func (t triangle) addOuter(by float64, v []float64) {
 
 // solve replaces v by T⁻¹v, and solveTransposed by T⁻ᵀv.
 func (t triangle) solve(v []float64) {
+	if t.isDiagonal() {
+		for i, row := range t {
+			v[i] /= row[0]
+		}
+		return
+	}
 	for i, row := range t {
 		n := len(row) - 1
 		v[i] = (v[i] - dot(row[:n], v[i-n:i])) / row[n]
@@ -89,6 +108,10 @@ func (t triangle) solve(v []float64) {
 }
 
 func (t triangle) solveTransposed(v []float64) {
+	if t.isDiagonal() {
+		t.solve(v)
+		return
+	}
 	for i, row := range slices.Backward(t) {
 		n := len(row) - 1
 		v[i] /= row[n]
@@ -199,30 +222,65 @@ func chiSquare(degrees float64, z *rng.Stream) float64 {
 // component are long enough for vector instructions.
 const stackedUpTo = 32
 
-// mixture is a normalised density that can be drawn from. It must not be used by several goroutines.
+// mixture is a normalised density that can be drawn from. Each goroutine needs its own [mixture.view].
 type mixture struct {
 	parts   []*component
 	weights []float64 // of sum 1
 	logs    []float64 // of the weights
+	twins   []int     // for each component the first with the same mean and factor, whose distances it shares
 
 	// columns has for coordinate j the elements i ≥ j of column j of every L⁻¹, [(dim−j)·parts], and offsets has L⁻¹(origin − mean) in the
 	// same order, where the origin is the mean of the first component. They are nil in many dimensions.
 	columns [][]float64
 	offsets []float64
 
-	// What the last call of logDensity found for each component: its responsibility, the squared distance, and L⁻¹(y − mean), [dim·parts].
+	// What the last call of logDensity found for each component: its responsibility, the squared distance, and L⁻¹(y − mean), [dim·parts]
+	// with columns and [parts·dim] without.
 	shares, squares, whitened []float64
 	scratch                   []float64 // [dim]
+	pulls                     []float64 // scratch, [parts]
 }
 
 func newMixture(parts []*component, weights []float64) *mixture {
+	m := &mixture{parts: parts, weights: floats.ScaleTo(make([]float64, len(parts)), 1/floats.Sum(weights), weights)}
+	m.prepare()
+	return m
+}
+
+// view returns the same density with scratch space of its own; nil for nil.
+func (m *mixture) view() *mixture {
+	if m == nil {
+		return nil
+	}
+	own := *m
+	own.allocate()
+	return &own
+}
+
+func (m *mixture) allocate() {
+	n, dim := len(m.parts), len(m.parts[0].mean)
+	m.shares, m.squares, m.pulls = make([]float64, n), make([]float64, n), make([]float64, n)
+	m.whitened, m.scratch = make([]float64, dim*n), make([]float64, dim)
+}
+
+// prepare computes all that follows from the components and their weights.
+func (m *mixture) prepare() {
+	parts := m.parts
 	n, dim := len(parts), len(parts[0].mean)
-	m := &mixture{parts: parts, weights: floats.ScaleTo(make([]float64, n), 1/floats.Sum(weights), weights),
-		shares: make([]float64, n), squares: make([]float64, n), whitened: make([]float64, dim*n), scratch: make([]float64, dim)}
+	m.allocate()
+	for k, c := range parts {
+		twin := slices.IndexFunc(parts[:k], func(other *component) bool {
+			return slices.Equal(other.mean, c.mean) && slices.EqualFunc(other.factor, c.factor, slices.Equal)
+		})
+		if twin < 0 {
+			twin = k
+		}
+		m.twins = append(m.twins, twin)
+	}
 	m.logs = slices.Clone(m.weights)
 	tape.Logs(m.logs)
-	if dim > stackedUpTo || n < 3 {
-		return m
+	if dim > stackedUpTo || n < max(3, dim/4) {
+		return
 	}
 	m.offsets = make([]float64, dim*n)
 	for j := range dim {
@@ -231,7 +289,7 @@ func newMixture(parts []*component, weights []float64) *mixture {
 	for k, c := range parts {
 		if c.distance(parts[0].mean, m.scratch) > 1e16 { // the offset would cancel the digits of a distance
 			m.columns = nil
-			return m
+			return
 		}
 		for j, column := range m.columns {
 			m.offsets[j*n+k] = m.scratch[j]
@@ -242,7 +300,6 @@ func newMixture(parts []*component, weights []float64) *mixture {
 			}
 		}
 	}
-	return m
 }
 
 // measure sets the squared distances of y.
@@ -250,10 +307,10 @@ func (m *mixture) measure(y []float64) {
 	n := len(m.parts)
 	if m.columns == nil {
 		for k, c := range m.parts {
-			m.squares[k] = c.distance(y, m.scratch)
-			for i, v := range m.scratch {
-				m.whitened[i*n+k] = v
+			if m.twins[k] == k {
+				m.squares[k] = c.distance(y, m.whitened[k*len(y):][:len(y)])
 			}
+			m.squares[k] = m.squares[m.twins[k]]
 		}
 		return
 	}
@@ -295,14 +352,26 @@ func (m *mixture) logDensity(y []float64) float64 {
 // addGradient adds by·∇log q at the point of the last logDensity to a vector. It leaves out components with little responsibility, which
 // does no harm to HMC.
 func (m *mixture) addGradient(to []float64, by float64) {
+	const minShare = 2e-3
+	clear(m.pulls)
 	for k, c := range m.parts {
-		if m.shares[k] > 2e-3 && m.squares[k] < 1e300 {
+		if m.shares[k] > minShare && m.squares[k] < 1e300 {
+			m.pulls[m.twins[k]] += m.shares[k] * (c.degrees + float64(len(to))) / (c.degrees + m.squares[k])
+		}
+	}
+	for k, c := range m.parts {
+		if m.pulls[k] == 0 {
+			continue
+		}
+		if m.columns == nil {
+			copy(m.scratch, m.whitened[k*len(to):])
+		} else {
 			for i := range to {
 				m.scratch[i] = m.whitened[i*len(m.parts)+k]
 			}
-			c.factor.solveTransposed(m.scratch)
-			addScaled(to, -by*m.shares[k]*(c.degrees+float64(len(to)))/(c.degrees+m.squares[k]), m.scratch)
 		}
+		c.factor.solveTransposed(m.scratch)
+		addScaled(to, -by*m.pulls[k], m.scratch)
 	}
 }
 

@@ -197,12 +197,17 @@ func (r *run) logMass() float64 {
 // have led to new modes, or to a ridge that is deeper than all before or that the reference lacks.
 func (r *run) settle(starts []point) (fruitful []int) {
 	ends, order := r.descend(starts), make([]int, len(starts))
+	for _, d := range ends {
+		if d.atMinimum() {
+			r.minima = append(r.minima, d.energy)
+		}
+	}
 	apart := make([]float64, len(ends)) // from the nearest end that was looked at
 	for i := range order {
 		order[i], apart[i] = i, math.Inf(1)
 	}
 	order = highest(order, len(order), func(i int) float64 { return -ends[i].energy })
-	for turn, light, ridges := 0, 0, 0; ridges < mostOdd && len(order) > 0 && (len(r.places) == 0 || !r.late(r.descendUntil)); turn++ {
+	for turn, light, ridges := 0, 0, 0; ridges < mostOdd && len(order) > 0 && (len(r.places) == 0 || !r.lateForDescents()); turn++ {
 		next := 0
 		for k, i := range order { // the lowest and the most remote in turn, so that one ridge does not use up all attempts
 			if turn%2 == 1 && apart[i] > apart[order[next]] {

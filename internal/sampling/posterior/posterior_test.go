@@ -176,20 +176,25 @@ func started(t *testing.T) *run {
 		}
 		return -logNormal(x[0], 0, 0.1)
 	})
-	r := &run{Options: Options{Samples: 2000}.withDefaults(1), z: rng.New(1, rng.Sample, 0, 0), logZ: math.Inf(-1)}
-	if err := errors.Join(r.survey(t.Context(), energy), r.start()); err != nil {
+	r := newRun(t.Context(), energy, 1, Options{Samples: 2000, Seed: 1})
+	if err := r.advance(t.Context(), adapting); err != nil {
 		t.Fatal(err)
 	}
 	both = true
 	return r
 }
 
-// A mode that the search has missed arrives, and the reference then covers it.
-func TestAMissedModeArrives(t *testing.T) {
-	got, err := started(t).temper(t.Context())
-	if err != nil {
+func finish(t *testing.T, r *run) *Result {
+	t.Helper()
+	if err := r.advance(t.Context(), finished); err != nil {
 		t.Fatal(err)
 	}
+	return r.result
+}
+
+// A mode that the search has missed arrives, and the reference then covers it.
+func TestAMissedModeArrives(t *testing.T) {
+	got := finish(t, started(t))
 	r := got.Rounds[len(got.Rounds)-1]
 	if s := share(got.X, 1, func(x []float64) bool { return x[0] > 2 }); !r.Mixes() || r.Search.Modes != 2 || r.Search.Arrivals == 0 || math.Abs(s-0.5) > 0.06 {
 		t.Errorf("%s; %.2f of the samples in the second mode, %d arrivals", r.Verdict(), s, r.Search.Arrivals)
@@ -199,10 +204,7 @@ func TestAMissedModeArrives(t *testing.T) {
 func TestSamplesThatLackAKnownModeDoNotMix(t *testing.T) {
 	r := started(t)
 	r.places = append(r.places, &place{point: point{y: []float64{90}}, shape: newComponent([]float64{90}, triangle{{1}}, 40), logMass: -3, effective: 1, explored: true, isolated: true})
-	got, err := r.temper(t.Context())
-	if err != nil {
-		t.Fatal(err)
-	}
+	got := finish(t, r)
 	if v := got.Rounds[len(got.Rounds)-1].Verdict(); !strings.HasPrefix(v, "does not mix: the mode at [90]") {
 		t.Error(v)
 	}
@@ -223,9 +225,9 @@ func TestKernelsKeepTheirDistribution(t *testing.T) {
 		}
 		for range 6 {
 			if jumping {
-				r.jump(r.newJumps(q), chains)
+				r.jump(r.newJumps(q), chains, r.z)
 			} else {
-				r.move(chains)
+				r.move(chains, r.z.Uint64())
 			}
 		}
 		for j := range 2 {

@@ -50,7 +50,7 @@ func (r *run) shapes() (parts []*component) {
 		if i >= 8 && r.late(annealTime) {
 			break
 		}
-		r.move(chains)
+		r.move(chains, r.z.Uint64())
 		for k, c := range chains {
 			c.tune(0.6)
 			states[k/each] = append(states[k/each], c.point)

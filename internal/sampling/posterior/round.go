@@ -37,38 +37,69 @@ type watch struct {
 	began         time.Time
 	first, before uint64 // the gradients, and the restarts of the wide leg, at the beginning
 	scans         int
-	record        *tempering.Record
-	accept        []float64 // sums, by rung
-	outside       int       // draws of the reference
-	draws         [][]draw  // [kept scan][ladder]
-	stride        int       // between kept scans
+	vs            [][]float64 // V, [kept scan][rungs·ladders]
+	vStride       int         // between the scans of vs
+	divergences   uint64      // of the target rung
+	accept        []float64   // sums, by rung
+	outside       int         // draws of the reference
+	draws         [][]draw    // [kept scan][ladder]
+	stride        int         // between kept scans
 	index         [][]int32
 }
 
 func (r *run) newWatch(adapts bool) (*watch, error) {
+	if err := r.awaitWide(); err != nil {
+		return nil, err
+	}
 	l := r.fitted
 	l.ensemble.Reset()
-	w := &watch{run: r, adapts: adapts, began: time.Now(), first: r.gradients, accept: make([]float64, len(l.kernels)), stride: 1}
+	w := &watch{run: r, adapts: adapts, began: time.Now(), first: r.allGradients(), accept: make([]float64, len(l.kernels)), stride: 1, vStride: 1}
 	if r.wide != nil {
 		w.before = r.wide.restarts
 	}
 	for _, k := range l.kernels {
 		k.learns = adapts
 	}
-	var err error
-	w.record, err = tempering.NewRecord(len(l.kernels), l.ladders(), max(2, recordedV/len(l.chains)))
-	return w, err
+	return w, nil
+}
+
+// record returns the kept values of V.
+func (w *watch) record() (*tempering.Record, error) {
+	record, err := tempering.NewRecord(len(w.fitted.kernels), w.fitted.ladders(), max(2, len(w.vs)))
+	if err != nil {
+		return nil, err
+	}
+	for _, v := range w.vs {
+		record.Add(v)
+	}
+	return record, nil
+}
+
+// keepThinned appends a row to those of every stride-th scan. Beyond a limit it drops every second one, and doubles the stride.
+func keepThinned[T any](rows *[]T, stride *int, row T, limit int) {
+	*rows = append(*rows, row)
+	if len(*rows) <= limit {
+		return
+	}
+	half := (len(*rows) + 1) / 2
+	for i := range half {
+		(*rows)[i] = (*rows)[2*i]
+	}
+	*rows = (*rows)[:half]
+	*stride *= 2
 }
 
 // scan makes a scan of the fitted leg, and as much of the wide one as is due.
 func (w *watch) scan() error {
 	l := w.fitted
-	before := l.gradients
-	v := w.explore(l)
+	before := w.gradients
+	v := l.explore(w.target)
 	if w.err != nil {
 		return w.err
 	}
-	w.record.Add(v)
+	if w.scans%w.vStride == 0 {
+		keepThinned(&w.vs, &w.vStride, slices.Clone(v), max(2, recordedV/len(v)))
+	}
 	for i, c := range l.chains {
 		w.accept[i/l.ladders()] += c.last.Accept
 		if !c.inside() {
@@ -76,7 +107,10 @@ func (w *watch) scan() error {
 		}
 	}
 	for _, c := range l.targets() {
-		w.notice(c.point, c.logQ)
+		w.arrivals.add(c.point, c.logQ, w.logZ)
+		if c.last.Diverged {
+			w.divergences++
+		}
 	}
 	if w.scans%w.stride == 0 {
 		w.keepDraws(l.targets())
@@ -96,7 +130,13 @@ func (w *watch) scan() error {
 	}
 	w.scans++
 	w.progress()
-	return w.beside(l.gradients - before)
+	if w.wide != nil {
+		w.wide.due += (w.gradients - before) * 2 / 3
+	}
+	if w.scans%wideBatch == 0 {
+		w.advanceWide()
+	}
+	return nil
 }
 
 func (w *watch) keepDraws(targets []*chain) {
@@ -104,12 +144,7 @@ func (w *watch) keepDraws(targets []*chain) {
 	for i, c := range targets {
 		row[i] = draw{c.y, c.energy, c.v(), c.last}
 	}
-	if w.draws = append(w.draws, row); len(w.draws) > 2*max(fewestKept, 2*max(w.Samples, int(w.ESS))/len(row)) {
-		for i := range (len(w.draws) + 1) / 2 {
-			w.draws[i] = w.draws[2*i]
-		}
-		w.draws, w.stride = w.draws[:(len(w.draws)+1)/2], 2*w.stride
-	}
+	keepThinned(&w.draws, &w.stride, row, 2*max(fewestKept, 2*max(w.Samples, int(w.ESS))/len(row)))
 }
 
 // states returns the kept states from a share of the round on, ladder by ladder. They have no gradients.
@@ -170,7 +205,13 @@ func (w *watch) compare() (rhat, ess map[string]float64) {
 	coordinate := func(j int) [][]float64 { return w.series(func(d draw) float64 { return d.y[j] }) }
 	names := []string{"energy", "V"}
 	series := [][][]float64{w.series(func(d draw) float64 { return d.energy }), w.series(func(d draw) float64 { return d.v })}
-	for _, j := range highest(indices(w.dim()), mostCompared, func(j int) float64 { return disagreement(coordinate(j)) }) {
+	disagreements := make([]float64, w.dim())
+	inParallel(w.threads, w.dim(), func(_, from, to int) {
+		for j := from; j < to; j++ {
+			disagreements[j] = disagreement(coordinate(j))
+		}
+	})
+	for _, j := range highest(indices(w.dim()), mostCompared, func(j int) float64 { return disagreements[j] }) {
 		name := w.Names[j]
 		if slices.Contains(names, name) {
 			name = "parameter " + name
@@ -192,6 +233,7 @@ func (w *watch) curve() (*tempering.Curve, error) {
 
 // round summarises the scans so far, of which there must be at least two.
 func (w *watch) round() (*tempering.Round, error) {
+	w.advanceWide()
 	l, nan := w.fitted, math.NaN()
 	stats, rungs := l.ensemble.Stats(), len(l.kernels)
 	curve, err := w.curve()
@@ -203,13 +245,18 @@ func (w *watch) round() (*tempering.Round, error) {
 		Accept: floats.ScaleTo(make([]float64, rungs), 1/float64(w.scans*l.ladders()), w.accept), RhoV: slices.Repeat([]float64{nan}, rungs),
 		Restarts: stats.Restarts, Trips: stats.Trips, TripRate: l.ensemble.TripRate(), Up: l.ensemble.UpFraction(), Index: w.index, IndexStride: 1,
 		Barrier: curve.Total(), BarrierLowerBound: curve.LowerBound(), SuggestedRungs: tempering.SuggestRungs(curve.Total()),
-		TripRateBound: tempering.TripRateBound(curve.Total()), Seconds: time.Since(w.began).Seconds(), SwapP50: nan, SwapP99: nan, Gradients: w.gradients - w.first}
+		TripRateBound: tempering.TripRateBound(curve.Total()), Seconds: time.Since(w.began).Seconds(), SwapP50: nan, SwapP99: nan, Gradients: w.allGradients() - w.first,
+		Divergences: w.divergences}
 	r.Accept[0], r.PredictedTripRate, r.RejectionSum = 1, tempering.PredictedTripRate(r.Rejections), tempering.RejectionSum(r.Rejections)
 	for _, k := range l.kernels {
 		r.StepSizes = append(r.StepSizes, k.step)
 	}
 	r.RHat, r.ESS = w.compare()
-	if z, err := w.record.LogZ(r.Betas); err == nil {
+	record, err := w.record()
+	if err != nil {
+		return nil, err
+	}
+	if z, err := record.LogZ(r.Betas); err == nil {
 		r.LogZ = &z
 	} else {
 		r.LogZFault = strings.TrimPrefix(err.Error(), "tempering: log Z: ")
@@ -218,6 +265,9 @@ func (w *watch) round() (*tempering.Round, error) {
 	least := w.logMass() + math.Log(10*noMass)
 	r.Search = &tempering.Search{Region: w.region(), Modes: modes, CutShort: w.cutShort,
 		Ridges: slices.ContainsFunc(w.places, func(p *place) bool { return !p.isolated && p.logMass > least })}
+	if err := w.awaitWide(); err != nil {
+		return nil, err
+	}
 	if w.wide != nil {
 		r.Search.Arrivals = w.wide.restarts - w.before
 	}
@@ -233,7 +283,11 @@ func (w *watch) illustrate(r *tempering.Round) error {
 	if err != nil {
 		return err
 	}
-	r.Overlap, r.Histograms = w.record.Overlap(64), w.record.Histograms(histogramBins)
+	record, err := w.record()
+	if err != nil {
+		return err
+	}
+	r.Overlap, r.Histograms = record.Overlap(64), record.Histograms(histogramBins)
 	for k, beta := range r.Betas[1:] {
 		r.LambdaAt = append(r.LambdaAt, floats.Span(make([]float64, 17), r.Betas[k], beta)[min(k, 1):]...)
 	}

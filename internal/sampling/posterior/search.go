@@ -159,9 +159,6 @@ func (r *run) starts(i, effort int) []point {
 	if i >= denseWidths {
 		each = effort
 	}
-	lowest := func(points []point, n int) []point {
-		return highest(points, n, func(p point) float64 { return -p.energy })
-	}
 	var blind, uphills, lows, deepest []point
 	for left := r.probes(i); left > 0 && (blind == nil || !r.late(searchTime)) && r.err == nil; left -= probesAtOnce {
 		ys := make([][]float64, min(left, probesAtOnce))
@@ -180,7 +177,7 @@ func (r *run) starts(i, effort int) []point {
 				lows = append(lows, p)
 			}
 		}
-		deepest, lows = lowest(deepest, each), lowest(lows, each)
+		deepest, lows = lowestPoints(deepest, each), lowestPoints(lows, each)
 	}
 	return slices.Concat(blind, uphills, deepest, lows)
 }
@@ -219,39 +216,64 @@ func (r *run) begin(known [][]float64) error {
 	return r.err
 }
 
-// search makes passes over all widths until some in a row have found nothing, and every mode with mass was reached more than once.
-// Widths that found modes get more effort.
-func (r *run) search() {
-	effort := slices.Repeat([]int{1}, firstWidths)
-	if !slices.ContainsFunc(r.bounds, func(b interval) bool { return !b.closed() }) {
-		effort = []int{3, 3, 3} // the widths only matter around places
-	}
-	for idle := 0; r.passes < mostPasses; r.passes++ {
-		var starts []point
-		var widthOf []int
-		for i, n := range effort {
-			starts = append(starts, r.starts(i, n)...)
-			widthOf = append(widthOf, slices.Repeat([]int{i}, len(starts)-len(widthOf))...)
-		}
-		r.widest = r.width(len(effort) - 1)
-		fruitful := r.settle(starts)
-		if idle++; len(fruitful) > 0 {
-			idle = 0
-		}
-		for _, i := range fruitful {
-			effort[widthOf[i]] = 4
-		}
-		for _, p := range r.places { // one that is near the edge of the search suggests more beyond it
-			for len(effort) >= firstWidths && len(effort) < mostWidths && slices.ContainsFunc(p.y, func(v float64) bool { return 10*math.Abs(v) > r.width(len(effort)-1) }) && p.isolated {
-				effort, idle = append(effort, 1), 0
-			}
-		}
-		modes, once := r.modes()
-		if r.cutShort = r.late(searchTime); r.cutShort || r.crowded || idle >= min(max(modes, 1), 3) && (once == 0 || idle >= 6) {
-			return
+// searchPass descends from starts of all widths; those that find modes get more effort in the next pass. It reports whether the search is
+// over: some passes in a row have found nothing, and every mode with mass was reached more than once.
+func (r *run) searchPass() (over bool) {
+	const fruitfulEffort, maxIdlePasses = 4, 6
+	if r.passes == 0 {
+		r.effort = slices.Repeat([]int{1}, firstWidths)
+		if r.boxed() {
+			r.effort = []int{3, 3, 3} // the widths only matter around places
 		}
 	}
-	r.crowded = true
+	var starts []point
+	var widthOf []int
+	for i, n := range r.effort {
+		starts = append(starts, r.starts(i, n)...)
+		widthOf = append(widthOf, slices.Repeat([]int{i}, len(starts)-len(widthOf))...)
+	}
+	r.widest = r.width(len(r.effort) - 1)
+	r.idlePasses++
+	for _, i := range r.settle(starts) {
+		r.effort[widthOf[i]] = fruitfulEffort
+		r.idlePasses = 0
+	}
+	if r.passes == 0 && r.scanLines() {
+		r.idlePasses = 0
+	}
+	for !r.boxed() && len(r.effort) < mostWidths && slices.ContainsFunc(r.places, r.nearEdge) {
+		r.effort = append(r.effort, 1)
+		r.idlePasses = 0
+	}
+	r.passes++
+	modes, once := r.modes()
+	exhausted := r.idlePasses >= min(max(modes, 1), 3) && (once == 0 || r.idlePasses >= maxIdlePasses)
+	r.cutShort = r.late(searchTime)
+	r.crowded = r.crowded || !exhausted && r.passes == mostPasses
+	return exhausted || r.cutShort || r.crowded
+}
+
+// nearEdge reports whether a mode is so far out that there may be more beyond the widest starts.
+func (r *run) nearEdge(p *place) bool {
+	return p.isolated && 10*floats.Norm(p.y, math.Inf(1)) > r.width(len(r.effort)-1)
+}
+
+// boxed reports whether every coordinate has two bounds.
+func (r *run) boxed() bool {
+	return !slices.ContainsFunc(r.bounds, func(b interval) bool { return !b.closed() })
+}
+
+// singletons counts the minima, with mass or without, at which only one descent has ended. Their share of all descents estimates the chance
+// that another descent finds a new one (Good, Biometrika 40, 1953). Minima are told apart by their energy, so symmetric ones count as one.
+func (r *run) singletons() (n int) {
+	const tolerance = 1e-4 // nats
+	sorted := slices.Sorted(slices.Values(r.minima))
+	for i, energy := range sorted {
+		if (i == 0 || energy-sorted[i-1] > tolerance) && (i == len(sorted)-1 || sorted[i+1]-energy > tolerance) {
+			n++
+		}
+	}
+	return n
 }
 
 // modes counts the isolated places with at least 0.1 % of the mass, and those of them that only one descent has reached.
@@ -284,7 +306,7 @@ func (r *run) lightShare() (share float64) {
 
 // region describes where the search has started.
 func (r *run) region() string {
-	if !slices.ContainsFunc(r.bounds, func(b interval) bool { return !b.closed() }) {
+	if r.boxed() {
 		return "within the bounds"
 	}
 	text := fmt.Sprintf("up to about %.0e from 0", r.widest)

@@ -6,6 +6,8 @@ import (
 	"slices"
 
 	"gonum.org/v1/gonum/floats"
+
+	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
 // This file finds out how far a distribution reaches: to walls at which its energy becomes infinite, or without end.
@@ -34,9 +36,10 @@ func (r *run) near(n int) []point {
 func (r *run) walls() (bounds []interval, found bool) {
 	bounds = slices.Clone(r.bounds)
 	from := r.near(4)
+	open := r.openSides(from[0])
 	for j, b := range r.bounds {
-		for _, side := range []float64{-1, 1} {
-			if !b.free() {
+		for k, side := range []float64{-1, 1} {
+			if !b.free() || open[2*j+k] {
 				continue
 			}
 			wall := r.wall(from, j, side)
@@ -53,9 +56,36 @@ func (r *run) walls() (bounds []interval, found bool) {
 	return bounds, found
 }
 
+// tooSteep is a rise of the energy after which it ends by overflow, and not at a wall.
+const tooSteep = 1e6
+
+// openSides reports for the lower and the upper side of each coordinate, [dim·2], that there is certainly no wall. It takes a few large
+// batches, where [run.wall] takes hundreds of points for each side.
+func (r *run) openSides(p point) []bool {
+	const farthest, growth, tries = 2e8, 8, 10
+	open, undecided := make([]bool, 2*r.dim()), indices(2*r.dim())
+	for try := 0; try < tries && len(undecided) > 0; try++ {
+		distance := farthest / math.Pow(growth, float64(try))
+		var blocked []int
+		for batch := range slices.Chunk(undecided, probesAtOnce) {
+			var ys [][]float64
+			for _, i := range batch {
+				ys = append(ys, shifted(p.y, i/2, p.y[i/2]+float64(2*(i%2)-1)*r.Scale*distance))
+			}
+			for k, q := range r.at(ys) {
+				open[batch[k]] = q.inside() && (try == 0 || q.energy > p.energy+tooSteep)
+				if !q.inside() {
+					blocked = append(blocked, batch[k])
+				}
+			}
+		}
+		undecided = blocked
+	}
+	return open
+}
+
 // wall returns the first value of coordinate j on one side at which the energy is not finite, if that is the same from all points; else NaN.
 func (r *run) wall(from []point, j int, side float64) float64 {
-	const tooSteep = 1e6 // an energy this high ends by overflow
 	p := from[0]
 	line := func(values []float64) []point {
 		ys := make([][]float64, len(values))
@@ -102,13 +132,18 @@ func (r *run) wall(from []point, j int, side float64) float64 {
 	return out
 }
 
-// improper returns why exp(−E) has no integral, and what to do; "" if it seems to have one. Along almost every line the density must fall
+// improper returns why exp(−E) has no integral, and what to do; the zero value if it seems to have one. Along almost every line the density must fall
 // faster than 1/distance, and along almost every ray from a point faster than 1/distance^dim.
-func (r *run) improper() string {
+func (r *run) improper() tempering.Advice {
 	p, dim := r.near(1)[0], r.dim()
-	const falls = "the posterior is improper: the energy falls without end along %s; do: check its sign, which is that of minus the log density, or bound this parameter"
+	because := func(problem, remedy string) tempering.Advice {
+		return tempering.Advice{Code: "improper", Level: "bad", Problem: "the posterior is improper: " + problem, Remedy: remedy}
+	}
+	falls := func(name string) tempering.Advice {
+		return because("the energy falls without end along "+name, "check its sign, which is that of minus the log density, or bound this parameter")
+	}
 	if lowest := r.places[0]; lowest.energy < -1e30 {
-		return fmt.Sprintf(falls, r.Names[highest(indices(dim), 1, func(j int) float64 { return math.Abs(lowest.y[j]) })[0]])
+		return falls(r.Names[highest(indices(dim), 1, func(j int) float64 { return math.Abs(lowest.y[j]) })[0]])
 	}
 	var ys [][]float64
 	for j, b := range r.bounds {
@@ -131,17 +166,44 @@ func (r *run) improper() string {
 		switch {
 		case !near.inside() || !far.inside() || near.energy > p.energy+1e6: // there the difference is rounding
 		case i < 2*dim && rise < -1e3 && near.energy < r.footholds[0].energy:
-			return fmt.Sprintf(falls, r.Names[i/2])
-		case i < 2*dim && rise < 1.001:
-			return fmt.Sprintf("the posterior is improper: the density does not fall off along %s; do: give this parameter a prior, or bounds", r.Names[i/2])
-		case i >= 2*dim && rise < float64(dim)+0.001:
-			return "the posterior is improper: its tails are too heavy for an integral; do: give the parameters priors, or bounds"
+			return falls(r.Names[i/2])
+		case i < 2*dim && rise >= 1.001, i >= 2*dim && rise >= float64(dim)+0.001:
+		case math.Abs(rise) < flatRise && far.energy > p.energy+minPlateau:
+			if i < 2*dim {
+				r.notePlateau(i/2, far.energy-p.energy)
+			}
+		case i < 2*dim:
+			return because("the density does not fall off along "+r.Names[i/2], "give this parameter a prior, or bounds")
+		default:
+			return because("its tails are too heavy for an integral", "give the parameters priors, or bounds")
 		}
 	}
 	if a, b, endless := r.ridge(); endless {
-		return fmt.Sprintf("the posterior is improper: the energy stays as low without end along a direction of %s and %s, which the data do not tell apart; do: give them priors, or bounds", r.Names[a], r.Names[b])
+		problem := fmt.Sprintf("the energy stays as low without end along a direction of %s and %s, which the data do not tell apart", r.Names[a], r.Names[b])
+		return because(problem, "give them priors, or bounds")
 	}
-	return ""
+	return tempering.Advice{}
+}
+
+// Libraries clip probabilities at the smallest float, so that an energy becomes flat far above its minimum: by 708 nats times the concentration
+// for a Dirichlet distribution in float64, and by 87 in float32. Such a plateau counts as outside of the support.
+const (
+	flatRise       = 0.05 // nats for a factor of e in the distance, which rounding may explain
+	minPlateau     = 50   // nats, from which a plateau has no mass even if it is 10¹³ wide
+	clippedPlateau = 300  // below it a missing prior is as likely a cause
+)
+
+// notePlateau keeps the advice about a plateau along a coordinate.
+func (r *run) notePlateau(j int, height float64) {
+	if r.plateau.Level == "warn" {
+		return
+	}
+	r.plateau = tempering.Advice{Code: "plateau", Level: "note",
+		Problem: fmt.Sprintf("far along %s the energy is flat, %.0f nats above the samples, which counts as outside of the support", r.Names[j], height),
+		Remedy:  "if no clipped probability explains it, give this parameter a prior, or bounds"}
+	if height < clippedPlateau {
+		r.plateau.Level = "warn"
+	}
 }
 
 // ridge follows low energies away from the lowest place: it jumps far along the line to another minimum, and descends again. It reports

@@ -72,7 +72,18 @@ type target struct {
 	err       error
 	gradients uint64
 	lowest    float64    // the lowest energy that has passed the test for noise
-	seen      []interval // the range of every coordinate over all points inside
+	seen      []interval // the range of every coordinate over all points inside; nil once the walls are known
+
+	lowestMoved float64 // of a fork: what lowest becomes after [target.forChains]
+	threads     int     // that may call energy at once; 0 is 1
+	cost        float64 // operations of an evaluation, with those of the sampler
+	onBatch     func()  // called after evaluations; may be nil
+}
+
+func (t *target) report() {
+	if t.onBatch != nil {
+		t.onBatch()
+	}
 }
 
 func (t *target) dim() int { return len(t.bounds) }
@@ -100,7 +111,7 @@ func (t *target) at(ys [][]float64) []point {
 	points := t.unchecked(ys)
 	t.dropNoise(points)
 	for _, p := range points {
-		for j := 0; j < len(p.y) && p.inside(); j++ {
+		for j := 0; j < len(t.seen) && p.inside(); j++ {
 			if s := &t.seen[j]; p.y[j] < s.lo || p.y[j] > s.hi {
 				s.lo, s.hi = min(s.lo, p.y[j]), max(s.hi, p.y[j])
 			}
@@ -109,50 +120,98 @@ func (t *target) at(ys [][]float64) []point {
 	return points
 }
 
-func (t *target) unchecked(ys [][]float64) []point {
-	dim, points := t.dim(), make([]point, len(ys))
-	work := make([]float64, 3*len(ys)*dim)
-	x, slopes, pulls := work[:len(ys)*dim], work[len(ys)*dim:2*len(ys)*dim], work[2*len(ys)*dim:]
-	for i, y := range ys {
-		points[i].y = y
-		for j, b := range t.bounds {
-			var logSlope float64
-			x[i*dim+j], slopes[i*dim+j], logSlope, pulls[i*dim+j] = b.at(y[j])
-			if points[i].energy -= logSlope; !finite(x[i*dim+j]) {
-				points[i].energy = math.NaN()
-			}
-		}
-	}
-	var energy, gradient []float64
-	if t.err == nil && len(ys) > 0 {
-		energy, gradient, t.err = t.energy(t.ctx, x)
-		t.gradients += uint64(len(ys))
-	}
-	for i := range points {
-		p := &points[i]
-		if t.err != nil || !finite(p.energy+energy[i]) {
-			p.energy = math.Inf(1)
-			continue
-		}
-		p.energy, p.gradient = p.energy+energy[i], gradient[i*dim:(i+1)*dim]
-		for j, g := range p.gradient {
-			// A branch of a where that is not taken may spoil the gradient of a valid energy. Any function of the position keeps HMC exact.
-			if p.gradient[j] = g*slopes[i*dim+j] - pulls[i*dim+j]; !finite(p.gradient[j]) {
-				p.gradient[j] = 0
-			}
+// atEach is at for the chains of a fork: no point's result depends on the others in the batch.
+func (t *target) atEach(ys [][]float64) []point {
+	points := t.unchecked(ys)
+	for i, p := range points {
+		switch {
+		case p.energy >= t.lowest-recordMargin:
+		case t.noisy(p):
+			points[i].energy = math.Inf(1)
+		default:
+			t.lowestMoved = min(t.lowestMoved, p.energy)
 		}
 	}
 	return points
 }
 
+// unchecked evaluates positions without the test for noise.
+func (t *target) unchecked(ys [][]float64) []point {
+	points := make([]point, len(ys))
+	for i, y := range ys {
+		points[i] = point{y: y, energy: math.Inf(1)}
+	}
+	if t.err != nil || len(ys) == 0 {
+		return points
+	}
+	errs := make([]error, t.threadsFor(len(ys)))
+	inParallel(len(errs), len(ys), func(thread, from, to int) { errs[thread] = t.evaluate(points[from:to]) })
+	t.err = cmp.Or(errs...)
+	t.gradients += uint64(len(ys))
+	t.report()
+	return points
+}
+
+// evaluate sets energy and gradient of the points that are inside, with one call of the energy.
+func (t *target) evaluate(points []point) error {
+	var bounded []int
+	for j, b := range t.bounds {
+		if !b.free() {
+			bounded = append(bounded, j)
+		}
+	}
+	type derivatives struct{ slope, pull float64 }
+	dim := t.dim()
+	x := make([]float64, len(points)*dim)
+	logSlopes := make([]float64, len(points))
+	chainRule := make([]derivatives, len(points)*len(bounded))
+	for i, p := range points {
+		row := x[i*dim:][:dim]
+		copy(row, p.y)
+		for k, j := range bounded {
+			value, slope, logSlope, pull := t.bounds[j].at(p.y[j])
+			row[j] = value
+			logSlopes[i] += logSlope
+			chainRule[i*len(bounded)+k] = derivatives{slope, pull}
+		}
+		if !finite(floats.Sum(row)) {
+			logSlopes[i] = math.NaN()
+		}
+	}
+	energy, gradient, err := t.energy(t.ctx, x)
+	if err != nil {
+		return err
+	}
+	for i := range points {
+		if !finite(energy[i] - logSlopes[i]) {
+			continue
+		}
+		p := &points[i]
+		p.energy, p.gradient = energy[i]-logSlopes[i], gradient[i*dim:(i+1)*dim]
+		for k, j := range bounded {
+			d := chainRule[i*len(bounded)+k]
+			p.gradient[j] = p.gradient[j]*d.slope - d.pull
+		}
+		for j, g := range p.gradient {
+			// A branch of a where that is not taken may spoil the gradient of a valid energy. Any function of the position keeps HMC exact.
+			if !finite(g) {
+				p.gradient[j] = 0
+			}
+		}
+	}
+	return nil
+}
+
+// recordMargin is the number of nats below the lowest energy from which a point is tested for noise.
+const recordMargin = 5
+
 // dropNoise puts points outside whose record low energy is a rounding error. Far from the posterior, terms such as log Γ(y+φ) − log Γ(φ)
 // cancel to any number, and deep in a funnel equal coordinates have a density without limit.
 func (t *target) dropNoise(points []point) {
-	const record = 5 // nats
 	for {
 		var low *point
 		for i, p := range points {
-			if p.energy < t.lowest-record && (low == nil || p.energy < low.energy) {
+			if p.energy < t.lowest-recordMargin && (low == nil || p.energy < low.energy) {
 				low = &points[i]
 			}
 		}

@@ -1,0 +1,151 @@
+package posterior
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"github.com/kelvin-ebm/kelvin/pkg/tempering"
+)
+
+// start makes both legs.
+func (r *run) start() (err error) {
+	r.wideRef = r.wideReference()
+	parts := []*component{r.places[0].shape}
+	if !r.isImproper() {
+		stages, annealed := r.anneal(r.wideRef)
+		if r.wide, err = r.newWideLeg(stages); err != nil {
+			return err
+		}
+		parts = nil
+		if !r.crowded || annealed == nil { // a part of many modes would hide the rest
+			parts = r.shapes()
+		}
+		parts = append(parts, r.beyond(parts, annealed)...)
+	}
+	var states []point
+	r.fit, states = r.weighed(parts)
+	if r.err != nil {
+		return r.err
+	}
+	kernels := make([]kernel, cmp.Or(r.Rungs, 3))
+	for k := range kernels {
+		kernels[k] = kernel{beta: float64(k) / float64(len(kernels)-1), step: 0.5, path: fullPath, mostSteps: fittedSteps}
+	}
+	r.fitted, err = r.newLeg(guarded(r.fit, r.wideRef), kernels, r.Ladders, func(int, int) point { return states[r.z.IntN(len(states))] })
+	r.startAdapting()
+	return err
+}
+
+// beyond returns components for the annealed states that the others do not cover.
+func (r *run) beyond(parts []*component, states []point) []*component {
+	if len(parts) > 0 {
+		m, _ := r.weighed(parts)
+		all := r.logMass()
+		states = slices.DeleteFunc(states, func(p point) bool { return -p.energy-m.logDensity(p.y) < all+uncovered })
+	}
+	if float64(len(states)) < 2*fewestFor(r.dim()) {
+		return nil
+	}
+	if r.crowded {
+		return []*component{r.spanning(states)}
+	}
+	return fitTo(states, around(states, 8), 3, r.z).parts
+}
+
+const (
+	mostAttempts   = 4   // to measure; a new mode ends all but the last
+	mostSurprises  = 3   // after more, the modes are too many to know them all
+	mostFits       = 8   // of an attempt
+	fewestMeasured = 192 // scans
+	goodBarrier    = 0.3 // below which a better reference would gain little
+)
+
+// rehearse makes a round in which the steps adapt, and then spaces the rungs evenly along the barrier.
+func (r *run) rehearse(scans int) (*watch, *tempering.Round, error) {
+	w, err := r.newWatch(true)
+	for err == nil && (w.scans < 2 || w.scans < scans && !r.late(adaptTime)) {
+		err = w.scan()
+	}
+	if err != nil {
+		return nil, nil, err
+	}
+	round, err := w.round()
+	if err != nil {
+		return nil, nil, err
+	}
+	r.tell(round)
+	curve, err := w.curve()
+	if err != nil {
+		return nil, nil, err
+	}
+	ladder, err := curve.Ladder(cmp.Or(r.Rungs, min(max(round.SuggestedRungs, 2), 2*len(round.Betas), mostRungs)))
+	if err != nil { // the barrier is so steep that two β are equal
+		return w, round, nil
+	}
+	r.fitted, err = r.respaced(r.fitted, r.fitted.q, ladder.Betas())
+	return w, round, err
+}
+
+func (r *run) tell(round *tempering.Round) {
+	r.rounds = append(r.rounds, round)
+	if round.LogZ != nil {
+		r.logZ = round.LogZ.Bridge
+	}
+	if r.Each != nil {
+		r.Each(round)
+	}
+}
+
+func (r *run) startAdapting() {
+	r.phase, r.measured = adapting, nil
+	r.fits, r.bestBarrier = 0, math.Inf(1)
+}
+
+// adapt fits the reference to the states of the ladder once more, unless it is good, or no longer gets better.
+func (r *run) adapt() error {
+	const spacingScans, firstScans = 12, 48
+	scans := min(firstScans<<r.fits, fewestMeasured)
+	r.most = r.made + scans + 2*fewestMeasured
+	for tries, rungs := 0, 0; tries < 4 && len(r.fitted.kernels) > rungs; tries++ {
+		rungs = max(len(r.fitted.kernels)*5/4, 3)
+		if _, _, err := r.rehearse(spacingScans); err != nil {
+			return err
+		}
+	}
+	before := r.logZ
+	w, round, err := r.rehearse(scans)
+	if err != nil || r.isImproper() || r.late(adaptTime) {
+		r.phase = burningIn
+		return err
+	}
+	rhat := worstOf(round.RHat)
+	lacking := func(p *place) bool { return !p.explored && !r.crowded && p.logMass > r.logZ+math.Log(10*noMass) }
+	grew := r.absorb() || slices.ContainsFunc(r.places, lacking)
+	good := round.Barrier < goodBarrier && rhat < 1+4/float64(scans) && !r.crowded && (!r.hard || r.fits >= 2)
+	stalled := r.fits >= 2 && round.Barrier > 0.85*r.bestBarrier && (rhat < 1.05 || r.crowded) && math.Abs(r.logZ-before) < 0.5
+	if r.fits == mostFits || !grew && (good || stalled) {
+		r.phase = burningIn
+		return nil
+	}
+	r.fits++
+	r.bestBarrier = min(r.bestBarrier, round.Barrier)
+	if grew {
+		r.bestBarrier = math.Inf(1)
+	}
+	return r.improve(w, grew)
+}
+
+// improve gives the fitted leg a reference that is fitted to the states of a round, and that has the new places if there are any.
+func (r *run) improve(w *watch, newPlaces bool) (err error) {
+	if newPlaces {
+		r.surprises++
+		r.crowded = r.crowded || r.surprises > mostSurprises
+	}
+	r.fit = r.refit(r.fit, w.states(0.2))
+	if newPlaces && !r.crowded {
+		r.fit, _ = r.weighed(slices.Concat(r.fit.parts, r.shapes()))
+	}
+	r.fitted, err = r.respaced(r.fitted, guarded(r.fit, r.wideRef), r.fitted.betas())
+	return err
+}

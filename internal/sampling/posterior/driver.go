@@ -1,0 +1,204 @@
+package posterior
+
+import (
+	"cmp"
+	"context"
+	"math"
+	"slices"
+	"time"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/pkg/tempering"
+)
+
+// Shares of Options.Time after which the phases end. The states that have arrived last are looked at after the limit.
+const searchTime, annealTime, adaptTime, lastDescentTime = 0.4, 0.55, 0.75, 1.1
+
+// phase says what the next step of a run does.
+type phase int
+
+const (
+	findingSupport phase = iota
+	searching            // a pass a step
+	annealing
+	adapting // a fit of the reference a step
+	burningIn
+	measuring // a scan or a review a step
+	finished
+)
+
+// run is the state of a call of Sample. [codec.run] must list every field that a step leaves to the next.
+type run struct {
+	Options
+	*target
+	phase        phase
+	steps        uint32      // that have ended
+	z            *rng.Stream // of the current step
+	maxGradients uint64      // a limit like Options.Time; 0 for none
+	byPrecision  bool        // ESS and LogZError end the scans
+	unsaved      []byte      // the last snapshot
+	saved        time.Time
+	result       *Result
+	began        time.Time
+
+	prior      *mixture         // fitted to Options.Prior
+	footholds  []point          // the first points inside
+	places     []*place         // the heaviest first
+	widest     float64          // of the starts of the search
+	passes     int              // of the search
+	idlePasses int              // in a row, that have found nothing
+	effort     []int            // of the search, by width
+	minima     []float64        // the energies at which descents have converged
+	rugged     int              // coordinates whose scan needed a finer grid
+	unresolved []int            // those for which the finest was too coarse
+	dwindling  bool             // it is crowded only by very light modes: the search has ended by itself
+	crowded    bool             // the search has found more modes than it keeps
+	surprises  int              // times that new modes have arrived after the search
+	hard       bool             // a measurement was slow: the fit and the target rung now mind the tails
+	cutShort   bool             // by the time
+	noIntegral tempering.Advice // see Result.Improper; zero if there is one
+	plateau    tempering.Advice // zero if there is none
+	logZ       float64          // of the last round; −Inf before
+
+	fit         *mixture // the fitted reference without its guards
+	wideRef     *mixture
+	fitted      *leg
+	wide        *wideLeg // nil if the annealing has not reached the target
+	arrivals    arrivals
+	attempts    int     // measurements that were given up
+	fits        int     // of the reference, in this attempt
+	bestBarrier float64 // of these fits
+	measured    *watch  // nil unless scans are measured
+	nextReview  int     // the measured scans after which the precision is computed
+	rounds      []*tempering.Round
+	made, most  int // scans
+}
+
+// late reports whether a share of the time or of the gradients is spent, or the energy has failed.
+func (r *run) late(share float64) bool {
+	if r.maxGradients > 0 && float64(r.allGradients()) > share*float64(r.maxGradients) {
+		return true
+	}
+	return r.err != nil || r.Time > 0 && time.Since(r.began).Seconds() > share*r.Time.Seconds()
+}
+
+func (r *run) progress() {
+	r.made++
+	if r.Scan != nil {
+		r.Scan(r.made, max(r.made, r.most))
+	}
+}
+
+// lateForDescents reports whether descents must end where they are.
+func (r *run) lateForDescents() bool {
+	if r.phase <= searching {
+		return r.late(searchTime)
+	}
+	return r.late(lastDescentTime)
+}
+
+func (r *run) isImproper() bool { return r.noIntegral.Code != "" }
+
+func newRun(ctx context.Context, energy Energy, dim int, o Options) *run {
+	const unknownCost, costOfCoordinate = 1e5, 200
+	r := &run{Options: o.withDefaults(dim), began: time.Now(), saved: time.Now(), logZ: math.Inf(-1), most: 4 * fewestMeasured}
+	r.byPrecision = o.ESS != 0 || o.LogZError != 0 || o.RHat == 0 && o.Restarts == 0
+	r.target = &target{ctx: ctx, energy: energy, bounds: r.intervals(), lowest: math.Inf(1), threads: o.Threads, onBatch: r.reportSearch}
+	r.cost = cmp.Or(o.Cost, unknownCost) + costOfCoordinate*float64(dim)
+	return r
+}
+
+func (r *run) reportSearch() {
+	if r.Searching != nil && r.phase <= annealing {
+		modes, _ := r.modes()
+		name := [...]string{findingSupport: "support", searching: "search", annealing: "annealing"}[r.phase]
+		r.Searching(Progress{Phase: name, Passes: r.passes, Modes: modes, Gradients: r.gradients})
+	}
+}
+
+// advance makes steps until a phase is reached.
+func (r *run) advance(ctx context.Context, until phase) error {
+	defer func() {
+		if r.wide != nil {
+			r.wide.running.Wait()
+		}
+	}()
+	if r.Scan != nil {
+		r.Scan(r.made, r.most)
+	}
+	for r.phase < until {
+		was := r.phase
+		if err := r.step(ctx); err != nil || r.err != nil {
+			return cmp.Or(r.err, err)
+		}
+		r.steps++
+		due := time.Since(r.saved) > saveInterval
+		if r.phase != finished && (due || was != measuring) {
+			if err := r.snapshot(); err != nil {
+				return err
+			}
+		}
+		if due {
+			if err := r.flush(); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// step does the next piece of work. Its random numbers depend only on the seed and the number of the step.
+func (r *run) step(ctx context.Context) error {
+	r.z = rng.New(r.Seed, rng.Sample, 1<<32, r.steps)
+	r.ctx = ctx
+	switch r.phase {
+	case findingSupport:
+		return r.findSupport()
+	case searching:
+		if r.isImproper() || r.searchPass() {
+			r.dwindling = !r.crowded && r.lightShare() > mostLight
+			r.crowded = r.crowded || r.dwindling
+			r.phase = annealing
+		}
+		return nil
+	case annealing:
+		return r.start()
+	case adapting:
+		return r.adapt()
+	case burningIn:
+		return r.burnIn()
+	}
+	r.ctx = context.WithoutCancel(ctx) // an interrupt ends the measurement between two scans
+	return r.measure(ctx.Err() != nil)
+}
+
+// findSupport finds the first places and the walls, and whether the density has an integral.
+func (r *run) findSupport() error {
+	known := slices.Collect(slices.Chunk(r.Starts, r.dim()))
+	r.seen = slices.Repeat([]interval{{math.Inf(1), math.Inf(-1)}}, r.dim())
+	if err := r.begin(known); err != nil {
+		return err
+	}
+	bounds, found := r.walls()
+	if found { // whatever is finite out there rules out a wall before it
+		for i := 0; i < firstWidths && !r.late(searchTime); i++ {
+			r.starts(i, 2)
+		}
+		bounds, found = r.walls()
+	}
+	r.seen = nil
+	if found {
+		for _, p := range r.near(4) {
+			x, _ := r.original(p.y)
+			known = append(known, x)
+		}
+		r.bounds, r.lowest = bounds, math.Inf(1)
+		r.places, r.minima, r.crowded = nil, nil, false
+		if err := r.begin(known); err != nil {
+			return err
+		}
+	}
+	r.noIntegral = r.improper()
+	r.phase = searching
+	return nil
+}

@@ -1,0 +1,161 @@
+package posterior
+
+import (
+	"maps"
+	"math"
+	"slices"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+	"github.com/kelvin-ebm/kelvin/pkg/tempering"
+)
+
+func worstOf(rhat map[string]float64) float64 {
+	return slices.Max(append(slices.Collect(maps.Values(rhat)), 0))
+}
+
+// shortfall is the factor by which a round has too few scans; at most 1 if they are enough.
+func (r *run) shortfall(round *tempering.Round) float64 {
+	const enoughRHat = 1.008 // leaves a margin to the verdict's 1.01
+	rhat := worstOf(round.RHat)
+	_, effective, _, _ := round.Yield()
+	factor := max((rhat*rhat-1)/(enoughRHat*enoughRHat-1), float64(tempering.RestartsForLogZ(round.Ladders))/float64(round.Restarts))
+	if effective > 0 {
+		factor = max(factor, max(r.ESS, 400)/effective)
+	}
+	if z := round.LogZ; z != nil && z.BridgeErr > 0 {
+		factor = max(factor, math.Pow(z.BridgeErr/r.LogZError, 2))
+	}
+	return factor
+}
+
+// nearestRule returns the rule for ending the scans that a round is nearest to, and its shortfall.
+func (r *run) nearestRule(round *tempering.Round) (rule string, factor float64) {
+	rule, factor = "precision", math.Inf(1)
+	if r.byPrecision {
+		factor = r.shortfall(round)
+	}
+	const rounding = 5e-4 // of R̂ in a verdict, which must not show the limit itself
+	rhat, limit := worstOf(round.RHat), max(r.RHat-rounding, (1+r.RHat)/2)
+	if own := (rhat*rhat - 1) / (limit*limit - 1); r.RHat > 0 && own < factor {
+		rule, factor = "rhat", own
+	}
+	if own := float64(r.Restarts) / float64(round.Restarts); r.Restarts > 0 && own < factor {
+		rule, factor = "restarts", own
+	}
+	return rule, factor
+}
+
+// burnIn lets the rungs between the reference and the target forget the states that they got from other β. With many modes that takes some
+// round trips.
+func (r *run) burnIn() error {
+	scans := 4 * (len(r.fitted.kernels) - 2)
+	if r.crowded {
+		scans *= 8
+	}
+	scans = max(scans, r.Burn-r.made)
+	w, err := r.newWatch(false)
+	for err == nil && w.scans < scans && !r.late(adaptTime) {
+		err = w.scan()
+	}
+	if err != nil {
+		return err
+	}
+	r.phase, r.nextReview = measuring, fewestMeasured
+	r.measured, err = r.newWatch(false)
+	return err
+}
+
+// hasSamples reports whether the scans are as many as the options ask for, whatever their precision.
+func (w *watch) hasSamples() bool {
+	return w.scans >= w.FewestScans && len(w.draws)*w.Ladders >= w.Samples
+}
+
+// limit returns the limit that the measured scans have reached, as in Result.Ended; "" for none.
+func (w *watch) limit(interrupted bool) string {
+	const gradients, gradientsPerSample = 2e7, 2000
+	spent := float64(w.allGradients()-w.first) > gradients+gradientsPerSample*w.ESS
+	switch {
+	case w.scans < 2:
+		return ""
+	case interrupted:
+		return "interrupted"
+	case w.late(1):
+		return "time"
+	case w.MostScans > 0 && w.scans >= w.MostScans:
+		return "scans"
+	case w.MostScans == 0 && w.Time == 0 && w.Restarts == 0 && spent && w.hasSamples():
+		return "effort"
+	}
+	return ""
+}
+
+// measure makes a scan with a fixed ladder, or reviews those so far.
+func (r *run) measure(interrupted bool) error {
+	w := r.measured
+	ended := w.limit(interrupted)
+	if ended == "" && (w.scans < r.nextReview || !w.hasSamples()) {
+		r.most = r.made + max(r.nextReview, r.FewestScans, r.Samples/r.Ladders) - w.scans
+		return w.scan()
+	}
+	return r.review(ended)
+}
+
+// review finishes the run if a limit has ended it or a rule is met. It goes back to adapting after a new mode has arrived, or after the
+// ladders have proved too slow for the reference that they have.
+func (r *run) review(ended string) error {
+	w := r.measured
+	round, err := w.round()
+	if err != nil {
+		return err
+	}
+	rule, factor := r.nearestRule(round)
+	if ended == "" && (factor <= 1 || r.isImproper()) {
+		ended = rule
+	}
+	if ended != "" { // a resumed run repeats this review under its own rules
+		if err := r.snapshot(); err != nil {
+			return err
+		}
+	}
+	grew := ended != "interrupted" && !r.isImproper() && r.absorb()
+	slow := ended == "" && w.slow(round)
+	switch {
+	case (grew || slow) && r.attempts+1 < mostAttempts && !r.late(adaptTime):
+		round.Kind, round.Index = "adapt", nil
+		r.tell(round)
+		r.hard = r.hard || slow
+		r.attempts++
+		r.startAdapting()
+		return r.improve(w, grew)
+	case ended == "":
+		r.nextReview = int(float64(w.scans) * min(max(1.1*factor, 1.25), 3))
+		return nil
+	}
+	w.check(round, grew)
+	err = w.illustrate(round)
+	r.tell(round)
+	r.phase, r.result = finished, w.collect(ended)
+	return err
+}
+
+// slow reports whether a reference that minds the tails is worth another adaptation.
+func (w *watch) slow(round *tempering.Round) bool {
+	const maxUnreached, maxDrawsPerSample = 0.002, 12
+	if w.hard || w.crowded || w.scans < 2*fewestMeasured {
+		return false
+	}
+	samples := max(w.ESS, 4000*max(1, math.Pow(LogZError/w.LogZError, 2)))
+	return w.unreached(round) > maxUnreached || w.shortfall(round)*float64(w.scans*w.Ladders) > maxDrawsPerSample*samples
+}
+
+// collect takes the draws evenly from the measured scans.
+func (w *watch) collect(ended string) *Result {
+	out := &Result{Ladders: w.Ladders, Rounds: w.rounds, Ended: ended, Improper: w.noIntegral.String()}
+	for _, row := range subsample.Evenly(w.draws, 1, (w.Samples+w.Ladders-1)/w.Ladders) {
+		for _, d := range row {
+			x, logSlope := w.original(d.y)
+			out.X, out.Energy, out.Moves = append(out.X, x...), append(out.Energy, d.energy+logSlope), append(out.Moves, d.move)
+		}
+	}
+	return out
+}

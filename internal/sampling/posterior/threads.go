@@ -1,0 +1,62 @@
+package posterior
+
+import (
+	"cmp"
+	"sync"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/tape"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+)
+
+// This file spreads work over goroutines. No result depends on their number: every chain has its own random stream, and whatever chains
+// share is updated afterwards, in their order.
+
+const (
+	// blockRows is the number of points that an energy evaluates at the cost of one. Batches are split only between such blocks.
+	blockRows = tape.Lanes
+	// minThreadCost is the number of operations below which waking a thread takes longer than the work.
+	minThreadCost = 3e5
+)
+
+// inParallel calls f for consecutive ranges that cover 0 to n, at most one for each thread. Ranges begin at multiples of blockRows.
+func inParallel(threads, n int, f func(thread, from, to int)) {
+	blocks := (n + blockRows - 1) / blockRows
+	threads = max(1, min(threads, blocks))
+	edge := func(thread int) int { return min(n, (blocks*thread+threads-1)/threads*blockRows) }
+	var others sync.WaitGroup
+	for thread := 1; thread < threads; thread++ {
+		others.Go(func() { f(thread, edge(thread), edge(thread+1)) })
+	}
+	f(0, 0, edge(1))
+	others.Wait()
+}
+
+// threadsFor returns the number of threads that pay for so many evaluations.
+func (t *target) threadsFor(evaluations int) int {
+	return max(1, min(t.threads, int(float64(evaluations)*t.cost/minThreadCost)))
+}
+
+// fork returns a target for another goroutine, which has counted no gradients yet.
+func (t *target) fork() *target {
+	return &target{ctx: t.ctx, energy: t.energy, bounds: t.bounds, err: t.err, lowest: t.lowest, lowestMoved: t.lowest}
+}
+
+// forChains calls f for ranges of n chains that need about so many evaluations each. Every call has its own target.
+func (t *target) forChains(n, evaluations int, f func(own *target, from, to int)) {
+	forks := make([]*target, t.threadsFor(n*evaluations))
+	for i := range forks {
+		forks[i] = t.fork()
+	}
+	inParallel(len(forks), n, func(thread, from, to int) { f(forks[thread], from, to) })
+	for _, own := range forks {
+		t.err = cmp.Or(t.err, own.err)
+		t.gradients += own.gradients
+		t.lowest = min(t.lowest, own.lowestMoved)
+	}
+	t.report()
+}
+
+// chainStream returns the random numbers of a chain for the move with a key.
+func chainStream(key uint64, chain int) *rng.Stream {
+	return rng.New(key, rng.Sample, 0, uint32(chain))
+}

@@ -1,0 +1,122 @@
+package posterior
+
+import (
+	"cmp"
+	"slices"
+	"sync"
+)
+
+// wideBatch is the number of scans of the fitted leg whose share of work the wide leg gets at once.
+const wideBatch = 8
+
+// wideLeg has the ladders from the wide reference. They share nothing with the fitted leg, and so run beside it. Call [run.awaitWide] before
+// reading a field.
+type wideLeg struct {
+	*leg
+	target   *target
+	due      uint64 // gradients in all: two thirds of those of the fitted leg
+	arrivals arrivals
+	running  sync.WaitGroup
+}
+
+// newWideLeg makes ladders of the stages of the annealing, with about as many chains as a rung of the fitted leg; nil without stages.
+func (r *run) newWideLeg(stages []stage) (*wideLeg, error) {
+	if len(stages) == 0 {
+		return nil, nil
+	}
+	stages = append(stages[:1:1], stages...)
+	kernels := make([]kernel, len(stages))
+	for k, s := range stages[1:] {
+		kernels[k+1] = s.kernel
+	}
+	state := func(rung, _ int) point { return stages[rung].states[r.z.IntN(particles)] }
+	l, err := r.newLeg(r.wideRef, kernels, max(1, Ladders/(len(stages)-1)), state)
+	return &wideLeg{leg: l, target: r.fork()}, err
+}
+
+// advanceWide starts the scans that are due, after the earlier ones have ended.
+func (r *run) advanceWide() {
+	l := r.wide
+	if l == nil {
+		return
+	}
+	l.running.Wait()
+	l.target.ctx = r.ctx
+	due, fitted, logZ := l.due, r.fitted.q.view(), r.logZ
+	scans := func() {
+		for l.target.gradients < due && l.target.err == nil {
+			v := l.explore(l.target)
+			l.target.err = cmp.Or(l.target.err, l.swap(v))
+			for _, c := range l.targets() {
+				l.arrivals.add(c.point, fitted.logDensity(c.y), logZ)
+			}
+		}
+	}
+	if r.threads > 1 {
+		l.running.Go(scans)
+	} else {
+		scans()
+	}
+}
+
+// awaitWide returns when the wide leg has made all scans that are due.
+func (r *run) awaitWide() error {
+	if r.wide != nil {
+		r.advanceWide()
+		r.wide.running.Wait()
+		r.err = cmp.Or(r.err, r.wide.target.err)
+	}
+	return r.err
+}
+
+// allGradients counts those of both legs and of the search.
+func (r *run) allGradients() uint64 {
+	if r.wide == nil {
+		return r.gradients
+	}
+	return r.gradients + r.wide.due
+}
+
+// arrival is a state of the target with its log weight under the fitted reference.
+type arrival struct {
+	point
+	v float64
+}
+
+// arrivals are the states that the fitted reference covers least.
+type arrivals []arrival
+
+const (
+	maxArrivals = 16
+	// uncovered is the log ratio of the target and the reference from which a state may belong to an unknown mode.
+	uncovered = 3
+)
+
+func (all *arrivals) add(p point, logQ, logZ float64) {
+	v := -p.energy - logQ
+	if !(v > logZ+uncovered) || slices.ContainsFunc(*all, func(a arrival) bool { return a.v == v }) {
+		return
+	}
+	*all = append(*all, arrival{p, v})
+	if len(*all) == 4*maxArrivals {
+		*all = all.leastCovered()
+	}
+}
+
+func (all arrivals) leastCovered() arrivals {
+	return highest(all, maxArrivals, func(a arrival) float64 { return a.v })
+}
+
+// absorb descends from the arrivals of both legs, and reports whether that has found a new mode.
+func (r *run) absorb() bool {
+	if r.wide != nil {
+		r.arrivals = append(r.arrivals, r.wide.arrivals...)
+		r.wide.arrivals = nil
+	}
+	var starts []point
+	for _, a := range r.arrivals.leastCovered() {
+		starts = append(starts, a.point)
+	}
+	r.arrivals = nil
+	return len(starts) > 0 && !r.crowded && len(r.settle(starts)) > 0
+}
