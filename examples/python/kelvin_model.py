@@ -149,10 +149,19 @@ def _replaced():
     def log_ndtr(x: Any) -> Any:  # Kelvin computes this formula as one function
         return (torch.erfc(-x / math.sqrt(2)) / 2).log()
 
+    def times_log(log: Any, edge: float) -> Any:  # the exporter's x log y has the slope 0 at x = 0, where log y is right
+        def function(input: Any, other: Any) -> Any:
+            y = 1.0 * other if isinstance(other, torch.Tensor) else torch.full_like(1.0 * input, other)
+            return input * log(torch.where(((y <= edge) | (y == math.inf)) & (input == 0), edge + 1, y))
+
+        return function
+
     own_length = builtins.len
     found = [(torch.special, "log_ndtr", log_ndtr), (torch, "cdist", distances), (builtins, "len", length), (torch, "matrix_exp", matrix_exp), (torch.linalg, "matrix_exp", matrix_exp),
              (torch.linalg, "householder_product", householder_product)]
     found += [(place, f.__name__, f) for place in (torch, torch.Tensor) for f in (logaddexp, logaddexp2, logcumsumexp)]
+    found += [(place, "xlogy", times_log(torch.log, 0.0)) for place in (torch, torch.Tensor, torch.special)]
+    found += [(torch.special, "xlog1py", times_log(torch.log1p, -1.0))]
     if hasattr(torch.onnx, "ops"):
         for place in (torch, torch.Tensor, torch.special):
             for name, kind in (("lgamma", "LogGamma"), ("gammaln", "LogGamma"), ("digamma", "Digamma"), ("psi", "Digamma"), ("erfcx", "Erfcx")):

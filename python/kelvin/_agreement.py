@@ -50,6 +50,8 @@ def disagreement(reference: Reference, kelvin: Values, *, rtol: float, far: np.n
     gradient_slack = _GRADIENT_ATOL + np.where(far, _FAR_GRADIENT_RTOL, _GRADIENT_RTOL) * (gradient_size + _median(gradient_size[~far]))
     gradient_errors = _or_inf(np.abs(kelvin.gradient - own.gradient) * widths)
     comparable = finite[0] & finite[1] & np.isfinite(gradient_size) & (~far | np.isfinite(kelvin.gradient).all(1))
+    # Formulas have special cases at 0, which no chain visits, and the search only starts there.
+    comparable &= kelvin.x.any(1)
     gradient_excess = np.where(comparable, gradient_errors.max(1) - gradient_slack, 0)
 
     only_own_finite = finite[1] & ~finite[0] & (lowest <= ceiling)

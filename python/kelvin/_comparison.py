@@ -30,6 +30,7 @@ _SCANNED_NUMBERS = 1 << 15  # of the states among which Kelvin looks for extreme
 _WIDENINGS = (2, 4)  # of states around their mean, as on hotter rungs
 _NEGLIGIBLE = 50  # nats above the samples, plus one for each coordinate
 _BACKEND_RTOL = 1e-4  # sums of many terms in float32
+_SAME_MODEL_RTOL = 0.1  # earlier exports have spectral norms that are a few per cent off in each layer
 _TAPE_RTOL = {"float32": 2e-6, "float64": 1e-9}  # by the type of the function's constants
 
 
@@ -69,15 +70,39 @@ def after_training(reference: Reference, data: np.ndarray, folder: str) -> str:
     if (run / "samples.npz").exists():
         with np.load(run / "samples.npz") as samples:
             states += [_scanned(samples["x"])] if samples["x"][0].size == states[0].shape[1] else []
-    keys = dict(reference.keys)  # a resumed run keeps the files with which it began
-    for path in glob.glob(os.path.join(glob.escape(folder), "model-*")):
-        keys["params" if path.endswith(".safetensors") else "path"] = path
     info = json.loads((run / "run.json").read_text(encoding="utf-8"))
     backend = info["backend"] if info.get("chains_on") in (None, "", info["backend"]) else "auto"
     flags = ["--trained", run / "params.safetensors", "--backend", backend]
     with _models.as_trained(reference.energy, folder) as energy:
-        trained = dataclasses.replace(reference, energy=energy, keys=keys)
+        trained = dataclasses.replace(reference, energy=energy, keys=_stored_keys(reference.keys, folder))
         return _on_backends(trained, _network_inputs(np.concatenate(states), folder), "with the trained weights", flags)
+
+
+def for_resuming(reference: Reference, data: np.ndarray, folder: str) -> Reference:
+    """Replaces an export by the one with which the run in a folder began, if both are of the same model; else the program will refuse it.
+
+    Another version of the exporter writes other bytes, and may have corrected the function a little, so the energies decide.
+    """
+    stored = _stored_keys(reference.keys, folder)
+    x = _scanned(data).astype("float32")
+    if stored == reference.keys or len(x) == 0:
+        return reference
+    if reference.noise:
+        x = np.column_stack([x, np.ones(len(x))])
+    try:
+        before, now = (evaluate(keys, x, ["--backend", "go"])["go"].energy for keys in (stored, reference.keys))
+    except _program.KelvinError:  # for example, the run has states of another size
+        return reference
+    same = np.median(np.abs(before - now)) <= _SAME_MODEL_RTOL * np.median(np.abs(now))
+    return dataclasses.replace(reference, keys=stored) if same else reference
+
+
+def _stored_keys(keys: dict[str, Any], folder: str) -> dict[str, Any]:
+    """The keys of an export, with the copies of its files that a run's folder has."""
+    keys = dict(keys)
+    for path in glob.glob(os.path.join(glob.escape(os.path.abspath(folder)), "model-*")):
+        keys["params" if path.endswith(".safetensors") else "path"] = path
+    return keys
 
 
 def _network_inputs(x: np.ndarray, folder: str) -> np.ndarray:

@@ -77,7 +77,9 @@ def dtype_of(energy: Any, example: np.ndarray) -> str:
     return "float64" if of_jax else "float32"
 
 
-def export(energy: Any, example: np.ndarray, folder: str, noise: bool = False, dtype: str = "float32", train: bool = True) -> dict[str, Any]:
+def export(
+    energy: Any, example: np.ndarray, folder: str, noise: bool = False, dtype: str = "float32", train: bool = True
+) -> dict[str, Any]:
     """Writes an energy into a folder and returns the keys of the section `model` that read it.
 
     energy is a module of PyTorch, Flax NNX or Equinox, a pair (f, params) of JAX with f(params, x), or a function of x in PyTorch or JAX.

@@ -143,7 +143,9 @@ class Factors:
             self._stored.append(os.path.abspath(getattr(model, "folder", model)))
             return self._stored[-1]
         if shape is None:
-            raise TypeError("a function or a module as a factor: the shape of a row is not known, use kelvin.sample(energy, dim, times=[run])")
+            raise TypeError(
+                "a function or a module as a factor: the shape of a row is not known, use kelvin.sample(energy, dim, times=[run])"
+            )
         os.mkdir(folder)
         keys, dtype = _models.export_fixed(model, np.random.default_rng(0).normal(size=(2, *shape)), folder)
         self._exported.append(Reference(model, keys, shape, dtype))

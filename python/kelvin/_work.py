@@ -63,6 +63,8 @@ def train(
             noise = sections.get("tempering", {}).get("path") == "noise"
             example = _example(data)
             reference = Reference(model, _models.export(model, example, inputs, noise), example.shape[1:], noise=noise)
+            if resume:
+                reference = _comparison.for_resuming(reference, _data.array(data), folder)
             experiment["model"] = {**reference.keys, **sections.get("model", {})}
             disagreement = _comparison.before_training(reference, _data.array(data))
             if disagreement:

@@ -1,5 +1,6 @@
 """Kelvin samples and trains the function that the user wrote, and says so if it does not."""
 
+import re
 import warnings
 
 import kelvin
@@ -63,7 +64,7 @@ def test_a_sigmoid_without_its_tail_is_caught(exports, tmp_path):
         samples = kelvin.sample(regression, 2, out=tmp_path, progress=False)
     assert samples.verdict.startswith(DIFFERS)
     report = (tmp_path / "report.html").read_text()
-    assert DIFFERS in report and ">mixes" not in report.lower()
+    assert DIFFERS in report and not re.search("(>|: )mixes", report.lower())
 
 
 ON_DEVICE = {"sampler": {"kind": "mala"}, "tempering": {"rungs": 3}, "scans": 50}
@@ -120,7 +121,9 @@ class Elementwise(torch.nn.Module):
 
 @pytest.mark.filterwarnings("ignore::kelvin.KelvinWarning")
 @pytest.mark.parametrize("backend", ["go", "auto"])
-@pytest.mark.parametrize("f, at", [(F.logsigmoid, -20), (lambda x: (F.softplus(x) + 1e-6).log(), -16), (lambda x: F.softplus(x).log(), -50)])
+@pytest.mark.parametrize(
+    "f, at", [(F.logsigmoid, -20), (lambda x: (F.softplus(x) + 1e-6).log(), -16), (lambda x: F.softplus(x).log(), -50)]
+)
 def test_the_score_matching_loss_in_a_tail_is_that_of_pytorch(f, at, backend):
     x = np.random.default_rng(0).normal(at, 1, (64, 2)).astype("float32")
     wide = torch.tensor(x).double().requires_grad_()
@@ -141,4 +144,25 @@ def test_a_run_remembers_a_disagreement(exports, tmp_path):
     assert "with the initial weights" in next(str(w.message) for w in caught if w.category is kelvin.KelvinWarning)
     assert all(verdict.startswith(DIFFERS) and "with the trained weights" in verdict for verdict in verdicts)
     report = (tmp_path / "r" / "report.html").read_text()
-    assert DIFFERS in report and ">mixes" not in report.lower()
+    assert DIFFERS in report and not re.search("(>|: )mixes", report.lower())
+
+
+def test_a_beta_density_has_its_slope_where_a_concentration_is_one():
+    share = torch.linspace(0.1, 0.6, 20)
+
+    def energy(w):
+        return -torch.distributions.Beta(w[:, :1].exp(), w[:, 1:].exp()).log_prob(share).sum(1) + gaussian(w)
+
+    assert quietly(energy, 2, starts=[0, 1]).verdict.startswith("mixes")
+
+
+@pytest.mark.filterwarnings("ignore::kelvin.KelvinWarning")
+def test_a_run_resumes_with_another_export_of_its_model_but_not_with_another_model(tmp_path):
+    x = np.random.default_rng(0).normal(size=(200, 2))
+    settings = {"out": tmp_path / "r", "progress": False, "backend": {"kind": "go"}, "optimizer": {"lr": 1e-3}, "evaluate": BRIEF}
+    kelvin.train(x, Elementwise(torch.tanh), steps=2, **settings)
+    run = kelvin.train(x, Elementwise(lambda x: -(-x).tanh()), steps=4, resume=True, **settings)
+    assert run.metrics["step"][-1] == 4
+    assert not run.evaluation.get("verdict", "").startswith(DIFFERS)
+    with pytest.raises(kelvin.KelvinError, match="the experiment is not the run's"):
+        kelvin.train(x, Elementwise(torch.cos), steps=6, resume=True, **settings)
