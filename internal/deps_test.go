@@ -63,6 +63,22 @@ var layers = [][]string{
 	{"internal/cluster/collective", "internal/support/mapped", "internal/fit/fitonce", "internal/data/shards", "internal/support/lazyregexp", "internal/data/rowsum", "internal/support/notice", "internal/support/memo", "internal/data/arrays", "internal/support/flagonce", "internal/cluster/advertise", "internal/support/subsample", "internal/data/filecells"},
 }
 
+// subjects says what the packages in a folder of internal may import from this module, besides each other and internal/support.
+var subjects = map[string][]string{
+	"internal/support":  {},
+	"internal/data":     {},
+	"internal/compute":  {"pkg"},
+	"internal/fit":      {"pkg", "internal/compute", "internal/data"},
+	"internal/sampling": {"pkg", "internal/compute", "internal/data", "internal/fit"},
+	"internal/run":      {"pkg"},
+	"internal/cluster":  {"pkg", "internal/sampling", "internal/run"},
+}
+
+// within reports whether a package is in one of the folders.
+func within(name string, folders ...string) bool {
+	return slices.ContainsFunc(folders, func(folder string) bool { return name == folder || strings.HasPrefix(name, folder+"/") })
+}
+
 // only says which packages alone may import a third-party module (or one of its packages).
 var only = map[string][]string{
 	"github.com/gomlx/gomlx/pkg/core/graph": {"pkg/backend", "internal/compute/tape", "internal/compute/probes", "internal/sampling", "internal/sampling/ask", "internal/compute/nodes", "internal/compute/derivatives", "pkg/imported", "pkg/models", "pkg/integrators", "pkg/interpolants", "pkg/losses", "pkg/samplers", "pkg/programs", "pkg/learn", "pkg/explore", "pkg/engine", "pkg/taylor"},
@@ -154,6 +170,11 @@ func TestImportRules(t *testing.T) {
 				if layerOf[rest] <= here {
 					t.Errorf("%s imports %s, which is on its own layer or above", name, rest)
 				}
+				for subject, allowed := range subjects {
+					if within(name, subject) && !within(rest, subject, "internal/support") && !within(rest, allowed...) {
+						t.Errorf("%s imports %s, which no package of %s may", name, rest, subject)
+					}
+				}
 				if users, ok := readers[rest]; ok && !slices.Contains(users, name) {
 					t.Errorf("%s imports %s, which belongs to %s alone", name, rest, strings.Join(users, ", "))
 				}
@@ -175,7 +196,7 @@ func TestImportRules(t *testing.T) {
 }
 
 func inCluster(name string) bool {
-	return slices.ContainsFunc(cluster, func(p string) bool { return name == p || strings.HasPrefix(name, p+"/") })
+	return within(name, cluster...)
 }
 
 // checkDoor finds the files of a package that import the cluster but are not listed in door.
