@@ -181,7 +181,6 @@ func (b *builder) reduce(x op, axes []int, f func(p, q number) number) (op, erro
 	})
 }
 
-func (b *builder) ReduceSum(x op, axes ...int) (op, error)     { return b.reduce(x, axes, b.by(opAdd)) }
 func (b *builder) ReduceProduct(x op, axes ...int) (op, error) { return b.reduce(x, axes, b.by(opMul)) }
 func (b *builder) ReduceMax(x op, axes ...int) (op, error)     { return b.reduce(x, axes, b.by(opMax)) }
 func (b *builder) ReduceMin(x op, axes ...int) (op, error)     { return b.reduce(x, axes, b.least) }
@@ -201,30 +200,6 @@ func (b *builder) ArgMinMax(x op, axis int, dtype dtypes.DType, smallest bool) (
 				next := b.scale(numbers[first+at], sign)
 				better := b.apply(opLess, best, next)
 				best, into[i] = b.choose(better, next, best), b.choose(better, b.constant(float64(k+1)), into[i])
-			}
-		}
-	})
-}
-
-func (b *builder) Dot(x, y op) (op, error) {
-	return b.DotGeneral(x, []int{len(dimsOf(x)) - 1}, nil, y, []int{0}, nil)
-}
-
-func (b *builder) DotGeneral(x op, sumX, batchX []int, y op, sumY, batchY []int) (op, error) {
-	freeX, freeY := others(len(dimsOf(x)), slices.Concat(sumX, batchX)...), others(len(dimsOf(y)), slices.Concat(sumY, batchY)...)
-	dims := slices.Concat(picked(dimsOf(x), batchX), picked(dimsOf(x), freeX), picked(dimsOf(y), freeY))
-	inX, inY, batchesX, batchesY := along(x, sumX), along(y, sumY), along(x, batchX), along(y, batchY)
-	return b.lazy(typeOf(x), dims, func(into []number) {
-		if b.elements += len(into) * len(inX); len(into)*len(inX) > 4*mostInstructions {
-			panic("a product too large")
-		}
-		p, q, rows, columns := x.(*array).numbers(), y.(*array).numbers(), along(x, freeX), along(y, freeY)
-		for i := range into {
-			batch := i / len(columns) / len(rows)
-			row, column := p[batchesX[batch]+rows[i/len(columns)%len(rows)]:], q[batchesY[batch]+columns[i%len(columns)]:]
-			into[i] = b.constant(0)
-			for k, at := range inX {
-				into[i] = b.apply(opAdd, into[i], b.apply(opMul, row[at], column[inY[k]]))
 			}
 		}
 	})

@@ -18,6 +18,8 @@ type array struct {
 	shape shapes.Shape
 	make  func() []number
 	made  []number // row by row
+
+	factors []op // of an elementwise product
 }
 
 func (a *array) numbers() []number {
@@ -150,7 +152,6 @@ func (b *builder) Round(x op) (op, error) { return b.unary(opRound, x) }
 
 func (b *builder) Add(x, y op) (op, error)        { return b.binary(opAdd, x, y) }
 func (b *builder) Sub(x, y op) (op, error)        { return b.binary(opSub, x, y) }
-func (b *builder) Mul(x, y op) (op, error)        { return b.binary(opMul, x, y) }
 func (b *builder) Pow(x, y op) (op, error)        { return b.binary(opPow, x, y) }
 func (b *builder) Rem(x, y op) (op, error)        { return b.binary(opRem, x, y) }
 func (b *builder) Max(x, y op) (op, error)        { return b.binary(opMax, x, y) }

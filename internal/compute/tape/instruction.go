@@ -3,7 +3,7 @@ package tape
 import "math"
 
 // opcode is an operation on numbers. Truth values are 0 and 1, and whole numbers are float64 too. vectors_amd64.s has code for
-// those up to opLog.
+// those up to opCos.
 type opcode int32
 
 const (
@@ -32,7 +32,9 @@ const (
 	opRound
 	opPow
 	opRem
-	opInput // coordinate k of the row; never run
+	opInput      // coordinate k of the row; never run
+	opTile       // tile k
+	opTileOutput // output k of the tile a; never run
 )
 
 // instruction is to = op(a, b, c, k). While a graph is recorded the operands are numbers, in a program they are registers. Unused
@@ -90,8 +92,14 @@ func (op opcode) of(a, b, c, k float64) float64 {
 		}
 		return math.Log(a)
 	case opSin:
+		if math.Abs(a) <= maxAngle {
+			return sine(a, 0)
+		}
 		return math.Sin(a)
 	case opCos:
+		if math.Abs(a) <= maxAngle {
+			return sine(a, 1)
+		}
 		return math.Cos(a)
 	case opErf:
 		return math.Erf(a)

@@ -1,9 +1,6 @@
 package tape
 
-import (
-	"math"
-	"slices"
-)
+import "math"
 
 // number is the index of the instruction that computes a single number of a row.
 type number = int32
@@ -19,6 +16,7 @@ const (
 // scalars records operations on single numbers. It computes those of constants, drops those that change nothing, and records equal ones once.
 type scalars struct {
 	code        []instruction
+	tiles       []tile
 	known       map[key]number
 	zeroAbsorbs bool // see [Record]
 }
@@ -142,105 +140,4 @@ func (s *scalars) tanh(a number) number {
 	far := s.shift(s.apply(opDiv, s.constant(-2), s.shift(s.apply(opExp, s.scale(a, 2), none), 1)), 1)
 	square := s.apply(opMul, a, a)
 	return s.choose(s.apply(opLess, square, s.constant(1e-6)), s.apply(opMul, a, s.shift(s.scale(square, -1.0/3), 1)), far)
-}
-
-// operands returns the numbers that an instruction reads, each once.
-func (in instruction) operands() (all [3]number, n int) {
-	for _, a := range [3]number{in.a, in.b, in.c} {
-		if a != none && !slices.Contains(all[:n], a) {
-			all[n], n = a, n+1
-		}
-	}
-	return all, n
-}
-
-// ordered returns the instructions that the outputs need, depth first. An instruction follows at once when its last operand is there,
-// unless that has many readers. So the derivative of an observation's term comes right after the term, and few numbers are alive at a time.
-func (s *scalars) ordered(outputs []number) (order []number, readers [][]number) {
-	const few = 8
-	needed, missing := make([]bool, len(s.code)), make([]int8, len(s.code))
-	readers = make([][]number, len(s.code))
-	for _, n := range outputs {
-		needed[n] = true
-	}
-	for n, in := range slices.Backward(s.code) {
-		if operands, count := in.operands(); needed[n] {
-			for _, a := range operands[:count] {
-				needed[a], readers[a] = true, append(readers[a], number(n))
-				if s.code[a].op != opConstant {
-					missing[n]++
-				}
-			}
-		}
-	}
-	done := make([]bool, len(s.code))
-	stack := slices.Clone(outputs)
-	slices.Reverse(stack)
-	for len(stack) > 0 {
-		n := stack[len(stack)-1]
-		operands, count := s.code[n].operands()
-		if i := slices.IndexFunc(operands[:count], func(a number) bool { return !done[a] }); i >= 0 {
-			stack = append(stack, operands[i])
-			continue
-		}
-		if stack = stack[:len(stack)-1]; done[n] {
-			continue
-		}
-		done[n], order = true, append(order, n)
-		if s.code[n].op == opConstant {
-			continue
-		}
-		for _, r := range readers[n] {
-			if missing[r]--; missing[r] == 0 && len(readers[n]) <= few {
-				stack = append(stack, r)
-			}
-		}
-	}
-	return order, readers
-}
-
-// program gives every number a register, which is free again after its last reader.
-func (s *scalars) program(dim int, outputs [][]number) *Program {
-	order, readers := s.ordered(slices.Concat(outputs...))
-	left, place := make([]int, len(s.code)), make([]int32, len(s.code))
-	for _, n := range order {
-		left[n] = len(readers[n])
-	}
-	for _, n := range slices.Concat(outputs...) {
-		left[n]++
-	}
-	p := &Program{dim: dim, registers: dim}
-	var free []int32
-	at := func(n number) int32 {
-		if n == none {
-			return 0
-		}
-		return place[n]
-	}
-	for _, n := range order {
-		in := s.code[n]
-		if in.op == opInput {
-			place[n] = int32(in.k)
-			continue
-		}
-		operands, count := in.operands()
-		for _, a := range operands[:count] {
-			if left[a]--; left[a] == 0 && s.code[a].op != opInput {
-				free = append(free, place[a])
-			}
-		}
-		if len(free) == 0 {
-			free, p.registers = append(free, int32(p.registers)), p.registers+1
-		}
-		place[n], free = free[len(free)-1], free[:len(free)-1]
-		p.code = append(p.code, instruction{in.op, place[n], at(in.a), at(in.b), at(in.c), in.k})
-	}
-	for _, numbers := range outputs {
-		registers := make([]int32, len(numbers))
-		for i, n := range numbers {
-			registers[i] = place[n]
-		}
-		p.outputs = append(p.outputs, registers)
-	}
-	return p
 }

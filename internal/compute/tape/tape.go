@@ -1,6 +1,6 @@
 // Package tape evaluates small graphs in float64, without a compiler. The graph of one row is taken apart into operations on single
-// numbers, so that slices, paddings and transpositions cost nothing, and what depends only on constants is computed once. The resulting
-// list runs for 32 rows at a time.
+// numbers, so that slices, paddings and transpositions cost nothing, and what depends only on constants is computed once. Products with
+// constant matrices stay matrix products. The resulting list runs for 32 rows at a time.
 //
 //	p, err := tape.Record(dim, func(x *graph.Node) []*graph.Node { return []*graph.Node{energy(x)} })
 //	p.Run(rows, energies)
@@ -31,18 +31,20 @@ var ErrUnsuited = errors.New("tape: the graph does not suit")
 // register has one number of every row.
 type register [Lanes]float64
 
-// Program is a recorded graph. It must not run in several goroutines at once.
+// Program is a recorded graph. It is safe for concurrent use.
 type Program struct {
 	dim       int
 	code      []instruction
 	outputs   [][]int32 // the registers of each result
 	registers int       // the first dim hold the input
-	scratch   [][]register
+	tiles     []tile
+	weights   int       // of all tiles
+	scratch   sync.Pool // of *[]register
 }
 
 // Record takes apart the graph that build makes of a row x [1, dim] in float64. The first result follows IEEE 754. In the others, which
-// are meant to be its derivatives, a product with the constant 0 is 0 even if the other factor is not finite. The error is
-// [ErrUnsuited], also if build panics.
+// are meant to be its derivatives, a product with the constant 0 is 0 even if the other factor is not finite, except within a
+// dense matrix. The error is [ErrUnsuited], also if build panics.
 func Record(dim int, build func(x *graph.Node) []*graph.Node) (p *Program, err error) {
 	defer func() {
 		if r := recover(); r != nil {
@@ -74,8 +76,8 @@ func (recorder) NumDevices() int                     { return 1 }
 func (recorder) IsFinalized() bool                   { return false }
 func (recorder) Capabilities() backends.Capabilities { return backends.Capabilities{} }
 
-// Len is the number of operations for a row.
-func (p *Program) Len() int { return len(p.code) }
+// Len is the number of operations for a row. Two weights of a matrix count as one, since they take as long.
+func (p *Program) Len() int { return len(p.code) + p.weights/2 }
 
 // sharedFrom is the length of a program from which waking other threads costs less than they save.
 const sharedFrom = 200_000
@@ -84,16 +86,19 @@ const sharedFrom = 200_000
 // its place nor on the other rows.
 func (p *Program) Run(x []float64, results ...[]float64) {
 	blocks, workers := (len(x)/p.dim+Lanes-1)/Lanes, 1
-	if len(p.code) >= sharedFrom {
+	if p.Len() >= sharedFrom {
 		workers = max(1, min(blocks, runtime.GOMAXPROCS(0)))
 	}
-	for len(p.scratch) < workers {
-		p.scratch = append(p.scratch, make([]register, p.registers))
-	}
 	work := func(w int) {
-		for block := w; block < blocks; block += workers {
-			p.block(p.scratch[w], x, block*Lanes, results)
+		scratch, ok := p.scratch.Get().(*[]register)
+		if !ok {
+			registers := make([]register, p.registers)
+			scratch = &registers
 		}
+		for block := w; block < blocks; block += workers {
+			p.block(*scratch, x, block*Lanes, results)
+		}
+		p.scratch.Put(scratch)
 	}
 	var others sync.WaitGroup
 	for w := 1; w < workers; w++ {
@@ -112,10 +117,16 @@ func (p *Program) block(r []register, x []float64, first int, results [][]float6
 		}
 	}
 	for code := p.code; len(code) > 0; {
-		if code = code[runVectors(code, r):]; len(code) > 0 {
-			code[0].run(r)
-			code = code[1:]
+		code = code[runVectors(code, r):]
+		if len(code) == 0 {
+			break
 		}
+		if code[0].op == opTile {
+			runTile(&p.tiles[int(code[0].k)], r)
+		} else {
+			code[0].run(r)
+		}
+		code = code[1:]
 	}
 	for i, registers := range p.outputs {
 		for j, at := range registers {

@@ -21,6 +21,13 @@
 #define FROM_EXPONENT 512(R11)
 #define EXP_TERM(i) (544+32*i)(R11)
 #define LOG_TERM(i) (896+32*i)(R11)
+#define MAX_ANGLE 1216(R11)
+#define TWO_OVER_PI 1248(R11)
+#define HALF_PI(i) (1280+32*i)(R11)
+#define SIN_QUADRANT 1376(R11)
+#define COS_QUADRANT 1408(R11)
+#define SIN_TERM(i) (1440+32*i)(R11)
+#define COS_TERM(i) (1728+32*i)(R11)
 
 // DI is the result; AX, BX and CX are the operands, and Y15 has k. ALL does a step for the eight vectors of a register.
 #define ALL(step) step(0); step(32); step(64); step(96); step(128); step(160); step(192); step(224); JMP done
@@ -68,10 +75,21 @@
 	VCMPPD $0, INF, Y5, Y4; VBLENDVPD Y4, Y5, Y2, Y2; VCMPPD $0, Y13, Y5, Y4; VBLENDVPD Y4, MINUS_INF, Y2, Y2; \
 	VCMPPD $9, Y13, Y5, Y4; VORPD Y4, Y2, Y2; VMOVUPD Y2, o(DI)
 
+// The function sine of sine.go. Y15 has SIN_QUADRANT or COS_QUADRANT. LARGE collects in Y1 whether an angle is beyond its range.
+#define LARGE(o) VMOVUPD o(AX), Y0; VANDPD NO_SIGN, Y0, Y0; VCMPPD $14, MAX_ANGLE, Y0, Y0; VORPD Y0, Y1, Y1
+#define TERMS(i) VFMADD213PD SIN_TERM(i), Y2, Y3; VFMADD213PD COS_TERM(i), Y2, Y4
+#define SINE(o) \
+	VMOVUPD o(AX), Y0; VMULPD TWO_OVER_PI, Y0, Y1; VROUNDPD $0, Y1, Y1; \
+	VFNMADD231PD HALF_PI(0), Y1, Y0; VFNMADD231PD HALF_PI(1), Y1, Y0; VFNMADD231PD HALF_PI(2), Y1, Y0; \
+	VMULPD Y0, Y0, Y2; VMOVUPD SIN_TERM(0), Y3; VMOVUPD COS_TERM(0), Y4; \
+	TERMS(1); TERMS(2); TERMS(3); TERMS(4); TERMS(5); TERMS(6); TERMS(7); TERMS(8); VMULPD Y0, Y3, Y3; \
+	VADDPD Y15, Y1, Y1; VPSLLQ $63, Y1, Y2; VBLENDVPD Y2, Y4, Y3, Y3; \
+	VPSRLQ $1, Y1, Y1; VPSLLQ $63, Y1, Y1; VXORPD Y1, Y3, Y3; VMOVUPD Y3, o(DI)
+
 #define REGISTER(field, into) MOVL field(SI), into; SHLQ $8, into; ADDQ R10, into
 #define CASE(code, label) CMPL DX, code; JEQ label
 
-// func runAVX2(code *instruction, n int, r *register, table *[len(constants)][4]float64) int
+// func runAVX2(code *instruction, n int, r *register, table *[4]float64) int
 TEXT ·runAVX2(SB), NOSPLIT, $0-40
 	MOVQ code+0(FP), SI
 	MOVQ n+8(FP), R9
@@ -104,7 +122,18 @@ next:
 	CASE($const_opAbs, abs)
 	CASE($const_opSqrt, sqrt)
 	CASE($const_opConstant, constant)
+	VMOVUPD SIN_QUADRANT, Y15
+	CASE($const_opSin, sine)
+	VMOVUPD COS_QUADRANT, Y15
+	CASE($const_opCos, sine)
 	JMP end
+
+sine:
+	VXORPD Y1, Y1, Y1
+	LARGE(0); LARGE(32); LARGE(64); LARGE(96); LARGE(128); LARGE(160); LARGE(192); LARGE(224)
+	VPTEST Y1, Y1
+	JNZ end
+	ALL(SINE)
 
 mul:
 	ALL(MUL)
