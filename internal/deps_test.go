@@ -38,7 +38,7 @@ var layers = [][]string{
 	{"pkg/coordinator", "internal/run/progress", "internal/run/trajectory"},
 	{"pkg/coordinator/consensus", "internal/sampling/posterior", "internal/compute/probes"},
 	{"internal/compute/tape", "pkg/coordinator/backups", "pkg/coordinator/people"},
-	{"pkg/coordinator/blobs", "internal/cluster/launch"},
+	{"internal/sampling/caller", "pkg/coordinator/blobs", "internal/cluster/launch"},
 	{"pkg/replica"},
 	{"pkg/datafiles", "internal/cluster/cutfiles", "pkg/replica/internal/direct"},
 	{"pkg/coordinator/api"},
@@ -81,7 +81,7 @@ func within(name string, folders ...string) bool {
 
 // only says which packages alone may import a third-party module (or one of its packages).
 var only = map[string][]string{
-	"github.com/gomlx/gomlx/pkg/core/graph": {"pkg/backend", "internal/compute/tape", "internal/compute/probes", "internal/sampling", "internal/sampling/ask", "internal/compute/nodes", "internal/compute/derivatives", "pkg/imported", "pkg/models", "pkg/integrators", "pkg/interpolants", "pkg/losses", "pkg/samplers", "pkg/programs", "pkg/learn", "pkg/explore", "pkg/engine", "pkg/taylor"},
+	"github.com/gomlx/gomlx/pkg/core/graph": {"pkg/backend", "internal/compute/tape", "internal/compute/probes", "internal/sampling", "internal/sampling/ask", "internal/compute/nodes", "internal/compute/derivatives", "pkg/imported", "pkg/models", "pkg/integrators", "pkg/interpolants", "pkg/losses", "pkg/samplers", "pkg/programs", "pkg/learn", "pkg/explore", "pkg/engine", "pkg/taylor", "internal/sampling/caller"},
 	"github.com/gomlx/gomlx/backends":       {"pkg/backend", "internal/compute/blocks", "internal/compute/tape"},
 	"github.com/gomlx/go-xla":               {"pkg/backend"},
 	"github.com/spf13/cobra":                {"cmd/coordinator", "cmd/replica"},

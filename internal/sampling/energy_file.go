@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/sampling/caller"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -50,6 +51,11 @@ func ReadEnergy(path string, o EnergyFileOptions) (*FileEnergy, error) {
 	switch ending {
 	case ".npz", ".safetensors":
 		if err := out.readPairwise(path, s, o.Dim); err != nil {
+			return fail(err)
+		}
+		return out, nil
+	case caller.Extension:
+		if out.Energy, err = caller.Read(path); err != nil {
 			return fail(err)
 		}
 		return out, nil

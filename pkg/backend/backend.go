@@ -49,6 +49,7 @@ type Backend struct {
 	backends.Backend
 	kind        string
 	why         string
+	named       bool
 	threads     int
 	fingerprint Fingerprint
 	counts      counters
@@ -150,6 +151,7 @@ func (o *opener) open(ctx context.Context, cfg Config) (*Backend, error) {
 			return nil, fmt.Errorf("backend: %w", err)
 		}
 		b.why = cfg.Kind + ": as asked for"
+		b.named = true
 		return b, nil
 	}
 	b, cudaErr := o.openXLA(ctx, CUDA, cfg)
@@ -337,6 +339,9 @@ func newBackend(inner backends.Backend, kind string, threads int, why string, p 
 
 // Kind is xla:cuda, xla:cpu or go.
 func (b *Backend) Kind() string { return b.kind }
+
+// Named reports whether the user asked for this backend of XLA, instead of leaving the choice to auto.
+func (b *Backend) Named() bool { return b.named }
 
 // Why returns one line that says which backend was selected, and why not a faster one.
 func (b *Backend) Why() string { return b.why }

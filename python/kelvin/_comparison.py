@@ -52,6 +52,26 @@ def of_posterior(reference: Reference, probes: str, beta: float) -> str:
     return ""
 
 
+def of_bounded_loops(energy: Any, samples: np.ndarray, probes: str, beta: float, limit: int) -> str:
+    """Checks that the limit of iterations has cut nothing off a JAX function of batches. It looks only at rejected points close to the
+    samples [n, ...], since elsewhere the function may never return."""
+    found = read_values(probes)
+    if "non_finite" not in found or "final" not in found:
+        return ""
+    rows, rejected = samples.reshape(len(samples), -1), found["non_finite"].x
+    near = rejected[((rejected > rows.min(0) - rows.std(0)) & (rejected < rows.max(0) + rows.std(0))).all(1)]
+    if len(near) == 0:
+        return ""
+    near = near[_spaced(len(near))]
+    own = np.asarray(energy(near.reshape(-1, *samples.shape[1:]))).ravel()
+    matters = np.flatnonzero(own < _ceiling(found["final"], beta))
+    if len(matters) == 0:
+        return ""
+    i = matters[own[matters].argmin()]
+    text = f"at x = {near[i].tolist()} the energy is nan in Kelvin and {own[i]:.9g} in your function"
+    return f"{VERDICT}: {text} (a while loop was stopped); do: use max_loop_iterations={100 * limit}"
+
+
 def of_samples(reference: Reference, samples: np.ndarray, beta: float = 1.0) -> str:
     """Compares at and around samples [n, ...] that were drawn on a backend."""
     return _on_backends(reference, samples, "among or near the samples", [], beta=beta)

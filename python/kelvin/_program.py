@@ -21,6 +21,9 @@ from typing import IO, Any, NoReturn
 from . import _keywords
 
 Event = dict[str, Any]
+_Line = bytes | Callable[[], None] | None  # of the program's output, or a task of a service; None after the last
+# Something that the program calls while it runs. It gets a function that queues tasks, and yields variables for the program.
+Service = Callable[[Callable[[Callable[[], None]], None]], contextlib.AbstractContextManager[dict[str, str]]]
 
 
 class KelvinError(RuntimeError):
@@ -77,14 +80,14 @@ def _plugins() -> Iterator[tuple[str, str]]:
     yield "xla_plugins", os.path.join("xla_cpu_pjrt", "xla_cpu_pjrt.so")
 
 
-def start(*args: object, **streams: Any) -> subprocess.Popen[bytes]:
+def start(*args: object, variables: dict[str, str] | None = None, **streams: Any) -> subprocess.Popen[bytes]:
     """Starts a command that ends with this process, because its standard input is then closed."""
     # It gets its own session, since a notebook interrupts the whole process group and the program would be interrupted twice.
     apart: dict[str, Any] = {"start_new_session": True}
     if sys.platform == "win32":
         apart = {"creationflags": subprocess.CREATE_NEW_PROCESS_GROUP}
     command = [path(), *map(str, args), "--errors", "json", "--end-with-parent"]
-    return subprocess.Popen(command, stdin=subprocess.PIPE, env=environment(), **streams, **apart)
+    return subprocess.Popen(command, stdin=subprocess.PIPE, env={**environment(), **(variables or {})}, **streams, **apart)
 
 
 def interrupt(process: subprocess.Popen[bytes]) -> None:
@@ -95,22 +98,25 @@ def interrupt(process: subprocess.Popen[bytes]) -> None:
         process.send_signal(signal.SIGINT)
 
 
-def run(*args: object, events: Callable[[Event], None] | None = None) -> str:
+def run(*args: object, events: Callable[[Event], None] | None = None, service: Service | None = None) -> str:
     """Runs a command to its end and returns its standard output.
 
     With events, which not every command has, it passes these on one by one as they come, and returns nothing. Warnings of the
     program become Python's. KeyboardInterrupt is raised after the program has saved its state, with its message on how to continue.
+    The tasks of a service run in this thread; an exception in one ends the program.
     """
-    with tempfile.TemporaryFile() as errors:
-        process = start(*args, *(["--events", "-"] if events else []), stdout=subprocess.PIPE, stderr=errors)
-        lines: queue.SimpleQueue[bytes | None] = queue.SimpleQueue()
+    lines: queue.SimpleQueue[_Line] = queue.SimpleQueue()
+    with tempfile.TemporaryFile() as errors, service(lines.put) if service else contextlib.nullcontext() as variables:
+        process = start(*args, *(["--events", "-"] if events else []), variables=variables, stdout=subprocess.PIPE, stderr=errors)
         assert process.stdin and process.stdout
         threading.Thread(target=_read, args=(process.stdout, lines), daemon=True).start()
         output = []
         try:
             with _interrupts(process) as heard:
                 while (line := _next(lines)) is not None:
-                    if events is None:
+                    if callable(line):
+                        line()
+                    elif events is None:
                         output.append(line)
                     elif line.startswith(b"{"):
                         _hand_over(json.loads(line), events)
@@ -138,7 +144,9 @@ def _interrupts(process: subprocess.Popen[bytes]) -> Iterator[list[int]]:
 
     def hear(number: int, frame: Any) -> None:
         heard.append(number)
-        interrupt(process) if len(heard) < 3 else process.kill()
+        if len(heard) >= 3:
+            raise KeyboardInterrupt  # also out of an energy that does not return; run then kills the process
+        interrupt(process)
 
     if threading.current_thread() is not threading.main_thread():  # other threads get no signals
         yield heard
@@ -150,7 +158,7 @@ def _interrupts(process: subprocess.Popen[bytes]) -> Iterator[list[int]]:
         signal.signal(signal.SIGINT, before or signal.default_int_handler)
 
 
-def _next(lines: queue.SimpleQueue[bytes | None]) -> bytes | None:
+def _next(lines: queue.SimpleQueue[_Line]) -> _Line:
     """The next line, or None after the last. It waits in short pieces, since on Windows no signal is handled before a wait ends."""
     while True:
         try:
@@ -159,7 +167,7 @@ def _next(lines: queue.SimpleQueue[bytes | None]) -> bytes | None:
             continue
 
 
-def _read(stream: IO[bytes], lines: queue.SimpleQueue[bytes | None]) -> None:
+def _read(stream: IO[bytes], lines: queue.SimpleQueue[_Line]) -> None:
     with stream:
         for line in stream:
             lines.put(line)

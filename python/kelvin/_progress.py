@@ -40,6 +40,7 @@ class Progress:
         self._panel: Any = None
         self._line = show and not notebook() and sys.stderr.isatty()
         self._shown = 0.0
+        self._notes = show
         if show and notebook():
             from IPython.display import HTML, display
 
@@ -64,6 +65,8 @@ class Progress:
         if kind == "phase":
             phase = str(event["phase"])
             self._phase, self._steps = PHASES.get(phase, phase), int(event.get("steps", self._steps))
+        elif kind == "python_note" and self._notes:
+            print(f"note: {event['text']}", file=sys.stderr)
         elif kind == "metrics":
             self._metrics = event
         elif kind == "scans":

@@ -6,6 +6,7 @@ import contextlib
 import dataclasses
 import functools
 import warnings
+from collections.abc import Iterator
 from typing import Any
 
 import numpy as np
@@ -65,16 +66,9 @@ class Reference:
         return np.asarray(energy)[: len(rows)], gradient[: len(rows)]
 
     def _in_torch(self, x: np.ndarray, *sigma: np.ndarray) -> tuple[Any, Any]:
-        from unittest import mock
-
         import torch
 
-        with contextlib.ExitStack() as stack:
-            stack.enter_context(torch.inference_mode(False))
-            stack.enter_context(torch.enable_grad())
-            stack.enter_context(mock.patch.object(torch.distributions.Distribution, "_validate_args", False))  # as in the export
-            if x.dtype != self.dtype:
-                stack.enter_context(_torch_in_float64())
+        with torch_context(float64=x.dtype != self.dtype):
             states = torch.tensor(x, requires_grad=True)
             energy = self.energy(states.clone(), *map(torch.tensor, sigma)).reshape(len(x), -1).sum(1)
             if not energy.requires_grad:
@@ -84,14 +78,10 @@ class Reference:
     def _in_jax(self, x: np.ndarray, *sigma: np.ndarray) -> tuple[Any, Any]:
         import jax
 
-        before = jax.config.jax_enable_x64
-        jax.config.update("jax_enable_x64", bool(before or x.dtype != self.dtype))
-        try:
-            with jax.default_matmul_precision("highest"), jax.debug_nans(False):  # a GPU would round products to 11 bits
-                gradient, energy = self._jax_gradient(x, *sigma)
-            return energy, gradient
-        finally:
-            jax.config.update("jax_enable_x64", before)
+        # A GPU would round products to 11 bits.
+        with jax_x64(x.dtype != self.dtype), jax.default_matmul_precision("highest"), jax.debug_nans(False):
+            gradient, energy = self._jax_gradient(x, *sigma)
+        return energy, gradient
 
     @functools.cached_property
     def _jax_gradient(self) -> Any:
@@ -106,8 +96,33 @@ class Reference:
         return jax.jit(jax.grad(total, has_aux=True))
 
 
+def jax_x64(enable: bool = True) -> Any:
+    """A context in which JAX has float64, in this thread. Without enable it keeps the user's setting."""
+    import jax
+    import jax.experimental
+
+    module = jax if hasattr(jax, "enable_x64") else jax.experimental
+    return module.enable_x64(True) if enable else contextlib.nullcontext()
+
+
+@contextlib.contextmanager
+def torch_context(float64: bool) -> Iterator[None]:
+    """A context with gradients, in which distributions do not check their arguments, as in an export."""
+    import torch
+
+    distribution = torch.distributions.Distribution
+    validate = distribution._validate_args
+    distribution.set_default_validate_args(False)
+    try:
+        with torch.inference_mode(False), torch.enable_grad(), _torch_in_float64()() if float64 else contextlib.nullcontext():
+            yield
+    finally:
+        distribution.set_default_validate_args(validate)
+
+
+@functools.cache
 def _torch_in_float64() -> Any:
-    """A context in which PyTorch's operations take and return float64 in place of float32, also for tensors in closures."""
+    """The class of a context in which PyTorch's operations take and return float64 in place of float32, also for tensors in closures."""
     import torch
 
     def widened(value: Any) -> Any:
@@ -119,4 +134,4 @@ def _torch_in_float64() -> Any:
         def __torch_function__(self, function: Any, types: Any, args: Any = (), kwargs: Any = None) -> Any:
             return widened(function(*widened(args), **{key: widened(value) for key, value in (kwargs or {}).items()}))
 
-    return InFloat64()
+    return InFloat64

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import copy
+import math
 import warnings
 from typing import Any
 
@@ -14,7 +15,7 @@ class Samples(np.ndarray):
 
     energy [n] is E(x) of each state, chain [n] the number of its chain, log_z the logarithm of the integral of exp(-E) with its standard
     error log_z_error, and verdict says in words whether the chains have mixed. Values that do not exist are None. Copies and pickles keep
-    all of them; selections and results of arithmetic are plain arrays.
+    all of them; selections and results of arithmetic are plain arrays. samples["name"] is a named column, or a site of a NumPyro model.
     """
 
     energy: np.ndarray | None
@@ -30,6 +31,8 @@ class Samples(np.ndarray):
         list[str] | None
     )  # of the coordinates, or the columns of a table; a column of categories has one for each value, called column=value
     indicator_of: list[str] | None  # for each of names, the column of categories that it belongs to, or ""
+    site_shapes: dict[str, tuple[int, ...]] | None  # of a NumPyro model, in the order of the columns
+    notes: list[str] | None  # on how the energy was evaluated
 
     def __new__(cls, x: np.ndarray, **found: Any) -> Samples:
         self = np.asarray(x).view(cls)
@@ -61,7 +64,24 @@ class Samples(np.ndarray):
         return _unpickle, (self.x, self._found())
 
     def __getitem__(self, key: Any) -> Any:
-        return np.asarray(self)[key]
+        if not isinstance(key, str):
+            return np.asarray(self)[key]
+        named = self.to_dict()
+        if key not in named:
+            raise KeyError(f"{key!r}: want one of {', '.join(named)}")
+        return named[key]
+
+    def to_dict(self) -> dict[str, np.ndarray]:
+        """The values [n, ...] of each site of a NumPyro model, as its Predictive takes them; else the named columns, or x."""
+        return self._by_name(self.x, 1)
+
+    def _by_name(self, x: np.ndarray, leading_axes: int) -> dict[str, np.ndarray]:
+        shapes = self.site_shapes or dict.fromkeys(self.names or [], ())
+        if not shapes:
+            return {"x": x}
+        leading = x.shape[:leading_axes]
+        parts = np.split(x.reshape(*leading, -1), np.cumsum([math.prod(shape) for shape in shapes.values()]), -1)
+        return {name: part.reshape(leading + shape) for (name, shape), part in zip(shapes.items(), parts)}
 
     def __array_wrap__(self, array: np.ndarray, context: Any = None, return_scalar: bool = False) -> Any:
         return array[()] if return_scalar else np.asarray(array)
@@ -101,9 +121,8 @@ class Samples(np.ndarray):
         if self.trajectory is None:
             raise ValueError("these samples do not come from chains")
         groups = {"posterior": {"x": self.trajectory}}
-        if self.names and self.search:  # the samples of a table have always had x
-            columns = self.trajectory.reshape(*self.trajectory.shape[:2], -1)
-            groups["posterior"] = {name: columns[:, :, j] for j, name in enumerate(self.names)}
+        if self.site_shapes or self.names and self.search:  # the samples of a table have always had x
+            groups["posterior"] = self._by_name(self.trajectory, 2)
         if stats := dict(self.sample_stats or {}):
             groups["sample_stats"] = {"lp": -stats.pop("energy"), **stats}  # ArviZ's energy is the Hamiltonian
         with warnings.catch_warnings():
@@ -112,6 +131,11 @@ class Samples(np.ndarray):
                 return arviz.from_dict(**groups)
             except TypeError:  # since ArviZ 1
                 return arviz.from_dict(groups)
+
+
+def element_names(name: str, shape: tuple[int, ...]) -> list[str]:
+    """The names of the numbers of an array, such as z[0] or L[1,0]."""
+    return [f"{name}[{','.join(map(str, index))}]" if shape else name for index in np.ndindex(shape)]
 
 
 def _unpickle(x: np.ndarray, found: dict[str, Any]) -> Samples:

@@ -2,21 +2,24 @@
 
 from __future__ import annotations
 
+import inspect
 import itertools
 import json
 import math
 import os
+import sys
 import tempfile
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 import numpy as np
 
-from . import _checks, _comparison, _data, _models, _program, _questions
+from . import _checks, _comparison, _data, _functions, _models, _numpyro, _program, _questions
 from ._progress import Progress
-from ._reference import Reference
+from ._reference import Reference, jax_x64
 from ._run import Run, read_samples
 from ._samples import Samples
+from ._sampling import Sampling
 
 _CHAINS, _SCANS = 32, 2500  # ladders in parallel if scans are given, and the scans of which advice asks for a multiple
 _PRIOR_DRAWS = 2000
@@ -134,9 +137,12 @@ def _new_folder(parent: str, name: str) -> str:
 
 def sample(
     energy: Any,
-    dim: int | tuple[int, ...],
+    dim: int | tuple[int, ...] | None = None,
     n: int = 1000,
     *,
+    model_args: Sequence[Any] = (),
+    model_kwargs: Mapping[str, Any] | None = None,
+    max_loop_iterations: int = _functions.MAX_LOOP_ITERATIONS,
     bounds: Any = None,
     prior: Any = None,
     starts: Any = None,
@@ -158,6 +164,10 @@ def sample(
 
     energy: a function in torch or jax.numpy that takes states [batch, dim] and returns [batch], a module of PyTorch, Flax NNX or Equinox,
         or (f, params) of JAX. It may be +inf or NaN outside of its support. The samples are float64 if it is written so.
+        A function of one state works too. One that cannot be exported, as with NumPy or an ODE solver, is evaluated in this process, with
+        a note; its exceptions are raised as they are. max_loop_iterations limits the while loops of JAX there.
+    dim: the shape of a state. Without it, energy is a NumPyro model, which is called with model_args and model_kwargs. The result then has
+        its sites by name, samples["tau"], and log_z is the log evidence; prior and starts are dicts of the values of sites.
     bounds: (lower, upper) for all coordinates, or such a pair for each; None stands for no bound.
     prior: draws [m, dim] of the prior, a distribution of SciPy, PyTorch or NumPyro, or a list with one for each coordinate. It says where
         to search for modes; the energy must still contain the prior.
@@ -176,6 +186,12 @@ def sample(
     The result is an array with energy, log_z and a verdict in words, see Samples. Unless the verdict is "mixes", there is a
     KelvinWarning. If Kelvin's energies or gradients are not those of your function, the verdict names the point and both values.
     """
+    if dim is None:
+        return _sample_numpyro(**locals())
+    if model_args or model_kwargs:
+        raise TypeError(f"dim: {dim!r}, but model_args and model_kwargs are for a NumPyro model, which has its own: leave dim out")
+    if max_loop_iterations < 1:
+        raise ValueError(f"max_loop_iterations: {max_loop_iterations}, want at least 1")
     shape = (dim,) if isinstance(dim, int) else tuple(dim)
     size = int(np.prod(shape))
     if given or times:
@@ -189,51 +205,64 @@ def sample(
     flags: list[object] = ["--samples", n, "--beta", beta, "--seed", seed, "--dim", size, *_ladder_flags(sections, n, scans, scale)]
     for flag, value in (("--ess", ess), ("--log-z-error", log_z_error), ("--time", None if time is None else f"{time:.3f}s")):
         flags += [] if value is None else [flag, value]
+    box = _bounds(bounds, size)
     if bounds is not None:
-        flags += _bound_flags(bounds, size)
+        flags += [f"{flag}={','.join(map(repr, side.tolist()))}" for flag, side in zip(("--lower", "--upper"), box)]
+    box = np.broadcast_to(box, (2, size))
     if names is not None:
         if isinstance(names, str) or len(names) != size:
             raise ValueError(f"names: {names!r}, want a list of {size}, one for each coordinate")
         flags += ["--names", ",".join('"' + str(name).replace('"', '""') + '"' for name in names)]  # as a row of CSV
     with tempfile.TemporaryDirectory() as folder, Progress(None, show=progress) as shown:
-        for name, points in (("prior", None if prior is None else _draws(prior, size, seed)), ("starts", starts)):
-            if points is not None:
-                np.save(os.path.join(folder, f"{name}.npy"), _rows(name, points, shape))
-                flags += [f"--{name}", os.path.join(folder, f"{name}.npy")]
-        example = np.random.default_rng(0).normal(0, scale or 1.0, (2, *shape))
-        if starts is not None:  # PyTorch's distributions refuse states outside of their support
-            example = _rows("starts", starts, shape)[[0, -1]].reshape(example.shape)
-        keys, dtype = _models.export_fixed(energy, example, folder)
-        reference = Reference(energy, keys, shape, dtype)
-        flags += ["--params", keys["params"]] if "params" in keys else []
+        told = {"prior": None if prior is None else _draws(prior, size, seed), "starts": starts}
+        points = {name: _rows(name, rows, shape) for name, rows in told.items() if rows is not None}
+        for name, rows in points.items():
+            np.save(os.path.join(folder, f"{name}.npy"), rows)
+            flags += [f"--{name}", os.path.join(folder, f"{name}.npy")]
         if out is not None:
-            os.makedirs(out, exist_ok=True)
             flags += ["--report", os.fspath(out)]
-        file, found = os.path.join(folder if out is None else out, "samples.npz"), dict[str, Any]()
-
-        def hear(event: dict[str, Any]) -> None:
-            if event.get("event") == "samples":
-                found.update(event)
-            shown(event)
-
-        probes = os.path.join(folder, "probes.npz")  # only the sampler of posteriors writes it
-        try:
-            _program.run("sample", "--model", keys["path"], *flags, "--probes", probes, "--trajectory", "--out", file, events=hear)
-        except _program.KelvinError as error:
-            if os.path.exists(probes) and (disagreement := _comparison.of_posterior(reference, probes, beta)):
-                error.args = (f"{error}\nKelvin {disagreement}",)
-            raise
-        samples = read_samples(file, found, shape)
-        if os.path.exists(probes):
-            disagreement = _comparison.of_posterior(reference, probes, beta)
-        else:
-            disagreement = _comparison.of_samples(reference, samples.x, beta)
+        file = os.path.join(folder if out is None else out, "samples.npz")
+        example = _example_states(points, box, scale or 1.0).reshape(2, *shape)
+        widths = np.full(size, scale or 1.0)
+        if "prior" in points:
+            widths = np.subtract(*np.quantile(points["prior"], [0.7, 0.3], axis=0))
+        sampling = Sampling(flags, folder, file, example, beta, shown, box, widths, max_loop_iterations)
+        samples, disagreement = sampling.of(energy)
+        found = sampling.found
     if disagreement:
         samples.verdict = found["verdict"] = disagreement
         if out is not None:
             _comparison.mark_report(os.fspath(out), disagreement)
     said = " ".join([found.get("verdict") or "", *found.get("warnings", [])])
     _checks.sampling(found, longer="" if "--scans" in said or "--time" in said else f"use scans={4 * (scans or _SCANS)}")
+    return samples
+
+
+def _sample_numpyro(energy: Any, model_args: Any, model_kwargs: Any, sections: dict[str, Any], **options: Any) -> Samples:
+    """`sample` for a NumPyro model."""
+    if "numpyro" not in sys.modules:
+        raise TypeError("dim: not given, want the dimension of a state; only a NumPyro model needs none")
+    if not isinstance(model_args, (tuple, list)):
+        raise TypeError(f"model_args: {type(model_args).__name__}, want a tuple of the model's arguments, such as (x,)")
+    if options["bounds"] is not None or options["names"] is not None or options["given"] or options["times"]:
+        raise ValueError("bounds, names, given, times: a NumPyro model has its own: write them into it, as with handlers.condition")
+    if options["beta"] != 1:
+        raise ValueError(f"beta: {options['beta']} would temper the prior and the Jacobians too: use handlers.scale in the model")
+    try:
+        inspect.signature(energy).bind(*model_args, **(model_kwargs or {}))
+    except TypeError as error:
+        raise TypeError(f"energy: {error}: give dim for an energy, or the data of a NumPyro model as model_args=(…)") from None
+    model = _numpyro.Model(energy, model_args, model_kwargs or {})
+    with jax_x64(model.float64):
+        for keyword in ("prior", "starts"):
+            if options[keyword] is not None:
+                options[keyword] = model.rows(keyword, options[keyword])
+        if options["prior"] is None and options["scale"] is None:
+            options["prior"] = model.prior_rows(_PRIOR_DRAWS, options["seed"])
+        options.update(dim=len(model.names), names=model.names, bounds=model.bounds())
+        samples = model.constrained(sample((model.energy, {}), **options, **sections))
+    if options["out"] is not None:
+        np.savez(os.path.join(options["out"], "sites.npz"), **dict[str, Any](samples.to_dict()))
     return samples
 
 
@@ -261,13 +290,24 @@ def _ladder_flags(sections: dict[str, Any], n: int, scans: int | None, scale: fl
     return flags
 
 
-def _bound_flags(bounds: Any, size: int) -> list[object]:
-    pairs = np.array(bounds, object)
+def _bounds(bounds: Any, size: int) -> np.ndarray:
+    """Lower and upper bounds, [2, 1] for all coordinates or [2, size]."""
+    pairs = np.array((None, None) if bounds is None else bounds, object)
     if pairs.shape not in ((2,), (size, 2)):
         raise ValueError(f"bounds: {bounds!r}, want (lower, upper), or {size} such pairs, one for each coordinate")
-    lower, upper = pairs.reshape(-1, 2).T
-    sides = (("--lower", lower, -math.inf), ("--upper", upper, math.inf))
-    return [f"{flag}={','.join(repr(float(none if v is None else v)) for v in side)}" for flag, side, none in sides]
+    sides = zip(pairs.reshape(-1, 2).T, (-math.inf, math.inf))
+    return np.array([[float(none if v is None else v) for v in side] for side, none in sides])
+
+
+def _example_states(points: dict[str, np.ndarray], box: np.ndarray, scale: float) -> np.ndarray:
+    """Two rows [2, dim] that are likely to be in the support of an energy, outside of which it may raise an exception."""
+    x = np.random.default_rng(0).normal(0, scale, (2, box.shape[1]))
+    lower, upper = box
+    with np.errstate(invalid="ignore"):
+        inwards = np.minimum(upper - lower, scale) / (1 + np.exp(x / scale))
+        moved = np.where(np.isfinite(lower), lower + inwards, upper - inwards)
+    x = points.get("starts", points.get("prior", x))[[0, -1]]
+    return np.where((x > lower) & (x < upper), x, moved)
 
 
 def _draws(prior: Any, size: int, seed: int) -> Any:

@@ -1,0 +1,115 @@
+"""Gets a fixed energy to the program's sampler: as an exported file if possible, else by evaluating it in this process."""
+
+from __future__ import annotations
+
+import dataclasses
+import functools
+import json
+import os
+from collections.abc import Callable
+from typing import Any
+
+import numpy as np
+
+from . import _comparison, _functions, _models, _program, _server
+from ._reference import Reference
+from ._run import read_samples
+from ._samples import Samples
+
+_MAX_REASON = 200  # characters of the exporter's error in a note
+
+
+@dataclasses.dataclass
+class Sampling:
+    """One call of `coordinator sample`, without its model."""
+
+    flags: list[object]
+    folder: str  # temporary
+    file: str  # for the samples
+    example: np.ndarray  # two states
+    beta: float
+    show: Callable[[_program.Event], None]
+    bounds: np.ndarray  # [2, dim]
+    scale: np.ndarray  # [dim]
+    max_loop_iterations: int
+    found: dict[str, Any] = dataclasses.field(default_factory=dict)  # the program's event "samples"
+
+    def of(self, energy: Any) -> tuple[Samples, str]:
+        """Returns the samples, and the verdict of the comparison with the user's function, which is "" if they agree."""
+        outcome = self._exported(energy)
+        if not isinstance(outcome, Exception):
+            return outcome
+        if not callable(energy) and not _models.is_jax(energy):
+            raise outcome
+        function = _functions.recognise(energy, self.example)
+        batched = function.batched()
+        without_onnx = function.library == "jax" and isinstance(outcome, ImportError)  # plain operators suit both libraries
+        if without_onnx or function.one_state and function.library != "numpy":
+            outcome = self._exported((lambda _, x: batched(x), {}) if function.library == "jax" else batched)
+            if not isinstance(outcome, Exception):
+                return outcome
+        return self._served(function, outcome)
+
+    def _exported(self, energy: Any) -> tuple[Samples, str] | Exception:
+        """Samples an export of the energy, or returns why there is none that the program accepts."""
+        try:
+            keys, dtype = _models.export_fixed(energy, self.example, self.folder)
+        except Exception as error:
+            return error
+        reference = Reference(energy, keys, self.example.shape[1:], dtype)
+        try:
+            samples = self._run(["--model", keys["path"], *(["--params", keys["params"]] if "params" in keys else [])])
+        except _program.KelvinError as error:
+            if os.path.exists(self._probes):
+                if disagreement := _comparison.of_posterior(reference, self._probes, self.beta):
+                    error.args = (f"{error}\nKelvin {disagreement}",)
+                raise
+            try:  # whether the fault is in the file or in the options
+                _comparison.evaluate(keys, self.example.reshape(2, -1), ["--backend", "go"])
+            except _program.KelvinError:
+                return error
+            raise
+        if os.path.exists(self._probes):
+            return samples, _comparison.of_posterior(reference, self._probes, self.beta)
+        return samples, _comparison.of_samples(reference, samples.x, self.beta)
+
+    def _served(self, function: _functions.Function, refusal: Exception) -> tuple[Samples, str]:
+        evaluator = _functions.Evaluator(function, self.example, self.bounds, self.scale, self.max_loop_iterations)
+        reason = "it is no function of PyTorch or JAX"
+        if function.library != "numpy":
+            lines = str(refusal.__cause__ or refusal).replace(self.folder + os.sep, "").strip().splitlines()
+            reason = f"it cannot be exported ({''.join(lines[:1])[:_MAX_REASON]})"
+        note = f"the energy is evaluated in this Python process, which is slower, because {reason}"
+        if evaluator.differences:
+            note += f"; each gradient takes {2 * len(self.scale)} more evaluations, by finite differences"
+        if evaluator.has_loops:
+            note += f"; points at which a while loop exceeds max_loop_iterations={self.max_loop_iterations} are rejected"
+        self.show({"event": "python_note", "text": note})
+
+        path = os.path.join(self.folder, "energy.caller")
+        with open(path, "w", encoding="utf-8") as file:  # the energies tell a checkpoint of another function from one of this
+            json.dump({"dim": len(self.scale), "energies": [f"{e:.6g}" for e in evaluator.fingerprint]}, file)
+        try:
+            samples = self._run(["--model", path], functools.partial(_server.serving, evaluator, len(self.scale)))
+        except _program.KelvinError as error:
+            error.args = (f"{error}\nNote: {note}",)
+            raise
+        samples.notes = [note]
+        if not evaluator.has_loops:
+            return samples, ""
+        return samples, _comparison.of_bounded_loops(function.batched(), samples.x, self._probes, self.beta, self.max_loop_iterations)
+
+    @property
+    def _probes(self) -> str:
+        return os.path.join(self.folder, "probes.npz")  # only the sampler of posteriors writes it
+
+    def _run(self, model: list[str], service: _program.Service | None = None) -> Samples:
+        def hear(event: _program.Event) -> None:
+            if event.get("event") == "samples":
+                self.found.update(event)
+            self.show(event)
+
+        os.makedirs(os.path.dirname(self.file), exist_ok=True)
+        output = ["--probes", self._probes, "--trajectory", "--out", self.file]
+        _program.run("sample", *model, *self.flags, *output, events=hear, service=service)
+        return read_samples(self.file, self.found, self.example.shape[1:])
