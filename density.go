@@ -167,6 +167,7 @@ func (d Density) Sample(ctx context.Context, given []float64, n int, options ...
 			return err
 		}
 		out = &Samples{Rows: numbers(first, s.Rows), Mixes: s.Reliable, Verdict: s.Verdict, LogZ: s.LogZ, LogZError: s.LogZError}
+		out.Status, out.Advice = s.Status()
 		if !p.Normalised() && !slices.ContainsFunc(d.factors, func(f factor) bool { return f.model == nil }) { // it would be no likelihood
 			out.LogZ, out.LogZError = math.NaN(), math.NaN()
 		}

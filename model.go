@@ -13,6 +13,7 @@ import (
 	"sync"
 
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/trained"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
@@ -104,16 +105,8 @@ func (m *Model) Sample(ctx context.Context, n int, options ...SampleOption) (out
 			return err
 		}
 		p := own.Parts
-		o := evaluation.DrawOptions{Samples: n, Burn: 200, Gap: sampling.Gap, Seed: asked.seed}
-		if burn, separate := p.ChainScans(run.Trainer.Step()); separate {
-			o.Burn = burn
-		} else if p.Config.Tempering.Path == "noise" {
-			o = p.UsualDraw(n)
-			o.Seed = asked.seed
-		}
-		if chains := p.Config.Tempering.Chains; p.Config.Tempering.Rungs > 1 { // few rows take too few scans for a verdict
-			o.Scans = max((n+chains-1)/chains*o.Gap, p.Config.Evaluate.Measure)
-		}
+		o := trained.Plan(p, run.Trainer.Step(), sampling.Length{Samples: n})
+		o.Seed = asked.seed
 		if asked.seed == 0 {
 			if m.calls++; m.calls > 1 {
 				o.Seed = p.Config.Seed<<32 + 1<<31 + m.calls // far from the seeds that people choose

@@ -27,6 +27,9 @@ type Samples struct {
 	// Without chains, as for a flow, they are false and "".
 	Mixes   bool
 	Verdict string
+	// Status is the kind of the verdict, and Advice has its problems and remedies, the most serious first. Without chains they are empty.
+	Status tempering.Status
+	Advice []tempering.Advice
 
 	// LogZ is the logarithm of the integral of exp(−E), with its standard error: for a posterior the evidence. Both are NaN if they are not
 	// reliable, and for the samples of a [Model], which has [Model.LogProb].
@@ -37,6 +40,7 @@ func newSamples(x []float64, dim int, round *tempering.Round) *Samples {
 	s := &Samples{Rows: slices.Collect(slices.Chunk(x, dim)), LogZ: math.NaN(), LogZError: math.NaN()}
 	if round != nil {
 		s.Mixes, s.Verdict = round.Mixes(), round.Verdict()
+		s.Status, s.Advice = round.Status(), round.Advice()
 	}
 	return s
 }
@@ -145,7 +149,6 @@ func Sample(ctx context.Context, energy models.Energy, n int, options ...SampleO
 		return nil, err
 	}
 	s := newSamples(sampling.Values(got), energy.Dim(), got.Round)
-	s.Verdict, s.Mixes = got.Verdict(), s.Mixes && got.Improper == ""
 	if r := got.Round; r != nil && r.LogZ != nil && r.LogZDoubt() == "" {
 		s.LogZ, s.LogZError = r.LogZ.Bridge, r.LogZ.BridgeErr
 	}

@@ -31,14 +31,14 @@ var layers = [][]string{
 	{"test/chaos", "pkg/coordinator/server", "pkg/kube", "pkg/sweep", "internal/cluster/bench", "internal/cluster/cutsource"},
 	{"pkg/local", "pkg/reference", "examples"},
 	{"pkg/runs"},
-	{"pkg/training"},
+	{"pkg/training", "internal/sampling/trained"},
 	{"pkg/evaluation"},
 	{"internal/sampling/ask"},
 	{"internal/sampling"},
 	{"pkg/coordinator", "internal/run/progress", "internal/run/trajectory"},
 	{"pkg/coordinator/consensus", "internal/sampling/posterior", "internal/compute/probes"},
 	{"internal/compute/tape", "pkg/coordinator/backups", "pkg/coordinator/people"},
-	{"internal/sampling/caller", "pkg/coordinator/blobs", "internal/cluster/launch"},
+	{"internal/sampling/caller", "pkg/coordinator/blobs", "internal/cluster/launch", "internal/cluster/taskpool"},
 	{"pkg/replica"},
 	{"pkg/datafiles", "internal/cluster/cutfiles", "pkg/replica/internal/direct"},
 	{"pkg/coordinator/api"},
@@ -107,7 +107,7 @@ var readers = map[string][]string{
 // cluster has the packages for training on several machines. You need not know them to change an energy, an evaluation or a metric: apart
 // from the commands, only the files of door import them.
 var (
-	cluster = []string{"pkg/coordinator", "pkg/replica", "pkg/transport", "pkg/certs", "pkg/kube", "pkg/datafiles", "internal/cluster/cutfiles"}
+	cluster = []string{"pkg/coordinator", "pkg/replica", "pkg/transport", "pkg/certs", "pkg/kube", "pkg/datafiles", "internal/cluster/cutfiles", "internal/cluster/taskpool"}
 	door    = map[string][]string{
 		"pkg/training": {"replicated.go"},                                             // what a replica trains
 		"pkg/runs":     {"fleet.go", "replica_table.go", "adopt.go", "export_cut.go"}, // replicas in this process, and cuts that go to a cluster

@@ -49,6 +49,9 @@ var errParent = errors.New("standard input was closed, and --end-with-parent end
 
 // around runs the work of a command.
 func around(cmd *cobra.Command, args []string, own func(*cobra.Command, []string) error) error {
+	if isOtherReplica(cmd) { // standard input and the events belong to replica 0
+		return own(cmd, args)
+	}
 	if end, _ := cmd.Flags().GetBool("end-with-parent"); end {
 		defer endWithParent(cmd)()
 	}

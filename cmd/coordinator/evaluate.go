@@ -19,6 +19,7 @@ import (
 func newEvaluateCommand() *cobra.Command {
 	var dir, output, path string
 	var b backendFlags
+	var job samplingJobFlags
 	cmd := &cobra.Command{
 		Use:   "evaluate --run DIR",
 		Short: "Evaluate a trained model on held-out data",
@@ -29,7 +30,8 @@ The line "verdict" is about the chains, and the line "model" about the fit. Ctrl
 far; the exit code is then 130.
 
 Unless the experiment sets its lengths, an evaluation does at most half the work of the training, counted in gradients.
---scans, --measure, --samples and --chains make it shorter or longer, with any ladder; --budget 0 only removes the limit.`,
+--scans, --measure, --samples and --chains make it shorter or longer, with any ladder; --budget 0 only removes the limit.
+--replicas and --resume work as for the command sample.`,
 		Example: `  coordinator evaluate --run runs/two-moons -o json
   coordinator evaluate --run runs/two-moons --scans 50 --measure 100 --samples 500`,
 		Args: noArgs,
@@ -41,13 +43,8 @@ Unless the experiment sets its lengths, an evaluation does at most half the work
 	b.add(cmd)
 	b.addParams(cmd, "instead of the run's")
 	addEvents(cmd)
-	cmd.RunE = func(cmd *cobra.Command, _ []string) (err error) {
-		if err := needRun(dir); err != nil {
-			return err
-		}
-		if path != "" && path != tempering.PathTrajectory {
-			return usageErrorf("--path: %q, give trajectory, or leave it out for the run's own ladder", path)
-		}
+	job.add(cmd, "evaluation.checkpoint in the run's folder")
+	work := func() (err error) {
 		run, err := openRun(cmd, dir, b)
 		if err != nil {
 			return err
@@ -81,6 +78,15 @@ Unless the experiment sets its lengths, an evaluation does at most half the work
 			return err
 		}
 		return evaluationSheet(cmd.OutOrStdout(), ev).render(cmd.OutOrStdout(), false)
+	}
+	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
+		if err := needRun(dir); err != nil {
+			return err
+		}
+		if path != "" && path != tempering.PathTrajectory {
+			return usageErrorf("--path: %q, give trajectory, or leave it out for the run's own ladder", path)
+		}
+		return job.run(cmd, filepath.Join(dir, "evaluation.checkpoint"), work, runAsReplica(cmd, dir, b, lengthKeys))
 	}
 	return cmd
 }

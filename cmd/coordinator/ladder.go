@@ -47,18 +47,13 @@ func (l *ladderFlags) along(cmd call) (bool, error) {
 	return true, nil
 }
 
-// config returns the tempering section of the flags. --tempering overrides flags for single keys. usual is the number of rungs if
-// --tempering does not set them; 0 uses the section's default.
-func (l *ladderFlags) config(cmd call, usual int) (tempering.Config, error) {
-	if err := positive(map[string]int{"rungs": l.rungs, "chains": l.chains}); err != nil {
-		return tempering.Config{}, err
+// keys returns the keys of the tempering section that the user has given. --tempering overrides flags for single keys.
+func (l *ladderFlags) keys(cmd call) (sets []string) {
+	if cmd.Flags().Changed("chains") {
+		sets = append(sets, fmt.Sprintf("chains=%d", l.chains))
 	}
-	sets := []string{fmt.Sprintf("chains=%d", l.chains)}
-	switch {
-	case len(l.sets) == 0 || cmd.Flags().Changed("rungs"):
+	if cmd.Flags().Changed("rungs") {
 		sets = append(sets, fmt.Sprintf("rungs=%d", l.rungs))
-	case usual > 0 && !slices.ContainsFunc(l.sets, func(set string) bool { return strings.HasPrefix(set, "betas=") }): // these keys set the number of rungs
-		sets = append(sets, fmt.Sprintf("rungs=%d", usual))
 	}
 	if cmd.Flags().Changed("path") {
 		sets = append(sets, "path="+l.path)
@@ -66,7 +61,23 @@ func (l *ladderFlags) config(cmd call, usual int) (tempering.Config, error) {
 	if cmd.Flags().Changed("beta-min") {
 		sets = append(sets, fmt.Sprintf("beta_min=%g", l.betaMin))
 	}
-	c, err := evaluation.TemperingConfig(append(sets, l.sets...))
+	return append(sets, l.sets...)
+}
+
+// config returns the tempering section of the flags and their defaults. usual is the number of rungs if --tempering does not
+// set them; 0 uses the section's default.
+func (l *ladderFlags) config(cmd call, usual int) (tempering.Config, error) {
+	if err := positive(map[string]int{"rungs": l.rungs, "chains": l.chains}); err != nil {
+		return tempering.Config{}, err
+	}
+	sets := []string{fmt.Sprintf("chains=%d", l.chains)}
+	switch {
+	case len(l.sets) == 0:
+		sets = append(sets, fmt.Sprintf("rungs=%d", l.rungs))
+	case usual > 0 && !slices.ContainsFunc(l.sets, func(set string) bool { return strings.HasPrefix(set, "betas=") }): // these keys set the number of rungs
+		sets = append(sets, fmt.Sprintf("rungs=%d", usual))
+	}
+	c, err := evaluation.TemperingConfig(append(sets, l.keys(cmd)...))
 	if err != nil {
 		return c, usageError{err}
 	}
@@ -120,21 +131,6 @@ func (s *stopFlags) any(cmd call) string {
 		}
 	}
 	return ""
-}
-
-// forSamples returns the largest number of scans for drawing samples. Drawing stops when all samples are there, unless only other rules
-// were given.
-func (s *stopFlags) forSamples(cmd call, samples, gap, chains int) int {
-	needed := (samples + chains - 1) / chains * gap
-	switch {
-	case !cmd.Flags().Changed("samples") && cmd.Flags().Changed("scans"):
-		return s.scans
-	case !cmd.Flags().Changed("samples") && s.any(cmd) != "":
-		return math.MaxInt32
-	case cmd.Flags().Changed("scans"):
-		return min(s.scans, needed)
-	}
-	return needed
 }
 
 // ended describes which rule ended the scans.

@@ -11,9 +11,12 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/caller"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/trained"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
 // sampleRequest has the settings of the command sample, and of a session's call with that name.
@@ -22,6 +25,8 @@ type sampleRequest struct {
 	label                                 string
 	given                                 []string
 	product                               productFlags
+	minScans                              int
+	job                                   samplingJobFlags // of the command; a session has none
 	guidance                              float64
 	invariance, raw, quick                bool
 	options                               evaluation.SampleOptions
@@ -50,10 +55,10 @@ JAX, with or without parameters, or .npz or .safetensors with the fields and cou
 
 For real numbers Kelvin searches for modes, fits a reference to them, and runs ladders in float64 until --ess and --log-z-error
 are reached, or --time has passed. --lower, --upper, --prior and --starts tell it where to search; --chains and --rungs fix the
-ladders' size. Any other flag about the kernel, the reference or the adaptation selects the ladder on the device, in float32,
-as for discrete states: 8 rungs at first, a Gaussian reference that is found by a search (or set with --reference-mean,
---reference-std or --reference), and Hamiltonian Monte Carlo in scales that every rung learns (or --sampler), with slice steps
-if these scales differ from place to place (--set sampler.slices=0 for none).
+ladders' size. A flag about the kernel, the reference or the path selects the ladder on the device, in float32, as for discrete
+states: 8 rungs at first, the reference of the same search (or that of --reference-mean, --reference-std or --reference), and
+Hamiltonian Monte Carlo in scales that every rung learns (or --sampler), with slice steps if these scales differ from place to
+place (--set sampler.slices=0 for none). Its samples and log Z are checked against the search.
 
 --beta 0.7,1,1.3 draws from exp(-βE) at each β, with a file for each. The mean energy, the heat capacity β²Var E and, if log
 Z is reliable, the entropy log Z + β⟨E⟩ are printed, in units of E and in nats.
@@ -62,7 +67,7 @@ A ladder (--rungs, or any --tempering) adapts during the scans of --burn, in rou
 for the measured scans. These end when there are enough samples, or earlier by --scans, --restarts, --time or --rhat,
 whichever is reached first. If you set one of these, the number of samples only ends the scans if --samples is set too.
 Without these, the temperature ladders of --run, and those of --model on the device, make up to four times as many scans if
-they then agree; the samples stay the same.
+they then agree, and those of --run up to evaluate.measure for a verdict; the samples stay the same.
 --rhat may never be reached, so set --time as well. You also get log Z from the bridge, with its forward and reverse
 estimates.
 
@@ -84,7 +89,12 @@ model does: this takes seconds, and the samples are approximate.
 the log likelihood of what is given, or the integral of the product. The default model of tables is sampled by importance
 sampling, few discrete sites by enumeration, and all else by a ladder. The npz file has x and given [dim], and no energy.
 
-Ctrl-C ends the measured scans early: the results so far are written and shown, and the exit code is 130.
+Ctrl-C ends the measured scans early: the results so far are written and shown, and the exit code is 130. Ladders are
+saved then, and every 30 seconds, in --checkpoint. The same command with --resume gives the samples of an uninterrupted run; it
+may ask for more --samples, --ess or --scans, or a smaller --log-z-error.
+
+--replicas N shares the work among N processes, or among the N tasks of srun, mpirun or torchrun, which must share the folder
+of --out. The samples are the same for every N, also if a replica is lost.
 
 --invariance-test draws no samples. It starts every rung of a ladder (5 by default) in its exact distribution, a Gaussian in
 4 dimensions. It makes two scans with the given sampler and ladder (with schedule=windowed, those of two windows), and tests
@@ -106,6 +116,7 @@ Metropolis test and with large steps: try --sampler langevin --step-size 0.05.`,
 		Args: noArgs,
 	}
 	r.bind(cmd)
+	r.job.add(cmd, "that of --out, with .checkpoint added")
 	addOutputFlag(cmd, &r.output, "table", "table", "json")
 	addEvents(cmd)
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
@@ -115,20 +126,74 @@ Metropolis test and with large steps: try --sampler langevin --step-size 0.05.`,
 				"burn", "gap", "tune", "thin", "trajectory", "label", "guidance", "params", "reference-std", "reference-mean", "reference", "model", "beta", "output", "raw", "quick", "given", "times", "weight", "any-units"); err != nil {
 				return err
 			}
-			if err := refuseFlags(cmd, own, append(posteriorFlagNames, "names", "report")...); err != nil {
+			if err := refuseFlags(cmd, own, slices.Concat(posteriorFlagNames, samplingJobFlagNames, []string{"names", "report", "min-scans"})...); err != nil {
 				return err
 			}
 			return testInvariance(cmd, &r.energy, &r.ladder, r.options.Seed, r.backend)
 		}
-		_, err := r.draw(cmd)
-		return err
+		return r.run(cmd)
 	}
 	return cmd
 }
 
+// run draws as a job, with replicas and a checkpoint.
+func (r *sampleRequest) run(cmd *cobra.Command) error {
+	if r.job.replicas > 1 && r.conditional(cmd) {
+		return usageErrorf("--replicas: does not work with --given, --times or the --label of an energy: leave it out")
+	}
+	if r.job.replicas > 1 && filepath.Ext(r.energy.model) == caller.Extension {
+		return usageErrorf("--replicas: needs an energy that can be exported, and the calling process evaluates this one: leave it out")
+	}
+	replica := r.energyAsReplica(cmd)
+	if r.dir != "" {
+		replica = runAsReplica(cmd, r.dir, r.backend, samplingKeys)
+	}
+	work := func() error {
+		_, err := r.draw(cmd)
+		return err
+	}
+	return r.job.run(cmd, r.outFile()+".checkpoint", work, replica)
+}
+
+func (r *sampleRequest) outFile() string { return cmp.Or(r.out, filepath.Join(r.dir, "samples.npz")) }
+
+// energyAsReplica returns the replicaWork of --model and --energy. A ladder on the device is that of the first temperature.
+func (r *sampleRequest) energyAsReplica(cmd call) replicaWork {
+	return func(serve func(sampling.Worker) error) (err error) {
+		of, s, err := r.ofEnergy(cmd)
+		if err != nil {
+			return err
+		}
+		betas, err := numbersIn("beta", r.betas, 0)
+		if err != nil {
+			return err
+		}
+		s.Beta = betas[0]
+		b, err := r.backend.open(cmd)
+		if err != nil {
+			return err
+		}
+		defer func() { err = errors.Join(err, b.Close()) }()
+		return sampling.ServeEnergy(cmd.Context(), b, of.energy, s, serve)
+	}
+}
+
+// length returns what the flags say about the number of scans.
+func (r *sampleRequest) length(cmd call) sampling.Length {
+	f := cmd.Flags()
+	l := sampling.Length{Samples: r.options.Samples, AnySamples: !f.Changed("samples"), MinScans: r.minScans, Scans: r.stop.scans, Stop: r.stop.until}
+	if f.Changed("burn") {
+		l.Burn = &r.options.Burn
+	}
+	if f.Changed("gap") {
+		l.Gap = r.options.Gap
+	}
+	return l
+}
+
 // bind gives every setting its name and its default.
 func (r *sampleRequest) bind(cmd call) {
-	r.options = evaluation.SampleOptions{Samples: 1000, Burn: 200, Gap: sampling.Gap}
+	r.options = evaluation.SampleOptions{Samples: 1000, Burn: trained.Burn, Gap: sampling.Gap}
 	s := &r.options
 	f := cmd.Flags()
 	f.StringVar(&r.dir, "run", "", "the folder of a run")
@@ -142,6 +207,7 @@ func (r *sampleRequest) bind(cmd call) {
 	f.StringVar(&r.temperingOut, "tempering-out", "", "`folder` for "+evaluation.TemperingFile+", which the plot command draws; with a ladder")
 	f.IntVar(&s.Burn, "burn", s.Burn, "scans before the first state counts, in which a ladder adapts")
 	f.IntVar(&s.Gap, "gap", s.Gap, "scans between two states of a chain; with --model as many as the precision needs, and at least this many if it is given")
+	f.IntVar(&r.minScans, "min-scans", 0, "measure at least this many scans, and spread the samples over them")
 	f.BoolVar(&s.Tune, "tune", false, "change the number of rungs too while the ladder adapts, with --energy")
 	f.Uint64Var(&s.Seed, "seed", sampling.Seed, "seed; with --run the experiment's unless it is given")
 	f.IntVar(&s.Thin, "thin", 0, "chain steps between two states of a chain, instead of --gap, with --energy and one rung")
@@ -195,14 +261,14 @@ func (r *sampleRequest) draw(cmd call) (drawnStates, error) {
 		if err != nil {
 			return drawnStates{}, err
 		}
-		return sampleRun(cmd, r.dir, cmp.Or(r.out, filepath.Join(r.dir, "samples.npz")), r.temperingOut, o, along, &r.stop, show, r.figure, r.backend)
+		return r.drawRun(cmd, o, along, show)
 	}
-	s, err := r.ofEnergy(cmd)
+	of, s, err := r.ofEnergy(cmd)
 	if err != nil {
 		return drawnStates{}, err
 	}
-	to := sampleFiles{out: cmp.Or(r.out, "samples.npz"), temperingOut: r.temperingOut, json: r.output == "json", betas: r.betas, reference: &r.ladder.reference, posterior: &r.posterior, show: show, figure: r.figure}
-	return r.energy.sample(cmd, to, s, &r.stop, r.backend)
+	to := sampleFiles{out: r.outFile(), temperingOut: r.temperingOut, json: r.output == "json", betas: r.betas, posterior: &r.posterior, show: show, figure: r.figure}
+	return r.energy.sample(cmd, of, to, s, &r.stop, r.backend)
 }
 
 // check refuses settings that are wrong for every kind of model.
@@ -228,6 +294,9 @@ func (r *sampleRequest) check(cmd call) error {
 	if err := positive(map[string]int{"samples": s.Samples, "gap": s.Gap}); err != nil {
 		return err
 	}
+	if r.minScans < 0 {
+		return usageErrorf("--min-scans: %d, want 0 or more", r.minScans)
+	}
 	if s.Burn < 0 {
 		return usageErrorf("--burn: %d, want 0 or more", s.Burn)
 	}
@@ -248,7 +317,7 @@ func (r *sampleRequest) ofRun(cmd call) (o evaluation.DrawOptions, along bool, e
 		return o, false, err
 	}
 	s, f := r.options, cmd.Flags()
-	o = evaluation.DrawOptions{Samples: s.Samples, Burn: s.Burn, Gap: s.Gap, Trajectory: s.Trajectory, Raw: r.raw, Quick: r.quick}
+	o = evaluation.DrawOptions{Samples: s.Samples, Trajectory: s.Trajectory, Raw: r.raw, Quick: r.quick}
 	if f.Changed("seed") {
 		o.Seed = s.Seed
 	}
@@ -265,46 +334,64 @@ func (r *sampleRequest) ofRun(cmd call) (o evaluation.DrawOptions, along bool, e
 	return o, along, nil
 }
 
-// ofEnergy returns the options for an analytic energy or one from a file, apart from its sampler and its reference.
-func (r *sampleRequest) ofEnergy(cmd call) (s evaluation.SampleOptions, err error) {
+// ofEnergy returns an analytic energy or one from a file, with its options.
+func (r *sampleRequest) ofEnergy(cmd call) (of *energyOf, s evaluation.SampleOptions, err error) {
 	s = r.options
-	f, unknown := cmd.Flags(), r.energy.model != ""
-	if err := refuseFlags(cmd, "works only with --run; an energy has no labels", "label", "guidance"); err != nil {
-		return s, err
+	if s.Tempering, err = r.ladderOfEnergy(cmd); err != nil {
+		return nil, s, err
 	}
-	if err := refuseFlags(cmd, "works only with --run, on the path noise", "raw", "quick"); err != nil {
-		return s, err
+	if of, s.Sampler, err = r.energy.read(cmd, r.backend.params); err != nil {
+		return nil, s, err
 	}
-	usual := 0
-	if unknown { // use everything that helps to find its modes
-		usual = sampling.Rungs
-		if !f.Changed("rungs") {
-			r.ladder.rungs, s.Tune = usual, !f.Changed("tune") || s.Tune
+	if of.file != nil {
+		request := r.energy.request(cmd, &r.ladder, r.length(cmd))
+		if cmd.Flags().Changed("tune") {
+			request.Tune = &r.options.Tune
 		}
-		if !f.Changed("burn") {
-			s.Burn = sampling.Burn
+		if s, err = request.Plan(of.energy); err != nil {
+			return nil, s, usageError{err}
 		}
-	} else if err := r.energy.suit(cmd, &r.ladder); err != nil {
-		return s, err
-	}
-	if s.Tempering, err = r.ladder.config(cmd, usual); err != nil {
-		return s, err
+		s.Seed, s.Thin, s.Trajectory = r.options.Seed, r.options.Thin, r.options.Trajectory
+	} else {
+		s.Gap, s.Scans, _ = r.length(cmd).Measured(s.Tempering.Chains, sampling.Gap, 0)
+		if s.Tempering.Rungs < 2 {
+			s.Scans = 0
+		}
 	}
 	s.Stop, s.CheckSerial = r.stop.until, r.stop.checkSerial
-	if s.Tempering.Rungs < 2 {
-		return s, refuseFlags(cmd, "needs a ladder, give --rungs of at least 2", append(stopFlagNames, "tempering-out", "tune", "check-serial", "report")...)
+	s.Spins, s.Diagnostics = of.spins(), r.energy.diagnostics != ""
+	if err := r.ladder.reference.apply(cmd, of, &s); err != nil {
+		return nil, s, err
 	}
-	if unknown && !f.Changed("gap") {
-		s.Gap = sampling.GapFor(s.Samples, s.Tempering.Chains)
-	}
-	s.Scans = r.stop.forSamples(cmd, s.Samples, s.Gap, s.Tempering.Chains)
-	if unknown && r.stop.any(cmd) == "" {
-		s.Beyond = sampling.Beyond * s.Scans
-	}
-	return s, nil
+	err = r.posterior.apply(cmd, &r.energy, of, &s)
+	return of, s, err
 }
 
-func sampleRun(cmd call, dir, out, temperingOut string, o evaluation.DrawOptions, along bool, stop *stopFlags, show runlog.ProgressOptions, to figureFile, b backendFlags) (drawn drawnStates, err error) {
+// ladderOfEnergy returns the ladder of the flags, and refuses those that suit neither it nor an energy.
+func (r *sampleRequest) ladderOfEnergy(cmd call) (ladder tempering.Config, err error) {
+	if err := refuseFlags(cmd, "works only with --run; an energy has no labels", "label", "guidance"); err != nil {
+		return ladder, err
+	}
+	if err := refuseFlags(cmd, "works only with --run, on the path noise", "raw", "quick"); err != nil {
+		return ladder, err
+	}
+	if r.energy.model == "" {
+		if err := r.energy.suit(cmd, &r.ladder); err != nil {
+			return ladder, err
+		}
+	} else if !cmd.Flags().Changed("rungs") {
+		r.ladder.rungs = sampling.Rungs
+	}
+	if ladder, err = r.ladder.config(cmd, 0); err != nil || ladder.Rungs > 1 {
+		return ladder, err
+	}
+	return ladder, refuseFlags(cmd, "needs a ladder, give --rungs of at least 2", append(stopFlagNames, "tempering-out", "tune", "check-serial", "report", "replicas", "resume")...)
+}
+
+// drawRun samples a trained model, with the options of ofRun.
+func (r *sampleRequest) drawRun(cmd call, o evaluation.DrawOptions, along bool, show runlog.ProgressOptions) (drawn drawnStates, err error) {
+	dir, out, temperingOut := r.dir, r.outFile(), r.temperingOut
+	stop, to, b := &r.stop, r.figure, r.backend
 	b.withoutRows = to.path == "" // a figure compares the samples with held-out rows
 	opened, err := openRun(cmd, dir, b)
 	if err != nil {
@@ -319,10 +406,9 @@ func sampleRun(cmd call, dir, out, temperingOut string, o evaluation.DrawOptions
 		return drawn, err
 	}
 	cfg := run.Parts.Config
-	burn, separate := run.Parts.ChainScans(run.Trainer.Step())
-	if (separate || cfg.Flagged("evaluate.scans")) && !cmd.Flags().Changed("burn") {
-		o.Burn = burn
-	}
+	plan := trained.Plan(run.Parts, run.Trainer.Step(), r.length(cmd))
+	o.Burn, o.Gap = plan.Burn, plan.Gap
+	_, separate := run.Parts.ChainScans(run.Trainer.Step())
 	if separate && cmd.Flags().Changed("gap") {
 		return drawn, usageErrorf("--gap: %s is a short-run model, whose samples each have their own chain of --burn scans: leave it out", dir)
 	}
@@ -331,20 +417,17 @@ func sampleRun(cmd call, dir, out, temperingOut string, o evaluation.DrawOptions
 			return drawn, usageErrorf("--%s: works only with chains, and %s is sampled by a flow", name, dir)
 		}
 	}
-	if err := suitNoise(cmd, run.Parts, dir, &o); err != nil {
+	if err := checkNoise(cmd, run.Parts, dir, o); err != nil {
 		return drawn, err
 	}
 	feed := heard(cmd).feed
 	feed.Phase(runlog.PhaseSample, 0, 0)
 	rounds := &roundTable{w: cmd.ErrOrStderr(), feed: feed, show: show}
 	if cfg.Tempering.Rungs > 1 || along {
-		o.Scans, o.Stop, o.Each, o.Scan = stop.forSamples(cmd, o.Samples, o.Gap, cfg.Tempering.Chains), stop.until, rounds.add, rounds.scan
-		// Many ladders have the samples after a few scans, whose R̂ is above 1.01 even if they mix. suitNoise has lengthened noise ladders.
-		if stop.any(cmd) == "" && cfg.Tempering.Path != "noise" {
-			o.Beyond = sampling.Beyond * o.Scans
-		}
+		o.Scans, o.Beyond, o.Stop = plan.Scans, plan.Beyond, plan.Stop
+		o.Each, o.Scan = rounds.add, rounds.scan
 	} else {
-		for _, name := range append(stopFlagNames, "tempering-out") {
+		for _, name := range append(stopFlagNames, "tempering-out", "replicas", "resume") {
 			if cmd.Flags().Changed(name) {
 				return drawn, usageErrorf("--%s: needs a ladder, and %s has none", name, dir)
 			}
@@ -352,6 +435,9 @@ func sampleRun(cmd call, dir, out, temperingOut string, o evaluation.DrawOptions
 	}
 	draw := run.Samples
 	if along {
+		if err := refuseFlags(cmd, "does not work along past models: leave out one of the two", "replicas", "resume"); err != nil {
+			return drawn, err
+		}
 		draw = run.SamplesAlong
 	}
 	x, err := draw(cmd.Context(), o)

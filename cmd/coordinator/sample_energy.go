@@ -44,32 +44,36 @@ func (e *energyFlags) add(cmd call) {
 	f.StringVar(&e.noiseScale, "noise-scale", "", "noise scale of the Langevin kinds, a number or a schedule (default 1, or the run's)")
 }
 
-// overrides separates the settings of the energy from those of the sampler, and adds the flags to the latter.
-func (e *energyFlags) overrides(cmd call) (energy map[string]any, sampler []string, err error) {
-	energy, sampler = map[string]any{}, []string{"kind=" + e.sampler}
-	short := e.sampler == "mala" || e.sampler == "langevin" // kinds whose scans have many short steps
-	for _, o := range []struct{ flag, key, value, usual string }{
-		{"steps", "steps", fmt.Sprint(e.steps), "10"}, {"step-size", "step_size", e.stepSize, "0.01"}, {"noise-scale", "noise_scale", e.noiseScale, ""},
+// samplerKeys returns the keys of the sampler section that the user has given.
+func (e *energyFlags) samplerKeys(cmd call) (keys []string) {
+	for _, o := range []struct{ flag, key, value string }{
+		{"sampler", "kind", e.sampler}, {"steps", "steps", fmt.Sprint(e.steps)}, {"step-size", "step_size", e.stepSize}, {"noise-scale", "noise_scale", e.noiseScale},
 	} {
-		switch {
-		case cmd.Flags().Changed(o.flag):
-			sampler = append(sampler, o.key+"="+o.value)
-		case short && o.usual != "":
-			sampler = append(sampler, o.key+"="+o.usual)
+		if cmd.Flags().Changed(o.flag) {
+			keys = append(keys, o.key+"="+o.value)
 		}
 	}
+	for _, set := range e.sets {
+		if key, ok := strings.CutPrefix(set, "sampler."); ok {
+			keys = append(keys, key)
+		}
+	}
+	return keys
+}
+
+// overrides returns the settings of the energy, and those of the sampler of an analytic energy.
+func (e *energyFlags) overrides(cmd call) (energy map[string]any, sampler []string, err error) {
+	energy = map[string]any{}
 	for _, p := range e.sets {
 		key, value, ok := strings.Cut(p, "=")
 		if !ok || key == "" {
 			return nil, nil, usageErrorf("--set: %q, want key=value", p)
 		}
-		if own, ok := strings.CutPrefix(key, "sampler."); ok {
-			sampler = append(sampler, own+"="+value)
-			continue
+		if !strings.HasPrefix(key, "sampler.") {
+			energy[key] = value
 		}
-		energy[key] = value
 	}
-	return energy, sampler, nil
+	return energy, append(sampling.KindKeys(e.sampler), e.samplerKeys(cmd)...), nil
 }
 
 const modelUse = "`file` of an energy: .onnx, .mlir, or fields and couplings as .npz or .safetensors"
@@ -97,31 +101,13 @@ type energyOf struct {
 
 func (e *energyOf) spins() bool { return e.file != nil && e.file.Spins }
 
-// unknownDistribution returns sampler settings for an unknown distribution of real numbers.
-func (e *energyFlags) unknownDistribution(cmd call) ([]string, error) {
-	own := *e
-	usual := []string{"mass=adapt"}
-	if !cmd.Flags().Changed("sampler") {
-		own.sampler, usual = "hmc", sampling.Kernel()
-	}
-	_, sampler, err := own.overrides(cmd)
-	if err != nil || own.sampler != "hmc" && own.sampler != "mala" {
-		return sampler, err
-	}
-	return slices.Insert(sampler, 1, usual...), nil // after the kind, and before the user's settings, which win
+// request returns what the flags say about sampling an energy from a file.
+func (e *energyFlags) request(cmd call, ladder *ladderFlags, length sampling.Length) sampling.Request {
+	return sampling.Request{Length: length, Sampler: e.samplerKeys(cmd), Tempering: ladder.keys(cmd), OnDevice: slices.ContainsFunc(kernelFlagNames, cmd.Flags().Changed)}
 }
 
-// addsSlices reports whether a ladder may mix in slice steps by itself: for an energy from a file, unless the user has set their number.
-func (e *energyFlags) addsSlices(of *energyOf, s samplers.Config) bool {
-	var keys []string
-	for _, set := range e.sets {
-		keys = append(keys, strings.TrimPrefix(set, "sampler."))
-	}
-	return of.file != nil && sampling.AddsSlices(s, keys)
-}
-
-// read makes the energy and the sampler from the flags. params are the weights of an energy from JAX; laddered is set if there are several rungs.
-func (e *energyFlags) read(cmd call, params string, laddered bool) (*energyOf, samplers.Config, error) {
+// read makes the energy of the flags, and the sampler of an analytic one. params are the weights of an energy from JAX.
+func (e *energyFlags) read(cmd call, params string) (*energyOf, samplers.Config, error) {
 	fail := func(err error) (*energyOf, samplers.Config, error) { return nil, samplers.Config{}, err }
 	energyOptions, samplerOptions, err := e.overrides(cmd)
 	if err != nil {
@@ -144,10 +130,8 @@ func (e *energyFlags) read(cmd call, params string, laddered bool) (*energyOf, s
 			return fail(err)
 		}
 	}
-	if _, discrete := out.energy.(models.Discrete); e.model != "" && !discrete && laddered {
-		if samplerOptions, err = e.unknownDistribution(cmd); err != nil {
-			return fail(err)
-		}
+	if out.file != nil {
+		return out, samplers.Config{}, nil
 	}
 	sampler, err := evaluation.SamplerConfig(samplerOptions)
 	if err != nil {
@@ -192,29 +176,17 @@ type sampleFiles struct {
 	out, temperingOut string
 	json              bool
 	betas             string
-	reference         *referenceFlags
 	posterior         *posteriorFlags
 	show              runlog.ProgressOptions
 	figure            figureFile
 }
 
-func (e *energyFlags) sample(cmd call, to sampleFiles, s evaluation.SampleOptions, stop *stopFlags, flags backendFlags) (last drawnStates, err error) {
+func (e *energyFlags) sample(cmd call, of *energyOf, to sampleFiles, s evaluation.SampleOptions, stop *stopFlags, flags backendFlags) (last drawnStates, err error) {
 	betas, err := numbersIn("beta", to.betas, 0)
 	if err != nil {
 		return last, err
 	}
-	of, sampler, err := e.read(cmd, flags.params, s.Tempering.Rungs > 1)
-	if err != nil {
-		return last, err
-	}
-	s.Sampler, s.Spins, s.AddSlices = sampler, of.spins(), e.addsSlices(of, sampler)
-	s.Diagnostics = e.diagnostics != ""
-	if err := to.reference.apply(cmd, of, &s); err != nil {
-		return last, err
-	}
-	if err := to.posterior.apply(cmd, e, of, stop, &s); err != nil {
-		return last, err
-	}
+	sampler := s.Sampler
 	if len(betas) > 1 && to.posterior.report != "" {
 		return last, usageErrorf("--beta: %s, want one with --report", to.betas)
 	}

@@ -50,21 +50,7 @@ func (r *sampleRequest) conditionalOptions(cmd call) (o ask.SampleOptions, err e
 	if err == nil && f.Changed("guidance") && !f.Changed("label") {
 		err = usageErrorf("--guidance: is the power of p(label | x), use --label with it")
 	}
-	o = ask.SampleOptions{Samples: r.options.Samples, Seed: r.options.Seed, Tempering: r.ladder.sets}
-	for _, key := range []struct {
-		flag, set string
-		into      *[]string
-	}{{"rungs", fmt.Sprint("rungs=", r.ladder.rungs), &o.Tempering}, {"chains", fmt.Sprint("chains=", r.ladder.chains), &o.Tempering}, {"sampler", "kind=" + r.energy.sampler, &o.Sampler},
-		{"steps", fmt.Sprint("steps=", r.energy.steps), &o.Sampler}, {"step-size", "step_size=" + r.energy.stepSize, &o.Sampler}} {
-		if f.Changed(key.flag) {
-			*key.into = append(*key.into, key.set)
-		}
-	}
-	for _, set := range r.energy.sets {
-		if key, is := strings.CutPrefix(set, "sampler."); is {
-			o.Sampler = append(o.Sampler, key)
-		}
-	}
+	o = ask.SampleOptions{Samples: r.options.Samples, Seed: r.options.Seed, Tempering: r.ladder.keys(cmd), Sampler: r.energy.samplerKeys(cmd)}
 	if f.Changed("burn") {
 		o.Burn = max(1, r.options.Burn)
 	}
@@ -142,6 +128,7 @@ func (r *sampleRequest) drawConditional(cmd call, show runlog.ProgressOptions) (
 		return drawn, err
 	}
 	drawn = drawnStates{Samples: len(got.Rows), Out: out, Doubt: got.LogZDoubt, Verdict: got.Verdict, Mixes: got.Reliable, Normalised: new(product.Normalised())}
+	drawn.Status, drawn.Advice = got.Status()
 	if got.LogZDoubt == "" {
 		drawn.LogZ = &estimate{finite(got.LogZ), finite(got.LogZError)}
 	}

@@ -10,8 +10,8 @@ import (
 // approximate is the verdict of sample --quick.
 const approximate = "approximate: a descent of the noise levels without Metropolis tests, whose samples need not follow the model; leave out --quick for exact ones"
 
-// suitNoise refuses flags that do not suit the path of a run, and on the path noise sets the burn-in and the gap that are not given.
-func suitNoise(cmd call, parts *evaluation.Parts, dir string, o *evaluation.DrawOptions) error {
+// checkNoise refuses flags that do not suit the path of a run.
+func checkNoise(cmd call, parts *evaluation.Parts, dir string, o evaluation.DrawOptions) error {
 	f := cmd.Flags()
 	if parts.Config.Tempering.Path != tempering.PathNoise {
 		if o.Raw || o.Quick {
@@ -23,13 +23,6 @@ func suitNoise(cmd call, parts *evaluation.Parts, dir string, o *evaluation.Draw
 		if o.Quick && f.Changed(name) {
 			return usageErrorf("--%s: is about chains, and --quick runs none: leave one of the two out", name)
 		}
-	}
-	usual := parts.UsualDraw(o.Samples)
-	if !f.Changed("burn") {
-		o.Burn = usual.Burn
-	}
-	if !f.Changed("gap") {
-		o.Gap = usual.Gap
 	}
 	return nil
 }

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"cmp"
 	"fmt"
 	"math"
 	"os"
@@ -36,8 +35,8 @@ var (
 	// posteriorFlagNames need the sampler that chooses everything by itself.
 	posteriorFlagNames = []string{"lower", "upper", "prior", "starts", "scale", "ess", "log-z-error"}
 	// kernelFlagNames choose a part of the kernel or of the ladder, which the ladder on the device then follows.
-	kernelFlagNames = []string{"sampler", "steps", "step-size", "noise-scale", "tempering", "path", "beta-min", "reference-std", "reference-mean", "reference",
-		"burn", "tune", "thin", "diagnostics", "restarts", "rhat", "check-serial"}
+	kernelFlagNames = []string{"sampler", "steps", "step-size", "noise-scale", "path", "beta-min", "reference-std", "reference-mean", "reference",
+		"thin", "diagnostics", "check-serial"}
 )
 
 func (p *posteriorFlags) add(cmd call) {
@@ -64,8 +63,8 @@ func (p *posteriorFlags) writeProbes() error {
 	return runs.WriteArrays(p.probes, arrays)
 }
 
-// apply leaves kernel, ladder and effort to the sampler, with what the flags say, unless the user has chosen some of these.
-func (p *posteriorFlags) apply(cmd call, e *energyFlags, of *energyOf, stop *stopFlags, s *sampling.SampleOptions) error {
+// apply adds the flags to the plan, or refuses them if the user has chosen a part of the kernel or of the ladder.
+func (p *posteriorFlags) apply(cmd call, e *energyFlags, of *energyOf, s *sampling.SampleOptions) error {
 	dim, f := of.energy.Dim(), cmd.Flags()
 	*s = sampling.Named(*s, p.names)
 	if err := (posterior.Options{Names: p.names}).Validate(dim); err != nil {
@@ -81,22 +80,16 @@ func (p *posteriorFlags) apply(cmd call, e *energyFlags, of *energyOf, stop *sto
 		return refuseFlags(cmd, "works only if Kelvin chooses the kernel and the reference: leave out --"+kernelFlagNames[own], posteriorFlagNames...)
 	case slices.ContainsFunc(e.sets, func(set string) bool { return strings.HasPrefix(set, "sampler.") }):
 		return refuseFlags(cmd, "works only if Kelvin chooses the kernel and the reference: leave out the keys of the sampler", posteriorFlagNames...)
+	case sampling.AutomaticOf(*s) == nil:
+		return refuseFlags(cmd, "works only if Kelvin chooses the kernel and the reference: leave out --tempering", posteriorFlagNames...)
 	}
 	for name, v := range map[string]float64{"scale": p.scale, "ess": p.ess, "log-z-error": p.logZError} {
 		if f.Changed(name) && !(v > 0 && v < math.Inf(1)) {
 			return usageErrorf("--%s: %g, want a positive number", name, v)
 		}
 	}
-	o := posterior.Options{Names: p.names, Scale: p.scale, ESS: p.ess, LogZError: p.logZError, Time: stop.until.Time, FewestScans: stop.scans, MostScans: stop.scans}
-	if f.Changed("chains") {
-		o.Ladders = s.Tempering.Chains
-	}
-	if ladders := cmp.Or(o.Ladders, posterior.Ladders); f.Changed("gap") {
-		o.FewestScans = max(o.FewestScans, (s.Samples+ladders-1)/ladders*s.Gap)
-	}
-	if f.Changed("rungs") {
-		o.Rungs = s.Tempering.Rungs
-	}
+	o := sampling.AutomaticOf(*s)
+	o.Names, o.Scale, o.ESS, o.LogZError = p.names, p.scale, p.ess, p.logZError
 	var err error
 	if o.Lower, err = boundsIn("lower", p.lower, dim); err != nil {
 		return err
@@ -113,7 +106,6 @@ func (p *posteriorFlags) apply(cmd call, e *energyFlags, of *energyOf, stop *sto
 	if err := o.Validate(dim); err != nil {
 		return usageError{err}
 	}
-	*s = sampling.Automatic(*s, o)
 	if p.probes != "" {
 		*s = sampling.Recorded(*s, &p.recorder)
 	}

@@ -107,9 +107,12 @@ func printTemperatures(w io.Writer, all []*drawnEnergy) error {
 			}
 			row = append(row, cell)
 		}
-		verdict, _, _ := strings.Cut(d.Verdict(), ":")
+		verdict := ""
+		if d.Round != nil {
+			verdict = d.Round.Status().Phrase()
+		}
 		s.row(append(row, verdict)...)
-		if d.Round == nil || !d.Round.Mixes() || len(d.Round.Warnings()) > 0 {
+		if d.Round == nil || !d.Round.Mixes() || slices.ContainsFunc(d.Round.Advice(), func(a tempering.Advice) bool { return a.Level == "warn" }) {
 			s.notes = append(s.notes, wrapped(fmt.Sprintf("β %g: ", d.Beta), d.Verdict()))
 		}
 		s.notes = append(s.notes, strings.Join(d.files, "\n"))
@@ -138,6 +141,9 @@ func writeDrawn(w io.Writer, all []*drawnEnergy) error {
 		Effective   *float64            `json:"effective_samples"`
 		Verdict     string              `json:"verdict"`
 		Mixes       bool                `json:"mixes"`
+		Status      tempering.Status    `json:"status,omitempty"`
+		Advice      []tempering.Advice  `json:"advice,omitempty"`
+		Divergences uint64              `json:"divergences,omitempty"`
 		Warnings    []string            `json:"warnings"`
 		Files       []string            `json:"files"`
 	}
@@ -156,8 +162,9 @@ func writeDrawn(w io.Writer, all []*drawnEnergy) error {
 			o.Observables[v.Name] = estimate{finite(v.Value), finite(v.Err)}
 		}
 		if r := d.Round; r != nil {
-			o.Search = r.Search
-			o.Mixes, o.Warnings = r.Mixes() && d.Improper == "", append(o.Warnings, r.Warnings()...)
+			o.Search, o.Divergences = r.Search, r.Divergences
+			o.Status, o.Advice = r.Status(), r.Advice()
+			o.Mixes, o.Warnings = r.Mixes(), append(o.Warnings, r.Warnings()...)
 			worst := math.NaN()
 			for _, v := range r.RHat {
 				if math.IsNaN(worst) || v > worst {
@@ -179,12 +186,15 @@ func writeDrawn(w io.Writer, all []*drawnEnergy) error {
 
 // drawnStates is the JSON output about samples: their file and their quality.
 type drawnStates struct {
-	Samples int       `json:"samples"`
-	Out     string    `json:"out,omitempty"` // "" without samples
-	LogZ    *estimate `json:"log_z"`         // with a ladder; null if it is not reliable
-	Doubt   string    `json:"log_z_doubt,omitempty"`
-	Verdict string    `json:"verdict,omitempty"` // "" if there were no chains
-	Mixes   bool      `json:"mixes"`
+	Samples     int                `json:"samples"`
+	Out         string             `json:"out,omitempty"` // "" without samples
+	LogZ        *estimate          `json:"log_z"`         // with a ladder; null if it is not reliable
+	Doubt       string             `json:"log_z_doubt,omitempty"`
+	Verdict     string             `json:"verdict,omitempty"` // "" if there were no chains
+	Mixes       bool               `json:"mixes"`
+	Status      tempering.Status   `json:"status,omitempty"`
+	Advice      []tempering.Advice `json:"advice,omitempty"`
+	Divergences uint64             `json:"divergences,omitempty"`
 	// Warnings are problems even though the chains mix.
 	Warnings []string          `json:"warnings,omitempty"`
 	Search   *tempering.Search `json:"search,omitempty"` // for modes, if there was one
@@ -217,7 +227,9 @@ func drawnObject(n int, out string, t *evaluation.Tempering, round *tempering.Ro
 		return d
 	}
 	d.Verdict, d.Mixes, d.Warnings = cmp.Or(verdict, round.Verdict()), round.Mixes(), round.Warnings()
-	if d.Search = round.Search; t == nil {
+	d.Status, d.Advice = round.Status(), round.Advice()
+	d.Search, d.Divergences = round.Search, round.Divergences
+	if t == nil {
 		return d
 	}
 	if d.Doubt = round.LogZDoubt(); d.Doubt == "" {

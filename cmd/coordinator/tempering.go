@@ -10,12 +10,15 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/spf13/cobra"
+
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/posterior"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
-	"github.com/spf13/cobra"
 )
 
 func newTemperingCommand() *cobra.Command {
@@ -31,6 +34,7 @@ func newTemperingCommand() *cobra.Command {
 type temperingFlags struct {
 	run, out   string
 	adaptScans int
+	tunes      bool // the result is keys of an experiment, whose ladder is on the device
 	seed       uint64
 	energy     energyFlags
 	ladder     ladderFlags
@@ -89,7 +93,7 @@ func (t *temperingFlags) open(cmd *cobra.Command) (*temperedTarget, error) {
 	if t.run != "" {
 		return t.openRun(cmd)
 	}
-	e, sampler, err := t.energy.read(cmd, t.backend.params, true)
+	e, sampler, err := t.energy.read(cmd, t.backend.params)
 	if err != nil {
 		return nil, err
 	}
@@ -101,7 +105,14 @@ func (t *temperingFlags) open(cmd *cobra.Command) (*temperedTarget, error) {
 		return nil, usageErrorf("--rungs: %d, want at least 2", ladder.Rungs)
 	}
 	energy := e.energy
-	o := evaluation.SampleOptions{Samples: 1, Gap: 1, Sampler: sampler, Tempering: ladder, Seed: t.seed, Spins: e.spins(), AddSlices: t.energy.addsSlices(e, sampler)}
+	o := evaluation.SampleOptions{Samples: 1, Gap: 1, Sampler: sampler, Tempering: ladder}
+	if e.file != nil {
+		if o, err = t.request(cmd).Plan(energy); err != nil {
+			return nil, usageError{err}
+		}
+		o.Tempering, sampler = ladder, o.Sampler
+	}
+	o.Seed, o.Spins = t.seed, e.spins()
 	if err := t.ladder.reference.apply(cmd, e, &o); err != nil {
 		return nil, err
 	}
@@ -129,6 +140,20 @@ func (t *temperingFlags) open(cmd *cobra.Command) (*temperedTarget, error) {
 		std = 0
 	}
 	return &temperedTarget{temper: temper, facts: facts, because: because, close: b.Close, std: std, sampler: sampler.WithDefaults()}, nil
+}
+
+// request returns that of `coordinator sample` for an energy from a file.
+func (t *temperingFlags) request(cmd call) sampling.Request {
+	length := sampling.Length{Samples: posterior.FewestESS, AnySamples: true, Stop: t.stop.until}
+	if cmd.Flags().Changed("scans") {
+		length.Scans = t.stop.scans
+	}
+	if cmd.Flags().Changed("adapt-scans") {
+		length.Burn = &t.adaptScans
+	}
+	request := t.energy.request(cmd, &t.ladder, length)
+	request.OnDevice = request.OnDevice || t.tunes || t.adaptScans == 0
+	return request
 }
 
 func (t *temperingFlags) openRun(cmd *cobra.Command) (*temperedTarget, error) {
@@ -193,6 +218,8 @@ func newDiagnoseCommand() *cobra.Command {
 		Long: "Adapt the ladder of a trained model (--run), of an analytic energy (--energy) or of one from a file (--model, see\n" +
 			"`coordinator sample --help`), measure it, and say whether it mixes.\n" + aboutRounds + `
 
+For --model the sampler, and by default the length, are those that the command sample takes for the same flags.
+
 The next table has a row for each rung: swap acceptance and overlap of energies with the next rung, acceptance of the
 explorer, correlation ρ_V of V over a scan, and the share of walkers that came from the reference, ideally a straight
 line from 1 to 0. Below it is the smallest number of effective samples among the statistics of the target chains.
@@ -219,7 +246,7 @@ so far are shown and written, and the exit code is 130.`,
 		if output == "json" {
 			rounds.w = stderr
 		}
-		got, err := l.temper(cmd.Context(), t.options(rounds))
+		got, err := l.temper(sampling.WithJob(cmd.Context(), sampling.Job{Searching: searchNotes(cmd)}), t.options(rounds))
 		if err = errors.Join(err, rounds.err); err != nil {
 			return err
 		}
@@ -254,7 +281,9 @@ func writeDiagnosis(w io.Writer, got *evaluation.Tempering) error {
 		Findings []tempering.Finding `json:"findings"`
 		Verdict  string              `json:"verdict"`
 		Unseen   string              `json:"unseen"`
-	}{got, least, got.Final().Findings(), got.Final().Verdict(), tempering.Unseen}, "", " ")
+		Status   tempering.Status    `json:"status"`
+		Advice   []tempering.Advice  `json:"advice,omitempty"`
+	}{got, least, got.Final().Findings(), got.Final().Verdict(), tempering.Unseen, got.Final().Status(), got.Final().Advice()}, "", " ")
 	if err != nil {
 		return fmt.Errorf("diagnosis: %w", err)
 	}
@@ -276,7 +305,7 @@ func (t *temperingFlags) report(w io.Writer, l *temperedTarget, got *evaluation.
 }
 
 func newTuneCommand() *cobra.Command {
-	var t temperingFlags
+	t := temperingFlags{tunes: true}
 	cmd := &cobra.Command{
 		Use:   "tune --run DIR | --energy NAME | --model FILE",
 		Short: "Find the number of rungs, their β and the step size",

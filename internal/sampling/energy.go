@@ -28,8 +28,8 @@ type SampleOptions struct {
 	ReferenceStd       float64          // of the linear path's reference N(0, s²), and of the first states
 	// Reference replaces N(0, s²).
 	Reference *models.Gaussian
-	// FindReference searches for a reference, starting from draws of N(0, s²). A ladder's reference then also follows the chains while the
-	// ladder adapts.
+	// FindReference takes the reference from a search for modes: a mixture, or for one mode a Gaussian that follows the chains while the ladder
+	// adapts. Without it the search only checks the samples.
 	FindReference bool
 
 	// AddSlices mixes slice steps into those of mala or hmc if the ladder finds that scales differ from place to place, as in a funnel. It needs
@@ -57,9 +57,11 @@ type SampleOptions struct {
 	Trajectory  bool // also return the states ordered by chain, in Trace
 	Diagnostics bool // with one rung: keep mean, variance, energy and acceptance of every kept step
 
-	automatic *posterior.Options // see [Automatic]
-	recorder  *probes.Recorder   // see [Recorded]; may be nil
-	names     []string           // of the coordinates; may be nil
+	automatic *posterior.Options    // see [AutomaticOf]
+	pilot     *posterior.Pilot      // the search before chains on the device; may be nil
+	mixture   *models.NormalMixture // from the pilot, which replaces Reference; may be nil
+	recorder  *probes.Recorder      // see [Recorded]; may be nil
+	names     []string              // of the coordinates; may be nil
 }
 
 // Validate reports every fault, each by its key.
@@ -139,13 +141,8 @@ type EnergySamples struct {
 
 // Verdict returns a line that says whether the samples are reliable, and what to do if not; "" for a descent, which finds minima.
 func (s *EnergySamples) Verdict() string {
-	switch {
-	case s.Round == nil:
+	if s.Round == nil {
 		return ""
-	case strings.Contains(s.Improper, "; do: "):
-		return "no distribution: " + s.Improper
-	case s.Improper != "":
-		return "no distribution: " + s.Improper + "; do: put it in a box, such as --set sampler.box=[-5,5]"
 	}
 	return s.Round.Verdict()
 }
@@ -179,28 +176,23 @@ func (o *SampleOptions) complete(e models.Energy) error {
 	return o.Validate()
 }
 
-// distribution returns the energy for the requested temperature, with its weights. If a reference was requested, it is found and set.
-func (o *SampleOptions) distribution(ctx context.Context, b *backend.Backend, e models.Energy) (models.Energy, error) {
+// distribution prepares chains on the device. It runs the search, sets the reference if one was requested, and returns the energy for the
+// requested temperature, whose weights it sets. adapts says that the ladder will adapt.
+func (o *SampleOptions) distribution(ctx context.Context, b *backend.Backend, e models.Energy, adapts bool) (_ models.Energy, err error) {
+	o.Beta = cmp.Or(o.Beta, 1)
+	if o.needsPilot(e) {
+		if o.pilot, err = o.runPilot(ctx, b, e); err != nil {
+			return nil, err
+		}
+		if o.FindReference {
+			o.chooseReference(e.Dim(), adapts)
+		}
+	}
 	if o.Weights == nil {
 		o.Weights = backend.To32(models.InitParams(e, o.Seed))
 	}
-	if o.Beta = cmp.Or(o.Beta, 1); o.Beta != 1 {
+	if o.Beta != 1 {
 		e, o.Weights = models.AtBeta(e, o.Weights, o.Beta)
-	}
-	if _, discrete := e.(models.Discrete); discrete || !o.FindReference || models.IsCoupled(e) {
-		return e, nil
-	}
-	if box, walled := o.Sampler.Bounds(); walled {
-		o.Reference = &models.Gaussian{Mean: slices.Repeat([]float64{(box.Lo + box.Hi) / 2}, e.Dim()), Std: slices.Repeat([]float64{(box.Hi - box.Lo) / 2}, e.Dim())}
-		return e, nil
-	}
-	q, err := searchReference(ctx, b, e, o.Weights, o.ReferenceStd, o.Seed)
-	if err != nil {
-		return nil, err
-	}
-	o.Reference = &q
-	if o.Tempering.Rungs > 1 && o.Tempering.Path == "linear" && o.Tempering.Reference == "gaussian" {
-		o.Tempering.Reference = "variational"
 	}
 	return e, nil
 }
@@ -231,10 +223,11 @@ func SampleEnergy(ctx context.Context, b *backend.Backend, e models.Energy, opts
 	plain, draw, hosted := e, opts.hosted, opts.onHost(e)
 	if !hosted {
 		var err error
-		if e, err = opts.distribution(ctx, b, e); err != nil {
+		if e, err = opts.distribution(ctx, b, e, true); err != nil {
 			return nil, err
 		}
-		if draw = opts.chains; opts.Tempering.Rungs > 1 {
+		draw = opts.chains
+		if opts.Tempering.Rungs > 1 {
 			draw = opts.tempered
 		}
 	}
@@ -242,7 +235,18 @@ func SampleEnergy(ctx context.Context, b *backend.Backend, e models.Energy, opts
 	if err != nil {
 		return nil, err
 	}
-	out.Improper, out.Beta, out.Names = cmp.Or(out.Improper, improper(plain, opts.Sampler)), opts.Beta, opts.names
+	out.Beta, out.Names = opts.Beta, opts.names
+	if why := improper(plain, opts.Sampler); why != "" {
+		out.Improper = why
+		if out.Round != nil {
+			out.Round.AddCheck(tempering.Advice{Code: "improper", Level: "bad", Problem: why, Remedy: "put it in a box, such as --set sampler.box=[-5,5]"})
+		}
+	} else if opts.pilot != nil && opts.keepsTarget() {
+		out.Improper = opts.pilot.Improper()
+	}
+	if !hosted && out.Round != nil {
+		opts.checkChains(out.Round, out.X, out.Energy, e.Dim())
+	}
 	if i := slices.IndexFunc(out.Energy, func(v float64) bool { return math.IsNaN(v) || math.IsInf(v, 0) }); i >= 0 {
 		return nil, fmt.Errorf("sample %d is where the energy is %v, outside of its distribution: no samples; use a sampler with a Metropolis test, such as mala, which stays inside", i, out.Energy[i])
 	}
@@ -378,13 +382,8 @@ func thinned(t *samplers.Trace, n int) *samplers.Trace {
 
 // tempered runs ladders of chains that swap.
 func (o SampleOptions) tempered(ctx context.Context, b *backend.Backend, e models.Energy) (*EnergySamples, error) {
-	var got *Tempering
-	var draws Draws
-	err := o.untilCovered(ctx, b, e, func(cfg engine.SamplerConfig, other *besides, refit bool) (t *Tempering, err error) {
-		got, draws, err = DrawLadder(ctx, b, cfg, o.Weights, o.Samples, TemperOptions{AdaptScans: o.Burn, Tune: o.Tune, Scans: o.Scans, Beyond: o.Beyond, Stop: o.Stop, Gap: o.Gap,
-			CheckSerial: o.CheckSerial, Each: o.Each, Scan: o.Scan, besides: other, flags: true, slices: o.AddSlices && (cfg.Spec.Mixture == nil || !refit), refit: refit})
-		return got, err
-	})
+	got, draws, err := DrawLadder(ctx, b, o.ladder(e), o.Weights, o.Samples, TemperOptions{AdaptScans: o.Burn, Tune: o.Tune, Scans: o.Scans, Beyond: o.Beyond,
+		Stop: o.Stop, Gap: o.Gap, CheckSerial: o.CheckSerial, Each: o.Each, Scan: o.Scan, besides: o.besides(), flags: true, slices: o.addsSlices()})
 	if err != nil {
 		return nil, err
 	}
@@ -430,26 +429,28 @@ func TemperEnergy(ctx context.Context, b *backend.Backend, e models.Energy, opts
 		return nil, err
 	}
 	b = engine.ForMatrices(b, e)
-	e, err := opts.distribution(ctx, b, e)
+	if opts.onHost(e) { // the plan has the lengths
+		opts.Beta, opts.Each, opts.Scan = cmp.Or(opts.Beta, 1), o.Each, o.Scan
+		got, err := opts.hosted(ctx, b, e)
+		if err != nil {
+			return nil, err
+		}
+		return got.Tempering, nil
+	}
+	e, err := opts.distribution(ctx, b, e, o.AdaptScans > 0)
 	if err != nil {
 		return nil, err
 	}
 	facts, _ := KnownFacts(e, opts.Sampler)
-	if o.Samples == 0 && (facts.Mean != nil || opts.FindReference) { // samples for the comparison with known moments, or with other minima
+	if o.Samples == 0 && (facts.Mean != nil || opts.pilot != nil) { // samples for the comparison with known moments, or with other minima
 		o.Samples, o.Gap, o.looked = min(o.Scans, mostLookedAt/e.Dim()/opts.Tempering.Chains)*opts.Tempering.Chains, 1, true
 	}
-	if o.AdaptScans == 0 { // the ladder is measured as it is
-		opts.FindReference = false
-	}
-	var got *Tempering
-	err = opts.untilCovered(ctx, b, e, func(cfg engine.SamplerConfig, other *besides, refit bool) (t *Tempering, err error) {
-		o.besides, o.flags, o.slices, o.refit = other, true, opts.AddSlices && (cfg.Spec.Mixture == nil || !refit), refit
-		got, err = Temper(ctx, b, cfg, opts.Weights, o)
-		return got, err
-	})
+	o.besides, o.flags, o.slices = opts.besides(), true, opts.addsSlices()
+	got, err := Temper(ctx, b, opts.ladder(e), opts.Weights, o)
 	if err != nil {
 		return nil, err
 	}
+	opts.checkChains(got.Final(), got.X, got.Energy, e.Dim())
 	compare(got.Final(), facts, got.X, e.Dim())
 	if o.looked {
 		got.X = nil
@@ -457,13 +458,8 @@ func TemperEnergy(ctx context.Context, b *backend.Backend, e models.Energy, opts
 	return got, nil
 }
 
-// besides returns other starting points for the chains of an energy. If its moments are known, the chains are compared with these instead.
-func (o SampleOptions) besides(e models.Energy) *besides {
-	if facts, _ := KnownFacts(e, o.Sampler); facts.Mean != nil {
-		return nil
-	}
-	return &besides{}
-}
+// addsSlices reports whether the ladder may mix in slice steps. They are slow, and draws of a mixture reach narrow places too.
+func (o SampleOptions) addsSlices() bool { return o.AddSlices && o.mixture == nil }
 
 // errCoupled is returned if states without individual energies would have to be accepted or swapped one by one.
 var errCoupled = errors.New("the energy couples the chains, so that they cannot be accepted or swapped one by one: use --sampler langevin or a descent, and --rungs 1")
@@ -479,7 +475,10 @@ func (o SampleOptions) ladder(e models.Energy) engine.SamplerConfig {
 	cfg := engine.SamplerConfig{Tempering: o.Tempering, Init: "reference", Programs: o.Programs,
 		Spec: engine.Spec{Network: e, Start: q, Rungs: o.Tempering.Rungs, Chains: o.Tempering.Chains, Sampler: o.Sampler, Seed: o.Seed}}
 	if o.Tempering.Path == "linear" {
-		cfg.Spec.Reference = q
+		cfg.Spec.Reference, cfg.Spec.Mixture = q, o.mixture
+	}
+	if s := &cfg.Spec.Sampler; o.mixture != nil && (s.Kind == "mala" || s.Kind == "hmc") { // one step size does not suit modes of different widths
+		s.Independent = max(1, s.Independent)
 	}
 	return cfg
 }

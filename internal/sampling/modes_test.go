@@ -74,24 +74,45 @@ func TestFarAndManyModesAreFound(t *testing.T) {
 	}
 }
 
-func TestSamplesThatLackASurveyedModeDoNotMix(t *testing.T) {
-	b := testBackend(t, backend.Go)
-	var s *survey
-	for seed := range uint64(often(3, 20)) {
-		box, err := surveyModes(t.Context(), b, inPlane(eggBox), nil, 3, seed)
-		if err == nil {
-			s, err = surveyModes(t.Context(), b, inPlane(farModes), nil, 3, seed)
-		}
-		if err != nil {
-			t.Fatal(err)
-		}
-		if len(box.modes) != 18 || len(s.modes) != 4 || math.Abs(s.logMass()) > 0.01 {
-			t.Errorf("seed %d: %d and %d modes, the latter with the log mass %.3f, want 18, 4 and 0", seed, len(box.modes), len(s.modes), s.logMass())
-		}
-	}
-	r := &tempering.Round{}
-	if !s.check(r, make([]float32, 2*1000)) || !strings.HasPrefix(r.Verdict(), "does not mix: the mode at") {
-		t.Errorf("%q for samples of one mode", r.Verdict())
+// Whatever the user chooses, both of two far modes are sampled, or the verdict names the missing one.
+func TestEveryPlanSearches(t *testing.T) {
+	e := normals{2, []float64{0.5, 0.5}, []float64{0, 2000}, []float64{1, 1}}
+	short := Length{Burn: new(126), Gap: 10}
+	for name, tc := range map[string]struct {
+		request            Request
+		ownReference, host bool
+	}{
+		"defaults":    {host: true},
+		"burn":        {request: Request{Length: Length{Burn: new(499)}}, host: true},
+		"R-hat":       {request: Request{Length: Length{Stop: Until{RHat: 1.01}}}, host: true},
+		"restarts":    {request: Request{Length: Length{Stop: Until{Restarts: 9000}}}, host: true},
+		"a kernel":    {request: Request{Length: short, Sampler: []string{"kind=mala", "steps=3"}}},
+		"a reference": {request: Request{Length: short, OnDevice: true}, ownReference: true},
+		"no ladder":   {request: Request{Length: short, Tempering: []string{"rungs=1"}}, ownReference: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			tc.request.Samples = 2000
+			o, err := tc.request.Plan(e)
+			if err != nil {
+				t.Fatal(err)
+			}
+			o.FindReference = !tc.ownReference
+			s, err := SampleEnergy(t.Context(), testBackend(t, backend.Go), e, o)
+			if err != nil {
+				t.Fatal(err)
+			}
+			r := s.Round
+			switch {
+			case (r.Search != nil) != tc.host || r.Restarts < tc.request.Stop.Restarts:
+				t.Errorf("search %v and %d restarts; want it on the host: %t", r.Search, r.Restarts, tc.host)
+			case tc.ownReference:
+				if r.Status() != tempering.StatusDoesNotMix || r.Advice()[0].Code != "missed_mode" {
+					t.Errorf("%s, want a missed mode", s.Verdict())
+				}
+			case !r.Mixes() || math.Abs(r.LogZ.Bridge) > 0.02 || math.Abs(s.Mean[0]-1000) > 4*1000/math.Sqrt(1000):
+				t.Errorf("%s, mean %.0f; want log Z 0 and 1000", s.Verdict(), s.Mean[0])
+			}
+		})
 	}
 }
 

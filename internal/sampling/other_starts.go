@@ -6,6 +6,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/sampling/posterior"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -18,13 +19,14 @@ const (
 	fewestBesides = 4  // smallest number of ladders, since half of them are moved
 	firstBesides  = 32 // scans before the first comparison; each further one takes twice as many
 	differentLows = 4  // number of lowest minima used as starting points
+	searchPaths   = 16 // descents from each kind of start
 	lowsWithin    = 20 // range of the search, in standard deviations of the reference, since some energies decrease forever
 )
 
 // besides provides other starting points for chains than those that a ladder finds.
 type besides struct {
 	rows  func() []float32 // see [CheckedFrom]; nil for an energy
-	found []float32        // the starting points that a comparison used, [n·dim]
+	modes []float32        // that a search has found, [n·dim]; nil for a trained model
 }
 
 // CheckedFrom returns options that also check whether chains from other starting points agree with the ladder. rows returns states [n·dim]
@@ -51,7 +53,6 @@ func (o *besides) compare(ctx context.Context, b *backend.Backend, s *engine.Sam
 	if err != nil || len(places) == 0 {
 		return nil, err
 	}
-	o.found = places
 	out := &tempering.Elsewhere{Places: name, Ladders: ladders / 2, Apart: true}
 	for j := range out.Ladders {
 		at := j % (len(places) / dim) * dim
@@ -78,6 +79,9 @@ func (o *besides) compare(ctx context.Context, b *backend.Backend, s *engine.Sam
 // places returns starting points [n·dim] for half of the ladders. Training rows cover the modes of a trained distribution. Without rows, or
 // if they are outside of the distribution, it searches for minima of the energy.
 func (o *besides) places(ctx context.Context, b *backend.Backend, s *engine.Sampler, cfg engine.SamplerConfig, theta, target []float32, z *tempering.LogZ) ([]float32, string, error) {
+	if o.modes != nil {
+		return o.modes, tempering.FromSearch, nil
+	}
 	reached, err := s.Energies(target)
 	if err != nil {
 		return nil, "", err
@@ -155,127 +159,33 @@ func searchMinima(ctx context.Context, b *backend.Backend, sp engine.Spec, theta
 		return nil, err
 	}
 	defer at.Close()
-	paths := make([]*descent, 2*searchPaths)
-	for i := range paths {
-		paths[i] = newDescent(dim)
-		z := rng.New(sp.Seed, rng.InitChains, 1<<35, uint32(i))
-		from, far := mean, math.Exp2(float64(i%4-1)) // at half, equal and double distance on the other side …
-		if i >= 4 {
-			from, far = found[i*n/len(paths)*dim:], 1
+	var starts []float64
+	normal := rng.New(sp.Seed, rng.InitChains, 1<<35, 0)
+	for i := range searchPaths {
+		from, far := found[i*n/searchPaths*dim:], 1.0
+		if i < 4 { // at half, equal, double and fourfold distance on the other side
+			from, far = mean, math.Exp2(float64(i-1))
 		}
 		for j := range dim {
-			paths[i].trial[j] = q.Mean[j] - far*(from[j]-q.Mean[j])
-			if i >= searchPaths {
-				paths[i].trial[j] = q.Mean[j] + q.Std[j]*z.Normal()
+			starts = append(starts, q.Mean[j]-far*(from[j]-q.Mean[j]))
+		}
+		for j := range dim {
+			starts = append(starts, q.Mean[j]+q.Std[j]*normal.Normal())
+		}
+	}
+	within := func(ctx context.Context, x []float64) (energy, gradient []float64, err error) {
+		energy, gradient, err = at.At(ctx, x)
+		for i, v := range x {
+			if err == nil && math.Abs(v-q.Mean[i%dim]) > lowsWithin*q.Std[i%dim] {
+				energy[i/dim] = math.Inf(1)
 			}
 		}
+		return energy, gradient, err
 	}
-	hollows, err := hollowsOnLines(ctx, at, mean, *q)
-	if err != nil {
-		return nil, err
+	logZ := math.Inf(-1)
+	if z != nil && !math.IsNaN(z.Bridge) {
+		logZ = z.Bridge
 	}
-	for _, x := range hollows {
-		d := newDescent(dim)
-		copy(d.trial, x)
-		paths = append(paths, d)
-	}
-	if err := descend(ctx, at, paths); err != nil {
-		return nil, err
-	}
-	paths = slices.DeleteFunc(paths, func(d *descent) bool {
-		for j, v := range d.x {
-			if math.Abs(v-q.Mean[j]) > lowsWithin*q.Std[j] {
-				return true
-			}
-		}
-		return d.x == nil
-	})
-	slices.SortStableFunc(paths, func(a, b *descent) int { return cmp.Compare(a.energy, b.energy) })
-	var lows []float64
-	for _, d := range paths {
-		same := false
-		for k := 0; k < len(lows); k += dim {
-			same = same || SquaredDistance(lows[k:k+dim], d.x) < 1e-3*dot(q.Std, q.Std)
-		}
-		if same || len(lows) == differentLows*dim {
-			continue
-		}
-		empty, err := massless(ctx, at, d, q.Std, z)
-		if err != nil {
-			return nil, err
-		}
-		if !empty {
-			lows = append(lows, d.x...)
-		}
-	}
-	return backend.To32(lows), nil
-}
-
-// Settings for the lines on which minima are searched: the points on each side, their distance in standard deviations of the reference, the
-// largest number of coordinates that have a line, and the number of the lowest minima that are used.
-const (
-	lineSide    = 48
-	lineSpacing = 0.25
-	mostAxes    = 32
-	mostHollows = 16
-)
-
-// hollowsOnLines returns minima of the energy on straight lines through a point, except for those next to the point itself. The lines go
-// along single coordinates, along all of them together, and through the origin, around which many models are symmetric. A descent from such
-// a minimum can find a narrow mode that no descent from random points reaches.
-func hollowsOnLines(ctx context.Context, at *engine.Evaluator, point []float64, q models.Gaussian) ([][]float64, error) {
-	dim := len(point)
-	lines := [][]float64{q.Std}
-	length := math.Sqrt(dot(point, point) / dot(q.Std, q.Std))
-	if length > lineSpacing {
-		towards := make([]float64, dim)
-		for j, v := range point {
-			towards[j] = v / length
-		}
-		lines = append(lines, towards)
-	}
-	for j := range min(dim, mostAxes) {
-		axis := make([]float64, dim)
-		axis[j] = q.Std[j]
-		lines = append(lines, axis)
-	}
-	const points = 2*lineSide + 1
-	x := make([]float64, 0, len(lines)*points*dim)
-	for _, line := range lines {
-		for i := range points {
-			for j, v := range point {
-				x = append(x, v+lineSpacing*float64(i-lineSide)*line[j])
-			}
-		}
-	}
-	energy, _, err := at.At(ctx, x)
-	if err != nil {
-		return nil, err
-	}
-	type hollow struct {
-		energy float64
-		at     int
-	}
-	var found []hollow
-	for k := range lines {
-		e := energy[k*points : (k+1)*points]
-		own := lineSide // the minimum of the hollow that the point is in
-		for own > 0 && e[own-1] < e[own] {
-			own--
-		}
-		for own < points-1 && e[own+1] < e[own] {
-			own++
-		}
-		for i := 1; i < points-1; i++ {
-			if i != own && e[i] < e[i-1] && e[i] <= e[i+1] {
-				found = append(found, hollow{e[i], k*points + i})
-			}
-		}
-	}
-	slices.SortStableFunc(found, func(a, b hollow) int { return cmp.Compare(a.energy, b.energy) })
-	var out [][]float64
-	for _, h := range found[:min(len(found), mostHollows)] {
-		out = append(out, x[h.at*dim:(h.at+1)*dim])
-	}
-	return out, nil
+	modes, err := posterior.ModesFrom(ctx, within, dim, starts, logZ, differentLows, sp.Seed)
+	return backend.To32(modes), err
 }

@@ -1,11 +1,12 @@
 package sampling
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"math"
+	"runtime"
 	"slices"
+	"sync"
 
 	"gonum.org/v1/gonum/floats"
 
@@ -23,14 +24,7 @@ import (
 // like, whose chains are faster on the device.
 const hostDim = 256
 
-// Automatic returns options with which the sampler chooses reference, kernel and effort by itself, as far as p leaves them open. Samples,
-// the seed and the callbacks stay those of o.
-func Automatic(o SampleOptions, p posterior.Options) SampleOptions {
-	o.automatic = &p
-	return o
-}
-
-// AutomaticOf returns what [Automatic] has set, to be changed; nil if the user has chosen a kernel or a ladder.
+// AutomaticOf returns the options of package posterior that [Request.Plan] has set, to be changed; nil if the user has chosen a kernel or a ladder.
 func AutomaticOf(o SampleOptions) *posterior.Options { return o.automatic }
 
 // Named returns options whose samples have names for their coordinates.
@@ -48,19 +42,30 @@ func Recorded(o SampleOptions, r *probes.Recorder) SampleOptions {
 // onHost reports whether package posterior samples the energy.
 func (o SampleOptions) onHost(e models.Energy) bool {
 	p := o.automatic
-	if _, discrete := e.(models.Discrete); p == nil || discrete || models.IsCoupled(e) || o.Burn != Burn {
+	if _, discrete := e.(models.Discrete); p == nil || discrete || models.IsCoupled(e) {
 		return false
 	}
 	told := p.Lower != nil || p.Upper != nil || p.Prior != nil || p.Starts != nil || p.Scale != 0 || p.ESS != 0 || p.LogZError != 0
 	return told || e.Dim() <= hostDim || !models.WrittenInFloat32(e)
 }
 
+// threadsOn returns the number of goroutines that share a batch on a kind of backend. A device, or the calling process, gets it whole.
+func threadsOn(kind string) int {
+	if kind == backend.Go {
+		return runtime.GOMAXPROCS(0)
+	}
+	return 1
+}
+
 // target returns βE, and records the points at which it is evaluated.
 func (o SampleOptions) target(at posterior.Energy) posterior.Energy {
+	var recording sync.Mutex
 	return func(ctx context.Context, x []float64) (energy, gradient []float64, err error) {
 		energy, gradient, err = at(ctx, x)
 		if err == nil && o.recorder != nil {
+			recording.Lock()
 			o.recorder.Add(probes.Values{X: x, Energy: energy, Gradient: gradient})
+			recording.Unlock()
 		}
 		if o.Beta != 1 {
 			floats.Scale(o.Beta, energy)
@@ -74,16 +79,17 @@ func (o SampleOptions) target(at posterior.Energy) posterior.Energy {
 func (o SampleOptions) hosted(ctx context.Context, b *backend.Backend, e models.Energy) (*EnergySamples, error) {
 	p, dim := *o.automatic, e.Dim()
 	p.Samples, p.Seed, p.Names, p.Each, p.Scan = o.Samples, o.Seed, o.names, o.Each, o.Scan
-	if o.Gap != GapFor(o.Samples, o.Tempering.Chains) { // the caller's
-		ladders := cmp.Or(p.Ladders, posterior.Ladders)
-		p.FewestScans = max(p.FewestScans, (o.Samples+ladders-1)/ladders*o.Gap)
-	}
 	energy, cost, by, free, err := o.hostEnergy(b, e)
 	if err != nil {
 		return nil, err
 	}
 	defer free()
-	p.Cost = cost
+	job := jobOf(ctx)
+	p.Cost, p.Threads, p.Searching = cost, threadsOn(by), job.Searching
+	p.Resume, p.Save = job.Checkpoint.next()
+	if job.Replicas != nil && job.Replicas.Size() > 1 {
+		energy, p.Threads = onReplicas(job.Replicas, energy, dim), job.Replicas.Size()
+	}
 	got, err := posterior.Sample(ctx, o.target(energy), dim, p)
 	if err != nil {
 		return nil, err
@@ -118,12 +124,16 @@ func (s *EnergySamples) moveArrays() []datasets.Array {
 	}
 	var accept, size []float64
 	var steps []int32
-	for _, m := range s.moves {
+	diverging := make([]int32, len(s.moves))
+	for i, m := range s.moves {
+		if m.Diverged {
+			diverging[i] = 1
+		}
 		accept, size, steps = append(accept, m.Accept), append(size, m.StepSize), append(steps, int32(min(m.Steps, math.MaxInt32)))
 	}
 	shape := []int{s.Trace.Chains, s.Trace.Kept}
 	return []datasets.Array{{Name: "trajectory_acceptance_rate", Shape: shape, Data: accept}, {Name: "trajectory_step_size", Shape: shape, Data: size},
-		{Name: "trajectory_n_steps", Shape: shape, Data: steps}}
+		{Name: "trajectory_n_steps", Shape: shape, Data: steps}, {Name: "trajectory_diverging", Shape: shape, Data: diverging}}
 }
 
 // Values returns the samples [samples·dim] with all the digits that they have.

@@ -38,9 +38,9 @@ func checkRounding(r *tempering.Round, x, energy []float64, dim int, names []str
 		}
 		mean, stdErr := MeanAndError(column)
 		if std, step := stdErr*math.Sqrt(float64(n)), spacing(mean); std < fewestSpacings*step && n >= 100 {
-			r.Checks = append(r.Checks, tempering.Finding{Level: "bad", Text: fmt.Sprintf(
-				"%s has a standard deviation of %.2g at %.7g, where float32 has steps of %.2g; do: %s, or subtract %.7g from this parameter and from its data",
-				namesOr(names, dim)[j], step*math.Round(1e3*std/step)/1e3, mean, step, inFloat64, mean)})
+			r.AddCheck(tempering.Advice{Code: "rounding", Level: "bad",
+				Problem: fmt.Sprintf("%s has a standard deviation of %.2g at %.7g, where float32 has steps of %.2g", namesOr(names, dim)[j], step*math.Round(1e3*std/step)/1e3, mean, step),
+				Remedy:  fmt.Sprintf("%s, or subtract %.7g from this parameter and from its data", inFloat64, mean)})
 			break
 		}
 	}
@@ -53,7 +53,8 @@ func checkRounding(r *tempering.Round, x, energy []float64, dim int, names []str
 		z.BridgeErr = math.Hypot(z.BridgeErr, step/2)
 	}
 	if step >= coarseEnergy {
-		r.Checks = append(r.Checks, tempering.Finding{Level: "warn", Text: fmt.Sprintf(
-			"energies near %.3g have steps of %.2g nats in float32, which distort the density and log Z; do: leave the constant out of the energy, or %s", mean, step, inFloat64)})
+		r.AddCheck(tempering.Advice{Code: "rounding", Level: "warn",
+			Problem: fmt.Sprintf("energies near %.3g have steps of %.2g nats in float32, which distort the density and log Z", mean, step),
+			Remedy:  "leave the constant out of the energy, or " + inFloat64})
 	}
 }

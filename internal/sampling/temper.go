@@ -1,6 +1,7 @@
 package sampling
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -29,11 +30,11 @@ type TemperOptions struct {
 	Each func(*tempering.Round) // called with every round when it ends
 	Scan func(made, most int)   // called after every scan with the number made, and the most that will be made; may be nil
 
-	looked  bool     // only the states are needed, not their energies
-	flags   bool     // of an energy, see tempering.Round.Flags
-	slices  bool     // mix in slice steps where they help, see SampleOptions.AddSlices
-	refit   bool     // if the ladders disagree, another ladder with a better reference follows
-	besides *besides // other starting points, to check whether the result depends on them; nil: no check
+	serve   func(Worker) error // see [AsReplica]
+	looked  bool               // only the states are needed, not their energies
+	flags   bool               // of an energy, see tempering.Round.Flags
+	slices  bool               // mix in slice steps where they help, see SampleOptions.AddSlices
+	besides *besides           // other starting points, to check whether the result depends on them; nil: no check
 }
 
 // Until has rules for ending the measured scans. The first rule that is met ends them; zero means no rule.
@@ -133,9 +134,6 @@ type Tempering struct {
 
 	X      []float32 `json:"-"` // [n, dim], states of the target rung
 	Energy []float64 `json:"-"` // [n]
-
-	passed     []float32 // [m, dim], states of the target rung to which a better reference can be fitted
-	unfinished bool      // the last round ended early, because it needs such a reference
 }
 
 // Final returns the measured round.
@@ -144,6 +142,14 @@ func (t *Tempering) Final() *tempering.Round { return t.Rounds[len(t.Rounds)-1] 
 // Temper adapts a ladder to a distribution with fixed weights and then measures it. If the context is cancelled while measuring, the round
 // ends after the current scan, and Tempering.Ended is interrupted.
 func Temper(ctx context.Context, b *backend.Backend, cfg engine.SamplerConfig, theta []float32, o TemperOptions) (_ *Tempering, err error) {
+	if o.serve != nil {
+		return &Tempering{}, serveLadders(b, cfg, theta, o.serve)
+	}
+	if jobOf(ctx).Replicas != nil {
+		if cfg.Shards, err = shardsOf(cfg); err != nil {
+			return nil, err
+		}
+	}
 	if err := errors.Join(o.Validate(), o.Stop.checkLadders(cfg.Spec.Chains)); err != nil {
 		return nil, err
 	}
@@ -161,6 +167,20 @@ func Temper(ctx context.Context, b *backend.Backend, cfg engine.SamplerConfig, t
 	}
 	defer func() { s.Close() }()
 	if err := s.Start(theta); err != nil {
+		return nil, err
+	}
+	delegate(ctx, s, cfg)
+	saver, err := newLadderSaver(ctx, s, cfg, o)
+	if err != nil {
+		return nil, err
+	}
+	defer func() {
+		if ctx.Err() != nil {
+			err = cmp.Or(saver.flush(), err)
+		}
+	}()
+	stored, err := saver.resumeAdapting(s)
+	if err != nil {
 		return nil, err
 	}
 	out := &Tempering{Step: cfg.StepsBefore, Backend: b.Kind(), Ended: "scans"}
@@ -198,12 +218,20 @@ func Temper(ctx context.Context, b *backend.Backend, cfg engine.SamplerConfig, t
 			scans = left
 		}
 		left -= scans
+		if len(out.Rounds) < len(stored) {
+			made += scans
+			add(stored[len(out.Rounds)])
+			continue
+		}
 		r, err := s.Round(ctx, engine.RoundOptions{Scans: scans, Adapt: true, Each: told(refit.watch(s))})
 		if err != nil {
 			return nil, err
 		}
 		r.Index, r.Histograms = nil, nil // only needed for the final round
 		add(r)
+		if err := saver.adapted(s, out); err != nil {
+			return nil, err
+		}
 		if left > 0 && refit.due(len(out.Rounds)) {
 			next, err := refit.apply(b, &cfg, s, theta)
 			if err != nil {
@@ -211,6 +239,7 @@ func Temper(ctx context.Context, b *backend.Backend, cfg engine.SamplerConfig, t
 			}
 			s.Close()
 			s = next
+			delegate(ctx, s, cfg)
 		}
 		if o.slices && cfg.Spec.Sampler.Slices == 0 && scans >= fewestForSlices {
 			next, err := withSlices(ctx, b, &cfg, s, theta)
@@ -229,16 +258,26 @@ func Temper(ctx context.Context, b *backend.Backend, cfg engine.SamplerConfig, t
 		}
 		s.Close()
 		s = next
+		delegate(ctx, s, cfg)
 	}
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
-	if o.Settle > 0 {
+	if from := saver.stored; from.Measuring {
+		out.Ended, out.X = from.Ended, from.X[:min(len(from.X), o.Samples*s.Dim())]
+		o.Scans = o.scansAfter(from.Scans, len(out.X)/s.Dim(), cfg.Spec.Chains)
+		made += o.Settle + from.Scans - 1
+		if err := s.Load(from.Sampler); err != nil {
+			return nil, err
+		}
+	} else if o.Settle > 0 {
 		if _, err := s.Round(ctx, engine.RoundOptions{Scans: o.Settle, Each: told(nil)}); err != nil {
 			return nil, err
 		}
 	}
-	r, err := s.Round(context.WithoutCancel(ctx), engine.RoundOptions{Scans: max(o.Scans, o.Beyond), Each: told(o.collect(ctx, s, out, o.slices && cfg.Spec.Sampler.Slices > 0))})
+	last := max(o.Scans, o.Beyond)
+	each := saver.measuring(ctx, s, out, last, o.collect(ctx, s, out, cfg.Spec.Chains))
+	r, err := s.Round(context.WithoutCancel(ctx), engine.RoundOptions{Scans: last, Each: told(each)})
 	if err != nil {
 		return nil, err
 	}
@@ -267,9 +306,8 @@ func Temper(ctx context.Context, b *backend.Backend, cfg engine.SamplerConfig, t
 	return out, nil
 }
 
-// collect returns a function that collects samples after each scan, and ends the round when there are enough or ctx is cancelled. sliced
-// reports whether the ladder needed slice steps: they are slow, and a better reference may replace them.
-func (o TemperOptions) collect(ctx context.Context, s *engine.Sampler, out *Tempering, sliced bool) func(engine.Standing) error {
+// collect returns a function that collects samples after each scan, and ends the round when there are enough or ctx is cancelled.
+func (o TemperOptions) collect(ctx context.Context, s *engine.Sampler, out *Tempering, ladders int) func(engine.Standing) error {
 	want := -1
 	return func(at engine.Standing) error {
 		if gap := max(1, o.Gap); o.Samples > 0 && len(out.X) != want && at.Scans%gap == 0 {
@@ -281,34 +319,22 @@ func (o TemperOptions) collect(ctx context.Context, s *engine.Sampler, out *Temp
 			out.X = append(out.X, rows...)
 			out.X = out.X[:min(want, len(out.X))]
 		}
-		if o.refit && at.Scans%passedGap == 0 && len(out.passed) < mostPassed*s.Dim() {
-			rows, err := s.TargetChains()
-			if err != nil {
-				return err
-			}
-			out.passed = append(out.passed, rows...)
-		}
-		if o.refit && at.Scans >= fewestForRefit && at.Scans < o.Scans && rhatAt(at.Scans) && (sliced && at.Restarts > 0 || o.agreesAfter(at) > float64(o.Scans)) {
-			out.unfinished = true
-			return engine.ErrEnough
-		}
 		if err := EndByRules(ctx, o.Stop, at, out); err != nil || at.Scans < o.Scans || o.Beyond <= o.Scans {
 			return err
 		}
-		if at.Scans > o.Scans && at.Scans%(o.Scans/4+1) != 0 { // R̂ takes time
+		if at.Scans > o.Scans && at.Scans%(max(o.Scans, o.Beyond/Beyond)/4+1) != 0 { // R̂ takes time
 			return nil
 		}
-		if needed := o.agreesAfter(at); needed > float64(at.Scans) && needed <= float64(o.Beyond) {
+		needed := o.agreesAfter(at)
+		undecided := needed == 0 || needed > float64(at.Scans) || at.Restarts < tempering.RestartsForLogZ(ladders)
+		early := at.Scans < o.Beyond/Beyond // too early for a forecast
+		if undecided && early || needed > float64(at.Scans) && needed <= float64(o.Beyond) {
 			out.Ended = "agreement"
 			return nil
 		}
 		return engine.ErrEnough
 	}
 }
-
-// Settings for the states to which a better reference is fitted: the scans between them, their largest number, and the scans after which a
-// round may end early because it needs one.
-const passedGap, mostPassed, fewestForRefit = 8, 8192, 400
 
 // agreesAfter estimates the scans after which the R̂ of the ladders will be below 1.01: for chains that mix, R̂² − 1 is inversely proportional
 // to the number of scans. It is 0 if the walkers do not travel, since R̂ then says nothing.

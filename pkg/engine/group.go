@@ -47,6 +47,9 @@ type group struct {
 	betas, steps []float32   // of the rungs; their σ in place of β if they are noise levels
 	past         *pastModels // nil if all rungs have the current parameters
 	agreed       agreement
+
+	reference *models.Gaussian                  // of the last SetReference
+	delegate  func(task []byte) ([]byte, error) // see [Sampler.Delegate]; may be nil
 }
 
 // newGroup creates the local shards of the configuration. Programs are compiled at their first call.
@@ -233,17 +236,19 @@ func (g *group) setRows() {
 	if g.betas == nil { // no ladder yet
 		return
 	}
-	rows := func(perRung []float32) [][]float32 {
-		of := make([]float32, len(g.at))
-		for i := range of {
-			of[i] = perRung[i/g.chains]
-		}
-		return scatter(g.at, g.held, of, 1)
-	}
-	betas, steps := rows(g.betas), rows(g.steps)
+	betas, steps := g.byRow(g.betas), g.byRow(g.steps)
 	for i, s := range g.heldShards() {
 		s.SetRows(betas[i], steps[i])
 	}
+}
+
+// byRow returns for each local shard the value of the rung of each of its rows.
+func (g *group) byRow(perRung []float32) [][]float32 {
+	of := make([]float32, len(g.at))
+	for i := range of {
+		of[i] = perRung[i/g.chains]
+	}
+	return scatter(g.at, g.held, of, 1)
 }
 
 // SetTables sets, for every chain step of a scan, the factor on the step size and Langevin's noise scale.
@@ -257,6 +262,7 @@ func (g *group) SetTables(steps, noise []float64) {
 // SetReference changes the reference q of a linear path, without a new program; needs Spec.Variational. The next scan uses it; the values V
 // of the last scan belong to the old q. q must have the dimension of the states.
 func (g *group) SetReference(q models.Gaussian) {
+	g.reference = &q
 	g.agreed.setReference(q)
 	for _, s := range g.heldShards() {
 		s.SetReference(q)

@@ -84,7 +84,7 @@ func (g *group) scanNoise(scan uint64, idle bool) (found []explore.Found, work [
 			offered, from = nil, nil
 		}
 		var parts []float64
-		found[i], parts, err = g.shards[i].Noise().Propose(scan, offered, from)
+		found[i], parts, err = g.scanShard(shardTask{Shard: i, Scan: scan, Offered: offered, From: from})
 		copy(work[i], parts)
 		return err
 	})

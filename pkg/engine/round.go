@@ -24,6 +24,7 @@ const (
 // watch collects the results of a round.
 type watch struct {
 	adapts        bool
+	began         time.Time
 	scans         int
 	rungs, chains int
 	record        *tempering.Record
@@ -47,7 +48,7 @@ func (s *Sampler) newWatch(o RoundOptions) (*watch, error) {
 	if o.Scans < 1 {
 		return nil, fmt.Errorf("engine: round: %d scans, want at least 1", o.Scans)
 	}
-	w := &watch{adapts: o.Adapt, rungs: sp.Rungs, chains: sp.Chains, accept: make([]float64, sp.Rungs), indexEvery: 1,
+	w := &watch{adapts: o.Adapt, began: time.Now(), rungs: sp.Rungs, chains: sp.Chains, accept: make([]float64, sp.Rungs), indexEvery: 1,
 		indexColumn: min(sp.Chains, max(1, indexWalkers/sp.Rungs)), every: 1 + sp.rows()*sp.dim()>>18, kept: 1,
 		ofState: diagnostics.NewStatistics(sp.Seed, sp.dim())}
 	w.stats = append([]string{"energy"}, w.ofState.Names()...)

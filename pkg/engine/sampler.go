@@ -28,6 +28,9 @@ type SamplerConfig struct {
 	Beside *Trainer
 	// Programs can be shared with other samplers on the same backend; nil: those of Beside, or new ones.
 	Programs *Programs
+	// Shards divides the ladders into so many parts with random numbers of their own, for [Sampler.Delegate]; 0 is 1. It must divide
+	// Spec.Chains.
+	Shards int
 
 	layout Layout // for the test of placements; zero for one shard
 }
@@ -47,6 +50,7 @@ type Sampler struct {
 	t      *Trainer
 	start  Adapted // of the configuration
 	number int     // the number of finished rounds
+	open   *watch  // of the round that is running, or that Load has restored; else nil
 
 	still  []int    // [rows] for how many scans the walker of a row has stayed there
 	age    []uint64 // [B] scans since the column's last restart
@@ -70,6 +74,9 @@ func NewSampler(b *backend.Backend, cfg SamplerConfig) (*Sampler, error) {
 		}
 	}
 	cfg.Tempering.Scans, cfg.Tempering.NoSwaps = 1, false
+	if cfg.Shards > 1 {
+		cfg.layout = Layout{Placement: "ladder", Split: cfg.Shards, Rungs: sp.Rungs, Chains: sp.Chains, Groups: 1}
+	}
 	shared := cfg.Programs
 	if shared == nil && cfg.Beside != nil {
 		shared = cfg.Beside.programs
@@ -106,6 +113,7 @@ func (s *Sampler) StartAt(theta []float32, from Adapted, rows []float32) error {
 // forget drops the results of earlier rounds; the next start uses the ladder, the step sizes and the reference of from.
 func (s *Sampler) forget(from Adapted) {
 	s.number, s.t.cfg.Start = from.Rounds, from
+	s.open = nil
 	clear(s.still)
 	clear(s.age)
 }
@@ -113,7 +121,9 @@ func (s *Sampler) forget(from Adapted) {
 // Reseed sets another seed for the next start. The seed is an input of the programs.
 func (s *Sampler) Reseed(seed uint64) {
 	s.t.cfg.Spec.Seed = seed
-	s.t.group.shards[0].Seed = seed
+	for _, shard := range s.t.group.heldShards() {
+		shard.Seed = seed
+	}
 }
 
 // Resume copies the state of another sampler with the same configuration, which must be between two rounds.
@@ -224,6 +234,37 @@ func (s *Sampler) Round(ctx context.Context, o RoundOptions) (*tempering.Round, 
 	if t.perm == nil {
 		return nil, ErrNotStarted
 	}
+	if s.open == nil {
+		var err error
+		if s.open, err = s.beginRound(o); err != nil {
+			return nil, err
+		}
+	}
+	w := s.open
+	defer func() { s.open = nil }()
+	if err := s.scans(ctx, w, o); err != nil && !errors.Is(err, ErrEnough) {
+		return nil, err
+	}
+	s.number++
+	round, err := w.round(s, time.Since(w.began))
+	if err != nil {
+		return nil, err
+	}
+	if o.Adapt {
+		t.learnScales()
+		if err := s.adapt(round); err != nil {
+			return nil, fmt.Errorf("engine: round %d: %w", round.Number, err)
+		}
+		if err := t.setSteps(0); err != nil {
+			return nil, err
+		}
+	}
+	return round, nil
+}
+
+// beginRound resets the statistics.
+func (s *Sampler) beginRound(o RoundOptions) (*watch, error) {
+	t := s.t
 	w, err := s.newWatch(o)
 	if err != nil {
 		return nil, err
@@ -242,56 +283,46 @@ func (s *Sampler) Round(ctx context.Context, o RoundOptions) (*tempering.Round, 
 	for _, chains := range t.group.heldShards() { // a round has the same bits after Resume
 		chains.Noise().Forget()
 	}
-	began := time.Now()
-	for w.scans < o.Scans {
+	return w, nil
+}
+
+// scans makes the remaining scans of a round.
+func (s *Sampler) scans(ctx context.Context, w *watch, o RoundOptions) error {
+	t, began := s.t, time.Now()
+	trips := func() float64 {
+		return t.predictedTripRate(t.Stats().Rejections()) * float64(max(w.scans-2*w.rungs, 0)*w.chains)
+	}
+	for {
+		if o.Each != nil && w.scans > 0 {
+			if err := o.Each(Standing{w.scans, t.Stats().Restarts, time.Since(began), &lazyFigures{trips, w.rhat}}); err != nil {
+				return err
+			}
+		}
+		if w.scans >= o.Scans {
+			return nil
+		}
 		if err := ctx.Err(); err != nil {
-			return nil, err
+			return err
 		}
 		w.places(t.ensemble)
 		r, err := t.Explore()
 		if err != nil {
-			return nil, err
+			return err
 		}
 		if err := w.scan(s, r); err != nil {
-			return nil, err
+			return err
 		}
-		if o.Adapt {
-			if err := t.observeScales(); err != nil {
-				return nil, err
-			}
-			t.moveSizes()
-			if err := t.setSteps(0); err != nil {
-				return nil, err
-			}
-		}
-		if o.Each == nil {
+		if !o.Adapt {
 			continue
 		}
-		err = o.Each(Standing{w.scans, t.Stats().Restarts, time.Since(began), &lazyFigures{func() float64 {
-			return t.predictedTripRate(t.Stats().Rejections()) * float64(max(w.scans-2*w.rungs, 0)*w.chains)
-		}, w.rhat}})
-		if errors.Is(err, ErrEnough) {
-			break
+		if err := t.observeScales(); err != nil {
+			return err
 		}
-		if err != nil {
-			return nil, err
-		}
-	}
-	s.number++
-	round, err := w.round(s, time.Since(began))
-	if err != nil {
-		return nil, err
-	}
-	if o.Adapt {
-		t.learnScales()
-		if err := s.adapt(round); err != nil {
-			return nil, fmt.Errorf("engine: round %d: %w", round.Number, err)
-		}
+		t.moveSizes()
 		if err := t.setSteps(0); err != nil {
-			return nil, err
+			return err
 		}
 	}
-	return round, nil
 }
 
 // adapt sets the ladder for equal rejection, using the round's rates, and a variational reference to the moments of the round's target chains.

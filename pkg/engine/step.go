@@ -116,7 +116,7 @@ func (g *group) scanShards(scan uint64, draws []explore.Draw, idle bool) (found 
 		return found, nil, err
 	}
 	if err := g.each(func(i int) (err error) {
-		_, found[i], err = g.shards[i].Scan(scan, draws[i], nil)
+		found[i], _, err = g.scanShard(shardTask{Shard: i, Scan: scan, Draw: draws[i]})
 		return err
 	}); err != nil {
 		return nil, nil, err

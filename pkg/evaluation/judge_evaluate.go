@@ -82,6 +82,9 @@ type Evaluation struct {
 	Verdict      string               `json:"verdict"` // verdict about the mixing of the ladder; empty without a ladder
 	// SamplesVerdict is the verdict about the chains that produced the samples; empty for a flow or a descent.
 	SamplesVerdict string `json:"samples_verdict"`
+	// Status and SamplesStatus are the kinds of the two verdicts; empty without these, and in evaluations of earlier versions.
+	Status        tempering.Status `json:"status,omitempty"`
+	SamplesStatus tempering.Status `json:"samples_status,omitempty"`
 	// SamplesDoubt is why all figures of the samples are missing, if their ladder is unreliable; else empty.
 	SamplesDoubt string `json:"samples_doubt,omitempty"`
 
@@ -301,6 +304,7 @@ func (p *Parts) sample(ctx context.Context, b *backend.Backend, w trainedState, 
 	if s.Tempering != nil {
 		last := s.Tempering.Final()
 		ev.Restarts, ev.Verdict, ev.SwapAccept = last.Restarts, last.Verdict(), last.SwapAccept()
+		ev.Status = last.Status()
 		ev.Temperatures = last.Temperatures
 		if p.Config.Sampler.Adjusted() || last.Path == tempering.PathTrajectory {
 			ev.tempering = s.Tempering
@@ -308,6 +312,7 @@ func (p *Parts) sample(ctx context.Context, b *backend.Backend, w trainedState, 
 	}
 	if s.Round != nil {
 		ev.SamplesVerdict, ev.SamplesDoubt = s.Round.Verdict(), s.Round.SamplesDoubt()
+		ev.SamplesStatus = s.Round.Status()
 	}
 	if err == nil {
 		ev.samples = s

@@ -23,7 +23,7 @@ func (p *Parts) evidence(ctx context.Context, b *backend.Backend, w trainedState
 		case err == nil && (!known || t.Final().LogZDoubt() == ""):
 			ev.tempering = t
 			if last := t.Final(); known || ev.Verdict == "" {
-				ev.Restarts, ev.Verdict = last.Restarts, last.Verdict()
+				ev.Restarts, ev.Verdict, ev.Status = last.Restarts, last.Verdict(), last.Status()
 			}
 		}
 	}

@@ -39,6 +39,19 @@ type Samples struct {
 
 	Tempering *sampling.Tempering // nil without a ladder
 	Chains    int                 // row i belongs to ladder i mod Chains; 0 for independent rows
+
+	round *tempering.Round // nil without chains
+}
+
+// Status returns the kind of the verdict and its advice. Reliable rows that needed no chains have [tempering.StatusMixes] too.
+func (s *Samples) Status() (tempering.Status, []tempering.Advice) {
+	switch {
+	case s.round != nil && s.round.Mixes() == s.Reliable:
+		return s.round.Status(), s.round.Advice()
+	case s.Reliable:
+		return tempering.StatusMixes, nil
+	}
+	return tempering.StatusDoesNotMix, []tempering.Advice{{Code: "conditional", Level: "bad", Problem: s.LogZDoubt}}
 }
 
 // Sample draws rows whose known cells are those of given; nil gives none. If ctx ends while a ladder is measured, the result has the rows
@@ -190,19 +203,21 @@ type oneRow struct {
 
 // drawUnknown draws free coordinates [n·dim] with the defaults for an energy of which nothing is known, and sets the verdict of out.
 func (p *Product) drawUnknown(ctx context.Context, r oneRow, o SampleOptions, out *Samples) ([]float64, *tempering.Round, error) {
-	options, err := sampling.Defaults(r.energy, o.Samples, append(p.walls(), o.Sampler...), o.Tempering)
+	request := sampling.Request{Length: sampling.Length{Samples: o.Samples, Gap: o.Gap}, Sampler: append(p.walls(), o.Sampler...), Tempering: o.Tempering}
+	if o.Burn > 0 {
+		request.Burn = &o.Burn
+	}
+	options, err := request.Plan(r.energy)
 	if err != nil {
 		return nil, nil, err
 	}
 	options.Seed, options.Weights, options.Each, options.Scan = o.Seed, r.theta, o.Each, o.Scan
-	if options.Burn = cmp.Or(o.Burn, options.Burn); o.Gap > 0 {
-		options.Gap, options.Scans, options.Beyond = o.Gap, 0, 0
-	}
 	got, err := sampling.SampleEnergy(ctx, p.backend, r.energy, options)
 	if err != nil {
 		return nil, nil, err
 	}
 	out.Tempering, out.Chains, out.Verdict, out.Reliable = got.Tempering, got.Chains, got.Verdict(), got.Round != nil && got.Round.Mixes() && got.Improper == ""
+	out.round = got.Round
 	return sampling.Values(got), got.Round, nil
 }
 
@@ -227,6 +242,7 @@ func (p *Product) drawTrained(ctx context.Context, r oneRow, o SampleOptions, ou
 		return nil, nil, err
 	}
 	out.Tempering, out.Chains, out.Verdict, out.Reliable = got, ladders, got.Final().Verdict(), got.Final().Mixes()
+	out.round = got.Final()
 	return backend.To64(got.X), got.Final(), nil
 }
 

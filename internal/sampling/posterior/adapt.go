@@ -124,6 +124,9 @@ func (r *run) adapt() error {
 	grew := r.absorb() || slices.ContainsFunc(r.places, lacking)
 	good := round.Barrier < goodBarrier && rhat < 1+4/float64(scans) && !r.crowded && (!r.hard || r.fits >= 2)
 	stalled := r.fits >= 2 && round.Barrier > 0.85*r.bestBarrier && (rhat < 1.05 || r.crowded) && math.Abs(r.logZ-before) < 0.5
+	if r.fits == 0 && r.attempts == 0 && r.coverNecks(w.states(0.2)) {
+		good = false
+	}
 	if r.fits == mostFits || !grew && (good || stalled) {
 		r.phase = burningIn
 		return nil

@@ -16,7 +16,8 @@ import (
 // list needs a new version in the magic.
 const (
 	checkpointMagic = "kelvin sampler checkpoint 1\n"
-	saveInterval    = 30 * time.Second
+	// SaveInterval is the time after which the next step ends with a checkpoint.
+	SaveInterval = 30 * time.Second
 )
 
 // ErrCheckpoint says that Options.Resume is damaged, or belongs to another energy or other options.

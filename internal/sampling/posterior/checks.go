@@ -85,12 +85,11 @@ func (r *run) searchAdvice() (all []tempering.Advice) {
 // divergenceAdvice judges the divergent trajectories. Unlike in plain HMC a few prove no bias: some moves take the metric of another mode, and
 // swaps lead where steps do not. They are a warning if they are many, or if descents have gone far below all samples, as into a funnel.
 func (w *watch) divergenceAdvice() tempering.Advice {
-	const manyShare, neckDepth = 0.05, 10
+	const manyShare = 0.05
 	moves := w.scans * w.Ladders
 	a := tempering.Advice{Code: "divergences", Level: "note", Problem: fmt.Sprintf("%d of %d trajectories diverged", w.divergences, moves)}
-	depth := slices.MinFunc(w.states(0), lowerEnergy).energy - w.lowest
-	if depth > neckDepth+float64(w.dim())/2 { // samples of a normal distribution lie dim/2 above its minimum
-		a.Problem += fmt.Sprintf(", and the energy falls %.3g nats below all samples: they may lack the neck of a funnel", depth)
+	if depth, deep := w.neckDepth(w.states(0)); deep {
+		a.Problem += fmt.Sprintf(", and the energy falls %.0f nats below all samples: they may lack the neck of a funnel", depth)
 	} else if float64(w.divergences) < manyShare*float64(moves) {
 		return a
 	}

@@ -132,7 +132,7 @@ func (r *run) advance(ctx context.Context, until phase) error {
 			return cmp.Or(r.err, err)
 		}
 		r.steps++
-		due := time.Since(r.saved) > saveInterval
+		due := time.Since(r.saved) > SaveInterval
 		if r.phase != finished && (due || was != measuring) {
 			if err := r.snapshot(); err != nil {
 				return err

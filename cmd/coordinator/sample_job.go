@@ -1,0 +1,147 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/kelvin-ebm/kelvin/internal/cluster/launch"
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/posterior"
+	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
+)
+
+// samplingJobFlags say where sample and evaluate run their ladders, and where these are saved.
+type samplingJobFlags struct {
+	replicas   int
+	checkpoint string
+	resume     bool
+	network    string
+}
+
+var samplingJobFlagNames = []string{"replicas", "checkpoint", "resume", "interface"}
+
+const (
+	noCheckpoint = "none"
+	maxReplicas  = 1024
+	// searchNoteEvery is the time between two lines about a search for modes. A short search prints none.
+	searchNoteEvery = 3 * time.Second
+)
+
+// add adds the flags. usual describes the default checkpoint.
+func (j *samplingJobFlags) add(cmd call, usual string) {
+	f := cmd.Flags()
+	f.IntVar(&j.replicas, "replicas", 0, "processes that share the work of the ladders; under srun, mpirun or torchrun the number of their tasks")
+	f.StringVar(&j.checkpoint, "checkpoint", "", "`file` for the state of the ladders, or "+noCheckpoint+" (default "+usual+")")
+	f.BoolVar(&j.resume, "resume", false, "continue from the checkpoint if there is one, also to more samples or a higher precision")
+	f.StringVar(&j.network, "interface", "", "`name` of the network interface on which task 0 listens, with --replicas under a launcher (default: all; on one node loopback)")
+}
+
+func (j *samplingJobFlags) check(cmd call) error {
+	switch {
+	case cmd.Flags().Changed("replicas") && (j.replicas < 1 || j.replicas > maxReplicas):
+		return usageErrorf("--replicas: %d, want 1 to %d", j.replicas, maxReplicas)
+	case j.resume && j.checkpoint == noCheckpoint:
+		return usageErrorf("--resume: needs a file, and --checkpoint is %s", noCheckpoint)
+	case j.network != "" && j.replicas < 2:
+		return usageErrorf("--interface: needs --replicas of at least 2")
+	case j.checkpoint != "" && j.checkpoint != noCheckpoint && filepath.Ext(j.checkpoint) != ".checkpoint": // so that no other file is replaced
+		return usageErrorf("--checkpoint: %s, want a name that ends in .checkpoint, or %s", j.checkpoint, noCheckpoint)
+	}
+	return nil
+}
+
+// run does the work of a command as a job. usual is the default checkpoint, whose folder the tasks of a launcher share. In all replicas but
+// the first it calls replica instead.
+func (j *samplingJobFlags) run(cmd *cobra.Command, usual string, work func() error, replica replicaWork) error {
+	if err := j.check(cmd); err != nil {
+		return err
+	}
+	if isOtherReplica(cmd) {
+		return j.follow(cmd, filepath.Dir(usual), replica)
+	}
+	job := sampling.Job{Searching: searchNotes(cmd)}
+	ctx := cmd.Context()
+	defer cmd.SetContext(ctx)
+	if j.replicas > 0 {
+		replicas, err := j.lead(cmd, filepath.Dir(usual))
+		if err != nil {
+			return err
+		}
+		defer replicas.close()
+		ctx, job.Replicas = replicas.ctx, replicas.pool
+	} else if place, _ := launch.Find(os.Getenv); place.Size > 1 && place.Rank == 0 {
+		jobNote(cmd, false, "each of the %d tasks of %s works alone; with --replicas %d they share the work", place.Size, place.Launcher, place.Size)
+	}
+	path := cmp.Or(j.checkpoint, usual)
+	var err error
+	if job.Checkpoint, err = j.open(cmd, path); err == nil {
+		cmd.SetContext(sampling.WithJob(ctx, job))
+		err = work()
+	}
+	switch saved := job.Checkpoint; {
+	case errors.Is(err, posterior.ErrCheckpoint):
+		return fmt.Errorf("%s: %w; leave out --resume to start again", path, err)
+	case errors.Is(err, runs.ErrInterrupted) && saved.Written():
+		jobNote(cmd, false, "--resume continues from %s", path)
+	case errors.Is(err, context.Canceled) && saved.Written():
+		return fmt.Errorf("%w before the first sample: --resume continues from %s", runs.ErrInterrupted, path)
+	case err == nil && saved != nil && saved.Optional == nil && !saved.Used():
+		jobNote(cmd, true, "%s is not used: only ladders of temperatures or noise levels are saved", path)
+	}
+	return err
+}
+
+// open returns the checkpoint at a path, with its states if the job resumes; nil for none.
+func (j *samplingJobFlags) open(cmd call, path string) (*sampling.Checkpoint, error) {
+	if path == noCheckpoint {
+		return nil, nil
+	}
+	c := &sampling.Checkpoint{Path: path}
+	if !j.resume {
+		if j.checkpoint == "" {
+			c.Optional = func(err error) { jobNote(cmd, true, "no checkpoint: %v", err) }
+		}
+		return c, nil
+	}
+	err := c.Read()
+	if errors.Is(err, fs.ErrNotExist) { // the same command serves a job that is requeued
+		jobNote(cmd, false, "there is no %s yet: starting from the beginning", path)
+		return c, nil
+	}
+	if err == nil {
+		jobNote(cmd, false, "resuming from %s", path)
+	}
+	return c, err
+}
+
+// jobNote tells people and programs about a job. It ignores errors, since a launcher may close the output of a task that still has to save.
+func jobNote(cmd call, warning bool, format string, args ...any) {
+	text := fmt.Sprintf(format, args...)
+	heard(cmd).feed.Note(runlog.Note{Code: "sampling", Text: text, Warning: warning})
+	_ = printf(cmd.ErrOrStderr(), "%s\n", text)
+}
+
+// searchNotes returns a function that shows how far a long search for modes is.
+func searchNotes(cmd call) func(posterior.Progress) {
+	var last time.Time
+	return func(p posterior.Progress) {
+		if last.IsZero() {
+			last = time.Now()
+		}
+		if time.Since(last) < searchNoteEvery {
+			return
+		}
+		last = time.Now()
+		heard(cmd).feed.Tell("search", p)
+		_ = printf(cmd.ErrOrStderr(), "searching for modes (%s): %d found, %d gradients\n", p.Phase, p.Modes, p.Gradients)
+	}
+}

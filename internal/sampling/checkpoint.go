@@ -1,0 +1,97 @@
+package sampling
+
+import (
+	"archive/zip"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strconv"
+
+	"github.com/kelvin-ebm/kelvin/internal/sampling/posterior"
+	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
+)
+
+// Checkpoint is a file with the state of each sampling of a [Job], in their order: a zip archive whose members are numbered from 0. It is not
+// safe for concurrent use.
+type Checkpoint struct {
+	Path string
+	// Optional, if not nil, says that nobody has asked for the file. It is told why the file cannot be written, which then is no error, and
+	// short ladders on the device that end by themselves write none.
+	Optional func(error)
+
+	states  [][]byte
+	used    int // of the states
+	written bool
+}
+
+// Read loads the file, so that the samplings continue. The error is fs.ErrNotExist if there is none.
+func (c *Checkpoint) Read() error {
+	archive, err := zip.OpenReader(c.Path)
+	if err != nil {
+		return fmt.Errorf("%w: %w", posterior.ErrCheckpoint, err)
+	}
+	defer archive.Close()
+	for i := range archive.File {
+		state, err := fs.ReadFile(archive, strconv.Itoa(i))
+		if err != nil {
+			return fmt.Errorf("%w: this is no checkpoint, or it is damaged (%s)", posterior.ErrCheckpoint, err.Error())
+		}
+		c.states = append(c.states, state)
+	}
+	c.written = true
+	return nil
+}
+
+// Written reports whether the file has a state of this job.
+func (c *Checkpoint) Written() bool { return c != nil && c.written }
+
+// Used reports whether a sampling of the job could be saved.
+func (c *Checkpoint) Used() bool { return c != nil && c.used > 0 }
+
+// next returns the stored state of the next sampling, nil if there is none, and the function that replaces it. Both are nil for a nil c.
+func (c *Checkpoint) next() (state []byte, save func([]byte) error) {
+	if c == nil {
+		return nil, nil
+	}
+	i := c.used
+	c.used++
+	if i == len(c.states) {
+		c.states = append(c.states, nil)
+	}
+	if len(c.states[i]) > 0 {
+		state = c.states[i]
+	}
+	return state, func(state []byte) error {
+		c.states[i] = state
+		return c.write()
+	}
+}
+
+func (c *Checkpoint) write() error {
+	err := os.MkdirAll(filepath.Dir(c.Path), 0o755)
+	if err == nil {
+		err = atomicfile.Write(c.Path, 0o644, c.archive)
+	}
+	c.written = c.written || err == nil
+	if err != nil && c.Optional != nil {
+		c.Optional(err)
+		return nil
+	}
+	return err
+}
+
+func (c *Checkpoint) archive(w io.Writer) error {
+	archive := zip.NewWriter(w)
+	for i, state := range c.states {
+		member, err := archive.CreateHeader(&zip.FileHeader{Name: strconv.Itoa(i), Method: zip.Store})
+		if err != nil {
+			return err
+		}
+		if _, err := member.Write(state); err != nil {
+			return err
+		}
+	}
+	return archive.Close()
+}
