@@ -32,10 +32,16 @@ type candidate struct {
 // through the models with a few scans each, and takes the path from the reference on which round trips cost least. most bounds the number of
 // rungs. chosen are their numbers, and states where their chains ended, for Start.
 func ChooseRungs(ctx context.Context, b *backend.Backend, cfg TrajectoryConfig, models [][]float32, most int) (chosen []int, states [][]float32, err error) {
-	if len(models) == 0 {
+	return ChooseRungsFunc(ctx, b, cfg, len(models), func(i int) []float32 { return models[i] }, most)
+}
+
+// ChooseRungsFunc is [ChooseRungs] for count models that need not be in memory together: it asks for each several times, and holds only
+// those of the rungs at once.
+func ChooseRungsFunc(ctx context.Context, b *backend.Backend, cfg TrajectoryConfig, count int, model func(i int) []float32, most int) (chosen []int, states [][]float32, err error) {
+	if count < 1 {
 		return nil, nil, errors.New("engine: trajectory: no models, want at least 1")
 	}
-	all, err := walked(ctx, b, cfg, models)
+	all, err := walked(ctx, b, cfg, count, model)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -44,12 +50,12 @@ func ChooseRungs(ctx context.Context, b *backend.Backend, cfg TrajectoryConfig, 
 		x := all[i].states
 		chosen, states = append(chosen, i-1), append(states, x[len(x)-n:])
 	}
-	return fitted(ctx, b, cfg, models, chosen, states, most)
+	return fitted(ctx, b, cfg, model, chosen, states, most)
 }
 
 // walked are the candidates: the reference, then the models in their order.
-func walked(ctx context.Context, b *backend.Backend, cfg TrajectoryConfig, models [][]float32) (all []candidate, err error) {
-	cfg.Models, cfg.Start = models[:1], nil
+func walked(ctx context.Context, b *backend.Backend, cfg TrajectoryConfig, count int, model func(i int) []float32) (all []candidate, err error) {
+	cfg.Models, cfg.Start = [][]float32{model(0)}, nil
 	t, err := NewTrajectory(b, cfg)
 	if err != nil {
 		return nil, err
@@ -67,9 +73,9 @@ func walked(ctx context.Context, b *backend.Backend, cfg TrajectoryConfig, model
 	}
 	all = append(all, reference)
 	x, factor, scans := t.x[1], 1.0, firstScans
-	for _, theta := range models {
+	for m := range count {
 		backend.Release(r.theta)
-		r.theta = thetaTensor(theta)
+		r.theta = thetaTensor(model(m))
 		var c candidate
 		for i := range scans {
 			if err := ctx.Err(); err != nil {
@@ -94,9 +100,9 @@ func walked(ctx context.Context, b *backend.Backend, cfg TrajectoryConfig, model
 		}
 		all, scans = append(all, c), walkScans
 	}
-	for _, theta := range models {
+	for m := range count {
 		backend.Release(r.theta)
-		r.theta = thetaTensor(theta)
+		r.theta = thetaTensor(model(m))
 		for i := range all {
 			v, err := r.chains.At(ctx, all[i].states, looks*n)
 			if err != nil {
@@ -178,11 +184,11 @@ func cheapest(all []candidate, most int) (path []int) {
 }
 
 // fitted puts further models between those whose states hardly pass to one another, as a few scans show.
-func fitted(ctx context.Context, b *backend.Backend, cfg TrajectoryConfig, models [][]float32, chosen []int, states [][]float32, most int) ([]int, [][]float32, error) {
+func fitted(ctx context.Context, b *backend.Backend, cfg TrajectoryConfig, model func(i int) []float32, chosen []int, states [][]float32, most int) ([]int, [][]float32, error) {
 	for range fitRounds {
 		cfg.Models, cfg.Start = nil, states
 		for _, i := range chosen {
-			cfg.Models = append(cfg.Models, models[i])
+			cfg.Models = append(cfg.Models, model(i))
 		}
 		t, err := NewTrajectory(b, cfg)
 		if err != nil {

@@ -64,15 +64,15 @@ func (p *Parts) Along(ctx context.Context, b *backend.Backend, l engine.Learner,
 	if err != nil || hot.Ended == "interrupted" {
 		return hot, err
 	}
-	models, steps := averaged(past, PastModel{w.steps, w.theta})
-	chosen, states, err := engine.ChooseRungs(ctx, b, cfg, models, mostPastRungs)
+	model, steps := averaged(past, PastModel{w.steps, w.theta})
+	chosen, states, err := engine.ChooseRungsFunc(ctx, b, cfg, len(steps), model, mostPastRungs)
 	if err != nil {
 		return nil, err
 	}
 	cfg.Start = states
 	rungSteps := []int{-1}
 	for _, i := range chosen {
-		cfg.Models, rungSteps = append(cfg.Models, models[i]), append(rungSteps, steps[i])
+		cfg.Models, rungSteps = append(cfg.Models, model(i)), append(rungSteps, steps[i])
 	}
 	if rows := p.witnesses(); rows != nil && rows.N() > 0 { // half of the ladders start at the data, and R̂ shows whether they forget it
 		beginAt(cfg.Start[len(cfg.Start)-1], backend.To32(spread(rows, cfg.Spec.Chains)), p.Data.Dim)
@@ -158,23 +158,30 @@ func (s *spaced) all() (x []float32) {
 
 // averaged returns the models from which rungs are selected, with their steps: means of the weights around the kept steps, and the last
 // model unchanged. The masses of the modes fluctuate from step to step, those of an averaged model less.
-func averaged(past []PastModel, last PastModel) (models [][]float32, steps []int) {
+// A mean is computed whenever it is asked for, since all together are as large as the trajectory.
+func averaged(past []PastModel, last PastModel) (model func(i int) []float32, steps []int) {
 	past = slices.DeleteFunc(slices.Clone(past), func(m PastModel) bool { return m.Step >= last.Step })
-	near := [2]int{-1, -1} // the first and the last of the models in a mean
+	type window struct{ first, end int }
+	var windows []window
 	for _, middle := range past {
-		at, total := float64(middle.Step), 0.0
+		at := float64(middle.Step)
 		within := func(m PastModel) bool { return math.Abs(float64(m.Step)-at) <= pastWindow*at }
 		first := slices.IndexFunc(past, within)
 		end := first
 		for end < len(past) && within(past[end]) {
 			end++
 		}
-		if near == [2]int{first, end} {
-			continue
+		if !slices.Contains(windows, window{first, end}) {
+			windows = append(windows, window{first, end})
+			steps = append(steps, middle.Step)
 		}
-		near = [2]int{first, end}
-		sum := make([]float64, len(last.Theta))
-		for j := first; j < end; j++ {
+	}
+	model = func(i int) []float32 {
+		if i == len(windows) {
+			return last.Theta
+		}
+		sum, total := make([]float64, len(last.Theta)), 0.0
+		for j := windows[i].first; j < windows[i].end; j++ {
 			share := float64(past[min(j+1, len(past)-1)].Step-past[max(j-1, 0)].Step) + 1 // of the steps that it stands for
 			total += share
 			for k, v := range past[j].Theta {
@@ -185,9 +192,9 @@ func averaged(past []PastModel, last PastModel) (models [][]float32, steps []int
 		for k, v := range sum {
 			mean[k] = float32(v / total)
 		}
-		models, steps = append(models, mean), append(steps, middle.Step)
+		return mean
 	}
-	return append(models, last.Theta), append(steps, last.Step)
+	return model, append(steps, last.Step)
 }
 
 // Travelled returns the parts with past models, along which their evaluations draw samples, see Along.

@@ -209,6 +209,7 @@ func (p *Parts) evaluate(ctx context.Context, b *backend.Backend, l engine.Learn
 		}
 		ev.Transforms = p.transforms()
 	}
+	p.TrimMemory()
 	w, err := trainedStateOf(l)
 	if err != nil {
 		return nil, err
@@ -220,7 +221,6 @@ func (p *Parts) evaluate(ctx context.Context, b *backend.Backend, l engine.Learn
 		}
 		p.TrimMemory()
 	}
-	figure(nil)
 	figure(p.sample(ctx, b, w, ev, l))
 	if p.Test.N() > 0 {
 		modelled := p.modelled()

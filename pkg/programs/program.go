@@ -195,21 +195,22 @@ const largeState = 4 << 20
 // moveStates moves large states that were loaded on the host to the device. GoMLX would copy them, and keep the originals until the program
 // has run, when memory is scarcest.
 func (d Device) moveStates(inputs []Input) error {
-	count := 0
+	var large []Input
 	for _, in := range inputs {
-		if !in.state || in.shape.Size() < largeState || (*in.at).IsOnAnyDevice() {
-			continue
+		if in.state && in.shape.Size() >= largeState && !(*in.at).IsOnAnyDevice() {
+			large = append(large, in)
 		}
+	}
+	for _, in := range large {
 		moved, err := Moved(in.name, in.at).bring(d.Backend)
 		if err != nil {
 			return err
 		}
 		backend.Release(*in.at)
 		*in.at = moved
-		count++
-	}
-	if count > 1 { // the parameters alone may be replaced at every step, which a collection would slow down
-		hostmem.Release()
+		if len(large) > 1 { // the parameters alone may be replaced at every step, which a collection would slow down
+			hostmem.Release()
+		}
 	}
 	return nil
 }

@@ -370,6 +370,9 @@ func (r *run) begin(before []runlog.Record, spent float64) {
 				}
 				r.opts.Events.Phase(runlog.PhaseTrain, report.Step, r.parts.Steps)
 			}
+			if report.Step == r.parts.Steps {
+				r.parts.TrimMemory() // the workspace of steps, before the final weights are copied
+			}
 			if evaluation.Settled(r.trainer) {
 				r.showReplicas()
 			}

@@ -32,6 +32,8 @@ type Backend struct {
 	arenas []*arena      // idle ones, the smallest first
 	fall   map[backends.OpType]int
 	cost   cost
+
+	lastUpload lastUpload
 }
 
 // New returns a backend with a number of threads. inner is GoMLX's Go backend; wrap wraps its builders.
@@ -184,7 +186,7 @@ func (e *executable) Execute(arguments []backends.Buffer, donate []bool, _ backe
 	}
 	for i, given := range donate {
 		if given {
-			if err := inner.BufferFinalize(arguments[i]); err != nil {
+			if err := e.owner.BufferFinalize(arguments[i]); err != nil {
 				return nil, err
 			}
 		}

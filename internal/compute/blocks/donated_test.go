@@ -2,6 +2,7 @@ package blocks
 
 import (
 	"math/rand/v2"
+	"runtime/debug"
 	"slices"
 	"testing"
 
@@ -67,5 +68,29 @@ func TestResultsAreWrittenOverDonatedArguments(t *testing.T) {
 				}
 			}
 		}
+	}
+}
+
+func TestALargeUploadTakesOnlyAFreeBufferOfItsShape(t *testing.T) {
+	defer debug.SetGCPercent(debug.SetGCPercent(-1))
+	b := New(inner(t), plainBuilder, 1)
+	upload := func(value float32, dims ...int) backends.Buffer {
+		numbers := slices.Repeat([]float32{value}, largeUpload)
+		buffer, err := b.BufferFromFlatData(0, numbers, shapes.Make(dtypes.Float32, dims...))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if data, err := b.BufferData(buffer); err != nil || !slices.Equal(data.([]float32), numbers) {
+			t.Fatalf("upload %g: other numbers (%v)", value, err)
+		}
+		return buffer
+	}
+	first := upload(1, largeUpload)
+	if err := b.BufferFinalize(first); err != nil || upload(2, largeUpload) != first {
+		t.Errorf("a free buffer was not reused (%v)", err)
+	}
+	third := upload(3, largeUpload)
+	if err := b.BufferFinalize(third); err != nil || third == first || upload(4, 2, largeUpload/2) == third {
+		t.Errorf("a buffer in use or of another shape was reused (%v)", err)
 	}
 }

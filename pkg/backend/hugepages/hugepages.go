@@ -111,6 +111,23 @@ int posix_memalign(void **memory, size_t alignment, size_t size) {
 	return failed;
 }
 
+#ifdef __GLIBC__
+// malloc_trim also returns the free pieces to the system: the phase that needed them is over.
+int malloc_trim(size_t pad) {
+	static void *found;
+	int (*next)(size_t) = (int (*)(size_t))function("malloc_trim", &found);
+	pthread_mutex_lock(&lock);
+	EACH(p)
+		if (p->at && !p->used) {
+			release(p->at);
+			all -= p->size;
+			p->at = NULL;
+		}
+	pthread_mutex_unlock(&lock);
+	return next ? next(pad) : 0;
+}
+#endif
+
 void free(void *memory) {
 	int piece = 0;
 	if (memory && (uintptr_t)memory % page == 0) {

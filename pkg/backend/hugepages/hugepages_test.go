@@ -16,6 +16,7 @@ import (
 	"github.com/gomlx/gomlx/pkg/core/shapes"
 	"github.com/gomlx/gomlx/pkg/core/tensors"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	_ "github.com/kelvin-ebm/kelvin/pkg/backend/hugepages"
@@ -147,5 +148,20 @@ func TestSmallerResultsKeepTheirMemory(t *testing.T) {
 	}
 	if taken > runs*results*pages/10 {
 		t.Errorf("%d runs took %d pages from the system after as many before them, want less than a tenth of the %d that their results have", runs, taken, runs*results*pages)
+	}
+}
+
+// Memory that waits for the next step goes back to the system when a phase ends.
+func TestReleaseReturnsFreeLargeResults(t *testing.T) {
+	out := largeResults(t, testutil.Backend(t, backend.CPU), 64<<20)()
+	var middle uintptr
+	out[0].MustConstFlatData(func(flat any) { middle = uintptr(unsafe.Pointer(&flat.([]float32)[32<<20])) })
+	backend.Release(out...)
+	hostmem.Release()
+	var resident byte
+	page := uintptr(os.Getpagesize())
+	_, _, unmapped := syscall.Syscall(syscall.SYS_MINCORE, middle/page*page, page, uintptr(unsafe.Pointer(&resident)))
+	if unmapped == 0 && resident&1 != 0 {
+		t.Error("a freed result of 256 MB is still resident")
 	}
 }
