@@ -83,7 +83,7 @@ func (p *Program) Run(in ...*tensors.Tensor) ([]*tensors.Tensor, error) {
 }
 
 // RunDonating executes the program and then immediately frees the device memory of the inputs whose donate flag is set. The outputs get new
-// memory: XLA only reuses the memory of an input if the program declares the alias, and GoMLX does not write such declarations. Donated
+// memory: XLA only reuses the memory of an input if the program declares the alias, as only those of large states do. Donated
 // tensors must not be used again. A nil donate keeps all inputs.
 func (p *Program) RunDonating(donate []bool, in ...*tensors.Tensor) (out []*tensors.Tensor, err error) {
 	defer func() {

@@ -12,6 +12,7 @@ import (
 	"sync"
 	"unsafe"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/aliasing"
 	"github.com/kelvin-ebm/kelvin/pkg/backend/kept"
 )
 
@@ -91,9 +92,9 @@ func cpuClient(p Plugin) *client {
 	if !i.ok {
 		return nil
 	}
-	c := &client{}
+	c := &client{rewrite: aliasing.Declare}
 	if i.convolutions {
-		c.rewrite = withOwnConvolutions
+		c.rewrite = func(program []byte) []byte { return aliasing.Declare(withOwnConvolutions(program)) }
 	}
 	c.keep(wheel.LibrarySHA256, processor(), os.Getenv("NPROC")+" threads", i.flags)
 	return c

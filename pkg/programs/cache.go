@@ -8,6 +8,7 @@ import (
 
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/aliasing"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 )
 
@@ -87,6 +88,20 @@ func (c *Cache) get(b *backend.Backend, what Program) (*backend.Program, error) 
 	var err error
 	s.program, err = backend.Compile(b, what.Name, inputs, build)
 	return s.program, err
+}
+
+// aliasLargeStates lets XLA update large states in place, so that a step does not need parameters and moments twice.
+func aliasLargeStates(declared []backend.Input, inputs []Input) {
+	output := 0
+	for i, in := range inputs {
+		if !in.state {
+			continue
+		}
+		if in.shape.Size() >= largeState {
+			declared[i].Name = aliasing.Name(in.name, output)
+		}
+		output++
+	}
 }
 
 func (p Program) inputs() []backend.Input { return declared(p.In) }
