@@ -25,14 +25,13 @@ type size struct {
 	faults                 int
 	longest                time.Duration // of a fault
 	experiments            []string
-	steps                  int // of each
-	punctual               bool
+	steps                  int  // of each
 	clocks                 bool // that can jump: all packages are compiled for them, which takes minutes the first time
 }
 
 var (
-	short = size{3, 4, Commonest, 10, 7 * time.Second, []string{ladder, groups}, 500, false, false}
-	long  = size{3, 8, Everything, 60, 30 * time.Second, []string{ladder, groups, wide, columns}, 6000, true, true}
+	short = size{3, 4, Commonest, 10, 7 * time.Second, []string{ladder, groups}, 500, false}
+	long  = size{3, 8, Everything, 60, 30 * time.Second, []string{ladder, groups, wide, columns}, 6000, true}
 )
 
 // The experiments: chains whose states move between replicas; groups whose parameters are averaged with momentum and sent with errors that
@@ -102,7 +101,7 @@ backend: {kind: go, threads: 1}
 
 // A training whose processes are repeatedly killed, frozen and cut off gives the same numbers as an undisturbed one, and everything that
 // was acknowledged stays. KELVIN_CHAOS_SEED repeats a sequence of faults; KELVIN_CHAOS_DIR is an empty folder in which data and logs are
-// kept.
+// kept. KELVIN_CHAOS_PUNCTUAL=1 also checks the lost work by the clock, which needs an idle machine.
 func TestNoRunDiffersForItsFaults(t *testing.T) {
 	if testing.Short() {
 		t.Skip("starts seven processes and kills them for a minute")
@@ -118,7 +117,8 @@ func TestNoRunDiffersForItsFaults(t *testing.T) {
 			t.Fatalf("KELVIN_CHAOS_SEED: %v", err)
 		}
 	}
-	if !size.punctual {
+	punctual := os.Getenv("KELVIN_CHAOS_PUNCTUAL") != ""
+	if !punctual {
 		t.Parallel() // it mostly waits
 	}
 	t.Logf("KELVIN_CHAOS_SEED=%d", seed)
@@ -142,7 +142,7 @@ func TestNoRunDiffersForItsFaults(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	cluster, err := Start(t.Context(), ClusterConfig{Dir: data, Programs: dir, Coordinators: size.coordinators, Replicas: size.replicas, Punctual: size.punctual, Certificates: true, Clocks: size.clocks})
+	cluster, err := Start(t.Context(), ClusterConfig{Dir: data, Programs: dir, Coordinators: size.coordinators, Replicas: size.replicas, Punctual: punctual, Certificates: true, Clocks: size.clocks})
 	if err != nil {
 		t.Fatal(err)
 	}
