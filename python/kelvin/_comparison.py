@@ -224,7 +224,7 @@ def overruled(found: dict[str, Any], verdict: str) -> dict[str, Any]:
     """An answer of the program with a disagreement in place of its verdicts, unless that is ""."""
     if not verdict:
         return found
-    others = {"samples_verdict": verdict, "mixes": False}
+    others = {"samples_verdict": verdict, "mixes": False, "status": "wrong_energy", "samples_status": "wrong_energy"}
     return {**found, "verdict": verdict, **{key: value for key, value in others.items() if key in found}}
 
 

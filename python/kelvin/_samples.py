@@ -24,9 +24,11 @@ class Samples(np.ndarray):
     log_z: float | None
     log_z_error: float | None
     verdict: str | None
+    status: str | None  # the kind of the verdict, such as "mixes"; docs/scripting.md lists them
+    advice: list[dict[str, str]] | None  # the code, level, problem and remedy of each finding
     warnings: list[str] | None  # findings besides the first one of the verdict
     search: dict[str, Any] | None  # for modes: their number "modes", and the "region" that was searched
-    sample_stats: dict[str, np.ndarray] | None  # [chains, draws] each: energy, and for a posterior acceptance_rate, step_size and n_steps
+    sample_stats: dict[str, np.ndarray] | None  # [chains, draws]: energy, for a posterior acceptance_rate, step_size, n_steps, diverging
     names: (
         list[str] | None
     )  # of the coordinates, or the columns of a table; a column of categories has one for each value, called column=value

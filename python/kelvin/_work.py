@@ -157,6 +157,8 @@ def sample(
     beta: float = 1.0,
     seed: int = 1,
     out: str | os.PathLike[str] | None = None,
+    resume: bool = False,
+    replicas: int | None = None,
     progress: bool = True,
     **sections: Any,
 ) -> Samples:
@@ -179,7 +181,8 @@ def sample(
     ess, log_z_error: sampling ends at this minimum effective sample size (n, at least 1000) and this standard error of log Z (0.02).
     time: a limit in seconds, after the export. The result then has what is known so far, and may have fewer than n states.
     scans: the number of scans to measure at least.
-    out: a folder for samples.npz and report.html.
+    out: a folder for samples.npz, report.html and a checkpoint. resume continues from that, also to a larger n or a higher precision.
+    replicas: the number of processes that share the work; the samples do not depend on it.
     sections: `tempering` and `sampler` with the keys of their reference, such as tempering={"rungs": 12}, sampler={"kind": "hmc"}. Keys
         other than rungs and chains select the ladder on the device, which computes in float32 and takes no bounds, prior or starts.
 
@@ -192,10 +195,12 @@ def sample(
         raise TypeError(f"dim: {dim!r}, but model_args and model_kwargs are for a NumPyro model, which has its own: leave dim out")
     if max_loop_iterations < 1:
         raise ValueError(f"max_loop_iterations: {max_loop_iterations}, want at least 1")
+    if resume and out is None:
+        raise ValueError("resume: needs the folder of the checkpoint: give out")
     shape = (dim,) if isinstance(dim, int) else tuple(dim)
     size = int(np.prod(shape))
     if given or times:
-        if beta != 1 or any(option is not None for option in (bounds, prior, starts, names, scale, ess, log_z_error, time, scans, out)):
+        if beta != 1 or replicas or any(o is not None for o in (bounds, prior, starts, names, scale, ess, log_z_error, time, scans, out)):
             raise ValueError("given, times: work only with seed, tempering and sampler: leave the other options out")
         with tempfile.TemporaryDirectory() as folder:
             factors = _questions.Factors(energy, times, shape, folder)
@@ -205,6 +210,8 @@ def sample(
     flags: list[object] = ["--samples", n, "--beta", beta, "--seed", seed, "--dim", size, *_ladder_flags(sections, n, scans, scale)]
     for flag, value in (("--ess", ess), ("--log-z-error", log_z_error), ("--time", None if time is None else f"{time:.3f}s")):
         flags += [] if value is None else [flag, value]
+    flags += [] if replicas is None else ["--replicas", replicas]
+    flags += ["--checkpoint", "none"] if out is None else ["--resume"] * resume
     box = _bounds(bounds, size)
     if bounds is not None:
         flags += [f"{flag}={','.join(map(repr, side.tolist()))}" for flag, side in zip(("--lower", "--upper"), box)]
@@ -231,6 +238,7 @@ def sample(
         found = sampling.found
     if disagreement:
         samples.verdict = found["verdict"] = disagreement
+        samples.status = found["status"] = "wrong_energy"
         if out is not None:
             _comparison.mark_report(os.fspath(out), disagreement)
     said = " ".join([found.get("verdict") or "", *found.get("warnings", [])])
