@@ -39,6 +39,47 @@ def boxed(energy: Energy, lo: float, hi: float) -> Energy:
     return lambda x: jnp.where(((x > lo) & (x < hi)).all(1), energy(x) + x.shape[1] * math.log(hi - lo), jnp.inf)
 
 
+def centred_hierarchy(groups: int, variance: float) -> Target:
+    """log τ ~ N(−3, 3²), θ ~ N(0, τ²), y ~ N(θ, 1). θ integrates out. The neck, τ < 0.1, counts as a mode."""
+    y = numpy.random.default_rng(0).normal(size=groups)
+    y *= math.sqrt(variance / (y * y).mean())
+    grid = numpy.arange(-25, 10, 0.01)
+    marginal = numpy.asarray(stats.norm.logpdf(grid, -3, 3) + stats.norm.logpdf(y[:, None], 0, numpy.hypot(1, numpy.exp(grid))).sum(0))
+    neck = float(special.softmax(marginal)[grid < math.log(0.1)].sum())
+
+    def energy(x: jax.Array) -> jax.Array:
+        effects = stats.norm.logpdf(x[:, 1:], 0, jnp.exp(x[:, :1])) + stats.norm.logpdf(y, x[:, 1:])
+        return -stats.norm.logpdf(x[:, 0], -3, 3) - effects.sum(1)
+
+    return Target(energy, groups + 1, special.logsumexp(marginal) + math.log(0.01), lambda x: 1 * (x[:, 0] < math.log(0.1)), [1 - neck, neck])
+
+
+def period_search() -> Target:
+    """A sinusoid of 1.31 days beside a weaker one of 410, in 60 nights over 3,000 days. The coordinates are the log period, uniform up to
+    1,000 days, and two amplitudes, which integrate out. Other periods are hundreds of nats worse."""
+    rng = numpy.random.default_rng(1)
+    angles = 2 * math.pi * rng.uniform(-1500, 1500, 60)
+    y = 5 * numpy.sin(angles / 1.31 + 1) + 3 * numpy.sin(angles / 410) + rng.normal(size=60)
+    longest, step = math.log(1000), 1e-6
+
+    def marginal(log_period: float) -> float:
+        phases = angles * math.exp(-log_period)
+        covariance = 100 * numpy.cos(phases[:, None] - phases) + numpy.eye(60)
+        return float(-(y @ numpy.linalg.solve(covariance, y) + numpy.linalg.slogdet(covariance)[1] + 60 * LOG_2PI) / 2)
+
+    def energy(x: jax.Array) -> jax.Array:
+        phases = angles * jnp.exp(-x[:, :1])
+        fit = stats.norm.logpdf(y, x[:, 1:2] * jnp.sin(phases) + x[:, 2:] * jnp.cos(phases)).sum(1)
+        return jnp.where((x[:, 0] > 0) & (x[:, 0] < longest), math.log(longest) - fit - stats.norm.logpdf(x[:, 1:], 0, 10).sum(1), jnp.inf)
+
+    return Target(energy, 3, special.logsumexp([marginal(math.log(1.31) + step * i) for i in range(-200, 200)]) + math.log(step / longest))
+
+
+def clipped_logits(dim: int) -> Target:
+    """The logits of uniform probabilities, which are clipped at the smallest float as NumPyro's are."""
+    return Target(lambda x: -jnp.log(jnp.maximum(jax.nn.sigmoid(x) * jax.nn.sigmoid(-x), numpy.finfo(float).tiny)).sum(1), dim, 0)
+
+
 def egg_box() -> Target:
     """Feroz, Hobson and Bridges 2009. log Z is by the trapezoidal rule, which is exact for a smooth periodic function."""
     grid = numpy.linspace(0, 2 * math.pi, 2000, endpoint=False)
@@ -180,6 +221,10 @@ TARGETS: dict[str, Callable[[], Target]] = {
     "half-lines 20": lambda: Target(lambda x: jnp.where((x > 0).all(1), x.sum(1), jnp.inf), 20, 0),
     "simplex 8": lambda: simplex(8),
     "correlated 50": lambda: correlated(50),
+    "centred hierarchy 21": lambda: centred_hierarchy(20, 2.5),
+    "period search": period_search,
+    "clipped logits 3": lambda: clipped_logits(3),
+    "two modes 32": lambda: normals([[0] * 32, [30] * 32], [1, 1], [0.3, 0.7]),
 }
 
 
@@ -188,10 +233,10 @@ def exported(target: Target) -> str:
     return export.export(jax.jit(target.energy))(shape).mlir_module()
 
 
-def measured(program: str, folder: pathlib.Path, target: Target, seed: int) -> dict[str, object]:
+def measured(program: str, folder: pathlib.Path, target: Target, seed: int, flags: list[str]) -> dict[str, object]:
     before = sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2])
     command = [program, "sample", "--model", folder / "e.mlir", "--samples", "4000", "--seed", str(seed), "--out", folder / "x.npz", "-o", "json"]
-    told = json.loads(subprocess.run(command, check=True, capture_output=True).stdout)[0]
+    told = json.loads(subprocess.run([*command, *flags], check=True, capture_output=True).stdout)[0]
     line: dict[str, object] = {"seconds": round(sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2]) - before, 1), "mixes": told["mixes"]}
     if z := told["log_z"]:
         line |= {"error": float(f"{z['std_err']:.2g}"), "errors off": round((z["value"] - target.log_z) / z["std_err"], 2)}
@@ -208,6 +253,7 @@ if __name__ == "__main__":
     parser.add_argument("--seeds", type=int, default=5)
     parser.add_argument("--only", nargs="*", default=[""], help="parts of the names of densities")
     parser.add_argument("--program", help="the coordinator; built if it is left out")
+    parser.add_argument("--flags", default="", help="more flags of the command, as --flags='--sampler mala'")
     args, lines = parser.parse_args(), []
     with tempfile.TemporaryDirectory() as name:
         folder = pathlib.Path(name)
@@ -217,9 +263,9 @@ if __name__ == "__main__":
                 target = make()
                 (folder / "e.mlir").write_text(exported(target))
                 for seed in range(1, args.seeds + 1):
-                    lines.append({"density": title, "seed": seed} | measured(program, folder, target, seed))
+                    lines.append({"density": title, "seed": seed} | measured(program, folder, target, seed, args.flags.split()))
                     print(json.dumps(lines[-1], ensure_ascii=False), flush=True)
     off = numpy.abs([line["errors off"] for line in lines if "errors off" in line])
     wrong = int((off > 4).sum()) + sum(bool(line["mixes"] and line.get("modes lacking")) for line in lines)
-    print(json.dumps({"runs": len(lines), "mix": sum(line["mixes"] for line in lines), "with log Z": len(off), "within two errors": int((off <= 2).sum()), "most errors off": off.max(), "wrong": wrong}))
+    print(json.dumps({"runs": len(lines), "mix": sum(line["mixes"] for line in lines), "with log Z": len(off), "within two errors": int((off <= 2).sum()), "most errors off": off.max(initial=0), "wrong": wrong}))
     sys.exit(wrong > 0)

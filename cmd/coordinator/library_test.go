@@ -2,8 +2,10 @@ package main
 
 import (
 	"bytes"
+	"math"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin"
@@ -11,8 +13,8 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
 
-// sampledBy returns x of the samples that the command writes with the given flags.
-func sampledBy(t *testing.T, flags ...string) []float64 {
+// sameAsCommand compares rows and verdict with those of the command with the given flags.
+func sameAsCommand(t *testing.T, s *kelvin.Samples, flags ...string) {
 	t.Helper()
 	out, cmd := filepath.Join(t.TempDir(), "samples.npz"), newSampleCommand()
 	var said bytes.Buffer
@@ -28,9 +30,14 @@ func sampledBy(t *testing.T, flags ...string) []float64 {
 	}
 	x := arrays[slices.IndexFunc(arrays, func(a datasets.Array) bool { return a.Name == "x" })].Data
 	if single, is := x.([]float32); is {
-		return backend.To64(single)
+		x = backend.To64(single)
 	}
-	return x.([]float64)
+	if !slices.Equal(slices.Concat(s.Rows...), x.([]float64)) {
+		t.Errorf("%v: other rows", flags)
+	}
+	if s.Status == "" || !strings.Contains(strings.Join(strings.Fields(said.String()), " "), s.Verdict) {
+		t.Errorf("%v: status %q and verdict %q, and the command says\n%s", flags, s.Status, s.Verdict, &said)
+	}
 }
 
 // The root package gives the rows of the commands for the same seed.
@@ -45,9 +52,11 @@ func TestTheLibrarySamplesLikeTheCommand(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if !slices.Equal(slices.Concat(s.Rows...), sampledBy(t, "--model", file, "--samples", "100", "--seed", "5", "--chains", "8")) {
-		t.Error("an energy from a file: other rows")
+	sameAsCommand(t, s, "--model", file, "--samples", "100", "--seed", "5", "--chains", "8")
+	if s, err = kelvin.Sample(t.Context(), energy, 100, kelvin.WithSet("tempering.chains=4", "tempering.rungs=2", "sampler.kind=mala", "sampler.steps=1")); err != nil {
+		t.Fatal(err)
 	}
+	sameAsCommand(t, s, "--model", file, "--samples", "100", "--chains", "4", "--rungs", "2", "--sampler", "mala", "--steps", "1")
 
 	var rows [][]float64
 	for i := range 200 {
@@ -62,7 +71,9 @@ func TestTheLibrarySamplesLikeTheCommand(t *testing.T) {
 	if s, err = model.Sample(t.Context(), 50); err != nil {
 		t.Fatal(err)
 	}
-	if !slices.Equal(slices.Concat(s.Rows...), sampledBy(t, "--run", dir, "--samples", "50")) {
-		t.Error("a trained model: other rows")
+	sameAsCommand(t, s, "--run", dir, "--samples", "50")
+	if s, err = model.Density().Sample(t.Context(), []float64{510, math.NaN()}, 50); err != nil {
+		t.Fatal(err)
 	}
+	sameAsCommand(t, s, "--run", dir, "--samples", "50", "--given", "1=510")
 }

@@ -47,7 +47,7 @@ func (p *posteriorFlags) add(cmd call) {
 	f.StringVar(&p.starts, "starts", "", "`file` of points from which modes are searched too, with --model")
 	f.Float64Var(&p.scale, "scale", 0, "width around 0 at which the search for modes begins, with --model (default 1)")
 	f.StringSliceVar(&p.names, "names", nil, "`names` of the coordinates, such as mu,sigma; with --energy and --model")
-	f.Float64Var(&p.ess, "ess", 0, fmt.Sprintf("minimum effective sample size to reach, with --model (default: --samples, at least %d)", posterior.FewestESS))
+	f.Float64Var(&p.ess, "ess", 0, fmt.Sprintf("minimum effective sample size to reach, with --model (default: --samples, at least %d)", posterior.MinESS))
 	f.Float64Var(&p.logZError, "log-z-error", 0, fmt.Sprintf("standard error of log Z to reach, with --model (default %g)", posterior.LogZError))
 	f.StringVar(&p.report, "report", "", "`folder` for report.html and "+evaluation.TemperingFile+"; with --energy and --model, and a ladder")
 	f.StringVar(&p.probes, "probes", "", "npz `file` for some of the points that the sampler of posteriors evaluates")

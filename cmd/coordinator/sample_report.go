@@ -195,6 +195,7 @@ type drawnStates struct {
 	Status      tempering.Status   `json:"status,omitempty"`
 	Advice      []tempering.Advice `json:"advice,omitempty"`
 	Divergences uint64             `json:"divergences,omitempty"`
+	Scans       int                `json:"scans,omitempty"` // that were measured
 	// Warnings are problems even though the chains mix.
 	Warnings []string          `json:"warnings,omitempty"`
 	Search   *tempering.Search `json:"search,omitempty"` // for modes, if there was one
@@ -228,7 +229,7 @@ func drawnObject(n int, out string, t *evaluation.Tempering, round *tempering.Ro
 	}
 	d.Verdict, d.Mixes, d.Warnings = cmp.Or(verdict, round.Verdict()), round.Mixes(), round.Warnings()
 	d.Status, d.Advice = round.Status(), round.Advice()
-	d.Search, d.Divergences = round.Search, round.Divergences
+	d.Search, d.Divergences, d.Scans = round.Search, round.Divergences, round.Scans
 	if t == nil {
 		return d
 	}

@@ -144,7 +144,7 @@ func (t *temperingFlags) open(cmd *cobra.Command) (*temperedTarget, error) {
 
 // request returns that of `coordinator sample` for an energy from a file.
 func (t *temperingFlags) request(cmd call) sampling.Request {
-	length := sampling.Length{Samples: posterior.FewestESS, AnySamples: true, Stop: t.stop.until}
+	length := sampling.Length{Samples: posterior.MinESS, AnySamples: true, Stop: t.stop.until}
 	if cmd.Flags().Changed("scans") {
 		length.Scans = t.stop.scans
 	}

@@ -217,10 +217,11 @@ func TestReferenceIsFound(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	q, err := searchReference(t.Context(), b, e, nil, 3, 1)
-	if err != nil {
+	o := SampleOptions{Seed: 1, FindReference: true}
+	if _, err := o.distribution(t.Context(), b, e, true); err != nil {
 		t.Fatal(err)
 	}
+	q := o.Reference
 	for i, want := range []struct{ mean, std float64 }{{300, 10}, {-0.02, 0.01}, {7, 2}} {
 		if r := q.Std[i] / want.std; math.Abs(q.Mean[i]-want.mean) > want.std || r < 0.7 || r > 3 {
 			t.Errorf("coordinate %d: %g ± %g, want about %g ± %g", i, q.Mean[i], q.Std[i], want.mean, want.std)

@@ -89,7 +89,7 @@ func (r Request) Plan(e models.Energy) (o SampleOptions, err error) {
 
 // automatic returns the request in the terms of package posterior.
 func (r Request) automatic(o SampleOptions) *posterior.Options {
-	p := &posterior.Options{Ladders: posterior.Ladders, MostScans: r.Scans, Time: r.Stop.Time, RHat: r.Stop.RHat, Restarts: r.Stop.Restarts}
+	p := &posterior.Options{Ladders: posterior.Ladders, MaxScans: r.Scans, Time: r.Stop.Time, RHat: r.Stop.RHat, Restarts: r.Stop.Restarts}
 	if has(r.Tempering, "chains") {
 		p.Ladders = o.Tempering.Chains
 	}
@@ -99,9 +99,9 @@ func (r Request) automatic(o SampleOptions) *posterior.Options {
 	if r.Burn != nil {
 		p.Burn = *r.Burn
 	}
-	p.FewestScans = max(r.MinScans, (r.Samples+p.Ladders-1)/p.Ladders*r.Gap)
+	p.MinScans = max(r.MinScans, (r.Samples+p.Ladders-1)/p.Ladders*r.Gap)
 	if p.RHat == 0 && p.Restarts == 0 {
-		p.FewestScans = max(p.FewestScans, r.Scans)
+		p.MinScans = max(p.MinScans, r.Scans)
 	}
 	return p
 }

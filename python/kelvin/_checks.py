@@ -9,26 +9,24 @@ from typing import Any
 from ._program import warn
 
 
-def fails(verdict: str | None) -> bool:
-    """Reports whether there is a verdict, and it is not "mixes". Flows have none."""
-    return verdict is not None and verdict != "" and not verdict.startswith("mixes")
-
-
-def too_short(verdict: str | None) -> bool:
-    """Reports whether a verdict may become "mixes" with more scans."""
-    return str(verdict).startswith(("too short to say", "not yet mixed"))
+def fails(found: dict[str, Any], prefix: str = "") -> bool:
+    """Reports whether an answer has a verdict, and its status is not "mixes". Flows have none."""
+    if status := found.get(f"{prefix}status"):
+        return bool(status != "mixes")
+    verdict = found.get(f"{prefix}verdict")  # earlier versions have stored only the words
+    return bool(verdict and not verdict.startswith("mixes"))
 
 
 def sampling(found: dict[str, Any], longer: str = "") -> None:
     """Warns unless the chains of `coordinator sample` have mixed. longer says how to measure longer, if the program does not."""
-    if fails(found.get("verdict")):
+    if fails(found):
         warn(_with_longer("; ".join([f"the samples are not reliable: {found['verdict']}", *found.get("warnings", [])]), longer))
 
 
-def ladder(verdict: str | None, folder: str) -> None:
+def ladder(found: dict[str, Any], folder: str) -> None:
     """Warns unless the ladder of `coordinator tempering diagnose` has mixed."""
-    if fails(verdict):
-        warn(_with_longer(f"the ladder is not reliable: {verdict}", f"run `kelvin tempering diagnose --run {folder} --scans N`"))
+    if fails(found):
+        warn(_with_longer(f"the ladder is not reliable: {found['verdict']}", f"run `kelvin tempering diagnose --run {folder} --scans N`"))
 
 
 def training(evaluation: dict[str, Any], warned: Container[str]) -> None:
@@ -47,9 +45,8 @@ def training(evaluation: dict[str, Any], warned: Container[str]) -> None:
             f"{best['better']:.3f} ± {best['std_err']:.3f} nats{', with log Z in doubt' if evaluation.get('nll_doubt') else ''}: "
             "use that, or more train.steps, a larger network or more rows"
         )
-    for verdict in dict.fromkeys([evaluation.get("verdict"), evaluation.get("samples_verdict")]):
-        if fails(verdict):
-            warn(_with_longer(f"the evaluation is not reliable: {verdict}", "raise evaluate.samples and evaluate.measure"))
+    for verdict in dict.fromkeys(evaluation[f"{prefix}verdict"] for prefix in ("", "samples_") if fails(evaluation, prefix)):
+        warn(_with_longer(f"the evaluation is not reliable: {verdict}", "raise evaluate.samples and evaluate.measure"))
 
 
 def _with_longer(text: str, how: str) -> str:

@@ -19,6 +19,7 @@ _FLAGS = {
     "path": "tempering.path",
     "prior": "prior",
     "reference-std": "scale",
+    "replicas": "replicas",
     "report": "out",
     "rungs": "tempering.rungs",
     "sampler": "sampler.kind",

@@ -71,7 +71,9 @@ class Progress:
             self._metrics = event
         elif kind == "scans":
             self._phase = f"sampling: scan {event['made']} of about {event['most']}" if event["made"] else "searching for modes"
-        if kind in ("phase", "scans") or kind == "metrics" and time.monotonic() - self._shown > 0.5:
+        elif kind == "search":
+            self._phase = f"searching for modes: {event['modes']} found, {event['gradients']:,} gradients"
+        if kind in ("phase", "scans", "search") or kind == "metrics" and time.monotonic() - self._shown > 0.5:
             self._show()
 
     def _text(self) -> str:

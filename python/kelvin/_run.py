@@ -5,7 +5,6 @@ from __future__ import annotations
 import builtins
 import html
 import json
-import math
 import operator
 import os
 import re
@@ -20,7 +19,6 @@ from . import _checks, _comparison, _data, _keywords, _models, _program, _questi
 from ._figure import Figure
 from ._samples import Samples
 
-_GAP = 10  # scans between two rows of a chain, as in `coordinator sample`
 _SCANS = 1000  # twice as many as an evaluation measures
 
 
@@ -117,7 +115,7 @@ class Run:
         Each call gives new rows, unless it has the same seed; to_frame() of the result is a data frame.
         If the chains have not mixed, there is a KelvinWarning.
 
-        scans: the number of scans to measure at least. By default they are those that the rows need, or 1000 if a ladder cannot show in
+        scans: the number of scans to measure at least. By default they are those that the rows need, or more if a ladder cannot show in
         so few that it mixes; scans=1 is fastest.
         raw, quick: on the path noise the rows are denoised, unless raw is true. quick descends the noise levels without tests, which gives
         approximate rows.
@@ -140,22 +138,10 @@ class Run:
             raise ValueError(f"scans: {scans} with quick, which runs no chains: leave one of the two out")
         if quick:
             return self._draw(fields)[0]
-        if os.path.exists(self._path("evaluation.json")) and self.evaluation.get("nll_noise"):  # by default as long as the evaluation
-            if scans is not None:
-                trial = self._draw({**fields, "burn": 0, "gap": 1})[0].trajectory
-                fields["gap"] = math.ceil(scans / (1 if trial is None else trial.shape[1]))
-            samples, found = self._draw(fields)
-            _checks.sampling(found, longer="set scans")
-            return samples
+        if scans is not None:
+            fields["min_scans"] = operator.index(scans)
         samples, found = self._draw(fields)
-        if scans is None and (found.get("log_z") or found.get("log_z_doubt")) and _checks.too_short(found.get("verdict")):
-            scans = _SCANS
-        # The program ends when it has n rows, so the gap between the rows of a chain sets the length. Only a draw shows their number.
-        draws = 1 if samples.trajectory is None else samples.trajectory.shape[1]
-        gap = max(_GAP, math.ceil((scans or 1) / draws))
-        if gap > _GAP:
-            samples, found = self._draw({**fields, "gap": gap})
-        _checks.sampling(found, longer=f"use scans={max(4 * gap * draws, _SCANS)}")
+        _checks.sampling(found, longer=f"use scans={max(4 * found.get('scans', 0), _SCANS)}")
         return samples
 
     def _is_energy(self) -> bool:
@@ -235,7 +221,7 @@ class Run:
     def diagnose(self) -> dict[str, Any]:
         """How well the ladder mixes, as `coordinator tempering diagnose` finds it. If it does not mix, there is a KelvinWarning."""
         found = self._overruled(json.loads(_program.run("tempering", "diagnose", "--run", self.folder, "-o", "json")))
-        _checks.ladder(found.get("verdict"), self.folder)
+        _checks.ladder(found, self.folder)
         return found
 
     def plot(self, kind: str = "landscape") -> Figure:
@@ -272,12 +258,14 @@ def read_samples(path: str, found: dict[str, Any], shape: tuple[int, ...] | None
     """The states in a file of `coordinator sample`, with the command's remarks. shape is the shape of a state, if it is known."""
     with np.load(path) as file:
         arrays = dict(file)
+    if "trajectory_diverging" in arrays:
+        arrays["trajectory_diverging"] = arrays["trajectory_diverging"].astype(bool)
     x, trajectory = arrays["x"], arrays.get("trajectory")
     if shape is not None:
         x = x.reshape(-1, *shape)
         trajectory = trajectory.reshape(*trajectory.shape[:2], *shape) if trajectory is not None else None
     log_z, verdict = found.get("log_z") or {}, found.get("verdict")
-    if verdict and verdict.startswith("mixes"):  # it counts its warnings, and no KelvinWarning shows them
+    if verdict and not _checks.fails(found):  # it counts its warnings, and no KelvinWarning shows them
         verdict = "; also: ".join([verdict, *found.get("warnings", [])])
     return Samples(
         x,
@@ -289,6 +277,8 @@ def read_samples(path: str, found: dict[str, Any], shape: tuple[int, ...] | None
         log_z=log_z.get("value"),
         log_z_error=log_z.get("std_err"),
         verdict=_keywords.advice(verdict) if verdict else None,
+        status=found.get("status"),
+        advice=[{key: _keywords.advice(text) for key, text in advice.items()} for advice in found.get("advice", [])],
         warnings=[_keywords.advice(text) for text in found.get("warnings", [])],
         search=found.get("search"),
         sample_stats={name.removeprefix("trajectory_"): a for name, a in arrays.items() if name.startswith("trajectory_")},

@@ -4,6 +4,7 @@ import importlib.util
 import json
 import os
 import pathlib
+import subprocess
 import sys
 import threading
 import time
@@ -87,6 +88,22 @@ def test_chains_that_do_not_mix_warn_and_their_advice_can_be_followed(monkeypatc
         kelvin.sample(object(), dim=2, n=8, scans=1, tempering={"rungs": 12, "chains": 8}, sampler={"kind": "hmc"})
     kelvin.sample(object(), dim=2, n=8, scans=3000, tempering={"rungs": 12, "chains": 8})
     assert max(measured) >= 3000
+
+
+def test_python_samples_like_the_command(monkeypatch):
+    file = EXAMPLES.parents[1] / "pkg/models/testdata/python/TwoWells.onnx"
+    run = kelvin.train(rows(), steps=5, out="r", **SMALL)
+    exported(monkeypatch, file)
+    kelvin.sample(object(), 2, 10, seed=3, out="first")
+    for s, flags in [
+        (run.sample(50, seed=3), ["--run", "r"]),
+        (run.sample(50, seed=3, given={0: 1.5}), ["--run", "r", "--given", "1=1.5"]),
+        (kelvin.sample(object(), 2, 50, seed=3, out="first", resume=True, replicas=2), ["--model", file]),
+    ]:
+        command = [REAL, "sample", *flags, "--samples", "50", "--seed", "3", "--out", "x.npz", "--events", "-"]
+        events = map(json.loads, subprocess.run(command, check=True, capture_output=True).stdout.splitlines())
+        assert [event["status"] for event in events if event["event"] == "samples"] == [s.status]
+        assert np.array_equal(np.load("x.npz")["x"], s)
 
 
 def test_an_interrupted_training_comes_to_the_same_digest():

@@ -113,19 +113,13 @@ def test_every_verdict_but_mixes_warns(program, tmp_path, monkeypatch, verdict, 
         assert of_run[0].endswith("to measure longer, use scans=1000") and "--" not in of_run[0]
 
 
-@pytest.mark.parametrize(
-    "verdict, scans, gaps",
-    [
-        ("mixes", None, [None]),
-        (APART, None, [None]),
-        ("too short to say", None, [None, 250]),
-        ("too short to say", 1, [None]),
-        ("mixes", 90, [None, 23]),
-    ],
-)
-def test_a_ladder_measures_long_enough_for_a_verdict(program, tmp_path, verdict, scans, gaps):
+@pytest.mark.parametrize("status, scans", [("mixes", None), ("too_short", None), ("mixes", 90)])
+def test_the_program_chooses_the_length_and_the_status_decides(program, tmp_path, status, scans):
     np.savez(tmp_path / "s.npz", x=np.zeros((12, 2)), trajectory=np.zeros((3, 4, 2)))
     (tmp_path / "run.json").write_text("{}")
-    program.plays(session={"sample": {"copy": "s.npz", "result": {"verdict": verdict, "log_z_doubt": "few restarts"}}})
-    warned(lambda: kelvin.open(tmp_path).sample(12, seed=5, scans=scans))
-    assert [(call["seed"], call.get("gap")) for call in program.calls[1:]] == [(5, gap) for gap in gaps]
+    result = {"verdict": "any words", "status": status, "advice": [{"code": "rungs", "remedy": "use --rungs 9"}]}
+    program.plays(session={"sample": {"copy": "s.npz", "result": result}})
+    s, texts = warned(lambda: kelvin.open(tmp_path).sample(12, seed=5, scans=scans))
+    assert [(call["seed"], call.get("min_scans")) for call in program.calls[1:]] == [(5, scans)]
+    assert s.status == status and len(texts) == (status != "mixes")
+    assert s.advice == [{"code": "rungs", "remedy": 'use tempering={"rungs": 9}'}]

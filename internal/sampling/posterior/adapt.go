@@ -18,7 +18,7 @@ func (r *run) start() (err error) {
 			return err
 		}
 		parts = nil
-		if !r.crowded || annealed == nil { // a part of many modes would hide the rest
+		if !r.tooManyModes || annealed == nil { // a part of many modes would hide the rest
 			parts = r.shapes()
 		}
 		parts = append(parts, r.beyond(parts, annealed)...)
@@ -30,7 +30,7 @@ func (r *run) start() (err error) {
 	}
 	kernels := make([]kernel, cmp.Or(r.Rungs, 3))
 	for k := range kernels {
-		kernels[k] = kernel{beta: float64(k) / float64(len(kernels)-1), step: 0.5, path: fullPath, mostSteps: fittedSteps}
+		kernels[k] = kernel{beta: float64(k) / float64(len(kernels)-1), step: 0.5, path: fullPath, maxSteps: fittedSteps}
 	}
 	r.fitted, err = r.newLeg(guarded(r.fit, r.wideRef), kernels, r.Ladders, func(int, int) point { return states[r.z.IntN(len(states))] })
 	r.startAdapting()
@@ -44,21 +44,22 @@ func (r *run) beyond(parts []*component, states []point) []*component {
 		all := r.logMass()
 		states = slices.DeleteFunc(states, func(p point) bool { return -p.energy-m.logDensity(p.y) < all+uncovered })
 	}
-	if float64(len(states)) < 2*fewestFor(r.dim()) {
+	if float64(len(states)) < 2*minStatesFor(r.dim()) {
 		return nil
 	}
-	if r.crowded {
+	if r.tooManyModes {
 		return []*component{r.spanning(states)}
 	}
 	return fitTo(states, around(states, 8), 3, r.z).parts
 }
 
 const (
-	mostAttempts   = 4   // to measure; a new mode ends all but the last
-	mostSurprises  = 3   // after more, the modes are too many to know them all
-	mostFits       = 8   // of an attempt
-	fewestMeasured = 192 // scans
-	goodBarrier    = 0.3 // below which a better reference would gain little
+	maxAttempts  = 4   // to measure; a new mode ends all but the last
+	maxLateModes = 3   // after more, the modes are too many to know them all
+	maxFits      = 8   // of an attempt
+	minMeasured  = 192 // scans
+	goodBarrier  = 0.3 // below which a better reference would gain little
+	largeBarrier = 2.5 // the same for [run.largeUnimodal]
 )
 
 // rehearse makes a round in which the steps adapt, and then spaces the rungs evenly along the barrier.
@@ -79,7 +80,7 @@ func (r *run) rehearse(scans int) (*watch, *tempering.Round, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	ladder, err := curve.Ladder(cmp.Or(r.Rungs, min(max(round.SuggestedRungs, 2), 2*len(round.Betas), mostRungs)))
+	ladder, err := curve.Ladder(cmp.Or(r.Rungs, min(max(round.SuggestedRungs, 2), 2*len(round.Betas), maxRungs)))
 	if err != nil { // the barrier is so steep that two β are equal
 		return w, round, nil
 	}
@@ -105,8 +106,8 @@ func (r *run) startAdapting() {
 // adapt fits the reference to the states of the ladder once more, unless it is good, or no longer gets better.
 func (r *run) adapt() error {
 	const spacingScans, firstScans = 12, 48
-	scans := min(firstScans<<r.fits, fewestMeasured)
-	r.most = r.made + scans + 2*fewestMeasured
+	scans := min(firstScans<<r.fits, minMeasured)
+	r.most = r.made + scans + 2*minMeasured
 	for tries, rungs := 0, 0; tries < 4 && len(r.fitted.kernels) > rungs; tries++ {
 		rungs = max(len(r.fitted.kernels)*5/4, 3)
 		if _, _, err := r.rehearse(spacingScans); err != nil {
@@ -120,14 +121,18 @@ func (r *run) adapt() error {
 		return err
 	}
 	rhat := worstOf(round.RHat)
-	lacking := func(p *place) bool { return !p.explored && !r.crowded && p.logMass > r.logZ+math.Log(10*noMass) }
+	lacking := func(p *place) bool { return !p.explored && !r.tooManyModes && p.logMass > r.logZ+math.Log(10*noMass) }
 	grew := r.absorb() || slices.ContainsFunc(r.places, lacking)
-	good := round.Barrier < goodBarrier && rhat < 1+4/float64(scans) && !r.crowded && (!r.hard || r.fits >= 2)
-	stalled := r.fits >= 2 && round.Barrier > 0.85*r.bestBarrier && (rhat < 1.05 || r.crowded) && math.Abs(r.logZ-before) < 0.5
+	enough := goodBarrier
+	if r.largeUnimodal() {
+		enough = largeBarrier
+	}
+	good := round.Barrier < enough && rhat < 1+4/float64(scans) && !r.tooManyModes && (!r.hard || r.fits >= 2)
+	stalled := r.fits >= 2 && round.Barrier > 0.85*r.bestBarrier && (rhat < 1.05 || r.tooManyModes) && math.Abs(r.logZ-before) < 0.5
 	if r.fits == 0 && r.attempts == 0 && r.coverNecks(w.states(0.2)) {
 		good = false
 	}
-	if r.fits == mostFits || !grew && (good || stalled) {
+	if r.fits == maxFits || !grew && (good || stalled) {
 		r.phase = burningIn
 		return nil
 	}
@@ -142,11 +147,11 @@ func (r *run) adapt() error {
 // improve gives the fitted leg a reference that is fitted to the states of a round, and that has the new places if there are any.
 func (r *run) improve(w *watch, newPlaces bool) (err error) {
 	if newPlaces {
-		r.surprises++
-		r.crowded = r.crowded || r.surprises > mostSurprises
+		r.lateModes++
+		r.tooManyModes = r.tooManyModes || r.lateModes > maxLateModes
 	}
 	r.fit = r.refit(r.fit, w.states(0.2))
-	if newPlaces && !r.crowded {
+	if newPlaces && !r.tooManyModes {
 		r.fit, _ = r.weighed(slices.Concat(r.fit.parts, r.shapes()))
 	}
 	r.fitted, err = r.respaced(r.fitted, guarded(r.fit, r.wideRef), r.fitted.betas())

@@ -10,10 +10,11 @@ import (
 )
 
 const (
-	particles  = 256
-	mostStages = 150
-	stageMoves = 2
-	wideSteps  = 4 // leapfrog steps of a move away from the fitted reference, at most
+	maxParticles   = 256
+	annealedStates = 8 * maxParticles
+	maxStages      = 150
+	stageMoves     = 2
+	wideSteps      = 4 // leapfrog steps of a move away from the fitted reference, at most
 )
 
 // wideReference returns the prior, or a distribution that covers the origin and all places several times over.
@@ -51,6 +52,10 @@ type stage struct {
 // mass that no descent points to: a plateau, the mouth of a funnel, the slab around a spike. Its stages become the rungs of the wide
 // ladder. states are those at the target; nil if it did not get there.
 func (r *run) anneal(wide *mixture) (stages []stage, states []point) {
+	particles := maxParticles
+	if r.largeUnimodal() {
+		particles /= 4
+	}
 	var chains []*chain
 	for tries := 0; len(chains) < particles && tries < 16; tries++ {
 		ys := make([][]float64, 2*particles)
@@ -64,9 +69,9 @@ func (r *run) anneal(wide *mixture) (stages []stage, states []point) {
 	if len(chains) < 8 {
 		return nil, nil
 	}
-	k := &kernel{q: wide, step: 0.5, path: fullPath, mostSteps: wideSteps}
+	k := &kernel{q: wide, step: 0.5, path: fullPath, maxSteps: wideSteps}
 	for k.beta < 1 {
-		if len(stages) == mostStages || r.late(annealTime) {
+		if len(stages) == maxStages || r.late(annealTime) {
 			r.cutShort = r.cutShort || r.late(annealTime)
 			return nil, nil
 		}
@@ -83,7 +88,7 @@ func (r *run) anneal(wide *mixture) (stages []stage, states []point) {
 		}
 		stages = append(stages, stage{*k, pointsOf(chains)})
 	}
-	for range 8 {
+	for len(states) < annealedStates {
 		r.move(chains, r.z.Uint64())
 		k.tune(1)
 		states = append(states, pointsOf(chains)...)

@@ -98,7 +98,7 @@ func (r *run) restore(data []byte) error {
 // checkEnergy returns an error unless the energy still has the stored values. This identifies a model in whatever form it comes.
 func (r *run) checkEnergy() error {
 	const tolerance = 1e-9 // relative; processors differ in the last digits
-	stored := lowestPoints(r.footholds, blockRows)
+	stored := lowestPoints(r.feasibleStarts, blockRows)
 	if r.fitted != nil {
 		stored = pointsOf(r.fitted.targets())
 	}
@@ -172,10 +172,10 @@ func codePointers[T any](c *codec, s *[]*T, value func(*T)) {
 
 func (c *codec) run(r *run) {
 	c.values(&r.phase, &r.steps, &r.gradients, &r.lowest, &r.logZ, &r.made, &r.most)
-	c.values(&r.widest, &r.passes, &r.idlePasses, &r.effort, &r.minima, &r.rugged, &r.unresolved, &r.dwindling, &r.crowded)
-	c.values(&r.noIntegral, &r.plateau, &r.surprises, &r.hard, &r.attempts, &r.fits, &r.bestBarrier, &r.nextReview)
+	c.values(&r.widest, &r.passes, &r.idlePasses, &r.effort, &r.minima, &r.rugged, &r.unresolved, &r.dwindling, &r.tooManyModes)
+	c.values(&r.noIntegral, &r.plateau, &r.lateModes, &r.hard, &r.attempts, &r.fits, &r.bestBarrier, &r.nextReview)
 	codeSlice(c, &r.bounds, func(b *interval) { c.values(&b.lo, &b.hi) })
-	codeSlice(c, &r.footholds, c.point)
+	codeSlice(c, &r.feasibleStarts, c.point)
 	codeSlice(c, &r.arrivals, c.arrival)
 	codePointers(c, &r.places, c.place)
 	codePointers(c, &r.rounds, func(round *tempering.Round) { c.values(round) })
@@ -227,7 +227,7 @@ func (c *codec) leg(l *leg) {
 	codePointer(c, &l.q, c.mixture)
 	codePointers(c, &l.kernels, func(k *kernel) {
 		k.q = l.q
-		c.values(&k.beta, &k.metric, &k.step, &k.path, &k.mostSteps, &k.stretch, &k.learns, &k.patient, &k.logZ, &k.moves, &k.stayed, &k.accepted)
+		c.values(&k.beta, &k.metric, &k.step, &k.path, &k.maxSteps, &k.stretch, &k.learns, &k.patient, &k.logZ, &k.moves, &k.stayed, &k.accepted)
 	})
 	codePointers(c, &l.chains, func(ch *chain) { c.point(&ch.point) })
 	codePointer(c, &l.jumps, func(j *jumps) {

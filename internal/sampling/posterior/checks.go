@@ -32,7 +32,7 @@ func (w *watch) check(r *tempering.Round, newMode bool) {
 		// A region with less mass than one effective sample may have had no visit, and then is in no estimate. Where swaps do not reach, the
 		// ladders may all lack as much again.
 		lacking := 1/effective + w.unreached(r)
-		if !w.crowded { // otherwise the reference does not depend on the known modes
+		if !w.tooManyModes { // otherwise the reference does not depend on the known modes
 			lacking += w.lightShare()
 		}
 		r.LogZ.BridgeErr = math.Hypot(r.LogZ.BridgeErr, lacking)
@@ -63,7 +63,7 @@ func (r *run) searchAdvice() (all []tempering.Advice) {
 	once := r.singletons()
 	switch {
 	case r.dwindling:
-	case r.crowded:
+	case r.tooManyModes:
 		warn("many_modes", fmt.Sprintf("the search ended at %d modes while it still found more", modes),
 			"bound the parameters (--lower, --upper), or order those that can be exchanged")
 	case len(r.unresolved) > 0:
@@ -131,7 +131,7 @@ func (r *run) missed(round *tempering.Round, states []point) string {
 	if round.LogZ != nil {
 		all = round.LogZ.Bridge
 	}
-	states, z := subsample.Evenly(states, 1, mostFitted), make([]float64, r.dim())
+	states, z := subsample.Evenly(states, 1, maxFitted), make([]float64, r.dim())
 	for _, p := range r.places {
 		expected := math.Exp(p.logMass - all)
 		if expected < max(0.005, 20/float64(len(states))) {

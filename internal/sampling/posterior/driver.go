@@ -41,24 +41,24 @@ type run struct {
 	result       *Result
 	began        time.Time
 
-	prior      *mixture         // fitted to Options.Prior
-	footholds  []point          // the first points inside
-	places     []*place         // the heaviest first
-	widest     float64          // of the starts of the search
-	passes     int              // of the search
-	idlePasses int              // in a row, that have found nothing
-	effort     []int            // of the search, by width
-	minima     []float64        // the energies at which descents have converged
-	rugged     int              // coordinates whose scan needed a finer grid
-	unresolved []int            // those for which the finest was too coarse
-	dwindling  bool             // it is crowded only by very light modes: the search has ended by itself
-	crowded    bool             // the search has found more modes than it keeps
-	surprises  int              // times that new modes have arrived after the search
-	hard       bool             // a measurement was slow: the fit and the target rung now mind the tails
-	cutShort   bool             // by the time
-	noIntegral tempering.Advice // see Result.Improper; zero if there is one
-	plateau    tempering.Advice // zero if there is none
-	logZ       float64          // of the last round; −Inf before
+	prior          *mixture         // fitted to Options.Prior
+	feasibleStarts []point          // the first points inside
+	places         []*place         // the heaviest first
+	widest         float64          // of the starts of the search
+	passes         int              // of the search
+	idlePasses     int              // in a row, that have found nothing
+	effort         []int            // of the search, by width
+	minima         []float64        // the energies at which descents have converged
+	rugged         int              // coordinates whose scan needed a finer grid
+	unresolved     []int            // those for which the finest was too coarse
+	dwindling      bool             // only very light modes are too many: the search has ended by itself
+	tooManyModes   bool             // the search has found more modes than it keeps
+	lateModes      int              // times that new modes have arrived after the search
+	hard           bool             // a measurement was slow: the fit and the target rung now mind the tails
+	cutShort       bool             // by the time
+	noIntegral     tempering.Advice // see Result.Improper; zero if there is one
+	plateau        tempering.Advice // zero if there is none
+	logZ           float64          // of the last round; −Inf before
 
 	fit         *mixture // the fitted reference without its guards
 	wideRef     *mixture
@@ -101,7 +101,7 @@ func (r *run) isImproper() bool { return r.noIntegral.Code != "" }
 
 func newRun(ctx context.Context, energy Energy, dim int, o Options) *run {
 	const unknownCost, costOfCoordinate = 1e5, 200
-	r := &run{Options: o.withDefaults(dim), began: time.Now(), saved: time.Now(), logZ: math.Inf(-1), most: 4 * fewestMeasured}
+	r := &run{Options: o.withDefaults(dim), began: time.Now(), saved: time.Now(), logZ: math.Inf(-1), most: 4 * minMeasured}
 	r.byPrecision = o.ESS != 0 || o.LogZError != 0 || o.RHat == 0 && o.Restarts == 0
 	r.target = &target{ctx: ctx, energy: energy, bounds: r.intervals(), lowest: math.Inf(1), threads: o.Threads, onBatch: r.reportSearch}
 	r.cost = cmp.Or(o.Cost, unknownCost) + costOfCoordinate*float64(dim)
@@ -156,8 +156,8 @@ func (r *run) step(ctx context.Context) error {
 		return r.findSupport()
 	case searching:
 		if r.isImproper() || r.searchPass() {
-			r.dwindling = !r.crowded && r.lightShare() > mostLight
-			r.crowded = r.crowded || r.dwindling
+			r.dwindling = !r.tooManyModes && r.lightShare() > maxLight
+			r.tooManyModes = r.tooManyModes || r.dwindling
 			r.phase = annealing
 		}
 		return nil
@@ -193,7 +193,7 @@ func (r *run) findSupport() error {
 			known = append(known, x)
 		}
 		r.bounds, r.lowest = bounds, math.Inf(1)
-		r.places, r.minima, r.crowded = nil, nil, false
+		r.places, r.minima, r.tooManyModes = nil, nil, false
 		if err := r.begin(known); err != nil {
 			return err
 		}

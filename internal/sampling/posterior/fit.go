@@ -14,19 +14,19 @@ import (
 // mixtures does not suit: its components are no narrower than a thousandth of the data, and it cannot continue from known modes.
 
 const (
-	mostFitted = 4096 // states of a fit, in few dimensions
-	mostParts  = 48   // components up to which they are split
-	splitOn    = 768  // states on which a split is tried
+	maxFitted = 4096 // states of a fit, in few dimensions
+	maxParts  = 48   // components up to which they are split
+	splitOn   = 768  // states on which a split is tried
 )
 
-// fewestFor is the number of states below which a component keeps its parameters.
-func fewestFor(dim int) float64 { return float64(12 + 2*min(dim, fullUpTo)) }
+// minStatesFor is the number of states below which a component keeps its parameters.
+func minStatesFor(dim int) float64 { return float64(12 + 2*min(dim, fullUpTo)) }
 
 // refitted returns the component that fits weighted points, starting from c; c itself if they are too few. Its correlations are shrunk
 // towards those of c.
 func (c *component) refitted(points []point, weights []float64) *component {
 	dim, total := len(c.mean), floats.Sum(weights)
-	if total < fewestFor(dim) || c.proven && total < 20*fewestFor(dim) {
+	if total < minStatesFor(dim) || c.proven && total < 20*minStatesFor(dim) {
 		return c
 	}
 	z, squares, pulls := make([]float64, dim), make([]float64, len(points)), make([]float64, len(points))
@@ -141,7 +141,7 @@ func around(points []point, degrees float64) *component {
 func (c *component) split(points []point, z *rng.Stream) *mixture {
 	dim, all := len(c.mean), float64(len(points))
 	parameters := float64(dim*(dim+3)/2 + 2)
-	if all < max(4*fewestFor(dim), 3*parameters) || c.proven && all < 20*fewestFor(dim) {
+	if all < max(4*minStatesFor(dim), 3*parameters) || c.proven && all < 20*minStatesFor(dim) {
 		return nil
 	}
 	points = subsample.Evenly(points, 1, max(splitOn, 3*int(parameters)))
@@ -167,7 +167,7 @@ func (c *component) split(points []point, z *rng.Stream) *mixture {
 			halves = append(halves, whole.parts[0].refitted(half, slices.Repeat([]float64{1}, len(half))))
 		}
 		two := newMixture(halves, []float64{1, 1}).improved(points, 3)
-		if _, likelihood := two.responsibilities(points); likelihood > best && floats.Min(two.weights)*float64(len(points)) >= fewestFor(dim) {
+		if _, likelihood := two.responsibilities(points); likelihood > best && floats.Min(two.weights)*float64(len(points)) >= minStatesFor(dim) {
 			chosen, best = two, likelihood
 		}
 	}
@@ -202,7 +202,7 @@ func (m *mixture) grown(points []point, times int, z *rng.Stream) *mixture {
 		}
 		parts, weights := slices.Clone(m.parts), slices.Clone(m.weights)
 		for k, c := range m.parts {
-			if settled[k] || len(parts) >= mostParts {
+			if settled[k] || len(parts) >= maxParts {
 				continue
 			}
 			two := c.split(own[k], z)
@@ -221,6 +221,6 @@ func (m *mixture) grown(points []point, times int, z *rng.Stream) *mixture {
 
 // fitTo fits a mixture to points, starting from one component.
 func fitTo(points []point, first *component, splits int, z *rng.Stream) *mixture {
-	points = subsample.Evenly(points, 1, mostFitted)
+	points = subsample.Evenly(points, 1, maxFitted)
 	return newMixture([]*component{first}, []float64{1}).improved(points, 3).grown(points, splits, z)
 }

@@ -29,7 +29,7 @@ type kernel struct {
 	// matrix. The component is an auxiliary variable, whose probabilities are part of the Metropolis test.
 	metric     triangle
 	step, path float64
-	mostSteps  int
+	maxSteps   int
 	stretch    []float64 // of the step, for each component of q that gives the metric
 	ladders    int       // chains that share the kernel on a leg
 	learns     bool      // stretch adapts with every move
@@ -114,7 +114,7 @@ func (t *trajectory) hamiltonian(p point, logQ float64) float64 {
 }
 
 func launch(c *chain, q *mixture, z *rng.Stream) *trajectory {
-	t := &trajectory{chain: c, q: q, z: z, factor: c.metric, y: slices.Clone(c.y), momentum: z.Normals(len(c.y)), force: make([]float64, len(c.y))}
+	t := &trajectory{chain: c, q: q, z: z, factor: c.metric, y: slices.Clone(c.y), momentum: normals(z, len(c.y)), force: make([]float64, len(c.y))}
 	if q != nil {
 		c.logQ = q.logDensity(c.y)
 	}
@@ -126,7 +126,7 @@ func launch(c *chain, q *mixture, z *rng.Stream) *trajectory {
 	if c.metric == nil {
 		step = min(step*c.stretch[t.part], c.path)
 	}
-	t.left = min(int(math.Ceil(c.path/step-0.2)), c.mostSteps)
+	t.left = min(int(math.Ceil(c.path/step-0.2)), c.maxSteps)
 	c.last = Move{StepSize: min(step, c.path/float64(t.left)) * (0.7 + 0.6*z.Float64()), Steps: t.left}
 	shares := c.levelShares(c.v())
 	t.level = pick(shares, z)
@@ -144,16 +144,27 @@ func launch(c *chain, q *mixture, z *rng.Stream) *trajectory {
 
 // move makes one move of every chain, with the random numbers of a key. The chains must have the same reference. Each thread evaluates the
 // points of all its chains in one call.
-func (t *target) move(chains []*chain, key uint64) {
+func (t *target) move(chains []*chain, key uint64) { t.drawAndMove(chains, 0, key) }
+
+// drawAndMove is move, except that the first chains get independent draws of the reference.
+func (t *target) drawAndMove(chains []*chain, drawn int, key uint64) {
 	all := make([]*trajectory, len(chains))
 	t.forChains(len(chains), wideSteps, func(own *target, from, to int) {
 		q := chains[0].q.view()
-		for i := from; i < to; i++ {
+		moving := min(max(from, drawn), to)
+		var draws [][]float64
+		for i := from; i < moving; i++ {
+			draws = append(draws, q.draw(chainStream(key, i)))
+		}
+		for i, p := range own.atEach(draws) {
+			chains[from+i].point, chains[from+i].logQ = p, q.logDensity(p.y)
+		}
+		for i := moving; i < to; i++ {
 			all[i] = launch(chains[i], q, chainStream(key, i))
 		}
-		own.integrate(slices.Clone(all[from:to]))
+		own.integrate(slices.Clone(all[moving:to]))
 	})
-	for _, ended := range all {
+	for _, ended := range all[drawn:] {
 		ended.updateKernel()
 	}
 }

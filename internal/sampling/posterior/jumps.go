@@ -13,7 +13,7 @@ import (
 // propose one coordinate at a time from its marginal distribution, with a Metropolis test.
 
 const (
-	mostJumps   = 8   // of a chain in a scan
+	maxJumps    = 8   // of a chain in a scan
 	usefulJumps = 0.3 // the acceptance below which they are given up, since the coordinates depend on each other
 )
 
@@ -26,9 +26,9 @@ type jumps struct {
 // newJumps takes the marginal distributions of the reference, and of the places if the reference does not have them.
 func (r *run) newJumps(q *mixture) *jumps {
 	parts, weights := slices.Clone(q.parts), slices.Clone(q.weights)
-	for _, p := range subsample.Evenly(r.places, 1, mostParts) {
-		if r.crowded {
-			parts, weights = append(parts, p.shape), append(weights, 4/float64(min(len(r.places), mostParts)))
+	for _, p := range subsample.Evenly(r.places, 1, maxParts) {
+		if r.tooManyModes {
+			parts, weights = append(parts, p.shape), append(weights, 4/float64(min(len(r.places), maxParts)))
 		}
 	}
 	out := &jumps{}
@@ -44,7 +44,7 @@ func (r *run) newJumps(q *mixture) *jumps {
 
 // jump tries other values of some coordinates, one after another, in every chain.
 func (t *target) jump(by *jumps, chains []*chain, z *rng.Stream) {
-	coordinates := z.Perm(t.dim())[:min(t.dim(), mostJumps)]
+	coordinates := z.Perm(t.dim())[:min(t.dim(), maxJumps)]
 	key := z.Uint64()
 	var accepted atomic.Int64
 	t.forChains(len(chains), len(coordinates), func(own *target, from, to int) {

@@ -9,7 +9,7 @@ import (
 )
 
 const (
-	mostRungs   = 48
+	maxRungs    = 48
 	fittedSteps = 24 // leapfrog steps of a move on the fitted leg, at most
 )
 
@@ -71,14 +71,14 @@ func (r *run) respaced(l *leg, q *mixture, betas []float64) (*leg, error) {
 		from[k] = max(from[k], 1)
 		kernels[k] = *l.kernels[from[k]]
 		kernels[k].beta, kernels[k].patient, kernels[k].logZ = beta, r.hard && k == len(betas)-1, r.logZ
-		if r.crowded && k > 0 { // the reference spans all modes, and says nothing about their shapes
+		if r.tooManyModes && k > 0 { // the reference spans all modes, and says nothing about their shapes
 			kernels[k].metric = metricOf(l.chains[from[k]*l.ladders():][:l.ladders()])
 		}
 	}
 	next, err := r.newLeg(q, kernels, l.ladders(), func(rung, i int) point { return l.chains[from[rung]*l.ladders()+i].point })
 	switch {
 	case err != nil:
-	case q != l.q && (r.hard || r.crowded):
+	case q != l.q && (r.hard || r.tooManyModes):
 		next.jumps = r.newJumps(q)
 	case l.jumps != nil && l.jumps.accepted >= usefulJumps*l.jumps.tried:
 		next.jumps = l.jumps
@@ -89,16 +89,9 @@ func (r *run) respaced(l *leg, q *mixture, betas []float64) (*leg, error) {
 // explore draws rung 0, moves all other chains, and returns their V, [rungs·ladders].
 func (l *leg) explore(t *target) []float64 {
 	z := rng.New(l.seed, rng.Sample, l.scans, 0)
-	ys := make([][]float64, l.ladders())
-	for i := range ys {
-		ys[i] = l.q.draw(z)
-	}
-	for i, p := range t.at(ys) {
-		l.chains[i].point, l.chains[i].logQ = p, l.q.logDensity(p.y)
-	}
-	t.move(l.chains[len(ys):], z.Uint64())
+	t.drawAndMove(l.chains, l.ladders(), z.Uint64())
 	if l.jumps != nil {
-		t.jump(l.jumps, l.chains[len(ys):], z)
+		t.jump(l.jumps, l.chains[l.ladders():], z)
 	}
 	v := make([]float64, len(l.chains))
 	for i, c := range l.chains {

@@ -49,7 +49,7 @@ func (r *run) nearestRule(round *tempering.Round) (rule string, factor float64) 
 // round trips.
 func (r *run) burnIn() error {
 	scans := 4 * (len(r.fitted.kernels) - 2)
-	if r.crowded {
+	if r.tooManyModes {
 		scans *= 8
 	}
 	scans = max(scans, r.Burn-r.made)
@@ -60,14 +60,14 @@ func (r *run) burnIn() error {
 	if err != nil {
 		return err
 	}
-	r.phase, r.nextReview = measuring, fewestMeasured
+	r.phase, r.nextReview = measuring, minMeasured
 	r.measured, err = r.newWatch(false)
 	return err
 }
 
 // hasSamples reports whether the scans are as many as the options ask for, whatever their precision.
 func (w *watch) hasSamples() bool {
-	return w.scans >= w.FewestScans && len(w.draws)*w.Ladders >= w.Samples
+	return w.scans >= w.MinScans && len(w.draws)*w.Ladders >= w.Samples
 }
 
 // limit returns the limit that the measured scans have reached, as in Result.Ended; "" for none.
@@ -81,9 +81,9 @@ func (w *watch) limit(interrupted bool) string {
 		return "interrupted"
 	case w.late(1):
 		return "time"
-	case w.MostScans > 0 && w.scans >= w.MostScans:
+	case w.MaxScans > 0 && w.scans >= w.MaxScans:
 		return "scans"
-	case w.MostScans == 0 && w.Time == 0 && w.Restarts == 0 && spent && w.hasSamples():
+	case w.MaxScans == 0 && w.Time == 0 && w.Restarts == 0 && spent && w.hasSamples():
 		return "effort"
 	}
 	return ""
@@ -94,7 +94,7 @@ func (r *run) measure(interrupted bool) error {
 	w := r.measured
 	ended := w.limit(interrupted)
 	if ended == "" && (w.scans < r.nextReview || !w.hasSamples()) {
-		r.most = r.made + max(r.nextReview, r.FewestScans, r.Samples/r.Ladders) - w.scans
+		r.most = r.made + max(r.nextReview, r.MinScans, r.Samples/r.Ladders) - w.scans
 		return w.scan()
 	}
 	return r.review(ended)
@@ -120,7 +120,7 @@ func (r *run) review(ended string) error {
 	grew := ended != "interrupted" && !r.isImproper() && r.absorb()
 	slow := ended == "" && w.slow(round)
 	switch {
-	case (grew || slow) && r.attempts+1 < mostAttempts && !r.late(adaptTime):
+	case (grew || slow) && r.attempts+1 < maxAttempts && !r.late(adaptTime):
 		round.Kind, round.Index = "adapt", nil
 		r.tell(round)
 		r.hard = r.hard || slow
@@ -141,7 +141,7 @@ func (r *run) review(ended string) error {
 // slow reports whether a reference that minds the tails is worth another adaptation.
 func (w *watch) slow(round *tempering.Round) bool {
 	const maxUnreached, maxDrawsPerSample = 0.002, 12
-	if w.hard || w.crowded || w.scans < 2*fewestMeasured {
+	if w.hard || w.tooManyModes || w.scans < 2*minMeasured {
 		return false
 	}
 	samples := max(w.ESS, 4000*max(1, math.Pow(LogZError/w.LogZError, 2)))

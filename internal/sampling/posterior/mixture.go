@@ -200,7 +200,7 @@ func (c *component) std(j int) float64 { return floats.Norm(c.factor[j], 2) }
 
 func (c *component) draw(z *rng.Stream) []float64 {
 	y := slices.Clone(c.mean)
-	c.factor.addTimes(y, math.Sqrt(c.degrees/chiSquare(c.degrees, z)), z.Normals(len(y)))
+	c.factor.addTimes(y, math.Sqrt(c.degrees/chiSquare(c.degrees, z)), normals(z, len(y)))
 	return y
 }
 

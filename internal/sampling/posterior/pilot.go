@@ -19,7 +19,8 @@ type Pilot struct {
 }
 
 const (
-	// A pilot takes as many gradients as pilotOperations allow, within these limits. The ladder that follows takes about ten million.
+	// The search of a pilot and its ladders each take as many gradients as pilotOperations allow. The upper limit is for the ladders: those on
+	// the device take about ten million.
 	minPilotGradients, maxPilotGradients = 5e5, 5e6
 	pilotOperations                      = 2e11
 	maxReferenceParts                    = 128 // more take long to compile
@@ -28,13 +29,17 @@ const (
 // RunPilot searches for modes and tempers as [Sample] does, with limited work. Of the options it uses those that describe the density, the
 // seed, Threads and Searching. The energy is not called after it returns.
 func RunPilot(ctx context.Context, energy Energy, dim int, o Options) (*Pilot, error) {
-	o = Options{Samples: FewestESS, MostScans: 2 * fewestMeasured, Seed: o.Seed, Cost: o.Cost, Threads: o.Threads, Searching: o.Searching,
+	o = Options{Samples: MinESS, MaxScans: 2 * minMeasured, Seed: o.Seed, Cost: o.Cost, Threads: o.Threads, Searching: o.Searching,
 		Lower: o.Lower, Upper: o.Upper, Prior: o.Prior, Starts: o.Starts, Scale: o.Scale, Names: o.Names}
 	if err := o.Validate(dim); err != nil {
 		return nil, err
 	}
 	r := newRun(ctx, energy, dim, o)
-	r.maxGradients = uint64(min(max(pilotOperations/r.cost, minPilotGradients), maxPilotGradients))
+	r.maxGradients = uint64(max(pilotOperations/r.cost, minPilotGradients))
+	if err := r.advance(ctx, annealing); err != nil {
+		return nil, err
+	}
+	r.gradients, r.maxGradients = 0, min(r.maxGradients, maxPilotGradients)
 	if err := r.advance(ctx, finished); err != nil {
 		return nil, err
 	}

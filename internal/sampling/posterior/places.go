@@ -9,9 +9,9 @@ import (
 
 const (
 	placeDraws = 64   // that weigh a place
-	mostModes  = 256  // isolated ones that a search keeps
-	mostRidges = 32   // places that are not isolated
-	mostOdd    = 24   // ridges that are weighed in a batch of descents, and places without mass before it gets stricter
+	maxModes   = 256  // isolated ones that a search keeps
+	maxRidges  = 32   // places that are not isolated
+	maxOdd     = 24   // ridges that are weighed in a batch of descents, and places without mass before it gets stricter
 	noMass     = 1e-4 // the share below which a place is ignored
 	// likeNormal is the share of effective draws from which a place needs no chains to find its shape.
 	likeNormal = 0.5
@@ -34,8 +34,8 @@ func (p *place) inCore(y, scratch []float64) bool {
 	return p.shape.distance(y, scratch) < dim+3*math.Sqrt(2*dim)+2
 }
 
-// mostMass bounds the log mass of a place from above: uneven weights underestimate it.
-func (p *place) mostMass() float64 {
+// maxMass bounds the log mass of a place from above: uneven weights underestimate it.
+func (p *place) maxMass() float64 {
 	if p.effective >= likeNormal {
 		return p.logMass
 	}
@@ -207,7 +207,7 @@ func (r *run) settle(starts []point) (fruitful []int) {
 		order[i], apart[i] = i, math.Inf(1)
 	}
 	order = highest(order, len(order), func(i int) float64 { return -ends[i].energy })
-	for turn, light, ridges := 0, 0, 0; ridges < mostOdd && len(order) > 0 && (len(r.places) == 0 || !r.lateForDescents()); turn++ {
+	for turn, light, ridges := 0, 0, 0; ridges < maxOdd && len(order) > 0 && (len(r.places) == 0 || !r.lateForDescents()); turn++ {
 		next := 0
 		for k, i := range order { // the lowest and the most remote in turn, so that one ridge does not use up all attempts
 			if turn%2 == 1 && apart[i] > apart[order[next]] {
@@ -220,7 +220,7 @@ func (r *run) settle(starts []point) (fruitful []int) {
 			apart[k] = min(apart[k], floats.Distance(ends[k].y, d.y, 2))
 		}
 		all := r.logMass()
-		if max(d.roughMass(), -d.energy) < all-30-3*float64(r.dim()) || light >= mostOdd && d.roughMass() < all+math.Log(noMass)-2-float64(r.dim())/2 {
+		if max(d.roughMass(), -d.energy) < all-30-3*float64(r.dim()) || light >= maxOdd && d.roughMass() < all+math.Log(noMass)-2-float64(r.dim())/2 {
 			continue
 		}
 		if p := r.known(d.point); p != nil {
@@ -231,8 +231,8 @@ func (r *run) settle(starts []point) (fruitful []int) {
 		weighty := p.logMass > all+math.Log(10*noMass)
 		if weighty && (p.isolated || r.fit != nil && -p.energy-r.fit.logDensity(p.y) > all+uncovered) || p.logMass > all+2 {
 			fruitful = append(fruitful, i)
-		} else if p.mostMass() < all+math.Log(noMass) {
-			if light++; !p.isolated && light > mostOdd {
+		} else if p.maxMass() < all+math.Log(noMass) {
+			if light++; !p.isolated && light > maxOdd {
 				ridges++
 			}
 		} else if !p.isolated {
@@ -251,14 +251,14 @@ func (r *run) keep(p *place) {
 	heaviest := r.places[0]
 	r.places = slices.DeleteFunc(r.places, func(p *place) bool {
 		switch {
-		case p != heaviest && p.mostMass() < least:
+		case p != heaviest && p.maxMass() < least:
 			return true
 		case !p.isolated && (r.fit == nil || p.explored):
 			ridges++
-			return ridges > mostRidges
+			return ridges > maxRidges
 		}
 		modes++
-		r.crowded = r.crowded || modes > mostModes
-		return modes > mostModes
+		r.tooManyModes = r.tooManyModes || modes > maxModes
+		return modes > maxModes
 	})
 }

@@ -35,7 +35,7 @@ import (
 // The defaults.
 const (
 	Ladders   = 32
-	FewestESS = 1000
+	MinESS    = 1000
 	LogZError = 0.02 // nats
 )
 
@@ -50,17 +50,17 @@ type Options struct {
 	Scale        float64   // the width around 0 at which the search begins; 0 is 1
 	Names        []string  // of the coordinates, in findings; nil for x_0, x_1, …
 
-	ESS         float64       // the measured scans end at this minimum ESS, by default the larger of Samples and FewestESS, …
-	LogZError   float64       // … and this standard error of log Z
-	Time        time.Duration // a limit for all phases; 0 for none
-	RHat        float64       // if set, the scans end below this R̂ instead of at the default precision, …
-	Restarts    uint64        // … or after so many restarts
-	Burn        int           // scans before the measured ones, at least
-	FewestScans int           // that are measured
-	MostScans   int           // 0: as many as Time allows, or without it some twenty million gradients
-	Cost        float64       // operations of an energy with its gradient, which limit the search; 0 for many
-	Ladders     int
-	Rungs       int // of the fitted leg; 0: as many as its barrier needs
+	ESS       float64       // the measured scans end at this minimum ESS, by default the larger of Samples and MinESS, …
+	LogZError float64       // … and this standard error of log Z
+	Time      time.Duration // a limit for all phases; 0 for none
+	RHat      float64       // if set, the scans end below this R̂ instead of at the default precision, …
+	Restarts  uint64        // … or after so many restarts
+	Burn      int           // scans before the measured ones, at least
+	MinScans  int           // that are measured
+	MaxScans  int           // 0: as many as Time allows, or without it some twenty million gradients
+	Cost      float64       // operations of an energy with its gradient, which limit the search; 0 for many
+	Ladders   int
+	Rungs     int // of the fitted leg; 0: as many as its barrier needs
 
 	// Threads is the number of goroutines that share a batch of points; the wide leg then has another. With 0 or 1, the energy gets all chains
 	// of a leg in one call, and one call at a time. The result does not depend on it.
@@ -144,7 +144,7 @@ func (o Options) Validate(dim int) error {
 
 func (o Options) withDefaults(dim int) Options {
 	o.Scale, o.Ladders = cmp.Or(o.Scale, 1), cmp.Or(o.Ladders, Ladders)
-	o.ESS, o.LogZError = cmp.Or(o.ESS, float64(max(o.Samples, FewestESS))), cmp.Or(o.LogZError, LogZError)
+	o.ESS, o.LogZError = cmp.Or(o.ESS, float64(max(o.Samples, MinESS))), cmp.Or(o.LogZError, LogZError)
 	for j := len(o.Names); j < dim; j++ {
 		o.Names = append(o.Names, fmt.Sprintf("x_%d", j))
 	}

@@ -218,7 +218,7 @@ func TestKernelsKeepTheirDistribution(t *testing.T) {
 		r := &run{z: rng.New(1, rng.Sample, 0, 0), target: &target{ctx: t.Context(), lowest: math.Inf(-1), seen: make([]interval, 2),
 			bounds: Options{}.withDefaults(2).intervals(), energy: differenced(2, func(x []float64) float64 { return floats.Dot(x, x) / 2 })}}
 		const n = 20_000
-		k := &kernel{beta: 1, q: q, step: 0.9, path: fullPath, mostSteps: 3, stretch: []float64{1, 0.5, 2}, patient: true, logZ: 1}
+		k := &kernel{beta: 1, q: q, step: 0.9, path: fullPath, maxSteps: 3, stretch: []float64{1, 0.5, 2}, patient: true, logZ: 1}
 		var chains []*chain
 		for _, p := range r.at(slices.Collect(slices.Chunk(r.z.Normals(2*n), 2))) {
 			chains = append(chains, &chain{point: p, kernel: k, logQ: q.logDensity(p.y)})
@@ -245,7 +245,7 @@ func TestKernelsKeepTheirDistribution(t *testing.T) {
 func TestEffortFollowsTheRequest(t *testing.T) {
 	normal := func(x []float64) float64 { return floats.Dot(x, x) / 2 }
 	first, usual := sampled(t, 2, normal, Options{})
-	if again, _ := sampled(t, 2, normal, Options{}); !slices.Equal(first.X, again.X) || len(usual.Betas) != 2 || usual.Scans > 2*fewestMeasured {
+	if again, _ := sampled(t, 2, normal, Options{}); !slices.Equal(first.X, again.X) || len(usual.Betas) != 2 || usual.Scans > 2*minMeasured {
 		t.Errorf("%d rungs and %d scans, want 2 and few; equal samples: %t", len(usual.Betas), usual.Scans, slices.Equal(first.X, again.X))
 	}
 	if _, r := sampled(t, 2, normal, Options{ESS: 30_000}); slices.ContainsFunc([]string{"energy", "x_0", "x_1"}, func(s string) bool { return r.ESS[s] < 30_000 }) {
@@ -254,7 +254,7 @@ func TestEffortFollowsTheRequest(t *testing.T) {
 	if _, r := sampled(t, 2, normal, Options{LogZError: 5e-4}); r.LogZ.BridgeErr > 6e-4 {
 		t.Errorf("an error of %g, want 0.0005", r.LogZ.BridgeErr)
 	}
-	if got, r := sampled(t, 2, normal, Options{MostScans: 20, Rungs: 4, Ladders: 5}); got.Ended != "scans" || len(got.Energy) != 100 || len(r.Betas) != 4 {
+	if got, r := sampled(t, 2, normal, Options{MaxScans: 20, Rungs: 4, Ladders: 5}); got.Ended != "scans" || len(got.Energy) != 100 || len(r.Betas) != 4 {
 		t.Errorf("ended by %s with %d samples and %d rungs", got.Ended, len(got.Energy), len(r.Betas))
 	}
 	got, r := sampled(t, 2, eggBox, Options{Time: time.Nanosecond})

@@ -12,8 +12,8 @@ import (
 // This file builds the fitted reference: first from the places and the particles, then from the states of the ladder.
 
 const (
-	localChains = 128 // that find the shapes of places, in all; at least fewestLocal for each
-	fewestLocal = 8
+	localChains = 128 // that find the shapes of places, in all; at least minLocal for each
+	minLocal    = 8
 	localMoves  = 40
 	partDraws   = 96   // of each component, that weigh it
 	guardShare  = 0.02 // of the reference that has heavy tails over all components
@@ -30,7 +30,7 @@ func (r *run) shapes() (parts []*component) {
 		case p.explored:
 		case p.effective >= likeNormal || r.late(annealTime):
 			parts = append(parts, p.shape)
-		case p.mostMass() > least && len(odd) < 2*mostRidges:
+		case p.maxMass() > least && len(odd) < 2*maxRidges:
 			odd = append(odd, p)
 		}
 		p.explored = true
@@ -38,11 +38,11 @@ func (r *run) shapes() (parts []*component) {
 	if len(odd) == 0 {
 		return parts
 	}
-	each := max(fewestLocal, localChains/len(odd), r.dim()/2)
+	each := max(minLocal, localChains/len(odd), min(r.dim(), fullUpTo)/2)
 	var chains []*chain
 	for _, p := range odd {
 		for range each {
-			chains = append(chains, &chain{point: p.point, kernel: &kernel{beta: 1, metric: p.shape.factor, step: 0.3, path: fullPath, mostSteps: 6}})
+			chains = append(chains, &chain{point: p.point, kernel: &kernel{beta: 1, metric: p.shape.factor, step: 0.3, path: fullPath, maxSteps: 6}})
 		}
 	}
 	states, shapes := make([][]point, len(odd)), make([]*component, len(odd))
@@ -119,8 +119,8 @@ func (r *run) weighed(parts []*component) (*mixture, []point) {
 // States that the mixture covers badly count more, since its tails decide how long the ladders need. With more modes than the search keeps,
 // the reference is one normal distribution: several components, or heavy tails, would settle on some of the modes.
 func (r *run) refit(m *mixture, states []point) *mixture {
-	n := min(len(states), max(mostFitted, 40*r.dim()))
-	if r.crowded {
+	n := min(len(states), max(maxFitted, 40*r.dim()))
+	if r.tooManyModes {
 		return newMixture([]*component{r.spanning(states)}, []float64{1})
 	}
 	if r.hard {

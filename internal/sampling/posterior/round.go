@@ -16,8 +16,8 @@ import (
 
 const (
 	recordedV     = 1 << 21 // values of V that a round keeps for log Z
-	fewestKept    = 1024    // scans whose states a round keeps before it thins them
-	mostCompared  = 8       // coordinates that get an R̂ and an ESS: the worst by a cheap test
+	minKept       = 1024    // scans whose states a round keeps before it thins them
+	maxCompared   = 8       // coordinates that get an R̂ and an ESS: the worst by a cheap test
 	indexScans    = 1000    // for which the rungs of one ladder's walkers are kept
 	histogramBins = 48
 )
@@ -131,7 +131,7 @@ func (w *watch) scan() error {
 	w.scans++
 	w.progress()
 	if w.wide != nil {
-		w.wide.due += (w.gradients - before) * 2 / 3
+		w.wide.due += w.wideWork(w.gradients - before)
 	}
 	if w.scans%wideBatch == 0 {
 		w.advanceWide()
@@ -144,7 +144,7 @@ func (w *watch) keepDraws(targets []*chain) {
 	for i, c := range targets {
 		row[i] = draw{c.y, c.energy, c.v(), c.last}
 	}
-	keepThinned(&w.draws, &w.stride, row, 2*max(fewestKept, 2*max(w.Samples, int(w.ESS))/len(row)))
+	keepThinned(&w.draws, &w.stride, row, 2*max(minKept, 2*max(w.Samples, int(w.ESS))/len(row)))
 }
 
 // states returns the kept states from a share of the round on, ladder by ladder. They have no gradients.
@@ -211,7 +211,7 @@ func (w *watch) compare() (rhat, ess map[string]float64) {
 			disagreements[j] = disagreement(coordinate(j))
 		}
 	})
-	for _, j := range highest(indices(w.dim()), mostCompared, func(j int) float64 { return disagreements[j] }) {
+	for _, j := range highest(indices(w.dim()), maxCompared, func(j int) float64 { return disagreements[j] }) {
 		name := w.Names[j]
 		if slices.Contains(names, name) {
 			name = "parameter " + name

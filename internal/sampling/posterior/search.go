@@ -18,8 +18,8 @@ import (
 const (
 	firstWidths = 17 // that are always searched: 1, √10, … 10⁸, times Options.Scale
 	denseWidths = 9  // of these get many probes; beyond them only modes with large basins are found
-	mostWidths  = 27 // the search widens while it finds modes near its edge
-	mostPasses  = 24 // over all widths
+	maxWidths   = 27 // the search widens while it finds modes near its edge
+	maxPasses   = 24 // over all widths
 	// startsOfAKind is the number of probes of a width that start a descent for each reason: twice as many by chance, and the rest because
 	// they seem to lie in an unknown basin.
 	startsOfAKind = 4
@@ -34,7 +34,7 @@ func (r *run) width(i int) float64 { return r.Scale * math.Pow(10, float64(i)/2)
 
 // blind draws a point without knowledge of the energy. Bounded coordinates are spread over their range.
 func (r *run) blind(width float64) []float64 {
-	y, kind := r.z.Normals(r.dim()), r.z.IntN(3)
+	y, kind := normals(r.z, r.dim()), r.z.IntN(3)
 	for j, b := range r.bounds {
 		switch plain := b.of(width * y[j]); {
 		case b.free() || kind == 0 && finite(plain):
@@ -51,9 +51,9 @@ func (r *run) blind(width float64) []float64 {
 	return y
 }
 
-// foothold returns points inside of the support. If normal draws are not, it tries those that usual constraints allow: positive ones,
+// findFeasible returns points inside of the support. If normal draws are not, it tries those that usual constraints allow: positive ones,
 // small ones, ordered ones, and equal ones.
-func (r *run) foothold() (found []point) {
+func (r *run) findFeasible() (found []point) {
 	for i := 0; i < 4*denseWidths && len(found) < 32 && r.err == nil; i++ {
 		var ys [][]float64
 		width := r.width(i / 2 * (1 - 2*(i%2)) % denseWidths)
@@ -87,7 +87,7 @@ func (r *run) probe(width float64) []float64 {
 	switch kind := r.z.IntN(8); {
 	case kind == 0: // in the units of the place
 		y = slices.Clone(p.y)
-		p.shape.factor.addTimes(y, 2*width/r.Scale, r.z.Normals(len(y)))
+		p.shape.factor.addTimes(y, 2*width/r.Scale, normals(r.z, len(y)))
 	case kind == 1:
 		j := r.z.IntN(len(y))
 		y = shifted(p.y, j, y[j])
@@ -95,7 +95,7 @@ func (r *run) probe(width float64) []float64 {
 		y = moved(floats.ScaleTo(y, float64(r.z.IntN(2)), p.y), width*r.z.Normal(), slices.Repeat([]float64{1}, len(y)))
 	case kind == 6 && len(r.places) > 1: // as far apart as the known ones
 		other := r.places[r.z.IntN(len(r.places))]
-		y = moved(moved(p.y, 0.5, difference(other.y, p.y)), r.z.Float64()*floats.Distance(p.y, other.y, 2)/math.Sqrt(float64(len(y))), r.z.Normals(len(y)))
+		y = moved(moved(p.y, 0.5, difference(other.y, p.y)), r.z.Float64()*floats.Distance(p.y, other.y, 2)/math.Sqrt(float64(len(y))), normals(r.z, len(y)))
 	case kind == 2: // through the origin, or mirrored in some coordinates, or with two exchanged
 		y = floats.ScaleTo(y, []float64{-1, 1, 3 * r.z.Normal()}[r.z.IntN(3)], p.y)
 		i, j := r.z.IntN(len(y)), r.z.IntN(len(y))
@@ -192,8 +192,8 @@ func (r *run) begin(known [][]float64) error {
 		ys = append(ys, r.unbounded(make([]float64, r.dim()))) // spikes of priors are there
 	}
 	given := insideOnly(r.at(ys))
-	r.footholds = append(r.foothold(), given...)
-	for batch := range slices.Chunk(r.footholds, 8*mostOdd) {
+	r.feasibleStarts = append(r.findFeasible(), given...)
+	for batch := range slices.Chunk(r.feasibleStarts, 8*maxOdd) {
 		r.settle(batch)
 	}
 	if r.Prior != nil {
@@ -201,13 +201,13 @@ func (r *run) begin(known [][]float64) error {
 		for x := range slices.Chunk(r.Prior, r.dim()) {
 			ys = append(ys, r.unbounded(x))
 		}
-		draws := r.at(subsample.Evenly(ys, 1, mostFitted))
+		draws := r.at(subsample.Evenly(ys, 1, maxFitted))
 		valid := slices.DeleteFunc(slices.Clone(draws), func(p point) bool { return !finite(floats.Sum(p.y)) })
 		if len(valid) > 1 {
 			r.prior = fitTo(valid, around(valid, 8), 2, r.z)
 		}
 		draws = insideOnly(draws)
-		r.footholds = append(r.footholds, subsample.Evenly(draws, 1, 32)...)
+		r.feasibleStarts = append(r.feasibleStarts, subsample.Evenly(draws, 1, 32)...)
 		r.settle(slices.Concat(subsample.Evenly(draws, 1, 128), highest(draws, 32, func(p point) float64 { return -p.energy })))
 	}
 	if r.err == nil && len(r.places) == 0 {
@@ -241,7 +241,7 @@ func (r *run) searchPass() (over bool) {
 	if r.passes == 0 && r.scanLines() {
 		r.idlePasses = 0
 	}
-	for !r.boxed() && len(r.effort) < mostWidths && slices.ContainsFunc(r.places, r.nearEdge) {
+	for !r.boxed() && len(r.effort) < maxWidths && slices.ContainsFunc(r.places, r.nearEdge) {
 		r.effort = append(r.effort, 1)
 		r.idlePasses = 0
 	}
@@ -249,8 +249,8 @@ func (r *run) searchPass() (over bool) {
 	modes, once := r.modes()
 	exhausted := r.idlePasses >= min(max(modes, 1), 3) && (once == 0 || r.idlePasses >= maxIdlePasses)
 	r.cutShort = r.late(searchTime)
-	r.crowded = r.crowded || !exhausted && r.passes == mostPasses
-	return exhausted || r.cutShort || r.crowded
+	r.tooManyModes = r.tooManyModes || !exhausted && r.passes == maxPasses
+	return exhausted || r.cutShort || r.tooManyModes
 }
 
 // nearEdge reports whether a mode is so far out that there may be more beyond the widest starts.
@@ -280,7 +280,7 @@ func (r *run) singletons() (n int) {
 func (r *run) modes() (n, once int) {
 	least := r.logMass() + math.Log(10*noMass)
 	for _, p := range r.places {
-		if p.isolated && (p.logMass > least || p == r.places[0] || p.effective < 0.1 && p.mostMass() > least) {
+		if p.isolated && (p.logMass > least || p == r.places[0] || p.effective < 0.1 && p.maxMass() > least) {
 			if n++; p.hits == 1 {
 				once++
 			}
@@ -289,8 +289,8 @@ func (r *run) modes() (n, once int) {
 	return n, once
 }
 
-// mostLight is the largest [run.lightShare] with which the known modes stand for all.
-const mostLight = 0.003
+// maxLight is the largest [run.lightShare] with which the known modes stand for all.
+const maxLight = 0.003
 
 // lightShare returns the share of the mass in known modes that have less than 0.1 % each. Where masses dwindle, about as much again may
 // be in modes that are too light to be kept, or to keep the search going.

@@ -19,7 +19,7 @@ func (r *run) near(n int) []point {
 		ys := make([][]float64, 8*n)
 		for i := range ys {
 			ys[i] = moved(p.y, spread, difference(p.shape.draw(r.z), p.y))
-			if other := r.footholds[i%len(r.footholds)]; i%2 == 1 { // a corner of the support has few draws inside
+			if other := r.feasibleStarts[i%len(r.feasibleStarts)]; i%2 == 1 { // a corner of the support has few draws inside
 				ys[i] = moved(p.y, spread*r.z.Float64(), difference(other.y, p.y))
 			}
 		}
@@ -149,7 +149,7 @@ func (r *run) improper() tempering.Advice {
 	for j, b := range r.bounds {
 		for _, side := range []float64{1, -1} {
 			near, far := side*150, side*600 // logarithms, or logits
-			if size := r.Scale + math.Abs(r.footholds[0].y[j]); b.free() {
+			if size := r.Scale + math.Abs(r.feasibleStarts[0].y[j]); b.free() {
 				near, far = side*size*1e13, side*size*4e13
 			}
 			ys = append(ys, shifted(p.y, j, near), shifted(p.y, j, far))
@@ -165,7 +165,7 @@ func (r *run) improper() tempering.Advice {
 		rise := (far.energy - near.energy) / math.Log(4)
 		switch {
 		case !near.inside() || !far.inside() || near.energy > p.energy+1e6: // there the difference is rounding
-		case i < 2*dim && rise < -1e3 && near.energy < r.footholds[0].energy:
+		case i < 2*dim && rise < -1e3 && near.energy < r.feasibleStarts[0].energy:
 			return falls(r.Names[i/2])
 		case i < 2*dim && rise >= 1.001, i >= 2*dim && rise >= float64(dim)+0.001:
 		case math.Abs(rise) < flatRise && far.energy > p.energy+minPlateau:
@@ -211,7 +211,7 @@ func (r *run) notePlateau(j int, height float64) {
 func (r *run) ridge() (a, b int, endless bool) {
 	from := r.places[0].point
 	var ends []point
-	for _, d := range r.descend(r.footholds[:min(8, len(r.footholds))]) {
+	for _, d := range r.descend(r.feasibleStarts[:min(8, len(r.feasibleStarts))]) {
 		ends = append(ends, d.point)
 	}
 	for range 16 {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"math"
+	"runtime"
 	"slices"
 
 	"gonum.org/v1/gonum/floats"
@@ -77,10 +78,14 @@ type target struct {
 	lowestMoved float64 // of a fork: what lowest becomes after [target.forChains]
 	threads     int     // that may call energy at once; 0 is 1
 	cost        float64 // operations of an evaluation, with those of the sampler
+	yields      bool    // other goroutines go first after every batch, since more waits for them
 	onBatch     func()  // called after evaluations; may be nil
 }
 
 func (t *target) report() {
+	if t.yields {
+		runtime.Gosched()
+	}
 	if t.onBatch != nil {
 		t.onBatch()
 	}

@@ -2,6 +2,7 @@ package posterior
 
 import (
 	"cmp"
+	"math/rand/v2"
 	"sync"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/tape"
@@ -38,7 +39,7 @@ func (t *target) threadsFor(evaluations int) int {
 
 // fork returns a target for another goroutine, which has counted no gradients yet.
 func (t *target) fork() *target {
-	return &target{ctx: t.ctx, energy: t.energy, bounds: t.bounds, err: t.err, lowest: t.lowest, lowestMoved: t.lowest}
+	return &target{ctx: t.ctx, energy: t.energy, bounds: t.bounds, err: t.err, lowest: t.lowest, lowestMoved: t.lowest, yields: t.yields}
 }
 
 // forChains calls f for ranges of n chains that need about so many evaluations each. Every call has its own target.
@@ -59,4 +60,18 @@ func (t *target) forChains(n, evaluations int, f func(own *target, from, to int)
 // chainStream returns the random numbers of a chain for the move with a key.
 func chainStream(key uint64, chain int) *rng.Stream {
 	return rng.New(key, rng.Sample, 0, uint32(chain))
+}
+
+// normals draws n standard normal numbers. For many, the ziggurat on a PCG that the stream seeds takes a fraction of the stream's time.
+func normals(z *rng.Stream, n int) []float64 {
+	const few = 2
+	if n <= few {
+		return z.Normals(n)
+	}
+	source := rand.New(rand.NewPCG(z.Uint64(), z.Uint64()))
+	out := make([]float64, n)
+	for i := range out {
+		out[i] = source.NormFloat64()
+	}
+	return out
 }

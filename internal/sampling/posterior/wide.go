@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 	"sync"
+
+	"gonum.org/v1/gonum/floats"
 )
 
 // wideBatch is the number of scans of the fitted leg whose share of work the wide leg gets at once.
@@ -14,7 +16,7 @@ const wideBatch = 8
 type wideLeg struct {
 	*leg
 	target   *target
-	due      uint64 // gradients in all: two thirds of those of the fitted leg
+	due      uint64 // gradients in all, see [run.wideWork]
 	arrivals arrivals
 	running  sync.WaitGroup
 }
@@ -29,9 +31,24 @@ func (r *run) newWideLeg(stages []stage) (*wideLeg, error) {
 	for k, s := range stages[1:] {
 		kernels[k+1] = s.kernel
 	}
-	state := func(rung, _ int) point { return stages[rung].states[r.z.IntN(particles)] }
+	state := func(rung, _ int) point { return stages[rung].states[r.z.IntN(len(stages[rung].states))] }
 	l, err := r.newLeg(r.wideRef, kernels, max(1, Ladders/(len(stages)-1)), state)
 	return &wideLeg{leg: l, target: r.fork()}, err
+}
+
+// wideWork returns the gradients that the wide leg gets for so many of the fitted one.
+func (r *run) wideWork(fitted uint64) uint64 {
+	if r.largeUnimodal() {
+		return fitted / 4
+	}
+	return fitted * 2 / 3
+}
+
+// largeUnimodal reports whether the search has found a single minimum in many dimensions. The path from the wide reference is then so long that
+// little arrives along it, and correlations need far more states than a round has, so both get less work.
+func (r *run) largeUnimodal() bool {
+	const manyDims = 64
+	return r.dim() > manyDims && len(r.places) == 1 && len(r.minima) > 0 && floats.Max(r.minima)-floats.Min(r.minima) < minProminence
 }
 
 // advanceWide starts the scans that are due, after the earlier ones have ended.
@@ -41,7 +58,7 @@ func (r *run) advanceWide() {
 		return
 	}
 	l.running.Wait()
-	l.target.ctx = r.ctx
+	l.target.ctx, l.target.yields = r.ctx, r.threads > 1
 	due, fitted, logZ := l.due, r.fitted.q.view(), r.logZ
 	scans := func() {
 		for l.target.gradients < due && l.target.err == nil {
@@ -118,5 +135,5 @@ func (r *run) absorb() bool {
 		starts = append(starts, a.point)
 	}
 	r.arrivals = nil
-	return len(starts) > 0 && !r.crowded && len(r.settle(starts)) > 0
+	return len(starts) > 0 && !r.tooManyModes && len(r.settle(starts)) > 0
 }
