@@ -36,12 +36,12 @@ func (w *oneWorker) Do(ctx context.Context, _ string, task []byte, _ Worker) ([]
 
 // A sampling whose tasks another worker does, and that is interrupted while it adapts and while it measures, ends like a plain one.
 func TestReplicasAndCheckpointsChangeNothing(t *testing.T) {
-	b, wells := testBackend(t, backend.Go), analytic(t, "double_well", 2, nil)
+	b, energy := testBackend(t, backend.Go), analytic(t, "harmonic", 5, nil)
 	device := func(ladder tempering.Config, tune bool) SampleOptions {
 		ladder.Rungs, ladder.Chains = 3, 6
 		return SampleOptions{Samples: 120, Burn: 254, Gap: 3, Seed: 1, ReferenceStd: 9, Tune: tune, Tempering: ladder, Sampler: samplers.Config{Kind: "mala", Steps: 2}}
 	}
-	host, err := Request{Length: Length{Samples: 500, Burn: new(254)}}.Plan(wells)
+	host, err := Request{Length: Length{Samples: 500, Burn: new(254)}}.Plan(energy)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -53,7 +53,7 @@ func TestReplicasAndCheckpointsChangeNothing(t *testing.T) {
 		"labels and random pairs": device(tempering.Config{Exchange: "label", Schedule: "seo"}, false),
 	} {
 		t.Run(name, func(t *testing.T) {
-			want, err := SampleEnergy(WithJob(t.Context(), Job{Replicas: &oneWorker{size: 1}}), b, wells, o)
+			want, err := SampleEnergy(WithJob(t.Context(), Job{Replicas: &oneWorker{size: 1}}), b, energy, o)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -70,9 +70,9 @@ func TestReplicasAndCheckpointsChangeNothing(t *testing.T) {
 						cancel()
 					}
 				}
-				return SampleEnergy(WithJob(ctx, Job{Replicas: replicas, Checkpoint: c}), b, wells, o)
+				return SampleEnergy(WithJob(ctx, Job{Replicas: replicas, Checkpoint: c}), b, energy, o)
 			}
-			err = ServeEnergy(t.Context(), b, wells, o, func(work Worker) error {
+			err = ServeEnergy(t.Context(), b, energy, o, func(work Worker) error {
 				replicas.work = work
 				for _, stopAt := range []int{140, 275} {
 					if _, err := resume(o, stopAt); err != nil && !errors.Is(err, context.Canceled) {

@@ -76,7 +76,7 @@ func TestFarAndManyModesAreFound(t *testing.T) {
 
 // Whatever the user chooses, both of two far modes are sampled, or the verdict names the missing one.
 func TestEveryPlanSearches(t *testing.T) {
-	e := normals{2, []float64{0.5, 0.5}, []float64{0, 2000}, []float64{1, 1}}
+	e := normals{10, []float64{0.5, 0.5}, []float64{0, 2000}, []float64{1, 1}}
 	short := Length{Burn: new(126), Gap: 10}
 	for name, tc := range map[string]struct {
 		request            Request

@@ -146,7 +146,11 @@ func (r *run) probes(i int) int {
 		operations *= 12
 	}
 	cost := cmp.Or(r.Cost, 1e5) + (300+10*float64(len(r.places)*r.dim()))*float64(r.dim()) // with the host's
-	return max(512, 4096/r.dim(), int(operations/cost))
+	n := max(512, 4096/r.dim(), int(operations/cost))
+	if r.dim() == 1 { // as many as the finest scan of a line
+		return min(n, minLinePoints)
+	}
+	return n
 }
 
 // starts evaluates many probes for the width with an index, and selects those to descend from. A probe costs a hundredth of a descent.
