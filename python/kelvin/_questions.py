@@ -13,7 +13,7 @@ from typing import Any
 
 import numpy as np
 
-from . import _comparison, _data, _keywords, _models, _program
+from . import _comparison, _data, _frames, _keywords, _models, _program
 from ._reference import Reference
 
 Given = Mapping[Any, Any]
@@ -61,7 +61,8 @@ def fill(
     If the answer for some rows is not reliable, there is a KelvinWarning.
     """
     with tempfile.TemporaryDirectory() as folder:
-        points, shape = write_rows(x, folder)
+        schema = _frames.load(model)
+        points, shape = write_rows(x, schema, folder)
         out = os.path.join(folder, "filled.npz")
         factors = Factors(model, times, shape, folder)
         flags = [*factors.flags, "--seed", secrets.randbits(63) if seed is None else seed, "--out", out]
@@ -81,14 +82,19 @@ def fill(
         first = min(unreliable)
         _program.warn(f"the answers for {len(unreliable)} of {said['rows']} rows are not reliable; row {first}: {unreliable[first]}")
     names = found["columns"].tolist() if "columns" in found else None
-    rows = _filled_frame(x, found, names) if hasattr(x, "iloc") else found["x"]
+    rows = _filled_frame(x, found, names if is_by_name(x, schema) else None, schema) if hasattr(x, "iloc") else found["x"]
     return Filled(rows, found["filled"] > 0, found.get("lower"), found.get("upper"), found.get("draws"), found["ess"], unreliable, names)
 
 
-def write_rows(x: Any, folder: str) -> tuple[str, tuple[int, ...]]:
+def is_by_name(x: Any, schema: _frames.Schema) -> bool:
+    """Reports whether rows are a frame whose columns are matched by their names, not by their order."""
+    return _data.is_frame(x) and all(isinstance(label, str) or _frames.word(label) in schema for label in x.columns)
+
+
+def write_rows(x: Any, schema: _frames.Schema, folder: str) -> tuple[str, tuple[int, ...]]:
     """Writes rows for a command, and returns the file and the shape of a row. A frame with named columns keeps their names and words."""
-    if _data.is_frame(x) and all(isinstance(name, str) for name in x.columns):
-        return _data.keys(x, None, folder)["path"], (len(x.columns),)
+    if is_by_name(x, schema):
+        return _frames.write(x, schema, folder), (len(x.columns),)
     rows, path = _data.array(x), os.path.join(folder, "x.npy")
     if rows.ndim < 2:
         raise ValueError(f"x of shape {rows.shape}: want [n, ...], a row for each state; of a single row x[None]")
@@ -96,31 +102,15 @@ def write_rows(x: Any, folder: str) -> tuple[str, tuple[int, ...]]:
     return path, rows.shape[1:]
 
 
-def _filled_frame(frame: Any, found: dict[str, np.ndarray], names: list[str] | None) -> Any:
-    """A copy of a frame of pandas with the filled values in its gaps. Other columns, the index and the order stay."""
-    out, rows = frame.copy(), found["x"].reshape(len(frame), -1)
-    gaps = found["filled"].reshape(rows.shape) > 0
+def _filled_frame(frame: Any, found: dict[str, np.ndarray], names: list[str] | None, schema: _frames.Schema) -> Any:
+    """A copy of a frame of pandas with the filled values in its gaps. Known cells, dtypes, the index and the order stay."""
+    rows = found["x"].reshape(len(frame), -1)
     of = found["indicator_of"].tolist() if "indicator_of" in found else [""] * rows.shape[1]
-    words = found["words"].reshape(rows.shape) if "words" in found else None
-    for j, name in enumerate(names or frame.columns):
-        column = of[j] or name
-        if not gaps[:, j].any() or (of[j] and j > 0 and of[j - 1] == of[j]):
-            continue
-        values = rows[:, j] if words is None or not words[gaps[:, j], j].any() else _like(frame[column], words[:, j])
-        if values.dtype.kind == "f":
-            out[column] = out[column].astype("float64")
-        elif hasattr(out[column], "cat"):
-            out[column] = out[column].cat.add_categories(sorted(set(values[gaps[:, j]]) - set(out[column].cat.categories)))
-        else:
-            out[column] = out[column].astype(object)
-        out.iloc[gaps[:, j], out.columns.get_loc(column)] = values[gaps[:, j]]
-    return out
-
-
-def _like(column: Any, words: np.ndarray) -> np.ndarray:
-    """The values of a column that are written as these words, such as True for "True"; a word stays if the column has no such value."""
-    known = {str(value): value for value in column.dropna().unique()}
-    return np.array([known.get(word, str(word)) for word in words], object)
+    words = found["words"].reshape(rows.shape) if "words" in found else np.full(rows.shape, "")
+    cells: dict[str, np.ndarray] = {}
+    for j, name in enumerate(names or map(_frames.word, frame.columns)):
+        cells.setdefault(of[j] or name, words[:, j] if of[j] or (words[:, j] != "").any() else rows[:, j])
+    return _frames.with_gaps_filled(frame, cells, schema)
 
 
 class Factors:
@@ -157,10 +147,12 @@ class Factors:
         return next(filter(None, verdicts), "")
 
 
-def given_flags(given: Given | None) -> list[object]:
+def given_flags(given: Given | None, schema: _frames.Schema | None = None) -> list[object]:
     """The flags for columns by their names, or by their positions from 0 on."""
     flags: list[object] = []
     for column, value in (given or {}).items():
+        if schema and column in schema:
+            (value,) = schema[column].cells([value])
         flags += ["--given", f"{int(column) + 1 if isinstance(column, numbers.Integral) else column}={value}"]
     return flags
 

@@ -16,7 +16,7 @@ from typing import Any
 
 import numpy as np
 
-from . import _checks, _comparison, _data, _keywords, _models, _program, _questions
+from . import _checks, _comparison, _data, _frames, _keywords, _models, _pickles, _program, _questions
 from ._figure import Figure
 from ._samples import Samples
 
@@ -45,8 +45,29 @@ class Run:
             raise FileNotFoundError(f"{self.folder}: no run.json in it, want the folder of a run")
 
     def __getstate__(self) -> dict[str, Any]:
-        """A copy or a pickle names the folder, and starts its own process."""
-        return {**self.__dict__, "_session": None}
+        """A pickle contains the run's files, with its copy of the data."""
+        return {**self.__dict__, "_session": None, "_unpacked": None, "_archive": _pickles.pack(self.folder)}
+
+    def __setstate__(self, state: dict[str, Any]) -> None:
+        """Uses the folder if it still has this run, else a temporary one. Pickles of earlier versions only name theirs."""
+        self.__dict__.update(state)
+        archive = self.__dict__.pop("_archive", None)
+        if archive and (state.get("_temporary") or not _pickles.is_in(archive, self.folder)):  # a temporary one ends with its owner
+            self._unpacked = _pickles.Unpacked(archive)
+            self.folder, self._temporary = self._unpacked.folder, True
+
+    def __copy__(self) -> Run:
+        """A copy names the same folder, and starts its own process."""
+        other = object.__new__(type(self))
+        other.__dict__.update(self.__dict__, _session=None)
+        return other
+
+    def __deepcopy__(self, memo: Any) -> Run:
+        return self.__copy__()
+
+    def _typed(self, samples: Samples) -> Samples:
+        samples._schema = _frames.load(self)
+        return samples
 
     def _path(self, name: str) -> str:
         return os.path.join(self.folder, name)
@@ -126,11 +147,11 @@ class Run:
         if given or times or (label is not None and self._is_energy()):
             if scans is not None or raw or quick:
                 raise ValueError("scans, raw, quick: do not work with given, times or the label of an energy: leave them out")
-            flags = ["--samples", fields["samples"], "--seed", fields["seed"], *_questions.given_flags(given)]
+            flags = ["--samples", fields["samples"], "--seed", fields["seed"], *_questions.given_flags(given, _frames.load(self))]
             flags += [] if label is None else ["--label", label]
             with tempfile.TemporaryDirectory() as folder:
                 out, found = _questions.sample(_questions.Factors(self, times, None, folder), flags, folder)
-                return read_samples(out, found if found["normalised"] else {**found, "log_z": None})
+                return self._typed(read_samples(out, found if found["normalised"] else {**found, "log_z": None}))
         if label is not None:
             fields["label"] = operator.index(label)  # type: ignore[arg-type]
         if scans is not None and scans < 1:
@@ -182,7 +203,7 @@ class Run:
         with tempfile.TemporaryDirectory() as folder:
             out = os.path.join(folder, "samples.npz")
             found = self._ask("sample", out=out, **(fields if "quick" in fields else {"trajectory": True, **fields}))
-            return read_samples(out, found), found
+            return self._typed(read_samples(out, found)), found
 
     def energy(self, x: Any, gradient: bool = False) -> Any:
         """E(x) [n] of rows x [n, ...], or of a data frame with words; with gradient also ∇E, of x's shape. Low energies are likely.
@@ -197,18 +218,19 @@ class Run:
         return self._score(x, outliers=True)[0]["outlier_score"]
 
     def _score(self, x: Any, **fields: Any) -> tuple[dict[str, np.ndarray], tuple[int, ...] | None]:
-        """The arrays of `coordinator energies`, and the shape of x unless it has words."""
+        """The arrays of `coordinator energies`, and the shape of x unless its columns were matched by their names."""
         rows = _data.array(x)
         with tempfile.TemporaryDirectory() as folder:
             points, out = os.path.join(folder, "x.npy"), os.path.join(folder, "energies.npz")
-            words = rows.dtype.kind == "O" and _data.is_frame(x)
-            if words:
-                points = _data.keys(x, None, folder)["path"]
+            schema = _frames.load(self)
+            words = rows.dtype.kind in "OMm" and _data.is_frame(x)
+            if words or _data.is_frame(x) and _frames.has_columns_of(x, schema):
+                points = _frames.write(x, schema, folder)
             else:
                 np.save(points, rows)
             self._ask("energy", points=points, out=out, **fields)
             with np.load(out) as found:
-                return dict(found), None if words else rows.shape
+                return dict(found), rows.shape if points.endswith(".npy") else None
 
     def log_prob(self, x: Any) -> np.ndarray:
         """log p(x) of rows x [n, ...], in nats and in the units of the data. It is refused if log Z is not reliable enough.

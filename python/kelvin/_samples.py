@@ -9,6 +9,8 @@ from typing import Any
 
 import numpy as np
 
+from ._frames import Schema
+
 
 class Samples(np.ndarray):
     """An array [n, ...] of states in the units of the data, with what the sampler found.
@@ -33,6 +35,7 @@ class Samples(np.ndarray):
     indicator_of: list[str] | None  # for each of names, the column of categories that it belongs to, or ""
     site_shapes: dict[str, tuple[int, ...]] | None  # of a NumPyro model, in the order of the columns
     notes: list[str] | None  # on how the energy was evaluated
+    _schema: Schema | None  # of the frame that a run was trained on
 
     def __new__(cls, x: np.ndarray, **found: Any) -> Samples:
         self = np.asarray(x).view(cls)
@@ -98,7 +101,8 @@ class Samples(np.ndarray):
         return np.asarray(self)
 
     def to_frame(self) -> Any:
-        """The rows as a data frame of pandas, with the columns of the table: categories by their words, and whole numbers as integers."""
+        """The rows as a data frame of pandas, with the dtypes of the training's frame. Without one, words are categories and whole
+        numbers integers."""
         import pandas
 
         rows = self.x.reshape(len(self), -1)
@@ -112,6 +116,8 @@ class Samples(np.ndarray):
             elif of[j] not in columns:
                 own = [k for k, column in enumerate(of) if column == of[j]]
                 columns[of[j]] = pandas.Categorical.from_codes(rows[:, own].argmax(1), [names[k][len(of[j]) + 1 :] for k in own])
+        schema = self._schema or {}
+        columns |= {name: schema[name].restored(cells) for name, cells in columns.items() if name in schema}
         return pandas.DataFrame(columns)
 
     def to_arviz(self) -> Any:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import glob
 import inspect
 import itertools
 import json
@@ -14,7 +15,7 @@ from typing import Any
 
 import numpy as np
 
-from . import _checks, _comparison, _data, _functions, _models, _numpyro, _program, _questions
+from . import _checks, _comparison, _data, _frames, _functions, _models, _numpyro, _program, _questions
 from ._progress import Progress
 from ._reference import Reference, jax_x64
 from ._run import Run, read_samples
@@ -40,7 +41,7 @@ def train(
     """Trains a model on the data and returns its Run.
 
     data: rows [n, ...] of NumPy, PyTorch, JAX, pandas or polars, or the path of a file or a folder, a pattern or a list of shards.
-        The run keeps a copy of the data, except of files with more than 1 GB.
+        The run keeps a copy of the data, except of files with more than 1 GB. The dtypes of a frame come back in samples.
     model: None for Kelvin's own network, a module of PyTorch, Flax NNX or Equinox, or (f, params) of JAX with f(params, x) -> [n]; a dict
         has keys of the section `model`, such as {"hidden": [128, 128]}.
         With tempering={"path": "noise"}, your model takes (x, sigma), with sigma [n].
@@ -58,7 +59,14 @@ def train(
     folder = os.fspath(out) if out is not None else _new_folder("runs", "model")
     with tempfile.TemporaryDirectory(prefix="kelvin-") as inputs:  # the run keeps copies of these files
         experiment = {"name": os.path.basename(os.path.abspath(folder)), **sections}
-        experiment["data"] = {**_data.keys(data, labels, inputs), **(read or {})}
+        schema = {}
+        if _data.is_frame(data) and labels is None and not _needs_csv(read or {}, folder if resume else None):
+            schema = _frames.describe(data)
+            experiment["data"] = _frames.training_keys(data, schema, read or {}, inputs)
+            if model is not None and not isinstance(model, dict) and "categories" not in (read or {}):
+                experiment["data"].pop("categories", None)  # the model has one input for each column
+        else:
+            experiment["data"] = {**_data.keys(data, labels, inputs), **(read or {})}
         reference, disagreement = None, ""
         if isinstance(model, dict):
             experiment["model"] = {**model, **sections.get("model", {})}
@@ -86,6 +94,8 @@ def train(
             def hear(event: dict[str, Any]) -> None:
                 if event.get("event") == "note" and event.get("level") == "warning":
                     warned.add(event.get("code", ""))
+                if schema and event.get("phase") in ("train", "evaluate"):  # the program has accepted the folder
+                    _frames.save(schema, folder)
                 shown(event)
 
             _program.run("train", file, "--out", folder, *keeping, *going_on, events=hear)
@@ -94,6 +104,12 @@ def train(
     run = Run(folder)
     _checks.training(run.evaluation, warned)
     return run
+
+
+def _needs_csv(read: dict[str, Any], resumed: str | None) -> bool:
+    """Reports whether a frame must be written as CSV, as in earlier versions: for keys of that format, and for runs that began so."""
+    began_so = resumed is not None and bool(glob.glob(os.path.join(glob.escape(resumed), "data", "*.csv")))
+    return began_so or not read.keys().isdisjoint(("dataset", "separator", "decimal", "encoding", "header", "skip"))
 
 
 def _write(experiment: dict[str, Any], file: str) -> None:

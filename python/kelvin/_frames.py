@@ -1,0 +1,256 @@
+"""Data frames of pandas and polars: their dtypes decide how columns are modelled, and come back in samples and filled rows.
+
+A frame goes to the program as JSON Lines, which has types and nulls, so that nothing is guessed as it must be for CSV.
+"""
+
+from __future__ import annotations
+
+import dataclasses
+import datetime
+import decimal
+import json
+import numbers
+import pathlib
+import re
+import unicodedata
+from typing import Any
+
+import numpy as np
+
+from . import _program
+
+RUN_FILE = "frame.json"  # in a run's folder, with the fields of each Column
+
+_DAY = 86_400  # seconds
+_EPOCH = datetime.datetime(1970, 1, 1, tzinfo=datetime.timezone.utc)
+_CODE = re.compile(r"0\d+")  # digits that a number would lose
+_NUMBER = re.compile(r"[-+]?(\d+\.?\d*|\.\d+)([eE][-+]?\d+)?")
+_MAX_VALUES = 256  # of a category, as in the program
+
+
+@dataclasses.dataclass
+class Column:
+    """What a run remembers of a column of its training frame."""
+
+    dtype: str  # of pandas; "" for polars
+    kind: str  # number, boolean, time, duration, category (by its dtype), text or empty
+    values: list[Any] = dataclasses.field(default_factory=list)  # of a category, in its order, or of objects that are no strings
+    ordered: bool = False
+    unit: int = 1  # seconds; times count from 1970 on
+
+    def cells(self, values: list[Any]) -> list[Any]:
+        """Values as the program gets them."""
+        if self.kind in ("time", "duration"):
+            return [None if value is None else _seconds(value) / self.unit for value in values]
+        if self.kind in ("category", "text"):
+            known = {value: str(value) for value in self.values}  # a gap makes 10.0 of 10
+            return [None if value is None else known.get(_plain(value), str(value)) for value in values]
+        return [int(value) if isinstance(value, bool) else value for value in map(_plain, values)]
+
+    def restored(self, cells: Any) -> Any:
+        """A Series of pandas with this dtype, from the program's words or numbers. What the dtype cannot hold keeps its own."""
+        import pandas
+
+        series = pandas.Series(np.asarray(cells))
+        if not pandas.api.types.is_numeric_dtype(series):
+            known = {word(value): value for value in self.values}
+            series = pandas.Series([known.get(cell, cell) for cell in series], dtype=object)
+            if self.kind in ("category", "text"):
+                categories = pandas.CategoricalDtype(self.values or None, self.ordered)
+                return series.astype(self.dtype if self.kind == "text" and self.dtype else categories)
+            series = pandas.to_numeric(series)  # a column of numbers that data.categories has named
+        if self.kind in ("time", "duration"):
+            spans = pandas.to_timedelta(series.round() * _DAY if self.unit == _DAY else series, unit="s").dt.round("us")
+            series = spans if self.kind == "duration" else spans + pandas.Timestamp(0, tz="UTC" if "," in self.dtype else None)
+            return series.dt.date if (self.kind, self.dtype, self.unit) == ("time", "object", _DAY) else series.astype(self.dtype or series.dtype)
+        if self.kind == "boolean":
+            return (series > 0.5).astype(self.dtype or bool)
+        if self.kind != "number" or not self.dtype:
+            return series
+        try:
+            converted = series.astype(self.dtype)
+        except (TypeError, ValueError, OverflowError):
+            return series
+        return converted if pandas.api.types.is_float_dtype(converted) or (converted == series).all() else series
+
+
+Schema = dict[str, Column]  # by the names that the program has
+
+
+def word(value: Any) -> str:
+    """A value as the program writes it."""
+    return unicodedata.normalize("NFC", str(value).strip())
+
+
+def describe(frame: Any) -> Schema:
+    """The columns of a training frame."""
+    schema = {}
+    for name, label in _labels(frame).items():
+        series = frame[label]
+        present = [value for value in _values(series) if value is not None]
+        column = schema[name] = Column(str(series.dtype) if hasattr(series, "iloc") else "", _kind(series, present))
+        if column.dtype == "category":
+            column.values, column.ordered = [*map(_plain, series.cat.categories)], bool(series.cat.ordered)
+        elif column.kind == "text":
+            column.values = list(dict.fromkeys(value for value in map(_plain, present) if not isinstance(value, str)))[:_MAX_VALUES]
+        elif column.kind in ("time", "duration") and all(_seconds(value) % _DAY == 0 for value in present):
+            column.unit = _DAY
+    return schema
+
+
+def _kind(series: Any, present: list[Any]) -> str:
+    if not present:
+        return "empty"
+    if str(series.dtype).startswith(("category", "Categorical", "Enum")):
+        return "category"
+    types = set(map(type, present))
+    kinds: dict[str, Any] = {
+        "boolean": (bool, np.bool_),
+        "number": (numbers.Real, decimal.Decimal),
+        "time": datetime.date,
+        "duration": datetime.timedelta,
+    }
+    return next((kind for kind, classes in kinds.items() if all(issubclass(t, classes) for t in types)), "text")
+
+
+def training_keys(frame: Any, schema: Schema, read: dict[str, Any], folder: str) -> dict[str, Any]:
+    """Writes a frame into a folder, and returns the section `data` with the user's keys.
+
+    Categories that look like numbers are always modelled as categories. Words are if read["categories"] selects them.
+    """
+    keys = {**read, "dataset": "jsonl", "path": write(frame, schema, folder)}
+    taken = [name for name in _names(read.get("columns")) or schema if name in schema and name != str(read.get("labels"))]
+    taken = [name for name in taken if not _matches(name, _names(read.get("leave_out")))]
+    empty = [name for name in taken if schema[name].kind == "empty"]
+    if empty and not read.get("columns"):
+        _program.warn(f"data: columns without any value are left out: {', '.join(empty)}")
+        keys["leave_out"] = [*_names(read.get("leave_out")), *empty]
+    if read.get("states", "real") != "real":
+        return keys
+    asked = _names(keys.pop("categories", None))
+    categories = [name for name in asked if "*" not in name or name in schema]
+    labels = _labels(frame)
+    for name in taken:
+        kind = schema[name].kind
+        if kind not in ("category", "text") or name in categories:
+            continue
+        words = {word(value) for value in _values(frame[labels[name]]) if value is not None}
+        repeats = len(words) <= len(frame) / 2 or len(words) < len(frame) < 20
+        codes = all(map(_NUMBER.fullmatch, words)) and (kind == "category" or any(map(_CODE.fullmatch, words)))
+        selected = _matches(name, asked) and (len(words) <= _MAX_VALUES or not all(map(_NUMBER.fullmatch, words)))
+        if repeats and (selected or codes and len(words) <= _MAX_VALUES):
+            categories.append(name)
+    categories += [pattern for pattern in asked if pattern != "*" and not any(_matches(name, [pattern]) for name in categories)]
+    return {**keys, "categories": categories} if categories else keys
+
+
+def _names(value: Any) -> list[str]:
+    return [] if value is None else [word(value)] if isinstance(value, (str, int)) else [*map(word, value)]
+
+
+def _matches(name: str, patterns: list[str]) -> bool:
+    return any(re.fullmatch(re.escape(pattern).replace(r"\*", ".*"), name, re.IGNORECASE | re.DOTALL) for pattern in patterns)
+
+
+def write(frame: Any, schema: Schema, folder: str) -> str:
+    """Writes a frame into a folder, and returns the file. Columns that the schema lacks have the text or the numbers of their values."""
+    columns = {}
+    for name, label in _labels(frame).items():
+        values = _values(frame[label])
+        if name in schema:
+            columns[name] = schema[name].cells(values)
+        else:
+            columns[name] = [str(value) if isinstance(value, bool) else value for value in map(_plain, values)]
+    path = pathlib.Path(folder, "frame.jsonl")
+    with path.open("w", encoding="utf-8") as file:
+        file.writelines(json.dumps(dict(zip(columns, row)), separators=(",", ":")) + "\n" for row in zip(*columns.values()))
+    return str(path)
+
+
+def has_columns_of(frame: Any, schema: Schema) -> bool:
+    """Reports whether a frame of numbers has columns of a training. Otherwise it is scored as an array, by the order of its columns."""
+    return any(word(label) in schema for label in frame.columns)
+
+
+def _labels(frame: Any) -> dict[str, Any]:
+    labels = {word(label): label for label in frame.columns}
+    if len(labels) < len(frame.columns):
+        names = [*map(word, frame.columns)]
+        raise ValueError(f"column {max(names, key=names.count)!r}: the frame has it more than once, want different names")
+    return labels
+
+
+def _values(series: Any) -> list[Any]:
+    """The values of a column, with None for missing ones. float32 gets its shortest decimals, so that 0.1 stays a multiple of 0.1."""
+    values = series.to_list()
+    missing = series.isna().to_list() if hasattr(series, "isna") else [value is None or value != value for value in values]
+    single = str(series.dtype).lower() == "float32"
+    return [None if gap else float(str(np.float32(value))) if single else value for value, gap in zip(values, missing)]
+
+
+def _plain(value: Any) -> Any:
+    """A value that JSON can hold."""
+    if isinstance(value, (np.number, np.bool_)):
+        value = value.item()
+    if isinstance(value, decimal.Decimal):
+        return float(value)
+    return value if value is None or isinstance(value, (str, int, float)) else str(value)
+
+
+def _seconds(value: Any) -> float:
+    if isinstance(value, str):
+        value = datetime.datetime.fromisoformat(value)
+    if isinstance(value, datetime.timedelta):
+        return value.total_seconds()
+    if not isinstance(value, datetime.date):
+        raise TypeError(f"{value!r} in a column of times: want a date, a datetime or a timedelta, as in the training")
+    if not isinstance(value, datetime.datetime):
+        value = datetime.datetime.combine(value, datetime.time())
+    return float((value.replace(tzinfo=value.tzinfo or datetime.timezone.utc) - _EPOCH).total_seconds())
+
+
+def with_gaps_filled(frame: Any, cells: dict[str, np.ndarray], schema: Schema) -> Any:
+    """A copy of a frame of pandas whose missing values are those of cells, which has the program's words or numbers [n] by name."""
+    import pandas
+
+    out = frame.copy()
+    for name, label in _labels(frame).items():
+        series = frame[label]
+        if name not in cells:
+            continue
+        answered = cells[name] != "" if cells[name].dtype.kind == "U" else ~np.isnan(cells[name])
+        gaps = series.isna().to_numpy() & answered
+        if not gaps.any():
+            continue
+        new = cells[name][gaps]
+        if new.dtype.kind == "f" and (pandas.api.types.is_integer_dtype(series) or pandas.api.types.is_bool_dtype(series)):
+            new = new.round()
+        values = schema[name].restored(new) if name in schema else pandas.Series(new)
+        own = series.cat.categories if hasattr(series, "cat") else series.dropna().unique() if new.dtype.kind == "U" else []
+        known = {word(value): value for value in own}
+        merged = series.astype(object)
+        merged.iloc[gaps] = [known.get(word(value), value) for value in values]
+        dtype = series.dtype
+        if hasattr(series, "cat"):
+            dtype = series.cat.add_categories([value for value in merged[gaps].unique() if value not in own]).dtype
+        elif gaps.all() and not (new.dtype.kind == "f" and values.dtype.kind in "fiu" and dtype.kind in "fiu"):
+            dtype = values.dtype  # a column that was set to NaN or None has lost its own
+        try:
+            out[label] = merged.astype(dtype)
+        except (TypeError, ValueError):
+            out[label] = merged
+    return out
+
+
+def save(schema: Schema, folder: str) -> None:
+    text = json.dumps({name: dataclasses.asdict(column) for name, column in schema.items()}, indent=1)
+    pathlib.Path(folder, RUN_FILE).write_text(text + "\n", encoding="utf-8")
+
+
+def load(model: Any) -> Schema:
+    """The schema of a Run or of its folder; empty for other models, and if the run was not trained on a frame."""
+    folder = getattr(model, "folder", model)
+    path = pathlib.Path(folder, RUN_FILE) if isinstance(folder, (str, pathlib.PurePath)) else None
+    if path is None or not path.exists():
+        return {}
+    return {name: Column(**fields) for name, fields in json.loads(path.read_text(encoding="utf-8")).items()}
