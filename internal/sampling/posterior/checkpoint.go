@@ -172,7 +172,7 @@ func codePointers[T any](c *codec, s *[]*T, value func(*T)) {
 
 func (c *codec) run(r *run) {
 	c.values(&r.phase, &r.steps, &r.gradients, &r.lowest, &r.logZ, &r.made, &r.most)
-	c.values(&r.widest, &r.passes, &r.idlePasses, &r.effort, &r.minima, &r.rugged, &r.unresolved, &r.dwindling, &r.tooManyModes)
+	c.values(&r.widest, &r.passes, &r.idlePasses, &r.effort, &r.minima, &r.scanned, &r.rugged, &r.unresolved, &r.dwindling, &r.tooManyModes)
 	c.values(&r.noIntegral, &r.plateau, &r.lateModes, &r.hard, &r.attempts, &r.fits, &r.bestBarrier, &r.nextReview)
 	codeSlice(c, &r.bounds, func(b *interval) { c.values(&b.lo, &b.hi) })
 	codeSlice(c, &r.feasibleStarts, c.point)

@@ -69,7 +69,7 @@ func (r *run) searchAdvice() (all []tempering.Advice) {
 	case len(r.unresolved) > 0:
 		warn("unfinished_search", "the search is unfinished: the energy has more minima along "+r.Names[r.unresolved[0]]+" than a scan resolves",
 			"give this parameter narrower bounds (--lower, --upper)")
-	case r.rugged == 1: // a scan has seen all minima along the one coordinate that has many
+	case len(r.rugged) == 1: // a scan has seen all minima along the one coordinate that has many
 	case !r.places[0].isolated: // along a ridge or a funnel descents stall anywhere
 	case once >= manySingletons && float64(once) > singletonShare*float64(len(r.minima)):
 		warn("many_modes", fmt.Sprintf("the search is unfinished: %d of %d descents ended in a minimum that no other reached, and a deeper one may exist", once, len(r.minima)), narrowSearch)

@@ -41,15 +41,16 @@ type run struct {
 	result       *Result
 	began        time.Time
 
-	prior          *mixture         // fitted to Options.Prior
-	feasibleStarts []point          // the first points inside
-	places         []*place         // the heaviest first
-	widest         float64          // of the starts of the search
-	passes         int              // of the search
-	idlePasses     int              // in a row, that have found nothing
-	effort         []int            // of the search, by width
-	minima         []float64        // the energies at which descents have converged
-	rugged         int              // coordinates whose scan needed a finer grid
+	prior          *mixture  // fitted to Options.Prior
+	feasibleStarts []point   // the first points inside
+	places         []*place  // the heaviest first
+	widest         float64   // of the starts of the search
+	passes         int       // of the search
+	idlePasses     int       // in a row, that have found nothing
+	effort         []int     // of the search, by width
+	minima         []float64 // the energies at which descents have converged
+	scanned        []scannedPlace
+	rugged         []int            // coordinates whose scan needed a finer grid
 	unresolved     []int            // those for which the finest was too coarse
 	dwindling      bool             // only very light modes are too many: the search has ended by itself
 	tooManyModes   bool             // the search has found more modes than it keeps

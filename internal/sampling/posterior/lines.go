@@ -17,7 +17,7 @@ const (
 	unresolvedMinima = 5
 	minProminence    = 0.5 // nats by which the energy must rise on both sides of a minimum
 	lineStarts       = 24  // descents for each ranking of the minima of a line
-	maxLineRounds    = 4   // scans of all coordinates; one follows another if that has found a heavier mode
+	maxScannedPlaces = 6
 	maxScannedDim    = 128 // beyond it only coordinates with two bounds are scanned
 
 	// The grid of a line has as many points as lineOperations allow, within these limits.
@@ -44,26 +44,43 @@ func (r *run) lineThrough(p *place, j int) line {
 	return l
 }
 
-// scanLines descends from the best minima on the lines through the heaviest place, and reports whether that has found a new mode.
+// scanLines descends from the best points on the lines through the best places, and reports whether that has found a new mode.
 func (r *run) scanLines() (found bool) {
-	for range maxLineRounds {
-		heaviest := r.places[0]
+	for p := r.nextToScan(); p != nil; p = r.nextToScan() {
+		r.scanned = append(r.scanned, scannedPlace{p.energy, p.logMass})
 		var starts []point
-		r.rugged, r.unresolved = 0, nil
 		for j := 0; j < r.dim() && len(r.unresolved) < 2; j++ { // more would cost much, and leave the verdict as it is
 			if r.dim() <= maxScannedDim || r.bounds[j].closed() {
-				starts = append(starts, r.scanLine(r.lineThrough(heaviest, j))...)
+				starts = append(starts, r.scanLine(r.lineThrough(p, j))...)
 			}
 		}
-		if len(r.settle(starts)) == 0 {
-			break
-		}
-		found = true
-		if r.places[0].logMass < heaviest.logMass+1 {
-			break
+		if len(r.settle(starts)) > 0 {
+			found = true
 		}
 	}
 	return found
+}
+
+// scannedPlace is what is remembered of a place whose lines were scanned.
+type scannedPlace struct{ Energy, LogMass float64 }
+
+// nextToScan returns the heaviest place or the deepest mode, if it is clearly better in that than all scanned ones; else nil. The heaviest
+// alone will not do: it may be the ridge on which an amplitude is 0, and a period has no effect.
+func (r *run) nextToScan() *place {
+	const margin = 1 // nats
+	if len(r.scanned) == maxScannedPlaces {
+		return nil
+	}
+	heaviest := r.places[0]
+	if !slices.ContainsFunc(r.scanned, func(s scannedPlace) bool { return s.LogMass >= heaviest.logMass-margin }) {
+		return heaviest
+	}
+	for _, p := range highest(r.places, len(r.places), func(p *place) float64 { return -p.energy }) {
+		if p.isolated && !slices.ContainsFunc(r.scanned, func(s scannedPlace) bool { return s.Energy <= p.energy+margin }) {
+			return p
+		}
+	}
+	return nil
 }
 
 // scanLine returns starts for descents: the lowest minima on a line, and the lowest points after a Newton step in the other coordinates,
@@ -78,8 +95,8 @@ func (r *run) scanLine(l line) []point {
 			r.unresolved = append(r.unresolved, l.coordinate)
 			break
 		}
-		if level == 1 {
-			r.rugged++
+		if level == 1 && !slices.Contains(r.rugged, l.coordinate) {
+			r.rugged = append(r.rugged, l.coordinate)
 		}
 		var next []float64
 		for batch := range slices.Chunk(open, probesAtOnce/segmentPoints) {
@@ -87,18 +104,24 @@ func (r *run) scanLine(l line) []point {
 				return nil
 			}
 			grid := r.at(l.grid(batch, width, r.z))
-			var extrema []point
+			var resolved []point
 			for i, from := range batch {
-				lows, highs := prominentExtrema(grid[i*segmentPoints:][:segmentPoints])
+				segment := grid[i*segmentPoints:][:segmentPoints]
+				lows := prominentMinima(segment)
 				minima = append(minima, lows...)
-				extrema = slices.Concat(extrema, lows, highs) // with amplitudes of the wrong sign, a mode shows as a maximum
-				for part := 0; part < segmentSplit && len(lows) >= unresolvedMinima; part++ {
-					next = append(next, from+width*float64(part)/segmentSplit)
+				if len(lows) >= unresolvedMinima {
+					for part := range segmentSplit {
+						next = append(next, from+width*float64(part)/segmentSplit)
+					}
+				} else if level > 0 { // all points: with amplitudes of another phase, a mode is no minimum of the line
+					resolved = append(resolved, segment...)
+					minima = append(minima, insideOnly(lowestPoints(segment, 1))...) // it may lie at an end
 				}
 			}
-			if level > 0 {
-				relaxed = lowestPoints(append(relaxed, insideOnly(r.at(l.newtonSteps(insideOnly(extrema))))...), lineStarts)
+			for segment := range slices.Chunk(insideOnly(r.at(l.newtonSteps(insideOnly(resolved)))), segmentPoints) {
+				relaxed = append(relaxed, slices.MinFunc(segment, lowerEnergy))
 			}
+			relaxed = lowestPoints(relaxed, lineStarts)
 			minima = lowestPoints(slices.DeleteFunc(minima, l.atPlace), lineStarts)
 		}
 		open, width = next, width/segmentSplit
@@ -145,24 +168,20 @@ func (l line) newtonSteps(points []point) (ys [][]float64) {
 	return ys
 }
 
-// prominentExtrema returns the local minima and maxima of the energy along a grid, without those that rounding can explain.
-func prominentExtrema(grid []point) (minima, maxima []point) {
+// prominentMinima returns the local minima of the energy along a grid, without those that rounding can explain.
+func prominentMinima(grid []point) (minima []point) {
 	const rounding = 1e-5 // of float32, with a margin
-	extreme, direction := grid[0], -1.0
+	extreme, direction := grid[0], 1.0
 	for _, p := range grid[1:] {
 		change := direction * (p.energy - extreme.energy)
 		if change > 0 {
 			extreme = p
+		} else if -change > minProminence+rounding*math.Abs(min(p.energy, extreme.energy)) {
+			if direction < 0 {
+				minima = append(minima, extreme)
+			}
+			extreme, direction = p, -direction
 		}
-		if !(-change > minProminence+rounding*math.Abs(min(p.energy, extreme.energy))) {
-			continue
-		}
-		if direction > 0 {
-			maxima = append(maxima, extreme)
-		} else if len(maxima) > 0 || extreme.energy < grid[0].energy { // the first point is no minimum
-			minima = append(minima, extreme)
-		}
-		extreme, direction = p, -direction
 	}
-	return minima, maxima
+	return minima
 }

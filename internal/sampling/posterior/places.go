@@ -245,6 +245,9 @@ func (r *run) settle(starts []point) (fruitful []int) {
 
 // keep adds a place, and drops those that have no mass or are too many.
 func (r *run) keep(p *place) {
+	if r.phase <= searching && p.isolated && r.logMass() < p.logMass+math.Log(noMass) { // however many the earlier ones were, they no longer matter
+		r.tooManyModes = false
+	}
 	r.places = append(r.places, p)
 	least, modes, ridges := r.logMass()+math.Log(noMass), 0, 0
 	r.places = highest(r.places, len(r.places), func(p *place) float64 { return p.logMass })
@@ -258,7 +261,7 @@ func (r *run) keep(p *place) {
 			return ridges > maxRidges
 		}
 		modes++
-		r.tooManyModes = r.tooManyModes || modes > maxModes
+		r.tooManyModes = r.tooManyModes || modes > maxModes && p.logMass > least-math.Log(maxModes)
 		return modes > maxModes
 	})
 }

@@ -242,7 +242,7 @@ func (r *run) searchPass() (over bool) {
 		r.effort[widthOf[i]] = fruitfulEffort
 		r.idlePasses = 0
 	}
-	if r.passes == 0 && r.scanLines() {
+	if r.scanLines() {
 		r.idlePasses = 0
 	}
 	for !r.boxed() && len(r.effort) < maxWidths && slices.ContainsFunc(r.places, r.nearEdge) {
