@@ -86,7 +86,8 @@ func (c *Cluster) remembers(witness, other *Coordinator) bool {
 
 // complete waits until every coordinator answers, votes, and has what the leader has.
 func (c *Cluster) complete(ctx context.Context) error {
-	return until(ctx, "all coordinators are complete", func() bool {
+	var lacking api.Member
+	err := until(ctx, "all coordinators are complete", func() bool {
 		for _, co := range c.Coordinators {
 			members, err := co.Client.Members(ctx)
 			if err != nil || len(members.Items) != len(c.Coordinators) {
@@ -94,12 +95,17 @@ func (c *Cluster) complete(ctx context.Context) error {
 			}
 			for _, m := range members.Items {
 				if !m.Healthy || m.Role != api.Voter {
+					lacking = m
 					return false
 				}
 			}
 		}
 		return true
 	})
+	if err != nil {
+		return fmt.Errorf("%w; last incomplete member: %s, %s, %q", err, lacking.Name, lacking.Role, lacking.Message)
+	}
+	return nil
 }
 
 // until waits for a condition.

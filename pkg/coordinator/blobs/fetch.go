@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -208,21 +209,12 @@ func (r *Replicator) repair() {
 	wait := r.retry
 	for {
 		ok := true
-		missing := r.store.Missing()
-		var fetches []*fetch
-		for _, d := range missing {
-			f, err := r.startFetch(d)
+		for some := range slices.Chunk(r.store.Missing(), repairedAtOnce) {
+			all, err := r.repairSome(some)
 			if err != nil {
 				return
 			}
-			fetches = append(fetches, f)
-		}
-		for i, f := range fetches {
-			<-f.done
-			if f.err != nil && r.ctx.Err() == nil && r.store.sought(missing[i], errors.Is(f.err, ErrNotFound)) {
-				ok = false
-				r.log.Warn("blob is missing", "blob", missing[i], "err", f.err)
-			}
+			ok = ok && all
 		}
 		var again <-chan time.Time
 		if ok {
@@ -238,6 +230,30 @@ func (r *Replicator) repair() {
 		case <-again:
 		}
 	}
+}
+
+// repairedAtOnce limits the fetches that repair queues. A node that replays the log misses the blobs of every checkpoint there ever was,
+// and forgoes most of them a moment later.
+const repairedAtOnce = 32
+
+// repairSome fetches those blobs that are still missing, and reports whether none is afterwards. It fails if the replicator is closed.
+func (r *Replicator) repairSome(digests []ledger.Digest) (all bool, err error) {
+	digests = slices.DeleteFunc(digests, func(d ledger.Digest) bool { return !r.store.misses(d) })
+	fetches := make([]*fetch, len(digests))
+	for i, d := range digests {
+		if fetches[i], err = r.startFetch(d); err != nil {
+			return false, err
+		}
+	}
+	all = true
+	for i, f := range fetches {
+		<-f.done
+		if f.err != nil && r.ctx.Err() == nil && r.store.sought(digests[i], errors.Is(f.err, ErrNotFound)) {
+			all = false
+			r.log.Warn("blob is missing", "blob", digests[i], "err", f.err)
+		}
+	}
+	return all, nil
 }
 
 // untilScrub returns how long to wait after a pass that ended at the time last. It is never more than a day, since somebody may have

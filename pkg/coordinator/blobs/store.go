@@ -264,6 +264,13 @@ func (s *Store) Forgo(unneeded func(ledger.Digest) bool) {
 	maps.DeleteFunc(s.missing, func(d ledger.Digest, _ absence) bool { return unneeded(d) })
 }
 
+func (s *Store) misses(digest ledger.Digest) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	_, missing := s.missing[digest]
+	return missing
+}
+
 // sought reports whether a blob is still missing after a search for it. nowhere means that no node has it.
 func (s *Store) sought(digest ledger.Digest, nowhere bool) bool {
 	s.mu.Lock()

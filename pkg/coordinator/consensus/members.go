@@ -178,7 +178,7 @@ func (n *Node) pace(usual time.Duration) time.Duration {
 // care manages the members while this node leads. It records their status in the ledger, makes new members voters when they have kept up
 // with the log, and raises the feature level to that of the oldest program among the voters.
 func (n *Node) care() {
-	steady := map[string]time.Time{} // since when each node without a vote has kept up
+	steady := steadySince{}
 	ticker := time.NewTicker(n.pace(tick))
 	defer ticker.Stop()
 	for {
@@ -200,7 +200,7 @@ func (n *Node) care() {
 	}
 }
 
-func (n *Node) careOnce(ctx context.Context, steady map[string]time.Time) error {
+func (n *Node) careOnce(ctx context.Context, steady steadySince) error {
 	servers, err := n.servers()
 	if err != nil {
 		return err
@@ -215,20 +215,29 @@ func (n *Node) careOnce(ctx context.Context, steady map[string]time.Time) error 
 			delete(steady, string(s.ID))
 			continue
 		}
-		st := statuses[i]
-		if st == nil || st.Nonvoter || st.Missing > 0 || st.Full || st.Applied+mostBehind < last {
-			delete(steady, string(s.ID))
-			continue
-		}
-		since, known := steady[string(s.ID)]
-		if !known {
-			steady[string(s.ID)] = now
-		} else if now.Sub(since) >= n.cfg.PromoteAfter {
+		if steady.mayVote(string(s.ID), statuses[i], last, now, n.cfg.PromoteAfter) {
 			n.log.Info("member becomes a voter", "node", s.ID)
 			errs = append(errs, n.change(ctx, n.raft.AddVoter(s.ID, s.Address, 0, n.enough(ctx))))
 		}
 	}
 	return errors.Join(errs...)
+}
+
+// steadySince has the time since which each node without a vote has kept up with the log.
+type steadySince map[string]time.Time
+
+// mayVote records a node's status, and reports whether it has kept up for so long and has all blobs. A missing blob does not restart that
+// time: while checkpoints are written, a node is often still fetching the latest one.
+func (s steadySince) mayVote(name string, st *status, last uint64, now time.Time, after time.Duration) bool {
+	if st == nil || st.Nonvoter || st.Full || st.Applied+mostBehind < last {
+		delete(s, name)
+		return false
+	}
+	since, known := s[name]
+	if !known {
+		s[name] = now
+	}
+	return known && st.Missing == 0 && now.Sub(since) >= after
 }
 
 // tell updates the ledger's list of coordinators.

@@ -3,6 +3,7 @@ package consensus
 import (
 	"errors"
 	"testing"
+	"time"
 
 	"github.com/hashicorp/raft"
 
@@ -88,5 +89,14 @@ func TestARemovedMemberGetsNoVoteAndRaisesNoTerm(t *testing.T) {
 	c.experiment("z")
 	if got := removed.raft.LastIndex(); got != last.Index { // a leader begins with an entry
 		t.Errorf("the log of the removed member ends at %d, want still %d", got, last.Index)
+	}
+}
+
+func TestFrequentCheckpointsDoNotKeepAMemberFromVoting(t *testing.T) {
+	steady := steadySince{}
+	for second, st := range []*status{{}, nil, {}, {Missing: 2}, {}, {Missing: 1}, {}} {
+		if got := steady.mayVote("c", st, 0, time.Unix(int64(second), 0), 3*time.Second); got != (second == 6) {
+			t.Errorf("second %d: may vote: %v, want it once the member has answered for three seconds and has all blobs", second, got)
+		}
 	}
 }
