@@ -150,7 +150,7 @@ func build(cfg *experiment.Config, o Own, given *Constants, facts *Facts, rows b
 	}
 	cfg = cfg.Clone()
 	cfg.Complete(n)
-	cfg.CompleteTable(n, data.Dim)
+	cfg.CompleteTable(n, normalDim(cfg, data))
 	p.Config, p.Steps = cfg, cfg.TotalSteps(n)
 	kept := sync.OnceValues(func() ([]checkpoint.Tensor, error) {
 		f, err := p.Facts()

@@ -1,6 +1,7 @@
 package evaluation
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -10,6 +11,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/data/categorical"
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
@@ -51,6 +53,7 @@ const (
 	whiteningMean   = constantsPrefix + "whitening.mean"
 	whiteningMatrix = constantsPrefix + "whitening.matrix" // [dim, dim], or [dim] of a diagonal
 	transformKey    = constantsPrefix + "transform"        // JSON; as bytes in a tensor, which earlier versions refuse
+	discreteKey     = constantsPrefix + "base.discrete"    // JSON, like the transform
 	fittedKey       = constantsPrefix + "fitted"
 	dataShift       = constantsPrefix + "data.shift"
 	dataScale       = constantsPrefix + "data.scale"
@@ -99,11 +102,12 @@ func (c Constants) tensors() []checkpoint.Tensor {
 	add(baseLogs, c.Sites)
 	add(fittedKey, c.Fitted)
 	if q := c.Mixture; q != nil {
-		shape := []int{len(q.Factors), q.Dim()}
-		if len(q.Factors[0]) > q.Dim() {
-			shape = append(shape, q.Dim())
+		real := len(q.Means[0])
+		shape := []int{len(q.Factors), real}
+		if len(q.Factors[0]) > real {
+			shape = append(shape, real)
 		}
-		out = append(out, checkpoint.Tensor{Name: baseMeans, Shape: []int{len(q.Means), q.Dim()}, Data: slices.Concat(q.Means...)},
+		out = append(out, checkpoint.Tensor{Name: baseMeans, Shape: []int{len(q.Means), real}, Data: slices.Concat(q.Means...)},
 			checkpoint.Tensor{Name: baseFactors, Shape: shape, Data: slices.Concat(q.Factors...)})
 		mean, w := q.Whitening()
 		add(whiteningMean, mean)
@@ -112,6 +116,10 @@ func (c Constants) tensors() []checkpoint.Tensor {
 		add(baseWeights, q.Weights)
 		add(baseShares, q.Shares)
 		add(baseWidths, q.Widths)
+		if q.Discrete != nil {
+			text, _ := json.Marshal(q.Discrete) // cannot fail, since all numbers are finite
+			out = append(out, checkpoint.Tensor{Name: discreteKey, Shape: []int{len(text)}, Data: text})
+		}
 	}
 	if c.transform != nil {
 		text, _ := json.Marshal(c.transform) // cannot fail, since all numbers are finite
@@ -123,17 +131,26 @@ func (c Constants) tensors() []checkpoint.Tensor {
 // ofMixture has the names of the lists whose length is not the dimension.
 var ofMixture = []string{baseWeights, baseShares, baseWidths}
 
-// takeMixture makes a mixture from its lists; nil if there are none.
-func takeMixture(found map[string][]float64, dim int) (*models.NormalMixture, error) {
+// takeMixture makes a mixture from its lists and the JSON of its discrete columns, which may be empty; nil if there are none.
+func takeMixture(found map[string][]float64, discreteText []byte, dim int) (*models.NormalMixture, error) {
 	k := len(found[baseWeights])
 	if k == 0 || dim == 0 {
 		return nil, nil
+	}
+	var discrete *categorical.Model
+	if len(discreteText) > 0 {
+		var read categorical.Model
+		if err := cmp.Or(json.Unmarshal(discreteText, &read), read.Validate(k, dim)); err != nil {
+			return nil, fmt.Errorf("%s: %w", discreteKey, err)
+		}
+		discrete = read.Prepared()
+		dim = max(1, len(discrete.Real()))
 	}
 	means, factors := found[baseMeans], found[baseFactors]
 	if len(means) != k*dim || len(factors) != k*dim && len(factors) != k*dim*dim {
 		return nil, fmt.Errorf("%s, %s: %d and %d numbers for %d components of %d coordinates", baseMeans, baseFactors, len(means), len(factors), k, dim)
 	}
-	q := &models.NormalMixture{Weights: found[baseWeights], Shares: found[baseShares], Widths: found[baseWidths],
+	q := &models.NormalMixture{Weights: found[baseWeights], Shares: found[baseShares], Widths: found[baseWidths], Discrete: discrete,
 		Means: slices.Collect(slices.Chunk(means, dim)), Factors: slices.Collect(slices.Chunk(factors, len(factors)/k))}
 	if err := q.Validate(); err != nil {
 		return nil, fmt.Errorf("%s: %w", baseKey, err)
@@ -155,6 +172,9 @@ func (c Constants) metadata() map[string]string {
 	}
 	if c.transform != nil {
 		out[constantsPrefix+"energy"] = strings.Replace(out[constantsPrefix+"energy"], "/ temperature, z = (x - data.shift) * data.scale", "- log |det dz/dx|, z = transform(x)", 1)
+	}
+	if c.Mixture != nil && c.Mixture.Discrete != nil {
+		out[constantsPrefix+"energy"] += "; N is of the real coordinates, times the density of the others by base.discrete, which f gets rounded"
 	}
 	if c.Sites != nil {
 		out[baseKey] = "sites"
@@ -193,14 +213,14 @@ func TakeConstants(tensors []checkpoint.Tensor, metadata map[string]string) (res
 		}
 		found[name] = values
 	}
-	transform := []byte(metadata[transformKey])
+	texts := map[string][]byte{transformKey: []byte(metadata[transformKey]), discreteKey: []byte(metadata[discreteKey])}
 	for _, t := range tensors {
 		if !strings.HasPrefix(t.Name, constantsPrefix) {
 			rest = append(rest, t)
 			continue
 		}
-		if text, is := t.Data.([]byte); is && t.Name == transformKey {
-			transform = text
+		if text, is := t.Data.([]byte); is && (t.Name == transformKey || t.Name == discreteKey) {
+			texts[t.Name] = text
 			continue
 		}
 		switch values := t.Data.(type) {
@@ -219,14 +239,14 @@ func TakeConstants(tensors []checkpoint.Tensor, metadata map[string]string) (res
 	if found[baseMean] != nil || found[baseStd] != nil {
 		c.Base = &models.Gaussian{Mean: found[baseMean], Std: found[baseStd]}
 	}
-	if c.Mixture, err = takeMixture(found, len(c.Data.Scale)); err != nil {
+	if c.Mixture, err = takeMixture(found, texts[discreteKey], len(c.Data.Scale)); err != nil {
 		return nil, nil, err
 	}
 	if c.Mixture != nil {
 		q := c.Mixture.Moments()
 		c.Base = &q
 	}
-	if len(transform) > 0 {
+	if transform := texts[transformKey]; len(transform) > 0 {
 		if c.transform, err = columns.Parse(transform, len(c.Data.Scale)); err != nil {
 			return nil, nil, fmt.Errorf("%s: %w", transformKey, err)
 		}
@@ -246,7 +266,7 @@ func (c *Constants) validate() error {
 		}
 	}
 	for _, t := range c.tensors() {
-		if len(t.Shape) == 1 && !slices.Contains(ofMixture, t.Name) && t.Name != fittedKey && t.Name != transformKey && t.Shape[0] != len(c.Data.Scale) {
+		if len(t.Shape) == 1 && !slices.Contains(ofMixture, t.Name) && t.Name != fittedKey && t.Name != transformKey && t.Name != discreteKey && t.Shape[0] != len(c.Data.Scale) {
 			errs = append(errs, fmt.Errorf("%s: %d numbers, want %d as %s has", t.Name, t.Shape[0], len(c.Data.Scale), dataScale))
 		}
 	}
@@ -315,6 +335,6 @@ func sameMixture(a, b *models.NormalMixture) bool {
 	near := func(a, b []float64) bool {
 		return slices.EqualFunc(a, b, func(x, y float64) bool { return math.Abs(x-y) <= 1e-9*(1+math.Abs(x)) })
 	}
-	return near(a.Weights, b.Weights) && near(a.Shares, b.Shares) && near(a.Widths, b.Widths) &&
+	return reflect.DeepEqual(a.Discrete, b.Discrete) && near(a.Weights, b.Weights) && near(a.Shares, b.Shares) && near(a.Widths, b.Widths) &&
 		near(slices.Concat(a.Means...), slices.Concat(b.Means...)) && near(slices.Concat(a.Factors...), slices.Concat(b.Factors...))
 }

@@ -117,6 +117,9 @@ func (p *Parts) fitBaselines(ctx context.Context, clean *datasets.Dataset, test 
 	if p.sites != nil || p.Data.N() < baseline.MinRows || ctx.Err() != nil {
 		return nil, nil
 	}
+	if p.Mixture != nil && p.Mixture.Discrete != nil { // normal distributions cannot compete for indicators
+		return nil, nil
+	}
 	dim := p.Data.Dim
 	work := baselineWorkShare * p.trainingGradients(steps) * float64(models.NumParams(p.Network))
 	o := baseline.Options{Seed: p.Config.Seed, Work: min(max(work, baseline.MinWork), maxBaselineWork)}

@@ -210,6 +210,9 @@ func (p *Parts) evaluate(ctx context.Context, b *backend.Backend, l engine.Learn
 		if k == 1 {
 			ev.Base = "a normal distribution"
 		}
+		if q.Discrete != nil {
+			ev.Base += " with a tree of the discrete columns"
+		}
 		ev.Transforms = p.transforms()
 	}
 	p.TrimMemory()

@@ -84,7 +84,7 @@ func (p realSpace) exact(_ *backend.Backend, _ trainedState, ev *Evaluation, l e
 // integrable reports whether log Z can be computed on a grid: in one or two dimensions, unless the density has peaks that are much narrower
 // than the data.
 func (p *Parts) integrable() bool {
-	if p.Data.Space.Discrete() || p.Data.Dim > 2 {
+	if p.Data.Space.Discrete() || p.Data.Dim > 2 || p.Mixture != nil && p.Mixture.Discrete != nil {
 		return false
 	}
 	if p.Mixture == nil {

@@ -13,6 +13,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/mixtures"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
@@ -30,7 +31,7 @@ func (p *Parts) fitMixture() (err error) {
 		p.Mixture, err = p.earlierMixture()
 		return err
 	}
-	o := tablefit.Options{Seed: p.Config.Seed, Components: *m.Components, Transform: m.Transform == "auto"}
+	o := tablefit.Options{Seed: p.Config.Seed, Components: *m.Components, Transform: m.Transform == "auto", Discrete: m.Categories == "discrete"}
 	n := min(d.N(), mostFittedRows, max(1, atOnce/d.Dim))
 	rows := make([]float64, n*d.Dim)
 	for i := range n {
@@ -53,6 +54,16 @@ func (p *Parts) fitMixture() (err error) {
 	}
 	p.Mixture, p.transform = base.Mixture, base.Transform
 	return nil
+}
+
+// normalDim is the dimension that decides how many components a table can afford. A discrete column costs little, but a table that has
+// some is never one of few dimensions.
+func normalDim(cfg *experiment.Config, d *datasets.Dataset) int {
+	const minMixed = 4
+	if cfg.Model.Categories != "discrete" || d.Categories == nil {
+		return d.Dim
+	}
+	return max(minMixed, d.Dim-len(categoryColumns(d)))
 }
 
 // earlierMixture fits the mixture of model.components: 0, to the training rows including those that judge the network.

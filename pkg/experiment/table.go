@@ -68,7 +68,10 @@ func (c *Config) fillCorrection() {
 	if m.Transform == "auto" && c.takesMissing() {
 		fill(c, "data.missing", &c.Data.Missing, "keep")
 	}
-	fill(c, "model.hidden", &m.Hidden, []int{96, 96, 96})
+	if m.Transform == "auto" && len(c.Data.Categories) > 0 { // other experiments stay readable for earlier replicas
+		fill(c, "model.categories", &m.Categories, "discrete")
+	}
+	fill(c, "model.hidden", &m.Hidden, pick(m.Categories == "discrete", []int{48}, []int{96, 96, 96})) // a deep one memorises indicators
 	fill(c, "model.waves", &m.Waves, new(byTable))
 	fill(c, "loss.energy_penalty", &c.Loss.EnergyPenalty, 0.003)
 	if !c.isSet("train.batch", c.Train.Batch) && c.Buffer.Size == 0 { // the size of a buffer must fit the chains
@@ -109,10 +112,13 @@ func (c *Config) waitsForTable() bool {
 func (c *Config) CompleteTable(rows, dim int) {
 	if n := c.Model.Components; n != nil && *n == byTable {
 		// Full covariances of K components need K·dim² multiplications for each row, and in each step of a chain.
-		c.Model.Components = new(max(1, min(pick(rows > 4000, 8*dim*dim, 128), 128, 1<<15/(dim*dim))))
+		// Wide tables may take more, since a missing cluster costs them many nats.
+		affordable := max(1<<15/(dim*dim), min(32, 1<<18/(dim*dim)))
+		c.Model.Components = new(max(1, min(pick(rows > 4000, 8*dim*dim, 128), 128, affordable)))
 	}
 	if c.Optimizer.WeightDecay == byTable {
-		c.Optimizer.WeightDecay = pick(dim <= 3, 0, math.Round(200*min(1, 20_000/float64(max(1, rows))))/1000)
+		thousandths := pick(c.Model.Categories == "discrete", 1000.0, 200)
+		c.Optimizer.WeightDecay = pick(dim <= 3, 0, math.Round(thousandths*min(1, 20_000/float64(max(1, rows))))/1000)
 	}
 }
 
@@ -138,6 +144,10 @@ func (c *Config) validateTable() []error {
 		return []error{errors.New("data.missing: keep needs the default model of tables, with model.transform: auto, whose mixture draws the gaps: use that model, or data.missing: drop")}
 	case m.Base != "mixture" && (m.Components != nil || m.Transform != "") && m.Kind == "mlp":
 		return []error{fmt.Errorf("model.components, model.transform: for base: mixture, and the base is %s: leave them out", m.Base)}
+	case m.Categories != "" && m.Categories != "discrete" && m.Categories != "continuous":
+		return []error{fmt.Errorf("model.categories: %q, want discrete or continuous", m.Categories)}
+	case m.Categories == "discrete" && m.Transform != "auto":
+		return []error{errors.New("model.categories: discrete needs the default model of tables, with model.transform: auto: leave it out")}
 	case m.Base != "mixture":
 		return nil
 	case m.Components != nil && (*m.Components < 0 || *m.Components > mostComponents):

@@ -12,8 +12,8 @@ func (s Spec) drawCount(rows int) int {
 	if s.Space.Discrete() {
 		return rows * s.Space.Sites
 	}
-	if _, ok := s.Reference.(*models.NormalMixture); ok {
-		return samplers.NormalCount(rows, s.dim()) + 2*rows
+	if q, ok := s.Reference.(*models.NormalMixture); ok {
+		return samplers.NormalCount(rows, s.dim()) + q.Uniforms()*rows
 	}
 	return samplers.NormalCount(rows, s.dim())
 }
@@ -25,7 +25,7 @@ func (s Spec) draw(source *samplers.Source, rows int, reference models.Density) 
 		return q.Distribution(u, rows).Draw(u)
 	}
 	if q, ok := reference.(*models.NormalMixtureNodes); ok {
-		return q.FromNormal(source.Normal(rows, s.dim()), source.Uniform(rows, 2))
+		return q.FromNormal(source.Normal(rows, s.dim()), source.Uniform(rows, s.Reference.(*models.NormalMixture).Uniforms()))
 	}
 	q, z := reference.(*models.GaussianNodes), source.Normal(rows, s.dim())
 	if box, walled := s.Sampler.Bounds(); walled {

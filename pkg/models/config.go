@@ -32,6 +32,7 @@ type Config struct {
 	Bound        *float64 `yaml:"bound,omitempty"`         // mlp: |f| stays below it; 0 for no bound
 	Components   *int     `yaml:"components,omitempty"`    // mlp with base: mixture: its largest number of components
 	Transform    string   `yaml:"transform,omitempty"`     // mlp with base: mixture: auto or none, for the columns
+	Categories   string   `yaml:"categories,omitempty"`    // mlp with transform: auto: discrete or continuous
 
 	Image    []int `yaml:"image,flow,omitempty"`    // conv: channels, height and width of a state
 	Channels []int `yaml:"channels,flow,omitempty"` // conv: channels of each stage

@@ -9,6 +9,7 @@ import (
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/mat"
 
+	"github.com/kelvin-ebm/kelvin/internal/data/categorical"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 )
 
@@ -25,13 +26,22 @@ type NormalMixture struct {
 	Factors [][]float64
 	Shares  []float64 // p, [J], of sum 1
 	Widths  []float64 // s, [J]
+
+	// Discrete has the probabilities of a table's discrete columns in each component; nil for none. Means and Factors then describe only
+	// the real coordinates of a state. Kelvin's fit sets it, and its type is not part of the API.
+	Discrete *categorical.Model
 }
 
 // Dim is the number of coordinates.
-func (q *NormalMixture) Dim() int { return len(q.Means[0]) }
+func (q *NormalMixture) Dim() int {
+	if q.Discrete != nil {
+		return q.Discrete.Dim
+	}
+	return len(q.Means[0])
+}
 
 // diagonal reports whether the covariances are diagonal.
-func (q *NormalMixture) diagonal() bool { return len(q.Factors[0]) == q.Dim() }
+func (q *NormalMixture) diagonal() bool { return len(q.Factors[0]) == len(q.Means[0]) }
 
 // Validate reports every fault, each by its key.
 func (q *NormalMixture) Validate() error {
@@ -88,6 +98,11 @@ func (q *NormalMixture) logScale(k int) float64 {
 
 // LogProb is log q(x) on the host.
 func (q *NormalMixture) LogProb(x []float64) float64 {
+	var discrete []float64
+	if d := q.Discrete; d != nil {
+		discrete = d.LogDensities(x)
+		q, x = q.normals(), d.RealPart(x)
+	}
 	dim := q.Dim()
 	terms, z := make([]float64, 0, len(q.Weights)*len(q.Widths)), make([]float64, dim)
 	for k, w := range q.Weights {
@@ -103,6 +118,9 @@ func (q *NormalMixture) LogProb(x []float64) float64 {
 			square += float64(z[i] * z[i])
 		}
 		scale := math.Log(w) + q.logScale(k)
+		if discrete != nil {
+			scale += discrete[k]
+		}
 		for j, s := range q.Widths {
 			terms = append(terms, scale+math.Log(q.Shares[j])-float64(dim)*math.Log(s)-square/(2*s*s))
 		}
@@ -113,7 +131,19 @@ func (q *NormalMixture) LogProb(x []float64) float64 {
 // Draw draws one state. uniform returns numbers in [0, 1), normal returns standard normals.
 func (q *NormalMixture) Draw(uniform, normal func() float64, into []float64) {
 	k, j := chosen(q.Weights, uniform()), chosen(q.Shares, uniform())
-	dim, z := q.Dim(), make([]float64, q.Dim())
+	if q.Discrete == nil {
+		q.drawNormal(k, j, normal, into)
+		return
+	}
+	real := make([]float64, len(q.Means[k]))
+	q.drawNormal(k, j, normal, real)
+	q.Discrete.Given(k, nil).Draw(uniform, normal, real, into)
+}
+
+// drawNormal draws the real coordinates from component k at width j.
+func (q *NormalMixture) drawNormal(k, j int, normal func() float64, into []float64) {
+	dim := len(q.Means[k])
+	z := make([]float64, dim)
 	for i := range z {
 		z[i] = q.Widths[j] * normal()
 	}
@@ -139,6 +169,9 @@ func chosen(shares []float64, u float64) int {
 
 // Moments returns the means and standard deviations.
 func (q *NormalMixture) Moments() Gaussian {
+	if q.Discrete != nil {
+		return q.mixedMoments()
+	}
 	dim, wide := q.Dim(), q.square()
 	out := Gaussian{Mean: make([]float64, dim), Std: make([]float64, dim)}
 	for k, w := range q.Weights {
@@ -233,6 +266,7 @@ func inverseOf(lower []float64, dim int) []float64 {
 // Kind returns a mixture with the same number of components and widths, without their values, see [Packed].
 func (q *NormalMixture) Kind() Density {
 	k := &NormalMixture{Weights: make([]float64, len(q.Weights)), Shares: make([]float64, len(q.Shares)), Widths: make([]float64, len(q.Widths))}
+	k.Discrete = q.Discrete // constants of the graph
 	for i := range q.Means {
 		k.Means, k.Factors = append(k.Means, make([]float64, len(q.Means[i]))), append(k.Factors, make([]float64, len(q.Factors[i])))
 	}
@@ -247,6 +281,9 @@ func (q *NormalMixture) LogDensity(x *Node) *Node {
 // Packed returns the numbers that [NormalMixtureNodes] reads, in its order. Means are relative to the overall mean, since differences of
 // large numbers lose their digits in float32.
 func (q *NormalMixture) Packed() []float32 {
+	if q.Discrete != nil {
+		return q.normals().Packed()
+	}
 	dim, centre := q.Dim(), q.Moments().Mean
 	a, inverse := q.shape(false)
 	var means, offsets, logs []float64
@@ -290,6 +327,11 @@ func (q *NormalMixture) Packed() []float32 {
 
 // Unpacked returns a *[NormalMixtureNodes].
 func (q *NormalMixture) Unpacked(packed *Node) Density {
+	if q.Discrete != nil {
+		l := q.normals().Unpacked(packed).(*NormalMixtureNodes)
+		l.discrete = &discreteNodes{q.Discrete}
+		return l
+	}
 	dim, k, j, at := q.Dim(), len(q.Means), len(q.Widths), 0
 	take := func(dims ...int) *Node {
 		size := 1
@@ -321,6 +363,7 @@ func (q *NormalMixture) Unpacked(packed *Node) Density {
 type NormalMixtureNodes struct {
 	dim, components int
 	diagonal        bool
+	discrete        *discreteNodes // nil without discrete columns; with them, dim counts the real coordinates
 
 	centre                  *Node // [1, dim], the origin of the coordinates
 	shape, inverse          *Node // A and A⁻¹, see [NormalMixture]: [dim, dim], or [1, dim] of a diagonal
@@ -346,16 +389,35 @@ func (l *NormalMixtureNodes) each(x, matrix *Node, n int) *Node {
 
 // LogDensity builds log q(x), normalised: x [batch, dim] → [batch].
 func (l *NormalMixtureNodes) LogDensity(x *Node) *Node {
+	if d := l.discrete; d != nil {
+		each, common := d.logDensities(x)
+		return Add(l.logNormals(d.realPart(x), Add(l.logs, ExpandAxes(each, -1))), common)
+	}
+	return l.logNormals(x, l.logs)
+}
+
+// logNormals is LogDensity of the real coordinates, for terms with the log densities logs [batch or 1, K, J] at their centres.
+func (l *NormalMixtureNodes) logNormals(x, logs *Node) *Node {
 	analytic{"mixture base", l.dim}.check(x)
 	batch := x.Shape().Dimensions[0]
 	z := Sub(l.each(Sub(x, l.centre), l.whiten, l.components), l.offsets)
 	square := ReduceSum(Reshape(Square(z), batch, l.components, l.dim), -1) // [batch, K]
-	terms := Sub(l.logs, Div(ExpandAxes(square, -1), MulScalar(Square(l.widths), 2)))
+	terms := Sub(logs, Div(ExpandAxes(square, -1), MulScalar(Square(l.widths), 2)))
 	return logSumExp(Reshape(terms, batch, -1))
 }
 
-// FromNormal turns standard normals z [batch, dim] into draws, with two uniform numbers for each row, u [batch, 2].
+// FromNormal turns standard normals z [batch, dim] into draws, with uniform numbers u [batch, [NormalMixture.Uniforms]].
 func (l *NormalMixtureNodes) FromNormal(z, u *Node) *Node {
+	d := l.discrete
+	if d == nil {
+		return l.drawNormals(z, u)
+	}
+	component := within(Slice(u, AxisRange(), AxisElem(0)), l.weightEdges)
+	return Add(d.joined(l.drawNormals(d.realPart(z), u), z, categorical.Noise), d.draw(component, Slice(u, AxisRange(), AxisRange(2))))
+}
+
+// drawNormals is FromNormal for the real coordinates.
+func (l *NormalMixtureNodes) drawNormals(z, u *Node) *Node {
 	batch := z.Shape().Dimensions[0]
 	component := within(Slice(u, AxisRange(), AxisElem(0)), l.weightEdges)                             // [batch, K]
 	width := within(Slice(u, AxisRange(), AxisElem(1)), l.shareEdges)                                  // [batch, J]
@@ -377,10 +439,20 @@ func within(u, edges *Node) *Node {
 }
 
 // Round converts states to coordinates in which the components are about round.
-func (l *NormalMixtureNodes) Round(x *Node) *Node { return l.each(Sub(x, l.centre), l.inverse, 1) }
+func (l *NormalMixtureNodes) Round(x *Node) *Node {
+	if d := l.discrete; d != nil {
+		return d.joined(l.each(Sub(d.realPart(x), l.centre), l.inverse, 1), x, 1/categorical.Noise)
+	}
+	return l.each(Sub(x, l.centre), l.inverse, 1)
+}
 
 // Unround is the inverse of Round.
-func (l *NormalMixtureNodes) Unround(z *Node) *Node { return Add(l.each(z, l.shape, 1), l.centre) }
+func (l *NormalMixtureNodes) Unround(z *Node) *Node {
+	if d := l.discrete; d != nil {
+		return d.joined(Add(l.each(d.realPart(z), l.shape, 1), l.centre), z, categorical.Noise)
+	}
+	return Add(l.each(z, l.shape, 1), l.centre)
+}
 
 // WithMixture is [WithBase] for a mixture as the base.
 func WithMixture(f Energy, q *NormalMixture) Energy { return like(f, based{f, q}) }
@@ -388,6 +460,9 @@ func WithMixture(f Energy, q *NormalMixture) Energy { return like(f, based{f, q}
 // Whitening returns the mean m and the matrix W, [dim·dim], or its diagonal, [dim], that [Whitened] uses. All are float32 numbers, since their
 // other digits depend on the architecture.
 func (q *NormalMixture) Whitening() (centre, w []float64) {
+	if q.Discrete != nil {
+		return q.mixedWhitening()
+	}
 	_, w = q.shape(true)
 	return backend.Single(q.Moments().Mean), backend.Single(w)
 }
@@ -397,6 +472,9 @@ func (q *NormalMixture) Whitening() (centre, w []float64) {
 func Whitened(f Energy, q *NormalMixture) Energy {
 	w := whitened{f: f, dim: q.Dim()}
 	w.centre, w.matrix = q.Whitening()
+	if q.Discrete != nil {
+		w.real = realMask(q.Discrete)
+	}
 	return like(f, w)
 }
 
@@ -404,6 +482,7 @@ type whitened struct {
 	f              Energy
 	dim            int
 	centre, matrix []float64
+	real           []float64 // see realMask; nil without discrete columns
 }
 
 func (w whitened) Dim() int        { return w.f.Dim() }
@@ -415,6 +494,9 @@ func (w whitened) Energy(x *Node, weights []*Node) *Node { return w.Prepare(weig
 func (w whitened) Prepare(weights []*Node) Fn {
 	f := At(w.f, weights)
 	return func(x *Node) *Node {
+		if w.real != nil {
+			x = withoutNoise(x, w.real)
+		}
 		z := Sub(x, constRow(x, w.centre))
 		if len(w.matrix) == w.dim {
 			return f(Mul(z, constRow(x, w.matrix)))

@@ -46,7 +46,7 @@ func frequencies(q *NormalMixture) Init {
 		factors := map[int]*mat.Cholesky{}
 		for range n {
 			row := stream.Normals(dim)
-			if q != nil {
+			if q != nil && q.Discrete == nil {
 				k := chosen(q.Weights, stream.Float64())
 				if factors[k] == nil {
 					factors[k] = q.within(k)

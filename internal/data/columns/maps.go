@@ -15,6 +15,7 @@ const (
 	Linear       Kind = "linear"        // standardises
 	Log          Kind = "log"           // a logarithm, shifted or mirrored so that the column has no skewness
 	NormalScores Kind = "normal_scores" // gives the column a standard normal distribution
+	Quantiles    Kind = "quantiles"     // normal scores with knots at evenly spaced ranks, for a column with many peaks
 )
 
 // Map is an increasing map z(x) of the real line onto itself. It is linear between its knots. Beyond the last knot it is
@@ -72,6 +73,9 @@ func Fit(kind Kind, f Form, values []float64) (m Map, ok bool) {
 		m.Kind = Linear
 	case kind == Log:
 		m = logarithm(spread)
+	case kind == Quantiles:
+		m = normalScores(spread, append(ends, evenRanks(spread)...))
+		m.Kind = Quantiles
 	default:
 		m = normalScores(spread, ends)
 	}
@@ -175,6 +179,15 @@ func logarithm(sorted []float64) Map {
 		m.Z[k] = (m.Z[k] - mean) / std
 	}
 	return m
+}
+
+// evenRanks returns 2√n of n sorted values. The search of normalScores misses a comb of peaks, since no single knot gains much there.
+func evenRanks(sorted []float64) (knots []float64) {
+	step := max(10, int(math.Sqrt(float64(len(sorted)))/2))
+	for i := step; i < len(sorted)-step; i += step {
+		knots = append(knots, sorted[i])
+	}
+	return knots
 }
 
 // normalScores returns a map through some of the points (value, normal quantile of its rank). The values in forced are knots. Others are

@@ -23,6 +23,8 @@ type Number struct {
 	Std float64 `json:"std"` // of the training rows, see [Std]
 	Form
 	Map
+	// Levels has the values of a flag or a code, increasing; nil for other columns. Its coordinate is then their index, not Map's.
+	Levels []float64 `json:"levels,omitempty"`
 }
 
 // Category is a column of categories, which a row has as indicators: 1 for its value and 0 for the others, perhaps with noise of up to ½.
@@ -35,6 +37,8 @@ type Category struct {
 	At     int       `json:"at"`     // index of the first indicator in a row
 	Order  []int     `json:"order"`  // the values, the rarest first
 	Shares []float64 `json:"shares"` // of the values in this order, each among the rows that have none of the earlier ones
+	// Discrete says that the coordinates are the indicators themselves, as package categorical describes, without stick breaking.
+	Discrete bool `json:"discrete,omitempty"`
 }
 
 // FitCategory describes a column of categories from the number of rows with each value. Unseen values get half a row.
@@ -100,6 +104,8 @@ func (t *Transform) validate() error {
 			return fmt.Errorf("numbers[%d].at: %d, want each of 0 to %d once", i, n.At, len(taken)-1)
 		case len(n.X) < 2 || len(n.X) != len(n.Z) || !increasing(n.X) || !increasing(n.Z):
 			return fmt.Errorf("numbers[%d]: %d and %d knots, want as many x as z, at least 2, increasing", i, len(n.X), len(n.Z))
+		case n.Levels != nil && (len(n.Levels) == 0 || !increasing(n.Levels)):
+			return fmt.Errorf("numbers[%d].levels: %v, want at least one, increasing", i, n.Levels)
 		case n.Step < 0 || n.Width < 0 || !(n.Std > 0):
 			return fmt.Errorf("numbers[%d]: step %g, width %g and std %g, want at least 0, and the last above", i, n.Step, n.Width, n.Std)
 		}
@@ -135,6 +141,10 @@ func (t *Transform) Forward(z, row, noise []float64) (logJacobian float64) {
 
 // Forward returns the coordinate of the value x and the slope there. noise is that of [Transform.Forward].
 func (n *Number) Forward(x float64, noise []float64) (z, slope float64) {
+	if n.Levels != nil {
+		z, logSlope := withNoise(float64(n.Level(x)), noise, n.At)
+		return z, math.Exp(logSlope) * n.withinLevel(x)
+	}
 	if noise != nil {
 		x += float64(n.Interval(x) * (noise[n.At] - 0.5))
 	}
@@ -144,6 +154,9 @@ func (n *Number) Forward(x float64, noise []float64) (z, slope float64) {
 
 // Forward is [Transform.Forward] for the coordinates of this column.
 func (c *Category) Forward(z, row, noise []float64) (logJacobian float64) {
+	if c.Discrete {
+		return c.forwardDiscrete(z, row, noise)
+	}
 	c.each(row, noise, func(at int, coordinate, length float64) {
 		z[at] = coordinate
 		logJacobian += math.Log(length) + 0.5*(coordinate*coordinate+math.Log(2*math.Pi))
@@ -176,8 +189,15 @@ func (t *Transform) Gradient(g, row []float64) {
 		n := &t.Numbers[i]
 		_, slope, bend := n.Map.At(row[n.At])
 		g[n.At] = g[n.At]*slope + bend
+		if n.Levels != nil {
+			g[n.At] = 0
+		}
 	}
 	for i := range t.Categories {
+		if c := &t.Categories[i]; c.Discrete {
+			clear(g[c.At:][:len(c.Order)])
+			continue
+		}
 		t.Categories[i].each(row, nil, func(at int, z, length float64) {
 			g[at] = (g[at] + z) * length * math.Sqrt(2*math.Pi) * math.Exp(0.5*z*z)
 		})
@@ -189,13 +209,20 @@ func (t *Transform) Gradient(g, row []float64) {
 func (t *Transform) Record(row, z []float64) {
 	for i := range t.Numbers {
 		n := &t.Numbers[i]
-		row[n.At] = n.Recorded(n.Inverse(z[n.At]))
+		row[n.At] = n.Inverse(z[n.At])
+		if n.Levels == nil {
+			row[n.At] = n.Recorded(row[n.At])
+		}
 	}
 	for i := range t.Categories {
 		c := &t.Categories[i]
 		has := c.Order[len(c.Order)-1]
 		for k, value := range c.Order {
-			if z[c.At+value] > mathext.NormalQuantile(1-c.Shares[k]) {
+			threshold := 0.5
+			if !c.Discrete {
+				threshold = mathext.NormalQuantile(1 - c.Shares[k])
+			}
+			if z[c.At+value] > threshold {
 				has = value
 				break
 			}
@@ -216,6 +243,11 @@ func (t *Transform) Box(row []float64, gaps []bool) (lo, hi []float64, logScale 
 			continue
 		}
 		x, width := row[n.At], n.Interval(row[n.At])
+		if n.Levels != nil {
+			lo[n.At], hi[n.At] = float64(n.Level(x))-0.5, float64(n.Level(x))+0.5
+			logScale += math.Log(n.withinLevel(x))
+			continue
+		}
 		var slope float64
 		lo[n.At], slope, _ = n.Map.At(x - width/2)
 		if hi[n.At], _, _ = n.Map.At(x + width/2); hi[n.At]-lo[n.At] > 1e-9 { // the length of a shorter one would be mostly rounding
@@ -226,6 +258,13 @@ func (t *Transform) Box(row []float64, gaps []bool) (lo, hi []float64, logScale 
 	}
 	for _, c := range t.Categories {
 		if gaps != nil && gaps[c.At] {
+			continue
+		}
+		if c.Discrete {
+			c.forwardDiscrete(hi, row, nil)
+			for j := c.At; j < c.At+len(c.Order); j++ {
+				lo[j], hi[j] = hi[j]-0.5, hi[j]+0.5
+			}
 			continue
 		}
 		has := c.Value(row)

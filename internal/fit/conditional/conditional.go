@@ -16,6 +16,7 @@ import (
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/mathext"
 
+	"github.com/kelvin-ebm/kelvin/internal/data/categorical"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -27,13 +28,13 @@ type Box struct{ Lo, Hi []float64 }
 // Mixture is a mixture with its covariances. Several goroutines may use it.
 type Mixture struct {
 	q           *models.NormalMixture
-	dim         int
+	dim         int         // real coordinates
 	covariances [][]float64 // [K][dim·dim]; nil if they are diagonal
 }
 
 // New prepares a mixture, which must not change afterwards.
 func New(q *models.NormalMixture) *Mixture {
-	m := &Mixture{q: q, dim: q.Dim()}
+	m := &Mixture{q: q, dim: len(q.Means[0])}
 	if len(q.Factors[0]) == m.dim {
 		return m
 	}
@@ -74,11 +75,21 @@ type Given struct {
 	squares []float64 // squared Mahalanobis distance of the known coordinates on that path, [K·J]
 	tilts   []float64 // added to the log weights of each component, [K]; nil for none
 	normals []float64 // [dim], of the latest path
+
+	discrete []*categorical.Given // for each component; nil without discrete columns, which box does not have
 }
 
 // Given returns the mixture within a box. It takes about K·dim³/6 multiplications.
 func (m *Mixture) Given(box Box) *Given {
 	g := &Given{Mixture: m, box: box, exact: true, normals: make([]float64, m.dim)}
+	if d := m.q.Discrete; d != nil {
+		known := valuesIn(d, box)
+		for k := range m.q.Weights {
+			g.discrete = append(g.discrete, d.Given(k, known))
+		}
+		box = Box{d.RealPart(box.Lo), d.RealPart(box.Hi)}
+		g.box = box
+	}
 	spans := make([]float64, m.dim)
 	for j := range spans {
 		g.order = append(g.order, j)
@@ -99,6 +110,19 @@ func (m *Mixture) Given(box Box) *Given {
 	}
 	g.shareParts()
 	return g
+}
+
+// valuesIn returns the value of each discrete column, whose coordinates must be either free or in intervals around whole numbers.
+func valuesIn(d *categorical.Model, box Box) []int {
+	middle := floats.AddTo(make([]float64, d.Dim), box.Lo, box.Hi)
+	floats.Scale(0.5, middle)
+	values := slices.Repeat([]int{categorical.Unknown}, len(d.Columns))
+	for i, c := range d.Columns {
+		if !math.IsNaN(middle[c.At]) {
+			values[i] = c.Value(middle)
+		}
+	}
+	return values
 }
 
 // factor returns the Cholesky factor of component k in the order of the box.
@@ -173,6 +197,9 @@ func (g *Given) path(part, n int, stream *rng.Stream, state []float64) float64 {
 	if g.tilts != nil {
 		logWeight += g.tilts[k]
 	}
+	if g.discrete != nil {
+		logWeight += g.discrete[k].LogLikelihood
+	}
 	for i, j := range g.order[:n] {
 		centre, std := mean[j], 0.0
 		if g.covariances == nil {
@@ -238,13 +265,19 @@ func (g *Given) Share(k int) float64 {
 // order of the draws is not random.
 func (g *Given) Draw(stream *rng.Stream, states, logWeights []float64) {
 	part, upTo, offset := 0, g.shares[0], stream.Float64()
+	real := make([]float64, g.dim)
 	for i := range logWeights {
 		for at := (float64(i) + offset) / float64(len(logWeights)); at >= upTo && part < len(g.shares)-1; upTo += g.shares[part] {
 			part++
 		}
 		logWeights[i] = math.Inf(-1) // only rounding of the sum leads to a part without a share
-		if weight := g.path(part, g.dim, stream, states[i*g.dim:]); g.shares[part] > 0 {
+		if weight := g.path(part, g.dim, stream, real); g.shares[part] > 0 {
 			logWeights[i] = weight - math.Log(g.shares[part])
+		}
+		if state := states[i*g.q.Dim():]; g.discrete == nil {
+			copy(state, real)
+		} else {
+			g.discrete[part/len(g.q.Widths)].Draw(stream.Float64, stream.Normal, real, state)
 		}
 	}
 }
@@ -255,10 +288,10 @@ func (g *Given) Resampled(stream *rng.Stream, draws, n int) (states []float64, l
 	if g.exact {
 		draws = n
 	}
-	all, logWeights := make([]float64, draws*g.dim), make([]float64, draws)
+	all, logWeights := make([]float64, draws*g.q.Dim()), make([]float64, draws)
 	g.Draw(stream, all, logWeights)
 	for _, i := range Resample(stream, logWeights, n) {
-		states = append(states, all[i*g.dim:(i+1)*g.dim]...)
+		states = append(states, all[i*g.q.Dim():][:g.q.Dim()]...)
 	}
 	return states, floats.LogSumExp(logWeights) - math.Log(float64(draws))
 }
@@ -279,10 +312,16 @@ func Resample(stream *rng.Stream, logWeights []float64, n int) []int {
 
 // LogMarginal returns about the log probability of an interval of coordinate j of a mixture, or the log density where lo equals hi.
 func LogMarginal(q *models.NormalMixture, j int, lo, hi float64) float64 {
+	if d := q.Discrete; d != nil {
+		if i := slices.IndexFunc(d.Columns, func(c categorical.Column) bool { return c.At == j }); i >= 0 { // an indexed one
+			return math.Log(d.Marginals(q.Weights)[i][int(math.Round((lo+hi)/2))])
+		}
+		j = slices.Index(d.Real(), j)
+	}
 	var terms []float64
 	for k, factor := range q.Factors {
 		std := factor[j]
-		if dim := q.Dim(); len(factor) > dim {
+		if dim := len(q.Means[k]); len(factor) > dim {
 			std = floats.Norm(factor[j*dim:(j+1)*dim], 2)
 		}
 		for w, width := range q.Widths {

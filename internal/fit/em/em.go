@@ -14,6 +14,8 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/mat"
+
+	"github.com/kelvin-ebm/kelvin/internal/data/categorical"
 )
 
 // Narrowest is the smallest standard deviation within a component. Without it, the width could become 0 for a column with few different
@@ -29,7 +31,10 @@ type Mixture struct {
 	Factors    [][]float64 // L of the covariances LLᵀ, [K][Dim·Dim], or [K][Dim] if these are diagonal
 	Tails      Tails
 	Likelihood float64 // mean log density of the rows, in nats
+	// Discrete describes further, discrete columns of the rows; nil for none. [Mixture.WithValues] gives their values.
+	Discrete *categorical.Model
 
+	values  *categorical.Rows
 	inverse [][]float64 // L⁻¹, the rows of its lower triangle one after another
 	scales  []float64   // log density of each component at its mean, including its weight
 	shares  [][]share   // for each row
@@ -55,6 +60,8 @@ type Options struct {
 	Fewest   float64 // a component with fewer rows is removed
 	// Floor [Dim] is added to the variances of every component; nil for none.
 	Floor []float64
+	// DiscretePrior is the number of rows that the common frequencies of discrete columns count like in each component.
+	DiscretePrior float64
 }
 
 const (
@@ -168,10 +175,12 @@ func (m *Mixture) maximised(rows []float64, o Options) *Mixture {
 		floats.Scale(unit*unit, spreads)
 		floats.Scale(unit*unit, pooled)
 	}
+	var kept []int
 	for c, count := range counts {
 		if count < min(o.Fewest, slices.Max(counts)) {
 			continue
 		}
+		kept = append(kept, c)
 		spread := spreads[c*size : (c+1)*size]
 		floats.AddScaled(spread, o.Shrink, pooled)
 		floats.Scale(1/(count+o.Shrink), spread)
@@ -187,6 +196,9 @@ func (m *Mixture) maximised(rows []float64, o Options) *Mixture {
 	}
 	floats.Scale(1/floats.Sum(out.Weights), out.Weights)
 	out.setScales()
+	if m.Discrete != nil {
+		out.Discrete, out.values = m.maximisedDiscrete(kept, o.DiscretePrior), m.values
+	}
 	return out
 }
 
@@ -323,10 +335,12 @@ func (m *Mixture) expect(rows []float64, among [][]share, sparse bool) {
 	m.shares = make([][]share, n)
 	inParts(n, n*k*m.triangle(), func(part, from, to int) {
 		apart, squares, terms := make([]float64, dim), make([]float64, k), make([]float64, k*widths)
+		buffer := make([]float64, k)
 		var memory []share
 		var sum moments
 		density := 0.0
 		for i := from; i < to; i++ {
+			scales := m.scalesAt(i, buffer)
 			tried := every
 			if among != nil {
 				tried = among[i]
@@ -334,7 +348,7 @@ func (m *Mixture) expect(rows []float64, among [][]share, sparse bool) {
 			for at, s := range tried {
 				squares[at] = m.square(int(s.of), rows[i*dim:], apart)
 				for w := range widths {
-					terms[at*widths+w] = m.scales[s.of] + logs[w] - float64(0.5*squares[at]*precisions[w])
+					terms[at*widths+w] = scales[s.of] + logs[w] - float64(0.5*squares[at]*precisions[w])
 				}
 			}
 			density += normalise(terms[:len(tried)*widths], cutoff)

@@ -22,6 +22,9 @@ func (m *Mixture) Split(rows []float64, k int, o Options, stream *rng.Stream) *M
 		c := slices.MaxFunc(shares, func(a, b share) int { return cmp.Compare(a.mass, b.mass) }).of
 		members[c] = append(members[c], i)
 	}
+	if m.Discrete != nil {
+		return m.splitLargest(rows, members, k, o, stream)
+	}
 	type split struct {
 		of   int
 		into *Mixture

@@ -2,7 +2,6 @@ package em
 
 import (
 	"math"
-	"slices"
 
 	"gonum.org/v1/gonum/floats"
 )
@@ -67,11 +66,13 @@ func (m *Mixture) Distances(rows []float64, each int) Distances {
 	d := Distances{Dim: dim, Each: each}
 	logs, apart := m.Tails.logs(dim), make([]float64, dim)
 	squares, best, order := make([]float64, k), make([]float64, k), make([]int, k)
-	for row := range slices.Chunk(rows, dim) {
+	buffer := make([]float64, k)
+	for r := range len(rows) / dim {
+		row, scales := rows[r*dim:][:dim], m.scalesAt(r, buffer)
 		for c := range k {
 			squares[c], best[c], order[c] = m.square(c, row, apart), math.Inf(-1), c
 			for w, s := range m.Tails.Widths {
-				best[c] = max(best[c], m.scales[c]+logs[w]-squares[c]/(2*s*s))
+				best[c] = max(best[c], scales[c]+logs[w]-squares[c]/(2*s*s))
 			}
 		}
 		for i := range each {
@@ -84,7 +85,7 @@ func (m *Mixture) Distances(rows []float64, each int) Distances {
 					order[i], order[j] = order[j], order[i]
 				}
 			}
-			d.Squares, d.Scales = append(d.Squares, squares[order[i]]), append(d.Scales, m.scales[order[i]])
+			d.Squares, d.Scales = append(d.Squares, squares[order[i]]), append(d.Scales, scales[order[i]])
 		}
 	}
 	return d

@@ -63,11 +63,11 @@ func (t *table) impute(kinds []columns.Kind, s *search, from trial) *em.Mixture 
 	by, o := t.transform(t.rows, kinds), s.options(from.shrink)
 	o.Iterations, o.FitTails = 3, false
 	z, _ := t.coordinates(by, t.rows)
-	m := from.fits[0].For(z, from.fits[0].Tails)
+	m := from.fits[0].WithValues(t.discreteValues(t.rows)).For(z, from.fits[0].Tails)
 	for range t.iterations() {
 		t.redraw(by, m)
 		z, _ = t.coordinates(by, t.rows)
-		m = m.For(z, m.Tails).Improved(z, o)
+		m = m.WithValues(t.discreteValues(t.rows)).For(z, m.Tails).Improved(z, o)
 	}
 	t.redraw(by, m)
 	return m
@@ -80,9 +80,9 @@ func (t *table) imputeUpTo(kinds []columns.Kind, components, rows int) {
 	t.impute(kinds, s, s.grow(s.first(), max(1, min(t.most(), components)), func(trial) {}))
 }
 
-// completions returns the coordinates of several completions of all rows, one after another, and their number. A fit to all of them has
+// completions returns the coordinates and discrete values of several completions of all rows, one after another, and their number. A fit to all of them has
 // less of the noise of the draws (multiple imputation), which matters for small tables.
-func (t *table) completions(kinds []columns.Kind, s *search, best trial) (z []float64, copies int) {
+func (t *table) completions(kinds []columns.Kind, s *search, best trial) (z []float64, values []int, copies int) {
 	const enough, most = 40_000, 8 // rows; copies
 	m, by := t.impute(kinds, s, best), t.transform(t.rows, kinds)
 	copies = max(1, min(most, enough/len(t.rows)))
@@ -92,6 +92,7 @@ func (t *table) completions(kinds []columns.Kind, s *search, best trial) (z []fl
 		}
 		one, _ := t.coordinates(by, t.rows)
 		z = append(z, one...)
+		values = append(values, t.discreteValues(t.rows)...)
 	}
-	return z, copies
+	return z, values, copies
 }

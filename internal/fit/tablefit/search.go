@@ -6,6 +6,7 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/kelvin-ebm/kelvin/internal/data/categorical"
 	"github.com/kelvin-ebm/kelvin/internal/fit/em"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 
@@ -19,10 +20,15 @@ var shrinkages = []float64{0.0005, 0.005, 0.04, 0.12, 0.3, 0.75, 2.5, 7.5, 25}
 // fewestRows is the smallest number of rows of a component: a handful of rows are outliers, not a cluster.
 const fewestRows = 10
 
+// discretePrior is [em.Options.DiscretePrior].
+const discretePrior = 5
+
 // fold has a held-out part of the rows and the rest, in the coordinates of maps that were fitted to the rest.
 type fold struct {
 	held, rest []float64
 	jacobians  []float64 // log |det ∂z/∂x| of each held-out row
+
+	heldValues, restValues []int // of the discrete columns; nil for none
 }
 
 // trial has a mixture for each fold, with their result on the held-out rows.
@@ -39,11 +45,12 @@ type search struct {
 	dim   int
 	seed  uint64
 	folds []fold
+	tree  *categorical.Model // of the discrete columns, with one component; nil for none
 }
 
 func (s *search) options(shrink int) em.Options {
 	rows := float64(len(s.folds[0].rest) / s.dim)
-	return em.Options{Shrink: shrinkages[shrink] * float64(s.dim), Tolerance: 1e-3, Sparse: true, FitTails: true, Fewest: min(fewestRows, rows/8)}
+	return em.Options{Shrink: shrinkages[shrink] * float64(s.dim), Tolerance: 1e-3, Sparse: true, FitTails: true, Fewest: min(fewestRows, rows/8), DiscretePrior: discretePrior}
 }
 
 // nearest is the number of components that count for the density of a held-out row, at most.
@@ -58,7 +65,7 @@ func (s *search) try(shrink int, fit func(i int, rest []float64, o em.Options) *
 	}
 	group.Wait()
 	for i, f := range s.folds {
-		group.Go(func() { held[i] = t.fits[i].Distances(f.held, min(nearest, t.components())) })
+		group.Go(func() { held[i] = t.fits[i].WithValues(f.heldValues).Distances(f.held, min(nearest, t.components())) })
 	}
 	group.Wait()
 	t.tails, t.each = em.Join(held).Fit(t.fits[0].Tails, 1e-3)
@@ -91,10 +98,10 @@ func (t trial) beats(other trial) bool {
 
 // first returns the trial of one component.
 func (s *search) first() trial {
-	return s.shrunk(s.try(len(shrinkages)/2, func(_ int, rest []float64, o em.Options) *em.Mixture {
+	return s.shrunk(s.try(len(shrinkages)/2, func(i int, rest []float64, o em.Options) *em.Mixture {
 		m := em.KMeans(rest, s.dim, 1, s.dim > widestFull, rng.New(s.seed, rng.Split, 2, 0))
-		m.Tails = em.Heavy()
-		return m.Improved(rest, o)
+		m.Tails, m.Discrete = em.Heavy(), s.tree
+		return m.WithValues(s.folds[i].restValues).Improved(rest, o)
 	}))
 }
 
@@ -143,26 +150,28 @@ func (s *search) grow(from trial, most int, tried func(trial)) trial {
 
 // final continues the fits of a trial on all rows, and returns their average with tails for new rows. Each is another local maximum, and
 // averaging removes much of their variance. It takes the best fits, as many as have at most so many components in all. rows has the given
-// number of copies of each row.
-func (s *search) final(rows []float64, copies int, t trial, most int) *em.Mixture {
+// number of copies of each row, and values their discrete columns.
+func (s *search) final(rows []float64, values []int, copies int, t trial, most int) *em.Mixture {
 	o := s.options(t.shrink)
 	o.Shrink, o.Fewest = o.Shrink*float64(copies), o.Fewest*float64(copies)
+	o.DiscretePrior *= float64(copies)
 	o.Tolerance, o.FitTails = 3e-4, false
 	fits, held := make([]*em.Mixture, len(t.fits)), make([]em.Distances, len(t.fits))
 	var group sync.WaitGroup
 	for i, m := range t.fits {
 		group.Go(func() {
-			fits[i], held[i] = m.For(rows, t.fits[0].Tails).Improved(rows, o), m.Distances(s.folds[i].held, min(nearest, t.components()))
+			fits[i] = m.WithValues(values).For(rows, t.fits[0].Tails).Improved(rows, o)
+			held[i] = m.WithValues(s.folds[i].heldValues).Distances(s.folds[i].held, min(nearest, t.components()))
 		})
 	}
 	group.Wait()
 	slices.SortStableFunc(fits, func(a, b *em.Mixture) int { return cmp.Compare(b.Likelihood, a.Likelihood) })
-	if k := t.components(); k == 1 { // all are the same
+	if k := t.components(); k == 1 || s.tree != nil { // all are the same, or each has couplings of its own
 		fits = fits[:1]
 	} else {
 		fits = fits[:max(1, min(len(fits), most/k))]
 	}
-	out := &em.Mixture{Dim: s.dim, Diagonal: fits[0].Diagonal}
+	out := &em.Mixture{Dim: s.dim, Diagonal: fits[0].Diagonal, Discrete: fits[0].Discrete}
 	for _, m := range fits {
 		out.Weights, out.Means, out.Factors = append(out.Weights, m.Weights...), append(out.Means, m.Means...), append(out.Factors, m.Factors...)
 	}

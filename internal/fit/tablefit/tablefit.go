@@ -13,6 +13,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/data/categorical"
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 	"github.com/kelvin-ebm/kelvin/internal/fit/em"
 	"github.com/kelvin-ebm/kelvin/internal/support/memo"
@@ -29,6 +30,8 @@ type Options struct {
 	Transform  bool // the columns get forms and maps; otherwise the mixture is a density of the numbers as they are
 	// Categories has the first index and the number of the indicators of each column of categories.
 	Categories [][2]int
+	// Discrete keeps them discrete, see package categorical. Otherwise each value is a coordinate of the normal distributions.
+	Discrete bool
 	// Gaps marks the numbers that are not known, [n][dim] with nil for a complete row; nil if all are. It needs Transform. The rows must have
 	// possible values there, with which the fit starts.
 	Gaps [][]bool
@@ -95,11 +98,11 @@ func fit(rows []float64, dim int, o Options) (*Base, error) {
 	say("chose %d, fitting to all rows", best.components())
 	transform := t.transform(t.rows, kinds)
 	z, _ := t.coordinates(transform, t.rows)
-	copies := 1
+	values, copies := t.discreteValues(t.rows), 1
 	if o.Gaps != nil {
-		z, copies = t.completions(kinds, s, best)
+		z, values, copies = t.completions(kinds, s, best)
 	}
-	base := &Base{Transform: transform, Held: best.held, Mixture: normalMixture(s.final(z, copies, best, o.Components))}
+	base := &Base{Transform: transform, Held: best.held, Mixture: normalMixture(s.final(z, values, copies, best, o.Components))}
 	if !o.Transform {
 		base.absorb()
 	}
@@ -112,6 +115,18 @@ func normalMixture(m *em.Mixture) *models.NormalMixture {
 		Weights: em.SingleShares(append([]float64{backgroundWeight}, m.Weights...)), Shares: em.SingleShares(m.Tails.Shares), Widths: backend.Single(m.Tails.Widths)}
 	for k := range m.Weights {
 		q.Means, q.Factors = append(q.Means, backend.Single(m.Means[k])), append(q.Factors, backend.Single(m.Factors[k]))
+	}
+	if m.Discrete == nil {
+		return q
+	}
+	components := make([]int, len(q.Weights))
+	for k := range components {
+		components[k] = k - 1
+	}
+	q.Discrete = m.Discrete.Select(components).Rounded()
+	if len(q.Discrete.Real()) == 0 { // the normal distributions are only ever asked for their density at 0, which must be 1
+		q.Shares, q.Widths = []float64{1}, []float64{1}
+		q.Factors = slices.Repeat([][]float64{{1 / math.Sqrt(2*math.Pi)}}, len(q.Weights))
 	}
 	return q
 }
@@ -157,6 +172,9 @@ type table struct {
 	rows    []int            // those without gross outliers, in random order
 	numbers []columns.Number // without their maps
 	redraws uint64           // how often the gaps were drawn
+
+	discrete []categorical.Column // the categories, then the coded columns; nil without Options.Discrete
+	coded    []columns.Number     // columns of numbers that are discrete, and not among numbers
 }
 
 func newTable(values []float64, dim int, o Options) *table {
@@ -191,6 +209,9 @@ func newTable(values []float64, dim int, o Options) *table {
 	// With many heavy-tailed columns, such rows are not exceptions.
 	if usual := slices.DeleteFunc(slices.Clone(t.rows), func(i int) bool { return gross[i] }); 20*len(usual) >= 19*n {
 		t.rows = usual
+	}
+	if o.Discrete && len(o.Categories) > 0 {
+		t.findDiscrete()
 	}
 	return t
 }
@@ -261,6 +282,8 @@ func (t *table) transform(rows []int, kinds []columns.Kind) *columns.Transform {
 		n, _ = t.fitted(n, kinds[j], rows)
 		out.Numbers = append(out.Numbers, n)
 	}
+	out.Numbers = append(out.Numbers, t.coded...)
+	slices.SortFunc(out.Numbers, func(a, b columns.Number) int { return a.At - b.At })
 	for _, c := range t.Categories {
 		counts := make([]int, c[1])
 		category := columns.FitCategory(c[0], counts)
@@ -269,13 +292,18 @@ func (t *table) transform(rows []int, kinds []columns.Kind) *columns.Transform {
 				counts[value]++
 			}
 		}
-		out.Categories = append(out.Categories, columns.FitCategory(c[0], counts))
+		category = columns.FitCategory(c[0], counts)
+		category.Discrete = t.discrete != nil
+		out.Categories = append(out.Categories, category)
 	}
 	return out
 }
 
-// coordinates returns the dequantised coordinates of some rows, [n·dim], and log |det ∂z/∂x| of each.
+// coordinates returns the dequantised coordinates of some rows, [n·width], and log |det ∂z/∂x| of each.
 func (t *table) coordinates(by *columns.Transform, rows []int) (z, jacobians []float64) {
+	if t.discrete != nil {
+		return t.realCoordinates(by, rows)
+	}
 	z = make([]float64, len(rows)*t.dim)
 	for k, i := range rows {
 		jacobians = append(jacobians, by.Forward(z[k*t.dim:(k+1)*t.dim], t.values[i*t.dim:], t.noise[i*t.dim:]))
@@ -285,9 +313,12 @@ func (t *table) coordinates(by *columns.Transform, rows []int) (z, jacobians []f
 
 // search returns a search on the folds, with maps of the given kinds.
 func (t *table) search(folds []parts, kinds []columns.Kind) *search {
-	s := &search{dim: t.dim, seed: t.Seed}
+	s := &search{dim: t.width(), seed: t.Seed}
+	if t.discrete != nil {
+		s.tree = categorical.NewTree(t.dim, t.discrete, t.discreteValues(t.rows))
+	}
 	for _, p := range folds {
-		var f fold
+		f := fold{heldValues: t.discreteValues(p.held), restValues: t.discreteValues(p.rest)}
 		by := t.transform(p.rest, kinds)
 		f.rest, _ = t.coordinates(by, p.rest)
 		f.held, f.jacobians = t.coordinates(by, p.held)
@@ -298,22 +329,23 @@ func (t *table) search(folds []parts, kinds []columns.Kind) *search {
 
 // changed returns the search with another kind of map for column j; nil if the kind does not suit the column.
 func (t *table) changed(s *search, folds []parts, j int, from, to columns.Kind) *search {
-	out := &search{dim: s.dim, seed: s.seed}
+	out := &search{dim: s.dim, seed: s.seed, tree: s.tree}
 	for i, p := range folds {
 		was, _ := t.fitted(t.numbers[j], from, p.rest)
 		n, ok := t.fitted(t.numbers[j], to, p.rest)
 		if !ok {
 			return nil
 		}
-		f := fold{slices.Clone(s.folds[i].held), slices.Clone(s.folds[i].rest), slices.Clone(s.folds[i].jacobians)}
+		f := s.folds[i]
+		f.held, f.rest, f.jacobians = slices.Clone(f.held), slices.Clone(f.rest), slices.Clone(f.jacobians)
 		for k, row := range p.rest {
-			f.rest[k*t.dim+n.At], _ = n.Forward(t.values[row*t.dim+n.At], t.noise[row*t.dim:])
+			f.rest[k*s.dim+t.place(j)], _ = n.Forward(t.values[row*t.dim+n.At], t.noise[row*t.dim:])
 		}
 		for k, row := range p.held {
 			x, noise := t.values[row*t.dim+n.At], t.noise[row*t.dim:]
 			_, before := was.Forward(x, noise)
 			z, slope := n.Forward(x, noise)
-			f.held[k*t.dim+n.At], f.jacobians[k] = z, f.jacobians[k]+math.Log(slope/before)
+			f.held[k*s.dim+t.place(j)], f.jacobians[k] = z, f.jacobians[k]+math.Log(slope/before)
 		}
 		out.folds = append(out.folds, f)
 	}
@@ -329,7 +361,7 @@ func (t *table) chooseKinds() (kinds []columns.Kind) {
 	var best trial
 	for _, kind := range all {
 		tried := t.uniform(kind)
-		if slices.Equal(tried, kinds) {
+		if s != nil && slices.Equal(tried, kinds) {
 			continue
 		}
 		other := t.search(folds, tried)
@@ -337,12 +369,15 @@ func (t *table) chooseKinds() (kinds []columns.Kind) {
 			kinds, s, best = tried, other, got
 		}
 	}
-	if float64(len(folds)*len(folds[0].rest)*best.components()*len(kinds))*float64(t.dim*t.dim) > choiceWork {
+	if float64(len(folds)*len(folds[0].rest)*best.components()*len(kinds))*float64(t.width()*t.dim) > choiceWork {
 		return kinds
+	}
+	if t.discrete != nil { // their components are spent on the categories
+		all = append(all, columns.Quantiles)
 	}
 	for j, n := range t.numbers {
 		for _, kind := range all {
-			if kind == kinds[j] || len(n.Masses) > 0 {
+			if kind == kinds[j] || len(n.Masses) > 0 && kind != columns.Quantiles {
 				continue
 			}
 			if other := t.changed(s, folds, j, kinds[j], kind); other != nil {
