@@ -302,6 +302,9 @@ func Figures(dir string, info runlog.RunInfo, p *Parts, t engine.Learner, ev *Ev
 	}
 	var figures []plots.ReportFigure
 	var sections []plots.Section
+	if p.transform != nil && p.Test.N() > 0 && ev.samples != nil && len(ev.samples.X) > 0 {
+		sections = append(sections, p.believableSection(ev.samples))
+	}
 	if len(p.Data.Categories) > 0 && p.Test.N() > 0 && ev.samples != nil {
 		sections = append(sections, p.categoriesSection(ev.samples))
 	}
