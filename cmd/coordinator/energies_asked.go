@@ -60,6 +60,11 @@ func (r *energiesRequest) score(cmd call, s *source, points *datasets.Dataset) (
 	if err := addEnergies(cmd, product, rows, later, got); err != nil {
 		return nil, err
 	}
+	if got.Outlier != nil && s.run != nil && later != nil && !r.product.asked() {
+		if err := addOutlierScores(cmd, s, m, product, rows, later, got); err != nil {
+			return nil, fmt.Errorf("--outliers: %w", err)
+		}
+	}
 	if r.oddCells {
 		if err := addOddCells(cmd, product, rows, got); err != nil {
 			return nil, fmt.Errorf("--odd-cells: %w", err)
@@ -83,6 +88,40 @@ func firstGap(points *datasets.Dataset, i int) string {
 		return "no value in column " + points.Columns[j]
 	}
 	return fmt.Sprintf("number %d is NaN", j+1)
+}
+
+// addOutlierScores scores some rows, which have gaps, by the mean over draws of these. So only the known cells can make a row odd.
+func addOutlierScores(cmd call, s *source, m *ask.Model, product *ask.Product, rows [][]float64, some []int, got *evaluation.Scores) error {
+	const draws = 8
+	some = slices.DeleteFunc(slices.Clone(some), func(i int) bool { return math.IsNaN(got.Energy[i]) })
+	if len(some) == 0 {
+		return nil
+	}
+	asked := make([][]float64, len(some))
+	for k, i := range some {
+		asked[k] = rows[i]
+	}
+	ctx, run := cmd.Context(), s.run
+	filled, err := product.Fill(ctx, asked, ask.FillOptions{Draws: draws})
+	if err != nil {
+		return err
+	}
+	x := m.Numbers(slices.Concat(filled.Draws...))
+	at, err := run.Parts.EnergiesAt(ctx, run.Backend, run.Trainer, x, false)
+	if err != nil {
+		return err
+	}
+	scores, err := run.Parts.OutlierScores(ctx, run.Backend, run.Trainer, x, at.Energy)
+	if err != nil {
+		return err
+	}
+	for k, i := range some {
+		got.Outlier[i] = 0
+		for _, score := range scores[k*draws:][:draws] {
+			got.Outlier[i] += score / draws
+		}
+	}
+	return nil
 }
 
 // addEnergies sets the energies of some rows to those of the product, integrated over their gaps.

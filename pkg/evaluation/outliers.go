@@ -21,17 +21,15 @@ import (
 const (
 	neighbourRows  = 2000 // draws to which distances are measured, and as many that calibrate the scores
 	neighbourShare = 0.03 // of them, the nearest ones; the default of Gu et al. 2019
-	// energyMargin is log 100: the energy decides only for rows that it finds a hundred times rarer than the distance does.
-	energyMargin = 4.605
 )
 
 // OutlierScores returns how odd each row is under the learner's model of a table, [n]. x [n·dim] has the rows in the units of the data, and
 // energy [n] their energies; a row without an energy gets NaN. The model must have model.transform: auto.
 //
 // A density alone ranks outliers poorly: it is highest on point masses and in narrow clusters, however few rows these have. So the score is
-// the larger of two surprisals, −log of the share of the model's own rows that have a larger value: that of the distance to measure (the
-// mean squared distance to the nearest 3 % of these rows, in standardised columns; Gu, Akoglu and Rinaldo 2019), and that of the energy less
-// log 100, which finds rows that break a tight relation between columns.
+// the smaller of two p-values among the model's own rows (Tippett's method): that of the distance to measure (the mean squared distance to
+// the nearest 3 % of these rows, in standardised columns; Gu, Akoglu and Rinaldo 2019), and that of the energy, which finds rows that break
+// a tight relation between columns. It is given as −log of the share of those rows that have a smaller one.
 func (p *Parts) OutlierScores(ctx context.Context, b *backend.Backend, l engine.Learner, x, energy []float64) ([]float64, error) {
 	dim := p.Data.Dim
 	if p.transform == nil {
@@ -58,8 +56,7 @@ func (p *Parts) OutlierScores(ctx context.Context, b *backend.Backend, l engine.
 		core.Draw(stream.Float64, stream.Normal, state)
 	}
 	known := p.standardised(recordedRows(p.transform, backend.To32(states)))
-	others := p.standardised(recordedRows(p.transform, backend.To32(draws.x[:neighbourRows*dim])))
-	usualDistance, err := distancesToMeasure(ctx, others, known, dim)
+	usualDistance, err := distancesToMeasure(ctx, p.standardised(rows), known, dim)
 	if err != nil {
 		return nil, err
 	}
@@ -68,8 +65,13 @@ func (p *Parts) OutlierScores(ctx context.Context, b *backend.Backend, l engine.
 		return nil, err
 	}
 	byDistance, byEnergy := surprisal(usualDistance), surprisal(usualEnergy)
+	usual := make([]float64, len(usualEnergy))
+	for i, e := range usualEnergy {
+		usual[i] = max(byDistance(usualDistance[i]), byEnergy(e))
+	}
+	byBoth := surprisal(usual)
 	for i, e := range energy {
-		scores[i] = max(byDistance(scores[i]), byEnergy(e)-energyMargin)
+		scores[i] = byBoth(max(byDistance(scores[i]), byEnergy(e)))
 	}
 	return scores, nil
 }
@@ -140,7 +142,7 @@ func distancesToMeasure(ctx context.Context, rows, known []float64, dim int) ([]
 // surprisal returns an increasing function that gives −log of the share of the usual values above its argument. Beyond their 99 % quantile
 // it continues as for a Pareto tail with the slope between the 90 % and the 99 % quantile.
 func surprisal(usual []float64) func(v float64) float64 {
-	slices.Sort(usual)
+	usual = slices.Sorted(slices.Values(usual))
 	n := len(usual)
 	high := usual[n*99/100]
 	scale := max((high-usual[n*9/10])/math.Ln10, 1e-3)

@@ -46,7 +46,7 @@ def test_a_frame_with_empty_cells_and_all_defaults():
     # A row without y has the density of its two standard normal cells.
     rows = frame[::10]
     assert np.abs(run.log_prob(rows) + (rows.x**2 + rows.z**2) / 2 + np.log(2 * np.pi)).mean() < 0.25
-    assert np.isnan(run.outlier_score(rows)).tolist() == [True] * len(rows)
+    assert np.isfinite(run.outlier_score(rows)).tolist() == [True] * len(rows)
 
 
 def test_a_poor_fit_of_numpy_rows_warns_when_trained_and_when_opened():
