@@ -14,6 +14,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
 	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
+	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/runs"
@@ -238,9 +239,13 @@ func writeRecords(path string, header []string, records [][]string, separator ru
 		out := csv.NewWriter(w)
 		out.Comma = separator
 		if header != nil {
-			_ = out.Write(header) // WriteAll reports the first error
+			_ = out.Write(usertext.EscapeFormulas(header)) // Error reports the first one
 		}
-		return out.WriteAll(records)
+		for _, record := range records {
+			_ = out.Write(usertext.EscapeFormulas(record))
+		}
+		out.Flush()
+		return out.Error()
 	})
 }
 

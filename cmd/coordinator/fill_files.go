@@ -8,6 +8,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/data/filecells"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
+	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
 	"github.com/kelvin-ebm/kelvin/pkg/runs"
@@ -26,7 +27,7 @@ func (f *filling) write(path string) error {
 		for i, row := range f.Rows {
 			for j, v := range row {
 				if f.isGap(i, j) && !math.IsNaN(v) {
-					cells[filecells.Cell{Row: i, Column: j}] = f.text(s, j, v)
+					cells[filecells.Cell{Row: i, Column: j}] = usertext.EscapeFormula(f.text(s, j, v))
 				}
 			}
 		}

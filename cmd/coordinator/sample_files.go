@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
@@ -52,7 +53,7 @@ func writeEnergySamples(path string, s *evaluation.EnergySamples, dim int) error
 	if s.X64 != nil {
 		bits = 64
 	}
-	_ = table.Write(record) // cannot fail: it writes to memory
+	_ = table.Write(usertext.EscapeFormulas(record)) // cannot fail: it writes to memory
 	for row := range slices.Chunk(sampling.Values(s), dim) {
 		for j, v := range row {
 			record[j] = strconv.FormatFloat(v, 'g', -1, bits)

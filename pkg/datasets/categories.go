@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
 )
 
@@ -36,6 +37,9 @@ func (t *table) encode(seed uint64, view View) error {
 		if values == nil {
 			names = append(names, name)
 			continue
+		}
+		for v, word := range values { // as in samples that Kelvin has written
+			values[v] = usertext.UnescapeFormula(word)
 		}
 		if at := categoryNamed(view.categories, name); at >= 0 {
 			values = view.categories[at].Values
@@ -71,7 +75,7 @@ func (t *table) encode(seed uint64, view View) error {
 			}
 			for _, value := range encoded[next].Values {
 				x := 0.0
-				if value == has {
+				if usertext.UnescapeFormula(value) == has {
 					x = 1
 				}
 				if !view.plain {
@@ -100,7 +104,7 @@ func categoryNamed(categories []Category, name string) int {
 	if at := slices.IndexFunc(categories, func(c Category) bool { return c.Name == name }); at >= 0 {
 		return at
 	}
-	return slices.IndexFunc(categories, func(c Category) bool { return strings.EqualFold(c.Name, name) })
+	return slices.IndexFunc(categories, func(c Category) bool { return strings.EqualFold(c.Name, usertext.UnescapeFormula(name)) })
 }
 
 // FileColumns returns the columns of the file again, after each column of categories became several numbers.

@@ -5,6 +5,8 @@ import (
 	"math"
 	"slices"
 	"strconv"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 )
 
 // ToScore is [ToScore] for a model that was trained on the described rows. Letters, words and columns are encoded as they were in training,
@@ -89,6 +91,9 @@ func (a About) translate(d *Dataset) {
 func (a About) value(d *Dataset, site int, v float64) (uint8, bool) {
 	if a.ValueNames != nil && a.ValueNames[site] != nil {
 		number, known := slices.BinarySearch(a.ValueNames[site], wordOf(d, site, v))
+		if !known {
+			number, known = slices.BinarySearch(a.ValueNames[site], usertext.UnescapeFormula(wordOf(d, site, v)))
+		}
 		return uint8(min(number, len(a.ValueNames[site])-1)), known
 	}
 	if d.ValueNames != nil && d.ValueNames[site] != nil { // the file has words where the training rows had numbers

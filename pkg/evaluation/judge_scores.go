@@ -12,6 +12,7 @@ import (
 	"strconv"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
+	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -150,7 +151,7 @@ func (s *Scores) writeTable(w io.Writer) error {
 				row = append(row, number(column[i]))
 			}
 		}
-		_ = table.Write(row)
+		_ = table.Write(usertext.EscapeFormulas(row))
 		if text.Len() > 1<<20 {
 			table.Flush()
 			if _, err := text.WriteTo(w); err != nil {

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
+	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
 
@@ -169,7 +170,7 @@ func writeRecord(out *bufio.Writer, fields []string) {
 		if j > 0 {
 			out.WriteByte(',')
 		}
-		out.WriteString(csvField(text))
+		out.WriteString(csvField(usertext.EscapeFormula(text)))
 	}
 	out.WriteByte('\n')
 }

@@ -53,7 +53,8 @@ class Column:
 
         series = pandas.Series(np.asarray(cells))
         if not pandas.api.types.is_numeric_dtype(series):
-            known = {word(value): value for value in self.values}
+            known = {word(value).removeprefix("'"): value for value in self.values}  # the program reads '=x as =x
+            known |= {word(value): value for value in self.values}
             series = pandas.Series([known.get(cell, cell) for cell in series], dtype=object)
             if self.kind in ("category", "text"):
                 categories = pandas.CategoricalDtype(self.values or None, self.ordered)
@@ -62,7 +63,11 @@ class Column:
         if self.kind in ("time", "duration"):
             spans = pandas.to_timedelta(series.round() * _DAY if self.unit == _DAY else series, unit="s").dt.round("us")
             series = spans if self.kind == "duration" else spans + pandas.Timestamp(0, tz="UTC" if "," in self.dtype else None)
-            return series.dt.date if (self.kind, self.dtype, self.unit) == ("time", "object", _DAY) else series.astype(self.dtype or series.dtype)
+            return (
+                series.dt.date
+                if (self.kind, self.dtype, self.unit) == ("time", "object", _DAY)
+                else series.astype(self.dtype or series.dtype)
+            )
         if self.kind == "boolean":
             return (series > 0.5).astype(self.dtype or bool)
         if self.kind != "number" or not self.dtype:

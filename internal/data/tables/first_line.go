@@ -9,6 +9,8 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 )
 
 // judgeFirst reports whether a first line that contains numbers has the names of the columns: years, the numbers that pandas assigns, or
@@ -146,11 +148,11 @@ type words struct {
 }
 
 func (w *words) code(word string) float64 {
-	code, known := w.codes[word]
+	code, known := w.codes[usertext.UnescapeFormula(word)]
 	if !known {
 		word = strings.Clone(word) // the memory of the record is reused
 		code = len(w.list)
-		w.codes[word] = code
+		w.codes[usertext.UnescapeFormula(word)] = code
 		w.list = append(w.list, word)
 	}
 	return float64(code)

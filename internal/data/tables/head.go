@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"strings"
 	"unicode/utf8"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 )
 
 // head describes the lines above the rows of a table, and where the rows begin.
@@ -26,7 +28,7 @@ func (t *reader) findHead(records []record) (*head, error) {
 	wide := slices.ContainsFunc(records, func(r record) bool { return r.filled() > 1 })
 	for _, r := range records {
 		// In a sheet, "% fat" is a name and "#ff0000" a value: only a single cell above a wider table can be a comment.
-		if t.isRemark(r) && (t.source == fromText || wide && len(body) == 0 && r.filled() == 1) {
+		if t.isRemark(r) && (t.source == fromText && !t.isRowToScore(r, body) || wide && len(body) == 0 && r.filled() == 1) {
 			if len(body) == 0 {
 				remarks = append(remarks, r)
 			}
@@ -82,6 +84,13 @@ func (t *reader) findHead(records []record) (*head, error) {
 	}
 	h.begin(t, body, nil, width)
 	return h, nil
+}
+
+// isRowToScore reports whether a line below the first one is a row although it begins like a comment, as ticket #1 does. A training leaves
+// such first rows out, as it always has: stored runs check their rows.
+func (t *reader) isRowToScore(r record, above []record) bool {
+	hasNumber := slices.ContainsFunc(r.fields[1:], func(f string) bool { return kindOf(f) == number })
+	return t.Every && t.Columns != nil && t.comma != ' ' && len(above) > 0 && len(r.fields) == len(above[0].fields) && hasNumber
 }
 
 // widthOf returns the number of columns: the usual number of fields, without empty ones at the end of all rows.
@@ -356,7 +365,7 @@ func indexOf(names []string, name string) int {
 	if i := slices.Index(names, name); i >= 0 {
 		return i
 	}
-	like := func(n string) bool { return strings.EqualFold(n, tidy(name)) }
+	like := func(n string) bool { return strings.EqualFold(usertext.UnescapeFormula(n), tidy(name)) }
 	i := slices.IndexFunc(names, like)
 	if i >= 0 && slices.ContainsFunc(names[i+1:], like) {
 		return -1

@@ -139,7 +139,7 @@ func (t *reader) categories(h *head, sample []record, label int) (map[int]bool, 
 		if strings.Contains(pattern, "*") {
 			like := likePattern(pattern)
 			for i, name := range h.names {
-				if i != label && like.MatchString(name) && !slices.Contains(t.index, i) && (t.Other || t.holdsText(sample, i) && repeats(sample, i)) {
+				if i != label && like.MatchString(name) && !slices.Contains(t.index, i) && (t.Other || (t.holdsText(sample, i) || t.hasRanks(sample, i)) && repeats(sample, i)) {
 					out[i], found = true, true
 				}
 			}
@@ -149,6 +149,28 @@ func (t *reader) categories(h *head, sample []record, label int) (map[int]bool, 
 		}
 	}
 	return out, nil
+}
+
+// ordinal matches 1st, 2nd and so on.
+var ordinal = lazyregexp.New(`^[0-9]{1,3}(st|nd|rd|th)$`)
+
+// hasRanks reports whether a column that could not be read as numbers has few values, such as 0, 1 and 3+, or 1st, 2nd and 3rd.
+func (t *reader) hasRanks(sample []record, c int) bool {
+	const maxRanks = 32 // with more values, a cell such as <0.1 is the limit of a measurement
+	values, ranks := map[string]bool{}, 0
+	for _, r := range sample {
+		if c >= len(r.fields) || slices.Contains(t.MissingValues, r.fields[c]) {
+			continue
+		}
+		values[r.fields[c]] = true
+		if len(values) > maxRanks {
+			return false
+		}
+		if band.MatchString(r.fields[c]) || ordinal.MatchString(r.fields[c]) {
+			ranks++
+		}
+	}
+	return ranks > 1 && unitOf(sample, c) == ""
 }
 
 // likePattern returns an expression for the names that a pattern with asterisks selects.
