@@ -1,5 +1,5 @@
 # make test       the tests, with the XLA plugin installed first (pinned, checked by hash)
-# make test-xla   the statistical tests of Markov chains on XLA; make test runs them on kind go
+# make test-xla   the statistical tests of Markov chains on XLA; make test runs them on the Go backend
 # make test-guides  the commands and the Python code of the guides; installs PyTorch and JAX into bin/
 # make test-long  also the tests that take minutes each
 # make gpu-compile  compiles the examples for a GPU without one, and counts launches, memory, transfers and waits
