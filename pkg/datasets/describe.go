@@ -332,7 +332,7 @@ func (a About) Fits(d *Dataset) error {
 		return fmt.Errorf("%s: its states are %v, want %v", d.Name, d.Space, a.Space)
 	case d.Letters != a.Letters:
 		return fmt.Errorf("%s: letters %q, want %q", d.Name, d.Letters, a.Letters)
-	case a.Columns != nil && !slices.Equal(d.Columns, a.Columns):
+	case a.Columns != nil && !slices.EqualFunc(d.Columns, a.Columns, sameColumn):
 		return fmt.Errorf("%s: columns %s, want %s", d.Name, listed(d.Columns), listed(a.Columns))
 	}
 	return nil
