@@ -57,8 +57,8 @@ var layers = [][]string{
 	{"pkg/backend", "pkg/taylor"},
 	{"pkg/tempering", "pkg/averaging", "pkg/buffer", "pkg/schedules", "internal/fit/detection"},
 	{"pkg/diagnostics", "internal/data/tables", "pkg/certs", "internal/compute/blocks"},
-	{"internal/fit/baseline"},
-	{"internal/compute/lanes", "internal/fit/em", "internal/data/fitrows", "internal/data/columns"},
+	{"internal/fit/baseline", "internal/compute/potts", "internal/data/pottsfile"},
+	{"internal/compute/lanes", "internal/data/residues", "internal/fit/em", "internal/data/fitrows", "internal/data/columns"},
 	{"internal/support/atomicfile", "internal/support/garbage", "internal/support/rng", "internal/support/usertext", "internal/support/duration", "internal/testing/browser", "internal/support/hostmem", "pkg/coordinator/hooks", "pkg/coordinator/people/peopletest", "internal/support/disk", "internal/support/transfer", "pkg/backend/hugepages", "pkg/backend/kept", "internal/compute/nodes", "pkg/states", "pkg/kinds", "internal/compute/lanes/gen"},
 	{"internal/cluster/collective", "internal/support/mapped", "internal/fit/fitonce", "internal/data/shards", "internal/support/lazyregexp", "internal/data/rowsum", "internal/support/notice", "internal/support/memo", "internal/data/arrays", "internal/support/flagonce", "internal/cluster/advertise", "internal/support/subsample", "internal/data/filecells"},
 }

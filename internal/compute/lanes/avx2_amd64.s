@@ -42,7 +42,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00c2ef05187de2c4; BYTE $0x00 // vbroadcastss .LCPI1_0(%rip), %ymm0
+	QUAD $0x00e8ef05187de2c4; BYTE $0x00 // vbroadcastss .LCPI1_0(%rip), %ymm0
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB1_2:
 	LONG $0x4c57fcc5; WORD $0x2032 // vxorps 32(%rdx,%rsi), %ymm0, %ymm1
@@ -68,7 +68,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00c30f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI2_0(%rip), %ymm0
+	QUAD $0x00e90f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI2_0(%rip), %ymm0
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB2_2:
 	LONG $0x4c54fcc5; WORD $0x2032 // vandps 32(%rdx,%rsi), %ymm0, %ymm1
@@ -119,7 +119,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00c14b05187de2c4; BYTE $0x00 // vbroadcastss .LCPI4_0(%rip), %ymm0
+	QUAD $0x00e74b05187de2c4; BYTE $0x00 // vbroadcastss .LCPI4_0(%rip), %ymm0
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB4_2:
 	LONG $0x0c51fcc5; BYTE $0x32 // vsqrtps (%rdx,%rsi), %ymm1
@@ -147,37 +147,37 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00c12f1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_3(%rip), %ymm3
-	QUAD $0x00c1da3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_7(%rip), %ymm7
-	QUAD $0x00c18905187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_8(%rip), %ymm8
-	QUAD $0x00c0f80d187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_9(%rip), %ymm9
-	QUAD $0x00c17315187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_10(%rip), %ymm10
-	QUAD $0x00c11a1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_11(%rip), %ymm11
-	QUAD $0x00c11d25587d62c4; BYTE $0x00 // vpbroadcastd .LCPI5_12(%rip), %ymm12
-	QUAD $0x00c0a82d187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_13(%rip), %ymm13
-	QUAD $0x00c09f35587d62c4; BYTE $0x00 // vpbroadcastd .LCPI5_13(%rip), %ymm14
+	QUAD $0x00e72f1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_3(%rip), %ymm3
+	QUAD $0x00e7da3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_7(%rip), %ymm7
+	QUAD $0x00e78905187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_8(%rip), %ymm8
+	QUAD $0x00e6f80d187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_9(%rip), %ymm9
+	QUAD $0x00e77315187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_10(%rip), %ymm10
+	QUAD $0x00e71a1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_11(%rip), %ymm11
+	QUAD $0x00e71d25587d62c4; BYTE $0x00 // vpbroadcastd .LCPI5_12(%rip), %ymm12
+	QUAD $0x00e6a82d187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_13(%rip), %ymm13
+	QUAD $0x00e69f35587d62c4; BYTE $0x00 // vpbroadcastd .LCPI5_13(%rip), %ymm14
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB5_2:
-	QUAD $0x00c18f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_0(%rip), %ymm0
+	QUAD $0x00e78f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_0(%rip), %ymm0
 	LONG $0x4c5ffcc5; WORD $0x2032 // vmaxps 32(%rdx,%rsi), %ymm0, %ymm1
 	LONG $0x045ffcc5; BYTE $0x32 // vmaxps (%rdx,%rsi), %ymm0, %ymm0
-	QUAD $0x00c13715187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_1(%rip), %ymm2
+	QUAD $0x00e73715187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_1(%rip), %ymm2
 	LONG $0xc05decc5 // vminps %ymm0, %ymm2, %ymm0
 	LONG $0xc95decc5 // vminps %ymm1, %ymm2, %ymm1
-	QUAD $0x00c15215187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_2(%rip), %ymm2
+	QUAD $0x00e75215187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_2(%rip), %ymm2
 	LONG $0xfa287cc5 // vmovaps %ymm2, %ymm15
 	LONG $0xaa7562c4; BYTE $0xfb // vfmsub213ps %ymm3, %ymm1, %ymm15
 	LONG $0xaa7de2c4; BYTE $0xd3 // vfmsub213ps %ymm3, %ymm0, %ymm2
 	LONG $0xe358ecc5 // vaddps %ymm3, %ymm2, %ymm4
 	LONG $0xeb5884c5 // vaddps %ymm3, %ymm15, %ymm5
-	QUAD $0x00c17b35187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_4(%rip), %ymm6
+	QUAD $0x00e77b35187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_4(%rip), %ymm6
 	LONG $0xb855e2c4; BYTE $0xce // vfmadd231ps %ymm6, %ymm5, %ymm1
 	LONG $0xb85de2c4; BYTE $0xc6 // vfmadd231ps %ymm6, %ymm4, %ymm0
-	QUAD $0x00c05435187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_5(%rip), %ymm6
+	QUAD $0x00e65435187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_5(%rip), %ymm6
 	LONG $0xb84de2c4; BYTE $0xc4 // vfmadd231ps %ymm4, %ymm6, %ymm0
 	LONG $0xb84de2c4; BYTE $0xcd // vfmadd231ps %ymm5, %ymm6, %ymm1
 	LONG $0xe728fcc5 // vmovaps %ymm7, %ymm4
-	QUAD $0x00c0b135187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_6(%rip), %ymm6
+	QUAD $0x00e6b135187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_6(%rip), %ymm6
 	LONG $0xa875e2c4; BYTE $0xe6 // vfmadd213ps %ymm6, %ymm1, %ymm4
 	LONG $0xef28fcc5 // vmovaps %ymm7, %ymm5
 	LONG $0xa87de2c4; BYTE $0xee // vfmadd213ps %ymm6, %ymm0, %ymm5
@@ -236,50 +236,50 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00bf1c05187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_12(%rip), %ymm0
+	QUAD $0x00e51c05187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_12(%rip), %ymm0
 	LONG $0x0429fcc5; BYTE $0x24 // vmovaps %ymm0, (%rsp)
-	QUAD $0x00bf7a05187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_15(%rip), %ymm0
+	QUAD $0x00e57a05187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_15(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x2024 // vmovaps %ymm0, 32(%rsp)
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
 	// .LBB6_2:
 	LONG $0x24287cc5; BYTE $0x32 // vmovaps (%rdx,%rsi), %ymm12
 	LONG $0x4c287cc5; WORD $0x2032 // vmovaps 32(%rdx,%rsi), %ymm9
-	QUAD $0x00bf1c15187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_0(%rip), %ymm2
+	QUAD $0x00e51c15187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_0(%rip), %ymm2
 	LONG $0x5f6cc1c4; BYTE $0xcc // vmaxps %ymm12, %ymm2, %ymm1
 	LONG $0x5f6cc1c4; BYTE $0xd1 // vmaxps %ymm9, %ymm2, %ymm2
 	LONG $0x4c297cc5; WORD $0x6024 // vmovaps %ymm9, 96(%rsp)
-	QUAD $0x00bfc71d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_1(%rip), %ymm11
+	QUAD $0x00e5c71d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_1(%rip), %ymm11
 	LONG $0xf25da4c5 // vminps %ymm2, %ymm11, %ymm6
 	LONG $0xe15da4c5 // vminps %ymm1, %ymm11, %ymm4
-	QUAD $0x00bfb215187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_2(%rip), %ymm10
+	QUAD $0x00e5b215187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_2(%rip), %ymm10
 	LONG $0x287c41c4; BYTE $0xea // vmovaps %ymm10, %ymm13
-	QUAD $0x00befc05187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_3(%rip), %ymm0
+	QUAD $0x00e4fc05187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_3(%rip), %ymm0
 	LONG $0xaa5d62c4; BYTE $0xe8 // vfmsub213ps %ymm0, %ymm4, %ymm13
 	LONG $0xd2297cc5 // vmovaps %ymm10, %ymm2
 	LONG $0xaa4de2c4; BYTE $0xd0 // vfmsub213ps %ymm0, %ymm6, %ymm2
 	LONG $0xc858ecc5 // vaddps %ymm0, %ymm2, %ymm1
 	LONG $0xe85894c5 // vaddps %ymm0, %ymm13, %ymm5
-	QUAD $0x00bfcd3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_4(%rip), %ymm15
+	QUAD $0x00e5cd3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_4(%rip), %ymm15
 	LONG $0xb855c2c4; BYTE $0xe7 // vfmadd231ps %ymm15, %ymm5, %ymm4
 	LONG $0xb875c2c4; BYTE $0xf7 // vfmadd231ps %ymm15, %ymm1, %ymm6
-	QUAD $0x00bea61d187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_5(%rip), %ymm3
+	QUAD $0x00e4a61d187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_5(%rip), %ymm3
 	LONG $0xb865e2c4; BYTE $0xf1 // vfmadd231ps %ymm1, %ymm3, %ymm6
 	LONG $0xb865e2c4; BYTE $0xe5 // vfmadd231ps %ymm5, %ymm3, %ymm4
-	QUAD $0x00bf6b05187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_7(%rip), %ymm8
+	QUAD $0x00e56b05187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_7(%rip), %ymm8
 	LONG $0xc7297cc5 // vmovaps %ymm8, %ymm7
-	QUAD $0x00befa1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_6(%rip), %ymm11
+	QUAD $0x00e4fa1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_6(%rip), %ymm11
 	LONG $0xa85dc2c4; BYTE $0xfb // vfmadd213ps %ymm11, %ymm4, %ymm7
 	LONG $0xa84d42c4; BYTE $0xc3 // vfmadd213ps %ymm11, %ymm6, %ymm8
-	QUAD $0x00bf031d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_8(%rip), %ymm11
+	QUAD $0x00e5031d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_8(%rip), %ymm11
 	LONG $0xa84d42c4; BYTE $0xc3 // vfmadd213ps %ymm11, %ymm6, %ymm8
 	LONG $0xa85dc2c4; BYTE $0xfb // vfmadd213ps %ymm11, %ymm4, %ymm7
-	QUAD $0x00be681d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_9(%rip), %ymm11
+	QUAD $0x00e4681d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_9(%rip), %ymm11
 	LONG $0xa85dc2c4; BYTE $0xfb // vfmadd213ps %ymm11, %ymm4, %ymm7
 	LONG $0xa84d42c4; BYTE $0xc3 // vfmadd213ps %ymm11, %ymm6, %ymm8
-	QUAD $0x00bed91d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_10(%rip), %ymm11
+	QUAD $0x00e4d91d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_10(%rip), %ymm11
 	LONG $0xa84d42c4; BYTE $0xc3 // vfmadd213ps %ymm11, %ymm6, %ymm8
 	LONG $0xa85dc2c4; BYTE $0xfb // vfmadd213ps %ymm11, %ymm4, %ymm7
-	QUAD $0x00be7635187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_11(%rip), %ymm14
+	QUAD $0x00e47635187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_11(%rip), %ymm14
 	LONG $0xa85dc2c4; BYTE $0xfe // vfmadd213ps %ymm14, %ymm4, %ymm7
 	LONG $0xa84d42c4; BYTE $0xc6 // vfmadd213ps %ymm14, %ymm6, %ymm8
 	LONG $0xec59dcc5 // vmulps %ymm4, %ymm4, %ymm5
@@ -287,10 +287,10 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xa83de2c4; BYTE $0xce // vfmadd213ps %ymm6, %ymm8, %ymm1
 	LONG $0x4c29fcc5; WORD $0x4024 // vmovaps %ymm1, 64(%rsp)
 	LONG $0xa845e2c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm7, %ymm5
-	QUAD $0x00bef335187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_13(%rip), %ymm6
+	QUAD $0x00e4f335187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_13(%rip), %ymm6
 	LONG $0x5f4cc1c4; BYTE $0xe4 // vmaxps %ymm12, %ymm6, %ymm4
 	LONG $0x5f4cc1c4; BYTE $0xf1 // vmaxps %ymm9, %ymm6, %ymm6
-	QUAD $0x00be9c05187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_14(%rip), %ymm8
+	QUAD $0x00e49c05187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_14(%rip), %ymm8
 	LONG $0xfe5dbcc5 // vminps %ymm6, %ymm8, %ymm7
 	LONG $0xcc5d3cc5 // vminps %ymm4, %ymm8, %ymm9
 	LONG $0xd6297cc5 // vmovaps %ymm10, %ymm6
@@ -303,15 +303,15 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xb83dc2c4; BYTE $0xff // vfmadd231ps %ymm15, %ymm8, %ymm7
 	LONG $0xb865c2c4; BYTE $0xf8 // vfmadd231ps %ymm8, %ymm3, %ymm7
 	LONG $0xb86542c4; BYTE $0xca // vfmadd231ps %ymm10, %ymm3, %ymm9
-	QUAD $0x00be951d187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_7(%rip), %ymm3
+	QUAD $0x00e4951d187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_7(%rip), %ymm3
 	LONG $0xd3287cc5 // vmovaps %ymm3, %ymm10
-	QUAD $0x00be241d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_6(%rip), %ymm11
+	QUAD $0x00e4241d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_6(%rip), %ymm11
 	LONG $0xa84542c4; BYTE $0xd3 // vfmadd213ps %ymm11, %ymm7, %ymm10
-	QUAD $0x00be323d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_8(%rip), %ymm15
+	QUAD $0x00e4323d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_8(%rip), %ymm15
 	LONG $0xa84542c4; BYTE $0xd7 // vfmadd213ps %ymm15, %ymm7, %ymm10
-	QUAD $0x00bd9c0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_9(%rip), %ymm1
+	QUAD $0x00e39c0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_9(%rip), %ymm1
 	LONG $0xa84562c4; BYTE $0xd1 // vfmadd213ps %ymm1, %ymm7, %ymm10
-	QUAD $0x00be1205187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_10(%rip), %ymm0
+	QUAD $0x00e41205187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_10(%rip), %ymm0
 	LONG $0xa84562c4; BYTE $0xd0 // vfmadd213ps %ymm0, %ymm7, %ymm10
 	LONG $0xa84542c4; BYTE $0xd6 // vfmadd213ps %ymm14, %ymm7, %ymm10
 	LONG $0xc75944c5 // vmulps %ymm7, %ymm7, %ymm8
@@ -327,13 +327,13 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x7245c1c4; WORD $0x17f5 // vpslld $23, %ymm13, %ymm7
 	LONG $0x346f7dc5; BYTE $0x24 // vmovdqa (%rsp), %ymm14
 	LONG $0xfffe8dc5 // vpaddd %ymm7, %ymm14, %ymm7
-	QUAD $0x00bd442d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_16(%rip), %ymm13
+	QUAD $0x00e3442d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_16(%rip), %ymm13
 	LONG $0xcf5814c5 // vaddps %ymm7, %ymm13, %ymm9
 	LONG $0xb84562c4; BYTE $0xcd // vfmadd231ps %ymm5, %ymm7, %ymm9
 	LONG $0x5c6ffdc5; WORD $0x2024 // vmovdqa 32(%rsp), %ymm3
 	LONG $0xebfecdc5 // vpaddd %ymm3, %ymm6, %ymm5
 	LONG $0xe572d5c5; BYTE $0x01 // vpsrad $1, %ymm5, %ymm5
-	QUAD $0x00bcef1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_12(%rip), %ymm11
+	QUAD $0x00e2ef1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_12(%rip), %ymm11
 	LONG $0x582cc1c4; BYTE $0xfb // vaddps %ymm11, %ymm10, %ymm7
 	LONG $0xf572adc5; BYTE $0x17 // vpslld $23, %ymm5, %ymm10
 	LONG $0xfe2d41c4; BYTE $0xd6 // vpaddd %ymm14, %ymm10, %ymm10
@@ -342,7 +342,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf572d5c5; BYTE $0x17 // vpslld $23, %ymm5, %ymm5
 	LONG $0xedfe8dc5 // vpaddd %ymm5, %ymm14, %ymm5
 	LONG $0xed59c4c5 // vmulps %ymm5, %ymm7, %ymm5
-	QUAD $0x00bdb63d187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_1(%rip), %ymm7
+	QUAD $0x00e3b63d187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_1(%rip), %ymm7
 	LONG $0xc244c1c4; WORD $0x05c4 // vcmpnltps %ymm12, %ymm7, %ymm0
 	LONG $0x4a55c3c4; WORD $0x00c1 // vblendvps %ymm0, %ymm9, %ymm5, %ymm0
 	LONG $0xf272edc5; BYTE $0x17 // vpslld $23, %ymm2, %ymm2
@@ -384,19 +384,19 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc0ec8148; WORD $0x0000; BYTE $0x00 // subq $192, %rsp
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
-	QUAD $0x00bc2205187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_0(%rip), %ymm0
+	QUAD $0x00e22205187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_0(%rip), %ymm0
 	QUAD $0x000080248429fcc5; BYTE $0x00 // vmovaps %ymm0, 128(%rsp)
-	QUAD $0x00bc9c05187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_1(%rip), %ymm0
+	QUAD $0x00e29c05187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_1(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x6024 // vmovaps %ymm0, 96(%rsp)
-	QUAD $0x00bc3d15187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_20(%rip), %ymm2
+	QUAD $0x00e23d15187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_20(%rip), %ymm2
 	LONG $0x5429fcc5; WORD $0x2024 // vmovaps %ymm2, 32(%rsp)
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00bbcc05187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_2(%rip), %ymm0
+	QUAD $0x00e1cc05187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_2(%rip), %ymm0
 	LONG $0x0429fcc5; BYTE $0x24 // vmovaps %ymm0, (%rsp)
-	QUAD $0x00bbc235587de2c4; BYTE $0x00 // vpbroadcastd .LCPI7_3(%rip), %ymm6
-	QUAD $0x00bbe505587d62c4; BYTE $0x00 // vpbroadcastd .LCPI7_4(%rip), %ymm8
-	QUAD $0x00bbf00d187d62c4; BYTE $0x00 // vbroadcastss .LCPI7_5(%rip), %ymm9
-	QUAD $0x00bbeb15187d62c4; BYTE $0x00 // vbroadcastss .LCPI7_6(%rip), %ymm10
+	QUAD $0x00e1c235587de2c4; BYTE $0x00 // vpbroadcastd .LCPI7_3(%rip), %ymm6
+	QUAD $0x00e1e505587d62c4; BYTE $0x00 // vpbroadcastd .LCPI7_4(%rip), %ymm8
+	QUAD $0x00e1f00d187d62c4; BYTE $0x00 // vbroadcastss .LCPI7_5(%rip), %ymm9
+	QUAD $0x00e1eb15187d62c4; BYTE $0x00 // vbroadcastss .LCPI7_6(%rip), %ymm10
 	LONG $0x000156e9; BYTE $0x00 // jmp .LBB7_2
 	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB7_4:
@@ -413,35 +413,35 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd2febdc5 // vpaddd %ymm2, %ymm8, %ymm2
 	LONG $0xea5834c5 // vaddps %ymm2, %ymm9, %ymm13
 	LONG $0xf35834c5 // vaddps %ymm3, %ymm9, %ymm14
-	QUAD $0x00bc6c1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_7(%rip), %ymm3
+	QUAD $0x00e26c1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_7(%rip), %ymm3
 	LONG $0xd328fcc5 // vmovaps %ymm3, %ymm2
 	LONG $0xa80dc2c4; BYTE $0xd2 // vfmadd213ps %ymm10, %ymm14, %ymm2
 	LONG $0xa815c2c4; BYTE $0xda // vfmadd213ps %ymm10, %ymm13, %ymm3
-	QUAD $0x00bb4125187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_8(%rip), %ymm4
+	QUAD $0x00e14125187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_8(%rip), %ymm4
 	LONG $0xa815e2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm13, %ymm3
 	LONG $0xa80de2c4; BYTE $0xd4 // vfmadd213ps %ymm4, %ymm14, %ymm2
-	QUAD $0x00bb8225187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_9(%rip), %ymm4
+	QUAD $0x00e18225187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_9(%rip), %ymm4
 	LONG $0xa80de2c4; BYTE $0xd4 // vfmadd213ps %ymm4, %ymm14, %ymm2
 	LONG $0xa815e2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm13, %ymm3
-	QUAD $0x00bb5f25187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_10(%rip), %ymm4
+	QUAD $0x00e15f25187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_10(%rip), %ymm4
 	LONG $0xa815e2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm13, %ymm3
 	LONG $0xa80de2c4; BYTE $0xd4 // vfmadd213ps %ymm4, %ymm14, %ymm2
-	QUAD $0x00bbc825187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_11(%rip), %ymm4
+	QUAD $0x00e1c825187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_11(%rip), %ymm4
 	LONG $0xa80de2c4; BYTE $0xd4 // vfmadd213ps %ymm4, %ymm14, %ymm2
 	LONG $0xa815e2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm13, %ymm3
-	QUAD $0x00bb7525187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_12(%rip), %ymm4
+	QUAD $0x00e17525187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_12(%rip), %ymm4
 	LONG $0xa815e2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm13, %ymm3
 	LONG $0xa80de2c4; BYTE $0xd4 // vfmadd213ps %ymm4, %ymm14, %ymm2
-	QUAD $0x00baee25187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_13(%rip), %ymm4
+	QUAD $0x00e0ee25187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_13(%rip), %ymm4
 	LONG $0xa80de2c4; BYTE $0xd4 // vfmadd213ps %ymm4, %ymm14, %ymm2
 	LONG $0xa815e2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm13, %ymm3
-	QUAD $0x00bc1325187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_14(%rip), %ymm4
+	QUAD $0x00e21325187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_14(%rip), %ymm4
 	LONG $0xa815e2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm13, %ymm3
 	LONG $0xa80de2c4; BYTE $0xd4 // vfmadd213ps %ymm4, %ymm14, %ymm2
 	LONG $0x5914c1c4; BYTE $0xe5 // vmulps %ymm13, %ymm13, %ymm4
-	QUAD $0x00bb233d187d62c4; BYTE $0x00 // vbroadcastss .LCPI7_15(%rip), %ymm15
+	QUAD $0x00e1233d187d62c4; BYTE $0x00 // vbroadcastss .LCPI7_15(%rip), %ymm15
 	LONG $0x5924c1c4; BYTE $0xef // vmulps %ymm15, %ymm11, %ymm5
-	QUAD $0x00bb2d05187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_16(%rip), %ymm0
+	QUAD $0x00e12d05187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_16(%rip), %ymm0
 	LONG $0xb87de2c4; BYTE $0xec // vfmadd231ps %ymm4, %ymm0, %ymm5
 	LONG $0xe45994c5 // vmulps %ymm4, %ymm13, %ymm4
 	LONG $0xb865e2c4; BYTE $0xec // vfmadd231ps %ymm4, %ymm3, %ymm5
@@ -452,7 +452,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xb86de2c4; BYTE $0xe3 // vfmadd231ps %ymm3, %ymm2, %ymm4
 	LONG $0xdd5894c5 // vaddps %ymm5, %ymm13, %ymm3
 	LONG $0xd4588cc5 // vaddps %ymm4, %ymm14, %ymm2
-	QUAD $0x00bb8a05187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_17(%rip), %ymm0
+	QUAD $0x00e18a05187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_17(%rip), %ymm0
 	LONG $0xb87dc2c4; BYTE $0xd4 // vfmadd231ps %ymm12, %ymm0, %ymm2
 	LONG $0xb87dc2c4; BYTE $0xdb // vfmadd231ps %ymm11, %ymm0, %ymm3
 	// .LBB7_5:
@@ -475,10 +475,10 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd3ebedc5 // vpor %ymm3, %ymm2, %ymm2
 	LONG $0x0e7de2c4; BYTE $0xd2 // vtestps %ymm2, %ymm2
 	LONG $0xfe75840f; WORD $0xffff // je .LBB7_4
-	QUAD $0x00bb241d187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_18(%rip), %ymm3
+	QUAD $0x00e1241d187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_18(%rip), %ymm3
 	LONG $0xd3c294c5; BYTE $0x01 // vcmpltps %ymm3, %ymm13, %ymm2
 	LONG $0xdbc29cc5; BYTE $0x01 // vcmpltps %ymm3, %ymm12, %ymm3
-	QUAD $0x00ba2125187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_19(%rip), %ymm4
+	QUAD $0x00e02125187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_19(%rip), %ymm4
 	LONG $0xec5994c5 // vmulps %ymm4, %ymm13, %ymm5
 	LONG $0xdc591cc5 // vmulps %ymm4, %ymm12, %ymm11
 	LONG $0x4a1d43c4; WORD $0x30db // vblendvps %ymm3, %ymm11, %ymm12, %ymm11
@@ -502,29 +502,29 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd2febdc5 // vpaddd %ymm2, %ymm8, %ymm2
 	LONG $0xfa5834c5 // vaddps %ymm2, %ymm9, %ymm15
 	LONG $0xd358b4c5 // vaddps %ymm3, %ymm9, %ymm2
-	QUAD $0x00ba922d187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_7(%rip), %ymm5
+	QUAD $0x00e0922d187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_7(%rip), %ymm5
 	LONG $0xdd28fcc5 // vmovaps %ymm5, %ymm3
 	LONG $0xa86dc2c4; BYTE $0xda // vfmadd213ps %ymm10, %ymm2, %ymm3
 	LONG $0xa805c2c4; BYTE $0xea // vfmadd213ps %ymm10, %ymm15, %ymm5
-	QUAD $0x00b96725187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_8(%rip), %ymm4
+	QUAD $0x00df6725187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_8(%rip), %ymm4
 	LONG $0xa805e2c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm15, %ymm5
 	LONG $0xa86de2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm2, %ymm3
-	QUAD $0x00b9a825187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_9(%rip), %ymm4
+	QUAD $0x00dfa825187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_9(%rip), %ymm4
 	LONG $0xa86de2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm2, %ymm3
 	LONG $0xa805e2c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm15, %ymm5
-	QUAD $0x00b98525187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_10(%rip), %ymm4
+	QUAD $0x00df8525187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_10(%rip), %ymm4
 	LONG $0xa805e2c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm15, %ymm5
 	LONG $0xa86de2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm2, %ymm3
-	QUAD $0x00b9ee25187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_11(%rip), %ymm4
+	QUAD $0x00dfee25187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_11(%rip), %ymm4
 	LONG $0xa86de2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm2, %ymm3
 	LONG $0xa805e2c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm15, %ymm5
-	QUAD $0x00b99b25187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_12(%rip), %ymm4
+	QUAD $0x00df9b25187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_12(%rip), %ymm4
 	LONG $0xa805e2c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm15, %ymm5
 	LONG $0xa86de2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm2, %ymm3
-	QUAD $0x00b91425187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_13(%rip), %ymm4
+	QUAD $0x00df1425187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_13(%rip), %ymm4
 	LONG $0xa86de2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm2, %ymm3
 	LONG $0xa805e2c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm15, %ymm5
-	QUAD $0x00ba3925187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_14(%rip), %ymm4
+	QUAD $0x00e03925187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_14(%rip), %ymm4
 	LONG $0xa805e2c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm15, %ymm5
 	LONG $0xa86de2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm2, %ymm3
 	LONG $0x5904c1c4; BYTE $0xe7 // vmulps %ymm15, %ymm15, %ymm4
@@ -532,9 +532,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xde6f7dc5 // vmovdqa %ymm6, %ymm11
 	LONG $0x287c41c4; BYTE $0xc2 // vmovaps %ymm10, %ymm8
 	LONG $0x287c41c4; BYTE $0xd1 // vmovaps %ymm9, %ymm10
-	QUAD $0x00b93605187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_15(%rip), %ymm0
+	QUAD $0x00df3605187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_15(%rip), %ymm0
 	LONG $0xc85944c5 // vmulps %ymm0, %ymm7, %ymm9
-	QUAD $0x00b94135187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_16(%rip), %ymm6
+	QUAD $0x00df4135187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_16(%rip), %ymm6
 	LONG $0xb84d62c4; BYTE $0xcc // vfmadd231ps %ymm4, %ymm6, %ymm9
 	LONG $0xe45984c5 // vmulps %ymm4, %ymm15, %ymm4
 	LONG $0xb85562c4; BYTE $0xcc // vfmadd231ps %ymm4, %ymm5, %ymm9
@@ -550,9 +550,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xde7f7dc5 // vmovdqa %ymm11, %ymm6
 	LONG $0x6f7d41c4; BYTE $0xc6 // vmovdqa %ymm14, %ymm8
 	LONG $0xd558ecc5 // vaddps %ymm5, %ymm2, %ymm2
-	QUAD $0x00b98605187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_17(%rip), %ymm0
+	QUAD $0x00df8605187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_17(%rip), %ymm0
 	LONG $0xb87de2c4; BYTE $0xdf // vfmadd231ps %ymm7, %ymm0, %ymm3
-	QUAD $0x00b9102d187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_21(%rip), %ymm5
+	QUAD $0x00df102d187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_21(%rip), %ymm5
 	LONG $0xe5c29cc5; BYTE $0x04 // vcmpneqps %ymm5, %ymm12, %ymm4
 	LONG $0x4a55e3c4; WORD $0x40db // vblendvps %ymm4, %ymm3, %ymm5, %ymm3
 	LONG $0xb87de2c4; BYTE $0xd1 // vfmadd231ps %ymm1, %ymm0, %ymm2
@@ -560,12 +560,12 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x4a55e3c4; WORD $0x40d2 // vblendvps %ymm4, %ymm2, %ymm5, %ymm2
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
 	LONG $0xe5c294c5; BYTE $0x04 // vcmpneqps %ymm5, %ymm13, %ymm4
-	QUAD $0x00b84f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_0(%rip), %ymm0
+	QUAD $0x00de4f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_0(%rip), %ymm0
 	LONG $0x4a7de3c4; WORD $0x40e2 // vblendvps %ymm4, %ymm2, %ymm0, %ymm4
 	LONG $0xd5c29cc5; BYTE $0x04 // vcmpneqps %ymm5, %ymm12, %ymm2
 	LONG $0x4a7de3c4; WORD $0x20d3 // vblendvps %ymm2, %ymm3, %ymm0, %ymm2
 	LONG $0xc254c1c4; WORD $0x02dc // vcmpleps %ymm12, %ymm5, %ymm3
-	QUAD $0x00b95b05187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_22(%rip), %ymm0
+	QUAD $0x00df5b05187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_22(%rip), %ymm0
 	LONG $0x4a7de3c4; WORD $0x30d2 // vblendvps %ymm3, %ymm2, %ymm0, %ymm2
 	LONG $0xc254c1c4; WORD $0x02dd // vcmpleps %ymm13, %ymm5, %ymm3
 	LONG $0x4a7de3c4; WORD $0x30dc // vblendvps %ymm3, %ymm4, %ymm0, %ymm3
@@ -589,28 +589,28 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xa0ec8148; WORD $0x0000; BYTE $0x00 // subq $160, %rsp
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
-	QUAD $0x00b80e05187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_3(%rip), %ymm0
+	QUAD $0x00de0e05187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_3(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x6024 // vmovaps %ymm0, 96(%rsp)
 	WORD $0xf631 // xorl %esi, %esi
 	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	QUAD $0x00b79905187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_4(%rip), %ymm0
+	QUAD $0x00dd9905187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_4(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x4024 // vmovaps %ymm0, 64(%rsp)
-	QUAD $0x00b78e05187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_5(%rip), %ymm0
+	QUAD $0x00dd8e05187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_5(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x2024 // vmovaps %ymm0, 32(%rsp)
-	QUAD $0x00b7ab05187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_6(%rip), %ymm0
+	QUAD $0x00ddab05187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_6(%rip), %ymm0
 	LONG $0x0429fcc5; BYTE $0x24 // vmovaps %ymm0, (%rsp)
-	QUAD $0x00b7b13d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_7(%rip), %ymm7
+	QUAD $0x00ddb13d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_7(%rip), %ymm7
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB8_2:
 	LONG $0x34287cc5; BYTE $0x32 // vmovaps (%rdx,%rsi), %ymm14
 	LONG $0x4428fcc5; WORD $0x2032 // vmovaps 32(%rdx,%rsi), %ymm0
-	QUAD $0x00b75c15187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_0(%rip), %ymm2
+	QUAD $0x00dd5c15187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_0(%rip), %ymm2
 	LONG $0xca58fcc5 // vaddps %ymm2, %ymm0, %ymm1
 	LONG $0xfa580cc5 // vaddps %ymm2, %ymm14, %ymm15
-	QUAD $0x00b8631d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_1(%rip), %ymm3
+	QUAD $0x00de631d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_1(%rip), %ymm3
 	LONG $0xd3c284c5; BYTE $0x01 // vcmpltps %ymm3, %ymm15, %ymm2
 	LONG $0xdbc2f4c5; BYTE $0x01 // vcmpltps %ymm3, %ymm1, %ymm3
-	QUAD $0x00b7602d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_2(%rip), %ymm5
+	QUAD $0x00dd602d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_2(%rip), %ymm5
 	LONG $0xcd5974c5 // vmulps %ymm5, %ymm1, %ymm9
 	LONG $0x4a7543c4; WORD $0x30c9 // vblendvps %ymm3, %ymm9, %ymm1, %ymm9
 	LONG $0xdd5904c5 // vmulps %ymm5, %ymm15, %ymm11
@@ -635,37 +635,37 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xddfee5c5 // vpaddd %ymm5, %ymm3, %ymm3
 	LONG $0xe75864c5 // vaddps %ymm7, %ymm3, %ymm12
 	LONG $0xcf5834c5 // vaddps %ymm7, %ymm9, %ymm9
-	QUAD $0x00b7ca35187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_9(%rip), %ymm6
+	QUAD $0x00ddca35187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_9(%rip), %ymm6
 	LONG $0xee287cc5 // vmovaps %ymm6, %ymm13
-	QUAD $0x00b6e92d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_8(%rip), %ymm5
+	QUAD $0x00dce92d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_8(%rip), %ymm5
 	LONG $0xa83562c4; BYTE $0xed // vfmadd213ps %ymm5, %ymm9, %ymm13
 	LONG $0xde28fcc5 // vmovaps %ymm6, %ymm3
 	LONG $0xa81de2c4; BYTE $0xdd // vfmadd213ps %ymm5, %ymm12, %ymm3
-	QUAD $0x00b6922d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_10(%rip), %ymm5
+	QUAD $0x00dc922d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_10(%rip), %ymm5
 	LONG $0xa81de2c4; BYTE $0xdd // vfmadd213ps %ymm5, %ymm12, %ymm3
 	LONG $0xa83562c4; BYTE $0xed // vfmadd213ps %ymm5, %ymm9, %ymm13
-	QUAD $0x00b6d32d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_11(%rip), %ymm5
+	QUAD $0x00dcd32d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_11(%rip), %ymm5
 	LONG $0xa83562c4; BYTE $0xed // vfmadd213ps %ymm5, %ymm9, %ymm13
 	LONG $0xa81de2c4; BYTE $0xdd // vfmadd213ps %ymm5, %ymm12, %ymm3
-	QUAD $0x00b6b02d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_12(%rip), %ymm5
+	QUAD $0x00dcb02d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_12(%rip), %ymm5
 	LONG $0xa81de2c4; BYTE $0xdd // vfmadd213ps %ymm5, %ymm12, %ymm3
 	LONG $0xa83562c4; BYTE $0xed // vfmadd213ps %ymm5, %ymm9, %ymm13
-	QUAD $0x00b7192d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_13(%rip), %ymm5
+	QUAD $0x00dd192d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_13(%rip), %ymm5
 	LONG $0xa83562c4; BYTE $0xed // vfmadd213ps %ymm5, %ymm9, %ymm13
 	LONG $0xa81de2c4; BYTE $0xdd // vfmadd213ps %ymm5, %ymm12, %ymm3
-	QUAD $0x00b6c62d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_14(%rip), %ymm5
+	QUAD $0x00dcc62d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_14(%rip), %ymm5
 	LONG $0xa81de2c4; BYTE $0xdd // vfmadd213ps %ymm5, %ymm12, %ymm3
 	LONG $0xa83562c4; BYTE $0xed // vfmadd213ps %ymm5, %ymm9, %ymm13
-	QUAD $0x00b63f2d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_15(%rip), %ymm5
+	QUAD $0x00dc3f2d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_15(%rip), %ymm5
 	LONG $0xa83562c4; BYTE $0xed // vfmadd213ps %ymm5, %ymm9, %ymm13
 	LONG $0xa81de2c4; BYTE $0xdd // vfmadd213ps %ymm5, %ymm12, %ymm3
-	QUAD $0x00b7642d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_16(%rip), %ymm5
+	QUAD $0x00dd642d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_16(%rip), %ymm5
 	LONG $0xa81de2c4; BYTE $0xdd // vfmadd213ps %ymm5, %ymm12, %ymm3
 	LONG $0xa83562c4; BYTE $0xed // vfmadd213ps %ymm5, %ymm9, %ymm13
 	LONG $0x591cc1c4; BYTE $0xec // vmulps %ymm12, %ymm12, %ymm5
-	QUAD $0x00b67405187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_17(%rip), %ymm8
+	QUAD $0x00dc7405187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_17(%rip), %ymm8
 	LONG $0x5924c1c4; BYTE $0xf0 // vmulps %ymm8, %ymm11, %ymm6
-	QUAD $0x00b67e15187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_18(%rip), %ymm10
+	QUAD $0x00dc7e15187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_18(%rip), %ymm10
 	LONG $0xb82de2c4; BYTE $0xf5 // vfmadd231ps %ymm5, %ymm10, %ymm6
 	LONG $0xed599cc5 // vmulps %ymm5, %ymm12, %ymm5
 	LONG $0xb865e2c4; BYTE $0xf5 // vfmadd231ps %ymm5, %ymm3, %ymm6
@@ -675,16 +675,16 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xed59b4c5 // vmulps %ymm5, %ymm9, %ymm5
 	LONG $0xb815e2c4; BYTE $0xdd // vfmadd231ps %ymm5, %ymm13, %ymm3
 	LONG $0xee589cc5 // vaddps %ymm6, %ymm12, %ymm5
-	QUAD $0x00b6e005187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_19(%rip), %ymm8
+	QUAD $0x00dce005187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_19(%rip), %ymm8
 	LONG $0xb83dc2c4; BYTE $0xeb // vfmadd231ps %ymm11, %ymm8, %ymm5
-	QUAD $0x00b66a15187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_20(%rip), %ymm10
+	QUAD $0x00dc6a15187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_20(%rip), %ymm10
 	LONG $0xf1c2acc5; BYTE $0x04 // vcmpneqps %ymm1, %ymm10, %ymm6
 	LONG $0x4a2de3c4; WORD $0x60ed // vblendvps %ymm6, %ymm5, %ymm10, %ymm5
 	LONG $0xf4c2f4c5; BYTE $0x04 // vcmpneqps %ymm4, %ymm1, %ymm6
-	QUAD $0x00b5bd1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_21(%rip), %ymm11
+	QUAD $0x00dbbd1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_21(%rip), %ymm11
 	LONG $0x4a25e3c4; WORD $0x60ed // vblendvps %ymm6, %ymm5, %ymm11, %ymm5
 	LONG $0xf1c2dcc5; BYTE $0x02 // vcmpleps %ymm1, %ymm4, %ymm6
-	QUAD $0x00b6d525187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_22(%rip), %ymm12
+	QUAD $0x00dcd525187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_22(%rip), %ymm12
 	LONG $0x4a1de3c4; WORD $0x60ed // vblendvps %ymm6, %ymm5, %ymm12, %ymm5
 	LONG $0xf758f4c5 // vaddps %ymm7, %ymm1, %ymm6
 	LONG $0xc65cfcc5 // vsubps %ymm6, %ymm0, %ymm0
@@ -730,9 +730,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00b58805187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_16(%rip), %ymm0
+	QUAD $0x00db8805187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_16(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x2024 // vmovaps %ymm0, 32(%rsp)
-	QUAD $0x00b55105587de2c4; BYTE $0x00 // vpbroadcastd .LCPI9_17(%rip), %ymm0
+	QUAD $0x00db5105587de2c4; BYTE $0x00 // vpbroadcastd .LCPI9_17(%rip), %ymm0
 	LONG $0x047ffdc5; BYTE $0x24 // vmovdqa %ymm0, (%rsp)
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
 	// .LBB9_2:
@@ -740,7 +740,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x0c5afcc5; BYTE $0x32 // vcvtps2pd (%rdx,%rsi), %ymm1
 	LONG $0x545afcc5; WORD $0x3032 // vcvtps2pd 48(%rdx,%rsi), %ymm2
 	LONG $0x6c5a7cc5; WORD $0x2032 // vcvtps2pd 32(%rdx,%rsi), %ymm13
-	QUAD $0x00b6181d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_0(%rip), %ymm3
+	QUAD $0x00dc181d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_0(%rip), %ymm3
 	LONG $0xd35915c5 // vmulpd %ymm3, %ymm13, %ymm10
 	LONG $0xe3596dc5 // vmulpd %ymm3, %ymm2, %ymm12
 	LONG $0xdb5975c5 // vmulpd %ymm3, %ymm1, %ymm11
@@ -749,12 +749,12 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x097d43c4; WORD $0x08db // vroundpd $8, %ymm11, %ymm11
 	LONG $0x097d43c4; WORD $0x08e4 // vroundpd $8, %ymm12, %ymm12
 	LONG $0x097d43c4; WORD $0x08d2 // vroundpd $8, %ymm10, %ymm10
-	QUAD $0x00b5bf1d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_1(%rip), %ymm3
+	QUAD $0x00dbbf1d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_1(%rip), %ymm3
 	LONG $0xb8ad62c4; BYTE $0xeb // vfmadd231pd %ymm3, %ymm10, %ymm13
 	LONG $0xb89de2c4; BYTE $0xd3 // vfmadd231pd %ymm3, %ymm12, %ymm2
 	LONG $0xb8a5e2c4; BYTE $0xcb // vfmadd231pd %ymm3, %ymm11, %ymm1
 	LONG $0xb8b5e2c4; BYTE $0xc3 // vfmadd231pd %ymm3, %ymm9, %ymm0
-	QUAD $0x00b5921d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_2(%rip), %ymm3
+	QUAD $0x00db921d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_2(%rip), %ymm3
 	LONG $0xb8b5e2c4; BYTE $0xc3 // vfmadd231pd %ymm3, %ymm9, %ymm0
 	LONG $0xb8a5e2c4; BYTE $0xcb // vfmadd231pd %ymm3, %ymm11, %ymm1
 	LONG $0xb89de2c4; BYTE $0xd3 // vfmadd231pd %ymm3, %ymm12, %ymm2
@@ -765,7 +765,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x180d43c4; WORD $0x01f7 // vinsertf128 $1, %xmm15, %ymm14, %ymm14
 	LONG $0xf85a7dc5 // vcvtpd2ps %ymm0, %xmm15
 	LONG $0x1865c3c4; WORD $0x01df // vinsertf128 $1, %xmm15, %ymm3, %ymm3
-	QUAD $0x00b5802d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_3(%rip), %ymm5
+	QUAD $0x00db802d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_3(%rip), %ymm5
 	LONG $0xd5c2edc5; BYTE $0x05 // vcmpnltpd %ymm5, %ymm2, %ymm2
 	LONG $0xedc215c5; BYTE $0x05 // vcmpnltpd %ymm5, %ymm13, %ymm13
 	LONG $0xd26b95c5 // vpackssdw %ymm2, %ymm13, %ymm2
@@ -774,33 +774,33 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xcdc2f5c5; BYTE $0x05 // vcmpnltpd %ymm5, %ymm1, %ymm1
 	LONG $0xc06bf5c5 // vpackssdw %ymm0, %ymm1, %ymm0
 	LONG $0x00fde3c4; WORD $0xd8c0 // vpermq $216, %ymm0, %ymm0
-	QUAD $0x00b40b2d187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_4(%rip), %ymm5
+	QUAD $0x00da0b2d187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_4(%rip), %ymm5
 	LONG $0x4a55e3c4; WORD $0x00cb // vblendvps %ymm0, %ymm3, %ymm5, %ymm1
 	LONG $0x4a55c3c4; WORD $0x20c6 // vblendvps %ymm2, %ymm14, %ymm5, %ymm0
-	QUAD $0x00b3c235187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_5(%rip), %ymm6
+	QUAD $0x00d9c235187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_5(%rip), %ymm6
 	LONG $0xc05dccc5 // vminps %ymm0, %ymm6, %ymm0
 	LONG $0xc95dccc5 // vminps %ymm1, %ymm6, %ymm1
 	LONG $0x4c29fcc5; WORD $0x4024 // vmovaps %ymm1, 64(%rsp)
 	LONG $0xf15974c5 // vmulps %ymm1, %ymm1, %ymm14
 	LONG $0xf8597cc5 // vmulps %ymm0, %ymm0, %ymm15
-	QUAD $0x00b3bb1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_10(%rip), %ymm3
+	QUAD $0x00d9bb1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_10(%rip), %ymm3
 	LONG $0xcb28fcc5 // vmovaps %ymm3, %ymm1
-	QUAD $0x00b48215187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_9(%rip), %ymm2
+	QUAD $0x00da8215187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_9(%rip), %ymm2
 	LONG $0xa805e2c4; BYTE $0xca // vfmadd213ps %ymm2, %ymm15, %ymm1
 	LONG $0xa80de2c4; BYTE $0xda // vfmadd213ps %ymm2, %ymm14, %ymm3
-	QUAD $0x00b3db15187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_11(%rip), %ymm2
+	QUAD $0x00d9db15187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_11(%rip), %ymm2
 	LONG $0xa80de2c4; BYTE $0xda // vfmadd213ps %ymm2, %ymm14, %ymm3
 	LONG $0xa805e2c4; BYTE $0xca // vfmadd213ps %ymm2, %ymm15, %ymm1
 	LONG $0xd15984c5 // vmulps %ymm1, %ymm15, %ymm2
 	LONG $0xcb598cc5 // vmulps %ymm3, %ymm14, %ymm1
-	QUAD $0x00b49805187d62c4; BYTE $0x00 // vbroadcastss .LCPI9_13(%rip), %ymm8
+	QUAD $0x00da9805187d62c4; BYTE $0x00 // vbroadcastss .LCPI9_13(%rip), %ymm8
 	LONG $0xc3297cc5 // vmovaps %ymm8, %ymm3
-	QUAD $0x00b45b3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_12(%rip), %ymm7
+	QUAD $0x00da5b3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_12(%rip), %ymm7
 	LONG $0xa805e2c4; BYTE $0xdf // vfmadd213ps %ymm7, %ymm15, %ymm3
-	QUAD $0x00b46d25187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_14(%rip), %ymm4
+	QUAD $0x00da6d25187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_14(%rip), %ymm4
 	LONG $0xa805e2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm15, %ymm3
 	LONG $0x5904c1c4; BYTE $0xef // vmulps %ymm15, %ymm15, %ymm5
-	QUAD $0x00b3b62d187d62c4; BYTE $0x00 // vbroadcastss .LCPI9_15(%rip), %ymm13
+	QUAD $0x00d9b62d187d62c4; BYTE $0x00 // vbroadcastss .LCPI9_15(%rip), %ymm13
 	LONG $0xa81562c4; BYTE $0xfe // vfmadd213ps %ymm6, %ymm13, %ymm15
 	LONG $0xb86562c4; BYTE $0xfd // vfmadd231ps %ymm5, %ymm3, %ymm15
 	LONG $0xa80d62c4; BYTE $0xc7 // vfmadd213ps %ymm7, %ymm14, %ymm8
@@ -808,10 +808,10 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x590cc1c4; BYTE $0xee // vmulps %ymm14, %ymm14, %ymm5
 	LONG $0xa81562c4; BYTE $0xf6 // vfmadd213ps %ymm6, %ymm13, %ymm14
 	LONG $0xb83d62c4; BYTE $0xf5 // vfmadd231ps %ymm5, %ymm8, %ymm14
-	QUAD $0x00b47e35197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_6(%rip), %ymm6
+	QUAD $0x00da7e35197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_6(%rip), %ymm6
 	LONG $0xde599dc5 // vmulpd %ymm6, %ymm12, %ymm3
 	LONG $0x097de3c4; WORD $0x09db // vroundpd $9, %ymm3, %ymm3
-	QUAD $0x00b4633d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_7(%rip), %ymm7
+	QUAD $0x00da633d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_7(%rip), %ymm7
 	LONG $0xdf59e5c5 // vmulpd %ymm7, %ymm3, %ymm3
 	LONG $0xdb589dc5 // vaddpd %ymm3, %ymm12, %ymm3
 	LONG $0xee59adc5 // vmulpd %ymm6, %ymm10, %ymm5
@@ -821,7 +821,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xed5afdc5 // vcvtpd2ps %ymm5, %xmm5
 	LONG $0xdb5afdc5 // vcvtpd2ps %ymm3, %xmm3
 	LONG $0x1855e3c4; WORD $0x01db // vinsertf128 $1, %xmm3, %ymm5, %ymm3
-	QUAD $0x00b3e615187d62c4; BYTE $0x00 // vbroadcastss .LCPI9_8(%rip), %ymm10
+	QUAD $0x00d9e615187d62c4; BYTE $0x00 // vbroadcastss .LCPI9_8(%rip), %ymm10
 	LONG $0xdb58acc5 // vaddps %ymm3, %ymm10, %ymm3
 	LONG $0xa87de2c4; BYTE $0xd0 // vfmadd213ps %ymm0, %ymm0, %ymm2
 	LONG $0x6428fcc5; WORD $0x2024 // vmovaps 32(%rsp), %ymm4
@@ -876,19 +876,19 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00b29805187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_16(%rip), %ymm0
+	QUAD $0x00d89805187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_16(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x4024 // vmovaps %ymm0, 64(%rsp)
-	QUAD $0x00b23d05187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_17(%rip), %ymm0
+	QUAD $0x00d83d05187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_17(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x2024 // vmovaps %ymm0, 32(%rsp)
-	QUAD $0x00b25205587de2c4; BYTE $0x00 // vpbroadcastd .LCPI10_18(%rip), %ymm0
+	QUAD $0x00d85205587de2c4; BYTE $0x00 // vpbroadcastd .LCPI10_18(%rip), %ymm0
 	LONG $0x047ffdc5; BYTE $0x24 // vmovdqa %ymm0, (%rsp)
-	QUAD $0x00b1b00d187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_5(%rip), %ymm9
+	QUAD $0x00d7b00d187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_5(%rip), %ymm9
 	// .LBB10_2:
 	LONG $0x745a7cc5; WORD $0x1032 // vcvtps2pd 16(%rdx,%rsi), %ymm14
 	LONG $0x3c5a7cc5; BYTE $0x32 // vcvtps2pd (%rdx,%rsi), %ymm15
 	LONG $0x445afcc5; WORD $0x3032 // vcvtps2pd 48(%rdx,%rsi), %ymm0
 	LONG $0x4c5afcc5; WORD $0x2032 // vcvtps2pd 32(%rdx,%rsi), %ymm1
-	QUAD $0x00b3181d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_0(%rip), %ymm3
+	QUAD $0x00d9181d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_0(%rip), %ymm3
 	LONG $0xd359f5c5 // vmulpd %ymm3, %ymm1, %ymm2
 	LONG $0xd3597dc5 // vmulpd %ymm3, %ymm0, %ymm10
 	LONG $0xdb5905c5 // vmulpd %ymm3, %ymm15, %ymm11
@@ -897,40 +897,40 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x097d43c4; WORD $0x08db // vroundpd $8, %ymm11, %ymm11
 	LONG $0x097d43c4; WORD $0x08ea // vroundpd $8, %ymm10, %ymm13
 	LONG $0x097d63c4; WORD $0x08d2 // vroundpd $8, %ymm2, %ymm10
-	QUAD $0x00b2bf15197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_1(%rip), %ymm2
+	QUAD $0x00d8bf15197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_1(%rip), %ymm2
 	LONG $0xb8ade2c4; BYTE $0xca // vfmadd231pd %ymm2, %ymm10, %ymm1
 	LONG $0xb895e2c4; BYTE $0xc2 // vfmadd231pd %ymm2, %ymm13, %ymm0
 	LONG $0xb8a562c4; BYTE $0xfa // vfmadd231pd %ymm2, %ymm11, %ymm15
 	LONG $0xb89d62c4; BYTE $0xf2 // vfmadd231pd %ymm2, %ymm12, %ymm14
-	QUAD $0x00b29235197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_2(%rip), %ymm6
+	QUAD $0x00d89235197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_2(%rip), %ymm6
 	LONG $0xb8a562c4; BYTE $0xfe // vfmadd231pd %ymm6, %ymm11, %ymm15
 	LONG $0xb8ade2c4; BYTE $0xce // vfmadd231pd %ymm6, %ymm10, %ymm1
 	LONG $0xd15afdc5 // vcvtpd2ps %ymm1, %xmm2
 	LONG $0xb895e2c4; BYTE $0xc6 // vfmadd231pd %ymm6, %ymm13, %ymm0
 	LONG $0xd85afdc5 // vcvtpd2ps %ymm0, %xmm3
 	LONG $0x186de3c4; WORD $0x01d3 // vinsertf128 $1, %xmm3, %ymm2, %ymm2
-	QUAD $0x00b2943d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_3(%rip), %ymm7
+	QUAD $0x00d8943d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_3(%rip), %ymm7
 	LONG $0xc7c2fdc5; BYTE $0x05 // vcmpnltpd %ymm7, %ymm0, %ymm0
 	LONG $0xcfc2f5c5; BYTE $0x05 // vcmpnltpd %ymm7, %ymm1, %ymm1
 	LONG $0xc06bf5c5 // vpackssdw %ymm0, %ymm1, %ymm0
 	LONG $0x00fde3c4; WORD $0xd8c0 // vpermq $216, %ymm0, %ymm0
-	QUAD $0x00b13305187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_4(%rip), %ymm8
+	QUAD $0x00d73305187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_4(%rip), %ymm8
 	LONG $0x4a3de3c4; WORD $0x00c2 // vblendvps %ymm0, %ymm2, %ymm8, %ymm0
 	LONG $0xc85db4c5 // vminps %ymm0, %ymm9, %ymm1
 	LONG $0xc159f4c5 // vmulps %ymm1, %ymm1, %ymm0
-	QUAD $0x00b10015187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_10(%rip), %ymm2
-	QUAD $0x00b1cb05187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_9(%rip), %ymm8
+	QUAD $0x00d70015187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_10(%rip), %ymm2
+	QUAD $0x00d7cb05187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_9(%rip), %ymm8
 	LONG $0xa87dc2c4; BYTE $0xd0 // vfmadd213ps %ymm8, %ymm0, %ymm2
-	QUAD $0x00b12925187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_11(%rip), %ymm4
+	QUAD $0x00d72925187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_11(%rip), %ymm4
 	LONG $0xa87de2c4; BYTE $0xd4 // vfmadd213ps %ymm4, %ymm0, %ymm2
 	LONG $0xd259fcc5 // vmulps %ymm2, %ymm0, %ymm2
-	QUAD $0x00b1ef1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_13(%rip), %ymm3
-	QUAD $0x00b1b605187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_12(%rip), %ymm8
+	QUAD $0x00d7ef1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_13(%rip), %ymm3
+	QUAD $0x00d7b605187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_12(%rip), %ymm8
 	LONG $0xa87dc2c4; BYTE $0xd8 // vfmadd213ps %ymm8, %ymm0, %ymm3
-	QUAD $0x00b1c805187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_14(%rip), %ymm8
+	QUAD $0x00d7c805187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_14(%rip), %ymm8
 	LONG $0xa87dc2c4; BYTE $0xd8 // vfmadd213ps %ymm8, %ymm0, %ymm3
 	LONG $0xe859fcc5 // vmulps %ymm0, %ymm0, %ymm5
-	QUAD $0x00b11225187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_15(%rip), %ymm4
+	QUAD $0x00d71225187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_15(%rip), %ymm4
 	LONG $0xa85dc2c4; BYTE $0xc1 // vfmadd213ps %ymm9, %ymm4, %ymm0
 	LONG $0xb865e2c4; BYTE $0xc5 // vfmadd231ps %ymm5, %ymm3, %ymm0
 	LONG $0x5a7dc1c4; BYTE $0xdf // vcvtpd2ps %ymm15, %xmm3
@@ -941,13 +941,13 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf7c205c5; BYTE $0x05 // vcmpnltpd %ymm7, %ymm15, %ymm14
 	LONG $0xed6b8dc5 // vpackssdw %ymm5, %ymm14, %ymm5
 	LONG $0x00fde3c4; WORD $0xd8ed // vpermq $216, %ymm5, %ymm5
-	QUAD $0x00b08e35187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_4(%rip), %ymm6
+	QUAD $0x00d68e35187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_4(%rip), %ymm6
 	LONG $0x4a4de3c4; WORD $0x50db // vblendvps %ymm5, %ymm3, %ymm6, %ymm3
 	LONG $0xf35d34c5 // vminps %ymm3, %ymm9, %ymm14
-	QUAD $0x00b1b735197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_6(%rip), %ymm6
+	QUAD $0x00d7b735197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_6(%rip), %ymm6
 	LONG $0xde5995c5 // vmulpd %ymm6, %ymm13, %ymm3
 	LONG $0x097de3c4; WORD $0x09db // vroundpd $9, %ymm3, %ymm3
-	QUAD $0x00b19c3d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_7(%rip), %ymm7
+	QUAD $0x00d79c3d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_7(%rip), %ymm7
 	LONG $0xdf59e5c5 // vmulpd %ymm7, %ymm3, %ymm3
 	LONG $0xdb5895c5 // vaddpd %ymm3, %ymm13, %ymm3
 	LONG $0xee59adc5 // vmulpd %ymm6, %ymm10, %ymm5
@@ -968,12 +968,12 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xed5afdc5 // vcvtpd2ps %ymm5, %xmm5
 	LONG $0xdb5afdc5 // vcvtpd2ps %ymm3, %xmm3
 	LONG $0x1855e3c4; WORD $0x01db // vinsertf128 $1, %xmm3, %ymm5, %ymm3
-	QUAD $0x00b0ea35187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_8(%rip), %ymm6
+	QUAD $0x00d6ea35187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_8(%rip), %ymm6
 	LONG $0xde58e4c5 // vaddps %ymm6, %ymm3, %ymm3
-	QUAD $0x00afd92d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_10(%rip), %ymm5
-	QUAD $0x00b0a43d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_9(%rip), %ymm7
+	QUAD $0x00d5d92d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_10(%rip), %ymm5
+	QUAD $0x00d6a43d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_9(%rip), %ymm7
 	LONG $0xa82de2c4; BYTE $0xef // vfmadd213ps %ymm7, %ymm10, %ymm5
-	QUAD $0x00b0023d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_11(%rip), %ymm7
+	QUAD $0x00d6023d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_11(%rip), %ymm7
 	LONG $0xa82de2c4; BYTE $0xef // vfmadd213ps %ymm7, %ymm10, %ymm5
 	LONG $0xed59acc5 // vmulps %ymm5, %ymm10, %ymm5
 	LONG $0xa875e2c4; BYTE $0xd1 // vfmadd213ps %ymm1, %ymm1, %ymm2
@@ -981,8 +981,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xcf54e4c5 // vandps %ymm7, %ymm3, %ymm1
 	LONG $0xcf76f5c5 // vpcmpeqd %ymm7, %ymm1, %ymm1
 	LONG $0x4a7de3c4; WORD $0x10c2 // vblendvps %ymm1, %ymm2, %ymm0, %ymm0
-	QUAD $0x00b0af0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_13(%rip), %ymm1
-	QUAD $0x00b07615187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_12(%rip), %ymm2
+	QUAD $0x00d6af0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_13(%rip), %ymm1
+	QUAD $0x00d67615187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_12(%rip), %ymm2
 	LONG $0xa82de2c4; BYTE $0xca // vfmadd213ps %ymm2, %ymm10, %ymm1
 	LONG $0xa82dc2c4; BYTE $0xc8 // vfmadd213ps %ymm8, %ymm10, %ymm1
 	LONG $0x592cc1c4; BYTE $0xd2 // vmulps %ymm10, %ymm10, %ymm2
@@ -1028,45 +1028,45 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00afd305187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_0(%rip), %ymm0
-	QUAD $0x00aeb60d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_13(%rip), %ymm1
+	QUAD $0x00d5d305187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_0(%rip), %ymm0
+	QUAD $0x00d4b60d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_13(%rip), %ymm1
 	LONG $0x0c29fcc5; BYTE $0x24 // vmovaps %ymm1, (%rsp)
-	QUAD $0x00af3c0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_16(%rip), %ymm1
-	QUAD $0x00af5335187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_9(%rip), %ymm14
-	QUAD $0x00aec23d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_10(%rip), %ymm15
-	QUAD $0x00aeed2d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_12(%rip), %ymm13
+	QUAD $0x00d53c0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_16(%rip), %ymm1
+	QUAD $0x00d55335187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_9(%rip), %ymm14
+	QUAD $0x00d4c23d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_10(%rip), %ymm15
+	QUAD $0x00d4ed2d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_12(%rip), %ymm13
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB11_2:
 	LONG $0x1c28fcc5; BYTE $0x32 // vmovaps (%rdx,%rsi), %ymm3
 	LONG $0x5428fcc5; WORD $0x2032 // vmovaps 32(%rdx,%rsi), %ymm2
 	LONG $0xe854ecc5 // vandps %ymm0, %ymm2, %ymm5
 	LONG $0xf054e4c5 // vandps %ymm0, %ymm3, %ymm6
-	QUAD $0x00ae6c3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_1(%rip), %ymm7
+	QUAD $0x00d46c3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_1(%rip), %ymm7
 	LONG $0xf759ccc5 // vmulps %ymm7, %ymm6, %ymm6
 	LONG $0xef59d4c5 // vmulps %ymm7, %ymm5, %ymm5
-	QUAD $0x00ae833d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_2(%rip), %ymm7
+	QUAD $0x00d4833d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_2(%rip), %ymm7
 	LONG $0xcd5f44c5 // vmaxps %ymm5, %ymm7, %ymm9
 	LONG $0xfe5fc4c5 // vmaxps %ymm6, %ymm7, %ymm7
-	QUAD $0x00af322d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_3(%rip), %ymm5
+	QUAD $0x00d5322d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_3(%rip), %ymm5
 	LONG $0xf528fcc5 // vmovaps %ymm5, %ymm6
-	QUAD $0x00ae7d25187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_4(%rip), %ymm4
+	QUAD $0x00d47d25187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_4(%rip), %ymm4
 	LONG $0xaa45e2c4; BYTE $0xf4 // vfmsub213ps %ymm4, %ymm7, %ymm6
 	LONG $0xaa35e2c4; BYTE $0xec // vfmsub213ps %ymm4, %ymm9, %ymm5
 	LONG $0xc45854c5 // vaddps %ymm4, %ymm5, %ymm8
 	LONG $0xd4584cc5 // vaddps %ymm4, %ymm6, %ymm10
-	QUAD $0x00af521d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_5(%rip), %ymm11
+	QUAD $0x00d5521d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_5(%rip), %ymm11
 	LONG $0xb82dc2c4; BYTE $0xfb // vfmadd231ps %ymm11, %ymm10, %ymm7
 	LONG $0xb83d42c4; BYTE $0xcb // vfmadd231ps %ymm11, %ymm8, %ymm9
-	QUAD $0x00ae2b1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_6(%rip), %ymm11
+	QUAD $0x00d42b1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_6(%rip), %ymm11
 	LONG $0xb82542c4; BYTE $0xc8 // vfmadd231ps %ymm8, %ymm11, %ymm9
 	LONG $0xb825c2c4; BYTE $0xfa // vfmadd231ps %ymm10, %ymm11, %ymm7
-	QUAD $0x00aef025187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_8(%rip), %ymm12
+	QUAD $0x00d4f025187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_8(%rip), %ymm12
 	LONG $0x287c41c4; BYTE $0xc4 // vmovaps %ymm12, %ymm8
-	QUAD $0x00ae7e1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_7(%rip), %ymm11
+	QUAD $0x00d47e1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_7(%rip), %ymm11
 	LONG $0xa83542c4; BYTE $0xc3 // vfmadd213ps %ymm11, %ymm9, %ymm8
 	LONG $0xa83542c4; BYTE $0xc6 // vfmadd213ps %ymm14, %ymm9, %ymm8
 	LONG $0xa83542c4; BYTE $0xc7 // vfmadd213ps %ymm15, %ymm9, %ymm8
-	QUAD $0x00ae7e25187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_11(%rip), %ymm4
+	QUAD $0x00d47e25187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_11(%rip), %ymm4
 	LONG $0xa83562c4; BYTE $0xc4 // vfmadd213ps %ymm4, %ymm9, %ymm8
 	LONG $0xa83542c4; BYTE $0xc5 // vfmadd213ps %ymm13, %ymm9, %ymm8
 	LONG $0x593441c4; BYTE $0xd1 // vmulps %ymm9, %ymm9, %ymm10
@@ -1081,7 +1081,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf672cdc5; BYTE $0x17 // vpslld $23, %ymm6, %ymm6
 	LONG $0x246ffdc5; BYTE $0x24 // vmovdqa (%rsp), %ymm4
 	LONG $0xf4fecdc5 // vpaddd %ymm4, %ymm6, %ymm6
-	QUAD $0x00adb505187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_14(%rip), %ymm8
+	QUAD $0x00d3b505187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_14(%rip), %ymm8
 	LONG $0xfe58bcc5 // vaddps %ymm6, %ymm8, %ymm7
 	LONG $0xb84dc2c4; BYTE $0xf9 // vfmadd231ps %ymm9, %ymm6, %ymm7
 	LONG $0xf572d5c5; BYTE $0x17 // vpslld $23, %ymm5, %ymm5
@@ -1089,7 +1089,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf558bcc5 // vaddps %ymm5, %ymm8, %ymm6
 	LONG $0xb855c2c4; BYTE $0xf2 // vfmadd231ps %ymm10, %ymm5, %ymm6
 	LONG $0xe854ccc5 // vandps %ymm0, %ymm6, %ymm5
-	QUAD $0x00adc925187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_15(%rip), %ymm4
+	QUAD $0x00d3c925187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_15(%rip), %ymm4
 	LONG $0xf458ccc5 // vaddps %ymm4, %ymm6, %ymm6
 	LONG $0xee5ed4c5 // vdivps %ymm6, %ymm5, %ymm5
 	LONG $0xf054c4c5 // vandps %ymm0, %ymm7, %ymm6
@@ -1123,11 +1123,11 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00adf005187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_0(%rip), %ymm0
+	QUAD $0x00d3f005187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_0(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x2024 // vmovaps %ymm0, 32(%rsp)
-	QUAD $0x00ad6105187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_19(%rip), %ymm0
+	QUAD $0x00d36105187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_19(%rip), %ymm0
 	LONG $0x0429fcc5; BYTE $0x24 // vmovaps %ymm0, (%rsp)
-	QUAD $0x00ad733d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_28(%rip), %ymm15
+	QUAD $0x00d3733d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_28(%rip), %ymm15
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB12_2:
 	LONG $0x2c28fcc5; BYTE $0x32 // vmovaps (%rdx,%rsi), %ymm5
@@ -1137,108 +1137,108 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc054d4c5 // vandps %ymm0, %ymm5, %ymm0
 	LONG $0x4429fcc5; WORD $0x4024 // vmovaps %ymm0, 64(%rsp)
 	LONG $0xd6594cc5 // vmulps %ymm6, %ymm6, %ymm10
-	QUAD $0x00ad440d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_2(%rip), %ymm9
-	QUAD $0x00ac772d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_1(%rip), %ymm13
+	QUAD $0x00d3440d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_2(%rip), %ymm9
+	QUAD $0x00d2772d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_1(%rip), %ymm13
 	LONG $0xa82d42c4; BYTE $0xcd // vfmadd213ps %ymm13, %ymm10, %ymm9
-	QUAD $0x00aced0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_3(%rip), %ymm1
+	QUAD $0x00d2ed0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_3(%rip), %ymm1
 	LONG $0xa82d62c4; BYTE $0xc9 // vfmadd213ps %ymm1, %ymm10, %ymm9
-	QUAD $0x00ac6f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_4(%rip), %ymm0
+	QUAD $0x00d26f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_4(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xc8 // vfmadd213ps %ymm0, %ymm10, %ymm9
-	QUAD $0x00acd505187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_5(%rip), %ymm0
+	QUAD $0x00d2d505187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_5(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xc8 // vfmadd213ps %ymm0, %ymm10, %ymm9
-	QUAD $0x00acab05187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_6(%rip), %ymm8
+	QUAD $0x00d2ab05187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_6(%rip), %ymm8
 	LONG $0xa82d42c4; BYTE $0xc8 // vfmadd213ps %ymm8, %ymm10, %ymm9
-	QUAD $0x00ac5105187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_7(%rip), %ymm0
+	QUAD $0x00d25105187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_7(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xc8 // vfmadd213ps %ymm0, %ymm10, %ymm9
-	QUAD $0x00ad0b05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_8(%rip), %ymm0
+	QUAD $0x00d30b05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_8(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xc8 // vfmadd213ps %ymm0, %ymm10, %ymm9
-	QUAD $0x00acbd05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_9(%rip), %ymm0
+	QUAD $0x00d2bd05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_9(%rip), %ymm0
 	LONG $0xd75d7cc5 // vminps %ymm7, %ymm0, %ymm10
-	QUAD $0x00ad5025187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_11(%rip), %ymm12
-	QUAD $0x00ac430d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_10(%rip), %ymm1
+	QUAD $0x00d35025187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_11(%rip), %ymm12
+	QUAD $0x00d2430d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_10(%rip), %ymm1
 	LONG $0xa82d62c4; BYTE $0xe1 // vfmadd213ps %ymm1, %ymm10, %ymm12
-	QUAD $0x00acd105187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_12(%rip), %ymm0
+	QUAD $0x00d2d105187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_12(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm10, %ymm12
-	QUAD $0x00ad1b05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_13(%rip), %ymm0
+	QUAD $0x00d31b05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_13(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm10, %ymm12
-	QUAD $0x00acfd05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_14(%rip), %ymm0
+	QUAD $0x00d2fd05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_14(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm10, %ymm12
-	QUAD $0x00acc305187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_15(%rip), %ymm0
+	QUAD $0x00d2c305187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_15(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm10, %ymm12
-	QUAD $0x00ace505187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_16(%rip), %ymm0
+	QUAD $0x00d2e505187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_16(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm10, %ymm12
-	QUAD $0x00ac3705187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_17(%rip), %ymm0
+	QUAD $0x00d23705187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_17(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm10, %ymm12
 	LONG $0x1c28fcc5; BYTE $0x24 // vmovaps (%rsp), %ymm3
 	LONG $0xd3572cc5 // vxorps %ymm3, %ymm10, %ymm10
 	LONG $0x591c41c4; BYTE $0xd2 // vmulps %ymm10, %ymm12, %ymm10
-	QUAD $0x00ac630d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_20(%rip), %ymm1
+	QUAD $0x00d2630d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_20(%rip), %ymm1
 	LONG $0x5f7441c4; BYTE $0xd2 // vmaxps %ymm10, %ymm1, %ymm10
-	QUAD $0x00ac6d0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_21(%rip), %ymm1
+	QUAD $0x00d26d0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_21(%rip), %ymm1
 	LONG $0x5d7441c4; BYTE $0xe2 // vminps %ymm10, %ymm1, %ymm12
-	QUAD $0x00ac6715187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_22(%rip), %ymm10
-	QUAD $0x00abb615187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_23(%rip), %ymm2
+	QUAD $0x00d26715187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_22(%rip), %ymm10
+	QUAD $0x00d1b615187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_23(%rip), %ymm2
 	LONG $0xaa1d62c4; BYTE $0xd2 // vfmsub213ps %ymm2, %ymm12, %ymm10
 	LONG $0xda582cc5 // vaddps %ymm2, %ymm10, %ymm11
-	QUAD $0x00ac9405187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_24(%rip), %ymm8
+	QUAD $0x00d29405187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_24(%rip), %ymm8
 	LONG $0xb82542c4; BYTE $0xe0 // vfmadd231ps %ymm8, %ymm11, %ymm12
-	QUAD $0x00ab720d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_25(%rip), %ymm1
+	QUAD $0x00d1720d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_25(%rip), %ymm1
 	LONG $0xb87542c4; BYTE $0xe3 // vfmadd231ps %ymm11, %ymm1, %ymm12
-	QUAD $0x00ac3c1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_27(%rip), %ymm11
-	QUAD $0x00abcf25187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_26(%rip), %ymm4
+	QUAD $0x00d23c1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_27(%rip), %ymm11
+	QUAD $0x00d1cf25187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_26(%rip), %ymm4
 	LONG $0xa81d62c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm12, %ymm11
 	LONG $0xa81d42c4; BYTE $0xdf // vfmadd213ps %ymm15, %ymm12, %ymm11
-	QUAD $0x00ab502d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_29(%rip), %ymm13
+	QUAD $0x00d1502d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_29(%rip), %ymm13
 	LONG $0xa81d42c4; BYTE $0xdd // vfmadd213ps %ymm13, %ymm12, %ymm11
-	QUAD $0x00abc605187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_30(%rip), %ymm8
+	QUAD $0x00d1c605187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_30(%rip), %ymm8
 	LONG $0xa81d42c4; BYTE $0xd8 // vfmadd213ps %ymm8, %ymm12, %ymm11
-	QUAD $0x00ab6825187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_31(%rip), %ymm4
+	QUAD $0x00d16825187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_31(%rip), %ymm4
 	LONG $0xa81d62c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm12, %ymm11
 	LONG $0x591c41c4; BYTE $0xf4 // vmulps %ymm12, %ymm12, %ymm14
 	LONG $0xa82542c4; BYTE $0xf4 // vfmadd213ps %ymm12, %ymm11, %ymm14
 	LONG $0x4c28fcc5; WORD $0x4024 // vmovaps 64(%rsp), %ymm1
-	QUAD $0x00ab8e1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_9(%rip), %ymm11
+	QUAD $0x00d18e1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_9(%rip), %ymm11
 	LONG $0xd95d24c5 // vminps %ymm1, %ymm11, %ymm11
-	QUAD $0x00ac2125187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_11(%rip), %ymm12
-	QUAD $0x00ab1405187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_10(%rip), %ymm0
+	QUAD $0x00d22125187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_11(%rip), %ymm12
+	QUAD $0x00d11405187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_10(%rip), %ymm0
 	LONG $0xa82562c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm11, %ymm12
-	QUAD $0x00aba205187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_12(%rip), %ymm0
+	QUAD $0x00d1a205187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_12(%rip), %ymm0
 	LONG $0xa82562c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm11, %ymm12
-	QUAD $0x00abec05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_13(%rip), %ymm0
+	QUAD $0x00d1ec05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_13(%rip), %ymm0
 	LONG $0xa82562c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm11, %ymm12
-	QUAD $0x00abce05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_14(%rip), %ymm0
+	QUAD $0x00d1ce05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_14(%rip), %ymm0
 	LONG $0xa82562c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm11, %ymm12
-	QUAD $0x00ab9405187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_15(%rip), %ymm0
+	QUAD $0x00d19405187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_15(%rip), %ymm0
 	LONG $0xa82562c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm11, %ymm12
-	QUAD $0x00abb605187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_16(%rip), %ymm0
+	QUAD $0x00d1b605187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_16(%rip), %ymm0
 	LONG $0xa82562c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm11, %ymm12
-	QUAD $0x00ab0805187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_17(%rip), %ymm0
+	QUAD $0x00d10805187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_17(%rip), %ymm0
 	LONG $0xa82562c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm11, %ymm12
 	LONG $0xdb5724c5 // vxorps %ymm3, %ymm11, %ymm11
 	LONG $0x591c41c4; BYTE $0xdb // vmulps %ymm11, %ymm12, %ymm11
-	QUAD $0x00aa6905187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_18(%rip), %ymm0
+	QUAD $0x00d06905187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_18(%rip), %ymm0
 	LONG $0xe0580cc5 // vaddps %ymm0, %ymm14, %ymm12
 	LONG $0x722dc1c4; WORD $0x17f2 // vpslld $23, %ymm10, %ymm10
 	LONG $0xfe2d41c4; BYTE $0xd4 // vpaddd %ymm12, %ymm10, %ymm10
 	LONG $0x984d62c4; BYTE $0xce // vfmadd132ps %ymm6, %ymm6, %ymm9
 	LONG $0xf8c2c4c5; BYTE $0x05 // vcmpnltps %ymm0, %ymm7, %ymm7
-	QUAD $0x00ab1725187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_20(%rip), %ymm12
+	QUAD $0x00d11725187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_20(%rip), %ymm12
 	LONG $0x5f1c41c4; BYTE $0xdb // vmaxps %ymm11, %ymm12, %ymm11
-	QUAD $0x00ab2125187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_21(%rip), %ymm12
+	QUAD $0x00d12125187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_21(%rip), %ymm12
 	LONG $0x5d1c41c4; BYTE $0xdb // vminps %ymm11, %ymm12, %ymm11
 	LONG $0x5c7c41c4; BYTE $0xd2 // vsubps %ymm10, %ymm0, %ymm10
 	LONG $0xf354ccc5 // vandps %ymm3, %ymm6, %ymm6
 	LONG $0xf656acc5 // vorps %ymm6, %ymm10, %ymm6
-	QUAD $0x00ab0e15187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_22(%rip), %ymm10
+	QUAD $0x00d10e15187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_22(%rip), %ymm10
 	LONG $0xaa2562c4; BYTE $0xd2 // vfmsub213ps %ymm2, %ymm11, %ymm10
 	LONG $0x4a35e3c4; WORD $0x70f6 // vblendvps %ymm7, %ymm6, %ymm9, %ymm6
 	LONG $0xfa58acc5 // vaddps %ymm2, %ymm10, %ymm7
-	QUAD $0x00ab3e15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_24(%rip), %ymm2
+	QUAD $0x00d13e15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_24(%rip), %ymm2
 	LONG $0xb84562c4; BYTE $0xda // vfmadd231ps %ymm2, %ymm7, %ymm11
-	QUAD $0x00aa1c15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_25(%rip), %ymm2
+	QUAD $0x00d01c15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_25(%rip), %ymm2
 	LONG $0xb86d62c4; BYTE $0xdf // vfmadd231ps %ymm7, %ymm2, %ymm11
-	QUAD $0x00aae63d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_27(%rip), %ymm7
-	QUAD $0x00aa7915187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_26(%rip), %ymm2
+	QUAD $0x00d0e63d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_27(%rip), %ymm7
+	QUAD $0x00d07915187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_26(%rip), %ymm2
 	LONG $0xa825e2c4; BYTE $0xfa // vfmadd213ps %ymm2, %ymm11, %ymm7
 	LONG $0xa825c2c4; BYTE $0xff // vfmadd213ps %ymm15, %ymm11, %ymm7
 	LONG $0xa825c2c4; BYTE $0xfd // vfmadd213ps %ymm13, %ymm11, %ymm7
@@ -1247,20 +1247,20 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x592441c4; BYTE $0xcb // vmulps %ymm11, %ymm11, %ymm9
 	LONG $0xa84542c4; BYTE $0xcb // vfmadd213ps %ymm11, %ymm7, %ymm9
 	LONG $0xfd59d4c5 // vmulps %ymm5, %ymm5, %ymm7
-	QUAD $0x00aa711d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_2(%rip), %ymm11
-	QUAD $0x00a9a415187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_1(%rip), %ymm2
+	QUAD $0x00d0711d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_2(%rip), %ymm11
+	QUAD $0x00cfa415187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_1(%rip), %ymm2
 	LONG $0xa84562c4; BYTE $0xda // vfmadd213ps %ymm2, %ymm7, %ymm11
-	QUAD $0x00aa1a15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_3(%rip), %ymm2
+	QUAD $0x00d01a15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_3(%rip), %ymm2
 	LONG $0xa84562c4; BYTE $0xda // vfmadd213ps %ymm2, %ymm7, %ymm11
-	QUAD $0x00a99c15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_4(%rip), %ymm2
+	QUAD $0x00cf9c15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_4(%rip), %ymm2
 	LONG $0xa84562c4; BYTE $0xda // vfmadd213ps %ymm2, %ymm7, %ymm11
-	QUAD $0x00aa0215187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_5(%rip), %ymm2
+	QUAD $0x00d00215187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_5(%rip), %ymm2
 	LONG $0xa84562c4; BYTE $0xda // vfmadd213ps %ymm2, %ymm7, %ymm11
-	QUAD $0x00a9d815187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_6(%rip), %ymm2
+	QUAD $0x00cfd815187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_6(%rip), %ymm2
 	LONG $0xa84562c4; BYTE $0xda // vfmadd213ps %ymm2, %ymm7, %ymm11
-	QUAD $0x00a97e15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_7(%rip), %ymm2
+	QUAD $0x00cf7e15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_7(%rip), %ymm2
 	LONG $0xa84562c4; BYTE $0xda // vfmadd213ps %ymm2, %ymm7, %ymm11
-	QUAD $0x00aa3815187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_8(%rip), %ymm2
+	QUAD $0x00d03815187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_8(%rip), %ymm2
 	LONG $0xa84562c4; BYTE $0xda // vfmadd213ps %ymm2, %ymm7, %ymm11
 	LONG $0xf858b4c5 // vaddps %ymm0, %ymm9, %ymm7
 	LONG $0x7235c1c4; WORD $0x17f2 // vpslld $23, %ymm10, %ymm9
@@ -1293,48 +1293,48 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00a96b05187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_0(%rip), %ymm0
-	QUAD $0x00a9162d187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_5(%rip), %ymm5
-	QUAD $0x00a9c10d187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_9(%rip), %ymm9
-	QUAD $0x00a8e81d187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_11(%rip), %ymm11
-	QUAD $0x00a96325187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_12(%rip), %ymm12
-	QUAD $0x00a90a2d187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_13(%rip), %ymm13
-	QUAD $0x00a90d35587d62c4; BYTE $0x00 // vpbroadcastd .LCPI13_14(%rip), %ymm14
-	QUAD $0x00a8983d187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_15(%rip), %ymm15
-	QUAD $0x00a88f0d587de2c4; BYTE $0x00 // vpbroadcastd .LCPI13_15(%rip), %ymm1
+	QUAD $0x00cf6b05187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_0(%rip), %ymm0
+	QUAD $0x00cf162d187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_5(%rip), %ymm5
+	QUAD $0x00cfc10d187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_9(%rip), %ymm9
+	QUAD $0x00cee81d187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_11(%rip), %ymm11
+	QUAD $0x00cf6325187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_12(%rip), %ymm12
+	QUAD $0x00cf0a2d187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_13(%rip), %ymm13
+	QUAD $0x00cf0d35587d62c4; BYTE $0x00 // vpbroadcastd .LCPI13_14(%rip), %ymm14
+	QUAD $0x00ce983d187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_15(%rip), %ymm15
+	QUAD $0x00ce8f0d587de2c4; BYTE $0x00 // vpbroadcastd .LCPI13_15(%rip), %ymm1
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB13_2:
 	LONG $0x1428fcc5; BYTE $0x32 // vmovaps (%rdx,%rsi), %ymm2
 	LONG $0x5c28fcc5; WORD $0x2032 // vmovaps 32(%rdx,%rsi), %ymm3
 	LONG $0xe057ecc5 // vxorps %ymm0, %ymm2, %ymm4
 	LONG $0xf057e4c5 // vxorps %ymm0, %ymm3, %ymm6
-	QUAD $0x00a92c3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_1(%rip), %ymm7
+	QUAD $0x00cf2c3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_1(%rip), %ymm7
 	LONG $0xd2c2c4c5; BYTE $0x05 // vcmpnltps %ymm2, %ymm7, %ymm2
 	LONG $0xdbc2c4c5; BYTE $0x05 // vcmpnltps %ymm3, %ymm7, %ymm3
-	QUAD $0x00a9593d187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_2(%rip), %ymm7
+	QUAD $0x00cf593d187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_2(%rip), %ymm7
 	LONG $0x4a45e3c4; WORD $0x30de // vblendvps %ymm3, %ymm6, %ymm7, %ymm3
 	LONG $0x4a45e3c4; WORD $0x20d4 // vblendvps %ymm2, %ymm4, %ymm7, %ymm2
-	QUAD $0x00a90025187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_3(%rip), %ymm4
+	QUAD $0x00cf0025187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_3(%rip), %ymm4
 	LONG $0xf25ddcc5 // vminps %ymm2, %ymm4, %ymm6
 	LONG $0xdb5ddcc5 // vminps %ymm3, %ymm4, %ymm3
-	QUAD $0x00a91b15187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_4(%rip), %ymm2
+	QUAD $0x00cf1b15187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_4(%rip), %ymm2
 	LONG $0xe228fcc5 // vmovaps %ymm2, %ymm4
 	LONG $0xaa65e2c4; BYTE $0xe5 // vfmsub213ps %ymm5, %ymm3, %ymm4
 	LONG $0xaa4de2c4; BYTE $0xd5 // vfmsub213ps %ymm5, %ymm6, %ymm2
 	LONG $0xfd58ecc5 // vaddps %ymm5, %ymm2, %ymm7
 	LONG $0xc5585cc5 // vaddps %ymm5, %ymm4, %ymm8
-	QUAD $0x00a94415187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_6(%rip), %ymm10
+	QUAD $0x00cf4415187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_6(%rip), %ymm10
 	LONG $0xb83dc2c4; BYTE $0xda // vfmadd231ps %ymm10, %ymm8, %ymm3
 	LONG $0xb845c2c4; BYTE $0xf2 // vfmadd231ps %ymm10, %ymm7, %ymm6
-	QUAD $0x00a81d15187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_7(%rip), %ymm10
+	QUAD $0x00ce1d15187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_7(%rip), %ymm10
 	LONG $0xb82de2c4; BYTE $0xf7 // vfmadd231ps %ymm7, %ymm10, %ymm6
 	LONG $0xb82dc2c4; BYTE $0xd8 // vfmadd231ps %ymm8, %ymm10, %ymm3
 	LONG $0xcf297cc5 // vmovaps %ymm9, %ymm7
-	QUAD $0x00a87a15187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_8(%rip), %ymm10
+	QUAD $0x00ce7a15187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_8(%rip), %ymm10
 	LONG $0xa865c2c4; BYTE $0xfa // vfmadd213ps %ymm10, %ymm3, %ymm7
 	LONG $0x287c41c4; BYTE $0xc1 // vmovaps %ymm9, %ymm8
 	LONG $0xa84d42c4; BYTE $0xc2 // vfmadd213ps %ymm10, %ymm6, %ymm8
-	QUAD $0x00a87e15187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_10(%rip), %ymm10
+	QUAD $0x00ce7e15187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_10(%rip), %ymm10
 	LONG $0xa84d42c4; BYTE $0xc2 // vfmadd213ps %ymm10, %ymm6, %ymm8
 	LONG $0xa865c2c4; BYTE $0xfa // vfmadd213ps %ymm10, %ymm3, %ymm7
 	LONG $0xa865c2c4; BYTE $0xfb // vfmadd213ps %ymm11, %ymm3, %ymm7
@@ -1393,8 +1393,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	QUAD $0x00a76b0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI14_0(%rip), %ymm1
-	QUAD $0x00a6ce15187de2c4; BYTE $0x00 // vbroadcastss .LCPI14_1(%rip), %ymm2
+	QUAD $0x00cd6b0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI14_0(%rip), %ymm1
+	QUAD $0x00ccce15187de2c4; BYTE $0x00 // vbroadcastss .LCPI14_1(%rip), %ymm2
 	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB14_2:
 	LONG $0x1c28fcc5; BYTE $0x32 // vmovaps (%rdx,%rsi), %ymm3
@@ -1557,7 +1557,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00a4ab05187de2c4; BYTE $0x00 // vbroadcastss .LCPI20_0(%rip), %ymm0
+	QUAD $0x00caab05187de2c4; BYTE $0x00 // vbroadcastss .LCPI20_0(%rip), %ymm0
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB20_2:
 	LONG $0x4c54fcc5; WORD $0x2032 // vandps 32(%rdx,%rsi), %ymm0, %ymm1
@@ -3285,7 +3285,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x586c81c4; WORD $0x0e14 // vaddps (%r14,%r9), %ymm2, %ymm2
 	LONG $0xfffaa5e9; BYTE $0xff // jmp .LBB38_40
 	// .LBB38_32:
-	QUAD $0x008c3605187d62c4; BYTE $0x00 // vbroadcastss .LCPI38_0(%rip), %ymm8
+	QUAD $0x00b23605187d62c4; BYTE $0x00 // vbroadcastss .LCPI38_0(%rip), %ymm8
 	LONG $0xc957bcc5 // vxorps %ymm1, %ymm8, %ymm1
 	LONG $0xc057bcc5 // vxorps %ymm0, %ymm8, %ymm0
 	LONG $0xe457bcc5 // vxorps %ymm4, %ymm8, %ymm4
@@ -3365,20 +3365,20 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
 	LONG $0x007c8d4b; BYTE $0xff // leaq -1(%r8,%r8), %rdi
-	QUAD $0x008b0805187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_0(%rip), %ymm0
+	QUAD $0x00b10805187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_0(%rip), %ymm0
 	LONG $0x225dfcc5 // vminps (%rdx), %ymm0, %ymm4
-	QUAD $0x008aab0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_1(%rip), %ymm1
-	QUAD $0x008b6215187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_2(%rip), %ymm2
-	QUAD $0x008b091d187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_3(%rip), %ymm3
+	QUAD $0x00b0ab0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_1(%rip), %ymm1
+	QUAD $0x00b16215187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_2(%rip), %ymm2
+	QUAD $0x00b1091d187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_3(%rip), %ymm3
 	LONG $0xe45ff4c5 // vmaxps %ymm4, %ymm1, %ymm4
 	LONG $0xfb28fcc5 // vmovaps %ymm3, %ymm7
 	LONG $0xa85de2c4; BYTE $0xfa // vfmadd213ps %ymm2, %ymm4, %ymm7
 	LONG $0xc75c6cc5 // vsubps %ymm7, %ymm2, %ymm8
 	LONG $0xb86562c4; BYTE $0xc4 // vfmadd231ps %ymm4, %ymm3, %ymm8
 	LONG $0x593c41c4; BYTE $0xc8 // vmulps %ymm8, %ymm8, %ymm9
-	QUAD $0x008a6d25187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_4(%rip), %ymm4
-	QUAD $0x008b582d187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_5(%rip), %ymm5
-	QUAD $0x008b3335187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_6(%rip), %ymm6
+	QUAD $0x00b06d25187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_4(%rip), %ymm4
+	QUAD $0x00b1582d187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_5(%rip), %ymm5
+	QUAD $0x00b13335187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_6(%rip), %ymm6
 	LONG $0xd45834c5 // vaddps %ymm4, %ymm9, %ymm10
 	LONG $0xa84d62c4; BYTE $0xcd // vfmadd213ps %ymm5, %ymm6, %ymm9
 	LONG $0x287c41c4; BYTE $0xda // vmovaps %ymm10, %ymm11
@@ -3416,7 +3416,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf748; BYTE $0xd8 // negq %rax
 	LONG $0x0003b841; WORD $0x0000 // movl $3, %r8d
 	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
-	QUAD $0x0089510d187d62c4; BYTE $0x00 // vbroadcastss .LCPI39_7(%rip), %ymm9
+	QUAD $0x00af510d187d62c4; BYTE $0x00 // vbroadcastss .LCPI39_7(%rip), %ymm9
 	BYTE $0x90 // nothing, up to a multiple of 16
 	// .LBB39_2:
 	LONG $0x287c21c4; WORD $0x0a2c // vmovaps (%rdx,%r9), %ymm13
@@ -3472,20 +3472,20 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
 	LONG $0x007c8d4b; BYTE $0xff // leaq -1(%r8,%r8), %rdi
-	QUAD $0x00896005187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_0(%rip), %ymm0
+	QUAD $0x00af6005187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_0(%rip), %ymm0
 	LONG $0x225dfcc5 // vminps (%rdx), %ymm0, %ymm4
-	QUAD $0x0088fb0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_1(%rip), %ymm1
-	QUAD $0x00897215187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_2(%rip), %ymm2
-	QUAD $0x0089191d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_3(%rip), %ymm3
+	QUAD $0x00aefb0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_1(%rip), %ymm1
+	QUAD $0x00af7215187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_2(%rip), %ymm2
+	QUAD $0x00af191d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_3(%rip), %ymm3
 	LONG $0xe45ff4c5 // vmaxps %ymm4, %ymm1, %ymm4
 	LONG $0xfb28fcc5 // vmovaps %ymm3, %ymm7
 	LONG $0xa85de2c4; BYTE $0xfa // vfmadd213ps %ymm2, %ymm4, %ymm7
 	LONG $0xc75c6cc5 // vsubps %ymm7, %ymm2, %ymm8
 	LONG $0xb86562c4; BYTE $0xc4 // vfmadd231ps %ymm4, %ymm3, %ymm8
 	LONG $0x593c41c4; BYTE $0xc8 // vmulps %ymm8, %ymm8, %ymm9
-	QUAD $0x00887d25187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_4(%rip), %ymm4
-	QUAD $0x0089682d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_5(%rip), %ymm5
-	QUAD $0x00894335187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_6(%rip), %ymm6
+	QUAD $0x00ae7d25187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_4(%rip), %ymm4
+	QUAD $0x00af682d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_5(%rip), %ymm5
+	QUAD $0x00af4335187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_6(%rip), %ymm6
 	LONG $0xd45834c5 // vaddps %ymm4, %ymm9, %ymm10
 	LONG $0xa84d62c4; BYTE $0xcd // vfmadd213ps %ymm5, %ymm6, %ymm9
 	LONG $0x287c41c4; BYTE $0xda // vmovaps %ymm10, %ymm11
@@ -3523,7 +3523,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf748; BYTE $0xd8 // negq %rax
 	LONG $0x0003b841; WORD $0x0000 // movl $3, %r8d
 	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
-	QUAD $0x0087610d187d62c4; BYTE $0x00 // vbroadcastss .LCPI40_7(%rip), %ymm9
+	QUAD $0x00ad610d187d62c4; BYTE $0x00 // vbroadcastss .LCPI40_7(%rip), %ymm9
 	BYTE $0x90 // nothing, up to a multiple of 16
 	// .LBB40_2:
 	LONG $0x287c21c4; WORD $0x0a2c // vmovaps (%rdx,%r9), %ymm13
@@ -3580,44 +3580,44 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
 	WORD $0xff31 // xorl %edi, %edi
-	QUAD $0x00878f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_0(%rip), %ymm0
-	QUAD $0x0086720d187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_13(%rip), %ymm1
+	QUAD $0x00ad8f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_0(%rip), %ymm0
+	QUAD $0x00ac720d187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_13(%rip), %ymm1
 	LONG $0x0c29fcc5; BYTE $0x24 // vmovaps %ymm1, (%rsp)
-	QUAD $0x0086f80d187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_16(%rip), %ymm1
-	QUAD $0x00870f3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_9(%rip), %ymm15
-	QUAD $0x00870235187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_11(%rip), %ymm14
-	QUAD $0x0086a92d187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_12(%rip), %ymm13
+	QUAD $0x00acf80d187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_16(%rip), %ymm1
+	QUAD $0x00ad0f3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_9(%rip), %ymm15
+	QUAD $0x00ad0235187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_11(%rip), %ymm14
+	QUAD $0x00aca92d187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_12(%rip), %ymm13
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB41_2:
 	LONG $0x1428fcc5; BYTE $0x3a // vmovaps (%rdx,%rdi), %ymm2
 	LONG $0x5c28fcc5; WORD $0x203a // vmovaps 32(%rdx,%rdi), %ymm3
 	LONG $0xe854ecc5 // vandps %ymm0, %ymm2, %ymm5
 	LONG $0xf054e4c5 // vandps %ymm0, %ymm3, %ymm6
-	QUAD $0x00862c3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_1(%rip), %ymm7
+	QUAD $0x00ac2c3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_1(%rip), %ymm7
 	LONG $0xf759ccc5 // vmulps %ymm7, %ymm6, %ymm6
 	LONG $0xef59d4c5 // vmulps %ymm7, %ymm5, %ymm5
-	QUAD $0x0086433d187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_2(%rip), %ymm7
+	QUAD $0x00ac433d187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_2(%rip), %ymm7
 	LONG $0xcd5f44c5 // vmaxps %ymm5, %ymm7, %ymm9
 	LONG $0xfe5fc4c5 // vmaxps %ymm6, %ymm7, %ymm7
-	QUAD $0x0086f22d187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_3(%rip), %ymm5
+	QUAD $0x00acf22d187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_3(%rip), %ymm5
 	LONG $0xf528fcc5 // vmovaps %ymm5, %ymm6
-	QUAD $0x00863d25187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_4(%rip), %ymm4
+	QUAD $0x00ac3d25187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_4(%rip), %ymm4
 	LONG $0xaa45e2c4; BYTE $0xf4 // vfmsub213ps %ymm4, %ymm7, %ymm6
 	LONG $0xaa35e2c4; BYTE $0xec // vfmsub213ps %ymm4, %ymm9, %ymm5
 	LONG $0xc45854c5 // vaddps %ymm4, %ymm5, %ymm8
 	LONG $0xd4584cc5 // vaddps %ymm4, %ymm6, %ymm10
-	QUAD $0x0087121d187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_5(%rip), %ymm11
+	QUAD $0x00ad121d187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_5(%rip), %ymm11
 	LONG $0xb82dc2c4; BYTE $0xfb // vfmadd231ps %ymm11, %ymm10, %ymm7
 	LONG $0xb83d42c4; BYTE $0xcb // vfmadd231ps %ymm11, %ymm8, %ymm9
-	QUAD $0x0085eb1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_6(%rip), %ymm11
+	QUAD $0x00abeb1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_6(%rip), %ymm11
 	LONG $0xb82542c4; BYTE $0xc8 // vfmadd231ps %ymm8, %ymm11, %ymm9
 	LONG $0xb825c2c4; BYTE $0xfa // vfmadd231ps %ymm10, %ymm11, %ymm7
-	QUAD $0x0086b025187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_8(%rip), %ymm12
+	QUAD $0x00acb025187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_8(%rip), %ymm12
 	LONG $0x287c41c4; BYTE $0xc4 // vmovaps %ymm12, %ymm8
-	QUAD $0x00863e1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_7(%rip), %ymm11
+	QUAD $0x00ac3e1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_7(%rip), %ymm11
 	LONG $0xa83542c4; BYTE $0xc3 // vfmadd213ps %ymm11, %ymm9, %ymm8
 	LONG $0xa83542c4; BYTE $0xc7 // vfmadd213ps %ymm15, %ymm9, %ymm8
-	QUAD $0x0085bf25187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_10(%rip), %ymm4
+	QUAD $0x00abbf25187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_10(%rip), %ymm4
 	LONG $0xa83562c4; BYTE $0xc4 // vfmadd213ps %ymm4, %ymm9, %ymm8
 	LONG $0xa83542c4; BYTE $0xc6 // vfmadd213ps %ymm14, %ymm9, %ymm8
 	LONG $0xa83542c4; BYTE $0xc5 // vfmadd213ps %ymm13, %ymm9, %ymm8
@@ -3633,7 +3633,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf672cdc5; BYTE $0x17 // vpslld $23, %ymm6, %ymm6
 	LONG $0x246ffdc5; BYTE $0x24 // vmovdqa (%rsp), %ymm4
 	LONG $0xf4fecdc5 // vpaddd %ymm4, %ymm6, %ymm6
-	QUAD $0x00857505187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_14(%rip), %ymm8
+	QUAD $0x00ab7505187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_14(%rip), %ymm8
 	LONG $0xfe58bcc5 // vaddps %ymm6, %ymm8, %ymm7
 	LONG $0xb84dc2c4; BYTE $0xf9 // vfmadd231ps %ymm9, %ymm6, %ymm7
 	LONG $0xf572d5c5; BYTE $0x17 // vpslld $23, %ymm5, %ymm5
@@ -3641,7 +3641,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf558bcc5 // vaddps %ymm5, %ymm8, %ymm6
 	LONG $0xb855c2c4; BYTE $0xf2 // vfmadd231ps %ymm10, %ymm5, %ymm6
 	LONG $0xe854ccc5 // vandps %ymm0, %ymm6, %ymm5
-	QUAD $0x00858925187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_15(%rip), %ymm4
+	QUAD $0x00ab8925187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_15(%rip), %ymm4
 	LONG $0xf458ccc5 // vaddps %ymm4, %ymm6, %ymm6
 	LONG $0xee5ed4c5 // vdivps %ymm6, %ymm5, %ymm5
 	LONG $0xf054c4c5 // vandps %ymm0, %ymm7, %ymm6
@@ -3679,17 +3679,17 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
 	WORD $0xff31 // xorl %edi, %edi
-	QUAD $0x00854705587de2c4; BYTE $0x00 // vpbroadcastd .LCPI42_16(%rip), %ymm0
+	QUAD $0x00ab4705587de2c4; BYTE $0x00 // vpbroadcastd .LCPI42_16(%rip), %ymm0
 	LONG $0x047ffdc5; BYTE $0x24 // vmovdqa %ymm0, (%rsp)
-	QUAD $0x0085111d587d62c4; BYTE $0x00 // vpbroadcastd .LCPI42_17(%rip), %ymm11
-	QUAD $0x0084e415587d62c4; BYTE $0x00 // vpbroadcastd .LCPI42_18(%rip), %ymm10
+	QUAD $0x00ab111d587d62c4; BYTE $0x00 // vpbroadcastd .LCPI42_17(%rip), %ymm11
+	QUAD $0x00aae415587d62c4; BYTE $0x00 // vpbroadcastd .LCPI42_18(%rip), %ymm10
 	LONG $0x00401f0f // nothing, up to a multiple of 16
 	// .LBB42_2:
 	LONG $0x445afcc5; WORD $0x103a // vcvtps2pd 16(%rdx,%rdi), %ymm0
 	LONG $0x245a7cc5; BYTE $0x3a // vcvtps2pd (%rdx,%rdi), %ymm12
 	LONG $0x4c5afcc5; WORD $0x303a // vcvtps2pd 48(%rdx,%rdi), %ymm1
 	LONG $0x745a7cc5; WORD $0x203a // vcvtps2pd 32(%rdx,%rdi), %ymm14
-	QUAD $0x0085d815197de2c4; BYTE $0x00 // vbroadcastsd .LCPI42_0(%rip), %ymm2
+	QUAD $0x00abd815197de2c4; BYTE $0x00 // vbroadcastsd .LCPI42_0(%rip), %ymm2
 	LONG $0xca590dc5 // vmulpd %ymm2, %ymm14, %ymm9
 	LONG $0xc25975c5 // vmulpd %ymm2, %ymm1, %ymm8
 	LONG $0xfa591dc5 // vmulpd %ymm2, %ymm12, %ymm15
@@ -3698,12 +3698,12 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x097d43c4; WORD $0x08ff // vroundpd $8, %ymm15, %ymm15
 	LONG $0x097d43c4; WORD $0x08c0 // vroundpd $8, %ymm8, %ymm8
 	LONG $0x097d43c4; WORD $0x08c9 // vroundpd $8, %ymm9, %ymm9
-	QUAD $0x00857f15197de2c4; BYTE $0x00 // vbroadcastsd .LCPI42_1(%rip), %ymm2
+	QUAD $0x00ab7f15197de2c4; BYTE $0x00 // vbroadcastsd .LCPI42_1(%rip), %ymm2
 	LONG $0xb8b562c4; BYTE $0xf2 // vfmadd231pd %ymm2, %ymm9, %ymm14
 	LONG $0xb8bde2c4; BYTE $0xca // vfmadd231pd %ymm2, %ymm8, %ymm1
 	LONG $0xb88562c4; BYTE $0xe2 // vfmadd231pd %ymm2, %ymm15, %ymm12
 	LONG $0xb895e2c4; BYTE $0xc2 // vfmadd231pd %ymm2, %ymm13, %ymm0
-	QUAD $0x00855215197de2c4; BYTE $0x00 // vbroadcastsd .LCPI42_2(%rip), %ymm2
+	QUAD $0x00ab5215197de2c4; BYTE $0x00 // vbroadcastsd .LCPI42_2(%rip), %ymm2
 	LONG $0xb895e2c4; BYTE $0xc2 // vfmadd231pd %ymm2, %ymm13, %ymm0
 	LONG $0xb88562c4; BYTE $0xe2 // vfmadd231pd %ymm2, %ymm15, %ymm12
 	LONG $0xb8bde2c4; BYTE $0xca // vfmadd231pd %ymm2, %ymm8, %ymm1
@@ -3714,7 +3714,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf05afdc5 // vcvtpd2ps %ymm0, %xmm6
 	LONG $0x186de3c4; WORD $0x01d3 // vinsertf128 $1, %xmm3, %ymm2, %ymm2
 	LONG $0x1855e3c4; WORD $0x01de // vinsertf128 $1, %xmm6, %ymm5, %ymm3
-	QUAD $0x00853f35197de2c4; BYTE $0x00 // vbroadcastsd .LCPI42_3(%rip), %ymm6
+	QUAD $0x00ab3f35197de2c4; BYTE $0x00 // vbroadcastsd .LCPI42_3(%rip), %ymm6
 	LONG $0xcec2f5c5; BYTE $0x05 // vcmpnltpd %ymm6, %ymm1, %ymm1
 	LONG $0xeec28dc5; BYTE $0x05 // vcmpnltpd %ymm6, %ymm14, %ymm5
 	LONG $0xc96bd5c5 // vpackssdw %ymm1, %ymm5, %ymm1
@@ -3723,15 +3723,15 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xeec29dc5; BYTE $0x05 // vcmpnltpd %ymm6, %ymm12, %ymm5
 	LONG $0xc06bd5c5 // vpackssdw %ymm0, %ymm5, %ymm0
 	LONG $0x00fde3c4; WORD $0xd8c0 // vpermq $216, %ymm0, %ymm0
-	QUAD $0x0083ca2d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_4(%rip), %ymm5
+	QUAD $0x00a9ca2d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_4(%rip), %ymm5
 	LONG $0x4a55e3c4; WORD $0x00db // vblendvps %ymm0, %ymm3, %ymm5, %ymm3
 	LONG $0x4a55e3c4; WORD $0x10c2 // vblendvps %ymm1, %ymm2, %ymm5, %ymm0
-	QUAD $0x0083813d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_5(%rip), %ymm7
+	QUAD $0x00a9813d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_5(%rip), %ymm7
 	LONG $0xc05dc4c5 // vminps %ymm0, %ymm7, %ymm0
 	LONG $0xcb5dc4c5 // vminps %ymm3, %ymm7, %ymm1
 	LONG $0xe15974c5 // vmulps %ymm1, %ymm1, %ymm12
 	LONG $0xf0597cc5 // vmulps %ymm0, %ymm0, %ymm14
-	QUAD $0x0084d835197de2c4; BYTE $0x00 // vbroadcastsd .LCPI42_6(%rip), %ymm6
+	QUAD $0x00aad835197de2c4; BYTE $0x00 // vbroadcastsd .LCPI42_6(%rip), %ymm6
 	LONG $0xd659b5c5 // vmulpd %ymm6, %ymm9, %ymm2
 	LONG $0xde59bdc5 // vmulpd %ymm6, %ymm8, %ymm3
 	LONG $0xee5985c5 // vmulpd %ymm6, %ymm15, %ymm5
@@ -3740,7 +3740,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x097de3c4; WORD $0x09ed // vroundpd $9, %ymm5, %ymm5
 	LONG $0x097de3c4; WORD $0x09db // vroundpd $9, %ymm3, %ymm3
 	LONG $0x097de3c4; WORD $0x09d2 // vroundpd $9, %ymm2, %ymm2
-	QUAD $0x00849f25197de2c4; BYTE $0x00 // vbroadcastsd .LCPI42_7(%rip), %ymm4
+	QUAD $0x00aa9f25197de2c4; BYTE $0x00 // vbroadcastsd .LCPI42_7(%rip), %ymm4
 	LONG $0xd459edc5 // vmulpd %ymm4, %ymm2, %ymm2
 	LONG $0xdc59e5c5 // vmulpd %ymm4, %ymm3, %ymm3
 	LONG $0xec59d5c5 // vmulpd %ymm4, %ymm5, %ymm5
@@ -3755,34 +3755,34 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x186de3c4; WORD $0x01d3 // vinsertf128 $1, %xmm3, %ymm2, %ymm2
 	LONG $0xde5afdc5 // vcvtpd2ps %ymm6, %xmm3
 	LONG $0x1855e3c4; WORD $0x01db // vinsertf128 $1, %xmm3, %ymm5, %ymm3
-	QUAD $0x00840e25187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_8(%rip), %ymm4
+	QUAD $0x00aa0e25187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_8(%rip), %ymm4
 	LONG $0xc45864c5 // vaddps %ymm4, %ymm3, %ymm8
 	LONG $0xcc586cc5 // vaddps %ymm4, %ymm2, %ymm9
-	QUAD $0x0082f92d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_10(%rip), %ymm5
+	QUAD $0x00a8f92d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_10(%rip), %ymm5
 	LONG $0xd528fcc5 // vmovaps %ymm5, %ymm2
-	QUAD $0x0083c025187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_9(%rip), %ymm4
+	QUAD $0x00a9c025187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_9(%rip), %ymm4
 	LONG $0xa80de2c4; BYTE $0xd4 // vfmadd213ps %ymm4, %ymm14, %ymm2
 	LONG $0xdd28fcc5 // vmovaps %ymm5, %ymm3
 	LONG $0xa81de2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm12, %ymm3
-	QUAD $0x00831525187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_11(%rip), %ymm4
+	QUAD $0x00a91525187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_11(%rip), %ymm4
 	LONG $0xa81de2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm12, %ymm3
 	LONG $0xa80de2c4; BYTE $0xd4 // vfmadd213ps %ymm4, %ymm14, %ymm2
 	LONG $0xfa590cc5 // vmulps %ymm2, %ymm14, %ymm15
 	LONG $0xeb591cc5 // vmulps %ymm3, %ymm12, %ymm13
 	LONG $0xa87562c4; BYTE $0xe9 // vfmadd213ps %ymm1, %ymm1, %ymm13
 	LONG $0xa87d62c4; BYTE $0xf8 // vfmadd213ps %ymm0, %ymm0, %ymm15
-	QUAD $0x0083c81d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_13(%rip), %ymm3
+	QUAD $0x00a9c81d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_13(%rip), %ymm3
 	LONG $0xc328fcc5 // vmovaps %ymm3, %ymm0
-	QUAD $0x00838b15187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_12(%rip), %ymm2
+	QUAD $0x00a98b15187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_12(%rip), %ymm2
 	LONG $0xa81de2c4; BYTE $0xc2 // vfmadd213ps %ymm2, %ymm12, %ymm0
 	LONG $0xcb28fcc5 // vmovaps %ymm3, %ymm1
 	LONG $0xa80de2c4; BYTE $0xca // vfmadd213ps %ymm2, %ymm14, %ymm1
-	QUAD $0x00839415187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_14(%rip), %ymm2
+	QUAD $0x00a99415187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_14(%rip), %ymm2
 	LONG $0xa80de2c4; BYTE $0xca // vfmadd213ps %ymm2, %ymm14, %ymm1
 	LONG $0xa81de2c4; BYTE $0xc2 // vfmadd213ps %ymm2, %ymm12, %ymm0
 	LONG $0x590cc1c4; BYTE $0xd6 // vmulps %ymm14, %ymm14, %ymm2
 	LONG $0x591cc1c4; BYTE $0xdc // vmulps %ymm12, %ymm12, %ymm3
-	QUAD $0x0082d325187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_15(%rip), %ymm4
+	QUAD $0x00a8d325187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_15(%rip), %ymm4
 	LONG $0xa85d62c4; BYTE $0xf7 // vfmadd213ps %ymm7, %ymm4, %ymm14
 	LONG $0xb87562c4; BYTE $0xf2 // vfmadd231ps %ymm2, %ymm1, %ymm14
 	LONG $0xa85d62c4; BYTE $0xe7 // vfmadd213ps %ymm7, %ymm4, %ymm12
@@ -3846,79 +3846,79 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
-	QUAD $0x0081de05187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_1(%rip), %ymm0
+	QUAD $0x00a7de05187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_1(%rip), %ymm0
 	QUAD $0x000080248429fcc5; BYTE $0x00 // vmovaps %ymm0, 128(%rsp)
 	WORD $0xff31 // xorl %edi, %edi
-	QUAD $0x00818605187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_19(%rip), %ymm0
+	QUAD $0x00a78605187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_19(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x6024 // vmovaps %ymm0, 96(%rsp)
-	QUAD $0x00811705187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_20(%rip), %ymm0
+	QUAD $0x00a71705187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_20(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x4024 // vmovaps %ymm0, 64(%rsp)
-	QUAD $0x00810c05187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_21(%rip), %ymm0
+	QUAD $0x00a70c05187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_21(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x2024 // vmovaps %ymm0, 32(%rsp)
-	QUAD $0x00812905187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_22(%rip), %ymm0
+	QUAD $0x00a72905187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_22(%rip), %ymm0
 	LONG $0x0429fcc5; BYTE $0x24 // vmovaps %ymm0, (%rsp)
 	LONG $0x00401f0f // nothing, up to a multiple of 16
 	// .LBB43_2:
 	LONG $0x2c28fcc5; BYTE $0x3a // vmovaps (%rdx,%rdi), %ymm5
 	LONG $0x4428fcc5; WORD $0x203a // vmovaps 32(%rdx,%rdi), %ymm0
-	QUAD $0x0082001d187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_0(%rip), %ymm3
+	QUAD $0x00a8001d187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_0(%rip), %ymm3
 	LONG $0xcb54fcc5 // vandps %ymm3, %ymm0, %ymm1
 	LONG $0xdb54d4c5 // vandps %ymm3, %ymm5, %ymm3
 	QUAD $0x00008024a428fcc5; BYTE $0x00 // vmovaps 128(%rsp), %ymm4
 	LONG $0xf456d4c5 // vorps %ymm4, %ymm5, %ymm6
 	LONG $0xfc56fcc5 // vorps %ymm4, %ymm0, %ymm7
-	QUAD $0x00819e25187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_2(%rip), %ymm4
+	QUAD $0x00a79e25187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_2(%rip), %ymm4
 	LONG $0xdbc2dcc5; BYTE $0x05 // vcmpnltps %ymm3, %ymm4, %ymm3
 	LONG $0xc9c2dcc5; BYTE $0x05 // vcmpnltps %ymm1, %ymm4, %ymm1
-	QUAD $0x00818725187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_3(%rip), %ymm4
+	QUAD $0x00a78725187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_3(%rip), %ymm4
 	LONG $0x4a5de3c4; WORD $0x10cf // vblendvps %ymm1, %ymm7, %ymm4, %ymm1
 	LONG $0x4a5de3c4; WORD $0x30de // vblendvps %ymm3, %ymm6, %ymm4, %ymm3
-	QUAD $0x00818a35187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_4(%rip), %ymm6
+	QUAD $0x00a78a35187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_4(%rip), %ymm6
 	LONG $0xfb5dccc5 // vminps %ymm3, %ymm6, %ymm7
 	LONG $0xf15dccc5 // vminps %ymm1, %ymm6, %ymm6
-	QUAD $0x0081811d187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_5(%rip), %ymm3
+	QUAD $0x00a7811d187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_5(%rip), %ymm3
 	LONG $0xcb28fcc5 // vmovaps %ymm3, %ymm1
-	QUAD $0x0080cc0d187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_6(%rip), %ymm9
+	QUAD $0x00a6cc0d187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_6(%rip), %ymm9
 	LONG $0xaa4dc2c4; BYTE $0xc9 // vfmsub213ps %ymm9, %ymm6, %ymm1
 	LONG $0xaa45c2c4; BYTE $0xd9 // vfmsub213ps %ymm9, %ymm7, %ymm3
 	LONG $0xc35834c5 // vaddps %ymm3, %ymm9, %ymm8
 	LONG $0xc95834c5 // vaddps %ymm1, %ymm9, %ymm9
-	QUAD $0x0081a13d187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_7(%rip), %ymm15
+	QUAD $0x00a7a13d187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_7(%rip), %ymm15
 	LONG $0xb835c2c4; BYTE $0xf7 // vfmadd231ps %ymm15, %ymm9, %ymm6
 	LONG $0xb83dc2c4; BYTE $0xff // vfmadd231ps %ymm15, %ymm8, %ymm7
-	QUAD $0x0080ba3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_8(%rip), %ymm15
+	QUAD $0x00a6ba3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_8(%rip), %ymm15
 	LONG $0xbc05c2c4; BYTE $0xf8 // vfnmadd231ps %ymm8, %ymm15, %ymm7
 	LONG $0xbc05c2c4; BYTE $0xf1 // vfnmadd231ps %ymm9, %ymm15, %ymm6
-	QUAD $0x00813f1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_10(%rip), %ymm11
+	QUAD $0x00a73f1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_10(%rip), %ymm11
 	LONG $0x287c41c4; BYTE $0xc3 // vmovaps %ymm11, %ymm8
-	QUAD $0x0080cd15187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_9(%rip), %ymm10
+	QUAD $0x00a6cd15187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_9(%rip), %ymm10
 	LONG $0xa84d42c4; BYTE $0xc2 // vfmadd213ps %ymm10, %ymm6, %ymm8
 	LONG $0x287c41c4; BYTE $0xcb // vmovaps %ymm11, %ymm9
 	LONG $0xa84542c4; BYTE $0xca // vfmadd213ps %ymm10, %ymm7, %ymm9
-	QUAD $0x0080d115187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_11(%rip), %ymm10
+	QUAD $0x00a6d115187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_11(%rip), %ymm10
 	LONG $0xa84542c4; BYTE $0xca // vfmadd213ps %ymm10, %ymm7, %ymm9
 	LONG $0xa84d42c4; BYTE $0xc2 // vfmadd213ps %ymm10, %ymm6, %ymm8
-	QUAD $0x00803615187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_12(%rip), %ymm10
+	QUAD $0x00a63615187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_12(%rip), %ymm10
 	LONG $0xa84d42c4; BYTE $0xc2 // vfmadd213ps %ymm10, %ymm6, %ymm8
 	LONG $0xa84542c4; BYTE $0xca // vfmadd213ps %ymm10, %ymm7, %ymm9
-	QUAD $0x0080a715187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_13(%rip), %ymm10
+	QUAD $0x00a6a715187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_13(%rip), %ymm10
 	LONG $0xa84542c4; BYTE $0xca // vfmadd213ps %ymm10, %ymm7, %ymm9
 	LONG $0xa84d42c4; BYTE $0xc2 // vfmadd213ps %ymm10, %ymm6, %ymm8
-	QUAD $0x00806015187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_14(%rip), %ymm2
+	QUAD $0x00a66015187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_14(%rip), %ymm2
 	LONG $0xaa4d62c4; BYTE $0xc2 // vfmsub213ps %ymm2, %ymm6, %ymm8
 	LONG $0xaa4562c4; BYTE $0xca // vfmsub213ps %ymm2, %ymm7, %ymm9
 	LONG $0xde594cc5 // vmulps %ymm6, %ymm6, %ymm11
 	LONG $0xe75944c5 // vmulps %ymm7, %ymm7, %ymm12
 	LONG $0xa83562c4; BYTE $0xe7 // vfmadd213ps %ymm7, %ymm9, %ymm12
 	LONG $0xa83d62c4; BYTE $0xde // vfmadd213ps %ymm6, %ymm8, %ymm11
-	QUAD $0x007fbf15187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_15(%rip), %ymm2
+	QUAD $0x00a5bf15187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_15(%rip), %ymm2
 	LONG $0xf258a4c5 // vaddps %ymm2, %ymm11, %ymm6
 	LONG $0xfa589cc5 // vaddps %ymm2, %ymm12, %ymm7
 	LONG $0xf172f5c5; BYTE $0x17 // vpslld $23, %ymm1, %ymm1
 	LONG $0xcefef5c5 // vpaddd %ymm6, %ymm1, %ymm1
 	LONG $0xf372e5c5; BYTE $0x17 // vpslld $23, %ymm3, %ymm3
 	LONG $0xdffee5c5 // vpaddd %ymm7, %ymm3, %ymm3
-	QUAD $0x0080483d187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_16(%rip), %ymm7
+	QUAD $0x00a6483d187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_16(%rip), %ymm7
 	QUAD $0x0000a0248429fcc5; BYTE $0x00 // vmovaps %ymm0, 160(%rsp)
 	LONG $0xf0c2c4c5; BYTE $0x05 // vcmpnltps %ymm0, %ymm7, %ymm6
 	LONG $0xfdc2c4c5; BYTE $0x05 // vcmpnltps %ymm5, %ymm7, %ymm7
@@ -3930,10 +3930,10 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xdb54ccc5 // vandps %ymm3, %ymm6, %ymm3
 	LONG $0xf258e4c5 // vaddps %ymm2, %ymm3, %ymm6
 	LONG $0xfa5884c5 // vaddps %ymm2, %ymm15, %ymm7
-	QUAD $0x00807625187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_17(%rip), %ymm4
+	QUAD $0x00a67625187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_17(%rip), %ymm4
 	LONG $0xc4c244c5; BYTE $0x01 // vcmpltps %ymm4, %ymm7, %ymm8
 	LONG $0xccc24cc5; BYTE $0x01 // vcmpltps %ymm4, %ymm6, %ymm9
-	QUAD $0x007f7325187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_18(%rip), %ymm4
+	QUAD $0x00a57325187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_18(%rip), %ymm4
 	LONG $0xdc5944c5 // vmulps %ymm4, %ymm7, %ymm11
 	LONG $0xe4594cc5 // vmulps %ymm4, %ymm6, %ymm12
 	LONG $0x4a4d43c4; WORD $0x90e4 // vblendvps %ymm9, %ymm12, %ymm6, %ymm12
@@ -3956,39 +3956,39 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x246ffdc5; BYTE $0x24 // vmovdqa (%rsp), %ymm4
 	LONG $0xdcfe25c5 // vpaddd %ymm4, %ymm11, %ymm11
 	LONG $0xccfe35c5 // vpaddd %ymm4, %ymm9, %ymm9
-	QUAD $0x007f0b15187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_23(%rip), %ymm2
+	QUAD $0x00a50b15187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_23(%rip), %ymm2
 	LONG $0xca5834c5 // vaddps %ymm2, %ymm9, %ymm9
 	LONG $0xda5824c5 // vaddps %ymm2, %ymm11, %ymm11
-	QUAD $0x007fd22d187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_25(%rip), %ymm13
+	QUAD $0x00a5d22d187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_25(%rip), %ymm13
 	LONG $0x287c41c4; BYTE $0xe5 // vmovaps %ymm13, %ymm12
-	QUAD $0x007ef025187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_24(%rip), %ymm4
+	QUAD $0x00a4f025187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_24(%rip), %ymm4
 	LONG $0xa82562c4; BYTE $0xe4 // vfmadd213ps %ymm4, %ymm11, %ymm12
 	LONG $0xa83562c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm9, %ymm13
-	QUAD $0x007e9d25187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_26(%rip), %ymm4
+	QUAD $0x00a49d25187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_26(%rip), %ymm4
 	LONG $0xa83562c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm9, %ymm13
 	LONG $0xa82562c4; BYTE $0xe4 // vfmadd213ps %ymm4, %ymm11, %ymm12
-	QUAD $0x007ede25187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_27(%rip), %ymm4
+	QUAD $0x00a4de25187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_27(%rip), %ymm4
 	LONG $0xa82562c4; BYTE $0xe4 // vfmadd213ps %ymm4, %ymm11, %ymm12
 	LONG $0xa83562c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm9, %ymm13
-	QUAD $0x007ebb25187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_28(%rip), %ymm4
+	QUAD $0x00a4bb25187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_28(%rip), %ymm4
 	LONG $0xa83562c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm9, %ymm13
 	LONG $0xa82562c4; BYTE $0xe4 // vfmadd213ps %ymm4, %ymm11, %ymm12
-	QUAD $0x007f2425187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_29(%rip), %ymm4
+	QUAD $0x00a52425187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_29(%rip), %ymm4
 	LONG $0xa82562c4; BYTE $0xe4 // vfmadd213ps %ymm4, %ymm11, %ymm12
 	LONG $0xa83562c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm9, %ymm13
-	QUAD $0x007ed125187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_30(%rip), %ymm4
+	QUAD $0x00a4d125187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_30(%rip), %ymm4
 	LONG $0xa83562c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm9, %ymm13
 	LONG $0xa82562c4; BYTE $0xe4 // vfmadd213ps %ymm4, %ymm11, %ymm12
-	QUAD $0x007e4a25187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_31(%rip), %ymm4
+	QUAD $0x00a44a25187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_31(%rip), %ymm4
 	LONG $0xa82562c4; BYTE $0xe4 // vfmadd213ps %ymm4, %ymm11, %ymm12
 	LONG $0xa83562c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm9, %ymm13
-	QUAD $0x007f6f25187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_32(%rip), %ymm4
+	QUAD $0x00a56f25187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_32(%rip), %ymm4
 	LONG $0xa83562c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm9, %ymm13
 	LONG $0xa82562c4; BYTE $0xe4 // vfmadd213ps %ymm4, %ymm11, %ymm12
 	LONG $0x593441c4; BYTE $0xd1 // vmulps %ymm9, %ymm9, %ymm10
-	QUAD $0x007e7f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_8(%rip), %ymm0
+	QUAD $0x00a47f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_8(%rip), %ymm0
 	LONG $0xe059bcc5 // vmulps %ymm0, %ymm8, %ymm4
-	QUAD $0x007e8a0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_14(%rip), %ymm1
+	QUAD $0x00a48a0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_14(%rip), %ymm1
 	LONG $0xb875c2c4; BYTE $0xe2 // vfmadd231ps %ymm10, %ymm1, %ymm4
 	LONG $0x593441c4; BYTE $0xd2 // vmulps %ymm10, %ymm9, %ymm10
 	LONG $0xb815c2c4; BYTE $0xe2 // vfmadd231ps %ymm10, %ymm13, %ymm4
@@ -3999,10 +3999,10 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xb81d42c4; BYTE $0xea // vfmadd231ps %ymm10, %ymm12, %ymm13
 	LONG $0xe458b4c5 // vaddps %ymm4, %ymm9, %ymm4
 	LONG $0x582441c4; BYTE $0xcd // vaddps %ymm13, %ymm11, %ymm9
-	QUAD $0x007f0d15187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_7(%rip), %ymm10
+	QUAD $0x00a50d15187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_7(%rip), %ymm10
 	LONG $0xbc2d42c4; BYTE $0xce // vfnmadd231ps %ymm14, %ymm10, %ymm9
 	LONG $0xbc2dc2c4; BYTE $0xe0 // vfnmadd231ps %ymm8, %ymm10, %ymm4
-	QUAD $0x007e6a1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_33(%rip), %ymm11
+	QUAD $0x00a46a1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_33(%rip), %ymm11
 	LONG $0xc7c224c5; BYTE $0x04 // vcmpneqps %ymm7, %ymm11, %ymm8
 	LONG $0xd6c224c5; BYTE $0x04 // vcmpneqps %ymm6, %ymm11, %ymm10
 	LONG $0x4a25e3c4; WORD $0xa0e4 // vblendvps %ymm10, %ymm4, %ymm11, %ymm4
@@ -4010,12 +4010,12 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
 	LONG $0xcec224c5; BYTE $0x04 // vcmpneqps %ymm6, %ymm11, %ymm9
 	LONG $0xd7c224c5; BYTE $0x04 // vcmpneqps %ymm7, %ymm11, %ymm10
-	QUAD $0x007da825187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_34(%rip), %ymm12
+	QUAD $0x00a3a825187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_34(%rip), %ymm12
 	LONG $0x4a1d43c4; WORD $0xa0c0 // vblendvps %ymm10, %ymm8, %ymm12, %ymm8
 	LONG $0x4a1de3c4; WORD $0x90e4 // vblendvps %ymm9, %ymm4, %ymm12, %ymm4
 	LONG $0xcfc224c5; BYTE $0x02 // vcmpleps %ymm7, %ymm11, %ymm9
 	LONG $0xd6c224c5; BYTE $0x02 // vcmpleps %ymm6, %ymm11, %ymm10
-	QUAD $0x007eb525187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_35(%rip), %ymm12
+	QUAD $0x00a4b525187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_35(%rip), %ymm12
 	LONG $0x4a1de3c4; WORD $0xa0e4 // vblendvps %ymm10, %ymm4, %ymm12, %ymm4
 	LONG $0x4a1d43c4; WORD $0x90c0 // vblendvps %ymm9, %ymm8, %ymm12, %ymm8
 	LONG $0xca584cc5 // vaddps %ymm2, %ymm6, %ymm9
@@ -4030,7 +4030,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc23441c4; WORD $0x03d3 // vcmpunordps %ymm11, %ymm9, %ymm10
 	LONG $0x583441c4; BYTE $0xc8 // vaddps %ymm8, %ymm9, %ymm9
 	LONG $0x4a3543c4; WORD $0xa0c0 // vblendvps %ymm10, %ymm8, %ymm9, %ymm8
-	QUAD $0x007d2505187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_15(%rip), %ymm0
+	QUAD $0x00a32505187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_15(%rip), %ymm0
 	LONG $0xff5efcc5 // vdivps %ymm7, %ymm0, %ymm7
 	QUAD $0x0000a0249428fcc5; BYTE $0x00 // vmovaps 160(%rsp), %ymm2
 	LONG $0xcac224c5; BYTE $0x05 // vcmpnltps %ymm2, %ymm11, %ymm9
@@ -4073,24 +4073,24 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
 	WORD $0xff31 // xorl %edi, %edi
-	QUAD $0x007d7c05187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_3(%rip), %ymm0
+	QUAD $0x00a37c05187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_3(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x4024 // vmovaps %ymm0, 64(%rsp)
-	QUAD $0x007c5905187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_1(%rip), %ymm0
+	QUAD $0x00a25905187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_1(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x2024 // vmovaps %ymm0, 32(%rsp)
-	QUAD $0x007cde05187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_18(%rip), %ymm0
+	QUAD $0x00a2de05187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_18(%rip), %ymm0
 	LONG $0x0429fcc5; BYTE $0x24 // vmovaps %ymm0, (%rsp)
-	QUAD $0x007c3c35187d62c4; BYTE $0x00 // vbroadcastss .LCPI44_1(%rip), %ymm14
-	QUAD $0x007c5f1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI44_13(%rip), %ymm11
+	QUAD $0x00a23c35187d62c4; BYTE $0x00 // vbroadcastss .LCPI44_1(%rip), %ymm14
+	QUAD $0x00a25f1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI44_13(%rip), %ymm11
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB44_2:
 	LONG $0x24287cc5; BYTE $0x3a // vmovaps (%rdx,%rdi), %ymm12
 	LONG $0x6c287cc5; WORD $0x203a // vmovaps 32(%rdx,%rdi), %ymm13
 	LONG $0x591c41c4; BYTE $0xd4 // vmulps %ymm12, %ymm12, %ymm10
 	LONG $0x591441c4; BYTE $0xcd // vmulps %ymm13, %ymm13, %ymm9
-	QUAD $0x007cea35187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_0(%rip), %ymm6
+	QUAD $0x00a2ea35187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_0(%rip), %ymm6
 	LONG $0xc65994c5 // vmulps %ymm6, %ymm13, %ymm0
 	LONG $0xe6599cc5 // vmulps %ymm6, %ymm12, %ymm4
-	QUAD $0x007c8d15187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_2(%rip), %ymm2
+	QUAD $0x00a28d15187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_2(%rip), %ymm2
 	LONG $0xea28fcc5 // vmovaps %ymm2, %ymm5
 	LONG $0xa835c2c4; BYTE $0xee // vfmadd213ps %ymm14, %ymm9, %ymm5
 	LONG $0xcd59fcc5 // vmulps %ymm5, %ymm0, %ymm1
@@ -4102,39 +4102,39 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x5c28fcc5; WORD $0x4024 // vmovaps 64(%rsp), %ymm3
 	LONG $0xc354f4c5 // vandps %ymm3, %ymm1, %ymm0
 	LONG $0xe354ecc5 // vandps %ymm3, %ymm2, %ymm4
-	QUAD $0x007bc915187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_4(%rip), %ymm2
+	QUAD $0x00a1c915187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_4(%rip), %ymm2
 	LONG $0xe259dcc5 // vmulps %ymm2, %ymm4, %ymm4
 	LONG $0xc259fcc5 // vmulps %ymm2, %ymm0, %ymm0
-	QUAD $0x007be015187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_5(%rip), %ymm2
+	QUAD $0x00a1e015187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_5(%rip), %ymm2
 	LONG $0xc05fecc5 // vmaxps %ymm0, %ymm2, %ymm0
 	LONG $0xc45f6cc5 // vmaxps %ymm4, %ymm2, %ymm8
-	QUAD $0x007c8f25187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_6(%rip), %ymm4
+	QUAD $0x00a28f25187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_6(%rip), %ymm4
 	LONG $0xec28fcc5 // vmovaps %ymm4, %ymm5
-	QUAD $0x007bda15187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_7(%rip), %ymm2
+	QUAD $0x00a1da15187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_7(%rip), %ymm2
 	LONG $0xaa3de2c4; BYTE $0xea // vfmsub213ps %ymm2, %ymm8, %ymm5
 	LONG $0xaa7de2c4; BYTE $0xe2 // vfmsub213ps %ymm2, %ymm0, %ymm4
 	LONG $0xfa58dcc5 // vaddps %ymm2, %ymm4, %ymm7
 	LONG $0xd258d4c5 // vaddps %ymm2, %ymm5, %ymm2
-	QUAD $0x007caf3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI44_8(%rip), %ymm15
+	QUAD $0x00a2af3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI44_8(%rip), %ymm15
 	LONG $0xb86d42c4; BYTE $0xc7 // vfmadd231ps %ymm15, %ymm2, %ymm8
 	LONG $0xb845c2c4; BYTE $0xc7 // vfmadd231ps %ymm15, %ymm7, %ymm0
-	QUAD $0x007b883d187d62c4; BYTE $0x00 // vbroadcastss .LCPI44_9(%rip), %ymm15
+	QUAD $0x00a1883d187d62c4; BYTE $0x00 // vbroadcastss .LCPI44_9(%rip), %ymm15
 	LONG $0xb805e2c4; BYTE $0xc7 // vfmadd231ps %ymm7, %ymm15, %ymm0
 	LONG $0xb80562c4; BYTE $0xc2 // vfmadd231ps %ymm2, %ymm15, %ymm8
-	QUAD $0x007c4d15187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_11(%rip), %ymm2
-	QUAD $0x007be03d187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_10(%rip), %ymm7
+	QUAD $0x00a24d15187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_11(%rip), %ymm2
+	QUAD $0x00a1e03d187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_10(%rip), %ymm7
 	LONG $0xa87de2c4; BYTE $0xd7 // vfmadd213ps %ymm7, %ymm0, %ymm2
-	QUAD $0x007bee3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI44_12(%rip), %ymm15
+	QUAD $0x00a1ee3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI44_12(%rip), %ymm15
 	LONG $0xa87dc2c4; BYTE $0xd7 // vfmadd213ps %ymm15, %ymm0, %ymm2
 	LONG $0xa87dc2c4; BYTE $0xd3 // vfmadd213ps %ymm11, %ymm0, %ymm2
-	QUAD $0x007bd735187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_14(%rip), %ymm6
+	QUAD $0x00a1d735187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_14(%rip), %ymm6
 	LONG $0xa87de2c4; BYTE $0xd6 // vfmadd213ps %ymm6, %ymm0, %ymm2
-	QUAD $0x007b790d187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_15(%rip), %ymm1
+	QUAD $0x00a1790d187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_15(%rip), %ymm1
 	LONG $0xa87de2c4; BYTE $0xd1 // vfmadd213ps %ymm1, %ymm0, %ymm2
 	LONG $0xf859fcc5 // vmulps %ymm0, %ymm0, %ymm7
 	LONG $0xa86de2c4; BYTE $0xf8 // vfmadd213ps %ymm0, %ymm2, %ymm7
-	QUAD $0x007bfe05187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_11(%rip), %ymm0
-	QUAD $0x007b9115187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_10(%rip), %ymm2
+	QUAD $0x00a1fe05187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_11(%rip), %ymm0
+	QUAD $0x00a19115187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_10(%rip), %ymm2
 	LONG $0xa83de2c4; BYTE $0xc2 // vfmadd213ps %ymm2, %ymm8, %ymm0
 	LONG $0xa83dc2c4; BYTE $0xc7 // vfmadd213ps %ymm15, %ymm8, %ymm0
 	LONG $0xa83dc2c4; BYTE $0xc3 // vfmadd213ps %ymm11, %ymm8, %ymm0
@@ -4145,7 +4145,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf572fdc5; BYTE $0x17 // vpslld $23, %ymm5, %ymm0
 	LONG $0x746ffdc5; WORD $0x2024 // vmovdqa 32(%rsp), %ymm6
 	LONG $0xc6fefdc5 // vpaddd %ymm6, %ymm0, %ymm0
-	QUAD $0x007af205187d62c4; BYTE $0x00 // vbroadcastss .LCPI44_16(%rip), %ymm8
+	QUAD $0x00a0f205187d62c4; BYTE $0x00 // vbroadcastss .LCPI44_16(%rip), %ymm8
 	LONG $0xe858bcc5 // vaddps %ymm0, %ymm8, %ymm5
 	LONG $0xb87de2c4; BYTE $0xea // vfmadd231ps %ymm2, %ymm0, %ymm5
 	LONG $0xf472fdc5; BYTE $0x17 // vpslld $23, %ymm4, %ymm0
@@ -4153,7 +4153,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd058bcc5 // vaddps %ymm0, %ymm8, %ymm2
 	LONG $0xb87de2c4; BYTE $0xd7 // vfmadd231ps %ymm7, %ymm0, %ymm2
 	LONG $0xc354ecc5 // vandps %ymm3, %ymm2, %ymm0
-	QUAD $0x007b0625187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_17(%rip), %ymm4
+	QUAD $0x00a10625187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_17(%rip), %ymm4
 	LONG $0xd458ecc5 // vaddps %ymm4, %ymm2, %ymm2
 	LONG $0xc25efcc5 // vdivps %ymm2, %ymm0, %ymm0
 	LONG $0xd354d4c5 // vandps %ymm3, %ymm5, %ymm2
@@ -4167,9 +4167,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xe1599cc5 // vmulps %ymm1, %ymm12, %ymm4
 	LONG $0xe95994c5 // vmulps %ymm1, %ymm13, %ymm5
 	LONG $0xfa588cc5 // vaddps %ymm2, %ymm14, %ymm7
-	QUAD $0x007b2935187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_0(%rip), %ymm6
+	QUAD $0x00a12935187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_0(%rip), %ymm6
 	LONG $0xc6595cc5 // vmulps %ymm6, %ymm4, %ymm8
-	QUAD $0x007ad41d187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_19(%rip), %ymm3
+	QUAD $0x00a0d41d187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_19(%rip), %ymm3
 	LONG $0xa86542c4; BYTE $0xd6 // vfmadd213ps %ymm14, %ymm3, %ymm10
 	LONG $0x593c41c4; BYTE $0xc2 // vmulps %ymm10, %ymm8, %ymm8
 	LONG $0xac6dc2c4; BYTE $0xd6 // vfnmadd213ps %ymm14, %ymm2, %ymm2
@@ -8259,8 +8259,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x2041; BYTE $0xda // andb %bl, %r10b
 	LONG $0x06e1c148 // shlq $6, %rcx
 	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
-	QUAD $0x0000360a0566f5c5 // vpcmpgtd .LCPI56_0(%rip), %ymm1, %ymm0
-	QUAD $0x000036220d66f5c5 // vpcmpgtd .LCPI56_1(%rip), %ymm1, %ymm1
+	QUAD $0x00005c0a0566f5c5 // vpcmpgtd .LCPI56_0(%rip), %ymm1, %ymm0
+	QUAD $0x00005c220d66f5c5 // vpcmpgtd .LCPI56_1(%rip), %ymm1, %ymm1
 	WORD $0x8948; BYTE $0xd3 // movq %rdx, %rbx
 	LONG $0x06e3c148 // shlq $6, %rbx
 	WORD $0x28eb // jmp .LBB56_2
@@ -10426,10 +10426,10 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x009d8e0f; WORD $0x0000 // jle .LBB62_7
 	LONG $0x587de2c4; WORD $0x5047 // vpbroadcastd 80(%rdi), %ymm0
 	LONG $0x587de2c4; WORD $0x584f // vpbroadcastd 88(%rdi), %ymm1
-	QUAD $0x000dfb15587de2c4; BYTE $0x00 // vpbroadcastd .LCPI62_0(%rip), %ymm2
-	QUAD $0x000cea1d587de2c4; BYTE $0x00 // vpbroadcastd .LCPI62_1(%rip), %ymm3
-	QUAD $0x000da125187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_2(%rip), %ymm4
-	QUAD $0x000ca02d187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_3(%rip), %ymm5
+	QUAD $0x0033fb15587de2c4; BYTE $0x00 // vpbroadcastd .LCPI62_0(%rip), %ymm2
+	QUAD $0x0032ea1d587de2c4; BYTE $0x00 // vpbroadcastd .LCPI62_1(%rip), %ymm3
+	QUAD $0x0033a125187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_2(%rip), %ymm4
+	QUAD $0x0032a02d187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_3(%rip), %ymm5
 	LONG $0x00401f0f // nothing, up to a multiple of 16
 	// .LBB62_6:
 	LONG $0x316ffdc5 // vmovdqa (%rcx), %ymm6
@@ -10495,8 +10495,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x607f8b48 // movq 96(%rdi), %rdi
 	LONG $0x247c8948; BYTE $0x28 // movq %rdi, 40(%rsp)
 	LONG $0xc0ba8d4d; WORD $0x0000; BYTE $0x00 // leaq 192(%r10), %r15
-	QUAD $0x000cf51d597d62c4; BYTE $0x00 // vpbroadcastq .LCPI63_0(%rip), %ymm11
-	QUAD $0x000d1425597d62c4; BYTE $0x00 // vpbroadcastq .LCPI63_1(%rip), %ymm12
+	QUAD $0x0032f51d597d62c4; BYTE $0x00 // vpbroadcastq .LCPI63_0(%rip), %ymm11
+	QUAD $0x00331425597d62c4; BYTE $0x00 // vpbroadcastq .LCPI63_1(%rip), %ymm12
 	LONG $0xfcb08d48; WORD $0xb291; BYTE $0x04 // leaq 78811644(%rax), %rsi
 	LONG $0x246c8b4c; BYTE $0x20 // movq 32(%rsp), %r13
 	LONG $0x2474894c; BYTE $0x58 // movq %r14, 88(%rsp)
@@ -10513,12 +10513,12 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x2428fcc5; BYTE $0x02 // vmovaps (%rdx,%rax), %ymm4
 	QUAD $0x00008024bc29fcc5; BYTE $0x00 // vmovaps %ymm7, 128(%rsp)
 	LONG $0x7c28fcc5; WORD $0x2002 // vmovaps 32(%rdx,%rax), %ymm7
-	QUAD $0x000c470d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_5(%rip), %ymm1
+	QUAD $0x0032470d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_5(%rip), %ymm1
 	LONG $0xd154c4c5 // vandps %ymm1, %ymm7, %ymm2
 	LONG $0xc954dcc5 // vandps %ymm1, %ymm4, %ymm1
 	LONG $0xc95d14c5 // vminps %ymm1, %ymm13, %ymm9
 	LONG $0xc25d14c5 // vminps %ymm2, %ymm13, %ymm8
-	QUAD $0x000c0a15187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_7(%rip), %ymm2
+	QUAD $0x00320a15187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_7(%rip), %ymm2
 	LONG $0xda28fcc5 // vmovaps %ymm2, %ymm3
 	LONG $0xaa3dc2c4; BYTE $0xdf // vfmsub213ps %ymm15, %ymm8, %ymm3
 	LONG $0xaa35c2c4; BYTE $0xd7 // vfmsub213ps %ymm15, %ymm9, %ymm2
@@ -10526,22 +10526,22 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf35884c5 // vaddps %ymm3, %ymm15, %ymm6
 	LONG $0xb84d42c4; BYTE $0xc6 // vfmadd231ps %ymm14, %ymm6, %ymm8
 	LONG $0xb87542c4; BYTE $0xce // vfmadd231ps %ymm14, %ymm1, %ymm9
-	QUAD $0x000b1505187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_10(%rip), %ymm0
+	QUAD $0x00311505187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_10(%rip), %ymm0
 	LONG $0xb87d62c4; BYTE $0xc9 // vfmadd231ps %ymm1, %ymm0, %ymm9
 	LONG $0xb87d62c4; BYTE $0xc6 // vfmadd231ps %ymm6, %ymm0, %ymm8
 	LONG $0x6f7d41c4; BYTE $0xe3 // vmovdqa %ymm11, %ymm12
 	LONG $0xdd287cc5 // vmovaps %ymm5, %ymm11
-	QUAD $0x000bd12d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_12(%rip), %ymm5
+	QUAD $0x0031d12d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_12(%rip), %ymm5
 	LONG $0xcd28fcc5 // vmovaps %ymm5, %ymm1
-	QUAD $0x000b6005187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_11(%rip), %ymm0
+	QUAD $0x00316005187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_11(%rip), %ymm0
 	LONG $0xa835e2c4; BYTE $0xc8 // vfmadd213ps %ymm0, %ymm9, %ymm1
-	QUAD $0x000b6e15187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_13(%rip), %ymm10
+	QUAD $0x00316e15187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_13(%rip), %ymm10
 	LONG $0xa835c2c4; BYTE $0xca // vfmadd213ps %ymm10, %ymm9, %ymm1
-	QUAD $0x000ad82d187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_14(%rip), %ymm13
+	QUAD $0x0030d82d187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_14(%rip), %ymm13
 	LONG $0xa835c2c4; BYTE $0xcd // vfmadd213ps %ymm13, %ymm9, %ymm1
-	QUAD $0x000b4e35187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_15(%rip), %ymm14
+	QUAD $0x00314e35187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_15(%rip), %ymm14
 	LONG $0xa835c2c4; BYTE $0xce // vfmadd213ps %ymm14, %ymm9, %ymm1
-	QUAD $0x000af03d187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_16(%rip), %ymm15
+	QUAD $0x0030f03d187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_16(%rip), %ymm15
 	LONG $0xa835c2c4; BYTE $0xcf // vfmadd213ps %ymm15, %ymm9, %ymm1
 	LONG $0x5934c1c4; BYTE $0xf1 // vmulps %ymm9, %ymm9, %ymm6
 	LONG $0xa875c2c4; BYTE $0xf1 // vfmadd213ps %ymm9, %ymm1, %ymm6
@@ -10553,7 +10553,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xa83dc2c4; BYTE $0xcf // vfmadd213ps %ymm15, %ymm8, %ymm1
 	LONG $0x593c41c4; BYTE $0xc8 // vmulps %ymm8, %ymm8, %ymm9
 	LONG $0xa87542c4; BYTE $0xc8 // vfmadd213ps %ymm8, %ymm1, %ymm9
-	QUAD $0x000a512d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_17(%rip), %ymm5
+	QUAD $0x0030512d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_17(%rip), %ymm5
 	LONG $0xcd58b4c5 // vaddps %ymm5, %ymm9, %ymm1
 	LONG $0xf372e5c5; BYTE $0x17 // vpslld $23, %ymm3, %ymm3
 	LONG $0xc9fee5c5 // vpaddd %ymm1, %ymm3, %ymm1
@@ -10847,8 +10847,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd072fdc5; BYTE $0x01 // vpsrld $1, %ymm0, %ymm0
 	LONG $0xf85bfcc5 // vcvtdq2ps %ymm0, %ymm7
 	LONG $0xe95bfcc5 // vcvtdq2ps %ymm1, %ymm5
-	QUAD $0x0004d60d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_2(%rip), %ymm1
-	QUAD $0x0005a115187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_3(%rip), %ymm2
+	QUAD $0x002ad60d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_2(%rip), %ymm1
+	QUAD $0x002ba115187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_3(%rip), %ymm2
 	LONG $0xa86de2c4; BYTE $0xe9 // vfmadd213ps %ymm1, %ymm2, %ymm5
 	LONG $0xa86de2c4; BYTE $0xf9 // vfmadd213ps %ymm1, %ymm2, %ymm7
 	LONG $0x244c8b48; BYTE $0x60 // movq 96(%rsp), %rcx
@@ -10858,13 +10858,13 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xc839 // cmpl %ecx, %eax
 	LONG $0x012c8d0f; WORD $0x0000 // jge .LBB63_10
 	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
-	QUAD $0x00050415187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_4(%rip), %ymm10
+	QUAD $0x002b0415187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_4(%rip), %ymm10
 	LONG $0x287c41c4; BYTE $0xca // vmovaps %ymm10, %ymm9
 	LONG $0x24748b4c; BYTE $0x58 // movq 88(%rsp), %r14
 	LONG $0x1c6f7dc5; BYTE $0x24 // vmovdqa (%rsp), %ymm11
-	QUAD $0x0005602d187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_6(%rip), %ymm13
-	QUAD $0x0004b73d187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_8(%rip), %ymm15
-	QUAD $0x00059e35187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_9(%rip), %ymm14
+	QUAD $0x002b602d187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_6(%rip), %ymm13
+	QUAD $0x002ab73d187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_8(%rip), %ymm15
+	QUAD $0x002b9e35187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_9(%rip), %ymm14
 	LONG $0x24648b4c; BYTE $0x50 // movq 80(%rsp), %r12
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	WORD $0x76eb // jmp .LBB63_8
@@ -10920,9 +10920,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x247c8348; WORD $0x0028 // cmpq $0, 40(%rsp)
 	LONG $0x1c6f7dc5; BYTE $0x24 // vmovdqa (%rsp), %ymm11
 	QUAD $0x0000a024a46f7dc5; BYTE $0x00 // vmovdqa 160(%rsp), %ymm12
-	QUAD $0x00043b2d187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_6(%rip), %ymm13
-	QUAD $0x0003923d187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_8(%rip), %ymm15
-	QUAD $0x00047935187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_9(%rip), %ymm14
+	QUAD $0x002a3b2d187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_6(%rip), %ymm13
+	QUAD $0x0029923d187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_8(%rip), %ymm15
+	QUAD $0x002a7935187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_9(%rip), %ymm14
 	LONG $0xf7e7850f; WORD $0xffff // jne .LBB63_15
 	LONG $0xfff955e9; BYTE $0xff // jmp .LBB63_24
 	// .LBB63_16:
@@ -10942,38 +10942,38 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x287cc1c4; WORD $0x2050 // vmovaps 32(%r8), %ymm2
 	LONG $0x5c6cc1c4; BYTE $0xd2 // vsubps %ymm10, %ymm2, %ymm2
 	LONG $0x5c74c1c4; BYTE $0xc9 // vsubps %ymm9, %ymm1, %ymm1
-	QUAD $0x0003b21d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_18(%rip), %ymm3
+	QUAD $0x0029b21d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_18(%rip), %ymm3
 	LONG $0xc95fe4c5 // vmaxps %ymm1, %ymm3, %ymm1
 	LONG $0xd25fe4c5 // vmaxps %ymm2, %ymm3, %ymm2
 	LONG $0xda5d14c5 // vminps %ymm2, %ymm13, %ymm11
 	LONG $0xc15d14c5 // vminps %ymm1, %ymm13, %ymm8
-	QUAD $0x0003b915187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_7(%rip), %ymm2
+	QUAD $0x0029b915187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_7(%rip), %ymm2
 	LONG $0xda28fcc5 // vmovaps %ymm2, %ymm3
 	LONG $0xaa3dc2c4; BYTE $0xde // vfmsub213ps %ymm14, %ymm8, %ymm3
 	LONG $0xaa25c2c4; BYTE $0xd6 // vfmsub213ps %ymm14, %ymm11, %ymm2
 	LONG $0xca588cc5 // vaddps %ymm2, %ymm14, %ymm1
 	LONG $0xf3588cc5 // vaddps %ymm3, %ymm14, %ymm6
-	QUAD $0x0003e205187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_9(%rip), %ymm0
+	QUAD $0x0029e205187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_9(%rip), %ymm0
 	LONG $0xb84d62c4; BYTE $0xc0 // vfmadd231ps %ymm0, %ymm6, %ymm8
 	LONG $0xb87562c4; BYTE $0xd8 // vfmadd231ps %ymm0, %ymm1, %ymm11
-	QUAD $0x0002bb05187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_10(%rip), %ymm0
+	QUAD $0x0028bb05187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_10(%rip), %ymm0
 	LONG $0xb87d62c4; BYTE $0xd9 // vfmadd231ps %ymm1, %ymm0, %ymm11
 	LONG $0xb87d62c4; BYTE $0xc6 // vfmadd231ps %ymm6, %ymm0, %ymm8
-	QUAD $0x0003800d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_12(%rip), %ymm1
-	QUAD $0x00031305187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_11(%rip), %ymm0
+	QUAD $0x0029800d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_12(%rip), %ymm1
+	QUAD $0x00291305187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_11(%rip), %ymm0
 	LONG $0xa825e2c4; BYTE $0xc8 // vfmadd213ps %ymm0, %ymm11, %ymm1
-	QUAD $0x0003213d187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_13(%rip), %ymm15
+	QUAD $0x0029213d187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_13(%rip), %ymm15
 	LONG $0xa825c2c4; BYTE $0xcf // vfmadd213ps %ymm15, %ymm11, %ymm1
-	QUAD $0x00028b25187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_14(%rip), %ymm12
+	QUAD $0x00288b25187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_14(%rip), %ymm12
 	LONG $0xa825c2c4; BYTE $0xcc // vfmadd213ps %ymm12, %ymm11, %ymm1
-	QUAD $0x0003012d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_15(%rip), %ymm5
+	QUAD $0x0029012d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_15(%rip), %ymm5
 	LONG $0xa825e2c4; BYTE $0xcd // vfmadd213ps %ymm5, %ymm11, %ymm1
-	QUAD $0x0002a305187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_16(%rip), %ymm0
+	QUAD $0x0028a305187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_16(%rip), %ymm0
 	LONG $0xa825e2c4; BYTE $0xc8 // vfmadd213ps %ymm0, %ymm11, %ymm1
 	LONG $0x5924c1c4; BYTE $0xf3 // vmulps %ymm11, %ymm11, %ymm6
 	LONG $0xa875c2c4; BYTE $0xf3 // vfmadd213ps %ymm11, %ymm1, %ymm6
-	QUAD $0x0003270d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_12(%rip), %ymm1
-	QUAD $0x0002ba1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_11(%rip), %ymm11
+	QUAD $0x0029270d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_12(%rip), %ymm1
+	QUAD $0x0028ba1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_11(%rip), %ymm11
 	LONG $0xa83dc2c4; BYTE $0xcb // vfmadd213ps %ymm11, %ymm8, %ymm1
 	LONG $0xa83dc2c4; BYTE $0xcf // vfmadd213ps %ymm15, %ymm8, %ymm1
 	LONG $0xa83dc2c4; BYTE $0xcc // vfmadd213ps %ymm12, %ymm8, %ymm1
@@ -10981,7 +10981,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xa83de2c4; BYTE $0xc8 // vfmadd213ps %ymm0, %ymm8, %ymm1
 	LONG $0x593c41c4; BYTE $0xd8 // vmulps %ymm8, %ymm8, %ymm11
 	LONG $0xa87542c4; BYTE $0xd8 // vfmadd213ps %ymm8, %ymm1, %ymm11
-	QUAD $0x0001f605187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_17(%rip), %ymm8
+	QUAD $0x0027f605187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_17(%rip), %ymm8
 	LONG $0x5824c1c4; BYTE $0xc8 // vaddps %ymm8, %ymm11, %ymm1
 	LONG $0xf372e5c5; BYTE $0x17 // vpslld $23, %ymm3, %ymm3
 	LONG $0xc9fee5c5 // vpaddd %ymm1, %ymm3, %ymm1
@@ -11005,7 +11005,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
 	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
 	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
-	QUAD $0x00017e35187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_17(%rip), %ymm14
+	QUAD $0x00277e35187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_17(%rip), %ymm14
 	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB63_19:
 	LONG $0x287cc1c4; BYTE $0x08 // vmovaps (%r8), %ymm1
@@ -11028,10 +11028,10 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd155ecc5 // vandnps %ymm1, %ymm2, %ymm2
 	LONG $0xdb5624c5 // vorps %ymm3, %ymm11, %ymm11
 	LONG $0xd2562cc5 // vorps %ymm2, %ymm10, %ymm10
-	QUAD $0x00017c0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_19(%rip), %ymm1
+	QUAD $0x00277c0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_19(%rip), %ymm1
 	LONG $0xf1549cc5 // vandps %ymm1, %ymm12, %ymm6
 	LONG $0xe15414c5 // vandps %ymm1, %ymm13, %ymm12
-	QUAD $0x0000fb0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_17(%rip), %ymm1
+	QUAD $0x0026fb0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_17(%rip), %ymm1
 	LONG $0xd154ecc5 // vandps %ymm1, %ymm2, %ymm2
 	LONG $0xd656ecc5 // vorps %ymm6, %ymm2, %ymm2
 	LONG $0xd954e4c5 // vandps %ymm1, %ymm3, %ymm3
@@ -11048,7 +11048,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x54eb // jmp .LBB63_21
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB63_23:
-	QUAD $0x0001170d187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_19(%rip), %ymm9
+	QUAD $0x0027170d187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_19(%rip), %ymm9
 	LONG $0xc3c234c5; BYTE $0x00 // vcmpeqps %ymm3, %ymm9, %ymm8
 	LONG $0xf656bcc5 // vorps %ymm6, %ymm8, %ymm6
 	LONG $0xc1c234c5; BYTE $0x00 // vcmpeqps %ymm1, %ymm9, %ymm8
@@ -11086,68 +11086,2422 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
 
+	// tabulate:
+	BYTE $0x55 // pushq %rbp
+	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
+	WORD $0x5741 // pushq %r15
+	WORD $0x5641 // pushq %r14
+	WORD $0x5541 // pushq %r13
+	WORD $0x5441 // pushq %r12
+	BYTE $0x53 // pushq %rbx
+	LONG $0x98ec8148; WORD $0x0000; BYTE $0x00 // subq $152, %rsp
+	LONG $0x50478b48 // movq 80(%rdi), %rax
+	LONG $0x584f8b48 // movq 88(%rdi), %rcx
+	LONG $0x60578b48 // movq 96(%rdi), %rdx
+	LONG $0x286f8b4c // movq 40(%rdi), %r13
+	LONG $0x08778b48 // movq 8(%rdi), %rsi
+	LONG $0xc0758948 // movq %rsi, -64(%rbp)
+	LONG $0x10778b48 // movq 16(%rdi), %rsi
+	LONG $0xd0758948 // movq %rsi, -48(%rbp)
+	LONG $0xa07d8948 // movq %rdi, -96(%rbp)
+	LONG $0x68778b48 // movq 104(%rdi), %rsi
+	LONG $0xc8758948 // movq %rsi, -56(%rbp)
+	LONG $0x08f88348 // cmpq $8, %rax
+	LONG $0x00b68d0f; WORD $0x0000 // jge .LBB64_1
+	WORD $0x854d; BYTE $0xed // testq %r13, %r13
+	LONG $0x04068e0f; WORD $0x0000 // jle .LBB64_22
+	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
+	LONG $0xf1af0f48 // imulq %rcx, %rsi
+	LONG $0x02e6c148 // shlq $2, %rsi
+	LONG $0x02e1c148 // shlq $2, %rcx
+	QUAD $0x00000000853c8d48 // leaq (,%rax,4), %rdi
+	LONG $0x02e2c148 // shlq $2, %rdx
+	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
+	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
+	WORD $0x22eb // jmp .LBB64_16
+	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB64_21:
+	WORD $0xff49; BYTE $0xc1 // incq %r9
+	LONG $0xc0750148 // addq %rsi, -64(%rbp)
+	LONG $0xd07d0148 // addq %rdi, -48(%rbp)
+	LONG $0x04c08349 // addq $4, %r8
+	WORD $0x394d; BYTE $0xe9 // cmpq %r13, %r9
+	LONG $0x03c1840f; WORD $0x0000 // je .LBB64_22
+	// .LBB64_16:
+	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
+	WORD $0xe37e // jle .LBB64_21
+	LONG $0xa0558b4c // movq -96(%rbp), %r10
+	LONG $0x30528b4d // movq 48(%r10), %r10
+	LONG $0xd0af0f4d // imulq %r8, %r10
+	LONG $0xc855034c // addq -56(%rbp), %r10
+	LONG $0xd05d8b4c // movq -48(%rbp), %r11
+	LONG $0xc05d8b48 // movq -64(%rbp), %rbx
+	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
+	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
+	// .LBB64_18:
+	WORD $0x8949; BYTE $0xdf // movq %rbx, %r15
+	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
+	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB64_19:
+	LONG $0x107a81c4; WORD $0xa304 // vmovss (%r11,%r12,4), %xmm0
+	LONG $0x117a81c4; WORD $0xa204 // vmovss %xmm0, (%r10,%r12,4)
+	LONG $0x117ac1c4; BYTE $0x07 // vmovss %xmm0, (%r15)
+	WORD $0xff49; BYTE $0xc4 // incq %r12
+	WORD $0x0149; BYTE $0xcf // addq %rcx, %r15
+	WORD $0x394c; BYTE $0xe0 // cmpq %r12, %rax
+	WORD $0xe475 // jne .LBB64_19
+	WORD $0xff49; BYTE $0xc6 // incq %r14
+	LONG $0x04c38348 // addq $4, %rbx
+	WORD $0x0149; BYTE $0xd3 // addq %rdx, %r11
+	WORD $0x0149; BYTE $0xca // addq %rcx, %r10
+	WORD $0x3949; BYTE $0xc6 // cmpq %rax, %r14
+	WORD $0xc275 // jne .LBB64_18
+	WORD $0x80eb // jmp .LBB64_21
+	// .LBB64_1:
+	LONG $0x986d894c // movq %r13, -104(%rbp)
+	LONG $0xe8af0f4c // imulq %rax, %r13
+	WORD $0x854d; BYTE $0xed // testq %r13, %r13
+	LONG $0x02258e0f; WORD $0x0000 // jle .LBB64_6
+	LONG $0xf8758d49 // leaq -8(%r13), %rsi
+	LONG $0x68b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -152(%rbp)
+	QUAD $0x0000000095348d48 // leaq (,%rdx,4), %rsi
+	LONG $0x763c8d48 // leaq (%rsi,%rsi,2), %rdi
+	LONG $0xb07d8948 // movq %rdi, -80(%rbp)
+	WORD $0x8948; BYTE $0xd7 // movq %rdx, %rdi
+	LONG $0x04e7c148 // shlq $4, %rdi
+	LONG $0xb87d8948 // movq %rdi, -72(%rbp)
+	LONG $0xb6348d48 // leaq (%rsi,%rsi,4), %rsi
+	LONG $0x40b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -192(%rbp)
+	QUAD $0x00000000d5348d48 // leaq (,%rdx,8), %rsi
+	LONG $0x76348d48 // leaq (%rsi,%rsi,2), %rsi
+	LONG $0x48b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -184(%rbp)
+	LONG $0xd2348d48 // leaq (%rdx,%rdx,8), %rsi
+	LONG $0x76348d48 // leaq (%rsi,%rsi,2), %rsi
+	WORD $0x0148; BYTE $0xd6 // addq %rdx, %rsi
+	LONG $0x70b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -144(%rbp)
+	WORD $0x8948; BYTE $0xce // movq %rcx, %rsi
+	LONG $0x04e6c148 // shlq $4, %rsi
+	LONG $0x50b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -176(%rbp)
+	QUAD $0x000000008d048d4c // leaq (,%rcx,4), %r8
+	LONG $0x80348d4b // leaq (%r8,%r8,4), %rsi
+	LONG $0x78b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -136(%rbp)
+	QUAD $0x00000000cd148d4c // leaq (,%rcx,8), %r10
+	LONG $0x52348d4b // leaq (%r10,%r10,2), %rsi
+	LONG $0x80758948 // movq %rsi, -128(%rbp)
+	LONG $0x40348d4b // leaq (%r8,%r8,2), %rsi
+	LONG $0x88758948 // movq %rsi, -120(%rbp)
+	LONG $0xc9148d4c // leaq (%rcx,%rcx,8), %r10
+	LONG $0x52348d4b // leaq (%r10,%r10,2), %rsi
+	WORD $0x0148; BYTE $0xce // addq %rcx, %rsi
+	LONG $0x90758948 // movq %rsi, -112(%rbp)
+	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
+	LONG $0x60ad894c; WORD $0xffff; BYTE $0xff // movq %r13, -160(%rbp)
+	LONG $0x70858b4c; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %r8
+	LONG $0x788d8b4c; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %r9
+	LONG $0x805d8b4c // movq -128(%rbp), %r11
+	LONG $0x907d8b48 // movq -112(%rbp), %rdi
+	BYTE $0x90 // nothing, up to a multiple of 16
+	// .LBB64_3:
+	LONG $0x08778d49 // leaq 8(%r15), %rsi
+	LONG $0x58b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -168(%rbp)
+	WORD $0x394c; BYTE $0xee // cmpq %r13, %rsi
+	QUAD $0xffffff68bd4f0f4c // cmovgq -152(%rbp), %r15
+	LONG $0xd05d8b48 // movq -48(%rbp), %rbx
+	LONG $0xbb348d4e // leaq (%rbx,%r15,4), %r14
+	LONG $0xf9af0f4c // imulq %rcx, %r15
+	LONG $0xc05d8b48 // movq -64(%rbp), %rbx
+	LONG $0xbb3c8d4e // leaq (%rbx,%r15,4), %r15
+	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
+	LONG $0xf8708d48 // leaq -8(%rax), %rsi
+	LONG $0xa8758948 // movq %rsi, -88(%rbp)
+	LONG $0x88758b48 // movq -120(%rbp), %rsi
+	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB64_4:
+	LONG $0x246c8d4d; BYTE $0x08 // leaq 8(%r12), %r13
+	WORD $0x3949; BYTE $0xc5 // cmpq %rax, %r13
+	LONG $0x654f0f4c; BYTE $0xa8 // cmovgq -88(%rbp), %r12
+	WORD $0x894c; BYTE $0xe3 // movq %r12, %rbx
+	LONG $0xdaaf0f48 // imulq %rdx, %rbx
+	LONG $0x107cc1c4; WORD $0x9e04 // vmovups (%r14,%rbx,4), %ymm0
+	LONG $0x9e1c8d49 // leaq (%r14,%rbx,4), %rbx
+	LONG $0x0c10fcc5; BYTE $0x93 // vmovups (%rbx,%rdx,4), %ymm1
+	LONG $0x1410fcc5; BYTE $0xd3 // vmovups (%rbx,%rdx,8), %ymm2
+	LONG $0xb0558b4c // movq -80(%rbp), %r10
+	LONG $0x107cc1c4; WORD $0x1a1c // vmovups (%r10,%rbx), %ymm3
+	LONG $0xb8558b4c // movq -72(%rbp), %r10
+	LONG $0x107cc1c4; WORD $0x1a24 // vmovups (%r10,%rbx), %ymm4
+	LONG $0x40958b4c; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %r10
+	LONG $0x107cc1c4; WORD $0x1a2c // vmovups (%r10,%rbx), %ymm5
+	LONG $0x48958b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r10
+	LONG $0x107cc1c4; WORD $0x1a34 // vmovups (%r10,%rbx), %ymm6
+	LONG $0x107cc1c4; WORD $0x183c // vmovups (%r8,%rbx), %ymm7
+	LONG $0xc1147cc5 // vunpcklps %ymm1, %ymm0, %ymm8
+	LONG $0xc115fcc5 // vunpckhps %ymm1, %ymm0, %ymm0
+	LONG $0xcb14ecc5 // vunpcklps %ymm3, %ymm2, %ymm1
+	LONG $0xd315ecc5 // vunpckhps %ymm3, %ymm2, %ymm2
+	LONG $0xdd14dcc5 // vunpcklps %ymm5, %ymm4, %ymm3
+	LONG $0xe515dcc5 // vunpckhps %ymm5, %ymm4, %ymm4
+	LONG $0xef14ccc5 // vunpcklps %ymm7, %ymm6, %ymm5
+	LONG $0xf715ccc5 // vunpckhps %ymm7, %ymm6, %ymm6
+	LONG $0xf914bdc5 // vunpcklpd %ymm1, %ymm8, %ymm7
+	LONG $0xc915bdc5 // vunpckhpd %ymm1, %ymm8, %ymm1
+	LONG $0xc2147dc5 // vunpcklpd %ymm2, %ymm0, %ymm8
+	LONG $0xc215fdc5 // vunpckhpd %ymm2, %ymm0, %ymm0
+	LONG $0xd514e5c5 // vunpcklpd %ymm5, %ymm3, %ymm2
+	LONG $0xdd15e5c5 // vunpckhpd %ymm5, %ymm3, %ymm3
+	LONG $0xee14ddc5 // vunpcklpd %ymm6, %ymm4, %ymm5
+	LONG $0xe615ddc5 // vunpckhpd %ymm6, %ymm4, %ymm4
+	LONG $0x1845e3c4; WORD $0x01f2 // vinsertf128 $1, %xmm2, %ymm7, %ymm6
+	LONG $0x117c81c4; WORD $0xa734 // vmovups %ymm6, (%r15,%r12,4)
+	LONG $0xa71c8d4b // leaq (%r15,%r12,4), %rbx
+	LONG $0x0645e3c4; WORD $0x31d2 // vperm2f128 $49, %ymm2, %ymm7, %ymm2
+	LONG $0x50958b4c; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %r10
+	LONG $0x117cc1c4; WORD $0x1a14 // vmovups %ymm2, (%r10,%rbx)
+	LONG $0x1875e3c4; WORD $0x01d3 // vinsertf128 $1, %xmm3, %ymm1, %ymm2
+	LONG $0x1411fcc5; BYTE $0x8b // vmovups %ymm2, (%rbx,%rcx,4)
+	LONG $0x0675e3c4; WORD $0x31cb // vperm2f128 $49, %ymm3, %ymm1, %ymm1
+	LONG $0x117cc1c4; WORD $0x190c // vmovups %ymm1, (%r9,%rbx)
+	LONG $0x183de3c4; WORD $0x01cd // vinsertf128 $1, %xmm5, %ymm8, %ymm1
+	LONG $0x0c11fcc5; BYTE $0xcb // vmovups %ymm1, (%rbx,%rcx,8)
+	LONG $0x063de3c4; WORD $0x31cd // vperm2f128 $49, %ymm5, %ymm8, %ymm1
+	LONG $0x117cc1c4; WORD $0x1b0c // vmovups %ymm1, (%r11,%rbx)
+	LONG $0x187de3c4; WORD $0x01cc // vinsertf128 $1, %xmm4, %ymm0, %ymm1
+	LONG $0x0c11fcc5; BYTE $0x1e // vmovups %ymm1, (%rsi,%rbx)
+	LONG $0x067de3c4; WORD $0x31c4 // vperm2f128 $49, %ymm4, %ymm0, %ymm0
+	LONG $0x0411fcc5; BYTE $0x1f // vmovups %ymm0, (%rdi,%rbx)
+	WORD $0x894d; BYTE $0xec // movq %r13, %r12
+	WORD $0x3949; BYTE $0xc5 // cmpq %rax, %r13
+	LONG $0xfef18c0f; WORD $0xffff // jl .LBB64_4
+	LONG $0x60ad8b4c; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %r13
+	LONG $0x58bd8b4c; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %r15
+	WORD $0x394d; BYTE $0xef // cmpq %r13, %r15
+	LONG $0xfe9a8c0f; WORD $0xffff // jl .LBB64_3
+	// .LBB64_6:
+	LONG $0x987d8348; BYTE $0x00 // cmpq $0, -104(%rbp)
+	LONG $0x01188e0f; WORD $0x0000 // jle .LBB64_22
+	LONG $0x02f88348 // cmpq $2, %rax
+	LONG $0x000001be; BYTE $0x00 // movl $1, %esi
+	LONG $0xf04d0f48 // cmovgeq %rax, %rsi
+	LONG $0xa07d8b48 // movq -96(%rbp), %rdi
+	LONG $0x307f8b48 // movq 48(%rdi), %rdi
+	QUAD $0x00000000950c8d4c // leaq (,%rdx,4), %r9
+	QUAD $0x000000008d1c8d4c // leaq (,%rcx,4), %r11
+	WORD $0xdb31 // xorl %ebx, %ebx
+	LONG $0xc8758b4c // movq -56(%rbp), %r14
+	LONG $0xd07d8b4c // movq -48(%rbp), %r15
+	WORD $0x3deb // jmp .LBB64_8
+	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB64_13:
+	LONG $0xa85d8b48 // movq -88(%rbp), %rbx
+	WORD $0xff48; BYTE $0xc3 // incq %rbx
+	QUAD $0x0000000085048d4c // leaq (,%rax,4), %r8
+	LONG $0xb87d8b4c // movq -72(%rbp), %r15
+	WORD $0x014d; BYTE $0xc7 // addq %r8, %r15
+	QUAD $0x00000000bd048d4c // leaq (,%rdi,4), %r8
+	LONG $0xb0758b4c // movq -80(%rbp), %r14
+	WORD $0x014d; BYTE $0xc6 // addq %r8, %r14
+	LONG $0x985d3b48 // cmpq -104(%rbp), %rbx
+	LONG $0x00aa840f; WORD $0x0000 // je .LBB64_22
+	// .LBB64_8:
+	WORD $0x8949; BYTE $0xf8 // movq %rdi, %r8
+	LONG $0xc3af0f4c // imulq %rbx, %r8
+	LONG $0xc8558b4c // movq -56(%rbp), %r10
+	LONG $0x82248d4f // leaq (%r10,%r8,4), %r12
+	LONG $0xa85d8948 // movq %rbx, -88(%rbp)
+	WORD $0x8949; BYTE $0xd8 // movq %rbx, %r8
+	LONG $0xc0af0f4c // imulq %rax, %r8
+	LONG $0xd0558b4c // movq -48(%rbp), %r10
+	LONG $0x822c8d4f // leaq (%r10,%r8,4), %r13
+	LONG $0xb075894c // movq %r14, -80(%rbp)
+	LONG $0xb87d894c // movq %r15, -72(%rbp)
+	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
+	WORD $0x33eb // jmp .LBB64_9
+	WORD $0x9066 // nothing, up to a multiple of 16
+	// .LBB64_12:
+	WORD $0x894c; BYTE $0xc3 // movq %r8, %rbx
+	LONG $0xdaaf0f48 // imulq %rdx, %rbx
+	QUAD $0x000000009d1c8d48 // leaq (,%rbx,4), %rbx
+	WORD $0x014c; BYTE $0xeb // addq %r13, %rbx
+	LONG $0x4410fcc5; WORD $0xe083 // vmovups -32(%rbx,%rax,4), %ymm0
+	LONG $0x117cc1c4; WORD $0x8244; BYTE $0xe0 // vmovups %ymm0, -32(%r10,%rax,4)
+	WORD $0xff49; BYTE $0xc0 // incq %r8
+	WORD $0x014d; BYTE $0xcf // addq %r9, %r15
+	WORD $0x014d; BYTE $0xde // addq %r11, %r14
+	WORD $0x3949; BYTE $0xf0 // cmpq %rsi, %r8
+	LONG $0xff6f840f; WORD $0xffff // je .LBB64_13
+	// .LBB64_9:
+	WORD $0x894d; BYTE $0xc2 // movq %r8, %r10
+	LONG $0xd1af0f4c // imulq %rcx, %r10
+	LONG $0x94148d4f // leaq (%r12,%r10,4), %r10
+	LONG $0x0c180f41; BYTE $0xba // prefetcht0 (%r10,%rdi,4)
+	LONG $0x4c180f41; WORD $0x40ba // prefetcht0 64(%r10,%rdi,4)
+	LONG $0x08f88348 // cmpq $8, %rax
+	WORD $0xb374 // je .LBB64_12
+	LONG $0x000008bb; BYTE $0x00 // movl $8, %ebx
+	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB64_11:
+	LONG $0x107cc1c4; WORD $0x9f44; BYTE $0xe0 // vmovups -32(%r15,%rbx,4), %ymm0
+	LONG $0x117cc1c4; WORD $0x9e44; BYTE $0xe0 // vmovups %ymm0, -32(%r14,%rbx,4)
+	LONG $0x08c38348 // addq $8, %rbx
+	WORD $0x3948; BYTE $0xc3 // cmpq %rax, %rbx
+	WORD $0xe97c // jl .LBB64_11
+	WORD $0x87eb // jmp .LBB64_12
+	// .LBB64_22:
+	LONG $0x98c48148; WORD $0x0000; BYTE $0x00 // addq $152, %rsp
+	BYTE $0x5b // popq %rbx
+	WORD $0x5c41 // popq %r12
+	WORD $0x5d41 // popq %r13
+	WORD $0x5e41 // popq %r14
+	WORD $0x5f41 // popq %r15
+	BYTE $0x5d // popq %rbp
+	WORD $0xf8c5; BYTE $0x77 // vzeroupper
+	BYTE $0xc3 // retq
+	WORD $0x9066 // nothing, up to a multiple of 16
+
+	// look_up:
+	BYTE $0x55 // pushq %rbp
+	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
+	WORD $0x5741 // pushq %r15
+	WORD $0x5641 // pushq %r14
+	WORD $0x5541 // pushq %r13
+	WORD $0x5441 // pushq %r12
+	BYTE $0x53 // pushq %rbx
+	LONG $0xa8ec8148; WORD $0x0000; BYTE $0x00 // subq $168, %rsp
+	LONG $0x60478b4c // movq 96(%rdi), %r8
+	LONG $0x58478b48 // movq 88(%rdi), %rax
+	LONG $0x07488d4c // leaq 7(%rax), %r9
+	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
+	LONG $0xc8490f4c // cmovnsq %rax, %r9
+	LONG $0x28578b48 // movq 40(%rdi), %rdx
+	LONG $0xd07d8948 // movq %rdi, -48(%rbp)
+	LONG $0x504f8b48 // movq 80(%rdi), %rcx
+	LONG $0x50858948; WORD $0xffff; BYTE $0xff // movq %rax, -176(%rbp)
+	LONG $0xc8af0f48 // imulq %rax, %rcx
+	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
+	QUAD $0x000000008d0c8d48 // leaq (,%rcx,4), %rcx
+	LONG $0xb8558948 // movq %rdx, -72(%rbp)
+	QUAD $0x0000000095348d48 // leaq (,%rdx,4), %rsi
+	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
+	WORD $0x0948; BYTE $0xf0 // orq %rsi, %rax
+	LONG $0x20e8c148 // shrq $32, %rax
+	WORD $0x1274 // je .LBB65_1
+	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
+	WORD $0x9948 // cqto
+	WORD $0xf748; BYTE $0xfe // idivq %rsi
+	WORD $0x854d; BYTE $0xc0 // testq %r8, %r8
+	WORD $0x147f // jg .LBB65_4
+	LONG $0x000590e9; BYTE $0x00 // jmp .LBB65_31
+	// .LBB65_1:
+	WORD $0xc889 // movl %ecx, %eax
+	WORD $0xd231 // xorl %edx, %edx
+	WORD $0xf6f7 // divl %esi
+	WORD $0x854d; BYTE $0xc0 // testq %r8, %r8
+	LONG $0x05818e0f; WORD $0x0000 // jle .LBB65_31
+	// .LBB65_4:
+	WORD $0x894c; BYTE $0xce // movq %r9, %rsi
+	LONG $0x03fec148 // sarq $3, %rsi
+	LONG $0xd0558b48 // movq -48(%rbp), %rdx
+	LONG $0x104a8b4c // movq 16(%rdx), %r9
+	LONG $0x30528b48 // movq 48(%rdx), %rdx
+	LONG $0xb8558b4c // movq -72(%rbp), %r10
+	LONG $0x04e2c149 // shlq $4, %r10
+	LONG $0x7095894c; WORD $0xffff; BYTE $0xff // movq %r10, -144(%rbp)
+	WORD $0x8949; BYTE $0xf7 // movq %rsi, %r15
+	LONG $0x06e7c149 // shlq $6, %r15
+	WORD $0x8949; BYTE $0xf4 // movq %rsi, %r12
+	LONG $0x05e4c149 // shlq $5, %r12
+	LONG $0x642c8d4f // leaq (%r12,%r12,2), %r13
+	WORD $0x8949; BYTE $0xf2 // movq %rsi, %r10
+	LONG $0x07e2c149 // shlq $7, %r10
+	LONG $0x7895894c; WORD $0xffff; BYTE $0xff // movq %r10, -136(%rbp)
+	LONG $0xc8758948 // movq %rsi, -56(%rbp)
+	LONG $0xe0f66948; WORD $0x0000; BYTE $0x00 // imulq $224, %rsi, %rsi
+	LONG $0x80758948 // movq %rsi, -128(%rbp)
+	LONG $0x904d894c // movq %r9, -112(%rbp)
+	LONG $0x20c18349 // addq $32, %r9
+	LONG $0xfaaf0f48 // imulq %rdx, %rdi
+	LONG $0x02e7c148 // shlq $2, %rdi
+	LONG $0x58bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -168(%rbp)
+	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
+	WORD $0x8948; BYTE $0xd7 // movq %rdx, %rdi
+	LONG $0xa045894c // movq %r8, -96(%rbp)
+	LONG $0x60958948; WORD $0xffff; BYTE $0xff // movq %rdx, -160(%rbp)
+	WORD $0x36eb // jmp .LBB65_6
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB65_5:
+	LONG $0x60958b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rdx
+	LONG $0x40bd8b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rdi
+	WORD $0x0148; BYTE $0xd7 // addq %rdx, %rdi
+	LONG $0x388d8b4c; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %r9
+	LONG $0x588d034c; WORD $0xffff; BYTE $0xff // addq -168(%rbp), %r9
+	LONG $0xa0458b4c // movq -96(%rbp), %r8
+	LONG $0x48958b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r10
+	WORD $0x394d; BYTE $0xc2 // cmpq %r8, %r10
+	LONG $0x04d08d0f; WORD $0x0000 // jge .LBB65_31
+	// .LBB65_6:
+	WORD $0x3949; BYTE $0xf8 // cmpq %rdi, %r8
+	WORD $0x8948; BYTE $0xfe // movq %rdi, %rsi
+	LONG $0xf04c0f49 // cmovlq %r8, %rsi
+	LONG $0x88758948 // movq %rsi, -120(%rbp)
+	WORD $0x014c; BYTE $0xd2 // addq %r10, %rdx
+	WORD $0x394c; BYTE $0xc2 // cmpq %r8, %rdx
+	WORD $0x894c; BYTE $0xc6 // movq %r8, %rsi
+	LONG $0xf24c0f48 // cmovlq %rdx, %rsi
+	LONG $0x68b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -152(%rbp)
+	LONG $0xf1af0f48 // imulq %rcx, %rsi
+	LONG $0x90750348 // addq -112(%rbp), %rsi
+	QUAD $0x18ffffff50bd8348 // cmpq $24, -176(%rbp)
+	LONG $0x388d894c; WORD $0xffff; BYTE $0xff // movq %r9, -200(%rbp)
+	LONG $0x40bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -192(%rbp)
+	LONG $0x48958948; WORD $0xffff; BYTE $0xff // movq %rdx, -184(%rbp)
+	LONG $0x02408d0f; WORD $0x0000 // jge .LBB65_11
+	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
+	// .LBB65_9:
+	LONG $0xc85d3b4c // cmpq -56(%rbp), %r11
+	LONG $0xff738d0f; WORD $0xffff // jge .LBB65_5
+	WORD $0x894c; BYTE $0xd2 // movq %r10, %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x90550348 // addq -112(%rbp), %rdx
+	LONG $0x30958948; WORD $0xffff; BYTE $0xff // movq %rdx, -208(%rbp)
+	WORD $0x20eb // jmp .LBB65_22
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB65_21:
+	LONG $0xb05d8b4c // movq -80(%rbp), %r11
+	WORD $0xff49; BYTE $0xc3 // incq %r11
+	LONG $0xc85d3b4c // cmpq -56(%rbp), %r11
+	LONG $0xff3f840f; WORD $0xffff // je .LBB65_5
+	// .LBB65_22:
+	LONG $0xb87d8348; BYTE $0x00 // cmpq $0, -72(%rbp)
+	LONG $0xb05d894c // movq %r11, -80(%rbp)
+	WORD $0xe47e // jle .LBB65_21
+	WORD $0x894c; BYTE $0xdf // movq %r11, %rdi
+	LONG $0x05e7c148 // shlq $5, %rdi
+	LONG $0xd0558b48 // movq -48(%rbp), %rdx
+	LONG $0x085a8b4c // movq 8(%rdx), %r11
+	WORD $0x0149; BYTE $0xfb // addq %rdi, %r11
+	LONG $0x18528b48 // movq 24(%rdx), %rdx
+	LONG $0x98558948 // movq %rdx, -104(%rbp)
+	LONG $0x30958b48; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %rdx
+	LONG $0xa87d8948 // movq %rdi, -88(%rbp)
+	WORD $0x0148; BYTE $0xfa // addq %rdi, %rdx
+	LONG $0xc0558948 // movq %rdx, -64(%rbp)
+	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
+	WORD $0x51eb // jmp .LBB65_24
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB65_30:
+	LONG $0x3a11fcc5 // vmovups %ymm7, (%rdx)
+	LONG $0x117ca1c4; WORD $0x2234 // vmovups %ymm6, (%rdx,%r12)
+	LONG $0x117ca1c4; WORD $0x3a2c // vmovups %ymm5, (%rdx,%r15)
+	LONG $0x117ca1c4; WORD $0x2a24 // vmovups %ymm4, (%rdx,%r13)
+	LONG $0x78bd8b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rdi
+	LONG $0x1c11fcc5; BYTE $0x3a // vmovups %ymm3, (%rdx,%rdi)
+	LONG $0xa43c8d4b // leaq (%r12,%r12,4), %rdi
+	LONG $0x1411fcc5; BYTE $0x3a // vmovups %ymm2, (%rdx,%rdi)
+	LONG $0x7f3c8d4b // leaq (%r15,%r15,2), %rdi
+	LONG $0x0c11fcc5; BYTE $0x3a // vmovups %ymm1, (%rdx,%rdi)
+	LONG $0x807d8b48 // movq -128(%rbp), %rdi
+	LONG $0x0411fcc5; BYTE $0x3a // vmovups %ymm0, (%rdx,%rdi)
+	LONG $0x08c08349 // addq $8, %r8
+	LONG $0x70853b4c; WORD $0xffff; BYTE $0xff // cmpq -144(%rbp), %r8
+	LONG $0xff628d0f; WORD $0xffff // jge .LBB65_21
+	// .LBB65_24:
+	WORD $0x894c; BYTE $0xc2 // movq %r8, %rdx
+	LONG $0x55af0f48; BYTE $0xc8 // imulq -56(%rbp), %rdx
+	LONG $0x05e2c148 // shlq $5, %rdx
+	WORD $0x014c; BYTE $0xda // addq %r11, %rdx
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	WORD $0x4e74 // je .LBB65_26
+	LONG $0x3a10fcc5 // vmovups (%rdx), %ymm7
+	LONG $0x107ca1c4; WORD $0x2234 // vmovups (%rdx,%r12), %ymm6
+	LONG $0x107ca1c4; WORD $0x3a2c // vmovups (%rdx,%r15), %ymm5
+	LONG $0x107ca1c4; WORD $0x2a24 // vmovups (%rdx,%r13), %ymm4
+	LONG $0x78bd8b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rdi
+	LONG $0x1c10fcc5; BYTE $0x3a // vmovups (%rdx,%rdi), %ymm3
+	LONG $0xa43c8d4b // leaq (%r12,%r12,4), %rdi
+	LONG $0x1410fcc5; BYTE $0x3a // vmovups (%rdx,%rdi), %ymm2
+	LONG $0x7f3c8d4b // leaq (%r15,%r15,2), %rdi
+	LONG $0x0c10fcc5; BYTE $0x3a // vmovups (%rdx,%rdi), %ymm1
+	LONG $0x807d8b48 // movq -128(%rbp), %rdi
+	LONG $0x0410fcc5; BYTE $0x3a // vmovups (%rdx,%rdi), %ymm0
+	LONG $0x68953b4c; WORD $0xffff; BYTE $0xff // cmpq -152(%rbp), %r10
+	LONG $0xff548d0f; WORD $0xffff // jge .LBB65_30
+	WORD $0x3deb // jmp .LBB65_28
+	WORD $0x9066 // nothing, up to a multiple of 16
+	// .LBB65_26:
+	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
+	LONG $0x207f8b48 // movq 32(%rdi), %rdi
+	LONG $0xa84d8b4c // movq -88(%rbp), %r9
+	LONG $0x107ca1c4; WORD $0x0f04 // vmovups (%rdi,%r9), %ymm0
+	LONG $0xc828fcc5 // vmovaps %ymm0, %ymm1
+	LONG $0xd028fcc5 // vmovaps %ymm0, %ymm2
+	LONG $0xd828fcc5 // vmovaps %ymm0, %ymm3
+	LONG $0xe028fcc5 // vmovaps %ymm0, %ymm4
+	LONG $0xe828fcc5 // vmovaps %ymm0, %ymm5
+	LONG $0xf028fcc5 // vmovaps %ymm0, %ymm6
+	LONG $0xf828fcc5 // vmovaps %ymm0, %ymm7
+	LONG $0x68953b4c; WORD $0xffff; BYTE $0xff // cmpq -152(%rbp), %r10
+	LONG $0xff158d0f; WORD $0xffff // jge .LBB65_30
+	// .LBB65_28:
+	WORD $0x894c; BYTE $0xc7 // movq %r8, %rdi
+	LONG $0x04efc148 // shrq $4, %rdi
+	LONG $0x7daf0f48; BYTE $0xa0 // imulq -96(%rbp), %rdi
+	WORD $0x014c; BYTE $0xd7 // addq %r10, %rdi
+	LONG $0x05e7c148 // shlq $5, %rdi
+	LONG $0x987d0348 // addq -104(%rbp), %rdi
+	WORD $0x8945; BYTE $0xc1 // movl %r8d, %r9d
+	LONG $0x08e18341 // andl $8, %r9d
+	LONG $0x4f3c8d4a // leaq (%rdi,%r9,2), %rdi
+	LONG $0x884d8b4c // movq -120(%rbp), %r9
+	LONG $0xc0758b4c // movq -64(%rbp), %r14
+	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB65_29:
+	WORD $0x180f; BYTE $0x0e // prefetcht0 (%rsi)
+	LONG $0x337962c4; BYTE $0x07 // vpmovzxwd (%rdi), %xmm8
+	LONG $0x7239c1c4; WORD $0x03f0 // vpslld $3, %xmm8, %xmm8
+	LONG $0xc37e79c5 // vmovd %xmm8, %ebx
+	LONG $0x5844c1c4; WORD $0x1e3c // vaddps (%r14,%rbx), %ymm7, %ymm7
+	LONG $0x167963c4; WORD $0x01c3 // vpextrd $1, %xmm8, %ebx
+	LONG $0x584cc1c4; WORD $0x1e34 // vaddps (%r14,%rbx), %ymm6, %ymm6
+	LONG $0x167963c4; WORD $0x02c3 // vpextrd $2, %xmm8, %ebx
+	LONG $0x5854c1c4; WORD $0x1e2c // vaddps (%r14,%rbx), %ymm5, %ymm5
+	LONG $0x167963c4; WORD $0x03c3 // vpextrd $3, %xmm8, %ebx
+	LONG $0x585cc1c4; WORD $0x1e24 // vaddps (%r14,%rbx), %ymm4, %ymm4
+	LONG $0x337962c4; WORD $0x0847 // vpmovzxwd 8(%rdi), %xmm8
+	LONG $0x7239c1c4; WORD $0x03f0 // vpslld $3, %xmm8, %xmm8
+	LONG $0xc37e79c5 // vmovd %xmm8, %ebx
+	LONG $0x5864c1c4; WORD $0x1e1c // vaddps (%r14,%rbx), %ymm3, %ymm3
+	LONG $0x167963c4; WORD $0x01c3 // vpextrd $1, %xmm8, %ebx
+	LONG $0x586cc1c4; WORD $0x1e14 // vaddps (%r14,%rbx), %ymm2, %ymm2
+	LONG $0x167963c4; WORD $0x02c3 // vpextrd $2, %xmm8, %ebx
+	LONG $0x5874c1c4; WORD $0x1e0c // vaddps (%r14,%rbx), %ymm1, %ymm1
+	LONG $0x167963c4; WORD $0x03c3 // vpextrd $3, %xmm8, %ebx
+	LONG $0x404e180f // prefetcht0 64(%rsi)
+	LONG $0x587cc1c4; WORD $0x1e04 // vaddps (%r14,%rbx), %ymm0, %ymm0
+	LONG $0x20c78348 // addq $32, %rdi
+	WORD $0x0149; BYTE $0xce // addq %rcx, %r14
+	WORD $0x0148; BYTE $0xc6 // addq %rax, %rsi
+	WORD $0xff49; BYTE $0xc9 // decq %r9
+	WORD $0x394d; BYTE $0xca // cmpq %r9, %r10
+	LONG $0xff70850f; WORD $0xffff // jne .LBB65_29
+	LONG $0xfffe4be9; BYTE $0xff // jmp .LBB65_30
+	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB65_11:
+	LONG $0x000003ba; BYTE $0x00 // movl $3, %edx
+	LONG $0xc04d894c // movq %r9, -64(%rbp)
+	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
+	WORD $0x19eb // jmp .LBB65_12
+	WORD $0x9066 // nothing, up to a multiple of 16
+	// .LBB65_8:
+	LONG $0xb05d8b4c // movq -80(%rbp), %r11
+	LONG $0x03538d49 // leaq 3(%r11), %rdx
+	LONG $0xc0458348; BYTE $0x60 // addq $96, -64(%rbp)
+	LONG $0xc8553b48 // cmpq -56(%rbp), %rdx
+	LONG $0xfd9c8f0f; WORD $0xffff // jg .LBB65_9
+	// .LBB65_12:
+	LONG $0xb0558948 // movq %rdx, -80(%rbp)
+	LONG $0xb87d8348; BYTE $0x00 // cmpq $0, -72(%rbp)
+	WORD $0xde7e // jle .LBB65_8
+	LONG $0x05e3c149 // shlq $5, %r11
+	LONG $0xd0558b48 // movq -48(%rbp), %rdx
+	LONG $0x087a8b48 // movq 8(%rdx), %rdi
+	WORD $0x014c; BYTE $0xdf // addq %r11, %rdi
+	LONG $0x987d8948 // movq %rdi, -104(%rbp)
+	LONG $0x18528b48 // movq 24(%rdx), %rdx
+	LONG $0xa8558948 // movq %rdx, -88(%rbp)
+	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
+	WORD $0x69eb // jmp .LBB65_14
+	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB65_20:
+	LONG $0x1b117cc5 // vmovups %ymm11, (%rbx)
+	LONG $0x53117cc5; BYTE $0x20 // vmovups %ymm10, 32(%rbx)
+	LONG $0x4b117cc5; BYTE $0x40 // vmovups %ymm9, 64(%rbx)
+	LONG $0x117c21c4; WORD $0x2304 // vmovups %ymm8, (%rbx,%r12)
+	LONG $0x117ca1c4; WORD $0x237c; BYTE $0x20 // vmovups %ymm7, 32(%rbx,%r12)
+	LONG $0x117ca1c4; WORD $0x2374; BYTE $0x40 // vmovups %ymm6, 64(%rbx,%r12)
+	LONG $0x117ca1c4; WORD $0x3b2c // vmovups %ymm5, (%rbx,%r15)
+	LONG $0x117ca1c4; WORD $0x3b64; BYTE $0x20 // vmovups %ymm4, 32(%rbx,%r15)
+	LONG $0x117ca1c4; WORD $0x3b5c; BYTE $0x40 // vmovups %ymm3, 64(%rbx,%r15)
+	LONG $0x117ca1c4; WORD $0x2b04 // vmovups %ymm0, (%rbx,%r13)
+	LONG $0x117ca1c4; WORD $0x2b4c; BYTE $0x20 // vmovups %ymm1, 32(%rbx,%r13)
+	LONG $0x117ca1c4; WORD $0x2b54; BYTE $0x40 // vmovups %ymm2, 64(%rbx,%r13)
+	LONG $0x04c08349 // addq $4, %r8
+	LONG $0x70853b4c; WORD $0xffff; BYTE $0xff // cmpq -144(%rbp), %r8
+	LONG $0xff558d0f; WORD $0xffff // jge .LBB65_8
+	// .LBB65_14:
+	WORD $0x894c; BYTE $0xc3 // movq %r8, %rbx
+	LONG $0x5daf0f48; BYTE $0xc8 // imulq -56(%rbp), %rbx
+	LONG $0x05e3c148 // shlq $5, %rbx
+	LONG $0x985d0348 // addq -104(%rbp), %rbx
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	WORD $0x6074 // je .LBB65_16
+	LONG $0x1b107cc5 // vmovups (%rbx), %ymm11
+	LONG $0x53107cc5; BYTE $0x20 // vmovups 32(%rbx), %ymm10
+	LONG $0x4b107cc5; BYTE $0x40 // vmovups 64(%rbx), %ymm9
+	LONG $0x107c21c4; WORD $0x2304 // vmovups (%rbx,%r12), %ymm8
+	LONG $0x107ca1c4; WORD $0x237c; BYTE $0x20 // vmovups 32(%rbx,%r12), %ymm7
+	LONG $0x107ca1c4; WORD $0x2374; BYTE $0x40 // vmovups 64(%rbx,%r12), %ymm6
+	LONG $0x107ca1c4; WORD $0x3b2c // vmovups (%rbx,%r15), %ymm5
+	LONG $0x107ca1c4; WORD $0x3b64; BYTE $0x20 // vmovups 32(%rbx,%r15), %ymm4
+	LONG $0x107ca1c4; WORD $0x3b5c; BYTE $0x40 // vmovups 64(%rbx,%r15), %ymm3
+	LONG $0x107ca1c4; WORD $0x2b04 // vmovups (%rbx,%r13), %ymm0
+	LONG $0x107ca1c4; WORD $0x2b4c; BYTE $0x20 // vmovups 32(%rbx,%r13), %ymm1
+	LONG $0x107ca1c4; WORD $0x2b54; BYTE $0x40 // vmovups 64(%rbx,%r13), %ymm2
+	LONG $0x68953b4c; WORD $0xffff; BYTE $0xff // cmpq -152(%rbp), %r10
+	LONG $0xff398d0f; WORD $0xffff // jge .LBB65_20
+	WORD $0x54eb // jmp .LBB65_18
+	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB65_16:
+	LONG $0xd0558b48 // movq -48(%rbp), %rdx
+	LONG $0x207a8b48 // movq 32(%rdx), %rdi
+	LONG $0x107ca1c4; WORD $0x1f04 // vmovups (%rdi,%r11), %ymm0
+	LONG $0x107ca1c4; WORD $0x1f4c; BYTE $0x20 // vmovups 32(%rdi,%r11), %ymm1
+	LONG $0x107ca1c4; WORD $0x1f54; BYTE $0x40 // vmovups 64(%rdi,%r11), %ymm2
+	LONG $0xda28fcc5 // vmovaps %ymm2, %ymm3
+	LONG $0xe128fcc5 // vmovaps %ymm1, %ymm4
+	LONG $0xe828fcc5 // vmovaps %ymm0, %ymm5
+	LONG $0xf228fcc5 // vmovaps %ymm2, %ymm6
+	LONG $0xf928fcc5 // vmovaps %ymm1, %ymm7
+	LONG $0xc0287cc5 // vmovaps %ymm0, %ymm8
+	LONG $0xca287cc5 // vmovaps %ymm2, %ymm9
+	LONG $0xd1287cc5 // vmovaps %ymm1, %ymm10
+	LONG $0xd8287cc5 // vmovaps %ymm0, %ymm11
+	LONG $0x68953b4c; WORD $0xffff; BYTE $0xff // cmpq -152(%rbp), %r10
+	LONG $0xfee38d0f; WORD $0xffff // jge .LBB65_20
+	// .LBB65_18:
+	WORD $0x894c; BYTE $0xc7 // movq %r8, %rdi
+	LONG $0x04efc148 // shrq $4, %rdi
+	LONG $0x7daf0f48; BYTE $0xa0 // imulq -96(%rbp), %rdi
+	WORD $0x014c; BYTE $0xd7 // addq %r10, %rdi
+	LONG $0x05e7c148 // shlq $5, %rdi
+	LONG $0xa87d0348 // addq -88(%rbp), %rdi
+	WORD $0x8945; BYTE $0xc1 // movl %r8d, %r9d
+	LONG $0x0ce18341 // andl $12, %r9d
+	LONG $0x4f0c8d4e // leaq (%rdi,%r9,2), %r9
+	LONG $0xc0758b4c // movq -64(%rbp), %r14
+	LONG $0x887d8b48 // movq -120(%rbp), %rdi
+	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB65_19:
+	WORD $0x180f; BYTE $0x0e // prefetcht0 (%rsi)
+	LONG $0x337942c4; BYTE $0x21 // vpmovzxwd (%r9), %xmm12
+	LONG $0x7219c1c4; WORD $0x03f4 // vpslld $3, %xmm12, %xmm12
+	LONG $0xe27e79c5 // vmovd %xmm12, %edx
+	LONG $0x582441c4; WORD $0x165c; BYTE $0xe0 // vaddps -32(%r14,%rdx), %ymm11, %ymm11
+	LONG $0x582c41c4; WORD $0x1614 // vaddps (%r14,%rdx), %ymm10, %ymm10
+	LONG $0x583441c4; WORD $0x164c; BYTE $0x20 // vaddps 32(%r14,%rdx), %ymm9, %ymm9
+	LONG $0x167963c4; WORD $0x01e2 // vpextrd $1, %xmm12, %edx
+	LONG $0x583c41c4; WORD $0x1644; BYTE $0xe0 // vaddps -32(%r14,%rdx), %ymm8, %ymm8
+	LONG $0x5844c1c4; WORD $0x163c // vaddps (%r14,%rdx), %ymm7, %ymm7
+	LONG $0x584cc1c4; WORD $0x1674; BYTE $0x20 // vaddps 32(%r14,%rdx), %ymm6, %ymm6
+	LONG $0x167963c4; WORD $0x02e2 // vpextrd $2, %xmm12, %edx
+	LONG $0x5854c1c4; WORD $0x166c; BYTE $0xe0 // vaddps -32(%r14,%rdx), %ymm5, %ymm5
+	LONG $0x585cc1c4; WORD $0x1624 // vaddps (%r14,%rdx), %ymm4, %ymm4
+	LONG $0x5864c1c4; WORD $0x165c; BYTE $0x20 // vaddps 32(%r14,%rdx), %ymm3, %ymm3
+	LONG $0x167963c4; WORD $0x03e2 // vpextrd $3, %xmm12, %edx
+	LONG $0x587cc1c4; WORD $0x1644; BYTE $0xe0 // vaddps -32(%r14,%rdx), %ymm0, %ymm0
+	LONG $0x5874c1c4; WORD $0x160c // vaddps (%r14,%rdx), %ymm1, %ymm1
+	LONG $0x404e180f // prefetcht0 64(%rsi)
+	LONG $0x586cc1c4; WORD $0x1654; BYTE $0x20 // vaddps 32(%r14,%rdx), %ymm2, %ymm2
+	LONG $0x20c18349 // addq $32, %r9
+	WORD $0x0148; BYTE $0xc6 // addq %rax, %rsi
+	WORD $0xff48; BYTE $0xcf // decq %rdi
+	WORD $0x0149; BYTE $0xce // addq %rcx, %r14
+	WORD $0x3949; BYTE $0xfa // cmpq %rdi, %r10
+	LONG $0xff72850f; WORD $0xffff // jne .LBB65_19
+	LONG $0xfffe1de9; BYTE $0xff // jmp .LBB65_20
+	// .LBB65_31:
+	LONG $0xa8c48148; WORD $0x0000; BYTE $0x00 // addq $168, %rsp
+	BYTE $0x5b // popq %rbx
+	WORD $0x5c41 // popq %r12
+	WORD $0x5d41 // popq %r13
+	WORD $0x5e41 // popq %r14
+	WORD $0x5f41 // popq %r15
+	BYTE $0x5d // popq %rbp
+	WORD $0xf8c5; BYTE $0x77 // vzeroupper
+	BYTE $0xc3 // retq
+	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
+
+	// categorical:
+	BYTE $0x55 // pushq %rbp
+	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
+	WORD $0x5741 // pushq %r15
+	WORD $0x5641 // pushq %r14
+	WORD $0x5541 // pushq %r13
+	WORD $0x5441 // pushq %r12
+	BYTE $0x53 // pushq %rbx
+	LONG $0xe0e48348 // andq $-32, %rsp
+	LONG $0x20ec8148; WORD $0x0001; BYTE $0x00 // subq $288, %rsp
+	LONG $0x28478b48 // movq 40(%rdi), %rax
+	LONG $0x24448948; BYTE $0x60 // movq %rax, 96(%rsp)
+	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
+	LONG $0x0a0d8e0f; WORD $0x0000 // jle .LBB66_21
+	LONG $0x18578b48 // movq 24(%rdi), %rdx
+	LONG $0x68478b48 // movq 104(%rdi), %rax
+	LONG $0x24448948; BYTE $0x08 // movq %rax, 8(%rsp)
+	LONG $0x20478b48 // movq 32(%rdi), %rax
+	LONG $0x24448948; BYTE $0x50 // movq %rax, 80(%rsp)
+	LONG $0x08478b48 // movq 8(%rdi), %rax
+	LONG $0x24448948; BYTE $0x48 // movq %rax, 72(%rsp)
+	LONG $0x10478b48 // movq 16(%rdi), %rax
+	LONG $0x24448948; BYTE $0x28 // movq %rax, 40(%rsp)
+	LONG $0x58578b4c // movq 88(%rdi), %r10
+	WORD $0x894d; BYTE $0xd3 // movq %r10, %r11
+	LONG $0x04e3c149 // shlq $4, %r11
+	LONG $0x30478b48 // movq 48(%rdi), %rax
+	WORD $0xc689 // movl %eax, %esi
+	WORD $0xe683; BYTE $0x03 // andl $3, %esi
+	LONG $0x02e8c148 // shrq $2, %rax
+	LONG $0x50478b4c // movq 80(%rdi), %r8
+	WORD $0x894c; BYTE $0xd1 // movq %r10, %rcx
+	LONG $0x3fe9c148 // shrq $63, %rcx
+	WORD $0x014c; BYTE $0xd1 // addq %r10, %rcx
+	WORD $0xd148; BYTE $0xe9 // shrq %rcx
+	LONG $0xc16ef9c5 // vmovd %ecx, %xmm0
+	LONG $0x587de2c4; BYTE $0xc0 // vpbroadcastd %xmm0, %ymm0
+	QUAD $0x0000e024847ffdc5; BYTE $0x00 // vmovdqa %ymm0, 224(%rsp)
+	LONG $0x604f8b48 // movq 96(%rdi), %rcx
+	LONG $0x244c8948; BYTE $0x30 // movq %rcx, 48(%rsp)
+	QUAD $0x00000000950c8d4a // leaq (,%r10,4), %rcx
+	LONG $0x493c8d4c // leaq (%rcx,%rcx,2), %r15
+	LONG $0x89248d4c // leaq (%rcx,%rcx,4), %r12
+	QUAD $0x00000000d50c8d4a // leaq (,%r10,8), %rcx
+	LONG $0x492c8d4c // leaq (%rcx,%rcx,2), %r13
+	LONG $0xd20c8d4b // leaq (%r10,%r10,8), %rcx
+	LONG $0x490c8d4c // leaq (%rcx,%rcx,2), %r9
+	WORD $0x014d; BYTE $0xd1 // addq %r10, %r9
+	WORD $0xc789 // movl %eax, %edi
+	LONG $0x9e8d57b8; BYTE $0xcd // movl $3449720151, %eax
+	LONG $0xf8af0f48 // imulq %rax, %rdi
+	WORD $0x8948; BYTE $0xfb // movq %rdi, %rbx
+	LONG $0x20ebc148 // shrq $32, %rbx
+	LONG $0x24748948; BYTE $0x40 // movq %rsi, 64(%rsp)
+	WORD $0xe6c1; BYTE $0x06 // shll $6, %esi
+	LONG $0x24748948; BYTE $0x20 // movq %rsi, 32(%rsp)
+	LONG $0xff408d49 // leaq -1(%r8), %rax
+	LONG $0x24448948; BYTE $0x18 // movq %rax, 24(%rsp)
+	QUAD $0x000000002404c748 // movq $0, (%rsp)
+	LONG $0x24548948; BYTE $0x58 // movq %rdx, 88(%rsp)
+	LONG $0x2444894c; BYTE $0x38 // movq %r8, 56(%rsp)
+	LONG $0x247c8948; BYTE $0x70 // movq %rdi, 112(%rsp)
+	LONG $0x245c8948; BYTE $0x68 // movq %rbx, 104(%rsp)
+	WORD $0x3eeb // jmp .LBB66_2
+	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB66_11:
+	LONG $0xc0eff9c5 // vpxor %xmm0, %xmm0, %xmm0
+	// .LBB66_20:
+	LONG $0x24448b48; BYTE $0x30 // movq 48(%rsp), %rax
+	LONG $0x24348b48 // movq (%rsp), %rsi
+	LONG $0xc6af0f48 // imulq %rsi, %rax
+	LONG $0x05e0c148 // shlq $5, %rax
+	LONG $0x244c8b48; BYTE $0x48 // movq 72(%rsp), %rcx
+	LONG $0x047ffec5; BYTE $0x01 // vmovdqu %ymm0, (%rcx,%rax)
+	WORD $0xff48; BYTE $0xc6 // incq %rsi
+	LONG $0x24348948 // movq %rsi, (%rsp)
+	LONG $0x24743b48; BYTE $0x60 // cmpq 96(%rsp), %rsi
+	LONG $0x08f6840f; WORD $0x0000 // je .LBB66_21
+	// .LBB66_2:
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	LONG $0x01438e0f; WORD $0x0000 // jle .LBB66_7
+	LONG $0x24048b48 // movq (%rsp), %rax
+	LONG $0xc3af0f49 // imulq %r11, %rax
+	LONG $0x244c8b48; BYTE $0x28 // movq 40(%rsp), %rcx
+	LONG $0x81048d48 // leaq (%rcx,%rax,4), %rax
+	WORD $0xc931 // xorl %ecx, %ecx
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB66_4:
+	WORD $0x8948; BYTE $0xca // movq %rcx, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x24540348; BYTE $0x08 // addq 8(%rsp), %rdx
+	LONG $0x88348d48 // leaq (%rax,%rcx,4), %rsi
+	WORD $0x01b3 // movb $1, %bl
+	WORD $0xff31 // xorl %edi, %edi
+	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
+	// .LBB66_5:
+	WORD $0x8941; BYTE $0xd8 // movl %ebx, %r8d
+	WORD $0x894c; BYTE $0xd3 // movq %r10, %rbx
+	LONG $0xdfaf0f48 // imulq %rdi, %rbx
+	LONG $0x9e348d4c // leaq (%rsi,%rbx,4), %r14
+	LONG $0x046ffec5; BYTE $0x9e // vmovdqu (%rsi,%rbx,4), %ymm0
+	LONG $0x6f7e81c4; WORD $0x960c // vmovdqu (%r14,%r10,4), %ymm1
+	LONG $0x6f7e81c4; WORD $0xd614 // vmovdqu (%r14,%r10,8), %ymm2
+	LONG $0x6f7e81c4; WORD $0x371c // vmovdqu (%r15,%r14), %ymm3
+	LONG $0x6f7e81c4; WORD $0x3324 // vmovdqu (%r11,%r14), %ymm4
+	LONG $0x6f7e81c4; WORD $0x342c // vmovdqu (%r12,%r14), %ymm5
+	LONG $0x6f7e81c4; WORD $0x3574; BYTE $0x00 // vmovdqu (%r13,%r14), %ymm6
+	LONG $0x6f7e81c4; WORD $0x313c // vmovdqu (%r9,%r14), %ymm7
+	LONG $0xc1627dc5 // vpunpckldq %ymm1, %ymm0, %ymm8
+	LONG $0xc16afdc5 // vpunpckhdq %ymm1, %ymm0, %ymm0
+	LONG $0xcb62edc5 // vpunpckldq %ymm3, %ymm2, %ymm1
+	LONG $0xd36aedc5 // vpunpckhdq %ymm3, %ymm2, %ymm2
+	LONG $0xdd62ddc5 // vpunpckldq %ymm5, %ymm4, %ymm3
+	LONG $0xe56addc5 // vpunpckhdq %ymm5, %ymm4, %ymm4
+	LONG $0xef62cdc5 // vpunpckldq %ymm7, %ymm6, %ymm5
+	LONG $0xf76acdc5 // vpunpckhdq %ymm7, %ymm6, %ymm6
+	LONG $0xf96cbdc5 // vpunpcklqdq %ymm1, %ymm8, %ymm7
+	LONG $0xc96dbdc5 // vpunpckhqdq %ymm1, %ymm8, %ymm1
+	LONG $0xc26c7dc5 // vpunpcklqdq %ymm2, %ymm0, %ymm8
+	LONG $0xc26dfdc5 // vpunpckhqdq %ymm2, %ymm0, %ymm0
+	LONG $0xd56ce5c5 // vpunpcklqdq %ymm5, %ymm3, %ymm2
+	LONG $0xdd6de5c5 // vpunpckhqdq %ymm5, %ymm3, %ymm3
+	LONG $0xee6cddc5 // vpunpcklqdq %ymm6, %ymm4, %ymm5
+	LONG $0xe66dddc5 // vpunpckhqdq %ymm6, %ymm4, %ymm4
+	LONG $0x3845e3c4; WORD $0x01f2 // vinserti128 $1, %xmm2, %ymm7, %ymm6
+	LONG $0x347ffec5; BYTE $0xba // vmovdqu %ymm6, (%rdx,%rdi,4)
+	LONG $0x4645e3c4; WORD $0x31d2 // vperm2i128 $49, %ymm2, %ymm7, %ymm2
+	QUAD $0x000100ba947ffec5; BYTE $0x00 // vmovdqu %ymm2, 256(%rdx,%rdi,4)
+	LONG $0x3875e3c4; WORD $0x01d3 // vinserti128 $1, %xmm3, %ymm1, %ymm2
+	LONG $0x547ffec5; WORD $0x40ba // vmovdqu %ymm2, 64(%rdx,%rdi,4)
+	LONG $0x4675e3c4; WORD $0x31cb // vperm2i128 $49, %ymm3, %ymm1, %ymm1
+	QUAD $0x000140ba8c7ffec5; BYTE $0x00 // vmovdqu %ymm1, 320(%rdx,%rdi,4)
+	LONG $0x383de3c4; WORD $0x01cd // vinserti128 $1, %xmm5, %ymm8, %ymm1
+	QUAD $0x000080ba8c7ffec5; BYTE $0x00 // vmovdqu %ymm1, 128(%rdx,%rdi,4)
+	LONG $0x463de3c4; WORD $0x31cd // vperm2i128 $49, %ymm5, %ymm8, %ymm1
+	QUAD $0x000180ba8c7ffec5; BYTE $0x00 // vmovdqu %ymm1, 384(%rdx,%rdi,4)
+	LONG $0x387de3c4; WORD $0x01cc // vinserti128 $1, %xmm4, %ymm0, %ymm1
+	QUAD $0x0000c0ba8c7ffec5; BYTE $0x00 // vmovdqu %ymm1, 192(%rdx,%rdi,4)
+	LONG $0x467de3c4; WORD $0x31c4 // vperm2i128 $49, %ymm4, %ymm0, %ymm0
+	QUAD $0x0001c0ba847ffec5; BYTE $0x00 // vmovdqu %ymm0, 448(%rdx,%rdi,4)
+	LONG $0x000008bf; BYTE $0x00 // movl $8, %edi
+	WORD $0xdb31 // xorl %ebx, %ebx
+	LONG $0x01c0f641 // testb $1, %r8b
+	LONG $0xff00850f; WORD $0xffff // jne .LBB66_5
+	LONG $0x08c18348 // addq $8, %rcx
+	WORD $0x394c; BYTE $0xd1 // cmpq %r10, %rcx
+	LONG $0xfed38c0f; WORD $0xffff // jl .LBB66_4
+	// .LBB66_7:
+	LONG $0x24348b48 // movq (%rsp), %rsi
+	LONG $0x09e6c148 // shlq $9, %rsi
+	LONG $0x24740348; BYTE $0x50 // addq 80(%rsp), %rsi
+	LONG $0x247c8348; WORD $0x0040 // cmpq $0, 64(%rsp)
+	LONG $0x9e8d57ba; BYTE $0xcd // movl $3449720151, %edx
+	LONG $0x04b4850f; WORD $0x0000 // jne .LBB66_10
+	LONG $0xc0868d48; WORD $0x0000; BYTE $0x00 // leaq 192(%rsi), %rax
+	LONG $0x24448948; BYTE $0x78 // movq %rax, 120(%rsp)
+	WORD $0x01b0 // movb $1, %al
+	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
+	LONG $0x24748948; BYTE $0x10 // movq %rsi, 16(%rsp)
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB66_9:
+	LONG $0xa0248489; WORD $0x0000; BYTE $0x00 // movl %eax, 160(%rsp)
+	LONG $0x01c0868b; WORD $0x0000 // movl 448(%rsi), %eax
+	LONG $0x01c88e8b; WORD $0x0000 // movl 456(%rsi), %ecx
+	LONG $0x01ccbe8b; WORD $0x0000 // movl 460(%rsi), %edi
+	LONG $0xfcb28d48; WORD $0xb291; BYTE $0x04 // leaq 78811644(%rdx), %rsi
+	LONG $0xc6af0f48 // imulq %rsi, %rax
+	LONG $0xb9b18d44; WORD $0x3779; BYTE $0x9e // leal -1640531527(%rcx), %r14d
+	WORD $0x8948; BYTE $0xcb // movq %rcx, %rbx
+	LONG $0x245c3348; BYTE $0x68 // xorq 104(%rsp), %rbx
+	LONG $0x6ef9e1c4; BYTE $0xcb // vmovq %rbx, %xmm1
+	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
+	LONG $0x245c8b48; BYTE $0x10 // movq 16(%rsp), %rbx
+	LONG $0x01c49b8b; WORD $0x0000 // movl 452(%rbx), %ebx
+	WORD $0xfb31 // xorl %edi, %ebx
+	LONG $0x20eac148 // shrq $32, %rdx
+	WORD $0x3148; BYTE $0xd3 // xorq %rdx, %rbx
+	LONG $0x9e8d57ba; BYTE $0xcd // movl $3449720151, %edx
+	LONG $0xdaaf0f48 // imulq %rdx, %rbx
+	WORD $0x8948; BYTE $0xda // movq %rbx, %rdx
+	LONG $0x20eac148 // shrq $32, %rdx
+	LONG $0x24743344; BYTE $0x70 // xorl 112(%rsp), %r14d
+	WORD $0x3149; BYTE $0xd6 // xorq %rdx, %r14
+	LONG $0xf6af0f4c // imulq %rsi, %r14
+	LONG $0xae85978d; WORD $0xbb67 // leal -1150833019(%rdi), %edx
+	WORD $0xd031 // xorl %edx, %eax
+	LONG $0xf372b18d; WORD $0x3c6e // leal 1013904242(%rcx), %esi
+	LONG $0x6ef9e1c4; BYTE $0xd0 // vmovq %rax, %xmm2
+	LONG $0x5d0a978d; WORD $0x76cf // leal 1993301258(%rdi), %edx
+	WORD $0xf331 // xorl %esi, %ebx
+	LONG $0x24748b48; BYTE $0x10 // movq 16(%rsp), %rsi
+	WORD $0x894c; BYTE $0xf0 // movq %r14, %rax
+	LONG $0x20e8c148 // shrq $32, %rax
+	WORD $0x3148; BYTE $0xc2 // xorq %rax, %rdx
+	LONG $0x6ef961c4; BYTE $0xc3 // vmovq %rbx, %xmm8
+	LONG $0x6d2b818d; WORD $0xdaa6 // leal -626627285(%rcx), %eax
+	LONG $0x6ef961c4; BYTE $0xc8 // vmovq %rax, %xmm9
+	LONG $0x0b8f878d; WORD $0x3237 // leal 842468239(%rdi), %eax
+	WORD $0x3141; BYTE $0xc6 // xorl %eax, %r14d
+	LONG $0x05e0c149 // shlq $5, %r8
+	LONG $0x6ef941c4; BYTE $0xd6 // vmovq %r14, %xmm10
+	LONG $0xe6e4818d; WORD $0x78dd // leal 2027808484(%rcx), %eax
+	LONG $0x6ef961c4; BYTE $0xe0 // vmovq %rax, %xmm12
+	LONG $0xba14878d; WORD $0xed9e // leal -308364780(%rdi), %eax
+	LONG $0x6ef9e1c4; BYTE $0xe8 // vmovq %rax, %xmm5
+	LONG $0x609d818d; WORD $0x1715 // leal 387276957(%rcx), %eax
+	QUAD $0x00900684357da2c4; WORD $0x0000 // vpmovzxdq 144(%rsi,%r8), %ymm0
+	LONG $0x6ef9e1c4; BYTE $0xd8 // vmovq %rax, %xmm3
+	QUAD $0x000080249c7ff9c5; BYTE $0x00 // vmovdqa %xmm3, 128(%rsp)
+	LONG $0x6899878d; WORD $0xa906 // leal -1459197799(%rdi), %eax
+	LONG $0x6ef9e1c4; BYTE $0xd8 // vmovq %rax, %xmm3
+	QUAD $0x0000d0249c7ff9c5; BYTE $0x00 // vmovdqa %xmm3, 208(%rsp)
+	QUAD $0x0080069c357da2c4; WORD $0x0000 // vpmovzxdq 128(%rsi,%r8), %ymm3
+	LONG $0x6ef9e1c4; BYTE $0xe2 // vmovq %rdx, %xmm4
+	LONG $0xda56918d; WORD $0xb54c // leal -1253254570(%rcx), %edx
+	LONG $0x597de2c4; BYTE $0xc9 // vpbroadcastq %xmm1, %ymm1
+	LONG $0xdbeff5c5 // vpxor %ymm3, %ymm1, %ymm3
+	LONG $0xc0eff5c5 // vpxor %ymm0, %ymm1, %ymm0
+	QUAD $0x0018fe0d597de2c4; BYTE $0x00 // vpbroadcastq .LCPI66_0(%rip), %ymm1
+	LONG $0xc1f4fdc5 // vpmuludq %ymm1, %ymm0, %ymm0
+	LONG $0xd9f4e5c5 // vpmuludq %ymm1, %ymm3, %ymm3
+	LONG $0xd373cdc5; BYTE $0x20 // vpsrlq $32, %ymm3, %ymm6
+	LONG $0xd073c5c5; BYTE $0x20 // vpsrlq $32, %ymm0, %ymm7
+	LONG $0x597de2c4; BYTE $0xd2 // vpbroadcastq %xmm2, %ymm2
+	LONG $0xffefedc5 // vpxor %ymm7, %ymm2, %ymm7
+	LONG $0xf6efedc5 // vpxor %ymm6, %ymm2, %ymm6
+	QUAD $0x0018fe15597de2c4; BYTE $0x00 // vpbroadcastq .LCPI66_1(%rip), %ymm2
+	LONG $0xf2f4cdc5 // vpmuludq %ymm2, %ymm6, %ymm6
+	LONG $0xfaf4c5c5 // vpmuludq %ymm2, %ymm7, %ymm7
+	LONG $0xd773a5c5; BYTE $0x20 // vpsrlq $32, %ymm7, %ymm11
+	LONG $0xd67395c5; BYTE $0x20 // vpsrlq $32, %ymm6, %ymm13
+	LONG $0x597de2c4; BYTE $0xe4 // vpbroadcastq %xmm4, %ymm4
+	LONG $0x597d42c4; BYTE $0xc0 // vpbroadcastq %xmm8, %ymm8
+	LONG $0xef3d41c4; BYTE $0xed // vpxor %ymm13, %ymm8, %ymm13
+	LONG $0xef3d41c4; BYTE $0xc3 // vpxor %ymm11, %ymm8, %ymm8
+	LONG $0xd9f43dc5 // vpmuludq %ymm1, %ymm8, %ymm11
+	LONG $0xe9f415c5 // vpmuludq %ymm1, %ymm13, %ymm13
+	LONG $0xc0efddc5 // vpxor %ymm0, %ymm4, %ymm0
+	LONG $0xdbefddc5 // vpxor %ymm3, %ymm4, %ymm3
+	LONG $0xdaf4e5c5 // vpmuludq %ymm2, %ymm3, %ymm3
+	LONG $0xc2f47dc5 // vpmuludq %ymm2, %ymm0, %ymm8
+	LONG $0x737dc1c4; WORD $0x20d0 // vpsrlq $32, %ymm8, %ymm0
+	LONG $0x597dc2c4; BYTE $0xe1 // vpbroadcastq %xmm9, %ymm4
+	LONG $0xd373b5c5; BYTE $0x20 // vpsrlq $32, %ymm3, %ymm9
+	LONG $0xffefddc5 // vpxor %ymm7, %ymm4, %ymm7
+	LONG $0xe6efddc5 // vpxor %ymm6, %ymm4, %ymm4
+	LONG $0x734dc1c4; WORD $0x20d5 // vpsrlq $32, %ymm13, %ymm6
+	LONG $0xc0efc5c5 // vpxor %ymm0, %ymm7, %ymm0
+	LONG $0x7345c1c4; WORD $0x20d3 // vpsrlq $32, %ymm11, %ymm7
+	LONG $0x597d42c4; BYTE $0xd2 // vpbroadcastq %xmm10, %ymm10
+	LONG $0xffefadc5 // vpxor %ymm7, %ymm10, %ymm7
+	LONG $0xe4efb5c5 // vpxor %ymm4, %ymm9, %ymm4
+	LONG $0xceef2dc5 // vpxor %ymm6, %ymm10, %ymm9
+	LONG $0xd2f445c5 // vpmuludq %ymm2, %ymm7, %ymm10
+	LONG $0x597d42c4; BYTE $0xe4 // vpbroadcastq %xmm12, %ymm12
+	LONG $0x7345c1c4; WORD $0x20d2 // vpsrlq $32, %ymm10, %ymm7
+	LONG $0xef1d41c4; BYTE $0xc0 // vpxor %ymm8, %ymm12, %ymm8
+	LONG $0x6ef9e1c4; BYTE $0xf2 // vmovq %rdx, %xmm6
+	LONG $0x171e878d; WORD $0x646e // leal 1684936478(%rdi), %eax
+	LONG $0xffef3dc5 // vpxor %ymm7, %ymm8, %ymm15
+	LONG $0x6ef961c4; BYTE $0xc0 // vmovq %rax, %xmm8
+	LONG $0x540f918d; WORD $0x5384 // leal 1401181199(%rcx), %edx
+	LONG $0xf1f45dc5 // vpmuludq %ymm1, %ymm4, %ymm14
+	LONG $0xf9f4fdc5 // vpmuludq %ymm1, %ymm0, %ymm7
+	LONG $0xc2f4b5c5 // vpmuludq %ymm2, %ymm9, %ymm0
+	LONG $0xdbef9dc5 // vpxor %ymm3, %ymm12, %ymm3
+	LONG $0xd073ddc5; BYTE $0x20 // vpsrlq $32, %ymm0, %ymm4
+	LONG $0xdcefe5c5 // vpxor %ymm4, %ymm3, %ymm3
+	LONG $0xd773ddc5; BYTE $0x20 // vpsrlq $32, %ymm7, %ymm4
+	LONG $0x597de2c4; BYTE $0xed // vpbroadcastq %xmm5, %ymm5
+	LONG $0xcdef25c5 // vpxor %ymm5, %ymm11, %ymm9
+	LONG $0xe4efb5c5 // vpxor %ymm4, %ymm9, %ymm4
+	LONG $0x7335c1c4; WORD $0x20d6 // vpsrlq $32, %ymm14, %ymm9
+	LONG $0xddef15c5 // vpxor %ymm5, %ymm13, %ymm11
+	LONG $0x6ef9e1c4; BYTE $0xea // vmovq %rdx, %xmm5
+	LONG $0xef2541c4; BYTE $0xc9 // vpxor %ymm9, %ymm11, %ymm9
+	LONG $0xc5a3878d; WORD $0x1fd5 // leal 534103459(%rdi), %eax
+	LONG $0x6ef961c4; BYTE $0xd8 // vmovq %rax, %xmm11
+	QUAD $0x0000c0249c7f79c5; BYTE $0x00 // vmovdqa %xmm11, 192(%rsp)
+	LONG $0xcdc8918d; WORD $0xf1bb // leal -239350328(%rcx), %edx
+	LONG $0xe1f465c5 // vpmuludq %ymm1, %ymm3, %ymm12
+	LONG $0xd9f405c5 // vpmuludq %ymm1, %ymm15, %ymm11
+	LONG $0xeaf435c5 // vpmuludq %ymm2, %ymm9, %ymm13
+	QUAD $0x0080249c597de2c4; WORD $0x0000 // vpbroadcastq 128(%rsp), %ymm3
+	LONG $0xcaf45dc5 // vpmuludq %ymm2, %ymm4, %ymm9
+	QUAD $0x00d024bc597d62c4; WORD $0x0000 // vpbroadcastq 208(%rsp), %ymm15
+	LONG $0xe3efadc5 // vpxor %ymm3, %ymm10, %ymm4
+	LONG $0xc0efe5c5 // vpxor %ymm0, %ymm3, %ymm0
+	LONG $0x7365c1c4; WORD $0x20d3 // vpsrlq $32, %ymm11, %ymm3
+	LONG $0xffef85c5 // vpxor %ymm7, %ymm15, %ymm7
+	LONG $0xdbefc5c5 // vpxor %ymm3, %ymm7, %ymm3
+	LONG $0x7345c1c4; WORD $0x20d1 // vpsrlq $32, %ymm9, %ymm7
+	LONG $0xe7efddc5 // vpxor %ymm7, %ymm4, %ymm4
+	LONG $0x7345c1c4; WORD $0x20d5 // vpsrlq $32, %ymm13, %ymm7
+	LONG $0xef0541c4; BYTE $0xf6 // vpxor %ymm14, %ymm15, %ymm14
+	LONG $0x7305c1c4; WORD $0x20d4 // vpsrlq $32, %ymm12, %ymm15
+	LONG $0xd7ef7dc5 // vpxor %ymm7, %ymm0, %ymm10
+	LONG $0xef0dc1c4; BYTE $0xff // vpxor %ymm15, %ymm14, %ymm7
+	LONG $0xdaf4e5c5 // vpmuludq %ymm2, %ymm3, %ymm3
+	LONG $0x597de2c4; BYTE $0xc6 // vpbroadcastq %xmm6, %ymm0
+	LONG $0xd373cdc5; BYTE $0x20 // vpsrlq $32, %ymm3, %ymm6
+	LONG $0xf0ef35c5 // vpxor %ymm0, %ymm9, %ymm14
+	LONG $0x6ef961c4; BYTE $0xca // vmovq %rdx, %xmm9
+	LONG $0x9e8d57ba; BYTE $0xcd // movl $3449720151, %edx
+	LONG $0x7428878d; WORD $0xdb3d // leal -616729560(%rdi), %eax
+	LONG $0xfeef0dc5 // vpxor %ymm6, %ymm14, %ymm15
+	LONG $0x6ef9e1c4; BYTE $0xf0 // vmovq %rax, %xmm6
+	LONG $0x4781818d; WORD $0x8ff3 // leal -1879881855(%rcx), %eax
+	LONG $0xf2f445c5 // vpmuludq %ymm2, %ymm7, %ymm14
+	LONG $0xf9f4ddc5 // vpmuludq %ymm1, %ymm4, %ymm7
+	LONG $0xc0ef95c5 // vpxor %ymm0, %ymm13, %ymm0
+	LONG $0x735dc1c4; WORD $0x20d6 // vpsrlq $32, %ymm14, %ymm4
+	LONG $0xe4effdc5 // vpxor %ymm4, %ymm0, %ymm4
+	LONG $0xd773fdc5; BYTE $0x20 // vpsrlq $32, %ymm7, %ymm0
+	LONG $0x597d42c4; BYTE $0xc0 // vpbroadcastq %xmm8, %ymm8
+	LONG $0xef3d41c4; BYTE $0xdb // vpxor %ymm11, %ymm8, %ymm11
+	LONG $0xd8ef25c5 // vpxor %ymm0, %ymm11, %ymm11
+	LONG $0xc06ef9c5 // vmovd %eax, %xmm0
+	LONG $0xa024848b; WORD $0x0000; BYTE $0x00 // movl 160(%rsp), %eax
+	WORD $0xc189 // movl %eax, %ecx
+	LONG $0xd1f42dc5 // vpmuludq %ymm1, %ymm10, %ymm10
+	LONG $0xef3d41c4; BYTE $0xe4 // vpxor %ymm12, %ymm8, %ymm12
+	LONG $0x7315c1c4; WORD $0x20d2 // vpsrlq $32, %ymm10, %ymm13
+	LONG $0xc1f45dc5 // vpmuludq %ymm1, %ymm4, %ymm8
+	LONG $0xe1f485c5 // vpmuludq %ymm1, %ymm15, %ymm4
+	LONG $0xef1d41c4; BYTE $0xe5 // vpxor %ymm13, %ymm12, %ymm12
+	LONG $0xe2f41dc5 // vpmuludq %ymm2, %ymm12, %ymm12
+	LONG $0xdaf425c5 // vpmuludq %ymm2, %ymm11, %ymm11
+	LONG $0x597de2c4; BYTE $0xed // vpbroadcastq %xmm5, %ymm5
+	LONG $0xdbefd5c5 // vpxor %ymm3, %ymm5, %ymm3
+	LONG $0x7315c1c4; WORD $0x20d3 // vpsrlq $32, %ymm11, %ymm13
+	LONG $0xebef15c5 // vpxor %ymm3, %ymm13, %ymm13
+	LONG $0xd47385c5; BYTE $0x20 // vpsrlq $32, %ymm4, %ymm15
+	LONG $0xddef8dc5 // vpxor %ymm5, %ymm14, %ymm3
+	LONG $0x7355c1c4; WORD $0x20d4 // vpsrlq $32, %ymm12, %ymm5
+	LONG $0xddefe5c5 // vpxor %ymm5, %ymm3, %ymm3
+	LONG $0x730dc1c4; WORD $0x20d0 // vpsrlq $32, %ymm8, %ymm14
+	QUAD $0x00c024ac597de2c4; WORD $0x0000 // vpbroadcastq 192(%rsp), %ymm5
+	LONG $0xd9f4e5c5 // vpmuludq %ymm1, %ymm3, %ymm3
+	LONG $0xffefd5c5 // vpxor %ymm7, %ymm5, %ymm7
+	LONG $0xffef85c5 // vpxor %ymm7, %ymm15, %ymm7
+	LONG $0xd5ef2dc5 // vpxor %ymm5, %ymm10, %ymm10
+	LONG $0xe9f495c5 // vpmuludq %ymm1, %ymm13, %ymm5
+	LONG $0xef2d41c4; BYTE $0xd6 // vpxor %ymm14, %ymm10, %ymm10
+	LONG $0xd2f42dc5 // vpmuludq %ymm2, %ymm10, %ymm10
+	LONG $0xfaf4c5c5 // vpmuludq %ymm2, %ymm7, %ymm7
+	LONG $0xd77395c5; BYTE $0x20 // vpsrlq $32, %ymm7, %ymm13
+	LONG $0x730dc1c4; WORD $0x20d2 // vpsrlq $32, %ymm10, %ymm14
+	LONG $0x597d42c4; BYTE $0xc9 // vpbroadcastq %xmm9, %ymm9
+	LONG $0x597de2c4; BYTE $0xf6 // vpbroadcastq %xmm6, %ymm6
+	LONG $0xd57385c5; BYTE $0x20 // vpsrlq $32, %ymm5, %ymm15
+	LONG $0x22adc781; WORD $0x96a5 // addl $-1767562579, %edi
+	LONG $0xef3541c4; BYTE $0xdb // vpxor %ymm11, %ymm9, %ymm11
+	LONG $0xef2541c4; BYTE $0xdd // vpxor %ymm13, %ymm11, %ymm11
+	LONG $0xd37395c5; BYTE $0x20 // vpsrlq $32, %ymm3, %ymm13
+	LONG $0xef3541c4; BYTE $0xcc // vpxor %ymm12, %ymm9, %ymm9
+	LONG $0xef3541c4; BYTE $0xce // vpxor %ymm14, %ymm9, %ymm9
+	LONG $0xe4efcdc5 // vpxor %ymm4, %ymm6, %ymm4
+	LONG $0xc9f435c5 // vpmuludq %ymm1, %ymm9, %ymm9
+	LONG $0xe4ef85c5 // vpxor %ymm4, %ymm15, %ymm4
+	LONG $0xf6efbdc5 // vpxor %ymm6, %ymm8, %ymm6
+	LONG $0xf6ef95c5 // vpxor %ymm6, %ymm13, %ymm6
+	LONG $0xc9f4a5c5 // vpmuludq %ymm1, %ymm11, %ymm1
+	LONG $0xf2f4cdc5 // vpmuludq %ymm2, %ymm6, %ymm6
+	LONG $0xd2f4ddc5 // vpmuludq %ymm2, %ymm4, %ymm2
+	LONG $0x587de2c4; BYTE $0xc0 // vpbroadcastd %xmm0, %ymm0
+	LONG $0xd273ddc5; BYTE $0x20 // vpsrlq $32, %ymm2, %ymm4
+	LONG $0xffeffdc5 // vpxor %ymm7, %ymm0, %ymm7
+	LONG $0xc0efadc5 // vpxor %ymm0, %ymm10, %ymm0
+	LONG $0xd173bdc5; BYTE $0x20 // vpsrlq $32, %ymm1, %ymm8
+	LONG $0xd673adc5; BYTE $0x20 // vpsrlq $32, %ymm6, %ymm10
+	LONG $0x7325c1c4; WORD $0x20d1 // vpsrlq $32, %ymm9, %ymm11
+	LONG $0xe76e79c5 // vmovd %edi, %xmm12
+	LONG $0x587d42c4; BYTE $0xe4 // vpbroadcastd %xmm12, %ymm12
+	LONG $0xe4efc5c5 // vpxor %ymm4, %ymm7, %ymm4
+	LONG $0xedef9dc5 // vpxor %ymm5, %ymm12, %ymm5
+	LONG $0xedefbdc5 // vpxor %ymm5, %ymm8, %ymm5
+	LONG $0xdbef9dc5 // vpxor %ymm3, %ymm12, %ymm3
+	LONG $0xc0efadc5 // vpxor %ymm0, %ymm10, %ymm0
+	LONG $0xdbefa5c5 // vpxor %ymm3, %ymm11, %ymm3
+	LONG $0xddc6e4c5; BYTE $0x88 // vshufps $136, %ymm5, %ymm3, %ymm3
+	LONG $0xd2c6ccc5; BYTE $0x88 // vshufps $136, %ymm2, %ymm6, %ymm2
+	LONG $0xc4c6fcc5; BYTE $0x88 // vshufps $136, %ymm4, %ymm0, %ymm0
+	LONG $0x01fde3c4; WORD $0xd8d2 // vpermpd $216, %ymm2, %ymm2
+	LONG $0x01fde3c4; WORD $0xd8db // vpermpd $216, %ymm3, %ymm3
+	LONG $0xc9c6b4c5; BYTE $0x88 // vshufps $136, %ymm1, %ymm9, %ymm1
+	LONG $0x01fde3c4; WORD $0xd8c0 // vpermpd $216, %ymm0, %ymm0
+	LONG $0x01fde3c4; WORD $0xd8c9 // vpermpd $216, %ymm1, %ymm1
+	LONG $0x24448b48; BYTE $0x78 // movq 120(%rsp), %rax
+	LONG $0x297ca1c4; WORD $0x0004 // vmovaps %ymm0, (%rax,%r8)
+	LONG $0x297ca1c4; WORD $0x0054; BYTE $0x40 // vmovaps %ymm2, 64(%rax,%r8)
+	QUAD $0x0080009c297ca1c4; WORD $0x0000 // vmovaps %ymm3, 128(%rax,%r8)
+	QUAD $0x00c0008c297ca1c4; WORD $0x0000 // vmovaps %ymm1, 192(%rax,%r8)
+	LONG $0x0001b841; WORD $0x0000 // movl $1, %r8d
+	WORD $0xc031 // xorl %eax, %eax
+	WORD $0xc1f6; BYTE $0x01 // testb $1, %cl
+	LONG $0xfb71850f; WORD $0xffff // jne .LBB66_9
+	// .LBB66_10:
+	LONG $0x24448b4c; BYTE $0x38 // movq 56(%rsp), %r8
+	WORD $0x854d; BYTE $0xc0 // testq %r8, %r8
+	LONG $0x24548b48; BYTE $0x58 // movq 88(%rsp), %rdx
+	LONG $0xf99e8e0f; WORD $0xffff // jle .LBB66_11
+	LONG $0x24448b48; BYTE $0x20 // movq 32(%rsp), %rax
+	QUAD $0x0000c006846ffdc5; BYTE $0x00 // vmovdqa 192(%rsi,%rax), %ymm0
+	QUAD $0x0000e0068c6ffdc5; BYTE $0x00 // vmovdqa 224(%rsi,%rax), %ymm1
+	LONG $0xd172edc5; BYTE $0x01 // vpsrld $1, %ymm1, %ymm2
+	LONG $0xd072fdc5; BYTE $0x01 // vpsrld $1, %ymm0, %ymm0
+	LONG $0xe05bfcc5 // vcvtdq2ps %ymm0, %ymm4
+	LONG $0xca5bfcc5 // vcvtdq2ps %ymm2, %ymm1
+	QUAD $0x00140805187de2c4; BYTE $0x00 // vbroadcastss .LCPI66_2(%rip), %ymm0
+	QUAD $0x0014d31d187de2c4; BYTE $0x00 // vbroadcastss .LCPI66_3(%rip), %ymm3
+	LONG $0xa865e2c4; BYTE $0xc8 // vfmadd213ps %ymm0, %ymm3, %ymm1
+	QUAD $0x0000a0248c29fcc5; BYTE $0x00 // vmovaps %ymm1, 160(%rsp)
+	LONG $0xa865e2c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm3, %ymm4
+	QUAD $0x00008024a429fcc5; BYTE $0x00 // vmovaps %ymm4, 128(%rsp)
+	LONG $0x0628fcc5 // vmovaps (%rsi), %ymm0
+	LONG $0x6e28fcc5; BYTE $0x20 // vmovaps 32(%rsi), %ymm5
+	LONG $0x7628fcc5; BYTE $0x40 // vmovaps 64(%rsi), %ymm6
+	LONG $0x7e28fcc5; BYTE $0x60 // vmovaps 96(%rsi), %ymm7
+	LONG $0x24448b48; BYTE $0x08 // movq 8(%rsp), %rax
+	WORD $0xc931 // xorl %ecx, %ecx
+	QUAD $0x00142825187de2c4; BYTE $0x00 // vbroadcastss .LCPI66_4(%rip), %ymm4
+	LONG $0xdc28fcc5 // vmovaps %ymm4, %ymm3
+	QUAD $0x00148f15187de2c4; BYTE $0x00 // vbroadcastss .LCPI66_6(%rip), %ymm2
+	QUAD $0x0013e625187d62c4; BYTE $0x00 // vbroadcastss .LCPI66_8(%rip), %ymm12
+	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB66_13:
+	LONG $0x187d62c4; WORD $0x8a04 // vbroadcastss (%rdx,%rcx,4), %ymm8
+	LONG $0xce593cc5 // vmulps %ymm6, %ymm8, %ymm9
+	LONG $0xc7593cc5 // vmulps %ymm7, %ymm8, %ymm8
+	LONG $0xb85562c4; WORD $0x2040 // vfmadd231ps 32(%rax), %ymm5, %ymm8
+	LONG $0xb87d62c4; BYTE $0x08 // vfmadd231ps (%rax), %ymm0, %ymm9
+	LONG $0x08297cc5 // vmovaps %ymm9, (%rax)
+	LONG $0x40297cc5; BYTE $0x20 // vmovaps %ymm8, 32(%rax)
+	LONG $0xe45fbcc5 // vmaxps %ymm4, %ymm8, %ymm4
+	LONG $0xdb5fb4c5 // vmaxps %ymm3, %ymm9, %ymm3
+	WORD $0xff48; BYTE $0xc1 // incq %rcx
+	LONG $0x40c08348 // addq $64, %rax
+	WORD $0x3949; BYTE $0xc8 // cmpq %rcx, %r8
+	WORD $0xca75 // jne .LBB66_13
+	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
+	LONG $0x24448b48; BYTE $0x08 // movq 8(%rsp), %rax
+	WORD $0x894c; BYTE $0xc1 // movq %r8, %rcx
+	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
+	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB66_15:
+	LONG $0x0028fcc5 // vmovaps (%rax), %ymm0
+	LONG $0x7028fcc5; BYTE $0x20 // vmovaps 32(%rax), %ymm6
+	LONG $0xc35cfcc5 // vsubps %ymm3, %ymm0, %ymm0
+	LONG $0xf45cccc5 // vsubps %ymm4, %ymm6, %ymm6
+	QUAD $0x0013f60d187de2c4; BYTE $0x00 // vbroadcastss .LCPI66_5(%rip), %ymm1
+	LONG $0xf65ff4c5 // vmaxps %ymm6, %ymm1, %ymm6
+	LONG $0xc05ff4c5 // vmaxps %ymm0, %ymm1, %ymm0
+	LONG $0xc85d6cc5 // vminps %ymm0, %ymm2, %ymm9
+	LONG $0xfe5decc5 // vminps %ymm6, %ymm2, %ymm7
+	QUAD $0x0013fd35187de2c4; BYTE $0x00 // vbroadcastss .LCPI66_7(%rip), %ymm6
+	LONG $0xc628fcc5 // vmovaps %ymm6, %ymm0
+	LONG $0xaa45c2c4; BYTE $0xc4 // vfmsub213ps %ymm12, %ymm7, %ymm0
+	LONG $0xaa35c2c4; BYTE $0xf4 // vfmsub213ps %ymm12, %ymm9, %ymm6
+	LONG $0xd6581cc5 // vaddps %ymm6, %ymm12, %ymm10
+	LONG $0xd8581cc5 // vaddps %ymm0, %ymm12, %ymm11
+	QUAD $0x00142615187de2c4; BYTE $0x00 // vbroadcastss .LCPI66_9(%rip), %ymm2
+	LONG $0xb825e2c4; BYTE $0xfa // vfmadd231ps %ymm2, %ymm11, %ymm7
+	LONG $0xb82d62c4; BYTE $0xca // vfmadd231ps %ymm2, %ymm10, %ymm9
+	QUAD $0x0012ff15187de2c4; BYTE $0x00 // vbroadcastss .LCPI66_10(%rip), %ymm2
+	LONG $0xb86d42c4; BYTE $0xca // vfmadd231ps %ymm10, %ymm2, %ymm9
+	LONG $0xb86dc2c4; BYTE $0xfb // vfmadd231ps %ymm11, %ymm2, %ymm7
+	QUAD $0x0013c43d187d62c4; BYTE $0x00 // vbroadcastss .LCPI66_12(%rip), %ymm15
+	LONG $0x287c41c4; BYTE $0xd7 // vmovaps %ymm15, %ymm10
+	QUAD $0x00135215187de2c4; BYTE $0x00 // vbroadcastss .LCPI66_11(%rip), %ymm2
+	LONG $0xa83562c4; BYTE $0xd2 // vfmadd213ps %ymm2, %ymm9, %ymm10
+	QUAD $0x00136015187de2c4; BYTE $0x00 // vbroadcastss .LCPI66_13(%rip), %ymm2
+	LONG $0xa83562c4; BYTE $0xd2 // vfmadd213ps %ymm2, %ymm9, %ymm10
+	QUAD $0x0012ca35187d62c4; BYTE $0x00 // vbroadcastss .LCPI66_14(%rip), %ymm14
+	LONG $0xa83542c4; BYTE $0xd6 // vfmadd213ps %ymm14, %ymm9, %ymm10
+	QUAD $0x0013402d187d62c4; BYTE $0x00 // vbroadcastss .LCPI66_15(%rip), %ymm13
+	LONG $0xa83542c4; BYTE $0xd5 // vfmadd213ps %ymm13, %ymm9, %ymm10
+	QUAD $0x0012e20d187de2c4; BYTE $0x00 // vbroadcastss .LCPI66_16(%rip), %ymm1
+	LONG $0xa83562c4; BYTE $0xd1 // vfmadd213ps %ymm1, %ymm9, %ymm10
+	LONG $0x593441c4; BYTE $0xd9 // vmulps %ymm9, %ymm9, %ymm11
+	LONG $0xa82d42c4; BYTE $0xd9 // vfmadd213ps %ymm9, %ymm10, %ymm11
+	QUAD $0x00130215187d62c4; BYTE $0x00 // vbroadcastss .LCPI66_11(%rip), %ymm10
+	LONG $0xa84542c4; BYTE $0xfa // vfmadd213ps %ymm10, %ymm7, %ymm15
+	LONG $0xa84562c4; BYTE $0xfa // vfmadd213ps %ymm2, %ymm7, %ymm15
+	LONG $0xa84542c4; BYTE $0xfe // vfmadd213ps %ymm14, %ymm7, %ymm15
+	LONG $0xa84542c4; BYTE $0xfd // vfmadd213ps %ymm13, %ymm7, %ymm15
+	LONG $0xa84562c4; BYTE $0xf9 // vfmadd213ps %ymm1, %ymm7, %ymm15
+	LONG $0xd75944c5 // vmulps %ymm7, %ymm7, %ymm10
+	LONG $0xa80562c4; BYTE $0xd7 // vfmadd213ps %ymm7, %ymm15, %ymm10
+	QUAD $0x00123f0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI66_17(%rip), %ymm1
+	LONG $0xf958acc5 // vaddps %ymm1, %ymm10, %ymm7
+	QUAD $0x00131a15587de2c4; BYTE $0x00 // vpbroadcastd .LCPI66_6(%rip), %ymm2
+	LONG $0xf072fdc5; BYTE $0x17 // vpslld $23, %ymm0, %ymm0
+	LONG $0xc7fefdc5 // vpaddd %ymm7, %ymm0, %ymm0
+	LONG $0xe858d4c5 // vaddps %ymm0, %ymm5, %ymm5
+	LONG $0xc158a4c5 // vaddps %ymm1, %ymm11, %ymm0
+	LONG $0xf672cdc5; BYTE $0x17 // vpslld $23, %ymm6, %ymm6
+	LONG $0xc0fecdc5 // vpaddd %ymm0, %ymm6, %ymm0
+	LONG $0xc0583cc5 // vaddps %ymm0, %ymm8, %ymm8
+	LONG $0x00297cc5 // vmovaps %ymm8, (%rax)
+	LONG $0x6829fcc5; BYTE $0x20 // vmovaps %ymm5, 32(%rax)
+	LONG $0x40c08348 // addq $64, %rax
+	WORD $0xff48; BYTE $0xc9 // decq %rcx
+	LONG $0xfebe850f; WORD $0xffff // jne .LBB66_15
+	LONG $0xc0eff9c5 // vpxor %xmm0, %xmm0, %xmm0
+	LONG $0x02f88349 // cmpq $2, %r8
+	LONG $0xf7648c0f; WORD $0xffff // jl .LBB66_20
+	QUAD $0x000080248459bcc5; BYTE $0x00 // vmulps 128(%rsp), %ymm8, %ymm0
+	QUAD $0x0000a0249459d4c5; BYTE $0x00 // vmulps 160(%rsp), %ymm5, %ymm2
+	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
+	LONG $0x24448b48; BYTE $0x08 // movq 8(%rsp), %rax
+	LONG $0x244c8b48; BYTE $0x18 // movq 24(%rsp), %rcx
+	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
+	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
+	// .LBB66_18:
+	LONG $0x2028fcc5 // vmovaps (%rax), %ymm4
+	LONG $0xe0c2dcc5; BYTE $0x01 // vcmpltps %ymm0, %ymm4, %ymm4
+	LONG $0xdcfae5c5 // vpsubd %ymm4, %ymm3, %ymm3
+	LONG $0x6028fcc5; BYTE $0x20 // vmovaps 32(%rax), %ymm4
+	LONG $0xe2c2dcc5; BYTE $0x01 // vcmpltps %ymm2, %ymm4, %ymm4
+	LONG $0xccfaf5c5 // vpsubd %ymm4, %ymm1, %ymm1
+	LONG $0x40c08348 // addq $64, %rax
+	WORD $0xff48; BYTE $0xc9 // decq %rcx
+	WORD $0xdc75 // jne .LBB66_18
+	QUAD $0x0000e024946ffdc5; BYTE $0x00 // vmovdqa 224(%rsp), %ymm2
+	LONG $0x4075e2c4; BYTE $0xc2 // vpmulld %ymm2, %ymm1, %ymm0
+	LONG $0x4065e2c4; BYTE $0xca // vpmulld %ymm2, %ymm3, %ymm1
+	LONG $0xd2efe9c5 // vpxor %xmm2, %xmm2, %xmm2
+	LONG $0x0e75e3c4; WORD $0xaaca // vpblendw $170, %ymm2, %ymm1, %ymm1
+	LONG $0x0e7de3c4; WORD $0xaac2 // vpblendw $170, %ymm2, %ymm0, %ymm0
+	LONG $0x2b75e2c4; BYTE $0xc0 // vpackusdw %ymm0, %ymm1, %ymm0
+	LONG $0x00fde3c4; WORD $0xd8c0 // vpermq $216, %ymm0, %ymm0
+	LONG $0xfff6dde9; BYTE $0xff // jmp .LBB66_20
+	// .LBB66_21:
+	LONG $0xd8658d48 // leaq -40(%rbp), %rsp
+	BYTE $0x5b // popq %rbx
+	WORD $0x5c41 // popq %r12
+	WORD $0x5d41 // popq %r13
+	WORD $0x5e41 // popq %r14
+	WORD $0x5f41 // popq %r15
+	BYTE $0x5d // popq %rbp
+	WORD $0xf8c5; BYTE $0x77 // vzeroupper
+	BYTE $0xc3 // retq
+	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+
+	// pair_gradient:
+	BYTE $0x55 // pushq %rbp
+	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
+	WORD $0x5741 // pushq %r15
+	WORD $0x5641 // pushq %r14
+	WORD $0x5441 // pushq %r12
+	BYTE $0x53 // pushq %rbx
+	LONG $0xe0e48348 // andq $-32, %rsp
+	LONG $0xe0ec8148; WORD $0x0000; BYTE $0x00 // subq $224, %rsp
+	LONG $0x20478b48 // movq 32(%rdi), %rax
+	LONG $0x284f8b48 // movq 40(%rdi), %rcx
+	LONG $0xa0908b4c; WORD $0x0000; BYTE $0x00 // movq 160(%rax), %r10
+	LONG $0xa8808b4c; WORD $0x0000; BYTE $0x00 // movq 168(%rax), %r8
+	QUAD $0x000000b0a010fac5 // vmovss 176(%rax), %xmm4
+	QUAD $0x000000b49810fac5 // vmovss 180(%rax), %xmm3
+	QUAD $0x000000b8a810fac5 // vmovss 184(%rax), %xmm5
+	QUAD $0x000000bc8010fac5 // vmovss 188(%rax), %xmm0
+	QUAD $0x000000c09010fac5 // vmovss 192(%rax), %xmm2
+	LONG $0x08f98348 // cmpq $8, %rcx
+	LONG $0x5411fac5; WORD $0x1824 // vmovss %xmm2, 24(%rsp)
+	LONG $0x5c29f8c5; WORD $0x6024 // vmovaps %xmm3, 96(%rsp)
+	LONG $0x6429f8c5; WORD $0x5024 // vmovaps %xmm4, 80(%rsp)
+	LONG $0x6c11fac5; WORD $0x1c24 // vmovss %xmm5, 28(%rsp)
+	LONG $0x4429f8c5; WORD $0x7024 // vmovaps %xmm0, 112(%rsp)
+	WORD $0x6c7d // jge .LBB67_6
+	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
+	LONG $0x4429fcc5; WORD $0x2024 // vmovaps %ymm0, 32(%rsp)
+	WORD $0xd231 // xorl %edx, %edx
+	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
+	LONG $0x570041c4; BYTE $0xff // vxorps %xmm15, %xmm15, %xmm15
+	LONG $0x571841c4; BYTE $0xe4 // vxorps %xmm12, %xmm12, %xmm12
+	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
+	// .LBB67_2:
+	WORD $0x3948; BYTE $0xca // cmpq %rcx, %rdx
+	LONG $0x01b38d0f; WORD $0x0000 // jge .LBB67_10
+	LONG $0x08778b48 // movq 8(%rdi), %rsi
+	LONG $0x571041c4; BYTE $0xed // vxorps %xmm13, %xmm13, %xmm13
+	LONG $0x07e18348 // andq $7, %rcx
+	LONG $0x01ab840f; WORD $0x0000 // je .LBB67_11
+	LONG $0x04107ac5; BYTE $0x96 // vmovss (%rsi,%rdx,4), %xmm8
+	WORD $0xf983; BYTE $0x01 // cmpl $1, %ecx
+	LONG $0x01c2850f; WORD $0x0000 // jne .LBB67_12
+	LONG $0x104f8b4c // movq 16(%rdi), %r9
+	LONG $0x185f8b4c // movq 24(%rdi), %r11
+	LONG $0x6e7941c4; WORD $0x910c // vmovd (%r9,%rdx,4), %xmm9
+	LONG $0x6e7941c4; WORD $0x9314 // vmovd (%r11,%rdx,4), %xmm10
+	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
+	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
+	WORD $0xdb31 // xorl %ebx, %ebx
+	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
+	LONG $0x000234e9; BYTE $0x00 // jmp .LBB67_16
+	// .LBB67_6:
+	LONG $0x08778b48 // movq 8(%rdi), %rsi
+	LONG $0x104f8b4c // movq 16(%rdi), %r9
+	LONG $0x185f8b4c // movq 24(%rdi), %r11
+	LONG $0x187de2c4; BYTE $0xc0 // vbroadcastss %xmm0, %ymm0
+	QUAD $0x0000a0248429fcc5; BYTE $0x00 // vmovaps %ymm0, 160(%rsp)
+	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
+	LONG $0xc858d2c5 // vaddss %xmm0, %xmm5, %xmm1
+	LONG $0x187d62c4; BYTE $0xc9 // vbroadcastss %xmm1, %ymm9
+	LONG $0xcd5cfac5 // vsubss %xmm5, %xmm0, %xmm1
+	LONG $0x187d62c4; BYTE $0xe9 // vbroadcastss %xmm1, %ymm13
+	LONG $0x685f8b48 // movq 104(%rdi), %rbx
+	LONG $0x187d62c4; BYTE $0xf4 // vbroadcastss %xmm4, %ymm14
+	LONG $0x187de2c4; BYTE $0xcb // vbroadcastss %xmm3, %ymm1
+	QUAD $0x000080248c29fcc5; BYTE $0x00 // vmovaps %ymm1, 128(%rsp)
+	LONG $0xc058eac5 // vaddss %xmm0, %xmm2, %xmm0
+	QUAD $0x0010ac15187de2c4; BYTE $0x00 // vbroadcastss .LCPI67_0(%rip), %ymm2
+	LONG $0x187de2c4; BYTE $0xc8 // vbroadcastss %xmm0, %ymm1
+	LONG $0xf257f4c5 // vxorps %ymm2, %ymm1, %ymm6
+	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
+	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
+	LONG $0x571841c4; BYTE $0xe4 // vxorps %xmm12, %xmm12, %xmm12
+	LONG $0x570041c4; BYTE $0xff // vxorps %xmm15, %xmm15, %xmm15
+	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
+	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
+	LONG $0x4429fcc5; WORD $0x2024 // vmovaps %ymm0, 32(%rsp)
+	WORD $0x51eb // jmp .LBB67_8
+	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB67_7:
+	LONG $0x591cc1c4; BYTE $0xd3 // vmulps %ymm11, %ymm12, %ymm2
+	LONG $0xea58d4c5 // vaddps %ymm2, %ymm5, %ymm5
+	LONG $0xd759a4c5 // vmulps %ymm7, %ymm11, %ymm2
+	LONG $0xe2583cc5 // vaddps %ymm2, %ymm8, %ymm12
+	LONG $0xd05df4c5 // vminps %ymm0, %ymm1, %ymm2
+	LONG $0xd25fccc5 // vmaxps %ymm2, %ymm6, %ymm2
+	LONG $0xd859fcc5 // vmulps %ymm0, %ymm0, %ymm3
+	LONG $0xfb582cc5 // vaddps %ymm3, %ymm10, %ymm15
+	LONG $0xd259ecc5 // vmulps %ymm2, %ymm2, %ymm2
+	LONG $0xfa58dcc5 // vaddps %ymm2, %ymm4, %ymm7
+	LONG $0x117ca1c4; WORD $0xb604 // vmovups %ymm0, (%rsi,%r14,4)
+	LONG $0x08568d49 // leaq 8(%r14), %rdx
+	LONG $0x10c68349 // addq $16, %r14
+	WORD $0x3949; BYTE $0xce // cmpq %rcx, %r14
+	WORD $0x8949; BYTE $0xd6 // movq %rdx, %r14
+	LONG $0xfee38f0f; WORD $0xffff // jg .LBB67_2
+	// .LBB67_8:
+	LONG $0x287c41c4; BYTE $0xc4 // vmovaps %ymm12, %ymm8
+	LONG $0x287c41c4; BYTE $0xd7 // vmovaps %ymm15, %ymm10
+	LONG $0xe728fcc5 // vmovaps %ymm7, %ymm4
+	LONG $0x107c21c4; WORD $0xb624 // vmovups (%rsi,%r14,4), %ymm12
+	LONG $0x107c81c4; WORD $0xb13c // vmovups (%r9,%r14,4), %ymm7
+	LONG $0x107c01c4; WORD $0xb31c // vmovups (%r11,%r14,4), %ymm11
+	LONG $0xc75c9cc5 // vsubps %ymm7, %ymm12, %ymm0
+	QUAD $0x0000a024bc5924c5; BYTE $0x00 // vmulps 160(%rsp), %ymm11, %ymm15
+	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
+	LONG $0xc264c1c4; WORD $0x01d3 // vcmpltps %ymm11, %ymm3, %ymm2
+	LONG $0xd254b4c5 // vandps %ymm2, %ymm9, %ymm2
+	LONG $0xdbc2a4c5; BYTE $0x01 // vcmpltps %ymm3, %ymm11, %ymm3
+	LONG $0xdb5494c5 // vandps %ymm3, %ymm13, %ymm3
+	LONG $0xd356ecc5 // vorps %ymm3, %ymm2, %ymm2
+	LONG $0xd25884c5 // vaddps %ymm2, %ymm15, %ymm2
+	LONG $0xc258fcc5 // vaddps %ymm2, %ymm0, %ymm0
+	WORD $0x8548; BYTE $0xdb // testq %rbx, %rbx
+	LONG $0xff64840f; WORD $0xffff // je .LBB67_7
+	LONG $0x107c81c4; WORD $0xb214 // vmovups (%r10,%r14,4), %ymm2
+	LONG $0x590c81c4; WORD $0xb01c // vmulps (%r8,%r14,4), %ymm14, %ymm3
+	QUAD $0x00008024bc596cc5; BYTE $0x00 // vmulps 128(%rsp), %ymm2, %ymm15
+	LONG $0xdb5884c5 // vaddps %ymm3, %ymm15, %ymm3
+	LONG $0xc35cfcc5 // vsubps %ymm3, %ymm0, %ymm0
+	LONG $0xd059ecc5 // vmulps %ymm0, %ymm2, %ymm2
+	LONG $0x5c28fcc5; WORD $0x2024 // vmovaps 32(%rsp), %ymm3
+	LONG $0xda58e4c5 // vaddps %ymm2, %ymm3, %ymm3
+	LONG $0x5c29fcc5; WORD $0x2024 // vmovaps %ymm3, 32(%rsp)
+	LONG $0xd0598cc5 // vmulps %ymm0, %ymm14, %ymm2
+	LONG $0x586ca1c4; WORD $0xb314 // vaddps (%rbx,%r14,4), %ymm2, %ymm2
+	LONG $0x117ca1c4; WORD $0xb314 // vmovups %ymm2, (%rbx,%r14,4)
+	LONG $0xffff1ee9; BYTE $0xff // jmp .LBB67_7
+	// .LBB67_10:
+	LONG $0x5c28fcc5; WORD $0x2024 // vmovaps 32(%rsp), %ymm3
+	LONG $0x0003cbe9; BYTE $0x00 // jmp .LBB67_67
+	// .LBB67_11:
+	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
+	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
+	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
+	WORD $0xdb31 // xorl %ebx, %ebx
+	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
+	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
+	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
+	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
+	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
+	LONG $0x00009ce9; BYTE $0x00 // jmp .LBB67_18
+	// .LBB67_12:
+	QUAD $0x100496442139e3c4 // vinsertps $16, 4(%rsi,%rdx,4), %xmm8, %xmm0
+	LONG $0x0c3d63c4; WORD $0x0fc0 // vblendps $15, %ymm0, %ymm8, %ymm8
+	WORD $0xf983; BYTE $0x03 // cmpl $3, %ecx
+	WORD $0x6472 // jb .LBB67_15
+	QUAD $0x200896442139e3c4 // vinsertps $32, 8(%rsi,%rdx,4), %xmm8, %xmm0
+	LONG $0x0c3d63c4; WORD $0x0fc0 // vblendps $15, %ymm0, %ymm8, %ymm8
+	WORD $0xf983; BYTE $0x03 // cmpl $3, %ecx
+	LONG $0x04e3850f; WORD $0x0000 // jne .LBB67_92
+	LONG $0x104f8b4c // movq 16(%rdi), %r9
+	LONG $0x185f8b4c // movq 24(%rdi), %r11
+	LONG $0x6e79c1c4; WORD $0x9104 // vmovd (%r9,%rdx,4), %xmm0
+	LONG $0xc07efac5 // vmovq %xmm0, %xmm0
+	LONG $0x7e7ac1c4; WORD $0x914c; BYTE $0x04 // vmovq 4(%r9,%rdx,4), %xmm1
+	LONG $0xc970f9c5; BYTE $0xd0 // vpshufd $208, %xmm1, %xmm1
+	LONG $0x027d63c4; WORD $0x06c9 // vpblendd $6, %ymm1, %ymm0, %ymm9
+	LONG $0x6e79c1c4; WORD $0x9304 // vmovd (%r11,%rdx,4), %xmm0
+	LONG $0xc07efac5 // vmovq %xmm0, %xmm0
+	LONG $0x7e7ac1c4; WORD $0x934c; BYTE $0x04 // vmovq 4(%r11,%rdx,4), %xmm1
+	LONG $0xc970f9c5; BYTE $0xd0 // vpshufd $208, %xmm1, %xmm1
+	LONG $0x027d63c4; WORD $0x06d1 // vpblendd $6, %ymm1, %ymm0, %ymm10
+	WORD $0x01b3 // movb $1, %bl
+	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
+	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
+	WORD $0xb741; BYTE $0x01 // movb $1, %r15b
+	WORD $0x1feb // jmp .LBB67_16
+	// .LBB67_15:
+	LONG $0x104f8b4c // movq 16(%rdi), %r9
+	LONG $0x185f8b4c // movq 24(%rdi), %r11
+	LONG $0x7e7a41c4; WORD $0x910c // vmovq (%r9,%rdx,4), %xmm9
+	LONG $0x7e7a41c4; WORD $0x9314 // vmovq (%r11,%rdx,4), %xmm10
+	WORD $0xb741; BYTE $0x01 // movb $1, %r15b
+	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
+	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
+	WORD $0xdb31 // xorl %ebx, %ebx
+	// .LBB67_16:
+	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
+	// .LBB67_17:
+	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
+	// .LBB67_18:
+	LONG $0x5c3cc1c4; BYTE $0xc1 // vsubps %ymm9, %ymm8, %ymm0
+	LONG $0x187de2c4; WORD $0x244c; BYTE $0x70 // vbroadcastss 112(%rsp), %ymm1
+	LONG $0xc959acc5 // vmulps %ymm1, %ymm10, %ymm1
+	LONG $0xc214c1c4; WORD $0x01d2 // vcmpltps %ymm10, %ymm13, %ymm2
+	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
+	LONG $0x6410fac5; WORD $0x1c24 // vmovss 28(%rsp), %xmm4
+	LONG $0xf358dac5 // vaddss %xmm3, %xmm4, %xmm6
+	LONG $0x187de2c4; BYTE $0xf6 // vbroadcastss %xmm6, %ymm6
+	LONG $0xd654ecc5 // vandps %ymm6, %ymm2, %ymm2
+	LONG $0xc22cc1c4; WORD $0x01f5 // vcmpltps %ymm13, %ymm10, %ymm6
+	LONG $0xdc5ce2c5 // vsubss %xmm4, %xmm3, %xmm3
+	LONG $0x187de2c4; BYTE $0xdb // vbroadcastss %xmm3, %ymm3
+	LONG $0xdb54ccc5 // vandps %ymm3, %ymm6, %ymm3
+	LONG $0xd356ecc5 // vorps %ymm3, %ymm2, %ymm2
+	LONG $0xca58f4c5 // vaddps %ymm2, %ymm1, %ymm1
+	LONG $0xd9587cc5 // vaddps %ymm1, %ymm0, %ymm11
+	LONG $0x687f8b48 // movq 104(%rdi), %rdi
+	WORD $0x8548; BYTE $0xff // testq %rdi, %rdi
+	LONG $0x03eb840f; WORD $0x0000 // je .LBB67_70
+	LONG $0xe4297cc5 // vmovaps %ymm12, %ymm4
+	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
+	LONG $0x5c28fcc5; WORD $0x2024 // vmovaps 32(%rsp), %ymm3
+	LONG $0x03f2840f; WORD $0x0000 // je .LBB67_91
+	LONG $0x107a41c4; WORD $0x9224 // vmovss (%r10,%rdx,4), %xmm12
+	WORD $0x8445; BYTE $0xff // testb %r15b, %r15b
+	WORD $0x0e74 // je .LBB67_22
+	// .LBB67_21:
+	QUAD $0x100492442119c3c4 // vinsertps $16, 4(%r10,%rdx,4), %xmm12, %xmm0
+	LONG $0x0c1d63c4; WORD $0x0fe0 // vblendps $15, %ymm0, %ymm12, %ymm12
+	// .LBB67_22:
+	WORD $0xdb84 // testb %bl, %bl
+	WORD $0x4374 // je .LBB67_23
+	QUAD $0x200892442119c3c4 // vinsertps $32, 8(%r10,%rdx,4), %xmm12, %xmm0
+	LONG $0x0c1d63c4; WORD $0x0fe0 // vblendps $15, %ymm0, %ymm12, %ymm12
+	WORD $0x8445; BYTE $0xe4 // testb %r12b, %r12b
+	WORD $0x3575 // jne .LBB67_72
+	// .LBB67_24:
+	WORD $0x8445; BYTE $0xc9 // testb %r9b, %r9b
+	WORD $0x4374 // je .LBB67_25
+	// .LBB67_73:
+	LONG $0x187dc2c4; WORD $0x9244; BYTE $0x10 // vbroadcastss 16(%r10,%rdx,4), %ymm0
+	LONG $0x0c1d63c4; WORD $0x10e0 // vblendps $16, %ymm0, %ymm12, %ymm12
+	WORD $0x8445; BYTE $0xf6 // testb %r14b, %r14b
+	WORD $0x3675 // jne .LBB67_74
+	// .LBB67_26:
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	WORD $0x4374 // je .LBB67_27
+	// .LBB67_75:
+	LONG $0x187dc2c4; WORD $0x9244; BYTE $0x18 // vbroadcastss 24(%r10,%rdx,4), %ymm0
+	LONG $0x0c1d63c4; WORD $0x40e0 // vblendps $64, %ymm0, %ymm12, %ymm12
+	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
+	WORD $0x3675 // jne .LBB67_28
+	WORD $0x3aeb // jmp .LBB67_29
+	// .LBB67_23:
+	WORD $0x8445; BYTE $0xe4 // testb %r12b, %r12b
+	WORD $0xcb74 // je .LBB67_24
+	// .LBB67_72:
+	QUAD $0x300c92442119c3c4 // vinsertps $48, 12(%r10,%rdx,4), %xmm12, %xmm0
+	LONG $0x0c1d63c4; WORD $0x0fe0 // vblendps $15, %ymm0, %ymm12, %ymm12
+	WORD $0x8445; BYTE $0xc9 // testb %r9b, %r9b
+	WORD $0xbd75 // jne .LBB67_73
+	// .LBB67_25:
+	WORD $0x8445; BYTE $0xf6 // testb %r14b, %r14b
+	WORD $0xca74 // je .LBB67_26
+	// .LBB67_74:
+	LONG $0x187dc2c4; WORD $0x9244; BYTE $0x14 // vbroadcastss 20(%r10,%rdx,4), %ymm0
+	LONG $0x0c1d63c4; WORD $0x20e0 // vblendps $32, %ymm0, %ymm12, %ymm12
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	WORD $0xbd75 // jne .LBB67_75
+	// .LBB67_27:
+	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
+	WORD $0x0674 // je .LBB67_29
+	// .LBB67_28:
+	LONG $0x107a41c4; WORD $0x902c // vmovss (%r8,%rdx,4), %xmm13
+	// .LBB67_29:
+	WORD $0x8445; BYTE $0xff // testb %r15b, %r15b
+	LONG $0x0244840f; WORD $0x0000 // je .LBB67_30
+	QUAD $0x100490442111c3c4 // vinsertps $16, 4(%r8,%rdx,4), %xmm13, %xmm0
+	LONG $0x0c1563c4; WORD $0x0fe8 // vblendps $15, %ymm0, %ymm13, %ymm13
+	WORD $0xdb84 // testb %bl, %bl
+	LONG $0x0236850f; WORD $0x0000 // jne .LBB67_77
+	// .LBB67_31:
+	WORD $0x8445; BYTE $0xe4 // testb %r12b, %r12b
+	LONG $0x0244840f; WORD $0x0000 // je .LBB67_32
+	// .LBB67_78:
+	QUAD $0x300c90442111c3c4 // vinsertps $48, 12(%r8,%rdx,4), %xmm13, %xmm0
+	LONG $0x0c1563c4; WORD $0x0fe8 // vblendps $15, %ymm0, %ymm13, %ymm13
+	WORD $0x8445; BYTE $0xc9 // testb %r9b, %r9b
+	LONG $0x0236850f; WORD $0x0000 // jne .LBB67_79
+	// .LBB67_33:
+	WORD $0x8445; BYTE $0xf6 // testb %r14b, %r14b
+	LONG $0x0243840f; WORD $0x0000 // je .LBB67_34
+	// .LBB67_80:
+	LONG $0x187dc2c4; WORD $0x9044; BYTE $0x14 // vbroadcastss 20(%r8,%rdx,4), %ymm0
+	LONG $0x0c1563c4; WORD $0x20e8 // vblendps $32, %ymm0, %ymm13, %ymm13
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	LONG $0x0236850f; WORD $0x0000 // jne .LBB67_81
+	// .LBB67_35:
+	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
+	LONG $0x0243840f; WORD $0x0000 // je .LBB67_82
+	// .LBB67_36:
+	LONG $0x34107ac5; BYTE $0x97 // vmovss (%rdi,%rdx,4), %xmm14
+	WORD $0x8445; BYTE $0xff // testb %r15b, %r15b
+	WORD $0x0e74 // je .LBB67_38
+	// .LBB67_37:
+	QUAD $0x100497442109e3c4 // vinsertps $16, 4(%rdi,%rdx,4), %xmm14, %xmm0
+	LONG $0x0c0d63c4; WORD $0x0ff0 // vblendps $15, %ymm0, %ymm14, %ymm14
+	// .LBB67_38:
+	WORD $0xdb84 // testb %bl, %bl
+	LONG $0x0236840f; WORD $0x0000 // je .LBB67_39
+	QUAD $0x200897442109e3c4 // vinsertps $32, 8(%rdi,%rdx,4), %xmm14, %xmm0
+	LONG $0x0c0d63c4; WORD $0x0ff0 // vblendps $15, %ymm0, %ymm14, %ymm14
+	WORD $0x8445; BYTE $0xe4 // testb %r12b, %r12b
+	LONG $0x0228850f; WORD $0x0000 // jne .LBB67_84
+	// .LBB67_40:
+	WORD $0x8445; BYTE $0xc9 // testb %r9b, %r9b
+	LONG $0x0236840f; WORD $0x0000 // je .LBB67_41
+	// .LBB67_85:
+	LONG $0x187de2c4; WORD $0x9744; BYTE $0x10 // vbroadcastss 16(%rdi,%rdx,4), %ymm0
+	LONG $0x0c0d63c4; WORD $0x10f0 // vblendps $16, %ymm0, %ymm14, %ymm14
+	WORD $0x8445; BYTE $0xf6 // testb %r14b, %r14b
+	LONG $0x0229850f; WORD $0x0000 // jne .LBB67_86
+	// .LBB67_42:
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	WORD $0x0d74 // je .LBB67_44
+	// .LBB67_43:
+	LONG $0x187de2c4; WORD $0x9744; BYTE $0x18 // vbroadcastss 24(%rdi,%rdx,4), %ymm0
+	LONG $0x0c0d63c4; WORD $0x40f0 // vblendps $64, %ymm0, %ymm14, %ymm14
+	// .LBB67_44:
+	LONG $0x187de2c4; WORD $0x2444; BYTE $0x50 // vbroadcastss 80(%rsp), %ymm0
+	LONG $0xc85994c5 // vmulps %ymm0, %ymm13, %ymm1
+	LONG $0x187de2c4; WORD $0x2454; BYTE $0x60 // vbroadcastss 96(%rsp), %ymm2
+	LONG $0xd2599cc5 // vmulps %ymm2, %ymm12, %ymm2
+	LONG $0xc958ecc5 // vaddps %ymm1, %ymm2, %ymm1
+	LONG $0xd95c24c5 // vsubps %ymm1, %ymm11, %ymm11
+	LONG $0xc059a4c5 // vmulps %ymm0, %ymm11, %ymm0
+	LONG $0xc0588cc5 // vaddps %ymm0, %ymm14, %ymm0
+	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
+	WORD $0x0574 // je .LBB67_46
+	LONG $0x0411fac5; BYTE $0x97 // vmovss %xmm0, (%rdi,%rdx,4)
+	// .LBB67_46:
+	WORD $0x8445; BYTE $0xff // testb %r15b, %r15b
+	LONG $0x5410fac5; WORD $0x1824 // vmovss 24(%rsp), %xmm2
+	LONG $0x01f3840f; WORD $0x0000 // je .LBB67_47
+	QUAD $0x010497441779e3c4 // vextractps $1, %xmm0, 4(%rdi,%rdx,4)
+	WORD $0xdb84 // testb %bl, %bl
+	LONG $0x01eb850f; WORD $0x0000 // jne .LBB67_88
+	// .LBB67_48:
+	WORD $0x8445; BYTE $0xe4 // testb %r12b, %r12b
+	WORD $0x0874 // je .LBB67_50
+	// .LBB67_49:
+	QUAD $0x030c97441779e3c4 // vextractps $3, %xmm0, 12(%rdi,%rdx,4)
+	// .LBB67_50:
+	LONG $0x197de3c4; WORD $0x01c0 // vextractf128 $1, %ymm0, %xmm0
+	WORD $0x8445; BYTE $0xc9 // testb %r9b, %r9b
+	LONG $0x01e5840f; WORD $0x0000 // je .LBB67_51
+	LONG $0x4411fac5; WORD $0x1097 // vmovss %xmm0, 16(%rdi,%rdx,4)
+	WORD $0x8445; BYTE $0xf6 // testb %r14b, %r14b
+	LONG $0x01df850f; WORD $0x0000 // jne .LBB67_90
+	// .LBB67_52:
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	WORD $0x0874 // je .LBB67_54
+	// .LBB67_53:
+	QUAD $0x021897441779e3c4 // vextractps $2, %xmm0, 24(%rdi,%rdx,4)
+	// .LBB67_54:
+	LONG $0x591cc1c4; BYTE $0xc3 // vmulps %ymm11, %ymm12, %ymm0
+	LONG $0xd858e4c5 // vaddps %ymm0, %ymm3, %ymm3
+	LONG $0xe4287cc5 // vmovaps %ymm4, %ymm12
+	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
+	WORD $0x0574 // je .LBB67_56
+	// .LBB67_55:
+	LONG $0x1c117ac5; BYTE $0x96 // vmovss %xmm11, (%rsi,%rdx,4)
+	// .LBB67_56:
+	WORD $0x8445; BYTE $0xff // testb %r15b, %r15b
+	LONG $0x00b9840f; WORD $0x0000 // je .LBB67_57
+	QUAD $0x0104965c177963c4 // vextractps $1, %xmm11, 4(%rsi,%rdx,4)
+	WORD $0xdb84 // testb %bl, %bl
+	LONG $0x00b1850f; WORD $0x0000 // jne .LBB67_69
+	// .LBB67_58:
+	WORD $0x8445; BYTE $0xe4 // testb %r12b, %r12b
+	WORD $0x0874 // je .LBB67_60
+	// .LBB67_59:
+	QUAD $0x030c965c177963c4 // vextractps $3, %xmm11, 12(%rsi,%rdx,4)
+	// .LBB67_60:
+	LONG $0x197d63c4; WORD $0x01d8 // vextractf128 $1, %ymm11, %xmm0
+	WORD $0x8445; BYTE $0xc9 // testb %r9b, %r9b
+	WORD $0x0674 // je .LBB67_62
+	LONG $0x4411fac5; WORD $0x1096 // vmovss %xmm0, 16(%rsi,%rdx,4)
+	// .LBB67_62:
+	WORD $0x8445; BYTE $0xf6 // testb %r14b, %r14b
+	WORD $0x0874 // je .LBB67_64
+	QUAD $0x011496441779e3c4 // vextractps $1, %xmm0, 20(%rsi,%rdx,4)
+	// .LBB67_64:
+	LONG $0x593cc1c4; BYTE $0xca // vmulps %ymm10, %ymm8, %ymm1
+	LONG $0x5934c1c4; BYTE $0xf2 // vmulps %ymm10, %ymm9, %ymm6
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	WORD $0x0874 // je .LBB67_66
+	QUAD $0x021896441779e3c4 // vextractps $2, %xmm0, 24(%rsi,%rdx,4)
+	// .LBB67_66:
+	LONG $0xe958d4c5 // vaddps %ymm1, %ymm5, %ymm5
+	LONG $0xe6581cc5 // vaddps %ymm6, %ymm12, %ymm12
+	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
+	LONG $0xc058eac5 // vaddss %xmm0, %xmm2, %xmm0
+	LONG $0x187de2c4; BYTE $0xc0 // vbroadcastss %xmm0, %ymm0
+	LONG $0x5d7cc1c4; BYTE $0xcb // vminps %ymm11, %ymm0, %ymm1
+	QUAD $0x000bd515187de2c4; BYTE $0x00 // vbroadcastss .LCPI67_0(%rip), %ymm2
+	LONG $0xc257fcc5 // vxorps %ymm2, %ymm0, %ymm0
+	LONG $0xc15ffcc5 // vmaxps %ymm1, %ymm0, %ymm0
+	LONG $0x5924c1c4; BYTE $0xcb // vmulps %ymm11, %ymm11, %ymm1
+	LONG $0xf95804c5 // vaddps %ymm1, %ymm15, %ymm15
+	LONG $0xc059fcc5 // vmulps %ymm0, %ymm0, %ymm0
+	LONG $0xf858c4c5 // vaddps %ymm0, %ymm7, %ymm7
+	// .LBB67_67:
+	LONG $0x2811fcc5 // vmovups %ymm5, (%rax)
+	LONG $0x60117cc5; BYTE $0x20 // vmovups %ymm12, 32(%rax)
+	LONG $0x78117cc5; BYTE $0x40 // vmovups %ymm15, 64(%rax)
+	LONG $0x7811fcc5; BYTE $0x60 // vmovups %ymm7, 96(%rax)
+	QUAD $0x000000809811fcc5 // vmovups %ymm3, 128(%rax)
+	LONG $0xe0658d48 // leaq -32(%rbp), %rsp
+	BYTE $0x5b // popq %rbx
+	WORD $0x5c41 // popq %r12
+	WORD $0x5e41 // popq %r14
+	WORD $0x5f41 // popq %r15
+	BYTE $0x5d // popq %rbp
+	WORD $0xf8c5; BYTE $0x77 // vzeroupper
+	BYTE $0xc3 // retq
+	// .LBB67_57:
+	WORD $0xdb84 // testb %bl, %bl
+	LONG $0xff4f840f; WORD $0xffff // je .LBB67_58
+	// .LBB67_69:
+	QUAD $0x0208965c177963c4 // vextractps $2, %xmm11, 8(%rsi,%rdx,4)
+	WORD $0x8445; BYTE $0xe4 // testb %r12b, %r12b
+	LONG $0xff43850f; WORD $0xffff // jne .LBB67_59
+	LONG $0xffff46e9; BYTE $0xff // jmp .LBB67_60
+	// .LBB67_30:
+	WORD $0xdb84 // testb %bl, %bl
+	LONG $0xfdca840f; WORD $0xffff // je .LBB67_31
+	// .LBB67_77:
+	QUAD $0x200890442111c3c4 // vinsertps $32, 8(%r8,%rdx,4), %xmm13, %xmm0
+	LONG $0x0c1563c4; WORD $0x0fe8 // vblendps $15, %ymm0, %ymm13, %ymm13
+	WORD $0x8445; BYTE $0xe4 // testb %r12b, %r12b
+	LONG $0xfdbc850f; WORD $0xffff // jne .LBB67_78
+	// .LBB67_32:
+	WORD $0x8445; BYTE $0xc9 // testb %r9b, %r9b
+	LONG $0xfdca840f; WORD $0xffff // je .LBB67_33
+	// .LBB67_79:
+	LONG $0x187dc2c4; WORD $0x9044; BYTE $0x10 // vbroadcastss 16(%r8,%rdx,4), %ymm0
+	LONG $0x0c1563c4; WORD $0x10e8 // vblendps $16, %ymm0, %ymm13, %ymm13
+	WORD $0x8445; BYTE $0xf6 // testb %r14b, %r14b
+	LONG $0xfdbd850f; WORD $0xffff // jne .LBB67_80
+	// .LBB67_34:
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	LONG $0xfdca840f; WORD $0xffff // je .LBB67_35
+	// .LBB67_81:
+	LONG $0x187dc2c4; WORD $0x9044; BYTE $0x18 // vbroadcastss 24(%r8,%rdx,4), %ymm0
+	LONG $0x0c1563c4; WORD $0x40e8 // vblendps $64, %ymm0, %ymm13, %ymm13
+	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
+	LONG $0xfdbd850f; WORD $0xffff // jne .LBB67_36
+	// .LBB67_82:
+	LONG $0x570841c4; BYTE $0xf6 // vxorps %xmm14, %xmm14, %xmm14
+	WORD $0x8445; BYTE $0xff // testb %r15b, %r15b
+	LONG $0xfdb9850f; WORD $0xffff // jne .LBB67_37
+	LONG $0xfffdc2e9; BYTE $0xff // jmp .LBB67_38
+	// .LBB67_39:
+	WORD $0x8445; BYTE $0xe4 // testb %r12b, %r12b
+	LONG $0xfdd8840f; WORD $0xffff // je .LBB67_40
+	// .LBB67_84:
+	QUAD $0x300c97442109e3c4 // vinsertps $48, 12(%rdi,%rdx,4), %xmm14, %xmm0
+	LONG $0x0c0d63c4; WORD $0x0ff0 // vblendps $15, %ymm0, %ymm14, %ymm14
+	WORD $0x8445; BYTE $0xc9 // testb %r9b, %r9b
+	LONG $0xfdca850f; WORD $0xffff // jne .LBB67_85
+	// .LBB67_41:
+	WORD $0x8445; BYTE $0xf6 // testb %r14b, %r14b
+	LONG $0xfdd7840f; WORD $0xffff // je .LBB67_42
+	// .LBB67_86:
+	LONG $0x187de2c4; WORD $0x9744; BYTE $0x14 // vbroadcastss 20(%rdi,%rdx,4), %ymm0
+	LONG $0x0c0d63c4; WORD $0x20f0 // vblendps $32, %ymm0, %ymm14, %ymm14
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	LONG $0xfdc6850f; WORD $0xffff // jne .LBB67_43
+	LONG $0xfffdcee9; BYTE $0xff // jmp .LBB67_44
+	// .LBB67_47:
+	WORD $0xdb84 // testb %bl, %bl
+	LONG $0xfe15840f; WORD $0xffff // je .LBB67_48
+	// .LBB67_88:
+	QUAD $0x020897441779e3c4 // vextractps $2, %xmm0, 8(%rdi,%rdx,4)
+	WORD $0x8445; BYTE $0xe4 // testb %r12b, %r12b
+	LONG $0xfe09850f; WORD $0xffff // jne .LBB67_49
+	LONG $0xfffe0ce9; BYTE $0xff // jmp .LBB67_50
+	// .LBB67_51:
+	WORD $0x8445; BYTE $0xf6 // testb %r14b, %r14b
+	LONG $0xfe21840f; WORD $0xffff // je .LBB67_52
+	// .LBB67_90:
+	QUAD $0x011497441779e3c4 // vextractps $1, %xmm0, 20(%rdi,%rdx,4)
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	LONG $0xfe15850f; WORD $0xffff // jne .LBB67_53
+	LONG $0xfffe18e9; BYTE $0xff // jmp .LBB67_54
+	// .LBB67_70:
+	LONG $0x5c28fcc5; WORD $0x2024 // vmovaps 32(%rsp), %ymm3
+	LONG $0x5410fac5; WORD $0x1824 // vmovss 24(%rsp), %xmm2
+	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
+	LONG $0xfe15850f; WORD $0xffff // jne .LBB67_55
+	LONG $0xfffe15e9; BYTE $0xff // jmp .LBB67_56
+	// .LBB67_91:
+	LONG $0x571841c4; BYTE $0xe4 // vxorps %xmm12, %xmm12, %xmm12
+	WORD $0x8445; BYTE $0xff // testb %r15b, %r15b
+	LONG $0xfc0b850f; WORD $0xffff // jne .LBB67_21
+	LONG $0xfffc14e9; BYTE $0xff // jmp .LBB67_22
+	// .LBB67_92:
+	QUAD $0x300c96442139e3c4 // vinsertps $48, 12(%rsi,%rdx,4), %xmm8, %xmm0
+	LONG $0x0c3d63c4; WORD $0x0fc0 // vblendps $15, %ymm0, %ymm8, %ymm8
+	LONG $0x05f98348 // cmpq $5, %rcx
+	LONG $0xc1930f41 // setae %r9b
+	WORD $0x1672 // jb .LBB67_94
+	LONG $0x187de2c4; WORD $0x9644; BYTE $0x10 // vbroadcastss 16(%rsi,%rdx,4), %ymm0
+	LONG $0x0c3d63c4; WORD $0x10c0 // vblendps $16, %ymm0, %ymm8, %ymm8
+	WORD $0xf983; BYTE $0x05 // cmpl $5, %ecx
+	LONG $0x00c0850f; WORD $0x0000 // jne .LBB67_110
+	// .LBB67_94:
+	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
+	// .LBB67_95:
+	WORD $0xdb31 // xorl %ebx, %ebx
+	// .LBB67_96:
+	LONG $0x107f8b4c // movq 16(%rdi), %r15
+	LONG $0x107841c4; WORD $0x970c // vmovups (%r15,%rdx,4), %xmm9
+	WORD $0xf983; BYTE $0x04 // cmpl $4, %ecx
+	WORD $0x0d76 // jbe .LBB67_98
+	LONG $0x187dc2c4; WORD $0x9744; BYTE $0x10 // vbroadcastss 16(%r15,%rdx,4), %ymm0
+	LONG $0x0c3563c4; WORD $0x10c8 // vblendps $16, %ymm0, %ymm9, %ymm9
+	// .LBB67_98:
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	WORD $0x1974 // je .LBB67_101
+	LONG $0x187dc2c4; WORD $0x9744; BYTE $0x14 // vbroadcastss 20(%r15,%rdx,4), %ymm0
+	LONG $0x0c3563c4; WORD $0x20c8 // vblendps $32, %ymm0, %ymm9, %ymm9
+	WORD $0xb341; BYTE $0x01 // movb $1, %r11b
+	WORD $0xdb84 // testb %bl, %bl
+	WORD $0x1275 // jne .LBB67_102
+	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
+	WORD $0x1deb // jmp .LBB67_103
+	// .LBB67_101:
+	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
+	LONG $0x0000be41; WORD $0x0000 // movl $0, %r14d
+	WORD $0xdb84 // testb %bl, %bl
+	WORD $0x1074 // je .LBB67_103
+	// .LBB67_102:
+	LONG $0x187dc2c4; WORD $0x9744; BYTE $0x18 // vbroadcastss 24(%r15,%rdx,4), %ymm0
+	LONG $0x0c3563c4; WORD $0x40c8 // vblendps $64, %ymm0, %ymm9, %ymm9
+	WORD $0xb641; BYTE $0x01 // movb $1, %r14b
+	// .LBB67_103:
+	LONG $0x187f8b4c // movq 24(%rdi), %r15
+	LONG $0x107841c4; WORD $0x9714 // vmovups (%r15,%rdx,4), %xmm10
+	WORD $0xf983; BYTE $0x05 // cmpl $5, %ecx
+	WORD $0x0d72 // jb .LBB67_105
+	LONG $0x187dc2c4; WORD $0x9744; BYTE $0x10 // vbroadcastss 16(%r15,%rdx,4), %ymm0
+	LONG $0x0c2d63c4; WORD $0x10d0 // vblendps $16, %ymm0, %ymm10, %ymm10
+	// .LBB67_105:
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	WORD $0x1974 // je .LBB67_108
+	LONG $0x187dc2c4; WORD $0x9744; BYTE $0x14 // vbroadcastss 20(%r15,%rdx,4), %ymm0
+	LONG $0x0c2d63c4; WORD $0x20d0 // vblendps $32, %ymm0, %ymm10, %ymm10
+	WORD $0x01b3 // movb $1, %bl
+	WORD $0x8445; BYTE $0xf6 // testb %r14b, %r14b
+	WORD $0x5874 // je .LBB67_112
+	WORD $0xb341; BYTE $0x01 // movb $1, %r11b
+	WORD $0x0aeb // jmp .LBB67_109
+	// .LBB67_108:
+	WORD $0x01b3 // movb $1, %bl
+	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
+	WORD $0x8445; BYTE $0xf6 // testb %r14b, %r14b
+	WORD $0x5a74 // je .LBB67_113
+	// .LBB67_109:
+	WORD $0x8945; BYTE $0xde // movl %r11d, %r14d
+	LONG $0x187dc2c4; WORD $0x9744; BYTE $0x18 // vbroadcastss 24(%r15,%rdx,4), %ymm0
+	LONG $0x0c2d63c4; WORD $0x40d0 // vblendps $64, %ymm0, %ymm10, %ymm10
+	WORD $0xb341; BYTE $0x01 // movb $1, %r11b
+	WORD $0x01b3 // movb $1, %bl
+	WORD $0xb741; BYTE $0x01 // movb $1, %r15b
+	WORD $0xb441; BYTE $0x01 // movb $1, %r12b
+	LONG $0xfffaa1e9; BYTE $0xff // jmp .LBB67_18
+	// .LBB67_110:
+	LONG $0x187de2c4; WORD $0x9644; BYTE $0x14 // vbroadcastss 20(%rsi,%rdx,4), %ymm0
+	LONG $0x0c3d63c4; WORD $0x20c0 // vblendps $32, %ymm0, %ymm8, %ymm8
+	WORD $0xf983; BYTE $0x07 // cmpl $7, %ecx
+	WORD $0x3375 // jne .LBB67_114
+	LONG $0x187de2c4; WORD $0x9644; BYTE $0x18 // vbroadcastss 24(%rsi,%rdx,4), %ymm0
+	LONG $0x0c3d63c4; WORD $0x40c0 // vblendps $64, %ymm0, %ymm8, %ymm8
+	WORD $0xb341; BYTE $0x01 // movb $1, %r11b
+	WORD $0x01b3 // movb $1, %bl
+	LONG $0xffff1ce9; BYTE $0xff // jmp .LBB67_96
+	// .LBB67_112:
+	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
+	WORD $0xb741; BYTE $0x01 // movb $1, %r15b
+	WORD $0xb441; BYTE $0x01 // movb $1, %r12b
+	WORD $0xb641; BYTE $0x01 // movb $1, %r14b
+	LONG $0xfffa67e9; BYTE $0xff // jmp .LBB67_18
+	// .LBB67_113:
+	WORD $0xb741; BYTE $0x01 // movb $1, %r15b
+	WORD $0xb441; BYTE $0x01 // movb $1, %r12b
+	LONG $0xfffa59e9; BYTE $0xff // jmp .LBB67_17
+	// .LBB67_114:
+	WORD $0xb341; BYTE $0x01 // movb $1, %r11b
+	LONG $0xfffef6e9; BYTE $0xff // jmp .LBB67_95
+	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
+
+	// descend:
+	BYTE $0x55 // pushq %rbp
+	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
+	WORD $0x5741 // pushq %r15
+	WORD $0x5641 // pushq %r14
+	BYTE $0x53 // pushq %rbx
+	LONG $0x28478b48 // movq 40(%rdi), %rax
+	LONG $0x08f88348 // cmpq $8, %rax
+	WORD $0x427d // jge .LBB68_6
+	WORD $0xc931 // xorl %ecx, %ecx
+	// .LBB68_2:
+	WORD $0x3948; BYTE $0xc1 // cmpq %rax, %rcx
+	LONG $0x06e78d0f; WORD $0x0000 // jge .LBB68_96
+	LONG $0x084f8b4c // movq 8(%rdi), %r9
+	LONG $0x20578b48 // movq 32(%rdi), %rdx
+	LONG $0x07e08348 // andq $7, %rax
+	LONG $0x0172840f; WORD $0x0000 // je .LBB68_14
+	LONG $0x107ac1c4; WORD $0x8904 // vmovss (%r9,%rcx,4), %xmm0
+	WORD $0xf883; BYTE $0x01 // cmpl $1, %eax
+	LONG $0x017d850f; WORD $0x0000 // jne .LBB68_15
+	LONG $0x10778b48 // movq 16(%rdi), %rsi
+	LONG $0x0c10fac5; BYTE $0x8e // vmovss (%rsi,%rcx,4), %xmm1
+	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
+	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
+	WORD $0xdb31 // xorl %ebx, %ebx
+	LONG $0x0001c9e9; BYTE $0x00 // jmp .LBB68_19
+	// .LBB68_6:
+	LONG $0x20578b48 // movq 32(%rdi), %rdx
+	LONG $0x08778b48 // movq 8(%rdi), %rsi
+	LONG $0x10478b4c // movq 16(%rdi), %r8
+	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
+	LONG $0x0258fac5 // vaddss (%rdx), %xmm0, %xmm0
+	LONG $0x187de2c4; BYTE $0xc0 // vbroadcastss %xmm0, %ymm0
+	QUAD $0x00089d0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI68_0(%rip), %ymm1
+	LONG $0xc957fcc5 // vxorps %ymm1, %ymm0, %ymm1
+	LONG $0x187de2c4; WORD $0x0452 // vbroadcastss 4(%rdx), %ymm2
+	LONG $0x187de2c4; WORD $0x085a // vbroadcastss 8(%rdx), %ymm3
+	LONG $0x684f8b4c // movq 104(%rdi), %r9
+	LONG $0x70578b4c // movq 112(%rdi), %r10
+	LONG $0x187de2c4; WORD $0x1062 // vbroadcastss 16(%rdx), %ymm4
+	LONG $0x187de2c4; WORD $0x0c6a // vbroadcastss 12(%rdx), %ymm5
+	LONG $0x185f8b4c // movq 24(%rdi), %r11
+	WORD $0xdb31 // xorl %ebx, %ebx
+	WORD $0x21eb // jmp .LBB68_8
+	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB68_7:
+	LONG $0x084b8d48 // leaq 8(%rbx), %rcx
+	LONG $0x10c38348 // addq $16, %rbx
+	WORD $0x3948; BYTE $0xc3 // cmpq %rax, %rbx
+	WORD $0x8948; BYTE $0xcb // movq %rcx, %rbx
+	LONG $0xff518f0f; WORD $0xffff // jg .LBB68_2
+	// .LBB68_8:
+	LONG $0x3410fcc5; BYTE $0x9e // vmovups (%rsi,%rbx,4), %ymm6
+	LONG $0x5d7cc1c4; WORD $0x983c // vminps (%r8,%rbx,4), %ymm0, %ymm7
+	LONG $0xff5ff4c5 // vmaxps %ymm7, %ymm1, %ymm7
+	LONG $0xff59ecc5 // vmulps %ymm7, %ymm2, %ymm7
+	LONG $0xc3594cc5 // vmulps %ymm3, %ymm6, %ymm8
+	LONG $0xc7583cc5 // vaddps %ymm7, %ymm8, %ymm8
+	LONG $0xc7297cc5 // vmovaps %ymm8, %ymm7
+	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
+	WORD $0x2174 // je .LBB68_10
+	LONG $0x187de2c4; WORD $0x147a // vbroadcastss 20(%rdx), %ymm7
+	LONG $0x5944c1c4; WORD $0x993c // vmulps (%r9,%rbx,4), %ymm7, %ymm7
+	LONG $0x187d62c4; WORD $0x184a // vbroadcastss 24(%rdx), %ymm9
+	LONG $0x593c41c4; BYTE $0xc9 // vmulps %ymm9, %ymm8, %ymm9
+	LONG $0xff58b4c5 // vaddps %ymm7, %ymm9, %ymm7
+	LONG $0x117cc1c4; WORD $0x993c // vmovups %ymm7, (%r9,%rbx,4)
+	// .LBB68_10:
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	WORD $0x5174 // je .LBB68_12
+	LONG $0x187d62c4; WORD $0x1c4a // vbroadcastss 28(%rdx), %ymm9
+	LONG $0x593441c4; WORD $0x9a0c // vmulps (%r10,%rbx,4), %ymm9, %ymm9
+	LONG $0x187d62c4; WORD $0x2052 // vbroadcastss 32(%rdx), %ymm10
+	LONG $0x593c41c4; BYTE $0xc0 // vmulps %ymm8, %ymm8, %ymm8
+	LONG $0x593c41c4; BYTE $0xc2 // vmulps %ymm10, %ymm8, %ymm8
+	LONG $0x583441c4; BYTE $0xc0 // vaddps %ymm8, %ymm9, %ymm8
+	LONG $0x117c41c4; WORD $0x9a04 // vmovups %ymm8, (%r10,%rbx,4)
+	LONG $0x187d62c4; WORD $0x244a // vbroadcastss 36(%rdx), %ymm9
+	LONG $0x187d62c4; WORD $0x2852 // vbroadcastss 40(%rdx), %ymm10
+	LONG $0x593c41c4; BYTE $0xc2 // vmulps %ymm10, %ymm8, %ymm8
+	LONG $0x517c41c4; BYTE $0xc0 // vsqrtps %ymm8, %ymm8
+	LONG $0xff59b4c5 // vmulps %ymm7, %ymm9, %ymm7
+	LONG $0x187d62c4; WORD $0x2c4a // vbroadcastss 44(%rdx), %ymm9
+	LONG $0x583441c4; BYTE $0xc0 // vaddps %ymm8, %ymm9, %ymm8
+	LONG $0x5e44c1c4; BYTE $0xf8 // vdivps %ymm8, %ymm7, %ymm7
+	// .LBB68_12:
+	LONG $0xc5594cc5 // vmulps %ymm5, %ymm6, %ymm8
+	LONG $0xff58bcc5 // vaddps %ymm7, %ymm8, %ymm7
+	LONG $0xff59dcc5 // vmulps %ymm7, %ymm4, %ymm7
+	LONG $0xf75cccc5 // vsubps %ymm7, %ymm6, %ymm6
+	LONG $0x3411fcc5; BYTE $0x9e // vmovups %ymm6, (%rsi,%rbx,4)
+	WORD $0x854d; BYTE $0xdb // testq %r11, %r11
+	LONG $0xff33840f; WORD $0xffff // je .LBB68_7
+	LONG $0x187de2c4; WORD $0x307a // vbroadcastss 48(%rdx), %ymm7
+	LONG $0x5944c1c4; WORD $0x9b3c // vmulps (%r11,%rbx,4), %ymm7, %ymm7
+	LONG $0x187d62c4; WORD $0x3442 // vbroadcastss 52(%rdx), %ymm8
+	LONG $0xf659bcc5 // vmulps %ymm6, %ymm8, %ymm6
+	LONG $0xf658c4c5 // vaddps %ymm6, %ymm7, %ymm6
+	LONG $0x117cc1c4; WORD $0x9b34 // vmovups %ymm6, (%r11,%rbx,4)
+	LONG $0xffff0ee9; BYTE $0xff // jmp .LBB68_7
+	// .LBB68_14:
+	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
+	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
+	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
+	WORD $0xdb31 // xorl %ebx, %ebx
+	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
+	WORD $0xf631 // xorl %esi, %esi
+	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
+	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
+	WORD $0x6aeb // jmp .LBB68_22
+	// .LBB68_15:
+	QUAD $0x1004894c2179c3c4 // vinsertps $16, 4(%r9,%rcx,4), %xmm0, %xmm1
+	LONG $0x0c7de3c4; WORD $0x0fc1 // vblendps $15, %ymm1, %ymm0, %ymm0
+	WORD $0xf883; BYTE $0x03 // cmpl $3, %eax
+	WORD $0x3e72 // jb .LBB68_18
+	QUAD $0x2008894c2179c3c4 // vinsertps $32, 8(%r9,%rcx,4), %xmm0, %xmm1
+	LONG $0x0c7de3c4; WORD $0x0fc1 // vblendps $15, %ymm1, %ymm0, %ymm0
+	WORD $0xf883; BYTE $0x03 // cmpl $3, %eax
+	LONG $0x0584850f; WORD $0x0000 // jne .LBB68_125
+	LONG $0x10778b48 // movq 16(%rdi), %rsi
+	LONG $0x0c10fac5; BYTE $0x8e // vmovss (%rsi,%rcx,4), %xmm1
+	LONG $0x5410fbc5; WORD $0x048e // vmovsd 4(%rsi,%rcx,4), %xmm2
+	LONG $0xd2c6e8c5; BYTE $0xd0 // vshufps $208, %xmm2, %xmm2, %xmm2
+	LONG $0x0c75e3c4; WORD $0x06ca // vblendps $6, %ymm2, %ymm1, %ymm1
+	WORD $0x01b3 // movb $1, %bl
+	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
+	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
+	WORD $0xb641; BYTE $0x01 // movb $1, %r14b
+	WORD $0x14eb // jmp .LBB68_20
+	// .LBB68_18:
+	LONG $0x10778b48 // movq 16(%rdi), %rsi
+	LONG $0x0c10fbc5; BYTE $0x8e // vmovsd (%rsi,%rcx,4), %xmm1
+	WORD $0x01b3 // movb $1, %bl
+	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
+	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
+	// .LBB68_19:
+	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
+	// .LBB68_20:
+	WORD $0xf631 // xorl %esi, %esi
+	// .LBB68_21:
+	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
+	// .LBB68_22:
+	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
+	LONG $0x1258eac5 // vaddss (%rdx), %xmm2, %xmm2
+	LONG $0x187de2c4; BYTE $0xd2 // vbroadcastss %xmm2, %ymm2
+	LONG $0xc95decc5 // vminps %ymm1, %ymm2, %ymm1
+	QUAD $0x0006d41d187de2c4; BYTE $0x00 // vbroadcastss .LCPI68_0(%rip), %ymm3
+	LONG $0xd357ecc5 // vxorps %ymm3, %ymm2, %ymm2
+	LONG $0xc95fecc5 // vmaxps %ymm1, %ymm2, %ymm1
+	LONG $0x187de2c4; WORD $0x0452 // vbroadcastss 4(%rdx), %ymm2
+	LONG $0xc959ecc5 // vmulps %ymm1, %ymm2, %ymm1
+	LONG $0x187de2c4; WORD $0x0852 // vbroadcastss 8(%rdx), %ymm2
+	LONG $0xd259fcc5 // vmulps %ymm2, %ymm0, %ymm2
+	LONG $0xc958ecc5 // vaddps %ymm1, %ymm2, %ymm1
+	LONG $0x687f8b4c // movq 104(%rdi), %r15
+	LONG $0xd128fcc5 // vmovaps %ymm1, %ymm2
+	WORD $0x854d; BYTE $0xff // testq %r15, %r15
+	LONG $0x0107840f; WORD $0x0000 // je .LBB68_43
+	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
+	LONG $0x04bd840f; WORD $0x0000 // je .LBB68_122
+	LONG $0x107ac1c4; WORD $0x8f14 // vmovss (%r15,%rcx,4), %xmm2
+	WORD $0xdb84 // testb %bl, %bl
+	WORD $0x0e74 // je .LBB68_26
+	// .LBB68_25:
+	QUAD $0x10048f5c2169c3c4 // vinsertps $16, 4(%r15,%rcx,4), %xmm2, %xmm3
+	LONG $0x0c6de3c4; WORD $0x0fd3 // vblendps $15, %ymm3, %ymm2, %ymm2
+	// .LBB68_26:
+	WORD $0x8445; BYTE $0xf6 // testb %r14b, %r14b
+	WORD $0x2c74 // je .LBB68_27
+	QUAD $0x20088f5c2169c3c4 // vinsertps $32, 8(%r15,%rcx,4), %xmm2, %xmm3
+	LONG $0x0c6de3c4; WORD $0x0fd3 // vblendps $15, %ymm3, %ymm2, %ymm2
+	WORD $0x8445; BYTE $0xd2 // testb %r10b, %r10b
+	WORD $0x1e75 // jne .LBB68_102
+	// .LBB68_28:
+	WORD $0x8440; BYTE $0xf6 // testb %sil, %sil
+	WORD $0x2c74 // je .LBB68_29
+	// .LBB68_103:
+	LONG $0x187dc2c4; WORD $0x8f5c; BYTE $0x10 // vbroadcastss 16(%r15,%rcx,4), %ymm3
+	LONG $0x0c6de3c4; WORD $0x10d3 // vblendps $16, %ymm3, %ymm2, %ymm2
+	WORD $0x8445; BYTE $0xc0 // testb %r8b, %r8b
+	WORD $0x1f75 // jne .LBB68_30
+	WORD $0x2aeb // jmp .LBB68_31
+	// .LBB68_27:
+	WORD $0x8445; BYTE $0xd2 // testb %r10b, %r10b
+	WORD $0xe274 // je .LBB68_28
+	// .LBB68_102:
+	QUAD $0x300c8f5c2169c3c4 // vinsertps $48, 12(%r15,%rcx,4), %xmm2, %xmm3
+	LONG $0x0c6de3c4; WORD $0x0fd3 // vblendps $15, %ymm3, %ymm2, %ymm2
+	WORD $0x8440; BYTE $0xf6 // testb %sil, %sil
+	WORD $0xd475 // jne .LBB68_103
+	// .LBB68_29:
+	WORD $0x8445; BYTE $0xc0 // testb %r8b, %r8b
+	WORD $0x0d74 // je .LBB68_31
+	// .LBB68_30:
+	LONG $0x187dc2c4; WORD $0x8f5c; BYTE $0x14 // vbroadcastss 20(%r15,%rcx,4), %ymm3
+	LONG $0x0c6de3c4; WORD $0x20d3 // vblendps $32, %ymm3, %ymm2, %ymm2
+	// .LBB68_31:
+	LONG $0x5a10fac5; BYTE $0x14 // vmovss 20(%rdx), %xmm3
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	WORD $0x0d74 // je .LBB68_33
+	LONG $0x187dc2c4; WORD $0x8f64; BYTE $0x18 // vbroadcastss 24(%r15,%rcx,4), %ymm4
+	LONG $0x0c6de3c4; WORD $0x40d4 // vblendps $64, %ymm4, %ymm2, %ymm2
+	// .LBB68_33:
+	LONG $0x187de2c4; BYTE $0xdb // vbroadcastss %xmm3, %ymm3
+	LONG $0x187de2c4; WORD $0x1862 // vbroadcastss 24(%rdx), %ymm4
+	LONG $0xd259e4c5 // vmulps %ymm2, %ymm3, %ymm2
+	LONG $0xdc59f4c5 // vmulps %ymm4, %ymm1, %ymm3
+	LONG $0xd358ecc5 // vaddps %ymm3, %ymm2, %ymm2
+	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
+	WORD $0x0674 // je .LBB68_35
+	LONG $0x117ac1c4; WORD $0x8f14 // vmovss %xmm2, (%r15,%rcx,4)
+	// .LBB68_35:
+	WORD $0xdb84 // testb %bl, %bl
+	LONG $0x00a9840f; WORD $0x0000 // je .LBB68_36
+	QUAD $0x01048f541779c3c4 // vextractps $1, %xmm2, 4(%r15,%rcx,4)
+	WORD $0x8445; BYTE $0xf6 // testb %r14b, %r14b
+	LONG $0x00a1850f; WORD $0x0000 // jne .LBB68_105
+	// .LBB68_37:
+	WORD $0x8445; BYTE $0xd2 // testb %r10b, %r10b
+	WORD $0x0874 // je .LBB68_39
+	// .LBB68_38:
+	QUAD $0x030c8f541779c3c4 // vextractps $3, %xmm2, 12(%r15,%rcx,4)
+	// .LBB68_39:
+	LONG $0x197de3c4; WORD $0x01d3 // vextractf128 $1, %ymm2, %xmm3
+	WORD $0x8440; BYTE $0xf6 // testb %sil, %sil
+	LONG $0x009b840f; WORD $0x0000 // je .LBB68_40
+	LONG $0x117ac1c4; WORD $0x8f5c; BYTE $0x10 // vmovss %xmm3, 16(%r15,%rcx,4)
+	WORD $0x8445; BYTE $0xc0 // testb %r8b, %r8b
+	LONG $0x0094850f; WORD $0x0000 // jne .LBB68_107
+	// .LBB68_41:
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	WORD $0x0874 // je .LBB68_43
+	// .LBB68_42:
+	QUAD $0x02188f5c1779c3c4 // vextractps $2, %xmm3, 24(%r15,%rcx,4)
+	// .LBB68_43:
+	LONG $0x707f8b4c // movq 112(%rdi), %r15
+	WORD $0x854d; BYTE $0xff // testq %r15, %r15
+	LONG $0x016f840f; WORD $0x0000 // je .LBB68_65
+	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
+	LONG $0x03ba840f; WORD $0x0000 // je .LBB68_123
+	LONG $0x107ac1c4; WORD $0x8f1c // vmovss (%r15,%rcx,4), %xmm3
+	WORD $0xdb84 // testb %bl, %bl
+	WORD $0x0e74 // je .LBB68_47
+	// .LBB68_46:
+	QUAD $0x10048f642161c3c4 // vinsertps $16, 4(%r15,%rcx,4), %xmm3, %xmm4
+	LONG $0x0c65e3c4; WORD $0x0fdc // vblendps $15, %ymm4, %ymm3, %ymm3
+	// .LBB68_47:
+	WORD $0x8445; BYTE $0xf6 // testb %r14b, %r14b
+	WORD $0x6a74 // je .LBB68_48
+	QUAD $0x20088f642161c3c4 // vinsertps $32, 8(%r15,%rcx,4), %xmm3, %xmm4
+	LONG $0x0c65e3c4; WORD $0x0fdc // vblendps $15, %ymm4, %ymm3, %ymm3
+	WORD $0x8445; BYTE $0xd2 // testb %r10b, %r10b
+	WORD $0x5c75 // jne .LBB68_109
+	// .LBB68_49:
+	WORD $0x8440; BYTE $0xf6 // testb %sil, %sil
+	WORD $0x6a74 // je .LBB68_50
+	// .LBB68_110:
+	LONG $0x187dc2c4; WORD $0x8f64; BYTE $0x10 // vbroadcastss 16(%r15,%rcx,4), %ymm4
+	LONG $0x0c65e3c4; WORD $0x10dc // vblendps $16, %ymm4, %ymm3, %ymm3
+	WORD $0x8445; BYTE $0xc0 // testb %r8b, %r8b
+	WORD $0x5d75 // jne .LBB68_51
+	WORD $0x68eb // jmp .LBB68_52
+	// .LBB68_36:
+	WORD $0x8445; BYTE $0xf6 // testb %r14b, %r14b
+	LONG $0xff5f840f; WORD $0xffff // je .LBB68_37
+	// .LBB68_105:
+	QUAD $0x02088f541779c3c4 // vextractps $2, %xmm2, 8(%r15,%rcx,4)
+	WORD $0x8445; BYTE $0xd2 // testb %r10b, %r10b
+	LONG $0xff53850f; WORD $0xffff // jne .LBB68_38
+	LONG $0xffff56e9; BYTE $0xff // jmp .LBB68_39
+	// .LBB68_40:
+	WORD $0x8445; BYTE $0xc0 // testb %r8b, %r8b
+	LONG $0xff6c840f; WORD $0xffff // je .LBB68_41
+	// .LBB68_107:
+	QUAD $0x01148f5c1779c3c4 // vextractps $1, %xmm3, 20(%r15,%rcx,4)
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	LONG $0xff60850f; WORD $0xffff // jne .LBB68_42
+	LONG $0xffff63e9; BYTE $0xff // jmp .LBB68_43
+	// .LBB68_48:
+	WORD $0x8445; BYTE $0xd2 // testb %r10b, %r10b
+	WORD $0xa474 // je .LBB68_49
+	// .LBB68_109:
+	QUAD $0x300c8f642161c3c4 // vinsertps $48, 12(%r15,%rcx,4), %xmm3, %xmm4
+	LONG $0x0c65e3c4; WORD $0x0fdc // vblendps $15, %ymm4, %ymm3, %ymm3
+	WORD $0x8440; BYTE $0xf6 // testb %sil, %sil
+	WORD $0x9675 // jne .LBB68_110
+	// .LBB68_50:
+	WORD $0x8445; BYTE $0xc0 // testb %r8b, %r8b
+	WORD $0x0d74 // je .LBB68_52
+	// .LBB68_51:
+	LONG $0x187dc2c4; WORD $0x8f64; BYTE $0x14 // vbroadcastss 20(%r15,%rcx,4), %ymm4
+	LONG $0x0c65e3c4; WORD $0x20dc // vblendps $32, %ymm4, %ymm3, %ymm3
+	// .LBB68_52:
+	LONG $0x6210fac5; BYTE $0x1c // vmovss 28(%rdx), %xmm4
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	WORD $0x0d74 // je .LBB68_54
+	LONG $0x187dc2c4; WORD $0x8f6c; BYTE $0x18 // vbroadcastss 24(%r15,%rcx,4), %ymm5
+	LONG $0x0c65e3c4; WORD $0x40dd // vblendps $64, %ymm5, %ymm3, %ymm3
+	// .LBB68_54:
+	LONG $0x187de2c4; BYTE $0xe4 // vbroadcastss %xmm4, %ymm4
+	LONG $0xdb59dcc5 // vmulps %ymm3, %ymm4, %ymm3
+	LONG $0x187de2c4; WORD $0x2062 // vbroadcastss 32(%rdx), %ymm4
+	LONG $0xc959f4c5 // vmulps %ymm1, %ymm1, %ymm1
+	LONG $0xcc59f4c5 // vmulps %ymm4, %ymm1, %ymm1
+	LONG $0xc958e4c5 // vaddps %ymm1, %ymm3, %ymm1
+	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
+	WORD $0x0674 // je .LBB68_56
+	LONG $0x117ac1c4; WORD $0x8f0c // vmovss %xmm1, (%r15,%rcx,4)
+	// .LBB68_56:
+	WORD $0xdb84 // testb %bl, %bl
+	LONG $0x0198840f; WORD $0x0000 // je .LBB68_57
+	QUAD $0x01048f4c1779c3c4 // vextractps $1, %xmm1, 4(%r15,%rcx,4)
+	WORD $0x8445; BYTE $0xf6 // testb %r14b, %r14b
+	LONG $0x0190850f; WORD $0x0000 // jne .LBB68_112
+	// .LBB68_58:
+	WORD $0x8445; BYTE $0xd2 // testb %r10b, %r10b
+	WORD $0x0874 // je .LBB68_60
+	// .LBB68_59:
+	QUAD $0x030c8f4c1779c3c4 // vextractps $3, %xmm1, 12(%r15,%rcx,4)
+	// .LBB68_60:
+	LONG $0x197de3c4; WORD $0x01cb // vextractf128 $1, %ymm1, %xmm3
+	WORD $0x8440; BYTE $0xf6 // testb %sil, %sil
+	LONG $0x018a840f; WORD $0x0000 // je .LBB68_61
+	LONG $0x117ac1c4; WORD $0x8f5c; BYTE $0x10 // vmovss %xmm3, 16(%r15,%rcx,4)
+	WORD $0x8445; BYTE $0xc0 // testb %r8b, %r8b
+	LONG $0x0183850f; WORD $0x0000 // jne .LBB68_114
+	// .LBB68_62:
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	WORD $0x0874 // je .LBB68_64
+	// .LBB68_63:
+	QUAD $0x02188f5c1779c3c4 // vextractps $2, %xmm3, 24(%r15,%rcx,4)
+	// .LBB68_64:
+	LONG $0x187de2c4; WORD $0x245a // vbroadcastss 36(%rdx), %ymm3
+	LONG $0x187de2c4; WORD $0x2862 // vbroadcastss 40(%rdx), %ymm4
+	LONG $0xcc59f4c5 // vmulps %ymm4, %ymm1, %ymm1
+	LONG $0xc951fcc5 // vsqrtps %ymm1, %ymm1
+	LONG $0xd359ecc5 // vmulps %ymm3, %ymm2, %ymm2
+	LONG $0x187de2c4; WORD $0x2c5a // vbroadcastss 44(%rdx), %ymm3
+	LONG $0xc958e4c5 // vaddps %ymm1, %ymm3, %ymm1
+	LONG $0xd15eecc5 // vdivps %ymm1, %ymm2, %ymm2
+	// .LBB68_65:
+	LONG $0x187de2c4; WORD $0x104a // vbroadcastss 16(%rdx), %ymm1
+	LONG $0x187de2c4; WORD $0x0c5a // vbroadcastss 12(%rdx), %ymm3
+	LONG $0xdb59fcc5 // vmulps %ymm3, %ymm0, %ymm3
+	LONG $0xd358ecc5 // vaddps %ymm3, %ymm2, %ymm2
+	LONG $0xca59f4c5 // vmulps %ymm2, %ymm1, %ymm1
+	LONG $0xc15cfcc5 // vsubps %ymm1, %ymm0, %ymm0
+	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
+	WORD $0x0674 // je .LBB68_67
+	LONG $0x117ac1c4; WORD $0x8904 // vmovss %xmm0, (%r9,%rcx,4)
+	// .LBB68_67:
+	WORD $0xdb84 // testb %bl, %bl
+	LONG $0x00bb840f; WORD $0x0000 // je .LBB68_68
+	QUAD $0x010489441779c3c4 // vextractps $1, %xmm0, 4(%r9,%rcx,4)
+	WORD $0x8445; BYTE $0xf6 // testb %r14b, %r14b
+	LONG $0x00b3850f; WORD $0x0000 // jne .LBB68_98
+	// .LBB68_69:
+	WORD $0x8445; BYTE $0xd2 // testb %r10b, %r10b
+	WORD $0x0874 // je .LBB68_71
+	// .LBB68_70:
+	QUAD $0x030c89441779c3c4 // vextractps $3, %xmm0, 12(%r9,%rcx,4)
+	// .LBB68_71:
+	LONG $0x197de3c4; WORD $0x01c1 // vextractf128 $1, %ymm0, %xmm1
+	WORD $0x8440; BYTE $0xf6 // testb %sil, %sil
+	LONG $0x00ad840f; WORD $0x0000 // je .LBB68_72
+	LONG $0x117ac1c4; WORD $0x894c; BYTE $0x10 // vmovss %xmm1, 16(%r9,%rcx,4)
+	WORD $0x8445; BYTE $0xc0 // testb %r8b, %r8b
+	LONG $0x00a6850f; WORD $0x0000 // jne .LBB68_100
+	// .LBB68_73:
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	WORD $0x0874 // je .LBB68_75
+	// .LBB68_74:
+	QUAD $0x0218894c1779c3c4 // vextractps $2, %xmm1, 24(%r9,%rcx,4)
+	// .LBB68_75:
+	LONG $0x187f8b48 // movq 24(%rdi), %rdi
+	WORD $0x8548; BYTE $0xff // testq %rdi, %rdi
+	LONG $0x018b840f; WORD $0x0000 // je .LBB68_96
+	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
+	LONG $0x01d6840f; WORD $0x0000 // je .LBB68_124
+	LONG $0x0c10fac5; BYTE $0x8f // vmovss (%rdi,%rcx,4), %xmm1
+	WORD $0xdb84 // testb %bl, %bl
+	WORD $0x0e74 // je .LBB68_79
+	// .LBB68_78:
+	QUAD $0x10048f542171e3c4 // vinsertps $16, 4(%rdi,%rcx,4), %xmm1, %xmm2
+	LONG $0x0c75e3c4; WORD $0x0fca // vblendps $15, %ymm2, %ymm1, %ymm1
+	// .LBB68_79:
+	WORD $0x8445; BYTE $0xf6 // testb %r14b, %r14b
+	LONG $0x00b7840f; WORD $0x0000 // je .LBB68_80
+	QUAD $0x20088f542171e3c4 // vinsertps $32, 8(%rdi,%rcx,4), %xmm1, %xmm2
+	LONG $0x0c75e3c4; WORD $0x0fca // vblendps $15, %ymm2, %ymm1, %ymm1
+	WORD $0x8445; BYTE $0xd2 // testb %r10b, %r10b
+	LONG $0x00a9850f; WORD $0x0000 // jne .LBB68_116
+	// .LBB68_81:
+	WORD $0x8440; BYTE $0xf6 // testb %sil, %sil
+	LONG $0x00b7840f; WORD $0x0000 // je .LBB68_82
+	// .LBB68_117:
+	LONG $0x187de2c4; WORD $0x8f54; BYTE $0x10 // vbroadcastss 16(%rdi,%rcx,4), %ymm2
+	LONG $0x0c75e3c4; WORD $0x10ca // vblendps $16, %ymm2, %ymm1, %ymm1
+	WORD $0x8445; BYTE $0xc0 // testb %r8b, %r8b
+	LONG $0x00a6850f; WORD $0x0000 // jne .LBB68_83
+	LONG $0x0000aee9; BYTE $0x00 // jmp .LBB68_84
+	// .LBB68_68:
+	WORD $0x8445; BYTE $0xf6 // testb %r14b, %r14b
+	LONG $0xff4d840f; WORD $0xffff // je .LBB68_69
+	// .LBB68_98:
+	QUAD $0x020889441779c3c4 // vextractps $2, %xmm0, 8(%r9,%rcx,4)
+	WORD $0x8445; BYTE $0xd2 // testb %r10b, %r10b
+	LONG $0xff41850f; WORD $0xffff // jne .LBB68_70
+	LONG $0xffff44e9; BYTE $0xff // jmp .LBB68_71
+	// .LBB68_72:
+	WORD $0x8445; BYTE $0xc0 // testb %r8b, %r8b
+	LONG $0xff5a840f; WORD $0xffff // je .LBB68_73
+	// .LBB68_100:
+	QUAD $0x0114894c1779c3c4 // vextractps $1, %xmm1, 20(%r9,%rcx,4)
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	LONG $0xff4e850f; WORD $0xffff // jne .LBB68_74
+	LONG $0xffff51e9; BYTE $0xff // jmp .LBB68_75
+	// .LBB68_57:
+	WORD $0x8445; BYTE $0xf6 // testb %r14b, %r14b
+	LONG $0xfe70840f; WORD $0xffff // je .LBB68_58
+	// .LBB68_112:
+	QUAD $0x02088f4c1779c3c4 // vextractps $2, %xmm1, 8(%r15,%rcx,4)
+	WORD $0x8445; BYTE $0xd2 // testb %r10b, %r10b
+	LONG $0xfe64850f; WORD $0xffff // jne .LBB68_59
+	LONG $0xfffe67e9; BYTE $0xff // jmp .LBB68_60
+	// .LBB68_61:
+	WORD $0x8445; BYTE $0xc0 // testb %r8b, %r8b
+	LONG $0xfe7d840f; WORD $0xffff // je .LBB68_62
+	// .LBB68_114:
+	QUAD $0x01148f5c1779c3c4 // vextractps $1, %xmm3, 20(%r15,%rcx,4)
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	LONG $0xfe71850f; WORD $0xffff // jne .LBB68_63
+	LONG $0xfffe74e9; BYTE $0xff // jmp .LBB68_64
+	// .LBB68_80:
+	WORD $0x8445; BYTE $0xd2 // testb %r10b, %r10b
+	LONG $0xff57840f; WORD $0xffff // je .LBB68_81
+	// .LBB68_116:
+	QUAD $0x300c8f542171e3c4 // vinsertps $48, 12(%rdi,%rcx,4), %xmm1, %xmm2
+	LONG $0x0c75e3c4; WORD $0x0fca // vblendps $15, %ymm2, %ymm1, %ymm1
+	WORD $0x8440; BYTE $0xf6 // testb %sil, %sil
+	LONG $0xff49850f; WORD $0xffff // jne .LBB68_117
+	// .LBB68_82:
+	WORD $0x8445; BYTE $0xc0 // testb %r8b, %r8b
+	WORD $0x0d74 // je .LBB68_84
+	// .LBB68_83:
+	LONG $0x187de2c4; WORD $0x8f54; BYTE $0x14 // vbroadcastss 20(%rdi,%rcx,4), %ymm2
+	LONG $0x0c75e3c4; WORD $0x20ca // vblendps $32, %ymm2, %ymm1, %ymm1
+	// .LBB68_84:
+	LONG $0x5210fac5; BYTE $0x30 // vmovss 48(%rdx), %xmm2
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	WORD $0x0d74 // je .LBB68_86
+	LONG $0x187de2c4; WORD $0x8f5c; BYTE $0x18 // vbroadcastss 24(%rdi,%rcx,4), %ymm3
+	LONG $0x0c75e3c4; WORD $0x40cb // vblendps $64, %ymm3, %ymm1, %ymm1
+	// .LBB68_86:
+	LONG $0x187de2c4; BYTE $0xd2 // vbroadcastss %xmm2, %ymm2
+	LONG $0x187de2c4; WORD $0x345a // vbroadcastss 52(%rdx), %ymm3
+	LONG $0xc959ecc5 // vmulps %ymm1, %ymm2, %ymm1
+	LONG $0xc359fcc5 // vmulps %ymm3, %ymm0, %ymm0
+	LONG $0xc058f4c5 // vaddps %ymm0, %ymm1, %ymm0
+	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
+	WORD $0x0574 // je .LBB68_88
+	LONG $0x0411fac5; BYTE $0x8f // vmovss %xmm0, (%rdi,%rcx,4)
+	// .LBB68_88:
+	WORD $0xdb84 // testb %bl, %bl
+	WORD $0x4774 // je .LBB68_89
+	QUAD $0x01048f441779e3c4 // vextractps $1, %xmm0, 4(%rdi,%rcx,4)
+	WORD $0x8445; BYTE $0xf6 // testb %r14b, %r14b
+	WORD $0x3f75 // jne .LBB68_119
+	// .LBB68_90:
+	WORD $0x8445; BYTE $0xd2 // testb %r10b, %r10b
+	WORD $0x0874 // je .LBB68_92
+	// .LBB68_91:
+	QUAD $0x030c8f441779e3c4 // vextractps $3, %xmm0, 12(%rdi,%rcx,4)
+	// .LBB68_92:
+	LONG $0x197de3c4; WORD $0x01c0 // vextractf128 $1, %ymm0, %xmm0
+	WORD $0x8440; BYTE $0xf6 // testb %sil, %sil
+	WORD $0x3674 // je .LBB68_93
+	LONG $0x4411fac5; WORD $0x108f // vmovss %xmm0, 16(%rdi,%rcx,4)
+	WORD $0x8445; BYTE $0xc0 // testb %r8b, %r8b
+	WORD $0x3075 // jne .LBB68_121
+	// .LBB68_94:
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	WORD $0x0874 // je .LBB68_96
+	// .LBB68_95:
+	QUAD $0x02188f441779e3c4 // vextractps $2, %xmm0, 24(%rdi,%rcx,4)
+	// .LBB68_96:
+	BYTE $0x5b // popq %rbx
+	WORD $0x5e41 // popq %r14
+	WORD $0x5f41 // popq %r15
+	BYTE $0x5d // popq %rbp
+	WORD $0xf8c5; BYTE $0x77 // vzeroupper
+	BYTE $0xc3 // retq
+	// .LBB68_89:
+	WORD $0x8445; BYTE $0xf6 // testb %r14b, %r14b
+	WORD $0xc174 // je .LBB68_90
+	// .LBB68_119:
+	QUAD $0x02088f441779e3c4 // vextractps $2, %xmm0, 8(%rdi,%rcx,4)
+	WORD $0x8445; BYTE $0xd2 // testb %r10b, %r10b
+	WORD $0xb975 // jne .LBB68_91
+	WORD $0xbfeb // jmp .LBB68_92
+	// .LBB68_93:
+	WORD $0x8445; BYTE $0xc0 // testb %r8b, %r8b
+	WORD $0xd074 // je .LBB68_94
+	// .LBB68_121:
+	QUAD $0x01148f441779e3c4 // vextractps $1, %xmm0, 20(%rdi,%rcx,4)
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	WORD $0xc875 // jne .LBB68_95
+	WORD $0xceeb // jmp .LBB68_96
+	// .LBB68_122:
+	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
+	WORD $0xdb84 // testb %bl, %bl
+	LONG $0xfb41850f; WORD $0xffff // jne .LBB68_25
+	LONG $0xfffb4ae9; BYTE $0xff // jmp .LBB68_26
+	// .LBB68_123:
+	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
+	WORD $0xdb84 // testb %bl, %bl
+	LONG $0xfc44850f; WORD $0xffff // jne .LBB68_46
+	LONG $0xfffc4de9; BYTE $0xff // jmp .LBB68_47
+	// .LBB68_124:
+	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
+	WORD $0xdb84 // testb %bl, %bl
+	LONG $0xfe27850f; WORD $0xffff // jne .LBB68_78
+	LONG $0xfffe30e9; BYTE $0xff // jmp .LBB68_79
+	// .LBB68_125:
+	QUAD $0x300c894c2179c3c4 // vinsertps $48, 12(%r9,%rcx,4), %xmm0, %xmm1
+	LONG $0x0c7de3c4; WORD $0x0fc1 // vblendps $15, %ymm1, %ymm0, %ymm0
+	LONG $0x05f88348 // cmpq $5, %rax
+	LONG $0xc6930f40 // setae %sil
+	WORD $0x1272 // jb .LBB68_127
+	LONG $0x187dc2c4; WORD $0x894c; BYTE $0x10 // vbroadcastss 16(%r9,%rcx,4), %ymm1
+	LONG $0x0c7de3c4; WORD $0x10c1 // vblendps $16, %ymm1, %ymm0, %ymm0
+	WORD $0xf883; BYTE $0x05 // cmpl $5, %eax
+	WORD $0x7375 // jne .LBB68_136
+	// .LBB68_127:
+	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
+	// .LBB68_128:
+	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
+	// .LBB68_129:
+	LONG $0x105f8b48 // movq 16(%rdi), %rbx
+	LONG $0x0c10f8c5; BYTE $0x8b // vmovups (%rbx,%rcx,4), %xmm1
+	WORD $0xf883; BYTE $0x05 // cmpl $5, %eax
+	WORD $0x0d72 // jb .LBB68_131
+	LONG $0x187de2c4; WORD $0x8b54; BYTE $0x10 // vbroadcastss 16(%rbx,%rcx,4), %ymm2
+	LONG $0x0c75e3c4; WORD $0x10ca // vblendps $16, %ymm2, %ymm1, %ymm1
+	// .LBB68_131:
+	WORD $0x8445; BYTE $0xc0 // testb %r8b, %r8b
+	WORD $0x2574 // je .LBB68_134
+	LONG $0x187de2c4; WORD $0x8b54; BYTE $0x14 // vbroadcastss 20(%rbx,%rcx,4), %ymm2
+	LONG $0x0c75e3c4; WORD $0x20ca // vblendps $32, %ymm2, %ymm1, %ymm1
+	WORD $0xb041; BYTE $0x01 // movb $1, %r8b
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	WORD $0x1b75 // jne .LBB68_135
+	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
+	WORD $0xb241; BYTE $0x01 // movb $1, %r10b
+	WORD $0x01b3 // movb $1, %bl
+	WORD $0xb641; BYTE $0x01 // movb $1, %r14b
+	LONG $0xfffa47e9; BYTE $0xff // jmp .LBB68_22
+	// .LBB68_134:
+	WORD $0xb241; BYTE $0x01 // movb $1, %r10b
+	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	WORD $0x4774 // je .LBB68_138
+	// .LBB68_135:
+	LONG $0x187de2c4; WORD $0x8b54; BYTE $0x18 // vbroadcastss 24(%rbx,%rcx,4), %ymm2
+	LONG $0x0c75e3c4; WORD $0x40ca // vblendps $64, %ymm2, %ymm1, %ymm1
+	WORD $0xb241; BYTE $0x01 // movb $1, %r10b
+	WORD $0x01b3 // movb $1, %bl
+	WORD $0xb641; BYTE $0x01 // movb $1, %r14b
+	WORD $0xb341; BYTE $0x01 // movb $1, %r11b
+	LONG $0xfffa1fe9; BYTE $0xff // jmp .LBB68_22
+	// .LBB68_136:
+	LONG $0x187dc2c4; WORD $0x894c; BYTE $0x14 // vbroadcastss 20(%r9,%rcx,4), %ymm1
+	LONG $0x0c7de3c4; WORD $0x20c1 // vblendps $32, %ymm1, %ymm0, %ymm0
+	WORD $0xf883; BYTE $0x07 // cmpl $7, %eax
+	WORD $0x2275 // jne .LBB68_139
+	LONG $0x187dc2c4; WORD $0x894c; BYTE $0x18 // vbroadcastss 24(%r9,%rcx,4), %ymm1
+	LONG $0x0c7de3c4; WORD $0x40c1 // vblendps $64, %ymm1, %ymm0, %ymm0
+	WORD $0xb041; BYTE $0x01 // movb $1, %r8b
+	WORD $0xb341; BYTE $0x01 // movb $1, %r11b
+	LONG $0xffff69e9; BYTE $0xff // jmp .LBB68_129
+	// .LBB68_138:
+	WORD $0x01b3 // movb $1, %bl
+	WORD $0xb641; BYTE $0x01 // movb $1, %r14b
+	LONG $0xfff9e8e9; BYTE $0xff // jmp .LBB68_21
+	// .LBB68_139:
+	WORD $0xb041; BYTE $0x01 // movb $1, %r8b
+	LONG $0xffff54e9; BYTE $0xff // jmp .LBB68_128
+
 	// Constants.
 	QUAD $0xcccccccccccccccc
 	QUAD $0xcccccccccccccccc
 	QUAD $0xcccccccccccccccc
 	QUAD $0xcccccccccccccccc
-	QUAD $0x007fffffc0cafb0d
-	QUAD $0x38e3b9a43df326b6
-	QUAD $0xbe7ffff73f800000
-	QUAD $0x2f800000c0000000
-	QUAD $0xff8000003baaee63
-	QUAD $0xbec093a2b94cab58
-	QUAD $0xb5bfbe8e3f3504f3
-	QUAD $0x3d2aaa784b800000
-	QUAD $0xbf800000c1f00000
-	QUAD $0x3e119983bdf1724d
-	QUAD $0x53000000b7f78937
-	QUAD $0xbdfda1eecb400000
-	QUAD $0x42fa23b041c00000
-	QUAD $0xc2200000be2aaaa3
-	QUAD $0x35bfbe8e3f000000
-	QUAD $0xb4c000003de71750
-	QUAD $0xff00000040000000
-	QUAD $0xbf0000003e4cd2a1
-	QUAD $0xbcdc10f3ba5ccf5b
-	QUAD $0x3d3727133f9075da
-	QUAD $0x800000003e095d4e
-	QUAD $0xc2a000003ab6a1c6
-	QUAD $0x408000007f7fffff
-	QUAD $0x422000007f800000
-	QUAD $0x3c0887ee3e2aaaab
-	QUAD $0x00000001be2ab170
-	QUAD $0x42b20000b70fea2e
-	QUAD $0xbfb8aa3b42d00000
-	QUAD $0x42ae0000c2ae0000
-	QUAD $0xb90b9ccc3f4c422a
-	QUAD $0x3e0375d430000000
-	QUAD $0x3c0883bf42b00000
-	QUAD $0x42a000003fb8aa3b
-	QUAD $0x39514e7b3dd85b84
-	QUAD $0x53000080bab60617
-	QUAD $0x3d8da1d5c2d00000
-	QUAD $0x7fffffff3f317200
-	QUAD $0x4b40000000800000
-	QUAD $0xbcbcf34d3d2aaaa5
-	QUAD $0x418aac043f22ab22
-	QUAD $0x3b4f7ed337ccf567
-	QUAD $0x3eaaaaa3bf317200
-	QUAD $0x36747aa37fc00000
-	QUAD $0x4b00000043b46ffc
-	QUAD $0xbc91a62633145c07
-	QUAD $0x00000000d2511f53
-	QUAD $0xbff921fb54442d18
-	QUAD $0xc010000000000000
-	QUAD $0x3fd0000000000000
-	QUAD $0xbff0000010000000
-	QUAD $0x00000000cd9e8d57
-	QUAD $0x3fe45f306dc9c883
-	QUAD $0x0000000900000008
-	QUAD $0x0000000b0000000a
-	QUAD $0x0000000d0000000c
-	QUAD $0x0000000f0000000e
-	QUAD $0x0000000100000000
-	QUAD $0x0000000300000002
-	QUAD $0x0000000500000004
-	QUAD $0x0000000700000006
+	QUAD $0xcccccccccccccccc
+	QUAD $0xcafb0dcccccccccc
+	QUAD $0xf326b6007fffffc0
+	QUAD $0x80000038e3b9a43d
+	QUAD $0x000000be7ffff73f
+	QUAD $0xaaee632f800000c0
+	QUAD $0x4cab58ff8000003b
+	QUAD $0x3504f3bec093a2b9
+	QUAD $0x800000b5bfbe8e3f
+	QUAD $0xf000003d2aaa784b
+	QUAD $0xf1724dbf800000c1
+	QUAD $0xf789373e119983bd
+	QUAD $0x40000053000000b7
+	QUAD $0xc00000bdfda1eecb
+	QUAD $0x2aaaa342fa23b041
+	QUAD $0x000000c2200000be
+	QUAD $0xe7175035bfbe8e3f
+	QUAD $0x000000b4c000003d
+	QUAD $0x4cd2a1ff00000040
+	QUAD $0x5ccf5bbf0000003e
+	QUAD $0x9075dabcdc10f3ba
+	QUAD $0x095d4e3d3727133f
+	QUAD $0xb6a1c6800000003e
+	QUAD $0x7fffffc2a000003a
+	QUAD $0x800000408000007f
+	QUAD $0x2aaaab422000007f
+	QUAD $0x2ab1703c0887ee3e
+	QUAD $0x0fea2e00000001be
+	QUAD $0xd0000042b20000b7
+	QUAD $0xae0000bfb8aa3b42
+	QUAD $0x4c422a42ae0000c2
+	QUAD $0x000000b90b9ccc3f
+	QUAD $0xb000003e0375d430
+	QUAD $0xb8aa3b3c0883bf42
+	QUAD $0xd85b8442a000003f
+	QUAD $0xb6061739514e7b3d
+	QUAD $0xd0000053000080ba
+	QUAD $0x3172003d8da1d5c2
+	QUAD $0x8000007fffffff3f
+	QUAD $0x2aaaa54b40000000
+	QUAD $0x22ab22bcbcf34d3d
+	QUAD $0xccf567418aac043f
+	QUAD $0x3172003b4f7ed337
+	QUAD $0xc000003eaaaaa3bf
+	QUAD $0xb46ffc36747aa37f
+	QUAD $0x145c074b00000043
+	QUAD $0x511f53bc91a62633
+	QUAD $0x442d1800000000d2
+	QUAD $0x000000bff921fb54
+	QUAD $0x000000c010000000
+	QUAD $0x0000003fd0000000
+	QUAD $0x9e8d57bff0000010
+	QUAD $0xc9c88300000000cd
+	QUAD $0x0000083fe45f306d
+	QUAD $0x00000a0000000900
+	QUAD $0x00000c0000000b00
+	QUAD $0x00000e0000000d00
+	QUAD $0x0000000000000f00
+	QUAD $0x0000020000000100
+	QUAD $0x0000040000000300
+	QUAD $0x0000060000000500
+	LONG $0x00000700; BYTE $0x00

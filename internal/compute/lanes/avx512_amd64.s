@@ -40,7 +40,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xea3a0518487df262; WORD $0x0000 // vbroadcastss .LCPI1_0(%rip), %zmm0
+	QUAD $0x0d3a0518487df262; WORD $0x0001 // vbroadcastss .LCPI1_0(%rip), %zmm0
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB1_2:
 	LONG $0x487cf162; WORD $0x0c57; BYTE $0x32 // vxorps (%rdx,%rsi), %zmm0, %zmm1
@@ -64,7 +64,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xea660518487df262; WORD $0x0000 // vbroadcastss .LCPI2_0(%rip), %zmm0
+	QUAD $0x0d660518487df262; WORD $0x0001 // vbroadcastss .LCPI2_0(%rip), %zmm0
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB2_2:
 	LONG $0x487cf162; WORD $0x0c54; BYTE $0x32 // vandps (%rdx,%rsi), %zmm0, %zmm1
@@ -111,7 +111,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xe8ce0518487df262; WORD $0x0000 // vbroadcastss .LCPI4_0(%rip), %zmm0
+	QUAD $0x0bce0518487df262; WORD $0x0001 // vbroadcastss .LCPI4_0(%rip), %zmm0
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB4_2:
 	LONG $0x487cf162; WORD $0x0c51; BYTE $0x32 // vsqrtps (%rdx,%rsi), %zmm1
@@ -136,21 +136,21 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xe9660518487df262; WORD $0x0000 // vbroadcastss .LCPI5_0(%rip), %zmm0
-	QUAD $0xe91c0d18487df262; WORD $0x0000 // vbroadcastss .LCPI5_1(%rip), %zmm1
-	QUAD $0xe89a1518487df262; WORD $0x0000 // vbroadcastss .LCPI5_2(%rip), %zmm2
-	QUAD $0xe9341d18487df262; WORD $0x0000 // vbroadcastss .LCPI5_3(%rip), %zmm3
-	QUAD $0xe96e2518487df262; WORD $0x0000 // vbroadcastss .LCPI5_4(%rip), %zmm4
-	QUAD $0xe85c2d18487df262; WORD $0x0000 // vbroadcastss .LCPI5_5(%rip), %zmm5
-	QUAD $0xe9223518487df262; WORD $0x0000 // vbroadcastss .LCPI5_6(%rip), %zmm6
-	QUAD $0xe8b43d18487df262; WORD $0x0000 // vbroadcastss .LCPI5_7(%rip), %zmm7
-	QUAD $0xe8c60518487d7262; WORD $0x0000 // vbroadcastss .LCPI5_8(%rip), %zmm8
-	QUAD $0xe83c0d18487d7262; WORD $0x0000 // vbroadcastss .LCPI5_9(%rip), %zmm9
-	QUAD $0xe8ae1518487d7262; WORD $0x0000 // vbroadcastss .LCPI5_10(%rip), %zmm10
-	QUAD $0xe8541d18487d7262; WORD $0x0000 // vbroadcastss .LCPI5_11(%rip), %zmm11
-	QUAD $0xe8562558487d7262; WORD $0x0000 // vpbroadcastd .LCPI5_12(%rip), %zmm12
-	QUAD $0xe7e82d18487d7262; WORD $0x0000 // vbroadcastss .LCPI5_13(%rip), %zmm13
-	QUAD $0xe7de3558487d7262; WORD $0x0000 // vpbroadcastd .LCPI5_13(%rip), %zmm14
+	QUAD $0x0c660518487df262; WORD $0x0001 // vbroadcastss .LCPI5_0(%rip), %zmm0
+	QUAD $0x0c1c0d18487df262; WORD $0x0001 // vbroadcastss .LCPI5_1(%rip), %zmm1
+	QUAD $0x0b9a1518487df262; WORD $0x0001 // vbroadcastss .LCPI5_2(%rip), %zmm2
+	QUAD $0x0c341d18487df262; WORD $0x0001 // vbroadcastss .LCPI5_3(%rip), %zmm3
+	QUAD $0x0c6e2518487df262; WORD $0x0001 // vbroadcastss .LCPI5_4(%rip), %zmm4
+	QUAD $0x0b5c2d18487df262; WORD $0x0001 // vbroadcastss .LCPI5_5(%rip), %zmm5
+	QUAD $0x0c223518487df262; WORD $0x0001 // vbroadcastss .LCPI5_6(%rip), %zmm6
+	QUAD $0x0bb43d18487df262; WORD $0x0001 // vbroadcastss .LCPI5_7(%rip), %zmm7
+	QUAD $0x0bc60518487d7262; WORD $0x0001 // vbroadcastss .LCPI5_8(%rip), %zmm8
+	QUAD $0x0b3c0d18487d7262; WORD $0x0001 // vbroadcastss .LCPI5_9(%rip), %zmm9
+	QUAD $0x0bae1518487d7262; WORD $0x0001 // vbroadcastss .LCPI5_10(%rip), %zmm10
+	QUAD $0x0b541d18487d7262; WORD $0x0001 // vbroadcastss .LCPI5_11(%rip), %zmm11
+	QUAD $0x0b562558487d7262; WORD $0x0001 // vpbroadcastd .LCPI5_12(%rip), %zmm12
+	QUAD $0x0ae82d18487d7262; WORD $0x0001 // vbroadcastss .LCPI5_13(%rip), %zmm13
+	QUAD $0x0ade3558487d7262; WORD $0x0001 // vpbroadcastd .LCPI5_13(%rip), %zmm14
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB5_2:
 	LONG $0x487c7162; WORD $0x3c5f; BYTE $0x32 // vmaxps (%rdx,%rsi), %zmm0, %zmm15
@@ -198,24 +198,24 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xe71a0518487df262; WORD $0x0000 // vbroadcastss .LCPI6_0(%rip), %zmm0
-	QUAD $0xe7cc0d18487df262; WORD $0x0000 // vbroadcastss .LCPI6_1(%rip), %zmm1
-	QUAD $0xe7be1518487df262; WORD $0x0000 // vbroadcastss .LCPI6_2(%rip), %zmm2
-	QUAD $0xe7101d18487df262; WORD $0x0000 // vbroadcastss .LCPI6_3(%rip), %zmm3
-	QUAD $0xe7ee2518487df262; WORD $0x0000 // vbroadcastss .LCPI6_4(%rip), %zmm4
-	QUAD $0xe6dc2d18487df262; WORD $0x0000 // vbroadcastss .LCPI6_5(%rip), %zmm5
-	QUAD $0xe73e3518487df262; WORD $0x0000 // vbroadcastss .LCPI6_6(%rip), %zmm6
-	QUAD $0xe7983d18487df262; WORD $0x0000 // vbroadcastss .LCPI6_7(%rip), %zmm7
-	QUAD $0xe7460518487d7262; WORD $0x0000 // vbroadcastss .LCPI6_8(%rip), %zmm8
-	QUAD $0xe6bc0d18487d7262; WORD $0x0000 // vbroadcastss .LCPI6_9(%rip), %zmm9
-	QUAD $0xe72e1518487d7262; WORD $0x0000 // vbroadcastss .LCPI6_10(%rip), %zmm10
-	QUAD $0xe6d41d18487d7262; WORD $0x0000 // vbroadcastss .LCPI6_11(%rip), %zmm11
-	QUAD $0xe6722558487d7262; WORD $0x0000 // vpbroadcastd .LCPI6_12(%rip), %zmm12
-	QUAD $0xe7642d18487d7262; WORD $0x0000 // vbroadcastss .LCPI6_13(%rip), %zmm13
-	QUAD $0xe71a3518487d7262; WORD $0x0000 // vbroadcastss .LCPI6_14(%rip), %zmm14
-	QUAD $0xe6b83d58487d7262; WORD $0x0000 // vpbroadcastd .LCPI6_15(%rip), %zmm15
-	QUAD $0xe64a0518487de262; WORD $0x0000 // vbroadcastss .LCPI6_12(%rip), %zmm16
-	QUAD $0xe6740d18487de262; WORD $0x0000 // vbroadcastss .LCPI6_16(%rip), %zmm17
+	QUAD $0x0a1a0518487df262; WORD $0x0001 // vbroadcastss .LCPI6_0(%rip), %zmm0
+	QUAD $0x0acc0d18487df262; WORD $0x0001 // vbroadcastss .LCPI6_1(%rip), %zmm1
+	QUAD $0x0abe1518487df262; WORD $0x0001 // vbroadcastss .LCPI6_2(%rip), %zmm2
+	QUAD $0x0a101d18487df262; WORD $0x0001 // vbroadcastss .LCPI6_3(%rip), %zmm3
+	QUAD $0x0aee2518487df262; WORD $0x0001 // vbroadcastss .LCPI6_4(%rip), %zmm4
+	QUAD $0x09dc2d18487df262; WORD $0x0001 // vbroadcastss .LCPI6_5(%rip), %zmm5
+	QUAD $0x0a3e3518487df262; WORD $0x0001 // vbroadcastss .LCPI6_6(%rip), %zmm6
+	QUAD $0x0a983d18487df262; WORD $0x0001 // vbroadcastss .LCPI6_7(%rip), %zmm7
+	QUAD $0x0a460518487d7262; WORD $0x0001 // vbroadcastss .LCPI6_8(%rip), %zmm8
+	QUAD $0x09bc0d18487d7262; WORD $0x0001 // vbroadcastss .LCPI6_9(%rip), %zmm9
+	QUAD $0x0a2e1518487d7262; WORD $0x0001 // vbroadcastss .LCPI6_10(%rip), %zmm10
+	QUAD $0x09d41d18487d7262; WORD $0x0001 // vbroadcastss .LCPI6_11(%rip), %zmm11
+	QUAD $0x09722558487d7262; WORD $0x0001 // vpbroadcastd .LCPI6_12(%rip), %zmm12
+	QUAD $0x0a642d18487d7262; WORD $0x0001 // vbroadcastss .LCPI6_13(%rip), %zmm13
+	QUAD $0x0a1a3518487d7262; WORD $0x0001 // vbroadcastss .LCPI6_14(%rip), %zmm14
+	QUAD $0x09b83d58487d7262; WORD $0x0001 // vpbroadcastd .LCPI6_15(%rip), %zmm15
+	QUAD $0x094a0518487de262; WORD $0x0001 // vbroadcastss .LCPI6_12(%rip), %zmm16
+	QUAD $0x09740d18487de262; WORD $0x0001 // vbroadcastss .LCPI6_16(%rip), %zmm17
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
 	// .LBB6_2:
 	LONG $0x487ce162; WORD $0x1428; BYTE $0x32 // vmovaps (%rdx,%rsi), %zmm18
@@ -284,32 +284,32 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
-	QUAD $0xe4e00558487df262; WORD $0x0000 // vpbroadcastd .LCPI7_0(%rip), %zmm0
-	QUAD $0xe55a0d58487df262; WORD $0x0000 // vpbroadcastd .LCPI7_1(%rip), %zmm1
-	QUAD $0xe5441558487df262; WORD $0x0000 // vpbroadcastd .LCPI7_2(%rip), %zmm2
+	QUAD $0x07e00558487df262; WORD $0x0001 // vpbroadcastd .LCPI7_0(%rip), %zmm0
+	QUAD $0x085a0d58487df262; WORD $0x0001 // vpbroadcastd .LCPI7_1(%rip), %zmm1
+	QUAD $0x08441558487df262; WORD $0x0001 // vpbroadcastd .LCPI7_2(%rip), %zmm2
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xe4d42518487df262; WORD $0x0000 // vbroadcastss .LCPI7_20(%rip), %zmm4
+	QUAD $0x07d42518487df262; WORD $0x0001 // vbroadcastss .LCPI7_20(%rip), %zmm4
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	QUAD $0xe48a3558487df262; WORD $0x0000 // vpbroadcastd .LCPI7_3(%rip), %zmm6
-	QUAD $0xe48c3d18487df262; WORD $0x0000 // vbroadcastss .LCPI7_21(%rip), %zmm7
-	QUAD $0xe47a0558487d7262; WORD $0x0000 // vpbroadcastd .LCPI7_4(%rip), %zmm8
-	QUAD $0xe4a00d58487d7262; WORD $0x0000 // vpbroadcastd .LCPI7_5(%rip), %zmm9
-	QUAD $0xe4aa1518487d7262; WORD $0x0000 // vbroadcastss .LCPI7_6(%rip), %zmm10
-	QUAD $0xe56c1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI7_7(%rip), %zmm11
-	QUAD $0xe49a2518487d7262; WORD $0x0000 // vbroadcastss .LCPI7_8(%rip), %zmm12
-	QUAD $0xe44c2d18487d7262; WORD $0x0000 // vbroadcastss .LCPI7_9(%rip), %zmm13
-	QUAD $0xe4963518487d7262; WORD $0x0000 // vbroadcastss .LCPI7_10(%rip), %zmm14
-	QUAD $0xe4803d18487d7262; WORD $0x0000 // vbroadcastss .LCPI7_11(%rip), %zmm15
-	QUAD $0xe4ea0518487de262; WORD $0x0000 // vbroadcastss .LCPI7_12(%rip), %zmm16
-	QUAD $0xe4a00d18487de262; WORD $0x0000 // vbroadcastss .LCPI7_13(%rip), %zmm17
-	QUAD $0xe42a1518487de262; WORD $0x0000 // vbroadcastss .LCPI7_14(%rip), %zmm18
-	QUAD $0xe54c1d18487de262; WORD $0x0000 // vbroadcastss .LCPI7_15(%rip), %zmm19
-	QUAD $0xe46e2518487de262; WORD $0x0000 // vbroadcastss .LCPI7_16(%rip), %zmm20
-	QUAD $0xe47c2d18487de262; WORD $0x0000 // vbroadcastss .LCPI7_17(%rip), %zmm21
-	QUAD $0xe5023518487de262; WORD $0x0000 // vbroadcastss .LCPI7_18(%rip), %zmm22
-	QUAD $0xe4943d18487de262; WORD $0x0000 // vbroadcastss .LCPI7_22(%rip), %zmm23
-	QUAD $0xe3fe0518487d6262; WORD $0x0000 // vbroadcastss .LCPI7_0(%rip), %zmm24
-	QUAD $0xe5140d18487d6262; WORD $0x0000 // vbroadcastss .LCPI7_23(%rip), %zmm25
+	QUAD $0x078a3558487df262; WORD $0x0001 // vpbroadcastd .LCPI7_3(%rip), %zmm6
+	QUAD $0x078c3d18487df262; WORD $0x0001 // vbroadcastss .LCPI7_21(%rip), %zmm7
+	QUAD $0x077a0558487d7262; WORD $0x0001 // vpbroadcastd .LCPI7_4(%rip), %zmm8
+	QUAD $0x07a00d58487d7262; WORD $0x0001 // vpbroadcastd .LCPI7_5(%rip), %zmm9
+	QUAD $0x07aa1518487d7262; WORD $0x0001 // vbroadcastss .LCPI7_6(%rip), %zmm10
+	QUAD $0x086c1d18487d7262; WORD $0x0001 // vbroadcastss .LCPI7_7(%rip), %zmm11
+	QUAD $0x079a2518487d7262; WORD $0x0001 // vbroadcastss .LCPI7_8(%rip), %zmm12
+	QUAD $0x074c2d18487d7262; WORD $0x0001 // vbroadcastss .LCPI7_9(%rip), %zmm13
+	QUAD $0x07963518487d7262; WORD $0x0001 // vbroadcastss .LCPI7_10(%rip), %zmm14
+	QUAD $0x07803d18487d7262; WORD $0x0001 // vbroadcastss .LCPI7_11(%rip), %zmm15
+	QUAD $0x07ea0518487de262; WORD $0x0001 // vbroadcastss .LCPI7_12(%rip), %zmm16
+	QUAD $0x07a00d18487de262; WORD $0x0001 // vbroadcastss .LCPI7_13(%rip), %zmm17
+	QUAD $0x072a1518487de262; WORD $0x0001 // vbroadcastss .LCPI7_14(%rip), %zmm18
+	QUAD $0x084c1d18487de262; WORD $0x0001 // vbroadcastss .LCPI7_15(%rip), %zmm19
+	QUAD $0x076e2518487de262; WORD $0x0001 // vbroadcastss .LCPI7_16(%rip), %zmm20
+	QUAD $0x077c2d18487de262; WORD $0x0001 // vbroadcastss .LCPI7_17(%rip), %zmm21
+	QUAD $0x08023518487de262; WORD $0x0001 // vbroadcastss .LCPI7_18(%rip), %zmm22
+	QUAD $0x07943d18487de262; WORD $0x0001 // vbroadcastss .LCPI7_22(%rip), %zmm23
+	QUAD $0x06fe0518487d6262; WORD $0x0001 // vbroadcastss .LCPI7_0(%rip), %zmm24
+	QUAD $0x08140d18487d6262; WORD $0x0001 // vbroadcastss .LCPI7_23(%rip), %zmm25
 	LONG $0x0000a0e9; BYTE $0x00 // jmp .LBB7_2
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB7_4:
@@ -348,7 +348,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x4025f262; WORD $0xc227 // vptestmd %zmm2, %zmm27, %k0
 	LONG $0xc098f8c5 // kortestw %k0, %k0
 	LONG $0xff3e840f; WORD $0xffff // je .LBB7_4
-	QUAD $0xe4130dc2502cf162; WORD $0x0000; BYTE $0x01 // vcmpltps .LCPI7_19(%rip){1to16}, %zmm26, %k1
+	QUAD $0x07130dc2502cf162; WORD $0x0001; BYTE $0x01 // vcmpltps .LCPI7_19(%rip){1to16}, %zmm26, %k1
 	LONG $0x487c0162; WORD $0xda28 // vmovaps %zmm26, %zmm27
 	LONG $0x412c6162; WORD $0xdc59 // vmulps %zmm4, %zmm26, %zmm27 {%k1}
 	LONG $0x40256162; WORD $0xdefe // vpaddd %zmm6, %zmm27, %zmm27
@@ -397,31 +397,31 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
-	QUAD $0xe20c0518487df262; WORD $0x0000 // vbroadcastss .LCPI8_0(%rip), %zmm0
-	QUAD $0xe30e0d18487df262; WORD $0x0000 // vbroadcastss .LCPI8_1(%rip), %zmm1
+	QUAD $0x050c0518487df262; WORD $0x0001 // vbroadcastss .LCPI8_0(%rip), %zmm0
+	QUAD $0x060e0d18487df262; WORD $0x0001 // vbroadcastss .LCPI8_1(%rip), %zmm1
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xe21e1518487df262; WORD $0x0000 // vbroadcastss .LCPI8_2(%rip), %zmm2
+	QUAD $0x051e1518487df262; WORD $0x0001 // vbroadcastss .LCPI8_2(%rip), %zmm2
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	QUAD $0xe1d42558487df262; WORD $0x0000 // vpbroadcastd .LCPI8_3(%rip), %zmm4
-	QUAD $0xe1d62d18487df262; WORD $0x0000 // vbroadcastss .LCPI8_4(%rip), %zmm5
-	QUAD $0xe1c43558487df262; WORD $0x0000 // vpbroadcastd .LCPI8_5(%rip), %zmm6
-	QUAD $0xe1ea3d58487df262; WORD $0x0000 // vpbroadcastd .LCPI8_6(%rip), %zmm7
-	QUAD $0xe1f40518487d7262; WORD $0x0000 // vbroadcastss .LCPI8_7(%rip), %zmm8
-	QUAD $0xe2b60d18487d7262; WORD $0x0000 // vbroadcastss .LCPI8_8(%rip), %zmm9
-	QUAD $0xe1e41518487d7262; WORD $0x0000 // vbroadcastss .LCPI8_9(%rip), %zmm10
-	QUAD $0xe1961d18487d7262; WORD $0x0000 // vbroadcastss .LCPI8_10(%rip), %zmm11
-	QUAD $0xe1e02518487d7262; WORD $0x0000 // vbroadcastss .LCPI8_11(%rip), %zmm12
-	QUAD $0xe1ca2d18487d7262; WORD $0x0000 // vbroadcastss .LCPI8_12(%rip), %zmm13
-	QUAD $0xe2343518487d7262; WORD $0x0000 // vbroadcastss .LCPI8_13(%rip), %zmm14
-	QUAD $0xe1ea3d18487d7262; WORD $0x0000 // vbroadcastss .LCPI8_14(%rip), %zmm15
-	QUAD $0xe1740518487de262; WORD $0x0000 // vbroadcastss .LCPI8_15(%rip), %zmm16
-	QUAD $0xe2960d18487de262; WORD $0x0000 // vbroadcastss .LCPI8_16(%rip), %zmm17
-	QUAD $0xe1b81518487de262; WORD $0x0000 // vbroadcastss .LCPI8_17(%rip), %zmm18
-	QUAD $0xe1c61d18487de262; WORD $0x0000 // vbroadcastss .LCPI8_18(%rip), %zmm19
-	QUAD $0xe24c2518487de262; WORD $0x0000 // vbroadcastss .LCPI8_19(%rip), %zmm20
-	QUAD $0xe1de2d18487de262; WORD $0x0000 // vbroadcastss .LCPI8_20(%rip), %zmm21
-	QUAD $0xe1483518487de262; WORD $0x0000 // vbroadcastss .LCPI8_21(%rip), %zmm22
-	QUAD $0xe25e3d18487de262; WORD $0x0000 // vbroadcastss .LCPI8_22(%rip), %zmm23
+	QUAD $0x04d42558487df262; WORD $0x0001 // vpbroadcastd .LCPI8_3(%rip), %zmm4
+	QUAD $0x04d62d18487df262; WORD $0x0001 // vbroadcastss .LCPI8_4(%rip), %zmm5
+	QUAD $0x04c43558487df262; WORD $0x0001 // vpbroadcastd .LCPI8_5(%rip), %zmm6
+	QUAD $0x04ea3d58487df262; WORD $0x0001 // vpbroadcastd .LCPI8_6(%rip), %zmm7
+	QUAD $0x04f40518487d7262; WORD $0x0001 // vbroadcastss .LCPI8_7(%rip), %zmm8
+	QUAD $0x05b60d18487d7262; WORD $0x0001 // vbroadcastss .LCPI8_8(%rip), %zmm9
+	QUAD $0x04e41518487d7262; WORD $0x0001 // vbroadcastss .LCPI8_9(%rip), %zmm10
+	QUAD $0x04961d18487d7262; WORD $0x0001 // vbroadcastss .LCPI8_10(%rip), %zmm11
+	QUAD $0x04e02518487d7262; WORD $0x0001 // vbroadcastss .LCPI8_11(%rip), %zmm12
+	QUAD $0x04ca2d18487d7262; WORD $0x0001 // vbroadcastss .LCPI8_12(%rip), %zmm13
+	QUAD $0x05343518487d7262; WORD $0x0001 // vbroadcastss .LCPI8_13(%rip), %zmm14
+	QUAD $0x04ea3d18487d7262; WORD $0x0001 // vbroadcastss .LCPI8_14(%rip), %zmm15
+	QUAD $0x04740518487de262; WORD $0x0001 // vbroadcastss .LCPI8_15(%rip), %zmm16
+	QUAD $0x05960d18487de262; WORD $0x0001 // vbroadcastss .LCPI8_16(%rip), %zmm17
+	QUAD $0x04b81518487de262; WORD $0x0001 // vbroadcastss .LCPI8_17(%rip), %zmm18
+	QUAD $0x04c61d18487de262; WORD $0x0001 // vbroadcastss .LCPI8_18(%rip), %zmm19
+	QUAD $0x054c2518487de262; WORD $0x0001 // vbroadcastss .LCPI8_19(%rip), %zmm20
+	QUAD $0x04de2d18487de262; WORD $0x0001 // vbroadcastss .LCPI8_20(%rip), %zmm21
+	QUAD $0x04483518487de262; WORD $0x0001 // vbroadcastss .LCPI8_21(%rip), %zmm22
+	QUAD $0x055e3d18487de262; WORD $0x0001 // vbroadcastss .LCPI8_22(%rip), %zmm23
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB8_2:
 	LONG $0x487c6162; WORD $0x0428; BYTE $0x32 // vmovaps (%rdx,%rsi), %zmm24
@@ -483,24 +483,24 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xe17e051948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_0(%rip), %zmm0
-	QUAD $0xe1340d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_1(%rip), %zmm1
-	QUAD $0xe11a151948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_2(%rip), %zmm2
-	QUAD $0xe1481d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_3(%rip), %zmm3
-	QUAD $0xdff62518487df262; WORD $0x0000 // vbroadcastss .LCPI9_4(%rip), %zmm4
-	QUAD $0xdfb82d18487df262; WORD $0x0000 // vbroadcastss .LCPI9_5(%rip), %zmm5
-	QUAD $0xe122351948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_6(%rip), %zmm6
-	QUAD $0xe1003d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI9_7(%rip), %zmm7
-	QUAD $0xe0aa0518487d7262; WORD $0x0000 // vbroadcastss .LCPI9_8(%rip), %zmm8
-	QUAD $0xdfa80d18487d7262; WORD $0x0000 // vbroadcastss .LCPI9_9(%rip), %zmm9
-	QUAD $0xe06a1518487d7262; WORD $0x0000 // vbroadcastss .LCPI9_10(%rip), %zmm10
-	QUAD $0xdfcc1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI9_11(%rip), %zmm11
-	QUAD $0xe0962518487d7262; WORD $0x0000 // vbroadcastss .LCPI9_12(%rip), %zmm12
-	QUAD $0xe0602d18487d7262; WORD $0x0000 // vbroadcastss .LCPI9_13(%rip), %zmm13
-	QUAD $0xe0723518487d7262; WORD $0x0000 // vbroadcastss .LCPI9_14(%rip), %zmm14
-	QUAD $0xdfc83d18487d7262; WORD $0x0000 // vbroadcastss .LCPI9_15(%rip), %zmm15
-	QUAD $0xdffe0558487de262; WORD $0x0000 // vpbroadcastd .LCPI9_16(%rip), %zmm16
-	QUAD $0xdfcc0d58487de262; WORD $0x0000 // vpbroadcastd .LCPI9_17(%rip), %zmm17
+	QUAD $0x047e051948fdf262; WORD $0x0001 // vbroadcastsd .LCPI9_0(%rip), %zmm0
+	QUAD $0x04340d1948fdf262; WORD $0x0001 // vbroadcastsd .LCPI9_1(%rip), %zmm1
+	QUAD $0x041a151948fdf262; WORD $0x0001 // vbroadcastsd .LCPI9_2(%rip), %zmm2
+	QUAD $0x04481d1948fdf262; WORD $0x0001 // vbroadcastsd .LCPI9_3(%rip), %zmm3
+	QUAD $0x02f62518487df262; WORD $0x0001 // vbroadcastss .LCPI9_4(%rip), %zmm4
+	QUAD $0x02b82d18487df262; WORD $0x0001 // vbroadcastss .LCPI9_5(%rip), %zmm5
+	QUAD $0x0422351948fdf262; WORD $0x0001 // vbroadcastsd .LCPI9_6(%rip), %zmm6
+	QUAD $0x04003d1948fdf262; WORD $0x0001 // vbroadcastsd .LCPI9_7(%rip), %zmm7
+	QUAD $0x03aa0518487d7262; WORD $0x0001 // vbroadcastss .LCPI9_8(%rip), %zmm8
+	QUAD $0x02a80d18487d7262; WORD $0x0001 // vbroadcastss .LCPI9_9(%rip), %zmm9
+	QUAD $0x036a1518487d7262; WORD $0x0001 // vbroadcastss .LCPI9_10(%rip), %zmm10
+	QUAD $0x02cc1d18487d7262; WORD $0x0001 // vbroadcastss .LCPI9_11(%rip), %zmm11
+	QUAD $0x03962518487d7262; WORD $0x0001 // vbroadcastss .LCPI9_12(%rip), %zmm12
+	QUAD $0x03602d18487d7262; WORD $0x0001 // vbroadcastss .LCPI9_13(%rip), %zmm13
+	QUAD $0x03723518487d7262; WORD $0x0001 // vbroadcastss .LCPI9_14(%rip), %zmm14
+	QUAD $0x02c83d18487d7262; WORD $0x0001 // vbroadcastss .LCPI9_15(%rip), %zmm15
+	QUAD $0x02fe0558487de262; WORD $0x0001 // vpbroadcastd .LCPI9_16(%rip), %zmm16
+	QUAD $0x02cc0d58487de262; WORD $0x0001 // vpbroadcastd .LCPI9_17(%rip), %zmm17
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
 	// .LBB9_2:
 	QUAD $0x0132545a487ce162 // vcvtps2pd 32(%rdx,%rsi), %zmm18
@@ -569,25 +569,25 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xdf5e051948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_0(%rip), %zmm0
-	QUAD $0xdf140d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_1(%rip), %zmm1
-	QUAD $0xdefa151948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_2(%rip), %zmm2
-	QUAD $0xdf281d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_3(%rip), %zmm3
-	QUAD $0xddd62518487df262; WORD $0x0000 // vbroadcastss .LCPI10_4(%rip), %zmm4
-	QUAD $0xdd982d18487df262; WORD $0x0000 // vbroadcastss .LCPI10_5(%rip), %zmm5
-	QUAD $0xdf02351948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_6(%rip), %zmm6
-	QUAD $0xdee03d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI10_7(%rip), %zmm7
-	QUAD $0xde8a0518487d7262; WORD $0x0000 // vbroadcastss .LCPI10_8(%rip), %zmm8
-	QUAD $0xdd880d18487d7262; WORD $0x0000 // vbroadcastss .LCPI10_9(%rip), %zmm9
-	QUAD $0xde4a1518487d7262; WORD $0x0000 // vbroadcastss .LCPI10_10(%rip), %zmm10
-	QUAD $0xddac1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI10_11(%rip), %zmm11
-	QUAD $0xde762518487d7262; WORD $0x0000 // vbroadcastss .LCPI10_12(%rip), %zmm12
-	QUAD $0xde402d18487d7262; WORD $0x0000 // vbroadcastss .LCPI10_13(%rip), %zmm13
-	QUAD $0xde523518487d7262; WORD $0x0000 // vbroadcastss .LCPI10_14(%rip), %zmm14
-	QUAD $0xdda83d18487d7262; WORD $0x0000 // vbroadcastss .LCPI10_15(%rip), %zmm15
-	QUAD $0xddde0558487de262; WORD $0x0000 // vpbroadcastd .LCPI10_16(%rip), %zmm16
-	QUAD $0xdd880d58487de262; WORD $0x0000 // vpbroadcastd .LCPI10_17(%rip), %zmm17
-	QUAD $0xdda21558487de262; WORD $0x0000 // vpbroadcastd .LCPI10_18(%rip), %zmm18
+	QUAD $0x025e051948fdf262; WORD $0x0001 // vbroadcastsd .LCPI10_0(%rip), %zmm0
+	QUAD $0x02140d1948fdf262; WORD $0x0001 // vbroadcastsd .LCPI10_1(%rip), %zmm1
+	QUAD $0x01fa151948fdf262; WORD $0x0001 // vbroadcastsd .LCPI10_2(%rip), %zmm2
+	QUAD $0x02281d1948fdf262; WORD $0x0001 // vbroadcastsd .LCPI10_3(%rip), %zmm3
+	QUAD $0x00d62518487df262; WORD $0x0001 // vbroadcastss .LCPI10_4(%rip), %zmm4
+	QUAD $0x00982d18487df262; WORD $0x0001 // vbroadcastss .LCPI10_5(%rip), %zmm5
+	QUAD $0x0202351948fdf262; WORD $0x0001 // vbroadcastsd .LCPI10_6(%rip), %zmm6
+	QUAD $0x01e03d1948fdf262; WORD $0x0001 // vbroadcastsd .LCPI10_7(%rip), %zmm7
+	QUAD $0x018a0518487d7262; WORD $0x0001 // vbroadcastss .LCPI10_8(%rip), %zmm8
+	QUAD $0x00880d18487d7262; WORD $0x0001 // vbroadcastss .LCPI10_9(%rip), %zmm9
+	QUAD $0x014a1518487d7262; WORD $0x0001 // vbroadcastss .LCPI10_10(%rip), %zmm10
+	QUAD $0x00ac1d18487d7262; WORD $0x0001 // vbroadcastss .LCPI10_11(%rip), %zmm11
+	QUAD $0x01762518487d7262; WORD $0x0001 // vbroadcastss .LCPI10_12(%rip), %zmm12
+	QUAD $0x01402d18487d7262; WORD $0x0001 // vbroadcastss .LCPI10_13(%rip), %zmm13
+	QUAD $0x01523518487d7262; WORD $0x0001 // vbroadcastss .LCPI10_14(%rip), %zmm14
+	QUAD $0x00a83d18487d7262; WORD $0x0001 // vbroadcastss .LCPI10_15(%rip), %zmm15
+	QUAD $0x00de0558487de262; WORD $0x0001 // vpbroadcastd .LCPI10_16(%rip), %zmm16
+	QUAD $0x00880d58487de262; WORD $0x0001 // vpbroadcastd .LCPI10_17(%rip), %zmm17
+	QUAD $0x00a21558487de262; WORD $0x0001 // vpbroadcastd .LCPI10_18(%rip), %zmm18
 	WORD $0x9066 // nothing, up to a multiple of 16
 	// .LBB10_2:
 	QUAD $0x01325c5a487ce162 // vcvtps2pd 32(%rdx,%rsi), %zmm19
@@ -657,23 +657,23 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xdcb20518487df262; WORD $0x0000 // vbroadcastss .LCPI11_0(%rip), %zmm0
-	QUAD $0xdba80d18487df262; WORD $0x0000 // vbroadcastss .LCPI11_1(%rip), %zmm1
-	QUAD $0xdbc61518487df262; WORD $0x0000 // vbroadcastss .LCPI11_2(%rip), %zmm2
-	QUAD $0xdbd01d18487df262; WORD $0x0000 // vbroadcastss .LCPI11_3(%rip), %zmm3
-	QUAD $0xdc6a2518487df262; WORD $0x0000 // vbroadcastss .LCPI11_4(%rip), %zmm4
-	QUAD $0xdca42d18487df262; WORD $0x0000 // vbroadcastss .LCPI11_5(%rip), %zmm5
-	QUAD $0xdb923518487df262; WORD $0x0000 // vbroadcastss .LCPI11_6(%rip), %zmm6
-	QUAD $0xdc583d18487df262; WORD $0x0000 // vbroadcastss .LCPI11_7(%rip), %zmm7
-	QUAD $0xdbea0518487d7262; WORD $0x0000 // vbroadcastss .LCPI11_8(%rip), %zmm8
-	QUAD $0xdbfc0d18487d7262; WORD $0x0000 // vbroadcastss .LCPI11_9(%rip), %zmm9
-	QUAD $0xdb721518487d7262; WORD $0x0000 // vbroadcastss .LCPI11_10(%rip), %zmm10
-	QUAD $0xdbe41d18487d7262; WORD $0x0000 // vbroadcastss .LCPI11_11(%rip), %zmm11
-	QUAD $0xdb8a2518487d7262; WORD $0x0000 // vbroadcastss .LCPI11_12(%rip), %zmm12
-	QUAD $0xdb282d58487d7262; WORD $0x0000 // vpbroadcastd .LCPI11_13(%rip), %zmm13
-	QUAD $0xdb523518487d7262; WORD $0x0000 // vbroadcastss .LCPI11_14(%rip), %zmm14
-	QUAD $0xdb7c3d18487d7262; WORD $0x0000 // vbroadcastss .LCPI11_15(%rip), %zmm15
-	QUAD $0xdb960558487de262; WORD $0x0000 // vpbroadcastd .LCPI11_16(%rip), %zmm16
+	QUAD $0xffb20518487df262; WORD $0x0000 // vbroadcastss .LCPI11_0(%rip), %zmm0
+	QUAD $0xfea80d18487df262; WORD $0x0000 // vbroadcastss .LCPI11_1(%rip), %zmm1
+	QUAD $0xfec61518487df262; WORD $0x0000 // vbroadcastss .LCPI11_2(%rip), %zmm2
+	QUAD $0xfed01d18487df262; WORD $0x0000 // vbroadcastss .LCPI11_3(%rip), %zmm3
+	QUAD $0xff6a2518487df262; WORD $0x0000 // vbroadcastss .LCPI11_4(%rip), %zmm4
+	QUAD $0xffa42d18487df262; WORD $0x0000 // vbroadcastss .LCPI11_5(%rip), %zmm5
+	QUAD $0xfe923518487df262; WORD $0x0000 // vbroadcastss .LCPI11_6(%rip), %zmm6
+	QUAD $0xff583d18487df262; WORD $0x0000 // vbroadcastss .LCPI11_7(%rip), %zmm7
+	QUAD $0xfeea0518487d7262; WORD $0x0000 // vbroadcastss .LCPI11_8(%rip), %zmm8
+	QUAD $0xfefc0d18487d7262; WORD $0x0000 // vbroadcastss .LCPI11_9(%rip), %zmm9
+	QUAD $0xfe721518487d7262; WORD $0x0000 // vbroadcastss .LCPI11_10(%rip), %zmm10
+	QUAD $0xfee41d18487d7262; WORD $0x0000 // vbroadcastss .LCPI11_11(%rip), %zmm11
+	QUAD $0xfe8a2518487d7262; WORD $0x0000 // vbroadcastss .LCPI11_12(%rip), %zmm12
+	QUAD $0xfe282d58487d7262; WORD $0x0000 // vpbroadcastd .LCPI11_13(%rip), %zmm13
+	QUAD $0xfe523518487d7262; WORD $0x0000 // vbroadcastss .LCPI11_14(%rip), %zmm14
+	QUAD $0xfe7c3d18487d7262; WORD $0x0000 // vbroadcastss .LCPI11_15(%rip), %zmm15
+	QUAD $0xfe960558487de262; WORD $0x0000 // vpbroadcastd .LCPI11_16(%rip), %zmm16
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB11_2:
 	LONG $0x487ce162; WORD $0x0c28; BYTE $0x32 // vmovaps (%rdx,%rsi), %zmm17
@@ -721,36 +721,36 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xda7a3518487df262; WORD $0x0000 // vbroadcastss .LCPI12_6(%rip), %zmm6
-	QUAD $0xda2c3d18487df262; WORD $0x0000 // vbroadcastss .LCPI12_7(%rip), %zmm7
-	QUAD $0xdae20518487d7262; WORD $0x0000 // vbroadcastss .LCPI12_8(%rip), %zmm8
-	QUAD $0xda980d18487d7262; WORD $0x0000 // vbroadcastss .LCPI12_9(%rip), %zmm9
-	QUAD $0xdb2a1d18487df262; WORD $0x0000 // vbroadcastss .LCPI12_10(%rip), %zmm3
-	QUAD $0xda281d18487d7262; WORD $0x0000 // vbroadcastss .LCPI12_11(%rip), %zmm11
-	QUAD $0xdab22518487d7262; WORD $0x0000 // vbroadcastss .LCPI12_12(%rip), %zmm12
-	QUAD $0xdafc2d18487d7262; WORD $0x0000 // vbroadcastss .LCPI12_13(%rip), %zmm13
-	QUAD $0xdae23518487d7262; WORD $0x0000 // vbroadcastss .LCPI12_14(%rip), %zmm14
-	QUAD $0xdab03d18487d7262; WORD $0x0000 // vbroadcastss .LCPI12_15(%rip), %zmm15
-	QUAD $0xdad20518487de262; WORD $0x0000 // vbroadcastss .LCPI12_16(%rip), %zmm16
-	QUAD $0xda2c0d18487de262; WORD $0x0000 // vbroadcastss .LCPI12_17(%rip), %zmm17
-	QUAD $0xd9a21518487de262; WORD $0x0000 // vbroadcastss .LCPI12_18(%rip), %zmm18
-	QUAD $0xda241d18487de262; WORD $0x0000 // vbroadcastss .LCPI12_19(%rip), %zmm19
-	QUAD $0xda562518487de262; WORD $0x0000 // vbroadcastss .LCPI12_20(%rip), %zmm20
-	QUAD $0xda642d18487de262; WORD $0x0000 // vbroadcastss .LCPI12_21(%rip), %zmm21
-	QUAD $0xd9be3518487de262; WORD $0x0000 // vbroadcastss .LCPI12_22(%rip), %zmm22
-	QUAD $0xda583d18487de262; WORD $0x0000 // vbroadcastss .LCPI12_23(%rip), %zmm23
-	QUAD $0xda920518487d6262; WORD $0x0000 // vbroadcastss .LCPI12_24(%rip), %zmm24
-	QUAD $0xd9800d18487d6262; WORD $0x0000 // vbroadcastss .LCPI12_25(%rip), %zmm25
-	QUAD $0xda461518487d6262; WORD $0x0000 // vbroadcastss .LCPI12_26(%rip), %zmm26
-	QUAD $0xd9d81d18487d6262; WORD $0x0000 // vbroadcastss .LCPI12_27(%rip), %zmm27
-	QUAD $0xd9ea2518487d6262; WORD $0x0000 // vbroadcastss .LCPI12_28(%rip), %zmm28
-	QUAD $0xd9602d18487d6262; WORD $0x0000 // vbroadcastss .LCPI12_29(%rip), %zmm29
-	QUAD $0xd9d23518487d6262; WORD $0x0000 // vbroadcastss .LCPI12_30(%rip), %zmm30
-	QUAD $0xd9783d18487d6262; WORD $0x0000 // vbroadcastss .LCPI12_31(%rip), %zmm31
+	QUAD $0xfd7a3518487df262; WORD $0x0000 // vbroadcastss .LCPI12_6(%rip), %zmm6
+	QUAD $0xfd2c3d18487df262; WORD $0x0000 // vbroadcastss .LCPI12_7(%rip), %zmm7
+	QUAD $0xfde20518487d7262; WORD $0x0000 // vbroadcastss .LCPI12_8(%rip), %zmm8
+	QUAD $0xfd980d18487d7262; WORD $0x0000 // vbroadcastss .LCPI12_9(%rip), %zmm9
+	QUAD $0xfe2a1d18487df262; WORD $0x0000 // vbroadcastss .LCPI12_10(%rip), %zmm3
+	QUAD $0xfd281d18487d7262; WORD $0x0000 // vbroadcastss .LCPI12_11(%rip), %zmm11
+	QUAD $0xfdb22518487d7262; WORD $0x0000 // vbroadcastss .LCPI12_12(%rip), %zmm12
+	QUAD $0xfdfc2d18487d7262; WORD $0x0000 // vbroadcastss .LCPI12_13(%rip), %zmm13
+	QUAD $0xfde23518487d7262; WORD $0x0000 // vbroadcastss .LCPI12_14(%rip), %zmm14
+	QUAD $0xfdb03d18487d7262; WORD $0x0000 // vbroadcastss .LCPI12_15(%rip), %zmm15
+	QUAD $0xfdd20518487de262; WORD $0x0000 // vbroadcastss .LCPI12_16(%rip), %zmm16
+	QUAD $0xfd2c0d18487de262; WORD $0x0000 // vbroadcastss .LCPI12_17(%rip), %zmm17
+	QUAD $0xfca21518487de262; WORD $0x0000 // vbroadcastss .LCPI12_18(%rip), %zmm18
+	QUAD $0xfd241d18487de262; WORD $0x0000 // vbroadcastss .LCPI12_19(%rip), %zmm19
+	QUAD $0xfd562518487de262; WORD $0x0000 // vbroadcastss .LCPI12_20(%rip), %zmm20
+	QUAD $0xfd642d18487de262; WORD $0x0000 // vbroadcastss .LCPI12_21(%rip), %zmm21
+	QUAD $0xfcbe3518487de262; WORD $0x0000 // vbroadcastss .LCPI12_22(%rip), %zmm22
+	QUAD $0xfd583d18487de262; WORD $0x0000 // vbroadcastss .LCPI12_23(%rip), %zmm23
+	QUAD $0xfd920518487d6262; WORD $0x0000 // vbroadcastss .LCPI12_24(%rip), %zmm24
+	QUAD $0xfc800d18487d6262; WORD $0x0000 // vbroadcastss .LCPI12_25(%rip), %zmm25
+	QUAD $0xfd461518487d6262; WORD $0x0000 // vbroadcastss .LCPI12_26(%rip), %zmm26
+	QUAD $0xfcd81d18487d6262; WORD $0x0000 // vbroadcastss .LCPI12_27(%rip), %zmm27
+	QUAD $0xfcea2518487d6262; WORD $0x0000 // vbroadcastss .LCPI12_28(%rip), %zmm28
+	QUAD $0xfc602d18487d6262; WORD $0x0000 // vbroadcastss .LCPI12_29(%rip), %zmm29
+	QUAD $0xfcd23518487d6262; WORD $0x0000 // vbroadcastss .LCPI12_30(%rip), %zmm30
+	QUAD $0xfc783d18487d6262; WORD $0x0000 // vbroadcastss .LCPI12_31(%rip), %zmm31
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
 	// .LBB12_2:
 	LONG $0x487cf162; WORD $0x0428; BYTE $0x32 // vmovaps (%rdx,%rsi), %zmm0
-	QUAD $0xda0b1554587cf162; WORD $0x0000 // vandps .LCPI12_0(%rip){1to16}, %zmm0, %zmm2
+	QUAD $0xfd0b1554587cf162; WORD $0x0000 // vandps .LCPI12_0(%rip){1to16}, %zmm0, %zmm2
 	LONG $0x4834f162; WORD $0xca5d // vminps %zmm2, %zmm9, %zmm1
 	LONG $0x487c7162; WORD $0xd328 // vmovaps %zmm3, %zmm10
 	LONG $0x48755262; WORD $0xd3a8 // vfmadd213ps %zmm11, %zmm1, %zmm10
@@ -778,11 +778,11 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x4874f162; WORD $0xe959 // vmulps %zmm1, %zmm1, %zmm5
 	LONG $0x485df262; WORD $0xe9a8 // vfmadd213ps %zmm1, %zmm4, %zmm5
 	LONG $0x487cf162; WORD $0xc859 // vmulps %zmm0, %zmm0, %zmm1
-	QUAD $0xd90f2518487df262; WORD $0x0000 // vbroadcastss .LCPI12_1(%rip), %zmm4
-	QUAD $0xd84925a85875f262; WORD $0x0000 // vfmadd213ps .LCPI12_2(%rip){1to16}, %zmm1, %zmm4
-	QUAD $0xd8bb25a85875f262; WORD $0x0000 // vfmadd213ps .LCPI12_3(%rip){1to16}, %zmm1, %zmm4
-	QUAD $0xd84925a85875f262; WORD $0x0000 // vfmadd213ps .LCPI12_4(%rip){1to16}, %zmm1, %zmm4
-	QUAD $0xd8ab25a85875f262; WORD $0x0000 // vfmadd213ps .LCPI12_5(%rip){1to16}, %zmm1, %zmm4
+	QUAD $0xfc0f2518487df262; WORD $0x0000 // vbroadcastss .LCPI12_1(%rip), %zmm4
+	QUAD $0xfb4925a85875f262; WORD $0x0000 // vfmadd213ps .LCPI12_2(%rip){1to16}, %zmm1, %zmm4
+	QUAD $0xfbbb25a85875f262; WORD $0x0000 // vfmadd213ps .LCPI12_3(%rip){1to16}, %zmm1, %zmm4
+	QUAD $0xfb4925a85875f262; WORD $0x0000 // vfmadd213ps .LCPI12_4(%rip){1to16}, %zmm1, %zmm4
+	QUAD $0xfbab25a85875f262; WORD $0x0000 // vfmadd213ps .LCPI12_5(%rip){1to16}, %zmm1, %zmm4
 	LONG $0x4875f262; WORD $0xe6a8 // vfmadd213ps %zmm6, %zmm1, %zmm4
 	LONG $0x4875f262; WORD $0xe7a8 // vfmadd213ps %zmm7, %zmm1, %zmm4
 	LONG $0x4875d262; WORD $0xe0a8 // vfmadd213ps %zmm8, %zmm1, %zmm4
@@ -814,23 +814,23 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xd85a0518487df262; WORD $0x0000 // vbroadcastss .LCPI13_0(%rip), %zmm0
-	QUAD $0xd88c0d18487df262; WORD $0x0000 // vbroadcastss .LCPI13_1(%rip), %zmm1
-	QUAD $0xd8121518487df262; WORD $0x0000 // vbroadcastss .LCPI13_2(%rip), %zmm2
-	QUAD $0xd8381d18487df262; WORD $0x0000 // vbroadcastss .LCPI13_3(%rip), %zmm3
-	QUAD $0xd7b62518487df262; WORD $0x0000 // vbroadcastss .LCPI13_4(%rip), %zmm4
-	QUAD $0xd8502d18487df262; WORD $0x0000 // vbroadcastss .LCPI13_5(%rip), %zmm5
-	QUAD $0xd88a3518487df262; WORD $0x0000 // vbroadcastss .LCPI13_6(%rip), %zmm6
-	QUAD $0xd7783d18487df262; WORD $0x0000 // vbroadcastss .LCPI13_7(%rip), %zmm7
-	QUAD $0xd83e0518487d7262; WORD $0x0000 // vbroadcastss .LCPI13_8(%rip), %zmm8
-	QUAD $0xd7d00d18487d7262; WORD $0x0000 // vbroadcastss .LCPI13_9(%rip), %zmm9
-	QUAD $0xd7e21518487d7262; WORD $0x0000 // vbroadcastss .LCPI13_10(%rip), %zmm10
-	QUAD $0xd7581d18487d7262; WORD $0x0000 // vbroadcastss .LCPI13_11(%rip), %zmm11
-	QUAD $0xd7ca2518487d7262; WORD $0x0000 // vbroadcastss .LCPI13_12(%rip), %zmm12
-	QUAD $0xd7702d18487d7262; WORD $0x0000 // vbroadcastss .LCPI13_13(%rip), %zmm13
-	QUAD $0xd7723558487d7262; WORD $0x0000 // vpbroadcastd .LCPI13_14(%rip), %zmm14
-	QUAD $0xd7043d18487d7262; WORD $0x0000 // vbroadcastss .LCPI13_15(%rip), %zmm15
-	QUAD $0xd6fa0558487de262; WORD $0x0000 // vpbroadcastd .LCPI13_15(%rip), %zmm16
+	QUAD $0xfb5a0518487df262; WORD $0x0000 // vbroadcastss .LCPI13_0(%rip), %zmm0
+	QUAD $0xfb8c0d18487df262; WORD $0x0000 // vbroadcastss .LCPI13_1(%rip), %zmm1
+	QUAD $0xfb121518487df262; WORD $0x0000 // vbroadcastss .LCPI13_2(%rip), %zmm2
+	QUAD $0xfb381d18487df262; WORD $0x0000 // vbroadcastss .LCPI13_3(%rip), %zmm3
+	QUAD $0xfab62518487df262; WORD $0x0000 // vbroadcastss .LCPI13_4(%rip), %zmm4
+	QUAD $0xfb502d18487df262; WORD $0x0000 // vbroadcastss .LCPI13_5(%rip), %zmm5
+	QUAD $0xfb8a3518487df262; WORD $0x0000 // vbroadcastss .LCPI13_6(%rip), %zmm6
+	QUAD $0xfa783d18487df262; WORD $0x0000 // vbroadcastss .LCPI13_7(%rip), %zmm7
+	QUAD $0xfb3e0518487d7262; WORD $0x0000 // vbroadcastss .LCPI13_8(%rip), %zmm8
+	QUAD $0xfad00d18487d7262; WORD $0x0000 // vbroadcastss .LCPI13_9(%rip), %zmm9
+	QUAD $0xfae21518487d7262; WORD $0x0000 // vbroadcastss .LCPI13_10(%rip), %zmm10
+	QUAD $0xfa581d18487d7262; WORD $0x0000 // vbroadcastss .LCPI13_11(%rip), %zmm11
+	QUAD $0xfaca2518487d7262; WORD $0x0000 // vbroadcastss .LCPI13_12(%rip), %zmm12
+	QUAD $0xfa702d18487d7262; WORD $0x0000 // vbroadcastss .LCPI13_13(%rip), %zmm13
+	QUAD $0xfa723558487d7262; WORD $0x0000 // vpbroadcastd .LCPI13_14(%rip), %zmm14
+	QUAD $0xfa043d18487d7262; WORD $0x0000 // vbroadcastss .LCPI13_15(%rip), %zmm15
+	QUAD $0xf9fa0558487de262; WORD $0x0000 // vpbroadcastd .LCPI13_15(%rip), %zmm16
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB13_2:
 	LONG $0x487ce162; WORD $0x0c28; BYTE $0x32 // vmovaps (%rdx,%rsi), %zmm17
@@ -884,8 +884,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	QUAD $0xd6760d18487df262; WORD $0x0000 // vbroadcastss .LCPI14_0(%rip), %zmm1
-	QUAD $0xd5e01518487df262; WORD $0x0000 // vbroadcastss .LCPI14_1(%rip), %zmm2
+	QUAD $0xf9760d18487df262; WORD $0x0000 // vbroadcastss .LCPI14_0(%rip), %zmm1
+	QUAD $0xf8e01518487df262; WORD $0x0000 // vbroadcastss .LCPI14_1(%rip), %zmm2
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
 	// .LBB14_2:
 	LONG $0x487cf162; WORD $0x1c28; BYTE $0x32 // vmovaps (%rdx,%rsi), %zmm3
@@ -1031,7 +1031,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xd41e0518487df262; WORD $0x0000 // vbroadcastss .LCPI20_0(%rip), %zmm0
+	QUAD $0xf71e0518487df262; WORD $0x0000 // vbroadcastss .LCPI20_0(%rip), %zmm0
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB20_2:
 	LONG $0x487cf162; WORD $0x0c54; BYTE $0x32 // vandps (%rdx,%rsi), %zmm0, %zmm1
@@ -2305,7 +2305,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x77af0f48; BYTE $0x58 // imulq 88(%rdi), %rsi
 	WORD $0x0149; BYTE $0xc8 // addq %rcx, %r8
 	WORD $0x0148; BYTE $0xf0 // addq %rsi, %rax
-	QUAD $0xc4040518487df262; WORD $0x0000 // vbroadcastss .LCPI38_0(%rip), %zmm0
+	QUAD $0xe7040518487df262; WORD $0x0000 // vbroadcastss .LCPI38_0(%rip), %zmm0
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
 	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
@@ -2625,20 +2625,20 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
 	LONG $0xff788d48 // leaq -1(%rax), %rdi
-	QUAD $0xbe780518487df262; WORD $0x0000 // vbroadcastss .LCPI39_0(%rip), %zmm0
+	QUAD $0xe1780518487df262; WORD $0x0000 // vbroadcastss .LCPI39_0(%rip), %zmm0
 	LONG $0x487cf162; WORD $0x225d // vminps (%rdx), %zmm0, %zmm4
-	QUAD $0xbe180d18487df262; WORD $0x0000 // vbroadcastss .LCPI39_1(%rip), %zmm1
-	QUAD $0xbeca1518487df262; WORD $0x0000 // vbroadcastss .LCPI39_2(%rip), %zmm2
-	QUAD $0xbe741d18487df262; WORD $0x0000 // vbroadcastss .LCPI39_3(%rip), %zmm3
+	QUAD $0xe1180d18487df262; WORD $0x0000 // vbroadcastss .LCPI39_1(%rip), %zmm1
+	QUAD $0xe1ca1518487df262; WORD $0x0000 // vbroadcastss .LCPI39_2(%rip), %zmm2
+	QUAD $0xe1741d18487df262; WORD $0x0000 // vbroadcastss .LCPI39_3(%rip), %zmm3
 	LONG $0x4874f162; WORD $0xe45f // vmaxps %zmm4, %zmm1, %zmm4
 	LONG $0x487cf162; WORD $0xfb28 // vmovaps %zmm3, %zmm7
 	LONG $0x485df262; WORD $0xfaa8 // vfmadd213ps %zmm2, %zmm4, %zmm7
 	LONG $0x486c7162; WORD $0xc75c // vsubps %zmm7, %zmm2, %zmm8
 	LONG $0x48657262; WORD $0xc4b8 // vfmadd231ps %zmm4, %zmm3, %zmm8
 	LONG $0x483c5162; WORD $0xc859 // vmulps %zmm8, %zmm8, %zmm9
-	QUAD $0xbdce2518487df262; WORD $0x0000 // vbroadcastss .LCPI39_4(%rip), %zmm4
-	QUAD $0xbeb42d18487df262; WORD $0x0000 // vbroadcastss .LCPI39_5(%rip), %zmm5
-	QUAD $0xbe8e3518487df262; WORD $0x0000 // vbroadcastss .LCPI39_6(%rip), %zmm6
+	QUAD $0xe0ce2518487df262; WORD $0x0000 // vbroadcastss .LCPI39_4(%rip), %zmm4
+	QUAD $0xe1b42d18487df262; WORD $0x0000 // vbroadcastss .LCPI39_5(%rip), %zmm5
+	QUAD $0xe18e3518487df262; WORD $0x0000 // vbroadcastss .LCPI39_6(%rip), %zmm6
 	LONG $0x48347162; WORD $0xd458 // vaddps %zmm4, %zmm9, %zmm10
 	LONG $0x484d7262; WORD $0xcda8 // vfmadd213ps %zmm5, %zmm6, %zmm9
 	LONG $0x487c5162; WORD $0xda28 // vmovaps %zmm10, %zmm11
@@ -2680,7 +2680,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf748; BYTE $0xd8 // negq %rax
 	LONG $0x0003b841; WORD $0x0000 // movl $3, %r8d
 	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
-	QUAD $0xbc801518487d7262; WORD $0x0000 // vbroadcastss .LCPI39_7(%rip), %zmm10
+	QUAD $0xdf801518487d7262; WORD $0x0000 // vbroadcastss .LCPI39_7(%rip), %zmm10
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
 	// .LBB39_2:
 	LONG $0x487c3162; WORD $0x2c28; BYTE $0x0a // vmovaps (%rdx,%r9), %zmm13
@@ -2736,20 +2736,20 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
 	LONG $0xff788d48 // leaq -1(%rax), %rdi
-	QUAD $0xbc600518487df262; WORD $0x0000 // vbroadcastss .LCPI40_0(%rip), %zmm0
+	QUAD $0xdf600518487df262; WORD $0x0000 // vbroadcastss .LCPI40_0(%rip), %zmm0
 	LONG $0x487cf162; WORD $0x225d // vminps (%rdx), %zmm0, %zmm4
-	QUAD $0xbbf80d18487df262; WORD $0x0000 // vbroadcastss .LCPI40_1(%rip), %zmm1
-	QUAD $0xbc6a1518487df262; WORD $0x0000 // vbroadcastss .LCPI40_2(%rip), %zmm2
-	QUAD $0xbc141d18487df262; WORD $0x0000 // vbroadcastss .LCPI40_3(%rip), %zmm3
+	QUAD $0xdef80d18487df262; WORD $0x0000 // vbroadcastss .LCPI40_1(%rip), %zmm1
+	QUAD $0xdf6a1518487df262; WORD $0x0000 // vbroadcastss .LCPI40_2(%rip), %zmm2
+	QUAD $0xdf141d18487df262; WORD $0x0000 // vbroadcastss .LCPI40_3(%rip), %zmm3
 	LONG $0x4874f162; WORD $0xe45f // vmaxps %zmm4, %zmm1, %zmm4
 	LONG $0x487cf162; WORD $0xfb28 // vmovaps %zmm3, %zmm7
 	LONG $0x485df262; WORD $0xfaa8 // vfmadd213ps %zmm2, %zmm4, %zmm7
 	LONG $0x486c7162; WORD $0xc75c // vsubps %zmm7, %zmm2, %zmm8
 	LONG $0x48657262; WORD $0xc4b8 // vfmadd231ps %zmm4, %zmm3, %zmm8
 	LONG $0x483c5162; WORD $0xc859 // vmulps %zmm8, %zmm8, %zmm9
-	QUAD $0xbb6e2518487df262; WORD $0x0000 // vbroadcastss .LCPI40_4(%rip), %zmm4
-	QUAD $0xbc542d18487df262; WORD $0x0000 // vbroadcastss .LCPI40_5(%rip), %zmm5
-	QUAD $0xbc2e3518487df262; WORD $0x0000 // vbroadcastss .LCPI40_6(%rip), %zmm6
+	QUAD $0xde6e2518487df262; WORD $0x0000 // vbroadcastss .LCPI40_4(%rip), %zmm4
+	QUAD $0xdf542d18487df262; WORD $0x0000 // vbroadcastss .LCPI40_5(%rip), %zmm5
+	QUAD $0xdf2e3518487df262; WORD $0x0000 // vbroadcastss .LCPI40_6(%rip), %zmm6
 	LONG $0x48347162; WORD $0xd458 // vaddps %zmm4, %zmm9, %zmm10
 	LONG $0x484d7262; WORD $0xcda8 // vfmadd213ps %zmm5, %zmm6, %zmm9
 	LONG $0x487c5162; WORD $0xda28 // vmovaps %zmm10, %zmm11
@@ -2791,7 +2791,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf748; BYTE $0xd8 // negq %rax
 	LONG $0x0003b841; WORD $0x0000 // movl $3, %r8d
 	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
-	QUAD $0xba201518487d7262; WORD $0x0000 // vbroadcastss .LCPI40_7(%rip), %zmm10
+	QUAD $0xdd201518487d7262; WORD $0x0000 // vbroadcastss .LCPI40_7(%rip), %zmm10
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
 	// .LBB40_2:
 	LONG $0x487c3162; WORD $0x2c28; BYTE $0x0a // vmovaps (%rdx,%r9), %zmm13
@@ -2847,23 +2847,23 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
 	WORD $0xff31 // xorl %edi, %edi
-	QUAD $0xba1e0518487df262; WORD $0x0000 // vbroadcastss .LCPI41_0(%rip), %zmm0
-	QUAD $0xb9140d18487df262; WORD $0x0000 // vbroadcastss .LCPI41_1(%rip), %zmm1
-	QUAD $0xb9321518487df262; WORD $0x0000 // vbroadcastss .LCPI41_2(%rip), %zmm2
-	QUAD $0xb93c1d18487df262; WORD $0x0000 // vbroadcastss .LCPI41_3(%rip), %zmm3
-	QUAD $0xb9d62518487df262; WORD $0x0000 // vbroadcastss .LCPI41_4(%rip), %zmm4
-	QUAD $0xba102d18487df262; WORD $0x0000 // vbroadcastss .LCPI41_5(%rip), %zmm5
-	QUAD $0xb8fe3518487df262; WORD $0x0000 // vbroadcastss .LCPI41_6(%rip), %zmm6
-	QUAD $0xb9c43d18487df262; WORD $0x0000 // vbroadcastss .LCPI41_7(%rip), %zmm7
-	QUAD $0xb9560518487d7262; WORD $0x0000 // vbroadcastss .LCPI41_8(%rip), %zmm8
-	QUAD $0xb9680d18487d7262; WORD $0x0000 // vbroadcastss .LCPI41_9(%rip), %zmm9
-	QUAD $0xb8de1518487d7262; WORD $0x0000 // vbroadcastss .LCPI41_10(%rip), %zmm10
-	QUAD $0xb9501d18487d7262; WORD $0x0000 // vbroadcastss .LCPI41_11(%rip), %zmm11
-	QUAD $0xb8f62518487d7262; WORD $0x0000 // vbroadcastss .LCPI41_12(%rip), %zmm12
-	QUAD $0xb8942d58487d7262; WORD $0x0000 // vpbroadcastd .LCPI41_13(%rip), %zmm13
-	QUAD $0xb8be3518487d7262; WORD $0x0000 // vbroadcastss .LCPI41_14(%rip), %zmm14
-	QUAD $0xb8e83d18487d7262; WORD $0x0000 // vbroadcastss .LCPI41_15(%rip), %zmm15
-	QUAD $0xb9020558487de262; WORD $0x0000 // vpbroadcastd .LCPI41_16(%rip), %zmm16
+	QUAD $0xdd1e0518487df262; WORD $0x0000 // vbroadcastss .LCPI41_0(%rip), %zmm0
+	QUAD $0xdc140d18487df262; WORD $0x0000 // vbroadcastss .LCPI41_1(%rip), %zmm1
+	QUAD $0xdc321518487df262; WORD $0x0000 // vbroadcastss .LCPI41_2(%rip), %zmm2
+	QUAD $0xdc3c1d18487df262; WORD $0x0000 // vbroadcastss .LCPI41_3(%rip), %zmm3
+	QUAD $0xdcd62518487df262; WORD $0x0000 // vbroadcastss .LCPI41_4(%rip), %zmm4
+	QUAD $0xdd102d18487df262; WORD $0x0000 // vbroadcastss .LCPI41_5(%rip), %zmm5
+	QUAD $0xdbfe3518487df262; WORD $0x0000 // vbroadcastss .LCPI41_6(%rip), %zmm6
+	QUAD $0xdcc43d18487df262; WORD $0x0000 // vbroadcastss .LCPI41_7(%rip), %zmm7
+	QUAD $0xdc560518487d7262; WORD $0x0000 // vbroadcastss .LCPI41_8(%rip), %zmm8
+	QUAD $0xdc680d18487d7262; WORD $0x0000 // vbroadcastss .LCPI41_9(%rip), %zmm9
+	QUAD $0xdbde1518487d7262; WORD $0x0000 // vbroadcastss .LCPI41_10(%rip), %zmm10
+	QUAD $0xdc501d18487d7262; WORD $0x0000 // vbroadcastss .LCPI41_11(%rip), %zmm11
+	QUAD $0xdbf62518487d7262; WORD $0x0000 // vbroadcastss .LCPI41_12(%rip), %zmm12
+	QUAD $0xdb942d58487d7262; WORD $0x0000 // vpbroadcastd .LCPI41_13(%rip), %zmm13
+	QUAD $0xdbbe3518487d7262; WORD $0x0000 // vbroadcastss .LCPI41_14(%rip), %zmm14
+	QUAD $0xdbe83d18487d7262; WORD $0x0000 // vbroadcastss .LCPI41_15(%rip), %zmm15
+	QUAD $0xdc020558487de262; WORD $0x0000 // vpbroadcastd .LCPI41_16(%rip), %zmm16
 	WORD $0x9066 // nothing, up to a multiple of 16
 	// .LBB41_2:
 	LONG $0x487ce162; WORD $0x0c28; BYTE $0x3a // vmovaps (%rdx,%rdi), %zmm17
@@ -2914,27 +2914,27 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
 	WORD $0xff31 // xorl %edi, %edi
-	QUAD $0xb91a051948fdf262; WORD $0x0000 // vbroadcastsd .LCPI42_0(%rip), %zmm0
-	QUAD $0xb8d00d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI42_1(%rip), %zmm1
-	QUAD $0xb8b6151948fdf262; WORD $0x0000 // vbroadcastsd .LCPI42_2(%rip), %zmm2
-	QUAD $0xb8e41d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI42_3(%rip), %zmm3
-	QUAD $0xb7922518487df262; WORD $0x0000 // vbroadcastss .LCPI42_4(%rip), %zmm4
-	QUAD $0xb7542d18487df262; WORD $0x0000 // vbroadcastss .LCPI42_5(%rip), %zmm5
-	QUAD $0xb8be351948fdf262; WORD $0x0000 // vbroadcastsd .LCPI42_6(%rip), %zmm6
-	QUAD $0xb89c3d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI42_7(%rip), %zmm7
-	QUAD $0xb8460518487d7262; WORD $0x0000 // vbroadcastss .LCPI42_8(%rip), %zmm8
-	QUAD $0xb7440d18487d7262; WORD $0x0000 // vbroadcastss .LCPI42_9(%rip), %zmm9
-	QUAD $0xb8061518487d7262; WORD $0x0000 // vbroadcastss .LCPI42_10(%rip), %zmm10
-	QUAD $0xb7681d18487d7262; WORD $0x0000 // vbroadcastss .LCPI42_11(%rip), %zmm11
-	QUAD $0xb8322518487d7262; WORD $0x0000 // vbroadcastss .LCPI42_12(%rip), %zmm12
-	QUAD $0xb7fc2d18487d7262; WORD $0x0000 // vbroadcastss .LCPI42_13(%rip), %zmm13
-	QUAD $0xb80e3518487d7262; WORD $0x0000 // vbroadcastss .LCPI42_14(%rip), %zmm14
-	QUAD $0xb7643d18487d7262; WORD $0x0000 // vbroadcastss .LCPI42_15(%rip), %zmm15
-	QUAD $0xb79a0518487de262; WORD $0x0000 // vbroadcastss .LCPI42_16(%rip), %zmm16
+	QUAD $0xdc1a051948fdf262; WORD $0x0000 // vbroadcastsd .LCPI42_0(%rip), %zmm0
+	QUAD $0xdbd00d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI42_1(%rip), %zmm1
+	QUAD $0xdbb6151948fdf262; WORD $0x0000 // vbroadcastsd .LCPI42_2(%rip), %zmm2
+	QUAD $0xdbe41d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI42_3(%rip), %zmm3
+	QUAD $0xda922518487df262; WORD $0x0000 // vbroadcastss .LCPI42_4(%rip), %zmm4
+	QUAD $0xda542d18487df262; WORD $0x0000 // vbroadcastss .LCPI42_5(%rip), %zmm5
+	QUAD $0xdbbe351948fdf262; WORD $0x0000 // vbroadcastsd .LCPI42_6(%rip), %zmm6
+	QUAD $0xdb9c3d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI42_7(%rip), %zmm7
+	QUAD $0xdb460518487d7262; WORD $0x0000 // vbroadcastss .LCPI42_8(%rip), %zmm8
+	QUAD $0xda440d18487d7262; WORD $0x0000 // vbroadcastss .LCPI42_9(%rip), %zmm9
+	QUAD $0xdb061518487d7262; WORD $0x0000 // vbroadcastss .LCPI42_10(%rip), %zmm10
+	QUAD $0xda681d18487d7262; WORD $0x0000 // vbroadcastss .LCPI42_11(%rip), %zmm11
+	QUAD $0xdb322518487d7262; WORD $0x0000 // vbroadcastss .LCPI42_12(%rip), %zmm12
+	QUAD $0xdafc2d18487d7262; WORD $0x0000 // vbroadcastss .LCPI42_13(%rip), %zmm13
+	QUAD $0xdb0e3518487d7262; WORD $0x0000 // vbroadcastss .LCPI42_14(%rip), %zmm14
+	QUAD $0xda643d18487d7262; WORD $0x0000 // vbroadcastss .LCPI42_15(%rip), %zmm15
+	QUAD $0xda9a0518487de262; WORD $0x0000 // vbroadcastss .LCPI42_16(%rip), %zmm16
 	LONG $0x0075a162; WORD $0xc9ef // vpxord %xmm17, %xmm17, %xmm17
 	LONG $0x406da362; WORD $0xd225; BYTE $0xff // vpternlogd $255, %zmm18, %zmm18, %zmm18
-	QUAD $0xb75b1d58487de262; WORD $0x0000 // vpbroadcastd .LCPI42_17(%rip), %zmm19
-	QUAD $0xb72d2558487de262; WORD $0x0000 // vpbroadcastd .LCPI42_18(%rip), %zmm20
+	QUAD $0xda5b1d58487de262; WORD $0x0000 // vpbroadcastd .LCPI42_17(%rip), %zmm19
+	QUAD $0xda2d2558487de262; WORD $0x0000 // vpbroadcastd .LCPI42_18(%rip), %zmm20
 	BYTE $0x90 // nothing, up to a multiple of 16
 	// .LBB42_2:
 	QUAD $0x013a6c5a487ce162 // vcvtps2pd 32(%rdx,%rdi), %zmm21
@@ -3011,49 +3011,49 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
-	QUAD $0xb5f01518487df262; WORD $0x0000 // vbroadcastss .LCPI43_2(%rip), %zmm2
-	QUAD $0xb5622d18487df262; WORD $0x0000 // vbroadcastss .LCPI43_5(%rip), %zmm5
-	QUAD $0xb6403d18487df262; WORD $0x0000 // vbroadcastss .LCPI43_7(%rip), %zmm7
-	QUAD $0xb5660518487d7262; WORD $0x0000 // vbroadcastss .LCPI43_8(%rip), %zmm8
-	QUAD $0xb5743518487d7262; WORD $0x0000 // vbroadcastss .LCPI43_14(%rip), %zmm14
-	QUAD $0xb4f63d18487d7262; WORD $0x0000 // vbroadcastss .LCPI43_15(%rip), %zmm15
+	QUAD $0xd8f01518487df262; WORD $0x0000 // vbroadcastss .LCPI43_2(%rip), %zmm2
+	QUAD $0xd8622d18487df262; WORD $0x0000 // vbroadcastss .LCPI43_5(%rip), %zmm5
+	QUAD $0xd9403d18487df262; WORD $0x0000 // vbroadcastss .LCPI43_7(%rip), %zmm7
+	QUAD $0xd8660518487d7262; WORD $0x0000 // vbroadcastss .LCPI43_8(%rip), %zmm8
+	QUAD $0xd8743518487d7262; WORD $0x0000 // vbroadcastss .LCPI43_14(%rip), %zmm14
+	QUAD $0xd7f63d18487d7262; WORD $0x0000 // vbroadcastss .LCPI43_15(%rip), %zmm15
 	WORD $0xff31 // xorl %edi, %edi
 	LONG $0x0074a162; WORD $0xc957 // vxorps %xmm17, %xmm17, %xmm17
-	QUAD $0xb4d02558487de262; WORD $0x0000 // vpbroadcastd .LCPI43_19(%rip), %zmm20
-	QUAD $0xb4d22d18487de262; WORD $0x0000 // vbroadcastss .LCPI43_20(%rip), %zmm21
-	QUAD $0xb4c03558487de262; WORD $0x0000 // vpbroadcastd .LCPI43_21(%rip), %zmm22
-	QUAD $0xb4e63d58487de262; WORD $0x0000 // vpbroadcastd .LCPI43_22(%rip), %zmm23
-	QUAD $0xb4f00518487d6262; WORD $0x0000 // vbroadcastss .LCPI43_23(%rip), %zmm24
-	QUAD $0xb5b20518487de262; WORD $0x0000 // vbroadcastss .LCPI43_24(%rip), %zmm16
-	QUAD $0xb4e01518487d6262; WORD $0x0000 // vbroadcastss .LCPI43_25(%rip), %zmm26
-	QUAD $0xb4921d18487d6262; WORD $0x0000 // vbroadcastss .LCPI43_26(%rip), %zmm27
-	QUAD $0xb4dc2518487d6262; WORD $0x0000 // vbroadcastss .LCPI43_27(%rip), %zmm28
-	QUAD $0xb4c62d18487d6262; WORD $0x0000 // vbroadcastss .LCPI43_28(%rip), %zmm29
-	QUAD $0xb5303518487d6262; WORD $0x0000 // vbroadcastss .LCPI43_29(%rip), %zmm30
-	QUAD $0xb4e63d18487d6262; WORD $0x0000 // vbroadcastss .LCPI43_30(%rip), %zmm31
-	QUAD $0xb4700518487df262; WORD $0x0000 // vbroadcastss .LCPI43_31(%rip), %zmm0
-	QUAD $0xb5920d18487df262; WORD $0x0000 // vbroadcastss .LCPI43_32(%rip), %zmm1
-	QUAD $0xb4f81d18487df262; WORD $0x0000 // vbroadcastss .LCPI43_33(%rip), %zmm3
-	QUAD $0xb4622518487df262; WORD $0x0000 // vbroadcastss .LCPI43_34(%rip), %zmm4
-	QUAD $0xb5783518487df262; WORD $0x0000 // vbroadcastss .LCPI43_35(%rip), %zmm6
+	QUAD $0xd7d02558487de262; WORD $0x0000 // vpbroadcastd .LCPI43_19(%rip), %zmm20
+	QUAD $0xd7d22d18487de262; WORD $0x0000 // vbroadcastss .LCPI43_20(%rip), %zmm21
+	QUAD $0xd7c03558487de262; WORD $0x0000 // vpbroadcastd .LCPI43_21(%rip), %zmm22
+	QUAD $0xd7e63d58487de262; WORD $0x0000 // vpbroadcastd .LCPI43_22(%rip), %zmm23
+	QUAD $0xd7f00518487d6262; WORD $0x0000 // vbroadcastss .LCPI43_23(%rip), %zmm24
+	QUAD $0xd8b20518487de262; WORD $0x0000 // vbroadcastss .LCPI43_24(%rip), %zmm16
+	QUAD $0xd7e01518487d6262; WORD $0x0000 // vbroadcastss .LCPI43_25(%rip), %zmm26
+	QUAD $0xd7921d18487d6262; WORD $0x0000 // vbroadcastss .LCPI43_26(%rip), %zmm27
+	QUAD $0xd7dc2518487d6262; WORD $0x0000 // vbroadcastss .LCPI43_27(%rip), %zmm28
+	QUAD $0xd7c62d18487d6262; WORD $0x0000 // vbroadcastss .LCPI43_28(%rip), %zmm29
+	QUAD $0xd8303518487d6262; WORD $0x0000 // vbroadcastss .LCPI43_29(%rip), %zmm30
+	QUAD $0xd7e63d18487d6262; WORD $0x0000 // vbroadcastss .LCPI43_30(%rip), %zmm31
+	QUAD $0xd7700518487df262; WORD $0x0000 // vbroadcastss .LCPI43_31(%rip), %zmm0
+	QUAD $0xd8920d18487df262; WORD $0x0000 // vbroadcastss .LCPI43_32(%rip), %zmm1
+	QUAD $0xd7f81d18487df262; WORD $0x0000 // vbroadcastss .LCPI43_33(%rip), %zmm3
+	QUAD $0xd7622518487df262; WORD $0x0000 // vbroadcastss .LCPI43_34(%rip), %zmm4
+	QUAD $0xd8783518487df262; WORD $0x0000 // vbroadcastss .LCPI43_35(%rip), %zmm6
 	// .LBB43_2:
 	LONG $0x487c7162; WORD $0x1428; BYTE $0x3a // vmovaps (%rdx,%rdi), %zmm10
-	QUAD $0xb53b0d54582c7162; WORD $0x0000 // vandps .LCPI43_0(%rip){1to16}, %zmm10, %zmm9
-	QUAD $0xb4f40dc25834f162; WORD $0x0000; BYTE $0x0a // vcmpngtps .LCPI43_1(%rip){1to16}, %zmm9, %k1
+	QUAD $0xd83b0d54582c7162; WORD $0x0000 // vandps .LCPI43_0(%rip){1to16}, %zmm10, %zmm9
+	QUAD $0xd7f40dc25834f162; WORD $0x0000; BYTE $0x0a // vcmpngtps .LCPI43_1(%rip){1to16}, %zmm9, %k1
 	LONG $0x487c7162; WORD $0xca28 // vmovaps %zmm2, %zmm9
-	QUAD $0xb4a40d56592c7162; WORD $0x0000 // vorps .LCPI43_3(%rip){1to16}, %zmm10, %zmm9 {%k1}
-	QUAD $0xb4ee1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI43_4(%rip), %zmm11
+	QUAD $0xd7a40d56592c7162; WORD $0x0000 // vorps .LCPI43_3(%rip){1to16}, %zmm10, %zmm9 {%k1}
+	QUAD $0xd7ee1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI43_4(%rip), %zmm11
 	LONG $0x48245162; WORD $0xc95d // vminps %zmm9, %zmm11, %zmm9
 	LONG $0x487c7162; WORD $0xdd28 // vmovaps %zmm5, %zmm11
-	QUAD $0xb4e01dba58357262; WORD $0x0000 // vfmsub231ps .LCPI43_6(%rip){1to16}, %zmm9, %zmm11
+	QUAD $0xd7e01dba58357262; WORD $0x0000 // vfmsub231ps .LCPI43_6(%rip){1to16}, %zmm9, %zmm11
 	LONG $0x48247162; WORD $0xe558 // vaddps %zmm5, %zmm11, %zmm12
 	LONG $0x481d7262; WORD $0xcfb8 // vfmadd231ps %zmm7, %zmm12, %zmm9
 	LONG $0x483d5262; WORD $0xccbc // vfnmadd231ps %zmm12, %zmm8, %zmm9
-	QUAD $0xb4d02518487d7262; WORD $0x0000 // vbroadcastss .LCPI43_9(%rip), %zmm12
-	QUAD $0xb46225a858357262; WORD $0x0000 // vfmadd213ps .LCPI43_10(%rip){1to16}, %zmm9, %zmm12
-	QUAD $0xb47425a858357262; WORD $0x0000 // vfmadd213ps .LCPI43_11(%rip){1to16}, %zmm9, %zmm12
-	QUAD $0xb3ea25a858357262; WORD $0x0000 // vfmadd213ps .LCPI43_12(%rip){1to16}, %zmm9, %zmm12
-	QUAD $0xb45c25a858357262; WORD $0x0000 // vfmadd213ps .LCPI43_13(%rip){1to16}, %zmm9, %zmm12
+	QUAD $0xd7d02518487d7262; WORD $0x0000 // vbroadcastss .LCPI43_9(%rip), %zmm12
+	QUAD $0xd76225a858357262; WORD $0x0000 // vfmadd213ps .LCPI43_10(%rip){1to16}, %zmm9, %zmm12
+	QUAD $0xd77425a858357262; WORD $0x0000 // vfmadd213ps .LCPI43_11(%rip){1to16}, %zmm9, %zmm12
+	QUAD $0xd6ea25a858357262; WORD $0x0000 // vfmadd213ps .LCPI43_12(%rip){1to16}, %zmm9, %zmm12
+	QUAD $0xd75c25a858357262; WORD $0x0000 // vfmadd213ps .LCPI43_13(%rip){1to16}, %zmm9, %zmm12
 	LONG $0x48355262; WORD $0xe6aa // vfmsub213ps %zmm14, %zmm9, %zmm12
 	LONG $0x48345162; WORD $0xe959 // vmulps %zmm9, %zmm9, %zmm13
 	LONG $0x481d5262; WORD $0xe9a8 // vfmadd213ps %zmm9, %zmm12, %zmm13
@@ -3061,12 +3061,12 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x4825d162; WORD $0xf372; BYTE $0x17 // vpslld $23, %zmm11, %zmm11
 	LONG $0x48255162; WORD $0xc9fe // vpaddd %zmm9, %zmm11, %zmm9
 	LONG $0x482cf162; WORD $0xcac2; BYTE $0x05 // vcmpnltps %zmm2, %zmm10, %k1
-	QUAD $0xb4210dc2592cf162; WORD $0x0000; BYTE $0x0a // vcmpngtps .LCPI43_16(%rip){1to16}, %zmm10, %k1 {%k1}
+	QUAD $0xd7210dc2592cf162; WORD $0x0000; BYTE $0x0a // vcmpngtps .LCPI43_16(%rip){1to16}, %zmm10, %k1 {%k1}
 	LONG $0xc97c5162; WORD $0xc928 // vmovaps %zmm9, %zmm9 {%k1} {z}
 	LONG $0x48345162; WORD $0xdf58 // vaddps %zmm15, %zmm9, %zmm11
-	QUAD $0xb4720dc25824f162; WORD $0x0000; BYTE $0x01 // vcmpltps .LCPI43_17(%rip){1to16}, %zmm11, %k1
+	QUAD $0xd7720dc25824f162; WORD $0x0000; BYTE $0x01 // vcmpltps .LCPI43_17(%rip){1to16}, %zmm11, %k1
 	LONG $0x487c5162; WORD $0xe328 // vmovaps %zmm11, %zmm12
-	QUAD $0xb37e255959247162; WORD $0x0000 // vmulps .LCPI43_18(%rip){1to16}, %zmm11, %zmm12 {%k1}
+	QUAD $0xd67e255959247162; WORD $0x0000 // vmulps .LCPI43_18(%rip){1to16}, %zmm11, %zmm12 {%k1}
 	LONG $0x481d3162; WORD $0xe4fe // vpaddd %zmm20, %zmm12, %zmm12
 	LONG $0x4815d162; WORD $0xe472; BYTE $0x17 // vpsrad $23, %zmm12, %zmm13
 	LONG $0x487c5162; WORD $0xed5b // vcvtdq2ps %zmm13, %zmm13
@@ -3130,27 +3130,27 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
 	WORD $0xff31 // xorl %edi, %edi
-	QUAD $0xb2d60518487df262; WORD $0x0000 // vbroadcastss .LCPI44_0(%rip), %zmm0
-	QUAD $0xb1fc0d18487df262; WORD $0x0000 // vbroadcastss .LCPI44_1(%rip), %zmm1
-	QUAD $0xb2761518487df262; WORD $0x0000 // vbroadcastss .LCPI44_2(%rip), %zmm2
-	QUAD $0xb2f01d18487df262; WORD $0x0000 // vbroadcastss .LCPI44_3(%rip), %zmm3
-	QUAD $0xb1e62518487df262; WORD $0x0000 // vbroadcastss .LCPI44_4(%rip), %zmm4
-	QUAD $0xb2042d18487df262; WORD $0x0000 // vbroadcastss .LCPI44_5(%rip), %zmm5
-	QUAD $0xb20e3518487df262; WORD $0x0000 // vbroadcastss .LCPI44_6(%rip), %zmm6
-	QUAD $0xb2a83d18487df262; WORD $0x0000 // vbroadcastss .LCPI44_7(%rip), %zmm7
-	QUAD $0xb2e20518487d7262; WORD $0x0000 // vbroadcastss .LCPI44_8(%rip), %zmm8
-	QUAD $0xb1d00d18487d7262; WORD $0x0000 // vbroadcastss .LCPI44_9(%rip), %zmm9
-	QUAD $0xb2961518487d7262; WORD $0x0000 // vbroadcastss .LCPI44_10(%rip), %zmm10
-	QUAD $0xb2281d18487d7262; WORD $0x0000 // vbroadcastss .LCPI44_11(%rip), %zmm11
-	QUAD $0xb23a2518487d7262; WORD $0x0000 // vbroadcastss .LCPI44_12(%rip), %zmm12
-	QUAD $0xb1b02d18487d7262; WORD $0x0000 // vbroadcastss .LCPI44_13(%rip), %zmm13
-	QUAD $0xb2223518487d7262; WORD $0x0000 // vbroadcastss .LCPI44_14(%rip), %zmm14
-	QUAD $0xb1c83d18487d7262; WORD $0x0000 // vbroadcastss .LCPI44_15(%rip), %zmm15
-	QUAD $0xb1660558487de262; WORD $0x0000 // vpbroadcastd .LCPI44_1(%rip), %zmm16
-	QUAD $0xb1900d18487de262; WORD $0x0000 // vbroadcastss .LCPI44_16(%rip), %zmm17
-	QUAD $0xb1ba1518487de262; WORD $0x0000 // vbroadcastss .LCPI44_17(%rip), %zmm18
-	QUAD $0xb1d41d58487de262; WORD $0x0000 // vpbroadcastd .LCPI44_18(%rip), %zmm19
-	QUAD $0xb1c62518487de262; WORD $0x0000 // vbroadcastss .LCPI44_19(%rip), %zmm20
+	QUAD $0xd5d60518487df262; WORD $0x0000 // vbroadcastss .LCPI44_0(%rip), %zmm0
+	QUAD $0xd4fc0d18487df262; WORD $0x0000 // vbroadcastss .LCPI44_1(%rip), %zmm1
+	QUAD $0xd5761518487df262; WORD $0x0000 // vbroadcastss .LCPI44_2(%rip), %zmm2
+	QUAD $0xd5f01d18487df262; WORD $0x0000 // vbroadcastss .LCPI44_3(%rip), %zmm3
+	QUAD $0xd4e62518487df262; WORD $0x0000 // vbroadcastss .LCPI44_4(%rip), %zmm4
+	QUAD $0xd5042d18487df262; WORD $0x0000 // vbroadcastss .LCPI44_5(%rip), %zmm5
+	QUAD $0xd50e3518487df262; WORD $0x0000 // vbroadcastss .LCPI44_6(%rip), %zmm6
+	QUAD $0xd5a83d18487df262; WORD $0x0000 // vbroadcastss .LCPI44_7(%rip), %zmm7
+	QUAD $0xd5e20518487d7262; WORD $0x0000 // vbroadcastss .LCPI44_8(%rip), %zmm8
+	QUAD $0xd4d00d18487d7262; WORD $0x0000 // vbroadcastss .LCPI44_9(%rip), %zmm9
+	QUAD $0xd5961518487d7262; WORD $0x0000 // vbroadcastss .LCPI44_10(%rip), %zmm10
+	QUAD $0xd5281d18487d7262; WORD $0x0000 // vbroadcastss .LCPI44_11(%rip), %zmm11
+	QUAD $0xd53a2518487d7262; WORD $0x0000 // vbroadcastss .LCPI44_12(%rip), %zmm12
+	QUAD $0xd4b02d18487d7262; WORD $0x0000 // vbroadcastss .LCPI44_13(%rip), %zmm13
+	QUAD $0xd5223518487d7262; WORD $0x0000 // vbroadcastss .LCPI44_14(%rip), %zmm14
+	QUAD $0xd4c83d18487d7262; WORD $0x0000 // vbroadcastss .LCPI44_15(%rip), %zmm15
+	QUAD $0xd4660558487de262; WORD $0x0000 // vpbroadcastd .LCPI44_1(%rip), %zmm16
+	QUAD $0xd4900d18487de262; WORD $0x0000 // vbroadcastss .LCPI44_16(%rip), %zmm17
+	QUAD $0xd4ba1518487de262; WORD $0x0000 // vbroadcastss .LCPI44_17(%rip), %zmm18
+	QUAD $0xd4d41d58487de262; WORD $0x0000 // vpbroadcastd .LCPI44_18(%rip), %zmm19
+	QUAD $0xd4c62518487de262; WORD $0x0000 // vbroadcastss .LCPI44_19(%rip), %zmm20
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB44_2:
 	LONG $0x487ce162; WORD $0x2c28; BYTE $0x3a // vmovaps (%rdx,%rdi), %zmm21
@@ -7384,11 +7384,11 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x894c; BYTE $0xe0 // movq %r12, %rax
 	LONG $0xfce08348 // andq $-4, %rax
 	LONG $0x08858948; WORD $0xffff; BYTE $0xff // movq %rax, -248(%rbp)
-	QUAD $0x0000643f0d6ffdc5 // vmovdqa .LCPI48_3(%rip), %ymm1
-	QUAD $0x00627615597de2c4; BYTE $0x00 // vpbroadcastq .LCPI48_4(%rip), %ymm2
-	QUAD $0x628c1d6f48fdf162; WORD $0x0000 // vmovdqa64 .LCPI48_0(%rip), %zmm3
-	QUAD $0x62c2256f48fdf162; WORD $0x0000 // vmovdqa64 .LCPI48_1(%rip), %zmm4
-	QUAD $0x62682d5948fdf262; WORD $0x0000 // vpbroadcastq .LCPI48_2(%rip), %zmm5
+	QUAD $0x0000875f0d6ffdc5 // vmovdqa .LCPI48_3(%rip), %ymm1
+	QUAD $0x00857615597de2c4; BYTE $0x00 // vpbroadcastq .LCPI48_4(%rip), %ymm2
+	QUAD $0x858c1d6f48fdf162; WORD $0x0000 // vmovdqa64 .LCPI48_0(%rip), %zmm3
+	QUAD $0x85c2256f48fdf162; WORD $0x0000 // vmovdqa64 .LCPI48_1(%rip), %zmm4
+	QUAD $0x85682d5948fdf262; WORD $0x0000 // vpbroadcastq .LCPI48_2(%rip), %zmm5
 	QUAD $0x00000000bd0c8d4c // leaq (,%rdi,4), %r9
 	LONG $0x04048d4b // leaq (%r12,%r8), %rax
 	LONG $0x90858948; WORD $0xfffe; BYTE $0xff // movq %rax, -368(%rbp)
@@ -8018,11 +8018,11 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x894d; BYTE $0xf1 // movq %r14, %r9
 	LONG $0xfce18349 // andq $-4, %r9
 	LONG $0x388d894c; WORD $0xffff; BYTE $0xff // movq %r9, -200(%rbp)
-	QUAD $0x000059f40d6ffdc5 // vmovdqa .LCPI49_3(%rip), %ymm1
-	QUAD $0x00582b15597de2c4; BYTE $0x00 // vpbroadcastq .LCPI49_4(%rip), %ymm2
-	QUAD $0x58c11d6f48fdf162; WORD $0x0000 // vmovdqa64 .LCPI49_0(%rip), %zmm3
-	QUAD $0x58f7256f48fdf162; WORD $0x0000 // vmovdqa64 .LCPI49_1(%rip), %zmm4
-	QUAD $0x581d2d5948fdf262; WORD $0x0000 // vpbroadcastq .LCPI49_2(%rip), %zmm5
+	QUAD $0x00007d140d6ffdc5 // vmovdqa .LCPI49_3(%rip), %ymm1
+	QUAD $0x007b2b15597de2c4; BYTE $0x00 // vpbroadcastq .LCPI49_4(%rip), %ymm2
+	QUAD $0x7bc11d6f48fdf162; WORD $0x0000 // vmovdqa64 .LCPI49_0(%rip), %zmm3
+	QUAD $0x7bf7256f48fdf162; WORD $0x0000 // vmovdqa64 .LCPI49_1(%rip), %zmm4
+	QUAD $0x7b1d2d5948fdf262; WORD $0x0000 // vpbroadcastq .LCPI49_2(%rip), %zmm5
 	QUAD $0x000000009d248d4c // leaq (,%rbx,4), %r12
 	QUAD $0x00000000a045c748 // movq $0, -96(%rbp)
 	LONG $0x708d8b4c; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %r9
@@ -8891,7 +8891,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x2041; BYTE $0xda // andb %bl, %r10b
 	LONG $0x06e1c148 // shlq $6, %rcx
 	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
-	QUAD $0x4ceb0d66487df162; WORD $0x0000 // vpcmpgtd .LCPI56_0(%rip), %zmm0, %k1
+	QUAD $0x6feb0d66487df162; WORD $0x0000 // vpcmpgtd .LCPI56_0(%rip), %zmm0, %k1
 	WORD $0x8948; BYTE $0xd3 // movq %rdx, %rbx
 	LONG $0x06e3c148 // shlq $6, %rbx
 	WORD $0x1beb // jmp .LBB56_2
@@ -8975,7 +8975,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8949; BYTE $0xf0 // movq %rsi, %r8
 	LONG $0x06e0c149 // shlq $6, %r8
 	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
-	QUAD $0x00004c710528fcc5 // vmovaps .LCPI57_1(%rip), %ymm0
+	QUAD $0x00006f910528fcc5 // vmovaps .LCPI57_1(%rip), %ymm0
 	BYTE $0x90 // nothing, up to a multiple of 16
 	// .LBB57_8:
 	LONG $0xc846fdc5 // kxnorb %k0, %k0, %k1
@@ -9054,7 +9054,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x06e1c149 // shlq $6, %r9
 	LONG $0x0a3c8d4a // leaq (%rdx,%r9), %rdi
 	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
-	QUAD $0x4ab80528487cf162; WORD $0x0000 // vmovaps .LCPI57_0(%rip), %zmm0
+	QUAD $0x6db80528487cf162; WORD $0x0000 // vmovaps .LCPI57_0(%rip), %zmm0
 	WORD $0x8949; BYTE $0xd3 // movq %rdx, %r11
 	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB57_10:
@@ -12472,8 +12472,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0xed051fc65da4be49; WORD $0x2360 // movabsq $2549297995355413924, %r14
 	QUAD $0xdf649fccf645bf49; WORD $0x4385 // movabsq $4865540595714422341, %r15
 	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
-	QUAD $0x000a9f055979e2c4; BYTE $0x00 // vpbroadcastq .LCPI62_0(%rip), %xmm0
-	QUAD $0x000a9e0d5979e2c4; BYTE $0x00 // vpbroadcastq .LCPI62_1(%rip), %xmm1
+	QUAD $0x002d9f055979e2c4; BYTE $0x00 // vpbroadcastq .LCPI62_0(%rip), %xmm0
+	QUAD $0x002d9e0d5979e2c4; BYTE $0x00 // vpbroadcastq .LCPI62_1(%rip), %xmm1
 	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB62_2:
 	LONG $0xf6fb42c4; BYTE $0xef // mulxq %r15, %rax, %r13
@@ -12517,7 +12517,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4c7e // jle .LBB62_7
 	LONG $0x487df262; WORD $0x4758; BYTE $0x14 // vpbroadcastd 80(%rdi), %zmm0
 	LONG $0x487df262; WORD $0x4f58; BYTE $0x16 // vpbroadcastd 88(%rdi), %zmm1
-	QUAD $0x087d1518487df262; WORD $0x0000 // vbroadcastss .LCPI62_2(%rip), %zmm2
+	QUAD $0x2b7d1518487df262; WORD $0x0000 // vbroadcastss .LCPI62_2(%rip), %zmm2
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB62_6:
 	LONG $0x487ff162; WORD $0x197a // vcvtudq2ps (%rcx), %zmm3
@@ -12566,19 +12566,19 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x604f8b48 // movq 96(%rdi), %rcx
 	LONG $0xc84d8948 // movq %rcx, -56(%rbp)
 	LONG $0xc0a28d4d; WORD $0x0000; BYTE $0x00 // leaq 192(%r10), %r12
-	QUAD $0x0906055948fdf262; WORD $0x0000 // vpbroadcastq .LCPI63_0(%rip), %zmm0
-	QUAD $0x09340d5948fdf262; WORD $0x0000 // vpbroadcastq .LCPI63_1(%rip), %zmm1
+	QUAD $0x2c06055948fdf262; WORD $0x0000 // vpbroadcastq .LCPI63_0(%rip), %zmm0
+	QUAD $0x2c340d5948fdf262; WORD $0x0000 // vpbroadcastq .LCPI63_1(%rip), %zmm1
 	LONG $0xfcb18d4d; WORD $0xb291; BYTE $0x04 // leaq 78811644(%r9), %r14
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	QUAD $0x08631d18487d7262; WORD $0x0000 // vbroadcastss .LCPI63_18(%rip), %zmm11
-	QUAD $0x08712d18487d7262; WORD $0x0000 // vbroadcastss .LCPI63_6(%rip), %zmm13
-	QUAD $0x07cb0518487d7262; WORD $0x0000 // vbroadcastss .LCPI63_7(%rip), %zmm8
-	QUAD $0x08653518487d7262; WORD $0x0000 // vbroadcastss .LCPI63_8(%rip), %zmm14
-	QUAD $0x089f3d18487d7262; WORD $0x0000 // vbroadcastss .LCPI63_9(%rip), %zmm15
-	QUAD $0x078d0518487de262; WORD $0x0000 // vbroadcastss .LCPI63_10(%rip), %zmm16
-	QUAD $0x07ef0d18487de262; WORD $0x0000 // vbroadcastss .LCPI63_12(%rip), %zmm17
-	QUAD $0x08012518487d7262; WORD $0x0000 // vbroadcastss .LCPI63_13(%rip), %zmm12
-	QUAD $0x074b1518487de262; WORD $0x0000 // vbroadcastss .LCPI63_17(%rip), %zmm18
+	QUAD $0x2b631d18487d7262; WORD $0x0000 // vbroadcastss .LCPI63_18(%rip), %zmm11
+	QUAD $0x2b712d18487d7262; WORD $0x0000 // vbroadcastss .LCPI63_6(%rip), %zmm13
+	QUAD $0x2acb0518487d7262; WORD $0x0000 // vbroadcastss .LCPI63_7(%rip), %zmm8
+	QUAD $0x2b653518487d7262; WORD $0x0000 // vbroadcastss .LCPI63_8(%rip), %zmm14
+	QUAD $0x2b9f3d18487d7262; WORD $0x0000 // vbroadcastss .LCPI63_9(%rip), %zmm15
+	QUAD $0x2a8d0518487de262; WORD $0x0000 // vbroadcastss .LCPI63_10(%rip), %zmm16
+	QUAD $0x2aef0d18487de262; WORD $0x0000 // vbroadcastss .LCPI63_12(%rip), %zmm17
+	QUAD $0x2b012518487d7262; WORD $0x0000 // vbroadcastss .LCPI63_13(%rip), %zmm12
+	QUAD $0x2a4b1518487de262; WORD $0x0000 // vbroadcastss .LCPI63_17(%rip), %zmm18
 	LONG $0x404da362; WORD $0xf625; BYTE $0xff // vpternlogd $255, %zmm22, %zmm22, %zmm22
 	LONG $0xd06d8b4c // movq -48(%rbp), %r13
 	LONG $0xb07d894c // movq %r15, -80(%rbp)
@@ -12592,7 +12592,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x06e0c148 // shlq $6, %rax
 	LONG $0x487cf162; WORD $0x1428; BYTE $0x02 // vmovaps (%rdx,%rax), %zmm2
 	LONG $0x4854f162; WORD $0xc2c2; BYTE $0x01 // vcmpltps %zmm2, %zmm5, %k0
-	QUAD $0x080f1554586cf162; WORD $0x0000 // vandps .LCPI63_5(%rip){1to16}, %zmm2, %zmm2
+	QUAD $0x2b0f1554586cf162; WORD $0x0000 // vandps .LCPI63_5(%rip){1to16}, %zmm2, %zmm2
 	LONG $0x4814f162; WORD $0xd25d // vminps %zmm2, %zmm13, %zmm2
 	LONG $0x487cd162; WORD $0xd828 // vmovaps %zmm8, %zmm3
 	LONG $0x486dd262; WORD $0xdeba // vfmsub231ps %zmm14, %zmm2, %zmm3
@@ -12771,8 +12771,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xe0c1; BYTE $0x06 // shll $6, %eax
 	QUAD $0x01041472486dd162 // vpsrld $1, (%r12,%rax), %zmm2
 	LONG $0x487c6162; WORD $0xc25b // vcvtdq2ps %zmm2, %zmm24
-	QUAD $0x03371518487df262; WORD $0x0000 // vbroadcastss .LCPI63_3(%rip), %zmm2
-	QUAD $0x03f90598586d6262; WORD $0x0000 // vfmadd132ps .LCPI63_2(%rip){1to16}, %zmm2, %zmm24
+	QUAD $0x26371518487df262; WORD $0x0000 // vbroadcastss .LCPI63_3(%rip), %zmm2
+	QUAD $0x26f90598586d6262; WORD $0x0000 // vfmadd132ps .LCPI63_2(%rip){1to16}, %zmm2, %zmm24
 	LONG $0xa84d8b48 // movq -88(%rbp), %rcx
 	LONG $0xb86d8b4c // movq -72(%rbp), %r13
 	LONG $0xa904634a // movslq (%rcx,%r13,4), %rax
@@ -12780,13 +12780,13 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xc839 // cmpl %ecx, %eax
 	LONG $0x01048d0f; WORD $0x0000 // jge .LBB63_24
 	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
-	QUAD $0x03670d18487d6262; WORD $0x0000 // vbroadcastss .LCPI63_4(%rip), %zmm25
+	QUAD $0x26670d18487d6262; WORD $0x0000 // vbroadcastss .LCPI63_4(%rip), %zmm25
 	LONG $0xb07d8b4c // movq -80(%rbp), %r15
-	QUAD $0x03e10d18487d7262; WORD $0x0000 // vbroadcastss .LCPI63_11(%rip), %zmm9
-	QUAD $0x030f1518487d7262; WORD $0x0000 // vbroadcastss .LCPI63_14(%rip), %zmm10
-	QUAD $0x03811d18487de262; WORD $0x0000 // vbroadcastss .LCPI63_15(%rip), %zmm19
-	QUAD $0x03272518487de262; WORD $0x0000 // vbroadcastss .LCPI63_16(%rip), %zmm20
-	QUAD $0x032d2d58487de262; WORD $0x0000 // vpbroadcastd .LCPI63_19(%rip), %zmm21
+	QUAD $0x26e10d18487d7262; WORD $0x0000 // vbroadcastss .LCPI63_11(%rip), %zmm9
+	QUAD $0x260f1518487d7262; WORD $0x0000 // vbroadcastss .LCPI63_14(%rip), %zmm10
+	QUAD $0x26811d18487de262; WORD $0x0000 // vbroadcastss .LCPI63_15(%rip), %zmm19
+	QUAD $0x26272518487de262; WORD $0x0000 // vbroadcastss .LCPI63_16(%rip), %zmm20
+	QUAD $0x262d2d58487de262; WORD $0x0000 // vpbroadcastd .LCPI63_19(%rip), %zmm21
 	WORD $0x53eb // jmp .LBB63_8
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB63_11:
@@ -12826,10 +12826,10 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB63_24:
 	LONG $0xc87d8348; BYTE $0x00 // cmpq $0, -56(%rbp)
-	QUAD $0x02e90d18487d7262; WORD $0x0000 // vbroadcastss .LCPI63_11(%rip), %zmm9
-	QUAD $0x02171518487d7262; WORD $0x0000 // vbroadcastss .LCPI63_14(%rip), %zmm10
-	QUAD $0x02891d18487de262; WORD $0x0000 // vbroadcastss .LCPI63_15(%rip), %zmm19
-	QUAD $0x022f2518487de262; WORD $0x0000 // vbroadcastss .LCPI63_16(%rip), %zmm20
+	QUAD $0x25e90d18487d7262; WORD $0x0000 // vbroadcastss .LCPI63_11(%rip), %zmm9
+	QUAD $0x25171518487d7262; WORD $0x0000 // vbroadcastss .LCPI63_14(%rip), %zmm10
+	QUAD $0x25891d18487de262; WORD $0x0000 // vbroadcastss .LCPI63_15(%rip), %zmm19
+	QUAD $0x252f2518487de262; WORD $0x0000 // vbroadcastss .LCPI63_16(%rip), %zmm20
 	LONG $0xfaae850f; WORD $0xffff // jne .LBB63_13
 	LONG $0xfffb50e9; BYTE $0xff // jmp .LBB63_22
 	// .LBB63_14:
@@ -12872,8 +12872,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
 	WORD $0x8949; BYTE $0xc0 // movq %rax, %r8
 	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
-	QUAD $0x01001518487d7262; WORD $0x0000 // vbroadcastss .LCPI63_17(%rip), %zmm10
-	QUAD $0x015e1d58487de262; WORD $0x0000 // vpbroadcastd .LCPI63_19(%rip), %zmm19
+	QUAD $0x24001518487d7262; WORD $0x0000 // vbroadcastss .LCPI63_17(%rip), %zmm10
+	QUAD $0x245e1d58487de262; WORD $0x0000 // vpbroadcastd .LCPI63_19(%rip), %zmm19
 	WORD $0x9066 // nothing, up to a multiple of 16
 	// .LBB63_17:
 	LONG $0x487cd162; WORD $0x3828 // vmovaps (%r8), %zmm7
@@ -12921,121 +12921,2269 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	BYTE $0x5d // popq %rbp
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+
+	// tabulate:
+	BYTE $0x55 // pushq %rbp
+	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
+	WORD $0x5741 // pushq %r15
+	WORD $0x5641 // pushq %r14
+	WORD $0x5541 // pushq %r13
+	WORD $0x5441 // pushq %r12
+	BYTE $0x53 // pushq %rbx
+	LONG $0x98ec8148; WORD $0x0000; BYTE $0x00 // subq $152, %rsp
+	LONG $0x50478b48 // movq 80(%rdi), %rax
+	LONG $0x584f8b48 // movq 88(%rdi), %rcx
+	LONG $0x60578b48 // movq 96(%rdi), %rdx
+	LONG $0x286f8b4c // movq 40(%rdi), %r13
+	LONG $0x08778b48 // movq 8(%rdi), %rsi
+	LONG $0xc0758948 // movq %rsi, -64(%rbp)
+	LONG $0x10778b48 // movq 16(%rdi), %rsi
+	LONG $0xd0758948 // movq %rsi, -48(%rbp)
+	LONG $0xa07d8948 // movq %rdi, -96(%rbp)
+	LONG $0x68778b48 // movq 104(%rdi), %rsi
+	LONG $0xc8758948 // movq %rsi, -56(%rbp)
+	LONG $0x08f88348 // cmpq $8, %rax
+	LONG $0x00b68d0f; WORD $0x0000 // jge .LBB64_1
+	WORD $0x854d; BYTE $0xed // testq %r13, %r13
+	LONG $0x04068e0f; WORD $0x0000 // jle .LBB64_22
+	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
+	LONG $0xf1af0f48 // imulq %rcx, %rsi
+	LONG $0x02e6c148 // shlq $2, %rsi
+	LONG $0x02e1c148 // shlq $2, %rcx
+	QUAD $0x00000000853c8d48 // leaq (,%rax,4), %rdi
+	LONG $0x02e2c148 // shlq $2, %rdx
+	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
+	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
+	WORD $0x22eb // jmp .LBB64_16
+	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB64_21:
+	WORD $0xff49; BYTE $0xc1 // incq %r9
+	LONG $0xc0750148 // addq %rsi, -64(%rbp)
+	LONG $0xd07d0148 // addq %rdi, -48(%rbp)
+	LONG $0x04c08349 // addq $4, %r8
+	WORD $0x394d; BYTE $0xe9 // cmpq %r13, %r9
+	LONG $0x03c1840f; WORD $0x0000 // je .LBB64_22
+	// .LBB64_16:
+	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
+	WORD $0xe37e // jle .LBB64_21
+	LONG $0xa0558b4c // movq -96(%rbp), %r10
+	LONG $0x30528b4d // movq 48(%r10), %r10
+	LONG $0xd0af0f4d // imulq %r8, %r10
+	LONG $0xc855034c // addq -56(%rbp), %r10
+	LONG $0xd05d8b4c // movq -48(%rbp), %r11
+	LONG $0xc05d8b48 // movq -64(%rbp), %rbx
+	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
+	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
+	// .LBB64_18:
+	WORD $0x8949; BYTE $0xdf // movq %rbx, %r15
+	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
+	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB64_19:
+	LONG $0x107a81c4; WORD $0xa304 // vmovss (%r11,%r12,4), %xmm0
+	LONG $0x117a81c4; WORD $0xa204 // vmovss %xmm0, (%r10,%r12,4)
+	LONG $0x117ac1c4; BYTE $0x07 // vmovss %xmm0, (%r15)
+	WORD $0xff49; BYTE $0xc4 // incq %r12
+	WORD $0x0149; BYTE $0xcf // addq %rcx, %r15
+	WORD $0x394c; BYTE $0xe0 // cmpq %r12, %rax
+	WORD $0xe475 // jne .LBB64_19
+	WORD $0xff49; BYTE $0xc6 // incq %r14
+	LONG $0x04c38348 // addq $4, %rbx
+	WORD $0x0149; BYTE $0xd3 // addq %rdx, %r11
+	WORD $0x0149; BYTE $0xca // addq %rcx, %r10
+	WORD $0x3949; BYTE $0xc6 // cmpq %rax, %r14
+	WORD $0xc275 // jne .LBB64_18
+	WORD $0x80eb // jmp .LBB64_21
+	// .LBB64_1:
+	LONG $0x986d894c // movq %r13, -104(%rbp)
+	LONG $0xe8af0f4c // imulq %rax, %r13
+	WORD $0x854d; BYTE $0xed // testq %r13, %r13
+	LONG $0x02258e0f; WORD $0x0000 // jle .LBB64_6
+	LONG $0xf8758d49 // leaq -8(%r13), %rsi
+	LONG $0x68b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -152(%rbp)
+	QUAD $0x0000000095348d48 // leaq (,%rdx,4), %rsi
+	LONG $0x763c8d48 // leaq (%rsi,%rsi,2), %rdi
+	LONG $0xb07d8948 // movq %rdi, -80(%rbp)
+	WORD $0x8948; BYTE $0xd7 // movq %rdx, %rdi
+	LONG $0x04e7c148 // shlq $4, %rdi
+	LONG $0xb87d8948 // movq %rdi, -72(%rbp)
+	LONG $0xb6348d48 // leaq (%rsi,%rsi,4), %rsi
+	LONG $0x40b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -192(%rbp)
+	QUAD $0x00000000d5348d48 // leaq (,%rdx,8), %rsi
+	LONG $0x76348d48 // leaq (%rsi,%rsi,2), %rsi
+	LONG $0x48b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -184(%rbp)
+	LONG $0xd2348d48 // leaq (%rdx,%rdx,8), %rsi
+	LONG $0x76348d48 // leaq (%rsi,%rsi,2), %rsi
+	WORD $0x0148; BYTE $0xd6 // addq %rdx, %rsi
+	LONG $0x70b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -144(%rbp)
+	WORD $0x8948; BYTE $0xce // movq %rcx, %rsi
+	LONG $0x04e6c148 // shlq $4, %rsi
+	LONG $0x50b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -176(%rbp)
+	QUAD $0x000000008d048d4c // leaq (,%rcx,4), %r8
+	LONG $0x80348d4b // leaq (%r8,%r8,4), %rsi
+	LONG $0x78b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -136(%rbp)
+	QUAD $0x00000000cd148d4c // leaq (,%rcx,8), %r10
+	LONG $0x52348d4b // leaq (%r10,%r10,2), %rsi
+	LONG $0x80758948 // movq %rsi, -128(%rbp)
+	LONG $0x40348d4b // leaq (%r8,%r8,2), %rsi
+	LONG $0x88758948 // movq %rsi, -120(%rbp)
+	LONG $0xc9148d4c // leaq (%rcx,%rcx,8), %r10
+	LONG $0x52348d4b // leaq (%r10,%r10,2), %rsi
+	WORD $0x0148; BYTE $0xce // addq %rcx, %rsi
+	LONG $0x90758948 // movq %rsi, -112(%rbp)
+	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
+	LONG $0x60ad894c; WORD $0xffff; BYTE $0xff // movq %r13, -160(%rbp)
+	LONG $0x70858b4c; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %r8
+	LONG $0x788d8b4c; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %r9
+	LONG $0x805d8b4c // movq -128(%rbp), %r11
+	LONG $0x907d8b48 // movq -112(%rbp), %rdi
+	BYTE $0x90 // nothing, up to a multiple of 16
+	// .LBB64_3:
+	LONG $0x08778d49 // leaq 8(%r15), %rsi
+	LONG $0x58b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -168(%rbp)
+	WORD $0x394c; BYTE $0xee // cmpq %r13, %rsi
+	QUAD $0xffffff68bd4f0f4c // cmovgq -152(%rbp), %r15
+	LONG $0xd05d8b48 // movq -48(%rbp), %rbx
+	LONG $0xbb348d4e // leaq (%rbx,%r15,4), %r14
+	LONG $0xf9af0f4c // imulq %rcx, %r15
+	LONG $0xc05d8b48 // movq -64(%rbp), %rbx
+	LONG $0xbb3c8d4e // leaq (%rbx,%r15,4), %r15
+	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
+	LONG $0xf8708d48 // leaq -8(%rax), %rsi
+	LONG $0xa8758948 // movq %rsi, -88(%rbp)
+	LONG $0x88758b48 // movq -120(%rbp), %rsi
+	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB64_4:
+	LONG $0x246c8d4d; BYTE $0x08 // leaq 8(%r12), %r13
+	WORD $0x3949; BYTE $0xc5 // cmpq %rax, %r13
+	LONG $0x654f0f4c; BYTE $0xa8 // cmovgq -88(%rbp), %r12
+	WORD $0x894c; BYTE $0xe3 // movq %r12, %rbx
+	LONG $0xdaaf0f48 // imulq %rdx, %rbx
+	LONG $0x107dc1c4; WORD $0x9e04 // vmovupd (%r14,%rbx,4), %ymm0
+	LONG $0x9e1c8d49 // leaq (%r14,%rbx,4), %rbx
+	LONG $0x0c10fdc5; BYTE $0x93 // vmovupd (%rbx,%rdx,4), %ymm1
+	LONG $0x1410fdc5; BYTE $0xd3 // vmovupd (%rbx,%rdx,8), %ymm2
+	LONG $0xb0558b4c // movq -80(%rbp), %r10
+	LONG $0x107dc1c4; WORD $0x1a1c // vmovupd (%r10,%rbx), %ymm3
+	LONG $0xb8558b4c // movq -72(%rbp), %r10
+	LONG $0x107dc1c4; WORD $0x1a24 // vmovupd (%r10,%rbx), %ymm4
+	LONG $0x40958b4c; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %r10
+	LONG $0x107dc1c4; WORD $0x1a2c // vmovupd (%r10,%rbx), %ymm5
+	LONG $0x48958b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r10
+	LONG $0x107dc1c4; WORD $0x1a34 // vmovupd (%r10,%rbx), %ymm6
+	LONG $0x107dc1c4; WORD $0x183c // vmovupd (%r8,%rbx), %ymm7
+	LONG $0xc1147cc5 // vunpcklps %ymm1, %ymm0, %ymm8
+	LONG $0xc115fcc5 // vunpckhps %ymm1, %ymm0, %ymm0
+	LONG $0xcb14ecc5 // vunpcklps %ymm3, %ymm2, %ymm1
+	LONG $0xd315ecc5 // vunpckhps %ymm3, %ymm2, %ymm2
+	LONG $0xdd14dcc5 // vunpcklps %ymm5, %ymm4, %ymm3
+	LONG $0xe515dcc5 // vunpckhps %ymm5, %ymm4, %ymm4
+	LONG $0xef14ccc5 // vunpcklps %ymm7, %ymm6, %ymm5
+	LONG $0xf715ccc5 // vunpckhps %ymm7, %ymm6, %ymm6
+	LONG $0xf914bdc5 // vunpcklpd %ymm1, %ymm8, %ymm7
+	LONG $0xc915bdc5 // vunpckhpd %ymm1, %ymm8, %ymm1
+	LONG $0xc2147dc5 // vunpcklpd %ymm2, %ymm0, %ymm8
+	LONG $0xc215fdc5 // vunpckhpd %ymm2, %ymm0, %ymm0
+	LONG $0xd514e5c5 // vunpcklpd %ymm5, %ymm3, %ymm2
+	LONG $0xdd15e5c5 // vunpckhpd %ymm5, %ymm3, %ymm3
+	LONG $0xee14ddc5 // vunpcklpd %ymm6, %ymm4, %ymm5
+	LONG $0xe615ddc5 // vunpckhpd %ymm6, %ymm4, %ymm4
+	LONG $0x1845e3c4; WORD $0x01f2 // vinsertf128 $1, %xmm2, %ymm7, %ymm6
+	LONG $0x117d81c4; WORD $0xa734 // vmovupd %ymm6, (%r15,%r12,4)
+	LONG $0xa71c8d4b // leaq (%r15,%r12,4), %rbx
+	LONG $0x0645e3c4; WORD $0x31d2 // vperm2f128 $49, %ymm2, %ymm7, %ymm2
+	LONG $0x50958b4c; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %r10
+	LONG $0x117dc1c4; WORD $0x1a14 // vmovupd %ymm2, (%r10,%rbx)
+	LONG $0x1875e3c4; WORD $0x01d3 // vinsertf128 $1, %xmm3, %ymm1, %ymm2
+	LONG $0x1411fdc5; BYTE $0x8b // vmovupd %ymm2, (%rbx,%rcx,4)
+	LONG $0x0675e3c4; WORD $0x31cb // vperm2f128 $49, %ymm3, %ymm1, %ymm1
+	LONG $0x117dc1c4; WORD $0x190c // vmovupd %ymm1, (%r9,%rbx)
+	LONG $0x183de3c4; WORD $0x01cd // vinsertf128 $1, %xmm5, %ymm8, %ymm1
+	LONG $0x0c11fdc5; BYTE $0xcb // vmovupd %ymm1, (%rbx,%rcx,8)
+	LONG $0x063de3c4; WORD $0x31cd // vperm2f128 $49, %ymm5, %ymm8, %ymm1
+	LONG $0x117dc1c4; WORD $0x1b0c // vmovupd %ymm1, (%r11,%rbx)
+	LONG $0x187de3c4; WORD $0x01cc // vinsertf128 $1, %xmm4, %ymm0, %ymm1
+	LONG $0x0c11fdc5; BYTE $0x1e // vmovupd %ymm1, (%rsi,%rbx)
+	LONG $0x067de3c4; WORD $0x31c4 // vperm2f128 $49, %ymm4, %ymm0, %ymm0
+	LONG $0x0411fdc5; BYTE $0x1f // vmovupd %ymm0, (%rdi,%rbx)
+	WORD $0x894d; BYTE $0xec // movq %r13, %r12
+	WORD $0x3949; BYTE $0xc5 // cmpq %rax, %r13
+	LONG $0xfef18c0f; WORD $0xffff // jl .LBB64_4
+	LONG $0x60ad8b4c; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %r13
+	LONG $0x58bd8b4c; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %r15
+	WORD $0x394d; BYTE $0xef // cmpq %r13, %r15
+	LONG $0xfe9a8c0f; WORD $0xffff // jl .LBB64_3
+	// .LBB64_6:
+	LONG $0x987d8348; BYTE $0x00 // cmpq $0, -104(%rbp)
+	LONG $0x01188e0f; WORD $0x0000 // jle .LBB64_22
+	LONG $0x02f88348 // cmpq $2, %rax
+	LONG $0x000001be; BYTE $0x00 // movl $1, %esi
+	LONG $0xf04d0f48 // cmovgeq %rax, %rsi
+	LONG $0xa07d8b48 // movq -96(%rbp), %rdi
+	LONG $0x307f8b48 // movq 48(%rdi), %rdi
+	QUAD $0x00000000950c8d4c // leaq (,%rdx,4), %r9
+	QUAD $0x000000008d1c8d4c // leaq (,%rcx,4), %r11
+	WORD $0xdb31 // xorl %ebx, %ebx
+	LONG $0xc8758b4c // movq -56(%rbp), %r14
+	LONG $0xd07d8b4c // movq -48(%rbp), %r15
+	WORD $0x3deb // jmp .LBB64_8
+	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB64_13:
+	LONG $0xa85d8b48 // movq -88(%rbp), %rbx
+	WORD $0xff48; BYTE $0xc3 // incq %rbx
+	QUAD $0x0000000085048d4c // leaq (,%rax,4), %r8
+	LONG $0xb87d8b4c // movq -72(%rbp), %r15
+	WORD $0x014d; BYTE $0xc7 // addq %r8, %r15
+	QUAD $0x00000000bd048d4c // leaq (,%rdi,4), %r8
+	LONG $0xb0758b4c // movq -80(%rbp), %r14
+	WORD $0x014d; BYTE $0xc6 // addq %r8, %r14
+	LONG $0x985d3b48 // cmpq -104(%rbp), %rbx
+	LONG $0x00aa840f; WORD $0x0000 // je .LBB64_22
+	// .LBB64_8:
+	WORD $0x8949; BYTE $0xf8 // movq %rdi, %r8
+	LONG $0xc3af0f4c // imulq %rbx, %r8
+	LONG $0xc8558b4c // movq -56(%rbp), %r10
+	LONG $0x82248d4f // leaq (%r10,%r8,4), %r12
+	LONG $0xa85d8948 // movq %rbx, -88(%rbp)
+	WORD $0x8949; BYTE $0xd8 // movq %rbx, %r8
+	LONG $0xc0af0f4c // imulq %rax, %r8
+	LONG $0xd0558b4c // movq -48(%rbp), %r10
+	LONG $0x822c8d4f // leaq (%r10,%r8,4), %r13
+	LONG $0xb075894c // movq %r14, -80(%rbp)
+	LONG $0xb87d894c // movq %r15, -72(%rbp)
+	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
+	WORD $0x33eb // jmp .LBB64_9
+	WORD $0x9066 // nothing, up to a multiple of 16
+	// .LBB64_12:
+	WORD $0x894c; BYTE $0xc3 // movq %r8, %rbx
+	LONG $0xdaaf0f48 // imulq %rdx, %rbx
+	QUAD $0x000000009d1c8d48 // leaq (,%rbx,4), %rbx
+	WORD $0x014c; BYTE $0xeb // addq %r13, %rbx
+	LONG $0x4410fdc5; WORD $0xe083 // vmovupd -32(%rbx,%rax,4), %ymm0
+	LONG $0x117dc1c4; WORD $0x8244; BYTE $0xe0 // vmovupd %ymm0, -32(%r10,%rax,4)
+	WORD $0xff49; BYTE $0xc0 // incq %r8
+	WORD $0x014d; BYTE $0xcf // addq %r9, %r15
+	WORD $0x014d; BYTE $0xde // addq %r11, %r14
+	WORD $0x3949; BYTE $0xf0 // cmpq %rsi, %r8
+	LONG $0xff6f840f; WORD $0xffff // je .LBB64_13
+	// .LBB64_9:
+	WORD $0x894d; BYTE $0xc2 // movq %r8, %r10
+	LONG $0xd1af0f4c // imulq %rcx, %r10
+	LONG $0x94148d4f // leaq (%r12,%r10,4), %r10
+	LONG $0x0c0d0f41; BYTE $0xba // prefetchw (%r10,%rdi,4)
+	LONG $0x4c0d0f41; WORD $0x40ba // prefetchw 64(%r10,%rdi,4)
+	LONG $0x08f88348 // cmpq $8, %rax
+	WORD $0xb374 // je .LBB64_12
+	LONG $0x000008bb; BYTE $0x00 // movl $8, %ebx
+	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB64_11:
+	LONG $0x107dc1c4; WORD $0x9f44; BYTE $0xe0 // vmovupd -32(%r15,%rbx,4), %ymm0
+	LONG $0x117dc1c4; WORD $0x9e44; BYTE $0xe0 // vmovupd %ymm0, -32(%r14,%rbx,4)
+	LONG $0x08c38348 // addq $8, %rbx
+	WORD $0x3948; BYTE $0xc3 // cmpq %rax, %rbx
+	WORD $0xe97c // jl .LBB64_11
+	WORD $0x87eb // jmp .LBB64_12
+	// .LBB64_22:
+	LONG $0x98c48148; WORD $0x0000; BYTE $0x00 // addq $152, %rsp
+	BYTE $0x5b // popq %rbx
+	WORD $0x5c41 // popq %r12
+	WORD $0x5d41 // popq %r13
+	WORD $0x5e41 // popq %r14
+	WORD $0x5f41 // popq %r15
+	BYTE $0x5d // popq %rbp
+	WORD $0xf8c5; BYTE $0x77 // vzeroupper
+	BYTE $0xc3 // retq
+	WORD $0x9066 // nothing, up to a multiple of 16
+
+	// look_up:
+	BYTE $0x55 // pushq %rbp
+	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
+	WORD $0x5741 // pushq %r15
+	WORD $0x5641 // pushq %r14
+	WORD $0x5541 // pushq %r13
+	WORD $0x5441 // pushq %r12
+	BYTE $0x53 // pushq %rbx
+	LONG $0xa8ec8148; WORD $0x0000; BYTE $0x00 // subq $168, %rsp
+	LONG $0x60478b4c // movq 96(%rdi), %r8
+	LONG $0x58478b48 // movq 88(%rdi), %rax
+	LONG $0x07488d4c // leaq 7(%rax), %r9
+	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
+	LONG $0xc8490f4c // cmovnsq %rax, %r9
+	LONG $0x28578b48 // movq 40(%rdi), %rdx
+	LONG $0xd07d8948 // movq %rdi, -48(%rbp)
+	LONG $0x504f8b48 // movq 80(%rdi), %rcx
+	LONG $0x50858948; WORD $0xffff; BYTE $0xff // movq %rax, -176(%rbp)
+	LONG $0xc8af0f48 // imulq %rax, %rcx
+	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
+	QUAD $0x000000008d0c8d48 // leaq (,%rcx,4), %rcx
+	LONG $0xb8558948 // movq %rdx, -72(%rbp)
+	QUAD $0x0000000095348d48 // leaq (,%rdx,4), %rsi
+	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
+	WORD $0x0948; BYTE $0xf0 // orq %rsi, %rax
+	LONG $0x20e8c148 // shrq $32, %rax
+	WORD $0x1274 // je .LBB65_1
+	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
+	WORD $0x9948 // cqto
+	WORD $0xf748; BYTE $0xfe // idivq %rsi
+	WORD $0x854d; BYTE $0xc0 // testq %r8, %r8
+	WORD $0x147f // jg .LBB65_4
+	LONG $0x000580e9; BYTE $0x00 // jmp .LBB65_31
+	// .LBB65_1:
+	WORD $0xc889 // movl %ecx, %eax
+	WORD $0xd231 // xorl %edx, %edx
+	WORD $0xf6f7 // divl %esi
+	WORD $0x854d; BYTE $0xc0 // testq %r8, %r8
+	LONG $0x05718e0f; WORD $0x0000 // jle .LBB65_31
+	// .LBB65_4:
+	WORD $0x894c; BYTE $0xce // movq %r9, %rsi
+	LONG $0x03fec148 // sarq $3, %rsi
+	LONG $0xd0558b48 // movq -48(%rbp), %rdx
+	LONG $0x104a8b4c // movq 16(%rdx), %r9
+	LONG $0x30528b48 // movq 48(%rdx), %rdx
+	LONG $0xb8558b4c // movq -72(%rbp), %r10
+	LONG $0x04e2c149 // shlq $4, %r10
+	LONG $0x7095894c; WORD $0xffff; BYTE $0xff // movq %r10, -144(%rbp)
+	WORD $0x8949; BYTE $0xf7 // movq %rsi, %r15
+	LONG $0x06e7c149 // shlq $6, %r15
+	WORD $0x8949; BYTE $0xf4 // movq %rsi, %r12
+	LONG $0x05e4c149 // shlq $5, %r12
+	LONG $0x642c8d4f // leaq (%r12,%r12,2), %r13
+	WORD $0x8949; BYTE $0xf2 // movq %rsi, %r10
+	LONG $0x07e2c149 // shlq $7, %r10
+	LONG $0x7895894c; WORD $0xffff; BYTE $0xff // movq %r10, -136(%rbp)
+	LONG $0xc8758948 // movq %rsi, -56(%rbp)
+	LONG $0xe0f66948; WORD $0x0000; BYTE $0x00 // imulq $224, %rsi, %rsi
+	LONG $0x80758948 // movq %rsi, -128(%rbp)
+	LONG $0x904d894c // movq %r9, -112(%rbp)
+	LONG $0x20c18349 // addq $32, %r9
+	LONG $0xfaaf0f48 // imulq %rdx, %rdi
+	LONG $0x02e7c148 // shlq $2, %rdi
+	LONG $0x58bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -168(%rbp)
+	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
+	WORD $0x8948; BYTE $0xd7 // movq %rdx, %rdi
+	LONG $0xa045894c // movq %r8, -96(%rbp)
+	LONG $0x60958948; WORD $0xffff; BYTE $0xff // movq %rdx, -160(%rbp)
+	WORD $0x36eb // jmp .LBB65_6
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB65_5:
+	LONG $0x60958b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rdx
+	LONG $0x40bd8b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rdi
+	WORD $0x0148; BYTE $0xd7 // addq %rdx, %rdi
+	LONG $0x388d8b4c; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %r9
+	LONG $0x588d034c; WORD $0xffff; BYTE $0xff // addq -168(%rbp), %r9
+	LONG $0xa0458b4c // movq -96(%rbp), %r8
+	LONG $0x48958b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r10
+	WORD $0x394d; BYTE $0xc2 // cmpq %r8, %r10
+	LONG $0x04c08d0f; WORD $0x0000 // jge .LBB65_31
+	// .LBB65_6:
+	WORD $0x3949; BYTE $0xf8 // cmpq %rdi, %r8
+	WORD $0x8948; BYTE $0xfe // movq %rdi, %rsi
+	LONG $0xf04c0f49 // cmovlq %r8, %rsi
+	LONG $0x88758948 // movq %rsi, -120(%rbp)
+	WORD $0x014c; BYTE $0xd2 // addq %r10, %rdx
+	WORD $0x394c; BYTE $0xc2 // cmpq %r8, %rdx
+	WORD $0x894c; BYTE $0xc6 // movq %r8, %rsi
+	LONG $0xf24c0f48 // cmovlq %rdx, %rsi
+	LONG $0x68b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -152(%rbp)
+	LONG $0xf1af0f48 // imulq %rcx, %rsi
+	LONG $0x90750348 // addq -112(%rbp), %rsi
+	QUAD $0x18ffffff50bd8348 // cmpq $24, -176(%rbp)
+	LONG $0x388d894c; WORD $0xffff; BYTE $0xff // movq %r9, -200(%rbp)
+	LONG $0x40bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -192(%rbp)
+	LONG $0x48958948; WORD $0xffff; BYTE $0xff // movq %rdx, -184(%rbp)
+	LONG $0x02308d0f; WORD $0x0000 // jge .LBB65_11
+	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
+	// .LBB65_9:
+	LONG $0xc85d3b4c // cmpq -56(%rbp), %r11
+	LONG $0xff738d0f; WORD $0xffff // jge .LBB65_5
+	WORD $0x894c; BYTE $0xd2 // movq %r10, %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x90550348 // addq -112(%rbp), %rdx
+	LONG $0x30958948; WORD $0xffff; BYTE $0xff // movq %rdx, -208(%rbp)
+	WORD $0x20eb // jmp .LBB65_22
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB65_21:
+	LONG $0xb05d8b4c // movq -80(%rbp), %r11
+	WORD $0xff49; BYTE $0xc3 // incq %r11
+	LONG $0xc85d3b4c // cmpq -56(%rbp), %r11
+	LONG $0xff3f840f; WORD $0xffff // je .LBB65_5
+	// .LBB65_22:
+	LONG $0xb87d8348; BYTE $0x00 // cmpq $0, -72(%rbp)
+	LONG $0xb05d894c // movq %r11, -80(%rbp)
+	WORD $0xe47e // jle .LBB65_21
+	WORD $0x894c; BYTE $0xdf // movq %r11, %rdi
+	LONG $0x05e7c148 // shlq $5, %rdi
+	LONG $0xd0558b48 // movq -48(%rbp), %rdx
+	LONG $0x085a8b4c // movq 8(%rdx), %r11
+	WORD $0x0149; BYTE $0xfb // addq %rdi, %r11
+	LONG $0x18528b48 // movq 24(%rdx), %rdx
+	LONG $0x98558948 // movq %rdx, -104(%rbp)
+	LONG $0x30958b48; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %rdx
+	LONG $0xa87d8948 // movq %rdi, -88(%rbp)
+	WORD $0x0148; BYTE $0xfa // addq %rdi, %rdx
+	LONG $0xc0558948 // movq %rdx, -64(%rbp)
+	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
+	WORD $0x51eb // jmp .LBB65_24
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB65_30:
+	LONG $0x3a11fcc5 // vmovups %ymm7, (%rdx)
+	LONG $0x117ca1c4; WORD $0x2234 // vmovups %ymm6, (%rdx,%r12)
+	LONG $0x117ca1c4; WORD $0x3a2c // vmovups %ymm5, (%rdx,%r15)
+	LONG $0x117ca1c4; WORD $0x2a24 // vmovups %ymm4, (%rdx,%r13)
+	LONG $0x78bd8b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rdi
+	LONG $0x1c11fcc5; BYTE $0x3a // vmovups %ymm3, (%rdx,%rdi)
+	LONG $0xa43c8d4b // leaq (%r12,%r12,4), %rdi
+	LONG $0x1411fcc5; BYTE $0x3a // vmovups %ymm2, (%rdx,%rdi)
+	LONG $0x7f3c8d4b // leaq (%r15,%r15,2), %rdi
+	LONG $0x0c11fcc5; BYTE $0x3a // vmovups %ymm1, (%rdx,%rdi)
+	LONG $0x807d8b48 // movq -128(%rbp), %rdi
+	LONG $0x0411fcc5; BYTE $0x3a // vmovups %ymm0, (%rdx,%rdi)
+	LONG $0x08c08349 // addq $8, %r8
+	LONG $0x70853b4c; WORD $0xffff; BYTE $0xff // cmpq -144(%rbp), %r8
+	LONG $0xff628d0f; WORD $0xffff // jge .LBB65_21
+	// .LBB65_24:
+	WORD $0x894c; BYTE $0xc2 // movq %r8, %rdx
+	LONG $0x55af0f48; BYTE $0xc8 // imulq -56(%rbp), %rdx
+	LONG $0x05e2c148 // shlq $5, %rdx
+	WORD $0x014c; BYTE $0xda // addq %r11, %rdx
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	WORD $0x4e74 // je .LBB65_26
+	LONG $0x3a10fcc5 // vmovups (%rdx), %ymm7
+	LONG $0x107ca1c4; WORD $0x2234 // vmovups (%rdx,%r12), %ymm6
+	LONG $0x107ca1c4; WORD $0x3a2c // vmovups (%rdx,%r15), %ymm5
+	LONG $0x107ca1c4; WORD $0x2a24 // vmovups (%rdx,%r13), %ymm4
+	LONG $0x78bd8b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rdi
+	LONG $0x1c10fcc5; BYTE $0x3a // vmovups (%rdx,%rdi), %ymm3
+	LONG $0xa43c8d4b // leaq (%r12,%r12,4), %rdi
+	LONG $0x1410fcc5; BYTE $0x3a // vmovups (%rdx,%rdi), %ymm2
+	LONG $0x7f3c8d4b // leaq (%r15,%r15,2), %rdi
+	LONG $0x0c10fcc5; BYTE $0x3a // vmovups (%rdx,%rdi), %ymm1
+	LONG $0x807d8b48 // movq -128(%rbp), %rdi
+	LONG $0x0410fcc5; BYTE $0x3a // vmovups (%rdx,%rdi), %ymm0
+	LONG $0x68953b4c; WORD $0xffff; BYTE $0xff // cmpq -152(%rbp), %r10
+	LONG $0xff548d0f; WORD $0xffff // jge .LBB65_30
+	WORD $0x3deb // jmp .LBB65_28
+	WORD $0x9066 // nothing, up to a multiple of 16
+	// .LBB65_26:
+	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
+	LONG $0x207f8b48 // movq 32(%rdi), %rdi
+	LONG $0xa84d8b4c // movq -88(%rbp), %r9
+	LONG $0x107ca1c4; WORD $0x0f04 // vmovups (%rdi,%r9), %ymm0
+	LONG $0xc828fcc5 // vmovaps %ymm0, %ymm1
+	LONG $0xd028fcc5 // vmovaps %ymm0, %ymm2
+	LONG $0xd828fcc5 // vmovaps %ymm0, %ymm3
+	LONG $0xe028fcc5 // vmovaps %ymm0, %ymm4
+	LONG $0xe828fcc5 // vmovaps %ymm0, %ymm5
+	LONG $0xf028fcc5 // vmovaps %ymm0, %ymm6
+	LONG $0xf828fcc5 // vmovaps %ymm0, %ymm7
+	LONG $0x68953b4c; WORD $0xffff; BYTE $0xff // cmpq -152(%rbp), %r10
+	LONG $0xff158d0f; WORD $0xffff // jge .LBB65_30
+	// .LBB65_28:
+	WORD $0x894c; BYTE $0xc7 // movq %r8, %rdi
+	LONG $0x04efc148 // shrq $4, %rdi
+	LONG $0x7daf0f48; BYTE $0xa0 // imulq -96(%rbp), %rdi
+	WORD $0x014c; BYTE $0xd7 // addq %r10, %rdi
+	LONG $0x05e7c148 // shlq $5, %rdi
+	LONG $0x987d0348 // addq -104(%rbp), %rdi
+	WORD $0x8945; BYTE $0xc1 // movl %r8d, %r9d
+	LONG $0x08e18341 // andl $8, %r9d
+	LONG $0x4f3c8d4a // leaq (%rdi,%r9,2), %rdi
+	LONG $0x884d8b4c // movq -120(%rbp), %r9
+	LONG $0xc0758b4c // movq -64(%rbp), %r14
+	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB65_29:
+	WORD $0x180f; BYTE $0x0e // prefetcht0 (%rsi)
+	LONG $0x337d62c4; BYTE $0x07 // vpmovzxwd (%rdi), %ymm8
+	LONG $0x723dc1c4; WORD $0x03f0 // vpslld $3, %ymm8, %ymm8
+	LONG $0xc37e79c5 // vmovd %xmm8, %ebx
+	LONG $0x5844c1c4; WORD $0x1e3c // vaddps (%r14,%rbx), %ymm7, %ymm7
+	LONG $0x167963c4; WORD $0x01c3 // vpextrd $1, %xmm8, %ebx
+	LONG $0x584cc1c4; WORD $0x1e34 // vaddps (%r14,%rbx), %ymm6, %ymm6
+	LONG $0x167963c4; WORD $0x02c3 // vpextrd $2, %xmm8, %ebx
+	LONG $0x5854c1c4; WORD $0x1e2c // vaddps (%r14,%rbx), %ymm5, %ymm5
+	LONG $0x167963c4; WORD $0x03c3 // vpextrd $3, %xmm8, %ebx
+	LONG $0x585cc1c4; WORD $0x1e24 // vaddps (%r14,%rbx), %ymm4, %ymm4
+	LONG $0x397d43c4; WORD $0x01c0 // vextracti128 $1, %ymm8, %xmm8
+	LONG $0xc37e79c5 // vmovd %xmm8, %ebx
+	LONG $0x5864c1c4; WORD $0x1e1c // vaddps (%r14,%rbx), %ymm3, %ymm3
+	LONG $0x167963c4; WORD $0x01c3 // vpextrd $1, %xmm8, %ebx
+	LONG $0x586cc1c4; WORD $0x1e14 // vaddps (%r14,%rbx), %ymm2, %ymm2
+	LONG $0x167963c4; WORD $0x02c3 // vpextrd $2, %xmm8, %ebx
+	LONG $0x5874c1c4; WORD $0x1e0c // vaddps (%r14,%rbx), %ymm1, %ymm1
+	LONG $0x167963c4; WORD $0x03c3 // vpextrd $3, %xmm8, %ebx
+	LONG $0x404e180f // prefetcht0 64(%rsi)
+	LONG $0x587cc1c4; WORD $0x1e04 // vaddps (%r14,%rbx), %ymm0, %ymm0
+	LONG $0x20c78348 // addq $32, %rdi
+	WORD $0x0149; BYTE $0xce // addq %rcx, %r14
+	WORD $0x0148; BYTE $0xc6 // addq %rax, %rsi
+	WORD $0xff49; BYTE $0xc9 // decq %r9
+	WORD $0x394d; BYTE $0xca // cmpq %r9, %r10
+	LONG $0xff76850f; WORD $0xffff // jne .LBB65_29
+	LONG $0xfffe51e9; BYTE $0xff // jmp .LBB65_30
+	BYTE $0x90 // nothing, up to a multiple of 16
+	// .LBB65_11:
+	LONG $0x000003ba; BYTE $0x00 // movl $3, %edx
+	LONG $0xc04d894c // movq %r9, -64(%rbp)
+	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
+	WORD $0x19eb // jmp .LBB65_12
+	WORD $0x9066 // nothing, up to a multiple of 16
+	// .LBB65_8:
+	LONG $0xb05d8b4c // movq -80(%rbp), %r11
+	LONG $0x03538d49 // leaq 3(%r11), %rdx
+	LONG $0xc0458348; BYTE $0x60 // addq $96, -64(%rbp)
+	LONG $0xc8553b48 // cmpq -56(%rbp), %rdx
+	LONG $0xfdac8f0f; WORD $0xffff // jg .LBB65_9
+	// .LBB65_12:
+	LONG $0xb0558948 // movq %rdx, -80(%rbp)
+	LONG $0xb87d8348; BYTE $0x00 // cmpq $0, -72(%rbp)
+	WORD $0xde7e // jle .LBB65_8
+	LONG $0x05e3c149 // shlq $5, %r11
+	LONG $0xd0558b48 // movq -48(%rbp), %rdx
+	LONG $0x087a8b48 // movq 8(%rdx), %rdi
+	WORD $0x014c; BYTE $0xdf // addq %r11, %rdi
+	LONG $0x987d8948 // movq %rdi, -104(%rbp)
+	LONG $0x18528b48 // movq 24(%rdx), %rdx
+	LONG $0xa8558948 // movq %rdx, -88(%rbp)
+	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
+	WORD $0x69eb // jmp .LBB65_14
+	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB65_20:
+	LONG $0x1b117cc5 // vmovups %ymm11, (%rbx)
+	LONG $0x53117cc5; BYTE $0x20 // vmovups %ymm10, 32(%rbx)
+	LONG $0x4b117cc5; BYTE $0x40 // vmovups %ymm9, 64(%rbx)
+	LONG $0x117c21c4; WORD $0x2304 // vmovups %ymm8, (%rbx,%r12)
+	LONG $0x117ca1c4; WORD $0x237c; BYTE $0x20 // vmovups %ymm7, 32(%rbx,%r12)
+	LONG $0x117ca1c4; WORD $0x2374; BYTE $0x40 // vmovups %ymm6, 64(%rbx,%r12)
+	LONG $0x117ca1c4; WORD $0x3b2c // vmovups %ymm5, (%rbx,%r15)
+	LONG $0x117ca1c4; WORD $0x3b64; BYTE $0x20 // vmovups %ymm4, 32(%rbx,%r15)
+	LONG $0x117ca1c4; WORD $0x3b5c; BYTE $0x40 // vmovups %ymm3, 64(%rbx,%r15)
+	LONG $0x117ca1c4; WORD $0x2b04 // vmovups %ymm0, (%rbx,%r13)
+	LONG $0x117ca1c4; WORD $0x2b4c; BYTE $0x20 // vmovups %ymm1, 32(%rbx,%r13)
+	LONG $0x117ca1c4; WORD $0x2b54; BYTE $0x40 // vmovups %ymm2, 64(%rbx,%r13)
+	LONG $0x04c08349 // addq $4, %r8
+	LONG $0x70853b4c; WORD $0xffff; BYTE $0xff // cmpq -144(%rbp), %r8
+	LONG $0xff558d0f; WORD $0xffff // jge .LBB65_8
+	// .LBB65_14:
+	WORD $0x894c; BYTE $0xc3 // movq %r8, %rbx
+	LONG $0x5daf0f48; BYTE $0xc8 // imulq -56(%rbp), %rbx
+	LONG $0x05e3c148 // shlq $5, %rbx
+	LONG $0x985d0348 // addq -104(%rbp), %rbx
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	WORD $0x6074 // je .LBB65_16
+	LONG $0x1b107cc5 // vmovups (%rbx), %ymm11
+	LONG $0x53107cc5; BYTE $0x20 // vmovups 32(%rbx), %ymm10
+	LONG $0x4b107cc5; BYTE $0x40 // vmovups 64(%rbx), %ymm9
+	LONG $0x107c21c4; WORD $0x2304 // vmovups (%rbx,%r12), %ymm8
+	LONG $0x107ca1c4; WORD $0x237c; BYTE $0x20 // vmovups 32(%rbx,%r12), %ymm7
+	LONG $0x107ca1c4; WORD $0x2374; BYTE $0x40 // vmovups 64(%rbx,%r12), %ymm6
+	LONG $0x107ca1c4; WORD $0x3b2c // vmovups (%rbx,%r15), %ymm5
+	LONG $0x107ca1c4; WORD $0x3b64; BYTE $0x20 // vmovups 32(%rbx,%r15), %ymm4
+	LONG $0x107ca1c4; WORD $0x3b5c; BYTE $0x40 // vmovups 64(%rbx,%r15), %ymm3
+	LONG $0x107ca1c4; WORD $0x2b04 // vmovups (%rbx,%r13), %ymm0
+	LONG $0x107ca1c4; WORD $0x2b4c; BYTE $0x20 // vmovups 32(%rbx,%r13), %ymm1
+	LONG $0x107ca1c4; WORD $0x2b54; BYTE $0x40 // vmovups 64(%rbx,%r13), %ymm2
+	LONG $0x68953b4c; WORD $0xffff; BYTE $0xff // cmpq -152(%rbp), %r10
+	LONG $0xff398d0f; WORD $0xffff // jge .LBB65_20
+	WORD $0x54eb // jmp .LBB65_18
+	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB65_16:
+	LONG $0xd0558b48 // movq -48(%rbp), %rdx
+	LONG $0x207a8b48 // movq 32(%rdx), %rdi
+	LONG $0x107ca1c4; WORD $0x1f04 // vmovups (%rdi,%r11), %ymm0
+	LONG $0x107ca1c4; WORD $0x1f4c; BYTE $0x20 // vmovups 32(%rdi,%r11), %ymm1
+	LONG $0x107ca1c4; WORD $0x1f54; BYTE $0x40 // vmovups 64(%rdi,%r11), %ymm2
+	LONG $0xda28fcc5 // vmovaps %ymm2, %ymm3
+	LONG $0xe128fcc5 // vmovaps %ymm1, %ymm4
+	LONG $0xe828fcc5 // vmovaps %ymm0, %ymm5
+	LONG $0xf228fcc5 // vmovaps %ymm2, %ymm6
+	LONG $0xf928fcc5 // vmovaps %ymm1, %ymm7
+	LONG $0xc0287cc5 // vmovaps %ymm0, %ymm8
+	LONG $0xca287cc5 // vmovaps %ymm2, %ymm9
+	LONG $0xd1287cc5 // vmovaps %ymm1, %ymm10
+	LONG $0xd8287cc5 // vmovaps %ymm0, %ymm11
+	LONG $0x68953b4c; WORD $0xffff; BYTE $0xff // cmpq -152(%rbp), %r10
+	LONG $0xfee38d0f; WORD $0xffff // jge .LBB65_20
+	// .LBB65_18:
+	WORD $0x894c; BYTE $0xc7 // movq %r8, %rdi
+	LONG $0x04efc148 // shrq $4, %rdi
+	LONG $0x7daf0f48; BYTE $0xa0 // imulq -96(%rbp), %rdi
+	WORD $0x014c; BYTE $0xd7 // addq %r10, %rdi
+	LONG $0x05e7c148 // shlq $5, %rdi
+	LONG $0xa87d0348 // addq -88(%rbp), %rdi
+	WORD $0x8945; BYTE $0xc1 // movl %r8d, %r9d
+	LONG $0x0ce18341 // andl $12, %r9d
+	LONG $0x4f0c8d4e // leaq (%rdi,%r9,2), %r9
+	LONG $0xc0758b4c // movq -64(%rbp), %r14
+	LONG $0x887d8b48 // movq -120(%rbp), %rdi
+	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB65_19:
+	WORD $0x180f; BYTE $0x0e // prefetcht0 (%rsi)
+	LONG $0x337942c4; BYTE $0x21 // vpmovzxwd (%r9), %xmm12
+	LONG $0x7219c1c4; WORD $0x03f4 // vpslld $3, %xmm12, %xmm12
+	LONG $0xe27e79c5 // vmovd %xmm12, %edx
+	LONG $0x582441c4; WORD $0x165c; BYTE $0xe0 // vaddps -32(%r14,%rdx), %ymm11, %ymm11
+	LONG $0x582c41c4; WORD $0x1614 // vaddps (%r14,%rdx), %ymm10, %ymm10
+	LONG $0x583441c4; WORD $0x164c; BYTE $0x20 // vaddps 32(%r14,%rdx), %ymm9, %ymm9
+	LONG $0x167963c4; WORD $0x01e2 // vpextrd $1, %xmm12, %edx
+	LONG $0x583c41c4; WORD $0x1644; BYTE $0xe0 // vaddps -32(%r14,%rdx), %ymm8, %ymm8
+	LONG $0x5844c1c4; WORD $0x163c // vaddps (%r14,%rdx), %ymm7, %ymm7
+	LONG $0x584cc1c4; WORD $0x1674; BYTE $0x20 // vaddps 32(%r14,%rdx), %ymm6, %ymm6
+	LONG $0x167963c4; WORD $0x02e2 // vpextrd $2, %xmm12, %edx
+	LONG $0x5854c1c4; WORD $0x166c; BYTE $0xe0 // vaddps -32(%r14,%rdx), %ymm5, %ymm5
+	LONG $0x585cc1c4; WORD $0x1624 // vaddps (%r14,%rdx), %ymm4, %ymm4
+	LONG $0x5864c1c4; WORD $0x165c; BYTE $0x20 // vaddps 32(%r14,%rdx), %ymm3, %ymm3
+	LONG $0x167963c4; WORD $0x03e2 // vpextrd $3, %xmm12, %edx
+	LONG $0x587cc1c4; WORD $0x1644; BYTE $0xe0 // vaddps -32(%r14,%rdx), %ymm0, %ymm0
+	LONG $0x5874c1c4; WORD $0x160c // vaddps (%r14,%rdx), %ymm1, %ymm1
+	LONG $0x404e180f // prefetcht0 64(%rsi)
+	LONG $0x586cc1c4; WORD $0x1654; BYTE $0x20 // vaddps 32(%r14,%rdx), %ymm2, %ymm2
+	LONG $0x20c18349 // addq $32, %r9
+	WORD $0x0148; BYTE $0xc6 // addq %rax, %rsi
+	WORD $0xff48; BYTE $0xcf // decq %rdi
+	WORD $0x0149; BYTE $0xce // addq %rcx, %r14
+	WORD $0x3949; BYTE $0xfa // cmpq %rdi, %r10
+	LONG $0xff72850f; WORD $0xffff // jne .LBB65_19
+	LONG $0xfffe1de9; BYTE $0xff // jmp .LBB65_20
+	// .LBB65_31:
+	LONG $0xa8c48148; WORD $0x0000; BYTE $0x00 // addq $168, %rsp
+	BYTE $0x5b // popq %rbx
+	WORD $0x5c41 // popq %r12
+	WORD $0x5d41 // popq %r13
+	WORD $0x5e41 // popq %r14
+	WORD $0x5f41 // popq %r15
+	BYTE $0x5d // popq %rbp
+	WORD $0xf8c5; BYTE $0x77 // vzeroupper
+	BYTE $0xc3 // retq
+	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
+
+	// categorical:
+	BYTE $0x55 // pushq %rbp
+	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
+	WORD $0x5741 // pushq %r15
+	WORD $0x5641 // pushq %r14
+	WORD $0x5541 // pushq %r13
+	WORD $0x5441 // pushq %r12
+	BYTE $0x53 // pushq %rbx
+	LONG $0xc0e48348 // andq $-64, %rsp
+	LONG $0x40ec8148; WORD $0x0001; BYTE $0x00 // subq $320, %rsp
+	LONG $0x28478b48 // movq 40(%rdi), %rax
+	QUAD $0x0000009824848948 // movq %rax, 152(%rsp)
+	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
+	LONG $0x07f28e0f; WORD $0x0000 // jle .LBB66_20
+	LONG $0x18578b48 // movq 24(%rdi), %rdx
+	LONG $0x68478b48 // movq 104(%rdi), %rax
+	LONG $0x24448948; BYTE $0x40 // movq %rax, 64(%rsp)
+	LONG $0x20478b48 // movq 32(%rdi), %rax
+	QUAD $0x0000008824848948 // movq %rax, 136(%rsp)
+	LONG $0x08478b48 // movq 8(%rdi), %rax
+	QUAD $0x0000008024848948 // movq %rax, 128(%rsp)
+	LONG $0x10478b48 // movq 16(%rdi), %rax
+	LONG $0x24448948; BYTE $0x58 // movq %rax, 88(%rsp)
+	LONG $0x58578b4c // movq 88(%rdi), %r10
+	WORD $0x894d; BYTE $0xd3 // movq %r10, %r11
+	LONG $0x04e3c149 // shlq $4, %r11
+	LONG $0x30478b48 // movq 48(%rdi), %rax
+	WORD $0xc689 // movl %eax, %esi
+	WORD $0xe683; BYTE $0x03 // andl $3, %esi
+	LONG $0x02e8c148 // shrq $2, %rax
+	LONG $0x50478b4c // movq 80(%rdi), %r8
+	WORD $0x894c; BYTE $0xd1 // movq %r10, %rcx
+	LONG $0x3fe9c148 // shrq $63, %rcx
+	WORD $0x014c; BYTE $0xd1 // addq %r10, %rcx
+	WORD $0xd148; BYTE $0xe9 // shrq %rcx
+	LONG $0x487df262; WORD $0xc17c // vpbroadcastd %ecx, %zmm0
+	QUAD $0x0324447f48fdf162 // vmovdqa64 %zmm0, 192(%rsp)
+	LONG $0x604f8b48 // movq 96(%rdi), %rcx
+	LONG $0x244c8948; BYTE $0x68 // movq %rcx, 104(%rsp)
+	QUAD $0x00000000950c8d4a // leaq (,%r10,4), %rcx
+	LONG $0x493c8d4c // leaq (%rcx,%rcx,2), %r15
+	LONG $0x89248d4c // leaq (%rcx,%rcx,4), %r12
+	QUAD $0x00000000d50c8d4a // leaq (,%r10,8), %rcx
+	LONG $0x492c8d4c // leaq (%rcx,%rcx,2), %r13
+	LONG $0xd20c8d4b // leaq (%r10,%r10,8), %rcx
+	LONG $0x490c8d4c // leaq (%rcx,%rcx,2), %r9
+	WORD $0x014d; BYTE $0xd1 // addq %r10, %r9
+	WORD $0xc789 // movl %eax, %edi
+	LONG $0x9e8d57b8; BYTE $0xcd // movl $3449720151, %eax
+	LONG $0xf8af0f48 // imulq %rax, %rdi
+	WORD $0x8948; BYTE $0xfb // movq %rdi, %rbx
+	LONG $0x20ebc148 // shrq $32, %rbx
+	QUAD $0x19120d5948fdf262; WORD $0x0000 // vpbroadcastq .LCPI66_0(%rip), %zmm1
+	QUAD $0x1940155948fdf262; WORD $0x0000 // vpbroadcastq .LCPI66_1(%rip), %zmm2
+	LONG $0x24748948; BYTE $0x78 // movq %rsi, 120(%rsp)
+	WORD $0xe6c1; BYTE $0x06 // shll $6, %esi
+	LONG $0x24748948; BYTE $0x60 // movq %rsi, 96(%rsp)
+	QUAD $0x17e90518487d7262; WORD $0x0000 // vbroadcastss .LCPI66_7(%rip), %zmm8
+	QUAD $0x18830d18487d7262; WORD $0x0000 // vbroadcastss .LCPI66_8(%rip), %zmm9
+	QUAD $0x18bd1518487d7262; WORD $0x0000 // vbroadcastss .LCPI66_9(%rip), %zmm10
+	QUAD $0x17ab1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI66_10(%rip), %zmm11
+	QUAD $0x18712518487d7262; WORD $0x0000 // vbroadcastss .LCPI66_11(%rip), %zmm12
+	QUAD $0x18032d18487d7262; WORD $0x0000 // vbroadcastss .LCPI66_12(%rip), %zmm13
+	QUAD $0x18153518487d7262; WORD $0x0000 // vbroadcastss .LCPI66_13(%rip), %zmm14
+	QUAD $0x178b3d18487d7262; WORD $0x0000 // vbroadcastss .LCPI66_14(%rip), %zmm15
+	QUAD $0x17fd0518487de262; WORD $0x0000 // vbroadcastss .LCPI66_15(%rip), %zmm16
+	QUAD $0x17a30d18487de262; WORD $0x0000 // vbroadcastss .LCPI66_16(%rip), %zmm17
+	QUAD $0x17411518487de262; WORD $0x0000 // vbroadcastss .LCPI66_17(%rip), %zmm18
+	LONG $0xff408d49 // leaq -1(%r8), %rax
+	LONG $0x24448948; BYTE $0x50 // movq %rax, 80(%rsp)
+	QUAD $0x000000302444c748; BYTE $0x00 // movq $0, 48(%rsp)
+	QUAD $0x0000009024948948 // movq %rdx, 144(%rsp)
+	LONG $0x2444894c; BYTE $0x70 // movq %r8, 112(%rsp)
+	QUAD $0x000000a824bc8948 // movq %rdi, 168(%rsp)
+	QUAD $0x000000a0249c8948 // movq %rbx, 160(%rsp)
+	WORD $0x43eb // jmp .LBB66_2
+	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
+	// .LBB66_19:
+	LONG $0x24448b48; BYTE $0x68 // movq 104(%rsp), %rax
+	LONG $0x24748b48; BYTE $0x30 // movq 48(%rsp), %rsi
+	LONG $0xc6af0f48 // imulq %rsi, %rax
+	LONG $0x05e0c148 // shlq $5, %rax
+	QUAD $0x00000080248c8b48 // movq 128(%rsp), %rcx
+	LONG $0x28fde162; WORD $0x1c11; BYTE $0x01 // vmovupd %ymm19, (%rcx,%rax)
+	WORD $0xff48; BYTE $0xc6 // incq %rsi
+	LONG $0x24748948; BYTE $0x30 // movq %rsi, 48(%rsp)
+	QUAD $0x0000009824b43b48 // cmpq 152(%rsp), %rsi
+	LONG $0x0648840f; WORD $0x0000 // je .LBB66_20
+	// .LBB66_2:
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	LONG $0x01658e0f; WORD $0x0000 // jle .LBB66_7
+	LONG $0x24448b48; BYTE $0x30 // movq 48(%rsp), %rax
+	LONG $0xc3af0f49 // imulq %r11, %rax
+	LONG $0x244c8b48; BYTE $0x58 // movq 88(%rsp), %rcx
+	LONG $0x81048d48 // leaq (%rcx,%rax,4), %rax
+	WORD $0xc931 // xorl %ecx, %ecx
+	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
+	// .LBB66_4:
+	WORD $0x8948; BYTE $0xce // movq %rcx, %rsi
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0x24740348; BYTE $0x40 // addq 64(%rsp), %rsi
+	LONG $0x883c8d48 // leaq (%rax,%rcx,4), %rdi
+	WORD $0x01b3 // movb $1, %bl
+	WORD $0xd231 // xorl %edx, %edx
+	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
+	// .LBB66_5:
+	WORD $0x8941; BYTE $0xd8 // movl %ebx, %r8d
+	WORD $0x894c; BYTE $0xd3 // movq %r10, %rbx
+	LONG $0xdaaf0f48 // imulq %rdx, %rbx
+	LONG $0x9f348d4c // leaq (%rdi,%rbx,4), %r14
+	LONG $0x0410fdc5; BYTE $0x9f // vmovupd (%rdi,%rbx,4), %ymm0
+	LONG $0x107d81c4; WORD $0x961c // vmovupd (%r14,%r10,4), %ymm3
+	LONG $0x107d81c4; WORD $0xd624 // vmovupd (%r14,%r10,8), %ymm4
+	LONG $0x107d81c4; WORD $0x372c // vmovupd (%r15,%r14), %ymm5
+	LONG $0x107d81c4; WORD $0x3334 // vmovupd (%r11,%r14), %ymm6
+	LONG $0x107d81c4; WORD $0x343c // vmovupd (%r12,%r14), %ymm7
+	QUAD $0x00355c1028fd8162 // vmovupd (%r13,%r14), %ymm19
+	LONG $0x28fd8162; WORD $0x2410; BYTE $0x31 // vmovupd (%r9,%r14), %ymm20
+	LONG $0x287ce162; WORD $0xeb14 // vunpcklps %ymm3, %ymm0, %ymm21
+	LONG $0xc315fcc5 // vunpckhps %ymm3, %ymm0, %ymm0
+	LONG $0xdd14dcc5 // vunpcklps %ymm5, %ymm4, %ymm3
+	LONG $0xe515dcc5 // vunpckhps %ymm5, %ymm4, %ymm4
+	LONG $0xef14ccc5 // vunpcklps %ymm7, %ymm6, %ymm5
+	LONG $0xf715ccc5 // vunpckhps %ymm7, %ymm6, %ymm6
+	LONG $0x2064b162; WORD $0xfc14 // vunpcklps %ymm20, %ymm19, %ymm7
+	LONG $0x2064a162; WORD $0xdc15 // vunpckhps %ymm20, %ymm19, %ymm19
+	LONG $0x20d5e162; WORD $0xe314 // vunpcklpd %ymm3, %ymm21, %ymm20
+	LONG $0x20d5f162; WORD $0xdb15 // vunpckhpd %ymm3, %ymm21, %ymm3
+	LONG $0x28fde162; WORD $0xec14 // vunpcklpd %ymm4, %ymm0, %ymm21
+	LONG $0xc415fdc5 // vunpckhpd %ymm4, %ymm0, %ymm0
+	LONG $0xe714d5c5 // vunpcklpd %ymm7, %ymm5, %ymm4
+	LONG $0xef15d5c5 // vunpckhpd %ymm7, %ymm5, %ymm5
+	LONG $0x28cdb162; WORD $0xfb14 // vunpcklpd %ymm19, %ymm6, %ymm7
+	LONG $0x28cdb162; WORD $0xf315 // vunpckhpd %ymm19, %ymm6, %ymm6
+	LONG $0x205de362; WORD $0xdc18; BYTE $0x01 // vinsertf32x4 $1, %xmm4, %ymm20, %ymm19
+	LONG $0x28fde162; WORD $0x1c11; BYTE $0x96 // vmovupd %ymm19, (%rsi,%rdx,4)
+	LONG $0x20ddf362; WORD $0xe423; BYTE $0x03 // vshuff64x2 $3, %ymm4, %ymm20, %ymm4
+	QUAD $0x00010096a411fdc5; BYTE $0x00 // vmovupd %ymm4, 256(%rsi,%rdx,4)
+	LONG $0x1865e3c4; WORD $0x01e5 // vinsertf128 $1, %xmm5, %ymm3, %ymm4
+	LONG $0x6411fdc5; WORD $0x4096 // vmovupd %ymm4, 64(%rsi,%rdx,4)
+	LONG $0x0665e3c4; WORD $0x31dd // vperm2f128 $49, %ymm5, %ymm3, %ymm3
+	QUAD $0x000140969c11fdc5; BYTE $0x00 // vmovupd %ymm3, 320(%rsi,%rdx,4)
+	LONG $0x2055f362; WORD $0xdf18; BYTE $0x01 // vinsertf32x4 $1, %xmm7, %ymm21, %ymm3
+	QUAD $0x000080969c11fdc5; BYTE $0x00 // vmovupd %ymm3, 128(%rsi,%rdx,4)
+	LONG $0x20d5f362; WORD $0xdf23; BYTE $0x03 // vshuff64x2 $3, %ymm7, %ymm21, %ymm3
+	QUAD $0x000180969c11fdc5; BYTE $0x00 // vmovupd %ymm3, 384(%rsi,%rdx,4)
+	LONG $0x187de3c4; WORD $0x01de // vinsertf128 $1, %xmm6, %ymm0, %ymm3
+	QUAD $0x0000c0969c11fdc5; BYTE $0x00 // vmovupd %ymm3, 192(%rsi,%rdx,4)
+	LONG $0x067de3c4; WORD $0x31c6 // vperm2f128 $49, %ymm6, %ymm0, %ymm0
+	QUAD $0x0001c0968411fdc5; BYTE $0x00 // vmovupd %ymm0, 448(%rsi,%rdx,4)
+	LONG $0x000008ba; BYTE $0x00 // movl $8, %edx
+	WORD $0xdb31 // xorl %ebx, %ebx
+	LONG $0x01c0f641 // testb $1, %r8b
+	LONG $0xfee8850f; WORD $0xffff // jne .LBB66_5
+	LONG $0x08c18348 // addq $8, %rcx
+	WORD $0x394c; BYTE $0xd1 // cmpq %r10, %rcx
+	LONG $0xfebb8c0f; WORD $0xffff // jl .LBB66_4
+	// .LBB66_7:
+	LONG $0x24448b48; BYTE $0x30 // movq 48(%rsp), %rax
+	LONG $0x09e0c148 // shlq $9, %rax
+	QUAD $0x0000008824840348 // addq 136(%rsp), %rax
+	LONG $0x24448948; BYTE $0x38 // movq %rax, 56(%rsp)
+	LONG $0x247c8348; WORD $0x0078 // cmpq $0, 120(%rsp)
+	LONG $0x0313850f; WORD $0x0000 // jne .LBB66_10
+	LONG $0x24448b48; BYTE $0x38 // movq 56(%rsp), %rax
+	LONG $0x00c00548; WORD $0x0000 // addq $192, %rax
+	QUAD $0x000000b024848948 // movq %rax, 176(%rsp)
+	LONG $0x9e8d57b8; BYTE $0xcd // movl $3449720151, %eax
+	WORD $0x01b1 // movb $1, %cl
+	WORD $0xf631 // xorl %esi, %esi
+	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB66_9:
+	QUAD $0x000000b824b48948 // movq %rsi, 184(%rsp)
+	LONG $0x4c244c89 // movl %ecx, 76(%rsp)
+	LONG $0x247c8b48; BYTE $0x38 // movq 56(%rsp), %rdi
+	LONG $0x01c09f8b; WORD $0x0000 // movl 448(%rdi), %ebx
+	LONG $0x01c8b78b; WORD $0x0000 // movl 456(%rdi), %esi
+	LONG $0x01cc8f8b; WORD $0x0000 // movl 460(%rdi), %ecx
+	LONG $0xfc808d4c; WORD $0xb291; BYTE $0x04 // leaq 78811644(%rax), %r8
+	LONG $0xd8af0f49 // imulq %r8, %rbx
+	QUAD $0x000000a024948b48 // movq 160(%rsp), %rdx
+	WORD $0xf231 // xorl %esi, %edx
+	LONG $0x487de262; WORD $0xda7c // vpbroadcastd %edx, %zmm19
+	WORD $0x8948; BYTE $0xda // movq %rbx, %rdx
+	LONG $0x20eac148 // shrq $32, %rdx
+	LONG $0xc4b78b44; WORD $0x0001; BYTE $0x00 // movl 452(%rdi), %r14d
+	WORD $0x3141; BYTE $0xce // xorl %ecx, %r14d
+	WORD $0x3149; BYTE $0xd6 // xorq %rdx, %r14
+	LONG $0x79b9968d; WORD $0x9e37 // leal -1640531527(%rsi), %edx
+	LONG $0xf0af0f4c // imulq %rax, %r14
+	WORD $0x894c; BYTE $0xf0 // movq %r14, %rax
+	LONG $0x20e8c148 // shrq $32, %rax
+	LONG $0xa8249433; WORD $0x0000; BYTE $0x00 // xorl 168(%rsp), %edx
+	WORD $0x3148; BYTE $0xc2 // xorq %rax, %rdx
+	LONG $0xd0af0f49 // imulq %r8, %rdx
+	LONG $0xae85818d; WORD $0xbb67 // leal -1150833019(%rcx), %eax
+	WORD $0xc331 // xorl %eax, %ebx
+	LONG $0x5d0a818d; WORD $0x76cf // leal 1993301258(%rcx), %eax
+	LONG $0x487de262; WORD $0xe37c // vpbroadcastd %ebx, %zmm20
+	WORD $0x8949; BYTE $0xd0 // movq %rdx, %r8
+	LONG $0x20e8c149 // shrq $32, %r8
+	WORD $0x3141; BYTE $0xc0 // xorl %eax, %r8d
+	LONG $0x487dc262; WORD $0xe87c // vpbroadcastd %r8d, %zmm21
+	LONG $0xf372868d; WORD $0x3c6e // leal 1013904242(%rsi), %eax
+	WORD $0x3141; BYTE $0xc6 // xorl %eax, %r14d
+	LONG $0x487dc262; WORD $0xf67c // vpbroadcastd %r14d, %zmm22
+	LONG $0x6d2b868d; WORD $0xdaa6 // leal -626627285(%rsi), %eax
+	LONG $0x487de262; WORD $0xf87c // vpbroadcastd %eax, %zmm23
+	LONG $0x0b8f818d; WORD $0x3237 // leal 842468239(%rcx), %eax
+	WORD $0xc231 // xorl %eax, %edx
+	LONG $0x487d6262; WORD $0xca7c // vpbroadcastd %edx, %zmm25
+	LONG $0xe6e4868d; WORD $0x78dd // leal 2027808484(%rsi), %eax
+	LONG $0x487d6262; WORD $0xc07c // vpbroadcastd %eax, %zmm24
+	LONG $0xba14818d; WORD $0xed9e // leal -308364780(%rcx), %eax
+	LONG $0x487d6262; WORD $0xd07c // vpbroadcastd %eax, %zmm26
+	LONG $0x609d868d; WORD $0x1715 // leal 387276957(%rsi), %eax
+	LONG $0x487d6262; WORD $0xd87c // vpbroadcastd %eax, %zmm27
+	LONG $0x6899818d; WORD $0xa906 // leal -1459197799(%rcx), %eax
+	LONG $0x487d6262; WORD $0xe07c // vpbroadcastd %eax, %zmm28
+	LONG $0xda56868d; WORD $0xb54c // leal -1253254570(%rsi), %eax
+	LONG $0x487d6262; WORD $0xe87c // vpbroadcastd %eax, %zmm29
+	LONG $0x171e818d; WORD $0x646e // leal 1684936478(%rcx), %eax
+	LONG $0x487d6262; WORD $0xf07c // vpbroadcastd %eax, %zmm30
+	LONG $0x540f868d; WORD $0x5384 // leal 1401181199(%rsi), %eax
+	LONG $0x487d6262; WORD $0xf87c // vpbroadcastd %eax, %zmm31
+	LONG $0xc5a3818d; WORD $0x1fd5 // leal 534103459(%rcx), %eax
+	LONG $0x487df262; WORD $0xc07c // vpbroadcastd %eax, %zmm0
+	LONG $0xcdc8868d; WORD $0xf1bb // leal -239350328(%rsi), %eax
+	LONG $0x487df262; WORD $0xe87c // vpbroadcastd %eax, %zmm5
+	LONG $0x7428818d; WORD $0xdb3d // leal -616729560(%rcx), %eax
+	LONG $0x487df262; WORD $0xd87c // vpbroadcastd %eax, %zmm3
+	LONG $0x4781c681; WORD $0x8ff3 // addl $-1879881855, %esi
+	LONG $0x487df262; WORD $0xe67c // vpbroadcastd %esi, %zmm4
+	LONG $0x22adc181; WORD $0x96a5 // addl $-1767562579, %ecx
+	LONG $0x487df262; WORD $0xf17c // vpbroadcastd %ecx, %zmm6
+	QUAD $0x000000b8248c8b48 // movq 184(%rsp), %rcx
+	LONG $0x05e1c148 // shlq $5, %rcx
+	QUAD $0x040f7c35487df262 // vpmovzxdq 128(%rdi,%rcx), %zmm7
+	LONG $0x40e5f162; WORD $0xffef // vpxorq %zmm7, %zmm19, %zmm7
+	LONG $0x48c5f162; WORD $0xf9f4 // vpmuludq %zmm1, %zmm7, %zmm7
+	LONG $0x40e5f162; WORD $0xd773; BYTE $0x20 // vpsrlq $32, %zmm7, %zmm19
+	LONG $0x40dda162; WORD $0xdbef // vpxorq %zmm19, %zmm20, %zmm19
+	LONG $0x40e5e162; WORD $0xdaf4 // vpmuludq %zmm2, %zmm19, %zmm19
+	LONG $0x40d5f162; WORD $0xffef // vpxorq %zmm7, %zmm21, %zmm7
+	LONG $0x48c5f162; WORD $0xfaf4 // vpmuludq %zmm2, %zmm7, %zmm7
+	LONG $0x40ddf162; WORD $0xd773; BYTE $0x20 // vpsrlq $32, %zmm7, %zmm20
+	LONG $0x40e5a362; WORD $0xfc25; BYTE $0x96 // vpternlogq $150, %zmm20, %zmm19, %zmm23
+	LONG $0x40e5b162; WORD $0xd373; BYTE $0x20 // vpsrlq $32, %zmm19, %zmm19
+	LONG $0x40cda162; WORD $0xdbef // vpxorq %zmm19, %zmm22, %zmm19
+	LONG $0x40e5e162; WORD $0xd9f4 // vpmuludq %zmm1, %zmm19, %zmm19
+	LONG $0x40ddb162; WORD $0xd373; BYTE $0x20 // vpsrlq $32, %zmm19, %zmm20
+	LONG $0x40b5a162; WORD $0xe4ef // vpxorq %zmm20, %zmm25, %zmm20
+	LONG $0x40dde162; WORD $0xe2f4 // vpmuludq %zmm2, %zmm20, %zmm20
+	LONG $0x40d5b162; WORD $0xd473; BYTE $0x20 // vpsrlq $32, %zmm20, %zmm21
+	LONG $0x48c52362; WORD $0xc525; BYTE $0x96 // vpternlogq $150, %zmm21, %zmm7, %zmm24
+	LONG $0x40c5f162; WORD $0xf9f4 // vpmuludq %zmm1, %zmm23, %zmm7
+	LONG $0x40d5f162; WORD $0xd773; BYTE $0x20 // vpsrlq $32, %zmm7, %zmm21
+	LONG $0x40e52362; WORD $0xd525; BYTE $0x96 // vpternlogq $150, %zmm21, %zmm19, %zmm26
+	LONG $0x40ade162; WORD $0xdaf4 // vpmuludq %zmm2, %zmm26, %zmm19
+	LONG $0x40d5b162; WORD $0xd373; BYTE $0x20 // vpsrlq $32, %zmm19, %zmm21
+	LONG $0x40dd2362; WORD $0xdd25; BYTE $0x96 // vpternlogq $150, %zmm21, %zmm20, %zmm27
+	LONG $0x40bde162; WORD $0xe1f4 // vpmuludq %zmm1, %zmm24, %zmm20
+	LONG $0x40d5b162; WORD $0xd473; BYTE $0x20 // vpsrlq $32, %zmm20, %zmm21
+	LONG $0x48c52362; WORD $0xe525; BYTE $0x96 // vpternlogq $150, %zmm21, %zmm7, %zmm28
+	LONG $0x409df162; WORD $0xfaf4 // vpmuludq %zmm2, %zmm28, %zmm7
+	LONG $0x40d5f162; WORD $0xd773; BYTE $0x20 // vpsrlq $32, %zmm7, %zmm21
+	LONG $0x40e52362; WORD $0xed25; BYTE $0x96 // vpternlogq $150, %zmm21, %zmm19, %zmm29
+	LONG $0x40a5e162; WORD $0xd9f4 // vpmuludq %zmm1, %zmm27, %zmm19
+	LONG $0x40d5b162; WORD $0xd373; BYTE $0x20 // vpsrlq $32, %zmm19, %zmm21
+	LONG $0x40dd2362; WORD $0xf525; BYTE $0x96 // vpternlogq $150, %zmm21, %zmm20, %zmm30
+	LONG $0x408de162; WORD $0xe2f4 // vpmuludq %zmm2, %zmm30, %zmm20
+	LONG $0x40d5b162; WORD $0xd473; BYTE $0x20 // vpsrlq $32, %zmm20, %zmm21
+	LONG $0x48c52362; WORD $0xfd25; BYTE $0x96 // vpternlogq $150, %zmm21, %zmm7, %zmm31
+	LONG $0x4095f162; WORD $0xf9f4 // vpmuludq %zmm1, %zmm29, %zmm7
+	LONG $0x40d5f162; WORD $0xd773; BYTE $0x20 // vpsrlq $32, %zmm7, %zmm21
+	LONG $0x40e5b362; WORD $0xc525; BYTE $0x96 // vpternlogq $150, %zmm21, %zmm19, %zmm0
+	LONG $0x48fdf162; WORD $0xc2f4 // vpmuludq %zmm2, %zmm0, %zmm0
+	LONG $0x40e5f162; WORD $0xd073; BYTE $0x20 // vpsrlq $32, %zmm0, %zmm19
+	LONG $0x40ddb362; WORD $0xeb25; BYTE $0x96 // vpternlogq $150, %zmm19, %zmm20, %zmm5
+	LONG $0x4085e162; WORD $0xd9f4 // vpmuludq %zmm1, %zmm31, %zmm19
+	LONG $0x40ddb162; WORD $0xd373; BYTE $0x20 // vpsrlq $32, %zmm19, %zmm20
+	LONG $0x48d5f162; WORD $0xe9f4 // vpmuludq %zmm1, %zmm5, %zmm5
+	LONG $0x48c5b362; WORD $0xdc25; BYTE $0x96 // vpternlogq $150, %zmm20, %zmm7, %zmm3
+	LONG $0x48e5f162; WORD $0xdaf4 // vpmuludq %zmm2, %zmm3, %zmm3
+	LONG $0x48c5f162; WORD $0xd373; BYTE $0x20 // vpsrlq $32, %zmm3, %zmm7
+	LONG $0x48fdf362; WORD $0xe725; BYTE $0x96 // vpternlogq $150, %zmm7, %zmm0, %zmm4
+	LONG $0x48fdf162; WORD $0xd573; BYTE $0x20 // vpsrlq $32, %zmm5, %zmm0
+	LONG $0x40e5f362; WORD $0xf025; BYTE $0x96 // vpternlogq $150, %zmm0, %zmm19, %zmm6
+	QUAD $0x000000b024848b48 // movq 176(%rsp), %rax
+	LONG $0x487ef262; WORD $0x2435; BYTE $0x08 // vpmovqd %zmm4, (%rax,%rcx)
+	QUAD $0x02085c35487ef262 // vpmovqd %zmm3, 64(%rax,%rcx)
+	QUAD $0x04087435487ef262 // vpmovqd %zmm6, 128(%rax,%rcx)
+	QUAD $0x06086c35487ef262 // vpmovqd %zmm5, 192(%rax,%rcx)
+	LONG $0x4c24448b // movl 76(%rsp), %eax
+	LONG $0x000001be; BYTE $0x00 // movl $1, %esi
+	WORD $0xc931 // xorl %ecx, %ecx
+	WORD $0x01a8 // testb $1, %al
+	LONG $0x9e8d57b8; BYTE $0xcd // movl $3449720151, %eax
+	LONG $0xfd16850f; WORD $0xffff // jne .LBB66_9
+	// .LBB66_10:
+	LONG $0x24448b48; BYTE $0x60 // movq 96(%rsp), %rax
+	LONG $0x244c8b48; BYTE $0x38 // movq 56(%rsp), %rcx
+	QUAD $0x03015472487df162; BYTE $0x01 // vpsrld $1, 192(%rcx,%rax), %zmm0
+	LONG $0x487ce162; WORD $0xe05b // vcvtdq2ps %zmm0, %zmm20
+	QUAD $0x12130518487df262; WORD $0x0000 // vbroadcastss .LCPI66_3(%rip), %zmm0
+	QUAD $0x12d52598587de262; WORD $0x0000 // vfmadd132ps .LCPI66_2(%rip){1to16}, %zmm0, %zmm20
+	LONG $0x00e5a162; WORD $0xdb57 // vxorpd %xmm19, %xmm19, %xmm19
+	LONG $0x24448b4c; BYTE $0x70 // movq 112(%rsp), %r8
+	WORD $0x854d; BYTE $0xc0 // testq %r8, %r8
+	QUAD $0x0000009024948b48 // movq 144(%rsp), %rdx
+	LONG $0xfadd8e0f; WORD $0xffff // jle .LBB66_19
+	LONG $0x24448b48; BYTE $0x38 // movq 56(%rsp), %rax
+	LONG $0x487cf162; WORD $0x1828 // vmovaps (%rax), %zmm3
+	LONG $0x487cf162; WORD $0x6828; BYTE $0x01 // vmovaps 64(%rax), %zmm5
+	LONG $0x24448b48; BYTE $0x40 // movq 64(%rsp), %rax
+	WORD $0xc931 // xorl %ecx, %ecx
+	QUAD $0x122a0518487df262; WORD $0x0000 // vbroadcastss .LCPI66_4(%rip), %zmm0
+	QUAD $0x127c2d18487de262; WORD $0x0000 // vbroadcastss .LCPI66_5(%rip), %zmm21
+	QUAD $0x128a3518487de262; WORD $0x0000 // vbroadcastss .LCPI66_6(%rip), %zmm22
+	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB66_12:
+	LONG $0x5854f162; WORD $0x2459; BYTE $0x8a // vmulps (%rdx,%rcx,4){1to16}, %zmm5, %zmm4
+	LONG $0x4865f262; WORD $0x20b8 // vfmadd231ps (%rax), %zmm3, %zmm4
+	LONG $0x487cf162; WORD $0x2029 // vmovaps %zmm4, (%rax)
+	LONG $0x485cf162; WORD $0xc05f // vmaxps %zmm0, %zmm4, %zmm0
+	WORD $0xff48; BYTE $0xc1 // incq %rcx
+	LONG $0x40c08348 // addq $64, %rax
+	WORD $0x3949; BYTE $0xc8 // cmpq %rcx, %r8
+	WORD $0xdb75 // jne .LBB66_12
+	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
+	LONG $0x24448b48; BYTE $0x40 // movq 64(%rsp), %rax
+	WORD $0x894c; BYTE $0xc1 // movq %r8, %rcx
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB66_14:
+	LONG $0x487cf162; WORD $0x2028 // vmovaps (%rax), %zmm4
+	LONG $0x485cf162; WORD $0xe05c // vsubps %zmm0, %zmm4, %zmm4
+	LONG $0x4054f162; WORD $0xe45f // vmaxps %zmm4, %zmm21, %zmm4
+	LONG $0x404cf162; WORD $0xe45d // vminps %zmm4, %zmm22, %zmm4
+	LONG $0x487cd162; WORD $0xe828 // vmovaps %zmm8, %zmm5
+	LONG $0x485dd262; WORD $0xe9ba // vfmsub231ps %zmm9, %zmm4, %zmm5
+	LONG $0x4854d162; WORD $0xf058 // vaddps %zmm8, %zmm5, %zmm6
+	LONG $0x484dd262; WORD $0xe2b8 // vfmadd231ps %zmm10, %zmm6, %zmm4
+	LONG $0x484dd262; WORD $0xe3b8 // vfmadd231ps %zmm11, %zmm6, %zmm4
+	LONG $0x487cd162; WORD $0xf428 // vmovaps %zmm12, %zmm6
+	LONG $0x485dd262; WORD $0xf5a8 // vfmadd213ps %zmm13, %zmm4, %zmm6
+	LONG $0x485dd262; WORD $0xf6a8 // vfmadd213ps %zmm14, %zmm4, %zmm6
+	LONG $0x485dd262; WORD $0xf7a8 // vfmadd213ps %zmm15, %zmm4, %zmm6
+	LONG $0x485db262; WORD $0xf0a8 // vfmadd213ps %zmm16, %zmm4, %zmm6
+	LONG $0x485db262; WORD $0xf1a8 // vfmadd213ps %zmm17, %zmm4, %zmm6
+	LONG $0x485cf162; WORD $0xfc59 // vmulps %zmm4, %zmm4, %zmm7
+	LONG $0x484df262; WORD $0xfca8 // vfmadd213ps %zmm4, %zmm6, %zmm7
+	LONG $0x4844b162; WORD $0xe258 // vaddps %zmm18, %zmm7, %zmm4
+	LONG $0x4855f162; WORD $0xf572; BYTE $0x17 // vpslld $23, %zmm5, %zmm5
+	LONG $0x4855f162; WORD $0xe4fe // vpaddd %zmm4, %zmm5, %zmm4
+	LONG $0x4864f162; WORD $0xdc58 // vaddps %zmm4, %zmm3, %zmm3
+	LONG $0x487cf162; WORD $0x1829 // vmovaps %zmm3, (%rax)
+	LONG $0x40c08348 // addq $64, %rax
+	WORD $0xff48; BYTE $0xc9 // decq %rcx
+	LONG $0xff6e850f; WORD $0xffff // jne .LBB66_14
+	LONG $0x02f88349 // cmpq $2, %r8
+	LONG $0xf9c48c0f; WORD $0xffff // jl .LBB66_19
+	LONG $0x405cf162; WORD $0xdb59 // vmulps %zmm3, %zmm20, %zmm3
+	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
+	LONG $0x24448b48; BYTE $0x40 // movq 64(%rsp), %rax
+	LONG $0x244c8b48; BYTE $0x50 // movq 80(%rsp), %rcx
+	// .LBB66_17:
+	LONG $0x4864f162; WORD $0x00c2; BYTE $0x0e // vcmpgtps (%rax), %zmm3, %k0
+	LONG $0x487ef262; WORD $0xe038 // vpmovm2d %k0, %zmm4
+	LONG $0x487df162; WORD $0xc4fa // vpsubd %zmm4, %zmm0, %zmm0
+	LONG $0x40c08348 // addq $64, %rax
+	WORD $0xff48; BYTE $0xc9 // decq %rcx
+	WORD $0xe475 // jne .LBB66_17
+	QUAD $0x03244440487df262 // vpmulld 192(%rsp), %zmm0, %zmm0
+	LONG $0x487eb262; WORD $0xc333 // vpmovdw %zmm0, %ymm19
+	LONG $0xfff981e9; BYTE $0xff // jmp .LBB66_19
+	// .LBB66_20:
+	LONG $0xd8658d48 // leaq -40(%rbp), %rsp
+	BYTE $0x5b // popq %rbx
+	WORD $0x5c41 // popq %r12
+	WORD $0x5d41 // popq %r13
+	WORD $0x5e41 // popq %r14
+	WORD $0x5f41 // popq %r15
+	BYTE $0x5d // popq %rbp
+	WORD $0xf8c5; BYTE $0x77 // vzeroupper
+	BYTE $0xc3 // retq
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+
+	// pair_gradient:
+	BYTE $0x55 // pushq %rbp
+	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
+	WORD $0x5741 // pushq %r15
+	WORD $0x5641 // pushq %r14
+	WORD $0x5441 // pushq %r12
+	BYTE $0x53 // pushq %rbx
+	LONG $0x20478b48 // movq 32(%rdi), %rax
+	LONG $0x284f8b48 // movq 40(%rdi), %rcx
+	LONG $0xa0908b4c; WORD $0x0000; BYTE $0x00 // movq 160(%rax), %r10
+	LONG $0xa8808b4c; WORD $0x0000; BYTE $0x00 // movq 168(%rax), %r8
+	QUAD $0x000000b0b810fac5 // vmovss 176(%rax), %xmm7
+	QUAD $0x000000b4b010fac5 // vmovss 180(%rax), %xmm6
+	QUAD $0x000000b898107ac5 // vmovss 184(%rax), %xmm11
+	QUAD $0x000000bca0107ac5 // vmovss 188(%rax), %xmm12
+	QUAD $0x000000c08810fac5 // vmovss 192(%rax), %xmm1
+	LONG $0x08f98348 // cmpq $8, %rcx
+	WORD $0x647d // jge .LBB67_6
+	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
+	WORD $0xd231 // xorl %edx, %edx
+	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
+	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
+	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
+	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
+	// .LBB67_2:
+	WORD $0x3948; BYTE $0xca // cmpq %rcx, %rdx
+	LONG $0x058b8d0f; WORD $0x0000 // jge .LBB67_67
+	LONG $0x08778b48 // movq 8(%rdi), %rsi
+	LONG $0x571041c4; BYTE $0xed // vxorps %xmm13, %xmm13, %xmm13
+	LONG $0x07e18348 // andq $7, %rcx
+	LONG $0x018b840f; WORD $0x0000 // je .LBB67_10
+	LONG $0x04107ac5; BYTE $0x96 // vmovss (%rsi,%rdx,4), %xmm8
+	WORD $0xf983; BYTE $0x01 // cmpl $1, %ecx
+	LONG $0x01a2850f; WORD $0x0000 // jne .LBB67_11
+	LONG $0x104f8b4c // movq 16(%rdi), %r9
+	LONG $0x185f8b4c // movq 24(%rdi), %r11
+	LONG $0x107a41c4; WORD $0x910c // vmovss (%r9,%rdx,4), %xmm9
+	LONG $0x107a41c4; WORD $0x9314 // vmovss (%r11,%rdx,4), %xmm10
+	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
+	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
+	WORD $0xdb31 // xorl %ebx, %ebx
+	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
+	LONG $0x000214e9; BYTE $0x00 // jmp .LBB67_15
+	// .LBB67_6:
+	LONG $0x08778b48 // movq 8(%rdi), %rsi
+	LONG $0x104f8b4c // movq 16(%rdi), %r9
+	LONG $0x185f8b4c // movq 24(%rdi), %r11
+	LONG $0x187d42c4; BYTE $0xc4 // vbroadcastss %xmm12, %ymm8
+	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
+	LONG $0xd058a2c5 // vaddss %xmm0, %xmm11, %xmm2
+	LONG $0x187d62c4; BYTE $0xca // vbroadcastss %xmm2, %ymm9
+	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
+	LONG $0x5c7ac1c4; BYTE $0xd3 // vsubss %xmm11, %xmm0, %xmm2
+	LONG $0x187d62c4; BYTE $0xea // vbroadcastss %xmm2, %ymm13
+	LONG $0x685f8b48 // movq 104(%rdi), %rbx
+	LONG $0x187d62c4; BYTE $0xf7 // vbroadcastss %xmm7, %ymm14
+	LONG $0x187d62c4; BYTE $0xfe // vbroadcastss %xmm6, %ymm15
+	LONG $0xc058f2c5 // vaddss %xmm0, %xmm1, %xmm0
+	LONG $0x287de262; WORD $0xc018 // vbroadcastss %xmm0, %ymm16
+	QUAD $0x0fee0d57307ce162; WORD $0x0000 // vxorps .LCPI67_0(%rip){1to8}, %ymm16, %ymm17
+	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
+	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
+	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
+	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
+	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
+	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
+	WORD $0x5ceb // jmp .LBB67_8
+	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB67_7:
+	LONG $0x2064a162; WORD $0xdc59 // vmulps %ymm20, %ymm19, %ymm19
+	LONG $0x2854b162; WORD $0xeb58 // vaddps %ymm19, %ymm5, %ymm5
+	LONG $0x206ca162; WORD $0xd459 // vmulps %ymm20, %ymm18, %ymm18
+	LONG $0x285cb162; WORD $0xe258 // vaddps %ymm18, %ymm4, %ymm4
+	LONG $0x207ca162; WORD $0xd55d // vminps %ymm21, %ymm16, %ymm18
+	LONG $0x2074a162; WORD $0xd25f // vmaxps %ymm18, %ymm17, %ymm18
+	LONG $0x2054a162; WORD $0xdd59 // vmulps %ymm21, %ymm21, %ymm19
+	LONG $0x2864b162; WORD $0xdb58 // vaddps %ymm19, %ymm3, %ymm3
+	LONG $0x206ca162; WORD $0xd259 // vmulps %ymm18, %ymm18, %ymm18
+	LONG $0x286cb162; WORD $0xd258 // vaddps %ymm18, %ymm2, %ymm2
+	LONG $0x287ca162; WORD $0x2c11; BYTE $0xb6 // vmovups %ymm21, (%rsi,%r14,4)
+	LONG $0x08568d49 // leaq 8(%r14), %rdx
+	LONG $0x10c68349 // addq $16, %r14
+	WORD $0x3949; BYTE $0xce // cmpq %rcx, %r14
+	WORD $0x8949; BYTE $0xd6 // movq %rdx, %r14
+	LONG $0xfeee8f0f; WORD $0xffff // jg .LBB67_2
+	// .LBB67_8:
+	LONG $0x287ca162; WORD $0x1c10; BYTE $0xb6 // vmovups (%rsi,%r14,4), %ymm19
+	LONG $0x287c8162; WORD $0x1410; BYTE $0xb1 // vmovups (%r9,%r14,4), %ymm18
+	LONG $0x287c8162; WORD $0x2410; BYTE $0xb3 // vmovups (%r11,%r14,4), %ymm20
+	LONG $0x2064a162; WORD $0xea5c // vsubps %ymm18, %ymm19, %ymm21
+	LONG $0x283ca162; WORD $0xf459 // vmulps %ymm20, %ymm8, %ymm22
+	LONG $0x282cb162; WORD $0xccc2; BYTE $0x01 // vcmpltps %ymm20, %ymm10, %k1
+	LONG $0x205cd162; WORD $0xd2c2; BYTE $0x01 // vcmpltps %ymm10, %ymm20, %k2
+	LONG $0xa97dc162; WORD $0xf96f // vmovdqa32 %ymm9, %ymm23 {%k1} {z}
+	LONG $0x2245c162; WORD $0xfdeb // vpord %ymm13, %ymm23, %ymm23 {%k2}
+	LONG $0x204ca162; WORD $0xf758 // vaddps %ymm23, %ymm22, %ymm22
+	LONG $0x2054a162; WORD $0xee58 // vaddps %ymm22, %ymm21, %ymm21
+	WORD $0x8548; BYTE $0xdb // testq %rbx, %rbx
+	LONG $0xff59840f; WORD $0xffff // je .LBB67_7
+	LONG $0x287c8162; WORD $0x3410; BYTE $0xb2 // vmovups (%r10,%r14,4), %ymm22
+	LONG $0x280c8162; WORD $0x3c59; BYTE $0xb0 // vmulps (%r8,%r14,4), %ymm14, %ymm23
+	LONG $0x28042162; WORD $0xc659 // vmulps %ymm22, %ymm15, %ymm24
+	LONG $0x203ca162; WORD $0xff58 // vaddps %ymm23, %ymm24, %ymm23
+	LONG $0x2054a162; WORD $0xef5c // vsubps %ymm23, %ymm21, %ymm21
+	LONG $0x204ca162; WORD $0xf559 // vmulps %ymm21, %ymm22, %ymm22
+	LONG $0x287cb162; WORD $0xc658 // vaddps %ymm22, %ymm0, %ymm0
+	LONG $0x280ca162; WORD $0xf559 // vmulps %ymm21, %ymm14, %ymm22
+	LONG $0x204ca162; WORD $0x3458; BYTE $0xb3 // vaddps (%rbx,%r14,4), %ymm22, %ymm22
+	LONG $0x287ca162; WORD $0x3411; BYTE $0xb3 // vmovups %ymm22, (%rbx,%r14,4)
+	LONG $0xffff14e9; BYTE $0xff // jmp .LBB67_7
+	// .LBB67_10:
+	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
+	LONG $0x573041c4; BYTE $0xc9 // vxorps %xmm9, %xmm9, %xmm9
+	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
+	WORD $0xdb31 // xorl %ebx, %ebx
+	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
+	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
+	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
+	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
+	LONG $0x572841c4; BYTE $0xd2 // vxorps %xmm10, %xmm10, %xmm10
+	LONG $0x00009ce9; BYTE $0x00 // jmp .LBB67_17
+	// .LBB67_11:
+	QUAD $0x1004964c213963c4 // vinsertps $16, 4(%rsi,%rdx,4), %xmm8, %xmm9
+	LONG $0x0c3d43c4; WORD $0x0fc1 // vblendps $15, %ymm9, %ymm8, %ymm8
+	WORD $0xf983; BYTE $0x03 // cmpl $3, %ecx
+	WORD $0x6472 // jb .LBB67_14
+	QUAD $0x2008964c213963c4 // vinsertps $32, 8(%rsi,%rdx,4), %xmm8, %xmm9
+	LONG $0x0c3d43c4; WORD $0x0fc1 // vblendps $15, %ymm9, %ymm8, %ymm8
+	WORD $0xf983; BYTE $0x03 // cmpl $3, %ecx
+	LONG $0x0477850f; WORD $0x0000 // jne .LBB67_91
+	LONG $0x104f8b4c // movq 16(%rdi), %r9
+	LONG $0x185f8b4c // movq 24(%rdi), %r11
+	LONG $0x6e7941c4; WORD $0x910c // vmovd (%r9,%rdx,4), %xmm9
+	LONG $0x7e7a41c4; BYTE $0xc9 // vmovq %xmm9, %xmm9
+	LONG $0x107b41c4; WORD $0x9154; BYTE $0x04 // vmovsd 4(%r9,%rdx,4), %xmm10
+	QUAD $0x0000111335287cc5 // vmovaps .LCPI67_1(%rip), %ymm14
+	LONG $0x280d5262; WORD $0xca7f // vpermt2ps %ymm10, %ymm14, %ymm9
+	LONG $0x6e7941c4; WORD $0x9314 // vmovd (%r11,%rdx,4), %xmm10
+	LONG $0x7e7a41c4; BYTE $0xd2 // vmovq %xmm10, %xmm10
+	LONG $0x107b41c4; WORD $0x937c; BYTE $0x04 // vmovsd 4(%r11,%rdx,4), %xmm15
+	LONG $0x280d5262; WORD $0xd77f // vpermt2ps %ymm15, %ymm14, %ymm10
+	WORD $0x01b3 // movb $1, %bl
+	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
+	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
+	WORD $0xb741; BYTE $0x01 // movb $1, %r15b
+	WORD $0x1feb // jmp .LBB67_15
+	// .LBB67_14:
+	LONG $0x104f8b4c // movq 16(%rdi), %r9
+	LONG $0x185f8b4c // movq 24(%rdi), %r11
+	LONG $0x107b41c4; WORD $0x910c // vmovsd (%r9,%rdx,4), %xmm9
+	LONG $0x107b41c4; WORD $0x9314 // vmovsd (%r11,%rdx,4), %xmm10
+	WORD $0xb741; BYTE $0x01 // movb $1, %r15b
+	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
+	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
+	WORD $0xdb31 // xorl %ebx, %ebx
+	// .LBB67_15:
+	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
+	// .LBB67_16:
+	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
+	// .LBB67_17:
+	LONG $0x5c3c41c4; BYTE $0xf1 // vsubps %ymm9, %ymm8, %ymm14
+	LONG $0x187d42c4; BYTE $0xe4 // vbroadcastss %xmm12, %ymm12
+	LONG $0x591c41c4; BYTE $0xe2 // vmulps %ymm10, %ymm12, %ymm12
+	LONG $0x2814d162; WORD $0xcac2; BYTE $0x01 // vcmpltps %ymm10, %ymm13, %k1
+	LONG $0x570041c4; BYTE $0xff // vxorps %xmm15, %xmm15, %xmm15
+	LONG $0x0826c162; WORD $0xc758 // vaddss %xmm15, %xmm11, %xmm16
+	LONG $0x287da262; WORD $0xc018 // vbroadcastss %xmm16, %ymm16
+	LONG $0x282cd162; WORD $0xd5c2; BYTE $0x01 // vcmpltps %ymm13, %ymm10, %k2
+	LONG $0x5c0241c4; BYTE $0xdb // vsubss %xmm11, %xmm15, %xmm11
+	LONG $0x187d42c4; BYTE $0xdb // vbroadcastss %xmm11, %ymm11
+	LONG $0xa97d3162; WORD $0xe86f // vmovdqa32 %ymm16, %ymm13 {%k1} {z}
+	LONG $0x2a155162; WORD $0xebeb // vpord %ymm11, %ymm13, %ymm13 {%k2}
+	LONG $0x581c41c4; BYTE $0xdd // vaddps %ymm13, %ymm12, %ymm11
+	LONG $0x580c41c4; BYTE $0xdb // vaddps %ymm11, %ymm14, %ymm11
+	LONG $0x687f8b48 // movq 104(%rdi), %rdi
+	WORD $0x8548; BYTE $0xff // testq %rdi, %rdi
+	LONG $0x0233840f; WORD $0x0000 // je .LBB67_54
+	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
+	LONG $0x038e840f; WORD $0x0000 // je .LBB67_90
+	LONG $0x107a41c4; WORD $0x9224 // vmovss (%r10,%rdx,4), %xmm12
+	WORD $0x8445; BYTE $0xff // testb %r15b, %r15b
+	WORD $0x0e74 // je .LBB67_21
+	// .LBB67_20:
+	QUAD $0x1004926c211943c4 // vinsertps $16, 4(%r10,%rdx,4), %xmm12, %xmm13
+	LONG $0x0c1d43c4; WORD $0x0fe5 // vblendps $15, %ymm13, %ymm12, %ymm12
+	// .LBB67_21:
+	WORD $0xdb84 // testb %bl, %bl
+	WORD $0x4d74 // je .LBB67_22
+	QUAD $0x2008926c211943c4 // vinsertps $32, 8(%r10,%rdx,4), %xmm12, %xmm13
+	LONG $0x0c1d43c4; WORD $0x0fe5 // vblendps $15, %ymm13, %ymm12, %ymm12
+	WORD $0x8445; BYTE $0xe4 // testb %r12b, %r12b
+	WORD $0x3f75 // jne .LBB67_71
+	// .LBB67_23:
+	WORD $0x8445; BYTE $0xc9 // testb %r9b, %r9b
+	WORD $0x4d74 // je .LBB67_24
+	// .LBB67_72:
+	LONG $0x187d42c4; WORD $0x926c; BYTE $0x10 // vbroadcastss 16(%r10,%rdx,4), %ymm13
+	LONG $0x0c1d43c4; WORD $0x10e5 // vblendps $16, %ymm13, %ymm12, %ymm12
+	WORD $0x8445; BYTE $0xf6 // testb %r14b, %r14b
+	WORD $0x4075 // jne .LBB67_73
+	// .LBB67_25:
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	WORD $0x4d74 // je .LBB67_26
+	// .LBB67_74:
+	LONG $0x187d42c4; WORD $0x926c; BYTE $0x18 // vbroadcastss 24(%r10,%rdx,4), %ymm13
+	LONG $0x0c1d43c4; WORD $0x40e5 // vblendps $64, %ymm13, %ymm12, %ymm12
+	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
+	WORD $0x4075 // jne .LBB67_27
+	// .LBB67_75:
+	LONG $0x571041c4; BYTE $0xed // vxorps %xmm13, %xmm13, %xmm13
+	WORD $0x8445; BYTE $0xff // testb %r15b, %r15b
+	WORD $0x4175 // jne .LBB67_28
+	WORD $0x4deb // jmp .LBB67_29
+	// .LBB67_22:
+	WORD $0x8445; BYTE $0xe4 // testb %r12b, %r12b
+	WORD $0xc174 // je .LBB67_23
+	// .LBB67_71:
+	QUAD $0x300c926c211943c4 // vinsertps $48, 12(%r10,%rdx,4), %xmm12, %xmm13
+	LONG $0x0c1d43c4; WORD $0x0fe5 // vblendps $15, %ymm13, %ymm12, %ymm12
+	WORD $0x8445; BYTE $0xc9 // testb %r9b, %r9b
+	WORD $0xb375 // jne .LBB67_72
+	// .LBB67_24:
+	WORD $0x8445; BYTE $0xf6 // testb %r14b, %r14b
+	WORD $0xc074 // je .LBB67_25
+	// .LBB67_73:
+	LONG $0x187d42c4; WORD $0x926c; BYTE $0x14 // vbroadcastss 20(%r10,%rdx,4), %ymm13
+	LONG $0x0c1d43c4; WORD $0x20e5 // vblendps $32, %ymm13, %ymm12, %ymm12
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	WORD $0xb375 // jne .LBB67_74
+	// .LBB67_26:
+	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
+	WORD $0xc074 // je .LBB67_75
+	// .LBB67_27:
+	LONG $0x107a41c4; WORD $0x902c // vmovss (%r8,%rdx,4), %xmm13
+	WORD $0x8445; BYTE $0xff // testb %r15b, %r15b
+	WORD $0x0e74 // je .LBB67_29
+	// .LBB67_28:
+	QUAD $0x10049074211143c4 // vinsertps $16, 4(%r8,%rdx,4), %xmm13, %xmm14
+	LONG $0x0c1543c4; WORD $0x0fee // vblendps $15, %ymm14, %ymm13, %ymm13
+	// .LBB67_29:
+	WORD $0xdb84 // testb %bl, %bl
+	WORD $0x4d74 // je .LBB67_30
+	QUAD $0x20089074211143c4 // vinsertps $32, 8(%r8,%rdx,4), %xmm13, %xmm14
+	LONG $0x0c1543c4; WORD $0x0fee // vblendps $15, %ymm14, %ymm13, %ymm13
+	WORD $0x8445; BYTE $0xe4 // testb %r12b, %r12b
+	WORD $0x3f75 // jne .LBB67_77
+	// .LBB67_31:
+	WORD $0x8445; BYTE $0xc9 // testb %r9b, %r9b
+	WORD $0x4d74 // je .LBB67_32
+	// .LBB67_78:
+	LONG $0x187d42c4; WORD $0x9074; BYTE $0x10 // vbroadcastss 16(%r8,%rdx,4), %ymm14
+	LONG $0x0c1543c4; WORD $0x10ee // vblendps $16, %ymm14, %ymm13, %ymm13
+	WORD $0x8445; BYTE $0xf6 // testb %r14b, %r14b
+	WORD $0x4075 // jne .LBB67_79
+	// .LBB67_33:
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	WORD $0x4d74 // je .LBB67_34
+	// .LBB67_80:
+	LONG $0x187d42c4; WORD $0x9074; BYTE $0x18 // vbroadcastss 24(%r8,%rdx,4), %ymm14
+	LONG $0x0c1543c4; WORD $0x40ee // vblendps $64, %ymm14, %ymm13, %ymm13
+	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
+	WORD $0x4075 // jne .LBB67_35
+	// .LBB67_81:
+	LONG $0x570841c4; BYTE $0xf6 // vxorps %xmm14, %xmm14, %xmm14
+	WORD $0x8445; BYTE $0xff // testb %r15b, %r15b
+	WORD $0x4075 // jne .LBB67_36
+	WORD $0x4ceb // jmp .LBB67_37
+	// .LBB67_30:
+	WORD $0x8445; BYTE $0xe4 // testb %r12b, %r12b
+	WORD $0xc174 // je .LBB67_31
+	// .LBB67_77:
+	QUAD $0x300c9074211143c4 // vinsertps $48, 12(%r8,%rdx,4), %xmm13, %xmm14
+	LONG $0x0c1543c4; WORD $0x0fee // vblendps $15, %ymm14, %ymm13, %ymm13
+	WORD $0x8445; BYTE $0xc9 // testb %r9b, %r9b
+	WORD $0xb375 // jne .LBB67_78
+	// .LBB67_32:
+	WORD $0x8445; BYTE $0xf6 // testb %r14b, %r14b
+	WORD $0xc074 // je .LBB67_33
+	// .LBB67_79:
+	LONG $0x187d42c4; WORD $0x9074; BYTE $0x14 // vbroadcastss 20(%r8,%rdx,4), %ymm14
+	LONG $0x0c1543c4; WORD $0x20ee // vblendps $32, %ymm14, %ymm13, %ymm13
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	WORD $0xb375 // jne .LBB67_80
+	// .LBB67_34:
+	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
+	WORD $0xc074 // je .LBB67_81
+	// .LBB67_35:
+	LONG $0x34107ac5; BYTE $0x97 // vmovss (%rdi,%rdx,4), %xmm14
+	WORD $0x8445; BYTE $0xff // testb %r15b, %r15b
+	WORD $0x0e74 // je .LBB67_37
+	// .LBB67_36:
+	QUAD $0x1004977c210963c4 // vinsertps $16, 4(%rdi,%rdx,4), %xmm14, %xmm15
+	LONG $0x0c0d43c4; WORD $0x0ff7 // vblendps $15, %ymm15, %ymm14, %ymm14
+	// .LBB67_37:
+	WORD $0xdb84 // testb %bl, %bl
+	LONG $0x01b1840f; WORD $0x0000 // je .LBB67_38
+	QUAD $0x2008977c210963c4 // vinsertps $32, 8(%rdi,%rdx,4), %xmm14, %xmm15
+	LONG $0x0c0d43c4; WORD $0x0ff7 // vblendps $15, %ymm15, %ymm14, %ymm14
+	WORD $0x8445; BYTE $0xe4 // testb %r12b, %r12b
+	LONG $0x01a3850f; WORD $0x0000 // jne .LBB67_83
+	// .LBB67_39:
+	WORD $0x8445; BYTE $0xc9 // testb %r9b, %r9b
+	LONG $0x01b1840f; WORD $0x0000 // je .LBB67_40
+	// .LBB67_84:
+	LONG $0x187d62c4; WORD $0x977c; BYTE $0x10 // vbroadcastss 16(%rdi,%rdx,4), %ymm15
+	LONG $0x0c0d43c4; WORD $0x10f7 // vblendps $16, %ymm15, %ymm14, %ymm14
+	WORD $0x8445; BYTE $0xf6 // testb %r14b, %r14b
+	LONG $0x01a4850f; WORD $0x0000 // jne .LBB67_85
+	// .LBB67_41:
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	WORD $0x0d74 // je .LBB67_43
+	// .LBB67_42:
+	LONG $0x187d62c4; WORD $0x977c; BYTE $0x18 // vbroadcastss 24(%rdi,%rdx,4), %ymm15
+	LONG $0x0c0d43c4; WORD $0x40f7 // vblendps $64, %ymm15, %ymm14, %ymm14
+	// .LBB67_43:
+	LONG $0x187de2c4; BYTE $0xff // vbroadcastss %xmm7, %ymm7
+	LONG $0xef5914c5 // vmulps %ymm7, %ymm13, %ymm13
+	LONG $0x187de2c4; BYTE $0xf6 // vbroadcastss %xmm6, %ymm6
+	LONG $0xf6599cc5 // vmulps %ymm6, %ymm12, %ymm6
+	LONG $0xf65894c5 // vaddps %ymm6, %ymm13, %ymm6
+	LONG $0xde5c24c5 // vsubps %ymm6, %ymm11, %ymm11
+	LONG $0xf759a4c5 // vmulps %ymm7, %ymm11, %ymm6
+	LONG $0xf6588cc5 // vaddps %ymm6, %ymm14, %ymm6
+	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
+	WORD $0x0574 // je .LBB67_45
+	LONG $0x3411fac5; BYTE $0x97 // vmovss %xmm6, (%rdi,%rdx,4)
+	// .LBB67_45:
+	WORD $0x8445; BYTE $0xff // testb %r15b, %r15b
+	LONG $0x0178840f; WORD $0x0000 // je .LBB67_46
+	QUAD $0x010497741779e3c4 // vextractps $1, %xmm6, 4(%rdi,%rdx,4)
+	WORD $0xdb84 // testb %bl, %bl
+	LONG $0x0170850f; WORD $0x0000 // jne .LBB67_87
+	// .LBB67_47:
+	WORD $0x8445; BYTE $0xe4 // testb %r12b, %r12b
+	WORD $0x0874 // je .LBB67_49
+	// .LBB67_48:
+	QUAD $0x030c97741779e3c4 // vextractps $3, %xmm6, 12(%rdi,%rdx,4)
+	// .LBB67_49:
+	LONG $0x397de3c4; WORD $0x01f6 // vextracti128 $1, %ymm6, %xmm6
+	WORD $0x8445; BYTE $0xc9 // testb %r9b, %r9b
+	LONG $0x016a840f; WORD $0x0000 // je .LBB67_50
+	LONG $0x747ef9c5; WORD $0x1097 // vmovd %xmm6, 16(%rdi,%rdx,4)
+	WORD $0x8445; BYTE $0xf6 // testb %r14b, %r14b
+	LONG $0x0164850f; WORD $0x0000 // jne .LBB67_89
+	// .LBB67_51:
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	WORD $0x0874 // je .LBB67_53
+	// .LBB67_52:
+	QUAD $0x021897741779e3c4 // vextractps $2, %xmm6, 24(%rdi,%rdx,4)
+	// .LBB67_53:
+	LONG $0x591cc1c4; BYTE $0xf3 // vmulps %ymm11, %ymm12, %ymm6
+	LONG $0xc658fcc5 // vaddps %ymm6, %ymm0, %ymm0
+	// .LBB67_54:
+	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
+	WORD $0x0574 // je .LBB67_56
+	LONG $0x1c117ac5; BYTE $0x96 // vmovss %xmm11, (%rsi,%rdx,4)
+	// .LBB67_56:
+	WORD $0x8445; BYTE $0xff // testb %r15b, %r15b
+	LONG $0x00b2840f; WORD $0x0000 // je .LBB67_57
+	QUAD $0x0104965c177963c4 // vextractps $1, %xmm11, 4(%rsi,%rdx,4)
+	WORD $0xdb84 // testb %bl, %bl
+	LONG $0x00aa850f; WORD $0x0000 // jne .LBB67_69
+	// .LBB67_58:
+	WORD $0x8445; BYTE $0xe4 // testb %r12b, %r12b
+	WORD $0x0874 // je .LBB67_60
+	// .LBB67_59:
+	QUAD $0x030c965c177963c4 // vextractps $3, %xmm11, 12(%rsi,%rdx,4)
+	// .LBB67_60:
+	LONG $0x397d63c4; WORD $0x01de // vextracti128 $1, %ymm11, %xmm6
+	WORD $0x8445; BYTE $0xc9 // testb %r9b, %r9b
+	WORD $0x0674 // je .LBB67_62
+	LONG $0x747ef9c5; WORD $0x1096 // vmovd %xmm6, 16(%rsi,%rdx,4)
+	// .LBB67_62:
+	WORD $0x8445; BYTE $0xf6 // testb %r14b, %r14b
+	WORD $0x0874 // je .LBB67_64
+	QUAD $0x011496741779e3c4 // vextractps $1, %xmm6, 20(%rsi,%rdx,4)
+	// .LBB67_64:
+	LONG $0x593cc1c4; BYTE $0xfa // vmulps %ymm10, %ymm8, %ymm7
+	LONG $0x593441c4; BYTE $0xc2 // vmulps %ymm10, %ymm9, %ymm8
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	WORD $0x0874 // je .LBB67_66
+	QUAD $0x021896741779e3c4 // vextractps $2, %xmm6, 24(%rsi,%rdx,4)
+	// .LBB67_66:
+	LONG $0xef58d4c5 // vaddps %ymm7, %ymm5, %ymm5
+	LONG $0xe458bcc5 // vaddps %ymm4, %ymm8, %ymm4
+	LONG $0xf6efc9c5 // vpxor %xmm6, %xmm6, %xmm6
+	LONG $0xce58f2c5 // vaddss %xmm6, %xmm1, %xmm1
+	LONG $0x187de2c4; BYTE $0xc9 // vbroadcastss %xmm1, %ymm1
+	LONG $0x5d74c1c4; BYTE $0xf3 // vminps %ymm11, %ymm1, %ymm6
+	QUAD $0x0b0c0d573874f162; WORD $0x0000 // vxorps .LCPI67_0(%rip){1to8}, %ymm1, %ymm1
+	LONG $0xce5ff4c5 // vmaxps %ymm6, %ymm1, %ymm1
+	LONG $0x5924c1c4; BYTE $0xf3 // vmulps %ymm11, %ymm11, %ymm6
+	LONG $0xde58e4c5 // vaddps %ymm6, %ymm3, %ymm3
+	LONG $0xc959f4c5 // vmulps %ymm1, %ymm1, %ymm1
+	LONG $0xd158ecc5 // vaddps %ymm1, %ymm2, %ymm2
+	// .LBB67_67:
+	LONG $0x2811fcc5 // vmovups %ymm5, (%rax)
+	LONG $0x6011fcc5; BYTE $0x20 // vmovups %ymm4, 32(%rax)
+	LONG $0x5811fcc5; BYTE $0x40 // vmovups %ymm3, 64(%rax)
+	LONG $0x5011fcc5; BYTE $0x60 // vmovups %ymm2, 96(%rax)
+	QUAD $0x000000808011fcc5 // vmovups %ymm0, 128(%rax)
+	BYTE $0x5b // popq %rbx
+	WORD $0x5c41 // popq %r12
+	WORD $0x5e41 // popq %r14
+	WORD $0x5f41 // popq %r15
+	BYTE $0x5d // popq %rbp
+	WORD $0xf8c5; BYTE $0x77 // vzeroupper
+	BYTE $0xc3 // retq
+	// .LBB67_57:
+	WORD $0xdb84 // testb %bl, %bl
+	LONG $0xff56840f; WORD $0xffff // je .LBB67_58
+	// .LBB67_69:
+	QUAD $0x0208965c177963c4 // vextractps $2, %xmm11, 8(%rsi,%rdx,4)
+	WORD $0x8445; BYTE $0xe4 // testb %r12b, %r12b
+	LONG $0xff4a850f; WORD $0xffff // jne .LBB67_59
+	LONG $0xffff4de9; BYTE $0xff // jmp .LBB67_60
+	// .LBB67_38:
+	WORD $0x8445; BYTE $0xe4 // testb %r12b, %r12b
+	LONG $0xfe5d840f; WORD $0xffff // je .LBB67_39
+	// .LBB67_83:
+	QUAD $0x300c977c210963c4 // vinsertps $48, 12(%rdi,%rdx,4), %xmm14, %xmm15
+	LONG $0x0c0d43c4; WORD $0x0ff7 // vblendps $15, %ymm15, %ymm14, %ymm14
+	WORD $0x8445; BYTE $0xc9 // testb %r9b, %r9b
+	LONG $0xfe4f850f; WORD $0xffff // jne .LBB67_84
+	// .LBB67_40:
+	WORD $0x8445; BYTE $0xf6 // testb %r14b, %r14b
+	LONG $0xfe5c840f; WORD $0xffff // je .LBB67_41
+	// .LBB67_85:
+	LONG $0x187d62c4; WORD $0x977c; BYTE $0x14 // vbroadcastss 20(%rdi,%rdx,4), %ymm15
+	LONG $0x0c0d43c4; WORD $0x20f7 // vblendps $32, %ymm15, %ymm14, %ymm14
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	LONG $0xfe4b850f; WORD $0xffff // jne .LBB67_42
+	LONG $0xfffe53e9; BYTE $0xff // jmp .LBB67_43
+	// .LBB67_46:
+	WORD $0xdb84 // testb %bl, %bl
+	LONG $0xfe90840f; WORD $0xffff // je .LBB67_47
+	// .LBB67_87:
+	QUAD $0x020897741779e3c4 // vextractps $2, %xmm6, 8(%rdi,%rdx,4)
+	WORD $0x8445; BYTE $0xe4 // testb %r12b, %r12b
+	LONG $0xfe84850f; WORD $0xffff // jne .LBB67_48
+	LONG $0xfffe87e9; BYTE $0xff // jmp .LBB67_49
+	// .LBB67_50:
+	WORD $0x8445; BYTE $0xf6 // testb %r14b, %r14b
+	LONG $0xfe9c840f; WORD $0xffff // je .LBB67_51
+	// .LBB67_89:
+	QUAD $0x011497741779e3c4 // vextractps $1, %xmm6, 20(%rdi,%rdx,4)
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	LONG $0xfe90850f; WORD $0xffff // jne .LBB67_52
+	LONG $0xfffe93e9; BYTE $0xff // jmp .LBB67_53
+	// .LBB67_90:
+	LONG $0x571841c4; BYTE $0xe4 // vxorps %xmm12, %xmm12, %xmm12
+	WORD $0x8445; BYTE $0xff // testb %r15b, %r15b
+	LONG $0xfc6f850f; WORD $0xffff // jne .LBB67_20
+	LONG $0xfffc78e9; BYTE $0xff // jmp .LBB67_21
+	// .LBB67_91:
+	QUAD $0x300c964c213963c4 // vinsertps $48, 12(%rsi,%rdx,4), %xmm8, %xmm9
+	LONG $0x0c3d43c4; WORD $0x0fc1 // vblendps $15, %ymm9, %ymm8, %ymm8
+	LONG $0x05f98348 // cmpq $5, %rcx
+	LONG $0xc1930f41 // setae %r9b
+	WORD $0x1672 // jb .LBB67_93
+	LONG $0x187d62c4; WORD $0x964c; BYTE $0x10 // vbroadcastss 16(%rsi,%rdx,4), %ymm9
+	LONG $0x0c3d43c4; WORD $0x10c1 // vblendps $16, %ymm9, %ymm8, %ymm8
+	WORD $0xf983; BYTE $0x05 // cmpl $5, %ecx
+	LONG $0x00c0850f; WORD $0x0000 // jne .LBB67_109
+	// .LBB67_93:
+	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
+	// .LBB67_94:
+	WORD $0xdb31 // xorl %ebx, %ebx
+	// .LBB67_95:
+	LONG $0x107f8b4c // movq 16(%rdi), %r15
+	LONG $0x107841c4; WORD $0x970c // vmovups (%r15,%rdx,4), %xmm9
+	WORD $0xf983; BYTE $0x04 // cmpl $4, %ecx
+	WORD $0x0d76 // jbe .LBB67_97
+	LONG $0x187d42c4; WORD $0x9754; BYTE $0x10 // vbroadcastss 16(%r15,%rdx,4), %ymm10
+	LONG $0x0c3543c4; WORD $0x10ca // vblendps $16, %ymm10, %ymm9, %ymm9
+	// .LBB67_97:
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	WORD $0x1974 // je .LBB67_100
+	LONG $0x187d42c4; WORD $0x9754; BYTE $0x14 // vbroadcastss 20(%r15,%rdx,4), %ymm10
+	LONG $0x0c3543c4; WORD $0x20ca // vblendps $32, %ymm10, %ymm9, %ymm9
+	WORD $0xb341; BYTE $0x01 // movb $1, %r11b
+	WORD $0xdb84 // testb %bl, %bl
+	WORD $0x1275 // jne .LBB67_101
+	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
+	WORD $0x1deb // jmp .LBB67_102
+	// .LBB67_100:
+	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
+	LONG $0x0000be41; WORD $0x0000 // movl $0, %r14d
+	WORD $0xdb84 // testb %bl, %bl
+	WORD $0x1074 // je .LBB67_102
+	// .LBB67_101:
+	LONG $0x187d42c4; WORD $0x9754; BYTE $0x18 // vbroadcastss 24(%r15,%rdx,4), %ymm10
+	LONG $0x0c3543c4; WORD $0x40ca // vblendps $64, %ymm10, %ymm9, %ymm9
+	WORD $0xb641; BYTE $0x01 // movb $1, %r14b
+	// .LBB67_102:
+	LONG $0x187f8b4c // movq 24(%rdi), %r15
+	LONG $0x107841c4; WORD $0x9714 // vmovups (%r15,%rdx,4), %xmm10
+	WORD $0xf983; BYTE $0x05 // cmpl $5, %ecx
+	WORD $0x0d72 // jb .LBB67_104
+	LONG $0x187d42c4; WORD $0x9774; BYTE $0x10 // vbroadcastss 16(%r15,%rdx,4), %ymm14
+	LONG $0x0c2d43c4; WORD $0x10d6 // vblendps $16, %ymm14, %ymm10, %ymm10
+	// .LBB67_104:
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	WORD $0x1974 // je .LBB67_107
+	LONG $0x187d42c4; WORD $0x9774; BYTE $0x14 // vbroadcastss 20(%r15,%rdx,4), %ymm14
+	LONG $0x0c2d43c4; WORD $0x20d6 // vblendps $32, %ymm14, %ymm10, %ymm10
+	WORD $0x01b3 // movb $1, %bl
+	WORD $0x8445; BYTE $0xf6 // testb %r14b, %r14b
+	WORD $0x5874 // je .LBB67_111
+	WORD $0xb341; BYTE $0x01 // movb $1, %r11b
+	WORD $0x0aeb // jmp .LBB67_108
+	// .LBB67_107:
+	WORD $0x01b3 // movb $1, %bl
+	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
+	WORD $0x8445; BYTE $0xf6 // testb %r14b, %r14b
+	WORD $0x5a74 // je .LBB67_112
+	// .LBB67_108:
+	WORD $0x8945; BYTE $0xde // movl %r11d, %r14d
+	LONG $0x187d42c4; WORD $0x9774; BYTE $0x18 // vbroadcastss 24(%r15,%rdx,4), %ymm14
+	LONG $0x0c2d43c4; WORD $0x40d6 // vblendps $64, %ymm14, %ymm10, %ymm10
+	WORD $0xb341; BYTE $0x01 // movb $1, %r11b
+	WORD $0x01b3 // movb $1, %bl
+	WORD $0xb741; BYTE $0x01 // movb $1, %r15b
+	WORD $0xb441; BYTE $0x01 // movb $1, %r12b
+	LONG $0xfffb0de9; BYTE $0xff // jmp .LBB67_17
+	// .LBB67_109:
+	LONG $0x187d62c4; WORD $0x964c; BYTE $0x14 // vbroadcastss 20(%rsi,%rdx,4), %ymm9
+	LONG $0x0c3d43c4; WORD $0x20c1 // vblendps $32, %ymm9, %ymm8, %ymm8
+	WORD $0xf983; BYTE $0x07 // cmpl $7, %ecx
+	WORD $0x3375 // jne .LBB67_113
+	LONG $0x187d62c4; WORD $0x964c; BYTE $0x18 // vbroadcastss 24(%rsi,%rdx,4), %ymm9
+	LONG $0x0c3d43c4; WORD $0x40c1 // vblendps $64, %ymm9, %ymm8, %ymm8
+	WORD $0xb341; BYTE $0x01 // movb $1, %r11b
+	WORD $0x01b3 // movb $1, %bl
+	LONG $0xffff1ce9; BYTE $0xff // jmp .LBB67_95
+	// .LBB67_111:
+	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
+	WORD $0xb741; BYTE $0x01 // movb $1, %r15b
+	WORD $0xb441; BYTE $0x01 // movb $1, %r12b
+	WORD $0xb641; BYTE $0x01 // movb $1, %r14b
+	LONG $0xfffad3e9; BYTE $0xff // jmp .LBB67_17
+	// .LBB67_112:
+	WORD $0xb741; BYTE $0x01 // movb $1, %r15b
+	WORD $0xb441; BYTE $0x01 // movb $1, %r12b
+	LONG $0xfffac5e9; BYTE $0xff // jmp .LBB67_16
+	// .LBB67_113:
+	WORD $0xb341; BYTE $0x01 // movb $1, %r11b
+	LONG $0xfffef6e9; BYTE $0xff // jmp .LBB67_94
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
+
+	// descend:
+	BYTE $0x55 // pushq %rbp
+	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
+	WORD $0x5741 // pushq %r15
+	WORD $0x5641 // pushq %r14
+	BYTE $0x53 // pushq %rbx
+	LONG $0x28478b48 // movq 40(%rdi), %rax
+	LONG $0x08f88348 // cmpq $8, %rax
+	WORD $0x427d // jge .LBB68_6
+	WORD $0xc931 // xorl %ecx, %ecx
+	// .LBB68_2:
+	WORD $0x3948; BYTE $0xc1 // cmpq %rax, %rcx
+	LONG $0x06a68d0f; WORD $0x0000 // jge .LBB68_96
+	LONG $0x084f8b4c // movq 8(%rdi), %r9
+	LONG $0x20578b48 // movq 32(%rdi), %rdx
+	LONG $0x07e08348 // andq $7, %rax
+	LONG $0x014f840f; WORD $0x0000 // je .LBB68_14
+	LONG $0x107ac1c4; WORD $0x8904 // vmovss (%r9,%rcx,4), %xmm0
+	WORD $0xf883; BYTE $0x01 // cmpl $1, %eax
+	LONG $0x015a850f; WORD $0x0000 // jne .LBB68_15
+	LONG $0x10778b48 // movq 16(%rdi), %rsi
+	LONG $0x0c10fac5; BYTE $0x8e // vmovss (%rsi,%rcx,4), %xmm1
+	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
+	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
+	WORD $0xdb31 // xorl %ebx, %ebx
+	LONG $0x0001a9e9; BYTE $0x00 // jmp .LBB68_19
+	// .LBB68_6:
+	LONG $0x20578b48 // movq 32(%rdi), %rdx
+	LONG $0x08778b48 // movq 8(%rdi), %rsi
+	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
+	LONG $0x0258fac5 // vaddss (%rdx), %xmm0, %xmm0
+	LONG $0x10478b4c // movq 16(%rdi), %r8
+	LONG $0x187de2c4; BYTE $0xc0 // vbroadcastss %xmm0, %ymm0
+	QUAD $0x08680d57387cf162; WORD $0x0000 // vxorps .LCPI68_0(%rip){1to8}, %ymm0, %ymm1
+	LONG $0x187de2c4; WORD $0x0452 // vbroadcastss 4(%rdx), %ymm2
+	LONG $0x187de2c4; WORD $0x085a // vbroadcastss 8(%rdx), %ymm3
+	LONG $0x684f8b4c // movq 104(%rdi), %r9
+	LONG $0x70578b4c // movq 112(%rdi), %r10
+	LONG $0x187de2c4; WORD $0x1062 // vbroadcastss 16(%rdx), %ymm4
+	LONG $0x187de2c4; WORD $0x0c6a // vbroadcastss 12(%rdx), %ymm5
+	LONG $0x185f8b4c // movq 24(%rdi), %r11
+	WORD $0xdb31 // xorl %ebx, %ebx
+	WORD $0x14eb // jmp .LBB68_8
+	// .LBB68_7:
+	LONG $0x084b8d48 // leaq 8(%rbx), %rcx
+	LONG $0x10c38348 // addq $16, %rbx
+	WORD $0x3948; BYTE $0xc3 // cmpq %rax, %rbx
+	WORD $0x8948; BYTE $0xcb // movq %rcx, %rbx
+	LONG $0xff618f0f; WORD $0xffff // jg .LBB68_2
+	// .LBB68_8:
+	LONG $0x3410fcc5; BYTE $0x9e // vmovups (%rsi,%rbx,4), %ymm6
+	LONG $0x5d7cc1c4; WORD $0x983c // vminps (%r8,%rbx,4), %ymm0, %ymm7
+	LONG $0xff5ff4c5 // vmaxps %ymm7, %ymm1, %ymm7
+	LONG $0xff59ecc5 // vmulps %ymm7, %ymm2, %ymm7
+	LONG $0xc3594cc5 // vmulps %ymm3, %ymm6, %ymm8
+	LONG $0xc7583cc5 // vaddps %ymm7, %ymm8, %ymm8
+	LONG $0xc7297cc5 // vmovaps %ymm8, %ymm7
+	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
+	WORD $0x1e74 // je .LBB68_10
+	LONG $0x107cc1c4; WORD $0x993c // vmovups (%r9,%rbx,4), %ymm7
+	LONG $0x3844f162; WORD $0x7a59; BYTE $0x05 // vmulps 20(%rdx){1to8}, %ymm7, %ymm7
+	LONG $0x383c7162; WORD $0x4a59; BYTE $0x06 // vmulps 24(%rdx){1to8}, %ymm8, %ymm9
+	LONG $0xff58b4c5 // vaddps %ymm7, %ymm9, %ymm7
+	LONG $0x117cc1c4; WORD $0x993c // vmovups %ymm7, (%r9,%rbx,4)
+	// .LBB68_10:
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	WORD $0x4374 // je .LBB68_12
+	LONG $0x107c41c4; WORD $0x9a0c // vmovups (%r10,%rbx,4), %ymm9
+	LONG $0x38347162; WORD $0x4a59; BYTE $0x07 // vmulps 28(%rdx){1to8}, %ymm9, %ymm9
+	LONG $0x593c41c4; BYTE $0xc0 // vmulps %ymm8, %ymm8, %ymm8
+	LONG $0x383c7162; WORD $0x4259; BYTE $0x08 // vmulps 32(%rdx){1to8}, %ymm8, %ymm8
+	LONG $0x583441c4; BYTE $0xc0 // vaddps %ymm8, %ymm9, %ymm8
+	LONG $0x117c41c4; WORD $0x9a04 // vmovups %ymm8, (%r10,%rbx,4)
+	LONG $0x383c7162; WORD $0x4259; BYTE $0x0a // vmulps 40(%rdx){1to8}, %ymm8, %ymm8
+	LONG $0x517c41c4; BYTE $0xc0 // vsqrtps %ymm8, %ymm8
+	LONG $0x3844f162; WORD $0x7a59; BYTE $0x09 // vmulps 36(%rdx){1to8}, %ymm7, %ymm7
+	LONG $0x383c7162; WORD $0x4258; BYTE $0x0b // vaddps 44(%rdx){1to8}, %ymm8, %ymm8
+	LONG $0x5e44c1c4; BYTE $0xf8 // vdivps %ymm8, %ymm7, %ymm7
+	// .LBB68_12:
+	LONG $0xc5594cc5 // vmulps %ymm5, %ymm6, %ymm8
+	LONG $0xff58bcc5 // vaddps %ymm7, %ymm8, %ymm7
+	LONG $0xff59dcc5 // vmulps %ymm7, %ymm4, %ymm7
+	LONG $0xf75cccc5 // vsubps %ymm7, %ymm6, %ymm6
+	LONG $0x3411fcc5; BYTE $0x9e // vmovups %ymm6, (%rsi,%rbx,4)
+	WORD $0x854d; BYTE $0xdb // testq %r11, %r11
+	LONG $0xff44840f; WORD $0xffff // je .LBB68_7
+	LONG $0x107cc1c4; WORD $0x9b3c // vmovups (%r11,%rbx,4), %ymm7
+	LONG $0x3844f162; WORD $0x7a59; BYTE $0x0c // vmulps 48(%rdx){1to8}, %ymm7, %ymm7
+	LONG $0x384cf162; WORD $0x7259; BYTE $0x0d // vmulps 52(%rdx){1to8}, %ymm6, %ymm6
+	LONG $0xf658c4c5 // vaddps %ymm6, %ymm7, %ymm6
+	LONG $0x117cc1c4; WORD $0x9b34 // vmovups %ymm6, (%r11,%rbx,4)
+	LONG $0xffff21e9; BYTE $0xff // jmp .LBB68_7
+	// .LBB68_14:
+	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
+	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
+	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
+	WORD $0xdb31 // xorl %ebx, %ebx
+	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
+	WORD $0xf631 // xorl %esi, %esi
+	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
+	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
+	WORD $0x6deb // jmp .LBB68_22
+	// .LBB68_15:
+	QUAD $0x1004894c2179c3c4 // vinsertps $16, 4(%r9,%rcx,4), %xmm0, %xmm1
+	LONG $0x0c7de3c4; WORD $0x0fc1 // vblendps $15, %ymm1, %ymm0, %ymm0
+	WORD $0xf883; BYTE $0x03 // cmpl $3, %eax
+	WORD $0x4172 // jb .LBB68_18
+	QUAD $0x2008894c2179c3c4 // vinsertps $32, 8(%r9,%rcx,4), %xmm0, %xmm1
+	LONG $0x0c7de3c4; WORD $0x0fc1 // vblendps $15, %ymm1, %ymm0, %ymm0
+	WORD $0xf883; BYTE $0x03 // cmpl $3, %eax
+	LONG $0x0566850f; WORD $0x0000 // jne .LBB68_125
+	LONG $0x10778b48 // movq 16(%rdi), %rsi
+	LONG $0x1410fac5; BYTE $0x8e // vmovss (%rsi,%rcx,4), %xmm2
+	LONG $0x5c10fbc5; WORD $0x048e // vmovsd 4(%rsi,%rcx,4), %xmm3
+	QUAD $0x000009a60d28fcc5 // vmovaps .LCPI68_1(%rip), %ymm1
+	LONG $0x286df262; WORD $0xcb77 // vpermi2ps %ymm3, %ymm2, %ymm1
+	WORD $0x01b3 // movb $1, %bl
+	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
+	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
+	WORD $0xb641; BYTE $0x01 // movb $1, %r14b
+	WORD $0x14eb // jmp .LBB68_20
+	// .LBB68_18:
+	LONG $0x10778b48 // movq 16(%rdi), %rsi
+	LONG $0x0c10fbc5; BYTE $0x8e // vmovsd (%rsi,%rcx,4), %xmm1
+	WORD $0x01b3 // movb $1, %bl
+	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
+	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
+	// .LBB68_19:
+	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
+	// .LBB68_20:
+	WORD $0xf631 // xorl %esi, %esi
+	// .LBB68_21:
+	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
+	// .LBB68_22:
+	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
+	LONG $0x1258eac5 // vaddss (%rdx), %xmm2, %xmm2
+	LONG $0x187de2c4; BYTE $0xd2 // vbroadcastss %xmm2, %ymm2
+	LONG $0xc95decc5 // vminps %ymm1, %ymm2, %ymm1
+	QUAD $0x06bf1557386cf162; WORD $0x0000 // vxorps .LCPI68_0(%rip){1to8}, %ymm2, %ymm2
+	LONG $0xc95fecc5 // vmaxps %ymm1, %ymm2, %ymm1
+	LONG $0x3874f162; WORD $0x4a59; BYTE $0x01 // vmulps 4(%rdx){1to8}, %ymm1, %ymm1
+	LONG $0x387cf162; WORD $0x5259; BYTE $0x02 // vmulps 8(%rdx){1to8}, %ymm0, %ymm2
+	LONG $0xc958ecc5 // vaddps %ymm1, %ymm2, %ymm1
+	LONG $0x687f8b4c // movq 104(%rdi), %r15
+	LONG $0xd128fcc5 // vmovaps %ymm1, %ymm2
+	WORD $0x854d; BYTE $0xff // testq %r15, %r15
+	LONG $0x0104840f; WORD $0x0000 // je .LBB68_43
+	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
+	LONG $0x04a5840f; WORD $0x0000 // je .LBB68_122
+	LONG $0x107ac1c4; WORD $0x8f14 // vmovss (%r15,%rcx,4), %xmm2
+	WORD $0xdb84 // testb %bl, %bl
+	WORD $0x0e74 // je .LBB68_26
+	// .LBB68_25:
+	QUAD $0x10048f5c2169c3c4 // vinsertps $16, 4(%r15,%rcx,4), %xmm2, %xmm3
+	LONG $0x0c6de3c4; WORD $0x0fd3 // vblendps $15, %ymm3, %ymm2, %ymm2
+	// .LBB68_26:
+	WORD $0x8445; BYTE $0xf6 // testb %r14b, %r14b
+	WORD $0x2c74 // je .LBB68_27
+	QUAD $0x20088f5c2169c3c4 // vinsertps $32, 8(%r15,%rcx,4), %xmm2, %xmm3
+	LONG $0x0c6de3c4; WORD $0x0fd3 // vblendps $15, %ymm3, %ymm2, %ymm2
+	WORD $0x8445; BYTE $0xd2 // testb %r10b, %r10b
+	WORD $0x1e75 // jne .LBB68_102
+	// .LBB68_28:
+	WORD $0x8440; BYTE $0xf6 // testb %sil, %sil
+	WORD $0x2c74 // je .LBB68_29
+	// .LBB68_103:
+	LONG $0x187dc2c4; WORD $0x8f5c; BYTE $0x10 // vbroadcastss 16(%r15,%rcx,4), %ymm3
+	LONG $0x0c6de3c4; WORD $0x10d3 // vblendps $16, %ymm3, %ymm2, %ymm2
+	WORD $0x8445; BYTE $0xc0 // testb %r8b, %r8b
+	WORD $0x1f75 // jne .LBB68_30
+	WORD $0x2aeb // jmp .LBB68_31
+	// .LBB68_27:
+	WORD $0x8445; BYTE $0xd2 // testb %r10b, %r10b
+	WORD $0xe274 // je .LBB68_28
+	// .LBB68_102:
+	QUAD $0x300c8f5c2169c3c4 // vinsertps $48, 12(%r15,%rcx,4), %xmm2, %xmm3
+	LONG $0x0c6de3c4; WORD $0x0fd3 // vblendps $15, %ymm3, %ymm2, %ymm2
+	WORD $0x8440; BYTE $0xf6 // testb %sil, %sil
+	WORD $0xd475 // jne .LBB68_103
+	// .LBB68_29:
+	WORD $0x8445; BYTE $0xc0 // testb %r8b, %r8b
+	WORD $0x0d74 // je .LBB68_31
+	// .LBB68_30:
+	LONG $0x187dc2c4; WORD $0x8f5c; BYTE $0x14 // vbroadcastss 20(%r15,%rcx,4), %ymm3
+	LONG $0x0c6de3c4; WORD $0x20d3 // vblendps $32, %ymm3, %ymm2, %ymm2
+	// .LBB68_31:
+	LONG $0x5a10fac5; BYTE $0x14 // vmovss 20(%rdx), %xmm3
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	WORD $0x0d74 // je .LBB68_33
+	LONG $0x187dc2c4; WORD $0x8f64; BYTE $0x18 // vbroadcastss 24(%r15,%rcx,4), %ymm4
+	LONG $0x0c6de3c4; WORD $0x40d4 // vblendps $64, %ymm4, %ymm2, %ymm2
+	// .LBB68_33:
+	LONG $0x187de2c4; BYTE $0xdb // vbroadcastss %xmm3, %ymm3
+	LONG $0xd259e4c5 // vmulps %ymm2, %ymm3, %ymm2
+	LONG $0x3874f162; WORD $0x5a59; BYTE $0x06 // vmulps 24(%rdx){1to8}, %ymm1, %ymm3
+	LONG $0xd358ecc5 // vaddps %ymm3, %ymm2, %ymm2
+	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
+	WORD $0x0674 // je .LBB68_35
+	LONG $0x117ac1c4; WORD $0x8f14 // vmovss %xmm2, (%r15,%rcx,4)
+	// .LBB68_35:
+	WORD $0xdb84 // testb %bl, %bl
+	LONG $0x00a9840f; WORD $0x0000 // je .LBB68_36
+	QUAD $0x01048f541779c3c4 // vextractps $1, %xmm2, 4(%r15,%rcx,4)
+	WORD $0x8445; BYTE $0xf6 // testb %r14b, %r14b
+	LONG $0x00a1850f; WORD $0x0000 // jne .LBB68_105
+	// .LBB68_37:
+	WORD $0x8445; BYTE $0xd2 // testb %r10b, %r10b
+	WORD $0x0874 // je .LBB68_39
+	// .LBB68_38:
+	QUAD $0x030c8f541779c3c4 // vextractps $3, %xmm2, 12(%r15,%rcx,4)
+	// .LBB68_39:
+	LONG $0x397de3c4; WORD $0x01d3 // vextracti128 $1, %ymm2, %xmm3
+	WORD $0x8440; BYTE $0xf6 // testb %sil, %sil
+	LONG $0x009b840f; WORD $0x0000 // je .LBB68_40
+	LONG $0x7e79c1c4; WORD $0x8f5c; BYTE $0x10 // vmovd %xmm3, 16(%r15,%rcx,4)
+	WORD $0x8445; BYTE $0xc0 // testb %r8b, %r8b
+	LONG $0x0094850f; WORD $0x0000 // jne .LBB68_107
+	// .LBB68_41:
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	WORD $0x0874 // je .LBB68_43
+	// .LBB68_42:
+	QUAD $0x02188f5c1779c3c4 // vextractps $2, %xmm3, 24(%r15,%rcx,4)
+	// .LBB68_43:
+	LONG $0x707f8b4c // movq 112(%rdi), %r15
+	WORD $0x854d; BYTE $0xff // testq %r15, %r15
+	LONG $0x0163840f; WORD $0x0000 // je .LBB68_65
+	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
+	LONG $0x03a5840f; WORD $0x0000 // je .LBB68_123
+	LONG $0x107ac1c4; WORD $0x8f1c // vmovss (%r15,%rcx,4), %xmm3
+	WORD $0xdb84 // testb %bl, %bl
+	WORD $0x0e74 // je .LBB68_47
+	// .LBB68_46:
+	QUAD $0x10048f642161c3c4 // vinsertps $16, 4(%r15,%rcx,4), %xmm3, %xmm4
+	LONG $0x0c65e3c4; WORD $0x0fdc // vblendps $15, %ymm4, %ymm3, %ymm3
+	// .LBB68_47:
+	WORD $0x8445; BYTE $0xf6 // testb %r14b, %r14b
+	WORD $0x6a74 // je .LBB68_48
+	QUAD $0x20088f642161c3c4 // vinsertps $32, 8(%r15,%rcx,4), %xmm3, %xmm4
+	LONG $0x0c65e3c4; WORD $0x0fdc // vblendps $15, %ymm4, %ymm3, %ymm3
+	WORD $0x8445; BYTE $0xd2 // testb %r10b, %r10b
+	WORD $0x5c75 // jne .LBB68_109
+	// .LBB68_49:
+	WORD $0x8440; BYTE $0xf6 // testb %sil, %sil
+	WORD $0x6a74 // je .LBB68_50
+	// .LBB68_110:
+	LONG $0x187dc2c4; WORD $0x8f64; BYTE $0x10 // vbroadcastss 16(%r15,%rcx,4), %ymm4
+	LONG $0x0c65e3c4; WORD $0x10dc // vblendps $16, %ymm4, %ymm3, %ymm3
+	WORD $0x8445; BYTE $0xc0 // testb %r8b, %r8b
+	WORD $0x5d75 // jne .LBB68_51
+	WORD $0x68eb // jmp .LBB68_52
+	// .LBB68_36:
+	WORD $0x8445; BYTE $0xf6 // testb %r14b, %r14b
+	LONG $0xff5f840f; WORD $0xffff // je .LBB68_37
+	// .LBB68_105:
+	QUAD $0x02088f541779c3c4 // vextractps $2, %xmm2, 8(%r15,%rcx,4)
+	WORD $0x8445; BYTE $0xd2 // testb %r10b, %r10b
+	LONG $0xff53850f; WORD $0xffff // jne .LBB68_38
+	LONG $0xffff56e9; BYTE $0xff // jmp .LBB68_39
+	// .LBB68_40:
+	WORD $0x8445; BYTE $0xc0 // testb %r8b, %r8b
+	LONG $0xff6c840f; WORD $0xffff // je .LBB68_41
+	// .LBB68_107:
+	QUAD $0x01148f5c1779c3c4 // vextractps $1, %xmm3, 20(%r15,%rcx,4)
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	LONG $0xff60850f; WORD $0xffff // jne .LBB68_42
+	LONG $0xffff63e9; BYTE $0xff // jmp .LBB68_43
+	// .LBB68_48:
+	WORD $0x8445; BYTE $0xd2 // testb %r10b, %r10b
+	WORD $0xa474 // je .LBB68_49
+	// .LBB68_109:
+	QUAD $0x300c8f642161c3c4 // vinsertps $48, 12(%r15,%rcx,4), %xmm3, %xmm4
+	LONG $0x0c65e3c4; WORD $0x0fdc // vblendps $15, %ymm4, %ymm3, %ymm3
+	WORD $0x8440; BYTE $0xf6 // testb %sil, %sil
+	WORD $0x9675 // jne .LBB68_110
+	// .LBB68_50:
+	WORD $0x8445; BYTE $0xc0 // testb %r8b, %r8b
+	WORD $0x0d74 // je .LBB68_52
+	// .LBB68_51:
+	LONG $0x187dc2c4; WORD $0x8f64; BYTE $0x14 // vbroadcastss 20(%r15,%rcx,4), %ymm4
+	LONG $0x0c65e3c4; WORD $0x20dc // vblendps $32, %ymm4, %ymm3, %ymm3
+	// .LBB68_52:
+	LONG $0x6210fac5; BYTE $0x1c // vmovss 28(%rdx), %xmm4
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	WORD $0x0d74 // je .LBB68_54
+	LONG $0x187dc2c4; WORD $0x8f6c; BYTE $0x18 // vbroadcastss 24(%r15,%rcx,4), %ymm5
+	LONG $0x0c65e3c4; WORD $0x40dd // vblendps $64, %ymm5, %ymm3, %ymm3
+	// .LBB68_54:
+	LONG $0x187de2c4; BYTE $0xe4 // vbroadcastss %xmm4, %ymm4
+	LONG $0xdb59dcc5 // vmulps %ymm3, %ymm4, %ymm3
+	LONG $0xc959f4c5 // vmulps %ymm1, %ymm1, %ymm1
+	LONG $0x3874f162; WORD $0x4a59; BYTE $0x08 // vmulps 32(%rdx){1to8}, %ymm1, %ymm1
+	LONG $0xc958e4c5 // vaddps %ymm1, %ymm3, %ymm1
+	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
+	WORD $0x0674 // je .LBB68_56
+	LONG $0x117ac1c4; WORD $0x8f0c // vmovss %xmm1, (%r15,%rcx,4)
+	// .LBB68_56:
+	WORD $0xdb84 // testb %bl, %bl
+	LONG $0x0189840f; WORD $0x0000 // je .LBB68_57
+	QUAD $0x01048f4c1779c3c4 // vextractps $1, %xmm1, 4(%r15,%rcx,4)
+	WORD $0x8445; BYTE $0xf6 // testb %r14b, %r14b
+	LONG $0x0181850f; WORD $0x0000 // jne .LBB68_112
+	// .LBB68_58:
+	WORD $0x8445; BYTE $0xd2 // testb %r10b, %r10b
+	WORD $0x0874 // je .LBB68_60
+	// .LBB68_59:
+	QUAD $0x030c8f4c1779c3c4 // vextractps $3, %xmm1, 12(%r15,%rcx,4)
+	// .LBB68_60:
+	LONG $0x397de3c4; WORD $0x01cb // vextracti128 $1, %ymm1, %xmm3
+	WORD $0x8440; BYTE $0xf6 // testb %sil, %sil
+	LONG $0x017b840f; WORD $0x0000 // je .LBB68_61
+	LONG $0x7e79c1c4; WORD $0x8f5c; BYTE $0x10 // vmovd %xmm3, 16(%r15,%rcx,4)
+	WORD $0x8445; BYTE $0xc0 // testb %r8b, %r8b
+	LONG $0x0174850f; WORD $0x0000 // jne .LBB68_114
+	// .LBB68_62:
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	WORD $0x0874 // je .LBB68_64
+	// .LBB68_63:
+	QUAD $0x02188f5c1779c3c4 // vextractps $2, %xmm3, 24(%r15,%rcx,4)
+	// .LBB68_64:
+	LONG $0x3874f162; WORD $0x4a59; BYTE $0x0a // vmulps 40(%rdx){1to8}, %ymm1, %ymm1
+	LONG $0xc951fcc5 // vsqrtps %ymm1, %ymm1
+	LONG $0x386cf162; WORD $0x5259; BYTE $0x09 // vmulps 36(%rdx){1to8}, %ymm2, %ymm2
+	LONG $0x3874f162; WORD $0x4a58; BYTE $0x0b // vaddps 44(%rdx){1to8}, %ymm1, %ymm1
+	LONG $0xd15eecc5 // vdivps %ymm1, %ymm2, %ymm2
+	// .LBB68_65:
+	LONG $0x387cf162; WORD $0x4a59; BYTE $0x03 // vmulps 12(%rdx){1to8}, %ymm0, %ymm1
+	LONG $0xc958ecc5 // vaddps %ymm1, %ymm2, %ymm1
+	LONG $0x3874f162; WORD $0x4a59; BYTE $0x04 // vmulps 16(%rdx){1to8}, %ymm1, %ymm1
+	LONG $0xc15cfcc5 // vsubps %ymm1, %ymm0, %ymm0
+	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
+	WORD $0x0674 // je .LBB68_67
+	LONG $0x117ac1c4; WORD $0x8904 // vmovss %xmm0, (%r9,%rcx,4)
+	// .LBB68_67:
+	WORD $0xdb84 // testb %bl, %bl
+	LONG $0x00bb840f; WORD $0x0000 // je .LBB68_68
+	QUAD $0x010489441779c3c4 // vextractps $1, %xmm0, 4(%r9,%rcx,4)
+	WORD $0x8445; BYTE $0xf6 // testb %r14b, %r14b
+	LONG $0x00b3850f; WORD $0x0000 // jne .LBB68_98
+	// .LBB68_69:
+	WORD $0x8445; BYTE $0xd2 // testb %r10b, %r10b
+	WORD $0x0874 // je .LBB68_71
+	// .LBB68_70:
+	QUAD $0x030c89441779c3c4 // vextractps $3, %xmm0, 12(%r9,%rcx,4)
+	// .LBB68_71:
+	LONG $0x397de3c4; WORD $0x01c1 // vextracti128 $1, %ymm0, %xmm1
+	WORD $0x8440; BYTE $0xf6 // testb %sil, %sil
+	LONG $0x00ad840f; WORD $0x0000 // je .LBB68_72
+	LONG $0x7e79c1c4; WORD $0x894c; BYTE $0x10 // vmovd %xmm1, 16(%r9,%rcx,4)
+	WORD $0x8445; BYTE $0xc0 // testb %r8b, %r8b
+	LONG $0x00a6850f; WORD $0x0000 // jne .LBB68_100
+	// .LBB68_73:
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	WORD $0x0874 // je .LBB68_75
+	// .LBB68_74:
+	QUAD $0x0218894c1779c3c4 // vextractps $2, %xmm1, 24(%r9,%rcx,4)
+	// .LBB68_75:
+	LONG $0x187f8b48 // movq 24(%rdi), %rdi
+	WORD $0x8548; BYTE $0xff // testq %rdi, %rdi
+	LONG $0x0188840f; WORD $0x0000 // je .LBB68_96
+	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
+	LONG $0x01d3840f; WORD $0x0000 // je .LBB68_124
+	LONG $0x0c6ef9c5; BYTE $0x8f // vmovd (%rdi,%rcx,4), %xmm1
+	WORD $0xdb84 // testb %bl, %bl
+	WORD $0x0e74 // je .LBB68_79
+	// .LBB68_78:
+	QUAD $0x10048f542171e3c4 // vinsertps $16, 4(%rdi,%rcx,4), %xmm1, %xmm2
+	LONG $0x0c75e3c4; WORD $0x0fca // vblendps $15, %ymm2, %ymm1, %ymm1
+	// .LBB68_79:
+	WORD $0x8445; BYTE $0xf6 // testb %r14b, %r14b
+	LONG $0x00b7840f; WORD $0x0000 // je .LBB68_80
+	QUAD $0x20088f542171e3c4 // vinsertps $32, 8(%rdi,%rcx,4), %xmm1, %xmm2
+	LONG $0x0c75e3c4; WORD $0x0fca // vblendps $15, %ymm2, %ymm1, %ymm1
+	WORD $0x8445; BYTE $0xd2 // testb %r10b, %r10b
+	LONG $0x00a9850f; WORD $0x0000 // jne .LBB68_116
+	// .LBB68_81:
+	WORD $0x8440; BYTE $0xf6 // testb %sil, %sil
+	LONG $0x00b7840f; WORD $0x0000 // je .LBB68_82
+	// .LBB68_117:
+	LONG $0x187de2c4; WORD $0x8f54; BYTE $0x10 // vbroadcastss 16(%rdi,%rcx,4), %ymm2
+	LONG $0x0c75e3c4; WORD $0x10ca // vblendps $16, %ymm2, %ymm1, %ymm1
+	WORD $0x8445; BYTE $0xc0 // testb %r8b, %r8b
+	LONG $0x00a6850f; WORD $0x0000 // jne .LBB68_83
+	LONG $0x0000aee9; BYTE $0x00 // jmp .LBB68_84
+	// .LBB68_68:
+	WORD $0x8445; BYTE $0xf6 // testb %r14b, %r14b
+	LONG $0xff4d840f; WORD $0xffff // je .LBB68_69
+	// .LBB68_98:
+	QUAD $0x020889441779c3c4 // vextractps $2, %xmm0, 8(%r9,%rcx,4)
+	WORD $0x8445; BYTE $0xd2 // testb %r10b, %r10b
+	LONG $0xff41850f; WORD $0xffff // jne .LBB68_70
+	LONG $0xffff44e9; BYTE $0xff // jmp .LBB68_71
+	// .LBB68_72:
+	WORD $0x8445; BYTE $0xc0 // testb %r8b, %r8b
+	LONG $0xff5a840f; WORD $0xffff // je .LBB68_73
+	// .LBB68_100:
+	QUAD $0x0114894c1779c3c4 // vextractps $1, %xmm1, 20(%r9,%rcx,4)
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	LONG $0xff4e850f; WORD $0xffff // jne .LBB68_74
+	LONG $0xffff51e9; BYTE $0xff // jmp .LBB68_75
+	// .LBB68_57:
+	WORD $0x8445; BYTE $0xf6 // testb %r14b, %r14b
+	LONG $0xfe7f840f; WORD $0xffff // je .LBB68_58
+	// .LBB68_112:
+	QUAD $0x02088f4c1779c3c4 // vextractps $2, %xmm1, 8(%r15,%rcx,4)
+	WORD $0x8445; BYTE $0xd2 // testb %r10b, %r10b
+	LONG $0xfe73850f; WORD $0xffff // jne .LBB68_59
+	LONG $0xfffe76e9; BYTE $0xff // jmp .LBB68_60
+	// .LBB68_61:
+	WORD $0x8445; BYTE $0xc0 // testb %r8b, %r8b
+	LONG $0xfe8c840f; WORD $0xffff // je .LBB68_62
+	// .LBB68_114:
+	QUAD $0x01148f5c1779c3c4 // vextractps $1, %xmm3, 20(%r15,%rcx,4)
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	LONG $0xfe80850f; WORD $0xffff // jne .LBB68_63
+	LONG $0xfffe83e9; BYTE $0xff // jmp .LBB68_64
+	// .LBB68_80:
+	WORD $0x8445; BYTE $0xd2 // testb %r10b, %r10b
+	LONG $0xff57840f; WORD $0xffff // je .LBB68_81
+	// .LBB68_116:
+	QUAD $0x300c8f542171e3c4 // vinsertps $48, 12(%rdi,%rcx,4), %xmm1, %xmm2
+	LONG $0x0c75e3c4; WORD $0x0fca // vblendps $15, %ymm2, %ymm1, %ymm1
+	WORD $0x8440; BYTE $0xf6 // testb %sil, %sil
+	LONG $0xff49850f; WORD $0xffff // jne .LBB68_117
+	// .LBB68_82:
+	WORD $0x8445; BYTE $0xc0 // testb %r8b, %r8b
+	WORD $0x0d74 // je .LBB68_84
+	// .LBB68_83:
+	LONG $0x187de2c4; WORD $0x8f54; BYTE $0x14 // vbroadcastss 20(%rdi,%rcx,4), %ymm2
+	LONG $0x0c75e3c4; WORD $0x20ca // vblendps $32, %ymm2, %ymm1, %ymm1
+	// .LBB68_84:
+	LONG $0x5210fac5; BYTE $0x30 // vmovss 48(%rdx), %xmm2
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	WORD $0x0d74 // je .LBB68_86
+	LONG $0x187de2c4; WORD $0x8f5c; BYTE $0x18 // vbroadcastss 24(%rdi,%rcx,4), %ymm3
+	LONG $0x0c75e3c4; WORD $0x40cb // vblendps $64, %ymm3, %ymm1, %ymm1
+	// .LBB68_86:
+	LONG $0x187de2c4; BYTE $0xd2 // vbroadcastss %xmm2, %ymm2
+	LONG $0xc959ecc5 // vmulps %ymm1, %ymm2, %ymm1
+	LONG $0x387cf162; WORD $0x4259; BYTE $0x0d // vmulps 52(%rdx){1to8}, %ymm0, %ymm0
+	LONG $0xc058f4c5 // vaddps %ymm0, %ymm1, %ymm0
+	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
+	WORD $0x0574 // je .LBB68_88
+	LONG $0x0411fac5; BYTE $0x8f // vmovss %xmm0, (%rdi,%rcx,4)
+	// .LBB68_88:
+	WORD $0xdb84 // testb %bl, %bl
+	WORD $0x4774 // je .LBB68_89
+	QUAD $0x01048f441779e3c4 // vextractps $1, %xmm0, 4(%rdi,%rcx,4)
+	WORD $0x8445; BYTE $0xf6 // testb %r14b, %r14b
+	WORD $0x3f75 // jne .LBB68_119
+	// .LBB68_90:
+	WORD $0x8445; BYTE $0xd2 // testb %r10b, %r10b
+	WORD $0x0874 // je .LBB68_92
+	// .LBB68_91:
+	QUAD $0x030c8f441779e3c4 // vextractps $3, %xmm0, 12(%rdi,%rcx,4)
+	// .LBB68_92:
+	LONG $0x397de3c4; WORD $0x01c0 // vextracti128 $1, %ymm0, %xmm0
+	WORD $0x8440; BYTE $0xf6 // testb %sil, %sil
+	WORD $0x3674 // je .LBB68_93
+	LONG $0x447ef9c5; WORD $0x108f // vmovd %xmm0, 16(%rdi,%rcx,4)
+	WORD $0x8445; BYTE $0xc0 // testb %r8b, %r8b
+	WORD $0x3075 // jne .LBB68_121
+	// .LBB68_94:
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	WORD $0x0874 // je .LBB68_96
+	// .LBB68_95:
+	QUAD $0x02188f441779e3c4 // vextractps $2, %xmm0, 24(%rdi,%rcx,4)
+	// .LBB68_96:
+	BYTE $0x5b // popq %rbx
+	WORD $0x5e41 // popq %r14
+	WORD $0x5f41 // popq %r15
+	BYTE $0x5d // popq %rbp
+	WORD $0xf8c5; BYTE $0x77 // vzeroupper
+	BYTE $0xc3 // retq
+	// .LBB68_89:
+	WORD $0x8445; BYTE $0xf6 // testb %r14b, %r14b
+	WORD $0xc174 // je .LBB68_90
+	// .LBB68_119:
+	QUAD $0x02088f441779e3c4 // vextractps $2, %xmm0, 8(%rdi,%rcx,4)
+	WORD $0x8445; BYTE $0xd2 // testb %r10b, %r10b
+	WORD $0xb975 // jne .LBB68_91
+	WORD $0xbfeb // jmp .LBB68_92
+	// .LBB68_93:
+	WORD $0x8445; BYTE $0xc0 // testb %r8b, %r8b
+	WORD $0xd074 // je .LBB68_94
+	// .LBB68_121:
+	QUAD $0x01148f441779e3c4 // vextractps $1, %xmm0, 20(%rdi,%rcx,4)
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	WORD $0xc875 // jne .LBB68_95
+	WORD $0xceeb // jmp .LBB68_96
+	// .LBB68_122:
+	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
+	WORD $0xdb84 // testb %bl, %bl
+	LONG $0xfb59850f; WORD $0xffff // jne .LBB68_25
+	LONG $0xfffb62e9; BYTE $0xff // jmp .LBB68_26
+	// .LBB68_123:
+	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
+	WORD $0xdb84 // testb %bl, %bl
+	LONG $0xfc59850f; WORD $0xffff // jne .LBB68_46
+	LONG $0xfffc62e9; BYTE $0xff // jmp .LBB68_47
+	// .LBB68_124:
+	LONG $0xc9eff1c5 // vpxor %xmm1, %xmm1, %xmm1
+	WORD $0xdb84 // testb %bl, %bl
+	LONG $0xfe2a850f; WORD $0xffff // jne .LBB68_78
+	LONG $0xfffe33e9; BYTE $0xff // jmp .LBB68_79
+	// .LBB68_125:
+	QUAD $0x300c894c2179c3c4 // vinsertps $48, 12(%r9,%rcx,4), %xmm0, %xmm1
+	LONG $0x0c7de3c4; WORD $0x0fc1 // vblendps $15, %ymm1, %ymm0, %ymm0
+	LONG $0x05f88348 // cmpq $5, %rax
+	LONG $0xc6930f40 // setae %sil
+	WORD $0x1272 // jb .LBB68_127
+	LONG $0x187dc2c4; WORD $0x894c; BYTE $0x10 // vbroadcastss 16(%r9,%rcx,4), %ymm1
+	LONG $0x0c7de3c4; WORD $0x10c1 // vblendps $16, %ymm1, %ymm0, %ymm0
+	WORD $0xf883; BYTE $0x05 // cmpl $5, %eax
+	WORD $0x7375 // jne .LBB68_136
+	// .LBB68_127:
+	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
+	// .LBB68_128:
+	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
+	// .LBB68_129:
+	LONG $0x105f8b48 // movq 16(%rdi), %rbx
+	LONG $0x0c10f8c5; BYTE $0x8b // vmovups (%rbx,%rcx,4), %xmm1
+	WORD $0xf883; BYTE $0x05 // cmpl $5, %eax
+	WORD $0x0d72 // jb .LBB68_131
+	LONG $0x187de2c4; WORD $0x8b54; BYTE $0x10 // vbroadcastss 16(%rbx,%rcx,4), %ymm2
+	LONG $0x0c75e3c4; WORD $0x10ca // vblendps $16, %ymm2, %ymm1, %ymm1
+	// .LBB68_131:
+	WORD $0x8445; BYTE $0xc0 // testb %r8b, %r8b
+	WORD $0x2574 // je .LBB68_134
+	LONG $0x187de2c4; WORD $0x8b54; BYTE $0x14 // vbroadcastss 20(%rbx,%rcx,4), %ymm2
+	LONG $0x0c75e3c4; WORD $0x20ca // vblendps $32, %ymm2, %ymm1, %ymm1
+	WORD $0xb041; BYTE $0x01 // movb $1, %r8b
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	WORD $0x1b75 // jne .LBB68_135
+	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
+	WORD $0xb241; BYTE $0x01 // movb $1, %r10b
+	WORD $0x01b3 // movb $1, %bl
+	WORD $0xb641; BYTE $0x01 // movb $1, %r14b
+	LONG $0xfffa68e9; BYTE $0xff // jmp .LBB68_22
+	// .LBB68_134:
+	WORD $0xb241; BYTE $0x01 // movb $1, %r10b
+	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
+	WORD $0x8445; BYTE $0xdb // testb %r11b, %r11b
+	WORD $0x4774 // je .LBB68_138
+	// .LBB68_135:
+	LONG $0x187de2c4; WORD $0x8b54; BYTE $0x18 // vbroadcastss 24(%rbx,%rcx,4), %ymm2
+	LONG $0x0c75e3c4; WORD $0x40ca // vblendps $64, %ymm2, %ymm1, %ymm1
+	WORD $0xb241; BYTE $0x01 // movb $1, %r10b
+	WORD $0x01b3 // movb $1, %bl
+	WORD $0xb641; BYTE $0x01 // movb $1, %r14b
+	WORD $0xb341; BYTE $0x01 // movb $1, %r11b
+	LONG $0xfffa40e9; BYTE $0xff // jmp .LBB68_22
+	// .LBB68_136:
+	LONG $0x187dc2c4; WORD $0x894c; BYTE $0x14 // vbroadcastss 20(%r9,%rcx,4), %ymm1
+	LONG $0x0c7de3c4; WORD $0x20c1 // vblendps $32, %ymm1, %ymm0, %ymm0
+	WORD $0xf883; BYTE $0x07 // cmpl $7, %eax
+	WORD $0x2275 // jne .LBB68_139
+	LONG $0x187dc2c4; WORD $0x894c; BYTE $0x18 // vbroadcastss 24(%r9,%rcx,4), %ymm1
+	LONG $0x0c7de3c4; WORD $0x40c1 // vblendps $64, %ymm1, %ymm0, %ymm0
+	WORD $0xb041; BYTE $0x01 // movb $1, %r8b
+	WORD $0xb341; BYTE $0x01 // movb $1, %r11b
+	LONG $0xffff69e9; BYTE $0xff // jmp .LBB68_129
+	// .LBB68_138:
+	WORD $0x01b3 // movb $1, %bl
+	WORD $0xb641; BYTE $0x01 // movb $1, %r14b
+	LONG $0xfffa09e9; BYTE $0xff // jmp .LBB68_21
+	// .LBB68_139:
+	WORD $0xb041; BYTE $0x01 // movb $1, %r8b
+	LONG $0xffff54e9; BYTE $0xff // jmp .LBB68_128
 
 	// Constants.
 	QUAD $0xcccccccccccccccc
 	QUAD $0xcccccccccccccccc
 	QUAD $0xcccccccccccccccc
-	QUAD $0x0dcccccccccccccc
-	QUAD $0xb6007fffffc0cafb
-	QUAD $0xa4c1c000003df326
-	QUAD $0xf73f80000038e3b9
-	QUAD $0x00c0000000be7fff
-	QUAD $0x003baaee632f8000
-	QUAD $0xa2b94cab58ff8000
-	QUAD $0x8e3f3504f3bec093
-	QUAD $0x784b800000b5bfbe
-	QUAD $0x00c1f000003d2aaa
-	QUAD $0x83bdf1724dbf8000
-	QUAD $0x00b7f789373e1199
-	QUAD $0xb0bdfda1eecb4000
-	QUAD $0x00be2aaaa342fa23
-	QUAD $0x8e3f000000c22000
-	QUAD $0x003de7175035bfbe
-	QUAD $0x0040000000b4c000
-	QUAD $0x003e4cd2a1ff0000
-	QUAD $0xf3ba5ccf5bbf0000
-	QUAD $0x133f9075dabcdc10
-	QUAD $0x003e095d4e3d3727
-	QUAD $0x003ab6a1c6800000
-	QUAD $0x007f7fffffc2a000
-	QUAD $0x007f800000408000
-	QUAD $0xee3e2aaaab422000
-	QUAD $0x01be2ab1703c0887
-	QUAD $0x00b70fea2e000000
-	QUAD $0x3b42d0000042b200
-	QUAD $0x00c2ae0000bfb8aa
-	QUAD $0xcc3f4c422a42ae00
-	QUAD $0xd430000000b90b9c
-	QUAD $0xbf42b000003e0375
-	QUAD $0x003fb8aa3b3c0883
-	QUAD $0x7b3dd85b8442a000
-	QUAD $0x00bab6061739514e
-	QUAD $0x003d8da1d5c2d000
-	QUAD $0x007fffffff3f3172
-	QUAD $0xa54b400000008000
-	QUAD $0x22bcbcf34d3d2aaa
-	QUAD $0x67418aac043f22ab
-	QUAD $0x003b4f7ed337ccf5
-	QUAD $0x003eaaaaa3bf3172
-	QUAD $0xfc36747aa37fc000
-	QUAD $0x07cccccccc43b46f
-	QUAD $0x53bc91a62633145c
-	QUAD $0x1800000000d2511f
-	QUAD $0x00bff921fb54442d
-	QUAD $0xb5c0100000000000
-	QUAD $0x01da942042e4dd58
+	QUAD $0xcccccccccccccccc
+	QUAD $0xcccccccccccccccc
+	QUAD $0xcccccccccccccccc
+	QUAD $0xcccccccccccccccc
+	QUAD $0xfb0dcccccccccccc
+	QUAD $0x26b6007fffffc0ca
+	QUAD $0xb9a4c1c000003df3
+	QUAD $0xfff73f80000038e3
+	QUAD $0x0000c0000000be7f
+	QUAD $0x00003baaee632f80
+	QUAD $0x93a2b94cab58ff80
+	QUAD $0xbe8e3f3504f3bec0
+	QUAD $0xaa784b800000b5bf
+	QUAD $0x0000c1f000003d2a
+	QUAD $0x9983bdf1724dbf80
+	QUAD $0x0000b7f789373e11
+	QUAD $0x23b0bdfda1eecb40
+	QUAD $0x0000be2aaaa342fa
+	QUAD $0xbe8e3f000000c220
+	QUAD $0x00003de7175035bf
+	QUAD $0x000040000000b4c0
+	QUAD $0x00003e4cd2a1ff00
+	QUAD $0x10f3ba5ccf5bbf00
+	QUAD $0x27133f9075dabcdc
+	QUAD $0x00003e095d4e3d37
+	QUAD $0x00003ab6a1c68000
+	QUAD $0x00007f7fffffc2a0
+	QUAD $0x00007f8000004080
+	QUAD $0x87ee3e2aaaab4220
+	QUAD $0x0001be2ab1703c08
+	QUAD $0x0000b70fea2e0000
+	QUAD $0xaa3b42d0000042b2
+	QUAD $0x0000c2ae0000bfb8
+	QUAD $0x9ccc3f4c422a42ae
+	QUAD $0x75d430000000b90b
+	QUAD $0x83bf42b000003e03
+	QUAD $0x00003fb8aa3b3c08
+	QUAD $0x4e7b3dd85b8442a0
+	QUAD $0x0000bab606173951
+	QUAD $0x72003d8da1d5c2d0
+	QUAD $0x00007fffffff3f31
+	QUAD $0xaaa54b4000000080
+	QUAD $0xab22bcbcf34d3d2a
+	QUAD $0xf567418aac043f22
+	QUAD $0x72003b4f7ed337cc
+	QUAD $0x00003eaaaaa3bf31
+	QUAD $0x6ffc36747aa37fc0
+	QUAD $0x5c07cccccccc43b4
+	QUAD $0x1f53bc91a6263314
+	QUAD $0x2d1800000000d251
+	QUAD $0x0000bff921fb5444
+	QUAD $0x58b5c01000000000
+	QUAD $0x0001da942042e4dd
 	QUAD $0x0000000000000000
-	QUAD $0x003fd00000000000
-	QUAD $0x57bff00000100000
-	QUAD $0x0400000000cd9e8d
-	QUAD $0x8300000000000000
-	QUAD $0x103fe45f306dc9c8
-	QUAD $0xcc00000000000000
-	QUAD $0x08cccccccccccccc
-	QUAD $0x0900000000000000
-	QUAD $0x0a00000000000000
-	QUAD $0x0b00000000000000
-	QUAD $0x0c00000000000000
-	QUAD $0x0d00000000000000
-	QUAD $0x0e00000000000000
-	QUAD $0x0f00000000000000
+	QUAD $0x00003fd000000000
+	QUAD $0x8d57bff000001000
+	QUAD $0x000400000000cd9e
+	QUAD $0xc883000000000000
+	QUAD $0x00103fe45f306dc9
+	QUAD $0xcccc000000000000
+	QUAD $0x0008cccccccccccc
+	QUAD $0x0009000000000000
+	QUAD $0x000a000000000000
+	QUAD $0x000b000000000000
+	QUAD $0x000c000000000000
+	QUAD $0x000d000000000000
+	QUAD $0x000e000000000000
+	QUAD $0x000f000000000000
 	QUAD $0x0000000000000000
-	QUAD $0x0100000000000000
-	QUAD $0x0200000000000000
-	QUAD $0x0300000000000000
-	QUAD $0x0400000000000000
-	QUAD $0x0500000000000000
-	QUAD $0x0600000000000000
-	QUAD $0x0700000000000000
-	QUAD $0x0800000000000000
-	QUAD $0x0900000000000000
-	QUAD $0x0a00000000000000
-	QUAD $0x0b00000000000000
-	QUAD $0x0c00000000000000
-	QUAD $0x0d00000000000000
-	QUAD $0x0e00000000000000
-	QUAD $0x0f00000000000000
+	QUAD $0x0001000000000000
+	QUAD $0x0002000000000000
+	QUAD $0x0003000000000000
+	QUAD $0x0004000000000000
+	QUAD $0x0005000000000000
+	QUAD $0x0006000000000000
+	QUAD $0x0007000000000000
+	QUAD $0x0008000000000000
+	QUAD $0x0009000000000000
+	QUAD $0x000a000000000000
+	QUAD $0x000b000000000000
+	QUAD $0x000c000000000000
+	QUAD $0x000d000000000000
+	QUAD $0x000e000000000000
+	QUAD $0x000f000000000000
 	QUAD $0x0000000000000000
-	QUAD $0x0100000000000000
-	QUAD $0x0200000000000000
-	QUAD $0x0300000000000000
-	QUAD $0x0400000000000000
-	QUAD $0x0500000000000000
-	QUAD $0x0600000000000000
-	QUAD $0x0700000000000000
+	QUAD $0x0001000000000000
+	QUAD $0x0002000000000000
+	QUAD $0x0003000000000000
+	QUAD $0x0004000000000000
+	QUAD $0x0005000000000000
+	QUAD $0x0006000000000000
+	QUAD $0x0007000000000000
 	QUAD $0x0000000000000000
-	QUAD $0x0200000001000000
-	QUAD $0x0400000003000000
-	QUAD $0x0600000005000000
-	QUAD $0x0800000007000000
-	QUAD $0x0a00000009000000
-	QUAD $0x0c0000000b000000
-	QUAD $0x0e0000000d000000
-	QUAD $0x000000000f000000
-	QUAD $0x8000000040000000
-	QUAD $0x00000000c0000000
-	QUAD $0x8000000140000001
-	QUAD $0x00000001c0000001
-	QUAD $0x8000000240000002
-	QUAD $0x00000002c0000002
-	QUAD $0x8000000340000003
-	QUAD $0x00000003c0000003
-	QUAD $0x8000000040000000
-	QUAD $0x00000000c0000000
-	QUAD $0x8000000140000001
-	QUAD $0x00000001c0000001
-	QUAD $0x0100000000000000
-	QUAD $0x0200000000000000
-	QUAD $0x0300000000000000
-	LONG $0x00000000; WORD $0x0000; BYTE $0x00
+	QUAD $0x0002000000010000
+	QUAD $0x0004000000030000
+	QUAD $0x0006000000050000
+	QUAD $0x0008000000070000
+	QUAD $0x000a000000090000
+	QUAD $0x000c0000000b0000
+	QUAD $0x000e0000000d0000
+	QUAD $0x00000000000f0000
+	QUAD $0x0080000000400000
+	QUAD $0x0100000000c00000
+	QUAD $0x0180000001400000
+	QUAD $0x0200000001c00000
+	QUAD $0x0280000002400000
+	QUAD $0x0300000002c00000
+	QUAD $0x0380000003400000
+	QUAD $0x0000000003c00000
+	QUAD $0x0009000000080000
+	QUAD $0x0004000000030000
+	QUAD $0x0006000000050000
+	QUAD $0x0000000000070000
+	QUAD $0x0080000000400000
+	QUAD $0x0100000000c00000
+	QUAD $0x0180000001400000
+	QUAD $0x0000000001c00000
+	QUAD $0x0001000000000000
+	QUAD $0x0002000000000000
+	QUAD $0x0003000000000000
+	LONG $0x00000000; WORD $0x0000

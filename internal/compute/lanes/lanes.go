@@ -137,6 +137,21 @@ const (
 	// draws before, and Z = 1 says that sites are bits, each with one number.
 	Sweep
 
+	// Tabulate copies the couplings A [X][N·X] of a site with N others, whose rows are Z numbers apart, into blocks [X][Y]: transposed into Out [N], and
+	// as they are into N blocks from D on, M numbers apart. Y is a multiple of Half, here and in the next two kernels.
+	Tabulate
+	// LookUp is Out [N·16 chains][Y] = C [Y] + a row of each block of A [Z sites][X][Y], in order. B [N][Z][16] has uint16: the number of the row times
+	// Y/2. M is the number of blocks that fit into the cache, and changes no result.
+	LookUp
+	// Categorical draws one of X values for N·16 chains, with the logits β·A + (1 − β)·B from A [N·16][Y] and B [X]. Out points to the site in
+	// LookUp's B. C is [N]Chains, and D has room for Y vectors. M counts the draws of these Chains, from 0 and without gaps.
+	Categorical
+	// PairGradient turns the model's frequencies Out [N] into the gradient of the couplings B, with the data's frequencies A and the *PairRow C. If there
+	// is a D [N], the gradient is centred, and its product with the row's mean is added to D. It needs no alignment, and neither does Descend.
+	PairGradient
+	// Descend moves the parameters Out [N] against the gradient A by the *Optimizer C. The average B and the moments D and E may be nil.
+	Descend
+
 	kernels
 )
 
@@ -144,7 +159,8 @@ const (
 var names = [kernels]string{"copy", "neg", "abs", "sqrt", "rsqrt", "exp", "expm1", "log", "log1p", "sin", "cos", "tanh", "erf", "logistic", "sign", "floor", "ceil",
 	"round", "finite", "not", "number", "truth", "add", "sub", "mul", "div", "max", "min", "equal", "unequal", "greater", "greater_equal", "and", "or", "xor", "where",
 	"muladd", "mulsub", "silu", "silu_tail", "tanh_slope", "sin_cos", "softplus", "gelu", "formula", "product", "pack", "turn", "load", "store", "spread", "move", "sum", "multiply", "most", "least",
-	"total", "gather", "across", "pairs", "convolve", "convolve_across", "uniforms", "sweep"}
+	"total", "gather", "across", "pairs", "convolve", "convolve_across", "uniforms", "sweep",
+	"tabulate", "look_up", "categorical", "pair_gradient", "descend"}
 
 // String returns the kernel's name.
 func (k Kernel) String() string { return names[k] }

@@ -9973,15 +9973,15 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x540008ab // b.lt .LBB56_10
 	WORD $0xd37ced30 // lsl x16, x9, #4
 	WORD $0xeb0e017f // cmp x11, x14
-	WORD $0x10011dcc // adr x12, .LCPI56_0
-	WORD $0x10011ead // adr x13, .LCPI56_1
+	WORD $0x10024bcc // adr x12, .LCPI56_0
+	WORD $0x10024cad // adr x13, .LCPI56_1
 	WORD $0x3dc00180 // ldr q0, [x12]
-	WORD $0x10011dec // adr x12, .LCPI56_3
+	WORD $0x10024bec // adr x12, .LCPI56_3
 	WORD $0x4b1001eb // sub w11, w15, w16
 	WORD $0x3dc001a1 // ldr q1, [x13]
 	WORD $0x3dc00184 // ldr q4, [x12]
 	WORD $0x4e040d63 // dup v3.4s, w11
-	WORD $0x10011e4b // adr x11, .LCPI56_2
+	WORD $0x10024c4b // adr x11, .LCPI56_2
 	WORD $0xf940300d // ldr x13, [x0, #96]
 	WORD $0x3dc00162 // ldr q2, [x11]
 	WORD $0xa940b00b // ldp x11, x12, [x0, #8]
@@ -12371,18 +12371,2683 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x9105c3ff // add sp, sp, #368
 	WORD $0xd65f03c0 // ret
 
+	// tabulate:
+	WORD $0xd10243ff // sub sp, sp, #144
+	WORD $0xfd001be8 // str d8, [sp, #48]
+	WORD $0xf9001ffd // str x29, [sp, #56]
+	WORD $0xa9046ffe // stp x30, x27, [sp, #64]
+	WORD $0xa90567fa // stp x26, x25, [sp, #80]
+	WORD $0xa9065ff8 // stp x24, x23, [sp, #96]
+	WORD $0xa90757f6 // stp x22, x21, [sp, #112]
+	WORD $0xa9084ff4 // stp x20, x19, [sp, #128]
+	WORD $0xa9453008 // ldp x8, x12, [x0, #80]
+	WORD $0xf9401409 // ldr x9, [x0, #40]
+	WORD $0xa940a810 // ldp x16, x10, [x0, #8]
+	WORD $0xa9462c0d // ldp x13, x11, [x0, #96]
+	WORD $0xf1002111 // subs x17, x8, #8
+	WORD $0x5400050a // b.ge .LBB64_9
+	WORD $0xf100053f // cmp x9, #1
+	WORD $0x540019cb // b.lt .LBB64_22
+	WORD $0x9b0c7d0f // mul x15, x8, x12
+	WORD $0xd37ef58c // lsl x12, x12, #2
+	WORD $0xd37ef511 // lsl x17, x8, #2
+	WORD $0xd37ef5ad // lsl x13, x13, #2
+	WORD $0xaa1f03ee // mov x14, xzr
+	WORD $0xaa1f03e1 // mov x1, xzr
+	WORD $0xd37ef5ef // lsl x15, x15, #2
+	WORD $0x14000007 // b .LBB64_4
+	// .LBB64_3:
+	WORD $0x91000421 // add x1, x1, #1
+	WORD $0x8b0f0210 // add x16, x16, x15
+	WORD $0x8b11014a // add x10, x10, x17
+	WORD $0xeb09003f // cmp x1, x9
+	WORD $0x910011ce // add x14, x14, #4
+	WORD $0x54001800 // b.eq .LBB64_22
+	// .LBB64_4:
+	WORD $0xf100051f // cmp x8, #1
+	WORD $0x54ffff2b // b.lt .LBB64_3
+	WORD $0xf9401803 // ldr x3, [x0, #48]
+	WORD $0xaa1f03e2 // mov x2, xzr
+	WORD $0xaa0a03e4 // mov x4, x10
+	WORD $0xaa1003e5 // mov x5, x16
+	WORD $0x9b0e2c63 // madd x3, x3, x14, x11
+	// .LBB64_6:
+	WORD $0xaa1f03e6 // mov x6, xzr
+	WORD $0xaa0503e7 // mov x7, x5
+	// .LBB64_7:
+	WORD $0xbc667880 // ldr s0, [x4, x6, lsl #2]
+	WORD $0xbc267860 // str s0, [x3, x6, lsl #2]
+	WORD $0x910004c6 // add x6, x6, #1
+	WORD $0xeb06011f // cmp x8, x6
+	WORD $0xbd0000e0 // str s0, [x7]
+	WORD $0x8b0c00e7 // add x7, x7, x12
+	WORD $0x54ffff41 // b.ne .LBB64_7
+	WORD $0x91000442 // add x2, x2, #1
+	WORD $0x910010a5 // add x5, x5, #4
+	WORD $0x8b0d0084 // add x4, x4, x13
+	WORD $0xeb08005f // cmp x2, x8
+	WORD $0x8b0c0063 // add x3, x3, x12
+	WORD $0x54fffe41 // b.ne .LBB64_6
+	WORD $0x17ffffe4 // b .LBB64_3
+	// .LBB64_9:
+	WORD $0xf9000fe9 // str x9, [sp, #24]
+	WORD $0x9b087d29 // mul x9, x9, x8
+	WORD $0xd37ef5ae // lsl x14, x13, #2
+	WORD $0xd37ef58f // lsl x15, x12, #2
+	WORD $0xa900afe0 // stp x0, x11, [sp, #8]
+	WORD $0xf100053f // cmp x9, #1
+	WORD $0x54000dab // b.lt .LBB64_14
+	WORD $0x8b0d05a7 // add x7, x13, x13, lsl #1
+	WORD $0x8b0c0597 // add x23, x12, x12, lsl #1
+	WORD $0x8b0d01c5 // add x5, x14, x13
+	WORD $0xd37be9b8 // lsl x24, x13, #5
+	WORD $0x8b0c01f4 // add x20, x15, x12
+	WORD $0xd37be99a // lsl x26, x12, #5
+	WORD $0xd37df1a3 // lsl x3, x13, #3
+	WORD $0xd37ceda4 // lsl x4, x13, #4
+	WORD $0xd37ef4a5 // lsl x5, x5, #2
+	WORD $0xd37ef4e6 // lsl x6, x7, #2
+	WORD $0xd37df0e7 // lsl x7, x7, #3
+	WORD $0xd37ced93 // lsl x19, x12, #4
+	WORD $0xd37ef694 // lsl x20, x20, #2
+	WORD $0xd37df195 // lsl x21, x12, #3
+	WORD $0xd37df2f6 // lsl x22, x23, #3
+	WORD $0xd37ef6f7 // lsl x23, x23, #2
+	WORD $0xaa1f03e2 // mov x2, xzr
+	WORD $0xd100212b // sub x11, x9, #8
+	WORD $0xcb0e0319 // sub x25, x24, x14
+	WORD $0xcb0f035a // sub x26, x26, x15
+	WORD $0xa90227eb // stp x11, x9, [sp, #32]
+	// .LBB64_11:
+	WORD $0xaa0203f8 // mov x24, x2
+	WORD $0x91002042 // add x2, x2, #8
+	WORD $0xaa1f03fe // mov x30, xzr
+	WORD $0xeb09005f // cmp x2, x9
+	WORD $0xf94013e9 // ldr x9, [sp, #32]
+	WORD $0x9a98c138 // csel x24, x9, x24, gt
+	WORD $0x9b0c7f1b // mul x27, x24, x12
+	WORD $0x8b18095d // add x29, x10, x24, lsl #2
+	WORD $0x8b1b0a1b // add x27, x16, x27, lsl #2
+	// .LBB64_12:
+	WORD $0xaa1e03f8 // mov x24, x30
+	WORD $0x910023de // add x30, x30, #8
+	WORD $0xeb0803df // cmp x30, x8
+	WORD $0x9a98c238 // csel x24, x17, x24, gt
+	WORD $0x9b0d7f0b // mul x11, x24, x13
+	WORD $0x8b0b0bab // add x11, x29, x11, lsl #2
+	WORD $0x8b040160 // add x0, x11, x4
+	WORD $0x8b0d0969 // add x9, x11, x13, lsl #2
+	WORD $0x8b030161 // add x1, x11, x3
+	WORD $0xad400806 // ldp q6, q2, [x0]
+	WORD $0x8b050160 // add x0, x11, x5
+	WORD $0xad400c07 // ldp q7, q3, [x0]
+	WORD $0x8b070160 // add x0, x11, x7
+	WORD $0xad400161 // ldp q1, q0, [x11]
+	WORD $0xad401411 // ldp q17, q5, [x0]
+	WORD $0x8b190160 // add x0, x11, x25
+	WORD $0x8b06016b // add x11, x11, x6
+	WORD $0xad404012 // ldp q18, q16, [x0]
+	WORD $0xad401034 // ldp q20, q4, [x1]
+	WORD $0x4e8738d8 // zip1 v24.4s, v6.4s, v7.4s
+	WORD $0xad405576 // ldp q22, q21, [x11]
+	WORD $0x4e83385c // zip1 v28.4s, v2.4s, v3.4s
+	WORD $0xad405d33 // ldp q19, q23, [x9]
+	WORD $0x4e923a39 // zip1 v25.4s, v17.4s, v18.4s
+	WORD $0x4e9038bd // zip1 v29.4s, v5.4s, v16.4s
+	WORD $0x4e8778c6 // zip2 v6.4s, v6.4s, v7.4s
+	WORD $0x4e837842 // zip2 v2.4s, v2.4s, v3.4s
+	WORD $0x4e963a9a // zip1 v26.4s, v20.4s, v22.4s
+	WORD $0x4e95389f // zip1 v31.4s, v4.4s, v21.4s
+	WORD $0x4e967a94 // zip2 v20.4s, v20.4s, v22.4s
+	WORD $0x4e93383b // zip1 v27.4s, v1.4s, v19.4s
+	WORD $0x4e97381e // zip1 v30.4s, v0.4s, v23.4s
+	WORD $0x4e937821 // zip2 v1.4s, v1.4s, v19.4s
+	WORD $0x4e977800 // zip2 v0.4s, v0.4s, v23.4s
+	WORD $0x4ed97b08 // zip2 v8.2d, v24.2d, v25.2d
+	WORD $0x6e180738 // mov v24.d[1], v25.d[0]
+	WORD $0x4e927a27 // zip2 v7.4s, v17.4s, v18.4s
+	WORD $0x4e9078a3 // zip2 v3.4s, v5.4s, v16.4s
+	WORD $0x4e957884 // zip2 v4.4s, v4.4s, v21.4s
+	WORD $0x4ea61cc5 // mov v5.16b, v6.16b
+	WORD $0x4ea21c51 // mov v17.16b, v2.16b
+	WORD $0x8b180b69 // add x9, x27, x24, lsl #2
+	WORD $0x4eda7b79 // zip2 v25.2d, v27.2d, v26.2d
+	WORD $0x6e18075b // mov v27.d[1], v26.d[0]
+	WORD $0x4edd7b9a // zip2 v26.2d, v28.2d, v29.2d
+	WORD $0x6e1807bc // mov v28.d[1], v29.d[0]
+	WORD $0x4ebe1fdd // mov v29.16b, v30.16b
+	WORD $0x4ea11c30 // mov v16.16b, v1.16b
+	WORD $0x4ea01c12 // mov v18.16b, v0.16b
+	WORD $0x4edf7bde // zip2 v30.2d, v30.2d, v31.2d
+	WORD $0x6e1804e5 // mov v5.d[1], v7.d[0]
+	WORD $0x8b13012b // add x11, x9, x19
+	WORD $0x8b0c0920 // add x0, x9, x12, lsl #2
+	WORD $0x6e180471 // mov v17.d[1], v3.d[0]
+	WORD $0x6e1807fd // mov v29.d[1], v31.d[0]
+	WORD $0x6e180690 // mov v16.d[1], v20.d[0]
+	WORD $0xad00613b // stp q27, q24, [x9]
+	WORD $0x6e180492 // mov v18.d[1], v4.d[0]
+	WORD $0x4ec778c6 // zip2 v6.2d, v6.2d, v7.2d
+	WORD $0x4ed47821 // zip2 v1.2d, v1.2d, v20.2d
+	WORD $0x4ec37842 // zip2 v2.2d, v2.2d, v3.2d
+	WORD $0x4ec47800 // zip2 v0.2d, v0.2d, v4.2d
+	WORD $0xad00717d // stp q29, q28, [x11]
+	WORD $0x8b14012b // add x11, x9, x20
+	WORD $0xad002019 // stp q25, q8, [x0]
+	WORD $0xad00697e // stp q30, q26, [x11]
+	WORD $0x8b15012b // add x11, x9, x21
+	WORD $0xad001570 // stp q16, q5, [x11]
+	WORD $0x8b16012b // add x11, x9, x22
+	WORD $0xad004572 // stp q18, q17, [x11]
+	WORD $0x8b17012b // add x11, x9, x23
+	WORD $0x8b1a0129 // add x9, x9, x26
+	WORD $0xad001961 // stp q1, q6, [x11]
+	WORD $0xad000920 // stp q0, q2, [x9]
+	WORD $0x54fff6cb // b.lt .LBB64_12
+	WORD $0xf94017e9 // ldr x9, [sp, #40]
+	WORD $0xeb09005f // cmp x2, x9
+	WORD $0x54fff54b // b.lt .LBB64_11
+	// .LBB64_14:
+	WORD $0xa94167fa // ldp x26, x25, [sp, #16]
+	WORD $0xf94007e9 // ldr x9, [sp, #8]
+	WORD $0xf100073f // cmp x25, #1
+	WORD $0x5400064b // b.lt .LBB64_22
+	WORD $0xf9401931 // ldr x17, [x9, #48]
+	WORD $0xf100051f // cmp x8, #1
+	WORD $0xd37ef500 // lsl x0, x8, #2
+	WORD $0xaa1f03f0 // mov x16, xzr
+	WORD $0x9a9fc502 // csinc x2, x8, xzr, gt
+	WORD $0xaa1a03e3 // mov x3, x26
+	WORD $0xd37ef621 // lsl x1, x17, #2
+	WORD $0xaa0a03e4 // mov x4, x10
+	WORD $0x14000006 // b .LBB64_17
+	// .LBB64_16:
+	WORD $0x91000610 // add x16, x16, #1
+	WORD $0x8b000084 // add x4, x4, x0
+	WORD $0x8b010063 // add x3, x3, x1
+	WORD $0xeb19021f // cmp x16, x25
+	WORD $0x54000480 // b.eq .LBB64_22
+	// .LBB64_17:
+	WORD $0x9b107e29 // mul x9, x17, x16
+	WORD $0xaa1f03e5 // mov x5, xzr
+	WORD $0xaa0303f3 // mov x19, x3
+	WORD $0xaa0403f4 // mov x20, x4
+	WORD $0x9b087e0b // mul x11, x16, x8
+	WORD $0x8b090b46 // add x6, x26, x9, lsl #2
+	WORD $0x8b0b0947 // add x7, x10, x11, lsl #2
+	WORD $0x1400000c // b .LBB64_19
+	// .LBB64_18:
+	WORD $0x9b0d7ca9 // mul x9, x5, x13
+	WORD $0x910004a5 // add x5, x5, #1
+	WORD $0x8b0e0294 // add x20, x20, x14
+	WORD $0xeb0200bf // cmp x5, x2
+	WORD $0x8b0f0273 // add x19, x19, x15
+	WORD $0x8b0908e9 // add x9, x7, x9, lsl #2
+	WORD $0x8b000129 // add x9, x9, x0
+	WORD $0xad7f0121 // ldp q1, q0, [x9, #-32]
+	WORD $0x8b0002a9 // add x9, x21, x0
+	WORD $0xad3f0121 // stp q1, q0, [x9, #-32]
+	WORD $0x54fffd20 // b.eq .LBB64_16
+	// .LBB64_19:
+	WORD $0x9b0c7ca9 // mul x9, x5, x12
+	WORD $0xf100211f // cmp x8, #8
+	WORD $0x8b0908d5 // add x21, x6, x9, lsl #2
+	WORD $0x8b110aa9 // add x9, x21, x17, lsl #2
+	WORD $0xf9800130 // prfm pstl1keep, [x9]
+	WORD $0xf9802130 // prfm pstl1keep, [x9, #64]
+	WORD $0x54fffde0 // b.eq .LBB64_18
+	WORD $0xaa1303f6 // mov x22, x19
+	WORD $0xaa1403f7 // mov x23, x20
+	WORD $0x52800118 // mov w24, #8
+	// .LBB64_21:
+	WORD $0xacc102e1 // ldp q1, q0, [x23], #32
+	WORD $0x91002318 // add x24, x24, #8
+	WORD $0xeb08031f // cmp x24, x8
+	WORD $0xac8102c1 // stp q1, q0, [x22], #32
+	WORD $0x54ffff8b // b.lt .LBB64_21
+	WORD $0x17ffffe6 // b .LBB64_18
+	// .LBB64_22:
+	WORD $0xa9484ff4 // ldp x20, x19, [sp, #128]
+	WORD $0xf9401ffd // ldr x29, [sp, #56]
+	WORD $0xa94757f6 // ldp x22, x21, [sp, #112]
+	WORD $0xfd401be8 // ldr d8, [sp, #48]
+	WORD $0xa9465ff8 // ldp x24, x23, [sp, #96]
+	WORD $0xa94567fa // ldp x26, x25, [sp, #80]
+	WORD $0xa9446ffe // ldp x30, x27, [sp, #64]
+	WORD $0x910243ff // add sp, sp, #144
+	WORD $0xd65f03c0 // ret
+
+	// look_up:
+	WORD $0xd10383ff // sub sp, sp, #224
+	WORD $0x6d0533ed // stp d13, d12, [sp, #80]
+	WORD $0x6d062beb // stp d11, d10, [sp, #96]
+	WORD $0x6d0723e9 // stp d9, d8, [sp, #112]
+	WORD $0xa90803fd // stp x29, x0, [sp, #128]
+	WORD $0xa9096ffe // stp x30, x27, [sp, #144]
+	WORD $0xa90a67fa // stp x26, x25, [sp, #160]
+	WORD $0xa90b5ff8 // stp x24, x23, [sp, #176]
+	WORD $0xa90c57f6 // stp x22, x21, [sp, #192]
+	WORD $0xa90d4ff4 // stp x20, x19, [sp, #208]
+	WORD $0xa9458009 // ldp x9, x0, [x0, #88]
+	WORD $0x91001d28 // add x8, x9, #7
+	WORD $0xf100013f // cmp x9, #0
+	WORD $0xf9000be9 // str x9, [sp, #16]
+	WORD $0x9a894108 // csel x8, x8, x9, mi
+	WORD $0xf100041f // cmp x0, #1
+	WORD $0x540028eb // b.lt .LBB65_25
+	WORD $0xf94047e9 // ldr x9, [sp, #136]
+	WORD $0xf9400beb // ldr x11, [sp, #16]
+	WORD $0x9343fd0f // asr x15, x8, #3
+	WORD $0xaa1f03f3 // mov x19, xzr
+	WORD $0xaa1f03f0 // mov x16, xzr
+	WORD $0xf940292a // ldr x10, [x9, #80]
+	WORD $0xd378ddf1 // lsl x17, x15, #8
+	WORD $0xd37ae5e2 // lsl x2, x15, #6
+	WORD $0xd379e1e4 // lsl x4, x15, #7
+	WORD $0x9b0a7d6a // mul x10, x11, x10
+	WORD $0xa942d12b // ldp x11, x20, [x9, #40]
+	WORD $0xf9400929 // ldr x9, [x9, #16]
+	WORD $0xcb0f1627 // sub x7, x17, x15, lsl #5
+	WORD $0xd37ef56d // lsl x13, x11, #2
+	WORD $0xf90027eb // str x11, [sp, #72]
+	WORD $0xd37ced61 // lsl x1, x11, #4
+	WORD $0xf9000fe9 // str x9, [sp, #24]
+	WORD $0x9100812b // add x11, x9, #32
+	WORD $0x9b147d48 // mul x8, x10, x20
+	WORD $0xd37ef54c // lsl x12, x10, #2
+	WORD $0x8b0f05ea // add x10, x15, x15, lsl #1
+	WORD $0x9acd0d8e // sdiv x14, x12, x13
+	WORD $0x8b0f09ed // add x13, x15, x15, lsl #2
+	WORD $0xd37be943 // lsl x3, x10, #5
+	WORD $0xd37ae546 // lsl x6, x10, #6
+	WORD $0xd37be9a5 // lsl x5, x13, #5
+	WORD $0xaa1403ed // mov x13, x20
+	WORD $0xd37ef508 // lsl x8, x8, #2
+	WORD $0xa90053e8 // stp x8, x20, [sp]
+	WORD $0x14000009 // b .LBB65_3
+	// .LBB65_2:
+	WORD $0xa94053e8 // ldp x8, x20, [sp]
+	WORD $0xa94237f0 // ldp x16, x13, [sp, #32]
+	WORD $0xa9434feb // ldp x11, x19, [sp, #48]
+	WORD $0x8b1401ad // add x13, x13, x20
+	WORD $0xeb00021f // cmp x16, x0
+	WORD $0xcb140273 // sub x19, x19, x20
+	WORD $0x8b08016b // add x11, x11, x8
+	WORD $0x5400242a // b.ge .LBB65_25
+	// .LBB65_3:
+	WORD $0xeb0d001f // cmp x0, x13
+	WORD $0x8b100291 // add x17, x20, x16
+	WORD $0xaa1f03fa // mov x26, xzr
+	WORD $0x9a8db008 // csel x8, x0, x13, lt
+	WORD $0xeb00023f // cmp x17, x0
+	WORD $0xa9034feb // stp x11, x19, [sp, #48]
+	WORD $0x9a80b237 // csel x23, x17, x0, lt
+	WORD $0xa9412be9 // ldp x9, x10, [sp, #16]
+	WORD $0x9b0c2af8 // madd x24, x23, x12, x10
+	WORD $0x8b13010a // add x10, x8, x19
+	WORD $0xa90237f1 // stp x17, x13, [sp, #32]
+	WORD $0xf100613f // cmp x9, #24
+	WORD $0x540010ea // b.ge .LBB65_15
+	// .LBB65_4:
+	WORD $0xeb0f035f // cmp x26, x15
+	WORD $0x54fffd4a // b.ge .LBB65_2
+	WORD $0xf9400fe8 // ldr x8, [sp, #24]
+	WORD $0x9b0c2208 // madd x8, x16, x12, x8
+	WORD $0xf90023e8 // str x8, [sp, #64]
+	WORD $0x14000004 // b .LBB65_7
+	// .LBB65_6:
+	WORD $0x9100075a // add x26, x26, #1
+	WORD $0xeb0f035f // cmp x26, x15
+	WORD $0x54fffc60 // b.eq .LBB65_2
+	// .LBB65_7:
+	WORD $0xf94027e8 // ldr x8, [sp, #72]
+	WORD $0xf100051f // cmp x8, #1
+	WORD $0x54ffff6b // b.lt .LBB65_6
+	WORD $0xf94047e8 // ldr x8, [sp, #136]
+	WORD $0xd37beb54 // lsl x20, x26, #5
+	WORD $0xaa1f03ed // mov x13, xzr
+	WORD $0xf940050b // ldr x11, [x8, #8]
+	WORD $0xf9400d11 // ldr x17, [x8, #24]
+	WORD $0xf94023e8 // ldr x8, [sp, #64]
+	WORD $0x8b140173 // add x19, x11, x20
+	WORD $0x8b14011b // add x27, x8, x20
+	WORD $0x14000012 // b .LBB65_10
+	// .LBB65_9:
+	WORD $0x8b0203ab // add x11, x29, x2
+	WORD $0xad0053b6 // stp q22, q20, [x29]
+	WORD $0x910021ad // add x13, x13, #8
+	WORD $0xad005fd5 // stp q21, q23, [x30]
+	WORD $0xeb0101bf // cmp x13, x1
+	WORD $0xad004d72 // stp q18, q19, [x11]
+	WORD $0x8b0303ab // add x11, x29, x3
+	WORD $0xad004570 // stp q16, q17, [x11]
+	WORD $0x8b0403ab // add x11, x29, x4
+	WORD $0xad001d66 // stp q6, q7, [x11]
+	WORD $0x8b0503ab // add x11, x29, x5
+	WORD $0xad001563 // stp q3, q5, [x11]
+	WORD $0x8b0603ab // add x11, x29, x6
+	WORD $0xad001162 // stp q2, q4, [x11]
+	WORD $0x8b0703ab // add x11, x29, x7
+	WORD $0xad000161 // stp q1, q0, [x11]
+	WORD $0x54fffc2a // b.ge .LBB65_6
+	// .LBB65_10:
+	WORD $0x9b0f7dab // mul x11, x13, x15
+	WORD $0x8b0b167d // add x29, x19, x11, lsl #5
+	WORD $0x8b0f17be // add x30, x29, x15, lsl #5
+	WORD $0xb4000250 // cbz x16, .LBB65_12
+	WORD $0x8b0203ab // add x11, x29, x2
+	WORD $0xad4053b6 // ldp q22, q20, [x29]
+	WORD $0xad404d72 // ldp q18, q19, [x11]
+	WORD $0x8b0303ab // add x11, x29, x3
+	WORD $0xad404570 // ldp q16, q17, [x11]
+	WORD $0x8b0403ab // add x11, x29, x4
+	WORD $0xad401d66 // ldp q6, q7, [x11]
+	WORD $0x8b0503ab // add x11, x29, x5
+	WORD $0xad401563 // ldp q3, q5, [x11]
+	WORD $0x8b0603ab // add x11, x29, x6
+	WORD $0xad401162 // ldp q2, q4, [x11]
+	WORD $0x8b0703ab // add x11, x29, x7
+	WORD $0xad405fd5 // ldp q21, q23, [x30]
+	WORD $0xad400161 // ldp q1, q0, [x11]
+	WORD $0xeb17021f // cmp x16, x23
+	WORD $0x54fffb8a // b.ge .LBB65_9
+	WORD $0x14000015 // b .LBB65_13
+	// .LBB65_12:
+	WORD $0xf94047e8 // ldr x8, [sp, #136]
+	WORD $0xf940110b // ldr x11, [x8, #32]
+	WORD $0x8b1a156b // add x11, x11, x26, lsl #5
+	WORD $0xad400161 // ldp q1, q0, [x11]
+	WORD $0x4ea11c22 // mov v2.16b, v1.16b
+	WORD $0x4ea01c04 // mov v4.16b, v0.16b
+	WORD $0x4ea11c23 // mov v3.16b, v1.16b
+	WORD $0x4ea01c05 // mov v5.16b, v0.16b
+	WORD $0x4ea11c26 // mov v6.16b, v1.16b
+	WORD $0x4ea01c07 // mov v7.16b, v0.16b
+	WORD $0x4ea11c30 // mov v16.16b, v1.16b
+	WORD $0x4ea01c11 // mov v17.16b, v0.16b
+	WORD $0x4ea11c32 // mov v18.16b, v1.16b
+	WORD $0x4ea01c13 // mov v19.16b, v0.16b
+	WORD $0x4ea11c35 // mov v21.16b, v1.16b
+	WORD $0x4ea01c17 // mov v23.16b, v0.16b
+	WORD $0x4ea11c36 // mov v22.16b, v1.16b
+	WORD $0x4ea01c14 // mov v20.16b, v0.16b
+	WORD $0xeb17021f // cmp x16, x23
+	WORD $0x54fff8ea // b.ge .LBB65_9
+	// .LBB65_13:
+	WORD $0xd344fdab // lsr x11, x13, #4
+	WORD $0x927d01b4 // and x20, x13, #0x8
+	WORD $0xaa0a03f6 // mov x22, x10
+	WORD $0xaa1b03f9 // mov x25, x27
+	WORD $0x9b00416b // madd x11, x11, x0, x16
+	WORD $0x8b0b162b // add x11, x17, x11, lsl #5
+	WORD $0x8b140574 // add x20, x11, x20, lsl #1
+	// .LBB65_14:
+	WORD $0xf9800300 // prfm pldl1keep, [x24]
+	WORD $0xf9802300 // prfm pldl1keep, [x24, #64]
+	WORD $0xf10006d6 // subs x22, x22, #1
+	WORD $0x79400a88 // ldrh w8, [x20, #4]
+	WORD $0x7940028b // ldrh w11, [x20]
+	WORD $0x8b0e0318 // add x24, x24, x14
+	WORD $0x79400695 // ldrh w21, [x20, #2]
+	WORD $0x79400e89 // ldrh w9, [x20, #6]
+	WORD $0x8b080f28 // add x8, x25, x8, lsl #3
+	WORD $0x8b0b0f2b // add x11, x25, x11, lsl #3
+	WORD $0x8b150f35 // add x21, x25, x21, lsl #3
+	WORD $0x8b090f29 // add x9, x25, x9, lsl #3
+	WORD $0xad40751c // ldp q28, q29, [x8]
+	WORD $0x79401288 // ldrh w8, [x20, #8]
+	WORD $0xad406578 // ldp q24, q25, [x11]
+	WORD $0x7940168b // ldrh w11, [x20, #10]
+	WORD $0xad406eba // ldp q26, q27, [x21]
+	WORD $0x8b080f28 // add x8, x25, x8, lsl #3
+	WORD $0x4e33d7b3 // fadd v19.4s, v29.4s, v19.4s
+	WORD $0x4e32d792 // fadd v18.4s, v28.4s, v18.4s
+	WORD $0x4e34d734 // fadd v20.4s, v25.4s, v20.4s
+	WORD $0x4e36d716 // fadd v22.4s, v24.4s, v22.4s
+	WORD $0x4e37d777 // fadd v23.4s, v27.4s, v23.4s
+	WORD $0x4e35d755 // fadd v21.4s, v26.4s, v21.4s
+	WORD $0xad406538 // ldp q24, q25, [x9]
+	WORD $0x8b0b0f29 // add x9, x25, x11, lsl #3
+	WORD $0x79401a8b // ldrh w11, [x20, #12]
+	WORD $0xad406d1a // ldp q26, q27, [x8]
+	WORD $0x79401e88 // ldrh w8, [x20, #14]
+	WORD $0xad40753c // ldp q28, q29, [x9]
+	WORD $0x8b0b0f29 // add x9, x25, x11, lsl #3
+	WORD $0x4e31d731 // fadd v17.4s, v25.4s, v17.4s
+	WORD $0x4e30d710 // fadd v16.4s, v24.4s, v16.4s
+	WORD $0x8b080f28 // add x8, x25, x8, lsl #3
+	WORD $0x4e27d767 // fadd v7.4s, v27.4s, v7.4s
+	WORD $0x4e26d746 // fadd v6.4s, v26.4s, v6.4s
+	WORD $0xad406538 // ldp q24, q25, [x9]
+	WORD $0x4e25d7a5 // fadd v5.4s, v29.4s, v5.4s
+	WORD $0xad406d1a // ldp q26, q27, [x8]
+	WORD $0x4e23d783 // fadd v3.4s, v28.4s, v3.4s
+	WORD $0x91008294 // add x20, x20, #32
+	WORD $0x8b0c0339 // add x25, x25, x12
+	WORD $0x4e24d724 // fadd v4.4s, v25.4s, v4.4s
+	WORD $0x4e22d702 // fadd v2.4s, v24.4s, v2.4s
+	WORD $0x4e20d760 // fadd v0.4s, v27.4s, v0.4s
+	WORD $0x4e21d741 // fadd v1.4s, v26.4s, v1.4s
+	WORD $0x54fffa41 // b.ne .LBB65_14
+	WORD $0x17ffff90 // b .LBB65_9
+	// .LBB65_15:
+	WORD $0xaa0b03f4 // mov x20, x11
+	WORD $0x52800068 // mov w8, #3
+	WORD $0x14000005 // b .LBB65_17
+	// .LBB65_16:
+	WORD $0x91000f48 // add x8, x26, #3
+	WORD $0x91018294 // add x20, x20, #96
+	WORD $0xeb0f011f // cmp x8, x15
+	WORD $0x54ffee8c // b.gt .LBB65_4
+	// .LBB65_17:
+	WORD $0xf94027e9 // ldr x9, [sp, #72]
+	WORD $0xaa1a03fd // mov x29, x26
+	WORD $0xaa0803fa // mov x26, x8
+	WORD $0xf100053f // cmp x9, #1
+	WORD $0x54ffff0b // b.lt .LBB65_16
+	WORD $0xf94047e9 // ldr x9, [sp, #136]
+	WORD $0xf9400528 // ldr x8, [x9, #8]
+	WORD $0xf9400d33 // ldr x19, [x9, #24]
+	WORD $0x8b1d151e // add x30, x8, x29, lsl #5
+	WORD $0xaa1f03e8 // mov x8, xzr
+	WORD $0x14000012 // b .LBB65_20
+	// .LBB65_19:
+	WORD $0xad007a3f // stp q31, q30, [x17]
+	WORD $0x91001108 // add x8, x8, #4
+	WORD $0xad01723d // stp q29, q28, [x17, #32]
+	WORD $0xeb01011f // cmp x8, x1
+	WORD $0xad026a3b // stp q27, q26, [x17, #64]
+	WORD $0xad0065b8 // stp q24, q25, [x13]
+	WORD $0xad0159b4 // stp q20, q22, [x13, #32]
+	WORD $0xad025db5 // stp q21, q23, [x13, #64]
+	WORD $0x8b02022d // add x13, x17, x2
+	WORD $0xad004db2 // stp q18, q19, [x13]
+	WORD $0xad0145b0 // stp q16, q17, [x13, #32]
+	WORD $0xad021da6 // stp q6, q7, [x13, #64]
+	WORD $0x8b03022d // add x13, x17, x3
+	WORD $0xad0011a5 // stp q5, q4, [x13]
+	WORD $0xad0109a3 // stp q3, q2, [x13, #32]
+	WORD $0xad0201a1 // stp q1, q0, [x13, #64]
+	WORD $0x54fffc2a // b.ge .LBB65_16
+	// .LBB65_20:
+	WORD $0x9b0f7d0d // mul x13, x8, x15
+	WORD $0x8b0d17d1 // add x17, x30, x13, lsl #5
+	WORD $0x8b0f162d // add x13, x17, x15, lsl #5
+	WORD $0xb4000250 // cbz x16, .LBB65_22
+	WORD $0x8b020236 // add x22, x17, x2
+	WORD $0xad407a3f // ldp q31, q30, [x17]
+	WORD $0xad404ed2 // ldp q18, q19, [x22]
+	WORD $0xad4146d0 // ldp q16, q17, [x22, #32]
+	WORD $0xad421ec6 // ldp q6, q7, [x22, #64]
+	WORD $0x8b030236 // add x22, x17, x3
+	WORD $0xad41723d // ldp q29, q28, [x17, #32]
+	WORD $0xad426a3b // ldp q27, q26, [x17, #64]
+	WORD $0xad4065b8 // ldp q24, q25, [x13]
+	WORD $0xad4159b4 // ldp q20, q22, [x13, #32]
+	WORD $0xad425db5 // ldp q21, q23, [x13, #64]
+	WORD $0xad4012c5 // ldp q5, q4, [x22]
+	WORD $0xad410ac3 // ldp q3, q2, [x22, #32]
+	WORD $0xad4202c1 // ldp q1, q0, [x22, #64]
+	WORD $0xeb17021f // cmp x16, x23
+	WORD $0x54fffb8a // b.ge .LBB65_19
+	WORD $0x1400001b // b .LBB65_23
+	// .LBB65_22:
+	WORD $0xf94047e9 // ldr x9, [sp, #136]
+	WORD $0xf9401136 // ldr x22, [x9, #32]
+	WORD $0x8b1d16d6 // add x22, x22, x29, lsl #5
+	WORD $0xad4202c1 // ldp q1, q0, [x22, #64]
+	WORD $0xad410ac3 // ldp q3, q2, [x22, #32]
+	WORD $0xad4012c5 // ldp q5, q4, [x22]
+	WORD $0x4ea11c26 // mov v6.16b, v1.16b
+	WORD $0x4ea01c07 // mov v7.16b, v0.16b
+	WORD $0x4ea11c35 // mov v21.16b, v1.16b
+	WORD $0x4ea31c70 // mov v16.16b, v3.16b
+	WORD $0x4ea21c51 // mov v17.16b, v2.16b
+	WORD $0x4ea01c17 // mov v23.16b, v0.16b
+	WORD $0x4ea51cb2 // mov v18.16b, v5.16b
+	WORD $0x4ea41c93 // mov v19.16b, v4.16b
+	WORD $0x4ea31c74 // mov v20.16b, v3.16b
+	WORD $0x4ea21c56 // mov v22.16b, v2.16b
+	WORD $0x4ea51cb8 // mov v24.16b, v5.16b
+	WORD $0x4ea41c99 // mov v25.16b, v4.16b
+	WORD $0x4ea11c3b // mov v27.16b, v1.16b
+	WORD $0x4ea01c1a // mov v26.16b, v0.16b
+	WORD $0x4ea31c7d // mov v29.16b, v3.16b
+	WORD $0x4ea21c5c // mov v28.16b, v2.16b
+	WORD $0x4ea51cbf // mov v31.16b, v5.16b
+	WORD $0x4ea41c9e // mov v30.16b, v4.16b
+	WORD $0xeb17021f // cmp x16, x23
+	WORD $0x54fff82a // b.ge .LBB65_19
+	// .LBB65_23:
+	WORD $0xd344fd16 // lsr x22, x8, #4
+	WORD $0x927e0519 // and x25, x8, #0xc
+	WORD $0xaa1403fb // mov x27, x20
+	WORD $0x9b0042d6 // madd x22, x22, x0, x16
+	WORD $0x8b161676 // add x22, x19, x22, lsl #5
+	WORD $0x8b1906d6 // add x22, x22, x25, lsl #1
+	WORD $0xaa0a03f9 // mov x25, x10
+	// .LBB65_24:
+	WORD $0xf9800300 // prfm pldl1keep, [x24]
+	WORD $0xf9802300 // prfm pldl1keep, [x24, #64]
+	WORD $0xf1000739 // subs x25, x25, #1
+	WORD $0x794002d5 // ldrh w21, [x22]
+	WORD $0x794006cb // ldrh w11, [x22, #2]
+	WORD $0x8b0e0318 // add x24, x24, x14
+	WORD $0x8b150f75 // add x21, x27, x21, lsl #3
+	WORD $0x8b0b0f6b // add x11, x27, x11, lsl #3
+	WORD $0xad7f26a8 // ldp q8, q9, [x21, #-32]
+	WORD $0xad402eaa // ldp q10, q11, [x21]
+	WORD $0xad4136ac // ldp q12, q13, [x21, #32]
+	WORD $0x79400ad5 // ldrh w21, [x22, #4]
+	WORD $0x4e3ed53e // fadd v30.4s, v9.4s, v30.4s
+	WORD $0x4e3fd51f // fadd v31.4s, v8.4s, v31.4s
+	WORD $0xad7f2568 // ldp q8, q9, [x11, #-32]
+	WORD $0x4e3cd57c // fadd v28.4s, v11.4s, v28.4s
+	WORD $0x4e3dd55d // fadd v29.4s, v10.4s, v29.4s
+	WORD $0x4e3ad5ba // fadd v26.4s, v13.4s, v26.4s
+	WORD $0x4e3bd59b // fadd v27.4s, v12.4s, v27.4s
+	WORD $0xad402d6a // ldp q10, q11, [x11]
+	WORD $0xad41356c // ldp q12, q13, [x11, #32]
+	WORD $0x8b150f6b // add x11, x27, x21, lsl #3
+	WORD $0x79400ed5 // ldrh w21, [x22, #6]
+	WORD $0x4e39d539 // fadd v25.4s, v9.4s, v25.4s
+	WORD $0x4e38d518 // fadd v24.4s, v8.4s, v24.4s
+	WORD $0x4e36d576 // fadd v22.4s, v11.4s, v22.4s
+	WORD $0x4e34d554 // fadd v20.4s, v10.4s, v20.4s
+	WORD $0x910082d6 // add x22, x22, #32
+	WORD $0x4e37d5b7 // fadd v23.4s, v13.4s, v23.4s
+	WORD $0x4e35d595 // fadd v21.4s, v12.4s, v21.4s
+	WORD $0xad7f2568 // ldp q8, q9, [x11, #-32]
+	WORD $0xad402d6a // ldp q10, q11, [x11]
+	WORD $0xad41356c // ldp q12, q13, [x11, #32]
+	WORD $0x8b150f6b // add x11, x27, x21, lsl #3
+	WORD $0x4e33d533 // fadd v19.4s, v9.4s, v19.4s
+	WORD $0x4e32d512 // fadd v18.4s, v8.4s, v18.4s
+	WORD $0x8b0c037b // add x27, x27, x12
+	WORD $0x4e31d571 // fadd v17.4s, v11.4s, v17.4s
+	WORD $0x4e30d550 // fadd v16.4s, v10.4s, v16.4s
+	WORD $0x4e27d5a7 // fadd v7.4s, v13.4s, v7.4s
+	WORD $0xad7f2568 // ldp q8, q9, [x11, #-32]
+	WORD $0xad402d6a // ldp q10, q11, [x11]
+	WORD $0x4e26d586 // fadd v6.4s, v12.4s, v6.4s
+	WORD $0xad41356c // ldp q12, q13, [x11, #32]
+	WORD $0x4e24d524 // fadd v4.4s, v9.4s, v4.4s
+	WORD $0x4e25d505 // fadd v5.4s, v8.4s, v5.4s
+	WORD $0x4e22d562 // fadd v2.4s, v11.4s, v2.4s
+	WORD $0x4e23d543 // fadd v3.4s, v10.4s, v3.4s
+	WORD $0x4e20d5a0 // fadd v0.4s, v13.4s, v0.4s
+	WORD $0x4e21d581 // fadd v1.4s, v12.4s, v1.4s
+	WORD $0x54fff9c1 // b.ne .LBB65_24
+	WORD $0x17ffff86 // b .LBB65_19
+	// .LBB65_25:
+	WORD $0xa94d4ff4 // ldp x20, x19, [sp, #208]
+	WORD $0xf94043fd // ldr x29, [sp, #128]
+	WORD $0xa94c57f6 // ldp x22, x21, [sp, #192]
+	WORD $0xa94b5ff8 // ldp x24, x23, [sp, #176]
+	WORD $0xa94a67fa // ldp x26, x25, [sp, #160]
+	WORD $0xa9496ffe // ldp x30, x27, [sp, #144]
+	WORD $0x6d4723e9 // ldp d9, d8, [sp, #112]
+	WORD $0x6d462beb // ldp d11, d10, [sp, #96]
+	WORD $0x6d4533ed // ldp d13, d12, [sp, #80]
+	WORD $0x910383ff // add sp, sp, #224
+	WORD $0xd65f03c0 // ret
+
+	// categorical:
+	WORD $0xd10343ff // sub sp, sp, #208
+	WORD $0xfd0023ee // str d14, [sp, #64]
+	WORD $0x6d04b3ed // stp d13, d12, [sp, #72]
+	WORD $0x6d05abeb // stp d11, d10, [sp, #88]
+	WORD $0x6d06a3e9 // stp d9, d8, [sp, #104]
+	WORD $0xf9003ffd // str x29, [sp, #120]
+	WORD $0xa9086ffe // stp x30, x27, [sp, #128]
+	WORD $0xa90967fa // stp x26, x25, [sp, #144]
+	WORD $0xa90a5ff8 // stp x24, x23, [sp, #160]
+	WORD $0xa90b57f6 // stp x22, x21, [sp, #176]
+	WORD $0xa90c4ff4 // stp x20, x19, [sp, #192]
+	WORD $0xf9401408 // ldr x8, [x0, #40]
+	WORD $0xf100051f // cmp x8, #1
+	WORD $0xf90017e8 // str x8, [sp, #40]
+	WORD $0x540065ab // b.lt .LBB66_21
+	WORD $0xf940080e // ldr x14, [x0, #16]
+	WORD $0xa941a00d // ldp x13, x8, [x0, #24]
+	WORD $0xa9452c0f // ldp x15, x11, [x0, #80]
+	WORD $0x5291aaec // mov w12, #36183
+	WORD $0xf90007ee // str x14, [sp, #8]
+	WORD $0x72b9b3cc // movk w12, #52638, lsl #16
+	WORD $0x4f016601 // movi v1.4s, #48, lsl #24
+	WORD $0xf940040e // ldr x14, [x0, #8]
+	WORD $0xf90013e8 // str x8, [sp, #32]
+	WORD $0x4f03f602 // fmov v2.4s, #1.00000000
+	WORD $0xf9401808 // ldr x8, [x0, #48]
+	WORD $0x8b4bfd69 // add x9, x11, x11, lsr #63
+	WORD $0x8b0b0570 // add x16, x11, x11, lsl #1
+	WORD $0xf9000fee // str x14, [sp, #24]
+	WORD $0xa946040e // ldp x14, x1, [x0, #96]
+	WORD $0xd341fd29 // lsr x9, x9, #1
+	WORD $0x5283ea6a // mov w10, #8019
+	WORD $0xd37ced62 // lsl x2, x11, #4
+	WORD $0xd37df165 // lsl x5, x11, #3
+	WORD $0xd37ef606 // lsl x6, x16, #2
+	WORD $0xd37df213 // lsl x19, x16, #3
+	WORD $0xf9000bee // str x14, [sp, #16]
+	WORD $0xd342850e // ubfx x14, x8, #2, #32
+	WORD $0x92400508 // and x8, x8, #0x3
+	WORD $0xf9001be8 // str x8, [sp, #48]
+	WORD $0xd37ef568 // lsl x8, x11, #2
+	WORD $0x1e270120 // fmov s0, w9
+	WORD $0x9bac7dd5 // umull x21, w14, w12
+	WORD $0xd37be96e // lsl x14, x11, #5
+	WORD $0xaa1f03fe // mov x30, xzr
+	WORD $0x8b0b0109 // add x9, x8, x11
+	WORD $0x72ba4a2a // movk w10, #53841, lsl #16
+	WORD $0xd37ef527 // lsl x7, x9, #2
+	WORD $0xcb0801d4 // sub x20, x14, x8
+	WORD $0xd360febb // lsr x27, x21, #32
+	WORD $0x1400000e // b .LBB66_4
+	// .LBB66_2:
+	WORD $0xf9401ffe // ldr x30, [sp, #56]
+	WORD $0x6f00e407 // movi v7.2d, #0000000000000000
+	WORD $0x6f00e410 // movi v16.2d, #0000000000000000
+	WORD $0xaa0803fb // mov x27, x8
+	// .LBB66_3:
+	WORD $0xf9400be9 // ldr x9, [sp, #16]
+	WORD $0xf94017ee // ldr x14, [sp, #40]
+	WORD $0x9b1e7d29 // mul x9, x9, x30
+	WORD $0x910007de // add x30, x30, #1
+	WORD $0xeb0e03df // cmp x30, x14
+	WORD $0xf9400fee // ldr x14, [sp, #24]
+	WORD $0x8b0915c9 // add x9, x14, x9, lsl #5
+	WORD $0xad004127 // stp q7, q16, [x9]
+	WORD $0x54005f80 // b.eq .LBB66_21
+	// .LBB66_4:
+	WORD $0xaa1b03f7 // mov x23, x27
+	WORD $0xf100057f // cmp x11, #1
+	WORD $0x540009cb // b.lt .LBB66_9
+	WORD $0x9b027fc9 // mul x9, x30, x2
+	WORD $0xf94007ee // ldr x14, [sp, #8]
+	WORD $0xaa1f03f6 // mov x22, xzr
+	WORD $0x8b0909c9 // add x9, x14, x9, lsl #2
+	// .LBB66_6:
+	WORD $0x8b161839 // add x25, x1, x22, lsl #6
+	WORD $0x8b16093a // add x26, x9, x22, lsl #2
+	WORD $0xaa1f03fd // mov x29, xzr
+	WORD $0x5280003b // mov w27, #1
+	// .LBB66_7:
+	WORD $0x9b1d7d6e // mul x14, x11, x29
+	WORD $0x8b0e0b4e // add x14, x26, x14, lsl #2
+	WORD $0x8b0501d0 // add x16, x14, x5
+	WORD $0x8b0601d1 // add x17, x14, x6
+	WORD $0xad400e15 // ldp q21, q3, [x16]
+	WORD $0x8b0201d0 // add x16, x14, x2
+	WORD $0xad401238 // ldp q24, q4, [x17]
+	WORD $0x8b0b09d1 // add x17, x14, x11, lsl #2
+	WORD $0xad401611 // ldp q17, q5, [x16]
+	WORD $0x8b0701d0 // add x16, x14, x7
+	WORD $0xad401dd9 // ldp q25, q7, [x14]
+	WORD $0xad401a12 // ldp q18, q6, [x16]
+	WORD $0x8b1301d0 // add x16, x14, x19
+	WORD $0xad40523a // ldp q26, q20, [x17]
+	WORD $0x8b1401ce // add x14, x14, x20
+	WORD $0xad404213 // ldp q19, q16, [x16]
+	WORD $0x4e983abb // zip1 v27.4s, v21.4s, v24.4s
+	WORD $0xad405dd6 // ldp q22, q23, [x14]
+	WORD $0x4e923a3d // zip1 v29.4s, v17.4s, v18.4s
+	WORD $0x4e9a3b3c // zip1 v28.4s, v25.4s, v26.4s
+	WORD $0x4e9a7b39 // zip2 v25.4s, v25.4s, v26.4s
+	WORD $0x4e927a31 // zip2 v17.4s, v17.4s, v18.4s
+	WORD $0x4e987ab5 // zip2 v21.4s, v21.4s, v24.4s
+	WORD $0x4e84387f // zip1 v31.4s, v3.4s, v4.4s
+	WORD $0x4e9438e8 // zip1 v8.4s, v7.4s, v20.4s
+	WORD $0x4e967a72 // zip2 v18.4s, v19.4s, v22.4s
+	WORD $0x4e8638b8 // zip1 v24.4s, v5.4s, v6.4s
+	WORD $0x4e973a09 // zip1 v9.4s, v16.4s, v23.4s
+	WORD $0x4e9478e7 // zip2 v7.4s, v7.4s, v20.4s
+	WORD $0x4e847863 // zip2 v3.4s, v3.4s, v4.4s
+	WORD $0x4e8678a4 // zip2 v4.4s, v5.4s, v6.4s
+	WORD $0x4e977a05 // zip2 v5.4s, v16.4s, v23.4s
+	WORD $0x4eb91f26 // mov v6.16b, v25.16b
+	WORD $0x4eb11e30 // mov v16.16b, v17.16b
+	WORD $0x4e963a7e // zip1 v30.4s, v19.4s, v22.4s
+	WORD $0x8b1d0b2e // add x14, x25, x29, lsl #2
+	WORD $0x4edb7b9a // zip2 v26.2d, v28.2d, v27.2d
+	WORD $0x6e18077c // mov v28.d[1], v27.d[0]
+	WORD $0x2a1b03f0 // mov w16, w27
+	WORD $0x5280011d // mov w29, #8
+	WORD $0x6e1806a6 // mov v6.d[1], v21.d[0]
+	WORD $0x6e180650 // mov v16.d[1], v18.d[0]
+	WORD $0x4ea71cf3 // mov v19.16b, v7.16b
+	WORD $0x4ea41c94 // mov v20.16b, v4.16b
+	WORD $0x4ed57b35 // zip2 v21.2d, v25.2d, v21.2d
+	WORD $0x4ec57884 // zip2 v4.2d, v4.2d, v5.2d
+	WORD $0x4ede7bbb // zip2 v27.2d, v29.2d, v30.2d
+	WORD $0x6e1807dd // mov v29.d[1], v30.d[0]
+	WORD $0x4edf791e // zip2 v30.2d, v8.2d, v31.2d
+	WORD $0x6e1807e8 // mov v8.d[1], v31.d[0]
+	WORD $0x4ec97b1f // zip2 v31.2d, v24.2d, v9.2d
+	WORD $0x6e180538 // mov v24.d[1], v9.d[0]
+	WORD $0x6e180473 // mov v19.d[1], v3.d[0]
+	WORD $0x6e1804b4 // mov v20.d[1], v5.d[0]
+	WORD $0xad0441c6 // stp q6, q16, [x14, #128]
+	WORD $0x4ed27a26 // zip2 v6.2d, v17.2d, v18.2d
+	WORD $0x4ec378e3 // zip2 v3.2d, v7.2d, v3.2d
+	WORD $0x2a1f03fb // mov w27, wzr
+	WORD $0xad0075dc // stp q28, q29, [x14]
+	WORD $0xad026dda // stp q26, q27, [x14, #64]
+	WORD $0xad0861c8 // stp q8, q24, [x14, #256]
+	WORD $0xad0619d5 // stp q21, q6, [x14, #192]
+	WORD $0xad0a7dde // stp q30, q31, [x14, #320]
+	WORD $0xad0c51d3 // stp q19, q20, [x14, #384]
+	WORD $0xad0e11c3 // stp q3, q4, [x14, #448]
+	WORD $0x3707f7f0 // tbnz w16, #0, .LBB66_7
+	WORD $0x910022d6 // add x22, x22, #8
+	WORD $0xeb0b02df // cmp x22, x11
+	WORD $0x54fff70b // b.lt .LBB66_6
+	// .LBB66_9:
+	WORD $0x52803a0e // mov w14, #464
+	WORD $0xf94013e9 // ldr x9, [sp, #32]
+	WORD $0x528ba148 // mov w8, #23818
+	WORD $0x9b0e27d9 // madd x25, x30, x14, x9
+	WORD $0xf9401be9 // ldr x9, [sp, #48]
+	WORD $0x528da560 // mov w0, #27947
+	WORD $0x5291aae4 // mov w4, #36183
+	WORD $0x529cdc83 // mov w3, #59108
+	WORD $0x5297428c // mov w12, #47636
+	WORD $0x528171f8 // mov w24, #2959
+	WORD $0x72aed9e8 // movk w8, #30415, lsl #16
+	WORD $0x72bb54c0 // movk w0, #55974, lsl #16
+	WORD $0x72b9b3c4 // movk w4, #52638, lsl #16
+	WORD $0x72af1ba3 // movk w3, #30941, lsl #16
+	WORD $0x72bdb3cc // movk w12, #60830, lsl #16
+	WORD $0x72a646f8 // movk w24, #12855, lsl #16
+	WORD $0xf9001ffe // str x30, [sp, #56]
+	WORD $0xb5003529 // cbnz x9, .LBB66_12
+	WORD $0xaa1f03ee // mov x14, xzr
+	WORD $0x91030329 // add x9, x25, #192
+	WORD $0x5280003b // mov w27, #1
+	// .LBB66_11:
+	WORD $0xd37be9dd // lsl x29, x14, #5
+	WORD $0x9102032e // add x14, x25, #128
+	WORD $0xb941cb3e // ldr w30, [x25, #456]
+	WORD $0xb941c730 // ldr w16, [x25, #452]
+	WORD $0xb941cf36 // ldr w22, [x25, #460]
+	WORD $0x5295d0b1 // mov w17, #44677
+	WORD $0x8b1d01ce // add x14, x14, x29
+	WORD $0x72b76cf1 // movk w17, #47975, lsl #16
+	WORD $0xad400dc4 // ldp q4, q3, [x14]
+	WORD $0xca1e02ee // eor x14, x23, x30
+	WORD $0x4e080dc5 // dup v5.2d, x14
+	WORD $0xb941c32e // ldr w14, [x25, #448]
+	WORD $0x4a1002d0 // eor w16, w22, w16
+	WORD $0x0b1102d1 // add w17, w22, w17
+	WORD $0x6f20a466 // ushll2 v6.2d, v3.4s, #0
+	WORD $0x2f20a463 // ushll v3.2d, v3.2s, #0
+	WORD $0x6f20a487 // ushll2 v7.2d, v4.4s, #0
+	WORD $0x2f20a484 // ushll v4.2d, v4.2s, #0
+	WORD $0x9baa7dce // umull x14, w14, w10
+	WORD $0x6e261ca6 // eor v6.16b, v5.16b, v6.16b
+	WORD $0x6e271ca7 // eor v7.16b, v5.16b, v7.16b
+	WORD $0x6e231cb0 // eor v16.16b, v5.16b, v3.16b
+	WORD $0x0e040d43 // dup v3.2s, w10
+	WORD $0x6e241ca4 // eor v4.16b, v5.16b, v4.16b
+	WORD $0xca4e8210 // eor x16, x16, x14, lsr #32
+	WORD $0x4a0e0231 // eor w17, w17, w14
+	WORD $0x0ea128c5 // xtn v5.2s, v6.2d
+	WORD $0x0ea128e6 // xtn v6.2s, v7.2d
+	WORD $0x0ea12a07 // xtn v7.2s, v16.2d
+	WORD $0x0ea12884 // xtn v4.2s, v4.2d
+	WORD $0x9ba47e0e // umull x14, w16, w4
+	WORD $0x528f3730 // mov w16, #31161
+	WORD $0x4e080e31 // dup v17.2d, x17
+	WORD $0x72b3c6f0 // movk w16, #40503, lsl #16
+	WORD $0x0b0802d1 // add w17, w22, w8
+	WORD $0x0b1003d0 // add w16, w30, w16
+	WORD $0x2ea3c0b0 // umull v16.2d, v5.2s, v3.2s
+	WORD $0x2ea3c0e7 // umull v7.2d, v7.2s, v3.2s
+	WORD $0x2ea3c0c6 // umull v6.2d, v6.2s, v3.2s
+	WORD $0x2ea3c085 // umull v5.2d, v4.2s, v3.2s
+	WORD $0x4a150210 // eor w16, w16, w21
+	WORD $0xca4e8210 // eor x16, x16, x14, lsr #32
+	WORD $0x6f600604 // ushr v4.2d, v16.2d, #32
+	WORD $0x6f6004f2 // ushr v18.2d, v7.2d, #32
+	WORD $0x6f6004d3 // ushr v19.2d, v6.2d, #32
+	WORD $0x6f6004b4 // ushr v20.2d, v5.2d, #32
+	WORD $0x9baa7e10 // umull x16, w16, w10
+	WORD $0x6e241e35 // eor v21.16b, v17.16b, v4.16b
+	WORD $0x6e321e32 // eor v18.16b, v17.16b, v18.16b
+	WORD $0x0e040c84 // dup v4.2s, w4
+	WORD $0x6e331e33 // eor v19.16b, v17.16b, v19.16b
+	WORD $0x6e341e31 // eor v17.16b, v17.16b, v20.16b
+	WORD $0xca508231 // eor x17, x17, x16, lsr #32
+	WORD $0x0ea12ab4 // xtn v20.2s, v21.2d
+	WORD $0x0ea12a55 // xtn v21.2s, v18.2d
+	WORD $0x4e080e36 // dup v22.2d, x17
+	WORD $0x0ea12a73 // xtn v19.2s, v19.2d
+	WORD $0x0ea12a37 // xtn v23.2s, v17.2d
+	WORD $0x529e6e51 // mov w17, #62322
+	WORD $0x72a78dd1 // movk w17, #15470, lsl #16
+	WORD $0x0b1103d1 // add w17, w30, w17
+	WORD $0x6e301ed0 // eor v16.16b, v22.16b, v16.16b
+	WORD $0x6e271ec7 // eor v7.16b, v22.16b, v7.16b
+	WORD $0x2ea4c2b1 // umull v17.2d, v21.2s, v4.2s
+	WORD $0x2ea4c292 // umull v18.2d, v20.2s, v4.2s
+	WORD $0x4a0e022e // eor w14, w17, w14
+	WORD $0x2ea4c273 // umull v19.2d, v19.2s, v4.2s
+	WORD $0x2ea4c2f4 // umull v20.2d, v23.2s, v4.2s
+	WORD $0x4e080dd5 // dup v21.2d, x14
+	WORD $0x6e261ec6 // eor v6.16b, v22.16b, v6.16b
+	WORD $0x6e251ec5 // eor v5.16b, v22.16b, v5.16b
+	WORD $0x0ea12a10 // xtn v16.2s, v16.2d
+	WORD $0x0ea128f8 // xtn v24.2s, v7.2d
+	WORD $0x0b0003ce // add w14, w30, w0
+	WORD $0x528c13b1 // mov w17, #24733
+	WORD $0x6f600636 // ushr v22.2d, v17.2d, #32
+	WORD $0x6f600657 // ushr v23.2d, v18.2d, #32
+	WORD $0x72a2e2b1 // movk w17, #5909, lsl #16
+	WORD $0x6f600679 // ushr v25.2d, v19.2d, #32
+	WORD $0x0ea128da // xtn v26.2s, v6.2d
+	WORD $0x6f60069b // ushr v27.2d, v20.2d, #32
+	WORD $0x0ea128a5 // xtn v5.2s, v5.2d
+	WORD $0x2ea4c207 // umull v7.2d, v16.2s, v4.2s
+	WORD $0x6e361eb6 // eor v22.16b, v21.16b, v22.16b
+	WORD $0x6e371eb7 // eor v23.16b, v21.16b, v23.16b
+	WORD $0x2ea4c306 // umull v6.2d, v24.2s, v4.2s
+	WORD $0x6e391eb9 // eor v25.16b, v21.16b, v25.16b
+	WORD $0x6e3b1eb5 // eor v21.16b, v21.16b, v27.16b
+	WORD $0x4e080ddb // dup v27.2d, x14
+	WORD $0x2ea4c350 // umull v16.2d, v26.2s, v4.2s
+	WORD $0x0b1802ce // add w14, w22, w24
+	WORD $0x0ea12ad6 // xtn v22.2s, v22.2d
+	WORD $0x0ea12af7 // xtn v23.2s, v23.2d
+	WORD $0x2ea4c0a5 // umull v5.2d, v5.2s, v4.2s
+	WORD $0x0ea12b38 // xtn v24.2s, v25.2d
+	WORD $0x0ea12ab5 // xtn v21.2s, v21.2d
+	WORD $0x6f6004fa // ushr v26.2d, v7.2d, #32
+	WORD $0x6e321f72 // eor v18.16b, v27.16b, v18.16b
+	WORD $0x6e331f73 // eor v19.16b, v27.16b, v19.16b
+	WORD $0x4a1001ce // eor w14, w14, w16
+	WORD $0x6f6004dc // ushr v28.2d, v6.2d, #32
+	WORD $0x6e311f71 // eor v17.16b, v27.16b, v17.16b
+	WORD $0x6e341f74 // eor v20.16b, v27.16b, v20.16b
+	WORD $0x2ea3c2d6 // umull v22.2d, v22.2s, v3.2s
+	WORD $0x2ea3c2f9 // umull v25.2d, v23.2s, v3.2s
+	WORD $0x6f600617 // ushr v23.2d, v16.2d, #32
+	WORD $0x2ea3c318 // umull v24.2d, v24.2s, v3.2s
+	WORD $0x2ea3c2b5 // umull v21.2d, v21.2s, v3.2s
+	WORD $0x6f6004bd // ushr v29.2d, v5.2d, #32
+	WORD $0x6e3a1e52 // eor v18.16b, v18.16b, v26.16b
+	WORD $0x4e080dda // dup v26.2d, x14
+	WORD $0x6e3c1e31 // eor v17.16b, v17.16b, v28.16b
+	WORD $0x6e371e73 // eor v19.16b, v19.16b, v23.16b
+	WORD $0x0b0303ce // add w14, w30, w3
+	WORD $0x0b0c02d0 // add w16, w22, w12
+	WORD $0x6f6006d7 // ushr v23.2d, v22.2d, #32
+	WORD $0x6f60073b // ushr v27.2d, v25.2d, #32
+	WORD $0x6e3d1e94 // eor v20.16b, v20.16b, v29.16b
+	WORD $0x6f60071c // ushr v28.2d, v24.2d, #32
+	WORD $0x6f6006bd // ushr v29.2d, v21.2d, #32
+	WORD $0x0ea12a52 // xtn v18.2s, v18.2d
+	WORD $0x0ea12a7e // xtn v30.2s, v19.2d
+	WORD $0x0ea12a31 // xtn v17.2s, v17.2d
+	WORD $0x4e080ddf // dup v31.2d, x14
+	WORD $0x6e371f57 // eor v23.16b, v26.16b, v23.16b
+	WORD $0x6e3b1f5b // eor v27.16b, v26.16b, v27.16b
+	WORD $0x0ea12a94 // xtn v20.2s, v20.2d
+	WORD $0x6e3c1f5c // eor v28.16b, v26.16b, v28.16b
+	WORD $0x6e3d1f5a // eor v26.16b, v26.16b, v29.16b
+	WORD $0x4e080e1d // dup v29.2d, x16
+	WORD $0x2ea3c253 // umull v19.2d, v18.2s, v3.2s
+	WORD $0x6e271fe7 // eor v7.16b, v31.16b, v7.16b
+	WORD $0x6e261fe6 // eor v6.16b, v31.16b, v6.16b
+	WORD $0x0ea12af7 // xtn v23.2s, v23.2d
+	WORD $0x0ea12b7b // xtn v27.2s, v27.2d
+	WORD $0x2ea3c3d2 // umull v18.2d, v30.2s, v3.2s
+	WORD $0x0ea12b9c // xtn v28.2s, v28.2d
+	WORD $0x0ea12b5e // xtn v30.2s, v26.2d
+	WORD $0x2ea3c231 // umull v17.2d, v17.2s, v3.2s
+	WORD $0x2ea3c294 // umull v20.2d, v20.2s, v3.2s
+	WORD $0x6e301ff0 // eor v16.16b, v31.16b, v16.16b
+	WORD $0x6e391fb9 // eor v25.16b, v29.16b, v25.16b
+	WORD $0x6f600668 // ushr v8.2d, v19.2d, #32
+	WORD $0x6e361fb6 // eor v22.16b, v29.16b, v22.16b
+	WORD $0x6e381fb8 // eor v24.16b, v29.16b, v24.16b
+	WORD $0x2ea4c2f7 // umull v23.2d, v23.2s, v4.2s
+	WORD $0x2ea4c37a // umull v26.2d, v27.2s, v4.2s
+	WORD $0x6f60064a // ushr v10.2d, v18.2d, #32
+	WORD $0x2ea4c39b // umull v27.2d, v28.2s, v4.2s
+	WORD $0x2ea4c3dc // umull v28.2d, v30.2s, v4.2s
+	WORD $0x6f600629 // ushr v9.2d, v17.2d, #32
+	WORD $0x6f60069e // ushr v30.2d, v20.2d, #32
+	WORD $0x6e351fb5 // eor v21.16b, v29.16b, v21.16b
+	WORD $0x6e251fe5 // eor v5.16b, v31.16b, v5.16b
+	WORD $0x6e281f39 // eor v25.16b, v25.16b, v8.16b
+	WORD $0x6e2a1f18 // eor v24.16b, v24.16b, v10.16b
+	WORD $0x528d1330 // mov w16, #26777
+	WORD $0x6f6006ff // ushr v31.2d, v23.2d, #32
+	WORD $0x6f60075d // ushr v29.2d, v26.2d, #32
+	WORD $0x6e291ed6 // eor v22.16b, v22.16b, v9.16b
+	WORD $0x6f600768 // ushr v8.2d, v27.2d, #32
+	WORD $0x6e3e1eb5 // eor v21.16b, v21.16b, v30.16b
+	WORD $0x6f60079e // ushr v30.2d, v28.2d, #32
+	WORD $0x0ea12b39 // xtn v25.2s, v25.2d
+	WORD $0x0ea12b18 // xtn v24.2s, v24.2d
+	WORD $0x72b520d0 // movk w16, #43270, lsl #16
+	WORD $0x6e3f1cc6 // eor v6.16b, v6.16b, v31.16b
+	WORD $0x6e3d1ce7 // eor v7.16b, v7.16b, v29.16b
+	WORD $0x0ea12ad6 // xtn v22.2s, v22.2d
+	WORD $0x6e281e10 // eor v16.16b, v16.16b, v8.16b
+	WORD $0x0ea12ab5 // xtn v21.2s, v21.2d
+	WORD $0x6e3e1ca5 // eor v5.16b, v5.16b, v30.16b
+	WORD $0x0b1103ce // add w14, w30, w17
+	WORD $0x0b1002d0 // add w16, w22, w16
+	WORD $0x529b4ad1 // mov w17, #55894
+	WORD $0x0ea128de // xtn v30.2s, v6.2d
+	WORD $0x0ea128fd // xtn v29.2s, v7.2d
+	WORD $0x2ea4c306 // umull v6.2d, v24.2s, v4.2s
+	WORD $0x0ea12a1f // xtn v31.2s, v16.2d
+	WORD $0x0ea128a8 // xtn v8.2s, v5.2d
+	WORD $0x2ea4c2c7 // umull v7.2d, v22.2s, v4.2s
+	WORD $0x2ea4c330 // umull v16.2d, v25.2s, v4.2s
+	WORD $0x2ea4c2a5 // umull v5.2d, v21.2s, v4.2s
+	WORD $0x72b6a991 // movk w17, #46412, lsl #16
+	WORD $0x2ea3c3d5 // umull v21.2d, v30.2s, v3.2s
+	WORD $0x2ea3c3b6 // umull v22.2d, v29.2s, v3.2s
+	WORD $0x4e080ddd // dup v29.2d, x14
+	WORD $0x4e080e1e // dup v30.2d, x16
+	WORD $0x2ea3c3f9 // umull v25.2d, v31.2s, v3.2s
+	WORD $0x2ea3c118 // umull v24.2d, v8.2s, v3.2s
+	WORD $0x6f60061f // ushr v31.2d, v16.2d, #32
+	WORD $0x6f6004e9 // ushr v9.2d, v7.2d, #32
+	WORD $0x5282e3ce // mov w14, #5918
+	WORD $0x6f6004c8 // ushr v8.2d, v6.2d, #32
+	WORD $0x6e3a1fba // eor v26.16b, v29.16b, v26.16b
+	WORD $0x72ac8dce // movk w14, #25710, lsl #16
+	WORD $0x6f6006ac // ushr v12.2d, v21.2d, #32
+	WORD $0x6e311fd1 // eor v17.16b, v30.16b, v17.16b
+	WORD $0x0b0e02ce // add w14, w22, w14
+	WORD $0x6e371fb7 // eor v23.16b, v29.16b, v23.16b
+	WORD $0x6e3b1fbb // eor v27.16b, v29.16b, v27.16b
+	WORD $0x528a81f0 // mov w16, #21519
+	WORD $0x6f6004aa // ushr v10.2d, v5.2d, #32
+	WORD $0x6f6006cb // ushr v11.2d, v22.2d, #32
+	WORD $0x72aa7090 // movk w16, #21380, lsl #16
+	WORD $0x6e331fd3 // eor v19.16b, v30.16b, v19.16b
+	WORD $0x6f60072d // ushr v13.2d, v25.2d, #32
+	WORD $0x6e321fd2 // eor v18.16b, v30.16b, v18.16b
+	WORD $0x6f60070e // ushr v14.2d, v24.2d, #32
+	WORD $0x6e3c1fbc // eor v28.16b, v29.16b, v28.16b
+	WORD $0x6e2c1e31 // eor v17.16b, v17.16b, v12.16b
+	WORD $0x6e3f1f5a // eor v26.16b, v26.16b, v31.16b
+	WORD $0x6e341fd4 // eor v20.16b, v30.16b, v20.16b
+	WORD $0x6e291ef7 // eor v23.16b, v23.16b, v9.16b
+	WORD $0x6e281f7b // eor v27.16b, v27.16b, v8.16b
+	WORD $0x6e2b1e73 // eor v19.16b, v19.16b, v11.16b
+	WORD $0x6e2d1e52 // eor v18.16b, v18.16b, v13.16b
+	WORD $0x6e2a1f9c // eor v28.16b, v28.16b, v10.16b
+	WORD $0x0ea12a31 // xtn v17.2s, v17.2d
+	WORD $0x4e080dc8 // dup v8.2d, x14
+	WORD $0x0b1103ce // add w14, w30, w17
+	WORD $0x5298b471 // mov w17, #50595
+	WORD $0x0ea12b5a // xtn v26.2s, v26.2d
+	WORD $0x72a3fab1 // movk w17, #8149, lsl #16
+	WORD $0x6e2e1e94 // eor v20.16b, v20.16b, v14.16b
+	WORD $0x0ea12af7 // xtn v23.2s, v23.2d
+	WORD $0x0ea12b7d // xtn v29.2s, v27.2d
+	WORD $0x0ea12a73 // xtn v19.2s, v19.2d
+	WORD $0x0ea12a52 // xtn v18.2s, v18.2d
+	WORD $0x0ea12b9e // xtn v30.2s, v28.2d
+	WORD $0x2ea4c23b // umull v27.2d, v17.2s, v4.2s
+	WORD $0x4e080dc9 // dup v9.2d, x14
+	WORD $0x0b1003ce // add w14, w30, w16
+	WORD $0x5299b910 // mov w16, #52680
+	WORD $0x0ea12a9f // xtn v31.2s, v20.2d
+	WORD $0x72be3770 // movk w16, #61883, lsl #16
+	WORD $0x2ea3c354 // umull v20.2d, v26.2s, v3.2s
+	WORD $0x2ea3c2f1 // umull v17.2d, v23.2s, v3.2s
+	WORD $0x2ea3c3b7 // umull v23.2d, v29.2s, v3.2s
+	WORD $0x2ea4c27c // umull v28.2d, v19.2s, v4.2s
+	WORD $0x2ea4c252 // umull v18.2d, v18.2s, v4.2s
+	WORD $0x2ea3c3d3 // umull v19.2d, v30.2s, v3.2s
+	WORD $0x6e361d16 // eor v22.16b, v8.16b, v22.16b
+	WORD $0x6e351d15 // eor v21.16b, v8.16b, v21.16b
+	WORD $0x2ea4c3fa // umull v26.2d, v31.2s, v4.2s
+	WORD $0x6e391d19 // eor v25.16b, v8.16b, v25.16b
+	WORD $0x6f60077e // ushr v30.2d, v27.2d, #32
+	WORD $0x6f60068a // ushr v10.2d, v20.2d, #32
+	WORD $0x6f60062b // ushr v11.2d, v17.2d, #32
+	WORD $0x6e301d30 // eor v16.16b, v9.16b, v16.16b
+	WORD $0x6f6006ec // ushr v12.2d, v23.2d, #32
+	WORD $0x6f60079d // ushr v29.2d, v28.2d, #32
+	WORD $0x6f60065f // ushr v31.2d, v18.2d, #32
+	WORD $0x6f60066d // ushr v13.2d, v19.2d, #32
+	WORD $0x6e271d27 // eor v7.16b, v9.16b, v7.16b
+	WORD $0x6e381d18 // eor v24.16b, v8.16b, v24.16b
+	WORD $0x6e261d26 // eor v6.16b, v9.16b, v6.16b
+	WORD $0x6e2a1ed6 // eor v22.16b, v22.16b, v10.16b
+	WORD $0x6e2b1eb5 // eor v21.16b, v21.16b, v11.16b
+	WORD $0x6f600748 // ushr v8.2d, v26.2d, #32
+	WORD $0x6e251d25 // eor v5.16b, v9.16b, v5.16b
+	WORD $0x6e2c1f39 // eor v25.16b, v25.16b, v12.16b
+	WORD $0x6e3d1e10 // eor v16.16b, v16.16b, v29.16b
+	WORD $0x6e3e1ce7 // eor v7.16b, v7.16b, v30.16b
+	WORD $0x6e2d1f18 // eor v24.16b, v24.16b, v13.16b
+	WORD $0x6e3f1cc6 // eor v6.16b, v6.16b, v31.16b
+	WORD $0x0ea12ad6 // xtn v22.2s, v22.2d
+	WORD $0x0ea12ab5 // xtn v21.2s, v21.2d
+	WORD $0x6e281ca5 // eor v5.16b, v5.16b, v8.16b
+	WORD $0x0ea12b39 // xtn v25.2s, v25.2d
+	WORD $0x4e080dc9 // dup v9.2d, x14
+	WORD $0x0b1102ce // add w14, w22, w17
+	WORD $0x528e8511 // mov w17, #29736
+	WORD $0x0ea12a1d // xtn v29.2s, v16.2d
+	WORD $0x72bb67b1 // movk w17, #56125, lsl #16
+	WORD $0x0ea12b18 // xtn v24.2s, v24.2d
+	WORD $0x0ea128fe // xtn v30.2s, v7.2d
+	WORD $0x0ea128df // xtn v31.2s, v6.2d
+	WORD $0x0ea128a8 // xtn v8.2s, v5.2d
+	WORD $0x2ea4c2a7 // umull v7.2d, v21.2s, v4.2s
+	WORD $0x2ea4c2d0 // umull v16.2d, v22.2s, v4.2s
+	WORD $0x2ea4c325 // umull v5.2d, v25.2s, v4.2s
+	WORD $0x6e3c1d3c // eor v28.16b, v9.16b, v28.16b
+	WORD $0x2ea3c3b9 // umull v25.2d, v29.2s, v3.2s
+	WORD $0x4e080ddd // dup v29.2d, x14
+	WORD $0x0b1003ce // add w14, w30, w16
+	WORD $0x5288f030 // mov w16, #18305
+	WORD $0x2ea4c306 // umull v6.2d, v24.2s, v4.2s
+	WORD $0x2ea3c3d8 // umull v24.2d, v30.2s, v3.2s
+	WORD $0x72b1fe70 // movk w16, #36851, lsl #16
+	WORD $0x2ea3c3f6 // umull v22.2d, v31.2s, v3.2s
+	WORD $0x2ea3c115 // umull v21.2d, v8.2s, v3.2s
+	WORD $0x6f60061e // ushr v30.2d, v16.2d, #32
+	WORD $0x6f6004ff // ushr v31.2d, v7.2d, #32
+	WORD $0x6f6004a8 // ushr v8.2d, v5.2d, #32
+	WORD $0x6e3b1d3b // eor v27.16b, v9.16b, v27.16b
+	WORD $0x6e321d32 // eor v18.16b, v9.16b, v18.16b
+	WORD $0x6f60072b // ushr v11.2d, v25.2d, #32
+	WORD $0x6f6004ca // ushr v10.2d, v6.2d, #32
+	WORD $0x6e341fb4 // eor v20.16b, v29.16b, v20.16b
+	WORD $0x6f60070c // ushr v12.2d, v24.2d, #32
+	WORD $0x6f6006cd // ushr v13.2d, v22.2d, #32
+	WORD $0x6f6006ae // ushr v14.2d, v21.2d, #32
+	WORD $0x6e3e1f9c // eor v28.16b, v28.16b, v30.16b
+	WORD $0x6e3f1f7b // eor v27.16b, v27.16b, v31.16b
+	WORD $0x6e3a1d3a // eor v26.16b, v9.16b, v26.16b
+	WORD $0x6e311fb1 // eor v17.16b, v29.16b, v17.16b
+	WORD $0x6e281e52 // eor v18.16b, v18.16b, v8.16b
+	WORD $0x6e371fb7 // eor v23.16b, v29.16b, v23.16b
+	WORD $0x6e331fb3 // eor v19.16b, v29.16b, v19.16b
+	WORD $0x6e2b1e94 // eor v20.16b, v20.16b, v11.16b
+	WORD $0x0ea12b9c // xtn v28.2s, v28.2d
+	WORD $0x4e080dc8 // dup v8.2d, x14
+	WORD $0x0b1102ce // add w14, w22, w17
+	WORD $0x528455b1 // mov w17, #8877
+	WORD $0x0ea12b7b // xtn v27.2s, v27.2d
+	WORD $0x72b2d4b1 // movk w17, #38565, lsl #16
+	WORD $0x6e2a1f5a // eor v26.16b, v26.16b, v10.16b
+	WORD $0x6e2c1e31 // eor v17.16b, v17.16b, v12.16b
+	WORD $0x0ea12a52 // xtn v18.2s, v18.2d
+	WORD $0x6e2d1ef7 // eor v23.16b, v23.16b, v13.16b
+	WORD $0x6e2e1e73 // eor v19.16b, v19.16b, v14.16b
+	WORD $0x0ea12a94 // xtn v20.2s, v20.2d
+	WORD $0x4e080dc9 // dup v9.2d, x14
+	WORD $0x0b1003ce // add w14, w30, w16
+	WORD $0x2a1b03f0 // mov w16, w27
+	WORD $0x2a1f03fb // mov w27, wzr
+	WORD $0x0ea12b5a // xtn v26.2s, v26.2d
+	WORD $0x0ea12a3d // xtn v29.2s, v17.2d
+	WORD $0x0ea12afe // xtn v30.2s, v23.2d
+	WORD $0x0ea12a7f // xtn v31.2s, v19.2d
+	WORD $0x2ea3c251 // umull v17.2d, v18.2s, v3.2s
+	WORD $0x2ea3c372 // umull v18.2d, v27.2s, v3.2s
+	WORD $0x2ea3c393 // umull v19.2d, v28.2s, v3.2s
+	WORD $0x2ea4c297 // umull v23.2d, v20.2s, v4.2s
+	WORD $0x6e391d39 // eor v25.16b, v9.16b, v25.16b
+	WORD $0x6e381d38 // eor v24.16b, v9.16b, v24.16b
+	WORD $0x2ea3c354 // umull v20.2d, v26.2s, v3.2s
+	WORD $0x6e361d36 // eor v22.16b, v9.16b, v22.16b
+	WORD $0x6e301d10 // eor v16.16b, v8.16b, v16.16b
+	WORD $0x2ea4c3bc // umull v28.2d, v29.2s, v4.2s
+	WORD $0x2ea4c3fa // umull v26.2d, v31.2s, v4.2s
+	WORD $0x2ea4c3db // umull v27.2d, v30.2s, v4.2s
+	WORD $0x6f60067e // ushr v30.2d, v19.2d, #32
+	WORD $0x6f60065f // ushr v31.2d, v18.2d, #32
+	WORD $0x6f60062a // ushr v10.2d, v17.2d, #32
+	WORD $0x6f6006fd // ushr v29.2d, v23.2d, #32
+	WORD $0x6e271d07 // eor v7.16b, v8.16b, v7.16b
+	WORD $0x6e351d35 // eor v21.16b, v9.16b, v21.16b
+	WORD $0x6f60068d // ushr v13.2d, v20.2d, #32
+	WORD $0x6e251d05 // eor v5.16b, v8.16b, v5.16b
+	WORD $0x6e261d06 // eor v6.16b, v8.16b, v6.16b
+	WORD $0x6f60078b // ushr v11.2d, v28.2d, #32
+	WORD $0x6f60076c // ushr v12.2d, v27.2d, #32
+	WORD $0x6e3e1f39 // eor v25.16b, v25.16b, v30.16b
+	WORD $0x6e3f1f18 // eor v24.16b, v24.16b, v31.16b
+	WORD $0x6e2a1ed6 // eor v22.16b, v22.16b, v10.16b
+	WORD $0x6f60075e // ushr v30.2d, v26.2d, #32
+	WORD $0x6e3d1e10 // eor v16.16b, v16.16b, v29.16b
+	WORD $0x6e2d1eb5 // eor v21.16b, v21.16b, v13.16b
+	WORD $0x4e040ddd // dup v29.4s, w14
+	WORD $0x0b1102ce // add w14, w22, w17
+	WORD $0x6e2b1ce7 // eor v7.16b, v7.16b, v11.16b
+	WORD $0x0ea12b39 // xtn v25.2s, v25.2d
+	WORD $0x0ea12b18 // xtn v24.2s, v24.2d
+	WORD $0x0ea12ad6 // xtn v22.2s, v22.2d
+	WORD $0x6e2c1ca5 // eor v5.16b, v5.16b, v12.16b
+	WORD $0x6e3e1cc6 // eor v6.16b, v6.16b, v30.16b
+	WORD $0x0ea12a10 // xtn v16.2s, v16.2d
+	WORD $0x0ea12ab5 // xtn v21.2s, v21.2d
+	WORD $0x0ea128e7 // xtn v7.2s, v7.2d
+	WORD $0x6e371fb7 // eor v23.16b, v29.16b, v23.16b
+	WORD $0x6e3c1fbc // eor v28.16b, v29.16b, v28.16b
+	WORD $0x0ea128a5 // xtn v5.2s, v5.2d
+	WORD $0x2ea4c339 // umull v25.2d, v25.2s, v4.2s
+	WORD $0x6e3b1fbb // eor v27.16b, v29.16b, v27.16b
+	WORD $0x0ea128c6 // xtn v6.2s, v6.2d
+	WORD $0x2ea4c2d6 // umull v22.2d, v22.2s, v4.2s
+	WORD $0x2ea4c318 // umull v24.2d, v24.2s, v4.2s
+	WORD $0x2ea4c2a4 // umull v4.2d, v21.2s, v4.2s
+	WORD $0x2ea3c210 // umull v16.2d, v16.2s, v3.2s
+	WORD $0x6e3a1fba // eor v26.16b, v29.16b, v26.16b
+	WORD $0x2ea3c0e7 // umull v7.2d, v7.2s, v3.2s
+	WORD $0x2ea3c0a5 // umull v5.2d, v5.2s, v3.2s
+	WORD $0x6f600735 // ushr v21.2d, v25.2d, #32
+	WORD $0x2ea3c0c3 // umull v3.2d, v6.2s, v3.2s
+	WORD $0x6f60071e // ushr v30.2d, v24.2d, #32
+	WORD $0x6f6006df // ushr v31.2d, v22.2d, #32
+	WORD $0x4e040dc6 // dup v6.4s, w14
+	WORD $0x8b1d012e // add x14, x9, x29
+	WORD $0x6f600488 // ushr v8.2d, v4.2d, #32
+	WORD $0x6e351ef5 // eor v21.16b, v23.16b, v21.16b
+	WORD $0x6f6004fd // ushr v29.2d, v7.2d, #32
+	WORD $0x4e961884 // uzp1 v4.4s, v4.4s, v22.4s
+	WORD $0x6e3e1f97 // eor v23.16b, v28.16b, v30.16b
+	WORD $0x6e3f1f7b // eor v27.16b, v27.16b, v31.16b
+	WORD $0x6f60061c // ushr v28.2d, v16.2d, #32
+	WORD $0x6f6004be // ushr v30.2d, v5.2d, #32
+	WORD $0x6e331cd3 // eor v19.16b, v6.16b, v19.16b
+	WORD $0x6e321cd2 // eor v18.16b, v6.16b, v18.16b
+	WORD $0x6f60047f // ushr v31.2d, v3.2d, #32
+	WORD $0x6e311cd1 // eor v17.16b, v6.16b, v17.16b
+	WORD $0x6e341cc6 // eor v6.16b, v6.16b, v20.16b
+	WORD $0x6e281f5a // eor v26.16b, v26.16b, v8.16b
+	WORD $0x4e951af4 // uzp1 v20.4s, v23.4s, v21.4s
+	WORD $0x4e991b17 // uzp1 v23.4s, v24.4s, v25.4s
+	WORD $0x6e3c1e73 // eor v19.16b, v19.16b, v28.16b
+	WORD $0x6e3d1e52 // eor v18.16b, v18.16b, v29.16b
+	WORD $0x4e9018e7 // uzp1 v7.4s, v7.4s, v16.4s
+	WORD $0x6e3e1e31 // eor v17.16b, v17.16b, v30.16b
+	WORD $0x6e3f1cc6 // eor v6.16b, v6.16b, v31.16b
+	WORD $0x4e851863 // uzp1 v3.4s, v3.4s, v5.4s
+	WORD $0x4e9b1b55 // uzp1 v21.4s, v26.4s, v27.4s
+	WORD $0xad025dc4 // stp q4, q23, [x14, #64]
+	WORD $0x4e931a52 // uzp1 v18.4s, v18.4s, v19.4s
+	WORD $0x4e9118c6 // uzp1 v6.4s, v6.4s, v17.4s
+	WORD $0xad061dc3 // stp q3, q7, [x14, #192]
+	WORD $0xad0051d5 // stp q21, q20, [x14]
+	WORD $0xad0449c6 // stp q6, q18, [x14, #128]
+	WORD $0x5280002e // mov w14, #1
+	WORD $0x3707cb90 // tbnz w16, #0, .LBB66_11
+	// .LBB66_12:
+	WORD $0xaa1703e8 // mov x8, x23
+	WORD $0xf10005ff // cmp x15, #1
+	WORD $0x54ffbceb // b.lt .LBB66_2
+	WORD $0xf9401be9 // ldr x9, [sp, #48]
+	WORD $0xad414f34 // ldp q20, q19, [x25, #32]
+	WORD $0xad405736 // ldp q22, q21, [x25]
+	WORD $0x528e4000 // mov w0, #29184
+	WORD $0x8b091b29 // add x9, x25, x9, lsl #6
+	WORD $0xad435f38 // ldp q24, q23, [x25, #96]
+	WORD $0xad42673a // ldp q26, q25, [x25, #64]
+	WORD $0x5297d1c3 // mov w3, #48782
+	WORD $0xad471123 // ldp q3, q4, [x9, #224]
+	WORD $0x5289cf64 // mov w4, #20091
+	WORD $0xad461925 // ldp q5, q6, [x9, #192]
+	WORD $0x52a5f009 // mov w9, #796917760
+	WORD $0x529438d7 // mov w23, #41414
+	WORD $0x5290fdd8 // mov w24, #34798
+	WORD $0x5295557a // mov w26, #43691
+	WORD $0x6f3f0484 // ushr v4.4s, v4.4s, #1
+	WORD $0x6f3f0467 // ushr v7.4s, v3.4s, #1
+	WORD $0x4e040d23 // dup v3.4s, w9
+	WORD $0x6f3f04c6 // ushr v6.4s, v6.4s, #1
+	WORD $0x6f3f04a5 // ushr v5.4s, v5.4s, #1
+	WORD $0xaa1f03e9 // mov x9, xzr
+	WORD $0x52a96810 // mov w16, #1262485504
+	WORD $0x52b96811 // mov w17, #-884998144
+	WORD $0x72b7e620 // movk w0, #48945, lsl #16
+	WORD $0x6e21d8e7 // ucvtf v7.4s, v7.4s
+	WORD $0x6e21d890 // ucvtf v16.4s, v4.4s
+	WORD $0x4ea31c64 // mov v4.16b, v3.16b
+	WORD $0x6e21d8b1 // ucvtf v17.4s, v5.4s
+	WORD $0x6e21d8d2 // ucvtf v18.4s, v6.4s
+	WORD $0x4ea31c65 // mov v5.16b, v3.16b
+	WORD $0x4ea31c66 // mov v6.16b, v3.16b
+	WORD $0x72b6b7e3 // movk w3, #46527, lsl #16
+	WORD $0x72a72a24 // movk w4, #14673, lsl #16
+	WORD $0x72a756d7 // movk w23, #15030, lsl #16
+	WORD $0x72a78118 // movk w24, #15368, lsl #16
+	WORD $0x72a7c55a // movk w26, #15914, lsl #16
+	WORD $0x4e30cc24 // fmla v4.4s, v1.4s, v16.4s
+	WORD $0x4e27cc25 // fmla v5.4s, v1.4s, v7.4s
+	WORD $0x6f04e507 // movi v7.2d, #0xff000000ff000000
+	WORD $0x4e32cc26 // fmla v6.4s, v1.4s, v18.4s
+	WORD $0x4e31cc23 // fmla v3.4s, v1.4s, v17.4s
+	WORD $0x6f04e510 // movi v16.2d, #0xff000000ff000000
+	WORD $0x6f04e511 // movi v17.2d, #0xff000000ff000000
+	WORD $0x6f04e512 // movi v18.2d, #0xff000000ff000000
+	// .LBB66_14:
+	WORD $0xbc6979bb // ldr s27, [x13, x9, lsl #2]
+	WORD $0x8b09182e // add x14, x1, x9, lsl #6
+	WORD $0x91000529 // add x9, x9, #1
+	WORD $0xeb0901ff // cmp x15, x9
+	WORD $0x4f9b931c // fmul v28.4s, v24.4s, v27.s[0]
+	WORD $0x4f9b933d // fmul v29.4s, v25.4s, v27.s[0]
+	WORD $0x4f9b935e // fmul v30.4s, v26.4s, v27.s[0]
+	WORD $0x4f9b92fb // fmul v27.4s, v23.4s, v27.s[0]
+	WORD $0xad40fdc8 // ldp q8, q31, [x14, #16]
+	WORD $0x3dc001c9 // ldr q9, [x14]
+	WORD $0x3dc00dca // ldr q10, [x14, #48]
+	WORD $0x4e35cd1d // fmla v29.4s, v8.4s, v21.4s
+	WORD $0x4e34cffc // fmla v28.4s, v31.4s, v20.4s
+	WORD $0x4e33cd5b // fmla v27.4s, v10.4s, v19.4s
+	WORD $0x4e36cd3e // fmla v30.4s, v9.4s, v22.4s
+	WORD $0x6ea7e7bf // fcmgt v31.4s, v29.4s, v7.4s
+	WORD $0x6eb1e788 // fcmgt v8.4s, v28.4s, v17.4s
+	WORD $0x6eb2e769 // fcmgt v9.4s, v27.4s, v18.4s
+	WORD $0x6eb0e7ca // fcmgt v10.4s, v30.4s, v16.4s
+	WORD $0xad0075de // stp q30, q29, [x14]
+	WORD $0xad016ddc // stp q28, q27, [x14, #32]
+	WORD $0x6ea81f91 // bit v17.16b, v28.16b, v8.16b
+	WORD $0x6ebf1fa7 // bit v7.16b, v29.16b, v31.16b
+	WORD $0x6eaa1fd0 // bit v16.16b, v30.16b, v10.16b
+	WORD $0x6ea91f72 // bit v18.16b, v27.16b, v9.16b
+	WORD $0x54fffce1 // b.ne .LBB66_14
+	WORD $0x6f00e413 // movi v19.2d, #0000000000000000
+	WORD $0x6f00e414 // movi v20.2d, #0000000000000000
+	WORD $0xf9401ffe // ldr x30, [sp, #56]
+	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
+	WORD $0x6f00e416 // movi v22.2d, #0000000000000000
+	WORD $0x5295476e // mov w14, #43579
+	WORD $0x52954f19 // mov w25, #43640
+	WORD $0xaa0103e9 // mov x9, x1
+	WORD $0xaa0f03f6 // mov x22, x15
+	WORD $0xaa0803fb // mov x27, x8
+	WORD $0x52b855c8 // mov w8, #-1028784128
+	WORD $0x52a8560c // mov w12, #1118830592
+	WORD $0x72a7f70e // movk w14, #16312, lsl #16
+	WORD $0x72a7a559 // movk w25, #15658, lsl #16
+	// .LBB66_16:
+	WORD $0xad406137 // ldp q23, q24, [x9]
+	WORD $0x4e040d1b // dup v27.4s, w8
+	WORD $0xad416939 // ldp q25, q26, [x9, #32]
+	WORD $0x4e040dca // dup v10.4s, w14
+	WORD $0x4e040c6c // dup v12.4s, w3
+	WORD $0xf10006d6 // subs x22, x22, #1
+	WORD $0x4ea7d718 // fsub v24.4s, v24.4s, v7.4s
+	WORD $0x4eb0d6f7 // fsub v23.4s, v23.4s, v16.4s
+	WORD $0x4eb1d739 // fsub v25.4s, v25.4s, v17.4s
+	WORD $0x4eb2d75a // fsub v26.4s, v26.4s, v18.4s
+	WORD $0x6eb8e77d // fcmgt v29.4s, v27.4s, v24.4s
+	WORD $0x6eb7e77c // fcmgt v28.4s, v27.4s, v23.4s
+	WORD $0x6eb9e77e // fcmgt v30.4s, v27.4s, v25.4s
+	WORD $0x6ebae77f // fcmgt v31.4s, v27.4s, v26.4s
+	WORD $0x4ebd1fa8 // mov v8.16b, v29.16b
+	WORD $0x6ebc1f77 // bit v23.16b, v27.16b, v28.16b
+	WORD $0x4e040d9c // dup v28.4s, w12
+	WORD $0x6ebe1f79 // bit v25.16b, v27.16b, v30.16b
+	WORD $0x6ebf1f7a // bit v26.16b, v27.16b, v31.16b
+	WORD $0x6e781f68 // bsl v8.16b, v27.16b, v24.16b
+	WORD $0x4e040e18 // dup v24.4s, w16
+	WORD $0x6ebce6fb // fcmgt v27.4s, v23.4s, v28.4s
+	WORD $0x6ebce73f // fcmgt v31.4s, v25.4s, v28.4s
+	WORD $0x6ebce749 // fcmgt v9.4s, v26.4s, v28.4s
+	WORD $0x6ebce51e // fcmgt v30.4s, v8.4s, v28.4s
+	WORD $0x4ebb1f7d // mov v29.16b, v27.16b
+	WORD $0x6ebf1f99 // bit v25.16b, v28.16b, v31.16b
+	WORD $0x6ea91f9a // bit v26.16b, v28.16b, v9.16b
+	WORD $0x4e040e3f // dup v31.4s, w17
+	WORD $0x4e040c09 // dup v9.4s, w0
+	WORD $0x4ebe1fdb // mov v27.16b, v30.16b
+	WORD $0x6e771f9d // bsl v29.16b, v28.16b, v23.16b
+	WORD $0x4eb81f1e // mov v30.16b, v24.16b
+	WORD $0x4eb81f17 // mov v23.16b, v24.16b
+	WORD $0x6e681f9b // bsl v27.16b, v28.16b, v8.16b
+	WORD $0x4eb81f1c // mov v28.16b, v24.16b
+	WORD $0x4e3dcd58 // fmla v24.4s, v10.4s, v29.4s
+	WORD $0x4e3acd57 // fmla v23.4s, v10.4s, v26.4s
+	WORD $0x4e39cd5c // fmla v28.4s, v10.4s, v25.4s
+	WORD $0x4e3bcd5e // fmla v30.4s, v10.4s, v27.4s
+	WORD $0x4e3fd708 // fadd v8.4s, v24.4s, v31.4s
+	WORD $0x4f375718 // shl v24.4s, v24.4s, #23
+	WORD $0x4e3fd78b // fadd v11.4s, v28.4s, v31.4s
+	WORD $0x4f37579c // shl v28.4s, v28.4s, #23
+	WORD $0x4e3fd7ca // fadd v10.4s, v30.4s, v31.4s
+	WORD $0x4e3fd6ff // fadd v31.4s, v23.4s, v31.4s
+	WORD $0x4f3757de // shl v30.4s, v30.4s, #23
+	WORD $0x4e28cd3d // fmla v29.4s, v9.4s, v8.4s
+	WORD $0x4f3756f7 // shl v23.4s, v23.4s, #23
+	WORD $0x4e2bcd39 // fmla v25.4s, v9.4s, v11.4s
+	WORD $0x4e2acd3b // fmla v27.4s, v9.4s, v10.4s
+	WORD $0x4e3fcd3a // fmla v26.4s, v9.4s, v31.4s
+	WORD $0x4e040ee9 // dup v9.4s, w23
+	WORD $0x4e28cd9d // fmla v29.4s, v12.4s, v8.4s
+	WORD $0x4e040c88 // dup v8.4s, w4
+	WORD $0x4e2bcd99 // fmla v25.4s, v12.4s, v11.4s
+	WORD $0x4ea91d2b // mov v11.16b, v9.16b
+	WORD $0x4e2acd9b // fmla v27.4s, v12.4s, v10.4s
+	WORD $0x4e040f0a // dup v10.4s, w24
+	WORD $0x4e3fcd9a // fmla v26.4s, v12.4s, v31.4s
+	WORD $0x4ea91d2c // mov v12.16b, v9.16b
+	WORD $0x4ea91d3f // mov v31.16b, v9.16b
+	WORD $0x4e3dcd09 // fmla v9.4s, v8.4s, v29.4s
+	WORD $0x4eaa1d4d // mov v13.16b, v10.16b
+	WORD $0x4eaa1d4e // mov v14.16b, v10.16b
+	WORD $0x4e3bcd0c // fmla v12.4s, v8.4s, v27.4s
+	WORD $0x4e3acd0b // fmla v11.4s, v8.4s, v26.4s
+	WORD $0x4e39cd1f // fmla v31.4s, v8.4s, v25.4s
+	WORD $0x4e040f28 // dup v8.4s, w25
+	WORD $0x4e29cfad // fmla v13.4s, v29.4s, v9.4s
+	WORD $0x4eaa1d49 // mov v9.16b, v10.16b
+	WORD $0x4e2ccf6e // fmla v14.4s, v27.4s, v12.4s
+	WORD $0x4e2bcf4a // fmla v10.4s, v26.4s, v11.4s
+	WORD $0x4ea81d0b // mov v11.16b, v8.16b
+	WORD $0x4e3fcf29 // fmla v9.4s, v25.4s, v31.4s
+	WORD $0x4ea81d1f // mov v31.16b, v8.16b
+	WORD $0x4ea81d0c // mov v12.16b, v8.16b
+	WORD $0x4e2dcfa8 // fmla v8.4s, v29.4s, v13.4s
+	WORD $0x4e040f4d // dup v13.4s, w26
+	WORD $0x4e2ecf6b // fmla v11.4s, v27.4s, v14.4s
+	WORD $0x4e2acf5f // fmla v31.4s, v26.4s, v10.4s
+	WORD $0x4f0167ea // movi v10.4s, #63, lsl #24
+	WORD $0x4ead1dae // mov v14.16b, v13.16b
+	WORD $0x4e29cf2c // fmla v12.4s, v25.4s, v9.4s
+	WORD $0x4ead1da9 // mov v9.16b, v13.16b
+	WORD $0x4e2bcf6e // fmla v14.4s, v27.4s, v11.4s
+	WORD $0x4ead1dab // mov v11.16b, v13.16b
+	WORD $0x4e28cfa9 // fmla v9.4s, v29.4s, v8.4s
+	WORD $0x4f0167e8 // movi v8.4s, #63, lsl #24
+	WORD $0x4e3fcf4d // fmla v13.4s, v26.4s, v31.4s
+	WORD $0x4f0167ff // movi v31.4s, #63, lsl #24
+	WORD $0x4e2ccf2b // fmla v11.4s, v25.4s, v12.4s
+	WORD $0x4f0167ec // movi v12.4s, #63, lsl #24
+	WORD $0x4e29cfaa // fmla v10.4s, v29.4s, v9.4s
+	WORD $0x6e3ddfa9 // fmul v9.4s, v29.4s, v29.4s
+	WORD $0x4e2ecf68 // fmla v8.4s, v27.4s, v14.4s
+	WORD $0x6e3bdf6e // fmul v14.4s, v27.4s, v27.4s
+	WORD $0x4e2dcf5f // fmla v31.4s, v26.4s, v13.4s
+	WORD $0x6e3adf4d // fmul v13.4s, v26.4s, v26.4s
+	WORD $0x4e2bcf2c // fmla v12.4s, v25.4s, v11.4s
+	WORD $0x6e39df2b // fmul v11.4s, v25.4s, v25.4s
+	WORD $0x4e29cd5d // fmla v29.4s, v10.4s, v9.4s
+	WORD $0x4e2ecd1b // fmla v27.4s, v8.4s, v14.4s
+	WORD $0x4e2dcffa // fmla v26.4s, v31.4s, v13.4s
+	WORD $0x4e2bcd99 // fmla v25.4s, v12.4s, v11.4s
+	WORD $0x4e22d7bd // fadd v29.4s, v29.4s, v2.4s
+	WORD $0x4e22d77b // fadd v27.4s, v27.4s, v2.4s
+	WORD $0x4e22d75a // fadd v26.4s, v26.4s, v2.4s
+	WORD $0x4e22d739 // fadd v25.4s, v25.4s, v2.4s
+	WORD $0x4ebd8718 // add v24.4s, v24.4s, v29.4s
+	WORD $0x4ebb87db // add v27.4s, v30.4s, v27.4s
+	WORD $0x4eba86f7 // add v23.4s, v23.4s, v26.4s
+	WORD $0x4eb98799 // add v25.4s, v28.4s, v25.4s
+	WORD $0x4e38d694 // fadd v20.4s, v20.4s, v24.4s
+	WORD $0x4e3bd673 // fadd v19.4s, v19.4s, v27.4s
+	WORD $0x4e37d6d6 // fadd v22.4s, v22.4s, v23.4s
+	WORD $0x4e39d6b5 // fadd v21.4s, v21.4s, v25.4s
+	WORD $0xad004d34 // stp q20, q19, [x9]
+	WORD $0xad015935 // stp q21, q22, [x9, #32]
+	WORD $0x91010129 // add x9, x9, #64
+	WORD $0x54fff101 // b.ne .LBB66_16
+	WORD $0x6f00e407 // movi v7.2d, #0000000000000000
+	WORD $0x6f00e410 // movi v16.2d, #0000000000000000
+	WORD $0xf10009ff // cmp x15, #2
+	WORD $0x54ffa34b // b.lt .LBB66_3
+	WORD $0x6e34dc67 // fmul v7.4s, v3.4s, v20.4s
+	WORD $0x6e33dcc6 // fmul v6.4s, v6.4s, v19.4s
+	WORD $0xaa0103e9 // mov x9, x1
+	WORD $0x6e35dca5 // fmul v5.4s, v5.4s, v21.4s
+	WORD $0x6e36dc84 // fmul v4.4s, v4.4s, v22.4s
+	WORD $0xd10005ee // sub x14, x15, #1
+	WORD $0x6f00e403 // movi v3.2d, #0000000000000000
+	WORD $0x6f00e411 // movi v17.2d, #0000000000000000
+	WORD $0x6f00e412 // movi v18.2d, #0000000000000000
+	// .LBB66_19:
+	WORD $0xad404d34 // ldp q20, q19, [x9]
+	WORD $0xf10005ce // subs x14, x14, #1
+	WORD $0xad415935 // ldp q21, q22, [x9, #32]
+	WORD $0x91010129 // add x9, x9, #64
+	WORD $0x6eb3e4d3 // fcmgt v19.4s, v6.4s, v19.4s
+	WORD $0x6eb4e4f4 // fcmgt v20.4s, v7.4s, v20.4s
+	WORD $0x6eb6e496 // fcmgt v22.4s, v4.4s, v22.4s
+	WORD $0x6eb5e4b5 // fcmgt v21.4s, v5.4s, v21.4s
+	WORD $0x6eb38463 // sub v3.4s, v3.4s, v19.4s
+	WORD $0x6eb48610 // sub v16.4s, v16.4s, v20.4s
+	WORD $0x6eb58631 // sub v17.4s, v17.4s, v21.4s
+	WORD $0x6eb68652 // sub v18.4s, v18.4s, v22.4s
+	WORD $0x54fffe81 // b.ne .LBB66_19
+	WORD $0x4f808224 // mul v4.4s, v17.4s, v0.s[0]
+	WORD $0x4f808245 // mul v5.4s, v18.4s, v0.s[0]
+	WORD $0x4f808206 // mul v6.4s, v16.4s, v0.s[0]
+	WORD $0x4f808063 // mul v3.4s, v3.4s, v0.s[0]
+	WORD $0x4e451890 // uzp1 v16.8h, v4.8h, v5.8h
+	WORD $0x4e4318c7 // uzp1 v7.8h, v6.8h, v3.8h
+	WORD $0x17fffcfd // b .LBB66_3
+	// .LBB66_21:
+	WORD $0xa94c4ff4 // ldp x20, x19, [sp, #192]
+	WORD $0xf9403ffd // ldr x29, [sp, #120]
+	WORD $0xa94b57f6 // ldp x22, x21, [sp, #176]
+	WORD $0xfd4023ee // ldr d14, [sp, #64]
+	WORD $0xa94a5ff8 // ldp x24, x23, [sp, #160]
+	WORD $0xa94967fa // ldp x26, x25, [sp, #144]
+	WORD $0xa9486ffe // ldp x30, x27, [sp, #128]
+	WORD $0x6d46a3e9 // ldp d9, d8, [sp, #104]
+	WORD $0x6d45abeb // ldp d11, d10, [sp, #88]
+	WORD $0x6d44b3ed // ldp d13, d12, [sp, #72]
+	WORD $0x910343ff // add sp, sp, #208
+	WORD $0xd65f03c0 // ret
+
+	// pair_gradient:
+	WORD $0xd10143ff // sub sp, sp, #80
+	WORD $0x6d013bef // stp d15, d14, [sp, #16]
+	WORD $0x6d0233ed // stp d13, d12, [sp, #32]
+	WORD $0x6d032beb // stp d11, d10, [sp, #48]
+	WORD $0x6d0423e9 // stp d9, d8, [sp, #64]
+	WORD $0xa9422408 // ldp x8, x9, [x0, #32]
+	WORD $0xa94a290d // ldp x13, x10, [x8, #160]
+	WORD $0xbd40c101 // ldr s1, [x8, #192]
+	WORD $0x2d565113 // ldp s19, s20, [x8, #176]
+	WORD $0xf100213f // cmp x9, #8
+	WORD $0x2d576119 // ldp s25, s24, [x8, #184]
+	WORD $0xbd000fe1 // str s1, [sp, #12]
+	WORD $0x5400046a // b.ge .LBB67_6
+	WORD $0x6f00e401 // movi v1.2d, #0000000000000000
+	WORD $0x6f00e403 // movi v3.2d, #0000000000000000
+	WORD $0xaa1f03ee // mov x14, xzr
+	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
+	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
+	WORD $0x6f00e404 // movi v4.2d, #0000000000000000
+	WORD $0x6f00e405 // movi v5.2d, #0000000000000000
+	WORD $0x6f00e407 // movi v7.2d, #0000000000000000
+	WORD $0x6f00e410 // movi v16.2d, #0000000000000000
+	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
+	WORD $0x6f00e411 // movi v17.2d, #0000000000000000
+	// .LBB67_2:
+	WORD $0xeb0901df // cmp x14, x9
+	WORD $0x540025ea // b.ge .LBB67_62
+	WORD $0xf940040c // ldr x12, [x0, #8]
+	WORD $0x6f00e41d // movi v29.2d, #0000000000000000
+	WORD $0xf240092b // ands x11, x9, #0x7
+	WORD $0x8b0e0989 // add x9, x12, x14, lsl #2
+	WORD $0x54000f00 // b.eq .LBB67_10
+	WORD $0x6f00e416 // movi v22.2d, #0000000000000000
+	WORD $0xbd400135 // ldr s21, [x9]
+	WORD $0xf100057f // cmp x11, #1
+	WORD $0x54001021 // b.ne .LBB67_11
+	WORD $0xa9410c01 // ldp x1, x3, [x0, #16]
+	WORD $0x2a1f03ef // mov w15, wzr
+	WORD $0x2a1f03ec // mov w12, wzr
+	WORD $0x2a1f03f1 // mov w17, wzr
+	WORD $0x2a1f03e2 // mov w2, wzr
+	WORD $0x2a1f03f0 // mov w16, wzr
+	WORD $0x6f00e417 // movi v23.2d, #0000000000000000
+	WORD $0x6f00e41c // movi v28.2d, #0000000000000000
+	WORD $0xbc6e783a // ldr s26, [x1, x14, lsl #2]
+	WORD $0xbc6e787b // ldr s27, [x3, x14, lsl #2]
+	WORD $0x2a1f03e1 // mov w1, wzr
+	WORD $0x1400009a // b .LBB67_15
+	// .LBB67_6:
+	WORD $0x2f00e400 // movi d0, #0000000000000000
+	WORD $0x4e040723 // dup v3.4s, v25.s[0]
+	WORD $0xf940340c // ldr x12, [x0, #104]
+	WORD $0x6f00e411 // movi v17.2d, #0000000000000000
+	WORD $0x6f00e407 // movi v7.2d, #0000000000000000
+	WORD $0xf9400c11 // ldr x17, [x0, #24]
+	WORD $0x6f00e410 // movi v16.2d, #0000000000000000
+	WORD $0x6f00e404 // movi v4.2d, #0000000000000000
+	WORD $0xaa1f03eb // mov x11, xzr
+	WORD $0x6f00e405 // movi v5.2d, #0000000000000000
+	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
+	WORD $0xaa0c03e1 // mov x1, x12
+	WORD $0x1e202821 // fadd s1, s1, s0
+	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
+	WORD $0xaa0a03e2 // mov x2, x10
+	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
+	WORD $0xa940c00f // ldp x15, x16, [x0, #8]
+	WORD $0xaa0d03e3 // mov x3, x13
+	WORD $0x4e040435 // dup v21.4s, v1.s[0]
+	WORD $0x4e20d476 // fadd v22.4s, v3.4s, v0.4s
+	WORD $0x4ea3d417 // fsub v23.4s, v0.4s, v3.4s
+	WORD $0x6f00e401 // movi v1.2d, #0000000000000000
+	WORD $0x6f00e403 // movi v3.2d, #0000000000000000
+	WORD $0x6ea0faba // fneg v26.4s, v21.4s
+	WORD $0x14000024 // b .LBB67_8
+	// .LBB67_7:
+	WORD $0x6eb5e7f2 // fcmgt v18.4s, v31.4s, v21.4s
+	WORD $0x6eb5e7ab // fcmgt v11.4s, v29.4s, v21.4s
+	WORD $0x9100216e // add x14, x11, #8
+	WORD $0x6e3cdd4a // fmul v10.4s, v10.4s, v28.4s
+	WORD $0x6e3bdd08 // fmul v8.4s, v8.4s, v27.4s
+	WORD $0x9100416b // add x11, x11, #16
+	WORD $0x6e3bdfdb // fmul v27.4s, v30.4s, v27.4s
+	WORD $0x6e3cdd3c // fmul v28.4s, v9.4s, v28.4s
+	WORD $0x91008210 // add x16, x16, #32
+	WORD $0x6e3ddfbe // fmul v30.4s, v29.4s, v29.4s
+	WORD $0x6e3fdfe9 // fmul v9.4s, v31.4s, v31.4s
+	WORD $0x91008231 // add x17, x17, #32
+	WORD $0x6e7f1eb2 // bsl v18.16b, v21.16b, v31.16b
+	WORD $0x6e7d1eab // bsl v11.16b, v21.16b, v29.16b
+	WORD $0x91008063 // add x3, x3, #32
+	WORD $0x4e2ad631 // fadd v17.4s, v17.4s, v10.4s
+	WORD $0x4e28d400 // fadd v0.4s, v0.4s, v8.4s
+	WORD $0xeb09017f // cmp x11, x9
+	WORD $0x4e3cd610 // fadd v16.4s, v16.4s, v28.4s
+	WORD $0x4e3bd4e7 // fadd v7.4s, v7.4s, v27.4s
+	WORD $0x91008042 // add x2, x2, #32
+	WORD $0x4e29d484 // fadd v4.4s, v4.4s, v9.4s
+	WORD $0x4e3ed4a5 // fadd v5.4s, v5.4s, v30.4s
+	WORD $0x91008021 // add x1, x1, #32
+	WORD $0x6eb2e74c // fcmgt v12.4s, v26.4s, v18.4s
+	WORD $0x6eabe74d // fcmgt v13.4s, v26.4s, v11.4s
+	WORD $0xaa0e03eb // mov x11, x14
+	WORD $0xac8175ff // stp q31, q29, [x15], #32
+	WORD $0x6eac1f52 // bit v18.16b, v26.16b, v12.16b
+	WORD $0x6ead1f4b // bit v11.16b, v26.16b, v13.16b
+	WORD $0x6e32de52 // fmul v18.4s, v18.4s, v18.4s
+	WORD $0x6e2bdd6b // fmul v11.4s, v11.4s, v11.4s
+	WORD $0x4e32d442 // fadd v2.4s, v2.4s, v18.4s
+	WORD $0x4e2bd4c6 // fadd v6.4s, v6.4s, v11.4s
+	WORD $0x54fff5cc // b.gt .LBB67_2
+	// .LBB67_8:
+	WORD $0xad40723b // ldp q27, q28, [x17]
+	WORD $0x4ea0eb7d // fcmlt v29.4s, v27.4s, #0.0
+	WORD $0x4ea0cb9e // fcmgt v30.4s, v28.4s, #0.0
+	WORD $0x4ea0cb7f // fcmgt v31.4s, v27.4s, #0.0
+	WORD $0x4ea0eb88 // fcmlt v8.4s, v28.4s, #0.0
+	WORD $0x4f98938b // fmul v11.4s, v28.4s, v24.s[0]
+	WORD $0x4f98936c // fmul v12.4s, v27.4s, v24.s[0]
+	WORD $0x4e371fbd // and v29.16b, v29.16b, v23.16b
+	WORD $0x4e361fff // and v31.16b, v31.16b, v22.16b
+	WORD $0x4e361fc9 // and v9.16b, v30.16b, v22.16b
+	WORD $0x4e371d08 // and v8.16b, v8.16b, v23.16b
+	WORD $0x4ebd1ffd // orr v29.16b, v31.16b, v29.16b
+	WORD $0x4ea81d2d // orr v13.16b, v9.16b, v8.16b
+	WORD $0xad4029e8 // ldp q8, q10, [x15]
+	WORD $0xad40261e // ldp q30, q9, [x16]
+	WORD $0x4e3dd58c // fadd v12.4s, v12.4s, v29.4s
+	WORD $0x4e2dd57d // fadd v29.4s, v11.4s, v13.4s
+	WORD $0x4ebed51f // fsub v31.4s, v8.4s, v30.4s
+	WORD $0x4ea9d54e // fsub v14.4s, v10.4s, v9.4s
+	WORD $0x4e3dd5dd // fadd v29.4s, v14.4s, v29.4s
+	WORD $0x4e2cd7ff // fadd v31.4s, v31.4s, v12.4s
+	WORD $0xb4fff90c // cbz x12, .LBB67_7
+	WORD $0xad40384b // ldp q11, q14, [x2]
+	WORD $0xad40346c // ldp q12, q13, [x3]
+	WORD $0x4f93916b // fmul v11.4s, v11.4s, v19.s[0]
+	WORD $0x4f9391ce // fmul v14.4s, v14.4s, v19.s[0]
+	WORD $0x4f94918f // fmul v15.4s, v12.4s, v20.s[0]
+	WORD $0x4f9491b2 // fmul v18.4s, v13.4s, v20.s[0]
+	WORD $0x4e2bd5eb // fadd v11.4s, v15.4s, v11.4s
+	WORD $0x4e2ed652 // fadd v18.4s, v18.4s, v14.4s
+	WORD $0xad403c2e // ldp q14, q15, [x1]
+	WORD $0x4eabd7ff // fsub v31.4s, v31.4s, v11.4s
+	WORD $0x4eb2d7bd // fsub v29.4s, v29.4s, v18.4s
+	WORD $0x4f9393f2 // fmul v18.4s, v31.4s, v19.s[0]
+	WORD $0x4f9393ab // fmul v11.4s, v29.4s, v19.s[0]
+	WORD $0x6e3fdd8c // fmul v12.4s, v12.4s, v31.4s
+	WORD $0x6e3dddad // fmul v13.4s, v13.4s, v29.4s
+	WORD $0x4e32d5d2 // fadd v18.4s, v14.4s, v18.4s
+	WORD $0x4e2bd5eb // fadd v11.4s, v15.4s, v11.4s
+	WORD $0x4e2cd421 // fadd v1.4s, v1.4s, v12.4s
+	WORD $0x4e2dd463 // fadd v3.4s, v3.4s, v13.4s
+	WORD $0xad002c32 // stp q18, q11, [x1]
+	WORD $0x17ffffb3 // b .LBB67_7
+	// .LBB67_10:
+	WORD $0x2a1f03ef // mov w15, wzr
+	WORD $0x2a1f03ec // mov w12, wzr
+	WORD $0x2a1f03f1 // mov w17, wzr
+	WORD $0x2a1f03e2 // mov w2, wzr
+	WORD $0x2a1f03f0 // mov w16, wzr
+	WORD $0x6f00e41a // movi v26.2d, #0000000000000000
+	WORD $0x6f00e417 // movi v23.2d, #0000000000000000
+	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
+	WORD $0x6f00e416 // movi v22.2d, #0000000000000000
+	WORD $0x6f00e41b // movi v27.2d, #0000000000000000
+	WORD $0x6f00e41c // movi v28.2d, #0000000000000000
+	WORD $0x2a1f03e1 // mov w1, wzr
+	WORD $0x14000026 // b .LBB67_15
+	// .LBB67_11:
+	WORD $0x9100112c // add x12, x9, #4
+	WORD $0xf1000d7f // cmp x11, #3
+	WORD $0x0d409195 // ld1 { v21.s }[1], [x12]
+	WORD $0x540002c3 // b.lo .LBB67_14
+	WORD $0x9100212c // add x12, x9, #8
+	WORD $0xf1000d7f // cmp x11, #3
+	WORD $0x4d408195 // ld1 { v21.s }[2], [x12]
+	WORD $0x54002001 // b.ne .LBB67_89
+	WORD $0xa9410c02 // ldp x2, x3, [x0, #16]
+	WORD $0xd37ef5d1 // lsl x17, x14, #2
+	WORD $0x2a1f03ef // mov w15, wzr
+	WORD $0x2a1f03ec // mov w12, wzr
+	WORD $0x2a1f03f0 // mov w16, wzr
+	WORD $0x2a1f03e1 // mov w1, wzr
+	WORD $0x6f00e417 // movi v23.2d, #0000000000000000
+	WORD $0x6f00e41c // movi v28.2d, #0000000000000000
+	WORD $0x8b110042 // add x2, x2, x17
+	WORD $0x8b110071 // add x17, x3, x17
+	WORD $0xfc40845a // ldr d26, [x2], #8
+	WORD $0xfc40863b // ldr d27, [x17], #8
+	WORD $0x4d40805a // ld1 { v26.s }[2], [x2]
+	WORD $0x52800022 // mov w2, #1
+	WORD $0x4d40823b // ld1 { v27.s }[2], [x17]
+	WORD $0x52800031 // mov w17, #1
+	WORD $0x1400000d // b .LBB67_15
+	// .LBB67_14:
+	WORD $0xa9411003 // ldp x3, x4, [x0, #16]
+	WORD $0xd37ef5c2 // lsl x2, x14, #2
+	WORD $0x2a1f03ef // mov w15, wzr
+	WORD $0x2a1f03ec // mov w12, wzr
+	WORD $0x2a1f03f1 // mov w17, wzr
+	WORD $0x2a1f03f0 // mov w16, wzr
+	WORD $0x2a1f03e1 // mov w1, wzr
+	WORD $0x6f00e417 // movi v23.2d, #0000000000000000
+	WORD $0xfc62687a // ldr d26, [x3, x2]
+	WORD $0xfc62689b // ldr d27, [x4, x2]
+	WORD $0x6f00e41c // movi v28.2d, #0000000000000000
+	WORD $0x52800022 // mov w2, #1
+	// .LBB67_15:
+	WORD $0x4e040732 // dup v18.4s, v25.s[0]
+	WORD $0x4ea0cb99 // fcmgt v25.4s, v28.4s, #0.0
+	WORD $0xf9403400 // ldr x0, [x0, #104]
+	WORD $0x4ea0eb7e // fcmlt v30.4s, v27.4s, #0.0
+	WORD $0x4ea0cb68 // fcmgt v8.4s, v27.4s, #0.0
+	WORD $0x4ea0eb89 // fcmlt v9.4s, v28.4s, #0.0
+	WORD $0x4eb2d7bf // fsub v31.4s, v29.4s, v18.4s
+	WORD $0x4e3dd652 // fadd v18.4s, v18.4s, v29.4s
+	WORD $0x4e3f1fdd // and v29.16b, v30.16b, v31.16b
+	WORD $0x4e3f1d3e // and v30.16b, v9.16b, v31.16b
+	WORD $0x4e321d1f // and v31.16b, v8.16b, v18.16b
+	WORD $0x4e321f32 // and v18.16b, v25.16b, v18.16b
+	WORD $0x4f989399 // fmul v25.4s, v28.4s, v24.s[0]
+	WORD $0x4f989378 // fmul v24.4s, v27.4s, v24.s[0]
+	WORD $0x4ebd1ffd // orr v29.16b, v31.16b, v29.16b
+	WORD $0x4eb7d6df // fsub v31.4s, v22.4s, v23.4s
+	WORD $0x4ebe1e52 // orr v18.16b, v18.16b, v30.16b
+	WORD $0x4ebad6be // fsub v30.4s, v21.4s, v26.4s
+	WORD $0x4e3dd71d // fadd v29.4s, v24.4s, v29.4s
+	WORD $0x4e32d732 // fadd v18.4s, v25.4s, v18.4s
+	WORD $0x4e3dd7d9 // fadd v25.4s, v30.4s, v29.4s
+	WORD $0x4e32d7f8 // fadd v24.4s, v31.4s, v18.4s
+	WORD $0xb4000820 // cbz x0, .LBB67_51
+	WORD $0x8b0e09ad // add x13, x13, x14, lsl #2
+	WORD $0xb40018cb // cbz x11, .LBB67_88
+	WORD $0x6f00e41e // movi v30.2d, #0000000000000000
+	WORD $0xbd4001bd // ldr s29, [x13]
+	WORD $0x34000062 // cbz w2, .LBB67_19
+	// .LBB67_18:
+	WORD $0x910011a3 // add x3, x13, #4
+	WORD $0x0d40907d // ld1 { v29.s }[1], [x3]
+	// .LBB67_19:
+	WORD $0x35000f31 // cbnz w17, .LBB67_67
+	WORD $0x35000f70 // cbnz w16, .LBB67_68
+	// .LBB67_21:
+	WORD $0x35000fac // cbnz w12, .LBB67_69
+	// .LBB67_22:
+	WORD $0x35000fe1 // cbnz w1, .LBB67_70
+	// .LBB67_23:
+	WORD $0x3500102f // cbnz w15, .LBB67_71
+	// .LBB67_24:
+	WORD $0x8b0e094a // add x10, x10, x14, lsl #2
+	WORD $0xb400106b // cbz x11, .LBB67_72
+	// .LBB67_25:
+	WORD $0x6f00e41f // movi v31.2d, #0000000000000000
+	WORD $0xbd400148 // ldr s8, [x10]
+	WORD $0x34000062 // cbz w2, .LBB67_27
+	// .LBB67_26:
+	WORD $0x9100114d // add x13, x10, #4
+	WORD $0x0d4091a8 // ld1 { v8.s }[1], [x13]
+	// .LBB67_27:
+	WORD $0x35001031 // cbnz w17, .LBB67_73
+	WORD $0x35001070 // cbnz w16, .LBB67_74
+	// .LBB67_29:
+	WORD $0x350010ac // cbnz w12, .LBB67_75
+	// .LBB67_30:
+	WORD $0x350010e1 // cbnz w1, .LBB67_76
+	// .LBB67_31:
+	WORD $0x3500112f // cbnz w15, .LBB67_77
+	// .LBB67_32:
+	WORD $0x8b0e080a // add x10, x0, x14, lsl #2
+	WORD $0xb400116b // cbz x11, .LBB67_78
+	// .LBB67_33:
+	WORD $0x6f00e409 // movi v9.2d, #0000000000000000
+	WORD $0xbd40014a // ldr s10, [x10]
+	WORD $0x34000062 // cbz w2, .LBB67_35
+	// .LBB67_34:
+	WORD $0x9100114d // add x13, x10, #4
+	WORD $0x0d4091aa // ld1 { v10.s }[1], [x13]
+	// .LBB67_35:
+	WORD $0x35001131 // cbnz w17, .LBB67_79
+	WORD $0x35001170 // cbnz w16, .LBB67_80
+	// .LBB67_37:
+	WORD $0x350011ac // cbnz w12, .LBB67_81
+	// .LBB67_38:
+	WORD $0x350011e1 // cbnz w1, .LBB67_82
+	// .LBB67_39:
+	WORD $0x3400006f // cbz w15, .LBB67_41
+	// .LBB67_40:
+	WORD $0x9100614d // add x13, x10, #24
+	WORD $0x4d4081a9 // ld1 { v9.s }[2], [x13]
+	// .LBB67_41:
+	WORD $0x4f939112 // fmul v18.4s, v8.4s, v19.s[0]
+	WORD $0x4f9493a8 // fmul v8.4s, v29.4s, v20.s[0]
+	WORD $0x4f9393ff // fmul v31.4s, v31.4s, v19.s[0]
+	WORD $0x4e32d512 // fadd v18.4s, v8.4s, v18.4s
+	WORD $0x4f9493c8 // fmul v8.4s, v30.4s, v20.s[0]
+	WORD $0x4eb2d739 // fsub v25.4s, v25.4s, v18.4s
+	WORD $0x4f939332 // fmul v18.4s, v25.4s, v19.s[0]
+	WORD $0x4e2ad654 // fadd v20.4s, v18.4s, v10.4s
+	WORD $0xb400004b // cbz x11, .LBB67_43
+	WORD $0xbd000154 // str s20, [x10]
+	// .LBB67_43:
+	WORD $0x4e3fd51f // fadd v31.4s, v8.4s, v31.4s
+	WORD $0x35001082 // cbnz w2, .LBB67_83
+	WORD $0x4ebfd718 // fsub v24.4s, v24.4s, v31.4s
+	WORD $0x350010d1 // cbnz w17, .LBB67_84
+	// .LBB67_45:
+	WORD $0x4f939313 // fmul v19.4s, v24.4s, v19.s[0]
+	WORD $0x35001110 // cbnz w16, .LBB67_85
+	// .LBB67_46:
+	WORD $0x4e29d673 // fadd v19.4s, v19.4s, v9.4s
+	WORD $0x3500114c // cbnz w12, .LBB67_86
+	// .LBB67_47:
+	WORD $0x35001161 // cbnz w1, .LBB67_87
+	// .LBB67_48:
+	WORD $0x3400006f // cbz w15, .LBB67_50
+	// .LBB67_49:
+	WORD $0x9100614a // add x10, x10, #24
+	WORD $0x4d008153 // st1 { v19.s }[2], [x10]
+	// .LBB67_50:
+	WORD $0x6e38dfd2 // fmul v18.4s, v30.4s, v24.4s
+	WORD $0x6e39dfb3 // fmul v19.4s, v29.4s, v25.4s
+	WORD $0x4e33d421 // fadd v1.4s, v1.4s, v19.4s
+	WORD $0x4e32d463 // fadd v3.4s, v3.4s, v18.4s
+	// .LBB67_51:
+	WORD $0xb400004b // cbz x11, .LBB67_53
+	WORD $0xbd000139 // str s25, [x9]
+	// .LBB67_53:
+	WORD $0x35000642 // cbnz w2, .LBB67_63
+	WORD $0x35000691 // cbnz w17, .LBB67_64
+	// .LBB67_55:
+	WORD $0x350006d0 // cbnz w16, .LBB67_65
+	// .LBB67_56:
+	WORD $0x3500070c // cbnz w12, .LBB67_66
+	// .LBB67_57:
+	WORD $0x34000061 // cbz w1, .LBB67_59
+	// .LBB67_58:
+	WORD $0x9100512a // add x10, x9, #20
+	WORD $0x0d009158 // st1 { v24.s }[1], [x10]
+	// .LBB67_59:
+	WORD $0x6e3cded3 // fmul v19.4s, v22.4s, v28.4s
+	WORD $0x6e3bdeb5 // fmul v21.4s, v21.4s, v27.4s
+	WORD $0x6e3cdef4 // fmul v20.4s, v23.4s, v28.4s
+	WORD $0x6e3bdf56 // fmul v22.4s, v26.4s, v27.4s
+	WORD $0x3400006f // cbz w15, .LBB67_61
+	WORD $0x91006129 // add x9, x9, #24
+	WORD $0x4d008138 // st1 { v24.s }[2], [x9]
+	// .LBB67_61:
+	WORD $0x2f00e412 // movi d18, #0000000000000000
+	WORD $0xbd400ff7 // ldr s23, [sp, #12]
+	WORD $0x4e35d400 // fadd v0.4s, v0.4s, v21.4s
+	WORD $0x4e33d631 // fadd v17.4s, v17.4s, v19.4s
+	WORD $0x4e36d4e7 // fadd v7.4s, v7.4s, v22.4s
+	WORD $0x4e34d610 // fadd v16.4s, v16.4s, v20.4s
+	WORD $0x1e322af2 // fadd s18, s23, s18
+	WORD $0x4e040652 // dup v18.4s, v18.s[0]
+	WORD $0x6eb2e737 // fcmgt v23.4s, v25.4s, v18.4s
+	WORD $0x6eb2e71a // fcmgt v26.4s, v24.4s, v18.4s
+	WORD $0x6e781e5a // bsl v26.16b, v18.16b, v24.16b
+	WORD $0x6e791e57 // bsl v23.16b, v18.16b, v25.16b
+	WORD $0x6ea0fa52 // fneg v18.4s, v18.4s
+	WORD $0x6e38df18 // fmul v24.4s, v24.4s, v24.4s
+	WORD $0x6eb7e65b // fcmgt v27.4s, v18.4s, v23.4s
+	WORD $0x6ebae65c // fcmgt v28.4s, v18.4s, v26.4s
+	WORD $0x4e38d4a5 // fadd v5.4s, v5.4s, v24.4s
+	WORD $0x6ebc1e5a // bit v26.16b, v18.16b, v28.16b
+	WORD $0x6efb1ef2 // bif v18.16b, v23.16b, v27.16b
+	WORD $0x6e39df37 // fmul v23.4s, v25.4s, v25.4s
+	WORD $0x6e32de52 // fmul v18.4s, v18.4s, v18.4s
+	WORD $0x6e3adf59 // fmul v25.4s, v26.4s, v26.4s
+	WORD $0x4e37d484 // fadd v4.4s, v4.4s, v23.4s
+	WORD $0x4e39d4c6 // fadd v6.4s, v6.4s, v25.4s
+	WORD $0x4e32d442 // fadd v2.4s, v2.4s, v18.4s
+	// .LBB67_62:
+	WORD $0x6d4423e9 // ldp d9, d8, [sp, #64]
+	WORD $0xad004500 // stp q0, q17, [x8]
+	WORD $0x6d432beb // ldp d11, d10, [sp, #48]
+	WORD $0xad014107 // stp q7, q16, [x8, #32]
+	WORD $0xad021504 // stp q4, q5, [x8, #64]
+	WORD $0x6d4233ed // ldp d13, d12, [sp, #32]
+	WORD $0xad031902 // stp q2, q6, [x8, #96]
+	WORD $0x6d413bef // ldp d15, d14, [sp, #16]
+	WORD $0xad040d01 // stp q1, q3, [x8, #128]
+	WORD $0x910143ff // add sp, sp, #80
+	WORD $0xd65f03c0 // ret
+	// .LBB67_63:
+	WORD $0x9100112a // add x10, x9, #4
+	WORD $0x0d009159 // st1 { v25.s }[1], [x10]
+	WORD $0x34fff9d1 // cbz w17, .LBB67_55
+	// .LBB67_64:
+	WORD $0x9100212a // add x10, x9, #8
+	WORD $0x4d008159 // st1 { v25.s }[2], [x10]
+	WORD $0x34fff990 // cbz w16, .LBB67_56
+	// .LBB67_65:
+	WORD $0x9100312a // add x10, x9, #12
+	WORD $0x4d009159 // st1 { v25.s }[3], [x10]
+	WORD $0x34fff94c // cbz w12, .LBB67_57
+	// .LBB67_66:
+	WORD $0xbd001138 // str s24, [x9, #16]
+	WORD $0x35fff921 // cbnz w1, .LBB67_58
+	WORD $0x17ffffca // b .LBB67_59
+	// .LBB67_67:
+	WORD $0x910021a3 // add x3, x13, #8
+	WORD $0x4d40807d // ld1 { v29.s }[2], [x3]
+	WORD $0x34fff0f0 // cbz w16, .LBB67_21
+	// .LBB67_68:
+	WORD $0x910031a3 // add x3, x13, #12
+	WORD $0x4d40907d // ld1 { v29.s }[3], [x3]
+	WORD $0x34fff0ac // cbz w12, .LBB67_22
+	// .LBB67_69:
+	WORD $0x910041a3 // add x3, x13, #16
+	WORD $0x0d40807e // ld1 { v30.s }[0], [x3]
+	WORD $0x34fff061 // cbz w1, .LBB67_23
+	// .LBB67_70:
+	WORD $0x910051a3 // add x3, x13, #20
+	WORD $0x0d40907e // ld1 { v30.s }[1], [x3]
+	WORD $0x34fff02f // cbz w15, .LBB67_24
+	// .LBB67_71:
+	WORD $0x910061ad // add x13, x13, #24
+	WORD $0x4d4081be // ld1 { v30.s }[2], [x13]
+	WORD $0x8b0e094a // add x10, x10, x14, lsl #2
+	WORD $0xb5ffefeb // cbnz x11, .LBB67_25
+	// .LBB67_72:
+	WORD $0x6f00e408 // movi v8.2d, #0000000000000000
+	WORD $0x6f00e41f // movi v31.2d, #0000000000000000
+	WORD $0x35ffefe2 // cbnz w2, .LBB67_26
+	WORD $0x17ffff80 // b .LBB67_27
+	// .LBB67_73:
+	WORD $0x9100214d // add x13, x10, #8
+	WORD $0x4d4081a8 // ld1 { v8.s }[2], [x13]
+	WORD $0x34ffeff0 // cbz w16, .LBB67_29
+	// .LBB67_74:
+	WORD $0x9100314d // add x13, x10, #12
+	WORD $0x4d4091a8 // ld1 { v8.s }[3], [x13]
+	WORD $0x34ffefac // cbz w12, .LBB67_30
+	// .LBB67_75:
+	WORD $0x9100414d // add x13, x10, #16
+	WORD $0x0d4081bf // ld1 { v31.s }[0], [x13]
+	WORD $0x34ffef61 // cbz w1, .LBB67_31
+	// .LBB67_76:
+	WORD $0x9100514d // add x13, x10, #20
+	WORD $0x0d4091bf // ld1 { v31.s }[1], [x13]
+	WORD $0x34ffef2f // cbz w15, .LBB67_32
+	// .LBB67_77:
+	WORD $0x9100614a // add x10, x10, #24
+	WORD $0x4d40815f // ld1 { v31.s }[2], [x10]
+	WORD $0x8b0e080a // add x10, x0, x14, lsl #2
+	WORD $0xb5ffeeeb // cbnz x11, .LBB67_33
+	// .LBB67_78:
+	WORD $0x6f00e40a // movi v10.2d, #0000000000000000
+	WORD $0x6f00e409 // movi v9.2d, #0000000000000000
+	WORD $0x35ffeee2 // cbnz w2, .LBB67_34
+	WORD $0x17ffff78 // b .LBB67_35
+	// .LBB67_79:
+	WORD $0x9100214d // add x13, x10, #8
+	WORD $0x4d4081aa // ld1 { v10.s }[2], [x13]
+	WORD $0x34ffeef0 // cbz w16, .LBB67_37
+	// .LBB67_80:
+	WORD $0x9100314d // add x13, x10, #12
+	WORD $0x4d4091aa // ld1 { v10.s }[3], [x13]
+	WORD $0x34ffeeac // cbz w12, .LBB67_38
+	// .LBB67_81:
+	WORD $0x9100414d // add x13, x10, #16
+	WORD $0x0d4081a9 // ld1 { v9.s }[0], [x13]
+	WORD $0x34ffee61 // cbz w1, .LBB67_39
+	// .LBB67_82:
+	WORD $0x9100514d // add x13, x10, #20
+	WORD $0x0d4091a9 // ld1 { v9.s }[1], [x13]
+	WORD $0x35ffee2f // cbnz w15, .LBB67_40
+	WORD $0x17ffff72 // b .LBB67_41
+	// .LBB67_83:
+	WORD $0x9100114d // add x13, x10, #4
+	WORD $0x0d0091b4 // st1 { v20.s }[1], [x13]
+	WORD $0x4ebfd718 // fsub v24.4s, v24.4s, v31.4s
+	WORD $0x34ffef91 // cbz w17, .LBB67_45
+	// .LBB67_84:
+	WORD $0x9100214d // add x13, x10, #8
+	WORD $0x4d0081b4 // st1 { v20.s }[2], [x13]
+	WORD $0x4f939313 // fmul v19.4s, v24.4s, v19.s[0]
+	WORD $0x34ffef50 // cbz w16, .LBB67_46
+	// .LBB67_85:
+	WORD $0x9100314d // add x13, x10, #12
+	WORD $0x4d0091b4 // st1 { v20.s }[3], [x13]
+	WORD $0x4e29d673 // fadd v19.4s, v19.4s, v9.4s
+	WORD $0x34ffef0c // cbz w12, .LBB67_47
+	// .LBB67_86:
+	WORD $0xbd001153 // str s19, [x10, #16]
+	WORD $0x34ffeee1 // cbz w1, .LBB67_48
+	// .LBB67_87:
+	WORD $0x9100514d // add x13, x10, #20
+	WORD $0x0d0091b3 // st1 { v19.s }[1], [x13]
+	WORD $0x35ffeeaf // cbnz w15, .LBB67_49
+	WORD $0x17ffff76 // b .LBB67_50
+	// .LBB67_88:
+	WORD $0x6f00e41d // movi v29.2d, #0000000000000000
+	WORD $0x6f00e41e // movi v30.2d, #0000000000000000
+	WORD $0x35ffe782 // cbnz w2, .LBB67_18
+	WORD $0x17ffff3d // b .LBB67_19
+	// .LBB67_89:
+	WORD $0x9100312c // add x12, x9, #12
+	WORD $0xf100117f // cmp x11, #4
+	WORD $0x4d409195 // ld1 { v21.s }[3], [x12]
+	WORD $0x1a9f97ec // cset w12, hi
+	WORD $0xf100157f // cmp x11, #5
+	WORD $0x540000a3 // b.lo .LBB67_91
+	WORD $0x9100412f // add x15, x9, #16
+	WORD $0xf100157f // cmp x11, #5
+	WORD $0x0d4081f6 // ld1 { v22.s }[0], [x15]
+	WORD $0x54000301 // b.ne .LBB67_98
+	// .LBB67_91:
+	WORD $0x2a1f03f1 // mov w17, wzr
+	WORD $0x2a1f03f0 // mov w16, wzr
+	// .LBB67_92:
+	WORD $0xf940080f // ldr x15, [x0, #16]
+	WORD $0x6f00e417 // movi v23.2d, #0000000000000000
+	WORD $0xf100117f // cmp x11, #4
+	WORD $0x8b0e09ef // add x15, x15, x14, lsl #2
+	WORD $0x54000109 // b.ls .LBB67_95
+	WORD $0x910041e1 // add x1, x15, #16
+	WORD $0x0d408037 // ld1 { v23.s }[0], [x1]
+	WORD $0x370000d1 // tbnz w17, #0, .LBB67_96
+	// .LBB67_94:
+	WORD $0x2a1f03f1 // mov w17, wzr
+	WORD $0x2a1f03e1 // mov w1, wzr
+	WORD $0x350000f0 // cbnz w16, .LBB67_97
+	WORD $0x14000014 // b .LBB67_101
+	// .LBB67_95:
+	WORD $0x34ffff91 // cbz w17, .LBB67_94
+	// .LBB67_96:
+	WORD $0x910051f1 // add x17, x15, #20
+	WORD $0x0d409237 // ld1 { v23.s }[1], [x17]
+	WORD $0x52800031 // mov w17, #1
+	WORD $0x360001d0 // tbz w16, #0, .LBB67_100
+	// .LBB67_97:
+	WORD $0x910061f0 // add x16, x15, #24
+	WORD $0x52800021 // mov w1, #1
+	WORD $0x4d408217 // ld1 { v23.s }[2], [x16]
+	WORD $0x1400000b // b .LBB67_101
+	// .LBB67_98:
+	WORD $0x9100512f // add x15, x9, #20
+	WORD $0xf1001d7f // cmp x11, #7
+	WORD $0x0d4091f6 // ld1 { v22.s }[1], [x15]
+	WORD $0x54000561 // b.ne .LBB67_110
+	WORD $0x9100612f // add x15, x9, #24
+	WORD $0x52800031 // mov w17, #1
+	WORD $0x52800030 // mov w16, #1
+	WORD $0x4d4081f6 // ld1 { v22.s }[2], [x15]
+	WORD $0x17ffffe3 // b .LBB67_92
+	// .LBB67_100:
+	WORD $0x2a1f03e1 // mov w1, wzr
+	// .LBB67_101:
+	WORD $0xf9400c10 // ldr x16, [x0, #24]
+	WORD $0x6f00e41c // movi v28.2d, #0000000000000000
+	WORD $0x3dc001fa // ldr q26, [x15]
+	WORD $0xf100157f // cmp x11, #5
+	WORD $0x8b0e0a10 // add x16, x16, x14, lsl #2
+	WORD $0x3dc0021b // ldr q27, [x16]
+	WORD $0x54000163 // b.lo .LBB67_105
+	WORD $0x9100420f // add x15, x16, #16
+	WORD $0x0d4081fc // ld1 { v28.s }[0], [x15]
+	WORD $0x37000131 // tbnz w17, #0, .LBB67_106
+	// .LBB67_103:
+	WORD $0x2a1f03ef // mov w15, wzr
+	WORD $0x35000181 // cbnz w1, .LBB67_108
+	WORD $0x52800031 // mov w17, #1
+	WORD $0x52800022 // mov w2, #1
+	WORD $0x52800030 // mov w16, #1
+	WORD $0x2a0f03e1 // mov w1, w15
+	WORD $0x17fffee3 // b .LBB67_15
+	// .LBB67_105:
+	WORD $0x34ffff31 // cbz w17, .LBB67_103
+	// .LBB67_106:
+	WORD $0x9100520f // add x15, x16, #20
+	WORD $0x52800031 // mov w17, #1
+	WORD $0x0d4091fc // ld1 { v28.s }[1], [x15]
+	WORD $0x36000141 // tbz w1, #0, .LBB67_109
+	WORD $0x5280002f // mov w15, #1
+	// .LBB67_108:
+	WORD $0x91006210 // add x16, x16, #24
+	WORD $0x2a0f03e1 // mov w1, w15
+	WORD $0x5280002f // mov w15, #1
+	WORD $0x4d40821c // ld1 { v28.s }[2], [x16]
+	WORD $0x52800031 // mov w17, #1
+	WORD $0x52800022 // mov w2, #1
+	WORD $0x52800030 // mov w16, #1
+	WORD $0x17fffed5 // b .LBB67_15
+	// .LBB67_109:
+	WORD $0x2a1f03ef // mov w15, wzr
+	WORD $0x52800022 // mov w2, #1
+	WORD $0x52800030 // mov w16, #1
+	WORD $0x52800021 // mov w1, #1
+	WORD $0x17fffed0 // b .LBB67_15
+	// .LBB67_110:
+	WORD $0x2a1f03f0 // mov w16, wzr
+	WORD $0x52800031 // mov w17, #1
+	WORD $0x17ffffbb // b .LBB67_92
+
+	// descend:
+	WORD $0xf9401408 // ldr x8, [x0, #40]
+	WORD $0xf100211f // cmp x8, #8
+	WORD $0x540002aa // b.ge .LBB68_6
+	WORD $0xaa1f03eb // mov x11, xzr
+	// .LBB68_2:
+	WORD $0xeb08017f // cmp x11, x8
+	WORD $0x54002e8a // b.ge .LBB68_107
+	WORD $0xf940040a // ldr x10, [x0, #8]
+	WORD $0xf9401009 // ldr x9, [x0, #32]
+	WORD $0xf2400908 // ands x8, x8, #0x7
+	WORD $0x8b0b094d // add x13, x10, x11, lsl #2
+	WORD $0x54000e00 // b.eq .LBB68_14
+	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
+	WORD $0xbd4001a1 // ldr s1, [x13]
+	WORD $0xf100051f // cmp x8, #1
+	WORD $0x54002fc1 // b.ne .LBB68_116
+	WORD $0xf940080f // ldr x15, [x0, #16]
+	WORD $0x2a1f03ec // mov w12, wzr
+	WORD $0x2a1f03ee // mov w14, wzr
+	WORD $0x2a1f03f1 // mov w17, wzr
+	WORD $0x2a1f03f0 // mov w16, wzr
+	WORD $0x2a1f03ea // mov w10, wzr
+	WORD $0xbc6b79e3 // ldr s3, [x15, x11, lsl #2]
+	WORD $0x1400006c // b .LBB68_15
+	// .LBB68_6:
+	WORD $0xa941a40c // ldp x12, x9, [x0, #24]
+	WORD $0x2f00e401 // movi d1, #0000000000000000
+	WORD $0xa946c00f // ldp x15, x16, [x0, #104]
+	WORD $0xaa1f03ea // mov x10, xzr
+	WORD $0xa940b80d // ldp x13, x14, [x0, #8]
+	WORD $0x2d400122 // ldp s2, s0, [x9]
+	WORD $0xaa0c03f1 // mov x17, x12
+	WORD $0x2d418d25 // ldp s5, s3, [x9, #12]
+	WORD $0xaa1003e1 // mov x1, x16
+	WORD $0xbd400924 // ldr s4, [x9, #8]
+	WORD $0xaa0f03e2 // mov x2, x15
+	WORD $0x1e212841 // fadd s1, s2, s1
+	WORD $0x4e040421 // dup v1.4s, v1.s[0]
+	WORD $0x6ea0f822 // fneg v2.4s, v1.4s
+	WORD $0x1400000b // b .LBB68_8
+	// .LBB68_7:
+	WORD $0x9100214b // add x11, x10, #8
+	WORD $0x9100414a // add x10, x10, #16
+	WORD $0x910081ad // add x13, x13, #32
+	WORD $0x910081ce // add x14, x14, #32
+	WORD $0x91008042 // add x2, x2, #32
+	WORD $0xeb08015f // cmp x10, x8
+	WORD $0x91008021 // add x1, x1, #32
+	WORD $0x91008231 // add x17, x17, #32
+	WORD $0xaa0b03ea // mov x10, x11
+	WORD $0x54fffaac // b.gt .LBB68_2
+	// .LBB68_8:
+	WORD $0xad401dc6 // ldp q6, q7, [x14]
+	WORD $0x6ea1e4d0 // fcmgt v16.4s, v6.4s, v1.4s
+	WORD $0x6ea1e4f1 // fcmgt v17.4s, v7.4s, v1.4s
+	WORD $0x6eb01c26 // bit v6.16b, v1.16b, v16.16b
+	WORD $0x6eb11c27 // bit v7.16b, v1.16b, v17.16b
+	WORD $0x6ea6e450 // fcmgt v16.4s, v2.4s, v6.4s
+	WORD $0x6ea7e451 // fcmgt v17.4s, v2.4s, v7.4s
+	WORD $0x6e661c50 // bsl v16.16b, v2.16b, v6.16b
+	WORD $0x6e671c51 // bsl v17.16b, v2.16b, v7.16b
+	WORD $0xad4019a7 // ldp q7, q6, [x13]
+	WORD $0x4f809210 // fmul v16.4s, v16.4s, v0.s[0]
+	WORD $0x4f809231 // fmul v17.4s, v17.4s, v0.s[0]
+	WORD $0x4f8490f2 // fmul v18.4s, v7.4s, v4.s[0]
+	WORD $0x4f8490d3 // fmul v19.4s, v6.4s, v4.s[0]
+	WORD $0x4e30d652 // fadd v18.4s, v18.4s, v16.4s
+	WORD $0x4e31d673 // fadd v19.4s, v19.4s, v17.4s
+	WORD $0x4eb21e50 // mov v16.16b, v18.16b
+	WORD $0x4eb31e71 // mov v17.16b, v19.16b
+	WORD $0xb400014f // cbz x15, .LBB68_10
+	WORD $0x2d42c530 // ldp s16, s17, [x9, #20]
+	WORD $0xad405454 // ldp q20, q21, [x2]
+	WORD $0x4f919256 // fmul v22.4s, v18.4s, v17.s[0]
+	WORD $0x4f919271 // fmul v17.4s, v19.4s, v17.s[0]
+	WORD $0x4f909294 // fmul v20.4s, v20.4s, v16.s[0]
+	WORD $0x4f9092b5 // fmul v21.4s, v21.4s, v16.s[0]
+	WORD $0x4e36d690 // fadd v16.4s, v20.4s, v22.4s
+	WORD $0x4e31d6b1 // fadd v17.4s, v21.4s, v17.4s
+	WORD $0xad004450 // stp q16, q17, [x2]
+	// .LBB68_10:
+	WORD $0xb4000350 // cbz x16, .LBB68_12
+	WORD $0x6e33de73 // fmul v19.4s, v19.4s, v19.4s
+	WORD $0x6e32de52 // fmul v18.4s, v18.4s, v18.4s
+	WORD $0x9100b12b // add x11, x9, #44
+	WORD $0x2d43d534 // ldp s20, s21, [x9, #28]
+	WORD $0xad405837 // ldp q23, q22, [x1]
+	WORD $0x4f959273 // fmul v19.4s, v19.4s, v21.s[0]
+	WORD $0x4f959252 // fmul v18.4s, v18.4s, v21.s[0]
+	WORD $0x4f9492d6 // fmul v22.4s, v22.4s, v20.s[0]
+	WORD $0x4f9492f4 // fmul v20.4s, v23.4s, v20.s[0]
+	WORD $0xbd402537 // ldr s23, [x9, #36]
+	WORD $0x4f979231 // fmul v17.4s, v17.4s, v23.s[0]
+	WORD $0x4f979210 // fmul v16.4s, v16.4s, v23.s[0]
+	WORD $0x4e33d6d3 // fadd v19.4s, v22.4s, v19.4s
+	WORD $0x4e32d692 // fadd v18.4s, v20.4s, v18.4s
+	WORD $0xbd402936 // ldr s22, [x9, #40]
+	WORD $0x4f969278 // fmul v24.4s, v19.4s, v22.s[0]
+	WORD $0x4f969254 // fmul v20.4s, v18.4s, v22.s[0]
+	WORD $0x4d40c976 // ld1r { v22.4s }, [x11]
+	WORD $0xad004c32 // stp q18, q19, [x1]
+	WORD $0x6ea1fb15 // fsqrt v21.4s, v24.4s
+	WORD $0x6ea1fa94 // fsqrt v20.4s, v20.4s
+	WORD $0x4e35d6d5 // fadd v21.4s, v22.4s, v21.4s
+	WORD $0x6e35fe31 // fdiv v17.4s, v17.4s, v21.4s
+	WORD $0x4e34d6d4 // fadd v20.4s, v22.4s, v20.4s
+	WORD $0x6e34fe10 // fdiv v16.4s, v16.4s, v20.4s
+	// .LBB68_12:
+	WORD $0x4f8590f2 // fmul v18.4s, v7.4s, v5.s[0]
+	WORD $0x4f8590d3 // fmul v19.4s, v6.4s, v5.s[0]
+	WORD $0x4e32d610 // fadd v16.4s, v16.4s, v18.4s
+	WORD $0x4e33d631 // fadd v17.4s, v17.4s, v19.4s
+	WORD $0x4f839210 // fmul v16.4s, v16.4s, v3.s[0]
+	WORD $0x4f839231 // fmul v17.4s, v17.4s, v3.s[0]
+	WORD $0x4eb0d4e7 // fsub v7.4s, v7.4s, v16.4s
+	WORD $0x4eb1d4c6 // fsub v6.4s, v6.4s, v17.4s
+	WORD $0xad0019a7 // stp q7, q6, [x13]
+	WORD $0xb4fff6ec // cbz x12, .LBB68_7
+	WORD $0x2d464530 // ldp s16, s17, [x9, #48]
+	WORD $0xad404e32 // ldp q18, q19, [x17]
+	WORD $0x4f9190e7 // fmul v7.4s, v7.4s, v17.s[0]
+	WORD $0x4f9190c6 // fmul v6.4s, v6.4s, v17.s[0]
+	WORD $0x4f909252 // fmul v18.4s, v18.4s, v16.s[0]
+	WORD $0x4f909270 // fmul v16.4s, v19.4s, v16.s[0]
+	WORD $0x4e27d647 // fadd v7.4s, v18.4s, v7.4s
+	WORD $0x4e26d606 // fadd v6.4s, v16.4s, v6.4s
+	WORD $0xad001a27 // stp q7, q6, [x17]
+	WORD $0x17ffffad // b .LBB68_7
+	// .LBB68_14:
+	WORD $0x2a1f03ec // mov w12, wzr
+	WORD $0x2a1f03ee // mov w14, wzr
+	WORD $0x2a1f03f1 // mov w17, wzr
+	WORD $0x2a1f03f0 // mov w16, wzr
+	WORD $0x2a1f03ea // mov w10, wzr
+	WORD $0x6f00e401 // movi v1.2d, #0000000000000000
+	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
+	WORD $0x6f00e403 // movi v3.2d, #0000000000000000
+	// .LBB68_15:
+	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
+	WORD $0x2a1f03ef // mov w15, wzr
+	// .LBB68_16:
+	WORD $0x2f00e404 // movi d4, #0000000000000000
+	WORD $0x2d401925 // ldp s5, s6, [x9]
+	WORD $0xf9403401 // ldr x1, [x0, #104]
+	WORD $0x1e2428a4 // fadd s4, s5, s4
+	WORD $0x4e040484 // dup v4.4s, v4.s[0]
+	WORD $0x6ea4e465 // fcmgt v5.4s, v3.4s, v4.4s
+	WORD $0x6ea4e447 // fcmgt v7.4s, v2.4s, v4.4s
+	WORD $0x6ea51c83 // bit v3.16b, v4.16b, v5.16b
+	WORD $0x6ea0f885 // fneg v5.4s, v4.4s
+	WORD $0x6ea71c82 // bit v2.16b, v4.16b, v7.16b
+	WORD $0x6ea3e4a4 // fcmgt v4.4s, v5.4s, v3.4s
+	WORD $0x6ea2e4a7 // fcmgt v7.4s, v5.4s, v2.4s
+	WORD $0x6ea41ca3 // bit v3.16b, v5.16b, v4.16b
+	WORD $0x6ea71ca2 // bit v2.16b, v5.16b, v7.16b
+	WORD $0xbd400924 // ldr s4, [x9, #8]
+	WORD $0x4f849025 // fmul v5.4s, v1.4s, v4.s[0]
+	WORD $0x4f849004 // fmul v4.4s, v0.4s, v4.s[0]
+	WORD $0x4f869063 // fmul v3.4s, v3.4s, v6.s[0]
+	WORD $0x4f869042 // fmul v2.4s, v2.4s, v6.s[0]
+	WORD $0x4e22d482 // fadd v2.4s, v4.4s, v2.4s
+	WORD $0x4e23d4a3 // fadd v3.4s, v5.4s, v3.4s
+	WORD $0x4ea31c64 // mov v4.16b, v3.16b
+	WORD $0x4ea21c45 // mov v5.16b, v2.16b
+	WORD $0xb40007a1 // cbz x1, .LBB68_44
+	WORD $0x8b0b0821 // add x1, x1, x11, lsl #2
+	WORD $0xb4002068 // cbz x8, .LBB68_120
+	WORD $0x6f00e405 // movi v5.2d, #0000000000000000
+	WORD $0xbd400024 // ldr s4, [x1]
+	WORD $0x34000071 // cbz w17, .LBB68_20
+	// .LBB68_19:
+	WORD $0x91001022 // add x2, x1, #4
+	WORD $0x0d409044 // ld1 { v4.s }[1], [x2]
+	// .LBB68_20:
+	WORD $0x34000490 // cbz w16, .LBB68_36
+	WORD $0x91002022 // add x2, x1, #8
+	WORD $0x4d408044 // ld1 { v4.s }[2], [x2]
+	WORD $0x3500044e // cbnz w14, .LBB68_37
+	// .LBB68_22:
+	WORD $0x3400048a // cbz w10, .LBB68_38
+	// .LBB68_23:
+	WORD $0x91004022 // add x2, x1, #16
+	WORD $0x0d408045 // ld1 { v5.s }[0], [x2]
+	WORD $0x3500044c // cbnz w12, .LBB68_39
+	// .LBB68_24:
+	WORD $0xbd401526 // ldr s6, [x9, #20]
+	WORD $0x3400006f // cbz w15, .LBB68_26
+	// .LBB68_25:
+	WORD $0x91006022 // add x2, x1, #24
+	WORD $0x4d408045 // ld1 { v5.s }[2], [x2]
+	// .LBB68_26:
+	WORD $0xbd401927 // ldr s7, [x9, #24]
+	WORD $0x4f869084 // fmul v4.4s, v4.4s, v6.s[0]
+	WORD $0x4f879070 // fmul v16.4s, v3.4s, v7.s[0]
+	WORD $0x4e30d484 // fadd v4.4s, v4.4s, v16.4s
+	WORD $0xb4000048 // cbz x8, .LBB68_28
+	WORD $0xbd000024 // str s4, [x1]
+	// .LBB68_28:
+	WORD $0x34000071 // cbz w17, .LBB68_30
+	WORD $0x91001022 // add x2, x1, #4
+	WORD $0x0d009044 // st1 { v4.s }[1], [x2]
+	// .LBB68_30:
+	WORD $0x34000070 // cbz w16, .LBB68_32
+	WORD $0x91002022 // add x2, x1, #8
+	WORD $0x4d008044 // st1 { v4.s }[2], [x2]
+	// .LBB68_32:
+	WORD $0x4f8690a5 // fmul v5.4s, v5.4s, v6.s[0]
+	WORD $0x4f879046 // fmul v6.4s, v2.4s, v7.s[0]
+	WORD $0x3400028e // cbz w14, .LBB68_40
+	WORD $0x91003022 // add x2, x1, #12
+	WORD $0x4d009044 // st1 { v4.s }[3], [x2]
+	WORD $0x4e26d4a5 // fadd v5.4s, v5.4s, v6.4s
+	WORD $0x3500024a // cbnz w10, .LBB68_41
+	// .LBB68_34:
+	WORD $0x3400026c // cbz w12, .LBB68_42
+	// .LBB68_35:
+	WORD $0x91005022 // add x2, x1, #20
+	WORD $0x0d009045 // st1 { v5.s }[1], [x2]
+	WORD $0x3500022f // cbnz w15, .LBB68_43
+	WORD $0x14000012 // b .LBB68_44
+	// .LBB68_36:
+	WORD $0x34fffc0e // cbz w14, .LBB68_22
+	// .LBB68_37:
+	WORD $0x91003022 // add x2, x1, #12
+	WORD $0x4d409044 // ld1 { v4.s }[3], [x2]
+	WORD $0x35fffbca // cbnz w10, .LBB68_23
+	// .LBB68_38:
+	WORD $0x34fffc0c // cbz w12, .LBB68_24
+	// .LBB68_39:
+	WORD $0x91005022 // add x2, x1, #20
+	WORD $0x0d409045 // ld1 { v5.s }[1], [x2]
+	WORD $0xbd401526 // ldr s6, [x9, #20]
+	WORD $0x35fffbcf // cbnz w15, .LBB68_25
+	WORD $0x17ffffdf // b .LBB68_26
+	// .LBB68_40:
+	WORD $0x4e26d4a5 // fadd v5.4s, v5.4s, v6.4s
+	WORD $0x34fffe0a // cbz w10, .LBB68_34
+	// .LBB68_41:
+	WORD $0xbd001025 // str s5, [x1, #16]
+	WORD $0x35fffdec // cbnz w12, .LBB68_35
+	// .LBB68_42:
+	WORD $0x3400006f // cbz w15, .LBB68_44
+	// .LBB68_43:
+	WORD $0x91006021 // add x1, x1, #24
+	WORD $0x4d008025 // st1 { v5.s }[2], [x1]
+	// .LBB68_44:
+	WORD $0xf9403801 // ldr x1, [x0, #112]
+	WORD $0xb4000981 // cbz x1, .LBB68_73
+	WORD $0x8b0b0821 // add x1, x1, x11, lsl #2
+	WORD $0xb4001928 // cbz x8, .LBB68_121
+	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
+	WORD $0xbd400027 // ldr s7, [x1]
+	WORD $0x34000071 // cbz w17, .LBB68_48
+	// .LBB68_47:
+	WORD $0x91001022 // add x2, x1, #4
+	WORD $0x0d409047 // ld1 { v7.s }[1], [x2]
+	// .LBB68_48:
+	WORD $0x340004d0 // cbz w16, .LBB68_64
+	WORD $0x91002022 // add x2, x1, #8
+	WORD $0x4d408047 // ld1 { v7.s }[2], [x2]
+	WORD $0x3500048e // cbnz w14, .LBB68_65
+	// .LBB68_50:
+	WORD $0x340004ca // cbz w10, .LBB68_66
+	// .LBB68_51:
+	WORD $0x91004022 // add x2, x1, #16
+	WORD $0x0d408046 // ld1 { v6.s }[0], [x2]
+	WORD $0x3500048c // cbnz w12, .LBB68_67
+	// .LBB68_52:
+	WORD $0xbd401d30 // ldr s16, [x9, #28]
+	WORD $0x3400006f // cbz w15, .LBB68_54
+	// .LBB68_53:
+	WORD $0x91006022 // add x2, x1, #24
+	WORD $0x4d408046 // ld1 { v6.s }[2], [x2]
+	// .LBB68_54:
+	WORD $0x6e23dc63 // fmul v3.4s, v3.4s, v3.4s
+	WORD $0xbd402131 // ldr s17, [x9, #32]
+	WORD $0x4f9090e7 // fmul v7.4s, v7.4s, v16.s[0]
+	WORD $0x4f919063 // fmul v3.4s, v3.4s, v17.s[0]
+	WORD $0x4e23d4e3 // fadd v3.4s, v7.4s, v3.4s
+	WORD $0xb4000048 // cbz x8, .LBB68_56
+	WORD $0xbd000023 // str s3, [x1]
+	// .LBB68_56:
+	WORD $0x34000071 // cbz w17, .LBB68_58
+	WORD $0x91001022 // add x2, x1, #4
+	WORD $0x0d009043 // st1 { v3.s }[1], [x2]
+	// .LBB68_58:
+	WORD $0x6e22dc47 // fmul v7.4s, v2.4s, v2.4s
+	WORD $0x34000070 // cbz w16, .LBB68_60
+	WORD $0x91002022 // add x2, x1, #8
+	WORD $0x4d008043 // st1 { v3.s }[2], [x2]
+	// .LBB68_60:
+	WORD $0x4f9090c2 // fmul v2.4s, v6.4s, v16.s[0]
+	WORD $0x4f9190e6 // fmul v6.4s, v7.4s, v17.s[0]
+	WORD $0x3400028e // cbz w14, .LBB68_68
+	WORD $0x91003022 // add x2, x1, #12
+	WORD $0x4d009043 // st1 { v3.s }[3], [x2]
+	WORD $0x4e26d442 // fadd v2.4s, v2.4s, v6.4s
+	WORD $0x3500024a // cbnz w10, .LBB68_69
+	// .LBB68_62:
+	WORD $0x3400026c // cbz w12, .LBB68_70
+	// .LBB68_63:
+	WORD $0x91005022 // add x2, x1, #20
+	WORD $0x0d009042 // st1 { v2.s }[1], [x2]
+	WORD $0x3500022f // cbnz w15, .LBB68_71
+	WORD $0x14000012 // b .LBB68_72
+	// .LBB68_64:
+	WORD $0x34fffbce // cbz w14, .LBB68_50
+	// .LBB68_65:
+	WORD $0x91003022 // add x2, x1, #12
+	WORD $0x4d409047 // ld1 { v7.s }[3], [x2]
+	WORD $0x35fffb8a // cbnz w10, .LBB68_51
+	// .LBB68_66:
+	WORD $0x34fffbcc // cbz w12, .LBB68_52
+	// .LBB68_67:
+	WORD $0x91005022 // add x2, x1, #20
+	WORD $0x0d409046 // ld1 { v6.s }[1], [x2]
+	WORD $0xbd401d30 // ldr s16, [x9, #28]
+	WORD $0x35fffb8f // cbnz w15, .LBB68_53
+	WORD $0x17ffffdd // b .LBB68_54
+	// .LBB68_68:
+	WORD $0x4e26d442 // fadd v2.4s, v2.4s, v6.4s
+	WORD $0x34fffe0a // cbz w10, .LBB68_62
+	// .LBB68_69:
+	WORD $0xbd001022 // str s2, [x1, #16]
+	WORD $0x35fffdec // cbnz w12, .LBB68_63
+	// .LBB68_70:
+	WORD $0x3400006f // cbz w15, .LBB68_72
+	// .LBB68_71:
+	WORD $0x91006021 // add x1, x1, #24
+	WORD $0x4d008022 // st1 { v2.s }[2], [x1]
+	// .LBB68_72:
+	WORD $0x2d449927 // ldp s7, s6, [x9, #36]
+	WORD $0x9100b121 // add x1, x9, #44
+	WORD $0x4f869042 // fmul v2.4s, v2.4s, v6.s[0]
+	WORD $0x4f869063 // fmul v3.4s, v3.4s, v6.s[0]
+	WORD $0x4d40c826 // ld1r { v6.4s }, [x1]
+	WORD $0x4f8790a5 // fmul v5.4s, v5.4s, v7.s[0]
+	WORD $0x6ea1f842 // fsqrt v2.4s, v2.4s
+	WORD $0x6ea1f863 // fsqrt v3.4s, v3.4s
+	WORD $0x4e22d4c2 // fadd v2.4s, v6.4s, v2.4s
+	WORD $0x6e22fca5 // fdiv v5.4s, v5.4s, v2.4s
+	WORD $0x4f879082 // fmul v2.4s, v4.4s, v7.s[0]
+	WORD $0x4e23d4c3 // fadd v3.4s, v6.4s, v3.4s
+	WORD $0x6e23fc44 // fdiv v4.4s, v2.4s, v3.4s
+	// .LBB68_73:
+	WORD $0xbd400d23 // ldr s3, [x9, #12]
+	WORD $0x4f839022 // fmul v2.4s, v1.4s, v3.s[0]
+	WORD $0x4e22d484 // fadd v4.4s, v4.4s, v2.4s
+	WORD $0xbd401122 // ldr s2, [x9, #16]
+	WORD $0x4f829084 // fmul v4.4s, v4.4s, v2.s[0]
+	WORD $0x4ea4d421 // fsub v1.4s, v1.4s, v4.4s
+	WORD $0xb4000048 // cbz x8, .LBB68_75
+	WORD $0xbd0001a1 // str s1, [x13]
+	// .LBB68_75:
+	WORD $0x4f839003 // fmul v3.4s, v0.4s, v3.s[0]
+	WORD $0x34000251 // cbz w17, .LBB68_82
+	WORD $0x910011a1 // add x1, x13, #4
+	WORD $0x0d009021 // st1 { v1.s }[1], [x1]
+	WORD $0x4e23d4a3 // fadd v3.4s, v5.4s, v3.4s
+	WORD $0x35000210 // cbnz w16, .LBB68_83
+	// .LBB68_77:
+	WORD $0x4f829062 // fmul v2.4s, v3.4s, v2.s[0]
+	WORD $0x3400024e // cbz w14, .LBB68_84
+	// .LBB68_78:
+	WORD $0x910031a1 // add x1, x13, #12
+	WORD $0x4d009021 // st1 { v1.s }[3], [x1]
+	WORD $0x4ea2d400 // fsub v0.4s, v0.4s, v2.4s
+	WORD $0x3500020a // cbnz w10, .LBB68_85
+	// .LBB68_79:
+	WORD $0x3400022c // cbz w12, .LBB68_86
+	// .LBB68_80:
+	WORD $0x910051a1 // add x1, x13, #20
+	WORD $0x0d009020 // st1 { v0.s }[1], [x1]
+	WORD $0x350001ef // cbnz w15, .LBB68_87
+	// .LBB68_81:
+	WORD $0xf9400c0d // ldr x13, [x0, #24]
+	WORD $0xb500022d // cbnz x13, .LBB68_88
+	WORD $0x1400003a // b .LBB68_107
+	// .LBB68_82:
+	WORD $0x4e23d4a3 // fadd v3.4s, v5.4s, v3.4s
+	WORD $0x34fffe50 // cbz w16, .LBB68_77
+	// .LBB68_83:
+	WORD $0x910021a1 // add x1, x13, #8
+	WORD $0x4d008021 // st1 { v1.s }[2], [x1]
+	WORD $0x4f829062 // fmul v2.4s, v3.4s, v2.s[0]
+	WORD $0x35fffe0e // cbnz w14, .LBB68_78
+	// .LBB68_84:
+	WORD $0x4ea2d400 // fsub v0.4s, v0.4s, v2.4s
+	WORD $0x34fffe4a // cbz w10, .LBB68_79
+	// .LBB68_85:
+	WORD $0xbd0011a0 // str s0, [x13, #16]
+	WORD $0x35fffe2c // cbnz w12, .LBB68_80
+	// .LBB68_86:
+	WORD $0x34fffe6f // cbz w15, .LBB68_81
+	// .LBB68_87:
+	WORD $0x910061ad // add x13, x13, #24
+	WORD $0x4d0081a0 // st1 { v0.s }[2], [x13]
+	WORD $0xf9400c0d // ldr x13, [x0, #24]
+	WORD $0xb400056d // cbz x13, .LBB68_107
+	// .LBB68_88:
+	WORD $0x8b0b09ab // add x11, x13, x11, lsl #2
+	WORD $0xb4000b08 // cbz x8, .LBB68_122
+	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
+	WORD $0xbd400163 // ldr s3, [x11]
+	WORD $0x34000071 // cbz w17, .LBB68_91
+	// .LBB68_90:
+	WORD $0x9100116d // add x13, x11, #4
+	WORD $0x0d4091a3 // ld1 { v3.s }[1], [x13]
+	// .LBB68_91:
+	WORD $0x34000490 // cbz w16, .LBB68_108
+	WORD $0x9100216d // add x13, x11, #8
+	WORD $0x4d4081a3 // ld1 { v3.s }[2], [x13]
+	WORD $0x3500044e // cbnz w14, .LBB68_109
+	// .LBB68_93:
+	WORD $0x3400048a // cbz w10, .LBB68_110
+	// .LBB68_94:
+	WORD $0x9100416d // add x13, x11, #16
+	WORD $0x0d4081a2 // ld1 { v2.s }[0], [x13]
+	WORD $0x3500044c // cbnz w12, .LBB68_111
+	// .LBB68_95:
+	WORD $0xbd403124 // ldr s4, [x9, #48]
+	WORD $0x3400006f // cbz w15, .LBB68_97
+	// .LBB68_96:
+	WORD $0x9100616d // add x13, x11, #24
+	WORD $0x4d4081a2 // ld1 { v2.s }[2], [x13]
+	// .LBB68_97:
+	WORD $0xbd403525 // ldr s5, [x9, #52]
+	WORD $0x4f849063 // fmul v3.4s, v3.4s, v4.s[0]
+	WORD $0x4f859021 // fmul v1.4s, v1.4s, v5.s[0]
+	WORD $0x4e21d461 // fadd v1.4s, v3.4s, v1.4s
+	WORD $0xb4000048 // cbz x8, .LBB68_99
+	WORD $0xbd000161 // str s1, [x11]
+	// .LBB68_99:
+	WORD $0x34000071 // cbz w17, .LBB68_101
+	WORD $0x91001168 // add x8, x11, #4
+	WORD $0x0d009101 // st1 { v1.s }[1], [x8]
+	// .LBB68_101:
+	WORD $0x34000070 // cbz w16, .LBB68_103
+	WORD $0x91002168 // add x8, x11, #8
+	WORD $0x4d008101 // st1 { v1.s }[2], [x8]
+	// .LBB68_103:
+	WORD $0x4f849042 // fmul v2.4s, v2.4s, v4.s[0]
+	WORD $0x4f859000 // fmul v0.4s, v0.4s, v5.s[0]
+	WORD $0x3400028e // cbz w14, .LBB68_112
+	WORD $0x91003168 // add x8, x11, #12
+	WORD $0x4d009101 // st1 { v1.s }[3], [x8]
+	WORD $0x4e20d440 // fadd v0.4s, v2.4s, v0.4s
+	WORD $0x3500024a // cbnz w10, .LBB68_113
+	// .LBB68_105:
+	WORD $0x3400026c // cbz w12, .LBB68_114
+	// .LBB68_106:
+	WORD $0x91005168 // add x8, x11, #20
+	WORD $0x0d009100 // st1 { v0.s }[1], [x8]
+	WORD $0x3500022f // cbnz w15, .LBB68_115
+	// .LBB68_107:
+	WORD $0xd65f03c0 // ret
+	// .LBB68_108:
+	WORD $0x34fffc0e // cbz w14, .LBB68_93
+	// .LBB68_109:
+	WORD $0x9100316d // add x13, x11, #12
+	WORD $0x4d4091a3 // ld1 { v3.s }[3], [x13]
+	WORD $0x35fffbca // cbnz w10, .LBB68_94
+	// .LBB68_110:
+	WORD $0x34fffc0c // cbz w12, .LBB68_95
+	// .LBB68_111:
+	WORD $0x9100516d // add x13, x11, #20
+	WORD $0x0d4091a2 // ld1 { v2.s }[1], [x13]
+	WORD $0xbd403124 // ldr s4, [x9, #48]
+	WORD $0x35fffbcf // cbnz w15, .LBB68_96
+	WORD $0x17ffffdf // b .LBB68_97
+	// .LBB68_112:
+	WORD $0x4e20d440 // fadd v0.4s, v2.4s, v0.4s
+	WORD $0x34fffe0a // cbz w10, .LBB68_105
+	// .LBB68_113:
+	WORD $0xbd001160 // str s0, [x11, #16]
+	WORD $0x35fffdec // cbnz w12, .LBB68_106
+	// .LBB68_114:
+	WORD $0x34fffe2f // cbz w15, .LBB68_107
+	// .LBB68_115:
+	WORD $0x91006168 // add x8, x11, #24
+	WORD $0x4d008100 // st1 { v0.s }[2], [x8]
+	WORD $0xd65f03c0 // ret
+	// .LBB68_116:
+	WORD $0x910011aa // add x10, x13, #4
+	WORD $0xf1000d1f // cmp x8, #3
+	WORD $0x0d409141 // ld1 { v1.s }[1], [x10]
+	WORD $0x540003a3 // b.lo .LBB68_123
+	WORD $0x910021aa // add x10, x13, #8
+	WORD $0xf1000d1f // cmp x8, #3
+	WORD $0x4d408141 // ld1 { v1.s }[2], [x10]
+	WORD $0x54000481 // b.ne .LBB68_124
+	WORD $0xf9400810 // ldr x16, [x0, #16]
+	WORD $0x2a1f03ec // mov w12, wzr
+	WORD $0x2a1f03ee // mov w14, wzr
+	WORD $0x2a1f03ea // mov w10, wzr
+	WORD $0x2a1f03ef // mov w15, wzr
+	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
+	WORD $0x8b0b0a10 // add x16, x16, x11, lsl #2
+	WORD $0xfc408603 // ldr d3, [x16], #8
+	WORD $0x4d408203 // ld1 { v3.s }[2], [x16]
+	// .LBB68_119:
+	WORD $0x52800031 // mov w17, #1
+	WORD $0x52800030 // mov w16, #1
+	WORD $0x17fffee5 // b .LBB68_16
+	// .LBB68_120:
+	WORD $0x6f00e404 // movi v4.2d, #0000000000000000
+	WORD $0x6f00e405 // movi v5.2d, #0000000000000000
+	WORD $0x35ffdff1 // cbnz w17, .LBB68_19
+	WORD $0x17ffff00 // b .LBB68_20
+	// .LBB68_121:
+	WORD $0x6f00e407 // movi v7.2d, #0000000000000000
+	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
+	WORD $0x35ffe731 // cbnz w17, .LBB68_47
+	WORD $0x17ffff3a // b .LBB68_48
+	// .LBB68_122:
+	WORD $0x6f00e403 // movi v3.2d, #0000000000000000
+	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
+	WORD $0x35fff551 // cbnz w17, .LBB68_90
+	WORD $0x17ffffab // b .LBB68_91
+	// .LBB68_123:
+	WORD $0xf9400811 // ldr x17, [x0, #16]
+	WORD $0xd37ef561 // lsl x1, x11, #2
+	WORD $0x2a1f03ec // mov w12, wzr
+	WORD $0x2a1f03ee // mov w14, wzr
+	WORD $0x2a1f03f0 // mov w16, wzr
+	WORD $0x2a1f03ea // mov w10, wzr
+	WORD $0xfc616a23 // ldr d3, [x17, x1]
+	WORD $0x2a1f03ef // mov w15, wzr
+	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
+	WORD $0x52800031 // mov w17, #1
+	WORD $0x17fffece // b .LBB68_16
+	// .LBB68_124:
+	WORD $0x910031aa // add x10, x13, #12
+	WORD $0xf100111f // cmp x8, #4
+	WORD $0x4d409141 // ld1 { v1.s }[3], [x10]
+	WORD $0x1a9f97ea // cset w10, hi
+	WORD $0xf100151f // cmp x8, #5
+	WORD $0x540000a3 // b.lo .LBB68_126
+	WORD $0x910041ac // add x12, x13, #16
+	WORD $0xf100151f // cmp x8, #5
+	WORD $0x0d408180 // ld1 { v0.s }[0], [x12]
+	WORD $0x540003e1 // b.ne .LBB68_134
+	// .LBB68_126:
+	WORD $0x2a1f03ec // mov w12, wzr
+	WORD $0x2a1f03ee // mov w14, wzr
+	// .LBB68_127:
+	WORD $0xf940080f // ldr x15, [x0, #16]
+	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
+	WORD $0xf100151f // cmp x8, #5
+	WORD $0x8b0b09ef // add x15, x15, x11, lsl #2
+	WORD $0x3dc001e3 // ldr q3, [x15]
+	WORD $0x54000163 // b.lo .LBB68_131
+	WORD $0x910041f0 // add x16, x15, #16
+	WORD $0x0d408202 // ld1 { v2.s }[0], [x16]
+	WORD $0x3700012c // tbnz w12, #0, .LBB68_132
+	// .LBB68_129:
+	WORD $0x2a1f03ec // mov w12, wzr
+	WORD $0x3500016e // cbnz w14, .LBB68_133
+	WORD $0x5280002e // mov w14, #1
+	WORD $0x52800031 // mov w17, #1
+	WORD $0x52800030 // mov w16, #1
+	WORD $0x2a0c03ef // mov w15, w12
+	WORD $0x17fffeb2 // b .LBB68_16
+	// .LBB68_131:
+	WORD $0x34ffff2c // cbz w12, .LBB68_129
+	// .LBB68_132:
+	WORD $0x910051ec // add x12, x15, #20
+	WORD $0x0d409182 // ld1 { v2.s }[1], [x12]
+	WORD $0x5280002c // mov w12, #1
+	WORD $0x3600022e // tbz w14, #0, .LBB68_136
+	// .LBB68_133:
+	WORD $0x910061ee // add x14, x15, #24
+	WORD $0x52800031 // mov w17, #1
+	WORD $0x52800030 // mov w16, #1
+	WORD $0x4d4081c2 // ld1 { v2.s }[2], [x14]
+	WORD $0x5280002e // mov w14, #1
+	WORD $0x5280002f // mov w15, #1
+	WORD $0x17fffea6 // b .LBB68_16
+	// .LBB68_134:
+	WORD $0x910051ac // add x12, x13, #20
+	WORD $0xf1001d1f // cmp x8, #7
+	WORD $0x0d409180 // ld1 { v0.s }[1], [x12]
+	WORD $0x54000121 // b.ne .LBB68_137
+	WORD $0x910061ac // add x12, x13, #24
+	WORD $0x5280002e // mov w14, #1
+	WORD $0x4d408180 // ld1 { v0.s }[2], [x12]
+	WORD $0x5280002c // mov w12, #1
+	WORD $0x17ffffdc // b .LBB68_127
+	// .LBB68_136:
+	WORD $0x2a1f03ef // mov w15, wzr
+	WORD $0x5280002e // mov w14, #1
+	WORD $0x17ffffb3 // b .LBB68_119
+	// .LBB68_137:
+	WORD $0x2a1f03ee // mov w14, wzr
+	WORD $0x5280002c // mov w12, #1
+	WORD $0x17ffffd6 // b .LBB68_127
+
 	// Constants.
 	WORD $0x00000000; WORD $0x00000000
-	WORD $0x00000000; WORD $0x00000000
-	WORD $0x00000000; WORD $0x00000000
-	WORD $0x00000000; WORD $0x00000000
-	WORD $0x00000000; WORD $0x00000000
-	WORD $0x00000000; WORD $0x00000000
-	WORD $0x00000008; WORD $0x00000009
-	WORD $0x0000000a; WORD $0x0000000b
-	WORD $0x0000000c; WORD $0x0000000d
-	WORD $0x0000000e; WORD $0x0000000f
-	WORD $0x00000004; WORD $0x00000005
-	WORD $0x00000006; WORD $0x00000007
-	WORD $0x00000000; WORD $0x00000001
-	WORD $0x00000002; WORD $0x00000003
+	WORD $0x00000000; WORD $0x00000008
+	WORD $0x00000009; WORD $0x0000000a
+	WORD $0x0000000b; WORD $0x0000000c
+	WORD $0x0000000d; WORD $0x0000000e
+	WORD $0x0000000f; WORD $0x00000004
+	WORD $0x00000005; WORD $0x00000006
+	WORD $0x00000007; WORD $0x00000000
+	WORD $0x00000001; WORD $0x00000002
+	WORD $0x00000003

@@ -322,6 +322,16 @@ func (o *Op) plain(k Kernel, block int64) {
 		o.uniforms()
 	case Sweep:
 		o.sweep()
+	case Tabulate:
+		o.tabulate()
+	case LookUp:
+		o.lookUp()
+	case Categorical:
+		o.categorical()
+	case PairGradient:
+		o.pairGradient()
+	case Descend:
+		o.descend()
 	}
 }
 

@@ -21,6 +21,7 @@ type Chains struct {
 	random        [4][Lanes]uint32 // of four sites
 	Scan, Purpose uint32
 	Key           [2]uint32
+	_             [12]uint32 // up to a multiple of 64 bytes
 }
 
 // uniform is the random number of a lane, in (0, 1).

@@ -781,3 +781,159 @@ void sweep(const Op *restrict o) {
 		}
 	}
 }
+
+// The kernels of Potts models; lanes.go describes their operands. A row of a table has the values of one site, in whole vectors of 8 lanes.
+
+// Couplings a [x][n·x], whose rows are z numbers apart, go into the blocks [x][y] of a table: turned into out, one after another, and as they are into d,
+// m numbers apart.
+void tabulate(const Op *restrict o) {
+	int64_t values = o->x, width = o->y, stride = o->z, columns = o->n * values;
+	const float *from = o->a;
+	float *own = o->out, *other = o->d;
+	if (values < 8) {
+		for (int64_t j = 0; j < o->n; j++)
+			for (int64_t a = 0; a < values; a++)
+				_Pragma("clang loop vectorize(disable)") for (int64_t b = 0; b < values; b++)
+					own[(j * values + b) * width + a] = other[j * o->m + a * width + b] = from[a * stride + j * values + b];
+		return;
+	}
+	for (int64_t c = 0; c < columns; c += 8) // the last eight of each direction overlap those before
+		for (int64_t r = 0; r < values; r += 8) {
+			int64_t column = c + 8 <= columns ? c : columns - 8, row = r + 8 <= values ? r : values - 8;
+			turn8(own + column * width + row, width, from + row * stride + column, stride);
+		}
+	for (int64_t j = 0; j < o->n; j++)
+		for (int64_t a = 0; a < values; a++) {
+			float *to = other + j * o->m + a * width;
+			const float *row = from + a * stride + j * values;
+			AHEAD(to + o->m, 2, 1);
+			for (int64_t b = 0; b + 8 < values; b += 8) *(W *)(to + b) = *(const W *)(row + b);
+			*(W *)(to + values - 8) = *(const W *)(row + values - 8);
+		}
+}
+
+// As many sums as there are registers: some vectors of the rows, from v on, for some chains.
+#define LOOK_UP(chains, vectors) \
+	for (; v + vectors <= width; v += vectors) \
+		for (int64_t c = 0; c < o->n * LANES; c += chains) { \
+			W sum[chains * vectors], *out = (W *)o->out + c * width + v; \
+			const uint16_t *state = (const uint16_t *)o->b + ((c >> 4) * sites + from) * LANES + (c & 15); \
+			const char *block = (const char *)((const W *)o->a + v) + from * bytes; \
+			if (from == 0) EACH (int k = 0; k < chains * vectors; k++) sum[k] = ((const W *)o->c)[v + k % vectors]; \
+			else EACH (int k = 0; k < chains * vectors; k++) sum[k] = out[k / vectors * width + k % vectors]; \
+			for (int64_t j = from; j < to; j++, state += LANES, block += bytes, ahead += pace) { \
+				AHEAD(ahead, 2, 0); \
+				EACH (int k = 0; k < chains * vectors; k++) sum[k] += ((const W *)(block + 8 * (int64_t)state[k / vectors]))[k % vectors]; \
+			} \
+			EACH (int k = 0; k < chains * vectors; k++) out[k / vectors * width + k % vectors] = sum[k]; \
+		}
+
+// All chains add the rows of m sites before any goes on to the next ones, so that these rows come from the first-level cache.
+void look_up(const Op *restrict o) {
+	int64_t sites = o->z, width = o->y / 8, bytes = o->x * o->y * 4, pace = bytes / (o->n * 4);
+	for (int64_t from = 0; from < sites; from += o->m) {
+		int64_t to = from + o->m < sites ? from + o->m : sites, v = 0;
+		const char *ahead = (const char *)o->a + to * bytes;
+		LOOK_UP(4, 3)
+		LOOK_UP(8, 1)
+	}
+}
+
+void categorical(const Op *restrict o) {
+	typedef uint16_t States __attribute__((vector_size(32), aligned(2)));
+	const float *logs = o->b;
+	V *x = o->d;
+	for (int64_t g = 0; g < o->n; g++) {
+		Chains *c = (Chains *)o->c + g;
+		const float *fields = (const float *)o->a + g * LANES * o->y;
+		for (int64_t k = 0; k < o->y; k += 8)
+			for (int h = 0; h < LANES; h += 8) turn8((float *)(x + k) + h, LANES, fields + h * o->y + k, o->y);
+		V u = drawn(c, o->m, 0), beta = c->beta, rest = c->rest, most = ALL(-0x1p127f), total = ALL(0);
+		for (int64_t k = 0; k < o->x; k++) {
+			V logit = x[k] = fma(beta, x[k], rest * ALL(logs[k]));
+			most = pick(logit > most, logit, most);
+		}
+		for (int64_t k = 0; k < o->x; k++) x[k] = total += exp_normal(x[k] - most);
+		I value = {0};
+		u *= total;
+		for (int64_t k = 0; k < o->x - 1; k++) value -= x[k] < u;
+		((States *)o->out)[g * o->z] = __builtin_convertvector(value * (int32_t)(o->y / 2), States);
+	}
+}
+
+// The next eight numbers of an array that has n left, with zeros after its end.
+INLINE W some(const float *from, int64_t n) {
+	if (n >= 8) return *(const W *)from;
+	W x = {0};
+	EACH (int i = 0; i < 7; i++) if (i < n) x[i] = from[i];
+	return x;
+}
+
+INLINE void put(float *to, int64_t n, W x) {
+	if (n >= 8) *(W *)to = x;
+	else EACH (int i = 0; i < 7; i++) if (i < n) to[i] = x[i];
+}
+
+INLINE W either(H where, W a, W b) { return (W)((where & (H)a) | (~where & (H)b)); }
+
+INLINE W clipped(W x, float limit) {
+	W most = (W){0} + limit;
+	x = either(x > most, most, x);
+	return either(x < -most, -most, x);
+}
+
+// lanes.PairRow and lanes.Optimizer in Go.
+typedef struct {
+	W model, data, squares, clipped, centred;
+	const float *means, *excesses;
+	float mean, excess, l1, l2, limit;
+} PairRow;
+typedef struct { float limit, scale, decay, decoupled, rate, keep1, take1, keep2, take2, bias1, bias2, epsilon, keep, take; } Optimizer;
+
+INLINE void pair_gradient_at(const Op *restrict o, PairRow *r, int64_t i, int64_t n) {
+	const W zero = {0};
+	float *out = (float *)o->out + i;
+	W model = some(out, n), data = some((const float *)o->a + i, n), w = some((const float *)o->b + i, n);
+	W g = (model - data) + (r->l2 * w + either(w > zero, zero + r->l1, either(w < zero, zero - r->l1, zero)));
+	r->model += model * w;
+	r->data += data * w;
+	if (o->d) {
+		W means = some(r->means + i, n);
+		g -= r->mean * some(r->excesses + i, n) + r->excess * means;
+		r->centred += g * means;
+		put((float *)o->d + i, n, some((float *)o->d + i, n) + g * r->mean);
+	}
+	W within = clipped(g, r->limit);
+	r->squares += g * g;
+	r->clipped += within * within;
+	put(out, n, g);
+}
+
+void pair_gradient(const Op *restrict o) {
+	PairRow *row = (PairRow *)o->c, r;
+	r.model = r.data = r.squares = r.clipped = r.centred = (W){0};
+	r.means = row->means, r.excesses = row->excesses, r.mean = row->mean, r.excess = row->excess, r.l1 = row->l1, r.l2 = row->l2, r.limit = row->limit;
+	int64_t i = 0;
+	for (; i + 8 <= o->n; i += 8) pair_gradient_at(o, &r, i, 8);
+	if (i < o->n) pair_gradient_at(o, &r, i, (o->n - i) & 7);
+	row->model = r.model, row->data = r.data, row->squares = r.squares, row->clipped = r.clipped, row->centred = r.centred;
+}
+
+INLINE void descend_at(const Op *restrict o, const Optimizer *restrict p, int64_t i, int64_t n) {
+	W w = some((float *)o->out + i, n), step = clipped(some((const float *)o->a + i, n), p->limit) * p->scale + p->decay * w, g = step;
+	if (o->d) put((float *)o->d + i, n, step = p->keep1 * some((float *)o->d + i, n) + p->take1 * g);
+	if (o->e) {
+		W second = p->keep2 * some((float *)o->e + i, n) + p->take2 * (g * g);
+		put((float *)o->e + i, n, second);
+		step = step * p->bias1 / (__builtin_elementwise_sqrt(second * p->bias2) + p->epsilon);
+	}
+	w -= p->rate * (step + p->decoupled * w);
+	put((float *)o->out + i, n, w);
+	if (o->b) put((float *)o->b + i, n, p->keep * some((const float *)o->b + i, n) + p->take * w);
+}
+
+void descend(const Op *restrict o) {
+	int64_t i = 0;
+	for (; i + 8 <= o->n; i += 8) descend_at(o, o->c, i, 8);
+	if (i < o->n) descend_at(o, o->c, i, (o->n - i) & 7);
+}
