@@ -28,7 +28,7 @@ func (b *batches) wait() (err error) {
 func (t *Trainer) nextBatch() error {
 	b, g := &t.batches, t.group
 	switch {
-	case !g.onAll && !g.Lead():
+	case !g.onAll && !g.Lead(), g.counting != nil:
 		return nil
 	case g.sameBatch:
 		if !b.first { // whichever step comes first, so that a restored trainer has the same bits
@@ -112,9 +112,12 @@ func heldRows(held []bool, batch int) (from, to int) {
 	return min(from, to), to
 }
 
+// batchNumber returns the batch that the group learns from in a step.
+func (c *TrainerConfig) batchNumber(step int) int { return step*max(1, c.Layout.Groups) + c.Group }
+
 // batchRows writes a range of the positives of a step, with their noise.
 func (t *Trainer) batchRows(step, from, to int, into []float32) error {
-	sp, n := &t.cfg.Spec, step*max(1, t.cfg.Layout.Groups)+t.cfg.Group
+	sp, n := &t.cfg.Spec, t.cfg.batchNumber(step)
 	if t.cfg.SomePositives == nil {
 		t.cfg.Positives(n, into)
 	} else if err := t.cfg.SomePositives(n, from, to, into); err != nil {

@@ -43,6 +43,7 @@ type group struct {
 
 	sameBatch bool            // every step learns from the first batch, see [TrainerConfig.SameRows]
 	resident  []residentBatch // for each place
+	counting  *counting       // nil if programs compute the steps
 
 	betas, steps []float32   // of the rungs; their σ in place of β if they are noise levels
 	past         *pastModels // nil if all rungs have the current parameters
@@ -92,6 +93,7 @@ func newGroup(b *backend.Backend, cfg TrainerConfig) (*group, error) {
 	g := &group{learning: l, positions: newPositions(spec, p.places, layout.Split), spec: spec, onAll: cfg.GradientOn == "all" && several,
 		noSwaps: cfg.Tempering.NoSwaps && spec.noisy() != nil}
 	g.sameBatch, g.resident = cfg.SameRows && g.onGPU() && spec.Loss.DataNoise == 0 && !spec.FromData, make([]residentBatch, len(p.places))
+	g.counting = newCounting(b, cfg, len(p.places))
 	if spec.Past {
 		unused := thetaTensor(make([]float32, l.theta.Size))
 		g.past = newPastModels(spec.Rungs, onChains(b, l.programs, spec, unused))

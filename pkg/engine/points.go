@@ -7,6 +7,8 @@ import (
 
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 	"github.com/gomlx/gomlx/pkg/core/tensors"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/potts"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/programs"
@@ -29,6 +31,11 @@ func AtPointsAgain(ctx context.Context, b *backend.Backend, compiled *Programs, 
 	}
 	if n := models.NumParams(e); len(theta) != n {
 		return nil, nil, fmt.Errorf("engine: energies: %d weights, want %d", len(theta), n)
+	}
+	if p, ok := e.(*models.Pairwise); ok && p.Space().Width() > 1 && !gradients && b.VectorSweeps() {
+		if rows, err := p.Space().Compact(backend.To32(x)); err == nil { // points between the states need the graph
+			return potts.New(p.Space(), theta).Energies(rows), nil, ctx.Err()
+		}
 	}
 	n, most := len(x)/dim, programs.PointsAtOnce(e, len(x)/dim)
 	size := min(n, most)

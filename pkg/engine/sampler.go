@@ -228,6 +228,7 @@ func (s *Sampler) Round(ctx context.Context, o RoundOptions) (*tempering.Round, 
 	if err != nil {
 		return nil, err
 	}
+	defer t.FreeTables()
 	s.fitted = moments{}
 	if o.Adapt {
 		if err := t.useScales(); err != nil {

@@ -238,7 +238,7 @@ func (s Spec) ChainsOn(b *backend.Backend) string {
 
 // learnsOn returns the backend for the loss and the optimizer, see [backend.Backend.ForLoss].
 func (s Spec) learnsOn(b *backend.Backend) (*backend.Backend, error) {
-	if s.Batch == 0 || s.ChainsOn(b) == b.Kind() {
+	if s.Batch == 0 || s.explored().Indexed(b) || s.ChainsOn(b) == b.Kind() {
 		return b, nil
 	}
 	in := append(programs.Theta(s.Network, programs.Shaped("theta", dtypes.Float32, max(1, models.NumParams(s.Network)))), programs.Shaped("rows", dtypes.Float32, s.Batch+s.negatives(), s.dim()))

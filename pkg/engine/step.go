@@ -38,10 +38,13 @@ func (g *group) Train(scan uint64, step int, lr float64, positives []float32, d 
 	if err != nil {
 		return Result{}, err
 	}
-	if g.alone && g.spec.noisy() == nil {
+	if g.alone && g.spec.noisy() == nil && g.counting == nil {
 		return g.trainAlone(scan, step, g.theta.Learn(lr, step, g.inputs(0, step, inputs[0])), draws[0])
 	}
 	theta, scores, err := g.learn(lr, step, g.onAll, false, func(i int, run func([]programs.Input) ([]float32, error)) ([]float32, error) {
+		if g.counting != nil {
+			return g.learnCounts(i, step, lr, inputs[i])
+		}
 		return run(g.inputs(i, step, inputs[i]))
 	})
 	if err != nil {
@@ -49,6 +52,9 @@ func (g *group) Train(scan uint64, step int, lr float64, positives []float32, d 
 	}
 	g.agreed.setTheta(theta)
 	g.trained = g.call
+	for _, s := range g.heldShards() {
+		s.ThetaChanged()
+	}
 	r, err := g.explore(scan, d.Perm, draws, g.spec.matching(step))
 	r.score(scores, g.theta.Parts())
 	return r, err

@@ -71,7 +71,7 @@ func (g *group) onOneDevice() bool { return g.alone && !g.shards[0].Apart() && g
 
 // ahead starts to compile the programs that are needed first, in parallel; each call waits only for its own program.
 func (g *group) ahead(step int) {
-	if g.asked {
+	if g.asked || g.counting != nil {
 		return
 	}
 	g.asked = true
@@ -124,7 +124,7 @@ func (g *group) stepInputs(step int, positives []float32, d Draw, live *liveRows
 			out[0].chosen[i] = int32(g.at[row].row)
 		}
 		var err error
-		if !g.onOneDevice() {
+		if !g.onOneDevice() && g.counting == nil {
 			out[0].negatives, err = live.rows(0, out[0].chosen)
 		}
 		return out, err
@@ -162,7 +162,6 @@ func (g *group) stepInputs(step int, positives []float32, d Draw, live *liveRows
 func (g *group) part(i int, l *stepInput, positives []float32, negatives []negative, d Draw) {
 	dim, n := g.spec.dim(), len(g.places)
 	from, to := PartOf(g.spec.Batch, i, n)
-	l.positives = slices.Clone(positives[from*dim : to*dim])
 	if g.spec.WeightedRows {
 		l.positiveWeights = slices.Clone(d.PositiveWeights[from:to])
 	} else {
@@ -177,6 +176,10 @@ func (g *group) part(i int, l *stepInput, positives []float32, negatives []negat
 			l.weights = append(l.weights, 1/float32(len(negatives)))
 		}
 	}
+	if g.counting != nil {
+		return
+	}
+	l.positives = slices.Clone(positives[from*dim : to*dim])
 	pad := func(rows, weights *[]float32, n int) {
 		for len(*weights) < n {
 			*rows, *weights = append(*rows, positives[:dim]...), append(*weights, 0)

@@ -44,6 +44,9 @@ type TrainerConfig struct {
 	// SomePositives replaces Positives if it is set. It writes at least the rows from (included) to (excluded) of the batch, at their
 	// places in into, so that a process makes only the rows that its shards learn from. Its error ends the step.
 	SomePositives func(n, from, to int, into []float32) error
+	// PositiveStates returns batch number n of discrete data as the values of the sites, [batch·sites]. It replaces the two functions above
+	// where [Spec.Counted] holds, and may be called from several goroutines. If it is nil, steps learn from one-hot rows.
+	PositiveStates func(n int) []uint8
 	// Ahead prepares the next batch during a step on the CPU too, for rows that may have to come from a disk.
 	Ahead bool
 	// SameRows says that all batches have the same rows, in some order. A GPU then keeps the first one, unless noise is added to it.
@@ -120,8 +123,12 @@ func NewTrainer(b *backend.Backend, cfg TrainerConfig) (*Trainer, error) {
 	if err := t.rewind(); err != nil {
 		return nil, err
 	}
-	t.positives = make([]float32, sp.Batch*sp.dim())
-	t.starts = make([]float32, sp.rows()*sp.dim())
+	if g.counting == nil {
+		t.positives = make([]float32, sp.Batch*sp.dim())
+	}
+	if sp.FromData {
+		t.starts = make([]float32, sp.rows()*sp.dim())
+	}
 	return t, nil
 }
 
@@ -223,7 +230,18 @@ func (t *Trainer) Explored() cuts.Explored { return t.explored }
 // Start draws the initial weights and chains and explores, so that the first training step has negatives.
 func (t *Trainer) Start() error {
 	t.given = false
-	return t.startAt(backend.To32(models.InitParams(t.cfg.Spec.Network, t.cfg.Spec.Seed)))
+	return t.startAt(firstTheta(t.cfg.Spec.Network, t.cfg.Spec.Seed))
+}
+
+// firstTheta returns the initial weights. The couplings of a pairwise model start at 0, and are too many to pass through float64.
+func firstTheta(network models.Network, seed uint64) []float32 {
+	params := network.Params()
+	if _, pairwise := network.(*models.Pairwise); !pairwise || len(params) > 2 {
+		return backend.To32(models.InitParams(network, seed))
+	}
+	theta := make([]float32, models.NumParams(network))
+	copy(theta, backend.To32(params[0].Init(params[0].Shape, nil)))
+	return theta
 }
 
 // TrainStep makes one optimizer step and the scans after it. The documentation of the package lists what it does, in order.

@@ -2,6 +2,7 @@ package explore
 
 import (
 	"errors"
+	"slices"
 
 	"github.com/gomlx/gomlx/pkg/core/tensors"
 
@@ -48,6 +49,12 @@ func (c *Chains) Scan(scan uint64, d Draw, first *programs.Program) (said []floa
 	if c.noise != nil {
 		return nil, Found{}, errors.New("engine: chains on noise levels make their scans by Propose, Receive and Settle")
 	}
+	if c.indexed != nil && first == nil {
+		c.beginIndexed(scan, d)
+		f, err = c.sweepOnHost(scan, d)
+		c.indexed.before = slices.Clone(f.V)
+		return nil, f, err
+	}
 	if c.spec.Given {
 		backend.Release(c.live)
 		c.live = c.vectors(d.Starts)
@@ -74,7 +81,7 @@ func (c *Chains) Scan(scan uint64, d Draw, first *programs.Program) (said []floa
 		found = append(found, out...)
 	}
 	if c.spec.OnHost() {
-		f, err = c.sweepOnHost(scan)
+		f, err = c.sweepOnHost(scan, d)
 		return nil, f, err
 	}
 	packed := make([][]float32, len(found))
@@ -114,6 +121,9 @@ func (c *Chains) Joined(scan uint64, d Draw, first *programs.Program) programs.P
 
 // First returns the programs that the chains need first, so that they can be compiled ahead.
 func (c *Chains) First() []programs.Program {
+	if c.indexed != nil {
+		return nil
+	}
 	if c.noise != nil {
 		return nil // they first wait for score matching, and their calls depend on the partners
 	}

@@ -34,6 +34,7 @@ type Chains struct {
 
 	sweeps   sweeper // sweeps on the host, and the parameters they were made for
 	sweepsOf *tensors.Tensor
+	indexed  *indexed // in place of live and pool; nil unless [Spec.Indexed]
 
 	beta, stepSizes           *tensors.Tensor   // [rows]
 	factor, width             *tensors.Tensor   // for the rungs that make chain steps, see SetScales; nil if the steps use none
@@ -58,7 +59,11 @@ func New(d programs.Device, s Spec, theta **tensors.Tensor, seed uint64, shard u
 	if noisy != nil {
 		c.noise = newNoiseChains(c, noisy)
 	}
-	if c.device = d; s.drawnRows() < s.rows() || noisy != nil {
+	c.device = d
+	if s.Indexed(d.Backend) {
+		c.indexed = &indexed{}
+		c.device.Backend = d.Backend.Chains()
+	} else if s.drawnRows() < s.rows() || noisy != nil {
 		c.device = d.ForChains(c.typical())
 	}
 	c.apart = c.device != d
@@ -70,8 +75,8 @@ func New(d programs.Device, s Spec, theta **tensors.Tensor, seed uint64, shard u
 // Backend returns the backend of the chains.
 func (c *Chains) Backend() *backend.Backend { return c.device.Backend }
 
-// Apart reports whether the chains are on another device than the parameters.
-func (c *Chains) Apart() bool { return c.apart }
+// Apart reports whether the chains are on another device than the parameters, or on the host.
+func (c *Chains) Apart() bool { return c.apart || c.indexed != nil }
 
 // Ahead compiles the programs that the chains need first, in the background.
 func (c *Chains) Ahead() { c.device.Ahead(c.First()...) }
@@ -127,6 +132,7 @@ func (c *Chains) cut(most int) {
 func (c *Chains) Close() {
 	backend.Release(c.live, c.pool, c.beta, c.stepSizes, c.factor, c.width)
 	c.noise.close()
+	c.indexed, c.sweeps = nil, nil
 	c.base.Close()
 	c.reference.Close()
 	backend.Release(slices.Concat(c.memory, c.stepTable, c.noiseTable)...)
@@ -134,6 +140,11 @@ func (c *Chains) Close() {
 
 // Load copies states to the device: those of the chains, [rows·dim], and those of the replay buffer, [rungs·pool·dim], if there is one.
 func (c *Chains) Load(live, pool []float32) {
+	if c.indexed != nil {
+		c.indexed.live, c.indexed.pool = c.compact(live), c.compact(pool)
+		c.indexed.before = nil
+		return
+	}
 	backend.Release(c.live, c.pool)
 	c.live, c.pool = c.vectors(live), nil
 	c.noise.Forget()
@@ -147,10 +158,20 @@ func (c *Chains) vectors(x []float32) *tensors.Tensor {
 }
 
 // Live copies the states to the host, [rows·dim], as the last scan left them.
-func (c *Chains) Live() ([]float32, error) { return read(c.live) }
+func (c *Chains) Live() ([]float32, error) {
+	if c.indexed != nil {
+		return c.expand(c.indexed.live), nil
+	}
+	return read(c.live)
+}
 
 // Pool copies the replay buffer to the host, [rungs·pool·dim]; nil if every column is live.
-func (c *Chains) Pool() ([]float32, error) { return read(c.pool) }
+func (c *Chains) Pool() ([]float32, error) {
+	if c.indexed != nil {
+		return c.expand(c.indexed.pool), nil
+	}
+	return read(c.pool)
+}
 
 func read(states *tensors.Tensor) ([]float32, error) {
 	if states == nil {
@@ -165,6 +186,11 @@ func read(states *tensors.Tensor) ([]float32, error) {
 
 // At is V of the distribution at points x [n·dim] that are no chains of its own, [n], in calls of size points.
 func (c *Chains) At(ctx context.Context, x []float32, size int) ([]float64, error) {
+	if c.indexed != nil {
+		if rows, err := c.spec.Space.Compact(x); err == nil {
+			return c.valuesOf(rows)
+		}
+	}
 	v, _, err := programs.AtPoints[float32](ctx, c.device, c.of, append(c.weights(), c.ends()...), x, size, c.spec.dim(), func(n programs.Nodes, x *Node) []*Node {
 		return []*Node{c.path(n, n.Weights(c.spec.Network)).V(x)}
 	})
@@ -172,7 +198,12 @@ func (c *Chains) At(ctx context.Context, x []float32, size int) ([]float64, erro
 }
 
 // Rows is the input of a program that reads the chains on the device, [rows, dim].
-func (c *Chains) Rows(name string) programs.Input { return programs.Kept(name, &c.live) }
+func (c *Chains) Rows(name string) programs.Input {
+	if c.indexed != nil {
+		return programs.Brought(name, c.expand(c.indexed.live), c.spec.rows(), c.spec.dim())
+	}
+	return programs.Kept(name, &c.live)
+}
 
 // SetRows sets β and the step size of every row. They are inputs of the programs, not constants in them.
 func (c *Chains) SetRows(betas, stepSizes []float32) {

@@ -31,8 +31,8 @@ func (s Spec) withBonds(b *backend.Backend) Spec {
 }
 
 // sweepOnHost makes the sweeps of a scan whose starting states are on the device.
-func (c *Chains) sweepOnHost(scan uint64) (f Found, err error) {
-	if f.V0, err = c.values(); err != nil {
+func (c *Chains) sweepOnHost(scan uint64, d Draw) (f Found, err error) {
+	if f.V0, err = c.startValues(d); err != nil {
 		return Found{}, err
 	}
 	sweep := c.sweep
@@ -57,6 +57,9 @@ func (c *Chains) values() ([]float64, error) {
 	if c.spec.Alone {
 		return nil, nil
 	}
+	if c.indexed != nil {
+		return c.valuesOf(c.indexed.live)
+	}
 	packed, err := c.device.Read(c.energiesOfRows())
 	return backend.To64(packed), err
 }
@@ -70,16 +73,21 @@ func (c *Chains) energiesOfRows() programs.Program {
 
 // sweep makes the sweeps of all rows except for those drawn from the reference.
 func (c *Chains) sweep(scan uint64) error {
-	beta, err := backend.Read[float32](c.beta)
+	dim, drawn := c.spec.dim(), c.spec.drawnRows()
+	if drawn == c.spec.rows() {
+		return nil
+	}
+	sweeps, err := c.sweeper(c.spec.rows() - drawn)
 	if err != nil {
 		return err
+	}
+	run := func(rows []uint8) error {
+		return sweeps.Run(rows, c.betas[drawn:], c.spec.Sampler.Steps, c.Seed, scan, c.firstRow()+uint32(drawn))
+	}
+	if c.indexed != nil {
+		return run(c.indexed.live[drawn*c.spec.Space.Sites:])
 	}
 	live, err := c.Live()
-	if err != nil {
-		return err
-	}
-	dim, drawn := c.spec.dim(), c.spec.drawnRows()
-	sweeps, err := c.sweeper(c.spec.rows() - drawn)
 	if err != nil {
 		return err
 	}
@@ -87,7 +95,7 @@ func (c *Chains) sweep(scan uint64) error {
 	if err != nil {
 		return err
 	}
-	if err := sweeps.Run(rows, beta[drawn:], c.spec.Sampler.Steps, c.Seed, scan, c.shard*uint32(c.spec.rows())+uint32(drawn)); err != nil {
+	if err := run(rows); err != nil {
 		return err
 	}
 	c.spec.Space.Expand(rows, live[drawn*dim:])
@@ -96,56 +104,47 @@ func (c *Chains) sweep(scan uint64) error {
 	return nil
 }
 
-// A sweeper makes sweeps on the host: [samplers.PairwiseSweeps] or [samplers.VectorSweeps].
+// firstRow is the number by which the shard's first row gets the random numbers of its sweeps.
+func (c *Chains) firstRow() uint32 { return c.shard * uint32(c.spec.rows()) }
+
+// A sweeper makes sweeps on the host: [samplers.PairwiseSweeps], [samplers.VectorSweeps] or [potts.Sweeps].
 type sweeper interface {
 	Run(rows []uint8, beta []float32, n int, seed, scan uint64, first uint32) error
 }
 
 // sweeper returns the sweeper for this number of chains and the current parameters. A new one is made only after the parameters have changed.
 func (c *Chains) sweeper(chains int) (sweeper, error) {
-	if c.sweeps != nil && c.sweepsOf == *c.theta {
-		return c.sweeps, nil
-	}
-	var logs []float64
-	if q, ok := c.spec.Reference.(*models.Sites); ok {
-		logs = q.Logs
-	}
-	if c.spec.bonds != nil {
-		sweeps, err := samplers.NewBondSweeps(c.spec.bonds, logs)
+	if c.sweeps == nil || c.sweepsOf != *c.theta {
+		sweeps, err := c.newSweeper(chains)
 		if err != nil {
 			return nil, err
 		}
 		c.sweeps, c.sweepsOf = sweeps, *c.theta
-		return sweeps, nil
 	}
-	theta, err := backend.Read[float32](*c.theta)
+	return c.sweeps, nil
+}
+
+func (c *Chains) newSweeper(chains int) (sweeper, error) {
+	logs := logsOf(c.spec.Reference)
+	if c.spec.bonds != nil {
+		return samplers.NewBondSweeps(c.spec.bonds, logs)
+	}
+	m, err := c.model()
 	if err != nil {
 		return nil, err
 	}
-	dim, space := c.spec.dim(), c.spec.Space
-	fields, couplings := theta[:dim], theta[dim:dim+dim*dim]
-	if q, ok := c.spec.Base.(*models.Sites); ok {
-		fields = slices.Clone(fields)
-		for i, v := range q.Logs {
-			fields[i] += float32(v)
-		}
+	given := len(c.spec.Network.Params()) > 2 // see [models.NewHamiltonian]; trained couplings are dense
+	if c.indexed != nil && !(given && sparse(m.Couplings)) {
+		c.indexed.sweeps.Set(m, logs)
+		return &c.indexed.sweeps, nil
 	}
 	if c.device.Backend.VectorSweeps() {
-		sweeps, err := samplers.NewVectorSweeps(space, fields, couplings, logs)
-		if err != nil {
-			return nil, err
-		}
-		if sweeps.Faster(chains) {
-			c.sweeps, c.sweepsOf = sweeps, *c.theta
-			return sweeps, nil
+		sweeps, err := samplers.NewVectorSweeps(m.Space, m.Fields, m.Couplings, logs)
+		if err != nil || sweeps.Faster(chains) {
+			return sweeps, err
 		}
 	}
-	sweeps, err := samplers.NewPairwiseSweeps(space, fields, couplings, logs)
-	if err != nil {
-		return nil, err
-	}
-	c.sweeps, c.sweepsOf = sweeps, *c.theta
-	return sweeps, nil
+	return samplers.NewPairwiseSweeps(m.Space, m.Fields, m.Couplings, logs)
 }
 
 // withBase adds a base of independent sites to the field of the network, since a site given the others depends on both.

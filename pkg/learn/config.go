@@ -28,6 +28,8 @@ type OptimizerConfig struct {
 	// MaxKL bounds the Kullback–Leibler divergence, in nats, by which a step changes the model's distribution; 0 = no bound. See
 	// [Descent.Learn].
 	MaxKL float64 `yaml:"max_kl,omitempty"`
+	// Centre takes the centred gradient of a pairwise model, which allows a larger rate; for sgd.
+	Centre bool `yaml:"centre,omitempty"`
 }
 
 // OptimizerKinds lists the values of OptimizerConfig.Kind.

@@ -79,7 +79,7 @@ func (d *Descent) weights(lr float64, step int) []programs.Input {
 func (d *Descent) Learn(lr float64, step int, batch []programs.Input) programs.Program {
 	return programs.New("learn", d.of, slices.Concat(d.weights(lr, step), d.base.Inputs(), batch), func(n programs.Nodes) []*Node {
 		gradient, scores := d.slope(n)
-		scores[1] = programs.Vector(d.Optimizer.descended(n, d.shrinking(n["theta"], gradient), d.bounded(n)))
+		scores[1] = programs.Vector(d.Optimizer.descended(n, d.centred(d.shrinking(n["theta"], gradient)), d.bounded(n)))
 		return []*Node{Concatenate(scores, 0)}
 	})
 }
@@ -97,7 +97,7 @@ func (d *Descent) Gradient(batch []programs.Input) programs.Program {
 func (d *Descent) Descend(lr float64, step int, gradient []float32) (theta []float32, norm float32, err error) {
 	in := append(d.weights(lr, step), programs.Brought("gradient", gradient, d.Size))
 	packed, err := d.Device.Read(programs.New("descend", d.of, in, func(n programs.Nodes) []*Node {
-		return []*Node{programs.Vector(d.Optimizer.descended(n, d.shrinking(n["theta"], n["gradient"]), nil))}
+		return []*Node{programs.Vector(d.Optimizer.descended(n, d.centred(d.shrinking(n["theta"], n["gradient"])), nil))}
 	}))
 	if err != nil {
 		return nil, 0, err

@@ -25,6 +25,11 @@ func (d *Descent) EnergiesUnder(theta, x []float32) ([]float64, error) {
 }
 
 func (d *Descent) energies(theta *tensors.Tensor, x []float32, temperature float64) (energies []float64, err error) {
+	if temperature == 1 {
+		if energies, err := d.lookedUp(theta, x); energies != nil || err != nil {
+			return energies, err
+		}
+	}
 	device, base := d.evaluating(), d.base
 	if device != d.Device { // a tensor belongs to one backend
 		if theta, err = theta.LocalClone(); err != nil {

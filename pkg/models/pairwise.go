@@ -281,6 +281,9 @@ func (c Config) makeInteraction(in Input) (Network, error) {
 // give for each state. A backward pass keeps about that many in memory, since everything in between can be recomputed. It
 // is 0 for analytic energies.
 func Products(b *backend.Backend, f Network) (int, error) {
+	if e, ok := f.(*Pairwise); ok { // compiling it for the Go backend would compute the mask of above, several times the size of the couplings
+		return e.Dim(), nil
+	}
 	return valuesOf(b, f, func(n *Node) bool {
 		return n.Type() == NodeTypeDot || n.Type() == NodeTypeDotGeneral || n.Type() == NodeTypeConvGeneral
 	})

@@ -118,6 +118,9 @@ func (s Space) Check(rows []uint8) error {
 	if s.Sites == 0 || len(rows)%s.Sites != 0 {
 		return fmt.Errorf("%d values, want rows of %d sites", len(rows), s.Sites)
 	}
+	if s.Of == nil && len(rows) > 0 && int(slices.Max(rows)) < s.Values {
+		return nil
+	}
 	for i, v := range rows {
 		if n := s.ValuesOf(i % s.Sites); int(v) >= n {
 			return fmt.Errorf("row %d, site %d is %d, want 0 to %d", i/s.Sites, i%s.Sites, v, n-1)

@@ -1,0 +1,153 @@
+package explore
+
+import (
+	"slices"
+
+	"github.com/gomlx/gomlx/pkg/core/tensors"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/potts"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
+)
+
+// indexed has the states of a pairwise model of categories on the CPU, as the index of a value for each site. A whole scan then runs on the
+// host, without a program or a one-hot row.
+type indexed struct {
+	live, pool []uint8 // [·sites]
+	sweeps     potts.Sweeps
+
+	// V of the rows before the swaps of this scan, with the parameters of the current sweeper; nil if it is not known.
+	before []float64
+}
+
+// Indexed reports whether the chains keep the indices of their values on this backend, see [Chains.Indices].
+func (s Spec) Indexed(b *backend.Backend) bool {
+	_, pairwise := s.Network.(*models.Pairwise)
+	return pairwise && s.Space.Width() > 1 && s.Sampler.Conditional() && b.VectorSweeps() && b.Chains().Kind() != backend.CUDA
+}
+
+// Indices returns the values of the sites of some rows, [len(rows)·sites]; it needs [Spec.Indexed].
+func (c *Chains) Indices(rows []int32) []uint8 { return c.take(c.indexed.live, rows) }
+
+// ThetaChanged tells the chains that the parameters were changed in place. They notice themselves if the array is replaced.
+func (c *Chains) ThetaChanged() { c.sweeps = nil }
+
+// FreeTables drops the couplings as sweeps look them up, which the next scan makes again.
+func (c *Chains) FreeTables() {
+	if c.indexed != nil {
+		c.sweeps, c.indexed.sweeps = nil, potts.Sweeps{}
+	}
+}
+
+func (c *Chains) take(from []uint8, rows []int32) []uint8 {
+	sites := c.spec.Space.Sites
+	out := make([]uint8, 0, len(rows)*sites)
+	for _, row := range rows {
+		out = append(out, from[int(row)*sites:][:sites]...)
+	}
+	return out
+}
+
+// compact returns the indices of one-hot rows. Unlike [states.Space.Compact] it accepts rows of zeros, which fill unused places.
+func (c *Chains) compact(x []float32) []uint8 {
+	values := c.spec.Space.Values
+	out := make([]uint8, len(x)/values)
+	for i := range out {
+		out[i] = uint8(max(0, slices.Index(x[i*values:][:values], 1)))
+	}
+	return out
+}
+
+// expand is the inverse of compact; nil for no rows.
+func (c *Chains) expand(rows []uint8) []float32 {
+	if len(rows) == 0 {
+		return nil
+	}
+	out := make([]float32, len(rows)*c.spec.Space.Values)
+	c.spec.Space.Expand(rows, out)
+	return out
+}
+
+// startValues returns V of the rows with which a scan begins. Under fixed parameters, it is known for those that were only swapped.
+func (c *Chains) startValues(d Draw) ([]float64, error) {
+	x, s := c.indexed, c.spec
+	if x == nil || x.before == nil || c.sweeps == nil || c.sweepsOf != *c.theta || s.AnyRung || s.Incoming || s.Given || s.Mix || s.Pool > 0 {
+		return c.values()
+	}
+	v, err := c.valuesOf(x.live[:s.Drawn*s.Space.Sites])
+	for _, from := range d.Perm[s.Drawn:] {
+		v = append(v, x.before[from])
+	}
+	return v, err
+}
+
+// beginIndexed does on the host what the program of begin does.
+func (c *Chains) beginIndexed(scan uint64, d Draw) {
+	x, sites, dim := c.indexed, c.spec.Space.Sites, c.spec.dim()
+	if c.spec.Given {
+		x.live = c.compact(d.Starts)
+		return
+	}
+	if !c.spec.AnyRung {
+		x.live = c.take(append(x.live, c.compact(d.Incoming)...), d.Perm)
+	}
+	if c.spec.Pool > 0 {
+		x.pool = c.take(append(x.pool, x.live...), d.Source)
+		x.live = c.take(x.pool, d.Slots)
+	}
+	for row := range c.spec.rows() {
+		switch {
+		case row < c.spec.drawnRows():
+			uniform := rng.New(c.Seed, rng.Sweep, scan, c.firstRow()+uint32(row)).Float64 // such a row makes no sweep
+			copy(x.live[row*sites:], c.spec.Reference.(*models.Sites).Draw(uniform))
+		case c.spec.Mix && !(d.Keep[row] > 0):
+			copy(x.live[row*sites:], c.compact(d.Add[row*dim:][:dim]))
+		}
+	}
+	// With AnyRung, the sweep of a row at β = 0 is its draw from the reference.
+}
+
+// valuesOf returns V = −E − log q of rows.
+func (c *Chains) valuesOf(rows []uint8) ([]float64, error) {
+	m, err := c.model()
+	if err != nil {
+		return nil, err
+	}
+	v, logs, space := m.Energies(rows), logsOf(c.spec.Reference), c.spec.Space
+	for r := range v {
+		for i := 0; i < space.Sites && logs != nil; i++ {
+			v[r] += logs[i*space.Values+int(rows[r*space.Sites+i])]
+		}
+		v[r] = float64(float32(-v[r])) // as it travels between shards
+	}
+	return v, nil
+}
+
+// model returns the current parameters of a pairwise model with its base. The couplings are no copy.
+func (c *Chains) model() (m potts.Model, err error) {
+	err = tensors.ConstFlatData(*c.theta, func(theta []float32) { m = potts.New(c.spec.Space, theta).Plus(logsOf(c.spec.Base)) })
+	return m, err
+}
+
+// logsOf returns the Logs of independent sites; nil for any other distribution.
+func logsOf(q models.Density) []float64 {
+	if q, ok := q.(*models.Sites); ok {
+		return q.Logs
+	}
+	return nil
+}
+
+// sparse reports whether so few couplings are not 0 that lists of neighbours are faster than a table.
+func sparse(couplings []float32) bool {
+	const oneIn = 16
+	left := len(couplings) / oneIn
+	for _, w := range couplings {
+		if w != 0 {
+			if left--; left < 0 {
+				return false
+			}
+		}
+	}
+	return true
+}
