@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"math"
 
+	"gonum.org/v1/gonum/floats"
+
 	"github.com/kelvin-ebm/kelvin/pkg/states"
 )
 
@@ -107,7 +109,43 @@ func (c *Couplings) Strengths(skip int) [][]float64 {
 // Contacts returns scores for contacts between the columns of an alignment in the folded molecule, [sites][sites]; higher is more likely.
 // They are the strengths without the gap, value 0, with the average product correction (Ekeberg et al. 2013).
 func (c *Couplings) Contacts() [][]float64 {
-	f := c.Strengths(0)
+	return withoutAverageProduct(c.Strengths(0))
+}
+
+// ContactScores returns [Couplings.Contacts] for couplings [dim·dim] in any gauge, without a copy of them.
+func ContactScores(space states.Space, couplings []float32) ([][]float64, error) {
+	dim, width := space.Dim(), space.Width()
+	if len(couplings) != dim*dim || dim == 0 {
+		return nil, fmt.Errorf("diagnostics: contacts: %d couplings, want %d for %v", len(couplings), dim*dim, space)
+	}
+	q, out := space.Values, square(space.Sites)
+	block, first := square(q), q-width // a bit has no couplings for its 0
+	across, down := make([]float64, q), make([]float64, q)
+	for i := range out {
+		for j := i + 1; j < len(out); j++ {
+			clear(down)
+			for a := range width {
+				for b, w := range couplings[(i*width+a)*dim+j*width:][:width] {
+					block[first+a][first+b] = float64(w)
+				}
+				across[first+a] = floats.Sum(block[first+a]) / float64(q)
+				floats.AddScaled(down, 1/float64(q), block[first+a])
+			}
+			mean, squares := floats.Sum(down)/float64(q), 0.0
+			for a := 1; a < q; a++ {
+				for b := 1; b < q; b++ {
+					w := block[a][b] - across[a] - down[b] + mean
+					squares += w * w
+				}
+			}
+			out[i][j] = math.Sqrt(squares)
+			out[j][i] = out[i][j]
+		}
+	}
+	return withoutAverageProduct(out), nil
+}
+
+func withoutAverageProduct(f [][]float64) [][]float64 {
 	sums, total := make([]float64, len(f)), 0.0
 	for i, row := range f {
 		for _, v := range row {

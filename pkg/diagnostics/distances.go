@@ -64,23 +64,31 @@ func MMD2From(samples []float64, data Rows, o MMDOptions) (MMD, error) {
 	if data.N < 2 {
 		return fail(fmt.Errorf("data: %d rows, want at least 2", data.N))
 	}
-	x := subset(rowsOf(samples, dim), o.MaxRows, rng.New(o.Seed, rng.Evaluate, drawSamples, 0))
-	y := subset(data, o.MaxRows, rng.New(o.Seed, rng.Evaluate, drawData, 0))
+	x := subset(len(samples)/dim, o.MaxRows, rng.New(o.Seed, rng.Evaluate, drawSamples, 0))
+	y := subset(data.N, o.MaxRows, rng.New(o.Seed, rng.Evaluate, drawData, 0))
+	both := readPoints(len(y)+len(x), dim, func(out []float64, i int) {
+		if i < len(y) {
+			data.Read(out, y[i])
+		} else {
+			copy(out, samples[x[i-len(y)]*dim:])
+		}
+	})
 	h := o.Bandwidth
 	if h == 0 {
-		if h = medianDistance(y[:min(len(y), 1000)]); h == 0 {
+		if h = medianDistance(both, min(len(y), 1000)); h == 0 {
 			return fail(fmt.Errorf("all pairs of data rows coincide, want a bandwidth"))
 		}
 	}
 	m, n := float64(len(x)), float64(len(y))
 	out := MMD{Bandwidth: h, Rows: [2]int{len(x), len(y)}, Factors: [5]float64{0.25, 0.5, 1, 2, 4}}
+	kernel := both.kernel(h)
 	xx, xy := 0.0, 0.0
 	for i := range x {
 		for j := range i {
-			xx += 2 * kernel(x[i], x[j], h)
+			xx += 2 * kernel(len(y)+i, len(y)+j)
 		}
 		for j := range y {
-			xy += kernel(x[i], y[j], h)
+			xy += kernel(len(y)+i, j)
 		}
 	}
 	// The data's own kernel matrix, kept whole: its centred form gives the variance under equal distributions.
@@ -91,7 +99,7 @@ func MMD2From(samples []float64, data Rows, o MMDOptions) (MMD, error) {
 		gram[i*len(y)+i] = 1
 		means[i] += 1 / n
 		for j := range i {
-			k := kernel(y[i], y[j], h)
+			k := kernel(i, j)
 			gram[i*len(y)+j] = k
 			means[i] += k / n
 			means[j] += k / n
@@ -112,12 +120,8 @@ func MMD2From(samples []float64, data Rows, o MMDOptions) (MMD, error) {
 	return out, nil
 }
 
-// kernel is the mean of the five Gaussians. Each is the fourth power of the next wider one.
-func kernel(a, b []float64, h float64) float64 {
-	d2 := 0.0
-	for i, v := range a {
-		d2 += (v - b[i]) * (v - b[i])
-	}
+// gaussians is the mean of the five Gaussians at a squared distance. Each is the fourth power of the next wider one.
+func gaussians(d2, h float64) float64 {
 	k := math.Exp(-d2 / (32 * h * h))
 	sum := k
 	for range 4 {
@@ -128,30 +132,25 @@ func kernel(a, b []float64, h float64) float64 {
 	return sum / 5
 }
 
-// subset is at most n rows, chosen by the stream.
-func subset(rows Rows, n int, s *rng.Stream) [][]float64 {
-	order := make([]int, rows.N)
+// subset returns the indices of at most n of the rows, chosen by the stream.
+func subset(rows, n int, s *rng.Stream) []int {
+	if rows > n {
+		return s.Perm(rows)[:n]
+	}
+	order := make([]int, rows)
 	for i := range order {
 		order[i] = i
 	}
-	if rows.N > n {
-		order = s.Perm(rows.N)[:n]
-	}
-	out := make([][]float64, len(order))
-	for i, j := range order {
-		out[i] = make([]float64, rows.Dim)
-		rows.Read(out[i], j)
-	}
-	return out
+	return order
 }
 
-// medianDistance returns the median distance between rows. If most are 0, as for states with few values, it is the median of the others, or
+// medianDistance returns the median distance between the first n rows. If most are 0, as for states with few values, it is the median of the others, or
 // 0 if there are none.
-func medianDistance(rows [][]float64) float64 {
-	d := make([]float64, 0, len(rows)*(len(rows)-1)/2)
-	for i := range rows {
+func medianDistance(rows points, n int) float64 {
+	d := make([]float64, 0, n*(n-1)/2)
+	for i := range n {
 		for j := range i {
-			d = append(d, floats.Distance(rows[i], rows[j], 2))
+			d = append(d, rows.distance(i, j))
 		}
 	}
 	sortFloats(d)

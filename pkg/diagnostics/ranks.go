@@ -2,6 +2,7 @@ package diagnostics
 
 import (
 	"cmp"
+	"math"
 	"slices"
 
 	"gonum.org/v1/gonum/mathext"
@@ -82,4 +83,30 @@ func folded(sorted []draw) []draw {
 		}
 	}
 	return out
+}
+
+// Spearman is the rank correlation of two lists of finite numbers, in which equal numbers share the mean of their ranks. It is NaN if the
+// lengths differ, or if one list does not vary.
+func Spearman(x, y []float64) float64 {
+	if len(x) != len(y) {
+		return math.NaN()
+	}
+	ranks := func(v []float64) []float64 {
+		order, out := sorted([][]float64{v}), make([]float64, len(v))
+		for from, to := 0, 1; from < len(v); from, to = to, to+1 {
+			for to < len(v) && order[to].v == order[from].v {
+				to++
+			}
+			for _, d := range order[from:to] {
+				out[d.at] = float64(from + to - len(v)) // twice the distance from the middle rank
+			}
+		}
+		return out
+	}
+	var sums pearson
+	others := ranks(y)
+	for i, rank := range ranks(x) {
+		sums.add(rank, others[i])
+	}
+	return sums.coefficient()
 }

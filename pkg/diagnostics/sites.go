@@ -1,6 +1,8 @@
 package diagnostics
 
 import (
+	"cmp"
+	"encoding/binary"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -9,6 +11,8 @@ import (
 	"runtime"
 	"slices"
 	"sync"
+
+	"gonum.org/v1/gonum/floats"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
@@ -29,29 +33,24 @@ const mostPaired = 12_000
 // CountPairs counts rows [n·sites]; weights [n] are the weights of the rows; nil: all equal. It takes time n·sites², on all
 // cores, and about a fiftieth of it for bits without weights.
 func CountPairs(space states.Space, rows []uint8, weights []float64) (*Pairs, error) {
-	total, err := weigh(space, rows, weights)
+	s, err := NewSiteRows(space, rows, weights)
 	if err != nil {
-		return nil, fmt.Errorf("diagnostics: pairs of sites: %w", err)
+		return nil, err
 	}
-	n, sites, values := len(rows)/space.Sites, space.Sites, space.Values
+	sites, values := space.Sites, space.Values
 	if sites*values > mostPaired {
-		return nil, fmt.Errorf("diagnostics: pairs of sites: %v are %d numbers, want at most %d: no pair correlations", space, sites*values, mostPaired)
+		return nil, tooManyPairs(space)
 	}
-	p := &Pairs{space, make([]float64, sites*values), make([][]float64, sites*values)}
+	p := &Pairs{space, s.one, make([][]float64, sites*values)}
 	for k := range p.Two {
 		p.Two[k] = make([]float64, sites*values)
-	}
-	count := func(site int) { p.addRows(site, rows, weights, total) }
-	if weights == nil && values <= fewValues {
-		sets := rowSets(space, rows)
-		count = func(site int) { p.intersect(site, sets, n) }
 	}
 	next := make(chan int)
 	var wait sync.WaitGroup
 	for range runtime.GOMAXPROCS(0) { // each site belongs to one goroutine, so that the order of the sums is fixed
 		wait.Go(func() {
 			for i := range next {
-				count(i)
+				s.count(i, p.Two[i*values:][:values])
 			}
 		})
 	}
@@ -63,18 +62,8 @@ func CountPairs(space states.Space, rows []uint8, weights []float64) (*Pairs, er
 	return p, nil
 }
 
-// addRows counts site i and its pairs with later sites, row by row.
-func (p *Pairs) addRows(i int, rows []uint8, weights []float64, total float64) {
-	sites, values := p.Space.Sites, p.Space.Values
-	for row := range len(rows) / sites {
-		state, w := rows[row*sites:(row+1)*sites], weightOf(weights, row)/total
-		k := i*values + int(state[i])
-		p.One[k] += w
-		two := p.Two[k]
-		for j := i + 1; j < sites; j++ {
-			two[j*values+int(state[j])] += w
-		}
-	}
+func tooManyPairs(space states.Space) error {
+	return fmt.Errorf("diagnostics: pairs of sites: %v are %d numbers, want at most %d: no pair correlations", space, space.Sites*space.Values, mostPaired)
 }
 
 // fewValues is the largest number of values at a site for which intersecting sets of 64 rows a word is faster than going through the rows.
@@ -93,17 +82,6 @@ func rowSets(space states.Space, rows []uint8) [][]uint64 {
 		sets[site*space.Values+int(v)][row/64] |= 1 << (row % 64)
 	}
 	return sets
-}
-
-// intersect counts site i and its pairs with later sites by the sets of all n rows.
-func (p *Pairs) intersect(i int, sets [][]uint64, n int) {
-	values := p.Space.Values
-	for k := i * values; k < (i+1)*values; k++ {
-		p.One[k] = float64(common(sets[k], sets[k])) / float64(n)
-		for l := (i + 1) * values; l < len(sets); l++ {
-			p.Two[k][l] = float64(common(sets[k], sets[l])) / float64(n)
-		}
-	}
 }
 
 // common returns the number of rows in both of two sets.
@@ -186,12 +164,6 @@ func (p *Pairs) Agree(model *Pairs) (Agreement, error) {
 	if !p.Space.Equal(model.Space) {
 		return Agreement{}, fmt.Errorf("diagnostics: pairs of %v and of %v, want the same states", p.Space, model.Space)
 	}
-	var out Agreement
-	for k, f := range p.One {
-		d := math.Abs(f - model.One[k])
-		out.OneMax, out.OneRMS = max(out.OneMax, d), out.OneRMS+d*d
-	}
-	out.OneRMS = math.Sqrt(out.OneRMS / float64(len(p.One)))
 	var sums pearson
 	values := p.Space.Values
 	for k := range p.One {
@@ -199,8 +171,18 @@ func (p *Pairs) Agree(model *Pairs) (Agreement, error) {
 			sums.add(p.correlation(k, l), model.correlation(k, l))
 		}
 	}
+	return newAgreement(p.One, model.One, sums), nil
+}
+
+// newAgreement compares the frequencies of single sites, and adds the results of the correlations.
+func newAgreement(data, model []float64, sums pearson) (out Agreement) {
+	for k, f := range data {
+		d := math.Abs(f - model[k])
+		out.OneMax, out.OneRMS = max(out.OneMax, d), out.OneRMS+d*d
+	}
+	out.OneRMS = math.Sqrt(out.OneRMS / float64(len(data)))
 	out.Pearson, out.Slope = sums.coefficient(), sums.covariance()/(sums.xx-sums.x*sums.x/sums.n)
-	return out, nil
+	return out
 }
 
 const (
@@ -213,27 +195,28 @@ const (
 // weights of the rows in the first set; nil: all equal. If there are many triples, some are chosen at random. It is NaN for fewer than
 // three sites, and if nothing varies.
 func TriplesAgreement(space states.Space, data []uint8, weights []float64, model []uint8, seed uint64) (float64, error) {
-	of, err := CountPairs(space, data, weights)
-	if err != nil {
-		return 0, err
+	_, ofData := weigh(space, data, weights)
+	_, ofModel := weigh(space, model, nil)
+	if err := cmp.Or(ofData, ofModel); err != nil {
+		return 0, fmt.Errorf("diagnostics: triples of sites: %w", err)
 	}
-	with, err := CountPairs(space, model, nil)
-	if err != nil {
-		return 0, err
-	}
-	return of.AgreeOnTriples(with, data, weights, model, seed), nil
+	return agreeOnTriples(space, data, weights, model, seed), nil
 }
 
 // AgreeOnTriples is [TriplesAgreement] for rows whose pairs are counted already: p has those of data, and with those of model.
 func (p *Pairs) AgreeOnTriples(with *Pairs, data []uint8, weights []float64, model []uint8, seed uint64) float64 {
-	space := p.Space
+	return agreeOnTriples(p.Space, data, weights, model, seed)
+}
+
+func agreeOnTriples(space states.Space, data []uint8, weights []float64, model []uint8, seed uint64) float64 {
+	const perCorrelation = 10 // its work, in counts of a row
 	cube := space.Values * space.Values * space.Values
-	work := float64(len(data)+len(model))/float64(space.Sites) + float64(cube)
+	work := float64(len(data)+len(model))/float64(space.Sites) + perCorrelation*float64(cube)
 	a, b := make([]float64, cube), make([]float64, cube)
 	var sums pearson
 	for _, sites := range triples(space.Sites, min(mostTriples, max(1, int(mostWork/work))), seed) {
-		p.triple(sites, data, weights, a)
-		with.triple(sites, model, nil, b)
+		triple(space, sites, data, weights, a)
+		triple(space, sites, model, nil, b)
 		for i := range a {
 			sums.add(a[i], b[i])
 		}
@@ -263,20 +246,32 @@ func triples(sites, most int, seed uint64) (out [][3]int) {
 	return out
 }
 
-// triple writes the correlations of three sites i < j < k in the rows that p counts into out, [values³].
-func (p *Pairs) triple(sites [3]int, rows []uint8, weights, out []float64) {
+// triple writes the correlations of three sites in rows into out, [values³].
+func triple(space states.Space, sites [3]int, rows []uint8, weights, out []float64) {
 	clear(out)
-	q, n := p.Space.Values, len(rows)/p.Space.Sites
-	total := 0.0
-	for row := range n {
-		state, w := rows[row*p.Space.Sites:(row+1)*p.Space.Sites], weightOf(weights, row)
+	q, total := space.Values, 0.0
+	for row := range len(rows) / space.Sites {
+		state, w := rows[row*space.Sites:(row+1)*space.Sites], weightOf(weights, row)
 		out[(int(state[sites[0]])*q+int(state[sites[1]]))*q+int(state[sites[2]])] += w
 		total += w
 	}
-	for at := range out {
-		i, j, k := sites[0]*q+at/(q*q), sites[1]*q+at/q%q, sites[2]*q+at%q
-		fi, fj, fk := p.One[i], p.One[j], p.One[k]
-		out[at] = out[at]/total - fi*p.Two[j][k] - fj*p.Two[i][k] - fk*p.Two[i][j] + 2*fi*fj*fk
+	floats.Scale(1/total, out)
+	fi, fj, fk := make([]float64, q), make([]float64, q), make([]float64, q)
+	fij, fik, fjk := make([]float64, q*q), make([]float64, q*q), make([]float64, q*q)
+	for ab := range fij {
+		a, b, line := ab/q, ab%q, out[ab*q:][:q]
+		fij[ab] = floats.Sum(line)
+		fi[a] += fij[ab]
+		fj[b] += fij[ab]
+		floats.Add(fk, line)
+		floats.Add(fik[a*q:][:q], line)
+		floats.Add(fjk[b*q:][:q], line)
+	}
+	for ab := range fij {
+		a, b := ab/q, ab%q
+		for c := range q {
+			out[ab*q+c] += (2*fi[a]*fj[b]-fij[ab])*fk[c] - fi[a]*fjk[b*q+c] - fj[b]*fik[a*q+c]
+		}
 	}
 }
 
@@ -284,7 +279,12 @@ func (p *Pairs) triple(sites [3]int, rows []uint8, weights, out []float64) {
 type pearson struct{ n, x, y, xx, xy, yy float64 }
 
 func (s *pearson) add(x, y float64) {
-	*s = pearson{s.n + 1, s.x + x, s.y + y, s.xx + x*x, s.xy + x*y, s.yy + y*y}
+	s.n++
+	s.x += x
+	s.y += y
+	s.xx += x * x
+	s.xy += x * y
+	s.yy += y * y
 }
 
 // coefficient returns the correlation coefficient; NaN if one of the two does not vary.
@@ -325,13 +325,7 @@ func Diversify(space states.Space, data []uint8, weights []float64, samples []ui
 	for i := range distances {
 		state, nearest := samples[i*m/out.Compared*sites:], sites
 		for row := 0; row < len(data) && nearest > 0; row += sites {
-			different := 0
-			for j, v := range data[row : row+sites] {
-				if v != state[j] {
-					different++
-				}
-			}
-			nearest = min(nearest, different)
+			nearest = min(nearest, hamming(data[row:row+sites], state, nearest))
 		}
 		if nearest == 0 {
 			copies++
@@ -341,6 +335,21 @@ func Diversify(space states.Space, data []uint8, weights []float64, samples []ui
 	slices.Sort(distances)
 	out.Nearest, out.Copies = distances[len(distances)/2], float64(copies)/float64(out.Compared)
 	return out, nil
+}
+
+// hamming counts the bytes of a that differ from those of b, eight at a time. It may stop once it has found enough.
+func hamming(a, b []uint8, enough int) (n int) {
+	const low = 0x7f7f7f7f7f7f7f7f
+	for ; len(a) >= 8; a, b = a[8:], b[8:] {
+		x := binary.LittleEndian.Uint64(a) ^ binary.LittleEndian.Uint64(b)
+		n += bits.OnesCount64((x&low + low | x) &^ low) // the high bit of each byte that is not 0
+	}
+	for j := 0; j < len(a) && n < enough; j++ {
+		if a[j] != b[j] {
+			n++
+		}
+	}
+	return n
 }
 
 // CountSites are the frequencies of the values of each site in rows [n·sites], [sites·values]; weights [n] may be nil.
