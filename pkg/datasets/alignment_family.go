@@ -27,6 +27,7 @@ func fastaParams() []Param {
 	return []Param{
 		{Key: "path", Doc: "the file; a relative path starts at the folder of the experiment file", Want: "a file name", Required: true, File: true},
 		{Key: "alphabet", Default: "auto", Doc: "the values of a column, the gap first; auto: the smallest that fits; T is read as U under rna, U as T under dna", Want: "auto, rna, dna, protein, or the letters"},
+		{Key: "reference", Doc: "the name of the sequence whose residues number columns, contacts and mutants; a range as in WT/101-120 gives the first number; left out, the first sequence if it has no gaps", Want: "a name"},
 		{Key: "unknown", Default: "gap", Doc: "what a letter outside of the alphabet does: counts as a gap, drops its sequence, or is an error", Want: "gap, drop or error", valid: words("gap", "drop", "error")},
 		{Key: "max_gaps", Default: 1.0, Doc: "sequences with a larger share of gaps are left out", Want: "a share from 0 to 1", valid: share},
 		{Key: "duplicates", Default: "drop", Doc: "whether a sequence that is in the file already is left out", Want: "drop or keep", valid: words("drop", "keep")},
@@ -40,23 +41,29 @@ func fastaParams() []Param {
 }
 
 // readAlignment reads a family as a table of one byte for each column.
-func readAlignment(cfg Config, path string, view View) (*table, error) {
-	f, _, err := openFile("fasta", path)
-	if err != nil {
-		return nil, err
+func readAlignment(cfg Config, path string, view View) (_ *table, err error) {
+	from := view.records
+	if from == nil {
+		from = &records{}
+		if from.names, from.sequences, err = readRecords(path); err != nil {
+			return nil, err
+		}
 	}
-	defer f.Close()
-	names, sequences, err := alignedRecords(f)
-	if err != nil {
-		return nil, plain(path, err)
+	o := fastaOptions{alphabet: cfg.Alphabet, unknown: cfg.Unknown, maxGaps: cfg.MaxGaps, duplicates: cfg.Duplicates == "keep", every: view.scored,
+		reference: cfg.Reference, earlier: view.Untyped}
+	if view.like != nil && view.like.Letters != "" {
+		o.like = view.like
 	}
-	a, err := readAligned(names, sequences, fastaOptions{alphabet: cfg.Alphabet, unknown: cfg.Unknown, maxGaps: cfg.MaxGaps, duplicates: cfg.Duplicates == "keep", every: view.scored})
+	a, err := readAligned(from.names, from.sequences, o)
 	if err != nil {
 		return nil, plain(path, err)
 	}
 	stored := hostmem.New(len(a.rows))
 	copy(stored.Bytes, a.rows)
-	t := &table{array: bytesArray(stored, []int{len(a.names), a.sites}), space: a.space(), letters: a.letters, notes: a.notes, names: a.names, unfit: a.unfit}
+	t := &table{array: bytesArray(stored, []int{len(a.names), a.sites}), space: a.space(), letters: a.letters, layout: a.layout, notes: a.notes, names: a.names, unfit: a.unfit}
+	for row, why := range from.unfit {
+		t.spoil(row, why)
+	}
 	if cfg.RowWeights != "" {
 		t.weights, err = a.weightsOf(Locate(cfg.RowWeights, filepath.Dir(path)))
 	}

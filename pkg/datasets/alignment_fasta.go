@@ -2,12 +2,14 @@ package datasets
 
 import (
 	"bufio"
+	"bytes"
 	"errors"
 	"fmt"
 	"io"
 	"slices"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/data/residues"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
 )
 
@@ -24,7 +26,8 @@ type alignment struct {
 	from    []int    // index of each row's sequence in the file, [n]
 	notes   []string // what was left out or replaced while reading
 
-	unfit map[int]string // with fastaOptions.every: why a sequence cannot be scored, by its number from 0
+	layout residues.Layout
+	unfit  map[int]string // with fastaOptions.every: why a sequence cannot be scored, by its number from 0
 }
 
 // space is the set of states.
@@ -38,6 +41,9 @@ type fastaOptions struct {
 	maxGaps    *float64 // rows with a larger share of gaps are left out; nil: no limit
 	duplicates bool     // keep sequences that are in the file already
 	every      bool     // keep all sequences, whatever the options above say; a sequence with a letter that these would drop or refuse is unfit
+	reference  string   // the name of the sequence that numbers the columns; "" for the default
+	like       *About   // the training rows, whose columns the sequences must have; nil if the file decides
+	earlier    bool     // ignore what annotations say, see [View.Untyped]
 }
 
 // readFASTA reads aligned sequences in FASTA format: a line that begins with > names a sequence, and the lines after it have its letters.
@@ -49,16 +55,26 @@ func readFASTA(r io.Reader, o fastaOptions) (*alignment, error) {
 	return readAligned(names, sequences, o)
 }
 
-// readAligned encodes a family of aligned sequences. It writes gaps as - and leaves out insertions between the columns, and changes its
-// arguments in doing so.
+// readAligned encodes a family of aligned sequences. It writes gaps as - and leaves out insertions between the columns.
 func readAligned(names, sequences []string, o fastaOptions) (*alignment, error) {
 	out := &alignment{}
+	names, sequences, mask := out.takeAnnotations(names, sequences, o)
+	if len(names) == 0 {
+		return nil, errOnlyAnnotations
+	}
 	letters := ownLetters(o.alphabet)
 	if !strings.Contains(letters, "*") {
 		endStars(sequences)
 	}
 	if !hasLower(letters) {
-		out.notes = leaveOutInsertions(sequences)
+		if !allOfLength(sequences, len(mask)) {
+			mask = ""
+		}
+		if err := out.keepColumns(names, sequences, mask, o); err != nil {
+			return nil, err
+		}
+	} else if o.reference != "" {
+		return nil, fmt.Errorf("reference: %q needs an alphabet in upper case, leave it out", o.reference)
 	}
 	for i, s := range sequences {
 		sequences[i] = strings.Map(func(c rune) rune {
@@ -204,15 +220,7 @@ func pickAlphabet(option string, sequences []string) (string, error) {
 func (a *alignment) add(names, sequences []string, o fastaOptions) error {
 	var values [256]int
 	for i := range values {
-		values[i] = -1
-	}
-	for i, c := range []byte(a.letters) {
-		values[c] = i
-	}
-	for _, twin := range []string{"TU", "UT"} { // thymine and uracil stand for each other
-		if values[twin[0]] < 0 && len(a.letters) == 5 {
-			values[twin[0]] = values[twin[1]]
-		}
+		values[i] = residues.Value(a.letters, byte(i))
 	}
 	a.read = len(names)
 	seen := map[string]bool{}
@@ -225,11 +233,8 @@ sequences:
 			v := values[c]
 			if v < 0 {
 				switch {
-				case o.every && (o.unknown == "error" || o.unknown == "drop"):
-					if a.unfit == nil {
-						a.unfit = map[int]string{}
-					}
-					a.unfit[i] = fmt.Sprintf("column %d is %q, want one of %s", j+1, c, a.letters)
+				case o.every && (o.unknown == "error" || o.unknown == "drop" || a.unfit[i] != ""):
+					a.spoil(i, fmt.Errorf("column %d is %q, want one of %s", j+1, c, a.letters))
 					row[j] = 0
 					continue
 				case o.unknown == "error":
@@ -286,15 +291,15 @@ const (
 	dash // a gap in a column; some programs write gaps in insertions as dots
 )
 
-// leaveOutInsertions removes insertions, which single sequences have between the columns of an alignment, and returns notes about it.
+// leaveOutInsertions removes insertions, which single sequences have between the columns of an alignment, and returns their mask and notes.
 // Insertions are in lower case, but so are repeats that programs masked. The columns show the difference: where one sequence has a masked
 // letter, others have upper case.
 //
 //   - If the sequences have one length, every column is there. Columns with only lower-case letters and gaps are insertions (Pfam, a2m).
 //   - If the lengths differ, the other sequences have no gaps where one has an insertion (a3m).
-func leaveOutInsertions(sequences []string) (notes []string) {
+func leaveOutInsertions(sequences []string) (mask string, notes []string) {
 	if !slices.ContainsFunc(sequences, hasLower) {
-		return nil
+		return "", nil
 	}
 	toUpper := func() {
 		for i, s := range sequences {
@@ -303,7 +308,7 @@ func leaveOutInsertions(sequences []string) (notes []string) {
 	}
 	if !slices.ContainsFunc(sequences, hasUpper) {
 		toUpper()
-		return []string{"all letters are lower case and were read as upper case"}
+		return "", []string{"all letters are lower case and were read as upper case"}
 	}
 	width := len(sequences[0])
 	if slices.ContainsFunc(sequences, func(s string) bool { return len(s) != width }) {
@@ -315,7 +320,7 @@ func leaveOutInsertions(sequences []string) (notes []string) {
 				return c
 			}, s)
 		}
-		return []string{"lower-case letters and dots are insertions and were left out"}
+		return "", []string{"lower-case letters and dots are insertions and were left out"}
 	}
 	columns := make([]letterCases, width)
 	for _, s := range sequences {
@@ -332,23 +337,24 @@ func leaveOutInsertions(sequences []string) (notes []string) {
 	}
 	if slices.ContainsFunc(columns, func(c letterCases) bool { return c&upperCase != 0 && c&lowerCase != 0 }) {
 		toUpper()
-		return []string{"lower-case letters are in the same column as upper-case ones, as masked ones do, and were read as upper case"}
+		return "", []string{"lower-case letters are in the same column as upper-case ones, as masked ones do, and were read as upper case"}
 	}
-	inserted := 0
-	for _, c := range columns {
+	inserted, marks := 0, bytes.Repeat([]byte("x"), width)
+	for j, c := range columns {
 		if c&upperCase == 0 && c != dash {
 			inserted++
+			marks[j] = '.'
 		}
 	}
 	kept := make([]byte, 0, width)
 	for i, s := range sequences {
 		kept = kept[:0]
-		for j, c := range columns {
-			if c&upperCase != 0 || c == dash {
+		for j, c := range marks {
+			if c == 'x' {
 				kept = append(kept, s[j])
 			}
 		}
 		sequences[i] = string(kept)
 	}
-	return []string{fmt.Sprintf("insertions were left out: %d of %d columns, which have lower-case letters alone", inserted, width)}
+	return string(marks), []string{fmt.Sprintf("insertions were left out: %d of %d columns, which have lower-case letters alone", inserted, width)}
 }

@@ -12,7 +12,7 @@ import (
 	"strings"
 )
 
-// Aligned sequences are read from four formats: FASTA, Stockholm (used by Pfam, Rfam and HMMER), Clustal and PHYLIP. Each reader returns
+// Aligned sequences are read from FASTA, Stockholm (used by Pfam, Rfam and HMMER), Clustal, PHYLIP and plain lines. Each reader returns
 // names and rows of letters; readAligned then interprets the letters in the same way for all formats.
 
 // alignedFormat is a file format for aligned sequences.
@@ -29,6 +29,7 @@ func alignedFormats() []alignedFormat {
 		{"Stockholm", func(lines []string) bool { return strings.HasPrefix(lines[0], "# STOCKHOLM") }, stockholmRecords},
 		{"Clustal", func(lines []string) bool { return isClustal(lines[0]) }, clustalRecords},
 		{"PHYLIP", isPHYLIP, phylipRecords},
+		{"lines", isPlainAlignment, plainRecords},
 	}
 }
 
@@ -186,6 +187,7 @@ func eachLine(r io.Reader, take func(number int, line string) error) error {
 // stockholmRecords reads the format of Pfam and Rfam: lines with a name and letters, annotations that begin with #, and // at the end.
 func stockholmRecords(r io.Reader) (names, sequences []string, err error) {
 	var b blocks
+	var consensus strings.Builder
 	ended := false
 	err = eachLine(r, func(_ int, line string) error {
 		switch fields := strings.Fields(line); {
@@ -199,6 +201,9 @@ func stockholmRecords(r io.Reader) (names, sequences []string, err error) {
 		case line == "//":
 			ended = true
 			return nil
+		case len(fields) == 3 && fields[0]+" "+fields[1] == consensusRecord:
+			consensus.WriteString(fields[2])
+			return nil
 		case line[0] == '#':
 			return nil
 		case len(fields) != 2:
@@ -209,6 +214,9 @@ func stockholmRecords(r io.Reader) (names, sequences []string, err error) {
 	})
 	if err == nil && len(b.names) == 0 {
 		err = errors.New("an alignment in Stockholm format without sequences")
+	}
+	if consensus.Len() > 0 {
+		return append(b.names, consensusRecord), append(b.sequences(), consensus.String()), err
 	}
 	return b.names, b.sequences(), err
 }
@@ -341,4 +349,25 @@ func phylipInTurn(lines []string, n, columns int, cut func(string) (string, stri
 		names, sequences = append(names, name), append(sequences, sequence.String())
 	}
 	return names, sequences, len(names) == n && len(lines) == 0
+}
+
+// isPlainAlignment reports whether a text begins with two lines of capitals and gaps of one length, too long for a table of words.
+func isPlainAlignment(lines []string) bool {
+	const fewestColumns = 10
+	return len(lines) == 2 && len(lines[0]) >= fewestColumns && len(lines[0]) == len(lines[1]) && hasUpper(lines[0]) &&
+		!strings.ContainsFunc(lines[0]+lines[1], func(c rune) bool { return (c < 'A' || c > 'Z') && c != '-' && c != '.' })
+}
+
+// plainRecords reads the format of PSICOV and CCMpred, a sequence on each line. Their names are their numbers.
+func plainRecords(r io.Reader) (names, sequences []string, err error) {
+	err = eachLine(r, func(_ int, line string) error {
+		if line = strings.TrimSpace(line); !isRemark(line) {
+			names, sequences = append(names, strconv.Itoa(len(names)+1)), append(sequences, line)
+		}
+		return nil
+	})
+	if err == nil && len(names) == 0 {
+		err = errors.New("no sequences, want one on each line")
+	}
+	return names, sequences, err
 }

@@ -77,7 +77,8 @@ type Config struct {
 	Level    *float64 `yaml:"level,omitempty"`
 	Values   *int     `yaml:"values,omitempty"`
 
-	Alphabet   string   `yaml:"alphabet,omitempty"` // for dataset fasta
+	Alphabet   string   `yaml:"alphabet,omitempty"`                    // for dataset fasta
+	Reference  string   `yaml:"reference,omitempty" json:",omitempty"` // the hash of the settings of other experiments stays
 	Unknown    string   `yaml:"unknown,omitempty"`
 	MaxGaps    *float64 `yaml:"max_gaps,omitempty"`
 	Duplicates string   `yaml:"duplicates,omitempty"`

@@ -28,6 +28,7 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/filecells"
+	"github.com/kelvin-ebm/kelvin/internal/data/residues"
 	"github.com/kelvin-ebm/kelvin/internal/data/tables"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
@@ -54,6 +55,8 @@ type Dataset struct {
 
 	// Letters are the letters of aligned sequences in the order of their values, the gap first. "" for other data.
 	Letters string
+	// Layout relates the columns of aligned sequences to their file and to the residues of a reference.
+	Layout residues.Layout
 
 	// Columns are the names of a table's columns, one for each number of a row. Nil if the numbers have no names.
 	Columns []string

@@ -7,10 +7,12 @@ import (
 	"slices"
 	"strconv"
 
+	"gonum.org/v1/gonum/floats"
+
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
+	"github.com/kelvin-ebm/kelvin/internal/data/residues"
 	"github.com/kelvin-ebm/kelvin/internal/data/tables"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
-	"gonum.org/v1/gonum/floats"
 )
 
 // Description summarises data that were read or drawn. It is the JSON of `coordinator data show`. Lists without entries are empty, not nil.
@@ -30,6 +32,8 @@ type Description struct {
 	// Recorded says for each number in a row of a table how it was recorded, in a few words or "": its step, bounds and point masses, or
 	// that it is a rare category. The default model of tables keeps these.
 	Recorded []string `json:"recorded"`
+	// Alignment describes each column of aligned sequences; it is left out for other data.
+	Alignment []ColumnSummary `json:"alignment,omitempty"`
 
 	Classes []string `json:"classes"` // names of the labels, or their numbers if they have no names
 	Counts  []int    `json:"counts"`  // rows of each class
@@ -103,7 +107,7 @@ func (d *Dataset) Describe() *Description {
 	out := &Description{
 		Name: d.Name, Rows: d.N(), Shape: slices.Clone(d.Shape), Columns: append([]string{}, d.numberNames()...), Notes: append([]string{}, d.Notes...),
 		Mean: make([]float64, d.Dim), Std: make([]float64, d.Dim), Least: make([]float64, d.Dim), Largest: make([]float64, d.Dim),
-		Recorded: d.recorded(), Classes: []string{}, Counts: []int{},
+		Recorded: d.recorded(), Alignment: d.summariseColumns(), Classes: []string{}, Counts: []int{},
 	}
 	if channels, height, width, ok := d.Image(); ok {
 		out.Shape = []int{channels, height, width}
@@ -294,14 +298,15 @@ type About struct {
 	Dim      int    `json:"dim"`       // numbers in a row
 	Shape    []int  `json:"shape"`     // of a row
 
-	Image        []int        `json:"image,omitempty"`         // [channels, height, width] if a row is an image
-	ChannelsLast bool         `json:"channels_last,omitempty"` // the image has its channels last
-	Columns      []string     `json:"columns,omitempty"`
-	ClassNames   []string     `json:"class_names,omitempty"`
-	ValueNames   [][]string   `json:"value_names,omitempty"`
-	Categories   []Category   `json:"categories,omitempty"`
-	Letters      string       `json:"letters,omitempty"`
-	Space        states.Space `json:"space,omitzero"`
+	Image        []int           `json:"image,omitempty"`         // [channels, height, width] if a row is an image
+	ChannelsLast bool            `json:"channels_last,omitempty"` // the image has its channels last
+	Columns      []string        `json:"columns,omitempty"`
+	ClassNames   []string        `json:"class_names,omitempty"`
+	ValueNames   [][]string      `json:"value_names,omitempty"`
+	Categories   []Category      `json:"categories,omitempty"`
+	Letters      string          `json:"letters,omitempty"`
+	Layout       residues.Layout `json:"layout,omitzero"`
+	Space        states.Space    `json:"space,omitzero"`
 
 	// Checksum identifies the rows, see [Checksum]; "" for a toy distribution, which the experiment already describes.
 	Checksum string `json:"checksum,omitempty"`
@@ -314,12 +319,12 @@ func AboutOf(d, test *Dataset) About {
 		held = test.N()
 	}
 	return About{Name: d.Name, Rows: d.N(), TestRows: held, Dim: d.Dim, Shape: d.Shape, Image: d.image, ChannelsLast: d.last,
-		Columns: d.Columns, ClassNames: d.ClassNames, ValueNames: d.ValueNames, Categories: d.Categories, Letters: d.Letters, Space: d.Space}
+		Columns: d.Columns, ClassNames: d.ClassNames, ValueNames: d.ValueNames, Categories: d.Categories, Letters: d.Letters, Layout: d.Layout, Space: d.Space}
 }
 
 // Empty returns a dataset like the one described, without rows and with the given scaling.
 func (a About) Empty(to Affine) *Dataset {
-	return &Dataset{Name: a.Name, Dim: a.Dim, Shape: a.Shape, Affine: to, ClassNames: a.ClassNames, ValueNames: a.ValueNames, Categories: a.Categories, Letters: a.Letters,
+	return &Dataset{Name: a.Name, Dim: a.Dim, Shape: a.Shape, Affine: to, ClassNames: a.ClassNames, ValueNames: a.ValueNames, Categories: a.Categories, Letters: a.Letters, Layout: a.Layout,
 		Columns: a.Columns, Space: a.Space, image: a.Image, last: a.ChannelsLast}
 }
 

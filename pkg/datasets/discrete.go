@@ -182,6 +182,13 @@ func (d *Dataset) States() []uint8 {
 	row, wide := make([]float64, d.Dim), make([]float32, d.Dim)
 	out := make([]uint8, 0, d.N()*d.Space.Sites)
 	for i := range d.N() {
+		if s := d.source; s != nil && s.space.Discrete() {
+			s.numbers.read(row[:s.space.Sites], s.rows[i]*s.space.Sites)
+			for _, v := range row[:s.space.Sites] {
+				out = append(out, uint8(v))
+			}
+			continue
+		}
 		d.ReadRow(row, i)
 		for j, v := range row {
 			wide[j] = float32(v)
@@ -199,13 +206,14 @@ func (d *Dataset) States() []uint8 {
 func (s *source) readStates(out []float64, i, column int) {
 	row, width := make([]float64, s.space.Sites), s.space.Width()
 	s.numbers.read(row, s.rows[i]*s.space.Sites)
-	for k := range out {
-		value := row[(column+k)/width]
-		if width > 1 && int(value) != (column+k)%width {
-			value = 0
-		} else if width > 1 {
-			value = 1
+	if width == 1 {
+		copy(out, row[column:])
+		return
+	}
+	clear(out)
+	for site, value := range row {
+		if k := site*width + int(value) - column; k >= 0 && k < len(out) {
+			out[k] = 1
 		}
-		out[k] = value
 	}
 }

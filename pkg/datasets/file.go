@@ -14,6 +14,7 @@ import (
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/filecells"
+	"github.com/kelvin-ebm/kelvin/internal/data/residues"
 	"github.com/kelvin-ebm/kelvin/internal/data/shards"
 	"github.com/kelvin-ebm/kelvin/internal/data/tables"
 	"github.com/kelvin-ebm/kelvin/internal/support/mapped"
@@ -38,13 +39,14 @@ type table struct {
 	labelled *labels // of an array, as its file has them; nil if there are none
 	source   string  // what messages call the array
 
-	path    string         // the file
-	name    string         // of a data set in several files; else ""
-	mapped  []*mapped.File // from which the numbers were taken
-	letters string         // letters of aligned sequences, in the order of their values
-	values  [][]string     // for each column the words for its values, nil for a column of numbers; nil if no column has words
-	encoded []Category     // columns of categories, which became several numbers each
-	weights []float64      // weight of each row; nil: all equal
+	path    string          // the file
+	name    string          // of a data set in several files; else ""
+	mapped  []*mapped.File  // from which the numbers were taken
+	layout  residues.Layout // of aligned sequences
+	letters string          // letters of aligned sequences, in the order of their values
+	values  [][]string      // for each column the words for its values, nil for a column of numbers; nil if no column has words
+	encoded []Category      // columns of categories, which became several numbers each
+	weights []float64       // weight of each row; nil: all equal
 
 	relatives *kinship // of all rows, if they are split by clusters
 

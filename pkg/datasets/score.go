@@ -10,6 +10,15 @@ import (
 // ToScore is [ToScore] for a model that was trained on the described rows. Letters, words and columns are encoded as they were in training,
 // even if the file has only some of them. Rows with values that the model does not know are in Unfit.
 func (a About) ToScore(cfg Config, seed uint64, baseDir string, view View) (*Dataset, error) {
+	if a.Letters != "" && cfg.Dataset == "csv" {
+		var err error
+		if view.records, err = a.tableRecords(Locate(cfg.Path, baseDir)); err != nil {
+			return nil, err
+		}
+		if view.records != nil {
+			cfg = Config{Dataset: "fasta", Path: cfg.Path}
+		}
+	}
 	takes := func(key string) bool {
 		return slices.ContainsFunc(cfg.kind().Params, func(p Param) bool { return p.Key == key })
 	}

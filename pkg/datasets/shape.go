@@ -15,8 +15,8 @@ type View struct {
 	Image []int // [channels, height, width] shape that a model expects; nil if any shape is right
 	Flat  bool  // the model reads a row as a vector: its numbers stay in the order of the file
 
-	// Untyped reads workbooks, Parquet and JSON Lines by all the rules of text, as earlier versions did. It is only for runs that were
-	// trained on rows that were read in this way.
+	// Untyped reads workbooks, Parquet and JSON Lines by all the rules of text, and alignments without regard to annotations, as earlier
+	// versions did. It is only for runs that were trained on rows that were read in this way.
 	Untyped bool
 	// Gaps is for [About.ToScore]. With "known", a row that lacks values is not unfit, and [Dataset.Gaps] marks them. With "fill", an empty
 	// cell is a gap even if the training took it for a category, and [Dataset.Sheet] has the cells of a table.
@@ -28,12 +28,15 @@ type View struct {
 	// FitAll fits data.standardise to all training rows even if they have more than 2²⁶ numbers, as earlier versions did. It is only for
 	// runs that began in this way. Otherwise a sample of such data is used.
 	FitAll bool
+	// Indices keeps categories as a byte for each site from a million one-hot numbers on, for callers that read [Dataset.States].
+	Indices bool
 
 	plain      bool       // return the numbers as the file has them, without noise
 	scored     bool       // the rows will be scored: keys that select rows for training are ignored
 	second     bool       // the file has test rows, and may lack columns that the training rows leave out
 	largest    float64    // largest number allowed if later scaling makes it usable; else 0
 	categories []Category // categories of the training rows, which apply here too; nil if this file decides
+	records    *records   // sequences that were read from a table already; else nil
 	like       *About     // training rows of the model that will score these; nil if not known
 
 	folder string // where the relative paths of other files start

@@ -116,6 +116,9 @@ func openData(cfg Config, seed uint64, path, validation string, view View) (trai
 				d.weigh(cfg)
 			}
 			size = d.N() * d.Dim
+			if view.Indices && d.Space.Width() > 1 {
+				size *= 8
+			}
 		}
 		if size <= held || d.Gaps != nil { // callers put their own values into gaps
 			d.hold()
