@@ -239,9 +239,12 @@ func (r *sampleRequest) ofRun(cmd call) (o evaluation.DrawOptions, along bool, e
 	if along, err = r.ladder.along(cmd); err != nil {
 		return o, false, err
 	}
+	if err := refuseFlags(cmd, "works only with --energy and --model; for a run, --weight multiplies the energy", "beta"); err != nil {
+		return o, false, err
+	}
 	own := slices.DeleteFunc(slices.Clone(ladderFlagNames), func(name string) bool { return name == "path" || name == "chains" })
 	if err := refuseFlags(cmd, "works only with --energy and --model; a run has its own model and ladder, see its experiment.yaml",
-		append([]string{"thin", "diagnostics", "beta", "output", "dim"}, own...)...); err != nil {
+		append([]string{"thin", "diagnostics", "output", "dim"}, own...)...); err != nil {
 		return o, false, err
 	}
 	if err := refuseFlags(cmd, "works only with --energy; `coordinator tempering` tunes and checks the ladder of a run", "tune", "check-serial"); err != nil {
