@@ -5,7 +5,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"sync"
+
+	"gonum.org/v1/gonum/floats"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
@@ -102,7 +105,7 @@ func (o Own) rows(cfg *experiment.Config, untyped, scaled bool) (data, test *dat
 			section.Missing = ""
 		}
 		return datasets.Open(section, cfg.Seed, cfg.Dir, datasets.View{Image: cfg.Model.Image, Flat: o.Network != nil || !cfg.Model.TakesImages(), Untyped: untyped,
-			FitNone: scaled, FitAll: o.FitAll})
+			FitNone: scaled, FitAll: o.FitAll, Indices: cfg.Model.Kind == "pairwise"})
 	}
 	if test = o.Test; test == nil {
 		test = datasets.AboutOf(o.Data, nil).Empty(o.Data.Affine)
@@ -151,6 +154,7 @@ func build(cfg *experiment.Config, o Own, given *Constants, facts *Facts, rows b
 	cfg = cfg.Clone()
 	cfg.Complete(n)
 	cfg.CompleteTable(n, data.Dim)
+	cfg.CompleteStates(data.Space, effectiveRows(data.Weights, n))
 	p.Config, p.Steps = cfg, cfg.TotalSteps(n)
 	kept := sync.OnceValues(func() ([]checkpoint.Tensor, error) {
 		f, err := p.Facts()
@@ -357,6 +361,9 @@ func (p *Parts) buildChains(energy models.Energy, given *Constants) error {
 	}
 	augmented := p.transform != nil || cfg.Data.RandomFlip != "" || cfg.Data.RandomShift != nil
 	p.chains.SameRows = !augmented && (p.allRows() || p.Data.Weights == nil && cfg.Train.Batch == p.Data.N())
+	if p.sites != nil && !augmented {
+		p.chains.PositiveStates = p.batchStates()
+	}
 	if p.allRows() {
 		p.chains.Spec.WeightedRows, p.chains.PositiveWeights = true, shares(p.Data.Weights)
 	}
@@ -385,6 +392,14 @@ func (p *Parts) training() engine.TrainerConfig {
 // the rows of a step, rows are drawn by their weights instead, as in smaller batches.
 func (p *Parts) allRows() bool {
 	return p.Data.Weights != nil && p.Config.Train.Batch == p.Data.N() && p.Config.Loss.Chains() && p.Config.Loss.Negatives() != losses.NegativesFromData
+}
+
+// effectiveRows returns the sum of the weights of n rows, scaled so that the largest is 1: weights from a file have any unit.
+func effectiveRows(weights []float64, n int) float64 {
+	if len(weights) == 0 {
+		return float64(n)
+	}
+	return floats.Sum(weights) / slices.Max(weights)
 }
 
 // shares returns weights divided by their sum.
@@ -463,6 +478,18 @@ func (p *Parts) rows(step, from, to int, x []float32, labels []int32) error {
 		}
 	}
 	return p.Data.Verify(rows[:min(1, len(rows))]) // one stat a step; every checkpoint verifies all files
+}
+
+// batchStates returns a function for the batches of discrete data, as the values of their sites.
+func (p *Parts) batchStates() func(step int) []uint8 {
+	all, sites := sync.OnceValue(p.Data.States), p.Data.Space.Sites
+	return func(step int) []uint8 {
+		out := make([]uint8, 0, p.Config.Train.Batch*sites)
+		for _, row := range p.batches.Indices(step) {
+			out = append(out, all()[row*sites:][:sites]...)
+		}
+		return out
+	}
 }
 
 // Open opens the backend and makes the learner, see [Parts.Learner]. Call its Start or Restore before the first step.

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/potts"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
@@ -19,7 +20,7 @@ import (
 func (p *Parts) Plan(ctx context.Context, replicas int, measured *tempering.Round) (_ *plan.Plan, err error) {
 	cfg, chains := p.Config, p.chains.Spec
 	// Only shapes are needed, so use the backend that needs no plugin.
-	b, err := backend.Open(ctx, backend.Config{Kind: backend.Go, Threads: backend.DefaultConfig().Threads}, backend.Options{NoInstall: true})
+	b, err := backend.Open(ctx, backend.Config{Kind: backend.Go, Threads: backend.DefaultConfig().Threads, Chains: cfg.Backend.Chains}, backend.Options{NoInstall: true})
 	if err != nil {
 		return nil, err
 	}
@@ -42,6 +43,9 @@ func (p *Parts) Plan(ctx context.Context, replicas int, measured *tempering.Roun
 		e.Mix, e.FromData, e.Virtual, e.Fresh = chains.Mix, chains.FromData, chains.Virtual, chains.Reference != nil || chains.SiteReference != nil
 		e.Past, e.Noise = cfg.Tempering.Path == tempering.PathTrajectory, p.noisy() != nil
 		e.Twice, e.OnAll = cfg.Loss.GradientPenalty > 0, cfg.Tempering.GradientOn == "all"
+		if !onGPUs && p.chains.PositiveStates != nil && chains.Counted(b) {
+			e.Table = potts.TableBytes(chains.Space)
+		}
 		if chains.Mix || chains.Pool > chains.Chains {
 			e.Pool = chains.Pool
 		}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/data/pottsfile"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/cuts"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -16,6 +17,7 @@ type weights struct {
 	path      string
 	tensors   []checkpoint.Tensor // parameters of the network
 	constants *Constants          // nil if the file has none
+	notes     []string
 }
 
 func readWeights(path string) (*weights, error) {
@@ -28,6 +30,24 @@ func readWeights(path string) (*weights, error) {
 		return nil, fmt.Errorf("params: %s: %w", path, err)
 	}
 	return w, nil
+}
+
+// readWeights also reads the files of adabmDCA and plmc, for a Potts model of aligned sequences.
+func (p *Parts) readWeights(path string) (*weights, error) {
+	w, err := readWeights(path) // safetensors may have any name
+	if err == nil || pottsfile.Format(path) == "" {
+		return w, err
+	}
+	if !p.family() || p.Data.Space.Binary() || p.chains.Spec.SiteBase != nil {
+		return nil, fmt.Errorf("%w; files of adabmDCA and plmc need a pairwise model of aligned sequences without a base", err)
+	}
+	m, notes, err := pottsfile.Read(path, p.Data.Space.Sites, p.Data.Letters)
+	if err != nil {
+		return nil, fmt.Errorf("params: %w", err)
+	}
+	dim := p.Data.Dim
+	return &weights{path: path, notes: notes, tensors: []checkpoint.Tensor{{Name: "fields", Shape: []int{dim}, Data: m.Fields},
+		{Name: "couplings", Shape: []int{dim, dim}, Data: m.Couplings}}}, nil
 }
 
 // ReadConstants reads the constants of a model from a file with its weights; nil if the file has none.
@@ -48,6 +68,7 @@ func (w *weights) fit(n models.Network) (theta []float32, notes []string, err er
 	if err != nil {
 		return nil, nil, fmt.Errorf("params: %s: %w", w.path, err)
 	}
+	notes = append(notes, w.notes...)
 	for i := range notes {
 		notes[i] = fmt.Sprintf("params: %s: %s", w.path, notes[i])
 	}
@@ -77,7 +98,7 @@ func (p *Parts) Begin(l engine.Learner, params string) (notes []string, err erro
 	if params == "" {
 		return nil, l.Start()
 	}
-	w, err := readWeights(params)
+	w, err := p.readWeights(params)
 	if err != nil {
 		return nil, err
 	}
@@ -96,7 +117,7 @@ func (p *Parts) Begin(l engine.Learner, params string) (notes []string, err erro
 // WithParams replaces the weights in a cut by those of a file. If the file's model had another base or scaling of the data, it returns
 // parts with these.
 func (p *Parts) WithParams(cut *checkpoint.Cut, path string, own Own) (_ *Parts, notes []string, err error) {
-	w, err := readWeights(path)
+	w, err := p.readWeights(path)
 	if err != nil {
 		return nil, nil, err
 	}

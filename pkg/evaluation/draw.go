@@ -34,7 +34,7 @@ type Samples struct {
 	Round *tempering.Round
 
 	noisy []float32 // X before it was denoised; nil unless it was
-	half  []float32 // discrete states of the same chains after half of the scans; nil for a ladder, where restarts are more informative
+	half  []uint8   // discrete states of the same chains after half of the scans; nil for a ladder, where restarts are more informative
 	// recorded is X as the file of a table would have it, for a model with a transform of the columns: in its units, and without noise.
 	recorded, recordedTrajectory []float64
 }
@@ -48,7 +48,7 @@ type DrawOptions struct {
 	Beyond    int                    // largest number of them if the ladders nearly agree by then, see [TemperOptions]
 	Stop      Until                  // rules that end them earlier
 	Each      func(*tempering.Round) // called with every round of a ladder
-	Scan      func(made, most int)   // called after every scan of a ladder, see [TemperOptions]
+	Scan      func(made, most int)   // called after every scan of a ladder or of discrete states, see [TemperOptions]
 	Seed      uint64                 // 0: derived from the experiment's, but different from the training
 	Label     *int                   // label for all samples of a conditional field; nil: the experiment's, or every label in turn
 	// Trajectory requests the states ordered by chain too.

@@ -32,6 +32,9 @@ func (p *Parts) drawChains(ctx context.Context, t *engine.Trainer, o DrawOptions
 			return err
 		}
 		scans++
+		if o.Scan != nil && p.sites != nil {
+			o.Scan(scans, o.Burn+(o.Samples-1)/t.Chains()*o.Gap)
+		}
 		if out.Accept == nil {
 			out.Accept = make([]float64, len(r.Accept))
 		}
@@ -56,7 +59,11 @@ func (p *Parts) drawChains(ctx context.Context, t *engine.Trainer, o DrawOptions
 			return out, err
 		}
 		if p.sites != nil && i+1 == o.Burn/2 {
-			if out.half, err = t.TargetChains(); err != nil {
+			half, err := t.TargetChains()
+			if err != nil {
+				return out, err
+			}
+			if out.half, err = p.Data.Space.Compact(half); err != nil {
 				return out, err
 			}
 		}

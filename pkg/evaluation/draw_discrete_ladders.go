@@ -16,7 +16,17 @@ const (
 	fewestAdapting = 500 // scans in which the number of rungs can change a few times
 	layeredRungs   = 16  // at the start; the joint distribution of two layers needs more than the visible states alone
 	coldRungs      = 2   // that make additional sweeps
+
+	// A Potts model of an alignment trains with fewer sweeps than renew its energy, and its barrier is so even that few scans place the rungs.
+	familySweeps   = 4
+	familyAdapting = 126
+	familyLongest  = 17 // times evaluate.measure: with the defaults of alignments, about half of the sweeps of the training
 )
+
+// family reports whether the model is a Potts model of aligned sequences.
+func (p *Parts) family() bool {
+	return p.Config.Data.Aligned() && p.Config.Model.Kind == "pairwise" && !p.Own
+}
 
 // layered reports whether log Z can be measured on the joint distribution of two layers, see [models.Layers].
 func (p *Parts) layered() bool {
@@ -30,9 +40,18 @@ func (p *Parts) fewLadders(cfg *engine.SamplerConfig, o *TemperOptions, theta []
 	t, all := &cfg.Tempering, min(cfg.Spec.Chains, ladderChains)
 	cfg.Spec.Chains = min(all, fewLadders)
 	t.Chains, t.Split = cfg.Spec.Chains, 1
-	o.Tune, o.AdaptScans = true, p.lengths.adapting(o.AdaptScans, fewestAdapting)
+	adapting := fewestAdapting
+	if p.family() {
+		adapting = familyAdapting
+		cfg.Spec.Sampler.Steps = max(cfg.Spec.Sampler.Steps, familySweeps)
+	}
+	o.Tune, o.AdaptScans = true, p.lengths.adapting(o.AdaptScans, adapting)
 	longer := all / cfg.Spec.Chains
-	o.Scans, o.Stop = untilSure(p.Config.Evaluate.Measure*min(longer, fewestLonger), p.Config.Evaluate.Measure*longer*p.lengths.longest(), cfg.Spec.Chains)
+	longest := longer * p.lengths.longest()
+	if p.family() && p.Config.Optimizer.Centre {
+		longest = min(longest, familyLongest)
+	}
+	o.Scans, o.Stop = untilSure(p.Config.Evaluate.Measure*min(longer, fewestLonger), p.Config.Evaluate.Measure*longest, cfg.Spec.Chains)
 	o.Stop.LogZ.Expect = true
 	if !p.layered() {
 		return nil

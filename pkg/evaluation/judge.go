@@ -40,6 +40,10 @@ func (g generalisation) overfitted(dim int) bool {
 	return g.learnt-sure*g.learntErr > 0.1*math.Sqrt(float64(dim))
 }
 
+// expectsGap reports whether a large generalisation gap is normal. A Potts model of a protein has hundreds of parameters for each sequence,
+// and a gap of tens of nats at the penalty that is best for held-out rows. It only counts as overfitted if its baseline is better.
+func (p *Parts) expectsGap() bool { return p.family() && p.Config.Loss.L2 > 0 }
+
 // generalise compares the energies of training and test rows. It uses at most as many training rows as test rows, or 1000.
 func (p *Parts) generalise(l engine.Learner, testEnergy weighed) (g generalisation, train float64, err error) {
 	if len(testEnergy.values) < 2 {
@@ -89,12 +93,16 @@ func (p *Parts) judge(ctx context.Context, ev *Evaluation, l engine.Learner, cle
 	if err != nil {
 		return err
 	}
-	ev.Gap, ev.GapError, ev.Overfitted = &g.gap, &g.stdErr, g.overfitted(p.Data.Dim)
+	ev.Gap, ev.GapError, ev.Overfitted = &g.gap, &g.stdErr, g.overfitted(p.Data.Dim) && !p.expectsGap()
 	if ev.LogZ == nil {
 		return nil
 	}
 	ev.TrainNLL = new(train + *ev.LogZ)
-	return p.compare(ctx, ev, energy, clean)
+	err = p.compare(ctx, ev, energy, clean)
+	if ev.better() != nil {
+		ev.Overfitted = g.overfitted(p.Data.Dim)
+	}
+	return err
 }
 
 // trueNLL returns −log p under the data's own distribution for n evenly spaced test rows; nil if it is not known.

@@ -4,8 +4,13 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"slices"
+	"time"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+	"gonum.org/v1/gonum/floats"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/notice"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -52,22 +57,45 @@ func (p siteSpace) distances(ev *Evaluation) error {
 	if err != nil {
 		return err
 	}
-	test, err := diagnostics.CountPairs(p.Data.Space, p.Test.States(), p.Test.Weights)
+	test, err := diagnostics.NewSiteRows(p.Data.Space, p.Test.States(), p.Test.Weights)
 	if err != nil {
 		return err
 	}
-	ev.pairsOf = [2]*diagnostics.Pairs{train, model}
+	ev.pairsOf = [2]*diagnostics.SiteRows{train, model}
 	if ev.PairsTrain, err = agreement(train, model); err != nil {
 		return err
 	}
 	if ev.PairsTest, err = agreement(test, model); err != nil {
 		return err
 	}
-	return p.beyondPairs(ev, train, model)
+	if ev.PairsIdeal, err = p.idealPairs(train, len(ev.samples.X)/p.Data.Dim); err != nil {
+		return err
+	}
+	return p.beyondPairs(ev, train)
 }
 
-func agreement(data, model *diagnostics.Pairs) (*diagnostics.Agreement, error) {
-	a, err := data.Agree(model)
+// idealPairs compares the training rows with n independent draws from themselves.
+func (p siteSpace) idealPairs(train *diagnostics.SiteRows, n int) (*diagnostics.Agreement, error) {
+	const idealStream = 46 // under rng.Evaluate
+	rows, sites := p.Data.States(), p.Data.Space.Sites
+	sums := slices.Repeat([]float64{1}, p.Data.N())
+	copy(sums, p.Data.Weights)
+	floats.CumSum(sums, sums)
+	stream := rng.New(p.Config.Seed, rng.Evaluate, idealStream, 0)
+	var drawn []uint8
+	for range n {
+		i, _ := slices.BinarySearch(sums, stream.Float64()*sums[len(sums)-1])
+		drawn = append(drawn, rows[i*sites:][:sites]...)
+	}
+	counted, err := diagnostics.NewSiteRows(p.Data.Space, drawn, nil)
+	if err != nil {
+		return nil, err
+	}
+	return agreement(train, counted)
+}
+
+func agreement(data, model *diagnostics.SiteRows) (*diagnostics.Agreement, error) {
+	a, _, _, err := data.Agree(model, 0)
 	if err != nil {
 		return nil, err
 	}
@@ -75,13 +103,17 @@ func agreement(data, model *diagnostics.Pairs) (*diagnostics.Agreement, error) {
 }
 
 // beyondPairs compares the correlations of three sites, the diversity of the samples, and the samples after half of the scans.
-func (p siteSpace) beyondPairs(ev *Evaluation, train, model *diagnostics.Pairs) error {
+func (p siteSpace) beyondPairs(ev *Evaluation, train *diagnostics.SiteRows) error {
 	space, rows := p.Data.Space, p.Data.States()
 	samples, err := space.Compact(ev.samples.X)
 	if err != nil {
 		return err
 	}
-	if three := train.AgreeOnTriples(model, rows, p.Data.Weights, samples, p.Config.Seed); !math.IsNaN(three) {
+	three, err := diagnostics.TriplesAgreement(space, rows, p.Data.Weights, samples, p.Config.Seed)
+	if err != nil {
+		return err
+	}
+	if !math.IsNaN(three) {
 		ev.Triples = &three
 	}
 	diversity, err := diagnostics.Diversify(space, rows, p.Data.Weights, samples)
@@ -89,14 +121,10 @@ func (p siteSpace) beyondPairs(ev *Evaluation, train, model *diagnostics.Pairs) 
 		return err
 	}
 	ev.Diversity = &diversity
-	if len(ev.samples.half) < len(ev.samples.X) { // the samples are of several scans
+	if len(ev.samples.half) < len(samples) { // the samples are of several scans
 		return nil
 	}
-	before, err := space.Compact(ev.samples.half[:len(ev.samples.X)])
-	if err != nil {
-		return err
-	}
-	counted, err := diagnostics.CountPairs(space, before, nil)
+	counted, err := diagnostics.NewSiteRows(space, ev.samples.half[:len(samples)], nil)
 	if err != nil {
 		return err
 	}
@@ -133,28 +161,50 @@ func (p *Parts) PairsFigure(samples *Samples, step int) (*plots.Figure, error) {
 	return p.pairsFigure(data, model, len(samples.X)/p.Data.Dim, step)
 }
 
-func (p *Parts) pairsFigure(data, model *diagnostics.Pairs, samples, step int) (*plots.Figure, error) {
-	agreement, err := data.Agree(model)
+func (p *Parts) pairsFigure(data, model *diagnostics.SiteRows, samples, step int) (*plots.Figure, error) {
+	agreement, x, y, err := data.Agree(model, shownPairs)
 	if err != nil {
 		return nil, err
 	}
-	x, y := data.Correlations(model)
-	x, y = subsample.Evenly(x, 1, shownPairs), subsample.Evenly(y, 1, shownPairs)
 	title, subtitle := p.title("samples against the training rows", step)
 	return plots.Agreement(title, fmt.Sprintf("%s, %d samples", subtitle, samples),
-		plots.Compared{Name: "frequencies", Note: fmt.Sprintf("differ by at most %.2g", agreement.OneMax), Data: data.One, Model: model.One},
+		plots.Compared{Name: "frequencies", Note: fmt.Sprintf("differ by at most %.2g", agreement.OneMax), Data: data.Frequencies(), Model: model.Frequencies()},
 		plots.Compared{Name: "pair correlations", Note: fmt.Sprintf("Pearson %.3f", agreement.Pearson), Data: x, Model: y})
 }
 
 // counted returns the pair statistics of the weighted training rows and of samples.
-func (p *Parts) counted(samples *Samples) (data, model *diagnostics.Pairs, err error) {
+func (p *Parts) counted(samples *Samples) (data, model *diagnostics.SiteRows, err error) {
 	rows, err := p.Data.Space.Compact(samples.X)
 	if err != nil {
 		return nil, nil, err
 	}
-	if model, err = diagnostics.CountPairs(p.Data.Space, rows, nil); err != nil {
+	if model, err = diagnostics.NewSiteRows(p.Data.Space, rows, nil); err != nil {
 		return nil, nil, err
 	}
-	data, err = diagnostics.CountPairs(p.Data.Space, p.Data.States(), p.Data.Weights)
+	data, err = diagnostics.NewSiteRows(p.Data.Space, p.Data.States(), p.Data.Weights)
 	return data, model, err
+}
+
+// tellScans returns a function that reports the scans of an evaluation of discrete states, after two seconds and then less and less often.
+func (p *Parts) tellScans(of string) func(made, most int) {
+	if p.sites == nil {
+		return nil
+	}
+	last, pause := time.Now(), 2*time.Second
+	return func(made, most int) {
+		if time.Since(last) >= pause {
+			notice.Say(fmt.Sprintf("evaluating: %s, scan %d of at most %d", of, made, most))
+			last, pause = time.Now(), min(2*pause, time.Minute/2)
+		}
+	}
+}
+
+// sparing runs an evaluation. That of a Potts model gets the memory of the training's tables, and reads the parameters without a copy.
+func (p *Parts) sparing(l engine.Learner, evaluate func() error) error {
+	t, here := l.(*engine.Trainer)
+	if !here || !p.family() {
+		return evaluate()
+	}
+	t.FreeTables()
+	return t.Borrow(evaluate)
 }

@@ -89,6 +89,8 @@ type Evaluation struct {
 	// training and of the test rows; nil for real numbers.
 	PairsTrain *diagnostics.Agreement `json:"pairs_train,omitempty"`
 	PairsTest  *diagnostics.Agreement `json:"pairs_test,omitempty"`
+	// PairsIdeal is PairsTrain for as many draws of the training rows as there are samples: what a perfect model would reach.
+	PairsIdeal *diagnostics.Agreement `json:"pairs_ideal,omitempty"`
 	// PairsHalf is PairsTrain after half of the scans. If it is clearly lower, the chains had not reached equilibrium. Nil for a ladder.
 	PairsHalf *diagnostics.Agreement `json:"pairs_half,omitempty"`
 	Triples   *float64               `json:"triples_train,omitempty"` // Pearson's coefficient of the correlations of three sites, with the training rows
@@ -115,8 +117,8 @@ type Evaluation struct {
 	classifier *diagnostics.Classifier // nil until one is trained
 	noise      float64                 // data noise to recommend for overfitted models; 0 if not known
 	samples    *Samples
-	pairsOf    [2]*diagnostics.Pairs // of the training rows and of the samples; nil for real numbers
-	tempering  *Tempering            // ladder with an exact kernel; nil without a ladder
+	pairsOf    [2]*diagnostics.SiteRows // of the training rows and of the samples; nil for real numbers
+	tempering  *Tempering               // ladder with an exact kernel; nil without a ladder
 }
 
 // States returns the samples of the evaluation; nil if there were none, and if the evaluation was read from a file.
@@ -152,7 +154,7 @@ func (p *Parts) samplerConfig(w trainedState, seed uint64, samples int) engine.T
 		cfg.Tempering.Chains = sp.Chains
 	}
 	sp.Pool, sp.Mix, sp.FromData, sp.Batch = sp.Chains, false, false, 0
-	sp.Optimizer.EMA = 0
+	sp.Optimizer = engine.OptimizerConfig{Kind: "sgd"} // which keeps no copies of the parameters
 	sp.Seed = seed
 	cfg.StepsBefore, cfg.Start = w.steps, p.startOf(w)
 	cfg.Layout = engine.Layout{}
@@ -182,7 +184,11 @@ func startedAt(b *backend.Backend, cfg engine.TrainerConfig, theta []float32) (*
 // Evaluate samples the model and compares it with the test rows. If ctx is cancelled after something was measured, it returns the error
 // together with the figures so far.
 func (p *Parts) Evaluate(ctx context.Context, b *backend.Backend, l engine.Learner) (*Evaluation, error) {
-	ev, err := p.evaluate(ctx, b, l)
+	var ev *Evaluation
+	err := p.sparing(l, func() (err error) {
+		ev, err = p.evaluate(ctx, b, l)
+		return err
+	})
 	if changed := p.verify(); changed != nil {
 		return nil, fmt.Errorf("evaluate: %w", changed)
 	}
@@ -272,6 +278,7 @@ func (p *Parts) TrimMemory() {
 func (p *Parts) sample(ctx context.Context, b *backend.Backend, w trainedState, ev *Evaluation, l engine.Learner) error {
 	e := p.Config.Evaluate
 	o := p.UsualDraw(e.Samples)
+	o.Scan = p.tellScans("samples")
 	if burn, separate := p.ChainScans(w.steps); separate {
 		o.Burn = burn
 		ev.Explorer += fmt.Sprintf(", short-run: %d steps of a new chain for each sample", burn*p.Config.Sampler.Steps)

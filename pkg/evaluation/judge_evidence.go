@@ -114,7 +114,7 @@ func (p *Parts) measure(ctx context.Context, b *backend.Backend, w trainedState)
 	if err != nil {
 		return nil, err
 	}
-	o := sampling.CheckedFrom(TemperOptions{AdaptScans: p.Config.Evaluate.Scans}, p.startingRows)
+	o := sampling.CheckedFrom(TemperOptions{AdaptScans: p.Config.Evaluate.Scans, Scan: p.tellScans("log Z")}, p.startingRows)
 	o.Scans, o.Stop = p.untilSure(p.Config.Evaluate.Measure)
 	if p.sites != nil && (p.Config.Tempering.Rungs < 2 || p.layered()) {
 		if err := p.fewLadders(&cfg, &o, w.theta); err != nil {

@@ -165,7 +165,7 @@ func (m *Monitor) generalisation(p *Parts, rows int, l engine.Learner, out *runl
 		return
 	}
 	out.Values = append(out.Values, runlog.Value{Key: "generalisation_gap", Number: g.gap})
-	if !g.overfitted(p.Data.Dim) || m.warned {
+	if !g.overfitted(p.Data.Dim) || m.warned || p.expectsGap() {
 		return
 	}
 	m.warned = true

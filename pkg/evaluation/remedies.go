@@ -106,6 +106,8 @@ func regularising(c *experiment.Config) string {
 	switch {
 	case realStates(c):
 		return smoothing(c)
+	case c.Loss.L2 > 0:
+		return more("loss.l2", c.Loss.L2, "")
 	case c.Train.Patience == 0:
 		return "train.patience"
 	}

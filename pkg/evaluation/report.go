@@ -215,6 +215,9 @@ func (ev *Evaluation) PairRows() (rows [][3]string) {
 		if set.of != nil && !math.IsNaN(set.of.Pearson) {
 			rows = append(rows, [3]string{set.name, fmt.Sprintf("%.3f", set.of.Pearson),
 				fmt.Sprintf("Pearson's coefficient, %d samples; frequencies differ by at most %.2g", ev.Samples, set.of.OneMax)})
+			if ideal := ev.PairsIdeal; ideal != nil && set.of == ev.PairsTrain && !math.IsNaN(ideal.Pearson) {
+				rows = append(rows, [3]string{"of a perfect model", fmt.Sprintf("%.3f", ideal.Pearson), "as many draws of the training rows themselves"})
+			}
 			if half := ev.PairsHalf; half != nil && set.of == ev.PairsTrain && !math.IsNaN(half.Pearson) {
 				rows = append(rows, [3]string{"after half of the scans", fmt.Sprintf("%.3f", half.Pearson), "clearly less means that the chains had not reached equilibrium"})
 			}

@@ -17,26 +17,26 @@ import (
 // contactsFile, in a run's folder, lists the pairs of sites of a pairwise model, the strongest first.
 const contactsFile = "contacts.csv"
 
-// couplings returns the couplings of a pairwise model in the zero-sum gauge.
-func (p *Parts) couplings(l engine.Learner) (*diagnostics.Couplings, error) {
+// strengths returns the strength of the coupling between each pair of sites: for aligned sequences the contact scores, else the norm of the
+// couplings in the zero-sum gauge.
+func (p *Parts) strengths(l engine.Learner) (values [][]float64, name string, err error) {
 	if p.Config.Model.Kind != "pairwise" || p.Own { // the leader of a training may not have the network
-		return nil, fmt.Errorf("contacts: model.kind: %s has no couplings of its sites, want pairwise", p.ModelName())
+		return nil, "", fmt.Errorf("contacts: model.kind: %s has no couplings of its sites, want pairwise", p.ModelName())
 	}
 	theta, err := l.Theta()
 	if err != nil {
-		return nil, err
+		return nil, "", err
 	}
-	all, dim := backend.To64(theta), p.Data.Dim
-	return diagnostics.ZeroSum(p.Data.Space, all[:dim], all[dim:])
-}
-
-// strengths returns the strength of the coupling between each pair of sites: for aligned sequences the contact scores, else the norm of the
-// couplings.
-func (p *Parts) strengths(c *diagnostics.Couplings) (values [][]float64, name string) {
+	fields, couplings := theta[:p.Data.Dim], theta[p.Data.Dim:]
 	if p.Config.Data.Aligned() {
-		return c.Contacts(), "contact score"
+		values, err = diagnostics.ContactScores(p.Data.Space, couplings)
+		return values, "contact score", err
 	}
-	return c.Strengths(-1), "strength of the coupling"
+	c, err := diagnostics.ZeroSum(p.Data.Space, backend.To64(fields), backend.To64(couplings))
+	if err != nil {
+		return nil, "", err
+	}
+	return c.Strengths(-1), "strength of the coupling", nil
 }
 
 // siteName returns the word for a site and the number of the first one, since columns of an alignment are counted from 1.
@@ -49,23 +49,22 @@ func (p *Parts) siteName() (name string, first int) {
 
 // ContactsFigure draws how strongly each pair of sites of a pairwise model is coupled.
 func (p *Parts) ContactsFigure(l engine.Learner) (*plots.Figure, error) {
-	c, err := p.couplings(l)
+	values, name, err := p.strengths(l)
 	if err != nil {
 		return nil, err
 	}
-	values, name := p.strengths(c)
 	title, subtitle := p.title(name, l.Step())
 	axis, first := p.siteName()
 	return plots.Matrix(values, plots.MatrixOptions{Title: title, Subtitle: subtitle + ", between each pair of " + axis + "s", Axis: axis, Scale: name, First: first})
 }
 
-// contactsTable returns the pairs of sites with their strengths as CSV, the strongest first, with the names of a table's columns.
+// contactsTable returns the pairs of sites with their strengths as CSV, the strongest first, with the names of a table's columns, or the
+// residues of a reference.
 func (p *Parts) contactsTable(l engine.Learner) ([]byte, error) {
-	c, err := p.couplings(l)
+	values, _, err := p.strengths(l)
 	if err != nil {
 		return nil, err
 	}
-	values, _ := p.strengths(c)
 	type pair struct {
 		i, j int
 		v    float64
@@ -83,10 +82,19 @@ func (p *Parts) contactsTable(l engine.Learner) ([]byte, error) {
 		name = func(site int) string { return csvField(p.Data.Columns[site]) }
 	}
 	var out strings.Builder
-	out.WriteString("i,j,score\n")
-	for _, c := range pairs {
-		fmt.Fprintf(&out, "%s,%s,%.6g\n", name(c.i), name(c.j), c.v)
+	out.WriteString("i,j,score")
+	var labels []string
+	if ref := p.Data.Layout.Reference; ref.Renumbers() {
+		labels = ref.Labels()
+		out.WriteString(",residue_i,residue_j")
 	}
+	for _, c := range pairs {
+		fmt.Fprintf(&out, "\n%s,%s,%.6g", name(c.i), name(c.j), c.v)
+		if labels != nil {
+			fmt.Fprintf(&out, ",%s,%s", csvField(labels[c.i]), csvField(labels[c.j]))
+		}
+	}
+	out.WriteString("\n")
 	return []byte(out.String()), nil
 }
 

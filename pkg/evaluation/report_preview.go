@@ -289,11 +289,10 @@ func (c *Camera) charts(l engine.Learner) []dashboard.Chart {
 	p := c.parts
 	switch {
 	case p.Config.Model.Kind == "pairwise" && p.Data.Space.Sites <= mostMapSites:
-		couplings, err := p.couplings(l)
+		values, name, err := p.strengths(l)
 		if err != nil {
 			return nil // if the parameters are not available, there are no charts
 		}
-		values, name := p.strengths(couplings)
 		flat := slices.Concat(values...)
 		site, _ := p.siteName()
 		n := len(values)

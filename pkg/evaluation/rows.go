@@ -298,11 +298,15 @@ func (p *Parts) read(cfg *experiment.Config, o Own, given *Constants, wanted boo
 		}
 	}
 	data, test, err := p.checkedRows(cfg, o, false, given != nil)
-	if (err != nil || p.Changed != "") && p.facts != nil && o.Data == nil && slices.Contains([]string{"xlsx", "parquet", "jsonl"}, cfg.Data.Dataset) {
+	if (err != nil || p.Changed != "") && p.facts != nil && o.Data == nil && slices.Contains([]string{"xlsx", "parquet", "jsonl", "fasta"}, cfg.Data.Dataset) {
 		earlier := &Parts{facts: p.facts}
 		if d, t, failed := earlier.checkedRows(cfg, o, true, true); failed == nil && earlier.Changed == "" {
 			data, test, err, p.Changed = d, t, nil, ""
-			p.rowsNote = fmt.Sprintf("%s is read by the rules of text, as the earlier version that trained the run did; a new run would get other rows or columns, see `coordinator data show`", d.Name)
+			how := "by the rules of text"
+			if cfg.Data.Aligned() {
+				how = "without regard to its annotations"
+			}
+			p.rowsNote = fmt.Sprintf("%s is read %s, as the earlier version that trained the run did; a new run would get other rows or columns, see `coordinator data show`", d.Name, how)
 		}
 	}
 	if err != nil {

@@ -69,6 +69,8 @@ type Config struct {
 
 	perceptron func() bool // whether the model's file has only linear layers and activations; nil if no file was read
 	sizeOf     sizeReader  // for defaults that follow the data; nil if files must not be read
+
+	lengthByFlag bool // for aligned sequences: a flag sets train.steps or train.epochs, and the file neither
 }
 
 // TrainConfig is the `train` section: how long to train, and what to save meanwhile. Exactly one of Steps and Epochs is set.
@@ -183,6 +185,7 @@ func parseWith(name string, raw []byte, sets []string, sizeOf sizeReader) (*Conf
 		r.fault(root.at, "", "%s, want sections such as data, model and train", root.what())
 		return nil, fail(r.faults)
 	}
+	root.lengthByFlag = root.find("train.steps") == nil && root.find("train.epochs") == nil
 	var overrides []override
 	for _, set := range sets {
 		if o, ok := r.parseOverride(set); ok {
@@ -216,6 +219,7 @@ func build(root *node, name string, known []Fault, sizeOf sizeReader) (*Config, 
 	}
 	d.structValue(root, reflect.ValueOf(c).Elem(), "")
 	c.origins = maps.Clone(d.origins)
+	c.lengthByFlag = root.lengthByFlag && c.Data.Aligned() && (c.Flagged("train.steps") || c.Flagged("train.epochs"))
 	maps.DeleteFunc(c.origins, func(path string, _ Origin) bool { return d.isExcused(path) }) // the default is used
 	if c.Name == "" && !c.isSet("name", "") {
 		base := filepath.Base(name)

@@ -63,6 +63,7 @@ func (c *Config) Resolve() {
 	if c.onNoise() {
 		c.fillNoise()
 	}
+	c.fillFamily()
 	fill(c, "loss.kind", &c.Loss.Kind, temperedCD)
 	fill(c, "loss.compat", &c.Loss.Compat, "none")
 	torch := c.Loss.Compat == "torchebm"
@@ -275,6 +276,8 @@ func (c *Config) UsualRate() schedules.Config {
 	switch {
 	case c.onNoise():
 		return c.usualTrapezoid()
+	case c.Optimizer.Centre:
+		return familyRates()
 	case c.Loss.Compat == "torchebm" || c.Optimizer.Kind == "sgd":
 		return schedules.Constant(1e-3)
 	case c.Loss.Negatives() == losses.NegativesTempered && (c.Model.Kind == "mlp" || c.Model.Kind == "mixture" || c.perceptron != nil && c.perceptron()):

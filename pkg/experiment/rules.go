@@ -49,6 +49,7 @@ func (c *Config) unreadKeys() (unread unreadKeys) {
 		{"tempering.sigma_min tempering.sigma_max tempering.no_swaps", !c.onNoise(), "not read on the " + c.Tempering.Path + " path: use path: noise, or leave the key out"},
 		{"optimizer.min_drift_ess", !c.measuresDrift(), "needs a ladder whose chains all move in every scan: want tempering.rungs of at least 2, buffer.reinit: 0 and no buffer.size, or leave the key out"},
 		{"optimizer.max_kl", !c.takesBound(), "needs one shard with the gradient and the samples of the model: want a loss with chains, gradient_on: cold and no averaging.outer: sync, or leave the key out"},
+		{"optimizer.centre", c.Optimizer.Kind != "sgd" || c.Model.Kind != "pairwise", "needs optimizer.kind: sgd and model.kind: pairwise: use these, or leave the key out; an rbm has model.centre"},
 		{"tempering.beta_min", c.Tempering.Path != "power", "not read on the " + c.Tempering.Path + " path, whose hottest rung is the reference: use path: power, or leave out beta_min"},
 		{"tempering.freeze_at", c.Tempering.Path != tempering.PathTrajectory, "not read on the " + c.Tempering.Path + " path, whose rungs are " + pick(c.onNoise(), "noise levels", "temperatures") + ": use path: trajectory, or leave out freeze_at"},
 		{"averaging.every averaging.outer averaging.format", c.Averaging.Groups == 1, "not read with one group, set averaging.groups to at least 2, or leave the key out"},

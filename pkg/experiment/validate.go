@@ -12,6 +12,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/support/lazyregexp"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
+	"github.com/kelvin-ebm/kelvin/pkg/states"
 )
 
 var nameForm = lazyregexp.New(`^[A-Za-z0-9_][A-Za-z0-9._-]{0,99}$`)
@@ -42,9 +43,10 @@ func (c *Config) Validate() error {
 		c = c.Clone()
 		c.countRows(usualBatch * max(1, c.Train.Split) * max(1, c.Tempering.Split))
 	}
-	if c.waitsForTable() { // the size of the data is not known yet: any will do
+	if c.waitsForTable() || c.Loss.L2 == byTable { // the size of the data is not known yet: any will do
 		c = c.Clone()
 		c.CompleteTable(1, 1)
+		c.CompleteStates(states.Space{}, 1)
 	}
 	if err := c.noiseClash(); err != nil {
 		if c.Model.TakesNoise() { // keys of another network must be known, so that an override can leave them out

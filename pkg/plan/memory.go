@@ -91,6 +91,9 @@ func (e Experiment) replica(id int, holders []int) Replica {
 		}
 	}
 	m.Workspace = max(exploring, learning)
+	if e.Table > 0 {
+		*m = e.countedMemory(out)
+	}
 	m.Total = m.Parameters + m.Optimizer + m.Average + m.Chains + m.Pool + m.Inputs + m.Workspace
 	out.Process = e.process(out)
 	slices.Sort(out.Shards)

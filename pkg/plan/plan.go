@@ -62,6 +62,8 @@ type Experiment struct {
 	Twice    bool
 	// Patches is the number of values that convolutions copy for a state, if they are products with patches on a GPU; else 0.
 	Patches int
+	// Table is the bytes of the couplings as sweeps look them up, if steps count pairs, see [engine.Spec.Counted]; else 0.
+	Table int
 
 	Averaging averaging.Config
 

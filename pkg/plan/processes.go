@@ -34,6 +34,9 @@ var (
 
 // process estimates the peak memory of a replica's process.
 func (e Experiment) process(r Replica) int {
+	if e.Table > 0 && e.Layout.NumShards() == 1 {
+		return e.countedProcess(r)
+	}
 	f := onXLA
 	switch {
 	case e.OnGo:

@@ -1,0 +1,101 @@
+package experiment
+
+import (
+	"math"
+	"reflect"
+
+	"github.com/kelvin-ebm/kelvin/pkg/schedules"
+	"github.com/kelvin-ebm/kelvin/pkg/states"
+	"github.com/kelvin-ebm/kelvin/pkg/tempering"
+)
+
+// Defaults of a Potts model of aligned sequences; docs/decisions/043-potts-models.md has the reasons.
+const (
+	familySteps     = 800
+	familyChains    = 512
+	familySweeps    = 2
+	familyRate      = 1.0
+	familyPastBytes = 64 << 20
+	familyScans     = 50
+	familyMeasure   = 100
+	familyEMA       = 0.99
+	// familyShrinkage times the other columns, over the effective number of sequences, is loss.l2 (Hopf et al. 2017).
+	familyShrinkage = 0.2
+)
+
+// isFamily reports whether a pairwise model learns aligned sequences with persistent chains.
+func (c *Config) isFamily() bool {
+	return c.Data.Aligned() && c.Model.Kind == "pairwise" && !c.written() && c.Loss.Kind != plainCD && c.Loss.Compat != "torchebm"
+}
+
+// wantsFamily reports whether the experiment gets the defaults of this file. One whose file sets the length of the training was valid
+// before there were any: it may be tuned with the general defaults, and must run on earlier replicas. It asks by optimizer.centre.
+func (c *Config) wantsFamily() bool {
+	open := c.Train.Steps == 0 && c.Train.Epochs == 0 || c.lengthByFlag && !c.choosesOptimizer()
+	return c.isFamily() && (open || c.Optimizer.Centre)
+}
+
+func (c *Config) choosesOptimizer() bool {
+	o := c.Optimizer
+	return o.Kind != "" || o.LR.Kind != "" || o.Beta1 != 0 || o.Beta2 != 0 || o.Epsilon != 0
+}
+
+// asksForLadder reports whether a key is set that only a ladder reads.
+func (c *Config) asksForLadder() bool {
+	t := c.Tempering
+	t.Chains, t.Split, t.Scans, t.GradientOn = 0, 0, 0, ""
+	return t.Rungs != 1 && !reflect.ValueOf(t).IsZero() || c.Optimizer.MinDriftESS != 0
+}
+
+// fillFamily sets the defaults of a Potts model of aligned sequences.
+func (c *Config) fillFamily() {
+	if !c.wantsFamily() {
+		if c.isFamily() && !c.choosesOptimizer() && !c.isSet("optimizer.centre", false) {
+			c.notes = append(c.notes, "with its own train.steps or epochs, this Potts model has the general defaults; optimizer.centre: true selects the better ones for alignments")
+		}
+		return
+	}
+	fill(c, "loss.kind", &c.Loss.Kind, pick(c.asksForLadder(), temperedCD, plainPCD))
+	if !c.hasBuffer() {
+		return
+	}
+	fill(c, "loss.l2", &c.Loss.L2, byTable)
+	if c.Train.Epochs == 0 { // with all rows in a batch, an epoch would be a single step
+		fill(c, "train.steps", &c.Train.Steps, familySteps)
+		fill(c, "train.batch", &c.Train.Batch, AllRows)
+	}
+	if c.Tempering.Path != tempering.PathTrajectory {
+		fill(c, "train.trajectory_bytes", &c.Train.TrajectoryBytes, new(familyPastBytes))
+	}
+	if c.Buffer.Size == 0 { // the size of a buffer must fit the chains
+		fill(c, "tempering.chains", &c.Tempering.Chains, familyChains)
+	}
+	fill(c, "buffer.reinit", &c.Buffer.Reinit, 0)
+	fill(c, "sampler.steps", &c.Sampler.Steps, familySweeps)
+	o := &c.Optimizer
+	fill(c, "optimizer.kind", &o.Kind, "sgd")
+	fill(c, "optimizer.centre", &o.Centre, o.Kind == "sgd")
+	if o.Kind == "sgd" {
+		fill(c, "optimizer.lr", &o.LR, familyRates())
+	}
+	fill(c, "optimizer.ema", &o.EMA, familyEMA)
+	fill(c, "optimizer.min_drift_ess", &o.MinDriftESS, 0)
+	fill(c, "evaluate.scans", &c.Evaluate.Scans, familyScans)
+	fill(c, "evaluate.measure", &c.Evaluate.Measure, familyMeasure)
+}
+
+func familyRates() schedules.Config {
+	return schedules.Config{Kind: "linear", Start: familyRate, End: familyRate / 10, Steps: schedules.WholeRun}
+}
+
+// CompleteStates replaces auto in loss.l2 by a value for the states of the data and the sum of the weights of the training rows.
+func (c *Config) CompleteStates(space states.Space, rows float64) {
+	if c.Loss.L2 == byTable {
+		const precision = 1e7
+		l2 := familyShrinkage * float64(max(1, space.Sites-1)) / max(1, rows)
+		c.Loss.L2 = math.Ceil(min(l2, mostShrinkage)*precision) / precision
+	}
+}
+
+// mostShrinkage keeps a step at the default rate from taking a coupling beyond 0, for very few sequences.
+const mostShrinkage = 0.5

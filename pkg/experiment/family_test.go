@@ -1,0 +1,31 @@
+package experiment
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/kelvin-ebm/kelvin/pkg/states"
+)
+
+func TestDefaultsOfAFamily(t *testing.T) {
+	const family = "data: {dataset: fasta, path: f.fasta}\nmodel: {kind: pairwise}\n"
+	for _, tc := range []struct{ yaml, sets, want string }{
+		{"", "", "persistent_cd sgd true 800 0.01"},
+		{"", "train.steps=7", "persistent_cd sgd true 7 0.01"},
+		{"tempering: {rungs: 4}", "", "parallel_tempering_cd sgd true 800 0.01"},
+		{"optimizer: {kind: adam}\nloss: {l2: 0}", "", "persistent_cd adam false 800 0"},
+		{"train: {steps: 7}\noptimizer: {centre: true}", "", "persistent_cd sgd true 7 0.01"},
+		{"train: {steps: 7}", "train.steps=9", "parallel_tempering_cd adam false 9 0"}, // as in earlier versions
+	} {
+		text, err := Marshal(parse(t, family+tc.yaml, strings.Fields(tc.sets)...))
+		if err != nil {
+			t.Fatal(err)
+		}
+		c := parse(t, string(text)) // as a replica reads it
+		c.CompleteStates(states.Space{Sites: 51, Values: 21}, 1000)
+		if got := fmt.Sprintf("%s %s %t %d %.3g", c.Loss.Kind, c.Optimizer.Kind, c.Optimizer.Centre, c.Train.Steps, c.Loss.L2); got != tc.want {
+			t.Errorf("%q %s: %s, want %s", tc.yaml, tc.sets, got, tc.want)
+		}
+	}
+}
