@@ -166,6 +166,54 @@ func renderData(w io.Writer, d *datasets.Description) error {
 	if err := printf(w, "%s (%s): %d %s of shape %s\n", d.Name, d.Dataset, d.Rows, plural(d.Rows, "row"), listOf(d.Shape)); err != nil {
 		return err
 	}
+	if err := renderColumns(w, d); err != nil {
+		return err
+	}
+	if len(d.Classes) > 0 {
+		var parts []string
+		for i, name := range d.Classes[:min(len(d.Classes), shownClasses)] {
+			parts = append(parts, fmt.Sprintf("%s (%d)", oneLine(name), d.Counts[i]))
+		}
+		if more := len(d.Classes) - shownClasses; more > 0 {
+			parts = append(parts, fmt.Sprintf("and %d more", more))
+		}
+		if err := printf(w, "%d %s, with their rows: %s\n", len(d.Classes), map[bool]string{true: "class", false: "classes"}[len(d.Classes) == 1], strings.Join(parts, ", ")); err != nil {
+			return err
+		}
+	}
+	for _, note := range d.Notes {
+		if err := printf(w, "note: %s\n", oneLine(note)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// listOf writes numbers as YAML and JSON have them: [3, 8, 8].
+func listOf(v []int) string { return strings.ReplaceAll(fmt.Sprint(v), " ", ", ") }
+
+// missingData returns an error if an experiment's data file is not on this machine.
+func missingData(c *experiment.Config) error {
+	path := c.DataPath()
+	if path == "" {
+		return nil
+	}
+	if shards.Scattered(path) {
+		if _, err := shards.Files(path, datasets.IsJunk); err != nil {
+			return fmt.Errorf("data.path: %w; a relative path starts at the folder of the experiment", err)
+		}
+		return nil
+	}
+	if _, err := os.Stat(path); errors.Is(err, fs.ErrNotExist) {
+		return fmt.Errorf("data.path: %s: no such file or folder; a relative path starts at the folder of the experiment", path)
+	}
+	return nil
+}
+
+func renderColumns(w io.Writer, d *datasets.Description) error {
+	if d.Alignment != nil {
+		return renderAlignment(w, d.Alignment)
+	}
 	head := "column"
 	if len(d.Shape) == 3 {
 		head = "channel, y, x"
@@ -207,44 +255,6 @@ func renderData(w io.Writer, d *datasets.Description) error {
 		if err := printf(w, "and %d more: -o json has them all\n", more); err != nil {
 			return err
 		}
-	}
-	if len(d.Classes) > 0 {
-		var parts []string
-		for i, name := range d.Classes[:min(len(d.Classes), shownClasses)] {
-			parts = append(parts, fmt.Sprintf("%s (%d)", oneLine(name), d.Counts[i]))
-		}
-		if more := len(d.Classes) - shownClasses; more > 0 {
-			parts = append(parts, fmt.Sprintf("and %d more", more))
-		}
-		if err := printf(w, "%d %s, with their rows: %s\n", len(d.Classes), map[bool]string{true: "class", false: "classes"}[len(d.Classes) == 1], strings.Join(parts, ", ")); err != nil {
-			return err
-		}
-	}
-	for _, note := range d.Notes {
-		if err := printf(w, "note: %s\n", oneLine(note)); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// listOf writes numbers as YAML and JSON have them: [3, 8, 8].
-func listOf(v []int) string { return strings.ReplaceAll(fmt.Sprint(v), " ", ", ") }
-
-// missingData returns an error if an experiment's data file is not on this machine.
-func missingData(c *experiment.Config) error {
-	path := c.DataPath()
-	if path == "" {
-		return nil
-	}
-	if shards.Scattered(path) {
-		if _, err := shards.Files(path, datasets.IsJunk); err != nil {
-			return fmt.Errorf("data.path: %w; a relative path starts at the folder of the experiment", err)
-		}
-		return nil
-	}
-	if _, err := os.Stat(path); errors.Is(err, fs.ErrNotExist) {
-		return fmt.Errorf("data.path: %s: no such file or folder; a relative path starts at the folder of the experiment", path)
 	}
 	return nil
 }

@@ -61,7 +61,7 @@ To start: ` + "`coordinator demo`" + ` trains an example to look at, and ` + "`c
 		commands  []*cobra.Command
 	}{
 		{"begin", "To begin:", []*cobra.Command{newDemoCommand(), newInitCommand(), newDoctorCommand()}},
-		{"model", "Train a model, and see what it has learnt:", []*cobra.Command{newTrainCommand(), newRunCommand(), newEvaluateCommand(), newSampleCommand(), newEnergiesCommand(), newProbeCommand(), newFillCommand(), newPlotCommand(), newUICommand(), newNoteCommand(), newCompareCommand(), newSweepCommand()}},
+		{"model", "Train a model, and see what it has learnt:", []*cobra.Command{newTrainCommand(), newRunCommand(), newEvaluateCommand(), newSampleCommand(), newEnergiesCommand(), newProbeCommand(), newFillCommand(), newMutantsCommand(), newContactsCommand(), newPlotCommand(), newUICommand(), newNoteCommand(), newCompareCommand(), newSweepCommand()}},
 		{"ladder", "Ladders, and what a run keeps:", []*cobra.Command{newTemperingCommand(), newLadderCommand(), newCutCommand(), newBufferCommand(), newParamsCommand()}},
 		{"files", "Experiments and data:", []*cobra.Command{newConfigCommand(), newDataCommand(), newPlanCommand()}},
 		{"cluster", "Experiments on a cluster:", []*cobra.Command{newSubmitCommand(), newGetCommand(), newDescribeCommand(), newWatchCommand(), newLogsCommand(), newWaitCommand(), newTopCommand(),

@@ -14,6 +14,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/data/pottsfile"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
@@ -38,24 +39,31 @@ func newParamsExportCommand() *cobra.Command {
 	var whole bool
 	cmd := &cobra.Command{
 		Use:   "export NAME | --run DIR",
-		Short: "Write the parameters as safetensors",
+		Short: "Write the parameters as safetensors, or for adabmDCA or plmc",
 		Long: `Write the parameters of a checkpoint to a safetensors file, with their names in the model. They are averaged over the
 groups, and over steps if optimizer.ema is set. Other commands read the file with --params.
 
 The energy also depends on the mean and deviation of a Gaussian base and on the scaling of the data. These are in the
 metadata of the file; --whole adds them as tensors whose names start with "kelvin.". For checkpoints of earlier versions
-they are computed from the experiment's data, which must be on this machine.`,
+they are computed from the experiment's data, which must be on this machine.
+
+A Potts model of aligned sequences is written as adabmDCA's text if the name ends in .dat, and in plmc's binary format if it
+ends in .params. --params reads both.`,
 		Example: `  coordinator params export two-moons --out two-moons.safetensors
   coordinator params export --run runs/two-moons --cut 300 --whole --out early.safetensors`,
 	}
 	from.add(cmd, "to read")
 	cmd.Flags().BoolVar(&whole, "whole", false, "add the base and the scaling of the data as tensors")
-	cmd.Flags().StringVar(&out, "out", "", "the safetensors `file`")
+	cmd.Flags().StringVar(&out, "out", "", "the `file`: .safetensors, .dat or .params")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if out == "" {
 			return usageErrorf("--out: missing, want the safetensors file to write")
 		}
-		if err := checkOutput("--out", out, "safetensors"); err != nil {
+		formats := []string{"safetensors"}
+		if !whole {
+			formats = append(formats, pottsfile.ADABM, pottsfile.PLMC)
+		}
+		if err := checkOutput("--out", out, formats...); err != nil {
 			return err
 		}
 		cut, src, done, err := from.load(cmd, args)
@@ -74,6 +82,8 @@ they are computed from the experiment's data, which must be on this machine.`,
 		write := m.WriteParams
 		if whole {
 			write = m.WriteWhole
+		} else if pottsfile.Format(out) != "" {
+			write = func(path string) error { return exportPotts(cfg, cut, m.Params, path) }
 		}
 		if err := write(out); err != nil {
 			return err

@@ -16,7 +16,7 @@ from typing import Any
 
 import numpy as np
 
-from . import _checks, _comparison, _data, _keywords, _models, _program, _questions
+from . import _checks, _comparison, _data, _family, _keywords, _models, _program, _questions
 from ._figure import Figure
 from ._samples import Samples
 
@@ -177,6 +177,40 @@ class Run:
     def class_prob(self, x: Any) -> dict[str, np.ndarray]:
         """p(class | x) [n] for each class, by its name. The first call fits a classifier to the labels of the training rows."""
         return {key[2:]: column for key, column in self._score(x, classes=True)[0].items() if key.startswith("p_")}
+
+    def mutants(
+        self,
+        table: Any = None,
+        *,
+        measured: str | None = None,
+        reference: str | os.PathLike[str] | None = None,
+        figure: str | os.PathLike[str] | None = None,
+    ) -> _family.Mutants:
+        """Scores mutants such as "A42G" or "A42G,K50R" of a run on aligned sequences, as `coordinator mutants` does.
+
+        table: a file, a data frame, a list of mutants, or a dict of mutants and measured values; None gives all single mutants.
+        measured: the column to compare the scores with; by default all with numbers.
+        reference: the name of a sequence in the alignment, or a FASTA file with the wild type. figure: a file for the heat map.
+        If some mutants cannot be scored, there is a KelvinWarning.
+        """
+        return _family.mutants(self.folder, table, measured=measured, reference=reference, figure=figure)
+
+    def contacts(
+        self,
+        distances: Any = None,
+        *,
+        numbering: str | None = None,
+        cutoff: float | None = None,
+        separation: int = 5,
+        reference: str | os.PathLike[str] | None = None,
+        figure: str | os.PathLike[str] | None = None,
+    ) -> _family.Contacts:
+        """Ranks the pairs of columns of a Potts model that are at least separation apart, as `coordinator contacts` does.
+
+        distances: a file or rows [n, 3] of two positions and their distance; below cutoff, 8 by default, they are contacts.
+        numbering: "columns" or "residues", if the positions may be both. reference: as for mutants. figure: a file for the contact map.
+        """
+        return _family.contacts(self.folder, distances, numbering=numbering, cutoff=cutoff, separation=separation, reference=reference, figure=figure)
 
     def _draw(self, fields: dict[str, int]) -> tuple[Samples, dict[str, Any]]:
         with tempfile.TemporaryDirectory() as folder:
