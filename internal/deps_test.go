@@ -31,14 +31,14 @@ var layers = [][]string{
 	{"test/chaos", "pkg/coordinator/server", "pkg/kube", "pkg/sweep", "internal/cluster/bench", "internal/cluster/cutsource"},
 	{"pkg/local", "pkg/reference", "examples"},
 	{"pkg/runs"},
-	{"pkg/training"},
+	{"pkg/training", "internal/sampling/trained"},
 	{"pkg/evaluation"},
 	{"internal/sampling/ask"},
 	{"internal/sampling"},
 	{"pkg/coordinator", "internal/run/progress", "internal/run/trajectory"},
 	{"pkg/coordinator/consensus", "internal/sampling/posterior", "internal/compute/probes"},
 	{"internal/compute/tape", "pkg/coordinator/backups", "pkg/coordinator/people"},
-	{"pkg/coordinator/blobs", "internal/cluster/launch"},
+	{"internal/sampling/caller", "pkg/coordinator/blobs", "internal/cluster/launch", "internal/cluster/taskpool"},
 	{"pkg/replica"},
 	{"pkg/datafiles", "internal/cluster/cutfiles", "pkg/replica/internal/direct"},
 	{"pkg/coordinator/api"},
@@ -57,15 +57,31 @@ var layers = [][]string{
 	{"pkg/backend", "pkg/taylor"},
 	{"pkg/tempering", "pkg/averaging", "pkg/buffer", "pkg/schedules", "internal/fit/detection"},
 	{"pkg/diagnostics", "internal/data/tables", "pkg/certs", "internal/compute/blocks"},
-	{"internal/fit/baseline", "internal/compute/potts", "internal/data/pottsfile"},
+	{"internal/fit/baseline", "internal/compute/aliasing", "internal/compute/potts", "internal/data/pottsfile"},
 	{"internal/compute/lanes", "internal/data/residues", "internal/fit/em", "internal/data/fitrows", "internal/data/columns"},
 	{"internal/support/atomicfile", "internal/support/garbage", "internal/support/rng", "internal/support/usertext", "internal/support/duration", "internal/testing/browser", "internal/support/hostmem", "pkg/coordinator/hooks", "pkg/coordinator/people/peopletest", "internal/support/disk", "internal/support/transfer", "pkg/backend/hugepages", "pkg/backend/kept", "internal/compute/nodes", "pkg/states", "pkg/kinds", "internal/compute/lanes/gen"},
 	{"internal/cluster/collective", "internal/support/mapped", "internal/fit/fitonce", "internal/data/shards", "internal/support/lazyregexp", "internal/data/rowsum", "internal/support/notice", "internal/support/memo", "internal/data/arrays", "internal/support/flagonce", "internal/cluster/advertise", "internal/support/subsample", "internal/data/filecells"},
 }
 
+// subjects says what the packages in a folder of internal may import from this module, besides each other and internal/support.
+var subjects = map[string][]string{
+	"internal/support":  {},
+	"internal/data":     {},
+	"internal/compute":  {"pkg"},
+	"internal/fit":      {"pkg", "internal/compute", "internal/data"},
+	"internal/sampling": {"pkg", "internal/compute", "internal/data", "internal/fit"},
+	"internal/run":      {"pkg"},
+	"internal/cluster":  {"pkg", "internal/sampling", "internal/run"},
+}
+
+// within reports whether a package is in one of the folders.
+func within(name string, folders ...string) bool {
+	return slices.ContainsFunc(folders, func(folder string) bool { return name == folder || strings.HasPrefix(name, folder+"/") })
+}
+
 // only says which packages alone may import a third-party module (or one of its packages).
 var only = map[string][]string{
-	"github.com/gomlx/gomlx/pkg/core/graph": {"pkg/backend", "internal/compute/tape", "internal/compute/probes", "internal/sampling", "internal/sampling/ask", "internal/compute/nodes", "internal/compute/derivatives", "pkg/imported", "pkg/models", "pkg/integrators", "pkg/interpolants", "pkg/losses", "pkg/samplers", "pkg/programs", "pkg/learn", "pkg/explore", "pkg/engine", "pkg/taylor"},
+	"github.com/gomlx/gomlx/pkg/core/graph": {"pkg/backend", "internal/compute/tape", "internal/compute/probes", "internal/sampling", "internal/sampling/ask", "internal/compute/nodes", "internal/compute/derivatives", "pkg/imported", "pkg/models", "pkg/integrators", "pkg/interpolants", "pkg/losses", "pkg/samplers", "pkg/programs", "pkg/learn", "pkg/explore", "pkg/engine", "pkg/taylor", "internal/sampling/caller"},
 	"github.com/gomlx/gomlx/backends":       {"pkg/backend", "internal/compute/blocks", "internal/compute/tape"},
 	"github.com/gomlx/go-xla":               {"pkg/backend"},
 	"github.com/spf13/cobra":                {"cmd/coordinator", "cmd/replica"},
@@ -91,7 +107,7 @@ var readers = map[string][]string{
 // cluster has the packages for training on several machines. You need not know them to change an energy, an evaluation or a metric: apart
 // from the commands, only the files of door import them.
 var (
-	cluster = []string{"pkg/coordinator", "pkg/replica", "pkg/transport", "pkg/certs", "pkg/kube", "pkg/datafiles", "internal/cluster/cutfiles"}
+	cluster = []string{"pkg/coordinator", "pkg/replica", "pkg/transport", "pkg/certs", "pkg/kube", "pkg/datafiles", "internal/cluster/cutfiles", "internal/cluster/taskpool"}
 	door    = map[string][]string{
 		"pkg/training": {"replicated.go"},                                             // what a replica trains
 		"pkg/runs":     {"fleet.go", "replica_table.go", "adopt.go", "export_cut.go"}, // replicas in this process, and cuts that go to a cluster
@@ -154,6 +170,11 @@ func TestImportRules(t *testing.T) {
 				if layerOf[rest] <= here {
 					t.Errorf("%s imports %s, which is on its own layer or above", name, rest)
 				}
+				for subject, allowed := range subjects {
+					if within(name, subject) && !within(rest, subject, "internal/support") && !within(rest, allowed...) {
+						t.Errorf("%s imports %s, which no package of %s may", name, rest, subject)
+					}
+				}
 				if users, ok := readers[rest]; ok && !slices.Contains(users, name) {
 					t.Errorf("%s imports %s, which belongs to %s alone", name, rest, strings.Join(users, ", "))
 				}
@@ -175,7 +196,7 @@ func TestImportRules(t *testing.T) {
 }
 
 func inCluster(name string) bool {
-	return slices.ContainsFunc(cluster, func(p string) bool { return name == p || strings.HasPrefix(name, p+"/") })
+	return within(name, cluster...)
 }
 
 // checkDoor finds the files of a package that import the cluster but are not listed in door.
