@@ -25,7 +25,7 @@ type Config struct {
 	Hidden       []int    `yaml:"hidden,flow,omitempty"`   // mlp: widths of the hidden layers
 	Activation   string   `yaml:"activation,omitempty"`    // mlp: see Activations
 	Init         string   `yaml:"init,omitempty"`          // mlp: see Inits
-	InitStd      *float64 `yaml:"init_std,omitempty"`      // mlp with init: normal
+	InitStd      *float64 `yaml:"init_std,omitempty"`      // mlp with init: normal, rbm
 	ZeroLast     *bool    `yaml:"zero_last,omitempty"`     // mlp: the last layer starts at 0
 	SpectralNorm *bool    `yaml:"spectral_norm,omitempty"` // mlp: weights divided by their largest singular value
 	Waves        *int     `yaml:"waves,omitempty"`         // mlp: sines of the state as additional inputs; -1 for auto

@@ -63,6 +63,7 @@ func discreteKindTable(dim, base KindParam) []Kind {
 			"Smolensky 1986; Hinton 2002", []KindParam{
 				dim, base,
 				{Key: "hidden_units", Doc: "number of hidden units"},
+				{Key: "init_std", Doc: "of discrete states: standard deviation of the first weights, 0.01 if it is left out; 0.1 keeps the hidden units from all learning one dominant direction of the data"},
 				option("hidden_kind", "binary or gaussian, of discrete states", "binary"),
 				option("centre", "write W into the energy through (v − μ)(h − ½), μ the means of the data: the same machines, learnt faster on large images", true),
 			}, Traits{New: Config.makeRBM, Sites: true, Conditional: true}},
@@ -105,6 +106,12 @@ func (c Config) makeRBM(in Input) (Network, error) {
 	if c.HiddenKind != "binary" && c.HiddenKind != "gaussian" {
 		f.add("hidden_kind", "%q, want binary or gaussian", c.HiddenKind)
 	}
+	if c.InitStd != nil {
+		f.positive("init_std", *c.InitStd)
+		if fit.Sites == nil {
+			f.add("init_std", "is for discrete states, leave it out")
+		}
+	}
 	if c.HiddenKind == "gaussian" && fit.Sites == nil {
 		f.add("hidden_kind", "gaussian with real states is a Gaussian, want binary")
 	}
@@ -121,6 +128,9 @@ func (c Config) makeRBM(in Input) (Network, error) {
 	bits, err := NewRBM(*fit.Sites, hidden, *c.Centre)
 	if err != nil {
 		return nil, err
+	}
+	if c.InitStd != nil {
+		bits.spread = *c.InitStd
 	}
 	if *c.Centre && fit.Fixed != nil {
 		if len(fit.Fixed) != bits.Dim() {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/gomlx/gomlx/pkg/core/dtypes"
 	. "github.com/gomlx/gomlx/pkg/core/graph"
+	"gonum.org/v1/gonum/stat"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -224,4 +225,17 @@ func TestKnownMachines(t *testing.T) {
 			}
 		}
 	})
+}
+
+func TestTheFirstWeightsOfAnRBMHaveTheirSpread(t *testing.T) {
+	q := models.UniformSites(states.Space{Sites: 100, Values: 2})
+	for want, given := range map[float64]*float64{0.01: nil, 0.1: new(0.1)} {
+		e, err := models.Config{Kind: "rbm", HiddenUnits: new(50), InitStd: given}.WithDefaults().BuildFitted(nil, 100, 0, models.Fit{Sites: &q})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := stat.StdDev(models.InitParams(e, 1)[:5000], nil); math.Abs(got/want-1) > 0.05 { // five standard errors
+			t.Errorf("%v, want %v", got, want)
+		}
+	}
 }

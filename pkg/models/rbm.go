@@ -15,6 +15,7 @@ type RBM struct {
 	hidden int
 	first  []float64 // visible biases at the start, [dim]
 	centre []float64 // μ, [dim]; nil: the parameters are not centred
+	spread float64   // the standard deviation of the first weights
 }
 
 // NewRBM makes a machine with hidden bits whose visible biases start at the log odds of q. With centred parameters, W enters the
@@ -27,7 +28,7 @@ func NewRBM(q Sites, hidden int, centred bool) (*RBM, error) {
 	if hidden < 1 || hidden > 1<<20 {
 		return nil, fmt.Errorf("hidden_units: %d, want 1 to %d", hidden, 1<<20)
 	}
-	e := &RBM{space: q.Space, hidden: hidden, first: slices.Clone(q.Logs)}
+	e := &RBM{space: q.Space, hidden: hidden, first: slices.Clone(q.Logs), spread: 0.01}
 	if centred {
 		e.centre = q.Mean()
 	}
@@ -55,7 +56,7 @@ func (e *RBM) Couplings() []string { return []string{"weights"} }
 // Params lists the weights W [dim, hidden] and the biases of visible states [dim] and hidden bits [hidden].
 func (e *RBM) Params() []Param {
 	return []Param{
-		{"weights", []int{e.Dim(), e.hidden}, normalInit(0.01)},
+		{"weights", []int{e.Dim(), e.hidden}, normalInit(e.spread)},
 		{"visible_bias", []int{e.Dim()}, startAt(e.first)},
 		{"hidden_bias", []int{e.hidden}, zeroInit},
 	}
