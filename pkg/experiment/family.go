@@ -19,6 +19,8 @@ const (
 	familyScans     = 50
 	familyMeasure   = 100
 	familyEMA       = 0.99
+	// With up to fewLetters, each pair of letters is more frequent, and the rate of proteins leaves modes that no chain finds.
+	nucleotideRate, fewLetters = 0.2, 8
 	// familyShrinkage times the other columns, over the effective number of sequences, is loss.l2 (Hopf et al. 2017).
 	familyShrinkage = 0.2
 )
@@ -76,7 +78,7 @@ func (c *Config) fillFamily() {
 	fill(c, "optimizer.kind", &o.Kind, "sgd")
 	fill(c, "optimizer.centre", &o.Centre, o.Kind == "sgd")
 	if o.Kind == "sgd" {
-		fill(c, "optimizer.lr", &o.LR, familyRates())
+		fill(c, "optimizer.lr", &o.LR, c.familyRates())
 	}
 	fill(c, "optimizer.ema", &o.EMA, familyEMA)
 	fill(c, "optimizer.min_drift_ess", &o.MinDriftESS, 0)
@@ -84,12 +86,26 @@ func (c *Config) fillFamily() {
 	fill(c, "evaluate.measure", &c.Evaluate.Measure, familyMeasure)
 }
 
-func familyRates() schedules.Config {
-	return schedules.Config{Kind: "linear", Start: familyRate, End: familyRate / 10, Steps: schedules.WholeRun}
+// familyRates returns the default schedule. If neither data.alphabet nor the file tells the alphabet, it is that of proteins until CompleteStates.
+func (c *Config) familyRates() schedules.Config {
+	values := 0
+	if !c.Data.Aligned() || c.Data.Alphabet == "rna" || c.Data.Alphabet == "dna" {
+		values = fewLetters
+	} else if c.sizeOf != nil {
+		quick := *c // without comparing the sequences
+		quick.Data.Reweight, quick.Data.Split = new(0.0), "random"
+		values = c.sizeOf(&quick).values
+	}
+	rate := pick(values > 0 && values <= fewLetters, nucleotideRate, familyRate)
+	return schedules.Config{Kind: "linear", Start: rate, End: rate / 10, Steps: schedules.WholeRun}
 }
 
-// CompleteStates replaces auto in loss.l2 by a value for the states of the data and the sum of the weights of the training rows.
+// CompleteStates replaces auto in loss.l2 by a value for the states of the data and the sum of the weights of the training rows, and
+// fits the default rate to the alphabet.
 func (c *Config) CompleteStates(space states.Space, rows float64) {
+	if lr := &c.Optimizer.LR; c.Optimizer.Centre && c.filled["optimizer.lr"] && lr.Start == familyRate && space.Discrete() && space.Values <= fewLetters {
+		lr.Start, lr.End = nucleotideRate, nucleotideRate/10
+	}
 	if c.Loss.L2 == byTable {
 		const precision = 1e7
 		l2 := familyShrinkage * float64(max(1, space.Sites-1)) / max(1, rows)

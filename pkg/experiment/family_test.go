@@ -2,6 +2,8 @@ package experiment
 
 import (
 	"fmt"
+	"os"
+	"reflect"
 	"strings"
 	"testing"
 
@@ -26,6 +28,25 @@ func TestDefaultsOfAFamily(t *testing.T) {
 		c.CompleteStates(states.Space{Sites: 51, Values: 21}, 1000)
 		if got := fmt.Sprintf("%s %s %t %d %.3g", c.Loss.Kind, c.Optimizer.Kind, c.Optimizer.Centre, c.Train.Steps, c.Loss.L2); got != tc.want {
 			t.Errorf("%q %s: %s, want %s", tc.yaml, tc.sets, got, tc.want)
+		}
+	}
+}
+
+func TestTheRateFollowsTheAlphabet(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for letters, want := range map[string]float64{"ACGU": 0.2, "ACDEFGHIKLMNPQRSTVWY": 1} {
+		if err := os.WriteFile("f.fasta", []byte(">a\n"+letters), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		const text = "data: {dataset: fasta, path: f.fasta, test_fraction: 0}\nmodel: {kind: pairwise}"
+		local, err := ParseLocal("e.yaml", []byte(text), nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		later := parse(t, text)
+		later.CompleteStates(states.Space{Sites: 4, Values: 1 + len(letters)}, 1)
+		if local.Optimizer.LR.Start != want || !reflect.DeepEqual(local.Optimizer.LR, later.Optimizer.LR) {
+			t.Errorf("%s: %v from the file and %v from the rows, want a start at %g", letters, local.Optimizer.LR, later.Optimizer.LR, want)
 		}
 	}
 }

@@ -19,6 +19,7 @@ const denoisingCD = "denoising_cd"
 
 // dataSize is what the defaults of the path noise take from the data. It is zero if they could not be read.
 type dataSize struct {
+	values    int // of a site of discrete data
 	rows, dim int
 	image     []int // channels, height, width; nil if the rows are not images
 }
@@ -39,7 +40,7 @@ func newSizeReader() sizeReader {
 		if err != nil {
 			return size
 		}
-		size = dataSize{rows: d.N(), dim: d.Dim}
+		size = dataSize{rows: d.N(), dim: d.Dim, values: d.Space.Values}
 		if channels, height, width, ok := d.Picture(); ok && min(height, width) >= smallestSide {
 			size.image = []int{channels, height, width}
 		}

@@ -277,7 +277,7 @@ func (c *Config) UsualRate() schedules.Config {
 	case c.onNoise():
 		return c.usualTrapezoid()
 	case c.Optimizer.Centre:
-		return familyRates()
+		return c.familyRates()
 	case c.Loss.Compat == "torchebm" || c.Optimizer.Kind == "sgd":
 		return schedules.Constant(1e-3)
 	case c.Loss.Negatives() == losses.NegativesTempered && (c.Model.Kind == "mlp" || c.Model.Kind == "mixture" || c.perceptron != nil && c.perceptron()):
