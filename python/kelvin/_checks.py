@@ -47,7 +47,10 @@ def training(evaluation: dict[str, Any], warned: Container[str]) -> None:
             f"{best['better']:.3f} ± {best['std_err']:.3f} nats{', with log Z in doubt' if evaluation.get('nll_doubt') else ''}: "
             "use that, or more train.steps, a larger network or more rows"
         )
-    for verdict in dict.fromkeys([evaluation.get("verdict"), evaluation.get("samples_verdict")]):
+    of_samples = evaluation.get("samples_verdict")
+    if evaluation.get("verdict") and evaluation.get("pairs_half") and too_short(of_samples):
+        of_samples = None  # each discrete sample has its own chain, so that no length gives an R̂: the ladder judges the mixing
+    for verdict in dict.fromkeys([evaluation.get("verdict"), of_samples]):
         if fails(verdict):
             warn(_with_longer(f"the evaluation is not reliable: {verdict}", "raise evaluate.samples and evaluate.measure"))
 
