@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/garbage"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 	"github.com/kelvin-ebm/kelvin/pkg/runs"
@@ -120,6 +121,9 @@ func openRun(cmd call, dir string, b backendFlags) (*runs.Run, error) {
 	run, err := runs.OpenRun(cmd.Context(), dir, runs.OpenOptions{Kind: b.kind, Backend: b.until(cmd), Params: b.params, WithoutRows: b.withoutRows})
 	if err != nil {
 		return nil, err
+	}
+	if largeHostArrays(run.Parts.Config) {
+		garbage.Limit()
 	}
 	for _, skipped := range run.Skipped {
 		l.feed.Note(runlog.Note{Code: "damaged_cut", Text: fmt.Sprintf("skipped a damaged checkpoint: %v", skipped), Warning: true})

@@ -14,6 +14,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/data/residues"
 	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
 
@@ -166,4 +167,9 @@ func renderAlignment(w io.Writer, columns []datasets.ColumnSummary) error {
 		return printf(w, "and %d more: -o json has them all\n", more)
 	}
 	return nil
+}
+
+// largeHostArrays reports whether a model computes on a few large arrays in Go's heap, which should then not double between two collections.
+func largeHostArrays(cfg *experiment.Config) bool {
+	return cfg.Model.Kind == "pairwise" && cfg.Data.Aligned()
 }

@@ -3,10 +3,13 @@ package main
 import (
 	"fmt"
 	"os"
+	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
+	"github.com/kelvin-ebm/kelvin/internal/data/residues"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
@@ -90,4 +93,24 @@ func TestAProteinFamily(t *testing.T) {
 	has(read("contact-scores.csv"), `distance\n7,14,.*,R110,H118,4$`)
 	refuses(t, "say which by --numbering", "contacts", "--run", "run", "--reference", "wt.fasta", "--distances", write("d.txt", "7 14 4\n"))
 	refuses(t, "--weight", "sample", "--run", "run", "--beta", "1.5")
+}
+
+// family is an operation of TestFeaturesTogether. The cells of a typical row are all equal, so that each of its single mutants is harmful.
+func (r *featureRun) family(t *testing.T) {
+	out := filepath.Join(t.TempDir(), "out.csv")
+	mutants, contacts := []string{"mutants", "--run", r.dir, "--out", out}, []string{"contacts", "--run", r.dir, "--out", out, "--separation", "1"}
+	if r.format != "fasta" {
+		refuses(t, "want aligned sequences", mutants...)
+		refuses(t, "want aligned sequences", contacts...)
+		return
+	}
+	if said := succeeds(t, contacts...); !strings.Contains(said, "6 pairs") {
+		t.Errorf("contacts of 4 columns: %s", said)
+	}
+	succeeds(t, append(mutants, "--reference", r.write(t, t.TempDir(), r.row(0, 0), r.row(1, 1))+":s1")...)
+	table, err := residues.ReadTable(out)
+	must(t, err)
+	if scores := table.Numbers(1); len(scores) != 4*3 || !(slices.Max(scores) < 0) {
+		t.Errorf("scores %v, want 12 negative ones", scores)
+	}
 }

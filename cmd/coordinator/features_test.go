@@ -72,6 +72,7 @@ func TestFeaturesTogether(t *testing.T) {
 		{"sample", (*featureRun).sample},
 		{"energies", (*featureRun).energies},
 		{"fill", (*featureRun).fill},
+		{"mutants and contacts", (*featureRun).family},
 		{"evaluate", (*featureRun).evaluate},
 		{"plot", (*featureRun).plot},
 		{"export", (*featureRun).export},

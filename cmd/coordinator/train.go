@@ -90,7 +90,7 @@ optimizer.lr, train.steps and sampler.step_size with --set; run.json records the
 		case opts.CheckSerial > 0 && opts.Resume:
 			return usageErrorf("--check-serial: checks the first steps of a new run, leave out --resume")
 		}
-		if opts.Spawn == runs.SpawnNone || opts.Spawn != runs.SpawnGoroutine && opts.Replicas > 1 || cfg.Model.Kind == "pairwise" && cfg.Data.Aligned() {
+		if opts.Spawn == runs.SpawnNone || opts.Spawn != runs.SpawnGoroutine && opts.Replicas > 1 || largeHostArrays(cfg) {
 			// It may only coordinate, or its steps need no buffers of a backend.
 			garbage.Limit()
 		} else {
