@@ -1,6 +1,7 @@
 package guides_test
 
 import (
+	"path/filepath"
 	"strings"
 	"testing"
 )
@@ -27,4 +28,42 @@ func TestDiscreteGuide(t *testing.T) {
 		t.Logf("line %d: $ %s\n%s", c.line, text+more, s.do(command{c.line, text + more, c.want}))
 	}
 	s.do(command{text: "grep -c '>' new.fasta && test -s runs/rna-potts/contacts.png"})
+}
+
+// Runs the guide to proteins on an invented family, in which residues 102 and 111 are always equal.
+func TestProteinsGuide(t *testing.T) {
+	long(t, "docs/howto/proteins.md as it stands, with a short training of the genomes")
+	needPython(t)
+	dir, env := checkout(t, 0)
+	source, err := filepath.Abs("../../python")
+	if err != nil {
+		t.Fatal(err)
+	}
+	s := newShell(t, dir, append(env, "PYTHONPATH="+source, "PYTHONDONTWRITEBYTECODE=1", "KELVIN_PROGRAM="+filepath.Join(dir, "bin", "coordinator")))
+	_, experiment, _ := strings.Cut(read(t, "../../docs/howto/proteins.md"), "```yaml\n")
+	experiment, _, _ = strings.Cut(experiment, "```")
+	write(t, dir, "family.yaml", experiment)
+	write(t, dir, "distances.txt", "102 111 4.5\n")
+	write(t, dir, "scan.csv", "mutant,fitness\nL102E,0.1\nL102E:L111E,0.9\n")
+	write(t, dir, "invent.py", `import numpy as np
+random = np.random.default_rng(1)
+rows = random.choice(list("LEKFW"), (500, 12))
+rows[0] = "L"
+rows[:, 10] = rows[:, 1]
+open("family.a2m", "w").write("".join(f">s{i}/101-112\n{''.join(row)}\n" for i, row in enumerate(rows)))
+np.savez("haplotypes.npz", x=random.integers(0, 2, (200, 12)))
+`)
+	s.do(command{text: "python3 invent.py && mkdir -p benchmarks"})
+	write(t, dir, "benchmarks/genomes.yaml", read(t, "../../benchmarks/genomes.yaml"))
+	for _, c := range readPage(t, "howto/proteins.md") {
+		if strings.Contains(c.text, "genomes.yaml") {
+			c.text += " --set train.steps=20 --set evaluate.samples=64 --set evaluate.scans=5 --set evaluate.measure=2"
+		}
+		s.do(c)
+	}
+	for _, code := range pythonOf(t, "howto/proteins.md") {
+		write(t, dir, "page.py", code)
+		s.do(command{text: "python3 page.py"})
+	}
+	s.do(command{text: "sed -n 2p contact-scores.csv | grep L102,L111"})
 }
