@@ -153,7 +153,7 @@ func build(cfg *experiment.Config, o Own, given *Constants, facts *Facts, rows b
 	}
 	cfg = cfg.Clone()
 	cfg.Complete(n)
-	cfg.CompleteTable(n, data.Dim)
+	cfg.CompleteTable(n, normalDim(cfg, data))
 	cfg.CompleteStates(data.Space, effectiveRows(data.Weights, n))
 	p.Config, p.Steps = cfg, cfg.TotalSteps(n)
 	kept := sync.OnceValues(func() ([]checkpoint.Tensor, error) {
