@@ -269,6 +269,7 @@ func (s *Sampler) beginRound(o RoundOptions) (*watch, error) {
 	if err != nil {
 		return nil, err
 	}
+	defer t.FreeTables()
 	s.fitted = moments{}
 	if o.Adapt {
 		if err := t.useScales(); err != nil {

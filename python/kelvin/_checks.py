@@ -45,7 +45,10 @@ def training(evaluation: dict[str, Any], warned: Container[str]) -> None:
             f"{best['better']:.3f} ± {best['std_err']:.3f} nats{', with log Z in doubt' if evaluation.get('nll_doubt') else ''}: "
             "use that, or more train.steps, a larger network or more rows"
         )
-    for verdict in dict.fromkeys(evaluation[f"{prefix}verdict"] for prefix in ("", "samples_") if fails(evaluation, prefix)):
+    # Where each discrete sample has its own chain, no length gives them an R̂: the ladder judges the mixing.
+    single = evaluation.get("verdict") and evaluation.get("pairs_half") and evaluation.get("samples_status") == "too_short"
+    prefixes = [""] if single else ["", "samples_"]
+    for verdict in dict.fromkeys(evaluation[f"{prefix}verdict"] for prefix in prefixes if fails(evaluation, prefix)):
         warn(_with_longer(f"the evaluation is not reliable: {verdict}", "raise evaluate.samples and evaluate.measure"))
 
 
