@@ -159,7 +159,7 @@ def outliers(args: argparse.Namespace, kelvin: Kelvin) -> None:
     print("| set | Kelvin's outlier score | its energy | isolation forest | five neighbours |\n|" + "---|" * 5)
     areas = []
     for name in args.only or ADBENCH:
-        file = numpy.load(args.folder / f"{ADBENCH[name]}.npz")
+        file = numpy.load(args.folder / f"{ADBENCH.get(name, name)}.npz")
         x, y = file["X"].astype(float), file["y"]
         normal = numpy.random.default_rng(0).permutation(numpy.flatnonzero(y == 0))
         train, test = normal[: len(normal) // 2], numpy.r_[normal[len(normal) // 2 :], numpy.flatnonzero(y == 1)]

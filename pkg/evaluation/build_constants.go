@@ -63,6 +63,9 @@ const (
 // listedNumbers is the largest dimension for which the constants are also written to the metadata, as text.
 const listedNumbers = 100_000
 
+// listedFactors is that limit for the covariances of a mixture, which is above what the defaults of a wide table need.
+const listedFactors = 1 << 20
+
 // Constants returns the constants of the model.
 func (p *Parts) Constants() Constants {
 	dim := p.Data.Dim
@@ -187,7 +190,7 @@ func (c Constants) metadata() map[string]string {
 			out[t.Name] = string(t.Data.([]byte))
 		case len(t.Shape) == 0:
 			out[t.Name] = strconv.FormatFloat(values[0], 'g', -1, 64)
-		case len(values) <= listedNumbers:
+		case len(values) <= listedNumbers, t.Name == baseFactors && len(values) <= listedFactors:
 			text, _ := json.Marshal(values) // cannot fail, since all are finite
 			out[t.Name] = string(text)
 		}
@@ -234,6 +237,9 @@ func TakeConstants(tensors []checkpoint.Tensor, metadata map[string]string) (res
 	}
 	if found[dataScale] == nil {
 		return rest, nil, nil // Kelvin always writes both
+	}
+	if metadata[baseWeights] != "" && (found[baseFactors] == nil || found[baseMeans] == nil) {
+		return rest, nil, nil // the mixture was too large for the metadata
 	}
 	c = &Constants{Data: datasets.Affine{Shift: found[dataShift], Scale: found[dataScale]}, Sites: found[baseLogs], Fitted: found[fittedKey], Temperature: 1}
 	if found[baseMean] != nil || found[baseStd] != nil {

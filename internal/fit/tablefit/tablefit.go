@@ -52,6 +52,7 @@ const (
 	// The transform is chosen on fewer rows and with fewer components than the mixture, since it needs several fits for each column.
 	choiceRows, choiceComponents = 6000, 13
 	choiceWork                   = 4e8     // columns are tried one by one if an iteration for each takes fewer multiplications in all
+	choiceWidth                  = 48      // with more columns, one fold decides
 	slowFit                      = 500_000 // rows times the square of their length from which a fit shows its progress
 )
 
@@ -357,6 +358,9 @@ func (t *table) changed(s *search, folds []parts, j int, from, to columns.Kind) 
 func (t *table) chooseKinds() (kinds []columns.Kind) {
 	all := []columns.Kind{columns.Linear, columns.Log, columns.NormalScores}
 	folds := t.split(choiceRows)
+	if t.width() > choiceWidth {
+		folds = folds[:1]
+	}
 	var s *search
 	var best trial
 	for _, kind := range all {
