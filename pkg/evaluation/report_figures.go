@@ -129,6 +129,9 @@ func (p *Parts) sliceFigure(t engine.Learner) (*plots.Figure, error) {
 	if p.transform != nil {
 		of = "transformed " + of
 	}
+	if p.slicesNumbers() {
+		subtitle += ", for typical categories"
+	}
 	return plots.Landscape(grid, plots.LandscapeOptions{Title: title, Subtitle: fmt.Sprintf("%s, through the mean of the %s in %d dimensions", subtitle, of, p.Data.Dim), Quantity: plots.Energy,
 		Points: points, Label: of + ", projected", XLabel: "widest direction of the " + of, YLabel: "second widest"})
 }

@@ -1,6 +1,7 @@
 package evaluation
 
 import (
+	"cmp"
 	"context"
 	"math"
 	"slices"
@@ -11,6 +12,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
 // This file converts between the three forms that a row has under model.transform: auto.
@@ -95,7 +97,36 @@ func (p *Parts) sliced() *Parts {
 	}
 	out := *p
 	out.Data, _ = p.statesOf(p.Data, principalRows)
+	if p.slicesNumbers() {
+		holdDiscrete(out.Data.Rows, p.Mixture)
+	}
 	return &out
+}
+
+// slicesNumbers reports whether a slice goes through the numbers of a table alone. Between discrete values there is nothing to see.
+func (p *Parts) slicesNumbers() bool {
+	return p.Mixture != nil && p.Mixture.Discrete != nil && len(p.Mixture.Discrete.Real()) >= 2
+}
+
+// holdDiscrete gives all states [n·dim] the discrete values of the likeliest one.
+func holdDiscrete(states []float64, q *models.NormalMixture) {
+	rows := slices.Collect(slices.Chunk(states, q.Dim()))
+	if len(rows) == 0 {
+		return
+	}
+	for _, row := range rows {
+		for _, c := range q.Discrete.Columns {
+			for j := c.At; j < c.At+c.Width(); j++ {
+				row[j] = math.Round(row[j])
+			}
+		}
+	}
+	likeliest := slices.MaxFunc(rows, func(a, b []float64) int { return cmp.Compare(q.LogProb(a), q.LogProb(b)) })
+	for _, row := range rows {
+		for _, c := range q.Discrete.Columns {
+			copy(row[c.At:][:c.Width()], likeliest[c.At:])
+		}
+	}
 }
 
 // jacobian returns log |det ∂z/∂x| for row i of a dataset of [Parts.modelled]; 0 without a transform.
