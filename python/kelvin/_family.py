@@ -67,7 +67,9 @@ def contacts(run: str, distances: Any, **options: Any) -> Contacts:
             options["distances"] = distances if _data.is_path(distances) else _write(np.asarray(distances).tolist(), folder)
         said, (i, j, score, first, second, distance) = _ask(["contacts"], run, options, folder)
     precision = {row["best"]: row["precision"] for row in said["precision"]}
-    return Contacts(np.array(i, int), np.array(j, int), np.array(score, float), first, second, np.array(distance, float), precision, said["notes"])
+    return Contacts(
+        np.array(i, int), np.array(j, int), np.array(score, float), first, second, np.array(distance, float), precision, said["notes"]
+    )
 
 
 def _path(table: Any, folder: str) -> str:

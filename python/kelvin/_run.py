@@ -217,7 +217,9 @@ class Run:
         distances: a file or rows [n, 3] of two positions and their distance; below cutoff, 8 by default, they are contacts.
         numbering: "columns" or "residues", if the positions may be both. reference: as for mutants. figure: a file for the contact map.
         """
-        return _family.contacts(self.folder, distances, numbering=numbering, cutoff=cutoff, separation=separation, reference=reference, figure=figure)
+        return _family.contacts(
+            self.folder, distances, numbering=numbering, cutoff=cutoff, separation=separation, reference=reference, figure=figure
+        )
 
     def _draw(self, fields: dict[str, int]) -> tuple[Samples, dict[str, Any]]:
         with tempfile.TemporaryDirectory() as folder:
