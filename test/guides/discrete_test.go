@@ -50,7 +50,7 @@ random = np.random.default_rng(1)
 rows = random.choice(list("LEKFW"), (500, 12))
 rows[0] = "L"
 rows[:, 10] = rows[:, 1]
-open("family.a2m", "w").write("".join(f">s{i}/101-112\n{''.join(row)}\n" for i, row in enumerate(rows)))
+open("family.fasta", "w").write("".join(f">s{i}/101-112\n{''.join(row)}\n" for i, row in enumerate(rows)))
 np.savez("haplotypes.npz", x=random.integers(0, 2, (200, 12)))
 `)
 	s.do(command{text: "python3 invent.py && mkdir -p benchmarks"})
