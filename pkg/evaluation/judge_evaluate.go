@@ -13,6 +13,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/learn"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -157,7 +158,7 @@ func (p *Parts) samplerConfig(w trainedState, seed uint64, samples int) engine.T
 		cfg.Tempering.Chains = sp.Chains
 	}
 	sp.Pool, sp.Mix, sp.FromData, sp.Batch = sp.Chains, false, false, 0
-	sp.Optimizer = engine.OptimizerConfig{Kind: "sgd"} // which keeps no copies of the parameters
+	sp.Optimizer = learn.OptimizerConfig{Kind: "sgd"} // which keeps no copies of the parameters
 	sp.Seed = seed
 	cfg.StepsBefore, cfg.Start = w.steps, p.startOf(w)
 	cfg.Layout = engine.Layout{}
