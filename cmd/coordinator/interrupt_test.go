@@ -66,7 +66,11 @@ func TestInterruptWhileMeasuring(t *testing.T) {
 	}
 	// While the ladder is adapting, there are no results yet.
 	for _, args := range [][]string{{"tempering", "diagnose", "--adapt-scans", "1000000"}, {"tempering", "tune", "--adapt-scans", "1000000"}, {"sample", "--burn", "1000000", "--samples", "10", "--out", dir + "/none.npz"}} {
-		if _, stderr, code := execute(&expiring{t.Context(), 100}, append(args, ladder...)...); code != exitInterrupt || !strings.HasSuffix(stderr, "error: interrupted: nothing was written\n") {
+		want := "error: interrupted: nothing was written\n"
+		if args[0] == "sample" {
+			want = "before the first sample: --resume continues from " + dir + "/none.npz.checkpoint\n"
+		}
+		if _, stderr, code := execute(&expiring{t.Context(), 100}, append(args, ladder...)...); code != exitInterrupt || !strings.HasSuffix(stderr, want) {
 			t.Errorf("%s: exit code %d, %s", strings.Join(args, " "), code, stderr)
 		}
 	}

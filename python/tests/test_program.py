@@ -272,7 +272,7 @@ def test_a_posterior_with_all_that_is_known(tmp_path):
     if importlib.util.find_spec("arviz"):
         data = s.to_arviz()
         assert list(data.posterior.data_vars) == known["names"]
-        assert set(data.sample_stats.data_vars) == {"lp", "acceptance_rate", "step_size", "n_steps"}
+        assert set(data.sample_stats.data_vars) == {"lp", "acceptance_rate", "step_size", "n_steps", "diverging"}
 
 
 def test_python_floats_of_a_posterior_in_pytorch_keep_64_bits():
