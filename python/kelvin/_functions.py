@@ -50,6 +50,7 @@ def recognise(energy: Any, example: np.ndarray) -> Function:
     ways = [Function(energy, library, one) for library in ("jax", "torch", "numpy") if library in sys.modules for one in (False, True)]
     if torch := sys.modules.get("torch"):  # vmap refuses branches on values
         ways.append(Function(lambda x: torch.stack([energy(state) for state in x]), "torch", False))
+        ways += [Function(lambda x: energy(torch.tensor(x)), "numpy", one) for one in (False, True)]  # it leaves PyTorch on the way
     errors = []
     for function in ways:
         try:

@@ -92,7 +92,7 @@ class Model:
         ends = itertools.accumulate(map(math.prod, self._shapes.values()))
         values = {name: row[end - math.prod(shape) : end].reshape(shape) for (name, shape), end in zip(self._shapes.items(), ends)}
         bounded = {name: values.pop(name) for name in self._intervals}
-        return handlers.substitute(handlers.seed(self._model, 0), data=bounded), bounded, values
+        return handlers.substitute(self._model, data=bounded), bounded, values
 
     def energy(self, _: Any, x: Any) -> Any:
         """The negative log joint density [n] of rows x [n, dim], with the Jacobians of the transforms: log Z is the log evidence."""

@@ -73,7 +73,7 @@ def test_a_frame_keeps_the_names_of_its_columns(program, tmp_path):
     run_folder(tmp_path / "r")
     kelvin.train(pandas.DataFrame({"height": [1.5, 2.5], "größe, in m": [3.0, 4.0]}), out="r")
     data = experiment(program)["data"]
-    assert data["dataset"] == "csv" and open(data["path"], encoding="utf-8").readline() == 'height,"größe, in m"\n'
+    assert data["dataset"] == "jsonl" and json.loads(open(data["path"]).readline()) == {"height": 1.5, "größe, in m": 3.0}
 
 
 def test_new_runs_get_folders_of_their_own(program, tmp_path):
@@ -255,10 +255,10 @@ def test_the_command_line_imports_no_numpy():
     assert subprocess.run([sys.executable, "-c", code], env={**os.environ, "PYTHONPATH": os.pathsep.join(sys.path)}).returncode == 0
 
 
-def test_a_function_of_numpy_is_refused_with_the_way_out(program):
+def test_a_function_of_numpy_is_refused_for_training_with_the_way_out(program):
     pytest.importorskip("torch")
     with pytest.raises(TypeError, match="write it with torch or jax.numpy"):
-        kelvin.sample(lambda x: np.sum(np.asarray(x.numpy()) ** 2, 1), dim=2)
+        kelvin.train(np.zeros((4, 2)), lambda x: np.sum(np.asarray(x.numpy()) ** 2, 1))
 
 
 def test_a_density_of_the_landscape_is_a_picture():

@@ -81,6 +81,7 @@ def test_gradients_of_functions_that_cannot_be_exported():
     x = np.random.default_rng(0).normal(size=(40, 2))
     for energy, differences in [
         (of_numpy, True),
+        (lambda x: of_numpy(x.numpy()), True),
         (lambda x: jax.pure_callback(of_numpy, jax.ShapeDtypeStruct(x.shape[:1], x.dtype), x), True),
         (lambda x: torch.tensor(of_numpy(x.detach())), True),
         (lambda x: math.exp(x[0]) + math.exp(x[1]), True),
