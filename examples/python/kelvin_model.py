@@ -351,14 +351,16 @@ def _replaced_in_jax():
     from jax._src.lax import special as rules
     from jax._src.scipy import special
 
-    def called(primitive):  # Kelvin knows a function of this name, and uses its own code for it
+    def called(primitive, slope):  # Kelvin knows a function of this name, and uses its own code for it
         def function(x, bind=primitive.bind):
             return bind(x)
 
         function.__name__ = function.__qualname__ = primitive.name + "_impl"
-        return jax.jit(function)
+        named = jax.custom_jvp(lambda x: jax.jit(function)(x))  # otherwise the parts of its derivative would get the same name
+        named.defjvps(lambda tangent, _, x: tangent * slope(x))
+        return named
 
-    erfc = called(lax.erfc_p)  # the slope of JAX's code is 0 at 0, and NaN in the tails
+    erfc = called(lax.erfc_p, lambda x: -2 / math.sqrt(math.pi) * jnp.exp(-x * x))  # the slope of JAX's code is 0 at 0, and NaN in the tails
 
     def times_log(log, edge):  # x log y is 0 at x = 0, and has the slope log y there
         def function(x, y):
@@ -415,7 +417,7 @@ def _replaced_in_jax():
     found = {"_erfcx": erfcx, "_ndtr": ndtr, "_log_ndtr": log_ndtr, "_ndtri": ndtri, "_betaln": betaln, "_betaln_impl": betaln, "gamma_real": gamma, "gammasgn": gammasgn}
     found = [(special, name, f) for name, f in found.items()] + [(rules, "exp_neg_sq", lambda x: jnp.exp(-x * x))]  # the slope of erfc
     # Only the functions of lax get other primitives: vmap binds the real ones again, and would never end.
-    binds = {"lgamma_p": called(lax.lgamma_p), "digamma_p": called(lax.digamma_p), "erfc_p": erfc}
+    binds = {"lgamma_p": called(lax.lgamma_p, lax.digamma), "digamma_p": called(lax.digamma_p, lambda x: lax.polygamma(jnp.ones_like(x), x)), "erfc_p": erfc}
     found += [(rules, name, types.SimpleNamespace(bind=bind)) for name, bind in binds.items()]
     found += [(special.xlogy, "fun", times_log(jnp.log, 0)), (special.xlog1py, "fun", times_log(jnp.log1p, -1)), (other.logaddexp, "fun", logaddexp)]
     return [mock.patch.object(*f) for f in found if hasattr(*f[:2])]
