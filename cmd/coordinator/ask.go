@@ -239,14 +239,20 @@ func writeRecords(path string, header []string, records [][]string, separator ru
 		out := csv.NewWriter(w)
 		out.Comma = separator
 		if header != nil {
-			_ = out.Write(usertext.EscapeFormulas(header)) // Error reports the first one
+			_ = out.Write(header) // WriteAll reports the first error
 		}
-		for _, record := range records {
-			_ = out.Write(usertext.EscapeFormulas(record))
-		}
-		out.Flush()
-		return out.Error()
+		return out.WriteAll(records)
 	})
+}
+
+// escapeFormulas changes records in place so that a spreadsheet shows their text as text, unless the file is Parquet, which has types.
+func escapeFormulas(path string, records ...[]string) {
+	if formatOf(path) == "parquet" {
+		return
+	}
+	for _, record := range records {
+		copy(record, usertext.EscapeFormulas(record))
+	}
 }
 
 // textsOf returns the cells of a row as a table has them.

@@ -45,7 +45,29 @@ func (f *filling) write(path string) error {
 		separator = s.Separator
 	}
 	header, records := f.records(s)
+	if format != "parquet" {
+		escapeNewFormulas(s, append([][]string{header}, records...))
+	}
 	return writeRecords(path, header, records, separator)
+}
+
+// escapeNewFormulas escapes the cells of records in place, except those that a text file had already: its own cells stay as they were typed.
+func escapeNewFormulas(s *filecells.Sheet, records [][]string) {
+	typed := map[string]bool{}
+	if s.Text != nil {
+		for _, cell := range append(slices.Concat(s.Rows...), s.Header...) {
+			if usertext.EscapeFormula(cell) != cell {
+				typed[cell] = true
+			}
+		}
+	}
+	for _, record := range records {
+		for j, cell := range record {
+			if !typed[cell] {
+				record[j] = usertext.EscapeFormula(cell)
+			}
+		}
+	}
 }
 
 // sheet returns the cells of the file; those of an array are its numbers.

@@ -180,7 +180,10 @@ func writeConditional(path string, m *ask.Model, given []float64, class int, s *
 		for i, row := range s.Rows {
 			records[i] = textsOf(cells, row)
 		}
-		return writeRecords(path, headerOf(cells), records, ',')
+		header := headerOf(cells)
+		escapeFormulas(path, header)
+		escapeFormulas(path, records...)
+		return writeRecords(path, header, records, ',')
 	case "fasta":
 		var text bytes.Buffer
 		for i, row := range s.Rows {

@@ -134,7 +134,7 @@ func TestBaselinesDoNotSeeTheNoiseOfTestRows(t *testing.T) {
 	if err := os.WriteFile(path, []byte(table), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	p := builtExample(t, "orders.yaml", "data={dataset: csv, path: "+path+", categories: [a, b]}", "model.components=1")
+	p := builtExample(t, "orders.yaml", "data={dataset: csv, path: "+path+", categories: [a, b]}", "model.components=1", "model.categories=continuous")
 	states := p.modelled()
 	fitted, err := states.fitBaselines(t.Context(), p.Data, all(states.Test), 1)
 	if err != nil || len(fitted) != 3 {

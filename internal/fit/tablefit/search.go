@@ -20,8 +20,8 @@ var shrinkages = []float64{0.0005, 0.005, 0.04, 0.12, 0.3, 0.75, 2.5, 7.5, 25}
 // fewestRows is the smallest number of rows of a component: a handful of rows are outliers, not a cluster.
 const fewestRows = 10
 
-// discretePrior is [em.Options.DiscretePrior].
-const discretePrior = 5
+// Values of [em.Options.DiscretePrior]. The weak one is for categories that the numbers determine.
+const usualPrior, weakPrior = 5, 0.2
 
 // fold has a held-out part of the rows and the rest, in the coordinates of maps that were fitted to the rest.
 type fold struct {
@@ -45,12 +45,13 @@ type search struct {
 	dim   int
 	seed  uint64
 	folds []fold
+	prior float64            // of the discrete columns; 0 for the usual one
 	tree  *categorical.Model // of the discrete columns, with one component; nil for none
 }
 
 func (s *search) options(shrink int) em.Options {
 	rows := float64(len(s.folds[0].rest) / s.dim)
-	return em.Options{Shrink: shrinkages[shrink] * float64(s.dim), Tolerance: 1e-3, Sparse: true, FitTails: true, Fewest: min(fewestRows, rows/8), DiscretePrior: discretePrior}
+	return em.Options{Shrink: shrinkages[shrink] * float64(s.dim), Tolerance: 1e-3, Sparse: true, FitTails: true, Fewest: min(fewestRows, rows/8), DiscretePrior: cmp.Or(s.prior, usualPrior)}
 }
 
 // nearest is the number of components that count for the density of a held-out row, at most.
@@ -128,6 +129,19 @@ func (s *search) shrunk(t trial) trial {
 			break
 		}
 	}
+	return t
+}
+
+// choosePrior continues a trial with the weak prior of discrete columns, and keeps that if held-out rows prefer it.
+func (s *search) choosePrior(t trial) trial {
+	if s.tree == nil {
+		return t
+	}
+	s.prior = weakPrior
+	if weak := s.continued(t, t.shrink, 4); weak.beats(t) {
+		return weak
+	}
+	s.prior = usualPrior
 	return t
 }
 

@@ -96,6 +96,7 @@ func fit(rows []float64, dim int, o Options) (*Base, error) {
 	best := s.grow(s.first(), most, func(tr trial) {
 		say("%d components, %.3f nats per held-out row", tr.components(), tr.held)
 	})
+	best = s.choosePrior(best)
 	say("chose %d, fitting to all rows", best.components())
 	transform := t.transform(t.rows, kinds)
 	z, _ := t.coordinates(transform, t.rows)
