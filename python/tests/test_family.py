@@ -6,8 +6,8 @@ import pytest
 import kelvin
 
 
-@pytest.fixture(scope="module")
-def family(tmp_path_factory):
+@pytest.fixture
+def family(real_program, tmp_path_factory):
     folder = tmp_path_factory.mktemp("family")
     rows = np.random.default_rng(1).choice(list("ACGU"), (400, 10))
     rows[:, 8] = rows[:, 1]
