@@ -129,10 +129,11 @@ func (p *Parts) sliceFigure(t engine.Learner) (*plots.Figure, error) {
 	if p.transform != nil {
 		of = "transformed " + of
 	}
+	through := fmt.Sprintf("the %s in %d dimensions", of, p.Data.Dim)
 	if p.slicesNumbers() {
-		subtitle += ", for typical categories"
+		through = "the numbers, for typical categories"
 	}
-	return plots.Landscape(grid, plots.LandscapeOptions{Title: title, Subtitle: fmt.Sprintf("%s, through the mean of the %s in %d dimensions", subtitle, of, p.Data.Dim), Quantity: plots.Energy,
+	return plots.Landscape(grid, plots.LandscapeOptions{Title: title, Subtitle: subtitle + ", through the mean of " + through, Quantity: plots.Energy,
 		Points: points, Label: of + ", projected", XLabel: "widest direction of the " + of, YLabel: "second widest"})
 }
 

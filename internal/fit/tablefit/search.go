@@ -138,7 +138,7 @@ func (s *search) choosePrior(t trial) trial {
 		return t
 	}
 	s.prior = weakPrior
-	if weak := s.continued(t, t.shrink, 4); weak.beats(t) {
+	if weak := s.continued(t, t.shrink, 0); weak.beats(t) { // to convergence, where it overfits as the final fit would
 		return weak
 	}
 	s.prior = usualPrior
