@@ -52,14 +52,15 @@ def of_posterior(reference: Reference, probes: str, beta: float) -> str:
     return ""
 
 
-def of_bounded_loops(energy: Any, samples: np.ndarray, probes: str, beta: float, limit: int) -> str:
+def of_bounded_loops(energy: Any, samples: np.ndarray, bounds: np.ndarray, probes: str, beta: float, limit: int) -> str:
     """Checks that the limit of iterations has cut nothing off a JAX function of batches. It looks only at rejected points close to the
-    samples [n, ...], since elsewhere the function may never return."""
+    samples [n, ...] and within the bounds [2, dim], since elsewhere the function may never return."""
     found = read_values(probes)
     if "non_finite" not in found or "final" not in found:
         return ""
     rows, rejected = samples.reshape(len(samples), -1), found["non_finite"].x
-    near = rejected[((rejected > rows.min(0) - rows.std(0)) & (rejected < rows.max(0) + rows.std(0))).all(1)]
+    lower, upper = np.clip([rows.min(0) - rows.std(0), rows.max(0) + rows.std(0)], bounds[0], bounds[1])
+    near = rejected[((rejected > lower) & (rejected < upper)).all(1)]
     if len(near) == 0:
         return ""
     near = near[_spaced(len(near))]

@@ -16,7 +16,7 @@ from . import _models
 from ._reference import jax_x64, torch_context
 from ._server import Evaluate
 
-MAX_LOOP_ITERATIONS = 10_000
+MAX_LOOP_ITERATIONS = 1000
 
 _JAX_BATCH = 32  # rows of every call, so that JAX compiles once and a row's bits do not depend on the size of a request
 _DIFFERENCE_NUMBERS = 1 << 16  # in the states of one call for finite differences

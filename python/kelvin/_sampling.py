@@ -97,7 +97,9 @@ class Sampling:
         samples.notes = [note]
         if not evaluator.has_loops:
             return samples, ""
-        return samples, _comparison.of_bounded_loops(function.batched(), samples.x, self._probes, self.beta, self.max_loop_iterations)
+        return samples, _comparison.of_bounded_loops(
+            function.batched(), samples.x, self.bounds, self._probes, self.beta, self.max_loop_iterations
+        )
 
     @property
     def _probes(self) -> str:

@@ -106,6 +106,7 @@ def test_a_loop_that_is_stopped_among_the_samples_is_a_disagreement():
 
     with pytest.warns(kelvin.KelvinWarning, match="max_loop_iterations=1000"):
         assert kelvin.sample(energy, 1, max_loop_iterations=10, progress=False).verdict.startswith("differs")
+    assert kelvin.sample(energy, 1, bounds=(0, 0.5), max_loop_iterations=10, progress=False).verdict.startswith("mixes")
 
 
 def test_a_function_of_one_state_is_exported():
