@@ -2,7 +2,6 @@ package main
 
 import (
 	"cmp"
-	"encoding/csv"
 	"errors"
 	"fmt"
 	"io"
@@ -12,7 +11,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/residues"
-	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/runs"
@@ -147,11 +145,6 @@ func (r *familyRun) align(whole *residues.Reference) (*residues.Reference, error
 		r.notes = append(r.notes, fmt.Sprintf("%s was aligned to the family, and covers %d of %d columns: %s", ref.Name, ref.Covered(), ref.Sites, ref.Row()))
 	}
 	return ref, err
-}
-
-// writeCSV writes a table. After an error there is no new file.
-func writeCSV(path string, rows [][]string) error {
-	return atomicfile.Write(path, 0o644, func(w io.Writer) error { return csv.NewWriter(w).WriteAll(rows) })
 }
 
 // renderAlignment is the table of `data show` for aligned sequences.

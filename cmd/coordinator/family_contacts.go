@@ -190,7 +190,7 @@ func (r *contactsRequest) answer(run *familyRun) (*contactsSummary, error) {
 		i, j := c.columns[0], c.columns[1]
 		rows = append(rows, []string{strconv.Itoa(i + 1), strconv.Itoa(j + 1), fmt.Sprintf("%.6g", c.score), labels[i], labels[j], fmt.Sprint(c.distance)})
 	}
-	return out, writeCSV(r.out, rows)
+	return out, writeRecords(r.out, nil, rows, ',')
 }
 
 func (r *contactsRequest) precision(pairs []contact, sites int) []contactPrecision {

@@ -185,7 +185,7 @@ func (r *mutantsRequest) answer(ctx context.Context, run *familyRun, t *residues
 	if err := r.figure.save(func() (*plots.Figure, error) { return run.mutantMap(ctx, ref) }); err != nil {
 		return nil, err
 	}
-	return out, writeCSV(r.out, rows)
+	return out, writeRecords(r.out, nil, rows, ',')
 }
 
 // compare returns the rank correlations of the measured columns.

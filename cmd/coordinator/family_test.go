@@ -50,7 +50,7 @@ func TestAProteinFamily(t *testing.T) {
 	succeeds(t, "train", "e.yaml", "--out", "run", "--set", "train.steps=60")
 	succeeds(t, "train", "e.yaml", "--out", "two", "--set", "train.steps=60", "--replicas", "2", "--spawn", "goroutine")
 	if read("run/params.safetensors") != read("two/params.safetensors") {
-		t.Error("two replicas give other bits than one")
+		t.Error("the results of one and two replicas differ")
 	}
 	succeeds(t, "train", "e.yaml", "--out", "run", "--set", "train.steps=80", "--resume")
 	has(read("run/contacts.csv"), `\Ai,j,score,residue_i,residue_j\n7,14,.*,R110,H118$`)

@@ -46,15 +46,6 @@ type fastaOptions struct {
 	earlier    bool     // ignore what annotations say, see [View.Untyped]
 }
 
-// readFASTA reads aligned sequences in FASTA format: a line that begins with > names a sequence, and the lines after it have its letters.
-func readFASTA(r io.Reader, o fastaOptions) (*alignment, error) {
-	names, sequences, err := fastaRecords(r)
-	if err != nil {
-		return nil, err
-	}
-	return readAligned(names, sequences, o)
-}
-
 // readAligned encodes a family of aligned sequences. It writes gaps as - and leaves out insertions between the columns.
 func readAligned(names, sequences []string, o fastaOptions) (*alignment, error) {
 	out := &alignment{}

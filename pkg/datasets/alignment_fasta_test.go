@@ -1,6 +1,7 @@
 package datasets
 
 import (
+	"io"
 	"maps"
 	"math"
 	"os"
@@ -11,6 +12,15 @@ import (
 )
 
 const toyAlignment = ">s1\nACGUACGUAC\n>s2\nACGUA\nCGUAG\n>s3\r\nACgguGUACGUUU\r\n>s4\nGG-UAC-UCC\n>s5\nGGAUCC-UCC\n>s6\nACGUACGUAC\n"
+
+// readFASTA reads aligned sequences in FASTA format: a line that begins with > names a sequence, and the lines after it have its letters.
+func readFASTA(r io.Reader, o fastaOptions) (*alignment, error) {
+	names, sequences, err := fastaRecords(r)
+	if err != nil {
+		return nil, err
+	}
+	return readAligned(names, sequences, o)
+}
 
 func TestWeightsOfAlignedSequences(t *testing.T) {
 	a, err := readFASTA(strings.NewReader(toyAlignment), fastaOptions{duplicates: true})

@@ -102,7 +102,7 @@ func TestCountsMakeTheStepOfThePrograms(t *testing.T) {
 			}
 			want, again := step(first), restored(host)
 			if !slices.Equal(step(again), want) || must[string](t)(again.Digest()) != must[string](t)(first.Digest()) {
-				t.Error("a restored trainer has other bits")
+				t.Error("the results of a restored trainer differ")
 			}
 			testutil.Backends(t, func(t *testing.T, b *backend.Backend) {
 				for i, got := range step(restored(b)) {

@@ -85,7 +85,7 @@ func detectionRows(d *datasets.Dataset, labels []int32, seed uint64) []int {
 		if total == 0 {
 			return nil
 		}
-		// Beyond their ESS, rows would be repeats or close relatives, which the classifier could memorise.
+		// Beyond their ESS, rows would be repeats or close relatives, which the classifier could overfit.
 		n = min(n, int(math.Round(total*total/floats.Dot(weights, weights))))
 	}
 	return randomRows(d.N(), weights, n, seed)

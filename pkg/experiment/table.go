@@ -71,7 +71,7 @@ func (c *Config) fillCorrection() {
 	if m.Transform == "auto" && len(c.Data.Categories) > 0 { // other experiments stay readable for earlier replicas
 		fill(c, "model.categories", &m.Categories, "discrete")
 	}
-	fill(c, "model.hidden", &m.Hidden, pick(m.Categories == "discrete", []int{48}, []int{96, 96, 96})) // a deep one memorises indicators
+	fill(c, "model.hidden", &m.Hidden, pick(m.Categories == "discrete", []int{48}, []int{96, 96, 96})) // a deep MLP overfits one-hot columns
 	fill(c, "model.waves", &m.Waves, new(byTable))
 	fill(c, "loss.energy_penalty", &c.Loss.EnergyPenalty, 0.003)
 	if !c.isSet("train.batch", c.Train.Batch) && c.Buffer.Size == 0 { // the size of a buffer must fit the chains

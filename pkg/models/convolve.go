@@ -59,7 +59,7 @@ func correlate(x, w *Node) *Node {
 	case convolves(x.Graph()):
 		return Convolve(x, Reshape(w, kernelSize, kernelSize, in, out)).Strides(1).PadSame().Done()
 	}
-	return DotGeneral(patches(x), []int{3}, nil, w, []int{0}, nil)
+	return DotGeneral(derivatives.Patches(x), []int{3}, nil, w, []int{0}, nil)
 }
 
 // correlatePixels computes Σ patches(x)ᵀ v over the pixels of all images, [inputs, out].
@@ -74,7 +74,7 @@ func correlatePixels(x, v *Node, inputs int) *Node {
 		sums := Convolve(TransposeAllAxes(x, 3, 1, 2, 0), TransposeAllAxes(v, 1, 2, 0, 3)).Strides(1).PaddingPerDim(margins(kernelSize)[1:]).Done() // [in, 3, 3, out]
 		return Reshape(TransposeAllAxes(sums, 1, 2, 0, 3), inputs, out)
 	}
-	return DotGeneral(patches(x), pixels, nil, v, pixels, nil)
+	return DotGeneral(derivatives.Patches(x), pixels, nil, v, pixels, nil)
 }
 
 // pixels are the axes of an array of images that convolutions sum over. Images, or groups of them, are like a third side.
@@ -111,20 +111,6 @@ func mixChannels(h, w *Node) *Node {
 		return DotGeneral(h, []int{3}, nil, w, []int{0}, nil)
 	}
 	return convolve(h, w)
-}
-
-// patches concatenates the 3×3 neighbours of every pixel: [batch, height, width, in] → [batch, height, width, 9·in].
-func patches(x *Node) *Node {
-	height, width := x.Shape().Dimensions[1], x.Shape().Dimensions[2]
-	margin := PadAxis{Start: kernelSize / 2, End: kernelSize / 2}
-	padded := Pad(x, ScalarZero(x.Graph(), x.DType()), PadAxis{}, margin, margin)
-	var parts []*Node
-	for i := range kernelSize {
-		for j := range kernelSize {
-			parts = append(parts, Slice(padded, AxisRange(), AxisRange(i, i+height), AxisRange(j, j+width)))
-		}
-	}
-	return Concatenate(parts, -1)
 }
 
 // bilinear returns y, a function of a and b, with custom derivatives: da and db build ∂L/∂a and ∂L/∂b from ∂L/∂y.

@@ -110,7 +110,7 @@ class Evaluator:
             self._evaluate = self._in_torch(x)
         else:
             self._evaluate = self._by_differences(self._in_numpy)
-        self.fingerprint = self._checked_energies(x)
+        self._check_repeatable(x)
 
     def __call__(self, x: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
         """Energies [n] and gradients [n, dim] at x [n, dim]. The function gets only states within the bounds; others have NaN."""
@@ -129,15 +129,14 @@ class Evaluator:
                 raise
         return energy, gradient
 
-    def _checked_energies(self, x: np.ndarray) -> np.ndarray:
-        """The energies of two states, which must be the same in another call with other neighbours."""
+    def _check_repeatable(self, x: np.ndarray) -> None:
+        """Raises a ValueError unless two states have the same energies in another call with other neighbours."""
         first, again = self(x)[0], self(x[[1, 1, 1, 0]])[0][[3, 0]]
         if not np.allclose(first, again, _REPEAT_RTOL, _REPEAT_ATOL, equal_nan=True):
             raise ValueError(
                 f"energy: it returns {first} and then {again} for the same two states: "
                 "remove random numbers and operations across the batch, and call eval() of a module"
             )
-        return first
 
     def _in_numpy(self, x: np.ndarray) -> np.ndarray:
         energy = np.asarray(self._function(x.reshape(-1, *self._shape)))

@@ -87,8 +87,8 @@ class Sampling:
         self.show({"event": "python_note", "text": note})
 
         path = os.path.join(self.folder, "energy.caller")
-        with open(path, "w", encoding="utf-8") as file:  # the energies tell a checkpoint of another function from one of this
-            json.dump({"dim": len(self.scale), "energies": [f"{e:.6g}" for e in evaluator.fingerprint]}, file)
+        with open(path, "w", encoding="utf-8") as file:
+            json.dump({"dim": len(self.scale)}, file)
         try:
             samples = self._run(["--model", path], functools.partial(_server.serving, evaluator, len(self.scale)))
         except _program.KelvinError as error:

@@ -104,7 +104,7 @@ func (w window) correlate(x, kernels *Node, groups int) *Node {
 	}
 	kernels = Reshape(kernels, out, in, -1)
 	if w.same3x3 && groups == 1 {
-		y := DotGeneral(neighbours(x), []int{3}, nil, Reshape(Transpose(kernels, 1, 2), out, -1), []int{1}, nil)
+		y := DotGeneral(Patches(channelsLast(x)), []int{3}, nil, Reshape(Transpose(kernels, 1, 2), out, -1), []int{1}, nil)
 		return TransposeAllAxes(y, 0, 3, 1, 2)
 	}
 	var parts []*Node // [batch, out, pixels of a phase]
@@ -142,7 +142,7 @@ func (w window) correlatePixels(x, v *Node, groups int) *Node {
 	dims := append([]int{out, in}, w.kernel...)
 	if w.same3x3 && groups == 1 {
 		pixels := []int{0, 1, 2}
-		sums := DotGeneral(neighbours(x), pixels, nil, TransposeAllAxes(v, 0, 2, 3, 1), pixels, nil)
+		sums := DotGeneral(Patches(channelsLast(x)), pixels, nil, channelsLast(v), pixels, nil)
 		return Reshape(Transpose(Reshape(sums, -1, in, out), 0, 2), dims...)
 	}
 	taps := w.tapsOf(w.phases[0])
@@ -183,17 +183,20 @@ func (w window) patches(x *Node, pixels, taps []int32, groups int) *Node {
 	return Reshape(p, batch, groups, len(pixels), -1)
 }
 
-// neighbours returns the 3×3 neighbourhoods [batch, height, width, 9·in] of x [batch, in, height, width]. The Go backend recognises these
-// operations, and does not carry them out if a product reads the result.
-func neighbours(x *Node) *Node {
-	height, width, margin := x.Shape().Dim(2), x.Shape().Dim(3), PadAxis{Start: 1, End: 1}
-	padded := Pad(TransposeAllAxes(x, 0, 2, 3, 1), ScalarZero(x.Graph(), x.DType()), PadAxis{}, margin, margin, PadAxis{})
+// Patches returns the 3×3 neighbourhoods [batch, height, width, 9·in] of x [batch, height, width, in], with zero padding. The Go backend
+// recognises these operations, and does not carry them out if a product reads the result.
+func Patches(x *Node) *Node {
+	height, width, margin := x.Shape().Dim(1), x.Shape().Dim(2), PadAxis{Start: 1, End: 1}
+	padded := Pad(x, ScalarZero(x.Graph(), x.DType()), PadAxis{}, margin, margin, PadAxis{})
 	var parts []*Node
 	for _, tap := range positions([]int{3, 3}) {
 		parts = append(parts, Slice(padded, AxisRange(), AxisRange(tap[0], tap[0]+height), AxisRange(tap[1], tap[1]+width), AxisRange()))
 	}
 	return Concatenate(parts, 3)
 }
+
+// channelsLast turns [batch, channels, height, width] into [batch, height, width, channels].
+func channelsLast(x *Node) *Node { return TransposeAllAxes(x, 0, 2, 3, 1) }
 
 // groupOf returns one of several equal parts of an axis.
 func groupOf(x *Node, axis, number, groups int) *Node {

@@ -122,7 +122,7 @@ func TestTrainingHasTheSameBitsWithAllKernelsAndThreads(t *testing.T) {
 			}
 			_ = binary.Write(&got, binary.LittleEndian, slices.Concat(theta, all.Average, all.First, all.Second))
 			if want = cmp.Or(want, got.String()); got.String() != want {
-				t.Errorf("%v: %s on %d threads has other bits", space, set.Name, 1+i)
+				t.Errorf("%v: the results of %s on %d threads differ", space, set.Name, 1+i)
 			}
 		}
 	}

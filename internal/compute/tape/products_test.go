@@ -67,7 +67,7 @@ func TestProductsWithConstantMatrices(t *testing.T) {
 			tile.run(plain)
 		}
 		if !slices.Equal(vector, plain) {
-			t.Errorf("trial %d: other bits in plain Go", trial)
+			t.Errorf("trial %d: the results differ in plain Go", trial)
 		}
 	}
 }
@@ -92,7 +92,7 @@ func TestSinesAreRightAndIndependentOfOtherRows(t *testing.T) {
 		x[0] = 1e300
 		p.Run(x, again)
 		if !slices.Equal(got[2:], again[2:]) {
-			t.Fatalf("angles of 2^%d: other bits beside a large one", exponent)
+			t.Fatalf("angles of 2^%d: the results differ beside a large one", exponent)
 		}
 	}
 }

@@ -19,7 +19,7 @@ import (
 type Set struct {
 	Rows []float64 // [n·dim]
 	// Groups [n] has equal numbers for dependent rows, such as states of one chain; nil if all are independent. A group stays in one fold,
-	// so that the classifier gains nothing by memorising it.
+	// so that the classifier gains nothing by overfitting it.
 	Groups []int
 }
 
