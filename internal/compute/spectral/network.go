@@ -1,0 +1,69 @@
+package spectral
+
+import . "github.com/gomlx/gomlx/pkg/core/graph"
+
+// Input is what a noise-conditional energy is evaluated at.
+type Input struct {
+	Coefficients *Node // of the states along the network's axes, [batch, dim]
+	Sigma        *Node // [batch]
+	Labels       *Node // [batch] int32, with the number of classes for "no label"; nil for none
+	Dropout      *Node // uniform numbers that decide which units are dropped, [batch, DropoutUnits]; nil keeps all
+}
+
+// Energy is the method of models.NoiseConditional, which takes states.
+type Energy interface {
+	AtNoise(x, sigma *Node, weights []*Node) (energy, kappa *Node)
+}
+
+// Network is a noise-conditional energy that takes coefficients.
+type Network interface {
+	// Covariance has the axes; nil if they are the coordinates of the states.
+	Covariance() *Covariance
+	// AlongAxes builds E, [batch], and κ of each axis, [batch, dim]: the variance of the clean coefficient divided by σ², or nil for 0.
+	AlongAxes(in Input, weights []*Node) (energy, kappa *Node)
+}
+
+// Regularised is a [Network] that may use dropout in its training.
+type Regularised interface {
+	// DropoutUnits is the width of Input.Dropout; 0 without dropout.
+	DropoutUnits() int
+}
+
+// Labelled is a [Network] that may take labels.
+type Labelled interface {
+	// ForLabel returns a copy of the parameters with which the network, without a label, computes the energy of that label.
+	ForLabel(theta []float32, label int) []float32
+}
+
+// Of returns an energy as a Network: itself if it is one, else along the coordinates of its states.
+func Of(e Energy) Network {
+	if n, ok := e.(Network); ok {
+		return n
+	}
+	return Rotate(e, nil)
+}
+
+// Rotate returns an energy of states as one of coefficients. Its κ is that of the Gaussian, unless c is nil.
+func Rotate(e Energy, c *Covariance) Network { return rotated{e, c} }
+
+type rotated struct {
+	energy     Energy
+	covariance *Covariance
+}
+
+func (r rotated) Covariance() *Covariance { return r.covariance }
+
+func (r rotated) AlongAxes(in Input, weights []*Node) (energy, kappa *Node) {
+	energy, kappa = r.energy.AtNoise(r.covariance.States(in.Coefficients), in.Sigma, weights)
+	if r.covariance != nil {
+		kappa = r.covariance.Kappa(in.Sigma)
+	}
+	return energy, kappa
+}
+
+// InStep is a network with what a training step gives it besides its rows.
+type InStep struct {
+	Network
+	Weights []*Node
+	Dropout *Node // see [Input]
+}
