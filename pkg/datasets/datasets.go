@@ -266,6 +266,12 @@ func open(cfg Config, seed uint64, baseDir string, view View) (train, test *Data
 			return openImageSets(cfg, seed, path, sets, view)
 		}
 	}
+	if cfg.Dataset == "cifar10" {
+		path := Locate(cfg.Path, baseDir)
+		if info, err := os.Stat(path); err == nil && info.IsDir() {
+			return openCIFARFolder(cfg, seed, path, view)
+		}
+	}
 	if cfg.Dataset == "idx" {
 		path := Locate(cfg.Path, baseDir)
 		if info, err := os.Stat(path); err == nil && info.IsDir() {

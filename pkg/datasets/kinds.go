@@ -213,6 +213,8 @@ func builtIn() []Kind {
 		{"images", "the images of a folder, PNG, JPEG, GIF, BMP, WebP or TIFF, all of one size, or of its sub-folders, one a class; grey [height, width], colour [3, height, width]. " +
 			"Numbers are those of the file: 0 to 255, or 0 to 65535 where images have 16 bits a channel",
 			FileParams("the folder", word("background", "black", "white", "the background of transparent pixels; left out, they are refused")), Traits{Holds: func(f File) bool { return f.Folder && !f.isIDXFolder() }, read: readImages}},
+		{"cifar10", "the binary version of CIFAR-10: images [3, 32, 32] of bytes, with their labels. In its folder cifar-10-batches-bin, test_batch.bin has the test rows",
+			FileParams("the folder, or one of its files"), Traits{Holds: File.isCIFAR, read: readCIFARTable, join: joinArrays}},
 		{"fasta", "aligned sequences of a family in FASTA, Stockholm, Clustal or PHYLIP format or one on each line, plain or packed by gzip: categories, the gap first, or whatever letters the file has", fastaParams(), Traits{Holds: File.isAligned, States: "categorical", Aligned: true, read: readAlignment}},
 		{"csv", "the rows of a table in text, plain or packed by gzip: what separates its fields, its decimal mark, encoding and header are found if they are certain",
 			weightsWithin(tableParams(FileParams("the file"))), Traits{Table: true, read: readCSV, join: joinCSV}},

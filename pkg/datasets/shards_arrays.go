@@ -47,8 +47,9 @@ func (k Kind) readShards(cfg Config, path string, view View) (*table, error) {
 func firstShard(path string) (string, error) {
 	files, err := shards.Files(path, IsJunk)
 	if !shards.Scattered(path) {
+		folder := File{Path: path, Folder: true}
 		isImage := func(file string) bool { return slices.Contains(imageEndings, strings.ToLower(filepath.Ext(file))) }
-		if err != nil || files == nil || slices.ContainsFunc(files, isImage) || foreignFolder(path) != nil || (File{Path: path, Folder: true}).isIDXFolder() {
+		if err != nil || files == nil || slices.ContainsFunc(files, isImage) || foreignFolder(path) != nil || folder.isIDXFolder() || folder.isCIFAR() {
 			return "", nil
 		}
 	}

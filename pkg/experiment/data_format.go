@@ -49,7 +49,7 @@ func (n *node) paths() string {
 // that read folders.
 func (c *Config) dataDefaults() datasets.Config {
 	filled := c.Data.WithDefaults()
-	if c.Data.Dataset == "images" || c.Data.Dataset == "idx" {
+	if c.Data.Dataset == "images" || c.Data.Dataset == "idx" || c.Data.Dataset == "cifar10" {
 		filled.TestFraction = c.Data.TestFraction
 	}
 	return filled
