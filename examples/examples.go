@@ -102,7 +102,7 @@ func Files(name string) (map[string][]byte, error) {
 			continue
 		}
 		read = path.Join(path.Dir(file), read)
-		if cfg.Data.Dataset == "idx" && read == path.Join(path.Dir(file), cfg.Data.Path) { // MNIST is the user's to download
+		if (cfg.Data.Dataset == "idx" || cfg.Data.Dataset == "cifar10") && read == path.Join(path.Dir(file), cfg.Data.Path) { // MNIST and CIFAR-10 are the user's to download
 			continue
 		}
 		if files[read], err = content.ReadFile(read); err != nil {

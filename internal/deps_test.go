@@ -50,10 +50,10 @@ var layers = [][]string{
 	{"pkg/learn", "pkg/explore"},
 	{"pkg/transport", "pkg/programs", "pkg/cuts"},
 	{"pkg/losses", "pkg/samplers", "pkg/checkpoint", "pkg/mixtures", "internal/fit/tablefit"},
-	{"pkg/interpolants", "pkg/integrators", "pkg/couplings", "internal/fit/conditional"},
+	{"pkg/interpolants", "pkg/integrators", "pkg/couplings", "internal/fit/conditional", "internal/fit/decoder"},
 	{"pkg/models", "pkg/datasets"},
 	{"pkg/imported", "internal/testing/gputest"},
-	{"internal/compute/derivatives"},
+	{"internal/compute/derivatives", "internal/compute/spectral", "internal/data/pixels"},
 	{"pkg/backend", "pkg/taylor"},
 	{"pkg/tempering", "pkg/averaging", "pkg/buffer", "pkg/schedules", "internal/fit/detection"},
 	{"pkg/diagnostics", "internal/data/tables", "pkg/certs", "internal/compute/blocks"},
@@ -81,7 +81,7 @@ func within(name string, folders ...string) bool {
 
 // only says which packages alone may import a third-party module (or one of its packages).
 var only = map[string][]string{
-	"github.com/gomlx/gomlx/pkg/core/graph": {"pkg/backend", "internal/compute/tape", "internal/compute/probes", "internal/sampling", "internal/sampling/ask", "internal/compute/nodes", "internal/compute/derivatives", "pkg/imported", "pkg/models", "pkg/integrators", "pkg/interpolants", "pkg/losses", "pkg/samplers", "pkg/programs", "pkg/learn", "pkg/explore", "pkg/engine", "pkg/taylor", "internal/sampling/caller"},
+	"github.com/gomlx/gomlx/pkg/core/graph": {"pkg/backend", "internal/compute/spectral", "internal/fit/decoder", "internal/compute/tape", "internal/compute/probes", "internal/sampling", "internal/sampling/ask", "internal/compute/nodes", "internal/compute/derivatives", "pkg/imported", "pkg/models", "pkg/integrators", "pkg/interpolants", "pkg/losses", "pkg/samplers", "pkg/programs", "pkg/learn", "pkg/explore", "pkg/engine", "pkg/taylor", "internal/sampling/caller"},
 	"github.com/gomlx/gomlx/backends":       {"pkg/backend", "internal/compute/blocks", "internal/compute/tape"},
 	"github.com/gomlx/go-xla":               {"pkg/backend"},
 	"github.com/spf13/cobra":                {"cmd/coordinator", "cmd/replica"},

@@ -55,6 +55,8 @@ var runKinds = []runKind{
 		steps: 10, second: 2, baseline: "Gaussian mixture"},
 	{name: "images", format: "npz", cells: 16, noise: 0.15, steps: 400, second: 1, baseline: "Gaussian",
 		experiment: "model: {hidden: [32, 32]}\ntempering: {path: noise, rungs: 8, chains: 32}\nloss: {contrast_from: 390}\noptimizer: {lr: 0.005}"},
+	{name: "images with a covariance", format: "npz", cells: 16, noise: 0.15, steps: 600, second: 1, baseline: "Gaussian",
+		experiment: "model: {hidden: [32, 32]}\ntempering: {path: noise, covariance: separable, sigma_min: 0.03, rungs: 8, chains: 32}\nloss: {contrast_from: 590}\noptimizer: {lr: 0.005}"},
 	{name: "sequences", format: "fasta", cells: 4, data: ", alphabet: rna, duplicates: keep, reweight: 0, split: random", experiment: smallPairwise, steps: 200, first: 2, second: 7,
 		baseline: "model of independent sites", fillRefusal: "use `coordinator sample --given`"},
 	{name: "bits", format: "csv", cells: 4, data: ", states: binary", experiment: smallPairwise, steps: 200, second: 1, baseline: "model of independent sites"},

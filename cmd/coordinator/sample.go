@@ -5,7 +5,6 @@ import (
 	"errors"
 	"path/filepath"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -22,7 +21,7 @@ import (
 // sampleRequest has the settings of the command sample, and of a session's call with that name.
 type sampleRequest struct {
 	dir, out, temperingOut, output, betas string
-	label                                 string
+	label, png                            string
 	given                                 []string
 	product                               productFlags
 	minScans                              int
@@ -123,7 +122,7 @@ Metropolis test and with large steps: try --sampler langevin --step-size 0.05.`,
 		if r.invariance {
 			own := "the invariance test has its own distribution, states and scans: leave this flag out"
 			if err := refuseFlags(cmd, own, "run", "energy", "dim", "diagnostics", "scans", "restarts", "time", "rhat", "check-serial", "figure", "samples", "out", "tempering-out",
-				"burn", "gap", "tune", "thin", "trajectory", "label", "guidance", "params", "reference-std", "reference-mean", "reference", "model", "beta", "output", "raw", "quick", "given", "times", "weight", "any-units"); err != nil {
+				"burn", "gap", "tune", "thin", "trajectory", "label", "guidance", "params", "reference-std", "reference-mean", "reference", "model", "beta", "output", "raw", "quick", "png", "given", "times", "weight", "any-units"); err != nil {
 				return err
 			}
 			if err := refuseFlags(cmd, own, slices.Concat(posteriorFlagNames, samplingJobFlagNames, []string{"names", "report", "min-scans"})...); err != nil {
@@ -138,7 +137,7 @@ Metropolis test and with large steps: try --sampler langevin --step-size 0.05.`,
 
 // run draws as a job, with replicas and a checkpoint.
 func (r *sampleRequest) run(cmd *cobra.Command) error {
-	if r.job.replicas > 1 && r.conditional(cmd) {
+	if r.job.replicas > 1 && (r.conditional(cmd) || cmd.Flags().Changed("label")) {
 		return usageErrorf("--replicas: does not work with --given, --times or the --label of an energy: leave it out")
 	}
 	if r.job.replicas > 1 && filepath.Ext(r.energy.model) == caller.Extension {
@@ -214,6 +213,7 @@ func (r *sampleRequest) bind(cmd call) {
 	f.BoolVar(&s.Trajectory, "trajectory", false, "also write the chains one after another: trajectory [chains, draws, dim] and trajectory_energy [chains, draws], as ArviZ takes them")
 	f.StringArrayVar(&r.given, "given", nil, "sample the other columns given `column=value`; a column is a name, a number from 1 on, or a range such as 3-7; may be given several times")
 	r.product.add(cmd)
+	f.StringVar(&r.png, "png", "", "write each image to this `folder` while it is drawn, for FID tools (tempering.path: noise)")
 	f.StringVar(&r.label, "label", "", "`class` of every sample, with --run (default: all classes; for a conditional field every label in turn)")
 	f.Float64Var(&r.guidance, "guidance", 1, "with --label of an energy the power of p(label | x); for a field the scale of classifier-free guidance (default: the experiment's)")
 	f.BoolVar(&r.raw, "raw", false, "keep the noise of the target rung in the samples, with --run on the path noise")
@@ -320,16 +320,9 @@ func (r *sampleRequest) ofRun(cmd call) (o evaluation.DrawOptions, along bool, e
 		return o, false, err
 	}
 	s, f := r.options, cmd.Flags()
-	o = evaluation.DrawOptions{Samples: s.Samples, Trajectory: s.Trajectory, Raw: r.raw, Quick: r.quick}
+	o = evaluation.DrawOptions{Samples: s.Samples, Trajectory: s.Trajectory, Raw: r.raw, Quick: r.quick, PNG: r.png}
 	if f.Changed("seed") {
 		o.Seed = s.Seed
-	}
-	if f.Changed("label") {
-		label, err := strconv.Atoi(r.label)
-		if err != nil {
-			return o, false, usageErrorf("--label: %q, want the number of a label for a field", r.label)
-		}
-		o.Label = &label
 	}
 	if f.Changed("guidance") {
 		o.Guidance = &r.guidance
@@ -375,7 +368,7 @@ func (r *sampleRequest) ladderOfEnergy(cmd call) (ladder tempering.Config, err e
 	if err := refuseFlags(cmd, "works only with --run; an energy has no labels", "label", "guidance"); err != nil {
 		return ladder, err
 	}
-	if err := refuseFlags(cmd, "works only with --run, on the path noise", "raw", "quick"); err != nil {
+	if err := refuseFlags(cmd, "works only with --run, on the path noise", "raw", "quick", "png"); err != nil {
 		return ladder, err
 	}
 	if r.energy.model == "" {
@@ -423,6 +416,9 @@ func (r *sampleRequest) drawRun(cmd call, o evaluation.DrawOptions, along bool, 
 	if err := checkNoise(cmd, run.Parts, dir, o); err != nil {
 		return drawn, err
 	}
+	if o.Label, err = r.labelOf(cmd, run.Parts); err != nil {
+		return drawn, err
+	}
 	feed := heard(cmd).feed
 	feed.Phase(runlog.PhaseSample, 0, 0)
 	rounds := &roundTable{w: cmd.ErrOrStderr(), feed: feed, show: show}
@@ -450,7 +446,9 @@ func (r *sampleRequest) drawRun(cmd call, o evaluation.DrawOptions, along bool, 
 	}
 	warnOfPoorFit(cmd, run, b)
 	n := len(x.X) / run.Parts.Data.Dim
-	if n > 0 {
+	if n > 0 && r.png != "" && r.out == "" {
+		out = r.png
+	} else if n > 0 {
 		if err := run.WriteSamples(out, x); err != nil {
 			return drawn, err
 		}

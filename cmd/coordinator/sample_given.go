@@ -26,7 +26,7 @@ import (
 var conditionalFlags = slices.Concat([]string{"run", "model", "energy", "dim", "set", "params", "given", "times", "weight", "any-units", "label", "guidance", "samples", "seed", "out",
 	"figure", "output", "burn", "gap", "rungs", "chains", "tempering", "sampler", "steps", "step-size", "tempering-out", "verbose", "backend", "no-install", "events"}, paperFlagNames)
 
-// conditional reports whether the request is for a conditional distribution or a product. A field draws its labels itself.
+// conditional reports whether the request is for a conditional distribution or a product. A network that takes labels draws them itself.
 func (r *sampleRequest) conditional(cmd call) bool {
 	if len(r.given) > 0 || r.product.asked() {
 		return true
@@ -35,6 +35,9 @@ func (r *sampleRequest) conditional(cmd call) bool {
 		return false
 	}
 	cfg, err := runs.LoadExperiment(r.dir)
+	if err == nil && cfg.Model.TakesNoise() && cfg.Model.NumClasses != nil && *cfg.Model.NumClasses > 0 {
+		return cmd.Flags().Changed("guidance") // which needs a classifier
+	}
 	return err == nil && !cfg.Model.IsField() && !cfg.Sampler.IsFlow() && !cfg.Sampler.Settles()
 }
 

@@ -35,6 +35,8 @@ type TemperOptions struct {
 	flags   bool               // of an energy, see tempering.Round.Flags
 	slices  bool               // mix in slice steps where they help, see SampleOptions.AddSlices
 	besides *besides           // other starting points, to check whether the result depends on them; nil: no check
+
+	streamed func(x []float32) error // see Streamed
 }
 
 // Until has rules for ending the measured scans. The first rule that is met ends them; zero means no rule.
@@ -306,6 +308,12 @@ func Temper(ctx context.Context, b *backend.Backend, cfg engine.SamplerConfig, t
 	return out, nil
 }
 
+// Streamed returns options that call each with all samples so far, [n·dim], whenever there are new ones. Its error ends the ladder.
+func Streamed(o TemperOptions, each func(x []float32) error) TemperOptions {
+	o.streamed = each
+	return o
+}
+
 // collect returns a function that collects samples after each scan, and ends the round when there are enough or ctx is cancelled.
 func (o TemperOptions) collect(ctx context.Context, s *engine.Sampler, out *Tempering, ladders int) func(engine.Standing) error {
 	want := -1
@@ -318,6 +326,11 @@ func (o TemperOptions) collect(ctx context.Context, s *engine.Sampler, out *Temp
 			want = o.Samples * s.Dim()
 			out.X = append(out.X, rows...)
 			out.X = out.X[:min(want, len(out.X))]
+			if o.streamed != nil {
+				if err := o.streamed(out.X); err != nil {
+					return err
+				}
+			}
 		}
 		if err := EndByRules(ctx, o.Stop, at, out); err != nil || at.Scans < o.Scans || o.Beyond <= o.Scans {
 			return err
@@ -367,6 +380,9 @@ func resized(r *tempering.Round, rungs int) int {
 	if r.Attempts < fewest*uint64(r.Ladders) || r.SuggestedRungs < 2 {
 		return rungs
 	}
+	if r.Path == tempering.PathNoise && r.SuggestedRungs < rungs { // rare images need closer levels than the mean rejection shows
+		return rungs
+	}
 	if want := r.SuggestedRungs; float64(want) > 1.25*float64(rungs) || float64(want) < 0.6*float64(rungs) {
 		return min(want, 2*rungs, maxRungs)
 	}
@@ -414,16 +430,24 @@ func resize(b *backend.Backend, cfg *engine.SamplerConfig, was *engine.Sampler, 
 		}
 		states = append(states, rows[hotter*size:(hotter+1)*size]...)
 	}
+	if cfg.Tempering.Path == tempering.PathNoise { // states of another level have the wrong noise, so the chains start from a descent
+		states = nil
+	}
 	return samplerAt(b, *cfg, theta, cfg.Start, states)
 }
 
-// samplerAt returns a sampler that continues from the states of another one.
+// samplerAt returns a sampler that continues from the states of another one; for nil it starts new chains.
 func samplerAt(b *backend.Backend, cfg engine.SamplerConfig, theta []float32, from engine.Adapted, states []float32) (*engine.Sampler, error) {
 	s, err := engine.NewSampler(b, withoutRefit(cfg))
 	if err != nil {
 		return nil, err
 	}
-	if err := s.StartAt(theta, from, states); err != nil {
+	if states == nil {
+		err = s.Start(theta)
+	} else {
+		err = s.StartAt(theta, from, states)
+	}
+	if err != nil {
 		s.Close()
 		return nil, err
 	}

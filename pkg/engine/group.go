@@ -51,6 +51,8 @@ type group struct {
 
 	reference *models.Gaussian                  // of the last SetReference
 	delegate  func(task []byte) ([]byte, error) // see [Sampler.Delegate]; may be nil
+
+	classes func(step int) []int32 // the labels of the positives; nil if the energy takes none
 }
 
 // newGroup creates the local shards of the configuration. Programs are compiled at their first call.
@@ -96,6 +98,9 @@ func newGroup(b *backend.Backend, cfg TrainerConfig) (*group, error) {
 	g := &group{learning: l, positions: newPositions(spec, p.places, layout.Split), spec: spec, onAll: cfg.GradientOn == "all" && several,
 		noSwaps: cfg.Tempering.NoSwaps && spec.noisy() != nil}
 	g.sameBatch, g.resident = cfg.SameRows && g.onGPU() && spec.Loss.DataNoise == 0 && !spec.FromData, make([]residentBatch, len(p.places))
+	if labels := cfg.PositiveLabels; labels != nil {
+		g.classes = func(step int) []int32 { return labels(cfg.batchNumber(step)) }
+	}
 	g.counting = newCounting(b, cfg, len(p.places))
 	if spec.Past {
 		unused := thetaTensor(make([]float32, l.theta.Size))

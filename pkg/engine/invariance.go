@@ -10,6 +10,7 @@ import (
 
 	"github.com/gomlx/gomlx/pkg/core/graph"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
@@ -181,7 +182,7 @@ func (cfg InvarianceConfig) sampler() (SamplerConfig, error) {
 			return out, fmt.Errorf("sampler.kind: %s on the path noise, want mala, hmc or langevin, without slices and learnt scales", sampler.Kind)
 		}
 		levels := models.NoiseLevels{High: 1, SigmaMin: out.Tempering.SigmaMin, SigmaMax: out.Tempering.SigmaMax}
-		out.Spec.Network = &models.Noisy{NoiseConditional: noisyGaussian{}, NoiseLevels: levels}
+		out.Spec.Network = models.Fit{Noise: &levels, Covariance: wrongCovariance(out.Tempering.Covariance)}.Noisy(noisyGaussian{})
 		out.Spec.Reference = &models.Gaussian{Mean: make([]float64, invarianceDim), Std: slices.Repeat([]float64{math.Sqrt(noisyVariance(levels.SigmaMax))}, invarianceDim)}
 		out.layout = Layout{Placement: out.Tempering.Placement, Split: 1, Rungs: out.Spec.Rungs, Chains: ladders, Groups: 1}
 	}
@@ -191,6 +192,22 @@ func (cfg InvarianceConfig) sampler() (SamplerConfig, error) {
 // noisyGaussian is the energy of the test on the path noise. Its variance grows faster than noise would make it, and its κ is arbitrary, so
 // that the proposals of swaps are wrong, and only their test keeps the distributions.
 type noisyGaussian struct{}
+
+// wrongCovariance returns a covariance of the given kind that is not that of [noisyGaussian]; nil for none.
+func wrongCovariance(kind string) *spectral.Covariance {
+	c := &spectral.Covariance{Mean: []float64{0.3, -0.2, 0, 0.1}, Variances: []float64{0.01, 0.1, 0.5, 2}}
+	switch kind {
+	case "full":
+		c.Shape, c.Left = spectral.Full(invarianceDim), []float64{1}
+		c.Right = []float64{0.2, -0.4, -0.4, -0.8, 0.4, 0.2, -0.8, 0.4, 0.4, 0.8, 0.2, -0.4, 0.8, -0.4, 0.4, 0.2}
+	case "separable":
+		c.Shape = spectral.Separable(1, 2, 2)
+		c.Left, c.Right = []float64{0.6, 0.8, -0.8, 0.6}, []float64{0.96, -0.28, 0.28, 0.96}
+	default:
+		return nil
+	}
+	return c
+}
 
 func noisyVariance(sigma float64) float64 { return 1/invarianceSteep + 1.5*sigma*sigma }
 

@@ -207,6 +207,11 @@ func (t *Trainer) descend() error {
 // Descend draws n states of a [models.Noisy] network, [n·dim], by denoising draws of the reference over the given number of levels, without
 // tests, as a diffusion model does. They are not exact samples of its energy.
 func Descend(ctx context.Context, b *backend.Backend, spec Spec, theta []float32, levels, n int) ([]float32, error) {
+	return DescendEach(ctx, b, spec, theta, levels, n, func([]float32) error { return nil })
+}
+
+// DescendEach is [Descend], and calls each with all states so far after every batch. An error of each ends it.
+func DescendEach(ctx context.Context, b *backend.Backend, spec Spec, theta []float32, levels, n int, each func(x []float32) error) ([]float32, error) {
 	if spec.noisy() == nil || spec.Reference == nil || levels < 2 || n < 1 {
 		return nil, fmt.Errorf("engine: descend: %d states over %d levels, want some over at least 2, of a network with noise levels", n, levels)
 	}
@@ -229,8 +234,12 @@ func Descend(ctx context.Context, b *backend.Backend, spec Spec, theta []float32
 			return nil, err
 		}
 		out = append(out, all[levels-1]...)
+		out = out[:min(len(out), n*spec.dim())]
+		if err := each(out); err != nil {
+			return nil, err
+		}
 	}
-	return out[:n*spec.dim()], nil
+	return out, nil
 }
 
 // workRecord has the work of the swaps of a round, for log Z. Its memory is bounded as that of a [tempering.Record].

@@ -92,6 +92,30 @@ func TestNoiseLadderFindsSharesAndLogZ(t *testing.T) {
 	}
 }
 
+// An untrained network is the normalised Gaussian with its covariance, whose swaps are all accepted.
+func TestGaussianHasNoBarrierAlongItsAxes(t *testing.T) {
+	for _, kind := range []string{"full", "separable"} {
+		fit := models.Fit{Noise: &models.NoiseLevels{Low: -20, High: 20, SigmaMin: 0.05, SigmaMax: 50}, Covariance: wrongCovariance(kind)}
+		network, err := models.Config{Kind: "noise_mlp", Hidden: []int{4}}.BuildFitted(nil, invarianceDim, 0, fit)
+		if err != nil {
+			t.Fatal(err)
+		}
+		cfg := temperedConfig(network.(models.Energy), 50, 0.5, tempering.Config{Path: tempering.PathNoise, Rungs: 5, Chains: 32})
+		s, err := NewSampler(testutil.Backend(t, backend.Go), cfg)
+		if err != nil {
+			t.Fatal(err)
+		}
+		t.Cleanup(s.Close)
+		if err := s.Start(backend.To32(models.InitParams(network, 1))); err != nil {
+			t.Fatal(err)
+		}
+		// The reference, with independent coordinates of mean 0, is a hundredth of its width away.
+		r := round(t, s, RoundOptions{Scans: 40}, func([]float32) {})
+		near(t, kind+": barrier", r.Barrier, 0, 0.02)
+		near(t, kind+": log Z", r.LogZ.Bridge, 0, 0.01)
+	}
+}
+
 // The descent has no tests, so it keeps the shares of the levels at which the modes separate.
 func TestDescentIsApproximate(t *testing.T) {
 	x, err := Descend(t.Context(), testutil.Backend(t, backend.Go), noisyMixtureConfig("ladder", 1).Spec, nil, 64, 2000)
@@ -110,19 +134,23 @@ func TestDescentIsApproximate(t *testing.T) {
 
 func TestNoiseScansKeepTheDistributionOfEveryRung(t *testing.T) {
 	for _, tc := range []struct {
-		placement string
-		sampler   samplers.Config
-		keeps     bool
+		placement  string
+		sampler    samplers.Config
+		keeps      bool
+		covariance string
 	}{
-		{"ladder", samplers.Config{Kind: "mala", Steps: 1}, true},
-		{"rung", samplers.Config{Kind: "mala", Steps: 2}, true},
-		{"ladder", samplers.Config{Kind: "hmc", Steps: 1, LeapfrogSteps: 2}, true},
-		{"ladder", samplers.Config{Kind: "langevin", Steps: 2, StepSize: schedules.Constant(1.5)}, false},
+		{"ladder", samplers.Config{Kind: "mala", Steps: 1}, true, ""},
+		{"rung", samplers.Config{Kind: "mala", Steps: 2}, true, ""},
+		{"ladder", samplers.Config{Kind: "hmc", Steps: 1, LeapfrogSteps: 2}, true, ""},
+		{"ladder", samplers.Config{Kind: "langevin", Steps: 2, StepSize: schedules.Constant(1.5)}, false, ""},
+		{"ladder", samplers.Config{Kind: "mala", Steps: 1}, true, "full"},
+		{"rung", samplers.Config{Kind: "mala", Steps: 2}, true, "separable"},
+		{"rung", samplers.Config{Kind: "hmc", Steps: 1, LeapfrogSteps: 2}, true, "full"},
 	} {
-		t.Run(tc.placement+" "+tc.sampler.Kind, func(t *testing.T) {
+		t.Run(tc.placement+" "+tc.sampler.Kind+" "+tc.covariance, func(t *testing.T) {
 			testutil.Chains(t, func(t *testing.T, b *backend.Backend) {
 				r, err := Invariance(t.Context(), b, InvarianceConfig{Sampler: tc.sampler, Seed: 1, Ladders: testutil.Often(2000, 20_000),
-					Tempering: tempering.Config{Path: tempering.PathNoise, Placement: tc.placement}})
+					Tempering: tempering.Config{Path: tempering.PathNoise, Placement: tc.placement, Covariance: tc.covariance}})
 				if err != nil {
 					t.Fatal(err)
 				}

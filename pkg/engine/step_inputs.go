@@ -20,6 +20,7 @@ type stepInput struct {
 	positives, positiveWeights, negatives, weights []float32
 	sigmas                                         []float32 // levels of the negatives, if the rungs are noise levels
 
+	labels []int32 // of the positives, if the energy takes labels
 	chosen []int32 // rows of the device that are the negatives, if there is one shard
 }
 
@@ -30,6 +31,9 @@ func (g *group) inputs(i, step int, l stepInput) []programs.Input {
 		up, down = LargestPart(up, len(g.places)), LargestPart(g.spec.Chains, len(g.places))*(down/g.spec.Chains)
 	}
 	in := []programs.Input{g.data("rows", &g.resident[i].rows, l.positives, up, dim)}
+	if g.classes != nil {
+		in = append(in, programs.Brought("labels", l.labels, up))
+	}
 	contrast := !g.spec.matching(step)
 	switch {
 	case !contrast:
@@ -149,6 +153,9 @@ func (g *group) stepInputs(step int, positives []float32, d Draw, live *liveRows
 				out[i].sigmas = append(out[i].sigmas, n.sigma)
 			}
 		}
+		if g.classes != nil {
+			out[i].labels = g.classes(step)
+		}
 		if g.onAll {
 			g.part(i, &out[i], positives, negatives, d)
 		} else {
@@ -180,6 +187,10 @@ func (g *group) part(i int, l *stepInput, positives []float32, negatives []negat
 		return
 	}
 	l.positives = slices.Clone(positives[from*dim : to*dim])
+	if all := l.labels; all != nil {
+		l.labels = make([]int32, LargestPart(g.spec.Batch, n))
+		copy(l.labels, all[from:to])
+	}
 	pad := func(rows, weights *[]float32, n int) {
 		for len(*weights) < n {
 			*rows, *weights = append(*rows, positives[:dim]...), append(*weights, 0)

@@ -11,6 +11,7 @@ import (
 	"gonum.org/v1/gonum/floats"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
+	"github.com/kelvin-ebm/kelvin/internal/data/pixels"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
@@ -69,6 +70,8 @@ type Parts struct {
 	ownRows bool                                 // Data come from the caller
 	fitAll  bool                                 // see [Own.FitAll]
 	sampled bool                                 // Data are samples, see Sampled
+
+	pixelRange *pixels.Range // of images on the path noise, whose hot pixels are replaced; else nil
 
 	weightsOf *int // the step whose weights early stopping kept, for the titles of figures; nil for the learner's
 	// jacobians has log |det ∂z/∂x| for each row of Data and Test if these are states instead of rows, see modelled; else nil.
@@ -232,14 +235,14 @@ func (p *Parts) buildNetwork(given models.Network, constants *Constants) error {
 			return fmt.Errorf("model.num_classes: %d, want at least the %d of the data %s", p.Classes, n, p.Data.Name)
 		}
 	}
-	levels, err := p.noiseLevels(constants)
+	fit, err := p.fitNoise(constants)
 	if err != nil {
 		return err
 	}
 	p.Network, p.Own = given, given != nil
-	if n, ok := given.(models.NoiseConditional); ok && levels != nil {
-		p.Network = &models.Noisy{NoiseConditional: n, NoiseLevels: *levels}
-	} else if given != nil && levels != nil {
+	if n, ok := given.(models.NoiseConditional); ok && fit.Noise != nil {
+		p.Network = fit.Noisy(n)
+	} else if given != nil && fit.Noise != nil {
 		return fmt.Errorf("model: %T takes no noise level, want a models.NoiseConditional under tempering.path: noise", given)
 	}
 	if given == nil {
@@ -252,7 +255,7 @@ func (p *Parts) buildNetwork(given models.Network, constants *Constants) error {
 				return fmt.Errorf("model.%w", err)
 			}
 		}
-		fit := models.Fit{Sites: p.sites, Noise: levels}
+		fit.Sites = p.sites
 		if constants != nil {
 			fit.Fixed = constants.Fitted
 		}
@@ -261,6 +264,7 @@ func (p *Parts) buildNetwork(given models.Network, constants *Constants) error {
 			if err != nil {
 				return fmt.Errorf("data: %w", err)
 			}
+			p.repairMoments(q)
 			fit.Gaussian = &q
 		}
 		if cfg.Loss.Chains() && (model.Base == "mixture" || constants != nil && constants.Mixture != nil) {
@@ -363,6 +367,9 @@ func (p *Parts) buildChains(energy models.Energy, given *Constants) error {
 	p.chains.SameRows = !augmented && (p.allRows() || p.Data.Weights == nil && cfg.Train.Batch == p.Data.N())
 	if p.sites != nil && !augmented {
 		p.chains.PositiveStates = p.batchStates()
+	}
+	if p.takesLabels() {
+		p.chains.PositiveLabels = p.batchLabels
 	}
 	if p.allRows() {
 		p.chains.Spec.WeightedRows, p.chains.PositiveWeights = true, shares(p.Data.Weights)
@@ -473,6 +480,7 @@ func (p *Parts) rows(step, from, to int, x []float32, labels []int32) error {
 		for j, v := range values {
 			x[i*p.Data.Dim+j] = float32(v)
 		}
+		pixels.Repair(p.pixelRange, x[i*p.Data.Dim:][:p.Data.Dim])
 		if labels != nil {
 			labels[i] = int32(p.Data.Labels[row])
 		}

@@ -11,6 +11,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
 	"github.com/kelvin-ebm/kelvin/internal/data/categorical"
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -34,7 +35,8 @@ type Constants struct {
 	Data        datasets.Affine       // with an entry for each number of a state, also if z = x
 	Temperature float64               // temperature of the loss, usually 1
 
-	transform *columns.Transform // from the units of the data to z; nil for most models
+	transform  *columns.Transform   // from the units of the data to z; nil for most models
+	covariance *spectral.Covariance // of z under tempering.covariance; else nil
 }
 
 // Names of the constants in files with weights, in the metadata and as tensors.
@@ -55,6 +57,7 @@ const (
 	transformKey    = constantsPrefix + "transform"        // JSON; as bytes in a tensor, which earlier versions refuse
 	discreteKey     = constantsPrefix + "base.discrete"    // JSON, like the transform
 	fittedKey       = constantsPrefix + "fitted"
+	covarianceKey   = constantsPrefix + "covariance" // see [spectral.Covariance.Numbers]
 	dataShift       = constantsPrefix + "data.shift"
 	dataScale       = constantsPrefix + "data.scale"
 	temperatureKey  = constantsPrefix + "temperature"
@@ -69,7 +72,7 @@ const listedFactors = 1 << 20
 // Constants returns the constants of the model.
 func (p *Parts) Constants() Constants {
 	dim := p.Data.Dim
-	c := Constants{Base: p.Base, Mixture: p.Mixture, transform: p.transform, Temperature: 1, Data: datasets.Affine{Shift: make([]float64, dim), Scale: slices.Repeat([]float64{1}, dim)}}
+	c := Constants{Base: p.Base, Mixture: p.Mixture, transform: p.transform, covariance: p.covariance(), Temperature: 1, Data: datasets.Affine{Shift: make([]float64, dim), Scale: slices.Repeat([]float64{1}, dim)}}
 	if q := p.chains.Spec.SiteBase; q != nil {
 		c.Sites = q.Logs
 	}
@@ -104,6 +107,7 @@ func (c Constants) tensors() []checkpoint.Tensor {
 	add(baseStd, base.Std)
 	add(baseLogs, c.Sites)
 	add(fittedKey, c.Fitted)
+	add(covarianceKey, c.covariance.Numbers())
 	if q := c.Mixture; q != nil {
 		real := len(q.Means[0])
 		shape := []int{len(q.Factors), real}
@@ -190,7 +194,7 @@ func (c Constants) metadata() map[string]string {
 			out[t.Name] = string(t.Data.([]byte))
 		case len(t.Shape) == 0:
 			out[t.Name] = strconv.FormatFloat(values[0], 'g', -1, 64)
-		case len(values) <= listedNumbers, t.Name == baseFactors && len(values) <= listedFactors:
+		case len(values) <= listedNumbers, (t.Name == baseFactors || t.Name == covarianceKey) && len(values) <= listedFactors:
 			text, _ := json.Marshal(values) // cannot fail, since all are finite
 			out[t.Name] = string(text)
 		}
@@ -202,7 +206,7 @@ func (c Constants) metadata() map[string]string {
 // constants are nil if the file has none, like files of other programs and of the first versions of Kelvin.
 func TakeConstants(tensors []checkpoint.Tensor, metadata map[string]string) (rest []checkpoint.Tensor, c *Constants, err error) {
 	found := map[string][]float64{}
-	for _, name := range append([]string{baseMean, baseStd, baseLogs, fittedKey, dataShift, dataScale, temperatureKey, baseMeans, baseFactors}, ofMixture...) {
+	for _, name := range append([]string{baseMean, baseStd, baseLogs, fittedKey, covarianceKey, dataShift, dataScale, temperatureKey, baseMeans, baseFactors}, ofMixture...) {
 		text, ok := metadata[name]
 		if !ok {
 			continue
@@ -257,6 +261,11 @@ func TakeConstants(tensors []checkpoint.Tensor, metadata map[string]string) (res
 			return nil, nil, fmt.Errorf("%s: %w", transformKey, err)
 		}
 	}
+	if numbers := found[covarianceKey]; numbers != nil {
+		if c.covariance, err = spectral.Parse(numbers, len(c.Data.Scale)); err != nil {
+			return nil, nil, fmt.Errorf("%s: %w", covarianceKey, err)
+		}
+	}
 	if t := found[temperatureKey]; len(t) == 1 {
 		c.Temperature = t[0]
 	}
@@ -272,7 +281,7 @@ func (c *Constants) validate() error {
 		}
 	}
 	for _, t := range c.tensors() {
-		if len(t.Shape) == 1 && !slices.Contains(ofMixture, t.Name) && t.Name != fittedKey && t.Name != transformKey && t.Name != discreteKey && t.Shape[0] != len(c.Data.Scale) {
+		if len(t.Shape) == 1 && !slices.Contains(ofMixture, t.Name) && t.Name != fittedKey && t.Name != covarianceKey && t.Name != transformKey && t.Name != discreteKey && t.Shape[0] != len(c.Data.Scale) {
 			errs = append(errs, fmt.Errorf("%s: %d numbers, want %d as %s has", t.Name, t.Shape[0], len(c.Data.Scale), dataScale))
 		}
 	}
@@ -323,6 +332,9 @@ func (c Constants) Differs(from Constants) string {
 	}
 	if c.Fitted != nil && from.Fitted != nil && !same(c.Fitted, ones(c.Fitted), from.Fitted, ones(from.Fitted)) {
 		what = append(what, "what the model takes from the data")
+	}
+	if own, other := c.covariance.Numbers(), from.covariance.Numbers(); own != nil && other != nil && !same(own, ones(own), other, ones(other)) {
+		what = append(what, "the covariance")
 	}
 	if !same(c.Data.Shift, widths(c.Data.Scale), from.Data.Shift, widths(from.Data.Scale)) {
 		what = append(what, "the scaling of the data")

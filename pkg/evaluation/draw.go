@@ -50,13 +50,17 @@ type DrawOptions struct {
 	Each      func(*tempering.Round) // called with every round of a ladder
 	Scan      func(made, most int)   // called after every scan of a ladder or of discrete states, see [TemperOptions]
 	Seed      uint64                 // 0: derived from the experiment's, but different from the training
-	Label     *int                   // label for all samples of a conditional field; nil: the experiment's, or every label in turn
+	Label     *int                   // label for all samples of a conditional field or energy; nil: the experiment's, or every label in turn
 	// Trajectory requests the states ordered by chain too.
 	Trajectory bool
 	Guidance   *float64 // scale of classifier-free guidance; nil: the experiment's
 	// Raw and Quick are for the path noise. Raw returns the states of the target rung with their noise. Quick denoises draws of the
 	// reference from level to level without tests, instead of running the ladder: these samples are approximate.
 	Raw, Quick bool
+	// PNG is a folder to which images of the path noise are written while they are drawn, one file each; "" for none.
+	PNG string
+
+	streamed func(states []float32) error // gets all states so far
 }
 
 // field returns the model if it is a field; nil for an energy.
@@ -93,12 +97,14 @@ func trainedStateOf(l engine.Learner) (trainedState, error) {
 func (p *Parts) draw(ctx context.Context, b *backend.Backend, w trainedState, o DrawOptions) (*Samples, error) {
 	cfg := p.Config.Sampler
 	switch {
-	case (o.Label != nil || o.Guidance != nil) && (p.Classes == 0 || !cfg.IsFlow()):
+	case (o.Label != nil || o.Guidance != nil) && (p.Classes == 0 || !cfg.IsFlow()) && (!p.takesLabels() || o.Guidance != nil):
 		return nil, errors.New("label, guidance: the experiment has no conditional flow, want none of the two")
 	case o.Label != nil && (*o.Label < 0 || *o.Label >= p.Classes):
 		return nil, fmt.Errorf("label: %d, want 0 to %d", *o.Label, p.Classes-1)
 	case (o.Raw || o.Quick) && p.noisy() == nil:
 		return nil, errors.New("raw, quick: for a model with tempering.path: noise, want none of the two")
+	case o.PNG != "" && p.noisy() == nil:
+		return nil, errors.New("png: for a model with tempering.path: noise, want none")
 	case o.Seed == 0:
 		o.Seed = rng.Uint64(p.Config.Seed, rng.Sample, 0, 0, 0) // independent of all draws of the training
 	}
@@ -187,7 +193,8 @@ func (p *Parts) exploreLadder(ctx context.Context, b *backend.Backend, w trained
 	if err != nil {
 		return nil, err
 	}
-	temper := TemperOptions{AdaptScans: o.Burn, Scans: o.Scans, Beyond: o.Beyond, Stop: o.Stop, Gap: o.Gap, Each: o.Each, Scan: o.Scan}
+	temper := TemperOptions{AdaptScans: o.Burn, Scans: o.Scans, Beyond: o.Beyond, Stop: o.Stop, Gap: o.Gap, Each: o.Each, Scan: o.Scan, Tune: p.tunesRungs()}
+	temper = sampling.Streamed(temper, o.streamed)
 	got, draws, err := sampling.DrawLadder(ctx, b, cfg, w.theta, o.Samples, sampling.CheckedFrom(temper, p.startingRows))
 	if err != nil {
 		return nil, err

@@ -3,17 +3,17 @@ package evaluation
 import (
 	"context"
 	"errors"
-	"fmt"
 	"math"
+	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/data/fitrows"
+	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
+	"github.com/kelvin-ebm/kelvin/internal/data/pixels"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
-	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
 // This file has what differs for a model whose rungs are noise levels. Its distribution is that of the data with the noise of the target rung:
@@ -23,30 +23,6 @@ import (
 func (p *Parts) noisy() *models.Noisy {
 	n, _ := p.Network.(*models.Noisy)
 	return n
-}
-
-// noiseLevels returns the levels in the units of the rows; nil unless the rungs are noise levels. given has the range of the data of a trained
-// model; nil takes it from the rows.
-func (p *Parts) noiseLevels(given *Constants) (*models.NoiseLevels, error) {
-	t := p.Config.Tempering
-	if t.Path != tempering.PathNoise {
-		return nil, nil
-	}
-	var l models.NoiseLevels
-	if given != nil && len(given.Fitted) == 2 {
-		l.Low, l.High = given.Fitted[0], given.Fitted[1]
-	} else {
-		of := impression(p.Data)
-		if fitrows.Sampled(len(of), p.Data.Dim) { // few rows, but long ones
-			of = fitrows.Of(p.Data.N(), p.Data.Dim, p.fitAll)
-		}
-		l.Low, l.High = boundsAmong(p.Data, of, func(rows []float64) []float64 { return rows })
-	}
-	if !(l.High > l.Low) {
-		return nil, fmt.Errorf("data: every number of %s is %g, want data with a range for tempering.path: noise", p.Data.Name, l.Low)
-	}
-	l.SigmaMin, l.SigmaMax = t.SigmaMin*(l.High-l.Low), t.SigmaMax*(l.High-l.Low)
-	return &l, nil
 }
 
 // withNoise returns the parts with rows as the model describes them: with the noise of the target rung, or unchanged on other paths. Of large
@@ -66,8 +42,9 @@ func (p *Parts) noisyRows(d *datasets.Dataset, n int, stream uint32) *datasets.D
 		return d
 	}
 	rows, z := spread(d, min(n, max(1, impressionOf/d.Dim))), rng.New(p.Config.Seed, rng.DataNoise, math.MaxUint32, stream)
-	out := &datasets.Dataset{Name: d.Name, Dim: d.Dim, Shape: d.Shape, Affine: d.Affine, Rows: make([]float64, len(rows))}
-	for i, v := range rows {
+	out := &datasets.Dataset{Name: d.Name, Dim: d.Dim, Shape: d.Shape, Affine: d.Affine, Rows: slices.Clone(rows)}
+	pixels.Repair(p.pixelRange, out.Rows)
+	for i, v := range out.Rows {
 		out.Rows[i] = v + p.noisy().SigmaMin*z.Normal()
 	}
 	return out
@@ -75,9 +52,9 @@ func (p *Parts) noisyRows(d *datasets.Dataset, n int, stream uint32) *datasets.D
 
 // denoise replaces states of the target rung, [n·dim], by the mean of the clean row given each: x − σ²∇E(x, σ) (Tweedie's formula; Efron 2011).
 // Pixels are kept within the range of the data.
-func (p *Parts) denoise(ctx context.Context, b *backend.Backend, theta, x []float32) ([]float32, error) {
+func (p *Parts) denoise(ctx context.Context, b *backend.Backend, compiled *engine.Programs, theta, x []float32) ([]float32, error) {
 	n := p.noisy()
-	_, gradient, err := engine.AtPointsAgain(ctx, b, nil, n, theta, backend.To64(x), true)
+	_, gradient, err := engine.AtPointsAgain(ctx, b, compiled, n, theta, backend.To64(x), true)
 	if err != nil {
 		return nil, err
 	}
@@ -96,29 +73,91 @@ func (p *Parts) denoise(ctx context.Context, b *backend.Backend, theta, x []floa
 // quickLevels is the number of levels of a descent, for each rung of the ladder.
 const quickLevels = 4
 
-// drawNoise draws samples of a model of noise levels.
+// denoisedAtOnce is the number of samples that are denoised and written together.
+const denoisedAtOnce = 256
+
+// drawNoise draws samples of a model of noise levels. They are denoised, and written to o.PNG, while the others are still drawn.
 func (p *Parts) drawNoise(ctx context.Context, b *backend.Backend, w trainedState, o DrawOptions) (out *Samples, err error) {
-	switch {
-	case o.Quick && o.Trajectory:
+	if o.Quick && o.Trajectory {
 		return nil, errors.New("trajectory: a quick descent draws every sample separately, leave one of the two out")
-	case o.Quick:
-		spec := p.chains.Spec
-		spec.Seed, out = o.Seed, &Samples{}
-		if out.X, err = engine.Descend(ctx, b, spec, w.theta, quickLevels*spec.Rungs, o.Samples); err == nil {
-			err = sampling.FirstNonFinite(out.X, p.Data.Dim)
-		}
-	default:
-		out, err = p.exploreLadder(ctx, b, w, o)
 	}
-	if err != nil || o.Raw || len(out.X) == 0 {
+	write, err := p.pngWriter(o.PNG)
+	if err != nil {
+		return nil, err
+	}
+	if o.Label != nil {
+		w.theta = p.noisy().NoiseConditional.(spectral.Labelled).ForLabel(w.theta, *o.Label)
+	}
+	var compiled engine.Programs
+	defer compiled.Close()
+	denoise := func(x []float32) ([]float32, error) {
+		if o.Raw {
+			return x, nil
+		}
+		return p.denoise(context.WithoutCancel(ctx), b, &compiled, w.theta, x) // an interrupted ladder returns the samples so far
+	}
+	var done []float32
+	dim, block := p.Data.Dim, denoisedAtOnce*p.Data.Dim
+	finish := func(states []float32) error {
+		for some := range slices.Chunk(states[len(done):], block) {
+			rows, err := denoise(some)
+			if err == nil {
+				err = write(len(done)/dim, rows)
+			}
+			if err != nil {
+				return err
+			}
+			done = append(done, rows...)
+		}
+		return nil
+	}
+	o.streamed = func(states []float32) error { return finish(states[:min(len(states), o.Samples*dim)/block*block]) }
+
+	if out, err = p.noisyStates(ctx, b, w, o); err != nil || len(out.X) == 0 {
 		return out, err
 	}
-	ctx = context.WithoutCancel(ctx) // an interrupted ladder returns the samples so far
-	out.noisy = out.X
-	if out.X, err = p.denoise(ctx, b, w.theta, out.X); err == nil && out.Trajectory != nil {
-		out.Trajectory, err = p.denoise(ctx, b, w.theta, out.Trajectory)
+	if err := finish(out.X); err != nil {
+		return nil, err
+	}
+	if o.Label != nil {
+		out.Labels = slices.Repeat([]int32{int32(*o.Label)}, len(done)/dim)
+	}
+	if !o.Raw {
+		out.noisy, out.X = out.X, done
+	}
+	if out.Trajectory != nil {
+		out.Trajectory, err = denoise(out.Trajectory)
 	}
 	return out, err
+}
+
+// noisyStates draws states of the target rung, by the ladder or by a descent.
+func (p *Parts) noisyStates(ctx context.Context, b *backend.Backend, w trainedState, o DrawOptions) (*Samples, error) {
+	if !o.Quick {
+		return p.exploreLadder(ctx, b, w, o)
+	}
+	spec := p.chains.Spec
+	spec.Seed = o.Seed
+	x, err := engine.DescendEach(ctx, b, spec, w.theta, quickLevels*spec.Rungs, o.Samples, o.streamed)
+	if err == nil {
+		err = sampling.FirstNonFinite(x, p.Data.Dim)
+	}
+	return &Samples{X: x}, err
+}
+
+// takesLabels reports whether the model is an energy with the label as an input.
+func (p *Parts) takesLabels() bool {
+	if p.noisy() == nil || p.Classes == 0 {
+		return false
+	}
+	_, ok := p.noisy().NoiseConditional.(spectral.Labelled)
+	return ok
+}
+
+// tunesRungs reports whether a ladder that samples the model takes its number of rungs from the barrier that it measures. With a covariance,
+// the barrier depends on what the network has learnt, so that the training's number is only a forecast.
+func (p *Parts) tunesRungs() bool {
+	return p.covariance() != nil && p.Config.Tempering.Ladder == "adaptive"
 }
 
 // UsualDraw returns the default burn-in and gap for n samples. On noise levels, the samples of a ladder are about as many scans apart

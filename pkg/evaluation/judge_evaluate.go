@@ -41,6 +41,13 @@ type Evaluation struct {
 	Notes    []string `json:"notes,omitempty"`     // why some figures are missing
 	TestRows int      `json:"test_rows"`
 
+	// DequantisedBits is the bits per dimension of test images with uniform noise of one step and no other, under the density of the target rung.
+	// It is nil unless the rungs are noise levels and the file has whole numbers.
+	DequantisedBits *float64 `json:"dequantised_bits_per_dim,omitempty"`
+	// DequantisedBitsBound is an upper bound of the same for the model followed by one step that removes its noise, as papers on diffusion
+	// models report it. It is nil without tempering.covariance.
+	DequantisedBitsBound *float64 `json:"dequantised_bits_per_dim_bound,omitempty"`
+
 	TrainNLL   *float64   `json:"train_nll"`                  // mean −log p(x) over the training rows
 	Gap        *float64   `json:"generalisation_gap"`         // how much less likely test rows are than training rows, in nats; needs no log Z
 	GapError   *float64   `json:"generalisation_gap_std_err"` // its standard error over the rows
@@ -244,6 +251,7 @@ func (p *Parts) evaluate(ctx context.Context, b *backend.Backend, l engine.Learn
 		}
 		if n := p.noisy(); n != nil {
 			ev.NLLNoise = n.SigmaMin
+			figure(p.dequantised(ctx, b, w.theta, ev))
 		}
 	}
 	if ctx.Err() != nil {

@@ -49,6 +49,7 @@ func (p realSpace) distributions(spec *engine.Spec, given *Constants) error {
 		if q, err = p.gaussian(1); err != nil {
 			return fmt.Errorf("data: %w", err)
 		}
+		p.repairMoments(q)
 		for i, sd := range q.Std {
 			q.Std[i] = math.Hypot(sd, n.SigmaMax)
 		}

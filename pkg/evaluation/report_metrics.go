@@ -35,7 +35,9 @@ func (d Direction) String() string { return [...]string{"lower", "", "higher"}[d
 // Numbers returns all figures that an evaluation can have, in the order of display, including those without a value.
 func (ev *Evaluation) Numbers() []Number {
 	quoted, unquoted, training, bits := ev.Quoted(), (*float64)(nil), ev.TrainNLL, ev.BitsPer
+	dequantised, bound := ev.DequantisedBits, ev.DequantisedBitsBound
 	if quoted == nil {
+		dequantised, bound = nil, nil
 		unquoted, training, bits = ev.NLL, nil, nil
 	}
 	gap := fmt.Sprintf("± %.2g nats, by which held-out rows are less likely", numberOf(ev.GapError))
@@ -62,6 +64,8 @@ func (ev *Evaluation) Numbers() []Number {
 		{Key: "true_nll", Title: "NLL of the data's own distribution", Unit: "nats", Format: nats, Head: true, Value: ev.TrueNLL, Remark: "same rows; the best that a model can expect"},
 		{Key: "entropy", Title: "entropy of the data distribution", Unit: "nats", Format: "%.4f", Head: ev.TrueNLL == nil, Value: ev.Entropy, Remark: "nats; what that is on average, whatever the rows"},
 		{Key: "bits_per_dim", Title: "bits per number", Format: "%.4f", Head: true, Value: bits, Remark: "the test NLL, in the numbers of the data's file"},
+		{Key: "dequantised_bits_per_dim", Title: "bits/dim, dequantised", Format: "%.4f", Better: Lower, Value: dequantised, Remark: "of test images with uniform noise of one step"},
+		{Key: "dequantised_bits_per_dim_bound", Title: "bits/dim, ELBO", Format: "%.4f", Better: Lower, Value: bound, Remark: "the same with a last denoising step; an upper bound"},
 		{Key: "log_z", Title: "log Z", Unit: "nats", Format: "%.4f", Value: ev.LogZ, Remark: map[string]string{"quadrature": "by quadrature", "bridge": "by the bridge", byImportance: "by importance sampling", "enumeration": "all states added up"}[ev.NLLKind]},
 		{Key: "detection_auroc", Title: "detection AUROC", Format: "%.3f", Better: Lower, Head: true, Value: ev.Detection, Remark: fmt.Sprintf("samples against test rows; 0.5 ± %.2g is ideal", numberOf(ev.DetectionNullSD))},
 		{Key: "mmd2", Title: "MMD²", Format: "%.3g", Better: Lower, Head: true, Value: ev.MMD2, Remark: fmt.Sprintf("± %.2g if both distributions were equal", numberOf(ev.MMDNullSD)), Missing: ev.SamplesDoubt},

@@ -66,6 +66,7 @@ func docs() map[string]keyDoc {
 		"tempering.path":            {text: "linear: from a Gaussian reference, from which rung 0 is drawn at every scan, to exp(−E); power: exp(−βE); trajectory: as linear, along earlier states of the model instead of temperatures; noise: the rungs are the data with less and less Gaussian noise, which is the default for images unless the experiment names a loss, a sampler or a model without a noise level", oneOf: tempering.Paths},
 		"tempering.sigma_min":       {text: "path noise: standard deviation of the noise that the model's rung keeps, as a share of the range of the data; 0.1 for images, else 0.01", above: 0},
 		"tempering.sigma_max":       {text: "path noise: the same for the reference; √dim/3.5, at least 2", above: 0},
+		"tempering.covariance":      {text: "path noise: the axes along which swaps, local steps and built-in energies work: full for the principal axes of the data (up to 4,096 numbers), separable for products of axes of the rows and of the columns of images, none for pixels. Photographs get one of the first two"},
 		"tempering.no_swaps":        {text: "path noise: train with persistent chains that never swap, as a control; samples and log Z still use swaps"},
 		"tempering.freeze_at":       {text: "share of rejected swaps between the model and the last earlier one from which the model becomes a rung too; 0.5 under path: trajectory, and not read under the others", above: 0, below: 1},
 		"tempering.beta_min":        {text: "β of the hottest rung on the power path, in (0, 1)", above: 0, below: 1},

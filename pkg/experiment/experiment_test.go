@@ -408,7 +408,7 @@ func TestExamplesAreValid(t *testing.T) {
 			if want := strings.ReplaceAll(name, "/", "-"); c.Name != want {
 				t.Errorf("name %s, want %s", c.Name, want)
 			}
-			if path := c.DataPath(); path != "" && name != "mnist" { // which users download
+			if path := c.DataPath(); path != "" && name != "mnist" && c.Data.Dataset != "cifar10" { // which users download
 				if _, err := os.Stat(path); err != nil {
 					t.Error(err)
 				}

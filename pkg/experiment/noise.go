@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
 	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
@@ -21,7 +22,8 @@ const denoisingCD = "denoising_cd"
 type dataSize struct {
 	values    int // of a site of discrete data
 	rows, dim int
-	image     []int // channels, height, width; nil if the rows are not images
+	image     []int                // channels, height, width; nil if the rows are not images
+	spectrum  *spectral.Covariance // of photographs, see spectrumOf; else nil
 }
 
 // sizeReader returns the size of the data of an experiment.
@@ -43,6 +45,9 @@ func newSizeReader() sizeReader {
 		size = dataSize{rows: d.N(), dim: d.Dim, values: d.Space.Values}
 		if channels, height, width, ok := d.Picture(); ok && min(height, width) >= smallestSide {
 			size.image = []int{channels, height, width}
+			if d.N() > 0 && !d.Space.Discrete() {
+				size.spectrum = spectrumOf(d, size.image)
+			}
 		}
 		if d.Rows == nil { // large data must not be in memory twice
 			hostmem.Release()
@@ -115,19 +120,28 @@ func (c *Config) fillNoise() {
 	images, root := s.image != nil, math.Sqrt(float64(s.dim))
 	large := images && s.dim > 256
 	fill(c, "loss.kind", &c.Loss.Kind, denoisingCD)
+	if s.spectrum != nil {
+		c.fillPhotographs(s)
+	}
 	fill(c, "model.kind", &c.Model.Kind, pick(large, "unet", "noise_mlp"))
+	if c.alongCovariance() && c.Model.TakesNoise() {
+		fill(c, "loss.work_weight", &c.Loss.WorkWeight, new(1.0))
+	}
+	if c.conditional() && c.Model.TakesNoise() {
+		fill(c, "loss.label_dropout", &c.Loss.LabelDropout, 0.5)
+	}
 	if c.Model.Kind == "unet" && images {
-		c.fillUNet(s.image)
+		first := pick(s.image[0] > 1, 32, 16)
+		c.fillUNet(s.image, 8, first, 2*first, 4*first)
 	}
 	if c.Model.Kind == "noise_mlp" { // wide layers overfit few rows
 		width := min(256, (max(64, s.dim, s.rows/32)+15)/16*16)
 		fill(c, "model.hidden", &c.Model.Hidden, []int{width, width, width})
 	}
 
-	// At sigma_max the noise must hide the correlations of the data, whose largest variance grows with the dimension. Neighbouring pixels
-	// of a larger image average their noise, so that it can have more.
+	// Neighbouring pixels of a larger image average their noise, so that it can have more.
 	fill(c, "tempering.sigma_min", &t.SigmaMin, pick(images, pick(large, 0.2, 0.1), 0.01))
-	fill(c, "tempering.sigma_max", &t.SigmaMax, math.Round(max(2, root/3.5)))
+	fill(c, "tempering.sigma_max", &t.SigmaMax, usualSigmaMax(s.dim))
 	barrier := 0.43 * root * math.Log(2/t.SigmaMin) / math.Log(20)
 	if len(t.Betas) == 0 && barrier < 1e6 {
 		fill(c, "tempering.rungs", &t.Rungs, max(9, 2*int(math.Round(barrier))+1))
@@ -146,22 +160,24 @@ func (c *Config) fillNoise() {
 	fill(c, "optimizer.beta1", &o.Beta1, 0.9)
 	fill(c, "optimizer.beta2", &o.Beta2, 0.99)
 	fill(c, "optimizer.clip_norm", &o.ClipNorm, math.Round(100*root/14))
-	c.fillBudget() // before the lengths have defaults
+	c.fillBudget(usualBudget) // before the lengths have defaults
 	fill(c, "evaluate.samples", &c.Evaluate.Samples, 1000)
 	if c.Train.Steps > 0 {
 		c.fillPhases(c.Train.Steps)
 	}
 }
 
-// fillUNet fits the stages of a U-Net to an image.
-func (c *Config) fillUNet(image []int) {
+// usualSigmaMax must hide the correlations of the data, whose largest variance grows with the dimension.
+func usualSigmaMax(dim int) float64 { return math.Round(max(2, math.Sqrt(float64(dim))/3.5)) }
+
+// fillUNet fits the stages of a U-Net to an image: it halves until a side is at most smallest. The last of widths repeats.
+func (c *Config) fillUNet(image []int, smallest int, widths ...int) {
 	m := &c.Model
-	fill(c, "model.patch_size", &m.PatchSize, new(pick(image[1]%2 == 0 && image[2]%2 == 0, 2, 1)))
+	fill(c, "model.patch_size", &m.PatchSize, new(2))
 	patch := max(1, value(m.PatchSize))
-	first := pick(image[0] > 1, 32, 16)
-	channels := []int{first}
-	for height, width := image[1]/patch, image[2]/patch; min(height, width) > 8 && height%2 == 0 && width%2 == 0; height, width = height/2, width/2 {
-		channels = append(channels, min(2*channels[len(channels)-1], 4*first))
+	channels := []int{widths[0]}
+	for side := (min(image[1], image[2]) + patch - 1) / patch; side > smallest; side = (side + 1) / 2 {
+		channels = append(channels, widths[min(len(channels), len(widths)-1)])
 	}
 	fill(c, "model.channels", &m.Channels, channels)
 }
@@ -171,17 +187,18 @@ func (c *Config) fillPhases(steps int) {
 	if c.Loss.Kind != denoisingCD {
 		return
 	}
-	fill(c, "loss.contrast_from", &c.Loss.ContrastFrom, new(steps*7/12))
+	fill(c, "loss.contrast_from", &c.Loss.ContrastFrom, new(pick(c.alongCovariance(), steps*8/9, steps*7/12)))
 	from := value(c.Loss.ContrastFrom)
 	rate := c.usualTrapezoid()
 	rate.WarmupSteps = min(rate.WarmupSteps, steps/20)
-	if from > 0 {
-		rate.Milestones = []int{from}
-	} else {
+	brief := c.alongCovariance() && from >= steps*3/4 // the rate has fallen far enough by itself when the chains begin
+	if from == 0 {
 		rate.Start *= rate.Gamma
+	} else if !brief {
+		rate.Milestones = []int{from}
 	}
 	// At the second rate the weights of the modes change faster than chains can move between them, and end up biased. The third corrects them.
-	if slow := max(from+(steps-from)*3/10, steps-2000); slow > from {
+	if slow := max(from+(steps-from)*3/10, steps-2000); slow > from && !brief {
 		rate.Milestones = append(rate.Milestones, slow)
 	}
 	if c.filled["optimizer.lr"] && reflect.DeepEqual(c.Optimizer.LR, c.usualTrapezoid()) { // before the number of steps was known
@@ -191,6 +208,9 @@ func (c *Config) fillPhases(steps int) {
 	// The average covers about the last quarter of the contrastive phase.
 	contrast := pick(steps > from, steps-from, steps/4)
 	fill(c, "optimizer.ema", &c.Optimizer.EMA, 1-1/float64(max(2, contrast/4)))
+	if c.alongCovariance() { // restarts are more frequent
+		fill(c, "evaluate.measure", &c.Evaluate.Measure, max(10, min(3000, 2*steps)))
+	}
 	// 16 ladders need 4,000 to 6,000 scans for an R̂ below 1.01. For MNIST that is a quarter of the training's work.
 	fill(c, "evaluate.scans", &c.Evaluate.Scans, max(10, steps/12))
 	fill(c, "evaluate.measure", &c.Evaluate.Measure, max(10, steps/2, min(4000, 2*steps)))
@@ -198,7 +218,7 @@ func (c *Config) fillPhases(steps int) {
 
 // usualTrapezoid is the default learning rate of the path noise, without its phases.
 func (c *Config) usualTrapezoid() schedules.Config {
-	return schedules.Config{Kind: "trapezoid", Start: 3e-3, Gamma: 0.135, WarmupSteps: 100, Hold: 0.33, Steps: schedules.WholeRun}
+	return schedules.Config{Kind: "trapezoid", Start: pick(c.alongCovariance(), 5e-3, 3e-3), Gamma: 0.135, WarmupSteps: 100, Hold: 0.33, Steps: schedules.WholeRun}
 }
 
 // noiseClash returns the first kind of data, model, loss or sampler that does not go with the path; nil if there is none. Other faults mostly follow from
@@ -240,8 +260,10 @@ func (c *Config) validateNoise() (errs clashes) {
 	errs.when(c.Model.FromFile() && c.Model.Base != "none", "model.base: %s %s, want none: the file's E(x, sigma) must confine the states itself", c.Model.Base, under)
 	errs.when(!s.OnNoiseLevels(), "sampler.kind: %s %s, want mala, hmc or langevin, without box, clamp, slices and mass: adapt", s.Kind, under)
 	errs.when(c.Buffer.Size > c.Tempering.Chains, "buffer.size: %d, want tempering.chains, %d, %s, which learns from all chains in every step", c.Buffer.Size, c.Tempering.Chains, under)
+	errs.when(c.conditional() && c.Model.TakesNoise() && (c.Loss.LabelDropout == 0 || c.Loss.LabelDropout == 1),
+		"loss.label_dropout: %g, want a share between 0 and 1 %s, whose chains use the energy without a label", c.Loss.LabelDropout, under)
 	errs.when(c.Buffer.Reinit > 0, "buffer.reinit: %g, want 0 %s: new chains come from the reference", c.Buffer.Reinit, under)
-	errs.when(value(c.Data.Standardise) && slices.Contains([]string{"idx", "images"}, c.Data.Dataset),
+	errs.when(value(c.Data.Standardise) && slices.Contains([]string{"idx", "images", "cifar10"}, c.Data.Dataset),
 		"data.standardise: true gives every pixel a scale of its own, want false %s, whose levels follow the range of the data", under)
 	return errs
 }
@@ -256,5 +278,6 @@ func (c *Config) SlowerFrom() (step int, times float64) {
 	t := c.Tempering
 	rows, gradients := t.Rungs*t.Chains, c.Sampler.Steps*max(1, c.Sampler.LeapfrogSteps)+pick(t.NoSwaps, 0, 1)
 	contrast := 2*learning*(rows-t.Chains) + gradient*rows*(1+t.Scans*gradients)
-	return value(c.Loss.ContrastFrom), 1 + float64(contrast)/float64(matching*c.Train.Batch)
+	passes := matching + pick(value(c.Loss.WorkWeight) > 0, learning, 0)
+	return value(c.Loss.ContrastFrom), 1 + float64(contrast)/float64(passes*c.Train.Batch)
 }

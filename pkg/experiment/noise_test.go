@@ -7,6 +7,8 @@ import (
 	"reflect"
 	"strings"
 	"testing"
+
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 )
 
 // withImages loads an experiment next to images.idx, which has 20 images of a side, and table.csv.
@@ -17,7 +19,7 @@ func withImages(t *testing.T, side int, yaml string, sets ...string) (*Config, e
 		idx = binary.BigEndian.AppendUint32(idx, uint32(n))
 	}
 	for i := range 20 * side * side {
-		idx = append(idx, byte(i*i))
+		idx = append(idx, byte(i*i*(i%2))) // half of the pixels are black, as around digits
 	}
 	dir := t.TempDir()
 	for name, content := range map[string][]byte{"images.idx": idx, "table.csv": []byte("a,b\n" + strings.Repeat("1.5,2.5\n0.5,4.5\n", 10)), "e.yaml": []byte(yaml)} {
@@ -76,6 +78,37 @@ func TestNoiseDefaultsFollowTheData(t *testing.T) {
 	}
 }
 
+func TestPhotographsGetACovariance(t *testing.T) {
+	yaml := "data: {path: " + testutil.CIFAR(t, 10) + ", resize: [27, 31]}"
+	c, err := withImages(t, 8, yaml)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if c.Tempering.Covariance != "separable" || value(c.Loss.WorkWeight) != 1 || len(c.Model.Channels) != 3 || c.Tempering.SigmaMin == 0.2 {
+		t.Errorf("tempering %+v, loss %+v, channels %v", c.Tempering, c.Loss, c.Model.Channels)
+	}
+	// A run that began along pixels has no such key, and must not get one.
+	earlier, err := withImages(t, 8, yaml, "tempering.covariance=none")
+	if err != nil {
+		t.Fatal(err)
+	}
+	earlier.Tempering.Covariance = ""
+	want, err := Marshal(earlier)
+	if err != nil {
+		t.Fatal(err)
+	}
+	stored, err := withImages(t, 8, string(want))
+	if err != nil {
+		t.Fatal(err)
+	}
+	c.KeepDefaults(stored)
+	for _, again := range []*Config{stored, c} {
+		if got, err := Marshal(again); err != nil || string(got) != string(want) || again.Tempering.SigmaMin != 0.2 {
+			t.Errorf("the earlier run continues (%v) with\n%s\nwant\n%s", err, got, want)
+		}
+	}
+}
+
 func TestNoiseRefusesKeysThatItWouldIgnore(t *testing.T) {
 	for _, set := range []string{"loss.kind=score_matching", "model.kind=mlp", "sampler.kind=slice", "buffer.size=1000", "buffer.reinit=0.1", "tempering.exchange=label",
 		"tempering.schedule=seo", "tempering.reference=variational", "tempering.reference_scale=3", "tempering.virtual_swaps=true", "tempering.rungs=1", "tempering.sigma_max=0.01"} {
@@ -84,7 +117,7 @@ func TestNoiseRefusesKeysThatItWouldIgnore(t *testing.T) {
 			t.Errorf("%s: error %v, want one that names the key", set, err)
 		}
 	}
-	for _, set := range []string{"tempering.sigma_min=0.1", "tempering.no_swaps=true", "loss.contrast_from=5"} {
+	for _, set := range []string{"tempering.sigma_min=0.1", "tempering.no_swaps=true", "tempering.covariance=full", "loss.contrast_from=5"} {
 		if _, err := withImages(t, 8, "data: {dataset: two_moons}\ntrain: {steps: 10}", set); err == nil {
 			t.Errorf("%s is accepted on the linear path", set)
 		}

@@ -160,7 +160,7 @@ func (c *Config) Resolve() {
 
 	fillSection(c, "averaging", &c.Averaging, c.Averaging.WithDefaults())
 
-	c.fillBudget()
+	c.fillBudget(usualBudget)
 	fill(c, "evaluate.samples", &c.Evaluate.Samples, 2000)
 	fill(c, "evaluate.scans", &c.Evaluate.Scans, 200)
 	fill(c, "evaluate.measure", &c.Evaluate.Measure, 500)

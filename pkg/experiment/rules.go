@@ -46,7 +46,7 @@ func (c *Config) unreadKeys() (unread unreadKeys) {
 		{"optimizer.beta1 optimizer.beta2 optimizer.epsilon", c.Optimizer.Kind == "sgd", "not read by optimizer.kind: sgd, use adam or adamw, or leave the key out"},
 		{"optimizer.min_drift_ess optimizer.max_kl tempering.reference_scale buffer.init buffer.point buffer.warmup", c.onNoise(),
 			"not read on the path noise, whose reference and first states follow from the noise levels, and whose swaps change the states: leave the key out"},
-		{"tempering.sigma_min tempering.sigma_max tempering.no_swaps", !c.onNoise(), "not read on the " + c.Tempering.Path + " path: use path: noise, or leave the key out"},
+		{"tempering.sigma_min tempering.sigma_max tempering.covariance tempering.no_swaps", !c.onNoise(), "not read on the " + c.Tempering.Path + " path: use path: noise, or leave the key out"},
 		{"optimizer.min_drift_ess", !c.measuresDrift(), "needs a ladder whose chains all move in every scan: want tempering.rungs of at least 2, buffer.reinit: 0 and no buffer.size, or leave the key out"},
 		{"optimizer.max_kl", !c.takesBound(), "needs one shard with the gradient and the samples of the model: want a loss with chains, gradient_on: cold and no averaging.outer: sync, or leave the key out"},
 		{"optimizer.centre", c.Optimizer.Kind != "sgd" || c.Model.Kind != "pairwise", "needs optimizer.kind: sgd and model.kind: pairwise: use these, or leave the key out; an rbm has model.centre"},
@@ -104,7 +104,7 @@ func (c *Config) validateFit() (errs clashes) {
 			}
 		}
 		_ = errs.when(needsField && !field, "model.kind: %s is an energy, and loss.kind: %s learns a vector field: want one of %s, with energy: none", c.Model.Kind, loss, strings.Join(fieldKinds(), ", ")) ||
-			errs.when(!field && c.conditional() && !c.Model.FromFile(), "model.num_classes: %d, and an energy (model.energy: %s) knows no labels: want 0, or model.energy: none", value(c.Model.NumClasses), c.Model.Energy) ||
+			errs.when(!field && c.conditional() && !c.Model.FromFile() && !c.Model.TakesNoise(), "model.num_classes: %d, and an energy (model.energy: %s) knows no labels: want 0, or model.energy: none", value(c.Model.NumClasses), c.Model.Energy) ||
 			errs.when(needsEnergy && field, "model.kind: %s is a vector field, and loss.kind: %s learns an energy: use model.energy: dot, or model.kind: mlp", c.Model.Kind, loss)
 	}
 	errs.when(c.Loss.LabelDropout > 0 && !c.conditional(), "loss.label_dropout: %g, want a conditional model (model.num_classes), or 0", c.Loss.LabelDropout)

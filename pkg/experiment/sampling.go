@@ -26,9 +26,9 @@ func (c *Config) flowsByDefault() bool {
 const usualBudget = 0.5
 
 // fillBudget limits the work of an evaluation, unless the experiment chooses its lengths. Runs of earlier versions have no limit.
-func (c *Config) fillBudget() {
+func (c *Config) fillBudget(share float64) {
 	e := &c.Evaluate
-	fill(c, "evaluate.budget", &e.Budget, pick(c.Model.IsField() || c.isSet("evaluate.scans", e.Scans) || c.isSet("evaluate.measure", e.Measure), 0, usualBudget))
+	fill(c, "evaluate.budget", &e.Budget, pick(c.Model.IsField() || c.isSet("evaluate.scans", e.Scans) || c.isSet("evaluate.measure", e.Measure), 0, share))
 }
 
 // startRange is the default of buffer.range.

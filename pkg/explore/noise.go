@@ -8,6 +8,7 @@ import (
 	"github.com/gomlx/gomlx/pkg/core/shapes"
 	"github.com/gomlx/gomlx/pkg/core/tensors"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -28,9 +29,12 @@ import (
 //
 // A scan is Propose, Receive and Settle. Each row computes its part of W for the path that it begins and for the path that it ends, so the
 // rungs of a pair can be on different devices. E, ∇E and κ of every state are kept until the weights or the levels change.
+//
+// If the network has the covariance of its data, all of this happens along its axes: ∇E, κ and the offers are those of coefficients, and
+// only the stored states are pixels.
 type NoiseChains struct {
 	*Chains
-	network *models.Noisy
+	network spectral.Network
 
 	current, candidate values          // the states of current are Chains.live
 	offer              *tensors.Tensor // [rows, dim]
@@ -51,7 +55,7 @@ type evaluated struct{ x, energy, slope, kappa *Node }
 func newNoiseChains(c *Chains, network *models.Noisy) *NoiseChains {
 	rows, dim := c.spec.rows(), c.spec.dim()
 	array := func(dims ...int) *tensors.Tensor { return tensors.FromShape(shapes.Make(f32, dims...)) }
-	return &NoiseChains{Chains: c, network: network, offer: array(rows, dim),
+	return &NoiseChains{Chains: c, network: spectral.Of(network.NoiseConditional), offer: array(rows, dim),
 		current: values{nil, array(rows), array(rows, dim), array(rows, dim)}, candidate: values{array(rows, dim), array(rows), array(rows, dim), array(rows, dim)}}
 }
 
@@ -97,6 +101,14 @@ func (e evaluated) store(n programs.Nodes, prefix string) {
 	n[prefix+"live"], n[prefix+"energy"], n[prefix+"slope"], n[prefix+"kappa"] = e.x, e.energy, e.slope, e.kappa
 }
 
+// rotated returns e with f of its states: their coefficients, or the reverse.
+func (e evaluated) rotated(f func(*Node) *Node) evaluated {
+	e.x = f(e.x)
+	return e
+}
+
+func (c *NoiseChains) axes() *spectral.Covariance { return c.network.Covariance() }
+
 // with combines each array with that of other.
 func (e evaluated) with(other evaluated, f func(a, b *Node) *Node) evaluated {
 	return evaluated{f(e.x, other.x), f(e.energy, other.energy), f(e.slope, other.slope), f(e.kappa, other.kappa)}
@@ -110,30 +122,32 @@ func whereRows(condition, a, b *Node) *Node {
 	return Where(condition, a, b)
 }
 
-// target returns the distribution of rows at their levels [rows]. Each of its evaluations stores κ at those states.
-func (c *NoiseChains) target(n programs.Nodes, sigma *Node, kappa **Node) samplers.Target {
-	at := c.network.At(n.Weights(c.network))
-	return samplers.Target{Beta: OnesLike(sigma), Path: samplers.Power(func(x *Node) *Node {
-		e, k := at(x, sigma)
+// energy returns E of coefficients at their levels [rows]. Each of its evaluations stores κ there.
+func (c *NoiseChains) energy(n programs.Nodes, sigma *Node, kappa **Node) func(*Node) *Node {
+	weights := models.Unpack(c.spec.Network, n["theta"])
+	return func(x *Node) *Node {
+		e, k := c.network.AlongAxes(spectral.Input{Coefficients: x, Sigma: sigma}, weights)
 		if k == nil {
 			k = ZerosLike(x)
 		}
 		*kappa = StopGradient(k)
 		return e
-	})}
+	}
 }
 
-// evaluate builds E, ∇E and κ of states at their levels.
+// evaluate builds E, ∇E and κ of coefficients at their levels.
 func (c *NoiseChains) evaluate(n programs.Nodes, x, sigma *Node) evaluated {
 	var kappa *Node
-	p := c.target(n, sigma, &kappa).At(x)
+	p := samplers.Target{Beta: OnesLike(sigma), Path: samplers.Power(c.energy(n, sigma, &kappa))}.At(x)
 	return evaluated{x, Neg(p.V), Neg(p.Grad), kappa}
 }
 
 // evaluation returns the program that evaluates the states.
 func (c *NoiseChains) evaluation() programs.Program {
 	return programs.New("evaluate", c.of, slices.Concat(c.weights(), c.inputs(programs.State, ""), []programs.Input{programs.Kept("sigma", &c.beta)}), func(n programs.Nodes) []*Node {
-		c.evaluate(n, n["live"], n["sigma"]).store(n, "")
+		e := c.evaluate(n, c.axes().Coefficients(n["live"]), n["sigma"])
+		e.x = n["live"]
+		e.store(n, "")
 		return nil
 	})
 }
@@ -204,8 +218,10 @@ func (c *NoiseChains) walk(n programs.Nodes, start evaluated, sigma, sizes *Node
 	kernel, kappa := c.spec.kernel(nil, nil, nil), start.kappa
 	source := samplers.NewSource(n["key"], f32, steps*samplers.StepCount(kernel, rows, dim))
 	var proposed *Node
-	target := c.target(n, sigma, &proposed)
-	point := samplers.Point{X: start.x, V: Neg(start.energy), LogP: Neg(start.energy), Grad: Neg(start.slope)}
+	energy := c.energy(n, sigma, &proposed)
+	widen, narrow := c.preconditioner(sigma)
+	target := samplers.Target{Beta: OnesLike(sigma), Path: samplers.Power(func(u *Node) *Node { return energy(widen(u)) })}
+	point := samplers.Point{X: narrow(c.axes().Coefficients(start.x)), V: Neg(start.energy), LogP: Neg(start.energy), Grad: Neg(widen(start.slope))}
 	accepted, nonFinite = ZerosLike(sizes), ZerosLike(sizes)
 	for m := range steps {
 		var info samplers.Info
@@ -216,7 +232,22 @@ func (c *NoiseChains) walk(n programs.Nodes, start evaluated, sigma, sizes *Node
 		kappa = whereRows(GreaterThan(info.Accept, ZerosLike(sizes)), proposed, kappa)
 		accepted, nonFinite = Add(accepted, info.Accept), Add(nonFinite, info.NonFinite)
 	}
-	return evaluated{point.X, Neg(point.V), Neg(point.Grad), kappa}, accepted, nonFinite
+	return evaluated{c.axes().States(widen(point.X)), Neg(point.V), narrow(Neg(point.Grad)), kappa}, accepted, nonFinite
+}
+
+// stepShare is the share of the data's variance that local steps assume. Images of low contrast lie in a narrower region than the data as a
+// whole, and would reject steps of the full width.
+const stepShare = 0.3
+
+// preconditioner returns functions that multiply and divide arrays [rows, dim] by the width of each axis, in units of the level sigma [rows].
+// Without a covariance all widths are 1.
+func (c *NoiseChains) preconditioner(sigma *Node) (widen, narrow func(*Node) *Node) {
+	if c.axes() == nil {
+		same := func(x *Node) *Node { return x }
+		return same, same
+	}
+	width := Sqrt(OnePlus(Mul(c.axes().Spectrum(sigma), ExpandAxes(MulScalar(Reciprocal(Square(sigma)), stepShare), -1))))
+	return func(x *Node) *Node { return Mul(x, width) }, func(x *Node) *Node { return Div(x, width) }
 }
 
 // gap describes the step from each row's level down to that of its partner. Rows without such a partner have harmless numbers.
@@ -237,7 +268,7 @@ func (g gap) denoising(y evaluated) (mean, ratio *Node) {
 }
 
 // work builds each row's part of W: E(y, b) + log F(y | x) − log B(x | y) for a state y of the noisier rung, from the squares of the standard
-// normals of the two proposals, and −E(x, a) for a state of the other rung.
+// normals of the two proposals, and −E(x, a) for a state of the other rung. of has states, not coefficients.
 func (c *NoiseChains) work(n programs.Nodes, g gap, of evaluated, forward, backward, ratio *Node) *Node {
 	energy := of.energy
 	if c.spec.Drawn > 0 {
@@ -268,10 +299,11 @@ func (c *NoiseChains) normals(key *Node, rows int) *Node {
 func (c *NoiseChains) offers(scan uint64, partners []float32) programs.Program {
 	in := slices.Concat(c.inputs(programs.Kept, ""), c.pairInputs(scan, partners, "offer_key", 1), []programs.Input{programs.Kept("sigma", &c.beta), programs.State("offer", &c.offer)})
 	return programs.New("offer", c.of, in, func(n programs.Nodes) []*Node {
-		y, g, z := valuesIn(n, ""), newGap(n["sigma"], n["partner"]), c.normals(n["offer_key"], c.spec.rows())
+		y := valuesIn(n, "").rotated(c.axes().Coefficients)
+		g, z := newGap(n["sigma"], n["partner"]), c.normals(n["offer_key"], c.spec.rows())
 		mean, ratio := g.denoising(y)
 		x := Add(mean, Mul(Sqrt(Mul(ratio, g.added)), z))
-		work := c.work(n, g, y, Div(Square(Sub(y.x, x)), g.added), Square(z), ratio)
+		work := c.work(n, g, valuesIn(n, ""), Div(Square(Sub(y.x, x)), g.added), Square(z), ratio)
 		// A swap whose work is NaN is rejected whatever is offered. Waiting for the work lets it be computed while its arrays are in the cache.
 		n["offer"] = whereRows(LogicalAnd(g.down, Equal(work, work)), x, y.x)
 		return []*Node{work}
@@ -305,12 +337,14 @@ func (c *NoiseChains) candidates(scan uint64, partners []float32, from []int32, 
 		}
 		state := whereRows(g.down, Add(x, Mul(Sqrt(g.added), z)), x)
 		if c.spec.Drawn > 0 {
-			state = whereRows(LogicalAnd(c.onReference(n["level"]), LogicalNot(g.down)), c.reference.In(n).(*models.GaussianNodes).FromNormal(z), state)
+			drawn := c.axes().Coefficients(c.reference.In(n).(*models.GaussianNodes).FromNormal(z))
+			state = whereRows(LogicalAnd(c.onReference(n["level"]), LogicalNot(g.down)), drawn, state)
 		}
 		y := c.evaluate(n, state, n["level"])
-		y.store(n, candidatePrefix)
+		candidate := y.rotated(c.axes().States)
+		candidate.store(n, candidatePrefix)
 		mean, ratio := g.denoising(y)
-		return []*Node{c.work(n, g, y, Square(z), Div(Square(Sub(x, mean)), Mul(ratio, g.added)), ratio)}
+		return []*Node{c.work(n, g, candidate, Square(z), Div(Square(Sub(x, mean)), Mul(ratio, g.added)), ratio)}
 	})
 }
 
@@ -347,8 +381,8 @@ func (c *NoiseChains) Descend(number uint64, group uint32, sigmas []float64, n i
 			programs.Brought("partner", each(sigmas[k]), n), programs.Key("key", rng.Uint64(c.Seed, rng.Descent, number, group, 1<<31), rng.Descent, 0, 0, uint32(k)))
 		x, err := c.device.Read(programs.New("denoise", c.of, in, func(nodes programs.Nodes) []*Node {
 			g := newGap(nodes["sigma"], nodes["partner"])
-			mean, ratio := g.denoising(c.evaluate(nodes, nodes["x"], nodes["sigma"]))
-			return []*Node{Add(mean, Mul(Sqrt(Mul(ratio, g.added)), c.normals(nodes["key"], n)))}
+			mean, ratio := g.denoising(c.evaluate(nodes, c.axes().Coefficients(nodes["x"]), nodes["sigma"]))
+			return []*Node{c.axes().States(Add(mean, Mul(Sqrt(Mul(ratio, g.added)), c.normals(nodes["key"], n))))}
 		}))
 		if err != nil {
 			return nil, err

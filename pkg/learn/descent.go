@@ -16,6 +16,7 @@ import (
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 	"github.com/gomlx/gomlx/pkg/core/tensors"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -175,6 +176,11 @@ func (d *Descent) model(pieces []*Node, n programs.Nodes) losses.Model {
 	}
 	if noisy, ok := d.Network.(*models.Noisy); ok {
 		m.AtNoise, m.Levels = noisy.At(pieces), noisy.NoiseLevels
+		m.Denoiser = &spectral.InStep{Network: spectral.Of(noisy.NoiseConditional), Weights: pieces[:len(noisy.Params())]}
+		if key := n["dropout_key"]; key != nil {
+			dims := []int{n["rows"].Shape().Dimensions[0], d.dropoutUnits()}
+			m.Denoiser.Dropout = lossDraws([]losses.Draw{{Uniform: true, Dims: dims}}, key)[0]
+		}
 	}
 	if field, ok := d.Network.(models.Field); ok {
 		m.Field = models.FieldAt(field, pieces)
@@ -198,7 +204,20 @@ func (d *Descent) Wanted(rows, step int, shard uint32) (in []programs.Input) {
 	if len(needs.Draws) > 0 {
 		in = append(in, programs.Key("loss_key", d.Seed, rng.LossDraws, uint64(step), shard, 0))
 	}
+	if d.dropoutUnits() > 0 {
+		in = append(in, programs.Key("dropout_key", d.Seed, rng.LossDraws, uint64(step), shard, 1))
+	}
 	return in
+}
+
+// dropoutUnits is the number of units that the network may drop for a row.
+func (d *Descent) dropoutUnits() int {
+	if noisy, ok := d.Network.(*models.Noisy); ok {
+		if r, ok := noisy.NoiseConditional.(spectral.Regularised); ok {
+			return r.DropoutUnits()
+		}
+	}
+	return 0
 }
 
 // batch returns the batch for the loss from a step's inputs.

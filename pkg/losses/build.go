@@ -17,7 +17,13 @@ func (c Config) makeContrastive() (Loss, error) {
 	return ContrastiveDivergence{c.Penalties()}, nil
 }
 
-func (c Config) makeDenoisingCD() (Loss, error) { return denoisingCD{*c.ContrastWeight}, nil }
+func (c Config) makeDenoisingCD() (Loss, error) {
+	l := denoisingCD{weight: *c.ContrastWeight}
+	if c.WorkWeight != nil {
+		l.workWeight = *c.WorkWeight
+	}
+	return l, nil
+}
 
 func (c Config) makeScoreMatching() (Loss, error) {
 	l := ScoreMatching{Penalties: c.Penalties()}

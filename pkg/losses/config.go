@@ -67,6 +67,7 @@ type Config struct {
 
 	ContrastFrom   *int     `yaml:"contrast_from,omitempty"` // denoising_cd
 	ContrastWeight *float64 `yaml:"contrast_weight,omitempty"`
+	WorkWeight     *float64 `yaml:"work_weight,omitempty"` // of the loss on the work of swaps; nil for 0
 
 	FlowWeightCutoff *float64         `yaml:"flow_weight_cutoff,omitempty"` // energy_matching
 	LambdaCD         schedules.Config `yaml:"lambda_cd,omitempty"`

@@ -47,3 +47,26 @@ func TestDenoisingCDByHand(t *testing.T) {
 		}
 	})
 }
+
+// For the normalised Gaussians N(0, 1 + σ²) and their κ, the work is 0 on every path. A further term slope·log σ² makes it slope.
+func TestWorkOfAGaussian(t *testing.T) {
+	loss, err := losses.Config{Kind: "denoising_cd", WorkWeight: new(1.0)}.Build()
+	if err != nil {
+		t.Fatal(err)
+	}
+	column := func(v ...float64) testutil.Tensor { return testutil.Array(v, len(v), 1) }
+	in := []testutil.Tensor{column(1, -2), testutil.Array([]float64{0.1, 0.7}, 2), column(1, 0.5), column(-0.3, 2)}
+	for slope, want := range map[float64]float64{0: 0, 1: 2.0 / 3} { // (√(1 + 3W²) − 1)·2/3
+		got := testutil.Eval(t, testutil.Backend(t, backend.Go), dtypes.Float64, in, func(in []*Node) []*Node {
+			model := losses.Model{Levels: models.NoiseLevels{SigmaMin: 0.1, SigmaMax: 4}, AtNoise: func(x, sigma *Node) (energy, kappa *Node) {
+				variance := OnePlus(Square(sigma))
+				energy = MulScalar(Add(Div(ReduceSum(Square(x), -1), variance), Log(variance)), 0.5)
+				return Add(energy, MulScalar(Log(Square(sigma)), slope)), ExpandAxes(Reciprocal(variance), -1)
+			}}
+			return []*Node{loss.Build(model, losses.Batch{X: in[0], Draws: in[1:]}).Parts[2].Value}
+		})[0][0]
+		if math.Abs(got-want) > 1e-9 {
+			t.Errorf("slope %g: loss on the work %g, want %g", slope, got, want)
+		}
+	}
+}

@@ -120,8 +120,10 @@ func builtIn() []Kind {
 			"mean E(x⁺) − mean E(x⁻)", torchEBM + "ContrastiveDivergence; Hinton 2002", append(ofChains("0.0001"), noise), Traits{New: Config.makeContrastive, Negatives: NegativesFromData}},
 		{"denoising_cd", "For tempering.path: noise. Denoising score matching teaches E(x, σ) the shapes at all noise levels; from a step on, contrastive divergence on all rungs corrects the weights of the modes.",
 			"mean ‖σ∇E(x + σz, σ) − z‖² + contrast_weight·(mean E(x + σₖz, σₖ) − mean E(xₖ⁻, σₖ)), σₖ the levels of the rungs", "Vincent 2011; Song and Ermon 2019; Tieleman 2008", []KindParam{
-				{Key: "contrast_from", Doc: "number of steps of score matching alone, after which the chains and the contrastive part begin; 0 or more", Default: "7/12 of the steps"},
+				{Key: "contrast_from", Doc: "number of steps of score matching alone, after which the chains and the contrastive part begin; 0 or more", Default: "7/12 of the steps; 8/9 with tempering.covariance"},
 				option("contrast_weight", "weight of the contrastive part, positive", 1.0),
+				{Key: "work_weight", Doc: "weight of a Huber loss on the work of swaps that start at the data, which lowers the barrier and normalises the levels; 0 or more", Default: "1 for a built-in network with tempering.covariance, else 0"},
+				{Key: labels.Key, Doc: labels.Doc, Default: "0.5 with model.num_classes"},
 			}, Traits{New: Config.makeDenoisingCD, Negatives: NegativesTempered}},
 		{"score_matching", "Score matching by the trace of the Hessian: no negatives, no normaliser; costs a pass a coordinate, or a probe.",
 			"mean ½‖∇E‖² − tr ∇²E", torchEBM + "ScoreMatching; Hyvärinen 2005; Hutchinson 1989", slices.Concat(ofEither, []KindParam{labels,
@@ -236,6 +238,7 @@ var numbers = []struct {
 	{"cd_clamp", "a finite number", finite},
 	{"contrast_from", "0 or more", notNegative},
 	{"contrast_weight", "a positive number", positive},
+	{"work_weight", "0 or more", notNegative},
 }
 
 func finite(v float64) bool      { return math.Abs(v) <= math.MaxFloat64 }

@@ -3,6 +3,7 @@ package losses
 import (
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/schedules"
 )
@@ -90,6 +91,8 @@ type Model struct {
 	// AtNoise is [models.NoiseConditional.AtNoise], and Levels has its range of levels; nil and zero for other networks.
 	AtNoise func(x, sigma *Node) (energy, kappa *Node)
 	Levels  models.NoiseLevels
+	// Denoiser is the network of AtNoise with its axes, labels and dropout, for denoising_cd; nil uses AtNoise.
+	Denoiser *spectral.InStep
 }
 
 // Batch is the input of one step.

@@ -38,6 +38,9 @@ type Config struct {
 	Channels []int `yaml:"channels,flow,omitempty"` // conv: channels of each stage
 	Blocks   int   `yaml:"blocks,omitempty"`        // conv: residual blocks a stage
 
+	LayerNorm bool    `yaml:"layer_norm,omitempty"` // unet: its blocks normalise their input
+	Dropout   float64 `yaml:"dropout,omitempty"`    // unet: probability that a training step drops a channel of a block
+
 	Means  [][]float64 `yaml:"means,flow,omitempty"`  // mixture, gaussian_mixture
 	Logits []float64   `yaml:"logits,flow,omitempty"` // mixture
 	Std    *float64    `yaml:"std,omitempty"`         // mixture

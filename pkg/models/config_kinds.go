@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
 	"github.com/kelvin-ebm/kelvin/pkg/imported"
 	"github.com/kelvin-ebm/kelvin/pkg/kinds"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
@@ -22,6 +23,8 @@ type Fit struct {
 	Fixed []float64
 	// Noise has the levels of a [Noisy] network; nil unless the rungs are noise levels.
 	Noise *NoiseLevels
+	// Covariance is that of the data under tempering.covariance; else nil. Package evaluation fits it.
+	Covariance *spectral.Covariance
 }
 
 // width returns the numbers per site: one for each value of a category, otherwise one.
@@ -336,7 +339,7 @@ func (c Config) makeFromFile(in Input) (Network, error) {
 	noisy, isNoisy := n.(NoiseConditional)
 	switch {
 	case isNoisy && in.Noise != nil:
-		return &Noisy{noisy, *in.Noise}, nil
+		return in.Noisy(noisy), nil
 	case isNoisy:
 		return nil, inFile(errors.New("it is an energy of a state and a noise level: use tempering.path: noise, or export a function of x alone"))
 	case in.Noise != nil:

@@ -229,24 +229,28 @@ func addToChannels(h, bias *Node) *Node {
 	return Add(h, derivatives.Set(spread, derivatives.By{X: one, Back: func(v *Node) *Node { return kernelGradient(ones, v, 1) }}))
 }
 
-// oneMore appends zeros to an axis, and oneFewer removes its last entry. Each is the derivative of the other.
-func oneMore(x *Node, axis int) *Node {
-	edge := x.Shape().Clone()
-	edge.Dimensions[axis] = 1
-	y := Concatenate([]*Node{x, Zeros(x.Graph(), edge)}, axis)
-	return derivatives.Set(y, derivatives.By{X: x, Back: func(v *Node) *Node { return oneFewer(v, axis) }})
-}
-
-func oneFewer(x *Node, axis int) *Node {
-	y := SliceAxis(x, axis, AxisRange(0, x.Shape().Dimensions[axis]-1))
-	return derivatives.Set(y, derivatives.By{X: x, Back: func(v *Node) *Node { return oneMore(v, axis) }})
+// withLength appends zeros to an axis, or removes its last entries. Each is the derivative of the other.
+func withLength(x *Node, axis, length int) *Node {
+	was := x.Shape().Dimensions[axis]
+	var y *Node
+	switch {
+	case length == was:
+		return x
+	case length < was:
+		y = SliceAxis(x, axis, AxisRange(0, length))
+	default:
+		edge := x.Shape().Clone()
+		edge.Dimensions[axis] = length - was
+		y = Concatenate([]*Node{x, Zeros(x.Graph(), edge)}, axis)
+	}
+	return derivatives.Set(y, derivatives.By{X: x, Back: func(v *Node) *Node { return withLength(v, axis, was) }})
 }
 
 // halved is the mean over 2×2 pixels, [batch, height, width, channels] → [batch, ⌈height/2⌉, ⌈width/2⌉, channels].
 func halved(h *Node) *Node {
 	for axis := 1; axis <= 2; axis++ {
 		if h.Shape().Dimensions[axis]%2 == 1 {
-			h = oneMore(h, axis)
+			h = withLength(h, axis, h.Shape().Dimensions[axis]+1)
 		}
 	}
 	d := h.Shape().Dimensions

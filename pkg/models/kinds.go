@@ -110,7 +110,8 @@ func builtIn() []Kind {
 	classes := KindParam{Key: "num_classes", Doc: "labels, without the null label, which means none", Default: "those of the data if the loss is conditional, else 0"}
 	energy := option("energy", "none: a field; dot (or mean): the energy x·f(x, 0); l2: the energy −½|f(x, 0)|²", "none")
 	const torchEBM = "TorchEBM 0.8.9, "
-	const denoiserFormula = "b(x, σ) + ½ Σᵢ [(xᵢ − μᵢ(x, σ))²/(σ² + vᵢ(x, σ)) + log 2π(σ² + vᵢ(x, σ))], μ within the range of the data"
+	labelInput := KindParam{Key: "num_classes", Doc: "labels that the energy takes as an input; it also learns the distribution of all rows", Default: "0"}
+	const denoiserFormula = "b(x, σ) + ½ Σᵢ [(xᵢ − μᵢ(x, σ))²/(σ² + vᵢ(x, σ)) + log 2π(σ² + vᵢ(x, σ))], μ within the range of the data; with tempering.covariance a form of it that starts as the Gaussian of the data"
 	return slices.Concat([]Kind{
 		{"mlp", "A multilayer perceptron with one output.", "Wₙ φ(… φ(W₁x + b₁) …) + bₙ",
 			torchEBM + "the MLPEnergy of its introduction", append(perceptron(), KindParam{Key: "waves", Doc: "number of sines of the state, sin(Ωx + φ) with trained Ω and φ, as additional inputs: with them a network learns edges and narrow structure, but too many overfit few rows; auto: 64 for up to three coordinates, else none", Default: "auto with base: mixture, else 0", Value: 0},
@@ -130,15 +131,20 @@ func builtIn() []Kind {
 		{"noise_mlp", "A noise-conditional MLP, for tempering.path: noise. The level σ sets a gain and a shift of every unit.", denoiserFormula,
 			"Kelvin; FiLM after Perez et al. 2018", []KindParam{
 				dim, {Key: "hidden", Doc: "widths of the hidden layers; a layer as wide as the one before is residual", Default: "three of 256; down to 64 for few rows", Value: []int{256, 256, 256}},
-			}, Traits{New: Config.makeNoiseMLP, Noise: true}},
+				labelInput,
+			}, Traits{New: Config.makeNoiseMLP, Labels: true, Noise: true}},
 		{"unet", "A noise-conditional U-Net for images, for tempering.path: noise, with an MLP over all pixels of its last stage.", denoiserFormula,
 			"Ronneberger et al. 2015; FiLM after Perez et al. 2018", []KindParam{
 				dim, image,
-				{Key: "patch_size", Doc: "side of the square patches whose pixels become channels", Default: "2; 1 for an odd height or width", Value: 2},
-				{Key: "channels", Doc: "channels of each stage; between two stages the image is halved by 2×2 means", Default: "16, 32, 64, 64, … until a side is at most 8 or odd; twice as many for colour", Value: []int{16, 32}},
+				option("patch_size", "side of the square patches whose pixels become channels; the network pads images of other sizes", 2),
+				{Key: "channels", Doc: "channels of each stage; between two stages the image is halved by 2×2 means", Default: "16, 32, 64, 64, … until a side is at most 8; twice as many for colour. For photographs 32, 32, 64, … until it is at most 4", Value: []int{16, 32}},
 				option("blocks", "residual convolutions of each stage on the way up", 1),
-				option("hidden", "widths of the layers of the MLP", []int{256, 256}),
-			}, Traits{New: Config.makeUNet, Noise: true}},
+				{Key: "hidden", Doc: "widths of the layers of the MLP", Default: "two of 256; of 128 for photographs", Value: []int{256, 256}},
+				{Key: "layer_norm", Doc: "each residual convolution normalises the channels of its input, pixel by pixel", Default: "false"},
+				{Key: "num_heads", Doc: "heads of the self-attention in the last stage and in those of at most 256 pixels; 0 for none", Default: "0"},
+				{Key: "dropout", Doc: "probability that score matching drops a channel of a residual convolution, in [0, 1); chains use all", Default: "0"},
+				labelInput,
+			}, Traits{New: Config.makeUNet, Labels: true, Noise: true}},
 		{"mixture", "Round Gaussians of a fixed width whose means and masses are trained: two parameters show how a sampler treats separate modes.",
 			"−log Σₖ exp(aₖ − ½‖x − mₖ‖²/std²), the last a at 0", "Kelvin", []KindParam{
 				dim, required("means", "first values of the centres m, one list of coordinates each"),

@@ -126,12 +126,15 @@ func splitLast(x *Node, n int) []*Node {
 func columns(w *Node, from, to int) *Node { return Slice(w, AxisRange(), AxisRange(from, to)) }
 
 // layerNorm shifts and scales the last axis to mean 0 and variance 1, without weights. eps 0 means 1e-6.
-func layerNorm(x *Node, eps float64) *Node {
+func layerNorm(x *Node, eps float64) *Node { return normalise(x, -1, eps) }
+
+// normalise is [layerNorm] along any axis.
+func normalise(x *Node, axis int, eps float64) *Node {
 	if eps == 0 {
 		eps = 1e-6
 	}
-	x = Sub(x, ReduceAndKeep(x, ReduceMean, -1))
-	variance := ReduceAndKeep(Square(x), ReduceMean, -1)
+	x = Sub(x, ReduceAndKeep(x, ReduceMean, axis))
+	variance := ReduceAndKeep(Square(x), ReduceMean, axis)
 	return Div(x, Sqrt(AddScalar(variance, eps)))
 }
 

@@ -4,11 +4,14 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"slices"
+	"strings"
 
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 	"github.com/gomlx/gomlx/pkg/core/shapes"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/derivatives"
+	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
 )
 
 // NoiseConditional is an energy E(x, σ) of the data with Gaussian noise of any standard deviation σ. The rungs of a ladder on the path noise
@@ -53,7 +56,11 @@ func (n *Noisy) Fitted() []float64 { return []float64{n.Low, n.High} }
 
 // Notes returns those of a network from a file.
 func (n *Noisy) Notes() []string {
-	if m, ok := n.NoiseConditional.(interface{ Notes() []string }); ok {
+	network := n.NoiseConditional
+	if rotated, ok := network.(withAxes); ok {
+		network = rotated.NoiseConditional
+	}
+	if m, ok := network.(interface{ Notes() []string }); ok {
 		return m.Notes()
 	}
 	return nil
@@ -76,19 +83,33 @@ func (in Input) levels() NoiseLevels {
 //	E(x, σ) = b + ½ Σᵢ [(uᵢ − μᵢ)²/(s² + vᵢ) + log 2π(s² + vᵢ)] + dim·log(range)
 //
 // Since μ and v are bounded and b grows at most linearly, exp(−E) has a finite integral for all weights: no base and no energy penalty are needed.
+// With the covariance of the data the energy is that of [denoiser.alongCovariance] instead.
 type denoiser struct {
 	kind   string
 	dim    int
 	levels NoiseLevels
 	params []Param
 	body   denoiserBody
+
+	classes    int                  // labels; 0 for none
+	covariance *spectral.Covariance // nil for independent coordinates
 }
 
 // denoiserBody is the network between the input and the heads of a [denoiser].
 type denoiserBody interface {
 	layer
-	// heads builds the heads without their biases from input [batch, dim] and level [batch, levelFeatures].
-	heads(input, level *Node, weights map[string]*Node) heads
+	// heads builds the heads without their biases.
+	heads(in bodyInput) heads
+}
+
+// bodyInput is the input of a [denoiserBody].
+type bodyInput struct {
+	states   *Node // scaled to about unit variance, [batch, dim]
+	bands    *Node // see [denoiser.bandEnergies], with a covariance; else nil
+	denoised *Node // the Gaussian's estimate of the clean states, with their range as −1 to 1, [batch, dim]; nil without a covariance
+	level    *Node // the features of level and label, [batch, levelFeatures + classes]
+	dropout  *Node // see [spectral.Input]
+	weights  map[string]*Node
 }
 
 // heads has the logits of μ, 4v and κ/2, [batch, dim] each, and b, [batch, 1].
@@ -97,14 +118,25 @@ type heads struct{ mean, variance, kappa, scalar *Node }
 // levelFeatures is the number of functions of the noise level from which the layers compute their gains and shifts.
 const levelFeatures = 5
 
-// newDenoiser returns a network whose first distribution at every level is that of independent coordinates with the moments of the data.
-func newDenoiser(kind string, in Input, body denoiserBody) (*Noisy, error) {
+// filmFeatures is the number of inputs of the gains and shifts: those of the level, then an indicator of each label.
+func (c Config) filmFeatures(in Input) int { return levelFeatures + or(c.NumClasses, in.Classes) }
+
+// newDenoiser returns a network whose first distribution at every level is a Gaussian with the moments of the data.
+func (c Config) newDenoiser(in Input, body denoiserBody) (*Noisy, error) {
 	levels := in.levels()
+	d := &denoiser{kind: c.Kind, dim: in.Dim, levels: levels, body: body, classes: or(c.NumClasses, in.Classes), covariance: in.Covariance}
+	if d.classes < in.Classes {
+		return nil, fmt.Errorf("num_classes: %d, want at least %d", d.classes, in.Classes)
+	}
 	if !(levels.span() > 0 && levels.SigmaMin > 0 && levels.SigmaMax > levels.SigmaMin) {
 		return nil, fmt.Errorf("data from %g to %g, noise from %g to %g: want ranges of positive width", levels.Low, levels.High, levels.SigmaMin, levels.SigmaMax)
 	}
 	if in.Sites != nil {
 		return nil, errors.New("Gaussian noise needs real states, want data.states: real")
+	}
+	if d.covariance != nil {
+		d.params = append(body.Params(), spectralParams(d.covariance, c.filmFeatures(in))...)
+		return &Noisy{d, levels}, nil
 	}
 	each := func(of func(mean, variance float64) float64) Init {
 		return func([]int, *Stream) []float64 {
@@ -123,30 +155,69 @@ func newDenoiser(kind string, in Input, body denoiserBody) (*Noisy, error) {
 		p = min(max(p, 0.01), 0.99)
 		return math.Log(p / (1 - p))
 	}
-	d := &denoiser{kind: kind, dim: in.Dim, levels: levels, body: body, params: append(body.Params(),
+	d.params = append(body.Params(),
 		Param{"centre", []int{in.Dim}, each(func(mean, _ float64) float64 { return mean })},
 		Param{"mean.bias", []int{in.Dim}, each(func(mean, _ float64) float64 { return logit(mean) })},
 		Param{"variance.bias", []int{in.Dim}, each(func(_, variance float64) float64 { return logit(4 * variance) })},
-		Param{"kappa.bias", []int{in.Dim}, each(func(_, _ float64) float64 { return -2 })})}
+		Param{"kappa.bias", []int{in.Dim}, each(func(_, _ float64) float64 { return -2 })})
 	return &Noisy{d, levels}, nil
 }
 
 func (d *denoiser) Dim() int        { return d.dim }
 func (d *denoiser) Params() []Param { return d.params[:len(d.params):len(d.params)] }
 
+func (d *denoiser) Covariance() *spectral.Covariance { return d.covariance }
+
+// DropoutUnits implements [spectral.Regularised].
+func (d *denoiser) DropoutUnits() int {
+	if u, ok := d.body.(unet); ok {
+		return u.dropoutUnits()
+	}
+	return 0
+}
+
+// ForLabel implements [spectral.Labelled]. The first feature of the level is the constant 1, so its weights can take those of the label.
+func (d *denoiser) ForLabel(theta []float32, label int) []float32 {
+	theta = slices.Clone(theta)
+	rest := theta
+	for _, p := range d.params {
+		if strings.HasSuffix(p.Name, ".gain") || strings.HasSuffix(p.Name, ".shift") {
+			for unit := range slices.Chunk(rest[:p.Size()], levelFeatures+d.classes) {
+				unit[0] += unit[levelFeatures+label]
+			}
+		}
+		rest = rest[p.Size():]
+	}
+	return theta
+}
+
 func (d *denoiser) AtNoise(x, sigma *Node, weights []*Node) (energy, kappa *Node) {
 	analytic{d.kind, d.dim}.check(x)
+	energy, kappa = d.AlongAxes(spectral.Input{Coefficients: d.covariance.Coefficients(x), Sigma: sigma}, weights)
+	if d.covariance != nil { // the mean over the axes is also that over the coordinates
+		kappa = BroadcastToShape(ReduceAndKeep(kappa, ReduceMean, -1), kappa.Shape())
+	}
+	return energy, kappa
+}
+
+// AlongAxes implements [spectral.Network].
+func (d *denoiser) AlongAxes(at spectral.Input, weights []*Node) (energy, kappa *Node) {
 	checkWeights(d.kind, d.params, weights)
 	w := map[string]*Node{}
 	for i, p := range d.params {
 		w[p.Name] = weights[i]
 	}
+	x, sigma := at.Coefficients, StopGradient(ExpandAxes(at.Sigma, -1))
+	in := bodyInput{level: d.features(sigma, at.Labels), dropout: at.Dropout, weights: w}
+	if d.covariance != nil {
+		return d.alongCovariance(x, sigma, in)
+	}
 	span := d.levels.span()
-	centred, sigma := MulScalar(AddScalar(x, -d.levels.Low-span/2), 1/span), StopGradient(ExpandAxes(sigma, -1))
+	centred := MulScalar(AddScalar(x, -d.levels.Low-span/2), 1/span)
 	noise := Square(MulScalar(sigma, 1/span))
 	// The input has about the same variance at every level. The centre is stored with the weights, and is not trained.
-	input := Mul(addBias(centred, AddScalar(Neg(StopGradient(w["centre"])), 0.5)), MulScalar(Rsqrt(AddScalar(noise, 0.05)), 2))
-	h := d.body.heads(input, d.features(sigma), w)
+	in.states = Mul(addBias(centred, AddScalar(Neg(StopGradient(w["centre"])), 0.5)), MulScalar(Rsqrt(AddScalar(noise, 0.05)), 2))
+	h := d.body.heads(in)
 
 	terms := gaussianTerms(centred, noise, addBias(h.mean, w["mean.bias"]), addBias(h.variance, w["variance.bias"]))
 	constant := float64(d.dim) * math.Log(span*math.Sqrt(2*math.Pi))
@@ -159,8 +230,7 @@ func (d *denoiser) AtNoise(x, sigma *Node, weights []*Node) (energy, kappa *Node
 func gaussianTerms(centred, noise, meanLogit, varianceLogit *Node) *Node {
 	m, v := halfTanh(meanLogit), halfTanh(varianceLogit)
 	off, variance := Sub(centred, MulScalar(m, 0.5)), Add(AddScalar(MulScalar(v, 0.125), 0.125), noise)
-	var precision *Node
-	precision = derivatives.Set(Reciprocal(variance), derivatives.By{X: variance, Back: func(g *Node) *Node { return Mul(Neg(g), Square(precision)) }})
+	precision := reciprocal(variance)
 	byU := Mul(off, precision)
 	byVariance := Sub(precision, Square(byU)) // times 2
 	return derivatives.Set(MulScalar(ReduceAndKeep(Add(Mul(off, byU), Log(variance)), ReduceSum, -1), 0.5),
@@ -169,10 +239,24 @@ func gaussianTerms(centred, noise, meanLogit, varianceLogit *Node) *Node {
 		derivatives.By{X: varianceLogit, Back: func(g *Node) *Node { return Mul(Mul(byVariance, OneMinus(Square(v))), MulScalar(g, 1.0/32)) }})
 }
 
-// features builds 1, t, t², sin 3t and cos 3t, [batch, levelFeatures], with t the logarithm of sigma [batch, 1] mapped to [−1, 1].
-func (d *denoiser) features(sigma *Node) *Node {
+// reciprocal is 1/x, with derivatives that need no further division.
+func reciprocal(x *Node) (y *Node) {
+	return derivatives.Set(Reciprocal(x), derivatives.By{X: x, Back: func(g *Node) *Node { return Mul(Neg(g), Square(y)) }})
+}
+
+// features builds 1, t, t², sin 3t and cos 3t, with t the logarithm of sigma [batch, 1] mapped to [−1, 1], and the indicators of labels [batch],
+// which may be nil: [batch, levelFeatures + classes].
+func (d *denoiser) features(sigma, labels *Node) *Node {
 	t := AddScalar(MulScalar(Log(MulScalar(sigma, 1/d.levels.SigmaMin)), 2/math.Log(d.levels.SigmaMax/d.levels.SigmaMin)), -1)
-	return StopGradient(Concatenate([]*Node{OnesLike(t), t, Square(t), Sin(MulScalar(t, 3)), Cos(MulScalar(t, 3))}, -1))
+	features := []*Node{OnesLike(t), t, Square(t), Sin(MulScalar(t, 3)), Cos(MulScalar(t, 3))}
+	switch {
+	case d.classes == 0:
+	case labels == nil:
+		features = append(features, BroadcastToDims(ZerosLike(t), t.Shape().Dimensions[0], d.classes))
+	default:
+		features = append(features, columns(OneHot(labels, d.classes+1, t.DType()), 0, d.classes))
+	}
+	return StopGradient(Concatenate(features, -1))
 }
 
 // halfTanh is tanh(x/2) = 2·sigmoid(x) − 1.
@@ -190,8 +274,8 @@ func siluTwice(x *Node) *Node {
 
 // filmParams has the parameters of FiLM (Perez et al. 2018) for a layer: a gain and a shift of each unit that are linear in the features of the
 // level. They start as the identity. The shift is also the layer's bias.
-func filmParams(name string, units int) []Param {
-	return []Param{{name + ".gain", []int{units, levelFeatures}, zeroInit}, {name + ".shift", []int{units, levelFeatures}, zeroInit}}
+func filmParams(name string, units, features int) []Param {
+	return []Param{{name + ".gain", []int{units, features}, zeroInit}, {name + ".shift", []int{units, features}, zeroInit}}
 }
 
 // film builds the gain and the shift of a layer, [batch, units] each.

@@ -10,8 +10,10 @@ import (
 // filmMLP is a stack of SiLU layers that the noise level modulates, layers.0, layers.1, …. A layer after the first is residual if it is as wide
 // as the one before.
 type filmMLP struct {
-	in     int
-	hidden []int
+	in       int
+	hidden   []int
+	features int  // of level and label
+	bands    bool // the first layer also takes the energies of bands
 }
 
 func (m filmMLP) check(f *faults) {
@@ -32,18 +34,25 @@ func (m filmMLP) Params() (params []Param) {
 	in := m.in
 	for i, width := range m.hidden {
 		name := fmt.Sprintf("layers.%d", i)
-		params = append(append(params, Param{name + ".weight", []int{width, in}, uniformInit(1 / math.Sqrt(float64(in)))}), filmParams(name, width)...)
+		params = append(append(params, Param{name + ".weight", []int{width, in}, uniformInit(1 / math.Sqrt(float64(in)))}), filmParams(name, width, m.features)...)
 		in = width
+	}
+	if m.bands {
+		params = append(params, Param{"bands.weight", []int{m.hidden[0], numBands}, uniformInit(math.Sqrt(3.0 / numBands))})
 	}
 	return append(params, Param{"scalar.weight", []int{1, in}, zeroInit})
 }
 
-// apply builds the last layer, [batch, width], and the scalar head, [batch, 1], of h [batch, in].
-func (m filmMLP) apply(h, level *Node, w map[string]*Node) (last, scalar *Node) {
+// apply builds the last layer, [batch, width], and the scalar head, [batch, 1], of h [batch, in] and bands [batch, numBands], which may be nil.
+func (m filmMLP) apply(h, bands, level *Node, w map[string]*Node) (last, scalar *Node) {
 	for i, width := range m.hidden {
 		name := fmt.Sprintf("layers.%d", i)
 		gain, shift := film(name, level, w)
-		out := siluTwice(Add(Mul(times(h, w[name+".weight"]), gain), shift))
+		sum := times(h, w[name+".weight"])
+		if i == 0 && bands != nil {
+			sum = Add(sum, times(bands, w["bands.weight"]))
+		}
+		out := siluTwice(Add(Mul(sum, gain), shift))
 		if i > 0 && width == m.hidden[i-1] {
 			out = Add(h, out)
 		}
@@ -56,12 +65,12 @@ func (m filmMLP) apply(h, level *Node, w map[string]*Node) (last, scalar *Node) 
 type noiseMLP struct{ filmMLP }
 
 func (c Config) makeNoiseMLP(in Input) (Network, error) {
-	body := noiseMLP{filmMLP{in.Dim, c.Hidden}}
+	body := noiseMLP{filmMLP{in: in.Dim, hidden: c.Hidden, features: c.filmFeatures(in), bands: in.Covariance != nil}}
 	var f faults
 	if body.check(&f); len(f) > 0 {
 		return nil, f.err()
 	}
-	return networkOr(newDenoiser(c.Kind, in, body))
+	return networkOr(c.newDenoiser(in, body))
 }
 
 func (m noiseMLP) Params() []Param {
@@ -73,7 +82,8 @@ func headWeights(shape ...int) []Param {
 	return []Param{{"mean.weight", shape, zeroInit}, {"variance.weight", shape, zeroInit}, {"kappa.weight", shape, zeroInit}}
 }
 
-func (m noiseMLP) heads(input, level *Node, w map[string]*Node) heads {
-	h, scalar := m.apply(input, level, w)
+func (m noiseMLP) heads(in bodyInput) heads {
+	w := in.weights
+	h, scalar := m.apply(in.states, in.bands, in.level, w)
 	return heads{times(h, w["mean.weight"]), times(h, w["variance.weight"]), times(StopGradient(h), w["kappa.weight"]), scalar}
 }

@@ -10,21 +10,44 @@ import (
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
-var smallDenoisers = []models.Config{
-	{Kind: "noise_mlp", Hidden: []int{6, 6}},
-	{Kind: "unet", Image: []int{2, 4, 4}, Channels: []int{3, 4}, PatchSize: new(2), Hidden: []int{5}},
+// denoiserCase is a network, with a covariance unless that is nil.
+type denoiserCase struct {
+	models.Config
+	covariance *spectral.Covariance
+}
+
+var (
+	smallMLP  = models.Config{Kind: "noise_mlp", Hidden: []int{6, 6}}
+	smallUNet = models.Config{Kind: "unet", Image: []int{2, 4, 4}, Channels: []int{3, 4}, PatchSize: new(2), Hidden: []int{5}}
+	// paddedUNet has all optional layers, and pads its images to 6×12.
+	paddedUNet = models.Config{Kind: "unet", Image: []int{1, 4, 8}, Channels: []int{4, 4}, PatchSize: new(3), Hidden: []int{5},
+		LayerNorm: true, NumHeads: new(2), Dropout: 0.5, NumClasses: new(3)}
+
+	smallDenoisers = []denoiserCase{{smallMLP, nil}, {smallUNet, nil},
+		{smallMLP, someCovariance(spectral.Full(denoiserDim))}, {paddedUNet, someCovariance(spectral.Separable(1, 4, 8))}}
+)
+
+// someCovariance is that of random walks.
+func someCovariance(shape spectral.Shape) *spectral.Covariance {
+	c, err := spectral.Fit(100, shape, func(out []float64, i int) { floats.CumSum(out, normals(uint64(i), len(out), 0.05)) })
+	if err != nil {
+		panic(err)
+	}
+	return c
 }
 
 const denoiserDim = 2 * 4 * 4
 
-func noisyOf(t *testing.T, c models.Config, fit models.Fit) *models.Noisy {
+func noisyOf(t *testing.T, c denoiserCase, fit models.Fit) *models.Noisy {
 	t.Helper()
+	fit.Covariance = c.covariance
 	n, err := c.BuildFitted(nil, denoiserDim, 0, fit)
 	if err != nil {
 		t.Fatal(err)
@@ -52,7 +75,7 @@ func atNoise(t *testing.T, b *backend.Backend, n *models.Noisy, theta, x, sigma 
 
 func TestDenoisersStartAsTheGaussianOfTheData(t *testing.T) {
 	q := models.Gaussian{Mean: slices.Repeat([]float64{100}, denoiserDim), Std: slices.Repeat([]float64{60}, denoiserDim)}
-	for _, c := range smallDenoisers {
+	for _, c := range smallDenoisers[:2] {
 		n := noisyOf(t, c, models.Fit{Gaussian: &q, Noise: &models.NoiseLevels{High: 255, SigmaMin: 25, SigmaMax: 1000}})
 		x, sigma := normals(1, 2*denoiserDim, 100), []float64{25, 400}
 		got := atNoise(t, testutil.Backend(t, backend.Go), n, models.InitParams(n, 1), x, sigma)[0]
@@ -154,9 +177,61 @@ func TestDenoisersHaveTheDerivativesOfTheirEnergy(t *testing.T) {
 	}
 }
 
-func TestUNetNamesSizesThatDoNotFit(t *testing.T) {
-	_, err := models.Config{Kind: "unet", Image: []int{1, 6, 6}, PatchSize: new(2), Channels: []int{4, 4}}.Build(36)
-	if err == nil || !strings.Contains(err.Error(), "multiples of 4") {
-		t.Errorf("error %v, want one about multiples of 4", err)
+func TestDenoisersStartAsTheGaussianWithTheCovariance(t *testing.T) {
+	for _, c := range smallDenoisers[2:] {
+		n := noisyOf(t, c, models.Fit{Noise: &models.NoiseLevels{Low: -5, High: 5, SigmaMin: 0.01, SigmaMax: 4}})
+		theta, coefficients, sigma := models.InitParams(n, 1), normals(1, 2*denoiserDim, 0.1), []float64{0.02, 0.5}
+		in := []testutil.Tensor{testutil.Array(theta, len(theta)), testutil.Array(coefficients, 2, denoiserDim), testutil.Array(sigma, 2)}
+		got := testutil.Eval(t, testutil.Backend(t, backend.Go), dtypes.Float32, in, func(in []*Node) []*Node {
+			e, kappa := spectral.Of(n.NoiseConditional).AlongAxes(spectral.Input{Coefficients: in[1], Sigma: in[2]}, models.Unpack(n, in[0]))
+			return []*Node{e, kappa}
+		})
+		energy, kappa := make([]float64, 2), make([]float64, len(coefficients))
+		for i, v := range coefficients {
+			clean, s := c.covariance.Variances[i%denoiserDim], sigma[i/denoiserDim]
+			energy[i/denoiserDim] += (v*v/(clean+s*s) + math.Log(2*math.Pi*(clean+s*s))) / 2
+			kappa[i] = clean / (clean + s*s)
+		}
+		if !floats.EqualApprox(got[0], energy, 1e-4) || !floats.EqualApprox(got[1], kappa, 1e-4) {
+			t.Errorf("%s: E %v and κ %v, want %v and %v", c.Kind, got[0], got[1], energy, kappa)
+		}
+	}
+}
+
+func TestLabelsAndDropoutOfADenoiser(t *testing.T) {
+	n := noisyOf(t, denoiserCase{Config: paddedUNet}, models.Fit{})
+	theta := normals(2, models.NumParams(n), 0.3)
+	folded := backend.To64(n.NoiseConditional.(spectral.Labelled).ForLabel(backend.To32(theta), 1))
+	units := n.NoiseConditional.(spectral.Regularised).DropoutUnits()
+	// With weights of 0 a block adds nothing, as if all of its channels were dropped.
+	silent, at := slices.Clone(theta), 0
+	for _, p := range n.Params() {
+		if own := silent[at:][:p.Size()]; strings.HasPrefix(p.Name, "up.") {
+			clear(own)
+		}
+		at += p.Size()
+	}
+	in := []testutil.Tensor{testutil.Array(normals(3, denoiserDim, 0.5), 1, denoiserDim), testutil.Array([]float64{0.3}, 1), testutil.Array(make([]float64, units), 1, units),
+		testutil.Array(theta, at), testutil.Array(folded, at), testutil.Array(silent, at)}
+	got := slices.Concat(testutil.Eval(t, testutil.Backend(t, backend.Go), dtypes.Float32, in, func(in []*Node) []*Node {
+		energy := func(theta, labels, dropout *Node) *Node {
+			e, _ := spectral.Of(n.NoiseConditional).AlongAxes(spectral.Input{Coefficients: in[0], Sigma: in[1], Labels: labels, Dropout: dropout}, models.Unpack(n, theta))
+			return e
+		}
+		label := func(y int32) *Node { return Const(in[0].Graph(), []int32{y}) }
+		return []*Node{energy(in[3], label(3), nil), energy(in[3], label(1), nil), energy(in[3], nil, in[2]),
+			energy(in[3], nil, nil), energy(in[4], nil, nil), energy(in[5], nil, nil)}
+	})...)
+	if !floats.EqualApprox(got[:3], got[3:], 1e-4) || got[0] == got[1] || got[0] == got[2] {
+		t.Errorf("energies %v with the null label, with a label and with all channels dropped, want %v", got[:3], got[3:])
+	}
+}
+
+func TestUNetRefusesWhatDoesNotFit(t *testing.T) {
+	for want, c := range map[string]models.Config{"at least 8": {Channels: []int{4, 4, 4}}, "num_heads: 3": {NumHeads: new(3)}, "dropout: 1": {Dropout: 1}} {
+		c.Kind, c.Image = "unet", []int{1, 6, 6}
+		if _, err := c.Build(36); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("error %v, want %q", err, want)
+		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"math"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
@@ -20,6 +21,9 @@ func TestExamplesTrain(t *testing.T) {
 			file := filepath.Join(testutil.Root(), "examples", name+".yaml")
 			if name == "mnist" {
 				t.Skip("its data are not in the repository; digits/noise has the same recipe")
+			}
+			if strings.HasPrefix(name, "cifar10/") {
+				t.Skip("its data are not in the repository; cmd/coordinator trains it on made-up images")
 			}
 			whole, err := experiment.Load(file, nil)
 			if err != nil {

@@ -25,6 +25,9 @@ type Config struct {
 	// SigmaMin and SigmaMax are the noise of the target and of the reference on the path noise, as shares of the range of the data.
 	SigmaMin float64 `yaml:"sigma_min,omitempty"`
 	SigmaMax float64 `yaml:"sigma_max,omitempty"`
+	// Covariance says what swaps, local steps and built-in energies on the path noise know of the covariance of the data: full for its
+	// principal axes, separable for products of axes of the rows and of the columns of images, and none or "" for independent coordinates.
+	Covariance string `yaml:"covariance,omitempty"`
 	// NoSwaps trains on the path noise with persistent chains that never swap: the control for what swaps contribute.
 	NoSwaps bool `yaml:"no_swaps,omitempty"`
 

@@ -41,6 +41,9 @@ func (c Config) validateNoise() (errs []error) {
 	case !(c.SigmaMax > c.SigmaMin) || math.IsInf(c.SigmaMax, 1):
 		fault("sigma_max: %g, want more than sigma_min, %g", c.SigmaMax, c.SigmaMin)
 	}
+	if !slices.Contains([]string{"", "none", "full", "separable"}, c.Covariance) {
+		fault("covariance: %q, want none, full or separable", c.Covariance)
+	}
 	if c.Rungs == 1 {
 		fault("rungs: 1, want at least 2 under path: noise, the reference and the target")
 	}

@@ -7,6 +7,7 @@ import (
 
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
@@ -26,6 +27,7 @@ type conditioned struct {
 	// A free coordinate is centre + width·u, so that the ladders find a scale near 1 for any units.
 	centre, width []float64
 	rows          int
+	ragged        bool          // some of u are known in some rows
 	constant      float64       // is added to the energy, so that the log Z of a ladder is that of the question
 	exact         []float64     // the known values of a single row, as constants with all their digits; nil takes them from the weights
 	maps          [][]linearMap // for each factor and each of its coordinates; nil for discrete states, and for a leading one with the weight 1
@@ -230,7 +232,7 @@ func (c *conditioned) AtNoise(u, sigma *Node, weights []*Node) (energy, kappa *N
 	if sigma != nil {
 		z = Add(z, Mul(c.perState(own[1], u), ExpandAxes(sigma, -1)))
 	}
-	if energy, kappa = c.product(z, sigma, weights); kappa != nil {
+	if energy, kappa = c.product(z, nil, sigma, weights); kappa != nil {
 		kappa = Mul(picked(kappa, c.free), free)
 	}
 	if c.rows == 1 || lead.discrete() {
@@ -245,8 +247,9 @@ func (c *conditioned) AtNoise(u, sigma *Node, weights []*Node) (energy, kappa *N
 	return Add(energy, MulScalar(ReduceSum(Mul(OneMinus(free), others), -1), 0.5)), kappa
 }
 
-// product builds the energy of the product at states z of the leading model, [batch], as −log of a density of these states.
-func (c *conditioned) product(z, sigma *Node, weights []*Node) (energy, kappa *Node) {
+// product builds the energy of the product at states z of the leading model, [batch], as −log of a density of these states. With their
+// coefficients, kappa is that of the axes; with nil, that of the coordinates.
+func (c *conditioned) product(z, coefficients, sigma *Node, weights []*Node) (energy, kappa *Node) {
 	lead := c.p.lead()
 	var level *Node // of the factors
 	if sigma != nil {
@@ -264,7 +267,9 @@ func (c *conditioned) product(z, sigma *Node, weights []*Node) (energy, kappa *N
 			}
 		}
 		var e *Node
-		if t.Ladder != nil {
+		if t == lead && coefficients != nil {
+			e, kappa = spectral.Of(t.noisy().NoiseConditional).AlongAxes(spectral.Input{Coefficients: coefficients, Sigma: level}, own)
+		} else if t.Ladder != nil {
 			var k *Node
 			if e, k = t.noisy().At(own)(state, level); t == lead {
 				kappa = k

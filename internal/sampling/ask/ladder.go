@@ -75,6 +75,9 @@ func (p *Product) ladder(c *conditioned, e models.Energy, cells []Cell, ladders 
 	lead := p.lead()
 	if lead.Ladder != nil {
 		cfg = *lead.Ladder
+		if e, err = c.withAxes(e.(*models.Noisy)); err != nil {
+			return cfg, err
+		}
 		q := &models.Gaussian{}
 		for _, j := range c.free {
 			q.Mean, q.Std = append(q.Mean, cfg.Spec.Reference.Mean[j]), append(q.Std, cfg.Spec.Reference.Std[j]/p.noiseShrink())
@@ -129,6 +132,7 @@ func (p *Product) temper(ctx context.Context, rows [][]float64, asked []int, o F
 	batches := (len(asked) + most - 1) / most
 	size := (len(asked) + batches - 1) / batches
 	c := p.newConditioned(all.cells, size)
+	c.ragged = all.differ()
 	cfg, err := p.ladder(c, c.energy(all.cells), all.cells, size*laddersOfRow, o.Seed)
 	if err != nil {
 		return err
@@ -140,7 +144,7 @@ func (p *Product) temper(ctx context.Context, rows [][]float64, asked []int, o F
 	for batch := range batches {
 		some := asked[batch*len(asked)/batches : (batch+1)*len(asked)/batches]
 		q := p.question(rows, append(slices.Clip(some), some[:size-len(some)]...), o.Seed) // all batches have one program
-		options := sampling.TemperOptions{AdaptScans: scans / 2, Tune: p.lead().Ladder == nil, Gap: gap}
+		options := sampling.TemperOptions{AdaptScans: scans / 2, Tune: p.lead().Ladder == nil || p.covariance() != nil, Gap: gap}
 		if o.Progress != nil {
 			options.Scan = func(made, most int) { o.Progress(batch*most+made, batches*most) }
 		}

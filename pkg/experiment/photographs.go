@@ -1,0 +1,88 @@
+package experiment
+
+import (
+	"math"
+	"strconv"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
+	"github.com/kelvin-ebm/kelvin/internal/data/pixels"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+)
+
+// This file has the defaults of the path noise with tempering.covariance. docs/decisions/038-noise-levels.md gives the reasons for the numbers.
+
+const (
+	// plainGround is the share of equal pixels from which images are objects on a plain ground, whose pixels are better axes than their covariance has.
+	plainGround = 0.25
+	// profiledNumbers is the size of the sample from which the defaults are computed, unless it has fewer than minProfiled images.
+	profiledNumbers, minProfiled = 1 << 20, 16
+	// A full covariance is the default up to maxFullDim numbers, with rowsPerAxis rows for each.
+	maxFullDim, rowsPerAxis = 256, 50
+	// smallestStage is the side from which a U-Net does not halve its images.
+	smallestStage = 4
+	// lostVariance is the share of the variance that the default sigma_min hides from a linear denoiser.
+	lostVariance = 0.01
+	// barrierPerSensitivity was measured on CIFAR-10, see [spectral.Covariance.Sensitivity].
+	barrierPerSensitivity = 0.8
+)
+
+// spectrumOf returns a rough covariance of photographs, in units of their range. It is nil for other images, and for those that have none.
+func spectrumOf(d *datasets.Dataset, image []int) *spectral.Covariance {
+	n := min(d.N(), max(minProfiled, profiledNumbers/d.Dim))
+	var rows []float64
+	for i := range n {
+		rows = append(rows, d.Row(i*d.N()/n)...)
+	}
+	read := func(out []float64, i int) { copy(out, rows[i*d.Dim:]) }
+	r, _ := pixels.FindRange(n, d.Dim, read)
+	pixels.Repair(&r, rows)
+	if r.BackgroundShare(rows) >= plainGround {
+		return nil
+	}
+	for i := range rows {
+		rows[i] /= r.High - r.Low
+	}
+	spectrum, err := spectral.Fit(n, spectral.Separable(image[0], image[1], image[2]), read)
+	if err != nil { // such images train along their pixels
+		return nil
+	}
+	return spectrum
+}
+
+// alongCovariance reports whether the path noise uses the covariance of the data.
+func (c *Config) alongCovariance() bool {
+	return c.Tempering.Covariance != "" && c.Tempering.Covariance != "none"
+}
+
+// fillPhotographs sets the defaults for images with a spectrum, before the other ones of the path noise.
+func (c *Config) fillPhotographs(s dataSize) {
+	t, m := &c.Tempering, &c.Model
+	fill(c, "tempering.covariance", &t.Covariance, pick(s.dim <= maxFullDim && s.rows >= rowsPerAxis*s.dim, "full", "separable"))
+	if !c.alongCovariance() {
+		return
+	}
+	fill(c, "model.kind", &m.Kind, "unet")
+	if m.Kind == "unet" {
+		fill(c, "model.hidden", &m.Hidden, []int{128, 128})
+		c.fillUNet(s.image, smallestStage, 32, 32, 64)
+	}
+	fill(c, "train.batch", &c.Train.Batch, 64)
+	fill(c, "tempering.sigma_min", &t.SigmaMin, twoDigits(s.spectrum.NoiseLosing(lostVariance)))
+	fill(c, "tempering.sigma_max", &t.SigmaMax, usualSigmaMax(s.dim))
+	barrier := barrierPerSensitivity * s.spectrum.Sensitivity(t.SigmaMin, t.SigmaMax)
+	if len(t.Betas) == 0 && barrier > 0 && barrier < 1e6 {
+		fill(c, "tempering.rungs", &t.Rungs, 2*int(math.Round(barrier))+3)
+	}
+	split := max(1, t.Split)
+	fill(c, "tempering.chains", &t.Chains, (8+split-1)/split*split)
+	c.fillBudget(1) // the training runs few chains, so a share of its work would not suffice for a verdict
+	if !c.isSet("train.epochs", c.Train.Epochs) {
+		fill(c, "train.steps", &c.Train.Steps, min(9000, max(2700, s.rows/4500*900)))
+	}
+}
+
+// twoDigits rounds a default, so that it is easy to read and the same on all machines.
+func twoDigits(v float64) float64 {
+	rounded, _ := strconv.ParseFloat(strconv.FormatFloat(v, 'g', 2, 64), 64) // it parses what it has formatted
+	return rounded
+}
