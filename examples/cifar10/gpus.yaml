@@ -8,5 +8,5 @@ model: {kind: unet, patch_size: 1, channels: [128, 256, 256, 256], blocks: 8, hi
 loss: {contrast_from: 196000}
 tempering: {path: noise, covariance: separable, sigma_min: 0.01, sigma_max: 16, rungs: 65, chains: 16, split: 8}
 optimizer: {lr: {kind: trapezoid, start: 4.0e-4, warmup_steps: 2000, hold: 0.33}}
-train: {steps: 200000, batch: 256, cut_every: 1000}
+train: {steps: 200000, batch: 256}
 evaluate: {scans: 2000, measure: 10000}

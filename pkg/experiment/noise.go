@@ -218,7 +218,7 @@ func (c *Config) fillPhases(steps int) {
 
 // usualTrapezoid is the default learning rate of the path noise, without its phases.
 func (c *Config) usualTrapezoid() schedules.Config {
-	return schedules.Config{Kind: "trapezoid", Start: pick(c.alongCovariance(), 5e-3, 3e-3), Gamma: 0.135, WarmupSteps: 100, Hold: 0.33, Steps: schedules.WholeRun}
+	return schedules.Config{Kind: "trapezoid", Start: 3e-3, Gamma: 0.135, WarmupSteps: 100, Hold: 0.33, Steps: schedules.WholeRun}
 }
 
 // noiseClash returns the first kind of data, model, loss or sampler that does not go with the path; nil if there is none. Other faults mostly follow from

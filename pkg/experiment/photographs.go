@@ -21,9 +21,12 @@ const (
 	// smallestStage is the side from which a U-Net does not halve its images.
 	smallestStage = 4
 	// lostVariance is the share of the variance that the default sigma_min hides from a linear denoiser.
-	lostVariance = 0.01
+	lostVariance = 0.04
 	// barrierPerSensitivity was measured on CIFAR-10, see [spectral.Covariance.Sensitivity].
-	barrierPerSensitivity = 0.8
+	barrierPerSensitivity = 0.7
+	// mixedBarrier is the barrier up to which the chains of a training keep up with the model. Beyond it they miss rare images, whose energy
+	// the contrast would then lower too far.
+	mixedBarrier = 2.2
 )
 
 // spectrumOf returns a rough covariance of photographs, in units of their range. It is nil for other images, and for those that have none.
@@ -61,23 +64,34 @@ func (c *Config) fillPhotographs(s dataSize) {
 	if !c.alongCovariance() {
 		return
 	}
+	scale := pick(s.dim > maxFullDim, 2, 1) // of the MLP and the number of steps
 	fill(c, "model.kind", &m.Kind, "unet")
 	if m.Kind == "unet" {
-		fill(c, "model.hidden", &m.Hidden, []int{128, 128})
+		fill(c, "model.hidden", &m.Hidden, []int{128 * scale, 128 * scale})
 		c.fillUNet(s.image, smallestStage, 32, 32, 64)
 	}
 	fill(c, "train.batch", &c.Train.Batch, 64)
 	fill(c, "tempering.sigma_min", &t.SigmaMin, twoDigits(s.spectrum.NoiseLosing(lostVariance)))
 	fill(c, "tempering.sigma_max", &t.SigmaMax, usualSigmaMax(s.dim))
 	barrier := barrierPerSensitivity * s.spectrum.Sensitivity(t.SigmaMin, t.SigmaMax)
-	if len(t.Betas) == 0 && barrier > 0 && barrier < 1e6 {
+	if !(barrier > 0 && barrier < 1e6) { // the levels are wrong, which Validate reports
+		return
+	}
+	if len(t.Betas) == 0 {
 		fill(c, "tempering.rungs", &t.Rungs, 2*int(math.Round(barrier))+3)
+	}
+	if c.Loss.Kind == denoisingCD && m.TakesNoise() {
+		fill(c, "loss.contrast_weight", &c.Loss.ContrastWeight, new(twoDigits(min(1, math.Pow(mixedBarrier/barrier, 2)))))
+	}
+	fill(c, "optimizer.kind", &c.Optimizer.Kind, "adamw")
+	if c.Optimizer.Kind == "adamw" { // without decay, the noise of the gradients lets the weights grow until the training diverges
+		fill(c, "optimizer.weight_decay", &c.Optimizer.WeightDecay, 0.05)
 	}
 	split := max(1, t.Split)
 	fill(c, "tempering.chains", &t.Chains, (8+split-1)/split*split)
 	c.fillBudget(1) // the training runs few chains, so a share of its work would not suffice for a verdict
 	if !c.isSet("train.epochs", c.Train.Epochs) {
-		fill(c, "train.steps", &c.Train.Steps, min(9000, max(2700, s.rows/4500*900)))
+		fill(c, "train.steps", &c.Train.Steps, min(9000*scale, max(2700, s.rows/4500*900*scale)))
 	}
 }
 

@@ -53,7 +53,8 @@ func (l denoisingCD) Build(m Model, in Batch) Result {
 	}, StopGradient(Add(in.X, Mul(column(sigma), z))))
 	squares := Square(Sub(Mul(column(sigma), slope), z))
 
-	matching := in.MeanOfData(rowSum(squares))
+	balanced := levelWeights(network.Covariance(), m.Levels, sigma)
+	matching := in.MeanOfData(balanced(rowSum(squares)))
 	loss, contrast := matching, ZerosLike(matching)
 	switch {
 	case kappa == nil:
@@ -71,11 +72,26 @@ func (l denoisingCD) Build(m Model, in Batch) Result {
 	}
 	parts := []Part{{"score_matching", matching}, {"contrast", contrast}}
 	if l.workWeight > 0 {
-		work := in.MeanOfData(l.work(ofData, in, sigma, energy, slope, StopGradient(kappa)))
+		work := in.MeanOfData(balanced(l.work(ofData, in, sigma, energy, slope, StopGradient(kappa))))
 		loss = Add(loss, MulScalar(work, l.workWeight))
 		parts = append(parts, Part{"work", work})
 	}
 	return Result{loss, parts}
+}
+
+// levelWeights returns a function that weights a loss [batch] by the levels sigma [batch]; without a covariance all have the weight 1. The
+// gradient of a row grows like the root of Σκ, the number of axes above its noise. Unweighted, the fine detail of the low levels would drown
+// the few axes that decide what an image shows.
+func levelWeights(c *spectral.Covariance, levels models.NoiseLevels, sigma *Node) func(loss *Node) *Node {
+	if c == nil {
+		return func(loss *Node) *Node { return loss }
+	}
+	most := 1.0
+	for _, v := range c.Variances {
+		most += v / (v + float64(levels.SigmaMin*levels.SigmaMin))
+	}
+	weights := MulScalar(Rsqrt(OnePlus(rowSum(c.Kappa(sigma)))), math.Sqrt(most))
+	return func(loss *Node) *Node { return Mul(loss, weights) }
 }
 
 const (

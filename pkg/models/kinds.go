@@ -139,7 +139,7 @@ func builtIn() []Kind {
 				option("patch_size", "side of the square patches whose pixels become channels; the network pads images of other sizes", 2),
 				{Key: "channels", Doc: "channels of each stage; between two stages the image is halved by 2×2 means", Default: "16, 32, 64, 64, … until a side is at most 8; twice as many for colour. For photographs 32, 32, 64, … until it is at most 4", Value: []int{16, 32}},
 				option("blocks", "residual convolutions of each stage on the way up", 1),
-				{Key: "hidden", Doc: "widths of the layers of the MLP", Default: "two of 256; of 128 for photographs", Value: []int{256, 256}},
+				{Key: "hidden", Doc: "widths of the layers of the MLP", Default: "two of 256; of 128 for photographs of up to 256 numbers", Value: []int{256, 256}},
 				{Key: "layer_norm", Doc: "each residual convolution normalises the channels of its input, pixel by pixel", Default: "false"},
 				{Key: "num_heads", Doc: "heads of the self-attention in the last stage and in those of at most 256 pixels; 0 for none", Default: "0"},
 				{Key: "dropout", Doc: "probability that score matching drops a channel of a residual convolution, in [0, 1); chains use all", Default: "0"},

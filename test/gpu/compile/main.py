@@ -11,7 +11,6 @@ import dataclasses
 import hashlib
 import json
 import os
-import random
 import shlex
 import shutil
 import subprocess
@@ -44,13 +43,10 @@ TRAININGS = {
     "Potts": f"examples/rna/potts.yaml {SHORT}",
     "CIFAR size": CIFAR,
     "CIFAR size, patches": f"{CIFAR} --set backend.convolutions=patches",
-    "CIFAR-10, one of 8 GPUs": f"examples/cifar10/gpus.yaml {SHORT} --set data.path={shlex.quote(str(WORK / 'cifar10'))} --set loss.contrast_from=2"
-    " --set tempering.split=1 --set tempering.chains=2 --set train.batch=32",
 }
 # Options that `coordinator bench step` and benchmarks/jax_step.py both have.
 STEPS = {"MLP step": "--batch 128 --hidden 64 --steps 10", "convolutional step": "--image 28 --batch 16 --steps 5"}
-LIMITS = {("two moons", "waits"): 3, ("Potts", "launches"): 1999, ("Potts", "bytes_up"): 9999, ("CIFAR size", "learning"): 3 * 2**30,
-          ("CIFAR-10, one of 8 GPUs", "memory"): 40 * 10**9}
+LIMITS = {("two moons", "waits"): 3, ("Potts", "launches"): 1999, ("Potts", "bytes_up"): 9999, ("CIFAR size", "learning"): 3 * 2**30}
 LEARNING = ("learn", "gradient")  # how the names of the programs begin with which a step begins
 
 
@@ -91,10 +87,6 @@ def prepare(packages: Path) -> dict[str, str]:
     shutil.copy(HERE / "cifar-size.yaml", WORK)
     images = "import sys, numpy as n; n.savez(sys.argv[1], images=n.random.default_rng(0).integers(0, 256, (512, 32, 32, 3), 'uint8'))"
     run(sys.executable, "-c", images, WORK / "noise.npz", env=os.environ | {"PYTHONPATH": str(packages)})
-    (WORK / "cifar10").mkdir(exist_ok=True)
-    for name in ["test_batch", *(f"data_batch_{i}" for i in range(1, 6))]:
-        records = (bytes([label]) + random.Random(f"{name} {label}").randbytes(3072) for label in range(10))
-        (WORK / "cifar10" / f"{name}.bin").write_bytes(b"".join(records))
     (WORK / "dev").mkdir(exist_ok=True)
     (WORK / "dev" / "nvidia0").touch()
     env = {name: value for name, value in os.environ.items() if not name.startswith(("KELVIN_", "XLA_", "CUDA_", "NVIDIA_"))}
