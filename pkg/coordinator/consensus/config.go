@@ -77,6 +77,7 @@ type Peer struct {
 // hooks let tests replace the environment of a node.
 type hooks struct {
 	dial         dialFunc                        // nil: TCP
+	listen       listenFunc                      // nil: TCP
 	vfs          types.VFS                       // of the log; nil: the disk
 	writeMeta    writeFunc                       // of the file with term and vote; nil: atomic and synced
 	disk         func(dir string) (bool, error)  // reports whether a disk is full; nil: asks the system
@@ -126,6 +127,9 @@ func (c Config) withDefaults() Config {
 	}
 	if c.hooks.dial == nil {
 		c.hooks.dial = dialTCP
+	}
+	if c.hooks.listen == nil {
+		c.hooks.listen = listenTCP
 	}
 	c.hooks.collectEvery = cmp.Or(c.hooks.collectEvery, collectEvery)
 	return c

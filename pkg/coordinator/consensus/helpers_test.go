@@ -50,6 +50,8 @@ func eventually(t testing.TB, what string, cond func() bool) {
 
 // network is how the nodes of a test reach each other; links can be cut.
 type network struct {
+	connect dialFunc
+
 	mu    sync.Mutex
 	names map[string]string // by address
 	cut   map[[2]string]bool
@@ -57,7 +59,7 @@ type network struct {
 }
 
 func newNetwork() *network {
-	return &network{names: map[string]string{}, cut: map[[2]string]bool{}, conns: map[net.Conn][2]string{}}
+	return &network{connect: dialTCP, names: map[string]string{}, cut: map[[2]string]bool{}, conns: map[net.Conn][2]string{}}
 }
 
 func (w *network) dial(from string) dialFunc {
@@ -69,7 +71,7 @@ func (w *network) dial(from string) dialFunc {
 		if cut {
 			return nil, fmt.Errorf("the link from %s to %s is cut", link[0], link[1])
 		}
-		conn, err := dialTCP(ctx, address)
+		conn, err := w.connect(ctx, address)
 		if err != nil {
 			return nil, err
 		}

@@ -2,20 +2,18 @@ package consensus
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"math"
 	"math/rand/v2"
 	"os"
-	"path/filepath"
 	"strconv"
 	"sync"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/anishathalye/porcupine"
-	"github.com/hashicorp/raft"
 
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
 )
@@ -23,17 +21,37 @@ import (
 const (
 	numClients     = 5
 	numExperiments = 3
-	faultEvery     = 170 // operations
+
+	// Numbers of operations.
+	beforeFault = 30
+	duringFault = 90
+	afterFault  = 50
+	faultEvery  = beforeFault + duringFault + afterFault
 )
 
-// historyUnit is the unit of time for the heartbeats and faults of a history.
-var historyUnit = time.Millisecond
+const (
+	historyBeat = 200 * time.Millisecond // the heartbeat of the nodes
+	retryAfter  = historyBeat / 10       // of a client
+)
 
-// history makes clients work on a cluster under faults and records what they were told. view changes what reads are worth.
+// history makes clients work on a cluster under faults and records what they were told. view changes what reads are worth. The cluster must
+// recover from each fault before the next one. Its clock is simulated, so that a busy machine makes no timeout expire.
 func history(t *testing.T, seed uint64, operations int64, view func(Consistency) Consistency) (ops []porcupine.Operation, start []register) {
+	synctest.Test(t, func(t *testing.T) {
+		t.Cleanup(func() { time.Sleep(patience) }) // the simulated clock stops with the test, and delayed writes must end before
+		ops, start = record(t, seed, operations, view)
+	})
+	return ops, start
+}
+
+func record(t *testing.T, seed uint64, operations int64, view func(Consistency) Consistency) (ops []porcupine.Operation, start []register) {
 	c := newCluster(t, "a", "b", "c")
+	wires := &pipes{rng: rand.New(rand.NewPCG(seed, numClients)), ports: map[string]*pipePort{}}
+	c.net.connect = wires.dial
 	for name, cfg := range c.cfg {
-		cfg.Heartbeat = 60 * historyUnit
+		cfg.Heartbeat = historyBeat
+		cfg.PromoteAfter = 3 * historyBeat
+		cfg.hooks.listen = wires.listen
 		cfg.hooks.readView = view
 		c.cfg[name] = cfg
 	}
@@ -53,129 +71,67 @@ func history(t *testing.T, seed uint64, operations int64, view func(Consistency)
 	if err != nil {
 		t.Fatal(err)
 	}
-	var mu sync.RWMutex // of c.nodes
-	var count atomic.Int64
+	h := &injector{cluster: c, rng: rand.New(rand.NewPCG(seed, math.MaxUint64)), images: t.TempDir()}
+	var count, events atomic.Int64
 	var wg sync.WaitGroup
 	recorded := make([][]porcupine.Operation, numClients)
-	begin, images := time.Now(), t.TempDir()
-	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
-	defer cancel()
+	orders := make(chan func(), faultEvery) // one for each operation, called when it is recorded
+	ctx, cancel := context.WithCancel(t.Context())
+	stop := sync.OnceFunc(func() {
+		cancel()
+		close(orders)
+		wg.Wait()
+	})
+	defer stop()
 	for i := range numClients {
 		client := &client{
-			rng: rand.New(rand.NewPCG(seed, uint64(i))), id: i, exps: exps, seen: append([]register(nil), start...), any: view != nil,
-			node: func(r *rand.Rand) *Node {
-				mu.RLock()
-				defer mu.RUnlock()
-				name := string("abc"[r.IntN(3)])
-				return c.nodes[name]
-			},
+			rng: rand.New(rand.NewPCG(seed, uint64(i))), id: i, exps: exps, seen: append([]register(nil), start...), any: view != nil, node: h.anyNode,
 		}
 		wg.Go(func() {
-			for count.Load() < operations && ctx.Err() == nil {
-				if op, ok := client.work(begin); ok {
-					recorded[i] = append(recorded[i], op)
-					count.Add(1)
+			for done := range orders {
+				for ctx.Err() == nil {
+					if op, ok := client.work(&events); ok {
+						recorded[i] = append(recorded[i], op)
+						count.Add(1)
+						done()
+						break
+					}
 				}
 			}
 		})
 	}
-	rng := rand.New(rand.NewPCG(seed, math.MaxUint64))
-	for at := int64(faultEvery); at < operations; at += faultEvery {
-		for count.Load() < at && ctx.Err() == nil {
-			time.Sleep(time.Millisecond)
+	// Each fault gets its own operations. Clients that ran freely would use them all up during the first recoveries.
+	order := func(n int, done func()) {
+		for range n {
+			orders <- done
 		}
-		victim := string("abc"[rng.IntN(3)])
-		if rng.IntN(3) > 0 { // mostly the leader
-			mu.RLock()
-			for name, n := range c.nodes {
-				if n.Leads() {
-					victim = name
-				}
-			}
-			mu.RUnlock()
+	}
+	defer func() {
+		if t.Failed() {
+			t.Logf("KELVIN_SEED=%d: after %d operations", seed, count.Load())
+			h.describe()
 		}
-		pause := time.Duration(50+rng.IntN(300)) * historyUnit
-		if rng.IntN(2) == 0 {
-			c.net.isolate(victim, true)
-			time.Sleep(pause)
-			c.net.isolate(victim, false)
-			continue
-		}
-		mu.Lock()
-		n := c.nodes[victim]
-		delete(c.nodes, victim)
-		mu.Unlock()
-		n.closing.Do(func() { n.closed = n.shut() })
-		time.Sleep(pause)
-		dir, image := c.cfg[victim].DataDir, filepath.Join(images, victim)
-		_, err := os.Stat(image)
-		back := err == nil && rng.IntN(2) == 0
-		if back { // its disk is put back to how it was at an earlier end of it
-			err = errors.Join(os.RemoveAll(dir), os.Rename(image, dir))
-		} else {
-			err = errors.Join(os.RemoveAll(image), os.CopyFS(image, os.DirFS(dir)))
-		}
-		if err != nil {
-			t.Fatal(err)
-		}
-		open := func() *Node {
-			n, err := Open(within(t), c.cfg[victim])
-			if err != nil {
-				t.Fatal(err)
-			}
-			mu.Lock()
-			defer mu.Unlock()
-			c.nodes[victim] = n
-			return n
-		}
-		n = open()
-		leads := func() bool { // the node itself may know an older configuration
-			for _, other := range c.nodes {
-				if other.Leads() && votes(ctx, other) {
-					return true
-				}
-			}
-			return false
-		}
-		for back && !(votes(ctx, n) && leads()) && ctx.Err() == nil { // no two of three disks are lost together
+	}()
+	for count.Load() < operations {
+		ordered := count.Load() + faultEvery
+		busy := make(chan struct{}, beforeFault)
+		order(beforeFault, func() { busy <- struct{}{} })
+		order(duringFault, func() {})
+		for range beforeFault {
 			select {
-			case err := <-n.Fatal():
-				if !errors.Is(err, ErrWentBack) {
-					t.Fatal(err)
-				}
-				n.closing.Do(func() { n.closed = n.shut() })
-				n = open()
-				t.Logf("%s learned that its disk went back", victim)
-			case <-time.After(time.Millisecond):
+			case <-busy:
+			case <-time.After(patience):
+				t.Fatalf("%v without an operation, although all nodes run", patience)
 			}
 		}
+		h.strike(func() { order(afterFault, func() {}) })
+		eventually(t, "the operations after a fault", func() bool { return count.Load() == ordered })
 	}
-	wg.Wait()
-	if ctx.Err() != nil {
-		for name, n := range c.nodes {
-			leader, _ := n.Leader()
-			t.Logf("%s is %v, follows %q: %+v", name, n.raft.State(), leader, n.Stats())
-		}
-		t.Fatalf("KELVIN_SEED=%d: %d operations in two minutes, want %d", seed, count.Load(), operations)
-	}
+	stop()
 	for _, r := range recorded {
 		ops = append(ops, r...)
 	}
 	return ops, start
-}
-
-// votes reports whether a node knows three voters, itself among them, and has heard from the others what they remember about it.
-func votes(ctx context.Context, n *Node) bool {
-	servers, err := n.servers()
-	if err != nil || len(servers) != 3 {
-		return false
-	}
-	for _, s := range servers {
-		if s.Suffrage != raft.Voter || n.meet(ctx, string(s.Address)) != nil {
-			return false
-		}
-	}
-	return true
 }
 
 // client is one of those who work on the experiments at the same time.
@@ -190,14 +146,14 @@ type client struct {
 	node func(*rand.Rand) *Node
 }
 
-// work makes one operation; false if nothing happened.
-func (c *client) work(begin time.Time) (porcupine.Operation, bool) {
+// work makes one operation; false if nothing happened. events numbers the calls and returns, many of which have the same simulated time.
+func (c *client) work(events *atomic.Int64) (porcupine.Operation, bool) {
 	if c.last == nil || c.any {
 		c.last = c.node(c.rng)
 	}
 	n := c.last
 	if n == nil {
-		time.Sleep(time.Millisecond)
+		time.Sleep(retryAfter)
 		return porcupine.Operation{}, false
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), 2*time.Second)
@@ -206,7 +162,7 @@ func (c *client) work(begin time.Time) (porcupine.Operation, bool) {
 	in := c.next()
 	var out result
 	ok := true
-	call := time.Since(begin)
+	call := events.Add(1)
 	if in.Kind == opRead {
 		_, _, err := n.View(ctx, Linearizable, func(s *ledger.State) {
 			e, _ := s.ByID(c.exps[in.Exp])
@@ -219,15 +175,15 @@ func (c *client) work(begin time.Time) (porcupine.Operation, bool) {
 	} else {
 		out, ok = resultOf(n.Apply(ctx, c.exps[in.Exp], in.command()))
 	}
-	end := time.Since(begin)
+	end := events.Add(1)
 	if out.Unknown {
 		end = math.MaxInt64 // it may take effect at any time from now on
 	}
 	if !ok || out.Unknown {
 		c.last = nil
-		time.Sleep(time.Millisecond)
+		time.Sleep(retryAfter)
 	}
-	return porcupine.Operation{ClientId: c.id, Input: in, Output: out, Call: int64(call), Return: int64(end)}, ok
+	return porcupine.Operation{ClientId: c.id, Input: in, Output: out, Call: call, Return: end}, ok
 }
 
 // next makes up an operation, mostly one that can succeed by what the client knows.
@@ -294,8 +250,8 @@ func extent() (histories int, operations int64) {
 
 // TestLinearizable runs clients against a cluster whose nodes are killed and cut off, and whose disks go back to earlier images, and looks for an order of all their
 // operations, each between its call and its return, in which a single copy of the experiments would have told them the same.
-// An operation of unknown outcome may have taken effect at any time after its call, or never. The times of the faults depend
-// on the machine, so a seed that fails must perhaps be run more than once.
+// An operation of unknown outcome may have taken effect at any time after its call, or never. The order of goroutines and
+// raft's timeouts are random, so a seed that fails must perhaps be run more than once.
 func TestLinearizable(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes seconds")
@@ -346,7 +302,7 @@ func explain(t *testing.T, start []register, ops []porcupine.Operation) {
 		shown := 0
 		for i, o := range part {
 			if !best[i] && shown < 20 && o.Return != math.MaxInt64 {
-				t.Logf("%v to %v, client %d: %+v: %+v", time.Duration(o.Call), time.Duration(o.Return), o.ClientId, o.Input, o.Output)
+				t.Logf("events %d to %d, client %d: %+v: %+v", o.Call, o.Return, o.ClientId, o.Input, o.Output)
 				shown++
 			}
 		}

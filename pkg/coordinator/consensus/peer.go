@@ -25,6 +25,11 @@ func dialTCP(ctx context.Context, address string) (net.Conn, error) {
 	return new(net.Dialer).DialContext(ctx, "tcp", address)
 }
 
+// listenFunc opens a peer port.
+type listenFunc func(address string) (net.Listener, error)
+
+func listenTCP(address string) (net.Listener, error) { return net.Listen("tcp", address) }
+
 // The possible first bytes of a connection.
 const (
 	speaksRaft byte = 'R'
@@ -60,7 +65,7 @@ type peerPort struct {
 
 // listenPeers opens the port, which must be closed.
 func listenPeers(c Config) (*peerPort, error) {
-	l, err := net.Listen("tcp", c.Peer.Listen)
+	l, err := c.hooks.listen(c.Peer.Listen)
 	if err != nil {
 		return nil, fmt.Errorf("peer port: %w", err)
 	}
