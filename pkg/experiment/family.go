@@ -96,6 +96,11 @@ func (c *Config) familyRates() schedules.Config {
 		quick.Data.Reweight, quick.Data.Split = new(0.0), "random"
 		values = c.sizeOf(&quick).values
 	}
+	return ratesFor(values)
+}
+
+// ratesFor returns the default schedule for sites with a number of values; 0 if that is not known.
+func ratesFor(values int) schedules.Config {
 	rate := pick(values > 0 && values <= fewLetters, nucleotideRate, familyRate)
 	return schedules.Config{Kind: "linear", Start: rate, End: rate / 10, Steps: schedules.WholeRun}
 }
@@ -103,8 +108,9 @@ func (c *Config) familyRates() schedules.Config {
 // CompleteStates replaces auto in loss.l2 by a value for the states of the data and the sum of the weights of the training rows, and
 // fits the default rate to the alphabet.
 func (c *Config) CompleteStates(space states.Space, rows float64) {
-	if lr := &c.Optimizer.LR; c.Optimizer.Centre && c.filled["optimizer.lr"] && lr.Start == familyRate && space.Discrete() && space.Values <= fewLetters {
-		lr.Start, lr.End = nucleotideRate, nucleotideRate/10
+	if lr := &c.Optimizer.LR; c.Optimizer.Centre && c.filled["optimizer.lr"] && lr.Start == ratesFor(0).Start {
+		fitted := ratesFor(space.Values)
+		lr.Start, lr.End = fitted.Start, fitted.End
 	}
 	if c.Loss.L2 == byTable {
 		const precision = 1e7
