@@ -410,7 +410,7 @@ func (r *sampleRequest) drawRun(cmd call, o evaluation.DrawOptions, along bool, 
 	}
 	cfg := run.Parts.Config
 	plan := trained.Plan(run.Parts, run.Trainer.Step(), r.length(cmd))
-	o.Burn, o.Gap = plan.Burn, plan.Gap
+	o.Burn, o.Gap, o.Beyond = plan.Burn, plan.Gap, plan.Beyond
 	_, separate := run.Parts.ChainScans(run.Trainer.Step())
 	if separate && cmd.Flags().Changed("gap") {
 		return drawn, usageErrorf("--gap: %s is a short-run model, whose samples each have their own chain of --burn scans: leave it out", dir)
@@ -427,7 +427,7 @@ func (r *sampleRequest) drawRun(cmd call, o evaluation.DrawOptions, along bool, 
 	feed.Phase(runlog.PhaseSample, 0, 0)
 	rounds := &roundTable{w: cmd.ErrOrStderr(), feed: feed, show: show}
 	if cfg.Tempering.Rungs > 1 || along {
-		o.Scans, o.Beyond, o.Stop = plan.Scans, plan.Beyond, plan.Stop
+		o.Scans, o.Stop = plan.Scans, plan.Stop
 		o.Each, o.Scan = rounds.add, rounds.scan
 	} else {
 		for _, name := range append(stopFlagNames, "tempering-out", "replicas", "resume") {

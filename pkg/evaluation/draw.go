@@ -45,7 +45,7 @@ type DrawOptions struct {
 	// For chains: the number of scans before the first sample, in which a ladder adapts, and between two samples of a chain.
 	Burn, Gap int
 	Scans     int                    // for a ladder: number of measured scans; 0: as many as the samples need
-	Beyond    int                    // largest number of them if the ladders nearly agree by then, see [TemperOptions]
+	Beyond    int                    // largest number of them if the ladders nearly agree by then, see [TemperOptions]; above 0, discrete chains without swaps run for a verdict too
 	Stop      Until                  // rules that end them earlier
 	Each      func(*tempering.Round) // called with every round of a ladder
 	Scan      func(made, most int)   // called after every scan of a ladder or of discrete states, see [TemperOptions]
@@ -176,6 +176,10 @@ func (p *Parts) explore(ctx context.Context, b *backend.Backend, w trainedState,
 	}
 	defer t.Close()
 	out, err := p.drawChains(ctx, t, o)
+	if err == nil && p.sites != nil && o.Beyond > 0 && out.Round.Status() == tempering.StatusTooShort {
+		t.FreeTables()
+		out.Round, err = p.judgeBurnIn(ctx, b, w, o)
+	}
 	if !p.Config.Sampler.Adjusted() {
 		out.Accept = nil
 	}

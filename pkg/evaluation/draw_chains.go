@@ -5,7 +5,9 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
 // mostScans limits the number of scans that are used for comparing chains without swaps.
@@ -96,6 +98,55 @@ func (p *Parts) drawChains(ctx context.Context, t *engine.Trainer, o DrawOptions
 	out.X, out.Round = x, compared.Round(sampler, out.Accept)
 	out.keepChains(o, all, t.Chains(), dim)
 	return out, nil
+}
+
+// Settings of judgeBurnIn. Split R̂ − 1 is about the autocorrelation time over the length of the chains, so that it falls below 0.01 in time
+// if the burn-in is five times as long as that time.
+const (
+	judgedChains  = 32
+	judgedBurnIns = 20 // the longest run, in lengths of the burn-in
+	judgedDraws   = 20 // of a chain within such a length
+)
+
+// judgeBurnIn gives a verdict for samples that each are the end of a chain, and so have no R̂: a few chains of the same kind go on after
+// the burn-in until they agree.
+func (p *Parts) judgeBurnIn(ctx context.Context, b *backend.Backend, w trainedState, o DrawOptions) (*tempering.Round, error) {
+	cfg := p.samplerConfig(w, o.Seed, 0)
+	cfg.Spec.Chains, cfg.Spec.Pool, cfg.Tempering.Chains = judgedChains, judgedChains, judgedChains
+	cfg.Tempering.Split = 1
+	t, err := startedAt(b, cfg, w.theta)
+	if err != nil {
+		return nil, err
+	}
+	defer t.Close()
+	dim, burn := t.Dim(), max(1, o.Burn)
+	gap, most := max(1, burn/judgedDraws), judgedBurnIns*burn
+	compared := sampling.NewChainStatistics(o.Seed, judgedChains, dim, false)
+	for scan := 1 - o.Burn; ; scan++ { // counted from the end of the burn-in
+		if err := ctx.Err(); err != nil {
+			return nil, err
+		}
+		if _, err := t.Explore(); err != nil {
+			return nil, err
+		}
+		if scan > 0 && scan%gap == 0 {
+			rows, err := t.TargetChains()
+			if err != nil {
+				return nil, err
+			}
+			for c := range judgedChains {
+				compared.Add(c, rows[c*dim:(c+1)*dim])
+			}
+		}
+		if scan > 0 && scan%(2*burn) == 0 {
+			r := compared.Round(p.Config.Sampler, nil)
+			r.ESS = nil // the samples are independent, whatever these chains are
+			if r.Mixes() || scan >= most {
+				r.Scans = scan
+				return r, nil
+			}
+		}
+	}
 }
 
 // keepChains records which rows belong to the same chain, and stores the chains one after another if requested. rows are complete draws,
