@@ -37,6 +37,8 @@ type Spec struct {
 	// Space says which states are discrete; the zero value is real numbers. SiteBase and SiteReference then replace Base and Reference.
 	Space                   states.Space
 	SiteBase, SiteReference *models.Sites
+	// Aligned selects the scans for aligned sequences, see [explore.Spec]. They depend on how the rungs are divided into shards.
+	Aligned bool
 
 	Rungs  int // K, rungs of the shard
 	Chains int // B, ladders
@@ -252,7 +254,7 @@ func (s Spec) learnsOn(b *backend.Backend) (*backend.Backend, error) {
 // the replay buffer.
 func (s Spec) exploring(rungs [2]int, ladders, pool int) explore.Spec {
 	e := explore.Spec{Network: s.Network, Base: s.base(), Moves: s.Variational, Space: s.Space, Rungs: rungs[1] - rungs[0], Chains: ladders, Mix: s.Mix,
-		AnyRung: s.byLabel(), Alone: s.ladder() == 1, Given: s.FromData, Sampler: s.Sampler, Kernel: s.Kernel}
+		AnyRung: s.byLabel(), Alone: s.ladder() == 1, Given: s.FromData, Aligned: s.Aligned, Sampler: s.Sampler, Kernel: s.Kernel}
 	e.Incoming = e.Rungs < s.ladder() && !e.AnyRung
 	if s.pooled() {
 		e.Pool = pool

@@ -20,7 +20,7 @@ const (
 	// A Potts model of an alignment trains with fewer sweeps than renew its energy, and its barrier is so even that few scans place the rungs.
 	familySweeps   = 4
 	familyAdapting = 126
-	familyLongest  = 17 // times evaluate.measure: with the defaults of alignments, about half of the sweeps of the training
+	familyLongest  = 17 // times evaluate.measure: with the defaults of alignments, about a quarter of the sweeps of the training
 )
 
 // family reports whether the model is a Potts model of aligned sequences.
@@ -43,6 +43,7 @@ func (p *Parts) fewLadders(cfg *engine.SamplerConfig, o *TemperOptions, theta []
 	adapting := fewestAdapting
 	if p.family() {
 		adapting = familyAdapting
+		cfg.Spec.Aligned = true
 		cfg.Spec.Sampler.Steps = max(cfg.Spec.Sampler.Steps, familySweeps)
 	}
 	o.Tune, o.AdaptScans = true, p.lengths.adapting(o.AdaptScans, adapting)

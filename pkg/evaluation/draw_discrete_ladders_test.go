@@ -10,6 +10,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
 // words writes a table of random words of up to four values in each of n columns.
@@ -34,6 +35,10 @@ func words(t *testing.T, n, values int) string {
 // Models that were trained without a ladder get a few of their own. Their log Z is that of the sum over all states, within its error.
 func TestLogZOfDiscreteModelsWithoutALadder(t *testing.T) {
 	bits := "data={dataset: csv, path: " + words(t, 10, 2) + ", states: binary}"
+	family := filepath.Join(t.TempDir(), "family.fasta")
+	if err := os.WriteFile(family, []byte(">a\n-ACGU-AC\n>b\nACGU-ACG\n>c\nCGU-ACGU\n>d\nGU-ACGU-\n>e\nU-ACGU-A\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
 	for _, tc := range []struct {
 		name   string
 		sets   []string
@@ -43,6 +48,7 @@ func TestLogZOfDiscreteModelsWithoutALadder(t *testing.T) {
 		{"machine of categories", []string{"data={dataset: csv, path: " + words(t, 5, 3) + ", states: categorical}", "model={kind: rbm, hidden_units: 5}"}, true},
 		{"machine on a base", []string{bits, "model={kind: rbm, hidden_units: 8, base: sites}"}, false},
 		{"pairs", []string{bits, "model={kind: pairwise}"}, false},
+		{"alignment", []string{"data={dataset: fasta, path: " + family + ", test_fraction: 0}", "model={kind: pairwise}", "train.batch=4"}, false},
 		{"network", []string{bits, "model={kind: mlp, hidden: [8]}", "sampler={steps: 3}"}, false},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
@@ -107,5 +113,31 @@ func TestLogZOfAMachineWhoseLadderIsTooShort(t *testing.T) {
 	}
 	if ev.Quoted() == nil || !strings.HasPrefix(ev.Verdict, "mixes") {
 		t.Errorf("likelihood in doubt: %s; verdict: %s", ev.NLLDoubt, ev.Verdict)
+	}
+}
+
+// Each sample has its own chain. A magnet's chains mix while it is hot, and keep their first direction when it is cold.
+func TestSamplesOfDiscreteChainsGetAVerdict(t *testing.T) {
+	const sites = 10
+	p, b, l := started(t, "data={dataset: csv, path: "+words(t, sites, 2)+", states: binary}", "model={kind: pairwise}", "sampler={steps: 1}",
+		"loss={kind: persistent_cd}", "tempering={chains: 16}")
+	w, err := trainedStateOf(l)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for coupling, want := range map[float32]tempering.Status{0.1: tempering.StatusMixes, 1.2: tempering.StatusDoesNotMix} {
+		for i := range w.theta {
+			w.theta[i] = coupling
+		}
+		for i := range sites {
+			w.theta[i] = -coupling * (sites - 1) / 2
+		}
+		s, err := p.draw(t.Context(), b, w, DrawOptions{Samples: 50, Burn: 20, Gap: 1, Beyond: 1})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if s.Round.Status() != want {
+			t.Errorf("coupling %g: %s, want %s", coupling, s.Round.Verdict(), want)
+		}
 	}
 }

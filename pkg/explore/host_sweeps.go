@@ -81,6 +81,9 @@ func (c *Chains) sweep(scan uint64) error {
 	if err != nil {
 		return err
 	}
+	if c.spec.Aligned && c.indexed != nil && sweeps == sweeper(&c.indexed.sweeps) {
+		return c.sweepAligned(scan)
+	}
 	run := func(rows []uint8) error {
 		return sweeps.Run(rows, c.betas[drawn:], c.spec.Sampler.Steps, c.Seed, scan, c.firstRow()+uint32(drawn))
 	}

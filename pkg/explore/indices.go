@@ -108,6 +108,24 @@ func (c *Chains) beginIndexed(scan uint64, d Draw) {
 	// With AnyRung, the sweep of a row at β = 0 is its draw from the reference.
 }
 
+// sweepAligned makes the sweeps of a scan under [Spec.Aligned].
+func (c *Chains) sweepAligned(scan uint64) error {
+	const (
+		oneIn       = 4       // of the rungs are cold, and of their sweeps are made by the others
+		coldStreams = 1 << 30 // added to the number of a row, for new random numbers
+	)
+	x, s := c.indexed, c.spec
+	hot := s.drawnRows()
+	shared := (s.Sampler.Steps + oneIn - 1) / oneIn
+	if err := x.sweeps.Run(x.live[hot*s.Space.Sites:], c.betas[hot:], shared, c.Seed, scan, c.firstRow()+uint32(hot)); err != nil {
+		return err
+	}
+	cold := max(hot, s.rows()-(s.Rungs+oneIn-1)/oneIn*s.Chains)
+	rows, first := x.live[cold*s.Space.Sites:], c.firstRow()+uint32(cold)
+	x.sweeps.RedrawEnds(rows, c.betas[cold:], c.Seed, scan, first)
+	return x.sweeps.Run(rows, c.betas[cold:], s.Sampler.Steps-shared, c.Seed, scan, coldStreams+first)
+}
+
 // valuesOf returns V = −E − log q of rows.
 func (c *Chains) valuesOf(rows []uint8) ([]float64, error) {
 	m, err := c.model()

@@ -36,6 +36,9 @@ type Spec struct {
 	Incoming bool // some states come from other devices, see [Draw]
 	Given    bool // every scan starts from states of the caller, see [Draw]
 	Alone    bool // there are no swaps, so that the energies are not needed
+	// Aligned says that the states are aligned sequences, whose modes only form near β = 1. With [Spec.Indexed], the coldest quarter of the rungs
+	// then also draws the lengths of the gaps at both ends, and the others make a quarter of the sweeps. No distribution changes.
+	Aligned bool
 
 	Sampler samplers.Config
 	Kernel  samplers.Kernel // the caller's own kernel, instead of that of Sampler, whose kind then only tells whether steps are adjusted; else nil

@@ -1,6 +1,6 @@
 // Package potts computes pairwise models of categories on the CPU, with the index of a value for each site instead of one-hot rows.
 // Energies and sweeps look couplings up, and gradients count pairs, which saves a factor of the number of values or of its square.
-// Results have the same bits on all processors and with any number of threads.
+// A training has the same bits on all processors and with any number of threads.
 //
 //	m := potts.New(space, theta)
 //	var sweeps potts.Sweeps

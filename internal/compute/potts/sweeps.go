@@ -77,30 +77,47 @@ func (s *Sweeps) Run(rows []uint8, beta []float32, n int, seed, scan uint64, fir
 // sweep is Run on one thread.
 func (s *Sweeps) sweep(rows []uint8, beta []float32, n int, seed, scan uint64, first uint32) {
 	sites, values, groups := s.space.Sites, s.space.Values, (len(beta)+lanes.Lanes-1)/lanes.Lanes
-	chains, offsets := aligned[lanes.Chains](groups), make([][lanes.Lanes]uint16, groups*sites)
-	unit := uint16(s.width / 2)
+	chains, offsets := aligned[lanes.Chains](groups), s.offsets(rows)
 	for r, b := range beta {
 		c, lane := &chains[r/lanes.Lanes], r%lanes.Lanes
 		c.Beta[lane], c.Rest[lane], c.Row[lane] = b, 1-b, first+uint32(r)
 		c.Purpose = uint32(rng.Sweep)
 		c.Scan, c.Key = rng.Words(seed, scan)
-		for i, v := range rows[r*sites:][:sites] {
-			offsets[r/lanes.Lanes*sites+i][lane] = uint16(v) * unit
-		}
 	}
 	fields, room := aligned[float32](groups*lanes.Lanes*s.width), aligned[float32](lanes.Lanes*s.width)
-	block := values * s.width
 	var call caller
 	for draw := range n * sites {
 		i := draw % sites
-		call.run(lanes.LookUp, lanes.Op{Out: address(fields, 0), A: address(s.table, i*sites*block), B: address(offsets, 0), C: address(s.fields, i*s.width),
-			N: int64(groups), M: int64(max(1, cachedBytes/(4*block))), X: int64(values), Y: int64(s.width), Z: int64(sites)})
+		s.lookUp(&call, fields, offsets, i)
 		call.run(lanes.Categorical, lanes.Op{Out: address(offsets, i), A: address(fields, 0), B: address(s.logs, i*values), C: address(chains, 0), D: address(room, 0),
 			N: int64(groups), M: int64(draw), X: int64(s.space.ValuesOf(i)), Y: int64(s.width), Z: int64(sites)})
 	}
 	for r := range beta {
 		for i := range sites {
-			rows[r*sites+i] = uint8(offsets[r/lanes.Lanes*sites+i][r%lanes.Lanes] / unit)
+			rows[r*sites+i] = uint8(offsets[r/lanes.Lanes*sites+i][r%lanes.Lanes] / s.offset(1))
 		}
 	}
+}
+
+// offset returns a value as the kernels keep it.
+func (s *Sweeps) offset(value uint8) uint16 { return uint16(value) * uint16(s.width/2) }
+
+// offsets returns rows as the kernels keep them, [group of chains][site].
+func (s *Sweeps) offsets(rows []uint8) [][lanes.Lanes]uint16 {
+	sites := s.space.Sites
+	n := len(rows) / sites
+	out := make([][lanes.Lanes]uint16, (n+lanes.Lanes-1)/lanes.Lanes*sites)
+	for r := range n {
+		for i, v := range rows[r*sites:][:sites] {
+			out[r/lanes.Lanes*sites+i][r%lanes.Lanes] = s.offset(v)
+		}
+	}
+	return out
+}
+
+// lookUp writes the fields of site i given the other sites, [chain][width].
+func (s *Sweeps) lookUp(call *caller, fields []float32, offsets [][lanes.Lanes]uint16, i int) {
+	sites, block := s.space.Sites, s.space.Values*s.width
+	call.run(lanes.LookUp, lanes.Op{Out: address(fields, 0), A: address(s.table, i*sites*block), B: address(offsets, 0), C: address(s.fields, i*s.width),
+		N: int64(len(offsets) / sites), M: int64(max(1, cachedBytes/(4*block))), X: int64(s.space.Values), Y: int64(s.width), Z: int64(sites)})
 }
