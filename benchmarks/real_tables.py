@@ -148,7 +148,7 @@ def density(args: argparse.Namespace, kelvin: Kelvin) -> None:
             found = json.loads((run / "evaluation.json").read_text())
             doubt = ", in doubt" if found.get("nll_doubt") else ""
             print(f"| {name} | {seed} | {-found['nll']:.3f} ± {found['nll_std_err']:.3f}{doubt} | {-found['base_nll']:.3f} | {found['log_z']:.3f} "
-                  f"| {'%.3f ± %.3f' % log_z(kelvin, run)} | {found['verdict'].split(':')[0]} | {seconds:.0f} |", flush=True)
+                  f"| {'%.3f ± %.3f' % log_z(kelvin, run)} | {found['status']} | {seconds:.0f} |", flush=True)
         for peer in [mixture] * args.mixture + [flow] * args.flow:
             start = time.process_time()
             print(f"| {name}, {peer.__name__} | | {peer(train, test):.3f} | | | | | {time.process_time() - start:.0f} |", flush=True)

@@ -102,9 +102,10 @@ func (ev *Evaluation) compared() string {
 	return ""
 }
 
-// aboutChains returns the first words of the verdict, which the section on tempering has in full; "" without chains.
+// aboutChains returns the kind of the verdict, which the section on tempering has in full; "" without chains.
 func (ev *Evaluation) aboutChains() string {
-	status, _, _ := strings.Cut(cmp.Or(ev.Verdict, ev.SamplesVerdict), ":")
+	status := cmp.Or(ev.Status, ev.SamplesStatus).Phrase()
+	status = cmp.Or(status, ev.Verdict, ev.SamplesVerdict) // earlier versions have stored only the words
 	if status == "" {
 		return ""
 	}

@@ -185,7 +185,7 @@ func (r *Round) bothPaths() []diagnosis {
 		return nil
 	}
 	return []diagnosis{{"bad", fmt.Sprintf("log Z is %.3f along temperatures, whose ladder seems to mix, and %.3f along past models: %.1f errors apart", r.Temperatures.LogZ, r.LogZ.Bridge, off),
-		"believe neither, and measure both longer (--scans)"}}
+		"believe neither, and " + r.longer()}}
 }
 
 // Places where target chains can begin without being led there by the ladder.

@@ -54,7 +54,7 @@ const remedyPrefix = "; do: "
 
 // Status returns the kind of the round's verdict.
 func (r *Round) Status() Status {
-	status, _ := r.judge(r.diagnose())
+	status, _, _ := r.judge(r.diagnose())
 	return status
 }
 

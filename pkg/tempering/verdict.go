@@ -82,9 +82,9 @@ func (r *Round) Findings() []Finding {
 // for every statistic of the target chains; what it cannot know is in [Unseen].
 func (r *Round) Verdict() string {
 	all := r.diagnose()
-	status, reason := r.judge(all)
+	status, reason, _ := r.judge(all)
 	if n := countWarnings(all); status == StatusMixes && n > 0 {
-		return fmt.Sprintf("%s, with %s: %s; %s", status.Phrase(), number(n, "warning"), reason, all[0])
+		return fmt.Sprintf("%s, with %s: %s", status.Phrase(), number(n, "warning"), reason)
 	}
 	return status.Phrase() + ": " + reason
 }
@@ -98,8 +98,9 @@ func countWarnings(all []Advice) (n int) {
 	return n
 }
 
-// judge returns the status for the results of diagnose, and its reason in words.
-func (r *Round) judge(all []Advice) (Status, string) {
+// judge returns the status for the results of diagnose, its reason in words, and the index of the result that this quotes, or −1.
+func (r *Round) judge(all []Advice) (status Status, reason string, quoted int) {
+	const none = -1
 	var gravest Advice
 	if len(all) > 0 {
 		gravest = all[0]
@@ -109,38 +110,41 @@ func (r *Round) judge(all []Advice) (Status, string) {
 	_, rhat := largest(r.RHat, 1)
 	switch {
 	case improper >= 0:
-		return StatusImproper, all[improper].String()
+		return StatusImproper, all[improper].String(), improper
 	case gravest.Level == "bad" && r.missesKnown():
-		return StatusMissesKnown, gravest.String()
+		return StatusMissesKnown, gravest.String(), 0
 	case gravest.Level == "bad":
-		return StatusDoesNotMix, gravest.String()
+		return StatusDoesNotMix, gravest.String(), 0
 	case r.Settles:
-		return StatusUnknown, "every sample is the end of its own chain, and nothing shows whether the chain was long enough"
+		return StatusUnknown, "every sample is the end of its own chain, and nothing shows whether the chain was long enough", none
 	case r.Search != nil && r.Search.CutShort:
-		return StatusTooShort, "the time ran out during the search for modes; do: allow more (--time)"
+		return StatusTooShort, "the time ran out during the search for modes; do: allow more (--time)", none
 	case r.tooShort() && countWarnings(all) > 0:
-		return StatusTooShort, r.length() + "; " + gravest.String()
+		return StatusTooShort, r.length() + "; " + gravest.String(), 0
 	case r.tooShort():
-		return StatusTooShort, r.length()
+		return StatusTooShort, r.length(), none
 	case r.few():
-		return StatusUnknown, fmt.Sprintf("R̂ compares %ss, and there %s; do: use 4 or more %s", r.noun(), isOrAre(r.Ladders), r.key("tempering.chains"))
+		return StatusUnknown, fmt.Sprintf("R̂ compares %ss, and there %s; do: use 4 or more %s", r.noun(), isOrAre(r.Ladders), r.key("tempering.chains")), none
 	case math.IsNaN(rhat) && len(r.Betas) < 2:
-		return StatusUnknown, "one rung, and no R̂"
+		return StatusUnknown, "one rung, and no R̂", none
 	case math.IsNaN(rhat):
-		return StatusUnknown, "no R̂ of the target rung, whose numbers are constant or not finite"
+		return StatusUnknown, "no R̂ of the target rung, whose numbers are constant or not finite", none
 	case unfinished >= 0:
-		return StatusUnknown, all[unfinished].String()
+		return StatusUnknown, all[unfinished].String(), unfinished
 	case !mixed(rhat) || r.drift() != nil:
-		return StatusNotYetMixed, gravest.String()
+		return StatusNotYetMixed, gravest.String(), 0
+	case countWarnings(all) > 0:
+		return StatusMixes, r.summary() + "; " + gravest.String(), 0
 	}
-	return StatusMixes, r.summary()
+	return StatusMixes, r.summary(), none
 }
 
 // Warnings returns the findings that a reader must know in addition to the verdict, which has the most serious one.
 func (r *Round) Warnings() (out []string) {
-	verdict := r.Verdict()
-	for _, d := range r.diagnose() {
-		if (d.Level == "bad" || d.Level == "warn") && !strings.Contains(verdict, d.Problem) {
+	all := r.diagnose()
+	_, _, quoted := r.judge(all)
+	for i, d := range all {
+		if (d.Level == "bad" || d.Level == "warn") && i != quoted {
 			text := d.Problem
 			if d.Remedy != "" {
 				text += ": " + d.Remedy

@@ -45,7 +45,7 @@ func (r *Round) nearly() []diagnosis {
 func (r *Round) disagreement(level, name string, rhat float64) diagnosis {
 	cure := r.longer() + " or " + r.moreSteps()
 	if r.Path == PathTrajectory {
-		cure = "measure longer (--scans)"
+		cure = r.longer()
 	}
 	if len(r.Betas) < 2 {
 		cure = r.longer()

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Container
 from typing import Any
 
 from ._program import warn
+
+_MORE_SCANS_MAY_HELP = ("not_yet_mixed", "too_short", "does_not_mix")
 
 
 def fails(found: dict[str, Any], prefix: str = "") -> bool:
@@ -20,13 +21,14 @@ def fails(found: dict[str, Any], prefix: str = "") -> bool:
 def sampling(found: dict[str, Any], longer: str = "") -> None:
     """Warns unless the chains of `coordinator sample` have mixed. longer says how to measure longer, if the program does not."""
     if fails(found):
-        warn(_with_longer("; ".join([f"the samples are not reliable: {found['verdict']}", *found.get("warnings", [])]), longer))
+        warn(_with_longer("; ".join([f"the samples are not reliable: {found['verdict']}", *found.get("warnings", [])]), found.get("status"), longer))
 
 
 def ladder(found: dict[str, Any], folder: str) -> None:
     """Warns unless the ladder of `coordinator tempering diagnose` has mixed."""
     if fails(found):
-        warn(_with_longer(f"the ladder is not reliable: {found['verdict']}", f"run `kelvin tempering diagnose --run {folder} --scans N`"))
+        longer = f"run `kelvin tempering diagnose --run {folder} --scans N`"
+        warn(_with_longer(f"the ladder is not reliable: {found['verdict']}", found.get("status"), longer))
 
 
 def training(evaluation: dict[str, Any], warned: Container[str]) -> None:
@@ -48,15 +50,14 @@ def training(evaluation: dict[str, Any], warned: Container[str]) -> None:
     # Where each discrete sample has its own chain, no length gives them an R̂: the ladder judges the mixing.
     single = evaluation.get("verdict") and evaluation.get("pairs_half") and evaluation.get("samples_status") == "too_short"
     prefixes = [""] if single else ["", "samples_"]
-    for verdict in dict.fromkeys(evaluation[f"{prefix}verdict"] for prefix in prefixes if fails(evaluation, prefix)):
-        warn(_with_longer(f"the evaluation is not reliable: {verdict}", "raise evaluate.samples and evaluate.measure"))
+    failed = {evaluation[f"{prefix}verdict"]: evaluation.get(f"{prefix}status") for prefix in prefixes if fails(evaluation, prefix)}
+    for verdict, status in failed.items():
+        warn(_with_longer(f"the evaluation is not reliable: {verdict}", status, "raise evaluate.samples and evaluate.measure"))
 
 
-def _with_longer(text: str, how: str) -> str:
-    """Adds how to measure longer to a verdict that asks for it. It replaces the flag --scans."""
-    if not how or not re.search("measure (both )?longer|too short to say", text):
-        return text
-    return re.sub(r" \(--scans[^)]*\)", "", text) + f"; to measure longer, {how}"
+def _with_longer(text: str, status: str | None, how: str) -> str:
+    """Adds how to measure longer to a verdict, if that may help."""
+    return f"{text}; to measure longer, {how}" if how and status in _MORE_SCANS_MAY_HELP else text
 
 
 def _discarded(base: str | None) -> str:

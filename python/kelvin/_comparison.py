@@ -8,17 +8,15 @@ from __future__ import annotations
 
 import dataclasses
 import glob
-import html
 import json
 import os
 import pathlib
-import re
 import tempfile
 from typing import Any
 
 import numpy as np
 
-from . import _agreement, _models, _program
+from . import _agreement, _models, _program, _report
 from ._reference import Reference, Values
 
 VERDICT = "differs from your function"
@@ -102,7 +100,8 @@ def after_training(reference: Reference, data: np.ndarray, folder: str) -> str:
 def for_resuming(reference: Reference, data: np.ndarray, folder: str) -> Reference:
     """Replaces an export by the one with which the run in a folder began, if both are of the same model; else the program will refuse it.
 
-    Another version of the exporter writes other bytes, and may have corrected the function a little, so the energies decide.
+    Another version of the exporter writes other bytes, and may have corrected the function a little, so the energies decide. The run
+    continues with its own export, so any difference beyond rounding is a warning.
     """
     stored = _stored_keys(reference.keys, folder)
     x = _scanned(data).astype("float32")
@@ -114,8 +113,15 @@ def for_resuming(reference: Reference, data: np.ndarray, folder: str) -> Referen
         before, now = (evaluate(keys, x, ["--backend", "go"])["go"].energy for keys in (stored, reference.keys))
     except _program.KelvinError:  # for example, the run has states of another size
         return reference
-    same = np.median(np.abs(before - now)) <= _SAME_MODEL_RTOL * np.median(np.abs(now))
-    return dataclasses.replace(reference, keys=stored) if same else reference
+    differences, typical = np.abs(before - now), np.median(np.abs(now))
+    if not np.median(differences) <= _SAME_MODEL_RTOL * typical:
+        return reference
+    if not np.allclose(before, now, rtol=_BACKEND_RTOL, atol=_BACKEND_RTOL * typical):
+        _program.warn(
+            f"the run in {folder} continues with the model that it began with, not with yours: their initial energies differ by up to "
+            f"{differences.max():.3g}, where {typical:.3g} is typical; if you have changed the model, train it into another folder"
+        )
+    return dataclasses.replace(reference, keys=stored)
 
 
 def _stored_keys(keys: dict[str, Any], folder: str) -> dict[str, Any]:
@@ -210,7 +216,7 @@ def record(folder: str, verdict: str) -> None:
     path = pathlib.Path(folder, RUN_FILE)
     if verdict:
         path.write_text(verdict + "\n", encoding="utf-8")
-        mark_report(folder, verdict)
+        _report.overrule(folder, verdict)
     else:
         path.unlink(missing_ok=True)
 
@@ -227,11 +233,3 @@ def overruled(found: dict[str, Any], verdict: str) -> dict[str, Any]:
         return found
     others = {"samples_verdict": verdict, "mixes": False, "status": "wrong_energy", "samples_status": "wrong_energy"}
     return {**found, "verdict": verdict, **{key: value for key, value in others.items() if key in found}}
-
-
-def mark_report(folder: str, verdict: str) -> None:
-    """Puts a disagreement at the top of the report in a folder, in place of the program's verdicts, which knew nothing of it."""
-    path = pathlib.Path(folder, "report.html")
-    if path.exists():
-        page = re.sub(r'<p class="(verdict[^"]*">|finding">[Mm]ixes).*?</p>', "", path.read_text(encoding="utf-8"), flags=re.DOTALL)
-        path.write_text(page.replace("</h1>", f'</h1>\n<p class="verdict">Kelvin {html.escape(verdict)}</p>', 1), encoding="utf-8")

@@ -15,7 +15,7 @@ from typing import Any
 
 import numpy as np
 
-from . import _checks, _comparison, _data, _frames, _functions, _models, _numpyro, _program, _questions
+from . import _checks, _comparison, _data, _frames, _functions, _models, _numpyro, _program, _questions, _report
 from ._progress import Progress
 from ._reference import Reference, jax_x64
 from ._run import Run, read_samples
@@ -256,9 +256,9 @@ def sample(
         samples.verdict = found["verdict"] = disagreement
         samples.status = found["status"] = "wrong_energy"
         if out is not None:
-            _comparison.mark_report(os.fspath(out), disagreement)
-    said = " ".join([found.get("verdict") or "", *found.get("warnings", [])])
-    _checks.sampling(found, longer="" if "--scans" in said or "--time" in said else f"use scans={4 * (scans or _SCANS)}")
+            _report.overrule(os.fspath(out), disagreement)
+    too_few_scans = found.get("status") == "too_short" and not found.get("search", {}).get("cut_short")  # other verdicts name a keyword
+    _checks.sampling(found, longer=f"use scans={4 * (scans or _SCANS)}" if too_few_scans else "")
     return samples
 
 

@@ -71,7 +71,7 @@ def warned(call):
             {"simple_estimates": [{**MIXTURE, "better": 1.5}], "advice": ["A Gaussian mixture is better: use more train.steps than 30."]},
             ["A Gaussian mixture is better: use more steps=… than 30."],
         ),
-        ({"verdict": "not yet mixed: measure longer", "samples_verdict": "not yet mixed: measure longer"}, ['evaluate={"measure": …}']),
+        ({"verdict": "…", "samples_verdict": "…", "status": "too_short", "samples_status": "too_short"}, ['evaluate={"measure": …}']),
         ({"verdict": "mixes: 9 restarts", "samples_verdict": "not known: one rung, and no R̂"}, ["not known: one rung"]),
         (
             {"troubles": [{"key": "frozen", "text": "…"}, {"key": "collapsed", "text": "…"}], "advice": ["Frozen.", "Collapsed."]},
@@ -100,7 +100,7 @@ def test_every_verdict_but_mixes_warns(program, tmp_path, monkeypatch, verdict, 
     monkeypatch.setattr("kelvin._comparison.of_samples", lambda *_: "")
     program.plays(
         sample={"copy": "s.npz", "events": [{"event": "samples", "verdict": verdict}]},
-        session={"sample": {"copy": "s.npz", "result": {"verdict": verdict}}},
+        session={"sample": {"copy": "s.npz", "result": {"verdict": verdict, "status": "does_not_mix" if verdict == APART else None}}},
         tempering={"out": json.dumps({"verdict": verdict})},
     )
     run = kelvin.open(tmp_path)
