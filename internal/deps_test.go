@@ -33,7 +33,7 @@ var layers = [][]string{
 	{"pkg/runs"},
 	{"pkg/training", "internal/sampling/trained"},
 	{"pkg/evaluation"},
-	{"internal/sampling/ask"},
+	{"internal/sampling/ask", "internal/cluster/samplejob"},
 	{"internal/sampling"},
 	{"pkg/coordinator", "internal/run/progress", "internal/run/trajectory"},
 	{"pkg/coordinator/consensus", "internal/sampling/posterior", "internal/compute/probes"},
@@ -107,7 +107,7 @@ var readers = map[string][]string{
 // cluster has the packages for training on several machines. You need not know them to change an energy, an evaluation or a metric: apart
 // from the commands, only the files of door import them.
 var (
-	cluster = []string{"pkg/coordinator", "pkg/replica", "pkg/transport", "pkg/certs", "pkg/kube", "pkg/datafiles", "internal/cluster/cutfiles", "internal/cluster/taskpool"}
+	cluster = []string{"pkg/coordinator", "pkg/replica", "pkg/transport", "pkg/certs", "pkg/kube", "pkg/datafiles", "internal/cluster/cutfiles", "internal/cluster/taskpool", "internal/cluster/samplejob"}
 	door    = map[string][]string{
 		"pkg/training": {"replicated.go"},                                             // what a replica trains
 		"pkg/runs":     {"fleet.go", "replica_table.go", "adopt.go", "export_cut.go"}, // replicas in this process, and cuts that go to a cluster

@@ -22,17 +22,24 @@ func newSubmitCommand() *cobra.Command {
 	var s submission
 	var file string
 	cmd := &cobra.Command{
-		Use:   "submit FILE",
+		Use:   "submit FILE | -- sample FLAGS",
 		Short: "Submit an experiment to the coordinators",
 		Long: `Submit an experiment to a cluster. Its replicas train it as soon as enough of them are free. The file is checked both here
 and by the coordinators; - is the standard input. The data are uploaded to the coordinators, and each replica downloads them
 once. With --dir nothing is uploaded, and replicas read the data in that folder, for example on a shared file system.
 
+Instead of a file, -- and a sample command with --model or --energy submit the sampling of that energy. It gets one replica
+unless --replicas asks for more. The command export fetches its samples.
+
 --wait waits until the experiment runs or is completed. Ctrl-C stops the waiting, not the experiment.`,
 		Example: `  coordinator submit two-moons.yaml --replicas 4
   coordinator submit two-moons.yaml --set seed=8 --name two-moons-8 --wait=completed --timeout 2h
-  coordinator submit --dry-run -f - < two-moons.yaml`,
+  coordinator submit --dry-run -f - < two-moons.yaml
+  coordinator submit --replicas 4 -- sample --model posterior.mlir --ess 4000`,
 		Args: func(cmd *cobra.Command, args []string) error {
+			if submitsSampling(cmd, args) {
+				return refuseFlags(cmd, "works only with the file of a training; the flags of sample follow its name", "file", "set", "dir")
+			}
 			if len(args) > 1 || (len(args) == 1) == (file != "") {
 				return usageErrorf("want one FILE, or -f FILE: %s", cmd.UseLine())
 			}
@@ -50,7 +57,13 @@ once. With --dir nothing is uploaded, and replicas read the data in that folder,
 		if len(args) == 1 {
 			file = args[0]
 		}
-		if err := s.read(cmd, file, *sets); err != nil {
+		var err error
+		if submitsSampling(cmd, args) {
+			err = s.readSampling(cmd, args[1:])
+		} else {
+			err = s.read(cmd, file, *sets)
+		}
+		if err != nil {
 			return err
 		}
 		if err := s.checkData(cmd); err != nil {
@@ -187,7 +200,7 @@ are ` + oneOf(phases()) + `.`,
 			if err != nil {
 				return err
 			}
-			return printf(cmd.OutOrStdout(), "%s is %s, step %d of %d\n", exp.Name, exp.Phase, exp.Step, exp.Steps)
+			return printf(cmd.OutOrStdout(), "%s is %s, step %s\n", exp.Name, exp.Phase, stepOf(exp))
 		})
 	}
 	return cmd

@@ -106,7 +106,7 @@ func nouns() []noun {
 func newGetCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "get",
-		Short: "Show what the coordinators have",
+		Short: "List experiments, replicas and other resources",
 		Long: `Show objects of the cluster as a table, or for programs as JSON, YAML or a single value. --watch shows them again after
 every change.`,
 		Example: `  coordinator get experiments
@@ -241,7 +241,7 @@ func (n noun) command() *cobra.Command {
 func newDescribeCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "describe",
-		Short: "Show all about one thing",
+		Short: "Show details of a resource",
 	}
 	cmd.AddCommand(newDescribeExperimentCommand())
 	return cmd
@@ -313,7 +313,7 @@ func aboutSheet(e api.Experiment) func() *sheet {
 			fact("because", "%s", e.Message)
 		}
 		fact("wanted", "%s", e.Desired)
-		fact("step", "%d of %d, %d redone", e.Step, e.Steps, e.StepsRedone)
+		fact("step", "%s, %d redone", stepOf(e), e.StepsRedone)
 		fact("replicas", "%d, at most %s, at least %d", e.LiveReplicas, wantedReplicas(e), e.MinReplicas)
 		fact("shards", "%d", e.Shards)
 		from := "the very beginning"

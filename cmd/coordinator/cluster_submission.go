@@ -55,10 +55,7 @@ func (s *submission) addLimits(cmd *cobra.Command, where string) {
 
 // read checks the flags and reads the experiment.
 func (s *submission) read(cmd *cobra.Command, file string, sets []string) error {
-	if s.wait != "" && s.wait != api.Running && s.wait != api.Completed {
-		return usageErrorf("--wait: %q, want running or completed", s.wait)
-	}
-	if err := checkTimeout(s.timeout, s.wait != ""); err != nil {
+	if err := s.checkWait(); err != nil {
 		return err
 	}
 	cfg, err := readExperiment(cmd, file, sets)
@@ -68,8 +65,15 @@ func (s *submission) read(cmd *cobra.Command, file string, sets []string) error 
 	return s.take(cmd, cfg)
 }
 
-// take sets the experiment to submit.
-func (s *submission) take(cmd *cobra.Command, cfg *experiment.Config) (err error) {
+func (s *submission) checkWait() error {
+	if s.wait != "" && s.wait != api.Running && s.wait != api.Completed {
+		return usageErrorf("--wait: %q, want running or completed", s.wait)
+	}
+	return checkTimeout(s.timeout, s.wait != "")
+}
+
+// takeLimits reads the flags of addLimits.
+func (s *submission) takeLimits() (err error) {
 	if s.Labels, err = api.ParseLabels(s.labels); err != nil {
 		return usageErrorf("--label: %w", err)
 	}
@@ -77,6 +81,14 @@ func (s *submission) take(cmd *cobra.Command, cfg *experiment.Config) (err error
 		return usageErrorf("--time-limit, --keep: %v and %v, want 0 or more", s.limit, s.keep)
 	}
 	s.TimeLimitSeconds, s.KeepSeconds = s.limit.Seconds(), s.keep.Seconds()
+	return nil
+}
+
+// take sets the experiment to submit.
+func (s *submission) take(cmd *cobra.Command, cfg *experiment.Config) (err error) {
+	if err := s.takeLimits(); err != nil {
+		return err
+	}
 	s.missing, s.anchored = missingData(cfg), datasets.IsAnchored(cfg.Data.Path)
 	s.config = cfg
 	cfg = cfg.Clone()

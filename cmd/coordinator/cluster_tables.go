@@ -22,7 +22,7 @@ func experimentSheet(list []api.Experiment) func() *sheet {
 			if e.LastCut != nil {
 				cut = fmt.Sprintf("%d, %s", e.LastCut.Step, since(e.LastCut.At))
 			}
-			s.row(e.Name, e.Phase, fmt.Sprintf("%d of %d", e.Step, e.Steps), fmt.Sprintf("%d of %d", e.LiveReplicas, mostReplicas(e)), cut, ago(e.Created),
+			s.row(e.Name, e.Phase, stepOf(e), fmt.Sprintf("%d of %d", e.LiveReplicas, mostReplicas(e)), cut, ago(e.Created),
 				e.Desired, e.Priority, dash(e.Owner), e.Generation, e.StepsRedone, size(float64(e.Bytes)), dash(string(e.Labels)), short(e.Message, 60))
 		}
 		return s
@@ -210,4 +210,12 @@ func poolSheet(list []api.PoolReplica) func() *sheet {
 		}
 		return s
 	}
+}
+
+// stepOf says how far an experiment is. A sampling has no last step.
+func stepOf(e api.Experiment) string {
+	if e.Steps == 0 {
+		return fmt.Sprint(e.Step)
+	}
+	return fmt.Sprintf("%d of %d", e.Step, e.Steps)
 }

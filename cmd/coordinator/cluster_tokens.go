@@ -20,7 +20,7 @@ import (
 func newTokenCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "token",
-		Short: "Make, list and revoke the tokens that commands and replicas show",
+		Short: "Create, list and revoke access tokens",
 	}
 	list := noun{"ls", []string{"list"}, "List the tokens, without their secrets", "", func(ctx context.Context, c *api.Client, _ string) (shown, error) {
 		l, err := c.Tokens(ctx)

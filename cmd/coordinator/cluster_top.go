@@ -97,14 +97,14 @@ func (t *top) look(ctx context.Context, c *api.Client, now time.Time) (string, e
 		if was, seen := t.steps[e.UID]; seen && e.Step >= was {
 			perSecond := float64(e.Step-was) / now.Sub(t.at).Seconds()
 			rate = fmt.Sprintf("%.1f", perSecond)
-			if perSecond > 0 {
+			if perSecond > 0 && e.Steps > 0 {
 				left = time.Duration(float64(e.Steps-min(e.Step, e.Steps)) / perSecond * float64(time.Second)).Round(time.Second).String()
 			}
 		}
 		if e.LastCut != nil {
 			cut = ago(e.LastCut.At)
 		}
-		s.row(e.Name, e.Phase, fmt.Sprintf("%d of %d", e.Step, e.Steps), rate, left, number(e.Loss, "%.4g"), number(e.LossTrend, "%+.2g"), fmt.Sprintf("%d of %d", e.LiveReplicas, mostReplicas(e)), e.Generation, cut)
+		s.row(e.Name, e.Phase, stepOf(e), rate, left, number(e.Loss, "%.4g"), number(e.LossTrend, "%+.2g"), fmt.Sprintf("%d of %d", e.LiveReplicas, mostReplicas(e)), e.Generation, cut)
 	}
 	t.at, t.steps = now, steps
 	var b bytes.Buffer

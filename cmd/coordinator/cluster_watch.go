@@ -26,7 +26,7 @@ func newWatchCommand() *cobra.Command {
 	var since uint64
 	cmd := &cobra.Command{
 		Use:   "watch [NAME]",
-		Short: "Show what changes, as it changes",
+		Short: "Follow changes of experiments",
 		Long: `Show changes of all experiments, or of one, as they happen: a line for each, or with -o json a JSON object on each line. No
 change is missed if a coordinator or the leader is lost. Each object has an index; --since continues after an index.`,
 		Example: "  coordinator watch\n  coordinator watch two-moons -o json",
@@ -83,7 +83,7 @@ func changeLine(c api.Change) (string, error) {
 		if c.Deleted {
 			return fmt.Sprintf("%-19s  %s: deleted", "", e.Name), err
 		}
-		line := fmt.Sprintf("%s  %s: %s, step %d of %d, generation %d", clock(e.Changed), e.Name, e.Phase, e.Step, e.Steps, e.Generation)
+		line := fmt.Sprintf("%s  %s: %s, step %s, generation %d", clock(e.Changed), e.Name, e.Phase, stepOf(e), e.Generation)
 		if e.Message != "" {
 			line += ": " + oneLine(e.Message)
 		}

@@ -112,7 +112,9 @@ func (r *fillRequest) fill(cmd call) (_ *fillSummary, err error) {
 	defer product.Close()
 	show, _ := detailFlags{}.show(cmd.ErrOrStderr())
 	bar := &roundTable{w: cmd.ErrOrStderr(), show: show}
-	r.options.Progress = bar.scan
+	if bar.asBar() {
+		r.options.Progress = bar.scan
+	}
 	job.Filled, err = product.Fill(cmd.Context(), job.rows, r.options)
 	if bar.done(); err != nil {
 		return nil, err

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/posterior"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/runs"
@@ -28,11 +29,12 @@ var ladderFlagNames = []string{"tempering", "rungs", "chains", "path", "beta-min
 
 func (l *ladderFlags) add(cmd call, rungs int, usage string) {
 	f := cmd.Flags()
-	f.StringArrayVar(&l.sets, "tempering", nil, "a key of the tempering section, `key=value`, such as schedule=seo or reference=variational, with --energy; may be given several times")
+	f.StringArrayVar(&l.sets, "tempering", nil, "a key of the tempering section, `key=value`, such as schedule=seo or reference=variational, not with --run; may be given several times")
 	f.IntVar(&l.rungs, "rungs", rungs, usage)
-	f.IntVar(&l.chains, "chains", sampling.Chains, "chains, or ladders, in parallel; with --run the experiment's unless it is given")
+	f.IntVar(&l.chains, "chains", sampling.Chains, fmt.Sprintf("independent chains or ladders (default: the run's; %d with --model and no kernel flag; else %d)", posterior.Ladders, sampling.Chains))
+	hideDefault(cmd, "chains")
 	f.StringVar(&l.path, "path", "linear", "linear or power, with --energy and --model; trajectory, with --run: along earlier models of the training; noise, with --invariance-test")
-	f.Float64Var(&l.betaMin, "beta-min", 0.1, "β of the hottest rung on the power path, with --energy")
+	f.Float64Var(&l.betaMin, "beta-min", 0.1, "β of the hottest rung on the power path")
 	l.reference.add(cmd)
 }
 
@@ -99,9 +101,9 @@ var stopFlagNames = []string{"scans", "restarts", "time", "rhat"}
 func (s *stopFlags) add(cmd call, scans int, usage string) {
 	f := cmd.Flags()
 	f.IntVar(&s.scans, "scans", scans, usage)
-	f.Uint64Var(&s.until.Restarts, "restarts", 0, "end after this many restarts: walkers that came from the reference to the target, over all ladders")
-	f.Var(experiment.Duration(&s.until.Time, 0), "time", "end after so much time, such as 30s")
-	f.Float64Var(&s.until.RHat, "rhat", 0, "end when the largest split R̂ of the target chains is below this, such as 1.01")
+	f.Uint64Var(&s.until.Restarts, "restarts", 0, "stop when this many states have travelled from the reference to the target, over all ladders")
+	f.Var(experiment.Duration(&s.until.Time, 0), "time", "stop after this time, such as 30s")
+	f.Float64Var(&s.until.RHat, "rhat", 0, "stop when the largest split R̂ of the target chains is below this, such as 1.01")
 	f.IntVar(&s.checkSerial, "check-serial", 0, "first make this many adaptation rounds twice, and compare all states bit by bit")
 }
 
@@ -160,7 +162,7 @@ func (s *stopFlags) ended(t *evaluation.Tempering, samples bool) string {
 	case t.Ended == "agreement":
 		return fmt.Sprintf("ended after %s, in which the ladders have not come to agree", scans)
 	case samples && t.Final().Scans != s.scans:
-		return fmt.Sprintf("ended after %s, the samples together", scans)
+		return fmt.Sprintf("ended after %s, enough for --samples", scans)
 	}
 	return fmt.Sprintf("ended after the %s of --scans", scans)
 }
@@ -170,5 +172,5 @@ func interrupted(t *evaluation.Tempering) error {
 	if t == nil || t.Ended != "interrupted" {
 		return nil
 	}
-	return fmt.Errorf("%w after %d scans that count: all results are from these", runs.ErrInterrupted, t.Final().Scans)
+	return fmt.Errorf("%w after %d measured scans: all results are from these", runs.ErrInterrupted, t.Final().Scans)
 }

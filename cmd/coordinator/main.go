@@ -62,7 +62,7 @@ To start: ` + "`coordinator demo`" + ` trains an example to look at, and ` + "`c
 	}{
 		{"begin", "To begin:", []*cobra.Command{newDemoCommand(), newInitCommand(), newDoctorCommand()}},
 		{"model", "Train a model, and see what it has learnt:", []*cobra.Command{newTrainCommand(), newRunCommand(), newEvaluateCommand(), newSampleCommand(), newEnergiesCommand(), newProbeCommand(), newFillCommand(), newMutantsCommand(), newContactsCommand(), newPlotCommand(), newUICommand(), newNoteCommand(), newCompareCommand(), newSweepCommand()}},
-		{"ladder", "Ladders, and what a run keeps:", []*cobra.Command{newTemperingCommand(), newLadderCommand(), newCutCommand(), newBufferCommand(), newParamsCommand()}},
+		{"ladder", "Ladders and checkpoints:", []*cobra.Command{newTemperingCommand(), newLadderCommand(), newCutCommand(), newBufferCommand(), newParamsCommand()}},
 		{"files", "Experiments and data:", []*cobra.Command{newConfigCommand(), newDataCommand(), newPlanCommand()}},
 		{"cluster", "Experiments on a cluster:", []*cobra.Command{newSubmitCommand(), newGetCommand(), newDescribeCommand(), newWatchCommand(), newLogsCommand(), newWaitCommand(), newTopCommand(),
 			newPauseCommand(), newResumeCommand(), newCancelCommand(), newDeleteCommand(), newScaleCommand(), newExportCommand()}},
@@ -75,6 +75,7 @@ To start: ` + "`coordinator demo`" + ` trains an example to look at, and ` + "`c
 			root.AddCommand(cmd)
 		}
 	}
+	groupFlags(root)
 	fitHelp(root)
 	helpWithoutCommand(root)
 	warnOfRepeatedFlags(root)

@@ -14,6 +14,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/cluster/samplejob"
 	"github.com/kelvin-ebm/kelvin/internal/data/pottsfile"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator"
@@ -110,11 +111,13 @@ func newExportCommand() *cobra.Command {
 	from := sourceFlags{}
 	cmd := &cobra.Command{
 		Use:   "export NAME",
-		Short: "Make a run's folder of an experiment",
+		Short: "Download an experiment into a folder",
 		Long: `Write an experiment of a cluster as the folder of a run, from one of its checkpoints. ` + "`evaluate`" + `, ` + "`sample`" + `, ` + "`plot`" + `,
 ` + "`tempering`" + ` and ` + "`train --resume`" + ` can use it like the folder of a local training. If the experiment has ended, the folder
 also has a report, figures and samples. If these cannot be made here, for example because the data are missing, a line gives
-the reason; --no-report leaves them out.`,
+the reason; --no-report leaves them out.
+
+The folder of a sampling gets its checkpoint and, once it is completed, samples.npz and a report.`,
 		Example: "  coordinator export two-moons --out runs/two-moons && coordinator evaluate --run runs/two-moons",
 		Args:    exactlyOneName, ValidArgsFunction: cluster.complete,
 	}
@@ -137,6 +140,13 @@ the reason; --no-report leaves them out.`,
 			out = "runs/" + args[0]
 		}
 		return cluster.with(cmd, func(ctx context.Context, c *api.Client) error {
+			exp, err := c.Experiment(ctx, args[0])
+			if err != nil {
+				return err
+			}
+			if spec, ok := samplejob.Parse([]byte(exp.YAML)); ok {
+				return exportSampling(cmd, clusterSource(c, exp.Name), spec, step, out, !noReport)
+			}
 			cut, exp, err := exportRun(ctx, c, args[0], step, out)
 			if err != nil {
 				return err

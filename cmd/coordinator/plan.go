@@ -49,7 +49,7 @@ func newPlanCommand() *cobra.Command {
 	var b backendFlags
 	cmd := &cobra.Command{
 		Use:   "plan FILE",
-		Short: "Show what a training takes: bytes on each device and on the wire",
+		Short: "Estimate the memory, traffic and time of a training run",
 		Long: `Show what a training on several replicas needs, without starting it: which replica has which shards, the bytes on each
 device, and the bytes that replicas send each other in a training step, for both kinds of exchange. It also gives the size
 of the run's folder, and the memory to request for a batch job.

@@ -19,8 +19,8 @@ type referenceFlags struct{ mean, std, file string }
 
 func (r *referenceFlags) add(cmd call) {
 	f := cmd.Flags()
-	f.StringVar(&r.std, "reference-std", strconv.Itoa(sampling.ReferenceStd), "standard deviation of the Gaussian reference, and of the first states: a number, or one a coordinate, as 1,2.5; not with --run")
-	f.StringVar(&r.mean, "reference-mean", "0", "mean of the Gaussian reference, and of the first states: a number, or one a coordinate, such as 0,-3; not with --run")
+	f.StringVar(&r.std, "reference-std", strconv.Itoa(sampling.ReferenceStd), "standard deviation of the Gaussian reference, and of the first states: a number, or one per coordinate, as 1,2.5; not with --run")
+	f.StringVar(&r.mean, "reference-mean", "0", "mean of the Gaussian reference, and of the first states: a number, or one per coordinate, such as 0,-3; not with --run")
 	f.StringVar(&r.file, "reference", "", "`file` of points, of any format of data, to which the reference is fitted, twice as wide; not with --run")
 }
 

@@ -18,7 +18,7 @@ import (
 )
 
 // roundTable prints a row for each round when it ends. The columns have fixed widths for the usual numbers. If show asks for a brief
-// progress on a terminal, it draws a bar instead.
+// progress, it draws a bar on a terminal, and elsewhere prints a line now and then.
 type roundTable struct {
 	w       io.Writer
 	feed    *runlog.Feed           // events for programs; may be nil
@@ -28,6 +28,7 @@ type roundTable struct {
 	bar     runlog.Progress
 	last    runlog.Status
 	told    time.Time // of the last event about the scans
+	logged  time.Time // of the last such line
 }
 
 // asBar reports whether a bar replaces the rows.
@@ -40,6 +41,7 @@ func (t *roundTable) scan(made, most int) {
 		t.feed.Tell("scans", map[string]int{"made": made, "most": most})
 	}
 	if !t.asBar() {
+		t.log(made)
 		return
 	}
 	if t.bar == nil {
@@ -47,6 +49,18 @@ func (t *roundTable) scan(made, most int) {
 		t.bar = runlog.NewProgress(t.w, t.show)
 	}
 	t.bar.Update(made*t.show.Total/max(most, 1), t.last) // most may change
+}
+
+// log shows the progress of a long sampling where there is neither a bar nor a table.
+func (t *roundTable) log(made int) {
+	const every = 30 * time.Second
+	if t.logged.IsZero() {
+		t.logged = time.Now()
+	}
+	if t.show.Brief && time.Since(t.logged) >= every {
+		t.logged = time.Now()
+		_ = printf(t.w, "sampling: %d scans so far\n", made) // the samples matter more than this line
+	}
 }
 
 // done ends the bar, so that other lines can follow.
@@ -61,7 +75,7 @@ var widths = []int{5, 5, 8, 5, 5, 6, 9, 20, 9, 5, 6, 7}
 
 func (t *roundTable) add(r *tempering.Round) {
 	t.feed.Tell("round", r)
-	if t.asBar() {
+	if t.show.Brief {
 		t.last.SwapAccept = r.SwapAccept()
 		return
 	}
@@ -149,7 +163,7 @@ func yieldLine(r *tempering.Round) []string {
 }
 
 // logZLines describes the estimate of log Z in the last round; known is the true value, nil if it is not known.
-func logZLines(t *evaluation.Tempering, known *float64) []string {
+func logZLines(t *evaluation.Tempering, known *float64, verbose bool) []string {
 	r := t.Final()
 	if r.LogZ == nil {
 		switch {
@@ -170,8 +184,11 @@ func logZLines(t *evaluation.Tempering, known *float64) []string {
 	if r.LogZDoubt() != "" {
 		line += ", not reliable"
 	}
-	lines := []string{line, fmt.Sprintf("  forward %s (%s), reverse %s (%s)",
-		evaluation.Uncertain(z.Forward, z.ForwardErr), evaluation.ParetoRemark(z.ForwardK), evaluation.Uncertain(z.Reverse, z.ReverseErr), evaluation.ParetoRemark(z.ReverseK))}
+	lines := []string{line}
+	if verbose || outOfOrder(z) {
+		lines = append(lines, fmt.Sprintf("  forward %s (%s), reverse %s (%s)",
+			evaluation.Uncertain(z.Forward, z.ForwardErr), evaluation.ParetoRemark(z.ForwardK), evaluation.Uncertain(z.Reverse, z.ReverseErr), evaluation.ParetoRemark(z.ReverseK)))
+	}
 	if outOfOrder(z) {
 		lines = append(lines, "  the estimates violate the order forward ≤ bridge ≤ reverse by more than three standard errors")
 	}
@@ -186,6 +203,14 @@ func outOfOrder(z *tempering.LogZ) bool {
 	const standardErrors = 3
 	return z.Forward-z.Bridge > standardErrors*math.Hypot(z.ForwardErr, z.BridgeErr) ||
 		z.Bridge-z.Reverse > standardErrors*math.Hypot(z.BridgeErr, z.ReverseErr)
+}
+
+// longerLines names the flag for a longer sampling of a run, whose verdict names only keys of the experiment.
+func longerLines(r *tempering.Round) []string {
+	if status := r.Status(); status != tempering.StatusNotYetMixed && status != tempering.StatusTooShort {
+		return nil
+	}
+	return []string{fmt.Sprintf("to measure longer, use --min-scans %d", 4*r.Scans)}
 }
 
 // verdictLines returns the verdict of a round, the comparison with known values, further warnings, and the limits of the verdict.

@@ -3,6 +3,7 @@ package main
 import (
 	"cmp"
 	"errors"
+	"fmt"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -39,47 +40,29 @@ type sampleRequest struct {
 	figure                                figureFile
 }
 
-func newSampleCommand() *cobra.Command {
-	var r sampleRequest
+func newSampleCommand() *cobra.Command { return new(sampleRequest).command() }
+
+// command returns the command sample, whose flags fill the request.
+func (r *sampleRequest) command() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "sample --run DIR | --energy NAME | --model FILE",
 		Short: "Draw from a trained energy, an analytic one, or one of your own",
-		Long: `Draw samples from a trained energy (--run) with the sampler and the ladder of its experiment, from an analytic energy
-(--energy), or from one in a file (--model). For the last two, flags set the sampler and the ladder. The npz file has x
-[samples, dim], energy [samples] and chain [samples], the number of the chain from which a row comes (with a ladder, a chain
-of the target rung). --trajectory adds the same values ordered by chain.
+		Long: `Draw samples from a trained model (--run), an analytic energy (--energy), or the density exp(-E(x)) of an energy in a file
+(--model): .onnx from PyTorch, .mlir from JAX, or .npz or .safetensors with the fields and couplings of
+E = -h·x - Σ_{i<j} xᵢJᵢⱼxⱼ. The npz file of --out has x [samples, dim], energy [samples] and chain [samples].
 
-The file of --model has an energy E(x), whose density is exp(-E(x)) up to a constant. It is .onnx from PyTorch or .mlir from
-JAX, with or without parameters, or .npz or .safetensors with the fields and couplings of E = -h·x - Σ_{i<j} xᵢJᵢⱼxⱼ; there
---set states=spins means that x is -1 or 1.
+A verdict says whether the chains have mixed: R̂ must be below 1.01 for every statistic. A ladder also estimates log Z.
 
-For real numbers Kelvin searches for modes, fits a reference to them, and runs ladders in float64 until --ess and --log-z-error
-are reached, or --time has passed. --lower, --upper, --prior and --starts tell it where to search; --chains and --rungs fix the
-ladders' size. A flag about the kernel, the reference or the path selects the ladder on the device, in float32, as for discrete
-states: 8 rungs at first, the reference of the same search (or that of --reference-mean, --reference-std or --reference), and
-Hamiltonian Monte Carlo in scales that every rung learns (or --sampler), with slice steps if these scales differ from place to
-place (--set sampler.slices=0 for none). Its samples and log Z are checked against the search.
+For a --model of real numbers, Kelvin searches for modes, fits a reference to them, and runs ladders in float64 until --ess
+and --log-z-error are reached. A flag about the kernel, the reference or the path selects ladders on the device instead, in
+float32, which are checked against the same search. With --run, --chains and the kernel flags replace the run's settings.
 
---beta 0.7,1,1.3 draws from exp(-βE) at each β, with a file for each. The mean energy, the heat capacity β²Var E and, if log
-Z is reliable, the entropy log Z + β⟨E⟩ are printed, in units of E and in nats.
+Other ladders adapt during --burn and then run until there are enough samples, or up to four times as long while they disagree.
+--scans, --restarts, --time and --rhat end them instead, and --samples then only if it is given. --rhat may never be reached,
+so set --time too. Descents, annealed chains and short-run models give each sample its own chain.
 
-A ladder (--rungs, or any --tempering) adapts during the scans of --burn, in rounds that become longer, and is then fixed
-for the measured scans. These end when there are enough samples, or earlier by --scans, --restarts, --time or --rhat,
-whichever is reached first. If you set one of these, the number of samples only ends the scans if --samples is set too.
-Without these, the temperature ladders of --run, and those of --model on the device, make up to four times as many scans if
-they then agree, and those of --run up to evaluate.measure for a verdict; the samples stay the same.
---rhat may never be reached, so set --time as well. You also get log Z from the bridge, with its forward and reverse
-estimates.
-
-A verdict says whether the chains have mixed: R̂ must be below 1.01 for every statistic. For an analytic energy, the samples
-are also compared with the known mean, variance and log Z.
-
-With --run, --chains, --sampler, --steps, --step-size, --noise-scale and --set sampler.key=value replace the settings of the
-experiment for these samples. A short-run model, trained by Langevin chains with little noise, is sampled as it was trained:
-every sample is the end of a new chain with as many scans as those of the training had on average, or --burn.
-
-Descents and annealed chains end at some place, so every sample is the end of its own chain with --steps steps; --chains,
---burn and --gap have no effect.
+--beta 0.7,1,1.3 draws from exp(-βE) at each β, with a file for each, and prints the mean energy, the heat capacity β²Var E
+and the entropy log Z + β⟨E⟩.
 
 A run with tempering.path: noise gives denoised samples, or with --raw the states of the target rung, which have its noise. Its
 --burn and --gap follow from evaluate.scans and evaluate.measure. --quick descends the noise levels without tests, as a diffusion
@@ -89,17 +72,11 @@ model does: this takes seconds, and the samples are approximate.
 the log likelihood of what is given, or the integral of the product. The default model of tables is sampled by importance
 sampling, few discrete sites by enumeration, and all else by a ladder. The npz file has x and given [dim], and no energy.
 
-Ctrl-C ends the measured scans early: the results so far are written and shown, and the exit code is 130. Ladders are
-saved then, and every 30 seconds, in --checkpoint. The same command with --resume gives the samples of an uninterrupted run; it
-may ask for more --samples, --ess or --scans, or a smaller --log-z-error.
+Ctrl-C writes the results so far and a checkpoint, with exit code 130. The samples after --resume are those of an uninterrupted
+run, and with --replicas N the same for every N. On a cluster, use coordinator submit -- sample.
 
---replicas N shares the work among N processes, or among the N tasks of srun, mpirun or torchrun, which must share the folder
-of --out. The samples are the same for every N, also if a replica is lost.
-
---invariance-test draws no samples. It starts every rung of a ladder (5 by default) in its exact distribution, a Gaussian in
-4 dimensions. It makes two scans with the given sampler and ladder (with schedule=windowed, those of two windows), and tests
-after each scan whether every rung still has its distribution. The test fails, with exit code 1, for a sampler without a
-Metropolis test and with large steps: try --sampler langevin --step-size 0.05.`,
+--invariance-test starts every rung in its exact distribution, a Gaussian, and tests whether scans preserve it. It exits with
+code 1 if not: try --sampler langevin --step-size 0.05.`,
 		Example: `  coordinator sample --run runs/two-moons --samples 5000 --out moons.npz
   coordinator sample --run runs/two-moons --trajectory --out chains.npz
   coordinator sample --run runs/houses --given rooms=3 --given district=north --out three-rooms.csv
@@ -199,13 +176,13 @@ func (r *sampleRequest) bind(cmd call) {
 	f.StringVar(&r.dir, "run", "", "the folder of a run")
 	r.energy.add(cmd)
 	f.StringVar(&r.energy.diagnostics, "diagnostics", "", "npz file for mean, variance, energy and acceptance_rate of every kept step, with --energy and one rung")
-	r.ladder.add(cmd, 1, "rungs of the ladder, with --energy; 1 is no tempering (6 where --tempering says no other)")
+	r.ladder.add(cmd, 1, "rungs of the ladder; 1 is no tempering (default: adapted with --model; with --energy 1, or 6 for discrete states or with --tempering)")
 	r.posterior.add(cmd)
-	r.stop.add(cmd, 0, "end after this many scans that count (default: as many as the samples need)")
-	f.IntVar(&s.Samples, "samples", s.Samples, "states to draw")
+	r.stop.add(cmd, 0, "stop after this many measured scans (default: as many as the samples need)")
+	f.IntVar(&s.Samples, "samples", s.Samples, "number of samples")
 	f.StringVar(&r.out, "out", "", "`file` of the samples: .npz, .csv for a table, .parquet for the table of a run, or .fasta for a run of aligned sequences (default samples.npz; in the run's folder with --run)")
 	f.StringVar(&r.temperingOut, "tempering-out", "", "`folder` for "+evaluation.TemperingFile+", which the plot command draws; with a ladder")
-	f.IntVar(&s.Burn, "burn", s.Burn, "scans before the first state counts, in which a ladder adapts")
+	f.IntVar(&s.Burn, "burn", s.Burn, fmt.Sprintf("burn-in scans, in which a ladder adapts (default %d; with --model as needed, or %d with a kernel flag)", trained.Burn, sampling.Burn))
 	f.IntVar(&s.Gap, "gap", s.Gap, "scans between two states of a chain; with --model as many as the precision needs, and at least this many if it is given")
 	f.IntVar(&r.minScans, "min-scans", 0, "measure at least this many scans, and spread the samples over them")
 	f.BoolVar(&s.Tune, "tune", false, "change the number of rungs too while the ladder adapts, with --energy")
@@ -220,6 +197,7 @@ func (r *sampleRequest) bind(cmd call) {
 	f.BoolVar(&r.quick, "quick", false, "approximate samples by a descent of the noise levels, with --run on the path noise")
 	f.BoolVar(&r.invariance, "invariance-test", false, "test that sampler and ladder keep every rung's distribution, and draw nothing")
 	f.StringVar(&r.betas, "beta", "1", "inverse temperatures to sample at, such as 0.7,1,1.3; with --energy and --model")
+	hideDefault(cmd, "rungs", "burn", "guidance")
 	r.detail.addVerbose(cmd)
 	r.figure.add(cmd)
 	r.backend.add(cmd)
@@ -470,7 +448,10 @@ func (r *sampleRequest) drawRun(cmd call, o evaluation.DrawOptions, along bool, 
 	drawn = drawnObject(n, out, x.Tempering, x.Round, verdict)
 	feed.Tell("samples", drawn)
 	if t := x.Tempering; t != nil {
-		lines = append(append(swapLines(t, stop), logZLines(t, nil)...), verdictLines(t.Final())...)
+		lines = append(append(swapLines(t, stop), logZLines(t, nil, !show.Brief)...), verdictLines(t.Final())...)
+		if stop.any(cmd) == "" {
+			lines = append(lines, longerLines(t.Final())...)
+		}
 		if temperingOut != "" {
 			if err := t.Write(temperingOut); err != nil {
 				return drawn, err

@@ -36,9 +36,10 @@ func (e *energyFlags) add(cmd call) {
 	f := cmd.Flags()
 	f.StringVar(&e.name, "energy", "", "name of an analytic energy: "+strings.Join(models.AnalyticKinds(), ", "))
 	f.StringVar(&e.model, "model", "", modelUse)
-	f.StringArrayVar(&e.sets, "set", nil, "a parameter of the energy, `key=value`, what a file leaves open, such as states=spins, or one of the sampler, sampler.key=value; may be given several times")
+	f.StringArrayVar(&e.sets, "set", nil, "`key=value` for the energy, such as h=3 or states=spins, or sampler.key=value for the kernel; may be given several times")
 	f.IntVar(&e.dim, "dim", 0, "coordinates of a state, if the energy leaves it open (default 2)")
-	f.StringVar(&e.sampler, "sampler", "mala", strings.Join(samplers.KernelNames(), ", ")+"; with --run the experiment's unless it is given")
+	f.StringVar(&e.sampler, "sampler", "mala", strings.Join(samplers.KernelNames(), ", ")+" (default: the run's; hmc with --model; mala with --energy; for discrete states gibbs or dmala)")
+	hideDefault(cmd, "sampler")
 	f.IntVar(&e.steps, "steps", 0, "chain steps per scan, or of a descent or an annealing (default 10, or the sampler's or the run's)")
 	f.StringVar(&e.stepSize, "step-size", "", "step size of the target rung, a number or a schedule (default 0.01, or the sampler's or the run's)")
 	f.StringVar(&e.noiseScale, "noise-scale", "", "noise scale of the Langevin kinds, a number or a schedule (default 1, or the run's)")
@@ -268,7 +269,7 @@ func (e *energyFlags) sample(cmd call, of *energyOf, to sampleFiles, s evaluatio
 		}
 		all = append(all, drawn)
 		if !to.json && len(betas) == 1 {
-			if err := drawn.print(cmd.OutOrStdout(), stop); err != nil {
+			if err := drawn.print(cmd.OutOrStdout(), stop, !to.show.Brief); err != nil {
 				return last, err
 			}
 		}
@@ -303,7 +304,7 @@ func (to sampleFiles) at(path string, beta float64, several bool) string {
 // write writes the samples, if there are any, and the diagnostics if requested.
 func (e *energyFlags) write(dim int, out string, got *evaluation.EnergySamples) (files []string, err error) {
 	n := len(got.Energy)
-	if n == 0 { // interrupted before the first sample sample
+	if n == 0 { // interrupted before the first sample
 		return nil, nil
 	}
 	if err := writeEnergySamples(out, got, dim); err != nil {

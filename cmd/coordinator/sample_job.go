@@ -15,6 +15,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/cluster/launch"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/posterior"
+	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
@@ -23,11 +24,12 @@ import (
 type samplingJobFlags struct {
 	replicas   int
 	checkpoint string
+	every      time.Duration
 	resume     bool
 	network    string
 }
 
-var samplingJobFlagNames = []string{"replicas", "checkpoint", "resume", "interface"}
+var samplingJobFlagNames = []string{"replicas", "checkpoint", "checkpoint-every", "resume", "interface"}
 
 const (
 	noCheckpoint = "none"
@@ -41,6 +43,7 @@ func (j *samplingJobFlags) add(cmd call, usual string) {
 	f := cmd.Flags()
 	f.IntVar(&j.replicas, "replicas", 0, "processes that share the work of the ladders; under srun, mpirun or torchrun the number of their tasks")
 	f.StringVar(&j.checkpoint, "checkpoint", "", "`file` for the state of the ladders, or "+noCheckpoint+" (default "+usual+")")
+	f.Var(experiment.Duration(&j.every, posterior.SaveInterval), "checkpoint-every", "time between two checkpoints")
 	f.BoolVar(&j.resume, "resume", false, "continue from the checkpoint if there is one, also to more samples or a higher precision")
 	f.StringVar(&j.network, "interface", "", "`name` of the network interface on which task 0 listens, with --replicas under a launcher (default: all; on one node loopback)")
 }
@@ -49,6 +52,8 @@ func (j *samplingJobFlags) check(cmd call) error {
 	switch {
 	case cmd.Flags().Changed("replicas") && (j.replicas < 1 || j.replicas > maxReplicas):
 		return usageErrorf("--replicas: %d, want 1 to %d", j.replicas, maxReplicas)
+	case j.every <= 0:
+		return usageErrorf("--checkpoint-every: %v, want a positive time, such as 30s", j.every)
 	case j.resume && j.checkpoint == noCheckpoint:
 		return usageErrorf("--resume: needs a file, and --checkpoint is %s", noCheckpoint)
 	case j.network != "" && j.replicas < 2:
@@ -105,7 +110,7 @@ func (j *samplingJobFlags) open(cmd call, path string) (*sampling.Checkpoint, er
 	if path == noCheckpoint {
 		return nil, nil
 	}
-	c := &sampling.Checkpoint{Path: path}
+	c := &sampling.Checkpoint{Path: path, Every: j.every}
 	if !j.resume {
 		if j.checkpoint == "" {
 			c.Optional = func(err error) { jobNote(cmd, true, "no checkpoint: %v", err) }

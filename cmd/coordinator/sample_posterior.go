@@ -41,7 +41,7 @@ var (
 
 func (p *posteriorFlags) add(cmd call) {
 	f := cmd.Flags()
-	f.StringVar(&p.lower, "lower", "", "lower `bounds` of the coordinates, with --model: a number, or one a coordinate, such as 0,-inf")
+	f.StringVar(&p.lower, "lower", "", "lower `bounds` of the coordinates, with --model: a number, or one per coordinate, such as 0,-inf")
 	f.StringVar(&p.upper, "upper", "", "upper `bounds`, as --lower")
 	f.StringVar(&p.prior, "prior", "", "`file` of draws from the prior, with --model: modes are searched from them, and the wide reference is fitted to them")
 	f.StringVar(&p.starts, "starts", "", "`file` of points from which modes are searched too, with --model")

@@ -25,7 +25,7 @@ type drawnEnergy struct {
 	files   []string
 }
 
-func (d *drawnEnergy) print(w io.Writer, stop *stopFlags) error {
+func (d *drawnEnergy) print(w io.Writer, stop *stopFlags, verbose bool) error {
 	t := newTable(w, "coordinate", "mean", "± se", "known", "variance", "known")
 	at := ""
 	if d.Beta != 1 {
@@ -50,7 +50,7 @@ func (d *drawnEnergy) print(w io.Writer, stop *stopFlags) error {
 	if d.Tempering != nil {
 		lines = append(lines, swapLines(d.Tempering, stop)...)
 	}
-	if len(d.Accept) > 0 {
+	if len(d.Accept) > 0 && (verbose || d.Tempering == nil) {
 		lines = append(lines, "explorer acceptance "+evaluation.Shares(d.Accept).String())
 	}
 	if d.Rejected > 0 {
@@ -67,7 +67,7 @@ func (d *drawnEnergy) print(w io.Writer, stop *stopFlags) error {
 		lines = append(lines, strings.Join(said, ", "))
 	}
 	if d.Tempering != nil {
-		lines = append(lines, logZLines(d.Tempering, facts.LogZ)...)
+		lines = append(lines, logZLines(d.Tempering, facts.LogZ, verbose)...)
 	}
 	if d.Round != nil {
 		lines = append(lines, saidOf(d.Round, d.Verdict())...)

@@ -55,7 +55,7 @@ func (t *temperingFlags) add(cmd *cobra.Command) {
 	f.StringVar(&t.run, "run", "", "the folder of a run: its model, ladder and sampler; mala instead of one without a Metropolis test")
 	t.energy.add(cmd)
 	t.ladder.add(cmd, 6, "rungs of the ladder, with --energy")
-	t.stop.add(cmd, 1000, "scans that count, at most")
+	t.stop.add(cmd, 1000, "maximum number of measured scans")
 	f.IntVar(&t.adaptScans, "adapt-scans", 500, "scans that adapt the ladder before")
 	f.Uint64Var(&t.seed, "seed", 1, "seed; with --run the experiment's unless it is given")
 	f.StringVar(&t.out, "out", "", "`folder` for "+evaluation.TemperingFile+", which the plot command draws (default the run's; none with --energy)")
@@ -296,7 +296,7 @@ func (t *temperingFlags) report(w io.Writer, l *temperedTarget, got *evaluation.
 		return err
 	}
 	rungTable(w, got.Final())
-	lines := append(yieldLine(got.Final()), logZLines(got, l.facts.LogZ)...)
+	lines := append(yieldLine(got.Final()), logZLines(got, l.facts.LogZ, true)...)
 	if l.because != "" {
 		lines = append(lines, l.because)
 	}

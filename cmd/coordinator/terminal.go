@@ -40,7 +40,7 @@ func (d *detailFlags) add(cmd call) {
 }
 
 func (d *detailFlags) addVerbose(cmd call) {
-	cmd.Flags().BoolVarP(&d.verbose, "verbose", "v", false, "show every round, and what each replica does")
+	cmd.Flags().BoolVarP(&d.verbose, "verbose", "v", false, "show details, such as every round and what each replica does")
 }
 
 // show returns the options for showing progress on w.

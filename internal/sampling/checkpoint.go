@@ -2,12 +2,14 @@ package sampling
 
 import (
 	"archive/zip"
+	"bytes"
 	"fmt"
 	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
 	"strconv"
+	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/sampling/posterior"
 	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
@@ -16,7 +18,9 @@ import (
 // Checkpoint is a file with the state of each sampling of a [Job], in their order: a zip archive whose members are numbered from 0. It is not
 // safe for concurrent use.
 type Checkpoint struct {
-	Path string
+	Path  string
+	Store func(content []byte) // if not nil, it gets the file instead of Path
+	Every time.Duration        // between two writes; 0 is [posterior.SaveInterval]
 	// Optional, if not nil, says that nobody has asked for the file. It is told why the file cannot be written, which then is no error, and
 	// short ladders on the device that end by themselves write none.
 	Optional func(error)
@@ -28,11 +32,19 @@ type Checkpoint struct {
 
 // Read loads the file, so that the samplings continue. The error is fs.ErrNotExist if there is none.
 func (c *Checkpoint) Read() error {
-	archive, err := zip.OpenReader(c.Path)
+	content, err := os.ReadFile(c.Path)
 	if err != nil {
 		return fmt.Errorf("%w: %w", posterior.ErrCheckpoint, err)
 	}
-	defer archive.Close()
+	return c.Load(content)
+}
+
+// Load is Read for the content of the file.
+func (c *Checkpoint) Load(content []byte) error {
+	archive, err := zip.NewReader(bytes.NewReader(content), int64(len(content)))
+	if err != nil {
+		return fmt.Errorf("%w: %w", posterior.ErrCheckpoint, err)
+	}
 	for i := range archive.File {
 		state, err := fs.ReadFile(archive, strconv.Itoa(i))
 		if err != nil {
@@ -69,7 +81,23 @@ func (c *Checkpoint) next() (state []byte, save func([]byte) error) {
 	}
 }
 
+func (c *Checkpoint) interval() time.Duration {
+	if c == nil || c.Every == 0 {
+		return posterior.SaveInterval
+	}
+	return c.Every
+}
+
 func (c *Checkpoint) write() error {
+	if c.Store != nil {
+		var content bytes.Buffer
+		if err := c.archive(&content); err != nil {
+			return err
+		}
+		c.Store(content.Bytes())
+		c.written = true
+		return nil
+	}
 	err := os.MkdirAll(filepath.Dir(c.Path), 0o755)
 	if err == nil {
 		err = atomicfile.Write(c.Path, 0o644, c.archive)

@@ -42,7 +42,7 @@ type SampleOptions struct {
 	Spins   bool    // the energy uses bits for spins: samples are returned as −1 and 1
 
 	// Programs can be shared by calls with the same energy and backend, for example at several temperatures; nil: each call compiles its own.
-	Programs *engine.Programs
+	Programs *engine.Programs `cbor:"-"`
 
 	// With several rungs. Burn is then the number of scans that adapt the ladder.
 	Scans       int                    // measured scans; 0: as many as the samples need
@@ -50,8 +50,8 @@ type SampleOptions struct {
 	Stop        Until                  // rules that end them earlier
 	Tune        bool                   // change the number of rungs while the ladder adapts
 	CheckSerial int                    // see TemperOptions
-	Each        func(*tempering.Round) // called with every round
-	Scan        func(made, most int)   // called after every scan, see [TemperOptions]
+	Each        func(*tempering.Round) `cbor:"-"` // called with every round
+	Scan        func(made, most int)   `cbor:"-"` // called after every scan, see [TemperOptions]
 
 	Thin        int  // with one rung: chain steps between two states of a chain, instead of Gap; 0: Gap scans
 	Trajectory  bool // also return the states ordered by chain, in Trace
@@ -307,7 +307,7 @@ func (o SampleOptions) chains(ctx context.Context, b *backend.Backend, e models.
 		return nil, err
 	}
 	if trace.Lost > 0 {
-		return nil, fmt.Errorf("%d of %d chains left the finite numbers, chain %d first, at step %d: use a smaller step size", trace.Lost, trace.Chains, trace.FirstChain, trace.FirstStep)
+		return nil, fmt.Errorf("%d of %d chains diverged (NaN or Inf), chain %d first, at step %d: use a smaller step size", trace.Lost, trace.Chains, trace.FirstChain, trace.FirstStep)
 	}
 	if steps := run.Burn + run.Sampler.Steps; trace.Frozen > 0 && (steps >= FewestSteps || trace.Frozen == trace.Chains) {
 		return nil, fmt.Errorf("%d of %d chains never moved in %d steps, chain %d first: no samples; use a smaller --step-size, one that adapts (--set sampler.target_accept=0.6), or starts nearer to the distribution (--reference-std)",

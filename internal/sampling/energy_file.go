@@ -89,18 +89,28 @@ func ReadEnergy(path string, o EnergyFileOptions) (*FileEnergy, error) {
 // firstWeights is the name under which export_jax of kelvin_model.py writes the weights of energy.mlir.
 const firstWeights = "first.safetensors"
 
+// WeightsFile returns the file from which [ReadEnergy] takes the weights of the energy at a path, given EnergyFileOptions.Weights; "" for none.
+func WeightsFile(path, given string) string {
+	if given != "" || !strings.EqualFold(filepath.Ext(path), ".mlir") {
+		return given
+	}
+	beside := filepath.Join(filepath.Dir(path), firstWeights)
+	if _, err := os.Stat(beside); errors.Is(err, os.ErrNotExist) {
+		return ""
+	}
+	return beside
+}
+
 // weights returns the content of the weights file of a JAX model; nil if there is none.
 func (f *FileEnergy) weights(path, given string) ([]byte, error) {
-	if given != "" {
-		return os.ReadFile(given)
-	}
-	weights := filepath.Join(filepath.Dir(path), firstWeights)
-	content, err := os.ReadFile(weights)
-	if errors.Is(err, os.ErrNotExist) {
+	weights := WeightsFile(path, given)
+	if weights == "" {
 		return nil, nil
 	}
-	f.Notes = append(f.Notes, "weights from "+weights+"; --params names another file")
-	return content, err
+	if given == "" {
+		f.Notes = append(f.Notes, "weights from "+weights+"; --params names another file")
+	}
+	return os.ReadFile(weights)
 }
 
 // statesOf has the settings for the states of an energy from a file.

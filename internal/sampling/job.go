@@ -46,6 +46,14 @@ func jobOf(ctx context.Context) Job {
 	return j
 }
 
+// CheckReplicas returns an error if replicas cannot share the work of [SampleEnergy].
+func CheckReplicas(e models.Energy, o SampleOptions) error {
+	if !o.onHost(e) && learnsScales(o.Sampler) {
+		return errLearnsScales
+	}
+	return nil
+}
+
 // ServeEnergy is the part of a replica in [SampleEnergy] with the same arguments: it calls serve with its worker.
 func ServeEnergy(ctx context.Context, b *backend.Backend, e models.Energy, o SampleOptions, serve func(Worker) error) error {
 	if err := o.complete(e); err != nil {

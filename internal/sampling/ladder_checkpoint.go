@@ -110,7 +110,7 @@ func (l *ladderSaver) measuring(ctx context.Context, s *engine.Sampler, out *Tem
 	}
 }
 
-func (l *ladderSaver) due() bool { return time.Since(l.saved) > posterior.SaveInterval }
+func (l *ladderSaver) due() bool { return time.Since(l.saved) > l.checkpoint.interval() }
 
 func (l *ladderSaver) snapshot(s *engine.Sampler, state ladderState) (err error) {
 	state.Identity = l.identity

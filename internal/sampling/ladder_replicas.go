@@ -21,10 +21,12 @@ const usualShards = 8
 
 type ladderShape struct{ Rungs, Chains, Shards uint32 }
 
+var errLearnsScales = errors.New("replicas: sampler.mass: adapt and slice steps learn from all ladders at once: leave out one of the two")
+
 // shardsOf returns the number of shards for a job with replicas.
 func shardsOf(cfg engine.SamplerConfig) (int, error) {
 	if learnsScales(cfg.Spec.Sampler) {
-		return 0, errors.New("replicas: sampler.mass: adapt and slice steps learn from all ladders at once: leave out one of the two")
+		return 0, errLearnsScales
 	}
 	shards := usualShards
 	if cfg.Tempering.Split > 1 {

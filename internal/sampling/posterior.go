@@ -87,6 +87,7 @@ func (o SampleOptions) hosted(ctx context.Context, b *backend.Backend, e models.
 	job := jobOf(ctx)
 	p.Cost, p.Threads, p.Searching = cost, threadsOn(by), job.Searching
 	p.Resume, p.Save = job.Checkpoint.next()
+	p.SaveEvery = job.Checkpoint.interval()
 	if job.Replicas != nil && job.Replicas.Size() > 1 {
 		energy, p.Threads = onReplicas(job.Replicas, energy, dim), job.Replicas.Size()
 	}

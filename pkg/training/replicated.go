@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"path/filepath"
 
+	"github.com/kelvin-ebm/kelvin/internal/cluster/samplejob"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
@@ -39,8 +40,11 @@ func Replicated(yaml []byte, dir string) (replica.Experiment, error) {
 	return ReplicatedOffer(replica.Offer{Experiment: yaml, Dir: dir, FitOnce: true})
 }
 
-// ReplicatedOffer is Replicated for an experiment that comes with the files of its model.
+// ReplicatedOffer is Replicated for an experiment that comes with the files of its model. It also builds the sampling of a fixed energy.
 func ReplicatedOffer(offer replica.Offer) (replica.Experiment, error) {
+	if spec, ok := samplejob.Parse(offer.Experiment); ok {
+		return spec.Replicated(offer.Files)
+	}
 	cfg, err := experiment.Parse(filepath.Join(offer.Dir, evaluation.ExperimentFile), offer.Experiment, nil)
 	if err != nil {
 		return replica.Experiment{}, err

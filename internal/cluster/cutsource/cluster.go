@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/cluster/samplejob"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
@@ -50,6 +51,9 @@ func (s Cluster) Config(ctx context.Context) (*experiment.Config, error) {
 
 // Parse returns the experiment as it was submitted, without its data and model files.
 func (s Cluster) Parse(exp api.Experiment) (*experiment.Config, error) {
+	if _, ok := samplejob.Parse([]byte(exp.YAML)); ok {
+		return nil, fmt.Errorf("experiment %s is a sampling, want a training; `coordinator export %[1]s` fetches its samples", s.Experiment)
+	}
 	return experiment.Parse(filepath.Join(exp.Dir, s.Experiment+".yaml"), []byte(exp.YAML), nil)
 }
 

@@ -23,7 +23,10 @@ import (
 // Worker answers a task. Equal tasks must get equal answers, and it must be safe for concurrent use by the leader.
 type Worker = func(ctx context.Context, task []byte) ([]byte, error)
 
-// Options are the options of [Start].
+// Sender gets the answer to a task from the replica with a number. A replica has one task at a time.
+type Sender = func(ctx context.Context, id int, task []byte) ([]byte, error)
+
+// Options are the options of [Start] and [New].
 type Options struct {
 	Size   int // replicas, with the leader, which is number 0
 	Server transport.ServerOptions
@@ -35,6 +38,7 @@ type Pool struct {
 	options Options
 	server  *transport.Server
 	conn    *transport.Conn
+	send    Sender
 
 	mu       sync.Mutex
 	changed  *sync.Cond
@@ -48,11 +52,20 @@ type replica struct {
 	done               int
 }
 
+// New returns a pool whose replicas the caller reaches and admits. It has no server, and must not be closed.
+func New(o Options, send Sender) *Pool {
+	p := &Pool{options: o, send: send, replicas: make([]replica, o.Size)}
+	p.changed = sync.NewCond(&p.mu)
+	for id := range p.replicas {
+		p.replicas[id] = replica{joined: id == 0, agrees: map[string]bool{}}
+	}
+	return p
+}
+
 // Start listens for replicas. The caller must close the pool.
 func Start(ctx context.Context, o Options) (_ *Pool, err error) {
-	p := &Pool{options: o, replicas: make([]replica, o.Size)}
-	p.changed = sync.NewCond(&p.mu)
-	p.replicas[0].joined = true
+	var p *Pool
+	p = New(o, func(ctx context.Context, id int, task []byte) ([]byte, error) { return call(ctx, p.conn, id, task) })
 	if p.server, err = transport.StartServer(ctx, o.Server); err != nil {
 		return nil, err
 	}
@@ -95,8 +108,25 @@ func (p *Pool) join(_ context.Context, m transport.Message) (transport.Message, 
 	if id < 1 || id >= p.Size() {
 		return transport.Message{}, fmt.Errorf("replica %d, want 1 to %d", id, p.Size()-1)
 	}
-	p.update(func() { p.replicas[id].joined, p.replicas[id].agrees = true, map[string]bool{} })
+	p.update(func() { clear(p.replicas[id].agrees) }) // it may be another process
+	p.Admit(id)
 	return m.Reply(transport.TypeCommand, nil), nil
+}
+
+// Admit gives a replica tasks from now on.
+func (p *Pool) Admit(id int) { p.update(func() { p.replicas[id].joined = true }) }
+
+// Suspend leaves all tasks to the leader until replicas are admitted again. It returns when they have answered those that they have.
+func (p *Pool) Suspend() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	others := p.replicas[1:]
+	for i := range others {
+		others[i].joined = false
+	}
+	for slices.ContainsFunc(others, func(r replica) bool { return r.busy && !r.lost }) {
+		p.changed.Wait()
+	}
 }
 
 // Await returns when every replica has joined or is lost, or when ctx ends. Replicas may also join later.
@@ -159,7 +189,7 @@ func (p *Pool) Do(ctx context.Context, kind string, task []byte, local Worker) (
 		defer release(1)
 		return local(ctx, task)
 	}
-	answer, err := call(ctx, p.conn, id, task)
+	answer, err := p.send(ctx, id, task)
 	switch {
 	case ctx.Err() != nil:
 		release(0)

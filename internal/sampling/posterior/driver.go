@@ -133,7 +133,7 @@ func (r *run) advance(ctx context.Context, until phase) error {
 			return cmp.Or(r.err, err)
 		}
 		r.steps++
-		due := time.Since(r.saved) > SaveInterval
+		due := time.Since(r.saved) > cmp.Or(r.SaveEvery, SaveInterval)
 		if r.phase != finished && (due || was != measuring) {
 			if err := r.snapshot(); err != nil {
 				return err

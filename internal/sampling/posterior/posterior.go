@@ -66,14 +66,15 @@ type Options struct {
 	// of a leg in one call, and one call at a time. The result does not depend on it.
 	Threads int
 
-	// Save is called with a checkpoint every 30 seconds and at the end, also after an error; it may be nil. Resume is such a checkpoint, or nil.
+	// Save is called with a checkpoint every SaveEvery and at the end, also after an error; it may be nil. Resume is such a checkpoint, or nil.
 	// The result is that of an uninterrupted run. Samples and the rules that end the scans may differ from those of the first run.
-	Save   func(checkpoint []byte) error
-	Resume []byte
+	Save      func(checkpoint []byte) error `cbor:"-"`
+	SaveEvery time.Duration                 // 0 is SaveInterval
+	Resume    []byte
 
-	Searching func(Progress)         // called often before the first scan; may be nil
-	Each      func(*tempering.Round) // called with every round; may be nil
-	Scan      func(made, most int)   // called after every scan, and with 0 before the first; most is an estimate. It may be nil.
+	Searching func(Progress)         `cbor:"-"` // called often before the first scan; may be nil
+	Each      func(*tempering.Round) `cbor:"-"` // called with every round; may be nil
+	Scan      func(made, most int)   `cbor:"-"` // called after every scan, and with 0 before the first; most is an estimate. It may be nil.
 }
 
 // Progress says how far the work before the first scan is.

@@ -10,6 +10,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/cluster/samplejob"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/consensus"
@@ -182,9 +183,13 @@ func (d *driver) run(lead context.Context) {
 	if err == nil {
 		fleet, err = d.open(lead)
 	}
+	work := d.train
+	if _, ok := samplejob.Parse(d.exp.Spec); ok {
+		work = d.sample
+	}
 	made := ""
 	if err == nil {
-		made, err = d.train(fleet)
+		made, err = work(fleet)
 	}
 	asked := errors.Is(err, errAsked) || err != nil && errors.Is(context.Cause(d.asked), errAsked)
 	if asked && lead.Err() == nil {
@@ -260,7 +265,7 @@ var errSpec = errors.New("the experiment cannot be led")
 
 // open connects to the replicas, and brings them to the last state in the ledger.
 func (d *driver) open(lead context.Context) (fleet *coordinator.Fleet, err error) {
-	if d.outline, err = training.ReadOutline(d.exp.Spec, d.exp.Dir); err != nil {
+	if d.outline, err = readOutline(d.exp.Spec, d.exp.Dir); err != nil {
 		return nil, fmt.Errorf("%w: %w", errSpec, err)
 	}
 	files := map[string][]byte{}
@@ -278,7 +283,7 @@ func (d *driver) open(lead context.Context) (fleet *coordinator.Fleet, err error
 	if none {
 		d.waits(lead, true, fmt.Sprintf("for replicas, at least %d", least))
 	}
-	fleet, err = coordinator.New(d.asked, coordinator.Config{
+	cfg := coordinator.Config{
 		Server: d.server, URL: d.url, Dial: d.dial, Token: secret, Store: d.store, Lead: d.asked, Name: d.name,
 		Experiment: replica.Offer{Experiment: d.exp.Spec, Dir: d.exp.Dir, Files: files}, Layout: d.outline.Layout, Averaging: d.outline.Averaging,
 		Replicas: least, Steps: d.outline.Steps, Every: d.outline.Looks, CutEvery: d.exp.CutEvery, Grace: grace, Servers: d.servers,
@@ -286,7 +291,13 @@ func (d *driver) open(lead context.Context) (fleet *coordinator.Fleet, err error
 		Refuses: d.refuses,
 		Warns:   func(text string) { d.remark("trouble", text) },
 		Notice:  func(text string) { d.log.Info(text) }, Log: d.log,
-	})
+	}
+	if spec, ok := samplejob.Parse(d.exp.Spec); ok {
+		if err := forSampling(&cfg, spec); err != nil {
+			return nil, err
+		}
+	}
+	fleet, err = coordinator.New(d.asked, cfg)
 	if err != nil {
 		return nil, err
 	}

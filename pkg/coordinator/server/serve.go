@@ -20,7 +20,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/consensus"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
 	"github.com/kelvin-ebm/kelvin/pkg/replica"
-	"github.com/kelvin-ebm/kelvin/pkg/training"
 	"github.com/kelvin-ebm/kelvin/pkg/transport"
 )
 
@@ -220,7 +219,7 @@ func (c *assembly) authenticate(user, secret string) (experiment uint64, ok bool
 
 // check resolves an experiment file, or returns its faults.
 func check(yaml []byte, dir string) (Submitted, error) {
-	outline, err := training.ReadOutline(yaml, dir)
+	outline, err := readOutline(yaml, dir)
 	if err != nil {
 		return Submitted{}, err
 	}

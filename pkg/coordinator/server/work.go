@@ -196,7 +196,7 @@ func (d *drivers) outlineOf(exp ledger.Experiment) (*training.Outline, error) {
 	if ok && bytes.Equal(it.spec, exp.Spec) {
 		return it.Outline, nil
 	}
-	read, err := training.ReadOutline(exp.Spec, exp.Dir)
+	read, err := readOutline(exp.Spec, exp.Dir)
 	if err != nil {
 		return nil, fmt.Errorf("experiment %s: %w", exp.Name, err)
 	}

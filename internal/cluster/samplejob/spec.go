@@ -1,0 +1,147 @@
+// Package samplejob runs the sampling of a fixed energy as an experiment of a cluster. To coordinators and replicas it is a training with
+// one group, so it has their leases, generations and checkpoints. The replica with shard 0 runs the sampler, and the others answer its tasks.
+//
+//	spec.Sample.Plan = files.Add(plan)          // the client, which uploads the files and submits spec.Text()
+//	exp, err := spec.Replicated(offer.Files)    // a replica
+//	state, result, err := samplejob.Contents(cut)    // the client again
+//
+// docs/protocol.md describes the text of the experiment, the steps and the checkpoints.
+package samplejob
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/pkg/averaging"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
+)
+
+// MaxShards is the largest number of replicas of a sampling.
+const MaxShards = 1024
+
+// Spec is an experiment without data. Its text is JSON, and so also YAML.
+type Spec struct {
+	Name   string    `json:"name"`
+	Sample *Sampling `json:"sample"`
+}
+
+// Sampling says what is sampled, and how. Model, Params, Plan and Resume are names in [Files].
+type Sampling struct {
+	Command string `json:"command"` // for people
+
+	Energy   string         `json:"energy"` // the kind of an analytic one, or the name that the file of Model had
+	Model    string         `json:"model,omitempty"`
+	Params   string         `json:"params,omitempty"`
+	Dim      int            `json:"dim,omitempty"`
+	Settings map[string]any `json:"settings,omitempty"`
+
+	Plan     string  `json:"plan"`             // see [sampling.EncodeOptions]
+	Resume   string  `json:"resume,omitempty"` // a [sampling.Checkpoint] to begin with
+	Backend  string  `json:"backend,omitempty"`
+	Shards   int     `json:"shards"`    // replicas that can take part
+	CutEvery float64 `json:"cut_every"` // seconds
+}
+
+// Files has the contents of files, by the names under which a cluster keeps them for an experiment.
+type Files map[string][]byte
+
+// BlobPrefix begins a name in [Files]. The SHA-256 of the content follows.
+const BlobPrefix = "blob:"
+
+// Add adds a file, and returns its name.
+func (f Files) Add(content []byte) string {
+	name := fmt.Sprintf("%s%x", BlobPrefix, sha256.Sum256(content))
+	f[name] = content
+	return name
+}
+
+// Parse reads the text of an experiment. ok is false if it is not that of a sampling.
+func Parse(text []byte) (s Spec, ok bool) {
+	err := json.Unmarshal(text, &s)
+	return s, err == nil && s.Sample != nil
+}
+
+// Text is the inverse of [Parse].
+func (s Spec) Text() ([]byte, error) { return json.MarshalIndent(s, "", "  ") }
+
+// Validate reports the first fault that shows without the files.
+func (s Spec) Validate() error {
+	const maxCutEvery = 24 * 60 * 60
+	switch c := s.Sample; {
+	case c.Energy == "" || !strings.HasPrefix(c.Plan, BlobPrefix):
+		return errors.New("sample: no energy or no plan, want the experiment that `coordinator submit -- sample` makes")
+	case c.Shards < 1 || c.Shards > MaxShards:
+		return fmt.Errorf("sample.shards: %d, want 1 to %d", c.Shards, MaxShards)
+	case c.CutEvery <= 0 || c.CutEvery > maxCutEvery:
+		return fmt.Errorf("sample.cut_every: %g seconds, want more than 0 and at most a day", c.CutEvery)
+	}
+	return s.backend().Validate()
+}
+
+// CutInterval returns the time between two checkpoints.
+func (s Spec) CutInterval() time.Duration {
+	return time.Duration(s.Sample.CutEvery * float64(time.Second))
+}
+
+// Layout returns the shards, which only count the replicas: no chain belongs to one.
+func (s Spec) Layout() engine.Layout {
+	return engine.Layout{Placement: "ladder", Split: s.Sample.Shards, Chains: s.Sample.Shards, Rungs: 1, Groups: 1}
+}
+
+// Averaging returns that of a single group.
+func (Spec) Averaging() averaging.Config { return averaging.Config{Groups: 1}.WithDefaults() }
+
+func (s Spec) backend() backend.Config {
+	cfg := backend.DefaultConfig()
+	cfg.Kind = cmp.Or(s.Sample.Backend, cfg.Kind)
+	return cfg
+}
+
+// Open returns the energy and the options of the sampling.
+func (s Spec) Open(files Files) (e models.Energy, o sampling.SampleOptions, err error) {
+	c := s.Sample
+	if o, err = sampling.DecodeOptions(files[c.Plan]); err != nil {
+		return nil, o, fmt.Errorf("sample.plan: %w: use the version that has submitted the experiment", err)
+	}
+	if c.Model == "" {
+		e, err = sampling.AnalyticEnergy(c.Energy, c.Dim, c.Settings)
+	} else {
+		e, err = c.readModel(files)
+	}
+	return e, o, err
+}
+
+// readModel goes through temporary files, since the readers of arrays need a path.
+func (c *Sampling) readModel(files Files) (models.Energy, error) {
+	dir, err := os.MkdirTemp("", "kelvin-energy-")
+	if err != nil {
+		return nil, err
+	}
+	defer os.RemoveAll(dir)
+	path := filepath.Join(dir, "energy"+filepath.Ext(c.Energy))
+	if err := os.WriteFile(path, files[c.Model], 0o600); err != nil {
+		return nil, err
+	}
+	o := sampling.EnergyFileOptions{Dim: c.Dim, Settings: c.Settings}
+	if c.Params != "" {
+		o.Weights = filepath.Join(dir, "params.safetensors")
+		if err := os.WriteFile(o.Weights, files[c.Params], 0o600); err != nil {
+			return nil, err
+		}
+	}
+	file, err := sampling.ReadEnergy(path, o)
+	if err != nil {
+		return nil, err
+	}
+	return file.Energy, nil
+}
