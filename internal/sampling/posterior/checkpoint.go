@@ -32,6 +32,10 @@ func (r *run) snapshot() error {
 		return err
 	}
 	buffer := bytes.NewBufferString(checkpointMagic)
+	if w := r.measured; w != nil { // its states are nearly all of the size
+		const bytesPerNumber, otherNumbers = 9, 24
+		buffer.Grow(len(w.draws) * r.Ladders * (r.dim() + otherNumbers) * bytesPerNumber)
+	}
 	c := &codec{encoder: gob.NewEncoder(buffer)}
 	c.values(new(r.settings()))
 	c.run(r)

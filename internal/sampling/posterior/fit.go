@@ -17,6 +17,7 @@ const (
 	maxFitted = 4096 // states of a fit, in few dimensions
 	maxParts  = 48   // components up to which they are split
 	splitOn   = 768  // states on which a split is tried
+	minWeight = 1e-3 // of a state that counts for a component
 )
 
 // minStatesFor is the number of states below which a component keeps its parameters.
@@ -29,10 +30,10 @@ func (c *component) refitted(points []point, weights []float64) *component {
 	if total < minStatesFor(dim) || c.proven && total < 20*minStatesFor(dim) {
 		return c
 	}
-	z, squares, pulls := make([]float64, dim), make([]float64, len(points)), make([]float64, len(points))
-	for i, p := range points {
-		if weights[i] > 1e-3 {
-			squares[i] = c.distance(p.y, z)
+	z, pulls := make([]float64, dim), make([]float64, len(points))
+	squares := c.distances(points, weights)
+	for i := range points {
+		if weights[i] > minWeight {
 			pulls[i] = weights[i] * (c.degrees + float64(dim)) / (c.degrees + squares[i])
 		}
 	}
@@ -42,12 +43,7 @@ func (c *component) refitted(points []point, weights []float64) *component {
 			addScaled(mean, pulls[i]/pull, floats.SubTo(z, p.y, c.mean))
 		}
 	}
-	scatter := newTriangle(dim, dim <= fullUpTo)
-	for i, p := range points {
-		if pulls[i] > 0 {
-			scatter.addOuter(pulls[i]/pull, floats.SubTo(z, p.y, mean)) // divided by the pulls, which converges faster (Kent, Tyler and Vardi 1994)
-		}
-	}
+	scatter := scatterOf(points, mean, pulls) // divided by the pulls, which converges faster (Kent, Tyler and Vardi 1994)
 	prior := float64(dim) / (float64(dim) + total)
 	for j := range z {
 		z[j] = math.Sqrt(scatter.diagonal(j)) / c.std(j)
@@ -67,13 +63,61 @@ func (c *component) refitted(points []point, weights []float64) *component {
 	for j, row := range factor {
 		floats.Scale(math.Pow(z[j], -kept/(kept+total)), row)
 	}
-	next := newComponent(mean, factor, c.degrees)
-	for i, p := range points {
-		if pulls[i] > 0 {
-			squares[i] = next.distance(p.y, z)
-		}
-	}
+	squares = newComponent(mean, factor, c.degrees).distances(points, weights)
 	return newComponent(mean, factor, likeliestDegrees(c.degrees, dim, squares, weights))
+}
+
+// distances returns the squared distances of the points that count; 0 for the others.
+func (c *component) distances(points []point, weights []float64) []float64 {
+	dim, squares := len(c.mean), make([]float64, len(points))
+	onAllCores(len(points), dim*dim, func(from, to int) {
+		z := make([]float64, dim)
+		for i := from; i < to; i++ {
+			if weights[i] > minWeight {
+				squares[i] = c.distance(points[i].y, z)
+			}
+		}
+	})
+	return squares
+}
+
+// scatterOf returns the weighted mean of the outer products of points around a mean. Threads share the rows, so every sum keeps its order.
+func scatterOf(points []point, mean, weights []float64) triangle {
+	dim, total := len(mean), floats.Sum(weights)
+	scatter, threads := newTriangle(dim, dim <= fullUpTo), 1
+	if !scatter.isDiagonal() {
+		threads = coresFor(len(points) * dim * dim)
+	}
+	edge := func(thread int) int { return int(float64(dim) * math.Sqrt(float64(thread)/float64(threads))) } // of equal areas
+	concurrently(threads, func(thread int) {
+		z, from, to := make([]float64, dim), edge(thread), edge(thread+1)
+		for i, p := range points {
+			if !(weights[i] > 0) {
+				continue
+			}
+			floats.SubTo(z, p.y, mean)
+			share := weights[i] / total
+			for j := from; j < to; j++ {
+				addScaled(scatter[j], share*z[j], scatter.part(j, z))
+			}
+		}
+	})
+	return scatter
+}
+
+// logDensities returns those of points. If of is not nil, it gets the responsibilities, [component][point].
+func (m *mixture) logDensities(points []point, of [][]float64) []float64 {
+	dim, logs := len(m.parts[0].mean), make([]float64, len(points))
+	onAllCores(len(points), len(m.parts)*dim*dim, func(from, to int) {
+		own := m.view()
+		for i := from; i < to; i++ {
+			logs[i] = own.logDensity(points[i].y)
+			for k := range of {
+				of[k][i] = own.shares[k]
+			}
+		}
+	})
+	return logs
 }
 
 // likeliestDegrees chooses among the current degrees of freedom, about a third of them, and three times as many.
@@ -82,7 +126,7 @@ func likeliestDegrees(now float64, dim int, squares, weights []float64) (best fl
 	for _, degrees := range []float64{now, max(1, math.Round(now/3)), min(3*now, nearlyNormal(dim))} {
 		sum := floats.Sum(weights) * logNormaliser(degrees, dim)
 		for i, w := range weights {
-			if w > 1e-3 {
+			if w > minWeight {
 				sum -= w * (degrees + float64(dim)) / 2 * math.Log(1+squares[i]/degrees)
 			}
 		}
@@ -98,11 +142,8 @@ func (m *mixture) responsibilities(points []point) (of [][]float64, likelihood f
 	for range m.parts {
 		of = append(of, make([]float64, len(points)))
 	}
-	for i, p := range points {
-		likelihood += m.logDensity(p.y)
-		for k, share := range m.shares {
-			of[k][i] = share
-		}
+	for _, log := range m.logDensities(points, of) {
+		likelihood += log
 	}
 	return of, likelihood
 }

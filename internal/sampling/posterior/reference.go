@@ -84,9 +84,9 @@ func (r *run) weighed(parts []*component) (*mixture, []point) {
 		}
 	}
 	draws := r.at(ys)
-	logs := make([]float64, len(draws))
+	logs := all.logDensities(draws, nil)
 	for i, p := range draws {
-		logs[i] = -p.energy - all.logDensity(p.y)
+		logs[i] = -p.energy - logs[i]
 	}
 	shares, _, effective := normalised(logs)
 	if effective == 0 {

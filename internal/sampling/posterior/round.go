@@ -1,9 +1,12 @@
 package posterior
 
 import (
+	"maps"
 	"math"
+	"runtime"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"gonum.org/v1/gonum/floats"
@@ -202,13 +205,14 @@ func disagreement(chains [][]float64) (worst float64) {
 
 // compare returns R̂ and the ESS of the energy, of V, and of the coordinates on which the ladders agree least.
 func (w *watch) compare() (rhat, ess map[string]float64) {
-	coordinate := func(j int) [][]float64 { return w.series(func(d draw) float64 { return d.y[j] }) }
+	coordinate := func(j int) func(draw) float64 { return func(d draw) float64 { return d.y[j] } }
 	names := []string{"energy", "V"}
-	series := [][][]float64{w.series(func(d draw) float64 { return d.energy }), w.series(func(d draw) float64 { return d.v })}
+	statistics := []func(draw) float64{func(d draw) float64 { return d.energy }, func(d draw) float64 { return d.v }}
 	disagreements := make([]float64, w.dim())
-	inParallel(w.threads, w.dim(), func(_, from, to int) {
-		for j := from; j < to; j++ {
-			disagreements[j] = disagreement(coordinate(j))
+	threads := min(runtime.GOMAXPROCS(0), w.dim())
+	concurrently(threads, func(thread int) {
+		for j := thread * w.dim() / threads; j < (thread+1)*w.dim()/threads; j++ {
+			disagreements[j] = disagreement(w.series(coordinate(j)))
 		}
 	})
 	for _, j := range highest(indices(w.dim()), maxCompared, func(j int) float64 { return disagreements[j] }) {
@@ -216,9 +220,23 @@ func (w *watch) compare() (rhat, ess map[string]float64) {
 		if slices.Contains(names, name) {
 			name = "parameter " + name
 		}
-		names, series = append(names, name), append(series, coordinate(j))
+		names, statistics = append(names, name), append(statistics, coordinate(j))
 	}
-	return diagnostics.Compared(names, series)
+	rhat, ess = map[string]float64{}, map[string]float64{}
+	var merging sync.Mutex
+	concurrently(threads, func(thread int) {
+		from, to := thread*len(names)/threads, (thread+1)*len(names)/threads
+		var series [][][]float64
+		for _, statistic := range statistics[from:to] {
+			series = append(series, w.series(statistic))
+		}
+		ownRHat, ownESS := diagnostics.Compared(names[from:to], series)
+		merging.Lock()
+		defer merging.Unlock()
+		maps.Copy(rhat, ownRHat)
+		maps.Copy(ess, ownESS)
+	})
+	return rhat, ess
 }
 
 // curve returns the barrier along the ladder. Draws of the reference that are outside of the support do not count, since no rung helps them.

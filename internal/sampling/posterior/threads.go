@@ -3,6 +3,7 @@ package posterior
 import (
 	"cmp"
 	"math/rand/v2"
+	"runtime"
 	"sync"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/tape"
@@ -28,7 +29,31 @@ func inParallel(threads, n int, f func(thread, from, to int)) {
 	for thread := 1; thread < threads; thread++ {
 		others.Go(func() { f(thread, edge(thread), edge(thread+1)) })
 	}
+	if threads > 1 {
+		// A new goroutine waits in this processor's own queue, which the wide leg does not look at when it yields. Yielding here starts
+		// the last range at once, and puts the first into the global queue. It is the lightest of a leg, since rung 0 is only drawn.
+		runtime.Gosched()
+	}
 	f(0, 0, edge(1))
+	others.Wait()
+}
+
+// onAllCores is inParallel for work that does not call the energy, and takes so many operations for each of n elements.
+func onAllCores(n, operations int, f func(from, to int)) {
+	inParallel(coresFor(n*operations), n, func(_, from, to int) { f(from, to) })
+}
+
+func coresFor(operations int) int {
+	return max(1, min(runtime.GOMAXPROCS(0), operations/minThreadCost))
+}
+
+// concurrently calls f for 0 to n−1, each in a goroutine.
+func concurrently(n int, f func(i int)) {
+	var others sync.WaitGroup
+	for i := 1; i < n; i++ {
+		others.Go(func() { f(i) })
+	}
+	f(0)
 	others.Wait()
 }
 

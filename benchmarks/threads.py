@@ -1,0 +1,59 @@
+"""How much faster `coordinator sample` is on two cores than on one, for a hierarchical regression like the radon model: 919 rows in 85
+groups, 89 parameters. Needs Linux and an idle machine. The samples must be the same."""
+import argparse
+import os
+import pathlib
+import statistics
+import subprocess
+import tempfile
+import time
+
+import jax
+import jax.numpy as jnp
+import numpy
+from calibration import Target, exported
+from jax.scipy.stats import norm
+from program import built
+
+GROUPS, ROWS = 85, 919
+
+
+def radon() -> Target:
+    random = numpy.random.default_rng(0)
+    group = random.integers(0, GROUPS, ROWS)
+    floor = 1.0 * (random.random(ROWS) < 0.2)
+    y = 1.5 + random.normal(0, 0.33, GROUPS)[group] - 0.7 * floor + random.normal(0, 0.75, ROWS)
+
+    def energy(x: jax.Array) -> jax.Array:
+        slope, mean, z = x[:, :1], x[:, 1:2], x[:, 4:]
+        scales = jnp.exp(x[:, 2:4])  # of the rows and of the groups, both half-normal
+        prior = norm.logpdf(x[:, :2], 0, 5).sum(1) + (norm.logpdf(scales) + numpy.log(2) + x[:, 2:4]).sum(1) + norm.logpdf(z).sum(1)
+        residuals = (y - (mean + scales[:, 1:] * z)[:, group] - slope * floor) / scales[:, :1]
+        return ROWS * x[:, 2] - norm.logpdf(residuals).sum(1) - prior
+
+    return Target(energy, GROUPS + 4, -1122.639)  # by quadrature over both scales
+
+
+if __name__ == "__main__":
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--seeds", type=int, default=3)
+    parser.add_argument("--program", help="the coordinator; built if it is left out")
+    parser.add_argument("--model", help="another energy, as a file")
+    args = parser.parse_args()
+    cores, ratios = sorted(os.sched_getaffinity(0)), []
+    with tempfile.TemporaryDirectory() as name:
+        folder = pathlib.Path(name)
+        (folder / "radon.mlir").write_text(exported(radon()))
+        command = [built(folder, args.program), "sample", "--model", args.model or folder / "radon.mlir", "--samples", "4000"]
+        for seed in range(1, args.seeds + 1):
+            seconds = []
+            for n in 1, 2:
+                os.sched_setaffinity(0, cores[:n])
+                began = time.perf_counter()
+                environment = {**os.environ, "GOMAXPROCS": str(n)}
+                subprocess.run([*command, "--seed", str(seed), "--out", folder / f"{n}.npz"], check=True, capture_output=True, env=environment)
+                seconds.append(time.perf_counter() - began)
+            assert (folder / "1.npz").read_bytes() == (folder / "2.npz").read_bytes(), "the samples differ"
+            ratios.append(seconds[0] / seconds[1])
+            print(f"seed {seed}: {seconds[0]:.2f} s on one core, {seconds[1]:.2f} s on two: {ratios[-1]:.2f} times as fast", flush=True)
+    print(f"median: {statistics.median(ratios):.2f}")
