@@ -51,7 +51,8 @@ type Details struct {
 	NLL     *float64 `json:"nll,omitempty"` // mean −log p(x) of the test rows, in nats: at the end, otherwise the last measured value
 	MMD2    *float64 `json:"mmd2,omitempty"`
 	Loss    *float64 `json:"loss,omitempty"`
-	Sweep   string   `json:"sweep,omitempty"` // the sweep to which the run belongs
+	Chains  string   `json:"chains,omitempty"` // the kind of the verdict on the chains in words, such as "mixes"
+	Sweep   string   `json:"sweep,omitempty"`  // the sweep to which the run belongs
 	// Settings has the settings that differ between the runs of the list, by key.
 	Settings map[string]string `json:"settings,omitempty"`
 	// Labels were set when the run was submitted, and cannot change. The page shows them as tags.

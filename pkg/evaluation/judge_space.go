@@ -168,7 +168,7 @@ func (p realSpace) picture(rows, samples []float64, o plots.SamplesOptions) (*pl
 		o.XLabel, o.YLabel = p.axes()
 		return plots.SamplesAgainstData(rows, samples, o)
 	}
-	return p.pairsOfColumns(rows, samples, o.Title, o.Subtitle+whereRows(rows, ", held-out data above the diagonal, the model below"))
+	return p.pairsOfColumns(rows, samples, o.Title, o.Subtitle+whereRows(rows, ", with held-out data, which are in front above the diagonal"))
 }
 
 // whereRows returns the part of a subtitle that says where the rows are.

@@ -17,6 +17,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
 // reportFile, in a run's folder, is the report.
@@ -56,8 +57,8 @@ func (p *Parts) writeReport(dir string, figures []plots.ReportFigure, sections [
 	return plots.Report(filepath.Join(dir, reportFile), d)
 }
 
-// verdict is the opening paragraph of the report: problems, the likelihood, the samples, and which weights were kept. Each sentence says
-// one thing and names its subject, since any of them may be the first.
+// verdict is the opening paragraph of the report: problems, the chains, the baseline, the likelihood, the samples, and the kept weights.
+// Each sentence says one thing and names its subject, since any of them may be the first.
 func (ev *Evaluation) verdict() string {
 	var parts []string
 	for _, t := range ev.Troubles {
@@ -70,8 +71,8 @@ func (ev *Evaluation) verdict() string {
 	if ev.Overfitted {
 		parts = append(parts, "The model overfits.")
 	}
-	parts = append(parts, ev.aboutLikelihood(), ev.compared())
-	parts = append(append(parts, ev.aboutSamples()...), ev.aboutChains(), ev.chosen())
+	parts = append(parts, ev.aboutChains(), ev.compared(), ev.aboutLikelihood())
+	parts = append(append(parts, ev.aboutSamples()...), ev.chosen())
 	return strings.Join(slices.DeleteFunc(parts, func(s string) bool { return s == "" }), " ")
 }
 
@@ -102,10 +103,14 @@ func (ev *Evaluation) compared() string {
 	return ""
 }
 
-// aboutChains returns the kind of the verdict, which the section on tempering has in full; "" without chains.
+// aboutChains says whether the chains have mixed, and what to do if not; "" without chains.
 func (ev *Evaluation) aboutChains() string {
-	status := cmp.Or(ev.Status, ev.SamplesStatus).Phrase()
-	status = cmp.Or(status, ev.Verdict, ev.SamplesVerdict) // earlier versions have stored only the words
+	status := cmp.Or(ev.Verdict, ev.SamplesVerdict)
+	if cmp.Or(ev.Status, ev.SamplesStatus) == tempering.StatusMixes {
+		status = tempering.StatusMixes.Phrase()
+	} else if ev.Status != "" && cmp.Or(ev.NLLDoubt, ev.SamplesDoubt) != "" { // the doubt follows, with its reason
+		status = ev.Status.Phrase()
+	}
 	if status == "" {
 		return ""
 	}

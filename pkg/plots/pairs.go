@@ -21,8 +21,8 @@ type PairsOptions struct {
 	Columns         int      // the largest number of columns, of which the first are drawn; 5 by default
 }
 
-// Pairs draws every pair of columns of rows [n, dim]: the data above the diagonal, a model's samples below it, mirrored, so that both
-// halves look the same if the distributions are equal; and the histograms of both on the diagonal. All axes fit the data. Points beyond
+// Pairs draws every pair of columns of rows [n, dim]: the data and a model's samples on the same axes, with the samples on top below the
+// diagonal and the data above it; and the histograms of both on the diagonal. All axes fit the data. Points beyond
 // them are not drawn. Without data only the samples are drawn, and the axes fit them.
 func Pairs(data, samples []float64, dim int, o PairsOptions) (*Figure, error) {
 	var errs []error
@@ -105,8 +105,12 @@ func Pairs(data, samples []float64, dim int, o PairsOptions) (*Figure, error) {
 						}
 						cell.histogram(ofModel, th.Model)
 					case row < col:
+						cell.points(samples, dim, col, row, th.Model)
 						cell.points(data, dim, col, row, th.Data)
 					default:
+						if len(data) > 0 {
+							cell.points(data, dim, col, row, th.Data)
+						}
 						cell.points(samples, dim, col, row, th.Model)
 					}
 					st := style(labelSize, false, th.Foreground)

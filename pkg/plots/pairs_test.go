@@ -16,14 +16,17 @@ func rowsOf(n int) (rows []float64) {
 	return rows
 }
 
-func TestPairsShowDataAndModelInMirroredHalves(t *testing.T) {
-	fig, err := Pairs(rowsOf(200), rowsOf(150), 3, PairsOptions{Title: "three columns", Names: []string{"rise", "square", "constant"}})
+func TestPairsShowDataAndModelOnTheSameAxes(t *testing.T) {
+	samples := rowsOf(150)
+	for i := 2; i < len(samples); i += 3 {
+		samples[i] += 0.2 // so that they do not hide the data
+	}
+	fig, err := Pairs(rowsOf(200), samples, 3, PairsOptions{Title: "three columns", Names: []string{"rise", "square", "constant"}})
 	if err != nil {
 		t.Fatal(err)
 	}
 	img := fig.Image(Light)
 	w, h := img.Bounds().Dx(), img.Bounds().Dy()
-	// Blue above the diagonal and none of it below, orange the other way round. The diagonal has both.
 	near := func(c color.Color, want color.NRGBA) bool {
 		r, g, b, _ := c.RGBA()
 		return math.Abs(float64(r>>8)-float64(want.R))+math.Abs(float64(g>>8)-float64(want.G))+math.Abs(float64(b>>8)-float64(want.B)) < 60
@@ -38,10 +41,10 @@ func TestPairsShowDataAndModelInMirroredHalves(t *testing.T) {
 		}
 		return n
 	}
-	if data, model := count(Light.Data, 0.7, 0.15, 0.95, 0.35), count(Light.Model, 0.7, 0.15, 0.95, 0.35); data < 20 || model > 0 {
+	if data, model := count(Light.Data, 0.7, 0.15, 0.95, 0.35), count(Light.Model, 0.7, 0.15, 0.95, 0.35); data < 20 || model < 20 {
 		t.Errorf("above the diagonal %d points of the data's colour and %d of the model's", data, model)
 	}
-	if data, model := count(Light.Data, 0.1, 0.72, 0.35, 0.9), count(Light.Model, 0.1, 0.72, 0.35, 0.9); data > 0 || model < 20 {
+	if data, model := count(Light.Data, 0.1, 0.72, 0.35, 0.9), count(Light.Model, 0.1, 0.72, 0.35, 0.9); data < 20 || model < 20 {
 		t.Errorf("below the diagonal %d points of the data's colour and %d of the model's", data, model)
 	}
 	if svg, err := fig.SVG(Dark); err != nil || !strings.Contains(string(svg), "square") {

@@ -1,6 +1,7 @@
 package runs
 
 import (
+	"cmp"
 	"context"
 	"io"
 	"maps"
@@ -189,6 +190,7 @@ func readRow(id string, p place, files stamps, before *keptRow) *keptRow {
 	if !info.Finished.IsZero() {
 		if ev, err := readEvaluation(p.dir); err == nil {
 			d.NLL, d.MMD2 = ev.Quoted(), ev.MMD2
+			d.Chains = cmp.Or(ev.Status, ev.SamplesStatus).Phrase()
 		}
 	}
 	d.Note, _ = ReadNote(p.dir)

@@ -5,7 +5,7 @@ import { menu } from "./menu.js";
 
 const most = 6;   // settings that are shown unless the user chooses
 const needed = 2; // of these, the ones that are left out last
-const spare = ["step", "started", "loss", "seconds", "mmd2"]; // figures that can be left out, in this order
+const spare = ["step", "started", "loss", "seconds", "mmd2", "chains"]; // figures that can be left out, in this order
 
 export class Columns {
   constructor() {

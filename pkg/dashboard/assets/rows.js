@@ -21,6 +21,7 @@ export const fixed = [
   { key: "name", title: "run", of: (r) => r.name },
   { key: "phase", title: "state", of: (r) => phaseName(r.phase) },
   { key: "nll", title: "test NLL", unit: "nats", of: (r) => details(r).nll, least: true },
+  { key: "chains", title: "verdict", of: (r) => details(r).chains },
   { key: "mmd2", title: "MMD²", of: (r) => details(r).mmd2, least: true },
   { key: "loss", title: "loss", of: (r) => details(r).loss },
   { key: "step", title: "steps", of: (r) => r.step },

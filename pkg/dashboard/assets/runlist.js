@@ -41,8 +41,8 @@ export class RunList {
     const settings = rows.settingColumns(found), fixed = rows.fixed.filter((c) => c.key === "name" || c.key === "phase" || found.some((r) => c.of(r) !== undefined));
     this.brief = room < 700; // the state is under the name
     this.element.classList.toggle("brief", this.brief);
-    const [name, phase, ...figures] = fixed, likelihood = figures.filter((c) => c.key === "nll");
-    const [key, down] = this.order(), every = [name, ...(this.brief ? [] : [phase]), ...likelihood, ...settings, ...figures.filter((c) => c.key !== "nll")];
+    const [name, phase, ...figures] = fixed, results = figures.filter((c) => c.key === "nll" || c.key === "chains");
+    const [key, down] = this.order(), every = [name, ...(this.brief ? [] : [phase]), ...results, ...settings, ...figures.filter((c) => !results.includes(c))];
     this.columns = whole ? this.picked.of(every, key, room) : [name];
     this.formats = new Map(figures.map((c) => [c.key, columnFormat(found.map(c.of))]));
     const formatted = [...this.formats.values()].map((f) => f.look).join();

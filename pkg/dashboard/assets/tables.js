@@ -15,7 +15,7 @@ export function figures(parent, run) {
   const nll = run.nll, loss = recent(run, "loss");
   const tile = (label, value, note) => el("div", { class: "tile" }, el("dt", {}, label), el("dd", {}, value, note ? el("small", {}, note) : ""));
   replace(parent,
-    nll === undefined ? "" : tile("test NLL", number(nll), "nats"),
+    nll === undefined ? "" : tile(s.nll === undefined ? "held-out NLL" : "test NLL", number(nll), "nats"),
     loss === undefined ? "" : tile("loss", number(loss), "mean of the last steps"),
     tile("step", number(s.step), s.steps ? `of ${number(s.steps)}` : ""),
     tile(left === undefined ? "time" : "time left", left === undefined ? duration(s.seconds) : duration(left), rate ? `${rate >= 10 ? number(Math.round(rate)) : +rate.toPrecision(2)} steps/s` : ""),
