@@ -187,13 +187,12 @@ func exportSampling(cmd call, from cutsource.Cluster, spec samplejob.Spec, step 
 	if err != nil {
 		return err
 	}
-	if err := writeEnergySamples(out, drawn.EnergySamples, drawn.of.energy.Dim()); err != nil {
+	if drawn.files, err = new(energyFlags).write(drawn.of.energy.Dim(), out, drawn.EnergySamples); err != nil {
 		return err
 	}
 	if err := runs.WriteFile(saved, state); err != nil {
 		return err
 	}
-	drawn.files = []string{out}
 	if report && len(drawn.Energy) > 0 {
 		page, err := drawn.writeReport(dir)
 		if err != nil {

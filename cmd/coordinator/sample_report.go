@@ -72,6 +72,9 @@ func (d *drawnEnergy) print(w io.Writer, stop *stopFlags, verbose bool) error {
 	if d.Round != nil {
 		lines = append(lines, saidOf(d.Round, d.Verdict())...)
 	}
+	if len(d.Energy) == 0 && interrupted(d.Tempering) == nil {
+		lines = append(lines, "warning: no samples were written, since the scans ended before the first: use more --scans or a smaller --gap")
+	}
 	return printf(w, "%s\n", strings.Join(append(lines, d.files...), "\n"))
 }
 

@@ -345,3 +345,39 @@ func TestOtherLaunchers(t *testing.T) {
 		})
 	}
 }
+
+// A sampling on two nodes loses a task, is cancelled, and is submitted again. Its samples are those of one process.
+func TestSampling(t *testing.T) {
+	const sample = "coordinator sample --model normal.mlir --chains 256 --scans 2000 --checkpoint-every 100ms"
+	f := newFolder(t, 1)
+	f.write("normal.mlir", normalEnergy)
+	f.write("job.sbatch", "#!/bin/bash\n#SBATCH --ntasks=4 --mem=1G\nsrun --distribution=cyclic "+sample+" --replicas 4 --resume\n")
+	f.submit("--partition=two --nodes=2 --ntasks-per-node=2")
+	f.until("a checkpoint", 10*time.Millisecond, func() bool { return f.read("samples.npz.checkpoint") != "" })
+	if n := f.signalWith("SLURM_PROCID=1", syscall.SIGKILL); n != 1 {
+		t.Fatalf("%d tasks were killed, want 1", n)
+	}
+	f.until("the loss", 10*time.Millisecond, func() bool { return strings.Contains(f.output(), "replica 1 is lost") })
+	f.sh("scancel " + f.job)
+	f.ends("CANCELLED")
+	t.Log(f.output())
+
+	f.submit("--partition=two --nodes=2 --ntasks-per-node=2")
+	f.ends("COMPLETED")
+	if !regexp.MustCompile(`(?s)resuming from.*tasks done by each replica: \[\d+ [1-9]`).MatchString(f.output()) {
+		t.Error("the job has not resumed, or task 1, on the second node, has done no work")
+	}
+	f.sh(sample + " --out alone.npz && cmp alone.npz samples.npz")
+}
+
+const normalEnergy = `module @jit_energy {
+  func.func public @main(%arg0: tensor<?x2xf64>) -> (tensor<?xf64>) {
+    %zero = stablehlo.constant dense<0.000000e+00> : tensor<f64>
+    %half = stablehlo.constant dense<5.000000e-01> : tensor<f64>
+    %0 = stablehlo.multiply %arg0, %arg0 : tensor<?x2xf64>
+    %1 = stablehlo.reduce(%0 init: %zero) applies stablehlo.add across dimensions = [1] : (tensor<?x2xf64>, tensor<f64>) -> tensor<?xf64>
+    %2 = stablehlo.multiply %1, %half : tensor<?xf64>
+    return %2 : tensor<?xf64>
+  }
+}
+`

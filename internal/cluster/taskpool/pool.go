@@ -14,6 +14,7 @@ import (
 	"bytes"
 	"context"
 	"fmt"
+	"runtime"
 	"slices"
 	"sync"
 
@@ -187,6 +188,7 @@ func (p *Pool) Do(ctx context.Context, kind string, task []byte, local Worker) (
 	}
 	if id == 0 {
 		defer release(1)
+		runtime.Gosched() // on one core the other tasks would only be sent after this one, and find the leader free again
 		return local(ctx, task)
 	}
 	answer, err := p.send(ctx, id, task)

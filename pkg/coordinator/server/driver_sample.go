@@ -41,6 +41,7 @@ func forSampling(cfg *coordinator.Config, spec samplejob.Spec) (err error) {
 // sample is [driver.train] for a sampling. It returns the verdict when the result is in a durable checkpoint, which only the lead can tell:
 // steps that are repeated after a loss need not get as far as before.
 func (d *driver) sample(fleet *coordinator.Fleet) (verdict string, err error) {
+	nextMessage := 0 // a step; every message is an event, and too many would displace those about losses
 	for {
 		if err := d.answer(fleet); err != nil {
 			return "", err
@@ -67,7 +68,10 @@ func (d *driver) sample(fleet *coordinator.Fleet) (verdict string, err error) {
 			if err := fleet.Save(); err != nil {
 				return "", err
 			}
-			d.say(d.asked, ledger.Running, progress.Text)
+			if step := fleet.Step(); step >= nextMessage && !progress.Done {
+				d.say(d.asked, ledger.Running, fmt.Sprintf("step %d: %s", step, progress.Text))
+				nextMessage = step + step/4
+			}
 		case progress.Done:
 			if len(progress.Tasks) > 1 {
 				d.remark("sampling", fmt.Sprintf("tasks done by each replica: %v", progress.Tasks))

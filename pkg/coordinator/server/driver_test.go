@@ -76,7 +76,7 @@ func newDriven(t *testing.T, yaml string) *drivenSite {
 			t.Error(err)
 		}
 	})
-	outline, err := training.ReadOutline([]byte(yaml), "")
+	outline, err := readOutline([]byte(yaml), "")
 	if err != nil {
 		t.Fatal(err)
 	}
