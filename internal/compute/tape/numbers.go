@@ -72,6 +72,8 @@ func (s *scalars) apply(op opcode, a, b number) number {
 		return s.scale(a, 1/y)
 	case op == opPow && y == 0.5:
 		return s.apply(opSqrt, a, none)
+	case op == opPow && y == -0.5: // the derivative of a distance
+		return s.power(s.apply(opSqrt, a, none), -1)
 	case op == opPow && y == math.Trunc(y) && math.Abs(y) <= 16:
 		return s.power(a, int(y))
 	}

@@ -120,6 +120,7 @@ func (r *run) adapt() error {
 		r.phase = burningIn
 		return err
 	}
+	r.tooManyModes = r.tooManyModes || r.tooManyRidges(round)
 	rhat := worstOf(round.RHat)
 	lacking := func(p *place) bool { return !p.explored && !r.tooManyModes && p.logMass > r.logZ+math.Log(10*noMass) }
 	grew := r.absorb() || slices.ContainsFunc(r.places, lacking)
@@ -142,6 +143,14 @@ func (r *run) adapt() error {
 		r.bestBarrier = math.Inf(1)
 	}
 	return r.improve(w, grew)
+}
+
+// tooManyRidges reports whether the minima form families that no mixture covers, as those of particles that can be rotated and exchanged.
+// Its components would learn the few orientations of the chains, and hold these there.
+func (r *run) tooManyRidges(round *tempering.Round) bool {
+	const hopelessBarrier = 4
+	modes, _ := r.modes()
+	return modes == 0 && len(r.places) >= maxRidges && round.Barrier > hopelessBarrier
 }
 
 // improve gives the fitted leg a reference that is fitted to the states of a round, and that has the new places if there are any.

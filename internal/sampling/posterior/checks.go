@@ -63,6 +63,8 @@ func (r *run) searchAdvice() (all []tempering.Advice) {
 	once := r.singletons()
 	switch {
 	case r.dwindling:
+	case r.tooManyModes && modes == 0:
+		warn("many_modes", "the minima are not isolated, and more than the search keeps", "remove symmetries such as rotations, or compare several seeds (--seed)")
 	case r.tooManyModes:
 		warn("many_modes", fmt.Sprintf("the search ended at %d modes while it still found more", modes),
 			"bound the parameters (--lower, --upper), or order those that can be exchanged")
