@@ -17,7 +17,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
-	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
 // reportFile, in a run's folder, is the report.
@@ -106,9 +105,7 @@ func (ev *Evaluation) compared() string {
 // aboutChains says whether the chains have mixed, and what to do if not; "" without chains.
 func (ev *Evaluation) aboutChains() string {
 	status := cmp.Or(ev.Verdict, ev.SamplesVerdict)
-	if cmp.Or(ev.Status, ev.SamplesStatus) == tempering.StatusMixes {
-		status = tempering.StatusMixes.Phrase()
-	} else if ev.Status != "" && cmp.Or(ev.NLLDoubt, ev.SamplesDoubt) != "" { // the doubt follows, with its reason
+	if ev.Status != "" && cmp.Or(ev.NLLDoubt, ev.SamplesDoubt) != "" { // the doubt follows, with its reason
 		status = ev.Status.Phrase()
 	}
 	if status == "" {

@@ -21,7 +21,11 @@ def fails(found: dict[str, Any], prefix: str = "") -> bool:
 def sampling(found: dict[str, Any], longer: str = "") -> None:
     """Warns unless the chains of `coordinator sample` have mixed. longer says how to measure longer, if the program does not."""
     if fails(found):
-        warn(_with_longer("; ".join([f"the samples are not reliable: {found['verdict']}", *found.get("warnings", [])]), found.get("status"), longer))
+        warn(
+            _with_longer(
+                "; ".join([f"the samples are not reliable: {found['verdict']}", *found.get("warnings", [])]), found.get("status"), longer
+            )
+        )
 
 
 def ladder(found: dict[str, Any], folder: str) -> None:
