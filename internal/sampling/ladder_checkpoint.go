@@ -124,7 +124,8 @@ func (l *ladderSaver) snapshot(s *engine.Sampler, state ladderState) (err error)
 // flush writes the last snapshot, if there is a new one.
 func (l *ladderSaver) flush() error {
 	state := l.unsaved
-	l.unsaved, l.saved = nil, time.Now()
+	l.unsaved = nil
+	defer func() { l.saved = time.Now() }() // after the write, which may take longer than the interval
 	if state == nil {
 		return nil
 	}

@@ -348,10 +348,11 @@ func TestOtherLaunchers(t *testing.T) {
 
 // A sampling on two nodes loses a task, is cancelled, and is submitted again. Its samples are those of one process.
 func TestSampling(t *testing.T) {
-	const sample = "coordinator sample --model normal.mlir --chains 256 --scans 2000 --checkpoint-every 100ms"
+	const sample = "coordinator sample --model normal.mlir --chains 256 --scans 1000"
 	f := newFolder(t, 1)
 	f.write("normal.mlir", normalEnergy)
-	f.write("job.sbatch", "#!/bin/bash\n#SBATCH --ntasks=4 --mem=1G\nsrun --distribution=cyclic "+sample+" --replicas 4 --resume\n")
+	const script = "#!/bin/bash\n#SBATCH --ntasks=4 --mem=1G\nsrun --distribution=cyclic " + sample + " --replicas 4 --resume"
+	f.write("job.sbatch", script+" --checkpoint-every 100ms\n")
 	f.submit("--partition=two --nodes=2 --ntasks-per-node=2")
 	f.until("a checkpoint", 10*time.Millisecond, func() bool { return f.read("samples.npz.checkpoint") != "" })
 	if n := f.signalWith("SLURM_PROCID=1", syscall.SIGKILL); n != 1 {
@@ -362,6 +363,7 @@ func TestSampling(t *testing.T) {
 	f.ends("CANCELLED")
 	t.Log(f.output())
 
+	f.write("job.sbatch", script+"\n")
 	f.submit("--partition=two --nodes=2 --ntasks-per-node=2")
 	f.ends("COMPLETED")
 	if !regexp.MustCompile(`(?s)resuming from.*tasks done by each replica: \[\d+ [1-9]`).MatchString(f.output()) {

@@ -50,7 +50,8 @@ func (r *run) snapshot() error {
 // flush passes the last snapshot to Options.Save.
 func (r *run) flush() error {
 	data := r.unsaved
-	r.unsaved, r.saved = nil, time.Now()
+	r.unsaved = nil
+	defer func() { r.saved = time.Now() }() // after the write, which may take longer than the interval
 	if data == nil {
 		return nil
 	}
