@@ -25,7 +25,7 @@ type drawnEnergy struct {
 	files   []string
 }
 
-func (d *drawnEnergy) print(w io.Writer, stop *stopFlags) error {
+func (d *drawnEnergy) print(w io.Writer, stop *stopFlags, verbose bool) error {
 	t := newTable(w, "coordinate", "mean", "± se", "known", "variance", "known")
 	at := ""
 	if d.Beta != 1 {
@@ -50,7 +50,7 @@ func (d *drawnEnergy) print(w io.Writer, stop *stopFlags) error {
 	if d.Tempering != nil {
 		lines = append(lines, swapLines(d.Tempering, stop)...)
 	}
-	if len(d.Accept) > 0 {
+	if len(d.Accept) > 0 && (verbose || d.Tempering == nil) {
 		lines = append(lines, "explorer acceptance "+evaluation.Shares(d.Accept).String())
 	}
 	if d.Rejected > 0 {
@@ -67,10 +67,13 @@ func (d *drawnEnergy) print(w io.Writer, stop *stopFlags) error {
 		lines = append(lines, strings.Join(said, ", "))
 	}
 	if d.Tempering != nil {
-		lines = append(lines, logZLines(d.Tempering, facts.LogZ)...)
+		lines = append(lines, logZLines(d.Tempering, facts.LogZ, verbose)...)
 	}
 	if d.Round != nil {
 		lines = append(lines, saidOf(d.Round, d.Verdict())...)
+	}
+	if len(d.Energy) == 0 && interrupted(d.Tempering) == nil {
+		lines = append(lines, "warning: no samples were written, since the scans ended before the first: use more --scans or a smaller --gap")
 	}
 	return printf(w, "%s\n", strings.Join(append(lines, d.files...), "\n"))
 }

@@ -32,6 +32,10 @@ func (r *run) snapshot() error {
 		return err
 	}
 	buffer := bytes.NewBufferString(checkpointMagic)
+	if w := r.measured; w != nil { // its states are nearly all of the size
+		const bytesPerNumber, otherNumbers = 9, 24
+		buffer.Grow(len(w.draws) * r.Ladders * (r.dim() + otherNumbers) * bytesPerNumber)
+	}
 	c := &codec{encoder: gob.NewEncoder(buffer)}
 	c.values(new(r.settings()))
 	c.run(r)
@@ -46,7 +50,8 @@ func (r *run) snapshot() error {
 // flush passes the last snapshot to Options.Save.
 func (r *run) flush() error {
 	data := r.unsaved
-	r.unsaved, r.saved = nil, time.Now()
+	r.unsaved = nil
+	defer func() { r.saved = time.Now() }() // after the write, which may take longer than the interval
 	if data == nil {
 		return nil
 	}
