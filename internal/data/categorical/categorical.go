@@ -103,6 +103,8 @@ type Model struct {
 	Columns []Column `json:"columns"`
 	Order   []int    `json:"order"` // of the columns, each after its parent
 
+	fixedCouplings bool // see [Model.WithCouplingsOf]
+
 	// Set by [Model.Prepared].
 	real  []int
 	unary [][]float64

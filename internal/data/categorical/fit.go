@@ -161,6 +161,24 @@ func (m *Model) selected(components []int) Model {
 	return out
 }
 
+// WithCouplingsOf returns as many components as m has, with equal fields and the couplings of another model of the same tree.
+// [Model.Maximised] then fits only the fields.
+func (m *Model) WithCouplingsOf(other *Model) *Model {
+	out := other.selected(slices.Repeat([]int{-1}, m.Components()))
+	out.fixedCouplings = true
+	return out.Prepared()
+}
+
+// Joined returns a model with the components of m and then those of another one, which must have the same couplings.
+func (m *Model) Joined(other *Model) *Model {
+	out := *m
+	out.Columns = slices.Clone(m.Columns)
+	for i, c := range m.Columns {
+		out.Columns[i].Fields = slices.Concat(c.Fields, other.Columns[i].Fields)
+	}
+	return out.Prepared()
+}
+
 // Maximised is the M step for the kept components, by a round of iterative proportional fitting. masses has the responsibilities of each
 // component for each value, [columns][components·Size]. Every component also gets prior rows that are distributed like all rows.
 func (m *Model) Maximised(rows *Rows, masses [][]float64, kept []int, prior float64) *Model {
@@ -203,6 +221,9 @@ func (m *Model) Maximised(rows *Rows, masses [][]float64, kept []int, prior floa
 			for u := range parent {
 				addScaled(exposure[u*c.Size():], weight(u), fields)
 			}
+		}
+		if m.fixedCouplings {
+			continue
 		}
 		// A value's couplings and fields share a factor, which would drift. So each value's largest field is 1.
 		for v := range c.Size() {

@@ -18,11 +18,20 @@ type Given struct {
 }
 
 // Given conditions component k on known [columns], which has [Unknown] for gaps and may be nil. It is the upward pass of belief propagation.
-func (m *Model) Given(k int, known []int) *Given {
+func (m *Model) Given(k int, known []int) *Given { return m.Within(k, known, nil) }
+
+// Within is [Model.Given] with the first and the last possible value of some unknown columns, by their index.
+func (m *Model) Within(k int, known []int, ranges map[int][2]int) *Given {
 	if known == nil {
 		known = slices.Repeat([]int{Unknown}, len(m.Columns))
 	}
 	g := &Given{model: m, component: k, known: known, below: make([][]float64, len(m.Columns))}
+	for i, ends := range ranges {
+		g.below[i] = make([]float64, m.Columns[i].Size())
+		for v := ends[0]; v <= ends[1]; v++ {
+			g.below[i][v] = 1
+		}
+	}
 	for _, i := range slices.Backward(m.Order) {
 		c := &m.Columns[i]
 		if known[i] == Unknown && g.below[i] == nil {

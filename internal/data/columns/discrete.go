@@ -42,6 +42,9 @@ func (n *Number) levelWidth() float64 { return cmp.Or(n.Step, n.Width, n.Std/100
 
 // Level returns the index of x in Levels, or their number if it is none of them.
 func (n *Number) Level(x float64) int {
+	if n.Edges != nil {
+		return n.bin(x)
+	}
 	tolerance := n.levelWidth() / 2
 	i, exact := slices.BinarySearch(n.Levels, x)
 	if !exact && i > 0 && (i == len(n.Levels) || x-n.Levels[i-1] < n.Levels[i]-x) {
@@ -55,7 +58,12 @@ func (n *Number) Level(x float64) int {
 
 // withinLevel is the density of x given its level. Unseen values have Cauchy's distribution, so that a remote one is less likely.
 func (n *Number) withinLevel(x float64) float64 {
-	if n.Level(x) < len(n.Levels) {
+	switch level := n.Level(x); {
+	case level == len(n.Levels):
+	case n.Edges != nil:
+		_, density := n.inBin(level, x)
+		return density
+	default:
 		return 1 / n.levelWidth()
 	}
 	first, last := n.Levels[0], n.Levels[len(n.Levels)-1]
@@ -69,8 +77,40 @@ func (n *Number) Inverse(z float64) float64 {
 	if n.Levels == nil {
 		return n.Map.Inverse(z)
 	}
-	if level := math.Round(z); level < float64(len(n.Levels)) {
-		return n.Levels[int(max(level, 0))]
+	switch level := max(math.Round(z), 0); {
+	case !(level < float64(len(n.Levels))):
+		return n.Levels[(len(n.Levels)-1)/2]
+	case n.Edges != nil:
+		return n.fromBin(int(level), z)
+	default:
+		return n.Levels[int(level)]
 	}
-	return n.Levels[(len(n.Levels)-1)/2]
+}
+
+// forwardLevel is [Number.Forward] with Levels.
+func (n *Number) forwardLevel(x float64, noise []float64) (z, slope float64) {
+	place := 0.5
+	if noise != nil {
+		place = noise[n.At]
+	}
+	if n.Edges != nil {
+		x += float64(n.Interval(x) * (place - 0.5))
+	}
+	level := n.Level(x)
+	if n.Edges != nil && level < len(n.Levels) {
+		place, _ = n.inBin(level, x)
+	}
+	z, logSlope := withNoise(float64(level), []float64{place}, 0)
+	return z, math.Exp(logSlope) * n.withinLevel(x)
+}
+
+// meanWithinLevel is the mean of withinLevel over the interval that x stands for.
+func (n *Number) meanWithinLevel(x float64) float64 {
+	level, width := n.Level(x), n.Interval(x)
+	if n.Edges == nil || level == len(n.Levels) || width < n.Width/1000 {
+		return n.withinLevel(x)
+	}
+	from, _ := n.inBin(level, max(x-width/2, n.Edges[level]))
+	to, _ := n.inBin(level, min(x+width/2, n.Edges[level+1]))
+	return (to - from) / width
 }

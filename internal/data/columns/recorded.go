@@ -57,17 +57,22 @@ func Detect(values []float64) (f Form) {
 		return f
 	}
 	sorted := slices.Sorted(slices.Values(values))
-	var levels []level
+	levels := levelsOf(sorted)
+	f.Step = stepOf(levels)
+	f.findMasses(levels, sorted)
+	f.findBounds(levels, sorted)
+	return f
+}
+
+// levelsOf counts sorted values.
+func levelsOf(sorted []float64) (levels []level) {
 	for i, v := range sorted {
 		if i == 0 || v != sorted[i-1] {
 			levels = append(levels, level{value: v})
 		}
 		levels[len(levels)-1].count++
 	}
-	f.Step = stepOf(levels)
-	f.findMasses(levels, sorted)
-	f.findBounds(levels, sorted)
-	return f
+	return levels
 }
 
 // stepOf returns the largest step, among 1, 2.5 and 5 times a power of ten, of which nearly all values are multiples; 0 for none. The most
@@ -154,10 +159,10 @@ func neighbours(levels []level, i int) (usual float64) {
 }
 
 // findBounds sets Min and Max. The extreme value is a bound if many rows have it, or if the density ends there instead of fading. Otherwise
-// the bounds are those of convention: a column keeps its sign, and shares and percentages stay within 1 and 100.
+// the bounds are those of convention: a column keeps its sign, and shares, percentages and hours stay within 1, 100 and 23.
 func (f *Form) findBounds(levels []level, sorted []float64) {
 	n := len(sorted)
-	const edgeRows = 50
+	const edgeRows, lastHour = 50, 23
 	edge := func(l level, outer, middle, inner int) bool {
 		if l.count >= fewestOfMass/2 && float64(l.count) >= leastOfMass*float64(n) || f.Discrete {
 			return true
@@ -185,7 +190,7 @@ func (f *Form) findBounds(levels []level, sorted []float64) {
 		f.Max = new(0.0)
 	case lo >= 0 && hi <= 1 && hi > 0.95:
 		f.Max = new(1.0)
-	case lo >= 0 && hi == 100:
+	case lo >= 0 && (hi == 100 || hi == lastHour && f.Step == 1):
 		f.Max = &hi
 	}
 }

@@ -8,6 +8,8 @@ import (
 	"slices"
 
 	"gonum.org/v1/gonum/mathext"
+
+	"github.com/kelvin-ebm/kelvin/internal/data/missingness"
 )
 
 // Transform maps the rows of a table, in the units of its file, to the coordinates of a model, one to one. A row has one number for each
@@ -15,6 +17,8 @@ import (
 type Transform struct {
 	Numbers    []Number   `json:"numbers"`
 	Categories []Category `json:"categories,omitempty"`
+	// Missing says which cells the file would lack; nil if it lacks none. No density depends on it.
+	Missing missingness.Model `json:"missing,omitempty"`
 }
 
 // Number is a column of numbers.
@@ -25,6 +29,8 @@ type Number struct {
 	Map
 	// Levels has the values of a flag or a code, increasing; nil for other columns. Its coordinate is then their index, not Map's.
 	Levels []float64 `json:"levels,omitempty"`
+	// Edges makes the levels bins, [len(Levels)+1], increasing; Levels then has their medians. It is nil for other columns.
+	Edges []float64 `json:"edges,omitempty"`
 }
 
 // Category is a column of categories, which a row has as indicators: 1 for its value and 0 for the others, perhaps with noise of up to ½.
@@ -106,6 +112,8 @@ func (t *Transform) validate() error {
 			return fmt.Errorf("numbers[%d]: %d and %d knots, want as many x as z, at least 2, increasing", i, len(n.X), len(n.Z))
 		case n.Levels != nil && (len(n.Levels) == 0 || !increasing(n.Levels)):
 			return fmt.Errorf("numbers[%d].levels: %v, want at least one, increasing", i, n.Levels)
+		case n.Edges != nil && (n.Levels == nil || len(n.Edges) != len(n.Levels)+1 || !increasing(n.Edges)):
+			return fmt.Errorf("numbers[%d].edges: %v, want one more than levels, increasing", i, n.Edges)
 		case n.Step < 0 || n.Width < 0 || !(n.Std > 0):
 			return fmt.Errorf("numbers[%d]: step %g, width %g and std %g, want at least 0, and the last above", i, n.Step, n.Width, n.Std)
 		}
@@ -120,7 +128,7 @@ func (t *Transform) validate() error {
 			}
 		}
 	}
-	return nil
+	return t.Missing.Validate(t.Dim())
 }
 
 // Forward writes the coordinates z [Dim] of a row, and returns log |det ∂z/∂row|. With noise [Dim], uniform in [0, 1), the row is
@@ -142,8 +150,7 @@ func (t *Transform) Forward(z, row, noise []float64) (logJacobian float64) {
 // Forward returns the coordinate of the value x and the slope there. noise is that of [Transform.Forward].
 func (n *Number) Forward(x float64, noise []float64) (z, slope float64) {
 	if n.Levels != nil {
-		z, logSlope := withNoise(float64(n.Level(x)), noise, n.At)
-		return z, math.Exp(logSlope) * n.withinLevel(x)
+		return n.forwardLevel(x, noise)
 	}
 	if noise != nil {
 		x += float64(n.Interval(x) * (noise[n.At] - 0.5))
@@ -210,7 +217,7 @@ func (t *Transform) Record(row, z []float64) {
 	for i := range t.Numbers {
 		n := &t.Numbers[i]
 		row[n.At] = n.Inverse(z[n.At])
-		if n.Levels == nil {
+		if n.Levels == nil || n.Edges != nil {
 			row[n.At] = n.Recorded(row[n.At])
 		}
 	}
@@ -245,7 +252,7 @@ func (t *Transform) Box(row []float64, gaps []bool) (lo, hi []float64, logScale 
 		x, width := row[n.At], n.Interval(row[n.At])
 		if n.Levels != nil {
 			lo[n.At], hi[n.At] = float64(n.Level(x))-0.5, float64(n.Level(x))+0.5
-			logScale += math.Log(n.withinLevel(x))
+			logScale += math.Log(n.meanWithinLevel(x))
 			continue
 		}
 		var slope float64
@@ -278,4 +285,28 @@ func (t *Transform) Box(row []float64, gaps []bool) (lo, hi []float64, logScale 
 		}
 	}
 	return lo, hi, logScale
+}
+
+// Covering returns an interval of the coordinate that has the recorded values from lo to hi, and perhaps a few more. Ends may be infinite.
+func (n *Number) Covering(lo, hi float64) (from, to float64) {
+	if n.Levels != nil {
+		first, last := segment(n.Edges, lo), segment(n.Edges, hi)
+		if n.Edges == nil {
+			first, _ = slices.BinarySearch(n.Levels, lo)
+			last, _ = slices.BinarySearch(n.Levels, math.Nextafter(hi, math.Inf(1)))
+			last = max(first, last-1)
+		}
+		return float64(first) - 0.5, float64(last) + 0.5
+	}
+	margin := max(n.Step, n.Width) / 2
+	from, _, _ = n.Map.At(lo - margin)
+	to, _, _ = n.Map.At(hi + margin)
+	// Values beyond a bound are reflected into the range.
+	if n.Discrete || n.Min != nil && lo <= *n.Min {
+		from = math.Inf(-1)
+	}
+	if n.Discrete || n.Max != nil && hi >= *n.Max {
+		to = math.Inf(1)
+	}
+	return from, to
 }

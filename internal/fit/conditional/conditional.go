@@ -83,9 +83,9 @@ type Given struct {
 func (m *Mixture) Given(box Box) *Given {
 	g := &Given{Mixture: m, box: box, exact: true, normals: make([]float64, m.dim)}
 	if d := m.q.Discrete; d != nil {
-		known := valuesIn(d, box)
+		known, ranges := valuesIn(d, box)
 		for k := range m.q.Weights {
-			g.discrete = append(g.discrete, d.Given(k, known))
+			g.discrete = append(g.discrete, d.Within(k, known, ranges))
 		}
 		box = Box{d.RealPart(box.Lo), d.RealPart(box.Hi)}
 		g.box = box
@@ -112,17 +112,23 @@ func (m *Mixture) Given(box Box) *Given {
 	return g
 }
 
-// valuesIn returns the value of each discrete column, whose coordinates must be either free or in intervals around whole numbers.
-func valuesIn(d *categorical.Model, box Box) []int {
+// valuesIn returns the value of each discrete column, whose coordinates must be either free or in intervals around whole numbers. An
+// indexed column with several values in its interval is unknown, and has a range.
+func valuesIn(d *categorical.Model, box Box) (values []int, ranges map[int][2]int) {
 	middle := floats.AddTo(make([]float64, d.Dim), box.Lo, box.Hi)
 	floats.Scale(0.5, middle)
-	values := slices.Repeat([]int{categorical.Unknown}, len(d.Columns))
+	ranges = map[int][2]int{}
+	values = slices.Repeat([]int{categorical.Unknown}, len(d.Columns))
 	for i, c := range d.Columns {
-		if !math.IsNaN(middle[c.At]) {
+		switch first, last := math.Ceil(box.Lo[c.At]), math.Floor(box.Hi[c.At]); {
+		case math.IsNaN(middle[c.At]):
+		case c.Indexed && first < last:
+			ranges[i] = [2]int{int(first), int(last)}
+		default:
 			values[i] = c.Value(middle)
 		}
 	}
-	return values
+	return values, ranges
 }
 
 // factor returns the Cholesky factor of component k in the order of the box.

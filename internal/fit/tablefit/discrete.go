@@ -1,6 +1,7 @@
 package tablefit
 
 import (
+	"math"
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/categorical"
@@ -38,6 +39,41 @@ func (t *table) findDiscrete() {
 		t.coded, t.discrete = trial.coded, trial.discrete
 		return true
 	})
+}
+
+// chooseBins returns a table in which the columns that are mostly one value are discrete, as bins, unless held-out rows prefer t.
+// The few other values of such a column would not get components of their own, and so would lose their relations to the categories.
+func (t *table) chooseBins() *table {
+	const minShare = 2.0 / 3
+	if t.discrete == nil {
+		return t
+	}
+	binned := *t
+	binned.numbers, binned.coded, binned.discrete = nil, slices.Clone(t.coded), slices.Clone(t.discrete)
+	for _, n := range t.numbers {
+		sparse := slices.ContainsFunc(n.Masses, func(m columns.Mass) bool { return m.Share >= minShare })
+		scored := n
+		if !sparse || !scored.Bin(t.column(n.At, t.rows)) {
+			binned.numbers = append(binned.numbers, n)
+			continue
+		}
+		binned.coded = append(binned.coded, scored)
+		binned.discrete = append(binned.discrete, categorical.Column{At: n.At, Values: len(scored.Levels), Indexed: true})
+	}
+	if len(binned.coded) == len(t.coded) || t.coarseTrial().beats(binned.coarseTrial()) {
+		return t
+	}
+	return &binned
+}
+
+// coarseTrial fits a small mixture to one fold. Its maps have seen all rows, as those of bins have, so that the two compare fairly.
+func (t *table) coarseTrial() trial {
+	folds, kinds := t.split(choiceRows)[:1], t.uniform(columns.NormalScores)
+	s, by := t.search(folds, kinds), t.transform(t.rows, kinds)
+	f := &s.folds[0]
+	f.rest, _ = t.coordinates(by, folds[0].rest)
+	f.held, f.jacobians = t.coordinates(by, folds[0].held)
+	return s.grow(s.first(), min(t.most(), choiceComponents), func(trial) {})
 }
 
 // lastIsCode reports whether a category nearly determines the last discrete column.
@@ -96,6 +132,11 @@ func (t *table) realCoordinates(by *columns.Transform, rows []int) (z, jacobians
 	z, state := make([]float64, len(rows)*t.width()), make([]float64, t.dim)
 	for k, i := range rows {
 		jacobians = append(jacobians, numbers.Forward(state, t.values[i*t.dim:], t.noise[i*t.dim:]))
+		for j := range t.coded { // their densities within a level
+			n := &t.coded[j]
+			level, slope := n.Forward(t.values[i*t.dim+n.At], t.noise[i*t.dim:])
+			jacobians[k] += math.Log(slope) + categorical.LogNoise(level-math.Round(level))
+		}
 		for j := range t.numbers {
 			z[k*t.width()+j] = state[t.numbers[j].At]
 		}

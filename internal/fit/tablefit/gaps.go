@@ -1,10 +1,13 @@
 package tablefit
 
 import (
+	"math"
 	"runtime"
+	"slices"
 	"sync"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
+	"github.com/kelvin-ebm/kelvin/internal/data/missingness"
 	"github.com/kelvin-ebm/kelvin/internal/fit/conditional"
 	"github.com/kelvin-ebm/kelvin/internal/fit/em"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
@@ -95,4 +98,25 @@ func (t *table) completions(kinds []columns.Kind, s *search, best trial) (z []fl
 		values = append(values, t.discreteValues(t.rows)...)
 	}
 	return z, values, copies
+}
+
+// fitMissing fits the model of which cells are empty, to the rows as they are completed.
+func (t *table) fitMissing(by *columns.Transform) missingness.Model {
+	var starts []int
+	for _, n := range by.Numbers {
+		starts = append(starts, n.At)
+	}
+	rows := make([][]float64, min(len(t.rows), choiceRows))
+	for k := range rows {
+		rows[k] = slices.Clone(t.values[t.rows[k]*t.dim:][:t.dim])
+	}
+	for _, c := range t.Categories {
+		starts = append(starts, c[0])
+		for _, row := range rows {
+			for j := c[0]; j < c[0]+c[1]; j++ {
+				row[j] = math.Floor(row[j] + 0.5) // without the noise of indicators
+			}
+		}
+	}
+	return missingness.Fit(rows, starts, func(k, at int) bool { return t.lacks(t.rows[k], at) })
 }

@@ -162,10 +162,33 @@ func (s *search) grow(from trial, most int, tried func(trial)) trial {
 	return best
 }
 
+// partners returns fits of larger trials that raise the likelihood of held-out rows when they are averaged with those of t, up to most
+// components in all. Alone they overfit, but they have relations between discrete columns for which t has no components.
+func (t trial) partners(tried []trial, most int) (fits []*em.Mixture) {
+	room, members := most-len(t.fits)*t.components(), 1.0
+	average := t.each
+	for _, other := range tried {
+		n := min(len(other.fits), room/other.components())
+		if other.components() <= t.components() || n < 1 {
+			continue
+		}
+		with := make([]float64, len(average))
+		for i, v := range average {
+			with[i] = floats.LogSumExp([]float64{v + math.Log(members), other.each[i]}) - math.Log(members+1)
+		}
+		if floats.Sum(with) > floats.Sum(average) {
+			fits, average = append(fits, other.fits[:n]...), with
+			room -= n * other.components()
+			members++
+		}
+	}
+	return fits
+}
+
 // final continues the fits of a trial on all rows, and returns their average with tails for new rows. Each is another local maximum, and
 // averaging removes much of their variance. It takes the best fits, as many as have at most so many components in all. rows has the given
-// number of copies of each row, and values their discrete columns.
-func (s *search) final(rows []float64, values []int, copies int, t trial, most int) *em.Mixture {
+// number of copies of each row, and values their discrete columns. partners are further fits for the average.
+func (s *search) final(rows []float64, values []int, copies int, t trial, partners []*em.Mixture, most int) *em.Mixture {
 	o := s.options(t.shrink)
 	o.Shrink, o.Fewest = o.Shrink*float64(copies), o.Fewest*float64(copies)
 	o.DiscretePrior *= float64(copies)
@@ -180,13 +203,21 @@ func (s *search) final(rows []float64, values []int, copies int, t trial, most i
 	}
 	group.Wait()
 	slices.SortStableFunc(fits, func(a, b *em.Mixture) int { return cmp.Compare(b.Likelihood, a.Likelihood) })
-	if k := t.components(); k == 1 || s.tree != nil { // all are the same, or each has couplings of its own
+	if k := t.components(); k == 1 { // all are the same
 		fits = fits[:1]
 	} else {
 		fits = fits[:max(1, min(len(fits), most/k))]
 	}
+	for _, m := range partners {
+		fits = append(fits, m.WithValues(values).For(rows, t.fits[0].Tails))
+	}
 	out := &em.Mixture{Dim: s.dim, Diagonal: fits[0].Diagonal, Discrete: fits[0].Discrete}
-	for _, m := range fits {
+	for i, m := range fits {
+		if i > 0 && s.tree != nil { // all components must share their couplings
+			m.Discrete = m.Discrete.WithCouplingsOf(out.Discrete)
+			m = m.Improved(rows, o)
+			out.Discrete = out.Discrete.Joined(m.Discrete)
+		}
 		out.Weights, out.Means, out.Factors = append(out.Weights, m.Weights...), append(out.Means, m.Means...), append(out.Factors, m.Factors...)
 	}
 	floats.Scale(1/float64(len(fits)), out.Weights)

@@ -35,6 +35,8 @@ type Options struct {
 	// Gaps marks the numbers that are not known, [n][dim] with nil for a complete row; nil if all are. It needs Transform. The rows must have
 	// possible values there, with which the fit starts.
 	Gaps [][]bool
+	// Ranges has the arguments of [columns.Form.Limit], by the index of a column.
+	Ranges map[int][2]float64
 	// Quiet hides the progress of a slow fit.
 	Quiet bool
 }
@@ -84,18 +86,26 @@ func fit(rows []float64, dim int, o Options) (*Base, error) {
 		}
 	}
 	if o.Transform {
+		t = t.chooseBins()
 		say("choosing the transforms of %d columns", len(t.numbers))
 		kinds = t.chooseKinds()
 	}
 	if o.Gaps != nil { // gaps from a coarse mixture would blur the rows, and the search would stop early
 		t.imputeUpTo(kinds, o.Components/2, len(t.rows))
 	}
-	s := t.search(t.split(len(t.rows)), kinds)
+	folds := t.split(len(t.rows))
+	s := t.search(folds, kinds)
 	most := t.most()
 	say("%d rows, at most %d components", len(t.rows), most)
+	var tried []trial
 	best := s.grow(s.first(), most, func(tr trial) {
+		if s.tree != nil {
+			tried = append(tried, tr)
+		}
 		say("%d components, %.3f nats per held-out row", tr.components(), tr.held)
 	})
+	partners := best.partners(tried, o.Components)
+	s, best = t.calibrate(s, folds, kinds, best)
 	best = s.choosePrior(best)
 	say("chose %d, fitting to all rows", best.components())
 	transform := t.transform(t.rows, kinds)
@@ -103,8 +113,9 @@ func fit(rows []float64, dim int, o Options) (*Base, error) {
 	values, copies := t.discreteValues(t.rows), 1
 	if o.Gaps != nil {
 		z, values, copies = t.completions(kinds, s, best)
+		transform.Missing = t.fitMissing(transform)
 	}
-	base := &Base{Transform: transform, Held: best.held, Mixture: normalMixture(s.final(z, values, copies, best, o.Components))}
+	base := &Base{Transform: transform, Held: best.held, Mixture: normalMixture(s.final(z, values, copies, best, partners, o.Components))}
 	if !o.Transform {
 		base.absorb()
 	}
@@ -177,6 +188,8 @@ type table struct {
 
 	discrete []categorical.Column // the categories, then the coded columns; nil without Options.Discrete
 	coded    []columns.Number     // columns of numbers that are discrete, and not among numbers
+
+	marginals map[int]marginal // onto which columns.Quantiles maps each column, by its index in a row
 }
 
 func newTable(values []float64, dim int, o Options) *table {
@@ -200,6 +213,9 @@ func newTable(values []float64, dim int, o Options) *table {
 		number, column := columns.Number{At: j}, t.column(j, t.rows)
 		if o.Transform {
 			number.Form, number.Std = columns.Detect(column), columns.Std(column)
+			if ends, ok := o.Ranges[j]; ok {
+				number.Limit(ends, column)
+			}
 		}
 		t.numbers = append(t.numbers, number)
 		lo, hi := columns.Outliers(column)
@@ -273,6 +289,8 @@ func (t *table) fitted(n columns.Number, kind columns.Kind, rows []int) (_ colum
 	values := t.column(n.At, rows)
 	if n.Map, ok = columns.Fit(kind, n.Form, values); !ok {
 		n.Map, _ = columns.Fit(columns.Linear, n.Form, values)
+	} else if kind == columns.Quantiles {
+		n.Z = t.marginals[n.At].quantiles(n.Z)
 	}
 	return n, ok
 }
@@ -377,12 +395,9 @@ func (t *table) chooseKinds() (kinds []columns.Kind) {
 	if float64(len(folds)*len(folds[0].rest)*best.components()*len(kinds))*float64(t.width()*t.dim) > choiceWork {
 		return kinds
 	}
-	if t.discrete != nil { // their components are spent on the categories
-		all = append(all, columns.Quantiles)
-	}
 	for j, n := range t.numbers {
 		for _, kind := range all {
-			if kind == kinds[j] || len(n.Masses) > 0 && kind != columns.Quantiles {
+			if kind == kinds[j] || len(n.Masses) > 0 {
 				continue
 			}
 			if other := t.changed(s, folds, j, kinds[j], kind); other != nil {
