@@ -223,36 +223,49 @@ func rowsOf(m *ask.Model, path string, points *datasets.Dataset) ([][]float64, e
 	return rows, nil
 }
 
-// writeRecords writes a table as CSV with a separator, or as Parquet if the name ends so. header may be nil.
+// writeRecords writes a table as CSV with a separator, or as Parquet if the name ends so. header may be nil. In CSV, text that a
+// spreadsheet would take for a formula is escaped.
 func writeRecords(path string, header []string, records [][]string, separator rune) error {
+	return writeRecordsKeeping(path, header, records, separator, nil)
+}
+
+// writeRecordsKeeping is writeRecords that does not escape the cells in verbatim.
+func writeRecordsKeeping(path string, header []string, records [][]string, separator rune, verbatim map[string]bool) error {
 	return atomicfile.Write(path, 0o644, func(w io.Writer) error {
 		if formatOf(path) == "parquet" {
-			text := make([]bool, len(records[0]))
-			for _, record := range records {
-				for j, cell := range record {
-					_, err := strconv.ParseFloat(cell, 64)
-					text[j] = text[j] || err != nil
-				}
-			}
-			return datasets.WriteParquet(w, header, text, slices.Values(records))
+			return datasets.WriteParquet(w, header, textColumns(records), slices.Values(records))
 		}
 		out := csv.NewWriter(w)
 		out.Comma = separator
 		if header != nil {
-			_ = out.Write(header) // WriteAll reports the first error
+			records = append([][]string{header}, records...)
 		}
-		return out.WriteAll(records)
+		for _, record := range records {
+			escaped := usertext.EscapeFormulas(record)
+			for j, cell := range record {
+				if verbatim[cell] {
+					escaped[j] = cell
+				}
+			}
+			_ = out.Write(escaped) // Error reports the first one
+		}
+		out.Flush()
+		return out.Error()
 	})
 }
 
-// escapeFormulas changes records in place so that a spreadsheet shows their text as text, unless the file is Parquet, which has types.
-func escapeFormulas(path string, records ...[]string) {
-	if formatOf(path) == "parquet" {
-		return
+// textColumns reports for each column whether it has words, codes with a leading zero, or only empty cells.
+func textColumns(records [][]string) []bool {
+	text := make([]bool, len(records[0]))
+	for j := range text {
+		empty := !slices.ContainsFunc(records, func(record []string) bool { return record[j] != "" })
+		text[j] = empty || slices.ContainsFunc(records, func(record []string) bool {
+			cell := record[j]
+			_, err := strconv.ParseFloat(cell, 64)
+			return cell != "" && err != nil || len(cell) > 1 && cell[0] == '0' && cell[1] != '.'
+		})
 	}
-	for _, record := range records {
-		copy(record, usertext.EscapeFormulas(record))
-	}
+	return text
 }
 
 // textsOf returns the cells of a row as a table has them.

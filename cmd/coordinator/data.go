@@ -63,6 +63,9 @@ that the notes recommend.`,
 		if err != nil {
 			return err
 		}
+		if !isExperiment(args[0]) && cfg.Model.Transform == "auto" && !cfg.Flagged("data.categories") {
+			cfg.Data.Categories = datasets.FindCategories(cfg.Data, cfg.Dir)
+		}
 		d, err := datasets.Whole(cfg.Data, cfg.Seed, cfg.Dir)
 		if err != nil {
 			return err

@@ -135,13 +135,7 @@ func (r *energiesRequest) ofWholeRows(cmd call, s *source, points *datasets.Data
 			return nil, err
 		}
 	}
-	got, err := run.Score(ctx, points, r.scores)
-	if ranked := r.judge.top > 0 || r.judge.labels != ""; err == nil && (r.outliers || ranked && run.Parts.Config.Model.Transform == "auto") {
-		if got.Outlier, err = run.Parts.OutlierScores(ctx, run.Backend, run.Trainer, points.Block(0, points.N()), got.Energy); err != nil {
-			return nil, fmt.Errorf("--outliers: %w", err)
-		}
-	}
-	return got, err
+	return run.Score(ctx, points, r.scores)
 }
 
 // readPoints reads the rows of a file in their own units, and prints the notes. like is the data section of a run. A file of the same
@@ -261,6 +255,9 @@ func (j *energyJudge) read(cmd call, path string, readings []string) error {
 		return err
 	}
 	cfg.Data.Labels, cfg.Data.Columns = j.labels, nil
+	if cfg.Data.Categories == nil && cfg.Data.StateKind() == "real" { // ranks such as 3+ cannot be read otherwise
+		cfg.Data.Categories = datasets.FindCategories(cfg.Data, cfg.Dir)
+	}
 	d, err := datasets.Whole(cfg.Data, 0, cfg.Dir)
 	if err != nil {
 		return usageErrorf("--labels: %w", err)

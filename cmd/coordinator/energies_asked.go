@@ -40,13 +40,13 @@ func (r *energiesRequest) score(cmd call, s *source, points *datasets.Dataset) (
 		}
 	}
 	if later == nil && !r.oddCells && !r.classes {
-		return got, nil
+		return got, r.addOutlierScores(cmd, s, points, nil, got)
 	}
 	m, err := s.model()
 	if err != nil && (r.oddCells || r.classes || r.product.asked() || len(whole.Unfit) == points.N()) {
 		return nil, usageError{err}
 	} else if err != nil { // without a density, rows with gaps have no energy
-		return got, nil
+		return got, r.addOutlierScores(cmd, s, points, nil, got)
 	}
 	product, err := r.product.product(cmd, s.device, m)
 	if err != nil {
@@ -60,10 +60,19 @@ func (r *energiesRequest) score(cmd call, s *source, points *datasets.Dataset) (
 	if err := addEnergies(cmd, product, rows, later, got); err != nil {
 		return nil, err
 	}
-	if got.Outlier != nil && s.run != nil && later != nil && !r.product.asked() {
-		if err := addOutlierScores(cmd, s, m, product, rows, later, got); err != nil {
-			return nil, fmt.Errorf("--outliers: %w", err)
+	complete := func(some []int) ([]float64, error) {
+		asked := make([][]float64, len(some))
+		for k, i := range some {
+			asked[k] = rows[i]
 		}
+		filled, err := product.Fill(cmd.Context(), asked, ask.FillOptions{Draws: outlierDraws})
+		if err != nil {
+			return nil, err
+		}
+		return m.Numbers(slices.Concat(filled.Draws...)), nil
+	}
+	if err := r.addOutlierScores(cmd, s, points, complete, got); err != nil {
+		return nil, err
 	}
 	if r.oddCells {
 		if err := addOddCells(cmd, product, rows, got); err != nil {
@@ -90,36 +99,42 @@ func firstGap(points *datasets.Dataset, i int) string {
 	return fmt.Sprintf("number %d is NaN", j+1)
 }
 
-// addOutlierScores scores some rows, which have gaps, by the mean over draws of these. So only the known cells can make a row odd.
-func addOutlierScores(cmd call, s *source, m *ask.Model, product *ask.Product, rows [][]float64, some []int, got *evaluation.Scores) error {
-	const draws = 8
-	some = slices.DeleteFunc(slices.Clone(some), func(i int) bool { return math.IsNaN(got.Energy[i]) })
-	if len(some) == 0 {
+// outlierDraws is the number of completions of a row with gaps.
+const outlierDraws = 8
+
+// addOutlierScores adds the outlier scores if the request needs them. A row with gaps gets the mean over its completions, so that only the
+// known cells can make it odd. complete returns those of some rows, [n·outlierDraws·dim]; it may be nil if no such row has an energy.
+func (r *energiesRequest) addOutlierScores(cmd call, s *source, points *datasets.Dataset, complete func(some []int) ([]float64, error), got *evaluation.Scores) error {
+	ctx, run, n := cmd.Context(), s.run, points.N()
+	ranked := r.judge.top > 0 || r.judge.labels != ""
+	if run == nil || r.product.asked() || !r.outliers && !(ranked && run.Parts.Config.Model.Transform == "auto") {
 		return nil
 	}
-	asked := make([][]float64, len(some))
-	for k, i := range some {
-		asked[k] = rows[i]
-	}
-	ctx, run := cmd.Context(), s.run
-	filled, err := product.Fill(ctx, asked, ask.FillOptions{Draws: draws})
-	if err != nil {
-		return err
-	}
-	x := m.Numbers(slices.Concat(filled.Draws...))
-	at, err := run.Parts.EnergiesAt(ctx, run.Backend, run.Trainer, x, false)
-	if err != nil {
-		return err
-	}
-	scores, err := run.Parts.OutlierScores(ctx, run.Backend, run.Trainer, x, at.Energy)
-	if err != nil {
-		return err
-	}
-	for k, i := range some {
-		got.Outlier[i] = 0
-		for _, score := range scores[k*draws:][:draws] {
-			got.Outlier[i] += score / draws
+	var gapped []int
+	for i, energy := range got.Energy {
+		if hasGaps(got, i) && !math.IsNaN(energy) {
+			gapped = append(gapped, i)
 		}
+	}
+	x, energy := points.Block(0, n), got.Energy
+	if gapped != nil {
+		drawn, err := complete(gapped)
+		if err != nil {
+			return fmt.Errorf("--outliers: %w", err)
+		}
+		at, err := run.Parts.EnergiesAt(ctx, run.Backend, run.Trainer, drawn, false)
+		if err != nil {
+			return fmt.Errorf("--outliers: %w", err)
+		}
+		x, energy = slices.Concat(x, drawn), slices.Concat(energy, at.Energy)
+	}
+	scores, err := run.Parts.OutlierScores(ctx, run.Backend, run.Trainer, x, energy)
+	if err != nil {
+		return fmt.Errorf("--outliers: %w", err)
+	}
+	got.Outlier = scores[:n]
+	for k, i := range gapped {
+		got.Outlier[i], _ = sampling.MeanAndError(scores[n+k*outlierDraws:][:outlierDraws])
 	}
 	return nil
 }

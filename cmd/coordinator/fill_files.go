@@ -45,14 +45,11 @@ func (f *filling) write(path string) error {
 		separator = s.Separator
 	}
 	header, records := f.records(s)
-	if format != "parquet" {
-		escapeNewFormulas(s, append([][]string{header}, records...))
-	}
-	return writeRecords(path, header, records, separator)
+	return writeRecordsKeeping(path, header, records, separator, typedFormulas(s))
 }
 
-// escapeNewFormulas escapes the cells of records in place, except those that a text file had already: its own cells stay as they were typed.
-func escapeNewFormulas(s *filecells.Sheet, records [][]string) {
+// typedFormulas returns the formulas that a text file had already: its own cells stay as they were typed.
+func typedFormulas(s *filecells.Sheet) map[string]bool {
 	typed := map[string]bool{}
 	if s.Text != nil {
 		for _, cell := range append(slices.Concat(s.Rows...), s.Header...) {
@@ -61,13 +58,7 @@ func escapeNewFormulas(s *filecells.Sheet, records [][]string) {
 			}
 		}
 	}
-	for _, record := range records {
-		for j, cell := range record {
-			if !typed[cell] {
-				record[j] = usertext.EscapeFormula(cell)
-			}
-		}
-	}
+	return typed
 }
 
 // sheet returns the cells of the file; those of an array are its numbers.
@@ -87,7 +78,7 @@ func (f *filling) sheet() *filecells.Sheet {
 
 // text returns a value of cell j as the file writes that column.
 func (f *filling) text(s *filecells.Sheet, j int, v float64) string {
-	if c := f.cells[j]; c.Values != nil && !s.IsBoolean(j) || math.IsNaN(v) {
+	if c := f.cells[j]; c.IsText() && !s.IsBoolean(j) || math.IsNaN(v) {
 		return c.Text(v)
 	}
 	return s.Like(j, v, f.cells[j].Text(v))
@@ -165,6 +156,8 @@ func (f *filling) details(s *filecells.Sheet, i int, cells []int) (fields []stri
 			fields = append(fields, "", "")
 		case c.Values != nil:
 			fields = append(fields, s.Number(strconv.FormatFloat(f.Lower[i][j], 'g', 4, 64)))
+		case c.Time != nil:
+			fields = append(fields, c.Text(f.Lower[i][j]), c.Text(f.Upper[i][j]))
 		default:
 			fields = append(fields, s.Number(c.Text(f.Lower[i][j])), s.Number(c.Text(f.Upper[i][j])))
 		}
@@ -220,7 +213,7 @@ func (f *filling) arrays() []datasets.Array {
 		}
 		arrays = append(arrays, shaped("draws", numbers(all), n, f.options.Draws))
 	}
-	if d.Sheet != nil && slices.ContainsFunc(f.cells, func(c ask.Cell) bool { return c.Values != nil }) {
+	if d.Sheet != nil && slices.ContainsFunc(f.cells, ask.Cell.IsText) {
 		arrays = append(arrays, datasets.Array{Name: "words", Shape: arrays[0].Shape, Data: f.words(compact)})
 	}
 	if compact && len(d.Columns) == len(f.cells) {
@@ -229,12 +222,12 @@ func (f *filling) arrays() []datasets.Array {
 	return append(arrays, columnArrays(d)...)
 }
 
-// words returns the value of each filled category as text, for each of its numbers or, if compact, once; "" for all other numbers.
+// words returns the value of each filled category or time as text, for each of its numbers or, if compact, once; "" for all other numbers.
 func (f *filling) words(compact bool) (out []string) {
 	for i := range f.rows {
 		for j, c := range f.cells {
 			word := ""
-			if c.Values != nil && f.isGap(i, j) {
+			if c.IsText() && f.isGap(i, j) {
 				word = c.Text(f.Rows[i][j])
 			}
 			if compact {

@@ -28,7 +28,7 @@ type sampleRequest struct {
 	minScans                              int
 	job                                   samplingJobFlags // of the command; a session has none
 	guidance                              float64
-	invariance, raw, quick                bool
+	invariance, raw, quick, missing       bool
 	options                               evaluation.SampleOptions
 	energy                                energyFlags
 	ladder                                ladderFlags
@@ -123,7 +123,7 @@ Metropolis test and with large steps: try --sampler langevin --step-size 0.05.`,
 		if r.invariance {
 			own := "the invariance test has its own distribution, states and scans: leave this flag out"
 			if err := refuseFlags(cmd, own, "run", "energy", "dim", "diagnostics", "scans", "restarts", "time", "rhat", "check-serial", "figure", "samples", "out", "tempering-out",
-				"burn", "gap", "tune", "thin", "trajectory", "label", "guidance", "params", "reference-std", "reference-mean", "reference", "model", "beta", "output", "raw", "quick", "given", "times", "weight", "any-units"); err != nil {
+				"burn", "gap", "tune", "thin", "trajectory", "label", "guidance", "params", "reference-std", "reference-mean", "reference", "model", "beta", "output", "raw", "quick", "missing", "given", "times", "weight", "any-units"); err != nil {
 				return err
 			}
 			if err := refuseFlags(cmd, own, slices.Concat(posteriorFlagNames, samplingJobFlagNames, []string{"names", "report", "min-scans"})...); err != nil {
@@ -212,7 +212,8 @@ func (r *sampleRequest) bind(cmd call) {
 	f.Uint64Var(&s.Seed, "seed", sampling.Seed, "seed; with --run the experiment's unless it is given")
 	f.IntVar(&s.Thin, "thin", 0, "chain steps between two states of a chain, instead of --gap, with --energy and one rung")
 	f.BoolVar(&s.Trajectory, "trajectory", false, "also write the chains one after another: trajectory [chains, draws, dim] and trajectory_energy [chains, draws], as ArviZ takes them")
-	f.StringArrayVar(&r.given, "given", nil, "sample the other columns given `column=value`; a column is a name, a number from 1 on, or a range such as 3-7; may be given several times")
+	f.StringArrayVar(&r.given, "given", nil, "sample the other columns given `column=value`, or for a table column=low..high; a column is a name, a number from 1 on, or a range such as 3-7; may be given several times")
+	f.BoolVar(&r.missing, "missing", false, "leave cells of a csv or parquet file empty as the training rows did, with --run of a table")
 	r.product.add(cmd)
 	f.StringVar(&r.label, "label", "", "`class` of every sample, with --run (default: all classes; for a conditional field every label in turn)")
 	f.Float64Var(&r.guidance, "guidance", 1, "with --label of an energy the power of p(label | x); for a field the scale of classifier-free guidance (default: the experiment's)")
@@ -292,6 +293,9 @@ func (r *sampleRequest) check(cmd call) error {
 		return err
 	}
 	if err := positive(map[string]int{"samples": s.Samples, "gap": s.Gap}); err != nil {
+		return err
+	}
+	if err := r.checkMissing(); err != nil {
 		return err
 	}
 	if r.minScans < 0 {
@@ -451,6 +455,7 @@ func (r *sampleRequest) drawRun(cmd call, o evaluation.DrawOptions, along bool, 
 	warnOfPoorFit(cmd, run, b)
 	n := len(x.X) / run.Parts.Data.Dim
 	if n > 0 {
+		x.Missing = r.missing
 		if err := run.WriteSamples(out, x); err != nil {
 			return drawn, err
 		}

@@ -23,7 +23,7 @@ import (
 // This file is sample with --given, with --times, and with the --label of an energy.
 
 // conditionalFlags are those that such a request takes, besides the flags of all commands.
-var conditionalFlags = slices.Concat([]string{"run", "model", "energy", "dim", "set", "params", "given", "times", "weight", "any-units", "label", "guidance", "samples", "seed", "out",
+var conditionalFlags = slices.Concat([]string{"run", "model", "energy", "dim", "set", "params", "given", "missing", "times", "weight", "any-units", "label", "guidance", "samples", "seed", "out",
 	"figure", "output", "burn", "gap", "rungs", "chains", "tempering", "sampler", "steps", "step-size", "tempering-out", "verbose", "backend", "no-install", "events"}, paperFlagNames)
 
 // conditional reports whether the request is for a conditional distribution or a product. A field draws its labels itself.
@@ -36,6 +36,20 @@ func (r *sampleRequest) conditional(cmd call) bool {
 	}
 	cfg, err := runs.LoadExperiment(r.dir)
 	return err == nil && !cfg.Model.IsField() && !cfg.Sampler.IsFlow() && !cfg.Sampler.Settles()
+}
+
+// checkMissing refuses --missing where it could have no effect.
+func (r *sampleRequest) checkMissing() error {
+	if !r.missing {
+		return nil
+	}
+	if format := formatOf(r.out); r.dir == "" || format != "csv" && format != "parquet" {
+		return usageErrorf("--missing: needs --run, and --out with a csv or parquet file; an npz file marks such cells in its array missing")
+	}
+	if cfg, err := runs.LoadExperiment(r.dir); err == nil && cfg.Data.Missing != "keep" {
+		return usageErrorf("--missing: %s was trained on complete rows, want a run with data.missing: keep", r.dir)
+	}
+	return nil
 }
 
 // conditionalOptions returns the options of such a request, and refuses the flags that it does not take.
@@ -81,10 +95,11 @@ func (r *sampleRequest) drawConditional(cmd call, show runlog.ProgressOptions) (
 			return drawn, err
 		}
 	}
-	given, err := m.Given(r.given)
+	given, ranges, err := m.Conditions(r.given)
 	if err != nil {
 		return drawn, usageErrorf("--given: %w", err)
 	}
+	o.Ranges = ranges
 	product, err := r.product.product(cmd, s.device, m)
 	if err != nil {
 		return drawn, err
@@ -117,7 +132,7 @@ func (r *sampleRequest) drawConditional(cmd call, show runlog.ProgressOptions) (
 	if len(got.Rows) == 0 {
 		return drawn, interrupted(got.Tempering)
 	}
-	if err := writeConditional(out, m, given, class, got); err != nil {
+	if err := r.writeConditional(out, m, given, ranges, class, got); err != nil {
 		return drawn, err
 	}
 	name, about := r.product.name(m.Name), ""
@@ -172,18 +187,23 @@ func logZOfConditional(s *ask.Samples, normalised, product bool) string {
 }
 
 // writeConditional writes samples in the format that the name says. class is their label, or −1.
-func writeConditional(path string, m *ask.Model, given []float64, class int, s *ask.Samples) error {
+func (r *sampleRequest) writeConditional(path string, m *ask.Model, given []float64, ranges []ask.Range, class int, s *ask.Samples) error {
 	cells, n := m.Cells(), len(s.Rows)
+	var conditioned []int
+	for j, v := range given {
+		if !math.IsNaN(v) || slices.ContainsFunc(ranges, func(within ask.Range) bool { return within.Cell == j }) {
+			conditioned = append(conditioned, j)
+		}
+	}
+	table := m.Table(s.Rows, conditioned)
 	switch formatOf(path) {
 	case "csv", "parquet":
 		records := make([][]string, n)
 		for i, row := range s.Rows {
 			records[i] = textsOf(cells, row)
+			table.Patch(records[i], i, r.missing)
 		}
-		header := headerOf(cells)
-		escapeFormulas(path, header)
-		escapeFormulas(path, records...)
-		return writeRecords(path, header, records, ',')
+		return writeRecords(path, headerOf(cells), records, ',')
 	case "fasta":
 		var text bytes.Buffer
 		for i, row := range s.Rows {
@@ -198,6 +218,7 @@ func writeConditional(path string, m *ask.Model, given []float64, class int, s *
 		}
 	}
 	arrays := append([]datasets.Array{{Name: "x", Shape: []int{n, m.Data.Dim}, Data: m.Numbers(s.Rows)}, {Name: "given", Shape: []int{m.Data.Dim}, Data: known}}, columnArrays(m.Data)...)
+	arrays = append(arrays, table.Arrays()...)
 	if m.Data.Space.Discrete() {
 		var states []uint8
 		for _, v := range slices.Concat(s.Rows...) {

@@ -22,6 +22,58 @@ type Category struct {
 	Name   string   `json:"name"`   // name of the column in the file
 	At     int      `json:"at"`     // index of its first number in a row
 	Values []string `json:"values"` // in alphabetical order, one for each number
+
+	// Rare is nil unless the column has more than 256 values. The last of Values then stands for these, the most frequent first, and for
+	// unseen ones. RareRows counts their rows.
+	Rare     []string `json:"rare,omitempty"`
+	RareRows []int    `json:"rare_rows,omitempty"`
+}
+
+// FindCategories returns the columns of a table whose first rows look like categories: words that repeat, ranks such as 3+, codes with
+// leading zeros, and beside these true and false. The only column of words among numbers is not one, since it has the classes. The result
+// is nil if the file cannot be read; [Open] says why.
+func FindCategories(cfg Config, baseDir string) []string {
+	names, _ := survey(cfg, baseDir)
+	return names
+}
+
+// survey is [FindCategories], and reports whether the file is a table with the columns that cfg names.
+func survey(cfg Config, baseDir string) (names []string, ok bool) {
+	cfg.Categories = nil
+	if cfg.Validate() != nil || cfg.kind().read == nil || !cfg.kind().Table {
+		return nil, false
+	}
+	view := View{survey: func(found []string) { names, ok = found, true }}
+	_, _ = readTable(cfg.WithDefaults(), Locate(cfg.Path, baseDir), view) // a survey always ends with an error
+	return names, ok
+}
+
+// pooled returns the category of column j in which the rare values share one number, since each number costs time in every step.
+func (t *table) pooled(j int) (c Category) {
+	const maxOwn, minRows = 100, 10 // values with a number of their own, and the rows of each
+	counts, cell := map[string]int{}, make([]float64, 1)
+	for i := range t.shape[0] {
+		if t.gaps == nil || t.gaps[i] == nil || !t.gaps[i][j] {
+			t.read(cell, i*len(t.columns)+j)
+			counts[t.values[j][int(cell[0])]]++
+		}
+	}
+	for _, value := range slices.SortedStableFunc(slices.Values(t.values[j]), func(a, b string) int { return counts[b] - counts[a] }) {
+		if len(c.Values) < maxOwn && counts[value] >= minRows {
+			c.Values = append(c.Values, value)
+		} else {
+			c.Rare, c.RareRows = append(c.Rare, value), append(c.RareRows, counts[value])
+		}
+	}
+	slices.Sort(c.Values)
+	pool := "(rare)"
+	for counts[pool] > 0 {
+		pool += "_"
+	}
+	c.Values = append(c.Values, pool)
+	t.notes = append(t.notes, fmt.Sprintf("column %s has %d values: the %d rarest are modelled as one, %s, and samples have them at their shares",
+		t.columns[j], len(t.values[j]), len(c.Rare), pool))
+	return c
 }
 
 // encode replaces every column of words by the numbers of its categories.
@@ -41,14 +93,15 @@ func (t *table) encode(seed uint64, view View) error {
 		for v, word := range values { // as in samples that Kelvin has written
 			values[v] = usertext.UnescapeFormula(word)
 		}
+		c := Category{Values: values}
 		if at := categoryNamed(view.categories, name); at >= 0 {
-			values = view.categories[at].Values
+			c = view.categories[at]
+		} else if len(values) > states.MaxValues {
+			c = t.pooled(i)
 		}
-		if len(values) > states.MaxValues {
-			return fmt.Errorf("data.categories: column %s has %d different values, want at most %d", name, len(values), states.MaxValues)
-		}
-		encoded = append(encoded, Category{Name: name, At: len(names), Values: values})
-		for _, value := range values {
+		c.Name, c.At = name, len(names)
+		encoded = append(encoded, c)
+		for _, value := range c.Values {
 			names = append(names, name+"="+value)
 		}
 	}
@@ -72,6 +125,9 @@ func (t *table) encode(seed uint64, view View) error {
 			has := ""
 			if _, unfit := t.unfit[i]; !unfit {
 				has = t.values[j][int(v)]
+			}
+			if c := encoded[next]; c.Rare != nil && !slices.Contains(c.Values, has) {
+				has = c.Values[len(c.Values)-1]
 			}
 			for _, value := range encoded[next].Values {
 				x := 0.0

@@ -30,6 +30,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/data/filecells"
 	"github.com/kelvin-ebm/kelvin/internal/data/residues"
 	"github.com/kelvin-ebm/kelvin/internal/data/tables"
+	"github.com/kelvin-ebm/kelvin/internal/data/timecells"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
 )
@@ -52,6 +53,8 @@ type Dataset struct {
 
 	// Categories describes the columns of categories, which became several numbers each, in their order. Nil if there are none.
 	Categories []Category
+	// Times says, by the names of columns, which numbers stand for dates or times. Nil if none do.
+	Times map[string]timecells.Format
 
 	// Letters are the letters of aligned sequences in the order of their values, the gap first. "" for other data.
 	Letters string

@@ -12,6 +12,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 	"github.com/kelvin-ebm/kelvin/internal/data/residues"
 	"github.com/kelvin-ebm/kelvin/internal/data/tables"
+	"github.com/kelvin-ebm/kelvin/internal/data/timecells"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
 )
 
@@ -164,10 +165,15 @@ func (d *Dataset) recorded() []string {
 			}
 		}
 	}
+	ranges := columns.CalendarRanges(d.Columns, d.Times)
 	for j, column := range values {
 		n := len(column)
 		if !slices.ContainsFunc(d.Categories, func(c Category) bool { return j >= c.At && j < c.At+len(c.Values) }) {
-			out[j] = columns.Detect(column).String()
+			form := columns.Detect(column)
+			if ends, ok := ranges[j]; ok && n > 0 {
+				form.Limit(ends, column)
+			}
+			out[j] = form.String()
 		} else if rows := floats.Count(func(v float64) bool { return v >= 0.5 }, column); 100*rows < n {
 			out[j] = fmt.Sprintf("rare: %.2g %%", 100*float64(rows)/float64(n))
 		}
@@ -308,6 +314,8 @@ type About struct {
 	Layout       residues.Layout `json:"layout,omitzero"`
 	Space        states.Space    `json:"space,omitzero"`
 
+	Times map[string]timecells.Format `json:"times,omitempty"`
+
 	// Checksum identifies the rows, see [Checksum]; "" for a toy distribution, which the experiment already describes.
 	Checksum string `json:"checksum,omitempty"`
 }
@@ -319,12 +327,12 @@ func AboutOf(d, test *Dataset) About {
 		held = test.N()
 	}
 	return About{Name: d.Name, Rows: d.N(), TestRows: held, Dim: d.Dim, Shape: d.Shape, Image: d.image, ChannelsLast: d.last,
-		Columns: d.Columns, ClassNames: d.ClassNames, ValueNames: d.ValueNames, Categories: d.Categories, Letters: d.Letters, Layout: d.Layout, Space: d.Space}
+		Columns: d.Columns, ClassNames: d.ClassNames, ValueNames: d.ValueNames, Categories: d.Categories, Times: d.Times, Letters: d.Letters, Layout: d.Layout, Space: d.Space}
 }
 
 // Empty returns a dataset like the one described, without rows and with the given scaling.
 func (a About) Empty(to Affine) *Dataset {
-	return &Dataset{Name: a.Name, Dim: a.Dim, Shape: a.Shape, Affine: to, ClassNames: a.ClassNames, ValueNames: a.ValueNames, Categories: a.Categories, Letters: a.Letters, Layout: a.Layout,
+	return &Dataset{Name: a.Name, Dim: a.Dim, Shape: a.Shape, Affine: to, ClassNames: a.ClassNames, ValueNames: a.ValueNames, Categories: a.Categories, Times: a.Times, Letters: a.Letters, Layout: a.Layout,
 		Columns: a.Columns, Space: a.Space, image: a.Image, last: a.ChannelsLast}
 }
 

@@ -17,6 +17,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/data/residues"
 	"github.com/kelvin-ebm/kelvin/internal/data/shards"
 	"github.com/kelvin-ebm/kelvin/internal/data/tables"
+	"github.com/kelvin-ebm/kelvin/internal/data/timecells"
 	"github.com/kelvin-ebm/kelvin/internal/support/mapped"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
 )
@@ -47,6 +48,8 @@ type table struct {
 	values  [][]string      // for each column the words for its values, nil for a column of numbers; nil if no column has words
 	encoded []Category      // columns of categories, which became several numbers each
 	weights []float64       // weight of each row; nil: all equal
+
+	times map[string]timecells.Format // see [Dataset.Times]
 
 	relatives *kinship // of all rows, if they are split by clusters
 

@@ -81,7 +81,7 @@ func decodeCells(cfg Config, path string, view View, open func() (tables.Cells, 
 func tableOf(cfg Config, path string, view View, read func(tables.Options) (*tables.Table, error)) (*table, error) {
 	o := tables.Options{Separator: cfg.Separator, Decimal: cfg.Decimal, Encoding: cfg.Encoding, Header: cfg.Header, Columns: cfg.Columns, LeaveOut: cfg.LeaveOut, Labels: cfg.Labels, Missing: cfg.Missing, MissingValues: cfg.MissingValues,
 		Whole: cfg.dequantises, Discrete: cfg.StateKind() != "real", Words: cfg.StateKind() == "categorical", Largest: max(view.largest, cfg.largest()), Every: view.scored, Other: view.scored || view.second, Categories: cfg.Categories,
-		Gaps: view.Gaps != "", Sheet: view.Gaps == gapsToFill}
+		Gaps: view.Gaps != "", Sheet: view.Gaps == gapsToFill, Times: view.times, Survey: view.survey}
 	if cfg.Skip != nil {
 		o.Skip = *cfg.Skip
 	}
@@ -89,6 +89,9 @@ func tableOf(cfg Config, path string, view View, read func(tables.Options) (*tab
 		o.Columns = append(slices.Clone(o.Columns), cfg.RowWeights)
 	}
 	t, err := read(o)
+	if view.survey != nil {
+		return nil, err
+	}
 	if err != nil {
 		return nil, tables.Advise(err, func(k tables.Keys) error {
 			_, err := read(o.With(k))
@@ -111,7 +114,7 @@ func tableOf(cfg Config, path string, view View, read func(tables.Options) (*tab
 			return nil, fmt.Errorf("%s: data.dequantise_columns: no column %q among those read: %s", path, name, listed(t.Columns))
 		}
 	}
-	return &table{array: array{data: t.Data, shape: []int{len(t.Data) / len(t.Columns), len(t.Columns)}}, labels: t.Labels, classes: t.Classes, columns: t.Columns, values: t.Values, weights: weights, notes: t.Notes, advice: t.Advice, numbers: t.Numbers, names: t.Names, unfit: t.Unfit, sheet: t.Sheet}, nil
+	return &table{array: array{data: t.Data, shape: []int{len(t.Data) / len(t.Columns), len(t.Columns)}}, labels: t.Labels, classes: t.Classes, columns: t.Columns, values: t.Values, weights: weights, notes: t.Notes, advice: t.Advice, numbers: t.Numbers, names: t.Names, unfit: t.Unfit, sheet: t.Sheet, times: t.Times}, nil
 }
 
 // dequantises reports whether noise is added to the numbers of a column: to those that dequantise_columns names, else to all with
@@ -155,7 +158,7 @@ func tableParams(file []Param) []Param {
 		{Key: "columns", Doc: "names of the columns to take, in the order of a row; left out, all that hold numbers but the labels and row numbers", Want: "a list of different names", valid: names},
 		{Key: "leave_out", Doc: "columns that are not data, by their names or by patterns such as sensor_*; marks in them such as Total still count", Want: "a list of different names", valid: names},
 		{Key: "labels", Doc: "name of the column of classes: whole numbers, or words, which are numbered in alphabetical order; left out, a single column of repeated words, or none", Want: "a name"},
-		{Key: "categories", Doc: "columns of categories in a model of real numbers, by their names or by patterns: \"*\" takes all with words that repeat; each value becomes a column that is 1 in its rows and 0 in others, with even noise of width 1 around it", Want: "a list of different names", valid: names},
+		{Key: "categories", Doc: "columns of categories in a model of real numbers, by their names or by patterns: \"*\" takes all with words that repeat; each value becomes a column that is 1 in its rows and 0 in others, and of more than 256 values the rare ones share a column; left out, the default model of tables detects them, and [] takes none", Want: "a list of different names", valid: func(v reflect.Value) bool { return v.Len() == 0 || names(v) }},
 		{Key: "missing", Doc: "for rows that lack a value (an empty cell, NA, NaN, null, ?, …). keep: their other cells are used, which is the default with model.transform: auto and needs it; drop: they are left out; refuse: they are an error; for other models, up to a quarter of the rows are dropped by default, with a note", Want: "keep, drop or refuse", valid: oneOf("keep", "drop", "refuse")},
 		{Key: "missing_values", Doc: "numbers and words that stand for a missing value in this file, such as -200, besides the usual ones", Want: "a list of different numbers and words", valid: names},
 		{Key: "separator", Doc: "what separates the fields; left out, found", Want: "comma, semicolon, tab, space, pipe or the character itself", valid: text(tables.CheckSeparator)},

@@ -12,11 +12,14 @@ import (
 
 // WriteParquet writes a table as a Parquet file. records has its rows as text, and is read twice. text says for each column whether it has
 // words; another one is INT64 if all its numbers are whole, and DOUBLE otherwise. If names is nil, the columns are called 1, 2, ….
+// An empty cell among numbers is null.
 func WriteParquet(w io.Writer, names []string, text []bool, records iter.Seq[[]string]) error {
-	fractions := make([]bool, len(text))
+	fractions, optional := make([]bool, len(text)), make([]bool, len(text))
 	for record := range records {
 		for j, cell := range record {
-			if !text[j] && !fractions[j] {
+			if !text[j] && cell == "" {
+				optional[j] = true
+			} else if !text[j] && !fractions[j] {
 				_, err := strconv.ParseInt(cell, 10, 64)
 				fractions[j] = err != nil
 			}
@@ -33,6 +36,9 @@ func WriteParquet(w io.Writer, names []string, text []bool, records iter.Seq[[]s
 		} else if fractions[j] {
 			node = parquet.Leaf(parquet.DoubleType)
 		}
+		if optional[j] {
+			node = parquet.Optional(node)
+		}
 		if table.Group[name] != nil {
 			return fmt.Errorf("datasets: write parquet: two columns are called %q, want a name that ends in .csv", name)
 		}
@@ -45,6 +51,8 @@ func WriteParquet(w io.Writer, names []string, text []bool, records iter.Seq[[]s
 			switch {
 			case text[j]:
 				row[j] = parquet.ByteArrayValue([]byte(cell))
+			case cell == "":
+				row[j] = parquet.NullValue()
 			case fractions[j]:
 				v, err := strconv.ParseFloat(cell, 64)
 				if err != nil {
@@ -55,7 +63,11 @@ func WriteParquet(w io.Writer, names []string, text []bool, records iter.Seq[[]s
 				v, _ := strconv.ParseInt(cell, 10, 64) // checked above
 				row[j] = parquet.Int64Value(v)
 			}
-			row[j] = row[j].Level(0, 0, j)
+			definition := 0
+			if optional[j] && cell != "" {
+				definition = 1
+			}
+			row[j] = row[j].Level(0, definition, j)
 		}
 		if _, err := out.WriteRows([]parquet.Row{row}); err != nil {
 			return fmt.Errorf("datasets: write parquet: %w", err)

@@ -85,7 +85,7 @@ func (t *table) missingWords(cfg Config, view View) [][]bool {
 	for j, words := range t.values {
 		var known []string
 		if at := categoryNamed(view.categories, t.columns[j]); at >= 0 {
-			known = view.categories[at].Values
+			known = slices.Concat(view.categories[at].Values, view.categories[at].Rare)
 		} else if j < len(view.like.ValueNames) {
 			known = view.like.ValueNames[j]
 		}

@@ -31,7 +31,10 @@ func (a About) ToScore(cfg Config, seed uint64, baseDir string, view View) (*Dat
 	if takes("values") {
 		cfg.Values = nil // an unknown value then only makes its row unfit
 	}
-	view.like = &a
+	if d := a.withoutCategories(cfg, seed, baseDir, view); d != nil {
+		return d, nil
+	}
+	view.like, view.times = &a, a.Times
 	if a.Categories != nil && takes("categories") {
 		cfg.Columns, cfg.Categories, cfg.Labels = FileColumns(a.Columns, a.Categories), categoryNames(a.Categories), ""
 		view.categories = a.Categories
@@ -51,6 +54,48 @@ func (a About) ToScore(cfg Config, seed uint64, baseDir string, view View) (*Dat
 	}
 	a.translate(d)
 	return d, nil
+}
+
+// withoutCategories reads a file that has the numbers of the training rows and none of their categories, which become gaps. It returns nil
+// for other files, and unless the view accepts gaps.
+func (a About) withoutCategories(cfg Config, seed uint64, baseDir string, view View) *Dataset {
+	if a.Categories == nil || view.Gaps == "" || view.Gaps == gapsToFill {
+		return nil
+	}
+	isCategory := make([]bool, a.Dim)
+	for _, c := range a.Categories {
+		probe := cfg
+		probe.Columns, probe.Labels, probe.LeaveOut = []string{c.Name}, "", nil
+		if _, has := survey(probe, baseDir); has {
+			return nil
+		}
+		copy(isCategory[c.At:], slices.Repeat([]bool{true}, len(c.Values)))
+	}
+	numbers := About{Times: a.Times}
+	for j, name := range a.Columns {
+		if !isCategory[j] {
+			numbers.Columns = append(numbers.Columns, name)
+		}
+	}
+	cfg.Columns, cfg.Categories = nil, nil
+	d, err := numbers.ToScore(cfg, seed, baseDir, view)
+	if err != nil || d.Dim != len(numbers.Columns) || d.Columns != nil && !slices.Equal(d.Columns, numbers.Columns) {
+		return nil
+	}
+	out := a.Empty(Affine{})
+	out.Name, out.Names, out.Unfit = d.Name, d.Names, d.Unfit
+	out.Notes = append(d.Notes, "the model's categories are not in the file, and count as missing: "+listed(categoryNames(a.Categories)))
+	for i := range d.N() {
+		row, gaps := make([]float64, a.Dim), slices.Clone(isCategory)
+		j := 0
+		for k, v := range d.Row(i) {
+			j += slices.Index(isCategory[j:], false)
+			row[j], gaps[j] = v, d.gapsOf(i) != nil && d.Gaps[i][k]
+			j++
+		}
+		out.Rows, out.Gaps = append(out.Rows, row...), append(out.Gaps, gaps)
+	}
+	return out
 }
 
 // translate encodes discrete rows to be scored with the states of the training rows.

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/data/timecells"
 	"github.com/kelvin-ebm/kelvin/internal/support/mapped"
 )
 
@@ -38,6 +39,9 @@ type View struct {
 	categories []Category // categories of the training rows, which apply here too; nil if this file decides
 	records    *records   // sequences that were read from a table already; else nil
 	like       *About     // training rows of the model that will score these; nil if not known
+
+	times  map[string]timecells.Format // of the training rows
+	survey func(categories []string)   // see [tables.Options.Survey]
 
 	folder string // where the relative paths of other files start
 	total  int64  // bytes of all shards, if the file is one of several

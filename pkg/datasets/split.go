@@ -77,7 +77,7 @@ func (t *table) part(cfg Config, rows []int, noise uint64) *Dataset {
 	if t.space.Discrete() {
 		dim = t.space.Dim()
 	}
-	d := &Dataset{Name: cmp.Or(t.name, filepath.Base(t.path)), Dim: dim, Space: t.space, Shape: t.shape[1:], ClassNames: t.classes, Columns: t.columns, ValueNames: t.values, Categories: t.encoded, Letters: t.letters, Layout: t.layout, Notes: t.notes,
+	d := &Dataset{Name: cmp.Or(t.name, filepath.Base(t.path)), Dim: dim, Space: t.space, Shape: t.shape[1:], ClassNames: t.classes, Columns: t.columns, ValueNames: t.values, Categories: t.encoded, Times: t.times, Letters: t.letters, Layout: t.layout, Notes: t.notes,
 		source: &source{numbers: &t.array, files: t.files(), rows: rows, noise: seed, noisy: noisy, space: t.space, relatives: t.relatives}, advice: t.advice, numbers: t.numbers, image: t.image, last: t.last, unsure: t.unsure, Sheet: t.sheet, turned: t.inFile != nil}
 	if len(d.Shape) == 0 || cfg.Flatten != nil && *cfg.Flatten {
 		d.Shape = []int{d.Dim}
@@ -157,7 +157,7 @@ func (t *table) openTest(cfg Config, seed uint64, view View) (*table, error) {
 	if cfg.Columns == nil && !found && slices.ContainsFunc(t.columns, isName) { // columns without names are numbered
 		cfg.Columns = t.columns // detection could choose others if there are few test rows
 	}
-	view.second, view.categories = true, t.encoded
+	view.second, view.categories, view.times = true, t.encoded, t.times
 	if t.encoded != nil {
 		cfg.Columns = FileColumns(t.columns, t.encoded)
 		cfg.Categories = categoryNames(t.encoded)

@@ -33,6 +33,9 @@ type Samples struct {
 	// flow and a descent.
 	Round *tempering.Round
 
+	// Missing makes [Parts.WriteTable] leave cells empty as the training rows did, under the default model of tables. X stays complete.
+	Missing bool
+
 	noisy []float32 // X before it was denoised; nil unless it was
 	half  []uint8   // discrete states of the same chains after half of the scans; nil for a ladder, where restarts are more informative
 	// recorded is X as the file of a table would have it, for a model with a transform of the columns: in its units, and without noise.
@@ -270,6 +273,9 @@ func (p *Parts) WriteSamples(path string, s *Samples, l engine.Learner) error {
 			}
 			arrays = append(arrays, datasets.Array{Name: "indicator_of", Shape: []int{dim}, Data: of})
 		}
+	}
+	if table := p.tableOf(s); table != nil {
+		arrays = append(arrays, table.Arrays()...)
 	}
 	if scaled {
 		arrays = append(arrays, datasets.Array{Name: "data_shift", Shape: []int{dim}, Data: scaling.Shift}, datasets.Array{Name: "data_scale", Shape: []int{dim}, Data: scaling.Scale})

@@ -8,7 +8,6 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/fit/baseline"
 	"github.com/kelvin-ebm/kelvin/internal/fit/tablefit"
-	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
@@ -127,7 +126,10 @@ func (p *Parts) fitBaselines(ctx context.Context, clean *datasets.Dataset, test 
 		o.Noise = levels.SigmaMin
 	}
 	numbers := int(min(o.Work/workPerNumber, maxBaselineNumbers))
-	task := baseline.New(p.baselineRows(clean, min(mostFittedRows, max(baseline.MinRows, numbers/dim))), test, dim, o)
+	if p.transform != nil { // the test rows are states too
+		clean = p.Data
+	}
+	task := baseline.New(representative(clean, min(mostFittedRows, max(baseline.MinRows, numbers/dim)), o.Seed), test, dim, o)
 	if dim <= diagnostics.MaxEstimateDim {
 		out = append(out, task.Kernel(baseline.KernelRows))
 	}
@@ -146,22 +148,6 @@ func (p *Parts) fitBaselines(ctx context.Context, clean *datasets.Dataset, test 
 		out = append(out, e)
 	}
 	return out, nil
-}
-
-// baselineRows returns at most n training rows [n·dim], as states under a transform. Those of [Parts.modelled] will not do: there a training
-// row shares its dequantisation noise with the test row of the same index, which a baseline would learn.
-func (p *Parts) baselineRows(d *datasets.Dataset, n int) []float64 {
-	const baselineNoise = 46 // a stream under rng.Evaluate
-	if p.transform == nil {
-		return representative(d, n, p.Config.Seed)
-	}
-	indices := randomRows(d.N(), d.Weights, n, p.Config.Seed)
-	stream := rng.New(p.Config.Seed, rng.Evaluate, baselineNoise, 0)
-	states := make([]float64, len(indices)*d.Dim)
-	for k, i := range indices {
-		p.state(states[k*d.Dim:(k+1)*d.Dim], d, i, stream)
-	}
-	return states
 }
 
 // searchMixture fits the mixture of model.base: mixture, without a transform, and evaluates it at test [m·dim].

@@ -6,6 +6,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 	"github.com/kelvin-ebm/kelvin/internal/fit/tablefit"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
@@ -41,6 +42,7 @@ func (p *Parts) fitMixture() (err error) {
 		}
 	}
 	if o.Transform {
+		o.Ranges = columns.CalendarRanges(d.Columns, d.Times)
 		for row := range slices.Chunk(rows, d.Dim) {
 			p.unscale(row)
 		}

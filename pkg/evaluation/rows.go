@@ -356,6 +356,9 @@ func (p *Parts) noteColumns() {
 	if p.Mixture != nil || p.noisy() != nil && p.Config.Model.TakesNoise() {
 		d.Notes = slices.DeleteFunc(slices.Clone(d.Notes), func(note string) bool { return strings.Contains(note, "data.standardise: true, or data.divide") })
 	}
+	if p.Config.DetectedCategories() {
+		d.Notes = append(slices.Clip(d.Notes), "modelled as categories: "+strings.Join(p.Config.Data.Categories, ", ")+"; data.categories names others, or none with []")
+	}
 	if p.transform != nil || p.ownRows || d.Space.Discrete() || len(d.Columns) != d.Dim || d.N() == 0 {
 		return
 	}

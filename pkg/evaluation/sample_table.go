@@ -10,6 +10,9 @@ import (
 	"strconv"
 	"strings"
 
+	"gonum.org/v1/gonum/floats"
+
+	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
 	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
 	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -40,10 +43,14 @@ func (p *Parts) WriteTable(path string, s *Samples) error {
 		}
 		names = append(slices.Clone(names), name)
 	}
+	table := p.tableOf(s)
 	records := func(yield func([]string) bool) {
 		var fields []string
 		for i := range len(s.X) / p.Data.Dim {
 			fields = record(fields[:0], i)
+			if table != nil {
+				table.Patch(fields, i, s.Missing)
+			}
 			if s.Labels != nil {
 				fields = append(fields, wordFor(p.Data.ClassNames, int(s.Labels[i])))
 			}
@@ -67,16 +74,32 @@ func (p *Parts) WriteTable(path string, s *Samples) error {
 	})
 }
 
+// tableOf returns the times, rare values and gaps of samples; nil if the data have none.
+func (p *Parts) tableOf(s *Samples) *ask.Table {
+	m := &ask.Model{Data: p.Data, Transform: p.transform}
+	if !m.NeedsTable() {
+		return nil
+	}
+	x := slices.Clone(p.InUnits(s))
+	for row := range slices.Chunk(x, p.Data.Dim) {
+		for _, c := range p.Data.Categories { // without a transform, no indicator may be above ½
+			own := row[c.At:][:len(c.Values)]
+			own[floats.MaxIdx(own)] = math.Inf(1)
+		}
+	}
+	rows, _ := m.Rows(x, p.Data.Dim, nil) // real rows of the model's width have no errors
+	return m.Table(rows, nil)
+}
+
 // textColumns reports for each column of a table of samples whether it has words.
 func (p *Parts) textColumns(labelled bool) (text []bool) {
 	d := p.Data
 	for site := range d.Space.Sites {
 		text = append(text, d.Letters != "" || d.ValueNames != nil && d.ValueNames[site] != nil)
 	}
-	for j := 0; j < d.Dim && !d.Space.Discrete(); j++ {
-		at := slices.IndexFunc(d.Categories, func(c datasets.Category) bool { return c.At == j })
-		if text = append(text, at >= 0); at >= 0 {
-			j += len(d.Categories[at].Values) - 1
+	if !d.Space.Discrete() {
+		for _, c := range (&ask.Model{Data: d}).Cells() {
+			text = append(text, c.IsText())
 		}
 	}
 	if labelled {

@@ -25,9 +25,10 @@ import (
 
 // Streams of the noise that dequantises rows, after those of package datasets.
 const (
-	fixedNoise  = 4 // of a row, by its index
+	fixedNoise  = 4 // of a test row, by its index
 	batchNoise  = 5 // of the rows of a step
 	sampleNoise = 6
+	trainNoise  = 9 // of a training row; a baseline would learn noise that it shares with a test row
 )
 
 // unscale converts a row to the units of the file in place, without the noise of data.dequantise.
@@ -65,9 +66,13 @@ func (p *Parts) dequantise(row []float64, stream *rng.Stream) float64 {
 func (p *Parts) statesOf(d *datasets.Dataset, n int) (*datasets.Dataset, []float64) {
 	n = min(n, d.N(), max(1, impressionOf/d.Dim))
 	out, jacobians := &datasets.Dataset{Name: d.Name, Dim: d.Dim, Shape: d.Shape, Rows: make([]float64, n*d.Dim)}, make([]float64, n)
+	noise := uint32(trainNoise)
+	if d == p.Test {
+		noise = fixedNoise
+	}
 	for i := range jacobians {
 		var of *completions
-		if jacobians[i], of = p.state(out.Row(i), d, i*d.N()/n, rng.New(p.Config.Seed, rng.Dequantise, uint64(i), fixedNoise)); of != nil {
+		if jacobians[i], of = p.state(out.Row(i), d, i*d.N()/n, rng.New(p.Config.Seed, rng.Dequantise, uint64(i), noise)); of != nil {
 			jacobians[i] = of.likelihood - p.Mixture.LogProb(out.Row(i))
 		}
 	}

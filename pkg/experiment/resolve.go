@@ -70,6 +70,7 @@ func (c *Config) Resolve() {
 	if c.correctsMixture() {
 		c.fillCorrection()
 	}
+	c.noteOneRung()
 	fill(c, "loss.energy_penalty", &c.Loss.EnergyPenalty, pick(!c.Loss.Chains() || !c.Loss.Takes("energy_penalty") || c.independentStart(), 0, pick(torch, 1e-3, 1e-4)))
 	fill(c, "loss.data_noise", &c.Loss.DataNoise, 0)
 	fillSection(c, "loss", &c.Loss, c.Loss.WithDefaults())

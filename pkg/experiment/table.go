@@ -68,6 +68,11 @@ func (c *Config) fillCorrection() {
 	if m.Transform == "auto" && c.takesMissing() {
 		fill(c, "data.missing", &c.Data.Missing, "keep")
 	}
+	if m.Transform == "auto" && c.sizeOf != nil && !c.isSet("data.categories", c.Data.Categories) {
+		if found := datasets.FindCategories(c.Data, c.Dir); found != nil {
+			fill(c, "data.categories", &c.Data.Categories, found)
+		}
+	}
 	if m.Transform == "auto" && len(c.Data.Categories) > 0 { // other experiments stay readable for earlier replicas
 		fill(c, "model.categories", &m.Categories, "discrete")
 	}
@@ -88,6 +93,22 @@ func (c *Config) fillCorrection() {
 	if fill(c, "optimizer.kind", &c.Optimizer.Kind, "adamw"); c.Optimizer.Kind == "adamw" {
 		fill(c, "optimizer.weight_decay", &c.Optimizer.WeightDecay, byTable)
 		fill(c, "optimizer.beta1", &c.Optimizer.Beta1, 0.9)
+	}
+}
+
+// DetectedCategories reports whether data.categories has columns that were found in the file, since the key was left out.
+func (c *Config) DetectedCategories() bool {
+	return c.filled["data.categories"] && len(c.Data.Categories) > 0
+}
+
+// noteOneRung warns if a single rung is all that keeps a table from its default model.
+func (c *Config) noteOneRung() {
+	const note = "with tempering.rungs: 1 this table gets a plain network instead of its default model, whose mixture is rung 0: " +
+		"use tempering.rungs: 2 for the shortest ladder, or model.base: none to confirm"
+	longer := *c
+	longer.Tempering.Rungs = 2
+	if c.Tempering.Rungs == 1 && c.Model.Base == "" && longer.correctsMixture() && !slices.Contains(c.notes, note) {
+		c.notes = append(c.notes, note)
 	}
 }
 

@@ -197,6 +197,14 @@ func TestAdviceOnTablesWorks(t *testing.T) {
 				t.Fatalf("%s\n%s\nthen, with %q: %v\n%q\n%s", problem, way, sets, err, w.habits, w.text)
 			}
 		}
+		if slices.Contains(w.habits, "dates") {
+			const firstDay = 19783 // 1 March 2024
+			var dated []float64
+			for i, row := range slices.Collect(slices.Chunk(w.data, len(w.names))) {
+				dated = slices.Concat(dated, []float64{firstDay + float64(i)}, row)
+			}
+			w.names, w.data = append([]string{"when"}, w.names...), dated
+		}
 		var want []float64
 		width := len(w.names)
 		marked := false

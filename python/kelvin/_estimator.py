@@ -70,4 +70,4 @@ class EnergyDensity(DensityMixin, BaseEstimator):
         """
         check_is_fitted(self)
         samples = self.run_.sample(n_samples, seed=self._seed())
-        return samples.to_frame() if self._typed else np.asarray(samples)
+        return samples.to_frame(missing=False) if self._typed else np.asarray(samples)

@@ -6,6 +6,7 @@ import csv
 import dataclasses
 import json
 import os
+import re
 import tempfile
 from collections.abc import Iterable, Mapping
 from typing import Any
@@ -13,6 +14,8 @@ from typing import Any
 import numpy as np
 
 from . import _data, _program
+
+_FORMULA_ESCAPE = re.compile(r"^'(?=\s*[-=+@].)")  # which the program adds for spreadsheets
 
 
 @dataclasses.dataclass(frozen=True)
@@ -90,4 +93,4 @@ def _ask(command: list[str], run: str, options: dict[str, Any], folder: str) -> 
     said = json.loads(_program.run(*command, "--run", run, *flags, "--out", out, "-o", "json"))
     with open(out, encoding="utf-8", newline="") as f:
         head, *rows = csv.reader(f)
-    return said, [[row[j] for row in rows] for j in range(len(head))]
+    return said, [[_FORMULA_ESCAPE.sub("", row[j]) for row in rows] for j in range(len(head))]

@@ -5,6 +5,7 @@ A frame goes to the program as JSON Lines, which has types and nulls, so that no
 
 from __future__ import annotations
 
+import collections
 import dataclasses
 import datetime
 import decimal
@@ -21,11 +22,13 @@ from . import _program
 
 RUN_FILE = "frame.json"  # in a run's folder, with the fields of each Column
 
-_DAY = 86_400  # seconds
+_MINUTE, _HOUR, _DAY = 60, 3600, 86_400  # seconds
 _EPOCH = datetime.datetime(1970, 1, 1, tzinfo=datetime.timezone.utc)
 _CODE = re.compile(r"0\d+")  # digits that a number would lose
 _NUMBER = re.compile(r"[-+]?(\d+\.?\d*|\.\d+)([eE][-+]?\d+)?")
-_MAX_VALUES = 256  # of a category, as in the program
+_MAX_VALUES = 256  # with more, text that has numbers or times is read as these
+_MAX_UNIQUE = 2 / 3  # share of the rows with a value of their own above which a column is free text, as in the program
+_TIME = re.compile(r"\d+([-/.]\d+[-/.]\d+|:\d\d)[-+:.\d TZ]*")  # text that the program reads as a date or a time
 
 
 @dataclasses.dataclass
@@ -33,7 +36,7 @@ class Column:
     """What a run remembers of a column of its training frame."""
 
     dtype: str  # of pandas; "" for polars
-    kind: str  # number, boolean, time, duration, category (by its dtype), text or empty
+    kind: str  # number, boolean, time, duration, clock (a time of day), category (by its dtype), text or empty
     values: list[Any] = dataclasses.field(default_factory=list)  # of a category, in its order, or of objects that are no strings
     ordered: bool = False
     unit: int = 1  # seconds; times count from 1970 on
@@ -52,6 +55,8 @@ class Column:
         import pandas
 
         series = pandas.Series(np.asarray(cells))
+        if self.kind == "clock":
+            return series.map(datetime.time.fromisoformat)
         if not pandas.api.types.is_numeric_dtype(series):
             known = {word(value).removeprefix("'"): value for value in self.values}  # the program reads '=x as =x
             known |= {word(value): value for value in self.values}
@@ -61,7 +66,7 @@ class Column:
                 return series.astype(self.dtype if self.kind == "text" and self.dtype else categories)
             series = pandas.to_numeric(series)  # a column of numbers that data.categories has named
         if self.kind in ("time", "duration"):
-            spans = pandas.to_timedelta(series.round() * _DAY if self.unit == _DAY else series, unit="s").dt.round("us")
+            spans = pandas.to_timedelta(series.round() * self.unit if self.unit > 1 else series, unit="s").dt.round("us")
             series = spans if self.kind == "duration" else spans + pandas.Timestamp(0, tz="UTC" if "," in self.dtype else None)
             return (
                 series.dt.date
@@ -97,9 +102,11 @@ def describe(frame: Any) -> Schema:
         if column.dtype == "category":
             column.values, column.ordered = [*map(_plain, series.cat.categories)], bool(series.cat.ordered)
         elif column.kind == "text":
-            column.values = list(dict.fromkeys(value for value in map(_plain, present) if not isinstance(value, str)))[:_MAX_VALUES]
+            column.values = list(dict.fromkeys(value for value in map(_plain, present) if not isinstance(value, str)))
         elif column.kind in ("time", "duration") and all(_seconds(value) % _DAY == 0 for value in present):
             column.unit = _DAY
+        elif column.kind in ("time", "duration"):
+            column.unit = next((unit for unit in (_HOUR, _MINUTE) if all(_seconds(value) % unit == 0 for value in present)), 1)
     return schema
 
 
@@ -113,15 +120,17 @@ def _kind(series: Any, present: list[Any]) -> str:
         "boolean": (bool, np.bool_),
         "number": (numbers.Real, decimal.Decimal),
         "time": datetime.date,
+        "clock": datetime.time,
         "duration": datetime.timedelta,
     }
     return next((kind for kind, classes in kinds.items() if all(issubclass(t, classes) for t in types)), "text")
 
 
-def training_keys(frame: Any, schema: Schema, read: dict[str, Any], folder: str) -> dict[str, Any]:
+def training_keys(frame: Any, schema: Schema, read: dict[str, Any], folder: str, default_model: bool = False) -> dict[str, Any]:
     """Writes a frame into a folder, and returns the section `data` with the user's keys.
 
-    Categories that look like numbers are always modelled as categories. Words are if read["categories"] selects them.
+    Categories that look like numbers are always modelled as categories. Words are if read["categories"] selects them; without that key,
+    the program detects them for its default model.
     """
     keys = {**read, "dataset": "jsonl", "path": write(frame, schema, folder)}
     taken = [name for name in _names(read.get("columns")) or schema if name in schema and name != str(read.get("labels"))]
@@ -130,21 +139,27 @@ def training_keys(frame: Any, schema: Schema, read: dict[str, Any], folder: str)
     if empty and not read.get("columns"):
         _program.warn(f"data: columns without any value are left out: {', '.join(empty)}")
         keys["leave_out"] = [*_names(read.get("leave_out")), *empty]
-    if read.get("states", "real") != "real":
+    if read.get("states", "real") != "real" or read.get("categories") == []:
         return keys
     asked = _names(keys.pop("categories", None))
     categories = [name for name in asked if "*" not in name or name in schema]
     labels = _labels(frame)
+    unasked = []
     for name in taken:
         kind = schema[name].kind
         if kind not in ("category", "text") or name in categories:
             continue
-        words = {word(value) for value in _values(frame[labels[name]]) if value is not None}
-        repeats = len(words) <= len(frame) / 2 or len(words) < len(frame) < 20
-        codes = all(map(_NUMBER.fullmatch, words)) and (kind == "category" or any(map(_CODE.fullmatch, words)))
-        selected = _matches(name, asked) and (len(words) <= _MAX_VALUES or not all(map(_NUMBER.fullmatch, words)))
-        if repeats and (selected or codes and len(words) <= _MAX_VALUES):
+        words = collections.Counter(word(value) for value in _values(frame[labels[name]]) if value is not None)
+        repeats = list(words.values()).count(1) <= _MAX_UNIQUE * len(frame) or len(words) < len(frame) < 20
+        numeric = all(map(_NUMBER.fullmatch, words))
+        codes = numeric and (kind == "category" or any(map(_CODE.fullmatch, words)))
+        quantity = kind == "text" and (numeric or all(map(_TIME.fullmatch, words)))
+        if repeats and (codes or _matches(name, asked) and not (quantity and len(words) > _MAX_VALUES)):
             categories.append(name)
+        elif repeats and not quantity:
+            unasked.append(name)
+    if categories and default_model and not asked:  # the key turns the program's detection off
+        categories += unasked
     categories += [pattern for pattern in asked if pattern != "*" and not any(_matches(name, [pattern]) for name in categories)]
     return {**keys, "categories": categories} if categories else keys
 

@@ -151,8 +151,13 @@ def given_flags(given: Given | None, schema: _frames.Schema | None = None) -> li
     """The flags for columns by their names, or by their positions from 0 on."""
     flags: list[object] = []
     for column, value in (given or {}).items():
+        is_range = isinstance(value, (tuple, list))
+        if is_range and len(value) != 2:
+            raise ValueError(f"given[{column!r}]: {value!r}, want one value or a range (low, high)")
+        ends = [None if end in (-np.inf, np.inf) else end for end in value] if is_range else [value]
         if schema and column in schema:
-            (value,) = schema[column].cells([value])
+            ends = schema[column].cells(ends)
+        value = "..".join("" if end is None else str(end) for end in ends) if is_range else ends[0]
         flags += ["--given", f"{int(column) + 1 if isinstance(column, numbers.Integral) else column}={value}"]
     return flags
 

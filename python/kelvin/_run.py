@@ -130,6 +130,7 @@ class Run:
         """Draws n states from the model, in the units of the data. A field with labels draws them in turn.
 
         label: draw only rows of this class. given: known values by the names of their columns, or by their positions from 0 on.
+        For a table, (low, high) is a range that includes its ends, of which one may be None.
         times: further runs or model files whose densities multiply this one, each alone or as (model, weight). With any of these, log_z of
         the result is the log likelihood of what is given, or the integral of the product; it is None unless every log Z is known.
 
@@ -332,6 +333,8 @@ def read_samples(path: str, found: dict[str, Any], shape: tuple[int, ...] | None
         trajectory=trajectory,
         names=arrays["columns"].tolist() if "columns" in arrays else None,
         indicator_of=arrays["indicator_of"].tolist() if "indicator_of" in arrays else None,
+        _text=dict(zip(arrays["text_columns"].tolist(), arrays["text"].T)) if "text" in arrays else None,
+        _missing=arrays.get("missing"),
         log_z=log_z.get("value"),
         log_z_error=log_z.get("std_err"),
         verdict=_keywords.advice(verdict) if verdict else None,

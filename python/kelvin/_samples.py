@@ -38,6 +38,8 @@ class Samples(np.ndarray):
     site_shapes: dict[str, tuple[int, ...]] | None  # of a NumPyro model, in the order of the columns
     notes: list[str] | None  # on how the energy was evaluated
     _schema: Schema | None  # of the frame that a run was trained on
+    _text: dict[str, np.ndarray] | None  # [n] for each column of times, or of categories with rare values
+    _missing: np.ndarray | None  # [n, columns of the table], 1 where the data would lack a value
 
     def __new__(cls, x: np.ndarray, **found: Any) -> Samples:
         self = np.asarray(x).view(cls)
@@ -102,9 +104,9 @@ class Samples(np.ndarray):
     def x(self) -> np.ndarray:
         return np.asarray(self)
 
-    def to_frame(self) -> Any:
+    def to_frame(self, missing: bool = True) -> Any:
         """The rows as a data frame of pandas, with the dtypes of the training's frame. Without one, words are categories and whole
-        numbers integers."""
+        numbers integers. Values are missing as they were in the training rows, unless missing is false."""
         import pandas
 
         rows = self.x.reshape(len(self), -1)
@@ -118,9 +120,15 @@ class Samples(np.ndarray):
             elif of[j] not in columns:
                 own = [k for k, column in enumerate(of) if column == of[j]]
                 columns[of[j]] = pandas.Categorical.from_codes(rows[:, own].argmax(1), [names[k][len(of[j]) + 1 :] for k in own])
+        for name, text in (self._text or {}).items():
+            columns[name] = pandas.Categorical(text) if name in of else text
         schema = self._schema or {}
         columns |= {name: schema[name].restored(cells) for name, cells in columns.items() if name in schema}
-        return pandas.DataFrame(columns)
+        frame = pandas.DataFrame(columns)
+        if missing and self._missing is not None:
+            for name, gaps in zip(columns, self._missing.T):
+                frame[name] = frame[name].mask(gaps > 0)
+        return frame
 
     def to_arviz(self) -> Any:
         """The chains as ArviZ's InferenceData, with a variable for each name or else x, and with sample_stats."""

@@ -48,7 +48,7 @@ def train(
     steps: training steps, 3000 unless the section `train` says otherwise. On the path noise, the default for images, they follow from the data.
     out: the run's folder; by default a new one in runs/. A folder that contains a run is refused unless resume is true.
     labels: a class for each row, for models with labels.
-    read: keys of the section `data`, such as {"categories": ["*"]} to model the columns of words of a table too.
+    read: keys of the section `data`, such as {"categories": ["shop"]} to name the categories of a table instead of detecting them.
     sections: the other sections of an experiment, with the keys of the reference: tempering={"rungs": 8}, optimizer={"lr": 1e-3}, seed=7.
 
     An interrupt, such as a notebook's stop button, saves the state; the same call with resume=True continues from there.
@@ -61,8 +61,11 @@ def train(
         experiment = {"name": os.path.basename(os.path.abspath(folder)), **sections}
         schema = {}
         if _data.is_frame(data) and labels is None and not _needs_csv(read or {}, folder if resume else None):
-            schema = _frames.describe(data)
-            experiment["data"] = _frames.training_keys(data, schema, read or {}, inputs)
+            schema = (_frames.load(folder) if resume else {}) or _frames.describe(data)
+            default_model = not any(isinstance(keys, dict) and "kind" in keys for keys in (model, sections.get("loss")))
+            experiment["data"] = _frames.training_keys(data, schema, read or {}, inputs, default_model)
+            if resume and _frames.load(folder) and (read or {}).get("categories", ["*"]) == ["*"]:
+                experiment["data"].pop("categories", None)  # the run keeps those that were detected when it began
             if model is not None and not isinstance(model, dict) and "categories" not in (read or {}):
                 experiment["data"].pop("categories", None)  # the model has one input for each column
         else:

@@ -87,7 +87,7 @@ def test_strict_relations_hold_and_probabilities_sum_to_one():
     frame.mask(np.random.default_rng(0).random(frame.shape) < 0.03).to_csv("towns.csv", index=False)
     run = train("towns.csv", steps=30, train={"patience": 0}, optimizer={"lr": 0.01})
     possible = set(map(tuple, frame.to_numpy()))
-    assert np.mean([tuple(row) in possible for row in run.sample(2000, seed=1).to_frame().to_numpy()]) > 0.99
+    assert np.mean([tuple(row) in possible for row in run.sample(2000, seed=1).to_frame(missing=False).to_numpy()]) > 0.99
     every = pd.DataFrame(itertools.product(*(frame[name].unique() for name in frame)), columns=frame.columns)
     assert np.exp(run.log_prob(every)).sum() == pytest.approx(1, abs=0.02)
     assert run.log_prob(frame).mean() == pytest.approx(-np.log(27), abs=0.06)

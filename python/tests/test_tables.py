@@ -32,7 +32,7 @@ def test_a_frame_with_empty_cells_and_all_defaults():
     with warnings.catch_warnings():
         warnings.simplefilter("error", kelvin.KelvinWarning)
         run = kelvin.open("moved")
-        samples = run.sample(seed=1).to_frame()
+        samples = run.sample(seed=1).to_frame(missing=False)
         filled = run.fill(frame, seed=1).x
     assert not run.evaluation["poor_fit"] and run.evaluation["simple_estimates"]
 
@@ -59,3 +59,30 @@ def test_a_poor_fit_of_numpy_rows_warns_when_trained_and_when_opened():
     assert "explains the test rows better" in said and "easily tells the samples" in said
     with pytest.warns(kelvin.KelvinWarning, match="fits its data poorly: behind its baseline"):
         kelvin.open(run.folder)
+
+
+@pytest.mark.filterwarnings("ignore::kelvin.KelvinWarning")
+def test_ordinary_columns_need_no_keys():
+    pd = pytest.importorskip("pandas")
+    random, n = np.random.default_rng(0), 900
+    x = random.normal(size=n)
+    hours = pd.Timestamp("2024-03-01") + pd.to_timedelta(random.integers(500, size=n), unit="h")
+    frame = pd.DataFrame({"x": x, "sign": np.where(x > 0, "up", "down"), "zip": [f"{i % 300:05}" for i in range(n)], "when": hours})
+    frame = frame.assign(clock=random.permutation(hours.time), day=random.permutation(hours.strftime("%Y-%m-%d")))
+    frame["count"] = pd.Series(random.poisson(5, n), dtype="Int64").where(x > 0)
+    quick = {"model": {"components": 4}, "evaluate": {"figures": False, "scans": 10, "measure": 20}, "backend": {"kind": "go"}}
+    kelvin.train(frame, steps=1, out="run", seed=1, **quick)
+    run = kelvin.train(frame, steps=2, out="run", seed=1, resume=True, **quick)
+
+    samples = run.sample(500, seed=1).to_frame()
+    assert samples.dtypes.equals(frame.dtypes)
+    assert samples.zip.isin(frame.zip).all() and samples.zip.nunique() > 200  # 243 are expected
+    assert samples.clock.isin(frame.clock).all() and samples.day.isin(frame.day).all() and (samples.when.dt.minute == 0).all()
+    assert (samples["count"].isna() == (samples.x < 0)).mean() > 0.9
+
+    start = pd.Timestamp("2024-03-10")
+    within = run.sample(200, given={"x": (0.5, 1), "when": (start, None)}, seed=1).to_frame()
+    assert within.x.between(0.5, 1).all() and (within.when >= start).all() and (within.sign == "up").mean() > 0.9
+
+    filled = run.fill(frame[:7].mask(np.eye(7, dtype=bool)), seed=1).x
+    assert all(filled[name].isin(frame[name]).all() for name in ("zip", "clock", "day"))

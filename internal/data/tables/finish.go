@@ -54,7 +54,7 @@ func (b *rows) finish() (*Table, error) {
 	if err != nil {
 		return nil, err
 	}
-	out := &Table{Names: b.names, Unfit: b.unfit, Numbers: numbers, Sheet: b.finishSheet(keep)}
+	out := &Table{Names: b.names, Unfit: b.unfit, Numbers: numbers, Sheet: b.finishSheet(keep), Times: b.finishTimes(keep)}
 	if b.n == len(b.unfit) && b.Every {
 		return nil, refuse(b.path, Keys{}, "no row has all its numbers: %s", b.unfit[0])
 	}
@@ -100,7 +100,7 @@ func (b *rows) leaveOutIdentifiers(keep []bool, filled []int) error {
 	var counting, repeated, ids []string
 	for _, i := range filled {
 		c := b.columns[i]
-		if c.words != nil && !c.nameless && !identifiers.MatchString(c.name) {
+		if c.time != nil || c.words != nil && !c.nameless && !identifiers.MatchString(c.name) {
 			continue
 		}
 		counts, differ := b.counts(i), b.differ(i)

@@ -82,3 +82,15 @@ func (b *rows) noteGaps(keep []bool, width int) {
 		b.note("%s in %s of %d without a value%s: the other cells of such rows are used; data.missing: drop leaves them out", count(cells, "cell"), count(rows, "row"), b.n, b.firstLacking(keep))
 	}
 }
+
+// dropBareEnd removes the lines of separators alone below the last row, which spreadsheets write for cells that were once used.
+func (b *rows) dropBareEnd() {
+	if b.bare == 0 || b.bare == b.n {
+		return
+	}
+	b.note("%s of separators alone below the last row: not filled", count(b.bare, "line"))
+	b.n -= b.bare
+	b.data = b.data[:b.n*len(b.columns)]
+	b.names = b.names[:min(b.n, len(b.names))]
+	b.sheet.Rows = b.sheet.Rows[:b.n]
+}

@@ -76,6 +76,8 @@ func (t *reader) plan(h *head) (*rows, error) {
 				continue
 			}
 			text, textAt = append(text, name), i
+		case !t.Words && t.mostlyText(sample, i):
+			text, textAt = append(text, name), i
 		default:
 			c := add(i)
 			if c.words == nil && isBoolean(sample, i) {
@@ -106,6 +108,12 @@ func (t *reader) plan(h *head) (*rows, error) {
 	if label >= 0 {
 		b.label = &labels{rows: b, field: label, name: h.names[label], chosen: t.Labels == "", text: t.source != fromText && t.holdsText(sample, label), codes: map[string]int32{}}
 	}
+	if err := b.findTimes(sample); err != nil {
+		return nil, err
+	}
+	if t.Survey != nil {
+		return nil, b.survey(sample, out)
+	}
 	read := map[int]bool{}
 	for _, c := range b.columns {
 		b.needed = max(b.needed, c.field+1)
@@ -117,7 +125,7 @@ func (t *reader) plan(h *head) (*rows, error) {
 		if !read[i] && t.source != fromRecords {
 			b.telling = append(b.telling, i)
 		}
-		if len(b.nameFields) == 0 && (i == 0 && h.named && h.blank[0] || identifiers.MatchString(name) || i != label && t.holdsText(sample, i) && !repeats(sample, i)) {
+		if len(b.nameFields) == 0 && (i == 0 && h.named && h.blank[0] || identifiers.MatchString(name) || i != label && !read[i] && t.holdsText(sample, i) && !repeats(sample, i)) {
 			b.nameFields = []int{i}
 		}
 	}
@@ -139,7 +147,7 @@ func (t *reader) categories(h *head, sample []record, label int) (map[int]bool, 
 		if strings.Contains(pattern, "*") {
 			like := likePattern(pattern)
 			for i, name := range h.names {
-				if i != label && like.MatchString(name) && !slices.Contains(t.index, i) && (t.Other || (t.holdsText(sample, i) || t.hasRanks(sample, i)) && repeats(sample, i)) {
+				if i != label && like.MatchString(name) && !slices.Contains(t.index, i) && (t.Other || (t.holdsText(sample, i) || t.hasRanks(sample, i) || t.mostlyText(sample, i) && !identifiers.MatchString(name)) && repeats(sample, i)) {
 					out[i], found = true, true
 				}
 			}

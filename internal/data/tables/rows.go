@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/filecells"
+	"github.com/kelvin-ebm/kelvin/internal/data/timecells"
 )
 
 // column is a column whose numbers are read.
@@ -26,6 +27,8 @@ type column struct {
 	at       string // where the first such cell is
 	problem  string // what is wrong with that cell
 	words    *words // for a column of words; else nil
+
+	time *timecells.Format // for a column of dates or times; else nil
 }
 
 // rows has the rows of a table while they are read.
@@ -44,6 +47,7 @@ type rows struct {
 	stored  func() []bool // which fields of the latest row are stored as numbers
 	empty   []string      // the lines with only empty cells; for Every
 	between int           // how many of them are above a row
+	bare    int           // how many of the latest rows are lines of separators alone; for Sheet
 	cut     bool          // some line ended before a column of numbers, as in a file that was cut off
 	ended   bool          // some line ended before a column of words
 
@@ -92,6 +96,7 @@ func (b *rows) read(r lines, line int) error {
 			return err
 		}
 	}
+	b.dropBareEnd()
 	if b.n == 0 && len(b.footers) > 0 {
 		return b.footers[0].err
 	}
@@ -235,6 +240,10 @@ func (b *rows) add(r lines, fields []string) error {
 	if b.Sheet {
 		b.keepCells(r, fields)
 	}
+	b.bare++
+	if width > 0 || records || len(fields) == 1 {
+		b.bare = 0
+	}
 	b.n, b.between = b.n+1, len(b.empty)
 	return nil
 }
@@ -326,6 +335,13 @@ func (b *rows) number(c *column, cell string, stored bool) (float64, error) {
 		}
 		return c.words.code(cell), nil
 	}
+	if c.time != nil {
+		v, ok := c.time.Parse(tidy(cell))
+		if !ok || slices.Contains(b.MissingValues, tidy(cell)) {
+			return 0, errTime
+		}
+		return v, nil
+	}
 	parse := b.numbers.parse
 	if stored || c.plain {
 		parse = storedNumber
@@ -375,6 +391,7 @@ func (b *rows) isMarked(cell string) bool {
 }
 
 var (
+	errTime  = errors.New("want a date or time like the others of its column")
 	errWhole = errors.New("want whole numbers with dequantise: uniform")
 	errLarge = errors.New("too large for float32, in which models compute: want numbers up to 3.4e38")
 )

@@ -17,6 +17,7 @@ import (
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/filecells"
+	"github.com/kelvin-ebm/kelvin/internal/data/timecells"
 	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 )
 
@@ -38,7 +39,7 @@ type Options struct {
 	Other         bool     // the rows belong to a dataset that was read before: columns of LeaveOut may be missing
 	Every         bool     // every row is kept: a row that lacks numbers is listed in Unfit, and is not an error
 	Gaps          bool     // with Every: a cell without a value is NaN, and its row is not unfit
-	Sheet         bool     // with Gaps: [Table.Sheet] is wanted, and a line of separators alone is a row
+	Sheet         bool     // with Gaps: [Table.Sheet] is wanted, and a line of separators alone is a row unless only such lines follow
 
 	// Whole reports whether the numbers of a column must be whole.
 	Whole func(column string) bool
@@ -48,6 +49,10 @@ type Options struct {
 	// Categories has columns whose cells are always read as words, while the other columns have numbers. They are given by name, or by
 	// patterns, which select only columns with repeated words.
 	Categories []string
+	// Times has, with Other, the [Table.Times] of the rows that were read before.
+	Times map[string]timecells.Format
+	// Survey, if it is not nil, gets the columns that look like categories in the first rows. The reading then ends with an error.
+	Survey func(categories []string)
 }
 
 // Table is the result.
@@ -60,6 +65,8 @@ type Table struct {
 	Notes   []string   // what was left out or assumed, one line each
 	Numbers []string   // if columns that identify rows were left out, the names of all columns of numbers; else nil
 	Advice  Keys       // the keys that a training on these columns should set, for the reasons in Notes
+
+	Times map[string]timecells.Format // of the columns of dates and times, by their names; nil for none
 
 	Names []string       // with Options.Every: the names of the rows, nil if the file has none
 	Unfit map[int]string // with Options.Every: the rows that cannot be used, by their number from 0, and why; their numbers have no meaning

@@ -117,7 +117,7 @@ func TestWhatIsAmbiguousIsRefused(t *testing.T) {
 		{"a word among amounts, below a line of units", "x,y\nmm,mm\nerror,1 €\n1.3 €,1.3 €\n1.6 €,1.6 €\n1.9 €,1.9 €\n2.2 €,2.2 €\n2.5 €,2.5 €\n\nSource: our own\n", Options{}, []string{`"error"`, "data.missing_values: [error]", "leave out such rows"}},
 		{"a percentage among numbers", "x,y\n45%,1\n0.5,2\n", Options{}, []string{`"45%"`, "a percentage", `data.leave_out: [x] leaves out column "x"`}},
 		{"two currencies", "x,y\n$45,1\n45 €,1\n", Options{}, []string{"an amount of money", "data.leave_out: [x]"}},
-		{"a date", "day,x\n2024-01-31,1\n", Options{}, []string{"a date or time", "data.leave_out: [day]"}},
+		{"a date", "day,x\n01/02/2024,1\n", Options{}, []string{"the day or the month first", "data.leave_out: [day]"}},
 		{"two units", "x,y\n5 kg,1\n5 lb,2\n", Options{}, []string{"a number with a unit"}},
 		{"numbers among text", "x,ticket\n1,A5\n2,113\n", Options{}, []string{"x.csv:2:3:", `"A5"`, `column "ticket"`}},
 		{"a column without values", "x,y\n1,\n2,\n", Options{}, []string{"x.csv:2:3:", "column y has no values", `data.leave_out: ["y"]`}},

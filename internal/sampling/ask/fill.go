@@ -181,11 +181,20 @@ func (f *Filled) summarise(p *Product, i int, drawn [][]float64, shares []float6
 			for k, v := range column {
 				probabilities[int(v)] += shares[k]
 			}
+			if c.rare != nil { // the most frequent of them competes
+				probabilities[len(c.Values)-1] *= c.rareEdges[1]
+			}
 			best := floats.MaxIdx(probabilities)
 			row[j], lower[j], upper[j] = float64(best), min(1, probabilities[best]), min(1, probabilities[best])
+			if c.isPool(row[j]) {
+				row[j] = c.rareValue(0)
+			}
 			continue
 		}
 		mean, std := stat.PopMeanStdDev(p.winsorised(f.Rows[i], j, column), shares)
+		if slices.Min(column) == slices.Max(column) { // without the rounding of the sum
+			mean, std = column[0], 0
+		}
 		if row[j] = rounded(mean, std); o.Interval > 0 {
 			weights := slices.Clone(shares)
 			stat.SortWeighted(column, weights)
@@ -203,8 +212,9 @@ func (f *Filled) summarise(p *Product, i int, drawn [][]float64, shares []float6
 	for k, share := range shares {
 		logs[k] = math.Log(share)
 	}
-	for _, k := range conditional.Resample(rng.New(o.Seed, rng.Sample, uint64(i), choiceStream), logs, o.Draws) {
-		f.Draws[i] = append(f.Draws[i], drawn[k])
+	stream := rng.New(o.Seed, rng.Sample, uint64(i), choiceStream)
+	for _, k := range conditional.Resample(stream, logs, o.Draws) {
+		f.Draws[i] = append(f.Draws[i], withRare(p.first.cells, drawn[k], stream))
 	}
 }
 

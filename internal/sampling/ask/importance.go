@@ -47,7 +47,8 @@ type effort struct {
 	first, most int
 	ess         float64
 	seed        uint64
-	moderate    bool // see [conditional.Given.Moderate]
+	moderate    bool    // see [conditional.Given.Moderate]
+	ranges      []Range // of gaps, in every row
 }
 
 // proposes reports whether importance sampling is worth trying for a row.
@@ -105,7 +106,7 @@ func (p *Product) weighOnce(ctx context.Context, rows [][]float64, some []int, n
 	group.SetLimit(runtime.GOMAXPROCS(0))
 	for k, i := range some {
 		group.Go(func() error {
-			all[k] = p.propose(p.inLead(rows[i]), n, e.moderate, rng.New(e.seed, rng.Sample, uint64(i), proposalStream+uint32(math.Ilogb(float64(n)))))
+			all[k] = p.propose(p.inLead(rows[i]), n, e, rng.New(e.seed, rng.Sample, uint64(i), proposalStream+uint32(math.Ilogb(float64(n)))))
 			return ctx.Err()
 		})
 	}
@@ -151,13 +152,14 @@ func (p *Product) aboveProposal(ctx context.Context, z []float64, stream *rng.St
 }
 
 // propose returns about n draws for a row of the leading model. Their weights and their mass still lack the energies.
-func (p *Product) propose(row []float64, n int, moderate bool, stream *rng.Stream) *weighted {
+func (p *Product) propose(row []float64, n int, e effort, stream *rng.Stream) *weighted {
 	lead := p.lead()
 	x, gaps := lead.expand(row)
 	if lead.discrete() {
 		return lead.proposeSites(x, row, n, stream)
 	}
 	box, logScale := lead.box(x, gaps)
+	p.narrow(box, e.ranges)
 	w := &weighted{logMass: logScale}
 	if slices.Equal(box.Lo, box.Hi) {
 		n, w.ess = 1, math.Inf(1)
@@ -169,10 +171,11 @@ func (p *Product) propose(row []float64, n int, moderate bool, stream *rng.Strea
 		if lead.Mixture.Weights[0] < 1e-5 {
 			background, w.remote = 1, given.Share(0) > 0.5
 		}
-		if moderate && lead.MixtureRows > 0 {
+		if e.moderate && lead.MixtureRows > 0 {
 			given.Moderate(float64(lead.MixtureRows), background)
 		}
 		given.Draw(stream, w.states, w.logWeights)
+		p.rejectOutside(w, e.ranges)
 		return w
 	}
 	for j := 0; j < len(x) && lead.Labelled != nil; j++ {

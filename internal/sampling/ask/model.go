@@ -22,6 +22,8 @@ import (
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
+	"github.com/kelvin-ebm/kelvin/internal/data/timecells"
+	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -77,7 +79,15 @@ type Cell struct {
 	Name      string
 	At, Width int      // its coordinates in a state
 	Values    []string // of a category or a site; nil for a number
+
+	Time *timecells.Format // of a number that stands for a date or a time; else nil
+
+	rare      []string  // the values that share the last of Values; nil for none
+	rareEdges []float64 // their cumulative shares from 0 to 1, [len(rare)+1]
 }
+
+// IsText reports whether a table has something else than a number in the cell.
+func (c Cell) IsText() bool { return c.Values != nil || c.Time != nil }
 
 // Cells returns the cells of a row.
 func (m *Model) Cells() (cells []Cell) {
@@ -108,6 +118,9 @@ func (m *Model) Cells() (cells []Cell) {
 		c := Cell{Name: name(j, d.Dim), At: j, Width: 1}
 		if at := slices.IndexFunc(d.Categories, func(c datasets.Category) bool { return c.At == j }); at >= 0 {
 			c.Name, c.Values, c.Width = d.Categories[at].Name, d.Categories[at].Values, len(d.Categories[at].Values)
+			c.setRare(d.Categories[at].Rare, d.Categories[at].RareRows)
+		} else if format, ok := d.Times[c.Name]; ok {
+			c.Time = &format
 		}
 		cells = append(cells, c)
 	}
@@ -119,6 +132,10 @@ func (c Cell) Text(v float64) string {
 	switch {
 	case math.IsNaN(v) || v < 0 && c.Values != nil:
 		return ""
+	case c.Time != nil:
+		return c.Time.Text(v)
+	case c.rare != nil && v != math.Trunc(v):
+		return c.rare[c.rareIndex(v)]
 	case c.Values != nil:
 		return c.Values[int(v)]
 	case v == math.Trunc(v) && math.Abs(v) < 1<<53:
@@ -383,7 +400,20 @@ func (c Cell) parse(text string) (float64, error) {
 		if i := max(slices.Index(c.Values, text), slices.Index(c.Values, strings.TrimPrefix(strings.TrimSpace(text), "+"))); i >= 0 {
 			return float64(i), nil
 		}
+		if i := slices.Index(c.rare, text); i >= 0 {
+			return c.rareValue(i), nil
+		}
+		if plain := usertext.UnescapeFormula(text); plain != text {
+			return c.parse(plain)
+		}
 		return 0, fmt.Errorf("%s has no value %q, want one of %s", c.Name, text, listed(c.Values))
+	}
+	if c.Time != nil {
+		v, ok := c.Time.Parse(strings.TrimSpace(text))
+		if !ok {
+			return 0, fmt.Errorf("%s is %q, want a date or time such as %s", c.Name, text, c.Time.Text(0))
+		}
+		return v, nil
 	}
 	v, err := strconv.ParseFloat(strings.TrimSpace(text), 64)
 	if err != nil || !(math.Abs(v) <= math.MaxFloat32) {

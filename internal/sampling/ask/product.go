@@ -136,6 +136,9 @@ func (t *term) match(first rowForm, anyUnits bool) error {
 		if imported := t.Labelled == nil || first.Labelled == nil; c.Width != own.Width || len(c.Values) != len(own.Values) || !imported && !slices.Equal(c.Values, own.Values) {
 			return fmt.Errorf("column %s has %s, want %s", c.Name, valuesOf(c), valuesOf(own))
 		}
+		if c.Time != nil && own.Time != nil && c.Time.Unit != own.Time.Unit {
+			return fmt.Errorf("column %s counts %v, want %v: train both on times of the same precision", c.Name, c.Time, own.Time)
+		}
 		t.cellOf = append(t.cellOf, at)
 		if c.Values != nil || t.Spread == nil || first.Spread == nil || t.Ladder != nil || anyUnits {
 			continue

@@ -20,6 +20,7 @@ import (
 type SampleOptions struct {
 	Samples int
 	Seed    uint64
+	Ranges  []Range // of cells that are not given; they need a model with a transform, and no ladder
 	// Sampler and Tempering have keys of these sections, key=value. They, Burn and Gap ask for a ladder even where importance sampling would do.
 	Sampler, Tempering []string
 	Burn, Gap          int                    // scans before the first sample, and between two of a ladder; 0 for the defaults
@@ -70,13 +71,17 @@ func (p *Product) Sample(ctx context.Context, given []float64, o SampleOptions) 
 		return nil, err
 	}
 	lead, wanted := p.lead(), len(o.Sampler)+len(o.Tempering)+o.Burn+o.Gap > 0
-	if wanted && !p.canTemper() {
+	if o.Ranges != nil && lead.Transform == nil {
+		return nil, fmt.Errorf("%s: a range needs the default model of tables, with model.transform: auto: give a single value", lead.Name)
+	}
+	canTemper := p.canTemper() && o.Ranges == nil
+	if wanted && !canTemper {
 		return nil, fmt.Errorf("%s is sampled by importance sampling from its mixture, without chains: leave out the settings of sampler and ladder", lead.Name)
 	}
 	if !wanted && (lead.Mixture != nil || lead.discrete() && p.states(given) <= 1<<16) {
 		out, err = p.sampleByWeights(ctx, given, o)
 	}
-	if err == nil && (out == nil || !out.Reliable && p.canTemper() && !lead.discrete()) {
+	if err == nil && (out == nil || !out.Reliable && canTemper && !lead.discrete()) {
 		out, err = p.sampleByLadder(ctx, given, o)
 	}
 	if err != nil {
@@ -100,13 +105,16 @@ func (p *Product) states(row []float64) float64 {
 // sampleByWeights resamples weighted draws. It wants three effective ones for each sample, so that few samples are the same.
 func (p *Product) sampleByWeights(ctx context.Context, given []float64, o SampleOptions) (*Samples, error) {
 	dim := p.lead().Data.Dim
-	e := effort{first: max(5*o.Samples, 1<<14), ess: max(3*float64(o.Samples), 4000), seed: o.Seed}
+	e := effort{first: max(5*o.Samples, 1<<14), ess: max(3*float64(o.Samples), 4000), seed: o.Seed, ranges: o.Ranges}
 	if e.most = max(e.first, min(1<<20, 16<<20/dim)); p.lead().discrete() {
 		e.first = 1 << 16
 	}
 	var w *weighted
 	if err := p.weigh(ctx, [][]float64{given}, []int{0}, e, func(_ int, got *weighted) { w = got }); err != nil {
 		return nil, err
+	}
+	if w.ess == 0 && o.Ranges != nil {
+		return nil, fmt.Errorf("%s: the model has no rows within the ranges: give wider ones", p.lead().Name)
 	}
 	if w.ess == 0 {
 		return nil, fmt.Errorf("%s: %s: give other values", p.lead().Name, w.doubt)

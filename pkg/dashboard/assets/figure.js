@@ -115,9 +115,10 @@ export async function png({ width, height, items }) {
 
 // csv has a line for each step, and a column for each curve as it was measured.
 export function csv(xLabel, curves) {
+  const escaped = (name) => (/^\s*[-=+@]./.test(name) ? `'${name}` : name); // a spreadsheet would take it for a formula
   const cell = (text) => (/[",\n\r]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text);
   const at = new Map();
   curves.forEach((c, k) => c.x.forEach((x, i) => { (at.get(x) ?? at.set(x, []).get(x))[k] = c.y[i]; }));
   const lines = [...at].sort(([a], [b]) => a - b).map(([x, values]) => [x, ...curves.map((_, k) => values[k] ?? "")].join(","));
-  return [[xLabel, ...curves.map((c) => c.name)].map(cell).join(","), ...lines, ""].join("\n");
+  return [[xLabel, ...curves.map((c) => c.name)].map(escaped).map(cell).join(","), ...lines, ""].join("\n");
 }
