@@ -35,7 +35,7 @@ var flagGroups = map[string][]flagGroup{
 		{"Bounds and the search for modes", "lower upper prior starts scale"},
 		{"Conditions", "given label guidance"},
 		productGroup,
-		{"Noise levels", "raw quick"},
+		{"Noise levels", "raw quick png"},
 		ladderGroup, kernelGroup, jobGroup, figureGroup,
 		{"Self-tests", "invariance-test check-serial"},
 	},

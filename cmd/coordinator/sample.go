@@ -28,7 +28,7 @@ type sampleRequest struct {
 	minScans                              int
 	job                                   samplingJobFlags // of the command; a session has none
 	guidance                              float64
-	invariance, raw, quick                bool
+	invariance, raw, quick, missing       bool
 	options                               evaluation.SampleOptions
 	energy                                energyFlags
 	ladder                                ladderFlags
@@ -99,7 +99,7 @@ code 1 if not: try --sampler langevin --step-size 0.05.`,
 		if r.invariance {
 			own := "the invariance test has its own distribution, states and scans: leave this flag out"
 			if err := refuseFlags(cmd, own, "run", "energy", "dim", "diagnostics", "scans", "restarts", "time", "rhat", "check-serial", "figure", "samples", "out", "tempering-out",
-				"burn", "gap", "tune", "thin", "trajectory", "label", "guidance", "params", "reference-std", "reference-mean", "reference", "model", "beta", "output", "raw", "quick", "png", "given", "times", "weight", "any-units"); err != nil {
+				"burn", "gap", "tune", "thin", "trajectory", "label", "guidance", "params", "reference-std", "reference-mean", "reference", "model", "beta", "output", "raw", "quick", "png", "missing", "given", "times", "weight", "any-units"); err != nil {
 				return err
 			}
 			if err := refuseFlags(cmd, own, slices.Concat(posteriorFlagNames, samplingJobFlagNames, []string{"names", "report", "min-scans"})...); err != nil {
@@ -188,7 +188,8 @@ func (r *sampleRequest) bind(cmd call) {
 	f.Uint64Var(&s.Seed, "seed", sampling.Seed, "seed; with --run the experiment's unless it is given")
 	f.IntVar(&s.Thin, "thin", 0, "chain steps between two states of a chain, instead of --gap, with --energy and one rung")
 	f.BoolVar(&s.Trajectory, "trajectory", false, "also write the chains one after another: trajectory [chains, draws, dim] and trajectory_energy [chains, draws], as ArviZ takes them")
-	f.StringArrayVar(&r.given, "given", nil, "sample the other columns given `column=value`; a column is a name, a number from 1 on, or a range such as 3-7; may be given several times")
+	f.StringArrayVar(&r.given, "given", nil, "sample the other columns given `column=value`, or for a table column=low..high; a column is a name, a number from 1 on, or a range such as 3-7; may be given several times")
+	f.BoolVar(&r.missing, "missing", false, "leave cells of a csv or parquet file empty as the training rows did, with --run of a table")
 	r.product.add(cmd)
 	f.StringVar(&r.png, "png", "", "write each image to this `folder` while it is drawn, for FID tools (tempering.path: noise)")
 	f.StringVar(&r.label, "label", "", "`class` of every sample, with --run (default: all classes; for a conditional field every label in turn)")
@@ -270,6 +271,9 @@ func (r *sampleRequest) check(cmd call) error {
 		return err
 	}
 	if err := positive(map[string]int{"samples": s.Samples, "gap": s.Gap}); err != nil {
+		return err
+	}
+	if err := r.checkMissing(); err != nil {
 		return err
 	}
 	if r.minScans < 0 {
@@ -427,6 +431,7 @@ func (r *sampleRequest) drawRun(cmd call, o evaluation.DrawOptions, along bool, 
 	if n > 0 && r.png != "" && r.out == "" {
 		out = r.png
 	} else if n > 0 {
+		x.Missing = r.missing
 		if err := run.WriteSamples(out, x); err != nil {
 			return drawn, err
 		}
