@@ -114,9 +114,9 @@ func TestFaults(t *testing.T) {
 		{"an unknown backend", minimal + "backend: tpu\n", nil, []string{`f.yaml:3:1: backend.kind: "tpu", want one of auto, xla:cuda, xla:cpu, go`}},
 		{"no threads", minimal + "backend: {threads: 0}\n", nil, []string{"f.yaml:3:11: backend.threads: 0, want 1 to 1024"}},
 		{"an unknown dataset", "data: {dataset: three_moons}\ntrain: {steps: 100}\n", nil, []string{
-			`f.yaml:1:8: data.dataset: "three_moons", want one of two_moons, gaussian_mixture, eight_gaussians, swiss_roll, circle, checkerboard, pinwheel, grid, mixture, npz, safetensors, pt, npy, idx, images, fasta, csv, xlsx, parquet, jsonl`}},
+			`f.yaml:1:8: data.dataset: "three_moons", want one of two_moons, gaussian_mixture, eight_gaussians, swiss_roll, circle, checkerboard, pinwheel, grid, mixture, npz, safetensors, pt, npy, idx, images, cifar10, fasta, csv, xlsx, parquet, jsonl`}},
 		{"no dataset", "train: {steps: 100}\n", nil, []string{
-			`f.yaml: data.dataset: missing, want one of two_moons, gaussian_mixture, eight_gaussians, swiss_roll, circle, checkerboard, pinwheel, grid, mixture, npz, safetensors, pt, npy, idx, images, fasta, csv, xlsx, parquet, jsonl`}},
+			`f.yaml: data.dataset: missing, want one of two_moons, gaussian_mixture, eight_gaussians, swiss_roll, circle, checkerboard, pinwheel, grid, mixture, npz, safetensors, pt, npy, idx, images, cifar10, fasta, csv, xlsx, parquet, jsonl`}},
 		{"a file dataset without a path", "data: {dataset: npz}\ntrain: {steps: 100}\n", nil, []string{"f.yaml:1:1: data.path: missing, want a file name"}},
 		{"neither steps nor epochs", "data: {dataset: two_moons}\ntrain: {batch: 3}\n", nil, []string{"f.yaml:2:1: train.steps: missing or 0, want steps or epochs, such as steps: 5000"}},
 		{"steps and epochs", "data: {dataset: two_moons}\ntrain: {steps: 100, epochs: 3}\n", nil, []string{"f.yaml:2:21: train.epochs: 3 and steps: 100, set only one of the two"}},
