@@ -139,7 +139,7 @@ func TestValidate(t *testing.T) {
 		cfg  Config
 		want string
 	}{
-		{"no dataset", Config{}, `dataset: "", want one of two_moons, gaussian_mixture, eight_gaussians, swiss_roll, circle, checkerboard, pinwheel, grid, mixture, npz, safetensors, pt, npy, idx, images, fasta, csv, xlsx, parquet, jsonl`},
+		{"no dataset", Config{}, `dataset: "", want one of two_moons, gaussian_mixture, eight_gaussians, swiss_roll, circle, checkerboard, pinwheel, grid, mixture, npz, safetensors, pt, npy, idx, images, cifar10, fasta, csv, xlsx, parquet, jsonl`},
 		{"unknown dataset", Config{Dataset: "moons"}, `dataset: "moons", want one of two_moons, `},
 		{"negative noise", Config{Dataset: "grid", Noise: new(-0.1)}, "noise: -0.1, want a finite number of at least 0"},
 		{"NaN", Config{Dataset: "two_moons", Noise: new(math.NaN())}, "noise: NaN, want a finite number of at least 0"},

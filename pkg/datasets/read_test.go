@@ -57,7 +57,7 @@ func TestFilesForgetsNoKey(t *testing.T) {
 				want = append(want, p.Key)
 			}
 		}
-		if slices.Contains([]string{"npy", "idx", "images", "fasta"}, kind.Name) && slices.ContainsFunc(kind.Params, func(p Param) bool { return p.Key == "row_weights" }) {
+		if slices.Contains([]string{"npy", "idx", "images", "cifar10", "fasta"}, kind.Name) && slices.ContainsFunc(kind.Params, func(p Param) bool { return p.Key == "row_weights" }) {
 			want = append(want, "row_weights")
 		}
 		got := []string{}

@@ -291,6 +291,7 @@ loss:
 	"data npz":         "data:\n  dataset: npz\n  path: data/digits.npz\n  array: images\n  labels: labels\n  dequantise: uniform\n  divide: 17\n  standardise: true\n",
 	"data npy":         "data:\n  dataset: npy\n  path: points.npy\n  standardise: true\n",
 	"data idx":         mnist,
+	"data cifar10":     "data: {dataset: cifar10, path: cifar-10-batches-bin, dequantise: uniform, divide: 256}\n",
 	"data images":      "data:\n  dataset: images\n  path: faces\n  dequantise: uniform\n  divide: 256\n",
 	"data safetensors": "data:\n  dataset: safetensors\n  path: latents.safetensors\n  array: latents\n  standardise: true\n",
 	"data pt":          "data:\n  dataset: pt\n  path: train.pt\n  array: x\n  labels: y\n",
