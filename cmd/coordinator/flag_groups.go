@@ -30,7 +30,7 @@ var (
 var flagGroups = map[string][]flagGroup{
 	"sample": {
 		modelGroup,
-		{"Output", "out output report trajectory tempering-out diagnostics events"},
+		{"Output", "out output missing report trajectory tempering-out diagnostics events"},
 		lengthGroup,
 		{"Bounds and the search for modes", "lower upper prior starts scale"},
 		{"Conditions", "given label guidance"},

@@ -95,7 +95,7 @@ backend: {kind: KIND}
 	if ev.MMD2 != nil || ev.SlicedW1 != nil || ev.Outside != nil || ev.SamplesDoubt != "verdict of its ladder: "+ev.SamplesVerdict {
 		t.Errorf("figures of samples %+v, doubt %q: want none, and why", ev, ev.SamplesDoubt)
 	}
-	if said := ev.Sentences()[0]; !strings.HasPrefix(said, "Neither the likelihood nor the samples are reliable: verdict of its ladder: does not mix") {
+	if said := ev.Sentences()[0]; !strings.HasPrefix(said, "Verdict on the chains, not on the fit: does not mix. Neither the likelihood nor the samples are reliable: verdict of its ladder: does not mix") {
 		t.Errorf("the report says %q", said)
 	}
 }

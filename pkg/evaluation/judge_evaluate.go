@@ -43,10 +43,10 @@ type Evaluation struct {
 
 	// DequantisedBits is the bits per dimension of test images with uniform noise of one step and no other, under the density of the target rung.
 	// It is nil unless the rungs are noise levels and the file has whole numbers.
-	DequantisedBits *float64 `json:"dequantised_bits_per_dim,omitempty"`
+	DequantisedBits *float64 `json:"dequantised_bits_per_dim"`
 	// DequantisedBitsBound is an upper bound of the same for the model followed by one step that removes its noise, as papers on diffusion
 	// models report it. It is nil without tempering.covariance.
-	DequantisedBitsBound *float64 `json:"dequantised_bits_per_dim_bound,omitempty"`
+	DequantisedBitsBound *float64 `json:"dequantised_bits_per_dim_bound"`
 
 	TrainNLL   *float64   `json:"train_nll"`                  // mean −log p(x) over the training rows
 	Gap        *float64   `json:"generalisation_gap"`         // how much less likely test rows are than training rows, in nats; needs no log Z

@@ -235,9 +235,9 @@ func (c Config) makeFieldMLP(in Input) (Network, error) {
 	})
 }
 
-// noLabels returns an error if labels are requested from a kind without them.
+// noLabels returns an error if labels are requested from a kind without them. Kinds for the path noise are no way out for other losses.
 func (c Config) noLabels() error {
-	return fmt.Errorf("kind: %s knows no labels, want one of %s", c.Kind, strings.Join(allKinds().Names(func(k Kind) bool { return k.Labels }), ", "))
+	return fmt.Errorf("kind: %s knows no labels, want one of %s", c.Kind, strings.Join(allKinds().Names(func(k Kind) bool { return k.Labels && !k.Noise }), ", "))
 }
 
 func fieldOr[F Field](f F, err error) (Field, error) {

@@ -216,6 +216,9 @@ func TestKindsDescribeTheCode(t *testing.T) {
 		if err := c.Validate(); err != nil {
 			t.Errorf("%s: the required options alone: %v", k.Name, err)
 		}
+		if k.Name == "unet" { // these are 0 by default, which is not written
+			c.LayerNorm, c.NumHeads, c.Dropout = true, new(2), 0.1
+		}
 		full := c.WithDefaults()
 		if again := full.WithDefaults(); !reflect.DeepEqual(again, full) {
 			t.Errorf("%s: defaults of defaults differ", k.Name)

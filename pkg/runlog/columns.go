@@ -54,6 +54,7 @@ var columnTable = []Column{
 	{Key: "cd_clamped", Title: "clamped contrastive divergence", Only: onlyDetail, About: "Part of energy matching: 1 for a step whose contrastive part was at its bound."},
 	{Key: "score_matching", Title: "score matching loss", Only: onlyDetail, About: "Part of `denoising_cd`: squared error of the predicted noise, summed over the numbers of a row."},
 	{Key: "contrast", Title: "contrastive divergence of the noise levels", Unit: "nats", Only: onlyDetail, About: "Part of `denoising_cd`: mean energy of noisy rows less that of the chains, over all rungs; 0 before `loss.contrast_from`."},
+	{Key: "work", Title: "loss on the work of swaps", Only: onlyDetail, About: "Part of `denoising_cd`, before `loss.work_weight`: pseudo-Huber loss of the work between two close noise levels. At 0 every swap is accepted."},
 	{Key: "dispersion", Title: "dispersion", Only: onlyDetail, About: "Part of equilibrium matching that keeps features apart."},
 	{Key: "learning_rate", Title: "learning rate", Only: onlyDetail, About: "Of the step: `optimizer.lr`, lowered if chains cannot follow the model (`optimizer.min_drift_ess`)."},
 	{Key: "step_size", Title: "step size", By: "rung", Only: onlyDetail, About: "Of the sampler, which adapts it."},

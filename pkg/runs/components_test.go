@@ -82,7 +82,7 @@ func names[K any](kinds []K, name func(K) string) []string {
 }
 
 // families returns all components that an experiment can name. Add a row for a new kind. dir has the files of dataFiles.
-func families(dir string) []family {
+func families(dir, cifar string) []family {
 	const chains = "loss.kind=persistent_cd"
 	file := func(options string) string { return "data={path: " + dir + "/" + options + "}" }
 	images := file("rows.idx, dataset: idx, labels: labels.idx, divide: 128")
@@ -192,6 +192,7 @@ func families(dir string) []family {
 			"npz":              anEnergy(file("rows.npz, dataset: npz, array: x, labels: y, standardise: true")),
 			"npy":              anEnergy(file("rows.npy, dataset: npy, dequantise: uniform, divide: 256")),
 			"idx":              anEnergy(images),
+			"cifar10":          anEnergy("data={path: " + cifar + ", dataset: cifar10, resize: [2, 2], divide: 255}"),
 			"safetensors":      written("tensors.safetensors", "safetensors"),
 			"pt":               written("tensor.pt", "pt"),
 			"xlsx":             written("book.xlsx", "xlsx, columns: [x, n]"),
@@ -281,7 +282,7 @@ func dataFiles(t *testing.T) string {
 
 // Every component in the tables of kinds can be used in an experiment, trains and gives samples.
 func TestEveryComponentIsReachedFromYAML(t *testing.T) {
-	for _, f := range families(dataFiles(t)) {
+	for _, f := range families(dataFiles(t), testutil.CIFAR(t, 4)) {
 		for _, kind := range f.kinds {
 			if len(f.rows[kind]) == 0 {
 				t.Errorf("%s %s: no experiment reaches it: add a row to families", f.name, kind)

@@ -56,7 +56,7 @@ func TestPageInABrowser(t *testing.T) {
 	page.Until(`document.querySelector("h2")?.textContent === ` + "`" + name + "`")
 	page.Until(`/^Sampling: (fine|trouble)/.test(document.querySelector("#sampling summary").textContent)`)
 	page.Eval(`document.getElementById("sampling").open = document.getElementById("machinery").open = true`, nil)
-	for _, title := range []string{"Loss", "Test NLL", "Mean energy", "Swap acceptance", "Explorer acceptance", "Rungs"} {
+	for _, title := range []string{"Loss", "Held-out NLL", "Mean energy", "Swap acceptance", "Explorer acceptance", "Rungs"} {
 		page.Until(`[...document.querySelectorAll(".chart:not([hidden])")].find((c) => c.querySelector("h3").firstChild.textContent === "` + title + `").querySelector(".uplot canvas").width > 0`)
 	}
 	page.Until(`(() => { // the landscape has dark and bright places, and the walkers are there
