@@ -264,11 +264,10 @@ func (p *Parts) buildNetwork(given models.Network, constants *Constants) error {
 			fit.Fixed = constants.Fitted
 		}
 		if p.sites == nil {
-			q, err := p.gaussian(1)
+			q, err := p.repairedGaussian()
 			if err != nil {
 				return fmt.Errorf("data: %w", err)
 			}
-			p.repairMoments(q)
 			fit.Gaussian = &q
 		}
 		if cfg.Loss.Chains() && (model.Base == "mixture" || constants != nil && constants.Mixture != nil) {

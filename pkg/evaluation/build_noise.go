@@ -69,22 +69,31 @@ func (p *Parts) fitRange() (low, high float64) {
 	if worst != nil {
 		row := d.Row(of[worst.Row])
 		at := slices.Index(row, worst.Value)
-		inFile := func(v float64) float64 { return d.Raw(slices.Repeat([]float64{v}, d.Dim))[at] }
 		d.Notes = append(slices.Clip(d.Notes), fmt.Sprintf("hot pixels: a training image has %.6g, far from the other numbers, %.6g to %.6g; the model takes such values as the nearer of these ends",
-			inFile(worst.Value), inFile(r.Low), inFile(r.High)))
+			p.inFile(worst.Value)[at], p.inFile(r.Low)[at], p.inFile(r.High)[at]))
 	}
 	return r.Low, r.High
 }
 
-// repairMoments replaces means and deviations that only hot pixels can cause.
-func (p *Parts) repairMoments(q models.Gaussian) {
+// inFile returns the numbers of the data's file, [dim], for a row that is v everywhere.
+func (p *Parts) inFile(v float64) []float64 {
+	return p.Data.Raw(slices.Repeat([]float64{v}, p.Data.Dim))
+}
+
+// repairedGaussian returns the Gaussian of the training rows, without the means and deviations that only hot pixels can cause.
+func (p *Parts) repairedGaussian() (models.Gaussian, error) {
+	q, err := p.gaussian(1)
 	r := p.pixelRange
+	if err != nil || r == nil {
+		return q, err
+	}
 	pixels.Repair(r, q.Mean)
 	for i, std := range q.Std {
-		if r != nil && std > r.High-r.Low {
+		if std > r.High-r.Low {
 			q.Mean[i], q.Std[i] = min(max(q.Mean[i], r.Low), r.High), (r.High-r.Low)/2
 		}
 	}
+	return q, nil
 }
 
 // batchLabels returns the labels of batch number n. A share loss.label_dropout of them is Classes, which means none.

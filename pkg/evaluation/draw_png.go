@@ -42,8 +42,7 @@ func (p *Parts) pngWriter(folder string) (func(first int, rows []float32) error,
 
 // pngRange returns the numbers of the data's file that become 0 and 255. Bytes keep their values, and other data are stretched.
 func (p *Parts) pngRange() pixels.Range {
-	inFile := func(v float64) []float64 { return p.Data.Raw(slices.Repeat([]float64{v}, p.Data.Dim)) }
-	r := pixels.Range{Low: slices.Max(inFile(p.noisy().Low)), High: slices.Min(inFile(p.noisy().High))}
+	r := pixels.Range{Low: slices.Max(p.inFile(p.noisy().Low)), High: slices.Min(p.inFile(p.noisy().High))}
 	const darkestBytes = 64 // data whose highest number is below it have fewer bits, or are shares of 1
 	switch {
 	case math.Round(r.Low) < 0 || r.High < darkestBytes || math.Round(r.High) > math.MaxUint8+1:

@@ -24,6 +24,7 @@ func (p *Parts) dequantised(ctx context.Context, b *backend.Backend, theta []flo
 	const noiseStream = 2 // after those of withNoise
 	network, dim := p.noisy(), p.Data.Dim
 	steps := p.Constants().Data.Scale
+	bound := decoder.Bound{Network: network, Floor: p.decoderFloor()}
 	stream := rng.New(p.Config.Seed, rng.DataNoise, math.MaxUint32, noiseStream)
 	var compiled [2]engine.Programs
 	defer compiled[0].Close()
@@ -49,7 +50,7 @@ func (p *Parts) dequantised(ctx context.Context, b *backend.Backend, theta []flo
 			for row := range slices.Chunk(rows, dim) {
 				pairs = append(append(pairs, row...), stream.Normals(dim)...)
 			}
-			some, _, err = engine.AtPointsAgain(ctx, b, &compiled[1], decoder.Bound{Network: network, Floor: p.decoderFloor()}, theta, pairs, false)
+			some, _, err = engine.AtPointsAgain(ctx, b, &compiled[1], bound, theta, pairs, false)
 			bounds = append(bounds, some...)
 		}
 		if err != nil {
@@ -57,14 +58,11 @@ func (p *Parts) dequantised(ctx context.Context, b *backend.Backend, theta []flo
 		}
 	}
 	bits := func(energies []float64) *float64 {
-		nats := stat.Mean(energies, nil) + *ev.LogZ
-		for _, step := range steps {
-			nats -= math.Log(math.Abs(step))
-		}
-		if math.IsNaN(nats) || math.IsInf(nats, 0) { // also without energies
+		mean := p.bitsPer(stat.Mean(energies, nil) + *ev.LogZ)
+		if math.IsNaN(mean) || math.IsInf(mean, 0) { // also without energies
 			return nil
 		}
-		return new(nats / float64(dim) / math.Ln2)
+		return &mean
 	}
 	ev.DequantisedBits, ev.DequantisedBitsBound = bits(energies), bits(bounds)
 	return nil

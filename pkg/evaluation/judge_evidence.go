@@ -136,6 +136,11 @@ func (p *Parts) likely(ev *Evaluation, kind string, nll, logZ, stdErr float64) {
 	if !math.IsNaN(stdErr) {
 		ev.NLLError = &stdErr
 	}
+	ev.BitsPer = new(p.bitsPer(nll))
+}
+
+// bitsPer converts the NLL of a row, in nats, to bits for each site or each cell of the file.
+func (p *Parts) bitsPer(nll float64) float64 {
 	n, sum := p.Data.Space.Sites, nll
 	if n == 0 {
 		n = p.Data.Dim - len(categoryColumns(p.Data)) + len(p.Data.Categories) // a category is one cell of the file
@@ -148,5 +153,5 @@ func (p *Parts) likely(ev *Evaluation, kind string, nll, logZ, stdErr float64) {
 			}
 		}
 	}
-	ev.BitsPer = new(sum / float64(n) / math.Ln2)
+	return sum / float64(n) / math.Ln2
 }

@@ -46,10 +46,9 @@ func (p realSpace) distributions(spec *engine.Spec, given *Constants) error {
 		q.Std[i] = math.Hypot(sd, cfg.Tempering.ReferenceScale*cfg.Loss.DataNoise)
 	}
 	if n := p.noisy(); n != nil {
-		if q, err = p.gaussian(1); err != nil {
+		if q, err = p.repairedGaussian(); err != nil {
 			return fmt.Errorf("data: %w", err)
 		}
-		p.repairMoments(q)
 		for i, sd := range q.Std {
 			q.Std[i] = math.Hypot(sd, n.SigmaMax)
 		}

@@ -146,8 +146,7 @@ func (c *Config) fillNoise() {
 	if len(t.Betas) == 0 && barrier < 1e6 {
 		fill(c, "tempering.rungs", &t.Rungs, max(9, 2*int(math.Round(barrier))+1))
 	}
-	split := max(1, t.Split)
-	fill(c, "tempering.chains", &t.Chains, (16+split-1)/split*split)
+	c.fillChains(16)
 	fill(c, "tempering.scans", &t.Scans, 2)
 	fill(c, "sampler.kind", &c.Sampler.Kind, "mala")
 	fill(c, "sampler.steps", &c.Sampler.Steps, 1)
@@ -280,4 +279,10 @@ func (c *Config) SlowerFrom() (step int, times float64) {
 	contrast := 2*learning*(rows-t.Chains) + gradient*rows*(1+t.Scans*gradients)
 	passes := matching + pick(value(c.Loss.WorkWeight) > 0, learning, 0)
 	return value(c.Loss.ContrastFrom), 1 + float64(contrast)/float64(passes*c.Train.Batch)
+}
+
+// fillChains sets the default of tempering.chains: n, rounded up to a multiple of tempering.split.
+func (c *Config) fillChains(n int) {
+	split := max(1, c.Tempering.Split)
+	fill(c, "tempering.chains", &c.Tempering.Chains, (n+split-1)/split*split)
 }

@@ -87,8 +87,7 @@ func (c *Config) fillPhotographs(s dataSize) {
 	if c.Optimizer.Kind == "adamw" { // without decay, the noise of the gradients lets the weights grow until the training diverges
 		fill(c, "optimizer.weight_decay", &c.Optimizer.WeightDecay, 0.05)
 	}
-	split := max(1, t.Split)
-	fill(c, "tempering.chains", &t.Chains, (8+split-1)/split*split)
+	c.fillChains(8)
 	c.fillBudget(1) // the training runs few chains, so a share of its work would not suffice for a verdict
 	if !c.isSet("train.epochs", c.Train.Epochs) {
 		fill(c, "train.steps", &c.Train.Steps, min(9000*scale, max(2700, s.rows/4500*900*scale)))

@@ -68,7 +68,7 @@ func (d *denoiser) bandEnergies(estimate, variance, logits *Node) *Node {
 func (d *denoiser) alongCovariance(c, sigma *Node, in bodyInput) (energy, kappa *Node) {
 	noise := Square(sigma)
 	estimate, variance := d.wiener(c, noise)
-	denoised := d.covariance.States(Mul(estimate, d.covariance.Each(c, math.Sqrt)))
+	denoised := d.covariance.States(Mul(estimate, d.covariance.Deviations(c)))
 	in.denoised = MulScalar(AddScalar(denoised, -(d.levels.Low+d.levels.High)/2), 2/d.levels.span())
 	in.bands = d.bandEnergies(estimate, variance, in.weights["bands.logits"])
 	var terms *Node
@@ -93,7 +93,7 @@ func (d *denoiser) alongCovariance(c, sigma *Node, in bodyInput) (energy, kappa 
 // As the input of a network, it leaves out the axes that have only noise.
 func (d *denoiser) wiener(c, noise *Node) (estimate, variance *Node) {
 	variance = Add(d.covariance.Spectrum(c), noise)
-	return Mul(c, Div(d.covariance.Each(c, math.Sqrt), variance)), variance
+	return Mul(c, Div(d.covariance.Deviations(c), variance)), variance
 }
 
 // coefficientTerms builds (c − μ√λ)²/v + log v with v = σ² + λ·exp(s), [batch, dim], where an MLP gives μ and s for each axis.
@@ -102,7 +102,7 @@ func (d *denoiser) coefficientTerms(c, noise, estimate *Node, in bodyInput) (*No
 	h := d.body.heads(in)
 	mean := softClip(addBias(h.mean, in.weights["mean.bias"]), wideHeadGain, meanBound)
 	scale := Exp(softClip(addBias(h.variance, in.weights["variance.bias"]), wideHeadGain, logVarianceBound))
-	off := Sub(c, Mul(mean, d.covariance.Each(c, math.Sqrt)))
+	off := Sub(c, Mul(mean, d.covariance.Deviations(c)))
 	variance := Add(Mul(scale, d.covariance.Spectrum(c)), noise)
 	return Add(Mul(Square(off), reciprocal(variance)), Log(variance)), h
 }

@@ -27,8 +27,10 @@ type unet struct {
 	normalised bool    // blocks normalise the channels of each pixel of their input
 	numHeads   int     // of the attention; 0 for none
 	dropout    float64 // probability that a training step drops a channel of a block
-	spectral   bool    // the input is whitened, and κ belongs to axes, so that it comes from the MLP
 }
+
+// whitened reports whether the input is whitened. κ then belongs to axes, so that it comes from the MLP.
+func (u unet) whitened() bool { return u.middle.bands }
 
 // maxTokens is the number of pixels up to which a stage has attention: 16×16, as in Ho et al. 2020.
 const maxTokens = 256
@@ -39,7 +41,7 @@ func (c Config) makeUNet(in Input) (Network, error) {
 		return nil, err
 	}
 	u := unet{image: image, patch: *c.PatchSize, channels: c.Channels, blocks: c.Blocks, middle: filmMLP{hidden: c.Hidden, features: c.filmFeatures(in), bands: in.Covariance != nil},
-		normalised: c.LayerNorm, numHeads: or(c.NumHeads, 0), dropout: c.Dropout, spectral: in.Covariance != nil}
+		normalised: c.LayerNorm, numHeads: or(c.NumHeads, 0), dropout: c.Dropout}
 	if err := u.check(); err != nil {
 		return nil, err
 	}
@@ -146,7 +148,7 @@ func (u unet) Params() (params []Param) {
 	params = append(params, u.middle.Params()...)
 	params = append(params, Param{"spread.weight", []int{u.middle.in, u.middle.width()}, uniformInit(1 / math.Sqrt(float64(u.middle.width())))})
 	heads := headWeights(u.inPatch(), u.channels[0], 1, 1)
-	if u.spectral {
+	if u.whitened() {
 		conv("energy", u.inPatch(), u.channels[0])
 		kernel("colour", u.inPatch(), u.channels[0], 1)
 		heads[len(heads)-1].Shape = []int{u.image[0] * u.image[1] * u.image[2], u.middle.width()} // of κ
@@ -165,7 +167,7 @@ func (u unet) heads(in bodyInput) heads {
 
 	patches := u.toPatches(in.states)
 	h := linear("down.0", patches)
-	if u.spectral {
+	if u.whitened() {
 		// Whitening hides the colour of a region. The logarithm of a squared filter measures local contrast, which SiLUs learn slowly.
 		h = siluTwice(Add(h, MulScalar(mix("colour", u.toPatches(in.denoised)), 2)))
 		h = Add(h, Log(OnePlus(Square(linear("energy", patches)))))
@@ -196,7 +198,7 @@ func (u unet) heads(in bodyInput) heads {
 		}
 	}
 	out := heads{mean: u.fromPatches(mix("mean", h), batch), variance: u.fromPatches(mix("variance", h), batch), scalar: scalar}
-	if u.spectral {
+	if u.whitened() {
 		out.kappa = times(StopGradient(last), w["kappa.weight"])
 	} else {
 		out.kappa = u.fromPatches(mix("kappa", StopGradient(h)), batch)

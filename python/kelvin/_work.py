@@ -61,10 +61,11 @@ def train(
         experiment = {"name": os.path.basename(os.path.abspath(folder)), **sections}
         schema = {}
         if _data.is_frame(data) and labels is None and not _needs_csv(read or {}, folder if resume else None):
-            schema = (_frames.load(folder) if resume else {}) or _frames.describe(data)
+            stored = _frames.load(folder) if resume else {}
+            schema = stored or _frames.describe(data)
             default_model = not any(isinstance(keys, dict) and "kind" in keys for keys in (model, sections.get("loss")))
             experiment["data"] = _frames.training_keys(data, schema, read or {}, inputs, default_model)
-            if resume and _frames.load(folder) and (read or {}).get("categories", ["*"]) == ["*"]:
+            if stored and (read or {}).get("categories", ["*"]) == ["*"]:
                 experiment["data"].pop("categories", None)  # the run keeps those that were detected when it began
             if model is not None and not isinstance(model, dict) and "categories" not in (read or {}):
                 experiment["data"].pop("categories", None)  # the model has one input for each column

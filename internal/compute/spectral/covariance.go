@@ -29,7 +29,7 @@ func Separable(channels, height, width int) Shape { return Shape{channels * heig
 // Dim is the number of coordinates of a state.
 func (s Shape) Dim() int { return s.Rows * s.Columns }
 
-// Covariance is a Gaussian in the units of the states. The methods that rotate accept nil, for which the axes are the coordinates themselves.
+// Covariance is a Gaussian in the units of the states. Coefficients and States accept nil, for which the axes are the coordinates themselves.
 type Covariance struct {
 	Shape
 	Mean      []float64 // [dim]
@@ -96,16 +96,16 @@ func (c *Covariance) Combine(coefficients *Node) *Node {
 	return times(coefficients, transposed(c.Right, c.Columns), c.Columns)
 }
 
-// Each builds f of the variance of each axis, as a constant [1, dim] in the graph and with the type of like.
-func (c *Covariance) Each(like *Node, f func(variance float64) float64) *Node {
+// Deviations builds the standard deviation along each axis, as a constant [1, dim] in the graph and with the type of like.
+func (c *Covariance) Deviations(like *Node) *Node {
 	values := make([]float64, len(c.Variances))
 	for i, v := range c.Variances {
-		values[i] = f(v)
+		values[i] = math.Sqrt(v)
 	}
 	return row(like, values)
 }
 
-// Spectrum builds the variances, as [Covariance.Each] does.
+// Spectrum builds the variances, as [Covariance.Deviations] does.
 func (c *Covariance) Spectrum(like *Node) *Node { return row(like, c.Variances) }
 
 // Kappa builds κ of the Gaussian itself, λ/(λ + σ²), [batch, dim], for sigma [batch].

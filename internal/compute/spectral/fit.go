@@ -7,6 +7,8 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/mat"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/gram"
 )
 
 const (
@@ -110,12 +112,7 @@ func (s *scatter) add(vectors []float64) {
 }
 
 func (s *scatter) flush() {
-	columns, count := transposed(s.pending, s.n), len(s.pending)/s.n
-	for i := range s.n {
-		for j := i; j < s.n; j++ {
-			s.sum[i*s.n+j] += floats.Dot(columns[i*count:][:count], columns[j*count:][:count])
-		}
-	}
+	gram.Add(s.sum, s.pending, s.n)
 	s.pending = s.pending[:0]
 }
 

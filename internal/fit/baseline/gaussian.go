@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/gram"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 
 	"gonum.org/v1/gonum/floats"
@@ -43,16 +44,11 @@ func (t *Task) matrix(rows []float64) *mat.Dense { return mat.NewDense(len(rows)
 // scatter returns Σ xxᵀ over rows [n·dim].
 func (t *Task) scatter(rows []float64) *mat.SymDense {
 	const block = 128 // rows that stay in the cache
-	sum := mat.NewSymDense(t.dim, nil)
+	sum := make([]float64, t.dim*t.dim)
 	for part := range slices.Chunk(rows, block*t.dim) {
-		columns := mat.DenseCopyOf(t.matrix(part).T())
-		for i := range t.dim {
-			for j := i; j < t.dim; j++ {
-				sum.SetSym(i, j, sum.At(i, j)+floats.Dot(columns.RawRowView(i), columns.RawRowView(j)))
-			}
-		}
+		gram.Add(sum, part, t.dim)
 	}
-	return sum
+	return mat.NewSymDense(t.dim, sum)
 }
 
 // normalLogDensity evaluates rows under the centred normal distribution with the scatter of n rows, shrunk towards independent columns.

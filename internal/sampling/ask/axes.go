@@ -21,6 +21,9 @@ func (p *Product) covariance() *spectral.Covariance {
 	return spectral.Of(p.lead().noisy().NoiseConditional).Covariance()
 }
 
+// tunesLadder reports whether the rungs move during the burn-in. Only noise levels without a covariance stay as the training left them.
+func (p *Product) tunesLadder() bool { return p.lead().Ladder == nil || p.covariance() != nil }
+
 // withAxes returns e, the energy of c, with swaps and local steps along the principal axes of its free coordinates given the others. It
 // returns e itself if the model has no covariance, if the rows have different gaps, and above maxFreeAxes.
 func (c *conditioned) withAxes(e *models.Noisy) (*models.Noisy, error) {

@@ -144,7 +144,7 @@ func (p *Product) temper(ctx context.Context, rows [][]float64, asked []int, o F
 	for batch := range batches {
 		some := asked[batch*len(asked)/batches : (batch+1)*len(asked)/batches]
 		q := p.question(rows, append(slices.Clip(some), some[:size-len(some)]...), o.Seed) // all batches have one program
-		options := sampling.TemperOptions{AdaptScans: scans / 2, Tune: p.lead().Ladder == nil || p.covariance() != nil, Gap: gap}
+		options := sampling.TemperOptions{AdaptScans: scans / 2, Tune: p.tunesLadder(), Gap: gap}
 		if o.Progress != nil {
 			options.Scan = func(made, most int) { o.Progress(batch*most+made, batches*most) }
 		}

@@ -240,7 +240,7 @@ func (p *Product) drawTrained(ctx context.Context, r oneRow, o SampleOptions, ou
 		return nil, nil, err
 	}
 	each := (o.Samples + ladders - 1) / ladders
-	options := sampling.TemperOptions{AdaptScans: cmp.Or(o.Burn, sampling.Burn), Tune: p.lead().Ladder == nil || p.covariance() != nil, Gap: o.Gap, Each: o.Each, Scan: o.Scan}
+	options := sampling.TemperOptions{AdaptScans: cmp.Or(o.Burn, sampling.Burn), Tune: p.tunesLadder(), Gap: o.Gap, Each: o.Each, Scan: o.Scan}
 	if o.Gap == 0 {
 		options.Gap = max(sampling.Gap, (scans+each-1)/each)
 		options.Beyond = sampling.Beyond * each * options.Gap
