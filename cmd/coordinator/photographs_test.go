@@ -87,8 +87,8 @@ func TestBitsOfGaussianImagesWithAHotPixel(t *testing.T) {
 	dir := t.TempDir()
 	must(t, runs.WriteArrays(filepath.Join(dir, "x.npz"), []datasets.Array{{Name: "x", Shape: []int{n, 8, 8}, Data: x}}))
 	must(t, os.WriteFile(filepath.Join(dir, "e.yaml"), []byte(`data: {path: x.npz, divide: 4096}
-model: {channels: [2], hidden: [2]}
-tempering: {sigma_min: 0.1}
+model: {kind: unet, channels: [2], hidden: [2]}
+tempering: {sigma_min: 0.1, covariance: full}
 optimizer: {lr: 1.0e-9}
 train: {steps: 2}
 evaluate: {samples: 8, scans: 10, measure: 100, figures: false}`), 0o600))

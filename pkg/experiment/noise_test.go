@@ -19,7 +19,7 @@ func withImages(t *testing.T, side int, yaml string, sets ...string) (*Config, e
 		idx = binary.BigEndian.AppendUint32(idx, uint32(n))
 	}
 	for i := range 20 * side * side {
-		idx = append(idx, byte(i*i*(i%2))) // half of the pixels are black, as around digits
+		idx = append(idx, byte(i*i))
 	}
 	dir := t.TempDir()
 	for name, content := range map[string][]byte{"images.idx": idx, "table.csv": []byte("a,b\n" + strings.Repeat("1.5,2.5\n0.5,4.5\n", 10)), "e.yaml": []byte(yaml)} {

@@ -4,6 +4,8 @@ import (
 	"math"
 	"strconv"
 
+	"gonum.org/v1/gonum/stat"
+
 	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
 	"github.com/kelvin-ebm/kelvin/internal/data/pixels"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -14,6 +16,8 @@ import (
 const (
 	// plainGround is the share of equal pixels from which images are objects on a plain ground, whose pixels are better axes than their covariance has.
 	plainGround = 0.25
+	// minCorrelation of neighbouring pixels tells photographs from noise, along whose covariance there is nothing to gain.
+	minCorrelation = 0.25
 	// profiledNumbers is the size of the sample from which the defaults are computed, unless it has fewer than minProfiled images.
 	profiledNumbers, minProfiled = 1 << 20, 16
 	// A full covariance is the default up to maxFullDim numbers, with rowsPerAxis rows for each.
@@ -39,7 +43,7 @@ func spectrumOf(d *datasets.Dataset, image []int) *spectral.Covariance {
 	read := func(out []float64, i int) { copy(out, rows[i*d.Dim:]) }
 	r, _ := pixels.FindRange(n, d.Dim, read)
 	pixels.Repair(&r, rows)
-	if r.BackgroundShare(rows) >= plainGround {
+	if r.BackgroundShare(rows) >= plainGround || stat.Correlation(rows[:len(rows)-1], rows[1:], nil) < minCorrelation {
 		return nil
 	}
 	for i := range rows {
