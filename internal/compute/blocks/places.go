@@ -88,20 +88,12 @@ func memory(bytes int) unsafe.Pointer {
 	return unsafe.Add(p, -uintptr(p)%vector)
 }
 
-// hugePage is the size of a huge page on x86-64, and on ARM64 with pages of 4 KiB.
-const hugePage = 2 << 20
-
-// spacious is [memory] for arrays that every call goes through. If they are large, it asks for huge pages: they need fewer translations, which are
-// slow in a virtual machine, and spread evenly over the caches.
+// spacious is [memory] for arrays that every call goes through, on huge pages if they are large.
 func spacious(bytes int) unsafe.Pointer {
-	if bytes < hugePage {
+	if bytes < lanes.HugePage {
 		return memory(bytes)
 	}
-	bytes = up(bytes+slack, hugePage) * hugePage
-	p := memory(bytes + hugePage)
-	p = unsafe.Add(p, -uintptr(p)%hugePage)
-	preferHugePages(unsafe.Slice((*byte)(p), bytes))
-	return p
+	return lanes.OnHugePages(bytes + slack)
 }
 
 // kept returns a fixed place with the numbers v.

@@ -13217,7 +13217,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
 	QUAD $0x000000008d0c8d48 // leaq (,%rcx,4), %rcx
 	LONG $0xb8558948 // movq %rdx, -72(%rbp)
-	QUAD $0x0000000095348d48 // leaq (,%rdx,4), %rsi
+	LONG $0x12348d48 // leaq (%rdx,%rdx), %rsi
 	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
 	WORD $0x0948; BYTE $0xf0 // orq %rsi, %rax
 	LONG $0x20e8c148 // shrq $32, %rax
@@ -13227,104 +13227,103 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf748; BYTE $0xfe // idivq %rsi
 	WORD $0x854d; BYTE $0xc0 // testq %r8, %r8
 	WORD $0x147f // jg .LBB65_4
-	LONG $0x000580e9; BYTE $0x00 // jmp .LBB65_31
+	LONG $0x000595e9; BYTE $0x00 // jmp .LBB65_31
 	// .LBB65_1:
 	WORD $0xc889 // movl %ecx, %eax
 	WORD $0xd231 // xorl %edx, %edx
 	WORD $0xf6f7 // divl %esi
 	WORD $0x854d; BYTE $0xc0 // testq %r8, %r8
-	LONG $0x05718e0f; WORD $0x0000 // jle .LBB65_31
+	LONG $0x05868e0f; WORD $0x0000 // jle .LBB65_31
 	// .LBB65_4:
 	WORD $0x894c; BYTE $0xce // movq %r9, %rsi
 	LONG $0x03fec148 // sarq $3, %rsi
 	LONG $0xd0558b48 // movq -48(%rbp), %rdx
 	LONG $0x104a8b4c // movq 16(%rdx), %r9
-	LONG $0x30528b48 // movq 48(%rdx), %rdx
-	LONG $0xb8558b4c // movq -72(%rbp), %r10
-	LONG $0x04e2c149 // shlq $4, %r10
-	LONG $0x7095894c; WORD $0xffff; BYTE $0xff // movq %r10, -144(%rbp)
+	LONG $0x305a8b4c // movq 48(%rdx), %r11
+	LONG $0xb8558b48 // movq -72(%rbp), %rdx
+	QUAD $0x00000000d5148d48 // leaq (,%rdx,8), %rdx
+	LONG $0x70958948; WORD $0xffff; BYTE $0xff // movq %rdx, -144(%rbp)
 	WORD $0x8949; BYTE $0xf7 // movq %rsi, %r15
 	LONG $0x06e7c149 // shlq $6, %r15
 	WORD $0x8949; BYTE $0xf4 // movq %rsi, %r12
 	LONG $0x05e4c149 // shlq $5, %r12
 	LONG $0x642c8d4f // leaq (%r12,%r12,2), %r13
-	WORD $0x8949; BYTE $0xf2 // movq %rsi, %r10
-	LONG $0x07e2c149 // shlq $7, %r10
-	LONG $0x7895894c; WORD $0xffff; BYTE $0xff // movq %r10, -136(%rbp)
+	WORD $0x8948; BYTE $0xf2 // movq %rsi, %rdx
+	LONG $0x07e2c148 // shlq $7, %rdx
+	LONG $0x78958948; WORD $0xffff; BYTE $0xff // movq %rdx, -136(%rbp)
 	LONG $0xc8758948 // movq %rsi, -56(%rbp)
-	LONG $0xe0f66948; WORD $0x0000; BYTE $0x00 // imulq $224, %rsi, %rsi
-	LONG $0x80758948 // movq %rsi, -128(%rbp)
+	LONG $0xe0d66948; WORD $0x0000; BYTE $0x00 // imulq $224, %rsi, %rdx
+	LONG $0x80558948 // movq %rdx, -128(%rbp)
 	LONG $0x904d894c // movq %r9, -112(%rbp)
 	LONG $0x20c18349 // addq $32, %r9
-	LONG $0xfaaf0f48 // imulq %rdx, %rdi
+	LONG $0xfbaf0f49 // imulq %r11, %rdi
 	LONG $0x02e7c148 // shlq $2, %rdi
 	LONG $0x58bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -168(%rbp)
 	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
-	WORD $0x8948; BYTE $0xd7 // movq %rdx, %rdi
+	WORD $0x894c; BYTE $0xda // movq %r11, %rdx
 	LONG $0xa045894c // movq %r8, -96(%rbp)
-	LONG $0x60958948; WORD $0xffff; BYTE $0xff // movq %rdx, -160(%rbp)
+	LONG $0x609d894c; WORD $0xffff; BYTE $0xff // movq %r11, -160(%rbp)
 	WORD $0x36eb // jmp .LBB65_6
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB65_5:
-	LONG $0x60958b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rdx
-	LONG $0x40bd8b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rdi
-	WORD $0x0148; BYTE $0xd7 // addq %rdx, %rdi
+	LONG $0x609d8b4c; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %r11
+	LONG $0x40958b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rdx
+	WORD $0x014c; BYTE $0xda // addq %r11, %rdx
 	LONG $0x388d8b4c; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %r9
 	LONG $0x588d034c; WORD $0xffff; BYTE $0xff // addq -168(%rbp), %r9
 	LONG $0xa0458b4c // movq -96(%rbp), %r8
 	LONG $0x48958b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r10
 	WORD $0x394d; BYTE $0xc2 // cmpq %r8, %r10
-	LONG $0x04c08d0f; WORD $0x0000 // jge .LBB65_31
+	LONG $0x04d18d0f; WORD $0x0000 // jge .LBB65_31
 	// .LBB65_6:
-	WORD $0x3949; BYTE $0xf8 // cmpq %rdi, %r8
-	WORD $0x8948; BYTE $0xfe // movq %rdi, %rsi
+	WORD $0x3949; BYTE $0xd0 // cmpq %rdx, %r8
+	WORD $0x8948; BYTE $0xd6 // movq %rdx, %rsi
 	LONG $0xf04c0f49 // cmovlq %r8, %rsi
 	LONG $0x88758948 // movq %rsi, -120(%rbp)
-	WORD $0x014c; BYTE $0xd2 // addq %r10, %rdx
-	WORD $0x394c; BYTE $0xc2 // cmpq %r8, %rdx
+	LONG $0x1a3c8d4b // leaq (%r10,%r11), %rdi
+	WORD $0x394c; BYTE $0xc7 // cmpq %r8, %rdi
 	WORD $0x894c; BYTE $0xc6 // movq %r8, %rsi
-	LONG $0xf24c0f48 // cmovlq %rdx, %rsi
+	LONG $0xf74c0f48 // cmovlq %rdi, %rsi
 	LONG $0x68b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -152(%rbp)
 	LONG $0xf1af0f48 // imulq %rcx, %rsi
 	LONG $0x90750348 // addq -112(%rbp), %rsi
 	QUAD $0x18ffffff50bd8348 // cmpq $24, -176(%rbp)
 	LONG $0x388d894c; WORD $0xffff; BYTE $0xff // movq %r9, -200(%rbp)
-	LONG $0x40bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -192(%rbp)
-	LONG $0x48958948; WORD $0xffff; BYTE $0xff // movq %rdx, -184(%rbp)
-	LONG $0x02308d0f; WORD $0x0000 // jge .LBB65_11
-	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
+	LONG $0x40958948; WORD $0xffff; BYTE $0xff // movq %rdx, -192(%rbp)
+	LONG $0x48bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -184(%rbp)
+	LONG $0x023f8d0f; WORD $0x0000 // jge .LBB65_11
+	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
 	// .LBB65_9:
-	LONG $0xc85d3b4c // cmpq -56(%rbp), %r11
-	LONG $0xff738d0f; WORD $0xffff // jge .LBB65_5
+	LONG $0xc8753b4c // cmpq -56(%rbp), %r14
+	LONG $0xff728d0f; WORD $0xffff // jge .LBB65_5
 	WORD $0x894c; BYTE $0xd2 // movq %r10, %rdx
 	LONG $0xd1af0f48 // imulq %rcx, %rdx
 	LONG $0x90550348 // addq -112(%rbp), %rdx
 	LONG $0x30958948; WORD $0xffff; BYTE $0xff // movq %rdx, -208(%rbp)
-	WORD $0x20eb // jmp .LBB65_22
-	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	WORD $0x1feb // jmp .LBB65_22
+	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB65_21:
-	LONG $0xb05d8b4c // movq -80(%rbp), %r11
-	WORD $0xff49; BYTE $0xc3 // incq %r11
-	LONG $0xc85d3b4c // cmpq -56(%rbp), %r11
+	LONG $0xb0758b4c // movq -80(%rbp), %r14
+	WORD $0xff49; BYTE $0xc6 // incq %r14
+	LONG $0xc8753b4c // cmpq -56(%rbp), %r14
 	LONG $0xff3f840f; WORD $0xffff // je .LBB65_5
 	// .LBB65_22:
 	LONG $0xb87d8348; BYTE $0x00 // cmpq $0, -72(%rbp)
-	LONG $0xb05d894c // movq %r11, -80(%rbp)
+	LONG $0xb075894c // movq %r14, -80(%rbp)
 	WORD $0xe47e // jle .LBB65_21
-	WORD $0x894c; BYTE $0xdf // movq %r11, %rdi
-	LONG $0x05e7c148 // shlq $5, %rdi
+	LONG $0x05e6c149 // shlq $5, %r14
 	LONG $0xd0558b48 // movq -48(%rbp), %rdx
-	LONG $0x085a8b4c // movq 8(%rdx), %r11
-	WORD $0x0149; BYTE $0xfb // addq %rdi, %r11
+	LONG $0x085a8b48 // movq 8(%rdx), %rbx
+	WORD $0x014c; BYTE $0xf3 // addq %r14, %rbx
 	LONG $0x18528b48 // movq 24(%rdx), %rdx
 	LONG $0x98558948 // movq %rdx, -104(%rbp)
 	LONG $0x30958b48; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %rdx
-	LONG $0xa87d8948 // movq %rdi, -88(%rbp)
-	WORD $0x0148; BYTE $0xfa // addq %rdi, %rdx
+	LONG $0xa875894c // movq %r14, -88(%rbp)
+	WORD $0x014c; BYTE $0xf2 // addq %r14, %rdx
 	LONG $0xc0558948 // movq %rdx, -64(%rbp)
-	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
-	WORD $0x51eb // jmp .LBB65_24
-	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
+	WORD $0x54eb // jmp .LBB65_24
+	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB65_30:
 	LONG $0x3a11fcc5 // vmovups %ymm7, (%rdx)
 	LONG $0x117ca1c4; WORD $0x2234 // vmovups %ymm6, (%rdx,%r12)
@@ -13338,14 +13337,14 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x0c11fcc5; BYTE $0x3a // vmovups %ymm1, (%rdx,%rdi)
 	LONG $0x807d8b48 // movq -128(%rbp), %rdi
 	LONG $0x0411fcc5; BYTE $0x3a // vmovups %ymm0, (%rdx,%rdi)
-	LONG $0x08c08349 // addq $8, %r8
-	LONG $0x70853b4c; WORD $0xffff; BYTE $0xff // cmpq -144(%rbp), %r8
+	LONG $0x08c38349 // addq $8, %r11
+	LONG $0x709d3b4c; WORD $0xffff; BYTE $0xff // cmpq -144(%rbp), %r11
 	LONG $0xff628d0f; WORD $0xffff // jge .LBB65_21
 	// .LBB65_24:
-	WORD $0x894c; BYTE $0xc2 // movq %r8, %rdx
+	WORD $0x894c; BYTE $0xda // movq %r11, %rdx
 	LONG $0x55af0f48; BYTE $0xc8 // imulq -56(%rbp), %rdx
 	LONG $0x05e2c148 // shlq $5, %rdx
-	WORD $0x014c; BYTE $0xda // addq %r11, %rdx
+	WORD $0x0148; BYTE $0xda // addq %rbx, %rdx
 	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
 	WORD $0x4e74 // je .LBB65_26
 	LONG $0x3a10fcc5 // vmovups (%rdx), %ymm7
@@ -13367,8 +13366,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	// .LBB65_26:
 	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
 	LONG $0x207f8b48 // movq 32(%rdi), %rdi
-	LONG $0xa84d8b4c // movq -88(%rbp), %r9
-	LONG $0x107ca1c4; WORD $0x0f04 // vmovups (%rdi,%r9), %ymm0
+	LONG $0xa8458b4c // movq -88(%rbp), %r8
+	LONG $0x107ca1c4; WORD $0x0704 // vmovups (%rdi,%r8), %ymm0
 	LONG $0xc828fcc5 // vmovaps %ymm0, %ymm1
 	LONG $0xd028fcc5 // vmovaps %ymm0, %ymm2
 	LONG $0xd828fcc5 // vmovaps %ymm0, %ymm3
@@ -13379,119 +13378,119 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x68953b4c; WORD $0xffff; BYTE $0xff // cmpq -152(%rbp), %r10
 	LONG $0xff158d0f; WORD $0xffff // jge .LBB65_30
 	// .LBB65_28:
-	WORD $0x894c; BYTE $0xc7 // movq %r8, %rdi
+	WORD $0x894c; BYTE $0xdf // movq %r11, %rdi
 	LONG $0x04efc148 // shrq $4, %rdi
 	LONG $0x7daf0f48; BYTE $0xa0 // imulq -96(%rbp), %rdi
 	WORD $0x014c; BYTE $0xd7 // addq %r10, %rdi
 	LONG $0x05e7c148 // shlq $5, %rdi
 	LONG $0x987d0348 // addq -104(%rbp), %rdi
-	WORD $0x8945; BYTE $0xc1 // movl %r8d, %r9d
-	LONG $0x08e18341 // andl $8, %r9d
-	LONG $0x4f3c8d4a // leaq (%rdi,%r9,2), %rdi
-	LONG $0x884d8b4c // movq -120(%rbp), %r9
-	LONG $0xc0758b4c // movq -64(%rbp), %r14
+	WORD $0x8945; BYTE $0xd8 // movl %r11d, %r8d
+	LONG $0x08e08341 // andl $8, %r8d
+	LONG $0x473c8d4a // leaq (%rdi,%r8,2), %rdi
+	LONG $0x88458b4c // movq -120(%rbp), %r8
+	LONG $0xc04d8b4c // movq -64(%rbp), %r9
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB65_29:
 	WORD $0x180f; BYTE $0x0e // prefetcht0 (%rsi)
 	LONG $0x337d62c4; BYTE $0x07 // vpmovzxwd (%rdi), %ymm8
 	LONG $0x723dc1c4; WORD $0x03f0 // vpslld $3, %ymm8, %ymm8
-	LONG $0xc37e79c5 // vmovd %xmm8, %ebx
-	LONG $0x5844c1c4; WORD $0x1e3c // vaddps (%r14,%rbx), %ymm7, %ymm7
-	LONG $0x167963c4; WORD $0x01c3 // vpextrd $1, %xmm8, %ebx
-	LONG $0x584cc1c4; WORD $0x1e34 // vaddps (%r14,%rbx), %ymm6, %ymm6
-	LONG $0x167963c4; WORD $0x02c3 // vpextrd $2, %xmm8, %ebx
-	LONG $0x5854c1c4; WORD $0x1e2c // vaddps (%r14,%rbx), %ymm5, %ymm5
-	LONG $0x167963c4; WORD $0x03c3 // vpextrd $3, %xmm8, %ebx
-	LONG $0x585cc1c4; WORD $0x1e24 // vaddps (%r14,%rbx), %ymm4, %ymm4
+	LONG $0x7e7941c4; BYTE $0xc6 // vmovd %xmm8, %r14d
+	LONG $0x584481c4; WORD $0x313c // vaddps (%r9,%r14), %ymm7, %ymm7
+	LONG $0x167943c4; WORD $0x01c6 // vpextrd $1, %xmm8, %r14d
+	LONG $0x584c81c4; WORD $0x3134 // vaddps (%r9,%r14), %ymm6, %ymm6
+	LONG $0x167943c4; WORD $0x02c6 // vpextrd $2, %xmm8, %r14d
+	LONG $0x585481c4; WORD $0x312c // vaddps (%r9,%r14), %ymm5, %ymm5
+	LONG $0x167943c4; WORD $0x03c6 // vpextrd $3, %xmm8, %r14d
+	LONG $0x585c81c4; WORD $0x3124 // vaddps (%r9,%r14), %ymm4, %ymm4
 	LONG $0x397d43c4; WORD $0x01c0 // vextracti128 $1, %ymm8, %xmm8
-	LONG $0xc37e79c5 // vmovd %xmm8, %ebx
-	LONG $0x5864c1c4; WORD $0x1e1c // vaddps (%r14,%rbx), %ymm3, %ymm3
-	LONG $0x167963c4; WORD $0x01c3 // vpextrd $1, %xmm8, %ebx
-	LONG $0x586cc1c4; WORD $0x1e14 // vaddps (%r14,%rbx), %ymm2, %ymm2
-	LONG $0x167963c4; WORD $0x02c3 // vpextrd $2, %xmm8, %ebx
-	LONG $0x5874c1c4; WORD $0x1e0c // vaddps (%r14,%rbx), %ymm1, %ymm1
-	LONG $0x167963c4; WORD $0x03c3 // vpextrd $3, %xmm8, %ebx
+	LONG $0x7e7941c4; BYTE $0xc6 // vmovd %xmm8, %r14d
+	LONG $0x586481c4; WORD $0x311c // vaddps (%r9,%r14), %ymm3, %ymm3
+	LONG $0x167943c4; WORD $0x01c6 // vpextrd $1, %xmm8, %r14d
+	LONG $0x586c81c4; WORD $0x3114 // vaddps (%r9,%r14), %ymm2, %ymm2
+	LONG $0x167943c4; WORD $0x02c6 // vpextrd $2, %xmm8, %r14d
+	LONG $0x587481c4; WORD $0x310c // vaddps (%r9,%r14), %ymm1, %ymm1
+	LONG $0x167943c4; WORD $0x03c6 // vpextrd $3, %xmm8, %r14d
 	LONG $0x404e180f // prefetcht0 64(%rsi)
-	LONG $0x587cc1c4; WORD $0x1e04 // vaddps (%r14,%rbx), %ymm0, %ymm0
+	LONG $0x587c81c4; WORD $0x3104 // vaddps (%r9,%r14), %ymm0, %ymm0
 	LONG $0x20c78348 // addq $32, %rdi
-	WORD $0x0149; BYTE $0xce // addq %rcx, %r14
+	WORD $0x0149; BYTE $0xc9 // addq %rcx, %r9
 	WORD $0x0148; BYTE $0xc6 // addq %rax, %rsi
-	WORD $0xff49; BYTE $0xc9 // decq %r9
-	WORD $0x394d; BYTE $0xca // cmpq %r9, %r10
-	LONG $0xff76850f; WORD $0xffff // jne .LBB65_29
-	LONG $0xfffe51e9; BYTE $0xff // jmp .LBB65_30
-	BYTE $0x90 // nothing, up to a multiple of 16
+	WORD $0xff49; BYTE $0xc8 // decq %r8
+	WORD $0x394d; BYTE $0xc2 // cmpq %r8, %r10
+	LONG $0xff74850f; WORD $0xffff // jne .LBB65_29
+	LONG $0xfffe4fe9; BYTE $0xff // jmp .LBB65_30
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB65_11:
 	LONG $0x000003ba; BYTE $0x00 // movl $3, %edx
 	LONG $0xc04d894c // movq %r9, -64(%rbp)
-	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
+	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
 	WORD $0x19eb // jmp .LBB65_12
 	WORD $0x9066 // nothing, up to a multiple of 16
 	// .LBB65_8:
-	LONG $0xb05d8b4c // movq -80(%rbp), %r11
-	LONG $0x03538d49 // leaq 3(%r11), %rdx
+	LONG $0xb0758b4c // movq -80(%rbp), %r14
+	LONG $0x03568d49 // leaq 3(%r14), %rdx
 	LONG $0xc0458348; BYTE $0x60 // addq $96, -64(%rbp)
 	LONG $0xc8553b48 // cmpq -56(%rbp), %rdx
-	LONG $0xfdac8f0f; WORD $0xffff // jg .LBB65_9
+	LONG $0xfd9d8f0f; WORD $0xffff // jg .LBB65_9
 	// .LBB65_12:
 	LONG $0xb0558948 // movq %rdx, -80(%rbp)
 	LONG $0xb87d8348; BYTE $0x00 // cmpq $0, -72(%rbp)
 	WORD $0xde7e // jle .LBB65_8
-	LONG $0x05e3c149 // shlq $5, %r11
+	LONG $0x05e6c149 // shlq $5, %r14
 	LONG $0xd0558b48 // movq -48(%rbp), %rdx
 	LONG $0x087a8b48 // movq 8(%rdx), %rdi
-	WORD $0x014c; BYTE $0xdf // addq %r11, %rdi
+	WORD $0x014c; BYTE $0xf7 // addq %r14, %rdi
 	LONG $0x987d8948 // movq %rdi, -104(%rbp)
 	LONG $0x18528b48 // movq 24(%rdx), %rdx
 	LONG $0xa8558948 // movq %rdx, -88(%rbp)
-	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
-	WORD $0x69eb // jmp .LBB65_14
-	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
+	WORD $0xdb31 // xorl %ebx, %ebx
+	WORD $0x6aeb // jmp .LBB65_14
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB65_20:
-	LONG $0x1b117cc5 // vmovups %ymm11, (%rbx)
-	LONG $0x53117cc5; BYTE $0x20 // vmovups %ymm10, 32(%rbx)
-	LONG $0x4b117cc5; BYTE $0x40 // vmovups %ymm9, 64(%rbx)
-	LONG $0x117c21c4; WORD $0x2304 // vmovups %ymm8, (%rbx,%r12)
-	LONG $0x117ca1c4; WORD $0x237c; BYTE $0x20 // vmovups %ymm7, 32(%rbx,%r12)
-	LONG $0x117ca1c4; WORD $0x2374; BYTE $0x40 // vmovups %ymm6, 64(%rbx,%r12)
-	LONG $0x117ca1c4; WORD $0x3b2c // vmovups %ymm5, (%rbx,%r15)
-	LONG $0x117ca1c4; WORD $0x3b64; BYTE $0x20 // vmovups %ymm4, 32(%rbx,%r15)
-	LONG $0x117ca1c4; WORD $0x3b5c; BYTE $0x40 // vmovups %ymm3, 64(%rbx,%r15)
-	LONG $0x117ca1c4; WORD $0x2b04 // vmovups %ymm0, (%rbx,%r13)
-	LONG $0x117ca1c4; WORD $0x2b4c; BYTE $0x20 // vmovups %ymm1, 32(%rbx,%r13)
-	LONG $0x117ca1c4; WORD $0x2b54; BYTE $0x40 // vmovups %ymm2, 64(%rbx,%r13)
-	LONG $0x04c08349 // addq $4, %r8
-	LONG $0x70853b4c; WORD $0xffff; BYTE $0xff // cmpq -144(%rbp), %r8
+	LONG $0x1a117cc5 // vmovups %ymm11, (%rdx)
+	LONG $0x52117cc5; BYTE $0x20 // vmovups %ymm10, 32(%rdx)
+	LONG $0x4a117cc5; BYTE $0x40 // vmovups %ymm9, 64(%rdx)
+	LONG $0x117c21c4; WORD $0x2204 // vmovups %ymm8, (%rdx,%r12)
+	LONG $0x117ca1c4; WORD $0x227c; BYTE $0x20 // vmovups %ymm7, 32(%rdx,%r12)
+	LONG $0x117ca1c4; WORD $0x2274; BYTE $0x40 // vmovups %ymm6, 64(%rdx,%r12)
+	LONG $0x117ca1c4; WORD $0x3a2c // vmovups %ymm5, (%rdx,%r15)
+	LONG $0x117ca1c4; WORD $0x3a64; BYTE $0x20 // vmovups %ymm4, 32(%rdx,%r15)
+	LONG $0x117ca1c4; WORD $0x3a5c; BYTE $0x40 // vmovups %ymm3, 64(%rdx,%r15)
+	LONG $0x117ca1c4; WORD $0x2a04 // vmovups %ymm0, (%rdx,%r13)
+	LONG $0x117ca1c4; WORD $0x2a4c; BYTE $0x20 // vmovups %ymm1, 32(%rdx,%r13)
+	LONG $0x117ca1c4; WORD $0x2a54; BYTE $0x40 // vmovups %ymm2, 64(%rdx,%r13)
+	LONG $0x04c38348 // addq $4, %rbx
+	LONG $0x709d3b48; WORD $0xffff; BYTE $0xff // cmpq -144(%rbp), %rbx
 	LONG $0xff558d0f; WORD $0xffff // jge .LBB65_8
 	// .LBB65_14:
-	WORD $0x894c; BYTE $0xc3 // movq %r8, %rbx
-	LONG $0x5daf0f48; BYTE $0xc8 // imulq -56(%rbp), %rbx
-	LONG $0x05e3c148 // shlq $5, %rbx
-	LONG $0x985d0348 // addq -104(%rbp), %rbx
+	WORD $0x8948; BYTE $0xda // movq %rbx, %rdx
+	LONG $0x55af0f48; BYTE $0xc8 // imulq -56(%rbp), %rdx
+	LONG $0x05e2c148 // shlq $5, %rdx
+	LONG $0x98550348 // addq -104(%rbp), %rdx
 	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
 	WORD $0x6074 // je .LBB65_16
-	LONG $0x1b107cc5 // vmovups (%rbx), %ymm11
-	LONG $0x53107cc5; BYTE $0x20 // vmovups 32(%rbx), %ymm10
-	LONG $0x4b107cc5; BYTE $0x40 // vmovups 64(%rbx), %ymm9
-	LONG $0x107c21c4; WORD $0x2304 // vmovups (%rbx,%r12), %ymm8
-	LONG $0x107ca1c4; WORD $0x237c; BYTE $0x20 // vmovups 32(%rbx,%r12), %ymm7
-	LONG $0x107ca1c4; WORD $0x2374; BYTE $0x40 // vmovups 64(%rbx,%r12), %ymm6
-	LONG $0x107ca1c4; WORD $0x3b2c // vmovups (%rbx,%r15), %ymm5
-	LONG $0x107ca1c4; WORD $0x3b64; BYTE $0x20 // vmovups 32(%rbx,%r15), %ymm4
-	LONG $0x107ca1c4; WORD $0x3b5c; BYTE $0x40 // vmovups 64(%rbx,%r15), %ymm3
-	LONG $0x107ca1c4; WORD $0x2b04 // vmovups (%rbx,%r13), %ymm0
-	LONG $0x107ca1c4; WORD $0x2b4c; BYTE $0x20 // vmovups 32(%rbx,%r13), %ymm1
-	LONG $0x107ca1c4; WORD $0x2b54; BYTE $0x40 // vmovups 64(%rbx,%r13), %ymm2
+	LONG $0x1a107cc5 // vmovups (%rdx), %ymm11
+	LONG $0x52107cc5; BYTE $0x20 // vmovups 32(%rdx), %ymm10
+	LONG $0x4a107cc5; BYTE $0x40 // vmovups 64(%rdx), %ymm9
+	LONG $0x107c21c4; WORD $0x2204 // vmovups (%rdx,%r12), %ymm8
+	LONG $0x107ca1c4; WORD $0x227c; BYTE $0x20 // vmovups 32(%rdx,%r12), %ymm7
+	LONG $0x107ca1c4; WORD $0x2274; BYTE $0x40 // vmovups 64(%rdx,%r12), %ymm6
+	LONG $0x107ca1c4; WORD $0x3a2c // vmovups (%rdx,%r15), %ymm5
+	LONG $0x107ca1c4; WORD $0x3a64; BYTE $0x20 // vmovups 32(%rdx,%r15), %ymm4
+	LONG $0x107ca1c4; WORD $0x3a5c; BYTE $0x40 // vmovups 64(%rdx,%r15), %ymm3
+	LONG $0x107ca1c4; WORD $0x2a04 // vmovups (%rdx,%r13), %ymm0
+	LONG $0x107ca1c4; WORD $0x2a4c; BYTE $0x20 // vmovups 32(%rdx,%r13), %ymm1
+	LONG $0x107ca1c4; WORD $0x2a54; BYTE $0x40 // vmovups 64(%rdx,%r13), %ymm2
 	LONG $0x68953b4c; WORD $0xffff; BYTE $0xff // cmpq -152(%rbp), %r10
 	LONG $0xff398d0f; WORD $0xffff // jge .LBB65_20
 	WORD $0x54eb // jmp .LBB65_18
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB65_16:
-	LONG $0xd0558b48 // movq -48(%rbp), %rdx
-	LONG $0x207a8b48 // movq 32(%rdx), %rdi
-	LONG $0x107ca1c4; WORD $0x1f04 // vmovups (%rdi,%r11), %ymm0
-	LONG $0x107ca1c4; WORD $0x1f4c; BYTE $0x20 // vmovups 32(%rdi,%r11), %ymm1
-	LONG $0x107ca1c4; WORD $0x1f54; BYTE $0x40 // vmovups 64(%rdi,%r11), %ymm2
+	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
+	LONG $0x207f8b48 // movq 32(%rdi), %rdi
+	LONG $0x107ca1c4; WORD $0x3704 // vmovups (%rdi,%r14), %ymm0
+	LONG $0x107ca1c4; WORD $0x374c; BYTE $0x20 // vmovups 32(%rdi,%r14), %ymm1
+	LONG $0x107ca1c4; WORD $0x3754; BYTE $0x40 // vmovups 64(%rdi,%r14), %ymm2
 	LONG $0xda28fcc5 // vmovaps %ymm2, %ymm3
 	LONG $0xe128fcc5 // vmovaps %ymm1, %ymm4
 	LONG $0xe828fcc5 // vmovaps %ymm0, %ymm5
@@ -13504,46 +13503,46 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x68953b4c; WORD $0xffff; BYTE $0xff // cmpq -152(%rbp), %r10
 	LONG $0xfee38d0f; WORD $0xffff // jge .LBB65_20
 	// .LBB65_18:
-	WORD $0x894c; BYTE $0xc7 // movq %r8, %rdi
+	WORD $0x8948; BYTE $0xdf // movq %rbx, %rdi
 	LONG $0x04efc148 // shrq $4, %rdi
 	LONG $0x7daf0f48; BYTE $0xa0 // imulq -96(%rbp), %rdi
 	WORD $0x014c; BYTE $0xd7 // addq %r10, %rdi
 	LONG $0x05e7c148 // shlq $5, %rdi
 	LONG $0xa87d0348 // addq -88(%rbp), %rdi
-	WORD $0x8945; BYTE $0xc1 // movl %r8d, %r9d
-	LONG $0x0ce18341 // andl $12, %r9d
-	LONG $0x4f0c8d4e // leaq (%rdi,%r9,2), %r9
-	LONG $0xc0758b4c // movq -64(%rbp), %r14
+	WORD $0x8941; BYTE $0xd8 // movl %ebx, %r8d
+	LONG $0x0ce08341 // andl $12, %r8d
+	LONG $0x47048d4e // leaq (%rdi,%r8,2), %r8
+	LONG $0xc04d8b4c // movq -64(%rbp), %r9
 	LONG $0x887d8b48 // movq -120(%rbp), %rdi
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB65_19:
 	WORD $0x180f; BYTE $0x0e // prefetcht0 (%rsi)
-	LONG $0x337942c4; BYTE $0x21 // vpmovzxwd (%r9), %xmm12
+	LONG $0x337942c4; BYTE $0x20 // vpmovzxwd (%r8), %xmm12
 	LONG $0x7219c1c4; WORD $0x03f4 // vpslld $3, %xmm12, %xmm12
-	LONG $0xe27e79c5 // vmovd %xmm12, %edx
-	LONG $0x582441c4; WORD $0x165c; BYTE $0xe0 // vaddps -32(%r14,%rdx), %ymm11, %ymm11
-	LONG $0x582c41c4; WORD $0x1614 // vaddps (%r14,%rdx), %ymm10, %ymm10
-	LONG $0x583441c4; WORD $0x164c; BYTE $0x20 // vaddps 32(%r14,%rdx), %ymm9, %ymm9
-	LONG $0x167963c4; WORD $0x01e2 // vpextrd $1, %xmm12, %edx
-	LONG $0x583c41c4; WORD $0x1644; BYTE $0xe0 // vaddps -32(%r14,%rdx), %ymm8, %ymm8
-	LONG $0x5844c1c4; WORD $0x163c // vaddps (%r14,%rdx), %ymm7, %ymm7
-	LONG $0x584cc1c4; WORD $0x1674; BYTE $0x20 // vaddps 32(%r14,%rdx), %ymm6, %ymm6
-	LONG $0x167963c4; WORD $0x02e2 // vpextrd $2, %xmm12, %edx
-	LONG $0x5854c1c4; WORD $0x166c; BYTE $0xe0 // vaddps -32(%r14,%rdx), %ymm5, %ymm5
-	LONG $0x585cc1c4; WORD $0x1624 // vaddps (%r14,%rdx), %ymm4, %ymm4
-	LONG $0x5864c1c4; WORD $0x165c; BYTE $0x20 // vaddps 32(%r14,%rdx), %ymm3, %ymm3
-	LONG $0x167963c4; WORD $0x03e2 // vpextrd $3, %xmm12, %edx
-	LONG $0x587cc1c4; WORD $0x1644; BYTE $0xe0 // vaddps -32(%r14,%rdx), %ymm0, %ymm0
-	LONG $0x5874c1c4; WORD $0x160c // vaddps (%r14,%rdx), %ymm1, %ymm1
+	LONG $0x7e7941c4; BYTE $0xe3 // vmovd %xmm12, %r11d
+	LONG $0x582401c4; WORD $0x195c; BYTE $0xe0 // vaddps -32(%r9,%r11), %ymm11, %ymm11
+	LONG $0x582c01c4; WORD $0x1914 // vaddps (%r9,%r11), %ymm10, %ymm10
+	LONG $0x583401c4; WORD $0x194c; BYTE $0x20 // vaddps 32(%r9,%r11), %ymm9, %ymm9
+	LONG $0x167943c4; WORD $0x01e3 // vpextrd $1, %xmm12, %r11d
+	LONG $0x583c01c4; WORD $0x1944; BYTE $0xe0 // vaddps -32(%r9,%r11), %ymm8, %ymm8
+	LONG $0x584481c4; WORD $0x193c // vaddps (%r9,%r11), %ymm7, %ymm7
+	LONG $0x584c81c4; WORD $0x1974; BYTE $0x20 // vaddps 32(%r9,%r11), %ymm6, %ymm6
+	LONG $0x167943c4; WORD $0x02e3 // vpextrd $2, %xmm12, %r11d
+	LONG $0x585481c4; WORD $0x196c; BYTE $0xe0 // vaddps -32(%r9,%r11), %ymm5, %ymm5
+	LONG $0x585c81c4; WORD $0x1924 // vaddps (%r9,%r11), %ymm4, %ymm4
+	LONG $0x586481c4; WORD $0x195c; BYTE $0x20 // vaddps 32(%r9,%r11), %ymm3, %ymm3
+	LONG $0x167943c4; WORD $0x03e3 // vpextrd $3, %xmm12, %r11d
+	LONG $0x587c81c4; WORD $0x1944; BYTE $0xe0 // vaddps -32(%r9,%r11), %ymm0, %ymm0
+	LONG $0x587481c4; WORD $0x190c // vaddps (%r9,%r11), %ymm1, %ymm1
 	LONG $0x404e180f // prefetcht0 64(%rsi)
-	LONG $0x586cc1c4; WORD $0x1654; BYTE $0x20 // vaddps 32(%r14,%rdx), %ymm2, %ymm2
-	LONG $0x20c18349 // addq $32, %r9
+	LONG $0x586c81c4; WORD $0x1954; BYTE $0x20 // vaddps 32(%r9,%r11), %ymm2, %ymm2
+	LONG $0x20c08349 // addq $32, %r8
 	WORD $0x0148; BYTE $0xc6 // addq %rax, %rsi
 	WORD $0xff48; BYTE $0xcf // decq %rdi
-	WORD $0x0149; BYTE $0xce // addq %rcx, %r14
+	WORD $0x0149; BYTE $0xc9 // addq %rcx, %r9
 	WORD $0x3949; BYTE $0xfa // cmpq %rdi, %r10
-	LONG $0xff72850f; WORD $0xffff // jne .LBB65_19
-	LONG $0xfffe1de9; BYTE $0xff // jmp .LBB65_20
+	LONG $0xff71850f; WORD $0xffff // jne .LBB65_19
+	LONG $0xfffe1ce9; BYTE $0xff // jmp .LBB65_20
 	// .LBB65_31:
 	LONG $0xa8c48148; WORD $0x0000; BYTE $0x00 // addq $168, %rsp
 	BYTE $0x5b // popq %rbx
@@ -13554,7 +13553,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	BYTE $0x5d // popq %rbp
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
-	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
+	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 
 	// categorical:
 	BYTE $0x55 // pushq %rbp
@@ -13608,22 +13607,22 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf8af0f48 // imulq %rax, %rdi
 	WORD $0x8948; BYTE $0xfb // movq %rdi, %rbx
 	LONG $0x20ebc148 // shrq $32, %rbx
-	QUAD $0x19120d5948fdf262; WORD $0x0000 // vpbroadcastq .LCPI66_0(%rip), %zmm1
-	QUAD $0x1940155948fdf262; WORD $0x0000 // vpbroadcastq .LCPI66_1(%rip), %zmm2
+	QUAD $0x19020d5948fdf262; WORD $0x0000 // vpbroadcastq .LCPI66_0(%rip), %zmm1
+	QUAD $0x1930155948fdf262; WORD $0x0000 // vpbroadcastq .LCPI66_1(%rip), %zmm2
 	LONG $0x24748948; BYTE $0x78 // movq %rsi, 120(%rsp)
 	WORD $0xe6c1; BYTE $0x06 // shll $6, %esi
 	LONG $0x24748948; BYTE $0x60 // movq %rsi, 96(%rsp)
-	QUAD $0x17e90518487d7262; WORD $0x0000 // vbroadcastss .LCPI66_7(%rip), %zmm8
-	QUAD $0x18830d18487d7262; WORD $0x0000 // vbroadcastss .LCPI66_8(%rip), %zmm9
-	QUAD $0x18bd1518487d7262; WORD $0x0000 // vbroadcastss .LCPI66_9(%rip), %zmm10
-	QUAD $0x17ab1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI66_10(%rip), %zmm11
-	QUAD $0x18712518487d7262; WORD $0x0000 // vbroadcastss .LCPI66_11(%rip), %zmm12
-	QUAD $0x18032d18487d7262; WORD $0x0000 // vbroadcastss .LCPI66_12(%rip), %zmm13
-	QUAD $0x18153518487d7262; WORD $0x0000 // vbroadcastss .LCPI66_13(%rip), %zmm14
-	QUAD $0x178b3d18487d7262; WORD $0x0000 // vbroadcastss .LCPI66_14(%rip), %zmm15
-	QUAD $0x17fd0518487de262; WORD $0x0000 // vbroadcastss .LCPI66_15(%rip), %zmm16
-	QUAD $0x17a30d18487de262; WORD $0x0000 // vbroadcastss .LCPI66_16(%rip), %zmm17
-	QUAD $0x17411518487de262; WORD $0x0000 // vbroadcastss .LCPI66_17(%rip), %zmm18
+	QUAD $0x17d90518487d7262; WORD $0x0000 // vbroadcastss .LCPI66_7(%rip), %zmm8
+	QUAD $0x18730d18487d7262; WORD $0x0000 // vbroadcastss .LCPI66_8(%rip), %zmm9
+	QUAD $0x18ad1518487d7262; WORD $0x0000 // vbroadcastss .LCPI66_9(%rip), %zmm10
+	QUAD $0x179b1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI66_10(%rip), %zmm11
+	QUAD $0x18612518487d7262; WORD $0x0000 // vbroadcastss .LCPI66_11(%rip), %zmm12
+	QUAD $0x17f32d18487d7262; WORD $0x0000 // vbroadcastss .LCPI66_12(%rip), %zmm13
+	QUAD $0x18053518487d7262; WORD $0x0000 // vbroadcastss .LCPI66_13(%rip), %zmm14
+	QUAD $0x177b3d18487d7262; WORD $0x0000 // vbroadcastss .LCPI66_14(%rip), %zmm15
+	QUAD $0x17ed0518487de262; WORD $0x0000 // vbroadcastss .LCPI66_15(%rip), %zmm16
+	QUAD $0x17930d18487de262; WORD $0x0000 // vbroadcastss .LCPI66_16(%rip), %zmm17
+	QUAD $0x17311518487de262; WORD $0x0000 // vbroadcastss .LCPI66_17(%rip), %zmm18
 	LONG $0xff408d49 // leaq -1(%r8), %rax
 	LONG $0x24448948; BYTE $0x50 // movq %rax, 80(%rsp)
 	QUAD $0x000000302444c748; BYTE $0x00 // movq $0, 48(%rsp)
@@ -13860,8 +13859,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x244c8b48; BYTE $0x38 // movq 56(%rsp), %rcx
 	QUAD $0x03015472487df162; BYTE $0x01 // vpsrld $1, 192(%rcx,%rax), %zmm0
 	LONG $0x487ce162; WORD $0xe05b // vcvtdq2ps %zmm0, %zmm20
-	QUAD $0x12130518487df262; WORD $0x0000 // vbroadcastss .LCPI66_3(%rip), %zmm0
-	QUAD $0x12d52598587de262; WORD $0x0000 // vfmadd132ps .LCPI66_2(%rip){1to16}, %zmm0, %zmm20
+	QUAD $0x12030518487df262; WORD $0x0000 // vbroadcastss .LCPI66_3(%rip), %zmm0
+	QUAD $0x12c52598587de262; WORD $0x0000 // vfmadd132ps .LCPI66_2(%rip){1to16}, %zmm0, %zmm20
 	LONG $0x00e5a162; WORD $0xdb57 // vxorpd %xmm19, %xmm19, %xmm19
 	LONG $0x24448b4c; BYTE $0x70 // movq 112(%rsp), %r8
 	WORD $0x854d; BYTE $0xc0 // testq %r8, %r8
@@ -13872,9 +13871,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487cf162; WORD $0x6828; BYTE $0x01 // vmovaps 64(%rax), %zmm5
 	LONG $0x24448b48; BYTE $0x40 // movq 64(%rsp), %rax
 	WORD $0xc931 // xorl %ecx, %ecx
-	QUAD $0x122a0518487df262; WORD $0x0000 // vbroadcastss .LCPI66_4(%rip), %zmm0
-	QUAD $0x127c2d18487de262; WORD $0x0000 // vbroadcastss .LCPI66_5(%rip), %zmm21
-	QUAD $0x128a3518487de262; WORD $0x0000 // vbroadcastss .LCPI66_6(%rip), %zmm22
+	QUAD $0x121a0518487df262; WORD $0x0000 // vbroadcastss .LCPI66_4(%rip), %zmm0
+	QUAD $0x126c2d18487de262; WORD $0x0000 // vbroadcastss .LCPI66_5(%rip), %zmm21
+	QUAD $0x127a3518487de262; WORD $0x0000 // vbroadcastss .LCPI66_6(%rip), %zmm22
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB66_12:
 	LONG $0x5854f162; WORD $0x2459; BYTE $0x8a // vmulps (%rdx,%rcx,4){1to16}, %zmm5, %zmm4
@@ -14002,7 +14001,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x187d62c4; BYTE $0xfe // vbroadcastss %xmm6, %ymm15
 	LONG $0xc058f2c5 // vaddss %xmm0, %xmm1, %xmm0
 	LONG $0x287de262; WORD $0xc018 // vbroadcastss %xmm0, %ymm16
-	QUAD $0x0fee0d57307ce162; WORD $0x0000 // vxorps .LCPI67_0(%rip){1to8}, %ymm16, %ymm17
+	QUAD $0x0fde0d57307ce162; WORD $0x0000 // vxorps .LCPI67_0(%rip){1to8}, %ymm16, %ymm17
 	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
 	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
@@ -14078,7 +14077,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x6e7941c4; WORD $0x910c // vmovd (%r9,%rdx,4), %xmm9
 	LONG $0x7e7a41c4; BYTE $0xc9 // vmovq %xmm9, %xmm9
 	LONG $0x107b41c4; WORD $0x9154; BYTE $0x04 // vmovsd 4(%r9,%rdx,4), %xmm10
-	QUAD $0x0000111335287cc5 // vmovaps .LCPI67_1(%rip), %ymm14
+	QUAD $0x0000110335287cc5 // vmovaps .LCPI67_1(%rip), %ymm14
 	LONG $0x280d5262; WORD $0xca7f // vpermt2ps %ymm10, %ymm14, %ymm9
 	LONG $0x6e7941c4; WORD $0x9314 // vmovd (%r11,%rdx,4), %xmm10
 	LONG $0x7e7a41c4; BYTE $0xd2 // vmovq %xmm10, %xmm10
@@ -14332,7 +14331,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xce58f2c5 // vaddss %xmm6, %xmm1, %xmm1
 	LONG $0x187de2c4; BYTE $0xc9 // vbroadcastss %xmm1, %ymm1
 	LONG $0x5d74c1c4; BYTE $0xf3 // vminps %ymm11, %ymm1, %ymm6
-	QUAD $0x0b0c0d573874f162; WORD $0x0000 // vxorps .LCPI67_0(%rip){1to8}, %ymm1, %ymm1
+	QUAD $0x0afc0d573874f162; WORD $0x0000 // vxorps .LCPI67_0(%rip){1to8}, %ymm1, %ymm1
 	LONG $0xce5ff4c5 // vmaxps %ymm6, %ymm1, %ymm1
 	LONG $0x5924c1c4; BYTE $0xf3 // vmulps %ymm11, %ymm11, %ymm6
 	LONG $0xde58e4c5 // vaddps %ymm6, %ymm3, %ymm3
@@ -14526,7 +14525,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x0258fac5 // vaddss (%rdx), %xmm0, %xmm0
 	LONG $0x10478b4c // movq 16(%rdi), %r8
 	LONG $0x187de2c4; BYTE $0xc0 // vbroadcastss %xmm0, %ymm0
-	QUAD $0x08680d57387cf162; WORD $0x0000 // vxorps .LCPI68_0(%rip){1to8}, %ymm0, %ymm1
+	QUAD $0x08580d57387cf162; WORD $0x0000 // vxorps .LCPI68_0(%rip){1to8}, %ymm0, %ymm1
 	LONG $0x187de2c4; WORD $0x0452 // vbroadcastss 4(%rdx), %ymm2
 	LONG $0x187de2c4; WORD $0x085a // vbroadcastss 8(%rdx), %ymm3
 	LONG $0x684f8b4c // movq 104(%rdi), %r9
@@ -14607,7 +14606,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10778b48 // movq 16(%rdi), %rsi
 	LONG $0x1410fac5; BYTE $0x8e // vmovss (%rsi,%rcx,4), %xmm2
 	LONG $0x5c10fbc5; WORD $0x048e // vmovsd 4(%rsi,%rcx,4), %xmm3
-	QUAD $0x000009a60d28fcc5 // vmovaps .LCPI68_1(%rip), %ymm1
+	QUAD $0x000009960d28fcc5 // vmovaps .LCPI68_1(%rip), %ymm1
 	LONG $0x286df262; WORD $0xcb77 // vpermi2ps %ymm3, %ymm2, %ymm1
 	WORD $0x01b3 // movb $1, %bl
 	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
@@ -14631,7 +14630,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x1258eac5 // vaddss (%rdx), %xmm2, %xmm2
 	LONG $0x187de2c4; BYTE $0xd2 // vbroadcastss %xmm2, %ymm2
 	LONG $0xc95decc5 // vminps %ymm1, %ymm2, %ymm1
-	QUAD $0x06bf1557386cf162; WORD $0x0000 // vxorps .LCPI68_0(%rip){1to8}, %ymm2, %ymm2
+	QUAD $0x06af1557386cf162; WORD $0x0000 // vxorps .LCPI68_0(%rip){1to8}, %ymm2, %ymm2
 	LONG $0xc95fecc5 // vmaxps %ymm1, %ymm2, %ymm1
 	LONG $0x3874f162; WORD $0x4a59; BYTE $0x01 // vmulps 4(%rdx){1to8}, %ymm1, %ymm1
 	LONG $0x387cf162; WORD $0x5259; BYTE $0x02 // vmulps 8(%rdx){1to8}, %ymm0, %ymm2
@@ -15063,8 +15062,6 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xffff54e9; BYTE $0xff // jmp .LBB68_128
 
 	// Constants.
-	QUAD $0xcccccccccccccccc
-	QUAD $0xcccccccccccccccc
 	QUAD $0xcccccccccccccccc
 	QUAD $0xcccccccccccccccc
 	QUAD $0xcccccccccccccccc

@@ -140,7 +140,7 @@ const (
 	// Tabulate copies the couplings A [X][N·X] of a site with N others, whose rows are Z numbers apart, into blocks [X][Y]: transposed into Out [N], and
 	// as they are into N blocks from D on, M numbers apart. Y is a multiple of Half, here and in the next two kernels.
 	Tabulate
-	// LookUp is Out [N·16 chains][Y] = C [Y] + a row of each block of A [Z sites][X][Y], in order. B [N][Z][16] has uint16: the number of the row times
+	// LookUp is Out [N·8 chains][Y] = C [Y] + a row of each block of A [Z sites][X][Y], in order. B [⌈N/2⌉][Z][16] has uint16: the number of the row times
 	// Y/2. M is the number of blocks that fit into the cache, and changes no result.
 	LookUp
 	// Categorical draws one of X values for N·16 chains, with the logits β·A + (1 − β)·B from A [N·16][Y] and B [X]. Out points to the site in

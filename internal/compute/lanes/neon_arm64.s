@@ -12648,9 +12648,9 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xa942d12b // ldp x11, x20, [x9, #40]
 	WORD $0xf9400929 // ldr x9, [x9, #16]
 	WORD $0xcb0f1627 // sub x7, x17, x15, lsl #5
-	WORD $0xd37ef56d // lsl x13, x11, #2
+	WORD $0xd37ff96d // lsl x13, x11, #1
 	WORD $0xf90027eb // str x11, [sp, #72]
-	WORD $0xd37ced61 // lsl x1, x11, #4
+	WORD $0xd37df161 // lsl x1, x11, #3
 	WORD $0xf9000fe9 // str x9, [sp, #24]
 	WORD $0x9100812b // add x11, x9, #32
 	WORD $0x9b147d48 // mul x8, x10, x20

@@ -48,9 +48,9 @@ func (o *Op) tabulate() {
 
 // lookUp is [LookUp] in plain Go.
 func (o *Op) lookUp() {
-	table, out := numbers(o.A, o.Z*o.X*o.Y), numbers(o.Out, o.N*Lanes*o.Y)
-	states := unsafe.Slice((*[Lanes]uint16)(o.B), o.N*o.Z)
-	for chain := range o.N * Lanes {
+	table, out := numbers(o.A, o.Z*o.X*o.Y), numbers(o.Out, o.N*Half*o.Y)
+	states := unsafe.Slice((*[Lanes]uint16)(o.B), (o.N+1)/2*o.Z)
+	for chain := range o.N * Half {
 		sum := out[chain*o.Y:][:o.Y]
 		copy(sum, numbers(o.C, o.Y))
 		for j := range o.Z {

@@ -56,7 +56,7 @@ func (s *Sweeps) redrawEnd(rows []uint8, beta []float32, end []int, uniform []fu
 	room := make([]float64, s.space.Values)
 	var call caller
 	for k, i := range slices.Backward(end) {
-		s.lookUp(&call, fields, offsets, i)
+		s.lookUp(&call, fields, offsets, len(beta), i)
 		for r := range runs {
 			if run := &runs[r]; k < run.longest {
 				sums := s.letterOdds(room, fields[r*s.width:], i, beta[r])

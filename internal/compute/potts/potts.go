@@ -130,6 +130,10 @@ func address[T any](v []T, i int) unsafe.Pointer {
 func aligned[T any](n int) []T {
 	const line = 64
 	var one T
-	memory := make([]byte, n*int(unsafe.Sizeof(one))+line)
+	bytes := n * int(unsafe.Sizeof(one))
+	if bytes >= lanes.HugePage {
+		return unsafe.Slice((*T)(lanes.OnHugePages(bytes)), n)
+	}
+	memory := make([]byte, bytes+line)
 	return unsafe.Slice((*T)(address(memory, int(-uintptr(address(memory, 0))%line))), n)
 }

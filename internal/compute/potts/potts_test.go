@@ -135,12 +135,14 @@ func BenchmarkProtein(b *testing.B) {
 		theta, rows := randomTheta(space, 0.01), randomRows(space, chains, 1)
 		var s Sweeps
 		s.Set(New(space, theta), nil)
-		b.Run(fmt.Sprint("sweep/", sites), func(b *testing.B) {
-			for b.Loop() {
-				_ = s.Run(rows, slices.Repeat([]float32{1}, chains), 2, 1, 0, 0)
-			}
-			b.ReportMetric(float64(2*len(rows)*b.N)/b.Elapsed().Seconds()/1e6, "Mupdates/s")
-		})
+		for _, n := range []int{16, 64, 512} { // the cold rungs of a ladder, all its rungs, and a training
+			b.Run(fmt.Sprint("sweep/", sites, "/", n), func(b *testing.B) {
+				for b.Loop() {
+					_ = s.Run(rows[:n*sites], slices.Repeat([]float32{1}, n), 2, 1, 0, 0)
+				}
+				b.ReportMetric(float64(2*n*sites*b.N)/b.Elapsed().Seconds()/1e6, "Mupdates/s")
+			})
+		}
 		b.Run(fmt.Sprint("step/", sites), func(b *testing.B) {
 			data, state := Count(space, randomRows(space, chains, 2), nil), State{Theta: theta, Average: slices.Clone(theta)}
 			data.Keep()

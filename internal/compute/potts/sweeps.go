@@ -88,7 +88,7 @@ func (s *Sweeps) sweep(rows []uint8, beta []float32, n int, seed, scan uint64, f
 	var call caller
 	for draw := range n * sites {
 		i := draw % sites
-		s.lookUp(&call, fields, offsets, i)
+		s.lookUp(&call, fields, offsets, len(beta), i)
 		call.run(lanes.Categorical, lanes.Op{Out: address(offsets, i), A: address(fields, 0), B: address(s.logs, i*values), C: address(chains, 0), D: address(room, 0),
 			N: int64(groups), M: int64(draw), X: int64(s.space.ValuesOf(i)), Y: int64(s.width), Z: int64(sites)})
 	}
@@ -116,8 +116,8 @@ func (s *Sweeps) offsets(rows []uint8) [][lanes.Lanes]uint16 {
 }
 
 // lookUp writes the fields of site i given the other sites, [chain][width].
-func (s *Sweeps) lookUp(call *caller, fields []float32, offsets [][lanes.Lanes]uint16, i int) {
+func (s *Sweeps) lookUp(call *caller, fields []float32, offsets [][lanes.Lanes]uint16, chains, i int) {
 	sites, block := s.space.Sites, s.space.Values*s.width
 	call.run(lanes.LookUp, lanes.Op{Out: address(fields, 0), A: address(s.table, i*sites*block), B: address(offsets, 0), C: address(s.fields, i*s.width),
-		N: int64(len(offsets) / sites), M: int64(max(1, cachedBytes/(4*block))), X: int64(s.space.Values), Y: int64(s.width), Z: int64(sites)})
+		N: int64((chains + lanes.Half - 1) / lanes.Half), M: int64(max(1, cachedBytes/(4*block))), X: int64(s.space.Values), Y: int64(s.width), Z: int64(sites)})
 }

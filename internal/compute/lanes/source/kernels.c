@@ -815,7 +815,7 @@ void tabulate(const Op *restrict o) {
 // As many sums as there are registers: some vectors of the rows, from v on, for some chains.
 #define LOOK_UP(chains, vectors) \
 	for (; v + vectors <= width; v += vectors) \
-		for (int64_t c = 0; c < o->n * LANES; c += chains) { \
+		for (int64_t c = 0; c < o->n * 8; c += chains) { \
 			W sum[chains * vectors], *out = (W *)o->out + c * width + v; \
 			const uint16_t *state = (const uint16_t *)o->b + ((c >> 4) * sites + from) * LANES + (c & 15); \
 			const char *block = (const char *)((const W *)o->a + v) + from * bytes; \
@@ -830,7 +830,7 @@ void tabulate(const Op *restrict o) {
 
 // All chains add the rows of m sites before any goes on to the next ones, so that these rows come from the first-level cache.
 void look_up(const Op *restrict o) {
-	int64_t sites = o->z, width = o->y / 8, bytes = o->x * o->y * 4, pace = bytes / (o->n * 4);
+	int64_t sites = o->z, width = o->y / 8, bytes = o->x * o->y * 4, pace = bytes / (o->n * 2);
 	for (int64_t from = 0; from < sites; from += o->m) {
 		int64_t to = from + o->m < sites ? from + o->m : sites, v = 0;
 		const char *ahead = (const char *)o->a + to * bytes;

@@ -1,4 +1,4 @@
-package blocks
+package lanes
 
 import "syscall"
 

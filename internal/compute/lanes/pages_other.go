@@ -1,5 +1,5 @@
 //go:build !linux
 
-package blocks
+package lanes
 
 func preferHugePages([]byte) {}
