@@ -1,5 +1,6 @@
 """How much faster `coordinator sample` is on two cores than on one, for a hierarchical regression like the radon model: 919 rows in 85
-groups, 89 parameters. Needs Linux and an idle machine. The samples must be the same."""
+groups, 89 parameters. Needs Linux and an idle machine. The samples must be the same. The control is two independent
+processes, one on each core: no program gains more from the machine's second core than they do."""
 import argparse
 import os
 import pathlib
@@ -34,26 +35,40 @@ def radon() -> Target:
     return Target(energy, GROUPS + 4, -1122.639)  # by quadrature over both scales
 
 
+def seconds(command: list[str], *processes: tuple[list[int], pathlib.Path]) -> float:
+    """Returns the wall time of processes that run at once, each with its cores and its output file."""
+    began = time.perf_counter()
+    running = []
+    for cores, out in processes:
+        os.sched_setaffinity(0, cores)
+        environment = {**os.environ, "GOMAXPROCS": str(len(cores))}
+        running.append(subprocess.Popen([*command, "--out", out], stdout=subprocess.DEVNULL, env=environment))
+    codes = [process.wait() for process in running]
+    assert not any(codes), f"exit codes {codes}"
+    return time.perf_counter() - began
+
+
 if __name__ == "__main__":
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--seeds", type=int, default=3)
+    parser.add_argument("--seeds", type=int, default=5)
+    parser.add_argument("--repeats", type=int, default=3)
     parser.add_argument("--program", help="the coordinator; built if it is left out")
     parser.add_argument("--model", help="another energy, as a file")
     args = parser.parse_args()
-    cores, ratios = sorted(os.sched_getaffinity(0)), []
+    first, second = sorted(os.sched_getaffinity(0))[:2]
+    ratios, controls = [], []
     with tempfile.TemporaryDirectory() as name:
         folder = pathlib.Path(name)
         (folder / "radon.mlir").write_text(exported(radon()))
-        command = [built(folder, args.program), "sample", "--model", args.model or folder / "radon.mlir", "--samples", "4000"]
-        for seed in range(1, args.seeds + 1):
-            seconds = []
-            for n in 1, 2:
-                os.sched_setaffinity(0, cores[:n])
-                began = time.perf_counter()
-                environment = {**os.environ, "GOMAXPROCS": str(n)}
-                subprocess.run([*command, "--seed", str(seed), "--out", folder / f"{n}.npz"], check=True, capture_output=True, env=environment)
-                seconds.append(time.perf_counter() - began)
-            assert (folder / "1.npz").read_bytes() == (folder / "2.npz").read_bytes(), "the samples differ"
-            ratios.append(seconds[0] / seconds[1])
-            print(f"seed {seed}: {seconds[0]:.2f} s on one core, {seconds[1]:.2f} s on two: {ratios[-1]:.2f} times as fast", flush=True)
-    print(f"median: {statistics.median(ratios):.2f}")
+        sample = [str(built(folder, args.program)), "sample", "--model", str(args.model or folder / "radon.mlir"), "--samples", "4000"]
+        a, b = folder / "a.npz", folder / "b.npz"
+        for seed in args.repeats * list(range(1, args.seeds + 1)):
+            command = [*sample, "--seed", str(seed)]
+            both = seconds(command, ([first], a), ([second], b))
+            one = seconds(command, ([first], a))
+            two = seconds(command, ([first, second], b))
+            assert a.read_bytes() == b.read_bytes(), "the samples differ"
+            ratios.append(one / two)
+            controls.append(2 * one / both)
+            print(f"seed {seed}: {one:.2f} s on one core, {two:.2f} s on two: {ratios[-1]:.2f} times as fast; control {controls[-1]:.2f}", flush=True)
+    print(f"median: {statistics.median(ratios):.2f}; control {statistics.median(controls):.2f}")
