@@ -27,6 +27,7 @@ const (
 type besides struct {
 	rows  func() []float32 // see [CheckedFrom]; nil for an energy
 	modes []float32        // that a search has found, [n·dim]; nil for a trained model
+	first bool             // see [CheckedFromAlignment]
 }
 
 // CheckedFrom returns options that also check whether chains from other starting points agree with the ladder. rows returns states [n·dim]
@@ -36,12 +37,17 @@ func CheckedFrom(o TemperOptions, rows func() []float32) TemperOptions {
 	return o
 }
 
-// compare moves the target chains of half of the ladders to other starting points, and reports whether they still agree with the round. A
-// ladder of temperatures can miss a narrow mode with most of the mass while all its figures look good, or while some ladders found the mode
-// by chance and kept it. The comparison ends as soon as the ladders agree. Afterwards the sampler has different states.
-func (o *besides) compare(ctx context.Context, b *backend.Backend, s *engine.Sampler, cfg engine.SamplerConfig, theta []float32, r *tempering.Round) (*tempering.Elsewhere, error) {
+// CheckedFromAlignment is [CheckedFrom] with the comparison before the measured round. It can then be short, since the R̂ of that round is one
+// of overdispersed starts (Gelman and Rubin 1992) and shows what the comparison has missed.
+func CheckedFromAlignment(o TemperOptions, rows func() []float32) TemperOptions {
+	o.besides = &besides{rows: rows, first: true}
+	return o
+}
+
+// move sets the target chains of half of the ladders to other starting points; nil if there are none. z may be nil.
+func (o *besides) move(ctx context.Context, b *backend.Backend, s *engine.Sampler, cfg engine.SamplerConfig, theta []float32, z *tempering.LogZ) (*tempering.Elsewhere, error) {
 	ladders, dim := cfg.Spec.Chains, s.Dim()
-	if o == nil || ladders < fewestBesides || !r.Comparable() {
+	if ladders < fewestBesides {
 		return nil, nil
 	}
 	states, err := s.Chains()
@@ -49,7 +55,7 @@ func (o *besides) compare(ctx context.Context, b *backend.Backend, s *engine.Sam
 		return nil, err
 	}
 	target := states[len(states)-ladders*dim:]
-	places, name, err := o.places(ctx, b, s, cfg, theta, target, r.LogZ)
+	places, name, err := o.places(ctx, b, s, cfg, theta, target, z)
 	if err != nil || len(places) == 0 {
 		return nil, err
 	}
@@ -58,7 +64,52 @@ func (o *besides) compare(ctx context.Context, b *backend.Backend, s *engine.Sam
 		at := j % (len(places) / dim) * dim
 		copy(target[(2*j+1)*dim:(2*j+2)*dim], places[at:at+dim])
 	}
-	if err := s.StartAt(theta, s.Adapted(), states); err != nil {
+	return out, s.StartAt(theta, s.Adapted(), states)
+}
+
+// compareFirst is compare for [CheckedFromAlignment], within about half as many scans as will be measured. It returns nil for other options,
+// and if these scans are too few.
+func (o *besides) compareFirst(ctx context.Context, b *backend.Backend, s *engine.Sampler, cfg engine.SamplerConfig, theta []float32, measured int,
+	each func(engine.Standing) error) (*tempering.Elsewhere, error) {
+	const scans = 64
+	if o == nil || !o.first || measured < 4*scans {
+		return nil, nil
+	}
+	out, err := o.move(ctx, b, s, cfg, theta, nil)
+	if err != nil || out == nil {
+		return nil, err
+	}
+	out.Places = tempering.FromAlignment
+	for out.Apart && out.Scans+scans <= measured/2 {
+		r, err := s.Round(ctx, engine.RoundOptions{Scans: scans, Each: each})
+		if err != nil {
+			return nil, err
+		}
+		extendComparison(out, r)
+	}
+	return out, nil
+}
+
+// extendComparison adds a further round to the result of compareFirst, unless its chains have met already.
+func extendComparison(e *tempering.Elsewhere, r *tempering.Round) {
+	const apart = 1.15 // one of eight chains that stays apart gives a rank-normalised R̂ of about 1.2
+	if !e.Apart {
+		return
+	}
+	e.Scans += r.Scans
+	e.Statistic, e.RHat, _ = r.Forgets(r)
+	e.Apart = e.RHat > apart
+}
+
+// compare moves the target chains of half of the ladders to other starting points, and reports whether they still agree with the round. A
+// ladder of temperatures can miss a narrow mode with most of the mass while all its figures look good, or while some ladders found the mode
+// by chance and kept it. The comparison ends as soon as the ladders agree. Afterwards the sampler has different states.
+func (o *besides) compare(ctx context.Context, b *backend.Backend, s *engine.Sampler, cfg engine.SamplerConfig, theta []float32, r *tempering.Round) (*tempering.Elsewhere, error) {
+	if o == nil || !r.Comparable() {
+		return nil, nil
+	}
+	out, err := o.move(ctx, b, s, cfg, theta, r.LogZ)
+	if err != nil || out == nil {
 		return nil, err
 	}
 	for scans, left := firstBesides, r.Scans; left > 0 && out.Apart; scans *= 2 {

@@ -55,6 +55,11 @@ type ForLogZ struct {
 	Expect   bool   // also end the scans if R̂ is so large that it will not be small enough within them
 }
 
+// due reports whether to compute R̂. Scans with Expect are dear, so it is computed more often.
+func (z ForLogZ) due(scans int) bool {
+	return scans == z.After || rhatAt(scans) || z.Expect && z.After > 0 && scans%z.After == 0
+}
+
 // met is called at the scans at which R̂ is computed.
 func (z ForLogZ) met(at engine.Standing) bool {
 	switch {
@@ -89,7 +94,7 @@ func (u Until) met(at engine.Standing) string {
 		return "time"
 	case u.RHat > 0 && rhatAt(at.Scans) && at.ExpectedTrips() >= 10 && at.RHat() < u.RHat:
 		return "rhat"
-	case u.LogZ != nil && (at.Scans == u.LogZ.After || rhatAt(at.Scans)) && u.LogZ.met(at):
+	case u.LogZ != nil && u.LogZ.due(at.Scans) && u.LogZ.met(at):
 		return "log_z"
 	}
 	return ""
@@ -187,16 +192,16 @@ func Temper(ctx context.Context, b *backend.Backend, cfg engine.SamplerConfig, t
 	}
 	out := &Tempering{Step: cfg.StepsBefore, Backend: b.Kind(), Ended: "scans"}
 	refit := newSiteRefit(cfg)
-	made := 0
+	made, comparing := 0, 0 // scans: all, and those of compareFirst
 	told := func(each func(engine.Standing) error) func(engine.Standing) error {
 		if o.Scan == nil {
 			return each
 		}
 		return func(at engine.Standing) error {
 			made++
-			most := o.AdaptScans + o.Settle + o.Scans
+			most := o.AdaptScans + comparing + o.Settle + o.Scans
 			if made > most {
-				most = o.AdaptScans + o.Settle + o.Beyond
+				most = o.AdaptScans + comparing + o.Settle + o.Beyond
 			}
 			o.Scan(made, most)
 			if each == nil {
@@ -265,6 +270,13 @@ func Temper(ctx context.Context, b *backend.Backend, cfg engine.SamplerConfig, t
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
+	compared, err := o.besides.compareFirst(ctx, b, s, cfg, theta, o.Scans, told(func(engine.Standing) error {
+		comparing++
+		return nil
+	}))
+	if err != nil {
+		return nil, err
+	}
 	if from := saver.stored; from.Measuring {
 		out.Ended, out.X = from.Ended, from.X[:min(len(from.X), o.Samples*s.Dim())]
 		o.Scans = o.scansAfter(from.Scans, len(out.X)/s.Dim(), cfg.Spec.Chains)
@@ -296,7 +308,10 @@ func Temper(ctx context.Context, b *backend.Backend, cfg engine.SamplerConfig, t
 			}
 		}
 	}
-	if out.Ended != "interrupted" {
+	if compared != nil {
+		extendComparison(compared, r)
+		r.Elsewhere = compared
+	} else if out.Ended != "interrupted" {
 		switch r.Elsewhere, err = o.besides.compare(ctx, b, s, cfg, theta, r); {
 		case ctx.Err() != nil: // everything else is complete
 			out.Ended = "interrupted"

@@ -146,7 +146,7 @@ func rungMeans(v []float64, rungs int) []float64 {
 }
 
 func permuted[T any](rows []T, perm []int32, dim int) []T {
-	out := make([]T, len(rows))
+	out := make([]T, len(perm)*dim)
 	for i, from := range perm {
 		copy(out[i*dim:(i+1)*dim], rows[int(from)*dim:(int(from)+1)*dim])
 	}

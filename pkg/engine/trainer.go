@@ -387,7 +387,7 @@ func (t *Trainer) TargetChains() ([]float32, error) {
 		return nil, err
 	}
 	sp := t.cfg.Spec
-	return permuted(live, t.perm, sp.dim())[(sp.rows()-sp.Chains)*sp.dim():], nil
+	return permuted(live, t.perm[sp.rows()-sp.Chains:], sp.dim()), nil
 }
 
 // ErrNotStarted is returned for a trainer that was neither started nor restored.

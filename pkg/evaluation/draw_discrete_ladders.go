@@ -1,6 +1,8 @@
 package evaluation
 
 import (
+	"math"
+
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -18,9 +20,12 @@ const (
 	coldRungs      = 2   // that make additional sweeps
 
 	// A Potts model of an alignment trains with fewer sweeps than renew its energy, and its barrier is so even that few scans place the rungs.
-	familySweeps   = 4
-	familyAdapting = 126
-	familyLongest  = 17 // times evaluate.measure: with the defaults of alignments, about a quarter of the sweeps of the training
+	familySweeps   = 8
+	familyAdapting = 62
+	familyLongest  = 10 // times evaluate.measure: with the defaults of alignments, about a quarter of the sweeps of the training
+	familyShortest = 2  // replaces fewestLonger
+	// familyRungs times the root of the columns are a few more rungs than the barrier of a protein, which grows like that root.
+	familyRungs = 0.6
 )
 
 // family reports whether the model is a Potts model of aligned sequences.
@@ -43,16 +48,20 @@ func (p *Parts) fewLadders(cfg *engine.SamplerConfig, o *TemperOptions, theta []
 	adapting := fewestAdapting
 	if p.family() {
 		adapting = familyAdapting
+		*o = sampling.CheckedFromAlignment(*o, p.startingRows)
+		if rungs := int(math.Ceil(familyRungs * math.Sqrt(float64(p.Data.Space.Sites)))); rungs > t.Rungs {
+			cfg.Spec.Rungs, t.Rungs = rungs, rungs
+		}
 		cfg.Spec.Aligned = true
 		cfg.Spec.Sampler.Steps = max(cfg.Spec.Sampler.Steps, familySweeps)
 	}
 	o.Tune, o.AdaptScans = true, p.lengths.adapting(o.AdaptScans, adapting)
 	longer := all / cfg.Spec.Chains
-	longest := longer * p.lengths.longest()
+	shortest, longest := min(longer, fewestLonger), longer*p.lengths.longest()
 	if p.family() && p.Config.Optimizer.Centre {
-		longest = min(longest, familyLongest)
+		shortest, longest = min(shortest, familyShortest), min(longest, familyLongest)
 	}
-	o.Scans, o.Stop = untilSure(p.Config.Evaluate.Measure*min(longer, fewestLonger), p.Config.Evaluate.Measure*longest, cfg.Spec.Chains)
+	o.Scans, o.Stop = untilSure(p.Config.Evaluate.Measure*shortest, p.Config.Evaluate.Measure*longest, cfg.Spec.Chains)
 	o.Stop.LogZ.Expect = true
 	if !p.layered() {
 		return nil

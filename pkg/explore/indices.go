@@ -111,19 +111,25 @@ func (c *Chains) beginIndexed(scan uint64, d Draw) {
 // sweepAligned makes the sweeps of a scan under [Spec.Aligned].
 func (c *Chains) sweepAligned(scan uint64) error {
 	const (
-		oneIn       = 4       // of the rungs are cold, and of their sweeps are made by the others
-		coldStreams = 1 << 30 // added to the number of a row, for new random numbers
+		oneIn               = 4       // of the rungs are cold
+		hotShare, coldShare = 8, 4    // sweeps of the coldest rung for one of a hot rung, and of a cold one
+		streams             = 1 << 29 // added to the number of a row, for new random numbers
 	)
 	x, s := c.indexed, c.spec
 	hot := s.drawnRows()
-	shared := (s.Sampler.Steps + oneIn - 1) / oneIn
-	if err := x.sweeps.Run(x.live[hot*s.Space.Sites:], c.betas[hot:], shared, c.Seed, scan, c.firstRow()+uint32(hot)); err != nil {
-		return err
+	cold := max(hot, s.rows()-max(1, s.Rungs/oneIn)*s.Chains)
+	coldest := max(hot, s.rows()-s.Chains)
+	x.sweeps.RedrawEnds(x.live[cold*s.Space.Sites:], c.betas[cold:], c.Seed, scan, c.firstRow()+uint32(cold))
+	made := 0
+	for i, part := range []struct{ from, share int }{{hot, hotShare}, {cold, coldShare}, {coldest, 1}} {
+		total := (s.Sampler.Steps + part.share - 1) / part.share
+		first := c.firstRow() + uint32(i*streams+part.from)
+		if err := x.sweeps.Run(x.live[part.from*s.Space.Sites:], c.betas[part.from:], total-made, c.Seed, scan, first); err != nil {
+			return err
+		}
+		made = total
 	}
-	cold := max(hot, s.rows()-(s.Rungs+oneIn-1)/oneIn*s.Chains)
-	rows, first := x.live[cold*s.Space.Sites:], c.firstRow()+uint32(cold)
-	x.sweeps.RedrawEnds(rows, c.betas[cold:], c.Seed, scan, first)
-	return x.sweeps.Run(rows, c.betas[cold:], s.Sampler.Steps-shared, c.Seed, scan, coldStreams+first)
+	return nil
 }
 
 // valuesOf returns V = −E − log q of rows.

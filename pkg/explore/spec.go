@@ -37,7 +37,7 @@ type Spec struct {
 	Given    bool // every scan starts from states of the caller, see [Draw]
 	Alone    bool // there are no swaps, so that the energies are not needed
 	// Aligned says that the states are aligned sequences, whose modes only form near β = 1. With [Spec.Indexed], the coldest quarter of the rungs
-	// then also draws the lengths of the gaps at both ends, and the others make a quarter of the sweeps. No distribution changes.
+	// then also draws the lengths of the gaps at both ends, and only the coldest rung makes all sweeps. No distribution changes.
 	Aligned bool
 
 	Sampler samplers.Config

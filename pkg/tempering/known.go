@@ -140,6 +140,9 @@ func (r *Round) otherStarts() []diagnosis {
 	if e.Places == FromData {
 		cure = "sample along past models (--path trajectory)"
 	}
+	if e.Places == FromAlignment {
+		cure = "measure longer, or train on one subfamily"
+	}
 	if r.Path == PathNoise {
 		cure = "train with more train.steps, or a larger tempering.sigma_min"
 	}
@@ -190,6 +193,7 @@ func (r *Round) bothPaths() []diagnosis {
 
 // Places where target chains can begin without being led there by the ladder.
 const (
-	FromData   = "rows of the data"
-	FromSearch = "other minima of the energy"
+	FromData      = "rows of the data"
+	FromAlignment = "sequences of the alignment"
+	FromSearch    = "other minima of the energy"
 )
