@@ -10,7 +10,6 @@ import (
 	"sync"
 	"time"
 
-	"github.com/kelvin-ebm/kelvin/internal/cluster/samplejob"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/consensus"
@@ -41,7 +40,7 @@ type driver struct {
 	exp     ledger.Experiment // at the start of the driver
 	tries   int               // number of failed attempts directly before this one
 	retry   bool              // this attempt failed, and the next may succeed; read it only after done is closed
-	outline *training.Outline
+	outline outline
 	store   *coordinator.LedgerStore
 	done    chan struct{}
 
@@ -184,7 +183,7 @@ func (d *driver) run(lead context.Context) {
 		fleet, err = d.open(lead)
 	}
 	work := d.train
-	if _, ok := samplejob.Parse(d.exp.Spec); ok {
+	if d.outline.sampling != nil {
 		work = d.sample
 	}
 	made := ""
@@ -292,8 +291,8 @@ func (d *driver) open(lead context.Context) (fleet *coordinator.Fleet, err error
 		Warns:   func(text string) { d.remark("trouble", text) },
 		Notice:  func(text string) { d.log.Info(text) }, Log: d.log,
 	}
-	if spec, ok := samplejob.Parse(d.exp.Spec); ok {
-		if err := forSampling(&cfg, spec); err != nil {
+	if d.outline.sampling != nil {
+		if err := forSampling(&cfg, *d.outline.sampling); err != nil {
 			return nil, err
 		}
 	}

@@ -9,24 +9,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/cluster/samplejob"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
-	"github.com/kelvin-ebm/kelvin/pkg/experiment"
-	"github.com/kelvin-ebm/kelvin/pkg/training"
 )
-
-// readOutline reads a training or a sampling. The latter has 0 steps, since it ends by its own rules.
-func readOutline(text []byte, dir string) (*training.Outline, error) {
-	spec, ok := samplejob.Parse(text)
-	if !ok {
-		return training.ReadOutline(text, dir)
-	}
-	if err := spec.Validate(); err != nil {
-		return nil, err
-	}
-	return &training.Outline{
-		Config: &experiment.Config{Name: spec.Name}, YAML: text, Rest: text,
-		Layout: spec.Layout(), Averaging: spec.Averaging(), CutEvery: spec.CutInterval(),
-	}, nil
-}
 
 // forSampling makes the replicas of a fleet stop after every step, and leaves it to their sampler when a checkpoint is due.
 func forSampling(cfg *coordinator.Config, spec samplejob.Spec) (err error) {

@@ -33,12 +33,6 @@ type drivers struct {
 	former sync.Mutex // held while records of earlier versions are added to a history
 }
 
-// outline has the part of an experiment that its YAML determines.
-type outline struct {
-	spec []byte
-	*training.Outline
-}
-
 func newDrivers(s site) *drivers {
 	return &drivers{site: s, all: map[ledger.ID]*driver{}, outlines: map[ledger.ID]outline{}}
 }
@@ -202,8 +196,8 @@ func (d *drivers) outlineOf(exp ledger.Experiment) (*training.Outline, error) {
 	}
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	d.outlines[exp.ID] = outline{exp.Spec, read}
-	return read, nil
+	d.outlines[exp.ID] = read
+	return read.Outline, nil
 }
 
 // Shards implements [Work].
