@@ -9,7 +9,7 @@ GO          ?= go
 STATICCHECK ?= honnef.co/go/tools/cmd/staticcheck@v0.8.2
 
 # Compilers and tests collect garbage less often: they take a tenth less processor time, and up to 3 GB of memory.
-vet staticcheck test test-xla race: export GOGC ?= 400
+vet staticcheck test test-xla race chaos: export GOGC ?= 400
 
 .PHONY: all test test-xla test-guides test-long race check fmt vet staticcheck python python-program kernels fused apidiff build xla xla-cuda bench chaos gpu-compile gpu-check gpu-check-build images release wheels kube-test slurm-test
 
@@ -95,7 +95,7 @@ bench:
 # Trains on three coordinators and eight replicas while they are killed, frozen and cut off; docs/benchmarks.md has the results.
 # KELVIN_CHAOS_SEED repeats a run.
 chaos:
-	KELVIN_CHAOS=long $(GO) test -count=1 -timeout 60m -p 1 -v ./pkg/coordinator/consensus ./test/chaos
+	KELVIN_CHAOS=long TMPDIR=$$(scripts/temporary.sh) $(GO) test -vet=off -count=1 -timeout 60m -p 1 -v ./pkg/coordinator/consensus ./test/chaos
 
 # Follows docs/kubernetes.md with a real control plane on this machine. It needs Linux and root. The first run builds the control plane,
 # which takes some minutes.
