@@ -17,6 +17,7 @@ type plannedFolder struct {
 	Trajectory  int `json:"trajectory"`
 	Model       int `json:"model"` // params.safetensors, model.safetensors, and best/ with train.patience
 	Total       int `json:"total"`
+	Peak        int `json:"peak"` // with a new checkpoint, which is complete before the oldest is removed
 }
 
 func planFolder(parts *evaluation.Parts, p *plan.Plan) plannedFolder {
@@ -27,6 +28,7 @@ func planFolder(parts *evaluation.Parts, p *plan.Plan) plannedFolder {
 	}
 	f := plannedFolder{Checkpoints: runs.KeptCuts * p.Cut.Stored, Trajectory: len(past) * trajectory.FileBytes(p.Params), Model: models * 4 * p.Params}
 	f.Total = f.Checkpoints + f.Trajectory + f.Model
+	f.Peak = f.Total + p.Cut.Stored
 	return f
 }
 
@@ -48,7 +50,7 @@ func memoryRequest(p *plan.Plan, extra int) int {
 // resourceLines prints what a batch job must ask for.
 func (p *planned) resourceLines(w io.Writer) {
 	f := p.Folder
-	fmt.Fprintf(w, "the run's folder: ~%s (checkpoints %s, trajectory %s, model %s), and one more checkpoint while it is written\n",
-		size(float64(f.Total)), size(float64(f.Checkpoints)), size(float64(f.Trajectory)), size(float64(f.Model)))
+	fmt.Fprintf(w, "the run's folder: ~%s (checkpoints %s, trajectory %s, model %s), and up to %s while a checkpoint is written\n",
+		size(float64(f.Total)), size(float64(f.Checkpoints)), size(float64(f.Trajectory)), size(float64(f.Model)), size(float64(f.Peak)))
 	fmt.Fprintf(w, "to request for each task of run: %dG of memory\n", p.TaskMemory/gibibyte)
 }

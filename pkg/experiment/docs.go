@@ -115,7 +115,7 @@ func docs() map[string]keyDoc {
 		"train.log_every": {text: "steps between metric records", min: 1},
 		"train.frames":    {text: "number of saved pictures of the energy landscape, for the GIF; 0 = none", min: 0, max: 1000},
 
-		"train.trajectory_bytes": {text: "limit in bytes, such as 4e9, for the earlier models that are kept for --path trajectory; 0 = keep none; by default 1e9, or 64 MiB on a cluster", min: 0},
+		"train.trajectory_bytes": {text: "limit in bytes, such as 4e9, for the earlier models that are kept for --path trajectory; 0 = keep none; by default 7.5e8, or 64 MiB on a cluster", min: 0},
 
 		"train.patience": {text: "stop after this many measurements (evaluate.every) without a better likelihood of held-out rows, and keep the best weights, which can be the initial ones; a likelihood with an unreliable log Z never counts; 0 = train to the end", min: 0},
 

@@ -17,7 +17,8 @@ import (
 
 // The defaults of train.trajectory_bytes.
 const (
-	DefaultBytes = 1_000_000_000
+	// DefaultBytes keeps the folder of 30 million parameters, with Adam and an average, under 3 GB while a checkpoint is written.
+	DefaultBytes = 750_000_000
 	// ClusterBytes is lower, since there a model passes through the leader's memory, and every coordinator and backup stores it.
 	ClusterBytes = 64 << 20
 	// Unlimited is for runs that began before there was a limit.

@@ -16,12 +16,12 @@ func TestStepsWithoutALimit(t *testing.T) {
 	}
 }
 
-// Eight models of 120 MB fit into a gigabyte.
+// Six models of 120 MB fit into 750 MB.
 func TestALimitKeepsEarlyAndLateModels(t *testing.T) {
 	const steps, params = 100_000, 30_000_000
 	due := Steps(steps, params, DefaultBytes)
-	if len(due) != 8 || due[0] != 0 || due[1] > steps/100 || due[7] < steps/2 {
-		t.Errorf("steps %v, want 8 from the start to the second half", due)
+	if len(due) != 6 || due[0] != 0 || due[1] > steps/100 || due[5] < steps/2 {
+		t.Errorf("steps %v, want 6 from the start to the second half", due)
 	}
 	if due := Steps(steps, params, params); len(due) > 0 {
 		t.Errorf("steps %v, although no model fits", due)
