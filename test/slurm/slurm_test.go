@@ -60,6 +60,8 @@ func newFolder(t *testing.T, steps int) *folder {
 		if f.job != "" {
 			_ = exec.Command("scancel", f.job).Run() // usually it has ended
 			t.Logf("output of the job:\n%s", regexp.MustCompile(`(?m)^step \d+/.*\n`).ReplaceAllString(f.output(), ""))
+			// Tasks that are still saving would write into the folder while it is removed.
+			f.until("the end of the tasks", time.Second/10, func() bool { return f.signal(syscall.SIGKILL) == 0 })
 		}
 	})
 	return f
