@@ -1,7 +1,8 @@
 """What `coordinator plan` predicts for four replicas on one Linux machine, beside what the training then needs: predicted, measured.
 
 colour              32×32 colour images with the defaults of tempering.path: noise; they are made up, since only their shape matters
-rungs:W, ladders:W  the MLP of checkpoints.py with two hidden layers of W units, with a rung or a quarter of the ladders on each replica"""
+rungs:W, ladders:W  the MLP of checkpoints.py with two hidden layers of W units, with a rung or a quarter of the ladders on each replica
+single:W            that MLP with one shard, on one replica"""
 import argparse
 import json
 import tempfile
@@ -38,20 +39,24 @@ def write(c: Cluster, case: str) -> list[str]:
         return []
     layout, width = case.split(":")
     (c.folder / "x.yaml").write_text(checkpoints.EXPERIMENT)
-    return [*checkpoints.LAYOUTS[layout](REPLICAS), f"model.hidden=[{width},{width}]"]
+    shards = [] if layout == "single" else checkpoints.LAYOUTS[layout](REPLICAS)
+    return [*shards, f"model.hidden=[{width},{width}]"]
 
 
 def compare(c: Cluster, case: str, backend: str, settings: list[str]) -> None:
     """Trains a case for at least 2·STEPS steps, and prints its row of the table."""
     keys = [*write(c, case), f"backend.kind={backend}", "train.log_every=1", *settings]
     experiment = ["x.yaml", *checkpoints.sets(keys)]
-    plan = json.loads(c.run("plan", *experiment, "--replicas", str(REPLICAS), "-o", "json"))
-    c.train(REPLICAS, *experiment)
+    replicas = 1 if case.startswith("single") else REPLICAS
+    plan = json.loads(c.run("plan", *experiment, "--replicas", str(replicas), "-o", "json"))
+    c.train(replicas, *experiment)
     metrics = c.folder / "run" / "metrics.jsonl"
     steps = 2 * STEPS if case == "colour" else 10 * STEPS  # the MLP's are short, and its memory grows for some checkpoints
     c.until(lambda: metrics.exists() and metrics.read_text().count("\n") >= steps)
     predicted, measured = sorted(r["process"] / 1e6 for r in plan["replicas"]), sorted(c.peaks("r"))
-    row = [f"{a:,.0f}, {b:,}" for a, b in ((predicted[-1], measured[-1]), (predicted[-2], measured[-2]), (plan["coordinator"]["train"] / 1e6, c.peaks("c")[0]))]
+    cell = "{:,.0f}, {:,}".format
+    other = cell(predicted[-2], measured[-2]) if replicas > 1 else "–"
+    row = [cell(predicted[-1], measured[-1]), other, cell(plan["coordinator"]["train"] / 1e6, c.peaks("c")[0])]
     times = ["–", "–"]
     if case == "colour":
         ends = [json.loads(line)["seconds"] for line in metrics.read_text().splitlines()[:steps]]
@@ -61,7 +66,7 @@ def compare(c: Cluster, case: str, backend: str, settings: list[str]) -> None:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("cases", nargs="*", default=["colour", "rungs:1584", "ladders:1584", "rungs:3168", "ladders:3168"])
+    parser.add_argument("cases", nargs="*", default=["colour", "rungs:1584", "ladders:1584", "rungs:3168", "ladders:3168", "single:3168"])
     parser.add_argument("--backend", choices=BACKENDS, help="default: both")
     parser.add_argument("--set", action="append", default=[], help="a key of the experiment, such as tempering.chains=32")
     parser.add_argument("--coordinator", help="the program coordinator, with replica beside it; default: built from this repository")

@@ -58,7 +58,7 @@ func (f *jobFlags) podMemory(ctx context.Context, cfg *experiment.Config) (int, 
 		if err != nil {
 			return 0, err
 		}
-		request = max(request, memoryRequest(p, 0))
+		request = max(request, memoryRequest(largestReplica(p)))
 	}
 	return request, nil
 }

@@ -143,7 +143,7 @@ layout if it finds one. The time of computing is --step-time, or else that of --
 		}
 		out.Name = cfg.Name
 		out.Folder = planFolder(parts, out.Plan)
-		out.TaskMemory = gibibyte * memoryRequest(out.Plan, out.Coordinator.Train)
+		out.TaskMemory = taskMemory(out.Plan)
 		out.judge()
 		if output == "json" {
 			return writeJSON(cmd.OutOrStdout(), out)

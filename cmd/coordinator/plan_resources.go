@@ -38,17 +38,34 @@ const (
 	memoryHeadroom = 1.25
 )
 
-// memoryRequest returns the whole GiB to request for the largest replica of a plan, if its process needs extra bytes too.
-func memoryRequest(p *plan.Plan, extra int) int {
+// memoryRequest returns the whole GiB to request for a process with an estimate in bytes.
+func memoryRequest(estimate int) int {
+	return int(math.Ceil(memoryHeadroom * float64(estimate) / gibibyte))
+}
+
+// taskMemory returns the bytes to request for each task of run. A single task trains without replicas.
+func taskMemory(p *plan.Plan) int {
+	trainer := largestReplica(p)
+	if len(p.Replicas)+p.Standbys == 1 {
+		trainer = p.Alone
+	}
+	return gibibyte * memoryRequest(trainer+p.Coordinator.Train)
+}
+
+// largestReplica returns the bytes of the largest process among the replicas of a plan.
+func largestReplica(p *plan.Plan) int {
 	largest := 0
 	for _, r := range p.Replicas {
 		largest = max(largest, r.Process)
 	}
-	return int(math.Ceil(memoryHeadroom * float64(largest+extra) / gibibyte))
+	return largest
 }
 
 // resourceLines prints what a batch job must ask for.
 func (p *planned) resourceLines(w io.Writer) {
+	if p.Alone > 0 && p.Alone < largestReplica(p.Plan) {
+		fmt.Fprintf(w, "one process without replicas: ~%s\n", size(float64(p.Alone)))
+	}
 	f := p.Folder
 	fmt.Fprintf(w, "the run's folder: ~%s (checkpoints %s, trajectory %s, model %s), and up to %s while a checkpoint is written\n",
 		size(float64(f.Total)), size(float64(f.Checkpoints)), size(float64(f.Trajectory)), size(float64(f.Model)), size(float64(f.Peak)))

@@ -130,6 +130,9 @@ type Plan struct {
 	Data        int         `json:"data"`
 	Links       Links       `json:"links"`
 	Coordinator Coordinator `json:"coordinator"`
+	// Alone is the estimated peak memory in bytes of a process that trains without replicas, and so copies nothing for its checkpoints. It is 0
+	// in a plan for several replicas.
+	Alone int `json:"alone,omitempty"`
 
 	experiment Experiment
 }
@@ -222,6 +225,9 @@ func New(e Experiment, holders []int) (*Plan, error) {
 			round, _ := e.roundIn(format, replicas)
 			p.Rounds = append(p.Rounds, round)
 		}
+	}
+	if len(p.Replicas) == 1 {
+		p.Alone = e.alone(p.Replicas[0])
 	}
 	return p, nil
 }

@@ -208,6 +208,7 @@ func TestPredictDividesTheWork(t *testing.T) {
 func TestFreedParametersStayWithXLAOnACPU(t *testing.T) {
 	drop := func(onGo, onGPU bool, replica int) int {
 		e := small()
+		e.Twice = true // so that no other rule changes at that size
 		e.OnGo, e.OnGPU, e.Params = onGo, onGPU, 8<<20-1
 		below := must(t, e, 0, 1, 2).Replicas[replica].Process
 		e.Params++

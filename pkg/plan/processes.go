@@ -1,7 +1,5 @@
 package plan
 
-import "slices"
-
 // Coordinator has the estimated peak memory of a coordinator's process in bytes while it trains: of `coordinator serve`, and of `train` beside
 // replica processes, which also builds the model. Both stream checkpoints to their disk.
 type Coordinator struct {
@@ -9,9 +7,9 @@ type Coordinator struct {
 	Train int `json:"train"`
 }
 
-// The estimates of processes are fitted to the peak resident memory with MLPs of up to 10 million parameters and small U-Nets on CPUs, see
+// The estimates of processes are fitted to the peak resident memory with MLPs of up to 30 million parameters and small U-Nets on CPUs, see
 // "Memory of processes" in benchmarks/README.md. Nothing was measured on a GPU. They count in copies of the parameters, including the garbage
-// that Go leaves until the heap has doubled.
+// that Go leaves between two collections.
 const megabyte = 1_000_000
 
 // footprint is the memory of a replica's process with one backend.
@@ -22,21 +20,25 @@ type footprint struct {
 	always, learning, reducing int
 	// freed copies that stay with the process if they are smaller than smallestReused; more with the lead, which runs the optimizer
 	freed, leadFreed int
+	largeReducing    int // in place of reducing, see [Experiment.large]
 }
 
 // smallestReused is the size in bytes from which package hugepages reuses freed blocks. Smaller ones stay in the C library's arenas.
 const smallestReused = 32 << 20
 
 var (
-	onGo  = footprint{base: 50 * megabyte, device: 2, always: 12, learning: 14, reducing: 8}
-	onXLA = footprint{base: 280 * megabyte, learningBase: 90 * megabyte, device: 1, always: 11, learning: 4, reducing: 6, freed: 16, leadFreed: 24}
+	onGo  = footprint{base: 50 * megabyte, device: 2, always: 12, learning: 14, reducing: 8, largeReducing: 1}
+	onXLA = footprint{base: 280 * megabyte, learningBase: 90 * megabyte, device: 1, always: 11, learning: 4, reducing: 6, freed: 16, leadFreed: 24, largeReducing: 6}
 )
 
-// process estimates the peak memory of a replica's process.
-func (e Experiment) process(r Replica) int {
-	if e.Table > 0 && e.Layout.NumShards() == 1 {
-		return e.countedProcess(r)
-	}
+// large reports whether the smaller estimates for large parameters apply: on a CPU a step then needs no second copy of its state, freed
+// blocks are reused, and garbage is collected early. Losses with second derivatives were not measured at that size.
+func (e Experiment) large() bool {
+	return 4*e.Params >= smallestReused && !e.OnGPU && !e.Twice && !e.Noise && e.Table == 0
+}
+
+// footprint returns that of the experiment's backend and size.
+func (e Experiment) footprint() footprint {
 	f := onXLA
 	switch {
 	case e.OnGo:
@@ -44,8 +46,51 @@ func (e Experiment) process(r Replica) int {
 	case e.OnGPU:
 		f.device, f.freed, f.leadFreed = 0, 0, 0
 	}
-	bytes, copies, perGroup := f.base+f.device*r.Memory.Total+e.Data, f.always, e.Layout.PerGroup()
-	leads := slices.ContainsFunc(r.Shards, func(id uint32) bool { return int(id)%perGroup == e.Layout.Lead() })
+	if e.large() {
+		f.learning, f.reducing = 0, f.largeReducing
+	}
+	return f
+}
+
+// leads returns the number of groups whose lead a replica holds.
+func (e Experiment) leads(r Replica) (n int) {
+	for _, id := range r.Shards {
+		if int(id)%e.Layout.PerGroup() == e.Layout.Lead() {
+			n++
+		}
+	}
+	return n
+}
+
+// resident returns the bytes that the data and the [Memory] of a replica take in its process.
+func (e Experiment) resident(r Replica) int {
+	m, times := r.Memory, e.footprint().device
+	if !e.large() {
+		return e.Data + times*m.Total
+	}
+	state := m.Parameters + m.Optimizer + m.Average
+	newState := e.leads(r)*4*e.Params + m.Optimizer + m.Average
+	return e.Data + state + times*(m.Total-state-newState)
+}
+
+// alone estimates [Plan.Alone] from a replica that holds all shards.
+func (e Experiment) alone(r Replica) int {
+	if !e.large() || len(r.Shards) > 1 {
+		return r.Process
+	}
+	const copies = 5 // of the parameters, in the programs of the gradient and the chains
+	f := e.footprint()
+	return f.base + f.learningBase + e.resident(r) + copies*4*e.Params
+}
+
+// process estimates the peak memory of a replica's process.
+func (e Experiment) process(r Replica) int {
+	if e.Table > 0 && e.Layout.NumShards() == 1 {
+		return e.countedProcess(r)
+	}
+	f := e.footprint()
+	bytes, copies, perGroup := f.base+e.resident(r), f.always, e.Layout.PerGroup()
+	leads := e.leads(r) > 0
 	if e.OnAll || leads {
 		bytes, copies = bytes+f.learningBase, copies+f.learning
 	}
