@@ -1,10 +1,12 @@
 package evaluation
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/fit/detection"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -28,7 +30,7 @@ func (p *Parts) detect(ev *Evaluation) {
 	if p.Data.N() == 0 {
 		return
 	}
-	columns := randomRows(dim, nil, maxDetectionColumns, seed)
+	columns := p.detectionColumns()
 	states, noise := s.X, 0.0
 	if s.noisy != nil { // denoised samples are smoother than data even under the true distribution
 		states, noise = s.noisy, p.noisy().SigmaMin
@@ -56,12 +58,14 @@ func (p *Parts) detect(ev *Evaluation) {
 		samples.Groups = append(samples.Groups, sampleGroup(i, n, s.Chains))
 	}
 	training := realRows(p.Data)
-	step := 0.0
-	if _, image := imagesOf(p.Data); image && noise == 0 {
-		lo, hi := bounds(training.Rows)
-		step = (hi - lo) / (detectionShades - 1)
+	bins := p.detectionBins(training.Rows, columns, noise)
+	if p.transform != nil { // the test rows of a small table are too few to learn its relations from
+		for k, i := range training.Groups {
+			if p.Data.Gaps == nil || p.Data.Gaps[i] == nil {
+				data.Extra = append(data.Extra, training.Rows[k*len(columns):][:len(columns)]...)
+			}
+		}
 	}
-	bins := detection.NewBins(training.Rows, len(columns), step)
 	result, ok := detection.Test(bins, data, samples, seed)
 	if !ok {
 		return
@@ -70,7 +74,11 @@ func (p *Parts) detect(ev *Evaluation) {
 	if ev.detected() == "" {
 		return
 	}
+	if p.transform != nil {
+		ev.detectedBy = mostImportant(columns, result.Importance)
+	}
 	// Test rows from another file, or from other clusters of sequences, may differ from the training rows too.
+	data.Extra = nil
 	control, ok := detection.Test(bins, data, training, seed)
 	if ok && control.AUROC > 0.5+sure*control.NullSD {
 		ev.DetectionTrain = &control.AUROC
@@ -91,16 +99,72 @@ func detectionRows(d *datasets.Dataset, labels []int32, seed uint64) []int {
 	return randomRows(d.N(), weights, n, seed)
 }
 
+// detectionColumns returns the columns that the classifier gets. Under a transform, the indicators of a category are one column.
+func (p *Parts) detectionColumns() (columns []ask.Cell) {
+	if p.transform == nil {
+		for _, j := range randomRows(p.Data.Dim, nil, maxDetectionColumns, p.Config.Seed) {
+			columns = append(columns, ask.Cell{At: j, Width: 1})
+		}
+		return columns
+	}
+	cells := (&ask.Model{Data: p.Data}).Cells()
+	for _, j := range randomRows(len(cells), nil, maxDetectionColumns, p.Config.Seed) {
+		columns = append(columns, cells[j])
+	}
+	return columns
+}
+
 // detectionFeatures returns a function that gives some columns of a row in the units of the file, without the noise of categories.
-func (p *Parts) detectionFeatures(columns []int) func(row []float64) []float64 {
+func (p *Parts) detectionFeatures(columns []ask.Cell) func(row []float64) []float64 {
 	scaling, indicators := p.Constants().Data, categoryColumns(p.Data)
 	return func(row []float64) []float64 {
 		row = slices.Clone(scaling.Raw(row))
 		for _, j := range indicators {
 			row[j] = math.Round(row[j])
 		}
-		return columnsOf(row, len(row), columns)
+		out := make([]float64, len(columns))
+		for k, c := range columns {
+			out[k] = row[c.At]
+			if c.Values != nil {
+				out[k] = float64(floats.MaxIdx(row[c.At:][:c.Width]))
+			}
+		}
+		return out
 	}
+}
+
+// detectionBins returns the bins for the features of training rows, which have normal noise of the given deviation.
+func (p *Parts) detectionBins(rows []float64, columns []ask.Cell, noise float64) detection.Bins {
+	if p.transform != nil {
+		isCategory := make([]bool, len(columns))
+		for k, c := range columns {
+			isCategory[k] = c.Values != nil
+		}
+		return detection.NewTableBins(rows, isCategory)
+	}
+	step := 0.0
+	if _, image := imagesOf(p.Data); image && noise == 0 {
+		lo, hi := bounds(rows)
+		step = (hi - lo) / (detectionShades - 1)
+	}
+	return detection.NewBins(rows, len(columns), step)
+}
+
+// mostImportant names the few columns that help the classifier most, the best first.
+func mostImportant(columns []ask.Cell, importance []float64) (names []string) {
+	const maxNames, minShareOfBest = 4, 0.25
+	var order []int
+	least := minShareOfBest * slices.Max(importance)
+	for k, v := range importance {
+		if v > least {
+			order = append(order, k)
+		}
+	}
+	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(importance[b], importance[a]) })
+	for _, k := range order[:min(len(order), maxNames)] {
+		names = append(names, columns[k].Name)
+	}
+	return names
 }
 
 // sampleGroup returns the same number for those of n samples that depend on each other: their chain, or with few chains their period.

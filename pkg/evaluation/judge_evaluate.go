@@ -127,6 +127,7 @@ type Evaluation struct {
 	buffer     []float32               // the states that these are of
 	classifier *diagnostics.Classifier // nil until one is trained
 	noise      float64                 // data noise to recommend for overfitted models; 0 if not known
+	detectedBy []string                // the columns of a table by which its samples are easily told from data
 	samples    *Samples
 	pairsOf    [2]*diagnostics.SiteRows // of the training rows and of the samples; nil for real numbers
 	tempering  *Tempering               // ladder with an exact kernel; nil without a ladder

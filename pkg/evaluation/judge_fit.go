@@ -39,7 +39,11 @@ func (ev *Evaluation) detected() string {
 	ideal := max(0.5, numberOf(ev.DetectionTrain))
 	margin := max((2*easyAUROC-1)*(1-ideal), sure*numberOf(ev.DetectionNullSD)) // the same share of the way to 1 from any ideal
 	if numberOf(ev.Detection) > ideal+margin {
-		return fmt.Sprintf("a classifier easily tells the samples from held-out data (AUROC %.2f; %s)", *ev.Detection, ev.idealAUROC())
+		text := fmt.Sprintf("a classifier easily tells the samples from held-out data (AUROC %.2f; %s)", *ev.Detection, ev.idealAUROC())
+		if ev.detectedBy != nil {
+			text += ", mostly by " + strings.Join(ev.detectedBy, ", ")
+		}
+		return text
 	}
 	conditional := ev.samples != nil && ev.samples.Labels != nil // their classes need not have the shares of the data
 	if !conditional && ev.DetectionTrain == nil && numberOf(ev.MMD2)-sure*numberOf(ev.MMDNullSD) > easyMMD2 {

@@ -5,16 +5,33 @@ import (
 	"slices"
 )
 
-// maxBins limits the values of an encoded column.
-const maxBins = 64
+// Limits of the values of an encoded column.
+const usualBins, maxBins = 64, 256
 
-// Bins has the ascending thresholds of each column.
-type Bins [][]float64
+// Bins has the bins of each column.
+type Bins []struct {
+	thresholds []float64 // ascending
+	unordered  bool
+}
 
 // NewBins returns quantile bins of rows [n·dim], which should be other real rows than those of the test. Thresholds lie midway between
 // two values, so a continuous sample counts as the nearest value of a column of whole numbers. A positive step first rounds the rows to
 // a grid of that spacing, which hides finer differences.
 func NewBins(rows []float64, dim int, step float64) Bins {
+	return newBins(rows, dim, step, usualBins)
+}
+
+// NewTableBins is [NewBins] for samples that should have the recorded values of a table, which takes finer bins. isCategory [dim] marks
+// the columns whose numbers have no order.
+func NewTableBins(rows []float64, isCategory []bool) Bins {
+	bins := newBins(rows, len(isCategory), 0, maxBins)
+	for j := range bins {
+		bins[j].unordered = isCategory[j]
+	}
+	return bins
+}
+
+func newBins(rows []float64, dim int, step float64, limit int) Bins {
 	bins := make(Bins, dim)
 	column := make([]float64, len(rows)/dim)
 	for j := range bins {
@@ -35,10 +52,10 @@ func NewBins(rows []float64, dim int, step float64) Bins {
 		}
 		starts = append(starts, len(column))
 		// A value's bin is that of its middle rank, so a frequent value is alone in it.
-		binOf := func(k int) int { return (starts[k] + starts[k+1]) * maxBins / (2 * len(column)) }
+		binOf := func(k int) int { return (starts[k] + starts[k+1]) * limit / (2 * len(column)) }
 		for k := 1; k < len(values); k++ {
-			if len(values) <= maxBins || binOf(k) > binOf(k-1) {
-				bins[j] = append(bins[j], (values[k-1]+values[k])/2)
+			if len(values) <= limit || binOf(k) > binOf(k-1) {
+				bins[j].thresholds = append(bins[j].thresholds, (values[k-1]+values[k])/2)
 			}
 		}
 	}
@@ -47,17 +64,20 @@ func NewBins(rows []float64, dim int, step float64) Bins {
 
 // column has the bin of each row.
 type column struct {
-	bins    []uint8
-	numBins int
+	bins      []uint8
+	numBins   int
+	index     int // in a row
+	unordered bool
 }
 
 // encode returns the columns of several sets of rows, one set after another. It leaves out columns with a single bin.
 func (b Bins) encode(sets ...[]float64) (columns []column) {
-	for j, thresholds := range b {
+	for j := range b {
+		thresholds := b[j].thresholds
 		if len(thresholds) == 0 {
 			continue
 		}
-		c := column{numBins: len(thresholds) + 1}
+		c := column{numBins: len(thresholds) + 1, index: j, unordered: b[j].unordered}
 		for _, rows := range sets {
 			for at := j; at < len(rows); at += len(b) {
 				bin, _ := slices.BinarySearch(thresholds, rows[at])

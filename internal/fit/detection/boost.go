@@ -1,6 +1,7 @@
 package detection
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
@@ -31,21 +32,25 @@ func (g *gradient) add(other gradient) {
 // gain is twice the decrease of the loss by a Newton step.
 func (g gradient) gain() float64 { return g.first * g.first / (g.second + ridge) }
 
+// step is the change of the logits of a leaf.
+func (g gradient) step() float64 { return -learningRate * g.first / (g.second + ridge) }
+
 // booster grows trees. It keeps only their sum at each row.
 type booster struct {
-	columns   []column // of the current tree
-	gradients []gradient
-	logits    []float64
+	columns    []column // of the current tree
+	gradients  []gradient
+	logits     []float64
+	importance []float64 // see [Result.Importance]
 }
 
 // boost fits gradient-boosted trees with Newton steps to the rows train, and returns the logits of the rows held. The two are disjoint and
-// cover all rows. Rows from firstPositive on are the positive class.
-func boost(columns []column, firstPositive int, train, held []int, stream *rng.Stream) []float64 {
+// cover all rows. Rows from firstPositive on are the positive class. It adds to importance [dim].
+func boost(columns []column, firstPositive int, train, held []int, importance []float64, stream *rng.Stream) []float64 {
 	n := len(train) + len(held)
-	b := booster{gradients: make([]gradient, n), logits: make([]float64, n)}
+	b := booster{gradients: make([]gradient, n), logits: make([]float64, n), importance: importance}
 	prior := math.Log(float64(n-firstPositive) / float64(firstPositive))
 	for range numTrees {
-		for _, i := range train {
+		for i := range n {
 			p := 1 / (1 + math.Exp(-prior-b.logits[i]))
 			b.gradients[i] = gradient{first: p, second: p * (1 - p), rows: 1}
 			if i >= firstPositive {
@@ -65,22 +70,28 @@ func boost(columns []column, firstPositive int, train, held []int, stream *rng.S
 	return out
 }
 
-// grow adds a tree of at most the given depth to the logits. It reorders train and held.
-func (b *booster) grow(train, held []int, depth int) {
-	var total gradient
-	for _, i := range train {
+func (b *booster) sum(rows []int) (total gradient) {
+	for _, i := range rows {
 		total.add(b.gradients[i])
 	}
+	return total
+}
+
+// grow adds a tree of at most the given depth to the logits. It reorders train and held.
+func (b *booster) grow(train, held []int, depth int) {
+	total := b.sum(train)
 	if depth > 0 && len(train) >= 2*minLeafRows {
 		if s, ok := b.bestSplit(train, total); ok {
 			trainLeft := s.partition(train)
 			heldLeft := s.partition(held)
+			b.importance[s.index] += (total.step() - b.sum(train[:trainLeft]).step()) * b.sum(held[:heldLeft]).first
+			b.importance[s.index] += (total.step() - b.sum(train[trainLeft:]).step()) * b.sum(held[heldLeft:]).first
 			b.grow(train[:trainLeft], held[:heldLeft], depth-1)
 			b.grow(train[trainLeft:], held[heldLeft:], depth-1)
 			return
 		}
 	}
-	step := -learningRate * total.first / (total.second + ridge)
+	step := total.step()
 	for _, rows := range [][]int{train, held} {
 		for _, i := range rows {
 			b.logits[i] += step
@@ -88,16 +99,16 @@ func (b *booster) grow(train, held []int, depth int) {
 	}
 }
 
-// split sends the rows with a bin up to last to the left.
+// split sends the rows of some bins of a column to the left.
 type split struct {
-	bins []uint8
-	last uint8
+	column
+	left [maxBins]bool
 }
 
 // partition moves the left rows to the front, and returns their number.
-func (s split) partition(rows []int) (left int) {
+func (s *split) partition(rows []int) (left int) {
 	for k, i := range rows {
-		if s.bins[i] <= s.last {
+		if s.left[s.bins[i]] {
 			rows[left], rows[k] = rows[k], rows[left]
 			left++
 		}
@@ -109,6 +120,7 @@ func (s split) partition(rows []int) (left int) {
 func (b *booster) bestSplit(rows []int, total gradient) (best split, ok bool) {
 	bestGain := total.gain()
 	var buffer [maxBins]gradient
+	order := make([]int, 0, maxBins)
 	for _, c := range b.columns {
 		histogram := buffer[:c.numBins]
 		clear(histogram)
@@ -116,18 +128,51 @@ func (b *booster) bestSplit(rows []int, total gradient) (best split, ok bool) {
 			histogram[c.bins[i]].add(b.gradients[i])
 		}
 		var left gradient
-		for bin, sum := range histogram {
-			left.add(sum)
+		order = c.appendOrder(order[:0], histogram)
+		last := -1
+		for k, bin := range order {
+			left.add(histogram[bin])
 			right := gradient{total.first - left.first, total.second - left.second, total.rows - left.rows}
-			if sum.rows == 0 || min(left.rows, right.rows) < minLeafRows {
+			if min(left.rows, right.rows) < minLeafRows {
 				continue
 			}
 			gain := left.gain() + right.gain()
 			if gain > bestGain {
-				best = split{c.bins, uint8(bin)}
+				last = k
 				bestGain = gain
 			}
 		}
+		if last >= 0 {
+			best = c.splitAfter(order[:last+1])
+		}
 	}
 	return best, best.bins != nil
+}
+
+// appendOrder appends the bins after which a split is tried. Categories are sorted by their steps, so that a split can take any set of
+// them; rare ones stay on the right, since their steps are mostly noise.
+func (c column) appendOrder(order []int, histogram []gradient) []int {
+	for bin, sum := range histogram {
+		if sum.rows >= minLeafRows || sum.rows > 0 && !c.unordered {
+			order = append(order, bin)
+		}
+	}
+	if c.unordered {
+		slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(histogram[a].step(), histogram[b].step()) })
+	}
+	return order
+}
+
+// splitAfter returns the split with these bins on the left, and for numbers the empty ones below them too.
+func (c column) splitAfter(bins []int) split {
+	s := split{column: c}
+	for _, bin := range bins {
+		s.left[bin] = true
+	}
+	if !c.unordered {
+		for bin := range bins[len(bins)-1] {
+			s.left[bin] = true
+		}
+	}
+	return s
 }

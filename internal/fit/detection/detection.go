@@ -21,12 +21,16 @@ type Set struct {
 	// Groups [n] has equal numbers for dependent rows, such as states of one chain; nil if all are independent. A group stays in one fold,
 	// so that the classifier gains nothing by overfitting it.
 	Groups []int
+	// Extra [k·dim] has more rows from which the classifier learns, and on which it is never scored, such as a model's training rows.
+	Extra []float64
 }
 
 // Result is the outcome of a test.
 type Result struct {
 	AUROC  float64 // mean over the folds
 	NullSD float64 // its standard deviation for independent rows of equal distributions
+	// Importance [dim] says by how much the splits of each column lower the loss of held-out rows, to first order.
+	Importance []float64
 }
 
 const (
@@ -42,10 +46,14 @@ func Test(bins Bins, data, samples Set, seed uint64) (_ Result, ok bool) {
 	stream := rng.New(seed, rng.Evaluate, randomStream, 0)
 	n := len(data.Rows) / len(bins)
 	m := len(samples.Rows) / len(bins)
-	foldOf := slices.Concat(assignFolds(data.Groups, n, stream), assignFolds(samples.Groups, m, stream))
-	columns := bins.encode(data.Rows, samples.Rows)
+	noFold := func(s Set) []int { return slices.Repeat([]int{-1}, len(s.Extra)/len(bins)) }
+	foldOf := slices.Concat(assignFolds(data.Groups, n, stream), noFold(data))
+	firstSample := len(foldOf)
+	foldOf = slices.Concat(foldOf, assignFolds(samples.Groups, m, stream), noFold(samples))
+	columns := bins.encode(data.Rows, data.Extra, samples.Rows, samples.Extra)
 	// The variance of the Mann–Whitney statistic is doubled, since each pair of folds is used in both directions.
 	out := Result{NullSD: math.Sqrt(2 * float64(n+m+1) / (12 * float64(n) * float64(m)))}
+	out.Importance = make([]float64, len(bins))
 	for fold := range folds {
 		var train, held []int
 		for i, f := range foldOf {
@@ -59,7 +67,7 @@ func Test(bins Bins, data, samples Set, seed uint64) (_ Result, ok bool) {
 		if min(numData, len(held)-numData) < minFoldRows {
 			return Result{}, false
 		}
-		scores := boost(columns, n, train, held, stream)
+		scores := boost(columns, firstSample, train, held, out.Importance, stream)
 		out.AUROC += diagnostics.ROCArea(scores[:numData], scores[numData:]) / folds
 	}
 	return out, true

@@ -72,3 +72,25 @@ func TestNullSD(t *testing.T) {
 		t.Error("a result for 20 rows")
 	}
 }
+
+// In the data, the parity of a category with 60 values is the sign of a number. Half of the samples are impossible, which gives 0.75.
+func TestExtraRowsShowARelationOfManyCategories(t *testing.T) {
+	stream := rng.New(9, rng.Dataset, 0, 0)
+	unrelated := func(x []float64) {
+		x[0] = float64(stream.IntN(60))
+		x[2] = math.Copysign(1, x[2])
+	}
+	related := func(x []float64) {
+		unrelated(x)
+		x[2] = 2*math.Mod(x[0], 2) - 1
+	}
+	data := Set{Rows: normals(1, 150, related), Extra: normals(2, 1500, related)}
+	bins := NewTableBins(data.Extra, []bool{true, false, false, false})
+	got, _ := Test(bins, data, Set{Rows: normals(3, 1500, unrelated)}, 1)
+	if by := got.Importance; math.Abs(got.AUROC-0.75) > 2*got.NullSD || by[0]+by[2] < 5*math.Abs(by[1]+by[3]) {
+		t.Errorf("%+v, want 0.75 by columns 0 and 2", got)
+	}
+	if got, _ := Test(bins, data, Set{Rows: normals(3, 1500, related)}, 1); math.Abs(got.AUROC-0.5) > 3*got.NullSD {
+		t.Errorf("equal distributions: %+v, want 0.5", got)
+	}
+}
