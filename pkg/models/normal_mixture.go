@@ -105,6 +105,10 @@ func (q *NormalMixture) LogProb(x []float64) float64 {
 	}
 	dim := q.Dim()
 	terms, z := make([]float64, 0, len(q.Weights)*len(q.Widths)), make([]float64, dim)
+	logShares, logWidths := make([]float64, len(q.Widths)), make([]float64, len(q.Widths))
+	for j, s := range q.Widths {
+		logShares[j], logWidths[j] = math.Log(q.Shares[j]), math.Log(s)
+	}
 	for k, w := range q.Weights {
 		square := 0.0
 		for i := range z { // L z = x − m
@@ -122,7 +126,7 @@ func (q *NormalMixture) LogProb(x []float64) float64 {
 			scale += discrete[k]
 		}
 		for j, s := range q.Widths {
-			terms = append(terms, scale+math.Log(q.Shares[j])-float64(dim)*math.Log(s)-square/(2*s*s))
+			terms = append(terms, scale+logShares[j]-float64(dim)*logWidths[j]-square/(2*s*s))
 		}
 	}
 	return floats.LogSumExp(terms)

@@ -106,8 +106,9 @@ type Model struct {
 	fixedCouplings bool // see [Model.WithCouplingsOf]
 
 	// Set by [Model.Prepared].
-	real  []int
-	unary [][]float64
+	real         []int
+	unary        [][]float64
+	logCouplings [][]float64
 }
 
 // Components is the number of components.
@@ -131,7 +132,7 @@ func (m *Model) Unary(c int) []float64 { return m.unary[c] }
 
 // Prepared returns the model with the tables that its methods need. The exported fields must be valid, and not change afterwards.
 func (m Model) Prepared() *Model {
-	m.real, m.unary = nil, nil
+	m.real, m.unary, m.logCouplings = nil, nil, nil
 	discrete := make([]bool, m.Dim)
 	components := m.Components()
 	for _, c := range m.Columns {
@@ -141,6 +142,11 @@ func (m Model) Prepared() *Model {
 			unary[i%c.Size()*components+i/c.Size()] = math.Log(field)
 		}
 		m.unary = append(m.unary, unary)
+		logs := make([]float64, len(c.Couplings))
+		for i, coupling := range c.Couplings {
+			logs[i] = math.Log(coupling)
+		}
+		m.logCouplings = append(m.logCouplings, logs)
 	}
 	for j, is := range discrete {
 		if !is {
@@ -196,7 +202,7 @@ func (m *Model) LogProbs(into []float64, values []int) {
 	clear(into)
 	for i := range m.Columns {
 		c := &m.Columns[i]
-		pairs += math.Log(c.Couplings[c.parentValue(values)*c.Size()+values[i]])
+		pairs += m.logCouplings[i][c.parentValue(values)*c.Size()+values[i]]
 		for k, term := range m.unary[i][values[i]*len(into):][:len(into)] {
 			into[k] += term
 		}

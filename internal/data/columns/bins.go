@@ -13,12 +13,16 @@ import (
 // This file has the columns whose levels are bins, see [Number.Edges]. Within a bin, Map has a standard normal distribution, and the
 // noise of the coordinate is the place in that distribution.
 
-// Bin sets Map, Levels and Edges from the values of a column that has a point mass. Each value that repeats gets a bin, and the n other
+// Bin sets Map, Levels and Edges from the values of a column. If it has a point mass, each value that repeats gets a bin. The n other
 // values get about √n bins with equal counts. ok is false if the values have no normal scores; n is then of no use.
 func (n *Number) Bin(values []float64) (ok bool) {
 	const maxBins = 24 // besides those that point masses cause
 	sorted := withoutOutliers(slices.Sorted(slices.Values(values)))
-	n.addRepeated(sorted)
+	if len(n.Masses) > 0 {
+		n.addRepeated(sorted)
+	} else {
+		n.Width = max(n.Step, massWidth*n.Std) // which keeps the edges apart from the values
+	}
 	if n.Map, ok = Fit(NormalScores, n.Form, values); !ok {
 		return false
 	}

@@ -24,7 +24,7 @@ type Form struct {
 	// Discrete says that all values are point masses, although they are not multiples of a step.
 	Discrete bool `json:"discrete,omitempty"`
 	// Width is the length of the interval that a point mass is spread over to have a density: about a thousandth of the standard
-	// deviation, and at least the step. 0 without point masses.
+	// deviation, and at least the step. 0 without point masses or bins.
 	Width float64 `json:"width,omitempty"`
 }
 

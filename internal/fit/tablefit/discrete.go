@@ -1,8 +1,11 @@
 package tablefit
 
 import (
+	"maps"
 	"math"
 	"slices"
+
+	"gonum.org/v1/gonum/stat"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/categorical"
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
@@ -22,23 +25,115 @@ func (t *table) findDiscrete() {
 	for _, c := range t.Categories {
 		t.discrete = append(t.discrete, categorical.Column{At: c[0], Values: c[1]})
 	}
-	t.numbers = slices.DeleteFunc(t.numbers, func(n columns.Number) bool {
+	t.numbers = slices.DeleteFunc(slices.Clone(t.numbers), func(n columns.Number) bool {
 		known := t.column(n.At, t.rows)
-		levels := slices.Compact(slices.Sorted(slices.Values(known)))
+		levels, _ := distinct(known)
 		if len(levels) > min(maxLevels, len(known)/fewestRows) {
 			return false
 		}
-		n, _ = t.fitted(n, columns.Linear, t.rows)
-		n.Levels = levels
-		trial := *t
-		trial.coded = append(slices.Clone(t.coded), n)
-		trial.discrete = append(slices.Clone(t.discrete), categorical.Column{At: n.At, Values: len(levels), Indexed: true})
-		if len(levels) > 2 && !trial.lastIsCode() {
+		trial := t.withLevels(n, levels)
+		if len(levels) > 2 && trial.lastExplained() <= minExplained {
 			return false
 		}
 		t.coded, t.discrete = trial.coded, trial.discrete
 		return true
 	})
+}
+
+// withLevels returns a table in which a column of numbers is the last discrete one, with these values.
+func (t *table) withLevels(n columns.Number, levels []float64) *table {
+	n, _ = t.fitted(n, columns.Linear, t.rows)
+	n.Levels = levels
+	return t.withCoded(n)
+}
+
+// withCoded returns a table in which a column with levels is the last discrete one.
+func (t *table) withCoded(n columns.Number) *table {
+	out := *t
+	out.numbers = slices.DeleteFunc(slices.Clone(t.numbers), func(other columns.Number) bool { return other.At == n.At })
+	out.coded = append(slices.Clone(t.coded), n)
+	out.discrete = append(slices.Clone(t.discrete), categorical.Column{At: n.At, Values: len(n.Levels), Indexed: true})
+	return &out
+}
+
+// chooseLevels returns a table in which the numbers that a category narrows down to a few values are discrete, such as the interest
+// rates of a grade. They lose their weaker correlations with other numbers, so held-out rows decide.
+func (t *table) chooseLevels() *table {
+	const (
+		maxValues    = 256
+		maxUnique    = 0.01 // share of the rows with a value of their own, which estimates that of new rows with an unseen one
+		minNarrowing = 0.5  // share of the entropy
+		maxTrials    = 6
+	)
+	if t.discrete == nil {
+		return t
+	}
+	var best trial
+	trials := 0
+	for _, n := range t.numbers {
+		known := t.column(n.At, t.rows)
+		levels, unique := distinct(known)
+		if trials == maxTrials || t.isCoded(n) || len(levels) > maxValues || float64(unique) > maxUnique*float64(len(known)) {
+			continue
+		}
+		other := t.withLevels(n, levels)
+		if other.lastExplained() < minNarrowing {
+			continue
+		}
+		if other = other.withCorrelatedBins(n); other == nil {
+			continue
+		}
+		if trials == 0 {
+			best = t.coarseTrial()
+		}
+		trials++
+		if got := other.coarseTrial(); got.beats(best) {
+			t, best = other, got
+		}
+	}
+	return t
+}
+
+func (t *table) isCoded(n columns.Number) bool {
+	return slices.ContainsFunc(t.coded, func(other columns.Number) bool { return other.At == n.At })
+}
+
+// withCorrelatedBins returns a table in which the numbers that closely follow a discrete column are bins, and so on for theirs. The tree
+// then keeps relations such as that of a distance and a flight time. It returns nil if one of them cannot have bins.
+func (t *table) withCorrelatedBins(of columns.Number) *table {
+	const minCorrelation = 0.8
+	for _, n := range t.numbers {
+		if t.isCoded(n) || !(math.Abs(t.correlation(of.At, n.At)) > minCorrelation) {
+			continue
+		}
+		if !n.Bin(t.column(n.At, t.rows)) {
+			return nil
+		}
+		if t = t.withCoded(n).withCorrelatedBins(n); t == nil {
+			return nil
+		}
+	}
+	return t
+}
+
+// correlation is Pearson's, of the rows that have both columns; NaN if it is not defined.
+func (t *table) correlation(a, b int) float64 {
+	both := slices.DeleteFunc(slices.Clone(t.rows), func(i int) bool { return t.lacks(i, a) || t.lacks(i, b) })
+	return stat.Correlation(t.column(a, both), t.column(b, both), nil)
+}
+
+// distinct returns the different values in increasing order, and how many of them occur only once.
+func distinct(values []float64) (levels []float64, unique int) {
+	counts := map[float64]int{}
+	for _, v := range values {
+		counts[v]++
+	}
+	for _, count := range counts {
+		if count == 1 {
+			unique++
+		}
+	}
+	return slices.Sorted(maps.Keys(counts)), unique
 }
 
 // chooseBins returns a table in which the columns that are mostly one value are discrete, as bins, unless held-out rows prefer t.
@@ -48,22 +143,17 @@ func (t *table) chooseBins() *table {
 	if t.discrete == nil {
 		return t
 	}
-	binned := *t
-	binned.numbers, binned.coded, binned.discrete = nil, slices.Clone(t.coded), slices.Clone(t.discrete)
+	binned := t
 	for _, n := range t.numbers {
 		sparse := slices.ContainsFunc(n.Masses, func(m columns.Mass) bool { return m.Share >= minShare })
-		scored := n
-		if !sparse || !scored.Bin(t.column(n.At, t.rows)) {
-			binned.numbers = append(binned.numbers, n)
-			continue
+		if sparse && n.Bin(t.column(n.At, t.rows)) {
+			binned = binned.withCoded(n)
 		}
-		binned.coded = append(binned.coded, scored)
-		binned.discrete = append(binned.discrete, categorical.Column{At: n.At, Values: len(scored.Levels), Indexed: true})
 	}
 	if len(binned.coded) == len(t.coded) || t.coarseTrial().beats(binned.coarseTrial()) {
 		return t
 	}
-	return &binned
+	return binned
 }
 
 // coarseTrial fits a small mixture to one fold. Its maps have seen all rows, as those of bins have, so that the two compare fairly.
@@ -76,8 +166,8 @@ func (t *table) coarseTrial() trial {
 	return s.grow(s.first(), min(t.most(), choiceComponents), func(trial) {})
 }
 
-// lastIsCode reports whether a category nearly determines the last discrete column.
-func (t *table) lastIsCode() bool {
+// lastExplained returns the largest share of the entropy of the last discrete column that one category explains.
+func (t *table) lastExplained() (share float64) {
 	last := len(t.discrete) - 1
 	rows := t.rows[:min(len(t.rows), choiceRows)]
 	values := t.discreteValues(rows)
@@ -89,11 +179,11 @@ func (t *table) lastIsCode() bool {
 				both = append(both, values[r*len(t.discrete)+c], values[r*len(t.discrete)+last])
 			}
 		}
-		if categorical.Explained(pair, both, 0, 1) > minExplained {
-			return true
+		if explained := categorical.Explained(pair, both, 0, 1); explained > share { // NaN without complete pairs
+			share = explained
 		}
 	}
-	return false
+	return share
 }
 
 // discreteValues returns the values of the discrete columns in some rows, [n·columns]; nil without such columns.

@@ -39,3 +39,39 @@ func TestSparseColumnsAndPeaksNeedNoComponents(t *testing.T) {
 		t.Errorf("of %d samples, %d have an amount of the other category, and %d a price between the peaks", n, wrong, between)
 	}
 }
+
+// Each of 40 towns has two distances, and a duration follows the distance. Two components can show neither relation.
+func TestACategoryNarrowsDownANumberAndWhatFollowsIt(t *testing.T) {
+	const n, towns, dim = 2000, 40, 43
+	const distance, duration, other = towns, towns + 1, towns + 2
+	stream := rng.New(1, rng.Dataset, 0, 0)
+	shortest := func(town int) float64 { return float64(100 + 3*town*town) }
+	var rows []float64
+	for i := range n {
+		row := make([]float64, dim)
+		row[i%towns] = 1
+		row[distance] = shortest(i%towns) + float64(7*stream.IntN(2))
+		row[duration] = row[distance] + 100*stream.Normal()
+		row[other] = stream.Normal()
+		rows = append(rows, row...)
+	}
+	base, err := Fit(rows, dim, Options{Seed: 1, Components: 2, Transform: true, Discrete: true, Categories: [][2]int{{0, towns}}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	var wrong, far int
+	z, row := make([]float64, dim), make([]float64, dim)
+	for range n {
+		base.Mixture.Draw(stream.Float64, stream.Normal, z)
+		base.Transform.Record(row, z)
+		if detour := row[distance] - shortest(base.Transform.Categories[0].Value(row)); detour != 0 && detour != 7 {
+			wrong++
+		}
+		if !(math.Abs(row[duration]-row[distance]) < 500) {
+			far++
+		}
+	}
+	if wrong > n/50 || far > n/20 {
+		t.Errorf("of %d samples, %d have a distance that their town has not, and %d a duration five deviations from it", n, wrong, far)
+	}
+}

@@ -86,7 +86,7 @@ func fit(rows []float64, dim int, o Options) (*Base, error) {
 		}
 	}
 	if o.Transform {
-		t = t.chooseBins()
+		t = t.chooseLevels().chooseBins()
 		say("choosing the transforms of %d columns", len(t.numbers))
 		kinds = t.chooseKinds()
 	}
