@@ -1,4 +1,4 @@
-"""Trains on tables with categories, with all defaults, and judges samples and filled cells by scikit-learn's gradient boosting.
+"""Trains on tables with categories, with the default model, and judges samples and filled cells by scikit-learn's gradient boosting.
 
     python3 benchmarks/mixed_tables.py ADULT.csv [TABLE ...] [--seeds 1 2 3]
 
@@ -22,7 +22,8 @@ from sklearn.model_selection import StratifiedKFold, cross_val_predict
 # The package and the name in R, and the column to predict.
 TABLES = {"adult": ("", "income"), "telco": ("modeldata/wa_churn", "churn"), "ames": ("modeldata/ames", "Sale_Price"),
           "credit": ("modeldata/credit_data", "Status"), "attrition": ("modeldata/attrition", "Attrition"),
-          "lending": ("modeldata/lending_club", "Class"), "flights": ("nycflights13/flights", "arr_delay")}
+          "lending": ("modeldata/lending_club", "Class"), "flights": ("nycflights13/flights", "arr_delay"),
+          "churn": ("modeldata/mlc_churn", "churn"), "stackoverflow": ("modeldata/stackoverflow", "Salary")}
 ADULT = "age workclass fnlwgt education education_num marital occupation relationship race sex gain loss hours country income".split()
 MAX_ROWS, DETECTED_ROWS, FILLED_ROWS = 5000, 3000, 500
 MAX_VALUES, HIDDEN_SHARE = 255, 0.2
@@ -109,18 +110,20 @@ def main() -> None:
     parser.add_argument("--rungs", type=int, default=3, help="2 leaves only the mixture and the model")
     args = parser.parse_args()
     warnings.simplefilter("ignore", kelvin.KelvinWarning)
-    print("| table | seed | seconds | NLL: base, with network | detection | impossible | trained on samples, on data | fill, boosting | poor fit |")
+    print("| table | seed | seconds | NLL: base, with network | detection | impossible | trained on samples, on data | fill, boosting | Kelvin's detection, warning |")
     for name in args.tables:
         (train, test), target = load(name, args.adult), TABLES[name][1]
         for seed in args.seeds:
             with tempfile.TemporaryDirectory() as folder:
                 before = sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2])
-                run = kelvin.train(train, tempering={"rungs": args.rungs}, seed=seed, out=f"{args.keep or folder}/{name}-{seed}", progress=False)
+                run = kelvin.train(train, read={"categories": ["*"]}, tempering={"rungs": args.rungs}, seed=seed,
+                                   out=f"{args.keep or folder}/{name}-{seed}", progress=False)
                 seconds = sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2]) - before
                 samples, found, few = run.sample(MAX_ROWS, seed=seed).to_frame(), run.evaluation, test[:FILLED_ROWS]
                 print(f"| {name} | {seed} | {seconds:.0f} | {found['base_nll']:.2f}, {found['nll']:.2f} | {detection(samples, test):.3f}",
                       f"| {impossible(name, samples, train):.2%} | {predicted(samples, test, target):.3f}, {predicted(train, test, target):.3f}",
-                      f"| {filled(run, few, target):.3f}, {predicted(train, few, target):.3f} | {bool(found.get('poor_fit'))} |", flush=True)
+                      f"| {filled(run, few, target):.3f}, {predicted(train, few, target):.3f}",
+                      f"| {found['detection_auroc']:.3f}, {bool(found.get('poor_fit'))} |", flush=True)
                 if name == "adult":
                     print("filled categories: {:.3f}, by boosting {:.3f}".format(*filled_categories(run, train, few)), flush=True)
 

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/data/tables"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
@@ -30,22 +31,20 @@ type Category struct {
 }
 
 // FindCategories returns the columns of a table whose first rows look like categories: words that repeat, ranks such as 3+, codes with
-// leading zeros, and beside these true and false. The only column of words among numbers is not one, since it has the classes. The result
-// is nil if the file cannot be read; [Open] says why.
+// leading zeros, and beside these true and false. The result is nil for a table without ranks, codes or dates, whose words are left out or
+// are its classes unless a key asks for them. It is also nil if the file cannot be read; [Open] says why.
 func FindCategories(cfg Config, baseDir string) []string {
-	names, _ := survey(cfg, baseDir)
-	return names
+	return survey(cfg, baseDir).Categories
 }
 
-// survey is [FindCategories], and reports whether the file is a table with the columns that cfg names.
-func survey(cfg Config, baseDir string) (names []string, ok bool) {
+// survey reads the first rows of a table. The result is empty for other files.
+func survey(cfg Config, baseDir string) *tables.Survey {
+	found := &tables.Survey{}
 	cfg.Categories = nil
-	if cfg.Validate() != nil || cfg.kind().read == nil || !cfg.kind().Table {
-		return nil, false
+	if cfg.Validate() == nil && cfg.kind().read != nil && cfg.kind().Table {
+		_, _ = readTable(cfg.WithDefaults(), Locate(cfg.Path, baseDir), View{survey: found}) // a survey always ends with an error
 	}
-	view := View{survey: func(found []string) { names, ok = found, true }}
-	_, _ = readTable(cfg.WithDefaults(), Locate(cfg.Path, baseDir), view) // a survey always ends with an error
-	return names, ok
+	return found
 }
 
 // pooled returns the category of column j in which the rare values share one number, since each number costs time in every step.

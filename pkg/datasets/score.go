@@ -62,13 +62,13 @@ func (a About) withoutCategories(cfg Config, seed uint64, baseDir string, view V
 	if a.Categories == nil || view.Gaps == "" || view.Gaps == gapsToFill {
 		return nil
 	}
+	probe := cfg
+	probe.Columns, probe.Labels, probe.LeaveOut = nil, "", nil
+	if slices.ContainsFunc(categoryNames(a.Categories), survey(probe, baseDir).Has) {
+		return nil
+	}
 	isCategory := make([]bool, a.Dim)
 	for _, c := range a.Categories {
-		probe := cfg
-		probe.Columns, probe.Labels, probe.LeaveOut = []string{c.Name}, "", nil
-		if _, has := survey(probe, baseDir); has {
-			return nil
-		}
 		copy(isCategory[c.At:], slices.Repeat([]bool{true}, len(c.Values)))
 	}
 	numbers := About{Times: a.Times}

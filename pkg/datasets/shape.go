@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/data/tables"
 	"github.com/kelvin-ebm/kelvin/internal/data/timecells"
 	"github.com/kelvin-ebm/kelvin/internal/support/mapped"
 )
@@ -41,7 +42,7 @@ type View struct {
 	like       *About     // training rows of the model that will score these; nil if not known
 
 	times  map[string]timecells.Format // of the training rows
-	survey func(categories []string)   // see [tables.Options.Survey]
+	survey *tables.Survey              // see [tables.Options.Survey]
 
 	folder string // where the relative paths of other files start
 	total  int64  // bytes of all shards, if the file is one of several

@@ -1,11 +1,13 @@
 """Data frames of pandas and polars: their dtypes decide how columns are modelled, and come back in samples and filled rows.
 
-A frame goes to the program as JSON Lines, which has types and nulls, so that nothing is guessed as it must be for CSV.
+A frame goes to the program as JSON Lines, which has types and nulls, so that nothing is guessed as it must be for CSV. Only text such as
+"12 kg", which the program reads as numbers in CSV alone, makes it use that format.
 """
 
 from __future__ import annotations
 
 import collections
+import csv
 import dataclasses
 import datetime
 import decimal
@@ -26,8 +28,12 @@ _MINUTE, _HOUR, _DAY = 60, 3600, 86_400  # seconds
 _EPOCH = datetime.datetime(1970, 1, 1, tzinfo=datetime.timezone.utc)
 _CODE = re.compile(r"0\d+")  # digits that a number would lose
 _NUMBER = re.compile(r"[-+]?(\d+\.?\d*|\.\d+)([eE][-+]?\d+)?")
+_LONG_CODE = re.compile(r"\d{4,}")
+_RANK = re.compile(r"\d+\+")
+_AMOUNT = re.compile(r"\D{0,5}\d[\d.,'\s]*(\D.{0,23})?")  # may be a number with a unit or with separators; the program decides
 _MAX_VALUES = 256  # with more, text that has numbers or times is read as these
 _MAX_UNIQUE = 2 / 3  # share of the rows with a value of their own above which a column is free text, as in the program
+_OFTEN_MISSING = 0.05  # share of the rows
 _TIME = re.compile(r"\d+([-/.]\d+[-/.]\d+|:\d\d)[-+:.\d TZ]*")  # text that the program reads as a date or a time
 
 
@@ -40,6 +46,7 @@ class Column:
     values: list[Any] = dataclasses.field(default_factory=list)  # of a category, in its order, or of objects that are no strings
     ordered: bool = False
     unit: int = 1  # seconds; times count from 1970 on
+    often_missing: bool = False  # samples then have its gaps by default
 
     def cells(self, values: list[Any]) -> list[Any]:
         """Values as the program gets them."""
@@ -99,6 +106,7 @@ def describe(frame: Any) -> Schema:
         series = frame[label]
         present = [value for value in _values(series) if value is not None]
         column = schema[name] = Column(str(series.dtype) if hasattr(series, "iloc") else "", _kind(series, present))
+        column.often_missing = len(series) - len(present) >= _OFTEN_MISSING * len(series)
         if column.dtype == "category":
             column.values, column.ordered = [*map(_plain, series.cat.categories)], bool(series.cat.ordered)
         elif column.kind == "text":
@@ -130,11 +138,19 @@ def training_keys(frame: Any, schema: Schema, read: dict[str, Any], folder: str,
     """Writes a frame into a folder, and returns the section `data` with the user's keys.
 
     Categories that look like numbers are always modelled as categories. Words are if read["categories"] selects them; without that key,
-    the program detects them for its default model.
+    the default model takes them only beside such codes, ranks or dates, since programs rely on the shape of other frames' samples.
     """
-    keys = {**read, "dataset": "jsonl", "path": write(frame, schema, folder)}
     taken = [name for name in _names(read.get("columns")) or schema if name in schema and name != str(read.get("labels"))]
     taken = [name for name in taken if not _matches(name, _names(read.get("leave_out")))]
+    labels = _labels(frame)
+    texts = {
+        name: collections.Counter(word(value) for value in _values(frame[labels[name]]) if value is not None)
+        for name in taken
+        if schema[name].kind in ("category", "text") and name not in _names(read.get("categories"))
+    }
+    amounts = [name for name, words in texts.items() if _are_amounts(list(words), folder)]
+    dataset = "csv" if amounts else "jsonl"
+    keys = {**read, "dataset": dataset, "path": write(frame, schema, folder, dataset)}
     empty = [name for name in taken if schema[name].kind == "empty"]
     if empty and not read.get("columns"):
         _program.warn(f"data: columns without any value are left out: {', '.join(empty)}")
@@ -143,25 +159,44 @@ def training_keys(frame: Any, schema: Schema, read: dict[str, Any], folder: str,
         return keys
     asked = _names(keys.pop("categories", None))
     categories = [name for name in asked if "*" not in name or name in schema]
-    labels = _labels(frame)
     unasked = []
-    for name in taken:
-        kind = schema[name].kind
-        if kind not in ("category", "text") or name in categories:
+    for name, words in texts.items():
+        if name in amounts:
             continue
-        words = collections.Counter(word(value) for value in _values(frame[labels[name]]) if value is not None)
+        kind = schema[name].kind
         repeats = list(words.values()).count(1) <= _MAX_UNIQUE * len(frame) or len(words) < len(frame) < 20
         numeric = all(map(_NUMBER.fullmatch, words))
         codes = numeric and (kind == "category" or any(map(_CODE.fullmatch, words)))
         quantity = kind == "text" and (numeric or all(map(_TIME.fullmatch, words)))
-        if repeats and (codes or _matches(name, asked) and not (quantity and len(words) > _MAX_VALUES)):
+        ranks = any(map(_RANK.fullmatch, words)) and any(map(_NUMBER.fullmatch, words))
+        like_codes = all(map(_LONG_CODE.fullmatch, words)) and len(set(map(len, words))) == 1
+        stays_number = quantity and (len(words) > _MAX_VALUES or numeric and not like_codes)
+        if repeats and (codes or ranks and default_model or _matches(name, asked) and not stays_number):
             categories.append(name)
         elif repeats and not quantity:
             unasked.append(name)
-    if categories and default_model and not asked:  # the key turns the program's detection off
+    has_dates = any(schema[name].kind in ("time", "duration") for name in taken)
+    if (categories or has_dates) and default_model and not asked:  # the program sees neither dtype
         categories += unasked
     categories += [pattern for pattern in asked if pattern != "*" and not any(_matches(name, [pattern]) for name in categories)]
     return {**keys, "categories": categories} if categories else keys
+
+
+def _are_amounts(words: list[str], folder: str) -> bool:
+    """Reports whether the program reads these cells of CSV as numbers, although they are not plain ones or times."""
+    cells = [cell for cell in words if any(map(str.isdigit, cell))]  # others may mark missing values
+    if not all(map(_AMOUNT.fullmatch, cells)) or all(_NUMBER.fullmatch(cell) or _TIME.fullmatch(cell) for cell in cells):
+        return False
+    if 2 * len(cells) <= len(words):
+        return False
+    path = pathlib.Path(folder, "column.csv")
+    with path.open("w", encoding="utf-8", newline="") as file:
+        csv.writer(file).writerows([cell] for cell in ["column", *cells])
+    try:
+        _program.run("data", "show", path, "--set", "separator=comma", "--set", "categories=[]")
+    except _program.KelvinError:
+        return False
+    return True
 
 
 def _names(value: Any) -> list[str]:
@@ -172,7 +207,7 @@ def _matches(name: str, patterns: list[str]) -> bool:
     return any(re.fullmatch(re.escape(pattern).replace(r"\*", ".*"), name, re.IGNORECASE | re.DOTALL) for pattern in patterns)
 
 
-def write(frame: Any, schema: Schema, folder: str) -> str:
+def write(frame: Any, schema: Schema, folder: str, dataset: str = "jsonl") -> str:
     """Writes a frame into a folder, and returns the file. Columns that the schema lacks have the text or the numbers of their values."""
     columns = {}
     for name, label in _labels(frame).items():
@@ -181,9 +216,13 @@ def write(frame: Any, schema: Schema, folder: str) -> str:
             columns[name] = schema[name].cells(values)
         else:
             columns[name] = [str(value) if isinstance(value, bool) else value for value in map(_plain, values)]
-    path = pathlib.Path(folder, "frame.jsonl")
-    with path.open("w", encoding="utf-8") as file:
-        file.writelines(json.dumps(dict(zip(columns, row)), separators=(",", ":")) + "\n" for row in zip(*columns.values()))
+    path = pathlib.Path(folder, f"frame.{dataset}")
+    rows = zip(*columns.values())
+    with path.open("w", encoding="utf-8", newline="") as file:
+        if dataset == "csv":
+            csv.writer(file, quoting=csv.QUOTE_NONNUMERIC).writerows([list(columns), *rows])
+        else:
+            file.writelines(json.dumps(dict(zip(columns, row)), separators=(",", ":")) + "\n" for row in rows)
     return str(path)
 
 

@@ -226,7 +226,9 @@ class Run:
         with tempfile.TemporaryDirectory() as folder:
             out = os.path.join(folder, "samples.npz")
             found = self._ask("sample", out=out, **(fields if "quick" in fields else {"trajectory": True, **fields}))
-            return self._typed(read_samples(out, found)), found
+            samples = self._typed(read_samples(out, found))
+        samples._often_missing = [name for name, column in (samples._schema or {}).items() if column.often_missing]
+        return samples, found
 
     def energy(self, x: Any, gradient: bool = False) -> Any:
         """E(x) [n] of rows x [n, ...], or of a data frame with words; with gradient also ∇E, of x's shape. Low energies are likely.

@@ -40,6 +40,7 @@ class Samples(np.ndarray):
     _schema: Schema | None  # of the frame that a run was trained on
     _text: dict[str, np.ndarray] | None  # [n] for each column of times, or of categories with rare values
     _missing: np.ndarray | None  # [n, columns of the table], 1 where the data would lack a value
+    _often_missing: list[str] | None  # the columns in which to_frame shows these gaps by default
 
     def __new__(cls, x: np.ndarray, **found: Any) -> Samples:
         self = np.asarray(x).view(cls)
@@ -104,9 +105,13 @@ class Samples(np.ndarray):
     def x(self) -> np.ndarray:
         return np.asarray(self)
 
-    def to_frame(self, missing: bool = True) -> Any:
+    def to_frame(self, missing: bool | None = None) -> Any:
         """The rows as a data frame of pandas, with the dtypes of the training's frame. Without one, words are categories and whole
-        numbers integers. Values are missing as they were in the training rows, unless missing is false."""
+        numbers integers.
+
+        missing: whether values are missing as they were in the training rows. By default they are only in unconditional samples, in the
+        columns of a training frame that lacked at least 5 % of their values.
+        """
         import pandas
 
         rows = self.x.reshape(len(self), -1)
@@ -125,9 +130,10 @@ class Samples(np.ndarray):
         schema = self._schema or {}
         columns |= {name: schema[name].restored(cells) for name, cells in columns.items() if name in schema}
         frame = pandas.DataFrame(columns)
-        if missing and self._missing is not None:
+        if self._missing is not None:
             for name, gaps in zip(columns, self._missing.T):
-                frame[name] = frame[name].mask(gaps > 0)
+                if missing or missing is None and name in (self._often_missing or ()):
+                    frame[name] = frame[name].mask(gaps > 0)
         return frame
 
     def to_arviz(self) -> Any:

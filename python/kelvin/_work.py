@@ -48,7 +48,7 @@ def train(
     steps: training steps, 3000 unless the section `train` says otherwise. On the path noise, the default for images, they follow from the data.
     out: the run's folder; by default a new one in runs/. A folder that contains a run is refused unless resume is true.
     labels: a class for each row, for models with labels.
-    read: keys of the section `data`, such as {"categories": ["shop"]} to name the categories of a table instead of detecting them.
+    read: keys of the section `data`, such as {"categories": ["*"]} to model the columns of words of a table too.
     sections: the other sections of an experiment, with the keys of the reference: tempering={"rungs": 8}, optimizer={"lr": 1e-3}, seed=7.
 
     An interrupt, such as a notebook's stop button, saves the state; the same call with resume=True continues from there.
@@ -112,7 +112,7 @@ def train(
 
 def _needs_csv(read: dict[str, Any], resumed: str | None) -> bool:
     """Reports whether a frame must be written as CSV, as in earlier versions: for keys of that format, and for runs that began so."""
-    began_so = resumed is not None and bool(glob.glob(os.path.join(glob.escape(resumed), "data", "*.csv")))
+    began_so = resumed is not None and not _frames.load(resumed) and bool(glob.glob(os.path.join(glob.escape(resumed), "data", "*.csv")))
     return began_so or not read.keys().isdisjoint(("dataset", "separator", "decimal", "encoding", "header", "skip"))
 
 

@@ -75,6 +75,29 @@ def test_columns_are_matched_by_name_and_no_row_vanishes(tmp_path):
     np.testing.assert_allclose(pd.read_csv("energies.csv").energy, want)
 
 
+def test_frames_keep_the_shapes_of_earlier_versions():
+    frame = customers()[["x", "region", "size"]]
+    frame = frame.assign(text=[f"{i % 9}.5" for i in range(400)], weight=[f"{i % 50} kg" for i in range(400)])
+    for read, width in [({}, 3), ({"categories": ["*"]}, 9)]:
+        train(frame, read=read, out=str(width))
+        run = train(frame, 2, read=read, out=str(width), resume=True)
+        samples = run.sample(5, seed=1)
+        assert samples.shape == run.energy(frame[:5], gradient=True)[1].shape == (5, width)
+        assert run.fill(frame[:5].assign(x=np.nan)).x.weight.equals(frame.weight[:5])
+    assert samples.to_frame()["size"].dtype == frame["size"].dtype
+
+
+def test_only_frequent_gaps_are_sampled_by_default():
+    frame = customers()[["x", "single", "kids"]]
+    frame.iloc[::2, 1] = None
+    frame.iloc[::40, 2] = None
+    run = train(frame)
+    samples = run.sample(2000, seed=1)
+    assert samples.to_frame().isna().any().tolist() == [False, True, False]
+    assert samples.to_frame(missing=True).isna().any().tolist() == [False, True, True]
+    assert run.sample(100, given={"x": 0}).to_frame().notna().all(axis=None)
+
+
 def towns(n=1500):
     random = np.random.default_rng(1)
     town = random.integers(0, 9, n)

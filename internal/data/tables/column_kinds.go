@@ -11,7 +11,19 @@ import (
 
 // This file recognises columns that are not plain numbers: categories, times and free text.
 
-// errSurveyed ends the reading after [Options.Survey] was called.
+// Survey is what the first rows of a table say about its columns.
+type Survey struct {
+	// Categories has the columns that look like categories. It is nil for a table of only numbers, booleans and words: programs rely on
+	// its words being left out, or being the classes, unless a key asks for them.
+	Categories []string
+
+	columns []string
+}
+
+// Has reports whether the table has a column.
+func (s *Survey) Has(column string) bool { return indexOf(s.columns, column) >= 0 }
+
+// errSurveyed ends the reading after [Options.Survey] was filled.
 var errSurveyed = errors.New("only the first rows were read")
 
 // minJudged is the number of cells below which it means nothing that all differ.
@@ -67,8 +79,9 @@ func (t *reader) mostlyText(sample []record, c int) bool {
 	return format == nil
 }
 
-// findCategories returns the columns for [Options.Survey]. label is the column that a key names as the classes, or −1.
-func (t *reader) findCategories(h *head, sample []record, label int, leftOut map[int]bool) (names []string) {
+// findCategories returns the columns that look like categories, and whether one of them would otherwise be refused or misread as numbers.
+// label is the column that a key names as the classes, or −1.
+func (t *reader) findCategories(h *head, sample []record, label int, leftOut map[int]bool) (names []string, needed bool) {
 	const maxUnique = 2.0 / 3 // with more, a column has names or free text
 	others := false
 	for i, name := range h.names {
@@ -84,12 +97,13 @@ func (t *reader) findCategories(h *head, sample []record, label int, leftOut map
 			(t.holdsText(sample, i) || t.hasRanks(sample, i) || t.mostlyText(sample, i)) && uniqueShare(cells) <= maxUnique:
 			names = append(names, name)
 			others = true
+			needed = needed || named || !t.holdsText(sample, i)
 		}
 	}
 	if !others { // true and false among numbers alone stay 1 and 0
-		return nil
+		return nil, false
 	}
-	return names
+	return names, needed
 }
 
 // areCodes reports whether cells are digits of one length, some with a leading zero. Two digits are more likely a month or an hour.
@@ -98,18 +112,16 @@ func areCodes(cells []string) bool {
 		shareOf(cells, func(cell string) bool { return allDigits(cell) && len(cell) == len(cells[0]) }) == 1
 }
 
-// survey calls [Options.Survey]. The only column of words beside numbers stays the classes.
+// survey fills [Options.Survey].
 func (b *rows) survey(sample []record, leftOut map[int]bool) error {
 	label := -1
-	if b.label != nil {
+	if b.Labels != "" {
 		label = b.label.field
 	}
-	names := b.findCategories(b.head, sample, label, leftOut)
-	timed := slices.ContainsFunc(b.columns, func(c *column) bool { return c.time != nil })
-	if b.Labels == "" && (names != nil || timed) {
-		names = b.findCategories(b.head, sample, -1, leftOut)
+	names, needed := b.findCategories(b.head, sample, label, leftOut)
+	if needed || slices.ContainsFunc(b.columns, func(c *column) bool { return c.time != nil }) {
+		b.Survey.Categories = names
 	}
-	b.Survey(names)
 	return errSurveyed
 }
 

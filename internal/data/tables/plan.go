@@ -12,6 +12,9 @@ import (
 // plan decides which columns are read as numbers, and which one as classes.
 func (t *reader) plan(h *head) (*rows, error) {
 	b := &rows{reader: t, head: h, stored: func() []bool { return nil }}
+	if t.Survey != nil {
+		t.Survey.columns = h.names
+	}
 	sample := h.sample
 	if t.source != fromRecords {
 		sample = slices.DeleteFunc(slices.Clone(sample), func(r record) bool { return len(h.names) > 1 && r.filled() == 1 }) // a source, a heading
@@ -319,7 +322,7 @@ func (t *reader) sayText(names []string, label int) {
 	case len(names) == 1 && label < 0:
 		t.note("column %s is text: left out; data.labels: %s uses it as the classes, data.categories: [%s] as a category of each row", names[0], yaml(names[0]), yaml(names[0]))
 	case label < 0:
-		t.note("columns %s are text: left out; data.labels uses one of them as the classes, data.categories those that are categories", listed(names))
+		t.note(`columns %s are text: left out; data.categories: ["*"] models those that repeat, and data.labels uses one as the classes`, listed(names))
 	default:
 		t.note("text is left out: %s", listed(names))
 	}

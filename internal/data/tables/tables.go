@@ -51,8 +51,8 @@ type Options struct {
 	Categories []string
 	// Times has, with Other, the [Table.Times] of the rows that were read before.
 	Times map[string]timecells.Format
-	// Survey, if it is not nil, gets the columns that look like categories in the first rows. The reading then ends with an error.
-	Survey func(categories []string)
+	// Survey, if it is not nil, is filled from the first rows. The reading then ends with an error.
+	Survey *Survey
 }
 
 // Table is the result.
