@@ -322,7 +322,7 @@ func (t *reader) sayText(names []string, label int) {
 	case len(names) == 1 && label < 0:
 		t.note("column %s is text: left out; data.labels: %s uses it as the classes, data.categories: [%s] as a category of each row", names[0], yaml(names[0]), yaml(names[0]))
 	case label < 0:
-		t.note(`columns %s are text: left out; data.categories: ["*"] models those that repeat, and data.labels uses one as the classes`, listed(names))
+		t.note(`columns %s are text: left out; to model those that repeat use data.categories: ["*"], or data.labels for one as the classes`, listed(names))
 	default:
 		t.note("text is left out: %s", listed(names))
 	}

@@ -1,6 +1,7 @@
 package detection
 
 import (
+	"maps"
 	"math"
 	"slices"
 )
@@ -27,8 +28,26 @@ func NewTableBins(rows []float64, isCategory []bool) Bins {
 	bins := newBins(rows, len(isCategory), 0, maxBins)
 	for j := range bins {
 		bins[j].unordered = isCategory[j]
+		seen := map[float64]bool{}
+		for at := j; at < len(rows); at += len(bins) {
+			seen[rows[at]] = true
+		}
+		if !isCategory[j] && len(seen) <= usualBins {
+			bins[j].thresholds = aroundEach(slices.Sorted(maps.Keys(seen)))
+		}
 	}
 	return bins
+}
+
+// aroundEach returns thresholds that give the numbers between two ascending values a bin of their own.
+func aroundEach(values []float64) (thresholds []float64) {
+	const rounding = 1e-5 // relative to the largest value; samples are float32
+	for k := 1; k < len(values); k++ {
+		margin := min(rounding*max(-values[0], values[len(values)-1]), (values[k]-values[k-1])/2)
+		thresholds = append(thresholds, values[k-1]+margin, values[k]-margin)
+	}
+	slices.Sort(thresholds) // two that meet may have been rounded apart
+	return thresholds
 }
 
 func newBins(rows []float64, dim int, step float64, limit int) Bins {

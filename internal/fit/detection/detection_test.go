@@ -94,3 +94,17 @@ func TestExtraRowsShowARelationOfManyCategories(t *testing.T) {
 		t.Errorf("equal distributions: %+v, want 0.5", got)
 	}
 }
+
+func TestTableBinsSeeNumbersBetweenFewValues(t *testing.T) {
+	recorded := func(x []float64) { x[0] = 0.1 * math.Round(x[0]) }
+	bins := NewTableBins(normals(1, 500, recorded), make([]bool, dim))
+	for want, change := range map[float64]func([]float64){
+		1:   func(x []float64) { x[0] *= 0.1 },
+		0.5: func(x []float64) { x[0] = float64(float32(0.1 * math.Round(x[0]))) },
+	} {
+		got, _ := Test(bins, Set{Rows: normals(2, 300, recorded)}, Set{Rows: normals(3, 300, change)}, 1)
+		if !(math.Abs(got.AUROC-want) < 3*got.NullSD) {
+			t.Errorf("%+v, want %g", got, want)
+		}
+	}
+}

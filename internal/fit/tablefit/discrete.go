@@ -57,12 +57,14 @@ func (t *table) withCoded(n columns.Number) *table {
 }
 
 // chooseLevels returns a table in which the numbers that a category narrows down to a few values are discrete, such as the interest
-// rates of a grade. They lose their weaker correlations with other numbers, so held-out rows decide.
+// rates of a grade, and those with a few widely spaced values, such as 1, 10, 20 and 100. They lose their weaker correlations with other
+// numbers, so held-out rows decide.
 func (t *table) chooseLevels() *table {
 	const (
 		maxValues    = 256
 		maxUnique    = 0.01 // share of the rows with a value of their own, which estimates that of new rows with an unseen one
 		minNarrowing = 0.5  // share of the entropy
+		minSpacing   = 2    // mean distance of widely spaced values, in steps
 		maxTrials    = 6
 	)
 	if t.discrete == nil {
@@ -77,7 +79,8 @@ func (t *table) chooseLevels() *table {
 			continue
 		}
 		other := t.withLevels(n, levels)
-		if other.lastExplained() < minNarrowing {
+		spaced := unique == 0 && len(levels) <= maxLevels && levels[len(levels)-1]-levels[0] > minSpacing*n.Step*float64(len(levels))
+		if !spaced && other.lastExplained() < minNarrowing {
 			continue
 		}
 		if other = other.withCorrelatedBins(n); other == nil {

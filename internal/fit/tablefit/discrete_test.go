@@ -2,6 +2,7 @@ package tablefit
 
 import (
 	"math"
+	"slices"
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
@@ -73,5 +74,21 @@ func TestACategoryNarrowsDownANumberAndWhatFollowsIt(t *testing.T) {
 	}
 	if wrong > n/50 || far > n/20 {
 		t.Errorf("of %d samples, %d have a distance that their town has not, and %d a duration five deviations from it", n, wrong, far)
+	}
+}
+
+func TestWidelySpacedValuesAreLevels(t *testing.T) {
+	sizes := []float64{1, 10, 20, 100, 500}
+	stream := rng.New(1, rng.Dataset, 0, 0)
+	var rows []float64
+	for i := range 500 {
+		rows = append(rows, float64(i%2), float64(1-i%2), sizes[stream.IntN(len(sizes))], float64(stream.IntN(5)))
+	}
+	base, err := Fit(rows, 4, Options{Seed: 1, Components: 2, Transform: true, Discrete: true, Categories: [][2]int{{0, 2}}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if n := base.Transform.Numbers; !slices.Equal(n[0].Levels, sizes) || n[1].Levels != nil {
+		t.Errorf("levels %v and %v, want %v, and none for a count", n[0].Levels, n[1].Levels, sizes)
 	}
 }
