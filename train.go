@@ -126,7 +126,7 @@ func flatten(rows [][]float64, dim int) ([]float64, error) {
 		}
 		for j, v := range row {
 			if math.IsInf(v, 0) {
-				return nil, fmt.Errorf("rows[%d][%d] is %g, want a finite number, or NaN for a gap", i, j, v)
+				return nil, fmt.Errorf("rows[%d][%d] is %g, want a finite number, or NaN for a missing value", i, j, v)
 			}
 		}
 		x = append(x, row...)

@@ -240,8 +240,8 @@ func (k keptPrograms) String() string {
 func newBackendClearCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "clear",
-		Short: "Remove the compiled programs that are kept",
-		Long: `Remove the stored compiled programs. They let trainings with a shape that this machine has compiled before start at once;
+		Short: "Clear the cache of compiled programs",
+		Long: `Remove the stored compiled programs. They let training runs with a shape that this machine has compiled before start at once;
 without them it is compiled again. ` + backend.EnvPrograms + ` sets another folder, or is off.`,
 		Args: noArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {

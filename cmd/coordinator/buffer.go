@@ -15,7 +15,7 @@ func newBufferCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "buffer",
 		Short: "Show, export or import the replay buffer",
-		Long: `The replay buffer has the chains with which a training continues: columns of states, one state on each rung. These commands
+		Long: `The replay buffer has the chains with which a training run continues: columns of states, one state on each rung. These commands
 use the buffer in the last checkpoint of a run's folder (--run) or of an experiment in a cluster (NAME).`,
 	}
 	cmd.AddCommand(newBufferStatsCommand(), newBufferExportCommand(), newBufferImportCommand())

@@ -48,8 +48,8 @@ func newCertsInitCommand() *cobra.Command {
 	var f certsFlags
 	cmd := &cobra.Command{
 		Use:   "init CLUSTER",
-		Short: "Make the authority of a cluster",
-		Long: `Make the authority of a cluster: ca.pem, which is public, and ca-key.pem. Everybody with this key can create certificates
+		Short: "Make the certificate authority of a cluster",
+		Long: `Make the certificate authority of a cluster: ca.pem, which is public, and ca-key.pem. Everybody with this key can create certificates
 for the cluster, so do not store it on the coordinators. Existing files are not overwritten.`,
 		Example: "  coordinator certs init prod",
 		Args:    exactlyOneName,
@@ -72,7 +72,7 @@ func newCertsRenewCommand() *cobra.Command {
 	var f certsFlags
 	cmd := &cobra.Command{
 		Use:   "renew NAME…",
-		Short: "Make new certificates in the place of old ones",
+		Short: "Replace certificates with new ones",
 		Long: `Replace certificates by new ones for the same names and addresses: NAME.pem and NAME-key.pem next to the authority. Copy
 both files to the coordinator, which loads them while it runs.`,
 		Example: "  coordinator certs renew a b c",

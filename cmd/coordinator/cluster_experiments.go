@@ -38,7 +38,7 @@ unless --replicas asks for more. The command export fetches its samples.
   coordinator submit --replicas 4 -- sample --model posterior.mlir --ess 4000`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if submitsSampling(cmd, args) {
-				return refuseFlags(cmd, "works only with the file of a training; the flags of sample follow its name", "file", "set", "dir")
+				return refuseFlags(cmd, "works only with the file of a training run; the flags of sample follow its name", "file", "set", "dir")
 			}
 			if len(args) > 1 || (len(args) == 1) == (file != "") {
 				return usageErrorf("want one FILE, or -f FILE: %s", cmd.UseLine())

@@ -29,7 +29,7 @@ func newKubernetesCertsCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "certs",
 		Short: "Make the certificates of coordinators in Kubernetes, and their Secret",
-		Long: `Make the authority of a cluster and a certificate for each of its coordinators, with the names that they have in k8s/, and
+		Long: `Make the certificate authority of a cluster and a certificate for each of its coordinators, with the names that they have in k8s/, and
 write them to the Secret kelvin-tls. Existing files in --dir are used, and only missing ones are created, so you can repeat
 the command. The key of the authority stays in --dir. With -o the Secret is written to the standard output instead of
 Kubernetes.`,

@@ -66,7 +66,7 @@ func newConfigValidateCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "validate FILE",
 		Aliases: []string{"check"},
-		Short:   "Check an experiment, and show all faults",
+		Short:   "Check an experiment, and show all errors",
 		Long: `Check an experiment without running it, and show all faults, each with its place in the file and what would be right. The
 exit code is 2 if there are any. Data files must exist, but are not read; ` + "`coordinator data show`" + ` reads them.`,
 		Example: "  coordinator config validate two-moons.yaml --set train.steps=100",

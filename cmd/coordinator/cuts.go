@@ -21,7 +21,7 @@ func newCutCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "cut",
 		Short: "List, verify, export and restore the checkpoints of a run or an experiment",
-		Long: `A checkpoint, also called cut, is a consistent snapshot of a training: parameters, optimizer, every chain, the replay buffer
+		Long: `A checkpoint, also called cut, is a consistent snapshot of a training run: parameters, optimizer, every chain, the replay buffer
 and the ladder. These commands use the checkpoints of a run's folder (--run) or of an experiment in a cluster (NAME).`,
 	}
 	cmd.AddCommand(newCutListCommand(), newCutVerifyCommand(), newCutExportCommand(), newCutRestoreCommand())
@@ -109,7 +109,7 @@ func newCutVerifyCommand() *cobra.Command {
 	var out outputFlag
 	cmd := &cobra.Command{
 		Use:   "verify NAME | --run DIR",
-		Short: "Hash every part again and check the conservation laws",
+		Short: "Check the hashes and the consistency of a checkpoint",
 		Long: `Read all checkpoints, or the one given by --cut, and check the hashes of all files, that every ladder has each walker once,
 and that the replay buffer is complete. The exit code is 1 if all checkpoints are damaged, and 8 if only some are.`,
 		Example: "  coordinator cut verify --run runs/two-moons\n  coordinator cut verify two-moons --cut last",

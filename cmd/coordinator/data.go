@@ -28,7 +28,7 @@ import (
 func newDataCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "data",
-		Short: "Look at data as a training would read them",
+		Short: "Look at data as a training run would read them",
 	}
 	cmd.AddCommand(newDataShowCommand())
 	return cmd
@@ -39,7 +39,7 @@ func newDataShowCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "show FILE|EXPERIMENT",
 		Short: "Show what is read from a file or a folder, or for an experiment",
-		Long: `Show the data that a training would get: the number and the shape of the rows, the columns with their moments in the units
+		Long: `Show the data that a training run would get: the number and the shape of the rows, the columns with their moments in the units
 of the file and how they were recorded (steps, bounds, point masses, rare categories), the classes, and what was left out, converted or assumed. The format is detected from the content: a table
 (text, Excel, Parquet, JSON Lines), arrays (npz, npy, safetensors, PyTorch tensors, IDX), aligned sequences, or a folder of
 images. For an experiment (.yaml), its data section is used. --set accepts the keys of that section, with or without "data."
@@ -70,7 +70,7 @@ that the notes recommend.`,
 		if err != nil {
 			return err
 		}
-		if len(cfg.Data.DequantiseColumns) > 0 || cfg.Data.Dequantise == "uniform" && cfg.Data.IsTable() { // Whole ignores these keys, a training does not
+		if len(cfg.Data.DequantiseColumns) > 0 || cfg.Data.Dequantise == "uniform" && cfg.Data.IsTable() { // Whole ignores these keys, a training run does not
 			whole := cfg.Data
 			whole.ValidationFraction, whole.TestFraction, whole.TestPath, whole.TestLabels = nil, new(0.0), "", ""
 			if _, _, err := datasets.Open(whole, cfg.Seed, cfg.Dir, datasets.View{}); err != nil {

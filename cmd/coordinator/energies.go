@@ -34,7 +34,7 @@ func newEnergiesCommand() *cobra.Command {
 		Long: `Evaluate an energy at the points of a file or a folder: the energy of a trained model (--run), an analytic energy
 (--energy), or one from a file (--model, see ` + "`coordinator sample --help`" + `). Points can have any format of training data:
 tables (text, Excel, Parquet, JSON Lines), aligned sequences (FASTA, Stockholm, Clustal), arrays (npz, npy, safetensors,
-PyTorch tensors, IDX) or images. You get one result for each row, in the same order: rules that select rows for a training
+PyTorch tensors, IDX) or images. You get one result for each row, in the same order: rules that select rows for a training run
 are not applied, and a row without an energy has NaN and a note. The npz file has energy [n], with --gradients score [n,
 dim], and the names of the rows if there are any. --out scores.csv writes the same as a table.
 
@@ -42,8 +42,8 @@ Points are in the units of the run's data. exp(-energy) is the density in these 
 gradient of its logarithm. ` + "`coordinator evaluate`" + ` gives the constant, log Z.
 
 For the default model of tables, --outliers adds outlier_score [n], by which --top and --labels then rank the rows. It is about
--log of the share of the model's rows that are as odd: as far from the others, or of a far higher energy. The energy alone
-also makes a row look odd for not having a frequent value, such as 0.
+-log of the share of the model's rows that are as unusual: as far from the others, or of a far higher energy. The energy alone
+also makes a row look unusual for not having a frequent value, such as 0.
 
 A row with empty cells or NaN gets the energy of its known cells, -log ∫ exp(-E) over the others, and their number in gaps; it
 has no score and no outlier score. --odd-cells adds odd_column, odd_value, odd_expected and odd_score: by how many nats the rest
@@ -69,7 +69,7 @@ with several arrays, x is used, or the one given by --read array=….`,
 func (r *energiesRequest) bind(cmd call) {
 	f := cmd.Flags()
 	r.bindShared(cmd, "coordinates of a point, with --energy and --model (default: as in the points)", "how POINTS are read")
-	f.BoolVar(&r.scores, "gradients", false, "write the scores too")
+	f.BoolVar(&r.scores, "gradients", false, "write the score -∇E too")
 	f.BoolVar(&r.outliers, "outliers", false, "write outlier scores too, for the default model of tables; --top and --labels imply it there")
 	f.StringVar(&r.out, "out", "energies.npz", "npz `file`, or a table if it ends in .csv")
 	f.BoolVar(&r.oddCells, "odd-cells", false, "name the cell of each row that is least likely given the others, with the value that was expected")
@@ -237,7 +237,7 @@ type energyJudge struct {
 
 func (j *energyJudge) add(cmd call) {
 	f := cmd.Flags()
-	f.StringVar(&j.labels, "labels", "", "a `column` of POINTS with two values, the second of which marks the rows that should stand out: how well energies tell them apart")
+	f.StringVar(&j.labels, "labels", "", "a `column` of POINTS with two values, the second of which marks the known outliers; prints the AUROC with which they are found")
 	f.IntVar(&j.top, "top", 0, "name this many rows with the highest energies or outlier scores, which fit the model least")
 	j.to.what = "how the energies are distributed"
 	j.to.add(cmd)
@@ -379,7 +379,7 @@ func (s *energySummary) print(w io.Writer) error {
 		}
 	}
 	if s.WithGaps > 0 {
-		if err := printf(w, "%d %s gaps: the file has the energy of the known cells, which is not compared here\n", s.WithGaps, map[bool]string{true: "row has", false: "rows have"}[s.WithGaps == 1]); err != nil {
+		if err := printf(w, "%d %s missing values: the file has the energy of the known cells, which is not compared here\n", s.WithGaps, map[bool]string{true: "row has", false: "rows have"}[s.WithGaps == 1]); err != nil {
 			return err
 		}
 	}

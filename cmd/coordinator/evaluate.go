@@ -179,7 +179,7 @@ func evaluationSheet(w io.Writer, ev *evaluation.Evaluation) *sheet {
 // adviceLines returns the verdict on a model's ladder, how well the model fits, and the warnings about it.
 func adviceLines(w io.Writer, ev *evaluation.Evaluation) (lines []string) {
 	if t := ev.Drawn(); t != nil {
-		lines = verdictLines(t.Final())
+		lines = append(verdictLines(t.Final()), longerLines(t.Final(), "coordinator evaluate with --measure")...)
 		if ev.Verdict != t.Final().Verdict() {
 			lines = append(lines, sentence(w, "log Z, from a ladder of its own: ", ev.Verdict))
 		}

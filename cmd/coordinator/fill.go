@@ -40,7 +40,7 @@ writes N completions of each row instead, with the columns row and draw; unlike 
 modes. Both add the columns ess and note. An npz file has x, filled (1 where a number was filled), ess and note, the words of
 filled categories, and on request lower, upper and draws [rows, N, …].
 
-The default model of tables, and rows with few gaps, are filled by importance sampling. Other rows get four ladders each, all
+The default model of tables, and rows with few missing values, are filled by importance sampling. Other rows get four ladders each, all
 in one batch, which takes seconds for each image. A row is named as not reliable if its effective sample size (ESS) is below
 30, or if its known cells are unlike any training row. FILE is read as by ` + "`coordinator energies`" + `.`,
 		Example: `  coordinator fill gaps.csv --run runs/houses --out filled.csv

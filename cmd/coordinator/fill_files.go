@@ -260,7 +260,7 @@ func (f *filling) writePage(path, title string, summary *fillSummary, figure fun
 			}
 			table.Rows, table.Marked = append(table.Rows, append([]string{strconv.Itoa(i + 1)}, f.record(s, i, f.Rows[i])...)), append(table.Marked, marked)
 		}
-		page.Sections = []plots.Section{{Title: fmt.Sprintf("%d of %d rows with gaps", len(table.Rows), summary.RowsWithGaps), Tables: []plots.DataTable{table}}}
+		page.Sections = []plots.Section{{Title: fmt.Sprintf("%d of %d rows with missing values", len(table.Rows), summary.RowsWithGaps), Tables: []plots.DataTable{table}}}
 	}
 	return plots.Report(path, page)
 }

@@ -20,7 +20,7 @@ import (
 func newLadderCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "ladder",
-		Short: "Change the ladder of a running training",
+		Short: "Change the ladder of a run in progress",
 	}
 	cmd.AddCommand(newLadderSetCommand())
 	return cmd

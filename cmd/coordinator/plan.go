@@ -50,7 +50,7 @@ func newPlanCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "plan FILE",
 		Short: "Estimate the memory, traffic and time of a training run",
-		Long: `Show what a training on several replicas needs, without starting it: which replica has which shards, the bytes on each
+		Long: `Show what a training run on several replicas needs, without starting it: which replica has which shards, the bytes on each
 device, and the bytes that replicas send each other in a training step, for both kinds of exchange. It also gives the size
 of the run's folder, and the memory to request for a batch job.
 

@@ -48,7 +48,7 @@ func (r *referenceFlags) apply(cmd call, e *energyOf, o *evaluation.SampleOption
 			return err
 		}
 		if points.Dim != dim {
-			return fmt.Errorf("%s: rows of %d numbers, want %d as a state has", r.file, points.Dim, dim)
+			return fmt.Errorf("%s: rows of %d numbers, want %d, the dimension of the energy", r.file, points.Dim, dim)
 		}
 		q, err := models.FitGaussianTo(points.N(), dim, points.ReadRow, o.Tempering.ReferenceScale)
 		if err != nil {

@@ -205,12 +205,12 @@ func outOfOrder(z *tempering.LogZ) bool {
 		z.Bridge-z.Reverse > standardErrors*math.Hypot(z.BridgeErr, z.ReverseErr)
 }
 
-// longerLines names the flag for a longer sampling of a run, whose verdict names only keys of the experiment.
-func longerLines(r *tempering.Round) []string {
+// longerLines says how to measure a run longer, since its verdict names only keys of the experiment. flag takes the scans.
+func longerLines(r *tempering.Round, flag string) []string {
 	if status := r.Status(); status != tempering.StatusNotYetMixed && status != tempering.StatusTooShort {
 		return nil
 	}
-	return []string{fmt.Sprintf("to measure longer, use --min-scans %d", 4*r.Scans)}
+	return []string{fmt.Sprintf("to measure longer, use %s %d", flag, 4*r.Scans)}
 }
 
 // verdictLines returns the verdict of a round, the comparison with known values, further warnings, and the limits of the verdict.

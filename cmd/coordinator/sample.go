@@ -64,7 +64,7 @@ so set --time too. Descents, annealed chains and short-run models give each samp
 and the entropy log Z + β⟨E⟩.
 
 A run with tempering.path: noise gives denoised samples, or with --raw the states of the target rung, which have its noise. Its
---burn and --gap follow from evaluate.scans and evaluate.measure. --quick descends the noise levels without tests, as a diffusion
+--burn and --gap follow from evaluate.scans and evaluate.measure. --quick descends the noise levels without Metropolis tests, as a diffusion
 model does: this takes seconds, and the samples are approximate.
 
 --given fixes columns, pixels or sites, --label the class, and --times multiplies densities; they can be combined. log Z is then
@@ -194,8 +194,8 @@ func (r *sampleRequest) bind(cmd call) {
 	f.StringVar(&r.png, "png", "", "write each image to this `folder` while it is drawn, for FID tools (tempering.path: noise)")
 	f.StringVar(&r.label, "label", "", "`class` of every sample, with --run (default: all classes; for a conditional field every label in turn)")
 	f.Float64Var(&r.guidance, "guidance", 1, "with --label of an energy the power of p(label | x); for a field the scale of classifier-free guidance (default: the experiment's)")
-	f.BoolVar(&r.raw, "raw", false, "keep the noise of the target rung in the samples, with --run on the path noise")
-	f.BoolVar(&r.quick, "quick", false, "approximate samples by a descent of the noise levels, with --run on the path noise")
+	f.BoolVar(&r.raw, "raw", false, "keep the noise of the target rung in the samples, with --run and tempering.path: noise")
+	f.BoolVar(&r.quick, "quick", false, "approximate samples by a descent of the noise levels, with --run and tempering.path: noise")
 	f.BoolVar(&r.invariance, "invariance-test", false, "test that sampler and ladder keep every rung's distribution, and draw nothing")
 	f.StringVar(&r.betas, "beta", "1", "inverse temperatures to sample at, such as 0.7,1,1.3; with --energy and --model")
 	hideDefault(cmd, "rungs", "burn", "guidance")
@@ -453,7 +453,7 @@ func (r *sampleRequest) drawRun(cmd call, o evaluation.DrawOptions, along bool, 
 	if t := x.Tempering; t != nil {
 		lines = append(append(swapLines(t, stop), logZLines(t, nil, !show.Brief)...), verdictLines(t.Final())...)
 		if stop.any(cmd) == "" {
-			lines = append(lines, longerLines(t.Final())...)
+			lines = append(lines, longerLines(t.Final(), "--min-scans")...)
 		}
 		if temperingOut != "" {
 			if err := t.Write(temperingOut); err != nil {

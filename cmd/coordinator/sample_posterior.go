@@ -142,7 +142,7 @@ func rowsIn(cmd call, path string, dim int) ([]float64, error) {
 		return nil, err
 	}
 	if points.Dim != dim {
-		return nil, fmt.Errorf("%s: rows of %d numbers, want %d as a state has", path, points.Dim, dim)
+		return nil, fmt.Errorf("%s: rows of %d numbers, want %d, the dimension of the energy", path, points.Dim, dim)
 	}
 	return points.Block(0, points.N()), nil
 }
@@ -156,7 +156,7 @@ func (d *drawnEnergy) writeReport(dir string) (string, error) {
 		return "", err
 	}
 	r, dim := d.Round, d.of.energy.Dim()
-	page := plots.ReportData{Name: d.of.name, Subtitle: fmt.Sprintf("%d samples of %d ladders", len(d.Energy), d.Chains), Verdict: d.Verdict(), Warnings: r.Warnings(), Footer: "Kelvin " + version()}
+	page := plots.ReportData{Name: d.of.name, Subtitle: fmt.Sprintf("%d samples from %d ladders", len(d.Energy), d.Chains), Answers: d.answers(), Warnings: r.Warnings(), Footer: "Kelvin " + version()}
 	if r.LogZDoubt() == "" {
 		page.Numbers = append(page.Numbers, plots.Number{Label: "log Z", Value: evaluation.Uncertain(r.LogZ.Bridge, r.LogZ.BridgeErr), Note: "nats"})
 	}
@@ -166,7 +166,7 @@ func (d *drawnEnergy) writeReport(dir string) (string, error) {
 	if r.Search != nil {
 		page.Numbers = append(page.Numbers, plots.Number{Label: "isolated modes", Value: strconv.Itoa(r.Search.Modes), Note: "searched " + r.Search.Region})
 	}
-	table := plots.DataTable{Title: "Parameters", Columns: []string{"parameter", "mean", "deviation", "5 %", "median", "95 %"}}
+	table := plots.DataTable{Title: "Parameters", Columns: []string{"parameter", "mean", "standard deviation", "5 %", "median", "95 %"}}
 	x, column := sampling.Values(d.EnergySamples), make([]float64, len(d.Energy))
 	for j, name := range sampling.NamesOf(d.EnergySamples, dim) {
 		for i := range column {

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/jedib0t/go-pretty/v6/table"
+	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
@@ -76,6 +77,20 @@ func (d *drawnEnergy) print(w io.Writer, stop *stopFlags, verbose bool) error {
 		lines = append(lines, "warning: no samples were written, since the scans ended before the first: use more --scans or a smaller --gap")
 	}
 	return printf(w, "%s\n", strings.Join(append(lines, d.files...), "\n"))
+}
+
+// answers returns the questions with which the report of a ladder's samples begins.
+func (d *drawnEnergy) answers() []plots.Row {
+	status, verdict := d.Round.Status(), d.Verdict()
+	short, reasons := sampling.MixingAnswer(status, verdict)
+	next := "do not use these samples until the chains mix"
+	if status == tempering.StatusMixes {
+		next = "use the samples, but note that " + tempering.Unseen
+	}
+	return []plots.Row{
+		{Key: "Did the chains mix?", Value: short, Note: reasons},
+		{Key: "What next?", Note: progress.Sentence(cmp.Or(sampling.Remedy(verdict), next))},
+	}
 }
 
 // figure draws the coordinates and their pairs.

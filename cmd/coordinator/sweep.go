@@ -40,7 +40,7 @@ type sweepFlags struct {
 	figure figureFile
 
 	told told // last estimate of the end
-	bars bool // each training shows its own progress
+	bars bool // each training run shows its own progress
 
 	backend backendFlags
 	cluster clusterFlags
@@ -57,7 +57,7 @@ func newSweepCommand() *cobra.Command {
 checked before the first training starts. At the end you get a table, the best first, and the best settings as an
 experiment, best.yaml in the sweep's folder.
 
-To continue an interrupted sweep, run the same command again: finished trainings are kept, and the others continue from
+To continue an interrupted sweep, run the same command again: finished runs are kept, and the others continue from
 their last checkpoints. You can also add values or samples to a sweep.
 
   --set optimizer.lr=0.001,0.01             two values
@@ -66,8 +66,8 @@ their last checkpoints. You can also add values or samples to a sweep.
   --set optimizer.lr=1e-4..1e-2:log         with --samples: a range, with uniform logarithms
   --set train.steps=2000                    one value, for all
 
---budget 10m searches instead: each training uses settings similar to those that were good before. To continue the search,
-run the same command with a longer budget. After eight trainings, settings.png in the folder shows which settings matter.`,
+--budget 10m searches instead: each training run uses settings similar to those that were good before. To continue the search,
+run the same command with a longer budget. After eight runs, settings.png in the folder shows which settings matter.`,
 		Example: `  coordinator sweep two-moons.yaml --set optimizer.lr=0.003,0.01,0.03 --set tempering.rungs=4,6
   coordinator sweep two-moons.yaml --samples 20 --set optimizer.lr=1e-3..1e-1:log --set tempering.rungs=3..8 --stop-early
   coordinator sweep two-moons.yaml --budget 10m --set optimizer.lr=1e-4..1e-1:log --set tempering.rungs=3..8
@@ -78,16 +78,16 @@ run the same command with a longer budget. After eight trainings, settings.png i
 	fl := cmd.Flags()
 	fl.StringArrayVar(&f.sets, "set", nil, "`KEY=VALUES` with commas between, or a range FROM..TO; may be given several times")
 	fl.IntVar(&f.plan.Samples, "samples", 0, "train this many random combinations (default: all)")
-	fl.Var(experiment.Duration(&f.budget, 0), "budget", "search for good settings for this time, such as 10m; the search learns from every training")
+	fl.Var(experiment.Duration(&f.budget, 0), "budget", "search for good settings for this time, such as 10m; the search learns from every training run")
 	fl.BoolVar(&f.plan.SkipInvalid, "skip-invalid", false, "leave out combinations that are no valid experiment")
 	fl.StringVar(&f.dir, "out", "", "the sweep's folder (default runs/<name>-sweep)")
 	fl.StringVar(&f.by, "by", "", "the `figure` that decides: "+oneOf(figureKeys())+" (default: the first of nll, mmd2 and loss that all have)")
-	fl.IntVar(&f.parallel, "parallel", 0, "trainings at the same time (default: one; with --submit all)")
-	fl.IntVar(&f.replicas, "replicas", 0, "workers of each training (default: one; with --submit as many as there are shards)")
-	fl.BoolVar(&f.stopEarly, "stop-early", false, "end trainings that are worse than half of the others were after as many steps, from a quarter of them on")
+	fl.IntVar(&f.parallel, "parallel", 0, "runs at the same time (default: one; with --submit all)")
+	fl.IntVar(&f.replicas, "replicas", 0, "workers of each training run (default: one; with --submit as many as there are shards)")
+	fl.BoolVar(&f.stopEarly, "stop-early", false, "end runs that are worse than half of the others were after as many steps, from a quarter of them on")
 	fl.BoolVar(&f.dryRun, "dry-run", false, "check everything, say what would be trained and how long it would take, and train nothing")
 	fl.BoolVarP(&f.quiet, "quiet", "q", false, "show no progress")
-	fl.BoolVar(&f.submit, "submit", false, "give the trainings to the coordinators of a cluster, and evaluate them here")
+	fl.BoolVar(&f.submit, "submit", false, "give the runs to the coordinators of a cluster, and evaluate them here")
 	f.figure.what = "which setting matters"
 	f.figure.add(cmd)
 	f.backend.add(cmd)
@@ -123,7 +123,7 @@ func (f *sweepFlags) check(cmd *cobra.Command) error {
 	case f.plan.Samples > 0:
 		return usageErrorf("--budget: chooses the settings itself, and ends by the clock: leave out --samples")
 	case f.submit:
-		return usageErrorf("--budget: is the time of trainings here, and how long one waits in a cluster is not known: leave out --submit")
+		return usageErrorf("--budget: is the time of runs here, and how long one waits in a cluster is not known: leave out --submit")
 	}
 	f.plan.Search = f.budget > 0
 	if err := f.figure.read(cmd); err != nil {
@@ -220,7 +220,7 @@ func (f *sweepFlags) drawMatters(plan *sweep.Plan, r *sweep.Result) (string, err
 	matters := r.Matters(plan.Keys)
 	if matters == nil && f.figure.path == "" {
 		if _, found := r.Best(); f.budget > 0 && found {
-			return fmt.Sprintf("what decides is known after %d trainings: the same command with a longer --budget goes on", sweep.FewestToCompare), nil
+			return fmt.Sprintf("what decides is known after %d runs: the same command with a longer --budget goes on", sweep.FewestToCompare), nil
 		}
 		return "", nil
 	}
@@ -292,7 +292,7 @@ func (f *sweepFlags) announce(cmd *cobra.Command, plan *sweep.Plan) error {
 	if f.budget > 0 {
 		return f.announceSearch(cmd, plan, left)
 	}
-	text := fmt.Sprintf("%d %s of %s in %s", len(plan.Trials), plural(len(plan.Trials), "training"), plan.Name(), f.dir)
+	text := fmt.Sprintf("%d %s of %s in %s", len(plan.Trials), plural(len(plan.Trials), "run"), plan.Name(), f.dir)
 	if done := len(plan.Trials) - len(left); done > 0 {
 		text += fmt.Sprintf("; %d finished before, %d to go", done, len(left))
 	}
@@ -311,16 +311,16 @@ func (f *sweepFlags) announce(cmd *cobra.Command, plan *sweep.Plan) error {
 func (f *sweepFlags) announceSearch(cmd *cobra.Command, plan *sweep.Plan, left []*sweep.Trial) error {
 	text := fmt.Sprintf("a search over %s for %v in %s", strings.Join(plan.Keys, ", "), f.budget, f.dir)
 	if done := len(plan.Trials) - len(left); done > 0 {
-		text += fmt.Sprintf("; %d %s finished before", done, plural(done, "training"))
+		text += fmt.Sprintf("; %d %s finished before", done, plural(done, "run"))
 	} else if len(left) > 0 {
 		takes, err := f.estimate(cmd.Context(), plan, left[:1])
 		if err != nil {
 			return err
 		}
 		if takes > f.budget {
-			return usageErrorf("--budget: %v, and one training takes %s: want a longer one, or fewer train.steps", f.budget, training.Roughly(takes))
+			return usageErrorf("--budget: %v, and one training run takes %s: want a longer one, or fewer train.steps", f.budget, training.Roughly(takes))
 		}
-		text += "; a training takes " + training.Roughly(takes)
+		text += "; a training run takes " + training.Roughly(takes)
 	}
 	return printf(cmd.ErrOrStderr(), "%s\n", text)
 }

@@ -56,7 +56,7 @@ func (t *temperingFlags) add(cmd *cobra.Command) {
 	t.energy.add(cmd)
 	t.ladder.add(cmd, 6, "rungs of the ladder, with --energy")
 	t.stop.add(cmd, 1000, "maximum number of measured scans")
-	f.IntVar(&t.adaptScans, "adapt-scans", 500, "scans that adapt the ladder before")
+	f.IntVar(&t.adaptScans, "adapt-scans", 500, "scans that adapt the ladder before the measurement")
 	f.Uint64Var(&t.seed, "seed", 1, "seed; with --run the experiment's unless it is given")
 	f.StringVar(&t.out, "out", "", "`folder` for "+evaluation.TemperingFile+", which the plot command draws (default the run's; none with --energy)")
 	t.backend.add(cmd)
@@ -392,7 +392,7 @@ func tunedSections(r *tempering.Round, l *temperedTarget) string {
 	switch {
 	case r.Path == "power":
 	case r.Reference == tempering.MixtureReference:
-		line("  # the reference was a mixture of normal distributions, fitted to the chains; a training has one with model.base: mixture")
+		line("  # the reference was a mixture of normal distributions, fitted to the chains; a training run has one with model.base: mixture")
 	case r.Reference == "variational":
 		line("  reference: variational  # refitted here as in training, where the ladder finds its own β")
 	default:
@@ -403,7 +403,7 @@ func tunedSections(r *tempering.Round, l *temperedTarget) string {
 	case l.scale > 0:
 		line("  reference_scale: %g", l.scale)
 	case l.std > 0 && r.Reference != tempering.MixtureReference:
-		line("  # reference_scale: as makes the reference's standard deviation %g, in those of the data", l.std)
+		line("  # reference_scale: set it to %g divided by the data's standard deviation", l.std)
 	}
 	if r.Path == "power" || r.Reference != "variational" {
 		betas := make([]string, len(r.Betas))

@@ -52,7 +52,7 @@ optimizer.lr, train.steps and sampler.step_size with --set; run.json records the
 	cmd.Flags().IntVar(&opts.Replicas, "replicas", 1, "number of workers that share the experiment's shards; the results do not depend on it")
 	cmd.Flags().StringVar(&opts.Spawn, "spawn", runs.SpawnAuto, "what a worker is: "+oneOf(runs.Spawns())+"; auto is process if there are several GPUs, else goroutine")
 	cmd.Flags().StringVar(&opts.Listen, "listen", "127.0.0.1:4222", "address for replicas that you start yourself, with --spawn none")
-	cmd.Flags().StringVar(&tokenFile, "token-file", "", "file with the token that they show, with --spawn none (default: the variable "+api.TokenVariable+")")
+	cmd.Flags().StringVar(&tokenFile, "token-file", "", "file with the token with which replicas authenticate, with --spawn none (default: the variable "+api.TokenVariable+")")
 	cmd.Flags().StringVar(&certificate.Cert, "tls-cert", "", "`file` with the certificate for --listen, PEM, so that replicas on other machines may connect; see coordinator certs")
 	cmd.Flags().StringVar(&certificate.Key, "tls-key", "", "`file` with its key")
 	cmd.Flags().StringVar(&ui, "ui", "", "show the run on a page in the browser as it goes; --ui=127.0.0.1:8080 names the `address`")

@@ -97,7 +97,7 @@ and 43 would another attempt fail again.`,
 	}
 	cmd.SetFlagErrorFunc(func(_ *cobra.Command, err error) error { return fmt.Errorf("%w: %w", replica.ErrConfig, err) })
 	f := cmd.Flags()
-	f.StringVar(&o.coordinator, "coordinator", "", "`URLs` of coordinators (https, or http on this machine) or of a training's message server (nats, tls), separated by commas")
+	f.StringVar(&o.coordinator, "coordinator", "", "`URLs` of coordinators (https, or http on this machine) or of a training run's message server (nats, tls), separated by commas")
 	f.StringVar(&o.tokenFile, "token-file", "", "`file` with the token that they ask for (default: the variable "+api.TokenVariable+")")
 	f.StringVar(&o.id, "id", os.Getenv(indexVariable), "name of this replica (default: the variable "+indexVariable+", or the rank under srun, mpirun or torchrun)")
 	f.StringVar(&o.experiment, "experiment", "", "`name` of the only experiment to work for; the replica ends with it")

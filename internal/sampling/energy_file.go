@@ -242,7 +242,7 @@ func readHamiltonian(path string) (*Hamiltonian, error) {
 			return fmt.Errorf("%s: %w", name, err)
 		}
 		if i := slices.IndexFunc(numbers, func(v float64) bool { return !(math.Abs(v) <= math.MaxFloat32) }); i >= 0 {
-			return fmt.Errorf("%s: number %d is %g, want finite numbers that float32 has", name, i, numbers[i])
+			return fmt.Errorf("%s: number %d is %g, want finite numbers within the range of float32", name, i, numbers[i])
 		}
 		found[key] = Grid{shape, numbers}
 		return nil

@@ -60,7 +60,7 @@ func Install(ctx context.Context, o InstallOptions) (done Installed, err error) 
 	}
 	done.Wheel = *w
 	if w.OS != runtime.GOOS || w.Arch != runtime.GOARCH {
-		return done, fmt.Errorf("install %s: made for %s/%s, this is %s/%s; use backend kind go", w, w.OS, w.Arch, runtime.GOOS, runtime.GOARCH)
+		return done, fmt.Errorf("install %s: made for %s/%s, this is %s/%s; use --backend go", w, w.OS, w.Arch, runtime.GOOS, runtime.GOARCH)
 	}
 	dir := o.Dir
 	if dir == "" {

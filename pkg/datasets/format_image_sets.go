@@ -70,7 +70,7 @@ func openImageSets(cfg Config, seed uint64, path string, sets imageSets, view Vi
 	}
 	note := fmt.Sprintf("%s: trains; %s: tests", filepath.Base(sets.train), filepath.Base(sets.test))
 	if sets.validation != "" {
-		note += "; " + filepath.Base(sets.validation) + ": judges the training on its way"
+		note += "; " + filepath.Base(sets.validation) + ": the validation rows"
 	}
 	train.Notes = append([]string{"the folder has one for each set: " + note}, train.Notes...)
 	train.Name, test.Name = filepath.Base(path), filepath.Base(path)

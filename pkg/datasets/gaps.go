@@ -50,7 +50,7 @@ func (t *table) findGaps(cfg Config, seed uint64, view View) error {
 		return nil
 	}
 	if err := fits(8 * int64(t.len())); err != nil {
-		return fmt.Errorf("with its gaps %w", err)
+		return fmt.Errorf("with its missing values %w", err)
 	}
 	t.array = array{data: t.float64s(), shape: t.shape, inFile: t.inFile}
 	for j := range width {

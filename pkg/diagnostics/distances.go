@@ -9,6 +9,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/mat"
+	"gonum.org/v1/gonum/stat/distuv"
 )
 
 // Indices of the draws of this package under rng.Evaluate.
@@ -30,6 +31,7 @@ type MMDOptions struct {
 type MMD struct {
 	Squared   float64    // the unbiased estimate of MMD²; may be slightly below zero for equal distributions
 	NullSD    float64    // its standard deviation if both sets followed the distribution of the data
+	PValue    float64    // the approximate probability of such a Squared, or a larger one, in that case
 	Bandwidth float64    // h
 	Rows      [2]int     // rows used of samples and data
 	Factors   [5]float64 // the kernel is the mean of exp(−d²/2(f·h)²) over these f
@@ -108,16 +110,50 @@ func MMD2From(samples []float64, data Rows, o MMDOptions) (MMD, error) {
 	}
 	out.Squared = xx/(m*(m-1)) + yy/(n*(n-1)) - 2*xy/(m*n)
 	grand := floats.Sum(means) / n
+	centred := func(i, j int) float64 { return gram[i*len(y)+j] - means[i] - means[j] + grand }
 	square := 0.0
 	for i := range y {
 		for j := range i {
-			c := gram[i*len(y)+j] - means[i] - means[j] + grand
+			c := centred(i, j)
 			square += 2 * c * c
 		}
 	}
 	square /= n * (n - 1)
 	out.NullSD = math.Sqrt(2 * square * (1/(m*(m-1)) + 1/(n*(n-1)) + 2/(m*n)))
+	out.PValue = 1
+	if out.NullSD > 0 {
+		dof := nullDegrees(len(y), centred)
+		out.PValue = distuv.ChiSquared{K: dof}.Survival(dof + math.Sqrt(2*dof)*out.Squared/out.NullSD)
+	}
 	return out, nil
+}
+
+// nullDegrees returns the degrees of freedom of the χ² distribution that is as skewed as MMD² for equal distributions. That is a sum
+// Σλ(z² − 1) over the eigenvalues λ of the centred kernel, so the answer is (Σλ²)³/(Σλ³)²; a normal tail would give p-values that are
+// far too small. centred is that kernel for rows j < i < n.
+func nullDegrees(n int, centred func(i, j int) float64) float64 {
+	const (
+		maxRows    = 128  // the cost is cubic
+		maxDegrees = 1000 // practically normal
+	)
+	stride := (n + maxRows - 1) / maxRows
+	var squares, pairs, cubes, triples float64
+	for i := 0; i < n; i += stride {
+		for j := 0; j < i; j += stride {
+			c := centred(i, j)
+			squares += c * c
+			pairs++
+			for k := 0; k < j; k += stride {
+				cubes += c * centred(i, k) * centred(j, k)
+				triples++
+			}
+		}
+	}
+	if !(cubes > 0) { // too few rows: assume the largest skewness
+		return 1
+	}
+	second, third := squares/pairs, cubes/triples
+	return min(max(second*second*second/(third*third), 1), maxDegrees)
 }
 
 // gaussians is the mean of the five Gaussians at a squared distance. Each is the fourth power of the next wider one.

@@ -49,7 +49,7 @@ func (p *Parts) prepareGaps() error {
 		return nil
 	}
 	if p.transform == nil {
-		return fmt.Errorf("data: %s has rows with gaps, and the model has no transform of the columns to draw them with: use data.missing: drop", p.Data.Name)
+		return fmt.Errorf("data: %s has rows with missing values, and the model has no transform of the columns to draw them with: use data.missing: drop", p.Data.Name)
 	}
 	drawn := make([]float64, p.Test.Dim)
 	for i, gaps := range p.Test.Gaps {

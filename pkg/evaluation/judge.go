@@ -253,7 +253,7 @@ func (p *Parts) CheckPatience() error {
 	case n == 0 || p.Missing != nil: // reported elsewhere
 		return nil
 	case p.judged().N() == 0:
-		return fmt.Errorf("train.patience: %d, but no rows are held out to judge by, use data.test_fraction or data.validation_fraction above 0", n)
+		return fmt.Errorf("train.patience: %d, but no rows are held out for validation, use data.test_fraction or data.validation_fraction above 0", n)
 	case p.field() != nil || p.NoLaw:
 		return fmt.Errorf("train.patience: %d, but what loss.kind: %s teaches has no likelihood, want 0", n, p.Config.Loss.Kind)
 	}

@@ -28,7 +28,7 @@ type Evaluation struct {
 	NLL      *float64 `json:"nll"`          // mean −log p(x) over the test rows, in nats
 	NLLKind  string   `json:"nll_kind"`     // quadrature: exact; bridge: with log Z from the ladder; importance: from draws of the mixture; empty without an NLL
 	NLLError *float64 `json:"nll_std_err"`  // standard error over the test rows and, for a bridge, over the ladders
-	BitsPer  *float64 `json:"bits_per_dim"` // the same in bits per number, in the units of the data's file
+	BitsPer  *float64 `json:"bits_per_dim"` // the same in bits per dimension, in the units of the data's file
 	LogZ     *float64 `json:"log_z"`        // log Z used for the NLL
 	Entropy  *float64 `json:"entropy"`      // entropy of the data's distribution, the lowest expected NLL of any model
 	// TrueNLL is the NLL of the test rows under the data's own distribution. It depends on the test rows, so it may be below the entropy.
@@ -74,8 +74,9 @@ type Evaluation struct {
 	DetectionTrain *float64 `json:"detection_train_auroc,omitempty"`
 
 	Samples   int      `json:"samples"`
-	MMD2      *float64 `json:"mmd2"`         // squared maximum mean discrepancy of samples and test rows, unbiased
-	MMDNullSD *float64 `json:"mmd2_null_sd"` // its standard deviation for equal distributions
+	MMD2      *float64 `json:"mmd2"`                   // squared maximum mean discrepancy of samples and test rows, unbiased
+	MMDNullSD *float64 `json:"mmd2_null_sd"`           // its standard deviation for equal distributions
+	MMDPValue *float64 `json:"mmd2_p_value,omitempty"` // approximate; nil in evaluations of earlier versions
 	SlicedW1  *float64 `json:"sliced_w1"`
 	SlicedW2  *float64 `json:"sliced_w2"`
 
@@ -247,7 +248,7 @@ func (p *Parts) evaluate(ctx context.Context, b *backend.Backend, l engine.Learn
 		figure(modelled.likelihood(ctx, b, w, ev, l))
 		figure(modelled.judge(ctx, ev, l, p.Data))
 		if slices.ContainsFunc(p.Test.Gaps, func(gaps []bool) bool { return gaps != nil }) {
-			ev.Notes = append(ev.Notes, "test rows have gaps: the likelihood is that of their known cells; in pictures and distances the gaps are drawn from the mixture")
+			ev.Notes = append(ev.Notes, "test rows have missing values: the likelihood is that of their known cells; in pictures and distances the others are drawn from the mixture")
 		}
 		if n := p.noisy(); n != nil {
 			ev.NLLNoise = n.SigmaMin
@@ -385,7 +386,7 @@ func (p *Parts) discrepancy(ev *Evaluation) error {
 	if err != nil {
 		return err
 	}
-	ev.MMD2, ev.MMDNullSD = &mmd.Squared, &mmd.NullSD
+	ev.MMD2, ev.MMDNullSD, ev.MMDPValue = &mmd.Squared, &mmd.NullSD, &mmd.PValue
 	return nil
 }
 

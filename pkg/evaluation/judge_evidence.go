@@ -129,7 +129,7 @@ func (p *Parts) measure(ctx context.Context, b *backend.Backend, w trainedState)
 	return t, nil
 }
 
-// likely records the likelihood of the test rows with its log Z and standard error, NaN if not known, and the bits per number. The latter
+// likely records the likelihood of the test rows with its log Z and standard error, NaN if not known, and the bits per dimension. The latter
 // are for the units of the data's file, where the density is that of the scaled rows times the scale.
 func (p *Parts) likely(ev *Evaluation, kind string, nll, logZ, stdErr float64) {
 	ev.NLL, ev.LogZ, ev.NLLKind = &nll, &logZ, kind

@@ -1,7 +1,6 @@
 package evaluation
 
 import (
-	"cmp"
 	"fmt"
 	"maps"
 	"math"
@@ -27,7 +26,8 @@ func (p *Parts) writeReport(dir string, figures []plots.ReportFigure, sections [
 	d := plots.ReportData{
 		Name:     p.Config.Name,
 		Subtitle: fmt.Sprintf("%d steps on %s in %.1f s", ev.Step, ev.Backend, info.Seconds),
-		Verdict:  strings.TrimSpace(ev.verdict() + " " + progress.Sentence(info.Chosen)),
+		Verdict:  ev.problems(),
+		Answers:  ev.answers(dir, progress.Sentence(info.Chosen)),
 		Figures:  figures,
 		Sections: sections,
 		Commands: []string{runlog.CommandLine("coordinator", "evaluate", "--run", dir, "-o", "json"), runlog.CommandLine("coordinator", "sample", "--run", dir, "--samples", "5000")},
@@ -45,7 +45,6 @@ func (p *Parts) writeReport(dir string, figures []plots.ReportFigure, sections [
 	if ev.NLLNote != "" && ev.NLLBox != nil {
 		d.Warnings = append(d.Warnings, fmt.Sprintf("The likelihood is that of the density restricted to [%.3g, %.3g]²: %s.", ev.NLLBox[0], ev.NLLBox[1], ev.NLLNote))
 	}
-	d.Warnings = append(d.Warnings, ev.Advice...)
 	d.Warnings = append(d.Warnings, ev.Notes...)
 	for _, r := range ev.Rows() {
 		if r.Head {
@@ -54,109 +53,6 @@ func (p *Parts) writeReport(dir string, figures []plots.ReportFigure, sections [
 	}
 	d.Tables = []plots.Table{p.metricsTable(ev, info), configTable(p.Config)}
 	return plots.Report(filepath.Join(dir, reportFile), d)
-}
-
-// verdict is the opening paragraph of the report: problems, the chains, the baseline, the likelihood, the samples, and the kept weights.
-// Each sentence says one thing and names its subject, since any of them may be the first.
-func (ev *Evaluation) verdict() string {
-	var parts []string
-	for _, t := range ev.Troubles {
-		before, _, _ := strings.Cut(t.Text, ":") // the rest is among the warnings
-		parts = append(parts, progress.Sentence(before))
-	}
-	if ev.PoorFit {
-		parts = append(parts, "The model fits the data poorly.")
-	}
-	if ev.Overfitted {
-		parts = append(parts, "The model overfits.")
-	}
-	parts = append(parts, ev.aboutChains(), ev.compared(), ev.aboutLikelihood())
-	parts = append(append(parts, ev.aboutSamples()...), ev.chosen())
-	return strings.Join(slices.DeleteFunc(parts, func(s string) bool { return s == "" }), " ")
-}
-
-// aboutLikelihood states the test NLL, or why there is none; "" for a model without a density.
-func (ev *Evaluation) aboutLikelihood() string {
-	switch {
-	case ev.NLLDoubt != "" && ev.NLLDoubt == ev.SamplesDoubt:
-		return "Neither the likelihood nor the samples are reliable: " + ev.NLLDoubt + "."
-	case ev.NLLDoubt != "":
-		return "The likelihood is not reliable: " + ev.NLLDoubt + "."
-	case ev.NLL == nil:
-		return ""
-	case ev.NLLBox != nil:
-		return "The model's density has no finite integral: it explains the data only inside a box."
-	}
-	text := fmt.Sprintf("The test NLL is %.3f nats per row", *ev.NLL)
-	if best := cmp.Or(ev.TrueNLL, ev.Entropy); best != nil {
-		text += fmt.Sprintf("; the true distribution has %.3f", *best)
-	}
-	return text + "."
-}
-
-// compared compares the model with its best baseline; "" without one.
-func (ev *Evaluation) compared() string {
-	if text := ev.againstBaseline(); text != "" {
-		return "The model is " + text + "."
-	}
-	return ""
-}
-
-// aboutChains says whether the chains have mixed, and what to do if not; "" without chains.
-func (ev *Evaluation) aboutChains() string {
-	status := cmp.Or(ev.Verdict, ev.SamplesVerdict)
-	if ev.Status != "" && cmp.Or(ev.NLLDoubt, ev.SamplesDoubt) != "" { // the doubt follows, with its reason
-		status = ev.Status.Phrase()
-	}
-	if status == "" {
-		return ""
-	}
-	return fmt.Sprintf("Verdict on the chains, not on the fit: %s.", status)
-}
-
-// aboutSamples compares the samples with held-out data.
-func (ev *Evaluation) aboutSamples() (out []string) {
-	if ev.SamplesDoubt != "" && ev.SamplesDoubt != ev.NLLDoubt {
-		out = append(out, "The samples are not reliable: "+ev.SamplesDoubt+".")
-	}
-	if ev.LabelAccuracy != nil {
-		out = append(out, fmt.Sprintf("%.3g %% of the samples show the requested label.", 100**ev.LabelAccuracy))
-	}
-	if ev.Frechet != nil && ev.FrechetNull != nil {
-		out = append(out, fmt.Sprintf("The samples have a Fréchet distance of %.3g from held-out data; as many real rows would have %.3g.", *ev.Frechet, *ev.FrechetNull))
-	}
-	if ev.Detection != nil {
-		out = append(out, fmt.Sprintf("A classifier of samples against held-out data has an AUROC of %.2f; %s.", *ev.Detection, ev.idealAUROC()))
-	}
-	if ev.MMD2 != nil {
-		const suspicious = 2 // standard deviations
-		switch sd := *ev.MMD2 / *ev.MMDNullSD; {
-		case sd >= suspicious && sd < sure:
-			out = append(out, fmt.Sprintf("An MMD test finds weak evidence that the samples differ from held-out data (%.1f σ).", sd))
-		case sd < sure && (ev.Overfitted || ev.PoorFit || len(ev.Troubles) > 0):
-			out = append(out, fmt.Sprintf("An MMD test of the samples does not detect the problem (%.1f σ).", math.Abs(sd)))
-		case sd < sure:
-			out = append(out, fmt.Sprintf("An MMD test cannot tell the samples from held-out data (%.1f σ).", math.Abs(sd)))
-		default:
-			out = append(out, fmt.Sprintf("An MMD test finds that the samples differ from held-out data (%.1f σ).", sd))
-		}
-	}
-	return out
-}
-
-// chosen describes what was selected with held-out rows; "" for nothing.
-func (ev *Evaluation) chosen() string {
-	switch {
-	case ev.Base == "" && ev.Kept == nil:
-		return ""
-	case ev.Kept == nil:
-		return fmt.Sprintf("The model is %s, corrected by the network.", ev.Base)
-	case ev.Base == "":
-		return fmt.Sprintf("Early stopping kept the weights of step %d.", *ev.Kept)
-	case *ev.Kept == 0:
-		return fmt.Sprintf("The model is %s; the network did not improve it and was discarded.", ev.Base)
-	}
-	return fmt.Sprintf("The model is %s, corrected by the network of step %d.", ev.Base, *ev.Kept)
 }
 
 func (p *Parts) metricsTable(ev *Evaluation, info runlog.RunInfo) plots.Table {

@@ -62,8 +62,8 @@ func (ev *Evaluation) Numbers() []Number {
 	return append(out, []Number{
 		{Key: "base_nll", Title: "NLL of the mixture alone", Unit: "nats", Format: nats, Value: ev.BaseNLL, Remark: "same rows; without the network"},
 		{Key: "true_nll", Title: "NLL of the data's own distribution", Unit: "nats", Format: nats, Head: true, Value: ev.TrueNLL, Remark: "same rows; the best that a model can expect"},
-		{Key: "entropy", Title: "entropy of the data distribution", Unit: "nats", Format: "%.4f", Head: ev.TrueNLL == nil, Value: ev.Entropy, Remark: "nats; what that is on average, whatever the rows"},
-		{Key: "bits_per_dim", Title: "bits per number", Format: "%.4f", Head: true, Value: bits, Remark: "the test NLL, in the numbers of the data's file"},
+		{Key: "entropy", Title: "entropy of the data distribution", Unit: "nats", Format: "%.4f", Head: ev.TrueNLL == nil, Value: ev.Entropy, Remark: "nats; the expected NLL of a perfect model"},
+		{Key: "bits_per_dim", Title: "bits per dimension", Format: "%.4f", Head: true, Value: bits, Remark: "the test NLL per column or pixel, in the units of the data"},
 		{Key: "dequantised_bits_per_dim", Title: "bits/dim, dequantised", Format: "%.4f", Better: Lower, Value: dequantised, Remark: "of test images with uniform noise of one step"},
 		{Key: "dequantised_bits_per_dim_bound", Title: "bits/dim, ELBO", Format: "%.4f", Better: Lower, Value: bound, Remark: "the same with a last denoising step; an upper bound"},
 		{Key: "log_z", Title: "log Z", Unit: "nats", Format: "%.4f", Value: ev.LogZ, Remark: map[string]string{"quadrature": "by quadrature", "bridge": "by the bridge", byImportance: "by importance sampling", "enumeration": "all states added up"}[ev.NLLKind]},
@@ -111,7 +111,7 @@ func (ev *Evaluation) Rows() (rows []Row) {
 		if n.Value != nil {
 			rows = append(rows, Row{n.Title, fmt.Sprintf(n.Format, *n.Value), n.Remark, n.Head})
 		} else if n.Missing != "" {
-			rows = append(rows, Row{n.Title, "–", "none that is reliable: " + n.Missing, false})
+			rows = append(rows, Row{n.Title, "–", "not reliable: " + n.Missing, false})
 		}
 	}
 	for _, r := range slices.Concat(ev.PairRows(), ev.EvidenceRows(), ev.explorerRows()) {

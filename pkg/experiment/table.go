@@ -162,7 +162,7 @@ func (c *Config) validateTable() []error {
 	m := c.Model
 	switch {
 	case c.Data.Missing == "keep" && m.Transform != "auto" && !c.written(): // there it may be the default of another model
-		return []error{errors.New("data.missing: keep needs the default model of tables, with model.transform: auto, whose mixture draws the gaps: use that model, or data.missing: drop")}
+		return []error{errors.New("data.missing: keep needs the default model of tables, with model.transform: auto, whose mixture imputes the missing values: use that model, or data.missing: drop")}
 	case m.Base != "mixture" && (m.Components != nil || m.Transform != "") && m.Kind == "mlp":
 		return []error{fmt.Errorf("model.components, model.transform: for base: mixture, and the base is %s: leave them out", m.Base)}
 	case m.Categories != "" && m.Categories != "discrete" && m.Categories != "continuous":

@@ -24,6 +24,7 @@ type ReportData struct {
 	Name     string
 	Subtitle string   // one line, such as "9,600 steps on xla:cpu in 31 s"
 	Verdict  string   // one or two sentences: how good the model is
+	Answers  []Row    // questions of a reader as Key, a short answer as Value, and the reasons as Note
 	Warnings []string // what a reader must know before believing the numbers
 	Numbers  []Number
 	Figures  []ReportFigure

@@ -39,7 +39,7 @@ func (t Tempering) IndexFigure() (*Figure, error) {
 	title := fmt.Sprintf("Walkers came from rung 0 to the target %s times in %s scans", count(restarts), scans)
 	switch {
 	case still > 0:
-		title = fmt.Sprintf("%d of %d walkers stood on one rung for more than %d scans", still, walkers, 10*rungs)
+		title = fmt.Sprintf("%d of %d walkers stayed on one rung for more than %d scans", still, walkers, 10*rungs)
 	case restarts == 0:
 		title = fmt.Sprintf("No walker came from rung 0 to the target in %s scans", scans)
 	case restarts == 1:

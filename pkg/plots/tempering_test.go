@@ -90,7 +90,7 @@ func TestTemperingPicturesSayWhatTheyShow(t *testing.T) {
 			for _, row := range t.Index {
 				row[4] = 2
 			}
-		}, Tempering.IndexFigure, []string{"1 of 6 walkers stood on one rung for more than 60 scans"}},
+		}, Tempering.IndexFigure, []string{"1 of 6 walkers stayed on one rung for more than 60 scans"}},
 		{"walkers that never cross", func(t *Tempering) { t.Index = t.Index[:4] }, Tempering.IndexFigure, []string{"No walker came from rung 0 to the target in 4 scans"}},
 		{"energies", func(*Tempering) {}, Tempering.EnergiesFigure, []string{"Energies of neighbours overlap, lowest on rungs 0 and 1: 0.70", "energy (nats)", ">0.216<", ">overlap<"}},
 		{"energies apart", func(t *Tempering) { t.Overlap[1], t.EnergyName = 0.02, "V" }, Tempering.EnergiesFigure, []string{"Energies of rungs 1 and 2 hardly overlap: 0.02", ">V<"}},

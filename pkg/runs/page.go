@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/pkg/dashboard"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -45,8 +46,8 @@ func (r *run) announce() {
 	case t.Rungs > 1:
 		chains = fmt.Sprintf("%d rungs × %d ladders, %s path", t.Rungs, t.Chains, t.Path)
 	}
-	r.show.Log(fmt.Sprintf("%s: %d rows of %d numbers, %d parameters, %s, %d steps → %s",
-		cfg.Name, r.parts.Data.N(), r.parts.Data.Dim, models.NumParams(r.parts.Network), chains, r.parts.Steps, r.folder.dir))
+	r.show.Log(fmt.Sprintf("%s: %d rows, %s, %d parameters, %s, %d steps → %s",
+		cfg.Name, r.parts.Data.N(), rowSize(r.parts.Data), models.NumParams(r.parts.Network), chains, r.parts.Steps, r.folder.dir))
 	for _, note := range r.parts.Data.Notes {
 		r.note(runlog.Note{Code: "data", Text: "data: " + note, Warning: true})
 	}
@@ -55,6 +56,27 @@ func (r *run) announce() {
 			r.note(runlog.Note{Code: "model", Text: "model: " + note, Warning: true})
 		}
 	}
+}
+
+// rowSize describes a row as the user's file has it, such as "6 columns (12 after encoding)".
+func rowSize(d *datasets.Dataset) string {
+	n, noun := d.Dim, "dimension"
+	switch {
+	case d.Space.Discrete():
+		n, noun = d.Space.Sites, "site"
+	case d.Columns != nil:
+		noun = "column"
+		for _, c := range d.Categories {
+			n -= len(c.Values) - 1
+		}
+	}
+	if n != 1 {
+		noun += "s"
+	}
+	if n == d.Dim {
+		return fmt.Sprintf("%d %s", n, noun)
+	}
+	return fmt.Sprintf("%d %s (%d after encoding)", n, noun, d.Dim)
 }
 
 // note shows a note about the run to the user and sends it to programs.

@@ -12,7 +12,7 @@ import (
 // Matter is the importance of a setting: how much the result of a sweep depended on it.
 type Matter struct {
 	Key   string
-	Share float64 // share of the variance between trainings that the setting explains, from 0 to 1
+	Share float64 // share of the variance between runs that the setting explains, from 0 to 1
 }
 
 // FewestToCompare is the smallest number of trainings for which the influence of settings can be estimated.
@@ -114,7 +114,7 @@ func (r *Result) Figure(name string, keys []string) (*plots.Figure, error) {
 	of := r.compared()
 	matters := r.Matters(keys)
 	if matters == nil {
-		return nil, fmt.Errorf("which setting matters: %d trainings have a %s, want at least %d", len(of), r.By.Title, FewestToCompare)
+		return nil, fmt.Errorf("which setting matters: %d runs have a %s, want at least %d", len(of), r.By.Title, FewestToCompare)
 	}
 	var panels []plots.Setting
 	for _, m := range matters {
@@ -125,5 +125,5 @@ func (r *Result) Figure(name string, keys []string) (*plots.Figure, error) {
 		}
 		panels = append(panels, panel)
 	}
-	return plots.Settings(name+": which setting matters", fmt.Sprintf("%d trainings", len(of)), r.By.Measure(), panels...)
+	return plots.Settings(name+": which setting matters", fmt.Sprintf("%d runs", len(of)), r.By.Measure(), panels...)
 }

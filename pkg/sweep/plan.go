@@ -55,7 +55,7 @@ const (
 // PlanOptions select the combinations of settings to train.
 type PlanOptions struct {
 	Samples     int  // number of random samples, which depend on the experiment's seed; 0: the whole grid
-	Search      bool // choose settings while the sweep runs, see [Plan.Search]; the plan starts with one training
+	Search      bool // choose settings while the sweep runs, see [Plan.Search]; the plan starts with one training run
 	SkipInvalid bool // leave out combinations that are not valid experiments, instead of refusing the sweep
 }
 
@@ -108,7 +108,7 @@ func parseSettings(sets []string) (settings []Setting, err error) {
 		case slices.ContainsFunc(settings, func(o Setting) bool { return o.Key == s.Key }):
 			return nil, fmt.Errorf("--set %s: given twice, want all values in one: --set %s=…,…", s.Key, s.Key)
 		case s.Key == "name" && s.several():
-			return nil, errors.New("--set name: a sweep names its trainings itself: give one name or none")
+			return nil, errors.New("--set name: a sweep names its runs itself: give one name or none")
 		}
 		settings = append(settings, s)
 	}
@@ -155,7 +155,7 @@ func (p *Plan) check(combinations [][]string, skip bool) error {
 	}
 	switch {
 	case invalid > 0 && (!skip || len(p.Trials) == 0):
-		return fmt.Errorf("no valid experiment: %d of %d trainings; none has begun (--skip-invalid leaves these out):\n%s", invalid, len(combinations), strings.Join(faults, "\n"))
+		return fmt.Errorf("no valid experiment: %d of %d runs; none has begun (--skip-invalid leaves these out):\n%s", invalid, len(combinations), strings.Join(faults, "\n"))
 	case invalid > 0:
 		p.Notes = append(p.Notes, fmt.Sprintf("left out as no valid experiment: %d of %d combinations: %s", invalid, len(combinations), strings.Join(faults, "; ")))
 	}
@@ -163,7 +163,7 @@ func (p *Plan) check(combinations [][]string, skip bool) error {
 		if !read[key] {
 			return unread[key]
 		}
-		p.Notes = append(p.Notes, fmt.Sprintf("%s is left out of the trainings that do not read it", key))
+		p.Notes = append(p.Notes, fmt.Sprintf("%s is left out of the runs that do not read it", key))
 	}
 	return nil
 }

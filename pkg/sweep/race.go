@@ -12,9 +12,9 @@ import (
 )
 
 const (
-	looks   = 16   // measurements of the test likelihood in a training that may be stopped early
+	looks   = 16   // measurements of the test likelihood in a training run that may be stopped early
 	grace   = 0.25 // share of the steps before which no training is stopped
-	fewest  = 3    // number of other trainings needed for the comparison
+	fewest  = 3    // number of other runs needed for the comparison
 	nllKey  = "test_nll"
 	lossKey = "loss"
 )
@@ -24,7 +24,7 @@ const (
 // without one the loss, if that measures the fit.
 type race struct {
 	mu     sync.Mutex
-	tracks map[*Trial]map[string][]point // for each training, the points by the key of the figure
+	tracks map[*Trial]map[string][]point // for each training run, the points by the key of the figure
 }
 
 // point is the best value of a figure up to a share of the steps.

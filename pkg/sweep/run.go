@@ -25,13 +25,13 @@ type Job struct {
 // Options are the options of Run.
 type Options struct {
 	Train     func(context.Context, Job) error // trains a job; returns runs.ErrInterrupted if the context was cancelled and the state is saved
-	Parallel  int                              // number of trainings at the same time; 0 is 1
+	Parallel  int                              // number of runs at the same time; 0 is 1
 	By        string                           // key of the figure that decides, see [runs.KeyFigures]; "" takes the first that all have
-	StopEarly bool                             // end trainings that are worse than the others
+	StopEarly bool                             // end runs that are worse than the others
 
-	Begin func(*Trial)                // called when a training begins
-	End   func(*Trial, *runs.Outcome) // called when a training has ended, with its outcome or nil
-	Each  func(*Trial)                // called after each record of a training; may be nil
+	Begin func(*Trial)                // called when a training run begins
+	End   func(*Trial, *runs.Outcome) // called when a training run has ended, with its outcome or nil
+	Each  func(*Trial)                // called after each record of a training run; may be nil
 }
 
 // Here returns a function for Options.Train that trains in this process.
@@ -105,7 +105,7 @@ func (p *Plan) run(ctx context.Context, trials []*Trial, o Options, race *race) 
 			t.Took += time.Since(began).Seconds()
 			p.clock.Unlock()
 			if o.End != nil && state != Interrupted {
-				outcome, _ := runs.ReadOutcome(p.Folder(t)) // a training that failed early has no outcome
+				outcome, _ := runs.ReadOutcome(p.Folder(t)) // a training run that failed early has no outcome
 				o.End(t, outcome)
 			}
 			return p.write()
@@ -116,7 +116,7 @@ func (p *Plan) run(ctx context.Context, trials []*Trial, o Options, race *race) 
 	}
 	if ctx.Err() != nil {
 		done := len(p.Trials) - len(p.Left(o.StopEarly))
-		return fmt.Errorf("%w after %d of %d trainings, saved in %s: continue with the same command", runs.ErrInterrupted, done, len(p.Trials), p.dir)
+		return fmt.Errorf("%w after %d of %d runs, saved in %s: continue with the same command", runs.ErrInterrupted, done, len(p.Trials), p.dir)
 	}
 	return nil
 }

@@ -27,7 +27,7 @@ type Search struct {
 // Tried is a combination of settings with its result.
 type Tried struct {
 	Values []string // one value for each setting of the search
-	Result float64  // smaller is better; +Inf for a training that failed or was stopped
+	Result float64  // smaller is better; +Inf for a training run that failed or was stopped
 }
 
 const (

@@ -122,10 +122,10 @@ func TestASearchEndsWithItsBudgetAndGoesOn(t *testing.T) {
 		return result
 	}
 	if r := search(35 * time.Second); len(r.Ranked) != 3 || len(trained) != 3 || r.BestFile == "" {
-		t.Fatalf("%d trainings of 10 s in 35 s, ranked %d, best in %q", len(trained), len(r.Ranked), r.BestFile)
+		t.Fatalf("%d runs of 10 s in 35 s, ranked %d, best in %q", len(trained), len(r.Ranked), r.BestFile)
 	}
 	if r := search(55 * time.Second); len(r.Ranked) != 5 || len(trained) != 5 {
-		t.Errorf("%d trainings in 55 s, ranked %d, want 5 with the 3 of before", len(trained), len(r.Ranked))
+		t.Errorf("%d runs in 55 s, ranked %d, want 5 with the 3 of before", len(trained), len(r.Ranked))
 	}
 	if entries, _ := os.ReadDir(dir); len(entries) < 5 {
 		t.Errorf("the folder has %v", entries)
@@ -146,6 +146,6 @@ func TestTheSettingThatDecidesIsFound(t *testing.T) {
 		t.Errorf("%+v", got)
 	}
 	if r.Ranked = r.Ranked[:5]; r.Matters([]string{"rate"}) != nil {
-		t.Error("five trainings said something")
+		t.Error("five runs said something")
 	}
 }

@@ -186,7 +186,7 @@ func grid(settings []Setting) (sets [][]string, err error) {
 			return nil, fmt.Errorf("--set %s: a range, use --samples N to draw from it, or values with commas between", s.Key)
 		}
 		if len(sets)*len(s.Values) > most {
-			return nil, fmt.Errorf("--set %s: more than %d trainings, want fewer values, or --samples N", s.Key, most)
+			return nil, fmt.Errorf("--set %s: more than %d runs, want fewer values, or --samples N", s.Key, most)
 		}
 		var next [][]string
 		for _, set := range sets {

@@ -142,7 +142,7 @@ func TestPlan(t *testing.T) {
 		name    string
 		sets    []string
 		options PlanOptions
-		want    []string // settings of each training
+		want    []string // settings of each training run
 		err     string
 	}{
 		{"a grid", []string{"seed=1,2", "train.batch=8,16"}, PlanOptions{}, []string{"seed=1 train.batch=8", "seed=1 train.batch=16", "seed=2 train.batch=8", "seed=2 train.batch=16"}, ""},
@@ -178,7 +178,7 @@ func TestPlan(t *testing.T) {
 				got = append(got, strings.Join(trial.Set, " "))
 			}
 			if diff := cmp.Diff(tc.want, got); diff != "" {
-				t.Errorf("trainings (-want +got):\n%s", diff)
+				t.Errorf("runs (-want +got):\n%s", diff)
 			}
 		})
 	}
@@ -187,7 +187,7 @@ func TestPlan(t *testing.T) {
 // made replaces a training and takes no time: its test likelihood decreases to the value of quality.
 type made struct {
 	quality func(*experiment.Config) float64
-	before  func(Job) error // is called when a training begins
+	before  func(Job) error // is called when a training run begins
 	trained []int
 	resumed []int
 }
@@ -266,7 +266,7 @@ func TestSweepGoesOn(t *testing.T) {
 		return nil
 	}}
 	_, err := open(t, file, dir, sets...).Run(ctx, Options{Train: first.train})
-	if !errors.Is(err, runs.ErrInterrupted) || !strings.Contains(err.Error(), "after 5 of 12 trainings") {
+	if !errors.Is(err, runs.ErrInterrupted) || !strings.Contains(err.Error(), "after 5 of 12 runs") {
 		t.Fatalf("%v, want an interruption after 5 of 12", err)
 	}
 	second := &made{quality: best}

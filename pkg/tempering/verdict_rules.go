@@ -19,10 +19,10 @@ func (r *Round) travel() []diagnosis {
 	case r.Restarts == 0 && expected >= 10:
 		return []diagnosis{{"bad", fmt.Sprintf("no restart in %s, where the swap acceptance allows %.0f", scans, expected), r.moreSteps()}}
 	case !(expected >= 10):
-		return []diagnosis{{"note", fmt.Sprintf("%s in %s are too few to judge by", number(r.Restarts, "restart"), scans), r.longer()}}
+		return []diagnosis{{"note", fmt.Sprintf("%s in %s are too few for a verdict", number(r.Restarts, "restart"), scans), r.longer()}}
 	case r.Path == PathTrajectory: // a state stays in the mode that it came with: how fast walkers travel says little, and R̂ and the age of the states enough
 		if rounded(r.Old, 2) > 0.01 {
-			return []diagnosis{{"warn", fmt.Sprintf("%.2f states a ladder are older than the %s measured", r.Old, number(r.Scans, "scan")), r.longer()}}
+			return []diagnosis{{"warn", fmt.Sprintf("%.2f states per ladder are older than the %s measured", r.Old, number(r.Scans, "scan")), r.longer()}}
 		}
 	case expected >= 20 && r.efficiency() < 0.5*(1-r.lateness()):
 		level := "warn"
@@ -93,7 +93,7 @@ func (r *Round) finite() string {
 	if r.SingleMatrices {
 		return "export the energy in float64, since it factorises nearly singular matrices, or add more to their diagonals"
 	}
-	return "look at the energy where the chains go"
+	return "check the energy for overflow and invalid arguments, such as the log of a negative number"
 }
 
 // pairs checks whether the ladder has the right number of rungs in the right places.
@@ -134,7 +134,7 @@ func (r *Round) pairs() (out []diagnosis) {
 	}
 	if most := 6*r.Barrier + 2; float64(k) > most && !r.BarrierLowerBound {
 		out = append(out, diagnosis{"note", fmt.Sprintf("%s for a barrier of %.2g", number(k, "rung"), r.Barrier),
-			fmt.Sprintf("%s would do; more ladders serve better", number(SuggestRungs(r.Barrier), "rung"))})
+			fmt.Sprintf("%s would be enough; more ladders help more", number(SuggestRungs(r.Barrier), "rung"))})
 	}
 	if r.BarrierLowerBound && !few {
 		out = append(out, diagnosis{"note", fmt.Sprintf("the barrier %.1f is a lower bound, since some pair almost never accepts", r.Barrier), ""})
@@ -247,7 +247,7 @@ func (r *Round) exploration() (out []diagnosis) {
 		out = append(out, diagnosis{"warn", "biased: " + r.Explorer + " has no Metropolis test, and its step size changes every rung's distribution", "use " + r.set("sampler.kind", "mala")})
 	}
 	if r.Stuck > 0 {
-		out = append(out, diagnosis{"warn", fmt.Sprintf("%s stood on one rung for more than %s", number(r.Stuck, "walker"), number(10*len(r.Betas), "scan")), ""})
+		out = append(out, diagnosis{"warn", fmt.Sprintf("%s stayed on one rung for more than %s", number(r.Stuck, "walker"), number(10*len(r.Betas), "scan")), ""})
 	}
 	return out
 }

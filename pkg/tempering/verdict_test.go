@@ -64,7 +64,7 @@ func TestVerdict(t *testing.T) {
 			"bad", "exploration too short, less than 1 % of the round trips that the swap acceptance allows"},
 		{"too short", func(r *Round) { r.Scans, r.Restarts, r.TripRate, r.LogZ, r.RHat, r.ESS = 8, 3, 0, nil, nil, nil },
 			"too short to say: 3 restarts in 8 scans of 16 ladders",
-			"note", "3 restarts in 8 scans of 16 ladders are too few to judge by: measure longer"},
+			"note", "3 restarts in 8 scans of 16 ladders are too few for a verdict: measure longer"},
 		{"too short, for a pair blocks", func(r *Round) {
 			r.Restarts, r.TripRate, r.PredictedTripRate, r.Rejections[3], r.Barrier, r.LogZ, r.Kind = 3, 1e-4, 1e-4, 0.999, 4.1, nil, "adapt"
 		}, "too short to say: 3 restarts in 2000 scans of 16 ladders; rungs 3–4 accept less than 1 %; do: add 4 rungs",
@@ -87,7 +87,7 @@ func TestVerdict(t *testing.T) {
 			"warn", "4 of 5 pairs accept less than 20 %, lowest: rungs 2–3 17 %: add 4 rungs"},
 		{"far more rungs than needed", func(r *Round) { r.Barrier, r.Rejections = 0.1, []float64{0.02, 0.02, 0.02, 0.02, 0.02} },
 			"mixes: 4896 restarts, R̂ 1.003, log Z -0.4406 ± 0.0065",
-			"note", "6 rungs for a barrier of 0.1: 2 rungs would do; more ladders serve better"},
+			"note", "6 rungs for a barrier of 0.1: 2 rungs would be enough; more ladders help more"},
 		{"a first-order transition", func(r *Round) {
 			r.Betas, r.Rejections, r.Barrier = []float64{0, 0.4, 0.5, 0.51, 0.7, 1}, []float64{0.3, 0.3, 0.97, 0.3, 0.3}, 3
 		}, "mixes, with 2 warnings: 4896 restarts, R̂ 1.003, log Z -0.4406 ± 0.0065; rungs 2–3 accept 3 % at a sharp peak of the barrier, as at a first-order transition; do: use tempering.reference: variational and tempering.ladder: adaptive",
@@ -117,8 +117,8 @@ func TestVerdict(t *testing.T) {
 			"mixes, with 1 warning: 4896 restarts, R̂ 1.003, log Z -0.4406 ± 0.0065; biased: langevin has no Metropolis test, and its step size changes every rung's distribution; do: use sampler.kind: mala",
 			"warn", "biased: langevin has no Metropolis test"},
 		{"walkers that do not move", func(r *Round) { r.Stuck = 1 },
-			"mixes, with 1 warning: 4896 restarts, R̂ 1.003, log Z -0.4406 ± 0.0065; 1 walker stood on one rung for more than 60 scans",
-			"warn", "1 walker stood on one rung for more than 60 scans"},
+			"mixes, with 1 warning: 4896 restarts, R̂ 1.003, log Z -0.4406 ± 0.0065; 1 walker stayed on one rung for more than 60 scans",
+			"warn", "1 walker stayed on one rung for more than 60 scans"},
 		{"energies far apart", func(r *Round) { r.Overlap[1] = 0.04 },
 			"mixes, with 1 warning: 4896 restarts, R̂ 1.003, log Z -0.4406 ± 0.0065; rungs 1–2 share 4 % of their energies, want 10 %; do: add a rung between them",
 			"warn", "rungs 1–2 share 4 % of their energies, want 10 %: add a rung between them"},
@@ -141,11 +141,11 @@ func TestVerdict(t *testing.T) {
 			"not known: R̂ compares ladders, and there is 1; do: use 4 or more tempering.chains",
 			"note", "errors of log Z from 1 ladder are rough: use 8 or more tempering.chains"},
 		{"numbers that are none", func(r *Round) { r.NonFinite = 12000 },
-			"mixes, with 1 warning: 4896 restarts, R̂ 1.003, log Z -0.4406 ± 0.0065; an energy that is not finite, 12000 times; do: look at the energy where the chains go",
-			"warn", "an energy that is not finite, 12000 times: look at the energy where the chains go"},
+			"mixes, with 1 warning: 4896 restarts, R̂ 1.003, log Z -0.4406 ± 0.0065; an energy that is not finite, 12000 times; do: check the energy for overflow and invalid arguments, such as the log of a negative number",
+			"warn", "an energy that is not finite, 12000 times: check the energy for overflow and invalid arguments, such as the log of a negative number"},
 		{"numbers that are none, as after a few trajectories", func(r *Round) { r.NonFinite = 12 },
 			"mixes: 4896 restarts, R̂ 1.003, log Z -0.4406 ± 0.0065",
-			"note", "an energy that is not finite, 12 times: look at the energy where the chains go"},
+			"note", "an energy that is not finite, 12 times: check the energy for overflow and invalid arguments, such as the log of a negative number"},
 		{"places with different energies, between which states travel", func(r *Round) { r.RhoV[4], r.Slices = 0.98, 3 },
 			"mixes: 4896 restarts, R̂ 1.003, log Z -0.4406 ± 0.0065",
 			"note", "V of rung 4 keeps a correlation of 0.98 over a scan"},
@@ -281,7 +281,7 @@ func TestLateTripsAreNoFault(t *testing.T) {
 func TestRoundThatCouldNotMeasureLogZ(t *testing.T) {
 	r := healthyRound()
 	r.LogZ, r.LogZFault = nil, "V is NaN on rung 0 of ladder 3 at scan 17, the first of 12 such, want a finite number"
-	if got, want := r.Verdict(), "mixes, with 1 warning: 4896 restarts, R̂ 1.003; log Z is not known, V is NaN on rung 0 of ladder 3 at scan 17, the first of 12 such, want a finite number; do: look at the energy where the chains go"; got != want {
+	if got, want := r.Verdict(), "mixes, with 1 warning: 4896 restarts, R̂ 1.003; log Z is not known, V is NaN on rung 0 of ladder 3 at scan 17, the first of 12 such, want a finite number; do: check the energy for overflow and invalid arguments, such as the log of a negative number"; got != want {
 		t.Errorf("verdict %q, want %q", got, want)
 	}
 }

@@ -73,7 +73,7 @@ func (b *rows) findMarks(t *Table) {
 	}
 	way, does := Keys{MissingValues: marks, Missing: "drop"}, "leave out"
 	if b.keepsGaps() {
-		way.Missing, does = "", "makes them gaps, in"
+		way.Missing, does = "", "makes them missing values, in"
 	}
 	b.suggest(way)
 	b.note("%s far from all other values of %s, and may stand for a missing one: %s; %s %s %s of %d", verb(marks, "a number is", "numbers are"), verb(names, "column", "columns")+" "+listed(names),

@@ -80,7 +80,7 @@ func fit(rows []float64, dim int, o Options) (*Base, error) {
 	t := newTable(rows, dim, o)
 	kinds := t.uniform(columns.Linear)
 	if o.Gaps != nil {
-		say("imputing the gaps")
+		say("imputing the missing values")
 		for _, components := range []int{1, 4, choiceComponents} {
 			t.imputeUpTo(t.uniform(columns.NormalScores), components, choiceRows)
 		}

@@ -48,7 +48,7 @@ func (p *Product) FilledFigure(title string, rows [][]float64, f *Filled, o Fill
 		columns = categories
 	}
 	if columns == nil {
-		return nil, errors.New("no row has a gap, so there is no figure of filled ones")
+		return nil, errors.New("no row has a missing value, so there is no figure of filled ones")
 	}
 	subtitle := "conditional means"
 	if o.Interval > 0 {
@@ -68,7 +68,7 @@ func (p *Product) filledImages(title string, rows [][]float64, f *Filled) (*plot
 		}
 	}
 	if len(shown) == 0 {
-		return nil, errors.New("no image has a gap, so there is no figure of filled ones")
+		return nil, errors.New("no image has a missing pixel, so there is no figure of filled ones")
 	}
 	paint := p.painter(f.Rows)
 	sheets := []plots.Sheet{{Name: "given"}, {Name: "filled: the mean"}}

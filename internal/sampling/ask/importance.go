@@ -274,7 +274,7 @@ func (w *weighted) finish(energy []float64) {
 	}
 	n, total := float64(len(energy)), floats.LogSumExp(w.logWeights)
 	if w.logMass += total - math.Log(n); math.IsInf(total, 0) {
-		w.ess, w.doubt = 0, "the energy is not finite for any value of the gaps"
+		w.ess, w.doubt = 0, "the energy is not finite for any value of the missing cells"
 		return
 	}
 	if math.IsInf(w.ess, 1) {

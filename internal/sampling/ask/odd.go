@@ -14,7 +14,7 @@ import (
 
 // OddCell is the cell of a row that fits the others least.
 type OddCell struct {
-	Cell     int     // its index; −1 if the row has no known cell, or its gaps need a ladder
+	Cell     int     // its index; −1 if the row has no known cell, or its missing values need a ladder
 	Expected float64 // its conditional mean given the others, or its likeliest value
 	// Score is log p(value) − log p(value | the others), in nats: how much less likely the rest of the row makes the value. In the first
 	// term a twentieth of the probability is spread widely, so that a value that is odd on its own scores high too.

@@ -346,7 +346,7 @@ func (p *Product) Energies(ctx context.Context, rows [][]float64, seed uint64) (
 		if p.proposes(row) {
 			asked = append(asked, i)
 		} else {
-			energy[i], doubts[i] = math.NaN(), "its gaps need a ladder: `coordinator sample --given` measures the likelihood of one row"
+			energy[i], doubts[i] = math.NaN(), "its missing values need a ladder: `coordinator sample --given` measures the likelihood of one row"
 		}
 	}
 	err = p.weigh(ctx, rows, asked, effort{first: 256, most: 1 << 14, ess: 100, seed: seed}, func(i int, w *weighted) {

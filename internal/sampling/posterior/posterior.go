@@ -104,7 +104,7 @@ func (o Options) Validate(dim int) error {
 	fault := func(format string, args ...any) { errs = append(errs, fmt.Errorf(format, args...)) }
 	for key, n := range map[string]int{"lower": len(o.Lower), "upper": len(o.Upper), "names": len(o.Names)} {
 		if n != 0 && n != dim {
-			fault("%s: %d values, want %d as a state has", key, n, dim)
+			fault("%s: %d values, want %d, the dimension of the energy", key, n, dim)
 		}
 	}
 	for key, v := range map[string]float64{"scale": o.Scale, "ess": o.ESS, "log_z_error": o.LogZError} {

@@ -65,7 +65,7 @@ func (d *driver) before() (records []runlog.Record) {
 	if d.outline.Config.Train.Patience > 0 {
 		all, err := d.history.All(d.asked)
 		if err != nil {
-			d.log.Warn("train.patience judges only by the last records", "error", err)
+			d.log.Warn("train.patience uses only the last records", "error", err)
 		} else {
 			lines = all
 		}

@@ -73,7 +73,7 @@ const shownColumns = 4;
 export function drawPairs(board, samples, data, width) {
   if (!samples.rows?.length) {
     canvases(board, [], 1);
-    return "No chain is left: their states are not finite.";
+    return "All chains have diverged (NaN or Inf).";
   }
   const c = theme(), n = Math.min(samples.dim, shownColumns), ratio = devicePixelRatio || 1;
   const name = (i) => samples.names?.[i] ?? `x${i + 1}`;
