@@ -1,4 +1,6 @@
 # make test       the tests, with the XLA plugin installed first (pinned, checked by hash)
+# make test-short  the quickest of them (go test -short)
+# make test-heavy  the tests of test/heavy.txt, which make test leaves out
 # make test-xla   the statistical tests of Markov chains on XLA; make test runs them on the Go backend
 # make test-guides  the commands and the Python code of the guides; installs PyTorch and JAX into bin/
 # make test-long  also the tests that take minutes each
@@ -9,9 +11,9 @@ GO          ?= go
 STATICCHECK ?= honnef.co/go/tools/cmd/staticcheck@v0.8.2
 
 # Compilers and tests collect garbage less often: they take a tenth less processor time, and up to 3 GB of memory.
-vet staticcheck test test-xla race: export GOGC ?= 400
+vet staticcheck test test-short test-heavy test-xla race: export GOGC ?= 400
 
-.PHONY: all test test-xla test-guides test-long race check fmt vet staticcheck python python-program kernels fused apidiff build xla xla-cuda bench chaos gpu-compile gpu-check gpu-check-build images release wheels kube-test slurm-test
+.PHONY: all test test-short test-heavy test-xla test-guides test-long race check fmt vet staticcheck python python-program kernels fused apidiff build xla xla-cuda bench chaos gpu-compile gpu-check gpu-check-build images release wheels kube-test slurm-test
 
 all: build
 
@@ -25,12 +27,20 @@ xla-cuda:
 	$(GO) run ./cmd/coordinator backend install cuda13
 
 # The slowest packages start first, in turns one that mostly waits and one that computes, and there is one process more than processors.
-SLOWEST = ./test/chaos ./pkg/runs ./cmd/coordinator ./pkg/engine ./pkg/coordinator/server ./pkg/models ./pkg/coordinator/consensus \
+SLOWEST = ./cmd/coordinator ./pkg/runs ./pkg/engine ./pkg/coordinator/server ./pkg/models ./pkg/coordinator/consensus \
 	./pkg/evaluation ./pkg/coordinator ./pkg/samplers ./pkg/coordinator/blobs ./pkg/losses
 TEST    = TMPDIR=$$(scripts/temporary.sh) $(GO) test -vet=off -timeout 40m -p $$(($$(getconf _NPROCESSORS_ONLN) + 1))
+# test skips exactly what test-heavy runs, so a renamed test returns to test and is never lost.
+HEAVY   = ($$(grep '^Test' test/heavy.txt | paste -sd '|' -))
 
 test: xla
-	$(TEST) $(SLOWEST) ./...
+	$(TEST) -skip "^$(HEAVY)$$" $(SLOWEST) ./...
+
+test-short: xla
+	$(TEST) -short $(SLOWEST) ./...
+
+test-heavy: xla
+	$(TEST) -run "^$(HEAVY)$$" $$(grep -rlE --include='*_test.go' --exclude-dir=bin "^func $(HEAVY)\(" . | xargs -n1 dirname | sort -u)
 
 # The packages that call testutil.Chains.
 test-xla: xla
@@ -86,7 +96,7 @@ fused:
 apidiff:
 	GO="$(GO)" scripts/apidiff.sh
 
-check: fmt vet staticcheck python fused apidiff test test-xla
+check: fmt vet staticcheck python fused apidiff test test-heavy test-xla
 
 # The table of docs/benchmarks.md; needs the Python packages of benchmarks/requirements.txt.
 bench:

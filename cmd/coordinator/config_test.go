@@ -8,11 +8,14 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 )
 
 // TestCommandsOfTheDocsRun runs every `coordinator sample --energy` of the reference and of the guide, with few samples and
 // in pure Go.
 func TestCommandsOfTheDocsRun(t *testing.T) {
+	testlength.Slow(t)
 	docs := filepath.Join("..", "..", "docs")
 	files, err := filepath.Glob(filepath.Join(docs, "reference", "*.md"))
 	if err != nil {

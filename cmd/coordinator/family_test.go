@@ -11,10 +11,12 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/data/residues"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 )
 
 // A family whose residues 110 and 118 change together, and whose residues 101 to 103 and 113 have no column.
 func TestAProteinFamily(t *testing.T) {
+	testlength.Slow(t)
 	t.Chdir(t.TempDir())
 	const wild, whole = "gspDLEVNCRTYaMWIKHQF", "GSPDLEVNCRTYAMWIKHQF"
 	write := func(name, text string) string {

@@ -15,6 +15,7 @@ import (
 	"gonum.org/v1/gonum/stat"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
@@ -67,6 +68,7 @@ var runKinds = []runKind{
 // TestFeaturesTogether tries every operation on every kind of run: reopened, resumed, and moved away from its data. Each gives the known
 // answer or a refusal of one line.
 func TestFeaturesTogether(t *testing.T) {
+	testlength.Slow(t)
 	operations := []struct {
 		name  string
 		check func(*featureRun, *testing.T)

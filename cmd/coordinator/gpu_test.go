@@ -17,6 +17,7 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/gputest"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -157,6 +158,7 @@ train: {steps: 6, batch: 16, log_every: 1, frames: 0}
 )
 
 func TestReplicasTakeTheirOwnCards(t *testing.T) {
+	testlength.Slow(t)
 	t.Parallel()
 	m := withCards(t, 8)
 	moons, rungs := m.write("moons.yaml", gpuMoons), []string{"--set", "tempering.placement=rung", "--set", "tempering.rungs=9"}
@@ -182,6 +184,7 @@ func TestReplicasTakeTheirOwnCards(t *testing.T) {
 }
 
 func TestBrokenCUDAIsFoundOnOpening(t *testing.T) {
+	testlength.Slow(t)
 	t.Parallel()
 	m := withCards(t, 1)
 	moons := m.write("moons.yaml", gpuMoons)
@@ -209,6 +212,7 @@ func TestBrokenCUDAIsFoundOnOpening(t *testing.T) {
 }
 
 func TestPrecisionAndConvolutionsAreInProgramsAndFingerprint(t *testing.T) {
+	testlength.Slow(t)
 	t.Parallel()
 	m := withCards(t, 1)
 	digits, err := filepath.Abs("../../examples/data/digits.npz")
@@ -252,6 +256,7 @@ train: {steps: 3, batch: 4, log_every: 1, frames: 0}
 
 // Inputs in one array, batches that are prepared ahead or stay on the card, and calls that do not wait: none changes what is computed.
 func TestStepsOnACardAreThoseOfTheCPU(t *testing.T) {
+	testlength.Slow(t)
 	t.Parallel()
 	m := withCards(t, 1)
 	moons := m.write("moons.yaml", gpuMoons)

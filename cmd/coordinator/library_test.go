@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
@@ -42,6 +43,7 @@ func sameAsCommand(t *testing.T, s *kelvin.Samples, flags ...string) {
 
 // The root package gives the rows of the commands for the same seed.
 func TestTheLibrarySamplesLikeTheCommand(t *testing.T) {
+	testlength.Slow(t)
 	t.Setenv("KELVIN_BACKEND", "go")
 	const file = "../../pkg/models/testdata/python/TwoWells.onnx"
 	energy, err := kelvin.ReadEnergy(file)
@@ -63,7 +65,7 @@ func TestTheLibrarySamplesLikeTheCommand(t *testing.T) {
 		rows = append(rows, []float64{500 + float64(i*i%41), float64(i%7) / 4})
 	}
 	dir := filepath.Join(t.TempDir(), "run")
-	model, err := kelvin.Train(t.Context(), rows, kelvin.Options{Steps: 5, Dir: dir, Set: []string{"model.hidden=[8]", "train.batch=16", "evaluate.figures=false"}})
+	model, err := kelvin.Train(t.Context(), rows, kelvin.Options{Steps: 5, Dir: dir, Set: []string{"model.hidden=[8]", "train.batch=16", "tempering.chains=8", "evaluate.figures=false"}})
 	if err != nil {
 		t.Fatal(err)
 	}

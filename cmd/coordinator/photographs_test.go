@@ -13,6 +13,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/runs"
@@ -30,6 +31,7 @@ func cifarTraining(t *testing.T, example string, sets ...string) []string {
 
 // Labels, dropout, attention and padding have the same bits on replicas, and after a checkpoint.
 func TestPhotographsOnReplicas(t *testing.T) {
+	testlength.Slow(t)
 	train := cifarTraining(t, "gpus", "data.resize=[9,10]", "model.channels=[4,4]", "model.blocks=1", "model.hidden=[4]", "tempering.chains=2", "tempering.split=2",
 		"train.batch=7", "loss.contrast_from=2", "optimizer={lr: 0.01, ema: 0.5}")
 	one, two := filepath.Join(t.TempDir(), "one"), filepath.Join(t.TempDir(), "two")
@@ -45,6 +47,7 @@ func TestPhotographsOnReplicas(t *testing.T) {
 }
 
 func TestPhotographsByLabelAsPNG(t *testing.T) {
+	testlength.Slow(t)
 	dir := filepath.Join(t.TempDir(), "run")
 	succeeds(t, append(cifarTraining(t, "laptop", "data.resize=[8,8]", "model={kind: noise_mlp, hidden: [16], num_classes: 10}",
 		"train.steps=900", "loss.contrast_from=900", "optimizer.lr=0.01"), "--out", dir)...)
@@ -78,6 +81,7 @@ func TestPhotographsByLabelAsPNG(t *testing.T) {
 
 // Independent pixels of N(2000, 100²) have log₂(100·√(2πe)) bits, and the untrained model is their Gaussian. One hot pixel changes nothing.
 func TestBitsOfGaussianImagesWithAHotPixel(t *testing.T) {
+	testlength.Slow(t)
 	const n, dim, sd = 4000, 64, 100.0
 	x := rng.New(1, rng.Dataset, 0, 0).Normals(n * dim)
 	for i, z := range x {

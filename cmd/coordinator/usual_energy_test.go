@@ -8,11 +8,13 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
 // Each analytic energy can be sampled with only its name.
 func TestEveryEnergyHasUsualOptions(t *testing.T) {
+	testlength.Slow(t)
 	for _, name := range models.AnalyticKinds() {
 		out := filepath.Join(t.TempDir(), "x.npz")
 		if _, stderr, code := execute(t.Context(), "sample", "--energy", name, "--samples", "64", "--burn", "60", "--gap", "1", "--backend", "go", "--out", out); code != 0 {

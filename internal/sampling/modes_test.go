@@ -7,6 +7,7 @@ import (
 
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
@@ -76,6 +77,7 @@ func TestFarAndManyModesAreFound(t *testing.T) {
 
 // Whatever the user chooses, both of two far modes are sampled, or the verdict names the missing one.
 func TestEveryPlanSearches(t *testing.T) {
+	testlength.Slow(t)
 	e := normals{10, []float64{0.5, 0.5}, []float64{0, 2000}, []float64{1, 1}}
 	short := Length{Burn: new(126), Gap: 10}
 	for name, tc := range map[string]struct {

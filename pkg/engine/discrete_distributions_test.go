@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
@@ -65,6 +66,7 @@ func (n network) Space() states.Space { return n.space }
 // Every sampler leaves alone the distribution of every kind of model, from independent sites on: frequencies and log Z are those that enumeration
 // gives.
 func TestSamplersKeepSmallDistributions(t *testing.T) {
+	testlength.Slow(t)
 	for name, e := range smallDistributions(t) {
 		space := e.Space()
 		if space.Of == nil && testutil.Often(0, 1) == 0 { // make test-long has them all

@@ -9,6 +9,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/buffer"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
@@ -134,6 +135,7 @@ func trainGroup(t *testing.T, b *backend.Backend, cfg TrainerConfig, held [][]ui
 // However many processes hold the shards of an experiment, and whether or not it was cut and put back on the way, it comes
 // to the same bits: with the plain ladder, and with both rungs of virtual swaps and a reference that is refitted.
 func TestPlacesOfShardsChangeNoBit(t *testing.T) {
+	testlength.Slow(t)
 	testutil.Backends(t, func(t *testing.T, b *backend.Backend) {
 		for _, tc := range []struct {
 			placement, exchange, gradientOn string

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 	"github.com/kelvin-ebm/kelvin/pkg/schedules"
@@ -15,6 +16,7 @@ import (
 // Every kernel with a Metropolis test, path, exchange and schedule keeps the distributions of all rungs, with step sizes and ladders
 // that are given and with such that adapted before; a Langevin step of half the inverse curvature does not.
 func TestScansKeepTheDistributionOfEveryRung(t *testing.T) {
+	testlength.Slow(t)
 	still := new(0.)
 	betas := []float64{0, 0.06, 0.2, 0.5, 1}
 	for _, tc := range []struct {

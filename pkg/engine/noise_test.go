@@ -10,6 +10,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/buffer"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
@@ -73,6 +74,7 @@ func noisyMixtureConfig(placement string, ladders int) SamplerConfig {
 }
 
 func TestNoiseLadderFindsSharesAndLogZ(t *testing.T) {
+	testlength.Slow(t)
 	for _, placement := range []string{"ladder", "rung"} {
 		t.Run(placement, func(t *testing.T) {
 			testutil.Chains(t, func(t *testing.T, b *backend.Backend) {
@@ -164,6 +166,7 @@ func TestNoiseScansKeepTheDistributionOfEveryRung(t *testing.T) {
 
 // trainGroup takes its checkpoint at step 5: in the first phase, at its end, or in the second.
 func TestPlacesOfNoiseShardsChangeNoBit(t *testing.T) {
+	testlength.Slow(t)
 	for _, tc := range []struct {
 		layout       Layout
 		gradientOn   string

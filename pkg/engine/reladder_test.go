@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/cuts"
@@ -121,6 +122,7 @@ func TestReladder(t *testing.T) {
 // The double well of TestDoubleWell goes from six rungs to eight, and from those to five: its distribution stays what it is. While a
 // column has had no restart on a ladder that grew, it is warming, and counts for no pair.
 func TestReladderKeepsTheDistribution(t *testing.T) {
+	testlength.Slow(t)
 	b := testutil.Backend(t, backend.Go) // a cut is numbers, wherever they were made
 	config := func(rungs int) SamplerConfig {
 		return temperedConfig(doubleWell(t, 10), 2, 0.01, tempering.Config{Rungs: rungs, Chains: 64})

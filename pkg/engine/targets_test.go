@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
@@ -79,6 +80,7 @@ func twoModes(t *testing.T, dim int, at float64) *models.GaussianMixture {
 // 10(x² − 1)² + ½x from N(0, 2²): a barrier of 10.5. MALA of step 0.01 has 0.08 of its chains on the right after 60,000
 // steps from the left, and 0.86 from the right.
 func TestDoubleWell(t *testing.T) {
+	testlength.Slow(t)
 	well := doubleWell(t, 10)
 	testutil.Backends(t, func(t *testing.T, b *backend.Backend) {
 		if b.Kind() != backend.Go {

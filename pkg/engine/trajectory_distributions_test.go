@@ -7,6 +7,7 @@ import (
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
@@ -42,6 +43,7 @@ func along(t *testing.T, cfg TrajectoryConfig, logZ float64, mean []float64) *te
 // A training of a discrete model increases its couplings from 0. Along its past models every kernel samples the last one as enumeration has it,
 // with uniform sites as reference and with sites that are the base as well.
 func TestDiscreteStatesAlongPastModels(t *testing.T) {
+	testlength.Slow(t)
 	spins, colours := states.Space{Sites: 8, Values: 2}, states.Space{Sites: 4, Values: 3}
 	skewed := models.SitesOf(spins, []float64{.7, .3, .4, .6, .5, .5, .8, .2, .5, .5, .3, .7, .6, .4, .5, .5}, 50)
 	for name, c := range map[string]struct {

@@ -15,6 +15,7 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/couplings"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -282,6 +283,7 @@ func dataFiles(t *testing.T) string {
 
 // Every component in the tables of kinds can be used in an experiment, trains and gives samples.
 func TestEveryComponentIsReachedFromYAML(t *testing.T) {
+	testlength.Slow(t)
 	for _, f := range families(dataFiles(t), testutil.CIFAR(t, 4)) {
 		for _, kind := range f.kinds {
 			if len(f.rows[kind]) == 0 {

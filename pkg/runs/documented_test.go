@@ -13,6 +13,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/blocks"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
@@ -24,6 +25,7 @@ func init() { blocks.Strict.Store(true) }
 // Every experiment in the documentation trains and gives samples on kind go, and so do the examples that TestExamplesTrain trains on XLA. Networks
 // have their documented sizes, since small operations may have other code.
 func TestDocumentedExperimentsTrain(t *testing.T) {
+	testlength.Slow(t)
 	dir := documentedFiles(t)
 	texts := testutil.DocumentedExperiments(t)
 	files := map[string]string{}

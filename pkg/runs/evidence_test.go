@@ -6,6 +6,7 @@ import (
 	"math"
 	"testing"
 
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -26,6 +27,7 @@ backend: {kind: KIND}
 
 // A trained energy has a likelihood in any dimension, at the end and during the training, and it agrees with the exact one within its error.
 func TestLikelihoodWithoutQuadrature(t *testing.T) {
+	testlength.Slow(t)
 	dir := t.TempDir() + "/run"
 	s, err := Train(context.Background(), parse(t, "go", twoModesIn3D), Options{Out: dir})
 	if err != nil {
@@ -66,6 +68,7 @@ func TestLikelihoodWithoutQuadrature(t *testing.T) {
 
 // Evaluating the test rows during a training changes no bit of it.
 func TestLookingChangesNothing(t *testing.T) {
+	testlength.Slow(t)
 	looked, err := Train(context.Background(), parse(t, "go", twoModesIn3D), Options{Out: t.TempDir() + "/a"})
 	if err != nil {
 		t.Fatal(err)
@@ -81,6 +84,7 @@ func TestLookingChangesNothing(t *testing.T) {
 
 // A ladder on the power path has no log Z, and an interrupted evaluation does not disturb the training.
 func TestLikelihoodOnThePowerPath(t *testing.T) {
+	testlength.Slow(t)
 	dir := t.TempDir() + "/run"
 	sets := []string{"tempering.path=power", "train.steps=12"}
 	ctx, cancel := context.WithCancel(t.Context())

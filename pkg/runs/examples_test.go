@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 )
 
@@ -15,6 +16,7 @@ var examplesOnXLA = []string{"two-moons", "ising", "digits", "rbm-digits", "rna/
 
 // Every example trains, at a small size.
 func TestExamplesTrain(t *testing.T) {
+	testlength.Slow(t)
 	for _, name := range testutil.Examples(t) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -67,6 +69,7 @@ func TestExamplesTrain(t *testing.T) {
 // The first example reaches the likelihood that the README states: seeds 7, 1, 2, 3 and 4 gave 0.303 to 0.314 nats, of which 0.289 are the
 // entropy of the data's distribution.
 func TestTwoMoonsReachesItsLikelihood(t *testing.T) {
+	testlength.Slow(t)
 	t.Parallel()
 	sets, bound := []string{"backend=go", "train.frames=0", "evaluate.figures=false"}, 0.325
 	cfg, err := experiment.Load(filepath.Join(testutil.Root(), "examples", "two-moons.yaml"), sets)

@@ -14,6 +14,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/cuts"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -305,6 +306,7 @@ func TestExportLeavesNothingBehind(t *testing.T) {
 
 // On another ladder, a run continues to the same bits from its folder and from its file with the new number of rungs.
 func TestSetLadder(t *testing.T) {
+	testlength.Slow(t)
 	for _, tc := range []struct {
 		name   string
 		sets   []string

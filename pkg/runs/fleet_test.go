@@ -12,6 +12,7 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
@@ -23,6 +24,7 @@ import (
 // A training on replicas has the same results as one in this process: the digest of its last cut and every number in its metrics except for
 // times, even if it was interrupted and continued.
 func TestReplicasLeaveTheSameRun(t *testing.T) {
+	testlength.Slow(t)
 	// until trains until step 25, where a record is written, and may be interrupted at an earlier step.
 	until := func(t *testing.T, text string, replicas, interrupt int) (string, []runlog.Record) {
 		t.Helper()

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
@@ -54,6 +55,7 @@ func oneStep(path string) error {
 // The first example's compiled step has no sum of broadcast products of weight size, rows × in × out: nothing in its
 // optimized HLO is larger than twice the activations of all rows. (pkg/backend shows that unchanged GoMLX has some.)
 func TestCompiledStepOfTheExampleHasNoProductOfWeightSize(t *testing.T) {
+	testlength.Slow(t)
 	const rows, width = 6 * 128, 64
 	dir := t.TempDir()
 	cmd := exec.Command(os.Args[0])

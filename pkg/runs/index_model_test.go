@@ -6,12 +6,14 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/dashboard"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
 
 // The page of a finished run shows the model as its training did: what pairs of sites are coupled, or the landscape above two dimensions.
 func TestAFinishedRunShowsItsModel(t *testing.T) {
+	testlength.Slow(t)
 	rows := make([]float64, 100*3)
 	for i := range rows {
 		rows[i] = math.Sin(float64(i * i))

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 )
@@ -58,6 +59,7 @@ func digitsAsIDX(t *testing.T, dir string) {
 
 // The benchmark on MNIST reads its files, compressed or not, and gives an exact likelihood.
 func TestMachineOnImageFiles(t *testing.T) {
+	testlength.Slow(t)
 	dir := t.TempDir()
 	digitsAsIDX(t, dir)
 	cfg, err := experiment.Load(filepath.Join(testutil.Root(), "benchmarks", "rbm-mnist.yaml"), []string{"backend=go", "data.path=" + filepath.Join(dir, "train-images-idx3-ubyte.gz"),

@@ -9,12 +9,14 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
 // A network that learns few rows by heart gets noise, the run's experiment and its report say which, and a resumed run keeps it.
 func TestNoiseIsChosen(t *testing.T) {
+	testlength.Slow(t)
 	t.Parallel()
 	dir, z := t.TempDir(), rng.New(1, rng.Sample, 0, 0)
 	for name, n := range map[string]int{"train.csv": 60, "test.csv": 500} {

@@ -14,6 +14,7 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/browser"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/dashboard"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
@@ -21,6 +22,7 @@ import (
 
 // TestPageInABrowser watches a running training like a person: with a mouse, a keyboard, a phone. PAGE_SHOTS names a folder for screenshots.
 func TestPageInABrowser(t *testing.T) {
+	testlength.Slow(t)
 	page := browser.Open(t)
 	const name = `<img src=x onerror=alert(1)>`
 	runs := t.TempDir()

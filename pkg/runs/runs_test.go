@@ -12,6 +12,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
@@ -71,6 +72,7 @@ func options(out string) Options { return Options{Out: out, Backend: backend.Opt
 
 // A run that is interrupted, once or twice, ends with the same digest, parameters and metrics as an undisturbed one.
 func TestResumeGoesOnBitForBit(t *testing.T) {
+	testlength.Slow(t)
 	for _, tc := range []struct {
 		name string
 		sets []string
@@ -179,6 +181,7 @@ func metrics(t *testing.T, dir string) string {
 }
 
 func TestRunFolderHoldsEverything(t *testing.T) {
+	testlength.Slow(t)
 	out := filepath.Join(t.TempDir(), "a", "b")
 	cfg := parse(t, backend.CPU, small, "evaluate.figures=true", "data.test_samples=200") // whose likelihood is a quadrature, long in pure Go
 	s, err := Train(t.Context(), cfg, options(out))

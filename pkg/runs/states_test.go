@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
@@ -53,6 +54,7 @@ backend: {kind: KIND}
 
 // A model of 8 bits learns the distribution of weighted rows.
 func TestDistributionOfWeightedRowsIsLearntBack(t *testing.T) {
+	testlength.Slow(t)
 	dir := t.TempDir() + "/run"
 	s, err := Train(context.Background(), parse(t, "go", strings.ReplaceAll(ring, "PATH", ringFile(t))), Options{Out: dir})
 	if err != nil {
@@ -111,6 +113,7 @@ func TestDistributionOfWeightedRowsIsLearntBack(t *testing.T) {
 // A training stops when the likelihood of held-out rows has not improved for a while, and its model is the best one. This is also true
 // after an interruption, with replicas, and when the run is opened.
 func TestPatience(t *testing.T) {
+	testlength.Slow(t)
 	// A few rows of many bits are memorised at once.
 	var text strings.Builder
 	text.WriteString("a,b,c,d,e,f,g,h,i,j\n")

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 )
@@ -48,6 +49,7 @@ func rides() string {
 }
 
 func TestSamplesOfATableAreValidRows(t *testing.T) {
+	testlength.Slow(t)
 	t.Parallel()
 	for _, sets := range [][]string{{"data.categories=[pay]"}, {"data.categories=[pay]", "data.standardise=true", "data.dequantise_columns=[passengers]"}} {
 		_, run := tableRun(t, rides(), sets...)
@@ -87,6 +89,7 @@ func TestSamplesOfATableAreValidRows(t *testing.T) {
 
 // exp(−E − log Z) integrates to 1 over the units of the file, whatever the scaling, and the score is its gradient.
 func TestEnergiesOfATableAreInItsUnits(t *testing.T) {
+	testlength.Slow(t)
 	t.Parallel()
 	z, table := rng.New(2, rng.Sample, 0, 0), "size,height\n"
 	for range 800 {
@@ -124,6 +127,7 @@ func TestEnergiesOfATableAreInItsUnits(t *testing.T) {
 
 // Whatever a network learns, the kept model is no worse than its mixture: here it is unbounded, and trained at a rate that ruins it.
 func TestANetworkCannotRuinItsMixture(t *testing.T) {
+	testlength.Slow(t)
 	t.Parallel()
 	s, _ := tableRun(t, rides(), "model.bound=0", "loss.energy_penalty=0", "optimizer.lr=1", "optimizer.weight_decay=0", "optimizer.min_drift_ess=0", "train.steps=100")
 	if ev := s.Evaluation; ev.Quoted() == nil || *ev.NLL > *ev.BaseNLL+1e-3 || *ev.Kept != 0 {
@@ -146,6 +150,7 @@ func TestANetworkCannotRuinItsMixture(t *testing.T) {
 
 // A row that is far from the others, and one that only breaks their relation, have the highest outlier scores.
 func TestOutlierScoresFindBothKinds(t *testing.T) {
+	testlength.Slow(t)
 	t.Parallel()
 	z, table, rows := rng.New(3, rng.Sample, 0, 0), "a,b,c\n", []float64{0, 0, 9, 0.5, 0.8, 0}
 	for range 600 {
@@ -167,6 +172,7 @@ func TestOutlierScoresFindBothKinds(t *testing.T) {
 
 // The completions of rows with gaps depend only on the seed and the stored mixture.
 func TestGapsHaveTheSameDigestAfterAResumeAndOnReplicas(t *testing.T) {
+	testlength.Slow(t)
 	t.Parallel()
 	dir, lines := t.TempDir(), strings.Split(rides(), "\n")[:301]
 	for i := 1; i < len(lines); i += 2 {

@@ -14,6 +14,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -22,6 +23,7 @@ import (
 // If the learning rate is so large, and does not follow the chains, that all units of the network saturate, the energy becomes constant. The run reports this at once, ends
 // with a report, and repeats it there, in its evaluation and in every later record.
 func TestCollapseIsSaid(t *testing.T) {
+	testlength.Slow(t)
 	dir := filepath.Join(t.TempDir(), "run")
 	var said bytes.Buffer
 	o := options(dir)

@@ -50,9 +50,12 @@ func Chains(t *testing.T, test func(t *testing.T, b *backend.Backend)) {
 }
 
 // Backend opens one backend, shared by all tests of the process. If KELVIN_TEST_BACKENDS names others, a test that needs this plugin is
-// skipped: a machine with a GPU may have no plugin for its CPU.
+// skipped: a machine with a GPU may have no plugin for its CPU. So is one under -short, unless that variable names the plugin.
 func Backend(t testing.TB, kind string) *backend.Backend {
 	t.Helper()
+	if testing.Short() && kind != backend.Go && os.Getenv("KELVIN_TEST_BACKENDS") == "" {
+		t.Skip("XLA compiles too slowly for -short")
+	}
 	if named := os.Getenv("KELVIN_TEST_BACKENDS"); named != "" && kind != backend.Go && !slices.Contains(strings.Split(named, ","), kind) {
 		t.Skipf("KELVIN_TEST_BACKENDS names %s, not %s", named, kind)
 	}
