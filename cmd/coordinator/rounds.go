@@ -177,7 +177,7 @@ func logZLines(t *evaluation.Tempering, known *float64, verbose bool) []string {
 		return nil
 	}
 	z := r.LogZ
-	line := fmt.Sprintf("log Z %s by the bridge", evaluation.Uncertain(z.Bridge, z.BridgeErr))
+	line := fmt.Sprintf("log Z %s by bridge sampling", evaluation.Uncertain(z.Bridge, z.BridgeErr))
 	if known != nil {
 		line += fmt.Sprintf(", known %.4f", *known)
 	}

@@ -344,7 +344,8 @@ func (p *Parts) pictures(dir string, t engine.Learner, ev *Evaluation) (figures 
 			caption = "The model's energy, with the training data."
 		}
 		if p.Data.Dim > 2 {
-			caption = "The model's energy on a slice through the mean of the data, along the two directions in which they spread most, with the data projected onto it."
+			caption = "The model's energy on a slice through the mean of the data, along the two directions in which they spread most, with the data projected onto it. " +
+				"Rows far from the slice, such as those of other categories, can appear at a high energy even in a good model."
 		}
 		shown := p
 		if ev.samples != nil {
@@ -376,6 +377,11 @@ func (p *Parts) pictures(dir string, t engine.Learner, ev *Evaluation) (figures 
 	add("curves.png", "Loss, energies and acceptance while training.", true, func() (*plots.Figure, error) { return CurvesFigure(dir, p.Config.Name) })
 	const gif = "landscape.gif"
 	figures = slices.Insert(figures, min(1, len(figures)), plots.ReportFigure{Title: gif, Caption: "The landscape forming, with the chains of the target rung."})
+
+	// A slice shows little of a model in more dimensions, so its samples come first.
+	if i := slices.IndexFunc(figures, func(f plots.ReportFigure) bool { return f.Title == "samples.png" }); i > 0 && p.Data.Dim > 2 {
+		figures = slices.Concat(figures[i:i+1], figures[:i], figures[i+1:])
+	}
 
 	// The learner is not needed any more: the files are drawn at the same time.
 	undrawn, unsaved := make([]error, len(figures)), make([]error, len(figures))

@@ -22,7 +22,7 @@ func (ev *Evaluation) answers(dir, chosen string) []plots.Row {
 	rows := []plots.Row{
 		ev.mixingAnswer(),
 		{Key: "Is it better than its baseline?", Value: ev.baselineAnswer(), Note: paragraph(ev.compared(), likelihood, ev.chosen(), chosen)},
-		{Key: "Are the samples like the data?", Note: paragraph(ev.aboutSamples()...)},
+		{Key: "Are the samples realistic?", Note: paragraph(ev.aboutSamples()...)},
 		{Key: "What next?", Note: ev.nextStep(dir)},
 	}
 	return slices.DeleteFunc(rows, func(r plots.Row) bool { return r.Note == "" })

@@ -93,7 +93,7 @@ func (r *run) returnToBest() error {
 		f.Close()
 		r.trainer = learner
 	}
-	r.note(runlog.Note{Code: "best_weights", Step: best, Text: fmt.Sprintf("the weights of step %d are kept: the likelihood of held-out rows was best there, %.4g nats a row", best, likelihood)})
+	r.note(runlog.Note{Code: "best_weights", Step: best, Text: fmt.Sprintf("the weights of step %d are kept: the likelihood of held-out rows was best there, %.4g nats per row", best, likelihood)})
 	return r.trainer.Restore(cut)
 }
 

@@ -302,7 +302,7 @@ class Run:
     def __repr__(self) -> str:
         figures = ""
         if os.path.exists(self._path("evaluation.json")) and (nll := self.evaluation.get("nll")) is not None:
-            figures = f", {nll:.3f} nats a row" + (" (in doubt)" if self.evaluation.get("nll_doubt") else "")
+            figures = f", {nll:.3f} nats per row" + (" (in doubt)" if self.evaluation.get("nll_doubt") else "")
         if self._poor_fit():
             figures += ", poor fit"
         return f"Run({self.folder!r}{figures})"
