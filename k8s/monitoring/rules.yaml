@@ -1,5 +1,6 @@
 # Rules for Prometheus, for the alerts of docs/alerts.md: add this file to rule_files. Metrics with the label experiment come only from
-# the leader, so the rules sum or compare them over all coordinators.
+# the leader, so the rules sum or compare them over all coordinators. Nothing is published at the address in runbook_url: replace it
+# with that of your copy of the manual.
 groups:
   - name: kelvin
     rules:
