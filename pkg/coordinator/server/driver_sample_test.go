@@ -9,6 +9,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/samplejob"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -17,6 +18,7 @@ import (
 
 // A sampling outlives its lead replica, its leader and a pause, and ends with the samples of one process.
 func TestASamplingSurvivesFaults(t *testing.T) {
+	testlength.Slow(t)
 	t.Parallel()
 	check := func(err error) {
 		t.Helper()

@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator"
@@ -234,6 +235,7 @@ func (s *drivenSite) eventsOf(kind string) (texts []string) {
 
 // A temporary problem does not end an experiment: it waits, says why, and is tried again with the same replicas.
 func TestWhatMayPassIsTriedAgain(t *testing.T) {
+	testlength.Slow(t)
 	t.Parallel()
 	s := newDriven(t, driven)
 	s.apply(t, ledger.QuotaPut{Quota: ledger.Quota{Owner: "me", Bytes: 1}})
@@ -264,6 +266,7 @@ func TestDivergedIsFinal(t *testing.T) {
 
 // If a driver's leadership ends, the next driver takes over the replicas and continues from the last cut, with the same final digest.
 func TestDriverHandsOver(t *testing.T) {
+	testlength.Slow(t)
 	t.Parallel()
 	digests := map[string]bool{}
 	for range 2 {
@@ -469,6 +472,7 @@ func TestMakingRoomBeforeTheFirstStep(t *testing.T) {
 
 // An experiment that gives up its replicas is queued at a cut, and continues from there to the same result.
 func TestMakingRoomChangesNothing(t *testing.T) {
+	testlength.Slow(t)
 	t.Parallel()
 	digests := map[string]bool{}
 	for _, yields := range []bool{false, true} {

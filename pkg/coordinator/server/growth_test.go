@@ -18,6 +18,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/consensus"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
@@ -161,6 +162,7 @@ func computed(t *testing.T) time.Duration {
 
 // After a year, a coordinator starts, lists its experiments and shows the end of a long log, each within a second.
 func TestAYearOfExperiments(t *testing.T) {
+	testlength.Slow(t)
 	dir := t.TempDir()
 	fillYear(t, dir, 0)
 	isQuick(t, dir)

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/browser"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
 	"github.com/kelvin-ebm/kelvin/pkg/dashboard"
@@ -67,6 +68,7 @@ func TestNotesOnAnExperiment(t *testing.T) {
 
 // Notes can be written on the page of an experiment as on that of a local run.
 func TestNotesAreWrittenOnThePage(t *testing.T) {
+	testlength.Slow(t)
 	t.Parallel()
 	page := browser.Open(t)
 	c := start(t, nil)

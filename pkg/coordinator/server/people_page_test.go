@@ -6,10 +6,12 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/browser"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 )
 
 // A person signs in with a browser, at a provider of another site, whose redirects must not cost the cookies.
 func TestPeopleSignInWithABrowser(t *testing.T) {
+	testlength.Slow(t)
 	t.Parallel()
 	page := browser.Open(t)
 	c, idp := startWithPeople(t, &book{})
