@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -212,6 +213,7 @@ func TestReadEnergyNamesWhatIsWrong(t *testing.T) {
 
 // The reference is found for any position and scale of the distribution.
 func TestReferenceIsFound(t *testing.T) {
+	testlength.Slow(t)
 	b := testBackend(t, backend.Go)
 	e, err := models.New("gaussian", 3, map[string]any{"mean": []float64{300, -0.02, 7}, "cov": [][]float64{{100, 0, 0}, {0, 1e-4, 0}, {0, 0, 4}}})
 	if err != nil {

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/sampling/posterior"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
@@ -36,6 +37,7 @@ func (w *oneWorker) Do(ctx context.Context, _ string, task []byte, _ Worker) ([]
 
 // A sampling whose tasks another worker does, and that is interrupted while it adapts and while it measures, ends like a plain one.
 func TestReplicasAndCheckpointsChangeNothing(t *testing.T) {
+	testlength.Slow(t)
 	b, energy := testBackend(t, backend.Go), analytic(t, "harmonic", 5, nil)
 	device := func(ladder tempering.Config, tune bool) SampleOptions {
 		ladder.Rungs, ladder.Chains = 3, 6

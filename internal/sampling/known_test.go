@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/gomlx/gomlx/pkg/core/graph"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
@@ -77,6 +78,7 @@ func (e halfLine) Energy(x *graph.Node, _ []*graph.Node) *graph.Node {
 
 // With and without a ladder, no sample is where the density is 0; a sampler that cannot ensure this reports it.
 func TestSamplesStayWhereTheDistributionIs(t *testing.T) {
+	testlength.Slow(t)
 	b := testBackend(t, backend.Go)
 	for _, infinite := range []bool{false, true} {
 		for _, rungs := range []int{1, 4} {

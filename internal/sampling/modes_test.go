@@ -53,6 +53,7 @@ func sampledUnknown(t *testing.T, e inPlane, seed uint64) *EnergySamples {
 
 // Modes far from the first starts, and many modes of equal depth, are all found.
 func TestFarAndManyModesAreFound(t *testing.T) {
+	testlength.Slow(t)
 	for name, tc := range map[string]struct {
 		energy        inPlane
 		spacing, logZ float64 // of the modes
@@ -119,6 +120,7 @@ func TestEveryPlanSearches(t *testing.T) {
 }
 
 func TestRoundingIsNotHidden(t *testing.T) {
+	testlength.Slow(t)
 	t.Parallel()
 	date := sampledUnknown(t, func(x *Node) *Node { return MulScalar(ReduceSum(Square(AddScalar(x, -2459000.25)), -1), 1250) }, 1)
 	if v := date.Verdict(); !strings.HasPrefix(v, "does not mix") || !strings.Contains(v+strings.Join(date.Round.Warnings(), " "), "float32 has steps of 0.25") {

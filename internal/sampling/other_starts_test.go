@@ -7,6 +7,7 @@ import (
 
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
@@ -92,6 +93,7 @@ func TestReferenceThatCoversAModeApart(t *testing.T) {
 
 // Chains that hardly ever come from a narrow mode to a wide one disagree. With a mixture as the reference they do not.
 func TestReferenceForLaddersThatDisagree(t *testing.T) {
+	testlength.Slow(t)
 	e := normals{2, []float64{0.5, 0.5}, []float64{-2, 2}, []float64{0.05, 2}}
 	o := SampleOptions{Samples: 3200, Burn: 254, Gap: 8, ReferenceStd: 3, Seed: 1, FindReference: true, AddSlices: true, Tempering: tempering.Config{Rungs: 4, Chains: 32},
 		Sampler: samplers.Config{Kind: "hmc", Steps: 2, LeapfrogSteps: 3, StepSize: schedules.Constant(0.1), Mass: samplers.AdaptMass}}

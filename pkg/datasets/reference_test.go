@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testfiles"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 
 	"gonum.org/v1/gonum/stat"
 )
@@ -87,6 +88,7 @@ func configOf(t *testing.T, c testfiles.Case) Config {
 }
 
 func TestReference(t *testing.T) {
+	testlength.Slow(t)
 	for _, c := range testfiles.Reference(t, "datasets") {
 		t.Run(c.Name, func(t *testing.T) {
 			cfg := configOf(t, c)

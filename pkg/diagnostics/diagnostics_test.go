@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/stat"
@@ -51,6 +52,7 @@ func ExampleNLL2D() {
 }
 
 func TestLogZIsKnown(t *testing.T) {
+	testlength.Slow(t)
 	ring := func(k int, radius, sd float64) func(x []float64) float64 {
 		terms, sin, cos := make([]float64, k), make([]float64, k), make([]float64, k)
 		for i := range k {
@@ -117,6 +119,7 @@ func TestLogZIsKnown(t *testing.T) {
 
 // With a kink or a jump the sum converges slowly; the number of points must double until log Z no longer changes.
 func TestRoughEnergiesAreRefined(t *testing.T) {
+	testlength.Slow(t)
 	cone := pointwise(2, func(x []float64) float64 { return 8 * math.Hypot(x[0], x[1]) })
 	got, err := NLL2D(cone, []float64{-2, -2, 2, 2}, Quadrature{Tolerance: 1e-6})
 	if err != nil {
@@ -307,6 +310,7 @@ func TestMMDSubsetsAndBandwidth(t *testing.T) {
 
 // A shift by δ moves every projection by δ·u: W1 is the mean of |δ·u|, in the plane 2|δ|/π, and W2 is |δ|/√d.
 func TestSlicedWassersteinOfAShift(t *testing.T) {
+	testlength.Slow(t)
 	x := normals(1, 400, []float64{0, 0}, 1)
 	shifted := make([]float64, len(x))
 	for i, v := range x {

@@ -5,10 +5,12 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 )
 
 // For equal distributions a p-value is uniform. In one dimension MMD² is very skewed, and in twenty nearly normal.
 func TestMMDPValueIsCalibrated(t *testing.T) {
+	testlength.Slow(t)
 	const trials, rows = 1500, 40
 	for _, dim := range []int{1, 20} {
 		stream := rng.New(1, rng.Dataset, 0, 0)

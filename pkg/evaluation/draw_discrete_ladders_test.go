@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -34,6 +35,7 @@ func words(t *testing.T, n, values int) string {
 
 // Models that were trained without a ladder get a few of their own. Their log Z is that of the sum over all states, within its error.
 func TestLogZOfDiscreteModelsWithoutALadder(t *testing.T) {
+	testlength.Slow(t)
 	bits := "data={dataset: csv, path: " + words(t, 10, 2) + ", states: binary}"
 	family := filepath.Join(t.TempDir(), "family.fasta")
 	if err := os.WriteFile(family, []byte(">a\n-ACGU-AC\n>b\nACGU-ACG\n>c\nCGU-ACGU\n>d\nGU-ACGU-\n>e\nU-ACGU-A\n"), 0o600); err != nil {

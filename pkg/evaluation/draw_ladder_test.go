@@ -8,6 +8,7 @@ import (
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -49,6 +50,7 @@ func (e taughtNormals) Energy(x *Node, weights []*Node) *Node {
 // Some rows of the data are in a narrow mode that the ladder of a trained model misses; the path along past models finds it. Samples of
 // such a ladder are not compared with the data.
 func TestRowsOfTheDataShowAModeThatTheLadderMisses(t *testing.T) {
+	testlength.Slow(t)
 	testutil.Chains(t, func(t *testing.T, b *backend.Backend) { rowsShowAMissedMode(t, b.Kind()) })
 }
 

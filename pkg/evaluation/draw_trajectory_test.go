@@ -10,6 +10,7 @@ import (
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -41,6 +42,7 @@ func (sharpened) Step() int { return 2400 }
 // A narrow mode has 0.8 of the mass. Temperatures miss it, and log Z is ln 0.2 with them; past models find it, and log Z is 0. The evaluation and
 // the samples have both.
 func TestEvaluationAlongPastModels(t *testing.T) {
+	testlength.Slow(t)
 	e := sharpening{normals{8, []float64{0.8, 0.2}, []float64{0, 1.5}, []float64{0.15, 1}}}
 	rows := make([]float64, 2000*e.dim)
 	z := rng.New(1, rng.Sample, 0, 0)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testfiles"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 )
@@ -61,6 +62,7 @@ func builtExample(t *testing.T, name string, sets ...string) *Parts {
 
 // Training rows stand for the samples of a perfect model, and rows with independent cells for those of a poor one.
 func TestDetectionOnEveryKindOfData(t *testing.T) {
+	testlength.Slow(t)
 	for _, name := range []string{"two-moons.yaml", "orders.yaml", "digits.yaml", "ising.yaml", "rna/potts.yaml"} {
 		p := builtExample(t, name)
 		dim, width := p.Data.Dim, 1

@@ -9,6 +9,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/blocks"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
@@ -24,6 +25,7 @@ func init() { blocks.Strict.Store(true) }
 // Every kind of every section, selected with a flag, can train an energy and a field after adding the keys that its errors suggest, or the
 // error says what would be right. Package experiment tests all kinds with all examples.
 func TestEveryKindTrains(t *testing.T) {
+	testlength.Slow(t)
 	kinds := map[string][]string{"loss.kind": losses.KindNames(), "sampler.kind": samplers.KindNames(), "optimizer.kind": learn.OptimizerKinds}
 	for _, k := range models.Kinds() {
 		kinds["model.kind"] = append(kinds["model.kind"], k.Name)

@@ -11,6 +11,7 @@ import (
 	"github.com/santhosh-tekuri/jsonschema/v6"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 )
 
 // changed calls do for every key of n that is not in seen: with the key replaced by each of the values, and without it.
@@ -36,6 +37,7 @@ func changed(n *node, path string, values []*node, seen map[string]bool, do func
 // TestSchemaAndDecoderTakeTheSameFiles changes every key of the examples. The schema accepts valid experiments, and refuses what the
 // decoder cannot read; only Validate checks whether keys fit together.
 func TestSchemaAndDecoderTakeTheSameFiles(t *testing.T) {
+	testlength.Slow(t)
 	schema := compiledSchema(t)
 	values := []*node{{kind: nullNode}, {kind: mapNode}, {kind: listNode}, {kind: quotedNode, text: "1"}, {kind: quotedNode, text: "true"},
 		{kind: listNode, items: []*node{{kind: plainNode, text: "3"}}}, {kind: listNode, items: []*node{{kind: plainNode, text: "x"}}}}

@@ -9,6 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
@@ -16,6 +17,7 @@ import (
 // TestEveryKindOnEveryExample: `--set section.kind=…` on an example gives a valid experiment, or needs one more key and those of the new
 // kind without a default; if it is impossible, the first error says why.
 func TestEveryKindOnEveryExample(t *testing.T) {
+	testlength.Slow(t)
 	examples := []string{"two-moons", "two-modes/pt", "python/two-moons", "ising", "rna/potts", "flow-matching", "digits/transformer"} // one of each type
 	if testutil.Often(0, 1) > 0 {
 		examples = testutil.Examples(t)

@@ -16,6 +16,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 )
 
 // bump is a grid with an energy that is lowest at (1, 0.5).
@@ -359,6 +361,7 @@ func TestSampleSheetShowsPixels(t *testing.T) {
 }
 
 func TestGIFPlaysAllFrames(t *testing.T) {
+	testlength.Slow(t)
 	var frames []Frame
 	g := bump(200, 100)
 	for i := range 40 {

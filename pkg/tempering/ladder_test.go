@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 )
 
 func ExampleNewLadder() {
@@ -493,6 +495,7 @@ func constantRejection(ladder *Ladder, r float64) []float64 {
 // 200 rungs that swap with probability one half: four ladders in one ensemble and each in its own, by its number, end in
 // the same state bit for bit.
 func TestLaddersRunAlikeInOneEnsembleAndInFour(t *testing.T) {
+	testlength.Slow(t)
 	const rungs, columns, scans = 200, 4, 1 << 12
 	ladder := uniformLadder(t, rungs)
 	one := constantRejection(ladder, 0.5)

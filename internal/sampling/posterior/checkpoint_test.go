@@ -10,6 +10,8 @@ import (
 	"testing"
 
 	"gonum.org/v1/gonum/floats"
+
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 )
 
 // curved has two bent modes, so that the reference is fitted several times.
@@ -25,6 +27,7 @@ func outcome(got *Result) string {
 }
 
 func TestThreadsAndInterruptsChangeNothing(t *testing.T) {
+	testlength.Slow(t)
 	manyModes := func(x []float64) float64 { return floats.Dot(x, x)/50 - 4*math.Cos(6*x[0]) - 4*math.Cos(6*x[1]) } // its chains jump
 	for name, f := range map[string]func([]float64) float64{"curved": curved, "many modes": manyModes} {
 		t.Run(name, func(t *testing.T) {

@@ -13,6 +13,7 @@ import (
 	"gonum.org/v1/gonum/stat"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
@@ -75,6 +76,7 @@ func needle(x []float64) float64 {
 }
 
 func TestKnownDensities(t *testing.T) {
+	testlength.Slow(t)
 	inf, z := math.Inf(1), rng.New(1, rng.Sample, 0, 0)
 	var nearNeedle []float64
 	for range 200 {
@@ -133,6 +135,7 @@ func TestKnownDensities(t *testing.T) {
 
 // Rastrigin's function has hundreds of modes that are each too light to keep, and have 1 % of the mass together.
 func TestManyLightModesCount(t *testing.T) {
+	testlength.Slow(t)
 	one := func(v float64) float64 { return v*v - 10*math.Cos(2*math.Pi*v) }
 	sum := 0.0
 	for i := -6000; i <= 6000; i++ {

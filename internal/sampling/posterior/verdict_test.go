@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
@@ -47,6 +48,7 @@ func sinusoid(span float64, frequency func(v float64) (f, slope, prior, pull flo
 }
 
 func TestNarrowModesAlongACoordinate(t *testing.T) {
+	testlength.Slow(t)
 	inf := math.Inf(1)
 	bounded := Options{Lower: []float64{-7, -inf, -inf}, Upper: []float64{0, inf, inf}}
 	logarithm := func(v float64) (f, slope, prior, pull float64) { return math.Exp(v), math.Exp(v), 0, 0 }
