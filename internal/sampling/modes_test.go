@@ -7,6 +7,7 @@ import (
 
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
@@ -52,6 +53,7 @@ func sampledUnknown(t *testing.T, e inPlane, seed uint64) *EnergySamples {
 
 // Modes far from the first starts, and many modes of equal depth, are all found.
 func TestFarAndManyModesAreFound(t *testing.T) {
+	testlength.Slow(t)
 	for name, tc := range map[string]struct {
 		energy        inPlane
 		spacing, logZ float64 // of the modes
@@ -76,6 +78,7 @@ func TestFarAndManyModesAreFound(t *testing.T) {
 
 // Whatever the user chooses, both of two far modes are sampled, or the verdict names the missing one.
 func TestEveryPlanSearches(t *testing.T) {
+	testlength.Slow(t)
 	e := normals{10, []float64{0.5, 0.5}, []float64{0, 2000}, []float64{1, 1}}
 	short := Length{Burn: new(126), Gap: 10}
 	for name, tc := range map[string]struct {
@@ -117,6 +120,7 @@ func TestEveryPlanSearches(t *testing.T) {
 }
 
 func TestRoundingIsNotHidden(t *testing.T) {
+	testlength.Slow(t)
 	t.Parallel()
 	date := sampledUnknown(t, func(x *Node) *Node { return MulScalar(ReduceSum(Square(AddScalar(x, -2459000.25)), -1), 1250) }, 1)
 	if v := date.Verdict(); !strings.HasPrefix(v, "does not mix") || !strings.Contains(v+strings.Join(date.Round.Warnings(), " "), "float32 has steps of 0.25") {
