@@ -11,6 +11,7 @@ import dataclasses
 import hashlib
 import json
 import os
+import random
 import shlex
 import shutil
 import subprocess
@@ -29,6 +30,7 @@ MIB = 2**20
 
 SHORT = "--set evaluate.scans=2 --set evaluate.measure=0"
 CIFAR = shlex.quote(str(WORK / "cifar-size.yaml"))
+EIGHT = "U-Net for eight GPUs"
 TRAININGS = {
     "two moons": f"examples/two-moons.yaml {SHORT}",
     "two moons, tf32": f"examples/two-moons.yaml {SHORT} --set backend.precision=tf32",
@@ -43,10 +45,14 @@ TRAININGS = {
     "Potts": f"examples/rna/potts.yaml {SHORT}",
     "CIFAR size": CIFAR,
     "CIFAR size, patches": f"{CIFAR} --set backend.convolutions=patches",
+    # One of the eight cards: its share of the ladders and of the batch.
+    EIGHT: f"examples/cifar10/gpus.yaml {SHORT} --set data.path={shlex.quote(str(WORK / 'cifar10'))} --set loss.contrast_from=2"
+    " --set tempering.split=1 --set tempering.chains=2 --set train.batch=32 --set optimizer.lr=1.0e-4",
 }
 # Options that `coordinator bench step` and benchmarks/jax_step.py both have.
 STEPS = {"MLP step": "--batch 128 --hidden 64 --steps 10", "convolutional step": "--image 28 --batch 16 --steps 5"}
-LIMITS = {("two moons", "waits"): 3, ("Potts", "launches"): 1999, ("Potts", "bytes_up"): 9999, ("CIFAR size", "learning"): 3 * 2**30}
+LIMITS = {("two moons", "waits"): 3, ("Potts", "launches"): 1999, ("Potts", "bytes_up"): 9999, ("CIFAR size", "learning"): 3 * 2**30,
+          (EIGHT, "memory"): 40 * 10**9}  # fmt: skip
 LEARNING = ("learn", "gradient")  # how the names of the programs begin with which a step begins
 
 
@@ -87,6 +93,7 @@ def prepare(packages: Path) -> dict[str, str]:
     shutil.copy(HERE / "cifar-size.yaml", WORK)
     images = "import sys, numpy as n; n.savez(sys.argv[1], images=n.random.default_rng(0).integers(0, 256, (512, 32, 32, 3), 'uint8'))"
     run(sys.executable, "-c", images, WORK / "noise.npz", env=os.environ | {"PYTHONPATH": str(packages)})
+    write_cifar(WORK / "cifar10")
     (WORK / "dev").mkdir(exist_ok=True)
     (WORK / "dev" / "nvidia0").touch()
     env = {name: value for name, value in os.environ.items() if not name.startswith(("KELVIN_", "XLA_", "CUDA_", "NVIDIA_"))}
@@ -96,6 +103,14 @@ def prepare(packages: Path) -> dict[str, str]:
         "KELVIN_XLA_PLUGIN": str(WORK / "standin_cuda.so"), "KELVIN_GPU_ROOT": str(WORK), "KELVIN_PROGRAMS": "off", "KELVIN_NO_INSTALL": "1",
         "STANDIN_PLUGIN": cpu, "STANDIN_REWRITE": shlex.join([sys.executable, "-S", str(standin / "rewrite.py"), "dry"]),
     }  # fmt: skip
+
+
+def write_cifar(folder: Path) -> None:
+    """Writes random images in the format of CIFAR-10's binary version: a label, then the pixels."""
+    folder.mkdir(exist_ok=True)
+    pixels = random.Random(0)
+    for name in [*(f"data_batch_{i}" for i in range(1, 6)), "test_batch"]:
+        (folder / f"{name}.bin").write_bytes(b"".join(bytes([i % 10]) + pixels.randbytes(3 * 32 * 32) for i in range(20)))
 
 
 def folder_of(name: str) -> Path:
@@ -112,7 +127,7 @@ def record(name: str, env: dict[str, str]) -> Recording:
             command = ["bench", "step", "--repeat", "8", *STEPS[name].split()]
         else:
             sets = "--set train.cut_every=0 --set evaluate.figures=false --set evaluate.samples=64"
-            sets += f" --set train.steps={60 if name.startswith('CIFAR') else 300}"  # so that some steps save no past model
+            sets += f" --set train.steps={8 if name == EIGHT else 60 if name.startswith('CIFAR') else 300}"  # so that some steps save no past model
             command = ["train", *shlex.split(TRAININGS[name]), *sets.split(), "--quiet", "--out", f"{out}/run"]
         run(COORDINATOR, *command, "--backend", "xla:cuda", env=env | {"STANDIN_OUT": str(folder)})
     calls = [(what, int(n), rest) for what, n, rest in (line.split(" ", 2) for line in next(folder.glob("calls.*")).read_text().splitlines())]
