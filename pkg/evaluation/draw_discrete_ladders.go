@@ -22,7 +22,7 @@ const (
 	// A Potts model of an alignment trains with fewer sweeps than renew its energy, and its barrier is so even that few scans place the rungs.
 	familySweeps   = 8
 	familyAdapting = 62
-	familyLongest  = 10 // times evaluate.measure: with the defaults of alignments, about a quarter of the sweeps of the training
+	familyLongest  = 10 // times evaluate.measure: with the defaults of alignments, about a sixth of the sweeps of the training
 	familyShortest = 2  // replaces fewestLonger
 	// familyRungs times the root of the columns are a few more rungs than the barrier of a protein, which grows like that root.
 	familyRungs = 0.6
