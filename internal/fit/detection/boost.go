@@ -61,7 +61,7 @@ func boost(columns []column, firstPositive int, train, held []int, importance []
 		for _, j := range stream.Perm(len(columns))[:min(len(columns), maxColumns)] {
 			b.columns = append(b.columns, columns[j])
 		}
-		b.grow(slices.Clone(train), slices.Clone(held), maxDepth)
+		b.grow(slices.Clone(train), slices.Clone(held), b.sum(train), maxDepth)
 	}
 	out := make([]float64, len(held))
 	for k, i := range held {
@@ -77,17 +77,17 @@ func (b *booster) sum(rows []int) (total gradient) {
 	return total
 }
 
-// grow adds a tree of at most the given depth to the logits. It reorders train and held.
-func (b *booster) grow(train, held []int, depth int) {
-	total := b.sum(train)
+// grow adds a tree of at most the given depth to the logits. total is the sum over train. It reorders train and held.
+func (b *booster) grow(train, held []int, total gradient, depth int) {
 	if depth > 0 && len(train) >= 2*minLeafRows {
 		if s, ok := b.bestSplit(train, total); ok {
 			trainLeft := s.partition(train)
 			heldLeft := s.partition(held)
-			b.importance[s.index] += (total.step() - b.sum(train[:trainLeft]).step()) * b.sum(held[:heldLeft]).first
-			b.importance[s.index] += (total.step() - b.sum(train[trainLeft:]).step()) * b.sum(held[heldLeft:]).first
-			b.grow(train[:trainLeft], held[:heldLeft], depth-1)
-			b.grow(train[trainLeft:], held[heldLeft:], depth-1)
+			left, right := b.sum(train[:trainLeft]), b.sum(train[trainLeft:])
+			b.importance[s.index] += (total.step() - left.step()) * b.sum(held[:heldLeft]).first
+			b.importance[s.index] += (total.step() - right.step()) * b.sum(held[heldLeft:]).first
+			b.grow(train[:trainLeft], held[:heldLeft], left, depth-1)
+			b.grow(train[trainLeft:], held[heldLeft:], right, depth-1)
 			return
 		}
 	}
