@@ -60,33 +60,35 @@ func (ev *Evaluation) idealAUROC() string {
 	return "0.5 is ideal"
 }
 
-// againstBaseline compares the model with its best baseline, in words that follow "the model is"; "" without a baseline.
-func (ev *Evaluation) againstBaseline() string {
+// againstBaseline compares the model with its best baseline. answer says in a few words whether the model is better, and text follows
+// "the model is"; it is "" without a baseline.
+func (ev *Evaluation) againstBaseline() (answer, text string) {
+	const unknown = "Not known."
 	best := ev.better()
 	if best == nil {
 		best = ev.best(func(Estimate) bool { return true })
 	}
 	if best == nil {
-		return ""
+		return unknown, ""
 	}
 	by := Uncertain(math.Abs(*best.Better), numberOf(best.StdErr))
 	switch behind := *best.Better > best.margin(); {
 	case behind && ev.NLLDoubt != "":
-		return fmt.Sprintf("possibly behind its baseline, a %s, by %s nats if log Z is right", best.Name, by)
+		return unknown, fmt.Sprintf("possibly behind its baseline, a %s, by %s nats if log Z is right", best.Name, by)
 	case behind:
-		return fmt.Sprintf("behind its baseline, a %s, by %s nats", best.Name, by)
+		return "No.", fmt.Sprintf("behind its baseline, a %s, by %s nats", best.Name, by)
 	case ev.Quoted() == nil:
-		return ""
+		return unknown, ""
 	case -*best.Better > best.margin():
-		return fmt.Sprintf("ahead of its best baseline, a %s, by %s nats", best.Name, by)
+		return "Yes.", fmt.Sprintf("ahead of its best baseline, a %s, by %s nats", best.Name, by)
 	}
-	return "level with its best baseline, a " + best.Name
+	return "About as good.", "level with its best baseline, a " + best.Name
 }
 
 // judgeFit sets Fit and PoorFit.
 func (ev *Evaluation) judgeFit() {
 	var parts []string
-	if text := ev.againstBaseline(); text != "" {
+	if _, text := ev.againstBaseline(); text != "" {
 		parts = append(parts, text)
 	}
 	if text := ev.detected(); text != "" {

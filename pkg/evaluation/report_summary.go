@@ -19,9 +19,10 @@ func (ev *Evaluation) answers(dir, chosen string) []plots.Row {
 	if ev.NLLDoubt != "" && ev.Status != "" && ev.Status != tempering.StatusMixes { // the first answer has the reason
 		likelihood = "The likelihood is not reliable until the chains mix."
 	}
+	better, _ := ev.againstBaseline()
 	rows := []plots.Row{
 		ev.mixingAnswer(),
-		{Key: "Is it better than its baseline?", Value: ev.baselineAnswer(), Note: paragraph(ev.compared(), likelihood, ev.chosen(), chosen)},
+		{Key: "Is it better than its baseline?", Value: better, Note: paragraph(ev.compared(), likelihood, ev.chosen(), chosen)},
 		{Key: "Are the samples realistic?", Note: paragraph(ev.aboutSamples()...)},
 		{Key: "What next?", Note: ev.nextStep(dir)},
 	}
@@ -45,20 +46,6 @@ func (ev *Evaluation) mixingAnswer() plots.Row {
 	row := plots.Row{Key: "Did the chains mix?"}
 	row.Value, row.Note = sampling.MixingAnswer(status, verdict)
 	return row
-}
-
-// baselineAnswer says in a few words whether the model is better than its best baseline.
-func (ev *Evaluation) baselineAnswer() string {
-	best := ev.best(func(Estimate) bool { return true })
-	switch {
-	case ev.better() != nil:
-		return "No."
-	case best == nil || ev.Quoted() == nil:
-		return "Not known."
-	case -*best.Better > best.margin():
-		return "Yes."
-	}
-	return "About as good."
 }
 
 // nextStep returns the remedies for the problems of the run in dir, or if there are none, how to use it.
@@ -134,7 +121,7 @@ func (ev *Evaluation) aboutLikelihood() string {
 
 // compared compares the model with its best baseline; "" without one.
 func (ev *Evaluation) compared() string {
-	if text := ev.againstBaseline(); text != "" {
+	if _, text := ev.againstBaseline(); text != "" {
 		return "The model is " + text + "."
 	}
 	return ""
