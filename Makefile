@@ -11,7 +11,7 @@ GO          ?= go
 STATICCHECK ?= honnef.co/go/tools/cmd/staticcheck@v0.8.2
 
 # Compilers and tests collect garbage less often: they take a tenth less processor time, and up to 3 GB of memory.
-vet staticcheck test test-xla race chaos: export GOGC ?= 400
+vet staticcheck test test-short test-heavy test-xla race chaos: export GOGC ?= 400
 
 .PHONY: all test test-short test-heavy test-xla test-guides test-long race check fmt vet staticcheck python python-program kernels fused apidiff build xla xla-cuda bench chaos gpu-compile gpu-check gpu-check-build images release wheels kube-test slurm-test
 
@@ -35,8 +35,6 @@ HEAVY   = ($$(grep '^Test' test/heavy.txt | paste -sd '|' -))
 
 test: xla
 	$(TEST) -skip "^$(HEAVY)$$" $(SLOWEST) ./...
-
-test-short test-heavy: export GOGC ?= 400
 
 test-short: xla
 	$(TEST) -short $(SLOWEST) ./...

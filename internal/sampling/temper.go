@@ -55,7 +55,7 @@ type ForLogZ struct {
 	Expect   bool   // also end the scans if R̂ is so large that it will not be small enough within them
 }
 
-// due reports whether to compute R̂. Scans with Expect are dear, so it is computed more often.
+// due reports whether to compute R̂. Scans with Expect are expensive, so it is computed more often.
 func (z ForLogZ) due(scans int) bool {
 	return scans == z.After || rhatAt(scans) || z.Expect && z.After > 0 && scans%z.After == 0
 }

@@ -138,7 +138,9 @@ func BenchmarkProtein(b *testing.B) {
 		for _, n := range []int{16, 64, 512} { // the cold rungs of a ladder, all its rungs, and a training
 			b.Run(fmt.Sprint("sweep/", sites, "/", n), func(b *testing.B) {
 				for b.Loop() {
-					_ = s.Run(rows[:n*sites], slices.Repeat([]float32{1}, n), 2, 1, 0, 0)
+					if err := s.Run(rows[:n*sites], slices.Repeat([]float32{1}, n), 2, 1, 0, 0); err != nil {
+						b.Fatal(err)
+					}
 				}
 				b.ReportMetric(float64(2*n*sites*b.N)/b.Elapsed().Seconds()/1e6, "Mupdates/s")
 			})

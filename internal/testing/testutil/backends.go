@@ -53,10 +53,11 @@ func Chains(t *testing.T, test func(t *testing.T, b *backend.Backend)) {
 // skipped: a machine with a GPU may have no plugin for its CPU. So is one under -short, unless that variable names the plugin.
 func Backend(t testing.TB, kind string) *backend.Backend {
 	t.Helper()
-	if testing.Short() && kind != backend.Go && os.Getenv("KELVIN_TEST_BACKENDS") == "" {
+	named := os.Getenv("KELVIN_TEST_BACKENDS")
+	if testing.Short() && kind != backend.Go && named == "" {
 		t.Skip("XLA compiles too slowly for -short")
 	}
-	if named := os.Getenv("KELVIN_TEST_BACKENDS"); named != "" && kind != backend.Go && !slices.Contains(strings.Split(named, ","), kind) {
+	if named != "" && kind != backend.Go && !slices.Contains(strings.Split(named, ","), kind) {
 		t.Skipf("KELVIN_TEST_BACKENDS names %s, not %s", named, kind)
 	}
 	open := opened[kind]
