@@ -81,15 +81,15 @@ func (d *drawnEnergy) print(w io.Writer, stop *stopFlags, verbose bool) error {
 
 // answers returns the questions with which the report of a ladder's samples begins.
 func (d *drawnEnergy) answers() []plots.Row {
-	status, verdict := d.Round.Status(), d.Verdict()
-	short, reasons := sampling.MixingAnswer(status, verdict)
+	status, conclusion := d.Round.Status(), d.Round.Conclusion()
+	short, reasons := sampling.MixingAnswer(status, conclusion)
 	next := "do not use these samples until the chains mix"
 	if status == tempering.StatusMixes {
 		next = "use the samples, but note that " + tempering.Unseen
 	}
 	return []plots.Row{
 		{Key: "Did the chains mix?", Value: short, Note: reasons},
-		{Key: "What next?", Note: progress.Sentence(cmp.Or(sampling.Remedy(verdict), next))},
+		{Key: "What next?", Note: progress.Sentence(cmp.Or(conclusion.Remedy, next))},
 	}
 }
 

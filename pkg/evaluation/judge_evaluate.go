@@ -132,6 +132,14 @@ type Evaluation struct {
 	samples    *Samples
 	pairsOf    [2]*diagnostics.SiteRows // of the training rows and of the samples; nil for real numbers
 	tempering  *Tempering               // ladder with an exact kernel; nil without a ladder
+
+	conclusion, samplesConclusion tempering.Advice // the parts of Verdict and SamplesVerdict
+}
+
+// setVerdict takes the verdict from the last round of a ladder.
+func (ev *Evaluation) setVerdict(last *tempering.Round) {
+	ev.conclusion = last.Conclusion()
+	ev.Restarts, ev.Verdict, ev.Status = last.Restarts, ev.conclusion.String(), last.Status()
 }
 
 // States returns the samples of the evaluation; nil if there were none, and if the evaluation was read from a file.
@@ -324,8 +332,8 @@ func (p *Parts) sample(ctx context.Context, b *backend.Backend, w trainedState, 
 	ev.ExplorerAccept = s.Accept
 	if s.Tempering != nil {
 		last := s.Tempering.Final()
-		ev.Restarts, ev.Verdict, ev.SwapAccept = last.Restarts, last.Verdict(), last.SwapAccept()
-		ev.Status = last.Status()
+		ev.setVerdict(last)
+		ev.SwapAccept = last.SwapAccept()
 		ev.Temperatures = last.Temperatures
 		if p.Config.Sampler.Adjusted() || last.Path == tempering.PathTrajectory {
 			ev.tempering = s.Tempering
@@ -333,7 +341,7 @@ func (p *Parts) sample(ctx context.Context, b *backend.Backend, w trainedState, 
 	}
 	if s.Round != nil {
 		ev.SamplesVerdict, ev.SamplesDoubt = s.Round.Verdict(), s.Round.SamplesDoubt()
-		ev.SamplesStatus = s.Round.Status()
+		ev.SamplesStatus, ev.samplesConclusion = s.Round.Status(), s.Round.Conclusion()
 	}
 	if err == nil {
 		ev.samples = s

@@ -4,7 +4,7 @@ import (
 	"context"
 	"fmt"
 	"math"
-	"strings"
+	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
@@ -22,8 +22,8 @@ func (p *Parts) evidence(ctx context.Context, b *backend.Backend, w trainedState
 			return fmt.Errorf("log Z: %w", err)
 		case err == nil && (!known || t.Final().LogZDoubt() == ""):
 			ev.tempering = t
-			if last := t.Final(); known || ev.Verdict == "" {
-				ev.Restarts, ev.Verdict, ev.Status = last.Restarts, last.Verdict(), last.Status()
+			if known || ev.Verdict == "" {
+				ev.setVerdict(t.Final())
 			}
 		}
 	}
@@ -53,9 +53,9 @@ func (p *Parts) evidence(ctx context.Context, b *backend.Backend, w trainedState
 	}
 	p.likely(ev, "bridge", nll, last.LogZ.Bridge, stdErr)
 	ev.NLLDoubt = last.LogZDoubt()
-	for _, f := range last.Findings() {
-		if f.Level == "bad" || f.Level == "warn" && strings.Contains(f.Text, "log Z") {
-			ev.Notes = append(ev.Notes, "log Z: "+f.Text)
+	for _, a := range last.Advice() {
+		if a.Level == "bad" || a.Level == "warn" && slices.Contains([]string{"log_z", "known_values"}, a.Code) {
+			ev.Notes = append(ev.Notes, "log Z: "+a.String())
 		}
 	}
 	return nil

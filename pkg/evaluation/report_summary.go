@@ -29,18 +29,19 @@ func (ev *Evaluation) answers(dir, chosen string) []plots.Row {
 	return slices.DeleteFunc(rows, func(r plots.Row) bool { return r.Note == "" })
 }
 
-// decisiveVerdict returns the verdict on the ladder of log Z, unless there is none or only the chains of the samples have failed.
-func (ev *Evaluation) decisiveVerdict() (tempering.Status, string) {
+// decisiveVerdict returns the verdict on the ladder of log Z, unless there is none or only the chains of the samples have failed. An
+// evaluation that was read from a file has only the whole text.
+func (ev *Evaluation) decisiveVerdict() (tempering.Status, tempering.Advice) {
 	if ev.Verdict == "" || ev.Status == tempering.StatusMixes && ev.SamplesDoubt != "" && ev.SamplesVerdict != "" {
-		return ev.SamplesStatus, ev.SamplesVerdict
+		return ev.SamplesStatus, cmp.Or(ev.samplesConclusion, tempering.Advice{Problem: ev.SamplesVerdict})
 	}
-	return ev.Status, ev.Verdict
+	return ev.Status, cmp.Or(ev.conclusion, tempering.Advice{Problem: ev.Verdict})
 }
 
 // mixingAnswer has no Note for a model without chains.
 func (ev *Evaluation) mixingAnswer() plots.Row {
 	status, verdict := ev.decisiveVerdict()
-	if verdict == "" {
+	if verdict.Problem == "" {
 		return plots.Row{}
 	}
 	row := plots.Row{Key: "Did the chains mix?"}
@@ -48,18 +49,22 @@ func (ev *Evaluation) mixingAnswer() plots.Row {
 	return row
 }
 
+// improveWithScans are the codes of the problems that a longer measurement can remove.
+var improveWithScans = []string{"r_hat", "ess", "round_trips", "log_z"}
+
 // nextStep returns the remedies for the problems of the run in dir, or if there are none, how to use it.
 func (ev *Evaluation) nextStep(dir string) string {
 	var steps []string
 	status, verdict := ev.decisiveVerdict()
-	switch remedy := sampling.Remedy(verdict); {
-	case strings.HasPrefix(remedy, "measure longer") && ev.Drawn() != nil:
-		const longer = 4
-		command := runlog.CommandLine("coordinator", "evaluate", "--run", dir, "--measure", fmt.Sprint(longer*ev.Drawn().Final().Scans))
-		steps = append(steps, progress.Sentence(strings.Replace(remedy, "longer", "longer with `"+command+"`", 1)))
-	case remedy != "":
-		steps = append(steps, progress.Sentence(remedy))
-	case verdict != "" && status != tempering.StatusMixes || ev.NLLDoubt != "":
+	switch {
+	case verdict.Remedy != "":
+		steps = append(steps, progress.Sentence(verdict.Remedy))
+		if slices.Contains(improveWithScans, verdict.Code) && ev.Drawn() != nil {
+			const longer = 4
+			command := runlog.CommandLine("coordinator", "evaluate", "--run", dir, "--measure", fmt.Sprint(longer*ev.Drawn().Final().Scans))
+			steps = append(steps, "For a longer measurement, run `"+command+"`.")
+		}
+	case verdict.Problem != "" && status != tempering.StatusMixes || ev.NLLDoubt != "":
 		steps = append(steps, "Check the chains with `"+runlog.CommandLine("coordinator", "tempering", "diagnose", "--run", dir)+"`.")
 	}
 	steps = append(steps, ev.Advice...)

@@ -152,6 +152,10 @@ func TestReportAnswersFirst(t *testing.T) {
 	doubted, stuckSamples := mixed(1), mixed(1)
 	doubted.Status, doubted.Verdict, doubted.NLLDoubt = tempering.StatusDoesNotMix, stuck, stuck
 	stuckSamples.SamplesStatus, stuckSamples.SamplesVerdict, stuckSamples.SamplesDoubt = tempering.StatusDoesNotMix, stuck, stuck
+	doubted.conclusion = tempering.Advice{Problem: "does not mix: R̂ 1.5", Remedy: "add 2 rungs"}
+	stuckSamples.samplesConclusion = doubted.conclusion
+	oddName := mixed(1)
+	oddName.conclusion = tempering.Advice{Problem: `mixes: column "a; do: b"`}
 	for _, tc := range []struct {
 		name, answers, next string
 		ev                  Evaluation
@@ -161,6 +165,7 @@ func TestReportAnswersFirst(t *testing.T) {
 		{"behind", "Yes. No.", "Train longer.", mixed(-1, "Train longer.")},
 		{"ahead by an unreliable log Z", "No. Not known.", "Add 2 rungs.", doubted},
 		{"only the samples are stuck", "No. Yes.", "Add 2 rungs.", stuckSamples},
+		{"a name that looks like a remedy", "Yes. Yes.", "coordinator sample", oddName},
 		{"no chains and no density", "", "coordinator sample", Evaluation{}},
 	} {
 		rows := tc.ev.answers("dir", "")

@@ -52,6 +52,11 @@ func (a Advice) String() string {
 
 const remedyPrefix = "; do: "
 
+func (a Advice) withPrefix(text string) Advice {
+	a.Problem = text + a.Problem
+	return a
+}
+
 // Status returns the kind of the round's verdict.
 func (r *Round) Status() Status {
 	status, _, _ := r.judge(r.diagnose())

@@ -80,13 +80,18 @@ func (r *Round) Findings() []Finding {
 
 // Verdict says in one line whether the round mixes, and what to do if it does not. It says "mixes" only if R̂ is known and below 1.01
 // for every statistic of the target chains; what it cannot know is in [Unseen].
-func (r *Round) Verdict() string {
+func (r *Round) Verdict() string { return r.Conclusion().String() }
+
+// Conclusion returns the verdict in its parts: Problem is its text without the remedy. Code and Level are those of the finding that it
+// quotes, and empty if it quotes none.
+func (r *Round) Conclusion() Advice {
 	all := r.diagnose()
 	status, reason, _ := r.judge(all)
+	phrase := status.Phrase()
 	if n := countWarnings(all); status == StatusMixes && n > 0 {
-		return fmt.Sprintf("%s, with %s: %s", status.Phrase(), number(n, "warning"), reason)
+		phrase += ", with " + number(n, "warning")
 	}
-	return status.Phrase() + ": " + reason
+	return reason.withPrefix(phrase + ": ")
 }
 
 func countWarnings(all []Advice) (n int) {
@@ -98,8 +103,8 @@ func countWarnings(all []Advice) (n int) {
 	return n
 }
 
-// judge returns the status for the results of diagnose, its reason in words, and the index of the result that this quotes, or −1.
-func (r *Round) judge(all []Advice) (status Status, reason string, quoted int) {
+// judge returns the status for the results of diagnose, its reason, and the index of the result that this quotes, or −1.
+func (r *Round) judge(all []Advice) (status Status, reason Advice, quoted int) {
 	const none = -1
 	var gravest Advice
 	if len(all) > 0 {
@@ -110,33 +115,34 @@ func (r *Round) judge(all []Advice) (status Status, reason string, quoted int) {
 	_, rhat := largest(r.RHat, 1)
 	switch {
 	case improper >= 0:
-		return StatusImproper, all[improper].String(), improper
+		return StatusImproper, all[improper], improper
 	case gravest.Level == "bad" && r.missesKnown():
-		return StatusMissesKnown, gravest.String(), 0
+		return StatusMissesKnown, gravest, 0
 	case gravest.Level == "bad":
-		return StatusDoesNotMix, gravest.String(), 0
+		return StatusDoesNotMix, gravest, 0
 	case r.Settles:
-		return StatusUnknown, "every sample is the end of its own chain, and nothing shows whether the chain was long enough", none
+		return StatusUnknown, Advice{Problem: "every sample is the end of its own chain, and nothing shows whether the chain was long enough"}, none
 	case r.Search != nil && r.Search.CutShort:
-		return StatusTooShort, "the time ran out during the search for modes; do: allow more (--time)", none
+		return StatusTooShort, Advice{Problem: "the time ran out during the search for modes", Remedy: "allow more (--time)"}, none
 	case r.tooShort() && countWarnings(all) > 0:
-		return StatusTooShort, r.length() + "; " + gravest.String(), 0
+		return StatusTooShort, gravest.withPrefix(r.length() + "; "), 0
 	case r.tooShort():
-		return StatusTooShort, r.length(), none
+		return StatusTooShort, Advice{Problem: r.length()}, none
 	case r.few():
-		return StatusUnknown, fmt.Sprintf("R̂ compares %ss, and there %s; do: use 4 or more %s", r.noun(), isOrAre(r.Ladders), r.key("tempering.chains")), none
+		problem := fmt.Sprintf("R̂ compares %ss, and there %s", r.noun(), isOrAre(r.Ladders))
+		return StatusUnknown, Advice{Problem: problem, Remedy: "use 4 or more " + r.key("tempering.chains")}, none
 	case math.IsNaN(rhat) && len(r.Betas) < 2:
-		return StatusUnknown, "one rung, and no R̂", none
+		return StatusUnknown, Advice{Problem: "one rung, and no R̂"}, none
 	case math.IsNaN(rhat):
-		return StatusUnknown, "no R̂ of the target rung, whose numbers are constant or not finite", none
+		return StatusUnknown, Advice{Problem: "no R̂ of the target rung, whose numbers are constant or not finite"}, none
 	case unfinished >= 0:
-		return StatusUnknown, all[unfinished].String(), unfinished
+		return StatusUnknown, all[unfinished], unfinished
 	case !mixed(rhat) || r.drift() != nil:
-		return StatusNotYetMixed, gravest.String(), 0
+		return StatusNotYetMixed, gravest, 0
 	case countWarnings(all) > 0:
-		return StatusMixes, r.summary() + "; " + gravest.String(), 0
+		return StatusMixes, gravest.withPrefix(r.summary() + "; "), 0
 	}
-	return StatusMixes, r.summary(), none
+	return StatusMixes, Advice{Problem: r.summary()}, none
 }
 
 // Warnings returns the findings that a reader must know in addition to the verdict, which has the most serious one.
