@@ -27,8 +27,9 @@ import (
 // trained returns the folder of a run on the pure-Go backend that was interrupted at step 6, and its last cut.
 func trained(t *testing.T, sets ...string) (string, *checkpoint.Cut) {
 	t.Helper()
-	dir := filepath.Join(t.TempDir(), "run")
-	trainUntil(t, parse(t, "go", small, append(sets, "train.frames=0", "train.cut_every=1e-9", "train.log_every=1")...), options(dir), 6)
+	dir := sharedRun(t, "interrupted "+strings.Join(sets, " "), func(dir string) {
+		trainUntil(t, parse(t, "go", small, append(sets, "train.frames=0", "train.cut_every=1e-9", "train.log_every=1")...), options(dir), 6)
+	})
 	return dir, lastCut(t, dir)
 }
 
