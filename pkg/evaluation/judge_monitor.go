@@ -17,9 +17,10 @@ import (
 // Monitor regularly compares a model in training with the test rows. It has its own random streams, so that it does not change the results
 // of the training.
 type Monitor struct {
-	sampler *engine.Sampler
-	draws   *mixtureDraws
-	warned  bool // a warning about overfitting was given
+	sampler  *engine.Sampler
+	draws    *mixtureDraws
+	modelled *Parts // the rows for the generalisation gap, whose noise takes longer to draw than their energies to compute
+	warned   bool   // a warning about overfitting was given
 }
 
 func (m *Monitor) Close() {
@@ -40,7 +41,10 @@ func (m *Monitor) Judge(ctx context.Context, p *Parts, b *backend.Backend, l eng
 		}
 	}
 	if due.Gap {
-		m.generalisation(p.modelled(), p.Data.N(), l, &out)
+		if m.modelled == nil || p.noisy() == nil {
+			m.modelled = p.modelled()
+		}
+		m.generalisation(m.modelled, p.Data.N(), l, &out)
 	}
 	return out, err
 }
