@@ -78,13 +78,30 @@ func TestNoiseDefaultsFollowTheData(t *testing.T) {
 	}
 }
 
+func TestLessNoiseGivesTheWorkMoreWeight(t *testing.T) {
+	yaml := "data: {path: " + testutil.CIFAR(t, 10) + "}"
+	resolved := func(sets ...string) (weight float64, rungs int) {
+		c, err := withImages(t, 8, yaml, sets...)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return value(c.Loss.WorkWeight), c.Tempering.Rungs
+	}
+	noisy, _ := resolved("tempering.sigma_min=4")
+	sharp, fewer := resolved("tempering.sigma_min=0.001")
+	chosen, more := resolved("tempering.sigma_min=0.001", "loss.work_weight=1")
+	if noisy != 1 || sharp <= 1 || chosen != 1 || fewer >= more {
+		t.Errorf("weight %g with much noise, %g on %d rungs with little, and a chosen %g on %d", noisy, sharp, fewer, chosen, more)
+	}
+}
+
 func TestPhotographsGetACovariance(t *testing.T) {
 	yaml := "data: {path: " + testutil.CIFAR(t, 10) + ", resize: [27, 31]}"
 	c, err := withImages(t, 8, yaml)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if c.Tempering.Covariance != "separable" || value(c.Loss.WorkWeight) != 1 || len(c.Model.Channels) != 3 || c.Tempering.SigmaMin == 0.2 {
+	if c.Tempering.Covariance != "separable" || value(c.Loss.WorkWeight) < 1 || len(c.Model.Channels) != 3 || c.Tempering.SigmaMin == 0.2 {
 		t.Errorf("tempering %+v, loss %+v, channels %v", c.Tempering, c.Loss, c.Model.Channels)
 	}
 	// A run that began along pixels has no such key, and must not get one.

@@ -28,9 +28,10 @@ const (
 	lostVariance = 0.04
 	// barrierPerSensitivity was measured on CIFAR-10, see [spectral.Covariance.Sensitivity].
 	barrierPerSensitivity = 0.7
-	// mixedBarrier is the barrier up to which the chains of a training keep up with the model. Beyond it they miss rare images, whose energy
-	// the contrast would then lower too far.
-	mixedBarrier = 2.2
+	// mixedBarrier is the expected barrier up to which the chains of a training keep up with the model. Beyond it the loss on the work gets a
+	// larger weight, which trades likelihood for a barrier that falls about like the fourth root of the weight.
+	mixedBarrier  = 3
+	maxWorkWeight = 3.5
 )
 
 // spectrumOf returns a rough covariance of photographs, in units of their range. It is nil for other images, and for those that have none.
@@ -81,11 +82,15 @@ func (c *Config) fillPhotographs(s dataSize) {
 	if !(barrier > 0 && barrier < 1e6) { // the levels are wrong, which Validate reports
 		return
 	}
+	if c.Loss.Kind == denoisingCD && m.TakesNoise() {
+		weight := min(max(1, math.Pow(barrier/mixedBarrier, 2)), maxWorkWeight)
+		fill(c, "loss.work_weight", &c.Loss.WorkWeight, new(twoDigits(weight)))
+		if chosen := value(c.Loss.WorkWeight); chosen > 1 {
+			barrier /= math.Pow(min(chosen, maxWorkWeight), 0.25)
+		}
+	}
 	if len(t.Betas) == 0 {
 		fill(c, "tempering.rungs", &t.Rungs, 2*int(math.Round(barrier))+3)
-	}
-	if c.Loss.Kind == denoisingCD && m.TakesNoise() {
-		fill(c, "loss.contrast_weight", &c.Loss.ContrastWeight, new(twoDigits(min(1, math.Pow(mixedBarrier/barrier, 2)))))
 	}
 	fill(c, "optimizer.kind", &c.Optimizer.Kind, "adamw")
 	if c.Optimizer.Kind == "adamw" { // without decay, the noise of the gradients lets the weights grow until the training diverges
