@@ -14,6 +14,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/runs"
@@ -38,12 +39,32 @@ func TestPhotographsOnReplicas(t *testing.T) {
 	succeeds(t, append(train, "--out", one, "--set", "train.steps=5")...)
 	succeeds(t, append(train, "--out", two, "--set", "train.steps=3")...)
 	succeeds(t, append(train, "--out", two, "--set", "train.steps=5", "--resume", "--replicas", "2")...)
-	digest := func(dir string) string {
-		return succeeds(t, "cut", "verify", "--run", dir, "--cut", "last", "-o", "jsonpath={.items[0].digest}")
-	}
-	if got, want := digest(two), digest(one); got != want {
+	if got, want := lastDigest(t, two), lastDigest(t, one); got != want {
 		t.Errorf("digest %s, want %s", got, want)
 	}
+}
+
+// With auto on a CPU, photographs train on the faster backend, and so have its bits.
+func TestPhotographsTrainOnGoByDefault(t *testing.T) {
+	testlength.Slow(t)
+	if backend.HasGPU() {
+		t.Skip("auto would choose the GPU")
+	}
+	testutil.Backend(t, backend.CPU)
+	t.Setenv(backend.EnvAuto, "")
+	train := cifarTraining(t, "laptop", "data.resize=[8,8]", "model={kind: noise_mlp, hidden: [4]}", "train.steps=3", "loss.contrast_from=2")
+	digest := func(kind string) string {
+		dir := filepath.Join(t.TempDir(), "run")
+		succeeds(t, append(train, "--out", dir, "--backend", kind)...)
+		return lastDigest(t, dir)
+	}
+	if got, want := digest(backend.Auto), digest(backend.Go); got != want {
+		t.Errorf("digest %s, want %s", got, want)
+	}
+}
+
+func lastDigest(t *testing.T, dir string) string {
+	return succeeds(t, "cut", "verify", "--run", dir, "--cut", "last", "-o", "jsonpath={.items[0].digest}")
 }
 
 func TestPhotographsByLabelAsPNG(t *testing.T) {

@@ -9,6 +9,7 @@ import (
 	"github.com/gomlx/gomlx/pkg/core/dtypes"
 	"github.com/gomlx/gomlx/pkg/core/graph"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/explore"
 	"github.com/kelvin-ebm/kelvin/pkg/learn"
@@ -238,10 +239,23 @@ func (s Spec) ChainsOn(b *backend.Backend) string {
 	return c.Backend().Kind()
 }
 
+// LossOn returns the kind of backend for the loss if b is used for learning. It is that of b, except where auto has chosen the CPU for a
+// network with the covariance of its data: XLA takes about twice as long for its second derivatives, so the loss follows the chains.
+func (s Spec) LossOn(b *backend.Backend) string {
+	n, noisy := s.Network.(*models.Noisy)
+	if noisy && b.Kind() == backend.CPU && !b.Named() && spectral.Of(n.NoiseConditional).Covariance() != nil {
+		return s.ChainsOn(b)
+	}
+	return b.Kind()
+}
+
 // learnsOn returns the backend for the loss and the optimizer, see [backend.Backend.ForLoss].
 func (s Spec) learnsOn(b *backend.Backend) (*backend.Backend, error) {
 	if s.Batch == 0 || s.explored().Indexed(b) || s.ChainsOn(b) == b.Kind() {
 		return b, nil
+	}
+	if s.LossOn(b) != b.Kind() {
+		return b.Chains(), nil
 	}
 	in := append(programs.Theta(s.Network, programs.Shaped("theta", dtypes.Float32, max(1, models.NumParams(s.Network)))), programs.Shaped("rows", dtypes.Float32, s.Batch+s.negatives(), s.dim()))
 	d, err := programs.On(b, &Programs{}).ForLoss(programs.New("energies", "", in, func(n programs.Nodes) []*graph.Node {

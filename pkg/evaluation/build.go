@@ -524,6 +524,9 @@ func (p *Parts) ChainsOn(b *backend.Backend) string {
 	return p.chains.Spec.ChainsOn(b)
 }
 
+// LossOn returns the kind of backend that computes the loss of the training, see [engine.Spec.LossOn].
+func (p *Parts) LossOn(b *backend.Backend) string { return p.chains.Spec.LossOn(b) }
+
 // Learner makes the learner on an open backend: an [engine.Trainer] if the loss uses chains, else an [engine.DataTrainer].
 func (p *Parts) Learner(b *backend.Backend) (engine.Learner, error) {
 	if p.Config.Loss.Chains() {

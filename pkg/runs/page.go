@@ -32,7 +32,11 @@ func (r *run) announce() {
 	cfg := r.parts.Config
 	text := r.backend.Why()
 	if on := r.parts.ChainsOn(r.backend); on != "" && on != r.backend.Kind() {
-		text += ", chains on " + on
+		what := "chains"
+		if r.parts.LossOn(r.backend) == on {
+			what = "chains and loss"
+		}
+		text += ", " + what + " on " + on
 	}
 	r.note(runlog.Note{Code: "backend", Text: text})
 	for _, n := range r.cards {
