@@ -90,6 +90,8 @@ func (o SampleOptions) hosted(ctx context.Context, b *backend.Backend, e models.
 	p.SaveEvery = job.Checkpoint.interval()
 	if job.Replicas != nil && job.Replicas.Size() > 1 {
 		energy, p.Threads = onReplicas(job.Replicas, energy, dim), job.Replicas.Size()
+	} else {
+		p.TimeSliced = true
 	}
 	got, err := posterior.Sample(ctx, o.target(energy), dim, p)
 	if err != nil {

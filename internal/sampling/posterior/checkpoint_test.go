@@ -54,7 +54,7 @@ func TestThreadsAndInterruptsChangeNothing(t *testing.T) {
 						cancel()
 					}
 				}
-				o.Threads = 4 - runs%4
+				o.Threads, o.TimeSliced = 4-runs%4, runs%3 == 0
 				got, err = Sample(ctx, energy, 2, o)
 				cancel()
 				if err != nil && !errors.Is(err, context.Canceled) || o.Resume == nil {

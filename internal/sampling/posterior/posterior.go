@@ -65,6 +65,8 @@ type Options struct {
 	// Threads is the number of goroutines that share a batch of points; the wide leg then has another. With 0 or 1, the energy gets all chains
 	// of a leg in one call, and one call at a time. The result does not depend on it.
 	Threads int
+	// TimeSliced allows twice as many goroutines, which take turns. It suits an energy that computes on the calling goroutine.
+	TimeSliced bool `cbor:"-"`
 
 	// Save is called with a checkpoint every SaveEvery and at the end, also after an error; it may be nil. Resume is such a checkpoint, or nil.
 	// The result is that of an uninterrupted run. Samples and the rules that end the scans may differ from those of the first run.

@@ -77,8 +77,9 @@ type target struct {
 
 	lowestMoved float64 // of a fork: what lowest becomes after [target.forChains]
 	threads     int     // that may call energy at once; 0 is 1
+	timeSliced  bool    // see Options.TimeSliced
 	cost        float64 // operations of an evaluation, with those of the sampler
-	yields      bool    // other goroutines go first after every batch, since more waits for them
+	yields      bool    // other goroutines go first after every batch
 	onBatch     func()  // called after evaluations; may be nil
 }
 

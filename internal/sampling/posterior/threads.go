@@ -69,9 +69,16 @@ func (t *target) fork() *target {
 
 // forChains calls f for ranges of n chains that need about so many evaluations each. Every call has its own target.
 func (t *target) forChains(n, evaluations int, f func(own *target, from, to int)) {
-	forks := make([]*target, t.threadsFor(n*evaluations))
+	ranges := t.threadsFor(n * evaluations)
+	// A leg has few blocks, of unequal cost. Three blocks on two threads take the time of two, but only of one and a half if they take turns.
+	sliced := t.timeSliced && ranges > 1 && t.cost*blockRows >= minThreadCost
+	if sliced {
+		ranges *= 2
+	}
+	forks := make([]*target, ranges)
 	for i := range forks {
 		forks[i] = t.fork()
+		forks[i].yields = t.yields || sliced
 	}
 	inParallel(len(forks), n, func(thread, from, to int) { f(forks[thread], from, to) })
 	for _, own := range forks {
