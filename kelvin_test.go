@@ -13,6 +13,7 @@ import (
 	"github.com/gomlx/gomlx/pkg/core/graph"
 
 	"github.com/kelvin-ebm/kelvin"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -46,6 +47,7 @@ func drawn(t *testing.T, m *kelvin.Model, options ...kelvin.SampleOption) [][]fl
 
 // Rows and densities are in the units of the data, whatever the model sees.
 func TestEverythingIsInTheUnitsOfTheData(t *testing.T) {
+	testlength.Slow(t)
 	own, err := models.Config{Kind: "mlp", Hidden: []int{8}, ZeroLast: new(true)}.Build(2)
 	if err != nil {
 		t.Fatal(err)
@@ -80,6 +82,7 @@ func TestEverythingIsInTheUnitsOfTheData(t *testing.T) {
 }
 
 func TestAFolderOpensAndResumes(t *testing.T) {
+	testlength.Slow(t)
 	rows, dir, records := people(200), filepath.Join(t.TempDir(), "my run"), 0
 	o := kelvin.Options{Steps: 10, Dir: dir, Set: []string{"train.patience=0"}, Each: func(runlog.Record) { records++ }}
 	m := trained(t, rows, o)
@@ -153,6 +156,7 @@ func TestPosterior(t *testing.T) {
 
 // In these rows the second column is 3 times the first plus standard normal noise, and the first has the classes at 10 and 20.
 func TestDensitiesAnswerQuestions(t *testing.T) {
+	testlength.Slow(t)
 	gap, random := math.NaN(), rand.New(rand.NewPCG(1, 2))
 	var rows [][]float64
 	var labels []int

@@ -73,6 +73,7 @@ func laddersThatMissAMode(t *testing.T, b *backend.Backend) {
 
 // If the reference is left to Kelvin, it becomes a mixture that covers both modes, and the samples are right.
 func TestReferenceThatCoversAModeApart(t *testing.T) {
+	testlength.Slow(t)
 	e := normals{12, []float64{0.9, 0.1}, []float64{-1.5, 1.2}, []float64{0.3, 1}}
 	o := SampleOptions{Samples: 6400, Burn: 126, Gap: 4, ReferenceStd: 3, Seed: 1, FindReference: true, Tempering: tempering.Config{Rungs: 6, Chains: 32}.WithDefaults(), Sampler: samplers.Config{Kind: "mala", Steps: 5}.WithDefaults()}
 	got, err := SampleEnergy(t.Context(), testBackend(t, backend.Go), e, o)

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 )
 
@@ -34,6 +35,7 @@ func gpuCheck(t *testing.T, arg string, env ...string) (string, error) {
 
 // There is no GPU to test on: a folder that looks like JAX's, and programs that say how they were called.
 func TestGPUCheckFindsThePluginAndRunsWhatWasBuilt(t *testing.T) {
+	testlength.Slow(t)
 	site, built := t.TempDir(), t.TempDir()
 	plugin := filepath.Join(site, "jax_plugins", "xla_cuda12", "xla_cuda_plugin.so")
 	program(t, plugin, "")

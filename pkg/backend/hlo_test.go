@@ -13,6 +13,7 @@ import (
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 )
 
@@ -162,6 +163,7 @@ func largestArray(t *testing.T, dir string) (largest int, instruction string) {
 // A sum of broadcast products has an array of batch × in × out elements, if only inside a fusion. The compiled steps have
 // none: nothing is larger than the activations or the weights. GoMLX as it comes shows that the test would see one.
 func TestCompiledStepsHaveNoBroadcastProductOfWeightSize(t *testing.T) {
+	testlength.Slow(t)
 	const product = dumpBatch * dumpHidden * dumpHidden
 	for _, how := range []string{"plain", "contracted"} {
 		dir := t.TempDir()

@@ -13,6 +13,7 @@ import (
 	"github.com/gomlx/gomlx/pkg/core/tensors"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 )
 
@@ -193,6 +194,7 @@ func evaluate(t *testing.T, b *backend.Backend, dtype dtypes.DType, m model, val
 // from the true value (a third derivative can lose all its digits). XLA takes half a second a graph, so it gets fewer, with
 // the three orders and the types taken in turns.
 func TestContractedGradientsEqualThePlainOnes(t *testing.T) {
+	testlength.Slow(t)
 	tolerance := map[dtypes.DType]float64{dtypes.Float32: 1e-5, dtypes.Float64: 1e-12}
 	goBackend := testutil.Backend(t, backend.Go)
 	testutil.Backends(t, func(t *testing.T, b *backend.Backend) {

@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/averaging"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator"
@@ -98,6 +99,7 @@ func (r *remote) add(id int, listen string, change func(*replica.Experiment)) {
 
 // Slices are shorter than the blobs that take shared memory, so they go over the direct connections or through the message server.
 func TestSlicesChangeNoBitAndPassByTheMessageServer(t *testing.T) {
+	testlength.Slow(t)
 	t.Parallel()
 	b := testutil.Backend(t, backend.Go)
 	ladders := func(split, groups int) engine.Layout {

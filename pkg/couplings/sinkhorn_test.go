@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"gonum.org/v1/gonum/floats"
+
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 )
 
 func marginals(plan []float64, n int) (rows, columns []float64) {
@@ -90,6 +92,7 @@ func TestSinkhornTendsToExactOTAndToIndependent(t *testing.T) {
 
 // Draws follow the rows of the plan: chi² over many draws for one row.
 func TestSinkhornDrawsFollowThePlan(t *testing.T) {
+	testlength.Slow(t)
 	const n, dim, runs = 6, 2, 4000
 	x0, x1 := normals(1, n, dim), normals(2, n, dim)
 	s := build(t, Config{Kind: "sinkhorn", Reg: new(0.3)})

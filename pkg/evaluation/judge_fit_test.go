@@ -103,6 +103,7 @@ func TestShiftedTestRowsAreNotBlamedOnTheModel(t *testing.T) {
 
 // The baseline of a table is the mixture below its network, and that of balanced bits costs log 2 for each.
 func TestBuiltInBaselines(t *testing.T) {
+	testlength.Slow(t)
 	for name, want := range map[string]func(*Evaluation) float64{
 		"orders.yaml": func(ev *Evaluation) float64 { return *ev.BaseNLL },
 		"ising.yaml":  func(*Evaluation) float64 { return 16 * math.Ln2 },

@@ -7,6 +7,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/fit/em"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
@@ -52,6 +53,7 @@ func TestFitFindsClusters(t *testing.T) {
 
 // Tables that people have: every one gets a density that is finite at its rows and far from them.
 func TestFitTakesAnyTable(t *testing.T) {
+	testlength.Slow(t)
 	t.Parallel()
 	z := rng.New(3, rng.Sample, 0, 0)
 	table := func(n, dim int, number func(i, j int) float64) []float64 {
@@ -163,6 +165,7 @@ func TestFitHasHeavyTails(t *testing.T) {
 
 // Columns of numbers that differ by many orders of magnitude and come again and again have a density too, found in bounded time.
 func TestFitOfNumbersOutOfScale(t *testing.T) {
+	testlength.Slow(t)
 	t.Parallel()
 	rows := make([]float64, 2*100)
 	for i := range 100 {

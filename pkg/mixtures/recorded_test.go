@@ -5,11 +5,13 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 )
 
 // Replicas fit the base of an experiment again when they join, so an experiment that began with commit 40f897bd needs the mixture of that
 // commit. The values were recorded with it.
 func TestFitIsThatOfEarlierVersions(t *testing.T) {
+	testlength.Slow(t)
 	t.Parallel()
 	bent := rng.New(4, rng.Sample, 0, 0).Normals(3000 * 5)
 	for i := 0; i < len(bent); i += 5 {

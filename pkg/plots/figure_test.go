@@ -8,6 +8,8 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 )
 
 // everyKind is a figure of each kind.
@@ -45,6 +47,7 @@ func everyKind(t *testing.T) map[string]*Figure {
 var mediaBox = regexp.MustCompile(`/MediaBox \[0 0 ([0-9.]+) ([0-9.]+)\]`)
 
 func TestEveryFigureFitsAColumnOfAPaper(t *testing.T) {
+	testlength.Slow(t)
 	none := ""
 	for name, f := range everyKind(t) {
 		t.Run(name, func(t *testing.T) {

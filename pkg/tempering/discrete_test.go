@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 )
 
 // spins is a state of a small discrete model: a bit a unit. All its states can be counted, so that every number is known.
@@ -109,6 +110,7 @@ func magnetisation(x spins) float64 { return math.Abs(float64(2*bits.OnesCount16
 // The Ising model at and far below its critical temperature: one ladder from independent spins gives log Z at all of them.
 // The true values were computed elsewhere and are checked here by counting all states.
 func TestTemperingOfIsing(t *testing.T) {
+	testlength.Slow(t)
 	const ladders, scans, critical = 64, 1200, 5
 	m := ising()
 	betas := []float64{0, 0.1, 0.2, 0.3, 0.37, math.Log(1+math.Sqrt2) / 2, 0.51, 0.6, 0.75, 1}

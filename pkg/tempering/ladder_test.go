@@ -423,6 +423,7 @@ func TestCoinsOfLaddersDiffer(t *testing.T) {
 
 // Energies that do not depend on the walker give one rejection rate on every pair and a known rate of round trips.
 func TestRoundTripRateAtConstantRejection(t *testing.T) {
+	testlength.Slow(t)
 	const scans = 60_000
 	for _, tc := range []struct {
 		schedule   string

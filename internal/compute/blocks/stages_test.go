@@ -12,6 +12,7 @@ import (
 	"github.com/gomlx/gomlx/pkg/core/shapes"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/lanes"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 )
 
 // watched calls compiled with each program of a backend before it runs.
@@ -70,6 +71,7 @@ var fewRows = map[string]struct {
 
 // Threads that work on a block together get the bits of one thread alone.
 func TestThreadsShareABlock(t *testing.T) {
+	testlength.Slow(t)
 	for name, tc := range fewRows {
 		for _, rows := range []int{3, 40} {
 			in := tc.in(rand.New(rand.NewPCG(11, uint64(rows))), rows)

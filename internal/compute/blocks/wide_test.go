@@ -6,11 +6,13 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/lanes"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 )
 
 // Long operations are divided so that they can be interrupted, which must leave alone those that have no parts. They get that long with
 // many rows in a block, or with so few rows that a layer's features take the place of the rows.
 func TestWideNetworksAreThoseOfGoMLX(t *testing.T) {
+	testlength.Slow(t)
 	r := rand.New(rand.NewPCG(1, 2))
 	for _, tc := range []struct {
 		rows   int

@@ -6,11 +6,13 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 )
 
 // With a third of the cells missing, the fit still finds that each column is nearly the one before. The stand-ins in the gaps are
 // independent of their rows, so a fit that took them for data would lose several nats.
 func TestGapsAreImputed(t *testing.T) {
+	testlength.Slow(t)
 	const dim, noise = 5, 0.3
 	chain := func(z *rng.Stream) []float64 {
 		row := []float64{z.Normal()}

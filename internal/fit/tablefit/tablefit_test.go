@@ -8,6 +8,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 )
 
 func drawn(n int, seed uint64, row func(z *rng.Stream) []float64) (rows []float64) {
@@ -50,6 +51,7 @@ var entropyOfNormal = 0.5 * math.Log(2*math.Pi*math.E)
 
 // A log-normal column gets a nonlinear map and a normal one stays linear, and the likelihood is in the units of the rows.
 func TestTransformsAreChosenByColumn(t *testing.T) {
+	testlength.Slow(t)
 	t.Parallel()
 	row := func(z *rng.Stream) []float64 {
 		a := z.Normal()
@@ -70,6 +72,7 @@ func TestTransformsAreChosenByColumn(t *testing.T) {
 }
 
 func TestAsManyComponentsAsTheRowsSupport(t *testing.T) {
+	testlength.Slow(t)
 	t.Parallel()
 	row := func(z *rng.Stream) []float64 { // 49 clusters on a grid
 		return []float64{float64(10*z.IntN(7)) + z.Normal(), 1e4 + float64(10*z.IntN(7)) + z.Normal()}
@@ -86,6 +89,7 @@ func TestAsManyComponentsAsTheRowsSupport(t *testing.T) {
 
 // A typo gets no component and does not widen one, whether it is far from all rows or only from the relation between the columns.
 func TestATypoIsTheLeastLikelyRow(t *testing.T) {
+	testlength.Slow(t)
 	t.Parallel()
 	for seed, factor := range []float64{10, 1e6, 1.3} {
 		rows := drawn(900, uint64(seed), func(z *rng.Stream) []float64 {
@@ -101,6 +105,7 @@ func TestATypoIsTheLeastLikelyRow(t *testing.T) {
 }
 
 func TestFitTakesAnyTable(t *testing.T) {
+	testlength.Slow(t)
 	t.Parallel()
 	normals := func(dim int) func(*rng.Stream) []float64 {
 		return func(z *rng.Stream) []float64 { return z.Normals(dim) }

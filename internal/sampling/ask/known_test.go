@@ -16,6 +16,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -149,6 +150,7 @@ func table(names []string, weights []float64, means [][]float64, std, slope floa
 }
 
 func TestSamplesAgreeWithQuadrature(t *testing.T) {
+	testlength.Slow(t)
 	normal := func(x, y float64) float64 { // mean (1, −1), variances 1 and 2, covariance 1.2
 		return -((x-1)*(x-1)*2-2*1.2*(x-1)*(y+1)+(y+1)*(y+1))/(2*0.56) - math.Log(2*math.Pi*math.Sqrt(0.56))
 	}
@@ -201,6 +203,7 @@ func TestSamplesAgreeWithQuadrature(t *testing.T) {
 
 // Each row of a batch gets its own conditional, whichever way it is answered.
 func TestFillAgreesWithQuadrature(t *testing.T) {
+	testlength.Slow(t)
 	modes, modesDensity := table(nil, modeWeights, modeMeans, 0.5, 0.1)
 	imported := twoModesImported()
 	imported.Spread = &models.Gaussian{Mean: []float64{0, 1.6}, Std: []float64{0.7, 3.7}}
@@ -267,6 +270,7 @@ func glass(sites int, seed uint64) (*Model, func(s []float64) float64) {
 }
 
 func TestSpinsAgreeWithEnumeration(t *testing.T) {
+	testlength.Slow(t)
 	const sites = 10
 	a, first := glass(sites, 1)
 	b, second := glass(sites, 2)
@@ -342,6 +346,7 @@ func (noisyModes) AtNoise(x, sigma *Node, _ []*Node) (energy, kappa *Node) {
 
 // On noise levels the given value gets noise, and the samples are denoised, which keeps their mean and the shares of separate modes.
 func TestNoiseLevels(t *testing.T) {
+	testlength.Slow(t)
 	e := &models.Noisy{NoiseConditional: noisyModes{}, NoiseLevels: models.NoiseLevels{Low: -6, High: 6, SigmaMin: 0.3, SigmaMax: 20}}
 	q := &models.Gaussian{Mean: []float64{0, 1.6}, Std: []float64{20, 20.3}}
 	m := &Model{Name: "noisy", Data: &datasets.Dataset{Dim: 2, Shape: []int{2}}, Energy: e, Spread: q, Ladder: &engine.SamplerConfig{

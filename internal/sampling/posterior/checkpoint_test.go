@@ -70,6 +70,7 @@ func TestThreadsAndInterruptsChangeNothing(t *testing.T) {
 }
 
 func TestResume(t *testing.T) {
+	testlength.Slow(t)
 	var saved []byte
 	first, before := sampled(t, 2, curved, Options{Save: func(state []byte) error {
 		saved = state
@@ -98,6 +99,7 @@ func TestResume(t *testing.T) {
 
 // A device pays for every call.
 func TestOneThreadPassesAllChainsAtOnce(t *testing.T) {
+	testlength.Slow(t)
 	energy, largest, scanning := differenced(2, curved), 0, false
 	counted := func(ctx context.Context, x []float64) ([]float64, []float64, error) {
 		if scanning {

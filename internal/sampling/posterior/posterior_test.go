@@ -215,6 +215,7 @@ func TestSamplesThatLackAKnownModeDoNotMix(t *testing.T) {
 
 // Moves and jumps keep a distribution, although the choice of metric and step depends on the state.
 func TestKernelsKeepTheirDistribution(t *testing.T) {
+	testlength.Slow(t)
 	q := newMixture([]*component{newComponent([]float64{-1, 0}, triangle{{0.3}, {0.1, 0.2}}, 5), newComponent([]float64{1, 0}, triangle{{2}, {1}}, 3),
 		newComponent([]float64{0, 2}, triangle{{1}, {-1, 0.5}}, 50)}, []float64{1, 2, 1})
 	for _, jumping := range []bool{false, true} {
@@ -246,6 +247,7 @@ func TestKernelsKeepTheirDistribution(t *testing.T) {
 }
 
 func TestEffortFollowsTheRequest(t *testing.T) {
+	testlength.Slow(t)
 	normal := func(x []float64) float64 { return floats.Dot(x, x) / 2 }
 	first, usual := sampled(t, 2, normal, Options{})
 	if again, _ := sampled(t, 2, normal, Options{}); !slices.Equal(first.X, again.X) || len(usual.Betas) != 2 || usual.Scans > 2*minMeasured {

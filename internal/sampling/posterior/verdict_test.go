@@ -94,6 +94,7 @@ func TestAClippedDensityIsProper(t *testing.T) {
 
 // log τ ~ N(−3, 3²), θᵢ ~ N(0, τ²) and yᵢ ~ N(θᵢ, 1). The effects integrate out, which leaves a quadrature over log τ.
 func TestTheNeckOfAFunnelHasItsMass(t *testing.T) {
+	testlength.Slow(t)
 	const groups, y, neck = 12, 1.7, -2.5
 	var all, below float64
 	for u := -25.0; u < 10; u += 0.01 {
