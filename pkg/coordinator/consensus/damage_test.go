@@ -367,74 +367,77 @@ func (c *cluster) copied(name string, more func()) string {
 // it before it uses raft with anybody, even if a cannot reach c.
 func TestADiskThatWentBackAsksAllBeforeItVotes(t *testing.T) {
 	t.Parallel()
-	c := three(t)
-	c.experiment("before")
-	c.same()
-	c.kill("b")
-	copied := c.copied("c", func() { c.experiment("acknowledged") }) // by a and c
-	c.kill("c")
-	c.back("c", copied)
-	c.net.mute("a", "b", "c")
-	c.start("b", "c")
-	old, b := c.nodes["c"], c.nodes["b"]
-	if err := old.meet(within(t), b.address); !errors.Is(err, ErrWentBack) {
-		t.Errorf("c is about to use raft with b: %v, want an ErrWentBack", err)
-	}
-	if conn, err := b.peer.raft.Dial(raft.ServerAddress(old.address), patience); err == nil {
-		conn.Close()
-		t.Error("b uses raft with a disk that went back")
-	}
-	c.kill("c")
-	c.net.isolate("a", false)
-	c.start("c")
-	c.experiment("after")
-	c.has("before", "acknowledged", "after")
+	simulated(t, 1, []string{"a", "b", "c"}, func(t *testing.T, c *cluster) {
+		c.startAll()
+		c.experiment("before")
+		c.same()
+		c.kill("b")
+		copied := c.copied("c", func() { c.experiment("acknowledged") }) // by a and c
+		c.kill("c")
+		c.back("c", copied)
+		c.net.mute("a", "b", "c")
+		c.start("b", "c")
+		old, b := c.nodes["c"], c.nodes["b"]
+		if err := old.meet(within(t), b.address); !errors.Is(err, ErrWentBack) {
+			t.Errorf("c is about to use raft with b: %v, want an ErrWentBack", err)
+		}
+		if conn, err := b.peer.raft.Dial(raft.ServerAddress(old.address), patience); err == nil {
+			conn.Close()
+			t.Error("b uses raft with a disk that went back")
+		}
+		c.kill("c")
+		c.net.isolate("a", false)
+		c.start("c")
+		c.experiment("after")
+		c.has("before", "acknowledged", "after")
+	})
 }
 
 // A disk from the time when its node was the only member: it would lead at once, without a question to anybody.
 func TestADiskFromBeforeTheClusterGrewDoesNotLead(t *testing.T) {
 	t.Parallel()
-	c := newCluster(t)
-	c.configure("a")
-	c.start("a")
-	c.experiment("before")
-	copied := c.copied("a", func() {
-		for _, name := range []string{"b", "c"} {
-			cfg := c.configure(name)
-			cfg.Join = c.cfg["a"].Peer.Listen
-			c.cfg[name] = cfg
-			c.start(name)
-		}
-		eventually(t, "three voters", func() bool {
-			members, err := c.leader().Members(within(t))
-			return err == nil && len(members) == 3 && !slices.ContainsFunc(members, func(m Member) bool { return !m.Voter })
+	simulated(t, 1, nil, func(t *testing.T, c *cluster) {
+		c.configure("a")
+		c.start("a")
+		c.experiment("before")
+		copied := c.copied("a", func() {
+			for _, name := range []string{"b", "c"} {
+				cfg := c.configure(name)
+				cfg.Join = c.cfg["a"].Peer.Listen
+				c.cfg[name] = cfg
+				c.start(name)
+			}
+			eventually(t, "three voters", func() bool {
+				members, err := c.leader().Members(within(t))
+				return err == nil && len(members) == 3 && !slices.ContainsFunc(members, func(m Member) bool { return !m.Voter })
+			})
 		})
-	})
-	c.kill("a")
-	c.experiment("acknowledged")
-	c.back("a", copied)
-	cfg := c.cfg["a"]
-	cfg.Peers = []string{cfg.Peer.Listen, c.cfg["b"].Peer.Listen, c.cfg["c"].Peer.Listen}
-	c.cfg["a"] = cfg
-	c.net.mute("b", "a")
-	c.net.mute("c", "a")
-	c.start("a")
-	old := c.nodes["a"]
-	select {
-	case err := <-old.Fatal():
-		if !errors.Is(err, ErrWentBack) {
-			t.Errorf("%v, want an ErrWentBack", err)
+		c.kill("a")
+		c.experiment("acknowledged")
+		c.back("a", copied)
+		cfg := c.cfg["a"]
+		cfg.Peers = []string{cfg.Peer.Listen, c.cfg["b"].Peer.Listen, c.cfg["c"].Peer.Listen}
+		c.cfg["a"] = cfg
+		c.net.mute("b", "a")
+		c.net.mute("c", "a")
+		c.start("a")
+		old := c.nodes["a"]
+		select {
+		case err := <-old.Fatal():
+			if !errors.Is(err, ErrWentBack) {
+				t.Errorf("%v, want an ErrWentBack", err)
+			}
+		case <-time.After(patience):
+			t.Fatal("nobody noticed that the disk went back")
 		}
-	case <-time.After(patience):
-		t.Fatal("nobody noticed that the disk went back")
-	}
-	if n := old.stats.reigns.Load(); n != 0 {
-		t.Errorf("an old disk has led %d times, and accepted commands", n)
-	}
-	c.kill("a")
-	c.net.isolate("a", false)
-	c.start("a")
-	c.has("before", "acknowledged")
+		if n := old.stats.reigns.Load(); n != 0 {
+			t.Errorf("an old disk has led %d times, and accepted commands", n)
+		}
+		c.kill("a")
+		c.net.isolate("a", false)
+		c.start("a")
+		c.has("before", "acknowledged")
+	})
 }
 
 // A disk that is put back to an earlier copy has forgotten what its node confirmed. The others remember, and acknowledged experiments are

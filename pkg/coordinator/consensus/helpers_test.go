@@ -126,6 +126,7 @@ func (w *network) mute(name string, others ...string) {
 
 // cluster is a few nodes in this process.
 type cluster struct {
+	pipes *pipes // nil on the real network
 	t     testing.TB
 	net   *network
 	cfg   map[string]Config
@@ -213,6 +214,9 @@ func (c *cluster) configure(name string) Config {
 		Name: name, DataDir: c.t.TempDir(), Peer: Peer{Listen: address}, Heartbeat: quick, PromoteAfter: 2 * quick,
 		SegmentSize: 1 << 20, Log: testLog(),
 		hooks: hooks{dial: c.net.dial(name), vfs: hastyFS{walfs.New()}, writeMeta: hastyWrite, disk: func(string) (bool, error) { return false, nil }},
+	}
+	if c.pipes != nil {
+		cfg.hooks.listen = c.pipes.listen
 	}
 	c.cfg[name] = cfg
 	return cfg

@@ -10,7 +10,6 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
-	"testing/synctest"
 	"time"
 
 	"github.com/anishathalye/porcupine"
@@ -35,23 +34,18 @@ const (
 )
 
 // history makes clients work on a cluster under faults and records what they were told. view changes what reads are worth. The cluster must
-// recover from each fault before the next one. Its clock is simulated, so that a busy machine makes no timeout expire.
+// recover from each fault before the next one.
 func history(t *testing.T, seed uint64, operations int64, view func(Consistency) Consistency) (ops []porcupine.Operation, start []register) {
-	synctest.Test(t, func(t *testing.T) {
-		t.Cleanup(func() { time.Sleep(patience) }) // the simulated clock stops with the test, and delayed writes must end before
-		ops, start = record(t, seed, operations, view)
+	simulated(t, seed, []string{"a", "b", "c"}, func(t *testing.T, c *cluster) {
+		ops, start = record(t, c, seed, operations, view)
 	})
 	return ops, start
 }
 
-func record(t *testing.T, seed uint64, operations int64, view func(Consistency) Consistency) (ops []porcupine.Operation, start []register) {
-	c := newCluster(t, "a", "b", "c")
-	wires := &pipes{rng: rand.New(rand.NewPCG(seed, numClients)), ports: map[string]*pipePort{}}
-	c.net.connect = wires.dial
+func record(t *testing.T, c *cluster, seed uint64, operations int64, view func(Consistency) Consistency) (ops []porcupine.Operation, start []register) {
 	for name, cfg := range c.cfg {
 		cfg.Heartbeat = historyBeat
 		cfg.PromoteAfter = 3 * historyBeat
-		cfg.hooks.listen = wires.listen
 		cfg.hooks.readView = view
 		c.cfg[name] = cfg
 	}

@@ -7,6 +7,8 @@ import (
 	"net"
 	"slices"
 	"sync"
+	"testing"
+	"testing/synctest"
 	"time"
 )
 
@@ -106,4 +108,19 @@ func (c *delayedConn) Write(data []byte) (int, error) {
 		}
 	})
 	return len(data), nil
+}
+
+// simulated runs a test of a cluster, which is not yet started, on pipes and a simulated clock. A busy machine then makes no timeout expire.
+func simulated(t *testing.T, seed uint64, names []string, test func(t *testing.T, c *cluster)) {
+	synctest.Test(t, func(t *testing.T) {
+		t.Cleanup(func() { time.Sleep(patience) }) // the simulated clock stops with the test, and delayed writes must end before
+		c := newCluster(t, names...)
+		wires := &pipes{rng: rand.New(rand.NewPCG(seed, numClients)), ports: map[string]*pipePort{}}
+		c.net.connect, c.pipes = wires.dial, wires
+		for name, cfg := range c.cfg {
+			cfg.hooks.listen = wires.listen
+			c.cfg[name] = cfg
+		}
+		test(t, c)
+	})
 }
