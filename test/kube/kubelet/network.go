@@ -84,6 +84,9 @@ func (n *network) Close() error { return netlink.LinkDel(n.bridge) }
 
 func removeLeftovers() error {
 	links, err := netlink.LinkList()
+	for errors.Is(err, netlink.ErrDumpInterrupted) { // the tests of another package have changed an interface meanwhile
+		links, err = netlink.LinkList()
+	}
 	if err != nil {
 		return fmt.Errorf("list network interfaces: %w", err)
 	}
