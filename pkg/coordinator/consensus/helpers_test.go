@@ -29,7 +29,7 @@ func TestMain(m *testing.M) {
 }
 
 // patience is how long a test waits for what must come.
-const patience = 20 * time.Second
+const patience = slowdown * 20 * time.Second
 
 func within(t testing.TB) context.Context {
 	t.Helper()
@@ -133,7 +133,7 @@ type cluster struct {
 	nodes map[string]*Node // those that run
 }
 
-const quick = 150 * time.Millisecond
+const quick = slowdown * 150 * time.Millisecond
 
 // hastyFS does not wait for the disk: the process that the nodes of a test share never dies.
 type hastyFS struct{ types.VFS }
