@@ -37,6 +37,7 @@ const (
 // recover from each fault before the next one.
 func history(t *testing.T, seed uint64, operations int64, view func(Consistency) Consistency) (ops []porcupine.Operation, start []register) {
 	simulated(t, seed, []string{"a", "b", "c"}, func(t *testing.T, c *cluster) {
+		c.pipes.stalls = true
 		ops, start = record(t, c, seed, operations, view)
 	})
 	return ops, start

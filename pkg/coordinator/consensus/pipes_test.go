@@ -14,9 +14,10 @@ import (
 
 // pipes is a network in memory. The clock of package synctest needs one: it stands still while a goroutine waits for a socket.
 type pipes struct {
-	mu    sync.Mutex
-	rng   *rand.Rand
-	ports map[string]*pipePort // by address
+	mu     sync.Mutex
+	rng    *rand.Rand
+	ports  map[string]*pipePort // by address
+	stalls bool                 // some writes get a long delay
 }
 
 // Delays of a write. The long ones make nodes miss heartbeats and answers arrive after an election, as on a busy machine.
@@ -30,7 +31,7 @@ func (p *pipes) delay() time.Duration {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	most := usualDelay
-	if p.rng.IntN(longOneIn) == 0 {
+	if p.stalls && p.rng.IntN(longOneIn) == 0 {
 		most = longDelay
 	}
 	return time.Duration(p.rng.Int64N(int64(most)))
