@@ -90,7 +90,7 @@ func TestLessNoiseGivesTheWorkMoreWeight(t *testing.T) {
 	noisy, _ := resolved("tempering.sigma_min=4")
 	sharp, fewer := resolved("tempering.sigma_min=0.001")
 	chosen, more := resolved("tempering.sigma_min=0.001", "loss.work_weight=1")
-	if noisy != 1 || sharp <= 1 || chosen != 1 || fewer >= more {
+	if noisy != 1 || sharp != 3.5 || chosen != 1 || fewer >= more {
 		t.Errorf("weight %g with much noise, %g on %d rungs with little, and a chosen %g on %d", noisy, sharp, fewer, chosen, more)
 	}
 }
