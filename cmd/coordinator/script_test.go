@@ -11,6 +11,8 @@ import (
 	"os"
 	"os/signal"
 	"path/filepath"
+	"regexp"
+	"slices"
 	"testing"
 	"time"
 
@@ -61,9 +63,20 @@ func poolReplica() {
 	}
 }
 
-// TestScripts runs the command lines of testdata/script, each in a folder of its own. $EXAMPLES is the folder of the examples, $DATA has
-// small arrays and images, and $WEIGHTS has weights written by other programs.
-func TestScripts(t *testing.T) {
+// heavyScripts matches the scripts that start clusters, or train or sample many times.
+var heavyScripts = regexp.MustCompile(`^(cluster-.*|column-kinds|noise|sample-model|sample-posterior|shards)\.txtar$`)
+
+func TestScripts(t *testing.T)      { runScripts(t, false) }
+func TestHeavyScripts(t *testing.T) { runScripts(t, true) }
+
+// runScripts runs the heavy command lines of testdata/script or the others, each in a folder of its own. $EXAMPLES is the folder of the
+// examples, $DATA has small arrays and images, and $WEIGHTS has weights written by other programs.
+func runScripts(t *testing.T, heavy bool) {
+	files, err := filepath.Glob(filepath.Join("testdata", "script", "*.txtar"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	files = slices.DeleteFunc(files, func(file string) bool { return heavyScripts.MatchString(filepath.Base(file)) != heavy })
 	examples, err := filepath.Abs(filepath.Join("..", "..", "examples"))
 	if err != nil {
 		t.Fatal(err)
@@ -81,7 +94,7 @@ func TestScripts(t *testing.T) {
 		t.Fatal(err)
 	}
 	testscript.Run(t, testscript.Params{
-		Dir:                 filepath.Join("testdata", "script"),
+		Files:               files,
 		UpdateScripts:       *update,
 		RequireExplicitExec: true,
 		RequireUniqueNames:  true,
