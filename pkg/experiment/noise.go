@@ -98,6 +98,9 @@ func (c *Config) wantsNoise() bool {
 	if c.sizeOf(c).image == nil {
 		return false
 	}
+	if c.Loss.WorkWeight != nil || c.Loss.WorkJitter != nil { // only this path has them, so its faults are the ones to report
+		return true
+	}
 	with := c.Clone()
 	with.Tempering.Path = tempering.PathNoise
 	with.Resolve()
@@ -261,6 +264,8 @@ func (c *Config) validateNoise() (errs clashes) {
 	errs.when(c.Buffer.Size > c.Tempering.Chains, "buffer.size: %d, want tempering.chains, %d, %s, which learns from all chains in every step", c.Buffer.Size, c.Tempering.Chains, under)
 	errs.when(c.conditional() && c.Model.TakesNoise() && (c.Loss.LabelDropout == 0 || c.Loss.LabelDropout == 1),
 		"loss.label_dropout: %g, want a share between 0 and 1 %s, whose chains use the energy without a label", c.Loss.LabelDropout, under)
+	errs.when(value(c.Loss.WorkJitter) > 0 && !(c.alongCovariance() && value(c.Loss.WorkWeight) > 0),
+		"loss.work_jitter: %g needs a loss.work_weight above 0 and tempering.covariance: full or separable; set them, or leave it out", value(c.Loss.WorkJitter))
 	errs.when(c.Buffer.Reinit > 0, "buffer.reinit: %g, want 0 %s: new chains come from the reference", c.Buffer.Reinit, under)
 	errs.when(value(c.Data.Standardise) && slices.Contains([]string{"idx", "images", "cifar10"}, c.Data.Dataset),
 		"data.standardise: true gives every pixel a scale of its own, want false %s, whose levels follow the range of the data", under)

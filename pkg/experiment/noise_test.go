@@ -90,8 +90,20 @@ func TestLessNoiseGivesTheWorkMoreWeight(t *testing.T) {
 	noisy, _ := resolved("tempering.sigma_min=4")
 	sharp, fewer := resolved("tempering.sigma_min=0.001")
 	chosen, more := resolved("tempering.sigma_min=0.001", "loss.work_weight=1")
-	if noisy != 1 || sharp != 3.5 || chosen != 1 || fewer >= more {
+	if noisy != 0.35 || sharp != 3.5 || chosen != 1 || fewer >= more {
 		t.Errorf("weight %g with much noise, %g on %d rungs with little, and a chosen %g on %d", noisy, sharp, fewer, chosen, more)
+	}
+}
+
+func TestJitterNeedsTheWorkAndACovariance(t *testing.T) {
+	yaml := "data: {path: " + testutil.CIFAR(t, 10) + "}"
+	for _, without := range []string{"loss.work_weight=0", "tempering.covariance=none"} {
+		if c, err := withImages(t, 8, yaml, without); err != nil || c.Loss.WorkJitter != nil {
+			t.Errorf("%s: error %v, want no jitter by default", without, err)
+		}
+		if _, err := withImages(t, 8, yaml, without, "loss.work_jitter=0.1"); err == nil || !strings.Contains(err.Error(), "loss.work_jitter: 0.1 needs") {
+			t.Errorf("%s with jitter: error %v", without, err)
+		}
 	}
 }
 
@@ -101,7 +113,7 @@ func TestPhotographsGetACovariance(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if c.Tempering.Covariance != "separable" || value(c.Loss.WorkWeight) < 1 || len(c.Model.Channels) != 3 || c.Tempering.SigmaMin == 0.2 {
+	if c.Tempering.Covariance != "separable" || value(c.Loss.WorkJitter) != 0.05 || len(c.Model.Channels) != 3 || c.Tempering.SigmaMin == 0.2 {
 		t.Errorf("tempering %+v, loss %+v, channels %v", c.Tempering, c.Loss, c.Model.Channels)
 	}
 	// A run that began along pixels has no such key, and must not get one.

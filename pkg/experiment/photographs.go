@@ -28,10 +28,11 @@ const (
 	lostVariance = 0.04
 	// barrierPerSensitivity was measured on CIFAR-10, see [spectral.Covariance.Sensitivity].
 	barrierPerSensitivity = 0.7
-	// mixedBarrier is the expected barrier up to which the chains of a training keep up with the model. Beyond it the loss on the work gets a
-	// larger weight, which trades likelihood for a barrier that falls about like the fourth root of the weight.
-	mixedBarrier  = 3
-	maxWorkWeight = 3.5
+	// The loss on the work trades likelihood and sample quality for a barrier that falls about like the fourth root of its weight. That
+	// weight is noiselessWorkWeight times the cube of the share of the axes above sigma_min, within these limits.
+	noiselessWorkWeight, minWorkWeight, maxWorkWeight = 6, 0.35, 3.5
+	// usualWorkJitter is the default of loss.work_jitter.
+	usualWorkJitter = 0.05
 )
 
 // spectrumOf returns a rough covariance of photographs, in units of their range. It is nil for other images, and for those that have none.
@@ -83,8 +84,12 @@ func (c *Config) fillPhotographs(s dataSize) {
 		return
 	}
 	if c.Loss.Kind == denoisingCD && m.TakesNoise() {
-		weight := min(max(1, math.Pow(barrier/mixedBarrier, 2)), maxWorkWeight)
+		share := s.spectrum.AxesAbove(t.SigmaMin) / float64(s.dim)
+		weight := min(max(minWorkWeight, noiselessWorkWeight*math.Pow(share, 3)), maxWorkWeight)
 		fill(c, "loss.work_weight", &c.Loss.WorkWeight, new(twoDigits(weight)))
+		if value(c.Loss.WorkWeight) > 0 {
+			fill(c, "loss.work_jitter", &c.Loss.WorkJitter, new(usualWorkJitter))
+		}
 		if chosen := value(c.Loss.WorkWeight); chosen > 1 {
 			barrier /= math.Pow(min(chosen, maxWorkWeight), 0.25)
 		}

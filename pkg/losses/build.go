@@ -22,6 +22,9 @@ func (c Config) makeDenoisingCD() (Loss, error) {
 	if c.WorkWeight != nil {
 		l.workWeight = *c.WorkWeight
 	}
+	if c.WorkJitter != nil {
+		l.jitter = *c.WorkJitter
+	}
 	return l, nil
 }
 

@@ -68,6 +68,7 @@ type Config struct {
 	ContrastFrom   *int     `yaml:"contrast_from,omitempty"` // denoising_cd
 	ContrastWeight *float64 `yaml:"contrast_weight,omitempty"`
 	WorkWeight     *float64 `yaml:"work_weight,omitempty"` // of the loss on the work of swaps; nil for 0
+	WorkJitter     *float64 `yaml:"work_jitter,omitempty"` // share of the rows that get contrast jitter for that loss; nil for 0
 
 	FlowWeightCutoff *float64         `yaml:"flow_weight_cutoff,omitempty"` // energy_matching
 	LambdaCD         schedules.Config `yaml:"lambda_cd,omitempty"`

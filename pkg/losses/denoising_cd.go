@@ -2,6 +2,7 @@ package losses
 
 import (
 	"errors"
+	"fmt"
 	"math"
 
 	. "github.com/gomlx/gomlx/pkg/core/graph"
@@ -17,7 +18,10 @@ import (
 // The first term is denoising score matching (Vincent 2011). It only sees gradients, and so leaves the weights of separate modes wrong; the
 // last one, the gradient of the likelihood on every rung k, corrects them. It is left out of a step without negatives. The second term fits κ
 // for the swaps, with e held constant. See [denoisingCD.work] for a fourth term. All are computed along the axes of the network.
-type denoisingCD struct{ weight, workWeight float64 }
+type denoisingCD struct {
+	weight, workWeight float64
+	jitter             float64 // share of the rows that are [jittered] for the fourth term, and left out of the first two
+}
 
 // withWeights is [Model.AtNoise] as a [spectral.Energy], which has its weights already.
 type withWeights func(x, sigma *Node) (energy, kappa *Node)
@@ -25,9 +29,12 @@ type withWeights func(x, sigma *Node) (energy, kappa *Node)
 func (f withWeights) AtNoise(x, sigma *Node, _ []*Node) (energy, kappa *Node) { return f(x, sigma) }
 
 // Needs implements [Loss].
-func (denoisingCD) Needs(batch, dim int) Needs {
-	return Needs{Energy: true, Negatives: true, Weighted: true, Draws: []Draw{
-		{Name: "level", Uniform: true, Dims: []int{batch}}, {Name: "noise", Dims: []int{batch, dim}}, {Name: "contrast_noise", Dims: []int{batch, dim}}}}
+func (l denoisingCD) Needs(batch, dim int) Needs {
+	draws := []Draw{{Name: "level", Uniform: true, Dims: []int{batch}}, {Name: "noise", Dims: []int{batch, dim}}, {Name: "contrast_noise", Dims: []int{batch, dim}}}
+	if l.jitter > 0 {
+		draws = append(draws, Draw{Name: "jitter", Uniform: true, Dims: []int{batch, jitterDraws}})
+	}
+	return Needs{Energy: true, Negatives: true, Weighted: true, Draws: draws}
 }
 
 // Build implements [Loss].
@@ -43,6 +50,15 @@ func (l denoisingCD) Build(m Model, in Batch) Result {
 		return network.AlongAxes(spectral.Input{Coefficients: x, Sigma: sigma, Labels: in.Labels, Dropout: network.Dropout}, network.Weights)
 	}
 	in.X = network.Covariance().Coefficients(in.X)
+	original, meanOfUnchanged := in, in.MeanOfData
+	if l.jitter > 0 {
+		if network.Covariance() == nil {
+			panic(fmt.Errorf("losses: denoising_cd: work_jitter: %g needs the covariance of the data, want tempering.covariance: full or separable", l.jitter))
+		}
+		var unchanged *Node
+		in.X, unchanged = jittered(network.Covariance(), m.Levels, in.X, in.Draws[3], l.jitter)
+		meanOfUnchanged = func(v *Node) *Node { return in.MeanOfData(Mul(v, unchanged)) }
+	}
 	// log σ is denser at small levels, where most rungs are.
 	u, z := in.Draws[0], in.Draws[1]
 	sigma := MulScalar(Exp(MulScalar(Mul(u, Sqrt(u)), math.Log(m.Levels.SigmaMax/m.Levels.SigmaMin))), m.Levels.SigmaMin)
@@ -54,7 +70,7 @@ func (l denoisingCD) Build(m Model, in Batch) Result {
 	squares := Square(Sub(Mul(column(sigma), slope), z))
 
 	balanced := levelWeights(network.Covariance(), m.Levels, sigma)
-	matching := in.MeanOfData(balanced(rowSum(squares)))
+	matching := meanOfUnchanged(balanced(rowSum(squares)))
 	loss, contrast := matching, ZerosLike(matching)
 	switch {
 	case kappa == nil:
@@ -64,10 +80,10 @@ func (l denoisingCD) Build(m Model, in Batch) Result {
 	default: // along these axes κ spans orders of magnitude, so it is fitted by the Gaussian likelihood of e
 		floored := AddScalar(kappa, kappaFloor)
 		ratio := Div(AddScalar(StopGradient(squares), kappaFloor), floored)
-		loss = Add(loss, MulScalar(in.MeanOfData(rowSum(AddScalar(Sub(ratio, Log(ratio)), -1))), 0.5))
+		loss = Add(loss, MulScalar(meanOfUnchanged(rowSum(AddScalar(Sub(ratio, Log(ratio)), -1))), 0.5))
 	}
 	if in.Negatives != nil {
-		contrast = l.contrast(network, in)
+		contrast = l.contrast(network, original)
 		loss = Add(loss, MulScalar(contrast, l.weight))
 	}
 	parts := []Part{{"score_matching", matching}, {"contrast", contrast}}
@@ -86,10 +102,7 @@ func levelWeights(c *spectral.Covariance, levels models.NoiseLevels, sigma *Node
 	if c == nil {
 		return func(loss *Node) *Node { return loss }
 	}
-	most := 1.0
-	for _, v := range c.Variances {
-		most += v / (v + float64(levels.SigmaMin*levels.SigmaMin))
-	}
+	most := 1 + c.AxesAbove(levels.SigmaMin)
 	weights := MulScalar(Rsqrt(OnePlus(rowSum(c.Kappa(sigma)))), math.Sqrt(most))
 	return func(loss *Node) *Node { return Mul(loss, weights) }
 }

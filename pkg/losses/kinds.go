@@ -122,7 +122,8 @@ func builtIn() []Kind {
 			"mean ‖σ∇E(x + σz, σ) − z‖² + contrast_weight·(mean E(x + σₖz, σₖ) − mean E(xₖ⁻, σₖ)), σₖ the levels of the rungs", "Vincent 2011; Song and Ermon 2019; Tieleman 2008", []KindParam{
 				{Key: "contrast_from", Doc: "number of steps of score matching alone, after which the chains and the contrastive part begin; 0 or more", Default: "7/12 of the steps; 8/9 with tempering.covariance"},
 				option("contrast_weight", "weight of the contrastive part, positive", 1.0),
-				{Key: "work_weight", Doc: "weight of a Huber loss on the work of swaps that start at the data, which lowers the barrier and normalises the levels; 0 or more", Default: "1 to 3.5, by the expected barrier, for a built-in network with tempering.covariance; else 0"},
+				{Key: "work_weight", Doc: "weight of a Huber loss on the work of swaps that start at the data, which lowers the barrier and normalises the levels; 0 or more", Default: "for a built-in network with tempering.covariance 1, and for photographs 0.35 to 3.5, more with less noise; else 0"},
+				{Key: "work_jitter", Doc: "share of the rows that get contrast jitter for the loss on the work, and are left out of the score matching; it guards against modes of oversaturated images, and needs tempering.covariance; in [0, 1)", Default: "0.05 for photographs with a work_weight; else 0"},
 				{Key: labels.Key, Doc: labels.Doc, Default: "0.5 with model.num_classes"},
 			}, Traits{New: Config.makeDenoisingCD, Negatives: NegativesTempered}},
 		{"score_matching", "Score matching by the trace of the Hessian: no negatives, no normaliser; costs a pass a coordinate, or a probe.",
@@ -239,6 +240,7 @@ var numbers = []struct {
 	{"contrast_from", "0 or more", notNegative},
 	{"contrast_weight", "a positive number", positive},
 	{"work_weight", "0 or more", notNegative},
+	{"work_jitter", "a share in [0, 1)", func(v float64) bool { return v >= 0 && v < 1 }},
 }
 
 func finite(v float64) bool      { return math.Abs(v) <= math.MaxFloat64 }

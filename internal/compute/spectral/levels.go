@@ -21,6 +21,14 @@ func (c *Covariance) NoiseLosing(share float64) float64 {
 	}
 }
 
+// AxesAbove returns Σλ/(λ + σ²), the effective number of axes whose variance exceeds that of the noise σ.
+func (c *Covariance) AxesAbove(sigma float64) (axes float64) {
+	for _, v := range c.Variances {
+		axes += v / (v + float64(sigma*sigma))
+	}
+	return axes
+}
+
 // Sensitivity returns ∫‖κ(1 − κ)‖ d log σ between two levels, with κ = λ/(λ + σ²). The barrier is proportional to it if the variances of
 // each state differ from the λ by factors that the swaps do not know: κ(1 − κ) is the derivative of κ by log λ.
 func (c *Covariance) Sensitivity(sigmaMin, sigmaMax float64) (integral float64) {
