@@ -90,7 +90,10 @@ func TestLessNoiseGivesTheWorkMoreWeight(t *testing.T) {
 	noisy, _ := resolved("tempering.sigma_min=4")
 	sharp, fewer := resolved("tempering.sigma_min=0.001")
 	chosen, more := resolved("tempering.sigma_min=0.001", "loss.work_weight=1")
-	if noisy != 0.35 || sharp != 3.5 || chosen != 1 || fewer >= more {
+	if small, _ := resolved("tempering.sigma_min=2", "data.resize=[8,8]"); small != 0.35 {
+		t.Errorf("weight %g for small images with much noise, want 0.35", small)
+	}
+	if noisy != 1 || sharp != 3.5 || chosen != 1 || fewer >= more {
 		t.Errorf("weight %g with much noise, %g on %d rungs with little, and a chosen %g on %d", noisy, sharp, fewer, chosen, more)
 	}
 }
@@ -113,7 +116,7 @@ func TestPhotographsGetACovariance(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if c.Tempering.Covariance != "separable" || value(c.Loss.WorkJitter) != 0.05 || len(c.Model.Channels) != 3 || c.Tempering.SigmaMin == 0.2 {
+	if c.Tempering.Covariance != "separable" || value(c.Loss.WorkWeight) < 1 || value(c.Loss.WorkJitter) != 0.05 || len(c.Model.Channels) != 3 || c.Tempering.SigmaMin == 0.2 {
 		t.Errorf("tempering %+v, loss %+v, channels %v", c.Tempering, c.Loss, c.Model.Channels)
 	}
 	// A run that began along pixels has no such key, and must not get one.

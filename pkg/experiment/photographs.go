@@ -29,7 +29,7 @@ const (
 	// barrierPerSensitivity was measured on CIFAR-10, see [spectral.Covariance.Sensitivity].
 	barrierPerSensitivity = 0.7
 	// The loss on the work trades likelihood and sample quality for a barrier that falls about like the fourth root of its weight. That
-	// weight is noiselessWorkWeight times the cube of the share of the axes above sigma_min, within these limits.
+	// weight is noiselessWorkWeight times the cube of the share of the axes above sigma_min, within these limits; larger images have at least 1.
 	noiselessWorkWeight, minWorkWeight, maxWorkWeight = 6, 0.35, 3.5
 	// usualWorkJitter is the default of loss.work_jitter.
 	usualWorkJitter = 0.05
@@ -85,7 +85,8 @@ func (c *Config) fillPhotographs(s dataSize) {
 	}
 	if c.Loss.Kind == denoisingCD && m.TakesNoise() {
 		share := s.spectrum.AxesAbove(t.SigmaMin) / float64(s.dim)
-		weight := min(max(minWorkWeight, noiselessWorkWeight*math.Pow(share, 3)), maxWorkWeight)
+		least := pick(s.dim > maxFullDim, 1, minWorkWeight) // with less, CIFAR-10 at 16×16 does not mix
+		weight := min(max(least, noiselessWorkWeight*math.Pow(share, 3)), maxWorkWeight)
 		fill(c, "loss.work_weight", &c.Loss.WorkWeight, new(twoDigits(weight)))
 		if value(c.Loss.WorkWeight) > 0 {
 			fill(c, "loss.work_jitter", &c.Loss.WorkJitter, new(usualWorkJitter))
