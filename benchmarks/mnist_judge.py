@@ -5,6 +5,7 @@ import pathlib
 
 import numpy as np
 import torch
+from frechet import frechet_distance
 from torch import Tensor, nn
 
 
@@ -76,7 +77,4 @@ class Judge:
         """FD and TV of images with pixels from 0 to 255."""
         features = self.net[:-1](pooled(pixels))
         shares = self.net[-1](features).argmax(1).bincount(minlength=10) / len(pixels)
-        ours, theirs = features.double().T.cov(), self.test.T.cov()
-        cross = torch.linalg.eigvals(ours @ theirs).real.clamp(min=0).sqrt().sum()
-        distance = (features.double().mean(0) - self.test.mean(0)).square().sum() + ours.trace() + theirs.trace() - 2 * cross
-        return float(distance), float((shares - self.shares).abs().sum() / 2)
+        return frechet_distance(features.double(), self.test), float((shares - self.shares).abs().sum() / 2)

@@ -2,6 +2,7 @@
 import math
 
 import torch
+from frechet import frechet_distance
 from torch import Tensor, nn
 
 CHUNK = 500  # rows that are computed at once
@@ -32,10 +33,7 @@ class Judge:
         return torch.cat([self.body(4 * rows - 2) for rows in images.reshape(-1, *self.shape).clamp(0, 1).split(CHUNK)]).double()
 
     def __call__(self, images: Tensor) -> float:
-        features = self.features(images)
-        ours, theirs = features.T.cov(), self.test.T.cov()
-        cross = torch.linalg.eigvals(ours @ theirs).real.clamp(min=0).sqrt().sum()
-        return float((features.mean(0) - self.test.mean(0)).square().sum() + ours.trace() + theirs.trace() - 2 * cross)
+        return frechet_distance(self.features(images), self.test)
 
 
 class Component:

@@ -231,19 +231,20 @@ var numbers = []struct {
 	{"dispersion_weight", "0 or more", notNegative},
 	{"flow_weight_cutoff", "0 or more", notNegative},
 	{"epsilon_max", "0 or more", notNegative},
-	{"tau_star", "a value in [0, 1)", func(v float64) bool { return v >= 0 && v < 1 }},
+	{"tau_star", "a value in [0, 1)", properShare},
 	{"n_langevin_steps", "at least 1", atLeast1},
 	{"langevin_dt", "a positive number", positive},
 	{"noise_fraction", "a value in [0, 1]", func(v float64) bool { return v >= 0 && v <= 1 }},
-	{"cd_trim_fraction", "a value in [0, 1)", func(v float64) bool { return v >= 0 && v < 1 }},
+	{"cd_trim_fraction", "a value in [0, 1)", properShare},
 	{"cd_clamp", "a finite number", finite},
 	{"contrast_from", "0 or more", notNegative},
 	{"contrast_weight", "a positive number", positive},
 	{"work_weight", "0 or more", notNegative},
-	{"work_jitter", "a share in [0, 1)", func(v float64) bool { return v >= 0 && v < 1 }},
+	{"work_jitter", "a share in [0, 1)", properShare},
 }
 
 func finite(v float64) bool      { return math.Abs(v) <= math.MaxFloat64 }
 func atLeast1(v float64) bool    { return v >= 1 }
 func positive(v float64) bool    { return v > 0 && v <= math.MaxFloat64 }
+func properShare(v float64) bool { return v >= 0 && v < 1 }
 func notNegative(v float64) bool { return v >= 0 && v <= math.MaxFloat64 }
