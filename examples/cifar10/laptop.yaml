@@ -5,5 +5,4 @@
 # The covariance, network, levels, rungs and rates follow from the data: `coordinator config explain` shows them.
 name: cifar10-laptop
 data: {dataset: cifar10, path: cifar-10-batches-bin, resize: [16, 16], dequantise: uniform, divide: 256}
-loss: {work_weight: 1, work_jitter: 0, contrast_weight: 0.16} # those of the run in README.md
 tempering: {path: noise}

@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/gomlx/gomlx/pkg/core/graph"
+	"gonum.org/v1/gonum/floats"
+	"gonum.org/v1/gonum/stat"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
@@ -115,6 +117,61 @@ func TestGaussianHasNoBarrierAlongItsAxes(t *testing.T) {
 		r := round(t, s, RoundOptions{Scans: 40}, func([]float32) {})
 		near(t, kind+": barrier", r.Barrier, 0, 0.02)
 		near(t, kind+": log Z", r.LogZ.Bridge, 0, 0.01)
+	}
+}
+
+// The penalty of model.correction has no gradient, so only Metropolis tests enforce it. An untrained network is the normalised Gaussian, so
+// with the penalty Z is the mean of exp(−penalty) over independent draws of that Gaussian.
+func TestLadderEnforcesThePenaltyOnTheTails(t *testing.T) {
+	const sigma, draws = 0.05, 20_000
+	b, covariance := testutil.Backend(t, backend.Go), wrongCovariance("full")
+	fit := models.Fit{Noise: &models.NoiseLevels{Low: -20, High: 20, SigmaMin: sigma, SigmaMax: 50}, Covariance: covariance}
+	built, err := models.Config{Kind: "noise_mlp", Hidden: []int{4}, Correction: new(true)}.BuildFitted(nil, invarianceDim, 0, fit)
+	if err != nil {
+		t.Fatal(err)
+	}
+	network, plain := built.(models.Energy), backend.To32(models.InitParams(built, 1))
+	penalised := slices.Clone(plain)
+	penalised[len(plain)-5] = -0.9 // lowers the quantile of the coefficients from 4 to 0.4
+
+	var x []float64
+	stream := rng.New(1, rng.Dataset, 0, 0)
+	for range draws {
+		row := slices.Clone(covariance.Mean)
+		for axis, variance := range covariance.Variances {
+			floats.AddScaled(row, math.Sqrt(variance+sigma*sigma)*stream.Normal(), covariance.Right[axis*invarianceDim:][:invarianceDim])
+		}
+		x = append(x, row...)
+	}
+	energies := func(theta []float32) []float64 {
+		var compiled Programs
+		defer compiled.Close()
+		e, _, err := AtPointsAgain(t.Context(), b, &compiled, network, theta, x, false)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return e
+	}
+	weights := energies(plain)
+	for i, e := range energies(penalised) {
+		weights[i] = math.Exp(weights[i] - e)
+	}
+	z, sd := stat.MeanStdDev(weights, nil)
+
+	s, err := NewSampler(b, temperedConfig(network, 50, 0.5, tempering.Config{Path: tempering.PathNoise, Rungs: 5, Chains: 64}))
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(s.Close)
+	if err := s.Start(penalised); err != nil {
+		t.Fatal(err)
+	}
+	adapt(t, s, 32)
+	r := round(t, s, RoundOptions{Scans: 300}, func([]float32) {})
+	tolerance := 4 * math.Hypot(r.LogZ.BridgeErr, sd/z/math.Sqrt(draws))
+	near(t, "log Z", r.LogZ.Bridge, math.Log(z), tolerance)
+	if -math.Log(z) < 3*tolerance {
+		t.Errorf("log Z %.3f ± %.3f does not tell the penalty from none", math.Log(z), tolerance)
 	}
 }
 

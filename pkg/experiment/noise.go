@@ -98,7 +98,8 @@ func (c *Config) wantsNoise() bool {
 	if c.sizeOf(c).image == nil {
 		return false
 	}
-	if c.Loss.WorkWeight != nil || c.Loss.WorkJitter != nil { // only this path has them, so its faults are the ones to report
+	if l := c.Loss; l.ContrastFrom != nil || l.ContrastWeight != nil || l.WorkWeight != nil || l.WorkJitter != nil || c.Model.Correction != nil {
+		// Only this path has these keys, so its faults are the ones to report.
 		return true
 	}
 	with := c.Clone()
@@ -266,6 +267,7 @@ func (c *Config) validateNoise() (errs clashes) {
 		"loss.label_dropout: %g, want a share between 0 and 1 %s, whose chains use the energy without a label", c.Loss.LabelDropout, under)
 	errs.when(value(c.Loss.WorkJitter) > 0 && !(c.alongCovariance() && value(c.Loss.WorkWeight) > 0),
 		"loss.work_jitter: %g needs a loss.work_weight above 0 and tempering.covariance: full or separable; set them, or leave it out", value(c.Loss.WorkJitter))
+	errs.when(value(c.Model.Correction) && !c.alongCovariance(), "model.correction: true needs tempering.covariance: full or separable; set it, or leave the correction out")
 	errs.when(c.Buffer.Reinit > 0, "buffer.reinit: %g, want 0 %s: new chains come from the reference", c.Buffer.Reinit, under)
 	errs.when(value(c.Data.Standardise) && slices.Contains([]string{"idx", "images", "cifar10"}, c.Data.Dataset),
 		"data.standardise: true gives every pixel a scale of its own, want false %s, whose levels follow the range of the data", under)

@@ -110,6 +110,56 @@ func TestJitterNeedsTheWorkAndACovariance(t *testing.T) {
 	}
 }
 
+func TestPhotographsGetACorrection(t *testing.T) {
+	yaml := "data: {path: " + testutil.CIFAR(t, 10) + "}"
+	for set, want := range map[string]bool{"seed=1": true, "model.correction=false": false, "tempering.covariance=none": false} {
+		c, err := withImages(t, 8, yaml, set)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if weight := value(c.Loss.ContrastWeight); value(c.Model.Correction) != want || weight != pick(want, 0.1, 1) {
+			t.Errorf("%s: correction %t with contrast_weight %g", set, value(c.Model.Correction), weight)
+		}
+	}
+	if _, err := withImages(t, 8, yaml, "tempering.covariance=none", "model.correction=true"); err == nil || !strings.Contains(err.Error(), "model.correction: true needs") {
+		t.Errorf("without a covariance: error %v", err)
+	}
+}
+
+// A run that began with a covariance but without a correction has no such key, and must not get one.
+func TestStoredRunsGetNoCorrection(t *testing.T) {
+	yaml := "data: {path: " + testutil.CIFAR(t, 10) + "}"
+	earlier, err := withImages(t, 8, yaml, "model.correction=false")
+	if err != nil {
+		t.Fatal(err)
+	}
+	earlier.Model.Correction = nil
+	continuesAs(t, yaml, earlier)
+}
+
+// continuesAs checks that a run of an experiment, stored as earlier, keeps all its keys: from its own file, and from the experiment's.
+func continuesAs(t *testing.T, yaml string, earlier *Config) {
+	t.Helper()
+	want, err := Marshal(earlier)
+	if err != nil {
+		t.Fatal(err)
+	}
+	stored, err := withImages(t, 8, string(want))
+	if err != nil {
+		t.Fatal(err)
+	}
+	fresh, err := withImages(t, 8, yaml)
+	if err != nil {
+		t.Fatal(err)
+	}
+	fresh.KeepDefaults(stored)
+	for _, again := range []*Config{stored, fresh} {
+		if got, err := Marshal(again); err != nil || string(got) != string(want) {
+			t.Errorf("the earlier run continues (%v) with\n%s\nwant\n%s", err, got, want)
+		}
+	}
+}
+
 func TestPhotographsGetACovariance(t *testing.T) {
 	yaml := "data: {path: " + testutil.CIFAR(t, 10) + ", resize: [27, 31]}"
 	c, err := withImages(t, 8, yaml)
@@ -124,21 +174,11 @@ func TestPhotographsGetACovariance(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	if earlier.Tempering.SigmaMin != 0.2 {
+		t.Errorf("sigma_min %g along pixels, want 0.2", earlier.Tempering.SigmaMin)
+	}
 	earlier.Tempering.Covariance = ""
-	want, err := Marshal(earlier)
-	if err != nil {
-		t.Fatal(err)
-	}
-	stored, err := withImages(t, 8, string(want))
-	if err != nil {
-		t.Fatal(err)
-	}
-	c.KeepDefaults(stored)
-	for _, again := range []*Config{stored, c} {
-		if got, err := Marshal(again); err != nil || string(got) != string(want) || again.Tempering.SigmaMin != 0.2 {
-			t.Errorf("the earlier run continues (%v) with\n%s\nwant\n%s", err, got, want)
-		}
-	}
+	continuesAs(t, yaml, earlier)
 }
 
 func TestNoiseRefusesKeysThatItWouldIgnore(t *testing.T) {

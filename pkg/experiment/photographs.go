@@ -33,6 +33,9 @@ const (
 	noiselessWorkWeight, minWorkWeight, maxWorkWeight = 6, 0.35, 3.5
 	// usualWorkJitter is the default of loss.work_jitter.
 	usualWorkJitter = 0.05
+	// correctedContrastWeight is the default of loss.contrast_weight with model.correction, whose head learns as fast with any weight under
+	// Adam. With more, the rest of the network lowers the energy of rare images until chains get stuck in them.
+	correctedContrastWeight = 0.1
 )
 
 // spectrumOf returns a rough covariance of photographs, in units of their range. It is nil for other images, and for those that have none.
@@ -75,6 +78,12 @@ func (c *Config) fillPhotographs(s dataSize) {
 	if m.Kind == "unet" {
 		fill(c, "model.hidden", &m.Hidden, []int{128 * scale, 128 * scale})
 		c.fillUNet(s.image, smallestStage, 32, 32, 64)
+	}
+	if m.TakesNoise() {
+		fill(c, "model.correction", &m.Correction, new(true))
+	}
+	if c.Loss.Kind == denoisingCD && value(m.Correction) {
+		fill(c, "loss.contrast_weight", &c.Loss.ContrastWeight, new(correctedContrastWeight))
 	}
 	fill(c, "train.batch", &c.Train.Batch, 64)
 	fill(c, "tempering.sigma_min", &t.SigmaMin, twoDigits(s.spectrum.NoiseLosing(lostVariance)))

@@ -18,6 +18,7 @@ import (
 // The first term is denoising score matching (Vincent 2011). It only sees gradients, and so leaves the weights of separate modes wrong; the
 // last one, the gradient of the likelihood on every rung k, corrects them. It is left out of a step without negatives. The second term fits κ
 // for the swaps, with e held constant. See [denoisingCD.work] for a fourth term. All are computed along the axes of the network.
+// Only the last one sees the correction of a [spectral.Corrected] network, whose own loss is added.
 type denoisingCD struct {
 	weight, workWeight float64
 	jitter             float64 // share of the rows that are [jittered] for the fourth term, and left out of the first two
@@ -47,7 +48,7 @@ func (l denoisingCD) Build(m Model, in Batch) Result {
 		network = &spectral.InStep{Network: spectral.Of(withWeights(m.AtNoise))}
 	}
 	ofData := func(x, sigma *Node) (energy, kappa *Node) {
-		return network.AlongAxes(spectral.Input{Coefficients: x, Sigma: sigma, Labels: in.Labels, Dropout: network.Dropout}, network.Weights)
+		return network.AlongAxes(spectral.Input{Coefficients: x, Sigma: sigma, Labels: in.Labels, Dropout: network.Dropout, Uncorrected: true}, network.Weights)
 	}
 	in.X = network.Covariance().Coefficients(in.X)
 	original, meanOfUnchanged := in, in.MeanOfData
@@ -62,11 +63,12 @@ func (l denoisingCD) Build(m Model, in Batch) Result {
 	// log σ is denser at small levels, where most rungs are.
 	u, z := in.Draws[0], in.Draws[1]
 	sigma := MulScalar(Exp(MulScalar(Mul(u, Sqrt(u)), math.Log(m.Levels.SigmaMax/m.Levels.SigmaMin))), m.Levels.SigmaMin)
+	noisy := StopGradient(Add(in.X, Mul(column(sigma), z)))
 	var kappa *Node
 	energy, slope := models.EnergyAndGrad(func(x *Node) (e *Node) {
 		e, kappa = ofData(x, sigma)
 		return e
-	}, StopGradient(Add(in.X, Mul(column(sigma), z))))
+	}, noisy)
 	squares := Square(Sub(Mul(column(sigma), slope), z))
 
 	balanced := levelWeights(network.Covariance(), m.Levels, sigma)
@@ -81,6 +83,9 @@ func (l denoisingCD) Build(m Model, in Batch) Result {
 		floored := AddScalar(kappa, kappaFloor)
 		ratio := Div(AddScalar(StopGradient(squares), kappaFloor), floored)
 		loss = Add(loss, MulScalar(meanOfUnchanged(rowSum(AddScalar(Sub(ratio, Log(ratio)), -1))), 0.5))
+	}
+	if _, quantiles := network.Tails(noisy, sigma); quantiles != nil {
+		loss = Add(loss, meanOfUnchanged(quantiles))
 	}
 	if in.Negatives != nil {
 		contrast = l.contrast(network, original)
@@ -150,7 +155,12 @@ func (denoisingCD) contrast(network *spectral.InStep, in Batch) *Node {
 	of, sigma := Const(in.X.Graph(), index), in.NegativeSigmas
 	clean := Concatenate([]*Node{Gather(in.X, Const(in.X.Graph(), index[:n])), network.Covariance().Coefficients(in.Negatives)}, 0)
 	noise := Mul(column(Concatenate([]*Node{sigma, ZerosLike(sigma)}, 0)), Gather(in.Draws[2], of))
-	e, _ := network.AlongAxes(spectral.Input{Coefficients: StopGradient(Add(clean, noise)), Sigma: Concatenate([]*Node{sigma, sigma}, 0)}, network.Weights)
+	states, levels := StopGradient(Add(clean, noise)), Concatenate([]*Node{sigma, sigma}, 0)
+	e, _ := network.AlongAxes(spectral.Input{Coefficients: states, Sigma: levels}, network.Weights)
 	weights, _ := averageOf(e, n, in.NegativeWeights)
+	// The target is the data with the same penalty. Otherwise the rows in the tails would lower the energy there until they cancel it.
+	if penalty, _ := network.Tails(states, levels); penalty != nil {
+		weights = Mul(weights, Exp(Neg(Slice(penalty, AxisRange(0, n)))))
+	}
 	return ReduceAllSum(Mul(e, Concatenate([]*Node{weights, Neg(weights)}, 0)))
 }

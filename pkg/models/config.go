@@ -41,6 +41,8 @@ type Config struct {
 	LayerNorm bool    `yaml:"layer_norm,omitempty"` // unet: its blocks normalise their input
 	Dropout   float64 `yaml:"dropout,omitempty"`    // unet: probability that a training step drops a channel of a block
 
+	Correction *bool `yaml:"correction,omitempty"` // noise_mlp, unet: a head for contrastive divergence and a penalty on the tails; nil for false
+
 	Means  [][]float64 `yaml:"means,flow,omitempty"`  // mixture, gaussian_mixture
 	Logits []float64   `yaml:"logits,flow,omitempty"` // mixture
 	Std    *float64    `yaml:"std,omitempty"`         // mixture

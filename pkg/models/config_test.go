@@ -219,6 +219,9 @@ func TestKindsDescribeTheCode(t *testing.T) {
 		if k.Name == "unet" { // these are 0 by default, which is not written
 			c.LayerNorm, c.NumHeads, c.Dropout = true, new(2), 0.1
 		}
+		if c.TakesNoise() { // left out by default
+			c.Correction = new(true)
+		}
 		full := c.WithDefaults()
 		if again := full.WithDefaults(); !reflect.DeepEqual(again, full) {
 			t.Errorf("%s: defaults of defaults differ", k.Name)

@@ -110,6 +110,7 @@ func builtIn() []Kind {
 	classes := KindParam{Key: "num_classes", Doc: "labels, without the null label, which means none", Default: "those of the data if the loss is conditional, else 0"}
 	energy := option("energy", "none: a field; dot (or mean): the energy x·f(x, 0); l2: the energy −½|f(x, 0)|²", "none")
 	const torchEBM = "TorchEBM 0.8.9, "
+	correction := KindParam{Key: "correction", Doc: "adds two terms to the energy that score matching does not see: a linear head that only contrastive divergence trains, and a penalty, without a gradient, on states with more extreme contrast than most of the data; it needs tempering.covariance", Default: "true for photographs; else false"}
 	labelInput := KindParam{Key: "num_classes", Doc: "labels that the energy takes as an input; it also learns the distribution of all rows", Default: "0"}
 	const denoiserFormula = "b(x, σ) + ½ Σᵢ [(xᵢ − μᵢ(x, σ))²/(σ² + vᵢ(x, σ)) + log 2π(σ² + vᵢ(x, σ))], μ within the range of the data; with tempering.covariance a form of it that starts as the Gaussian of the data"
 	return slices.Concat([]Kind{
@@ -131,7 +132,7 @@ func builtIn() []Kind {
 		{"noise_mlp", "A noise-conditional MLP, for tempering.path: noise. The level σ sets a gain and a shift of every unit.", denoiserFormula,
 			"Kelvin; FiLM after Perez et al. 2018", []KindParam{
 				dim, {Key: "hidden", Doc: "widths of the hidden layers; a layer as wide as the one before is residual", Default: "three of 256; down to 64 for few rows", Value: []int{256, 256, 256}},
-				labelInput,
+				correction, labelInput,
 			}, Traits{New: Config.makeNoiseMLP, Labels: true, Noise: true}},
 		{"unet", "A noise-conditional U-Net for images, for tempering.path: noise, with an MLP over all pixels of its last stage.", denoiserFormula,
 			"Ronneberger et al. 2015; FiLM after Perez et al. 2018", []KindParam{
@@ -143,7 +144,7 @@ func builtIn() []Kind {
 				{Key: "layer_norm", Doc: "each residual convolution normalises the channels of its input, pixel by pixel", Default: "false"},
 				{Key: "num_heads", Doc: "heads of the self-attention in the last stage and in those of at most 256 pixels; 0 for none", Default: "0"},
 				{Key: "dropout", Doc: "probability that score matching drops a channel of a residual convolution, in [0, 1); chains use all", Default: "0"},
-				labelInput,
+				correction, labelInput,
 			}, Traits{New: Config.makeUNet, Labels: true, Noise: true}},
 		{"mixture", "Round Gaussians of a fixed width whose means and masses are trained: two parameters show how a sampler treats separate modes.",
 			"−log Σₖ exp(aₖ − ½‖x − mₖ‖²/std²), the last a at 0", "Kelvin", []KindParam{

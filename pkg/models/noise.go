@@ -93,6 +93,7 @@ type denoiser struct {
 
 	classes    int                  // labels; 0 for none
 	covariance *spectral.Covariance // nil for independent coordinates
+	corrected  bool                 // see [denoiser.correction]
 }
 
 // denoiserBody is the network between the input and the heads of a [denoiser].
@@ -112,8 +113,8 @@ type bodyInput struct {
 	weights  map[string]*Node
 }
 
-// heads has the logits of μ, 4v and κ/2, [batch, dim] each, and b, [batch, 1].
-type heads struct{ mean, variance, kappa, scalar *Node }
+// heads has the logits of μ, 4v and κ/2, [batch, dim] each, b, [batch, 1], and the last layer of the MLP, [batch, width].
+type heads struct{ mean, variance, kappa, scalar, last *Node }
 
 // levelFeatures is the number of functions of the noise level from which the layers compute their gains and shifts.
 const levelFeatures = 5
@@ -134,8 +135,16 @@ func (c Config) newDenoiser(in Input, body denoiserBody) (*Noisy, error) {
 	if in.Sites != nil {
 		return nil, errors.New("Gaussian noise needs real states, want data.states: real")
 	}
+	wanted := c.Correction != nil && *c.Correction
+	d.corrected = wanted && d.covariance != nil
+	if wanted && !d.corrected && in.Noise != nil { // without levels there are no data, and the options are only checked
+		return nil, errors.New("correction: true needs the covariance of the data, want tempering.covariance: full or separable")
+	}
 	if d.covariance != nil {
 		d.params = append(body.Params(), spectralParams(d.covariance, c.filmFeatures(in))...)
+		if d.corrected {
+			d.params = append(d.params, correctionParams(c.Hidden[len(c.Hidden)-1])...)
+		}
 		return &Noisy{d, levels}, nil
 	}
 	each := func(of func(mean, variance float64) float64) Init {
@@ -200,17 +209,23 @@ func (d *denoiser) AtNoise(x, sigma *Node, weights []*Node) (energy, kappa *Node
 	return energy, kappa
 }
 
-// AlongAxes implements [spectral.Network].
-func (d *denoiser) AlongAxes(at spectral.Input, weights []*Node) (energy, kappa *Node) {
+// byName returns the weights by the names of their parameters.
+func (d *denoiser) byName(weights []*Node) map[string]*Node {
 	checkWeights(d.kind, d.params, weights)
 	w := map[string]*Node{}
 	for i, p := range d.params {
 		w[p.Name] = weights[i]
 	}
+	return w
+}
+
+// AlongAxes implements [spectral.Network].
+func (d *denoiser) AlongAxes(at spectral.Input, weights []*Node) (energy, kappa *Node) {
+	w := d.byName(weights)
 	x, sigma := at.Coefficients, StopGradient(ExpandAxes(at.Sigma, -1))
 	in := bodyInput{level: d.features(sigma, at.Labels), dropout: at.Dropout, weights: w}
 	if d.covariance != nil {
-		return d.alongCovariance(x, sigma, in)
+		return d.alongCovariance(x, sigma, in, d.corrected && !at.Uncorrected)
 	}
 	span := d.levels.span()
 	centred := MulScalar(AddScalar(x, -d.levels.Low-span/2), 1/span)

@@ -85,5 +85,5 @@ func headWeights(shape ...int) []Param {
 func (m noiseMLP) heads(in bodyInput) heads {
 	w := in.weights
 	h, scalar := m.apply(in.states, in.bands, in.level, w)
-	return heads{times(h, w["mean.weight"]), times(h, w["variance.weight"]), times(StopGradient(h), w["kappa.weight"]), scalar}
+	return heads{times(h, w["mean.weight"]), times(h, w["variance.weight"]), times(StopGradient(h), w["kappa.weight"]), scalar, h}
 }

@@ -64,8 +64,8 @@ func (d *denoiser) bandEnergies(estimate, variance, logits *Node) *Node {
 	return Sub(logMean(Square(estimate)), logMean(Div(d.covariance.Spectrum(variance), variance)))
 }
 
-// alongCovariance builds E, [batch], and κ of the axes, [batch, dim].
-func (d *denoiser) alongCovariance(c, sigma *Node, in bodyInput) (energy, kappa *Node) {
+// alongCovariance builds E, [batch], with or without [denoiser.correction], and κ of the axes, [batch, dim].
+func (d *denoiser) alongCovariance(c, sigma *Node, in bodyInput, corrected bool) (energy, kappa *Node) {
 	noise := Square(sigma)
 	estimate, variance := d.wiener(c, noise)
 	denoised := d.covariance.States(Mul(estimate, d.covariance.Deviations(c)))
@@ -81,6 +81,9 @@ func (d *denoiser) alongCovariance(c, sigma *Node, in bodyInput) (energy, kappa 
 	terms = Add(terms, d.rangePenalty(in.denoised, noise))
 	offset := MulScalar(times(in.level, in.weights["offset.shift"]), math.Sqrt(float64(d.dim)))
 	energy = Add(MulScalar(ReduceAndKeep(terms, ReduceSum, -1), 0.5), Add(h.scalar, offset))
+	if corrected {
+		energy = Add(energy, d.correction(estimate, noise, h.last, in))
+	}
 	energy = AddScalar(Reshape(energy, -1), float64(d.dim)/2*math.Log(2*math.Pi))
 
 	// κ lies in (0, 2), and starts at λ/(λ + σ²).

@@ -197,7 +197,7 @@ func (u unet) heads(in bodyInput) heads {
 			h = Add(doubled(mix(fmt.Sprintf("narrow.%d", s), h)), kept[s-1])
 		}
 	}
-	out := heads{mean: u.fromPatches(mix("mean", h), batch), variance: u.fromPatches(mix("variance", h), batch), scalar: scalar}
+	out := heads{mean: u.fromPatches(mix("mean", h), batch), variance: u.fromPatches(mix("variance", h), batch), scalar: scalar, last: last}
 	if u.whitened() {
 		out.kappa = times(StopGradient(last), w["kappa.weight"])
 	} else {

@@ -8,6 +8,7 @@ type Input struct {
 	Sigma        *Node // [batch]
 	Labels       *Node // [batch] int32, with the number of classes for "no label"; nil for none
 	Dropout      *Node // uniform numbers that decide which units are dropped, [batch, DropoutUnits]; nil keeps all
+	Uncorrected  bool  // leaves out the terms that a [Corrected] network adds for its chains
 }
 
 // Energy is the method of models.NoiseConditional, which takes states.
@@ -27,6 +28,12 @@ type Network interface {
 type Regularised interface {
 	// DropoutUnits is the width of Input.Dropout; 0 without dropout.
 	DropoutUnits() int
+}
+
+// Corrected is a [Network] that may add terms to its energy which score matching must not see. One is a penalty on the tails of the data.
+type Corrected interface {
+	// Tails builds that penalty of noisy rows, and the loss that fits where it begins, [batch] each. Both are nil without a correction.
+	Tails(in Input, weights []*Node) (penalty, loss *Node)
 }
 
 // Labelled is a [Network] that may take labels.
@@ -66,4 +73,13 @@ type InStep struct {
 	Network
 	Weights []*Node
 	Dropout *Node // see [Input]
+}
+
+// Tails is that of [Corrected] for coefficients [batch, dim] at the levels sigma [batch]; nil for other networks.
+func (n *InStep) Tails(coefficients, sigma *Node) (penalty, loss *Node) {
+	c, ok := n.Network.(Corrected)
+	if !ok {
+		return nil, nil
+	}
+	return c.Tails(Input{Coefficients: coefficients, Sigma: sigma}, n.Weights)
 }
