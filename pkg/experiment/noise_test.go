@@ -112,13 +112,21 @@ func TestJitterNeedsTheWorkAndACovariance(t *testing.T) {
 
 func TestPhotographsGetACorrection(t *testing.T) {
 	yaml := "data: {path: " + testutil.CIFAR(t, 10) + "}"
-	for set, want := range map[string]bool{"seed=1": true, "model.correction=false": false, "tempering.covariance=none": false} {
-		c, err := withImages(t, 8, yaml, set)
+	for _, tc := range []struct {
+		set        string
+		correction bool
+		contrast   float64
+	}{
+		{"tempering.sigma_min=0.5", true, 0.1},
+		{"tempering.sigma_min=0.0001", false, 0.25},
+		{"tempering.covariance=none", false, 1},
+	} {
+		c, err := withImages(t, 8, yaml, tc.set)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if weight := value(c.Loss.ContrastWeight); value(c.Model.Correction) != want || weight != pick(want, 0.1, 1) {
-			t.Errorf("%s: correction %t with contrast_weight %g", set, value(c.Model.Correction), weight)
+		if correction, contrast := value(c.Model.Correction), value(c.Loss.ContrastWeight); correction != tc.correction || contrast != tc.contrast {
+			t.Errorf("%s: correction %t with contrast_weight %g, want %t and %g", tc.set, correction, contrast, tc.correction, tc.contrast)
 		}
 	}
 	if _, err := withImages(t, 8, yaml, "tempering.covariance=none", "model.correction=true"); err == nil || !strings.Contains(err.Error(), "model.correction: true needs") {

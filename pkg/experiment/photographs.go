@@ -33,9 +33,12 @@ const (
 	noiselessWorkWeight, minWorkWeight, maxWorkWeight = 6, 0.35, 3.5
 	// usualWorkJitter is the default of loss.work_jitter.
 	usualWorkJitter = 0.05
-	// correctedContrastWeight is the default of loss.contrast_weight with model.correction, whose head learns as fast with any weight under
-	// Adam. With more, the rest of the network lowers the energy of rare images until chains get stuck in them.
-	correctedContrastWeight = 0.1
+	// The default of loss.contrast_weight is that of the work divided by workPerContrast, and at least minContrastWeight. With more, the network
+	// lowers the energy of rare images until chains get stuck in them. Under Adam, the head of model.correction learns as fast with any weight.
+	workPerContrast, minContrastWeight = 14, 0.1
+	// maxCorrectedShare is the share of the axes above sigma_min up to which model.correction is the default. With less noise, its head gives
+	// too much mass to images with sharp local contrast.
+	maxCorrectedShare = 0.55
 )
 
 // spectrumOf returns a rough covariance of photographs, in units of their range. It is nil for other images, and for those that have none.
@@ -79,12 +82,6 @@ func (c *Config) fillPhotographs(s dataSize) {
 		fill(c, "model.hidden", &m.Hidden, []int{128 * scale, 128 * scale})
 		c.fillUNet(s.image, smallestStage, 32, 32, 64)
 	}
-	if m.TakesNoise() {
-		fill(c, "model.correction", &m.Correction, new(true))
-	}
-	if c.Loss.Kind == denoisingCD && value(m.Correction) {
-		fill(c, "loss.contrast_weight", &c.Loss.ContrastWeight, new(correctedContrastWeight))
-	}
 	fill(c, "train.batch", &c.Train.Batch, 64)
 	fill(c, "tempering.sigma_min", &t.SigmaMin, twoDigits(s.spectrum.NoiseLosing(lostVariance)))
 	fill(c, "tempering.sigma_max", &t.SigmaMax, usualSigmaMax(s.dim))
@@ -93,13 +90,7 @@ func (c *Config) fillPhotographs(s dataSize) {
 		return
 	}
 	if c.Loss.Kind == denoisingCD && m.TakesNoise() {
-		share := s.spectrum.AxesAbove(t.SigmaMin) / float64(s.dim)
-		least := pick(s.dim > maxFullDim, 1, minWorkWeight) // with less, CIFAR-10 at 16×16 does not mix
-		weight := min(max(least, noiselessWorkWeight*math.Pow(share, 3)), maxWorkWeight)
-		fill(c, "loss.work_weight", &c.Loss.WorkWeight, new(twoDigits(weight)))
-		if value(c.Loss.WorkWeight) > 0 {
-			fill(c, "loss.work_jitter", &c.Loss.WorkJitter, new(usualWorkJitter))
-		}
+		c.fillPhotographLoss(s)
 		if chosen := value(c.Loss.WorkWeight); chosen > 1 {
 			barrier /= math.Pow(min(chosen, maxWorkWeight), 0.25)
 		}
@@ -116,6 +107,20 @@ func (c *Config) fillPhotographs(s dataSize) {
 	if !c.isSet("train.epochs", c.Train.Epochs) {
 		fill(c, "train.steps", &c.Train.Steps, min(9000*scale, max(2700, s.rows/4500*900*scale)))
 	}
+}
+
+// fillPhotographLoss sets the weights of the loss of a built-in network, and its correction.
+func (c *Config) fillPhotographLoss(s dataSize) {
+	l := &c.Loss
+	share := s.spectrum.AxesAbove(c.Tempering.SigmaMin) / float64(s.dim)
+	least := pick(s.dim > maxFullDim, 1, minWorkWeight) // with less, CIFAR-10 at 16×16 does not mix
+	weight := min(max(least, noiselessWorkWeight*math.Pow(share, 3)), maxWorkWeight)
+	fill(c, "loss.work_weight", &l.WorkWeight, new(twoDigits(weight)))
+	if work := value(l.WorkWeight); work > 0 { // without the work, contrastive divergence alone weights the modes
+		fill(c, "loss.work_jitter", &l.WorkJitter, new(usualWorkJitter))
+		fill(c, "loss.contrast_weight", &l.ContrastWeight, new(twoDigits(max(minContrastWeight, work/workPerContrast))))
+	}
+	fill(c, "model.correction", &c.Model.Correction, new(share <= maxCorrectedShare))
 }
 
 // twoDigits rounds a default, so that it is easy to read and the same on all machines.

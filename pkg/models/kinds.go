@@ -110,7 +110,7 @@ func builtIn() []Kind {
 	classes := KindParam{Key: "num_classes", Doc: "labels, without the null label, which means none", Default: "those of the data if the loss is conditional, else 0"}
 	energy := option("energy", "none: a field; dot (or mean): the energy x·f(x, 0); l2: the energy −½|f(x, 0)|²", "none")
 	const torchEBM = "TorchEBM 0.8.9, "
-	correction := KindParam{Key: "correction", Doc: "adds two terms to the energy that score matching does not see: a linear head that only contrastive divergence trains, and a penalty, without a gradient, on states with more extreme contrast than most of the data; it needs tempering.covariance", Default: "true for photographs; else false"}
+	correction := KindParam{Key: "correction", Doc: "adds two terms to the energy that score matching does not see: a linear head that only contrastive divergence trains, and a penalty, without a gradient, on states with more extreme contrast than most of the data; it needs tempering.covariance", Default: "true for photographs, unless more than 0.55 of their axes are above the noise; else false"}
 	labelInput := KindParam{Key: "num_classes", Doc: "labels that the energy takes as an input; it also learns the distribution of all rows", Default: "0"}
 	const denoiserFormula = "b(x, σ) + ½ Σᵢ [(xᵢ − μᵢ(x, σ))²/(σ² + vᵢ(x, σ)) + log 2π(σ² + vᵢ(x, σ))], μ within the range of the data; with tempering.covariance a form of it that starts as the Gaussian of the data"
 	return slices.Concat([]Kind{
