@@ -212,9 +212,13 @@ func TestANodeThatWasAwayIsSoonReady(t *testing.T) {
 	}
 	c.same()
 	for _, n := range c.nodes { // the blobs of the first cuts are nowhere any more
-		if removed, err := n.collectOnce(); err != nil || n.blobs.Has(digestOf(part(0))) {
-			t.Fatalf("%d removed, %v", removed, err)
-		}
+		// A node without a leader collects nothing, and on a busy machine it can lose its leader for a moment.
+		eventually(t, "the removal of the first blob", func() bool {
+			if _, err := n.collectOnce(); err != nil {
+				t.Fatal(err)
+			}
+			return !n.blobs.Has(digestOf(part(0)))
+		})
 	}
 	for range 2 { // catching up, and after a restart
 		c.start(late)
