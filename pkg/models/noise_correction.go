@@ -15,7 +15,7 @@ import (
 //     much mass; they are too rare in the data and in the chains for any loss to notice.
 
 const (
-	// correctionGain scales the head. With 1, Adam moves it faster than the chains can follow.
+	// correctionGain scales the head. A larger gain raises the barrier.
 	correctionGain = 0.3
 	// tailShare is the share of the data whose statistic exceeds its quantile, see [denoiser.tailExcess].
 	tailShare = 0.03
