@@ -129,7 +129,13 @@ func (p *Parts) fitBaselines(ctx context.Context, clean *datasets.Dataset, test 
 	if p.transform != nil { // the test rows are states too
 		clean = p.Data
 	}
-	task := baseline.New(representative(clean, min(mostFittedRows, max(baseline.MinRows, numbers/dim)), o.Seed), test, dim, o)
+	train := representative(clean, min(mostFittedRows, max(baseline.MinRows, numbers/dim)), o.Seed)
+	if axes := p.covariance(); axes != nil {
+		e := baseline.New(axes.Project(train), axes.Project(test), dim, o).DiagonalMixture()
+		e.Setting += " along the model's axes"
+		out = append(out, e)
+	}
+	task := baseline.New(train, test, dim, o)
 	if dim <= diagnostics.MaxEstimateDim {
 		out = append(out, task.Kernel(baseline.KernelRows))
 	}

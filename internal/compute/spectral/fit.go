@@ -79,6 +79,16 @@ func Fit(n int, shape Shape, read func(out []float64, i int)) (*Covariance, erro
 	return c, nil
 }
 
+// Project is [Covariance.Coefficients] outside of a graph, for rows [n·dim]. The axes are orthonormal, so densities keep their values.
+func (c *Covariance) Project(rows []float64) []float64 {
+	out := make([]float64, 0, len(rows))
+	centred := make([]float64, c.Dim())
+	for x := range slices.Chunk(rows, c.Dim()) {
+		out = append(out, c.rotate(floats.SubTo(centred, x, c.Mean))...)
+	}
+	return out
+}
+
 // rotate returns the coefficients of a state without its mean, [dim].
 func (c *Covariance) rotate(x []float64) []float64 {
 	return products(products(c.Right, x, c.Columns), c.Left, c.Rows)

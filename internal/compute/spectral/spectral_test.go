@@ -54,8 +54,11 @@ func TestCoefficientsHaveTheFittedVariances(t *testing.T) {
 		testutil.Backends(t, func(t *testing.T, b *backend.Backend) {
 			got := testutil.Eval(t, b, dtypes.Float32, []testutil.Tensor{testutil.Array(known(), 12, dim)}, func(in []*Node) []*Node {
 				coefficients := c.Coefficients(in[0])
-				return []*Node{ReduceMean(Square(coefficients), 0), c.States(coefficients)}
+				return []*Node{ReduceMean(Square(coefficients), 0), c.States(coefficients), coefficients}
 			})
+			if projected := c.Project(known()); !floats.EqualApprox(got[2], projected, 1e-5) {
+				t.Errorf("%v: coefficients %v in a graph, and %v outside", shape, got[2], projected)
+			}
 			if !floats.EqualApprox(got[0], c.Variances, 1e-5) || !floats.EqualApprox(got[1], known(), 1e-5) {
 				t.Errorf("%v: mean squares %v, want %v; rotated there and back %v", shape, got[0], c.Variances, got[1])
 			}

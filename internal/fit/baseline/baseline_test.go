@@ -70,6 +70,28 @@ func TestMixtureFindsClustersInManyDimensions(t *testing.T) {
 	}
 }
 
+// Rows of four contrasts have one mean, so k-means cannot separate them. One Gaussian would lose 27 nats. The fit has 8·128 parameters,
+// which cost half a nat each over all training rows.
+func TestDiagonalMixtureFindsContrasts(t *testing.T) {
+	const dim, rows, noise = 64, 3600, 0.5
+	scales := []float64{0.25, 1, 2, 4}
+	draw := func(seed uint64, n int, noise float64) (x []float64, logDensity float64) {
+		for i, z := range rng.New(seed, rng.Dataset, 0, 0).Normals(n * dim) {
+			sd := math.Hypot(scales[i/dim%len(scales)], noise)
+			x = append(x, 3+sd*z)
+			logDensity -= (z*z + math.Log(2*math.Pi*sd*sd)) / 2 / float64(n)
+		}
+		return x, logDensity - math.Log(float64(len(scales)))
+	}
+	train, _ := draw(1, rows, 0)
+	test, truth := draw(2, 1000, noise)
+	e := New(train, test, dim, Options{Noise: noise}).DiagonalMixture()
+	loss := truth - stat.Mean(e.LogDensity, nil)
+	if expected := 8.0 * dim / rows; !(loss > 0 && loss < 3*expected) {
+		t.Errorf("%s: %.3f nats behind the true density, want about %.3f", e.Setting, loss, expected)
+	}
+}
+
 // On whole numbers, no density is higher than that of a Gaussian with the variance of the rounding.
 func TestConstantAndWholeColumnsHaveBoundedDensity(t *testing.T) {
 	var rows []float64

@@ -28,6 +28,8 @@ const (
 	coarseDim = 16
 	// minMixtureGain is what further components must gain on the validation rows, in nats per row.
 	minMixtureGain = 0.01
+	// A component with fewer rows than minComponentRows is removed.
+	minComponentRows = 5
 )
 
 // Mixture fits up to 16 Gaussians with full covariances and heavy tails, by the EM of package em from k-means. ok is false if Options.Work
@@ -64,6 +66,19 @@ func (t *Task) Mixture(ctx context.Context) (_ Estimate, ok bool) {
 	return t.inUnits(Estimate{Name: MixtureName, Setting: Components(k), LogDensity: m.Distances(t.test, k).LogDensity(best.tails)}), true
 }
 
+// DiagonalMixture fits up to 16 Gaussians with diagonal covariances, which start as a Gaussian scale mixture. It is meant for photographs
+// along their principal axes: these differ above all in contrast, which it learns from far fewer rows than [Task.Mixture] needs. It takes some
+// hundred multiplications for each training number. Only Options.Noise keeps its variances from 0, so that should be positive.
+func (t *Task) DiagonalMixture() Estimate {
+	const maxComponents, rowsPerComponent = 16, 500
+	k := min(maxComponents, 1+t.numRows()/rowsPerComponent)
+	o := em.Options{Shrink: 1, Iterations: mixtureIterations, Tolerance: 1e-3, Sparse: true, Fewest: minComponentRows}
+	rows := t.withNoise(t.train) // without their noise, rows would go to components of too little contrast
+	m := em.ByNorm(rows, t.dim, k).Improved(rows, o)
+	k = len(m.Weights)
+	return t.inUnits(Estimate{Name: MixtureName, Setting: Components(k) + ", diagonal", LogDensity: m.Distances(t.test, k).LogDensity(em.Normal())})
+}
+
 // candidate is a mixture with the settings that suit the validation rows, and their mean log density.
 type candidate struct {
 	mixture    *em.Mixture
@@ -74,7 +89,6 @@ type candidate struct {
 
 // fitMixture fits at most k components, and selects their shrinkage and their tails.
 func (t *Task) fitMixture(fit, validation []float64, k int) candidate {
-	const minComponentRows = 5
 	shrinkages := []float64{0.01, 0.15, 1, 8} // in rows for each dimension
 	o := em.Options{Shrink: shrinkages[1] * float64(t.dim), Iterations: mixtureIterations, Tolerance: 1e-3, Sparse: true,
 		Fewest: minComponentRows, Floor: t.floor}

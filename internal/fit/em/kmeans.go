@@ -2,6 +2,7 @@ package em
 
 import (
 	"math"
+	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 
@@ -55,6 +56,22 @@ func KMeans(rows []float64, dim, k int, diagonal bool, stream *rng.Stream) *Mixt
 		look(0)
 	}
 	return assigned(nearest, dim, k, diagonal, Normal())
+}
+
+// ByNorm assigns centred rows to k diagonal components of equal size, by their distance from 0. Unlike k-means, it separates rows that
+// differ in scale. The result has no parameters yet: call [Mixture.Improved].
+func ByNorm(rows []float64, dim, k int) *Mixture {
+	var squares []float64
+	for row := range slices.Chunk(rows, dim) {
+		squares = append(squares, floats.Dot(row, row))
+	}
+	order := make([]int, len(squares))
+	floats.ArgsortStable(squares, order)
+	of := make([]int, len(order))
+	for rank, i := range order {
+		of[i] = rank * k / len(order)
+	}
+	return assigned(of, dim, k, true, Normal())
 }
 
 // assigned returns a mixture of k components without parameters, in which row i belongs to component of[i].
