@@ -75,13 +75,40 @@ func DrawLadder(ctx context.Context, b *backend.Backend, cfg engine.SamplerConfi
 	if o.Scans == 0 {
 		o.Scans = times * o.Gap
 	}
+	if o.thinned {
+		o.Samples = max(times, o.Scans/o.Gap) * cfg.Spec.Chains
+	}
 	t, err := Temper(ctx, b, cfg, theta, o)
 	if err != nil {
 		return nil, Draws{}, err
 	}
+	t.X = evenlySpaced(t.X, cfg.Spec.Chains*cfg.Spec.Network.Dim(), times)
+	t.Energy = evenlySpaced(t.Energy, cfg.Spec.Chains, times)
 	all := Draws{t.X, t.Energy}
 	t.X, t.Energy = t.X[:min(len(t.X), n*cfg.Spec.Network.Dim())], t.Energy[:min(len(t.Energy), n)]
 	return t, all, nil
+}
+
+// Thinned returns options with which [DrawLadder] spaces its states evenly over all measured scans, at least Gap apart, instead of taking the
+// first ones. Chains that need more scans for their verdict are also correlated for longer. It keeps a draw of every Gap scans in memory
+// until the end, so the states cannot be [Streamed].
+func Thinned(o TemperOptions) TemperOptions {
+	o.thinned = true
+	return o
+}
+
+// evenlySpaced returns at most n of the draws in v, [draws·size], among them the last one.
+func evenlySpaced[T any](v []T, size, n int) []T {
+	draws := len(v) / size
+	if draws <= n {
+		return v
+	}
+	out := make([]T, 0, n*size)
+	for i := range n {
+		end := (i + 1) * draws / n * size
+		out = append(out, v[end-size:end]...)
+	}
+	return out
 }
 
 // ChainMeans returns for each chain the mean of f over its states. Row i of x [n·dim] belongs to chain i mod chains.

@@ -37,6 +37,7 @@ type TemperOptions struct {
 	besides *besides           // other starting points, to check whether the result depends on them; nil: no check
 
 	streamed func(x []float32) error // see Streamed
+	thinned  bool                    // see Thinned
 }
 
 // Until has rules for ending the measured scans. The first rule that is met ends them; zero means no rule.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"math"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -52,6 +53,27 @@ func TestInterruptedTempering(t *testing.T) {
 	}
 	if _, err := Temper(&expiring{t.Context(), 5}, b, tiltedWell(t, b, 4), nil, TemperOptions{AdaptScans: 14, Scans: 10}); err == nil {
 		t.Error("cancelled while it adapted: no error")
+	}
+}
+
+// Thinning gives the states that the right gap would have given, had the number of scans been known before.
+func TestThinnedStatesCoverAllScans(t *testing.T) {
+	b := testBackend(t, backend.Go)
+	const n = 70 // five draws of 16 ladders, the last one in part
+	draw := func(o TemperOptions) *Tempering {
+		got, _, err := DrawLadder(t.Context(), b, tiltedWell(t, b, 4), nil, n, o)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return got
+	}
+	for _, scans := range []int{10, 30, 40} {
+		hopeless := Until{LogZ: &ForLogZ{After: scans, Within: 40, Restarts: math.MaxUint32}}
+		got := draw(Thinned(TemperOptions{Gap: 2, Scans: 40, Stop: hopeless}))
+		want := draw(TemperOptions{Gap: scans / 5})
+		if got.Final().Scans != scans || len(got.X) != n || !slices.Equal(got.X, want.X) || !slices.Equal(got.Energy, want.Energy) {
+			t.Errorf("%d scans, want %d: states %v, want %v", got.Final().Scans, scans, got.X, want.X)
+		}
 	}
 }
 

@@ -64,6 +64,7 @@ type DrawOptions struct {
 	PNG string
 
 	streamed func(states []float32) error // gets all states so far
+	thinned  bool                         // see [sampling.Thinned]; streamed is then not called
 }
 
 // field returns the model if it is a field; nil for an energy.
@@ -201,7 +202,11 @@ func (p *Parts) exploreLadder(ctx context.Context, b *backend.Backend, w trained
 		return nil, err
 	}
 	temper := TemperOptions{AdaptScans: o.Burn, Scans: o.Scans, Beyond: o.Beyond, Stop: o.Stop, Gap: o.Gap, Each: o.Each, Scan: o.Scan, Tune: p.tunesRungs()}
-	temper = sampling.Streamed(temper, o.streamed)
+	if o.thinned {
+		temper = sampling.Thinned(temper)
+	} else {
+		temper = sampling.Streamed(temper, o.streamed)
+	}
 	got, draws, err := sampling.DrawLadder(ctx, b, cfg, w.theta, o.Samples, sampling.CheckedFrom(temper, p.startingRows))
 	if err != nil {
 		return nil, err

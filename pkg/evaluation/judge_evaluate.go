@@ -311,6 +311,7 @@ func (p *Parts) sample(ctx context.Context, b *backend.Backend, w trainedState, 
 	if p.Config.Tempering.Rungs > 1 {
 		o.Scans = max(e.Measure, (e.Samples+p.Config.Tempering.Chains-1)/p.Config.Tempering.Chains*o.Gap)
 		o.Scans, o.Stop = p.untilSure(o.Scans)
+		o.thinned = p.noisy() != nil // its few ladders give many samples each, and correlated samples inflate every distance from the data
 		if p.Data.Dim <= 2 || e.Measure == 0 || !p.Config.Sampler.Adjusted() || p.Config.Tempering.Path == "power" {
 			o.Stop.LogZ.Restarts = 0 // no likelihood is needed, so it is enough that the ladders agree
 		}
