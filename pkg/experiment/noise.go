@@ -211,7 +211,7 @@ func (c *Config) fillPhases(steps int) {
 	// The average covers about the last quarter of the contrastive phase.
 	contrast := pick(steps > from, steps-from, steps/4)
 	fill(c, "optimizer.ema", &c.Optimizer.EMA, 1-1/float64(max(2, contrast/4)))
-	if c.alongCovariance() { // restarts are more frequent
+	if c.alongCovariance() && c.size().dim <= maxFullDim { // restarts are more frequent, but larger images keep their contrast for long
 		fill(c, "evaluate.measure", &c.Evaluate.Measure, max(10, min(3000, 2*steps)))
 	}
 	// 16 ladders need 4,000 to 6,000 scans for an R̂ below 1.01. For MNIST that is a quarter of the training's work.

@@ -134,6 +134,19 @@ func TestPhotographsGetACorrection(t *testing.T) {
 	}
 }
 
+func TestLargerPhotographsAreMeasuredLonger(t *testing.T) {
+	yaml := "data: {path: " + testutil.CIFAR(t, 10) + "}\ntrain: {steps: 18000}"
+	for size, want := range map[string]int{"[8,8]": 3000, "[16,16]": 9000} {
+		c, err := withImages(t, 8, yaml, "data.resize="+size)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if c.Evaluate.Measure != want {
+			t.Errorf("%s: evaluate.measure %d, want %d", size, c.Evaluate.Measure, want)
+		}
+	}
+}
+
 // A run that began with a covariance but without a correction has no such key, and must not get one.
 func TestStoredRunsGetNoCorrection(t *testing.T) {
 	yaml := "data: {path: " + testutil.CIFAR(t, 10) + "}"
