@@ -6,6 +6,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
@@ -82,8 +83,8 @@ func DrawLadder(ctx context.Context, b *backend.Backend, cfg engine.SamplerConfi
 	if err != nil {
 		return nil, Draws{}, err
 	}
-	t.X = evenlySpaced(t.X, cfg.Spec.Chains*cfg.Spec.Network.Dim(), times)
-	t.Energy = evenlySpaced(t.Energy, cfg.Spec.Chains, times)
+	t.X = subsample.Thin(t.X, cfg.Spec.Chains*cfg.Spec.Network.Dim(), times)
+	t.Energy = subsample.Thin(t.Energy, cfg.Spec.Chains, times)
 	all := Draws{t.X, t.Energy}
 	t.X, t.Energy = t.X[:min(len(t.X), n*cfg.Spec.Network.Dim())], t.Energy[:min(len(t.Energy), n)]
 	return t, all, nil
@@ -95,20 +96,6 @@ func DrawLadder(ctx context.Context, b *backend.Backend, cfg engine.SamplerConfi
 func Thinned(o TemperOptions) TemperOptions {
 	o.thinned = true
 	return o
-}
-
-// evenlySpaced returns at most n of the draws in v, [draws·size], among them the last one.
-func evenlySpaced[T any](v []T, size, n int) []T {
-	draws := len(v) / size
-	if draws <= n {
-		return v
-	}
-	out := make([]T, 0, n*size)
-	for i := range n {
-		end := (i + 1) * draws / n * size
-		out = append(out, v[end-size:end]...)
-	}
-	return out
 }
 
 // ChainMeans returns for each chain the mean of f over its states. Row i of x [n·dim] belongs to chain i mod chains.
