@@ -30,7 +30,8 @@ MIB = 2**20
 
 SHORT = "--set evaluate.scans=2 --set evaluate.measure=0"
 CIFAR = shlex.quote(str(WORK / "cifar-size.yaml"))
-EIGHT = "U-Net for eight GPUs"
+CIFAR_FILES = f"--set data.path={shlex.quote(str(WORK / 'cifar10'))}"
+LAPTOP, EIGHT = "U-Net for a laptop", "U-Net for eight GPUs"
 TRAININGS = {
     "two moons": f"examples/two-moons.yaml {SHORT}",
     "two moons, tf32": f"examples/two-moons.yaml {SHORT} --set backend.precision=tf32",
@@ -45,8 +46,10 @@ TRAININGS = {
     "Potts": f"examples/rna/potts.yaml {SHORT}",
     "CIFAR size": CIFAR,
     "CIFAR size, patches": f"{CIFAR} --set backend.convolutions=patches",
+    # Noise and rungs are the defaults for the real images.
+    LAPTOP: f"examples/cifar10/laptop.yaml {SHORT} {CIFAR_FILES} --set loss.contrast_from=2 --set tempering.sigma_min=0.083 --set tempering.rungs=13",
     # One of the eight cards: its share of the ladders and of the batch.
-    EIGHT: f"examples/cifar10/gpus.yaml {SHORT} --set data.path={shlex.quote(str(WORK / 'cifar10'))} --set loss.contrast_from=2"
+    EIGHT: f"examples/cifar10/gpus.yaml {SHORT} {CIFAR_FILES} --set loss.contrast_from=2"
     " --set tempering.split=1 --set tempering.chains=2 --set train.batch=32 --set optimizer.lr=1.0e-4",
 }
 # Options that `coordinator bench step` and benchmarks/jax_step.py both have.
@@ -108,9 +111,16 @@ def prepare(packages: Path) -> dict[str, str]:
 def write_cifar(folder: Path) -> None:
     """Writes random images in the format of CIFAR-10's binary version: a label, then the pixels."""
     folder.mkdir(exist_ok=True)
-    pixels = random.Random(0)
+    rng = random.Random(0)
     for name in [*(f"data_batch_{i}" for i in range(1, 6)), "test_batch"]:
-        (folder / f"{name}.bin").write_bytes(b"".join(bytes([i % 10]) + pixels.randbytes(3 * 32 * 32) for i in range(20)))
+        (folder / f"{name}.bin").write_bytes(b"".join(bytes([i % 10]) + smooth_image(rng) for i in range(20)))
+
+
+def smooth_image(rng: random.Random) -> bytes:
+    """Returns [3, 32, 32] pixels whose neighbours are correlated. White noise would not get the defaults of photographs, nor their programs."""
+    channels, side, contrast = 3, 32, 32
+    means = [rng.randrange(256 - contrast) for _ in range(channels)]
+    return bytes(mean + rng.randrange(contrast) for mean in means for _ in range(side * side))
 
 
 def folder_of(name: str) -> Path:
@@ -127,7 +137,7 @@ def record(name: str, env: dict[str, str]) -> Recording:
             command = ["bench", "step", "--repeat", "8", *STEPS[name].split()]
         else:
             sets = "--set train.cut_every=0 --set evaluate.figures=false --set evaluate.samples=64"
-            sets += f" --set train.steps={8 if name == EIGHT else 60 if name.startswith('CIFAR') else 300}"  # so that some steps save no past model
+            sets += f" --set train.steps={8 if name in (LAPTOP, EIGHT) else 60 if name.startswith('CIFAR') else 300}"  # so that some steps save no past model
             command = ["train", *shlex.split(TRAININGS[name]), *sets.split(), "--quiet", "--out", f"{out}/run"]
         run(COORDINATOR, *command, "--backend", "xla:cuda", env=env | {"STANDIN_OUT": str(folder)})
     calls = [(what, int(n), rest) for what, n, rest in (line.split(" ", 2) for line in next(folder.glob("calls.*")).read_text().splitlines())]
