@@ -24,7 +24,6 @@ type dataSize struct {
 	rows, dim int
 	image     []int                // channels, height, width; nil if the rows are not images
 	spectrum  *spectral.Covariance // of photographs, see spectrumOf; else nil
-	contrast  float64              // RMS contrast of photographs, as a share of their range
 }
 
 // sizeReader returns the size of the data of an experiment.
@@ -47,7 +46,7 @@ func newSizeReader() sizeReader {
 		if channels, height, width, ok := d.Picture(); ok && min(height, width) >= smallestSide {
 			size.image = []int{channels, height, width}
 			if d.N() > 0 && !d.Space.Discrete() {
-				size.spectrum, size.contrast = spectrumOf(d, size.image)
+				size.spectrum = spectrumOf(d, size.image)
 			}
 		}
 		if d.Rows == nil { // large data must not be in memory twice

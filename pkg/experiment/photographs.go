@@ -26,9 +26,6 @@ const (
 	smallestStage = 4
 	// lostVariance is the share of the variance that the default sigma_min hides from a linear denoiser.
 	lostVariance = 0.04
-	// Images of low contrast, see [dataSize.lowContrast], get their contrast as sigma_min, but at least minDefaultNoise. A few of them have
-	// sharp edges, in which chains get stuck unless the work has lowContrastWorkWeight, or the noise is erasingNoise times that default.
-	minDefaultNoise, lowContrastWorkWeight, erasingNoise = 0.01, 2, 5
 	// barrierPerSensitivity was measured on CIFAR-10, see [spectral.Covariance.Sensitivity].
 	barrierPerSensitivity = 0.7
 	// The loss on the work trades likelihood and sample quality for a barrier that falls about like the fourth root of its weight. That
@@ -44,9 +41,8 @@ const (
 	maxCorrectedShare = 0.55
 )
 
-// spectrumOf returns a rough covariance of photographs and their RMS contrast, in units of their range. The covariance is nil for other images,
-// and for those that have none.
-func spectrumOf(d *datasets.Dataset, image []int) (_ *spectral.Covariance, contrast float64) {
+// spectrumOf returns a rough covariance of photographs, in units of their range. It is nil for other images, and for those that have none.
+func spectrumOf(d *datasets.Dataset, image []int) *spectral.Covariance {
 	n := min(d.N(), max(minProfiled, profiledNumbers/d.Dim))
 	var rows []float64
 	for i := range n {
@@ -56,25 +52,16 @@ func spectrumOf(d *datasets.Dataset, image []int) (_ *spectral.Covariance, contr
 	r, _ := pixels.FindRange(n, d.Dim, read)
 	pixels.Repair(&r, rows)
 	if r.BackgroundShare(rows) >= plainGround || stat.Correlation(rows[:len(rows)-1], rows[1:], nil) < minCorrelation {
-		return nil, 0
+		return nil
 	}
 	for i := range rows {
 		rows[i] /= r.High - r.Low
 	}
 	spectrum, err := spectral.Fit(n, spectral.Separable(image[0], image[1], image[2]), read)
 	if err != nil { // such images train along their pixels
-		return nil, 0
+		return nil
 	}
-	return spectrum, pixels.Contrast(rows, image[1]*image[2])
-}
-
-// lowContrast reports whether the noise that the spectrum suggests exceeds the contrast within the images. Patches of large photographs differ
-// above all in their mean colour, so that a few per cent of their variance are all their edges and texture.
-func (s dataSize) lowContrast() bool { return s.spectrum.NoiseLosing(lostVariance) > s.contrast }
-
-// defaultNoise is the default sigma_min of photographs.
-func (s dataSize) defaultNoise() float64 {
-	return twoDigits(min(s.spectrum.NoiseLosing(lostVariance), max(s.contrast, minDefaultNoise)))
+	return spectrum
 }
 
 // alongCovariance reports whether the path noise uses the covariance of the data.
@@ -96,7 +83,7 @@ func (c *Config) fillPhotographs(s dataSize) {
 		c.fillUNet(s.image, smallestStage, 32, 32, 64)
 	}
 	fill(c, "train.batch", &c.Train.Batch, 64)
-	fill(c, "tempering.sigma_min", &t.SigmaMin, s.defaultNoise())
+	fill(c, "tempering.sigma_min", &t.SigmaMin, twoDigits(s.spectrum.NoiseLosing(lostVariance)))
 	fill(c, "tempering.sigma_max", &t.SigmaMax, usualSigmaMax(s.dim))
 	barrier := barrierPerSensitivity * s.spectrum.Sensitivity(t.SigmaMin, t.SigmaMax)
 	if !(barrier > 0 && barrier < 1e6) { // the levels are wrong, which Validate reports
@@ -127,9 +114,6 @@ func (c *Config) fillPhotographLoss(s dataSize) {
 	l := &c.Loss
 	share := s.spectrum.AxesAbove(c.Tempering.SigmaMin) / float64(s.dim)
 	least := pick(s.dim > maxFullDim, 1, minWorkWeight) // with less, CIFAR-10 at 16×16 does not mix
-	if s.lowContrast() && c.Tempering.SigmaMin < erasingNoise*s.defaultNoise() {
-		least = lowContrastWorkWeight
-	}
 	weight := min(max(least, noiselessWorkWeight*math.Pow(share, 3)), maxWorkWeight)
 	fill(c, "loss.work_weight", &l.WorkWeight, new(twoDigits(weight)))
 	if work := value(l.WorkWeight); work > 0 { // without the work, contrastive divergence alone weights the modes

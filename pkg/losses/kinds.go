@@ -122,7 +122,7 @@ func builtIn() []Kind {
 			"mean ‖σ∇E(x + σz, σ) − z‖² + contrast_weight·(mean E(x + σₖz, σₖ) − mean E(xₖ⁻, σₖ)), σₖ the levels of the rungs", "Vincent 2011; Song and Ermon 2019; Tieleman 2008", []KindParam{
 				{Key: "contrast_from", Doc: "number of steps of score matching alone, after which the chains and the contrastive part begin; 0 or more", Default: "7/12 of the steps; 8/9 with tempering.covariance"},
 				option("contrast_weight", "weight of the contrastive part, positive; photographs get a fourteenth of work_weight, and at least 0.1", 1.0),
-				{Key: "work_weight", Doc: "weight of a Huber loss on the work of swaps that start at the data, which lowers the barrier and normalises the levels; 0 or more", Default: "for a built-in network with tempering.covariance 1, and for photographs 0.35 to 3.5, more with less noise or contrast; else 0"},
+				{Key: "work_weight", Doc: "weight of a Huber loss on the work of swaps that start at the data, which lowers the barrier and normalises the levels; 0 or more", Default: "for a built-in network with tempering.covariance 1, and for photographs 0.35 to 3.5, more with less noise; else 0"},
 				{Key: "work_jitter", Doc: "share of the rows that get contrast jitter for the loss on the work, and are left out of the score matching; it guards against modes of oversaturated images, and needs tempering.covariance; in [0, 1)", Default: "0.05 for photographs with a work_weight; else 0"},
 				{Key: labels.Key, Doc: labels.Doc, Default: "0.5 with model.num_classes"},
 			}, Traits{New: Config.makeDenoisingCD, Negatives: NegativesTempered}},
