@@ -134,6 +134,7 @@ func TestATrainingWithoutAFolderLeavesNothing(t *testing.T) {
 
 // Bounds and float64 reach the sampler: an exponential distribution of the scale 0.01 that begins at 10⁷.
 func TestPosterior(t *testing.T) {
+	testlength.Slow(t)
 	energy := kelvin.EnergyFunc(1, func(x *graph.Node) *graph.Node {
 		return graph.MulScalar(graph.ReduceSum(graph.AddScalar(x, -1e7), -1), 100)
 	})

@@ -7,6 +7,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 )
 
 // shellWords splits a line as a shell does, up to the end of its first command. A pattern of files becomes two.
@@ -53,6 +55,7 @@ var typed = regexp.MustCompile(`(?m)^(?:\$ |#   )?coordinator (.*)$`)
 // TestCommandsOfTheDocsAreThere parses each line of the documentation and of the examples that begins with `coordinator`: its command,
 // flags and number of arguments.
 func TestCommandsOfTheDocsAreThere(t *testing.T) {
+	testlength.Slow(t)
 	root := filepath.Join("..", "..")
 	found := 0
 	for _, top := range []string{"README.md", "benchmarks/README.md", "docs", "examples"} {

@@ -73,6 +73,7 @@ func writeNPZ(t *testing.T, arrays ...datasets.Array) string {
 
 // A spin glass from a file has the energies of its formula, and at every temperature the averages from enumeration.
 func TestSpinGlassFromAFile(t *testing.T) {
+	testlength.Slow(t)
 	const n = 10
 	b := testBackend(t, backend.Go)
 	h, j := ring(n)

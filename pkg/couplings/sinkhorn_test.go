@@ -29,6 +29,7 @@ func plan(t *testing.T, c Coupling, x0, x1 []float64, dim int) []float64 {
 }
 
 func TestSinkhornMarginals(t *testing.T) {
+	testlength.Slow(t)
 	const n, dim = 50, 2
 	for _, reg := range []float64{0.01, 0.05, 1} {
 		got := plan(t, build(t, Config{Kind: "sinkhorn", Reg: new(reg), Iterations: new(2000)}), normals(1, n, dim), normals(2, n, dim), dim)
@@ -62,6 +63,7 @@ func TestSinkhornPlanIsStationary(t *testing.T) {
 }
 
 func TestSinkhornTendsToExactOTAndToIndependent(t *testing.T) {
+	testlength.Slow(t)
 	const n, dim = 12, 2
 	x0, x1 := normals(1, n, dim), normals(2, n, dim)
 	exact := pair(t, ExactOT{}, x0, x1, dim)

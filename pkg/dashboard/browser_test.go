@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/browser"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/dashboard"
 )
 
@@ -44,6 +45,7 @@ const (
 )
 
 func TestThePageGoesOnAsItWas(t *testing.T) {
+	testlength.Slow(t)
 	page := browser.Open(t)
 	url, serve := switchable(t)
 	live := long("a", "moons")
@@ -156,6 +158,7 @@ const pale = `(async () => {
 })()`
 
 func TestTextsCanBeRead(t *testing.T) {
+	testlength.Slow(t)
 	page := browser.Open(t)
 	url, serve := switchable(t)
 	serve(dashboard.Join(long("a", "moons"), long("b", "others"), shelfOf(20)))
@@ -177,6 +180,7 @@ func TestTextsCanBeRead(t *testing.T) {
 
 // With the key Tab alone one comes to all that can be used, and sees where one is.
 func TestEverythingIsReachedByTab(t *testing.T) {
+	testlength.Slow(t)
 	page := browser.Open(t)
 	url, serve := switchable(t)
 	serve(dashboard.Join(long("a", "moons"), long("b", "others"), shelfOf(20)))

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/browser"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/dashboard"
 )
 
@@ -96,6 +97,7 @@ const (
 )
 
 func TestTheTableOfRuns(t *testing.T) {
+	testlength.Slow(t)
 	page := browser.Open(t)
 	url, serve := switchable(t)
 	s := shelfOf(200)
@@ -179,6 +181,7 @@ func TestTheTableFitsItsColumns(t *testing.T) {
 
 // A thousand runs are there within a second, of the processor's time: how long that takes on a busy machine says little.
 func TestAThousandRunsOnThePage(t *testing.T) {
+	testlength.Slow(t)
 	page := browser.Open(t)
 	url, serve := switchable(t)
 	serve(shelfOf(1000))

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 )
 
 // mutants returns n sequences that descend from some ancestors: each site is drawn again with a probability.
@@ -61,6 +63,7 @@ func slowly(rows []uint8, sites int, identity float64) kinship {
 }
 
 func TestRelativesAreThoseOfTheDefinition(t *testing.T) {
+	testlength.Slow(t)
 	random := rand.New(rand.NewPCG(1, 2))
 	for _, tc := range []struct {
 		n, sites, values, ancestors int

@@ -179,6 +179,7 @@ func TestFixedBox(t *testing.T) {
 }
 
 func TestQuadratureFaults(t *testing.T) {
+	testlength.Slow(t)
 	rows := []float64{-1, 0, 1, 0, 0, 1}
 	square := func(x []float64) float64 { return x[0]*x[0] + x[1]*x[1] }
 	broken := errors.New("device lost")

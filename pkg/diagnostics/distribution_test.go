@@ -4,6 +4,7 @@ import (
 	"math"
 	"testing"
 
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 )
@@ -11,6 +12,7 @@ import (
 // With minus the log density of a toy distribution as the energy, log Z is 0 and the NLL is the distribution's entropy: nothing can score
 // better than 0.289 nats on two moons.
 func TestNLLOfADistributionIsItsEntropy(t *testing.T) {
+	testlength.Slow(t)
 	for _, cfg := range []datasets.Config{
 		{Dataset: "two_moons"}, {Dataset: "circle"}, {Dataset: "eight_gaussians"}, {Dataset: "grid", PerDim: new(3), Noise: new(0.1)},
 	} {

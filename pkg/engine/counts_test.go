@@ -7,6 +7,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/buffer"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
@@ -116,6 +117,7 @@ func TestCountsMakeTheStepOfThePrograms(t *testing.T) {
 }
 
 func TestLaddersOfIndicesFindLogZ(t *testing.T) {
+	testlength.Slow(t)
 	for name, change := range map[string]func(*SamplerConfig){
 		"states": func(*SamplerConfig) {},
 		"labels": func(c *SamplerConfig) { c.Tempering.Exchange = "label" },

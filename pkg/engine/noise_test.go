@@ -123,6 +123,7 @@ func TestGaussianHasNoBarrierAlongItsAxes(t *testing.T) {
 // The penalty of model.correction has no gradient, so only Metropolis tests enforce it. An untrained network is the normalised Gaussian, so
 // with the penalty Z is the mean of exp(−penalty) over independent draws of that Gaussian.
 func TestLadderEnforcesThePenaltyOnTheTails(t *testing.T) {
+	testlength.Slow(t)
 	const sigma, draws = 0.05, 20_000
 	b, covariance := testutil.Backend(t, backend.Go), wrongCovariance("full")
 	fit := models.Fit{Noise: &models.NoiseLevels{Low: -20, High: 20, SigmaMin: sigma, SigmaMax: 50}, Covariance: covariance}

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
 
@@ -76,6 +77,7 @@ func TestAdvice(t *testing.T) {
 // Values that are shown together belong to the same rows, even if simple estimates use only a part of them. These are then never clearly
 // better than the true distribution, as they seemed to be when compared with its entropy.
 func TestFiguresOfOneReportAreOfTheSameRows(t *testing.T) {
+	testlength.Slow(t)
 	p, b, l := started(t, "data={dataset: gaussian_mixture, samples: 4000, test_samples: 6000}", "evaluate.measure=0")
 	ev, err := p.Evaluate(t.Context(), b, l)
 	if err != nil {

@@ -102,6 +102,7 @@ func TestFitTakesAnyTable(t *testing.T) {
 // Columns that determine each other, columns of whole numbers and clusters far apart are described down to the narrowest width, however wide
 // the rest of the table is.
 func TestFitIsNarrowWhereRowsAre(t *testing.T) {
+	testlength.Slow(t)
 	t.Parallel()
 	z := rng.New(5, rng.Sample, 0, 0)
 	const n = 1200

@@ -8,6 +8,7 @@ import (
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
@@ -105,6 +106,7 @@ func moments(t *testing.T, e models.Energy, r float64, n int) (logZ float64, mea
 }
 
 func TestKnownDistributions(t *testing.T) {
+	testlength.Slow(t)
 	for _, tc := range []struct {
 		name, kind string
 		dim        int

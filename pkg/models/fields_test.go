@@ -11,6 +11,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
@@ -159,6 +160,7 @@ func warmEnergies(t testing.TB, f models.Field) map[string]models.Energy {
 // the weights, in float64: those of E, of ∂E/∂x·v and of vᵀ(∂²E/∂x²)v, in x and in the weights. The truncation error is
 // of order step², the rounding 1e-16/step.
 func TestFieldEnergyDerivatives(t *testing.T) {
+	testlength.Slow(t)
 	const step, n = 1e-5, 2
 	testutil.Backends(t, func(t *testing.T, b *backend.Backend) {
 		for _, name := range sortedFields(t) {

@@ -13,6 +13,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
@@ -138,6 +139,7 @@ func TestDenoisersWithAnyWeights(t *testing.T) {
 
 // The derivatives of the denoisers are set by hand. Each order is compared with central differences of the one before, along random directions.
 func TestDenoisersHaveTheDerivativesOfTheirEnergy(t *testing.T) {
+	testlength.Slow(t)
 	b := testutil.Backend(t, backend.Go)
 	for _, c := range smallDenoisers {
 		n := noisyOf(t, c, models.Fit{Noise: &models.NoiseLevels{Low: -1, High: 2, SigmaMin: 0.1, SigmaMax: 4}})

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
@@ -69,6 +70,7 @@ backend: {kind: KIND}
 // A network from PyTorch and Kelvin's own network of the same shape train from the same weights to the same weights. On the Go backend they
 // share their kernels, and so their bits. On XLA an imported SiLU has a formula that keeps its lower tail, and rounds differently.
 func TestANetworkOfPyTorchTrainsAsKelvinsOwn(t *testing.T) {
+	testlength.Slow(t)
 	text := `
 name: moons
 seed: 5

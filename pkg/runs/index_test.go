@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/dashboard"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -48,6 +49,7 @@ func TestARunBetweenTwoRecordsIsRunning(t *testing.T) {
 
 // If a finished run continues from an earlier cut, its page shows this: step and phase, new frames and records, and changed settings.
 func TestAWatchedRunGoesBack(t *testing.T) {
+	testlength.Slow(t)
 	defer func(before time.Duration) { shareEvery = before }(shareEvery)
 	shareEvery = time.Hour // only what is in the folder
 	out := filepath.Join(t.TempDir(), "run")

@@ -340,6 +340,7 @@ func TestTruncatedCutFallsBackToTheOneBefore(t *testing.T) {
 }
 
 func TestNonFiniteLossNamesStepPlaceAndLastCut(t *testing.T) {
+	testlength.Slow(t)
 	for _, kind := range kinds() {
 		t.Run(kind, func(t *testing.T) {
 			out := filepath.Join(t.TempDir(), "run")

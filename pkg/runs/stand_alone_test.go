@@ -13,6 +13,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
@@ -87,6 +88,7 @@ func energyAt(t *testing.T, r *Run, x ...float64) []float64 {
 
 // The energies of a run are those of the trained model, regardless of what happens to its data.
 func TestARunStandsByItself(t *testing.T) {
+	testlength.Slow(t)
 	t.Parallel()
 	dir := t.TempDir()
 	data := filepath.Join(dir, "points.csv")
@@ -190,6 +192,7 @@ func TestARunKeepsItsData(t *testing.T) {
 
 // For any format, every row of a file has one result, in the same order and with the name of the row.
 func TestScoresOfEveryRow(t *testing.T) {
+	testlength.Slow(t)
 	t.Parallel()
 	pairwise := "model: {kind: pairwise}\nloss: {kind: persistent_cd}\ntempering: {chains: 8}"
 	family := ""

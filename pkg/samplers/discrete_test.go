@@ -10,6 +10,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
@@ -45,6 +46,7 @@ func rbmWeights() []testutil.Tensor {
 // Rows drawn from the exact distribution must still have it after one step of a kernel: χ² over all states. On the way from a reference
 // with other frequencies, at β = 0.3, the distribution is another one.
 func TestDiscreteKernelsKeepTheirDistribution(t *testing.T) {
+	testlength.Slow(t)
 	potts, bits := states.Space{Sites: 4, Values: 3}, states.Space{Sites: 8, Values: 2}
 	pairwise, err := models.NewPairwise(models.UniformSites(potts))
 	if err != nil {

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"gonum.org/v1/gonum/mathext"
 	"gonum.org/v1/gonum/stat/distuv"
 )
@@ -204,6 +205,7 @@ func (p precisionPath) measure(t *testing.T, ladder *Ladder, scans int, seed uin
 // Rounds of 16, 32, … scans from a cubic ladder end at the ladder of equal rejections, which is geometric in the
 // precision, and at the exact barrier.
 func TestAdaptedLadderOfGaussians(t *testing.T) {
+	testlength.Slow(t)
 	for _, tc := range []struct {
 		dim, rungs        int
 		last              int     // scans of the last round

@@ -7,6 +7,7 @@ import (
 	"gonum.org/v1/gonum/stat/distuv"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 )
 
@@ -93,6 +94,7 @@ func leastP(x []point, columns int, precision func(rung int) float64) float64 {
 // Independent draws of every rung are as good after one scan, exploration and sweep, at level 0.001; and the test that
 // says so finds the faults that such code is prone to. Each fault is built here, around the same sweep.
 func TestOneScanKeepsTheDistributionOfEveryRung(t *testing.T) {
+	testlength.Slow(t)
 	const columns, level = 20_000, 1e-3
 	linear := gaussianPath{ladder: uniformLadder(t, 5), base: 1, slope: 9}
 	tenth, err := LadderOf([]float64{0.1, 0.2, 0.4, 0.7, 1})

@@ -8,10 +8,12 @@ import (
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/lanes"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 )
 
 // A product that is also a result has no epilogue, and so gives the bits to compare with.
 func TestEpiloguesHaveTheBitsOfSingleOperations(t *testing.T) {
+	testlength.Slow(t)
 	for name, after := range map[string]func(y, whole, each, feature *Node) *Node{
 		"plus an array":    func(y, whole, _, _ *Node) *Node { return Add(whole, y) },
 		"times an array":   func(y, whole, _, _ *Node) *Node { return Mul(y, whole) },

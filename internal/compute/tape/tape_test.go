@@ -13,6 +13,7 @@ import (
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -82,6 +83,7 @@ func (lookUp) Energy(x *Node, _ []*Node) *Node {
 
 // Energies and gradients are those of a backend, for the analytic energies and for all models that were exported from Python.
 func TestTapesAgreeWithABackend(t *testing.T) {
+	testlength.Slow(t)
 	b, err := backend.Open(context.Background(), backend.Config{Kind: backend.Go, Threads: 1}, backend.Options{})
 	if err != nil {
 		t.Fatal(err)

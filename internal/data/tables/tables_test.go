@@ -11,6 +11,8 @@ import (
 
 	"golang.org/x/text/encoding/unicode"
 	"pgregory.net/rapid"
+
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 )
 
 // summary returns a table as one line: names, rows, classes.
@@ -146,6 +148,7 @@ func TestWhatIsAmbiguousIsRefused(t *testing.T) {
 
 // A fault after the sample is reported with its line, and content that the sample did not have is never silently changed.
 func TestRowsBeyondTheSample(t *testing.T) {
+	testlength.Slow(t)
 	lines := 3 * sampleSize / 8
 	text := "x,y\n" + strings.Repeat("0.5,1.5\n", lines)
 	got, err := Read(strings.NewReader(text+"2.5,3.5\n"), "x.csv", 0, Options{})

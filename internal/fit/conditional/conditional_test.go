@@ -7,6 +7,7 @@ import (
 	"gonum.org/v1/gonum/floats"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
@@ -38,6 +39,7 @@ func onGrid(q *models.NormalMixture, box Box) (logMass float64, mean [2]float64)
 }
 
 func TestDrawsAgreeWithQuadrature(t *testing.T) {
+	testlength.Slow(t)
 	diagonal := *twoModes
 	diagonal.Factors = [][]float64{{1, 0.6}, {0.5, 0.5}}
 	for _, q := range []*models.NormalMixture{twoModes, &diagonal} {

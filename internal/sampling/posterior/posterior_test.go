@@ -148,6 +148,7 @@ func TestManyLightModesCount(t *testing.T) {
 }
 
 func TestImproperDensitiesAreNamed(t *testing.T) {
+	testlength.Slow(t)
 	for want, c := range map[string]struct {
 		energy  func(x []float64) float64
 		options Options
