@@ -1,6 +1,7 @@
 package experiment
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 )
@@ -10,6 +11,8 @@ func TestStatesDecideWhatFits(t *testing.T) {
 	const bits, real = "data: {dataset: npy, path: x.npy, states: binary}\ntrain: {steps: 1}\n", "data: {dataset: two_moons}\ntrain: {steps: 1}\n"
 	for _, tc := range []struct{ text, set, want string }{
 		{bits, "loss.kind=score_matching", "loss.kind: score_matching follows the slope of a density, and data.states: binary have none: want parallel_tempering_cd, persistent_cd or contrastive_divergence"},
+		{bits, "loss.kind=flow_matching", "loss.kind: flow_matching moves real numbers from noise to data, and data.states: binary has none: want parallel_tempering_cd, persistent_cd or contrastive_divergence"},
+		{bits, "model.kind=time_mlp", "model.kind: time_mlp is a vector field of real numbers, and data.states: binary needs an energy: want mlp, pairwise or rbm"},
 		{bits, "sampler.kind=hmc", "sampler.kind: hmc moves real numbers, and data.states: binary: use gibbs, dmala or metropolis"},
 		{bits, "sampler.kind=gibbs", "sampler.kind: gibbs needs the distribution of a site given the others, which model.kind: mlp does not have: use dmala"},
 		{bits + "model: {kind: rbm, hidden_units: 2, hidden_kind: gaussian}\n", "sampler.kind=gibbs", "sampler.kind: gibbs draws hidden bits, and model.hidden_kind: gaussian: use dmala"},
@@ -78,6 +81,23 @@ func TestBatchOfAllRows(t *testing.T) {
 	for _, batch := range []string{"-1", "0", "some"} {
 		if _, err := Parse("x.yaml", []byte(text), []string{"train.batch=" + batch}); err == nil {
 			t.Errorf("batch: %s was taken", batch)
+		}
+	}
+}
+
+// Only an energy with Markov chains can learn discrete states. Every other combination of kinds is refused when the file is read.
+func TestDiscreteStatesNeedChainsOfAnEnergy(t *testing.T) {
+	for _, data := range []string{"{dataset: csv, path: x.csv, states: binary}", "{dataset: fasta, path: x.fasta}"} {
+		for _, loss := range namesOf("loss") {
+			for _, model := range append(fieldKinds(), "mlp", "noise_mlp", "pairwise") {
+				for _, sampler := range []string{"", "kind: flow", "kind: langevin", "kind: dmala"} {
+					text := fmt.Sprintf("data: %s\nloss: {kind: %s}\nmodel: {kind: %s}\nsampler: {%s}\ntrain: {steps: 1}\n", data, loss, model, sampler)
+					c, err := Parse("x.yaml", []byte(text), nil)
+					if err == nil && (!c.Loss.Chains() || c.Model.IsField() || !c.Sampler.Discrete()) {
+						t.Errorf("accepted:\n%s", text)
+					}
+				}
+			}
 		}
 	}
 }

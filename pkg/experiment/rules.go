@@ -149,12 +149,12 @@ func (c *Config) validateStates() (errs clashes) {
 		errs.when(reference == "sites" || reference == "uniform", "tempering.reference: %s under data.states: real, want gaussian or variational", reference)
 		return errs
 	}
-	if c.Model.IsField() {
-		return nil // a vector field has no energy, which validateFit reports
-	}
 	under := "data.states: " + c.Data.StateKind()
-	if errs.when(!c.Loss.Chains(), "loss.kind: %s follows the slope of a density, and %s have none: want %s, %s or %s", c.Loss.Kind, under, temperedCD, plainPCD, plainCD) {
-		return errs // the sampler's default depends on the loss
+	const withChains = temperedCD + ", " + plainPCD + " or " + plainCD
+	if errs.when(c.transport(), "loss.kind: %s moves real numbers from noise to data, and %s has none: want %s", c.Loss.Kind, under, withChains) ||
+		errs.when(!c.Loss.Chains(), "loss.kind: %s follows the slope of a density, and %s have none: want %s", c.Loss.Kind, under, withChains) ||
+		errs.when(c.Model.IsField(), "model.kind: %s is a vector field of real numbers, and %s needs an energy: want mlp, pairwise or rbm", c.Model.Kind, under) {
+		return errs // the sampler's default depends on the loss and the model
 	}
 	unknown := s.Conditional() && !c.Model.Conditional()
 	_ = errs.when(!s.Discrete(), "sampler.kind: %s moves real numbers, and %s: use gibbs, dmala or metropolis", s.Kind, under) ||
