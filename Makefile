@@ -92,7 +92,7 @@ kernels:
 fused:
 	GO="$(GO)" scripts/fused.sh
 
-# Checks that programs that compile against commits 031cd84, 29f4110, 40f897bd and f2d2ffd5 also compile against this tree.
+# Checks that programs that compile against commits 031cd84, 29f4110, 40f897bd, f2d2ffd5 and 296dadf4 also compile against this tree.
 apidiff:
 	GO="$(GO)" scripts/apidiff.sh
 

@@ -60,17 +60,49 @@ func exportedBy(file *ast.File) (names []string) {
 	return names
 }
 
-// aliasedMembers returns the fields and methods of the types of internal/sampling that the package evaluation exports as aliases.
-func aliasedMembers(t *testing.T, root string, exported []string) (members []string) {
-	paths, _ := filepath.Glob(filepath.Join(root, "internal", "sampling", "*.go"))
+// borrowedMembers returns the names that a file exports through types of internal packages: the fields and methods of an alias
+// (type T = impl.T), and the fields of a defined type (type T impl.T), which has methods of its own.
+func borrowedMembers(t *testing.T, root string, file *ast.File) (names []string) {
+	folders := map[string]string{} // of the internal packages, by their names in the file
+	for _, spec := range file.Imports {
+		if folder, is := strings.CutPrefix(strings.Trim(spec.Path.Value, `"`), module); is && strings.HasPrefix(folder, "internal/") {
+			name := filepath.Base(folder)
+			if spec.Name != nil {
+				name = spec.Name.Name
+			}
+			folders[name] = filepath.Join(root, folder)
+		}
+	}
+	for node := range ast.Preorder(file) {
+		spec, is := node.(*ast.TypeSpec)
+		if !is || !spec.Name.IsExported() {
+			continue
+		}
+		if from, is := spec.Type.(*ast.SelectorExpr); is {
+			if folder, is := folders[from.X.(*ast.Ident).Name]; is {
+				for _, member := range membersOf(t, folder, from.Sel.Name, spec.Assign.IsValid()) {
+					names = append(names, spec.Name.Name+"."+member)
+				}
+			}
+		}
+	}
+	return names
+}
+
+// membersOf returns the exported fields of a type that is declared in a folder, and its methods if these are wanted.
+func membersOf(t *testing.T, folder, typeName string, methods bool) (members []string) {
+	paths, _ := filepath.Glob(filepath.Join(folder, "*.go"))
 	for _, path := range slices.DeleteFunc(paths, func(p string) bool { return strings.HasSuffix(p, "_test.go") }) {
 		file, err := parser.ParseFile(token.NewFileSet(), path, nil, parser.SkipObjectResolution)
 		if err != nil {
 			t.Fatal(err)
 		}
+		if !methods {
+			file.Decls = slices.DeleteFunc(file.Decls, func(d ast.Decl) bool { _, is := d.(*ast.FuncDecl); return is })
+		}
 		for _, name := range exportedBy(file) {
-			if owner, _, is := strings.Cut(name, "."); is && slices.Contains(exported, "evaluation."+owner) {
-				members = append(members, "evaluation."+name)
+			if member, is := strings.CutPrefix(name, typeName+"."); is {
+				members = append(members, member)
 			}
 		}
 	}
@@ -102,11 +134,10 @@ func TestExportedNamesAreListed(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, name := range exportedBy(file) {
+		for _, name := range append(exportedBy(file), borrowedMembers(t, root, file)...) {
 			names = append(names, file.Name.Name+"."+name)
 		}
 	}
-	names = append(names, aliasedMembers(t, root, names)...)
 	slices.Sort(names)
 	names = slices.Compact(names) // of files for several systems
 	const list = "exported.txt"

@@ -1,12 +1,13 @@
 #!/usr/bin/env bash
 # Fails if a program that compiles against one of the commits below would not compile against the working tree, and names the cause. If the clone
-# lacks such a commit, the script says so and continues.
+# lacks such a commit, the script says so and continues. Arguments name other commits than these.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 go=${GO:-go}
 dir=$(mktemp -d)
 trap 'rm -rf "$dir"; git worktree prune' EXIT
-for base in 031cd84 29f4110 40f897bd f2d2ffd5; do
+[ $# -gt 0 ] || set -- 031cd84 29f4110 40f897bd f2d2ffd5 296dadf4
+for base in "$@"; do
 	if ! git cat-file -e "$base^{commit}" 2>/dev/null; then
 		echo "apidiff: skipped: commit $base is not in this clone (git fetch --unshallow gets it)"
 		continue

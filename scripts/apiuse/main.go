@@ -62,17 +62,22 @@ func check(old string) error {
 	}
 	var overlay struct{ Replace map[string]string }
 	overlay.Replace = map[string]string{}
+	var public []*types.Package
 	for _, p := range packages {
-		if p.Module == nil || !p.Module.Main || p.Export == "" || p.Name == "main" || strings.Contains(p.ImportPath, "/internal") {
+		if p.Module == nil || !p.Module.Main || p.Export == "" || p.Name == "main" || isInternal(p.ImportPath) {
 			continue
 		}
 		pkg, err := imp.Import(p.ImportPath)
 		if err != nil {
 			return err
 		}
-		name := strings.ReplaceAll(p.ImportPath, "/", "_") + "_.go"
+		public = append(public, pkg)
+	}
+	aliases := publicAliases(public...)
+	for _, pkg := range public {
+		name := strings.ReplaceAll(pkg.Path(), "/", "_") + "_.go"
 		overlay.Replace[filepath.Join(here, "apiuses", name)] = filepath.Join(dir, name)
-		if err := os.WriteFile(filepath.Join(dir, name), uses(pkg), 0o644); err != nil {
+		if err := os.WriteFile(filepath.Join(dir, name), uses(pkg, aliases), 0o644); err != nil {
 			return err
 		}
 	}
@@ -109,6 +114,27 @@ func list(dir string) (out []listed, err error) {
 	}
 }
 
+// isInternal reports whether programs of other modules cannot import a package.
+func isInternal(importPath string) bool { return strings.Contains(importPath+"/", "/internal/") }
+
+// publicAliases returns the exported aliases of internal types, by the path and name of the type: "example.org/internal/model.Facts".
+// A program can name such a type only by its alias.
+func publicAliases(packages ...*types.Package) map[string]types.Object {
+	aliases := map[string]types.Object{}
+	for _, pkg := range packages {
+		for _, name := range pkg.Scope().Names() {
+			obj, is := pkg.Scope().Lookup(name).(*types.TypeName)
+			if !is || !obj.Exported() || !obj.IsAlias() {
+				continue
+			}
+			if t, is := types.Unalias(obj.Type()).(*types.Named); is && t.Obj().Pkg() != nil && isInternal(t.Obj().Pkg().Path()) {
+				aliases[t.String()] = obj
+			}
+		}
+	}
+	return aliases
+}
+
 // file is a Go file that is being written.
 type file struct {
 	body    bytes.Buffer
@@ -116,11 +142,12 @@ type file struct {
 	named   []string          // paths that the next declaration needs
 	used    map[string]bool
 	self    string
+	aliases map[string]types.Object // see publicAliases
 }
 
 // uses returns a file with a declaration for each use of a package.
-func uses(pkg *types.Package) []byte {
-	f := &file{imports: map[string]string{}, used: map[string]bool{}, self: pkg.Path()}
+func uses(pkg *types.Package, aliases map[string]types.Object) []byte {
+	f := &file{imports: map[string]string{}, used: map[string]bool{}, self: pkg.Path(), aliases: aliases}
 	self := f.qualifier(pkg)
 	for _, name := range pkg.Scope().Names() {
 		if obj := pkg.Scope().Lookup(name); obj.Exported() {
@@ -145,10 +172,27 @@ func (f *file) qualifier(p *types.Package) string {
 	return name
 }
 
-// text returns the name of a type in the file.
+// text returns the name of a type in the file. Internal types are named by their public aliases, if they have any.
 func (f *file) text(t types.Type) string {
-	return unnamed.ReplaceAllString(types.TypeString(t, f.qualifier), "")
+	text := types.TypeString(t, func(p *types.Package) string {
+		if isInternal(p.Path()) {
+			return "<" + p.Path() + ">"
+		}
+		return f.qualifier(p)
+	})
+	text = internalName.ReplaceAllStringFunc(text, func(name string) string {
+		parts := internalName.FindStringSubmatch(name)
+		if alias, ok := f.aliases[parts[1]+"."+parts[2]]; ok {
+			return f.qualifier(alias.Pkg()) + "." + alias.Name()
+		}
+		f.named = append(f.named, parts[1]) // declare leaves the declaration out
+		return name
+	})
+	return unnamed.ReplaceAllString(text, "")
 }
+
+// internalName matches the marks that text puts on names of internal packages.
+var internalName = regexp.MustCompile(`<([\w./-]+)>\.(\w+)`)
 
 // unnamed matches the names that compiled packages give to results without a name.
 var unnamed = regexp.MustCompile(`#rv\d+ `)
@@ -157,7 +201,7 @@ var unnamed = regexp.MustCompile(`#rv\d+ `)
 func (f *file) declare(format string, a ...any) {
 	line, named := fmt.Sprintf(format, a...), f.named
 	f.named = nil
-	if slices.ContainsFunc(named, func(path string) bool { return strings.Contains(path, "/internal/") }) {
+	if slices.ContainsFunc(named, isInternal) {
 		return
 	}
 	for i, c := range line { // p3.name is an unexported type

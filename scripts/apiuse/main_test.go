@@ -37,7 +37,39 @@ func TestChangesThatBreakPrograms(t *testing.T) {
 		if err1 != nil || err2 != nil {
 			t.Fatal(err1, err2)
 		}
-		_, err := compile("uses", string(uses(before)), after)
+		_, err := compile("uses", string(uses(before, nil)), after)
+		if (err == nil) != (tc.want == "") || err != nil && !strings.Contains(err.Error(), tc.want) {
+			t.Errorf("%s: %v, want %q", tc.name, err, tc.want)
+		}
+	}
+}
+
+// The members of an internal type are promised through its alias, also those whose own types are internal.
+func TestTypesBehindAliases(t *testing.T) {
+	const (
+		public = `package lib; import "example.org/internal/impl"; type (T = impl.T; U = impl.U); type D impl.T; func (D) Own() {}`
+		before = "type U struct{}; type V struct{}; type T struct{ Next *U; Hidden V }; func (T) Get() U { return U{} }"
+	)
+	build := func(impl string) *types.Package {
+		inner, err := compile("example.org/internal/impl", "package impl; "+impl, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		lib, err := compile("example.org/lib", public, inner)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return lib
+	}
+	old := build(before)
+	program := string(uses(old, publicAliases(old)))
+	for _, tc := range []struct{ name, from, to, want string }{
+		{"nothing changes", "", "", ""},
+		{"a field is renamed", "Next", "Following", "Next"},
+		{"a field gets another type", "Next *U", "Next U", "cannot use"},
+		{"a method is renamed", "Get", "Fetch", "Get"},
+	} {
+		_, err := compile("uses", program, build(strings.Replace(before, tc.from, tc.to, 1)))
 		if (err == nil) != (tc.want == "") || err != nil && !strings.Contains(err.Error(), tc.want) {
 			t.Errorf("%s: %v, want %q", tc.name, err, tc.want)
 		}
