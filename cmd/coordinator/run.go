@@ -10,6 +10,7 @@ import (
 	"os/signal"
 	"strconv"
 	"sync"
+	"sync/atomic"
 	"syscall"
 	"time"
 
@@ -36,6 +37,7 @@ type task struct {
 	leader     *launch.Leader // nil unless this is task 0 of several
 	firstStep  int            // that was saved when this attempt began
 	requeue    func() error   // requeues the job, only once
+	requeued   atomic.Bool    // requeue was called, which changes the job's state in Slurm
 }
 
 func newRunCommand() *cobra.Command {
@@ -172,8 +174,8 @@ func (t *task) follow(ctx context.Context) error {
 		}
 	}
 	err = member.Work(ctx, t.work(member, replica.Options{BuildOffer: training.ReplicatedOffer, Backend: t.opts.Backend}))
-	if errors.Is(err, launch.ErrMissing) && t.place.Rank == 1 && t.place.ShouldRequeue(!t.place.Restarts) { // in place of task 0
-		return t.requeueAfter(err)
+	if errors.Is(err, launch.ErrMissing) && t.place.Rank == 1 { // in place of task 0
+		return t.requeueAfter(err, !t.place.Restarts)
 	}
 	return err
 }

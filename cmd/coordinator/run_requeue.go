@@ -36,14 +36,18 @@ func (t *task) endEarly(why error) error {
 	if errors.Is(why, launch.ErrMissing) || errors.Is(why, launch.ErrFailed) {
 		ended, lost = fmt.Errorf("%w; %s", why, state), true
 	}
-	if !t.place.ShouldRequeue(errors.Is(why, launch.ErrWarned) || lost && !t.place.Restarts) {
-		return ended
-	}
-	return t.requeueAfter(ended)
+	return t.requeueAfter(ended, errors.Is(why, launch.ErrWarned) || lost && !t.place.Restarts)
 }
 
-// requeueAfter requeues the job if this attempt has saved steps, and adds the outcome to the error with which it ends.
-func (t *task) requeueAfter(ended error) error {
+// requeueAfter requeues the job if it should continue and this attempt has saved steps, and adds the outcome to the error with which it
+// ends. For ownChoice see [launch.Place.ShouldRequeue].
+func (t *task) requeueAfter(ended error, ownChoice bool) error {
+	if t.place.Job == "" {
+		return ended
+	}
+	if should, whyNot := t.place.ShouldRequeue(ownChoice); !should && !t.requeued.Load() {
+		return fmt.Errorf("%w; job %s is not requeued, since %s", ended, t.place.Job, whyNot)
+	}
 	if t.saved().Steps <= t.firstStep {
 		advice := ""
 		if errors.Is(ended, runs.ErrInterrupted) {
@@ -61,12 +65,16 @@ func (t *task) requeueAfter(ended error) error {
 // kills them about a second after its SIGTERM. why is the cause of the run's end.
 func (t *task) requeueBeforeKill(why error) {
 	terminated := !errors.Is(why, launch.ErrWarned) && !errors.Is(why, launch.ErrMissing) && !errors.Is(why, launch.ErrFailed)
-	if terminated && t.leader.LostTask() && t.saved().Steps > t.firstStep && t.place.ShouldRequeue(!t.place.Restarts) {
+	if !terminated || !t.leader.LostTask() || t.saved().Steps <= t.firstStep {
+		return
+	}
+	if should, _ := t.place.ShouldRequeue(!t.place.Restarts); should {
 		_ = t.requeue() // endEarly reports its error
 	}
 }
 
 func (t *task) requeueNow() error {
+	t.requeued.Store(true)
 	now := t.saved()
 	t.say("step %d of %d is saved: requeueing job %s", now.Steps, now.StepsWanted, t.place.Job)
 	return t.place.Requeue()

@@ -24,16 +24,24 @@ func (p Place) WithDeadline(ctx context.Context, margin func(total time.Duration
 	done := make(chan struct{})
 	go func() {
 		defer close(done)
-		awaitDeadline(ctx, p.end, margin, func() (time.Duration, bool) {
-			answer, _ := slurm(ctx, "squeue", "--noheader", "--format=%L", "--jobs="+p.Job) // "" is no time
-			return parseTimeLeft(answer)
-		})
+		awaitDeadline(ctx, p.end, margin, func() (time.Duration, bool) { return p.timeLeft(ctx) })
 		cancel(ErrWarned)
 	}()
 	return ctx, func() {
 		cancel(nil)
 		<-done
 	}
+}
+
+// timeLeft asks Slurm for the time to the job's limit. ok is false without a readable answer.
+func (p Place) timeLeft(ctx context.Context) (left time.Duration, ok bool) {
+	lines, _ := slurm(ctx, "squeue", "--noheader", "--format=%L", "--jobs="+p.Job) // there are none after an error
+	for _, line := range lines {
+		if left, ok := parseTimeLeft(line); ok {
+			return left, true
+		}
+	}
+	return 0, false
 }
 
 // awaitDeadline returns when at most the margin is left, or ctx ends. While timeLeft fails, its last answer holds, or else end, which is

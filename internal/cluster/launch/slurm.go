@@ -1,11 +1,14 @@
 package launch
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"os"
 	"os/exec"
+	"slices"
 	"strings"
 	"time"
 )
@@ -13,28 +16,68 @@ import (
 // slurmTime is how long a command of Slurm may take.
 const slurmTime = 30 * time.Second
 
-// slurm runs a command of Slurm.
-func slurm(ctx context.Context, program string, args ...string) (string, error) {
+// slurm runs a command of Slurm, and returns the lines of its standard output. Its standard error only explains a failure: the commands
+// also complain there about slurm.conf, and then succeed.
+func slurm(ctx context.Context, program string, args ...string) ([]string, error) {
 	ctx, cancel := context.WithTimeout(ctx, slurmTime)
 	defer cancel()
-	out, err := exec.CommandContext(ctx, program, args...).CombinedOutput()
-	text := strings.Join(strings.Fields(string(out)), " ")
-	if err != nil {
-		return "", fmt.Errorf("`%s %s`: %w%s", program, strings.Join(args, " "), cmp.Or(ctx.Err(), err), strings.TrimSuffix(": "+text, ": "))
+	var stdout, stderr bytes.Buffer
+	cmd := exec.CommandContext(ctx, program, args...)
+	cmd.Env, cmd.Stdout, cmd.Stderr = slices.DeleteFunc(os.Environ(), changesAnswers), &stdout, &stderr
+	if err := cmd.Run(); err != nil {
+		text := strings.Join(strings.Fields(stderr.String()+" "+stdout.String()), " ")
+		return nil, fmt.Errorf("`%s %s`: %w%s", program, strings.Join(args, " "), cmp.Or(ctx.Err(), err), strings.TrimSuffix(": "+text, ": "))
 	}
-	return text, nil
+	var lines []string
+	for line := range strings.Lines(stdout.String()) {
+		lines = append(lines, strings.Join(strings.Fields(line), " "))
+	}
+	return lines, nil
 }
 
-// ShouldRequeue reports whether a job whose run ends early should continue later. ownChoice says that the run ends for a deadline or a lost
-// task, and not just for a SIGTERM: Slurm sends the same one at the time limit, for a job that is cancelled and for one that it requeues
-// itself. A job may also be cancelled after its deadline. If Slurm cannot be asked, only ownChoice counts.
-func (p Place) ShouldRequeue(ownChoice bool) bool {
-	if p.Job == "" {
-		return false
+// changesAnswers reports whether a variable, as NAME=value, is one of the user's defaults for Slurm's commands. Jobs inherit them from the
+// login shell, and they filter or format the answer, or send the question to another cluster: see ENVIRONMENT VARIABLES in squeue(1).
+func changesAnswers(variable string) bool {
+	return strings.HasPrefix(variable, "SQUEUE_") || strings.HasPrefix(variable, "SCONTROL_") || strings.HasPrefix(variable, "SLURM_CLUSTERS=")
+}
+
+// jobStates are the JOB STATE CODES of squeue(1).
+var jobStates = strings.Fields(`BOOT_FAIL CANCELLED COMPLETED COMPLETING CONFIGURING DEADLINE FAILED NODE_FAIL OUT_OF_MEMORY PENDING
+	PREEMPTED REQUEUED REQUEUE_FED REQUEUE_HOLD RESIZING RESV_DEL_HOLD REVOKED RUNNING SIGNALING SPECIAL_EXIT STAGE_OUT STOPPED SUSPENDED TIMEOUT`)
+
+// state asks Slurm for the state of the job and the reason for it. Other lines, such as those of a site's wrapper, are skipped.
+func (p Place) state() (state, reason string, err error) {
+	lines, err := slurm(context.Background(), "squeue", "--noheader", "--states=all", "--format=%T %r", "--jobs="+p.Job)
+	if err != nil {
+		return "", "", err
 	}
-	answer, err := slurm(context.Background(), "squeue", "--noheader", "--states=all", "--format=%T %r", "--jobs="+p.Job)
-	state, reason, _ := strings.Cut(answer, " ")
-	return reason == "TimeLimit" || ownChoice && (err != nil || state == "RUNNING")
+	for _, line := range lines {
+		if state, reason, _ := strings.Cut(line, " "); slices.Contains(jobStates, state) {
+			return state, reason, nil
+		}
+	}
+	return "", "", fmt.Errorf("squeue answers %q", strings.Join(lines, " "))
+}
+
+// ShouldRequeue reports whether a job whose run ends early should continue later, and otherwise why not; without a job there is no reason.
+//
+// ownChoice says that the run ends for a deadline or a lost task, and not just for a SIGTERM: Slurm sends the same one at the time limit,
+// for a job that is cancelled and for one that it requeues itself. A job may also be cancelled after its deadline. Without a readable
+// answer from Slurm, only ownChoice counts.
+func (p Place) ShouldRequeue(ownChoice bool) (requeue bool, whyNot string) {
+	if p.Job == "" {
+		return false, ""
+	}
+	state, reason, err := p.state()
+	switch {
+	case reason == "TimeLimit", ownChoice && (err != nil || state == "RUNNING"):
+		return true, ""
+	case err != nil:
+		return false, fmt.Sprintf("it may have been cancelled, and its state is unknown: %v", err)
+	case state == "RUNNING":
+		return false, "neither its time limit nor a warning ended the run"
+	}
+	return false, "its state in Slurm is " + state
 }
 
 // Requeue puts the job back into Slurm's queue. Slurm then ends its processes, including this one.
