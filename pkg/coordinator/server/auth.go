@@ -1,6 +1,7 @@
 package server
 
 import (
+	"context"
 	"crypto/hmac"
 	"crypto/sha256"
 	"crypto/subtle"
@@ -11,6 +12,7 @@ import (
 	"math"
 	"net"
 	"net/http"
+	"net/url"
 	"strconv"
 	"strings"
 	"sync"
@@ -24,12 +26,13 @@ import (
 // errUnknownToken is the error for a token that this coordinator does not know.
 var errUnknownToken = &api.Error{Code: api.Unauthorized, Message: "the token is not known, or has expired", Next: "name another with --token-file, or ask an admin for a new one (`coordinator token create`)"}
 
-// authenticate finds the sender of a request, and counts the request against the sender's rate limit. wait means that no other coordinator
-// will be asked.
-func (c *call) authenticate(wait bool) error {
+// authenticate finds the sender of a request, and counts the request against the sender's rate limit. answersHere means that the request
+// will not be forwarded to the leader.
+func (c *call) authenticate(answersHere bool) error {
 	secret := c.bearer()
 	token, known := c.lookUp(secret)
-	if !known && secret != "" && wait && !c.node.Leads() {
+	mayBeStale := answersHere && !c.node.Leads()
+	if !known && secret != "" && mayBeStale {
 		token, known = c.awaitToken(secret)
 	}
 	if !known {
@@ -41,6 +44,9 @@ func (c *call) authenticate(wait bool) error {
 		}
 		if c.refused != nil {
 			return c.refused
+		}
+		if mayBeStale && !c.leaderRefuses(secret) {
+			return &api.Error{Code: api.Unavailable, Message: fmt.Sprintf("coordinator %s cannot check the token, since its state may be out of date", c.name), Next: "try again, or ask another coordinator"}
 		}
 		return errUnknownToken
 	}
@@ -77,6 +83,31 @@ func (c *call) awaitToken(secret string) (ledger.Token, bool) {
 		}
 	}
 }
+
+// leaderCheckTimeout is how long a follower waits for the leader's answer about a token.
+const leaderCheckTimeout = 2 * time.Second
+
+// leaderRefuses reports whether the leader answers that it does not know a token either. Only that makes the token invalid. A follower
+// cannot tell whether its state is current: after a restart or a partition, hashicorp/raft sends it heartbeats at once, but entries only
+// after a backoff of up to 10 s.
+func (c *call) leaderRefuses(secret string) bool {
+	ctx, cancel := context.WithTimeout(c.r.Context(), leaderCheckTimeout)
+	defer cancel()
+	question := &http.Request{Method: http.MethodGet, URL: &url.URL{Path: "/v1/session"}, Host: c.r.Host, RemoteAddr: c.r.RemoteAddr,
+		Header: http.Header{"Authorization": {"Bearer " + secret}}}
+	answer := &statusOnly{header: http.Header{}}
+	return c.node.Forward(answer, question.WithContext(ctx)) == nil && answer.status == http.StatusUnauthorized
+}
+
+// statusOnly is an [http.ResponseWriter] that keeps the status and discards the body.
+type statusOnly struct {
+	header http.Header
+	status int
+}
+
+func (w *statusOnly) Header() http.Header         { return w.header }
+func (w *statusOnly) WriteHeader(status int)      { w.status = status }
+func (w *statusOnly) Write(p []byte) (int, error) { return len(p), nil }
 
 // take counts one request against the rate limit of a sender. A forwarded request was already counted where it arrived.
 func (c *call) take(who string) error {

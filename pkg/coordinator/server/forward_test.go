@@ -220,11 +220,11 @@ func TestNoLeader(t *testing.T) {
 	}{
 		{"POST", "/v1/tokens/bootstrap", 503},
 		{"GET", "/v1/experiments", 503},
-		{"GET", "/v1/experiments?consistency=stale", 401},
+		{"GET", "/v1/experiments?consistency=stale", 503}, // the token may be valid
 		{"GET", "/readyz", 503},
 		{"GET", "/startupz", 503},
 		{"GET", "/livez", 200},
-		{"GET", "/metrics", 401},
+		{"GET", "/metrics", 503},
 	} {
 		status, answer, header := c.call(t, tc.method, tc.path, "guess", nil)
 		if status != tc.status {
