@@ -37,6 +37,7 @@ type planned struct {
 	TaskMemory int           `json:"task_memory"` // bytes to request for each task of run, of which the first also coordinates
 
 	Time       *plan.Time       `json:"time,omitempty"`
+	NotTimed   string           `json:"not_timed,omitempty"` // why the timing that is the default has failed
 	Efficiency *plan.Efficiency `json:"efficiency,omitempty"`
 }
 
@@ -59,7 +60,8 @@ layers, the peak memory of processes from measurements on CPUs, and the numbers 
 one rung) are means over random swaps. Without --run, a third of the swaps is assumed to be accepted.
 
 --time makes a few steps on this machine, and predicts the time of a step on the replicas from them, without the time on the
-wire. On the path noise this is the default if the training fits into half of this machine's memory.
+wire. On the path noise this is the default if the training fits into half of this machine's memory. If this machine
+cannot run it, such as a login node without the GPU, the plan says so and has no time.
 
 --link-speed estimates the share of time in which the replicas compute, if each has a link of that speed, and names a better
 layout if it finds one. The time of computing is --step-time, or else that of --time.`,
@@ -134,8 +136,15 @@ layout if it finds one. The time of computing is --step-time, or else that of --
 			return usageErrorf("--link-speed: the training is too large to be timed on this machine, want --step-time")
 		}
 		if timed {
-			if out.Time, err = parts.PredictTime(cmd.Context(), b.options(cmd.ErrOrStderr()), out.Plan); err != nil {
+			out.Time, err = parts.PredictTime(cmd.Context(), b.options(cmd.ErrOrStderr()), out.Plan)
+			switch {
+			case err == nil:
+			case f.Changed("time") || cmd.Context().Err() != nil:
 				return err
+			case link != "":
+				return fmt.Errorf("--link-speed: a step cannot be timed on this machine, give --step-time: %w", err)
+			default: // plans are often made on a machine without the device, such as a login node
+				out.Time, out.NotTimed = nil, err.Error()
 			}
 		}
 		if link != "" {
@@ -191,6 +200,9 @@ func (p *planned) fitsHere() bool {
 
 // timeLines prints the predicted time of a step.
 func (p *planned) timeLines(w io.Writer) {
+	if p.NotTimed != "" {
+		fmt.Fprintf(w, "time a step: not measured on this machine: %s\n", p.NotTimed)
+	}
 	t := p.Time
 	if t == nil {
 		return
