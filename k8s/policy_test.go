@@ -82,6 +82,8 @@ func TestPodsAreRestricted(t *testing.T) {
 			case v.EmptyDir != nil:
 				if v.EmptyDir.SizeLimit == nil {
 					bad("volume %s has no limit", v.Name)
+				} else if request := p.Containers[0].Resources.Requests.StorageEphemeral(); request.Cmp(*v.EmptyDir.SizeLimit) < 0 {
+					bad("volume %s may grow to %s, and only %s are requested", v.Name, v.EmptyDir.SizeLimit, request)
 				}
 			case v.Secret != nil:
 				if v.Secret.DefaultMode == nil || *v.Secret.DefaultMode != 0o440 {

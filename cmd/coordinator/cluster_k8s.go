@@ -61,6 +61,7 @@ func (f *jobFlags) add(cmd *cobra.Command) {
 	flags.Lookup("gpu").NoOptDefVal = "true"
 	flags.StringVar(&r.CPU, "cpu", "2", "processors of each")
 	flags.StringVar(&r.Memory, "memory", "", "memory of each (default: from the plan of the experiment, at least 4Gi)")
+	flags.StringVar(&r.Disk, "disk", "", "ephemeral storage of each (default: 2Gi and twice the downloaded data; with --queue, only this flag requests it)")
 	flags.StringSliceVar(&r.Coordinators, "coordinator-url", nil, "`URLs` of the coordinators, from the pods (default: https://kelvin.NAMESPACE.svc:8443)")
 	flags.StringVar(&r.Secret, "secret", "kelvin-join", "with the token of the replicas and the authority to trust; see coordinator k8s token")
 	flags.StringVar(&r.Queue, "queue", "", "LocalQueue of Kueue that has to admit the Job")

@@ -103,7 +103,7 @@ spec:
             - {name: routes, containerPort: 6222}
             - {name: peer, containerPort: 7000}
           resources:
-            requests: {cpu: "1", memory: 2Gi}
+            requests: {cpu: "1", memory: 2Gi, ephemeral-storage: 1Gi}
             limits: {cpu: "2", memory: 2Gi}
           # Up to half an hour: a coordinator waits for the others, and a restart would not help.
           startupProbe:

@@ -215,6 +215,7 @@ spec:
             memory: 2Gi
           requests:
             cpu: "1"
+            ephemeral-storage: 1Gi
             memory: 2Gi
         securityContext:
           allowPrivilegeEscalation: false

@@ -230,6 +230,7 @@ spec:
             memory: 512Mi
           requests:
             cpu: 100m
+            ephemeral-storage: 1Gi
             memory: 512Mi
         securityContext:
           allowPrivilegeEscalation: false

@@ -203,6 +203,7 @@ spec:
             memory: 2Gi
           requests:
             cpu: "1"
+            ephemeral-storage: 1Gi
             memory: 2Gi
         securityContext:
           allowPrivilegeEscalation: false
@@ -384,6 +385,7 @@ spec:
             memory: 4Gi
           requests:
             cpu: "2"
+            ephemeral-storage: 2Gi
             memory: 4Gi
         securityContext:
           allowPrivilegeEscalation: false

@@ -93,6 +93,7 @@ spec:
             nvidia.com/gpu: "1"
           requests:
             cpu: "2"
+            ephemeral-storage: 2Gi
             memory: 4Gi
             nvidia.com/gpu: "1"
         securityContext:

@@ -108,6 +108,7 @@ spec:
                   nvidia.com/gpu: "1"
                 requests:
                   cpu: "2"
+                  ephemeral-storage: 2Gi
                   memory: 4Gi
                   nvidia.com/gpu: "1"
               securityContext:
@@ -171,6 +172,7 @@ spec:
   - coveredResources:
     - cpu
     - memory
+    - ephemeral-storage
     - nvidia.com/gpu
     flavors:
     - name: kelvin
@@ -179,6 +181,8 @@ spec:
         nominalQuota: 64
       - name: memory
         nominalQuota: 256Gi
+      - name: ephemeral-storage
+        nominalQuota: 1Ti
       - name: nvidia.com/gpu
         nominalQuota: 16
 ---

@@ -215,6 +215,7 @@ spec:
             memory: 512Mi
           requests:
             cpu: 100m
+            ephemeral-storage: 1Gi
             memory: 512Mi
         securityContext:
           allowPrivilegeEscalation: false

@@ -257,6 +257,7 @@ spec:
             memory: 8Gi
           requests:
             cpu: "2"
+            ephemeral-storage: 1Gi
             memory: 8Gi
         securityContext:
           allowPrivilegeEscalation: false
@@ -408,6 +409,7 @@ spec:
                 memory: 128Mi
               requests:
                 cpu: 50m
+                ephemeral-storage: 64Mi
                 memory: 128Mi
             securityContext:
               allowPrivilegeEscalation: false

@@ -31,10 +31,16 @@ type Replicas struct {
 	Queue        string   // LocalQueue of Kueue; "": none
 	Data         []Claim
 	Fetched      int64 // bytes of data that each fetches from the coordinators, in addition to claims
+	// Disk is the size of each pod's temporary folder, as a quantity, and its request of ephemeral storage. "": it follows from Fetched,
+	// and is not requested with a Queue, since Kueue never admits a Job that requests a resource which its ClusterQueue does not cover.
+	Disk string
 }
 
 // room is the size of the pod's temporary folder. Data need twice their size while they are unpacked.
 func (r *Replicas) room() *resource.Quantity {
+	if r.Disk != "" {
+		return new(resource.MustParse(r.Disk)) // cannot panic: it was validated
+	}
 	q := resource.MustParse("2Gi")
 	if r.Fetched > 0 {
 		q.Add(*resource.NewQuantity((2*r.Fetched+1<<30-1)>>30<<30, resource.BinarySI))
@@ -124,7 +130,7 @@ func (r Replicas) Validate() error {
 	if r.Queue != "" && len(validation.IsDNS1123Label(r.Queue)) > 0 {
 		wrong("queue: %q, want the name of a LocalQueue", r.Queue)
 	}
-	for what, text := range map[string]string{"cpu": r.CPU, "memory": r.Memory} {
+	for what, text := range map[string]string{"cpu": r.CPU, "memory": r.Memory, "disk": cmp.Or(r.Disk, "1")} {
 		if q, err := resource.ParseQuantity(text); err != nil || q.Sign() <= 0 {
 			wrong("%s: %q, want a quantity such as 2, 500m or 4Gi", what, text)
 		}
@@ -261,6 +267,10 @@ func (r Replicas) pod() core.PodSpec {
 			Capabilities: &core.Capabilities{Drop: []core.Capability{"ALL"}},
 		},
 		VolumeMounts: []core.VolumeMount{{Name: "tmp", MountPath: temporary}, {Name: "credentials", MountPath: credentials, ReadOnly: true}},
+	}
+	// The scheduler ignores the size limit of a volume, and a node that is short of disk first evicts the pods that exceed their request.
+	if r.Queue == "" || r.Disk != "" {
+		c.Resources.Requests[core.ResourceEphemeralStorage] = *r.room()
 	}
 	if r.GPU {
 		one := resource.MustParse("1")

@@ -53,8 +53,34 @@ func TestJobWithEverything(t *testing.T) {
 	golden(t, "job.yaml", text)
 }
 
+// A pod requests the disk that its temporary folder may take, unless that would keep it out of a queue which worked before.
+func TestPodsRequestTheirDisk(t *testing.T) {
+	for _, tc := range []struct {
+		fetched                     int64
+		queue, disk, limit, request string
+	}{
+		{0, "", "", "2Gi", "2Gi"},
+		{5 << 30, "", "", "12Gi", "12Gi"},
+		{5 << 30, "", "40Gi", "40Gi", "40Gi"},
+		{5 << 30, "lab", "", "12Gi", "0"},
+		{5 << 30, "lab", "40Gi", "40Gi", "40Gi"},
+	} {
+		r := some()
+		r.Fetched, r.Queue, r.Disk = tc.fetched, tc.queue, tc.disk
+		job, err := kube.NewJob(r)
+		if err != nil {
+			t.Fatal(err)
+		}
+		pod := job.Spec.Template.Spec
+		limit, request := pod.Volumes[0].EmptyDir.SizeLimit, pod.Containers[0].Resources.Requests.StorageEphemeral()
+		if limit.String() != tc.limit || request.String() != tc.request {
+			t.Errorf("%+v: limit %s, request %s", tc, limit, request)
+		}
+	}
+}
+
 func TestFaultsAreToldTogether(t *testing.T) {
-	r := kube.Replicas{Experiment: "Two_Moons", Namespace: "a.b", Standbys: -1, Coordinators: []string{"http://kelvin:8443"}, Memory: "-1", CPU: "many",
+	r := kube.Replicas{Experiment: "Two_Moons", Namespace: "a.b", Standbys: -1, Coordinators: []string{"http://kelvin:8443"}, Memory: "-1", CPU: "many", Disk: "0",
 		Queue: "A", Data: []kube.Claim{{Name: "x", Path: "/a"}, {Name: "y", Path: "/a"}, {Name: "z", Path: "rel"}}}
 	err := r.Validate()
 	if err == nil {
@@ -62,7 +88,7 @@ func TestFaultsAreToldTogether(t *testing.T) {
 	}
 	for _, want := range []string{
 		`name: "Two_Moons" cannot be that of a Job, want at most 58 lower-case letters`, `namespace: "a.b"`, "replicas: 0, want at least 1", "standbys: -1", `image: ""`,
-		`coordinators: "http://kelvin:8443"`, `secret: ""`, `queue: "A"`, `cpu: "many"`, `memory: "-1"`, "claims x and y, both at /a", `claim z at "rel"`,
+		`coordinators: "http://kelvin:8443"`, `secret: ""`, `queue: "A"`, `cpu: "many"`, `memory: "-1"`, `disk: "0"`, "claims x and y, both at /a", `claim z at "rel"`,
 	} {
 		if !strings.Contains(err.Error(), want) {
 			t.Errorf("%q is missing in:\n%v", want, err)

@@ -316,6 +316,8 @@ func unschedulable(job *batch.Job, message string) (what, fix string) {
 		fix = fmt.Sprintf("kubectl get pvc -n %s: a claim must exist, and be bound", job.Namespace)
 	case strings.Contains(text, "Insufficient cpu"), strings.Contains(text, "Insufficient memory"), strings.Contains(text, "Too many pods"):
 		fix = "more nodes, smaller replicas (--cpu, --memory), " + scale
+	case strings.Contains(text, "Insufficient ephemeral-storage"):
+		fix = "nodes with larger disks, or the data in a claim that the pods share (--data), " + scale
 	case strings.Contains(text, "untolerated taint"):
 		fix = "nodes without that taint, or a toleration for it in the Job"
 	case strings.Contains(text, "affinity"), strings.Contains(text, "selector"):

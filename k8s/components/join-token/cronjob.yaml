@@ -41,7 +41,7 @@ spec:
                   valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
                 - {name: HOME, value: /tmp}
               resources:
-                requests: {cpu: 50m, memory: 128Mi}
+                requests: {cpu: 50m, memory: 128Mi, ephemeral-storage: 64Mi}
                 limits: {cpu: 500m, memory: 128Mi}
               securityContext:
                 allowPrivilegeEscalation: false

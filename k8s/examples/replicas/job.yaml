@@ -90,6 +90,7 @@ spec:
             memory: 4Gi
           requests:
             cpu: "2"
+            ephemeral-storage: 2Gi
             memory: 4Gi
         securityContext:
           allowPrivilegeEscalation: false

@@ -9,7 +9,7 @@ patches:
       - op: replace
         path: /spec/template/spec/containers/0/resources
         value:
-          requests: {cpu: 100m, memory: 512Mi}
+          requests: {cpu: 100m, memory: 512Mi, ephemeral-storage: 1Gi}
           limits: {cpu: "1", memory: 512Mi}
       - op: replace
         path: /spec/volumeClaimTemplates/0/spec/resources/requests/storage
