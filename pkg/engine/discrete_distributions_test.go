@@ -113,6 +113,9 @@ func keeps(t *testing.T, spec Spec, theta []float32) {
 	if got := must[float64](t)(LogZByEnumeration(b, spec, theta)); math.Abs(got-logZ) > 1e-4 {
 		t.Errorf("log Z %.6f by enumeration, want %.6f", got, logZ)
 	}
+	if _, err := LogZByEnumerationContext(&cancelledAfter{Context: t.Context()}, b, spec, theta); err == nil {
+		t.Error("the enumeration went on after an interrupt")
+	}
 
 	round(t, s, RoundOptions{Scans: 25}, nil)
 	scans := testutil.Often(30, 60)

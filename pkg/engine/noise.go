@@ -226,10 +226,7 @@ func DescendEach(ctx context.Context, b *backend.Backend, spec Spec, theta []flo
 	defer chains.Close()
 	var out []float32
 	for size := min(n, 256); len(out) < n*spec.dim(); {
-		if err := ctx.Err(); err != nil {
-			return nil, err
-		}
-		all, err := chains.Noise().Descend(uint64(len(out)), 0, spec.sigmas(betas), size)
+		all, err := chains.Noise().DescendContext(ctx, uint64(len(out)), 0, spec.sigmas(betas), size)
 		if err != nil {
 			return nil, err
 		}

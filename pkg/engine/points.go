@@ -158,6 +158,11 @@ func (s Spec) fewerHidden() *models.RBM {
 // LogZByEnumeration returns log Σ exp(−E) over all states of the discrete energy of a spec with the weights theta, in the flat order of its
 // parameters. For an RBM it adds up the states of the smaller layer. The error is ErrTooManyStates if there are too many.
 func LogZByEnumeration(b *backend.Backend, spec Spec, theta []float32) (float64, error) {
+	return LogZByEnumerationContext(context.Background(), b, spec, theta)
+}
+
+// LogZByEnumerationContext is [LogZByEnumeration], and returns the error of ctx before the next batch of states once ctx has ended.
+func LogZByEnumerationContext(ctx context.Context, b *backend.Backend, spec Spec, theta []float32) (float64, error) {
 	space, dim := spec.Space, spec.Space.Dim()
 	build := func(x *Node, weights []*Node) *Node {
 		return models.Over(models.At(spec.Network, weights), spec.base())(x)
@@ -182,7 +187,7 @@ func LogZByEnumeration(b *backend.Backend, spec Spec, theta []float32) (float64,
 	err := space.Enumerate(1<<14, func(rows []uint8) error {
 		x := make([]float32, len(rows)/space.Sites*dim)
 		space.Expand(rows, x)
-		e, _, err := programs.AtPoints[float32](context.Background(), d, d.Of(), []programs.Input{programs.Kept("theta", &weights)}, x, programs.PointsAtOnce(spec.Network, len(x)/dim), dim, graph)
+		e, _, err := programs.AtPoints[float32](ctx, d, d.Of(), []programs.Input{programs.Kept("theta", &weights)}, x, programs.PointsAtOnce(spec.Network, len(x)/dim), dim, graph)
 		if err != nil {
 			return err
 		}

@@ -1,6 +1,7 @@
 package explore
 
 import (
+	"context"
 	"errors"
 	"slices"
 
@@ -366,6 +367,11 @@ func (c *NoiseChains) settling(take []float32) programs.Program {
 // Descend draws n states from the reference and denoises them from level to level with B, without tests: ancestral sampling, as of a diffusion
 // model. It returns the states of every level of sigmas, which fall, [levels][n·dim]. They depend on the seed, number and group, not on the shard.
 func (c *NoiseChains) Descend(number uint64, group uint32, sigmas []float64, n int) ([][]float32, error) {
+	return c.DescendContext(context.Background(), number, group, sigmas, n)
+}
+
+// DescendContext is [NoiseChains.Descend], and returns the error of ctx before the next level once ctx has ended.
+func (c *NoiseChains) DescendContext(ctx context.Context, number uint64, group uint32, sigmas []float64, n int) ([][]float32, error) {
 	q, ok := c.spec.Reference.(*models.Gaussian)
 	if !ok {
 		return nil, errors.New("engine: noise levels need a Gaussian reference")
@@ -376,6 +382,9 @@ func (c *NoiseChains) Descend(number uint64, group uint32, sigmas []float64, n i
 	}
 	out := [][]float32{top}
 	for k := 1; k < len(sigmas); k++ {
+		if err := ctx.Err(); err != nil {
+			return nil, err
+		}
 		each := func(sigma float64) []float32 { return slices.Repeat([]float32{float32(sigma)}, n) }
 		in := append(c.weights(), programs.Brought("x", out[k-1], n, c.spec.dim()), programs.Brought("sigma", each(sigmas[k-1]), n),
 			programs.Brought("partner", each(sigmas[k]), n), programs.Key("key", rng.Uint64(c.Seed, rng.Descent, number, group, 1<<31), rng.Descent, 0, 0, uint32(k)))

@@ -1,0 +1,34 @@
+package engine
+
+import (
+	"context"
+	"errors"
+	"testing"
+
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+)
+
+// cancelledAfter is a context that ends after a number of calls of Err.
+type cancelledAfter struct {
+	context.Context
+	calls int
+}
+
+func (c *cancelledAfter) Err() error {
+	if c.calls--; c.calls < 0 {
+		return context.Canceled
+	}
+	return nil
+}
+
+func TestADescentEndsBetweenLevels(t *testing.T) {
+	spec := noisyMixtureConfig("ladder", 1).Spec
+	_, err := DescendEach(&cancelledAfter{t.Context(), 3}, testutil.Backend(t, backend.Go), spec, nil, 64, 16, func([]float32) error {
+		t.Error("the batch was finished after the interrupt")
+		return nil
+	})
+	if !errors.Is(err, context.Canceled) {
+		t.Errorf("%v, want the interrupt", err)
+	}
+}
