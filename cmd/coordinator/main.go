@@ -5,16 +5,14 @@
 package main
 
 import (
-	"context"
 	"os"
-	"os/signal"
 	"slices"
 	"strings"
-	"syscall"
 
 	"github.com/spf13/cobra"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/flagonce"
+	"github.com/kelvin-ebm/kelvin/internal/support/interrupt"
 	_ "github.com/kelvin-ebm/kelvin/pkg/backend/hugepages"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
@@ -22,9 +20,8 @@ import (
 func main() { os.Exit(run(os.Args[1:])) }
 
 func run(args []string) int {
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	ctx, stop := interrupt.Context()
 	defer stop()
-	context.AfterFunc(ctx, stop) // the first Ctrl-C saves and ends; a second one kills
 	root := newRootCommand()
 	root.SetArgs(args)
 	datasets.Tell(func(line string) { _ = printf(root.ErrOrStderr(), "%s\n", line) })

@@ -11,9 +11,7 @@ import (
 	"net"
 	"net/http"
 	"os"
-	"os/signal"
 	"strings"
-	"syscall"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -21,6 +19,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/cluster/launch"
 	"github.com/kelvin-ebm/kelvin/internal/support/flagonce"
 	"github.com/kelvin-ebm/kelvin/internal/support/garbage"
+	"github.com/kelvin-ebm/kelvin/internal/support/interrupt"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	_ "github.com/kelvin-ebm/kelvin/pkg/backend/hugepages"
 	"github.com/kelvin-ebm/kelvin/pkg/certs"
@@ -36,9 +35,8 @@ import (
 func main() { os.Exit(run(os.Args[1:])) }
 
 func run(args []string) int {
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	ctx, stop := interrupt.Context()
 	defer stop()
-	context.AfterFunc(ctx, stop) // the first signal ends the replica cleanly; a second one kills it
 	cmd := newCommand()
 	cmd.SetArgs(args)
 	err := cmd.ExecuteContext(ctx)
