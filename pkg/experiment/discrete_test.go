@@ -12,7 +12,7 @@ func TestStatesDecideWhatFits(t *testing.T) {
 	for _, tc := range []struct{ text, set, want string }{
 		{bits, "loss.kind=score_matching", "loss.kind: score_matching follows the slope of a density, and data.states: binary have none: want parallel_tempering_cd, persistent_cd or contrastive_divergence"},
 		{bits, "loss.kind=flow_matching", "loss.kind: flow_matching moves real numbers from noise to data, and data.states: binary has none: want parallel_tempering_cd, persistent_cd or contrastive_divergence"},
-		{bits, "model.kind=time_mlp", "model.kind: time_mlp is a vector field of real numbers, and data.states: binary needs an energy: want mlp, pairwise or rbm"},
+		{bits, "model.kind=time_mlp", "model.kind: time_mlp is a vector field, and loss.kind: parallel_tempering_cd learns an energy"},
 		{bits, "sampler.kind=hmc", "sampler.kind: hmc moves real numbers, and data.states: binary: use gibbs, dmala or metropolis"},
 		{bits, "sampler.kind=gibbs", "sampler.kind: gibbs needs the distribution of a site given the others, which model.kind: mlp does not have: use dmala"},
 		{bits + "model: {kind: rbm, hidden_units: 2, hidden_kind: gaussian}\n", "sampler.kind=gibbs", "sampler.kind: gibbs draws hidden bits, and model.hidden_kind: gaussian: use dmala"},

@@ -152,9 +152,11 @@ func (c *Config) validateStates() (errs clashes) {
 	under := "data.states: " + c.Data.StateKind()
 	const withChains = temperedCD + ", " + plainPCD + " or " + plainCD
 	if errs.when(c.transport(), "loss.kind: %s moves real numbers from noise to data, and %s has none: want %s", c.Loss.Kind, under, withChains) ||
-		errs.when(!c.Loss.Chains(), "loss.kind: %s follows the slope of a density, and %s have none: want %s", c.Loss.Kind, under, withChains) ||
-		errs.when(c.Model.IsField(), "model.kind: %s is a vector field of real numbers, and %s needs an energy: want mlp, pairwise or rbm", c.Model.Kind, under) {
-		return errs // the sampler's default depends on the loss and the model
+		errs.when(!c.Loss.Chains(), "loss.kind: %s follows the slope of a density, and %s have none: want %s", c.Loss.Kind, under, withChains) {
+		return errs // the sampler's default depends on the loss
+	}
+	if c.Model.IsField() {
+		return nil // the loss has chains, so validateFit reports that it needs an energy
 	}
 	unknown := s.Conditional() && !c.Model.Conditional()
 	_ = errs.when(!s.Discrete(), "sampler.kind: %s moves real numbers, and %s: use gibbs, dmala or metropolis", s.Kind, under) ||

@@ -30,6 +30,7 @@ func TestEveryKindOnEveryExample(t *testing.T) {
 			}
 		}
 	}
+	own["data.dataset=fasta"]++ // its states are discrete, for which a flow needs both another loss and an energy
 	for _, k := range models.Kinds() {
 		for _, p := range k.Params {
 			if p.Default == "" {
