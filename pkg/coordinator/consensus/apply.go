@@ -90,8 +90,17 @@ func (n *Node) Apply(ctx context.Context, exp ledger.ID, command ledger.Command)
 	if need := ledger.Level(command); need > level {
 		return fail(fmt.Errorf("%w: it needs feature level %d, and not all coordinators have more than %d: upgrade them", ledger.ErrUnsupported, need, level))
 	}
+	outcome, err := n.propose(ctx, data)
+	if err != nil {
+		return fail(err)
+	}
+	return outcome, nil
+}
+
+// propose commits an encoded entry, and returns its outcome when it is applied on this node.
+func (n *Node) propose(ctx context.Context, data []byte) (ledger.Outcome, error) {
 	if err := ctx.Err(); err != nil {
-		return fail(context.Cause(ctx))
+		return ledger.Outcome{}, context.Cause(ctx)
 	}
 	var wait time.Duration // maximum time until raft accepts the command; 0: no limit
 	if deadline, ok := ctx.Deadline(); ok {
@@ -100,7 +109,7 @@ func (n *Node) Apply(ctx context.Context, exp ledger.ID, command ledger.Command)
 	begin := time.Now()
 	future := n.raft.Apply(data, wait)
 	if err := n.await(ctx, future); err != nil {
-		return fail(err)
+		return ledger.Outcome{}, err
 	}
 	n.stats.applied(time.Since(begin))
 	return future.Response().(ledger.Outcome), nil

@@ -2,14 +2,11 @@ package consensus
 
 import (
 	"archive/tar"
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"time"
-
-	"github.com/hashicorp/raft"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/disk"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/backups"
@@ -76,7 +73,8 @@ func (n *Node) ForBackup(ctx context.Context, digest ledger.Digest) (io.ReadClos
 }
 
 // RestoreFrom replaces the state by that of a backup, on the leader. If the cluster has experiments, they are lost, and force must be the
-// identity of the cluster. Before anything changes, the whole backup is verified and durable on a quorum.
+// identity of the cluster. Before anything changes, the whole backup is verified and durable on a quorum. After [ErrUncertain] the
+// cluster has either the old state or the whole backup.
 func (n *Node) RestoreFrom(ctx context.Context, r io.Reader, force string) error {
 	if err := n.restoreFrom(ctx, r, force); err != nil {
 		return fmt.Errorf("restore: %w", err)
@@ -85,8 +83,7 @@ func (n *Node) RestoreFrom(ctx context.Context, r io.Reader, force string) error
 }
 
 func (n *Node) restoreFrom(ctx context.Context, r io.Reader, force string) error {
-	leading, err := n.currentTerm(ctx)
-	if err != nil {
+	if _, err := n.currentTerm(ctx); err != nil {
 		return err
 	}
 	var identity ledger.ID
@@ -100,23 +97,11 @@ func (n *Node) restoreFrom(ctx context.Context, r io.Reader, force string) error
 	if err != nil {
 		return err
 	}
-	state.Overtake(n.overtaking())
-	data := state.Snapshot()
-	// Everything that is committed from here on is lost with the old state, so the work that depends on the leadership must stop first.
-	leading.end(errTermOver)
-	wait := n.enough(ctx)
-	if _, limited := ctx.Deadline(); !limited { // the state must be written to a disk, which may be busy
-		wait = max(wait, time.Minute)
+	err = n.replaceState(ctx, state)
+	if errors.Is(err, ErrNotLeader) { // callers forward after that error, but the backup has been read
+		return ErrLeadershipLost
 	}
-	err = n.raft.Restore(&raft.SnapshotMeta{Version: raft.SnapshotVersionMax, Index: state.Index(), Size: int64(len(data))}, bytes.NewReader(data), wait)
-	select {
-	case n.renew <- struct{}{}:
-	default:
-	}
-	if err != nil { // possibly only an error of the entry that raft commits after it
-		return fmt.Errorf("%w: %w", ErrUncertain, err)
-	}
-	return nil
+	return err
 }
 
 // overtaking returns a number for a generation that is larger than any that a replica can have seen, even if a lost cluster ran the

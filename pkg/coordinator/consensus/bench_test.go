@@ -17,7 +17,7 @@ import (
 
 // defaults is a running cluster of three with the timeouts and the disk that people have.
 func defaults(tb testing.TB) *cluster {
-	c := newCluster(tb, "a", "b", "c")
+	c := clusterOn(tb, nil, "a", "b", "c")
 	for name, cfg := range c.cfg {
 		cfg.Heartbeat, cfg.SegmentSize, cfg.hooks.vfs, cfg.hooks.writeMeta = 0, 0, nil, nil
 		c.cfg[name] = cfg
@@ -124,7 +124,8 @@ func BenchmarkPutBlob(b *testing.B) {
 	}
 }
 
-// A large blob must not make followers miss the leader: 64 MB here, 256 MB if KELVIN_CHAOS is set.
+// A large blob must not make followers miss the leader: 64 MB here, 256 MB if KELVIN_CHAOS is set. This is about real disks and
+// sockets, so it is the only test of this package on the real clock.
 func TestLargeBlobDoesNotChangeTheTerm(t *testing.T) {
 	if testing.Short() {
 		t.Skip("writes three large files")

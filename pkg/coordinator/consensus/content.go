@@ -166,6 +166,11 @@ func absent(err error) bool {
 
 // peers returns the other coordinators, for the replicator.
 func (n *Node) peers() []blobs.Peer {
+	select {
+	case <-n.started: // raft loads a snapshot while it starts, and the replicator at once looks for its missing blobs
+	case <-n.ctx.Done():
+		return nil
+	}
 	servers, err := n.servers()
 	if err != nil {
 		return nil

@@ -37,158 +37,163 @@ func harm(t *testing.T, pattern string, change func([]byte) []byte) {
 }
 
 func TestDamagedLogIsRefusedAndNothingIsLost(t *testing.T) {
-	t.Parallel()
-	c := three(t)
-	for i := range 10 {
-		c.experiment(fmt.Sprint("x", i))
-	}
-	c.same()
-	hurt := c.follower().cfg.Name
-	c.kill(hurt)
-	harm(t, filepath.Join(c.cfg[hurt].DataDir, "raft/log/*.wal"), func(b []byte) []byte {
-		b[bytes.Index(b, []byte("name: x5"))] ^= 4
-		return b
+	simulate(t, func(t *testing.T) {
+		c := three(t)
+		for i := range 10 {
+			c.experiment(fmt.Sprint("x", i))
+		}
+		c.same()
+		hurt := c.follower().cfg.Name
+		c.kill(hurt)
+		harm(t, filepath.Join(c.cfg[hurt].DataDir, "raft/log/*.wal"), func(b []byte) []byte {
+			b[bytes.Index(b, []byte("name: x5"))] ^= 4
+			return b
+		})
+		if n, err := Open(within(t), c.cfg[hurt]); !errors.Is(err, ErrCorrupt) {
+			t.Fatalf("%v, %v, want an ErrCorrupt", n, err)
+		}
+		c.experiment("y")
+		if err := os.RemoveAll(c.cfg[hurt].DataDir); err != nil { // what an operator does
+			t.Fatal(err)
+		}
+		c.start(hurt)
+		c.has("x0", "x9", "y")
 	})
-	if n, err := Open(within(t), c.cfg[hurt]); !errors.Is(err, ErrCorrupt) {
-		t.Fatalf("%v, %v, want an ErrCorrupt", n, err)
-	}
-	c.experiment("y")
-	if err := os.RemoveAll(c.cfg[hurt].DataDir); err != nil { // what an operator does
-		t.Fatal(err)
-	}
-	c.start(hurt)
-	c.has("x0", "x9", "y")
 }
 
 func TestDamagedSnapshotIsPutAside(t *testing.T) {
-	dir := t.TempDir()
-	cfg := Config{Name: "a", DataDir: dir, Log: testLog()}
-	apply := func(n *Node, name string) {
-		t.Helper()
-		id := ledger.ID{}
-		copy(id[:], name)
-		leading, err := n.Leadership(within(t))
-		if err != nil {
-			t.Fatal(err)
+	simulate(t, func(t *testing.T) {
+		dir := t.TempDir()
+		cfg := Config{Name: "a", DataDir: dir, Log: testLog()}
+		apply := func(n *Node, name string) {
+			t.Helper()
+			id := ledger.ID{}
+			copy(id[:], name)
+			leading, err := n.Leadership(within(t))
+			if err != nil {
+				t.Fatal(err)
+			}
+			if out, err := n.Apply(leading, id, createExperiment(name)); err != nil || out.Err != nil {
+				t.Fatal(out, err)
+			}
 		}
-		if out, err := n.Apply(leading, id, createExperiment(name)); err != nil || out.Err != nil {
-			t.Fatal(out, err)
+		reopen := func(n *Node) *Node {
+			t.Helper()
+			if n != nil {
+				if err := n.Close(); err != nil {
+					t.Fatal(err)
+				}
+			}
+			n, err := Open(within(t), cfg)
+			if err != nil {
+				t.Fatal(err)
+			}
+			t.Cleanup(func() { n.Close() })
+			return n
 		}
-	}
-	reopen := func(n *Node) *Node {
-		t.Helper()
-		if n != nil {
-			if err := n.Close(); err != nil {
+		n := reopen(nil)
+		for _, name := range []string{"x", "y"} {
+			apply(n, name)
+			if err := n.Snapshot(); err != nil {
 				t.Fatal(err)
 			}
 		}
-		n, err := Open(within(t), cfg)
-		if err != nil {
-			t.Fatal(err)
+		n.Close()
+		harm(t, filepath.Join(dir, "raft/snapshots/*.snap"), func(b []byte) []byte { return b[:len(b)-1] })
+		n = reopen(n)
+		apply(n, "z")
+		n.fsm.view(func(s *ledger.State) {
+			if len(s.Experiments()) != 3 {
+				t.Errorf("%d experiments, want 3", len(s.Experiments()))
+			}
+		})
+		if bad, err := filepath.Glob(filepath.Join(dir, "raft/snapshots/*.bad")); err != nil || len(bad) != 1 {
+			t.Errorf("put aside: %v, %v", bad, err)
 		}
-		t.Cleanup(func() { n.Close() })
-		return n
-	}
-	n := reopen(nil)
-	for _, name := range []string{"x", "y"} {
-		apply(n, name)
+
+		// Where the log does not reach back before the damage, the node must not start, however often it is tried.
+		n.Close()
+		cfg.Trailing = 1
+		n = reopen(n)
+		apply(n, "w")
 		if err := n.Snapshot(); err != nil {
 			t.Fatal(err)
 		}
-	}
-	n.Close()
-	harm(t, filepath.Join(dir, "raft/snapshots/*.snap"), func(b []byte) []byte { return b[:len(b)-1] })
-	n = reopen(n)
-	apply(n, "z")
-	n.fsm.view(func(s *ledger.State) {
-		if len(s.Experiments()) != 3 {
-			t.Errorf("%d experiments, want 3", len(s.Experiments()))
+		n.Close()
+		harm(t, filepath.Join(dir, "raft/snapshots/*.snap"), func(b []byte) []byte { return b[:len(b)-1] })
+		for range 2 {
+			if n, err := Open(within(t), cfg); !errors.Is(err, ErrCorrupt) {
+				t.Fatalf("damage that nothing makes good: %v, %v, want an ErrCorrupt", n, err)
+			}
 		}
 	})
-	if bad, err := filepath.Glob(filepath.Join(dir, "raft/snapshots/*.bad")); err != nil || len(bad) != 1 {
-		t.Errorf("put aside: %v, %v", bad, err)
-	}
-
-	// Where the log does not reach back before the damage, the node must not start, however often it is tried.
-	n.Close()
-	cfg.Trailing = 1
-	n = reopen(n)
-	apply(n, "w")
-	if err := n.Snapshot(); err != nil {
-		t.Fatal(err)
-	}
-	n.Close()
-	harm(t, filepath.Join(dir, "raft/snapshots/*.snap"), func(b []byte) []byte { return b[:len(b)-1] })
-	for range 2 {
-		if n, err := Open(within(t), cfg); !errors.Is(err, ErrCorrupt) {
-			t.Fatalf("damage that nothing makes good: %v, %v, want an ErrCorrupt", n, err)
-		}
-	}
 }
 
 func TestFailedDiskEndsTheNode(t *testing.T) {
-	t.Parallel()
-	c := newCluster(t, "a", "b", "c")
-	disks := map[string]*faultFS{}
-	for name, cfg := range c.cfg {
-		disks[name] = &faultFS{VFS: walfs.New()}
-		cfg.hooks.vfs = disks[name]
-		c.cfg[name] = cfg
-	}
-	c.startAll()
-	c.experiment("x")
-	c.same()
-	hurt := c.follower()
-	disks[hurt.cfg.Name].set(nil, syscall.EIO)
-	c.experiment("y")
-	select {
-	case err := <-hurt.Fatal():
-		var fatal *FatalError
-		if !errors.As(err, &fatal) || fatal.Code != 1 || !errors.Is(err, syscall.EIO) {
-			t.Errorf("%v, want a FatalError of code 1 about EIO", err)
+	simulate(t, func(t *testing.T) {
+		c := newCluster(t, "a", "b", "c")
+		disks := map[string]*faultFS{}
+		for name, cfg := range c.cfg {
+			disks[name] = &faultFS{VFS: walfs.New()}
+			cfg.hooks.vfs = disks[name]
+			c.cfg[name] = cfg
 		}
-	case <-time.After(patience):
-		t.Fatal("nobody is told")
-	}
-	c.kill(hurt.cfg.Name)
-	disks[hurt.cfg.Name].set(nil, nil)
-	c.start(hurt.cfg.Name)
-	c.has("x", "y")
+		c.startAll()
+		c.experiment("x")
+		c.same()
+		hurt := c.follower()
+		disks[hurt.cfg.Name].set(nil, syscall.EIO)
+		c.experiment("y")
+		select {
+		case err := <-hurt.Fatal():
+			var fatal *FatalError
+			if !errors.As(err, &fatal) || fatal.Code != 1 || !errors.Is(err, syscall.EIO) {
+				t.Errorf("%v, want a FatalError of code 1 about EIO", err)
+			}
+		case <-time.After(patience):
+			t.Fatal("nobody is told")
+		}
+		c.kill(hurt.cfg.Name)
+		disks[hurt.cfg.Name].set(nil, nil)
+		c.start(hurt.cfg.Name)
+		c.has("x", "y")
+	})
 }
 
 func TestFullDiskMayNotLead(t *testing.T) {
-	t.Parallel()
-	c := newCluster(t, "a", "b", "c")
-	var full sync.Map
-	for name, cfg := range c.cfg {
-		cfg.hooks.disk = func(string) (bool, error) {
-			_, is := full.Load(name)
-			return is, nil
-		}
-		c.cfg[name] = cfg
-	}
-	c.startAll()
-	old := c.leader()
-	full.Store(old.cfg.Name, true)
-	eventually(t, "another leader", func() bool { return !old.Leads() })
-	eventually(t, "a node that is not ready", func() bool { return errors.Is(old.Ready(), ErrFull) })
-	if _, err := old.PutBlob(within(t), []byte("x")); !errors.Is(err, ErrFull) {
-		t.Errorf("blob on a full disk: %v, want an ErrFull", err)
-	}
-	c.experiment("x")
-	for name := range c.cfg {
-		full.Store(name, true)
-	}
-	eventually(t, "a full leader that people reach, to make room", func() bool {
-		for _, n := range c.nodes {
-			if n.Leads() && n.Stats().Full && n.Ready() == nil {
-				return true
+	simulate(t, func(t *testing.T) {
+		c := newCluster(t, "a", "b", "c")
+		var full sync.Map
+		for name, cfg := range c.cfg {
+			cfg.hooks.disk = func(string) (bool, error) {
+				_, is := full.Load(name)
+				return is, nil
 			}
+			c.cfg[name] = cfg
 		}
-		return false
+		c.startAll()
+		old := c.leader()
+		full.Store(old.cfg.Name, true)
+		eventually(t, "another leader", func() bool { return !old.Leads() })
+		eventually(t, "a node that is not ready", func() bool { return errors.Is(old.Ready(), ErrFull) })
+		if _, err := old.PutBlob(within(t), []byte("x")); !errors.Is(err, ErrFull) {
+			t.Errorf("blob on a full disk: %v, want an ErrFull", err)
+		}
+		c.experiment("x")
+		for name := range c.cfg {
+			full.Store(name, true)
+		}
+		eventually(t, "a full leader that people reach, to make room", func() bool {
+			for _, n := range c.nodes {
+				if n.Leads() && n.Stats().Full && n.Ready() == nil {
+					return true
+				}
+			}
+			return false
+		})
+		full.Clear()
+		eventually(t, "it is ready again", func() bool { return old.Ready() == nil })
 	})
-	full.Clear()
-	eventually(t, "it is ready again", func() bool { return old.Ready() == nil })
 }
 
 // A node whose folder was deleted, or put elsewhere, would confirm what the next start does not find.
@@ -202,56 +207,62 @@ func TestANodeWithoutItsFolderEnds(t *testing.T) {
 		},
 	} {
 		t.Run(what, func(t *testing.T) {
-			t.Parallel()
-			c := newCluster(t)
-			cfg := c.configure("a")
-			cfg.DataDir = filepath.Join(cfg.DataDir, "data")
-			c.cfg["a"] = cfg
-			c.start("a")
-			n := c.leader()
-			if err := do(cfg.DataDir); err != nil {
-				t.Fatal(err)
-			}
-			select {
-			case err := <-n.Fatal():
-				if !strings.Contains(err.Error(), cfg.DataDir) || !strings.Contains(err.Error(), "deleted or moved") {
-					t.Errorf("%v, want the folder and what became of it", err)
+			simulate(t, func(t *testing.T) {
+				c := newCluster(t)
+				cfg := c.configure("a")
+				cfg.DataDir = filepath.Join(cfg.DataDir, "data")
+				c.cfg["a"] = cfg
+				c.start("a")
+				n := c.leader()
+				if err := do(cfg.DataDir); err != nil {
+					t.Fatal(err)
 				}
-				if state := n.raft.State(); state != raft.Shutdown {
-					t.Errorf("raft is %v, want it stopped: it may vote", state)
+				select {
+				case err := <-n.Fatal():
+					if !strings.Contains(err.Error(), cfg.DataDir) || !strings.Contains(err.Error(), "deleted or moved") {
+						t.Errorf("%v, want the folder and what became of it", err)
+					}
+					if state := n.raft.State(); state != raft.Shutdown {
+						t.Errorf("raft is %v, want it stopped: it may vote", state)
+					}
+				case <-within(t).Done():
+					t.Fatal("it goes on without its folder")
 				}
-			case <-within(t).Done():
-				t.Fatal("it goes on without its folder")
-			}
+			})
 		})
 	}
 }
 
-func TestNodeThatStartsOverCatchesUp(t *testing.T) {
-	t.Parallel()
-	c := newCluster(t, "a", "b", "c")
-	for name, cfg := range c.cfg {
-		cfg.Trailing, cfg.SegmentSize = 1, 4096
-		c.cfg[name] = cfg
-	}
-	c.startAll()
-	c.experiment("x")
-	c.same()
-	for _, n := range c.nodes {
-		if err := n.Snapshot(); err != nil {
-			t.Fatal(err)
+func TestNodeThatAsksForARestartKeepsItsLog(t *testing.T) {
+	simulate(t, func(t *testing.T) {
+		c := newCluster(t, "a", "b", "c")
+		for name, cfg := range c.cfg {
+			cfg.Trailing, cfg.SegmentSize = 1, 4096
+			c.cfg[name] = cfg
 		}
-	}
-	stuck := c.follower()
-	stuck.startOver(errors.New("one snapshot after the other"))
-	var fatal *FatalError
-	if err := <-stuck.Fatal(); !errors.As(err, &fatal) || fatal.Code != 75 {
-		t.Errorf("%v, want a FatalError of code 75", err)
-	}
-	c.experiment("y")
-	c.kill(stuck.cfg.Name)
-	c.start(stuck.cfg.Name)
-	c.has("x", "y")
+		c.startAll()
+		c.experiment("x")
+		c.same()
+		for _, n := range c.nodes {
+			if err := n.Snapshot(); err != nil {
+				t.Fatal(err)
+			}
+		}
+		stuck := c.follower()
+		last, _ := stuck.journal.LastIndex()
+		stuck.stop(exitTemporary, errStaleLogEnd)
+		if now, err := stuck.journal.LastIndex(); err != nil || now < last || stuck.Ready() == nil {
+			t.Errorf("the log ends at %d (%v), ready: %v; want at least %d, and not ready", now, err, stuck.Ready(), last)
+		}
+		var fatal *FatalError
+		if err := <-stuck.Fatal(); !errors.As(err, &fatal) || fatal.Code != 75 {
+			t.Errorf("%v, want a FatalError of code 75", err)
+		}
+		c.experiment("y")
+		c.kill(stuck.cfg.Name)
+		c.start(stuck.cfg.Name)
+		c.has("x", "y")
+	})
 }
 
 func TestJournalKnowsOfSnapshotsThatAreGone(t *testing.T) {
@@ -443,103 +454,105 @@ func TestADiskFromBeforeTheClusterGrewDoesNotLead(t *testing.T) {
 // A disk that is put back to an earlier copy has forgotten what its node confirmed. The others remember, and acknowledged experiments are
 // not lost with its vote: neither where it was copied while its node was down, nor while that one ran.
 func TestADiskThatWentBackHasNoVote(t *testing.T) {
-	t.Parallel()
-	for _, running := range []bool{false, true} {
-		c := newCluster(t, "a", "b", "c")
-		c.startAll()
-		c.experiment("before")
-		c.has("before")
-		var copied string
-		if running {
-			copied = c.image("c")
-			c.experiment("later") // which b is to remember of c
-		} else {
-			c.kill("c")
-			copied = c.image("c")
-			c.start("c")
-		}
-		c.has("before")
-		self, last := c.nodes["c"].rollback.self, c.nodes["c"].raft.AppliedIndex()
-		c.remembers("b", "c", func(seen peerMemory) bool {
-			return seen.Start == self.Starts[len(self.Starts)-1] && seen.Applied >= last
-		})
-		c.kill("b")
-		c.experiment("acknowledged") // by a and c
-		c.kill("c")
-		c.kill("a")
-		c.back("c", copied)
-		c.start("b", "c")
-		old := c.nodes["c"]
-		select {
-		case err := <-old.Fatal():
-			if fatal := (*FatalError)(nil); !errors.As(err, &fatal) || fatal.Code != exitTemporary || !strings.Contains(err.Error(), "the disk went back: b remembers") {
-				t.Errorf("%v, want that the disk went back", err)
+	simulate(t, func(t *testing.T) {
+		for _, running := range []bool{false, true} {
+			c := newCluster(t, "a", "b", "c")
+			c.startAll()
+			c.experiment("before")
+			c.has("before")
+			var copied string
+			if running {
+				copied = c.image("c")
+				c.experiment("later") // which b is to remember of c
+			} else {
+				c.kill("c")
+				copied = c.image("c")
+				c.start("c")
 			}
-		case <-time.After(patience):
-			t.Fatal("nobody noticed that the disk went back")
+			c.has("before")
+			self, last := c.nodes["c"].rollback.self, c.nodes["c"].raft.AppliedIndex()
+			c.remembers("b", "c", func(seen peerMemory) bool {
+				return seen.Start == self.Starts[len(self.Starts)-1] && seen.Applied >= last
+			})
+			c.kill("b")
+			c.experiment("acknowledged") // by a and c
+			c.kill("c")
+			c.kill("a")
+			c.back("c", copied)
+			c.start("b", "c")
+			old := c.nodes["c"]
+			select {
+			case err := <-old.Fatal():
+				if fatal := (*FatalError)(nil); !errors.As(err, &fatal) || fatal.Code != exitTemporary || !strings.Contains(err.Error(), "the disk went back: b remembers") {
+					t.Errorf("%v, want that the disk went back", err)
+				}
+			case <-time.After(patience):
+				t.Fatal("nobody noticed that the disk went back")
+			}
+			if c.nodes["b"].Leads() {
+				t.Error("b leads by the vote of a disk that went back")
+			}
+			c.kill("c")
+			c.start("c", "a")
+			c.experiment("after")
+			c.has("before", "acknowledged", "after")
+			eventually(t, "c to have its vote again", func() bool {
+				members, err := c.leader().Members(within(t))
+				return err == nil && !slices.ContainsFunc(members, func(m Member) bool { return !m.Voter })
+			})
+			for name := range c.nodes {
+				c.kill(name)
+			}
 		}
-		if c.nodes["b"].Leads() {
-			t.Error("b leads by the vote of a disk that went back")
-		}
-		c.kill("c")
-		c.start("c", "a")
-		c.experiment("after")
-		c.has("before", "acknowledged", "after")
-		eventually(t, "c to have its vote again", func() bool {
-			members, err := c.leader().Members(within(t))
-			return err == nil && !slices.ContainsFunc(members, func(m Member) bool { return !m.Voter })
-		})
-		for name := range c.nodes {
-			c.kill(name)
-		}
-	}
+	})
 }
 
 // A node that finds out that its disk went back votes no more, even while its process has not ended: the node that told it is not to lead by
 // its vote. Nor does it vote for a node that ran all the time and knew its process before.
 func TestNobodyUsesRaftWithADiskThatWentBack(t *testing.T) {
-	t.Parallel()
-	for _, ran := range []bool{false, true} {
-		c := newCluster(t, "a", "b", "c")
-		c.startAll()
-		c.experiment("before")
-		c.has("before")
-		c.kill("c")
-		copied := c.image("c")
-		c.start("c")
-		c.has("before")
-		starts := c.nodes["c"].rollback.self.Starts
-		c.remembers("b", "c", func(seen peerMemory) bool { return seen.Start == starts[len(starts)-1] })
-		if ran {
-			c.net.isolate("b", true)
-		} else {
-			c.kill("b")
+	simulate(t, func(t *testing.T) {
+		for _, ran := range []bool{false, true} {
+			c := newCluster(t, "a", "b", "c")
+			c.startAll()
+			c.experiment("before")
+			c.has("before")
+			c.kill("c")
+			copied := c.image("c")
+			c.start("c")
+			c.has("before")
+			starts := c.nodes["c"].rollback.self.Starts
+			c.remembers("b", "c", func(seen peerMemory) bool { return seen.Start == starts[len(starts)-1] })
+			if ran {
+				c.net.isolate("b", true)
+			} else {
+				c.kill("b")
+			}
+			c.experiment("acknowledged") // by a and c
+			c.kill("c")
+			c.kill("a")
+			c.back("c", copied)
+			c.start("c")
+			if ran {
+				c.net.isolate("b", false)
+			} else {
+				c.start("b")
+			}
+			old, b := c.nodes["c"], c.nodes["b"]
+			if err := old.meet(within(t), b.address); !errors.Is(err, ErrWentBack) { // after this, b has asked c, and c has nothing against b
+				t.Errorf("c asks b: %v, want an ErrWentBack", err)
+			}
+			if conn, err := b.peer.raft.Dial(raft.ServerAddress(old.address), patience); err == nil {
+				conn.Close()
+				t.Error("b uses raft with a disk that went back")
+			}
+			eventually(t, "the end of raft on c", func() bool { return old.raft.State() == raft.Shutdown })
+			c.kill("c")
+			c.start("c", "a")
+			c.experiment("after")
+			c.has("before", "acknowledged", "after")
+			for name := range c.nodes {
+				c.kill(name)
+			}
 		}
-		c.experiment("acknowledged") // by a and c
-		c.kill("c")
-		c.kill("a")
-		c.back("c", copied)
-		c.start("c")
-		if ran {
-			c.net.isolate("b", false)
-		} else {
-			c.start("b")
-		}
-		old, b := c.nodes["c"], c.nodes["b"]
-		if err := old.meet(within(t), b.address); !errors.Is(err, ErrWentBack) { // after this, b has asked c, and c has nothing against b
-			t.Errorf("c asks b: %v, want an ErrWentBack", err)
-		}
-		if conn, err := b.peer.raft.Dial(raft.ServerAddress(old.address), patience); err == nil {
-			conn.Close()
-			t.Error("b uses raft with a disk that went back")
-		}
-		eventually(t, "the end of raft on c", func() bool { return old.raft.State() == raft.Shutdown })
-		c.kill("c")
-		c.start("c", "a")
-		c.experiment("after")
-		c.has("before", "acknowledged", "after")
-		for name := range c.nodes {
-			c.kill(name)
-		}
-	}
+	})
 }

@@ -26,12 +26,20 @@ func (n *Node) recoverPeers(cfg *raft.Config, store raft.LogStore) error {
 		return fmt.Errorf("%s: %w", path, err)
 	}
 	n.log.Error("MEMBERS ARE TAKEN FROM peers.json: what only the lost nodes had committed is gone", "file", path, "members", members.Servers)
-	// The state that this call builds is not used.
-	err = raft.RecoverCluster(cfg, newFSM(func([]ledger.Digest) {}), store, n.journal, n.snapshots, n.transport, members)
+	err = raft.RecoverCluster(cfg, recoveryFSM{newFSM(func([]ledger.Digest) {})}, store, n.journal, n.snapshots, n.transport, members)
 	if err != nil {
 		return fmt.Errorf("%s: %w", path, err)
 	}
 	return os.Rename(path, path+".used")
+}
+
+// recoveryFSM builds the snapshot that replaces the whole log when the members are taken from peers.json.
+type recoveryFSM struct{ *fsm }
+
+// Snapshot implements [raft.FSM]. If the log ends within a restore, that restore does not happen.
+func (f recoveryFSM) Snapshot() (raft.FSMSnapshot, error) {
+	f.parts = nil
+	return f.fsm.Snapshot()
 }
 
 // lockDir prevents a second process from using a data directory.

@@ -23,8 +23,9 @@ type fsm struct {
 
 	mu      sync.Mutex // only one goroutine may use the state at a time, even for reading
 	state   *ledger.State
-	index   uint64        // index of the last command or change of members
+	index   uint64        // raft's index of the last command or change of members
 	changed chan struct{} // closed when index changes
+	parts   []byte        // the beginning of the state of an unfinished restore
 
 	// past is the end of the log at the start of the node; it is reset when the log is applied up to there. No node still has most of the
 	// blobs of the old cuts in this part of the log. Therefore named is only called at its end, with the blobs that the state refers to
@@ -51,23 +52,39 @@ func (f *fsm) ApplyBatch(entries []*raft.Log) []any {
 	outcomes := make([]any, len(entries))
 	naming := map[ledger.ID]bool{} // experiments that may refer to new blobs; even a refused command may leave some references
 	var data []ledger.FilePut      // accepted data files, which do not belong to an experiment
+	replaced := false
 	for i, e := range entries {
-		if e.Type == raft.LogCommand {
-			out := f.state.Apply(e.Index, e.Data)
-			outcomes[i] = out
-			if entry, err := ledger.Decode(e.Data); err == nil && len(ledger.Names(entry.Command)) > 0 {
-				if put, is := entry.Command.(ledger.FilePut); !is {
-					naming[entry.Exp] = true
-				} else if out.Err == nil {
-					data = append(data, put)
-				}
+		f.index = e.Index
+		if e.Type != raft.LogCommand {
+			continue
+		}
+		if isRestorePart(e.Data) {
+			done, err := f.applyPart(e)
+			outcomes[i], replaced = ledger.Outcome{Err: err}, replaced || done
+			continue
+		}
+		out := f.state.Apply(f.ledgerIndex(e), e.Data)
+		outcomes[i] = out
+		entry, err := ledger.Decode(e.Data)
+		if err != nil {
+			continue
+		}
+		switch command := entry.Command.(type) {
+		case ledger.Noop: // a leadership begins, so no further part will come
+			f.parts = nil
+		case ledger.FilePut:
+			if out.Err == nil {
+				data = append(data, command)
+			}
+		default:
+			if len(ledger.Names(command)) > 0 {
+				naming[entry.Exp] = true
 			}
 		}
-		f.index = e.Index
 	}
 	switch last := entries[len(entries)-1]; {
 	case f.behind(position{last.Index, last.Term}):
-	case f.past.index > 0:
+	case f.past.index > 0, replaced:
 		f.namesAll()
 	default:
 		for id := range naming {
@@ -85,11 +102,15 @@ func (f *fsm) ApplyBatch(entries []*raft.Log) []any {
 	return outcomes
 }
 
+// ledgerIndex returns the index under which the ledger applies an entry. It is raft's, unless the state comes from a backup of a longer
+// log: then the ledger counts on from there. The caller must hold f.mu.
+func (f *fsm) ledgerIndex(e *raft.Log) uint64 { return max(e.Index, f.state.Index()+1) }
+
 // behind reports whether an entry comes before past. If another leader has replaced the end of the log, the new entries have a later term.
 // The caller must hold f.mu.
 func (f *fsm) behind(at position) bool { return at.index < f.past.index && at.term <= f.past.term }
 
-// namesAll calls named with all blobs of the state when past is reached. The caller must hold f.mu.
+// namesAll calls named with all blobs of the state, when past is reached or the state is replaced. The caller must hold f.mu.
 func (f *fsm) namesAll() {
 	f.past = position{}
 	f.named(slices.Collect(maps.Keys(f.state.References())))
@@ -108,10 +129,13 @@ func (f *fsm) wake() {
 	f.changed = make(chan struct{})
 }
 
-// Snapshot implements [raft.FSM].
+// Snapshot implements [raft.FSM]. There is none between the parts of a restore: a node that started from it would lack the first parts.
 func (f *fsm) Snapshot() (raft.FSMSnapshot, error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
+	if f.parts != nil {
+		return nil, raft.ErrNothingNewToSnapshot
+	}
 	return fsmSnapshot(f.state.Snapshot()), nil
 }
 
@@ -127,10 +151,10 @@ func (f *fsm) Restore(r io.ReadCloser) error {
 	}
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	f.state = state
-	f.index = state.Index()
+	end := snapshotEnd(r)
+	f.state, f.index, f.parts = state, end.index, nil
 	f.restored.Add(1)
-	if !f.behind(position{index: f.index}) {
+	if !f.behind(end) {
 		f.namesAll()
 	}
 	f.wake()
@@ -144,12 +168,12 @@ func (f *fsm) applied() (index uint64, changed <-chan struct{}) {
 	return f.index, f.changed
 }
 
-// view calls read with the state.
+// view calls read with the state, and returns an index that is at least that of every version in it.
 func (f *fsm) view(read func(*ledger.State)) (index uint64) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	read(f.state)
-	return f.index
+	return max(f.index, f.state.Index())
 }
 
 // fsmSnapshot is the canonical encoding of a state.

@@ -171,7 +171,7 @@ func TestASnapshotBehindThePastAsksForNothing(t *testing.T) {
 		f.ApplyBatch(s.entries[:upTo])
 		var data bytes.Buffer
 		f.view(func(state *ledger.State) { data.Write(state.Snapshot()) })
-		return io.NopCloser(&data)
+		return snapshotReader{&data, position{uint64(upTo), s.term}}
 	}
 	var asked []ledger.Digest
 	f := newFSM(func(d []ledger.Digest) { asked = append(asked, d...) })
@@ -190,70 +190,71 @@ func TestASnapshotBehindThePastAsksForNothing(t *testing.T) {
 }
 
 func TestANodeThatWasAwayIsSoonReady(t *testing.T) {
-	t.Parallel()
-	c := newCluster(t, "a", "b", "c")
-	for name, cfg := range c.cfg {
-		cfg.hooks.grace = time.Nanosecond
-		c.cfg[name] = cfg
-	}
-	c.startAll()
-	exp := c.begin("x")
-	c.same()
-	late := c.follower().cfg.Name
-	c.kill(late)
-	part := func(step int) []byte { return bytes.Repeat([]byte{byte(step)}, 1000) }
-	for step := range 9 {
-		c.commit(exp, uint64(step), part(step))
-		if step == 4 {
-			for range 100 { // more than a follower gets at a time: it comes by a state that names the first cuts
-				c.must(ledger.ID{}, ledger.Noop{})
+	simulate(t, func(t *testing.T) {
+		c := newCluster(t, "a", "b", "c")
+		for name, cfg := range c.cfg {
+			cfg.hooks.grace = time.Nanosecond
+			c.cfg[name] = cfg
+		}
+		c.startAll()
+		exp := c.begin("x")
+		c.same()
+		late := c.follower().cfg.Name
+		c.kill(late)
+		part := func(step int) []byte { return bytes.Repeat([]byte{byte(step)}, 1000) }
+		for step := range 9 {
+			c.commit(exp, uint64(step), part(step))
+			if step == 4 {
+				for range 100 { // more than a follower gets at a time: it comes by a state that names the first cuts
+					c.must(ledger.ID{}, ledger.Noop{})
+				}
 			}
 		}
-	}
-	c.same()
-	for _, n := range c.nodes { // the blobs of the first cuts are nowhere any more
-		// A node without a leader collects nothing, and on a busy machine it can lose its leader for a moment.
-		eventually(t, "the removal of the first blob", func() bool {
-			if _, err := n.collectOnce(); err != nil {
-				t.Fatal(err)
-			}
-			return !n.blobs.Has(digestOf(part(0)))
-		})
-	}
-	for range 2 { // catching up, and after a restart
-		c.start(late)
 		c.same()
-		eventually(t, "all that the state names, and that nothing is missing", func() bool {
-			n := c.nodes[late]
-			return n.blobs.Has(digestOf(part(6))) && n.blobs.Has(digestOf(part(8))) && n.Ready() == nil
-		})
-		c.kill(late)
-	}
+		for _, n := range c.nodes { // the blobs of the first cuts are nowhere any more
+			eventually(t, "the removal of the first blob", func() bool {
+				if _, err := n.collectOnce(); err != nil {
+					t.Fatal(err)
+				}
+				return !n.blobs.Has(digestOf(part(0)))
+			})
+		}
+		for range 2 { // catching up, and after a restart
+			c.start(late)
+			c.same()
+			eventually(t, "all that the state names, and that nothing is missing", func() bool {
+				n := c.nodes[late]
+				return n.blobs.Has(digestOf(part(6))) && n.blobs.Has(digestOf(part(8))) && n.Ready() == nil
+			})
+			c.kill(late)
+		}
+	})
 }
 
 func TestANodeWithoutALeaderCollectsNothing(t *testing.T) {
-	t.Parallel()
-	c := newCluster(t, "a", "b", "c")
-	for name, cfg := range c.cfg {
-		cfg.hooks.grace = time.Nanosecond
-		c.cfg[name] = cfg
-	}
-	c.startAll()
-	n := c.follower()
-	if _, err := n.PutBlob(within(t), []byte("to be named")); err != nil {
-		t.Fatal(err)
-	}
-	collected := func() bool {
-		if _, err := n.collectOnce(); err != nil {
+	simulate(t, func(t *testing.T) {
+		c := newCluster(t, "a", "b", "c")
+		for name, cfg := range c.cfg {
+			cfg.hooks.grace = time.Nanosecond
+			c.cfg[name] = cfg
+		}
+		c.startAll()
+		n := c.follower()
+		if _, err := n.PutBlob(within(t), []byte("to be named")); err != nil {
 			t.Fatal(err)
 		}
-		return !n.blobs.Has(digestOf([]byte("to be named")))
-	}
-	c.net.isolate(n.cfg.Name, true)
-	eventually(t, "no leader", func() bool { name, _ := n.Leader(); return name == "" })
-	if collected() {
-		t.Error("a blob is gone that the others may have come to name")
-	}
-	c.net.isolate(n.cfg.Name, false)
-	eventually(t, "the blob that nobody names is gone", collected)
+		collected := func() bool {
+			if _, err := n.collectOnce(); err != nil {
+				t.Fatal(err)
+			}
+			return !n.blobs.Has(digestOf([]byte("to be named")))
+		}
+		c.net.isolate(n.cfg.Name, true)
+		eventually(t, "no leader", func() bool { name, _ := n.Leader(); return name == "" })
+		if collected() {
+			t.Error("a blob is gone that the others may have come to name")
+		}
+		c.net.isolate(n.cfg.Name, false)
+		eventually(t, "the blob that nobody names is gone", collected)
+	})
 }

@@ -34,8 +34,8 @@ const (
 	exitTemporary = 75
 )
 
-// Fatal returns a channel that receives a [*FatalError] when the node cannot continue: because a write has failed, or because it cannot
-// catch up with the log. The program must then end the process.
+// Fatal returns a channel that receives a [*FatalError] when the node cannot continue: because a write has failed, or because it needs a
+// restart to catch up with the log. The program must then end the process.
 func (n *Node) Fatal() <-chan error { return n.fatal }
 
 func (n *Node) fail(code int, err error) {
@@ -43,23 +43,40 @@ func (n *Node) fail(code int, err error) {
 		code, err = exitTemporary, fmt.Errorf("%w: the disk is fine, raise the limit of open files (ulimit -n, or LimitNOFILE= of systemd)", err)
 	}
 	n.log.Error("cannot continue", "error", err)
-	select {
-	case n.fatal <- &FatalError{Code: code, Err: fmt.Errorf("coordinator %s: %w", n.cfg.Name, err)}:
-	default: // there already is an error
+	fatal := &FatalError{Code: code, Err: fmt.Errorf("coordinator %s: %w", n.cfg.Name, err)}
+	if n.failed.CompareAndSwap(nil, fatal) {
+		n.fatal <- fatal
 	}
+}
+
+// stop ends the node's part in raft, and then reports why. It changes nothing on the disk.
+func (n *Node) stop(code int, why error) {
+	n.quiet()
+	n.fail(code, errors.Join(why, n.stopRaft().Error()))
 }
 
 // mostUnapplied is the largest number of committed entries that a ready node may not have applied yet.
 const mostUnapplied = 1000
 
+// followWithin is the number of heartbeat timeouts within which a ready follower has accepted a request to append entries. A leader sends
+// several in each.
+const followWithin = 5
+
 // Ready returns nil if clients can use this node, otherwise the reason why they should not.
 func (n *Node) Ready() error {
+	if fatal := n.failed.Load(); fatal != nil {
+		return fatal
+	}
 	leader, _ := n.Leader()
-	behind := n.raft.CommitIndex() - min(n.raft.CommitIndex(), n.raft.AppliedIndex())
+	followed, leaderCommit := n.progress.last()
+	applied := n.raft.AppliedIndex()
+	behind := max(leaderCommit, n.raft.CommitIndex(), applied) - applied
 	missing := n.blobs.Awaited()
 	switch {
 	case leader == "":
 		return errors.New("no leader is known")
+	case leader != n.cfg.Name && time.Since(followed) > followWithin*n.cfg.Heartbeat:
+		return fmt.Errorf("the log does not follow that of the leader %s", leader)
 	case behind > mostUnapplied:
 		return fmt.Errorf("%d entries behind", behind)
 	case n.fsm.replaying():
@@ -173,9 +190,8 @@ func (n *Node) endWithoutFolder() {
 	if servers, err := n.servers(); err == nil && len(servers) > 1 {
 		wayOut = "put it back, or start with an empty one, which the others fill"
 	}
-	n.quiet()
 	err := fmt.Errorf("the data folder %s was deleted or moved while the coordinator ran, and what it confirms would be lost: %s", n.cfg.DataDir, wayOut)
-	n.fail(exitFailed, errors.Join(err, n.stopRaft().Error()))
+	n.stop(exitFailed, err)
 }
 
 // stepDown transfers the leadership to a voter that answers, has a valid certificate, and has free disk space. If the certificate of this
@@ -200,62 +216,8 @@ func (n *Node) stepDown(ctx context.Context) error {
 	return errors.New("no other voter answers that has room and a certificate that lasts")
 }
 
-const (
-	installsEvery = time.Second
-	installsTime  = 5 * time.Minute
-	mostInstalls  = 3
-)
-
-// watchInstalls ends a node that receives one snapshot after another, but no entries after them. This happens if its log differs from the
-// leader's at the entry where the snapshot ends. The node can start again with an empty log.
-func (n *Node) watchInstalls() {
-	guard := installGuard{installs: n.fsm.restored.Load(), added: n.journal.added.Load()}
-	ticker := time.NewTicker(installsEvery)
-	defer ticker.Stop()
-	for {
-		select {
-		case <-n.ctx.Done():
-			return
-		case <-ticker.C:
-		}
-		if !guard.stuck(time.Now(), n.fsm.restored.Load(), n.journal.added.Load()) {
-			continue
-		}
-		n.startOver(fmt.Errorf("%d snapshots in %v, and not an entry after them", len(guard.times), installsTime))
-		return
-	}
-}
-
-// startOver stops the node and empties its log. Everything that it has acknowledged is in its snapshots, and it keeps its votes.
-func (n *Node) startOver(why error) {
-	n.quiet()
-	err := errors.Join(n.stopRaft().Error(), n.journal.Wipe())
-	n.fail(exitTemporary, errors.Join(fmt.Errorf("%w: the log is emptied", why), err))
-}
-
-// installGuard counts snapshots without progress.
-type installGuard struct {
-	installs, added uint64 // values at the last check
-	times           []time.Time
-}
-
-// stuck reports whether the node has received too many snapshots without progress.
-func (g *installGuard) stuck(now time.Time, installs, added uint64) bool {
-	if added != g.added {
-		g.times = nil
-	}
-	for range installs - g.installs {
-		g.times = append(g.times, now)
-	}
-	g.installs, g.added = installs, added
-	for len(g.times) > 0 && now.Sub(g.times[0]) > installsTime {
-		g.times = g.times[1:]
-	}
-	return len(g.times) > mostInstalls
-}
-
 // newest is the newest level of commands that this program supports.
-const newest = 7
+const newest = restoreLevel
 
 // status is the information that a node gives about itself on its peer port.
 type status struct {

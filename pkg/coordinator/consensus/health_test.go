@@ -15,35 +15,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
 )
 
-func TestInstallGuard(t *testing.T) {
-	now := time.Unix(0, 0)
-	type look struct {
-		after           time.Duration
-		installs, added uint64
-		stuck           bool
-	}
-	for _, tc := range []struct {
-		name  string
-		looks []look
-	}{
-		{"one after the other", []look{{time.Second, 1, 0, false}, {time.Second, 2, 0, false}, {time.Second, 3, 0, false}, {time.Second, 4, 0, true}}},
-		{"all between two looks", []look{{time.Second, 5, 0, true}}},
-		{"an entry between them", []look{{time.Second, 3, 0, false}, {time.Second, 3, 1, false}, {time.Second, 6, 1, false}}},
-		{"far apart", []look{{time.Second, 3, 0, false}, {6 * time.Minute, 4, 0, false}, {time.Second, 6, 0, false}, {time.Second, 7, 0, true}}},
-	} {
-		t.Run(tc.name, func(t *testing.T) {
-			var g installGuard
-			at := now
-			for i, l := range tc.looks {
-				at = at.Add(l.after)
-				if got := g.stuck(at, l.installs, l.added); got != l.stuck {
-					t.Errorf("look %d: stuck %v, want %v", i, got, l.stuck)
-				}
-			}
-		})
-	}
-}
-
 func TestConfigSaysWhatIsWrong(t *testing.T) {
 	good := Config{Name: "a", DataDir: "d", Peer: Peer{Listen: "127.0.0.1:0"}}
 	if err := good.Validate(); err != nil {
@@ -88,43 +59,46 @@ type openRequest chan struct{}
 
 func (r openRequest) Error() error { <-r; return raft.ErrLeadershipLost }
 
-func TestStartingOverWaitsForWhatRaftHasToAnswer(t *testing.T) {
-	t.Parallel()
-	c := newCluster(t)
-	c.configure("a")
-	c.start("a")
-	n := c.leader()
-	request := make(openRequest)
-	answer := sync.OnceFunc(func() { close(request) })
-	t.Cleanup(answer)
-	soon, cancel := context.WithTimeout(t.Context(), quick)
-	defer cancel()
-	if err := n.await(soon, request); !errors.Is(err, ErrUncertain) {
-		t.Fatalf("a request without an answer: %v, want an ErrUncertain", err)
-	}
-	go n.startOver(errors.New("one snapshot after the other"))
-	eventually(t, "nothing new is taken in", func() bool { return n.ctx.Err() != nil })
-	if state := n.raft.State(); state == raft.Shutdown {
-		t.Error("raft is stopped before it has answered")
-	}
-	if _, err := n.Apply(within(t), ledger.ID{}, ledger.Noop{}); !errors.Is(err, ErrClosed) {
-		t.Errorf("an entry while the node ends: %v, want an ErrClosed", err)
-	}
-	answer()
-	if err := <-n.Fatal(); err == nil || n.raft.State() != raft.Shutdown {
-		t.Errorf("%v, raft is %v; want the reason, and it stopped", err, n.raft.State())
-	}
+func TestStoppingWaitsForWhatRaftHasToAnswer(t *testing.T) {
+	simulate(t, func(t *testing.T) {
+		c := newCluster(t)
+		c.configure("a")
+		c.start("a")
+		n := c.leader()
+		request := make(openRequest)
+		answer := sync.OnceFunc(func() { close(request) })
+		t.Cleanup(answer)
+		soon, cancel := context.WithTimeout(t.Context(), quick)
+		defer cancel()
+		if err := n.await(soon, request); !errors.Is(err, ErrUncertain) {
+			t.Fatalf("a request without an answer: %v, want an ErrUncertain", err)
+		}
+		go n.stop(exitTemporary, errStaleLogEnd)
+		eventually(t, "nothing new is taken in", func() bool { return n.ctx.Err() != nil })
+		if state := n.raft.State(); state == raft.Shutdown {
+			t.Error("raft is stopped before it has answered")
+		}
+		if _, err := n.Apply(within(t), ledger.ID{}, ledger.Noop{}); !errors.Is(err, ErrClosed) {
+			t.Errorf("an entry while the node ends: %v, want an ErrClosed", err)
+		}
+		answer()
+		if err := <-n.Fatal(); err == nil || n.raft.State() != raft.Shutdown {
+			t.Errorf("%v, raft is %v; want the reason, and it stopped", err, n.raft.State())
+		}
+	})
 }
 
 func TestVotesWaitWhileTooManyFilesAreOpen(t *testing.T) {
-	tries := 0
-	err := retryWhileCrowded(func() error {
-		if tries++; tries < 3 {
-			return fmt.Errorf("write meta: %w", syscall.EMFILE)
+	simulate(t, func(t *testing.T) {
+		tries := 0
+		err := retryWhileCrowded(func() error {
+			if tries++; tries < 3 {
+				return fmt.Errorf("write meta: %w", syscall.EMFILE)
+			}
+			return syscall.EIO
+		})
+		if tries != 3 || !errors.Is(err, syscall.EIO) {
+			t.Errorf("%v after %d tries, want the first other error, of the third", err, tries)
 		}
-		return syscall.EIO
 	})
-	if tries != 3 || !errors.Is(err, syscall.EIO) {
-		t.Errorf("%v after %d tries, want the first other error, of the third", err, tries)
-	}
 }

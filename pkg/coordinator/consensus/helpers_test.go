@@ -3,7 +3,6 @@ package consensus
 import (
 	"context"
 	"errors"
-	"flag"
 	"fmt"
 	"log/slog"
 	"net"
@@ -20,16 +19,13 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
 )
 
-func TestMain(m *testing.M) {
-	flag.Parse()
-	if f := flag.Lookup("test.parallel"); f.Value.String() == f.DefValue {
-		f.Value.Set("5") // the tests wait for elections and disks rather than compute
-	}
-	goleak.VerifyTestMain(m)
-}
+func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
 // patience is how long a test waits for what must come.
-const patience = slowdown * 20 * time.Second
+const patience = 20 * time.Second
+
+// pollEvery is the time between two checks of a condition.
+const pollEvery = 10 * time.Millisecond
 
 func within(t testing.TB) context.Context {
 	t.Helper()
@@ -41,7 +37,7 @@ func within(t testing.TB) context.Context {
 // eventually polls until cond holds.
 func eventually(t testing.TB, what string, cond func() bool) {
 	t.Helper()
-	for end := time.Now().Add(patience); !cond(); time.Sleep(2 * time.Millisecond) {
+	for end := time.Now().Add(patience); !cond(); time.Sleep(pollEvery) {
 		if time.Now().After(end) {
 			t.Fatalf("%v without: %s", patience, what)
 		}
@@ -133,7 +129,7 @@ type cluster struct {
 	nodes map[string]*Node // those that run
 }
 
-const quick = slowdown * 150 * time.Millisecond
+const quick = 150 * time.Millisecond
 
 // hastyFS does not wait for the disk: the process that the nodes of a test share never dies.
 type hastyFS struct{ types.VFS }
@@ -152,7 +148,7 @@ type hastyFile struct{ types.WritableFile }
 
 func (hastyFile) Sync() error { return nil }
 
-// hastyWrite replaces a file without waiting for the disk. A vote takes six syncs, which on a busy disk outlast the elections of these tests.
+// hastyWrite replaces a file without waiting for the disk.
 func hastyWrite(path string, data []byte, perm os.FileMode) error {
 	if err := os.WriteFile(path+".new", data, perm); err != nil {
 		return err
@@ -179,10 +175,16 @@ func freeAddress(t testing.TB) string {
 	return l.Addr().String()
 }
 
-// newCluster configures nodes, none of which runs yet.
-func newCluster(t testing.TB, names ...string) *cluster {
+// newCluster configures nodes on a simulated network, none of which runs yet. It is for tests within [simulate].
+func newCluster(t testing.TB, names ...string) *cluster { return clusterOn(t, newPipes(1), names...) }
+
+// clusterOn configures nodes on pipes, or on the loopback network if wires is nil.
+func clusterOn(t testing.TB, wires *pipes, names ...string) *cluster {
 	t.TempDir() // the first one says when all are removed: after the nodes are stopped
-	c := &cluster{t: t, net: newNetwork(), cfg: map[string]Config{}, nodes: map[string]*Node{}}
+	c := &cluster{pipes: wires, t: t, net: newNetwork(), cfg: map[string]Config{}, nodes: map[string]*Node{}}
+	if wires != nil {
+		c.net.connect = wires.dial
+	}
 	t.Cleanup(func() {
 		for name := range c.nodes {
 			c.kill(name)
@@ -206,13 +208,16 @@ func newCluster(t testing.TB, names ...string) *cluster {
 }
 
 func (c *cluster) configure(name string) Config {
-	address := freeAddress(c.t)
+	address := fmt.Sprintf("127.0.0.1:%d", 7000+len(c.cfg))
+	if c.pipes == nil {
+		address = freeAddress(c.t)
+	}
 	c.net.mu.Lock()
 	c.net.names[address] = name
 	c.net.mu.Unlock()
 	cfg := Config{
 		Name: name, DataDir: c.t.TempDir(), Peer: Peer{Listen: address}, Heartbeat: quick, PromoteAfter: 2 * quick,
-		SegmentSize: 1 << 20, Log: testLog(),
+		SegmentSize: 1 << 16, Log: testLog(),
 		hooks: hooks{dial: c.net.dial(name), vfs: hastyFS{walfs.New()}, writeMeta: hastyWrite, disk: func(string) (bool, error) { return false, nil }},
 	}
 	if c.pipes != nil {
@@ -267,8 +272,7 @@ func (c *cluster) leader() *Node {
 	return leader
 }
 
-// ask asks the leader, and again while leadership does not last: on a busy machine any leader may lose it. It returns the
-// last error.
+// ask asks the leader, and again while leadership does not last. It returns the last error.
 func (c *cluster) ask(what func(leader *Node) error) (err error) {
 	c.t.Helper()
 	for end := time.Now().Add(patience); time.Now().Before(end); {

@@ -47,7 +47,7 @@ func (n *Node) awaitTerm(ctx context.Context, worth func() bool) (*leaderTerm, e
 		n.mu.Lock()
 		r, changed := n.term, n.termChanged
 		n.mu.Unlock()
-		if r != nil && worth() {
+		if r != nil && r.ctx.Err() == nil && worth() { // a restore ends a leadership before the next one begins
 			return r, nil
 		}
 		if !worth() {

@@ -125,10 +125,10 @@ func votes(ctx context.Context, n *Node) bool {
 }
 
 // describe logs the state of each node.
-func (h *injector) describe() {
-	for name, n := range h.nodes {
+func (c *cluster) describe() {
+	for name, n := range c.nodes {
 		leader, _ := n.Leader()
 		servers, _ := n.servers() // none if raft has stopped
-		h.t.Logf("%s is %v, follows %q, knows %v: %+v", name, n.raft.State(), leader, servers, n.Stats())
+		c.t.Logf("%s is %v, follows %q, knows %v: %+v", name, n.raft.State(), leader, servers, n.Stats())
 	}
 }

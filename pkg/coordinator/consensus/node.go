@@ -40,20 +40,24 @@ type Node struct {
 	peer       *peerPort // nil without a peer port
 	transport  raft.Transport
 	raft       *raft.Raft
+	started    chan struct{} // closed when raft is set
 	fsm        *fsm
 
-	ctx      context.Context // ends with Close
-	cancel   context.CancelCauseFunc
-	wg       sync.WaitGroup
-	waiting  sync.WaitGroup // calls that wait for an answer of raft
-	renew    chan struct{}  // gets a value when the state was replaced: the leadership then begins again
-	fatal    chan error
-	seen     atomic.Bool // see status.Seen
-	disk     diskState
-	rollback *rollbackDetector // nil without a peer port
-	asked    chan struct{}     // closed when this node has asked all others what they remember about it, see askAll
-	went     putAside          // about an older copy of the disk that was moved away; empty without one
-	stats    counters
+	ctx       context.Context // ends with Close
+	cancel    context.CancelCauseFunc
+	wg        sync.WaitGroup
+	waiting   sync.WaitGroup // calls that wait for an answer of raft
+	renew     chan struct{}  // gets a value when the state was replaced: the leadership then begins again
+	restoring chan struct{}  // holds a value during a restore
+	fatal     chan error
+	failed    atomic.Pointer[FatalError] // the first reason why the node cannot continue
+	progress  progress
+	seen      atomic.Bool // see status.Seen
+	disk      diskState
+	rollback  *rollbackDetector // nil without a peer port
+	asked     chan struct{}     // closed when this node has asked all others what they remember about it, see askAll
+	went      putAside          // about an older copy of the disk that was moved away; empty without one
+	stats     counters
 
 	closing sync.Once
 	closed  error
@@ -77,7 +81,11 @@ func Open(ctx context.Context, cfg Config) (_ *Node, err error) {
 		return nil, fmt.Errorf("coordinator: %w", err)
 	}
 	cfg = cfg.withDefaults()
-	n := &Node{cfg: cfg, log: cfg.Log.With("node", cfg.Name), opened: time.Now(), renew: make(chan struct{}, 1), fatal: make(chan error, 1), termChanged: make(chan struct{}), asked: make(chan struct{})}
+	n := &Node{
+		cfg: cfg, log: cfg.Log.With("node", cfg.Name), opened: time.Now(),
+		renew: make(chan struct{}, 1), restoring: make(chan struct{}, 1), fatal: make(chan error, 1),
+		started: make(chan struct{}), termChanged: make(chan struct{}), asked: make(chan struct{}),
+	}
 	n.ctx, n.cancel = context.WithCancelCause(context.Background())
 	defer func() {
 		if err != nil {
@@ -196,6 +204,7 @@ func (n *Node) fitSnapshots() error {
 	var have uint64
 	if newest != nil {
 		have = newest.Index
+		n.snapshots.advance(newest)
 	}
 	if err := n.journal.Reaches(have); err != nil {
 		return errors.Join(append([]error{err}, slices.Collect(maps.Values(bad))...)...)
@@ -206,12 +215,34 @@ func (n *Node) fitSnapshots() error {
 			return err
 		}
 	}
-	last, err := n.journal.LastIndex()
-	if err == nil && last > 0 && last < have {
-		// The process died after a snapshot was installed and before the log was emptied. Raft would continue after the snapshot and leave a gap.
-		err = n.journal.Wipe()
+	if newest == nil {
+		return nil
 	}
-	return err
+	return n.fitLog(newest)
+}
+
+// fitLog empties the log if the process died after it had installed a snapshot and before raft emptied the log. Raft would continue after
+// the snapshot, and leave a gap or entries of another history. Such a log has no committed entry that the snapshot lacks.
+func (n *Node) fitLog(snapshot *raft.SnapshotMeta) error {
+	last, err := n.journal.LastIndex()
+	if err != nil {
+		return err
+	}
+	if last < snapshot.Index {
+		return n.journal.Wipe()
+	}
+	var entry raft.Log
+	switch err := n.journal.GetLog(snapshot.Index, &entry); {
+	case errors.Is(err, raft.ErrLogNotFound): // the log begins right after the snapshot
+		return nil
+	case err != nil || entry.Term == snapshot.Term:
+		return err
+	case entry.Term < snapshot.Term:
+		return n.journal.Wipe()
+	}
+	// Here it may be the snapshot that was never committed, and the log may have acknowledged entries: only the others can tell.
+	why := divergence(position{snapshot.Index, snapshot.Term}, position{entry.Index, entry.Term})
+	return errors.Join(why, n.notePutAside(snapshot.Configuration.Servers, 0))
 }
 
 // openPeers opens the peer port and, over it, raft.
@@ -231,7 +262,7 @@ func (n *Node) openPeers() error {
 			// writer then waits forever, and so does the shutdown of raft. This happened once in 200 histories of the linearizability test.
 			MaxRPCsInFlight: 1,
 		})
-		n.transport = votingTransport{network, make(chan raft.RPC)}
+		n.transport = filteredTransport{network, make(chan raft.RPC)}
 	}
 	n.replicator = blobs.NewReplicator(blobs.ReplicatorConfig{Store: n.blobs, Peers: n.peers, Log: n.log})
 	return nil
@@ -276,14 +307,14 @@ func (n *Node) start() error {
 	if n.raft, err = raft.NewRaft(cfg, n.fsm, store, n.journal, n.snapshots, n.transport); err != nil {
 		return err
 	}
-	if t, ok := n.transport.(votingTransport); ok {
+	close(n.started)
+	if t, ok := n.transport.(filteredTransport); ok {
 		n.wg.Go(func() { n.passRequests(t) })
 	}
 	n.wg.Go(n.lead)
 	n.wg.Go(n.care)
 	n.wg.Go(n.collect)
 	n.wg.Go(n.watchFitness)
-	n.wg.Go(n.watchInstalls)
 	if n.peer != nil {
 		n.peer.mux.HandleFunc("GET "+statusPath, n.serveStatus)
 		n.peer.mux.HandleFunc("POST "+joinPath, n.serveJoin)

@@ -12,32 +12,33 @@ import (
 )
 
 func TestPeerPortRefusesStrangers(t *testing.T) {
-	t.Parallel()
-	c := newCluster(t, "a", "b") // b never comes: a is empty and waits
-	c.start("a")
-	refused := func(first string) {
-		t.Helper()
-		conn, err := net.Dial("tcp", c.cfg["a"].Peer.Listen)
-		if err != nil {
-			t.Fatal(err)
+	simulate(t, func(t *testing.T) {
+		c := newCluster(t, "a", "b") // b never comes: a is empty and waits
+		c.start("a")
+		refused := func(first string) {
+			t.Helper()
+			conn, err := c.pipes.dial(within(t), c.cfg["a"].Peer.Listen)
+			if err != nil {
+				t.Fatal(err)
+			}
+			defer conn.Close()
+			conn.SetDeadline(time.Now().Add(patience))
+			if _, err := io.WriteString(conn, first); err != nil {
+				t.Fatal(err)
+			}
+			if n, err := conn.Read(make([]byte, 1)); n > 0 || errors.Is(err, io.ErrNoProgress) || isTimeout(err) {
+				t.Errorf("%q is let in: %d bytes, %v", first, n, err)
+			}
 		}
-		defer conn.Close()
-		conn.SetDeadline(time.Now().Add(patience))
-		if _, err := io.WriteString(conn, first); err != nil {
-			t.Fatal(err)
+		refused("X")
+		refused("R") // raft, while the node does not know what it is
+		if st, err := c.nodes["a"].statusOf(within(t), c.cfg["a"].Peer.Listen); err != nil || !st.Empty || st.Seen {
+			t.Errorf("status %+v, %v", st, err)
 		}
-		if n, err := conn.Read(make([]byte, 1)); n > 0 || errors.Is(err, io.ErrNoProgress) || isTimeout(err) {
-			t.Errorf("%q is let in: %d bytes, %v", first, n, err)
+		if err := c.nodes["a"].Ready(); err == nil {
+			t.Error("ready without a leader")
 		}
-	}
-	refused("X")
-	refused("R") // raft, while the node does not know what it is
-	if st, err := c.nodes["a"].statusOf(within(t), c.cfg["a"].Peer.Listen); err != nil || !st.Empty || st.Seen {
-		t.Errorf("status %+v, %v", st, err)
-	}
-	if err := c.nodes["a"].Ready(); err == nil {
-		t.Error("ready without a leader")
-	}
+	})
 }
 
 func isTimeout(err error) bool {

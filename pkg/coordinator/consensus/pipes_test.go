@@ -20,6 +20,10 @@ type pipes struct {
 	stalls bool                 // some writes get a long delay
 }
 
+func newPipes(seed uint64) *pipes {
+	return &pipes{rng: rand.New(rand.NewPCG(seed, numClients)), ports: map[string]*pipePort{}}
+}
+
 // Delays of a write. The long ones make nodes miss heartbeats and answers arrive after an election, as on a busy machine.
 const (
 	usualDelay = historyBeat / 50
@@ -111,17 +115,20 @@ func (c *delayedConn) Write(data []byte) (int, error) {
 	return len(data), nil
 }
 
-// simulated runs a test of a cluster, which is not yet started, on pipes and a simulated clock. A busy machine then makes no timeout expire.
-func simulated(t *testing.T, seed uint64, names []string, test func(t *testing.T, c *cluster)) {
+// simulate runs a test on a simulated clock, beside other tests. A busy machine then makes no timeout expire.
+func simulate(t *testing.T, test func(t *testing.T)) {
+	t.Parallel()
+	inBubble(t, test)
+}
+
+func inBubble(t *testing.T, test func(t *testing.T)) {
 	synctest.Test(t, func(t *testing.T) {
 		t.Cleanup(func() { time.Sleep(patience) }) // the simulated clock stops with the test, and delayed writes must end before
-		c := newCluster(t, names...)
-		wires := &pipes{rng: rand.New(rand.NewPCG(seed, numClients)), ports: map[string]*pipePort{}}
-		c.net.connect, c.pipes = wires.dial, wires
-		for name, cfg := range c.cfg {
-			cfg.hooks.listen = wires.listen
-			c.cfg[name] = cfg
-		}
-		test(t, c)
+		test(t)
 	})
+}
+
+// simulated runs a test of a cluster, which is not yet started, on a simulated clock and on pipes whose delays come from a seed.
+func simulated(t *testing.T, seed uint64, names []string, test func(t *testing.T, c *cluster)) {
+	inBubble(t, func(t *testing.T) { test(t, clusterOn(t, newPipes(seed), names...)) })
 }

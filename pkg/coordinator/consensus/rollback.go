@@ -15,6 +15,8 @@ import (
 	"sync"
 	"time"
 
+	"github.com/hashicorp/raft"
+
 	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
 )
 
@@ -66,7 +68,7 @@ type rollbackDetector struct {
 	news    bool // others has changes that were not written yet
 	written time.Time
 	met     map[string]bool // peer ports whose nodes remember nothing that this disk has forgotten
-	back    error           // an [ErrWentBack] once another node remembered more than this disk contains
+	back    error           // why this node has given up its state, such as an [ErrWentBack]; else nil
 }
 
 // openRollbackDetector reads both files and adds this start. A node without a state begins a new life.
@@ -273,8 +275,15 @@ type putAside struct {
 	Since int64    `json:"since"` // the life that another node remembers: the next one is later
 }
 
-// wentBack ends a node whose disk is an older copy. The node starts again empty, and has no vote until it has received the state from the others.
+// wentBack ends a node whose disk is an older copy.
 func (n *Node) wentBack(who, lost string, since int64) error {
+	return n.giveUpState(fmt.Errorf("%w: %s remembers %s. Its state is put aside at the next start, and the others fill it again. "+
+		"Where all coordinators were put back to copies, remove %s from every data directory and rename %s* to raft", ErrWentBack, who, lost, peerMemoryFile, asideFolder), since)
+}
+
+// giveUpState ends a node whose state is of no use to the cluster, and returns the first reason for this. The node starts again empty, and
+// has no vote until it has received the state from the others. since is the life that another node remembers, or 0.
+func (n *Node) giveUpState(why error, since int64) error {
 	n.rollback.mu.Lock()
 	defer n.rollback.mu.Unlock()
 	if n.rollback.back != nil { // several nodes remember more
@@ -284,18 +293,21 @@ func (n *Node) wentBack(who, lost string, since int64) error {
 	if err != nil {
 		return err
 	}
+	n.rollback.back = why
+	n.fail(exitTemporary, errors.Join(why, n.notePutAside(servers, since)))
+	n.stopRaft() // the process takes a while to end, and must not vote meanwhile
+	return why
+}
+
+// notePutAside makes the next start move the state away, and ask the servers to let this node join.
+func (n *Node) notePutAside(servers []raft.Server, since int64) error {
 	note := putAside{Since: since}
 	for _, s := range servers {
 		if string(s.ID) != n.cfg.Name {
 			note.Peers = append(note.Peers, string(s.Address))
 		}
 	}
-	err = fmt.Errorf("%w: %s remembers %s. Its state is put aside at the next start, and the others fill it again. "+
-		"Where all coordinators were put back to copies, remove %s from every data directory and rename %s* to raft", ErrWentBack, who, lost, peerMemoryFile, asideFolder)
-	n.rollback.back = err
-	n.fail(exitTemporary, errors.Join(err, n.rollback.write(wentFile, note)))
-	n.stopRaft() // the process takes a while to end, and must not vote meanwhile
-	return err
+	return (&rollbackDetector{dir: n.cfg.DataDir}).write(wentFile, note)
 }
 
 // putOldAside moves the state of an older copy away. The note says to which peer ports the node sends its request to join.

@@ -12,6 +12,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/hashicorp/raft"
 
@@ -25,6 +26,9 @@ type snapshotStore struct {
 	dir    string
 	retain int
 	note   func(index uint64) error // called for each snapshot when it is durable
+
+	mu     sync.Mutex
+	newest position // the last entry of the newest snapshot
 }
 
 var _ raft.SnapshotStore = (*snapshotStore)(nil)
@@ -62,7 +66,39 @@ func (s *snapshotStore) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, erro
 	if err != nil {
 		return nil, nil, err
 	}
-	return meta, io.NopCloser(bytes.NewReader(data)), nil
+	return meta, snapshotReader{bytes.NewReader(data), position{meta.Index, meta.Term}}, nil
+}
+
+// snapshotReader reads the state of a snapshot. It also carries the snapshot's last entry, which raft does not tell the state machine.
+type snapshotReader struct {
+	io.Reader
+	end position
+}
+
+func (snapshotReader) Close() error { return nil }
+
+// snapshotEnd returns the last entry of the snapshot for which Open has returned a reader.
+func snapshotEnd(r io.ReadCloser) position {
+	if wrapper, ok := r.(raft.ReadCloserWrapper); ok {
+		r = wrapper.WrappedReadCloser()
+	}
+	return r.(snapshotReader).end
+}
+
+// end returns the last entry of the newest snapshot; zero if there is none.
+func (s *snapshotStore) end() position {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.newest
+}
+
+// advance records that there is a durable snapshot.
+func (s *snapshotStore) advance(meta *raft.SnapshotMeta) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if meta.Index >= s.newest.index {
+		s.newest = position{meta.Index, meta.Term}
+	}
 }
 
 // ids returns the names of the files without their suffix, the newest first.
@@ -198,6 +234,7 @@ func (k *snapshotSink) Close() error {
 	if err := atomicfile.WriteFile(k.store.path(k.meta.ID), file, 0o600); err != nil {
 		return fmt.Errorf("snapshot: %w", err)
 	}
+	k.store.advance(&k.meta)
 	if err := k.store.note(k.meta.Index); err != nil {
 		return err
 	}

@@ -7,7 +7,7 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// votingTransport works around two refusals of votes by raft v1.8.0, each of which can leave a cluster without a leader although a majority
+// adaptVoteRequest works around two refusals of votes by raft v1.8.0, each of which can leave a cluster without a leader although a majority
 // runs:
 //
 //   - It refuses a candidate that has no vote in the node's own configuration. But a member can be added and promoted while this node is away,
@@ -15,39 +15,19 @@ import (
 //     2014, section 4.1): the comparison of the logs refuses a node that has missed its demotion or removal.
 //   - It refuses all candidates while it knows a leader. A heartbeat, which bypasses its main loop, can set that leader just as the node becomes
 //     a candidate itself, and pre-votes that fail never clear it.
-type votingTransport struct {
-	*raft.NetworkTransport
-	requests chan raft.RPC
-}
-
-// Consumer implements [raft.Transport].
-func (t votingTransport) Consumer() <-chan raft.RPC { return t.requests }
-
-// passRequests hands the requests of other nodes to raft. In requests for votes it changes fields that raft reads only for these two refusals:
-// terms and logs are compared as they are, and a vote is recorded for the true address.
-func (n *Node) passRequests(t votingTransport) {
-	for {
-		var rpc raft.RPC
-		select {
-		case rpc = <-t.NetworkTransport.Consumer():
-		case <-n.ctx.Done():
-			return
+//
+// It changes fields that raft reads only for these two refusals: terms and logs are compared as they are, and a vote is recorded for the true
+// address. Other requests stay as they are.
+func (n *Node) adaptVoteRequest(request any) {
+	switch request := request.(type) {
+	case *raft.RequestPreVoteRequest:
+		request.ID = n.asVoter(request.ID, request.LastLogTerm, request.LastLogIndex)
+		if leader := n.staleLeader(); leader != "" {
+			request.Addr = []byte(leader)
 		}
-		switch request := rpc.Command.(type) {
-		case *raft.RequestPreVoteRequest:
-			request.ID = n.asVoter(request.ID, request.LastLogTerm, request.LastLogIndex)
-			if leader := n.staleLeader(); leader != "" {
-				request.Addr = []byte(leader)
-			}
-		case *raft.RequestVoteRequest:
-			request.ID = n.asVoter(request.ID, request.LastLogTerm, request.LastLogIndex)
-			request.LeadershipTransfer = request.LeadershipTransfer || n.staleLeader() != ""
-		}
-		select {
-		case t.requests <- rpc:
-		case <-n.ctx.Done():
-			return
-		}
+	case *raft.RequestVoteRequest:
+		request.ID = n.asVoter(request.ID, request.LastLogTerm, request.LastLogIndex)
+		request.LeadershipTransfer = request.LeadershipTransfer || n.staleLeader() != ""
 	}
 }
 
