@@ -54,9 +54,11 @@ func TestCoordinatorsAreReplacedUnderATraining(t *testing.T) {
 	t.Run("40f897bd", func(t *testing.T) {
 		replacedUnder(t, "40f897bd", strings.Replace(wide, "steps: 1200", "steps: 2000", 1), strings.Replace(wide, "steps: 1200", "steps: 100", 1))
 	})
-	t.Run("f2d2ffd5", func(t *testing.T) {
-		replacedUnder(t, "f2d2ffd5", strings.Replace(ladder, "STEPS", "4000", 1), strings.Replace(ladder, "STEPS", "300", 1))
-	})
+	for _, revision := range []string{"f2d2ffd5", "296dadf4"} {
+		t.Run(revision, func(t *testing.T) {
+			replacedUnder(t, revision, strings.Replace(ladder, "STEPS", "4000", 1), strings.Replace(ladder, "STEPS", "300", 1))
+		})
+	}
 }
 
 // New coordinators write no key into an experiment that the replicas of the last revision do not know, unless the user has set it.
