@@ -8,100 +8,116 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/compute/lanes"
 )
 
-// joint is a seat at which several threads work on the same block. They go from step to step together: a step is a stage of a block, and ends when all
-// its pieces are finished. Each thread has a piece of its own; who is early also takes that of a thread that is not there. So nobody waits for a thread
-// without a processor, unless it has begun a piece.
-type joint struct {
-	state  atomic.Uint64 // the step, the number of finished pieces, and a bit for each piece that somebody has taken
-	asleep atomic.Bool   // the caller of the stretch
-	wake   chan struct{}
+// stageBarrier runs the stages of blocks on several threads, with work stealing. It is used when a stretch ([blocked]) has too few blocks to
+// give every thread its own.
+//
+// A step is one stage of one block. It consists of independent pieces, one for each thread, and the next step begins when all of them are
+// finished. Each thread claims its own piece, then any unclaimed one. So a thread that the operating system has descheduled delays the
+// others only if it has already claimed a piece.
+//
+// There are two kinds of threads. The caller is the goroutine that executes the program: it stays until all steps are finished, and blocks
+// if it has to wait for long. Helpers come from the [workerPool]: they only spin, and leave instead of blocking.
+type stageBarrier struct {
+	state        atomic.Uint64 // see the layout below
+	callerParked atomic.Bool   // the caller waits for wake
+	wake         chan struct{} // capacity 1
 
 	steps, pieces int
-	idle          []uint64        // for each stage, the state in which pieces without work are finished
-	patience      []time.Duration // for each stage
+	emptyPieces   []uint64        // for each stage, the initial state: its pieces without operations are claimed and finished
+	spinLimits    []time.Duration // for each stage, how long a thread spins while others finish their pieces
 	run           func(step, piece int)
 }
 
-// The bits of a joint's state.
+// A barrier's state is one word, so that a compare-and-swap claims a piece only if its step is still the current one:
+//
+//	bits  0–15  a mask of the claimed pieces
+//	bits 16–31  the number of finished pieces
+//	bits 32–63  the current step
 const (
-	mostPieces  = 16
-	oneFinished = 1 << mostPieces
-	oneStep     = 1 << 32
+	maxPieces    = 16
+	finishedUnit = 1 << maxPieces
+	stepUnit     = 1 << 32
 )
 
-func (j *joint) step() int { return int(j.state.Load() / oneStep) }
+func (s *stageBarrier) currentStep() int { return int(s.state.Load() / stepUnit) }
 
-// begin begins a step, and reports whether the caller of the stretch has slept until then.
-func (j *joint) begin(step int) (late bool) {
-	j.state.Store(uint64(step)*oneStep | j.idle[step%len(j.idle)])
-	if late = j.asleep.CompareAndSwap(true, false); late {
-		j.wake <- struct{}{}
+// beginStep releases the pieces of a step, and wakes the caller if it is parked. It reports whether it was.
+func (s *stageBarrier) beginStep(step int) (wokeCaller bool) {
+	s.state.Store(uint64(step)*stepUnit | s.emptyPieces[step%len(s.emptyPieces)])
+	if wokeCaller = s.callerParked.CompareAndSwap(true, false); wokeCaller {
+		s.wake <- struct{}{}
 	}
-	return late
+	return wokeCaller
 }
 
-// work works on the steps until all are finished. While others finish a piece, the caller of the stretch sleeps after some patience. A helper leaves, also
-// if others have waited that long for its own piece: then work returns false.
-func (j *joint) work(own int, caller bool) bool {
+// work claims and runs pieces, preferring ownPiece, and returns true when all steps are finished.
+//
+// A helper returns false earlier if the machine seems oversubscribed: if it has spun in vain for another thread's piece, or if its own
+// piece took so long that the caller has parked. The remaining threads then steal its pieces.
+func (s *stageBarrier) work(ownPiece int, isCaller bool) bool {
 	for {
-		state := j.state.Load()
-		step, free := int(state/oneStep), ^state&(1<<j.pieces-1)
+		state := s.state.Load()
+		step, unclaimed := int(state/stepUnit), ^state&(1<<s.pieces-1)
 		switch {
-		case step == j.steps:
+		case step == s.steps:
 			return true
-		case free == 0:
-			if soon(func() bool { return j.step() != step }, j.patience[step%len(j.patience)]) {
+		case unclaimed == 0:
+			if soon(func() bool { return s.currentStep() != step }, s.spinLimits[step%len(s.spinLimits)]) {
 				continue
 			}
-			if !caller {
+			if !isCaller {
 				return false
 			}
-			j.sleep(step)
+			s.park(step)
 			continue
 		}
-		piece := own
-		if free>>own&1 == 0 {
-			piece = bits.TrailingZeros64(free)
+		piece := ownPiece
+		if unclaimed>>ownPiece&1 == 0 {
+			piece = bits.TrailingZeros64(unclaimed)
 		}
-		if j.state.CompareAndSwap(state, state|1<<piece) {
-			j.run(step, piece)
-			if late := j.finish(step); late && !caller {
+		if s.state.CompareAndSwap(state, state|1<<piece) {
+			s.run(step, piece)
+			if wokeCaller := s.finishPiece(step); wokeCaller && !isCaller {
 				return false
 			}
 		}
 	}
 }
 
-// finish says that a piece is finished. The last one ends the step.
-func (j *joint) finish(step int) (late bool) {
-	state := j.state.Add(oneFinished)
-	return int(state%oneStep/oneFinished) == j.pieces && j.begin(step+1)
+// finishPiece counts a piece as finished. The last piece of a step begins the next step, and reports whether that woke the caller.
+func (s *stageBarrier) finishPiece(step int) (wokeCaller bool) {
+	state := s.state.Add(finishedUnit)
+	return int(state%stepUnit/finishedUnit) == s.pieces && s.beginStep(step+1)
 }
 
-// sleep waits for the end of a step.
-func (j *joint) sleep(step int) {
-	j.asleep.Store(true)
-	if j.step() == step || !j.asleep.CompareAndSwap(true, false) {
-		<-j.wake
+// park blocks the caller until a step has ended. The step may end before the flag is set, so the caller checks again afterwards. If
+// it then cannot clear the flag itself, beginStep has done so and sends a wake-up, which must be received.
+func (s *stageBarrier) park(step int) {
+	s.callerParked.Store(true)
+	if s.currentStep() == step || !s.callerParked.CompareAndSwap(true, false) {
+		<-s.wake
 	}
 }
 
-// together returns what each thread does in a stretch whose blocks have several threads each.
-func (b *blocked) together(f *frame, set *lanes.Set, ops [][]lanes.Op) func(thread int) bool {
-	stages := len(b.idle)
+// inStages returns the work of each thread in a stretch whose blocks are divided into stages; thread 0 is the caller. The function reports
+// whether the thread stayed to the end. Each seat, a fixed range of the blocks with its own partial sums, gets a barrier.
+func (b *blocked) inStages(f *frame, set *lanes.Set, ops [][]lanes.Op) func(thread int) bool {
+	stages := len(b.emptyPieces)
 	for seat := range b.seats {
 		b.begin(f, ops[seat], seat)
-		j := &f.joints[seat]
-		j.steps, j.pieces, j.idle = (b.from(seat+1)-b.from(seat))*stages, b.pieces, b.idle
-		j.patience = b.patience
-		j.run = func(step, piece int) {
-			b.run(set, ops[seat], b.from(seat)+step/stages, step%stages*b.pieces+piece)
+		barrier := &f.barriers[seat]
+		barrier.steps = (b.from(seat+1) - b.from(seat)) * stages
+		barrier.pieces, barrier.emptyPieces, barrier.spinLimits = b.pieces, b.emptyPieces, b.spinLimits
+		barrier.run = func(step, piece int) {
+			block, stage := b.from(seat)+step/stages, step%stages
+			b.run(set, ops[seat], block, stage*b.pieces+piece)
 		}
-		j.begin(0)
+		barrier.beginStep(0)
 	}
 	return func(thread int) bool {
-		for i := range b.seats { // first at its own seat, then where others are left
-			if !f.joints[(thread+i)%b.seats].work((thread/b.seats+i)%b.pieces, thread == 0) {
+		for i := range b.seats { // A thread begins at its own seat, and then helps at the others.
+			seat, ownPiece := (thread+i)%b.seats, (thread/b.seats+i)%b.pieces
+			if !f.barriers[seat].work(ownPiece, thread == 0) {
 				return false
 			}
 		}

@@ -49,17 +49,17 @@ type blocked struct {
 	direct *direct // nil if there is none; in a frame it follows the operations
 	pieces int     // of each stage, for as many threads; 1 if no threads work together
 	runs   [][]int // for each piece of each stage, the ends of the operations that run at once: they cannot be interrupted
-	// For each stage, see joint.
-	idle     []uint64
-	patience []time.Duration
-	blocks   int
-	seats    int
-	sums     bool
-	cleared  []*place // places that are set to zero before the first block, since several operations of a block add to them
-	inTurn   []*place // sums to which each seat is added when it is finished, see [emitter.adding]
-	atEnd    []ref    // parts of sums to which all seats are added after the last block
-	summing  []int    // the operations that add to sums
-	work     float64  // nanoseconds
+	// For each stage, see [stageBarrier].
+	emptyPieces []uint64
+	spinLimits  []time.Duration
+	blocks      int
+	seats       int
+	sums        bool
+	cleared     []*place // places that are set to zero before the first block, since several operations of a block add to them
+	inTurn      []*place // sums to which each seat is added when it is finished, see [emitter.adding]
+	atEnd       []ref    // parts of sums to which all seats are added after the last block
+	summing     []int    // the operations that add to sums
+	work        float64  // nanoseconds
 }
 
 // from returns the first block of a seat in a stretch with sums.
@@ -67,10 +67,10 @@ func (b *blocked) from(seat int) int { return seat * b.blocks / b.seats }
 
 // frame is the memory of one call, with the operations that use it.
 type frame struct {
-	base   unsafe.Pointer
-	seats  []unsafe.Pointer
-	joints []joint        // of the seats, in stretches where several threads work together
-	ops    [][][]lanes.Op // for each task and each memory for a block
+	base     unsafe.Pointer
+	seats    []unsafe.Pointer
+	barriers []stageBarrier // of the seats, in stretches where several threads work together
+	ops      [][][]lanes.Op // for each task and each memory for a block
 
 	externals []unsafe.Pointer
 	operands  []operand
@@ -176,10 +176,10 @@ func (f *frame) bytes(r ref) []byte { return view[byte](f, r) }
 func (p *program) size() int { return p.bytes + p.seats*(slack+p.seat) }
 
 func (p *program) frame(base unsafe.Pointer) *frame {
-	f := &frame{base: base, joints: make([]joint, p.seats), externals: make([]unsafe.Pointer, p.externals)}
-	for s := range f.joints {
+	f := &frame{base: base, barriers: make([]stageBarrier, p.seats), externals: make([]unsafe.Pointer, p.externals)}
+	for s := range f.barriers {
 		f.seats = append(f.seats, unsafe.Add(f.base, p.bytes+slack+s*(slack+p.seat)))
-		f.joints[s].wake = make(chan struct{}, 1)
+		f.barriers[s].wake = make(chan struct{}, 1)
 	}
 	set := p.owner.kernels
 	placed := func(ops []instr, seat int) []lanes.Op {
@@ -254,7 +254,7 @@ func (b *Backend) memoriesOf(s *blocked) int {
 func (p *program) blocks(f *frame, b *blocked, ops [][]lanes.Op, c *workerPool) {
 	each := b.separately
 	if b.pieces > 1 {
-		each = b.together
+		each = b.inStages
 	}
 	onAll := func(work func(thread int) bool) {
 		if threads := p.owner.threadsOf(b); threads > 1 {

@@ -193,7 +193,7 @@ func (b *blocked) schedule(threads, bytes int) int {
 	longest := up(b.seats, threads) * up(b.blocks, b.seats) // blocks of the thread with most, if each works on other ones
 	pieces, each := b.mostPieces(threads)
 	stages, least, need := []stage{{alone}}, 0.8*float64(longest)*alone.cost, bytes // a smaller gain is not worth the processor time of waiting
-	for pieces = min(pieces, mostPieces); pieces > 1; pieces /= 2 {
+	for pieces = min(pieces, maxPieces); pieces > 1; pieces /= 2 {
 		aside := make([]ref, pieces)
 		for p := range aside {
 			aside[p] = ref{&place{space: inSeat, bytes: besides, at: bytes + p*besides}, 0}
@@ -230,14 +230,14 @@ func sideBySide(ops []instr, cores int) *blocked {
 
 // lay puts the operations in the order of their stages, and divides long ones.
 func (b *blocked) lay(stages []stage) {
-	b.ops, b.runs, b.pieces, b.idle, b.patience = nil, nil, len(stages[0]), make([]uint64, len(stages)), nil
+	b.ops, b.runs, b.pieces, b.emptyPieces, b.spinLimits = nil, nil, len(stages[0]), make([]uint64, len(stages)), nil
 	b.summing = nil
 	const most = 50000 // nanoseconds without interruption
 	for s, stage := range stages {
-		b.patience = append(b.patience, max(patience, time.Duration(stage.cost())))
+		b.spinLimits = append(b.spinLimits, max(patience, time.Duration(stage.cost())))
 		for p, piece := range stage {
 			if len(piece.ops) == 0 {
-				b.idle[s] += 1<<p | oneFinished
+				b.emptyPieces[s] += 1<<p | finishedUnit
 			}
 			var ends []int
 			cost := 0.0

@@ -76,19 +76,19 @@ func TestWorkerPoolDoesNotWaitForWhoHasNotBegun(t *testing.T) {
 	}
 }
 
-// jointOf returns a joint with two pieces in each step, of which it counts the runs.
-func jointOf(steps int) (j *joint, runs *[2]atomic.Int64) {
+// barrierOf returns a barrier with two pieces in each step, of which it counts the runs.
+func barrierOf(steps int) (j *stageBarrier, runs *[2]atomic.Int64) {
 	runs = new([2]atomic.Int64)
-	j = &joint{wake: make(chan struct{}, 1), steps: steps, pieces: 2, idle: []uint64{0}, patience: []time.Duration{patience}, run: func(_, piece int) { runs[piece].Add(1) }}
-	j.begin(0)
+	j = &stageBarrier{wake: make(chan struct{}, 1), steps: steps, pieces: 2, emptyPieces: []uint64{0}, spinLimits: []time.Duration{patience}, run: func(_, piece int) { runs[piece].Add(1) }}
+	j.beginStep(0)
 	return j, runs
 }
 
 // All pieces of a step run once, after those of the step before, by any threads.
-func TestJointGoesStepByStep(t *testing.T) {
+func TestBarrierGoesStepByStep(t *testing.T) {
 	var c workerPool
 	for range 200 {
-		j, _ := jointOf(30)
+		j, _ := barrierOf(30)
 		var finished atomic.Int64
 		j.run = func(step, piece int) {
 			if before := finished.Load(); int(before)/2 != step {
@@ -106,17 +106,17 @@ func TestJointGoesStepByStep(t *testing.T) {
 }
 
 // A helper does not wait for long, and can come back. The caller sleeps until the others are ready.
-func TestJointWithoutAThread(t *testing.T) {
-	j, runs := jointOf(3)
+func TestBarrierWithoutAThread(t *testing.T) {
+	j, runs := barrierOf(3)
 	j.state.Add(1) // somebody has taken the first piece
 	if j.work(1, false) {
 		t.Fatal("a helper has finished steps in which another thread still works")
 	}
 	go func() {
-		for !j.asleep.Load() {
+		for !j.callerParked.Load() {
 			time.Sleep(time.Microsecond)
 		}
-		j.finish(0)
+		j.finishPiece(0)
 	}()
 	if !j.work(0, true) || !j.work(1, false) {
 		t.Error("not all steps are finished")

@@ -173,23 +173,23 @@ func (r *run) step(ctx context.Context) error {
 	return r.measure(ctx.Err() != nil)
 }
 
-// findSupport finds the first places and the walls, and whether the density has an integral.
+// findSupport finds the first places and the implicit bounds, and whether the density has an integral.
 func (r *run) findSupport() error {
 	known := slices.Collect(slices.Chunk(r.Starts, r.dim()))
 	r.seen = slices.Repeat([]interval{{math.Inf(1), math.Inf(-1)}}, r.dim())
 	if err := r.begin(known); err != nil {
 		return err
 	}
-	bounds, found := r.walls()
-	if found { // whatever is finite out there rules out a wall before it
+	bounds, found := r.implicitBounds()
+	if found { // whatever is finite out there rules out a bound before it
 		for i := 0; i < firstWidths && !r.late(searchTime); i++ {
 			r.starts(i, 2)
 		}
-		bounds, found = r.walls()
+		bounds, found = r.implicitBounds()
 	}
 	r.seen = nil
 	if found {
-		for _, p := range r.near(4) {
+		for _, p := range r.pointsNearMode(4) {
 			x, _ := r.original(p.y)
 			known = append(known, x)
 		}
@@ -199,7 +199,7 @@ func (r *run) findSupport() error {
 			return err
 		}
 	}
-	r.noIntegral = r.improper()
+	r.noIntegral = r.checkProper()
 	r.phase = searching
 	return nil
 }

@@ -10,118 +10,153 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
-// This file finds out how far a distribution reaches: to walls at which its energy becomes infinite, or without end.
+// This file probes the support and the tails of the target before it is sampled. It answers two questions, by evaluating the energy E
+// along lines through the main mode, r.places[0]:
+//
+//   - Does the energy have bounds that the user did not declare, as when it is +Inf for σ < 0? See [run.implicitBounds].
+//   - Is the posterior improper, so that exp(−E) has no finite integral? See [run.checkProper].
+//
+// Both are heuristics on finitely many points. Positions are in the unconstrained coordinates y, see [interval].
 
-// near returns a few points inside around the heaviest place.
-func (r *run) near(n int) []point {
-	p := r.places[0]
-	for spread := 1.0; spread > 1e-6; spread /= 8 {
-		ys := make([][]float64, 8*n)
+// pointsNearMode returns n points of the support near the main mode. It proposes ever closer to the mode until enough proposals have a
+// finite energy, and falls back on n copies of the mode.
+func (r *run) pointsNearMode(n int) []point {
+	const proposalsPerPoint, shrink, minSpread = 8, 8, 1e-6
+	mode := r.places[0]
+	for spread := 1.0; spread > minSpread; spread /= shrink {
+		ys := make([][]float64, proposalsPerPoint*n)
 		for i := range ys {
-			ys[i] = moved(p.y, spread, difference(p.shape.draw(r.z), p.y))
-			if other := r.feasibleStarts[i%len(r.feasibleStarts)]; i%2 == 1 { // a corner of the support has few draws inside
-				ys[i] = moved(p.y, spread*r.z.Float64(), difference(other.y, p.y))
+			ys[i] = moved(mode.y, spread, difference(mode.shape.draw(r.z), mode.y))
+			// If the mode lies in a corner of the support, few draws around it are inside. So every other proposal lies on the way
+			// to a point that is known to be inside.
+			if other := r.feasibleStarts[i%len(r.feasibleStarts)]; i%2 == 1 {
+				ys[i] = moved(mode.y, spread*r.z.Float64(), difference(other.y, mode.y))
 			}
 		}
 		if inside := insideOnly(r.at(ys)); len(inside) >= n {
 			return inside[:n]
 		}
 	}
-	return slices.Repeat([]point{p.point}, n)
+	return slices.Repeat([]point{mode.point}, n)
 }
 
-// walls returns the bounds with those added that the energy has by itself: a value of a coordinate beyond which it is not finite, the same
-// wherever the other coordinates are. Chains then need not bounce off them, and the search knows where to look. Nothing finite must have
-// been seen beyond a wall.
-func (r *run) walls() (bounds []interval, found bool) {
+// boundTolerance is the relative precision to which an implicit bound is trusted.
+const boundTolerance = 1e-9
+
+// implicitBounds returns the declared bounds together with those that the energy has by itself, and whether there are any of the latter.
+//
+// An implicit bound is a value of an unbounded coordinate beyond which the energy is not finite, whatever the other coordinates are. Once it
+// is declared, the coordinate is transformed, so that chains no longer propose beyond it. A candidate is rejected if any point that was
+// evaluated so far has a finite energy beyond it.
+func (r *run) implicitBounds() (bounds []interval, found bool) {
 	bounds = slices.Clone(r.bounds)
-	from := r.near(4)
-	open := r.openSides(from[0])
+	from := r.pointsNearMode(4)
+	unbounded := r.unboundedSides(from[0])
 	for j, b := range r.bounds {
 		for k, side := range []float64{-1, 1} {
-			if !b.free() || open[2*j+k] {
+			if !b.free() || unbounded[2*j+k] {
 				continue
 			}
-			wall := r.wall(from, j, side)
-			if slack := 1e-9 * math.Abs(wall); !finite(wall) || side < 0 && r.seen[j].lo < wall-slack || side > 0 && r.seen[j].hi > wall+slack {
+			bound := r.findBound(from, j, side)
+			slack := boundTolerance * math.Abs(bound)
+			if !finite(bound) || side < 0 && r.seen[j].lo < bound-slack || side > 0 && r.seen[j].hi > bound+slack {
 				continue
 			}
-			if found = true; side < 0 {
-				bounds[j].lo = wall
+			found = true
+			if side < 0 {
+				bounds[j].lo = bound
 			} else {
-				bounds[j].hi = wall
+				bounds[j].hi = bound
 			}
 		}
 	}
 	return bounds, found
 }
 
-// tooSteep is a rise of the energy after which it ends by overflow, and not at a wall.
-const tooSteep = 1e6
+// overflowRise is a rise of the energy, in nats, that only the far tails have. If the energy becomes infinite after such a rise, the cause
+// is floating-point overflow, not a bound; and differences between such energies are mostly rounding.
+const overflowRise = 1e6
 
-// openSides reports for the lower and the upper side of each coordinate, [dim·2], that there is certainly no wall. It takes a few large
-// batches, where [run.wall] takes hundreds of points for each side.
-func (r *run) openSides(p point) []bool {
-	const farthest, growth, tries = 2e8, 8, 10
-	open, undecided := make([]bool, 2*r.dim()), indices(2*r.dim())
+// unboundedSides reports which sides certainly have no implicit bound, [dim·2]: entry 2j is the lower side of coordinate j, and 2j+1 the
+// upper one. It is a cheap filter, with a few large batches, before [run.findBound] spends hundreds of evaluations on each remaining side.
+//
+// It steps from p very far along each side, and comes closer while the energy there is not finite. The side is unbounded if the farthest
+// point is finite, or if the first finite one has risen by [overflowRise].
+func (r *run) unboundedSides(p point) []bool {
+	const maxDistance, shrink, tries = 2e8, 8, 10 // distances are in units of r.Scale
+	unbounded, undecided := make([]bool, 2*r.dim()), indices(2*r.dim())
 	for try := 0; try < tries && len(undecided) > 0; try++ {
-		distance := farthest / math.Pow(growth, float64(try))
-		var blocked []int
+		distance := maxDistance / math.Pow(shrink, float64(try))
+		var outside []int
 		for batch := range slices.Chunk(undecided, probesAtOnce) {
 			var ys [][]float64
 			for _, i := range batch {
-				ys = append(ys, shifted(p.y, i/2, p.y[i/2]+float64(2*(i%2)-1)*r.Scale*distance))
+				j, side := i/2, float64(2*(i%2)-1)
+				ys = append(ys, shifted(p.y, j, p.y[j]+side*r.Scale*distance))
 			}
 			for k, q := range r.at(ys) {
-				open[batch[k]] = q.inside() && (try == 0 || q.energy > p.energy+tooSteep)
+				unbounded[batch[k]] = q.inside() && (try == 0 || q.energy > p.energy+overflowRise)
 				if !q.inside() {
-					blocked = append(blocked, batch[k])
+					outside = append(outside, batch[k])
 				}
 			}
 		}
-		undecided = blocked
+		undecided = outside
 	}
-	return open
+	return unbounded
 }
 
-// wall returns the first value of coordinate j on one side at which the energy is not finite, if that is the same from all points; else NaN.
-func (r *run) wall(from []point, j int, side float64) float64 {
+// findBound returns the implicit bound of coordinate j on one side, −1 or +1: the value nearest to from[0] at which the energy is not
+// finite. It returns NaN if there is none, if it comes from overflow, or if it is not the same for all points of from.
+func (r *run) findBound(from []point, j int, side float64) float64 {
+	const (
+		coarsePoints, growth, stepsBelowScale = 64, 1.5, 16 // the first grid is geometric, from 1.5⁻¹⁶ to 1.5⁴⁷ times r.Scale
+		finePoints, rounds                    = 32, 12      // each further grid is uniform, and narrows the bracket 31 times
+		zeroTolerance                         = 1e-14       // relative to the start of the search
+		nearBound                             = 0.9         // share of the way to the bound at which overflow is looked for
+	)
 	p := from[0]
-	line := func(values []float64) []point {
+	evaluate := func(values []float64) []point {
 		ys := make([][]float64, len(values))
 		for i, v := range values {
 			ys[i] = shifted(p.y, j, v)
 		}
 		return r.at(ys)
 	}
-	values, in, out := make([]float64, 64), p.y[j], math.NaN()
-	for i := range values {
-		values[i] = in + side*r.Scale*math.Pow(1.5, float64(i-16))
+
+	// Bracket the bound between the last value inside the support and the first one outside, on ever finer grids.
+	inside, outside := p.y[j], math.NaN()
+	grid := make([]float64, coarsePoints)
+	for i := range grid {
+		grid[i] = inside + side*r.Scale*math.Pow(growth, float64(i-stepsBelowScale))
 	}
-	for range 12 {
-		points := line(values)
-		first := slices.IndexFunc(points, func(p point) bool { return !p.inside() })
-		if first < 0 && math.IsNaN(out) {
-			return out
+	for range rounds {
+		points := evaluate(grid)
+		firstOutside := slices.IndexFunc(points, func(p point) bool { return !p.inside() })
+		if firstOutside < 0 && math.IsNaN(outside) {
+			return math.NaN()
 		}
-		if first >= 0 {
-			out, points = values[first], points[:first]
+		if firstOutside >= 0 {
+			outside, points = grid[firstOutside], points[:firstOutside]
 		}
 		if len(points) > 0 {
-			in = values[len(points)-1]
+			inside = grid[len(points)-1]
 		}
-		values = floats.Span(make([]float64, 32), in, out)
+		grid = floats.Span(make([]float64, finePoints), inside, outside)
 	}
-	if math.Abs(out) < 1e-14*math.Abs(p.y[j]) {
-		out = 0
+	bound := outside
+	if math.Abs(bound) < zeroTolerance*math.Abs(p.y[j]) { // the most common bound, which the grids only approach
+		bound = 0
 	}
-	margin := 1e-9 * math.Abs(out-p.y[j])
-	ys := [][]float64{shifted(p.y, j, p.y[j]+0.9*(out-p.y[j]))}
+
+	// One batch confirms it: a point shortly before the bound, and for each other start a pair just inside and just outside.
+	margin := boundTolerance * math.Abs(bound-p.y[j])
+	ys := [][]float64{shifted(p.y, j, p.y[j]+nearBound*(bound-p.y[j]))}
 	for _, q := range from[1:] {
-		ys = append(ys, shifted(q.y, j, out-side*margin), shifted(q.y, j, out+side*margin))
+		ys = append(ys, shifted(q.y, j, bound-side*margin), shifted(q.y, j, bound+side*margin))
 	}
 	points := r.at(ys)
-	if points[0].energy > p.energy+tooSteep {
+	if points[0].energy > p.energy+overflowRise {
 		return math.NaN()
 	}
 	for pair := range slices.Chunk(points[1:], 2) {
@@ -129,71 +164,88 @@ func (r *run) wall(from []point, j int, side float64) float64 {
 			return math.NaN()
 		}
 	}
-	return out
+	return bound
 }
 
-// improper returns why exp(−E) has no integral, and what to do; the zero value if it seems to have one. Along almost every line the density must fall
-// faster than 1/distance, and along almost every ray from a point faster than 1/distance^dim.
-func (r *run) improper() tempering.Advice {
-	p, dim := r.near(1)[0], r.dim()
-	because := func(problem, remedy string) tempering.Advice {
+// checkProper returns why the posterior is improper and what to do about it, or the zero value if exp(−E) seems to have a finite integral.
+//
+// It estimates the tail exponent α, for a density that falls like distance^−α, from the energies at two very distant points of a ray. An
+// integral needs α > 1 along almost every line, which is tried on both sides of each coordinate, and α > dim along almost every ray from a
+// point, which is tried in a few random directions. These miss a flat ridge that is oblique to the axes: [run.findEndlessRidge] follows one.
+func (r *run) checkProper() tempering.Advice {
+	const (
+		divergedEnergy = -1e30 // a descent that gets below it has run away
+		nearDistance   = 1e13  // in units of the coordinate's size
+		distanceRatio  = 4     // of the far point to the near one
+		nearBounded    = 150   // for bounded coordinates, which are logarithms or logits
+		randomRays     = 4
+		steepFall      = -1e3  // a tail exponent below it means that the energy is unbounded below
+		exponentMargin = 0.001 // by which α must exceed its limit
+	)
+	p, dim := r.pointsNearMode(1)[0], r.dim()
+	improper := func(problem, remedy string) tempering.Advice {
 		return tempering.Advice{Code: "improper", Level: "bad", Problem: "the posterior is improper: " + problem, Remedy: remedy}
 	}
-	falls := func(name string) tempering.Advice {
-		return because("the energy falls without end along "+name, "check its sign, which is that of minus the log density, or bound this parameter")
+	unboundedBelow := func(name string) tempering.Advice {
+		return improper("the energy falls without end along "+name, "check its sign, which is that of minus the log density, or bound this parameter")
 	}
-	if lowest := r.places[0]; lowest.energy < -1e30 {
-		return falls(r.Names[highest(indices(dim), 1, func(j int) float64 { return math.Abs(lowest.y[j]) })[0]])
+	if mode := r.places[0]; mode.energy < divergedEnergy {
+		return unboundedBelow(r.Names[highest(indices(dim), 1, func(j int) float64 { return math.Abs(mode.y[j]) })[0]])
 	}
+
+	// A near and a far point for each ray: first 2·dim rays along the axes, then the random ones.
 	var ys [][]float64
 	for j, b := range r.bounds {
 		for _, side := range []float64{1, -1} {
-			near, far := side*150, side*600 // logarithms, or logits
+			near, far := side*nearBounded, side*(distanceRatio*nearBounded)
 			if size := r.Scale + math.Abs(r.feasibleStarts[0].y[j]); b.free() {
-				near, far = side*size*1e13, side*size*4e13
+				near, far = side*size*nearDistance, side*size*(distanceRatio*nearDistance)
 			}
 			ys = append(ys, shifted(p.y, j, near), shifted(p.y, j, far))
 		}
 	}
-	for range 4 {
+	for range randomRays {
 		direction := r.z.Normals(dim)
-		ys = append(ys, moved(p.y, 1e13*r.Scale, direction), moved(p.y, 4e13*r.Scale, direction))
+		ys = append(ys, moved(p.y, nearDistance*r.Scale, direction), moved(p.y, distanceRatio*nearDistance*r.Scale, direction))
 	}
-	ends := r.unchecked(ys)
-	for i := range len(ends) / 2 {
-		near, far := ends[2*i], ends[2*i+1]
-		rise := (far.energy - near.energy) / math.Log(4)
+	tails := r.unchecked(ys)
+	for ray := range len(tails) / 2 {
+		near, far := tails[2*ray], tails[2*ray+1]
+		alongAxis, j := ray < 2*dim, ray/2
+		exponent := (far.energy - near.energy) / math.Log(distanceRatio)
 		switch {
-		case !near.inside() || !far.inside() || near.energy > p.energy+1e6: // there the difference is rounding
-		case i < 2*dim && rise < -1e3 && near.energy < r.feasibleStarts[0].energy:
-			return falls(r.Names[i/2])
-		case i < 2*dim && rise >= 1.001, i >= 2*dim && rise >= float64(dim)+0.001:
-		case math.Abs(rise) < flatRise && far.energy > p.energy+minPlateau:
-			if i < 2*dim {
-				r.notePlateau(i/2, far.energy-p.energy)
+		case !near.inside() || !far.inside() || near.energy > p.energy+overflowRise: // the density has vanished
+		case alongAxis && exponent < steepFall && near.energy < r.feasibleStarts[0].energy:
+			return unboundedBelow(r.Names[j])
+		case alongAxis && exponent >= 1+exponentMargin, !alongAxis && exponent >= float64(dim)+exponentMargin: // the tail is integrable
+		case math.Abs(exponent) < flatExponent && far.energy > p.energy+minPlateau:
+			if alongAxis {
+				r.notePlateau(j, far.energy-p.energy)
 			}
-		case i < 2*dim:
-			return because("the density does not fall off along "+r.Names[i/2], "give this parameter a prior, or bounds")
+		case alongAxis:
+			return improper("the density does not fall off along "+r.Names[j], "give this parameter a prior, or bounds")
 		default:
-			return because("its tails are too heavy for an integral", "give the parameters priors, or bounds")
+			return improper("its tails are too heavy for an integral", "give the parameters priors, or bounds")
 		}
 	}
-	if a, b, endless := r.ridge(); endless {
+	if a, b, found := r.findEndlessRidge(); found {
 		problem := fmt.Sprintf("the energy stays as low without end along a direction of %s and %s, which the data do not tell apart", r.Names[a], r.Names[b])
-		return because(problem, "give them priors, or bounds")
+		return improper(problem, "give them priors, or bounds")
 	}
 	return tempering.Advice{}
 }
 
 // Libraries clip probabilities at the smallest float, so that an energy becomes flat far above its minimum: by 708 nats times the concentration
-// for a Dirichlet distribution in float64, and by 87 in float32. Such a plateau counts as outside of the support.
+// for a Dirichlet distribution in float64, and by 87 in float32. Strictly, such a posterior is improper. The plateau is an artefact, though,
+// and counts as outside of the support.
 const (
-	flatRise       = 0.05 // nats for a factor of e in the distance, which rounding may explain
-	minPlateau     = 50   // nats, from which a plateau has no mass even if it is 10¹³ wide
-	clippedPlateau = 300  // below it a missing prior is as likely a cause
+	flatExponent   = 0.05 // a tail exponent of a smaller magnitude may be rounding, and counts as flat
+	minPlateau     = 50   // height in nats from which a plateau has no mass, even if it is 10¹³ wide
+	clippedPlateau = 300  // height in nats below which a missing prior is as likely a cause as clipping
 )
 
-// notePlateau keeps the advice about a plateau along a coordinate.
+// notePlateau records the advice about a plateau along coordinate j, at a height in nats above the mode. A low plateau is a warning, which
+// later ones do not replace.
 func (r *run) notePlateau(j int, height float64) {
 	if r.plateau.Level == "warn" {
 		return
@@ -206,29 +258,39 @@ func (r *run) notePlateau(j int, height float64) {
 	}
 }
 
-// ridge follows low energies away from the lowest place: it jumps far along the line to another minimum, and descends again. It reports
-// whether that goes on for ten orders of magnitude, and the two coordinates that change most.
-func (r *run) ridge() (a, b int, endless bool) {
-	from := r.places[0].point
+// findEndlessRidge looks for parameters that are not identified, as a and b in a likelihood of a + b without priors. It reports whether a
+// ridge of the density reaches ten orders of magnitude away from the main mode, and the two coordinates that change most along it.
+//
+// Descents from different starts end at different points of such a ridge. From each end that is as low as the mode, it extrapolates the
+// line from the mode, descends back onto the ridge, and repeats. Around an isolated mode the descents return instead, and are dropped.
+func (r *run) findEndlessRidge() (a, b int, found bool) {
+	const (
+		maxStarts, maxRounds = 8, 16
+		extrapolation        = 30   // factor by which each round extends the distance from the mode
+		endlessDistance      = 1e10 // in units of r.Scale
+		energyTolerance      = 1    // nats above the mode that still count as on the ridge
+		maxRetreat           = 3    // a descent that shrinks its distance by this factor is returning to the mode
+	)
+	mode := r.places[0].point
 	var ends []point
-	for _, d := range r.descend(r.feasibleStarts[:min(8, len(r.feasibleStarts))]) {
+	for _, d := range r.descend(r.feasibleStarts[:min(maxStarts, len(r.feasibleStarts))]) {
 		ends = append(ends, d.point)
 	}
-	for range 16 {
+	for range maxRounds {
 		var ys [][]float64
 		for _, p := range ends {
-			if line := difference(p.y, from.y); p.energy < from.energy+1 && floats.Norm(line, 2) > 0 {
-				if floats.Norm(line, 2) > 1e10*r.Scale && p.energy > from.energy-1e6 {
-					order := highest(indices(len(line)), 2, func(j int) float64 { return math.Abs(line[j]) })
+			if offset := difference(p.y, mode.y); p.energy < mode.energy+energyTolerance && floats.Norm(offset, 2) > 0 {
+				if floats.Norm(offset, 2) > endlessDistance*r.Scale && p.energy > mode.energy-overflowRise {
+					order := highest(indices(len(offset)), 2, func(j int) float64 { return math.Abs(offset[j]) })
 					return order[0], order[len(order)-1], true
 				}
-				ys = append(ys, moved(from.y, 30, line))
+				ys = append(ys, moved(mode.y, extrapolation, offset))
 			}
 		}
 		starts := insideOnly(r.at(ys))
 		ends = nil
 		for i, d := range r.descend(starts) {
-			if floats.Distance(d.y, from.y, 2) > max(floats.Distance(starts[i].y, from.y, 2)/3, r.Scale) {
+			if floats.Distance(d.y, mode.y, 2) > max(floats.Distance(starts[i].y, mode.y, 2)/maxRetreat, r.Scale) {
 				ends = append(ends, d.point)
 			}
 		}

@@ -73,7 +73,7 @@ type target struct {
 	err       error
 	gradients uint64
 	lowest    float64    // the lowest energy that has passed the test for noise
-	seen      []interval // the range of every coordinate over all points inside; nil once the walls are known
+	seen      []interval // the range of every coordinate over all points inside; nil once the implicit bounds are known
 
 	lowestMoved float64 // of a fork: what lowest becomes after [target.forChains]
 	threads     int     // that may call energy at once; 0 is 1
