@@ -259,7 +259,7 @@ func addWaitFlags(cmd *cobra.Command, wait *bool, timeout *time.Duration, use st
 }
 
 func newPauseCommand() *cobra.Command {
-	return newDesiredCommand("pause", api.Pause, api.Paused, "Pause an experiment",
+	return newDesiredCommand("pause", api.Pause, api.Paused, "Pause an experiment, until resume continues it",
 		"Pause an experiment after a checkpoint. Its replicas are free for others until it is resumed.")
 }
 

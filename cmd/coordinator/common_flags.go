@@ -114,7 +114,7 @@ func keepsNothing(cmd *cobra.Command) bool {
 			return true
 		}
 	}
-	return slices.Contains([]string{"energies", "plan", "compare", "data show"}, name)
+	return slices.Contains([]string{"energies", "outliers", "plan", "compare", "data show"}, name)
 }
 
 // errNothingKept is returned for a command that was interrupted before there was anything to keep.

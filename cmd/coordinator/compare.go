@@ -28,7 +28,7 @@ running training. NAME is an experiment of a cluster, for which only the loss is
 ` + "`coordinator evaluate`" + ` to get the other results.`,
 		Example: `  coordinator compare runs/two-moons runs/short
   coordinator compare runs/two-moons-sweep/*/ -o json
-  coordinator compare two-moons two-moons-8 --server http://127.0.0.1:4280 --file compared.svg`,
+  coordinator compare two-moons two-moons-8 --server http://127.0.0.1:4280 --figure compared.svg`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if len(args) < 2 {
 				return usageErrorf("%d runs, want two or more: %s", len(args), cmd.UseLine())
@@ -40,9 +40,14 @@ running training. NAME is an experiment of a cluster, for which only the loss is
 	out.add(cmd)
 	var paper paperFlags
 	paper.add(cmd)
-	cmd.Flags().StringVar(&file, "file", "", "the picture, .png, .svg or .pdf (default compared.png in the first run's folder, or here)")
+	cmd.Flags().StringVar(&file, "figure", "", "`file` for the curves, .png, .svg or .pdf (default compared.png in the first run's folder, or here)")
+	cmd.Flags().StringVar(&file, "file", "", "the same as --figure")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		format, err := pictureFormat("file", file)
+		flag := "figure"
+		if changed(cmd, "file") {
+			flag = "file"
+		}
+		format, err := pictureFormat(flag, file)
 		if err != nil {
 			return err
 		}

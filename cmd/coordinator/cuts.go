@@ -19,8 +19,9 @@ import (
 
 func newCutCommand() *cobra.Command {
 	cmd := &cobra.Command{
-		Use:   "cut",
-		Short: "List, verify, export and restore the checkpoints of a run or an experiment",
+		Use:     "checkpoint",
+		Aliases: []string{"cut", "checkpoints"},
+		Short:   "List, verify, export and restore the checkpoints of a run or an experiment; also called cut",
 		Long: `A checkpoint, also called cut, is a consistent snapshot of a training run: parameters, optimizer, every chain, the replay buffer
 and the ladder. These commands use the checkpoints of a run's folder (--run) or of an experiment in a cluster (NAME).`,
 	}
@@ -33,7 +34,7 @@ func newCutListCommand() *cobra.Command {
 	var out outputFlag
 	cmd := &cobra.Command{
 		Use: "ls NAME | --run DIR", Aliases: []string{"list"}, Short: "List the checkpoints, oldest first",
-		Example: "  coordinator cut ls --run runs/two-moons\n  coordinator cut ls two-moons -o jsonpath='{.items[*].step}'",
+		Example: "  coordinator checkpoint ls --run runs/two-moons\n  coordinator checkpoint ls two-moons -o jsonpath='{.items[*].step}'",
 	}
 	from.add(cmd, "")
 	out.add(cmd)
@@ -112,7 +113,7 @@ func newCutVerifyCommand() *cobra.Command {
 		Short: "Check the hashes and the consistency of a checkpoint",
 		Long: `Read all checkpoints, or the one given by --cut, and check the hashes of all files, that every ladder has each walker once,
 and that the replay buffer is complete. The exit code is 1 if all checkpoints are damaged, and 8 if only some are.`,
-		Example: "  coordinator cut verify --run runs/two-moons\n  coordinator cut verify two-moons --cut last",
+		Example: "  coordinator checkpoint verify --run runs/two-moons\n  coordinator checkpoint verify two-moons --cut last",
 	}
 	from.add(cmd, "to verify, or last (default: all)")
 	cmd.Flags().Lookup("cut").DefValue = ""
@@ -231,8 +232,8 @@ func newCutExportCommand() *cobra.Command {
 		Use:   "export NAME | --run DIR",
 		Short: "Verify a checkpoint and write it to a folder",
 		Long: `Verify a checkpoint and write it to a new folder in --out, named by its step. It consists of safetensors files and a
-manifest.json. ` + "`coordinator cut restore --from`" + ` restores it.`,
-		Example: "  coordinator cut export two-moons --out kept\n  coordinator cut export --run runs/two-moons --cut 300 --out kept",
+manifest.json. ` + "`coordinator checkpoint restore --from`" + ` restores it.`,
+		Example: "  coordinator checkpoint export two-moons --out kept\n  coordinator checkpoint export --run runs/two-moons --cut 300 --out kept",
 	}
 	from.add(cmd, "to export")
 	cmd.Flags().StringVar(&out, "out", "", "the `folder`, in which others may be already")
@@ -282,11 +283,11 @@ func newCutRestoreCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "restore NAME | --run DIR",
 		Short: "Go back to an older checkpoint, or restore an exported one",
-		Long: `Go back to an older checkpoint, or restore one that ` + "`coordinator cut export`" + ` has written (--from). It is verified first.
+		Long: `Go back to an older checkpoint, or restore one that ` + "`coordinator checkpoint export`" + ` has written (--from). It is verified first.
 Newer checkpoints are deleted, which you must confirm with --yes. A run must not be training, and an experiment must be
 paused (` + "`coordinator pause NAME --wait`" + `).`,
-		Example: `  coordinator cut restore --run runs/two-moons --cut 300 --yes
-  coordinator pause two-moons --wait && coordinator cut restore two-moons --from kept --yes && coordinator resume two-moons`,
+		Example: `  coordinator checkpoint restore --run runs/two-moons --cut 300 --yes
+  coordinator pause two-moons --wait && coordinator checkpoint restore two-moons --from kept --yes && coordinator resume two-moons`,
 	}
 	from.add(cmd, "to go back to")
 	cmd.Flags().StringVar(&dir, "from", "", "`folder` that cut export wrote; with --cut the step in it, else its last")

@@ -50,7 +50,10 @@ func noArgs(cmd *cobra.Command, args []string) error {
 		}
 		return usageErrorf("unknown command %q%s: `%s --help` lists those of %s", args[0], meant, cmd.CommandPath(), cmd.Name())
 	case cmd.Flags().Lookup("run") != nil:
-		return usageErrorf("%s: use --run %s: %s", args[0], args[0], cmd.UseLine())
+		if isFolder(args[0]) { // see moveRunsToFlag
+			return usageErrorf("%s: a folder besides --run, give the run in one way: %s", args[0], cmd.UseLine())
+		}
+		return usageErrorf("%s: no such folder, want that of a run: %s", args[0], cmd.UseLine())
 	}
 	return usageErrorf("%s: one word too many, only flags are allowed: %s", args[0], cmd.UseLine())
 }

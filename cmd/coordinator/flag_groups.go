@@ -41,6 +41,8 @@ var flagGroups = map[string][]flagGroup{
 	},
 	"tempering diagnose": {modelGroup, lengthGroup, ladderGroup, kernelGroup},
 	"tempering tune":     {modelGroup, lengthGroup, ladderGroup, kernelGroup},
+	"resume":             {{"For the folder of a run", "run set replicas backend quiet verbose"}, connectionGroup},
+	"outliers":           {figureGroup},
 	"train":              {{"Replicas", "replicas spawn listen token-file tls-*"}},
 	"evaluate":           {jobGroup},
 	"energies":           {modelGroup, productGroup, figureGroup},

@@ -17,15 +17,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
-func newLadderCommand() *cobra.Command {
-	cmd := &cobra.Command{
-		Use:   "ladder",
-		Short: "Change the ladder of a run in progress",
-	}
-	cmd.AddCommand(newLadderSetCommand())
-	return cmd
-}
-
 func newLadderSetCommand() *cobra.Command {
 	var from sourceFlags
 	var to runs.Ladder
@@ -41,7 +32,7 @@ until then they are left out of the swap statistics and have no weight as negati
 
 A run must not be training. When you resume it, use the same ladder, as its own experiment.yaml has it. An experiment in a
 cluster is paused if it is running, and resumed after the change, even if that fails; --timeout limits the waiting for its
-pause. Earlier checkpoints are deleted, since they have the old ladder. ` + "`coordinator cut export`" + ` saves one beforehand.`,
+pause. Earlier checkpoints are deleted, since they have the old ladder. ` + "`coordinator checkpoint export`" + ` saves one beforehand.`,
 		Example: `  coordinator ladder set --run runs/two-moons --rungs 8
   coordinator train runs/two-moons/experiment.yaml --out runs/two-moons --resume
   coordinator ladder set two-moons --betas 0,0.05,0.2,0.5,1`,

@@ -1,6 +1,6 @@
 // Command coordinator trains, samples, evaluates and plots energy-based models.
 //
-// Each command has a file with its name, which has its flags and texts. The work is done in pkg. `go doc ./pkg/runs` follows a training
+// Each command has a file with its name, which has its flags and texts; aliases.go has those that call another. The work is done in pkg. `go doc ./pkg/runs` follows a training
 // from the command to a step.
 package main
 
@@ -41,12 +41,16 @@ func newRootCommand() *cobra.Command {
 	cobra.EnableCommandSorting = false // commands are listed in the order of use
 	root := &cobra.Command{
 		Use:   "coordinator",
-		Short: "Train energy-based models with parallel tempering",
-		Long: `Train energy-based models with parallel tempering.
+		Short: "Train energy-based models and sample posteriors with parallel tempering",
+		Long: `Train energy-based models, and sample Bayesian posteriors, with parallel tempering.
 
-To start: ` + "`coordinator demo`" + ` trains an example to look at, and ` + "`coordinator init`" + ` lists experiments that you can start from.`,
+To start: ` + "`coordinator demo`" + ` trains an example to look at, and ` + "`coordinator init`" + ` lists experiments that you can start from.
+` + "`coordinator sample --model FILE`" + ` samples a posterior or another energy of your own, and estimates its log Z.
+
+The folder of a run may be an argument or --run DIR, in every command that takes one.`,
 		Example: `  coordinator demo
-  coordinator init two-moons && coordinator train two-moons.yaml`,
+  coordinator init two-moons && coordinator train two-moons.yaml
+  coordinator sample --model posterior.onnx --report posterior`,
 		SilenceUsage:  true,
 		SilenceErrors: true,
 		Version:       version(),
@@ -58,11 +62,13 @@ To start: ` + "`coordinator demo`" + ` trains an example to look at, and ` + "`c
 		commands  []*cobra.Command
 	}{
 		{"begin", "To begin:", []*cobra.Command{newDemoCommand(), newInitCommand(), newDoctorCommand()}},
-		{"model", "Train a model, and see what it has learnt:", []*cobra.Command{newTrainCommand(), newRunCommand(), newEvaluateCommand(), newSampleCommand(), newEnergiesCommand(), newProbeCommand(), newFillCommand(), newMutantsCommand(), newContactsCommand(), newPlotCommand(), newUICommand(), newNoteCommand(), newCompareCommand(), newSweepCommand()}},
-		{"ladder", "Ladders and checkpoints:", []*cobra.Command{newTemperingCommand(), newLadderCommand(), newCutCommand(), newBufferCommand(), newParamsCommand()}},
+		{"train", "Train a model:", []*cobra.Command{newTrainCommand(), withLocalResume(newResumeCommand()), newRunCommand(), newSweepCommand()}},
+		{"use", "Use a trained model, or sample a posterior:", []*cobra.Command{newSampleCommand(), newEnergiesCommand(), newOutliersCommand(), newProbeCommand(), newFillCommand(), newMutantsCommand(), newContactsCommand()}},
+		{"inspect", "Inspect and compare runs:", []*cobra.Command{newEvaluateCommand(), newPlotCommand(), newUICommand(), newNoteCommand(), newCompareCommand()}},
+		{"ladder", "Ladders and checkpoints:", []*cobra.Command{newTemperingCommand(), newCutCommand(), newBufferCommand(), newParamsCommand()}},
 		{"files", "Experiments and data:", []*cobra.Command{newConfigCommand(), newDataCommand(), newPlanCommand()}},
 		{"cluster", "Experiments on a cluster:", []*cobra.Command{newSubmitCommand(), newGetCommand(), newDescribeCommand(), newWatchCommand(), newLogsCommand(), newWaitCommand(), newTopCommand(),
-			newPauseCommand(), newResumeCommand(), newCancelCommand(), newDeleteCommand(), newScaleCommand(), newExportCommand()}},
+			newPauseCommand(), newCancelCommand(), newDeleteCommand(), newScaleCommand(), newExportCommand()}},
 		{"operate", "Run a cluster:", []*cobra.Command{newServeCommand(), newReplicasCommand(), newMembersCommand(), newTokenCommand(), newQuotaCommand(), newCertsCommand(), newBackupCommand(), newRestoreCommand(), newDebugCommand(), newContextCommand(), newLoginCommand(), newKubernetesCommand()}},
 		{"machine", "This machine, and other programs:", []*cobra.Command{newBackendCommand(), newBenchCommand(), newSessionCommand(), newReplicaCommand(), newVersionCommand()}},
 	} {
@@ -72,6 +78,8 @@ To start: ` + "`coordinator demo`" + ` trains an example to look at, and ` + "`c
 			root.AddCommand(cmd)
 		}
 	}
+	pointToLocalEquivalents(root)
+	acceptBothFormsOfRuns(root)
 	groupFlags(root)
 	fitHelp(root)
 	helpWithoutCommand(root)
@@ -99,7 +107,7 @@ func checkCommand(root *cobra.Command, args []string) (*cobra.Command, error) {
 	for i := 0; i < len(rest); i++ {
 		word := rest[i]
 		if !strings.HasPrefix(word, "-") {
-			if slices.ContainsFunc(cmd.Commands(), func(sub *cobra.Command) bool { return sub.Name() == word }) {
+			if slices.ContainsFunc(cmd.Commands(), func(sub *cobra.Command) bool { return sub.Name() == word || sub.HasAlias(word) }) {
 				break // after a flag that Cobra adds later
 			}
 			return cmd, cmd.ValidateArgs([]string{word}) // backup also takes a file here

@@ -23,10 +23,11 @@ import (
 
 func newTemperingCommand() *cobra.Command {
 	cmd := &cobra.Command{
-		Use:   "tempering",
-		Short: "Measure or tune the ladder of a run or of an energy",
+		Use:     "tempering",
+		Aliases: []string{"ladder"},
+		Short:   "Measure, tune or change the ladder of a run or of an energy; also called ladder",
 	}
-	cmd.AddCommand(newDiagnoseCommand(), newTuneCommand())
+	cmd.AddCommand(newDiagnoseCommand(), newTuneCommand(), newLadderSetCommand())
 	return cmd
 }
 
