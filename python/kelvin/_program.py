@@ -13,6 +13,7 @@ import subprocess
 import sys
 import tempfile
 import threading
+import time
 import warnings
 import weakref
 from collections.abc import Callable, Iterator
@@ -91,7 +92,7 @@ def start(*args: object, variables: dict[str, str] | None = None, **streams: Any
 
 
 def interrupt(process: subprocess.Popen[bytes]) -> None:
-    """Asks a process to save and end; after a second call it ends at once."""
+    """Asks a process to save and end; after another call, at least a second later, it ends at once."""
     if sys.platform == "win32":
         process.send_signal(signal.CTRL_BREAK_EVENT)
     else:
@@ -136,14 +137,20 @@ def run(*args: object, events: Callable[[Event], None] | None = None, service: S
     return b"".join(output).decode()
 
 
+_SIGNAL_WINDOW = 1.0  # seconds
+
+
 @contextlib.contextmanager
-def _interrupts(process: subprocess.Popen[bytes]) -> Iterator[list[int]]:
+def _interrupts(process: subprocess.Popen[bytes]) -> Iterator[list[float]]:
     """Passes interrupts on to a process. Without this, KeyboardInterrupt could be raised between any two lines. It yields the list of
-    interrupts."""
-    heard: list[int] = []
+    interrupts, as times. Signals within a second count as one, as they do in the program: `timeout` and launchers deliver one twice."""
+    heard: list[float] = []
 
     def hear(number: int, frame: Any) -> None:
-        heard.append(number)
+        now = time.monotonic()
+        if heard and now - heard[-1] < _SIGNAL_WINDOW:
+            return
+        heard.append(now)
         if len(heard) >= 3:
             raise KeyboardInterrupt  # also out of an energy that does not return; run then kills the process
         interrupt(process)

@@ -132,6 +132,19 @@ def test_an_interrupt_waits_until_the_program_has_saved(program, tmp_path):
         kelvin.train(np.zeros((2, 2)), out="r")
 
 
+def test_interrupts_within_a_second_count_as_one(monkeypatch):
+    now, forwarded = [100.0], []
+    monkeypatch.setattr(time, "monotonic", lambda: now[0])
+    monkeypatch.setattr(kelvin._program, "interrupt", forwarded.append)
+    with kelvin._program._interrupts("process"):
+        for now[0], want in [(100.0, 1), (100.0, 1), (100.5, 1), (100.9, 1), (101.5, 2), (101.6, 2)]:
+            signal.raise_signal(signal.SIGINT)
+            assert len(forwarded) == want
+        now[0] = 103.0
+        with pytest.raises(KeyboardInterrupt):
+            signal.raise_signal(signal.SIGINT)
+
+
 def test_the_program_ends_with_python(program, tmp_path):
     """Its standard input is closed when this process ends, however it does."""
     ready = tmp_path / "ready"
