@@ -1,7 +1,7 @@
 // Command coordinator trains, samples, evaluates and plots energy-based models.
 //
-// Each command has a file with its name, which has its flags and texts; aliases.go has those that call another. The work is done in pkg. `go doc ./pkg/runs` follows a training
-// from the command to a step.
+// Each command has a file with its name, which has its flags and texts; aliases.go has those that call another. The work is done in pkg
+// and internal. `go doc ./pkg/runs` follows a training from the command to a step.
 package main
 
 import (
