@@ -43,7 +43,7 @@ func withSlices(ctx context.Context, b *backend.Backend, cfg *engine.SamplerConf
 		return s, err
 	}
 	cfg.Spec.Sampler.Slices = addedSlices
-	next, err := samplerAt(b, *cfg, theta, from, rows)
+	next, err := samplerAt(ctx, b, *cfg, theta, from, rows)
 	if err != nil {
 		return nil, err
 	}

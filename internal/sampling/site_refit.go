@@ -1,6 +1,8 @@
 package sampling
 
 import (
+	"context"
+
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -53,7 +55,7 @@ func (f *siteRefit) watch(s *engine.Sampler) func(engine.Standing) error {
 func (f *siteRefit) due(round int) bool { return f != nil && round >= firstSiteRefit }
 
 // apply sets the reference to the counted frequencies, and returns the sampler that continues.
-func (f *siteRefit) apply(b *backend.Backend, cfg *engine.SamplerConfig, was *engine.Sampler, theta []float32) (*engine.Sampler, error) {
+func (f *siteRefit) apply(ctx context.Context, b *backend.Backend, cfg *engine.SamplerConfig, was *engine.Sampler, theta []float32) (*engine.Sampler, error) {
 	space := cfg.Spec.Space
 	frequencies := make([]float64, 0, space.Sites*space.Values)
 	for _, n := range f.counts {
@@ -68,5 +70,5 @@ func (f *siteRefit) apply(b *backend.Backend, cfg *engine.SamplerConfig, was *en
 	if err != nil {
 		return nil, err
 	}
-	return samplerAt(b, *cfg, theta, was.Adapted(), states)
+	return samplerAt(ctx, b, *cfg, theta, was.Adapted(), states)
 }

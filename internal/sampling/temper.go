@@ -174,7 +174,7 @@ func Temper(ctx context.Context, b *backend.Backend, cfg engine.SamplerConfig, t
 		return nil, err
 	}
 	defer func() { s.Close() }()
-	if err := s.Start(theta); err != nil {
+	if err := s.StartContext(ctx, theta); err != nil {
 		return nil, err
 	}
 	delegate(ctx, s, cfg)
@@ -241,7 +241,7 @@ func Temper(ctx context.Context, b *backend.Backend, cfg engine.SamplerConfig, t
 			return nil, err
 		}
 		if left > 0 && refit.due(len(out.Rounds)) {
-			next, err := refit.apply(b, &cfg, s, theta)
+			next, err := refit.apply(ctx, b, &cfg, s, theta)
 			if err != nil {
 				return nil, err
 			}
@@ -260,7 +260,7 @@ func Temper(ctx context.Context, b *backend.Backend, cfg engine.SamplerConfig, t
 		if !o.Tune || left == 0 || rungs == cfg.Tempering.Rungs {
 			continue
 		}
-		next, err := resize(b, &cfg, s, theta, r, rungs)
+		next, err := resize(ctx, b, &cfg, s, theta, r, rungs)
 		if err != nil {
 			return nil, err
 		}
@@ -410,7 +410,7 @@ const maxRungs = 128
 
 // resize makes a sampler with another number of rungs, at equal shares of the barrier that the round found, and starts it: each rung starts
 // with copies of the states on the nearest hotter rung of was, whose distribution is wider.
-func resize(b *backend.Backend, cfg *engine.SamplerConfig, was *engine.Sampler, theta []float32, r *tempering.Round, rungs int) (*engine.Sampler, error) {
+func resize(ctx context.Context, b *backend.Backend, cfg *engine.SamplerConfig, was *engine.Sampler, theta []float32, r *tempering.Round, rungs int) (*engine.Sampler, error) {
 	curve, err := tempering.NewCurve(r.Betas, r.Rejections, float64(r.Attempts))
 	if err != nil {
 		return nil, err
@@ -449,17 +449,17 @@ func resize(b *backend.Backend, cfg *engine.SamplerConfig, was *engine.Sampler, 
 	if cfg.Tempering.Path == tempering.PathNoise { // states of another level have the wrong noise, so the chains start from a descent
 		states = nil
 	}
-	return samplerAt(b, *cfg, theta, cfg.Start, states)
+	return samplerAt(ctx, b, *cfg, theta, cfg.Start, states)
 }
 
 // samplerAt returns a sampler that continues from the states of another one; for nil it starts new chains.
-func samplerAt(b *backend.Backend, cfg engine.SamplerConfig, theta []float32, from engine.Adapted, states []float32) (*engine.Sampler, error) {
+func samplerAt(ctx context.Context, b *backend.Backend, cfg engine.SamplerConfig, theta []float32, from engine.Adapted, states []float32) (*engine.Sampler, error) {
 	s, err := engine.NewSampler(b, withoutRefit(cfg))
 	if err != nil {
 		return nil, err
 	}
 	if states == nil {
-		err = s.Start(theta)
+		err = s.StartContext(ctx, theta)
 	} else {
 		err = s.StartAt(theta, from, states)
 	}
@@ -481,7 +481,7 @@ func checkSerial(ctx context.Context, b *backend.Backend, cfg engine.SamplerConf
 			return nil, err
 		}
 		defer func() { s.Close() }()
-		if err := s.Start(theta); err != nil {
+		if err := s.StartContext(ctx, theta); err != nil {
 			return nil, err
 		}
 		for scans := 2; len(out) < o.CheckSerial; scans *= 2 {

@@ -32,3 +32,15 @@ func TestADescentEndsBetweenLevels(t *testing.T) {
 		t.Errorf("%v, want the interrupt", err)
 	}
 }
+
+func TestTheStartOfANoiseLadderEndsBetweenLevels(t *testing.T) {
+	cfg := noisyMixtureConfig("ladder", 1)
+	s := must[*Sampler](t)(NewSampler(testutil.Backend(t, backend.Go), cfg))
+	defer s.Close()
+	if err := s.StartContext(&cancelledAfter{t.Context(), 1}, nil); !errors.Is(err, context.Canceled) {
+		t.Errorf("%v, want the interrupt", err)
+	}
+	if err := s.StartContext(t.Context(), nil); err != nil {
+		t.Errorf("another start: %v", err)
+	}
+}

@@ -186,14 +186,14 @@ func (t *Trainer) endMatching(report Report) (Report, error) {
 	if t.step%previewEvery != 0 && t.cfg.Spec.matching(t.step) {
 		return report, nil
 	}
-	return report, t.descend()
+	return report, t.descend(context.Background()) // a step is not interrupted, so that it can be saved
 }
 
 // descend starts the chains of every rung by one descent from the reference. Every process computes all of them, which takes as long as a scan.
-func (t *Trainer) descend() error {
+func (t *Trainer) descend(ctx context.Context) error {
 	g := t.group
 	first := g.shards[slices.Index(g.held, true)]
-	levels, err := first.Noise().Descend(uint64(t.step), t.cfg.Spec.Shard, t.cfg.Spec.sigmas(t.betas()), t.Chains())
+	levels, err := first.Noise().DescendContext(ctx, uint64(t.step), t.cfg.Spec.Shard, t.cfg.Spec.sigmas(t.betas()), t.Chains())
 	if err != nil {
 		return err
 	}

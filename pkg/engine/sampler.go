@@ -93,6 +93,14 @@ func NewSampler(b *backend.Backend, cfg SamplerConfig) (*Sampler, error) {
 // sampler was started before, its old state is dropped.
 func (s *Sampler) Start(theta []float32) error { return s.StartFrom(theta, s.start) }
 
+// StartContext is [Sampler.Start], and returns the error of ctx if that ends during the descent with which chains on noise levels begin.
+// The sampler must then be started again.
+func (s *Sampler) StartContext(ctx context.Context, theta []float32) error {
+	s.forget(s.start)
+	s.t.given = true
+	return s.t.startAt(ctx, theta)
+}
+
 // StartFrom is Start with the ladder, the step sizes and the reference of from instead of the configuration's.
 func (s *Sampler) StartFrom(theta []float32, from Adapted) error {
 	s.forget(from)

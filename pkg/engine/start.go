@@ -2,6 +2,7 @@ package engine
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"slices"
 
@@ -16,10 +17,11 @@ import (
 // repeated.
 func (t *Trainer) StartAt(theta []float32) error {
 	t.given = true
-	return t.startAt(theta)
+	return t.startAt(context.Background(), theta)
 }
 
-func (t *Trainer) startAt(theta []float32) error {
+// startAt starts the chains. On noise levels that is a descent of many evaluations, which ends with ctx.
+func (t *Trainer) startAt(ctx context.Context, theta []float32) error {
 	sp := t.cfg.Spec
 	columns := sp.Chains
 	if sp.pooled() {
@@ -30,7 +32,7 @@ func (t *Trainer) startAt(theta []float32) error {
 		if err := t.begin(theta, rows, nil); err != nil {
 			return err
 		}
-		return t.descend()
+		return t.descend(ctx)
 	}
 	t.fillColumns(rng.InitChains, 0, rows, columns, nil)
 	if strange, err := t.startWith(theta, rows); err != nil || !strange || sp.FromData {

@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"slices"
@@ -233,7 +234,7 @@ func (t *Trainer) Explored() cuts.Explored { return t.explored }
 // Start draws the initial weights and chains and explores, so that the first training step has negatives.
 func (t *Trainer) Start() error {
 	t.given = false
-	return t.startAt(firstTheta(t.cfg.Spec.Network, t.cfg.Spec.Seed))
+	return t.startAt(context.Background(), firstTheta(t.cfg.Spec.Network, t.cfg.Spec.Seed))
 }
 
 // firstTheta returns the initial weights. The couplings of a pairwise model start at 0, and are too many to pass through float64.
