@@ -2,14 +2,12 @@ package runs
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"io"
-	"os"
 	"path/filepath"
 
+	"github.com/kelvin-ebm/kelvin/internal/run/stored"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
-	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 )
 
 // classifierFile, in a run's folder, keeps p(class | x) after its first use.
@@ -22,8 +20,7 @@ func (r *Run) Ask() (*ask.Model, error) {
 	if err != nil {
 		return nil, err
 	}
-	var ev evaluation.Evaluation
-	if text, err := os.ReadFile(filepath.Join(r.Dir, evaluationFile)); err == nil && json.Unmarshal(text, &ev) == nil && ev.Quoted() != nil && ev.Step == r.Trainer.Step() && !r.replaced {
+	if ev, err := stored.Evaluation(r.Dir, r.weights()); err == nil && ev.Quoted() != nil {
 		m.LogZ = ev.LogZ
 	}
 	return m, nil

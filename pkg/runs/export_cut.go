@@ -5,14 +5,17 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"reflect"
 	"slices"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/run/stored"
 	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
 	"github.com/kelvin-ebm/kelvin/pkg/cuts"
+	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
@@ -37,6 +40,7 @@ func ReplaceCut(dir string, cut *checkpoint.Cut) error {
 		return err
 	}
 	f := folder{dir: dir}
+	same := f.hasWeightsOf(cut)
 	digest, err := f.replace(cut)
 	if err != nil {
 		return fmt.Errorf("replace cut: %w", err)
@@ -46,7 +50,29 @@ func ReplaceCut(dir string, cut *checkpoint.Cut) error {
 	if cut.Step < info.StepsWanted {
 		info.Finished = time.Time{}
 	}
+	if !same {
+		if err := stored.Withdraw(dir, fmt.Sprintf("the checkpoint of step %d was replaced", cut.Step)); err != nil {
+			return err
+		}
+	} else if cfg.Train.Patience > 0 && !info.Finished.IsZero() { // the files of the model have the weights that early stopping kept
+		info.Digest = digest
+		return runlog.WriteRunInfo(dir, info)
+	}
 	return f.writeCutFiles(cfg, &saved, nil, info)
+}
+
+// hasWeightsOf reports whether the folder's last checkpoint has the step and the weights of another.
+func (f folder) hasWeightsOf(cut *checkpoint.Cut) bool {
+	last, err := f.cuts().Latest()
+	if err != nil || last.Step != cut.Step {
+		return false
+	}
+	before, err := evaluation.CutParams(last)
+	if err != nil {
+		return false
+	}
+	after, err := evaluation.CutParams(cut)
+	return err == nil && reflect.DeepEqual(before, after)
 }
 
 // replace writes the whole cut before it removes those that it replaces.

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
+	"github.com/kelvin-ebm/kelvin/internal/run/stored"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
@@ -131,7 +131,7 @@ func (r *run) finish(ctx context.Context) (*Summary, error) {
 		r.info.Ended, r.info.Why = runlog.Stopped, why
 	}
 	r.opts.Events.Phase(runlog.PhaseFigures, 0, 0)
-	if err := r.folder.conclude(r.parts, r.info, r.trainer, ev); err != nil {
+	if err := r.folder.conclude(r.parts, r.info, r.trainer, ev, stored.Weights{Step: r.trainer.Step()}); err != nil {
 		return nil, err
 	}
 	// run.json comes last, so that the run only counts as finished when everything else is there.
@@ -152,11 +152,11 @@ func (r *Run) Finish(ctx context.Context) (*evaluation.Evaluation, error) {
 	if err != nil {
 		return nil, err
 	}
-	return ev, folder{dir: r.Dir}.conclude(r.Parts, info, r.Trainer, ev)
+	return ev, folder{dir: r.Dir}.conclude(r.Parts, info, r.Trainer, ev, r.weights())
 }
 
 // conclude writes the files of an evaluation into the folder of a run.
-func (f folder) conclude(p *evaluation.Parts, info runlog.RunInfo, l engine.Learner, ev *evaluation.Evaluation) error {
+func (f folder) conclude(p *evaluation.Parts, info runlog.RunInfo, l engine.Learner, ev *evaluation.Evaluation, w stored.Weights) error {
 	if t := ev.Drawn(); t != nil {
 		if err := t.Write(f.dir); err != nil {
 			return err
@@ -181,15 +181,7 @@ func (f folder) conclude(p *evaluation.Parts, info runlog.RunInfo, l engine.Lear
 	if err := evaluation.Figures(f.dir, info, p, l, ev); err != nil {
 		return err
 	}
-	return writeEvaluation(f, ev)
-}
-
-func writeEvaluation(f folder, ev *evaluation.Evaluation) error {
-	text, err := ev.JSON()
-	if err != nil {
-		return err
-	}
-	return atomicfile.WriteFile(f.path(evaluationFile), text, 0o644)
+	return stored.Write(f.dir, ev, w)
 }
 
 // keepFrame saves a picture of the landscape for the GIF, if there will be one.

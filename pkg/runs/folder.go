@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/launch"
+	"github.com/kelvin-ebm/kelvin/internal/run/stored"
 	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
@@ -22,7 +23,7 @@ const (
 	paramsFile     = "params.safetensors"
 	modelFile      = "model.safetensors"
 	samplesFile    = "samples.npz"
-	evaluationFile = "evaluation.json"
+	evaluationFile = stored.EvaluationFile
 	cutsFolder     = "cuts"
 )
 

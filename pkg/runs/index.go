@@ -15,6 +15,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/run/stored"
 	"github.com/kelvin-ebm/kelvin/pkg/dashboard"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
@@ -345,7 +346,7 @@ func (x *exhibit) fresh() (out []dashboard.Picture, err error) {
 // end reads the evaluation and the samples.
 func (x *exhibit) end(info runlog.RunInfo) []dashboard.Picture {
 	step := info.Steps // of the weights that the samples come from
-	if ev, err := readEvaluation(x.dir); err == nil {
+	if ev, err := stored.Evaluation(x.dir, stored.Weights{Step: info.Steps}); err == nil {
 		x.verdict, x.nll = verdictOf(info, ev), ev.Quoted()
 		if ev.Kept != nil {
 			step = *ev.Kept

@@ -11,6 +11,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/run/stored"
 	"github.com/kelvin-ebm/kelvin/pkg/dashboard"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -188,7 +189,7 @@ func readRow(id string, p place, files stamps, before *keptRow) *keptRow {
 		d.Seconds = max(d.Seconds, *last["seconds"])
 	}
 	if !info.Finished.IsZero() {
-		if ev, err := readEvaluation(p.dir); err == nil {
+		if ev, err := stored.Evaluation(p.dir, stored.Weights{Step: info.Steps}); err == nil {
 			d.NLL, d.MMD2 = ev.Quoted(), ev.MMD2
 			d.Chains = cmp.Or(ev.Status, ev.SamplesStatus).Phrase()
 		}

@@ -1,14 +1,12 @@
 package runs
 
 import (
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
-	"os"
-	"path/filepath"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/run/stored"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -21,7 +19,7 @@ type Outcome struct {
 	Config     *experiment.Config
 	Info       runlog.RunInfo
 	Records    []runlog.Record
-	Evaluation *evaluation.Evaluation // nil before the training's end, and for an export without an evaluation
+	Evaluation *evaluation.Evaluation // nil unless the run's present weights were evaluated, as they are at the training's end
 }
 
 // State returns the state of the run, and the reason: running, or one of the values of [runlog.RunInfo.Ended]. For an experiment of a
@@ -51,24 +49,11 @@ func ReadOutcome(dir string) (*Outcome, error) {
 	if n := len(o.Records); n > 0 && o.Info.Finished.IsZero() {
 		o.Info.Steps, o.Info.Seconds = o.Records[n-1].Step, o.Records[n-1].Seconds
 	}
-	if o.Evaluation, err = readEvaluation(dir); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	o.Evaluation, err = stored.Evaluation(dir, stored.Weights{Step: o.Info.Steps})
+	if _, outdated := errors.AsType[*stored.OutdatedError](err); err != nil && !outdated && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
 	}
 	return o, nil
-}
-
-// readEvaluation reads the evaluation of a run; nil if there is an error.
-func readEvaluation(dir string) (*evaluation.Evaluation, error) {
-	path := filepath.Join(dir, evaluationFile)
-	text, err := os.ReadFile(path)
-	if err != nil {
-		return nil, fmt.Errorf("run %s: %w", dir, err)
-	}
-	ev := &evaluation.Evaluation{}
-	if err := json.Unmarshal(text, ev); err != nil {
-		return nil, fmt.Errorf("%s: %w", path, err)
-	}
-	return ev, nil
 }
 
 // KeyFigure is a number for the comparison of trained models.

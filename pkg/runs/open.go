@@ -8,6 +8,7 @@ import (
 	"math"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/run/stored"
 	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/cuts"
@@ -32,9 +33,11 @@ type Run struct {
 
 	points *engine.Programs // compiled programs for energies at points, if the run stays open; nil: each call compiles its own
 	kept   bool
-	// replaced says that the weights are not those of the run's evaluation.
-	replaced bool
+	params string // OpenOptions.Params
 }
+
+// weights says which weights the run has on its device.
+func (r *Run) weights() stored.Weights { return stored.Weights{Step: r.Trainer.Step(), File: r.params} }
 
 // Keep returns a copy of the run whose [Run.Close] does nothing, for functions that would close it. Successive calls then share compiled
 // programs. free closes the run.
@@ -98,8 +101,8 @@ func OpenRun(ctx context.Context, dir string, opts OpenOptions) (*Run, error) {
 		return nil, fmt.Errorf("run %s: %w", dir, err)
 	}
 	var kept *int
-	replaced := opts.Params != ""
-	if !replaced {
+	params := opts.Params
+	if params == "" {
 		if opts.Params, err = f.bestParams(cfg); err != nil {
 			return nil, err
 		}
@@ -120,7 +123,7 @@ func OpenRun(ctx context.Context, dir string, opts OpenOptions) (*Run, error) {
 	if err != nil {
 		return nil, err
 	}
-	r := &Run{Dir: dir, Parts: parts, Backend: b, Trainer: t, Skipped: skipped, Notes: notes, replaced: replaced}
+	r := &Run{Dir: dir, Parts: parts, Backend: b, Trainer: t, Skipped: skipped, Notes: notes, params: params}
 	if err := t.Restore(cut); err != nil {
 		return nil, errors.Join(err, r.Close())
 	}
@@ -160,7 +163,7 @@ func (r *Run) evaluate(ctx context.Context, parts *evaluation.Parts) (*evaluatio
 
 // WriteEvaluation writes an evaluation into the run's folder, as a training does at its end.
 func (r *Run) WriteEvaluation(ev *evaluation.Evaluation) error {
-	return writeEvaluation(folder{dir: r.Dir}, ev)
+	return stored.Write(r.Dir, ev, r.weights())
 }
 
 // Samples draws states of the run's model. They are scaled like the training rows, while [Run.EnergiesAt] takes the units of the data:

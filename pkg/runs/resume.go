@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/run/stored"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
@@ -192,8 +193,25 @@ func (r *run) startingCut() (cut *checkpoint.Cut, skipped []error, err error) {
 	return cut, skipped, nil
 }
 
+// trainingSections have the keys that leave the density of given weights as it is, apart from optimizer.ema, which decides
+// whether the model has the averaged weights.
+var trainingSections = []string{"train", "optimizer", "evaluate", "backend"}
+
+// withdrawEvaluation marks the run's evaluation as outdated if continuing from a step may give its step another model.
+func (r *run) withdrawEvaluation(step int) error {
+	for _, c := range r.changed {
+		if section, _, _ := strings.Cut(c.Key, "."); !slices.Contains(trainingSections, section) || c.Key == "optimizer.ema" {
+			return stored.Withdraw(r.folder.dir, c.Key+" was changed")
+		}
+	}
+	return stored.Rewind(r.folder.dir, step)
+}
+
 // settleChanges removes everything after the cut, and records the settings that change there.
 func (r *run) settleChanges(step int) error {
+	if err := r.withdrawEvaluation(step); err != nil {
+		return err
+	}
 	later := func(s int) bool { return s > step }
 	if err := errors.Join(r.folder.removeSteps(evaluation.FramesFolder, later), r.folder.removeSteps(bestFolder, later), r.folder.removeSteps(pastModels, later)); err != nil {
 		return err

@@ -3,6 +3,7 @@ package runs
 import (
 	"fmt"
 
+	"github.com/kelvin-ebm/kelvin/internal/run/stored"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 )
 
@@ -12,7 +13,7 @@ func (r *run) complete(cut *checkpoint.Cut) *Summary {
 	if !r.opts.StartOrResume || r.info.Finished.IsZero() || len(r.changed) > 0 || r.opts.FromCut != nil || cut.Step != r.info.Steps {
 		return nil
 	}
-	ev, err := readEvaluation(r.folder.dir)
+	ev, err := stored.Evaluation(r.folder.dir, stored.Weights{Step: cut.Step})
 	if err != nil { // resuming makes it again
 		return nil
 	}

@@ -90,6 +90,7 @@ func usual(all []Ranked) runs.KeyFigure {
 				return false
 			}
 			switch ev := r.Outcome.Evaluation; {
+			case ev == nil: // its weights were replaced after the sweep
 			case key == "nll":
 				return ev.NLL == nil
 			case key == "mmd2" && ev.SamplesDoubt != "":

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/run/stored"
 	"github.com/kelvin-ebm/kelvin/internal/support/disk"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -93,7 +94,7 @@ func stateOf(dir string) string {
 	case info.Finished.IsZero():
 		return Interrupted
 	}
-	if _, err := os.Stat(filepath.Join(dir, "evaluation.json")); err != nil {
+	if _, err := stored.Evaluation(dir, stored.Weights{Step: info.Steps}); err != nil {
 		return Interrupted
 	}
 	return Finished
