@@ -13,7 +13,8 @@
 // Rows are [][]float64, always in the units of the data. [Options.Set] reaches every key of an experiment, and with [Options.Dir] the
 // result is a run that the command line and Python can open, as [Open] opens theirs.
 //
-// [Model.Density] fills gaps, samples given some columns or a class, and multiplies models.
+// [Model.Density] fills gaps, samples given some columns or a class, and multiplies models. [Model.Mutants] and [Model.Contacts] are for
+// protein families.
 //
 // To sample a posterior or another density exp(−E), write E with GoMLX's graph functions, or read it from a file:
 //

@@ -3,34 +3,28 @@ package kelvin
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
-	"fmt"
-	"math"
 	"os"
-	"path/filepath"
-	"slices"
 	"sync"
+	"sync/atomic"
 
-	"github.com/kelvin-ebm/kelvin/internal/sampling"
-	"github.com/kelvin-ebm/kelvin/internal/sampling/trained"
+	"github.com/kelvin-ebm/kelvin/internal/query"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
 
-// Model is a trained model on a device. Its methods may be called from several goroutines, and run one after another.
+// Model is a trained model on a device. Its methods may be called from several goroutines, and run one after another. A question that it
+// cannot answer gets a [*RefusalError].
 type Model struct {
-	evaluation *evaluation.Evaluation // nil if the run has none
-	scratch    string                 // temporary folder that Close removes; "" for none
+	evaluation atomic.Pointer[evaluation.Evaluation] // nil if its weights have none
+	scratch    string                                // temporary folder that Close removes; "" for none
 
 	mu    sync.Mutex
-	run   *runs.Run // keeps its compiled programs; nil after Close
+	query *query.Model // keeps its compiled programs; nil after Close
 	free  func() error
 	calls uint64 // of Sample without a seed
 }
-
-// ErrNoLogZ says that log Z of a model was not measured, or is not reliable. Differences of [Model.Energy] do not need it.
-var ErrNoLogZ = errors.New("no reliable log Z")
 
 // Open opens the folder of a run, whoever trained it: [Train], the command line, Python, or a cluster. Of o it reads Energy, Loss and Kernel,
 // which must be those of the training. The caller closes the model.
@@ -42,23 +36,18 @@ func Open(ctx context.Context, dir string, o Options) (*Model, error) {
 }
 
 func open(ctx context.Context, dir string, o Options) (*Model, error) {
-	opened, err := runs.OpenRun(ctx, dir, runs.OpenOptions{Network: o.Energy, Loss: o.Loss, Kernel: o.Kernel, WithoutRows: true})
+	options := runs.OpenOptions{Network: o.Energy, Loss: o.Loss, Kernel: o.Kernel, WithoutRows: true}
+	opened, err := runs.OpenRun(ctx, dir, options)
 	if err != nil {
-		return nil, fmt.Errorf("kelvin: %w", err)
+		return nil, wrap(err)
 	}
-	m := &Model{}
-	m.run, m.free = opened.Keep()
-	path := filepath.Join(dir, "evaluation.json")
-	text, err := os.ReadFile(path)
-	if errors.Is(err, os.ErrNotExist) {
-		return m, nil
+	run, free := opened.Keep()
+	m := &Model{query: query.OfRun(run, options), free: free}
+	ev, err := m.query.Evaluation()
+	if _, refused := errors.AsType[*query.Error](err); err != nil && !refused {
+		return nil, errors.Join(wrap(err), free())
 	}
-	if err == nil {
-		err = json.Unmarshal(text, &m.evaluation)
-	}
-	if err != nil {
-		return nil, errors.Join(fmt.Errorf("kelvin: %s: %w; `coordinator evaluate` writes it again", path, err), m.free())
-	}
+	m.evaluation.Store(ev)
 	return m, nil
 }
 
@@ -66,127 +55,125 @@ func open(ctx context.Context, dir string, o Options) (*Model, error) {
 func (m *Model) Close() error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if m.run == nil {
+	if m.query == nil {
 		return nil
 	}
-	m.run = nil
+	m.query = nil
 	return errors.Join(m.free(), os.RemoveAll(m.scratch))
 }
 
-// with calls use while the model is open and nobody else uses it.
-func (m *Model) with(use func(run *runs.Run) error) error {
+// ask calls question while the model is open and nobody else uses it.
+func ask[T any](m *Model, question func(*query.Model) (T, error)) (none T, _ error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if m.run == nil {
-		return errors.New("kelvin: the model is closed")
+	if m.query == nil {
+		return none, errors.New("kelvin: the model is closed")
 	}
-	if err := use(m.run); err != nil {
-		return fmt.Errorf("kelvin: %w", err)
+	answer, err := question(m.query)
+	if err != nil {
+		return none, wrap(err)
 	}
-	return nil
+	return answer, nil
 }
 
-// Evaluation returns what the end of the training measured on held-out rows, with advice; nil for a run that has not ended.
-func (m *Model) Evaluation() *evaluation.Evaluation { return m.evaluation }
+// pointsOf returns rows as a model is asked about them.
+func pointsOf(q *query.Model, rows [][]float64) (*datasets.Dataset, error) {
+	x, err := flatten(rows, q.Dim())
+	if err != nil {
+		return nil, err
+	}
+	return q.Points(x), nil
+}
+
+// Evaluation returns what the end of the training measured on held-out rows, with advice. It is nil unless these weights were evaluated:
+// for a run that has not ended, also if it had ended once and was continued.
+func (m *Model) Evaluation() *evaluation.Evaluation { return m.evaluation.Load() }
+
+// EvaluateOptions are the settings of [Model.Evaluate].
+type EvaluateOptions struct {
+	Set []string // keys of the sections sampler and evaluate, such as "evaluate.measure=2000"
+	// Save replaces the run's evaluation and report, so that [Model.LogProb] and [Model.Evaluation] use the result.
+	Save bool
+}
+
+// Evaluate measures the model on its held-out rows again, as `coordinator evaluate` does.
+func (m *Model) Evaluate(ctx context.Context, o EvaluateOptions) (*evaluation.Evaluation, error) {
+	return ask(m, func(q *query.Model) (*evaluation.Evaluation, error) {
+		ev, err := q.Evaluate(ctx, query.EvaluateRequest{Set: o.Set, Save: o.Save})
+		if err == nil && o.Save {
+			m.evaluation.Store(ev)
+		}
+		return ev, err
+	})
+}
 
 // Sample draws n rows. Each call gives new ones, unless it has the same [WithSeed]; the first gives those of `coordinator sample --run`.
 // The keys of [WithSet] are those of the sampler section.
-func (m *Model) Sample(ctx context.Context, n int, options ...SampleOption) (out *Samples, err error) {
-	if n < 1 {
-		return nil, fmt.Errorf("kelvin: %d samples, want at least 1", n)
-	}
-	asked := sampleOptions(options)
-	if asked.known != nil {
+func (m *Model) Sample(ctx context.Context, n int, options ...SampleOption) (*Samples, error) {
+	settings := sampleOptions(options)
+	if settings.known != nil {
 		return nil, errors.New("kelvin: WithPosterior is an option of the function Sample, not of a trained model")
 	}
-	err = m.with(func(run *runs.Run) (err error) {
-		own := *run
-		if own.Parts, err = run.Parts.With(asked.sets); err != nil {
-			return err
-		}
-		p := own.Parts
-		o := trained.Plan(p, run.Trainer.Step(), sampling.Length{Samples: n})
-		o.Seed = asked.seed
-		if asked.seed == 0 {
+	return ask(m, func(q *query.Model) (*Samples, error) {
+		r := settings.request(n)
+		if r.Seed == nil && n > 0 {
 			if m.calls++; m.calls > 1 {
-				o.Seed = p.Config.Seed<<32 + 1<<31 + m.calls // far from the seeds that people choose
+				r.Seed = new(q.Run().Parts.Config.Seed<<32 + 1<<31 + m.calls) // far from the seeds that people choose
 			}
 		}
-		s, err := own.Samples(ctx, o)
+		s, err := q.Sample(ctx, r)
 		if err = cmp.Or(err, ctx.Err()); err != nil {
-			return err
+			return nil, err
 		}
-		out = newSamples(p.InUnits(s), p.Data.Dim, s.Round)
-		return nil
+		return samplesOf(s, q.Dim()), nil
 	})
-	return out, err
+}
+
+// score returns one result of a request for each row.
+func (m *Model) score(ctx context.Context, rows [][]float64, r query.ScoreRequest, result func(*query.Scores) []float64) ([]float64, error) {
+	return ask(m, func(q *query.Model) ([]float64, error) {
+		points, err := pointsOf(q, rows)
+		if err != nil {
+			return nil, err
+		}
+		scores, err := q.Score(ctx, points, r)
+		if err != nil {
+			return nil, err
+		}
+		return result(scores), nil
+	})
 }
 
 // Energy returns E of each row: exp(−E) is the density up to a constant. A row with NaN gets the energy of its known numbers, or NaN if that
 // needs a ladder, see [Density.Sample].
 func (m *Model) Energy(ctx context.Context, rows [][]float64) (energy []float64, err error) {
-	err = m.with(func(run *runs.Run) (err error) {
-		_, energy, err = energies(ctx, run, rows)
-		return err
-	})
-	return energy, err
+	return m.score(ctx, rows, query.ScoreRequest{}, func(s *query.Scores) []float64 { return s.Energy })
 }
 
-func energies(ctx context.Context, run *runs.Run, rows [][]float64) (x, energy []float64, err error) {
-	if x, err = flatten(rows, run.Parts.Data.Dim); err != nil {
-		return nil, nil, err
-	}
-	for at, v := range x {
-		if math.IsNaN(v) {
-			x[at] = 0
-		}
-	}
-	got, err := run.EnergiesAt(ctx, x, false)
-	if err != nil {
-		return nil, nil, err
-	}
-	return x, got.Energy, knownEnergies(ctx, run, rows, got.Energy)
-}
-
-// LogProb returns the log density of each row in the units of the data, in nats. The error is [ErrNoLogZ], with the reason, if its level is
-// not known.
+// LogProb returns the log density of each row in the units of the data, in nats; for a row with NaN, that of its known numbers. The error is
+// [ErrNoLogZ], with the reason, unless a reliable log Z was measured on these weights.
 func (m *Model) LogProb(ctx context.Context, rows [][]float64) (logP []float64, err error) {
-	err = m.with(func(run *runs.Run) (err error) {
-		switch ev := m.evaluation; {
-		case ev == nil:
-			return fmt.Errorf("%w: the run has no evaluation, `coordinator evaluate` makes one", ErrNoLogZ)
-		case ev.Quoted() == nil || ev.LogZ == nil:
-			return fmt.Errorf("%w: %s", ErrNoLogZ, cmp.Or(ev.NLLDoubt, ev.NLLNote, "it was not measured, which needs test rows"))
-		}
-		logZ := *m.evaluation.LogZ
-		if run.Parts.Config.Model.Transform != "auto" { // log Z is then that of the scaled rows
-			for _, scale := range run.Parts.Constants().Data.Scale {
-				logZ -= math.Log(math.Abs(scale))
-			}
-		}
-		_, logP, err = energies(ctx, run, rows)
-		for i, e := range logP {
-			logP[i] = -e - logZ
-		}
-		return err
-	})
-	return logP, err
+	return m.score(ctx, rows, query.ScoreRequest{LogProb: true}, func(s *query.Scores) []float64 { return s.LogProb })
 }
 
 // OutlierScores returns how odd each row is: about −log of the share of the model's rows that are as odd. It needs the default model of
-// tables; see [evaluation.Parts.OutlierScores]. A row with NaN gets NaN.
+// tables; see [evaluation.Parts.OutlierScores]. A row with NaN is scored by its known numbers.
 func (m *Model) OutlierScores(ctx context.Context, rows [][]float64) (scores []float64, err error) {
-	err = m.with(func(run *runs.Run) error {
-		x, energy, err := energies(ctx, run, rows)
-		for i := 0; i < len(rows) && err == nil; i++ {
-			if slices.ContainsFunc(rows[i], math.IsNaN) {
-				energy[i] = math.NaN()
-			}
+	return m.score(ctx, rows, query.ScoreRequest{Outliers: true}, func(s *query.Scores) []float64 { return s.Outlier })
+}
+
+// ClassProb returns p(class | x) of each row, [rows][classes], and the names of the classes. The model must have been trained on labelled
+// rows; the first call fits a classifier to them.
+func (m *Model) ClassProb(ctx context.Context, rows [][]float64) (probabilities [][]float64, classes []string, err error) {
+	got, err := ask(m, func(q *query.Model) (*query.Classes, error) {
+		points, err := pointsOf(q, rows)
+		if err != nil {
+			return nil, err
 		}
-		if err == nil {
-			scores, err = run.Parts.OutlierScores(ctx, run.Backend, run.Trainer, x, energy)
-		}
-		return err
+		return q.ClassProb(ctx, points)
 	})
-	return scores, err
+	if err != nil {
+		return nil, nil, err
+	}
+	return got.Probabilities, got.Names, nil
 }

@@ -12,6 +12,7 @@ import (
 
 	"github.com/gomlx/gomlx/pkg/core/graph"
 
+	"github.com/kelvin-ebm/kelvin/internal/query"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
@@ -32,7 +33,7 @@ type Samples struct {
 	Advice []tempering.Advice
 
 	// LogZ is the logarithm of the integral of exp(−E), with its standard error: for a posterior the evidence. Both are NaN if they are not
-	// reliable, and for the samples of a [Model], which has [Model.LogProb].
+	// reliable, and for unconditional samples of a [Model], which has [Model.LogProb].
 	LogZ, LogZError float64
 }
 
@@ -45,13 +46,30 @@ func newSamples(x []float64, dim int, round *tempering.Round) *Samples {
 	return s
 }
 
-// SampleOption is a setting of [Sample] and [Model.Sample].
+// samplesOf converts the samples of a model whose rows have dim numbers.
+func samplesOf(s *query.Samples, dim int) *Samples {
+	return &Samples{Rows: slices.Collect(slices.Chunk(s.Rows(), dim)), Mixes: s.Mixes, Verdict: s.Verdict.Spell(optionName), Status: s.Status, Advice: s.Advice,
+		LogZ: s.LogZ, LogZError: s.LogZError}
+}
+
+// SampleOption is a setting of [Sample], [Model.Sample] and [Density.Sample].
 type SampleOption func(*sampleSettings)
 
 type sampleSettings struct {
 	seed  uint64 // 0 if not given
 	sets  []string
 	known *Posterior // nil if not given
+
+	// These are for trained models and densities.
+	label      *string
+	ranges     []query.Range
+	raw, quick bool
+}
+
+// request returns the request for n rows of a model.
+func (s sampleSettings) request(n int) query.SampleRequest {
+	return query.SampleRequest{Length: sampling.Length{Samples: n}, Seed: given(s.seed), Set: s.sets, Raw: s.raw, Quick: s.quick,
+		Product: query.Product{Label: s.label}, Conditions: query.Conditions{Ranges: s.ranges}}
 }
 
 func sampleOptions(options []SampleOption) (s sampleSettings) {
@@ -81,6 +99,21 @@ func WithSeed(seed uint64) SampleOption { return func(s *sampleSettings) { s.see
 func WithSet(sets ...string) SampleOption {
 	return func(s *sampleSettings) { s.sets = append(s.sets, sets...) }
 }
+
+// WithRange draws only rows whose number at an index is from low to high, both included; one of them may be infinite. It needs the default
+// model of tables.
+func WithRange(index int, low, high float64) SampleOption {
+	return func(s *sampleSettings) { s.ranges = append(s.ranges, query.Range{At: index, Low: low, High: high}) }
+}
+
+// WithLabel makes [Model.Sample] draw only rows of a class, by its name or its number, also from a flow.
+func WithLabel(class string) SampleOption { return func(s *sampleSettings) { s.label = &class } }
+
+// WithRaw makes [Model.Sample] of a model with noise levels keep the noise of the target rung in the rows.
+func WithRaw() SampleOption { return func(s *sampleSettings) { s.raw = true } }
+
+// WithQuick makes [Model.Sample] of a model with noise levels descend them without Metropolis tests. The rows are approximate.
+func WithQuick() SampleOption { return func(s *sampleSettings) { s.quick = true } }
 
 // Posterior says what is known about a density of real numbers, and how exact [Sample] must be. Every field may be left out.
 type Posterior struct {
@@ -126,6 +159,9 @@ func Sample(ctx context.Context, energy models.Energy, n int, options ...SampleO
 		return nil, errors.New("no energy, want one of at least 1 coordinate, such as that of EnergyFunc")
 	}
 	asked := sampleOptions(options)
+	if asked.label != nil || asked.ranges != nil || asked.raw || asked.quick {
+		return nil, errors.New("WithLabel, WithRange, WithRaw and WithQuick are options of a trained model: leave them out")
+	}
 	keys, err := asked.sections()
 	if err != nil {
 		return nil, err

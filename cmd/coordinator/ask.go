@@ -1,22 +1,24 @@
 package main
 
 import (
+	"cmp"
 	"encoding/csv"
 	"errors"
 	"fmt"
 	"io"
-	"math"
 	"os"
 	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/query"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
 	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
 	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
 
@@ -46,27 +48,28 @@ func (p *productFlags) check() error {
 	return nil
 }
 
-// product returns the product of a first model and the others. The caller closes it.
-func (p *productFlags) product(cmd call, b *backend.Backend, first *ask.Model) (*ask.Product, error) {
-	factors := []ask.Factor{{Model: first, Weight: p.weight}}
+// read returns the product of the flags, whose first factor is the model.
+func (p *productFlags) read(cmd call, m *query.Model) (query.Product, error) {
+	product := query.Product{Weight: &p.weight}
+	if len(p.times) == 0 {
+		return product, nil
+	}
+	first, err := m.Density()
+	if err != nil {
+		return product, err
+	}
 	for _, path := range p.times {
-		f := ask.Factor{Weight: 1, AnyUnits: p.anyUnits}
+		f := query.Factor{Weight: 1, AnyUnits: p.anyUnits}
 		if at := strings.LastIndex(path, "^"); at >= 0 && !exists(path) {
-			var err error
 			if f.Weight, err = strconv.ParseFloat(path[at+1:], 64); err != nil {
-				return nil, usageErrorf("--times: %q, want a number after ^, such as %s^0.5", path, path[:at])
+				return product, usageErrorf("--times: %q, want a number after ^, such as %s^0.5", path, path[:at])
 			}
 			path = path[:at]
 		}
-		var err error
 		if f.Model, err = readFactor(cmd, path, first); err != nil {
-			return nil, fmt.Errorf("--times: %w", err)
+			return product, fmt.Errorf("--times: %w", err)
 		}
-		factors = append(factors, f)
-	}
-	product, err := ask.NewProduct(b, factors...)
-	if err != nil {
-		return nil, usageError{err}
+		product.Times = append(product.Times, f)
 	}
 	return product, nil
 }
@@ -86,16 +89,7 @@ func readFactor(cmd call, path string, first *ask.Model) (_ *ask.Model, err erro
 		m, err := run.Ask()
 		return m, errors.Join(err, run.Close())
 	}
-	o := sampling.EnergyFileOptions{}
-	switch space := first.Data.Space; {
-	case first.Spins:
-		o.Settings = map[string]any{"states": "spins"}
-	case space.Binary():
-		o.Settings = map[string]any{"states": "binary"}
-	case space.Discrete():
-		o.Settings = map[string]any{"states": "categorical", "values": space.Values}
-	}
-	e, err := readEnergyFile(cmd, path, o, len(first.Cells()))
+	e, err := readEnergyFile(cmd, path, query.FactorFileOptions(first), len(first.Cells()))
 	if err != nil {
 		return nil, err
 	}
@@ -104,11 +98,22 @@ func readFactor(cmd call, path string, first *ask.Model) (_ *ask.Model, err erro
 
 // source is the model of --run, --model or --energy on its device.
 type source struct {
-	device *backend.Backend
-	run    *runs.Run // nil for an imported model
-	file   *sampling.FileEnergy
-	model  func() (*ask.Model, error)
-	close  func() error
+	*query.Model
+	close func() error
+}
+
+// openRunSource opens a run for questions, or returns that of the session.
+func openRunSource(cmd call, dir string, b backendFlags) (*source, error) {
+	if k := keptFor(cmd); k != nil {
+		return &source{k.asked, func() error { return nil }}, nil
+	}
+	run, err := openRun(cmd, dir, b)
+	if err != nil {
+		return nil, err
+	}
+	m := query.OfRun(run, b.runOptions(cmd))
+	m.Notes = cmd.ErrOrStderr()
+	return &source{m, run.Close}, nil
 }
 
 // openSource opens the model that exactly one of dir and the flags names. dim is that of the points, for a model that leaves it open; else 0.
@@ -118,39 +123,41 @@ func openSource(cmd call, dir string, e *energyFlags, b backendFlags, dim int) (
 	if err != nil {
 		return nil, err
 	}
-	s := &source{}
+	var file *sampling.FileEnergy
+	var analytic models.Energy
 	switch {
 	case dir != "" && (len(options) > 0 || e.dim != 0):
 		return nil, usageErrorf("--set, --dim: work only with --energy and --model; a run has its own model")
 	case dir != "":
 		b.withoutRows = true
-		if s.run, err = openRun(cmd, dir, b); err != nil {
-			return nil, err
+		s, err := openRunSource(cmd, dir, b)
+		if err == nil {
+			warnOfPoorFit(cmd, s.Model)
 		}
-		warnOfPoorFit(cmd, s.run, b)
-		s.device, s.model, s.close = s.run.Backend, s.run.Ask, s.run.Close
-		return s, nil
+		return s, err
 	case e.model != "":
-		if s.file, err = readModel(cmd, e.model, sampling.EnergyFileOptions{Dim: e.dim, Weights: b.params, Settings: options}, dim); err != nil {
-			return nil, err
-		}
-		s.model = func() (*ask.Model, error) { return ask.Imported(e.model, s.file.Energy, s.file.Spins), nil }
+		file, err = readModel(cmd, e.model, sampling.EnergyFileOptions{Dim: e.dim, Weights: b.params, Settings: options}, dim)
 	case b.params != "":
 		return nil, usageErrorf("--params: works only with --run and --model; an analytic energy has no weights")
 	default:
-		if e.dim != 0 {
-			dim = e.dim
-		}
-		energy, err := analyticEnergy(cmd, e.name, dim, options)
-		if err != nil {
-			return nil, err
-		}
-		s.model = func() (*ask.Model, error) { return ask.Imported("--energy "+e.name, energy, false), nil }
+		analytic, err = analyticEnergy(cmd, e.name, cmp.Or(e.dim, dim), options)
 	}
-	if s.device, err = b.open(cmd); err != nil {
+	if err != nil {
 		return nil, err
 	}
-	s.close = func() error { return free(cmd, s.device) }
+	device, err := b.open(cmd)
+	if err != nil {
+		return nil, err
+	}
+	s := &source{close: func() error { return free(cmd, device) }}
+	switch k := keptFor(cmd); {
+	case file == nil:
+		s.Model = query.OfEnergy(device, "--energy "+e.name, analytic)
+	case k != nil:
+		s.Model = k.asked
+	default:
+		s.Model = query.OfFile(device, e.model, file, nil)
+	}
 	return s, nil
 }
 
@@ -178,49 +185,13 @@ func openWithPoints(cmd call, dir string, e *energyFlags, b backendFlags, path s
 	if s, err = openSource(cmd, dir, e, b, 0); err != nil {
 		return nil, nil, err
 	}
-	cfg := s.run.Parts.Config
-	points, err = readPoints(cmd, path, readings, &cfg.Data, func(data datasets.Config, dir string) (*datasets.Dataset, error) {
-		about, view := datasets.AboutOf(s.run.Parts.Data, nil), datasets.View{Image: cfg.Model.Image, Flat: !cfg.Model.TakesImages(), Gaps: gaps}
-		d, err := about.ToScore(data, cfg.Seed, dir, view)
-		if err != nil && data.Header == nil && slices.Index(about.Columns, "1") == 0 { // a first row with gaps looks like names, which the training rows had none of
-			data.Header = new(false)
-			if again, failed := about.ToScore(data, cfg.Seed, dir, view); failed == nil {
-				d, err = again, nil
-			}
-		}
-		if err != nil {
-			return nil, err
-		}
-		return d, s.run.CheckPoints(d)
+	points, err = readPoints(cmd, path, readings, &s.Run().Parts.Config.Data, func(data datasets.Config, dir string) (*datasets.Dataset, error) {
+		return s.ReadPoints(data, dir, gaps)
 	})
 	if err != nil {
 		return nil, nil, errors.Join(err, s.close())
 	}
 	return s, points, nil
-}
-
-// classifier returns p(class | x) of a run.
-func (s *source) classifier(cmd call, m *ask.Model) (*ask.Classifier, error) {
-	if s.run == nil {
-		return nil, usageErrorf("%s was not trained on rows, and has no labels: want --run", m.Name)
-	}
-	return s.run.Classifier(cmd.Context(), m, cmd.ErrOrStderr())
-}
-
-// rowsOf returns the rows of a file as a model is asked about them; nil for one that could not be read.
-func rowsOf(m *ask.Model, path string, points *datasets.Dataset) ([][]float64, error) {
-	x := slices.Clone(points.Block(0, points.N()))
-	for i := range points.Unfit {
-		copy(x[i*points.Dim:], slices.Repeat([]float64{math.NaN()}, points.Dim))
-	}
-	rows, err := m.Rows(x, points.Dim, points.Gaps)
-	if err != nil {
-		return nil, fmt.Errorf("%s: %w", path, err)
-	}
-	for i := range points.Unfit {
-		rows[i] = nil
-	}
-	return rows, nil
 }
 
 // writeRecords writes a table as CSV with a separator, or as Parquet if the name ends so. header may be nil. In CSV, text that a

@@ -8,22 +8,19 @@ import (
 	"maps"
 	"math"
 	"slices"
-	"strings"
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/query"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
-	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
-	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
-	"github.com/kelvin-ebm/kelvin/pkg/plots"
 )
 
-// energiesRequest has the settings of the command energies, and of a session's call energy.
+// energiesRequest has the settings of the command energies, and of a session's calls energy and log_prob.
 type energiesRequest struct {
 	pointsRequest
-	out                                 string
-	scores, outliers, oddCells, classes bool
-	judge                               energyJudge
+	out     string
+	asked   query.ScoreRequest
+	ranking rankingFlags
 }
 
 func newEnergiesCommand() *cobra.Command {
@@ -39,19 +36,21 @@ are not applied, and a row without an energy has NaN and a note. The npz file ha
 dim], and the names of the rows if there are any. --out scores.csv writes the same as a table.
 
 Points are in the units of the run's data. exp(-energy) is the density in these units up to a constant, and score = -∇E the
-gradient of its logarithm. ` + "`coordinator evaluate`" + ` gives the constant, log Z.
+gradient of its logarithm. ` + "`coordinator evaluate`" + ` gives the constant, log Z. --log-prob adds log_prob [n], the
+normalised log density in nats. It is refused unless the run's evaluation has a reliable log Z of these weights.
 
 For the default model of tables, --outliers adds outlier_score [n], by which --top and --labels then rank the rows. It is about
 -log of the share of the model's rows that are as unusual: as far from the others, or of a far higher energy. The energy alone
 also makes a row look unusual for not having a frequent value, such as 0.
 
 A row with empty cells or NaN gets the energy of its known cells, -log ∫ exp(-E) over the others, and their number in gaps; it
-has no score and no outlier score. --odd-cells adds odd_column, odd_value, odd_expected and odd_score: by how many nats the rest
+has no score. --odd-cells adds odd_column, odd_value, odd_expected and odd_score: by how many nats the rest
 of the row makes that value less likely. --classes adds class, the likeliest one, and p_CLASS for each.
 
 A file with the format of the run's data is read with the settings of the experiment; --read changes them. From an npz file
 with several arrays, x is used, or the one given by --read array=….`,
 		Example: `  coordinator energies points.csv --run runs/two-moons --gradients --out energies.npz
+  coordinator energies points.csv --run runs/two-moons --log-prob --out densities.csv
   coordinator energies mutants.fasta --run runs/family --out scores.csv
   coordinator energies orders.csv --run runs/orders --top 10 --labels odd --figure energies.png
   coordinator energies orders.csv --run runs/orders --top 10 --odd-cells --out odd.csv
@@ -61,7 +60,7 @@ with several arrays, x is used, or the one given by --read array=….`,
 		Args: exactlyOneFile,
 	}
 	r.bind(cmd)
-	runOnPoints(cmd, &r.pointsRequest, r.evaluate)
+	runSummarised(cmd, &r.points, r.evaluate)
 	return cmd
 }
 
@@ -69,12 +68,18 @@ with several arrays, x is used, or the one given by --read array=….`,
 func (r *energiesRequest) bind(cmd call) {
 	f := cmd.Flags()
 	r.bindShared(cmd, "coordinates of a point, with --energy and --model (default: as in the points)", "how POINTS are read")
-	f.BoolVar(&r.scores, "gradients", false, "write the score -∇E too")
-	f.BoolVar(&r.outliers, "outliers", false, "write outlier scores too, for the default model of tables; --top and --labels imply it there")
+	f.BoolVar(&r.asked.Gradients, "gradients", false, "write the score -∇E too")
+	f.BoolVar(&r.asked.LogProb, "log-prob", r.asked.LogProb, "write the log density too, in nats and in the units of the data")
+	f.BoolVar(&r.asked.Outliers, "outliers", false, "write outlier scores too, for the default model of tables; --top and --labels imply it there")
 	f.StringVar(&r.out, "out", "energies.npz", "npz `file`, or a table if it ends in .csv")
-	f.BoolVar(&r.oddCells, "odd-cells", false, "name the cell of each row that is least likely given the others, with the value that was expected")
-	f.BoolVar(&r.classes, "classes", false, "write p(class | x) too, for a run whose rows have labels")
-	r.judge.add(cmd)
+	f.BoolVar(&r.asked.OddCells, "odd-cells", false, "name the cell of each row that is least likely given the others, with the value that was expected")
+	f.BoolVar(&r.asked.Classes, "classes", false, "write p(class | x) too, for a run whose rows have labels")
+	r.ranking.add(cmd)
+}
+
+// bindSession adds the field for estimators, which must return a number.
+func (r *energiesRequest) bindSession(cmd call) {
+	cmd.Flags().BoolVar(&r.asked.DespiteDoubt, "despite-doubt", false, "give log-probabilities without a reliable log Z, and say so in log_z_doubt")
 }
 
 func (r *energiesRequest) answer(cmd call) (any, error) { return r.evaluate(cmd) }
@@ -84,58 +89,68 @@ func (r *energiesRequest) evaluate(cmd call) (_ *energySummary, err error) {
 	if err := cmp.Or(r.energy.oneOf(r.dir), checkOutput("--out", r.out, "npz", "csv"), r.product.check()); err != nil {
 		return nil, err
 	}
-	if err := r.judge.read(cmd, r.points, r.readings); err != nil {
+	if err := r.ranking.read(cmd, r.points, r.readings); err != nil {
 		return nil, err
-	}
-	switch {
-	case r.outliers && r.dir == "":
-		return nil, usageErrorf("--outliers: works only with --run, for the default model of tables; rank by the energy instead")
-	case r.product.asked() && (r.outliers || r.scores):
-		return nil, usageErrorf("--gradients, --outliers: are those of one model, and do not work with --times or --weight: leave them out")
 	}
 	s, points, err := openWithPoints(cmd, r.dir, &r.energy, r.backend, r.points, r.readings, "known")
 	if err != nil {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, s.close()) }()
-	got, err := r.score(cmd, s, points)
+	r.asked.ForRanking = r.ranking.top > 0 || r.ranking.labels != ""
+	if r.asked.Product, err = r.product.read(cmd, s.Model); err != nil {
+		return nil, err
+	}
+	got, err := s.Score(cmd.Context(), points, r.asked)
 	if err != nil {
 		return nil, err
 	}
-	if err := got.Write(r.out); err != nil {
+	if err := writeScores(r.out, got); err != nil {
 		return nil, err
 	}
 	if err := sayUnfit(cmd.ErrOrStderr(), r.points, got); err != nil {
 		return nil, err
 	}
 	summary := summarise(got, r.out)
-	return summary, r.judge.judge(got, summary)
+	return summary, r.ranking.show(got, summary)
 }
 
-// ofWholeRows evaluates one model at the points that are not unfit. A run adds outlier scores if they are asked for, or would rank the rows.
-func (r *energiesRequest) ofWholeRows(cmd call, s *source, points *datasets.Dataset) (*evaluation.Scores, error) {
-	ctx, run := cmd.Context(), s.run
-	if run == nil {
-		m, _ := s.model() // only that of a run can fail
-		if m.Data.Dim != points.Dim {
-			return nil, fmt.Errorf("%s: rows of %d numbers, want %d as %s has", r.points, points.Dim, m.Data.Dim, m.Name)
+// writeScores writes all results for each row, as a table or as arrays.
+func writeScores(path string, s *query.Scores) error {
+	file, n := s.Scores, len(s.Energy)
+	add := func(name string, column any) {
+		file.More = append(file.More, datasets.Array{Name: name, Shape: []int{n}, Data: column})
+	}
+	if s.LogProb != nil {
+		add("log_prob", s.LogProb)
+	}
+	if s.Missing != nil {
+		add("gaps", s.Missing)
+	}
+	if s.OddCells != nil {
+		columns, values, expected, scores := make([]string, n), make([]string, n), make([]string, n), make([]float64, n)
+		for i, c := range s.OddCells {
+			columns[i], values[i], expected[i], scores[i] = c.Column, c.ValueText, c.ExpectedText, c.Score
 		}
-		return evaluation.ScoreRows(points, func(x []float64) (*evaluation.PointEnergies, error) {
-			switch k := keptFor(cmd); {
-			case s.file == nil:
-				return evaluation.EnergiesOf(ctx, s.device, m.Energy, x, r.scores)
-			case k != nil:
-				return s.file.EnergiesBy(ctx, k.points, x, r.scores)
+		add("odd_column", columns)
+		add("odd_value", values)
+		add("odd_expected", expected)
+		add("odd_score", scores)
+	}
+	if c := s.Classes; c != nil {
+		likeliest := make([]string, n)
+		add("class", likeliest)
+		for class, name := range c.Names {
+			column := slices.Repeat([]float64{math.NaN()}, n)
+			for i, of := range c.Probabilities {
+				if of != nil {
+					column[i], likeliest[i] = of[class], c.Names[slices.Index(of, slices.Max(of))]
+				}
 			}
-			return evaluation.EnergiesOfFile(ctx, s.device, s.file, x, r.scores)
-		})
-	}
-	if run.Parts.NoLaw {
-		if err := printf(cmd.ErrOrStderr(), "loss.kind: %s teaches an energy whose exp(-E) is no density\n", run.Parts.Config.Loss.Kind); err != nil {
-			return nil, err
+			add("p_"+name, column)
 		}
 	}
-	return run.Score(ctx, points, r.scores)
+	return file.Write(path)
 }
 
 // readPoints reads the rows of a file in their own units, and prints the notes. like is the data section of a run. A file of the same
@@ -172,6 +187,7 @@ func readPoints(cmd call, path string, readings []string, like *datasets.Config,
 				return nil, err
 			}
 		}
+		d.Name = path // as the user wrote it, for messages
 		return d, nil
 	}
 	return nil, last
@@ -181,7 +197,7 @@ func readPoints(cmd call, path string, readings []string, like *datasets.Config,
 const saidUnfit = 5
 
 // sayUnfit lists rows without an energy, with the reasons.
-func sayUnfit(w io.Writer, path string, s *evaluation.Scores) error {
+func sayUnfit(w io.Writer, path string, s *query.Scores) error {
 	rows := slices.Sorted(maps.Keys(s.Unfit))
 	for _, i := range rows[:min(len(rows), saidUnfit)] {
 		name := fmt.Sprintf("row %d", i+1)
@@ -211,6 +227,9 @@ type energySummary struct {
 	Scores    bool     `json:"scores"`
 	Out       string   `json:"out"`
 
+	LogZDoubt   string   `json:"log_z_doubt,omitempty"`   // with despite_doubt in a session: a template, as that of an error
+	MeanLogProb *float64 `json:"mean_log_prob,omitempty"` // with --log-prob, of the same rows as Mean, if it is finite
+
 	ROCArea       *float64    `json:"roc_area,omitempty"`        // with --labels; of the outlier scores if there are any
 	EnergyROCArea *float64    `json:"roc_area_energy,omitempty"` // that of the energies, beside it
 	Top           []scoredRow `json:"top,omitempty"`             // with --top
@@ -225,118 +244,32 @@ type scoredRow struct {
 	OddCell string   `json:"odd_cell,omitempty"`
 }
 
-// energyJudge finds the rows of a file with the highest energies, and measures how well energies separate known classes.
-type energyJudge struct {
-	labels string
-	top    int
-	to     figureFile
-
-	known []int // the class of each row, 0 or 1
-	names []string
-}
-
-func (j *energyJudge) add(cmd call) {
-	f := cmd.Flags()
-	f.StringVar(&j.labels, "labels", "", "a `column` of POINTS with two values, the second of which marks the known outliers; prints the AUROC with which they are found")
-	f.IntVar(&j.top, "top", 0, "name this many rows with the highest energies or outlier scores, which fit the model least")
-	j.to.what = "how the energies are distributed"
-	j.to.add(cmd)
-}
-
-func (j *energyJudge) read(cmd call, path string, readings []string) error {
-	if j.top < 0 {
-		return usageErrorf("--top: %d, want 0 or more rows", j.top)
-	}
-	if err := j.to.read(cmd); err != nil || j.labels == "" {
-		return err
-	}
-	cfg, err := dataOf(cmd, path, readings)
-	if err != nil {
-		return err
-	}
-	cfg.Data.Labels, cfg.Data.Columns = j.labels, nil
-	if cfg.Data.Categories == nil && cfg.Data.StateKind() == "real" { // ranks such as 3+ cannot be read otherwise
-		cfg.Data.Categories = datasets.FindCategories(cfg.Data, cfg.Dir)
-	}
-	d, err := datasets.Whole(cfg.Data, 0, cfg.Dir)
-	if err != nil {
-		return usageErrorf("--labels: %w", err)
-	}
-	if j.known, j.names = d.Labels, d.ClassNames; d.Classes() != 2 {
-		return usageErrorf("--labels: column %s has %d values, want two", j.labels, d.Classes())
-	}
-	if j.names == nil {
-		j.names = []string{"0", "1"}
-	}
-	return nil
-}
-
-// judge adds the results to the summary and draws them.
-func (j *energyJudge) judge(s *evaluation.Scores, into *energySummary) error {
-	if j.known != nil && len(j.known) != len(s.Energy) {
-		return usageErrorf("--labels: column %s has %d rows with a value, and there are %d energies: want a value in each row", j.labels, len(j.known), len(s.Energy))
-	}
-	sets := make([]plots.Named, 1)
-	if j.known != nil {
-		sets = []plots.Named{{Name: j.labels + " " + j.names[0]}, {Name: j.labels + " " + j.names[1]}}
-	} else {
-		sets[0].Name = "rows"
-	}
-	by, title, axis := s.Energy, "Energies", "energy (nats)"
-	if s.Outlier != nil {
-		by, title, axis = s.Outlier, "Outlier scores", "outlier score"
-	}
-	var order []int
-	var energies [2][]float64
-	for i, v := range s.Energy {
-		if math.IsNaN(v) || math.IsInf(v, 0) || hasGaps(s, i) {
-			continue
-		}
-		order = append(order, i)
-		set := 0
-		if j.known != nil {
-			set = j.known[i]
-		}
-		sets[set].Values, energies[set] = append(sets[set].Values, by[i]), append(energies[set], v)
-	}
-	if area := diagnostics.ROCArea(sets[0].Values, sets[len(sets)-1].Values); j.known != nil && !math.IsNaN(area) {
-		into.ROCArea = &area
-		into.about = fmt.Sprintf("area under the ROC curve %.3f: how often a row with %s has more energy than one with %s", area, sets[1].Name, sets[0].Name)
-		if s.Outlier != nil {
-			into.EnergyROCArea = new(diagnostics.ROCArea(energies[0], energies[1]))
-			into.about = fmt.Sprintf("area under the ROC curve %.3f: how often a row with %s has a higher outlier score than one with %s; %.3f by energy", area, sets[1].Name, sets[0].Name, *into.EnergyROCArea)
-		}
-	}
-	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(by[b], by[a]) })
-	for _, i := range order[:min(j.top, len(order))] {
-		row := scoredRow{Name: s.Name(i), Energy: s.Energy[i], OddCell: oddCellOf(s, i)}
-		if s.Outlier != nil {
-			row.Outlier = &s.Outlier[i]
-		}
-		into.Top = append(into.Top, row)
-	}
-	return j.to.save(func() (*plots.Figure, error) {
-		area, _, _ := strings.Cut(into.about, ":")
-		return plots.Histograms(title, area, axis, sets...)
-	})
-}
-
-func summarise(p *evaluation.Scores, out string) *energySummary {
+func summarise(p *query.Scores, out string) *energySummary {
 	s := &energySummary{Points: len(p.Energy), Dim: p.Dim, Scores: p.Score != nil, Out: out}
-	var finite []float64
+	if p.LogZDoubt != nil {
+		s.LogZDoubt = p.LogZDoubt.Message.Template()
+	}
+	var energies []float64
+	var logProb float64
 	for i, v := range p.Energy {
 		if math.IsNaN(v) || math.IsInf(v, 0) {
 			s.NotFinite++
-		} else if hasGaps(p, i) {
+		} else if p.Incomplete(i) {
 			s.WithGaps++
 		} else {
-			finite = append(finite, v)
+			energies = append(energies, v)
+			if p.LogProb != nil {
+				logProb += p.LogProb[i]
+			}
 		}
 	}
-	if len(finite) == 0 {
+	if len(energies) == 0 {
 		return s
 	}
-	d := (&datasets.Dataset{Dim: 1, Rows: finite}).Describe()
+	if p.LogProb != nil {
+		s.MeanLogProb = finite(logProb / float64(len(energies)))
+	}
+	d := (&datasets.Dataset{Dim: 1, Rows: energies}).Describe()
 	s.Mean, s.Std, s.Least, s.Largest = &d.Mean[0], &d.Std[0], &d.Least[0], &d.Largest[0]
 	return s
 }
@@ -351,6 +284,11 @@ func (s *energySummary) print(w io.Writer) error {
 		t.AppendRow([]any{s.Points, fmt.Sprintf("%.5g", *s.Mean), fmt.Sprintf("%.5g", *s.Std), fmt.Sprintf("%.5g", *s.Least), fmt.Sprintf("%.5g", *s.Largest)})
 		rightAligned(t, 5)
 		t.Render()
+	}
+	if s.MeanLogProb != nil {
+		if err := printf(w, "mean log density %.5g nats\n", *s.MeanLogProb); err != nil {
+			return err
+		}
 	}
 	if len(s.Top) > 0 {
 		heads := []string{"row", "energy"}

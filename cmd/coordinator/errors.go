@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/launch"
+	"github.com/kelvin-ebm/kelvin/internal/query"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/consensus"
 	"github.com/kelvin-ebm/kelvin/pkg/runs"
@@ -68,8 +69,9 @@ func exitCode(err error) int {
 	var partial partialError
 	var refused *api.Error
 	var fatal *consensus.FatalError
+	question, asked := errors.AsType[*query.Error](err)
 	switch {
-	case errors.As(err, &usage):
+	case errors.As(err, &usage), asked && question.Usage:
 		return exitUsage
 	case errors.As(err, &fatal):
 		return fatal.Code

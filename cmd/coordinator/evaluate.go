@@ -5,11 +5,12 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"path/filepath"
+	"slices"
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/query"
 	"github.com/kelvin-ebm/kelvin/internal/support/garbage"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -19,6 +20,7 @@ import (
 
 func newEvaluateCommand() *cobra.Command {
 	var dir, output, path string
+	var save, stored bool
 	var b backendFlags
 	var job samplingJobFlags
 	cmd := &cobra.Command{
@@ -32,13 +34,18 @@ far; the exit code is then 130.
 
 Unless the experiment sets its lengths, an evaluation does at most half the work of the training, counted in gradients.
 --scans, --measure, --samples and --chains make it shorter or longer, with any ladder; --budget 0 only removes the limit.
---replicas and --resume work as for the command sample.`,
+--replicas and --resume work as for the command sample.
+
+--save replaces the run's evaluation and report, so that log-probabilities use the new log Z: after an interrupted training,
+or with a longer --measure if log Z was not reliable. --stored prints the run's evaluation, unless it is about other weights.`,
 		Example: `  coordinator evaluate --run runs/two-moons -o json
   coordinator evaluate --run runs/two-moons --scans 50 --measure 100 --samples 500`,
 		Args: noArgs,
 	}
 	cmd.Flags().StringVar(&dir, "run", "", "the run's folder")
 	cmd.Flags().StringVar(&path, "path", "", "trajectory: draw the samples, and measure log Z, along earlier models of the training instead of the run's ladder")
+	cmd.Flags().BoolVar(&save, "save", false, "store the result in the run's folder, with a new report")
+	cmd.Flags().BoolVar(&stored, "stored", false, "print the stored evaluation of the run's weights, and measure nothing")
 	addLengthFlags(cmd)
 	addOutputFlag(cmd, &output, "table", "table", "json")
 	b.add(cmd)
@@ -46,22 +53,14 @@ Unless the experiment sets its lengths, an evaluation does at most half the work
 	addEvents(cmd)
 	job.add(cmd, "evaluation.checkpoint in the run's folder")
 	work := func() (err error) {
-		run, err := openRun(cmd, dir, b)
+		s, err := openRunSource(cmd, dir, b)
 		if err != nil {
 			return err
 		}
-		defer func() { err = errors.Join(err, run.Close()) }()
-		shown, err := withOverrides(cmd, run, lengthKeys)
-		if err != nil {
-			return err
-		}
+		defer func() { err = errors.Join(err, s.close()) }()
 		feed := heard(cmd).feed
 		feed.Phase(runlog.PhaseEvaluate, 0, 0)
-		evaluate := shown.Evaluate
-		if path != "" {
-			evaluate = shown.EvaluateAlong
-		}
-		ev, fault := evaluate(cmd.Context())
+		ev, fault := s.Evaluate(cmd.Context(), query.EvaluateRequest{Set: overrideSets(cmd, lengthKeys), AlongPastModels: path != "", Save: save})
 		if ev == nil {
 			return fault
 		}
@@ -70,19 +69,14 @@ Unless the experiment sets its lengths, an evaluation does at most half the work
 		}
 		defer func() { err = errors.Join(err, fault) }()
 		tellEvaluation(feed, ev)
-		if output == "json" {
-			text, err := ev.JSON()
-			if err != nil {
-				return err
-			}
-			_, err = cmd.OutOrStdout().Write(text)
-			return err
-		}
-		return evaluationSheet(cmd.OutOrStdout(), ev).render(cmd.OutOrStdout(), false)
+		return printEvaluation(cmd.OutOrStdout(), ev, output)
 	}
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		if err := needRun(dir); err != nil {
 			return err
+		}
+		if stored {
+			return printStoredEvaluation(cmd, dir, output)
 		}
 		if path != "" && path != tempering.PathTrajectory {
 			return usageErrorf("--path: %q, give trajectory, or leave it out for the run's own ladder", path)
@@ -110,6 +104,37 @@ func tellEvaluation(feed *runlog.Feed, ev *evaluation.Evaluation) {
 	}
 }
 
+// printEvaluation prints an evaluation as -o says.
+func printEvaluation(w io.Writer, ev *evaluation.Evaluation, output string) error {
+	if output != "json" {
+		return evaluationSheet(w, ev).render(w, false)
+	}
+	text, err := ev.JSON()
+	if err != nil {
+		return err
+	}
+	_, err = w.Write(text)
+	return err
+}
+
+// printStoredEvaluation is the command with --stored.
+func printStoredEvaluation(cmd *cobra.Command, dir, output string) error {
+	measuring := slices.Concat([]string{"save", "path", "params", "set", "samples", "scans", "measure", "chains", "budget", "events"}, samplingJobFlagNames)
+	if err := refuseFlags(cmd, "does not work with --stored, which measures nothing: leave out one of the two", measuring...); err != nil {
+		return err
+	}
+	ev, err := query.StoredEvaluation(dir)
+	if err != nil {
+		return err
+	}
+	return printEvaluation(cmd.OutOrStdout(), ev, output)
+}
+
+// runOptions returns how the flags open a run.
+func (f *backendFlags) runOptions(cmd call) runs.OpenOptions {
+	return runs.OpenOptions{Kind: f.kind, Backend: f.until(cmd), Params: f.params, WithoutRows: f.withoutRows}
+}
+
 // openRun opens a run, and prints notes about damaged cuts and the weights of --params.
 func openRun(cmd call, dir string, b backendFlags) (*runs.Run, error) {
 	if k := keptFor(cmd); k != nil {
@@ -118,7 +143,7 @@ func openRun(cmd call, dir string, b backendFlags) (*runs.Run, error) {
 	l := heard(cmd)
 	l.run = dir
 	l.feed.Phase(runlog.PhaseCompile, 0, 0)
-	run, err := runs.OpenRun(cmd.Context(), dir, runs.OpenOptions{Kind: b.kind, Backend: b.until(cmd), Params: b.params, WithoutRows: b.withoutRows})
+	run, err := runs.OpenRun(cmd.Context(), dir, b.runOptions(cmd))
 	if err != nil {
 		return nil, err
 	}
@@ -140,23 +165,11 @@ func openRun(cmd call, dir string, b backendFlags) (*runs.Run, error) {
 	return run, nil
 }
 
-// storedEvaluation returns the evaluation in a run's folder; the zero value if it has none that can be read.
-func storedEvaluation(dir string) (ev evaluation.Evaluation) {
-	text, err := os.ReadFile(filepath.Join(dir, "evaluation.json"))
-	if err != nil || json.Unmarshal(text, &ev) != nil {
-		return evaluation.Evaluation{}
-	}
-	return ev
-}
-
-// warnOfPoorFit repeats what the evaluation of a run's weights has found, since a verdict of "mixes" could be taken for a good model.
-func warnOfPoorFit(cmd call, run *runs.Run, b backendFlags) {
-	if b.params != "" || keptFor(cmd) != nil { // other weights; or a session, which would repeat it for every request
-		return
-	}
-	w := cmd.ErrOrStderr()
-	if ev := storedEvaluation(run.Dir); ev.PoorFit && ev.Step == run.Trainer.Step() {
-		fmt.Fprintln(w, sentence(w, "warning: ", "the model fits its data poorly: "+ev.Fit))
+// warnOfPoorFit repeats what the evaluation of a run's weights has found, since a verdict of "mixes" could be taken for a good model. A
+// session would repeat it for every request, and leaves it out.
+func warnOfPoorFit(cmd call, m *query.Model) {
+	if fit, w := m.PoorFit(), cmd.ErrOrStderr(); fit != "" && keptFor(cmd) == nil {
+		fmt.Fprintln(w, sentence(w, "warning: ", "the model fits its data poorly: "+fit))
 	}
 }
 

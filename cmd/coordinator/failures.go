@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/query"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -33,6 +34,10 @@ type failure struct {
 	Text  string `json:"text"`            // what is wrong, and what would be right
 	Meant string `json:"meant,omitempty"` // the key that was probably meant
 	Next  string `json:"next,omitempty"`  // solution: a command, a flag, or when to try again
+
+	// For a question that a model refuses: why, and the text without its first flag, with {name} for each other one.
+	Reason   query.Code `json:"reason,omitempty"`
+	Template string     `json:"template,omitempty"`
 }
 
 // place is where the error is; fields that do not apply are left out.
@@ -54,7 +59,7 @@ func failures(cmd *cobra.Command, err error) []failure {
 	if faults, is := errors.AsType[*experiment.Error](err); is {
 		all := make([]failure, len(faults.Faults))
 		for i, f := range faults.Faults {
-			all[i] = failure{one.Exit, api.Invalid, placeOf(f), f.Text, f.Meant, ""}
+			all[i] = failure{Exit: one.Exit, Code: api.Invalid, place: placeOf(f), Text: f.Text, Meant: f.Meant}
 			if all[i].File == "" && all[i].Flag == "" {
 				all[i].File = faults.File
 			}
@@ -74,6 +79,15 @@ func failures(cmd *cobra.Command, err error) []failure {
 		one.Code, one.Next = refused.Code, wayOut(cmd, refused)
 		one.Text = strings.TrimSuffix(one.Text, ": "+refused.Next)
 	}
+	if question, is := errors.AsType[*query.Error](err); is {
+		one.Reason = question.Code
+		if question.Error() == one.Text { // no other error adds to it
+			one.Template = question.Message.Template()
+		}
+		if question.Option != "" {
+			one.Flag = question.Option.Flag()
+		}
+	}
 	if m := flagged.FindStringSubmatch(one.Text); m != nil && one.Exit == exitUsage && one.place == (place{}) {
 		one.Flag = m[1]
 	}
@@ -87,6 +101,7 @@ var flagged = regexp.MustCompile(`^(?:unknown flag: )?(--?[a-z][a-z-]*)`)
 func codeOf(err error) api.Code {
 	_, misfit := errors.AsType[*experiment.Misfit](err)
 	_, file := errors.AsType[*datasets.FileError](err)
+	_, question := errors.AsType[*query.Error](err)
 	_, diverged := errors.AsType[*engine.NonFiniteError](err)
 	_, hopeless := errors.AsType[*evaluation.DivergedError](err)
 	switch exitCode(err) {
@@ -106,7 +121,7 @@ func codeOf(err error) api.Code {
 		return codeInterrupted
 	}
 	switch {
-	case misfit, file:
+	case misfit, file, question:
 		return api.Invalid
 	case diverged, hopeless:
 		return codeDiverged
@@ -174,8 +189,9 @@ type refusal struct {
 	Message string   `json:"message"`
 	Next    string   `json:"next,omitempty"`
 	place
-	Meant  string    `json:"meant,omitempty"`
-	Faults []failure `json:"faults,omitempty"` // one by one, if there are several
+	Meant  string     `json:"meant,omitempty"`
+	Reason query.Code `json:"reason,omitempty"`
+	Faults []failure  `json:"faults,omitempty"` // one by one, if there are several
 }
 
 // printError prints the error of a command: as text, or as objects with --errors json and -o json.
@@ -191,7 +207,7 @@ func printError(w io.Writer, cmd *cobra.Command, err error) {
 		}
 	case flagValue(cmd, "output") == "json":
 		first := all[0]
-		failed := refusal{first.Code, first.Text, first.Next, first.place, first.Meant, nil}
+		failed := refusal{first.Code, first.Text, first.Next, first.place, first.Meant, first.Reason, nil}
 		if len(all) > 1 {
 			failed.Message = err.Error()
 			for _, f := range all {

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bytes"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -114,5 +115,13 @@ func (r *featureRun) family(t *testing.T) {
 	must(t, err)
 	if scores := table.Numbers(1); len(scores) != 4*3 || !(slices.Max(scores) < 0) {
 		t.Errorf("scores %v, want 12 negative ones", scores)
+	}
+	root, answers := newRootCommand(), &bytes.Buffer{}
+	root.SetArgs([]string{"session", "--run", r.dir})
+	root.SetIn(strings.NewReader(fmt.Sprintf(`{"call": "mutants", "table": %q, "out": %[1]q}`+"\n"+`{"call": "contacts", "separation": 1, "out": %[1]q}`, out)))
+	root.SetOut(answers)
+	must(t, root.ExecuteContext(t.Context()))
+	if said := answers.String(); !strings.Contains(said, `"mutants":12,"scored":12`) || !strings.Contains(said, `"pairs":6`) {
+		t.Errorf("a session answers\n%s", said)
 	}
 }

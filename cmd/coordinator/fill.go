@@ -13,6 +13,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/query"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -50,7 +51,7 @@ in one batch, which takes seconds for each image. A row is named as not reliable
 		Args: exactlyOneFile,
 	}
 	r.bind(cmd)
-	runOnPoints(cmd, &r.pointsRequest, r.fill)
+	runSummarised(cmd, &r.points, r.fill)
 	return cmd
 }
 
@@ -88,113 +89,58 @@ func (r *fillRequest) fill(cmd call) (_ *fillSummary, err error) {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, s.close()) }()
-	m, err := s.model()
-	if err != nil {
-		return nil, usageError{err}
-	}
-	if points.Letters != "" {
-		return nil, usageErrorf("%s: sequences have no mark for an unknown letter: use `coordinator sample --given`", r.points)
-	}
-	if err := r.applyMask(cmd, points); err != nil {
-		return nil, err
-	}
 	if r.out == "" {
 		r.out = map[bool]string{true: "filled.csv", false: "filled.npz"}[points.Sheet != nil]
 	}
-	job := &filling{options: r.options, model: m, cells: m.Cells(), points: points}
-	if job.rows, err = rowsOf(m, r.points, points); err != nil {
+	asked := query.FillRequest{FillOptions: r.options}
+	if asked.Mask, err = r.readMask(cmd); err != nil {
 		return nil, err
 	}
-	product, err := r.product.product(cmd, s.device, m)
-	if err != nil {
+	if asked.Product, err = r.product.read(cmd, s.Model); err != nil {
 		return nil, err
 	}
-	defer product.Close()
 	show, _ := detailFlags{}.show(cmd.ErrOrStderr())
 	bar := &roundTable{w: cmd.ErrOrStderr(), show: show}
 	if bar.asBar() {
-		r.options.Progress = bar.scan
+		asked.Progress = bar.scan
 	}
-	job.Filled, err = product.Fill(cmd.Context(), job.rows, r.options)
+	job := &filling{draws: r.options.Draws, points: points}
+	job.Filled, err = s.Fill(cmd.Context(), points, asked)
 	if bar.done(); err != nil {
 		return nil, err
-	}
-	for i, why := range points.Unfit {
-		job.Doubts[i] = "not filled: " + why
 	}
 	if err := job.write(r.out); err != nil {
 		return nil, err
 	}
 	summary := job.summarise(r.out)
-	title := fmt.Sprintf("%s, filled by %s", filepath.Base(r.points), r.product.name(m.Name))
-	figure := func() (*plots.Figure, error) { return product.FilledFigure(title, job.rows, job.Filled, r.options) }
+	title := fmt.Sprintf("%s, filled by %s", filepath.Base(r.points), r.product.name(s.Name()))
+	figure := func() (*plots.Figure, error) { return job.Figure(title) }
 	if err := r.figure.save(figure); err != nil || r.page == "" {
 		return summary, err
 	}
 	return summary, job.writePage(r.page, title, summary, figure)
 }
 
-// applyMask adds the gaps of --mask to the points. A mask of an image's pixels serves all its channels.
-func (r *fillRequest) applyMask(cmd call, points *datasets.Dataset) error {
+// readMask reads the file of --mask; nil without one.
+func (r *fillRequest) readMask(cmd call) (*datasets.Dataset, error) {
 	if r.mask == "" {
-		return nil
+		return nil, nil
 	}
-	if points.Sheet != nil {
-		return usageErrorf("--mask: is for arrays and images; in the table %s, empty the cells instead", r.points)
-	}
-	d, err := readPoints(cmd, r.mask, nil, nil, func(data datasets.Config, dir string) (*datasets.Dataset, error) {
+	mask, err := readPoints(cmd, r.mask, nil, nil, func(data datasets.Config, dir string) (*datasets.Dataset, error) {
 		return datasets.ToScore(data, 0, dir, datasets.View{Flat: true})
 	})
 	if err != nil {
-		return fmt.Errorf("--mask: %w", err)
+		return nil, fmt.Errorf("--mask: %w", err)
 	}
-	// index has for each number of a row its place in a mask, which has the layout of the file.
-	width := max(1, points.Space.Width())
-	n, size, mask := points.N(), points.Dim/width, d.Block(0, d.N())
-	place := make([]float64, size)
-	for j := range place {
-		place[j] = float64(j)
-	}
-	inFile, _ := points.AsInFile(place)
-	index, pixels := make([]int, size), size
-	for at, j := range inFile {
-		index[int(j)] = at
-	}
-	if channels, _, _, image := points.Picture(); image && channels > 1 && len(mask) != size && len(mask) != n*size {
-		pixels = size / channels
-		for at, j := range points.Pictures(place) {
-			index[int(j)] = at % pixels
-		}
-	}
-	if len(mask) != pixels && len(mask) != n*pixels || len(d.Unfit) > 0 {
-		return usageErrorf("--mask: %s has %d numbers, want finite ones in the shape %v of a row, once or for each of the %d rows", r.mask, len(mask), points.Shape, n)
-	}
-	if points.Gaps == nil {
-		points.Gaps = make([][]bool, n)
-	}
-	for i := range n {
-		gaps := make([]bool, points.Dim)
-		copy(gaps, points.Gaps[i])
-		for j := range gaps {
-			gaps[j] = gaps[j] || mask[(i*pixels+index[j/width])%len(mask)] != 0
-		}
-		points.Gaps[i] = gaps
-	}
-	return nil
+	return mask, nil
 }
 
-// filling has the rows of a file with their answers.
+// filling has the rows of a file with their answers, for the output.
 type filling struct {
-	*ask.Filled
-	options ask.FillOptions
-	model   *ask.Model
-	cells   []ask.Cell
-	points  *datasets.Dataset
-	rows    [][]float64 // as they were read; nil for one that could not be
+	*query.Filled
+	draws  int // of each row
+	points *datasets.Dataset
 }
-
-// isGap reports whether cell j of row i was to be filled.
-func (f *filling) isGap(i, j int) bool { return f.rows[i] != nil && math.IsNaN(f.rows[i][j]) }
 
 // fillSummary summarises filled rows for the output.
 type fillSummary struct {
@@ -218,19 +164,19 @@ type doubtfulRow struct {
 }
 
 func (f *filling) summarise(out string) *fillSummary {
-	s := &fillSummary{Rows: len(f.rows), Tempered: f.Tempered, Unreliable: []doubtfulRow{}, Unfilled: []string{}, Out: out}
+	s := &fillSummary{Rows: len(f.Given), Tempered: f.Tempered, Unreliable: []doubtfulRow{}, Unfilled: []string{}, Out: out}
 	var sizes []float64
-	for i, row := range f.rows {
+	for i, row := range f.Given {
 		before := s.Cells
 		for j := range row {
-			if f.isGap(i, j) && !math.IsNaN(f.Rows[i][j]) {
+			if f.WasMissing(i, j) && !math.IsNaN(f.Rows[i][j]) {
 				s.Cells++
 			}
 		}
 		if s.Cells > before {
 			s.RowsWithGaps++
 		}
-		if s.Cells-before == len(f.cells) {
+		if s.Cells-before == len(f.Cells) {
 			s.Empty++
 		}
 		if !math.IsInf(f.ESS[i], 1) {

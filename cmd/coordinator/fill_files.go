@@ -26,7 +26,7 @@ func (f *filling) write(path string) error {
 		cells := map[filecells.Cell]string{}
 		for i, row := range f.Rows {
 			for j, v := range row {
-				if f.isGap(i, j) && !math.IsNaN(v) {
+				if f.WasMissing(i, j) && !math.IsNaN(v) {
 					cells[filecells.Cell{Row: i, Column: j}] = usertext.EscapeFormula(f.text(s, j, v))
 				}
 			}
@@ -63,32 +63,32 @@ func typedFormulas(s *filecells.Sheet) map[string]bool {
 
 // sheet returns the cells of the file; those of an array are its numbers.
 func (f *filling) sheet() *filecells.Sheet {
-	if s := f.points.Sheet; s != nil && len(s.Fields) == len(f.cells) {
+	if s := f.points.Sheet; s != nil && len(s.Fields) == len(f.Cells) {
 		return s
 	}
-	s := &filecells.Sheet{Header: headerOf(f.cells)}
-	for j, c := range f.cells {
+	s := &filecells.Sheet{Header: headerOf(f.Cells)}
+	for j, c := range f.Cells {
 		s.Names, s.Fields = append(s.Names, c.Name), append(s.Fields, j)
 	}
-	for _, row := range f.rows {
-		s.Rows = append(s.Rows, textsOf(f.cells, row))
+	for _, row := range f.Given {
+		s.Rows = append(s.Rows, textsOf(f.Cells, row))
 	}
 	return s
 }
 
 // text returns a value of cell j as the file writes that column.
 func (f *filling) text(s *filecells.Sheet, j int, v float64) string {
-	if c := f.cells[j]; c.IsText() && !s.IsBoolean(j) || math.IsNaN(v) {
+	if c := f.Cells[j]; c.IsText() && !s.IsBoolean(j) || math.IsNaN(v) {
 		return c.Text(v)
 	}
-	return s.Like(j, v, f.cells[j].Text(v))
+	return s.Like(j, v, f.Cells[j].Text(v))
 }
 
 // record returns all fields of row i, with the gaps taken from a completion.
 func (f *filling) record(s *filecells.Sheet, i int, completion []float64) []string {
 	record := s.Row(i)
 	for j, v := range completion {
-		if f.isGap(i, j) && !math.IsNaN(v) {
+		if f.WasMissing(i, j) && !math.IsNaN(v) {
 			record[s.Fields[j]] = f.text(s, j, v)
 		}
 	}
@@ -113,8 +113,8 @@ func (f *filling) records(s *filecells.Sheet) (header []string, records [][]stri
 		add("row", "draw")
 	}
 	var gapped []int
-	for j, c := range f.cells {
-		if f.Lower == nil || !slices.ContainsFunc(f.rows, func(row []float64) bool { return row != nil && math.IsNaN(row[j]) }) {
+	for j, c := range f.Cells {
+		if f.Lower == nil || !slices.ContainsFunc(f.Given, func(row []float64) bool { return row != nil && math.IsNaN(row[j]) }) {
 			continue
 		}
 		name := s.Names[s.Fields[j]]
@@ -127,7 +127,7 @@ func (f *filling) records(s *filecells.Sheet) (header []string, records [][]stri
 	if detailed {
 		add("ess", "note")
 	}
-	for i := range f.rows {
+	for i := range f.Given {
 		more, completions := f.details(s, i, gapped), [][]float64{f.Rows[i]}
 		if f.Draws != nil && f.Draws[i] != nil {
 			completions = f.Draws[i]
@@ -149,10 +149,10 @@ func (f *filling) records(s *filecells.Sheet) (header []string, records [][]stri
 // details returns the intervals of some cells of row i, its ESS and its note.
 func (f *filling) details(s *filecells.Sheet, i int, cells []int) (fields []string) {
 	for _, j := range cells {
-		switch c := f.cells[j]; {
-		case f.rows[i] == nil && c.Values != nil:
+		switch c := f.Cells[j]; {
+		case f.Given[i] == nil && c.Values != nil:
 			fields = append(fields, "")
-		case f.rows[i] == nil:
+		case f.Given[i] == nil:
 			fields = append(fields, "", "")
 		case c.Values != nil:
 			fields = append(fields, s.Number(strconv.FormatFloat(f.Lower[i][j], 'g', 4, 64)))
@@ -171,16 +171,16 @@ func (f *filling) details(s *filecells.Sheet, i int, cells []int) (fields []stri
 
 // arrays returns the result with the shape and the layout of the file's rows.
 func (f *filling) arrays() []datasets.Array {
-	n, d := len(f.rows), f.points
+	n, d := len(f.Given), f.points
 	// A file has the values of its sites, and indicators for the categories of a table.
-	compact := d.Space.Discrete() || d.Dim != f.model.Data.Dim
+	compact := d.Space.Discrete() || d.Dim != f.Density.Data.Dim
 	numbers := func(rows [][]float64) (out []float64) {
 		for _, row := range rows {
 			if row == nil {
-				row = slices.Repeat([]float64{math.NaN()}, len(f.cells))
+				row = slices.Repeat([]float64{math.NaN()}, len(f.Cells))
 			}
-			if !compact || f.model.Spins {
-				row = f.model.Numbers([][]float64{row})
+			if !compact || f.Density.Spins {
+				row = f.Density.Numbers([][]float64{row})
 			}
 			out = append(out, row...)
 		}
@@ -190,10 +190,10 @@ func (f *filling) arrays() []datasets.Array {
 		x, shape := d.AsInFile(x)
 		return datasets.Array{Name: name, Shape: append(leading, shape...), Data: x}
 	}
-	gaps := shaped("filled", numbers(f.rows), n)
+	gaps := shaped("filled", numbers(f.Given), n)
 	marks := make([]uint8, len(gaps.Data.([]float64)))
 	for at, v := range gaps.Data.([]float64) {
-		if math.IsNaN(v) && f.rows[at/(len(marks)/n)] != nil {
+		if math.IsNaN(v) && f.Given[at/(len(marks)/n)] != nil {
 			marks[at] = 1
 		}
 	}
@@ -204,19 +204,19 @@ func (f *filling) arrays() []datasets.Array {
 	}
 	arrays := []datasets.Array{shaped("x", numbers(f.Rows), n), gaps, {Name: "ess", Shape: []int{n}, Data: f.ESS}, {Name: "note", Shape: []int{n}, Data: notes}}
 	if f.Lower != nil {
-		arrays = append(arrays, shaped("lower", f.model.PerNumber(f.Lower, compact), n), shaped("upper", f.model.PerNumber(f.Upper, compact), n))
+		arrays = append(arrays, shaped("lower", f.Density.PerNumber(f.Lower, compact), n), shaped("upper", f.Density.PerNumber(f.Upper, compact), n))
 	}
 	if f.Draws != nil {
 		var all [][]float64
 		for _, completions := range f.Draws {
-			all = append(all, append(completions, make([][]float64, f.options.Draws-len(completions))...)...)
+			all = append(all, append(completions, make([][]float64, f.draws-len(completions))...)...)
 		}
-		arrays = append(arrays, shaped("draws", numbers(all), n, f.options.Draws))
+		arrays = append(arrays, shaped("draws", numbers(all), n, f.draws))
 	}
-	if d.Sheet != nil && slices.ContainsFunc(f.cells, ask.Cell.IsText) {
+	if d.Sheet != nil && slices.ContainsFunc(f.Cells, ask.Cell.IsText) {
 		arrays = append(arrays, datasets.Array{Name: "words", Shape: arrays[0].Shape, Data: f.words(compact)})
 	}
-	if compact && len(d.Columns) == len(f.cells) {
+	if compact && len(d.Columns) == len(f.Cells) {
 		return append(arrays, datasets.Array{Name: "columns", Shape: []int{len(d.Columns)}, Data: d.Columns})
 	}
 	return append(arrays, columnArrays(d)...)
@@ -224,10 +224,10 @@ func (f *filling) arrays() []datasets.Array {
 
 // words returns the value of each filled category or time as text, for each of its numbers or, if compact, once; "" for all other numbers.
 func (f *filling) words(compact bool) (out []string) {
-	for i := range f.rows {
-		for j, c := range f.cells {
+	for i := range f.Given {
+		for j, c := range f.Cells {
 			word := ""
-			if c.IsText() && f.isGap(i, j) {
+			if c.IsText() && f.WasMissing(i, j) {
 				word = c.Text(f.Rows[i][j])
 			}
 			if compact {
@@ -250,13 +250,13 @@ func (f *filling) writePage(path, title string, summary *fillSummary, figure fun
 		Figures: []plots.ReportFigure{{Figure: fig, Title: "Given and filled", Wide: true}}}
 	if s := f.sheet(); len(s.Names) <= mostColumns {
 		table := plots.DataTable{Title: "Filled cells are marked", Columns: append([]string{"row"}, s.Names...)}
-		for i, row := range f.rows {
+		for i, row := range f.Given {
 			if len(table.Rows) == mostRows || !slices.ContainsFunc(row, math.IsNaN) {
 				continue
 			}
 			marked := make([]bool, len(table.Columns))
 			for j, field := range s.Fields {
-				marked[1+field] = f.isGap(i, j)
+				marked[1+field] = f.WasMissing(i, j)
 			}
 			table.Rows, table.Marked = append(table.Rows, append([]string{strconv.Itoa(i + 1)}, f.record(s, i, f.Rows[i])...)), append(table.Marked, marked)
 		}

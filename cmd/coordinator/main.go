@@ -2,6 +2,9 @@
 //
 // Each command has a file with its name, which has its flags and texts; aliases.go has those that call another. The work is done in pkg
 // and internal. `go doc ./pkg/runs` follows a training from the command to a step.
+//
+// The commands sample --run, energies, fill, mutants, contacts and evaluate ask a model: they turn flags into a request of internal/query,
+// and write its result. A session, which serves Python, fills the same flags from JSON; see operations in session.go.
 package main
 
 import (

@@ -6,11 +6,12 @@ import (
 	"io"
 	"strings"
 	"time"
-	"unicode"
 
 	"github.com/goccy/go-yaml"
 	"github.com/jedib0t/go-pretty/v6/table"
 	"github.com/spf13/cobra"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 )
 
 // outputFlag is -o of the commands that read from coordinators and from cuts. JSON, YAML and paths show the same object,
@@ -144,14 +145,7 @@ func ago(t time.Time) string {
 }
 
 // oneLine removes line ends and control characters from a text, since it may come from anyone.
-func oneLine(text string) string {
-	return strings.Map(func(r rune) rune {
-		if unicode.IsControl(r) {
-			return ' '
-		}
-		return r
-	}, text)
-}
+func oneLine(text string) string { return usertext.OneLine(text) }
 
 // dash returns a text, or a dash if it is empty.
 func dash(text string) string {

@@ -16,6 +16,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/samplejob"
 	"github.com/kelvin-ebm/kelvin/internal/data/pottsfile"
+	"github.com/kelvin-ebm/kelvin/internal/run/stored"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
@@ -95,7 +96,7 @@ ends in .params. --params reads both.`,
 			}
 		}
 		if from.run != "" && !cmd.Flags().Changed("cut") {
-			if ev := storedEvaluation(from.run); ev.Kept != nil && ev.Step == cut.Step && *ev.Kept != ev.Step {
+			if ev, err := stored.Evaluation(from.run, stored.Weights{Step: cut.Step}); err == nil && ev.Kept != nil && *ev.Kept != ev.Step {
 				fmt.Fprintf(cmd.ErrOrStderr(), "warning: these are the weights of step %d; early stopping kept those of step %d, which are in %s\n",
 					cut.Step, *ev.Kept, filepath.Join(from.run, "model.safetensors"))
 			}

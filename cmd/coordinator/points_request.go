@@ -32,12 +32,14 @@ func (r *pointsRequest) bindShared(cmd call, dimUse, readUse string) {
 
 func (r *pointsRequest) setPoints(file string) { r.points = file }
 
-// runOnPoints lets a command work on the file that is its argument, and print the summary as --output says.
-func runOnPoints[S interface{ print(io.Writer) error }](cmd *cobra.Command, r *pointsRequest, work func(call) (S, error)) {
+// runSummarised lets a command do some work and print its summary as --output says. file gets the command's argument, if it has one.
+func runSummarised[S interface{ print(io.Writer) error }](cmd *cobra.Command, file *string, work func(call) (S, error)) {
 	var output string
 	addOutputFlag(cmd, &output, "table", "table", "json")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		r.setPoints(args[0])
+		if len(args) > 0 {
+			*file = args[0]
+		}
 		summary, err := work(cmd)
 		if err != nil {
 			return err

@@ -28,21 +28,21 @@ func addLengthFlags(cmd *cobra.Command) {
 	f.StringArray("set", nil, "override a key of the sections sampler or evaluate: `a.b=c`; may be given several times")
 }
 
-// withOverrides returns a run with the settings of --set and of the flags that are keys. The run that was opened stays as it is, since a
-// session uses it again.
-func withOverrides(cmd call, run *runs.Run, keys []keyFlag) (*runs.Run, error) {
-	var sets []string
+// overrideSets returns the settings of the flags that are keys and of --set, each key=value.
+func overrideSets(cmd call, keys []keyFlag) (sets []string) {
 	for _, k := range keys {
 		if cmd.Flags().Changed(k.flag) {
 			sets = append(sets, fmt.Sprintf("%s=%s", k.key, flagValue(cmd, k.flag)))
 		}
 	}
-	own, err := cmd.Flags().GetStringArray("set")
-	if err != nil {
-		return nil, err
-	}
+	own, _ := cmd.Flags().GetStringArray("set") // every command with such keys has the flag
+	return append(sets, own...)
+}
+
+// withOverrides returns a copy of a run with these settings.
+func withOverrides(cmd call, run *runs.Run, keys []keyFlag) (_ *runs.Run, err error) {
 	out := *run
-	if out.Parts, err = run.Parts.With(append(sets, own...)); err != nil {
+	if out.Parts, err = run.Parts.With(overrideSets(cmd, keys)); err != nil {
 		return nil, usageError{err}
 	}
 	return &out, nil

@@ -6,16 +6,14 @@ import (
 	"fmt"
 	"path/filepath"
 	"slices"
-	"strings"
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/query"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/caller"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/trained"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
-	"github.com/kelvin-ebm/kelvin/pkg/plots"
-	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
@@ -29,6 +27,7 @@ type sampleRequest struct {
 	job                                   samplingJobFlags // of the command; a session has none
 	guidance                              float64
 	invariance, raw, quick, missing       bool
+	trajectoryIfAny                       bool // of a session
 	options                               evaluation.SampleOptions
 	energy                                energyFlags
 	ladder                                ladderFlags
@@ -205,6 +204,28 @@ func (r *sampleRequest) bind(cmd call) {
 	r.backend.addParams(cmd, "instead of the run's, with --run; those of the .mlir of JAX, with --model")
 }
 
+// bindSession adds the field that only a session has: a program that draws from any run cannot know whether it has chains.
+func (r *sampleRequest) bindSession(cmd call) {
+	cmd.Flags().BoolVar(&r.trajectoryIfAny, "trajectory-if-any", false, "as trajectory, for a run that is sampled by chains")
+}
+
+// request returns what the flags ask of a run or a conditional, without the keys and the further factors.
+func (r *sampleRequest) request(cmd call) query.SampleRequest {
+	f := cmd.Flags()
+	asked := query.SampleRequest{Length: r.length(cmd), Conditions: query.Conditions{Texts: r.given},
+		Trajectory: r.options.Trajectory, TrajectoryIfAny: r.trajectoryIfAny, Raw: r.raw, Quick: r.quick, PNG: r.png}
+	if f.Changed("seed") {
+		asked.Seed = &r.options.Seed
+	}
+	if f.Changed("label") {
+		asked.Product.Label = &r.label
+	}
+	if f.Changed("guidance") {
+		asked.Product.Guidance = &r.guidance
+	}
+	return asked
+}
+
 // answer is the result for a session: the event that the command would send.
 func (r *sampleRequest) answer(cmd call) (any, error) {
 	drawn, err := r.draw(cmd)
@@ -236,11 +257,7 @@ func (r *sampleRequest) draw(cmd call) (drawnStates, error) {
 	case r.conditional(cmd):
 		return r.drawConditional(cmd, show)
 	case r.dir != "":
-		o, along, err := r.ofRun(cmd)
-		if err != nil {
-			return drawnStates{}, err
-		}
-		return r.drawRun(cmd, o, along, show)
+		return r.drawRun(cmd, show)
 	}
 	of, s, err := r.ofEnergy(cmd)
 	if err != nil {
@@ -283,33 +300,6 @@ func (r *sampleRequest) check(cmd call) error {
 		return usageErrorf("--burn: %d, want 0 or more", s.Burn)
 	}
 	return cmp.Or(r.product.check(), r.stop.check(cmd))
-}
-
-// ofRun returns the options for a trained model, and whether to sample along its earlier models.
-func (r *sampleRequest) ofRun(cmd call) (o evaluation.DrawOptions, along bool, err error) {
-	if along, err = r.ladder.along(cmd); err != nil {
-		return o, false, err
-	}
-	if err := refuseFlags(cmd, "works only with --energy and --model; for a run, --weight multiplies the energy", "beta"); err != nil {
-		return o, false, err
-	}
-	own := slices.DeleteFunc(slices.Clone(ladderFlagNames), func(name string) bool { return name == "path" || name == "chains" })
-	if err := refuseFlags(cmd, "works only with --energy and --model; a run has its own model and ladder, see its experiment.yaml",
-		append([]string{"thin", "diagnostics", "output", "dim"}, own...)...); err != nil {
-		return o, false, err
-	}
-	if err := refuseFlags(cmd, "works only with --energy; `coordinator tempering` tunes and checks the ladder of a run", "tune", "check-serial"); err != nil {
-		return o, false, err
-	}
-	s, f := r.options, cmd.Flags()
-	o = evaluation.DrawOptions{Samples: s.Samples, Trajectory: s.Trajectory, Raw: r.raw, Quick: r.quick, PNG: r.png}
-	if f.Changed("seed") {
-		o.Seed = s.Seed
-	}
-	if f.Changed("guidance") {
-		o.Guidance = &r.guidance
-	}
-	return o, along, nil
 }
 
 // ofEnergy returns an analytic energy or one from a file, with its options.
@@ -364,111 +354,4 @@ func (r *sampleRequest) ladderOfEnergy(cmd call) (ladder tempering.Config, err e
 		return ladder, err
 	}
 	return ladder, refuseFlags(cmd, "needs a ladder, give --rungs of at least 2", append(stopFlagNames, "tempering-out", "tune", "check-serial", "report", "replicas", "resume")...)
-}
-
-// drawRun samples a trained model, with the options of ofRun.
-func (r *sampleRequest) drawRun(cmd call, o evaluation.DrawOptions, along bool, show runlog.ProgressOptions) (drawn drawnStates, err error) {
-	dir, out, temperingOut := r.dir, r.outFile(), r.temperingOut
-	stop, to, b := &r.stop, r.figure, r.backend
-	b.withoutRows = to.path == "" // a figure compares the samples with held-out rows
-	opened, err := openRun(cmd, dir, b)
-	if err != nil {
-		return drawn, err
-	}
-	defer func() { err = errors.Join(err, opened.Close()) }()
-	run, err := withOverrides(cmd, opened, samplingKeys)
-	if err != nil {
-		return drawn, err
-	}
-	if err := checkSamplesOf(run, out); err != nil {
-		return drawn, err
-	}
-	cfg := run.Parts.Config
-	plan := trained.Plan(run.Parts, run.Trainer.Step(), r.length(cmd))
-	o.Burn, o.Gap, o.Beyond = plan.Burn, plan.Gap, plan.Beyond
-	_, separate := run.Parts.ChainScans(run.Trainer.Step())
-	if separate && cmd.Flags().Changed("gap") {
-		return drawn, usageErrorf("--gap: %s is a short-run model, whose samples each have their own chain of --burn scans: leave it out", dir)
-	}
-	for _, name := range []string{"burn", "gap"} {
-		if cmd.Flags().Changed(name) && cfg.Sampler.IsFlow() {
-			return drawn, usageErrorf("--%s: works only with chains, and %s is sampled by a flow", name, dir)
-		}
-	}
-	if err := checkNoise(cmd, run.Parts, dir, o); err != nil {
-		return drawn, err
-	}
-	if o.Label, err = r.labelOf(cmd, run.Parts); err != nil {
-		return drawn, err
-	}
-	feed := heard(cmd).feed
-	feed.Phase(runlog.PhaseSample, 0, 0)
-	rounds := &roundTable{w: cmd.ErrOrStderr(), feed: feed, show: show}
-	if cfg.Tempering.Rungs > 1 || along {
-		o.Scans, o.Stop = plan.Scans, plan.Stop
-		o.Each, o.Scan = rounds.add, rounds.scan
-	} else {
-		for _, name := range append(stopFlagNames, "tempering-out", "replicas", "resume") {
-			if cmd.Flags().Changed(name) {
-				return drawn, usageErrorf("--%s: needs a ladder, and %s has none", name, dir)
-			}
-		}
-	}
-	draw := run.Samples
-	if along {
-		if err := refuseFlags(cmd, "does not work along past models: leave out one of the two", "replicas", "resume"); err != nil {
-			return drawn, err
-		}
-		draw = run.SamplesAlong
-	}
-	x, err := draw(cmd.Context(), o)
-	rounds.done()
-	if err = errors.Join(err, rounds.err); err != nil {
-		return drawn, err
-	}
-	warnOfPoorFit(cmd, run, b)
-	n := len(x.X) / run.Parts.Data.Dim
-	if n > 0 && r.png != "" && r.out == "" {
-		out = r.png
-	} else if n > 0 {
-		x.Missing = r.missing
-		if err := run.WriteSamples(out, x); err != nil {
-			return drawn, err
-		}
-	} else {
-		out = "nowhere"
-	}
-	if n > 0 {
-		if err := to.save(func() (*plots.Figure, error) { return run.Parts.SamplesFigure(x, run.Trainer.Step()) }); err != nil {
-			return drawn, err
-		}
-	}
-	var lines []string
-	var verdict string
-	if o.Quick {
-		lines, verdict = []string{wrapped("", approximate)}, approximate
-	}
-	drawn = drawnObject(n, out, x.Tempering, x.Round, verdict)
-	feed.Tell("samples", drawn)
-	if t := x.Tempering; t != nil {
-		lines = append(append(swapLines(t, stop), logZLines(t, nil, !show.Brief)...), verdictLines(t.Final())...)
-		if stop.any(cmd) == "" {
-			lines = append(lines, longerLines(t.Final(), "--min-scans")...)
-		}
-		if temperingOut != "" {
-			if err := t.Write(temperingOut); err != nil {
-				return drawn, err
-			}
-			lines = append(lines, filepath.Join(temperingOut, evaluation.TemperingFile))
-		}
-	} else if x.Round != nil {
-		lines = append(lines, verdictLines(x.Round)...)
-	}
-	for i := range lines {
-		lines[i] += "\n"
-	}
-	if err := printf(cmd.OutOrStdout(), "%s%d samples of %s → %s\n", strings.Join(lines, ""), n, cfg.Name, out); err != nil {
-		return drawn, err
-	}
-	return drawn, interrupted(x.Tempering)
 }

@@ -2,7 +2,6 @@ package main
 
 import (
 	"bytes"
-	"cmp"
 	"errors"
 	"fmt"
 	"math"
@@ -12,6 +11,7 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"github.com/kelvin-ebm/kelvin/internal/query"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -26,7 +26,7 @@ import (
 var conditionalFlags = slices.Concat([]string{"run", "model", "energy", "dim", "set", "params", "given", "missing", "times", "weight", "any-units", "label", "guidance", "samples", "seed", "out",
 	"figure", "output", "burn", "gap", "rungs", "chains", "tempering", "sampler", "steps", "step-size", "tempering-out", "verbose", "backend", "no-install", "events"}, paperFlagNames)
 
-// conditional reports whether the request is for a conditional distribution or a product. A network that takes labels draws them itself.
+// conditional reports whether the request is for a conditional distribution or a product.
 func (r *sampleRequest) conditional(cmd call) bool {
 	if len(r.given) > 0 || r.product.asked() {
 		return true
@@ -35,10 +35,7 @@ func (r *sampleRequest) conditional(cmd call) bool {
 		return false
 	}
 	cfg, err := runs.LoadExperiment(r.dir)
-	if err == nil && cfg.Model.TakesNoise() && cfg.Model.NumClasses != nil && *cfg.Model.NumClasses > 0 {
-		return cmd.Flags().Changed("guidance") // which needs a classifier
-	}
-	return err == nil && !cfg.Model.IsField() && !cfg.Sampler.IsFlow() && !cfg.Sampler.Settles()
+	return err == nil && r.request(cmd).IsConditional(cfg)
 }
 
 // checkMissing refuses --missing where it could have no effect.
@@ -55,31 +52,28 @@ func (r *sampleRequest) checkMissing() error {
 	return nil
 }
 
-// conditionalOptions returns the options of such a request, and refuses the flags that it does not take.
-func (r *sampleRequest) conditionalOptions(cmd call) (o ask.SampleOptions, err error) {
-	f, known := cmd.Flags(), pflag.NewFlagSet("", pflag.ContinueOnError)
+// ofConditional returns such a request without its further factors, and refuses the flags that it does not take.
+func (r *sampleRequest) ofConditional(cmd call) (asked query.SampleRequest, err error) {
+	known := pflag.NewFlagSet("", pflag.ContinueOnError)
 	(&sampleRequest{}).bind(sessionCall{flags: known})
 	known.VisitAll(func(flag *pflag.Flag) {
-		if err == nil && f.Changed(flag.Name) && !slices.Contains(conditionalFlags, flag.Name) {
-			err = usageErrorf("--%s: does not work with --given, --times or the --label of an energy: leave it out", flag.Name)
+		if err == nil && cmd.Flags().Changed(flag.Name) && !slices.Contains(conditionalFlags, flag.Name) {
+			err = query.NotInConditional(query.Option(flag.Name))
 		}
 	})
-	if err == nil && f.Changed("guidance") && !f.Changed("label") {
-		err = usageErrorf("--guidance: is the power of p(label | x), use --label with it")
+	asked = r.request(cmd)
+	for _, key := range r.ladder.keys(cmd) {
+		asked.Set = append(asked.Set, "tempering."+key)
 	}
-	o = ask.SampleOptions{Samples: r.options.Samples, Seed: r.options.Seed, Tempering: r.ladder.keys(cmd), Sampler: r.energy.samplerKeys(cmd)}
-	if f.Changed("burn") {
-		o.Burn = max(1, r.options.Burn)
+	for _, key := range r.energy.samplerKeys(cmd) {
+		asked.Set = append(asked.Set, "sampler."+key)
 	}
-	if f.Changed("gap") {
-		o.Gap = r.options.Gap
-	}
-	return o, err
+	return asked, err
 }
 
 // drawConditional writes the samples of such a request, and prints what is known about them.
 func (r *sampleRequest) drawConditional(cmd call, show runlog.ProgressOptions) (drawn drawnStates, err error) {
-	o, err := r.conditionalOptions(cmd)
+	asked, err := r.ofConditional(cmd)
 	if err != nil {
 		return drawn, err
 	}
@@ -88,69 +82,49 @@ func (r *sampleRequest) drawConditional(cmd call, show runlog.ProgressOptions) (
 		return drawn, err
 	}
 	defer func() { err = errors.Join(err, s.close()) }()
-	m, err := s.model()
-	if err != nil {
-		return drawn, usageError{err}
-	}
-	out := cmp.Or(r.out, filepath.Join(r.dir, "samples.npz"))
-	if s.run != nil {
-		if err := checkSamplesOf(s.run, out); err != nil {
+	out := r.outFile()
+	if s.Run() != nil {
+		if err := checkSamplesOf(s.Run(), out); err != nil {
 			return drawn, err
 		}
 	}
-	given, ranges, err := m.Conditions(r.given)
-	if err != nil {
-		return drawn, usageErrorf("--given: %w", err)
-	}
-	o.Ranges = ranges
-	product, err := r.product.product(cmd, s.device, m)
+	product, err := r.product.read(cmd, s.Model)
 	if err != nil {
 		return drawn, err
 	}
-	defer product.Close()
-	conditions, class := slices.Clone(r.given), -1
-	if cmd.Flags().Changed("label") {
-		c, err := s.classifier(cmd, m)
-		if err != nil {
-			return drawn, fmt.Errorf("--label: %w", err)
-		}
-		defer c.Close()
-		if class, err = c.Class(r.label); err != nil {
-			return drawn, usageErrorf("--label: %w", err)
-		}
-		if err := product.WithLabel(c, class, r.guidance); err != nil {
-			return drawn, usageError{err}
-		}
-		conditions = append(conditions, "label "+c.Names[class])
-	}
+	asked.Product.Weight, asked.Product.Times = product.Weight, product.Times
 	feed := heard(cmd).feed
 	feed.Phase(runlog.PhaseSample, 0, 0)
 	rounds := &roundTable{w: cmd.ErrOrStderr(), feed: feed, show: show}
-	o.Each, o.Scan = rounds.add, rounds.scan
-	got, err := product.Sample(cmd.Context(), given, o)
+	asked.Each, asked.Scan = rounds.add, rounds.scan
+	samples, err := s.SampleConditional(cmd.Context(), asked)
 	rounds.done()
 	if err = errors.Join(err, rounds.err); err != nil {
 		return drawn, err
 	}
+	got := samples.Conditional
 	if len(got.Rows) == 0 {
 		return drawn, interrupted(got.Tempering)
 	}
-	if err := r.writeConditional(out, m, given, ranges, class, got); err != nil {
+	if err := r.writeConditional(out, got); err != nil {
 		return drawn, err
 	}
-	name, about := r.product.name(m.Name), ""
+	name, about, conditions := r.product.name(s.Name()), "", slices.Clone(r.given)
+	if got.Class >= 0 {
+		conditions = append(conditions, "label "+got.ClassName)
+	}
 	if len(conditions) > 0 {
 		about = "given " + oneLine(strings.Join(conditions, ", "))
 	}
-	if err := r.figure.save(func() (*plots.Figure, error) { return product.SamplesFigure(name, about, given, got) }); err != nil {
+	if err := r.figure.save(func() (*plots.Figure, error) { return got.Figure(name, about) }); err != nil {
 		return drawn, err
 	}
-	drawn = drawnStates{Samples: len(got.Rows), Out: out, Doubt: got.LogZDoubt, Verdict: got.Verdict, Mixes: got.Reliable, Normalised: new(product.Normalised())}
+	drawn = drawnStates{Samples: len(got.Rows), Out: out, Doubt: got.LogZDoubt, Verdict: got.Verdict, Mixes: got.Reliable, Normalised: &got.Normalised}
 	drawn.Status, drawn.Advice = got.Status()
 	if got.LogZDoubt == "" {
 		drawn.LogZ = &estimate{finite(got.LogZ), finite(got.LogZError)}
 	}
-	lines := []string{wrapped("log Z ", logZOfConditional(got, product.Normalised(), r.product.asked() || r.guidance != 1)), wrapped("verdict: ", got.Verdict)}
+	lines := []string{wrapped("log Z ", logZOfConditional(got, r.product.asked() || r.guidance != 1)), wrapped("verdict: ", got.Verdict)}
 	if t := got.Tempering; t != nil {
 		drawn.Warnings = t.Final().Warnings()
 		lines = append([]string{lines[0]}, saidOf(t.Final(), got.Verdict)...)
@@ -176,12 +150,12 @@ func (p *productFlags) name(first string) string {
 }
 
 // logZOfConditional returns log Z with its meaning.
-func logZOfConditional(s *ask.Samples, normalised, product bool) string {
+func logZOfConditional(s *query.Conditional, product bool) string {
 	value := sampling.Uncertain(s.LogZ, s.LogZError)
 	switch {
 	case s.LogZDoubt != "":
 		return "not known: " + s.LogZDoubt
-	case !normalised:
+	case !s.Normalised:
 		return value + " of exp(-E), whose own log Z is not known"
 	case product:
 		return value + " of the product of the normalised densities"
@@ -189,8 +163,9 @@ func logZOfConditional(s *ask.Samples, normalised, product bool) string {
 	return value + ": the log likelihood of what is given"
 }
 
-// writeConditional writes samples in the format that the name says. class is their label, or −1.
-func (r *sampleRequest) writeConditional(path string, m *ask.Model, given []float64, ranges []ask.Range, class int, s *ask.Samples) error {
+// writeConditional writes samples in the format that the name says.
+func (r *sampleRequest) writeConditional(path string, s *query.Conditional) error {
+	m, given, ranges, class := s.Density, s.Given, s.Ranges, s.Class
 	cells, n := m.Cells(), len(s.Rows)
 	var conditioned []int
 	for j, v := range given {

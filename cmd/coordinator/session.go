@@ -15,6 +15,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/kelvin-ebm/kelvin/internal/query"
 	"github.com/kelvin-ebm/kelvin/internal/support/flagonce"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -31,6 +32,7 @@ const (
 // kept is what a session keeps open between requests: a run, or an energy from a file.
 type kept struct {
 	device   *backend.Backend
+	asked    *query.Model
 	run      *runs.Run              // nil for an energy from a file
 	model    *evaluation.FileEnergy // nil for a run
 	points   *engine.Evaluator      // of the model
@@ -59,6 +61,9 @@ flags, with _ instead of -:
   {"id": 1, "call": "energy", "points": "x.npy", "gradient": true, "out": "e.npz"}    as coordinator energies
   {"id": 2, "call": "sample", "samples": 1000, "seed": 7, "out": "s.npz"}              as coordinator sample
   {"id": 3, "call": "fill", "points": "gaps.csv", "out": "filled.csv"}                 as coordinator fill
+  {"id": 4, "call": "log_prob", "points": "x.npy", "out": "p.npz"}                     as coordinator energies --log-prob
+  {"id": 5, "call": "mutants", "table": "scan.csv", "out": "scores.csv"}               as coordinator mutants
+  {"id": 6, "call": "contacts", "out": "pairs.csv"}                                    as coordinator contacts
 
 An answer has the id and either result or error; the session continues after an error. The first line says that the model is
 ready. Requests are answered one after another, until standard input ends. A request can have at most 1 MiB and ask for at
@@ -105,7 +110,9 @@ func keepRun(cmd *cobra.Command, dir string, b backendFlags) (*kept, func() erro
 		return nil, nil, err
 	}
 	same, free := run.Keep()
-	return &kept{device: run.Backend, run: same}, free, nil
+	k := &kept{device: run.Backend, asked: query.OfRun(same, b.runOptions(cmd)), run: same}
+	k.asked.Notes = cmd.ErrOrStderr()
+	return k, free, nil
 }
 
 func keepModel(cmd *cobra.Command, e *energyFlags, b backendFlags) (*kept, func() error, error) {
@@ -127,6 +134,7 @@ func keepModel(cmd *cobra.Command, e *energyFlags, b backendFlags) (*kept, func(
 	if k.points, err = k.model.Evaluator(k.device, usual); err != nil {
 		return nil, nil, errors.Join(err, k.device.Close())
 	}
+	k.asked = query.OfFile(k.device, e.model, k.model, k.points)
 	return k, func() error {
 		k.points.Close()
 		k.programs.Close()
@@ -240,11 +248,17 @@ type operation interface {
 // onPoints is an operation that needs a file of points, which is the argument of its command.
 type onPoints interface{ setPoints(file string) }
 
+// withSessionFields is an operation with fields that are no flags of its command.
+type withSessionFields interface{ bindSession(cmd call) }
+
 // operations has the calls of a session.
 var operations = map[string]func() operation{
-	"energy": func() operation { return &energiesRequest{} },
-	"fill":   func() operation { return &fillRequest{} },
-	"sample": func() operation { return &sampleRequest{} },
+	"energy":   func() operation { return &energiesRequest{} },
+	"log_prob": func() operation { return &energiesRequest{asked: query.ScoreRequest{LogProb: true}} },
+	"mutants":  func() operation { return &mutantsRequest{} },
+	"contacts": func() operation { return &contactsRequest{} },
+	"fill":     func() operation { return &fillRequest{} },
+	"sample":   func() operation { return &sampleRequest{} },
 }
 
 // given lists the flags that the session has already, or that have no meaning in it.
@@ -281,6 +295,9 @@ func (s *session) answer(ctx context.Context, r request) (a answer) {
 	op := newOperation()
 	asked := sessionCall{context.WithValue(ctx, keptKey{}, s.kept), pflag.NewFlagSet(name, pflag.ContinueOnError), s.cmd.ErrOrStderr()}
 	op.bind(asked)
+	if more, has := op.(withSessionFields); has {
+		more.bindSession(asked)
+	}
 	if err := s.decode(fields, op, asked.flags); err != nil {
 		return fail(err)
 	}

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import re
+import string
 
 # The keyword of each flag that has one. With a dot it is a key of a section.
 _FLAGS = {
@@ -33,6 +34,16 @@ _FLAGS = {
     "time": "time",
     "upper": "bounds",
 }
+# The names of the options of questions. An error that is about one with the name "" does not begin with it: it is a method here.
+_OPTIONS = {
+    **{option: option for option in ("cutoff", "distances", "figure", "given", "label", "mask", "numbering", "quick", "raw")},
+    **{option: option for option in ("reference", "save", "separation", "times")},
+    **dict.fromkeys(("classes", "log-prob", "odd-cells", "outliers", "run"), ""),
+    "evaluate": "run.evaluate(save=True)",
+    "gradients": "gradient",
+    "min-scans": "scans",
+    "samples": "n",
+}
 _NAMED = ("path", "sampler")  # flags whose value is a word
 
 _NUMBER = r"-?\d+(?:\.\d+)?(?:e[+-]?\d+)?"
@@ -48,6 +59,15 @@ _SECTIONS = "averaging|backend|buffer|data|evaluate|loss|model|optimizer|sampler
 _ENDINGS = "csv|json|mlir|npy|npz|onnx|parquet|safetensors|yaml"
 _KEY = rf"(?P<key>(?:{_SECTIONS})\.(?!(?:{_ENDINGS})\b)[a-z]\w*)(?:: (?P<value>{_VALUE})(?=$|[,;.)]| and | or ))?"
 _KEYS = re.compile(rf"`[^`]*`|(?<![^\s(]){_KEY}")
+
+
+def refusal(template: str, flag: str | None) -> str:
+    """The text of a refused question, from its template with {option} for each option, and the flag that it is about."""
+    text = ""
+    for literal, option, _, _ in string.Formatter().parse(template):
+        text += flags(literal) + ("" if option is None else _OPTIONS.get(option) or flags(f"--{option}"))
+    subject = "" if flag is None else _OPTIONS.get(flag.removeprefix("--"), flags(flag))
+    return f"{subject}: {text}" if subject else text
 
 
 def flags(text: str) -> str:

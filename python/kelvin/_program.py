@@ -36,6 +36,7 @@ class KelvinError(RuntimeError):
         self.exit = exit  # the program's exit code
         self.faults = faults or []  # everything that is wrong, each with text and, if they exist, key, file, line, column and meant
         first = self.faults[0] if self.faults else {}
+        self.reason: str | None = first.get("reason")  # why a model refuses a question, such as no_log_z; docs/scripting.md lists them
         self.key: str | None = first.get("key")
         self.file: str | None = first.get("file")
         self.line: int | None = first.get("line")
@@ -267,6 +268,8 @@ def failure(said: str, code: int) -> KelvinError:
 
 
 def _sentence(fault: Event) -> str:
+    if "template" in fault:
+        return _keywords.refusal(fault["template"], fault.get("flag"))
     place = ":".join(str(fault[k]) for k in ("file", "line") if fault.get(k))
     text = fault["text"] if not place or str(fault.get("file")) in fault["text"] else f"{place}: {fault['text']}"
     return _keywords.flags(f"{text}; {fault['next']}" if fault.get("next") else text)

@@ -123,10 +123,12 @@ class Factors:
         self.flags: list[object] = ["--run", path] if os.path.isdir(path) else ["--model", path]
         if shape is not None and not os.path.isdir(path):
             self.flags += ["--dim", int(np.prod(shape))]
+        self.times: list[str] = []  # each PATH^WEIGHT
         for i, factor in enumerate(times):
             weighted = isinstance(factor, tuple) and len(factor) == 2 and isinstance(factor[1], numbers.Real)
             other, weight = factor if weighted else (factor, 1)
-            self.flags += ["--times", f"{self._path(other, shape, os.path.join(folder, str(i)))}^{float(weight)!r}"]
+            self.times.append(f"{self._path(other, shape, os.path.join(folder, str(i)))}^{float(weight)!r}")
+            self.flags += ["--times", self.times[-1]]
 
     def _path(self, model: Any, shape: tuple[int, ...] | None, folder: str) -> str:
         if _data.is_path(model) or hasattr(model, "folder"):
@@ -147,9 +149,9 @@ class Factors:
         return next(filter(None, verdicts), "")
 
 
-def given_flags(given: Given | None, schema: _frames.Schema | None = None) -> list[object]:
-    """The flags for columns by their names, or by their positions from 0 on."""
-    flags: list[object] = []
+def given_texts(given: Given | None, schema: _frames.Schema | None = None) -> list[str]:
+    """The texts column=value for columns by their names, or by their positions from 0 on."""
+    texts = []
     for column, value in (given or {}).items():
         is_range = isinstance(value, (tuple, list))
         if is_range and len(value) != 2:
@@ -158,16 +160,21 @@ def given_flags(given: Given | None, schema: _frames.Schema | None = None) -> li
         if schema and column in schema:
             ends = schema[column].cells(ends)
         value = "..".join("" if end is None else str(end) for end in ends) if is_range else ends[0]
-        flags += ["--given", f"{int(column) + 1 if isinstance(column, numbers.Integral) else column}={value}"]
-    return flags
+        texts.append(f"{int(column) + 1 if isinstance(column, numbers.Integral) else column}={value}")
+    return texts
 
 
 def sample(factors: Factors, flags: list[object], folder: str) -> tuple[str, dict[str, Any]]:
     """Runs `coordinator sample` for a conditional or a product. Returns its file, in the folder, and its remarks."""
     out = os.path.join(folder, "samples.npz")
     found = dict(json.loads(_program.run("sample", *factors.flags, *flags, "--out", out, "-o", "json"))[0])
+    return out, checked(factors, out, found)
+
+
+def checked(factors: Factors, out: str, found: dict[str, Any]) -> dict[str, Any]:
+    """The remarks on the samples of a conditional in a file, after a comparison with the user's functions. It warns of unreliable ones."""
     with np.load(out) as file:
         found = _comparison.overruled(found, factors.disagreement(file["x"]))
     if not found["mixes"]:
         _program.warn(f"the samples are not reliable: {_keywords.advice(found['verdict'])}")
-    return out, found
+    return found

@@ -7,7 +7,6 @@ import html
 import json
 import operator
 import os
-import re
 import secrets
 import tempfile
 from collections.abc import Sequence
@@ -15,7 +14,7 @@ from typing import Any
 
 import numpy as np
 
-from . import _checks, _comparison, _data, _family, _frames, _keywords, _models, _pickles, _program, _questions
+from . import _checks, _comparison, _data, _family, _frames, _keywords, _models, _pickles, _program, _questions, _report
 from ._figure import Figure
 from ._samples import Samples
 
@@ -25,7 +24,7 @@ _SCANS = 1000  # twice as many as an evaluation measures
 def open(folder: str | os.PathLike[str]) -> Run:
     """The Run of an existing folder, which was trained from Python, on the command line or in a cluster.
 
-    There is a KelvinWarning if its evaluation has found a poor fit.
+    There is a KelvinWarning if the evaluation of its weights has found a poor fit.
     """
     run = Run(folder)
     if fit := run._poor_fit():
@@ -38,7 +37,7 @@ class Run:
 
     def __init__(self, folder: str | os.PathLike[str]):
         self.folder = os.fspath(folder)
-        self._session: tuple[float, _program.Session] | None = None  # and the time of the state that it has read
+        self._session: tuple[list[int], _program.Session] | None = None  # and the times of the files that it has read
         if not os.path.exists(self._path("run.json")):
             raise FileNotFoundError(f"{self.folder}: no run.json in it, want the folder of a run")
 
@@ -71,8 +70,8 @@ class Run:
         return os.path.join(self.folder, name)
 
     def _ask(self, call: str, **fields: Any) -> dict[str, Any]:
-        """Sends a request to the process that keeps this model. It starts at the first request, and again after the run has continued."""
-        written = os.stat(self._path("run.json")).st_mtime
+        """Sends a request to the process that keeps this model. It starts at the first request, and again after the run has changed."""
+        written = [os.stat(path).st_mtime_ns for path in map(self._path, ("run.json", "evaluation.json")) if os.path.exists(path)]
         if self._session is None or self._session[0] != written or not self._session[1].alive:
             self._session = written, _program.Session("--run", self.folder)
         return self._overruled(self._session[1].ask(call, **fields))
@@ -101,8 +100,39 @@ class Run:
 
     @property
     def evaluation(self) -> dict[str, Any]:
-        """Likelihood, distances, log Z and remarks about them, with the names of `coordinator evaluate -o json`."""
+        """Likelihood, distances, log Z and remarks about them, with the names of `coordinator evaluate -o json`.
+
+        There is a KelvinWarning if they are about earlier weights, as after a training that was continued and interrupted.
+        """
+        found = self._stored_evaluation()
+        if why := self._outdated():
+            _program.warn(f"{self.folder}: {why}")
+        return found
+
+    def _stored_evaluation(self) -> dict[str, Any]:
+        """The evaluation in the folder, whichever weights it is about."""
         return self._overruled(json.loads(self._text("evaluation.json")))
+
+    def _outdated(self) -> str:
+        """Why the stored evaluation is not about the run's weights, as the program decides; "" if it is."""
+        try:
+            _program.run("evaluate", "--run", self.folder, "--stored", "-o", "json")
+        except _program.KelvinError as refusal:
+            return str(refusal) if refusal.reason == "outdated" else f"the evaluation may be about other weights: {refusal}"
+        return ""
+
+    def evaluate(self, *, save: bool = False, **keys: Any) -> dict[str, Any]:
+        """Measures the model on its held-out rows again, as `coordinator evaluate` does, and returns metrics like those of `evaluation`.
+
+        keys: those of the section `evaluate`, such as measure=2000 for a more precise log Z.
+        save: replace the run's evaluation and report, so that log_prob uses the new log Z.
+        """
+        flags = [f"--set=evaluate.{key}={json.dumps(np.asarray(value).tolist())}" for key, value in keys.items()]
+        flags += ["--save"] if save else []
+        found = self._overruled(json.loads(_program.run("evaluate", "--run", self.folder, *flags, "--checkpoint", "none", "-o", "json")))
+        if save and (disagreement := _comparison.recorded(self.folder)):
+            _report.overrule(self.folder, disagreement)
+        return found
 
     @property
     def weights(self) -> dict[str, np.ndarray]:
@@ -142,35 +172,39 @@ class Run:
         raw, quick: on the path noise the rows are denoised, unless raw is true. quick descends the noise levels without tests, which gives
         approximate rows.
         """
-        fields = {"samples": operator.index(n), "seed": secrets.randbits(63) if seed is None else operator.index(seed)}
-        if given or times or (label is not None and self._is_energy()):
-            if scans is not None or raw or quick:
-                raise ValueError("scans, raw, quick: do not work with given, times or the label of an energy: leave them out")
-            flags = ["--samples", fields["samples"], "--seed", fields["seed"], *_questions.given_flags(given, _frames.load(self))]
-            flags += [] if label is None else ["--label", label]
-            with tempfile.TemporaryDirectory() as folder:
-                out, found = _questions.sample(_questions.Factors(self, times, None, folder), flags, folder)
-                return self._typed(read_samples(out, found if found["normalised"] else {**found, "log_z": None}))
-        if label is not None:
-            fields["label"] = operator.index(label)  # type: ignore[arg-type]
+        if (given or times) and (scans is not None or raw or quick):
+            raise ValueError("scans, raw, quick: do not work with given, times or the label of an energy: leave them out")
         if scans is not None and scans < 1:
             raise ValueError(f"scans: {scans}, want at least 1")
-        fields |= {name: True for name, given in [("raw", raw), ("quick", quick)] if given}
         if quick and scans is not None:
             raise ValueError(f"scans: {scans} with quick, which runs no chains: leave one of the two out")
-        if quick:
-            return self._draw(fields)[0]
-        if scans is not None:
-            fields["min_scans"] = operator.index(scans)
-        samples, found = self._draw(fields)
-        _checks.sampling(found, longer=f"use scans={max(4 * found.get('scans', 0), _SCANS)}")
+        schema = _frames.load(self)
+        with tempfile.TemporaryDirectory() as folder:
+            factors, out = _questions.Factors(self, times, None, folder), os.path.join(folder, "samples.npz")
+            optional = {
+                "given": _questions.given_texts(given, schema),
+                "times": factors.times,
+                "label": None if label is None else str(label),
+                "min_scans": None if scans is None else operator.index(scans),
+                "raw": bool(raw),
+                "quick": bool(quick),
+            }
+            found = self._ask(
+                "sample",
+                samples=operator.index(n),
+                seed=secrets.randbits(63) if seed is None else operator.index(seed),
+                trajectory_if_any=True,
+                out=out,
+                **{name: value for name, value in optional.items() if value},
+            )
+            if "normalised" in found:  # only conditionals and products have it
+                found = _questions.checked(factors, out, found)
+                return self._typed(read_samples(out, found if found["normalised"] else {**found, "log_z": None}))
+            samples = self._typed(read_samples(out, found))
+        samples._often_missing = [name for name, column in schema.items() if column.often_missing]
+        if not quick:
+            _checks.sampling(found, longer=f"use scans={max(4 * found.get('scans', 0), _SCANS)}")
         return samples
-
-    def _is_energy(self) -> bool:
-        """Reports whether the model is an energy that chains sample: the experiment of a field has a flow as its sampler, or labels."""
-        if not os.path.exists(self._path("experiment.yaml")):
-            return False
-        return not re.search(r"^  (kind: flow|num_classes: [1-9])", self._text("experiment.yaml"), re.MULTILINE)
 
     def fill(self, x: Any, **options: Any) -> _questions.Filled:
         """Fills the NaN of rows x [n, ...], or the missing values of a data frame; `kelvin.fill` describes the options."""
@@ -222,14 +256,6 @@ class Run:
             self.folder, distances, numbering=numbering, cutoff=cutoff, separation=separation, reference=reference, figure=figure
         )
 
-    def _draw(self, fields: dict[str, int]) -> tuple[Samples, dict[str, Any]]:
-        with tempfile.TemporaryDirectory() as folder:
-            out = os.path.join(folder, "samples.npz")
-            found = self._ask("sample", out=out, **(fields if "quick" in fields else {"trajectory": True, **fields}))
-            samples = self._typed(read_samples(out, found))
-        samples._often_missing = [name for name, column in (samples._schema or {}).items() if column.often_missing]
-        return samples, found
-
     def energy(self, x: Any, gradient: bool = False) -> Any:
         """E(x) [n] of rows x [n, ...], or of a data frame with words; with gradient also ∇E, of x's shape. Low energies are likely.
 
@@ -240,10 +266,10 @@ class Run:
 
     def outlier_score(self, x: Any) -> np.ndarray:
         """How odd each row is, [n], for the default model of tables: about -log of the share of the model's rows that are as odd."""
-        return self._score(x, outliers=True)[0]["outlier_score"]
+        return np.asarray(self._score(x, outliers=True)[0]["outlier_score"])
 
-    def _score(self, x: Any, **fields: Any) -> tuple[dict[str, np.ndarray], tuple[int, ...] | None]:
-        """The arrays of `coordinator energies`, and the shape of x unless its columns were matched by their names."""
+    def _score(self, x: Any, call: str = "energy", **fields: Any) -> tuple[dict[str, Any], tuple[int, ...] | None]:
+        """The arrays of `coordinator energies` with its summary, and the shape of x unless its columns were matched by their names."""
         rows = _data.array(x)
         with tempfile.TemporaryDirectory() as folder:
             points, out = os.path.join(folder, "x.npy"), os.path.join(folder, "energies.npz")
@@ -253,31 +279,22 @@ class Run:
                 points = _frames.write(x, schema, folder)
             else:
                 np.save(points, rows)
-            self._ask("energy", points=points, out=out, **fields)
+            summary = self._ask(call, points=points, out=out, **fields)
             with np.load(out) as found:
-                return dict(found), rows.shape if points.endswith(".npy") else None
+                return dict(found, summary=summary), rows.shape if points.endswith(".npy") else None
 
     def log_prob(self, x: Any) -> np.ndarray:
-        """log p(x) of rows x [n, ...], in nats and in the units of the data. It is refused if log Z is not reliable enough.
+        """log p(x) of rows x [n, ...], in nats and in the units of the data; for a row with NaN, that of its known values.
 
+        It is refused, with the reason "no_log_z", unless a reliable log Z was measured on the run's weights; `evaluate` measures it again.
         On the path noise, p is the density of rows with the noise evaluation["nll_noise"].
         """
-        evaluation = self.evaluation
-        doubt = evaluation.get("nll_doubt") or ("" if evaluation.get("log_z") is not None else "log Z was not measured")
-        if doubt:
-            raise _program.KelvinError(f"{self.folder}: no log_prob: {_keywords.advice(doubt)}", "invalid")
-        return np.asarray(-self.energy(x) - evaluation["log_z"] + self._log_scale())
+        return self._log_prob(x)[0]
 
-    def _log_scale(self) -> float:
-        """The Jacobian of data.standardise and data.divide, which log Z lacks unless a transform of the columns has it."""
-        from safetensors import safe_open
-
-        if not os.path.exists(self._path("model.safetensors")):
-            return 0.0
-        with safe_open(self._path("model.safetensors"), "numpy") as saved:
-            names = saved.keys()
-            scaled = "kelvin.data.scale" in names and "kelvin.transform" not in names
-            return float(np.log(np.abs(saved.get_tensor("kelvin.data.scale"))).sum()) if scaled else 0.0
+    def _log_prob(self, x: Any, despite_doubt: bool = False) -> tuple[np.ndarray, str]:
+        """log p(x), and why its level is not reliable, which is "" unless despite_doubt allows that."""
+        found = self._score(x, "log_prob", despite_doubt=despite_doubt)[0]
+        return found["log_prob"], _keywords.refusal(found["summary"].get("log_z_doubt", ""), None)
 
     def diagnose(self) -> dict[str, Any]:
         """How well the ladder mixes, as `coordinator tempering diagnose` finds it. If it does not mix, there is a KelvinWarning."""
@@ -295,24 +312,27 @@ class Run:
         return self.sample(n, seed=seed).to_arviz()
 
     def _repr_html_(self) -> str:
-        """In a notebook a run shows its report."""
-        if not os.path.exists(self._path("report.html")):
+        """In a notebook a run shows its report, unless that is about earlier weights."""
+        if not os.path.exists(self._path("report.html")) or self._outdated():
             return f"<pre>{html.escape(repr(self))}</pre>"
         report = self._text("report.html").replace('href="#', 'href="about:srcdoc#')  # else links would load the notebook into the frame
         return f'<iframe srcdoc="{html.escape(report)}" style="width:100%;height:600px;border:0"></iframe>'
 
     def __repr__(self) -> str:
         figures = ""
-        if os.path.exists(self._path("evaluation.json")) and (nll := self.evaluation.get("nll")) is not None:
-            figures = f", {nll:.3f} nats per row" + (" (in doubt)" if self.evaluation.get("nll_doubt") else "")
-        if self._poor_fit():
+        found = self._stored_evaluation() if os.path.exists(self._path("evaluation.json")) else {}
+        if found and self._outdated():
+            return f"Run({self.folder!r}, not evaluated)"
+        if (nll := found.get("nll")) is not None:
+            figures = f", {nll:.3f} nats per row" + (" (in doubt)" if found.get("nll_doubt") else "")
+        if found.get("poor_fit"):
             figures += ", poor fit"
         return f"Run({self.folder!r}{figures})"
 
     def _poor_fit(self) -> str:
-        """Why the evaluation calls the fit poor; "" if it does not, or if there is none."""
-        found = self.evaluation if os.path.exists(self._path("evaluation.json")) else {}
-        return str(found["fit"]) if found.get("poor_fit") else ""
+        """Why the evaluation of the run's weights calls the fit poor; "" if it does not, or if there is none."""
+        found = self._stored_evaluation() if os.path.exists(self._path("evaluation.json")) else {}
+        return str(found["fit"]) if found.get("poor_fit") and not self._outdated() else ""
 
 
 def read_samples(path: str, found: dict[str, Any], shape: tuple[int, ...] | None = None) -> Samples:

@@ -106,7 +106,7 @@ def train(
         if reference:
             _comparison.record(folder, _comparison.after_training(reference, _data.array(data), folder) or disagreement)
     run = Run(folder)
-    _checks.training(run.evaluation, warned)
+    _checks.training(run._stored_evaluation(), warned)
     return run
 
 
@@ -224,7 +224,7 @@ def sample(
             raise ValueError("given, times: work only with seed, tempering and sampler: leave the other options out")
         with tempfile.TemporaryDirectory() as folder:
             factors = _questions.Factors(energy, times, shape, folder)
-            asked = _questions.given_flags(given)
+            asked: list[object] = [f"--given={text}" for text in _questions.given_texts(given)]
             asked += ["--samples", n, "--seed", seed, *_ladder_flags(sections, n, None, None)]
             return read_samples(*_questions.sample(factors, asked, folder), shape)
     flags: list[object] = ["--samples", n, "--beta", beta, "--seed", seed, "--dim", size, *_ladder_flags(sections, n, scans, scale)]

@@ -40,8 +40,8 @@ def test_an_array_is_trained_on_as_the_program_reads_it(program, tmp_path):
     sent = experiment(program)
     assert sent["train"] == {"steps": 7} and sent["tempering"] == {"rungs": 4} and sent["optimizer"] == {"lr": 0.5}
     assert np.array_equal(np.load(sent["data"]["path"])["x"], np.arange(12.0).reshape(6, 2))
-    assert run.folder == "runs/model-1" and "0.320 nats" in repr(run)
     assert program.calls[-1][0] == "train" and "--end-with-parent" in program.calls[-1] and "--resume" not in program.calls[-1]
+    assert run.folder == "runs/model-1" and "0.320 nats" in repr(run)
 
 
 def test_labels_and_lists_and_single_numbers(program, tmp_path):
@@ -208,7 +208,7 @@ def test_a_run_that_has_answered_can_be_copied(program, tmp_path):
     run = kelvin.open(run_folder(tmp_path / "r"))
     run.energy(np.zeros((2, 2)))
     for other in (copy.deepcopy(run), pickle.loads(pickle.dumps(run))):
-        assert list(other.log_prob(np.zeros((2, 2)))) == [-2.5, -3.5]
+        assert list(other.energy(np.zeros((2, 2)))) == [1, 2]
 
 
 def test_on_windows_the_command_waits_for_the_program_after_an_interrupt(program, tmp_path):
@@ -224,15 +224,36 @@ def test_on_windows_the_command_waits_for_the_program_after_an_interrupt(program
         assert command.communicate()[1] == b"saved\n" and command.returncode == 130
 
 
-def test_a_log_z_in_doubt_gives_no_log_prob(program, tmp_path):
+def test_the_gradient_is_minus_the_score(program, tmp_path):
     np.savez(tmp_path / "e.npz", energy=np.array([1.0, 2.0]), score=np.ones((2, 2)))
     program.plays(session={"energy": {"copy": str(tmp_path / "e.npz"), "result": {}}})
-    run = kelvin.open(run_folder(tmp_path / "r"))
-    assert list(run.log_prob(np.zeros((2, 2)))) == [-2.5, -3.5]
-    energy, gradient = run.energy(np.zeros((2, 2)), gradient=True)
+    energy, gradient = kelvin.open(run_folder(tmp_path / "r")).energy(np.zeros((2, 2)), gradient=True)
     assert list(energy) == [1, 2] and np.array_equal(gradient, -np.ones((2, 2)))
-    with pytest.raises(kelvin.KelvinError, match="no log_prob: the ladder does not mix"):
-        kelvin.open(run_folder(tmp_path / "doubtful", nll_doubt="the ladder does not mix")).log_prob(np.zeros((2, 2)))
+
+
+def test_a_refusal_has_its_reason_and_names_keywords(program, tmp_path):
+    refusal = {
+        "code": "invalid",
+        "reason": "no_log_z",
+        "flag": "--log-prob",
+        "text": "…",
+        "template": "r{{1}}: no log_prob: use {evaluate}",
+    }
+    program.plays(session={"log_prob": {"error": refusal}})
+    with pytest.raises(kelvin.KelvinError) as caught:
+        kelvin.open(run_folder(tmp_path / "r")).log_prob(np.zeros((2, 2)))
+    assert (caught.value.reason, str(caught.value)) == ("no_log_z", "r{1}: no log_prob: use run.evaluate(save=True)")
+
+
+@pytest.mark.filterwarnings("error")
+def test_an_evaluation_of_earlier_weights_is_not_shown_as_the_runs(program, tmp_path):
+    program.plays(evaluate={"errors": [{"code": "invalid", "reason": "outdated", "text": "of step 100"}], "exit": 1})
+    folder = run_folder(tmp_path / "r", poor_fit=True, fit="a Gaussian is better")
+    (folder / "report.html").write_text("mixes")
+    run = kelvin.open(folder)
+    assert repr(run).endswith("r', not evaluated)") and "mixes" not in run._repr_html_()
+    with pytest.warns(kelvin.KelvinWarning, match="of step 100"):
+        assert run.evaluation["nll"] == 0.32
 
 
 def test_a_session_says_what_is_wrong_and_ends_with_its_run(program, tmp_path):

@@ -1,0 +1,117 @@
+package query
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// Code says why a question was refused. Programs branch on codes, so a code never changes.
+type Code string
+
+// The codes of errors. docs/scripting.md lists them for users.
+const (
+	InvalidOption   Code = "invalid_option"    // an option has a wrong value, or does not suit the model or another option
+	NoEnergy        Code = "no_energy"         // the model is a vector field
+	NoDensity       Code = "no_density"        // exp(−E) is not the density of the model's samples
+	NoLogZ          Code = "no_log_z"          // log Z was not measured on these weights, or is not reliable
+	NoEvaluation    Code = "no_evaluation"     // the run has no stored evaluation
+	Outdated        Code = "outdated"          // the stored evaluation is about other weights
+	NoOutlierScores Code = "no_outlier_scores" // the model is not the default model of tables
+	NoRanges        Code = "no_ranges"         // neither is it, so it cannot be conditioned on a range
+	NoOddCells      Code = "no_odd_cells"      // the model has noise levels
+	NoLabels        Code = "no_labels"         // the model was not trained on labelled rows
+	NoSequences     Code = "no_sequences"      // the model was not trained on aligned sequences
+	NoCouplings     Code = "no_couplings"      // the model is not pairwise
+	NoReference     Code = "no_reference"      // no sequence numbers the residues
+)
+
+// Option is a setting of a request, by the name of its flag without the dashes. Each front end spells it in its own way.
+type Option string
+
+// SaveEvaluation stands for the request that evaluates a run and stores the result.
+const SaveEvaluation Option = "evaluate"
+
+// Flag spells an option for the command line.
+func (o Option) Flag() string {
+	if o == SaveEvaluation {
+		return "`coordinator evaluate --save`"
+	}
+	return "--" + string(o)
+}
+
+// Message is a line of text that may name options.
+type Message struct {
+	format string
+	args   []any
+}
+
+// messagef returns a message in which the arguments of type [Option] are spelled later.
+func messagef(format string, args ...any) Message { return Message{format, args} }
+
+// Spell returns the text with the names that a front end has for options.
+func (m Message) Spell(name func(Option) string) string {
+	args := slices.Clone(m.args)
+	for i, arg := range args {
+		if option, is := arg.(Option); is {
+			args[i] = name(option)
+		}
+	}
+	return fmt.Sprintf(m.format, args...)
+}
+
+// String returns the text for the command line.
+func (m Message) String() string { return m.Spell(Option.Flag) }
+
+// MarshalText makes a message a string in JSON.
+func (m Message) MarshalText() ([]byte, error) { return []byte(m.String()), nil }
+
+var markedOption = regexp.MustCompile("\x00([a-z-]+)\x00")
+
+// Template returns the text for Python's str.format: {option} for each option, and all other braces doubled.
+func (m Message) Template() string {
+	marked := m.Spell(func(o Option) string { return "\x00" + string(o) + "\x00" })
+	return markedOption.ReplaceAllString(strings.NewReplacer("{", "{{", "}", "}}").Replace(marked), "{$1}")
+}
+
+// Error is the refusal of a question.
+type Error struct {
+	Code    Code
+	Option  Option // that the error is about; "" for none
+	Message Message
+	// Usage is set if the request itself is at fault, as opposed to the files that it names.
+	Usage bool
+}
+
+// invalid returns an error of usage. Errors among the arguments are wrapped.
+func invalid(code Code, option Option, format string, args ...any) *Error {
+	return &Error{Code: code, Option: option, Message: messagef(format, args...), Usage: true}
+}
+
+// failed is [invalid] for other errors.
+func failed(code Code, option Option, format string, args ...any) *Error {
+	return &Error{Code: code, Option: option, Message: messagef(format, args...)}
+}
+
+// Spell returns the text with the names that a front end has for options. If the option that the error is about has the name "", as one
+// that is a method there, the text does not begin with it.
+func (e *Error) Spell(name func(Option) string) string {
+	if e.Option == "" || name(e.Option) == "" {
+		return e.Message.Spell(name)
+	}
+	return name(e.Option) + ": " + e.Message.Spell(name)
+}
+
+// Error returns the text for the command line.
+func (e *Error) Error() string { return e.Spell(Option.Flag) }
+
+// Unwrap returns the errors that the message includes.
+func (e *Error) Unwrap() (causes []error) {
+	for _, arg := range e.Message.args {
+		if cause, is := arg.(error); is {
+			causes = append(causes, cause)
+		}
+	}
+	return causes
+}

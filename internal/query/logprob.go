@@ -1,0 +1,78 @@
+package query
+
+import (
+	"cmp"
+	"errors"
+	"math"
+
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+)
+
+// stateLogZ returns log ∫ exp(−E) over the states of the chains, as the evaluation of the model's weights measured it. doubt has the code
+// [NoLogZ] if that is not reliable; logZ is then the estimate for these weights, or 0 without one.
+func (m *Model) stateLogZ() (logZ float64, doubt *Error) {
+	if m.evaluation != nil {
+		logZ = valueOr(m.evaluation.LogZ, 0)
+	}
+	refuse := func(why Message) (float64, *Error) {
+		return logZ, failed(NoLogZ, "log-prob", "%s: no reliable log Z, so no log_prob: "+why.format, append([]any{m.name}, why.args...)...)
+	}
+	if m.run == nil {
+		if m.imported.LogZ == nil {
+			return refuse(messagef("it is not known for this energy; sampling measures it"))
+		}
+		return *m.imported.LogZ, nil
+	}
+	ev := m.evaluation
+	if refusal, is := errors.AsType[*Error](m.evaluationErr); is {
+		return refuse(refusal.Message)
+	}
+	switch {
+	case ev == nil:
+		return refuse(messagef("%v", m.evaluationErr))
+	case ev.Quoted() == nil || ev.LogZ == nil:
+		return refuse(messagef("%s", cmp.Or(ev.NLLDoubt, ev.NLLNote, "it was not measured, which needs test rows")))
+	}
+	return logZ, nil
+}
+
+// scaling returns the map from rows to states whose Jacobian the model's energies lack: that of data.standardise and data.divide. The energies
+// of a table's transform include theirs.
+func (m *Model) scaling() (_ datasets.Affine, scaled bool) {
+	if m.run == nil || m.run.Parts.Config.Model.Transform == "auto" {
+		return datasets.Affine{}, false
+	}
+	return m.run.Parts.Constants().Data, true
+}
+
+// logZ is [Model.stateLogZ] for the integral over rows in the units of the data.
+func (m *Model) logZ() (logZ float64, doubt *Error) {
+	logZ, doubt = m.stateLogZ()
+	scaling, _ := m.scaling()
+	for _, scale := range scaling.Scale {
+		logZ -= math.Log(math.Abs(scale))
+	}
+	return logZ, doubt
+}
+
+// logProbs returns log p of points with these energies, in nats.
+func (m *Model) logProbs(points *datasets.Dataset, energy []float64, logZ float64) []float64 {
+	logP := make([]float64, len(energy))
+	for i, e := range energy {
+		logP[i] = -e - logZ
+	}
+	scaling, scaled := m.scaling()
+	if !scaled {
+		return logP
+	}
+	box, walled := m.run.Parts.Config.Sampler.Bounds()
+	for i := 0; walled && i < len(logP); i++ {
+		// log Z is the integral over the box, so the density is 0 outside of it, whatever the network says there.
+		for j, z := range scaling.Scaled(points.Row(i)) {
+			if missing := missingIn(points, i); (z < box.Lo || z > box.Hi) && points.Unfit[i] == "" && (missing == nil || !missing[j]) {
+				logP[i] = math.Inf(-1)
+			}
+		}
+	}
+	return logP
+}

@@ -1,0 +1,170 @@
+package query
+
+import (
+	"context"
+	"math"
+	"slices"
+	"strconv"
+
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/trained"
+	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
+	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
+	"github.com/kelvin-ebm/kelvin/pkg/tempering"
+)
+
+// approximate is the verdict of [SampleRequest.Quick].
+const approximate = "approximate: a descent of the noise levels without Metropolis tests, whose samples need not follow the model; leave out %s for exact ones"
+
+// SampleRequest has the settings of [Model.Sample].
+type SampleRequest struct {
+	sampling.Length
+	Seed *uint64 // nil for the experiment's, and for [sampling.Seed] in a conditional
+	// Set has keys of the sections sampler and tempering, each key=value; without conditions, those of [Model.With].
+	Set []string
+
+	Product    Product
+	Conditions Conditions
+
+	// These are refused in a conditional; [evaluation.DrawOptions] explains them.
+	Trajectory, Raw, Quick bool
+	PNG                    string
+	AlongPastModels        bool // use earlier models of the training as the ladder
+
+	// TrajectoryIfAny is Trajectory for models that are sampled by chains, and is ignored otherwise.
+	TrajectoryIfAny bool
+
+	Each func(*tempering.Round) // called with every round of a ladder; may be nil
+	Scan func(made, most int)   // called after every scan of a ladder; may be nil
+}
+
+// Samples are draws of a model, with what the chains found. Exactly one of States and Conditional is set.
+type Samples struct {
+	States      *evaluation.Samples // of a run's own sampler
+	Conditional *Conditional
+	// Run is the run with the settings of the request, which writes and draws States; nil for an imported energy.
+	Run *runs.Run
+
+	// Mixes says that the rows can be used. Without chains, as for a flow, it is false and the other three are empty.
+	Mixes   bool
+	Verdict Message
+	Status  tempering.Status
+	Advice  []tempering.Advice
+
+	// LogZ is the logarithm of a conditional's integral in the units of the data, with its standard error: for one model the log likelihood
+	// of what was given. Both are NaN if they are not reliable, if a run among the factors has no log Z, and without conditions.
+	LogZ, LogZError float64
+}
+
+// Rows returns the samples in the units of the data, [n·Dim].
+func (s *Samples) Rows() []float64 {
+	if c := s.Conditional; c != nil {
+		return c.Density.Numbers(c.Rows)
+	}
+	return s.Run.Parts.InUnits(s.States)
+}
+
+// IsConditional reports whether the request is for a conditional distribution or a product, as opposed to the sampler of a run with this
+// experiment. A network that takes labels draws them itself.
+func (r SampleRequest) IsConditional(cfg *experiment.Config) bool {
+	switch {
+	case r.Conditions.given() || r.Product.multiplies():
+		return true
+	case r.Product.Label == nil:
+		return false
+	case cfg.Model.TakesNoise() && cfg.Model.NumClasses != nil && *cfg.Model.NumClasses > 0:
+		return r.Product.Guidance != nil // which needs a classifier
+	}
+	return hasChains(cfg)
+}
+
+// hasChains reports whether Markov chains draw the samples of an experiment.
+func hasChains(cfg *experiment.Config) bool {
+	return !cfg.Model.IsField() && !cfg.Sampler.IsFlow() && !cfg.Sampler.Settles()
+}
+
+// Sample draws rows of the model, perhaps given some cells or a label, or of a product. If ctx ends while a ladder is measured, the result
+// has the rows so far.
+func (m *Model) Sample(ctx context.Context, r SampleRequest) (*Samples, error) {
+	if r.Samples < 1 {
+		return nil, invalid(InvalidOption, "samples", "%d, want at least 1", r.Samples)
+	}
+	if m.run == nil || r.IsConditional(m.run.Parts.Config) {
+		return m.SampleConditional(ctx, r)
+	}
+	m, err := m.With(r.Set)
+	if err != nil {
+		return nil, err
+	}
+	o, err := m.drawOptions(r)
+	if err != nil {
+		return nil, err
+	}
+	draw := m.run.Samples
+	if r.AlongPastModels {
+		draw = m.run.SamplesAlong
+	}
+	states, err := draw(ctx, o)
+	if err != nil {
+		return nil, err
+	}
+	s := &Samples{States: states, Run: m.run, LogZ: math.NaN(), LogZError: math.NaN()}
+	if round := states.Round; round != nil {
+		s.Mixes, s.Verdict, s.Status, s.Advice = round.Mixes(), messagef("%s", round.Verdict()), round.Status(), round.Advice()
+	}
+	if r.Quick {
+		s.Verdict = messagef(approximate, Option("quick"))
+	}
+	return s, nil
+}
+
+// HasLadder reports whether a run is sampled with several rungs.
+func (m *Model) HasLadder() bool { return m.run.Parts.Config.Tempering.Rungs > 1 }
+
+// drawOptions plans the sampling of a run, and refuses the settings that do not suit its recipe.
+func (m *Model) drawOptions(r SampleRequest) (o evaluation.DrawOptions, err error) {
+	parts, step := m.run.Parts, m.run.Trainer.Step()
+	cfg := parts.Config
+	_, shortRun := parts.ChainScans(step)
+	noise := cfg.Tempering.Path == tempering.PathNoise
+	switch {
+	case shortRun && r.Gap != 0:
+		return o, invalid(InvalidOption, "gap", "%s is a short-run model, whose samples each have their own chain of %s scans: leave it out", m.name, Option("burn"))
+	case cfg.Sampler.IsFlow() && r.Burn != nil:
+		return o, invalid(InvalidOption, "burn", "works only with chains, and %s is sampled by a flow", m.name)
+	case cfg.Sampler.IsFlow() && r.Gap != 0:
+		return o, invalid(InvalidOption, "gap", "works only with chains, and %s is sampled by a flow", m.name)
+	case !noise && (r.Raw || r.Quick):
+		return o, invalid(InvalidOption, "", "%s, %s: work only with tempering.path: noise, which %s does not have: leave them out", Option("raw"), Option("quick"), m.name)
+	case !noise && r.PNG != "":
+		return o, invalid(InvalidOption, "png", "works only with tempering.path: noise; %s draws a sheet of other images", Option("figure"))
+	}
+	o = trained.Plan(parts, step, r.Length)
+	o.Seed, o.Guidance = valueOr(r.Seed, 0), r.Product.Guidance
+	o.Raw, o.Quick, o.PNG = r.Raw, r.Quick, r.PNG
+	o.Trajectory = r.Trajectory || r.TrajectoryIfAny && hasChains(cfg) && !r.Quick
+	if m.HasLadder() || r.AlongPastModels {
+		o.Each, o.Scan = r.Each, r.Scan
+	} else {
+		o.Scans, o.Stop = 0, evaluation.Until{}
+	}
+	if r.Product.Label != nil {
+		o.Label, err = m.labelNumber(*r.Product.Label)
+	}
+	return o, err
+}
+
+// labelNumber returns a label for a network that takes labels: its number, or else the index of the class with that name.
+func (m *Model) labelNumber(label string) (*int, error) {
+	parts := m.run.Parts
+	named := slices.Index(parts.Data.ClassNames, label)
+	number, err := strconv.Atoi(label)
+	switch {
+	case named >= 0 && (err != nil || parts.Config.Model.TakesNoise()): // for energies, as with their classifier, a name comes first
+		return &named, nil
+	case err != nil:
+		return nil, invalid(InvalidOption, "label", "%q, want the number of a label, or the name of a class", label)
+	}
+	return &number, nil
+}
