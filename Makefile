@@ -79,10 +79,13 @@ staticcheck:
 python:
 	scripts/check-python.sh
 
-# The Python package with the program: small trainings, and the notebooks of examples/python.
+# The Python package with the program: small trainings, and the notebooks of examples/python, and its answers beside those of Go
+# and the command line.
 python-program:
 	$(GO) build -o bin/ ./cmd/coordinator
 	KELVIN_TEST_PROGRAM=$$PWD/bin/coordinator scripts/check-python.sh tests
+	if env=$$(scripts/python-env.sh python/requirements-dev.txt 2>/dev/null); then \
+		KELVIN_TEST_PYTHON=$$env/bin/python $(TEST) -count=1 -run '^TestEveryQuestion$$' ./cmd/coordinator; fi
 
 # Checks that the machine code of internal/compute/lanes matches its source.
 kernels:

@@ -110,7 +110,8 @@ func (r *featureRun) family(t *testing.T) {
 	if said := succeeds(t, contacts...); !strings.Contains(said, "6 pairs") {
 		t.Errorf("contacts of 4 columns: %s", said)
 	}
-	succeeds(t, append(mutants, "--reference", r.write(t, t.TempDir(), r.row(0, 0), r.row(1, 1))+":s1")...)
+	reference := r.write(t, t.TempDir(), r.row(0, 0), r.row(1, 1)) + ":s1"
+	succeeds(t, append(mutants, "--reference", reference)...)
 	table, err := residues.ReadTable(out)
 	must(t, err)
 	if scores := table.Numbers(1); len(scores) != 4*3 || !(slices.Max(scores) < 0) {
@@ -118,7 +119,7 @@ func (r *featureRun) family(t *testing.T) {
 	}
 	root, answers := newRootCommand(), &bytes.Buffer{}
 	root.SetArgs([]string{"session", "--run", r.dir})
-	root.SetIn(strings.NewReader(fmt.Sprintf(`{"call": "mutants", "table": %q, "out": %[1]q}`+"\n"+`{"call": "contacts", "separation": 1, "out": %[1]q}`, out)))
+	root.SetIn(strings.NewReader(fmt.Sprintf(`{"call": "mutants", "table": %q, "reference": %q, "out": %[1]q}`+"\n"+`{"call": "contacts", "separation": 1, "out": %[1]q}`, out, reference)))
 	root.SetOut(answers)
 	must(t, root.ExecuteContext(t.Context()))
 	if said := answers.String(); !strings.Contains(said, `"mutants":12,"scored":12`) || !strings.Contains(said, `"pairs":6`) {

@@ -26,15 +26,16 @@ import (
 // runKind is a row of TestFeaturesTogether. All kinds have data with the same structure, so that the right answers are known: the cells of a
 // row are all near 0 or all near 1, with equal probability.
 type runKind struct {
-	name       string
-	format     string // csv, npz or fasta
-	cells      int
-	noise      float64
-	words      bool   // the second cell is "no" or "yes"
-	gaps       bool   // some training cells are empty
-	data       string // further keys of the data section
-	experiment string // further sections
-	steps      int
+	name          string
+	format        string // csv, npz or fasta
+	cells         int
+	noise         float64
+	words         bool   // the second cell is "no" or "yes"
+	gaps          bool   // some training cells are empty
+	data          string // further keys of the data section
+	experiment    string // further sections
+	withoutChains bool   // so that an evaluation has no scans
+	steps         int
 	// first and second are the coordinates of a state that are near 1 if these cells are.
 	first, second int
 	baseline      string
@@ -226,12 +227,16 @@ func (r *featureRun) train(t *testing.T) {
 	network, err := os.ReadFile(example("python/energy.onnx"))
 	must(t, err)
 	must(t, os.WriteFile(filepath.Join(r.inputs, "energy.onnx"), network, 0o600))
+	scans := "scans: 40, measure: 100, "
+	if r.withoutChains {
+		scans = ""
+	}
 	must(t, os.WriteFile(r.file(), fmt.Appendf(nil, `data: {dataset: %s, path: %s, test_fraction: 0.2%s}
 %s
 train: {steps: %d, batch: 64, frames: 0}
-evaluate: {samples: 128, scans: 40, measure: 100, projections: 4, figures: false}
+evaluate: {samples: 128, %sprojections: 4, figures: false}
 backend: go
-`, r.format, filepath.Base(r.write(t, r.inputs, rows...)), r.data, r.experiment, r.steps), 0o600))
+`, r.format, filepath.Base(r.write(t, r.inputs, rows...)), r.data, r.experiment, r.steps, scans), 0o600))
 	succeeds(t, "train", r.file(), "--out", r.dir, "-q")
 }
 
